@@ -91,6 +91,7 @@ func (r *reader) read(ctx context.Context, o Options) error {
 		return say.Errorf("open: %w", err)
 	}
 	r.logs = slices.DeleteFunc(r.logs, func(l *logs.Log) bool { return l == nil })
+	setOrigins(r.logs)
 	first := cmp.Or(errs...)
 	switch {
 	case len(r.logs)+len(r.members) > 0: // one bad log does not hide the others

@@ -26,6 +26,9 @@ type Log struct {
 	// Names has the names of the members that the file mentions.
 	Names    view.Names
 	Problems []evidence.Problem
+	// Origin is a name for the writer of the file, which package load takes from the paths. It is the same for rotated
+	// files, and differs for h1/etcd.log and h2/etcd.log.
+	Origin string
 }
 
 const (
@@ -229,7 +232,7 @@ func (r *reader) line(line, previous []byte, offset int64) {
 	r.last = l.Time
 	l.Offset = offset
 	l.Number = int32(r.log.File.Lines)
-	r.add(r.sourceID(e.prefix))
+	r.add(r.sourceID(&e))
 }
 
 var (

@@ -19,6 +19,33 @@ type parsedLine struct {
 	outer []byte
 	// fatal is set if the process ends after this line.
 	fatal bool
+	// level is levelError for a fatal line too.
+	level level
+}
+
+// level is the severity of a line. It is levelInfo if the line has none.
+type level uint8
+
+const (
+	levelInfo level = iota
+	levelWarn
+	levelError
+)
+
+// setLevel sets the level from a text that begins with its name in any logger: "warn", "ERRO", "C".
+func (e *parsedLine) setLevel(name []byte) {
+	e.level, e.fatal = levelInfo, false
+	if len(name) == 0 {
+		return
+	}
+	switch name[0] | 0x20 {
+	case 'w':
+		e.level = levelWarn
+	case 'e':
+		e.level = levelError
+	case 'f', 'p', 'c':
+		e.level, e.fatal = levelError, true
+	}
 }
 
 // etcdJSON is the beginning of each JSON line of etcd. A collector can write something before it.
@@ -52,8 +79,7 @@ func compact(line []byte) []byte {
 func splitJSON(prefix, object []byte) parsedLine {
 	e := parsedLine{prefix: prefix, json: object}
 	e.text = e.field(messageKey)
-	level := object[len(etcdJSON):]
-	e.fatal = bytes.HasPrefix(level, []byte(`fatal"`)) || bytes.HasPrefix(level, []byte(`panic"`))
+	e.setLevel(object[len(etcdJSON):])
 	return e
 }
 
@@ -98,7 +124,7 @@ func splitPlain(line []byte) parsedLine {
 		e.cutGoLogger()
 	}
 	if after, ok := bytes.CutPrefix(e.text, []byte("panic: ")); ok {
-		e.text, e.fatal = after, true
+		e.text, e.level, e.fatal = after, levelError, true
 	}
 	e.prefix = line[:len(line)-len(e.text)-len(e.json)]
 	return e
@@ -132,7 +158,7 @@ func (e *parsedLine) cutCapnslog() bool {
 		before, level := e.text[i-3], e.text[i-2]
 		e.text = e.text[i+2:]
 		if before == ' ' && 'A' <= level && level <= 'Z' {
-			e.fatal = level == 'C'
+			e.setLevel([]byte{level})
 			if i := bytes.Index(head(e.text), []byte(": ")); i > 0 && bytes.IndexByte(e.text[:i], ' ') < 0 {
 				e.text = e.text[i+2:] // the name of the package
 			}
@@ -157,7 +183,7 @@ func (e *parsedLine) cutConsole() bool {
 		}
 		if bytes.Contains(part, []byte(".go:")) {
 			e.text, e.json, _ = bytes.Cut(after, []byte("\t"))
-			e.fatal = bytes.EqualFold(level, []byte("fatal")) || bytes.EqualFold(level, []byte("panic"))
+			e.setLevel(level)
 			return true
 		}
 		if len(rest) < len(e.text) && level == nil {
@@ -184,10 +210,8 @@ func (e *parsedLine) cutGoLogger() {
 	}
 	level, after, _ := bytes.Cut(e.text, []byte(": "))
 	switch string(level) {
-	case "FATAL":
-		e.fatal = true
-		e.text = after
-	case "DEBUG", "INFO", "WARN", "ERROR":
+	case "DEBUG", "INFO", "WARN", "ERROR", "FATAL":
+		e.setLevel(level)
 		e.text = after
 	}
 }
