@@ -1,8 +1,8 @@
 # CI runs `make ci` (see .ci/run). The other targets are for developers.
 
-.PHONY: ci fmt vet lint test test-long race example interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures evidence tidy release windows
+.PHONY: ci fmt vet lint test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures evidence tidy release windows
 
-ci: fmt vet lint test-long race example interop recorder windows
+ci: fmt vet lint test-long race example compat interop recorder windows
 
 fmt:
 	@files="$$(gofmt -l .)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
@@ -36,6 +36,11 @@ race:
 
 example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
+
+# Checks that programs that use the newest release keep working.
+RELEASE = f015e866
+compat:
+	bash .ci/apidiff $(RELEASE)
 
 # Tests clusters that have nodes of raftviz and of etcd's raftexample. The tests are a separate module. They
 # are skipped if raftexample cannot be downloaded. Go does not see changes outside of a module, so it must not cache
