@@ -97,6 +97,8 @@ type File struct {
 	Bytes  int64
 	// Lines is the number of lines of a log file, 0 for other files.
 	Lines int
+	// Understood is the number of lines with a known message.
+	Understood int
 	// First and Last are the times of the first and the last line of a log file.
 	First, Last int64
 	// LastOffset is the position of the last line of a log file in bytes.
@@ -136,10 +138,20 @@ type Line struct {
 	// File is the index of the file in Evidence.Files.
 	File int32
 	Kind Kind
+	// Detail is one of the further kinds, or NoKind. See What.
+	Detail Kind
 	// Message is the type of the message, for the kinds that have one.
 	Message raftpb.MessageType
 	// Text has details that the other fields cannot hold. It is nil for most lines.
 	Text *Text
+}
+
+// What returns the Kind of the line, or its Detail if it has no Kind.
+func (l *Line) What() Kind {
+	if l.Kind == NoKind {
+		return l.Detail
+	}
+	return l.Kind
 }
 
 // Text has the details of a line that are texts or lists.
@@ -194,7 +206,7 @@ const (
 	HigherTerm       // Message of Peer has the higher term LogTerm. Term is the member's own term.
 	LowerTerm        // Message of Peer has the lower term LogTerm, and was ignored. Term is the member's own term.
 	ElectedLeader    // Peer is the leader of Term. The member knew none before.
-	ChangedLeader    // Peer is the leader of Term. The member knew another one before.
+	ChangedLeader    // Peer is the leader of Term. The member knew another one before, whose ID is Index.
 	LostLeader       // Peer was the leader of Term. The member knows none now.
 	SteppedDown      // The leader has not heard from a quorum for an election timeout.
 	TransferBegan    // The leader begins to transfer the leadership to Peer. Term.
@@ -252,12 +264,28 @@ const (
 // Kinds is the number of kinds. The kinds are 0..Kinds-1.
 const Kinds = int(endOfKinds)
 
+// The further kinds. They are only in Line.Detail, so that Line.Kind is always less than Kinds.
+const (
+	Launched      Kind = endOfKinds + iota // The process opens its ports. This comes before Starting.
+	SimpleTokens                           // The only warning that nearly each start writes exactly once.
+	BadFlags                               // With Kind Panicked: the process ended while it read its flags.
+	Blocked                                // The start does not go on: Text.Reason.
+	Revision                               // The database has the revision Index when it is opened.
+	Promoted                               // The learner Peer became a voter.
+	Compacted                              // Old revisions were removed.
+	Defragmented                           // The database was defragmented.
+	AlarmActive                            // A request or a health check failed because of the alarm Text.Reason.
+	AlarmDisarmed                          // The alarm Text.Reason was disarmed.
+	HashDiffers                            // The leader found that its data differs from that of Peer, and raises the alarm CORRUPT.
+	UnknownError                           // An error with an unknown message: Text.Reason. Index is equal for errors that differ only in numbers.
+)
+
 // Merged reports whether the lines of this kind that a member writes within one second are merged into one. Such
 // lines can be very frequent. Count is then the number of merged lines, and Took is their longest duration.
 func (k Kind) Merged() bool {
 	switch k {
 	case DroppedProposal, SlowApply, SlowHeartbeat, ClockDiffers, PeerUnreachable, WrongCluster, UnknownPeer,
-		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished:
+		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished, AlarmActive, UnknownError:
 		return true
 	}
 	return false

@@ -113,7 +113,9 @@ func (r *reader) read(ctx context.Context, o Options) error {
 // hasRaft reports whether a log comes from etcd or raft. Lines about panics do not prove this, because every program
 // can write them.
 func hasRaft(l *logs.Log) bool {
-	return slices.ContainsFunc(l.Lines, func(l evidence.Line) bool { return l.Kind != evidence.Panicked })
+	return slices.ContainsFunc(l.Lines, func(l evidence.Line) bool {
+		return l.Kind != evidence.Panicked && l.Detail != evidence.UnknownError
+	})
 }
 
 func (r *reader) removeTemporary() {

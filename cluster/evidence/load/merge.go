@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -20,6 +19,7 @@ func (r *reader) evidence() (*evidence.Evidence, error) {
 	m := merger{e: &evidence.Evidence{}, names: view.Names{}, members: map[view.NodeID]*evidence.Member{}, withoutID: map[string]view.NodeID{}}
 	m.e.Problems = r.inputs.problems
 	m.addNames(r)
+	m.nameAfterFiles(r.logs)
 	m.addLogs(r.logs)
 	if err := m.addData(r.members); err != nil {
 		return nil, err
@@ -132,13 +132,13 @@ func (m *merger) findAuthor(l *logs.Log) view.NodeID {
 		}
 	}
 	if name == "" {
-		if id := m.memberInFileName(l.File.Path); id != 0 {
+		if id := m.memberInFileName(l.Origin); id != 0 {
 			return id
 		}
-		name = fileName(l.File.Path)
+		name = l.Origin
 	}
-	for id, known := range m.names {
-		if known == name {
+	for _, id := range slices.Sorted(maps.Keys(m.names)) {
+		if m.names[id] == name {
 			return id
 		}
 	}
@@ -151,19 +151,10 @@ func (m *merger) findAuthor(l *logs.Log) view.NodeID {
 	return m.withoutID[name]
 }
 
-// fileName returns the name of a file without its extensions, "stdin" for standard input.
-func fileName(path string) string {
-	if path == "-" {
-		return "stdin"
-	}
-	name, _, _ := strings.Cut(filepath.Base(path), ".")
-	return name
-}
-
 // memberInFileName returns the member whose name is a part of the file's name, 0 for none or several.
-func (m *merger) memberInFileName(path string) (found view.NodeID) {
+func (m *merger) memberInFileName(origin string) (found view.NodeID) {
 	for id, name := range m.names {
-		if strings.Contains(filepath.Base(path), name) {
+		if strings.Contains(origin, name) {
 			if found != 0 {
 				return 0
 			}
@@ -189,10 +180,11 @@ func (m *merger) name(id view.NodeID) string {
 
 // findCluster finds the ID of the cluster. It returns an error if the files are from members of different clusters. But
 // there is no error if the logs say that these members have sent each other messages, because then the report has to
-// explain this.
+// explain this. The same holds if a member has changed its cluster, for example by a restore.
 func (m *merger) findCluster() error {
 	clusters := map[uint64][]string{}
 	mixed := false
+	of := map[int32]uint64{} // the cluster of each file
 	add := func(cluster uint64, member view.NodeID) {
 		if name := m.name(member); cluster != 0 && !slices.Contains(clusters[cluster], name) {
 			clusters[cluster] = append(clusters[cluster], name)
@@ -202,9 +194,13 @@ func (m *merger) findCluster() error {
 		switch l := &m.e.Lines[i]; l.Kind {
 		case evidence.WrongCluster:
 			mixed = true
+		case evidence.Created: // after a restore, a member starts from a snapshot of term 1
+			mixed = mixed || l.Term == 1 && l.Text != nil
 		case evidence.StartedMember, evidence.Restarted:
 			if l.Text != nil {
 				add(l.Text.Cluster, l.Member)
+				of[l.File] = cmp.Or(of[l.File], l.Text.Cluster)
+				mixed = mixed || of[l.File] != l.Text.Cluster
 			}
 		}
 	}
@@ -238,7 +234,6 @@ func (m *merger) finish() {
 			m.addMembersOf(member.Data.Config)
 		}
 	}
-	m.nameAfterFiles()
 	for id, member := range m.members {
 		member.Name = m.names[id]
 		m.e.Members = append(m.e.Members, member)
@@ -263,9 +258,9 @@ func (m *merger) cameBack(old *evidence.Member) bool {
 
 // nameAfterFiles names each member without a name after its log file, unless another member has this name. Old versions
 // of etcd and raft itself do not log the name.
-func (m *merger) nameAfterFiles() {
-	for _, f := range m.e.Files {
-		name := fileName(f.Path)
+func (m *merger) nameAfterFiles(all []*logs.Log) {
+	for _, l := range all {
+		f, name := l.File, l.Origin
 		if f.Lines > 0 && f.Member != 0 && m.names[f.Member] == "" && m.names.Find(name) == 0 && f.Path != "-" {
 			m.names[f.Member] = name
 		}

@@ -3,6 +3,7 @@ package logs
 import (
 	"bytes"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -40,6 +41,28 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	"prevote": func(l *evidence.Line, b []byte) bool { text(l).PreVote = string(b); return true },
 	"cluster": func(l *evidence.Line, b []byte) bool { return setHex(&text(l).Cluster, b) },
 	"other":   func(l *evidence.Line, b []byte) bool { return setHex(&text(l).OtherCluster, b) },
+	"former":  func(l *evidence.Line, b []byte) bool { return setHex(&l.Index, b) },
+	// alarm is a text with the name of an alarm, or with the error that the alarm causes.
+	"alarm": func(l *evidence.Line, b []byte) bool {
+		switch {
+		case containsAny(b, "NOSPACE", "etcdserver: no space", "database space exceeded"):
+			text(l).Reason = "NOSPACE"
+		case containsAny(b, "CORRUPT", "etcdserver: corrupt cluster"):
+			text(l).Reason = "CORRUPT"
+		default:
+			return false
+		}
+		return true
+	},
+	// These are errors: about the first members, of a removed member, of a server that stops, and of a client.
+	"initial": func(_ *evidence.Line, b []byte) bool { return containsAny(b, "--initial-cluster") },
+	"removal": func(_ *evidence.Line, b []byte) bool { return containsAny(b, "permanently removed", "removed member") },
+	"closing": func(_ *evidence.Line, b []byte) bool {
+		return containsAny(b, "use of closed network connection", "erver closed", "listener closed", "server has been stopped", "server stopped")
+	},
+	"request": func(_ *evidence.Line, b []byte) bool {
+		return containsAny(b, "lease not found", "required revision", "key not found")
+	},
 	// addresses is a list of URLs in any notation.
 	"addresses": func(l *evidence.Line, b []byte) bool {
 		urls := strings.FieldsFunc(string(b), func(r rune) bool { return strings.ContainsRune(`[]" ,`, r) })
@@ -66,6 +89,10 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 		text(l).Name = string(name)
 		return ok
 	},
+}
+
+func containsAny(b []byte, parts ...string) bool {
+	return slices.ContainsFunc(parts, func(part string) bool { return bytes.Contains(b, []byte(part)) })
 }
 
 // text returns the line's Text. It creates one if the line has none.
@@ -197,6 +224,8 @@ type textField struct {
 type jsonField struct {
 	key []byte // with its quotes and the colon
 	set func(*evidence.Line, []byte) bool
+	// required is set if the pattern matches only with a valid value.
+	required bool
 }
 
 // patterns has the patterns by the first word of their text. Most messages of raft begin with the member's ID. For
@@ -212,7 +241,8 @@ var patterns = func() map[string][]pattern {
 		}
 		for _, pair := range strings.Fields(m.json) {
 			key, name, _ := strings.Cut(pair, "=")
-			p.json = append(p.json, jsonField{[]byte(`"` + key + `":`), fieldSetters[name]})
+			name, required := strings.CutSuffix(name, "!")
+			p.json = append(p.json, jsonField{[]byte(`"` + key + `":`), fieldSetters[name], required})
 		}
 		word := string(firstWord([]byte(strings.TrimPrefix(m.text, "{member}"))))
 		all[word] = append(all[word], p)
@@ -234,7 +264,7 @@ func firstWord(text []byte) []byte {
 	return text[start:end]
 }
 
-// match finds the pattern of a line, and sets l. It returns false if there is none, or if its kind is NoKind.
+// match finds the pattern of a line, and sets l. It returns false if there is none.
 func match(e *parsedLine, l *evidence.Line) bool {
 	if i := bytes.IndexByte(e.text, ' '); 0 < i && i <= 16 {
 		if _, ok := parseHex(e.text[:i]); ok && matchAny(patterns[string(firstWord(e.text[i:]))], e, l) {
@@ -250,13 +280,18 @@ func matchAny(candidates []pattern, e *parsedLine, l *evidence.Line) bool {
 		if *l = (evidence.Line{}); !p.match(e.text, l) {
 			continue
 		}
+		fits := true
 		for _, f := range p.json {
-			if value := e.field(f.key); value != nil {
-				f.set(l, plain(value))
-			}
+			value := e.field(f.key)
+			fits = (value != nil && f.set(l, plain(value)) || !f.required) && fits
 		}
-		l.Kind = p.kind
-		return l.Kind != evidence.NoKind
+		if !fits {
+			continue
+		}
+		if l.Kind = p.kind; int(p.kind) >= evidence.Kinds {
+			l.Kind, l.Detail = evidence.NoKind, p.kind
+		}
+		return true
 	}
 	return false
 }

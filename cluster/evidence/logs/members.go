@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/view"
 )
 
@@ -19,7 +20,7 @@ func (r *reader) findMembers() {
 	for i := range lines {
 		l, source := &lines[i], r.sources[i]
 		switch {
-		case l.Kind == evidence.Starting:
+		case l.Member == 0 && facts.StartStage(l) > 0:
 			delete(known, source)
 		case l.Member != 0:
 			mixed[source] = mixed[source] || known[source] != 0 && known[source] != l.Member
@@ -33,7 +34,7 @@ func (r *reader) findMembers() {
 		switch {
 		case l.Member != 0:
 			known[source] = l.Member
-		case l.Kind == evidence.Starting:
+		case facts.StartStage(l) > 0 && (l.Detail != evidence.SimpleTokens || i == 0 || lines[i-1].Kind != evidence.Created && lines[i-1].Kind != evidence.SwitchedConfig):
 			delete(known, source)
 		case !mixed[source]:
 			l.Member = known[source]
@@ -46,6 +47,12 @@ func (r *reader) findMembers() {
 			l.Member = known[source]
 		}
 		known[source] = l.Member
+	}
+	// A last start can fail before it logs an ID.
+	for i := 1; i < len(lines); i++ {
+		if lines[i].Member == 0 && r.sources[i] == r.sources[i-1] && !mixed[r.sources[i]] {
+			lines[i].Member = lines[i-1].Member
+		}
 	}
 	r.log.File.Member = 0
 	if len(members) != 1 {

@@ -8,10 +8,11 @@ type message struct {
 	// text is the text of the message, with the names of fields in braces. {_} is a part that is ignored.
 	text string
 	// json says which fields come from other values of a JSON line. It has pairs: the name in JSON, "=", and the field.
+	// With "!" after the field, the message matches only if the value is valid.
 	json string
 }
 
-// messages are the messages that become an evidence.Line. They come from raft 3.0 to 3.7 and etcd 3.2 to 3.6. If
+// messages are the messages that become an evidence.Line. They come from raft 3.0 to 3.7 and etcd 3.2 to 3.7. If
 // several patterns match, the first one counts. fieldSetters explains the fields.
 var messages = []message{
 	// raft: raft.go, node.go and log.go.
@@ -36,11 +37,11 @@ var messages = []message{
 	{evidence.HigherTerm, "{member} [term: {term}] received a {message} message with higher term from {peer} [term: {logterm}]", ""},
 	{evidence.LowerTerm, "{member} [term: {term}] ignored a {message} message with lower term from {peer} [term: {logterm}]", ""},
 	{evidence.ElectedLeader, "raft.node: {member} elected leader {peer} at term {term}", ""},
-	{evidence.ChangedLeader, "raft.node: {member} changed leader from {_} to {peer} at term {term}", ""},
+	{evidence.ChangedLeader, "raft.node: {member} changed leader from {former} to {peer} at term {term}", ""},
 	{evidence.LostLeader, "raft.node: {member} lost leader {peer} at term {term}", ""},
 	{evidence.SteppedDown, "{member} stepped down to follower since quorum is not active", ""},
 	{evidence.TransferBegan, "{member} [term {term}] starts to transfer leadership to {peer}", ""},
-	{evidence.TransferAsked, "{member} [term {term}] received MsgTimeoutNow from {peer} and starts an election to get leadership.", ""},
+	{evidence.TransferAsked, "{member} [term {term}] received MsgTimeoutNow from {peer} and starts an election to get leadership", ""},
 	{evidence.SwitchedConfig, "{member} switched to configuration {config}", ""},
 	{evidence.DroppedProposal, "{member} no leader at term {term}; dropping proposal", ""},
 	{evidence.RestoredSnapshot, "{member} [commit: {_}, lastindex: {_}, lastterm: {_}] restored snapshot [index: {index}, term: {logterm}]", ""},
@@ -110,7 +111,7 @@ var messages = []message{
 	{evidence.Stopped, "closed etcd server", "name=name"},
 	{evidence.Signal, "received signal; shutting down", "signal=reason"},
 	{evidence.Signal, "received {reason} signal, shutting down", ""},
-	{evidence.Exited, "etcd.service: Main process exited, code={_}, status={reason}", ""},
+	{evidence.Exited, "etcd{_}service: {_}ain process exited, code={_}, status={reason}", ""},
 	{evidence.SelfRemoved, "data-dir used by this member must be removed", ""},
 	{evidence.SelfRemoved, "the data-dir used by this member must be removed", ""},
 	{evidence.NoKind, "added member {peer} {_} to cluster {_} from store", ""},
@@ -130,4 +131,61 @@ var messages = []message{
 	{evidence.NoSpace, "applying raft message exceeded backend quota", ""},
 	{evidence.AlarmRaised, "alarm raised", "alarm=reason from=peer"},
 	{evidence.AlarmRaised, "alarm {reason} raised by peer {peer}", ""},
+	{evidence.AlarmActive, "failed to apply request {_} err is {alarm}", ""},
+	{evidence.AlarmActive, "failed to apply request", "error=alarm!"},
+	{evidence.AlarmActive, "/health error due to {alarm}", ""},
+	{evidence.AlarmActive, "serving /health false due to an alarm", "alarm=alarm!"},
+	{evidence.AlarmActive, "failed to revoke lease", "error=alarm!"},
+	{evidence.AlarmActive, "retrying of unary invoker failed", "error=alarm!"},
+	{evidence.AlarmDisarmed, "alarm disarmed {alarm}", ""},
+	{evidence.AlarmDisarmed, "alarm disarmed", "alarm=alarm!"},
+	{evidence.HashDiffers, "same compact revision then hashes must match", "follower-peer-id=peer"},
+	{evidence.HashDiffers, "Detected compaction hash mismatch", "peer-ids=peer"},
+	{evidence.HashDiffers, "failed compaction hash check", "follower-peer-id=peer"},
+	{evidence.HashDiffers, "found hash mismatch", ""},
+	{evidence.HashDiffers, "revision from follower must be less than or equal to leader's", "follower-peer-id=peer"},
+	{evidence.HashDiffers, "compact revision from follower must be less than or equal to leader's", "follower-peer-id=peer"},
+	{evidence.Compacted, "finished scheduled compaction", ""},
+	{evidence.Defragmented, "finished defragmenting", ""},
+	{evidence.Defragmented, "defragmented", ""},
+	{evidence.Revision, "kvstore restored", "current-rev=index!"},
+	{evidence.Promoted, "promote member {peer} in cluster", ""},
+	{evidence.Promoted, "promote member", "promoted-member-id=peer"},
+	{evidence.SelfRemoved, "server error", "error=removal!"},
+	{evidence.SelfRemoved, "the member has been permanently removed from the cluster", ""},
+
+	// Starts that fail: etcdmain, package flag, the Go runtime, and k3s.
+	{evidence.Launched, "configuring peer listeners", ""},
+	{evidence.SimpleTokens, "simple token is not cryptographically signed", ""},
+	{evidence.Named, "election = {took}", ""},
+	{evidence.BadFlags, "flag provided but not defined: ", ""},
+	{evidence.BadFlags, "flag needs an argument: ", ""},
+	{evidence.BadFlags, "invalid value {_} for flag ", ""},
+	{evidence.BadFlags, "invalid boolean value {_} for -", ""},
+	{evidence.BadFlags, "failed to verify flags", ""},
+	{evidence.BadFlags, "error verifying flags, ", ""},
+	{evidence.Panicked, "failed to start", "error=initial!"},
+	{evidence.Panicked, "fatal error: ", ""},
+	{evidence.Blocked, "db file is flocked by another process, or taking too long", ""},
+	{evidence.Blocked, "another etcd process is using {_} and holds the file lock", ""},
+	{evidence.Blocked, "Failed to test {_} connection: this server is {_} member of the etcd cluster", ""},
+	{evidence.Blocked, "Waiting for other members to finish joining etcd cluster", ""},
+	{evidence.NotPublished, "Failed to test data store connection: {reason}", ""},
+	{evidence.NotPublished, "Failed to test etcd connection: {reason}", ""},
+
+	// Errors that healthy members write, or that repeat another line.
+	{evidence.NoKind, "setting up serving from embedded etcd failed", "error=closing!"},
+	{evidence.NoKind, "stopping {_} grpc server due to error", "error=closing!"},
+	{evidence.NoKind, "stopped {_} grpc server due to error", "error=closing!"},
+	{evidence.NoKind, "failed to apply request", "error=request!"},
+	{evidence.NoKind, "failed to revoke lease", "error=request!"},
+	{evidence.NoKind, "failed hash kv request", "error=request!"},
+	{evidence.NoKind, "failed to get hashKV", "error=request!"},
+	{evidence.NoKind, "failed to process Raft message", "error=removal!"},
+	{evidence.NoKind, "failed to update storage version", ""},
+	{evidence.NoKind, "Failed to detect schema version", ""},
+	{evidence.NoKind, "failed to get version", ""},
+	{evidence.NoKind, "cannot get the version of member", ""},
+	{evidence.NoKind, "check file permission", ""},
+	{evidence.NoKind, "forgot to set Type=notify in systemd service file?", ""},
 }

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/view"
 )
 
@@ -70,9 +71,12 @@ func appendPart(lines, part []evidence.Line) []evidence.Line {
 	if len(lines) == 0 {
 		return part
 	}
-	if lines[len(lines)-1].Time < part[0].Time {
-		return append(lines, part...)
+	// Only the lines from the beginning of the part on can be in both.
+	n := len(lines)
+	for n > 0 && lines[n-1].Time >= part[0].Time-int64(time.Second) {
+		n--
 	}
+	merged, lines := lines[:n], slices.Clone(lines[n:])
 	// A line can occur several times in one file, so the lines are counted.
 	known := map[evidence.Line]int{}
 	for _, l := range lines {
@@ -83,7 +87,6 @@ func appendPart(lines, part []evidence.Line) []evidence.Line {
 		known[key]--
 		return known[key] >= 0
 	})
-	merged := make([]evidence.Line, 0, len(lines)+len(part))
 	for len(lines) > 0 && len(part) > 0 {
 		from := &lines
 		if part[0].Time < lines[0].Time {
@@ -112,57 +115,26 @@ type messageID struct {
 
 // sent returns the message that a member sent when it wrote a line. The second result is false if there is none.
 func sent(l *evidence.Line) (messageID, bool) {
-	m := messageID{l.Member, l.Peer, l.Message, l.Term}
-	switch l.Kind {
-	case evidence.SentVoteRequest:
-	case evidence.GrantedVote, evidence.RejectedVote:
-		m.kind = responseTo(l.Message)
-	case evidence.BecameLeader:
-		m.kind = raftpb.MsgApp
-	case evidence.TransferBegan:
-		m.kind = raftpb.MsgTimeoutNow
-	default:
-		return m, false
-	}
-	if m.kind == raftpb.MsgPreVote || m.kind == raftpb.MsgPreVoteResp {
-		m.term = 0
-	}
-	return m, true
+	m, ok := facts.Sent(l)
+	return idOf(&m), ok
 }
 
 // received returns the message that a member received before it wrote a line. The second result is false if there is
 // none.
 func received(l *evidence.Line) (messageID, bool) {
-	m := messageID{l.Peer, l.Member, l.Message, l.Term}
-	switch l.Kind {
-	case evidence.GrantedVote, evidence.RejectedVote, evidence.ReceivedVote, evidence.ReceivedNoVote:
-	case evidence.HigherTerm:
-		m.term = l.LogTerm
-		switch l.Message {
-		case raftpb.MsgVote:
-		case raftpb.MsgApp, raftpb.MsgHeartbeat, raftpb.MsgSnap:
-			m.kind, m.to = raftpb.MsgApp, 0
-		default:
-			return m, false
-		}
-	case evidence.ElectedLeader, evidence.ChangedLeader:
-		m.kind, m.to = raftpb.MsgApp, 0
-	case evidence.TransferAsked:
-		m.kind = raftpb.MsgTimeoutNow
-	default:
-		return m, false
-	}
-	if m.kind == raftpb.MsgPreVote || m.kind == raftpb.MsgPreVoteResp {
-		m.term = 0
-	}
-	return m, l.Peer != l.Member
+	m, ok := facts.Received(l)
+	return idOf(&m), ok
 }
 
-func responseTo(t raftpb.MessageType) raftpb.MessageType {
-	if t == raftpb.MsgPreVote {
-		return raftpb.MsgPreVoteResp
+func idOf(m *view.Message) messageID {
+	id := messageID{m.From, m.To, m.Type, m.Term}
+	switch m.Type {
+	case raftpb.MsgPreVote, raftpb.MsgPreVoteResp:
+		id.term = 0
+	case raftpb.MsgApp:
+		id.to = 0
 	}
-	return raftpb.MsgVoteResp
+	return id
 }
 
 // clockLimit is a limit for the difference between two clocks. It comes from a message. nanos is the time of the
@@ -178,6 +150,7 @@ type clockLimit struct {
 // with all messages. Then clocks ignores the older half of the messages, and tries again.
 func clocks(members map[view.NodeID][]evidence.Line) map[view.NodeID]int64 {
 	all := clockLimits(members)
+	all = append(all, connectionLimits(members, all)...)
 	slices.SortFunc(all, func(a, b clockLimit) int {
 		return cmp.Or(cmp.Compare(a.term, b.term), cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to), cmp.Compare(a.nanos, b.nanos))
 	})
@@ -227,6 +200,35 @@ func clockLimits(members map[view.NodeID][]evidence.Line) (all []clockLimit) {
 			if at := sentAt[m]; ok && at != 0 && l.Time != 0 {
 				all = append(all, clockLimit{m.from, l.Member, m.term, latest(l.Time) - at})
 			}
+		}
+	}
+	return all
+}
+
+// connectionLimits returns limits from the connections, which both members log at the same moment. Without them, a
+// member that has only received messages could have a clock that is ahead by any time. The last lines of two logs need
+// not be about the same connection, so a message or an earlier connection must show the same difference.
+func connectionLimits(members map[view.NodeID][]evidence.Line, messages []clockLimit) (all []clockLimit) {
+	const tolerance = 300 * time.Millisecond
+	opened := map[facts.Link]facts.Span{}
+	for id, lines := range members {
+		for i := range lines {
+			if l := &lines[i]; l.Kind == evidence.StreamEstablished {
+				link := facts.Link{Member: id, Peer: l.Peer}
+				opened[link] = facts.Span{From: cmp.Or(opened[link].From, l.Time), To: l.Time}
+			}
+		}
+	}
+	for link, a := range opened {
+		b, ok := opened[facts.Link{Member: link.Peer, Peer: link.Member}]
+		ahead := b.To - a.To
+		if !ok || time.Duration(ahead).Abs() < tolerance {
+			continue
+		}
+		if a.Length() > facts.Second && time.Duration(b.From-a.From-ahead).Abs() < tolerance || slices.ContainsFunc(messages, func(m clockLimit) bool {
+			return m.from == link.Member && m.to == link.Peer && time.Duration(m.nanos-ahead).Abs() < tolerance+2*time.Second
+		}) {
+			all = append(all, clockLimit{link.Peer, link.Member, 0, int64(tolerance/6) - ahead})
 		}
 	}
 	return all

@@ -118,6 +118,8 @@ type reader struct {
 	last int64
 	// panicked is the number of the last line about a panic.
 	panicked int
+	// temporary is set while the lines come from an etcd that is no member: see understand.
+	temporary bool
 	// repeats has the index of the last line for each key. The next line with this key can be merged into it.
 	repeats map[repeat]int
 	// texts has the texts of earlier lines, so that equal texts share their memory.
@@ -133,6 +135,7 @@ type repeat struct {
 	kind   evidence.Kind
 	peer   view.NodeID
 	source int32
+	index  uint64
 }
 
 func (r *reader) read(ctx context.Context, in *input, progress func(done, total int64)) error {
@@ -202,14 +205,8 @@ func (r *reader) timeOf(line []byte) int64 {
 func (r *reader) line(line, previous []byte, offset int64) {
 	e := split(line, &r.buffer)
 	l := &r.current
-	if !match(&e, l) {
-		if !e.fatal {
-			return
-		}
-		*l = evidence.Line{Kind: evidence.Panicked, Text: &evidence.Text{Reason: string(e.text)}}
-		if reason := e.field(errorKey); reason != nil {
-			l.Text.Reason += ": " + string(plain(reason))
-		}
+	if !r.understand(&e, l) {
+		return
 	}
 	if l.Kind == evidence.Panicked || l.Kind == evidence.CommitLost {
 		// After the logger has written the text of a panic, Go prints it again.
@@ -244,8 +241,8 @@ var (
 // add appends the current line to the log, or merges it into an earlier line.
 func (r *reader) add(source int32) {
 	l, log := r.current, r.log
-	if l.Kind.Merged() {
-		key := repeat{l.Kind, l.Peer, source}
+	if l.What().Merged() {
+		key := repeat{l.What(), l.Peer, source, l.Index}
 		if i, ok := r.repeats[key]; ok {
 			first := &log.Lines[i]
 			if d := l.Time - first.Time; 0 <= d && d < mergeWithin && l.Term == first.Term {

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -18,7 +19,7 @@ const maxStepTime = 10 * time.Millisecond
 // for the same reason. first is the first line of the step.
 func (p *player) inSameStep(first, i int) bool {
 	l, f := &p.evidence.Lines[i], &p.evidence.Lines[first]
-	if l.Member != f.Member || l.Time-f.Time > int64(maxStepTime) || p.messages.received[i] != nil {
+	if l.Member != f.Member || l.Time-f.Time > int64(maxStepTime) || p.facts.Messages.Received[i] != nil {
 		return false
 	}
 	switch l.Kind {
@@ -36,9 +37,9 @@ func (p *player) inSameStep(first, i int) bool {
 func (p *player) addLines(first, end int) {
 	lines := p.evidence.Lines[first:end]
 	m, l := p.member(lines[0].Member), &lines[0]
-	p.setUp(m, l)
+	p.setUp(m, first)
 	s := view.Step{View: view.View{Origin: &view.Origin{Time: l.Time, Source: p.source(l)}}, Kind: view.KindNote, Node: l.Member}
-	if received := p.messages.received[first]; received != nil {
+	if received := p.facts.Messages.Received[first]; received != nil {
 		s.Kind, s.Message = view.KindDeliver, received
 		p.emit(view.Event{Kind: view.Delivered, Node: l.Member, Subject: received})
 	}
@@ -51,12 +52,11 @@ func (p *player) addLines(first, end int) {
 			s.Kind = view.KindStart
 		}
 		p.applyLine(m, &lines[i])
-		sent = append(sent, p.messages.sent[first+i]...)
+		sent = append(sent, p.facts.Messages.Sent[first+i]...)
 	}
 	p.step(s)
 	p.records.addVote(m, l.Time)
 	p.send(m, sent, s)
-	m.logEnd = p.ends[end-1]
 }
 
 // send adds a step in which a member sends messages. A message that was not received is lost in the same step.
@@ -67,7 +67,7 @@ func (p *player) send(m *member, messages []*view.Message, s view.Step) {
 	s.Kind, s.Stage, s.Message = view.KindStage, view.Send, nil
 	p.emit(view.Event{Kind: view.Sent, Node: m.now.ID, Count: int32(len(messages)), Subject: &view.Ready{Messages: messages}})
 	for _, message := range messages {
-		if p.messages.delivered[message] {
+		if p.facts.Messages.Delivered[message] {
 			continue
 		}
 		e := view.Event{Kind: view.Lost, Node: message.From, Subject: message, Reason: say.New("%v did not log that it arrived", message.To)}
@@ -101,7 +101,7 @@ func (p *player) applyLine(m *member, l *evidence.Line) {
 			p.stopProcess(m, say.New("its process ended: %s", l.Text.Reason))
 		}
 	case evidence.Panicked:
-		n.Failure = say.New("%s", l.Text.Reason)
+		n.Failure = say.New("%s", facts.Mask(l.Text.Reason))
 		p.stopProcess(m, n.Failure)
 	case evidence.CommitLost:
 		n.Failure = say.New("panic: tocommit(%d) is out of range [lastIndex(%d)]", l.Index, l.Count)
@@ -163,7 +163,9 @@ func (p *player) applyLine(m *member, l *evidence.Line) {
 	case evidence.SwitchedConfig:
 		p.switchConfig(m, l.Text.Config)
 	case evidence.AddedMember, evidence.RemovedMember:
-		p.changeMembers(m, l)
+		if c := facts.Changed(n.Config, l); c != n.Config {
+			p.switchConfig(m, c)
+		}
 
 	case evidence.SelfRemoved:
 		n.Removed = true
@@ -268,31 +270,4 @@ func (p *player) setConfig(m *member, c *view.Config) {
 			}
 		}
 	}
-}
-
-// changeMembers handles a line about an added or removed member. Old versions of etcd do not log the new
-// configuration, so it is computed here.
-func (p *player) changeMembers(m *member, l *evidence.Line) {
-	c := *m.now.Config
-	has := c.Has(l.Peer)
-	switch {
-	case l.Kind == evidence.AddedMember && !has && l.Count == 0:
-		c.Voters = sorted(append(c.Voters[:len(c.Voters):len(c.Voters)], l.Peer))
-	case l.Kind == evidence.AddedMember && !has:
-		c.Learners = sorted(append(c.Learners[:len(c.Learners):len(c.Learners)], l.Peer))
-	case l.Kind == evidence.RemovedMember && has && !c.Joint():
-		c.Voters, c.Learners = without(c.Voters, l.Peer), without(c.Learners, l.Peer)
-	default:
-		return
-	}
-	p.switchConfig(m, &c)
-}
-
-func sorted(ids []view.NodeID) []view.NodeID {
-	slices.Sort(ids)
-	return ids
-}
-
-func without(ids []view.NodeID, id view.NodeID) []view.NodeID {
-	return slices.DeleteFunc(slices.Clone(ids), func(other view.NodeID) bool { return other == id })
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -53,7 +54,7 @@ func (p *player) connectionLine(m *member, l *evidence.Line) bool {
 	if lost {
 		e.Kind = view.ConnectionLost
 		if l.Text != nil && l.Text.Reason != "" {
-			e.Reason = say.New("%s", l.Text.Reason)
+			e.Reason = say.New("%s", facts.Mask(l.Text.Reason))
 		}
 	}
 	p.emit(e)
@@ -87,9 +88,11 @@ func (p *player) setSilent(id view.NodeID) {
 func describe(l *evidence.Line) (view.EventKind, *say.Text) {
 	reason := ""
 	if l.Text != nil {
-		reason = l.Text.Reason
+		reason = facts.Mask(l.Text.Reason)
 	}
-	switch l.Kind {
+	switch l.What() {
+	case evidence.UnknownError, evidence.Blocked:
+		return view.Warned, say.New("%s", reason)
 	case evidence.DroppedProposal:
 		return view.Warned, say.New("dropped a proposal, because there is no leader")
 	case evidence.ReplacedEntries:
@@ -112,7 +115,7 @@ func describe(l *evidence.Line) (view.EventKind, *say.Text) {
 		return view.Warned, say.New("could not announce itself to the cluster: %s", reason)
 	case evidence.NoSpace:
 		return view.Warned, say.New("the database is full")
-	case evidence.AlarmRaised:
+	case evidence.AlarmRaised, evidence.AlarmActive:
 		return view.Warned, say.New("alarm %s", reason)
 	case evidence.SelfRemoved:
 		return view.Warned, say.New("found that it was removed from the cluster")

@@ -1,47 +1,16 @@
 package replay
 
 import (
-	"slices"
-
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// unloggedEnds has the last line of each process that did not log its end. The key is the index of the line, and
-// the value is the time of the last line of any kind that the process wrote.
-type unloggedEnds map[int]int64
-
-func findUnloggedEnds(e *evidence.Evidence) unloggedEnds {
-	ended := unloggedEnds{}
-	last := map[view.NodeID]int{} // the index of the last line of each running process
-	for i := range e.Lines {
-		l := &e.Lines[i]
-		before, ok := last[l.Member]
-		switch l.Kind {
-		case evidence.Stopped, evidence.Panicked, evidence.CommitLost, evidence.Exited:
-			delete(last, l.Member)
-			continue
-		case evidence.Starting:
-			if ok {
-				ended[before] = e.Lines[before].Time
-			}
-		}
-		last[l.Member] = i
-	}
-	for _, i := range last {
-		ended[i] = max(e.Lines[i].Time, e.Files[e.Lines[i].File].Last)
-	}
-	return ended
-}
-
-// setUp marks the member that wrote a line as up, unless the line is about the end of its process.
-func (p *player) setUp(m *member, l *evidence.Line) {
-	switch l.Kind {
-	case evidence.Stopped, evidence.Panicked, evidence.CommitLost, evidence.Exited:
-		return
-	}
-	if !m.now.Up {
+// setUp marks the member that wrote a line as up, unless its process has ended.
+func (p *player) setUp(m *member, line int) {
+	m.life = p.facts.LifeOf(line)
+	if !m.now.Up && (m.life.End == facts.None || line < m.life.End) {
 		m.now.Up, m.now.Silent = true, false
 		m.setKnown(view.FactUp)
 		p.setChanged(m)
@@ -110,12 +79,10 @@ func (p *player) stopProcess(m *member, why *say.Text) {
 // from now on.
 func (p *player) checkEnd(m *member, l *evidence.Line) {
 	other := p.members[l.Peer]
-	if other == nil || other.logEnd == 0 || other.logEnd > l.Time {
+	if other == nil || other.life == nil || other.life.End != facts.None || other.life.Witness == nil || l != &p.evidence.Lines[other.life.Witness.Line] {
 		return
 	}
-	other.logEnd = 0
-	startsAgain := slices.ContainsFunc(p.evidence.Lines, func(later evidence.Line) bool { return later.Member == l.Peer && later.Time > l.Time })
-	if !startsAgain {
+	if other.life.Next == nil {
 		p.records.addAllOf(l.Peer)
 	}
 	p.reset(other)

@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -20,7 +21,7 @@ import (
 func Of(e *evidence.Evidence) *cluster.Recording {
 	p := &player{
 		evidence: e, recording: cluster.NewRecording(e.Names()), members: map[view.NodeID]*member{},
-		messages: findMessages(e.Lines, e.Members), ends: findUnloggedEnds(e), empty: kv.NewState(nil),
+		facts: facts.Of(e), empty: kv.NewState(nil),
 	}
 	p.begin()
 	for i := 0; i < len(e.Lines); {
@@ -42,8 +43,7 @@ func Of(e *evidence.Evidence) *cluster.Recording {
 type player struct {
 	evidence  *evidence.Evidence
 	recording *cluster.Recording
-	messages  *messageLog
-	ends      unloggedEnds
+	facts     *facts.Facts
 	records   recordMerger
 	members   map[view.NodeID]*member
 	empty     *kv.State
@@ -60,9 +60,8 @@ type member struct {
 	lost map[view.NodeID]bool
 	// starts is set between the first line of a process and the start of its raft node.
 	starts *view.Start
-	// logEnd is set after the last line of a process that did not log its end. It is the time of the last line of
-	// any kind that the process wrote.
-	logEnd int64
+	// life is the process that wrote the last line, nil before the first one.
+	life *facts.Life
 }
 
 // allFacts are unknown before the first line or record of a member.

@@ -1,4 +1,4 @@
-package replay
+package facts
 
 import (
 	"slices"
@@ -9,18 +9,31 @@ import (
 	"raftviz/cluster/view"
 )
 
-// messageLog has the messages that the logs of the members mention.
+// Messages has the messages that the logs of the members mention.
 //
 // raft logs each request for a vote when it is sent and when it is received. It logs other messages only if they
-// change the state of the receiver. So sent has all requests for votes, but other messages only if they were
+// change the state of the receiver. So Sent has all requests for votes, but other messages only if they were
 // received.
-type messageLog struct {
-	// sent and received have the messages by the index of the line that mentions them.
-	sent     map[int][]*view.Message
-	received map[int]*view.Message
-	// delivered has the messages in sent that were received.
-	delivered map[*view.Message]bool
+type Messages struct {
+	// Sent and Received have the messages by the index of the line that mentions them.
+	Sent     map[int][]*view.Message
+	Received map[int]*view.Message
+	// Delivered has the messages in Sent that were received.
+	Delivered map[*view.Message]bool
+	// Requests has all requests for votes, in the order in which they were sent.
+	Requests []Request
 }
+
+// Request is a request for a vote: the line of the candidate, and the line of the voter or None. raft logs no other
+// message on both sides, so only these show how long a message took.
+type Request struct{ Sent, Read int }
+
+// OnTime reports whether a request was read without a delay that matters.
+func (f *Facts) OnTime(r Request) bool {
+	return r.Read != None && f.Time(r.Read)-f.Latest(r.Sent) < max(f.Timeout, Second)/2
+}
+
+func (f *Facts) isVote(line int) bool { return f.Lines[line].Message == raftpb.MsgVote }
 
 // messageKey identifies the messages of one type from one member to another.
 type messageKey struct {
@@ -37,62 +50,70 @@ type receiver struct {
 // findMessages finds the messages between the members. It goes through the lines backwards, so that it matches
 // each received message with the newest line that can have sent it. Messages with the same key arrive in the
 // order in which they were sent.
-func findMessages(lines []evidence.Line, members []*evidence.Member) *messageLog {
-	p := &messageLog{map[int][]*view.Message{}, map[int]*view.Message{}, map[*view.Message]bool{}}
+func (f *Facts) findMessages() {
+	lines := f.Lines
+	p := &Messages{map[int][]*view.Message{}, map[int]*view.Message{}, map[*view.Message]bool{}, nil}
 	followUps := followUps(lines)
 	waiting := map[messageKey][]receiver{}
 	for i := len(lines) - 1; i >= 0; i-- {
 		l := &lines[i]
-		for _, m := range sentMessages(l, members) {
+		for _, m := range sentMessages(l, f.Members) {
 			key := messageKey{m.From, m.To, m.Type}
-			found := findReceiver(waiting[key], m)
+			found, read := f.findReceiver(waiting[key], m, i), None
 			if found >= 0 {
 				r := waiting[key][found]
-				m.Term = max(m.Term, r.term)
-				p.received[r.line], p.delivered[m] = m, true
+				m.Term, read = max(m.Term, r.term), r.line
+				p.Received[r.line], p.Delivered[m] = m, true
 				waiting[key] = slices.Delete(waiting[key], found, found+1)
 			}
+			if l.Kind == evidence.SentVoteRequest {
+				p.Requests = append(p.Requests, Request{i, read})
+			}
 			if found >= 0 || l.Kind == evidence.SentVoteRequest {
-				p.sent[i] = append(p.sent[i], m)
+				p.Sent[i] = append(p.Sent[i], m)
 			}
 		}
-		if m := receivedMessage(l); m != nil && !followUps[i] {
+		if m, ok := Received(l); ok && !followUps[i] {
 			key := messageKey{m.From, m.To, m.Type}
 			waiting[key] = append(waiting[key], receiver{i, m.Term})
 		}
 	}
 	for _, receivers := range waiting { // no line says that these messages were sent
 		for _, r := range receivers {
-			p.received[r.line] = receivedMessage(&lines[r.line])
+			m, _ := Received(&lines[r.line])
+			p.Received[r.line] = &m
 		}
 	}
 	id := 0
 	for i := range lines {
-		for _, m := range p.sent[i] {
+		for _, m := range p.Sent[i] {
 			id++
 			m.ID = id
 		}
-		if m := p.received[i]; m != nil && m.ID == 0 {
+		if m := p.Received[i]; m != nil && m.ID == 0 {
 			id++
 			m.ID = id
 		}
 	}
-	return p
+	slices.Reverse(p.Requests)
+	f.Messages = p
 }
 
 // findReceiver returns the index of the receiver of a message, -1 if there is none. The receivers are in reverse
 // order: the last one received its message first.
-func findReceiver(receivers []receiver, m *view.Message) int {
-	if m.Type != raftpb.MsgApp {
-		return slices.IndexFunc(receivers, func(r receiver) bool { return r.term == 0 || m.Term == 0 || r.term == m.Term })
-	}
-	// A leader sends many MsgApp. The logs mention only the first one, with which a member learns the leader.
-	for i, r := range slices.Backward(receivers) {
-		if r.term == m.Term {
+func (f *Facts) findReceiver(receivers []receiver, m *view.Message, sent int) int {
+	const maxWaiting = 64 // receivers without a sender stay in the list for ever
+	found := -1
+	for i := len(receivers) - 1; i >= max(len(receivers)-maxWaiting, 0); i-- {
+		switch r := receivers[i]; {
+		case r.term != 0 && m.Term != 0 && r.term != m.Term, f.LifeOf(r.line).History != f.LifeOf(sent).History:
+		case m.Type == raftpb.MsgApp: // the logs mention only the first one, with which a member learns the leader
 			return i
+		case found < 0 || f.Time(r.line)-f.Time(receivers[found].line) < catchUp: // messages that have waited arrive together
+			found = i
 		}
 	}
-	return -1
+	return found
 }
 
 // followUps returns the lines about a message that an earlier line has mentioned already. If a message has a
@@ -117,8 +138,22 @@ func followUps(lines []evidence.Line) map[int]bool {
 }
 
 // sentMessages returns the messages that a member sent when it wrote a line.
-func sentMessages(l *evidence.Line, members []*evidence.Member) []*view.Message {
-	m := &view.Message{From: l.Member, To: l.Peer, Type: l.Message, Term: l.Term, Partial: true}
+func sentMessages(l *evidence.Line, members []*evidence.Member) (all []*view.Message) {
+	m, ok := Sent(l)
+	for i := 0; ok && i < len(members); i++ {
+		if to := members[i].ID; to == m.To || m.To == 0 && to != m.From {
+			one := m
+			one.To = to
+			all = append(all, &one)
+		}
+	}
+	return all
+}
+
+// Sent returns the message that a member sent when it wrote a line, if there is one. To is 0 for the first message of
+// a leader, which goes to all members.
+func Sent(l *evidence.Line) (view.Message, bool) {
+	m := view.Message{From: l.Member, To: l.Peer, Type: l.Message, Term: l.Term, Partial: true}
 	switch l.Kind {
 	case evidence.SentVoteRequest:
 		m.LogTerm, m.Index, m.Partial = l.LogTerm, l.Index, false
@@ -133,23 +168,17 @@ func sentMessages(l *evidence.Line, members []*evidence.Member) []*view.Message 
 	case evidence.TransferBegan:
 		m.Type = raftpb.MsgTimeoutNow
 	case evidence.BecameLeader:
-		var all []*view.Message
-		for _, to := range members {
-			if to.ID != l.Member {
-				all = append(all, &view.Message{From: l.Member, To: to.ID, Type: raftpb.MsgApp, Term: l.Term, Partial: true})
-			}
-		}
-		return all
+		m.Type = raftpb.MsgApp
 	default:
-		return nil
+		return m, false
 	}
-	return []*view.Message{m}
+	return m, true
 }
 
-// receivedMessage returns the message that a member received before it wrote a line, nil for none. Its Term is 0
+// Received returns the message that a member received before it wrote a line, if there is one. Its Term is 0
 // if the line does not have it.
-func receivedMessage(l *evidence.Line) *view.Message {
-	m := &view.Message{From: l.Peer, To: l.Member, Type: l.Message, Term: l.Term, Partial: true}
+func Received(l *evidence.Line) (view.Message, bool) {
+	m := view.Message{From: l.Peer, To: l.Member, Type: l.Message, Term: l.Term, Partial: true}
 	switch l.Kind {
 	case evidence.GrantedVote, evidence.RejectedVote:
 		if m.Type == raftpb.MsgPreVote {
@@ -176,12 +205,9 @@ func receivedMessage(l *evidence.Line) *view.Message {
 	case evidence.TransferAsked:
 		m.Type = raftpb.MsgTimeoutNow
 	default:
-		return nil
+		return m, false
 	}
-	if l.Peer == 0 || l.Peer == l.Member {
-		return nil
-	}
-	return m
+	return m, l.Peer != 0 && l.Peer != l.Member
 }
 
 func responseTo(t raftpb.MessageType) raftpb.MessageType {

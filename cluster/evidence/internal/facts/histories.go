@@ -1,0 +1,191 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"go.etcd.io/etcd/raft/v3/quorum"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/view"
+)
+
+// History is one raft log with its terms and configurations. Another cluster ID, a restore from a snapshot and
+// --force-new-cluster each begin a new one, in which the same member IDs and terms mean something else.
+type History struct {
+	// Cluster is the ID of the cluster, 0 if it is unknown.
+	Cluster uint64
+	// Forced is the line of kind ForcedNew that began the history, or None. Parent is the history that it left.
+	Forced int
+	Parent *History
+	// Restored has the processes that started from a restored snapshot.
+	Restored []*Life
+	// Added and Removed have the first line about the addition and the removal of each member.
+	Added, Removed map[view.NodeID]int
+
+	configs []configFrom
+}
+
+type configFrom struct {
+	from   int64
+	config *view.Config
+}
+
+// Config returns the configuration at a time, nil if it is unknown.
+func (h *History) Config(t int64) *view.Config {
+	if n := sort.Search(len(h.configs), func(i int) bool { return h.configs[i].from > t }); n > 0 {
+		return h.configs[n-1].config
+	}
+	return nil
+}
+
+// Quorum reports whether the voters for which `counts` is true are a quorum.
+func Quorum(c *view.Config, counts func(view.NodeID) bool) bool {
+	joint, votes := quorum.JointConfig{{}, {}}, map[uint64]bool{}
+	for half, voters := range [][]view.NodeID{c.Voters, c.Outgoing} {
+		for _, id := range voters {
+			joint[half][uint64(id)], votes[uint64(id)] = struct{}{}, counts(id)
+		}
+	}
+	return joint.VoteResult(votes) == quorum.VoteWon
+}
+
+func (f *Facts) newHistory() *History {
+	h := &History{Forced: None, Added: map[view.NodeID]int{}, Removed: map[view.NodeID]int{}}
+	f.Histories = append(f.Histories, h)
+	return h
+}
+
+func (f *Facts) findHistories() {
+	newest := map[uint64]*History{0: f.newHistory()} // by cluster
+	for _, p := range f.Lives {
+		start, cluster := f.First(p.Lines, evidence.StartedMember, evidence.Restarted, evidence.ForcedNew), uint64(0)
+		if start != None {
+			cluster = f.Text(start).Cluster
+		}
+		h := cmp.Or(newest[cluster], newest[0])
+		if before := p.Previous; before != nil && (cluster == 0 || cmp.Or(before.History.Cluster, cluster) == cluster) {
+			h = before.History
+		}
+		switch {
+		case f.Is(start, evidence.ForcedNew):
+			parent := h
+			h = f.newHistory()
+			h.Forced, h.Parent, newest[cluster] = start, parent, h
+			h.configs = []configFrom{{0, &view.Config{Voters: []view.NodeID{p.Member}}}}
+		case f.isRestored(p):
+			if h = newest[cluster]; h == nil || h.Restored == nil || p.Previous != nil && p.Previous.History == h {
+				h = f.newHistory()
+			}
+			h.Restored, newest[cluster] = append(h.Restored, p), h
+		case cluster != 0 && h.Cluster != 0 && h.Cluster != cluster:
+			h = f.newHistory()
+		}
+		p.History, h.Cluster, newest[cluster] = h, cmp.Or(h.Cluster, cluster), cmp.Or(newest[cluster], h)
+	}
+}
+
+// isRestored reports whether a process is the first one after `etcdutl snapshot restore`. That command writes a log of
+// term 1 with one entry for each member, and a snapshot of it.
+func (f *Facts) isRestored(p *Life) bool {
+	i := f.First(p.Lines, evidence.Created)
+	if i == None || f.Lines[i].Term != 1 || f.Text(i).Config == nil || f.Lines[i].Index != uint64(len(f.Text(i).Config.Voters)) {
+		return false
+	}
+	if before := p.Previous; before != nil && f.First(before.Lines, evidence.Created) != None { // it may never have left term 1
+		return slices.ContainsFunc(before.Lines, func(i int) bool { return f.Lines[i].Term > 1 })
+	}
+	return true
+}
+
+// replays reports whether a line can be about an old entry that a starting process applies again.
+func (f *Facts) replays(line int) bool {
+	p := f.LifeOf(line)
+	if p.Published != None {
+		return line < p.Published
+	}
+	return p.Begun && f.Time(line)-p.From < 10*Second
+}
+
+func (f *Facts) findConfigs() {
+	own := map[*Life]*view.Config{}
+	for _, i := range f.All(evidence.Created, evidence.SwitchedConfig, evidence.AddedMember, evidence.RemovedMember, evidence.Named, evidence.StartedElection) {
+		l, p := &f.Lines[i], f.LifeOf(i)
+		h, c := p.History, own[p]
+		switch {
+		case l.Kind == evidence.SwitchedConfig:
+			c = f.Text(i).Config
+		case l.Kind == evidence.Created:
+			c = cmp.Or(c, f.Text(i).Config, &view.Config{})
+		case l.Kind == evidence.StartedElection && c == nil && h.configs == nil:
+			c = f.asked(i)
+		case c != nil:
+			c = Changed(c, l)
+		}
+		changed := c != own[p] && !f.replays(i)
+		switch own[p] = c; {
+		case c == nil || len(c.Voters) == 0:
+		case h.configs == nil && (l.Kind == evidence.StartedElection || i == p.Published):
+			h.configs = []configFrom{{0, c}}
+		case changed || i == p.Published:
+			h.configs = append(h.configs, configFrom{f.Time(i), c})
+		}
+	}
+	promoted := map[view.NodeID]int{}
+	for _, i := range f.All(evidence.AddedMember, evidence.RemovedMember, evidence.Promoted) {
+		l, seen := &f.Lines[i], promoted
+		switch l.Kind {
+		case evidence.AddedMember:
+			seen = f.LifeOf(i).History.Added
+		case evidence.RemovedMember:
+			seen = f.LifeOf(i).History.Removed
+		}
+		if _, again := seen[l.Peer]; !again && l.Peer != 0 {
+			if seen[l.Peer] = i; !f.replays(i) {
+				f.Changes = append(f.Changes, i)
+			}
+		}
+	}
+}
+
+// asked returns the voters of an election, because a candidate asks all of them. It is nil if the log may lack some.
+func (f *Facts) asked(election int) *view.Config {
+	p := f.LifeOf(election)
+	at, _ := slices.BinarySearch(p.Lines, election)
+	c := &view.Config{Voters: []view.NodeID{p.Member}}
+	for _, i := range p.Lines[at+1:] {
+		switch {
+		case f.Is(i, evidence.SentVoteRequest) && !c.Has(f.Lines[i].Peer):
+			c.Voters = append(c.Voters, f.Lines[i].Peer)
+		case len(c.Voters) > 1 && f.Lines[i].Kind <= evidence.SteppedDown && f.Lines[i].Kind != evidence.NoKind:
+			return c
+		case f.Is(i, evidence.StartedElection):
+			return nil
+		}
+	}
+	return nil
+}
+
+// Changed returns the configuration after a line about an added or removed member, which old versions of etcd do not
+// log. It returns c if the line changes nothing.
+func Changed(c *view.Config, l *evidence.Line) *view.Config {
+	with := func(ids []view.NodeID) []view.NodeID {
+		return slices.Sorted(slices.Values(append(slices.Clip(ids), l.Peer)))
+	}
+	without := func(ids []view.NodeID) []view.NodeID {
+		return slices.DeleteFunc(slices.Clone(ids), func(id view.NodeID) bool { return id == l.Peer })
+	}
+	next, has := *c, c.Has(l.Peer)
+	switch {
+	case l.Kind == evidence.AddedMember && !has && l.Count == 0:
+		next.Voters = with(c.Voters)
+	case l.Kind == evidence.AddedMember && !has:
+		next.Learners = with(c.Learners)
+	case l.Kind == evidence.RemovedMember && has && !c.Joint():
+		next.Voters, next.Learners = without(c.Voters), without(c.Learners)
+	default:
+		return c
+	}
+	return &next
+}

@@ -1,0 +1,266 @@
+package facts
+
+import (
+	"slices"
+	"sort"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/view"
+)
+
+// Life is one process of a member. Its Span is the time that its log covers.
+type Life struct {
+	Span
+	Member  view.NodeID
+	History *History
+	Lines   []int
+	// Previous and Next are the processes of the member before and after this one, nil for none.
+	Previous, Next *Life
+	// Successor is a process with another ID that took the place of this one, nil for none.
+	Successor *Life
+	// Begun is set if the log has the start of the process, and Ran if its raft node did something.
+	Begun, Ran bool
+	// Verbose is set if the log has lines of the level info. Without them, it lacks elections and signals.
+	Verbose bool
+	// Published is the line that ends the start. Before it, the process applies old entries again.
+	Published int
+	// Stop is the line with which the process began to stop in order, Removed the one with which it learned of its
+	// removal, Fatal its fatal error, and End the first line that says that it has ended.
+	Stop, Removed, Fatal, End int
+	// Witness is the first connection of another member that was closed at the end of the process, nil for none.
+	Witness *Break
+
+	stage int   // the number of startStages that the process has passed
+	views []int // the lines with which it learned or lost a leader
+}
+
+// startStages are the lines that a process writes once while it starts, in their order. No version writes all of them.
+var startStages = [][]evidence.Kind{
+	{evidence.Launched}, {evidence.Starting}, {evidence.StartedMember, evidence.Restarted, evidence.ForcedNew},
+	{evidence.Created}, {evidence.SimpleTokens},
+}
+
+// StartStage returns the place of a line in the start of a process, from 1. It is 0 for other lines.
+func StartStage(l *evidence.Line) int {
+	return 1 + slices.IndexFunc(startStages, func(kinds []evidence.Kind) bool { return slices.Contains(kinds, l.What()) })
+}
+
+// Last returns the last line.
+func (p *Life) Last() int { return p.Lines[len(p.Lines)-1] }
+
+// Ending returns the first line that shows that the process ends, or None.
+func (p *Life) Ending() int {
+	first := None
+	for _, i := range [...]int{p.Stop, p.Removed, p.Fatal, p.End} {
+		if i != None && (first == None || i < first) {
+			first = i
+		}
+	}
+	return first
+}
+
+// EndsAt reports whether the process had begun to end at a line.
+func (p *Life) EndsAt(line int) bool { return p.Ending() != None && p.Ending() <= line }
+
+// LifeOf returns the process that wrote a line.
+func (f *Facts) LifeOf(line int) *Life { return f.lifeOf[line] }
+
+// LifeAt returns the last process of a member whose log had begun at a time, nil for none.
+func (f *Facts) LifeAt(id view.NodeID, t int64) *Life {
+	lives := f.lives[id]
+	if n := sort.Search(len(lives), func(i int) bool { return lives[i].From > t }); n > 0 {
+		return lives[n-1]
+	}
+	return nil
+}
+
+// During returns the lines that a process wrote between two times. p can be nil.
+func (f *Facts) During(p *Life, from, to int64) []int {
+	if p == nil {
+		return nil
+	}
+	lines := p.Lines[sort.Search(len(p.Lines), func(i int) bool { return f.Time(p.Lines[i]) >= from }):]
+	return lines[:sort.Search(len(lines), func(i int) bool { return f.Time(lines[i]) > to })]
+}
+
+// First returns the first of the lines that has one of the kinds, or None.
+func (f *Facts) First(lines []int, kinds ...evidence.Kind) int {
+	for _, i := range lines {
+		if f.Is(i, kinds...) {
+			return i
+		}
+	}
+	return None
+}
+
+func (f *Facts) findLives() {
+	f.lives, f.lifeOf = map[view.NodeID][]*Life{}, make([]*Life, len(f.Lines))
+	current := map[view.NodeID]*Life{}
+	for i := range f.Lines {
+		l := &f.Lines[i]
+		p, stage := current[l.Member], StartStage(l)
+		if p == nil || f.isAfter(p, i, stage) {
+			p = &Life{Member: l.Member, Previous: p, Published: None, Stop: None, Removed: None, Fatal: None, End: None}
+			if p.Previous != nil {
+				p.Previous.Next = p
+			}
+			p.From, current[l.Member] = f.Time(i), p
+			f.Lives, f.lives[l.Member] = append(f.Lives, p), append(f.lives[l.Member], p)
+		}
+		p.Lines, p.To, f.lifeOf[i] = append(p.Lines, i), f.Time(i), p
+		p.stage, p.Begun = max(p.stage, stage), p.Begun || stage > 0
+		f.addToLife(p, i)
+	}
+	names, named := f.Names(), map[string]*Life{}
+	for _, p := range f.Lives {
+		first, last := &f.Lines[p.Lines[0]], &f.Lines[p.Last()]
+		if file := f.Files[first.File]; p.Previous == nil && !p.Begun && file.Member == p.Member && file.First != 0 {
+			p.From -= max(first.Time-file.First, 0)
+		}
+		if file := f.Files[last.File]; p.Next == nil && p.End == None && file.Member == p.Member {
+			p.To += max(file.Last-last.Time, 0)
+		}
+		name := names[p.Member]
+		if old := named[name]; name != "" && old != nil && old.Next == nil && p.Begun && old.Last() < p.Lines[0] {
+			old.Successor = p
+		}
+		named[name] = p
+	}
+}
+
+// isAfter reports whether a line comes from a later process than p.
+func (f *Facts) isAfter(p *Life, line, stage int) bool {
+	switch {
+	case stage > 0:
+		return stage <= p.stage || p.Ran || p.Ending() != None
+	case f.Is(line, evidence.Panicked, evidence.CommitLost):
+		// A start that fails closes the server first. A start with a wrong flag writes only its error.
+		return p.Fatal != None || f.Is(p.End, evidence.Exited) || f.Lines[line].Detail == evidence.BadFlags && (p.Ran || p.Ending() != None) ||
+			f.Is(p.Stop, evidence.Signal) && p.End != None
+	}
+	return p.End != None && (f.Is(p.Last(), evidence.Exited) || f.Time(line)-f.Time(p.End) > 2*Second) && f.showsRunning(line)
+}
+
+// showsRunning reports whether only a running raft node writes a line.
+func (f *Facts) showsRunning(line int) bool {
+	k := f.Lines[line].Kind
+	return evidence.BecamePreCandidate <= k && k <= evidence.TransferAsked || f.Is(line, evidence.StreamLost, evidence.StreamEstablished,
+		evidence.SlowApply, evidence.SlowHeartbeat, evidence.SavedSnapshot, evidence.AlarmActive, evidence.NotPublished, evidence.Compacted, evidence.DroppedMessage)
+}
+
+func (f *Facts) addToLife(p *Life, i int) {
+	once := func(line *int) {
+		if *line == None {
+			*line = i
+		}
+	}
+	p.Ran = p.Ran || f.showsRunning(i)
+	p.Verbose = p.Verbose || f.Is(i, evidence.Starting, evidence.BecameFollower, evidence.StartedElection, evidence.ElectedLeader,
+		evidence.IgnoredVote, evidence.RejectedVote, evidence.PeerActive, evidence.SavedSnapshot, evidence.Compacted)
+	switch f.Lines[i].What() {
+	case evidence.Named:
+		if f.Text(i).Cluster != 0 {
+			once(&p.Published)
+		}
+	case evidence.Signal, evidence.Stopping:
+		once(&p.Stop)
+	case evidence.SelfRemoved:
+		once(&p.Removed)
+	case evidence.Panicked, evidence.CommitLost:
+		once(&p.Fatal)
+		once(&p.End)
+	case evidence.Stopped:
+		once(&p.Stop)
+		once(&p.End)
+	case evidence.Exited:
+		once(&p.End)
+	}
+}
+
+// Down is a time in which a member had no process that took part in the cluster.
+type Down struct {
+	Span
+	Member view.NodeID
+	// Line shows the beginning.
+	Line int
+	// Life is the process that ended. If no log has it, Outage is what the other members saw. If both are nil, the
+	// member was added, and nobody ever had a connection to it.
+	Life   *Life
+	Outage *Outage
+	// Certain is set if the member's own log, or its log and another one, prove the end of the process.
+	Certain bool
+}
+
+func (f *Facts) findDowns() {
+	for _, p := range f.Lives {
+		if d := f.downAfter(p); d != nil {
+			f.Downs = append(f.Downs, d)
+		}
+	}
+	for _, o := range f.Outages {
+		p := f.LifeAt(o.Peer, o.From)
+		if o.How >= Refused && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
+			d := &Down{Span: o.Span, Member: o.Peer, Line: o.Line, Outage: o}
+			if o.Back == None {
+				d.To = Forever
+			}
+			if lives := f.lives[o.Peer]; p == nil && lives != nil {
+				d.To = min(d.To, lives[0].From)
+			}
+			f.Downs = append(f.Downs, d)
+		}
+	}
+	for _, i := range f.Changes {
+		if id := f.Lines[i].Peer; f.Is(i, evidence.AddedMember) && f.Contact(id) == None && f.lives[id] == nil {
+			f.Downs = append(f.Downs, &Down{Span: Span{f.Time(i), Forever}, Member: id, Line: i})
+		}
+	}
+	for _, d := range f.Downs {
+		f.absent.Add(d.Member, d.Span, true)
+	}
+}
+
+// downAfter returns the time from the end of a process to the next one. It is nil if nothing shows an end.
+func (f *Facts) downAfter(p *Life) *Down {
+	d := &Down{Span: Span{p.To, Forever}, Member: p.Member, Life: p, Line: p.Ending(), Certain: true}
+	if d.Line != None {
+		d.From = f.Time(d.Line)
+	}
+	next := p.Next
+	if next == nil {
+		next = p.Successor
+	}
+	if next != nil {
+		d.To = next.From
+	}
+	refused := false
+	for _, b := range f.breaks.During(p.Member, d.From-Second/2, d.To) {
+		// A connection that worked again before the next start does not show the end.
+		if b.How >= Refused && f.Latest(b.Line) >= d.From-Second/2 && f.Time(b.Line) <= d.To+Second/2 && (next != nil && (b.Back == None || b.To >= d.To-Second) || next == nil && b.Lasting()) {
+			if refused = refused || b.WasRefused; p.Witness == nil || b.How > p.Witness.How && b.From-p.Witness.From < Second {
+				p.Witness = b
+			}
+		}
+	}
+	switch w := p.Witness; {
+	case d.Line != None:
+	case w != nil:
+		d.Line, d.From = w.Line, min(f.Time(w.Line), d.To)
+		d.Certain = f.SameClock(w.Member, p.Member) && (next != nil || refused)
+	case next != nil:
+		d.Line, d.From = next.Lines[0], d.To // the time of the end is unknown
+	default:
+		return nil
+	}
+	if last := f.Contact(p.Member); next == nil && p.Witness != nil && p.Witness.Back != None {
+		d.To, d.Certain = p.Witness.To, p.Ending() != None // the log of the next process is missing
+	} else if next == nil && p.Witness == nil && last != None && f.Time(last) > p.To+2*Second && f.SameClock(f.Lines[last].Member, p.Member) {
+		d.To = f.Time(last)
+	}
+	return d
+}
+
+// Absent reports whether a member was down, stood still or waited for its disk at some time between two times.
+func (f *Facts) Absent(id view.NodeID, from, to int64) bool {
+	return f.absent.During(id, from, to) != nil
+}

@@ -1,0 +1,78 @@
+package logs
+
+import (
+	"bytes"
+
+	"raftviz/cluster/evidence"
+)
+
+// maxReasonBytes is the maximum length of a message or an error that is kept as text.
+const maxReasonBytes = 1000
+
+// understand sets l from the message of a line, and reports whether the line is kept. It keeps the messages of the
+// table, and all other errors.
+func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
+	known := match(e, l)
+	switch {
+	case e.fatal && l.Kind != evidence.CommitLost:
+		*l = evidence.Line{Kind: evidence.Panicked}
+	case known:
+	case isError(e):
+		*l = evidence.Line{Detail: evidence.UnknownError, Index: shape(e.text)}
+	default:
+		return false
+	}
+	if l.Detail != evidence.UnknownError {
+		r.log.File.Understood++
+	}
+	switch l.What() {
+	case evidence.BadFlags:
+		l.Kind = evidence.Panicked
+		fallthrough
+	case evidence.Panicked, evidence.UnknownError, evidence.Blocked:
+		text(l).Reason = shortened(e.text)
+		if reason := e.field(errorKey); reason != nil {
+			l.Text.Reason += ": " + shortened(reason)
+		}
+		return true
+	case evidence.Starting:
+		// At each start, k3s and RKE2 read a copy of the data with another etcd, which has --force-new-cluster.
+		r.temporary = bytes.HasSuffix(e.field([]byte(`"data-dir":`)), []byte("/etcd-tmp"))
+	case evidence.Launched:
+		r.temporary = false
+	}
+	return l.What() != evidence.NoKind && !r.temporary
+}
+
+// errorWords are parts of errors. In the journal, the lines of etcd 3.4 and older have no level.
+var errorWords = []string{"error", "failed", "cannot", "couldn't", "denied", "bind: ", "no space", "no such", "already been bootstrapped"}
+
+// isError reports whether a line with an unknown message is an error.
+func isError(e *parsedLine) bool {
+	if e.level != levelInfo || e.json != nil {
+		return e.level == levelError || e.level == levelWarn && e.field(errorKey) != nil
+	}
+	return (bytes.Contains(e.prefix, []byte("etcd[")) || bytes.HasSuffix(e.prefix, []byte("etcd: "))) && !bytes.Contains(e.prefix, []byte(" | ")) &&
+		containsAny(e.text, errorWords...)
+}
+
+// shape returns a hash of the beginning of a message without its numbers and IDs.
+func shape(message []byte) (hash uint64) {
+	for _, c := range message[:min(len(message), 60)] {
+		if 'g' <= c && c <= 'z' {
+			hash = hash*31 + uint64(c)
+		}
+	}
+	return hash
+}
+
+// shortened leaves out the middle of a long text, because Go's errors have their cause at the end. It cuts between
+// words, so that a URL with a password stays recognizable.
+func shortened(s []byte) string {
+	if s = plain(s); len(s) <= maxReasonBytes {
+		return string(s)
+	}
+	begin, end := s[:maxReasonBytes/2], s[len(s)-maxReasonBytes/2:]
+	_, end, _ = bytes.Cut(end, []byte(" "))
+	return string(begin[:bytes.LastIndexByte(begin, ' ')+1]) + "… " + string(end)
+}
