@@ -97,7 +97,9 @@ func (h *history) index() {
 		}
 		lines := &h.byKind[l.Member][l.Kind]
 		*lines = append(*lines, i)
-		h.linesOf[l.Member] = append(h.linesOf[l.Member], i)
+		if l.Kind != evidence.NoKind {
+			h.linesOf[l.Member] = append(h.linesOf[l.Member], i)
+		}
 		if l.Kind == evidence.BecameCandidate || l.Kind == evidence.RejectedVote {
 			h.elections = append(h.elections, i)
 		}

@@ -124,7 +124,7 @@ func TestTexts(t *testing.T) {
 		r := reader{log: &Log{File: &evidence.File{}}, maxLines: 10}
 		r.resetMerging()
 		got := evidence.Line{}
-		if match(&e, &r.current) {
+		if r.understand(&e, &r.current) {
 			r.add(0)
 			got = r.log.Lines[0]
 		}

@@ -59,7 +59,7 @@ func read(t testing.TB, content string) *Log {
 // ofRaft returns what a format without other fields than the text has of raft's lines.
 func ofRaft(lines []evidence.Line) (kept []evidence.Line) {
 	for _, l := range lines {
-		if l.Kind <= evidence.MissedTick {
+		if l.What() <= evidence.MissedTick {
 			l.Time, l.File, l.Number, l.Offset, l.Text = 0, 0, 0, 0, nil
 			kept = append(kept, l)
 		}

@@ -14,7 +14,7 @@ const maxReasonBytes = 1000
 func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 	known := match(e, l)
 	switch {
-	case e.fatal && l.Kind != evidence.CommitLost:
+	case e.fatal && (!known || l.Kind != evidence.CommitLost):
 		*l = evidence.Line{Kind: evidence.Panicked}
 	case known:
 	case isError(e):

@@ -19,11 +19,11 @@ const maxStepTime = 10 * time.Millisecond
 // for the same reason. first is the first line of the step.
 func (p *player) inSameStep(first, i int) bool {
 	l, f := &p.evidence.Lines[i], &p.evidence.Lines[first]
-	if l.Member != f.Member || l.Time-f.Time > int64(maxStepTime) || p.facts.Messages.Received[i] != nil {
+	if l.Member != f.Member || f.Kind == evidence.NoKind || l.Time-f.Time > int64(maxStepTime) || p.facts.Messages.Received[i] != nil {
 		return false
 	}
-	switch l.Kind {
-	case evidence.Created, evidence.BecameFollower, evidence.BecamePreCandidate, evidence.BecameCandidate, evidence.BecameLeader,
+	switch l.What() {
+	case evidence.SimpleTokens, evidence.Revision, evidence.Created, evidence.BecameFollower, evidence.BecamePreCandidate, evidence.BecameCandidate, evidence.BecameLeader,
 		evidence.SentVoteRequest, evidence.GrantedVote, evidence.RejectedVote, evidence.ReceivedVote, evidence.CountedVotes,
 		evidence.ElectedLeader, evidence.ChangedLeader, evidence.LostLeader,
 		evidence.SwitchedConfig, evidence.AddedMember, evidence.RemovedMember:
