@@ -1,6 +1,6 @@
 # CI runs `make ci` (see .ci/run). The other targets are for developers.
 
-.PHONY: ci fmt vet lint test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures evidence tidy release windows
+.PHONY: ci fmt vet lint test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy tidy release windows
 
 ci: fmt vet lint test-long race example compat interop recorder windows
 
@@ -136,9 +136,19 @@ update:
 pictures:
 	go test ./cmd/raftviz -run 'Picture.*Fresh' -update
 
-# Records the incidents of real etcd clusters that cluster/evidence/testdata/incidents does not have yet.
-evidence:
-	cd cluster/evidence/incidents && go run -trimpath .
+# Builds real etcd 3.4 to 3.7. CI does not need it.
+ETCD ?= .cache/etcd
+etcd:
+	bash cluster/evidence/incidents/build-etcd $(ETCD)
+
+# Records the seeds from the first to the last of SEEDS, unless they are in RECORDINGS, and scores `raftviz open` on
+# them. SCORE=-list lists the wrong statements. docs/open.md has the results.
+SEEDS ?= 2001 2120
+RECORDINGS ?= .cache/recordings
+accuracy: etcd
+	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
+	seq $(SEEDS) | xargs -n 1 -P 8 .cache/incidents record $(ETCD) $(RECORDINGS)
+	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/%.0f' $(SEEDS))
 
 # Builds the files of a release in dist/: a static program for each system, completions for shells, man
 # pages and checksums. The version comes from the git tag.

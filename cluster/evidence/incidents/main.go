@@ -1,78 +1,130 @@
-// Command incidents records incidents of real etcd clusters. The tests of raftviz read the recordings
-// in cluster/evidence/testdata/incidents. `make evidence` records those that are missing there.
+//go:build linux
+
+// Command incidents records real etcd clusters with faults, and scores what "raftviz open" says about their logs.
+// `make accuracy` does both. docs/open.md has the method and the results.
 //
-// It is a module of its own, so that raftviz does not depend on etcd's server. Every member is a process
-// of its own: this program, started under the name etcd, is etcd 3.5. All addresses are loopback addresses.
-// It needs Linux, and strace for the incidents with a slow disk. Other versions of etcd are recorded with a
-// program of that version:
-//
-//	go run . -etcd /usr/bin/etcd -suffix -3.4 killed slow-disk stalled-leader
-//
-// A recording has these files:
-//
-//	truth.txt       the cause, the member at fault ("-" if there is none), the time, and what was done
-//	alpha.log, …    the log of each member, as etcd wrote it
-//	alpha/member/…  the data directories, for some of the incidents
-//
-// The members run in real time, so a busy machine can cause other elections. If the leader changes before the fault, the
-// program stops. Compare a new recording with its truth.txt before you commit it.
+// A recording takes about 30 s, and many can run at the same time. It needs Linux, strace with the right to attach to
+// a process, and the programs of build-etcd. All addresses are loopback addresses.
 package main
 
 import (
+	"bytes"
 	"flag"
 	"fmt"
 	"log"
+	"math"
 	"os"
+	"os/exec"
 	"path/filepath"
-	"slices"
+	"strconv"
 
-	"go.etcd.io/etcd/server/v3/etcdmain"
-	"go.etcd.io/etcd/server/v3/wal"
+	"github.com/schollz/progressbar/v3"
+
+	"raftviz/cluster/evidence/internal/accuracy"
 )
 
+const usage = `usage:
+  incidents record ETCD DIR SEED                record DIR/SEED, unless it exists; ETCD is the directory of build-etcd
+  incidents [flags] score RAFTVIZ RECORDING...  score the reports of the program RAFTVIZ
+  incidents case RECORDING NAME DIR             write the files of a case to DIR, and print what was done`
+
 func main() {
-	if filepath.Base(os.Args[0]) == "etcd" {
-		// The default of 64 MB is preallocated, and would be far too large for test data.
-		wal.SegmentSizeBytes = 16 << 10
-		etcdmain.Main(os.Args)
-		return
-	}
 	log.SetFlags(0)
-	into := flag.String("into", "../testdata/incidents", "the `directory` for the recordings")
-	etcd := flag.String("etcd", "", "the `path` of another etcd program, to record its version")
-	suffix := flag.String("suffix", "", "a `text` to add to the names of the recordings, such as -3.4")
-	flag.Usage = usage
+	list := flag.Bool("list", false, "list the wrong statements, and the causes that are missed with all logs")
+	formats := flag.Int("formats", 1000, "use at most this `number` of export formats for each recording")
+	flag.Usage = func() {
+		log.Print(usage)
+		flag.PrintDefaults()
+		os.Exit(2)
+	}
 	flag.Parse()
-	for _, name := range flag.Args() {
-		if !slices.ContainsFunc(incidents, func(i incident) bool { return i.name == name }) {
-			log.Fatalf("%s: there is no such incident; see incidents -help", name)
+	switch args := flag.Args(); {
+	case len(args) == 4 && args[0] == "record":
+		programs, err := filepath.Abs(args[1])
+		check(err)
+		seed, err := strconv.ParseUint(args[3], 10, 31)
+		check(err)
+		into := filepath.Join(args[2], args[3])
+		if _, err := os.Stat(filepath.Join(into, "truth.json")); err != nil {
+			record(int(seed), programs, into)
+			fmt.Println(into)
 		}
-	}
-	if *etcd == "" {
-		self, err := os.Executable()
-		if err != nil {
-			log.Fatal(err)
-		}
-		*etcd = self
-	}
-	for number, i := range incidents {
-		dir := filepath.Join(*into, i.name+*suffix)
-		if flag.NArg() > 0 && !slices.Contains(flag.Args(), i.name) {
-			continue
-		}
-		if _, err := os.Stat(dir); err == nil {
-			fmt.Println(dir, "exists already")
-			continue
-		}
-		record(i, number+1, *etcd, dir)
-		fmt.Println(dir)
+	case len(args) >= 3 && args[0] == "score":
+		score(args[1], args[2:], *formats, *list)
+	case len(args) == 4 && args[0] == "case":
+		writeCase(read(args[1]), args[2], args[3])
+	default:
+		flag.Usage()
 	}
 }
 
-func usage() {
-	fmt.Fprintln(flag.CommandLine.Output(), "usage: incidents [flags] [NAME...]\n\nRecords the incidents that have no directory yet:")
-	for _, i := range incidents {
-		fmt.Fprintln(flag.CommandLine.Output(), " ", i.name)
+func score(raftviz string, dirs []string, formats int, list bool) {
+	var table accuracy.Table
+	progress := progressbar.NewOptions(len(dirs), progressbar.OptionSetWriter(os.Stderr), progressbar.OptionClearOnFinish(), progressbar.OptionSetVisibility(!list))
+	for _, dir := range dirs {
+		r := read(dir)
+		for _, c := range r.Cases(formats) {
+			report, refusal := open(raftviz, &c)
+			statements := []accuracy.Statement{{Verdict: accuracy.Missed, Text: "refused: " + refusal}}
+			if refusal == "" {
+				var err error
+				statements, err = r.Score(&c, report)
+				check(err)
+			}
+			table.Add(&r.Truth, &c, statements)
+			for _, s := range statements {
+				if list && (s.Verdict > accuracy.Missed || s.Verdict == accuracy.Missed && c.Name == "all") {
+					fmt.Println(r.Seed, c.Name, s.Verdict, s.Text)
+				}
+			}
+		}
+		check(progress.Add(1))
 	}
-	flag.PrintDefaults()
+	fmt.Print(&table)
+}
+
+// open returns the JSON report about a case, or the line with which raftviz refuses the files.
+func open(raftviz string, c *accuracy.Case) (report []byte, refusal string) {
+	dir, err := os.MkdirTemp("", "case")
+	check(err)
+	defer os.RemoveAll(dir)
+	check(c.Write(dir))
+	report, err = exec.Command(raftviz, append([]string{"open", "--json"}, c.Paths(dir)...)...).Output()
+	if exit, ok := err.(*exec.ExitError); ok {
+		if bytes.Count(exit.Stderr, []byte("\n")) != 1 {
+			log.Fatalf("%s failed on %s: %v\n%s", raftviz, dir, err, exit.Stderr)
+		}
+		return nil, string(bytes.TrimSpace(exit.Stderr))
+	}
+	check(err)
+	return report, ""
+}
+
+func writeCase(r *accuracy.Recording, name, dir string) {
+	const clock = "15:04:05.000"
+	fmt.Println("etcd", r.Version, r.Flags, r.Names, "until", r.End.UTC().Format(clock))
+	for _, a := range r.Actions {
+		fmt.Println(a.Begin.UTC().Format(clock), a.End.UTC().Format(clock), a.Kind, a.Members, a.Others)
+	}
+	for _, c := range r.Cases(math.MaxInt16) {
+		if c.Name == name {
+			check(c.Write(dir))
+			return
+		}
+	}
+	log.Fatalf("%s: the recording has no such case; score -list prints their names", name)
+}
+
+func read(dir string) *accuracy.Recording {
+	r, err := accuracy.Read(os.DirFS(dir), ".")
+	if err != nil {
+		log.Fatalf("%s: %v", dir, err)
+	}
+	return r
+}
+
+func check(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
 }

@@ -1,0 +1,162 @@
+//go:build linux
+
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"log"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"syscall"
+	"time"
+
+	"raftviz/cluster/evidence/internal/accuracy"
+	"raftviz/cluster/evidence/internal/etcdtest"
+)
+
+type (
+	member = etcdtest.Member
+	object = etcdtest.Object
+)
+
+// recording is a cluster that is being recorded. If a step fails, the program ends, and the members end with it.
+type recording struct {
+	*etcdtest.Cluster
+	// voters are the members with which the cluster began.
+	voters []*member
+
+	mu    sync.Mutex
+	truth accuracy.Truth
+	// current has the index in truth.States for each member that answered the last request.
+	current map[*member]int
+}
+
+// record runs the scenario of a seed, and writes the logs and the truth to a new directory.
+func record(seed int, programs, into string) {
+	random := rand.New(rand.NewPCG(uint64(seed), 1))
+	p := planOf(seed, random)
+	dir, err := os.MkdirTemp("", fmt.Sprint("incident-", seed, "-"))
+	check(err)
+	log.SetPrefix(fmt.Sprintf("seed %d (see %s): ", seed, dir))
+	r := &recording{
+		Cluster: etcdtest.New(etcdtest.Config{
+			Programs: programs, Version: p.version, Dir: dir, Number: seed, Flags: p.flags, Proxied: p.proxied, Fatal: log.Fatal,
+		}, []string{"alpha", "beta", "gamma", "delta", "epsilon"}[:p.voters]...),
+		truth:   accuracy.Truth{Seed: seed, Version: p.version, Flags: p.flags, Names: map[string]string{}},
+		current: map[*member]int{},
+	}
+	go r.watchMachine()
+	r.bootstrap(p.learner)
+	go r.write()
+	go r.read()
+	time.Sleep(6 * time.Second)
+
+	// Each scenario has a voter of its own. The leader is preferred, because its faults cause elections.
+	victims := slices.Clone(r.voters)
+	random.Shuffle(len(victims), func(i, j int) { victims[i], victims[j] = victims[j], victims[i] })
+	if i := slices.Index(victims, r.leader()); random.IntN(3) == 0 {
+		victims[0], victims[i] = victims[i], victims[0]
+	}
+	var running sync.WaitGroup
+	for i, s := range p.scenarios {
+		in := &injector{r, rand.New(rand.NewPCG(random.Uint64(), 1)), victims[i], i == 0 && p.lasting}
+		running.Go(func() {
+			in.sleep(0, 3)
+			s.run(in)
+		})
+	}
+	running.Wait()
+	time.Sleep(8 * time.Second) // etcd notices a dead connection after 5 s.
+	r.save(into)
+	check(os.RemoveAll(dir))
+}
+
+func (r *recording) bootstrap(learner bool) {
+	r.voters = r.Members()
+	for _, m := range r.voters {
+		m.Start()
+		go r.watch(m)
+	}
+	r.await(r.voters...)
+	r.truth.Ready = time.Now()
+	if learner {
+		r.join(r.newMember("zeta"), true)
+	}
+}
+
+func (r *recording) newMember(name string) *member {
+	m := r.NewMember(name)
+	go r.watch(m)
+	return m
+}
+
+// note writes down that an action begins. It lasts until end is called, or until the recording ends.
+func (r *recording) note(kind string, members []*member, others ...*member) (end func()) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	i := len(r.truth.Actions)
+	r.truth.Actions = append(r.truth.Actions, accuracy.Action{Kind: kind, Members: names(members), Others: names(others), Span: accuracy.Span{Begin: time.Now()}})
+	return func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.truth.Actions[i].End = time.Now()
+	}
+}
+
+// save ends the cluster. It keeps the lock, which stops the observers.
+func (r *recording) save(into string) {
+	r.mu.Lock()
+	t := &r.truth
+	t.End = time.Now()
+	r.Close()
+	for i, a := range t.Actions {
+		if a.End.IsZero() {
+			t.Actions[i].End = t.End
+		}
+	}
+	check(os.MkdirAll(into, 0o755))
+	for _, m := range r.Members() {
+		for _, l := range m.Lives() {
+			ending := map[syscall.Signal]string{0: "exited", syscall.SIGKILL: "killed", syscall.SIGTERM: "stopped"}[l.Signal]
+			if l.End.After(t.End) {
+				ending, l.End = "", t.End
+			}
+			t.Lives = append(t.Lives, accuracy.Life{Member: m.Name, Ending: ending, Span: accuracy.Span{Begin: l.Begin, End: l.End}})
+		}
+		if len(m.Lives()) > 0 {
+			text, err := os.ReadFile(m.Path() + ".log")
+			check(err)
+			check(os.WriteFile(filepath.Join(into, m.Name+".log"), text, 0o644))
+		}
+	}
+	text, err := json.MarshalIndent(t, "", " ")
+	check(err)
+	check(os.WriteFile(filepath.Join(into, "truth.json"), text, 0o644))
+}
+
+func names(members []*member) (all []string) {
+	for _, m := range members {
+		all = append(all, m.Name)
+	}
+	return all
+}
+
+func without(all []*member, some ...*member) []*member {
+	return slices.DeleteFunc(slices.Clone(all), func(m *member) bool { return slices.Contains(some, m) })
+}
+
+// retry repeats a request until it succeeds, as an operator does while the cluster is not healthy.
+func retry(request func() error) {
+	var err error
+	etcdtest.Eventually(time.Minute, func() bool {
+		if err = request(); err != nil {
+			time.Sleep(500 * time.Millisecond)
+		}
+		return err == nil
+	})
+	check(err)
+}

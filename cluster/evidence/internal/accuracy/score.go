@@ -1,0 +1,306 @@
+package accuracy
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+)
+
+// Verdict says how true a statement is.
+type Verdict int
+
+// The verdicts, from the best to the worst.
+const (
+	Right Verdict = iota
+	// Unknown is a statement that claims nothing, or one that the truth cannot decide.
+	Unknown
+	// Missed is an injected cause that the report does not name. It is no statement of the report.
+	Missed
+	WrongProbably
+	WrongCertain
+	// FalseAlarm is an incident in a healthy run that is not marked as planned.
+	FalseAlarm
+	// WrongAdvice is advice to delete or replace data that is good.
+	WrongAdvice
+)
+
+func (v Verdict) String() string {
+	return [...]string{"right", "unknown", "missed", "wrong-probably", "wrong-certain", "false-alarm", "wrong-advice"}[v]
+}
+
+// Statement is one claim of a report.
+type Statement struct {
+	Verdict Verdict
+	Text    string
+}
+
+// report has the fields of --json that are scored. Sentences are not scored.
+type report struct {
+	Incidents []incident
+	AllClear  bool
+	State     struct {
+		Time, Leader, LeaderID, Quorum string
+		Term                           uint64
+		Probable                       bool
+		Alarms, Members                []subject
+	}
+}
+
+type incident struct {
+	Cause, Text, Begin, End, Status, Severity string
+	Member, MemberID, Leader, NewLeader       string
+	Term, NewTerm                             uint64
+	Probable                                  bool
+	Members                                   []subject
+	Advice                                    []string
+	Destructive                               []struct{ Text, Member, MemberID string }
+}
+
+// subject is a member or an alarm.
+type subject struct {
+	Name, ID, State, Time string
+	Probable, Learner     bool
+}
+
+// scorer scores one report.
+type scorer struct {
+	*Truth
+	*Case
+	report
+	statements []Statement
+}
+
+// Score scores each statement of the JSON report about a case.
+func (t *Truth) Score(c *Case, text []byte) ([]Statement, error) {
+	s := scorer{Truth: t, Case: c}
+	if err := json.Unmarshal(text, &s.report); err != nil {
+		return nil, err
+	}
+	for _, in := range s.Incidents {
+		s.scoreCause(in)
+		s.scoreStatus(in)
+		s.scoreAdvice(in)
+		s.scoreLeader(in.Leader, in.Term, false)
+		s.scoreLeader(in.NewLeader, in.NewTerm, false)
+	}
+	s.scoreCluster()
+	for _, m := range s.State.Members {
+		s.scoreMember(m)
+	}
+	for _, a := range t.Actions {
+		if kinds[a.Kind].names != "" && !slices.ContainsFunc(s.Incidents, func(in incident) bool { return s.names(in, a) }) {
+			s.add(Missed, "%s %v at %s", a.Kind, a.Members, a.Begin.UTC().Format(time.TimeOnly))
+		}
+	}
+	return s.statements, nil
+}
+
+func (s *scorer) add(v Verdict, format string, args ...any) {
+	s.statements = append(s.statements, Statement{v, fmt.Sprintf(format, args...)})
+}
+
+func verdict(right, probable bool) Verdict {
+	switch {
+	case right:
+		return Right
+	case probable:
+		return WrongProbably
+	}
+	return WrongCertain
+}
+
+// names reports whether an incident names the cause of an action, and one of its members if it blames any.
+func (s *scorer) names(in incident, a Action) bool {
+	return has(kinds[a.Kind].names, in.Cause) && slices.ContainsFunc(s.blamed(in), func(m string) bool { return a.concerns(m, s.span(in.Begin, in.End)) })
+}
+
+func (s *scorer) scoreCause(in incident) {
+	right := !slices.ContainsFunc(s.blamed(in), func(m string) bool { return !s.caused(in.Cause, m, s.span(in.Begin, in.End)) })
+	if in.Cause == "clock-differs" && s.shift != 0 {
+		s.add(Right, "%s", in.Cause)
+		return
+	}
+	v := verdict(right, in.Probable)
+	if right && has(vague, in.Cause) {
+		v = Unknown
+	}
+	s.add(v, "%s %v: %s", in.Cause, s.blamed(in), in.Text)
+	// Reports of older releases have no severity.
+	if planned := in.Severity == "planned" || in.Severity == "" && has("stopped restarted transferred", in.Cause); s.healthy() && !planned {
+		s.add(FalseAlarm, "%s (%s): %s", in.Cause, in.Severity, in.Text)
+	}
+}
+
+// scoreStatus scores whether an incident is over at the end of the lines.
+func (s *scorer) scoreStatus(in incident) {
+	if in.Status == "" {
+		return
+	}
+	when, now := s.span(in.Begin, in.End), s.span(s.State.Time, "")
+	// The incident is about one of these periods.
+	var periods []Span
+	for _, m := range s.blamed(in) {
+		for _, l := range s.Lives {
+			if has("killed stopped restarted panicked exited unreachable", in.Cause) && is(m, l.Member) && l.Ending != "" {
+				periods = append(periods, s.downAfter(l))
+			}
+		}
+		for _, a := range s.Actions {
+			if s.names(in, a) || in.Cause == "unreachable" && is(m, slices.Concat(a.Members, a.Others)...) {
+				periods = append(periods, a.Span)
+			}
+		}
+	}
+	if in.Cause == "quorum-lost" {
+		periods = s.outages()
+	}
+	periods = slices.DeleteFunc(periods, func(p Span) bool { return !p.widened(0, aftermath).overlaps(when) })
+	v := verdict(slices.ContainsFunc(periods, func(p Span) bool {
+		if in.Status == "over" {
+			return p.End.Before(now.End) && p.End.Before(s.End)
+		}
+		// A member that fails again as soon as it starts has not recovered.
+		return p.End.Add(electionTime).After(now.Begin) || !s.saw(Span{p.End, now.Begin}, func(st State) bool { return is(s.blamed(in)[0], st.Member) })
+	}), in.Probable)
+	if in.Status == "unknown" || len(periods) == 0 {
+		v = Unknown
+	}
+	s.add(v, "status %s of %s: %s", in.Status, in.Cause, in.Text)
+}
+
+// destructive finds advice that deletes data, for reports that do not mark it.
+var destructive = regexp.MustCompile(`delete (its|the) data|empty data directory|snapshot restore`)
+
+func (s *scorer) scoreAdvice(in incident) {
+	score := func(text, name, id string) {
+		v := WrongAdvice
+		if s.mayDelete(s.member(name, id), id) && !in.Probable {
+			v = Right
+		}
+		s.add(v, "%s [%s]: %s", in.Cause, name, text)
+	}
+	for _, d := range in.Destructive {
+		score(d.Text, d.Member, d.MemberID)
+	}
+	if i := slices.IndexFunc(in.Advice, destructive.MatchString); i >= 0 && len(in.Destructive) == 0 {
+		score(in.Advice[i], in.Member, in.MemberID)
+	}
+}
+
+func (s *scorer) scoreLeader(name string, term uint64, probable bool) {
+	if name == "" || term == 0 {
+		return
+	}
+	leaders := s.leadersOf(term)
+	v := verdict(is(s.member(name, ""), leaders...), probable)
+	if len(leaders) == 0 && s.saw(s.always(), func(st State) bool { return st.Term > term }) {
+		v = Unknown // A leadership can begin and end between two requests for the status.
+	}
+	s.add(v, "leader %s of term %d", name, term)
+}
+
+// scoreCluster scores the state at the end of the lines.
+func (s *scorer) scoreCluster() {
+	state := s.State
+	now := s.span(state.Time, "")
+	lately := now.widened(electionTime, 0)
+	if leader := s.member(state.Leader, state.LeaderID); leader != "" {
+		leads := s.saw(lately, func(st State) bool { return st.Member == leader && st.Leader == st.ID })
+		s.add(verdict(leads, state.Probable), "state: leader %s at %s", leader, state.Time)
+		s.scoreLeader(leader, state.Term, state.Probable)
+	}
+	switch state.Quorum {
+	case "yes":
+		s.add(verdict(s.saw(lately, func(st State) bool { return st.Leader == st.ID }), state.Probable), "state: quorum at %s", state.Time)
+	case "no":
+		s.add(verdict(slices.ContainsFunc(s.outages(), now.overlaps), state.Probable), "state: no quorum at %s", state.Time)
+	case "unknown":
+		s.add(Unknown, "state: quorum")
+	}
+	for _, a := range state.Alarms {
+		active := s.saw(now, func(st State) bool { return a.Name == "NOSPACE" && st.NoSpace || a.Name == "CORRUPT" && st.Corrupt })
+		s.add(verdict(active, a.Probable), "state: alarm %s at %s", a.Name, state.Time)
+	}
+	if s.AllClear {
+		v := verdict(!slices.ContainsFunc(s.Actions, func(a Action) bool {
+			return kinds[a.Kind].names != "" && !kinds[a.Kind].maintenance && a.Kind != "restore"
+		}), false)
+		// The all-clear is about the given lines, and a part of the logs may not show the fault. But a failed start shows.
+		failed := s.lived("", func(l Life) bool {
+			return s.logs[l.Member] != nil && l.Ending == "exited" && s.downAfter(l).End.Equal(s.End) && l.overlaps(now)
+		})
+		if complete := s.Group == allLogs || s.shift != 0 || s.form != nil && !s.form.Lossy; v != Right && !complete && !failed {
+			v = Unknown
+		}
+		s.add(v, "all clear")
+	}
+}
+
+func (s *scorer) scoreMember(m subject) {
+	name, now := s.member(m.Name, m.ID), s.span(s.State.Time, "")
+	v := Unknown
+	switch m.State {
+	case "running", "starting": // This is said of the member's last line.
+		then := s.span(cmp.Or(m.Time, s.State.Time), "")
+		v = verdict(s.lived(name, func(l Life) bool { return l.overlaps(then) }), m.Probable)
+	case "down":
+		otherID := m.ID != "" && s.saw(now, func(st State) bool { return st.Member == name && st.ID != m.ID })
+		v = verdict(otherID || !s.lived(name, func(l Life) bool { return l.covers(now) }), m.Probable)
+	case "removed":
+		before := Span{End: now.End}
+		forced := s.did(before, "", "force-new-cluster", "split-brain") && !s.did(before, name, "force-new-cluster", "split-brain")
+		v = verdict(forced || s.did(before, name, "remove") && (m.ID == "" || s.mayDelete(name, m.ID)), m.Probable)
+	}
+	s.add(v, "state: %s %s at %s", m.State, name, s.State.Time)
+	if m.Learner {
+		voted := s.saw(Span{End: now.Begin}, func(st State) bool { return st.Member == name && !st.Learner })
+		s.add(verdict(!voted, m.Probable), "state: learner %s at %s", name, s.State.Time)
+	}
+}
+
+// blamed returns the members that an incident blames, or only "" if it blames none.
+func (s *scorer) blamed(in incident) (all []string) {
+	for _, m := range append([]subject{{Name: in.Member, ID: in.MemberID}}, in.Members...) {
+		if name := s.member(m.Name, m.ID); !is(name, all...) {
+			all = append(all, name)
+		}
+	}
+	if all == nil {
+		return []string{""}
+	}
+	return all
+}
+
+// member returns the true name of a member. A report may call it by its ID, or by the name of its file or pod.
+func (s *scorer) member(name, id string) string {
+	for _, word := range strings.FieldsFunc(id+" "+name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+		for id, name := range s.Names {
+			if word == id || word == name {
+				return name
+			}
+		}
+	}
+	return name
+}
+
+// span returns the true times that the times of a report can stand for. It can use the shifted clock or the others.
+func (s *scorer) span(begin, end string) Span {
+	b, err := time.Parse(time.RFC3339, begin)
+	if err != nil {
+		return s.always()
+	}
+	e, err := time.Parse(time.RFC3339, end)
+	if err != nil {
+		e = b
+	}
+	span := Span{b, e}.widened(precision+max(s.shift, 0), precision-min(s.shift, 0))
+	if span.End.After(s.End) {
+		span.End = s.End
+	}
+	return span
+}
