@@ -103,6 +103,8 @@ type File struct {
 	First, Last int64
 	// LastOffset is the position of the last line of a log file in bytes.
 	LastOffset int64
+	// LastNumber is the number of that line. It differs from Lines if the file is an export, or has several hosts.
+	LastNumber int
 }
 
 // Problem says what could not be read, or which evidence is missing.

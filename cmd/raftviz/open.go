@@ -51,6 +51,8 @@ func newOpen(in lang.Language) *cobra.Command {
 			switch {
 			case err != nil:
 				return err
+			case recorded && o.Since+o.Until != "":
+				return say.Errorf("open: --since and --until work only with log files; leave them out")
 			case recorded:
 				return o.openRecordings(c.Context(), paths)
 			case !o.repair.lab && !c.Flags().Changed("view"):
@@ -62,6 +64,8 @@ func newOpen(in lang.Language) *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&o.Values, "values", false, in.T("show the values of keys, which may be secrets"))
 	flags.StringVar(&o.Decoder, "decoder", "", in.T("describe the entries of your own program with `COMMAND`, which works like a decoder of etcd-dump-logs"))
+	flags.StringVar(&o.Since, "since", "", in.T("read only the log lines from `TIME` on: 16:37, 2026-12-17 or 2026-12-17T16:37:19, in UTC"))
+	flags.StringVar(&o.Until, "until", "", in.T("read only the log lines up to `TIME`"))
 	flags.BoolVar(&o.report, "report", false, in.T("print the report as text, and open no screen"))
 	flags.BoolVar(&o.json, "json", false, in.T("print the report as one JSON object, and open no screen"))
 	o.repair.flags(in, c)

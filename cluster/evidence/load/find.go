@@ -1,6 +1,8 @@
 package load
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"io/fs"
 	"os"
@@ -10,75 +12,132 @@ import (
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
+	"raftviz/cluster/evidence/internal/unpack"
 	"raftviz/cluster/say"
 )
 
 // inputs has the log files and the data directories that the user's paths name.
 type inputs struct {
-	logs   []logFile
-	places []datadir.Place
-	// problems says which directories were left out, because the user has no permission to read them.
+	ctx      context.Context
+	progress *progress
+	budget   unpack.Budget
+	logs     []logFile
+	// places are the data directories that the user named, or that are directly in a named folder. found has those at
+	// any depth.
+	places, found []datadir.Place
+	// archives has the path of each archive by the temporary folder with its files.
+	archives map[string]string
+	// skipped says why files or folders cannot be read.
+	skipped  []error
 	problems []evidence.Problem
 }
 
 // logFile is a file that can be a log.
 type logFile struct {
 	path string
+	size int64
 	// optional is set if the user named only the folder of the file. It is ignored if it is not a log of etcd or raft.
 	optional bool
-	folder   string
 }
 
 // find finds out which paths are logs, and which are data directories.
-func find(paths []string) (*inputs, error) {
-	var f inputs
+func (f *inputs) find(paths []string) error {
 	var dirs []string
 	paths, err := expand(paths)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for _, path := range paths {
-		if path == "-" {
-			f.logs = append(f.logs, logFile{path: path})
-			continue
-		}
+		before := len(f.logs) + len(f.found) + len(f.skipped) + len(dirs)
 		info, err := os.Stat(path)
 		switch {
+		case path == "-":
+			f.logs, err = append(f.logs, logFile{path: path}), nil
 		case os.IsNotExist(err):
-			return nil, say.Errorf("open: %s does not exist; give log files or data directories of members", path)
+			return say.Errorf("open: %s does not exist; give log files or data directories of members", path)
 		case err != nil:
-			return nil, say.Errorf("open: %w", err)
-		case !info.IsDir():
-			f.logs = append(f.logs, logFile{path: path})
-			continue
-		}
-		places, err := datadir.Find(path)
-		if err == nil {
-			dirs = append(dirs, path)
-		}
-		logs, readErr := logsIn(path, places)
-		if readErr != nil {
-			return nil, readErr
-		}
-		if errors.Is(err, fs.ErrPermission) {
-			if len(logs) == 0 && len(paths) == 1 {
-				return nil, say.Errorf("open: %w", err)
+		case info.IsDir():
+			if _, err := datadir.Find(path); err == nil {
+				dirs = append(dirs, path)
 			}
-			f.problems = append(f.problems, leftOut(err))
-		} else if err != nil && len(logs) == 0 {
-			return nil, errEmpty(path)
+			err = f.search(path, 0)
+		case info.Mode().IsRegular():
+			err = f.addFile(logFile{path: path, size: info.Size()}, 0)
+		default: // a pipe can be read only once
+			f.logs = append(f.logs, logFile{path: path})
 		}
-		f.logs = append(f.logs, logs...)
-	}
-	if len(dirs) > 0 {
-		// Find needs all directories at once, because a member's WAL can be in another directory than its other files.
-		if f.places, err = datadir.Find(dirs...); err != nil {
-			return nil, err
+		if err != nil {
+			return say.Errorf("open: %w", err)
+		}
+		if before == len(f.logs)+len(f.found)+len(f.skipped)+len(dirs) {
+			return errEmpty(path)
 		}
 	}
-	f.logs = unique(f.logs, func(l logFile) string { return l.path })
+	// Find needs all directories at once, because a member's WAL can be in another directory than its other files.
+	if f.places, err = datadir.Find(dirs...); err != nil {
+		return err
+	}
+	f.logs = unique(f.logs, func(l logFile) string {
+		target, _ := filepath.EvalSymlinks(l.path) // /var/log/containers has links to /var/log/pods
+		return cmp.Or(target, l.path)
+	})
 	f.places = unique(f.places, func(p datadir.Place) string { return p.WAL + "\n" + p.Snap })
-	return &f, nil
+	seen := map[string]bool{}
+	again := func(p datadir.Place) bool {
+		wal := filepath.Clean(p.WAL)
+		defer func() { seen[wal] = true }()
+		return p.WAL == "" || seen[wal]
+	}
+	for _, p := range f.places {
+		again(p)
+	}
+	f.found = slices.DeleteFunc(f.found, again)
+	return nil
+}
+
+// addFile adds a log or an archive. depth is the number of archives around it.
+func (f *inputs) addFile(l logFile, depth int) error {
+	isArchive, err := f.addArchive(l.path, depth)
+	if !isArchive {
+		f.logs = append(f.logs, l)
+	}
+	return err
+}
+
+// search adds the files that can be logs by their names, and the data directories, at any depth in a folder. It does
+// not follow links to folders, which can form a loop, or lead out of a bundle.
+func (f *inputs) search(folder string, depth int) error {
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		f.skipped = append(f.skipped, err)
+		return nil
+	}
+	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return dataName.MatchString(e.Name()) }) {
+		places, err := datadir.Find(folder)
+		f.found = append(f.found, places...)
+		if errors.Is(err, fs.ErrPermission) {
+			f.skipped = append(f.skipped, err)
+			entries = slices.DeleteFunc(entries, fs.DirEntry.IsDir)
+		}
+	}
+	for _, e := range entries {
+		if depth == 0 { // the entries of archives are counted already
+			err = f.budget.File()
+		}
+		switch path := filepath.Join(folder, e.Name()); {
+		case err != nil:
+		case e.IsDir():
+			err = f.search(path, depth)
+		case logName.MatchString(e.Name()):
+			if info, missing := os.Stat(path); missing == nil && info.Mode().IsRegular() {
+				err = f.addFile(logFile{path, info.Size(), true}, depth)
+			}
+		}
+		if err := cmp.Or(f.ctx.Err(), err); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // leftOut returns the problem for a file or directory that cannot be read, if others can be read.
@@ -114,28 +173,12 @@ func expand(paths []string) (all []string, err error) {
 	return all, nil
 }
 
-// logName matches the names of files that can be logs: alpha.log, etcd.log.2.gz, journal.txt.
-var logName = regexp.MustCompile(`(?i)\.(log|txt|out|json)([.-][\w.-]+)?$`)
+const logExtensions = `logs?|txt|out|err|json|jsonl|ndjson|csv|tsv`
 
-// logsIn returns the files that can be logs, by their names. It looks in the folder, and in the directories of the
-// members.
-func logsIn(folder string, members []datadir.Place) (all []logFile, err error) {
-	folders := []string{folder}
-	for _, m := range members {
-		if !slices.Contains(folders, m.Dir) {
-			folders = append(folders, m.Dir)
-		}
-	}
-	for _, dir := range folders {
-		entries, err := os.ReadDir(dir)
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range entries {
-			if e.Type()&fs.ModeType == 0 && logName.MatchString(e.Name()) {
-				all = append(all, logFile{path: filepath.Join(dir, e.Name()), optional: true, folder: folder})
-			}
-		}
-	}
-	return all, nil
-}
+var (
+	// logName matches the names of files that can be logs or archives: alpha.log, etcd.log.2.gz, syslog.1, logs.zip.
+	logName = regexp.MustCompile(`(?i)(\.(` + logExtensions + `)|^(messages|syslog|stderr|stdout))([.-][\w.:-]+)?$` +
+		`|\.(gz|xz|zst|bz2|tar|t[gx]z|tbz2?|zip)$|^journalctl|^(etcd[_-]|k[03]s[_-])[^.]*$|logs?\.yaml$`)
+	// dataName matches the names in a data directory.
+	dataName = regexp.MustCompile(`^(member|wal|[0-9a-f]{16}-[0-9a-f]{16}\.wal)$`)
+)

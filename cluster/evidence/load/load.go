@@ -5,11 +5,15 @@ package load
 import (
 	"cmp"
 	"context"
+	"errors"
+	"runtime"
 	"slices"
+	"strings"
 	"sync"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
+	"raftviz/cluster/evidence/internal/unpack"
 	"raftviz/cluster/evidence/logs"
 	"raftviz/cluster/say"
 )
@@ -19,32 +23,42 @@ type Options struct {
 	// Values and Decoder are those of datadir.Options.
 	Values  bool
 	Decoder string
+	// Since and Until select the lines of the logs by their times: "16:37", "2026-12-17" or "2026-12-17T16:37:19+02:00".
+	// Both ends are included, and "" is no limit.
+	Since, Until string
 	// Progress is called from time to time. done is the number of bytes that were read, and total the number of all
 	// bytes as far as it is known. The calls do not overlap. Progress can be nil.
 	Progress func(done, total int64)
 }
 
-// Open reads log files and data directories. A path can be a log file, a data directory, a folder with several of
-// these, "-" for a log on standard input, or a pattern such as *.log.
+// Open reads log files and data directories. A path can be a log file, a data directory, a folder or an archive
+// with these at any depth, "-" for a log on standard input, or a pattern such as *.log.
 //
 // Compressed logs and standard input are unpacked into temporary files. The caller must remove them with Close. The
 // text of the error has one line. Damaged files are not an error. They are in Evidence.Problems.
 func Open(ctx context.Context, paths []string, o Options) (*evidence.Evidence, error) {
-	inputs, err := find(paths)
+	w, err := parseWindow(o)
 	if err != nil {
 		return nil, err
 	}
-	r := reader{inputs: inputs, logs: make([]*logs.Log, len(inputs.logs)), members: make([]*datadir.Content, len(inputs.places))}
-	if err := r.read(ctx, o); err != nil {
-		r.removeTemporary()
+	r := reader{inputs: &inputs{ctx: ctx, progress: &progress{report: o.Progress}, archives: map[string]string{}}}
+	defer r.inputs.removeArchives()
+	if err := r.inputs.find(paths); err != nil {
 		return nil, err
 	}
-	e, err := r.evidence()
-	if err != nil {
-		r.removeTemporary()
+	var e *evidence.Evidence
+	defer func() { r.removeUnused(e) }()
+	if err := r.read(ctx, o, w); err != nil {
+		return nil, say.Errorf("open: %w", err)
+	}
+	if len(r.logs)+len(r.members) == 0 && w == (window{}) {
+		return nil, errEmpty(strings.Join(paths, ", "))
+	}
+	if err := w.check(r.logs); err != nil {
 		return nil, err
 	}
-	return e, nil
+	e, err = r.evidence()
+	return e, err
 }
 
 // Close removes the temporary files of the evidence.
@@ -58,56 +72,100 @@ func Close(e *evidence.Evidence) error {
 	return first
 }
 
-// reader reads all files at the same time.
+// reader reads several files at the same time.
 type reader struct {
-	inputs  *inputs
-	logs    []*logs.Log
-	members []*datadir.Content
+	inputs *inputs
+	// all has the logs that were read, and logs has those of members.
+	all, logs []*logs.Log
+	members   []*datadir.Content
 }
 
-func (r *reader) read(ctx context.Context, o Options) error {
-	errs := make([]error, len(r.members)+len(r.logs))
-	progress := newProgress(len(errs), o.Progress)
-	var running sync.WaitGroup
-	for i, place := range r.inputs.places {
-		running.Go(func() {
-			r.members[i], errs[i] = place.Read(ctx, datadir.Options{Values: o.Values, Decoder: o.Decoder, Progress: progress.of(i)})
-		})
+// maxReaders limits the open files, and the memory of the decoders.
+const maxReaders = 8
+
+func (r *reader) read(ctx context.Context, o Options, w window) error {
+	in := r.inputs
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	places := slices.Concat(in.places, in.found)
+	data, files, errs := make([]*datadir.Content, len(places)), make([][]*logs.Log, len(in.logs)), make([]error, len(in.logs))
+	jobs := make(chan func() error, len(places)+len(in.logs))
+	for i, place := range places {
+		options := datadir.Options{Values: o.Values, Decoder: o.Decoder, Progress: in.progress.add(0)}
+		jobs <- func() (err error) {
+			data[i], err = place.Read(ctx, options)
+			return err
+		}
 	}
-	for i, log := range r.inputs.logs {
-		n := len(r.members) + i
-		running.Go(func() {
-			l, err := logs.Read(ctx, log.path, progress.of(n))
-			if log.optional && ctx.Err() == nil && err != nil {
-				err = nil // the file is not a log
-			} else if log.optional && err == nil && !hasRaft(l) {
-				l, err = nil, logs.Remove(l.File)
+	for i, file := range in.logs {
+		options := logs.Options{Name: in.shown(file.path), Keep: w.keep(), Progress: in.progress.add(file.size), Budget: &in.budget}
+		jobs <- func() error {
+			if files[i], errs[i] = logs.ReadAll(ctx, file.path, options); unpack.IsFatal(errs[i]) {
+				return errs[i]
 			}
-			r.logs[i], errs[n] = l, err
+			if errs[i] == nil && options.Name != file.path && files[i][0].File.Content == file.path {
+				return moveOut(files[i])
+			}
+			return nil
+		}
+	}
+	close(jobs)
+	var running sync.WaitGroup
+	for range min(2*runtime.GOMAXPROCS(0), maxReaders) {
+		running.Go(func() {
+			for job := range jobs {
+				if ctx.Err() != nil {
+					return
+				}
+				if err := job(); err != nil {
+					fail(err)
+				}
+			}
 		})
 	}
 	running.Wait()
-	if err := cmp.Or(ctx.Err(), cmp.Or(errs[:len(r.members)]...)); err != nil {
-		return say.Errorf("open: %w", err)
+	if r.all = slices.Concat(files...); ctx.Err() != nil {
+		return cmp.Or(in.ctx.Err(), context.Cause(ctx))
 	}
-	r.logs = slices.DeleteFunc(r.logs, func(l *logs.Log) bool { return l == nil })
-	setOrigins(r.logs)
-	first := cmp.Or(errs...)
-	switch {
-	case len(r.logs)+len(r.members) > 0: // one bad log does not hide the others
-		for _, err := range errs {
-			if err != nil {
-				r.inputs.problems = append(r.inputs.problems, leftOut(err))
-			}
-		}
-	case first != nil:
-		return say.Errorf("open: %w", first)
-	case len(r.inputs.problems) > 0:
-		return say.Errorf("open: %s", r.inputs.problems[0].Text)
-	default:
-		return errEmpty(r.inputs.logs[0].folder)
+	r.chooseData(data)
+	r.chooseLogs(files, errs)
+	if len(r.logs)+len(r.members) == 0 {
+		return cmp.Or(in.skipped...)
+	}
+	for _, err := range in.skipped { // one bad file does not hide the others
+		in.problems = append(in.problems, leftOut(err))
 	}
 	return nil
+}
+
+// chooseData leaves out further copies of a member's data that are deep in a folder, such as backups.
+func (r *reader) chooseData(all []*datadir.Content) {
+	for i, c := range all {
+		r.inputs.showData(c)
+		same := slices.IndexFunc(r.members, func(m *datadir.Content) bool { return m.Data.Member == c.Data.Member })
+		if same >= 0 && i >= len(r.inputs.places) {
+			r.inputs.skipped = append(r.inputs.skipped, say.Errorf("%s is a data directory of the same member as %s", c.Data.Dir, r.members[same].Data.Dir))
+		} else {
+			r.members = append(r.members, c)
+		}
+	}
+}
+
+// chooseLogs leaves out the logs of other programs. It gets the logs and the error of each file.
+func (r *reader) chooseLogs(files [][]*logs.Log, errs []error) {
+	named := map[*logs.Log]bool{}
+	for i, file := range r.inputs.logs {
+		if errs[i] != nil && !(file.optional && errors.Is(errs[i], logs.ErrNoLog)) {
+			r.inputs.skipped = append(r.inputs.skipped, errs[i])
+		}
+		if !file.optional && (len(files[i]) == 1 || !slices.ContainsFunc(files[i], hasRaft)) {
+			for _, l := range files[i] {
+				named[l] = true
+			}
+		}
+	}
+	setOrigins(r.all)
+	r.logs = r.inputs.ofOneGroup(ofMembers(r.all, named))
 }
 
 // hasRaft reports whether a log comes from etcd or raft. Lines about panics do not prove this, because every program
@@ -118,9 +176,14 @@ func hasRaft(l *logs.Log) bool {
 	})
 }
 
-func (r *reader) removeTemporary() {
+// removeUnused removes the temporary files that the evidence does not need. e is nil after an error.
+func (r *reader) removeUnused(e *evidence.Evidence) {
+	used := map[string]bool{}
 	for _, l := range r.logs {
-		if l != nil {
+		used[l.File.Content] = e != nil
+	}
+	for _, l := range r.all {
+		if !used[l.File.Content] {
 			_ = logs.Remove(l.File)
 		}
 	}
@@ -128,28 +191,24 @@ func (r *reader) removeTemporary() {
 
 // progress adds the progress of several readers.
 type progress struct {
-	mu          sync.Mutex
-	done, total []int64
-	report      func(done, total int64)
+	mu                    sync.Mutex
+	done, total, reported int64
+	report                func(done, total int64)
 }
 
-func newProgress(readers int, report func(done, total int64)) *progress {
-	return &progress{done: make([]int64, readers), total: make([]int64, readers), report: report}
-}
-
-// of returns the Progress function for one reader, nil if it is not needed.
-func (p *progress) of(i int) func(done, total int64) {
-	if p.report == nil {
-		return nil
-	}
+// add returns the Progress function for one more reader, whose total is size so far. No reader may run meanwhile.
+func (p *progress) add(size int64) func(done, total int64) {
+	p.total += size
+	var before int64
 	return func(done, total int64) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.done[i], p.total[i] = done, max(done, total)
-		var allDone, allTotal int64
-		for k := range p.done {
-			allDone, allTotal = allDone+p.done[k], allTotal+p.total[k]
+		total = max(done, total)
+		p.done, p.total = p.done+done-before, p.total+total-size
+		before, size = done, total
+		if p.report != nil && (p.done-p.reported >= 1<<20 || p.done == p.total) {
+			p.reported = p.done
+			p.report(p.done, p.total)
 		}
-		p.report(allDone, allTotal)
 	}
 }

@@ -2,12 +2,15 @@ package load
 
 import (
 	"cmp"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/logs"
+	"raftviz/cluster/say"
 )
 
 var (
@@ -29,15 +32,28 @@ func podOf(path string) (pod, container string) {
 	return m[1] + m[3] + m[5], m[2] + m[4] + m[6]
 }
 
-// setOrigins names the writer of each log after its pod or its file. If files in several folders have the same name,
+// stem returns the name of a file without the parts in which rotated files differ.
+func stem(name string) string {
+	return cmp.Or(address.FindString(name), name[:fileEnd.FindStringIndex(name)[0]], name)
+}
+
+// setOrigins names the writer of each log after its host, pod or file. If files in several folders have the same name,
 // the part in which the folders differ is the name.
 func setOrigins(all []*logs.Log) {
 	byName := map[string][]*logs.Log{}
+	shared := map[string]bool{} // the files of several hosts
+	for i := 1; i < len(all); i++ {
+		if a, b := all[i-1], all[i]; a.File.Path == b.File.Path && a.Host != b.Host && a.Host != "" && b.Host != "" {
+			shared[a.File.Path] = true
+		}
+	}
 	for _, l := range all {
-		if l.Origin, _ = podOf(l.File.Path); l.File.Path == "-" {
+		if l.Origin, _ = podOf(l.File.Path); shared[l.File.Path] && l.Host != "" {
+			l.Origin = stem(strings.TrimSuffix(strings.TrimPrefix(l.Host, "pod/"), "/etcd"))
+		} else if l.File.Path == "-" {
 			l.Origin = "stdin"
-		} else if base := filepath.Base(l.File.Path); l.Origin == "" {
-			name := cmp.Or(address.FindString(base), base[:fileEnd.FindStringIndex(base)[0]], base)
+		} else if l.Origin == "" {
+			name := stem(filepath.Base(l.File.Path))
 			byName[name] = append(byName[name], l)
 		}
 	}
@@ -62,4 +78,40 @@ func setOrigins(all []*logs.Log) {
 	}
 }
 
-const logExtensions = `log|txt|out|err|json|jsonl|ndjson|csv|tsv`
+// ofMembers returns the logs that members wrote. Bundles and exports also have the logs of other programs, whose lines
+// can look like etcd's. named has the logs that the user asked for.
+func ofMembers(all []*logs.Log, named map[*logs.Log]bool) []*logs.Log {
+	sure, origins := map[*logs.Log]bool{}, map[string]bool{}
+	for _, l := range all {
+		hasID := l.File.Member != 0 || slices.ContainsFunc(l.Lines, func(l evidence.Line) bool { return l.Member != 0 })
+		_, container := podOf(l.File.Path)
+		if sure[l] = hasID || named[l] || l.EtcdFailed || container == "etcd" || !isOtherProgram(l) && hasRaft(l); sure[l] {
+			origins[l.Origin] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(l *logs.Log) bool { return !sure[l] && (!origins[l.Origin] || isOtherProgram(l)) })
+}
+
+// otherProgram matches the names of the programs that usually run beside etcd.
+var otherProgram = regexp.MustCompile(`kubelet|containerd|crio|apiserver|kube-(scheduler|controller|proxy)|operator|coredns|etcd-(metrics|readyz)|etcdctl`)
+
+func isOtherProgram(l *logs.Log) bool {
+	_, container := podOf(l.File.Path)
+	return container != "" && container != "etcd" || otherProgram.MatchString(l.Host+" "+filepath.Base(l.File.Path))
+}
+
+// ofOneGroup returns the logs of the Fabric channel with the most lines. Each channel has its own terms and leaders.
+func (f *inputs) ofOneGroup(all []*logs.Log) []*logs.Log {
+	lines := map[string]int{}
+	for _, l := range all {
+		lines[l.Group] += len(l.Lines)
+	}
+	if delete(lines, ""); len(lines) < 2 {
+		return all
+	}
+	groups := slices.Sorted(maps.Keys(lines))
+	best := slices.MaxFunc(groups, func(a, b string) int { return lines[a] - lines[b] })
+	f.problems = append(f.problems, evidence.Problem{Text: say.New(
+		"The logs have several channels (%s), and only %s is shown. Select the lines of another channel with grep.", strings.Join(groups, ", "), best)})
+	return slices.DeleteFunc(all, func(l *logs.Log) bool { return l.Group != "" && l.Group != best })
+}

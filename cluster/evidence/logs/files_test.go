@@ -261,8 +261,8 @@ func TestOldestOfVeryManyLinesAreDropped(t *testing.T) {
 	r := reader{log: &Log{File: &evidence.File{}, Names: view.Names{}}, maxLines: 100}
 	r.resetMerging()
 	for i := range 1030 {
-		r.log.File.Lines++
-		r.line(fmt.Appendf(nil, "raft2026/12/17 16:37:03 INFO: 1 became follower at term %d", i+1), nil, 0)
+		r.log.File.LastNumber++
+		r.line(new(parser).parse(fmt.Appendf(nil, "raft2026/12/17 16:37:03 INFO: 1 became follower at term %d", i+1)))
 	}
 	if n, first := len(r.log.Lines), r.log.Lines[0]; n != 80 || first.Term != 951 || first.Number != 951 {
 		t.Errorf("%d lines from term %d on", n, first.Term)

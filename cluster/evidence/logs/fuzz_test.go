@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/evidence/internal/logforms"
 )
 
 // FuzzRead reads malformed logs. Each kept line must have a place in the file, and Order must keep all
@@ -20,6 +22,11 @@ func FuzzRead(f *testing.F) {
 	f.Add(`{"log":"{\"level\":\"info\",\"msg\":\"1 became leader at term 2\"}\n","time":"2021-09-11T14:46:23.6Z"}`)
 	f.Add("Feb 29 23:59:60 h etcd[1]: 1 became leader at term 2\n\x00\x00raft2021/09/11 14:46:23 FATAL: x")
 	f.Add("2021-09-11T14:46:23.606939Z\tINFO\traft/raft.go:77\t1 became leader at term 3\t{\"a\": 1}\n[a] 1 | b")
+	for _, form := range logforms.All {
+		for _, file := range form.Write(map[string][]byte{"a": []byte(`{"level":"info","ts":"2021-09-11T14:46:23.606939Z","caller":"etcdserver/zap_raft.go:77","msg":"1 became leader at term 2"}`)}) {
+			f.Add(string(file))
+		}
+	}
 	f.Add("\x1f\x8b\x08")
 	f.Add("\x28\xb5\x2f\xfd\x04")
 	f.Fuzz(func(t *testing.T, content string) {
@@ -32,12 +39,12 @@ func FuzzRead(f *testing.F) {
 			return
 		}
 		defer Remove(log.File)
-		previous := int64(-1)
+		seen := map[int64]bool{}
 		for _, l := range log.Lines {
-			if l.Offset <= previous || l.Offset >= log.File.Bytes || int(l.Number) > log.File.Lines {
-				t.Fatalf("line %+v after offset %d in %+v", l, previous, log.File)
+			if seen[l.Offset] || l.Offset >= log.File.Bytes || l.Number < 1 || log.File.Content == path && int(l.Number) > log.File.LastNumber {
+				t.Fatalf("line %+v in %+v", l, log.File)
 			}
-			previous = l.Offset
+			seen[l.Offset] = true
 			if _, err := Text(log.File, l.Offset); err != nil {
 				t.Fatal(err)
 			}

@@ -56,12 +56,8 @@ func TestPrefixes(t *testing.T) {
 		"systemd json":               {`{"_PID":"2531","__REALTIME_TIMESTAMP":"1631371583606939","_HOSTNAME":"host-1","MESSAGE":"` + text + `"}`, at},
 		"systemd json with JSON":     {`{"MESSAGE":"` + escaped + `","__REALTIME_TIMESTAMP":"1631371583606999"}`, at},
 	} {
-		var r reader
-		r.maxLines = 10
-		r.newest = time.Date(2022, 3, 1, 0, 0, 0, 0, time.UTC).UnixNano()
-		r.log = &Log{File: &evidence.File{}}
-		r.resetMerging()
-		r.line([]byte(line.text), nil, 0)
+		r, p := newReader("", 10), parser{newest: time.Date(2022, 3, 1, 0, 0, 0, 0, time.UTC).UnixNano()}
+		r.line(p.parse([]byte(line.text)))
 		want := []evidence.Line{{Kind: evidence.BecameLeader, Member: gamma, Term: 7, Time: line.time}}
 		if !reflect.DeepEqual(r.log.Lines, want) {
 			t.Errorf("%s: got %+v, want %+v", name, r.log.Lines, want)

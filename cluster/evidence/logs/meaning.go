@@ -49,11 +49,10 @@ var errorWords = []string{"error", "failed", "cannot", "couldn't", "denied", "bi
 
 // isError reports whether a line with an unknown message is an error.
 func isError(e *parsedLine) bool {
-	if e.level != levelInfo || e.json != nil {
+	if e.level != levelInfo || e.logged {
 		return e.level == levelError || e.level == levelWarn && e.field(errorKey) != nil
 	}
-	return (bytes.Contains(e.prefix, []byte("etcd[")) || bytes.HasSuffix(e.prefix, []byte("etcd: "))) && !bytes.Contains(e.prefix, []byte(" | ")) &&
-		containsAny(e.text, errorWords...)
+	return containsAny(e.process, "etcd[", "etcd:") && containsAny(e.text, errorWords...)
 }
 
 // shape returns a hash of the beginning of a message without its numbers and IDs.

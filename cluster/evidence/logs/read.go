@@ -7,7 +7,6 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"errors"
 	"io"
 	"os"
 	"slices"
@@ -29,15 +28,17 @@ type Log struct {
 	// Origin is a name for the writer of the file, which package load takes from the paths. It is the same for rotated
 	// files, and differs for h1/etcd.log and h2/etcd.log.
 	Origin string
+	// Host is the host, pod or container before the lines, and Group is their channel in Fabric. Only ReadAll sets them.
+	Host, Group string
+	// EtcdFailed is set if a fatal line names a package of etcd.
+	EtcdFailed bool
 }
 
 const (
 	// bufferBytes is the size of the buffer for reading.
-	bufferBytes = 1 << 20
+	bufferBytes = 256 << 10
 	// maxLineBytes is the maximum length of a line. The rest of a longer line is ignored.
 	maxLineBytes = 64 << 10
-	// progressBytes is the number of bytes between two calls of progress.
-	progressBytes = 16 << 20
 	// mergeWithin is the maximum time between the first and the last of several lines that are merged into one.
 	mergeWithin = int64(time.Second)
 	// maxLines is the maximum number of kept lines, which need about 200 MB. If there are more, the older half is
@@ -52,31 +53,11 @@ const (
 // or 0 if it is unknown. progress can be nil. Read returns an error if the file cannot be read, or if it has no line of
 // raft or etcd. If only a part of the file can be read, Log.Problems says so.
 func Read(ctx context.Context, path string, progress func(done, total int64)) (*Log, error) {
-	in, err := openInput(path)
+	all, err := (&scanner{ctx: ctx, Options: Options{Progress: progress}}).scan(path)
 	if err != nil {
 		return nil, err
 	}
-	r := reader{
-		log:      &Log{File: &evidence.File{Path: path, Content: in.path}, Names: view.Names{}},
-		maxLines: maxLines,
-		// The times in the file can be later than now, because they can be from another time zone.
-		newest: time.Now().Add(24 * time.Hour).UnixNano(),
-	}
-	if info, err := in.files[0].Stat(); err == nil && in.total > 0 {
-		r.newest = info.ModTime().Add(24 * time.Hour).UnixNano()
-	}
-	r.resetMerging()
-	err = r.read(ctx, in, progress)
-	if err == nil && len(r.log.Lines) == 0 {
-		err = say.Errorf("%s has no line of etcd or raft", path)
-	}
-	in.close(err != nil)
-	if err != nil {
-		return nil, err
-	}
-	r.findMembers()
-	r.findNames()
-	return r.log, nil
+	return all[0], nil
 }
 
 // Remove removes the temporary file of a log, if it has one. After that, Text does not work for this log.
@@ -84,7 +65,10 @@ func Remove(file *evidence.File) error {
 	if file.Content == file.Path {
 		return nil
 	}
-	return os.Remove(file.Content)
+	if err := os.Remove(file.Content); !os.IsNotExist(err) { // the logs of one file share it
+		return err
+	}
+	return nil
 }
 
 // Text returns the text of the line that begins at the offset, without its line break. It returns at most 64 KB.
@@ -98,7 +82,7 @@ func Text(file *evidence.File, offset int64) (string, error) {
 	if err != nil && err != io.EOF {
 		return "", err
 	}
-	return string(trim(line)), nil
+	return string(withoutColours(trim(line))), nil
 }
 
 // trim removes the line break, and the zero bytes that a crash can leave in a file.
@@ -108,14 +92,10 @@ func trim(line []byte) []byte { return bytes.Trim(line, "\r\n\x00") }
 type reader struct {
 	log      *Log
 	maxLines int
-	// newest is the time after which no line can have been written.
-	newest int64
 	// sources has the number of the process that wrote each line of the log: see sourceID. sourceIDs has these numbers
 	// by the names of the processes.
 	sources   []int32
 	sourceIDs map[string]int32
-	// last is the time of the last line that had a time.
-	last int64
 	// panicked is the number of the last line about a panic.
 	panicked int
 	// temporary is set while the lines come from an etcd that is no member: see understand.
@@ -124,10 +104,8 @@ type reader struct {
 	repeats map[repeat]int
 	// texts has the texts of earlier lines, so that equal texts share their memory.
 	texts map[evidence.Text]*evidence.Text
-	// current is the line that match fills, and buffer is memory for split. Both are used for all lines, so that a line
-	// that is not kept needs no new memory.
+	// current is the line that match fills. It is used for all lines, so that a line that is not kept needs no new memory.
 	current evidence.Line
-	buffer  []byte
 }
 
 // repeat identifies the lines that can be merged.
@@ -138,79 +116,19 @@ type repeat struct {
 	index  uint64
 }
 
-func (r *reader) read(ctx context.Context, in *input, progress func(done, total int64)) error {
-	file := r.log.File
-	var reported int64
-	var previous []byte
-	long := make([]byte, 0, maxLineBytes)
-	for {
-		begin := file.Bytes
-		line, err := in.ReadSlice('\n')
-		file.Bytes += int64(len(line))
-		if errors.Is(err, bufio.ErrBufferFull) {
-			if onlyZeros(line) {
-				continue
-			}
-			long = append(long[:0], line[:maxLineBytes]...)
-			for errors.Is(err, bufio.ErrBufferFull) {
-				line, err = in.ReadSlice('\n')
-				file.Bytes += int64(len(line))
-			}
-			line = long
-		}
-		if len(line) > 0 {
-			file.Lines++
-			line = trim(line)
-			file.LastOffset = begin
-			if file.First == 0 && file.Lines < 100 {
-				file.First = r.timeOf(line)
-			}
-			r.line(line, previous, begin)
-			previous = append(previous[:0], head(line)...)
-		}
-		if in.done-reported >= progressBytes || err != nil {
-			reported = in.done
-			if ctx.Err() != nil {
-				return ctx.Err()
-			}
-			if progress != nil {
-				progress(in.done, in.total)
-			}
-		}
-		if err == nil {
-			continue
-		}
-		file.Last = max(r.timeOf(previous), r.last)
-		if err != io.EOF {
-			if len(r.log.Lines) == 0 {
-				return say.Errorf("cannot read %s: %w", file.Path, err)
-			}
-			r.problem(file.Bytes, say.New("The rest of the file cannot be read: %v.", err))
-		}
-		return nil
-	}
-}
-
 func (r *reader) problem(offset int64, text *say.Text) {
 	r.log.Problems = append(r.log.Problems, evidence.Problem{File: r.log.File.Path, Offset: offset, Text: text})
 }
 
-// timeOf returns the time in a line of any kind, 0 if it has none.
-func (r *reader) timeOf(line []byte) int64 {
-	e := split(line, &r.buffer)
-	return e.timeOf(r.newest).nanos
-}
-
-// line adds a line to the log if its kind is known. previous is the beginning of the line before it.
-func (r *reader) line(line, previous []byte, offset int64) {
-	e := split(line, &r.buffer)
+// line adds the last line of the file so far to the log, if its kind is known.
+func (r *reader) line(e *parsedLine) {
 	l := &r.current
-	if !r.understand(&e, l) {
+	if !r.understand(e, l) {
 		return
 	}
 	if l.Kind == evidence.Panicked || l.Kind == evidence.CommitLost {
 		// After the logger has written the text of a panic, Go prints it again.
-		again := r.panicked > 0 && r.log.File.Lines-r.panicked <= 2 && bytes.Contains(line, panicText)
+		again := r.panicked > 0 && r.log.File.Lines-r.panicked <= 2 && e.panicked
 		r.panicked = r.log.File.Lines
 		if again {
 			return
@@ -219,23 +137,22 @@ func (r *reader) line(line, previous []byte, offset int64) {
 	if id := e.field(localKey); id != nil && l.Member == 0 {
 		setID(&l.Member, id)
 	}
-	l.Time = e.timeOf(r.newest).nanos
-	if l.Time == 0 && len(previous) > 0 {
-		l.Time = r.timeOf(previous)
+	l.Time, l.Offset, l.Number = e.at, r.log.File.LastOffset, int32(r.log.File.LastNumber)
+	r.add(r.sourceID(e))
+}
+
+// sourceID returns a number for the process that wrote a line. It is 0 if the envelope names none.
+func (r *reader) sourceID(e *parsedLine) int32 {
+	name := append(e.host, e.process...)
+	if len(name) > 0 && r.sourceIDs[string(name)] == 0 {
+		r.sourceIDs[string(name)] = int32(len(r.sourceIDs) + 1)
 	}
-	if l.Time == 0 {
-		l.Time = r.last
-	}
-	r.last = l.Time
-	l.Offset = offset
-	l.Number = int32(r.log.File.Lines)
-	r.add(r.sourceID(&e))
+	return r.sourceIDs[string(name)]
 }
 
 var (
-	errorKey  = []byte(`"error":`)
-	localKey  = []byte(`"local-member-id":`)
-	panicText = []byte("panic: ")
+	errorKey = []byte(`"error":`)
+	localKey = []byte(`"local-member-id":`)
 )
 
 // add appends the current line to the log, or merges it into an earlier line.

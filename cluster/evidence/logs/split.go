@@ -2,12 +2,12 @@ package logs
 
 import (
 	"bytes"
-	"encoding/json"
+	"regexp"
 	"strconv"
 	"unicode/utf8"
 )
 
-// parsedLine has the parts of a line. The slices share memory with the line or with a buffer of the reader.
+// parsedLine has the parts of a line. The slices share memory with the line or with a buffer of the parser.
 type parsedLine struct {
 	// prefix is everything before the message: times, the name of a container or host, and the level.
 	prefix []byte
@@ -15,8 +15,18 @@ type parsedLine struct {
 	text []byte
 	// json is the JSON object with the other fields of the message, nil if there is none.
 	json []byte
-	// outer is the JSON object of a collector that has the line as a string, nil if there is none.
-	outer []byte
+	envelope
+	// at is the time of the line, 0 if it has none.
+	at int64
+	// group names the raft group, if the program runs several.
+	group []byte
+	// logged is set if a known logger wrote the line, and ofEtcd if it is one of etcd's. timedLogger is set if the
+	// prefix ends with the logger's time and other words of the logger.
+	logged, ofEtcd, timedLogger bool
+	// cut is set if the end of the line is missing.
+	cut bool
+	// panicked is set if Go has printed the line for a panic.
+	panicked bool
 	// fatal is set if the process ends after this line.
 	fatal bool
 	// level is levelError for a fatal line too.
@@ -48,172 +58,166 @@ func (e *parsedLine) setLevel(name []byte) {
 	}
 }
 
-// etcdJSON is the beginning of each JSON line of etcd. A collector can write something before it.
-var etcdJSON = []byte(`{"level":"`)
-
-// split splits a line in any of the formats. A file can have lines in several formats, so it looks only at the line.
-// buffer is memory for a line that is a JSON string in an object of a collector.
-func split(line []byte, buffer *[]byte) parsedLine {
-	if len(line) > 0 && line[0] == '{' && bytes.Contains(head(line), []byte(`": `)) {
-		line = compact(line) // a collector has written the JSON object again, with blanks
-	}
-	if i := bytes.Index(line, etcdJSON); i >= 0 {
-		return splitJSON(line[:i], line[i:])
-	}
-	if len(line) > 0 && line[0] == '{' {
-		return splitEnvelope(line, buffer)
-	}
-	return splitPlain(line)
-}
-
-// compact removes the blanks between the parts of a JSON object. It returns the same line if it is no valid JSON.
-func compact(line []byte) []byte {
-	var b bytes.Buffer
-	if json.Compact(&b, line) != nil {
-		return line
-	}
-	return b.Bytes()
-}
-
-// splitJSON splits a line that etcd wrote as JSON.
-func splitJSON(prefix, object []byte) parsedLine {
-	e := parsedLine{prefix: prefix, json: object}
-	e.text = e.field(messageKey)
-	e.setLevel(object[len(etcdJSON):])
-	return e
-}
+const (
+	// etcdJSON is the beginning of each JSON line of etcd. A collector can write something before it.
+	etcdJSON = `{"level":"`
+	// ellipsis ends a text that was cut, so that the rest of a number or an ID is not taken for all of it.
+	ellipsis = "…"
+	// channelKey is before the name of the raft group in a line of Fabric.
+	channelKey = " channel="
+)
 
 var (
 	messageKey = []byte(`"msg":`)
-	// textKeys are the JSON names that collectors use for the line of the program.
-	textKeys = [][]byte{[]byte(`"log":`), []byte(`"MESSAGE":`), []byte(`"message":`), messageKey}
-	// timeKeys are the JSON names for the time. The most exact one is first.
-	timeKeys = [][]byte{[]byte(`"ts":`), []byte(`"time":`), []byte(`"timestamp":`), []byte(`"__REALTIME_TIMESTAMP":`)}
+	timeKeys   = [][]byte{[]byte(`"ts":`), []byte(`"time":`), []byte(`"timestamp":`)}
+	colour     = regexp.MustCompile("\x1b\\[[0-9;?]*[A-Za-z]")
 )
 
-// splitEnvelope splits the JSON object of a collector, which has the line of the program as a string. Docker's
-// json-file and "journalctl -o json" write such objects.
-func splitEnvelope(line []byte, buffer *[]byte) parsedLine {
-	for _, key := range textKeys {
-		inner := field(line, key)
-		if inner == nil {
-			continue
-		}
-		*buffer = unescape((*buffer)[:0], inner)
-		inner = trim(*buffer)
-		var e parsedLine
-		if i := bytes.Index(inner, etcdJSON); i >= 0 {
-			e = splitJSON(inner[:i], inner[i:])
-		} else {
-			e = splitPlain(inner)
-		}
-		e.outer = line
-		if e.json == nil {
-			e.json = line // some collectors put the fields of etcd next to its message
-		}
-		return e
-	}
-	return parsedLine{}
+// parser splits the lines of one file. A file can have lines in several formats.
+type parser struct {
+	// newest is the time after which no line can have been written. It gives the year of times without a year.
+	newest int64
+	// hosts has the hosts before the lines of known loggers.
+	hosts       map[string]bool
+	longestHost int
+	// zone is the difference between the program's time and the collector's local time, in the last line that had both.
+	// zoneOf is the envelope of that line.
+	zone   int64
+	zoneOf envelope
+	// badTime is the first time that could not be read.
+	badTime string
+	// line, buffer and host are memory for the current line.
+	line   parsedLine
+	buffer []byte
+	host   [256]byte
 }
 
-// splitPlain splits a line without JSON. It first removes the prefix of a collector, and then the prefix of the
-// program's logger.
-func splitPlain(line []byte) parsedLine {
-	e := parsedLine{text: cutSyslog(line)}
-	if !e.cutCapnslog() && !e.cutConsole() {
-		e.cutGoLogger()
+// parse splits a line. The result is valid until the next call.
+func (p *parser) parse(line []byte) *parsedLine {
+	e := &p.line
+	*e, p.buffer = parsedLine{}, p.buffer[:0]
+	p.split(e, line, 0)
+	p.readEnvelope(e)
+	if e.logged && len(e.host) > 0 && e.process == nil && !p.hosts[string(e.host)] && len(p.hosts) < maxHosts {
+		if p.hosts == nil {
+			p.hosts = map[string]bool{}
+		}
+		p.hosts[string(e.host)], p.longestHost = true, max(p.longestHost, len(e.host))
 	}
-	if after, ok := bytes.CutPrefix(e.text, []byte("panic: ")); ok {
-		e.text, e.level, e.fatal = after, levelError, true
-	}
-	e.prefix = line[:len(line)-len(e.text)-len(e.json)]
+	e.at = p.timeOf(e)
 	return e
 }
 
-// cutSyslog removes the prefix of systemd and syslog: "Dec 17 16:37:01 host-1 etcd[2531]: ". The number in brackets can
-// be missing.
-func cutSyslog(line []byte) []byte {
-	const date = "Dec 17 16:37:01 "
-	if i := bytes.Index(head(line), []byte("]: ")); i > 0 && isDigit(line[i-1]) {
-		return line[i+3:]
-	}
-	if len(line) < len(date) || line[3] != ' ' || line[9] != ':' || line[12] != ':' {
+func withoutColours(line []byte) []byte {
+	if bytes.IndexByte(line, '\x1b') < 0 {
 		return line
 	}
-	_, process, _ := bytes.Cut(line[len(date):], []byte(" "))
-	if i := bytes.Index(process, []byte(": ")); i > 0 && bytes.IndexByte(process[:i], ' ') < 0 {
-		return process[i+2:]
-	}
-	return line
+	return colour.ReplaceAll(line, nil)
 }
 
-// cutCapnslog removes the prefix of etcd 3.4 and older from the text: "2021-09-11 14:46:23.606939 I | raft: ". It also
-// removes the prefix of docker compose, "etcd-1  | ". It returns false if the text does not have the prefix of etcd.
-func (e *parsedLine) cutCapnslog() bool {
-	for range 2 {
-		i := bytes.IndexByte(head(e.text), '|')
-		if i < 3 || i+2 > len(e.text) || e.text[i-1] != ' ' {
-			return false
-		}
-		before, level := e.text[i-3], e.text[i-2]
-		e.text = e.text[i+2:]
-		if before == ' ' && 'A' <= level && level <= 'Z' {
-			e.setLevel([]byte{level})
-			if i := bytes.Index(head(e.text), []byte(": ")); i > 0 && bytes.IndexByte(e.text[:i], ' ') < 0 {
-				e.text = e.text[i+2:] // the name of the package
-			}
-			return true
-		}
-	}
-	return false
-}
-
-// cutConsole splits a line in zap's console format. The line has tabs between the time, the level, the name of the
-// logger, the caller, the message and a JSON object. The name and the object can be missing. It returns false for other
-// formats.
-func (e *parsedLine) cutConsole() bool {
-	if bytes.IndexByte(head(e.text), '\t') < 0 {
-		return false
-	}
-	var level []byte
-	for rest := e.text; ; {
-		part, after, ok := bytes.Cut(rest, []byte("\t"))
-		if !ok {
-			return false
-		}
-		if bytes.Contains(part, []byte(".go:")) {
-			e.text, e.json, _ = bytes.Cut(after, []byte("\t"))
-			e.setLevel(level)
-			return true
-		}
-		if len(rest) < len(e.text) && level == nil {
-			level = part
-		}
-		rest = after
-	}
-}
-
-// cutGoLogger removes the prefix of raft's own logger from the text: "raft2026/12/17 16:37:03 INFO: ". Programs can
-// change this format, for example to "2026/12/17 16:37:03 raft.go:764: INFO: ".
-func (e *parsedLine) cutGoLogger() {
-	const date = "2026/12/17 16:37:03 "
-	start := 0
-	if i := bytes.Index(head(e.text), []byte("raft20")); i >= 0 {
-		start = i + len("raft")
-	}
-	if _, n := parseDateTime(e.text[start:]); n == 0 || e.text[start+4] != '/' || len(e.text) < start+len(date) {
+// split finds the message. If it is a string in the line of another program, split rewrites that line as a prefix
+// before the message, and begins again.
+func (p *parser) split(e *parsedLine, line []byte, depth int) {
+	if depth > maxDepth {
 		return
 	}
-	e.text = e.text[start+len(date):]
-	if i := bytes.Index(head(e.text), []byte(".go:")); i > 0 && bytes.IndexByte(e.text[:i], ' ') < 0 {
-		_, e.text, _ = bytes.Cut(e.text, []byte(" "))
+	line = bytes.TrimRight(withoutColours(line), " \r\n")
+	if hasPrefix(line, "EVENTS\t") {
+		line = p.fromAWS(line)
 	}
-	level, after, _ := bytes.Cut(e.text, []byte(": "))
-	switch string(level) {
-	case "DEBUG", "INFO", "WARN", "ERROR", "FATAL":
-		e.setLevel(level)
-		e.text = after
+	brace := bytes.IndexByte(line, '{')
+	if brace >= 0 && !hasPrefix(line[brace:], `{"`) {
+		brace = index(line, `{"`)
 	}
+	if brace >= 0 && hasPrefix(line[brace:], `{""`) { // a row of a table without its header
+		line = bytes.ReplaceAll(line, []byte(`""`), []byte(`"`))
+		brace = index(line, `{"`)
+	}
+	// A collector can add an object with its own fields to etcd's.
+	isJSON := brace >= 0 && hasPrefix(line[brace:], etcdJSON)
+	if isJSON && (depth > 0 || !bytes.HasSuffix(line, []byte("}}")) || index(line, `"kubernetes":{`) < 0) && e.splitJSON(line[:brace], line[brace:]) {
+		return
+	}
+	start := line[:min(len(line), 400)]
+	if brace >= 0 {
+		start = start[:min(len(start), brace)]
+	}
+	if p.splitLogfmt(e, line, start, depth) {
+		return
+	}
+	if e.splitCapnslog(line, start) || e.splitConsole(line, start) || p.splitPD(e, line, start) || e.splitFabric(line, start) {
+		e.logged, e.timedLogger = true, true
+	} else if brace < 0 || !p.splitRecord(e, line[:brace], line[brace:], depth) {
+		p.splitPlain(e, line, start)
+	}
+	if after, ok := bytes.CutPrefix(e.text, []byte("panic: ")); ok {
+		e.text, e.level, e.fatal, e.panicked = after, levelError, true, true
+	}
+}
+
+// fromAWS rewrites a line of "aws logs --output text". Its columns are EVENTS, numbers, perhaps the stream, the message
+// and the time.
+func (p *parser) fromAWS(line []byte) []byte {
+	var r record
+	columns := bytes.Split(line, []byte("\t"))
+	if last := columns[len(columns)-1]; digits(last) == len(last) {
+		r.values[timeRole], columns = last, columns[:len(columns)-1]
+	}
+	if len(columns) > 4 && digits(columns[2]) == len(columns[2]) {
+		r.values[hostRole], columns = columns[3], columns[2:]
+	}
+	return append(p.appendEnvelope(nil, &r), bytes.Join(columns[min(2, len(columns)):], []byte("\t"))...)
+}
+
+// splitJSON splits a line that etcd wrote as JSON. It returns false if a whole object has no message.
+func (e *parsedLine) splitJSON(prefix, object []byte) bool {
+	if object[len(object)-1] != '}' {
+		if _, whole := valueLength(object); !whole {
+			e.cut = true
+			// The beginning of a message or an error is useful, unlike that of other fields.
+			if before := object[:bytes.LastIndex(object, []byte(`":"`))+2]; bytes.HasSuffix(before, messageKey) || bytes.HasSuffix(before, errorKey) {
+				object = append(bytes.Clone(bytes.TrimRight(object, `>\`+ellipsis)), ellipsis+`"`...)
+			}
+		}
+	}
+	if e.text = field(object, messageKey); e.text == nil && !e.cut {
+		return false
+	}
+	e.prefix, e.json, e.logged, e.ofEtcd = prefix, object, true, true
+	e.setLevel(object[len(etcdJSON):])
+	return true
+}
+
+// splitRecord splits the JSON object of a collector, such as those of Docker's json-file and "journalctl -o json".
+func (p *parser) splitRecord(e *parsedLine, prefix, object []byte, depth int) bool {
+	var r record
+	if r.read(nil, object, 0); r.values[textRole] == nil || index(prefix, "panic: ") >= 0 {
+		return false
+	}
+	n := len(p.buffer)
+	if r.values[hostRole] == nil || r.values[timeRole] == nil {
+		p.buffer = append(p.buffer, prefix...)
+	}
+	p.buffer = r.appendText(p.appendEnvelope(p.buffer, &r))
+	p.split(e, p.buffer[n:], depth+1)
+	if !e.logged {
+		e.json = object // some collectors put the fields of etcd next to its message
+	}
+	return true
+}
+
+func hasPrefix(b []byte, prefix string) bool {
+	return len(b) >= len(prefix) && string(b[:len(prefix)]) == prefix
+}
+
+func index(b []byte, part string) int { return bytes.Index(b, []byte(part)) }
+
+// digits returns the number of digits at the beginning of b.
+func digits(b []byte) (n int) {
+	for n < len(b) && isDigit(b[n]) {
+		n++
+	}
+	return n
 }
 
 // head returns the beginning of a line. The name of the program and the level are searched only there.
@@ -221,7 +225,7 @@ func head(line []byte) []byte { return line[:min(len(line), 160)] }
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-// field returns the value of a field of the JSON object, nil if there is none. key is the name with its quotes and the
+// field returns the value of a field of the JSON object, nil if it is missing or cut. key is the name with its quotes and the
 // colon. A string in the object cannot contain the key, because quotes in a string are escaped. Quotes in the value
 // stay escaped.
 func (e *parsedLine) field(key []byte) []byte { return field(e.json, key) }
@@ -231,23 +235,17 @@ func field(json, key []byte) []byte {
 	if i < 0 {
 		return nil
 	}
-	value := json[i+len(key):]
-	if len(value) == 0 || value[0] != '"' {
-		if i := bytes.IndexAny(value, ",}"); i >= 0 {
-			return value[:i]
-		}
-		return value
-	}
-	value = value[1:]
-	for i := 0; i < len(value); i++ {
-		switch value[i] {
-		case '\\':
-			i++
-		case '"':
-			return value[:i]
+	value := bytes.TrimLeft(json[i+len(key):], " ")
+	if hasPrefix(value, `"`) { // most strings have no escaped quote
+		if end := bytes.IndexByte(value[1:], '"'); end >= 0 && value[end] != '\\' {
+			return value[1 : end+1]
 		}
 	}
-	return value // the line was cut
+	n, whole := valueLength(value)
+	if !whole {
+		return nil
+	}
+	return unquote(value[:n])
 }
 
 // unescape appends the text of a JSON string to b.

@@ -2,8 +2,9 @@ package logs
 
 import (
 	"bytes"
-	"math"
+	"fmt"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -12,23 +13,31 @@ type stamp struct {
 	nanos int64
 	// zoned is set if the time has a time zone. A time without one is read as UTC.
 	zoned bool
+	// yearless is set for the times of systemd and syslog.
+	yearless bool
 }
 
-// timeOf returns the time of a line, the zero value if it has none. newest is the latest possible time. It gives the
-// year of times without a year.
-func (e *parsedLine) timeOf(newest int64) stamp {
-	if s := jsonTime(e.json); s.nanos != 0 {
-		return s
+// timeOf returns the time of a line, 0 if it has none. If it has only the local time of a collector, other lines that
+// also have etcd's time give the time zone and the year.
+func (p *parser) timeOf(e *parsedLine) int64 {
+	local := e.times > 0 && !e.time.zoned
+	if own := jsonTime(e.json); own.nanos != 0 {
+		if local && own.zoned {
+			p.zone, p.zoneOf = zoneOffset(own.nanos, e.time.nanos), e.envelope
+		}
+		return own.nanos
 	}
-	s := prefixTime(e.prefix, newest)
-	if outer := jsonTime(e.outer); outer.nanos != 0 && !s.zoned {
-		return outer
+	if local && e.times == p.zoneOf.times && e.time.yearless == p.zoneOf.time.yearless {
+		return e.time.nanos + p.zone
 	}
-	return s
+	return e.time.nanos
 }
 
 // jsonTime returns the time in a JSON object, the zero value if it has none.
 func jsonTime(object []byte) stamp {
+	if object == nil {
+		return stamp{}
+	}
 	for _, key := range timeKeys {
 		value := field(object, key)
 		if value == nil {
@@ -44,28 +53,22 @@ func jsonTime(object []byte) stamp {
 	return stamp{}
 }
 
-// prefixTime returns the time before a message, the zero value if there is none.
-func prefixTime(prefix []byte, newest int64) stamp {
-	// If there are several times, the program wrote the last one, which is the most exact. The others come from
-	// collectors. One of them is better only if it has a time zone and the last one has none.
-	var best stamp
-	for i := 0; i < len(prefix); i++ {
-		if i > 0 && isDigit(prefix[i-1]) {
-			continue
-		}
-		s, n := parseDateTime(prefix[i:])
-		if n == 0 {
-			s, n = parseWithoutYear(prefix[i:], newest)
-		}
-		if n == 0 {
-			continue
-		}
-		if s.zoned || !best.zoned {
-			best = s
-		}
-		i += n - 1
+// parseTime parses a time in any form at the beginning of b. It returns its length, 0 if there is none.
+func (p *parser) parseTime(b []byte) (stamp, int) {
+	date := bytes.TrimPrefix(b, []byte("raft")) // raft's own logger writes no blank
+	if s, n := parseDateTime(date); n > 0 {
+		return s, n + len(b) - len(date)
 	}
-	return best
+	// An ID can have only digits too, so a time since 1970 must be a column, or have a fraction.
+	if n := digits(b); n >= 10 && b[0] == '1' && n < len(b) && (b[n] == '\t' || b[n] == ',' || b[n] == '.' && n == 10) {
+		if b[n] == '.' {
+			n += 1 + digits(b[n+1:])
+		}
+		if s := parseEpoch(b[:n]); s.nanos != 0 {
+			return s, n
+		}
+	}
+	return parseWithMonth(b, p.newest)
 }
 
 // parseDateTime parses a time such as "2026-12-17T16:37:01.417023Z", "2026/12/17 16:37:01" or
@@ -86,6 +89,13 @@ func parseDateTime(b []byte) (stamp, int) {
 	if n == len(b) {
 		return t, n
 	}
+	if hasPrefix(b[n:], " UTC") {
+		t.zoned = true
+		return t, n + len(" UTC")
+	}
+	if (hasPrefix(b[n:], " +") || hasPrefix(b[n:], " -")) && digits(b[n+2:]) >= 2 {
+		n++
+	}
 	switch b[n] {
 	case 'Z':
 		t.zoned = true
@@ -103,7 +113,7 @@ func parseDateTime(b []byte) (stamp, int) {
 		if b[n] == '+' {
 			offset = -offset
 		}
-		return stamp{t.nanos + offset, true}, n + 5
+		return stamp{nanos: t.nanos + offset, zoned: true}, n + 5 + bytes.Count(b[n:n+4], []byte(":"))
 	}
 	return t, n
 }
@@ -132,34 +142,77 @@ func parseClock(b []byte) (int64, int) {
 	return nanos, n
 }
 
-// parseWithoutYear parses a time of systemd or syslog at the beginning of b: "Dec 17 16:37:01". It chooses the latest
-// year for which the time is not after newest.
-func parseWithoutYear(b []byte, newest int64) (stamp, int) {
-	if len(b) < 15 || b[3] != ' ' || b[6] != ' ' {
-		return stamp{}, 0
-	}
-	month := bytes.Index([]byte("JanFebMarAprMayJunJulAugSepOctNovDec"), b[:3])
-	day, ok := parseDecimal(bytes.TrimLeft(b[4:6], " "))
-	clock, n := parseClock(b[7:])
-	if month < 0 || month%3 != 0 || !ok || n == 0 {
-		return stamp{}, 0
-	}
-	for year := time.Unix(0, newest).UTC().Year(); ; year-- {
-		t := time.Date(year, time.Month(month/3+1), int(day), 0, 0, 0, 0, time.UTC).UnixNano() + clock
-		if t <= newest {
-			return stamp{nanos: t}, n + 7
+// months has the short names of the months in the common locales of glibc. "lip", "lis" and "srp" are missing, because
+// they are other months in Croatian than in Polish or Czech.
+var months = func() map[string]time.Month {
+	all := map[string]time.Month{}
+	for i, names := range []string{
+		"jan jän janv ene gen tammi sty led ian oca янв січ",
+		"feb févr fev helmi lut úno febr şub фев лют",
+		"mar mär mars mrt mrz maalis bře márc мар бер",
+		"apr avr avril abr april huhti kwi dub ápr nis апр кві",
+		"may mai mag mei maj touko kvě máj мая май тра",
+		"jun juin giu juni kesä cze čen jún iun haz июн чер",
+		"jul juil lug juli heinä čec júl iul tem июл лип",
+		"aug août ago elo sie ağu agu авг сер",
+		"sep sept set syys wrz zář szept eyl сен вер",
+		"oct okt ott out loka paź říj eki окт жов",
+		"nov marras kas ноя лис",
+		"dec dez déc dic des joulu gru pro ara дек гру",
+	} {
+		for _, name := range strings.Fields(names + fmt.Sprintf(" %d月 %[1]d월 %02[1]d月", i+1)) {
+			all[name] = time.Month(i + 1)
 		}
 	}
+	return all
+}()
+
+// parseWithMonth parses a time of systemd, syslog or Kibana at the beginning of b: "Dec 17 16:37:01" or
+// "Dec 17, 2026 @ 16:37:01.417". Without a year, it chooses the latest one for which the time is not after newest.
+func parseWithMonth(b []byte, newest int64) (stamp, int) {
+	blank := bytes.IndexByte(b[:min(len(b), 12)], ' ')
+	if blank < 3 {
+		return stamp{}, 0
+	}
+	rest := bytes.TrimLeft(b[blank:], " ")
+	day, ok := parseDecimal(rest[:digits(rest)])
+	if rest = rest[digits(rest):]; !ok || day > 31 {
+		return stamp{}, 0
+	}
+	var year uint64
+	if hasPrefix(rest, ", ") && digits(rest[2:]) == 4 {
+		year, _ = parseDecimal(rest[2:6])
+		rest = rest[6:]
+	}
+	rest = bytes.TrimLeft(rest, " @")
+	clock, n := parseClock(rest)
+	month := months[string(bytes.ToLower(bytes.TrimRight(b[:blank], ".\u00a0")))]
+	if n == 0 || month == 0 {
+		return stamp{}, 0
+	}
+	in := func(year int) int64 { return time.Date(year, month, int(day), 0, 0, 0, 0, time.UTC).UnixNano() + clock }
+	s := stamp{nanos: in(int(year)), yearless: year == 0}
+	if latest := time.Unix(0, newest).UTC().Year(); s.yearless {
+		if s.nanos = in(latest); s.nanos > newest {
+			s.nanos = in(latest - 1)
+		}
+	}
+	return s, len(b) - len(rest) + n
 }
 
-// parseEpoch parses a time since 1970. zap writes it in seconds, and journald in microseconds.
+// parseEpoch parses a time since 1970 in seconds, milliseconds, microseconds or nanoseconds, from 2001 on.
 func parseEpoch(b []byte) stamp {
 	n, err := strconv.ParseFloat(string(b), 64)
-	if err != nil || n < 0 || n > math.MaxInt64/1000 {
+	if bytes.IndexByte(b, 'E') > 0 && len(b) < 14 { // a spreadsheet has rounded it
 		return stamp{}
 	}
-	if n > 1e14 {
-		return stamp{int64(n) * 1000, true}
+	for unit := int64(1e9); unit > 0 && err == nil; unit /= 1000 {
+		if nanos := n * float64(unit); 1e18 <= nanos && nanos < 9e18 {
+			if whole, ok := parseDecimal(b); ok {
+				return stamp{nanos: int64(whole) * unit, zoned: true}
+			}
+			return stamp{nanos: int64(nanos), zoned: true}
+		}
 	}
-	return stamp{int64(n * 1e9), true}
+	return stamp{}
 }

@@ -32,6 +32,9 @@ func IsRecording(head []byte) bool { return bytes.HasPrefix(head, []byte(magic))
 func AreRecordings(paths []string) (bool, error) {
 	recordings := 0
 	for _, path := range paths {
+		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+			continue // a pipe would lose the bytes that are read here
+		}
 		f, err := os.Open(path)
 		if err != nil {
 			continue // whoever reads the files says why

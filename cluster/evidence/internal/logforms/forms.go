@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"go.yaml.in/yaml/v3"
 )
 
 // All has all forms.
@@ -60,6 +62,9 @@ var All = []Form{
 		return l.at.Format("2006-01-02T15:04:05.000000-07:00 ") + l.pod() + " " + l.text
 	}))},
 	{"google-json", false, in("downloaded-logs.json", newestFirst(document("*", google)))},
+	{"google-yaml", false, in("gcloud.txt", newestFirst(text(func(l line) string {
+		return "---\ninsertId: x1\n" + string(must(yaml.Marshal(google(l))))
+	})))},
 	{"google-csv", false, in("downloaded-logs.csv", newestFirst(googleTable))},
 
 	{"talosctl", false, in("all.log", text(func(l line) string { return l.member + ": " + l.text }))},
@@ -79,6 +84,9 @@ var All = []Form{
 	}))},
 
 	{"journal-newest-first", false, in("all.log", newestFirst(text(journal)))},
+	{"journal-json", false, in("all.json", jsonLines(func(l line) any {
+		return object{"MESSAGE": l.text, "_HOSTNAME": l.member, "SYSLOG_IDENTIFIER": "etcd", "_PID": "7", "__REALTIME_TIMESTAMP": fmt.Sprint(l.at.UnixMicro())}
+	}))},
 	{"journal-chinese", false, in("*.log", text(func(l line) string { return fmt.Sprintf("%2d月", l.at.Month()) + journal(l)[3:] }))},
 	{"grep-colours", false, in("*.log", text(func(l line) string {
 		return strings.ReplaceAll(l.text, "le", "\x1b[01;31m\x1b[Kle\x1b[m\x1b[K")

@@ -1,0 +1,311 @@
+package logs
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/unpack"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+const (
+	// sampleLines is the number of lines from which the layout of a file is found.
+	sampleLines = 400
+	// maxRecordBytes is the maximum size of a record in an export, and maxDepth that of the envelopes around a line.
+	maxRecordBytes, maxDepth = 16 << 20, 6
+	// maxRewritten is the maximum number of lines that are sorted. Their places need 160 MB.
+	maxRewritten = 5_000_000
+	// maxHosts is the maximum number of hosts in one file. The lines of further hosts count as lines without a host.
+	maxHosts = 1000
+	// A pipe must have a known line among its first maxUnknownBytes and maxUnknownLines, because it can be endless.
+	maxUnknownBytes, maxUnknownLines = 256 << 20, 2_000_000
+)
+
+// Options say how ReadAll reads a file. All fields can be zero.
+type Options struct {
+	// Name is the path that the user knows, if the file is a temporary one from an archive. Remove then removes it.
+	Name string
+	// Keep selects lines by their times. Other lines only give the IDs and names of members.
+	Keep func(time int64) bool
+	// Progress is that of Read.
+	Progress func(done, total int64)
+	// Budget is shared by the files that are opened together.
+	Budget *unpack.Budget
+}
+
+// ReadAll is like Read, but it returns one log for each host, pod or container whose lines the file has. These logs
+// share their temporary file. A log can be without lines if Keep is set.
+func ReadAll(ctx context.Context, path string, o Options) ([]*Log, error) {
+	return (&scanner{ctx: ctx, Options: o, byHost: true}).scan(path)
+}
+
+// ErrNoLog matches the error for a file without a line of etcd or raft.
+var ErrNoLog = errors.New("no log")
+
+type noLog struct{ *say.Text }
+
+func (e noLog) Error() string      { return e.String() }
+func (noLog) Is(target error) bool { return target == ErrNoLog }
+
+// scanner finds the lines in a file, and gives each to the reader of its writer.
+type scanner struct {
+	Options
+	parser
+	layout
+	ctx    context.Context
+	in     *input
+	byHost bool
+	// bytes is the size of the plain text so far.
+	bytes int64
+	// writers has the writers in the order of the file, and byName has them by host and group. current is the writer
+	// of the last line that came from a logger or was kept.
+	writers []*writer
+	byName  map[string]*writer
+	current *writer
+	// programs says for the programs of a journal whether their lines are read.
+	programs map[string]bool
+	// tried is memory for isForeign.
+	tried evidence.Line
+	// known is set if a line was kept.
+	known bool
+}
+
+// writer has the lines of one host.
+type writer struct {
+	name string
+	// inside reads the lines that Options.Keep selects, and outside reads the others.
+	inside, outside *reader
+	last            int64
+	cut, untimed    int
+}
+
+func (s *scanner) scan(path string) (all []*Log, err error) {
+	s.Name, s.Budget = cmp.Or(s.Name, path), cmp.Or(s.Budget, new(unpack.Budget))
+	s.latest, s.byName, s.programs = map[string]int64{}, map[string]*writer{}, map[string]bool{}
+	if err := s.open(path); err != nil {
+		return nil, cmp.Or(s.ctx.Err(), err)
+	}
+	defer func() { s.in.close(err != nil) }()
+	// The times in the file can be later than its last change, because they can be from another time zone.
+	s.newest = s.in.changed.Add(24 * time.Hour).UnixNano()
+	damage := s.read()
+	switch {
+	case s.report(max(s.in.done, s.in.total)) != nil:
+		return nil, s.ctx.Err()
+	case unpack.IsFatal(damage) || damage != io.EOF && !s.known:
+		return nil, say.Errorf("cannot read %s: %w", s.Name, damage)
+	case !s.known:
+		return nil, noLog{say.New("%s has no line of etcd or raft", s.Name)}
+	}
+	for _, w := range s.writers {
+		if len(w.inside.log.Lines)+len(w.outside.log.Lines) > 0 {
+			all = append(all, s.finish(w, damage))
+		}
+	}
+	return all, nil
+}
+
+// read reads the file up to the first error, which is io.EOF for a whole file.
+func (s *scanner) read() error {
+	start, _ := s.in.Peek(s.in.Size())
+	export := s.findExport(start)
+	if export == nil {
+		s.sample(start)
+	}
+	direct := export == nil && s.wrapped == 0 && !s.unordered()
+	if !direct || !s.in.plain {
+		if err := s.in.createTemporary(); err != nil {
+			return err
+		}
+	}
+	if direct {
+		from := io.Reader(s.in.Reader)
+		if !s.in.plain {
+			from = io.TeeReader(from, s.in.temporary)
+		}
+		return s.readRows(from, func(row []byte, number int, offset int64) error {
+			s.take(row, number, offset)
+			return nil
+		})
+	}
+	s.rewritten = bufio.NewWriter(s.in.temporary)
+	read := export
+	if export == nil {
+		read = s.unwrap
+	}
+	err := read()
+	if unpack.IsFatal(err) {
+		return err
+	}
+	return cmp.Or(s.replay(export != nil || s.unordered()), err)
+}
+
+// readRows calls use for each row of the text, up to the first error.
+func (s *scanner) readRows(from io.Reader, use func(row []byte, number int, offset int64) error) error {
+	rows := bufio.NewReaderSize(from, s.in.Size())
+	var long []byte
+	for end, number := int64(0), 1; ; number++ {
+		begin := end
+		var row []byte
+		err := bufio.ErrBufferFull
+		for err == bufio.ErrBufferFull {
+			var part []byte
+			part, err = rows.ReadSlice('\n')
+			end += int64(len(part))
+			if len(row) == 0 {
+				// If logrotate truncates a file while a program writes to it, the file begins with zeros.
+				row = bytes.TrimLeft(part, "\x00")
+				begin = end - int64(len(row))
+				if err == bufio.ErrBufferFull {
+					long = append(long[:0], row...)
+					row = long
+				}
+			} else if len(row) < maxLineBytes {
+				row = append(row, part...)
+			}
+			if s.in.pipe && !s.known && s.rewritten == nil && (end > maxUnknownBytes || number > maxUnknownLines) {
+				return unpack.Limit(say.New("its first %d MB or %d lines have no line of etcd or raft", maxUnknownBytes>>20, maxUnknownLines))
+			}
+		}
+		if s.rewritten == nil {
+			s.bytes = end
+		}
+		if len(row) > 0 {
+			if err := use(trim(row[:min(len(row), maxLineBytes)]), number, begin); err != nil {
+				return err
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// report shows the progress. It returns an error if the user has cancelled.
+func (s *scanner) report(done int64) error {
+	if s.Progress != nil {
+		s.Progress(done, s.in.total)
+	}
+	return s.ctx.Err()
+}
+
+// take gives a line to the reader of its writer.
+func (s *scanner) take(line []byte, number int, offset int64) {
+	clipped := s.clipped > 0 && utf8.RuneCount(line) == s.clipped && line[len(line)-1] != '}'
+	if clipped {
+		line = append(line[:len(line):len(line)], ellipsis...)
+	}
+	e := s.parse(line)
+	if s.isForeign(e) {
+		return
+	}
+	w := s.writerOf(e)
+	if e.at == 0 {
+		if w.untimed++; s.badTime == "" && w.untimed < 10 {
+			s.badTime = string(unknownTime.Find(e.prefix))
+		}
+	}
+	e.at = cmp.Or(e.at, w.last)
+	w.last = e.at
+	r := w.inside
+	if s.Keep != nil && !s.Keep(e.at) {
+		r = w.outside
+	} else if e.cut || clipped {
+		w.cut++
+	}
+	f, kept := r.log.File, len(r.log.Lines)
+	f.Lines++
+	f.First, f.Last, f.LastNumber, f.LastOffset = cmp.Or(f.First, e.at), e.at, number, offset
+	r.line(e)
+	if len(r.log.Lines) != kept {
+		s.known, s.current = true, w
+		r.log.EtcdFailed = r.log.EtcdFailed || e.fatal && etcdPackage.Match(line)
+	} else if e.logged {
+		s.current = w
+	}
+}
+
+var (
+	unknownTime = regexp.MustCompile(`(\S+ +){0,2}\d+:\d\d:\d\d`)
+	etcdPackage = regexp.MustCompile(`\| (etcdmain|etcdserver|embed|mvcc|wal)\b|\b(etcdmain|etcdserver|embed)/\w+\.go:`)
+	hostProgram = regexp.MustCompile(`etcd|systemd$|^init$|kernel|k3s|k0s|rke2`)
+)
+
+// isForeign reports whether a line of a journal is from a program that has not run etcd or raft. Its errors and panics
+// are not the member's.
+func (s *scanner) isForeign(e *parsedLine) bool {
+	if e.process == nil {
+		return false
+	}
+	name := e.process[:bytes.LastIndexAny(e.process, "[:")]
+	ours, seen := s.programs[string(name)]
+	if !ours {
+		ours = e.ofEtcd || !seen && hostProgram.Match(name) || match(e, &s.tried) && s.tried.Kind != evidence.Panicked
+		if (ours || !seen) && len(s.programs) < maxHosts {
+			s.programs[string(name)] = ours
+		}
+	}
+	return !ours
+}
+
+func (s *scanner) writerOf(e *parsedLine) *writer {
+	if w := s.current; w != nil && (len(e.host) == 0 && !e.logged || w.name == string(e.host) && e.group == nil) {
+		return w
+	}
+	name := append(e.host, e.group...)
+	if !s.byHost || len(s.writers) >= maxHosts && s.byName[string(name)] == nil {
+		name = nil
+	}
+	w := s.byName[string(name)]
+	if w == nil {
+		w = &writer{name: string(name), inside: newReader(s.Name, maxLines), outside: newReader(s.Name, maxLines/100)}
+		s.writers, s.byName[w.name] = append(s.writers, w), w
+	}
+	return w
+}
+
+func newReader(path string, maxLines int) *reader {
+	r := &reader{log: &Log{File: &evidence.File{Path: path}, Names: view.Names{}}, maxLines: maxLines, sourceIDs: map[string]int32{}}
+	r.resetMerging()
+	return r
+}
+
+// finish completes the log of a writer.
+func (s *scanner) finish(w *writer, damage error) *Log {
+	r, log := w.inside, w.inside.log
+	log.File.Content, log.File.Bytes = s.in.path, s.bytes
+	log.Host, log.Group, _ = strings.Cut(w.name, channelKey)
+	w.outside.findMembers()
+	w.outside.findNames()
+	maps.Copy(log.Names, w.outside.log.Names)
+	r.findMembers()
+	if id := w.outside.log.File.Member; id != 0 && !slices.ContainsFunc(log.Lines, func(l evidence.Line) bool { return l.Member != 0 }) {
+		log.File.Member = id
+		for i := range log.Lines {
+			log.Lines[i].Member = id
+		}
+	}
+	r.findNames()
+	if w.cut > 1 { // the last line of a running member can be incomplete
+		r.problem(0, say.New("Long lines are cut off, so details are missing. Save the log to a file instead of copying it from a terminal."))
+	}
+	if w.untimed*2 > log.File.Lines && s.badTime != "" {
+		r.problem(0, say.New("The time %q is ambiguous or has an unknown form, so the lines have no times. Export times as in 2026-12-17T16:37:01Z.", s.badTime))
+	}
+	if damage != io.EOF {
+		r.problem(s.bytes, say.New("The rest of the file cannot be read: %v.", damage))
+	}
+	return log
+}
