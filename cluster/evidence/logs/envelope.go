@@ -84,14 +84,14 @@ func (p *parser) readEnvelope(e *parsedLine) {
 	}
 }
 
-// addTime chooses between the times of a line. The program wrote the last one, which is the most exact. The time of a
-// collector is better only if it has a time zone and the last one has none.
+// addTime chooses between the times of a line. The program wrote the last one, which is the most exact. A collector
+// can add the time zone to it, or the fraction of the second.
 func (e *envelope) addTime(s stamp) {
 	e.times++
 	switch {
 	case s.zoned || !e.time.zoned:
 		e.time = s
-	case e.time.nanos%1e9 == 0:
+	case s.nanos%1e9 != 0 || e.time.nanos%1e9 == 0:
 		e.time.nanos = s.nanos + zoneOffset(e.time.nanos, s.nanos)
 	}
 }

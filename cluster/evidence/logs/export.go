@@ -21,7 +21,9 @@ import (
 const lists = "rawResponse hits events logEvents results entries data result streams values"
 
 var (
-	isList        = setOf(lists)
+	isList = setOf(lists)
+	// preamble matches comments, a command and the fence of Markdown above a document.
+	preamble      = regexp.MustCompile("^\\s*((```|#|//|\\$ ).*\n\\s*)*")
 	documentStart = regexp.MustCompile(`^\s*(\[\s*[\[{"]|\{\s*\n)`)
 	listStart     = regexp.MustCompile(`"(` + strings.ReplaceAll(lists, " ", "|") + `)": ?\[\s*([\[{]|$)`)
 )
@@ -39,7 +41,11 @@ type export struct {
 func (s *scanner) findExport(start []byte) func() error {
 	x := &export{scanner: s, number: 1}
 	rows := bytes.SplitN(start, []byte("\n"), 11)
-	if documentStart.Match(head(start)) || hasPrefix(start, "{") && !hasPrefix(start, etcdJSON) && listStart.Match(rows[0]) {
+	skip := len(preamble.Find(start[:min(len(start), 1000)]))
+	first, _, _ := bytes.Cut(start[skip:], []byte("\n"))
+	if documentStart.Match(head(start[skip:])) || hasPrefix(first, "{") && !hasPrefix(first, etcdJSON) && listStart.Match(first) {
+		x.number += bytes.Count(start[:skip], []byte("\n"))
+		_, _ = s.in.Discard(skip) // these bytes are in the buffer
 		return x.readJSON
 	}
 	if hasPrefix(start, "---") && index(start, "\ninsertId: ") > 0 {
@@ -147,10 +153,11 @@ func (x *export) readYAML() error {
 
 func (x *export) readJSON() error {
 	for d := json.NewDecoder(x); d.More(); {
+		if next := bytes.TrimSpace(x.pending.Bytes()); !hasPrefix(next, "{") && !documentStart.Match(head(next)) {
+			break // log lines can follow the output of another command
+		}
 		if err := x.walk(d, "", nil, 0); err == io.EOF {
 			return io.ErrUnexpectedEOF
-		} else if _, ok := errors.AsType[*json.SyntaxError](err); ok {
-			break // log lines can follow the output of another command
 		} else if err != nil {
 			return err
 		}

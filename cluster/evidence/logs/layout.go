@@ -42,7 +42,7 @@ func (s *scanner) sample(start []byte) {
 		rows[i] = withoutColours(trim(rows[i]))
 		width = max(width, utf8.RuneCount(rows[i]))
 	}
-	var begun, continued, full, cut int
+	var begun, continued, full, cut, short int
 	ends := map[byte]bool{}
 	for i, row := range rows {
 		e := s.parse(row)
@@ -60,11 +60,19 @@ func (s *scanner) sample(start []byte) {
 			if continued++; isCut {
 				cut++
 			}
+			if utf8.RuneCount(row) < width {
+				short++
+			}
 		}
+	}
+	if len(s.hosts) > 9 && len(s.hosts)*10 > begun*9 { // a column has an ID for each line
+		s.byHost = false
 	}
 	switch {
 	case begun > 0 && continued+cut >= 2 && continued*10 >= begun:
-		s.wrapped = width
+		if s.wrapped = width; short*2 >= continued { // the lines are wrapped between words, so no row is full
+			s.wrapped++
+		}
 	case len(ends) >= 4 && full*5 >= len(rows): // equal lines have equal lengths too, but not different ends
 		s.clipped = width
 	}

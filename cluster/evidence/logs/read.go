@@ -162,7 +162,8 @@ func (r *reader) add(source int32) {
 		key := repeat{l.What(), l.Peer, source, l.Index}
 		if i, ok := r.repeats[key]; ok {
 			first := &log.Lines[i]
-			if d := l.Time - first.Time; 0 <= d && d < mergeWithin && l.Term == first.Term {
+			// The goroutines of a process do not write their lines exactly in the order of their times.
+			if d := l.Time - first.Time; -mergeWithin < d && d < mergeWithin && l.Term == first.Term {
 				first.Count++
 				first.Took = max(first.Took, l.Took)
 				return

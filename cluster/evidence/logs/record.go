@@ -53,7 +53,7 @@ func fieldName(b, parent, key []byte) []byte {
 	if i := bytes.LastIndexByte(key, '.'); i >= 0 {
 		parent, key = key[:i], key[i+1:]
 	}
-	if string(key) == "name" {
+	if bytes.EqualFold(key, []byte("name")) {
 		b = fieldName(b, nil, parent)
 	}
 	for _, c := range key {

@@ -222,7 +222,7 @@ func (s *scanner) take(line []byte, number int, offset int64) {
 	r := w.inside
 	if s.Keep != nil && !s.Keep(e.at) {
 		r = w.outside
-	} else if e.cut || clipped {
+	} else if clipped || e.cut && len(line) < 4096 { // container runtimes split much longer lines
 		w.cut++
 	}
 	f, kept := r.log.File, len(r.log.Lines)
@@ -287,16 +287,12 @@ func (s *scanner) finish(w *writer, damage error) *Log {
 	r, log := w.inside, w.inside.log
 	log.File.Content, log.File.Bytes = s.in.path, s.bytes
 	log.Host, log.Group, _ = strings.Cut(w.name, channelKey)
+	r.findMembers()
 	w.outside.findMembers()
+	log.assume(w.outside.log.File.Member)
+	w.outside.log.assume(log.File.Member)
 	w.outside.findNames()
 	maps.Copy(log.Names, w.outside.log.Names)
-	r.findMembers()
-	if id := w.outside.log.File.Member; id != 0 && !slices.ContainsFunc(log.Lines, func(l evidence.Line) bool { return l.Member != 0 }) {
-		log.File.Member = id
-		for i := range log.Lines {
-			log.Lines[i].Member = id
-		}
-	}
 	r.findNames()
 	if w.cut > 1 { // the last line of a running member can be incomplete
 		r.problem(0, say.New("Long lines are cut off, so details are missing. Save the log to a file instead of copying it from a terminal."))
@@ -308,4 +304,14 @@ func (s *scanner) finish(w *writer, damage error) *Log {
 		r.problem(s.bytes, say.New("The rest of the file cannot be read: %v.", damage))
 	}
 	return log
+}
+
+// assume gives all lines to a member, unless a line says who wrote it.
+func (log *Log) assume(id view.NodeID) {
+	if !slices.ContainsFunc(log.Lines, func(l evidence.Line) bool { return l.Member != 0 }) {
+		log.File.Member = id
+		for i := range log.Lines {
+			log.Lines[i].Member = id
+		}
+	}
 }

@@ -121,10 +121,10 @@ func (p *parser) split(e *parsedLine, line []byte, depth int) {
 	if depth > maxDepth {
 		return
 	}
-	line = bytes.TrimRight(withoutColours(line), " \r\n")
 	if hasPrefix(line, "EVENTS\t") {
 		line = p.fromAWS(line)
 	}
+	line = bytes.TrimRight(withoutColours(line), " \r\n")
 	brace := bytes.IndexByte(line, '{')
 	if brace >= 0 && !hasPrefix(line[brace:], `{"`) {
 		brace = index(line, `{"`)
@@ -231,11 +231,14 @@ func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 func (e *parsedLine) field(key []byte) []byte { return field(e.json, key) }
 
 func field(json, key []byte) []byte {
-	i := bytes.Index(json, key)
-	if i < 0 {
-		return nil
+	for found := false; !found; {
+		i := bytes.Index(json, key[1:]) // JSON is full of quotes, so a search that begins with one is slow
+		if i < 0 {
+			return nil
+		}
+		found, json = i > 0 && json[i-1] == '"', json[i+len(key)-1:]
 	}
-	value := bytes.TrimLeft(json[i+len(key):], " ")
+	value := bytes.TrimLeft(json, " ")
 	if hasPrefix(value, `"`) { // most strings have no escaped quote
 		if end := bytes.IndexByte(value[1:], '"'); end >= 0 && value[end] != '\\' {
 			return value[1 : end+1]
