@@ -1,0 +1,23 @@
+package script
+
+import "io"
+
+// This file keeps the names of release d5b0543 working.
+
+// Deprecated: Use [Open].
+func Read(name string, r io.Reader) (*Script, error) {
+	text, err := ReadText(name, r)
+	if err != nil {
+		return nil, err
+	}
+	return Parse(name, text)
+}
+
+// Deprecated: Use [ReadFile].
+func ReadText(name string, r io.Reader) (string, error) { return readText(name, r) }
+
+// Deprecated: Use [ReadFile].
+func Text(path string) (string, error) {
+	_, text, err := ReadFile(path, nil)
+	return text, err
+}
