@@ -44,7 +44,7 @@ func readOwn(language string) *Course {
 		panic(err) // a test reads all lessons
 	}
 	for _, l := range c.Lessons {
-		l.own = true
+		l.own, l.numbered = true, ownNumbered()[l.Name]
 	}
 	return c
 }

@@ -26,6 +26,8 @@ type Lesson struct {
 	Steps []Step
 	// own is set for a lesson of the program's own course.
 	own bool
+	// numbered gives Reached.Answers its meaning.
+	numbered numberedOptions
 }
 
 // Step is one step of a lesson.

@@ -49,6 +49,7 @@ func Parse(file, source string) (*Lesson, error) {
 	if len(p.errors) > 0 {
 		return nil, errors.Join(p.errors...)
 	}
+	p.lesson.numbered = numberOptions(p.lesson.Steps)
 	p.lesson.shuffle(orderSeed)
 	return p.lesson, nil
 }

@@ -23,6 +23,8 @@ type Progress struct {
 	Lessons map[string]Reached `toml:"lessons"`
 	// unsaved has the keys that Set has changed since the last Save.
 	unsaved map[string]bool
+	// file is the whole content that OpenProgress has read.
+	file map[string]any
 }
 
 // Reached is the progress in one lesson.
@@ -37,6 +39,9 @@ type Reached struct {
 	Chosen map[string]string `toml:"chosen,omitempty"`
 	// Right is the number of right answers. For a finished lesson it is the best result.
 	Right int `toml:"right"`
+	// Answers has the chosen options as release d5b0543 saved them: by their place in the lesson's file, from 1.
+	// If Chosen is nil, Progress.Of fills it from them.
+	Answers map[string]int `toml:"answers,omitempty"`
 }
 
 // Key returns the text that identifies the lesson in Progress and Presented. This is the name for a lesson of
@@ -55,15 +60,29 @@ func (l *Lesson) Key() string {
 // Save creates the file. If the file cannot be read, OpenProgress returns an error and an empty Progress. Then,
 // and also if path is "", Save writes nothing.
 func OpenProgress(path string) (*Progress, error) {
-	p := &Progress{path: path, unsaved: map[string]bool{}}
+	p := &Progress{path: path, unsaved: map[string]bool{}, file: map[string]any{}}
 	_, err := readState(path, p)
+	if err == nil {
+		_, err = readState(path, &p.file)
+	}
 	if err != nil {
 		p.path, p.Lessons, err = "", nil, notSaved(err)
 	}
 	if p.Lessons == nil {
 		p.Lessons = map[string]Reached{}
 	}
+	for key, r := range p.Lessons {
+		if r.Chosen == nil && p.table(key)["chosen"] != nil { // package toml reads an empty table as nil
+			r.Chosen = map[string]string{}
+			p.Lessons[key] = r
+		}
+	}
 	return p, err
+}
+
+// table returns the table of a lesson in p.file.
+func (p *Progress) table(key string) map[string]any {
+	return subtable(subtable(p.file, "lessons"), key)
 }
 
 func notSaved(err error) error { return say.Errorf("your progress is not saved: %w", err) }
@@ -75,6 +94,9 @@ func (p *Progress) Of(l *Lesson) Reached {
 	defer p.mu.Unlock()
 	r := p.Lessons[l.Key()]
 	r.Step = min(max(r.Step, 0), len(l.Steps)-1)
+	if r.Chosen == nil && len(r.Answers) > 0 {
+		r.Chosen = l.numbered.chosen(r.Answers)
+	}
 	return r
 }
 
@@ -102,7 +124,11 @@ func (p *Progress) Current(c *Course) (current *Lesson, begun bool) {
 func (p *Progress) Set(l *Lesson, r Reached) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if before := p.Lessons[l.Key()]; before.Finished {
+	before := p.Lessons[l.Key()]
+	if r.Answers == nil {
+		r.Answers = before.Answers
+	}
+	if before.Finished {
 		r.Finished, r.Right = true, max(r.Right, before.Right)
 	}
 	p.Lessons[l.Key()] = r
@@ -110,7 +136,7 @@ func (p *Progress) Set(l *Lesson, r Reached) {
 }
 
 // Save writes the file if Set has changed something. It writes only the lessons that Set has changed, and keeps
-// the progress that other processes have saved for the others.
+// the progress that other processes have saved for the others. It also keeps the fields that it does not know.
 func (p *Progress) Save() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -123,13 +149,37 @@ func (p *Progress) Save() error {
 	}
 	for key := range p.unsaved {
 		latest.Lessons[key] = p.Lessons[key]
+		p.Lessons[key].update(latest.table(key))
 	}
-	if err := writeState(p.path, latest); err != nil {
+	if err := writeState(p.path, latest.file); err != nil {
 		return notSaved(err)
 	}
 	p.Lessons = latest.Lessons
 	clear(p.unsaved)
 	return nil
+}
+
+// update writes r into a lesson's table in the file.
+func (r Reached) update(table map[string]any) {
+	table["step"], table["done"], table["finished"], table["right"] = r.Step, r.Done, r.Finished, r.Right
+	if r.Answers != nil {
+		table["answers"] = r.Answers
+	}
+	delete(table, "chosen")
+	// Beside Answers, an empty table says that the user has started again.
+	if len(r.Chosen) > 0 || r.Chosen != nil && r.Answers != nil {
+		table["chosen"] = r.Chosen
+	}
+}
+
+// subtable returns a table in a TOML table. It adds it if there is none.
+func subtable(table map[string]any, name string) map[string]any {
+	sub, ok := table[name].(map[string]any)
+	if !ok {
+		sub = map[string]any{}
+		table[name] = sub
+	}
+	return sub
 }
 
 const maxStateBytes = 1 << 20
