@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -161,17 +162,12 @@ func (s *Session) read(b *branch, path string) (compared *say.Text, err error) {
 	}
 	commands, saved, missing := cutEnd(text)
 	start := func() (*cluster.Lab, error) { return cluster.New(settings, "") }
-	err = s.build(b, start, saved.steps, func() error {
-		for _, line := range lines {
-			// A violation is not an error here: the script may show it on purpose.
-			if _, err := b.run(line.Command, false); endingOf(err) == stoppedEarly {
-				return &script.Error{Name: path, Line: line.Number, Err: err}
-			}
-		}
-		return nil
+	err = s.build(b, start, saved.steps, func() (err error) {
+		compared, err = b.runFile(path, text, lines)
+		return err
 	})
-	if err != nil || missing != nil {
-		return missing, err
+	if compared = cmp.Or(compared, missing); err != nil || compared != nil {
+		return compared, err
 	}
 	return b.endLine(commands).compare(saved), nil
 }
