@@ -42,6 +42,8 @@ type binding struct {
 	do action
 	// why has the reasons for which the key may do nothing.
 	why []reason
+	// yields is set by yielding.
+	yields bool
 }
 
 // action is what a key of the main screen does.
@@ -226,9 +228,14 @@ func hyphenated(text string) string {
 func (b *binding) fixed() bool { return b.place == onMain && b.do == nil && b.line == "" }
 
 // Actions returns the actions of all keys, for the configuration file.
-func Actions() []config.Action {
+func Actions() []config.Action { return ActionsWith(nil) }
+
+// ActionsWith returns the actions with the keys that they have if the user has configured these keys.
+func ActionsWith(keys map[string][]string) []config.Action {
+	m := Model{keys: keyTable()}
+	m.remap(keys)
 	var actions []config.Action
-	for _, b := range keyTable() {
+	for _, b := range m.keys {
 		place := b.place.String()
 		if b.name() == "view-report" {
 			place = "in a recording" // there its key shows no other view: see otherView
@@ -240,19 +247,6 @@ func Actions() []config.Action {
 		})
 	}
 	return actions
-}
-
-// remap gives actions other keys. keys has the new keys by the name of the action. They must be
-// valid. The other actions keep their keys.
-func (m *Model) remap(keys map[string][]string) {
-	m.remapped = map[string]string{}
-	for i := range m.keys {
-		b := &m.keys[i]
-		if ks := keys[b.name()]; len(ks) > 0 {
-			b.keys, b.label = ks, config.Shown(ks)
-			m.remapped[b.name()] = config.Shown(ks[:1])
-		}
-	}
 }
 
 // binding returns the first binding that matches, nil for none.
@@ -268,7 +262,11 @@ func (m *Model) binding(matches func(b *binding) bool) *binding {
 // keyOf returns the first key of an action as the screen writes it. It panics if there
 // is no such action.
 func (m *Model) keyOf(name string) string {
-	return config.Shown(m.binding(func(b *binding) bool { return b.name() == name }).keys[:1])
+	b := m.binding(func(b *binding) bool { return b.name() == name })
+	if len(b.keys) == 0 {
+		return m.T("(no key)")
+	}
+	return config.Shown(b.firstKey())
 }
 
 // boundIn returns the binding of a key in a place, nil for none.
@@ -443,7 +441,7 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 	keys = slices.Grow(keys, 24)
 	if m.pane() == frame.ReportPane && m.hasSelected() {
 		b := m.binding(func(b *binding) bool { return b.id == "inspect" })
-		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.name()}), append(taken, b.keys[0])
+		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.name()}), append(taken, b.firstKey()...)
 	}
 	if m.walk == nil || m.walk.Presents == nil {
 		for r := urgent; r < atEnd; r++ {

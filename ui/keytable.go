@@ -162,9 +162,9 @@ func lessonKeys() []binding {
 		inLesson(never, "pgdown", "next, from a remote control", lessonNext, whyNotPresented, whyNotInLesson, whyBusy).as("present-next"),
 		inLesson(never, "pgup", "back, from a remote control", lessonBack, whyNotPresented, whyNotInLesson, whyBusy).as("present-back"),
 		inLesson(always, "L", "steps", openSteps, whyNoSteps, whyBusy),
-		inLesson(never, "E", "show the step's commands and checks", openCommands, whyNoCommands).as("checks"),
-		inLesson(never, "J", "scroll the text down", func(m *Model) { m.scrollLesson(1) }).as("read-on"),
-		inLesson(never, "K", "scroll the text up", func(m *Model) { m.scrollLesson(-1) }).as("read-back"),
+		inLesson(never, "E", "show the step's commands and checks", openCommands, whyNoCommands).as("checks").yielding(),
+		inLesson(never, "J", "scroll the text down", func(m *Model) { m.scrollLesson(1) }).as("read-on").yielding(),
+		inLesson(never, "K", "scroll the text up", func(m *Model) { m.scrollLesson(-1) }).as("read-back").yielding(),
 	}
 	hint := always // there is one hint for all answers
 	for i := 1; i <= walkthrough.MaxOptions; i++ {

@@ -73,7 +73,7 @@ func (m *Model) clickOverlay(x, y int) {
 	s := m.drawn().HitAt(x, y)
 	switch {
 	case s != nil && s.Item.Kind == frame.Press:
-		if b := m.binding(func(b *binding) bool { return b.name() == s.Item.Name && b.place != onMain }); b != nil {
+		if b := m.binding(func(b *binding) bool { return b.name() == s.Item.Name && b.place != onMain }); b != nil && len(b.keys) > 0 {
 			m.overlay.key(m, config.Press(b.keys[0]))
 		}
 	case s == nil || s.Item.Kind != frame.Option && s.Item.Kind != frame.Above:

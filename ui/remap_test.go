@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -127,4 +128,55 @@ func TestAppearanceRefusesUnknownValues(t *testing.T) {
 			t.Errorf("the error is %v, want %s", err, want)
 		}
 	}
+}
+
+func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
+	for _, other := range keyTable() {
+		if other.place != onMain || other.fixed() {
+			continue
+		}
+		for _, key := range other.keys {
+			c, err := config.Parse("config.toml", fmt.Appendf(nil, "[keys]\nredraw = %q", key), Actions())
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, m := range []*Model{{keys: keyTable()}, {keys: keyTable(), recording: &Recording{}}} {
+				m.remap(c.Keys)
+				if got := m.actionIn(onMain, config.Press(key)); got != "redraw" {
+					t.Errorf("%q does %q, want redraw", key, got)
+				}
+			}
+		}
+	}
+}
+
+func TestAnActionKeepsTheKeysThatAreNotTaken(t *testing.T) {
+	s := remapped(t, map[string][]string{"crash": {"tab", "R"}})
+	s.shows("l next node")
+	s.press("alt+1", "l", "R")
+	s.status("crash 2", "")
+	s.shows("(no key) restarts it")
+}
+
+func TestTheHelpListsActionsWithoutKeys(t *testing.T) {
+	var all []string
+	for _, b := range keyTable() {
+		if !b.fixed() {
+			all = append(all, b.keys...)
+		}
+	}
+	s := remapped(t, map[string][]string{"help": all, "dialog-close": all})
+	s.shows("(no key) cluster")
+	s.press("q")
+	s.shows("(no key)                      show all details")
+}
+
+func TestALessonKeepsOnlyTheKeysThatItNeeds(t *testing.T) {
+	s := openLesson(t, 120, 40, small)
+	s.m.remap(map[string][]string{"zoom": {"E", "1"}})
+	s.press("E", "1")
+	if !s.m.zoom {
+		t.Error("E does not zoom, or 1 does")
+	}
+	s.shows("you chose answer 1")
 }

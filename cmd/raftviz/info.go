@@ -116,16 +116,13 @@ func terminal() string {
 func printKeys(to io.Writer, given map[string][]string) error {
 	var b strings.Builder
 	place := ""
-	for _, a := range ui.Actions() {
+	for _, a := range ui.ActionsWith(given) {
 		if a.Fixed {
 			continue
 		}
 		if a.Place != place {
 			place = a.Place
 			fmt.Fprintf(&b, "# %s\n", place)
-		}
-		if ks := given[a.Name]; ks != nil {
-			a.Keys = ks
 		}
 		fmt.Fprintln(&b, a.Line())
 	}

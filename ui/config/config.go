@@ -30,7 +30,7 @@ type Config struct {
 	Nodes   int
 	Seed    uint64
 	SeedSet bool
-	// Keys maps the name of an action to its keys. Other actions keep their default keys.
+	// Keys maps the name of an action to its keys. Other actions keep the default keys that are not taken here.
 	Keys map[string][]string
 }
 

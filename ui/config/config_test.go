@@ -85,7 +85,6 @@ var faultyFiles = []struct{ name, text, want string }{
 	{"ctrl-c", "[keys]\nstep = [\"ctrl-c\"]\n", ":2: keys: step: ctrl+c is not allowed: it always quits"},
 	{"action with fixed keys", "[keys]\nquit-anywhere = [\"x\"]\n", ":2: keys: quit-anywhere: cannot be changed; it is always ctrl-c"},
 	{"character in a place for text", "[keys]\nprompt-run = [\"x\"]\n", `:2: keys: prompt-run: "x" is not allowed where the user types text; allowed are keys like f5`},
-	{"default key of another action", "[keys]\n\nstep = [\"T\"]\n", ":3: keys: step: T is already a key of tick-all; choose another one, or give tick-all other keys"},
 	{"one key for two actions", "[keys]\nstep = \"x\"\ntick = \"x\"\n", ":3: keys: tick: x is already a key of step; choose another one, or give step other keys"},
 }
 

@@ -93,18 +93,11 @@ func keyList(value any, a *Action) (keys []string, err error) {
 	return keys, nil
 }
 
-// clashes reports each key that would have two actions in the same Place. given has the keys from
-// the file. All other actions have their default keys.
+// clashes reports each key that the file gives to two actions in the same Place. A default key is no
+// clash, because the user's key wins.
 func (p *parser) clashes(given map[string][]string, actions []Action) {
 	type keyAt struct{ place, key string }
 	owner := map[keyAt]string{}
-	for _, a := range actions {
-		if given[a.Name] == nil {
-			for _, k := range a.Keys {
-				owner[keyAt{a.Place, k}] = a.Name
-			}
-		}
-	}
 	for _, a := range actions {
 		for _, k := range given[a.Name] {
 			at := keyAt{a.Place, k}
@@ -184,8 +177,11 @@ func Shown(keys []string) string {
 func withSpace(key string) string { return strings.Replace(key, " ", "space", 1) }
 
 // Line returns the line that gives the action its default keys in a configuration file. A
-// comment in the line says what the action does.
+// comment in the line says what the action does. For an action without keys, the whole line is a comment.
 func (a Action) Line() string {
+	if len(a.Keys) == 0 {
+		return fmt.Sprintf("%-36s # %s", "# "+a.Name+" has no key", a.Does)
+	}
 	var keys []string
 	for _, k := range a.Keys {
 		keys = append(keys, fmt.Sprintf("%q", withSpace(k)))
