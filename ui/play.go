@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
@@ -28,6 +29,8 @@ type Live struct {
 	// Hint and Warning are one line each, or "". The first status row shows the warning. Without
 	// a warning, it shows the hint.
 	Hint, Warning string
+	// Warnings has later warnings for the status row. It can be nil.
+	Warnings <-chan *say.Text
 	// halt is the last reason that the user has seen why the cluster paused itself.
 	halt error
 }
@@ -237,6 +240,9 @@ func (m *Model) polled(now outcome) {
 		m.at = at
 		m.adapt(m.view())
 		m.deselectSpaceTime()
+	}
+	if len(m.live.Warnings) > 0 {
+		m.showError(m.Say(<-m.live.Warnings))
 	}
 	if halt := m.state.halt; halt != nil && halt != m.live.halt {
 		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: true}

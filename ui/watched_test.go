@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/live"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/cluster/watch"
@@ -89,5 +91,17 @@ func TestEveryViewShowsWatchedNodes(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestTheStatusRowSaysWhyAProcessIsNotWatched(t *testing.T) {
+	warnings := make(chan *say.Text, 1)
+	m := newModel(session.Live(watching(t).Lab()), grid.Plain())
+	m.live = &Live{Warnings: warnings}
+	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
+	warnings <- say.New("%s cannot be watched: %s", "URL", "why")
+	m.Update(func() { m.polled(m.engine.snapshot()) })
+	if !strings.Contains(m.View(), "URL cannot be watched: why") {
+		t.Errorf("the screen does not have the warning:\n%s", m.View())
 	}
 }

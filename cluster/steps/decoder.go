@@ -9,6 +9,7 @@ import (
 	"io"
 	"maps"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/fxamacker/cbor/v2"
@@ -53,7 +54,7 @@ func (d *Decoder) Decode() (s *view.Step, begins bool, err error) {
 		}
 		theirs, header := bytes.CutPrefix(frame, []byte(title))
 		switch {
-		case header && string(theirs) != version:
+		case header && string(theirs) != version && !slices.Contains(releasedVersions, string(theirs)):
 			return nil, false, fmt.Errorf("the stream has format version %.20q, and this raftviz reads %q; both processes need the same version of raftviz", theirs, version)
 		case header:
 			*d = Decoder{from: d.from, begun: true}

@@ -3,7 +3,7 @@
 // A step shares most of its nodes, logs, messages and Readies with the step before. So an Encoder
 // writes each value that steps point to only once, and gives it a number. Later steps contain only
 // the number (see value). Values are encoded as CBOR by reflection over the types of package view,
-// so a new field there needs no change here.
+// so a new field at the end of a struct there needs no change here.
 //
 // A Decoder does not trust its input. It limits the memory that it uses, and returns only steps
 // that the rest of the program can handle (see check).

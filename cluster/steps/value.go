@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"reflect"
+	"slices"
 
 	"github.com/fxamacker/cbor/v2"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -69,7 +70,7 @@ type form struct {
 // forms has a form for each type that a step can point to. Its first elements are nil, because
 // their numbers are those of the derived values.
 var (
-	forms  = make([]*form, firstForm)
+	forms  = make([]*form, firstForm+len(releasedForms))
 	formOf = map[reflect.Type]*form{}
 )
 
@@ -107,7 +108,12 @@ func addForms(t reflect.Type) {
 		return
 	}
 	f := &form{number: len(forms), of: t}
-	formOf[t], forms = f, append(forms, f)
+	if i := slices.Index(releasedForms, t); i >= 0 {
+		f.number, forms[firstForm+i] = firstForm+i, f
+	} else {
+		forms = append(forms, f)
+	}
+	formOf[t] = f
 	f.data = wireType(t.Elem())
 	if t.Kind() == reflect.Slice {
 		f.data = reflect.SliceOf(f.data)

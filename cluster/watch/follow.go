@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -51,17 +52,28 @@ func URLs(text string) ([]string, error) {
 //
 // While the Lab is paused, Follow reads nothing. If another process makes too many steps in this
 // time, Follow does not get all of them.
+//
+// If a process answers, but not with a stream that this version can read, Follow records a note.
 func Follow(lab *cluster.Live, urls []string) (stop func()) {
+	_, stop = FollowWithWarnings(lab, urls)
+	return stop
+}
+
+// FollowWithWarnings is like Follow, and also sends the text of each note to warnings. It does not wait for a
+// receiver. stop closes the channel.
+func FollowWithWarnings(lab *cluster.Live, urls []string) (warnings <-chan *say.Text, stop func()) {
+	notes := make(chan *say.Text, len(urls))
 	ctx, cancel := context.WithCancel(context.Background())
 	var all sync.WaitGroup
 	for _, u := range urls {
-		w := &watcher{lab: lab, url: u + Path, client: client()}
+		w := &watcher{lab: lab, url: u, client: client(), warnings: notes}
 		all.Go(func() { w.watch(ctx) })
 	}
-	return func() {
+	return notes, sync.OnceFunc(func() {
 		cancel()
 		all.Wait()
-	}
+		close(notes)
+	})
 }
 
 // client returns an HTTP client that uses no proxy and follows no redirect.
@@ -79,9 +91,12 @@ func client() *http.Client {
 
 // watcher reads the stream of one process.
 type watcher struct {
-	lab    *cluster.Live
-	url    string
-	client *http.Client
+	lab      *cluster.Live
+	url      string
+	client   *http.Client
+	warnings chan<- *say.Text
+	// warned is the last warning, "" if a step was read after it.
+	warned string
 }
 
 // watch reads the stream until ctx is canceled. It connects again when the stream has ended.
@@ -104,6 +119,22 @@ func (w *watcher) watch(ctx context.Context) {
 	}
 }
 
+// warn reports why the stream cannot be read, unless it has just done so. It returns err.
+func (w *watcher) warn(err error) error {
+	text := say.New("%s cannot be watched: %s", w.url, say.OfError(err))
+	if text.String() == w.warned {
+		return err
+	}
+	w.warned = text.String()
+	select {
+	case w.warnings <- text:
+	default:
+	}
+	w.lab.Lock()
+	defer w.lab.Unlock()
+	return cmp.Or(w.lab.Note(w.warned), err)
+}
+
 // reason returns the text of an error of readStream, without the URL.
 func reason(err error) *say.Text {
 	var op *net.OpError
@@ -122,7 +153,7 @@ func reason(err error) *say.Text {
 func (w *watcher) readStream(ctx context.Context, feed *cluster.RemoteFeed) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, w.url, nil)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, w.url+Path, nil)
 	if err != nil {
 		return err
 	}
@@ -131,13 +162,24 @@ func (w *watcher) readStream(ctx context.Context, feed *cluster.RemoteFeed) erro
 		return err
 	}
 	defer res.Body.Close()
-	if got := res.Header.Get("Content-Type"); res.StatusCode != http.StatusOK || got != contentType {
-		return say.Errorf("it answered %s with content type %q, not %q; both processes need the same version of raftviz", res.Status, got, contentType)
+	switch got := res.Header.Get("Content-Type"); {
+	case res.StatusCode != http.StatusOK || !strings.HasPrefix(got, contentType):
+		return w.warn(say.Errorf("it answered with status %d and content type %q, not with steps", res.StatusCode, got[:min(len(got), 80)]))
+	case got != contentType:
+		return w.warn(say.Errorf("it runs another version of raftviz; upgrade the older one"))
 	}
-	r := &reader{decoder: steps.NewDecoder(&body{res.Body, time.AfterFunc(dataTimeout, cancel)})}
+	from := &body{Reader: res.Body, timeout: time.AfterFunc(dataTimeout, cancel)}
+	r := &reader{decoder: steps.NewDecoder(from)}
 	for {
 		s, err := r.next()
-		if err != nil {
+		switch {
+		case err == nil:
+			w.warned = ""
+		case errors.Is(err, from.err), errors.Is(err, io.ErrUnexpectedEOF): // the connection has ended
+			return err
+		case r.last == nil: // the feed has no node yet, so its end would record nothing
+			return w.warn(err)
+		default:
 			return err
 		}
 		if err := retryWhilePaused(ctx, func() error { return feed.Take(s) }); err != nil {
@@ -150,12 +192,15 @@ func (w *watcher) readStream(ctx context.Context, feed *cluster.RemoteFeed) erro
 type body struct {
 	io.Reader
 	timeout *time.Timer
+	// err is the error of the last Read.
+	err error
 }
 
-func (b *body) Read(p []byte) (int, error) {
+func (b *body) Read(p []byte) (n int, err error) {
 	b.timeout.Reset(dataTimeout)
 	defer b.timeout.Stop()
-	return b.Reader.Read(p)
+	n, b.err = b.Reader.Read(p)
+	return n, b.err
 }
 
 // reader converts the steps of a stream to the steps that a RemoteFeed takes.

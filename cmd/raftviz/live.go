@@ -183,13 +183,19 @@ func (o *liveOptions) run(ctx context.Context) (err error) {
 		errorLog = os.Stderr
 	}
 	ports.Serve(api.Live(c), log.New(errorLog, "", 0))
-	defer watch.Follow(c.Lab(), watched)()
+	warnings, stopWatching := watch.FollowWithWarnings(c.Lab(), watched)
+	defer stopWatching()
 	if o.headless {
+		go func() {
+			for text := range warnings {
+				fmt.Fprintln(os.Stderr, "raftviz: "+say.Printable(o.look.Say(text)))
+			}
+		}()
 		return o.wait(ctx, c, warning)
 	}
 	hint := o.F("curl -XPUT -d 1 http://%s/x puts x=1 from another terminal", o.apiAddress(c.Local()[0]))
 	return ui.Run(ctx, ui.Options{Appearance: o.Appearance, Live: &ui.Live{
-		Session: session.Live(c.Lab()), About: o.about(), Address: c.Address, Hint: hint, Warning: warning,
+		Session: session.Live(c.Lab()), About: o.about(), Address: c.Address, Hint: hint, Warning: warning, Warnings: warnings,
 	}})
 }
 
