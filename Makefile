@@ -37,10 +37,16 @@ race:
 example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
 
-# Checks that programs that use the newest release keep working.
+# Checks that what was released keeps working. RELEASE is the newest release.
 RELEASE = f015e866
+RELEASED = ./cmd/raftviz/testdata/released
 compat:
 	bash .ci/apidiff $(RELEASE)
+	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
+	go test ./cmd/raftviz ./cluster/steps -run TestReleased
+	for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
+		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
+	done
 
 # Tests clusters that have nodes of raftviz and of etcd's raftexample. The tests are a separate module. They
 # are skipped if raftexample cannot be downloaded. Go does not see changes outside of a module, so it must not cache

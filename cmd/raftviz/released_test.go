@@ -1,0 +1,123 @@
+package main
+
+import (
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/walkthrough"
+)
+
+// releases returns the folders with the files that the releases wrote: see testdata/released/record.
+func releases(t *testing.T) []string {
+	folder, _ := filepath.Abs("testdata/released")
+	files, _ := filepath.Glob(filepath.Join(folder, "*", "names.txt"))
+	if len(files) < 2 {
+		t.Fatalf("releases are missing: %v", files)
+	}
+	return say.Each(files, filepath.Dir)
+}
+
+func releasedText(t *testing.T, dir, name string) string {
+	t.Helper()
+	data, err := os.ReadFile(filepath.Join(dir, name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}
+
+// Each script runs once for each release, whose folder is $RELEASE.
+func TestReleasedFilesOpen(t *testing.T) {
+	for _, dir := range releases(t) {
+		params := scripts(t, "testdata/released")
+		params.Cmds["answers"], params.Cmds["haslines"] = answersWith, hasLines
+		setup := params.Setup
+		params.Setup = func(e *testscript.Env) error {
+			e.Setenv("RELEASE", dir)
+			return setup(e)
+		}
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			t.Parallel()
+			testscript.Run(t, params)
+		})
+	}
+}
+
+// answersWith is the command answers STATUS METHOD PATH BYTES [BODY]. It sends a request to $PORT, and prints at
+// most BYTES of the answer.
+func answersWith(ts *testscript.TestScript, _ bool, args []string) {
+	limit, err := strconv.ParseInt(args[3], 10, 64)
+	ts.Check(err)
+	request, err := http.NewRequest(args[1], "http://127.0.0.1:"+ts.Getenv("PORT")+args[2], strings.NewReader(strings.Join(args[4:], "")))
+	ts.Check(err)
+	answer, err := (&http.Client{Timeout: time.Minute}).Do(request)
+	ts.Check(err)
+	defer answer.Body.Close()
+	_, err = io.Copy(ts.Stdout(), io.LimitReader(answer.Body, limit))
+	ts.Check(err)
+	if strconv.Itoa(answer.StatusCode) != args[0] {
+		ts.Fatalf("status %d, want %s", answer.StatusCode, args[0])
+	}
+}
+
+// hasLines is the command haslines FILE PATTERN. Each match of the pattern in the file must begin a line of stdout.
+func hasLines(ts *testscript.TestScript, _ bool, args []string) {
+	matches := submatches(args[1], ts.ReadFile(args[0]))
+	if len(matches) == 0 {
+		ts.Fatalf("nothing in %s matches", args[0])
+	}
+	for _, m := range matches {
+		if !strings.Contains("\n"+ts.ReadFile("stdout"), "\n"+m[0]) {
+			ts.Fatalf("stdout does not have %s", m[0])
+		}
+	}
+}
+
+// The sessions have the script of the rule snapshot-record-before-file, whose result changed after d5b0543.
+func TestReleasedSessionsLoad(t *testing.T) {
+	for _, dir := range releases(t) {
+		s := session.New("")
+		defer s.Close()
+		release := filepath.Base(dir)
+		output, err := s.Do("load testdata/released/" + release + "/session.raft")
+		if err != nil {
+			t.Fatal(err)
+		}
+		steps := submatches(`end: (\d+) steps`, releasedText(t, dir, "session.raft"))[0][1]
+		if v := s.View(); strconv.Itoa(v.Step) != steps || v.Node(1).KV.Len() != 4 || v.Node(3).Failure == nil {
+			t.Errorf("%s: step %d has %d keys and the failure %v; want step %s, 4 keys and a failure", release, v.Step, v.Node(1).KV.Len(), v.Node(3).Failure, steps)
+		}
+		want := "in the same state|the states are not compared"
+		if release == "d5b0543" {
+			want = `differs from the saved session, first in line \d+: .*n3`
+		}
+		if submatches(want, say.English(output)) == nil {
+			t.Errorf("%s: load says %q, want %q", release, output, want)
+		}
+	}
+}
+
+// In each release, the user has chosen the second option of the first question.
+func TestReleasedProgressKeepsItsAnswers(t *testing.T) {
+	lesson := walkthrough.Own("en").Find("election")
+	for _, dir := range releases(t) {
+		want := lesson.Steps[2].Question.Options[1].Right
+		if filepath.Base(dir) == "d5b0543" { // it showed the options in another order
+			want = `node(3).role == "candidate" && node(1).role == "follower"`
+		}
+		p, err := walkthrough.OpenProgress(filepath.Join(dir, "progress.toml"))
+		if got := p.Of(lesson); err != nil || got.Step != 2 || got.Chosen["2"] != want {
+			t.Errorf("%s: got %+v, %v; want step 2 and the answer %s", filepath.Base(dir), got, err, want)
+		}
+	}
+}
