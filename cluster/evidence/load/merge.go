@@ -126,7 +126,14 @@ func (m *merger) addLogs(all []*logs.Log) {
 // members.
 func (m *merger) findAuthor(l *logs.Log) view.NodeID {
 	name := ""
+	last, seen := view.NodeID(0), map[view.NodeID]bool{}
 	for i := range l.Lines {
+		if id := l.Lines[i].Member; id != 0 && id != last {
+			if seen[id] {
+				return 0 // members take turns in the file, so a name in one line says nothing about the others
+			}
+			last, seen[id] = id, true
+		}
 		if t := l.Lines[i].Text; t != nil && t.Name != "" {
 			name = t.Name
 		}

@@ -188,3 +188,12 @@ func benchmarkOpen(b *testing.B, all files) {
 		}
 	}
 }
+
+func TestMembersWithoutHostsDoNotGetEachOthersLines(t *testing.T) {
+	t.Parallel()
+	const named = `{"level":"info","ts":"2021-10-11T14:46:23Z","msg":"closing etcd server","name":"alpha","local-member-id":"a1"}`
+	e := open(t, save(t, files{"all.log": []byte(strings.Join([]string{named, follows, leads, fails}, "\n"))}))
+	if len(e.Lines) != 3 || !strings.Contains(problems(e), "lines of several members") {
+		t.Errorf("the lines are %q, and the problems %q", story(e), problems(e))
+	}
+}

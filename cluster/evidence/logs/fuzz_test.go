@@ -2,6 +2,7 @@ package logs
 
 import (
 	"context"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -53,4 +54,32 @@ func FuzzRead(f *testing.F) {
 			t.Fatalf("%d of %d lines are in order", len(lines), len(log.Lines))
 		}
 	})
+}
+
+// TestSplicedLinesAreParsedUnchanged joins random parts of lines of all forms. The parser reuses memory, and must never
+// write into the buffer of the file.
+func TestSplicedLinesAreParsedUnchanged(t *testing.T) {
+	t.Parallel()
+	const log = `{"level":"info","ts":"2021-09-11T14:46:23.6Z","caller":"a.go:7","msg":"1 became leader at term 2","error":"x"}` +
+		"\n2021-09-11 14:46:23.7 I | raft: x\nraft2021/09/11 14:46:23 INFO: x\n2021-09-11T14:46:23+02:00\tinfo\ta.go:7\tx\t{\"a\": 1}\npanic: x"
+	var lines []string
+	for _, form := range logforms.All {
+		for _, file := range form.Write(map[string][]byte{"a": []byte(log)}) {
+			lines = append(lines, strings.Split(string(file), "\n")...)
+		}
+	}
+	random := rand.New(rand.NewPCG(1, 2))
+	s := scanner{byHost: true, byName: map[string]*writer{}, programs: map[string]bool{}}
+	for range 50_000 {
+		text := ""
+		for range 1 + random.IntN(3) {
+			line := lines[random.IntN(len(lines))]
+			line = line[:random.IntN(len(line)+1)]
+			text += line[random.IntN(len(line)+1)*random.IntN(2):]
+		}
+		buffer := []byte(text + "\nnext")
+		if s.take(buffer[:len(text)], 1, 0); string(buffer) != text+"\nnext" {
+			t.Fatalf("%q became %q", text, buffer)
+		}
+	}
 }
