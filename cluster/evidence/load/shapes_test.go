@@ -57,6 +57,8 @@ func TestEnvelopesSayWhoAndWhen(t *testing.T) {
 		"JSON, then lines": {"{\n\"health\": false\n}\n" + follows, "x 10-11 14:46:24:4", ""},
 		"Elastic's fields": {`{"hits":{"hits":[{"fields":{"@timestamp":["2021-10-11T14:46:23Z"],"message":["` + bare + `"]}}]}}`, "x 10-11 14:46:23:1", ""},
 		"Markdown":         {"```json\n[" + leads + "]\n```\n", "x 10-11 14:46:23:2", ""},
+		"late collector": {"time,message\n2021-10-11T14:46:24.7Z,raft2021/10/11 14:46:24 INFO: b2 became leader at term 1\n2021-10-11T14:46:24.8Z," + follows,
+			"x 10-11 14:46:24:2, x 10-11 14:46:24:3", ""},
 		"cut document":     {"[\n" + leads + ",\n" + leads[:30], "x 10-11 14:46:23:2", "The rest of the file cannot be read"},
 		"cut numbers":      {leads + "\n" + leads[:len(leads)-2] + "\n" + leads[:len(leads)-2], "x 10-11 14:46:23:1", "cut off"},
 		"wrapped at words": {strings.Replace(leads, "became ", "became\n", 1) + "\n" + strings.Replace(leads, "at ", "at\n", 1), "x 10-11 14:46:23:1, x 10-11 14:46:23:3", ""},

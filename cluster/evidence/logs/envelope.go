@@ -16,6 +16,8 @@ type envelope struct {
 	// time is the best time before the message, and times is the number of times there.
 	time  stamp
 	times int
+	// coarse is set if the last time of the line has no fraction.
+	coarse bool
 }
 
 var (
@@ -88,6 +90,7 @@ func (p *parser) readEnvelope(e *parsedLine) {
 // can add the time zone to it, or the fraction of the second.
 func (e *envelope) addTime(s stamp) {
 	e.times++
+	e.coarse = s.nanos%1e9 == 0
 	switch {
 	case s.zoned || !e.time.zoned:
 		e.time = s

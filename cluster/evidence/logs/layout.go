@@ -88,15 +88,19 @@ func (s *scanner) step(e *parsedLine) {
 	if e.at == 0 {
 		return
 	}
+	at := e.at
+	if e.coarse {
+		at -= at % 1e9
+	}
 	switch last := s.latest[string(e.host)]; {
-	case last == 0 || sameTime(last, e.at):
-	case last < e.at:
+	case last == 0 || sameTime(last, at):
+	case last < at:
 		s.forward++
 	default:
 		s.back++
 	}
 	if len(s.latest) < maxHosts {
-		s.latest[string(e.host)] = e.at
+		s.latest[string(e.host)] = at
 	}
 }
 
@@ -147,7 +151,7 @@ func (s *scanner) rewrite(line []byte, number int) error {
 	line = line[:min(len(line), maxLineBytes)]
 	e := s.parse(line)
 	s.step(e)
-	s.places = append(s.places, place{e.at, s.bytes, int32(number), int32(len(line)), crc32.ChecksumIEEE(e.host), e.logged && e.at%1e9 != 0})
+	s.places = append(s.places, place{e.at, s.bytes, int32(number), int32(len(line)), crc32.ChecksumIEEE(e.host), e.logged && !e.coarse})
 	s.bytes += int64(len(line)) + 1
 	_, _ = s.rewritten.Write(line) // WriteByte returns the error too
 	return cmp.Or(s.rewritten.WriteByte('\n'), s.Budget.Write(int64(len(line))))
@@ -166,7 +170,7 @@ func (s *scanner) replay(sort bool) error {
 		for i := range s.places { // a line without an exact time stays behind the last line of its host
 			p := &s.places[i]
 			if p.time == 0 || !p.exact && before[p.host]-p.time < 1e9 {
-				p.time = max(p.time, before[p.host])
+				p.time = max(p.time-1e9, before[p.host]) // a collector reads a line some time after it was written
 			}
 			before[p.host], before[0] = p.time, p.time
 		}

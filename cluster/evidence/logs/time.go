@@ -25,6 +25,7 @@ func (p *parser) timeOf(e *parsedLine) int64 {
 		if local && own.zoned {
 			p.zone, p.zoneOf = zoneOffset(own.nanos, e.time.nanos), e.envelope
 		}
+		e.coarse = own.nanos%1e9 == 0
 		return own.nanos
 	}
 	if local && e.times == p.zoneOf.times && e.time.yearless == p.zoneOf.time.yearless {
