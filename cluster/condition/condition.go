@@ -24,10 +24,17 @@ const maxLength = 4096
 // Condition is a compiled condition. It caches values of the last view, so that it is fast enough
 // to be evaluated after every step. It is not safe for concurrent use.
 type Condition struct {
-	text    string
+	text string
+	// evaluator is nil before the first evaluation, because a long script has many conditions.
+	*evaluator
+}
+
+// evaluator evaluates one condition.
+type evaluator struct {
 	program *vm.Program
 	machine vm.VM
 	reader  reader
+	budget  budget
 }
 
 // Compile compiles a condition. The error is one line with the column of the mistake. For an
@@ -40,13 +47,31 @@ func Compile(text string) (*Condition, error) {
 	case len(text) > maxLength:
 		return nil, say.Errorf("the condition is too long; at most %d bytes are allowed", maxLength)
 	}
-	c := &Condition{text: text, reader: reader{used: make(map[string]bool), nodes: make(map[view.NodeID]cached)}}
-	program, err := expr.Compile(text, append(c.reader.options(), expr.AsBool())...)
-	if err != nil {
+	if _, err := newEvaluator(text); err != nil {
+		return nil, err
+	}
+	return &Condition{text: text}, nil
+}
+
+func newEvaluator(text string) (e *evaluator, err error) {
+	e = &evaluator{reader: reader{used: make(map[string]bool), nodes: make(map[view.NodeID]cached)}}
+	if e.program, err = e.budget.compile(text, append(e.reader.options(), expr.AsBool())...); err != nil {
 		return nil, explainCompile(err)
 	}
-	c.program = program
-	return c, c.reader.wrongNode
+	return e, e.reader.wrongNode
+}
+
+// Fresh returns the same condition without cached values. A command that is kept evaluates a fresh one, so that it does
+// not keep a view in memory.
+func (c *Condition) Fresh() *Condition { return &Condition{text: c.text} }
+
+// begin prepares an evaluation in v.
+func (c *Condition) begin(v *view.View) {
+	if c.evaluator == nil {
+		c.evaluator, _ = newEvaluator(c.text) // Compile has checked the text
+	}
+	c.budget = budget{}
+	c.reader.read(v)
 }
 
 // String returns the condition's text.
@@ -54,21 +79,40 @@ func (c *Condition) String() string { return c.text }
 
 // Holds reports whether the condition is true in v. It returns an error if the condition
 // cannot be evaluated there, for example because it reads a field of an entry that does not
-// exist.
+// exist. The error is ErrLimit if the evaluation needs too much work.
 func (c *Condition) Holds(v *view.View) (bool, error) {
-	c.reader.read(v)
+	c.begin(v)
 	out, err := c.machine.Run(c.program, &c.reader.env)
 	if err != nil {
-		return false, runtimeError(err)
+		return false, c.runtimeError(err)
 	}
 	return out.(bool), nil
 }
 
 // runtimeError returns the error of an evaluation in one line.
-func runtimeError(err error) error {
+func (e *evaluator) runtimeError(err error) error {
 	var at *file.Error
 	if !errors.As(err, &at) {
 		return err
 	}
-	return atColumn(at.Column, at.Message)
+	switch {
+	case e.budget.exceeded():
+		return ErrLimit
+	case at.Message == "memory budget exceeded":
+		return exprLimit{atColumn(at.Column, at.Message)}
+	}
+	return atColumn(at.Column, shorten(at.Message))
+}
+
+// exprLimit is the error of expr's own limit of a million elements. It matches ErrLimit.
+type exprLimit struct{ error }
+
+func (exprLimit) Is(target error) bool { return target == ErrLimit }
+
+// shorten cuts a text that can contain a value of any size.
+func shorten(text string) string {
+	if len(text) <= maxLength {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxLength], "") + "…"
 }

@@ -13,6 +13,9 @@ import (
 
 // explainCompile returns a compile error of expr in one line, in the words of the reference page.
 func explainCompile(err error) error {
+	if errors.Is(err, errComplex) {
+		return err
+	}
 	var at *file.Error
 	if !errors.As(err, &at) {
 		return say.Errorf("a condition must be true or false, not %s", strings.TrimPrefix(err.Error(), "expected bool, but got "))

@@ -19,12 +19,12 @@ import (
 //	  leader = 0
 //	  node(3).commit = 3
 //
-// The parts are names, members and calls.
+// The parts are names, members and calls. Together they have the budget of one evaluation.
 func (c *Condition) Explain(v *view.View) say.Sayer {
-	c.reader.read(v)
+	c.begin(v)
 	lines := []any{c.text}
 	for _, part := range c.parts() {
-		if value, ok := c.reader.value(part); ok {
+		if value, ok := c.value(part); ok {
 			lines = append(lines, say.New("  %s = %s", part, value))
 		}
 	}
@@ -33,16 +33,21 @@ func (c *Condition) Explain(v *view.View) say.Sayer {
 
 // value evaluates one part. ok is false if the part has no value outside the condition, because it
 // uses a variable, or # in a predicate.
-func (r *reader) value(part string) (value any, ok bool) {
-	program, err := expr.Compile(part, r.options()...)
+func (e *evaluator) value(part string) (value any, ok bool) {
+	if e.budget.exceeded() {
+		return nil, false
+	}
+	program, err := e.budget.compile(part, e.reader.options()...)
 	if err != nil {
 		return nil, false
 	}
-	out, err := expr.Run(program, &r.env)
+	out, err := expr.Run(program, &e.reader.env)
 	if err != nil {
-		return say.New("unknown: %v", runtimeError(err)), true
+		return say.New("unknown: %v", e.runtimeError(err)), !e.budget.exceeded()
 	}
-	return format(out), true
+	text := format(out)
+	e.budget.bytes += len(text)
+	return shorten(text), true
 }
 
 // parts returns the parts of the condition as expressions, each once, in their order.
@@ -54,7 +59,8 @@ func (c *Condition) parts() []string {
 	var nodes parts
 	ast.Walk(&tree.Node, &nodes)
 	var texts []string
-	for _, n := range nodes {
+	const maxParts = 100
+	for _, n := range nodes[:min(len(nodes), maxParts)] {
 		if text := n.String(); text != c.text && !slices.Contains(texts, text) {
 			texts = append(texts, text)
 		}
