@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/node"
 	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
@@ -93,6 +94,7 @@ func (l *Lab) end(m *member, closing error, e view.Event) error {
 	var failure *say.Text
 	if closing != nil {
 		failure = say.OfError(closing)
+		l.noteMachineError(closing)
 	}
 	before, at := m.now, len(l.recorder.events)
 	l.recorder.emit(e)
@@ -280,9 +282,12 @@ func (l *Lab) SetLoop(loop view.Loop, on view.NodeID) error {
 	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = loop, nil })
 }
 
+// UseFiles sets the access with which commands reach the files that they name. A session sets that of its user.
+func (l *Lab) UseFiles(a userfile.Access) { l.files = a }
+
 // SetProgram is SetLoop for a loop that a user has written in Go. It reads the file.
 func (l *Lab) SetProgram(file string, on view.NodeID) error {
-	p, err := program.Load(file)
+	p, err := program.LoadWith(l.files, file)
 	if err != nil {
 		return fmt.Errorf("loop: %w", err)
 	}

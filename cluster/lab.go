@@ -12,6 +12,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/network"
 	"raftviz/cluster/node"
 	"raftviz/cluster/random"
@@ -37,6 +38,8 @@ type Lab struct {
 	dir     *disk.Directory
 	net     *network.Network
 	members members
+	// files reaches the files that commands name.
+	files userfile.Access
 
 	// usual is the behaviour of the nodes that join later.
 	usual behaviour
@@ -160,6 +163,7 @@ func newLab(s Settings, d *disk.Directory) *Lab {
 		settings: s, named: s.NamesByID(), first: s.nodeIDs(), dir: d, net: network.New(s.Seed, s.Delay), empty: kv.NewState(nil),
 		recorder: recorder{history: history.New(), safety: safety.New()},
 		requests: requests{maxListed: math.MaxInt},
+		files:    userfile.Local,
 	}
 }
 

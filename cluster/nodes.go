@@ -154,6 +154,7 @@ func (l *Lab) updateMember(m *member, failure error) {
 
 // fail stops a node after a panic of raft or a failed write, as log.Fatal would stop its process.
 func (l *Lab) fail(m *member, failure error) {
+	l.noteMachineError(failure)
 	before, at := m.now, len(l.recorder.events)
 	l.recorder.emit(view.Event{Kind: view.Stopped, Node: m.id, Reason: say.OfError(failure)})
 	if err := m.process().Files().Crash(false); err != nil {
@@ -162,6 +163,14 @@ func (l *Lab) fail(m *member, failure error) {
 	damaged := l.down(m, say.OfError(failure))
 	if damaged || view.Loss(&before, &m.now) != nil {
 		l.recorder.events[at].Reason = say.New("%s; %s", say.OfError(failure), lost(&before, m, damaged))
+	}
+}
+
+// noteMachineError makes the current step end its command if this machine has caused the failure of a node. In virtual
+// time the results after that would depend on the machine.
+func (l *Lab) noteMachineError(failure error) {
+	if l.Live() == nil && disk.IsMachineError(failure) {
+		l.recorder.machineError = failure
 	}
 }
 
@@ -179,6 +188,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 	l.recorder.change(&m.now)
 	recovered, err := l.dir.Inspect(m.id)
 	if err != nil {
+		l.noteMachineError(err)
 		m.now.Failure = say.OfError(err)
 		if failure != nil {
 			m.now.Failure = say.New("%s; %s", failure, err)
@@ -203,6 +213,7 @@ func (l *Lab) failedToStart(id view.NodeID, files *disk.Files, failure error) er
 	if err := files.Close(); err != nil {
 		return err
 	}
+	l.noteMachineError(failure)
 	m := l.ensureMember(id)
 	l.recorder.emit(view.Event{Kind: view.Stopped, Node: id, Reason: say.OfError(failure)})
 	l.down(m, say.OfError(failure))

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"syscall"
 
 	"raftviz/cluster/disk"
@@ -126,9 +127,9 @@ func (l *Lab) runStage(m *member) error {
 // failNext makes the next write of a stage fail, as on a full disk.
 func failNext(files *disk.Files, stage view.Stage) {
 	if stage == view.SaveWAL {
-		files.FailNext(syscall.ENOSPC)
+		files.FailNext(errPlannedFull)
 	} else {
-		files.FailNextSnapshot(syscall.ENOSPC)
+		files.FailNextSnapshot(errPlannedFull)
 	}
 }
 
@@ -137,3 +138,6 @@ func failNext(files *disk.Files, stage view.Stage) {
 func (m *member) retires(tick int) bool {
 	return m.node != nil && m.retiring && tick >= m.stopAt && !m.node.Writing()
 }
+
+// errPlannedFull is the error of a write after "fail-disk". It has only the text of a disk that is really full.
+var errPlannedFull = errors.New(syscall.ENOSPC.Error())

@@ -22,10 +22,13 @@ type recorder struct {
 	// nodes are the nodes of the last step. Steps share the slice.
 	nodes []*view.Node
 	slabs slabs
+	large largeSteps
 	// safety is nil in benchmarks that measure the lab without checks.
 	safety *safety.Checker
 	// violations are all violations so far. Steps share the slice.
 	violations []*view.Violation
+	// machineError ends the command after the current step, nil for none.
+	machineError error
 	// watch is the function that Watch has set, nil for none.
 	watch func(step int) error
 }
@@ -56,9 +59,7 @@ func (l *Lab) record(s view.Step) error {
 		r.violated(found)
 	}
 	s.Events, s.Violations = r.slabs.events.keep(r.events), r.violations
-	if r.history.Append(&s) && r.safety != nil {
-		r.safety.Forget(r.history.Step(0))
-	}
+	r.append(&s)
 	r.events, r.changed = r.events[:0], r.changed[:0]
 	r.steps++
 	var err error
@@ -67,6 +68,9 @@ func (l *Lab) record(s view.Step) error {
 	}
 	if len(found) > 0 {
 		err = &Violated{found[0]}
+	}
+	if r.machineError != nil {
+		err, r.machineError = r.machineError, nil
 	}
 	return l.mode.afterStep(err)
 }
@@ -216,10 +220,6 @@ func (s *slab[T]) keepOne(value T) *T {
 	kept[0] = value
 	return &kept[0]
 }
-
-// Keep limits the number of steps that the lab keeps, 0 for no limit. When there are more, the lab
-// drops the oldest eighth, and the safety checks forget the entries that only these steps had.
-func (l *Lab) Keep(steps int) { l.recorder.history.Keep(steps) }
 
 // Oldest returns the number of the oldest kept step. It is safe to call at any time.
 func (l *Lab) Oldest() int { return l.recorder.history.Oldest() }

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -14,6 +15,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -59,6 +61,11 @@ func (p Picture) Screenshot(at int, file string) (picture string, err error) {
 	if err := h.runLines(h.showOutcome); err != nil {
 		return "", err
 	}
+	if at != Newest && at < h.trace.oldest && p.Recording == nil {
+		if err := h.runAgain(p, at); err != nil {
+			return "", err
+		}
+	}
 	if at != Newest {
 		out := h.engine.run(fmt.Sprintf("goto %d", at))
 		if out.err != nil {
@@ -73,6 +80,29 @@ func (p Picture) Screenshot(at int, file string) (picture string, err error) {
 		return h.draw().SVG(h.look), nil
 	}
 	return plainText(h.draw()), nil
+}
+
+// runAgain replaces the screen by one that has run the script only up to a step, which the cluster had dropped.
+func (h *headless) runAgain(p Picture, last int) error {
+	if err := h.engine.close(); err != nil {
+		return err
+	}
+	again, err := p.screen(h.script)
+	if err != nil {
+		return err
+	}
+	*h = *again
+	h.engine.driver.Watch(func(step int) error {
+		if step >= last {
+			h.engine.cancel()
+		}
+		return h.engine.watch(step)
+	})
+	if err := h.runLines(h.showOutcome); !errors.Is(err, errStopped) {
+		return err
+	}
+	h.showOutcome(h.engine.run(""))
+	return nil
 }
 
 // plainText returns the text of the screen, without blanks at the ends of the lines.
@@ -93,11 +123,18 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if !one && !answers {
 		return say.Errorf("%q does not end in .html; --no-answers writes only HTML files", to)
 	}
+	inputs, text := []string{l.File, "-"}, filepath.Join(to, l.Name+".md")
+	if err := disk.CheckOutput(text, inputs...); err != nil {
+		return err
+	}
+	if _, err := walkthrough.Open(text, nil); err == nil {
+		return say.Errorf("%s: the handout would replace this lesson; give another folder", text)
+	}
 	if err := l.Check(ctx); err != nil {
 		return err
 	}
 	pictures, right, err := p.drawLesson(l, withText)
-	if err != nil {
+	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return err
 	}
 	if one {
@@ -105,18 +142,18 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(to, page, 0o644)
+		return disk.WriteOutput(to, page, inputs...)
 	}
 	if err := os.MkdirAll(to, 0o755); err != nil {
 		return err
 	}
 	picture := func(step int) string { return fmt.Sprintf("%s-%02d.svg", l.Name, step+1) }
 	for i, svg := range pictures {
-		if err := os.WriteFile(filepath.Join(to, picture(i)), []byte(svg), 0o644); err != nil {
+		if err := disk.WriteOutput(filepath.Join(to, picture(i)), []byte(svg), inputs...); err != nil {
 			return err
 		}
 	}
-	return os.WriteFile(filepath.Join(to, l.Name+".md"), []byte(l.Handout(right, picture)), 0o644)
+	return disk.WriteOutput(text, []byte(l.Handout(right, picture)), inputs...)
 }
 
 // drawLesson returns a picture of the panes after each step, and the index of the right option of each step's question.
@@ -186,7 +223,9 @@ func (p Picture) screen(s *script.Script) (*headless, error) {
 		return nil, say.Errorf("a screen of %dx%d is out of range; allowed are %dx%d to %dx%d",
 			p.Width, p.Height, frame.MinWidth, frame.MinHeight, maxWidth, maxHeight)
 	}
-	m := newModel(session.New(""), grid.Plain())
+	on := session.New("")
+	on.Keep(session.ScriptSteps)
+	m := newModel(on, grid.Plain())
 	if p.Recording != nil {
 		m = p.Recording.model(grid.Plain())
 	}

@@ -44,6 +44,7 @@ func (l *Lesson) Check(ctx context.Context) error {
 func (l *Lesson) Answers(ctx context.Context) (right []int, err error) {
 	right = slices.Repeat([]int{-1}, len(l.Steps))
 	on := session.New("")
+	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()
 	if err := report.Run(ctx, l.script(right), on, io.Discard, report.Quiet); err != nil {
 		return right, err

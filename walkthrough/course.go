@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 )
 
@@ -177,14 +178,4 @@ func (c *Course) Names() string {
 }
 
 // WriteTemplate writes a small example lesson to a new file. It returns an error if the file exists.
-func WriteTemplate(file string) error {
-	f, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-	switch {
-	case errors.Is(err, fs.ErrExist):
-		return say.Errorf("%s: the file exists already; give the name of a new file", file)
-	case err != nil:
-		return err
-	}
-	_, err = f.WriteString(template)
-	return errors.Join(err, f.Close())
-}
+func WriteTemplate(file string) error { return disk.CreateOutput(file, []byte(template)) }

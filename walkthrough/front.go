@@ -13,7 +13,7 @@ import (
 )
 
 // fence is the line above and below the front matter.
-const fence = "+++"
+var fence = regexp.MustCompile(`(?m)^[\t\p{Zs}]*\+\+\+[\t\p{Zs}]*$`)
 
 // front is the front matter of a lesson, in TOML.
 type front struct {
@@ -29,16 +29,17 @@ const maxMinutes = 240
 // split divides a lesson into the front matter and the text after it. In both results, each line has the same
 // number as in the file, because empty lines replace the lines that were removed before it.
 func split(source string) (matter, body string, err error) {
-	rest, ok := strings.CutPrefix(source, fence+"\n")
-	if !ok {
+	fences := fence.FindAllStringIndex(source, 2)
+	if len(fences) == 0 || strings.TrimSpace(source[:fences[0][0]]) != "" {
 		return "", "", say.Errorf("a lesson begins with its front matter: a line +++, then title, lang, minutes and cluster in TOML, then a line +++")
 	}
-	matter, body, ok = strings.Cut("\n"+rest, "\n"+fence+"\n")
-	if !ok {
+	if len(fences) == 1 {
 		return "", "", say.Errorf("the front matter has no end; it ends with a line +++")
 	}
-	matter += "\n"
-	return matter, strings.Repeat("\n", strings.Count(matter, "\n")+1) + body, nil
+	part := func(from, to int) string {
+		return strings.Repeat("\n", strings.Count(source[:from], "\n")) + source[from:to]
+	}
+	return part(fences[0][1], fences[1][0]), part(fences[1][1], len(source)), nil
 }
 
 // front reads the front matter into the lesson.

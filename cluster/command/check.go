@@ -38,8 +38,11 @@ func expect(v *view.View, c *condition.Condition) error {
 // happened returns an error unless c holds after any step up to step at.
 func happened(l *cluster.Lab, at int, c *condition.Condition) error {
 	for step := l.Oldest(); step <= at; step++ {
-		if holds, err := c.Holds(&l.Step(step).View); holds && err == nil {
+		switch holds, err := c.Holds(&l.Step(step).View); {
+		case holds:
 			return nil
+		case errors.Is(err, condition.ErrLimit):
+			return NewUnmet("happened", err, c)
 		}
 	}
 	return NewUnmet("happened", say.New("never held"), c)

@@ -45,7 +45,7 @@ var lookingSpecs = []*Spec{
 		Examples: []string{"expect leader == 2", `expect node(3).kv["x"] == "1"`, "expect all(leaders, # != 1)"},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
-			return nil, expect(&l.Step(at).View, a["COND"].(*condition.Condition))
+			return nil, expect(&l.Step(at).View, a["COND"].(*condition.Condition).Fresh())
 		},
 	},
 	{
@@ -57,7 +57,7 @@ var lookingSpecs = []*Spec{
 		Examples: []string{"happened leader != 0", "happened len(leaders) == 0"},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
-			return nil, happened(l, at, a["COND"].(*condition.Condition))
+			return nil, happened(l, at, a["COND"].(*condition.Condition).Fresh())
 		},
 	},
 	{

@@ -38,3 +38,22 @@ func (c Command) Different(d Command) (names []string) {
 	}
 	return names
 }
+
+// File returns the path of the file or directory that the command names, also behind "first". It returns "" if there is
+// none.
+func (c Command) File() string {
+	c = c.Whole()
+	for _, p := range c.Spec.Params {
+		switch value := c.Args[p.key()].(type) {
+		case goFile:
+			return string(value)
+		case Directory:
+			return value.Path
+		case string:
+			if p.Type == aFile {
+				return value
+			}
+		}
+	}
+	return ""
+}

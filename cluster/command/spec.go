@@ -52,8 +52,8 @@ type Spec struct {
 // OfSession reports whether package session runs the command.
 func (s *Spec) OfSession() bool { return s.Run == nil && s.Look == nil }
 
-// NamesFiles reports whether the command reads or writes a file that the user names. Users without access to
-// the machine's files do not have such commands.
+// NamesFiles reports whether each line with this command names a file. The screen does not offer such commands to
+// users without access to files. For the file of one line, see Command.File.
 func (s *Spec) NamesFiles() bool {
 	return slices.ContainsFunc(s.Params, func(p Param) bool { return p.Type == aFile || p.Type == aDirectory })
 }

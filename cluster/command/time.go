@@ -73,7 +73,9 @@ var timeSpecs = []*Spec{
 			"error.",
 		Examples: []string{"until leader != 0", "until node(3).commit >= 5 within 50"},
 		Checks:   true,
-		Run:      func(l *cluster.Lab, a Args) error { return until(l, a["COND"].(*condition.Condition), a.Int("within")) },
+		Run: func(l *cluster.Lab, a Args) error {
+			return until(l, a["COND"].(*condition.Condition).Fresh(), a.Int("within"))
+		},
 	},
 	{
 		Name:    "pause",

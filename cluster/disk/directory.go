@@ -10,12 +10,12 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
 
@@ -71,7 +71,7 @@ func Open(path string, c Contents) (*Directory, error) {
 	if path == "" {
 		tmp, err := os.MkdirTemp("", "raftviz-")
 		if err != nil {
-			return nil, say.Errorf("no temporary directory: %w; set TMPDIR to one that can be written", reason(err))
+			return nil, say.Errorf("no temporary directory: %w; set TMPDIR to one that can be written", noTemp{reason(err)})
 		}
 		return &Directory{path: tmp, temporary: true, marker: marker{Format: format, Contents: c}, unsynced: map[view.NodeID]*unsynced{}}, nil
 	}
@@ -279,20 +279,16 @@ func reason(err error) error {
 	return err
 }
 
-// replacePrefix begins the names of Replace's temporary files.
-const replacePrefix = ".raftviz-"
+// noTemp is the reason why a temporary directory cannot be created.
+type noTemp struct{ error }
 
-// Replace writes data to the file at path atomically: after a crash the file has either all
-// of the data or its old content.
-func Replace(path string, data []byte, mode fs.FileMode) error {
-	f, err := os.CreateTemp(filepath.Dir(path), replacePrefix+"*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name()) // after a success it does not exist any more
-	_, err = f.Write(data)
-	if err = errors.Join(err, f.Chmod(mode), f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
+func (n noTemp) Unwrap() error { return n.error }
+
+// IsMachineError reports whether an error comes from this machine, and not from a script or a node: the disk is full or
+// broken, or too many files are open.
+func IsMachineError(err error) bool {
+	errno, _ := errors.AsType[syscall.Errno](err)
+	return IsFull(err) || errors.As(err, new(noTemp)) || slices.Contains([]syscall.Errno{
+		syscall.EDQUOT, syscall.EFBIG, syscall.EIO, syscall.EROFS, syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM,
+	}, errno)
 }

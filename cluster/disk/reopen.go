@@ -99,6 +99,9 @@ func (o *opening) failure(cause error) error {
 	if IsFull(cause) {
 		return o.directory.errorf("has no room to start %v: %w; free some space", o.id, cause)
 	}
+	if IsMachineError(cause) {
+		return o.directory.errorf("cannot be read: %w", cause)
+	}
 	return o.directory.damaged(o.id, cause)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 )
 
 // player runs commands, one per line, on a new cluster. After each line it looks for a finding.
@@ -59,7 +60,7 @@ func (p *player) run(line string) error {
 func (p *player) do(line string) (*Finding, error) {
 	before := p.steps()
 	err := p.run(line)
-	if p.lab == nil {
+	if p.lab == nil || disk.IsMachineError(err) {
 		return nil, err
 	}
 	made := p.steps() - before

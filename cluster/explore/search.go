@@ -24,9 +24,10 @@ type Result struct {
 func Search(ctx context.Context, o Options, ended func(steps int)) (Result, error) {
 	s := &search{Options: o, ctx: ctx, ended: ended, steps: map[int]int{}}
 	var workers sync.WaitGroup
-	for range o.Workers {
+	for range o.Workers - 1 {
 		workers.Go(s.work)
 	}
+	s.work() // so that a caller with one worker can recover from a panic
 	workers.Wait()
 	r := Result{Finding: s.finding}
 	for run, steps := range s.steps {

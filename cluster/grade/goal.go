@@ -2,7 +2,7 @@
 //
 // A goal is a script too. It starts the cluster, and the command "student" in it marks the place where the
 // student's commands run. The checks after it decide. The student's file can be hostile: it cannot change the
-// settings, the rules or the checks. The caller must limit the time, because a condition can be endless.
+// settings, the rules or the checks. The caller must limit time and memory.
 package grade
 
 import (

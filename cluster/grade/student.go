@@ -1,12 +1,17 @@
 package grade
 
 import (
+	"cmp"
 	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -48,40 +53,72 @@ func (g *Goal) Failed(path string, err error) Result {
 	return Result{File: path, Of: g.of, Missing: []Missing{}, Error: err.Error()}
 }
 
-// Run runs the student's script at path, and then the checks. The nodes keep their files in the directory dir. The
-// student's commands can make at most this number of steps.
-func (g *Goal) Run(path, dir string, steps int) (r Result) {
-	start, lines, err := g.read(path)
+// Run is Grade with the error in the result.
+func (g *Goal) Run(path, dir string, steps int) Result {
+	r, err := g.Grade(path, dir, steps)
 	if err != nil {
-		return g.Failed(path, describe(err))
-	}
-	r = Result{File: path, Of: g.of, Missing: []Missing{}}
-	on := session.New(dir)
-	defer func() {
-		if err := on.Close(); err != nil && r.Error == "" {
-			r.Error = err.Error()
-		}
-	}()
-	if _, err := on.Run(start); err != nil {
 		return g.Failed(path, err)
 	}
-	for _, l := range g.setup {
-		if err := run(on, l.Command); err != nil {
-			return g.Failed(path, &script.Error{Name: g.name, Line: l.Number, Err: err})
-		}
+	return r
+}
+
+// Grade runs the student's script at path, and then the checks. The nodes keep their files in the directory dir. The
+// student's commands can make at most this number of steps. An error is a fault of the machine or of the goal, and
+// there is no result then.
+func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
+	start, lines, err := g.read(path)
+	if err != nil {
+		return g.Failed(path, describe(err)), ofMachine(err)
 	}
-	if err := runStudent(on, lines, steps); err != nil {
+	on := session.New(dir)
+	on.Keep(session.ScriptSteps)
+	defer func() { err = cmp.Or(err, on.Close()) }()
+	if err := g.prepare(on, start); err != nil {
+		if start.Different(g.cluster) != nil { // the student's settings can be the cause
+			return g.Failed(path, err), ofMachine(err)
+		}
+		return r, err
+	}
+	r = Result{File: path, Of: g.of, Missing: []Missing{}}
+	switch err := runStudent(on, lines, steps); {
+	case disk.IsMachineError(err):
+		return r, describe(err)
+	case err != nil:
 		r.Error = describe(err).Error()
 	}
 	for _, t := range g.after {
-		if err := run(on, t.Command); err != nil {
+		switch err := run(on, t.Command); {
+		case disk.IsMachineError(err):
+			return r, err
+		case err != nil:
 			r.Missing = append(r.Missing, Missing{t.Number, t.Command.String(), t.points, t.text, err.Error()})
-			continue
+		default:
+			r.Points += t.points
 		}
-		r.Points += t.points
 	}
 	r.Reached = len(r.Missing) == 0
-	return r
+	return r, nil
+}
+
+// prepare starts the cluster, and runs the goal's commands before those of the student.
+func (g *Goal) prepare(on *session.Session, start command.Command) error {
+	if _, err := on.Run(start); err != nil {
+		return err
+	}
+	for _, l := range g.setup {
+		if err := run(on, l.Command); err != nil {
+			return &script.Error{Name: g.name, Line: l.Number, Err: err}
+		}
+	}
+	return nil
+}
+
+// ofMachine returns err if the machine has caused it, else nil.
+func ofMachine(err error) error {
+	if disk.IsMachineError(err) {
+		return err
+	}
+	return nil
 }
 
 // describe returns the first error of a student's file without the name of the file.
@@ -96,9 +133,12 @@ func describe(err error) error {
 // read returns the command that starts the cluster, and the student's commands. It returns an error if the goal does
 // not allow one of them.
 func (g *Goal) read(path string) (start command.Command, lines []script.Line, err error) {
+	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() && path != os.DevNull {
+		return start, nil, say.Errorf("the file is a link or a special file; only regular files are graded")
+	}
 	_, text, err := script.ReadFile(path, nil)
 	if err != nil {
-		return start, nil, say.Errorf("the file %s", strings.TrimPrefix(err.Error(), path+": "))
+		return start, nil, cmp.Or(ofMachine(err), say.Errorf("the file %s", strings.TrimPrefix(err.Error(), path+": ")))
 	}
 	if len(text) > maxBytes {
 		return start, nil, say.Errorf("the file is too large; at most %d KiB are allowed", maxBytes>>10)
@@ -148,6 +188,8 @@ func (g *Goal) check(path string, lines []script.Line) error {
 		switch {
 		case slices.Contains(command.RuleBreakers, spec.Name) && !g.allows(spec.Name):
 			err = say.Errorf("%s: the goal does not allow this command", spec.Name)
+		case l.Command.File() != "" && !isBeside(l.Command.File(), path):
+			err = say.Errorf("%s: a student can only use a regular file in the folder of their script", spec.Name)
 		case faults > g.limits.Int("faults"):
 			err = say.Errorf("%s: this is fault %d; the goal allows %d", spec.Name, faults, g.limits.Int("faults"))
 		}
@@ -156,6 +198,17 @@ func (g *Goal) check(path string, lines []script.Line) error {
 		}
 	}
 	return nil
+}
+
+// isBeside reports whether file is a regular file in the same folder as the script.
+func isBeside(file, script string) bool {
+	folder := func(path string) fs.FileInfo {
+		dir, _ := filepath.Split(path) // filepath.Dir would remove "link/..", which the system follows
+		info, _ := os.Stat(dir + ".")
+		return info
+	}
+	info, err := os.Lstat(file)
+	return err == nil && info.Mode().IsRegular() && os.SameFile(folder(file), folder(script))
 }
 
 // runStudent runs the student's commands up to the first that fails. It skips those that only look or check.

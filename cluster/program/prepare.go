@@ -54,6 +54,10 @@ func prepare(file, source string) (string, error) {
 	clauses := map[*ast.BlockStmt]bool{} // the bodies of switch and select, which have only clauses
 	ast.Inspect(f, func(n ast.Node) bool {
 		switch n := n.(type) {
+		case *ast.FuncDecl:
+			if n.Name.Name == "main" && n.Recv == nil { // the interpreter would run it
+				insert(n.Name.End(), "NotRun")
+			}
 		case *ast.SwitchStmt:
 			clauses[n.Body] = true
 		case *ast.TypeSwitchStmt:
@@ -122,7 +126,11 @@ func check(set *token.FileSet, f *ast.File) error {
 			}
 		}
 	}
+	statements := 0
 	ast.Inspect(f, func(n ast.Node) bool {
+		if _, ok := n.(ast.Stmt); ok {
+			statements++
+		}
 		switch n := n.(type) {
 		case *ast.ImportSpec:
 			if path, _ := strconv.Unquote(n.Path.Value); path != raftPath && path != raftpbPath {
@@ -149,6 +157,9 @@ func check(set *token.FileSet, f *ast.File) error {
 		}
 		return true
 	})
+	if statements > maxFileStatements {
+		return say.Errorf("%s: has %d statements; a loop has at most %d", set.File(f.Pos()).Name(), statements, maxFileStatements)
+	}
 	if !found {
 		return cmp.Or(wrong, say.Errorf("%s has no function readyLoop(n Node); raftviz loop new FILE.go writes a file that has it", set.File(f.Pos()).Name()))
 	}

@@ -7,8 +7,9 @@ package program
 
 import (
 	"cmp"
+	"errors"
 	"io"
-	"os"
+	"io/fs"
 	"reflect"
 	"regexp"
 
@@ -16,6 +17,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -30,13 +32,25 @@ type Program struct {
 }
 
 // Load reads and compiles a file with a function readyLoop: see Template.
-func Load(file string) (*Program, error) {
-	source, err := os.ReadFile(file)
+func Load(file string) (*Program, error) { return LoadWith(userfile.Local, file) }
+
+// LoadWith is Load for a command, whose user may have no access to files.
+func LoadWith(files userfile.Access, file string) (*Program, error) {
+	source, err := files.Read(file, userfile.Kind{Noun: say.Word("a loop"), MaxBytes: maxBytes})
+	if errors.Is(err, fs.ErrNotExist) { // in the form that os.IsNotExist knows
+		return nil, &fs.PathError{Op: "open", Path: file, Err: userfile.Cause(err)}
+	}
 	if err != nil {
 		return nil, err
 	}
-	return compile(file, string(source))
+	return compile(file, source)
 }
+
+// The limits of a file. Each cluster of "raftviz loop check" compiles it again.
+const (
+	maxBytes          = 256 << 10
+	maxFileStatements = 2_000
+)
 
 func compile(file, source string) (p *Program, err error) {
 	defer func() {
@@ -47,7 +61,7 @@ func compile(file, source string) (p *Program, err error) {
 	if source, err = prepare(file, source); err != nil {
 		return nil, err
 	}
-	p = &Program{file: file}
+	p = &Program{file: file, current: &node{}} // a function init runs before the first Ready
 	in := interp.New(interp.Options{Stdout: io.Discard, Stderr: io.Discard})
 	if err := in.Use(p.symbols()); err != nil {
 		return nil, err

@@ -19,6 +19,11 @@ import (
 // its log. Removed nodes do not count.
 func (c *Checker) Forget(oldest *view.Step) {
 	c.clients.forget(oldest)
+	c.ForgetEntries(oldest)
+}
+
+// ForgetEntries is Forget, but keeps the clients' operations. So Linearizable still checks all of them.
+func (c *Checker) ForgetEntries(oldest *view.Step) {
 	forgetIndices(c, c.completeness.commits)
 	forgetIndices(c, c.durability.acks)
 	c.durability.early = slices.DeleteFunc(c.durability.early, c.gone)

@@ -1,6 +1,10 @@
 package script
 
-import "io"
+import (
+	"io"
+
+	"raftviz/cluster/internal/userfile"
+)
 
 // This file keeps the names of release d5b0543 working.
 
@@ -14,7 +18,7 @@ func Read(name string, r io.Reader) (*Script, error) {
 }
 
 // Deprecated: Use [ReadFile].
-func ReadText(name string, r io.Reader) (string, error) { return readText(name, r) }
+func ReadText(name string, r io.Reader) (string, error) { return userfile.Script.Read(name, r) }
 
 // Deprecated: Use [ReadFile].
 func Text(path string) (string, error) {

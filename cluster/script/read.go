@@ -6,25 +6,26 @@
 package script
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
 	"slices"
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // MaxSize is the maximum size of a script, in bytes.
-const MaxSize = 16 << 20
+const MaxSize = userfile.MaxScriptBytes
 
 // maxErrors is the maximum number of wrong lines in an error.
 const maxErrors = 10
+
+// maxShared is the number of different lines that parse remembers.
+const maxShared = 10_000
 
 // Script is a parsed script.
 type Script struct {
@@ -72,43 +73,26 @@ func Open(path string, stdin io.Reader) (*Script, error) {
 	return Parse(name, text)
 }
 
-// ReadFile returns the text of a file, and its name for errors. If path is "-" and stdin is not nil,
-// it reads stdin. A file that is binary or larger than MaxSize is an error.
+// ReadFile is ReadAs for a script.
 func ReadFile(path string, stdin io.Reader) (name, text string, err error) {
+	return ReadAs(path, stdin, userfile.Script.Noun, MaxSize)
+}
+
+// ReadAs returns the text of a file that a user has written, and its name for errors. It accepts the Unicode
+// encodings and line ends of all systems, and returns UTF-8 with "\n". If path is "-" and stdin is not nil, it reads
+// stdin. A file that is binary or larger than maxBytes is an error. noun says what the file is: "a lesson".
+func ReadAs(path string, stdin io.Reader, noun say.Word, maxBytes int) (name, text string, err error) {
+	kind := userfile.Kind{Noun: noun, MaxBytes: maxBytes}
 	if path == "-" && stdin != nil {
-		text, err = readText("stdin", stdin)
+		text, err = kind.Read("stdin", stdin)
 		return "stdin", text, err
 	}
-	f, err := os.Open(path)
-	if err != nil {
-		return "", "", say.Errorf("%s: cannot be opened: %w", path, Cause(err))
-	}
-	defer f.Close()
-	text, err = readText(path, f)
+	text, err = userfile.Local.Read(path, kind)
 	return path, text, err
 }
 
-func readText(name string, r io.Reader) (string, error) {
-	data, err := io.ReadAll(io.LimitReader(r, MaxSize+1))
-	switch {
-	case err != nil:
-		return "", say.Errorf("%s: cannot be read: %w", name, Cause(err))
-	case bytes.IndexByte(data, 0) >= 0:
-		return "", say.Errorf("%s: is a binary file; a script is UTF-8 text", name)
-	case len(data) > MaxSize:
-		return "", say.Errorf("%s: is too large; a script has at most 16 MiB", name)
-	}
-	return strings.TrimPrefix(string(data), "\ufeff"), nil
-}
-
 // Cause returns an error without the path of the file.
-func Cause(err error) error {
-	var at *fs.PathError
-	if errors.As(err, &at) {
-		return at.Err
-	}
-	return err
-}
+func Cause(err error) error { return userfile.Cause(err) }
 
 // OpenFor is like Open for a script that runs on an existing cluster. The lines can name its members, and
 // cannot start another cluster.
@@ -137,8 +121,15 @@ func parse(name, text string, v *view.View) (*Script, error) {
 	s := &Script{Name: name}
 	var wrong []error
 	parser := command.Parser{View: v}
+	parsed := map[string]command.Command{} // equal lines share their memory
 	for i, line := range strings.Split(text, "\n") {
-		c, err := parser.Parse(line)
+		c, known := parsed[line]
+		var err error
+		if !known {
+			if c, err = parser.Parse(line); err == nil && len(parsed) < maxShared {
+				parsed[line] = c
+			}
+		}
 		switch {
 		case err != nil:
 			wrong = append(wrong, &Error{name, i + 1, err})

@@ -90,6 +90,17 @@ type Branch struct {
 // maxBranches is the maximum number of branches. The nodes of each branch keep files open.
 const maxBranches = 100
 
+// maxKeptSteps is the number of steps in all branches from which a session with a limit of steps starts no further one.
+const maxKeptSteps = 3_000_000
+
+// keptSteps returns the number of steps that all branches keep.
+func (s *Session) keptSteps() (steps int) {
+	for _, b := range s.branches {
+		steps += b.lab.Len() - b.lab.Oldest()
+	}
+	return steps
+}
+
 // newest returns the number of the newest step.
 func (b *branch) newest() int { return b.lab.Len() - 1 }
 
@@ -147,8 +158,8 @@ func (b *branch) run(c command.Command, continued bool) (output say.Sayer, err e
 // remember adds a command that has ended to b.done. If it goes on with the one before, and both only make steps,
 // they become one command.
 func (b *branch) remember(c command.Command, e ending, continued bool) {
-	if b.lab.Live() != nil {
-		return // a live cluster is not replayed
+	if b.lab.Live() != nil || b.lab.Recorded() {
+		return // they are not replayed
 	}
 	next := doneCommand{c, c.String(), b.lab.Len(), e, continued}
 	if n := len(b.done); n > 0 {

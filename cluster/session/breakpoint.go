@@ -1,10 +1,12 @@
 package session
 
 import (
+	"errors"
 	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/condition"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -39,7 +41,11 @@ func (ps *breakpoints) watch(lab *cluster.Lab) func(step int) error {
 func (ps *breakpoints) hit(s *view.Step) error {
 	var first error
 	for _, p := range ps.set {
-		if p.stopsAt(s) && first == nil {
+		switch stops, err := p.stopsAt(s); {
+		case first != nil:
+		case errors.Is(err, condition.ErrLimit):
+			first = &Break{say.New("breakpoint %d at step %d: %s", p.number, s.View.Step, err)}
+		case stops:
 			first = &Break{say.New("breakpoint %d at step %d: %s", p.number, s.View.Step, p.stop)}
 		}
 	}
@@ -48,13 +54,13 @@ func (ps *breakpoints) hit(s *view.Step) error {
 
 // stopsAt reports whether the breakpoint stops at a step. A condition that cannot be evaluated, for example because
 // an entry does not exist yet, is false.
-func (p *breakpoint) stopsAt(s *view.Step) bool {
+func (p *breakpoint) stopsAt(s *view.Step) (stops bool, err error) {
 	if p.stop.Condition == nil {
-		return slices.ContainsFunc(s.Events, func(e view.Event) bool { return stopEvents[p.stop.Event](&s.View, &e) })
+		return slices.ContainsFunc(s.Events, func(e view.Event) bool { return stopEvents[p.stop.Event](&s.View, &e) }), nil
 	}
 	before := p.held
-	p.held, _ = p.stop.Condition.Holds(&s.View)
-	return p.held && !before
+	p.held, err = p.stop.Condition.Holds(&s.View)
+	return p.held && !before, err
 }
 
 // stopEvents has a function for each of command.StopEvents. It reports whether an event is of this kind. v is the
@@ -93,6 +99,9 @@ func (s *Session) watcher(lab *cluster.Lab, ignoreBreakpoints bool) func(step in
 	}
 }
 
+// maxGuestBreakpoints limits the conditions that are evaluated after each step of a guest.
+const maxGuestBreakpoints = 10
+
 // setBreakpoint runs the command "breakpoint".
 func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 	ps := &s.breakpoints
@@ -101,6 +110,9 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 		if p.stop.String() == stop.String() {
 			return nil, say.Errorf("breakpoint: breakpoint %d is the same; \"clear %[1]d\" removes it", p.number)
 		}
+	}
+	if s.limits != nil && len(ps.set) >= maxGuestBreakpoints {
+		return nil, say.Errorf("breakpoint: there are %d breakpoints, and no more are allowed here; \"clear\" removes them", len(ps.set))
 	}
 	ps.last++
 	p := &breakpoint{number: ps.last, stop: stop}

@@ -22,7 +22,7 @@ var stateLine = regexp.MustCompile(`^#= step (\d+) [0-9a-f]{8}: (.*) ~[0-9a-f]{8
 //
 // All checks in a saved session held when it was saved. If one fails now, raftviz has changed, and the session
 // must still load. differs then says where the replay first differs from the file. Otherwise it is nil.
-func (b *branch) runFile(path, text string, lines []script.Line) (differs *say.Text, err error) {
+func (s *Session) runFile(b *branch, path, text string, lines []script.Line) (differs *say.Text, err error) {
 	commands, end, missing := cutEnd(text)
 	saved := missing == nil && end.commands == crc32.ChecksumIEEE([]byte(commands))
 	var firstFormat []string
@@ -30,7 +30,11 @@ func (b *branch) runFile(path, text string, lines []script.Line) (differs *say.T
 		saved, firstFormat = true, strings.Split(commands, "\n")
 	}
 	for _, line := range lines {
-		_, err := b.run(line.Command, false)
+		if line.Command.Spec.Run == nil {
+			_, err = s.look(b, line.Command)
+		} else {
+			_, err = b.run(line.Command, false)
+		}
 		var what *say.Text
 		switch {
 		case saved && errors.As(err, new(*command.Unmet)):

@@ -21,13 +21,13 @@ func ForGuest(l Limits) *Session { return &Session{limits: &l, keep: l.Kept} }
 
 // Reading returns a session that only looks at the cluster of another session.
 func Reading(r *cluster.Recording, l Limits) *Session {
-	s := Recorded(r)
-	s.limits = &l
+	s := ForGuest(l)
+	s.add(&branch{name: "recording", lab: r.Lab, shown: -1})
 	return s
 }
 
 // UsesFiles reports whether the user can name files that commands read and write.
-func (s *Session) UsesFiles() bool { return s.limits == nil }
+func (s *Session) UsesFiles() bool { return s.files.Granted() }
 
 // check returns an error if a cluster has reached the maximum number of steps.
 func (l *Limits) check(step int) error {

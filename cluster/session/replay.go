@@ -55,6 +55,8 @@ func (s *Session) checkNewBranch(command, name string) error {
 		return say.Errorf("%s: there is a branch %s already; give another name", command, name)
 	case s.limits != nil && len(s.branches) >= s.limits.Branches:
 		return say.Errorf("%s: there are %d branches, and no more are allowed here; delete-branch deletes one", command, s.limits.Branches)
+	case s.keep > 0 && s.keptSteps() >= maxKeptSteps:
+		return say.Errorf("%s: the branches have more than %d steps, and no more are allowed; delete-branch deletes one", command, maxKeptSteps)
 	case len(s.branches) == maxBranches:
 		return say.Errorf("%s: there are %d branches, and no more are allowed; save those that you need, and start raftviz again", command, maxBranches)
 	}
@@ -78,20 +80,23 @@ func (b *branch) checkReplayable(command string) error {
 // replay gives b a new cluster, and runs the commands of from on it until it has the given number
 // of steps.
 func (s *Session) replay(b, from *branch, steps int) error {
-	return s.build(b, from.lab.StartAgain, steps, func() error {
-		for _, d := range from.done {
-			if b.lab.Len() == steps && d.end > steps {
-				break
-			}
-			if err := b.repeat(d, steps); err != nil {
-				return err
-			}
+	return s.build(b, from.lab.StartAgain, steps, func() error { return b.repeatAll(from, steps) })
+}
+
+// repeatAll runs the commands of another branch until b has the given number of steps.
+func (b *branch) repeatAll(from *branch, steps int) error {
+	for _, d := range from.done {
+		if b.lab.Len() == steps && d.end > steps {
+			break
 		}
-		if b.lab.Len() != steps {
-			return say.Errorf("the replay made %d steps, not %d", b.lab.Len(), steps)
+		if err := b.repeat(d, steps); err != nil {
+			return err
 		}
-		return nil
-	})
+	}
+	if b.lab.Len() != steps {
+		return say.Errorf("the replay made %d steps, not %d", b.lab.Len(), steps)
+	}
+	return nil
 }
 
 // progressEvery is the number of steps between two calls of Progress.
@@ -104,10 +109,10 @@ func (s *Session) build(b *branch, start func() (*cluster.Lab, error), total int
 	if err != nil {
 		return err
 	}
-	lab.Keep(s.keep)
+	s.restrict(lab)
 	b.lab = lab
 	lab.Watch(func(step int) error {
-		if s.progress == nil || step%progressEvery != 0 {
+		if s.progress == nil || step%progressEvery != 0 && s.limits == nil { // a guest's steps can be slow on purpose
 			return nil
 		}
 		return s.progress(step, total)

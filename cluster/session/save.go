@@ -3,14 +3,13 @@ package session
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 )
@@ -18,7 +17,7 @@ import (
 // save runs the command "save".
 func (s *Session) save(a command.Args) (say.Sayer, error) {
 	path := a.Text("FILE")
-	if _, err := os.Lstat(path); err == nil {
+	if _, err := s.files.Lstat(path); err == nil {
 		return nil, say.Errorf("save: %s exists; save! overwrites it", path)
 	}
 	return s.saveTo("save", path)
@@ -27,7 +26,7 @@ func (s *Session) save(a command.Args) (say.Sayer, error) {
 // saveAnyway runs the command "save!".
 func (s *Session) saveAnyway(a command.Args) (say.Sayer, error) {
 	path := a.Text("FILE")
-	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
+	if info, err := s.files.Lstat(path); err == nil && !info.Mode().IsRegular() {
 		return nil, say.Errorf("save!: %s is not a regular file; give another name", path)
 	}
 	return s.saveTo("save!", path)
@@ -38,7 +37,7 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := disk.Replace(path, []byte(text), 0o644); err != nil {
+	if err := s.files.Write(path, text); err != nil {
 		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, script.Cause(err))
 	}
 	return say.Line("%d steps of %s are in %s", s.current.newest(), s.current.name, path), nil
@@ -144,7 +143,7 @@ func (s *Session) fresh(name string) string {
 // read gives b a new cluster, and runs the commands in the file at path on it. compared says
 // whether the cluster ended in the same state as the saved session.
 func (s *Session) read(b *branch, path string) (compared *say.Text, err error) {
-	_, text, err := script.ReadFile(path, nil)
+	text, err := s.files.Read(path, userfile.Script)
 	if err != nil {
 		return nil, err
 	}
@@ -163,7 +162,7 @@ func (s *Session) read(b *branch, path string) (compared *say.Text, err error) {
 	commands, saved, missing := cutEnd(text)
 	start := func() (*cluster.Lab, error) { return cluster.New(settings, "") }
 	err = s.build(b, start, saved.steps, func() (err error) {
-		compared, err = b.runFile(path, text, lines)
+		compared, err = s.runFile(b, path, text, lines)
 		return err
 	})
 	if compared = cmp.Or(compared, missing); err != nil || compared != nil {

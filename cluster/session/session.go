@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -31,6 +32,8 @@ type Session struct {
 	keep int
 	// readCopy reads a data directory for the command "restore". It is nil if the session cannot do this.
 	readCopy func(dir string) (*cluster.Copy, error)
+	// files reaches the files that commands name. A guest has the zero value, which reaches none.
+	files userfile.Access
 	// limits are those of a guest, nil for the user of this machine.
 	limits *Limits
 }
@@ -50,19 +53,19 @@ const (
 // New returns a session without a cluster. If the first branch is a new cluster, it has its files in
 // dataDir, and Close keeps them. All other branches use temporary directories, which Close removes. If
 // dataDir is "", the first branch does so too.
-func New(dataDir string) *Session { return &Session{dataDir: dataDir} }
+func New(dataDir string) *Session { return &Session{dataDir: dataDir, files: userfile.Local} }
 
 // Live returns a session for a live cluster. The caller has started the cluster, and must close it.
 // Other goroutines may use the cluster at the same time.
 func Live(live *cluster.Live) *Session {
-	s := &Session{}
+	s := New("")
 	s.add(&branch{name: "live", lab: live.Lab, shown: -1})
 	return s
 }
 
 // Recorded returns a session for a recording. It shows the last step.
 func Recorded(r *cluster.Recording) *Session {
-	s := &Session{}
+	s := New("")
 	s.add(&branch{name: "recording", lab: r.Lab, shown: -1})
 	return s
 }
@@ -72,7 +75,7 @@ func (s *Session) recorded() bool { return s.current != nil && s.current.lab.Rec
 
 // With returns a session for a cluster in virtual time that the caller has started. Close closes it.
 func With(lab *cluster.Lab) *Session {
-	s := &Session{}
+	s := New("")
 	s.add(&branch{name: "main", lab: lab, shown: -1})
 	return s
 }
@@ -105,9 +108,19 @@ func (s *Session) Watch(f func(step int) error) { s.watch = f }
 // command that started the replay returns this error, and the session does not change.
 func (s *Session) Progress(f func(done, total int) error) { s.progress = f }
 
-// Keep sets how many steps a cluster keeps, 0 for all. It applies to clusters that are started
-// later. See cluster.Lab.Keep.
-func (s *Session) Keep(steps int) { s.keep = steps }
+// ScriptSteps is the argument of Keep for a script without a screen. These steps need about 200 MB.
+const ScriptSteps = 300_000
+
+// Keep sets how many steps each cluster in virtual time keeps, 0 for all. See cluster.Lab.Keep.
+func (s *Session) Keep(steps int) {
+	s.keep = steps
+	if s.live() || s.recorded() {
+		return
+	}
+	for _, b := range s.branches {
+		b.lab.Keep(steps)
+	}
+}
 
 // Do runs one line of the command language. A blank line or a comment does nothing. output is text
 // for the user, nil for none. If a command ends with an error, its steps until then are kept. The
@@ -132,8 +145,8 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 	switch {
 	case c.Spec == nil:
 		return nil, nil
-	case c.Spec.NamesFiles() && !s.UsesFiles():
-		return nil, say.Errorf("%s: files cannot be used over the network", c.Spec.Name)
+	case !s.UsesFiles() && c.File() != "": // before the cluster lists the command, because a presenter can repeat that list
+		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
 	case s.recorded():
 		return s.readRecording(c)
 	case s.live() && (c.StartsCluster() || c.Spec.Name == "load" || c.Spec.Name == "explore"):
@@ -170,7 +183,7 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 		}
 		return output, err
 	case c.Spec.Look != nil && (c.Spec.Run == nil || s.past() && !(s.live() && c.Spec.OnlyPauses)):
-		return s.look(c)
+		return s.look(s.current, c)
 	}
 	return s.act(c, options)
 }
@@ -200,7 +213,7 @@ func (s *Session) readRecording(c command.Command) (output say.Sayer, err error)
 	case c.Spec.OfSession():
 		return ownCommands[c.Spec.Name](s, c.Args)
 	}
-	return c.Spec.Look(s.current.lab, s.At(), c.Args)
+	return s.look(s.current, c)
 }
 
 // ownCommands has the methods that run the commands of a session: see command.Spec.OfSession.
@@ -239,7 +252,7 @@ func (s *Session) start(settings cluster.Settings) (output say.Sayer, err error)
 	if err != nil {
 		return nil, err
 	}
-	lab.Keep(s.keep)
+	s.restrict(lab)
 	s.add(&branch{name: name, lab: lab, shown: -1, keepsFiles: dir != ""})
 	if s.watch != nil {
 		err = s.watch(0)
@@ -250,14 +263,23 @@ func (s *Session) start(settings cluster.Settings) (output say.Sayer, err error)
 	return s.where(), nil
 }
 
+// restrict gives a new cluster the limits of the session.
+func (s *Session) restrict(lab *cluster.Lab) {
+	lab.Keep(s.keep)
+	lab.UseFiles(s.files)
+}
+
 // look runs a command that only reads, on the shown step. A command without output is a check, such
 // as expect. If it held at the newest step, save and replays include it.
-func (s *Session) look(c command.Command) (output say.Sayer, err error) {
-	b := s.current
+func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err error) {
 	if b == nil {
 		return c.Spec.Look(nil, 0, c.Args)
 	}
-	output, err = c.Spec.Look(b.lab, b.at(), c.Args)
+	if c.Spec.Name == "happened" {
+		err = s.happened(b, c)
+	} else {
+		output, err = c.Spec.Look(b.lab, b.at(), c.Args)
+	}
 	if err == nil && output == nil && b.shown < 0 {
 		b.remember(c, completed, false)
 	}

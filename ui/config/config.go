@@ -9,11 +9,13 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/pelletier/go-toml/v2"
 	"github.com/pelletier/go-toml/v2/unstable"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 )
 
 // Config has the values of a configuration file. Settings that the file does not have are zero.
@@ -38,12 +40,18 @@ type Config struct {
 // fs.ErrNotExist if the file does not exist. The error for a mistake in the file begins with
 // "path:line: ".
 func Load(path string, actions []Action) (Config, error) {
-	data, err := os.ReadFile(path)
-	if err != nil {
-		return Config{}, say.Errorf("%s: cannot be read: %w", path, errors.Unwrap(err)) // without the path
+	_, text, err := script.ReadAs(path, nil, "a configuration", maxBytes)
+	if cause, ok := errors.AsType[syscall.Errno](err); ok {
+		return Config{}, say.Errorf("%s: cannot be read: %w", path, cause)
 	}
-	return Parse(path, data, actions)
+	if err != nil {
+		return Config{}, err
+	}
+	return Parse(path, []byte(text), actions)
 }
+
+// maxBytes is the maximum size of a configuration file.
+const maxBytes = 1 << 20
 
 // Parse reads the content of a configuration file. It returns the same errors as Load. If the file
 // has several mistakes, the error is about the first one. path is used in errors only.

@@ -1,0 +1,64 @@
+// Package userfile reads the text files that users write, and decides whether commands can reach files.
+package userfile
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"syscall"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
+)
+
+// Access is the only way in which a command reaches a file that its user names. The zero value refuses all files.
+type Access struct{ granted bool }
+
+// Local is the access of the user who has started the process.
+var Local = Access{granted: true}
+
+// ErrDenied is the error of each method of the zero Access.
+var ErrDenied = say.Errorf("files cannot be used over the network")
+
+// Granted reports whether files can be used.
+func (a Access) Granted() bool { return a.granted }
+
+// Read returns the text of a file: see Kind.Read. Errors about the file begin with its path.
+func (a Access) Read(path string, k Kind) (string, error) {
+	if !a.granted {
+		return "", ErrDenied
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return "", say.Errorf("%s: cannot be opened: %w", path, Cause(err))
+	}
+	defer f.Close()
+	return k.Read(path, f)
+}
+
+// Lstat is os.Lstat.
+func (a Access) Lstat(path string) (fs.FileInfo, error) {
+	if !a.granted {
+		return nil, ErrDenied
+	}
+	return os.Lstat(path)
+}
+
+// Write is disk.WriteOutput.
+func (a Access) Write(path, text string) error {
+	if !a.granted {
+		return ErrDenied
+	}
+	return disk.WriteOutput(path, []byte(text))
+}
+
+// Cause returns an error without the path of the file.
+func Cause(err error) error {
+	if at, ok := errors.AsType[*fs.PathError](err); ok {
+		return at.Err
+	}
+	if errno, ok := errors.AsType[syscall.Errno](err); ok {
+		return errno
+	}
+	return err
+}
