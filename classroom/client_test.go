@@ -73,6 +73,11 @@ func open(t testing.TB, address, user string, seen func([]byte)) (*client, error
 	if err != nil {
 		return nil, err
 	}
+	return openOn(t, conn, own, seen)
+}
+
+// openOn opens the screen on a connection.
+func openOn(t testing.TB, conn *ssh.Client, own string, seen func([]byte)) (*client, error) {
 	c := &client{t: t, conn: conn, own: own, seen: seen}
 	c.more.L = &c.mu
 	s, err := conn.NewSession()

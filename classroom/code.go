@@ -23,3 +23,6 @@ func newCode(n int) string {
 func sameCode(typed, code string) bool {
 	return subtle.ConstantTimeCompare([]byte(strings.ToLower(strings.TrimSpace(typed))), []byte(code)) == 1
 }
+
+// isCode reports whether newCode(n) can return a text.
+func isCode(text string, n int) bool { return len(text) == n && strings.Trim(text, letters) == "" }

@@ -2,7 +2,6 @@ package classroom
 
 import (
 	"strings"
-	"time"
 
 	"github.com/charmbracelet/ssh"
 	gossh "golang.org/x/crypto/ssh"
@@ -13,7 +12,7 @@ const maxVariables = 32
 
 // openSession opens the session of a connection. There is one, and it has only the requests that a screen needs.
 func openSession(srv *ssh.Server, conn *gossh.ServerConn, channel gossh.NewChannel, ctx ssh.Context) {
-	if login, ok := ctx.Value(loginKey).(*time.Timer); !ok || !login.Stop() {
+	if loginOf(ctx).hasSession.Swap(true) {
 		_ = channel.Reject(gossh.Prohibited, "a connection has one session")
 		return
 	}
@@ -31,11 +30,16 @@ func (f *filtered) Accept() (gossh.Channel, <-chan *gossh.Request, error) {
 	allowed := make(chan *gossh.Request)
 	go func() {
 		defer close(allowed)
-		variables := 0
+		variables, started := 0, false
 		for r := range all {
 			switch r.Type {
-			case "pty-req", "shell", "window-change":
+			case "pty-req", "shell":
+				started = started || r.Type == "shell"
 				allowed <- r
+			case "window-change":
+				if started { // before that, nobody reads the sizes, and the library would block for ever
+					allowed <- r
+				}
 			case "env":
 				if variables++; variables <= maxVariables && len(r.Payload) < 256 && aboutTerminal(r.Payload) {
 					allowed <- r

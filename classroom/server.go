@@ -8,7 +8,6 @@ package classroom
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -21,7 +20,6 @@ import (
 	"github.com/charmbracelet/ssh"
 	"github.com/charmbracelet/wish"
 	"github.com/muesli/termenv"
-	gossh "golang.org/x/crypto/ssh"
 
 	"raftviz/cluster/say"
 	"raftviz/ui"
@@ -48,10 +46,12 @@ type Options struct {
 const (
 	defaultUsers = 250
 	defaultIdle  = time.Hour
-	// loginTime is how long a connection may take until the user has logged in.
-	loginTime = time.Minute
-	// farewellTime is how long the server waits at its end until all terminals are restored.
+	// farewellTime is how long a connection stays open after its screen has ended, for the last words.
 	farewellTime = 2 * time.Second
+	// closeTime is how long the server waits at its end for the commands that still run.
+	closeTime = 5 * time.Second
+	// keyByteTime limits the keys of a user to 64 KiB a second.
+	keyByteTime = time.Second / (64 << 10)
 )
 
 // Server serves the screen over SSH.
@@ -64,16 +64,13 @@ type Server struct {
 	Hall     *ui.Hall
 	listener net.Listener
 	ssh      *ssh.Server
-	// wrongCode is held while the answer to a wrong code waits, so that nobody can try many codes.
-	wrongCode sync.Mutex
+	lobby    *lobby
 
 	// sessions are the terminals that show a screen.
 	sessions sync.WaitGroup
 
-	mu    sync.Mutex
-	conns int
-	// places has the place of each user, by their own code or the text of their key.
-	places map[string]*place
+	mu     sync.Mutex
+	places map[owner]*place
 	closed bool
 }
 
@@ -89,9 +86,9 @@ type place struct {
 // New returns a server that listens, but does not answer before Serve.
 func New(o Options) (*Server, error) {
 	o.Users, o.Idle = cmp.Or(o.Users, defaultUsers), cmp.Or(o.Idle, defaultIdle)
-	s := &Server{Options: o, places: map[string]*place{}, Hall: ui.NewHall(max(runtime.GOMAXPROCS(0)-1, 1))}
+	s := &Server{Options: o, places: map[owner]*place{}, lobby: newLobby(o.Users), Hall: ui.NewHall(max(runtime.GOMAXPROCS(0)-1, 1))}
 	options := []ssh.Option{
-		ssh.WrapConn(s.accept),
+		ssh.WrapConn(s.lobby.accept),
 		wish.WithBannerHandler(s.welcome),
 		wish.WithMiddleware(func(ssh.Handler) ssh.Handler { return s.session }),
 	}
@@ -101,7 +98,7 @@ func New(o Options) (*Server, error) {
 		}
 		options = append(options, wish.WithAuthorizedKeys(o.AuthorizedKeys))
 	} else if o.AsksCode || !isLoopback(o.Address) {
-		s.Code = newCode(6)
+		s.Code = newCode(classCodeLen)
 		options = append(options, wish.WithKeyboardInteractiveAuth(s.askCode))
 	}
 	if err := os.MkdirAll(filepath.Dir(o.HostKey), 0o700); err != nil {
@@ -138,87 +135,27 @@ func (s *Server) Serve(ctx context.Context) error {
 	s.mu.Lock()
 	s.closed = true
 	places := s.places
-	s.places = map[string]*place{}
+	s.places = map[owner]*place{}
 	s.mu.Unlock()
-	cut := time.AfterFunc(farewellTime, func() { _ = s.ssh.Close() })
-	defer cut.Stop()
-	for _, p := range places {
-		p.idle.Stop()
-		p.seat.Close()
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		var seats sync.WaitGroup
+		for _, p := range places {
+			seats.Go(p.seat.Close)
+		}
+		seats.Wait()
+		s.sessions.Wait()
+	}()
+	select {
+	case <-ended:
+	case <-time.After(closeTime):
 	}
-	s.sessions.Wait()
 	_ = s.ssh.Close()
 	if ctx.Err() != nil {
 		return nil
 	}
 	return err
-}
-
-// These are the keys of values in the context of a connection.
-type contextKey string
-
-const (
-	// loginKey has the timer that ends the connection if the user does not log in.
-	loginKey contextKey = "login"
-	// codeKey has the user's own code.
-	codeKey contextKey = "code"
-)
-
-// accept limits the number of connections, and the time until the user has logged in.
-func (s *Server) accept(ctx ssh.Context, conn net.Conn) net.Conn {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.conns >= 2*s.Users { // a user who comes back can have an old connection too
-		return nil
-	}
-	s.conns++
-	ctx.SetValue(loginKey, time.AfterFunc(loginTime, func() { _ = conn.Close() }))
-	return &counted{Conn: conn, closed: sync.OnceFunc(func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		s.conns--
-	})}
-}
-
-// counted is a connection that reports its end.
-type counted struct {
-	net.Conn
-	closed func()
-}
-
-func (c *counted) Close() error {
-	c.closed()
-	return c.Conn.Close()
-}
-
-// config lets users come in who have a place: their code is the name with which they log in. If only this machine can
-// connect, everybody comes in.
-func (s *Server) config(ctx ssh.Context) *gossh.ServerConfig {
-	return &gossh.ServerConfig{
-		NoClientAuth: true,
-		NoClientAuthCallback: func(conn gossh.ConnMetadata) (*gossh.Permissions, error) {
-			if s.Code == "" && s.AuthorizedKeys == "" || s.has(conn.User()) {
-				return &gossh.Permissions{}, nil
-			}
-			return nil, errors.New("a code or a key is needed")
-		},
-	}
-}
-
-func (s *Server) has(name string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.places[name] != nil
-}
-
-// welcome returns what the user's terminal shows before the screen opens. It stays there when the connection breaks.
-func (s *Server) welcome(ctx ssh.Context) string {
-	if s.has(ctx.User()) {
-		return ""
-	}
-	code := newCode(8)
-	ctx.SetValue(codeKey, code)
-	return fmt.Sprintf("raftviz: if the connection breaks, this brings you back to your place:\n    %s\n", command(ctx.LocalAddr(), code))
 }
 
 // command returns the command with which a user comes back to their place.
@@ -229,27 +166,11 @@ func command(server net.Addr, name string) string {
 
 // left reports whether a place without a connection belongs to somebody from an address. The caller holds s.mu.
 func (s *Server) left(address net.Addr) bool {
-	host, _, _ := net.SplitHostPort(address.String())
 	for _, p := range s.places {
-		if p.host == host && !p.seat.Connected() {
+		if p.host == hostOf(address) && !p.seat.Connected() {
 			return true
 		}
 	}
-	return false
-}
-
-// askCode asks the user for the code of the class.
-func (s *Server) askCode(_ ssh.Context, ask gossh.KeyboardInteractiveChallenge) bool {
-	answers, err := ask("", "", []string{"code of the class: "}, []bool{true})
-	if err != nil || len(answers) != 1 {
-		return false
-	}
-	if sameCode(answers[0], s.Code) {
-		return true
-	}
-	s.wrongCode.Lock()
-	defer s.wrongCode.Unlock()
-	time.Sleep(100 * time.Millisecond)
 	return false
 }
 
@@ -265,6 +186,10 @@ func (s *Server) session(on ssh.Session) {
 	p, err := s.place(on, in, t)
 	if err != nil {
 		fmt.Fprintf(on.Stderr(), "%s\r\n", in.Say(err))
+		go func() {
+			for range sizes { // as below
+			}
+		}()
 		return
 	}
 	go func() { // until the session ends, because the library blocks if nobody reads the sizes
@@ -273,8 +198,12 @@ func (s *Server) session(on ssh.Session) {
 		}
 	}()
 	defer s.sessions.Done()
-	t.Keys = &active{t.Keys, func() { p.idle.Reset(s.Idle) }}
-	if err := p.seat.Show(on.Context(), t); err != nil {
+	l := loginOf(on.Context())
+	s.lobby.admit(l)
+	t.Keys = &active{keys: t.Keys, read: func() { p.idle.Reset(s.Idle) }}
+	err = p.seat.Show(on.Context(), t)
+	time.AfterFunc(farewellTime, func() { _ = l.conn.Close() }) // this also ends the writes to a client that reads nothing
+	if err != nil {
 		fmt.Fprintf(on.Stderr(), "%s\r\n", in.T("Your place has ended because of an error. Connect again to get a new one."))
 	}
 	s.mu.Lock()
@@ -288,13 +217,10 @@ func (s *Server) session(on ssh.Session) {
 
 // place returns the place of the user, a new one if they have none. It also adds the session to s.sessions.
 func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place, error) {
-	name := on.User()
-	if key := on.PublicKey(); key != nil {
-		name = string(key.Marshal())
-	}
+	user := ownerOf(on)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	p := s.places[name]
+	p := s.places[user]
 	switch {
 	case s.closed:
 		return nil, say.Errorf("the server ends")
@@ -303,40 +229,41 @@ func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place,
 		return p, nil
 	case len(s.places) >= s.Users:
 		return nil, say.Errorf("there are %d users, and no more places; try again later", s.Users)
-	case on.PublicKey() == nil:
-		name, _ = on.Context().Value(codeKey).(string)
 	}
-	back := ui.Return{Command: command(on.LocalAddr(), name), Older: s.left(on.RemoteAddr())}
+	back := ui.Return{Command: command(on.LocalAddr(), user.code), Older: s.left(on.RemoteAddr())}
 	if on.PublicKey() != nil {
-		back = ui.Return{Command: command(on.LocalAddr(), on.User())}
+		back = ui.Return{Command: command(on.LocalAddr(), say.Printable(on.User()))}
 	}
 	seat, err := s.Hall.NewSeat(ui.Appearance{Language: in}, t, back)
 	if err != nil {
 		return nil, err
 	}
-	host, _, _ := net.SplitHostPort(on.RemoteAddr().String())
-	p = &place{seat: seat, host: host, idle: time.AfterFunc(s.Idle, seat.Close)}
-	s.places[name] = p
+	p = &place{seat: seat, host: hostOf(on.RemoteAddr()), idle: time.AfterFunc(s.Idle, seat.Close)}
+	s.places[user] = p
 	s.sessions.Add(1)
 	go func() {
 		<-seat.Ended()
 		p.idle.Stop()
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		delete(s.places, name)
+		delete(s.places, user)
 	}()
 	return p, nil
 }
 
-// active calls a function for each read.
+// active calls a function for each read, and slows a flood of keys.
 type active struct {
 	keys interface{ Read([]byte) (int, error) }
 	read func()
+	// next is the earliest time for further keys.
+	next time.Time
 }
 
 func (a *active) Read(p []byte) (int, error) {
 	n, err := a.keys.Read(p)
 	a.read()
+	time.Sleep(time.Until(a.next))
+	a.next = time.Now().Add(time.Duration(n) * keyByteTime)
 	return n, err
 }
 

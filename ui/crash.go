@@ -59,7 +59,10 @@ func (c *crash) wrap(cmd tea.Cmd) tea.Cmd {
 }
 
 // CrashDir returns the directory for the files that a crash leaves.
-func CrashDir() string { return os.TempDir() }
+func CrashDir() string { return crashDir }
+
+// crashDir is the temporary directory at the start. The program then uses one of its own, which it removes at its end.
+var crashDir = os.TempDir()
 
 // saveCrash writes the stack trace and the session into two files, and returns the error that
 // names them. It does not read the model, which may be in use.

@@ -20,7 +20,7 @@ import (
 // the program ends.
 func runModel(t *testing.T, m *Model, keys string) error {
 	t.Helper()
-	t.Setenv("TMPDIR", t.TempDir())
+	useCrashDir(t)
 	ctx, cancel := context.WithTimeout(context.Background(), waitLimit)
 	defer cancel()
 	in, keyboard := io.Pipe()
@@ -30,6 +30,13 @@ func runModel(t *testing.T, m *Model, keys string) error {
 		go func() { _, _ = io.WriteString(keyboard, keys) }()
 	}
 	return m.loop(ctx, tea.WithInput(in), tea.WithOutput(io.Discard))
+}
+
+// useCrashDir makes crashes leave their files in a directory of the test, which must not be parallel.
+func useCrashDir(t *testing.T) {
+	before := crashDir
+	crashDir = t.TempDir()
+	t.Cleanup(func() { crashDir = before })
 }
 
 // faulty is an overlay that panics: in Update if inKey is set, in View if inShow is set.

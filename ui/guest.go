@@ -1,10 +1,13 @@
 package ui
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"io"
-	"sync"
+	"strings"
 	"sync/atomic"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
@@ -59,16 +62,14 @@ type guest struct {
 
 // line is a connection of a guest.
 type line struct {
-	mu     sync.Mutex // held while something is written
-	screen io.Writer
+	// screen is a pipe to the terminal. A write to it returns when the connection is cut, even if the terminal reads nothing.
+	screen *io.PipeWriter
 	// cut ends the connection.
 	cut context.CancelFunc
 }
 
 func (g *guest) Write(text []byte) (int, error) {
 	if l := g.line.Load(); l != nil {
-		l.mu.Lock()
-		defer l.mu.Unlock()
 		_, _ = l.screen.Write(text) // the end of the connection is noticed elsewhere
 	}
 	return len(text), nil
@@ -108,6 +109,8 @@ func (m *Model) offers(s *command.Spec) bool { return !s.NamesFiles() || whyNoFi
 type Seat struct {
 	guest   *guest
 	program *tea.Program
+	// screens is the model of the program. Only its updates use it.
+	screens screens
 	// stage shows the guest's own cluster to the presenter. It is nil until the guest has one.
 	stage published[*stage]
 	keys  *io.PipeWriter
@@ -130,7 +133,8 @@ type Return struct {
 
 // NewSeat starts the screens of a guest. The guest begins with the presenter's lesson, or else with the home screen. The
 // caller must call Close.
-func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (*Seat, error) {
+func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) {
+	defer recoverAs(&err)
 	progress, _ := walkthrough.OpenProgress("")
 	g := &guest{hall: h, back: r, progress: progress, colours: t.Colours, light: t.Light}
 	o := Options{Home: true, guest: g, Appearance: a}
@@ -143,7 +147,8 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (*Seat, error) {
 	}
 	keys, typed := io.Pipe()
 	s := &Seat{guest: g, keys: typed, ended: make(chan struct{})}
-	all := &screens{open: []*Model{m}, stage: &s.stage}
+	s.screens = screens{open: []*Model{m}, stage: &s.stage}
+	all := &s.screens
 	h.enter(s)
 	s.program = tea.NewProgram(all, tea.WithInput(keys), tea.WithOutput(g), tea.WithFPS(guestFrames), tea.WithoutSignalHandler())
 	all.quit = s.program.Quit
@@ -156,12 +161,21 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (*Seat, error) {
 			s.err = crashed
 		}
 		for _, m := range all.open {
-			_ = m.close()
+			func() {
+				defer recoverAs(&s.err) // after a panic, the screen can be in any state
+				_ = m.close()
+			}()
 		}
 		_ = keys.Close()
-		g.hangUp()
 	}()
 	return s, nil
+}
+
+// recoverAs turns a panic of the function that defers it into an error, so that the other guests can go on.
+func recoverAs(err *error) {
+	if r := recover(); r != nil {
+		*err = cmp.Or(*err, fmt.Errorf("a bug: %v", r))
+	}
 }
 
 // The sequences that prepare a terminal for the screen, and restore it.
@@ -181,31 +195,47 @@ type connected struct {
 // disconnected is the message that a guest has no terminal.
 type disconnected struct{}
 
+// restoreTime is how long Show waits for a terminal that reads nothing.
+const restoreTime = 2 * time.Second
+
 // Show shows the screens on a terminal until the guest leaves, ctx ends, or the screens end. It ends the connection
-// that the guest had before. An error says why the screens have ended.
+// that the guest had before. An error says why the screens have ended. If the terminal reads nothing, a write to it
+// stays blocked until the caller closes the connection.
 func (s *Seat) Show(ctx context.Context, t Terminal) error {
 	ctx, cut := context.WithCancel(ctx)
 	defer cut()
-	l := &line{screen: t.Screen, cut: cut}
+	output, screen := io.Pipe()
+	context.AfterFunc(ctx, func() { _ = screen.Close() })
+	restored := make(chan struct{})
+	go func() {
+		defer close(restored)
+		defer cut()
+		_, _ = io.Copy(t.Screen, io.MultiReader(strings.NewReader(showScreen), output, strings.NewReader(leaveScreen)))
+	}()
+	l := &line{screen: screen, cut: cut}
 	if before := s.guest.line.Swap(l); before != nil {
 		before.cut()
 	}
 	s.guest.hall.changed()
-	_, _ = s.guest.Write([]byte(showScreen))
 	go func() {
 		defer cut()
 		_, _ = io.Copy(s.keys, newKeyFilter(t.Keys))
 	}()
 	s.program.Send(connected{t.Colours, t.Light})
 	s.Resize(t.Width, t.Height)
-	<-ctx.Done()
+	select {
+	case <-ctx.Done():
+	case <-s.ended:
+		cut()
+	}
 	if s.guest.line.CompareAndSwap(l, nil) {
 		s.guest.hall.changed()
 		s.program.Send(disconnected{})
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	_, _ = io.WriteString(t.Screen, leaveScreen)
+	select {
+	case <-restored:
+	case <-time.After(restoreTime):
+	}
 	select {
 	case <-s.ended:
 		return s.err

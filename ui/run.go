@@ -144,8 +144,13 @@ func (o Options) session() *session.Session {
 	if o.guest != nil {
 		return session.ForGuest(guestLimits)
 	}
-	return session.New(o.DataDir)
+	s := session.New(o.DataDir)
+	s.Keep(keptSteps)
+	return s
 }
+
+// keptSteps is the number of steps that a branch of the screen keeps in memory.
+const keptSteps = 1_000_000
 
 // Colourless reports whether the terminal has no colours, or NO_COLOR is set.
 func Colourless() bool { return lipgloss.ColorProfile() == termenv.Ascii }
@@ -268,6 +273,7 @@ func (o Options) model() (*Model, error) {
 		return m, nil
 	}
 	if o.Session != nil {
+		o.Session.Keep(keptSteps)
 		return newModel(o.Session, o.palette(), ""), nil
 	}
 	lines, err := o.lines()

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 
+	"raftviz/cluster/say"
+
 	tea "github.com/charmbracelet/bubbletea"
 )
 
@@ -104,10 +106,21 @@ func (s *screens) show(o Options) error {
 		s.open[len(s.open)-1] = m
 		return below.close()
 	}
+	if limit := below.maxScreens(); len(s.open) >= limit {
+		return cmp.Or(m.close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.keyOf("quit")))
+	}
 	below.pause()
 	m.below = below
 	s.open = append(s.open, m)
 	return nil
+}
+
+// maxScreens returns how many screens the user can have open. The nodes of each keep files open.
+func (m *Model) maxScreens() int {
+	if m.guest != nil {
+		return 6
+	}
+	return 50
 }
 
 // replacedBy reports whether another screen takes the place of this one, because the user loses nothing. A

@@ -22,6 +22,8 @@ const (
 	// quietTime is how long the guests' commands wait after a key of the presenter, so that all screens show the
 	// result at once.
 	quietTime = 100 * time.Millisecond
+	// maxTurn is the longest time for which one slow step or check holds up other commands. It then runs beside them.
+	maxTurn = quietTime + 50*time.Millisecond
 )
 
 // newTurns returns turns for n commands that run at the same time.
@@ -37,13 +39,21 @@ type turn struct {
 	*turns
 	// ends is when another command may run.
 	ends time.Time
+	// overdue ends the turn of a command that does not call next in time.
+	overdue *time.Timer
+}
+
+// take waits until the command may run for this time.
+func (t *turn) take(length time.Duration) {
+	t.running <- struct{}{} // Go serves the goroutines that wait here in the order in which they came
+	t.ends = time.Now().Add(length)
+	t.overdue = time.AfterFunc(maxTurn, func() { <-t.running })
 }
 
 // begin waits for the first turn of a command.
 func (t *turn) begin() {
 	if t != nil {
-		t.running <- struct{}{} // Go serves the goroutines that wait here in the order in which they came
-		t.ends = time.Now().Add(firstTurn)
+		t.take(firstTurn)
 	}
 }
 
@@ -59,15 +69,14 @@ func (t *turn) next() {
 	if now.After(t.ends) {
 		t.end()
 		t.again <- struct{}{}
-		t.running <- struct{}{}
+		t.take(turnLength)
 		<-t.again
-		t.ends = time.Now().Add(turnLength)
 	}
 }
 
 // end ends the last turn of a command.
 func (t *turn) end() {
-	if t != nil {
+	if t != nil && t.overdue.Stop() {
 		<-t.running
 	}
 }
