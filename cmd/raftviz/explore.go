@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/report"
 	"raftviz/cluster/rule"
@@ -117,7 +118,10 @@ func (e *exploration) check(timeGiven bool) (err error) {
 // run runs the search. If it finds a problem, run writes the script that shows it. An interrupt ends
 // the search, or the minimisation of the script.
 func (e *exploration) run(ctx context.Context) error {
-	explore.UseMemory(e.Options)
+	useMemory(e.Options)
+	if command.IsLoopFile(e.loop) {
+		limitMemory()
+	}
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
 	info := os.Stdout
@@ -144,7 +148,7 @@ func (e *exploration) run(ctx context.Context) error {
 	if e.json {
 		err = json.NewEncoder(os.Stdout).Encode(s)
 	} else {
-		_, err = io.WriteString(os.Stdout, s.text())
+		_, err = io.WriteString(os.Stdout, say.Printable(s.text()))
 	}
 	switch {
 	case s.Finding != nil:
@@ -173,17 +177,21 @@ func (e *exploration) search(ctx context.Context) (explore.Result, error) {
 	defer bar.Clear()
 	return explore.Search(ctx, e.Options, func(steps int) {
 		runs++
+		endedRuns.Add(1)
 		bar.Describe(fmt.Sprintf("%d seeds", runs))
 		_ = bar.Add(steps)
 	})
 }
 
-// newBar returns a progress bar on stderr. It is invisible if stderr is not a terminal. total is -1
+// barOutput gets the progress bars.
+var barOutput = os.Stderr
+
+// newBar returns a progress bar. It is invisible if barOutput is not a terminal. total is -1
 // if it is unknown.
 func newBar(total int64, unit, text string) *progressbar.ProgressBar {
 	options := []progressbar.Option{
-		progressbar.OptionSetVisibility(term.IsTerminal(os.Stderr.Fd())),
-		progressbar.OptionSetWriter(os.Stderr),
+		progressbar.OptionSetVisibility(term.IsTerminal(barOutput.Fd())),
+		progressbar.OptionSetWriter(barOutput),
 		progressbar.OptionSetDescription(text),
 		// Only Add draws the bar, and no other goroutine.
 		progressbar.OptionSetSpinnerChangeInterval(0),
@@ -232,6 +240,7 @@ func minimise(ctx context.Context, f *explore.Finding) (*explore.Finding, error)
 	bar := newBar(-1, "tries", "minimising")
 	defer bar.Clear()
 	return explore.Minimise(ctx, f, func(commands int) {
+		endedRuns.Add(1)
 		bar.Describe(fmt.Sprintf("minimising: %d commands", commands))
 		_ = bar.Add(1)
 	})
@@ -241,13 +250,8 @@ func minimise(ctx context.Context, f *explore.Finding) (*explore.Finding, error)
 func (e *exploration) write(f *explore.Finding) (name string, err error) {
 	name = cmp.Or(e.out, fmt.Sprintf("explore-%d.raft", f.Seed))
 	for i := 2; ; i++ {
-		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
-		if err == nil {
-			_, err = io.WriteString(file, f.Script(e.again(f.Seed)))
-			return name, errors.Join(err, file.Close())
-		}
-		if e.out != "" || !errors.Is(err, fs.ErrExist) {
-			return "", err
+		if err := disk.CreateOutput(name, []byte(f.Script(e.again(f.Seed)))); e.out != "" || !errors.Is(err, fs.ErrExist) {
+			return name, err
 		}
 		name = fmt.Sprintf("explore-%d-%d.raft", f.Seed, i)
 	}

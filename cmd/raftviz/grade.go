@@ -4,14 +4,15 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/charmbracelet/x/ansi"
@@ -21,6 +22,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 )
@@ -43,7 +45,7 @@ func newGrade(in lang.Language) *cobra.Command {
 			"The student's file cannot change them. For a folder, it runs all files in it that end in .raft. It prints\n" +
 			"one line for each student, with the points and with what is missing. See docs/teaching.md.\n\n" +
 			"The exit status is 0 if all students have reached the goal, 1 if one has not, and 2 if the goal or the\n" +
-			"flags are wrong."),
+			"flags are wrong, or if this machine cannot run a script."),
 		Example: "  raftviz grade two-leaders.raft homework/",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 2 {
@@ -60,7 +62,12 @@ func newGrade(in lang.Language) *cobra.Command {
 				return err
 			}
 			if g.in != "" {
-				return writeJSON(goal.Run(args[1], g.in, g.steps))
+				beChild()
+				r, err := goal.Grade(args[1], g.in, g.steps)
+				if err != nil {
+					return &ui.ExitError{Code: exitWrong, Err: err}
+				}
+				return writeJSON(r)
 			}
 			files, err := studentFiles(args[1:])
 			if err != nil {
@@ -83,7 +90,7 @@ func newGrade(in lang.Language) *cobra.Command {
 // studentFiles returns the given files, and for each folder the files in it that end in .raft, also in folders below.
 func studentFiles(paths []string) (files []string, err error) {
 	for _, path := range paths {
-		if info, err := os.Stat(path); err != nil || !info.IsDir() {
+		if info, err := os.Lstat(path); err != nil || !info.IsDir() {
 			files = append(files, path) // if it cannot be read, its line says so
 			continue
 		}
@@ -104,38 +111,43 @@ func studentFiles(paths []string) (files []string, err error) {
 	return files, nil
 }
 
-// run runs the scripts, several at the same time, and prints the results in the order of the files.
+// run runs the scripts, several at the same time, and prints the results in the order of the files. It stops at the
+// first error of the machine, because that must cost no student any points.
 func (g *grading) run(ctx context.Context, goal *grade.Goal, goalFile string, files []string) error {
-	results := make([]chan grade.Result, len(files))
-	free := make(chan struct{}, runtime.NumCPU())
+	type graded struct {
+		grade.Result
+		err error
+	}
+	results, next := make([]chan graded, len(files)), make(chan int, len(files))
 	width := 0
 	for i, file := range files {
-		results[i] = make(chan grade.Result, 1)
+		results[i] = make(chan graded, 1)
+		next <- i
 		width = max(width, ansi.StringWidth(printable(file)))
 	}
-	go func() {
-		for i, file := range files {
-			free <- struct{}{}
-			go func() {
-				r, err := g.student(ctx, goalFile, file)
-				if err != nil {
-					r = goal.Failed(file, err)
-				}
-				results[i] <- r
-				<-free
-			}()
-		}
-	}()
+	close(next)
+	var workers sync.WaitGroup
+	defer workers.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	for range runtime.NumCPU() {
+		workers.Go(func() {
+			for i := range next {
+				r, err := g.student(ctx, goal, goalFile, files[i])
+				results[i] <- graded{r, err}
+			}
+		})
+	}
 	failed := 0
-	for _, result := range results {
+	for i, result := range results {
 		r := <-result
-		if ctx.Err() != nil {
-			return ctx.Err()
+		if r.err != nil {
+			return say.Errorf("grade: %s is not graded: %w", printable(files[i]), r.err)
 		}
 		if !r.Reached {
 			failed++
 		}
-		if err := g.print(r, min(width, 40)); err != nil {
+		if err := g.print(r.Result, min(width, 40)); err != nil {
 			return err
 		}
 	}
@@ -145,35 +157,26 @@ func (g *grading) run(ctx context.Context, goal *grade.Goal, goalFile string, fi
 	return nil
 }
 
-// student runs a student's script in a process of its own, because only a process can be stopped at any time.
-func (g *grading) student(ctx context.Context, goal, file string) (r grade.Result, err error) {
-	program, err := os.Executable()
-	if err != nil {
-		return r, err
-	}
+// student runs a student's script in a child process. An error is not the student's fault.
+func (g *grading) student(ctx context.Context, goal *grade.Goal, goalFile, file string) (r grade.Result, err error) {
 	dir, err := os.MkdirTemp("", "raftviz-grade-")
 	if err != nil {
-		return r, err
+		return r, say.Errorf("no temporary directory: %w; set TMPDIR to one that can be written", script.Cause(err))
 	}
 	defer os.RemoveAll(dir)
-	limited, cancel := context.WithTimeout(ctx, g.time)
-	defer cancel()
-	var problem bytes.Buffer
-	c := exec.CommandContext(limited, program, "grade", "--in", dir, "--steps", strconv.Itoa(g.steps), "--", goal, file)
-	c.Stderr = &problem
-	out, err := c.Output()
-	switch {
-	case limited.Err() != nil:
-		return r, say.Errorf("the script takes longer than %v", g.time)
+	var out bytes.Buffer
+	err = runChild(ctx, g.time, &out, "grade", "--in", dir, "--steps", strconv.Itoa(g.steps), "--", goalFile, file)
+	switch child, exited := errors.AsType[*childError](err); {
+	case errors.Is(err, errTime):
+		return goal.Failed(file, say.Errorf("the script takes longer than %v", g.time)), nil
+	case errors.Is(err, errMemory):
+		return goal.Failed(file, say.Errorf("the script needs more than %d MiB of memory", memoryLimit()>>20)), nil
+	case exited && child.crashed:
+		return goal.Failed(file, say.Errorf("the process that ran the script has failed: %w", err)), nil
 	case err != nil:
-		return r, say.Errorf("the process that ran the script has failed: %w: %s", err, firstLine(problem.String()))
+		return r, err
 	}
-	return r, json.Unmarshal(out, &r)
-}
-
-func firstLine(text string) string {
-	first, _, _ := strings.Cut(text, "\n")
-	return first
+	return r, json.Unmarshal(out.Bytes(), &r)
 }
 
 // print prints a result. In text, the file's name has this width.
@@ -203,7 +206,7 @@ func (g *grading) print(r grade.Result, width int) error {
 		}
 		text += m.Text
 	}
-	_, err := fmt.Println(text)
+	_, err := fmt.Println(say.Printable(text))
 	return err
 }
 

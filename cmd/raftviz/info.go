@@ -51,7 +51,7 @@ func (l *look) info(to io.Writer) error {
 		{"state", describe(config.StateFile(""))},
 		{"history", describe(ui.HistoryFile())},
 		{"crash reports", ui.CrashDir()},
-		{"temporary data", filepath.Join(os.TempDir(), "raftviz-…") + ", removed at the end"},
+		{"temporary data", filepath.Join(ui.CrashDir(), "raftviz-…") + ", removed at the end"},
 		{"theme", l.themeInWords()},
 		{"colours", colours()},
 		{"characters", map[bool]string{true: "ASCII", false: "Unicode"}[l.ASCII]},

@@ -10,10 +10,8 @@ import (
 	"net"
 	"net/url"
 	"os"
-	"os/signal"
 	"runtime/debug"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -144,6 +142,9 @@ func (o *liveOptions) run(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	if o.headless && config.DataDir != "" {
+		dropTempDir() // it needs none, and users kill such processes on purpose
+	}
 	watched, err := o.watched()
 	if err != nil {
 		return err
@@ -194,7 +195,7 @@ func (o *liveOptions) run(ctx context.Context) (err error) {
 		return o.wait(ctx, c, warning)
 	}
 	hint := o.F("curl -XPUT -d 1 http://%s/x puts x=1 from another terminal", o.apiAddress(c.Local()[0]))
-	return ui.Run(ctx, ui.Options{Appearance: o.Appearance, Live: &ui.Live{
+	return runScreen(ctx, ui.Options{Appearance: o.Appearance, Live: &ui.Live{
 		Session: session.Live(c.Lab()), About: o.about(), Address: c.Address, Hint: hint, Warning: warning, Warnings: warnings,
 	}})
 }
@@ -270,7 +271,7 @@ const pollTime = 20 * time.Millisecond
 // signal, and also if all local nodes were removed from the cluster. Otherwise, it returns an error with exit
 // status 1, like etcd.
 func (o *liveOptions) wait(ctx context.Context, c *live.Cluster, warning string) error {
-	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	ctx, stop := untilInterrupted(ctx)
 	defer stop()
 	for _, id := range c.Local() {
 		fmt.Println(id, c.Address(id))

@@ -1,16 +1,21 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"runtime"
+	"strconv"
+	"sync/atomic"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/program"
 	"raftviz/cluster/report"
@@ -124,6 +129,10 @@ type loopCheck struct {
 	file  string
 	out   string
 	seeds int
+	// time is the limit for one cluster.
+	time time.Duration
+	// child is set in the process that runs the loop.
+	child bool
 	// to gets the report.
 	to io.Writer
 }
@@ -143,26 +152,76 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 			if l.file = args[0]; !command.IsLoopFile(l.file) {
 				return say.Errorf("check: %s does not end in .go; raftviz loop new FILE.go writes a loop", args[0])
 			}
-			if _, err := program.Load(args[0]); err != nil {
+			if l.time <= 0 {
+				return say.Errorf("check: --time %v is out of range; allowed is more than 0", l.time)
+			}
+			if err := disk.CheckOutput(l.out, l.file); err != nil {
 				return err
+			}
+			useMemory(explore.Options{Steps: searchSteps, Workers: runtime.NumCPU()}) // before the first cluster
+			if l.child {
+				return l.runAsChild(c.Context())
 			}
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
-			explore.UseMemory(explore.Options{Steps: searchSteps, Workers: runtime.NumCPU()}) // before the first cluster
-			return l.run(ctx)
+			return l.runInChild(ctx)
 		},
 	}
+	c.Flags().DurationVar(&l.time, "time", 5*time.Second, in.T("stop if one cluster takes longer than this `DURATION`"))
+	c.Flags().BoolVar(&l.child, "child", false, "")
+	c.Flags().Lookup("child").Hidden = true
 	numberFlag(c.Flags(), &l.seeds, "seeds", 1000, 1, 1_000_000, in.T("run `N` clusters with random faults"))
 	c.Flags().StringVar(&l.out, "out", "loop.raft", in.T("write the script that shows the problem to `FILE`, and overwrite the file if it exists"))
 	return c
+}
+
+// runInChild runs the check in a child process, because the interpreter cannot limit time or memory.
+func (l *loopCheck) runInChild(ctx context.Context) error {
+	total := l.time * time.Duration(12+l.seeds/40) // about three minutes by default
+	err := runChild(ctx, total, l.to, "loop", "check", "--child", "--time", l.time.String(), "--seeds", strconv.Itoa(l.seeds), "--out", l.out, "--", l.file)
+	child, exited := errors.AsType[*childError](err)
+	switch {
+	case errors.Is(err, errTime):
+		return say.Errorf("%s: the check takes longer than %v; --time allows more", l.file, total)
+	case errors.Is(err, errMemory):
+		return say.Errorf("%s: the loop needs more than %d MiB of memory", l.file, memoryLimit()>>20)
+	case exited && child.crashed:
+		return say.Errorf("%s: the interpreter cannot run this file: %v", l.file, err)
+	case exited && child.status == report.ExitUnmet:
+		return &ui.ExitError{Code: report.ExitUnmet}
+	}
+	return err
+}
+
+// endedRuns counts the clusters that searches and checks have run to their end.
+var endedRuns atomic.Int64
+
+// runAsChild runs the check, and ends the process if no cluster has ended for l.time.
+func (l *loopCheck) runAsChild(ctx context.Context) error {
+	beChild()
+	barOutput = os.Stdout // the parent reads standard error
+	go func() {
+		const parts = 20 // a suspended process loses only one of them
+		for seen, idle := int64(0), 0; idle < parts; idle++ {
+			time.Sleep(l.time / parts)
+			if now := endedRuns.Load(); now != seen {
+				seen, idle = now, -1
+			}
+		}
+		exitWith(exitWrong, fmt.Sprintf("%s: one cluster takes longer than %v; the loop may wait for ever, for example on a nil channel; --time allows more", l.file, l.time))
+	}()
+	if _, err := program.Load(l.file); err != nil {
+		return err
+	}
+	return l.run(ctx)
 }
 
 func (l *loopCheck) run(ctx context.Context) error {
 	for _, t := range tasks {
 		text := fmt.Sprintf("cluster snapshot=3 catchup=1\nsettle\nloop all %s%s\n", command.LoopText(l.file), t.commands)
 		if err := runText(ctx, l.out, text, io.Discard, report.Quiet); err != nil {
-			if ctx.Err() != nil {
-				return ctx.Err()
+			if ctx.Err() != nil || disk.IsMachineError(err) {
+				return cmp.Or(ctx.Err(), say.Errorf("check: %w", err))
 			}
 			return l.broken(ctx, t.what, "# This is not possible: "+string(t.what)+"\n"+text)
 		}
@@ -203,7 +262,7 @@ func (l *loopCheck) run(ctx context.Context) error {
 // broken reports that something does not work. It writes the script that shows this, and prints what happens in it.
 func (l *loopCheck) broken(ctx context.Context, what say.Word, text string) error {
 	fmt.Fprintf(l.to, "✗ %s\n\n", what)
-	if err := os.WriteFile(l.out, []byte(text), 0o666); err != nil {
+	if err := disk.WriteOutput(l.out, []byte(text), l.file); err != nil {
 		return err
 	}
 	err := runText(ctx, l.out, text, l.to, readable())
@@ -220,6 +279,7 @@ func runText(ctx context.Context, name, text string, to io.Writer, f report.Form
 	if err != nil {
 		return err
 	}
+	defer endedRuns.Add(1)
 	on := session.New("")
 	err = report.Run(ctx, s, on, to, f)
 	return errors.Join(err, on.Close())

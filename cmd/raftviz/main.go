@@ -6,10 +6,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"math"
 	"os"
-	"os/signal"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -29,11 +27,14 @@ import (
 )
 
 func main() {
+	exitOnSignals()
+	useTempDir()
+	defer dropTempDir() // after a panic
 	in, err := execute(os.Args[1:])
 	if err != nil && !isQuiet(err) {
-		fmt.Fprintln(os.Stderr, say.Printable(in.Say(err)))
+		exitWith(exitStatus(err), in.Say(err))
 	}
-	os.Exit(exitStatus(err))
+	exit(exitStatus(err))
 }
 
 // execute runs a command line. It also returns the language for the error. The errors of commands that
@@ -83,13 +84,6 @@ func isQuiet(err error) bool {
 		errors.Is(err, context.Canceled) || errors.Is(err, syscall.EPIPE) || errors.Is(err, pipeClosed)
 }
 
-// untilInterrupted returns a context that ends at the first interrupt. A second interrupt kills the process.
-func untilInterrupted(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop)
-	return ctx, stop
-}
-
 // newRoot returns the command raftviz with its subcommands. main prints the errors.
 func newRoot(in lang.Language) *cobra.Command {
 	var o ui.Options
@@ -119,7 +113,7 @@ func newRoot(in lang.Language) *cobra.Command {
 				o.Nodes = file.Nodes
 			}
 			o.Home = !file.NoHome && !slices.ContainsFunc(clusterFlags, c.Flags().Changed)
-			return ui.Run(c.Context(), o)
+			return runScreen(c.Context(), o)
 		},
 	}
 	flags := root.Flags()
@@ -213,6 +207,7 @@ func newRun(in lang.Language) *cobra.Command {
 			case quiet:
 				format = report.Quiet
 			}
+			limitMemory()
 			return runScript(c.Context(), args[0], dataDir, format)
 		},
 	}
@@ -245,10 +240,10 @@ func runScript(ctx context.Context, path, dataDir string, format report.Format) 
 	if err != nil {
 		return err
 	}
-	signal.Ignore(syscall.SIGPIPE)
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
 	on := session.New(dataDir)
+	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()
 	return report.Run(ctx, s, on, os.Stdout, format)
 }

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+	"golang.org/x/text/encoding/unicode"
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
@@ -56,7 +57,7 @@ func scripts(t *testing.T, dir string) testscript.Params {
 		Dir: dir,
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exits, "fill": fill, "damage": damage, "join": join, "oneline": oneLine, "puts": puts, "gets": gets,
-			"disk": smallDisk, "ballast": ballast, "overfill": overfill,
+			"disk": smallDisk, "ballast": ballast, "overfill": overfill, "resave": resave,
 		},
 		Condition: func(name string) (bool, error) {
 			switch name {
@@ -118,6 +119,15 @@ func fill(ts *testscript.TestScript, _ bool, args []string) {
 	path := ts.MkAbs(args[0])
 	ts.Check(os.WriteFile(path, []byte(strings.Repeat(args[1]+"\n", count)), 0o600))
 	ts.Check(os.Truncate(path, size))
+}
+
+// resave is the command resave FILE... It saves files again as UTF-16, with a blank and a CR at the end of each line.
+func resave(ts *testscript.TestScript, _ bool, args []string) {
+	for _, file := range args {
+		text, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(strings.ReplaceAll(ts.ReadFile(file), "\n", " \r"))
+		ts.Check(err)
+		ts.Check(os.WriteFile(ts.MkAbs(file), []byte(text), 0o600))
+	}
 }
 
 // join is the command join FILE. It joins all lines of a file into one.

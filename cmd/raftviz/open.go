@@ -94,9 +94,13 @@ func (o *opening) open(ctx context.Context, paths []string) (err error) {
 	case o.repair.lab:
 		return o.tryRepair(ctx, e)
 	case onScreen:
-		return ui.Run(ctx, ui.Options{Appearance: o.Appearance, Recording: ui.NewRecording(e)})
+		return runScreen(ctx, ui.Options{Appearance: o.Appearance, Recording: ui.NewRecording(e)})
 	case o.picture != "":
 		p := picture{look: o.look, size: o.size, out: o.picture, Picture: ui.Picture{Recording: ui.NewRecording(e)}}
+		p.inputs = paths
+		for _, f := range e.Files { // also those in folders
+			p.inputs = append(p.inputs, f.Path)
+		}
 		if err := p.readSize(); err != nil {
 			return err
 		}
@@ -125,13 +129,11 @@ func (o *opening) openRecordings(ctx context.Context, paths []string) error {
 	if o.View == frame.ReportPage.String() {
 		o.View = "" // there is no report
 	}
-	return ui.Run(ctx, ui.Options{Appearance: o.Appearance, Recording: ui.NewRecordingWithoutReport(recorder.Replay(members))})
+	return runScreen(ctx, ui.Options{Appearance: o.Appearance, Recording: ui.NewRecordingWithoutReport(recorder.Replay(members))})
 }
 
 // readFiles reads the files. It shows the progress if this takes long.
 func (o *opening) readFiles(ctx context.Context, paths []string) (*evidence.Evidence, error) {
-	ctx, stop := untilInterrupted(ctx)
-	defer stop()
 	bar := newBar(1, inBytes, "reading")
 	o.Progress = func(done, total int64) {
 		bar.ChangeMax64(total)

@@ -3,15 +3,14 @@ package main
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
-	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui"
@@ -22,6 +21,8 @@ import (
 type picture struct {
 	look
 	size, out string
+	// inputs are the files that out must not replace.
+	inputs []string
 	ui.Picture
 }
 
@@ -48,7 +49,8 @@ func (p *picture) read(c *cobra.Command, script string) error {
 	if _, err := p.look.read(c); err != nil {
 		return err
 	}
-	p.Script = script
+	p.Script, p.inputs = script, []string{script}
+	limitMemory()
 	return p.readSize()
 }
 
@@ -135,10 +137,6 @@ func newRecord(in lang.Language) *cobra.Command {
 
 // write writes the output file.
 func (p *picture) write(data []byte) error {
-	err := os.WriteFile(p.out, data, 0o644)
-	var at *os.PathError
-	if errors.As(err, &at) {
-		return say.Errorf("%s: cannot be written: %w", p.out, at.Err)
-	}
-	return err
+	endsItself.Store(true) // so that a signal leaves no fragment beside the file
+	return disk.WriteOutput(p.out, data, append(p.inputs, p.look.path())...)
 }

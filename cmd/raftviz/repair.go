@@ -66,8 +66,9 @@ func (o *opening) tryRepair(ctx context.Context, e *evidence.Evidence) (err erro
 		return copies.Read(dir, datadir.Options{Values: o.Values, Decoder: o.Decoder})
 	})
 	if o.repair.script == "" {
-		return ui.Run(ctx, ui.Options{Appearance: o.Appearance, Session: on})
+		return runScreen(ctx, ui.Options{Appearance: o.Appearance, Session: on})
 	}
+	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()
 	if note := state.Note(); note != nil && len(o.repair.restored) == 0 {
 		fmt.Fprintln(os.Stderr, o.F("%s; --restart-all restarts all members", lab.View().Names.Printer().Say(note)))

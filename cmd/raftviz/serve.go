@@ -108,7 +108,7 @@ func (s *serve) present(ctx context.Context, server *classroom.Server, name stri
 		server.Hall.AwaitPresenter(ctx)
 		served <- server.Serve(ctx)
 	}()
-	err = ui.Run(ctx, ui.Options{
+	err = runScreen(ctx, ui.Options{
 		Walk: &ui.Walk{Lesson: lesson, Course: course, Progress: progress, Presents: presents}, Hall: server.Hall, Appearance: s.Appearance,
 	})
 	stop()

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -54,6 +55,7 @@ func newWalk(in lang.Language) *cobra.Command {
 			case w.notes && (w.present || len(args) > 0):
 				return say.Errorf("walk: --notes cannot be used with a lesson or with --present; it follows the lesson that another terminal presents")
 			case w.notes:
+				endsItself.Store(true)
 				return ui.RunNotes(c.Context(), presentationFile(), w.Appearance)
 			case len(args) == 0 && w.present:
 				return say.Errorf("walk: --present needs a lesson: raftviz walk --present NAME|FILE|DIR")
@@ -90,7 +92,7 @@ func (w *walk) open(c *cobra.Command, name string) (err error) {
 		o.Presents = walkthrough.Present(presentationFile())
 		defer func() { err = errors.Join(err, o.Presents.End()) }()
 	}
-	return errors.Join(ui.Run(c.Context(), ui.Options{Walk: &o, Appearance: w.Appearance}), notSaved)
+	return errors.Join(runScreen(c.Context(), ui.Options{Walk: &o, Appearance: w.Appearance}), notSaved)
 }
 
 // listLessons prints the lessons of the course, with the user's progress below the title.
@@ -125,6 +127,10 @@ func newWalkCheck(in lang.Language) *cobra.Command {
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
+			limitMemory()
+			if slices.Contains(args, "-") { // no context can end a read
+				return checkLessons(c.Context(), args)
+			}
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
 			return checkLessons(ctx, args)
@@ -151,9 +157,9 @@ func checkLessons(ctx context.Context, paths []string) error {
 			case err != nil:
 				wrong = append(wrong, err)
 			default:
-				fmt.Printf("%s: correct; %d steps, %d questions\n", l.File, len(l.Steps), l.Questions())
+				fmt.Printf("%s: correct; %d steps, %d questions\n", say.Printable(l.File), len(l.Steps), l.Questions())
 				for _, fault := range lesson.Faults(l) {
-					fmt.Fprintln(os.Stderr, fault) // a warning
+					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
 				}
 			}
 		}
@@ -220,7 +226,9 @@ func newWalkExport(in lang.Language) *cobra.Command {
 			if !c.Flags().Changed("theme") {
 				p.Picture.Theme = "light" // for paper
 			}
-			return p.ExportLesson(c.Context(), lesson, text, !noAnswers, p.out)
+			ctx, stop := untilInterrupted(c.Context())
+			defer stop()
+			return p.ExportLesson(ctx, lesson, text, !noAnswers, p.out)
 		},
 	}
 	p.pictureFlags(in, c, in.T("write to `FILE.html`, or into a folder"))
