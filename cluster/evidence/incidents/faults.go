@@ -65,7 +65,7 @@ func (in *injector) crashLoop() {
 }
 
 func (in *injector) pause() {
-	least := 7.0 // A shorter pause of a follower may leave no line in any log.
+	least := 7.0 // A short pause of a follower leaves no line in any log.
 	if in.victim == in.lastLeader() {
 		least = 3
 	}

@@ -73,7 +73,7 @@ func score(raftviz string, dirs []string, formats int, list bool) {
 			}
 			table.Add(&r.Truth, &c, statements)
 			for _, s := range statements {
-				if list && (s.Verdict > accuracy.Missed || s.Verdict == accuracy.Missed && c.Name == "all") {
+				if list && (s.Verdict >= accuracy.WrongProbably || s.Verdict == accuracy.Missed && c.Name == "all") {
 					fmt.Println(r.Seed, c.Name, s.Verdict, s.Text)
 				}
 			}

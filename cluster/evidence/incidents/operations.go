@@ -140,7 +140,7 @@ func (in *injector) fillDatabase() {
 		}
 		return nil
 	})
-	in.defragment()
+	in.defragment() // This leaves out a learner, which then raises the alarm again.
 	retry(func() error {
 		_, err := in.leader().Ctl("alarm", "disarm")
 		return err

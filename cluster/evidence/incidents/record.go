@@ -70,7 +70,7 @@ func record(seed int, programs, into string) {
 		})
 	}
 	running.Wait()
-	time.Sleep(8 * time.Second) // etcd notices a dead connection after 5 s.
+	time.Sleep(8 * time.Second) // Elections end, and pending requests time out.
 	r.save(into)
 	check(os.RemoveAll(dir))
 }

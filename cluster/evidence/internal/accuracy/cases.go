@@ -119,6 +119,11 @@ func (c *Case) Paths(dir string) []string {
 	return []string{filepath.Join(dir, "*.log")}
 }
 
+// complete reports whether the case has all lines of all members.
+func (c *Case) complete() bool {
+	return c.Group == allLogs || c.shift != 0 || c.form != nil && !c.form.Lossy
+}
+
 var (
 	// stamp finds the time of a line, up to its seconds. All members run in UTC.
 	stamp   = regexp.MustCompile(`^.{0,30}?(\d{4}([-/])\d\d[-/]\d\d([T ])\d\d:\d\d:\d\d)`)

@@ -21,6 +21,8 @@ const (
 	Unknown
 	// Missed is an injected cause that the report does not name. It is no statement of the report.
 	Missed
+	// Notice is an incident in a part of a healthy run's logs, of which the report says that it may have been planned.
+	Notice
 	WrongProbably
 	WrongCertain
 	// FalseAlarm is an incident in a healthy run that is not marked as planned.
@@ -30,7 +32,7 @@ const (
 )
 
 func (v Verdict) String() string {
-	return [...]string{"right", "unknown", "missed", "wrong-probably", "wrong-certain", "false-alarm", "wrong-advice"}[v]
+	return [...]string{"right", "unknown", "missed", "notice", "wrong-probably", "wrong-certain", "false-alarm", "wrong-advice"}[v]
 }
 
 // Statement is one claim of a report.
@@ -69,15 +71,15 @@ type subject struct {
 
 // scorer scores one report.
 type scorer struct {
-	*Truth
+	*Recording
 	*Case
 	report
 	statements []Statement
 }
 
 // Score scores each statement of the JSON report about a case.
-func (t *Truth) Score(c *Case, text []byte) ([]Statement, error) {
-	s := scorer{Truth: t, Case: c}
+func (r *Recording) Score(c *Case, text []byte) ([]Statement, error) {
+	s := scorer{Recording: r, Case: c}
 	if err := json.Unmarshal(text, &s.report); err != nil {
 		return nil, err
 	}
@@ -89,10 +91,13 @@ func (t *Truth) Score(c *Case, text []byte) ([]Statement, error) {
 		s.scoreLeader(in.NewLeader, in.NewTerm, false)
 	}
 	s.scoreCluster()
+	if s.AllClear {
+		s.scoreAllClear()
+	}
 	for _, m := range s.State.Members {
 		s.scoreMember(m)
 	}
-	for _, a := range t.Actions {
+	for _, a := range r.Actions {
 		if kinds[a.Kind].names != "" && !slices.ContainsFunc(s.Incidents, func(in incident) bool { return s.names(in, a) }) {
 			s.add(Missed, "%s %v at %s", a.Kind, a.Members, a.Begin.UTC().Format(time.TimeOnly))
 		}
@@ -132,7 +137,11 @@ func (s *scorer) scoreCause(in incident) {
 	s.add(v, "%s %v: %s", in.Cause, s.blamed(in), in.Text)
 	// Reports of older releases have no severity.
 	if planned := in.Severity == "planned" || in.Severity == "" && has("stopped restarted transferred", in.Cause); s.healthy() && !planned {
-		s.add(FalseAlarm, "%s (%s): %s", in.Cause, in.Severity, in.Text)
+		v = FalseAlarm
+		if in.Severity == "notice" && !s.complete() {
+			v = Notice
+		}
+		s.add(v, "%s (%s): %s", in.Cause, in.Severity, in.Text)
 	}
 }
 
@@ -158,6 +167,11 @@ func (s *scorer) scoreStatus(in incident) {
 	}
 	if in.Cause == "quorum-lost" {
 		periods = s.outages()
+	}
+	for _, st := range s.States {
+		if in.Cause == "no-space" && in.Status == "ongoing" && st.NoSpace { // The alarm can return after a repair.
+			periods = append(periods, st.Span)
+		}
 	}
 	periods = slices.DeleteFunc(periods, func(p Span) bool { return !p.widened(0, aftermath).overlaps(when) })
 	v := verdict(slices.ContainsFunc(periods, func(p Span) bool {
@@ -226,19 +240,36 @@ func (s *scorer) scoreCluster() {
 		active := s.saw(now, func(st State) bool { return a.Name == "NOSPACE" && st.NoSpace || a.Name == "CORRUPT" && st.Corrupt })
 		s.add(verdict(active, a.Probable), "state: alarm %s at %s", a.Name, state.Time)
 	}
-	if s.AllClear {
-		v := verdict(!slices.ContainsFunc(s.Actions, func(a Action) bool {
-			return kinds[a.Kind].names != "" && !kinds[a.Kind].maintenance && a.Kind != "restore"
-		}), false)
-		// The all-clear is about the given lines, and a part of the logs may not show the fault. But a failed start shows.
-		failed := s.lived("", func(l Life) bool {
-			return s.logs[l.Member] != nil && l.Ending == "exited" && s.downAfter(l).End.Equal(s.End) && l.overlaps(now)
-		})
-		if complete := s.Group == allLogs || s.shift != 0 || s.form != nil && !s.form.Lossy; v != Right && !complete && !failed {
-			v = Unknown
+}
+
+// scoreAllClear scores the claim that the given lines show no fault. After a fault it is never right, but it is only
+// unknown if the lines need not show the fault. A failed start at their end always shows.
+func (s *scorer) scoreAllClear() {
+	failed := s.lived("", func(l Life) bool {
+		return s.logs[l.Member] != nil && l.Ending == "exited" && s.downAfter(l).End.Equal(s.End) && l.overlaps(s.span(s.State.Time, ""))
+	})
+	v := Right
+	for _, a := range s.Actions {
+		if k := kinds[a.Kind]; k.names == "" || k.maintenance || a.Kind == "restore" {
+			continue
 		}
-		s.add(v, "all clear")
+		if v = max(v, Unknown); failed || s.complete() && !s.unnoticed(a) {
+			v = WrongCertain
+		}
 	}
+	s.add(v, "all clear")
+}
+
+// unnoticed reports whether etcd did not notice a pause or a cut: no member warned, and all kept their leader.
+func (r *Recording) unnoticed(a Action) bool {
+	for _, log := range r.Logs {
+		if len(warnings(since(a.Begin.Add(-precision))(log))) > 0 {
+			return false
+		}
+	}
+	return has("pause cut", a.Kind) && !r.saw(a.Span, func(s State) bool {
+		return r.saw(a.Span, func(other State) bool { return other.Leader != s.Leader })
+	})
 }
 
 func (s *scorer) scoreMember(m subject) {

@@ -39,7 +39,7 @@ func story(kind, ending string) *Truth {
 
 // worst scores a report in which @ stands for a time without its seconds.
 func worst(t *testing.T, truth *Truth, report string) (v Verdict) {
-	statements, err := truth.Score(&Case{Group: allLogs}, []byte(strings.ReplaceAll(report, "@", "2026-01-01T00:00:")))
+	statements, err := (&Recording{Truth: *truth}).Score(&Case{Group: allLogs}, []byte(strings.ReplaceAll(report, "@", "2026-01-01T00:00:")))
 	check(t, err)
 	for _, s := range statements {
 		v = max(v, s.Verdict)
@@ -103,6 +103,8 @@ func TestSilenceAndAlarmsAreScored(t *testing.T) {
 		{"kill", "killed", `{"allClear":true}`, WrongCertain},
 		{"stop", "stopped", `{"incidents":[{"cause":"stopped","severity":"planned"}]}`, Right},
 		{"stop", "stopped", `{"incidents":[{"cause":"stopped","severity":"harmful"}]}`, FalseAlarm},
+		{"stop", "stopped", `{"incidents":[{"cause":"stopped","severity":"notice"}]}`, FalseAlarm},
+		{"pause", "", `{"allClear":true}`, WrongCertain},
 	} {
 		if got := worst(t, story(c.kind, c.ending), c.report); got != c.want {
 			t.Errorf("%s after %s is %v, want %v", c.report, c.kind, got, c.want)

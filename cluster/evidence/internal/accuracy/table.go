@@ -30,7 +30,7 @@ func (t *Table) Add(truth *Truth, c *Case, statements []Statement) {
 		t.Statements[s.Verdict]++
 		if s.Verdict == Missed {
 			worst, missed = max(worst, Unknown), true
-		} else if s.Verdict > Missed {
+		} else if s.Verdict >= WrongProbably {
 			worst = max(worst, min(s.Verdict, WrongCertain))
 		}
 	}
@@ -64,7 +64,7 @@ func (t *Table) String() string {
 		fmt.Fprintf(&b, "| %s | %d | %d | %d | %d | %d |\n", r.group, n.Total(), n[Right], n[Unknown], n[WrongProbably], n[WrongCertain])
 	}
 	fmt.Fprintf(&b, "\nWith all logs, each injected cause is named in %d of the %d recordings that have one.\n", t.Named, t.Injected)
-	fmt.Fprintf(&b, "Wrong advice to delete data: %d. Alarms in the cases of the %d healthy recordings: %d.\n", t.Statements[WrongAdvice], t.Healthy, t.Statements[FalseAlarm])
+	fmt.Fprintf(&b, "Wrong advice to delete data: %d. The cases of the %d healthy recordings have %d alarms and %d notices.\n", t.Statements[WrongAdvice], t.Healthy, t.Statements[FalseAlarm], t.Statements[Notice])
 	return b.String()
 }
 
