@@ -17,6 +17,7 @@ const (
 	FactTimers                     // ElectionElapsed, ElectionTimeout and HeartbeatElapsed
 	FactDisk                       // Disk
 	FactStore                      // KV
+	FactStages                     // Stage, Loop and Ready.Plan
 )
 
 // Has reports whether the set has one of the groups in f.

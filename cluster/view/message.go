@@ -108,6 +108,9 @@ type Ready struct {
 	MustSync bool
 	// Plan has the stages that the node runs for this Ready, in order. Node.Stage is the next one.
 	Plan []Stage
+	// Foreign is set for the Ready of another program, which has no Plan. Async is set if that program uses
+	// AsyncStorageWrites: it calls no Advance, and can have several unfinished Readies.
+	Foreign, Async bool
 }
 
 // IsStart reports whether r stands for the start of a node.

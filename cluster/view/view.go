@@ -232,9 +232,9 @@ func (n *Node) Down() bool { return !n.Up && !n.Unobserved() }
 // only in memory.
 func (n *Node) Saved() uint64 { return n.Disk.Last - uint64(n.Overwritten) }
 
-// StagesLeft returns the stages of the current Ready that have not run, nil if there is no current Ready.
+// StagesLeft returns the stages of the current Ready that have not run, nil if there is none or they are unknown.
 func (n *Node) StagesLeft() []Stage {
-	if n.Ready == nil {
+	if n.Ready == nil || n.Ready.Foreign {
 		return nil
 	}
 	return n.Ready.Plan[slices.Index(n.Ready.Plan, n.Stage):]
