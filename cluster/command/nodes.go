@@ -145,7 +145,7 @@ var nodeSpecs = []*Spec{
 		Name:    "loop",
 		Params:  []Param{{Name: "N|all", Type: orAll(aNode)}, {Name: "STAGE...", Type: aLoop, Optional: true, Default: view.EmptyLoop}},
 		Summary: "choose which stages a node runs for each Ready, and in which order",
-		Help: "The node never runs a stage that you leave out. Without advance, RawNode returns the same Ready again, and the " +
+		Help: "The node never runs a stage that you leave out. Without advance, raft 3.5's RawNode returns the same Ready again, and the " +
 			"node processes it again at each tick. raftexample uses raft.Node, which would return no further Ready. With an " +
 			"empty loop, the node never asks raft for a Ready. If a stage needs the result of a missing stage, the node stops. " +
 			`"default" is the usual loop. A restart keeps the loop. "all" includes the nodes that join later. The name of a file ending in .go is a loop in Go: ` +

@@ -83,7 +83,7 @@ func (l Loop) Gap() *say.Text {
 	case l == EmptyLoop:
 		return say.New("its Ready loop is empty: it never asks raft for a Ready, so it saves, sends and applies nothing")
 	case !l.Has(Advance):
-		return say.New("it never calls Advance: RawNode then returns the same Ready again, and raft.Node would return no further Ready")
+		return say.New("it never calls Advance: raft 3.5's RawNode then returns the same Ready again, and raft.Node would return no further Ready")
 	}
 	return nil
 }
