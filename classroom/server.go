@@ -41,6 +41,8 @@ type Options struct {
 	Users int
 	// Idle is how long the place of a user stays after the last key press, 0 for the default.
 	Idle time.Duration
+	// HandIn is the folder into which users hand in their sessions, "" for none. New creates it if it does not exist.
+	HandIn string
 }
 
 const (
@@ -100,6 +102,12 @@ func New(o Options) (*Server, error) {
 	} else if o.AsksCode || !isLoopback(o.Address) {
 		s.Code = newCode(classCodeLen)
 		options = append(options, wish.WithKeyboardInteractiveAuth(s.askCode))
+	}
+	if o.HandIn != "" {
+		if err := os.MkdirAll(o.HandIn, 0o700); err != nil {
+			return nil, say.Errorf("%s: %w", "--hand-in", err)
+		}
+		s.Hall.AcceptHandIns(o.HandIn)
 	}
 	if err := os.MkdirAll(filepath.Dir(o.HostKey), 0o700); err != nil {
 		return nil, err

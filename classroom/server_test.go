@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/grade"
+
 	"golang.org/x/crypto/ssh"
 )
 
@@ -189,4 +191,24 @@ func TestAStudentSeesHowToComeBack(t *testing.T) {
 	c.press("\x03")
 	until(t, "the connection ends", c.ended)
 	connect(t, address, "anna").wait("There is an older place")
+}
+
+func TestASessionThatIsHandedInCanBeGraded(t *testing.T) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "homework")
+	c := connect(t, serve(t, Options{HandIn: dir}).Addr().String(), "anna")
+	c.wait("Watch an election")
+	c.press("\x1b")
+	c.wait("run the next step")
+	c.press("\x1b[200~cluster nodes=5 seed=1\nuntil leader != 0\nisolate 5\nuntil len(leaders) == 2\nwhy 9\x1b[201~\r")
+	c.wait("n9 was never started") // the answer to the last line
+	c.press(":hand-in Anna Li\r")
+	c.wait("handed in as Anna-Li")
+	goal, err := grade.Open("../docs/exercises/two-leaders.raft")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := goal.Run(filepath.Join(dir, "anna-li.raft"), t.TempDir(), 10_000); !r.Reached {
+		t.Errorf("the result is %+v", r)
+	}
 }

@@ -14,6 +14,8 @@ type Hall struct {
 	// Join says how others connect. The presenter's screen shows it.
 	Join  string
 	turns *turns
+	// inbox is nil if guests cannot hand in their sessions.
+	inbox *inbox
 	// stage is what the presenter shows, nil without a presenter.
 	stage published[*stage]
 	// changes is the number of votes, arrivals and departures so far.

@@ -47,6 +47,9 @@ func (m *Model) words() []word {
 		{name: "open", usage: "FILE|DIR...", about: "open your own cluster, or a script", files: true, run: openFiles},
 		{name: "quit", about: "end the program", run: withoutArguments(quit)},
 	}
+	if m.guest != nil && m.guest.hall.inbox != nil {
+		all = append(all, word{name: "hand-in", usage: "NAME", about: "give your session to the teacher, under your name", run: handIn})
+	}
 	if m.walk != nil {
 		all = append(all, word{name: "return", about: "return to the lesson", run: withoutArguments(returnToLesson)})
 	}

@@ -65,6 +65,7 @@ var lookingSpecs = []*Spec{
 		Params: []Param{
 			{Key: "faults", Name: "COUNT", Type: orElse(maxFaults, number(0, maxFaults)), Optional: true, Doc: "how many faults the student's file may cause"},
 			{Key: "allow", Name: "seed,violate", Type: permissions, Optional: true, Doc: "what the student's file may choose"},
+			{Word: "ordered", Type: yesOrNo, Optional: true, Doc: "a check earns its points only if all checks before it held"},
 		},
 		Summary: "mark the place in a goal where the student's commands run",
 		Help: "`raftviz grade` replaces this line by the commands of a student. Each command that crashes or stalls a node, " +

@@ -32,8 +32,13 @@ func TestExercisesHaveASolution(t *testing.T) {
 		if r := goal.Run(solution, t.TempDir(), 10_000); !r.Reached || r.Points != r.Of || r.Error != "" {
 			t.Errorf("%s: the solution has the result %+v", path, r)
 		}
-		if r := goal.Run(os.DevNull, t.TempDir(), 10_000); r.Reached || r.Error != "" {
+		if r := goal.Run(os.DevNull, t.TempDir(), 10_000); r.Reached || r.Points > 0 || r.Error != "" {
 			t.Errorf("%s: an empty file has the result %+v", path, r)
+		}
+		for _, cheap := range []string{"settle\ncampaign 1\ncampaign 1\ncampaign 1", "until leader != 0\nput x red\nrun 20"} {
+			if r := goal.Run(write(t, cheap), t.TempDir(), 10_000); r.Points > 0 || r.Error != "" {
+				t.Errorf("%s: %q has the result %+v", path, cheap, r)
+			}
 		}
 	}
 }
@@ -94,7 +99,7 @@ func TestStudentsCannotChangeTheGoal(t *testing.T) {
 		{"own check", "expect leader == 9\nviolated durability", ""},
 		{"failing command", "crash 1\nready 1\nrun 50", "line 2: ready: n1 is down; these nodes are up: 2, 3"},
 		{"many steps", strings.Repeat("run 100000\n", 9), "line 1: the script makes more than 1000 steps"},
-		{"large", strings.Repeat("# 34567\n", maxBytes/8+1), "the file is too large; at most 64 KiB are allowed"},
+		{"large", strings.Repeat("# 34567\n", MaxBytes/8+1), "the file is too large; at most 64 KiB are allowed"},
 		{"binary", "\x00", "the file is a binary file; a script is UTF-8 text"},
 	} {
 		if r := goal.Run(write(t, tt.text), t.TempDir(), 1000); r.Error != tt.want {

@@ -18,8 +18,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// maxBytes is the maximum size of a student's file.
-const maxBytes = 64 << 10
+// MaxBytes is the maximum size of a student's file.
+const MaxBytes = 64 << 10
 
 // Result says how far a student's script has come. `raftviz grade --json` prints it.
 type Result struct {
@@ -92,6 +92,8 @@ func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
 			return r, err
 		case err != nil:
 			r.Missing = append(r.Missing, Missing{t.Number, t.Command.String(), t.points, t.text, err.Error()})
+		case len(r.Missing) > 0 && t.points > 0 && g.limits.Bool("ordered"):
+			r.Missing = append(r.Missing, Missing{t.Number, t.Command.String(), t.points, t.text, "an earlier check has failed"})
 		default:
 			r.Points += t.points
 		}
@@ -140,8 +142,8 @@ func (g *Goal) read(path string) (start command.Command, lines []script.Line, er
 	if err != nil {
 		return start, nil, cmp.Or(ofMachine(err), say.Errorf("the file %s", strings.TrimPrefix(err.Error(), path+": ")))
 	}
-	if len(text) > maxBytes {
-		return start, nil, say.Errorf("the file is too large; at most %d KiB are allowed", maxBytes>>10)
+	if len(text) > MaxBytes {
+		return start, nil, say.Errorf("the file is too large; at most %d KiB are allowed", MaxBytes>>10)
 	}
 	names := command.Settings(g.cluster.Args).NamesByID()
 	s, err := script.ParseFor(&view.View{Names: names}, path, text)

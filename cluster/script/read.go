@@ -126,7 +126,7 @@ func parse(name, text string, v *view.View) (*Script, error) {
 		c, known := parsed[line]
 		var err error
 		if !known {
-			if c, err = parser.Parse(line); err == nil && len(parsed) < maxShared {
+			if c, err = parser.Parse(withoutPrompt(line)); err == nil && len(parsed) < maxShared {
 				parsed[line] = c
 			}
 		}
@@ -146,6 +146,9 @@ func parse(name, text string, v *view.View) (*Script, error) {
 	}
 	return s, errors.Join(wrong...)
 }
+
+// withoutPrompt removes the colon with which users begin a command on the screen.
+func withoutPrompt(line string) string { return strings.TrimPrefix(strings.TrimLeft(line, " \t"), ":") }
 
 // needsCluster reports whether the line runs on a cluster. If there is none yet, raftviz first
 // starts one with the default settings.

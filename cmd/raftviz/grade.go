@@ -6,10 +6,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -42,7 +42,7 @@ func newGrade(in lang.Language) *cobra.Command {
 		Use:   "grade GOAL.raft STUDENT.raft|DIR ...",
 		Short: in.T("run the scripts of students, and check whether they reach a goal"),
 		Long: in.T("raftviz grade runs each student's script on a cluster of its own, and then the checks in the file GOAL.\n" +
-			"The student's file cannot change them. For a folder, it runs all files in it that end in .raft. It prints\n" +
+			"The student's file cannot change them. For a folder, it runs all scripts, and lists the other files. It prints\n" +
 			"one line for each student, with the points and with what is missing. See docs/teaching.md.\n\n" +
 			"The exit status is 0 if all students have reached the goal, 1 if one has not, and 2 if the goal or the\n" +
 			"flags are wrong, or if this machine cannot run a script."),
@@ -69,13 +69,16 @@ func newGrade(in lang.Language) *cobra.Command {
 				}
 				return writeJSON(r)
 			}
-			files, err := studentFiles(args[1:])
+			files, err := findHomework(args[0], args[1:])
 			if err != nil {
 				return err
 			}
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
-			return g.run(ctx, goal, args[0], files)
+			if err := g.run(ctx, goal, args[0], files); err != nil || slices.ContainsFunc(files, func(f homework) bool { return f.skipped == "" }) {
+				return err
+			}
+			return errNoScript(args[1])
 		},
 	}
 	flags := c.Flags()
@@ -87,33 +90,9 @@ func newGrade(in lang.Language) *cobra.Command {
 	return c
 }
 
-// studentFiles returns the given files, and for each folder the files in it that end in .raft, also in folders below.
-func studentFiles(paths []string) (files []string, err error) {
-	for _, path := range paths {
-		if info, err := os.Lstat(path); err != nil || !info.IsDir() {
-			files = append(files, path) // if it cannot be read, its line says so
-			continue
-		}
-		before := len(files)
-		err := filepath.WalkDir(path, func(file string, entry fs.DirEntry, err error) error {
-			if err == nil && !entry.IsDir() && filepath.Ext(file) == ".raft" {
-				files = append(files, file)
-			}
-			return err
-		})
-		if err != nil {
-			return nil, say.Errorf("grade: %w", err)
-		}
-		if len(files) == before {
-			return nil, say.Errorf("%s: the folder has no student's script; a script is a file that ends in .raft", path)
-		}
-	}
-	return files, nil
-}
-
 // run runs the scripts, several at the same time, and prints the results in the order of the files. It stops at the
 // first error of the machine, because that must cost no student any points.
-func (g *grading) run(ctx context.Context, goal *grade.Goal, goalFile string, files []string) error {
+func (g *grading) run(ctx context.Context, goal *grade.Goal, goalFile string, files []homework) error {
 	type graded struct {
 		grade.Result
 		err error
@@ -122,10 +101,13 @@ func (g *grading) run(ctx context.Context, goal *grade.Goal, goalFile string, fi
 	width := 0
 	for i, file := range files {
 		results[i] = make(chan graded, 1)
-		next <- i
-		width = max(width, ansi.StringWidth(printable(file)))
+		if file.skipped == "" {
+			next <- i
+		}
+		width = max(width, ansi.StringWidth(printable(file.path)))
 	}
 	close(next)
+	students, width := len(next), min(width, 40)
 	var workers sync.WaitGroup
 	defer workers.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -133,26 +115,30 @@ func (g *grading) run(ctx context.Context, goal *grade.Goal, goalFile string, fi
 	for range runtime.NumCPU() {
 		workers.Go(func() {
 			for i := range next {
-				r, err := g.student(ctx, goal, goalFile, files[i])
+				r, err := g.student(ctx, goal, goalFile, files[i].path)
 				results[i] <- graded{r, err}
 			}
 		})
 	}
 	failed := 0
 	for i, result := range results {
+		if files[i].skipped != "" {
+			g.printSkipped(files[i], width)
+			continue
+		}
 		r := <-result
 		if r.err != nil {
-			return say.Errorf("grade: %s is not graded: %w", printable(files[i]), r.err)
+			return say.Errorf("grade: %s is not graded: %w", printable(files[i].path), r.err)
 		}
 		if !r.Reached {
 			failed++
 		}
-		if err := g.print(r.Result, min(width, 40)); err != nil {
+		if err := g.print(r.Result, width); err != nil {
 			return err
 		}
 	}
 	if failed > 0 {
-		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(files))}
+		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, students)}
 	}
 	return nil
 }
@@ -184,8 +170,7 @@ func (g *grading) print(r grade.Result, width int) error {
 	if g.json {
 		return writeJSON(r)
 	}
-	name := printable(r.File)
-	text := name + strings.Repeat(" ", max(width-ansi.StringWidth(name), 0))
+	text := padded(r.File, width)
 	if r.Reached {
 		text += "  ✓"
 	} else {
@@ -208,6 +193,21 @@ func (g *grading) print(r grade.Result, width int) error {
 	}
 	_, err := fmt.Println(say.Printable(text))
 	return err
+}
+
+// printSkipped prints why a file is not graded. With --json, standard output has only the objects of students.
+func (g *grading) printSkipped(f homework, width int) {
+	to := os.Stdout
+	if g.json {
+		to = os.Stderr
+	}
+	fmt.Fprintln(to, say.Printable(padded(f.path, width)+"  skipped: "+f.skipped))
+}
+
+// padded returns a file's name with at least this width.
+func padded(file string, width int) string {
+	name := printable(file)
+	return name + strings.Repeat(" ", max(width-ansi.StringWidth(name), 0))
 }
 
 // printable returns a file's name, quoted if it has control characters, which could change the terminal.

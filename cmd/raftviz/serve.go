@@ -61,6 +61,7 @@ func newServe(in lang.Language) *cobra.Command {
 	flags := c.Flags()
 	flags.StringVar(&s.Address, "listen", "127.0.0.1:2222", in.T("listen at `ADDRESS`; :2222 lets other machines connect"))
 	flags.StringVar(&s.AuthorizedKeys, "keys", "", in.T("let only users in whose keys are in `FILE`, which has the format of authorized_keys"))
+	flags.StringVar(&s.HandIn, "hand-in", "", in.T("let students hand in their sessions into the folder `DIR`, with :hand-in NAME"))
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	s.screenFlags(in, c)
 	return c

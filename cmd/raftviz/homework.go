@@ -1,0 +1,95 @@
+package main
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+)
+
+// homework is a file that a teacher has given to raftviz grade.
+type homework struct {
+	path string
+	// skipped says why the file is not graded, "" if it is.
+	skipped string
+}
+
+// findHomework returns the given files, and all files in the given folders and below them.
+func findHomework(goal string, paths []string) (files []homework, err error) {
+	for _, path := range paths {
+		if filepath.Base(path) == macFolder {
+			continue
+		}
+		if info, err := os.Lstat(path); err != nil || !info.IsDir() {
+			files = append(files, homework{path: path}) // if it cannot be read, its line says so
+			continue
+		}
+		before := len(files)
+		err := filepath.WalkDir(path, func(file string, entry fs.DirEntry, err error) error {
+			switch {
+			case err != nil, file == path:
+				return err
+			case !entry.IsDir():
+				files = append(files, homework{file, whySkipped(goal, file, entry)})
+			case entry.Name() == ".git":
+				files = append(files, homework{file, "it is git's own folder"})
+				return filepath.SkipDir
+			case entry.Name() == macFolder:
+				return filepath.SkipDir
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, say.Errorf("grade: %w", err)
+		}
+		if len(files) == before {
+			return nil, errNoScript(path)
+		}
+	}
+	return files, nil
+}
+
+// macFolder is the folder with metadata that macOS adds to zip files.
+const macFolder = "__MACOSX"
+
+func errNoScript(folder string) error {
+	return say.Errorf("%s: the folder has no student's script; a script is a file that ends in .raft", folder)
+}
+
+// whySkipped says why a file in a folder is no student's script. It returns "" for a file that has the name of a
+// script, or that begins with a command.
+func whySkipped(goal, file string, entry fs.DirEntry) string {
+	name := strings.ToLower(entry.Name())
+	goalInfo, _ := os.Stat(goal)
+	info, _ := os.Lstat(file)
+	switch {
+	case os.SameFile(info, goalInfo):
+		return "it is the goal"
+	case strings.HasPrefix(name, "._"):
+		return "it has metadata of macOS"
+	case strings.HasSuffix(name, "~"), strings.HasSuffix(name, ".bak"):
+		return "it is an editor's backup"
+	case strings.HasSuffix(strings.TrimSuffix(name, ".txt"), ".raft"):
+		return ""
+	case !entry.Type().IsRegular():
+		return "it is a link or a special file"
+	}
+	_, text, err := script.ReadAs(file, nil, "a script", grade.MaxBytes)
+	if err != nil {
+		return "it " + strings.TrimPrefix(err.Error(), file+": ")
+	}
+	for line := range strings.Lines(text) {
+		if words := strings.Fields(strings.TrimLeft(line, " \t:")); len(words) > 0 && words[0][0] != '#' {
+			if command.Find(words[0]) != nil {
+				return ""
+			}
+			break
+		}
+	}
+	return "it does not end in .raft, and does not begin with a command"
+}
