@@ -22,7 +22,7 @@ func promptWith(text string) action {
 // switchView returns an action that shows the next view, or the previous one if by is -1.
 func switchView(by int) action {
 	return func(m *Model) {
-		pages := frame.PagesOf(m.recording != nil, whyNoReport(m) == "")
+		pages := frame.PagesOf(m.mode.traits().recorded, whyNoReport(m) == "")
 		m.showView(pages[(slices.Index(pages, m.page)+by+len(pages))%len(pages)])
 	}
 }
@@ -98,7 +98,7 @@ func jump(end int) action {
 	return func(m *Model) {
 		if m.pane() == frame.NodesPane {
 			id := [...]string{"first-step", "newest"}[end]
-			m.perform(m.binding(func(b *binding) bool { return b.id == id }))
+			m.named(id).perform(m)
 			return
 		}
 		if end == 0 && m.pane() == frame.EventsPane && m.found != nil && m.found.Done(m.trace.len) < 100 {
@@ -135,7 +135,7 @@ func (m *Model) cursor(p frame.Pane) frame.Item {
 	case p == frame.EventsPane && t.Kind == frame.Nothing:
 		return events.Newest(m.frame())
 	case p == frame.ReportPane:
-		return m.recording.report.Selected(t)
+		return m.recording().report.Selected(t)
 	case t.Kind == frame.Entry || t.Kind == frame.Key:
 		t.Node = m.selected
 	}
@@ -217,13 +217,9 @@ func back(m *Model) {
 	switch {
 	case m.running != nil:
 		m.stop()
-	case m.follows != nil && m.follows.away:
-		comeBack(m)
-	case m.walk != nil && m.away():
-		returnToLesson(m)
-	case m.past() && m.recording == nil && m.walk == nil:
-		lookAtNewest(m)
-	case m.play.on:
+	case m.away():
+		m.mode.wayBack(m)(m)
+	case m.play.On():
 		togglePlay(m)
 	case m.zoom:
 		m.zoom = false
@@ -231,11 +227,11 @@ func back(m *Model) {
 		m.cursors[p] = frame.Item{}
 	case m.found != nil:
 		m.clearFilter()
-	case m.focus[m.page] == frame.NoPane && m.recording != nil && !m.recording.report.None:
+	case m.focus[m.page] == frame.NoPane && whyNoReport(m) == "":
 		showReport(m)
 	case m.walk != nil && m.below != nil:
 		quit(m)
-	case m.page != frame.ClusterPage && m.walk == nil && m.recording == nil && m.focus[m.page] == frame.NoPane:
+	case m.page != frame.ClusterPage && m.walk == nil && !m.mode.traits().recorded && m.focus[m.page] == frame.NoPane:
 		m.page, m.status = frame.ClusterPage, frame.Status{}
 		m.tell(m.at)
 	default:
@@ -298,10 +294,10 @@ func whyBusy(m *Model) string {
 // whyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
 // be changed only at its newest step.
 func whyNoChange(m *Model) string {
-	if why := whyRecorded(m); why != "" {
+	if why := whyFixed(m); why != "" {
 		return why
 	}
-	if m.live != nil && m.past() {
+	if m.mode.traits().realTime && m.past() {
 		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.keyOf("leave"))
 	}
 	return whyBusy(m)
@@ -318,7 +314,7 @@ func whyNoStep(m *Model) string {
 
 // whyRealTime returns why the speed cannot change, "" if it can.
 func whyRealTime(m *Model) string {
-	return unless(m.live == nil || m.past(), m.T("a live cluster runs in real time"))
+	return unless(!m.mode.traits().realTime || m.past(), m.T("a live cluster runs in real time"))
 }
 
 // whyNoNode returns why no command can act on the selected node, "" if this process runs the node.

@@ -98,7 +98,7 @@ func TestAViolationPausesPlay(t *testing.T) {
 	s := open(t, 120, 40, doubleVote...)
 	s.press("P", "+", "+", "+", "+")
 	for range 20 {
-		s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	s.shows("▮▮ paused", "✗ election-safety", "n1 and n2 were both elected leader of term 3")
 	s.do("step")
@@ -118,10 +118,10 @@ func TestPlayingInThePastShowsTheRecordedSteps(t *testing.T) {
 	s.shows("▮▮ paused", fmt.Sprintf("◀ step %d", newest-10))
 	s.press("P")
 	for range 20 {
-		s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	s.status("", "this is the newest step; P runs new steps")
-	if s.m.past() || s.m.play.on || s.m.trace.newest() != newest || len(s.m.state.branches) != 1 {
+	if s.m.past() || s.m.play.On() || s.m.trace.newest() != newest || len(s.m.state.branches) != 1 {
 		t.Errorf("step %d of %d is shown, want the newest, %d", s.m.at, s.m.trace.newest(), newest)
 	}
 }
@@ -170,7 +170,7 @@ func TestABreakpointPauses(t *testing.T) {
 	s.status("breakpoint leader != 0", "breakpoint 1")
 	s.press("P", "+", "+", "+", "+", "+", "+")
 	for range 100 {
-		s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	s.shows("▮▮ paused", "▮▮ breakpoint 1 at step", "leader != 0", "leader ★ n")
 	if s.m.status.Error || s.m.past() {

@@ -73,7 +73,7 @@ func TestKeysShowChineseTexts(t *testing.T) {
 		},
 		"live cluster": func(t *testing.T) *screen {
 			s := openInChinese(t, 120, 40, richSession...)
-			s.m.live = &Live{}
+			s.m.mode = &liveMode{Live: &Live{}}
 			return s
 		},
 	} {
@@ -85,11 +85,11 @@ func TestKeysShowChineseTexts(t *testing.T) {
 				if b.place != onMain || b.fixed() {
 					continue
 				}
-				s.m.perform(b)
+				b.perform(s.m)
 				s.wait(s.m.commands())
 				frametest.OnlyTerms(t, ownWords(s.m.frame()), englishNames()...)
 				s.m.overlay = nil
-				s.m.pause()
+				s.m.play.Pause()
 				s.do(fmt.Sprintf("goto %d", at))
 			}
 		})
@@ -102,8 +102,8 @@ func TestHelpIsInChinese(t *testing.T) {
 	for _, term := range glossary.Terms {
 		names = append(names, strings.Fields(term.Name)...)
 	}
-	for _, live := range []*Live{nil, {}} {
-		s.m.live = live
+	for _, mode := range []mode{labMode{}, &liveMode{Live: &Live{}}} {
+		s.m.mode = mode
 		for _, l := range s.m.helpPage(textWidth(s.m)).lines {
 			if len(l) == 0 {
 				continue

@@ -90,8 +90,8 @@ func (m *Model) showCopied(note string) {
 // paste handles a text that was pasted on the main screen or at the prompt. One line is put into the prompt.
 // Several lines are several commands. Nothing runs before the user has seen it and has pressed a key.
 func (m *Model) paste(k tea.KeyMsg) {
-	text, p := string(k.Runes), (*prompt)(nil)
-	if p, _ = m.overlay.(*prompt); p != nil {
+	text, p := string(k.Runes), (*promptLine)(nil)
+	if p, _ = m.overlay.(*promptLine); p != nil {
 		typed, at := []rune(p.Input.Value()), p.Input.Position()
 		text = string(typed[:at]) + text + string(typed[at:])
 	}

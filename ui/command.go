@@ -9,7 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster"
+	"raftviz/cluster/api"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -21,6 +21,37 @@ import (
 // An update of the screen waits for its command for at most maxWait, so that the next key acts on
 // the result. A command that takes longer continues in the background, and the screen shows its
 // progress.
+
+// runner has the work of a screen: the commands of the session, and those of Bubble Tea.
+type runner struct {
+	engine *engine
+	// script has the lines that run at the start.
+	script []string
+	// running is the running command, nil for none.
+	running *running
+	// An update waits for the end of its commands until deadline, which is maxWait after its
+	// beginning.
+	maxWait  time.Duration
+	deadline time.Time
+	// unsaved is set if the cluster has made steps since the start script ended or the user saved the session.
+	unsaved bool
+	// ports take the commands of the lab's HTTP clients, nil for none.
+	ports *api.Ports
+	// cmds are the commands that Bubble Tea runs after this update.
+	cmds []tea.Cmd
+	// crash handles panics. It is nil without a terminal.
+	crash *crash
+}
+
+// async runs a command of Bubble Tea in the background, after this update.
+func (r *runner) async(cmd tea.Cmd) { r.cmds = append(r.cmds, cmd) }
+
+// commands returns the commands of this update.
+func (r *runner) commands() tea.Cmd {
+	cmds := r.cmds
+	r.cmds = nil
+	return r.crash.wrap(tea.Batch(cmds...))
+}
 
 // running is the command that runs now.
 type running struct {
@@ -61,21 +92,7 @@ func (m *Model) start() {
 	}
 	lines := m.script
 	m.script = nil
-	switch {
-	case m.follows != nil:
-		m.follows.begin(m)
-	case m.live != nil:
-		m.begin(lines[0], m.welcome)
-		m.poll()
-	case m.recording != nil:
-		m.begin(lines[0], m.showRecordingHint)
-	case m.walk != nil:
-		m.startLesson(lines[0])
-	case m.engine.copied():
-		m.begin(lines[0], m.showLabHint)
-	default:
-		m.runScript(lines, true)
-	}
+	m.mode.start(m, lines)
 }
 
 // runScript runs lines one after another, up to the first error. No other command may be running. atStart is
@@ -84,13 +101,6 @@ func (m *Model) runScript(lines []string, atStart bool) {
 	m.begin(lines[0], func(out outcome) {
 		m.unsaved = m.unsaved && !atStart
 		left := len(lines) - 1
-		if m.example != nil && errors.As(out.err, new(*cluster.Violated)) {
-			out.err = nil // the script expects it
-		}
-		if left == 0 && m.example != nil && out.err == nil {
-			m.beginExample()
-			return
-		}
 		m.report(out, left)
 		if left > 0 && out.err == nil {
 			m.runScript(lines[1:], atStart)
@@ -100,15 +110,9 @@ func (m *Model) runScript(lines []string, atStart bool) {
 
 // begin starts a command, and waits for its end until the deadline of the update. After the end, in
 // this update or a later one, it calls the function then. No other command may be running.
-//
-// The session knows which commands belong to a lesson, so that the reader's own commands do not change
-// the lesson's branch.
 func (m *Model) begin(line string, then func(outcome), options ...session.Option) {
 	run := &running{line: line, then: then}
 	m.running, m.status = run, frame.Status{Line: line}
-	if m.walk != nil && m.walk.running {
-		options = append(options, session.OfLesson)
-	}
 	ended := make(chan outcome, 1)
 	go func() {
 		defer m.crash.guard()
@@ -127,12 +131,12 @@ func (m *Model) begin(line string, then func(outcome), options ...session.Option
 }
 
 // stop ends the running command after its current step. The commands after it do not run.
-func (m *Model) stop() {
-	m.running.stopping = true
-	if m.running.cancel != nil {
-		m.running.cancel()
+func (r *runner) stop() {
+	r.running.stopping = true
+	if r.running.cancel != nil {
+		r.running.cancel()
 	}
-	m.engine.cancel()
+	r.engine.cancel()
 }
 
 // stillRunning shows the progress of a command, again after each maxWait until the command ends.
@@ -166,7 +170,8 @@ func (m *Model) ran(out outcome) {
 	case strings.HasPrefix(out.line, "save") && out.err == nil:
 		m.unsaved = false
 	case out.made() > 0:
-		m.unsaved = m.unsaved || m.example == nil || m.hasOwnCommands()
+		n, narrated := m.mode.(*narrator)
+		m.unsaved = m.unsaved || !narrated || n.hasOwnCommands(m.state.commands)
 	}
 	run.then(out)
 }
@@ -175,7 +180,7 @@ func (m *Model) ran(out outcome) {
 // out.moved.
 func (m *Model) applyOutcome(out *outcome) {
 	before, shown, past := m.state, m.state.branch.At, m.past()
-	if m.live != nil {
+	if m.mode.traits().realTime {
 		shown = m.at // the cluster may have made steps since
 	}
 	out.forked = out.made() > 0 && len(before.branches) > 0 && len(before.branches) < len(out.state.branches)
@@ -183,7 +188,7 @@ func (m *Model) applyOutcome(out *outcome) {
 	m.grow(out.lab, out.steps)
 	m.state = out.state
 	m.at = m.state.at(m.trace.oldest, m.trace.newest())
-	if out.moved && (m.live == nil || m.at != shown && (past || m.past())) {
+	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
 	if m.at >= shown { // the way back keeps the selected node
@@ -201,7 +206,7 @@ func (m *Model) follow(first int) {
 	if m.pinned {
 		return
 	}
-	if m.play.on || m.clusterRuns() {
+	if m.play.On() || m.clusterRuns() {
 		if n := m.node(); n != nil && !n.Up {
 			m.selectForPlaying(m.view())
 		}
@@ -241,7 +246,12 @@ func (m *Model) report(out outcome, left int) {
 			m.overlay = &pager{Dialog: frame.Dialog{Title: out.line}, lines: textLines(output)}
 		}
 	default:
-		m.status = m.outcomeStatus(out, output)
+		m.status = frame.Status{Line: out.line, Note: output}
+		if refused := m.refusal(out); refused != nil {
+			m.status.Note, m.status.Error = m.Say(*refused), true
+		} else {
+			m.mode.describe(m, out, &m.status)
+		}
 		m.status.Note = m.joined(fork, m.status.Note)
 	}
 }
@@ -249,7 +259,7 @@ func (m *Model) report(out outcome, left int) {
 // fail shows the error of a command, and pauses a lab that plays. left is the number of lines of a
 // script that do not run. If the error is too long for the status row, a dialog shows it.
 func (m *Model) fail(out outcome, left int) {
-	m.pause()
+	m.play.Pause()
 	text := strings.TrimSpace(m.Say(out.err))
 	first, more, _ := strings.Cut(text, "\n")
 	s := frame.Status{Line: out.line, Note: oneLine(first), Error: true}
@@ -258,7 +268,7 @@ func (m *Model) fail(out outcome, left int) {
 		s.Note, s.Error = m.T("stopped; nothing has changed"), false
 	case errors.Is(out.err, errStopped):
 		s.Note, s.Error = m.F("stopped after %s", m.steps(out.made())), false
-		if m.live != nil && out.state.paused {
+		if m.mode.traits().realTime && out.state.paused {
 			s.Note = m.joined(s.Note, m.pausedNote())
 		}
 	case errors.As(out.err, new(*session.Break)):
@@ -274,42 +284,6 @@ func (m *Model) fail(out outcome, left int) {
 	}
 }
 
-// outcomeStatus returns the status row after a command that has ended without an error. Its note
-// is the output, or says what the command did.
-func (m *Model) outcomeStatus(out outcome, output string) frame.Status {
-	s := frame.Status{Line: out.line, Note: output}
-	back := out.moved && m.past() && m.recording == nil && m.follows == nil
-	if out.made() > 0 {
-		// If raft refuses the request of a command, the event is in the first step.
-		if refused := m.trace.step(out.first).Refusal(); refused != nil {
-			s.Note, s.Error = m.Say(*refused), true
-			return s
-		}
-	}
-	switch {
-	case m.live != nil && out.line == toNewest:
-		return frame.Status{Note: m.T("the screen follows the newest step")}
-	case m.live != nil && back && out.state.paused:
-		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.keyOf("play"))
-	case m.live != nil && back:
-		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.keyOf("play"))
-	case m.live != nil && out.state.paused && output == "":
-		s.Note = m.pausedNote()
-	case m.live != nil && output == "":
-		s.Note = m.T("the cluster is running")
-	case back:
-		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.keyOf("play"))
-	case output != "":
-	case out.made() == 0 && strings.HasPrefix(out.line, "until"):
-		s.Note = m.T("the condition holds already")
-	case out.made() == 0:
-		s.Note = m.T("nothing to do")
-	case out.made() > 1:
-		s.Note = m.steps(out.made())
-	}
-	return s
-}
-
 func (m *Model) pausedNote() string {
 	return m.F("the cluster is paused; %s resumes it", m.keyOf("play"))
 }
@@ -317,13 +291,10 @@ func (m *Model) pausedNote() string {
 // shownStatus returns the status row. While a command runs, it shows the progress.
 func (m *Model) shownStatus() frame.Status {
 	if m.running == nil {
-		if m.guest != nil && m.follows != nil && m.status == (frame.Status{}) {
-			return frame.Status{Explains: true, Note: m.returnNote()}
-		}
 		return m.status
 	}
 	note := m.F("running… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf("leave"))
-	if m.live != nil { // the cluster has its own state
+	if m.mode.traits().realTime { // the cluster has its own state
 		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf("leave"))
 	}
 	replay := m.engine.replay.Load()

@@ -1,10 +1,10 @@
 package ui
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -284,7 +284,7 @@ func TestQuitAsksBeforeWorkIsLost(t *testing.T) {
 		t.Error("y does not quit after the question")
 	}
 	s.press("esc")
-	s.m.keepsFiles = true
+	s.m.mode = labMode{keepsFiles: true}
 	if !quits(s, "q") {
 		t.Error("q asks a question, although the nodes' files are kept")
 	}
@@ -295,7 +295,7 @@ func TestTabCompletesTheNamesOfBranches(t *testing.T) {
 	s.do("settle", "goto 3", "fork other-way")
 	for line, want := range map[string]string{"branch o": "branch other-way ", "diff m": "diff main ", "diff main o": "diff main other-way "} {
 		s.press(":", line, "tab")
-		if got := s.m.overlay.(*prompt).Input.Value(); got != want {
+		if got := s.m.overlay.(*promptLine).Input.Value(); got != want {
 			t.Errorf("tab completes %q to %q, want %q", line, got, want)
 		}
 		s.press("esc")
@@ -316,7 +316,7 @@ func TestThePromptOffersFiles(t *testing.T) {
 	offered := func(line string) []string {
 		s.m.openPrompt(line)
 		var names []string
-		for _, c := range s.m.overlay.(*prompt).Choices {
+		for _, c := range s.m.overlay.(*promptLine).Choices {
 			names = append(names, strings.TrimPrefix(c.Text, dir+"/"))
 		}
 		return names
@@ -338,7 +338,7 @@ func TestUpRecallsLinesThatBeginWithTheTypedText(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.do("tick 1", "put x 1", "tick 2", "put y 2", "tick 2")
 	s.press(":", "tick", "up")
-	p := s.m.overlay.(*prompt)
+	p := s.m.overlay.(*promptLine)
 	for _, want := range []string{"tick 2", "tick 1", "tick 1"} {
 		if got := p.Input.Value(); got != want {
 			t.Fatalf("up recalls %q, want %q", got, want)
@@ -351,38 +351,12 @@ func TestUpRecallsLinesThatBeginWithTheTypedText(t *testing.T) {
 	}
 }
 
-// TestHistoryKeepsTheNewestLines adds more lines than the history keeps, the last one twice.
-func TestHistoryKeepsTheNewestLines(t *testing.T) {
-	file := filepath.Join(t.TempDir(), "state", "raftviz", "history")
-	var h inputHistory
-	if err := h.load(file); err != nil {
-		t.Fatal(err)
-	}
-	for i := range maxHistory + 20 {
-		if err := h.add(fmt.Sprintf("tick %d", i)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := h.add(fmt.Sprintf("tick %d", maxHistory+19)); err != nil || len(h.lines) != maxHistory || h.lines[0] != "tick 20" {
-		t.Errorf("the history has %d lines from %q on (%v), want %d from \"tick 20\" on", len(h.lines), h.lines[0], err, maxHistory)
-	}
-	info, err := os.Stat(file)
-	if err != nil || info.Mode().Perm() != 0o600 {
-		t.Fatalf("the file is %v (%v), want the permissions 0600", info, err)
-	}
-	var loaded inputHistory
-	if err := loaded.load(file); err != nil || !slices.Equal(loaded.lines, h.lines) {
-		t.Fatalf("%d lines are loaded (%v), which differ from the %d lines of the history", len(loaded.lines), err, len(h.lines))
-	}
-	data, err := os.ReadFile(file)
-	if err != nil || strings.Count(string(data), "\n") != maxHistory {
-		t.Errorf("the file has %d lines (%v), want %d", strings.Count(string(data), "\n"), err, maxHistory)
-	}
-}
-
 func TestAHistoryThatCannotBeSavedIsReportedOnce(t *testing.T) {
 	s := open(t, 80, 24)
-	s.m.history.file = filepath.Join(os.DevNull, "history")
+	file := filepath.Join(t.TempDir(), "history")
+	if err := errors.Join(s.m.history.Load(file), os.Mkdir(file, 0o700)); err != nil {
+		t.Fatal(err)
+	}
 	s.do("tick 1")
 	s.status("tick 1", "the command history is not saved")
 	s.do("tick 2")

@@ -126,9 +126,9 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 			frametest.Speak(t, l)
 			m := newModel(session.Live(lab), grid.Plain())
 			m.Language = l
-			m.live = &Live{About: "n2 of 2"}
+			m.mode = &liveMode{Live: &Live{About: "n2 of 2"}}
 			m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-			m.Update(func() { m.polled(m.engine.snapshot()) })
+			m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.snapshot()) })
 			for _, text := range []string{"x", "kind:MsgApp", "#1", "key:x", "term:1", "kind:message n1"} {
 				f, err := filter.Parse(text)
 				if err != nil {

@@ -3,12 +3,12 @@ package ui
 import (
 	"embed"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/player"
 )
 
 // example is a short script that ends before an interesting step, or at one.
@@ -82,27 +82,6 @@ func showExample(name string) action {
 	return func(m *Model) { m.show(Options{example: exampleNamed(name)}) }
 }
 
-// beginExample plays the example, or shows what it is about, after its script has run.
-func (m *Model) beginExample() {
-	e := m.example
-	m.page, m.selected, m.pinned, m.exampleEnd = e.page, e.node, e.about != "", m.at
-	if e.about == "" {
-		m.play.speed = narratedSpeed
-		togglePlay(m)
-		return
-	}
-	m.tell(m.at)
-}
-
 // narratedSpeed is the speed at which an example plays. Each stage can be read, and an election
 // takes about 20 seconds.
-const narratedSpeed speed = 2
-
-// hasOwnCommands reports whether the user has run other commands than the script of the example and
-// the steps of the player.
-func (m *Model) hasOwnCommands() bool {
-	script := m.example.lines()
-	return slices.ContainsFunc(m.state.commands, func(line string) bool {
-		return !slices.Contains(script, line) && !strings.HasPrefix(line, "step")
-	})
-}
+const narratedSpeed player.Speed = 2

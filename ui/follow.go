@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
 
@@ -21,7 +22,7 @@ import (
 type stage struct {
 	scenery
 	commands []string
-	done     []result
+	done     []walk.Result
 }
 
 // scenery is the part of a stage that can be compared.
@@ -40,33 +41,34 @@ type scenery struct {
 	verdict *frame.Verdict
 	// lesson is nil for a screen without a lesson.
 	lesson *walkthrough.Lesson
-	position
+	walk.Position
 }
 
 // publish shows the visible screen to those that follow it.
 func (s *screens) publish() {
 	m := s.top()
-	if s.stage == nil || m.trace.lab == nil || m.follows != nil && !m.follows.toClass {
+	f, following := m.mode.(*follows)
+	if s.stage == nil || m.trace.lab == nil || following && !f.toClass {
 		return
 	}
 	before := s.stage.get()
 	now := scenery{lab: m.trace.lab, steps: m.trace.len, at: m.at, selection: m.selection, raftLog: m.raftLog,
-		disk: m.knownDisk(), verdict: m.knownVerdict()}
+		disk: m.known.shownDisk(m), verdict: m.known.shownVerdict(m)}
 	now.tops = [len(now.tops)]int{} // they depend on the size of the terminal
-	if m.follows != nil {
-		now.disk, now.student = m.follows.seen.disk, m.follows.student
+	if following {
+		now.disk, now.student = f.seen.disk, f.student
 	}
 	if m.walk != nil {
-		now.lesson, now.position = m.walk.Lesson, m.walk.position
-		if m.walk.running {
+		now.lesson, now.Position = m.walk.Lesson, m.walk.Position
+		if m.walk.Running {
 			return // it shows the next position when it has reached it
 		}
 	}
 	switch {
 	case before != nil && before.lab == now.lab:
 		now.reader = before.reader
-	case m.follows != nil:
-		now.reader = m.follows.seen.reader
+	case following:
+		now.reader = f.seen.reader
 	default:
 		now.reader = now.lab.Reader()
 	}
@@ -75,21 +77,22 @@ func (s *screens) publish() {
 	}
 	next := &stage{scenery: now, commands: m.state.commands}
 	if m.walk != nil {
-		next.done = m.walk.done
+		next.done = m.walk.Done
 	}
 	s.stage.set(next)
 }
 
-// follows is the state of a screen that follows another one.
+// follows is the mode of a screen that follows another one.
 type follows struct {
+	labMode
 	stage *published[*stage]
 	// seen is the stage that was shown last.
 	seen *stage
 	// away is set while the user looks around, and the screen does not follow.
 	away bool
 	// ctx ends when the screen closes.
-	ctx   context.Context
-	close context.CancelFunc
+	ctx    context.Context
+	cancel context.CancelFunc
 	// student is the number of the student whose screen it is, 0 for the presenter's.
 	student int
 	// toClass is set if the presenter shows the followed screen to the class.
@@ -102,15 +105,38 @@ const followInterval = 50 * time.Millisecond
 // followModel returns a screen that follows a stage, which must have been set.
 func (o Options) followModel() *Model {
 	f := &follows{stage: o.follow, student: o.student, seen: o.follow.get()}
-	f.ctx, f.close = context.WithCancel(context.Background())
+	f.ctx, f.cancel = context.WithCancel(context.Background())
 	m := newModel(session.Reading(f.seen.reader, guestLimits), o.palette(), "")
-	m.follows = f
+	m.mode = f
 	return m
 }
 
-// begin shows the stage for the first time.
-func (f *follows) begin(m *Model) {
-	f.show(m, f.seen)
+func (f *follows) traits() traits {
+	return traits{readOnly: true, reopens: f.seen.lesson != nil, back: "Back to the class", past: f.labMode.traits().past, newest: "this is the newest step"}
+}
+
+func (*follows) show(m *Model, f *frame.Frame) {
+	if m.guest != nil && f.Status == (frame.Status{}) {
+		f.Status = frame.Status{Explains: true, Note: m.returnNote()}
+	}
+	if m.walk != nil {
+		showLesson(m, f, m.class())
+	}
+}
+
+func (f *follows) wayBack(*Model) action { return when(f.away, f.comeBack) }
+
+func (*follows) whyFixed(m *Model) string {
+	return m.F("this is not your cluster; %s starts one of your own from here", m.keyOf("try"))
+}
+
+func (f *follows) close() error {
+	f.cancel()
+	return nil
+}
+
+func (f *follows) start(m *Model, _ []string) {
+	f.take(m, f.seen)
 	f.await(m, 0)
 }
 
@@ -128,17 +154,17 @@ func (f *follows) await(m *Model, atLeast time.Duration) {
 		}
 		return func() {
 			if m.running == nil { // else it is shown after the next interval
-				f.show(m, next)
+				f.take(m, next)
 			}
 			f.await(m, followInterval)
 		}
 	})
 }
 
-// show shows a stage. If the user looks around, it shows only the lesson, and the cluster stays at its step.
-func (f *follows) show(m *Model, next *stage) {
+// take shows a stage. If the user looks around, it shows only the lesson, and the cluster stays at its step.
+func (f *follows) take(m *Model, next *stage) {
 	f.seen = next
-	f.showLesson(m)
+	f.takeLesson(m)
 	if f.away {
 		if next.reader.Lab == m.trace.lab {
 			m.grow(next.reader.Lab, next.steps)
@@ -156,8 +182,8 @@ func (f *follows) show(m *Model, next *stage) {
 	m.tops, m.pinned, m.state.commands = tops, true, next.commands
 }
 
-// showLesson shows the presenter's lesson in the user's language.
-func (f *follows) showLesson(m *Model) {
+// takeLesson shows the presenter's lesson in the user's language.
+func (f *follows) takeLesson(m *Model) {
 	lesson := f.seen.lesson
 	switch {
 	case lesson == nil:
@@ -167,12 +193,8 @@ func (f *follows) showLesson(m *Model) {
 		progress, _ := walkthrough.OpenProgress("")
 		own := lesson.In(m.Code())
 		m.walk = newWalk(Walk{Lesson: own, Course: walkthrough.Own(own.Language), Progress: progress})
-		m.walk.running = false
 	}
-	if m.walk.position != f.seen.position {
-		m.walk.scroll = 0
-	}
-	m.walk.position, m.walk.done = f.seen.position, f.seen.done
+	m.walk.Follow(f.seen.Position, f.seen.done)
 }
 
 // files returns the files of a node if the followed screen shows them.
@@ -183,48 +205,50 @@ func (f *follows) files(m *Model) *frame.Disk {
 	return &frame.Disk{Node: m.selected, Step: m.at, Err: say.Errorf("the screen that you follow does not show these files now")}
 }
 
-// looked is called after a key or a click. It notices that the user looks around.
-func (f *follows) looked(m *Model) {
-	here, there := m.selection, f.seen.selection
-	here.tops, here.pinned = there.tops, there.pinned
-	f.away = m.at != f.seen.at || here != there
+// update notices after a key or a click that the user looks around. It takes the lookups of the followed screen.
+func (f *follows) update(m *Model, msg tea.Msg) {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg:
+		here, there := m.selection, f.seen.selection
+		here.tops, here.pinned = there.tops, there.pinned
+		f.away = m.trace.len > 0 && (m.at != f.seen.at || here != there)
+	}
+	m.known.finding = finding{m.trace.lab, f.files(m), f.seen.verdict}
 }
 
 // comeBack shows again what the others see.
-func comeBack(m *Model) {
-	m.follows.away = false
-	m.pause()
-	m.follows.show(m, m.follows.seen)
+func (f *follows) comeBack(m *Model) {
+	f.away = false
+	m.play.Pause()
+	f.take(m, f.seen)
 	m.status.Note, m.status.Error = "", false
 }
 
-// whyFollowed returns why the user cannot change a cluster that they only follow, "" if they do not follow one.
-func whyFollowed(m *Model) string {
-	if m.follows == nil {
-		return ""
-	}
-	return m.F("this is not your cluster; %s starts one of your own from here", m.keyOf("try"))
+// following reports whether the screen follows another one.
+func (m *Model) following() bool {
+	_, ok := m.mode.(*follows)
+	return ok
 }
 
 // whyPresenterSteps returns why a user who follows a presenter cannot go on, "" if there are later steps.
 func whyPresenterSteps(m *Model) string {
-	return unless(m.follows == nil || m.past(), m.T("this is the newest step; the presenter runs the next one"))
+	return unless(!m.following() || m.past(), m.T("this is the newest step; the presenter runs the next one"))
 }
 
 func whyNotFollowing(m *Model) string {
-	return unless(m.follows != nil, m.T("you follow no presenter"))
+	return unless(m.following(), m.T("you follow no presenter"))
 }
 
 // tryIt starts a cluster of the user's own. It begins where the lesson is, or else with the commands that the followed
 // cluster has run.
 func tryIt(m *Model) {
-	seen := m.follows.seen
+	seen := m.mode.(*follows).seen
 	if seen.lesson == nil {
 		m.show(Options{commands: append([]string{command.Setup(seen.reader.Settings()).Full()}, seen.commands...)})
 		return
 	}
 	progress, _ := walkthrough.OpenProgress("")
 	lesson := m.walk.Lesson
-	progress.Set(lesson, walkthrough.Reached{Step: min(seen.step, len(lesson.Steps)-1), Done: seen.ran})
+	progress.Set(lesson, walkthrough.Reached{Step: min(seen.Step, len(lesson.Steps)-1), Done: seen.Ran})
 	m.show(Options{Walk: &Walk{Lesson: lesson, Progress: progress}})
 }

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/prompt"
 )
 
 // form is a dialog for a put.
@@ -31,9 +32,9 @@ func openPut(m *Model) {
 		}
 	}
 	m.overlay = &form{frame.Dialog{Title: m.Within("key", "put"), Keys: m.placeHints(inForm), Fields: []frame.Field{
-		putKey:   {Name: m.T("key"), Input: newInput(key), Given: true},
-		putValue: {Name: m.T("value"), Input: newInput(value), Given: true},
-		putVia:   {Name: m.T("via"), About: m.T("the leader; if none, the first node that is up"), Input: newInput("")},
+		putKey:   {Name: m.T("key"), Input: prompt.NewInput(key), Given: true},
+		putValue: {Name: m.T("value"), Input: prompt.NewInput(value), Given: true},
+		putVia:   {Name: m.T("via"), About: m.T("the leader; if none, the first node that is up"), Input: prompt.NewInput("")},
 	}}}
 }
 
@@ -57,7 +58,7 @@ func (fo *form) key(m *Model, k tea.KeyMsg) {
 			fd.Input.SetValue("")
 		}
 		fd.Given = false
-		fd.Input = edited(fd.Input, k)
+		fd.Input = prompt.Edited(fd.Input, k)
 		fo.Note = ""
 	}
 }

@@ -89,6 +89,14 @@ func (g *guest) palette(theme string) *grid.Palette {
 	return grid.NewPalette(lookOf(theme, !g.light), g.colours)
 }
 
+// openProgress returns the positions in the lessons. A nil guest is the user of this process, who has a file for them.
+func (g *guest) openProgress() (*walkthrough.Progress, error) {
+	if g != nil {
+		return g.progress, nil
+	}
+	return walkthrough.OpenProgress(ProgressFile())
+}
+
 // returnNote says how a guest comes back.
 func (m *Model) returnNote() string {
 	if m.guest.back.Older {

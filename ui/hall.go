@@ -7,6 +7,8 @@ import (
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/lang"
 )
 
 // Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one.
@@ -125,24 +127,13 @@ func (h *Hall) showVotes(ctx context.Context, send func(tea.Msg)) {
 	}
 }
 
-// class returns the hall of a user who takes part in a lesson, nil for none.
-func (m *Model) class() *Hall {
-	switch {
-	case m.hall != nil:
-		return m.hall
-	case m.follows != nil && m.guest != nil:
-		return m.guest.hall
-	}
-	return nil
-}
-
 // openClass opens the presenter's menu of the class: what the students do.
 func openClass(m *Model) {
 	m.overlay = &menu{title: m.hall.Join, items: classItems}
 }
 
 func classItems(m *Model) (items []item) {
-	if f := m.follows; f != nil {
+	if f, ok := m.mode.(*follows); ok {
 		does := m.T("show this cluster to the class")
 		if f.toClass {
 			does = m.T("stop showing it to the class")
@@ -170,7 +161,7 @@ func classItems(m *Model) (items []item) {
 
 // whose says whose cluster the screen of a class shows. It returns "" for a screen that belongs to no class.
 func (m *Model) whose() string {
-	f := m.follows
+	f, _ := m.mode.(*follows)
 	switch {
 	case m.hall != nil && f != nil && f.toClass:
 		return m.F("student %d, shown to the class", f.student)
@@ -194,12 +185,8 @@ func (m *Model) whose() string {
 }
 
 // studentCount returns the number of connected students with its noun.
-func (m *Model) studentCount() string {
-	n := m.hall.students()
-	if n == 1 {
-		return m.T("1 student")
-	}
-	return m.F("%d students", n)
+func (h *Hall) studentCount(in lang.Language) string {
+	return in.Plural(h.students(), "1 student", "%d students")
 }
 
 func whyNoClass(m *Model) string {

@@ -75,11 +75,11 @@ func (b *inbox) put(guest int, name, session string) error {
 
 // handIn hands in the session of a guest under a name, which can have several words.
 func handIn(m *Model, words []string) {
-	if why := cmp.Or(whyFollowed(m), whyBusy(m)); why != "" {
+	if why := cmp.Or(unless(!m.following(), whyFixed(m)), whyBusy(m)); why != "" {
 		m.showError(why)
 		return
 	}
-	m.pause()
+	m.play.Pause()
 	name := strings.Join(words, "-")
 	session, err := m.engine.saved()
 	if err == nil {

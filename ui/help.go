@@ -17,20 +17,6 @@ import (
 	"raftviz/ui/views/timeline"
 )
 
-// helpWord is the command that explains a command. On the screen, it also explains a term.
-const helpWord = "help "
-
-// explainTerm shows the explanation of a term of raft. It returns false if the line does not ask for one.
-func (m *Model) explainTerm(line string) bool {
-	name, asks := strings.CutPrefix(line, helpWord)
-	t, ok := glossary.Of(strings.TrimSpace(name))
-	if !asks || !ok || command.Find(strings.TrimSpace(name)) != nil {
-		return false
-	}
-	m.overlay = &pager{Dialog: frame.Dialog{Title: t.Name}, lines: textLines(m.Say(t.Says) + "\n\n" + t.Source)}
-	return true
-}
-
 func openHelp(m *Model) {
 	width, _ := scene.DialogText(m.width, m.height)
 	h := m.helpPage(width) // before the overlay is open: some reasons need the frame below it
@@ -82,7 +68,7 @@ func (h *helpPage) row(parts frame.Line, column int, text string) {
 
 // key adds a row for a key. label is the key as the screen shows it, and line the command that it runs.
 func (h *helpPage) key(m *Model, b *binding, label, line string) {
-	text := m.helpOf(b)
+	text := b.texts(m)
 	h.words[len(h.lines)] = strings.Join([]string{text.does, m.keyText(text.does), string(b.synonyms), m.Say(b.synonyms)}, " ")
 	h.row(frame.Line{{At: 0, Style: paint.Key, Text: label}, {At: helpCommand, Style: paint.Command, Text: line}},
 		helpText, m.keyText(cmp.Or(text.more, text.does)))
@@ -97,18 +83,18 @@ func (m *Model) helpPage(width int) *helpPage {
 		h.text(m.T("This command brings you back to your place:"))
 		h.lines = append(h.lines, frame.Words(paint.Command, m.guest.back.Command))
 	}
-	m.helpNow(h)
+	h.addNow(m)
 	h.title(m.T("signs on this screen"))
-	m.helpSigns(h, true)
-	m.helpKeys(h)
-	m.helpCommands(h)
+	h.addSigns(m, true)
+	h.addKeys(m)
+	h.addCommands(m)
 	h.title(m.T("settings"))
 	h.text(m.T("Start raftviz with a flag, like --theme dark, or write a line into the configuration file."))
 	for _, s := range config.Settings {
 		h.row(frame.Line{{At: 0, Style: paint.Command, Text: s.Name}}, helpCommand, m.Say(s.About))
 	}
 	h.title(m.T("other signs"))
-	m.helpSigns(h, false)
+	h.addSigns(m, false)
 	h.title(m.T("terms"))
 	for _, t := range glossary.Terms {
 		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: t.Name}}, helpName, m.Say(t.Says))
@@ -116,8 +102,8 @@ func (m *Model) helpPage(width int) *helpPage {
 	return h
 }
 
-// helpNow adds what is selected, and the keys that are useful now: those of the bottom line.
-func (m *Model) helpNow(h *helpPage) {
+// addNow adds what is selected, and the keys that are useful now: those of the bottom line.
+func (h *helpPage) addNow(m *Model) {
 	f := m.drawn()
 	hints, _ := m.hints()
 	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
@@ -134,12 +120,12 @@ func (m *Model) helpNow(h *helpPage) {
 	}
 	h.lines = append(h.lines, nil)
 	for _, hint := range hints {
-		b := m.binding(func(b *binding) bool { return b.name() == hint.Action })
+		b := m.named(hint.Action)
 		if b == nil { // one hint for several keys
 			h.row(frame.Line{{At: 0, Style: paint.Key, Text: hint.Key}}, helpText, hint.Does)
 			continue
 		}
-		line := m.helpOf(b).line
+		line := b.texts(m).line
 		if hint.Target != "" {
 			line = m.lineFor(line)
 		}
@@ -147,38 +133,31 @@ func (m *Model) helpNow(h *helpPage) {
 	}
 }
 
-// helpKeys adds all keys of the session.
-func (m *Model) helpKeys(h *helpPage) {
-	past := m.T("A command at an older step starts a branch. The later steps are kept.")
-	if m.recording != nil {
-		past = m.T("This is a recording of a real cluster. You can look at each step, but change nothing.")
-	}
-	if m.live != nil {
-		past = m.T("You can look at older steps, but commands work only at the newest one.")
-	}
+// addKeys adds all keys of the session.
+func (h *helpPage) addKeys(m *Model) {
 	h.title(m.T("all keys"))
 	h.text(m.T("Many keys run a command, which the middle column shows."))
 	h.text(m.T("You can also type a command after a colon; :help lists all commands."))
-	h.text(past)
+	h.text(m.Say(m.mode.traits().past))
 	group := say.Word("")
 	for i, b := range m.keys {
-		if m.impossible(&b) || b.group == group && b.label == m.keys[i-1].label && b.does == m.keys[i-1].does {
+		if b.impossible(m) || b.group == group && b.label == m.keys[i-1].label && b.does == m.keys[i-1].does {
 			continue // several keys with the same text, such as 1 … 9, have one row
 		}
 		if b.group != group {
 			group = b.group
 			h.title(m.Say(group))
 		}
-		h.key(m, &b, b.label, m.helpOf(&b).line)
+		h.key(m, &b, b.label, b.texts(m).line)
 	}
 }
 
-// helpCommands adds the commands that no key runs.
-func (m *Model) helpCommands(h *helpPage) {
+// addCommands adds the commands that no key runs.
+func (h *helpPage) addCommands(m *Model) {
 	h.title(m.T("commands without a key"))
 	for _, s := range command.Specs() {
 		hasKey := m.binding(func(b *binding) bool { return strings.HasPrefix(b.line+" ", s.Name+" ") }) != nil
-		if !hasKey && m.offers(s) && (m.recording == nil || s.InRecordings()) {
+		if !hasKey && m.offers(s) && (!m.mode.traits().recorded || s.InRecordings()) {
 			h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + s.Name}}, helpName, m.Say(s.Summary))
 		}
 	}
@@ -215,8 +194,8 @@ var signs = []sign{
 	{nil, "2/7", "a position in the log: term 2, index 7"},
 }
 
-// helpSigns adds the signs of the panes that are on the screen or, if here is false, the other signs.
-func (m *Model) helpSigns(h *helpPage, here bool) {
+// addSigns adds the signs of the panes that are on the screen or, if here is false, the other signs.
+func (h *helpPage) addSigns(m *Model, here bool) {
 	panes := m.layout().Panes
 	visible := func(p frame.Pane) bool { return !panes[p].Empty() }
 	all := slices.Clone(signs)

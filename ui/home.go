@@ -44,12 +44,7 @@ func (h *home) refresh(m *Model) {
 	in, guest := m.Language, m.guest
 	m.async(func() tea.Msg {
 		course := walkthrough.Own(in.Code())
-		var progress *walkthrough.Progress
-		if guest != nil {
-			progress = guest.progress
-		} else {
-			progress, _ = walkthrough.OpenProgress(ProgressFile()) // the menu of the lessons shows an error
-		}
+		progress, _ := guest.openProgress() // the menu of the lessons shows an error
 		minutes := 0
 		for _, l := range course.Lessons {
 			minutes += l.Minutes
@@ -76,7 +71,7 @@ func homeItems(m *Model) []item {
 	byHand := closeHome
 	var items []item
 	if !m.home.atStart {
-		items = append(items, item{does: m.backText(), line: m.F("it is still at step %d", m.at), act: closeHome})
+		items = append(items, item{does: m.Say(m.mode.traits().back), line: m.F("it is still at step %d", m.at), act: closeHome})
 		if b := m.below; b != nil && b.trace.newest() > 0 {
 			items = append(items, item{does: m.T("Back to the one before"), line: m.F("it is still at step %d; closes this one", b.at), act: leaveForBelow})
 		}
@@ -101,21 +96,6 @@ func leaveForBelow(m *Model) {
 		closeHome(m.below)
 	}
 	quit(m)
-}
-
-// backText names the screen that the home screen covers.
-func (m *Model) backText() string {
-	switch {
-	case m.follows != nil:
-		return m.T("Back to the class")
-	case m.walk != nil:
-		return m.T("Back to the lesson")
-	case m.recording != nil:
-		return m.T("Back to the recording")
-	case m.example != nil && m.example != &examples[0]: // after the election, users go on with its cluster
-		return m.T("Back to the example")
-	}
-	return m.T("Back to your cluster")
 }
 
 func (h *home) key(m *Model, k tea.KeyMsg) {

@@ -15,6 +15,7 @@ import (
 
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
 )
 
 // program drives all screens of the program without a terminal.
@@ -117,10 +118,10 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 		if text, _, _ := strings.Cut(p.m.status.Note, "."); !slices.Contains(said, text) {
 			said = append(said, text)
 		}
-		if !p.m.play.on {
+		if !p.m.play.On() {
 			break
 		}
-		p.send(func() { p.m.runDueSteps(p.m.play.generation) })
+		p.send(p.m.play.Due(p.m.playSteps))
 	}
 	want := []string{
 		"Nobody leads", "n3 has heard from no leader for too long, and asks the others for their votes", "2 of 3 members have voted for n3", "3 of 3 members have voted for n3", "n3 has a majority of the votes, and leads",
@@ -137,10 +138,10 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 func (p *openProgram) playToTheEnd() {
 	p.t.Helper()
 	for range 1000 {
-		if !p.m.play.on {
+		if !p.m.play.On() {
 			return
 		}
-		p.send(func() { p.m.runDueSteps(p.m.play.generation) })
+		p.send(p.m.play.Due(p.m.playSteps))
 	}
 	p.t.Fatal("the cluster does not pause")
 }
@@ -337,11 +338,11 @@ func TestTheStorySurvivesOtherCommands(t *testing.T) {
 
 func TestTicksWithoutConsequencesPlayFast(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "tick 1")
-	if d := s.m.untilNextStep(); d != time.Second/framesPerSecond {
+	if d := s.m.untilNextStep(); d != player.Frame {
 		t.Errorf("after a tick, the next step comes after %v", d)
 	}
 	s.do("campaign 1")
-	if d := s.m.untilNextStep(); d != time.Second/time.Duration(normalSpeed) {
+	if d := s.m.untilNextStep(); d != time.Second/time.Duration(player.Normal) {
 		t.Errorf("after a campaign, the next step comes after %v", d)
 	}
 }
@@ -370,14 +371,14 @@ func TestTheHomeScreenLosesNothing(t *testing.T) {
 	p.playToTheEnd()
 	p.press("p", "enter", "enter", "P")
 	for range 5 {
-		p.send(func() { p.m.runDueSteps(p.m.play.generation) })
+		p.send(p.m.play.Due(p.m.playSteps))
 	}
 	example, at := p.m, p.m.at
 	var text string
 	for _, back := range []string{"esc", "H", "enter"} {
 		p.press("H")
 		p.shows("Back to your cluster", fmt.Sprintf("it is still at step %d", at), "Watch an election")
-		if p.m.play.on {
+		if p.m.play.On() {
 			t.Error("the cluster goes on behind the home screen")
 		}
 		p.press(back)
@@ -421,7 +422,7 @@ func TestPlayingPausesForAQuestion(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.press(":examples put", "enter", "t", "P", "q")
 	p.shows("leave without saving?")
-	if p.m.play.on {
+	if p.m.play.On() {
 		t.Error("the cluster goes on behind the question")
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
+	"raftviz/ui/lang"
 )
 
 // binding is a row of the table of keys. The bindings, the help, the bottom line and the names in
@@ -122,7 +123,7 @@ var (
 	onLogs       = hint{urgent, inFocus(frame.LogsPane)}
 	onMatches    = hint{urgent, func(m *Model) bool { return m.found != nil }}
 	inThePast    = hint{urgent, (*Model).past}
-	inLabPast    = hint{urgent, func(m *Model) bool { return m.recording == nil && m.past() }} // a recording has other keys there
+	inLabPast    = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
 	onOtherViews = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
 	whenDown     = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
 )
@@ -137,7 +138,7 @@ func inFocus(p frame.Pane) func(*Model) bool {
 // for the messages pane, which selects a message by itself.
 func (m *Model) hasSelected() bool {
 	if m.pane() == frame.ReportPane {
-		return len(m.recording.report.Incidents) > 0
+		return len(m.recording().report.Incidents) > 0
 	}
 	return m.pane() != frame.MessagesPane && m.cursors[m.pane()] != (frame.Item{})
 }
@@ -232,13 +233,13 @@ func Actions() []config.Action { return ActionsWith(nil) }
 
 // ActionsWith returns the actions with the keys that they have if the user has configured these keys.
 func ActionsWith(keys map[string][]string) []config.Action {
-	m := Model{keys: keyTable()}
+	m := newKeymap(&lang.English)
 	m.remap(keys)
 	var actions []config.Action
 	for _, b := range m.keys {
 		place := b.place.String()
 		if b.name() == "view-report" {
-			place = "in a recording" // there its key shows no other view: see otherView
+			place = "in a recording" // there its key shows no other view: see keymap.hidden
 		}
 		actions = append(actions, config.Action{
 			Name: b.name(), Place: place, Does: cmp.Or(b.more, b.does), Keys: b.keys,
@@ -249,67 +250,25 @@ func ActionsWith(keys map[string][]string) []config.Action {
 	return actions
 }
 
-// binding returns the first binding that matches, nil for none.
-func (m *Model) binding(matches func(b *binding) bool) *binding {
-	for i := range m.keys {
-		if matches(&m.keys[i]) {
-			return &m.keys[i]
-		}
-	}
-	return nil
-}
-
-// keyOf returns the first key of an action as the screen writes it. It panics if there
-// is no such action.
-func (m *Model) keyOf(name string) string {
-	b := m.binding(func(b *binding) bool { return b.name() == name })
-	if len(b.keys) == 0 {
-		return m.T("(no key)")
-	}
-	return config.Shown(b.firstKey())
-}
-
-// boundIn returns the binding of a key in a place, nil for none.
-func (m *Model) boundIn(p place, k tea.KeyMsg) *binding {
-	return m.binding(func(b *binding) bool { return b.place == p && slices.Contains(b.keys, k.String()) && !m.otherView(b) })
-}
-
-// otherView reports whether a key belongs to a view that this session does not have. The report and the inside of a node
-// have the same key.
-func (m *Model) otherView(b *binding) bool {
-	return b.name() == "view-report" && m.recording == nil || b.name() == "view-inside" && m.recording != nil
-}
-
-// actionIn returns the id of a key's action in a place, "" if it has none.
-func (m *Model) actionIn(p place, k tea.KeyMsg) string {
-	if b := m.boundIn(p, k); b != nil {
-		return b.id
-	}
-	return ""
-}
-
 // forLesson reports whether a binding is one of the lesson and can do something now.
-func (m *Model) forLesson(b *binding) bool {
-	return m.walk != nil && b.place == onLesson && m.whyNot(b) == ""
+func (b *binding) forLesson(m *Model) bool {
+	return m.walk != nil && b.place == onLesson && b.whyNot(m) == ""
 }
 
-// helpOf returns the texts about a key, in English.
-func (m *Model) helpOf(b *binding) help {
+// texts returns the texts about a key, in English.
+func (b *binding) texts(m *Model) help {
 	if m.replays() && b.recorded != (help{}) {
 		return b.recorded
 	}
-	if m.live != nil && b.live != (help{}) {
+	if m.mode.traits().realTime && b.live != (help{}) {
 		return b.live
 	}
 	return b.help
 }
 
-// keyText translates a text of the table of keys.
-func (m *Model) keyText(text string) string { return m.Within("key", text) }
-
 // whyNot returns why a key can do nothing now, "" if it can.
-func (m *Model) whyNot(b *binding) string {
-	if m.live != nil && b.notInLive != "" {
+func (b *binding) whyNot(m *Model) string {
+	if m.mode.traits().realTime && b.notInLive != "" {
 		return m.keyText(b.notInLive)
 	}
 	if m.replays() && b.replay != nil {
@@ -324,26 +283,24 @@ func (m *Model) whyNot(b *binding) string {
 }
 
 // impossible reports whether a key never does anything in this session.
-func (m *Model) impossible(b *binding) bool {
-	switch {
-	case m.recording != nil && b.place == onLesson:
-		return true
-	case (m.recording != nil || m.follows != nil) && b.place == onMain:
-		return m.whyNot(b) == whyRecorded(m)
-	case m.recording != nil:
-		return false
-	case m.live != nil && b.notInLive != "":
+func (b *binding) impossible(m *Model) bool {
+	switch t := m.mode.traits(); {
+	case t.readOnly && b.place == onMain:
+		return b.whyNot(m) == whyFixed(m)
+	case t.recorded:
+		return b.place == onLesson
+	case t.realTime && b.notInLive != "":
 		return true
 	}
-	return m.otherView(b) || b.name() == "repair"
+	return b.name() == m.hidden || b.name() == "repair"
 }
 
 // typed handles a key message. If a terminal has put several key presses into one message, typed
 // handles them one by one. It does not split a pasted text.
 func (m *Model) typed(k tea.KeyMsg) {
-	_, atPrompt := m.overlay.(*prompt)
+	p, atPrompt := m.overlay.(*promptLine)
 	switch {
-	case k.Paste && m.trace.len > 0 && (m.overlay == nil || atPrompt):
+	case k.Paste && m.trace.len > 0 && (m.overlay == nil || atPrompt && p.place == inPrompt):
 		m.paste(k)
 		return
 	case k.Type != tea.KeyRunes || k.Paste:
@@ -374,20 +331,20 @@ func (m *Model) key(k tea.KeyMsg) {
 // another one without it. The lesson's action runs if it can, or if there is no other one.
 func (m *Model) mainKey(k tea.KeyMsg) {
 	b := m.boundIn(onMain, k)
-	if l := m.boundIn(onLesson, k); l != nil && (m.forLesson(l) || b == nil && m.walk != nil) {
+	if l := m.boundIn(onLesson, k); l != nil && (l.forLesson(m) || b == nil && m.walk != nil) {
 		b = l
 	}
 	switch {
 	case b != nil:
-		m.perform(b)
+		b.perform(m)
 	default:
 		m.showError(m.F("%v does nothing here; %s shows all keys", k, m.keyOf("help")))
 	}
 }
 
 // perform does the action of a key of the main screen, or says why it cannot.
-func (m *Model) perform(b *binding) {
-	if why := m.whyNot(b); why != "" {
+func (b *binding) perform(m *Model) {
+	if why := b.whyNot(m); why != "" {
 		m.showError(m.F("%s %s: %s", b.label, m.keyText(b.does), why))
 		return
 	}
@@ -424,7 +381,7 @@ func (m *Model) nodeFor(line string) view.NodeID {
 
 // target returns the node or message on which a key acts: "n3" or "#12". It returns "" for other
 // keys.
-func (m *Model) target(b *binding) string {
+func (b *binding) target(m *Model) string {
 	switch {
 	case strings.HasSuffix(b.line, nodeTarget):
 		return m.Node(m.nodeFor(b.line))
@@ -440,7 +397,7 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 	keys, taken := m.lessonHints()
 	keys = slices.Grow(keys, 24)
 	if m.pane() == frame.ReportPane && m.hasSelected() {
-		b := m.binding(func(b *binding) bool { return b.id == "inspect" })
+		b := m.named("inspect")
 		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.name()}), append(taken, b.firstKey()...)
 	}
 	if m.walk == nil || m.walk.Presents == nil {
@@ -457,10 +414,10 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
 	for i := range m.keys {
 		b, h := &m.keys[i], m.keys[i].hint
-		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || m.whyNot(b) != "" || slices.Contains(taken, b.keys[0]) {
+		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || b.whyNot(m) != "" || slices.Contains(taken, b.keys[0]) {
 			continue
 		}
-		does := m.keyText(m.helpOf(b).does)
+		does := m.keyText(b.texts(m).does)
 		switch {
 		case b.id == "leave":
 			does = m.Within("key", "stop")
@@ -469,20 +426,9 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 		case b.id == "quit":
 			does = m.quitHint()
 		case b.id == "class":
-			does = m.studentCount()
+			does = m.hall.studentCount(m.Language)
 		}
-		hints = append(hints, frame.Hint{Key: b.label, Does: does, Target: m.target(b), Action: b.name()})
-	}
-	return hints
-}
-
-// placeHints returns the keys of an overlay for the bottom line.
-func (m *Model) placeHints(p place) []frame.Hint {
-	var hints []frame.Hint
-	for _, b := range m.keys {
-		if b.place == p && b.hint.rank == usual {
-			hints = append(hints, frame.Hint{Key: b.label, Does: m.keyText(b.does), Action: b.name()})
-		}
+		hints = append(hints, frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.name()})
 	}
 	return hints
 }

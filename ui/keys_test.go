@@ -101,7 +101,7 @@ func TestTheSelectedNodeStaysWhileTheClusterPlays(t *testing.T) {
 	s := open(t, 120, 40)
 	s.press("P")
 	for s.m.view().Leader() == 0 {
-		s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+		s.send(s.m.play.Due(s.m.playSteps))
 		if s.m.selected != 3 {
 			t.Fatalf("%v is selected at step %d, want n3", s.m.selected, s.m.at)
 		}

@@ -96,14 +96,14 @@ func keyTable() []binding {
 			on(never, "alt+r", "back over a Ready", "look at the step before the last Ready", "goto STEP", backOver(readies), whyBusy, whyNone(readies)),
 			on(never, "alt+d", "back over a message", "look at the step before the last delivery", "goto STEP", backOver(deliveries), whyBusy, whyNone(deliveries)),
 			on(never, "alt+t", "back over a tick", "look at the step before the last tick", "goto STEP", backOver(rounds), whyBusy, whyNone(rounds)),
-			on(whenPaused, "u", "undo", "take back the last command", "undo", undo, whyRecorded, whyBusy).
+			on(whenPaused, "u", "undo", "take back the last command", "undo", undo, whyFixed, whyBusy).
 				notLive("a live cluster cannot be undone, because its steps cannot be repeated"),
-			on(never, "ctrl+r", "redo", "run the undone command again", "redo", redo, whyRecorded, whyBusy).
+			on(never, "ctrl+r", "redo", "run the undone command again", "redo", redo, whyFixed, whyBusy).
 				notLive("a live cluster cannot be undone, because its steps cannot be repeated"),
 			on(whenPossible, "!", "conflict", "switch between a violation's two steps", "goto STEP", lookAtConflict, whyBusy, whyNoViolation),
-			on(never, "B", "branches", "go to another branch, rename or delete it", "branch NAME", openBranches, whyRecorded, whyBusy).
+			on(never, "B", "branches", "go to another branch, rename or delete it", "branch NAME", openBranches, whyFixed, whyBusy).
 				notLive("a live cluster has no branches, because its steps cannot be repeated"),
-			on(never, "C", "new cluster …", "start a cluster: seed, nodes, PreVote …", "cluster seed=S", openMenu("new cluster", freshItems), whyRecorded, whyBusy).as("fresh-cluster").also("reset").
+			on(never, "C", "new cluster …", "start a cluster: seed, nodes, PreVote …", "cluster seed=S", openMenu("new cluster", freshItems), whyFixed, whyBusy).as("fresh-cluster").also("reset").
 				notLive("a live session has only one cluster"),
 			on(never, "b", "breakpoints", "pause at elections, commits, answers …", "breakpoint COND", openMenu("breakpoints", breakpointItems), whyBusy).as("breakpoint"),
 		),
@@ -157,8 +157,8 @@ func nodeKey(number int) string { return fmt.Sprintf("node-%d", number) }
 
 func lessonKeys() []binding {
 	rows := []binding{
-		inLesson(always, "space enter", "next", lessonNext, whyFollowed, whyNotInLesson, whyBusy),
-		inLesson(always, "backspace", "back", lessonBack, whyFollowed, whyNotInLesson, whyBusy),
+		inLesson(always, "space enter", "next", lessonNext, whyFixed, whyNotInLesson, whyBusy),
+		inLesson(always, "backspace", "back", lessonBack, whyFixed, whyNotInLesson, whyBusy),
 		inLesson(never, "pgdown", "next, from a remote control", lessonNext, whyNotPresented, whyNotInLesson, whyBusy).as("present-next"),
 		inLesson(never, "pgup", "back, from a remote control", lessonBack, whyNotPresented, whyNotInLesson, whyBusy).as("present-back"),
 		inLesson(always, "L", "steps", openSteps, whyNoSteps, whyBusy),

@@ -112,8 +112,8 @@ func TestOldStepsOfALiveClusterArePlayed(t *testing.T) {
 	fl.press("p")
 	fl.waitFor("a live cluster changes only at its newest step, esc shows it")
 	m := fl.quitLive()
-	if !m.past() || m.play.on || !m.clusterRuns() {
-		t.Errorf("step %d of %d is shown, playing: %v, the cluster runs: %v; want an old step of a cluster that runs", m.at, m.trace.newest(), m.play.on, m.clusterRuns())
+	if !m.past() || m.play.On() || !m.clusterRuns() {
+		t.Errorf("step %d of %d is shown, playing: %v, the cluster runs: %v; want an old step of a cluster that runs", m.at, m.trace.newest(), m.play.On(), m.clusterRuns())
 	}
 }
 
@@ -153,7 +153,7 @@ func TestFilesOfALiveClusterAreShown(t *testing.T) {
 	fl.press(":put x 1", "enter")
 	fl.waitFor("put x=1")
 	m := fl.quitLive()
-	if d := m.knownDisk(); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
+	if d := m.known.shownDisk(m); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
 		t.Errorf("the known files are %+v, want at least one WAL segment", d)
 	}
 }

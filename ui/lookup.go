@@ -57,38 +57,31 @@ func (l *lookups) take(f finding) {
 }
 
 // lookUp starts a lookup if the view needs one and no command runs.
-func (m *Model) lookUp() {
-	if m.known.looking || m.running != nil || m.trace.lab == nil {
+func (l *lookups) lookUp(m *Model) {
+	if l.looking || m.running != nil || m.trace.lab == nil {
 		return
 	}
 	e, lab, id, at := m.engine, m.trace.lab, m.selected, m.at
 	switch {
-	case m.recording != nil, m.follows != nil: // it has no files that change
-	case m.page == frame.DiskPage && m.wantsFiles():
-		m.find(func() finding { return e.files(lab, id) })
-	case m.page == frame.KeyValuePage && m.wantsVerdict():
-		m.find(func() finding { return e.verdict(lab, at) })
+	case m.page == frame.DiskPage && l.wantsFiles(m):
+		l.find(m, func() finding { return e.files(lab, id) })
+	case m.page == frame.KeyValuePage && l.wantsVerdict(m):
+		l.find(m, func() finding { return e.verdict(lab, at) })
 	}
 }
 
 // find runs a lookup in the background, and then takes its result.
-func (m *Model) find(look func() finding) {
-	m.known.looking = true
+func (l *lookups) find(m *Model, look func() finding) {
+	l.looking = true
 	m.async(func() tea.Msg {
 		found := look()
-		return func() { m.known.take(found) }
+		return func() { l.take(found) }
 	})
 }
 
-// knownDisk returns the files of the selected node, nil before they were read.
-func (m *Model) knownDisk() *frame.Disk {
-	if m.follows != nil {
-		return m.follows.files(m)
-	}
-	if m.recording != nil && m.page == frame.DiskPage {
-		return m.recording.filesOf(m.selected, m.trace.newest())
-	}
-	if d := m.known.disk; d != nil && m.known.lab == m.trace.lab && d.Node == m.selected {
+// shownDisk returns the files of the selected node, nil before they were read.
+func (l *lookups) shownDisk(m *Model) *frame.Disk {
+	if d := l.disk; d != nil && l.lab == m.trace.lab && d.Node == m.selected {
 		return d
 	}
 	return nil
@@ -97,41 +90,34 @@ func (m *Model) knownDisk() *frame.Disk {
 // wantsFiles reports whether the files are to be read now. They are if they were never read for the
 // selected node, or if there are newer steps. While the cluster plays, lookupInterval must have
 // passed since the last time.
-func (m *Model) wantsFiles() bool {
-	d := m.knownDisk()
-	return d == nil || d.Step < m.trace.newest() && !m.justLooked()
+func (l *lookups) wantsFiles(m *Model) bool {
+	d := l.shownDisk(m)
+	return d == nil || d.Step < m.trace.newest() && !l.justLooked(m)
 }
 
 // justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended.
-func (m *Model) justLooked() bool {
-	return (m.play.on || m.clusterRuns()) && time.Since(m.known.looked) < lookupInterval
+func (l *lookups) justLooked(m *Model) bool {
+	return (m.play.On() || m.clusterRuns()) && time.Since(l.looked) < lookupInterval
 }
 
-// knownVerdict returns the last verdict. It returns nil if there is none, or if that verdict is
+// shownVerdict returns the last verdict. It returns nil if there is none, or if that verdict is
 // about a later step than the shown one.
-func (m *Model) knownVerdict() *frame.Verdict {
-	if m.follows != nil {
-		return m.follows.seen.verdict
-	}
-	if v := m.known.verdict; v != nil && m.known.lab == m.trace.lab && v.Step <= m.at {
+func (l *lookups) shownVerdict(m *Model) *frame.Verdict {
+	if v := l.verdict; v != nil && l.lab == m.trace.lab && v.Step <= m.at {
 		return v
 	}
 	return nil
 }
 
-// fewOperations reports whether the operations are few enough to be checked without the command
-// "check".
-func (m *Model) fewOperations() bool { return len(m.summary.OperationsUpTo(m.at)) <= maxAutoChecked }
-
 // wantsVerdict reports whether the operations are to be checked now: the user has asked for it,
 // or an operation has begun or ended since the last verdict. A violation that was found stays, so it is not
 // looked for again while the cluster plays.
-func (m *Model) wantsVerdict() bool {
-	v := m.knownVerdict()
+func (l *lookups) wantsVerdict(m *Model) bool {
+	v := l.shownVerdict(m)
 	switch {
-	case v != nil && (v.Step == m.at || m.playing() && len(v.Violations) > 0), m.justLooked():
+	case v != nil && (v.Step == m.at || m.playing() && len(v.Violations) > 0), l.justLooked(m):
 		return false
-	case m.known.checked == m.at && m.at > 0:
+	case l.checked == m.at && m.at > 0:
 		return true
 	case !m.fewOperations():
 		return false

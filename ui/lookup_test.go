@@ -21,7 +21,7 @@ func openWithLeader1(t *testing.T) *screen {
 // checkFiles fails unless the screen knows the files of this node at the newest step.
 func (s *screen) checkFiles(node int) {
 	s.t.Helper()
-	d := s.m.knownDisk()
+	d := s.m.known.shownDisk(s.m)
 	if d == nil || d.Err != nil || int(d.Node) != node || d.Step != s.m.trace.newest() || len(d.Listing.Records) == 0 {
 		s.t.Fatalf("the known files are %+v, want those of n%d at step %d", d, node, s.m.trace.newest())
 	}
@@ -66,15 +66,15 @@ func TestPlayingDoesNotReadFilesInEachFrame(t *testing.T) {
 	s.m.known.looked = time.Now().Add(time.Hour)
 	before := s.m.known.disk.Step
 	for range 3 {
-		s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	if got := s.m.known.disk.Step; got != before {
 		t.Errorf("the files were read again too early, at step %d", got)
 	}
 	s.m.known.looked = time.Now().Add(-time.Hour)
-	s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+	s.send(s.m.play.Due(s.m.playSteps))
 	s.checkFiles(1)
-	s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+	s.send(s.m.play.Due(s.m.playSteps))
 	s.press("P")
 	s.checkFiles(1)
 }
@@ -143,12 +143,12 @@ func TestTheVerdictIsRenewedWhileTheClusterPlays(t *testing.T) {
 	s.do("put x 1")
 	s.m.known.looked = time.Now().Add(time.Hour)
 	before := s.m.known.verdict
-	s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+	s.send(s.m.play.Due(s.m.playSteps))
 	if s.m.known.verdict != before {
 		t.Errorf("the operations were checked again too early, at step %d", s.m.known.verdict.Step)
 	}
 	s.m.known.looked = time.Now().Add(-time.Hour)
-	s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+	s.send(s.m.play.Due(s.m.playSteps))
 	s.shows("(1 operation)")
 }
 

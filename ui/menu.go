@@ -309,8 +309,7 @@ func (m *Model) anyWork() bool { return m.hasWork() || m.below != nil && m.below
 
 // hasWork reports whether the user loses something when the screen closes.
 func (m *Model) hasWork() bool {
-	unsaved := m.unsaved || m.running != nil && m.recording == nil // the running command makes steps
-	return unsaved && !m.keepsFiles && m.live == nil && m.walk == nil
+	return m.mode.traits().saves && (m.unsaved || m.running != nil) // the running command makes steps
 }
 
 // quitHint returns what quit does, for the bottom line.

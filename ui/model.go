@@ -4,10 +4,9 @@
 // The screen reads a cluster only through package view, and changes it only by command lines. So
 // everything that a key does can also be typed, written in a script, and saved.
 //
-// Model holds the state. Its parts are: selection (the selected items), player (a lab that
-// plays), Live (a live cluster), walk (a lesson), found (the filter of the events), lookups
-// (files and verdicts), and the overlays prompt, filterPrompt, menu, form and pager. Model.frame
-// puts together everything that is visible, and package scene draws it.
+// Model holds the state. Its mode says what kind of cluster it shows. The prompt, the player and the
+// lesson are packages below internal, which do not know the model. Model.frame puts together
+// everything that is visible, and package scene draws it.
 package ui
 
 import (
@@ -18,12 +17,13 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster"
-	"raftviz/cluster/api"
-	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/prompt"
+	"raftviz/ui/internal/walk"
 	"raftviz/ui/lang"
 	"raftviz/ui/scene"
 	"raftviz/ui/summary"
@@ -33,97 +33,30 @@ import (
 type Model struct {
 	// Language translates the texts of the screen: m.T and m.F.
 	lang.Language
-	engine  *engine
-	palette *grid.Palette
-	// clipboard writes a text to the system's clipboard. It is nil if there is none. Then terminal gets the
-	// copied texts.
-	clipboard func(text string) error
-	terminal  io.Writer
-	// ascii is set when only ASCII characters may be drawn. noMouse is set when the terminal
-	// keeps the mouse for itself.
-	ascii, noMouse bool
-	// keys is the table of all keys. remapped has the first key of each action that the user has
-	// given other keys, by the name of the action.
-	keys     []binding
-	remapped map[string]string
-	// noKeys is set for pictures on paper: see frame.Frame.NoKeys.
-	noKeys bool
-	// width and height are the size of the terminal in cells, 0 until it is known.
-	width, height int
-
-	trace   trace
-	summary summary.Summary
-	texts   frame.Texts
-	state   state
-	// at is the number of the shown step. It is the step that the session looks at, or the newest
-	// one while a command runs.
-	at int
-
+	mode mode
+	user
+	keymap
+	runner
+	shown
 	selection
-	// found has the filter and the events that match it. It is nil without a filter.
-	found *filter.Found
-	// awaited is an action that needs more results of the search for the filter, nil for none.
-	awaited action
-	// raftLog is set when raft's own log is shown among the events.
-	raftLog bool
-	play    player
-	// live is the live cluster, nil for a lab. walk is the lesson, nil for none.
-	live *Live
-	walk *walk
-	// recording is the recording of a real cluster, nil for none.
-	recording *Recording
-	known     lookups
-	status    frame.Status
-	history   inputHistory
+	search
+	stacked
+
+	play player.Player
+	// walk is the lesson of the reader, or of the presenter whom they follow. It is nil for none.
+	walk    *walk.Walk
+	known   lookups
+	texts   frame.Texts
+	status  frame.Status
+	history prompt.History
 	// lastPut has the key and the value of the last put of the form, "" before the first.
 	lastPut [2]string
 	// overlay is the open prompt, dialog or menu, nil for none.
 	overlay overlay
-	// dragging is set while the mouse drags on the timeline.
-	dragging bool
-
-	// script has the lines that run at the start.
-	script []string
-	// running is the running command, nil for none.
-	running *running
-	// An update waits for the end of its commands until deadline, which is maxWait after its
-	// beginning.
-	maxWait  time.Duration
-	deadline time.Time
-	// cmds are the commands that Bubble Tea runs after this update.
-	cmds []tea.Cmd
-	// ports serve the HTTP clients of the lab, nil for none.
-	ports *api.Ports
-	// unsaved is set if the cluster has made steps since the start script ended or the user saved
-	// the session. keepsFiles is set if the nodes' files stay on the disk when the program ends.
-	unsaved, keepsFiles bool
-	// failure is the error with which the program ends if no cluster could be started.
-	failure error
-	// crash handles panics. It is nil without a terminal.
-	crash *crash
-
-	// appearance has the settings with which the screen was opened.
-	appearance Appearance
-	// below is the screen to which the user returns from this one, nil for none.
-	below *Model
-	// wants is the screen that the user wants to open above this one, nil for none. left is set when
-	// the user leaves this one. See screens.
-	wants *Options
-	left  bool
 	// home is the home screen while it is open, else nil. Other overlays can cover it.
 	home *home
-	// hall has the class of a presenter, nil for other users.
-	hall *Hall
-	// follows is set if the screen shows the cluster of another one.
-	follows *follows
-	// guest is the user at another terminal, nil for the user of this process's terminal.
-	guest *guest
-	// example is the example that the screen was opened with, nil for none. told is set if the status row says
-	// what happens in the cluster: see tell.
-	example *example
-	told    bool
-	// exampleEnd is the last step of the example's script.
-	exampleEnd int
+	// dragging is set while the mouse drags on the timeline.
+	dragging bool
 }
 
 // overlay is a prompt, a dialog or a menu. While it is open, keys and the mouse go to it.
@@ -136,28 +69,15 @@ type overlay interface {
 	show(m *Model, f *frame.Frame)
 }
 
-// trace has the steps that the screen knows: those with the numbers oldest..len-1.
-type trace struct {
-	// lab has made the steps. It is nil before the first command.
-	lab *cluster.Lab
-	// kept stays readable when the lab drops steps.
-	kept        *history.Kept
-	oldest, len int
-}
-
-// step returns step number i, or the oldest step if i is less.
-func (t *trace) step(i int) *view.Step { return t.kept.Step(i) }
-
-// newest returns the number of the newest step, -1 if there is none.
-func (t *trace) newest() int { return t.len - 1 }
-
 // newModel returns a screen for a session. It runs the lines once the size of the terminal is
 // known.
 func newModel(d driver, palette *grid.Palette, lines ...string) *Model {
-	return &Model{
-		engine: newEngine(d), palette: palette, terminal: io.Discard, keys: keyTable(), script: lines, texts: frame.Texts{},
-		selection: selection{selected: 1}, play: player{speed: normalSpeed}, maxWait: maxWait,
+	m := &Model{
+		mode: labMode{}, user: user{palette: palette, terminal: io.Discard}, runner: runner{engine: newEngine(d), script: lines, maxWait: maxWait},
+		selection: selection{selected: 1}, play: player.Player{Speed: player.Normal}, texts: frame.Texts{},
 	}
+	m.keymap = newKeymap(&m.Language)
+	return m
 }
 
 // Init is the first update, without a message.
@@ -173,29 +93,13 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	defer m.crash.guard()
 	m.deadline = time.Now().Add(m.maxWait)
 	m.route(msg)
-	switch msg.(type) {
-	case tea.KeyMsg, tea.MouseMsg:
-		if m.follows != nil && m.trace.len > 0 {
-			m.follows.looked(m)
-		}
-	}
 	m.start()
 	if m.overlay == nil && m.home != nil {
 		m.overlay = m.home
 	}
-	m.lookUp()
+	m.mode.update(m, msg)
 	m.searchMore()
 	return m, m.commands()
-}
-
-// async runs a command of Bubble Tea in the background, after this update.
-func (m *Model) async(cmd tea.Cmd) { m.cmds = append(m.cmds, cmd) }
-
-// commands returns the commands of this update.
-func (m *Model) commands() tea.Cmd {
-	cmds := m.cmds
-	m.cmds = nil
-	return m.crash.wrap(tea.Batch(cmds...))
 }
 
 // timer is what a timer does in the model. It is a message, like the func() with which other commands
@@ -217,7 +121,7 @@ func (m *Model) route(msg tea.Msg) {
 		m.awaited = nil
 		m.mouse(msg)
 	case tea.ResumeMsg:
-		if !m.noMouse {
+		if !m.appearance.NoMouse {
 			m.async(tea.EnableMouseCellMotion)
 		}
 	case func():
@@ -249,7 +153,7 @@ func (m *Model) View() string {
 
 func (m *Model) draw() *grid.Grid {
 	g := scene.Draw(m.frame(), m.width, m.height)
-	if m.ascii {
+	if m.appearance.ASCII {
 		g.ASCII()
 	}
 	return g
@@ -271,7 +175,6 @@ func (m *Model) frame() *frame.Frame {
 		Language: m.Language,
 		Title:    m.T("lab"),
 		About:    m.F("seed %d", m.state.settings.Seed),
-		Live:     m.live != nil,
 		Copied:   m.trace.lab != nil && m.trace.lab.Copied(),
 		Step:     step,
 		At:       m.at,
@@ -281,12 +184,12 @@ func (m *Model) frame() *frame.Frame {
 		Settings: m.state.settings,
 		Summary:  &m.summary,
 		Texts:    m.texts,
-		Disk:     m.knownDisk(),
-		Verdict:  m.knownVerdict(),
+		Disk:     m.known.shownDisk(m),
+		Verdict:  m.known.shownVerdict(m),
 		Checks:   m.fewOperations(),
 		Branches: m.state.branches,
-		Playing:  m.play.on || m.clusterRuns(),
-		Speed:    m.play.speed.String(),
+		Playing:  m.play.On() || m.clusterRuns(),
+		Speed:    m.play.Speed.String(),
 		Selected: m.selected,
 		Page:     m.page,
 		Focus:    m.pane(),
@@ -304,30 +207,13 @@ func (m *Model) frame() *frame.Frame {
 		f.Zoom = f.Focus
 	}
 	f.About = cmp.Or(m.whose(), f.About)
-	if m.live != nil {
-		f.Title, f.About, f.Address = m.T("live"), m.live.About, m.live.Address
-		if !m.play.on {
-			f.Speed = ""
-		}
-	}
-	if m.recording != nil {
-		f.Title, f.About, f.Report = m.T("recording"), "", m.recording.report
-	}
-	if m.walk != nil {
-		f.Title, f.Lesson = m.T("lesson"), m.walk.shown(m.Language, m.away())
-		if h, q := m.class(), m.walk.question(); h != nil && q != nil && (m.hall != nil || m.walk.ran) {
-			f.Lesson.Votes, f.Lesson.Voters = h.count(asked{m.walk.Lesson.Key(), m.walk.step}, len(q.Options))
-		}
-	}
-	if m.asks() {
-		f.Newest = f.At
-	}
-	if len(m.state.branches) > 1 && !m.onLessonBranch() {
+	if len(m.state.branches) > 1 {
 		f.Branch = m.state.branch.Name
 	}
-	if !m.past() && m.running == nil && !m.asks() {
+	if !m.past() && m.running == nil {
 		f.Upcoming = m.Say(m.state.upcoming)
 	}
+	m.mode.show(m, f)
 	if m.home != nil {
 		f.Home = m.home.shown(m)
 	}
@@ -338,12 +224,6 @@ func (m *Model) frame() *frame.Frame {
 	}
 	return f
 }
-
-// past reports whether the screen shows an older step than the newest.
-func (m *Model) past() bool { return m.at < m.trace.newest() }
-
-// view returns the cluster after the shown step.
-func (m *Model) view() *view.View { return &m.trace.step(m.at).View }
 
 // node returns the selected node at the shown step, nil if the cluster has no such node.
 func (m *Model) node() *view.Node { return m.view().Node(m.selected) }

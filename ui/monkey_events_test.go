@@ -209,5 +209,5 @@ func (mo *monkey) other() tea.Msg {
 		}
 		return pick[tea.Msg](mo, tea.FocusMsg{}, tea.BlurMsg{}, struct{}{})
 	}
-	return func() { mo.m.runDueSteps(mo.m.play.generation) }
+	return mo.m.play.Due(mo.m.playSteps)
 }

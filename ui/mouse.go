@@ -97,8 +97,8 @@ func (m *Model) click(x, y int) {
 	case s.Item.Kind == frame.Tab:
 		m.showView(frame.Page(s.Item.Number))
 	case s.Item.Kind == frame.Press:
-		if b := m.binding(func(b *binding) bool { return b.name() == s.Item.Name }); b != nil {
-			m.perform(b)
+		if b := m.named(s.Item.Name); b != nil {
+			b.perform(m)
 		}
 	case s.Pane == frame.TimelinePane && m.running != nil:
 		m.showError(whyBusy(m))

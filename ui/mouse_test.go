@@ -123,14 +123,14 @@ func TestTheMouseChoosesACompletion(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press(":", "de")
 	s.click("deliver")
-	if got := s.m.overlay.(*prompt).Input.Value(); got != "deliver " {
+	if got := s.m.overlay.(*promptLine).Input.Value(); got != "deliver " {
 		t.Errorf("the line is %q, want the completed command", got)
 	}
 	s.press("esc", ":", "c")
 	s.wheel(tea.MouseButtonWheelDown, 3)
-	p := s.m.overlay.(*prompt)
+	p := s.m.overlay.(*promptLine)
 	s.wheel(tea.MouseButtonWheelUp, 1)
-	if p.Chosen != 1 || p.Input.Value() != p.before+p.Choices[1].Text {
+	if p.Chosen != 1 || p.Input.Value() != p.Choices[1].Text {
 		t.Errorf("choice %d is selected and the line is %q, want choice 1 and its text", p.Chosen, p.Input.Value())
 	}
 	s.wheel(tea.MouseButtonWheelUp, 5)

@@ -15,7 +15,7 @@ import (
 // look returns the action that runs a line to go to another step. It pauses a lab that plays.
 func look(line string) action {
 	return func(m *Model) {
-		m.pause()
+		m.play.Pause()
 		m.run(line)
 	}
 }
@@ -32,14 +32,14 @@ func lookAtNewest(m *Model) {
 
 // undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
 func undo(m *Model) {
-	m.pause()
+	m.play.Pause()
 	m.begin("undo", func(out outcome) {
 		m.report(out, 0)
 		if out.err != nil {
 			return
 		}
 		m.status = frame.Status{Line: out.line, Note: m.joined(strings.TrimSpace(m.Say(out.output)), m.F("%s runs it again", m.keyOf("redo")))}
-		if m.told {
+		if m.mode.traits().narrated {
 			m.selectForPlaying(m.view())
 		}
 	})
@@ -50,7 +50,7 @@ func redo(m *Model) {
 	before := m.at
 	m.begin("redo", func(out outcome) {
 		m.report(out, 0)
-		if m.told && out.err == nil {
+		if m.mode.traits().narrated && out.err == nil {
 			m.selectForPlaying(m.view())
 			m.tell(before)
 		}
@@ -58,15 +58,6 @@ func redo(m *Model) {
 }
 
 func lookAtOldest(m *Model) { m.lookAt(m.trace.oldest) }
-
-// violation returns the last violation on this branch, nil for none.
-func (m *Model) violation() *view.Violation {
-	all := m.trace.step(m.trace.newest()).Violations
-	if len(all) == 0 {
-		return nil
-	}
-	return all[len(all)-1]
-}
 
 // lookAtConflict goes to the step in which the violation was found, or from there to the earlier
 // step that it contradicts. It says which property is violated, and names both steps.
@@ -76,7 +67,7 @@ func lookAtConflict(m *Model) {
 	if m.at == step {
 		step = v.Steps[0]
 	}
-	m.pause()
+	m.play.Pause()
 	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
 		m.report(out, 0)
 		if out.err == nil {

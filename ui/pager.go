@@ -8,6 +8,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/prompt"
 	"raftviz/ui/paint"
 	"raftviz/ui/scene"
 )
@@ -63,7 +64,7 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 	case "copy":
 		m.copy(p.plain())
 	case "search":
-		input := newInput("")
+		input := prompt.NewInput("")
 		p.Search, p.Match, p.from = &input, nil, p.clamp(m)
 	case "next-place":
 		p.next(m, 1)
@@ -132,7 +133,7 @@ func (p *pager) typed(m *Model, k tea.KeyMsg) {
 	case "cancel":
 		p.Scroll, p.Search, p.Match = p.from, nil, nil
 	default:
-		*p.Search = edited(*p.Search, k)
+		*p.Search = prompt.Edited(*p.Search, k)
 		p.Match = nil
 		if text := p.Search.Value(); text != "" {
 			p.Match = regexp.MustCompile("(?i)" + regexp.QuoteMeta(text))

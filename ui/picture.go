@@ -22,6 +22,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
 
@@ -167,19 +168,20 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []st
 	if err != nil {
 		return nil, nil, err
 	}
-	w := newWalk(Walk{Lesson: l, Progress: progress})
-	h.walk, h.noKeys = w, true
-	h.startLesson(l.Cluster.Command.String())
+	Walk{Lesson: l, Progress: progress}.teach(h.Model)
+	mode := h.lesson()
+	h.noKeys = true
+	mode.start(h.Model, []string{l.Cluster.Command.String()})
 	for i := range l.Steps {
-		h.walkTo(position{i, true})
+		mode.walkTo(h.Model, walk.Position{Step: i, Ran: true})
 		if !withText {
-			h.walk = nil
+			h.mode = labMode{}
 		}
 		screen := h.draw()
 		layout := h.layout() // the rows around the panes have keys
 		pictures = append(pictures, screen.Rows(layout.Tabs.Bottom(), layout.Status.Y).SVG(h.look))
-		h.walk = w
-		right = append(right, w.done[i].right)
+		h.mode = mode
+		right = append(right, h.walk.Done[i].Right)
 	}
 	return pictures, right, nil
 }
@@ -253,7 +255,7 @@ func (h *headless) runLines(done func(outcome)) error {
 // draw draws the screen, after the lookups for its view.
 func (h *headless) draw() *grid.Grid {
 	h.cmds = nil
-	h.lookUp()
+	h.mode.update(h.Model, nil)
 	for _, look := range h.cmds {
 		h.route(look())
 	}

@@ -9,12 +9,10 @@ import (
 func (s *screen) inputValue() string {
 	s.t.Helper()
 	switch o := s.m.overlay.(type) {
-	case *prompt:
+	case *promptLine:
 		return o.Input.Value()
 	case *form:
 		return o.Fields[o.Field].Input.Value()
-	case *filterPrompt:
-		return o.Input.Value()
 	}
 	s.t.Fatalf("the overlay %T has no input", s.m.overlay)
 	return ""
@@ -48,12 +46,12 @@ func TestPromptCompletesCommandsAndKeepsAHistory(t *testing.T) {
 	s.press(":", "settle", "enter", ":", "up", "up")
 	s.shows(":campaign 2")
 	s.press("down", "down", "esc", ":", "put x 1", "esc")
-	if n := len(s.m.history.lines); n != 2 {
-		t.Errorf("the history has %d lines, want only the 2 that have run", n)
-	}
+	s.press(":", "up")
+	s.shows(":settle") // the history has only the lines that have run
+	s.press("esc")
 	s.press(":", "d", "tab", "tab", "shift+tab")
-	p := s.m.overlay.(*prompt)
-	if p.Chosen != 0 || p.Input.Value() != p.before+p.Choices[0].Text || !strings.HasPrefix(p.Input.Value(), "d") {
+	p := s.m.overlay.(*promptLine)
+	if p.Chosen != 0 || p.Input.Value() != p.Choices[0].Text || !strings.HasPrefix(p.Input.Value(), "d") {
 		t.Errorf("choice %d of %v is selected and the line is %q, want the first choice", p.Chosen, p.Choices, p.Input.Value())
 	}
 }

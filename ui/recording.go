@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	tea "github.com/charmbracelet/bubbletea"
 	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster"
@@ -25,12 +26,13 @@ import (
 
 // Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
 type Recording struct {
+	labMode
 	session *session.Session
 	report  *frame.Report
 	// files has the content of the disk view for the members that it has shown already.
 	files map[view.NodeID]*frame.Disk
-	// close removes temporary files, when the screen is closed. It can be nil.
-	close func() error
+	// remove removes temporary files, when the screen is closed. It can be nil.
+	remove func() error
 	// problems are what was wrong with the files of a recording without a report.
 	problems []evidence.Problem
 }
@@ -104,21 +106,44 @@ func markUsed(records []disk.Record, log *view.Log) {
 	}
 }
 
-// whyRecorded returns why no command can change the cluster, "" if it is not a recording.
-func whyRecorded(m *Model) string {
-	if why := whyFollowed(m); why != "" {
-		return why
+func (*Recording) traits() traits {
+	return traits{readOnly: true, recorded: true, back: "Back to the recording", newest: "this is the last step of the recording",
+		past: "This is a recording of a real cluster. You can look at each step, but change nothing."}
+}
+
+func (r *Recording) update(m *Model, _ tea.Msg) {
+	if m.page == frame.DiskPage {
+		m.known.finding = finding{lab: m.trace.lab, disk: r.filesOf(m.selected, m.trace.newest())}
 	}
+}
+
+func (r *Recording) show(m *Model, f *frame.Frame) {
+	f.Title, f.About, f.Report = m.T("recording"), "", r.report
+}
+
+func (*Recording) wayBack(*Model) action { return nil }
+
+func (*Recording) whyFixed(m *Model) string {
 	if whyNoRepair(m) == "" {
 		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.keyOf("repair"))
 	}
-	return unless(m.recording == nil, m.T("this is a recording, which cannot be changed"))
+	return m.T("this is a recording, which cannot be changed")
 }
+
+func (r *Recording) close() error {
+	if r.remove == nil {
+		return nil
+	}
+	return r.remove()
+}
+
+// recording returns the mode of a screen that shows a recording. It panics for other screens.
+func (m *Model) recording() *Recording { return m.mode.(*Recording) }
 
 // tryRepair opens the screen of a lab that starts from copies of the data directories.
 func tryRepair(m *Model) {
 	m.prepare(m.T("lab"), func(context.Context) (Options, error) {
-		on, err := m.recording.lab()
+		on, err := m.recording().lab()
 		return Options{Session: on}, err
 	})
 }
@@ -126,9 +151,9 @@ func tryRepair(m *Model) {
 // whyNoRepair returns why no lab can start from the files of the recording, "" if one can.
 func whyNoRepair(m *Model) string {
 	switch {
-	case m.recording == nil:
+	case !m.mode.traits().recorded:
 		return m.T("only a recording of a real cluster has files from which a lab can start")
-	case !slices.ContainsFunc(m.recording.report.Evidence.Members, func(e *evidence.Member) bool { return e.Data != nil }):
+	case !slices.ContainsFunc(m.recording().report.Evidence.Members, func(e *evidence.Member) bool { return e.Data != nil }):
 		return m.T("a lab needs data directories, and none was opened")
 	}
 	return ""
@@ -141,11 +166,6 @@ func (r *Recording) lab() (*session.Session, error) {
 		return nil, say.Errorf("open: %w", err)
 	}
 	return session.Copied(lab, func(dir string) (*cluster.Copy, error) { return copies.Read(dir, datadir.Options{}) }), nil
-}
-
-// showLabHint shows in the status row how to use a lab that started from copies of data directories.
-func (m *Model) showLabHint(outcome) {
-	m.status = frame.Status{Note: m.F("this lab has copies of your files; %s runs it, %s takes commands", m.keyOf("play"), m.keyOf("command"))}
 }
 
 // NewRecordingWithoutReport returns the recording of another program, for which there is no report.
@@ -162,29 +182,17 @@ func (r *Recording) model(palette *grid.Palette) *Model {
 		first = fmt.Sprintf("goto %d", r.report.Steps[0])
 	}
 	m := newModel(r.session, palette, first)
-	m.recording, m.page = r, frame.ReportPage
+	m.mode, m.page, m.hidden = r, frame.ReportPage, "view-inside"
 	if r.report.None {
 		m.page = frame.SpaceTimePage
 	}
 	return m
 }
 
-// showRecordingHint shows in the status row how to go from the report to the steps and back.
-func (m *Model) showRecordingHint(outcome) {
-	m.status = frame.Status{}
-	if len(m.recording.problems) > 0 {
-		p := m.recording.problems[0]
-		m.showError(m.F("%s: %s", p.File, p.Text))
-	}
-	if len(m.recording.report.Incidents) > 0 {
-		m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.keyOf("inspect"), m.keyOf("view-report"))
-	}
-}
-
 // openReported shows what is selected in the report: the steps of an incident, or the text of a log line.
 func openReported(m *Model) {
 	t := m.cursor(frame.ReportPane)
-	if len(m.recording.report.Incidents) == 0 {
+	if len(m.recording().report.Incidents) == 0 {
 		m.showError(m.T("the report has no incident"))
 		return
 	}
@@ -194,13 +202,13 @@ func openReported(m *Model) {
 		m.page, m.zoom = frame.SpaceTimePage, false
 	case frame.Source:
 		i, _ := strconv.Atoi(t.Name)
-		place := m.recording.report.Sources(int(t.Number))[i]
+		place := m.recording().report.Sources(int(t.Number))[i]
 		if place.Line == 0 { // a data directory has records instead of lines
-			m.lookAt(m.recording.report.Steps[t.Number])
+			m.lookAt(m.recording().report.Steps[t.Number])
 			m.page, m.zoom = frame.LogsPage, false
 			return
 		}
-		text, err := m.recording.report.Line(place)
+		text, err := m.recording().report.Line(place)
 		if err != nil {
 			m.showError(m.Say(err))
 			return
@@ -221,5 +229,19 @@ func showReport(m *Model) { m.showView(frame.ReportPage) }
 
 // whyNoReport returns why there is no report, "" if there is one.
 func whyNoReport(m *Model) string {
-	return unless(m.recording != nil && !m.recording.report.None, m.T("only recordings of real clusters have a report"))
+	return unless(m.mode.traits().recorded && !m.recording().report.None, m.T("only recordings of real clusters have a report"))
+}
+
+// start shows in the status row how to go from the report to the steps and back.
+func (r *Recording) start(m *Model, lines []string) {
+	m.begin(lines[0], func(outcome) {
+		m.status = frame.Status{}
+		if len(r.problems) > 0 {
+			p := r.problems[0]
+			m.showError(m.F("%s: %s", p.File, p.Text))
+		}
+		if len(r.report.Incidents) > 0 {
+			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.keyOf("inspect"), m.keyOf("view-report"))
+		}
+	})
 }

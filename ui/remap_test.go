@@ -12,6 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/config"
+	"raftviz/ui/lang"
 )
 
 // remapped returns a screen on which some actions have other keys. keys has the new keys by the
@@ -111,8 +112,8 @@ func TestAppearanceSetsTheScreen(t *testing.T) {
 	if err := s.m.applyAppearance(Appearance{View: "logs", Speed: 16, ASCII: true, NoMouse: true}); err != nil {
 		t.Fatal(err)
 	}
-	if got := s.m.View(); strings.ContainsAny(got, "─│★▸") || s.m.page.String() != "logs" || s.m.play.speed.String() != "16×" {
-		t.Errorf("view %v, speed %v, want logs, 16× and only ASCII:\n%s", s.m.page, s.m.play.speed, got)
+	if got := s.m.View(); strings.ContainsAny(got, "─│★▸") || s.m.page.String() != "logs" || s.m.play.Speed.String() != "16×" {
+		t.Errorf("view %v, speed %v, want logs, 16× and only ASCII:\n%s", s.m.page, s.m.play.Speed, got)
 	}
 	if s.m.route(tea.ResumeMsg{}); len(s.m.cmds) > 0 {
 		t.Error("the program uses the mouse after a suspension, although NoMouse is set")
@@ -140,7 +141,9 @@ func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, m := range []*Model{{keys: keyTable()}, {keys: keyTable(), recording: &Recording{}}} {
+			for _, hidden := range []string{"view-report", "view-inside"} {
+				m := newKeymap(&lang.English)
+				m.hidden = hidden
 				m.remap(c.Keys)
 				if got := m.actionIn(onMain, config.Press(key)); got != "redraw" {
 					t.Errorf("%q does %q, want redraw", key, got)

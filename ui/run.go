@@ -24,6 +24,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -97,7 +98,7 @@ func (a Appearance) Check() error {
 	if _, ok := frame.ParsePage(a.View); !ok && a.View != "" {
 		return say.Errorf("view %q is unknown; allowed are %s", a.View, strings.Join(frame.PageNames(), ", "))
 	}
-	if _, ok := parseSpeed(a.Speed); !ok {
+	if _, ok := player.ParseSpeed(a.Speed); !ok {
 		var names []string
 		for _, s := range config.Speeds {
 			names = append(names, fmt.Sprint(s))
@@ -111,14 +112,14 @@ func (m *Model) applyAppearance(a Appearance) error {
 	if err := a.Check(); err != nil {
 		return usageError(err)
 	}
-	m.appearance, m.Language, m.ascii, m.noMouse = a, a.Language, a.ASCII, a.NoMouse
+	m.appearance, m.Language = a, a.Language
 	if a.View != "" {
 		m.page, _ = frame.ParsePage(a.View)
 	}
 	if why := whyNoReport(m); m.page == frame.ReportPage && why != "" {
 		return usageError(say.Errorf("view %q: %s", a.View, why))
 	}
-	m.play.speed, _ = parseSpeed(a.Speed)
+	m.play.Speed, _ = player.ParseSpeed(a.Speed)
 	m.remap(a.Keys)
 	return nil
 }
@@ -245,14 +246,16 @@ func (o Options) open() (*Model, error) {
 	if m.guest = o.guest; m.guest != nil {
 		m.terminal, m.engine.turn = m.guest, &turn{turns: m.guest.hall.turns}
 	} else {
-		m.clipboard, m.terminal, m.keepsFiles = systemClipboard(), os.Stdout, o.DataDir != ""
-		m.checkHistory(m.history.load(HistoryFile()))
+		m.clipboard, m.terminal = systemClipboard(), os.Stdout
+		m.checkHistory(m.history.Load(HistoryFile()))
 	}
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return nil, cmp.Or(err, m.close())
 	}
 	if o.Home && (m.guest != nil || !homeIsHidden()) {
-		m.told = true
+		if lab, ok := m.mode.(labMode); ok {
+			m.mode = &narrator{labMode: lab}
+		}
 		openHome(m)
 		m.home.atStart = true
 	}
@@ -269,12 +272,14 @@ func (o Options) model() (*Model, error) {
 	}
 	if o.Live != nil {
 		m := newModel(o.Live.Session, o.palette(), "") // an empty line does nothing
-		m.live = o.Live
+		m.mode = &liveMode{Live: o.Live}
 		return m, nil
 	}
 	if o.Session != nil {
 		o.Session.Keep(keptSteps)
-		return newModel(o.Session, o.palette(), ""), nil
+		m := newModel(o.Session, o.palette(), "")
+		m.mode = labMode{keepsFiles: o.DataDir != ""}
+		return m, nil
 	}
 	lines, err := o.lines()
 	if err != nil {
@@ -285,9 +290,12 @@ func (o Options) model() (*Model, error) {
 		return nil, usageError(err)
 	}
 	m := newModel(o.session(), o.palette(), lines...)
-	m.ports, m.example, m.told = ports, o.example, o.told || o.example != nil
-	if o.Walk != nil {
-		m.walk = newWalk(*o.Walk)
+	m.ports, m.mode = ports, labMode{keepsFiles: o.DataDir != ""}
+	switch {
+	case o.Walk != nil:
+		o.Walk.teach(m)
+	case o.told || o.example != nil:
+		m.mode = &narrator{example: o.example, script: lines}
 	}
 	return m, nil
 }
@@ -331,7 +339,7 @@ func (o Options) lines() ([]string, error) {
 // closes the screens that the user opens above this one.
 func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 	options = append(options, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx))
-	if !m.noMouse {
+	if !m.appearance.NoMouse {
 		options = append(options, tea.WithMouseCellMotion())
 	}
 	s := &screens{open: []*Model{m}}

@@ -111,19 +111,22 @@ func TestSpeedSetsTheStepsOfAPlayTick(t *testing.T) {
 	if first != 2 {
 		t.Errorf("the lab has %d steps after P, want 2", first)
 	}
-	s.send(func() { s.m.runDueSteps(s.m.play.generation - 1) })
+	late := s.m.play.Due(s.m.playSteps)
+	s.press("P", "P")
+	first = s.m.trace.len
+	s.send(late)
 	if s.m.trace.len != first {
 		t.Error("a late tick of a play that has ended makes a step")
 	}
 	s.press("++++++++")
 	s.shows("64× is the limit")
-	s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+	s.send(s.m.play.Due(s.m.playSteps))
 	if got := s.m.trace.len - first; got != 16 {
 		t.Errorf("a tick at 64× makes %d steps, want 16", got)
 	}
 	s.press(" ")
 	s.shows("▮▮ paused 64×")
-	s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+	s.send(s.m.play.Due(s.m.playSteps))
 	if got := s.m.trace.len - first; got != 16 {
 		t.Errorf("a tick makes %d steps while the lab is paused", got-16)
 	}

@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"context"
 
-	"raftviz/cluster/say"
-
 	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/walk"
 )
 
 // screens is the program that Run starts. It has all screens that are open. The last one is visible.
@@ -20,7 +21,19 @@ type screens struct {
 	// stage shows the visible screen to others. It is nil if there are none.
 	stage *published[*stage]
 	// known is the position of the presenter's lesson that the user has seen.
-	known position
+	known walk.Position
+}
+
+// stacked is the place of a screen among the screens, and what it asks of them.
+type stacked struct {
+	// below is the screen to which the user returns from this one, nil for none.
+	below *Model
+	// wants is the screen that the user wants to open above this one, nil for none. left is set when
+	// the user leaves this one.
+	wants *Options
+	left  bool
+	// failure is the error with which the screen closes if no cluster could be started.
+	failure error
 }
 
 func (s *screens) top() *Model { return s.open[len(s.open)-1] }
@@ -43,7 +56,7 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	_, cmd = m.Update(msg)
 	defer m.crash.guard()
 	defer s.publish()
-	if s.announceQuestion(); s.open[0] != m && s.open[0].follows != nil { // it still follows
+	if s.announceQuestion(); s.open[0] != m && s.open[0].following() { // it still follows
 		cmd = tea.Batch(cmd, s.open[0].commands())
 	}
 	if c, ok := msg.(connected); ok {
@@ -82,11 +95,11 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 func (s *screens) announceQuestion() {
 	class, m := s.open[0], s.top()
 	switch {
-	case class.follows == nil || class.walk == nil || class.walk.position == s.known:
+	case !class.following() || class.walk == nil || class.walk.Position == s.known:
 	case m == class:
-		s.known = class.walk.position
-	case m.running == nil && m.home == nil && class.walk.openQuestion() != nil:
-		s.known = class.walk.position
+		s.known = class.walk.Position
+	case m.running == nil && m.home == nil && class.walk.OpenQuestion() != nil:
+		s.known = class.walk.Position
 		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf("quit")))
 	}
 }
@@ -109,18 +122,10 @@ func (s *screens) show(o Options) error {
 	if limit := below.maxScreens(); len(s.open) >= limit {
 		return cmp.Or(m.close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.keyOf("quit")))
 	}
-	below.pause()
+	below.play.Pause()
 	m.below = below
 	s.open = append(s.open, m)
 	return nil
-}
-
-// maxScreens returns how many screens the user can have open. The nodes of each keep files open.
-func (m *Model) maxScreens() int {
-	if m.guest != nil {
-		return 6
-	}
-	return 50
 }
 
 // replacedBy reports whether another screen takes the place of this one, because the user loses nothing. A
@@ -128,10 +133,10 @@ func (m *Model) maxScreens() int {
 // the presenter's lesson, to which the user returns. A screen that the user opens on the home screen replaces
 // an example that they have only watched.
 func (m *Model) replacedBy(other *Model) bool {
-	if m.walk != nil && m.follows == nil && other.walk != nil {
+	if m.walk != nil && !m.following() && other.walk != nil {
 		return true
 	}
-	return m.home != nil && m.below != nil && (m.example != nil || m.walk != nil) && !m.hasWork()
+	return m.home != nil && m.below != nil && m.mode.traits().reopens && !m.hasWork()
 }
 
 // crashed returns the error of a screen that has panicked, nil if none has.
@@ -145,7 +150,7 @@ func (s *screens) crashed() error {
 }
 
 // show opens another screen above this one.
-func (m *Model) show(o Options) { m.wants = &o }
+func (s *stacked) show(o Options) { s.wants = &o }
 
 // leave returns to the screen below this one. Without one, it ends the program.
 func (m *Model) leave() {
@@ -166,16 +171,7 @@ func (m *Model) end() {
 }
 
 // close ends the cluster of the screen, and removes its temporary files.
-func (m *Model) close() error {
-	err := m.engine.close()
-	if m.follows != nil {
-		m.follows.close()
-	}
-	if m.recording != nil && m.recording.close != nil {
-		err = cmp.Or(err, m.recording.close())
-	}
-	return err
-}
+func (m *Model) close() error { return cmp.Or(m.engine.close(), m.mode.close()) }
 
 // prepare reads in the background what a screen needs, and then opens that screen. If the user stops
 // it, or if there is an error, the user stays where they are. line is shown meanwhile.
@@ -184,7 +180,7 @@ func (m *Model) prepare(line string, read func(context.Context) (Options, error)
 		m.showError(why)
 		return
 	}
-	m.pause()
+	m.play.Pause()
 	ctx, cancel := context.WithCancel(context.Background())
 	run := &running{line: line, cancel: cancel}
 	m.running = run

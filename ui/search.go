@@ -11,6 +11,16 @@ import (
 	"raftviz/ui/frame"
 )
 
+// search decides which events the screen lists.
+type search struct {
+	// found has the filter and the events that match it. It is nil without a filter.
+	found *filter.Found
+	// awaited is an action that needs more results of the search for the filter, nil for none.
+	awaited action
+	// raftLog is set when raft's own log is shown among the events.
+	raftLog bool
+}
+
 // setFilter shows only the events that match. A filter without terms shows all events.
 func (m *Model) setFilter(f filter.Filter) {
 	m.tops[frame.EventsPane] = 0

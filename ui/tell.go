@@ -1,21 +1,75 @@
 package ui
 
 import (
+	"errors"
+	"slices"
 	"strings"
 
+	"raftviz/cluster"
 	"raftviz/cluster/moment"
-	"raftviz/ui/story"
+	"raftviz/cluster/say"
 )
 
-// This file shows what happens in a cluster that a newcomer has opened from the home screen.
+// narrator is the mode of a lab that a newcomer has opened from the home screen. It says what happens in the cluster.
+type narrator struct {
+	labMode
+	// example is nil if the user steps by hand. script has its lines, and end is their last step.
+	example *example
+	script  []string
+	end     int
+}
+
+func (n *narrator) traits() traits {
+	t := n.labMode.traits()
+	t.narrated, t.reopens = true, n.example != nil
+	if n.example != nil && n.example != &examples[0] { // after the election, users go on with its cluster
+		t.back = say.Word("Back to the example")
+	}
+	return t
+}
+
+// start runs the script of the example. Then it plays the example, or shows what it is about.
+func (n *narrator) start(m *Model, lines []string) {
+	e := n.example
+	if e == nil {
+		n.labMode.start(m, lines)
+		return
+	}
+	m.begin(lines[0], func(out outcome) {
+		switch {
+		case out.err != nil && !errors.As(out.err, new(*cluster.Violated)): // the script expects a violation
+			m.fail(out, len(lines)-1)
+		case len(lines) > 1:
+			n.start(m, lines[1:])
+		default:
+			m.page, m.selected, m.pinned, n.end, m.unsaved = e.page, e.node, e.about != "", m.at, false
+			if e.about == "" {
+				m.play.Speed = narratedSpeed
+				togglePlay(m)
+			} else {
+				n.tell(m, m.at)
+			}
+		}
+	})
+}
+
+// hasOwnCommands reports whether there are other commands than the script of an example and the steps of the player.
+func (n *narrator) hasOwnCommands(commands []string) bool {
+	return n.example == nil || slices.ContainsFunc(commands, func(line string) bool {
+		return !slices.Contains(n.script, line) && !strings.HasPrefix(line, "step")
+	})
+}
 
 // tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
 // that was shown before. If the cluster plays, tell pauses it at the end of each part of the story.
 func (m *Model) tell(before int) {
-	if !m.told {
-		return
+	if n, ok := m.mode.(*narrator); ok {
+		n.tell(m, before)
 	}
-	if e := m.example; e != nil && e.about != "" && m.at == m.exampleEnd && !m.past() && !m.hasOwnCommands() {
+}
+
+func (n *narrator) tell(m *Model, before int) {
+	if e := n.example; e != nil && e.about != "" && m.at == n.end && !m.past() && !n.hasOwnCommands(m.state.commands) {
 		m.explain(m.Say(e.about) + " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play")))
 		return
 	}
@@ -23,27 +77,25 @@ func (m *Model) tell(before int) {
 	if now.Text == nil {
 		return
 	}
-	if m.play.on && !m.past() && now.Ended && !m.storyAt(before).Ended {
-		m.pause()
+	if m.play.On() && !m.past() && now.Ended && !m.storyAt(before).Ended {
+		m.play.Pause()
 		m.selectForPlaying(m.view())
 	}
 	text := m.Say(now.Text)
-	n := m.node()
-	explained := n != nil && n.ReadyWaiting && n.Ready == nil // by the pane of the Ready
+	node := m.node()
+	explained := node != nil && node.ReadyWaiting && node.Ready == nil // by the pane of the Ready
 	if _, elected := m.summary.Last(moment.Elected, m.at); !elected && !explained && !m.past() {
 		text += " " + m.T("A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.")
 	}
 	switch {
-	case now.Ended && m.play.on:
+	case now.Ended && m.play.On():
 	case now.Ended && !m.past():
-		text += " " + m.whatNext()
-	case !m.play.on && m.status.Line != m.nextStep(1): // somebody who steps knows these keys
+		text += " " + n.whatNext(m)
+	case !m.play.On() && m.status.Line != m.nextStep(1): // somebody who steps knows these keys
 		text += " " + m.F("Press %s to play on, or %s for the next step.", m.keyOf("play"), m.keyOf("step"))
 	}
 	m.explain(text)
 }
-
-func (m *Model) storyAt(step int) story.Line { return story.At(m.trace.step, &m.summary, step) }
 
 // explain shows a text for a newcomer next to the last command. In Chinese, no space follows a sentence.
 func (m *Model) explain(text string) {
@@ -51,7 +103,7 @@ func (m *Model) explain(text string) {
 }
 
 // whatNext proposes what the user can do when nothing new happens by itself.
-func (m *Model) whatNext() string {
+func (*narrator) whatNext(m *Model) string {
 	v := m.view()
 	switch l := v.Links; {
 	case l != nil && len(l.Cut)+len(l.Groups) > 0:

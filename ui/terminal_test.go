@@ -163,10 +163,10 @@ func (tm *terminal) modes() modes {
 }
 
 // modes has the private modes of a terminal that some output has set or reset, by number.
-type modes map[string]mode
+type modes map[string]terminalMode
 
-// mode is the state of a mode: whether it is on now, and whether it was on at any time.
-type mode struct{ on, everOn bool }
+// terminalMode is the state of a mode: whether it is on now, and whether it was on at any time.
+type terminalMode struct{ on, everOn bool }
 
 // restorable has the modes that a program must restore, with their state before the program. name
 // describes the other state.
@@ -187,7 +187,7 @@ func modesAfter(output string) modes {
 	for _, set := range setMode.FindAllStringSubmatch(output, -1) {
 		for number := range strings.SplitSeq(set[1], ";") {
 			on := set[2] == "h"
-			m[number] = mode{on: on, everOn: on || m[number].everOn}
+			m[number] = terminalMode{on: on, everOn: on || m[number].everOn}
 		}
 	}
 	return m

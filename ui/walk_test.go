@@ -92,8 +92,8 @@ func openLesson(t *testing.T, w, h int, source string) *lessonScreen {
 func openWalk(t *testing.T, w, h int, walk Walk) *lessonScreen {
 	t.Helper()
 	s := newScreen(t, session.New(""), walk.Lesson.Cluster.Command.String())
-	s.m.walk = newWalk(walk)
-	s.m.walk.urged = 1 // most tests are not about this
+	walk.teach(s.m)
+	s.m.walk.Urged = 1 // most tests are not about this
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.wait(s.m.Init())
 	return &lessonScreen{s, walk.Progress}
@@ -103,8 +103,8 @@ func openWalk(t *testing.T, w, h int, walk Walk) *lessonScreen {
 // commands of the step must have run.
 func (s *lessonScreen) at(step int, ran bool) {
 	s.t.Helper()
-	if w := s.m.walk; w.step != step-1 || w.ran != ran || s.m.away() {
-		s.t.Errorf("the lesson is at step %d, ran %v, free play %v; want step %d, ran %v, no free play", w.step+1, w.ran, s.m.away(), step, ran)
+	if w := s.m.walk; w.Step != step-1 || w.Ran != ran || s.m.away() {
+		s.t.Errorf("the lesson is at step %d, ran %v, free play %v; want step %d, ran %v, no free play", w.Step+1, w.Ran, s.m.away(), step, ran)
 	}
 }
 
@@ -169,7 +169,7 @@ func TestOpenQuestionsDoNotShowTheirAnswers(t *testing.T) {
 				if l.Steps[i].Question == nil {
 					continue
 				}
-				s.send(func() { s.m.walkTo(s.m.walk.beginning(i)) })
+				s.send(func() { s.m.lesson().walkTo(s.m, s.m.walk.Beginning(i)) })
 				s.at(i+1, false)
 				for _, check := range []string{"expect ", "▶ violated", "recovery"} {
 					if strings.Contains(s.m.View(), check) {
@@ -239,7 +239,7 @@ func TestAWrongAnswerIsExplained(t *testing.T) {
 	s.status("", "there is no answer 3; answers are 1 to 2")
 	s.press("1", " ")
 	s.shows("✗ n1 · Its timeout is longer.", "→ n3", "It was the first.")
-	if right, asked := s.m.walk.score(); right != 0 || asked != 1 {
+	if right, asked := s.m.walk.Score(); right != 0 || asked != 1 {
 		t.Errorf("%d of %d answers are right, want 0 of 1", right, asked)
 	}
 	s.press("1") // the question is no longer open, so 1 shows the first view
@@ -278,7 +278,7 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	s.press(" ")
 	at := s.m.here()
 	s.press("T")
-	if !s.m.away() || s.m.state.branch.Name == at.branch {
+	if !s.m.away() || s.m.state.branch.Name == at.Branch {
 		t.Errorf("the reader's command runs on the branch of the lesson: %+v", s.m.here())
 	}
 	s.shows("free play", "L returns", "L return")
@@ -291,7 +291,7 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 		t.Errorf("L returns to %+v, want %+v", s.m.here(), at)
 	}
 	s.press("P")
-	s.send(func() { s.m.runDueSteps(s.m.play.generation) })
+	s.send(s.m.play.Due(s.m.playSteps))
 	if !s.m.away() {
 		t.Error("P plays steps on the branch of the lesson")
 	}
@@ -340,7 +340,7 @@ func TestALessonOpensWhereTheReaderHasLeftIt(t *testing.T) {
 	s.at(3, false)
 	second := openWalk(t, 80, 24, Walk{Lesson: s.m.walk.Lesson, Progress: s.progress})
 	second.at(3, false)
-	if right, asked := second.m.walk.score(); right != 1 || asked != 1 {
+	if right, asked := second.m.walk.Score(); right != 1 || asked != 1 {
 		t.Errorf("%d of %d answers are right, want 1 of 1", right, asked)
 	}
 	second.press(" ")
@@ -509,13 +509,13 @@ func TestTheErrorOfUnsavedProgressIsShownOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p, Presents: walkthrough.Present(filepath.Join(dir, "presented.toml"))})
-	s.m.walk.unsaved = false
-	s.m.saveProgress()
+	s.m.lesson().unsaved = false
+	s.m.lesson().saveProgress(s.m)
 	s.status("", "your progress is not saved: ")
 	if s.press("2"); strings.Contains(s.m.View(), "not saved") || s.m.status.Error {
 		t.Errorf("the error is shown again: status %+v", s.m.status)
 	}
-	s.m.saveProgress()
+	s.m.lesson().saveProgress(s.m)
 	s.status("", "you chose answer 2; space shows what happens")
 }
 
@@ -525,8 +525,8 @@ func TestAnswersToRemovedQuestionsAreDropped(t *testing.T) {
 	p.Set(l, walkthrough.Reached{Step: 9, Done: true, Chosen: map[string]string{"0": "leader == 9", "1": "leader == 1", "77": "", "x": ""}})
 	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p})
 	s.at(4, true)
-	if len(s.m.walk.answers) > 0 {
-		t.Errorf("the lesson has the answers %v, want none", s.m.walk.answers)
+	if len(s.m.walk.Answers) > 0 {
+		t.Errorf("the lesson has the answers %v, want none", s.m.walk.Answers)
 	}
 }
 
@@ -546,14 +546,14 @@ func TestALessonGoesOnAfterSlowCommands(t *testing.T) {
 	s.at(1, true)
 	s.press(" ", " ", " ")
 	s.at(3, true)
-	if s.m.away() || s.m.walk.running {
-		t.Errorf("free play %v, running %v; want neither", s.m.away(), s.m.walk.running)
+	if s.m.away() || s.m.walk.Running {
+		t.Errorf("free play %v, running %v; want neither", s.m.away(), s.m.walk.Running)
 	}
 }
 
 func TestALessonAsksForAnAnswerOnce(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
-	s.m.walk.urged = 0
+	s.m.walk.Urged = 0
 	s.press("esc")
 	s.shows("q leaves the lesson")
 	s.press(" ")

@@ -29,7 +29,7 @@ func TestKeysWaitForTheEndOfAStep(t *testing.T) {
 func TestKeysWaitForTheStartOfALesson(t *testing.T) {
 	l, p := smallLesson(t)
 	s := &lessonScreen{newScreen(t, session.New(""), l.Cluster.Command.String()), p}
-	s.m.walk = newWalk(Walk{Lesson: l, Progress: p})
+	Walk{Lesson: l, Progress: p}.teach(s.m)
 	s.m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	s.send(runes("2 "))
 	s.at(1, true)
@@ -51,8 +51,8 @@ func TestEscStopsAStepOfALesson(t *testing.T) {
 	s.waitUntilIdle(msgs)
 	s.m.maxWait = time.Minute
 	s.status("", "stopped; ")
-	if got := s.m.state.commands; len(got) > 1 || len(s.m.walk.done) > 0 {
-		t.Errorf("the commands %q have run and %d steps are done, want at most one command and no step", got, len(s.m.walk.done))
+	if got := s.m.state.commands; len(got) > 1 || len(s.m.walk.Done) > 0 {
+		t.Errorf("the commands %q have run and %d steps are done, want at most one command and no step", got, len(s.m.walk.Done))
 	}
 	s.press("L")
 	s.at(1, false)
@@ -142,7 +142,7 @@ var twoQuestions = strings.Replace(small, "```raft view=logs", "```question\nWho
 
 func TestEachOpenQuestionAsksOnceForAnAnswer(t *testing.T) {
 	s := openLesson(t, 80, 24, twoQuestions)
-	s.m.walk.urged = 0
+	s.m.walk.Urged = 0
 	for _, step := range []int{1, 3} {
 		s.press(" ")
 		s.at(step, false)

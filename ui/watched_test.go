@@ -77,9 +77,9 @@ func TestEveryViewShowsWatchedNodes(t *testing.T) {
 	c := watching(t)
 	lab := c.Lab()
 	m := newModel(session.Live(lab), grid.Plain())
-	m.live = &Live{About: "n2 of 3", Address: c.Address}
+	m.mode = &liveMode{Live: &Live{About: "n2 of 3", Address: c.Address}}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-	m.Update(func() { m.polled(m.engine.snapshot()) })
+	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.snapshot()) })
 	for id := view.NodeID(1); id <= 3; id++ {
 		m.chooseNode(id)
 		for p := range frame.Pages {
@@ -97,10 +97,10 @@ func TestEveryViewShowsWatchedNodes(t *testing.T) {
 func TestTheStatusRowSaysWhyAProcessIsNotWatched(t *testing.T) {
 	warnings := make(chan *say.Text, 1)
 	m := newModel(session.Live(watching(t).Lab()), grid.Plain())
-	m.live = &Live{Warnings: warnings}
+	m.mode = &liveMode{Live: &Live{Warnings: warnings}}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	warnings <- say.New("%s cannot be watched: %s", "URL", "why")
-	m.Update(func() { m.polled(m.engine.snapshot()) })
+	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.snapshot()) })
 	if !strings.Contains(m.View(), "URL cannot be watched: why") {
 		t.Errorf("the screen does not have the warning:\n%s", m.View())
 	}

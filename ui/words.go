@@ -38,8 +38,8 @@ const (
 	examplesWord = "examples"
 )
 
-// words returns the words that the user can type now.
-func (m *Model) words() []word {
+// newShell returns a shell with the words that the user can type now.
+func newShell(m *Model) shell {
 	all := []word{
 		{name: homeWord, about: "what to do first", run: withoutArguments(openHome)},
 		{name: "walk", usage: "[NAME|FILE|DIR]", about: "take a lesson of the course", run: runWalk, complete: lessonNames},
@@ -53,24 +53,23 @@ func (m *Model) words() []word {
 	if m.walk != nil {
 		all = append(all, word{name: "return", about: "return to the lesson", run: withoutArguments(returnToLesson)})
 	}
-	return slices.DeleteFunc(all, func(w word) bool { return w.files && whyNoFiles(m) != "" })
+	return shell{m, slices.DeleteFunc(all, func(w word) bool { return w.files && whyNoFiles(m) != "" })}
 }
 
 // wordOf returns the word with which a line begins, nil if the session runs the line. q stands for quit.
-func (m *Model) wordOf(line string) *word {
+func (s shell) wordOf(line string) *word {
 	name, _, _ := strings.Cut(strings.TrimSpace(line), " ")
 	if name == "q" {
 		name = "quit"
 	}
-	words := m.words()
-	if i := slices.IndexFunc(words, func(w word) bool { return w.name == name }); i >= 0 {
-		return &words[i]
+	if i := slices.IndexFunc(s.words, func(w word) bool { return w.name == name }); i >= 0 {
+		return &s.words[i]
 	}
 	return nil
 }
 
-// runWord runs a line that begins with the word.
-func (m *Model) runWord(w *word, line string) {
+// runLine runs a line that begins with the word.
+func (w *word) runLine(m *Model, line string) {
 	args, err := command.Split(line)
 	switch {
 	case err != nil:
@@ -83,12 +82,12 @@ func (m *Model) runWord(w *word, line string) {
 }
 
 // completeWord returns the words, or their arguments, that complete the last word of a line.
-func (m *Model) completeWord(line, last string) (fitting []string) {
+func (s shell) completeWord(line, last string) (fitting []string) {
 	var all []string
 	if line == last {
-		all = say.Each(m.words(), func(w word) string { return w.name })
-	} else if w := m.wordOf(line); w != nil && w.complete != nil {
-		all = w.complete(m)
+		all = say.Each(s.words, func(w word) string { return w.name })
+	} else if w := s.wordOf(line); w != nil && w.complete != nil {
+		all = w.complete(s.m)
 	}
 	return slices.DeleteFunc(all, func(text string) bool { return !strings.HasPrefix(text, last) })
 }
@@ -101,10 +100,7 @@ func ProgressFile() string { return config.StateFile("progress.toml") }
 
 // course returns the program's own course, and the reader's progress.
 func (m *Model) course() (*walkthrough.Course, *walkthrough.Progress) {
-	if m.guest != nil {
-		return walkthrough.Own(m.Code()), m.guest.progress
-	}
-	progress, err := walkthrough.OpenProgress(ProgressFile())
+	progress, err := m.guest.openProgress()
 	if err != nil {
 		m.showError(oneLine(m.Say(err)))
 	}
@@ -230,6 +226,6 @@ func readCluster(ctx context.Context, paths []string) (*Recording, error) {
 		return nil, err
 	}
 	r := NewRecording(e)
-	r.close = func() error { return load.Close(e) }
+	r.remove = func() error { return load.Close(e) }
 	return r, nil
 }

@@ -1,0 +1,118 @@
+package ui
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/player"
+)
+
+// Live is a live cluster, which makes steps by the wall clock.
+type Live struct {
+	// Session runs the commands. About describes the cluster: "3 nodes on 127.0.0.1".
+	Session *session.Session
+	About   string
+	// Address returns the address of a member, "" if it is unknown. It is nil if the members have
+	// no addresses.
+	Address func(view.NodeID) string
+	// Hint and Warning are one line each, or "". The first status row shows the warning. Without
+	// a warning, it shows the hint.
+	Hint, Warning string
+	// Warnings has later warnings for the status row. It can be nil.
+	Warnings <-chan *say.Text
+}
+
+// liveMode shows a live cluster.
+type liveMode struct {
+	labMode
+	*Live
+	// halt is the last reason that the user has seen why the cluster paused itself.
+	halt error
+}
+
+func (*liveMode) traits() traits {
+	return traits{realTime: true, back: "Back to your cluster", newest: "this is the newest step",
+		past: "You can look at older steps, but commands work only at the newest one."}
+}
+
+func (l *liveMode) start(m *Model, lines []string) {
+	m.begin(lines[0], func(outcome) {
+		m.selectForPlaying(m.view())
+		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint), Error: l.Warning != ""}
+	})
+	l.poll(m)
+}
+
+func (l *liveMode) show(m *Model, f *frame.Frame) {
+	f.Live, f.Title, f.About, f.Address = true, m.T("live"), l.About, l.Address
+	if !m.play.On() {
+		f.Speed = ""
+	}
+}
+
+func (*liveMode) describe(m *Model, out outcome, s *frame.Status) {
+	switch back := out.moved && m.past(); {
+	case out.line == toNewest:
+		*s = frame.Status{Note: m.T("the screen follows the newest step")}
+	case back && out.state.paused:
+		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.keyOf("play"))
+	case back:
+		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.keyOf("play"))
+	case s.Note != "":
+	case out.state.paused:
+		s.Note = m.pausedNote()
+	default:
+		s.Note = m.T("the cluster is running")
+	}
+}
+
+// poll reads the state of the live cluster when the next frame is due.
+func (l *liveMode) poll(m *Model) {
+	m.async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
+		now := m.engine.snapshot()
+		return timer(func() { l.polled(m, now) })
+	}))
+}
+
+// polled shows the newest step of a live cluster. If the user looks at an older step, the screen
+// stays at that step.
+func (l *liveMode) polled(m *Model, now outcome) {
+	l.poll(m)
+	if now.lab == nil || m.running != nil {
+		return
+	}
+	before := m.at
+	m.grow(now.lab, now.steps)
+	m.state = now.state
+	at := m.state.at(m.trace.oldest, m.trace.newest())
+	if at != before && l.staysAtStep(m) {
+		m.run(fmt.Sprintf("goto %d", before))
+		return
+	}
+	if at != before {
+		m.at = at
+		m.adapt(m.view())
+		m.deselectSpaceTime()
+	}
+	if len(l.Warnings) > 0 {
+		m.showError(m.Say(<-l.Warnings))
+	}
+	if halt := m.state.halt; halt != nil && halt != l.halt {
+		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: true}
+	}
+	l.halt = m.state.halt
+}
+
+// staysAtStep reports whether the screen must stay at its step while a live cluster makes steps.
+// This is so if an item in the space-time view is selected, because the item would scroll away at
+// once.
+func (*liveMode) staysAtStep(m *Model) bool {
+	return m.clusterRuns() && m.page == frame.SpaceTimePage && m.cursors[frame.SpaceTimePane] != (frame.Item{}) && m.at >= m.trace.oldest
+}

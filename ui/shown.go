@@ -1,0 +1,67 @@
+package ui
+
+import (
+	"raftviz/cluster"
+	"raftviz/cluster/history"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/walk"
+	"raftviz/ui/story"
+	"raftviz/ui/summary"
+)
+
+// shown is the screen's copy of the session: the steps of the current branch, and which of them is visible.
+type shown struct {
+	trace   trace
+	summary summary.Summary
+	state   state
+	// at is the number of the shown step. It is the step that the session looks at, or the newest
+	// one while a command runs.
+	at int
+}
+
+// past reports whether the screen shows an older step than the newest.
+func (s *shown) past() bool { return s.at < s.trace.newest() }
+
+// view returns the cluster after the shown step.
+func (s *shown) view() *view.View { return &s.trace.step(s.at).View }
+
+// fewOperations reports whether the operations are few enough to be checked without the command
+// "check".
+func (s *shown) fewOperations() bool { return len(s.summary.OperationsUpTo(s.at)) <= maxAutoChecked }
+
+// violation returns the last violation on this branch, nil for none.
+func (s *shown) violation() *view.Violation {
+	all := s.trace.step(s.trace.newest()).Violations
+	if len(all) == 0 {
+		return nil
+	}
+	return all[len(all)-1]
+}
+
+// here returns the shown place in the history of the cluster.
+func (s *shown) here() walk.Location { return walk.Location{Branch: s.state.branch.Name, At: s.at} }
+
+func (s *shown) storyAt(step int) story.Line { return story.At(s.trace.step, &s.summary, step) }
+
+// refusal returns the event with which raft has refused the request of a command, nil for none.
+func (s *shown) refusal(out outcome) *view.Event {
+	if out.made() == 0 {
+		return nil
+	}
+	return s.trace.step(out.first).Refusal()
+}
+
+// trace has the steps that the screen knows: those with the numbers oldest..len-1.
+type trace struct {
+	// lab has made the steps. It is nil before the first command.
+	lab *cluster.Lab
+	// kept stays readable when the lab drops steps.
+	kept        *history.Kept
+	oldest, len int
+}
+
+// step returns step number i, or the oldest step if i is less.
+func (t *trace) step(i int) *view.Step { return t.kept.Step(i) }
+
+// newest returns the number of the newest step, -1 if there is none.
+func (t *trace) newest() int { return t.len - 1 }
