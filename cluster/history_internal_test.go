@@ -26,6 +26,9 @@ func TestRecordedStepsNeverChange(t *testing.T) {
 			if len(s.Violations) > 0 {
 				t.Fatalf("step %d has a violation although no rule is broken: %v", s.Step, s.Violations[0])
 			}
+			if found := l.Breaches(number); len(found) > 0 {
+				t.Fatalf("step %d has a breach although no rule is broken: %v", s.Step, found[0])
+			}
 			equalNodes(t, l, s)
 			equalReplicas(t, l, s)
 			if got, want := fmt.Sprint(describeMessages(s.Messages)), fmt.Sprint(describeMessages(l.net.InFlight())); got != want {

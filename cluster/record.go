@@ -6,6 +6,7 @@ import (
 	"unsafe"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/contract"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
@@ -24,7 +25,8 @@ type recorder struct {
 	slabs slabs
 	large largeSteps
 	// safety is nil in benchmarks that measure the lab without checks.
-	safety *safety.Checker
+	safety   *safety.Checker
+	contract contract.Checker
 	// violations are all violations so far. Steps share the slice.
 	violations []*view.Violation
 	// machineError ends the command after the current step, nil for none.
@@ -55,6 +57,7 @@ func (l *Lab) record(s view.Step) error {
 	s.Command, s.Events = int32(len(l.commands)), r.events
 	var found []*view.Violation
 	if r.safety != nil {
+		r.checkContract(&s)
 		found = r.safety.Check(&s)
 		r.violated(found)
 	}

@@ -49,7 +49,7 @@ func subjectsOf(subjectType view.Subject) []any {
 // kind.
 func everyEvent(t *testing.T) (events []view.Event) {
 	t.Helper()
-	for i := range view.EventKinds {
+	for i := range view.NumEventKinds() {
 		kind := view.EventKind(i)
 		subjects := subjectsOf(kind.Subject())
 		if len(subjects) == 0 {

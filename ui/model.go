@@ -203,6 +203,9 @@ func (m *Model) frame() *frame.Frame {
 		NoKeys:   m.noKeys,
 		Status:   m.shownStatus(),
 	}
+	if m.trace.lab != nil {
+		f.Breaches = m.trace.lab.Breaches(m.at)
+	}
 	if m.zoom {
 		f.Zoom = f.Focus
 	}

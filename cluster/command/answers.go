@@ -153,6 +153,9 @@ func rules(one rule.Rule) say.Sayer {
 	if one != rule.None {
 		l.Linef("%v: the node %s", one, one.Summary())
 		l.Linef("effect: %s", one.Effect())
+		if o := one.Breaches(); o != 0 {
+			l.Linef("breaches %v: %s", o, o.Summary())
+		}
 		l.Linef("")
 		l.Paragraph(one.Explanation())
 		return &l

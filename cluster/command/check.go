@@ -78,6 +78,14 @@ func violated(l *cluster.Lab, at int, p view.Property) error {
 	return NewUnmet("violated", say.New("%v holds", p), instead)
 }
 
+// unbreached returns an *Unmet if a node has breached the Ready contract up to step at.
+func unbreached(l *cluster.Lab, at int, _ Args) (say.Sayer, error) {
+	if found := l.Breaches(at); len(found) > 0 {
+		return nil, NewUnmet("contract", say.New("does not hold"), found[0])
+	}
+	return nil, nil
+}
+
 // firstViolation returns the first violation of p up to step at, nil if there is none.
 func firstViolation(l *cluster.Lab, at int, p view.Property) *view.Violation {
 	found := l.Step(at).View.Violations
@@ -98,7 +106,7 @@ func properties(l *cluster.Lab, at int) *say.Table {
 	var t say.Table
 	for _, p := range view.Properties() {
 		state := say.New("holds")
-		if p > view.Linearizability && !l.Recorded() {
+		if p.OnlyRecorded() && !l.Recorded() {
 			continue
 		}
 		found := firstViolation(l, at, p)
@@ -113,6 +121,13 @@ func properties(l *cluster.Lab, at int) *say.Table {
 			state = say.New("holds for %d operations", l.Operations(at))
 		}
 		t.Row(say.New("  %v", p), state)
+	}
+	name := say.New("  %s", say.Word("Ready contract"))
+	for _, b := range l.Breaches(at) {
+		t.Row(name, say.New("step %d: %s", b.Step, b))
+	}
+	if len(l.Breaches(at)) == 0 && !l.Recorded() {
+		t.Row(name, say.New("no node of this process has breached it"))
 	}
 	t.Row(say.New("  %s", say.Word("availability")), why.Progress(l.Kept(), at))
 	return &t

@@ -31,6 +31,13 @@ var lookingSpecs = []*Spec{
 		},
 	},
 	{
+		Name:     "contract",
+		Summary:  "fail the script if a node has breached the Ready contract",
+		Examples: []string{"contract"},
+		Checks:   true,
+		Look:     unbreached,
+	},
+	{
 		Name:           "rules",
 		Params:         []Param{{Name: "RULE", Type: aRule, Optional: true}},
 		Summary:        `list the rules that "violate" can break, or explain one`,

@@ -18,6 +18,8 @@ type History struct {
 	kept Kept
 	// keep is the maximum number of steps, 0 for no limit.
 	keep int
+	// breaches are those of all steps, also of dropped ones. In a View they would cost each step memory.
+	breaches []*view.Breach
 }
 
 // New returns a history without steps and without a limit.
@@ -53,6 +55,21 @@ func (h *History) Append(s *view.Step) (dropped bool) {
 	*k.at(k.end) = *s
 	k.end++
 	return dropped
+}
+
+// AddBreach adds a breach of the next step.
+func (h *History) AddBreach(b *view.Breach) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.breaches = append(h.breaches, b)
+}
+
+// Breaches returns the breaches up to step number `at`.
+func (h *History) Breaches(at int) []*view.Breach {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	n, _ := slices.BinarySearchFunc(h.breaches, at+1, func(b *view.Breach, step int) int { return b.Step - step })
+	return h.breaches[:n:n]
 }
 
 // Kept returns the steps that are kept now. The result stays valid when the history drops steps.

@@ -121,7 +121,7 @@ func TestDocsAreFresh(t *testing.T) {
 }
 
 func eventNames() (names []string) {
-	for kind := range view.EventKinds {
+	for kind := range view.NumEventKinds() {
 		names = append(names, view.EventKind(kind).String())
 	}
 	return names

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -202,6 +203,11 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 		w.block("safety", view.Bad, fmt.Sprintf("violated: %s", say.Join(violated, ", ")))
 	} else {
 		w.block("safety", view.Usual, "no property is violated")
+	}
+	for i, b := range lab.Breaches(v.Step) {
+		if !slices.ContainsFunc(lab.Breaches(v.Step)[:i], func(x *view.Breach) bool { return x.Obligation == b.Obligation }) {
+			w.block("breach", view.Warning, say.WrapHanging(w.p.Sprintf("step %d: %s", b.Step, b), columns-indent, 2))
+		}
 	}
 	if err != nil {
 		w.block("status", view.Bad, fmt.Sprintf("%d, because %s", ExitStatus(err), reason(err)))

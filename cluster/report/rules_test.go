@@ -102,3 +102,14 @@ func violatedProperties(t *testing.T, path string) []string {
 	}
 	return found
 }
+
+func TestABrokenRuleIsFoundAsABreachOfItsObligation(t *testing.T) {
+	for _, r := range rule.All() {
+		if o := r.Breaches(); o != 0 && !bytes.Contains(output(t, ruleScript(r), JSON), []byte("breached "+o.String())) {
+			t.Errorf("%v: no node breaches %v", r, o)
+		}
+		if bytes.Contains(output(t, obeying(t, ruleScript(r)), JSON), []byte("breached")) {
+			t.Errorf("%v: there is a breach even if the script does not break the rule", r)
+		}
+	}
+}

@@ -6,12 +6,14 @@ import "raftviz/cluster/say"
 type description struct {
 	name                  string
 	summary, effect, text say.Word
+	against               Obligation
 }
 
 // descriptions has one row for each rule. The row of None is empty.
 var descriptions = [count]description{
 	SendBeforeSave: {
 		name:    "send-before-save",
+		against: SaveBeforeSend,
 		summary: "sends the messages of a Ready before it saves anything",
 		effect:  "violates election-safety",
 		text: "The send stage runs first. A node must not send a message before the latest HardState and the entries are " +
@@ -22,6 +24,7 @@ var descriptions = [count]description{
 	},
 	SaveHardStateBeforeSnapshot: {
 		name:    "save-hardstate-before-snapshot",
+		against: SaveInOrder,
 		summary: "saves the HardState before the snapshot of the same Ready",
 		effect:  `the node cannot restart: "state.commit is out of range"`,
 		text: "The save-wal stage runs before save-snapshot. A snapshot from the leader comes with a commit index, and " +
@@ -31,6 +34,7 @@ var descriptions = [count]description{
 	},
 	SnapshotRecordBeforeFile: {
 		name:    "snapshot-record-before-file",
+		against: SaveInOrder,
 		summary: "writes the WAL's record of a snapshot before the snapshot file",
 		effect:  "the node cannot restart, because the snapshot's file is missing",
 		text: "The save-snapshot stage writes only the record in the WAL, and the apply-snapshot stage writes the file. " +
@@ -41,6 +45,7 @@ var descriptions = [count]description{
 	},
 	ForgetHardState: {
 		name:    "forget-hardstate",
+		against: SaveBeforeAdvance,
 		summary: "writes only entries to the WAL, and never the HardState",
 		effect:  "violates election-safety",
 		text: "The save-wal stage does not write the HardState. A node must save the term, the vote and the commit index " +
@@ -50,6 +55,7 @@ var descriptions = [count]description{
 	},
 	NoFsync: {
 		name:    "no-fsync",
+		against: SaveBeforeAdvance,
 		summary: "never calls fsync, so a loss of power destroys saved data",
 		effect:  "violates durability, leader-completeness and state-machine-safety",
 		text: "The node writes its data to the operating system, but never calls fsync, also not for snapshot files. " +
@@ -60,6 +66,7 @@ var descriptions = [count]description{
 	},
 	ForgetVoteOnRestart: {
 		name:    "forget-vote-on-restart",
+		against: KeepPromises,
 		summary: "gives raft a HardState without the vote after a restart",
 		effect:  "violates election-safety",
 		text: "After a restart, raft gets a HardState without the vote. Storage.InitialState must return the HardState " +
@@ -97,6 +104,7 @@ var descriptions = [count]description{
 	},
 	PublishBeforeSave: {
 		name:    "publish-before-save",
+		against: SaveBeforeApply,
 		summary: "applies entries and answers clients before it saves them",
 		effect:  "violates durability",
 		text: "The publish stage runs before save-wal. This does no harm on a follower, because a quorum has saved an " +
@@ -108,6 +116,7 @@ var descriptions = [count]description{
 	},
 	ApplyBeforeCommit: {
 		name:    "apply-before-commit",
+		against: ApplyInOrder,
 		summary: "applies saved entries as leader, before a quorum has them",
 		effect:  "violates durability and state-machine-safety",
 		text: "On a leader, the publish stage applies all entries in its log, committed or not, and answers the clients. " +
@@ -117,6 +126,7 @@ var descriptions = [count]description{
 	},
 	ApplyUncommittedEntries: {
 		name:    "apply-uncommitted-entries",
+		against: ApplyInOrder,
 		summary: "applies the Entries of a Ready instead of its CommittedEntries",
 		effect:  "violates state-machine-safety",
 		text: "The publish stage applies the entries that a Ready asks to save, not the committed ones (raft/doc.go, " +
@@ -126,6 +136,7 @@ var descriptions = [count]description{
 	},
 	ReorderApply: {
 		name:    "reorder-apply",
+		against: ApplyInOrder,
 		summary: "applies the committed entries of a Ready in reverse order",
 		effect:  "violates state-machine-safety",
 		text: "The publish stage applies the newest entry first. A node must apply entries in the order in which Ready " +
@@ -134,6 +145,7 @@ var descriptions = [count]description{
 	},
 	DropConfChangeApply: {
 		name:    "drop-confchange-apply",
+		against: ApplyConfChanges,
 		summary: "does not call ApplyConfChange for committed configuration changes",
 		effect:  "violates state-machine-safety and election-safety",
 		text: "The publish stage does not call ApplyConfChange. A node must call it for each change that it does not " +
@@ -144,6 +156,7 @@ var descriptions = [count]description{
 	},
 	SnapshotBeforeApply: {
 		name:    "snapshot-before-apply",
+		against: SnapshotApplied,
 		summary: "labels a snapshot with an index that it has not applied yet",
 		effect:  "violates state-machine-safety",
 		text: "The trigger-snapshot stage runs before publish, and labels the snapshot with the index that publish will " +
@@ -154,6 +167,7 @@ var descriptions = [count]description{
 	},
 	SkipAdvance: {
 		name:    "skip-advance",
+		against: AdvanceEach,
 		summary: "never calls Advance, so raft returns each Ready again",
 		effect:  "violates state-machine-safety",
 		text: "The node leaves out the advance stage. It must call RawNode.Advance after each Ready (RawNode.Ready in " +

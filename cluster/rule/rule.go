@@ -1,4 +1,4 @@
-// Package rule names the rules of the Ready contract that a node can break on purpose.
+// Package rule names the obligations of the Ready contract, and the rules that a node can break on purpose.
 //
 // The packages node, disk and cluster break a rule in the place that normally follows it.
 package rule

@@ -99,7 +99,7 @@ var version = func() string {
 	for _, f := range forms[firstForm:] {
 		fmt.Fprintln(sum, f.of, f.data)
 	}
-	return fmt.Sprintf("2.%d.%x", view.EventKinds, sum.Sum32())
+	return fmt.Sprintf("2.%d.%x", view.NumEventKinds(), sum.Sum32())
 }()
 
 // addForms adds a form for a type, and for all types that its values can point to.

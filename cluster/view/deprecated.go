@@ -13,7 +13,7 @@ import (
 // Deprecated: Use [EventKind].
 type What = EventKind
 
-// Deprecated: Use [EventKinds].
+// Deprecated: Use [NumEventKinds].
 const Whats = EventKinds
 
 // Deprecated: Use [Node.Unobserved].
@@ -63,3 +63,13 @@ func byName[T fmt.Stringer](kind, name string, all []T) (none T, err error) {
 	}
 	return none, fmt.Errorf("unknown %s %q; allowed are %v", kind, name, all)
 }
+
+// EventKinds is the number of the kinds of events up to Recovered.
+//
+// Deprecated: Use [NumEventKinds], which counts later kinds too.
+const EventKinds = int(Recovered) + 1
+
+// AlwaysChecked is the number of the properties before Linearizability.
+//
+// Deprecated: Use [NumAlwaysChecked], which counts later properties too.
+const AlwaysChecked = int(Linearizability - 1)

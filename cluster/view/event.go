@@ -193,8 +193,9 @@ const (
 	// Recovered: Node has run the stage of its start that is the Subject. Reason says what it has
 	// found.
 	Recovered
+	Breached // Node has breached the Ready contract in the Ready with the number Index. Reason says how.
 	endOfKinds
 )
 
-// EventKinds is the number of kinds of events. The kinds are 0..EventKinds-1.
-const EventKinds = int(endOfKinds)
+// NumEventKinds returns the number of kinds of events. They are numbered from 0.
+func NumEventKinds() int { return int(endOfKinds) }

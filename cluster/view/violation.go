@@ -32,9 +32,14 @@ var propertyNames = [...]string{"", "election-safety", "leader-append-only", "lo
 
 func (p Property) String() string { return propertyNames[p] }
 
-// AlwaysChecked is the number of properties that are checked after each step of a cluster. They come
-// before Linearizability, which is checked on demand.
-const AlwaysChecked = int(Linearizability - 1)
+// OnlyRecorded reports whether the property is checked only in recordings.
+func (p Property) OnlyRecorded() bool { return p == SingleVote || p == CommitMonotonicity }
+
+// NumAlwaysChecked returns the number of properties that are checked after each step of a cluster. Linearizability is
+// checked on demand.
+func NumAlwaysChecked() int {
+	return len(slices.DeleteFunc(Properties(), func(p Property) bool { return p == Linearizability || p.OnlyRecorded() }))
+}
 
 // Properties returns all properties, without NoProperty. The caller owns the slice.
 func Properties() []Property { return upTo(endOfProperties - 1) }

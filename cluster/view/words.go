@@ -103,6 +103,7 @@ var eventKinds = [endOfKinds]eventKind{
 		sentence("all nodes have a new Ready loop: %s", reason))},
 	Omitted:  {"omitted", SubjectRule, Warning, "fault", sentence("%v did not %s (%v)", node, reason, subject)},
 	Violated: {"violated", SubjectViolation, Bad, "violation", sentence("%v", subject)},
+	Breached: {"breached", NoSubject, Warning, "", sentence("%s", reason)},
 	Noted:    {"noted", NoSubject, Usual, "", sentence("%s", reason)},
 	Watched: {"watched", NoSubject, Usual, "member", either(count,
 		sentence("%v is watched from now on; %d steps of its process were skipped", node, count),

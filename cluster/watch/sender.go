@@ -71,7 +71,7 @@ func (s *sender) localPart(step *view.Step) *view.Step {
 // example from its safety checks.
 func ofNode(kind view.EventKind) bool {
 	switch kind {
-	case view.Violated, view.Noted, view.Watched, view.Unwatched, view.ActivityChanged, view.Delayed, view.Duplicated:
+	case view.Violated, view.Breached, view.Noted, view.Watched, view.Unwatched, view.ActivityChanged, view.Delayed, view.Duplicated:
 		return false
 	}
 	return true

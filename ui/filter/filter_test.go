@@ -191,7 +191,7 @@ func TestEveryKindMatches(t *testing.T) {
 			t.Errorf("kind:%s is an empty filter", name)
 		}
 	}
-	for i := range view.EventKinds {
+	for i := range view.NumEventKinds() {
 		kind := view.EventKind(i)
 		f := parse(t, "kind:"+kind.String())
 		if !f.Match(&view.Step{Events: []view.Event{{Kind: kind}}}, 0, lang.English) {

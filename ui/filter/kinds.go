@@ -11,7 +11,7 @@ import (
 
 // kinds is a set of event kinds and message types. The zero value matches all events.
 type kinds struct {
-	events   [view.EventKinds]bool
+	events   [1 << 8]bool // by view.EventKind
 	types    []raftpb.MessageType
 	notEmpty bool
 }
@@ -29,7 +29,7 @@ func (k *kinds) add(name string) bool {
 // addNamed adds all kinds whose names match. It calls match with names in lower case, and returns
 // false if none matches.
 func (k *kinds) addNamed(match func(name string) bool) (added bool) {
-	for e := range view.EventKinds {
+	for e := range view.NumEventKinds() {
 		if kind := view.EventKind(e); match(kind.String()) || slices.ContainsFunc(kind.Groups(), match) {
 			k.events[e], added = true, true
 		}
@@ -46,7 +46,7 @@ func (k *kinds) addNamed(match func(name string) bool) (added bool) {
 // groups returns the names of groups of event kinds, like "crash" and "election".
 func groups() []string {
 	var names []string
-	for e := range view.EventKinds {
+	for e := range view.NumEventKinds() {
 		names = append(names, view.EventKind(e).Groups()...)
 	}
 	slices.Sort(names)
@@ -57,7 +57,7 @@ func groups() []string {
 // kinds, then the message types.
 func KindNames() []string {
 	names := groups()
-	for e := range view.EventKinds {
+	for e := range view.NumEventKinds() {
 		if n := view.EventKind(e).String(); !slices.Contains(names, n) {
 			names = append(names, n)
 		}

@@ -56,6 +56,8 @@ type Frame struct {
 	// raftviz starts the checks by itself, without a command.
 	Verdict *Verdict
 	Checks  bool
+	// Breaches are the breaches of the Ready contract up to At.
+	Breaches []*view.Breach
 	// Branches are all branches of the session.
 	Branches []session.Branch
 	// Upcoming describes the next step of the schedule, "" if it is unknown.

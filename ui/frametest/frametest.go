@@ -91,6 +91,7 @@ func of(s *session.Session, page frame.Page) *frame.Frame {
 			return ""
 		},
 	}
+	f.Breaches = lab.Breaches(f.At)
 	if page == frame.KeyValuePage {
 		f.Verdict = &frame.Verdict{Step: f.At, Operations: lab.Operations(f.At), Violations: lab.Linearizable(f.At)}
 	}

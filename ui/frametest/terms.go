@@ -12,6 +12,7 @@ import (
 
 	commands "raftviz/cluster/command"
 	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/lang"
 )
@@ -39,7 +40,7 @@ var terms = strings.Fields(`
 
 // allowed returns all names that are the same in every language.
 var allowed = sync.OnceValue(func() []string {
-	all := slices.Concat(terms, rule.Names(), view.PropertyNames(),
+	all := slices.Concat(terms, rule.Names(), say.Each(rule.Obligations(), rule.Obligation.String), view.PropertyNames(),
 		slices.Collect(maps.Values(raftpb.MessageType_name)), slices.Collect(maps.Values(raftpb.ConfChangeType_name)))
 	for _, s := range commands.Specs() {
 		all = append(all, s.Name)

@@ -36,7 +36,7 @@ func header(f *frame.Frame, c grid.Canvas) {
 	case f.Past():
 		need = [][]paint.Piece{facts[0][:3], facts[1]} // without the number of the newest step
 	}
-	play, choices := playing(f), safety(f.Language, f.View(), f.Recorded(), c.W())
+	play, choices := playing(f), safety(f, c.W())
 	if a := why.AvailabilityOf(f.View()); a.State.Lost() || a.State == why.Unknown && !rolesUnknown(f.View()) {
 		need, choices = need[:len(need)-1], withLost(choices, lost(f, &a))
 		play = playingWithoutQuorum(play, c.W())
@@ -210,17 +210,19 @@ func rolesUnknown(v *view.View) bool {
 	return !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return !n.Unknown.Has(view.FactRole) })
 }
 
-// safety says whether all safety properties hold. It returns one or two forms, the longer one first. recorded is set for
-// a recording, in which not everything can be checked.
-func safety(in lang.Language, v *view.View, recorded bool, columns int) [][]paint.Piece {
-	violated := v.Violated()
+// safety says whether all safety properties and the Ready contract hold. It returns one or two forms, the longer one first. In a recording, not
+// everything can be checked.
+func safety(f *frame.Frame, columns int) [][]paint.Piece {
+	in, violated := f.Language, f.View().Violated()
 	switch n := len(violated); {
-	case n == 0 && recorded:
+	case n == 0 && len(f.Breaches) > 0:
+		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}
+	case n == 0 && f.Recorded():
 		return [][]paint.Piece{{paint.In(paint.Dim, in.T("no violation"))}}
 	case n == 0 && columns < wideHeader:
 		return [][]paint.Piece{{paint.In(paint.Good, in.T("✓ safe"))}}
 	case n == 0:
-		return [][]paint.Piece{{paint.In(paint.Good, in.F("✓ %d properties hold", view.AlwaysChecked))}}
+		return [][]paint.Piece{{paint.In(paint.Good, in.F("✓ %d properties hold", view.NumAlwaysChecked()))}}
 	case n == 1:
 		return [][]paint.Piece{{paint.In(paint.Bad, "✗ "+violated[0].String())}, {paint.In(paint.Bad, in.T("✗ violated"))}}
 	default:

@@ -17,7 +17,7 @@ func smallHeader(f *frame.Frame, c grid.Canvas) {
 		facts = [][]paint.Piece{facts[1], facts[2], facts[0][:3]} // the step is the last one, without that of the newest
 	}
 	play := playingWithoutQuorum(playing(f), 0)
-	choices := safety(f.Language, f.View(), f.Recorded(), 0)
+	choices := safety(f, 0)
 	wrong := choices[len(choices)-1]
 	if wrong[0].Style != paint.Bad {
 		wrong = nil

@@ -1,0 +1,132 @@
+// Package contract checks that nodes meet the obligations of the Ready contract: see rule.Obligation. It reads the
+// events of steps, so the same checks serve the lab, loops in Go and recordings of other programs.
+//
+// A node of raftviz has an event for all that it does. In a recording, a missing event proves nothing.
+package contract
+
+import (
+	"slices"
+	"time"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Checker checks the steps of a cluster in order. It reports the first breach of each obligation by each node. The zero
+// value is ready to use.
+type Checker struct {
+	members []*member
+	found   []*view.Breach
+}
+
+// member is what the checker knows about a node.
+type member struct {
+	checker  *Checker
+	id       view.NodeID
+	reported []rule.Obligation
+	// now is the node after the step.
+	now *view.Node
+	// promised has what the node has told others. It outlives the process.
+	promised promises
+	process
+}
+
+// Check checks the next step and returns its breaches, without Step and Source. Nodes in other processes are checked
+// there.
+func (c *Checker) Check(s *view.Step) []*view.Breach {
+	for i := range s.Events {
+		e := &s.Events[i]
+		if n := s.View.Node(e.Node); n != nil && !n.Remote {
+			m := c.member(n.ID)
+			m.now = n
+			m.event(s, e)
+		}
+	}
+	if s.Kind == view.KindTake || s.Kind == view.KindStage {
+		if n := s.View.Node(s.Node); n != nil && n.Up && n.Ready == nil && n.Unknown == 0 && !n.Remote {
+			c.member(n.ID).finished()
+		}
+	}
+	found := c.found
+	c.found = nil
+	return found
+}
+
+// Overdue says that a node has had enough time for AdvanceEach or ApplyConfChanges, or has run for this time without a
+// Tick. If the obligation is open, the next Check returns a breach.
+func (c *Checker) Overdue(id view.NodeID, o rule.Obligation, waited time.Duration) {
+	switch m := c.member(id); {
+	case o == rule.AdvanceEach && m.rd != nil && !m.advanced:
+		m.breach(o, say.New("it has not called Advance after %v", waited))
+	case o == rule.ApplyConfChanges && len(m.changes) > 0:
+		m.breachIn(m.changes[0].ready, o, say.New("it has not called ApplyConfChange for %s after %v", view.SayEntry(m.changes[0].entry), waited))
+	case o == rule.Tick:
+		m.breachIn(0, o, say.New("it has not called Tick in %v", waited))
+	}
+}
+
+func (c *Checker) member(id view.NodeID) *member {
+	for _, m := range c.members {
+		if m.id == id {
+			return m
+		}
+	}
+	m := &member{checker: c, id: id}
+	c.members = append(c.members, m)
+	return m
+}
+
+// event passes an event of the node to the check that needs it.
+func (m *member) event(s *view.Step, e *view.Event) {
+	switch e.Kind {
+	case view.Watched, view.Wiped: // steps are missing, or a user has removed the files
+		m.process, m.promised = process{}, promises{}
+	case view.Started:
+		m.started(e)
+	case view.Took:
+		m.took(e.Subject.(*view.Ready))
+	}
+	if m.rd == nil {
+		return
+	}
+	switch e.Kind {
+	case view.SavedSnapshot:
+		m.snapshotUnsaved = m.snapshotUnsaved && e.Count == 0
+	case view.SavedWAL:
+		m.savedWAL(e)
+	case view.AppliedSnapshot:
+		m.snapshotUnapplied, m.applied = false, e.Index
+	case view.AppendedStorage:
+		m.appendedStorage(e)
+	case view.Sent:
+		m.sent(e)
+	case view.Published:
+		m.published(e)
+	case view.Applied:
+		m.appliedEntry(e.Subject.(*raftpb.Entry))
+	case view.ConfigChanged, view.ConfigSwitched, view.ConfigRejected:
+		m.changes = m.changes[min(1, len(m.changes)):]
+	case view.TriggeredSnapshot:
+		m.tookSnapshot(e.Index)
+	case view.Advanced:
+		m.advance()
+	case view.Stopped:
+		m.stoppedIn(s.Stage)
+	}
+}
+
+// recorded reports whether the node belongs to another program.
+func (m *member) recorded() bool { return m.now.Unknown != 0 }
+
+// breach reports a breach in the current Ready.
+func (m *member) breach(o rule.Obligation, text *say.Text) { m.breachIn(m.rd.Number, o, text) }
+
+func (m *member) breachIn(ready int, o rule.Obligation, text *say.Text) {
+	if !slices.Contains(m.reported, o) {
+		m.reported = append(m.reported, o)
+		m.checker.found = append(m.checker.found, &view.Breach{Obligation: o, Node: m.id, Ready: ready, Text: text})
+	}
+}

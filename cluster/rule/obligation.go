@@ -1,0 +1,65 @@
+package rule
+
+import "raftviz/cluster/say"
+
+// Obligation is something that raft requires of the program that uses it. A Rule is one way to breach an obligation on
+// purpose. The zero value is none.
+type Obligation uint8
+
+// The obligations. New ones go at the end.
+const (
+	SaveBeforeSend Obligation = iota + 1
+	SaveBeforeAdvance
+	SaveInOrder
+	SnapshotFirst
+	AppendBeforeAdvance
+	SendAll
+	SaveBeforeApply
+	ApplyInOrder
+	ApplyConfChanges
+	SnapshotApplied
+	AdvanceEach
+	Tick
+	KeepPromises
+)
+
+var obligations = [...]struct {
+	name    string
+	summary say.Word
+	source  string
+}{
+	SaveBeforeSend:      {"save-before-send", "save before a vote or an acknowledgement is sent", "raft/doc.go; Ready.Messages"},
+	SaveBeforeAdvance:   {"save-before-advance", "save the snapshot, the entries and the HardState of each Ready before Advance", "raft/doc.go"},
+	SaveInOrder:         {"save-in-order", "save the snapshot first, then the entries in order, and no commit index before its entry", "raft/README.md; loadState in raft/raft.go"},
+	SnapshotFirst:       {"snapshot-first", "apply a snapshot before the entries of its Ready are appended or applied", "raft/doc.go; MemoryStorage.Append"},
+	AppendBeforeAdvance: {"append-before-advance", "add the snapshot and the entries, in order, to raft's Storage before Advance", "raft/doc.go"},
+	SendAll:             {"send-all", "send all messages of each Ready", "raft/doc.go"},
+	SaveBeforeApply:     {"save-before-apply", "as the only voter, save an entry before it is applied", "Ready.CommittedEntries"},
+	ApplyInOrder:        {"apply-in-order", "apply each committed entry once and in order, and no other entry", "raft/doc.go"},
+	ApplyConfChanges:    {"apply-confchanges", "call ApplyConfChange for each committed ConfChange", "Node.ApplyConfChange"},
+	SnapshotApplied:     {"snapshot-applied", "take a snapshot only of entries that are appended and applied", "MemoryStorage.CreateSnapshot"},
+	AdvanceEach:         {"advance-each", "call Advance once for each Ready", "Node.Ready"},
+	Tick:                {"tick", "call Tick at regular intervals", "raft/doc.go"},
+	KeepPromises:        {"keep-promises", "restart with each vote that was sent, and each entry that was acknowledged", "raft/doc.go; Storage.InitialState"},
+}
+
+// Obligations returns all obligations. The caller owns the slice.
+func Obligations() (all []Obligation) {
+	for o := SaveBeforeSend; int(o) < len(obligations); o++ {
+		all = append(all, o)
+	}
+	return all
+}
+
+// String returns the name, such as "save-before-send".
+func (o Obligation) String() string { return obligations[o].name }
+
+// Summary says in one line what a program must do.
+func (o Obligation) Summary() say.Word { return obligations[o].summary }
+
+// Source names the places in raft that require it.
+func (o Obligation) Source() string { return obligations[o].source }
+
+// Breaches returns the obligation that a node breaches if it breaks the rule. It is 0 for a mistake that shows only in
+// its effect.
+func (r Rule) Breaches() Obligation { return descriptions[r].against }
