@@ -23,13 +23,13 @@ func damagedData(h *history) (all []Incident) {
 			Cause: DamagedFiles, Member: m.ID, weight: lasting,
 			Headline:    say.New("%v cannot start from its data directory: the files are damaged or incomplete", m.ID),
 			Explanation: say.New("raftviz can read the entries up to %s. Files are damaged if a host loses power, if a disk fails or is full, or if files are copied while the member runs", position(d.Log.Term(d.Log.Last()), d.Log.Last())),
-			Fix:         replaceMember,
 		}
 		if !d.Unusable {
 			in.Cause = DataLost
 			in.Headline = say.New("%v cannot start from its data directory: its log has lost entries that it had saved", m.ID)
 			in.Explanation = say.New("the log ends at index %d, but the member knew that index %d is committed. This happens after a power loss, or if files were deleted or copied one by one", d.Log.Last(), d.Hard.Commit)
 		}
+		h.replace(&in, m.ID)
 		for _, p := range h.Problems {
 			if p.Member == m.ID && p.Unusable {
 				in.Because = append(in.Because, Reason{p.Text, []view.Source{{File: p.File, Offset: p.Offset}}})
@@ -58,6 +58,7 @@ func differentData(h *history) (all []Incident) {
 			Explanation: say.New("this cannot happen in a healthy cluster. Either a member was restored from an old copy of its files and voted, or a member was started alone as a new cluster (--force-new-cluster)"),
 			Because:     []Reason{h.entry(best, at), h.entry(m.Data, at)},
 			Fix: []*say.Text{
+				say.New("keep a copy of the data directories of all members"),
 				say.New("decide which data you want to keep, and replace the other members by new ones: `etcdctl member remove`, `etcdctl member add`, and an empty data directory"),
 			},
 		})

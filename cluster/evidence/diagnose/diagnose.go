@@ -1,14 +1,13 @@
-// Package diagnose finds out what went wrong in a real cluster, and why. It works as an experienced operator does: it
-// reads the logs of all members together, finds each change of leader and each time without a leader, and looks for
-// the lines that explain it.
+// Package diagnose finds out what went wrong in a real cluster, and why. Independent rules read the facts of the logs
+// and the data directories: see rules.go. A statement is certain only if lines prove it.
 package diagnose
 
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -18,31 +17,37 @@ type Cause string
 
 // The causes. docs/open.md says which evidence each of them needs.
 const (
-	StalledProcess   Cause = "stalled-process"
-	SlowDisk         Cause = "slow-disk"
-	NetworkCut       Cause = "network-cut"
-	NetworkOneWay    Cause = "network-one-way"
-	Killed           Cause = "killed"
-	Stopped          Cause = "stopped"
-	Panicked         Cause = "panicked"
-	Restarted        Cause = "restarted"
-	Transferred      Cause = "transferred"
-	HigherTerm       Cause = "higher-term"
-	Lease            Cause = "lease"
-	SplitVotes       Cause = "split-votes"
-	QuorumLost       Cause = "quorum-lost"
-	NeverStarted     Cause = "never-started"
-	DataLost         Cause = "data-lost"
-	RemovedMember    Cause = "removed-member"
-	MixedClusters    Cause = "mixed-clusters"
-	DamagedFiles     Cause = "damaged-files"
-	InconsistentData Cause = "inconsistent-data"
-	WrongSettings    Cause = "wrong-settings"
-	Certificates     Cause = "certificates"
-	SlowRequests     Cause = "slow-requests"
-	NoSpace          Cause = "no-space"
-	ClockDiffers     Cause = "clock-differs"
-	Unknown          Cause = "unknown"
+	StalledProcess    Cause = "stalled-process"
+	SlowDisk          Cause = "slow-disk"
+	NetworkCut        Cause = "network-cut"
+	NetworkOneWay     Cause = "network-one-way"
+	Killed            Cause = "killed"
+	Stopped           Cause = "stopped"
+	Panicked          Cause = "panicked"
+	Restarted         Cause = "restarted"
+	Transferred       Cause = "transferred"
+	HigherTerm        Cause = "higher-term"
+	Lease             Cause = "lease"
+	SplitVotes        Cause = "split-votes"
+	QuorumLost        Cause = "quorum-lost"
+	NeverStarted      Cause = "never-started"
+	DataLost          Cause = "data-lost"
+	RemovedMember     Cause = "removed-member"
+	MixedClusters     Cause = "mixed-clusters"
+	DamagedFiles      Cause = "damaged-files"
+	InconsistentData  Cause = "inconsistent-data"
+	WrongSettings     Cause = "wrong-settings"
+	Certificates      Cause = "certificates"
+	SlowRequests      Cause = "slow-requests"
+	NoSpace           Cause = "no-space"
+	ClockDiffers      Cause = "clock-differs"
+	ForcedNewCluster  Cause = "forced-new-cluster"
+	SplitBrain        Cause = "split-brain"
+	Restored          Cause = "restored"
+	MembershipChanged Cause = "membership-changed"
+	Unreachable       Cause = "unreachable"
+	Exited            Cause = "exited"
+	Unknown           Cause = "unknown"
 )
 
 // Incident is something that an operator should know about.
@@ -70,8 +75,18 @@ type Incident struct {
 	involved []view.NodeID
 	// weight says how important the incident is.
 	weight weight
-	// noLeader says for whom there was no leader: for the whole cluster or for Member.
-	noLeader scope
+	status status
+	// span is the time in which the incident can explain others. If it is zero, it is the time from Begin to End.
+	span facts.Span
+	// affected has further members whose symptoms the incident explains, and deposes the leaders whose loss it explains
+	// in addition to those of Member and involved.
+	affected, deposes []view.NodeID
+	// clause names the cause after a sentence about a lost leader. If it is nil, the headline stays as it is.
+	clause *say.Text
+	// destructive is the sentence of Fix that replaces the data of Member, nil for none.
+	destructive *say.Text
+	// repeats says how often and when the same happened, if the report is folded.
+	repeats *say.Text
 }
 
 // Reason is a sentence with the lines that prove it.
@@ -89,15 +104,16 @@ const (
 	harmful                // clients noticed it, but the cluster recovered
 	repeated               // clients noticed it several times, or for a long time
 	lasting                // a member or the cluster did not recover
+	grave                  // data is in danger, or the cluster refuses writes
 )
 
-// scope says for whom there was no leader.
-type scope uint8
+// status says whether an incident is over at the end of the logs.
+type status uint8
 
 const (
-	nobody scope = iota
-	oneMember
-	wholeCluster
+	unsettled status = iota // the logs do not say it
+	over
+	ongoing
 )
 
 // Report is the diagnosis of a cluster.
@@ -111,37 +127,19 @@ type Report struct {
 	DataNotes []*say.Text
 	// Problems has the problems of the evidence that are not a part of an incident.
 	Problems []evidence.Problem
+
+	state       state
+	unexplained []unexplained
 }
 
 // Of returns the diagnosis of a cluster.
 func Of(e *evidence.Evidence) *Report {
 	h := historyOf(e)
-	var all []Incident
-	for _, find := range []func(*history) []Incident{
-		leaderChanges, failedElections, noLeaderAtEnd, panics, mixedClusters, removedMembers, ignoredCandidates, certificates,
-	} {
-		all = append(all, find(h)...)
-	}
-	// An incident of these kinds can be a consequence of an incident that was found before. Then it is left out.
-	for _, find := range []func(*history) []Incident{lastChange, leaderless, unpublished, restarts, missingMembers, unreachable, slowDisks, slowRequests, fullDatabases, alarms, clocks} {
-		for _, in := range find(h) {
-			if !slices.ContainsFunc(all, in.isPartOf) {
-				all = append(all, in)
-			}
-		}
-	}
-	// An incident from the data directories is left out if the logs show the same.
-	for _, find := range []func(*history) []Incident{damagedData, differentData, neverStarted, campaignedAlone} {
-		for _, in := range find(h) {
-			if !slices.ContainsFunc(all, func(other Incident) bool { return other.Cause == in.Cause && other.Member == in.Member }) {
-				all = append(all, in)
-			}
-		}
-	}
+	all := h.applyRules()
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
-	r := &Report{Evidence: e, Incidents: all, Copies: compareCopies(e)}
+	r := &Report{Evidence: e, Incidents: all, Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
 	r.DataNotes = dataNotes(e, r.Copies)
 	for _, p := range e.Problems {
 		if !slices.ContainsFunc(all, func(in Incident) bool { return in.explains(&p) }) {
@@ -154,13 +152,4 @@ func Of(e *evidence.Evidence) *Report {
 // explains reports whether the incident has a problem as its evidence.
 func (in *Incident) explains(p *evidence.Problem) bool {
 	return slices.ContainsFunc(in.Because, func(r Reason) bool { return r.Text == p.Text })
-}
-
-// isPartOf reports whether another incident explains this one already. It happened at about the same time, and concerns
-// the same member. If the whole cluster had no leader, this also explains why a member knew none.
-func (in *Incident) isPartOf(other Incident) bool {
-	const close = int64(10 * time.Second)
-	same := in.Member == other.Member || in.Member == other.Leader || slices.Contains(other.involved, in.Member) ||
-		in.noLeader == oneMember && other.noLeader == wholeCluster
-	return same && in.Begin <= cmp.Or(other.End, other.Begin)+close && cmp.Or(in.End, in.Begin) >= other.Begin-close
 }

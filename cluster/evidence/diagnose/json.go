@@ -21,11 +21,29 @@ func (r *Report) WriteJSON(to io.Writer) error {
 		}
 		return id.In(p)
 	}
+	member := func(id view.NodeID) jsonMember { return jsonMember{name(id), hexID(id)} }
+	s := &r.state
+	out.AllClear = r.allClear()
+	out.State = jsonState{
+		jsonTime(s.time), name(s.leader), hexID(s.leader), s.term, s.quorum, s.probable, append([]activeAlarm{}, s.alarms...),
+		say.Each(s.members, func(m memberState) jsonMemberState {
+			return jsonMemberState{member(m.id), m.state, m.probable, m.learner, jsonTime(m.time)}
+		}),
+	}
+	out.Lines.Total, out.Lines.Understood = r.lineCounts()
+	out.Lines.Unexplained = append([]unexplained{}, r.unexplained...)
 	for _, in := range r.Incidents {
+		destructive := []jsonDestructive{}
+		if in.destructive != nil {
+			destructive = append(destructive, jsonDestructive{in.destructive.In(p), name(in.Member), hexID(in.Member)})
+		}
 		out.Incidents = append(out.Incidents, jsonIncident{
 			Cause: in.Cause, Probable: in.Probable, Begin: jsonTime(in.Begin), End: jsonTime(in.End), Member: name(in.Member),
 			Leader: name(in.Leader), NewLeader: name(in.NewLeader), Term: in.Term, NewTerm: in.NewTerm,
-			Text: in.Headline.In(p), Explanation: in.Explanation.In(p),
+			MemberID: hexID(in.Member), Members: say.Each(in.blamed(), member), Destructive: destructive,
+			Status:   [...]string{unsettled: "unknown", over: "over", ongoing: "ongoing"}[in.status],
+			Severity: [...]string{planned: "planned", warning: "warning", harmful: "harmful", repeated: "harmful", lasting: "grave", grave: "grave"}[in.weight],
+			Text:     in.Headline.In(p), Explanation: in.Explanation.In(p),
 			Because: say.Each(in.Because, func(reason Reason) jsonReason {
 				return jsonReason{reason.Text.In(p), say.Each(reason.Lines, func(s view.Source) string { return s.String() })}
 			}),
@@ -51,6 +69,43 @@ type jsonReport struct {
 	Copies    []jsonCopy     `json:"copies"`
 	Notes     []string       `json:"notes"`
 	Problems  []string       `json:"problems"`
+	State     jsonState      `json:"state"`
+	AllClear  bool           `json:"allClear"`
+	Lines     struct {
+		Total       int           `json:"total"`
+		Understood  int           `json:"understood"`
+		Unexplained []unexplained `json:"unexplained"`
+	} `json:"lines"`
+}
+
+type jsonState struct {
+	Time     string            `json:"time"`
+	Leader   string            `json:"leader"`
+	LeaderID string            `json:"leaderId"`
+	Term     uint64            `json:"term"`
+	Quorum   string            `json:"quorum"`
+	Probable bool              `json:"probable"`
+	Alarms   []activeAlarm     `json:"alarms"`
+	Members  []jsonMemberState `json:"members"`
+}
+
+type jsonMember struct {
+	Name string `json:"name"`
+	ID   string `json:"id"`
+}
+
+type jsonMemberState struct {
+	jsonMember
+	State    string `json:"state"`
+	Probable bool   `json:"probable"`
+	Learner  bool   `json:"learner"`
+	Time     string `json:"time"`
+}
+
+type jsonDestructive struct {
+	Text     string `json:"text"`
+	Member   string `json:"member"`
+	MemberID string `json:"memberId"`
 }
 
 type jsonIncident struct {
@@ -67,6 +122,12 @@ type jsonIncident struct {
 	Explanation string       `json:"explanation"`
 	Because     []jsonReason `json:"because"`
 	Advice      []string     `json:"advice"`
+
+	MemberID    string            `json:"memberId"`
+	Members     []jsonMember      `json:"members"`
+	Status      string            `json:"status"`
+	Severity    string            `json:"severity"`
+	Destructive []jsonDestructive `json:"destructive"`
 }
 
 type jsonReason struct {

@@ -1,165 +1,262 @@
 package diagnose
 
 import (
+	"cmp"
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// networkCut finds a leader whose process ran, although messages between it and the others did not arrive.
-func (c *change) networkCut() *finding {
-	l := c.before.leader
-	if !c.hasLog(l) {
-		return nil // withoutLog explains it
+// gap is evidence that messages from one running member to another did not arrive.
+type gap struct {
+	facts.Span
+	facts.Link
+	// line and proof are the evidence. Their meaning depends on the kind.
+	line, proof int
+	kind        gapKind
+	// awake is set if lines prove that both members ran meanwhile. Otherwise the receiver may have stood still.
+	awake bool
+}
+
+type gapKind uint8
+
+const (
+	lostRequest gapKind = iota // the request for a vote in `line` was not read in time
+	bothBroke                  // both members complain about each other
+	unheard                    // the leader read the request in `line` at once, in `proof`, but the candidate did not hear it
+)
+
+// present reports whether two processes of one history ran without a known fault during a time.
+func (h *history) present(a, b *facts.Life, s facts.Span) bool {
+	return b != nil && a.History == b.History && !h.Absent(a.Member, s.From, s.To) && !h.Absent(b.Member, s.From, s.To)
+}
+
+// requestGaps returns the gaps that requests for votes show.
+func (h *history) requestGaps() (all []gap) {
+	wait := max(h.Timeout, facts.Second)
+	for _, r := range h.Messages.Requests {
+		l, t := &h.Lines[r.Sent], h.Time(r.Sent)
+		from, to := h.LifeOf(r.Sent), h.LifeAt(l.Peer, t)
+		if !h.present(from, to, facts.Span{From: t - wait, To: h.Latest(r.Sent) + wait/2}) || !to.Verbose || t+wait > h.End || !h.connected(from, t) || !h.connected(to, t) {
+			continue
+		}
+		g := gap{Span: facts.Span{From: t, To: t}, Link: facts.Link{Member: l.Member, Peer: l.Peer}, line: r.Sent, proof: r.Read}
+		if h.OnTime(r) {
+			leader, since := h.LeaderOf(to, h.Time(r.Read)-1)
+			if own, _ := h.LeaderOf(from, h.Latest(r.Sent)+wait/2); leader == l.Peer && own != leader && (since == facts.None || h.Latest(since) < t-wait/2) &&
+				h.Is(r.Read, evidence.IgnoredVote, evidence.RejectedVote) {
+				g.Link, g.kind, g.awake = facts.Link{Member: l.Peer, Peer: l.Member}, unheard, true
+				all = append(all, g)
+			}
+			continue
+		}
+		until := t + aftermath
+		if r.Read != facts.None {
+			g.To = min(h.Time(r.Read), until)
+			until = g.To - wait/4
+		}
+		leader, _ := h.LeaderOf(to, t+3*wait)
+		g.awake = len(h.During(to, h.Latest(r.Sent)+wait/10, until)) > 0 || leader == l.Peer && until-t > 2*wait && to.To > t+2*wait
+		if to.To >= t || h.SameClock(l.Member, l.Peer) {
+			all = append(all, g)
+		}
 	}
-	stepped := c.firstBefore(l, evidence.SteppedDown)
-	if stepped < 0 && !slices.ContainsFunc(c.Members, func(m *evidence.Member) bool { return m.HasLog && m.ID != l }) {
-		return c.neverSteppedDown()
+	return all
+}
+
+// connected reports whether a process had had the time to open its connections.
+func (h *history) connected(p *facts.Life, t int64) bool {
+	if p.Published != facts.None && h.Time(p.Published) < t {
+		return true
 	}
-	broken := append(c.othersLost(l), c.around(l, lostConnection...)...)
-	inbound, outbound := c.firstRequest(0, l), c.firstRequest(l, 0)
-	if stepped < 0 && len(broken) == 0 && inbound == nil {
-		return nil
+	return !p.Begun || p.Ran && t-p.From > aftermath
+}
+
+// connectionGaps returns the gaps in which two members complained about each other.
+func (h *history) connectionGaps() (all []gap) {
+	for _, a := range h.Breaks {
+		for _, b := range h.BreaksTo(a.Member, a.From, a.To) {
+			both := facts.Span{From: max(a.From, b.From), To: min(a.To, b.To)}
+			if b.Member == a.Peer && both.Length() > facts.Second && a.How != facts.Closed && b.How != facts.Closed && h.present(h.LifeOf(a.Line), h.LifeOf(b.Line), both) {
+				all = append(all, gap{both, a.Link, a.Line, b.Line, bothBroke, true})
+			}
+		}
 	}
-	f := &finding{
-		Incident: Incident{
-			Cause: NetworkCut, Probable: !c.hasAllLogs(), Member: l, weight: harmful,
-			Explanation: say.New("%v's process ran, but messages between it and the others did not arrive", l),
-			LookAt: []*say.Text{
-				say.New("the network between %v and the others at %v: firewall rules, interface errors, a full queue", l, c.clock(c.time(c.noticed))),
-			},
-		},
-		clause: say.New("the network between %v and the others was cut", l),
+	return all
+}
+
+// cuts finds the times in which messages between running members did not arrive. It is certain if several gaps with
+// members that were awake show it, and their clocks agree. One direction is named only if the other one worked meanwhile.
+func cuts(h *history) (all []Incident) {
+	for _, gaps := range facts.Episodes(append(h.requestGaps(), h.connectionGaps()...), 5*h.Timeout/2, func(g gap) (bool, facts.Span) { return true, g.Span }) {
+		first := slices.IndexFunc(gaps, func(g gap) bool { return g.awake })
+		if first < 0 {
+			continue
+		}
+		in := Incident{Cause: NetworkCut, Begin: gaps[0].From, weight: warning, affected: h.everyone()}
+		lost, proofs := map[facts.Link]bool{}, 0
+		for _, g := range gaps {
+			if in.End = max(in.End, g.To); g.awake && g.kind != unheard && h.SameClock(g.Member, g.Peer) {
+				proofs++
+			}
+			lost[g.Link] = lost[g.Link] || g.kind == lostRequest
+		}
+		oneWay := slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.kind != unheard || lost[facts.Link{Member: g.Peer, Peer: g.Member}] })
+		in.Probable, in.span = proofs < 2, facts.Span{From: in.Begin - 3*h.Timeout, To: in.End + h.Timeout}
+		clause := h.sides(&in, gaps)
+		in.Because = h.proofOf(gaps[first])
+		if len(oneWay) > 0 {
+			g := oneWay[0]
+			in.Cause, in.Because = NetworkOneWay, h.proofOf(g)
+			in.Probable = last(oneWay).From-g.From < 2*h.Timeout || !h.SameClock(g.Member, g.Peer)
+			clause = say.New("messages from %v to %v did not arrive, but those in the other direction did", g.Member, g.Peer)
+			if leader, _ := h.LeaderOf(h.LifeOf(g.proof), g.From+2*h.Timeout); leader != g.Member && in.Probable {
+				in.Member, in.involved = g.Member, nil
+			} else if h.Is(g.proof, evidence.IgnoredVote) {
+				in.Cause = Lease
+			}
+		}
+		if h.healed(gaps) {
+			in.status = over
+		} else {
+			in.End, in.span.To = 0, in.span.To+aftermath
+		}
+		in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)))
+		h.name(&in, clause)
+		all = append(all, in)
 	}
-	if stepped >= 0 {
-		f.Because = append(f.Because, Reason{say.New("%v stepped down at %v, because no quorum answered it", l, c.millis(c.time(stepped))), c.source(stepped)})
-	}
-	if len(broken) > 0 {
-		f.Because = append(f.Because, Reason{withReason(say.New("connections of %v broke at %v", l, c.millis(c.time(broken[0]))), c.reason(broken[0])), c.source(broken[0])})
-	}
-	arrived := func(r *request) Reason {
-		return Reason{say.New("%v asked %v for its vote at %v, and this message arrived at once", c.Lines[r.sent].Member, c.Lines[r.read].Member, c.millis(c.time(r.sent))), c.source(r.sent, r.read)}
-	}
+	return all
+}
+
+func (h *history) proofOf(g gap) []Reason {
 	switch {
-	case inbound != nil && outbound == nil && stepped < 0:
-		f.Cause, f.clause = NetworkOneWay, say.New("messages from %v did not arrive, but messages to it did", l)
-		f.Because = append(f.Because, arrived(inbound))
-	case outbound != nil && inbound == nil:
-		f.Cause, f.clause = NetworkOneWay, say.New("messages to %v did not arrive, but messages from it did", l)
-		f.Because = append(f.Because, arrived(outbound))
-	case stepped < 0 && len(broken) == 0:
-		return nil
-	case len(broken) == 0 && c.onlyLog():
-		f.Explanation = say.New("no quorum answered %v for an election timeout: the others did not run, the network was cut, or %v was too slow to send heartbeats", l, l)
-		f.LookAt = append(f.LookAt, say.New("the logs of the other members, and etcd_disk_wal_fsync_duration_seconds of %v", l))
+	case g.kind == bothBroke:
+		return []Reason{h.broke(g.line), h.broke(g.proof)}
+	case g.kind == unheard:
+		return []Reason{{say.New("%v did not hear the leader %v, but its request for a vote at %v arrived there at once", g.Peer, g.Member, h.at(g.line)), h.source(g.line, g.proof)}}
 	}
-	return f
+	return []Reason{{say.New("%v asked %v for its vote at %v. %v ran, but did not receive this in time", g.Member, g.Peer, h.at(g.line), g.Peer), h.source(g.line)}}
 }
 
-// lateMessages finds a leader whose messages arrived after the election had begun. So its process ran and was
-// connected.
-func (c *change) lateMessages() *finding {
-	l := c.before.leader
-	for _, m := range c.Members {
-		from := c.time(c.noticed)
-		for _, i := range c.within(m.ID, from, from+int64(c.timeout+c.resolution), evidence.LowerTerm) {
-			line := &c.Lines[i]
-			if line.Peer != l || line.LogTerm != c.before.term || line.Message != raftpb.MsgApp && line.Message != raftpb.MsgHeartbeat {
-				continue
-			}
-			return &finding{
-				Incident: Incident{
-					Cause: StalledProcess, Probable: true, Member: l, weight: harmful,
-					Explanation: say.New("%v ran and was connected, but the others heard nothing from it for an election timeout: its disk was slow, it had too little processor time, or the network was slow", l),
-					Because:     []Reason{{say.New("a message of %v reached %v at %v, after %v had started an election", l, m.ID, c.millis(c.time(i)), m.ID), c.source(i)}},
-					LookAt: []*say.Text{
-						say.New("disk latency and processor time of %v's host at %v: etcd_disk_wal_fsync_duration_seconds and etcd_server_heartbeat_send_failures_total", l, c.clock(from)),
-						say.New("if both are good: etcd_network_peer_round_trip_time_seconds"),
-					},
-				},
-				clause: say.New("%v sent its heartbeats too late", l),
-			}
+// healed reports whether a message or a new connection passed one of the gaps after the last of them began.
+func (h *history) healed(gaps []gap) bool {
+	seen, from := map[facts.Link]bool{}, last(gaps).From
+	for _, g := range slices.Backward(gaps) {
+		if !seen[g.Link] && slices.ContainsFunc(h.During(h.LifeAt(g.Peer, g.To), max(from+1, g.To), max(from, g.To)+2*aftermath), func(i int) bool {
+			return h.Lines[i].Peer == g.Member && (h.Is(i, evidence.StreamEstablished) || g.kind != bothBroke && h.Messages.Received[i] != nil)
+		}) {
+			return true
 		}
+		seen[g.Link] = true
 	}
-	return nil
+	return false
 }
 
-// firstRequest returns the first request for a vote that arrived on time while the cluster had no leader, or shortly
-// before or after that. from and to are the sender and the receiver, 0 for any member. It returns nil if there is none.
-func (c *change) firstRequest(from, to view.NodeID) *request {
-	for i := range c.requests {
-		r := &c.requests[i]
-		sender, reader, at := c.Lines[r.sent].Member, c.Lines[r.read].Member, c.time(r.read)
-		if (from == 0 || sender == from) && (to == 0 || reader == to) && r.delay-c.resolution < c.timeout/2 &&
-			at >= c.time(c.noticed)-int64(c.timeout) && at <= c.until+int64(c.timeout) {
-			return r
+// sides sets the members of a cut, and returns its clause. It blames the smaller side, or else the side without the
+// leader.
+func (h *history) sides(in *Incident, gaps []gap) *say.Text {
+	apart := map[facts.Link]bool{}
+	for _, g := range gaps {
+		apart[g.Link], apart[facts.Link{Member: g.Peer, Peer: g.Member}] = true, true
+	}
+	across := func(side []view.NodeID) []view.NodeID {
+		return h.sorted(func(id view.NodeID) bool {
+			return slices.ContainsFunc(side, func(other view.NodeID) bool { return apart[facts.Link{Member: id, Peer: other}] })
+		})
+	}
+	large := across(across(across([]view.NodeID{h.Lines[gaps[0].line].Member})))
+	small, everyone := across(large), across(h.everyone())
+	if len(small)+len(large) != len(everyone) || slices.Contains(small, large[0]) {
+		in.involved, in.weight = everyone, harmful
+		return say.New("the network was cut in several places between %s", say.Join(everyone, ", "))
+	}
+	if len(small) > len(large) {
+		small, large = large, small
+	}
+	if in.Member, in.involved = small[0], small; len(small) > 1 {
+		in.weight = harmful
+	}
+	if len(small) == len(large) {
+		in.deposes = large
+	}
+	return say.New("the network was cut between %s on one side and %s on the other", say.Join(small, ", "), say.Join(large, ", "))
+}
+
+// isolatedMembers finds the members whose connections to several others timed out together. Without the logs of the
+// others, a fault of its own network is only probable.
+func isolatedMembers(h *history) (all []Incident) {
+	silent := slices.DeleteFunc(slices.Clone(h.Breaks), func(b *facts.Break) bool {
+		return b.How != facts.TimedOut || h.Absent(b.Peer, b.From, b.To) || h.Absent(b.Member, b.From-facts.Second, b.From)
+	})
+	for _, group := range facts.Episodes(silent, 2*facts.Second, func(b *facts.Break) (view.NodeID, facts.Span) { return b.Member, b.Span }) {
+		first, end := group[0], slices.MaxFunc(group, func(a, b *facts.Break) int { return cmp.Compare(a.To, b.To) })
+		peers := h.sorted(func(id view.NodeID) bool {
+			return slices.ContainsFunc(group, func(b *facts.Break) bool { return b.Peer == id })
+		})
+		if len(peers) < 2 {
+			continue
 		}
-	}
-	return nil
-}
-
-// neverSteppedDown explains the change if the leader's log is the only one, and the leader did not step down by itself.
-func (c *change) neverSteppedDown() *finding {
-	l := c.before.leader
-	higher := c.firstBefore(l, evidence.HigherTerm)
-	if higher < 0 {
-		return nil
-	}
-	return &finding{
-		Incident: Incident{
-			Cause: StalledProcess, Probable: true, Member: l, weight: harmful,
-			Explanation: say.New("a leader that loses its connections steps down by itself. %v did not. So its process stood still, or it could receive messages but not send any", l),
-			Because:     []Reason{{say.New("%v stepped down only when it received the higher term %d from %v at %v", l, c.Lines[higher].LogTerm, c.Lines[higher].Peer, c.millis(c.time(higher))), c.source(higher)}},
-			LookAt: []*say.Text{
-				say.New("disk latency and processor time of %v's host before %v", l, c.clock(c.time(higher))),
-				say.New("the logs of the other members; open them together with this one"),
-			},
-		},
-		clause: say.New("%v's process stood still", l),
-	}
-}
-
-// withoutLog explains the loss of a leader that has no log, as far as the logs of the others allow it.
-func (c *change) withoutLog() *finding {
-	l := c.before.leader
-	if c.hasLog(l) {
-		return nil
-	}
-	broken := c.othersLost(l)
-	if len(broken) == 0 {
-		return &finding{
-			Incident: Incident{
-				Cause: StalledProcess, Probable: true, Member: l, weight: harmful,
-				Explanation: say.New("the others heard nothing from %v for an election timeout, but their connections to it stayed open: its disk was slow, it had too little processor time, or its messages were lost", l),
-				Because:     []Reason{{say.New("%v noticed this at %v", c.Lines[c.noticed].Member, c.millis(c.time(c.noticed))), c.source(c.noticed)}},
-				LookAt: []*say.Text{
-					say.New("the log of %v at %v, which says whether its disk was slow or its heartbeats were late; open it together with the others", l, c.clock(c.time(c.noticed))),
-					say.New("etcd_disk_wal_fsync_duration_seconds and etcd_server_heartbeat_send_failures_total of %v", l),
-				},
-			},
-			clause: say.New("%v's process stood still, or its disk was slow", l),
+		in := Incident{
+			Cause: NetworkCut, Probable: true, Member: first.Member, Begin: first.From, weight: harmful, affected: peers,
+			span:        facts.Span{From: first.From - aftermath, To: end.To},
+			Explanation: say.New("the connections timed out. So a firewall or the network drops packets, or the other hosts are off. A host without a process would refuse them"),
+			Because:     []Reason{h.broke(first.Line), h.broke(last(group).Line)},
+			LookAt:      texts(say.New("the network of %v's host, and the logs of the other members", first.Member)),
 		}
+		if end.Back != facts.None {
+			in.End, in.status = end.To, over
+		}
+		h.name(&in, say.New("the network was cut between %s on one side and %s on the other", first.Member, say.Join(peers, ", ")))
+		all = append(all, in)
 	}
-	first := broken[0]
-	if closed := slices.IndexFunc(broken, func(i int) bool { return evidence.IsClosed(c.reason(i)) }); closed >= 0 {
-		first = broken[closed]
+	return all
+}
+
+// ignoredCandidates finds the members that kept asking for votes while the others had a leader. It is probable that the
+// leader's messages did not reach them.
+func ignoredCandidates(h *history) (all []Incident) {
+	for _, lines := range facts.Episodes(h.All(evidence.IgnoredVote), 3*h.Timeout, func(i int) (view.NodeID, facts.Span) {
+		return h.Lines[i].Peer, facts.Span{From: h.Time(i), To: h.Time(i)}
+	}) {
+		first, end, id := lines[0], last(lines), h.Lines[lines[0]].Peer
+		if h.Time(end)-h.Latest(first) < 2*max(h.Timeout, facts.Second) {
+			continue
+		}
+		in := Incident{
+			Cause: NetworkCut, Probable: true, Member: id, Begin: h.Time(first), End: h.Time(end), weight: warning,
+			Explanation: say.New("members ignore a candidate while they receive heartbeats from their leader. So the cluster kept its leader, but %v got no new entries", id),
+			Because:     []Reason{{say.New("the others ignored %d requests of %v until %v", len(lines), id, h.at(end)), h.source(first, end)}},
+			LookAt:      texts(say.New("the log of %v, and the network between it and the leader", id)),
+		}
+		h.name(&in, say.New("the messages of the leader did not reach %v", id))
+		all = append(all, in)
 	}
-	f := &finding{
-		Incident: Incident{
-			Cause: Killed, Probable: true, Member: l, weight: harmful,
-			Explanation: say.New("there is no log of %v. Its connections were closed, which happens when a process ends", l),
-			Because:     []Reason{{withReason(say.New("%v lost its connection to %v at %v", c.Lines[first].Member, l, c.millis(c.time(first))), c.reason(first)), c.source(first)}},
-			LookAt:      []*say.Text{say.New("the log of %v at %v; open it together with the others", l, c.clock(c.time(c.noticed)))},
-		},
-		clause: say.New("%v's process ended", l),
+	return all
+}
+
+// unreachable finds the members that others could not reach. It claims no cause.
+func unreachable(h *history) (all []Incident) {
+	for _, o := range h.Outages {
+		if o.How == facts.Unanswered && o.Length() < facts.Second || h.Absent(o.Member, o.From-facts.Second, o.From) && o.Length() < facts.Second {
+			continue
+		}
+		in := Incident{
+			Cause: Unreachable, Member: o.Peer, Begin: o.From, span: o.Span, weight: warning,
+			Explanation: say.New("its process stood still, its host was off, or the network was cut"),
+			Because:     []Reason{h.broke(o.Line)},
+			LookAt:      texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer)),
+		}
+		if o.WasRefused {
+			in.Explanation = say.New("the connection was refused. So no process listened at the peer address, or a firewall rejected it")
+		}
+		if o.Back != facts.None {
+			in.End, in.status = o.To, over
+		}
+		h.name(&in, say.New("%v could not reach %v", o.Member, o.Peer))
+		all = append(all, in)
 	}
-	if !evidence.IsClosed(c.reason(first)) {
-		f.Cause, f.clause = StalledProcess, say.New("%v's process stood still, or its network was cut", l)
-		f.Explanation = say.New("there is no log of %v. It did not answer the others, but their connections to it stayed open at first", l)
-	}
-	return f
+	return all
 }

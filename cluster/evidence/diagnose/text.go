@@ -1,6 +1,9 @@
 package diagnose
 
 import (
+	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,49 +18,67 @@ import (
 // width is the maximum width of a line in the text of a report, in columns.
 const width = 100
 
-// In returns the report as text. The first line says what went wrong and why.
+// In returns the report as text. It begins with the state at the end of the logs.
 func (r *Report) In(p say.Printer) string {
 	p.NodeName = r.nameOf(p.NodeName)
 	var b strings.Builder
-	if len(r.Incidents) == 0 {
-		b.WriteString(p.Say(r.NoIncident()) + "\n")
+	for _, line := range r.State() {
+		b.WriteString(say.WrapHanging(line.In(p), width, 2) + "\n")
 	}
-	for i, group := range r.groups() {
-		if i > 0 {
-			b.WriteString("\n")
-		}
-		b.WriteString(group[0].In(p))
-		if n := len(group) - 1; n > 0 {
-			last := time.Unix(0, group[n].Begin).UTC().Format(time.DateTime)
-			b.WriteString("  " + say.New("this happened %d more times until %s; --json lists them", n, last).In(p) + "\n")
-		}
+	parts := []string{b.String()}
+	if len(r.Incidents) == 0 || r.allClear() {
+		parts = append(parts, p.Say(r.NoIncident())+"\n")
 	}
-	for _, part := range []string{r.copiesText(p), r.evidenceText(p)} {
-		if part != "" {
-			b.WriteString("\n" + part)
-		}
+	for _, in := range r.Folded().Incidents {
+		parts = append(parts, in.In(p))
 	}
-	return b.String()
+	parts = append(parts, r.copiesText(p), r.evidenceText(p))
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "\n")
 }
 
 func (r *Report) String() string { return r.In(say.Printer{}) }
 
-// groups returns the incidents in groups with the same cause, member and weight. The groups are in the order of their
-// first incidents. Each incident without a known cause is a group of its own.
-func (r *Report) groups() (all [][]*Incident) {
-	for i := range r.Incidents {
-		in := &r.Incidents[i]
-		at := slices.IndexFunc(all, func(g []*Incident) bool {
-			return in.Cause != Unknown && g[0].Cause == in.Cause && g[0].Member == in.Member && g[0].weight == in.weight
-		})
-		if at < 0 {
-			all = append(all, []*Incident{in})
-		} else {
-			all[at] = append(all[at], in)
+// maxTimes is the maximum number of times that a folded incident lists.
+const maxTimes = 5
+
+// Folded returns a report in which the repeats of an incident are left out. The incident says how often and when they
+// happened.
+func (r *Report) Folded() *Report {
+	type key struct {
+		cause                Cause
+		probable             bool
+		weight               weight
+		status               status
+		members, explanation string
+	}
+	folded, at := *r, map[key]int{}
+	folded.Incidents = nil
+	var times [][]string
+	for _, in := range r.Incidents {
+		k := key{in.Cause, in.Probable, in.weight, in.status, fmt.Sprint(in.blamed()), cmp.Or(in.Explanation, in.Headline).Format}
+		if in.Begin == 0 {
+			k.explanation = in.Headline.String()
+		} else if (in.Cause == Exited || in.Cause == Panicked) && len(in.Because) > 0 {
+			k.explanation = digits.ReplaceAllString(in.Because[0].Text.String(), "")
+		}
+		if _, ok := at[k]; !ok {
+			at[k], folded.Incidents, times = len(times), append(folded.Incidents, in), append(times, nil)
+		}
+		times[at[k]] = append(times[at[k]], r.state.clock(in.Begin))
+	}
+	for i, list := range times {
+		n := len(list)
+		if list = slices.Compact(list); len(list) > maxTimes {
+			list = append(list[:maxTimes-1], "…", list[len(list)-1])
+		}
+		if n > 1 {
+			folded.Incidents[i].repeats = say.New("%d times, at %s; --json lists them", n, strings.Join(list, ", "))
 		}
 	}
-	return all
+	return &folded
 }
+
+var digits = regexp.MustCompile(`[0-9]+`)
 
 // nameOf returns a function that returns the name of a member. It asks `known` for members that the evidence does not
 // name.
@@ -74,13 +95,17 @@ func (r *Report) nameOf(known func(uint64) string) func(uint64) string {
 // NoIncident says what was searched. It is the text for a report without incidents.
 func (r *Report) NoIncident() *say.Text {
 	switch {
+	case len(r.unexplained) > 0:
+		return say.New("raftviz found no cause that it knows, but the logs have errors that it cannot explain: see below")
+	case len(r.Evidence.Lines) > 0 && !r.allClear():
+		return say.New("raftviz found no cause that it knows, but these lines do not show that the cluster works")
 	case len(r.Evidence.Lines) > 0:
 	case len(r.Copies) == 1:
 		return say.New("the data directory of %v shows no problem; open the logs of the members to find out what happened", r.Copies[0].Member)
 	default:
 		return say.New("the data directories show no problem; open the logs of the members to find out what happened")
 	}
-	return say.New("the logs show no change of leader, and no time without a leader")
+	return say.New("the logs show no fault: no unplanned change of leader, no failed process, no alarm, and no unknown error")
 }
 
 // Section is a part of an incident with a label, such as "because".
@@ -93,13 +118,19 @@ type Section struct {
 // Sections returns everything that the report says about the incident below the headline. No section is empty.
 func (in *Incident) Sections() []Section {
 	plain := func(texts ...*say.Text) []Reason {
+		if len(texts) == 1 && texts[0] == nil {
+			return nil
+		}
 		return say.Each(texts, func(t *say.Text) Reason { return Reason{Text: t} })
 	}
-	var explanation []Reason
-	if in.Explanation != nil {
-		explanation = plain(in.Explanation)
+	outcome := [...]*say.Text{over: say.New("over"), ongoing: say.New("not over at the end of the logs")}[in.status]
+	if outcome == nil && in.Begin != 0 {
+		outcome = say.New("the logs do not show whether it is over")
 	}
-	all := []Section{{"cause", explanation}, {"because", in.Because}, {"look at", plain(in.LookAt...)}, {"to do", plain(in.Fix...)}}
+	all := []Section{
+		{"state", plain(outcome)}, {"repeats", plain(in.repeats)}, {"cause", plain(in.Explanation)}, {"because", in.Because},
+		{"look at", plain(in.LookAt...)}, {"to do", plain(in.Fix...)},
+	}
 	return slices.DeleteFunc(all, func(s Section) bool { return len(s.Items) == 0 })
 }
 
@@ -169,7 +200,8 @@ func files(n int) *say.Text {
 	return say.New("%d files", n)
 }
 
-// Notes returns what limits the report: missing logs, clocks that differ, and files that could not be read.
+// Notes returns what limits the report: missing logs, clocks that differ, files that could not be read, and errors that
+// it cannot explain.
 func (r *Report) Notes() (notes []*say.Text) {
 	for _, m := range r.Evidence.Members {
 		if !m.HasLog && m.Data != nil && len(r.Evidence.Lines) > 0 {
@@ -182,7 +214,7 @@ func (r *Report) Notes() (notes []*say.Text) {
 			notes = append(notes, say.New("The clock of %v is %v behind the others. The report corrects this.", m.ID, rounded(-d)))
 		}
 	}
-	return append(notes, say.Each(r.Problems, sayProblem)...)
+	return slices.Concat(notes, say.Each(r.Problems, sayProblem), r.lineNotes())
 }
 
 // sayProblem returns a problem with its place in a file.

@@ -5,18 +5,21 @@ import (
 	"time"
 )
 
+// calendar formats the times of one report.
+type calendar struct{ severalDays bool }
+
 // clock returns a time with seconds: "16:37:19". It has the date if the logs are of several days.
-func (h *history) clock(t int64) string { return h.format(t, "15:04:05") }
+func (h calendar) clock(t int64) string { return h.format(t, "15:04:05") }
 
 // millis returns a time with milliseconds: "16:37:19.740". If the log has only whole seconds, so has the result.
-func (h *history) millis(t int64) string {
+func (h calendar) millis(t int64) string {
 	if t%int64(time.Second) == 0 {
 		return h.clock(t)
 	}
 	return h.format(t, "15:04:05.000")
 }
 
-func (h *history) format(t int64, layout string) string {
+func (h calendar) format(t int64, layout string) string {
 	if t == 0 {
 		return "--:--:--" // the line has no time
 	}

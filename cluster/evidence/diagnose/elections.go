@@ -1,0 +1,204 @@
+package diagnose
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// lostLeaders finds each leader that lost its leadership. The first reason says what happened. The cause is unknown,
+// unless another rule explains it, or the way in which the leader lost makes a stall probable.
+func lostLeaders(h *history) (all []Incident) {
+	for _, r := range h.Leaders {
+		if r.Lost == facts.None {
+			continue
+		}
+		id, at := r.Leader, h.clock(h.Time(r.Lost))
+		in := Incident{Cause: Unknown, Member: id, Leader: id, Term: r.Term, Begin: h.Time(r.Lost), weight: harmful, affected: h.everyone()}
+		in.span = facts.Span{From: in.Begin - 3*h.Timeout, To: h.Latest(r.Lost)}
+		if h.Is(r.Line, evidence.BecameLeader, evidence.ElectedLeader) {
+			in.span.From = min(max(in.span.From, h.Time(r.Line)), in.Begin)
+		}
+		in.Because = []Reason{{say.New("%v lost its leadership at %v", id, at), h.source(r.Lost)}}
+		in.LookAt = texts(say.New("the load, the disk and the network of %v's host at %v", id, at))
+		clause := say.New("the cause is unknown")
+		switch {
+		case h.Is(r.Resigned, evidence.SteppedDown):
+			in.Explanation = say.New("no quorum answered %v for an election timeout: the others did not run, the network was cut, or %v was too slow to send heartbeats", id, id)
+			in.Because = append(in.Because, Reason{say.New("%v stepped down at %v, because no quorum answered it", id, h.at(r.Resigned)), h.source(r.Resigned)})
+		case h.Is(r.Resigned, evidence.HigherTerm) && slices.Contains([]raftpb.MessageType{raftpb.MsgApp, raftpb.MsgHeartbeat}, h.Lines[r.Resigned].Message):
+			in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still", id)
+			in.Explanation = say.New("a leader that loses its connections steps down by itself. %v did not. So its process stood still, or it could receive messages but not send any", id)
+		case r.Resigned == facts.None:
+			in.Explanation = say.New("the others heard nothing from %v: its process ended or stood still, its disk was slow, or its messages were lost", id)
+			in.LookAt = append(in.LookAt, say.New("the log of %v at %v; open it together with the others", id, at))
+		}
+		if next := r.Next; next != nil {
+			in.NewLeader, in.NewTerm, in.End, in.status = next.Leader, next.Term, h.Time(next.Line), over
+			in.Because[0].Text = say.New("%v lost its leadership to %v at %v (term %d → %d)", id, next.Leader, at, r.Term, next.Term)
+			if next.Leader == id {
+				in.Because[0].Text = say.New("%v lost its leadership at %v and was elected again (term %d → %d)", id, at, r.Term, next.Term)
+			}
+			in.Because = append(in.Because, Reason{say.New("%v was the leader at %v", next.Leader, h.at(next.Line)), h.source(next.Line)})
+		}
+		in.Headline = say.New("%s: %s", in.Because[0].Text, in.hedged(clause))
+		all = append(all, in)
+	}
+	return all
+}
+
+// transfers finds the leaders that handed over. It is certain if the old or the new leader logged it. It is probable if
+// a member that had just heard its leader gave its vote without a MsgPreVote before, or if the old leader voted.
+func transfers(h *history) (all []Incident) {
+	var logged facts.Index[view.NodeID, int]
+	for _, i := range h.All(evidence.TransferBegan, evidence.TransferAsked) {
+		from := h.Lines[i].Member
+		if h.Is(i, evidence.TransferAsked) {
+			from = h.Lines[i].Peer
+		}
+		logged.Add(from, facts.Span{From: h.Time(i) - facts.Second, To: h.Latest(i) + h.Timeout}, i)
+	}
+	for _, r := range h.Leaders {
+		if r.Lost == facts.None {
+			continue
+		}
+		at := h.Time(r.Lost)
+		lines := logged.During(r.Leader, at, at)
+		in := Incident{Cause: Transferred, Probable: lines == nil, Member: r.Leader, Begin: at, End: at, status: over}
+		if lines == nil && !h.skipsPreVote(r) {
+			continue
+		}
+		line := append(lines, r.Lost)[0]
+		in.Explanation = say.New("a leader transfers its leadership when it stops, or when somebody runs `etcdctl move-leader`")
+		in.Because = []Reason{{say.New("the transfer began at %v", h.at(line)), h.source(line)}}
+		h.name(&in, say.New("%v transferred its leadership", r.Leader))
+		all = append(all, in)
+	}
+	return all
+}
+
+// skipsPreVote reports whether a leadership ended with a MsgVote of the next term that no MsgPreVote came before.
+func (h *history) skipsPreVote(r *facts.Leadership) bool {
+	l, p := &h.Lines[r.Lost], h.LifeOf(r.Lost)
+	if l.Kind != evidence.HigherTerm || l.Message != raftpb.MsgVote || l.LogTerm != r.Term+1 {
+		return false
+	}
+	start := h.First(p.Lines[:min(len(p.Lines), 5)], evidence.Starting)
+	return start != facts.None && h.Text(start).PreVote == "true" && h.First(h.During(p, h.Time(r.Lost)-h.Timeout, h.Time(r.Lost)), evidence.IgnoredVote) == facts.None &&
+		!slices.ContainsFunc(h.During(p, h.Time(r.Lost)-h.Timeout, h.Time(r.Lost)), func(i int) bool { return h.Lines[i].Message == raftpb.MsgPreVote })
+}
+
+// higherTerms finds the members whose higher term made a leader step down. The leader logs a response with a term
+// that had no leader. It is certain if the next leader has a still higher term, and the member's log has its elections.
+func higherTerms(h *history) (all []Incident) {
+	for _, r := range h.Leaders {
+		if !h.Is(r.Resigned, evidence.HigherTerm) {
+			continue
+		}
+		l, at := &h.Lines[r.Resigned], h.Time(r.Resigned)
+		if l.Message != raftpb.MsgAppResp || r.Next != nil && r.Next.Term <= l.LogTerm {
+			continue
+		}
+		by := l.Peer
+		own := h.First(h.During(h.LifeAt(by, at), at-5*h.Timeout, at), evidence.BecameCandidate)
+		in := Incident{
+			Cause: HigherTerm, Probable: own == facts.None || r.Next == nil, Member: by, Begin: at, End: at, weight: harmful, deposes: []view.NodeID{r.Leader},
+			Explanation: say.New("%v had no connection to the others, so it started elections, and each one raised its term. When the connection worked again, the higher term made %v step down", by, r.Leader),
+			Because:     []Reason{{say.New("%v received the higher term %d from %v at %v", r.Leader, l.LogTerm, by, h.at(r.Resigned)), h.source(r.Resigned)}},
+			Fix:         texts(say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5")),
+		}
+		if r.Next != nil {
+			in.status = over
+		}
+		h.name(&in, say.New("%v came back with a higher term and forced an election", by))
+		all = append(all, in)
+	}
+	return all
+}
+
+// minSplits is the smallest number of failed elections in a row that is an incident. One split vote is normal.
+const minSplits = 3
+
+// splitVotes finds elections that failed although a quorum took part. It is certain: in each term, candidates rejected
+// each other. Candidates in a minority prove nothing, because they could not have won.
+func splitVotes(h *history) (all []Incident) {
+	type term struct {
+		history *facts.History
+		number  uint64
+	}
+	settled, took, candidates := map[term]bool{}, map[term][]view.NodeID{}, map[term][]view.NodeID{}
+	for _, r := range h.Leaders {
+		settled[term{r.History, r.Term}] = true
+	}
+	var failed []int
+	for _, i := range h.All(evidence.BecameCandidate, evidence.RejectedVote, evidence.GrantedVote) {
+		l := &h.Lines[i]
+		t := term{h.LifeOf(i).History, l.Term}
+		if l.Kind == evidence.BecameCandidate {
+			candidates[t] = append(candidates[t], l.Member)
+		} else if c := t.history.Config(h.Time(i)); l.Message == raftpb.MsgVote && c != nil && !settled[t] {
+			took[t] = append(took[t], l.Member, l.Peer)
+			if l.Kind == evidence.RejectedVote && slices.Contains(candidates[t], l.Member) && facts.Quorum(c, func(id view.NodeID) bool { return slices.Contains(took[t], id) }) {
+				settled[t], failed = true, append(failed, i)
+			}
+		}
+	}
+	for _, lines := range facts.Episodes(failed, 5*h.Timeout, func(i int) (bool, facts.Span) { return true, facts.Span{From: h.Time(i), To: h.Latest(i)} }) {
+		if len(lines) < minSplits {
+			continue
+		}
+		first, end := lines[0], last(lines)
+		in := Incident{
+			Cause: SplitVotes, Begin: h.Time(first), End: h.Time(end), weight: repeated, affected: h.everyone(),
+			Headline:    say.New("%d elections failed from %v to %v: the votes were split", len(lines), h.at(first), h.at(end)),
+			Explanation: say.New("several members became candidates at almost the same time and voted for themselves, so none got a majority"),
+			Because:     []Reason{{say.New("the first of these elections was for term %d, and the last one for term %d", h.Lines[first].Term, h.Lines[end].Term), h.source(first, end)}},
+			Fix:         texts(say.New("set --election-timeout to at least ten times the round-trip time between the members")),
+		}
+		if len(h.Leaders) > 0 && last(h.Leaders).Line > end {
+			in.status = over
+		}
+		all = append(all, in)
+	}
+	return all
+}
+
+// isStart reports whether a member only looked for its first leader after its start.
+func (h *history) isStart(s *facts.Search) bool {
+	return s.Lost == nil && (s.Found != facts.None && s.Length() < 30*facts.Second || s.Length() < 3*h.Timeout)
+}
+
+// searches finds the members that knew no leader for longer than an election takes. It claims no cause.
+func searches(h *history) (all []Incident) {
+	for _, s := range h.Searches {
+		if h.isStart(s) || len(s.Elections) == 0 || s.Found != facts.None && s.Length() < 3*h.Timeout && s.Lost.Next != nil {
+			continue
+		}
+		id := s.Life.Member
+		in := Incident{
+			Cause: Unknown, Member: id, Begin: s.From, span: s.Span, weight: harmful,
+			Headline:    say.New("%v has known no leader since %v", id, h.clock(s.From)),
+			Explanation: say.New("these lines do not show why: too few members ran, the leader was too slow, or messages were lost"),
+			Because:     []Reason{h.campaigned(s)},
+			LookAt:      texts(say.New("the logs of the other members, which say whether they had a leader")),
+		}
+		if s.Found != facts.None {
+			in.End, in.status, in.Headline = s.To, over, say.New("%v knew no leader from %v to %v", id, h.clock(s.From), h.clock(s.To))
+		}
+		all = append(all, in)
+	}
+	return all
+}
+
+// campaigned returns the elections of a search as evidence.
+func (h *history) campaigned(s *facts.Search) Reason {
+	if s.Length() == 0 {
+		return Reason{say.New("%v has known no leader since %v", s.Life.Member, h.millis(s.From)), h.source(s.Line)}
+	}
+	return Reason{say.New("%v knew no leader from %v to %v", s.Life.Member, h.millis(s.From), h.millis(s.To)), h.source(s.Line)}
+}

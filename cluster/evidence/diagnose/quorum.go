@@ -1,0 +1,166 @@
+package diagnose
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// loss is a time in which a member could not be a part of a leader's quorum: it was down, stood still, or knew no leader.
+type loss struct {
+	facts.Span
+	member  view.NodeID
+	line    int
+	certain bool
+	search  *facts.Search // nil if the member was down or stood still
+}
+
+func (h *history) losses() (all []*loss) {
+	for _, d := range h.Downs {
+		all = append(all, &loss{d.Span, d.Member, d.Line, d.Certain, nil})
+	}
+	for _, s := range h.Stalls {
+		all = append(all, &loss{s.Span, s.Life.Member, s.Woke, s.Certain, nil})
+	}
+	for _, s := range h.Searches {
+		l := &loss{s.Span, s.Life.Member, s.Line, true, s}
+		if s.Found == facts.None {
+			l.To = min(s.To+2*h.Timeout, h.End) // until its next election
+		}
+		if !h.isStart(s) {
+			all = append(all, l)
+		}
+	}
+	return all
+}
+
+// lostQuorums finds the times in which a member looked for a leader, and the members that could have followed one were
+// no quorum. It is certain if the logs of enough members prove this, and their clocks agree.
+func lostQuorums(h *history) (all []Incident) {
+	var byMember facts.Index[view.NodeID, *loss]
+	losses := h.losses()
+	for _, l := range losses {
+		byMember.Add(l.member, l.Span, l)
+	}
+	var moments []*blockade
+	for _, l := range losses {
+		if l.search == nil {
+			continue
+		}
+		for _, i := range append([]int{l.line}, l.search.Elections...) {
+			if b := h.blockadeAt(&byMember, i); b != nil {
+				b.search, moments = l.search, append(moments, b)
+			}
+		}
+	}
+	for _, group := range facts.Episodes(moments, h.Timeout/2, func(b *blockade) (*facts.History, facts.Span) { return b.search.Life.History, b.Span }) {
+		best, end := group[0], group[0].To
+		for _, b := range group {
+			if end = max(end, b.To); b.tooFew && !best.tooFew || b.tooFew == best.tooFew && b.certain && !best.certain {
+				best = b
+			}
+		}
+		if best.tooFew || end-group[0].From > 4*max(h.Timeout, facts.Second) { // an election can need some rounds
+			all = append(all, h.describeBlockade(best, facts.Span{From: group[0].From, To: end}, last(group).search))
+		}
+	}
+	return all
+}
+
+// blockade is a time in which no leader can have had a quorum.
+type blockade struct {
+	facts.Span
+	config *view.Config
+	search *facts.Search
+	losses map[view.NodeID]*loss
+	// tooFew is set if the members that ran were no quorum.
+	tooFew, certain bool
+}
+
+// blockadeAt returns the blockade at a line, nil if a quorum is possible.
+func (h *history) blockadeAt(losses *facts.Index[view.NodeID, *loss], line int) *blockade {
+	p, t := h.LifeOf(line), h.Time(line)
+	b := &blockade{Span: facts.Span{From: t, To: facts.Forever}, config: p.History.Config(t), losses: map[view.NodeID]*loss{}}
+	known := b.config != nil
+	if !known {
+		if b.config = (&view.Config{Voters: h.everyone()}); len(b.config.Voters) < 3 {
+			return nil
+		}
+	}
+	for _, id := range slices.Concat(b.config.Voters, b.config.Outgoing) {
+		for _, l := range losses.During(id, t, t) {
+			if h.LifeOf(l.line).History == p.History && (b.losses[id] == nil || l.search == nil) {
+				b.losses[id], b.To = l, min(b.To, l.To)
+			}
+		}
+	}
+	blocks := func(counts func(*loss) bool) bool {
+		return !facts.Quorum(b.config, func(id view.NodeID) bool { return b.losses[id] == nil || !counts(b.losses[id]) })
+	}
+	if !blocks(func(*loss) bool { return true }) {
+		return nil
+	}
+	b.tooFew = blocks(func(l *loss) bool { return l.search == nil })
+	b.certain = known && blocks(func(l *loss) bool {
+		return l.certain && h.SameClock(l.member, p.Member) && (l.search == nil || !b.tooFew)
+	})
+	return b
+}
+
+func (h *history) describeBlockade(b *blockade, span facts.Span, latest *facts.Search) Incident {
+	in := Incident{
+		Cause: QuorumLost, Probable: !b.certain, Begin: span.From, weight: lasting, deposes: h.everyone(),
+		span:        facts.Span{From: span.From - 2*h.Timeout, To: span.To},
+		Explanation: say.New("a leader needs the votes of a majority of the voters. Learners do not count"),
+	}
+	for _, id := range h.sorted(func(id view.NodeID) bool { return b.losses[id] != nil }) {
+		if l := b.losses[id]; l.search != nil {
+			in.Because = append(in.Because, h.campaigned(l.search))
+		} else {
+			in.involved, in.Member = append(in.involved, id), cmp.Or(in.Member, id)
+			in.Because = append(in.Because, Reason{say.New("%v was missing from %v on", id, h.millis(l.From)), h.source(l.line)})
+		}
+	}
+	what, voters := say.New("the cluster had no quorum from %v on", h.clock(in.Begin)), len(b.config.Voters)
+	if latest.Found != facts.None || len(h.Leaders) > 0 && h.Time(last(h.Leaders).Line) > span.To && last(h.Leaders).Term != 0 {
+		in.End, in.status, in.weight = span.To, over, repeated
+		what = say.New("the cluster had no quorum from %v to %v", h.clock(in.Begin), h.clock(in.End))
+	} else if span.To >= h.End && b.certain {
+		in.status = ongoing
+	}
+	in.Headline = in.hedged(say.New("%s: the members that ran did not elect a leader", what))
+	if b.tooFew {
+		in.Headline = in.hedged(say.New("%s: only %d of %d voters ran, and %d are needed", what, voters-len(in.involved), voters, voters/2+1))
+	}
+	if in.status != over && in.involved != nil {
+		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", say.Join(in.involved, " or ")))
+	}
+	return in
+}
+
+// unpublished finds the members that could not finish their start, which needs a write. A lost quorum is probable.
+func unpublished(h *history) (all []Incident) {
+	for _, p := range h.Lives {
+		failed := h.First(p.Lines, evidence.NotPublished)
+		if failed == facts.None || p.Published != facts.None || p.EndsAt(failed) {
+			continue
+		}
+		id, at := p.Member, h.Time(failed)
+		in := Incident{
+			Cause: QuorumLost, Probable: true, Member: id, Begin: at, weight: repeated, span: facts.Span{From: at - aftermath, To: at},
+			Headline:    say.New("%v did not finish its start at %v: %s", id, h.clock(at), say.New("probably, it finds no quorum")),
+			Explanation: say.New("after its start, a member writes its name and address through raft. For this, it needs a leader and a majority that answers"),
+			Because:     []Reason{h.quote(failed)},
+			LookAt:      texts(say.New("how many members `etcdctl member list` shows, and how many of them run")),
+		}
+		if next := h.nextGood[p]; next != nil && next.Published != facts.None {
+			in.End, in.status = h.Time(next.Published), over
+		}
+		all = append(all, in)
+	}
+	return all
+}

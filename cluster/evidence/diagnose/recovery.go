@@ -1,0 +1,120 @@
+package diagnose
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/say"
+)
+
+// restores finds the clusters that were restored from a snapshot. The first line of raft is certain evidence if an
+// earlier process or the revision shows that there was data before.
+func restores(h *history) (all []Incident) {
+	for _, history := range h.Histories {
+		if history.Restored == nil {
+			continue
+		}
+		in := Incident{Cause: Restored, Probable: true, Begin: history.Restored[0].From, End: last(history.Restored).From, status: over}
+		for _, p := range history.Restored {
+			revision := h.First(p.Lines, evidence.Revision)
+			in.Probable = in.Probable && p.Previous == nil && (revision == facts.None || h.Lines[revision].Index <= 1)
+			in.involved = append(in.involved, p.Member)
+			in.Because = append(in.Because, Reason{say.New("%v started from a snapshot of term 1", p.Member), h.source(h.First(p.Lines, evidence.Created))})
+		}
+		in.Explanation = say.New("terms and indexes begin again. Writes after the snapshot are lost")
+		h.name(&in, say.New("a snapshot was restored on %s", say.Join(in.involved, ", ")))
+		all = append(all, in)
+	}
+	return all
+}
+
+// differentSnapshots finds members that were restored from different snapshots. It is certain: they began the same log
+// with different revisions.
+func differentSnapshots(h *history) (all []Incident) {
+	for _, history := range h.Histories {
+		in := Incident{Cause: InconsistentData, weight: grave}
+		revisions := map[uint64]bool{}
+		for _, p := range history.Restored {
+			if i := h.First(p.Lines, evidence.Revision); i != facts.None {
+				revisions[h.Lines[i].Index], in.Begin = true, cmp.Or(in.Begin, p.From)
+				in.Because = append(in.Because, Reason{say.New("%v began with revision %d", p.Member, h.Lines[i].Index), h.source(i)})
+			}
+		}
+		if len(revisions) < 2 {
+			continue
+		}
+		in.Headline = say.New("the members have different data: they were restored from different snapshots at %v", h.clock(in.Begin))
+		in.Explanation = say.New("raft does not notice this. Each member answers reads from its own data")
+		in.Fix = texts(say.New("keep a copy of the data directories of all members"), say.New("all members need the same snapshot, restored into new directories"))
+		if history != h.main {
+			in.status, in.weight, in.Fix = over, harmful, nil
+		}
+		all = append(all, in)
+	}
+	return all
+}
+
+// forcedClusters finds the starts with --force-new-cluster. The line is certain evidence.
+func forcedClusters(h *history) (all []Incident) {
+	for _, history := range h.Histories {
+		if history.Forced == facts.None {
+			continue
+		}
+		l, p := &h.Lines[history.Forced], h.LifeOf(history.Forced)
+		in := Incident{
+			Cause: ForcedNewCluster, Member: l.Member, Begin: p.From, End: p.From, weight: harmful, status: over, span: facts.Span{From: p.From, To: facts.Forever},
+			Explanation: say.New("it removed all other members, and dropped its entries after index %d. They can have been acknowledged writes", l.Index),
+			Because:     []Reason{{say.New("the log of %v says this", l.Member), h.source(history.Forced)}},
+			Fix:         texts(say.New("remove this flag before the next start, and keep the old members stopped")),
+		}
+		if p.Next != nil {
+			in.span.To = p.Next.From
+		}
+		h.name(&in, say.New("%v was started alone with --force-new-cluster", l.Member))
+		all = append(all, in)
+	}
+	return all
+}
+
+// splitBrains finds old clusters that kept a leader while a forced new cluster had one too. It is certain if the old
+// leader wrote lines for so long that it would have stepped down without a quorum, and the clocks agree.
+func splitBrains(h *history) (all []Incident) {
+	for _, r := range h.Leaders {
+		if r.History.Forced == facts.None || h.LifeOf(r.History.Forced) != h.LifeOf(r.Line) {
+			continue
+		}
+		begin := h.Time(r.Line)
+		for _, m := range h.Members {
+			p := h.LifeAt(m.ID, begin)
+			if later := h.LifeAt(m.ID, h.LifeOf(r.Line).To); later != nil && later.History == r.History.Parent {
+				p = later
+			}
+			lines := h.During(p, begin+2*h.Timeout, facts.Forever)
+			at := slices.IndexFunc(lines, func(i int) bool {
+				leader, _ := h.LeaderOf(p, h.Time(i)+h.Timeout)
+				return p.History == r.History.Parent && leader == m.ID && !p.EndsAt(i) && !h.Absent(r.Leader, h.Time(i), h.Time(i))
+			})
+			if at < 0 {
+				continue
+			}
+			in := Incident{
+				Cause: SplitBrain, Probable: !h.SameClock(m.ID, r.Leader), Member: r.Leader, Begin: begin, weight: grave,
+				Explanation: say.New("%v was started with --force-new-cluster while the others had a quorum. Both clusters accept writes, and raft cannot merge them", r.Leader),
+				Because: []Reason{
+					{say.New("%v was the leader at %v", r.Leader, h.at(r.Line)), h.source(r.Line)},
+					{say.New("%v was the leader at %v", m.ID, h.at(lines[at])), h.source(lines[at])},
+				},
+				Fix: texts(say.New("keep a copy of the data directories of all members"), say.New("send all clients to one of the clusters. Then compare the keys of both, and copy the missing writes")),
+			}
+			if p.Next == nil && h.LifeOf(r.Line).Next == nil && !h.Absent(m.ID, h.End, h.End) && !h.Absent(r.Leader, h.End, h.End) {
+				in.status = ongoing
+			}
+			in.Headline = in.hedged(say.New("split brain since %v: %v and %v lead two clusters with the same ID", h.clock(begin), r.Leader, m.ID))
+			all = append(all, in)
+			break
+		}
+	}
+	return all
+}

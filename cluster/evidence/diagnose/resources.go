@@ -1,0 +1,149 @@
+package diagnose
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/say"
+)
+
+// measured returns an incident for lines of one member that have durations, and the line with the longest one. The
+// incident is over if the log goes on for some time without such lines.
+func (h *history) measured(cause Cause, lines []int) (in Incident, worst int) {
+	first, end := lines[0], last(lines)
+	in = Incident{Cause: cause, Member: h.Lines[first].Member, Begin: h.Time(first), End: h.Time(end), weight: warning}
+	in.span = facts.Span{From: in.Begin - h.Lines[first].Took, To: h.Latest(end)}
+	if h.LifeAt(in.Member, facts.Forever).To > in.End+int64(time.Minute) {
+		in.status = over
+	}
+	return in, slices.MaxFunc(lines, func(a, b int) int { return cmp.Compare(h.Lines[a].Took, h.Lines[b].Took) })
+}
+
+// slowDisks finds slow writes of the WAL. They are certain, because etcd has measured them. But a single one can also
+// mean that the whole process was paused during the write.
+func slowDisks(h *history) (all []Incident) {
+	for _, lines := range h.episodes(h.All(evidence.SlowDisk), 2*aftermath) {
+		in, worst := h.measured(SlowDisk, lines)
+		id := in.Member
+		in.affected = h.everyone()
+		in.Explanation = say.New("a leader that waits for its disk sends no heartbeats. If this lasts for an election timeout, the others elect a new leader")
+		in.Because = []Reason{{say.New("a write to %v's disk took %v", id, rounded(h.Lines[worst].Took)), h.source(worst)}}
+		if len(lines) > 1 {
+			in.Because = append(in.Because, Reason{say.New("number of slow writes in the log of %v: %d", id, len(lines)), h.source(lines[0], last(lines))})
+		}
+		in.LookAt = texts(say.New("disk latency of %v's host; etcd_disk_wal_fsync_duration_seconds should stay below 10 ms at the 99th percentile", id), say.New("other programs that write to the same disk"))
+		h.name(&in, say.New("%v's disk was slow", id))
+		all = append(all, in)
+	}
+	return all
+}
+
+// lateHeartbeats finds leaders that sent heartbeats late, several times or by much. A slow disk is probable.
+func lateHeartbeats(h *history) (all []Incident) {
+	for _, lines := range h.episodes(h.All(evidence.SlowHeartbeat), 2*aftermath) {
+		in, worst := h.measured(SlowDisk, lines)
+		if in.End-in.Begin < 2*facts.Second && h.Lines[worst].Took < h.Timeout/2 {
+			continue
+		}
+		in.Probable, in.affected = true, h.everyone()
+		in.Explanation = say.New("the leader sent its heartbeats late, because its disk was slow or it had too little processor time")
+		in.Because = []Reason{{say.New("%v sent a heartbeat %v late", in.Member, rounded(h.Lines[worst].Took)), h.source(worst)}}
+		in.LookAt = texts(say.New("disk latency and processor time of %v's host at %v", in.Member, h.clock(in.Begin)))
+		h.name(&in, say.New("%v's disk or processor was overloaded", in.Member))
+		all = append(all, in)
+	}
+	return all
+}
+
+// slowRequests finds requests that took very long, or long in many seconds. Healthy members have some slow ones too.
+func slowRequests(h *history) (all []Incident) {
+	const many = 10
+	for _, lines := range h.episodes(h.All(evidence.SlowApply), int64(time.Minute)) {
+		in, worst := h.measured(SlowRequests, lines)
+		if len(lines) < many && h.Lines[worst].Took < facts.Second {
+			continue
+		}
+		id, took := in.Member, rounded(h.Lines[worst].Took)
+		if len(lines) < many {
+			in.span = facts.Span{From: h.Time(worst) - int64(took), To: h.Time(worst)}
+		}
+		in.Headline = say.New("%v executed requests slowly, one in %v at %v", id, took, h.clock(h.Time(worst)))
+		in.Explanation = say.New("the usual reasons are an overloaded disk or processor, a missing leader, and clients that read too much at once")
+		in.Because = []Reason{{say.New("a request to %v took %v", id, took), h.source(worst)}}
+		in.LookAt = texts(say.New("the 99th percentiles of etcd_disk_backend_commit_duration_seconds, which should stay below 25 ms, and of etcd_disk_wal_fsync_duration_seconds, which should stay below 10 ms"))
+		all = append(all, in)
+	}
+	return all
+}
+
+// clocks finds clocks that differ. A delayed probe looks the same, so it is certain only if it lasts.
+func clocks(h *history) (all []Incident) {
+	for _, lines := range h.episodes(h.All(evidence.ClockDiffers), int64(time.Hour)) {
+		in, worst := h.measured(ClockDiffers, lines)
+		l := &h.Lines[worst]
+		in.Member = l.Peer
+		in.Probable = in.End-in.Begin < int64(time.Minute) || l.Took-h.Lines[last(lines)].Took > facts.Second
+		in.Headline = in.hedged(say.New("the clocks of %v and %v differ by %v", l.Member, l.Peer, rounded(l.Took)))
+		in.Explanation = say.New("raft does not need equal clocks, so this causes no election. But certificates can be refused, and logs are harder to read")
+		in.Because = []Reason{{say.New("%v received a time from %v that was %v old", l.Member, l.Peer, rounded(l.Took)), h.source(worst)}}
+		in.LookAt = texts(say.New("the time synchronisation (NTP) of both hosts"))
+		all = append(all, in)
+	}
+	return all
+}
+
+var compareHashes = say.New("`etcdctl endpoint hashkv --cluster`. The member whose hash differs from the majority has the wrong data")
+
+// alarms finds etcd's alarms. They are certain: a member raised one, or refused a request because of it.
+func alarms(h *history) (all []Incident) {
+	for _, a := range h.Alarms {
+		first, end := a.Lines[0], last(a.Lines)
+		in := Incident{
+			Cause: NoSpace, Begin: h.Time(first), weight: grave, status: h.alarmStatus(a),
+			Headline:    say.New("the alarm %s was active at %v, and the cluster refused writes", a.Name, h.clock(h.Time(first))),
+			Explanation: say.New("the database of a member has reached --quota-backend-bytes. The cluster refuses all writes until there is space again and the alarm is disarmed"),
+			Because:     []Reason{{say.New("the logs show the alarm until %v", h.at(end)), h.source(first, end)}},
+			LookAt:      texts(say.New("`etcdctl alarm list`. etcd 3.6 and later do not log that an alarm is disarmed")),
+			Fix:         texts(say.New("run `etcdctl compact REVISION`, then `etcdctl defrag` for one member after the other, and then `etcdctl alarm disarm`"), say.New("set --auto-compaction-retention, which removes old revisions")),
+		}
+		if i := h.First(a.Lines, evidence.NoSpace); i != facts.None {
+			in.Member = h.Lines[i].Member
+		}
+		if a.Name == "CORRUPT" {
+			in.Cause, in.LookAt = InconsistentData, texts(compareHashes)
+			in.Explanation = say.New("the members have different data. The alarm does not always name the member with the wrong data")
+			in.Fix = texts(say.New("keep a copy of the data directories of all members"), say.New("find the member with the wrong data before you replace one or disarm the alarm"))
+		}
+		if i := h.First(a.Lines, evidence.HashDiffers); i != facts.None && h.Lines[i].Peer != 0 {
+			in.Because = append(in.Because, Reason{say.New("the data of %v and %v differs", h.Lines[i].Member, h.Lines[i].Peer), h.source(i)})
+		}
+		if i := a.Disarmed; i != facts.None {
+			in.End, in.weight, in.LookAt, in.Fix = h.Time(i), repeated, nil, nil
+			in.Because = append(in.Because, Reason{say.New("the alarm was disarmed at %v", h.at(i)), h.source(i)})
+		} else if i := a.Defragmented; i != facts.None {
+			in.End, in.weight, in.Fix = h.Time(i), repeated, in.Fix[1:]
+			in.Headline = say.New("%s: probably, this was repaired at %v", in.Headline, h.clock(in.End))
+			in.Because = append(in.Because, Reason{say.New("%v was defragmented at %v, and no write failed after that", h.Lines[i].Member, h.at(i)), h.source(i)})
+		}
+		all = append(all, in)
+	}
+	return all
+}
+
+// alarmStatus says whether an alarm is active at the end of the logs. A version that logs that it raises an alarm also
+// logs the end. For the others, only a recent failure proves it.
+func (h *history) alarmStatus(a *facts.Alarm) status {
+	raised := h.First(a.Lines, evidence.AlarmRaised)
+	switch {
+	case a.Disarmed != facts.None:
+		return over
+	case a.Defragmented != facts.None:
+		return unsettled
+	case h.End-h.Time(last(a.Lines)) < facts.Second, raised != facts.None && h.LifeOf(raised).Verbose && h.End-h.LifeOf(raised).To < facts.Second:
+		return ongoing
+	}
+	return unsettled
+}

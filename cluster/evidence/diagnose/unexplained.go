@@ -1,0 +1,71 @@
+package diagnose
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// unexplained is an error that no rule knows. Errors that differ only in numbers count as one.
+type unexplained struct {
+	// Text and Line are those of the last one.
+	Text  string `json:"text"`
+	Count int    `json:"count"`
+	Line  string `json:"line"`
+	last  int
+}
+
+// maxQuoted is the number of the most frequent unknown errors that the report quotes, and also that of the last ones.
+const maxQuoted = 3
+
+// unexplainedErrors returns the most frequent and the last unknown errors that no incident quotes, sorted by time.
+func (h *history) unexplainedErrors(incidents []Incident) []unexplained {
+	quoted, byShape := map[view.Source]bool{}, map[uint64]unexplained{}
+	for _, in := range incidents {
+		if len(in.Because) > 0 && len(in.Because[0].Lines) > 0 {
+			quoted[in.Because[0].Lines[0]] = true
+		}
+	}
+	for _, i := range h.All(evidence.UnknownError) {
+		if l := &h.Lines[i]; !quoted[h.Source(l)] {
+			byShape[l.Index] = unexplained{Count: byShape[l.Index].Count + int(l.Count), last: i}
+		}
+	}
+	byTime := func(a, b unexplained) int { return cmp.Compare(a.last, b.last) }
+	all := slices.SortedFunc(maps.Values(byShape), byTime)
+	if older := len(all) - maxQuoted; older > maxQuoted {
+		slices.SortStableFunc(all[:older], func(a, b unexplained) int { return cmp.Compare(b.Count, a.Count) })
+		all = slices.Delete(all, maxQuoted, older)
+		slices.SortFunc(all, byTime)
+	}
+	for i, u := range all {
+		all[i].Text, all[i].Line = h.reason(u.last), h.source(u.last)[0].String()
+	}
+	return all
+}
+
+func (r *Report) lineCounts() (total, understood int) {
+	for _, f := range r.Evidence.Files {
+		total, understood = total+f.Lines, understood+f.Understood
+	}
+	return total, understood
+}
+
+// lineNotes says how many lines were understood, and quotes the errors that were not.
+func (r *Report) lineNotes() []*say.Text {
+	total, understood := r.lineCounts()
+	switch {
+	case total == 0:
+		return nil
+	case len(r.unexplained) == 0:
+		return texts(say.New("raftviz understood %d of %d lines, and found no other error.", understood, total))
+	}
+	return append(texts(say.New("raftviz understood %d of %d lines. These are the most frequent and the last errors that it cannot explain:", understood, total)),
+		say.Each(r.unexplained, func(u unexplained) *say.Text {
+			return say.New("%d× %s (%s)", u.Count, say.Cut(u.Text, 3*width), u.Line)
+		})...)
+}
