@@ -15,7 +15,7 @@ import (
 // unless another rule explains it, or the way in which the leader lost makes a stall probable.
 func lostLeaders(h *history) (all []Incident) {
 	for _, r := range h.Leaders {
-		if r.Lost == facts.None {
+		if r.Lost == facts.None || r.Next == nil && h.LifeOf(r.Lost).EndsAt(r.Lost) {
 			continue
 		}
 		id, at := r.Leader, h.clock(h.Time(r.Lost))

@@ -40,7 +40,7 @@ func (h *history) requestGaps() (all []gap) {
 	for _, r := range h.Messages.Requests {
 		l, t := &h.Lines[r.Sent], h.Time(r.Sent)
 		from, to := h.LifeOf(r.Sent), h.LifeAt(l.Peer, t)
-		if !h.present(from, to, facts.Span{From: t - wait, To: h.Latest(r.Sent) + wait/2}) || !to.Verbose || t+wait > h.End || !h.connected(from, t) || !h.connected(to, t) {
+		if !h.present(from, to, facts.Span{From: t - wait, To: h.Latest(r.Sent) + wait/2}) || !to.Verbose || r.Read == facts.None && t+wait > h.End || !h.connected(from, t) || !h.connected(to, t) {
 			continue
 		}
 		g := gap{Span: facts.Span{From: t, To: t}, Link: facts.Link{Member: l.Member, Peer: l.Peer}, line: r.Sent, proof: r.Read}

@@ -51,16 +51,18 @@ func endedProcesses(h *history) (all []Incident) {
 			in.Cause, in.Probable, in.Because = Killed, !d.Certain, []Reason{h.broke(witness.Line)}
 		case witness.How == facts.Closed:
 			in.Cause, in.Probable, in.Because = Stopped, true, []Reason{h.broke(witness.Line)}
+		case restarted && p.Verbose && p.Ran && p.Next.Begun && h.Lines[p.Last()].File == h.Lines[p.Next.Lines[0]].File:
+			in.Cause, in.Probable = Killed, true // the file has no line about a stop
 		case restarted && p.Next.History == p.History:
 			in.Cause = Restarted
 		default:
 			continue
 		}
-		sudden := in.Cause == Killed || in.Cause == Restarted && p.Verbose && h.Lines[p.Last()].File == h.Lines[p.Next.Lines[0]].File
+		sudden := in.Cause == Killed
 		if restarted {
 			start := p.Next.Lines[0]
 			in.Because = append(in.Because, Reason{say.New("a new process of %v started at %v", id, h.at(start)), h.source(start)})
-			if h.nextGood[p] == p.Next && (d.Length() < h.Timeout || !sudden && d.Length() < quickRestart) {
+			if h.nextGood[p] == p.Next && p.Next.History == p.History && (witness.How == facts.Aborted && d.Length() < facts.Second/4 || !sudden && d.Length() < quickRestart) {
 				in.Cause, in.Probable = Restarted, false
 			}
 		}

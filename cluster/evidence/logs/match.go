@@ -166,19 +166,22 @@ func setDuration(to *int64, b []byte) bool {
 }
 
 // setConfig parses a configuration: "voters=(1 2)&&(1 2 3) learners=(4) learners_next=(5) autoleave".
-// The IDs are decimal.
+// The IDs are decimal up to raft 3.6, and hexadecimal from 3.7 on.
 func setConfig(l *evidence.Line, b []byte) bool {
-	c := &view.Config{}
+	c, base := &view.Config{}, 10
+	if hex := idList(string(b), 16); slices.ContainsFunc(hex, func(id view.NodeID) bool { return id == l.Member && id > 0xff }) || len(hex) > len(idList(string(b), 10)) {
+		base = 16
+	}
 	for _, part := range strings.Split(strings.ReplaceAll(string(b), ") ", ")\n"), "\n") {
 		name, value, _ := strings.Cut(part, "=")
 		switch name {
 		case "voters":
 			incoming, outgoing, _ := strings.Cut(value, "&&")
-			c.Voters, c.Outgoing = idList(incoming, 10), idList(outgoing, 10)
+			c.Voters, c.Outgoing = idList(incoming, base), idList(outgoing, base)
 		case "learners":
-			c.Learners = idList(value, 10)
+			c.Learners = idList(value, base)
 		case "learners_next":
-			c.LearnersNext = idList(value, 10)
+			c.LearnersNext = idList(value, base)
 		case "autoleave":
 			c.AutoLeave = true
 		default:

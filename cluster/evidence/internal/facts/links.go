@@ -90,7 +90,7 @@ func (f *Facts) findBreaks() {
 			}
 		}
 		if !f.Is(i, evidence.StreamLost, evidence.PeerInactive, evidence.PeerUnreachable, evidence.DroppedMessage) || l.Peer == 0 || l.Peer == l.Member ||
-			f.LifeOf(i).EndsAt(i) || strings.Contains(f.Text(i).Reason, "context canceled") {
+			f.LifeOf(i).EndsAt(i) || f.LifeOf(i).Removed != None && f.Time(f.LifeOf(i).Removed)-t < 2*Second || strings.Contains(f.Text(i).Reason, "context canceled") {
 			continue
 		}
 		if at, ok := f.LifeOf(i).History.Removed[l.Peer]; ok && f.Time(at) <= t+Second {
@@ -111,7 +111,7 @@ func (f *Facts) findBreaks() {
 	}
 	var lasting []*Break
 	for _, b := range f.Breaks {
-		if f.breaks.Add(b.Peer, b.Span, b); b.Lasting() && !f.awaitsStart(b) || b.How == Aborted && b.WasRefused {
+		if f.breaks.Add(b.Peer, b.Span, b); b.Lasting() && !f.awaitsStart(b) && (b.How != Unanswered || b.Stream || b.Length() > Second) || b.How == Aborted && b.WasRefused {
 			lasting = append(lasting, b)
 		}
 	}

@@ -41,7 +41,7 @@ func (f *Facts) findStalls() {
 		}
 		for _, m := range f.Members {
 			p := f.LifeAt(m.ID, f.Time(r.Lost))
-			if p == nil || !p.Verbose || !f.votes(p, f.Time(r.Lost)) {
+			if p == nil || !p.Verbose || m.ID != r.Leader && !f.votes(p, f.Time(r.Lost)) {
 				continue
 			}
 			// A leader without a quorum steps down within two timeouts, of which one has passed when the others
@@ -56,7 +56,7 @@ func (f *Facts) findStalls() {
 				continue
 			}
 			least := limit
-			if m.ID == r.Leader {
+			if m.ID == r.Leader && !f.Is(r.Resigned, evidence.SteppedDown) {
 				least = f.Timeout / 2
 			}
 			if s := silent(p, f.Time(r.Lost), since, max(least, Second/2)); s != nil {
