@@ -41,7 +41,7 @@ type Recording struct {
 // member.
 func NewRecording(e *evidence.Evidence) *Recording {
 	lab := replay.Of(e)
-	return &Recording{session: session.Recorded(lab), report: frame.NewReport(diagnose.Of(e), lab.Step, lab.Len()-1)}
+	return &Recording{session: session.Recorded(lab), report: frame.NewReport(diagnose.Of(e).Folded(), lab.Step, lab.Len()-1)}
 }
 
 // filesOf returns the content of the disk view for a member. If its data directory was not read, it has an error.

@@ -270,7 +270,7 @@ const Kinds = int(endOfKinds)
 const (
 	Launched      Kind = endOfKinds + iota // The process opens its ports. This comes before Starting.
 	SimpleTokens                           // The only warning that nearly each start writes exactly once.
-	BadFlags                               // With Kind Panicked: the process ended while it read its flags.
+	BadFlags                               // With Kind Panicked: the process ended while it read its flags. Count is 1 if Time is that of an earlier line.
 	Blocked                                // The start does not go on: Text.Reason.
 	Revision                               // The database has the revision Index when it is opened.
 	Promoted                               // The learner Peer became a voter.

@@ -85,6 +85,8 @@ type Incident struct {
 	clause *say.Text
 	// destructive is the sentence of Fix that replaces the data of Member, nil for none.
 	destructive *say.Text
+	// untimed is set if Begin is only a time before the incident.
+	untimed bool
 	// repeats says how often and when the same happened, if the report is folded.
 	repeats *say.Text
 }
@@ -100,6 +102,7 @@ type weight uint8
 
 const (
 	planned  weight = iota // an operator caused it, and nothing went wrong
+	notice                 // the logs do not show whether it was planned
 	warning                // it has done no harm yet
 	harmful                // clients noticed it, but the cluster recovered
 	repeated               // clients noticed it several times, or for a long time

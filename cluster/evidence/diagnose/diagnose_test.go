@@ -12,7 +12,7 @@ import (
 )
 
 // read returns the evidence in files.
-func read(t *testing.T, paths ...string) *evidence.Evidence {
+func read(t testing.TB, paths ...string) *evidence.Evidence {
 	t.Helper()
 	e, err := load.Open(t.Context(), paths, load.Options{})
 	if err != nil {
@@ -66,11 +66,14 @@ func TestFirstIncidentIsTheTruth(t *testing.T) {
 	}
 }
 
-func TestClusterWithoutLeaderIsOneIncident(t *testing.T) {
+func TestClusterWithoutLeaderHasItsFaultsButNotTheirSymptoms(t *testing.T) {
 	t.Parallel()
-	for _, dir := range []string{"member-that-never-started", "never-started"} {
-		if report := Of(read(t, filepath.Join(incidents, dir))); len(report.Incidents) != 1 {
-			t.Errorf("%s has %d incidents, want 1:\n%s", dir, len(report.Incidents), report)
+	for dir, want := range map[string]string{
+		"member-that-never-started": "never-started?, quorum-lost? alpha+, killed? alpha, killed? beta",
+		"never-started":             "never-started?, quorum-lost? alpha+, killed? alpha",
+	} {
+		if report := Of(read(t, filepath.Join(incidents, dir))); findings(report) != want {
+			t.Errorf("%s has %q, want %q:\n%s", dir, findings(report), want, report)
 		}
 	}
 }

@@ -34,7 +34,13 @@ func lostLeaders(h *history) (all []Incident) {
 		case h.Is(r.Resigned, evidence.HigherTerm) && slices.Contains([]raftpb.MessageType{raftpb.MsgApp, raftpb.MsgHeartbeat}, h.Lines[r.Resigned].Message):
 			in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still", id)
 			in.Explanation = say.New("a leader that loses its connections steps down by itself. %v did not. So its process stood still, or it could receive messages but not send any", id)
+		case r.Resigned == facts.None && r.Next != nil && !h.sawTimeout(r):
+			in.weight, in.Explanation = notice, say.New("these logs do not show whether %v transferred its leadership or failed", id)
+			in.LookAt = texts(say.New("the log of %v at %v; open it together with the others", id, at))
 		case r.Resigned == facts.None:
+			if h.fellSilent(id, r.Lost) {
+				in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still, or its disk was slow", id)
+			}
 			in.Explanation = say.New("the others heard nothing from %v: its process ended or stood still, its disk was slow, or its messages were lost", id)
 			in.LookAt = append(in.LookAt, say.New("the log of %v at %v; open it together with the others", id, at))
 		}
@@ -52,8 +58,19 @@ func lostLeaders(h *history) (all []Incident) {
 	return all
 }
 
+// fellSilent reports whether a leader without a log was lost by two members that reached each other, while the
+// connections to it stayed open.
+func (h *history) fellSilent(leader view.NodeID, lost int) bool {
+	p, t := h.LifeOf(lost), h.Time(lost)
+	return h.LifeAt(leader, facts.Forever) == nil &&
+		!slices.ContainsFunc(h.BreaksTo(leader, t-aftermath, t+aftermath), func(b *facts.Break) bool { return b.Stream || b.How != facts.Unanswered }) &&
+		slices.ContainsFunc(h.During(p, t, t+3*h.Timeout), func(i int) bool {
+			return h.Is(i, evidence.ReceivedVote, evidence.GrantedVote) && h.Lines[i].Peer != p.Member && h.Lines[i].Peer != leader
+		})
+}
+
 // transfers finds the leaders that handed over. It is certain if the old or the new leader logged it. It is probable if
-// a member that had just heard its leader gave its vote without a MsgPreVote before, or if the old leader voted.
+// the election had no MsgPreVote, although pre-vote is on.
 func transfers(h *history) (all []Incident) {
 	var logged facts.Index[view.NodeID, int]
 	for _, i := range h.All(evidence.TransferBegan, evidence.TransferAsked) {
@@ -89,8 +106,16 @@ func (h *history) skipsPreVote(r *facts.Leadership) bool {
 		return false
 	}
 	start := h.First(p.Lines[:min(len(p.Lines), 5)], evidence.Starting)
-	return start != facts.None && h.Text(start).PreVote == "true" && h.First(h.During(p, h.Time(r.Lost)-h.Timeout, h.Time(r.Lost)), evidence.IgnoredVote) == facts.None &&
-		!slices.ContainsFunc(h.During(p, h.Time(r.Lost)-h.Timeout, h.Time(r.Lost)), func(i int) bool { return h.Lines[i].Message == raftpb.MsgPreVote })
+	return start != facts.None && h.Text(start).PreVote == "true" && !h.sawTimeout(r)
+}
+
+// sawTimeout reports whether the election that ended a leadership shows that a timeout began it.
+func (h *history) sawTimeout(r *facts.Leadership) bool {
+	return slices.ContainsFunc(h.During(h.LifeOf(r.Lost), h.Time(r.Lost)-h.Timeout, h.Time(r.Lost)), func(i int) bool {
+		// A transfer begins with the same line as a timeout, and the log can begin after the line that names it.
+		return h.Is(i, evidence.StartedElection) && (i != h.LifeOf(i).Lines[0] || h.First(h.During(h.LifeOf(i), h.Time(i), h.Latest(i)+h.Timeout/10), evidence.BecamePreCandidate) != facts.None) ||
+			h.Is(i, evidence.IgnoredVote) || h.Lines[i].Message == raftpb.MsgPreVote
+	})
 }
 
 // higherTerms finds the members whose higher term made a leader step down. The leader logs a response with a term
@@ -173,7 +198,8 @@ func (h *history) isStart(s *facts.Search) bool {
 	return s.Lost == nil && (s.Found != facts.None && s.Length() < 30*facts.Second || s.Length() < 3*h.Timeout)
 }
 
-// searches finds the members that knew no leader for longer than an election takes. It claims no cause.
+// searches finds the members that knew no leader for longer than an election takes. It claims a cause only if
+// the log ends in the first election, and the leader fell silent.
 func searches(h *history) (all []Incident) {
 	for _, s := range h.Searches {
 		if h.isStart(s) || len(s.Elections) == 0 || s.Found != facts.None && s.Length() < 3*h.Timeout && s.Lost.Next != nil {
@@ -189,6 +215,9 @@ func searches(h *history) (all []Incident) {
 		}
 		if s.Found != facts.None {
 			in.End, in.status, in.Headline = s.To, over, say.New("%v knew no leader from %v to %v", id, h.clock(s.From), h.clock(s.To))
+		} else if s.Lost != nil && len(s.Elections) == 1 && h.fellSilent(s.Lost.Leader, s.Line) {
+			in.Cause, in.Probable, in.Member = StalledProcess, true, s.Lost.Leader
+			in.Headline = say.New("%s: %s", in.Headline, in.hedged(say.New("%v's process stood still, or its disk was slow", in.Member)))
 		}
 		all = append(all, in)
 	}

@@ -1,14 +1,10 @@
 package diagnose
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
-	"raftviz/cluster/evidence"
-	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
-	"raftviz/cluster/view"
 )
 
 // failure is a known reason for which a process of etcd ends with an error.
@@ -187,114 +183,4 @@ func failureOf(reason string) *failure {
 		}
 	}
 	return nil
-}
-
-// failedProcesses finds the processes that ended with an error. The error is certain evidence if it is the fatal line.
-// Another error just before the exit is probable evidence, unless it is the last line.
-func failedProcesses(h *history) (all []Incident) {
-	for _, p := range h.Lives {
-		line := h.failureLine(p)
-		if line == facts.None {
-			continue
-		}
-		id, at := p.Member, h.clock(h.Time(line))
-		in := Incident{Cause: Exited, Member: id, Begin: h.Time(line), LookAt: texts(say.New("the lines before this one, and etcd's issues with the same text"))}
-		in.Headline = say.New("%v ended at %v with an error that raftviz does not know: %s", id, at, h.reason(line))
-		in.Because = []Reason{h.quote(line)}
-		switch f, l := failureOf(h.Text(line).Reason), &h.Lines[line]; {
-		case l.Kind == evidence.CommitLost:
-			in.Cause = DataLost
-			in.Headline = say.New("%v panicked at %v: it has lost data that it had acknowledged, or was restored from an old copy", id, at)
-			in.Explanation = say.New("%v had acknowledged entries up to index %d or more, but now its log ends at index %d. A member must never lose entries that it has acknowledged", id, l.Index, l.Count)
-			in.Because[0].Text = say.New("the leader says that index %d is committed, but the last index of %v is %d", l.Index, id, l.Count)
-			in.LookAt = nil
-			if h.untilRunning(&in, p); h.replace(&in, id) {
-				in.Fix = append(in.Fix, say.New("do not restart the other members before that. The panic would stop, but the data would still be lost"))
-			}
-		case f != nil:
-			in.Probable = f.probable || line != p.Fatal && (p.End == facts.None || h.Lines[p.End].Number-l.Number > 1)
-			in.Cause, in.Explanation, in.LookAt, in.Fix = f.cause, f.explanation, f.lookAt, f.fix
-			in.Headline = say.New("%v ended at %v: %s", id, at, in.hedged(f.clause))
-			if p.End == facts.None {
-				in.Headline = say.New("%v did not finish its start at %v: %s", id, at, in.hedged(f.clause))
-			}
-			if h.untilRunning(&in, p); f.replace {
-				h.replace(&in, id)
-			}
-		default:
-			if h.untilRunning(&in, p); l.Kind == evidence.Panicked && (p.Ran || !p.Begun) {
-				in.Cause = Panicked
-			}
-		}
-		all = append(all, in)
-	}
-	return all
-}
-
-// failureLine returns the line that says why a process failed, or None if it did not fail.
-func (h *history) failureLine(p *facts.Life) int {
-	switch {
-	case p.Removed != facts.None, h.Is(p.Stop, evidence.Signal) && p.Fatal != facts.None && strings.Contains(h.Text(p.Fatal).Reason, "stop"):
-		return facts.None // a listener can fail while the server stops
-	case p.Fatal != facts.None:
-		return p.Fatal
-	}
-	exit := facts.None
-	if h.Is(p.End, evidence.Exited) && p.Stop == facts.None && !h.bySignal(p.End) {
-		exit = p.End
-	}
-	for _, i := range slices.Backward(p.Lines) {
-		known := h.Is(i, evidence.Blocked, evidence.UnknownError) && failureOf(h.Text(i).Reason) != nil
-		switch {
-		case known && h.Is(i, evidence.Blocked) && (!strings.Contains(h.Text(i).Reason, "lock") || !p.Ran && h.First(p.Lines, evidence.Created) == facts.None):
-			return i
-		case known && (exit != facts.None && h.Time(exit)-h.Time(i) <= 2*facts.Second || i == p.Last() && p.Begun && !p.Ran):
-			return i
-		}
-	}
-	return exit
-}
-
-// bySignal reports whether the status in a line of systemd is a signal from outside, or no error.
-func (h *history) bySignal(exit int) bool {
-	code, _, _ := strings.Cut(h.Text(exit).Reason, "/")
-	return slices.Contains([]string{"0", "9", "15", "137", "143"}, code)
-}
-
-// untilRunning lets the incident of a process last until the member works again.
-func (h *history) untilRunning(in *Incident, p *facts.Life) {
-	in.weight, in.status, in.span = lasting, ongoing, facts.Span{From: in.Begin - facts.Second, To: facts.Forever}
-	if next := cmp.Or(p.Next, p.Successor); next != nil {
-		in.span.To = next.From
-	}
-	switch good := h.nextGood[p]; {
-	case good != nil && !good.Ran:
-		in.status = unsettled
-	case good != nil:
-		in.weight, in.status, in.End = harmful, over, good.From
-	case h.removal(p.History, p.Member) != facts.None:
-		in.weight, in.status, in.End = harmful, over, h.Time(h.removal(p.History, p.Member))
-	case h.heardLater(h.LifeAt(p.Member, facts.Forever)):
-		in.status = unsettled
-	}
-}
-
-// replace adds the advice to replace a member whose data is bad, and reports whether it did. It is the only advice that
-// gives up the data of a named member, so it needs a certain incident that is not over.
-func (h *history) replace(in *Incident, id view.NodeID) bool {
-	if in.status == over {
-		return false
-	}
-	in.Fix = append(slices.Clip(in.Fix), say.New("first keep a copy of the data directory of %v", id))
-	if in.Probable || in.Begin != 0 && in.status != ongoing || h.twoHistoriesRun {
-		in.Fix = append(in.Fix, say.New("examine the copy with `raftviz open DIR` before you change anything"))
-		return false
-	}
-	who := say.New("%v (ID %s)", id, hexID(id))
-	if hexID(id) == "" {
-		who = say.New("%v (the log lacks its ID: see `etcdctl member list`)", id)
-	}
-	in.destructive = say.New("if the others have a quorum: remove %s with `etcdctl member remove`, add it again with `etcdctl member add`, and start it with an empty data directory and --initial-cluster-state=existing", who)
-	in.Fix = append(in.Fix, in.destructive, say.New("if they have no quorum, or if there is no other member: try a repair on copies with `raftviz open --lab DIR...`. The last resort is a backup, restored into a new directory"))
-	return true
 }

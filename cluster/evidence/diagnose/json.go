@@ -33,6 +33,9 @@ func (r *Report) WriteJSON(to io.Writer) error {
 	out.Lines.Total, out.Lines.Understood = r.lineCounts()
 	out.Lines.Unexplained = append([]unexplained{}, r.unexplained...)
 	for _, in := range r.Incidents {
+		if in.untimed {
+			in.Begin = 0
+		}
 		destructive := []jsonDestructive{}
 		if in.destructive != nil {
 			destructive = append(destructive, jsonDestructive{in.destructive.In(p), name(in.Member), hexID(in.Member)})
@@ -42,7 +45,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 			Leader: name(in.Leader), NewLeader: name(in.NewLeader), Term: in.Term, NewTerm: in.NewTerm,
 			MemberID: hexID(in.Member), Members: say.Each(in.blamed(), member), Destructive: destructive,
 			Status:   [...]string{unsettled: "unknown", over: "over", ongoing: "ongoing"}[in.status],
-			Severity: [...]string{planned: "planned", warning: "warning", harmful: "harmful", repeated: "harmful", lasting: "grave", grave: "grave"}[in.weight],
+			Severity: [...]string{planned: "planned", notice: "notice", warning: "warning", harmful: "harmful", repeated: "harmful", lasting: "grave", grave: "grave"}[in.weight],
 			Text:     in.Headline.In(p), Explanation: in.Explanation.In(p),
 			Because: say.Each(in.Because, func(reason Reason) jsonReason {
 				return jsonReason{reason.Text.In(p), say.Each(reason.Lines, func(s view.Source) string { return s.String() })}

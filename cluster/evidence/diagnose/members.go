@@ -62,7 +62,7 @@ func removedMembers(h *history) (all []Incident) {
 		first, end, id := lines[0], last(lines), removed(lines[0])
 		own, removal := h.First(lines, evidence.SelfRemoved), h.removal(h.LifeOf(first).History, id)
 		in := Incident{
-			Cause: RemovedMember, Probable: own == facts.None && removal == facts.None, Member: id, Begin: h.Time(first),
+			Cause: RemovedMember, Probable: own == facts.None && removal == facts.None, Member: id, Begin: h.Time(first), weight: notice,
 			span:        facts.Span{From: h.Time(first) - facts.Second, To: facts.Forever},
 			Explanation: say.New("a removed member can never join again with its old ID. Its process ends after each start. A member that was started with --force-new-cluster also takes all others as removed"),
 			Because:     []Reason{{say.New("%v refused a message of %v at %v", h.Lines[first].Member, id, h.at(first)), h.source(first)}},
@@ -108,7 +108,7 @@ func mixedClusters(h *history) (all []Incident) {
 		inMain := func(want bool) []view.NodeID {
 			return h.sorted(func(id view.NodeID) bool {
 				p := h.LifeAt(id, in.End)
-				return p != nil && p.To >= in.Begin && (p.History == h.main) == want
+				return p != nil && p.Cluster != 0 && p.To >= in.Begin && (p.History == h.main) == want
 			})
 		}
 		if foreign := inMain(false); len(foreign) == 1 && len(inMain(true)) > 1 {

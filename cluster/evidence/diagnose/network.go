@@ -44,7 +44,10 @@ func (h *history) requestGaps() (all []gap) {
 			continue
 		}
 		g := gap{Span: facts.Span{From: t, To: t}, Link: facts.Link{Member: l.Member, Peer: l.Peer}, line: r.Sent, proof: r.Read}
-		if h.OnTime(r) {
+		// The clocks are not exact, so the line of the voter can come first, and be matched with an older request.
+		near := h.During(to, t-(h.Latest(r.Sent)-t)-wait/4, h.Latest(r.Sent)+wait/2)
+		if i := slices.IndexFunc(near, func(i int) bool { return h.Lines[i].Peer == l.Member && h.Lines[i].Message == l.Message }); i >= 0 {
+			r.Read, g.proof = near[i], near[i]
 			leader, since := h.LeaderOf(to, h.Time(r.Read)-1)
 			if own, _ := h.LeaderOf(from, h.Latest(r.Sent)+wait/2); leader == l.Peer && own != leader && (since == facts.None || h.Latest(since) < t-wait/2) &&
 				h.Is(r.Read, evidence.IgnoredVote, evidence.RejectedVote) {
@@ -58,13 +61,22 @@ func (h *history) requestGaps() (all []gap) {
 			g.To = min(h.Time(r.Read), until)
 			until = g.To - wait/4
 		}
-		leader, _ := h.LeaderOf(to, t+3*wait)
-		g.awake = len(h.During(to, h.Latest(r.Sent)+wait/10, until)) > 0 || leader == l.Peer && until-t > 2*wait && to.To > t+2*wait
-		if to.To >= t || h.SameClock(l.Member, l.Peer) {
+		g.awake = len(h.During(to, h.Latest(r.Sent)+wait/10, until)) > 0
+		if to.To >= t {
 			all = append(all, g)
 		}
 	}
 	return all
+}
+
+// leads reports whether a member took itself for the leader at a time.
+func (h *history) leads(id view.NodeID, t int64) bool {
+	p := h.LifeAt(id, t)
+	if p == nil {
+		return false
+	}
+	leader, _ := h.LeaderOf(p, t)
+	return leader == id
 }
 
 // connected reports whether a process had had the time to open its connections.
@@ -93,8 +105,10 @@ func (h *history) connectionGaps() (all []gap) {
 func cuts(h *history) (all []Incident) {
 	for _, gaps := range facts.Episodes(append(h.requestGaps(), h.connectionGaps()...), 5*h.Timeout/2, func(g gap) (bool, facts.Span) { return true, g.Span }) {
 		first := slices.IndexFunc(gaps, func(g gap) bool { return g.awake })
-		if first < 0 {
-			continue
+		if first < 0 && !slices.ContainsFunc(gaps, func(g gap) bool {
+			return g.Peer != gaps[0].Peer || g.From-gaps[0].From > 2*h.Timeout && h.leads(g.Peer, g.From)
+		}) {
+			continue // one silent receiver can as well have stood still
 		}
 		in := Incident{Cause: NetworkCut, Begin: gaps[0].From, weight: warning, affected: h.everyone()}
 		lost, proofs := map[facts.Link]bool{}, 0
@@ -102,19 +116,19 @@ func cuts(h *history) (all []Incident) {
 			if in.End = max(in.End, g.To); g.awake && g.kind != unheard && h.SameClock(g.Member, g.Peer) {
 				proofs++
 			}
-			lost[g.Link] = lost[g.Link] || g.kind == lostRequest
+			lost[g.Link] = lost[g.Link] || g.kind == lostRequest || g.kind == bothBroke && evidence.IsClosed(h.Text(g.line).Reason)
 		}
 		oneWay := slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.kind != unheard || lost[facts.Link{Member: g.Peer, Peer: g.Member}] })
 		in.Probable, in.span = proofs < 2, facts.Span{From: in.Begin - 3*h.Timeout, To: in.End + h.Timeout}
 		clause := h.sides(&in, gaps)
-		in.Because = h.proofOf(gaps[first])
+		in.Because = h.proofOf(gaps[max(first, 0)])
 		if len(oneWay) > 0 {
 			g := oneWay[0]
 			in.Cause, in.Because = NetworkOneWay, h.proofOf(g)
 			in.Probable = last(oneWay).From-g.From < 2*h.Timeout || !h.SameClock(g.Member, g.Peer)
 			clause = say.New("messages from %v to %v did not arrive, but those in the other direction did", g.Member, g.Peer)
-			if leader, _ := h.LeaderOf(h.LifeOf(g.proof), g.From+2*h.Timeout); leader != g.Member && in.Probable {
-				in.Member, in.involved = g.Member, nil
+			if in.Member, in.involved = g.Peer, nil; !h.leads(g.Member, g.From+2*h.Timeout) && in.Probable {
+				in.Member = g.Member
 			} else if h.Is(g.proof, evidence.IgnoredVote) {
 				in.Cause = Lease
 			}
@@ -138,7 +152,7 @@ func (h *history) proofOf(g gap) []Reason {
 	case g.kind == unheard:
 		return []Reason{{say.New("%v did not hear the leader %v, but its request for a vote at %v arrived there at once", g.Peer, g.Member, h.at(g.line)), h.source(g.line, g.proof)}}
 	}
-	return []Reason{{say.New("%v asked %v for its vote at %v. %v ran, but did not receive this in time", g.Member, g.Peer, h.at(g.line), g.Peer), h.source(g.line)}}
+	return []Reason{{say.New("%v asked %v for its vote at %v. %v did not receive this in time", g.Member, g.Peer, h.at(g.line), g.Peer), h.source(g.line)}}
 }
 
 // healed reports whether a message or a new connection passed one of the gaps after the last of them began.
@@ -155,8 +169,8 @@ func (h *history) healed(gaps []gap) bool {
 	return false
 }
 
-// sides sets the members of a cut, and returns its clause. It blames the smaller side, or else the side without the
-// leader.
+// sides sets the members of a cut, and returns its clause. It blames a side only if the other one has a quorum, or a
+// leader that stays.
 func (h *history) sides(in *Incident, gaps []gap) *say.Text {
 	apart := map[facts.Link]bool{}
 	for _, g := range gaps {
@@ -169,18 +183,21 @@ func (h *history) sides(in *Incident, gaps []gap) *say.Text {
 	}
 	large := across(across(across([]view.NodeID{h.Lines[gaps[0].line].Member})))
 	small, everyone := across(large), across(h.everyone())
+	in.deposes = everyone
 	if len(small)+len(large) != len(everyone) || slices.Contains(small, large[0]) {
-		in.involved, in.weight = everyone, harmful
+		in.weight = harmful
 		return say.New("the network was cut in several places between %s", say.Join(everyone, ", "))
 	}
 	if len(small) > len(large) {
 		small, large = large, small
 	}
-	if in.Member, in.involved = small[0], small; len(small) > 1 {
+	if len(small) > 1 {
 		in.weight = harmful
 	}
-	if len(small) == len(large) {
-		in.deposes = large
+	// The members of which nothing is known could make the small side the larger one.
+	c := cmp.Or(h.LifeOf(gaps[0].line).History.Config(in.Begin), &view.Config{Voters: h.everyone()})
+	if facts.Quorum(c, func(id view.NodeID) bool { return slices.Contains(large, id) }) && len(small) < len(large) || len(everyone) == 2 && h.leads(large[0], in.End) && in.End-in.Begin > 3*h.Timeout {
+		in.Member, in.involved, in.deposes = small[0], small, nil
 	}
 	return say.New("the network was cut between %s on one side and %s on the other", say.Join(small, ", "), say.Join(large, ", "))
 }
@@ -254,6 +271,9 @@ func unreachable(h *history) (all []Incident) {
 		}
 		if o.Back != facts.None {
 			in.End, in.status = o.To, over
+		}
+		if (o.How == facts.Closed || o.How == facts.Refused || o.How == facts.Unanswered && o.Stream) && o.Length() < 2*aftermath {
+			in.weight = notice // a planned restart looks the same
 		}
 		h.name(&in, say.New("%v could not reach %v", o.Member, o.Peer))
 		all = append(all, in)

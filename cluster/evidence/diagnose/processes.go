@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,6 +22,8 @@ func endedProcesses(h *history) (all []Incident) {
 		id, p, witness := d.Member, d.Life, &facts.Break{}
 		in := Incident{Member: id, Begin: d.From, status: ongoing, span: facts.Span{From: d.From - facts.Second, To: d.To}, affected: h.everyone()}
 		switch {
+		case p != nil && p.Ending() == facts.None && p.Next != nil && slices.Contains(p.Next.History.Restored, p.Next) && d.Length() < quickRestart:
+			continue // all members are ended for a restore
 		case p != nil && (p.Removed != facts.None || h.failureLine(p) != facts.None):
 			continue
 		case p != nil:
@@ -38,6 +41,9 @@ func endedProcesses(h *history) (all []Incident) {
 			in.status = unsettled
 		}
 		restarted := p != nil && p.Next != nil
+		if restarted && h.nextGood[p] == nil && p.Next.Removed == facts.None {
+			in.status = unsettled // all later starts failed
+		}
 		switch {
 		case p != nil && p.Stop != facts.None:
 			in.Cause = Stopped
@@ -83,7 +89,7 @@ func (h *history) describeEnd(in *Incident, sudden bool) {
 	if !h.Member(id).HasLog {
 		in.LookAt = append(in.LookAt, say.New("the log of %v at %v; open it together with the others", id, h.clock(in.Begin)))
 	}
-	if sudden && in.status != over {
+	if sudden && in.End == 0 {
 		in.weight, in.Fix = harmful, texts(say.New("start %v, if it does not run yet", id))
 	}
 	in.clause = in.hedged(map[Cause]*say.Text{
@@ -104,12 +110,17 @@ func stalls(h *history) (all []Incident) {
 		}
 		if r := s.Late; r != nil {
 			in.Because = []Reason{{say.New("%v asked %v for its vote at %v, and %v read this at %v", h.Lines[r.Sent].Member, id, h.at(r.Sent), id, h.at(r.Read)), h.source(r.Sent, r.Read)}}
+		} else if l := &h.Lines[s.Since]; l.Kind == evidence.SlowHeartbeat {
+			in.Because = []Reason{{say.New("%v sent a heartbeat %v late", id, rounded(l.Took)), h.source(s.Since)}}
 		} else if h.Lines[s.Since].Kind >= evidence.PeerActive {
 			in.Because = []Reason{h.broke(s.Since)}
 		}
 		in.Because = append(in.Because, Reason{say.New("%v did not react until %v. If only its network had failed, it would have logged this", id, h.at(s.Woke)), h.source(s.Woke)})
-		h.name(&in, say.New("%v's process stood still for at least %v", id, rounded(s.To-h.Latest(s.Since))))
-		if leader, _ := h.LeaderOf(s.Life, s.From); leader == id { // the others had waited for a timeout or more
+		if i := h.First(h.During(s.Life, s.To, s.To+aftermath), evidence.RestoredSnapshot); i != facts.None {
+			in.Because = append(in.Because, Reason{say.New("%v was so far behind that it needed a snapshot", id), h.source(i)})
+		}
+		h.name(&in, say.New("%v's process stood still for at least %v", id, rounded(s.Length()-h.Latest(s.Since)+h.Time(s.Since))))
+		if leader, _ := h.LeaderOf(s.Life, s.From); leader == id && h.Lines[s.Since].Member != id { // the others had waited for a timeout or more
 			h.name(&in, say.New("%v's process stood still for about %v", id, rounded(time.Duration(s.Length()+h.Timeout*4/3).Round(time.Second))))
 		}
 		all = append(all, in)

@@ -146,7 +146,7 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *facts.S
 func unpublished(h *history) (all []Incident) {
 	for _, p := range h.Lives {
 		failed := h.First(p.Lines, evidence.NotPublished)
-		if failed == facts.None || p.Published != facts.None || p.EndsAt(failed) {
+		if leader, _ := h.LeaderOf(p, facts.Forever); leader != 0 || failed == facts.None || p.Published != facts.None || p.EndsAt(failed) {
 			continue
 		}
 		id, at := p.Member, h.Time(failed)
@@ -156,6 +156,9 @@ func unpublished(h *history) (all []Incident) {
 			Explanation: say.New("after its start, a member writes its name and address through raft. For this, it needs a leader and a majority that answers"),
 			Because:     []Reason{h.quote(failed)},
 			LookAt:      texts(say.New("how many members `etcdctl member list` shows, and how many of them run")),
+		}
+		if h.First(h.During(p, at+1, facts.Forever), evidence.NotPublished) == facts.None {
+			in.weight = notice // the first attempt of a healthy member can get lost
 		}
 		if next := h.nextGood[p]; next != nil && next.Published != facts.None {
 			in.End, in.status = h.Time(next.Published), over

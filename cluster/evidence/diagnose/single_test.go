@@ -1,7 +1,6 @@
 package diagnose
 
 import (
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,7 +12,7 @@ import (
 func TestSomeLogsLeadToNoWrongAnswer(t *testing.T) {
 	// A log of one member can show only a part of the truth. The log of a killed process only says that the next one
 	// began, and a leader that stops transfers its leadership first.
-	parts := map[Cause][]Cause{Restarted: {Killed, QuorumLost, MixedClusters}, Killed: {QuorumLost}, Stopped: {QuorumLost}, Transferred: {Stopped}}
+	parts := map[Cause][]Cause{Restarted: {Killed, QuorumLost, MixedClusters}, Killed: {QuorumLost}, Stopped: {QuorumLost}, Transferred: {Stopped, Restarted}, NetworkCut: {NetworkOneWay}}
 	dirs, err := filepath.Glob(incidents + "/*")
 	if err != nil || len(dirs) < 2 {
 		t.Fatal("there are no recordings", err)
@@ -25,7 +24,7 @@ func TestSomeLogsLeadToNoWrongAnswer(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			causes := []Cause{Cause(truth(t, dir, "cause"))}
+			causes := []Cause{Cause(truth(t, dir, "cause")), Unknown, Unreachable} // the last two claim no cause
 			for _, in := range Of(read(t, logs...)).Incidents {
 				causes = append(causes, in.Cause)
 			}
@@ -56,7 +55,7 @@ func TestPiecesOfLogs(t *testing.T) {
 		log      []string
 		cause    Cause
 		probable bool
-		text     string // a part of the first line
+		text     string // a part of the first incident
 	}{
 		{[]string{ // a follower whose leader is silent, and another member that agrees
 			stamp + "1.100000 I | raft: a1b2c3d4e5f60718 is starting a new election at term 7",
@@ -69,7 +68,7 @@ func TestPiecesOfLogs(t *testing.T) {
 			stamp + "1.100100 I | raft: a1b2c3d4e5f60718 became candidate at term 8",
 			stamp + "1.100200 I | raft: raft.node: a1b2c3d4e5f60718 lost leader b1b2c3d4e5f60718 at term 8",
 			stamp + "2.600000 I | raft: a1b2c3d4e5f60718 is starting a new election at term 8",
-		}, NetworkCut, true, "did not reach the others"},
+		}, Unknown, false, "has known no leader"},
 		{[]string{ // the leader's own log
 			stamp + "1.100000 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 901.5ms, to a1b2c3d4e5f60718)",
 			stamp + "1.900000 I | raft: b1b2c3d4e5f60718 [term: 7] received a MsgVote message with higher term from a1b2c3d4e5f60718 [term: 8]",
@@ -81,11 +80,11 @@ func TestPiecesOfLogs(t *testing.T) {
 			stamp + "3.200000 I | raft: b1b2c3d4e5f60718 [logterm: 7, index: 95, vote: 0] ignored MsgVote from a1b2c3d4e5f60718 [logterm: 7, index: 40] at term 7: lease is not expired (remaining ticks: 9)",
 			stamp + "3.300000 I | raft: b1b2c3d4e5f60718 [term: 7] received a MsgAppResp message with higher term from a1b2c3d4e5f60718 [term: 9]",
 			stamp + "3.300200 I | raft: raft.node: b1b2c3d4e5f60718 lost leader b1b2c3d4e5f60718 at term 9",
-		}, HigherTerm, false, "came back with a higher term"},
+		}, HigherTerm, true, "came back with a higher term"},
 		{[]string{
 			stamp + "1.100000 W | raft: b1b2c3d4e5f60718 stepped down to follower since quorum is not active",
 			stamp + "1.100200 I | raft: raft.node: b1b2c3d4e5f60718 lost leader b1b2c3d4e5f60718 at term 7",
-		}, NetworkCut, true, "the network"},
+		}, Unknown, false, "no quorum answered"},
 		{[]string{
 			stamp + "1.100000 I | etcdserver: name = delta",
 			stamp + "1.200000 C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired",
@@ -101,21 +100,16 @@ func TestPiecesOfLogs(t *testing.T) {
 		{[]string{
 			stamp + `1.200000 W | etcdserver: read-only range request "key:\"a\" " with result "range_response_count:0 size:4" took too long (1.2s) to execute`,
 			stamp + `3.200000 W | etcdserver: read-only range request "key:\"a\" " with result "range_response_count:0 size:4" took too long (2.2s) to execute`,
-		}, SlowRequests, true, "one in 2.2 s at 16:37:03"},
+		}, SlowRequests, false, "one in 2.2 s at 16:37:03"},
 		{[]string{
 			stamp + "1.200000 W | rafthttp: health check for peer a1b2c3d4e5f60718 could not connect: dial tcp 10.0.0.1:2380: i/o timeout",
 			stamp + "1.200000 W | rafthttp: health check for peer b1b2c3d4e5f60718 could not connect: dial tcp 10.0.0.2:2380: i/o timeout",
 			stamp + "6.200000 W | rafthttp: health check for peer a1b2c3d4e5f60718 could not connect: dial tcp 10.0.0.1:2380: i/o timeout",
 			stamp + "6.200000 W | rafthttp: health check for peer b1b2c3d4e5f60718 could not connect: dial tcp 10.0.0.2:2380: i/o timeout",
-		}, NetworkCut, true, "its own network"},
+		}, NetworkCut, true, "between alpha on one side"},
 	} {
-		file := filepath.Join(t.TempDir(), "alpha.log")
-		if err := os.WriteFile(file, []byte(strings.Join(test.log, "\n")+"\n"), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		report := Of(read(t, file))
-		headline, _, _ := strings.Cut(report.String(), "\n")
-		if len(report.Incidents) == 0 || report.Incidents[0].Cause != test.cause || report.Incidents[0].Probable != test.probable || !strings.Contains(headline, test.text) {
+		report := reportOf(t, test.log...)
+		if len(report.Incidents) == 0 || report.Incidents[0].Cause != test.cause || report.Incidents[0].Probable != test.probable || !strings.Contains(strings.SplitN(report.String(), "\n\n", 3)[1], test.text) {
 			t.Errorf("want %s, %q (probable: %v), got\n%s", test.cause, test.text, test.probable, report)
 		}
 	}

@@ -101,12 +101,13 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 	switch {
 	case h.removal(history, id) != facts.None:
 		m.state = removed
+	case d != nil && !d.Certain && o != nil && h.End-o.To > aftermath && o.Blind:
 	case d != nil:
 		m.state, m.probable = down, !d.Certain || p != nil && (p.Stop != facts.None && p.End == facts.None && p.Witness == nil || h.heardLater(p))
 	case p != nil && p.Successor != nil:
 	case o != nil && o.Back == facts.None && (p == nil || p.To < o.From):
 	case p == nil || p.Ending() != facts.None || p.Witness != nil:
-		if h.Contact(id) != facts.None {
+		if at := h.Contact(id); at != facts.None && !slices.ContainsFunc(h.BreaksTo(id, h.Time(at), facts.Forever), func(b *facts.Break) bool { return b.Back == facts.None }) {
 			m.state, m.probable = running, true
 		}
 	case history != h.main && !h.twoHistoriesRun:

@@ -58,7 +58,7 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	"initial": func(_ *evidence.Line, b []byte) bool { return containsAny(b, "--initial-cluster") },
 	"removal": func(_ *evidence.Line, b []byte) bool { return containsAny(b, "permanently removed", "removed member") },
 	"closing": func(_ *evidence.Line, b []byte) bool {
-		return containsAny(b, "use of closed network connection", "erver closed", "listener closed", "server has been stopped", "server stopped")
+		return containsAny(b, "use of closed network connection", "erver closed", "listener closed", "server has been stopped", "server stopped", "server is stopping")
 	},
 	"request": func(_ *evidence.Line, b []byte) bool {
 		return containsAny(b, "lease not found", "required revision", "key not found")

@@ -27,7 +27,9 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 	}
 	switch l.What() {
 	case evidence.BadFlags:
-		l.Kind = evidence.Panicked
+		if l.Kind = evidence.Panicked; e.untimed {
+			l.Count = 1
+		}
 		fallthrough
 	case evidence.Panicked, evidence.UnknownError, evidence.Blocked:
 		text(l).Reason = shortened(e.text)

@@ -182,6 +182,7 @@ var messages = []message{
 	{evidence.NoKind, "failed hash kv request", "error=request!"},
 	{evidence.NoKind, "failed to get hashKV", "error=request!"},
 	{evidence.NoKind, "failed to process Raft message", "error=removal!"},
+	{evidence.NoKind, "stopped publish because server is stop", ""},
 	{evidence.NoKind, "failed to update storage version", ""},
 	{evidence.NoKind, "Failed to detect schema version", ""},
 	{evidence.NoKind, "failed to get version", ""},

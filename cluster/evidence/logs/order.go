@@ -2,6 +2,7 @@ package logs
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -162,7 +163,7 @@ func clocks(members map[view.NodeID][]evidence.Line) map[view.NodeID]int64 {
 	// The messages show only how much the clocks differ, not which one is right. So the median clock is taken as right.
 	var sorted []int64
 	for id := range members {
-		if id != 0 {
+		if slices.ContainsFunc(all, func(l clockLimit) bool { return l.from == id || l.to == id }) {
 			sorted = append(sorted, ahead[id])
 		}
 	}
@@ -173,6 +174,21 @@ func clocks(members map[view.NodeID][]evidence.Line) map[view.NodeID]int64 {
 	right := sorted[len(sorted)/2]
 	for id := range members {
 		ahead[id] -= right
+	}
+	for _, id := range slices.Sorted(maps.Keys(members)) {
+		// Each clock differs only by as much as the limits demand.
+		least, most := int64(math.MinInt64), int64(math.MaxInt64)
+		for _, l := range all {
+			switch id {
+			case l.from:
+				least = max(least, ahead[l.to]-l.nanos)
+			case l.to:
+				most = min(most, ahead[l.from]+l.nanos)
+			}
+		}
+		ahead[id] = min(max(0, least), most)
+	}
+	for id := range members {
 		if time.Duration(ahead[id]).Abs() < minClockDifference || id == 0 {
 			delete(ahead, id)
 		}
@@ -293,7 +309,7 @@ func merge(members map[view.NodeID][]evidence.Line, ahead map[view.NodeID]int64)
 			return false
 		}
 		// A message without a term can be a later one of the same kind.
-		return m.term != 0 || corrected(&members[m.from][senders[m][0]]) <= latest(corrected(l))
+		return m.term != 0 || corrected(&members[m.from][senders[m][0]]) <= latest(l.Time)-ahead[l.Member]+int64(minClockDifference)
 	}
 	for len(merged) < total {
 		// If the next lines of all members wait, a log is incomplete. Then the earliest of them is chosen.

@@ -217,6 +217,7 @@ func (s *scanner) take(line []byte, number int, offset int64) {
 			s.badTime = string(unknownTime.Find(e.prefix))
 		}
 	}
+	e.untimed = e.at == 0
 	e.at = cmp.Or(e.at, w.last)
 	w.last = e.at
 	r := w.inside

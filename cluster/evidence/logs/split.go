@@ -27,6 +27,8 @@ type parsedLine struct {
 	cut bool
 	// panicked is set if Go has printed the line for a panic.
 	panicked bool
+	// untimed is set if the line has the time of an earlier line.
+	untimed bool
 	// fatal is set if the process ends after this line.
 	fatal bool
 	// level is levelError for a fatal line too.

@@ -13,9 +13,16 @@ import (
 	"raftviz/ui/paint"
 )
 
-// Draw lists the incidents, the most important one first. Below them are the files that were read.
+// Draw shows the state at the end of the logs, and lists the incidents, the most important one first. Below them is what
+// limits the report.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	l := list{f: f, width: c.W() - margin - 1, chosen: -1, selected: f.Report.Selected(f.Cursors[frame.ReportPane])}
+	for _, line := range f.Report.State() {
+		l.text(0, paint.Text, f.Say(line))
+	}
+	if len(l.rows) > 0 {
+		l.blank()
+	}
 	for i := range f.Report.Incidents {
 		l.incident(i)
 	}
@@ -145,6 +152,10 @@ func (l *list) makeSelectable(first int) {
 // reveal scrolls the list, so that as many rows of the selected incident as possible are visible.
 func (l *list) reveal(height int) {
 	top := &l.f.Tops[frame.ReportPane]
+	if l.selected.Kind == frame.Incident && l.selected.Number == 0 {
+		*top = 0 // the state is above the first incident
+		return
+	}
 	*top = min(max(*top, l.end-height), max(l.chosen, 0))
 }
 

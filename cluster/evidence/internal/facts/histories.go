@@ -60,10 +60,7 @@ func (f *Facts) newHistory() *History {
 func (f *Facts) findHistories() {
 	newest := map[uint64]*History{0: f.newHistory()} // by cluster
 	for _, p := range f.Lives {
-		start, cluster := f.First(p.Lines, evidence.StartedMember, evidence.Restarted, evidence.ForcedNew), uint64(0)
-		if start != None {
-			cluster = f.Text(start).Cluster
-		}
+		start, cluster := f.First(p.Lines, evidence.StartedMember, evidence.Restarted, evidence.ForcedNew), p.Cluster
 		h := cmp.Or(newest[cluster], newest[0])
 		if before := p.Previous; before != nil && (cluster == 0 || cmp.Or(before.History.Cluster, cluster) == cluster) {
 			h = before.History

@@ -26,15 +26,19 @@ const (
 type Break struct {
 	Span
 	Link
-	// Line is the first line that shows How. Back is the line that shows that the connection worked again, or None.
-	Line, Back int
-	How        How
+	// First is the first line, and Line the first one that shows How. Back shows that it worked again, or is None.
+	First, Line, Back int
+	How               How
 	// WasRefused is set if a new connection was refused, and Stream if an open one was lost.
 	WasRefused, Stream bool
+	// Blind is set if the log has only warnings, and so cannot show that the connection works again.
+	Blind bool
 }
 
 // Lasting reports whether the break is more than a new connection, as a member makes it after a snapshot.
-func (b *Break) Lasting() bool { return b.Back == None || b.Length() > Second }
+func (b *Break) Lasting() bool {
+	return b.Back == None && (!b.Blind || b.How != Closed && b.How != Unanswered || b.WasRefused) || b.Length() > Second
+}
 
 // Outage has the overlapping breaks of all connections to one member. Its Break sums them up.
 type Outage struct {
@@ -96,11 +100,11 @@ func (f *Facts) findBreaks() {
 		if at, ok := f.LifeOf(i).History.Removed[l.Peer]; ok && f.Time(at) <= t+Second {
 			continue
 		}
-		if b == nil || f.LifeOf(b.Line) != f.LifeOf(i) || !b.Stream && t-b.To > 2*proberDelay {
+		if b == nil || f.LifeOf(b.Line) != f.LifeOf(i) || (!b.Stream || b.Blind) && t-b.To > 2*proberDelay {
 			if at, ok := worked[link]; ok && t-at < proberDelay && l.Kind != evidence.StreamLost && (f.how(i) != Unanswered || t-at < Second) {
 				continue
 			}
-			b = &Break{Span: Span{t, t}, Link: link, Line: i, Back: None}
+			b = &Break{Span: Span{t, t}, Link: link, First: i, Line: i, Back: None, Blind: !f.LifeOf(i).Verbose}
 			open[link], f.Breaks = b, append(f.Breaks, b)
 		}
 		if how := f.how(i); how > b.How && b.How != Closed {

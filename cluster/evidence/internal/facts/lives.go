@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
@@ -11,7 +12,9 @@ import (
 // Life is one process of a member. Its Span is the time that its log covers.
 type Life struct {
 	Span
-	Member  view.NodeID
+	Member view.NodeID
+	// Cluster is the ID of its cluster, 0 if its own lines do not have it.
+	Cluster uint64
 	History *History
 	Lines   []int
 	// Previous and Next are the processes of the member before and after this one, nil for none.
@@ -30,8 +33,8 @@ type Life struct {
 	// Witness is the first connection of another member that was closed at the end of the process, nil for none.
 	Witness *Break
 
-	stage int   // the number of startStages that the process has passed
-	views []int // the lines with which it learned or lost a leader
+	stages int   // has a bit for each of the startStages that the process has passed
+	views  []int // the lines with which it learned or lost a leader
 }
 
 // startStages are the lines that a process writes once while it starts, in their order. No version writes all of them.
@@ -108,10 +111,10 @@ func (f *Facts) findLives() {
 			f.Lives, f.lives[l.Member] = append(f.Lives, p), append(f.lives[l.Member], p)
 		}
 		p.Lines, p.To, f.lifeOf[i] = append(p.Lines, i), f.Time(i), p
-		p.stage, p.Begun = max(p.stage, stage), p.Begun || stage > 0
+		p.stages, p.Begun = p.stages|1<<stage, p.Begun || stage > 0
 		f.addToLife(p, i)
 	}
-	names, named := f.Names(), map[string]*Life{}
+	names, named, inFile := f.Names(), map[string]*Life{}, map[int32]*Life{}
 	for _, p := range f.Lives {
 		first, last := &f.Lines[p.Lines[0]], &f.Lines[p.Last()]
 		if file := f.Files[first.File]; p.Previous == nil && !p.Begun && file.Member == p.Member && file.First != 0 {
@@ -124,7 +127,10 @@ func (f *Facts) findLives() {
 		if old := named[name]; name != "" && old != nil && old.Next == nil && p.Begun && old.Last() < p.Lines[0] {
 			old.Successor = p
 		}
-		named[name] = p
+		if old := inFile[first.File]; old != nil && old.Next == nil && names[old.Member] == "" && p.Previous == nil && p.Begun && old.Last() < p.Lines[0] {
+			old.Successor = p
+		}
+		named[name], inFile[last.File] = p, p
 	}
 }
 
@@ -132,7 +138,8 @@ func (f *Facts) findLives() {
 func (f *Facts) isAfter(p *Life, line, stage int) bool {
 	switch {
 	case stage > 0:
-		return stage <= p.stage || p.Ran || p.Ending() != None
+		// An export can change the order of the lines within a second.
+		return p.stages&(1<<stage) != 0 || p.stages > 1<<stage && f.Time(line)-p.To > Second || p.Ran || p.Ending() != None
 	case f.Is(line, evidence.Panicked, evidence.CommitLost):
 		// A start that fails closes the server first. A start with a wrong flag writes only its error.
 		return p.Fatal != None || f.Is(p.End, evidence.Exited) || f.Lines[line].Detail == evidence.BadFlags && (p.Ran || p.Ending() != None) ||
@@ -154,6 +161,7 @@ func (f *Facts) addToLife(p *Life, i int) {
 			*line = i
 		}
 	}
+	p.Cluster = cmp.Or(p.Cluster, f.Text(i).Cluster)
 	p.Ran = p.Ran || f.showsRunning(i)
 	p.Verbose = p.Verbose || f.Is(i, evidence.Starting, evidence.BecameFollower, evidence.StartedElection, evidence.ElectedLeader,
 		evidence.IgnoredVote, evidence.RejectedVote, evidence.PeerActive, evidence.SavedSnapshot, evidence.Compacted)
@@ -199,7 +207,7 @@ func (f *Facts) findDowns() {
 	}
 	for _, o := range f.Outages {
 		p := f.LifeAt(o.Peer, o.From)
-		if o.How >= Refused && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
+		if o.How >= Refused && (o.WasRefused || !f.lostSeveral(&o.Break)) && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
 			d := &Down{Span: o.Span, Member: o.Peer, Line: o.Line, Outage: o}
 			if o.Back == None {
 				d.To = Forever
@@ -218,6 +226,13 @@ func (f *Facts) findDowns() {
 	for _, d := range f.Downs {
 		f.absent.Add(d.Member, d.Span, true)
 	}
+}
+
+// lostSeveral reports whether the streams of a member to several others broke at once. Then the fault can be its own.
+func (f *Facts) lostSeveral(b *Break) bool {
+	return slices.ContainsFunc(f.During(f.LifeOf(b.Line), b.From-Second/10, b.From+Second/10), func(i int) bool {
+		return f.Lines[i].Peer != b.Peer && f.how(i) == Aborted
+	})
 }
 
 // downAfter returns the time from the end of a process to the next one. It is nil if nothing shows an end.

@@ -10,7 +10,7 @@ import (
 type Stall struct {
 	Span
 	Life *Life
-	// Since is the line that gave the reason, and Woke the next line of the process.
+	// Since is the line that gave the reason or measured the time, and Woke the next line of the process.
 	Since, Woke int
 	// Late is a request for a vote that the process read only when it woke, nil for none.
 	Late *Request
@@ -67,10 +67,20 @@ func (f *Facts) findStalls() {
 	for _, b := range f.Breaks {
 		// If only its network had failed, the peer would have complained at about the same time.
 		if p := f.LifeAt(b.Peer, b.From); p != nil && b.How <= TimedOut || p != nil && f.Time(b.Line) > b.From+Second {
-			woke := f.During(p, b.From-Second, Forever)
-			if len(woke) > 0 && f.Time(woke[0]) < b.To+proberDelay && f.Time(woke[0]) > b.To-Second && (b.Length() > 0 || b.How == TimedOut) {
-				silent(p, b.From-Second, f.During(f.LifeOf(b.Line), b.From, Forever)[0], Second/2)
+			woke, least := f.During(p, b.From-Second, Forever), 3*Second/2
+			if !b.Stream && b.How == TimedOut && p.Verbose {
+				least = Second / 2 // the request had waited before
 			}
+			if len(woke) > 0 && f.Time(woke[0]) < b.To+proberDelay && f.Time(woke[0]) > b.To-Second && (b.Length() > 0 || b.How == TimedOut) {
+				silent(p, b.From-Second, b.First, least)
+			}
+		}
+	}
+	for _, i := range f.All(evidence.SlowHeartbeat) { // a leader measures its own pause
+		p, from := f.LifeOf(i), f.Time(i)-f.Lines[i].Took
+		if woke := f.During(p, from, Forever); f.Lines[i].Took > 2*max(f.Timeout, Second) && len(woke) > 0 && f.Time(i)-f.Latest(woke[0]) < catchUp && byWake[woke[0]] == nil {
+			byWake[woke[0]] = &Stall{Span: Span{from, f.Time(i)}, Life: p, Since: i, Woke: woke[0]}
+			f.Stalls = append(f.Stalls, byWake[woke[0]])
 		}
 	}
 	for i, r := range f.Messages.Requests {
