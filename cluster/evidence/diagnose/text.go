@@ -184,12 +184,21 @@ func (r *Report) evidenceText(p say.Printer) string {
 	if n := len(e.Lines); n > 0 && e.Lines[0].Time != 0 {
 		from, to := e.Lines[0].Time, e.Lines[n-1].Time
 		b.WriteString(say.New("read: %s, from %s to %s",
-			files(len(e.Files)), time.Unix(0, from).UTC().Format(time.DateTime), time.Unix(0, to).UTC().Format(time.DateTime)).In(p) + "\n")
+			files(r.FileCount()), time.Unix(0, from).UTC().Format(time.DateTime), time.Unix(0, to).UTC().Format(time.DateTime)).In(p) + "\n")
 	}
 	for _, note := range r.Notes() {
 		b.WriteString(say.WrapHanging(note.In(p), width, 2) + "\n")
 	}
 	return b.String()
+}
+
+// FileCount returns the number of files that were read. Evidence.Files has an export once for each of its hosts.
+func (r *Report) FileCount() int {
+	paths := map[string]bool{}
+	for _, f := range r.Evidence.Files {
+		paths[f.Path] = true
+	}
+	return len(paths)
 }
 
 // files returns the count with its noun: "1 file", "3 files".

@@ -192,8 +192,8 @@ func (l *list) period() []paint.Piece {
 	if walltime.Date(from) != walltime.Date(to) {
 		end = walltime.String(to)
 	}
-	if len(e.Files) == 1 {
+	if l.f.Report.FileCount() == 1 {
 		return []paint.Piece{paint.Label(l.f.F("1 file, %s to %s", walltime.String(from), end))}
 	}
-	return []paint.Piece{paint.Label(l.f.F("%d files, %s to %s", len(e.Files), walltime.String(from), end))}
+	return []paint.Piece{paint.Label(l.f.F("%d files, %s to %s", l.f.Report.FileCount(), walltime.String(from), end))}
 }
