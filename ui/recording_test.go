@@ -118,13 +118,14 @@ func TestALabBeginsWithWhatAnOperatorUnderstands(t *testing.T) {
 
 // The comparison of the copies is longer than a small screen.
 func TestTheEndOfTheReportCanBeReached(t *testing.T) {
-	for _, keys := range [][]string{{"G"}, {"pgdown", "pgdown", "pgdown"}, slices.Repeat([]string{"down"}, 12)} {
+	for _, keys := range [][]string{{"G"}, slices.Repeat([]string{"pgdown"}, 4), slices.Repeat([]string{"down"}, 20)} {
 		s := openIncident(t, 80, 24, "data-lost")
 		s.shows("more rows")
 		s.press(keys...)
 		s.shows("alpha   2/23")
 		s.press("enter")
-		s.shows("space-time", "10:16:40.006")
+		// enter shows the open incident. The arrow key opens each one that it passes.
+		s.shows("space-time", map[string]string{"G": "10:16:40.006", "pgdown": "10:16:40.006", "down": "10:16:35.086"}[keys[0]])
 	}
 }
 

@@ -92,7 +92,7 @@ var failures = []failure{
 		lookAt:      texts(say.New("the flags, the variables ETCD_… and the configuration file")),
 	}, {
 		cause:       WrongSettings,
-		parts:       []string{"remove reset-flag", "membership has been reset", "previously reset"},
+		parts:       []string{"membership was previously reset"},
 		clause:      say.New("it was started with --cluster-reset again"),
 		explanation: say.New("k3s ends after a reset"),
 		fix:         texts(say.New("start it without --cluster-reset")),
@@ -161,6 +161,11 @@ var failures = []failure{
 		lookAt:      texts(say.New("the names and peer URLs in `etcdctl member list`")),
 	}, {
 		cause:       WrongSettings,
+		parts:       []string{"encrypted with different token"},
+		clause:      say.New("its token is not the one of the cluster"),
+		explanation: say.New("k3s reads its data in etcd only with the token with which the cluster was made"),
+	}, {
+		cause:       WrongSettings,
 		probable:    true,
 		parts:       []string{"removed all voters"},
 		clause:      say.New("it would be a cluster without a voter"),
@@ -169,7 +174,7 @@ var failures = []failure{
 		cause:       DamagedFiles,
 		probable:    true,
 		replace:     true,
-		parts:       []string{"cannot be repaired", "wal: ", "walpb: ", "snap: ", "unexpected fault address", "fatal error: fault", "failed to recover v3 backend", "recovering backend from snapshot", "database file", "failed to restore mvcc", "proto: ", "already freed"},
+		parts:       []string{"cannot be repaired", "wal: ", "walpb: ", "snap: ", "unexpected fault address", "fatal error: fault", "failed to recover v3 backend", "recovering backend from snapshot", "database file", "failed to restore mvcc", "proto: ", "already freed", "above high water mark"},
 		clause:      say.New("its files are damaged"),
 		explanation: say.New("this happens if a host loses power, if a disk fails or is full, or if files are copied while the member runs"),
 	},

@@ -44,6 +44,9 @@ type Facts struct {
 	Downs     []*Down
 	Stalls    []*Stall
 
+	// timeoutKnown is set unless Timeout is only the default of etcd.
+	timeoutKnown bool
+
 	times   []int64
 	lifeOf  []*Life
 	byKind  [math.MaxUint8][]int
@@ -60,6 +63,7 @@ func Of(e *evidence.Evidence) *Facts {
 	f := &Facts{Evidence: e, Timeout: Second}
 	f.index()
 	f.findLives()
+	f.estimateTimeout()
 	f.findHistories()
 	f.findConfigs()
 	f.findLeaders()
@@ -82,7 +86,7 @@ func (f *Facts) index() {
 		l := &f.Lines[i]
 		f.byKind[l.What()] = append(f.byKind[l.What()], i)
 		if (l.Kind == evidence.Starting || l.Kind == evidence.Named) && l.Took > 0 {
-			f.Timeout = l.Took
+			f.Timeout, f.timeoutKnown = l.Took, true
 		}
 		if l.Time == 0 {
 			continue
@@ -98,6 +102,21 @@ func (f *Facts) index() {
 			f.End = max(f.End, file.Last-ahead[file.Member])
 		}
 	}
+}
+
+// estimateTimeout estimates a timeout that no line has. A candidate repeats its election after one to two timeouts.
+func (f *Facts) estimateTimeout() {
+	shortest, repeats, began := Forever, 0, map[*Life]int{}
+	for _, i := range f.All(evidence.StartedElection, evidence.BecameFollower, evidence.BecameLeader) {
+		if before, ok := began[f.LifeOf(i)]; ok && f.Is(i, evidence.StartedElection) && f.Is(before, evidence.StartedElection) {
+			shortest, repeats = min(shortest, f.Latest(i)-f.Time(before)), repeats+1
+		}
+		began[f.LifeOf(i)] = i
+	}
+	if !f.timeoutKnown && repeats > 2 && shortest > 3*Second && shortest < 20*Second {
+		f.Timeout = shortest * 3 / 4
+	}
+	f.timeoutKnown = f.timeoutKnown || shortest < 2*f.Timeout
 }
 
 // Time returns the time of a line, 0 if it has none.

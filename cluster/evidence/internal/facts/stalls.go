@@ -94,7 +94,7 @@ func (f *Facts) findStalls() {
 		}
 	}
 	for _, s := range f.Stalls {
-		s.Certain = s.Certain && s.Late != nil
+		s.Certain = s.Certain && s.Late != nil && f.timeoutKnown
 		f.absent.Add(s.Life.Member, Span{s.From - 2*f.Timeout, s.To}, true)
 	}
 	for _, i := range f.All(evidence.SlowDisk) {
