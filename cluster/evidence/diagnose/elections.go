@@ -63,6 +63,9 @@ func lostLeaders(h *history) (all []Incident) {
 func (h *history) fellSilent(leader view.NodeID, lost int) bool {
 	p, t := h.LifeOf(lost), h.Time(lost)
 	return h.LifeAt(leader, facts.Forever) == nil &&
+		!slices.ContainsFunc(h.During(p, t-h.Timeout, t+2*aftermath), func(i int) bool { // a leader that is cut off asks for votes
+			return h.Lines[i].Peer == leader && (h.Lines[i].Message == raftpb.MsgVote || h.Lines[i].Message == raftpb.MsgPreVote) && !h.Is(i, evidence.SentVoteRequest)
+		}) &&
 		!slices.ContainsFunc(h.BreaksTo(leader, t-aftermath, t+aftermath), func(b *facts.Break) bool { return b.Stream || b.How != facts.Unanswered }) &&
 		slices.ContainsFunc(h.During(p, t, t+3*h.Timeout), func(i int) bool {
 			return h.Is(i, evidence.ReceivedVote, evidence.GrantedVote) && h.Lines[i].Peer != p.Member && h.Lines[i].Peer != leader
@@ -119,20 +122,20 @@ func (h *history) sawTimeout(r *facts.Leadership) bool {
 }
 
 // higherTerms finds the members whose higher term made a leader step down. The leader logs a response with a term
-// that had no leader. It is certain if the next leader has a still higher term, and the member's log has its elections.
+// that had no leader. It is certain if the next leader has a still higher term, and the member's log has several elections.
 func higherTerms(h *history) (all []Incident) {
 	for _, r := range h.Leaders {
 		if !h.Is(r.Resigned, evidence.HigherTerm) {
 			continue
 		}
 		l, at := &h.Lines[r.Resigned], h.Time(r.Resigned)
-		if l.Message != raftpb.MsgAppResp || r.Next != nil && r.Next.Term <= l.LogTerm {
+		if l.Message != raftpb.MsgAppResp || r.Next != nil && r.Next.Term <= l.LogTerm || h.Absent(r.Leader, at-2*h.Timeout, at) {
 			continue
 		}
 		by := l.Peer
 		own := h.First(h.During(h.LifeAt(by, at), at-5*h.Timeout, at), evidence.BecameCandidate)
 		in := Incident{
-			Cause: HigherTerm, Probable: own == facts.None || r.Next == nil, Member: by, Begin: at, End: at, weight: harmful, deposes: []view.NodeID{r.Leader},
+			Cause: HigherTerm, Probable: own == facts.None || r.Next == nil || l.LogTerm < r.Term+2, Member: by, Begin: at, End: at, weight: harmful, deposes: []view.NodeID{r.Leader},
 			Explanation: say.New("%v had no connection to the others, so it started elections, and each one raised its term. When the connection worked again, the higher term made %v step down", by, r.Leader),
 			Because:     []Reason{{say.New("%v received the higher term %d from %v at %v", r.Leader, l.LogTerm, by, h.at(r.Resigned)), h.source(r.Resigned)}},
 			Fix:         texts(say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5")),

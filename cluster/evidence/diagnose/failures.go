@@ -86,7 +86,7 @@ var failures = []failure{
 		fix:         texts(say.New("remove or rename the flag in the error. `etcd --help` lists the flags")),
 	}, {
 		cause:       WrongSettings,
-		parts:       []string{"failed to verify flags", "error verifying flags", "for flag -", "invalid boolean value", "flag needs an argument", "conflicting environment variable", "is shadowed by"},
+		parts:       []string{"failed to verify flags", "error verifying flags", "for flag -", "error parsing ", "invalid boolean value", "flag needs an argument", "conflicting environment variable", "is shadowed by"},
 		clause:      say.New("one of its flags is not valid"),
 		explanation: say.New("the last line of its log names the file or the error"),
 		lookAt:      texts(say.New("the flags, the variables ETCD_… and the configuration file")),

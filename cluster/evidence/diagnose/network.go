@@ -46,7 +46,9 @@ func (h *history) requestGaps() (all []gap) {
 		g := gap{Span: facts.Span{From: t, To: t}, Link: facts.Link{Member: l.Member, Peer: l.Peer}, line: r.Sent, proof: r.Read}
 		// The clocks are not exact, so the line of the voter can come first, and be matched with an older request.
 		near := h.During(to, t-(h.Latest(r.Sent)-t)-wait/4, h.Latest(r.Sent)+wait/2)
-		if i := slices.IndexFunc(near, func(i int) bool { return h.Lines[i].Peer == l.Member && h.Lines[i].Message == l.Message }); i >= 0 {
+		if i := slices.IndexFunc(near, func(i int) bool {
+			return h.Lines[i].Peer == l.Member && h.Lines[i].Message == l.Message && !h.Is(i, evidence.SentVoteRequest)
+		}); i >= 0 {
 			r.Read, g.proof = near[i], near[i]
 			leader, since := h.LeaderOf(to, h.Time(r.Read)-1)
 			if own, _ := h.LeaderOf(from, h.Latest(r.Sent)+wait/2); leader == l.Peer && own != leader && (since == facts.None || h.Latest(since) < t-wait/2) &&

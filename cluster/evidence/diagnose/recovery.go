@@ -79,7 +79,8 @@ func forcedClusters(h *history) (all []Incident) {
 }
 
 // splitBrains finds old clusters that kept a leader while a forced new cluster had one too. It is certain if the old
-// leader wrote lines for so long that it would have stepped down without a quorum, and the clocks agree.
+// leader wrote lines for so long that it would have stepped down without a quorum, and the clocks agree. It is
+// probable if the old leader still tried to reach the member shortly before.
 func splitBrains(h *history) (all []Incident) {
 	for _, r := range h.Leaders {
 		if r.History.Forced == facts.None || h.LifeOf(r.History.Forced) != h.LifeOf(r.Line) {
@@ -96,11 +97,15 @@ func splitBrains(h *history) (all []Incident) {
 				leader, _ := h.LeaderOf(p, h.Time(i)+h.Timeout)
 				return p.History == r.History.Parent && leader == m.ID && !p.EndsAt(i) && !h.Absent(r.Leader, h.Time(i), h.Time(i))
 			})
-			if at < 0 {
+			quiet := at < 0 && p != nil && p.History == r.History.Parent && h.leads(m.ID, begin) && !h.Absent(m.ID, begin, begin) && begin-p.To < aftermath &&
+				h.Lines[p.Last()].Peer == r.Leader && !evidence.IsClosed(h.Text(p.Last()).Reason) && h.Is(p.Last(), evidence.PeerUnreachable, evidence.DroppedMessage)
+			if quiet {
+				lines, at = p.Lines, len(p.Lines)-1
+			} else if at < 0 {
 				continue
 			}
 			in := Incident{
-				Cause: SplitBrain, Probable: !h.SameClock(m.ID, r.Leader), Member: r.Leader, Begin: begin, weight: grave,
+				Cause: SplitBrain, Probable: quiet || !h.SameClock(m.ID, r.Leader), Member: r.Leader, Begin: begin, weight: grave,
 				Explanation: say.New("%v was started with --force-new-cluster while the others had a quorum. Both clusters accept writes, and raft cannot merge them", r.Leader),
 				Because: []Reason{
 					{say.New("%v was the leader at %v", r.Leader, h.at(r.Line)), h.source(r.Line)},

@@ -14,7 +14,7 @@ import (
 // certificates finds connections that failed because of TLS. The error is certain evidence.
 func certificates(h *history) (all []Incident) {
 	failed := slices.DeleteFunc(h.All(evidence.RejectedConnection, evidence.PeerUnreachable, evidence.PeerInactive, evidence.UnknownError), func(i int) bool {
-		return !isTLS(h.Text(i).Reason)
+		return !isTLS(h.Text(i).Reason) || h.Is(i, evidence.UnknownError) && h.LifeOf(i).Fatal != facts.None
 	})
 	for _, lines := range h.episodes(failed, int64(time.Hour)) {
 		// One side logs the error (x509), and the other side often only "bad certificate".

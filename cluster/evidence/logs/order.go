@@ -201,8 +201,10 @@ func clocks(members map[view.NodeID][]evidence.Line) map[view.NodeID]int64 {
 func clockLimits(members map[view.NodeID][]evidence.Line) (all []clockLimit) {
 	sentAt := map[messageID]int64{}
 	for _, lines := range members {
+		asked := false // a leader that has asked nobody can be the only member of another cluster
 		for i := range lines {
-			if m, ok := sent(&lines[i]); ok && m.term != 0 {
+			asked = asked && lines[i].Kind != evidence.Created || lines[i].Kind == evidence.SentVoteRequest
+			if m, ok := sent(&lines[i]); ok && m.term != 0 && (asked || m.to != 0) {
 				if _, again := sentAt[m]; !again {
 					sentAt[m] = lines[i].Time
 				}
@@ -210,6 +212,7 @@ func clockLimits(members map[view.NodeID][]evidence.Line) (all []clockLimit) {
 		}
 	}
 	for _, lines := range members {
+		lines = lastHistory(lines)
 		for i := range lines {
 			l := &lines[i]
 			m, ok := received(l)
@@ -223,31 +226,48 @@ func clockLimits(members map[view.NodeID][]evidence.Line) (all []clockLimit) {
 
 // connectionLimits returns limits from the connections, which both members log at the same moment. Without them, a
 // member that has only received messages could have a clock that is ahead by any time. The last lines of two logs need
-// not be about the same connection, so a message or an earlier connection must show the same difference.
+// not be about the same connection, so a message or an earlier connection must show the same difference, or both logs
+// must begin with the first start.
 func connectionLimits(members map[view.NodeID][]evidence.Line, messages []clockLimit) (all []clockLimit) {
 	const tolerance = 300 * time.Millisecond
-	opened := map[facts.Link]facts.Span{}
+	opened, isNew := map[facts.Link]facts.Span{}, map[facts.Link]bool{}
 	for id, lines := range members {
+		started := false
 		for i := range lines {
-			if l := &lines[i]; l.Kind == evidence.StreamEstablished {
-				link := facts.Link{Member: id, Peer: l.Peer}
-				opened[link] = facts.Span{From: cmp.Or(opened[link].From, l.Time), To: l.Time}
+			l := &lines[i]
+			switch link := (facts.Link{Member: id, Peer: l.Peer}); l.Kind {
+			case evidence.StartedMember, evidence.Restarted:
+				started = l.Kind == evidence.StartedMember
+			case evidence.StreamEstablished:
+				opened[link], isNew[link] = facts.Span{From: cmp.Or(opened[link].From, l.Time), To: l.Time}, isNew[link] || started
 			}
 		}
 	}
 	for link, a := range opened {
-		b, ok := opened[facts.Link{Member: link.Peer, Peer: link.Member}]
+		back := facts.Link{Member: link.Peer, Peer: link.Member}
+		b, ok := opened[back]
 		ahead := b.To - a.To
-		if !ok || time.Duration(ahead).Abs() < tolerance {
-			continue
-		}
-		if a.Length() > facts.Second && time.Duration(b.From-a.From-ahead).Abs() < tolerance || slices.ContainsFunc(messages, func(m clockLimit) bool {
-			return m.from == link.Member && m.to == link.Peer && time.Duration(m.nanos-ahead).Abs() < tolerance+2*time.Second
-		}) {
-			all = append(all, clockLimit{link.Peer, link.Member, 0, int64(tolerance/6) - ahead})
+		same := func(d int64) bool { return time.Duration(d-ahead).Abs() < tolerance }
+		if ok && (same(0) || same(b.From-a.From) && (a.Length() > facts.Second || isNew[link] && isNew[back]) || slices.ContainsFunc(messages, func(m clockLimit) bool {
+			return m.from == link.Member && m.to == link.Peer && same(m.nanos)
+		})) {
+			all = append(all, clockLimit{link.Peer, link.Member, 0, int64(tolerance/3) - ahead})
+			if same(0) {
+				all[len(all)-1].nanos = max(int64(tolerance/3)-ahead, 0)
+			}
 		}
 	}
 	return all
+}
+
+// lastHistory returns the lines of a member since its terms began again: with empty files, after a restore, or alone.
+func lastHistory(lines []evidence.Line) []evidence.Line {
+	for i := len(lines) - 1; i > 0; i-- {
+		if l := &lines[i]; l.Kind == evidence.ForcedNew || l.Kind == evidence.Created && l.Term <= 1 {
+			return lines[i:]
+		}
+	}
+	return lines
 }
 
 // solveLimits finds out by how much each clock is ahead, so that all limits hold. The second result is false if this is

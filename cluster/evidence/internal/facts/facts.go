@@ -116,7 +116,7 @@ func (f *Facts) estimateTimeout() {
 	if !f.timeoutKnown && repeats > 2 && shortest > 3*Second && shortest < 20*Second {
 		f.Timeout = shortest * 3 / 4
 	}
-	f.timeoutKnown = f.timeoutKnown || shortest < 2*f.Timeout
+	f.timeoutKnown = f.timeoutKnown || shortest <= 2*f.Timeout
 }
 
 // Time returns the time of a line, 0 if it has none.

@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"slices"
 	"strings"
 
 	"raftviz/cluster/evidence"
@@ -129,6 +130,11 @@ func (f *Facts) findBreaks() {
 		}
 		if last := f.Contact(o.Peer); o.Back == None && last != None && f.Time(last) > o.To {
 			o.Back = last
+		}
+		if slices.ContainsFunc(group, func(b *Break) bool {
+			return b.Back == None && b.Stream && !b.Blind && f.LifeOf(b.Line).To > o.To+Second
+		}) && o.How <= TimedOut {
+			o.Back = None // one member still has no connection
 		}
 		f.Outages = append(f.Outages, o)
 	}

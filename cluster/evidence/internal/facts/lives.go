@@ -124,14 +124,19 @@ func (f *Facts) findLives() {
 			p.To += max(file.Last-last.Time, 0)
 		}
 		name := names[p.Member]
-		if old := named[name]; name != "" && old != nil && old.Next == nil && p.Begun && old.Last() < p.Lines[0] {
+		if old := named[name]; name != "" && old != nil && old.Next == nil && p.Begun && f.isBefore(old.Last(), p.Lines[0]) {
 			old.Successor = p
 		}
-		if old := inFile[first.File]; old != nil && old.Next == nil && names[old.Member] == "" && p.Previous == nil && p.Begun && old.Last() < p.Lines[0] {
+		if old := inFile[first.File]; old != nil && old.Next == nil && names[old.Member] == "" && p.Previous == nil && p.Begun && f.isBefore(old.Last(), p.Lines[0]) {
 			old.Successor = p
 		}
 		named[name], inFile[last.File] = p, p
 	}
+}
+
+// isBefore reports whether a line was written before another one. One file has one clock, even if it has several members.
+func (f *Facts) isBefore(a, b int) bool {
+	return a < b || f.Lines[a].File == f.Lines[b].File && f.Lines[a].Time <= f.Lines[b].Time
 }
 
 // isAfter reports whether a line comes from a later process than p.
@@ -246,7 +251,7 @@ func (f *Facts) downAfter(p *Life) *Down {
 		next = p.Successor
 	}
 	if next != nil {
-		d.To = next.From
+		d.To = max(next.From, d.From)
 	}
 	refused := false
 	for _, b := range f.breaks.During(p.Member, d.From-Second/2, d.To) {

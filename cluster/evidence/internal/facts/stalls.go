@@ -71,7 +71,7 @@ func (f *Facts) findStalls() {
 			if !b.Stream && b.How == TimedOut && p.Verbose {
 				least = Second / 2 // the request had waited before
 			}
-			if len(woke) > 0 && f.Time(woke[0]) < b.To+proberDelay && f.Time(woke[0]) > b.To-Second && (b.Length() > 0 || b.How == TimedOut) {
+			if len(woke) > 0 && f.Time(woke[0]) < b.To+proberDelay && f.Time(woke[0]) > b.To-Second && b.Lasting() && (b.Length() > 0 || b.How == TimedOut) {
 				silent(p, b.From-Second, b.First, least)
 			}
 		}
