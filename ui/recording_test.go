@@ -124,8 +124,8 @@ func TestTheEndOfTheReportCanBeReached(t *testing.T) {
 		s.press(keys...)
 		s.shows("alpha   2/23")
 		s.press("enter")
-		// enter shows the open incident. The arrow key opens each one that it passes.
-		s.shows("space-time", map[string]string{"G": "10:16:40.006", "pgdown": "10:16:40.006", "down": "10:16:35.086"}[keys[0]])
+		// enter shows the open incident. The cursor opens each one on which it stops.
+		s.shows("space-time", map[string]string{"G": "10:16:40.006", "pgdown": "10:16:35.086", "down": "10:16:35.086"}[keys[0]])
 	}
 }
 
