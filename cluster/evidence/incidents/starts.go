@@ -20,7 +20,9 @@ import (
 // shutDown stops the victim, to prepare a fault.
 func (in *injector) shutDown() {
 	defer in.begin("prepare")()
-	in.victim.Stop()
+	if in.victim.Signal(syscall.SIGTERM); !in.victim.Ends(time.Minute) {
+		in.victim.Kill() // A member of 3.4 can hang while it is cut off.
+	}
 	in.sleep(0.5, 2)
 }
 

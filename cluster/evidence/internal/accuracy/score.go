@@ -168,12 +168,12 @@ func (s *scorer) scoreStatus(in incident) {
 	if in.Cause == "quorum-lost" {
 		periods = s.outages()
 	}
+	periods = slices.DeleteFunc(periods, func(p Span) bool { return !p.widened(0, aftermath).overlaps(when) })
 	for _, st := range s.States {
 		if in.Cause == "no-space" && in.Status == "ongoing" && st.NoSpace { // The alarm can return after a repair.
 			periods = append(periods, st.Span)
 		}
 	}
-	periods = slices.DeleteFunc(periods, func(p Span) bool { return !p.widened(0, aftermath).overlaps(when) })
 	v := verdict(slices.ContainsFunc(periods, func(p Span) bool {
 		if in.Status == "over" {
 			return p.End.Before(now.End) && p.End.Before(s.End)
@@ -261,14 +261,21 @@ func (s *scorer) scoreAllClear() {
 }
 
 // unnoticed reports whether etcd did not notice a pause or a cut: no member warned, and all kept their leader.
-func (r *Recording) unnoticed(a Action) bool {
-	for _, log := range r.Logs {
-		if len(warnings(since(a.Begin.Add(-precision))(log))) > 0 {
-			return false
+// Warnings by or about a member that was stopped do not count.
+func (s *scorer) unnoticed(a Action) bool {
+	for writer, log := range s.Logs {
+		for line := range strings.Lines(string(warnings(since(a.Begin.Add(-precision))(log)))) {
+			explained := false
+			for id, name := range s.Names {
+				explained = explained || s.did(s.always(), name, "stop") && (name == writer || strings.Contains(line, id))
+			}
+			if !explained {
+				return false
+			}
 		}
 	}
-	return has("pause cut", a.Kind) && !r.saw(a.Span, func(s State) bool {
-		return r.saw(a.Span, func(other State) bool { return other.Leader != s.Leader })
+	return has("pause cut", a.Kind) && !s.saw(a.Span, func(one State) bool {
+		return s.saw(a.Span, func(other State) bool { return other.Leader != one.Leader })
 	})
 }
 

@@ -1,0 +1,80 @@
+package accuracy
+
+import (
+	"archive/tar"
+	"bytes"
+	"io"
+	"io/fs"
+	"os"
+	"testing"
+	"testing/fstest"
+
+	"github.com/ulikunitz/xz"
+
+	"raftviz/cluster/evidence/diagnose"
+	"raftviz/cluster/evidence/load"
+)
+
+// The rules were written with these recordings, so this test finds regressions and measures no accuracy. The archive
+// has each scenario. To make a new one:
+//
+//	make accuracy SEEDS='1 40'
+//	tar -C .cache/recordings -cJf cluster/evidence/internal/accuracy/testdata/recordings.tar.xz $(seq 40)
+func TestReportsAboutRealClustersAreTrue(t *testing.T) {
+	files := unpack(t, "testdata/recordings.tar.xz")
+	dirs, err := fs.ReadDir(files, ".")
+	check(t, err)
+	var table Table
+	for _, dir := range dirs {
+		r, err := Read(files, dir.Name())
+		check(t, err)
+		for _, c := range r.Cases(1) {
+			statements, err := r.Score(&c, reportOf(t, &c))
+			check(t, err)
+			table.Add(&r.Truth, &c, statements)
+			for _, s := range statements {
+				if s.Verdict >= WrongCertain {
+					t.Errorf("seed %d, case %s: %v: %s", r.Seed, c.Name, s.Verdict, s.Text)
+				}
+			}
+		}
+	}
+	if table.Injected == 0 || 100*table.Named < 90*table.Injected || 100*table.Cases[WrongProbably] > 5*table.Cases.Total() {
+		t.Errorf("want 90 %% named, and at most 5 %% wrong with \"probably\":\n%v", &table)
+	}
+}
+
+func reportOf(t *testing.T, c *Case) []byte {
+	dir := t.TempDir()
+	defer os.RemoveAll(dir)
+	check(t, c.Write(dir))
+	e, err := load.Open(t.Context(), c.Paths(dir), load.Options{})
+	if err != nil && c.Group != allLogs {
+		return []byte("{}") // A part of a log may have no line of etcd.
+	}
+	check(t, err)
+	var report bytes.Buffer
+	check(t, diagnose.Of(e).WriteJSON(&report))
+	check(t, load.Close(e))
+	return report.Bytes()
+}
+
+func unpack(t *testing.T, path string) fs.FS {
+	packed, err := os.ReadFile(path)
+	check(t, err)
+	unpacked, err := xz.NewReader(bytes.NewReader(packed))
+	check(t, err)
+	files := fstest.MapFS{}
+	for archive := tar.NewReader(unpacked); ; {
+		header, err := archive.Next()
+		if err == io.EOF {
+			return files
+		}
+		check(t, err)
+		if header.Typeflag == tar.TypeReg {
+			data, err := io.ReadAll(archive)
+			check(t, err)
+			files[header.Name] = &fstest.MapFile{Data: data}
+		}
+	}
+}
