@@ -35,7 +35,7 @@ func (m *Model) showView(p frame.Page) {
 
 // aboutView describes the view.
 func (m *Model) aboutView() string {
-	return strings.ReplaceAll(m.Say(m.page.About()), "%v", m.Node(m.selected))
+	return strings.ReplaceAll(m.Say(m.page.About()), "%v", m.Node(readyNode(m)))
 }
 
 // moveFocus returns an action that moves the focus to the next pane of the view, or to the
@@ -136,6 +136,8 @@ func (m *Model) cursor(p frame.Pane) frame.Item {
 		return events.Newest(m.frame())
 	case p == frame.ReportPane:
 		return m.recording().report.Selected(t)
+	case p == frame.FieldsPane && t.Kind != frame.Nothing:
+		t.Node = readyNode(m)
 	case t.Kind == frame.Entry || t.Kind == frame.Key:
 		t.Node = m.selected
 	}
@@ -190,11 +192,17 @@ func unpin(m *Model) {
 	m.pinned = false
 	if m.playing() {
 		m.selectForPlaying(m.view())
-		m.showNote(m.F("%v stays selected until the cluster pauses; then the node that acts is selected", m.selected))
-		return
 	}
 	m.follow(m.at)
 	m.showNote(m.T("following the node that acts"))
+}
+
+// toggleSource switches the code pane, and shows its view.
+func toggleSource(m *Model) {
+	m.realSource = !m.realSource
+	if m.page != frame.ReadyPage {
+		m.showView(frame.ReadyPage)
+	}
 }
 
 func toggleRaftLog(m *Model) {
@@ -317,11 +325,11 @@ func whyRealTime(m *Model) string {
 	return unless(!m.mode.traits().realTime || m.past(), m.T("a live cluster runs in real time"))
 }
 
-// whyNoNode returns why no command can act on the selected node, "" if this process runs the node.
-func whyNoNode(m *Model) string {
-	switch n := m.node(); {
+// whyNoNode returns why no command can act on a node, "" if this process runs the node.
+func whyNoNode(m *Model, id view.NodeID) string {
+	switch n := m.view().Node(id); {
 	case n == nil:
-		return m.F("there is no %v", m.selected)
+		return m.F("there is no %v", id)
 	case n.Remote:
 		return m.F("%v runs in another process", n.ID)
 	}
@@ -338,14 +346,17 @@ func whyNotUp(m *Model) string {
 
 // whyNotRunning returns why the process of the selected node does not run, "" if it does. The node can be
 // starting.
-func whyNotRunning(m *Model) string {
-	if why := whyNoNode(m); why != "" || m.node().Up || m.node().Starting() {
+func whyNotRunning(m *Model) string { return whyStopped(m, m.selected) }
+
+func whyStopped(m *Model, id view.NodeID) string {
+	n := m.view().Node(id)
+	if why := whyNoNode(m, id); why != "" || n.Up || n.Starting() {
 		return why
 	}
-	if m.node().Removed {
-		return m.F("%v was removed", m.selected)
+	if n.Removed {
+		return m.F("%v was removed", id)
 	}
-	return m.F("%v is down; %s restarts it", m.selected, m.keyOf("restart"))
+	return m.F("%v is down; %s restarts it", id, m.keyOf("restart"))
 }
 
 // nodeToRestart returns the selected node if it is down, else the first node that is down, 0 if none is.
@@ -360,11 +371,14 @@ func (m *Model) nodeToRestart() view.NodeID {
 
 func whyNoRestart(m *Model) string { return unless(m.nodeToRestart() != 0, m.T("no node is down")) }
 
-// whyNoReady returns why the selected node has no Ready to process, "" if it has one. The node must
-// run, so whyNotRunning comes first in the table of keys.
+// whyNoReady returns why the node of the Ready pane has no Ready to process, "" if it has one.
 func whyNoReady(m *Model) string {
-	if n := m.node(); n.Ready == nil && !n.ReadyWaiting {
-		return m.F("%v has no Ready; %s ticks it, %s runs the next step", n.ID, m.keyOf("tick"), m.keyOf("step"))
+	id := readyNode(m)
+	if why := whyStopped(m, id); why != "" {
+		return why
+	}
+	if n := m.view().Node(id); n.Ready == nil && !n.ReadyWaiting {
+		return m.F("%v has no Ready; %s runs the next step", n.ID, m.keyOf("step"))
 	}
 	return ""
 }

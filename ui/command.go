@@ -191,7 +191,8 @@ func (m *Model) applyOutcome(out *outcome) {
 	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
-	if m.at >= shown { // the way back keeps the selected node
+	stepped := (out.line == "step" || out.line == "forward") && !m.play.On() && m.page != frame.DiskPage
+	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
 		m.follow(out.first)
 	}
 	m.adapt(m.view())
@@ -203,7 +204,7 @@ func (m *Model) applyOutcome(out *outcome) {
 // follow selects the node that acted last in the steps from `first` to the shown one. While the cluster
 // plays, the selected node stays until it is down. If the user has selected a node, it always stays.
 func (m *Model) follow(first int) {
-	if m.pinned {
+	if m.pinned || m.following() {
 		return
 	}
 	if m.play.On() || m.clusterRuns() {

@@ -179,7 +179,7 @@ func (f *follows) take(m *Model, next *stage) {
 	m.applyOutcome(&out)
 	tops := m.tops
 	m.at, m.selection, m.raftLog = next.at, next.selection, next.raftLog
-	m.tops, m.pinned, m.state.commands = tops, true, next.commands
+	m.tops, m.state.commands = tops, next.commands
 }
 
 // takeLesson shows the presenter's lesson in the user's language.

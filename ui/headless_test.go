@@ -179,6 +179,7 @@ func TestARecordingEndsWithTheLastScreen(t *testing.T) {
 // maxFrames more for its steps. Unchanged lines are not written again.
 func TestARecordingShowsTheStepsOfACommand(t *testing.T) {
 	p := pictureOf(t, "cluster seed=42", "step 3", "run 30")
+	p.NoMotion = true
 	data := recordScript(t, p)
 	c := readCast(t, data)
 	const fewest, most = 1 + 3 + 10, 1 + 3 + maxFrames + 1 // one for cluster, 3 for step 3, the others for run 30

@@ -371,10 +371,13 @@ func (m *Model) lineFor(line string) string {
 }
 
 // nodeFor returns the node on which a command line of the table of keys acts. This is the selected one, but a restart
-// needs a node that is down.
+// needs a node that is down, and stages belong to the Ready that is shown.
 func (m *Model) nodeFor(line string) view.NodeID {
-	if line == "restart"+nodeTarget {
+	switch line {
+	case "restart" + nodeTarget:
 		return m.nodeToRestart()
+	case "stage" + nodeTarget, "ready" + nodeTarget:
+		return readyNode(m)
 	}
 	return m.selected
 }

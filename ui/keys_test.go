@@ -108,7 +108,7 @@ func TestTheSelectedNodeStaysWhileTheClusterPlays(t *testing.T) {
 	}
 	s.shows("c crash n3")
 	s.press("alt+1", "0")
-	s.status("", "n3 stays selected until the cluster pauses")
+	s.status("", "following the node that acts")
 	s.press("c")
 	s.status("crash 3", "")
 }

@@ -27,12 +27,12 @@ func keyTable() []binding {
 				replaying("play", "show steps one after another, or pause", "forward …", nil),
 			on(whilePlaying, "+ =", "faster", "play faster, up to 64×", "", changeSpeed(1), whyRealTime).shown("+").also("speed"),
 			on(whilePlaying, "-", "slower", "play slower, down to 1/4×", "", changeSpeed(-1), whyRealTime).also("speed"),
-			on(whenIdle, "s", "stage", "run the next stage of the node's Ready", "stage N", nil, whyNoChange, whyNotRunning, whyNoReady).
-				replaying("stage", "look at the node's next stage", "goto STEP", toNext(runsStage, "no later stage of %v was recorded")),
-			on(whenIdle, "r", "ready", "run all stages of the node's Ready", "ready N", nil, whyNoChange, whyNotRunning, whyNoReady).
-				replaying("ready", "look at the end of the node's next Ready", "goto STEP", toNext(endsReady, "no later Ready of %v was recorded")),
+			on(whenIdle, "s", "stage", "run the next stage of the node's Ready", "stage N", nil, whyNoChange, whyNoReady).
+				replaying("stage", "look at the node's next stage", "goto STEP", toNext(readyNode, runsStage, "no later stage of %v was recorded")),
+			on(whenIdle, "r", "ready", "run all stages of the node's Ready", "ready N", nil, whyNoChange, whyNoReady).
+				replaying("ready", "look at the end of the node's next Ready", "goto STEP", toNext(readyNode, endsReady, "no later Ready of %v was recorded")),
 			on(whenIdle, "t", "tick", "tick the selected node", "tick N", nil, whyNoChange, whyNotUp).
-				replaying("tick", "look at the node's next tick", "goto STEP", toNext(isTick, "no later tick of %v was recorded")),
+				replaying("tick", "look at the node's next tick", "goto STEP", toNext(func(m *Model) view.NodeID { return m.selected }, isTick, "no later tick of %v was recorded")),
 			on(whenIdle, "T", "tick all", "tick every node once", "tick all", nil, whyNoChange),
 			on(whenIdle, "S", "settle", "run without ticks until nothing is pending", "settle", nil, whyNoChange),
 			on(never, "U", "until …", "run until a condition holds", "until COND", promptWith("until leader != 0"), whyNoChange),
@@ -58,6 +58,7 @@ func keyTable() []binding {
 			on(never, ">", "next view", "", "", switchView(1)),
 			on(never, "<", "previous view", "", "", switchView(-1)).as("previous-view"),
 			on(never, "z", "zoom", "show only the pane in focus, or all panes", "", func(m *Model) { m.zoom = !m.zoom }).also("maximize full"),
+			on(never, "V", "source", "show raftviz's source, or the Ready loop", "", toggleSource).also("code"),
 		),
 		group("selecting",
 			on(never, "w", "next pane", "", "", moveFocus(1)).as("next-pane"),

@@ -92,7 +92,9 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	model = m // also after a panic
 	defer m.crash.guard()
 	m.deadline = time.Now().Add(m.maxWait)
+	before := m.at
 	m.route(msg)
+	animate(m, before)
 	m.start()
 	if m.overlay == nil && m.home != nil {
 		m.overlay = m.home
@@ -170,7 +172,7 @@ func (m *Model) layout() frame.Layout { return scene.Layout(m.frame(), m.width, 
 
 // frame returns everything that is visible.
 func (m *Model) frame() *frame.Frame {
-	step := m.trace.step
+	step, acting := m.trace.step, readyNode(m)
 	f := &frame.Frame{
 		Language: m.Language,
 		Title:    m.T("lab"),
@@ -180,7 +182,7 @@ func (m *Model) frame() *frame.Frame {
 		At:       m.at,
 		Oldest:   m.trace.oldest,
 		Newest:   m.trace.newest(),
-		Ready:    frame.ReadySteps(step, m.selected, m.trace.oldest, m.at),
+		Ready:    frame.ReadySteps(step, acting, m.trace.oldest, m.at),
 		Settings: m.state.settings,
 		Summary:  &m.summary,
 		Texts:    m.texts,
@@ -191,6 +193,8 @@ func (m *Model) frame() *frame.Frame {
 		Playing:  m.play.On() || m.clusterRuns(),
 		Speed:    m.play.Speed.String(),
 		Selected: m.selected,
+		Acting:   acting,
+		Motion:   m.play.Motion.Left(),
 		Page:     m.page,
 		Focus:    m.pane(),
 		Cursors:  m.cursors,
@@ -206,6 +210,7 @@ func (m *Model) frame() *frame.Frame {
 	if m.trace.lab != nil {
 		f.Breaches = m.trace.lab.Breaches(m.at)
 	}
+	f.RealSource = m.realSource
 	if m.zoom {
 		f.Zoom = f.Focus
 	}

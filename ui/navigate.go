@@ -133,15 +133,16 @@ func whyNone(k stepKind) reason {
 
 // toNext returns the action that goes to the next recorded step of the selected node for which is reports true. none
 // says that there is no such step.
-func toNext(is func(*view.Step) bool, none say.Word) action {
+func toNext(node func(*Model) view.NodeID, is func(*view.Step) bool, none say.Word) action {
 	return func(m *Model) {
+		id := node(m)
 		for i := m.at + 1; i <= m.trace.newest(); i++ {
-			if s := m.trace.step(i); s.Node == m.selected && is(s) {
+			if s := m.trace.step(i); s.Node == id && is(s) {
 				m.lookAt(i)
 				return
 			}
 		}
-		m.showError(m.F(string(none), m.selected))
+		m.showError(m.F(string(none), id))
 	}
 }
 

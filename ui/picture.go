@@ -22,6 +22,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -40,6 +41,8 @@ type Picture struct {
 	Width, Height int
 	// Node is the selected node, 0 for the one that acted last.
 	Node int
+	// From is the step at which a recording begins.
+	From int
 	Appearance
 }
 
@@ -294,32 +297,80 @@ const (
 
 // Record writes a recording of the screen while the script runs, as asciicast v2. For each
 // command it has frames of the steps, and a last frame that stays for the time pace.
-func (p Picture) Record(to io.Writer, pace time.Duration) (err error) {
+func (p Picture) Record(to io.Writer, pace time.Duration) error {
+	r := &recording{to: json.NewEncoder(to), palette: grid.NewPalette(lookOf(p.Theme, true), termenv.TrueColor)}
+	err := p.film(pace, r.frame, func(script string) {
+		r.write(map[string]any{"version": 2, "width": p.Width, "height": p.Height, "title": "raftviz: " + script})
+	})
+	if r.shown != nil {
+		r.now += lastPaces * pace
+		r.output("\x1b[?25h")
+	}
+	return errors.Join(err, r.err)
+}
+
+// RecordSVG writes the same frames as Record, as a picture that plays again and again.
+func (p Picture) RecordSVG(to io.Writer, pace time.Duration) error {
+	var film grid.Film
+	last := grid.New(0, 0)
+	err := p.film(pace, func(g *grid.Grid, shownFor time.Duration) {
+		film.Add(g, shownFor)
+		last = g
+	}, func(string) {})
+	if err != nil {
+		return err
+	}
+	film.Add(last, pace)
+	_, err = io.WriteString(to, film.SVG(lookOf(p.Theme, true)))
+	return err
+}
+
+// film runs the script. It calls begin with the script's name, and then add with each frame and its time.
+func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), begin func(script string)) (err error) {
 	h, err := p.open()
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, h.engine.close()) }()
-	r := &recording{to: json.NewEncoder(to), palette: grid.NewPalette(h.look, termenv.TrueColor)}
-	r.write(map[string]any{"version": 2, "width": p.Width, "height": p.Height, "title": "raftviz: " + h.script.Name})
+	begin(h.script.Name)
+	before, empty := 0, true
+	show := func(shownFor time.Duration) {
+		if h.at < p.From {
+			return
+		}
+		motion := &h.play.Motion
+		if h.at == before+1 && moves(h.Model) {
+			motion.Start(shownFor)
+		}
+		for ; motion.Left() > 0; motion.Next() {
+			add(h.draw(), player.MotionFrame)
+			shownFor -= player.MotionFrame
+		}
+		add(h.draw(), shownFor)
+		before, empty = h.at, false
+	}
 	err = h.runLines(func(out outcome) {
-		h.drawSteps(out, func() { r.frame(h.draw(), pace/stepsPerPace) })
+		h.drawSteps(out, p.From, func() { show(pace / stepsPerPace) })
 		h.showOutcome(out)
 		_ = h.selectNode(p.Node) // a later line can still add it
-		r.frame(h.draw(), pace)
+		show(pace)
 	})
-	if err == nil {
-		err = h.selectNode(p.Node)
+	if err == nil && empty {
+		if h.at < p.From {
+			return say.Errorf("there is no step %d; the script ends at step %d", p.From, h.at)
+		}
+		show(pace)
 	}
-	r.now += lastPaces * pace
-	r.output("\x1b[?25h")
-	return errors.Join(err, r.err)
+	if err != nil {
+		return err
+	}
+	return h.selectNode(p.Node)
 }
 
-// drawSteps calls show for the steps of a command one after another, except the last one. If there
+// drawSteps calls show for the steps of a command from step `from` on, except the last one. If there
 // are more than maxFrames, it skips some.
-func (h *headless) drawSteps(out outcome, show func()) {
-	first, last := max(out.first, 1), out.steps-1
+func (h *headless) drawSteps(out outcome, from int, show func()) {
+	first, last := max(out.first, from, 1), out.steps-1
 	if first >= last {
 		return
 	}
@@ -328,6 +379,7 @@ func (h *headless) drawSteps(out outcome, show func()) {
 		h.grow(out.lab, at+1)
 		h.at = at
 		h.follow(at)
+		h.adapt(h.view())
 		show()
 	}
 }

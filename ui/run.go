@@ -81,6 +81,8 @@ type Appearance struct {
 	ASCII bool
 	// NoMouse is set if the terminal keeps the mouse for itself.
 	NoMouse bool
+	// NoMotion is set if the screen shows only still pictures.
+	NoMotion bool
 	// View is the name of the view at the start, "" for the first one.
 	View string
 	// Speed is the speed of playing, as a multiple of four steps a second. 0 stands for 1.

@@ -64,6 +64,7 @@ func (s *screen) waitUntilIdle(msgs chan tea.Msg) {
 		_, cmd := s.m.Update(<-msgs)
 		perform(cmd, msgs)
 	}
+	s.m.play.Motion.Stop() // tests read the still picture
 }
 
 // perform starts a command in the background as Bubble Tea does, and sends its messages to msgs.

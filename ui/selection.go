@@ -20,11 +20,22 @@ type selection struct {
 	// lists.
 	cursors [frame.Panes]frame.Item
 	tops    [frame.Panes]int
-	// selected is the node whose Ready, log and disk are shown. If the user has selected it, pinned is
-	// set. Otherwise it is the node that acted last. While the cluster plays, it does not change: see
-	// selectForPlaying.
+	// selected is the node on which keys act, and whose log and disk are shown. If the user has selected it, pinned
+	// is set. Otherwise it is the node that acted last in a command. It does not change while the cluster plays or
+	// the user steps: see selectForPlaying and readyNode.
 	selected view.NodeID
 	pinned   bool
+	// realSource is set while the code pane shows raftviz's own source.
+	realSource bool
+}
+
+// readyNode returns the node whose Ready is shown: the pinned one, or else the one that acts. Beside a node's files, and
+// in a live cluster that runs too fast to follow, it is the selected one.
+func readyNode(m *Model) view.NodeID {
+	if m.pinned || m.page == frame.DiskPage || m.clusterRuns() && !m.past() {
+		return m.selected
+	}
+	return cmp.Or(frame.ActingNode(m.trace.step, m.trace.oldest, m.at), m.selected)
 }
 
 // pane returns the pane in focus.

@@ -24,7 +24,7 @@ func TestClickingAndDraggingOnTheTimelineGoesToAStep(t *testing.T) {
 		x, y := s.findItem(frame.Item{Kind: frame.Moment, Step: election})
 		s.leftButton(x, y, tea.MouseActionPress)
 		s.status(fmt.Sprintf("goto %d", election), "")
-		s.shows(fmt.Sprintf("◀ step %d of %d", election, newest), "became leader")
+		s.shows(fmt.Sprintf("◀ step %d of %d", election, newest), "■■ quorum")
 		s.leftButton(x-20, y, tea.MouseActionMotion)
 		if s.m.at >= election || s.m.at == 0 {
 			t.Errorf("after dragging to the left, the screen shows step %d, want one between 0 and %d", s.m.at, election)

@@ -426,7 +426,9 @@ func TestALessonInChineseHasNoEnglishAroundIt(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		s := openWalk(t, size[0], size[1], Walk{Lesson: l, Progress: p, Again: true})
 		for range 9 {
-			frametest.OnlyTerms(t, s.m.View(), "leader", "messages", "cluster", "nodes", "seed", "backspace", "entry", "cad", "cadm", "match", "next", "probe", "node", "stages", "Take", "raw", "quorum")
+			g := s.m.draw()
+			g.Canvas().Sub(s.m.layout().Panes[frame.SourcePane]).Clear() // code is in English
+			frametest.OnlyTerms(t, g.Render(grid.Plain()), "leader", "messages", "cluster", "nodes", "seed", "backspace", "entry", "match", "next", "probe", "quorum")
 			s.press(" ")
 		}
 	}

@@ -68,6 +68,7 @@ func (l *look) read(c *cobra.Command) (config.Config, error) {
 	if !changed("ascii") {
 		l.ASCII = file.ASCII
 	}
+	l.NoMotion = file.NoMotion
 	if !changed("no-mouse") {
 		l.NoMouse = file.NoMouse
 	}

@@ -103,8 +103,8 @@ func newRecord(in lang.Language) *cobra.Command {
 	var p picture
 	var pace time.Duration
 	c := &cobra.Command{
-		Use:   "record SCRIPT|- -o FILE.cast",
-		Short: in.T("record the screen while a script runs, as asciicast v2"),
+		Use:   "record SCRIPT|- -o FILE.cast|FILE.svg",
+		Short: in.T("record the screen while a script runs, as asciicast v2 or as a moving SVG picture"),
 		Long: in.T("raftviz record runs a script, and records the screen during and after each command. asciinema can play\n" +
 			"the recording (asciicast v2). raftviz record needs no terminal. The same script always gives the same\n" +
 			"bytes.\n\n" +
@@ -120,17 +120,24 @@ func newRecord(in lang.Language) *cobra.Command {
 			if pace < 10*time.Millisecond || pace > time.Hour {
 				return say.Errorf("--pace %v is out of range; allowed are 10ms to 1h", pace)
 			}
-			if ext := filepath.Ext(p.out); ext != ".cast" {
-				return say.Errorf("%q has the extension %q; allowed is .cast", p.out, ext)
+			if p.From < 0 {
+				return say.Errorf("--from %d is out of range; allowed are 0 and more", p.From)
+			}
+			record := p.Record
+			if ext := filepath.Ext(p.out); ext == ".svg" {
+				record = p.RecordSVG
+			} else if ext != ".cast" {
+				return say.Errorf("%q has the extension %q; allowed are .cast and .svg", p.out, ext)
 			}
 			var cast bytes.Buffer
-			if err := p.Record(&cast, pace); err != nil {
+			if err := record(&cast, pace); err != nil {
 				return err
 			}
 			return p.write(cast.Bytes())
 		},
 	}
 	p.fileFlags(in, c)
+	c.Flags().IntVar(&p.From, "from", 0, in.T("begin the recording at this `STEP`"))
 	c.Flags().DurationVar(&pace, "pace", time.Second, in.T("show the result of each command for this `DURATION`"))
 	return c
 }

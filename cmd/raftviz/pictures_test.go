@@ -31,6 +31,9 @@ func TestPicturesAreFresh(t *testing.T) {
 			}
 			checkShown(t, picture)
 			want := draw(t, args)
+			if len(want) >= 1_000_000 {
+				t.Errorf("%s has %d bytes, want less than 1 MB", picture, len(want))
+			}
 			if *update {
 				if err := os.WriteFile(picture, want, 0o644); err != nil {
 					t.Fatal(err)

@@ -25,6 +25,8 @@ type Config struct {
 	Speed float64
 	// ASCII replaces all symbols with ASCII characters. NoMouse leaves the mouse to the terminal.
 	ASCII, NoMouse bool
+	// NoMotion is set if the screen shows only still pictures.
+	NoMotion bool
 	// NoHome begins with a cluster instead of the home screen.
 	NoHome bool
 	// Nodes is the size of a new cluster, and Seed its seed. SeedSet is set if the file has a

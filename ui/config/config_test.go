@@ -29,6 +29,7 @@ func TestParseReadsSettingsAndKeys(t *testing.T) {
 theme = "okabe-ito"
 ascii = true
 mouse = false
+motion = false
 view = "logs"
 speed = 0.25
 nodes = 5
@@ -41,7 +42,7 @@ step = ["space", "alt+x", "f5", "é"]
 `
 	got, err := Parse("config.toml", []byte(text), testActions)
 	want := Config{
-		Theme: "okabe-ito", View: "logs", Speed: 0.25, ASCII: true, NoMouse: true, Nodes: 5, SeedSet: true,
+		Theme: "okabe-ito", View: "logs", Speed: 0.25, ASCII: true, NoMouse: true, NoMotion: true, Nodes: 5, SeedSet: true,
 		Keys: map[string][]string{"tick-all": {"t", "ctrl+t", "pgdown"}, "tick": {"T"}, "step": {" ", "alt+x", "f5", "é"}},
 	}
 	if err != nil || !reflect.DeepEqual(got, want) {
@@ -65,7 +66,7 @@ const (
 var faultyFiles = []struct{ name, text, want string }{
 	{notTOML, "theme = \n", ":1: "},
 	{givenTwice, "ascii = true\nascii = false\n", ":2: "},
-	{"unknown setting", "\ncolour = 1\n", `:2: "colour" is not a setting; allowed are theme, lang, ascii, mouse, home, view, speed, nodes, seed and [keys]`},
+	{"unknown setting", "\ncolour = 1\n", `:2: "colour" is not a setting; allowed are theme, lang, ascii, mouse, motion, home, view, speed, nodes, seed and [keys]`},
 	{"unknown table", "ascii = true\n[mouse]\n", ":2: mouse: a table is not allowed; allowed are true and false"},
 	{"unknown theme", "# x\ntheme = \"pink\"\n", `:2: theme: "pink" is not allowed; allowed are auto, dark, light, okabe-ito, plain`},
 	{"theme is a number", "theme = 3\n", ":1: theme: 3 is not allowed; allowed are auto"},

@@ -41,6 +41,12 @@ var Settings = []Setting{
 		c.NoMouse = !on
 		return err
 	}},
+	{"motion", "let messages and the parts of a Ready move; false shows only still pictures", "true or false", "true", func(c *Config, v any) error {
+		on := true
+		err := yesOrNo(&on, v)
+		c.NoMotion = !on
+		return err
+	}},
 	{"home", "begin with the home screen, which says what to do first", "true or false", "true", func(c *Config, v any) error {
 		on := true
 		err := yesOrNo(&on, v)

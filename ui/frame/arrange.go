@@ -38,12 +38,20 @@ const (
 	minBoxHeight = 4
 	// voteBoxHeight is the height of a box with the vote, the indexes, the timer and the log.
 	voteBoxHeight = 6
+	// Boxes can be narrower if this puts all of them in one row, so that messages can travel between them. A pane that is
+	// higher than narrowBoxHeight has room for two rows instead.
+	narrowBoxWidth  = 20
+	narrowBoxHeight = 9
+	maxNarrowBoxes  = 7
 )
 
 // Boxes divides a pane between the nodes. It places as many boxes side by side as fit, and
 // about the same number in each row. columns is the number of boxes in a row.
 func Boxes(pane grid.Rect, nodes int) (boxes []grid.Rect, columns int) {
 	rows, columns := boxRows(pane.W, nodes)
+	if pane.H <= narrowBoxHeight && narrowBoxes(pane.W, nodes) {
+		rows, columns = 1, nodes
+	}
 	boxes = make([]grid.Rect, nodes)
 	height := pane.H / rows
 	for i := range boxes {
@@ -61,14 +69,24 @@ func boxRows(width, nodes int) (rows, columns int) {
 	return rows, (nodes + rows - 1) / rows
 }
 
-// The sections of the cluster view, from top to bottom. On a wide screen, the events are beside the
-// Ready and the messages.
+// narrowBoxes reports whether the boxes fit in one row only if they are narrower than minBoxWidth.
+func narrowBoxes(width, nodes int) bool {
+	return nodes <= maxNarrowBoxes && width >= nodes*narrowBoxWidth && width < nodes*minBoxWidth
+}
+
+// The sections of the cluster view, from top to bottom. On a wide screen, the events are beside the Ready.
 const (
 	nodes = iota
-	ready
 	messages
+	ready
 	events
 	sections
+)
+
+// Heights of the pane with the fields of a Ready.
+const (
+	partRows  = 6 // a title and the five parts
+	fieldRows = 9 // and the other three fields
 )
 
 // minMessages is the least height that shows more than one message.
@@ -82,27 +100,31 @@ type target struct {
 }
 
 // The sections grow in the order of these targets, until no rows are left. littleTargets are for
-// views with fewer rows than littlePage. They can omit the Ready, because the box of a node also
+// views with fewer rows than littlePage. They omit the Ready, because the box of a node also
 // names the stage.
 var (
 	targets = []target{
-		{events, 3, true}, {ready, 4, true}, {nodes, 7, false}, {events, 5, false},
-		{messages, 4, false}, {events, 7, false}, {nodes, 9, false}, {messages, 6, false}, {events, 13, false},
-		{messages, 9, false}, {nodes, 13, false}, {events, 24, false}, {messages, 24, false}, {nodes, 22, false},
+		{nodes, 5, false}, {ready, partRows, true}, {nodes, 6, false}, {messages, 5, false}, {ready, partRows + 2, true},
+		{nodes, 7, false}, {messages, 6, false}, {events, 4, true}, {messages, 9, false}, {nodes, 9, false}, {events, 7, false},
+		{messages, 12, false}, {events, 13, false}, {nodes, 13, false}, {events, 24, false}, {messages, 16, false}, {nodes, 22, false},
 		{events, 1000, false},
 	}
 	wideTargets = []target{
-		{ready, 4, true}, {nodes, 9, false}, {messages, 9, false}, {ready, 2 * LoopRows, true}, {nodes, 13, false},
-		{messages, 14, false}, {nodes, 22, false}, {messages, 24, false}, {nodes, 40, false}, {messages, 1000, false},
+		{nodes, 5, false}, {ready, partRows + 2, true}, {nodes, 6, false}, {messages, 6, false}, {nodes, 9, false}, {messages, 10, false},
+		{ready, fieldRows + LoopRows, true}, {nodes, 13, false}, {messages, 14, false}, {ready, 24, false}, {nodes, 22, false},
+		{ready, 1000, false},
 	}
-	littleTargets = []target{{nodes, 7, false}, {messages, 4, false}, {ready, 4, true}, {nodes, 8, false}, {messages, 100, false}}
+	littleTargets = []target{{nodes, 7, false}, {messages, 4, false}, {messages, 5, false}, {nodes, 8, false}, {messages, 100, false}}
 )
 
-// arrangeCluster shows the nodes, the Ready of the selected node, the messages in flight and the last
-// events.
+// arrangeCluster shows the nodes, the messages in flight, a Ready and the last events.
 func arrangeCluster(body grid.Rect, count int, panes *[Panes]grid.Rect) {
 	wide := body.W >= minBands
 	rows, _ := boxRows(body.W, count)
+	narrow := narrowBoxes(body.W, count)
+	if narrow {
+		rows = 1
+	}
 	heights, targets := [sections]int{nodes: minBoxHeight, messages: minMessages}, targets
 	switch {
 	case body.H < littlePage:
@@ -115,25 +137,29 @@ func arrangeCluster(body grid.Rect, count int, panes *[Panes]grid.Rect) {
 		cost := 1 // the number of rows for one more row of the section
 		if t.section == nodes {
 			cost = rows
+			if narrow {
+				t.height = min(t.height, narrowBoxHeight)
+			}
 		}
 		more := min(t.height-heights[t.section], left/cost)
-		if more <= 0 || t.whole && heights[t.section]+more < t.height {
+		if more <= 0 || t.whole && heights[t.section]+more < t.height || t.section == events && heights[events]+more < minMessages {
 			continue
 		}
 		heights[t.section] += more
 		left -= more * cost
 	}
 	panes[NodesPane], body = above(body, rows*heights[nodes])
+	panes[MessagesPane], body = above(body, heights[messages]+max(left, 0))
 	if wide {
 		body, panes[EventsPane] = halves(body)
+	} else {
+		body, panes[EventsPane] = above(body, heights[ready])
 	}
-	loop, body := above(body, heights[ready])
-	arrangeLoop(loop, panes)
-	if wide {
-		panes[MessagesPane] = body
-		return
+	fields := partRows
+	if body.H >= fieldRows+LoopRows {
+		fields = fieldRows
 	}
-	panes[MessagesPane], panes[EventsPane] = above(body, body.H-heights[events])
+	panes[FieldsPane], panes[StagesPane] = above(body, fields)
 }
 
 // recordedBox is the height of a node's box if the files of the cluster say everything that logs and data
@@ -164,47 +190,34 @@ func arrangeReport(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
 	panes[ReportPane], panes[SpaceTimePane] = above(body, body.H*45/100)
 }
 
-// arrangeLoop shows the stages of a Ready and its fields. If there is enough space, each stage and
-// each field has its own row. Otherwise, the stages are in one row above the fields.
-func arrangeLoop(r grid.Rect, panes *[Panes]grid.Rect) {
-	stages := stagesRow
-	if r.H >= 2*LoopRows {
-		stages = LoopRows
-	}
-	panes[StagesPane], panes[FieldsPane] = above(r, stages)
-}
-
-// Heights of the panes of the Ready view.
+// Sizes of the panes of the Ready view.
 const (
-	explainedStages = 22 // the stages with their explanations
-	minFields       = 12 // the fields beside or below explained stages
-	narrowStages    = 14 // the stages with their explanations on a narrow screen
-	narrowFields    = 7  // the fields below them
-	stagesRow       = 2  // the stages in one row
-	sourceLine      = 2  // a title and one line of source
+	explainedStages = 22 // the height of the stages with their explanations
+	codeRows        = 12 // a title and the shortest form of the whole loop
+	codeWidth       = 43 // the width for its lines
+	stagesRow       = 1  // the stages in one row
+	sourceLine      = 2  // a title and one line of code
 )
 
-// arrangeReady shows the fields of the selected node's Ready, its stages, and the source of
-// the current stage.
+// arrangeReady shows the fields of a Ready, and below them its stages and the code of the loop.
 func arrangeReady(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
-	stages := max(min(explainedStages, body.H-minFields), LoopRows)
 	switch {
-	case body.H < littlePage:
+	case body.H < littlePage || body.W < FullWidth-gap:
 		source := 0
 		if body.H > minPage {
-			source = sourceLine
+			source = max(sourceLine, body.H-minPage-sourceLine)
 		}
-		panes[StagesPane], body = above(body, stagesRow)
-		panes[FieldsPane], panes[SourcePane] = above(body, body.H-source)
-	case body.W >= minBands:
-		body, panes[SourcePane] = halves(body)
-		panes[StagesPane], panes[FieldsPane] = above(body, stages)
+		body, panes[SourcePane] = above(body, body.H-source)
+		panes[StagesPane], panes[FieldsPane] = above(body, stagesRow) // a tall status would cover them at the bottom
 	case body.W >= minPair:
-		body, panes[FieldsPane] = above(body, stages)
+		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), min(body.H-explainedStages, body.H/3), partRows))
 		panes[StagesPane], panes[SourcePane] = halves(body)
+	case body.H >= fieldRows+LoopRows+codeRows:
+		body, panes[SourcePane] = above(body, body.H-codeRows)
+		panes[FieldsPane], panes[StagesPane] = above(body, body.H/2)
 	default:
-		panes[StagesPane], body = above(body, min(narrowStages, body.H-narrowFields-sourceLine))
-		panes[FieldsPane], panes[SourcePane] = above(body, body.H-sourceLine)
+		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), partRows))
+		panes[StagesPane], panes[SourcePane] = beside(body, body.W-codeWidth-gap)
 	}
 }
 
@@ -312,6 +325,9 @@ func (p Page) minHeight(width, nodes int) int {
 		return 0
 	case ClusterPage:
 		rows, _ := boxRows(width, max(nodes, 1))
+		if narrowBoxes(width, nodes) {
+			rows = 1
+		}
 		return max(rows*minBoxHeight, voteBoxHeight) + minMessages
 	}
 	return minPage

@@ -42,7 +42,7 @@ type Frame struct {
 	// At is the number of the step that is shown. Oldest and Newest are the numbers of the first
 	// and the last step in memory.
 	At, Oldest, Newest int
-	// Ready has the steps of the selected node's current or last Ready, as ReadySteps returns
+	// Ready has the steps of ReadyNode's current or last Ready, as ReadySteps returns
 	// them.
 	Ready    []*view.Step
 	Settings cluster.Settings
@@ -71,8 +71,14 @@ type Frame struct {
 	Page  Page
 	Zoom  Pane
 	Focus Pane
-	// Selected is the node whose Ready, files and log entries are shown.
-	Selected view.NodeID
+	// Selected is the node on which keys act, and whose files and log entries are shown. Acting is the node whose Ready
+	// is shown, 0 for the selected one.
+	Selected, Acting view.NodeID
+	// Motion is the part of their way that the things which the shown step moves have before them, from 1 to 0. It is 0
+	// in a still picture.
+	Motion float64
+	// RealSource is set if the code pane shows raftviz's own source instead of the Ready loop.
+	RealSource bool
 	// Cursors has the selected item of each pane. If that item does not exist, the pane shows
 	// its most important item.
 	Cursors [Panes]Item
@@ -211,22 +217,22 @@ func (f *Frame) F(format string, args ...any) string {
 	return text
 }
 
-// ShownReady returns the Ready that the selected node is processing, or its last one. It is
+// ShownReady returns the Ready that ReadyNode is processing, or its last one. It is
 // nil if there is none.
 func (f *Frame) ShownReady() *view.Ready {
 	v := f.View()
 	if !f.InProgress() && len(f.Ready) > 0 {
 		v = &f.Ready[0].View
 	}
-	if n := v.Node(f.Selected); n != nil {
+	if n := v.Node(f.ReadyNode()); n != nil {
 		return n.Ready
 	}
 	return nil
 }
 
-// InProgress reports whether the selected node is still processing the Ready that is shown.
+// InProgress reports whether ReadyNode is still processing the Ready that is shown.
 func (f *Frame) InProgress() bool {
-	n := f.View().Node(f.Selected)
+	n := f.View().Node(f.ReadyNode())
 	return n != nil && n.Ready != nil
 }
 

@@ -24,16 +24,16 @@ func TestClusterPageDividesTheScreen(t *testing.T) {
 		columns                       int
 		box, messages, stages, events int
 	}{
-		{80, 24, 1, 1, 7, 3, 2, 5},
-		{80, 24, 3, 3, 7, 3, 2, 5},
-		{80, 24, 4, 2, 4, 3, 2, 4},
-		{80, 24, 9, 3, 4, 3, 0, 4},
-		{120, 40, 3, 3, 9, 8, 2, 13},
-		{120, 40, 5, 3, 9, 5, 2, 7},
-		{120, 40, 9, 3, 7, 4, 2, 5},
-		{200, 60, 3, 3, 22, 14, 9, 32},
-		{200, 60, 9, 5, 13, 10, 9, 28},
-		{1000, 500, 9, 9, 40, 436, 9, 454},
+		{80, 24, 1, 1, 6, 5, 2, 0},
+		{80, 24, 3, 3, 6, 5, 2, 0},
+		{80, 24, 4, 4, 6, 5, 2, 0},
+		{80, 24, 9, 3, 5, 4, 0, 0},
+		{120, 40, 3, 3, 9, 10, 2, 7},
+		{120, 40, 5, 5, 9, 10, 2, 7},
+		{120, 40, 9, 3, 7, 5, 2, 0},
+		{200, 60, 3, 3, 16, 14, 15, 24},
+		{200, 60, 9, 5, 13, 10, 9, 18},
+		{1000, 500, 9, 9, 22, 14, 449, 458},
 	} {
 		t.Run(fmt.Sprintf("%dx%d with %d nodes", tt.w, tt.h, tt.nodes), func(t *testing.T) {
 			l := Compute(Screen{W: tt.w, H: tt.h, Nodes: tt.nodes})
@@ -48,7 +48,7 @@ func TestClusterPageDividesTheScreen(t *testing.T) {
 }
 
 // TestClusterPageAtEverySize checks that all boxes of nodes are large enough and have the same
-// height, and that there is space for messages and for events.
+// height, and that there is space for messages and, with up to six nodes, for the parts of a Ready.
 func TestClusterPageAtEverySize(t *testing.T) {
 	for w := FullWidth; w <= 300; w += 5 {
 		for h := FullHeight; h <= 100; h += 2 {
@@ -57,7 +57,7 @@ func TestClusterPageAtEverySize(t *testing.T) {
 				pane := l.Panes[NodesPane]
 				boxes, _ := Boxes(pane, nodes)
 				for i, b := range boxes {
-					if b.W < minBoxWidth || b.H < minBoxHeight || b.H != boxes[0].H || b.Right() > pane.W || b.Bottom() > pane.H {
+					if b.W < narrowBoxWidth || b.H <= minBoxHeight || b.H != boxes[0].H || b.Right() > pane.W || b.Bottom() > pane.H {
 						t.Fatalf("%dx%d with %d nodes: box %d of %v is %v", w, h, nodes, i+1, pane, b)
 					}
 					for _, o := range boxes[:i] {
@@ -66,7 +66,7 @@ func TestClusterPageAtEverySize(t *testing.T) {
 						}
 					}
 				}
-				if l.Panes[MessagesPane].H < minMessages || l.Panes[EventsPane].H < minMessages {
+				if l.Panes[MessagesPane].H < minMessages || nodes <= 6 && l.Panes[FieldsPane].H < partRows {
 					t.Fatalf("%dx%d with %d nodes: panes are %v", w, h, nodes, parts(l))
 				}
 			}
@@ -133,7 +133,7 @@ func TestScreensBelow40x10AreTooSmall(t *testing.T) {
 // TestEventsGetTheRoomOfMessages checks that no other pane moves.
 func TestEventsGetTheRoomOfMessages(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		s := Screen{W: size[0], H: size[1], Nodes: 3}
+		s := Screen{W: size[0], H: size[1], Nodes: 3, Copied: true}
 		busy := Compute(s)
 		s.Quiet = true
 		quiet := Compute(s)
@@ -193,8 +193,8 @@ func TestALongLessonLeavesSpaceForTheView(t *testing.T) {
 			t.Errorf("a lesson of %d rows leaves only the heading of the events", lesson)
 		}
 		s.Page = ReadyPage
-		if l = Compute(s); l.Panes[FieldsPane].H < 6 || l.Panes[StagesPane].H < 2 {
-			t.Errorf("a lesson of %d rows leaves %d rows for the fields of a Ready and %d for its stages, want at least 6 and 2",
+		if l = Compute(s); l.Panes[FieldsPane].H < 6 || l.Panes[StagesPane].H < stagesRow {
+			t.Errorf("a lesson of %d rows leaves %d rows for the fields of a Ready and %d for its stages, want at least 6 and 1",
 				lesson, l.Panes[FieldsPane].H, l.Panes[StagesPane].H)
 		}
 	}

@@ -21,16 +21,23 @@ const FaintOpacity = 0.7
 // SVG returns the grid as a picture in the colours of a look. Lines and blocks are drawn as
 // shapes, so that they join with every font.
 func (g *Grid) SVG(look *Look) string {
+	return picture(g.w, g.h, look, func(b *strings.Builder) {
+		for y := range g.h {
+			for _, r := range g.runs(y) {
+				r.draw(b, y, look)
+			}
+		}
+	})
+}
+
+// picture returns an SVG picture with the background of a look. draw writes its cells.
+func picture(columns, rows int, look *Look, draw func(*strings.Builder)) string {
 	var b strings.Builder
-	w, h := float64(g.w)*cellWidth+2*margin, float64(g.h)*cellHeight+2*margin
+	w, h := float64(columns)*cellWidth+2*margin, float64(rows)*cellHeight+2*margin
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%.0f" height="%.0f" viewBox="0 0 %.0f %.0f">`+"\n", w, h, w, h)
 	fmt.Fprintf(&b, `<rect width="100%%" height="100%%" rx="8" fill="%s"/>`+"\n", look.Paper)
 	fmt.Fprintf(&b, `<g font-family="'DejaVu Sans Mono', Menlo, Consolas, 'Liberation Mono', monospace" font-size="%g" stroke-linecap="square" xml:space="preserve">`+"\n", fontSize)
-	for y := range g.h {
-		for _, r := range g.runs(y) {
-			r.draw(&b, y, look)
-		}
-	}
+	draw(&b)
 	b.WriteString("</g>\n</svg>\n")
 	return b.String()
 }

@@ -15,7 +15,7 @@ import (
 // readyOf returns the Ready that a node is processing, nil for none. For the selected node, it can
 // also be the last Ready, because the screen shows that one.
 func readyOf(f *frame.Frame, id view.NodeID) *view.Ready {
-	if id == f.Selected {
+	if id == f.ReadyNode() {
 		return f.ShownReady()
 	}
 	if n := f.View().Node(id); n != nil {

@@ -91,6 +91,20 @@ func (s Strip) Draw(c grid.Canvas, x, y int, n *view.Node) {
 	}
 }
 
+// MarkChanges highlights the tiles that differ between two states of a node: new entries, and newly committed ones.
+func (s Strip) MarkChanges(c grid.Canvas, x, y int, was, n *view.Node) {
+	for i := max(s.first, n.Log.First()); i <= min(s.last, n.Log.Last()); i++ {
+		if n.Log.Term(i) != was.Log.Term(i) || i > was.Commit && i <= n.Commit {
+			c.Sub(grid.Rect{X: x + int(i-s.first)*s.tile.Width(), Y: y, W: s.tile.Width(), H: 1}).Restyle(func(style grid.Style) grid.Style {
+				if style == TermFilled(n.Log.Term(i)) {
+					return style
+				}
+				return Strong // without colours, Changed would look like a committed entry
+			})
+		}
+	}
+}
+
 // Ruler draws the indexes of the tiles, as many as fit. The tiles begin in column x.
 func (s Strip) Ruler(c grid.Canvas, x, y int) {
 	every := uint64(1)

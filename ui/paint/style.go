@@ -48,6 +48,9 @@ const (
 	firstTerm
 )
 
+// Changed is the style for a value that the shown step has changed.
+const Changed = AccentStrong | grid.Highlight
+
 // termColors is the number of colours for terms. Term t has colour t%termColors, so a term never
 // has the same colour as the term before it.
 const termColors = 7

@@ -12,7 +12,9 @@ import (
 
 // Player is paused until Start is called. Speed must be set.
 type Player struct {
-	Speed       Speed
+	Speed Speed
+	// Motion belongs to the shown step, also while the player is paused.
+	Motion      Motion
 	on, replays bool
 	// generation changes with each pause and each new timer. A timer of an older generation is ignored.
 	generation int

@@ -2,6 +2,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -12,10 +13,11 @@ import (
 	"raftviz/ui/paint"
 )
 
-// A box has these details only if it is wide enough. minMarkWidth is the width of the whole box,
+// A box has these details only if it is wide enough. minTermWidth and minMarkWidth are widths of the whole box,
 // the others are the width of the space for text.
 const (
 	minAlignedWidth = 25 // the values begin in the same column
+	minTermWidth    = 26 // the title has the word "term"
 	minMarkWidth    = 30 // the selected box has the mark ▸
 	minWideWidth    = 36 // the labels are wideLabel columns wide, and texts have wider gaps
 )
@@ -40,7 +42,10 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	p.strip = paint.NewStrip(f.Language, logsOf(nodes), p.narrowest-4-max(p.label, 5))
 	for i, n := range nodes {
-		p.n = n
+		p.n, p.was = n, n
+		if before := f.Before(); before != nil && !(f.Live && f.Playing) {
+			p.was = cmp.Or(before.Node(n.ID), n)
+		}
 		p.draw(c.Sub(boxes[i]))
 		f.Hit(frame.NodesPane, c, boxes[i], frame.Item{Kind: frame.Node, Node: n.ID})
 	}
@@ -87,18 +92,18 @@ func logsOf(nodes []*view.Node) []*view.Node {
 // pane draws the boxes of the nodes, one after the other.
 type pane struct {
 	f *frame.Frame
-	// n is the node that is drawn now.
-	n     *view.Node
-	strip paint.Strip
+	// n is the node that is drawn now, and was the same node before the shown step.
+	n, was *view.Node
+	strip  paint.Strip
 	// narrowest is the width of the narrowest box.
 	narrowest int
 	// label is the least width of a label with the gap after it. It is 0 if the values need not
 	// begin in the same column.
 	label int
-	// rows are the rows of n. The slice is used again for the next node. noStore is set if the box has no
-	// room for the row of the store.
-	rows    []row
-	noStore bool
+	// rows are the rows of n. The slice is used again for the next node. noStore and noVotes are set if the box has no
+	// room for the row of the store or of the votes.
+	rows             []row
+	noStore, noVotes bool
 }
 
 // draw draws the box of node n.
@@ -139,11 +144,21 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 		choices = append(choices, s.Glyph+" "+w)
 	}
 	choices = append(choices, words[len(words)-1])
+	if p.narrowest < minTermWidth {
+		term, choices = fmt.Sprintf("t%d", p.n.Term), append(choices, s.Glyph)
+	}
+	termStyle := paint.Term(p.n.Term)
+	if p.n.Term != p.was.Term {
+		termStyle |= grid.Highlight
+	}
+	if p.n.Role != p.was.Role || p.n.Up != p.was.Up {
+		s.Style |= grid.Highlight
+	}
 	role := grid.Fit(c.W()-6-grid.Width(term)-grid.Width(name), choices...)
 	x := c.Text(1, 0, paint.Text, " ")
 	x = paint.Write(c, x, 0, c.W()-2, paint.In(paint.Strong, name), paint.In(s.Style, role))
 	c.Text(x, 0, border, " ")
-	paint.WriteRight(c, c.W()-1, 0, paint.In(border, " "), paint.In(paint.Term(p.n.Term), term), paint.In(border, " "))
+	paint.WriteRight(c, c.W()-1, 0, paint.In(border, " "), paint.In(termStyle, term), paint.In(border, " "))
 }
 
 // watched marks the box of a node that runs in another process, if this process receives the node's

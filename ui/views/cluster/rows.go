@@ -18,8 +18,8 @@ type row struct {
 	draw func(*pane, grid.Canvas)
 }
 
-// storeRank is the rank of the row of the store, except in a recording.
-const storeRank = 5
+// The ranks of the rows of the votes and of the store, except in a recording.
+const votesRank, storeRank = 4, 5
 
 // drawRows draws the rows for which the box has room, and returns their number.
 func (p *pane) drawRows(c grid.Canvas) int {
@@ -30,7 +30,7 @@ func (p *pane) drawRows(c grid.Canvas) int {
 			p.rows = append(p.rows, row{8, func(p *pane, c grid.Canvas) { p.progress(c, pr) }})
 		}
 	}
-	p.noStore = false
+	p.noStore, p.noVotes = false, false
 	for len(p.rows) > c.H() {
 		last := 0
 		for i, r := range p.rows {
@@ -39,6 +39,7 @@ func (p *pane) drawRows(c grid.Canvas) int {
 			}
 		}
 		p.noStore = p.noStore || p.rows[last].rank == storeRank
+		p.noVotes = p.noVotes || p.rows[last].rank == votesRank
 		p.rows = slices.Delete(p.rows, last, last+1)
 	}
 	for y, r := range p.rows {
@@ -54,7 +55,7 @@ func (p *pane) listRows(c grid.Canvas) {
 		return
 	}
 	p.rows = append(p.rows[:0],
-		row{4, (*pane).votes},
+		row{votesRank, (*pane).votes},
 		row{1, (*pane).commit},
 		row{3, (*pane).timer},
 		row{2, (*pane).log},
@@ -65,6 +66,9 @@ func (p *pane) listRows(c grid.Canvas) {
 	if p.n.Failure != nil {
 		const timer = 2
 		p.rows = slices.Replace(p.rows, timer, timer+1, p.failure(c)...)
+	}
+	if p.narrowest < minTermWidth {
+		p.rows = slices.Insert(p.rows, 2, row{storeRank, func(p *pane, c grid.Canvas) { p.labelled(c, p.f.T("applied"), p.applied()) }})
 	}
 	switch cfg := p.n.Config; {
 	case cfg == nil:
@@ -85,7 +89,7 @@ func (p *pane) listRows(c grid.Canvas) {
 	if n := len(p.n.Broken.Rules()); n > 1 {
 		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), p.f.F("✗ %d faults", n))
 	} else if n == 1 {
-		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken))
+		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), "✗ "+p.n.Broken.String())
 	} else if p.n.Loop != (view.Loop{}) {
 		p.notice(0, paint.Bad, p.f.F("✗ Ready loop: %s", p.n.Loop), p.f.T("✗ own Ready loop"))
 	}
@@ -136,35 +140,63 @@ func (p *pane) labelled(c grid.Canvas, label string, value ...paint.Piece) {
 }
 
 // pair draws two labelled values side by side.
-func (p *pane) pair(c grid.Canvas, a, av, b, bv string) {
-	p.labelled(c, a, paint.In(paint.Strong, av))
-	x := max(c.W()/2, p.valueColumn(a)+grid.Width(av)+2)
-	paint.Write(c, x, 0, c.W(), paint.Label(b+" "), paint.In(paint.Strong, bv))
+func (p *pane) pair(c grid.Canvas, a string, av paint.Piece, b string, bv paint.Piece) {
+	p.labelled(c, a, av)
+	x := max(c.W()/2, p.valueColumn(a)+grid.Width(av.Text)+2)
+	paint.Write(c, x, 0, c.W(), paint.Label(b+" "), bv)
+}
+
+// value returns a value of a node. It is highlighted if the shown step has changed it.
+func value(text string, changed bool) paint.Piece {
+	if changed {
+		return paint.In(paint.Changed, text)
+	}
+	return paint.In(paint.Strong, text)
 }
 
 // votes draws the node's vote and its leader. For a leader, both are the node itself, so votes
-// draws the match indexes of its followers instead.
+// draws the match indexes of its followers instead. A node that waits for a quorum shows that.
 func (p *pane) votes(c grid.Canvas) {
+	if p.quorum(c) {
+		return
+	}
 	if len(p.n.Progress) > 1 {
 		p.labelled(c, "match", p.matches(p.n, c.W()-p.valueColumn("match"))...)
 		return
 	}
-	p.pair(c, p.f.T("vote"), p.f.Node(p.n.Vote), p.f.T("leader"), p.f.Node(p.n.Lead))
+	leader := p.f.T("leader")
+	if p.narrowest < minTermWidth {
+		leader = "★"
+	}
+	p.pair(c, p.f.T("vote"), value(p.f.Node(p.n.Vote), p.n.Vote != p.was.Vote), leader, value(p.f.Node(p.n.Lead), p.n.Lead != p.was.Lead))
 }
 
 // commit draws the commit index, and how far the node has applied the log. In a box that has no row for
 // the store, the content of the store says that.
 func (p *pane) commit(c grid.Canvas) {
-	if p.noStore {
-		commit := p.known(view.FactCommit, p.n.Commit)
-		p.labelled(c, p.f.T("commit"), paint.In(paint.Strong, commit))
-		x := p.valueColumn(p.f.T("commit")) + grid.Width(commit) + 2
-		beside := *p
-		beside.label = 0
-		beside.kv(c.Sub(grid.Rect{X: x, W: c.W() - x, H: 1}))
+	if p.noVotes && p.n.Role != view.Leader && p.quorum(c) {
 		return
 	}
-	p.pair(c, p.f.T("commit"), p.known(view.FactCommit, p.n.Commit), p.f.T("applied"), p.known(view.FactApplied, p.n.Applied))
+	commit := value(p.known(view.FactCommit, p.n.Commit), p.n.Commit != p.was.Commit)
+	if p.noStore {
+		p.labelled(c, p.f.T("commit"), commit)
+		x := p.valueColumn(p.f.T("commit")) + grid.Width(commit.Text) + 2
+		if p.narrowest >= minTermWidth {
+			paint.Write(c, c.Text(x, 0, paint.Dim, "kv "), 0, c.W(), p.keys(c.W())...)
+		} else if p.n.KV.Len() > 0 {
+			paint.Write(c, x, 0, c.W(), p.keys(c.W())...)
+		}
+		return
+	}
+	if p.narrowest < minTermWidth { // applied has its own row
+		p.labelled(c, p.f.T("commit"), commit)
+		return
+	}
+	p.pair(c, p.f.T("commit"), commit, p.f.T("applied"), p.applied())
+}
+
+func (p *pane) applied() paint.Piece {
+	return value(p.known(view.FactApplied, p.n.Applied), p.n.Applied != p.was.Applied)
 }
 
 // timer draws the timer of the node's next election or heartbeat. If the node is down or stalled,
@@ -179,6 +211,9 @@ func (p *pane) timer(c grid.Canvas) {
 		c.Text(0, 0, paint.Warn, grid.Fit(c.W(), p.f.F("stalled for %d more ticks", left), p.f.F("stalled: %d", left)))
 		return
 	}
+	if p.noVotes && n.Role == view.Leader && p.quorum(c) {
+		return
+	}
 	label, now, limit := p.f.T("election"), int(n.ElectionElapsed), int(n.ElectionTimeout)
 	if n.Role == view.Leader {
 		label, now, limit = p.f.T("heartbeat"), int(n.HeartbeatElapsed), p.f.Settings.Heartbeat
@@ -191,7 +226,11 @@ func (p *pane) timer(c grid.Canvas) {
 		style = paint.Warn
 	}
 	c.Text(0, 0, paint.Dim, label)
-	end := c.Right(c.W(), 0, paint.Text, fmt.Sprintf("%d/%d", now, limit)) - 1
+	count := paint.Text
+	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
+		count = paint.Changed
+	}
+	end := c.Right(c.W(), 0, count, fmt.Sprintf("%d/%d", now, limit)) - 1
 	paint.Bar(c, p.valueColumn(label), end, now, limit, style)
 }
 
@@ -244,30 +283,34 @@ func (p *pane) log(c grid.Canvas) {
 	}
 	c.Text(0, 0, paint.Dim, label)
 	p.strip.Draw(c, p.valueColumn(first), 0, p.n)
+	p.strip.MarkChanges(c, p.valueColumn(first), 0, p.was, p.n)
 }
 
 // kv draws the keys and values of the store for which there is room.
-func (p *pane) kv(c grid.Canvas) {
-	if p.n.Unknown.Has(view.FactStore) {
-		p.labelled(c, "kv", paint.Plain("—"))
-		return
-	}
-	if p.n.Down() && p.n.KV.Len() == 0 {
-		p.labelled(c, "kv", paint.In(paint.Faint, p.f.T("was in memory")))
-		return
-	}
-	if p.n.KV.Len() == 0 {
-		p.labelled(c, "kv", paint.In(paint.Faint, p.f.T("empty")))
-		return
+func (p *pane) kv(c grid.Canvas) { p.labelled(c, "kv", p.keys(c.W())...) }
+
+// keys returns enough keys and values of the store to fill width columns.
+func (p *pane) keys(width int) []paint.Piece {
+	switch {
+	case p.n.Unknown.Has(view.FactStore):
+		return []paint.Piece{paint.Plain("—")}
+	case p.n.Down() && p.n.KV.Len() == 0:
+		return []paint.Piece{paint.In(paint.Faint, p.f.T("was in memory"))}
+	case p.n.KV.Len() == 0:
+		return []paint.Piece{paint.In(paint.Faint, p.f.T("empty"))}
 	}
 	ps := make([]paint.Piece, 0, 16)
 	for k, v := range p.n.KV.All {
-		if paint.Width(ps) > c.W() {
+		if paint.Width(ps) > width+1 {
 			break
 		}
-		ps = append(ps, paint.Label(k), paint.Label("="), paint.Plain(v), paint.Plain(" "))
+		key, text := paint.Dim, paint.Text
+		if old, had := p.was.KV.Get(k); !had || old != v {
+			key, text = paint.Changed, paint.Changed
+		}
+		ps = append(ps, paint.In(key, k), paint.In(key, "="), paint.In(text, v), paint.Plain(" "))
 	}
-	p.labelled(c, "kv", ps...)
+	return ps[:max(len(ps)-1, 0)]
 }
 
 // disk draws the last index, the HardState and the snapshot that are in the node's files.

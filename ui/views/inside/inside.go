@@ -15,8 +15,8 @@ import (
 // Draw draws the selected node at the shown step. Below the picture it lists the functions that run in the step, if there
 // is room. A narrow pane has only the list.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	n := f.View().Node(f.Selected)
-	title := []paint.Piece{paint.In(paint.Title, f.F("raftexample on %v", f.Selected))}
+	n := f.View().Node(f.ReadyNode())
+	title := []paint.Piece{paint.In(paint.Title, f.F("raftexample on %v", f.ReadyNode()))}
 	if n == nil || n.Unobserved() {
 		body := paint.Heading(c, f.Focus == frame.InsidePane, title)
 		paint.WriteWrapped(body, 3, 0, paint.Dim, f.T("This node runs in another process, so raftviz does not know its internal state."))
@@ -154,9 +154,9 @@ func peers(n *view.Node) int {
 // room. If the node does nothing in the step, it says who does.
 func drawCalls(f *frame.Frame, c grid.Canvas, s *view.Step, list []call) {
 	if len(list) == 0 {
-		text := f.F("%v does nothing in this step.", f.Selected)
-		if s.Node != 0 && s.Node != f.Selected {
-			text = f.F("%v does nothing in this step. %v acts.", f.Selected, s.Node)
+		text := f.F("%v does nothing in this step.", f.ReadyNode())
+		if s.Node != 0 && s.Node != f.ReadyNode() {
+			text = f.F("%v does nothing in this step. %v acts.", f.ReadyNode(), s.Node)
 		}
 		c.Text(2, 0, paint.Dim, text)
 		return

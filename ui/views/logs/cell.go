@@ -47,8 +47,8 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 		c.Text(s.tile.Digits, 0, style, string(coming.letter))
 	}
 	x := s.tile.Width() + 1
-	end := s.drawMarks(c, col, i, arriving != nil && !missing)
 	text := s.content(col, i, arriving)
+	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.Width(strings.TrimPrefix(text, "put ")))
 	if value, put := strings.CutPrefix(text, "put "); put && grid.Width(text) > end-x {
 		text = value // the key and the value distinguish entries, "put" does not
 	}
@@ -76,8 +76,8 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 }
 
 // drawMarks draws the marks of an entry at the end of its cell, and returns the column in
-// front of them.
-func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool) int {
+// front of them. taken is the column after the content of the entry.
+func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, taken int) int {
 	var room [marks + 4]*mark
 	list := room[:0]
 	if conflicts(col.Node, s.lead, i) {
@@ -92,16 +92,41 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool) i
 	if s.isHeldBack(col, i) {
 		list = append(list, &heldBack)
 	}
+	signs := len(list)
 	for k := range markOf {
 		if i > 0 && col.marks[k] == i {
 			list = append(list, &markOf[k])
 		}
 	}
-	x := max(c.W()-len(list), s.tile.Width())
+	end := c.W()
+	if s.worded() && len(list) > signs {
+		end, list = s.drawWords(c, list[signs:], c.W()-taken-2*signs)-1, list[:signs]
+	}
+	x := max(end-len(list), s.tile.Width())
 	for k, m := range list {
 		c.Repeat(x+k, 0, 1, m.style, m.letter)
 	}
 	return x - min(len(list), 1)
+}
+
+// worded reports whether a column has room for the word of a mark. Otherwise the marks are letters.
+func (s *sheet) worded() bool {
+	return s.width >= minWordsWidth || s.width < minContentWidth && s.width > s.tile.Width()+len("applied+")
+}
+
+// drawWords draws the words of marks at the end of a cell, and returns their first column. "+" stands for those after the
+// first that do not fit in room columns.
+func (s *sheet) drawWords(c grid.Canvas, list []*mark, room int) int {
+	ps := make([]paint.Piece, 0, 2*marks)
+	for k, m := range list {
+		word := s.f.Say(m.word)
+		if k > 0 && paint.Width(ps)+1+grid.Width(word)+min(len(list)-1-k, 1) > room {
+			ps = append(ps, paint.Label("+"))
+			break
+		}
+		ps = append(ps, paint.Plain(" "), paint.In(m.style, word))
+	}
+	return paint.WriteRight(c, c.W(), 0, ps[1:]...)
 }
 
 // isHeldBack reports whether a majority has the entry at an index, but the leader cannot commit it

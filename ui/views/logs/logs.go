@@ -20,6 +20,7 @@ const (
 	noteRows        = 2  // the rows of the note below the logs
 	minNoteHeight   = 16 // the least height of a pane with a note
 	maxColumnWidth  = 48 // in a wider column the marks would be far from the entry
+	minWordsWidth   = 18 // the least width of a column that has the content and the word of a mark
 	minContentWidth = 14 // the least width of a column that has the content of entries
 )
 
@@ -42,6 +43,8 @@ type sheet struct {
 	// first and last are the indexes of the first and the last row.
 	first, last uint64
 	tile        paint.Tile
+	// lettered is set for each mark that a heading has as a letter, so that the legend must explain it.
+	lettered [marks]bool
 	// arriving has the messages that carry entries of the visible rows.
 	arriving map[place]*view.Message
 }
@@ -81,10 +84,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if shown < count {
 		title = append(title, paint.Label(" "+f.F("%d…%d of %d", from, to-1, s.last)))
 	}
-	body := paint.Heading(c, f.Focus == frame.LogsPane, title, s.legend(c.W()-paint.Width(title)-9)...)
+	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	for i := range s.columns {
 		s.heading(&s.columns[i], body.Sub(grid.Rect{W: body.W(), H: headingRows}))
 	}
+	paint.Heading(c, f.Focus == frame.LogsPane, title, s.legend(c.W()-paint.Width(title)-9)...)
 	if count == 0 {
 		body.Text(s.gutter, headingRows, paint.Faint, f.F("all logs are empty: %s runs the next step, %s puts a value", f.Key("step", "space"), f.Key("put", "p")))
 		return
@@ -170,16 +174,15 @@ func (s *sheet) legend(columns int) []paint.Piece {
 	}
 	add(has(func(c *column) bool { return firstConflict(c.Node, s.lead) > 0 }), sign(conflict.style, conflict.text(s.f.Language)))
 	add(s.held > 0, sign(heldBack.style, heldBack.text(s.f.Language)))
+	if s.worded() {
+		groups = append(groups, sign(paint.Dim, s.f.T("+ more marks")))
+	}
 	for m := range markOf {
-		gap := "  "
-		if m > 0 {
-			gap = " "
-		}
-		if m == snapshot && !has(func(c *column) bool { return c.marks[snapshot] > 0 }) {
+		if !s.lettered[m] && (s.worded() || !has(func(c *column) bool { return c.marks[m] > 0 })) {
 			continue
 		}
 		groups = append(groups, []paint.Piece{
-			paint.Plain(gap), paint.In(markOf[m].style, string(markOf[m].letter)), paint.Label("=" + s.f.Say(markOf[m].word)),
+			paint.Plain(" "), paint.In(markOf[m].style, string(markOf[m].letter)), paint.Label("=" + s.f.Say(markOf[m].word)),
 		})
 	}
 	groups = append(groups, sign(paint.Text, s.f.T("□ not yet")), sign(coming.style, coming.text(s.f.Language)))

@@ -31,14 +31,14 @@ func (m *mark) text(in lang.Language) string {
 	return string(m.letter) + word
 }
 
-// The marks that a node's log has at one index only, in the order in which they are drawn.
+// The marks that a node's log has at one index only, in the order in which they are drawn: the most important first.
 const (
-	commit = iota
+	snapshot = iota
+	commit
 	applied
-	disk
-	snapshot
 	match
 	next
+	disk
 	marks
 )
 
@@ -111,10 +111,15 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	if col.Unobserved() && col.Remote {
 		return
 	}
-	paint.Write(room, 0, 1, room.W(), s.indexes(col, room.W(), commit, applied, disk)...)
-	if col.marks[next] > 0 {
-		paint.Write(room, 0, 2, room.W(), s.indexes(col, room.W(), match, next)...)
+	shown, upper := []int{commit, applied, disk, match, next}, 3
+	if col.marks[next] == 0 {
+		shown = shown[:upper]
 	}
+	if digits := len(strconv.FormatUint(s.last, 10)); room.W() < len("commit  applied  disk ")+3*digits && room.W() >= len("commit  applied ")+2*digits {
+		upper-- // so the first row has room for words
+	}
+	paint.Write(room, 0, 1, room.W(), s.indexes(col, room.W(), shown[:upper]...)...)
+	paint.Write(room, 0, 2, room.W(), s.indexes(col, room.W(), shown[upper:]...)...)
 	if !col.Up {
 		room.Restyle(paint.Fade)
 	}
@@ -133,9 +138,12 @@ func (s *sheet) indexes(col *column, room int, of ...int) []paint.Piece {
 		word := mark.text(s.f.Language)
 		ps = append(ps, paint.Plain(gap), paint.In(mark.style, word[:1]), paint.Label(word[1:]+" "), paint.In(paint.Strong, strconv.FormatUint(col.marks[m], 10)))
 	}
+	if len(of) > 0 && of[0] == disk && paint.Width(ps) > room {
+		ps[2].Text, s.lettered[disk] = "", true // match and next may still fit
+	}
 	if paint.Width(ps) > room {
-		for i := range of {
-			ps[each*i+2].Text = ""
+		for i, m := range of {
+			ps[each*i+2].Text, s.lettered[m] = "", true
 		}
 	}
 	for len(ps) > each && paint.Width(ps) > room {

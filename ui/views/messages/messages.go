@@ -1,4 +1,4 @@
-// Package messages lists the messages in flight, and explains them.
+// Package messages draws the messages in flight, and explains them.
 package messages
 
 import (
@@ -17,11 +17,15 @@ import (
 	"raftviz/ui/summary"
 )
 
-// Draw lists the messages in flight, oldest first. If there is room, it also describes the selected
+// Draw draws the messages in flight as arrows between the boxes of the nodes, which must be drawn first. With many
+// nodes or messages, it lists them, oldest first. If there is room, it also describes the selected
 // message, the clients that wait for an answer, and the faults of the network.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	v := f.View()
 	chosen := slices.IndexFunc(v.Messages, func(m view.InFlight) bool { return item(f, m) == f.Cursors[frame.MessagesPane] })
+	if drawWires(f, c, chosen) {
+		return
+	}
 	list := frame.List{
 		Pane: frame.MessagesPane, Len: len(v.Messages), Chosen: chosen,
 		Item: func(i int) frame.Item { return item(f, v.Messages[i]) },
@@ -42,11 +46,17 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if len(v.Messages) == 0 {
 		return
 	}
-	table := paint.NewTable(body.W(),
-		paint.Column{Width: len(fmt.Sprint("#", v.Messages[len(v.Messages)-1].ID))}, paint.Column{Width: 2*f.NodeWidth() + len(">")}, paint.Column{Width: len("MsgHeartbeatResp")},
-		paint.Column{}, paint.Column{Width: 1, Right: true, Optional: true}, paint.Column{Width: 1, Right: true})
+	table := tableFor(f, body.W())
 	list.Draw = func(row grid.Canvas, i int) { drawMessage(f.Language, table, row, v.Messages[i], v.Tick) }
 	f.List(body, list)
+}
+
+// tableFor returns the columns for the messages in flight. There must be one.
+func tableFor(f *frame.Frame, width int) *paint.Table {
+	v := f.View()
+	return paint.NewTable(width,
+		paint.Column{Width: len(fmt.Sprint("#", v.Messages[len(v.Messages)-1].ID))}, paint.Column{Width: 2*f.NodeWidth() + len(">")}, paint.Column{Width: len("MsgHeartbeatResp")},
+		paint.Column{}, paint.Column{Width: 1, Right: true, Optional: true}, paint.Column{Width: 1, Right: true})
 }
 
 func item(f *frame.Frame, m view.InFlight) frame.Item {

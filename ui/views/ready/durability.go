@@ -6,8 +6,6 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/grid"
-	"raftviz/ui/paint"
 )
 
 // level says how durable data is.
@@ -20,19 +18,7 @@ const (
 	onDisk                // fsynced
 )
 
-// levelLook is how a level is drawn.
-type levelLook struct {
-	word  say.Word
-	gauge string
-	style grid.Style
-}
-
-var levels = [...]levelLook{
-	inMemory: {"in memory", "■···", paint.Dim},
-	inBuffer: {"in the buffer", "■■··", paint.Warn},
-	withOS:   {"in the OS cache", "■■■·", paint.Warn},
-	onDisk:   {"on disk", "■■■■", paint.Good},
-}
+var levels = [...]say.Word{inMemory: "in memory", inBuffer: "in the buffer", withOS: "in the OS cache", onDisk: "on disk"}
 
 // level returns how durable the data of a stage is now.
 func (v *readyView) level(s view.Stage) level {
@@ -89,7 +75,7 @@ type durability struct {
 	// saved is set for a field that belongs on disk. level is only valid for such a field.
 	saved bool
 	level level
-	// words describe the state: "in the buffer", "not sent yet".
+	// words describe the state: "in the buffer". For other fields they describe the state after the stage.
 	words string
 }
 
@@ -99,7 +85,7 @@ func (v *readyView) durabilities() []durability {
 	var all []durability
 	// survived is only used if the node went down. It is set if the field was on disk.
 	saved := func(field string, l level, survived bool) {
-		word := levels[l].word
+		word := levels[l]
 		if v.stoppedAt() != view.NoStage || v.node.Down() {
 			l, word = inMemory, say.Word("lost")
 			if survived {
@@ -119,18 +105,10 @@ func (v *readyView) durabilities() []durability {
 		saved("Snapshot", v.snapshotLevel(), v.node.Disk.Snapshot >= s.Index)
 	}
 	if len(v.publishes()) > 0 {
-		words := v.T("not applied yet")
-		if v.state(view.Publish) == done {
-			words = v.T("applied, only in memory")
-		}
-		all = append(all, durability{field: "CommittedEntries", words: words})
+		all = append(all, durability{field: "CommittedEntries", words: v.T("applied, only in memory")})
 	}
 	if len(v.rd.Messages) > 0 {
-		words := v.T("not sent yet")
-		if v.state(view.Send) == done {
-			words = v.T("sent")
-		}
-		all = append(all, durability{field: "Messages", words: words})
+		all = append(all, durability{field: "Messages", words: v.T("sent")})
 	}
 	return all
 }

@@ -14,25 +14,34 @@ import (
 // field is one field of raft's Ready struct.
 type field struct {
 	name string
-	// value is the content in one line. It is nil if the field is empty.
-	value []paint.Piece
+	// value is the content in one line. It is nil if the field is empty. short replaces a value that does not fit, unless
+	// it is nil.
+	value, short []paint.Piece
 	// entries and messages are the content of a field that is a list, nil for other fields.
 	entries  []raftpb.Entry
 	messages []*view.Message
 }
 
-// fields returns the fields in the order of the struct. If a field has several entries, its value
-// lists them if listed is set. Otherwise the value is their number.
-func (v *readyView) fields(listed bool) []field {
+// parts is the number of the fields that a node must save, send or apply.
+const parts = 5
+
+// fields returns the five parts, and then the other fields. Without a Ready it returns five empty parts.
+func (v *readyView) fields() []field {
 	rd := v.rd
+	if rd == nil {
+		empty := *v
+		empty.rd = &view.Ready{}
+		return empty.fields()[:parts]
+	}
+	snapshot := v.snapshot()
 	return []field{
-		{name: "SoftState", value: v.softState()},
-		{name: "HardState", value: v.hardState()},
-		{name: "ReadStates", value: v.readStates()},
-		{name: "Entries", value: v.entries(rd.Entries, listed), entries: rd.Entries},
-		{name: "Snapshot", value: v.snapshot()},
-		{name: "CommittedEntries", value: v.entries(rd.CommittedEntries, listed), entries: rd.CommittedEntries},
+		{name: "HardState", value: v.hardState(true), short: v.hardState(false)},
+		v.entries("Entries", rd.Entries),
 		{name: "Messages", value: text(v.messageList(rd)), messages: rd.Messages},
+		v.entries("CommittedEntries", rd.CommittedEntries),
+		{name: "Snapshot", value: snapshot, short: snapshot[:min(len(snapshot), 2)]},
+		{name: "SoftState", value: v.softState()},
+		{name: "ReadStates", value: v.readStates()},
 		{name: "MustSync", value: []paint.Piece{
 			paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced()),
 		}},
@@ -57,14 +66,21 @@ func (v *readyView) softState() []paint.Piece {
 	}
 }
 
-// hardState returns the HardState. A value that has changed has its old value before it: "4→5".
-func (v *readyView) hardState() []paint.Piece {
+// hardState returns the HardState. A value that has changed has its old value before it: "4→5". The other
+// values are left out unless all is set.
+func (v *readyView) hardState(all bool) []paint.Piece {
 	hs, before := v.rd.Hard, v.before()
 	if raft.IsEmptyHardState(hs) {
 		return nil
 	}
 	var ps []paint.Piece
 	add := func(label, old, value string) {
+		if old == value && !all {
+			return
+		}
+		if ps == nil {
+			label = strings.TrimLeft(label, " ")
+		}
 		ps = append(ps, paint.Label(label))
 		if old == value {
 			ps = append(ps, paint.Plain(value))
@@ -96,14 +112,24 @@ func (v *readyView) readStates() []paint.Piece {
 	return text(strings.Join(parts, v.T(", ")))
 }
 
-func (v *readyView) entries(es []raftpb.Entry, listed bool) []paint.Piece {
-	switch {
-	case len(es) == 0:
-		return nil
-	case len(es) == 1 || listed:
-		return text(v.Say(paint.EntryList(es)))
+func (v *readyView) entries(name string, es []raftpb.Entry) field {
+	d := field{name: name, entries: es}
+	switch n := len(es); {
+	case n == 1:
+		d.value = v.entry(&es[0])
+	case n > 1:
+		d.value = text(v.Say(paint.EntryList(es)))
+		d.short = []paint.Piece{position(&es[0]), paint.Label("… "), position(&es[n-1]), paint.Plain(v.Say(view.Entries(n)))}
 	}
-	return text(v.Say(view.Entries(len(es))))
+	return d
+}
+
+func (v *readyView) entry(e *raftpb.Entry) []paint.Piece {
+	return []paint.Piece{position(e), paint.Plain(v.EntryText(e))}
+}
+
+func position(e *raftpb.Entry) paint.Piece {
+	return paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, e.Index))
 }
 
 func (v *readyView) snapshot() []paint.Piece {
@@ -113,7 +139,7 @@ func (v *readyView) snapshot() []paint.Piece {
 	}
 	return []paint.Piece{
 		paint.In(paint.Term(s.Term), fmt.Sprintf("%d/%d", s.Term, s.Index)),
-		paint.Plain("  " + s.Config.String()), paint.Label(v.F("  %d bytes", len(s.Data))),
+		paint.Plain(" " + s.Config.String()), paint.Label(v.F("  %d bytes", len(s.Data))),
 	}
 }
 

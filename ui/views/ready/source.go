@@ -1,9 +1,14 @@
 package ready
 
 import (
+	"cmp"
 	"fmt"
+	"go/token"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"raftviz/cluster/node"
 	"raftviz/cluster/rule"
@@ -12,9 +17,6 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
-
-// minStageWidth is the least width of a pane with the name of the stage in its title.
-const minStageWidth = 76
 
 // codeRow is a line of a function, or the row with the file's name between two functions.
 type codeRow struct {
@@ -31,18 +33,16 @@ func (r codeRow) item(step int) frame.Item {
 	return frame.Item{Kind: frame.Code, Step: step, Name: r.File, Number: uint64(r.number)}
 }
 
-// DrawSource draws the source code of this program that runs the chosen stage.
+// DrawSource draws the node's Ready loop, or the source of this program that runs the chosen stage. As in a debugger,
+// the line that runs next is marked.
 func DrawSource(f *frame.Frame, c grid.Canvas) {
 	v := newReadyView(f)
 	s := v.chosen()
-	var broken rule.Set
-	if v.node != nil {
-		broken = v.node.Broken
-	}
-	source := node.SourceOf(s, v.rd, broken)
+	l, title := v.listing(s, c.H()-1)
+	first := &l.Source[0]
 	var rows []codeRow
-	for i := range source {
-		fn := &source[i]
+	for i := range l.Source {
+		fn := &l.Source[i]
 		if i > 0 {
 			rows = append(rows, codeRow{fn, 0})
 		}
@@ -50,18 +50,15 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 			rows = append(rows, codeRow{fn, fn.First + k})
 		}
 	}
-	first := &source[0]
-	title := []paint.Piece{paint.In(paint.Title, fmt.Sprintf("%s:%d", first.File, first.Marked)), paint.Label("  " + first.Name)}
-	body := paint.Heading(c, f.Focus == frame.SourcePane, title, v.sourceState(s, c.W())...)
-	look := looks[next]
-	if s != view.NoStage {
-		look = looks[v.state(s)]
-	}
-	near := first.Marked - first.First
+	body := paint.Heading(c, f.Focus == frame.SourcePane, title, v.otherCode(s, c.W()-paint.Width(title)-9)...)
+	near := l.lines[s] - first.First
 	if near < body.H() {
 		near = 0 // the function is shown from its beginning
 	}
-	x := 3 + len(fmt.Sprint(first.Marked)) + 1 // the column behind the line numbers
+	x := 2 // the column behind the line numbers
+	if first.File != "" {
+		x += 1 + max(len(fmt.Sprint(first.First+len(first.Lines))), 3)
+	}
 	f.List(body, frame.List{
 		Pane: frame.SourcePane, Len: len(rows), Near: near,
 		Chosen: slices.IndexFunc(rows, func(r codeRow) bool { return r.number > 0 && r.item(f.At) == f.Cursors[frame.SourcePane] }),
@@ -69,17 +66,65 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 		Draw: func(row grid.Canvas, i int) {
 			r := rows[i]
 			r.draw(row, x)
-			switch {
-			case r.number == 0 || r.number != r.Marked:
-			case r.Function == first:
-				row.Right(x, 0, look.mark, fmt.Sprint(r.number))
-				row.Text(x+1, 0, look.mark, look.glyph)
-				row.Sub(grid.Rect{X: x + 1, W: row.W() - x - 1, H: 1}).Select()
-			default:
-				row.Text(x+1, 0, paint.Accent, "›")
+			code := row.Sub(grid.Rect{X: x + 1, W: row.W() - x - 1, H: 1})
+			switch stage := slices.Index(l.lines[:], r.number); {
+			case r.number == 0:
+			case r.Function != first:
+				if r.number == r.Marked {
+					code.Text(0, 0, paint.Accent, "›")
+				}
+			case r.number == l.lines[s]:
+				v.markLine(code, s)
+				code.Select()
+			case stage > 0 && s != view.NoStage:
+				v.markLine(code, view.Stage(stage))
 			}
 		},
 	})
+}
+
+// listing returns the code for stage s and its title. The start of a node is no part of a Ready loop, so it always has
+// the real source.
+func (v *readyView) listing(s view.Stage, rows int) (listing, []paint.Piece) {
+	if !v.RealSource && !s.InStart() {
+		return v.loopListing(rows), []paint.Piece{paint.In(paint.Title, v.T("the Ready loop"))}
+	}
+	var broken rule.Set
+	if v.node != nil {
+		broken = v.node.Broken
+	}
+	l := listing{Source: node.SourceOf(s, v.rd, broken)}
+	fn := &l.Source[0]
+	l.lines[s] = fn.Marked
+	return l, []paint.Piece{paint.In(paint.Title, fmt.Sprintf("%s:%d", fn.File, fn.Marked)), paint.Label("  " + fn.Name)}
+}
+
+// otherCode names the key that switches the code. It returns nil if this needs more than width columns.
+func (v *readyView) otherCode(s view.Stage, width int) []paint.Piece {
+	other := v.T("real source")
+	if v.RealSource {
+		other = v.T("the Ready loop")
+	}
+	ps := []paint.Piece{paint.In(paint.Key, v.Key("source", "V")), paint.Label(" " + other)}
+	if v.NoKeys || s.InStart() || paint.Width(ps) > width {
+		return nil
+	}
+	return ps
+}
+
+// markLine marks the line of a stage with the stage's state. A line that has nothing to do is faint.
+func (v *readyView) markLine(c grid.Canvas, s view.Stage) {
+	state := next
+	switch {
+	case s != view.NoStage:
+		state = v.state(s)
+	case v.node == nil || !v.node.Up:
+		return
+	}
+	if state == skipped {
+		c.Restyle(func(grid.Style) grid.Style { return paint.Faint })
+	}
+	c.Text(0, 0, looks[state].mark, looks[state].glyph)
 }
 
 // draw draws the number of the line before column x, and its code behind it.
@@ -88,29 +133,34 @@ func (r codeRow) draw(c grid.Canvas, x int) {
 		c.Within(x+3, 0, c.W()-x-4, paint.Faint, r.File)
 		return
 	}
-	c.Right(x, 0, paint.Faint, fmt.Sprint(r.number))
+	if r.File != "" {
+		c.Right(x, 0, paint.Faint, strconv.Itoa(r.number))
+	}
 	line := r.Lines[r.number-r.First]
 	code := strings.TrimLeft(line, "\t")
-	x += 3 + 4*(len(line)-len(code))
-	comment := ""
-	if i := strings.Index(code, "//"); i >= 0 {
-		code, comment = code[:i], code[i:]
-	}
-	paint.Write(c, x, 0, c.W()-1, paint.Plain(code), paint.Label(comment))
+	var pieces [32]paint.Piece
+	paint.Write(c, x+3+2*(len(line)-len(code)), 0, c.W()-1, highlight(pieces[:0], code)...)
 }
 
-// sourceState returns the state of stage s, for the title of a pane with that many columns.
-func (v *readyView) sourceState(s view.Stage, columns int) []paint.Piece {
-	switch {
-	case s == view.NoStage && v.node != nil && v.node.ReadyWaiting:
-		return []paint.Piece{paint.In(paint.AccentStrong, "▶ "), paint.Label(v.T("takes the Ready"))}
-	case s == view.NoStage:
-		return []paint.Piece{paint.Label(v.T("takes a Ready"))}
+// highlight appends a line of Go to ps. Keywords, calls, the fields of rd, strings and comments have their own styles.
+func highlight(ps []paint.Piece, code string) []paint.Piece {
+	inName := func(r rune) bool { return r == '_' || r >= utf8.RuneSelf || unicode.IsLetter(r) || unicode.IsDigit(r) }
+	for code != "" {
+		name := code[:len(code)-len(strings.TrimLeftFunc(strings.TrimPrefix(code, "rd."), inName))]
+		p := paint.Plain(cmp.Or(name, code[:1]))
+		switch quoted, err := strconv.QuotedPrefix(code); {
+		case strings.HasPrefix(code, "//"):
+			p = paint.Label(code)
+		case err == nil:
+			p = paint.In(paint.Command, quoted)
+		case token.IsKeyword(name):
+			p.Style = paint.Vote
+		case strings.HasPrefix(name, "rd."):
+			p.Style = paint.Accent
+		case name != "" && strings.HasPrefix(code[len(name):], "("):
+			p.Style = paint.Strong
+		}
+		ps, code = append(ps, p), code[len(p.Text):]
 	}
-	look := looks[v.state(s)]
-	ps, word := []paint.Piece{paint.In(look.mark, look.glyph+" ")}, v.Say(look.word)
-	if columns >= minStageWidth {
-		ps, word = append(ps, paint.Plain(s.String())), " "+word
-	}
-	return append(ps, paint.Label(word))
+	return ps
 }

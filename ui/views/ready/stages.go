@@ -16,27 +16,24 @@ import (
 // explains the chosen stage.
 func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	v := newReadyView(f)
-	compact := c.H() < frame.LoopRows
-	title := []paint.Piece{paint.In(paint.Title, f.T("the Ready loop"))}
-	if v.rd != nil && v.rd.IsStart() {
-		title = v.title()
-	}
-	if compact && f.Page != frame.ReadyPage {
-		title = v.title() // the pane of the fields has no title then
-	}
-	body := paint.Heading(c, f.Focus == frame.StagesPane, title, v.progress()...)
-	if compact {
-		switch {
-		case v.rd != nil:
-			v.line(body)
-			v.explain(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}))
-		case f.Page != frame.ReadyPage: // else the pane of the fields says it
-			body.Within(3, 0, body.W()-4, paint.Faint, v.none())
-		}
+	if c.H() < frame.LoopRows && c.W() >= minNotesWidth || c.H() == 1 {
+		v.drawRow(c)
 		return
 	}
-	if v.rd == nil {
+	title := []paint.Piece{paint.In(paint.Title, f.T("stages"))}
+	if f.Page == frame.DiskPage || f.Zoom == frame.StagesPane { // the pane of the fields is not shown
+		title = v.title()
+	}
+	body := paint.Heading(c, f.Focus == frame.StagesPane, title)
+	switch {
+	case v.rd == nil && c.W() < minNotesWidth:
+		paint.WriteWrapped(body, 3, 0, paint.Text, v.about())
+		return
+	case v.rd == nil:
 		v.purposes(body)
+		return
+	case c.W() < minNotesWidth:
+		v.names(body)
 		return
 	}
 	// The explanation keeps its place, although the list can be shorter.
@@ -46,6 +43,41 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	}
 	v.list(body.Sub(grid.Rect{W: body.W(), H: rows}))
 	v.explain(body.Sub(grid.Rect{Y: rows, W: body.W(), H: body.H() - rows}))
+}
+
+// minNotesWidth is the least width of a pane with a note beside each stage.
+const minNotesWidth = 48
+
+// drawRow draws the stages in one row without a title. The pane of the fields has one.
+func (v *readyView) drawRow(c grid.Canvas) {
+	if v.Focus == frame.StagesPane {
+		c.Text(0, 0, paint.AccentStrong, "━▸")
+	}
+	switch {
+	case v.rd != nil:
+		v.line(c)
+		if c.H() > 2 {
+			v.explain(c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
+		}
+	case len(v.Ready) == 0 && c.H() > 1 && v.node != nil && v.node.Up:
+		paint.WriteWrapped(c, 3, 0, paint.Dim, v.about())
+	}
+}
+
+// names draws the stages of the plan side by side in a narrow pane, and explains the chosen one below them.
+func (v *readyView) names(c grid.Canvas) {
+	x, y := 3, 0
+	for _, s := range v.rd.Plan {
+		if x+2+len(s.String()) > c.W() {
+			x, y = 3, y+1
+		}
+		l := looks[v.state(s)]
+		x = v.name(c, c.Text(x, y, l.mark, l.glyph+" "), y, s) + 2
+	}
+	if plan := v.rd.Plan; len(plan) > 0 {
+		v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(plan[0]), v.stageItem(plan[len(plan)-1])}
+	}
+	v.explain(c.Sub(grid.Rect{Y: y + 1, W: c.W() + 1, H: c.H() - y - 1}))
 }
 
 // noteColumn is the column in which the notes of the stages begin.
@@ -147,7 +179,7 @@ func (v *readyView) name(c grid.Canvas, x, y int, s view.Stage) int {
 
 // stageItem returns a stage as an item that can be selected until the next step.
 func (v *readyView) stageItem(s view.Stage) frame.Item {
-	return frame.Item{Kind: frame.Stage, Node: v.Selected, Step: v.At, Number: uint64(s)}
+	return frame.Item{Kind: frame.Stage, Node: v.ReadyNode(), Step: v.At, Number: uint64(s)}
 }
 
 // chosen returns the stage to explain: the selected one, or the current one if none is
@@ -175,13 +207,13 @@ func (v *readyView) stages() []view.Stage {
 // progress returns the progress of the Ready, for the title: "stage 2 of 5".
 func (v *readyView) progress() []paint.Piece {
 	switch {
-	case v.rd == nil:
+	case v.rd == nil || v.rd.Foreign:
 		return nil
 	case v.InProgress():
 		at := slices.Index(v.rd.Plan, v.node.Stage) + 1
 		return []paint.Piece{paint.Label(v.T("stage ")), paint.In(paint.AccentStrong, fmt.Sprint(at)), paint.Label(v.F(" of %d", len(v.rd.Plan)))}
 	case !v.node.Up:
-		return []paint.Piece{paint.In(paint.Bad, v.F("✗ %v is down", v.node.ID)), paint.Label(v.F("; press %s to follow the node that acts", v.Key("follow-node", "0")))}
+		return []paint.Piece{paint.In(paint.Bad, v.F("✗ %v is down", v.node.ID))}
 	case v.node.ReadyWaiting:
 		return []paint.Piece{paint.In(paint.Accent, v.T("▶ next Ready waits"))}
 	}

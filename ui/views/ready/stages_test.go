@@ -117,6 +117,7 @@ func TestEveryStageIsExplained(t *testing.T) {
 // until the next step.
 func TestSelectedStageIsExplained(t *testing.T) {
 	f := frameOf(t, 1, script(committing, "stage 1")...)
+	f.RealSource = true
 	draw(f, 120, 40)
 	items := frametest.Items(f, frame.Stage)
 	if len(items) != len(view.Stages()) {
@@ -182,7 +183,7 @@ func TestFieldsScroll(t *testing.T) {
 		*cursor = f.Next(frame.FieldsPane, *cursor, 1)
 		reached[*cursor] = true
 		text := draw(f, 80, 24).Render(grid.Plain())
-		if *cursor == f.Ends[frame.FieldsPane][1] && !strings.Contains(text, "MustSync") {
+		if *cursor == f.Ends[frame.FieldsPane][1] && !strings.Contains(text, "ReadStates") {
 			t.Errorf("the last row is selected, but not visible:\n%s", text)
 		}
 	}
@@ -196,14 +197,15 @@ func TestFieldsScroll(t *testing.T) {
 func TestSourceScrolls(t *testing.T) {
 	lines := script(led, "put x 1", takeReady)
 	f := frameOf(t, 1, lines...)
+	f.RealSource = true
 	draw(f, 120, 40)
 	f.Cursors[frame.SourcePane] = f.Ends[frame.SourcePane][1]
-	if text := draw(f, 120, 40).Render(grid.Plain()); strings.Contains(text, "▶     w, err := n.files.Save") {
+	if text := draw(f, 120, 40).Render(grid.Plain()); strings.Contains(text, "▶   w, err := n.files.Save") {
 		t.Errorf("the last line is selected, but not shown:\n%s", text)
 	}
 	later := frameOf(t, 1, script(lines, "stage 1 2")...)
-	later.Cursors, later.Tops = f.Cursors, f.Tops
-	if text := draw(later, 120, 40).Render(grid.Plain()); !strings.Contains(text, "▶     n.cfg.Send(n.readyView.Messages)") {
+	later.Cursors, later.Tops, later.RealSource = f.Cursors, f.Tops, true
+	if text := draw(later, 120, 40).Render(grid.Plain()); !strings.Contains(text, "▶   n.cfg.Send(n.readyView.Messages)") {
 		t.Errorf("the marked line is not shown:\n%s", text)
 	}
 }
@@ -213,6 +215,7 @@ func TestMarkedLineIsShown(t *testing.T) {
 	lines := script(committing, takeReady)
 	for range 5 {
 		f := frameOf(t, 1, lines...)
+		f.RealSource = true
 		stage := f.View().Node(1).Stage
 		for _, size := range [][2]int{{80, 24}, {80, 40}, {100, 24}, {120, 40}, {200, 60}, {300, 100}} {
 			text := draw(f, size[0], size[1]).Render(grid.Plain())

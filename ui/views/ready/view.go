@@ -25,10 +25,13 @@ type readyView struct {
 }
 
 func newReadyView(f *frame.Frame) *readyView {
-	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.View().Node(f.Selected)}
+	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.View().Node(f.ReadyNode())}
+	if f.Page == frame.ClusterPage && v.node != nil && v.node.ReadyWaiting && !f.InProgress() {
+		v.rd = nil // the last Ready would look like the one that waits
+	}
 	for _, step := range f.Ready {
 		if step.Kind == view.KindTake {
-			v.taken = step.View.Node(f.Selected)
+			v.taken = step.View.Node(f.ReadyNode())
 		} else {
 			v.ran[step.Stage] = step
 		}

@@ -1,0 +1,44 @@
+package ui
+
+import (
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/player"
+)
+
+// animate starts, continues or ends the motion after an update. before is the step that was shown before it. No key and
+// no step waits for a motion.
+func animate(m *Model, before int) {
+	motion := &m.play.Motion
+	switch {
+	case m.at == before:
+	case m.at < before || !moves(m):
+		motion.Stop()
+	case m.play.On():
+		motion.Start(min(m.untilNextStep(), m.play.Interval()))
+	default:
+		motion.Start(time.Second)
+	}
+	if motion.NeedsTimer() {
+		m.async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(motion.Next) }))
+	}
+}
+
+// moves reports whether the shown step can move something on the screen. The students of a class get still pictures,
+// because one server draws all their screens.
+func moves(m *Model) bool {
+	if m.appearance.NoMotion || m.guest != nil || m.running != nil || m.clusterRuns() && !m.past() {
+		return false
+	}
+	switch s := m.trace.step(m.at); s.Kind {
+	case view.KindStage:
+		return s.Stage < view.TriggerSnapshot && (m.page == frame.ClusterPage || m.page == frame.ReadyPage)
+	case view.KindDeliver, view.KindNetwork, view.KindTick:
+		return m.page == frame.ClusterPage && len(m.trace.step(max(m.at-1, 0)).Messages) > 0
+	}
+	return false
+}

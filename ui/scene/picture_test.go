@@ -1,0 +1,156 @@
+package scene
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+)
+
+// ledByN3 returns the cluster view after n3 was elected and more commands have run.
+func ledByN3(t *testing.T, lines ...string) *frame.Frame {
+	return frametest.Of(t, frame.ClusterPage, append([]string{"cluster seed=1", "until leader == 3", "settle"}, lines...)...)
+}
+
+// smallest draws the frame at 80×24, with the Ready of the node that acts.
+func smallest(f *frame.Frame) string {
+	frametest.Select(f, max(frame.ActingNode(f.Step, 0, f.At), 1))
+	return Draw(f, 80, 24).Render(grid.Plain())
+}
+
+// column returns the column in which the first match of a pattern begins.
+func column(t *testing.T, screen, pattern string) int {
+	t.Helper()
+	at := regexp.MustCompile(pattern).FindStringIndex(screen)
+	if at == nil {
+		t.Fatalf("the screen has no %q:\n%s", pattern, screen)
+	}
+	return grid.Width(screen[strings.LastIndex(screen[:at[0]], "\n")+1 : at[0]])
+}
+
+func TestAMessageTravelsFromItsSenderToItsReceiver(t *testing.T) {
+	var way []int
+	for _, lines := range [][]string{{"put x 1", "stage 3 3"}, {"put x 1", "stage 3 3", "deliver 3->1"}} {
+		f := ledByN3(t, lines...)
+		for _, f.Motion = range []float64{0.7, 0.3, 0} {
+			way = append(way, column(t, smallest(f), "[●◀] #13"))
+		}
+	}
+	if slices.Reverse(way); !slices.IsSorted(way) || len(slices.Compact(slices.Clone(way))) < len(way) || way[0] != 14 {
+		t.Errorf("backwards, the message is in the columns %v; want it to move in each picture, up to n1's line in column 13", way)
+	}
+}
+
+func TestALostMessageEndsAtTheGap(t *testing.T) {
+	screen := smallest(ledByN3(t, "isolate 1", "put x 1", "stage 3 3"))
+	if end, gap := column(t, screen, "✗ #13"), column(t, screen, "╱ ╱")+1; end != gap {
+		t.Errorf("the message ends in column %d, and the gap is in column %d:\n%s", end, gap, screen)
+	}
+	column(t, smallest(ledByN3(t, "put x 1", "ready 3", "drop 3->1")), "dropped ✗ .*MsgApp x=1 ─+┤")
+}
+
+// TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected and stays in
+// its row, and so do the parts of the Ready.
+func TestThePictureKeepsItsPlaces(t *testing.T) {
+	for seed := range 3 {
+		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=4", seed, 2+seed), "link all delay=0..1 loss=10%",
+			"until leader != 0", "put x 1", "run 6", "isolate 1", "run 6")
+		rows, arrows := map[uint64]int{}, 0
+		for f.At = 0; f.At <= f.Newest; f.At++ {
+			screen := smallest(f)
+			for i, part := range []string{"HardState", "Entries", "Messages", "CommittedEntries", "Snapshot"} {
+				if !strings.HasPrefix(strings.Split(screen, "\n")[14+i], "   "+part) {
+					t.Fatalf("%s has moved:\n%s", part, screen)
+				}
+			}
+			if len(f.View().Messages) > 4 {
+				column(t, screen, "── in flight")
+				continue
+			}
+			if len(frametest.Items(f, frame.Message)) != len(f.View().Messages) {
+				t.Fatalf("not all messages can be selected:\n%s", screen)
+			}
+			for _, a := range f.HitAreas {
+				if a.Pane != frame.MessagesPane {
+					continue
+				}
+				if y, seen := rows[a.Item.Number]; seen && y != a.Rect.Y {
+					t.Fatalf("message #%d has left row %d:\n%s", a.Item.Number, y, screen)
+				}
+				rows[a.Item.Number] = a.Rect.Y
+				arrows++
+			}
+		}
+		if arrows == 0 {
+			t.Errorf("seed %d has no arrow", seed)
+		}
+	}
+}
+
+func TestEachPartReachesItsDestinationInItsStage(t *testing.T) {
+	f := frametest.Of(t, frame.ClusterPage, append(frametest.SendingSnapshot(), "settle")...)
+	arrivals := map[string]view.Stage{
+		"HardState .*━▶ WAL": view.SaveWAL, " Entries .*━▶ WAL ✓ on disk": view.SaveWAL, "━▶ MemoryStorage": view.AppendStorage,
+		"Messages .*━▶ network": view.Send, "CommittedEntries .*━▶ kv": view.Publish,
+		"Snapshot .*━▶ file": view.SaveSnapshot, "Snapshot .*━▶ kv": view.ApplySnapshot,
+	}
+	var screens []string
+	for f.At = 0; f.At <= f.Newest; f.At++ {
+		screens = append(screens, smallest(f))
+	}
+	for pattern, stage := range arrivals {
+		arrives := regexp.MustCompile(pattern).MatchString
+		for at, screen := range screens {
+			if arrives(screen) && f.Step(at).Stage != stage {
+				t.Fatalf("%q is shown outside of %v:\n%s", pattern, stage, screen)
+			}
+		}
+		if !slices.ContainsFunc(screens, arrives) {
+			t.Errorf("no step shows %q", pattern)
+		}
+	}
+}
+
+// TestVotesFillUpWhenRaftElects has lost votes and repeated elections. raft is the judge of the gauge.
+func TestVotesFillUpWhenRaftElects(t *testing.T) {
+	full := regexp.MustCompile(`votes +■■■`)
+	for seed := range 6 {
+		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=4 prevote=%t", seed, seed > 1), "link all delay=0..3 loss=40%", "until leader != 0")
+		for f.At = 0; f.At <= f.Newest; f.At++ {
+			if f.Step(f.At).Kind != view.KindDeliver {
+				continue
+			}
+			if screen := smallest(f); full.MatchString(screen) != (f.At == f.Newest) {
+				t.Fatalf("seed %d elects at step %d:\n%s", seed, f.Newest, screen)
+			}
+		}
+	}
+}
+
+func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
+	answered := []string{"put x 1", "ready 3", "deliver 3->1", "ready 1"}
+	column(t, smallest(ledByN3(t, answered...)), "acks ■□ 1 of 2 for 2/5")
+	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "acks ■■ quorum for 2/5")
+}
+
+func TestEveryNodeShowsItsTimer(t *testing.T) {
+	for nodes := 1; nodes <= view.MaxNodes; nodes++ {
+		screen := smallest(frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick all"))
+		if timers := regexp.MustCompile(`election +[━─]+ 1/`).FindAllString(screen, -1); len(timers) != nodes {
+			t.Errorf("%d of %d timers are shown:\n%s", len(timers), nodes, screen)
+		}
+	}
+}
+
+func TestTheCodeHasTheOrderOfTheNode(t *testing.T) {
+	f := ledByN3(t, "violate send-before-save on 3", "put x 1", "stage 3")
+	f.Page = frame.ReadyPage
+	column(t, smallest(f), `(?s)✓ +n.Send\(rd.Messages\).*▶ +n.SaveWAL\(rd.HardState, rd.Entries\).*· +n.Advance\(\)`)
+	column(t, smallest(f), "network sent before the save")
+}

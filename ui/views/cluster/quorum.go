@@ -1,0 +1,108 @@
+package cluster
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/majority"
+	"raftviz/ui/paint"
+)
+
+// quorum draws how many votes a candidate has, or how many voters have acknowledged a leader's next entry. It returns
+// false if the node collects neither, or if their number is not known.
+func (p *pane) quorum(c grid.Canvas) bool {
+	n := p.n
+	if !n.Up || n.Config == nil || n.Unknown.Has(view.FactConfig|view.FactRole|view.FactProgress|view.FactLog|view.FactCommit) {
+		return false
+	}
+	if votes := votesFor(p.f, n, p.was); votes != nil {
+		label := p.f.T("votes")
+		if n.Role == view.PreCandidate {
+			label = p.f.T("pre-votes")
+		}
+		p.gauge(c, label, "", func(id view.NodeID) bool { return votes[id] })
+		return true
+	}
+	if n.Role != view.Leader || p.f.Live && p.f.Playing {
+		return false
+	}
+	index := n.Commit // the full gauge stays until the entry is applied
+	if n.Applied >= index || n.Log.Term(index) != n.Term {
+		index = majority.Of(n).Next
+	}
+	if index == 0 {
+		return false
+	}
+	p.gauge(c, p.f.T("acks"), p.f.F(" for %d/%d", n.Term, index), func(id view.NodeID) bool {
+		return slices.ContainsFunc(n.Progress, func(pr view.Progress) bool { return pr.ID == id && pr.Match >= index })
+	})
+	return true
+}
+
+// gauge draws a square for each voter that a quorum needs, and fills one for each voter that agrees. A joint
+// configuration has two groups of squares.
+func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.NodeID) bool) {
+	var squares, counts []string
+	for _, voters := range [][]view.NodeID{p.n.Config.Voters, p.n.Config.Outgoing} {
+		has, need := 0, len(voters)/2+1
+		for _, id := range voters {
+			if agrees(id) && has < need {
+				has++
+			}
+		}
+		if len(voters) > 0 {
+			squares = append(squares, strings.Repeat("■", has)+strings.Repeat("□", need-has))
+			counts = append(counts, p.f.F("%d of %d", has, need))
+		}
+	}
+	style, words := paint.Warn, strings.Join(counts, " & ")
+	if p.n.Config.Majority(agrees) {
+		style, words = paint.Good, p.f.T("quorum")
+	}
+	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label),
+		[]paint.Piece{paint.In(style, strings.Join(squares, " & "))},
+		[]paint.Piece{paint.In(style, " "+words)}, []paint.Piece{paint.Label(subject)})...)
+}
+
+// votesFor returns the answers that node n has received in its present election, or in the one that it has won in the
+// shown step. was is the node before that step. The result is nil if the beginning of such an election is not known.
+func votesFor(f *frame.Frame, n, was *view.Node) map[view.NodeID]bool {
+	role, answer := n.Role, raftpb.MsgVoteResp
+	switch {
+	case n.Remote || n.Unknown != 0: // steps can be missing
+		return nil
+	case role == view.PreCandidate:
+		answer = raftpb.MsgPreVoteResp
+	case role == view.Candidate, role == view.Leader && was.Role == view.Candidate:
+		role = view.Candidate
+	default:
+		return nil
+	}
+	votes := map[view.NodeID]bool{n.ID: true}
+	for i := f.At; i > max(f.Oldest, f.At-frame.LookBack); i-- {
+		s, before := f.Step(i), f.Step(i-1).View.Node(n.ID)
+		if before == nil || before.Role != role || before.Term != n.Term {
+			return votes
+		}
+		if s.Node != n.ID {
+			continue
+		}
+		if s.View.Node(n.ID).ElectionElapsed < before.ElectionElapsed && s.Kind == view.KindTick {
+			return votes // a pre-candidate begins again in the same term
+		}
+		for _, e := range s.Events {
+			if e.Kind == view.Campaigned && s.Refusal() == nil {
+				return votes
+			}
+			if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered && m.Type == answer && m.Term >= n.Term {
+				votes[m.From] = !m.Reject // raft keeps the first answer, which this loop sees last
+			}
+		}
+	}
+	return nil
+}

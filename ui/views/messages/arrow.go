@@ -1,0 +1,168 @@
+package messages
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// arrow is a message in the picture of the network.
+type arrow struct {
+	view.InFlight
+	fate fate
+}
+
+// fate is the state of a message after the shown step.
+type fate uint8
+
+const (
+	gone fate = iota // it ended in an earlier step
+	flying
+	delivered
+	dropped
+	lost
+)
+
+// fates has the events that end a message.
+var fates = map[view.EventKind]fate{view.Delivered: delivered, view.Dropped: dropped, view.Lost: lost}
+
+// track is the part of a lane between the sender and the receiver. Its cells count from 1, beside the sender, to length.
+type track struct {
+	grid.Canvas
+	// from is the sender's column. by is 1 if the receiver is to the right of it, else -1.
+	from, by, length int
+}
+
+// left returns the leftmost column of the cells first..last.
+func (t track) left(first, last int) int { return min(t.from+first*t.by, t.from+last*t.by) }
+
+// fill draws a rune in the cells first..last. It takes the second rune if the track leads to the left.
+func (t track) fill(first, last int, style grid.Style, rightwards, leftwards rune) {
+	if t.by < 0 {
+		rightwards = leftwards
+	}
+	t.Repeat(t.left(first, last), 0, last-first+1, style, rightwards)
+}
+
+// drawArrow draws a message, and returns the place of its track. The way behind the message is a line, and the way
+// before it is dotted: ├── MsgApp x=1 ●····▷│.
+func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
+	from, to := w.posts[w.post(a.From)].x, w.posts[w.post(a.To)].x
+	t := track{c, from, cmp.Compare(to, from), max(to-from, from-to) - 1}
+	area := grid.Rect{X: t.left(1, t.length), W: t.length, H: 1}
+	label := w.label(a, t.length-2)
+	start := 0
+	if before := w.Before(); before != nil {
+		for _, m := range before.Messages {
+			if m.ID == a.ID {
+				start = t.rest(m, before.Tick, grid.Width(label))
+			}
+		}
+	}
+	end, note := t.length, ""
+	switch a.fate {
+	case flying:
+		end = t.rest(a.InFlight, w.View().Tick, grid.Width(label))
+	case dropped, lost:
+		end, note = w.lostAt(t, a, cmp.Or(start, t.rest(a.InFlight, 0, grid.Width(label)))), w.T("lost")
+		if a.fate == dropped {
+			note = w.T("dropped")
+		}
+		if label = w.label(a, end-1); !strings.Contains(label, a.Type.String()) {
+			label, note = "", a.Type.String()+" "+note
+		}
+	}
+	head, style := w.Moved(min(start, end), end), paint.MessageStyle(a.Message)
+	t.fill(0, 0, style, '├', '┤')
+	t.fill(1, head, style, '─', '─')
+	c.Sub(area).Text(t.left(head-grid.Width(label), head-1)-area.X, 0, style, label)
+	switch {
+	case head < end || a.fate == flying:
+		if note == "" {
+			t.fill(head+1, t.length, paint.Faint, '·', '·')
+			t.fill(t.length, t.length, style, '▷', '◁')
+		}
+		t.fill(head, head, style, '●', '●')
+	case a.fate == delivered:
+		t.fill(head, head, style, '▶', '◀')
+	default:
+		t.fill(head, head, paint.Bad, '✗', '✗')
+		note = " " + note + " "
+		c.Text(t.left(head+1, head+grid.Width(note)), 0, paint.Bad, note)
+	}
+	return area
+}
+
+// rest returns the cell in which a message waits, with a label of that width behind it. This is half of the way, unless
+// the message takes some ticks.
+func (t track) rest(m view.InFlight, tick, label int) int {
+	passed, all := 0, 0
+	if m.Due != view.OnWire && m.Due > m.Sent {
+		all = int(m.Due - m.Sent)
+		passed = min(max(tick-int(m.Sent), 0), all)
+	}
+	return label + 1 + (t.length-label-2)*(passed+1)/(all+2)
+}
+
+// lostAt returns the cell in which a message ends that does not arrive: at the gap of a partition, at a receiver that
+// is down, or else in the cell rest.
+func (w wires) lostAt(t track, a arrow, rest int) int {
+	v := w.View()
+	if v.Links.Between(a.From, a.To) != nil {
+		for i := w.post(a.From); w.posts[i].node != a.To; i += t.by {
+			if x, parted := w.gap(i, i+t.by); parted && v.Links.Between(a.From, w.posts[i+t.by].node) != nil {
+				return (x - t.from) * t.by
+			}
+		}
+	}
+	if a.fate == lost && v.Node(a.To).Down() {
+		return t.length
+	}
+	return rest
+}
+
+// label returns the type of a message between blanks. It adds the gist and the number if they fit in width columns.
+func (w wires) label(a arrow, width int) string {
+	const way = 6 // the number must leave so many cells for the line
+	kind, room := a.Type.String(), width-2
+	text := kind
+	if gist := w.gist(a.Message); gist != "" && room >= len(kind)+1+min(grid.Width(gist), 4) {
+		text += " " + gist
+	}
+	if numbered := "#" + strconv.Itoa(a.ID) + " " + text; grid.Width(numbered)+way <= room {
+		text = numbered
+	}
+	if text == kind && len(kind) > room && len(kind) <= width {
+		return kind
+	}
+	return " " + grid.Clip(text, room) + " "
+}
+
+// gist returns the most important content of a message, "" for none.
+func (w wires) gist(m *view.Message) string {
+	switch {
+	case m.Reject:
+		return w.T("no")
+	case m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp:
+		return w.T("yes")
+	case m.Partial:
+		return ""
+	case m.Snapshot != nil:
+		return position(m.Snapshot.Term, m.Snapshot.Index)
+	case m.Type == raftpb.MsgAppResp:
+		return "✓ " + strconv.FormatUint(m.Index, 10)
+	case m.Type != raftpb.MsgApp && m.Type != raftpb.MsgProp:
+		return ""
+	case len(m.Entries) == 0:
+		return w.T("commit") + " " + strconv.FormatUint(m.Commit, 10)
+	case len(m.Entries) == 1:
+		return grid.Clip(strings.TrimPrefix(w.EntryText(&m.Entries[0]), "put "), 24)
+	}
+	return w.Say(view.Entries(len(m.Entries)))
+}

@@ -1,0 +1,150 @@
+package ready
+
+import (
+	"slices"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// hop is a destination of a part of the Ready, and the stage that takes the part there.
+type hop struct {
+	stage view.Stage
+	// to is a say.Word, or a string if it is the same in every language.
+	to any
+}
+
+// routes has the destinations of the five parts.
+var routes = map[string][]hop{
+	"HardState":        {{view.SaveWAL, "WAL"}},
+	"Entries":          {{view.SaveWAL, "WAL"}, {view.AppendStorage, "MemoryStorage"}},
+	"Messages":         {{view.Send, say.Word("network")}},
+	"CommittedEntries": {{view.Publish, "kv"}},
+	"Snapshot":         {{view.SaveSnapshot, say.Word("file")}, {view.ApplySnapshot, "kv"}},
+}
+
+// Columns of the row of a field.
+const (
+	valueColumn    = 3 + len("CommittedEntries ")
+	minRoutedWidth = 72 // a narrower pane has only the first destination, without words
+	minArrow       = 4  // with the blanks around it
+)
+
+// destinationColumn returns the column of the first destinations in a pane of that width.
+func destinationColumn(width int) int {
+	if width < minRoutedWidth {
+		return width - len("network ")
+	}
+	return min(width-len("WAL + on disk => MemoryStorage "), width*5/8, 70)
+}
+
+// drawField draws the content of a field. From each of the five parts, an arrow leads to its destination.
+func (v *readyView) drawField(c grid.Canvas, d *field, durable []durability) {
+	route, to := routes[d.name], destinationColumn(c.W())
+	if v.node == nil || v.node.Unknown != 0 { // the destinations of another program are not known
+		route = nil
+	}
+	if d.value == nil {
+		c.Text(3, 0, paint.Faint, d.name)
+		c.Text(valueColumn, 0, paint.Faint, "–")
+		if route != nil {
+			c.Text(to, 0, paint.Faint, v.Say(route[0].to))
+		}
+		return
+	}
+	c.Text(3, 0, paint.Text, d.name)
+	if route == nil {
+		paint.Write(c, valueColumn, 0, c.W()-1, d.value...)
+		return
+	}
+	value := d.value
+	if d.short != nil && valueColumn+paint.Width(value) > to-minArrow {
+		value = d.short
+	}
+	x := paint.Write(c, valueColumn, 0, to-minArrow, value...)
+	first := v.firstState(d.name)
+	x, moving := v.drawHop(c, x, to, route[0], first)
+	if c.W() < minRoutedWidth {
+		return
+	}
+	outcome := v.outcome(d.name, first, durable)
+	if !moving {
+		paint.Write(c, x+1, 0, c.W()-1, outcome)
+	}
+	if len(route) > 1 {
+		x += 1 + max(grid.Width(outcome.Text), len("+ on disk"))
+		if to = min(x+3*minArrow, c.W()-1-grid.Width(v.Say(route[1].to))); to >= x+minArrow {
+			v.drawHop(c, x, to, route[1], v.state(route[1].stage))
+		}
+	}
+}
+
+// firstState returns the state of a part's first hop. A node with a fault can run the stage without the part.
+func (v *readyView) firstState(part string) state {
+	switch {
+	case part == "HardState" && v.breaks(rule.ForgetHardState), part == "CommittedEntries" && v.breaks(rule.ApplyUncommittedEntries):
+		return skipped
+	case part == "Snapshot" && v.breaks(rule.SnapshotRecordBeforeFile):
+		return v.state(view.ApplySnapshot)
+	}
+	return v.state(routes[part][0].stage)
+}
+
+// drawHop draws an arrow from column x to a destination in column to, and returns the column after the destination. The
+// arrow is dotted until the stage has run. moving is set while the part is on its way.
+func (v *readyView) drawHop(c grid.Canvas, x, to int, h hop, s state) (end int, moving bool) {
+	first, last, name := x+1, to-2, paint.Dim
+	c.Repeat(first, 0, last-first, paint.Faint, '·')
+	c.Text(last, 0, paint.Faint, "▷")
+	switch s {
+	case next:
+		c.Text(first, 0, paint.AccentStrong, "●")
+		c.Text(last, 0, paint.Accent, "▷")
+		name = paint.Accent
+	case done:
+		head, line, style := last, '─', paint.Dim
+		name = paint.Text
+		if ran := v.ran[h.stage]; ran != nil && ran.View.Step == v.At {
+			head, line, style, name = v.Moved(first, last), '━', paint.Accent, paint.Changed
+		}
+		c.Repeat(first, 0, head-first, style, line)
+		tip := "▶"
+		if moving = head < last; moving {
+			tip, name = "●", paint.Accent
+		}
+		c.Text(head, 0, style, tip)
+	case skipped, lost, failed:
+		c.Text(last, 0, paint.Bad, "✗")
+	}
+	return c.Text(to, 0, name, v.Say(h.to)), moving
+}
+
+// outcome says what has become of a part whose first hop is in state s.
+func (v *readyView) outcome(part string, s state, durable []durability) paint.Piece {
+	i := slices.IndexFunc(durable, func(d durability) bool { return d.field == part })
+	switch {
+	case s == skipped || i < 0:
+		return paint.In(paint.Warn, v.Say(looks[skipped].word))
+	case s == toCome && part == "Messages" && v.savesBeforeSend():
+		return paint.Label(v.T("waits for the save"))
+	case s == next || s == toCome:
+		return paint.Piece{}
+	case durable[i].saved && durable[i].level < onDisk:
+		return paint.In(paint.Warn, durable[i].words)
+	case s != done:
+		return paint.In(paint.Warn, v.Say(looks[s].word))
+	case part == "Messages" && v.sentTooEarly():
+		return paint.In(paint.Bad, v.T("sent before the save"))
+	}
+	return paint.In(paint.Good, "✓ "+durable[i].words)
+}
+
+// savesBeforeSend reports whether the node has yet to run save-wal, and runs it before send.
+func (v *readyView) savesBeforeSend() bool {
+	left := v.node.StagesLeft()
+	save := slices.Index(left, view.SaveWAL)
+	return save >= 0 && save < slices.Index(left, view.Send)
+}
