@@ -7,12 +7,14 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
@@ -158,6 +160,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 				wrong = append(wrong, err)
 			default:
 				fmt.Printf("%s: correct; %d steps, %d questions\n", say.Printable(l.File), len(l.Steps), l.Questions())
+				warnOfEncoding(l.File)
 				for _, fault := range lesson.Faults(l) {
 					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
 				}
@@ -168,6 +171,17 @@ func checkLessons(ctx context.Context, paths []string) error {
 		return &ui.ExitError{Code: report.ExitStatus(unreadable), Err: errors.Join(wrong...)}
 	}
 	return errors.Join(wrong...)
+}
+
+// warnOfEncoding prints the first line of a lesson that is in an old encoding, such as Latin-1 or GBK.
+func warnOfEncoding(file string) {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
+		return // a pipe cannot be read again
+	}
+	_, text, _ := script.ReadFile(file, nil)
+	if i := slices.IndexFunc(strings.Split(text, "\n"), func(line string) bool { return !utf8.ValidString(line) }); i >= 0 {
+		fmt.Fprintf(os.Stderr, "%s:%d: the line is not UTF-8 text, so some letters cannot be shown; save the file as UTF-8\n", say.Printable(file), i+1)
+	}
 }
 
 // lessonsAt returns the lessons in a file or a folder. If some have errors, it returns the others
