@@ -22,6 +22,9 @@ func (r *Recording) Overdue(id view.NodeID, o rule.Obligation, waited time.Durat
 func (r *recorder) checkContract(s *view.Step) {
 	for _, b := range r.contract.Check(s) {
 		b.Step, b.Source = s.Step, s.Source()
+		if r.line.File != "" && (s.Kind == view.KindTake || s.Kind == view.KindStage && !s.Stage.InStart()) {
+			b.Source = new(r.line)
+		}
 		r.history.AddBreach(b)
 		r.emit(view.Event{Kind: view.Breached, Node: b.Node, Index: uint64(b.Ready), Reason: say.New("%s", b)})
 	}

@@ -292,7 +292,7 @@ func (l *Lab) SetProgram(file string, on view.NodeID) error {
 		return fmt.Errorf("loop: %w", err)
 	}
 	e := view.Event{Kind: view.LoopChanged, Node: on, Reason: say.New("%s", file)}
-	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = view.Loop{}, p.Plan })
+	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = view.Loop{}, p })
 }
 
 // changeBehaviour changes the behaviour of node `on`, or of all nodes if `on` is 0, and records a step with
@@ -311,7 +311,8 @@ func (l *Lab) changeBehaviour(command string, on view.NodeID, e view.Event, chan
 		}
 		change(&m.behaviour)
 		if n := m.process(); n != nil {
-			n.Behave(m.loop, m.program, m.broken)
+			n.Behave(m.loop, nil, m.broken)
+			n.SetCode(m.program)
 		}
 		if m.node != nil {
 			l.refresh(m)

@@ -15,6 +15,7 @@ import (
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/network"
 	"raftviz/cluster/node"
+	"raftviz/cluster/program"
 	"raftviz/cluster/random"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/safety"
@@ -115,7 +116,7 @@ type behaviour struct {
 	// loop has the stages that it runs. Some of the rules change it further: see node.LoopOf.
 	loop view.Loop
 	// program is the loop if it is a Go file, else nil.
-	program node.Program
+	program *program.Program
 }
 
 // plannedCrash is a crash before the stage `at`. If at is NoStage, no crash is planned. power has
@@ -333,7 +334,7 @@ func (l *Lab) config(id view.NodeID) node.Config {
 		CatchUpEntries:  s.CatchUp,
 		Broken:          told.broken,
 		Loop:            told.loop,
-		Program:         told.program,
+		Code:            told.program,
 		Timeout: func(term uint64, role view.Role) int {
 			return s.Election + random.Below(s.Election, s.Seed, uint64(id), term, uint64(role))
 		},
@@ -357,6 +358,7 @@ func (l *Lab) Close() error {
 	var errs []error
 	for _, m := range l.members {
 		if n := m.process(); n != nil {
+			n.StopCode()
 			l.mode.disconnect(m.id)
 			errs = append(errs, n.Files().Close())
 			m.node, m.starting = nil, nil

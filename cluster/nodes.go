@@ -2,11 +2,13 @@ package cluster
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/node"
+	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -128,6 +130,9 @@ func listOf(ids []view.NodeID) say.Sayer {
 // If it is not nil, the node stops.
 func (l *Lab) done(m *member, failure error, s view.Step) error {
 	s.Node = m.id
+	if m.node != nil {
+		l.recorder.line = m.node.Line()
+	}
 	l.updateMember(m, failure)
 	return l.record(s)
 }
@@ -166,10 +171,10 @@ func (l *Lab) fail(m *member, failure error) {
 	}
 }
 
-// noteMachineError makes the current step end its command if this machine has caused the failure of a node. In virtual
-// time the results after that would depend on the machine.
+// noteMachineError makes the current step end its command if this machine or the interpreter has caused the failure of
+// a node. In virtual time the results after that would depend on the machine.
 func (l *Lab) noteMachineError(failure error) {
-	if l.Live() == nil && disk.IsMachineError(failure) {
+	if l.Live() == nil && (disk.IsMachineError(failure) || errors.Is(failure, program.ErrUnsupported)) {
 		l.recorder.machineError = failure
 	}
 }
@@ -177,6 +182,9 @@ func (l *Lab) noteMachineError(failure error) {
 // down marks a node as down after its files were closed. Its requests get no answer. It reports whether the files are
 // damaged.
 func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
+	if m.node != nil {
+		m.node.StopCode()
+	}
 	m.node, m.starting, m.retiring, m.failure, m.stall = nil, nil, false, nil, stall{}
 	m.database = max(m.database, m.now.Applied)
 	l.mode.disconnect(m.id)

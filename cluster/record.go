@@ -27,6 +27,8 @@ type recorder struct {
 	// safety is nil in benchmarks that measure the lab without checks.
 	safety   *safety.Checker
 	contract contract.Checker
+	// line is the line of a loop in Go that the last stage ran, zero for none.
+	line view.Source
 	// violations are all violations so far. Steps share the slice.
 	violations []*view.Violation
 	// machineError ends the command after the current step, nil for none.

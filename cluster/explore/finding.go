@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"raftviz/cluster"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
 
@@ -23,10 +24,15 @@ type Finding struct {
 	Text string
 	// Lines are the commands of the run. The last step of the last one is the step of the finding.
 	Lines []string
+	// breached is set if the finding is only a breach: see Options.Contract.
+	breached rule.Obligation
 }
 
-// Kind returns the property's name, or "node-failure".
+// Kind returns the name of the property or obligation, or "node-failure".
 func (f *Finding) Kind() string {
+	if f.breached != 0 {
+		return f.breached.String()
+	}
 	if f.Property == view.NoProperty {
 		return "node-failure"
 	}
@@ -39,6 +45,9 @@ var numbers = regexp.MustCompile(`[0-9a-f]*[0-9]+`)
 // like reports whether two findings show the same problem: they violate the same property, or both
 // are failures whose texts differ only in numbers.
 func (f *Finding) like(g *Finding) bool {
+	if f.breached != 0 || g.breached != 0 {
+		return f.breached == g.breached
+	}
 	return f.Property == g.Property &&
 		(f.Property != view.NoProperty || numbers.ReplaceAllString(f.Text, "N") == numbers.ReplaceAllString(g.Text, "N"))
 }
@@ -64,7 +73,9 @@ func (f *Finding) Script(commandLine string) string {
 	for _, line := range f.Lines {
 		fmt.Fprintln(&s, line)
 	}
-	if f.Property == view.NoProperty {
+	if f.breached != 0 {
+		fmt.Fprintln(&s, "contract")
+	} else if f.Property == view.NoProperty {
 		fmt.Fprintln(&s, "expect "+f.noFailure())
 	}
 	return s.String()
@@ -72,6 +83,9 @@ func (f *Finding) Script(commandLine string) string {
 
 // Fails returns a text that the run's error contains if the script reproduces the finding.
 func (f *Finding) Fails() string {
+	if f.breached != 0 {
+		return f.Text
+	}
 	if f.Property == view.NoProperty {
 		return "does not hold: " + f.noFailure()
 	}

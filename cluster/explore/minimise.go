@@ -44,7 +44,7 @@ func (m *minimiser) try(lines []string) bool {
 	if !m.active() {
 		return false
 	}
-	found, err := play(lines, m.best.Property != view.NoProperty)
+	found, err := (&player{safety: m.best.Property != view.NoProperty, contract: m.best.breached != 0}).play(lines)
 	m.err = err
 	same := err == nil && found != nil && found.like(m.best)
 	if same {

@@ -32,6 +32,8 @@ type Options struct {
 	Seeds int
 	// Workers is the number of clusters that run at the same time, 1..1000.
 	Workers int
+	// Contract makes a breach of the Ready contract a finding, also without harm.
+	Contract bool
 }
 
 // WithLoop returns the Setup that gives all nodes a Ready loop: the names of its stages, or the path of a Go file. Before the

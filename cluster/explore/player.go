@@ -8,14 +8,15 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/program"
 )
 
 // player runs commands, one per line, on a new cluster. After each line it looks for a finding.
 type player struct {
 	// lab is nil before the first line, which starts the cluster.
 	lab *cluster.Lab
-	// safety is Options.Safety.
-	safety bool
+	// safety and contract are those of the Options.
+	safety, contract bool
 	// lines has the lines that have made steps. If only the first steps of a line count, it begins
 	// with the command `first`.
 	lines []string
@@ -60,7 +61,7 @@ func (p *player) run(line string) error {
 func (p *player) do(line string) (*Finding, error) {
 	before := p.steps()
 	err := p.run(line)
-	if p.lab == nil || disk.IsMachineError(err) {
+	if p.lab == nil || disk.IsMachineError(err) || errors.Is(err, program.ErrUnsupported) {
 		return nil, err
 	}
 	made := p.steps() - before
@@ -78,6 +79,9 @@ func (p *player) do(line string) (*Finding, error) {
 		}
 	default:
 		found = nil
+		if b := p.lab.Breaches(p.steps()); p.contract && len(b) > 0 {
+			found = &Finding{Text: b[0].String(), breached: b[0].Obligation}
+		}
 		if err != nil {
 			line = first(made, line)
 		}
@@ -110,10 +114,11 @@ func (p *player) failedAt(f *Finding, from int) int {
 	return p.lab.Len() - 1
 }
 
-// play runs lines on a new cluster until there is a finding, and returns nil if there is none.
-// safety is Options.Safety.
-func play(lines []string, safety bool) (found *Finding, err error) {
-	p := player{safety: safety}
+// Play runs lines on a new cluster until there is a finding, and returns nil if there is none.
+// It skips lines that are not possible.
+func Play(lines []string) (*Finding, error) { return new(player).play(lines) }
+
+func (p *player) play(lines []string) (found *Finding, err error) {
 	defer func() { err = errors.Join(err, p.close()) }()
 	for _, line := range lines {
 		if found, err = p.do(line); found != nil || err != nil {

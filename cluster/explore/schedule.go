@@ -63,7 +63,6 @@ func (s *schedule) setUp(seed uint64) {
 	}
 	s.add("%s", line)
 	s.lines = append(s.lines, s.Setup...)
-	s.lines = append(s.lines, s.Setup...)
 	for _, r := range s.Violate {
 		if c.OneIn(2) {
 			s.add("violate %v", r)

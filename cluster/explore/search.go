@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -83,7 +84,7 @@ func (s *search) end(run, steps int, finding *Finding, err error) {
 	if finding != nil && (s.finding == nil || run < s.found) {
 		s.finding, s.found = finding, run
 	}
-	s.err = errors.Join(s.err, err)
+	s.err = cmp.Or(s.err, err)
 	if s.ended != nil {
 		s.ended(steps)
 	}
@@ -91,7 +92,7 @@ func (s *search) end(run, steps int, finding *Finding, err error) {
 
 // try runs one seed until there is a finding, the run has enough steps, or it is no longer wanted.
 func try(o Options, seed uint64, wanted func() bool) (steps int, found *Finding, err error) {
-	p := player{safety: o.Safety}
+	p := player{safety: o.Safety, contract: o.Contract}
 	defer func() { err = errors.Join(err, p.close()) }()
 	s := newSchedule(o, seed)
 	for found == nil && err == nil && p.steps() < o.Steps && wanted() {

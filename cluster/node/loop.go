@@ -71,12 +71,15 @@ func (n *Node) Repeats() bool { return n.repeats }
 // methods then return an error, which stops the node, as log.Fatal would stop raftexample.
 
 // checkAppend returns an error if the Ready's entries cannot follow those in MemoryStorage.
-func (n *Node) checkAppend() error {
-	if len(n.ready.Entries) == 0 {
+func (n *Node) checkAppend(entries []raftpb.Entry) error {
+	if len(entries) == 0 {
 		return nil
 	}
 	last, err := n.storage.LastIndex()
-	if e := &n.ready.Entries[0]; err == nil && e.Index > last+1 {
+	if e := &entries[0]; err == nil && e.Index > last+1 {
+		if n.ready.Snapshot.Metadata.Index <= last {
+			return say.Errorf("append-storage cannot add entry %d/%d: MemoryStorage ends with index %d", e.Term, e.Index, last)
+		}
 		return say.Errorf("append-storage cannot add entry %d/%d: MemoryStorage ends with index %d, because apply-snapshot has not run", e.Term, e.Index, last)
 	}
 	return err

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -29,8 +30,10 @@ type Config struct {
 	Broken rule.Set
 	// Loop has the stages that the node runs for each Ready.
 	Loop view.Loop
-	// Program is the Loop if a user has written it in Go, else nil.
+	// Program chooses the Loop for each Ready, nil for none.
 	Program Program
+	// Code is the Loop if a user has written it in Go, else nil. The driver must then call StopCode at the node's end.
+	Code *program.Program
 	// Timeout returns the election timeout for a term and a role, in ticks from ElectionTick to
 	// 2*ElectionTick-1. It must return the same value for the same arguments.
 	Timeout func(term uint64, role view.Role) int
@@ -73,6 +76,11 @@ type Node struct {
 	readies int
 	// own are the rules that the Program breaks with the current Ready.
 	own rule.Set
+	// process runs Config.Code, nil before its first Ready. calls has its call for each stage in readyView.Plan, and
+	// source the line of the last one that ran.
+	process *program.Process
+	calls   []program.Call
+	source  view.Source
 	// loop is Config.Loop with the changes of the broken rules.
 	loop view.Loop
 	// repeats is the result of Repeats.

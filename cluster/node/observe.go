@@ -121,10 +121,10 @@ func (n *Node) observeLog() {
 
 // observeSaved updates seen.saved after the Ready's entries were written. raft may have replaced some
 // of these entries since it returned the Ready, so seen.log may not have them.
-func (n *Node) observeSaved() {
+func (n *Node) observeSaved(entries []raftpb.Entry) {
 	s := &n.seen
-	for i := len(n.ready.Entries) - 1; i >= 0; i-- {
-		if e := &n.ready.Entries[i]; s.log.Holds(e) {
+	for i := len(entries) - 1; i >= 0; i-- {
+		if e := &entries[i]; s.log.Holds(e) {
 			s.saved = max(s.saved, e.Index)
 			return
 		}
@@ -174,7 +174,7 @@ func (n *Node) View(v *view.Node) {
 		HeartbeatElapsed: int32(*n.raft.heartbeatElapsed),
 		Term:             s.term, Commit: s.commit, Applied: n.applied,
 		Log: s.log, KV: n.store.State(), Config: s.config, Progress: s.progress,
-		Transferee: view.NodeID(*n.raft.transferee), PendingConfIndex: *n.raft.pendingConfIndex, Ready: n.readyView, Disk: &s.disk,
+		Transferee: view.NodeID(*n.raft.transferee), PendingConfIndex: *n.raft.pendingConfIndex, Ready: n.shownReady(), Disk: &s.disk,
 		Overwritten: uint32(s.disk.Last - min(s.saved, s.disk.Last)),
 	}
 }

@@ -15,6 +15,9 @@ func (n *Node) publish() (err error) {
 		return err
 	}
 	es := n.toApply
+	if n.calls != nil {
+		es = n.part().Entries
+	}
 	last := &es[len(es)-1]
 	n.emit(view.Event{Kind: view.Published, Count: int32(len(es)), Term: last.Term, Index: last.Index})
 	for i := range es {

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"slices"
+
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -31,7 +33,7 @@ func (n *Node) Take() (err error) {
 		return err
 	}
 	n.toApply = n.entriesToApply()
-	if n.cfg.Program != nil {
+	if n.cfg.Program != nil || n.cfg.Code != nil {
 		n.loop = LoopOf(n.withIdle(calls), n.cfg.Broken)
 	}
 	n.reads = append(n.reads, n.ready.ReadStates...)
@@ -45,11 +47,15 @@ func (n *Node) Take() (err error) {
 		MustSync:         n.ready.MustSync,
 		Plan:             n.plan(),
 	}
+	if n.cfg.Code != nil {
+		n.readyView.Plan = n.planCalls()
+	}
 	if !raft.IsEmptySnap(n.ready.Snapshot) {
 		n.readyView.Snapshot = fromSnapshot(&n.ready.Snapshot)
 	}
 	n.readyView.Messages, err = n.messages()
-	n.emit(view.Event{Kind: view.Took, Index: uint64(n.readies), Subject: n.readyView})
+	// The first event describes the step. A loop in Go may have printed others.
+	n.events = slices.Insert(n.events, 0, view.Event{Kind: view.Took, Node: n.cfg.ID, Index: uint64(n.readies), Subject: n.readyView})
 	n.endReady()
 	return err
 }
@@ -82,6 +88,9 @@ func (n *Node) RunStage() (err error) {
 		n.stageIndex++
 		n.endReady()
 	}()
+	if n.calls != nil {
+		n.source.Line = n.calls[n.stageIndex].Line
+	}
 	switch n.Stage() {
 	case view.SaveSnapshot:
 		return n.saveSnapshot()
@@ -104,14 +113,15 @@ func (n *Node) RunStage() (err error) {
 }
 
 func (n *Node) saveWAL() error {
-	hs := n.ready.HardState
+	rd := n.part()
+	hs := rd.Hard
 	if n.breaks(rule.ForgetHardState) && !raft.IsEmptyHardState(hs) {
 		n.omit(rule.ForgetHardState, "save the HardState")
 		hs = raftpb.HardState{}
 	}
 	var w disk.Written
 	err := n.write(func() (err error) {
-		w, err = n.files.Save(hs, n.ready.Entries)
+		w, err = n.files.Save(hs, rd.Entries)
 		// A restart uses a snapshot only up to the commit index in the WAL. So the
 		// HardState must be fsynced before the node acknowledges the snapshot (etcd
 		// issue 10219). raftexample does not do this.
@@ -123,8 +133,8 @@ func (n *Node) saveWAL() error {
 	if err != nil {
 		return err
 	}
-	n.observeSaved()
-	e := view.Event{Kind: view.SavedWAL, Count: int32(len(n.ready.Entries)), Bytes: int32(w.Bytes), Synced: w.Synced, Subject: n.readyView}
+	n.observeSaved(rd.Entries)
+	e := view.Event{Kind: view.SavedWAL, Count: int32(len(rd.Entries)), Bytes: int32(w.Bytes), Synced: w.Synced, Subject: rd}
 	if !raft.IsEmptyHardState(hs) {
 		e.Reason = say.New("HardState")
 	}
@@ -134,7 +144,8 @@ func (n *Node) saveWAL() error {
 
 func (n *Node) appendStorage() (err error) {
 	defer n.guard(&err)
-	if err := n.checkAppend(); err != nil {
+	rd := n.part()
+	if err := n.checkAppend(rd.Entries); err != nil {
 		return err
 	}
 	if !raft.IsEmptyHardState(n.ready.HardState) {
@@ -142,12 +153,12 @@ func (n *Node) appendStorage() (err error) {
 			return err
 		}
 	}
-	if err := n.storage.Append(n.ready.Entries); err != nil {
+	if err := n.storage.Append(rd.Entries); err != nil {
 		return err
 	}
-	e := view.Event{Kind: view.AppendedStorage, Count: int32(len(n.ready.Entries))}
+	e := view.Event{Kind: view.AppendedStorage, Count: int32(len(rd.Entries))}
 	if e.Count > 0 {
-		last := &n.ready.Entries[e.Count-1]
+		last := &rd.Entries[e.Count-1]
 		e.Term, e.Index = last.Term, last.Index
 	}
 	n.emit(e)
@@ -155,8 +166,9 @@ func (n *Node) appendStorage() (err error) {
 }
 
 func (n *Node) send() {
-	n.emit(view.Event{Kind: view.Sent, Count: int32(len(n.readyView.Messages)), Subject: n.readyView})
-	n.cfg.Send(n.readyView.Messages)
+	rd := n.part()
+	n.emit(view.Event{Kind: view.Sent, Count: int32(len(rd.Messages)), Subject: rd})
+	n.cfg.Send(rd.Messages)
 }
 
 func (n *Node) advance() (err error) {

@@ -2,6 +2,8 @@ package program
 
 import (
 	"fmt"
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -9,7 +11,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
-	"raftviz/cluster/view"
 )
 
 // full is a Ready with something in most fields.
@@ -59,21 +60,32 @@ func TestPlanHasTheCallsInOrder(t *testing.T) {
 func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 	line := 1 + strings.Count(template[:strings.Index(template, "_ = rd")], "\n")
 	for code, want := range map[string]string{
-		"n.Save(rd.HardState)":                  "undefined",
-		"n.Send(rd.Entries)":                    "cannot use type []raftpb.Entry as type []raftpb.Message",
-		"n.Send(rd.Messages":                    "missing",
-		"go n.Advance()":                        "the statement go is not allowed",
-		"<-make(chan int)":                      "other channels",
-		"select {}":                             "waits for ever",
-		"recover()":                             "recover is not allowed",
-		"for { }":                               "does not come back to n.Ready()",
-		"for { n.Ready() }":                     "",
-		"var f func(); f = func() { f() }; f()": "does not come back to n.Ready()",
-		"return":                                "readyLoop has returned",
-		"_ = rd.Entries[7]":                     "panic: ",
-		"n.Advance(); n.Advance()":              "Advance is called twice",
-		"n.Publish(rd.Entries[1:])":             "Publish has a wrong argument; allowed is rd.CommittedEntries",
-		"n.AppendStorage(rd.CommittedEntries)":  "AppendStorage has a wrong argument; allowed is rd.Entries",
+		"n.Save(rd.HardState)":                       "undefined",
+		"n.Send(rd.Entries)":                         "as []raftpb.Message value",
+		"n.Send(rd.Messages":                         "missing",
+		"go n.Advance()":                             "the statement go is not allowed",
+		"<-make(chan int)":                           "other channels",
+		"select {}":                                  "waits for ever",
+		"recover()":                                  "raftviz cannot run recover",
+		"for { }":                                    "does not come back to n.Ready()",
+		"for { <-n.Ready() }":                        "",
+		"var f func(); f = func() { f() }; f()":      "such a deep recursion",
+		"return":                                     "readyLoop has returned",
+		"_ = rd.Entries[7]":                          "panic: index out of range",
+		"_ = rd.Entries[3:]":                         "panic: index out of range",
+		"_ = rd.Lead":                                "panic: nil pointer dereference",
+		"_ = *rd.SoftState":                          "panic: nil pointer dereference",
+		"_ = 1 / len(rd.ReadStates)":                 "panic: integer divide by zero",
+		"var m map[int]int; m[1] = 1":                "panic: assignment to entry in nil map",
+		"panic(7)":                                   "panic: 7",
+		"raft.NewMemoryStorage()":                    "raftviz cannot run raft.NewMemoryStorage",
+		"c := n.Ready(); c = nil; <-c":               "the channel is nil",
+		"_ = make([]byte, 1<<40)":                    "more than 64 MiB",
+		`for s := "x"; ; { s += s }`:                 "more than 64 MiB",
+		"n.Send(make([]raftpb.Message, 1))":          "not in rd.Messages",
+		"rd.Messages[0].Term++; n.Send(rd.Messages)": "not in rd.Messages",
+		"rd.Vote = 0; n.SaveWAL(rd.HardState, nil)":  "not in rd.HardState",
+		"n.AppendStorage(rd.CommittedEntries)":       "not in rd.Entries",
 	} {
 		t.Run(code, func(t *testing.T) {
 			t.Parallel()
@@ -91,17 +103,50 @@ func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 	}
 }
 
-func TestNodeHasACallForEachStage(t *testing.T) {
-	n := &node{ready: full, taken: true}
-	n.SaveSnapshot(full.Snapshot)
-	n.SaveWAL(full.HardState, full.Entries)
-	n.ApplySnapshot(full.Snapshot)
-	n.AppendStorage(full.Entries)
-	n.Send(full.Messages)
-	n.Publish(full.CommittedEntries)
-	n.TriggerSnapshot()
-	n.Advance()
-	if got, want := fmt.Sprint(n.stages), fmt.Sprint(view.Stages()); got != want {
-		t.Errorf("the calls are the stages %s, want %s", got, want)
+// Each sample gives the same result in the interpreter as compiled.
+func TestTheInterpreterAgreesWithTheCompiler(t *testing.T) {
+	text, err := os.ReadFile("samples_test.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	head, list, _ := strings.Cut(string(text), "var samples")
+	sources := regexp.MustCompile(`(?ms)^\tfunc\(rd raft.Ready\) string ({[^\n]*}|{.*?^\t}),$`).FindAllStringSubmatch(list, -1)
+	if len(sources) != len(samples) {
+		t.Fatalf("found the source of %d of %d samples", len(sources), len(samples))
+	}
+	for i, source := range sources {
+		p, err := compile("loop.go", head+"func readyLoop(n Node) { for rd := range n.Ready() { fmt.Print(sample(rd)) } }\nfunc sample(rd raft.Ready) string "+source[1])
+		if err != nil {
+			t.Errorf("%v in %s", err, source[1])
+			continue
+		}
+		r := p.Start()
+		_, got, err := r.Calls(full)
+		r.Stop()
+		if want := samples[i](full); err != nil || got != want {
+			t.Errorf("got %q, %v; want %q from %s", got, err, want, source[1])
+		}
+	}
+}
+
+func TestVariablesLiveAsLongAsTheProcess(t *testing.T) {
+	const head = "func readyLoop(n Node) {"
+	for _, declared := range []string{"var count int\n" + head, head + "var count int"} {
+		p, err := compile("loop.go", strings.Replace(with("count++; println(count)"), head, declared, 1))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 2 { // as after a crash
+			a, b, got := p.Start(), p.Start(), ""
+			for _, r := range []*Process{a, a, b} {
+				_, printed, _ := r.Calls(full)
+				got += printed
+			}
+			a.Stop()
+			b.Stop()
+			if want := "1\n2\n1\n"; got != want {
+				t.Errorf("%q: the loops print %q, want %q", declared, got, want)
+			}
+		}
 	}
 }

@@ -1,14 +1,15 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"os"
 	"runtime"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -22,6 +23,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cmd/raftviz/internal/loopcheck"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 )
@@ -60,69 +62,6 @@ func newLoopNew(in lang.Language) *cobra.Command {
 	}
 }
 
-// task is something that a cluster must be able to do.
-type task struct {
-	what say.Word
-	// commands is a script without its first lines, which start a cluster with the user's loop.
-	commands string
-}
-
-// tasks are in the order in which a user can build the loop.
-var tasks = []task{
-	{"the nodes elect a leader", `
-until leader != 0 within 100`},
-	{"a put is committed, and all nodes apply it", `
-campaign 1
-until leader == 1 within 100
-put x 1
-until all(1..3, node(#).kv["x"] == "1") within 100`},
-	{"the put is still there after all nodes have lost power", `
-campaign 1
-until leader == 1 within 100
-put x 1
-until all(1..3, node(#).kv["x"] == "1") within 100
-crash 1 power
-crash 2 power
-crash 3 power
-restart 1
-restart 2
-restart 3
-until all(1..3, node(#).kv["x"] == "1") within 100`},
-	{"nodes take snapshots, so that their logs do not grow for ever", `
-campaign 1
-until leader == 1 within 100
-put x 1
-put x 2
-put x 3
-put x 4
-put x 5
-put x 6
-until all(1..3, node(#).first > 1) within 100`},
-	{"a snapshot helps a node that was down for too long", `
-campaign 1
-until leader == 1 within 100
-settle
-crash 3
-put x 1
-put x 2
-put x 3
-put x 4
-put x 5
-put x 6
-until node(1).kv["x"] == "6" && node(1).first > 5 within 100
-restart 3
-until node(3).kv["x"] == "6" within 100`},
-	{"a new member joins", `
-campaign 1
-until leader == 1 within 100
-settle
-add 4
-until 4 in node(4).voters within 100`},
-}
-
-// searchSteps is the number of steps of each cluster with random faults.
-const searchSteps = 1000
-
 // loopCheck has the values of the flags of raftviz loop check.
 type loopCheck struct {
 	// file is the path of the Go file that has the loop.
@@ -142,11 +81,11 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "check FILE.go",
 		Short: in.T("run a Ready loop in many clusters with faults, and report what breaks"),
-		Long: in.T("raftviz loop check runs the Ready loop in FILE on all nodes of a cluster. First the cluster gets a few\n" +
-			"simple tasks. Then raftviz runs many clusters with random faults, and crashes nodes between any two calls\n" +
-			"of the loop. If something breaks, raftviz prints the shortest run that it can find, and writes it as a\n" +
-			"script. The same file always gives the same result.\n\n" +
-			"The exit status is 0 if the loop is correct, 1 if something breaks, 2 if the file has an error."),
+		Long: in.T("raftviz loop check runs the Ready loop in FILE on all nodes of a cluster, and checks each call against\n" +
+			"raft's Ready contract. First the cluster gets tasks that produce each shape of Ready. Then raftviz runs\n" +
+			"clusters with random faults. A finding names the obligation, the node, the Ready and the line. raftviz\n" +
+			"prints the shortest run with harm that it can find, and writes it as a script.\n\n" +
+			"The exit status is 0 if the loop passes, 1 if it is wrong, 2 if raftviz cannot run the file."),
 		Args: oneArgument(1, "files", "loop check FILE.go"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if l.file = args[0]; !command.IsLoopFile(l.file) {
@@ -158,7 +97,7 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 			if err := disk.CheckOutput(l.out, l.file); err != nil {
 				return err
 			}
-			useMemory(explore.Options{Steps: searchSteps, Workers: runtime.NumCPU()}) // before the first cluster
+			useMemory(explore.Options{Steps: loopcheck.Steps, Workers: runtime.NumCPU()}) // before the first cluster
 			if l.child {
 				return l.runAsChild(c.Context())
 			}
@@ -170,14 +109,14 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 	c.Flags().DurationVar(&l.time, "time", 5*time.Second, in.T("stop if one cluster takes longer than this `DURATION`"))
 	c.Flags().BoolVar(&l.child, "child", false, "")
 	c.Flags().Lookup("child").Hidden = true
-	numberFlag(c.Flags(), &l.seeds, "seeds", 1000, 1, 1_000_000, in.T("run `N` clusters with random faults"))
+	numberFlag(c.Flags(), &l.seeds, "seeds", 100, 1, 1_000_000, in.T("run `N` clusters with random faults"))
 	c.Flags().StringVar(&l.out, "out", "loop.raft", in.T("write the script that shows the problem to `FILE`, and overwrite the file if it exists"))
 	return c
 }
 
 // runInChild runs the check in a child process, because the interpreter cannot limit time or memory.
 func (l *loopCheck) runInChild(ctx context.Context) error {
-	total := l.time * time.Duration(12+l.seeds/40) // about three minutes by default
+	total := l.time * time.Duration(12+l.seeds/40) // 70 s by default
 	err := runChild(ctx, total, l.to, "loop", "check", "--child", "--time", l.time.String(), "--seeds", strconv.Itoa(l.seeds), "--out", l.out, "--", l.file)
 	child, exited := errors.AsType[*childError](err)
 	switch {
@@ -186,7 +125,7 @@ func (l *loopCheck) runInChild(ctx context.Context) error {
 	case errors.Is(err, errMemory):
 		return say.Errorf("%s: the loop needs more than %d MiB of memory", l.file, memoryLimit()>>20)
 	case exited && child.crashed:
-		return say.Errorf("%s: the interpreter cannot run this file: %v", l.file, err)
+		return say.Errorf("%s: %w %s", l.file, program.ErrUnsupported, say.Word("this file"))
 	case exited && child.status == report.ExitUnmet:
 		return &ui.ExitError{Code: report.ExitUnmet}
 	}
@@ -199,7 +138,8 @@ var endedRuns atomic.Int64
 // runAsChild runs the check, and ends the process if no cluster has ended for l.time.
 func (l *loopCheck) runAsChild(ctx context.Context) error {
 	beChild()
-	barOutput = os.Stdout // the parent reads standard error
+	log.SetOutput(io.Discard) // the interpreter logs its panics
+	barOutput = os.Stdout     // the parent reads standard error
 	go func() {
 		const parts = 20 // a suspended process loses only one of them
 		for seen, idle := int64(0), 0; idle < parts; idle++ {
@@ -208,7 +148,7 @@ func (l *loopCheck) runAsChild(ctx context.Context) error {
 				seen, idle = now, -1
 			}
 		}
-		exitWith(exitWrong, fmt.Sprintf("%s: one cluster takes longer than %v; the loop may wait for ever, for example on a nil channel; --time allows more", l.file, l.time))
+		exitWith(exitWrong, fmt.Sprintf("%s: one cluster takes longer than %v; --time allows more", l.file, l.time))
 	}()
 	if _, err := program.Load(l.file); err != nil {
 		return err
@@ -217,56 +157,61 @@ func (l *loopCheck) runAsChild(ctx context.Context) error {
 }
 
 func (l *loopCheck) run(ctx context.Context) error {
-	for _, t := range tasks {
-		text := fmt.Sprintf("cluster snapshot=3 catchup=1\nsettle\nloop all %s%s\n", command.LoopText(l.file), t.commands)
-		if err := runText(ctx, l.out, text, io.Discard, report.Quiet); err != nil {
-			if ctx.Err() != nil || disk.IsMachineError(err) {
-				return cmp.Or(ctx.Err(), say.Errorf("check: %w", err))
-			}
-			return l.broken(ctx, t.what, "# This is not possible: "+string(t.what)+"\n"+text)
-		}
-		fmt.Fprintln(l.to, "✓", t.what)
+	bar := newBar(-1, "clusters", "checking")
+	c := loopcheck.Check{
+		File: l.file, Seeds: l.seeds,
+		Passed: func(what string) { _ = bar.Clear(); l.print("✓ %s", what) },
+		Ran:    func() { endedRuns.Add(1); _ = bar.Add(1) },
 	}
-	// A single member commits an entry as soon as raft has it. So some mistakes have consequences only there.
-	for _, search := range []struct {
-		what   say.Word
-		nodes  int
-		faults explore.Faults
-		seeds  int
-	}{
-		{"a single node loses nothing, whenever it crashes", 1, explore.Crash | explore.Power, l.seeds/10 + 1},
-		{"three nodes stay correct with random faults", 3, explore.AllFaults, l.seeds},
-	} {
-		e := exploration{Options: explore.Options{
-			Nodes: search.nodes, Steps: searchSteps, Faults: search.faults, Seed: 1, Seeds: search.seeds, Workers: runtime.NumCPU(),
-		}, loop: l.file}
-		result, err := e.search(ctx)
-		if err != nil {
-			return fmt.Errorf("check: %w", err)
-		}
-		if f := result.Finding; f != nil {
-			if f, err = minimise(ctx, f); err != nil {
-				return fmt.Errorf("check: %w", err)
-			}
-			return l.broken(ctx, search.what, f.Script(e.again(f.Seed)))
-		}
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		fmt.Fprintln(l.to, "✓", search.what)
+	f, err := c.Run(ctx)
+	_ = bar.Clear()
+	switch {
+	case disk.IsMachineError(err):
+		return say.Errorf("check: %w", err)
+	case err != nil:
+		return err
+	case f != nil:
+		return l.broken(ctx, f)
 	}
-	fmt.Fprintf(l.to, "%s is correct, as far as %d clusters with random faults can show\n", l.file, l.seeds)
+	covered, missed := c.Shapes()
+	l.print("covered %d of %d shapes of Ready: %s", len(covered), len(covered)+len(missed), strings.Join(covered, "; "))
+	if len(missed) > 0 {
+		l.print("not covered: %s", strings.Join(missed, "; "))
+	}
+	fmt.Fprintf(l.to, "%s is correct, as far as these Readies and %d clusters with random faults can show\n", l.file, l.seeds)
 	return nil
 }
 
-// broken reports that something does not work. It writes the script that shows this, and prints what happens in it.
-func (l *loopCheck) broken(ctx context.Context, what say.Word, text string) error {
-	fmt.Fprintf(l.to, "✗ %s\n\n", what)
+// print writes a paragraph of the report.
+func (l *loopCheck) print(format string, args ...any) {
+	fmt.Fprintln(l.to, say.WrapHanging(say.Printable(fmt.Sprintf(format, args...)), 80, 2))
+}
+
+// broken reports a wrong loop. It writes the script that shows this, and prints what happens in it.
+func (l *loopCheck) broken(ctx context.Context, f *loopcheck.Failure) error {
+	fmt.Fprintf(l.to, "✗ %s\n\n", f.What)
+	if b := f.Breach; b != nil {
+		l.print("%v", b)
+		l.print("raft requires: %s (%s)", b.Obligation.Summary(), b.Obligation.Source())
+		if f.Ready != nil {
+			l.print("Ready #%d has: %v", b.Ready, f.Ready)
+		}
+	} else {
+		l.print("%s", firstLine(f.Harm))
+	}
+	for _, line := range f.Printed {
+		l.print("printed by %s", line)
+	}
+	if f.Harm == "" {
+		fmt.Fprint(l.to, "\nraftviz found no run in which this does harm. This run shows the breach:\n\n")
+	} else {
+		fmt.Fprint(l.to, "\nThis is the shortest run with harm that raftviz found:\n\n")
+	}
+	text := "# raftviz loop check failed at: " + f.What + "\n" + strings.Join(f.Lines, "\n") + "\n"
 	if err := disk.WriteOutput(l.out, []byte(text), l.file); err != nil {
 		return err
 	}
-	err := runText(ctx, l.out, text, l.to, readable())
-	if err == nil {
+	if err := runText(ctx, l.out, text, l.to, readable()); err == nil {
 		return say.Errorf("check: the loop failed, but the script %s does not show the problem again", l.out)
 	}
 	fmt.Fprintf(l.to, "\nraftviz --script %s shows the screen at the step that fails\n", l.out)

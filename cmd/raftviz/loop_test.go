@@ -62,7 +62,7 @@ func TestLoopCheckAcceptsRaftexamplesLoop(t *testing.T) {
 
 func TestLoopCheckFindsTypicalMistakes(t *testing.T) {
 	if testing.Short() {
-		t.Skip("the race detector makes the interpreter too slow for fourteen loops")
+		t.Skip("the race detector makes the interpreter too slow for these loops")
 	}
 	t.Parallel()
 	const save, send, publish = "n.SaveWAL(rd.HardState, rd.Entries)\n", "n.Send(rd.Messages)\n", "n.Publish(rd.CommittedEntries)\n"
@@ -73,24 +73,17 @@ func TestLoopCheckFindsTypicalMistakes(t *testing.T) {
 		// broken is what does not work, and because a part of the explanation.
 		broken, because string
 	}{
-		{"an empty loop", []string{correctLoop, "_ = rd"}, "the nodes elect a leader", "no node has led yet"},
-		{"a panic", []string{send, "_ = rd.Entries[1000]\n"}, "the nodes elect a leader", "panic: "},
+		{"an empty loop", []string{correctLoop, "_ = rd"}, "the nodes elect a leader", "it did not call Advance"},
+		{"a panic", []string{send, "_ = rd.Entries[1000]\n"}, "the nodes elect a leader", "panic: index out of range"},
 		{"an endless loop", []string{send, "for {\n}\n"}, "the nodes elect a leader", "does not come back to n.Ready()"},
-		{"a return", []string{"n.Advance()", "n.Advance()\nreturn"}, "the nodes elect a leader", "readyLoop has returned"},
-		{"no Advance", []string{"n.Advance()", ""}, "a put is committed", "state-machine-safety is violated"},
-		{"nothing is applied", []string{publish, ""}, "a put is committed", "committed up to 2/5 put x=1"},
-		{"nothing is saved", []string{save, ""}, "the put is still there", "durability is violated"},
-		{"the vote is not saved", []string{"rd.HardState", "raftpb.HardState{}"}, "the put is still there", "lost its vote"},
-		{"uncommitted entries are applied", []string{"rd.CommittedEntries", "rd.Entries"}, "the put is still there", "n2 skipped 2/5 put x=1"},
-		{"no snapshots", []string{"n.TriggerSnapshot()", ""}, "nodes take snapshots", "6 requests of clients are answered"},
-		{"the leader's snapshot is not applied", []string{"n.ApplySnapshot(rd.Snapshot)", ""}, "a snapshot helps", "apply-snapshot has not added"},
-		{"entries are applied before they are saved", []string{publish, "", save, publish + save}, "a single node loses nothing", "durability is violated"},
-		{"messages are sent before entries are saved", []string{send, "", save, send + save}, "three nodes stay correct", "out of range"},
-		{"a HardState without entries is not saved", []string{save, "if len(rd.Entries) > 0 {\n" + save + "}\n"}, "three nodes stay correct", "its files are damaged"},
+		{"no snapshots", []string{"n.TriggerSnapshot()", ""}, "nodes take snapshots", "did not hold within 1000 ticks"},
+		{"entries are applied before they are saved", []string{publish, "", save, publish + save}, "a single node commits", "durability is violated"},
+		{"a vote is sent before it is saved", []string{send, "", save, send + save}, "the nodes elect a leader", "election-safety is violated"},
+		{"a breach without harm", []string{"n.Advance()", "println(7); n.Advance(); n.Advance()"}, "the nodes elect a leader", "printed by n1: 7 raftviz found no run"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			text, status := checkLoop(t, strings.NewReplacer(test.changes...).Replace(correctLoop), 130)
+			text, status := checkLoop(t, strings.NewReplacer(test.changes...).Replace(correctLoop), 1)
 			words := strings.Join(strings.Fields(text), " ")
 			if status != report.ExitUnmet || !strings.Contains(words, "✗ "+test.broken) || !strings.Contains(words, test.because) {
 				t.Errorf("status %d, want %q because of %q:\n%s", status, test.broken, test.because, text)

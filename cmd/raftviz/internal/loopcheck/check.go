@@ -1,0 +1,210 @@
+// Package loopcheck gives the verdict of "raftviz loop check". It runs a loop in Go on tasks that reach each shape of
+// Ready, and then with random faults. The lab's checker of the Ready contract names the mistake. A search that does not
+// use this checker looks for its harm.
+package loopcheck
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
+	"raftviz/cluster/explore"
+	"raftviz/cluster/program"
+	"raftviz/cluster/view"
+)
+
+// Steps is the number of steps of a cluster with random faults.
+const Steps = 1000
+
+// faults leaves out full disks, which are only another crash. It leaves out changes of the members, because they can leave
+// a single voter with followers. There raft 3.5 is unsafe with orders that its documentation allows.
+const faults = explore.AllFaults &^ (explore.Disk | explore.Members)
+
+// Check is the check of one file.
+type Check struct {
+	File string
+	// Seeds is the number of clusters with random faults.
+	Seeds int
+	// Passed is called for each part that has passed, and Ran after each cluster.
+	Passed func(what string)
+	Ran    func()
+
+	// unshortened saves tests the time for shortening scripts.
+	unshortened bool
+	covered     map[string]bool
+}
+
+// Failure says why a loop is wrong.
+type Failure struct {
+	// What is the part of the check that has failed.
+	What string
+	// Breach is nil if the loop has stopped its node, or has failed without a breach.
+	Breach *view.Breach
+	// Ready is the Ready of the breach, nil if it is not known. Printed has the last lines that the loop printed up to there.
+	Ready   *view.Ready
+	Printed []string
+	// Harm says what goes wrong in the script, "" if the script shows only the breach.
+	Harm string
+	// Lines is a script that fails.
+	Lines []string
+}
+
+// Run returns nil if the loop passes. With an error there is no verdict.
+func (c *Check) Run(ctx context.Context) (*Failure, error) {
+	c.covered = map[string]bool{}
+	for _, t := range tasks {
+		r, err := c.task(ctx, t)
+		if err != nil {
+			return nil, err
+		}
+		if r.breach != nil || r.failed != nil {
+			return c.explain(ctx, t.what, r)
+		}
+		c.Passed(t.what)
+	}
+	for _, s := range []struct {
+		what string
+		explore.Options
+	}{
+		{"the nodes run for a long time", explore.Options{Nodes: 3, Seeds: 1, Steps: 100 * min(c.Seeds, 100)}},
+		{"a single node loses nothing, whenever it crashes", explore.Options{Nodes: 1, Seeds: c.Seeds/20 + 1, Faults: explore.Crash | explore.Power}},
+		{"three nodes stay correct with random faults", explore.Options{Nodes: 3, Seeds: c.Seeds, Faults: faults}},
+	} {
+		s.Contract = true
+		f, err := c.search(ctx, s.Options)
+		if err != nil {
+			return nil, err
+		}
+		if f != nil {
+			lines, err := c.shortest(ctx, f)
+			r, failed := c.run(ctx, lines)
+			if err := cmp.Or(err, failed); err != nil {
+				return nil, err
+			}
+			return c.explain(ctx, s.what, r)
+		}
+		c.Passed(s.what)
+	}
+	return nil, nil
+}
+
+// Shapes returns the shapes of Ready that the loop got in the tasks, and the others.
+func (c *Check) Shapes() (covered, missed []string) {
+	for _, s := range shapes {
+		if c.covered[s.name] {
+			covered = append(covered, s.name)
+		} else {
+			missed = append(missed, s.name)
+		}
+	}
+	return covered, missed
+}
+
+func (c *Check) setup() []string { return []string{"loop all " + command.LoopText(c.File), "settle"} }
+
+func (c *Check) search(ctx context.Context, o explore.Options) (*explore.Finding, error) {
+	o.Setup, o.Steps, o.Seed, o.Workers = c.setup(), cmp.Or(o.Steps, Steps), 1, runtime.NumCPU()
+	result, err := explore.Search(ctx, o, func(int) { c.Ran() })
+	return result.Finding, cmp.Or(ctx.Err(), err)
+}
+
+func (c *Check) task(ctx context.Context, t task) (*run, error) {
+	start := append([]string{"cluster" + t.settings}, c.setup()...)
+	r, err := c.run(ctx, slices.Concat(start, strings.Split(t.commands, "; ")))
+	if err == nil && r.breach == nil && r.failed != nil && t.longer != "" {
+		if again, err := c.run(ctx, slices.Concat(start, strings.Split(t.longer, "; "))); err != nil || again.failed == nil {
+			return again, err
+		}
+	}
+	return r, err
+}
+
+// run is a script that has run up to its first error.
+type run struct {
+	// lab is closed, but has its steps.
+	lab *cluster.Lab
+	// lines are the commands that ran, and ends the number of steps after each.
+	lines []string
+	ends  []int
+	// breach is the first one. failed is the error of a command, or that of a node that has stopped.
+	breach *view.Breach
+	failed error
+}
+
+func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {
+	defer c.Ran()
+	r = &run{}
+	for _, line := range lines {
+		do, err := (&command.Parser{}).Parse(line)
+		switch {
+		case err != nil || ctx.Err() != nil:
+			return nil, cmp.Or(ctx.Err(), err)
+		case r.lab == nil:
+			if r.lab, err = cluster.New(command.Settings(do.Args), ""); err != nil {
+				return nil, err
+			}
+			defer r.lab.Close()
+		default:
+			_, r.failed = do.Do(r.lab)
+		}
+		if disk.IsMachineError(r.failed) || errors.Is(r.failed, program.ErrUnsupported) || r.failed != nil && do.Spec.Name == "loop" {
+			return nil, r.failed
+		}
+		for _, n := range r.lab.View().Nodes {
+			if n.Failure != nil && r.failed == nil {
+				r.failed = fmt.Errorf("%v stopped: %v", n.ID, n.Failure)
+			}
+		}
+		if r.lines, r.ends = append(r.lines, line), append(r.ends, r.lab.Len()); r.failed != nil {
+			break
+		}
+	}
+	if found := r.lab.Breaches(r.lab.Len()); len(found) > 0 {
+		r.breach = found[0]
+	}
+	c.cover(r.lab)
+	return r, nil
+}
+
+// cover notes the shapes of a lab's Readies.
+func (c *Check) cover(l *cluster.Lab) {
+	roles := map[view.NodeID]raft.StateType{}
+	l.Walk(0, func(_ int, events []view.Event) bool {
+		for _, e := range events {
+			if e.Kind == view.Started {
+				delete(roles, e.Node)
+			}
+			if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Took {
+				for _, s := range shapes {
+					c.covered[s.name] = c.covered[s.name] || s.is(rd, roles[e.Node])
+				}
+				if rd.Soft != nil {
+					roles[e.Node] = rd.Soft.RaftState
+				}
+			}
+		}
+		return true
+	})
+}
+
+// upTo returns the commands that make the steps up to this one.
+func (r *run) upTo(step int) []string {
+	i, _ := slices.BinarySearch(r.ends, step+1)
+	lines := slices.Clone(r.lines[:i+1])
+	if r.ends[i] > step+1 {
+		if words := strings.SplitN(lines[i], " ", 3); words[0] == "first" {
+			lines[i] = words[2]
+		}
+		lines[i] = fmt.Sprintf("first %d %s", step+1-r.ends[i-1], lines[i])
+	}
+	return lines
+}

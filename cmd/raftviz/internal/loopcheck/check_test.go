@@ -1,0 +1,100 @@
+package loopcheck
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/txtar"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/program"
+)
+
+func TestMain(m *testing.M) {
+	disk.SetSegmentBytes(16 << 10) // as explore.UseMemory
+	os.Exit(labtest.Main(m))
+}
+
+func inLoop(code string) string {
+	return "func readyLoop(n Node) {\nfor rd := range n.Ready() {\n" + code + "\n}\n}\n"
+}
+
+// check checks the template with this code in place of its function readyLoop.
+func check(t testing.TB, code string, seeds int) (*Check, *Failure, error) {
+	c := &Check{File: filepath.Join(t.TempDir(), "loop.go"), Seeds: seeds, unshortened: seeds == 1, Passed: func(string) {}, Ran: func() {}}
+	if err := program.WriteTemplate(c.File); err != nil {
+		t.Fatal(err)
+	}
+	template, err := os.ReadFile(c.File)
+	if err != nil {
+		t.Fatal(err)
+	}
+	head, _, _ := strings.Cut(string(template), "func readyLoop")
+	head = strings.Replace(head, "import (", `import ("errors"; "fmt"; "log"; "os"; "slices"`, 1)
+	if err := os.WriteFile(c.File, []byte(head+code), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	f, err := c.Run(t.Context())
+	return c, f, err
+}
+
+func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
+	t.Parallel()
+	all, err := txtar.ParseFile("testdata/loops.txtar")
+	if err != nil {
+		t.Fatal(err)
+	}
+	parts := strings.NewReplacer("SAVE", strings.Join(calls[:send], "\n"), "SEND", calls[send], "REST", strings.Join(calls[publish:], "\n"))
+	for _, file := range all.Files {
+		name, want, _ := strings.Cut(file.Name, ": ")
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			code := parts.Replace(string(file.Data))
+			if !strings.Contains(code, "func readyLoop") {
+				code = inLoop(code)
+			}
+			c, f, err := check(t, code, 1)
+			got := "right"
+			if _, missed := c.Shapes(); err != nil {
+				got = "refused " + err.Error()
+			} else if f != nil {
+				got = fmt.Sprintf("wrong %v %s", f.Breach, f.Harm)
+			} else if len(missed) > 0 {
+				t.Errorf("the tasks do not reach %q", missed)
+			}
+			if !regexp.MustCompile("^" + strings.ReplaceAll(want, " ", " .*")).MatchString(got) {
+				t.Errorf("the verdict is %q, want %q", got, want)
+			}
+			source, _ := os.ReadFile(c.File)
+			if before, _, ok := strings.Cut(string(source), "// here"); ok && !strings.Contains(got, fmt.Sprint("loop.go:", 1+strings.Count(before, "\n"))) {
+				t.Errorf("%q does not have the marked line", got)
+			}
+		})
+	}
+}
+
+// BenchmarkVerdict has the default number of seeds, and ten times as many. For a breach without harm, the whole search
+// for harm runs.
+func BenchmarkVerdict(b *testing.B) {
+	for _, loop := range []struct {
+		name, order string
+		seeds       int
+	}{{"right", "01234567", 100}, {"right-10x", "01234567", 1000}, {"sends-first", "40123567", 100}, {"no-harm", "02371456", 100}} {
+		b.Run(loop.name, func(b *testing.B) {
+			code := ""
+			for _, digit := range loop.order {
+				code += calls[digit-'0'] + "\n"
+			}
+			for b.Loop() {
+				if _, f, err := check(b, inLoop(code), loop.seeds); err != nil || (f == nil) != strings.HasPrefix(loop.name, "right") {
+					b.Fatal(f, err)
+				}
+			}
+		})
+	}
+}
