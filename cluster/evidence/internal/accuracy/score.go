@@ -288,7 +288,8 @@ func (s *scorer) scoreMember(m subject) {
 		v = verdict(s.lived(name, func(l Life) bool { return l.overlaps(then) }), m.Probable)
 	case "down":
 		otherID := m.ID != "" && s.saw(now, func(st State) bool { return st.Member == name && st.ID != m.ID })
-		v = verdict(otherID || !s.lived(name, func(l Life) bool { return l.covers(now) }), m.Probable)
+		replaced := s.Names[m.ID] != "" && s.did(now, name, "other-cluster") && !s.saw(now, func(st State) bool { return st.ID == m.ID })
+		v = verdict(otherID || replaced || !s.lived(name, func(l Life) bool { return l.covers(now) }), m.Probable)
 	case "removed":
 		before := Span{End: now.End}
 		forced := s.did(before, "", "force-new-cluster", "split-brain") && !s.did(before, name, "force-new-cluster", "split-brain")
@@ -321,6 +322,12 @@ func (s *scorer) member(name, id string) string {
 			if word == id || word == name {
 				return name
 			}
+		}
+	}
+	// A member of another cluster that finds no quorum never answers, so the truth lacks its ID.
+	for _, a := range s.Actions {
+		if a.Kind == "other-cluster" && id != "" && !s.saw(a.Span, func(st State) bool { return st.Member == a.Members[0] }) {
+			return a.Members[0]
 		}
 	}
 	return name
