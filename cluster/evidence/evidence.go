@@ -273,6 +273,8 @@ const (
 	BadFlags                               // With Kind Panicked: the process ended while it read its flags. Count is 1 if Time is that of an earlier line.
 	Blocked                                // The start does not go on: Text.Reason.
 	Revision                               // The database has the revision Index when it is opened.
+	NoLeader                               // A read failed, because there is no leader at Term.
+	CutVote                                // The member answered a request for a vote, but the rest of the line is cut off.
 	Promoted                               // The learner Peer became a voter.
 	Compacted                              // Old revisions were removed.
 	Defragmented                           // The database was defragmented.
@@ -287,7 +289,7 @@ const (
 func (k Kind) Merged() bool {
 	switch k {
 	case DroppedProposal, SlowApply, SlowHeartbeat, ClockDiffers, PeerUnreachable, WrongCluster, UnknownPeer,
-		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished, AlarmActive, UnknownError:
+		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished, NoLeader, AlarmActive, UnknownError:
 		return true
 	}
 	return false

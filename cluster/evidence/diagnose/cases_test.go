@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/evidence"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -135,6 +137,50 @@ func TestTheReasonOfAFailedStartCountsMoreThanItsOperation(t *testing.T) {
 		r := reportOf(t, zap(0, "fatal", "failed to read WAL, cannot be repaired", "error", reason))
 		if got := findings(r); got != want || (r.Incidents[0].destructive != nil) != (want == "damaged-files alpha") {
 			t.Errorf("%s: got %q, want %q:\n%s", reason, got, want, r)
+		}
+	}
+}
+
+func TestAFewPastedLinesGetAnAnswer(t *testing.T) {
+	t.Parallel()
+	const journal = "Mar 11 08:01:02 alpha "
+	probe := func(peer, reason string) string {
+		return zap(0, "warn", "prober detected unhealthy status", "remote-peer-id", peer, "error", reason)
+	}
+	for want, lines := range map[string][]string{
+		"data-lost? alpha":    {journal + "etcd[4]: member a1 has already been bootstrapped"},
+		"killed alpha":        {journal + "systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL"},
+		"":                    {journal + "etcd[4]: a1 became leader at term 2", journal + "systemd[1]: etcd-backup.service: Main process exited, code=exited, status=1/FAILURE"},
+		"no-space? alpha":     {healthyStart(0), zap(5, "error", "failed to preallocate space", "error", "no space left on device")},
+		"slow-requests alpha": {zap(0, "warn", "apply request took too long", "took", "300ms")},
+		"unreachable":         {probe("b1", "dial tcp: lookup beta: no such host")},
+		"unknown alpha":       {zap(0, "info", "a1 no leader at term 7; dropping proposal"), zap(9, "info", "a1 no leader at term 7; dropping index reading msg")},
+		"quorum-lost? +, unreachable, unreachable": {probe("b1", "connection refused"), probe("c1", "connection refused"),
+			zap(1, "info", "a1 is starting a new election at term 7"), zap(2, "info", "a1 is starting a new election at term 8")},
+	} {
+		if r := reportOf(t, lines...); findings(r) != want {
+			t.Errorf("got %q, want %q:\n%s", findings(r), want, r)
+		}
+	}
+}
+
+// TestAnyPartOfTheLogsHasASafeReport leaves out lines, times and fields. No file of these recordings is damaged.
+func TestAnyPartOfTheLogsHasASafeReport(t *testing.T) {
+	t.Parallel()
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, name := range []string{"five-overlap", "force-new-split-brain", "maintenance", "restore-correct", "upgrade-removed-flag", "partition-split-votes", "follower-snapshot"} {
+		whole := read(t, "testdata/"+name+".tar.gz")
+		for n := range 100 {
+			part, from := *whole, random.IntN(len(whole.Lines))*(n%2)
+			part.Lines = slices.DeleteFunc(slices.Clone(whole.Lines[from:]), func(evidence.Line) bool { return random.IntN(10) < n%7 })
+			for i := range part.Lines {
+				if l := &part.Lines[i]; n%3 == 0 && random.IntN(10) == 0 {
+					l.Time, l.Peer, l.Text = l.Time*int64(i%2), 0, nil
+				}
+			}
+			if text := flat(Of(&part)); strings.Contains(text, "empty data directory") || strings.Contains(text, "%!") {
+				t.Fatalf("%s, part %d: %s", name, n, text)
+			}
 		}
 	}
 }

@@ -198,14 +198,14 @@ func splitVotes(h *history) (all []Incident) {
 
 // isStart reports whether a member only looked for its first leader after its start.
 func (h *history) isStart(s *facts.Search) bool {
-	return s.Lost == nil && (s.Found != facts.None && s.Length() < 30*facts.Second || s.Length() < 3*h.Timeout)
+	return s.Lost == nil && (s.Found != facts.None && s.Length() < 30*facts.Second || s.Length() < 3*h.Timeout && (s.Life.Begun || len(s.Elections) < 2))
 }
 
 // searches finds the members that knew no leader for longer than an election takes. It claims a cause only if
 // the log ends in the first election, and the leader fell silent.
 func searches(h *history) (all []Incident) {
 	for _, s := range h.Searches {
-		if h.isStart(s) || len(s.Elections) == 0 || s.Found != facts.None && s.Length() < 3*h.Timeout && s.Lost.Next != nil {
+		if h.isStart(s) || len(s.Elections) == 0 && s.Lost != nil || s.Found != facts.None && s.Length() < 3*h.Timeout && s.Lost != nil && s.Lost.Next != nil {
 			continue
 		}
 		id := s.Life.Member

@@ -70,6 +70,26 @@ func slowStarts(h *history) (all []Incident) {
 	return all
 }
 
+// knownErrors finds known failures in errors after which the log shows no exit: a full disk, or the last line of a
+// process that never ran. They are probable.
+func knownErrors(h *history) (all []Incident) {
+	for _, p := range h.Lives {
+		at := slices.IndexFunc(p.Lines, func(i int) bool {
+			return h.Is(i, evidence.UnknownError) && (i == p.Last() && !p.Ran || strings.Contains(h.Text(i).Reason, "no space left"))
+		})
+		if at < 0 || h.failureLine(p) != facts.None {
+			continue
+		}
+		i := p.Lines[at]
+		if f := failureOf(h.Text(i).Reason); f != nil && f.cause != Certificates {
+			in := Incident{Cause: f.cause, Probable: true, Member: p.Member, Begin: h.Time(i), weight: harmful, Explanation: f.explanation, LookAt: f.lookAt, Fix: f.fix}
+			in.Headline, in.Because = say.New("%v logged an error at %v: %s", p.Member, h.clock(in.Begin), in.hedged(f.clause)), []Reason{h.quote(i)}
+			all = append(all, in)
+		}
+	}
+	return all
+}
+
 // failureLine returns the line that says why a process failed, or None if it did not fail.
 func (h *history) failureLine(p *facts.Life) int {
 	switch {

@@ -167,6 +167,12 @@ var failures = []failure{
 	}, {
 		cause:       WrongSettings,
 		probable:    true,
+		parts:       []string{"error listing data dir"},
+		clause:      say.New("it has no permission to use a file or a port"),
+		explanation: say.New("the file in the error belongs to another user, or SELinux forbids the access. This does not damage the data"),
+	}, {
+		cause:       WrongSettings,
+		probable:    true,
 		parts:       []string{"removed all voters"},
 		clause:      say.New("it would be a cluster without a voter"),
 		explanation: say.New("--force-new-cluster does not work on a learner"),

@@ -64,7 +64,7 @@ func (h *history) requestGaps() (all []gap) {
 			until = g.To - wait/4
 		}
 		g.awake = len(h.During(to, h.Latest(r.Sent)+wait/10, until)) > 0
-		if to.To >= t {
+		if to.To >= t && h.First(near, evidence.CutVote) == facts.None {
 			all = append(all, g)
 		}
 	}
@@ -268,7 +268,9 @@ func unreachable(h *history) (all []Incident) {
 			Because:     []Reason{h.broke(o.Line)},
 			LookAt:      texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer)),
 		}
-		if o.WasRefused {
+		if o.How == facts.Unresolved {
+			in.Explanation = say.New("the host name in its peer URL has no address. In Kubernetes, a pod that does not run or is not ready has none")
+		} else if o.WasRefused {
 			in.Explanation = say.New("the connection was refused. So no process listened at the peer address, or a firewall rejected it")
 		}
 		if o.Back != facts.None {

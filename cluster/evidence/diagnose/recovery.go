@@ -67,7 +67,10 @@ func forcedClusters(h *history) (all []Incident) {
 			Cause: ForcedNewCluster, Member: l.Member, Begin: p.From, End: p.From, weight: harmful, status: over, span: facts.Span{From: p.From, To: facts.Forever},
 			Explanation: say.New("it removed all other members, and dropped its entries after index %d. They can have been acknowledged writes", l.Index),
 			Because:     []Reason{{say.New("the log of %v says this", l.Member), h.source(history.Forced)}},
-			Fix:         texts(say.New("remove this flag before the next start, and keep the old members stopped")),
+			Fix:         texts(say.New("remove this flag before the next start")),
+		}
+		if h.twoHistoriesRun {
+			in.status = unsettled
 		}
 		if p.Next != nil {
 			in.span.To = p.Next.From

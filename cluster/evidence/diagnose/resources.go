@@ -22,6 +22,13 @@ func (h *history) measured(cause Cause, lines []int) (in Incident, worst int) {
 	return in, slices.MaxFunc(lines, func(a, b int) int { return cmp.Compare(h.Lines[a].Took, h.Lines[b].Took) })
 }
 
+// keepMinor reports whether delays that healthy members have too are worth a notice, and makes the incident one. They
+// are if the logs have little else, because then somebody has picked these lines.
+func (h *history) keepMinor(in *Incident, lines []int) bool {
+	in.weight = notice
+	return 2*len(lines) >= len(h.Lines)
+}
+
 // slowDisks finds slow writes of the WAL. They are certain, because etcd has measured them. But a single one can also
 // mean that the whole process was paused during the write.
 func slowDisks(h *history) (all []Incident) {
@@ -45,7 +52,7 @@ func slowDisks(h *history) (all []Incident) {
 func lateHeartbeats(h *history) (all []Incident) {
 	for _, lines := range h.episodes(h.All(evidence.SlowHeartbeat), 2*aftermath) {
 		in, worst := h.measured(SlowDisk, lines)
-		if in.End-in.Begin < 2*facts.Second && h.Lines[worst].Took < h.Timeout/2 {
+		if in.End-in.Begin < 2*facts.Second && h.Lines[worst].Took < h.Timeout/2 && !h.keepMinor(&in, lines) {
 			continue
 		}
 		in.Probable, in.affected = true, h.everyone()
@@ -63,7 +70,7 @@ func slowRequests(h *history) (all []Incident) {
 	const many = 10
 	for _, lines := range h.episodes(h.All(evidence.SlowApply), int64(time.Minute)) {
 		in, worst := h.measured(SlowRequests, lines)
-		if len(lines) < many && h.Lines[worst].Took < facts.Second {
+		if len(lines) < many && h.Lines[worst].Took < facts.Second && !h.keepMinor(&in, lines) {
 			continue
 		}
 		id, took := in.Member, rounded(h.Lines[worst].Took)

@@ -41,6 +41,7 @@ var rules = []rule{
 	{find: forcedClusters, explains: absence | lostMessages},
 	{find: splitBrains},
 	{find: failedProcesses, explains: absence},
+	{find: knownErrors},
 	{find: slowStarts, explains: absence},
 	{find: removedMembers, explains: absence | lostMessages | handover},
 	{find: membershipChanges, explains: lostLeader | unanswered},

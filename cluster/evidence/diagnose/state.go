@@ -102,6 +102,7 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 	case h.removal(history, id) != facts.None:
 		m.state = removed
 	case d != nil && !d.Certain && o != nil && h.End-o.To > aftermath && o.Blind:
+	case d != nil && d.Outage != nil && d.Outage.Listens:
 	case d != nil:
 		m.state, m.probable = down, !d.Certain || p != nil && (p.Stop != facts.None && p.End == facts.None && p.Witness == nil || h.heardLater(p))
 	case p != nil && p.Successor != nil:

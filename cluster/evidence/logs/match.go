@@ -42,6 +42,10 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	"cluster": func(l *evidence.Line, b []byte) bool { return setHex(&text(l).Cluster, b) },
 	"other":   func(l *evidence.Line, b []byte) bool { return setHex(&text(l).OtherCluster, b) },
 	"former":  func(l *evidence.Line, b []byte) bool { return setHex(&l.Index, b) },
+	// unit is the end of the name of a systemd unit that runs etcd, unlike etcd-backup.
+	"unit": func(_ *evidence.Line, b []byte) bool {
+		return len(b) == 0 || b[0] == '@' || isDigit(b[0]) || string(b) == "-member"
+	},
 	// alarm is a text with the name of an alarm, or with the error that the alarm causes.
 	"alarm": func(l *evidence.Line, b []byte) bool {
 		switch {

@@ -32,7 +32,7 @@ func Order(logs []*Log) (lines []evidence.Line, ahead map[view.NodeID]int64) {
 		id := part[0].Member
 		members[id] = appendPart(members[id], part)
 	}
-	ahead = clocks(members)
+	ahead = clocks(members, sameHosts(logs, members))
 	return merge(members, ahead), ahead
 }
 
@@ -147,11 +147,24 @@ type clockLimit struct {
 	nanos    int64
 }
 
+// sameHosts returns limits that give one clock to the members that wrote the same file under the same name.
+func sameHosts(logs []*Log, members map[view.NodeID][]evidence.Line) (all []clockLimit) {
+	for a, old := range members {
+		for b, next := range members {
+			file := next[0].File
+			if names := logs[file].Names; a != b && old[len(old)-1].File == file && names[a] != "" && names[a] == names[b] {
+				all = append(all, clockLimit{from: a, to: b}, clockLimit{from: b, to: a})
+			}
+		}
+	}
+	return all
+}
+
 // clocks finds out how far the clocks differ. If somebody set a clock while the logs were written, no difference agrees
 // with all messages. Then clocks ignores the older half of the messages, and tries again.
-func clocks(members map[view.NodeID][]evidence.Line) map[view.NodeID]int64 {
+func clocks(members map[view.NodeID][]evidence.Line, known []clockLimit) map[view.NodeID]int64 {
 	all := clockLimits(members)
-	all = append(all, connectionLimits(members, all)...)
+	all = slices.Concat(all, known, connectionLimits(members, all))
 	slices.SortFunc(all, func(a, b clockLimit) int {
 		return cmp.Or(cmp.Compare(a.term, b.term), cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to), cmp.Compare(a.nanos, b.nanos))
 	})

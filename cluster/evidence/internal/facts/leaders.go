@@ -85,8 +85,12 @@ func (f *Facts) findLeaders() {
 		return known[k]
 	}
 	follows, searches, reasons := map[*Life]*Leadership{}, map[*Life]*Search{}, map[*Life]int{}
-	for _, i := range f.All(evidence.BecameLeader, evidence.ElectedLeader, evidence.ChangedLeader, evidence.LostLeader, evidence.SteppedDown, evidence.StartedElection, evidence.HigherTerm) {
+	for _, i := range f.All(evidence.BecameLeader, evidence.ElectedLeader, evidence.ChangedLeader, evidence.LostLeader, evidence.SteppedDown, evidence.StartedElection,
+		evidence.HigherTerm, evidence.NoLeader, evidence.DroppedProposal) {
 		l, p := &f.Lines[i], f.LifeOf(i)
+		if f.Is(i, evidence.NoLeader, evidence.DroppedProposal) && (follows[p] != nil || p.Begun) {
+			continue // other lines say more
+		}
 		p.views = append(p.views, i)
 		s := searches[p]
 		if f.Is(i, evidence.HigherTerm, evidence.SteppedDown, evidence.StartedElection) {

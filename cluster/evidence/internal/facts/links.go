@@ -17,6 +17,7 @@ type How uint8
 // The ways in which a connection fails.
 const (
 	Unanswered How = iota // the line has no known error
+	Unresolved            // the name of the peer has no address
 	TimedOut              // the peer stood still, or packets were lost
 	Refused               // the peer's host answered, but no process did
 	Closed                // the peer ended its stream in order, as it does when it stops
@@ -32,6 +33,8 @@ type Break struct {
 	How               How
 	// WasRefused is set if a new connection was refused, and Stream if an open one was lost.
 	WasRefused, Stream bool
+	// Listens is set if something accepted a new connection, such as a proxy or a member of another cluster.
+	Listens bool
 	// Blind is set if the log has only warnings, and so cannot show that the connection works again.
 	Blind bool
 }
@@ -59,7 +62,7 @@ func (f *Facts) how(line int) How {
 	case reason == "EOF" && f.Is(line, evidence.StreamLost), has("failed to find local node"):
 		return Closed
 	case has("lookup "): // the error is about the name server
-		return Unanswered
+		return Unresolved
 	case evidence.IsClosed(reason):
 		return Refused
 	case has("imeout"), has("timed out"), has("no route"), has("unreachable"), has("deadline"):
@@ -83,6 +86,9 @@ func (f *Facts) findBreaks() {
 		l, t := &f.Lines[i], f.Time(i)
 		link := Link{l.Member, l.Peer}
 		b := open[link]
+		if b != nil && (l.Kind == evidence.WrongCluster || l.Kind == evidence.PeerUnreachable && t-b.From > Second/2 && f.how(i) == Refused && !strings.Contains(f.Text(i).Reason, "refused")) {
+			b.Listens = true
+		}
 		if l.Kind == evidence.StreamEstablished || f.Messages.Received[i] != nil {
 			if f.contact[l.Peer] = i + 1; b != nil && (l.Kind == evidence.StreamEstablished || !b.Stream) {
 				if b.Back = i; b.Stream && f.LifeOf(b.Line) == f.LifeOf(i) {
@@ -126,6 +132,7 @@ func (f *Facts) findBreaks() {
 			if b.How > o.How {
 				o.How, o.Line, o.Member = b.How, b.Line, b.Member
 			}
+			o.Listens = o.Listens || b.Listens
 			o.To, o.Back, o.WasRefused = max(o.To, b.To), max(o.Back, b.Back), o.WasRefused || b.WasRefused
 		}
 		if last := f.Contact(o.Peer); o.Back == None && last != None && f.Time(last) > o.To {

@@ -212,7 +212,7 @@ func (f *Facts) findDowns() {
 	}
 	for _, o := range f.Outages {
 		p := f.LifeAt(o.Peer, o.From)
-		if o.How >= Refused && (o.WasRefused || !f.lostSeveral(&o.Break)) && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
+		if o.How >= Refused && (o.WasRefused || o.How == Closed || !o.Listens && !f.lostSeveral(&o.Break)) && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
 			d := &Down{Span: o.Span, Member: o.Peer, Line: o.Line, Outage: o}
 			if o.Back == None {
 				d.To = Forever

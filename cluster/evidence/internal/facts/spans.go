@@ -3,7 +3,6 @@ package facts
 import (
 	"cmp"
 	"slices"
-	"sort"
 )
 
 // Span is a time from From to To, both included.
@@ -12,7 +11,7 @@ type Span struct{ From, To int64 }
 // Length returns the duration.
 func (s Span) Length() int64 { return s.To - s.From }
 
-// Index finds values by a key and a time. A search takes logarithmic time if few spans of a key overlap. The zero
+// Index finds values by a key and a time. Each sorted list is an interval tree with its root in the middle. The zero
 // value is empty.
 type Index[K comparable, V any] struct {
 	lists  map[K][]indexed[V]
@@ -22,7 +21,7 @@ type Index[K comparable, V any] struct {
 type indexed[V any] struct {
 	Span
 	value V
-	reach int64 // the latest end of this span and all earlier ones
+	reach int64 // the latest end in its subtree
 }
 
 // Add adds a value.
@@ -34,23 +33,36 @@ func (x *Index[K, V]) Add(key K, s Span, value V) {
 }
 
 // During returns the values of a key whose spans overlap a time, the earliest one first.
-func (x *Index[K, V]) During(key K, from, to int64) (found []V) {
+func (x *Index[K, V]) During(key K, from, to int64) []V {
 	if !x.sorted {
 		for _, list := range x.lists {
 			slices.SortStableFunc(list, func(a, b indexed[V]) int { return cmp.Compare(a.From, b.From) })
-			for i := 1; i < len(list); i++ {
-				list[i].reach = max(list[i].To, list[i-1].reach)
-			}
+			setReach(list)
 		}
 		x.sorted = true
 	}
-	list := x.lists[key]
-	for i := sort.Search(len(list), func(i int) bool { return list[i].reach >= from }); i < len(list) && list[i].From <= to; i++ {
-		if list[i].To >= from {
-			found = append(found, list[i].value)
-		}
+	return overlapping(nil, x.lists[key], Span{from, to})
+}
+
+func setReach[V any](tree []indexed[V]) int64 {
+	if len(tree) == 0 {
+		return -Forever
 	}
-	return found
+	mid := len(tree) / 2
+	tree[mid].reach = max(tree[mid].To, setReach(tree[:mid]), setReach(tree[mid+1:]))
+	return tree[mid].reach
+}
+
+func overlapping[V any](found []V, tree []indexed[V], s Span) []V {
+	mid := len(tree) / 2
+	if len(tree) == 0 || tree[mid].reach < s.From || tree[0].From > s.To {
+		return found
+	}
+	found = overlapping(found, tree[:mid], s)
+	if tree[mid].From <= s.To && tree[mid].To >= s.From {
+		found = append(found, tree[mid].value)
+	}
+	return overlapping(found, tree[mid+1:], s)
 }
 
 // Episodes groups the values that have the same key and follow each other with pauses of at most maxPause. The groups
