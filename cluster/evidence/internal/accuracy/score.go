@@ -121,11 +121,11 @@ func verdict(right, probable bool) Verdict {
 
 // names reports whether an incident names the cause of an action, and one of its members if it blames any.
 func (s *scorer) names(in incident, a Action) bool {
-	return has(kinds[a.Kind].names, in.Cause) && slices.ContainsFunc(s.blamed(in), func(m string) bool { return a.concerns(m, s.span(in.Begin, in.End)) })
+	return has(kinds[a.Kind].names, in.Cause) && slices.ContainsFunc(s.blamed(in), func(m string) bool { return a.concerns(m, s.when(in)) })
 }
 
 func (s *scorer) scoreCause(in incident) {
-	right := !slices.ContainsFunc(s.blamed(in), func(m string) bool { return !s.caused(in.Cause, m, s.span(in.Begin, in.End)) })
+	right := !slices.ContainsFunc(s.blamed(in), func(m string) bool { return !s.caused(in.Cause, m, s.when(in)) })
 	if in.Cause == "clock-differs" && s.shift != 0 {
 		s.add(Right, "%s", in.Cause)
 		return
@@ -150,7 +150,7 @@ func (s *scorer) scoreStatus(in incident) {
 	if in.Status == "" {
 		return
 	}
-	when, now := s.span(in.Begin, in.End), s.span(s.State.Time, "")
+	when, now := s.when(in), s.span(s.State.Time, "")
 	// The incident is about one of these periods.
 	var periods []Span
 	for _, m := range s.blamed(in) {
@@ -331,6 +331,16 @@ func (s *scorer) member(name, id string) string {
 		}
 	}
 	return name
+}
+
+// when returns the true times that an incident can stand for.
+func (s *scorer) when(in incident) Span {
+	when := s.span(in.Begin, in.End)
+	if s.form != nil && in.Cause == "wrong-settings" {
+		// The line about a wrong flag has no time. logforms gives it that of the stop, up to 2 s earlier.
+		return when.widened(0, 2*time.Second)
+	}
+	return when
 }
 
 // span returns the true times that the times of a report can stand for. It can use the shifted clock or the others.
