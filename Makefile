@@ -1,6 +1,6 @@
 # CI runs `make ci` (see .ci/run). The other targets are for developers.
 
-.PHONY: ci fmt vet lint test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy tidy release windows
+.PHONY: ci fmt vet lint test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
 ci: fmt vet lint test-long race example compat interop recorder windows
 
@@ -155,6 +155,13 @@ accuracy: etcd
 	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
 	seq $(SEEDS) | xargs -n 1 -P 8 .cache/incidents record $(ETCD) $(RECORDINGS)
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/%.0f' $(SEEDS))
+
+# Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
+REPAIRS ?= 3001 3078
+repairs: etcd
+	go build -o .cache/ ./cluster/evidence/incidents/repairs
+	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired
+	@.cache/repairs score $$(seq -f '.cache/repaired/%.0f' $(REPAIRS))
 
 # Builds the files of a release in dist/: a static program for each system, completions for shells, man
 # pages and checksums. The version comes from the git tag.

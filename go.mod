@@ -34,6 +34,7 @@ require (
 	github.com/traefik/yaegi v0.16.3
 	github.com/ulikunitz/xz v0.5.18
 	github.com/yuin/goldmark v1.8.7
+	go.etcd.io/bbolt v1.3.12
 	go.etcd.io/etcd/client/pkg/v3 v3.5.35
 	go.etcd.io/etcd/raft/v3 v3.5.35
 	go.etcd.io/etcd/server/v3 v3.5.35

@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -34,6 +35,9 @@ func (l *Lab) Put(key, value string, via view.NodeID) error {
 	r := l.newRequest(view.PutRequest, m, key, value)
 	if why := notServing(m); why != nil {
 		return l.recordRequest(m, r, why, nil)
+	}
+	if why := repair.Alarmed(m.now.KV); why != nil {
+		return l.recordRequest(m, r, say.Errorf("%s", why), nil)
 	}
 	dropped, failure := m.node.Propose(kv.Put{Key: key, Val: value, ID: r.ID}.Encode())
 	return l.recordRequest(m, r, dropped, failure)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -8,10 +9,12 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/node"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/kv"
 )
 
 // Copy is the content of the data directory of a real cluster's member. It is immutable.
@@ -23,7 +26,7 @@ type Copy struct {
 	// never started, or its files are lost. The fields below are empty then.
 	Dir string
 	// Snapshot is the snapshot from which a restart begins, nil for none. Its Data is the content of the
-	// store.
+	// store, or empty if Etcd has the content.
 	Snapshot *view.Snapshot
 	// Hard is the last HardState. Its Commit is the highest index that the member knew to be committed. It
 	// can be higher than in the files, because etcd saves it late.
@@ -37,6 +40,11 @@ type Copy struct {
 	Outdated bool
 	// Ended is set if the process of the member had ended. The member is down, with its files.
 	Ended bool
+	// Damage says why the files are Damaged, and Config is the committed configuration. Both can be nil.
+	Damage *say.Text
+	Config *view.Config
+	// Etcd has the database and the members' addresses. It is nil for the files of other programs.
+	Etcd *repair.Files
 }
 
 // EtcdSettings returns the settings of etcd 3.5 for a cluster. A tick is 100 ms there.
@@ -63,6 +71,10 @@ func Restore(s Settings, copies []Copy) (*Lab, error) {
 	l := newLab(s, d)
 	l.mode, l.copies, l.first, l.named = virtualTime{l}, copies, nil, view.Names{}
 	l.recorder.safety = nil // it begins with step 0, when the members have their last state
+	ofEtcd := !slices.ContainsFunc(copies, func(c Copy) bool { return c.Dir != "" && c.Etcd == nil })
+	if ofEtcd {
+		l.empty = kv.Database{}.State(nil, nil)
+	}
 	for _, c := range copies {
 		if c.Name != "" {
 			l.named[c.ID] = c.Name
@@ -93,6 +105,9 @@ func Restore(s Settings, copies []Copy) (*Lab, error) {
 	}
 	if err != nil {
 		return nil, errors.Join(err, l.Close())
+	}
+	if ofEtcd {
+		l.beginRehearsal()
 	}
 	return l, nil
 }
@@ -133,7 +148,7 @@ func (l *Lab) furthestAhead() (best *Copy) {
 
 // committed returns the log up to the commit index.
 func (c *Copy) committed() *view.Log {
-	return c.Log.UpTo(max(c.Log.Compacted, min(c.Hard.Commit, c.Log.Last())))
+	return repair.Source{Log: c.Log, Committed: c.Hard.Commit}.Forced()
 }
 
 // restarts returns the entries that a restart reads: those after the snapshot.
@@ -151,6 +166,34 @@ func (c *Copy) restarts() []raftpb.Entry {
 // usable reports whether a member can start from the copy.
 func (c *Copy) usable() bool { return c.Dir != "" && !c.Damaged }
 
+// damage says why the files are damaged, nil if they are not.
+func (c *Copy) damage() *say.Text {
+	if !c.Damaged {
+		return nil
+	}
+	return cmp.Or(c.Damage, say.New("its files are damaged"))
+}
+
+func errDamaged(command string, id view.NodeID, why *say.Text) error {
+	return say.Errorf("%s: %v cannot start from its damaged files: %s", command, id, why)
+}
+
+func (l *Lab) isDamaged(id view.NodeID) bool {
+	m := l.members.get(id)
+	return m != nil && m.damage != nil
+}
+
+func downWithDamage(id view.NodeID) *say.Text {
+	return say.New("%v is down, because it cannot start from its damaged files", id)
+}
+
+// needless answers a command that stops a member that could not start, or starts one that could. It is no mistake,
+// because a script cannot know which members start from their files.
+func (l *Lab) needless(id view.NodeID, why *say.Text) error {
+	l.recorder.emit(view.Event{Kind: view.Refused, Node: id, Reason: why})
+	return l.record(view.Step{Kind: view.KindControl, Node: id})
+}
+
 // write writes the files of a member that has none. If the copy is not usable, they have no entries.
 func (l *Lab) write(id view.NodeID, c *Copy) error {
 	f, err := l.dir.Create(id)
@@ -159,6 +202,9 @@ func (l *Lab) write(id view.NodeID, c *Copy) error {
 	}
 	if !c.usable() {
 		return f.Close()
+	}
+	if c.Etcd != nil {
+		l.ensureMember(id).keys = c.Etcd.Keys
 	}
 	if c.Snapshot != nil {
 		// A snapshot is valid only if the WAL has a commit index that covers it.
@@ -208,11 +254,12 @@ func (l *Lab) replaceFiles(m *member, c *Copy) error {
 	if err := l.dir.Remove(m.id); err != nil {
 		return err
 	}
+	m.keys, m.now.Applied = nil, 0
 	if err := l.write(m.id, c); err != nil {
 		return err
 	}
-	m.wiped, m.database, m.damaged = false, 0, c.Damaged
-	l.down(m, nil)
+	m.wiped, m.database, m.damage = false, 0, c.damage()
+	l.down(m, m.damage)
 	return nil
 }
 
@@ -243,7 +290,7 @@ func (l *Lab) beginHere() error {
 	for _, c := range l.copies {
 		switch {
 		case c.Damaged:
-			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, because it cannot start from its damaged files", c.ID)})
+			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: downWithDamage(c.ID)})
 		case c.Outdated:
 			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down and has its old files; the others remember the newer entries that it had acknowledged", c.ID)})
 		case c.Ended:
@@ -292,11 +339,14 @@ func (l *Lab) RestartFrom(id view.NodeID, c *Copy) error {
 		return say.Errorf("restore: %v is up; use \"crash %d\" first", id, id)
 	case c.ID != id:
 		return say.Errorf("restore: %s is a data directory of %v, and etcd would start it as %[2]v, not as %v", c.Dir, c.ID, id)
+	case c.Damaged:
+		return errDamaged("restore", id, c.damage())
 	}
 	if err := l.replaceFiles(m, c); err != nil {
 		return say.Errorf("restore: %w", err)
 	}
 	l.recorder.emit(view.Event{Kind: view.Noted, Node: id, Reason: say.New("%v got a copy of the files in %s", id, c.Dir)})
+	l.rehearse(repair.Action{Kind: repair.Restore, Member: id, Dir: c.Dir, Files: c.Etcd})
 	return l.Restart(id)
 }
 
@@ -315,6 +365,9 @@ func (l *Lab) reopenAlone(id view.NodeID) error {
 		return errors.Join(say.Errorf("%v has no data from which a cluster could start", id), files.Close())
 	}
 	r.Entries = slices.DeleteFunc(r.Entries, func(e raftpb.Entry) bool { return e.Index > r.Hard.Commit })
+	if err := l.cannotForce(id, &r); err != nil {
+		return l.failedToStart(id, files, err)
+	}
 	removals := removeOthers(id, &r)
 	r.Entries = append(slices.Clip(r.Entries), removals...)
 	r.Hard.Commit += uint64(len(removals))
@@ -375,9 +428,10 @@ func removeOthers(id view.NodeID, r *disk.Recovered) (entries []raftpb.Entry) {
 	return entries
 }
 
-// removeMembers notes which members a node has removed from the cluster. It is node.Config's Configured.
-func (l *Lab) removeMembers(cc raftpb.ConfChangeV2, _ *view.Config) {
+// configured notes which changes a node has applied. It is node.Config's Configured.
+func (l *Lab) configured(cc raftpb.ConfChangeV2, config *view.Config) {
 	for _, c := range cc.Changes {
+		l.rehearsal.Applied(view.NodeID(c.NodeID), config, l.recorder.steps)
 		m := l.members.get(view.NodeID(c.NodeID))
 		if m == nil || c.Type != raftpb.ConfChangeRemoveNode {
 			continue

@@ -17,6 +17,9 @@ import (
 // Crash kills the process of node id, so that the data in the WAL's buffer is lost. If power is
 // set, its machine loses power, and all data without an fsync is lost too.
 func (l *Lab) Crash(id view.NodeID, power bool) error {
+	if l.isDamaged(id) {
+		return l.needless(id, downWithDamage(id))
+	}
 	m, err := l.process("crash", id)
 	if err != nil {
 		return err
@@ -75,6 +78,9 @@ func (l *Lab) crash(m *member, power bool) error {
 
 // Stop ends the process of node id in the orderly way: it closes the files first, so no data is lost.
 func (l *Lab) Stop(id view.NodeID) error {
+	if l.isDamaged(id) {
+		return l.needless(id, downWithDamage(id))
+	}
 	m, err := l.process("stop", id)
 	if err != nil {
 		return err
@@ -124,6 +130,9 @@ func (l *Lab) Restart(id view.NodeID) error {
 	if m == nil && l.isMember(id) && l.mode.local(id) {
 		return l.join(id)
 	}
+	if l.rehearsal != nil && l.tick == 0 && l.memberUp(id) != nil {
+		return l.needless(id, say.New("%v has started from its files already", id))
+	}
 	if m == nil || !m.crash.at.InStart() {
 		return l.restart(id, l.reopen)
 	}
@@ -158,8 +167,8 @@ func (l *Lab) startable(id view.NodeID) (*member, error) {
 		return nil, err
 	case m.process() != nil:
 		return nil, say.Errorf("restart: %v is up; these nodes are down: %s", id, l.names(isDown))
-	case m.damaged:
-		return nil, say.Errorf("restart: %v cannot start from its damaged files; \"restore\" replaces them by another copy", id)
+	case m.damage != nil:
+		return nil, errDamaged("restart", id, m.damage)
 	}
 	return m, nil
 }
@@ -226,7 +235,7 @@ func (l *Lab) Wipe(id view.NodeID) error {
 	if err := l.dir.Wipe(id); err != nil {
 		return say.Errorf("wipe: %w", err)
 	}
-	m.wiped, m.database, m.damaged = true, 0, false
+	m.wiped, m.database, m.damage, m.keys = true, 0, nil, nil
 	l.recorder.emit(view.Event{Kind: view.Wiped, Node: id, Index: m.now.Log.Last()})
 	l.down(m, nil)
 	return l.record(view.Step{Kind: view.KindControl, Node: id})

@@ -12,6 +12,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/network"
 	"raftviz/cluster/node"
@@ -68,6 +69,8 @@ type Lab struct {
 	joins bool
 	// copies are those from which the cluster was started, nil for none: see Restore.
 	copies []Copy
+	// rehearsal is nil unless the copies are from etcd.
+	rehearsal *repair.Rehearsal
 }
 
 // member is a node of the cluster, which can be up or down.
@@ -91,8 +94,12 @@ type member struct {
 	// removed is set after it has applied its own removal. It stays set if its files are removed. In a lab
 	// from copies it is set as soon as any node has applied the removal.
 	removed bool
-	// damaged is set if its files are a copy of damaged ones.
-	damaged bool
+	// damage says why it cannot start from the files of its copy, nil if it can.
+	damage *say.Text
+	// keys is etcd's database in its copy, nil for none.
+	keys *kv.State
+	// electedAt is the tick in which it last became leader: see expireLeases.
+	electedAt int
 	// database is the last index that the member had applied before it went down. See Lab.recall.
 	database uint64
 	// retiring is set while a removed node still runs, until tick stopAt.
@@ -251,6 +258,9 @@ func (l *Lab) reopen(id view.NodeID) error {
 	files, recovered, err := l.dir.Reopen(id)
 	if err != nil {
 		return err
+	}
+	if err := l.cannotJoin(id, &recovered); err != nil {
+		return l.failedToStart(id, files, err)
 	}
 	b := l.beginning(id, &recovered)
 	n, err := node.Start(l.config(id), files, recovered, b.peers)

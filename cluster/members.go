@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -102,7 +103,7 @@ func (l *Lab) change(command string, cc raftpb.ConfChangeI, changes []raftpb.Con
 	if err != nil {
 		return err
 	}
-	if why := l.spent(changes); why != nil {
+	if why := cmp.Or(l.spent(changes), l.refusesChange(m, command, cc)); why != nil {
 		l.recorder.emit(configProposed(m, cc))
 		l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: why})
 		return l.record(view.Step{Kind: view.KindMember, Node: m.id})

@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"cmp"
+
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -52,8 +54,6 @@ func (virtualTime) connect(view.NodeID, *node.Node) error { return nil }
 func (virtualTime) disconnect(view.NodeID)                {}
 func (virtualTime) waitForWire() bool                     { return false }
 func (virtualTime) beginTick()                            {}
-func (virtualTime) beforeStep()                           {}
-func (virtualTime) afterStep(err error) error             { return err }
 func (virtualTime) runsByItself() bool                    { return false }
 
 // recorded is the mode of a Recording. Its Lab has no members, so there is nothing that could run.
@@ -69,9 +69,22 @@ func (l virtualTime) sent(view.NodeID) {
 	}
 }
 
+func (l virtualTime) beforeStep() {
+	if l.rehearsal != nil {
+		l.rehearseEvents()
+	}
+}
+
+func (l virtualTime) afterStep(err error) error {
+	if l.rehearsal != nil {
+		l.endActions()
+	}
+	return err
+}
+
 func (l virtualTime) configure(c *node.Config) {
 	if l.copies != nil {
-		c.Configured = l.removeMembers
+		c.Configured, c.Empty = l.configured, cmp.Or(l.members.get(c.ID).keys, c.Empty)
 	}
 }
 

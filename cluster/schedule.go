@@ -137,6 +137,9 @@ func (l *Lab) tickMember(m *member) error {
 	failure := m.node.Tick()
 	m.node.View(&m.now)
 	l.recorder.emit(ticked(&m.now, l.settings))
+	if failure == nil {
+		failure = l.expireLeases(m)
+	}
 	l.updateMember(m, failure)
 	return l.record(view.Step{Kind: view.KindTick, Node: m.id})
 }

@@ -49,6 +49,8 @@ type Settings struct {
 	// Voters and Learners are the configuration in the snapshot at Index. If Voters is empty, all
 	// nodes that are not learners are voters.
 	Voters, Learners []view.NodeID
+	// NoStrictCheck is etcd's --strict-reconfig-check=false. Only a lab from etcd's data directories has this check.
+	NoStrictCheck bool
 }
 
 // The highest values of settings and of arguments of commands.

@@ -2,8 +2,7 @@ package kv
 
 import (
 	"encoding/json"
-	"strconv"
-	"strings"
+	"fmt"
 
 	"google.golang.org/protobuf/encoding/protowire"
 )
@@ -239,29 +238,43 @@ func operationOf(f field) field {
 // MemberName returns the ID and the name of a member, if the entry is the one with which etcd announces the member. ok
 // is false for other entries.
 func MemberName(data []byte) (id uint64, name string, ok bool) {
+	a := Announced(data)
+	return a.ID, a.Name, a.Name != ""
+}
+
+// Announcement is an entry with which etcd announces a member, or the version of the cluster.
+type Announcement struct {
+	ID            uint64
+	Name, Version string
+	ClientURLs    []string
+}
+
+// Announced returns the zero value for other entries.
+func Announced(data []byte) (a Announcement) {
 	// Most entries are excluded by their first byte, which is fast. etcd writes the fields in the order of their
-	// numbers, so an entry that announces a member begins with the ID or with the header.
+	// numbers, so an announcement begins with the ID or with the header.
 	if len(data) == 0 || data[0] != 1<<3 && data[0] != 0xa2 {
-		return 0, "", false
+		return a
 	}
-	if r, fine := request(data); fine {
-		if r.number != fieldAttributes {
-			return 0, "", false
+	switch r, current := request(data); {
+	case current && r.number == fieldVersion:
+		a.Version = string(bytesOf(r.value, 1))
+	case current && r.number == fieldAttributes:
+		a.ID, a.Name = integerOf(r.value, 1), string(bytesOf(bytesOf(r.value, 2), 1))
+		for f := range fieldsOf(bytesOf(r.value, 2)) {
+			if f.number == 2 {
+				a.ClientURLs = append(a.ClientURLs, string(f.value))
+			}
 		}
-		name = string(bytesOf(bytesOf(r.value, 2), 1))
-		return integerOf(r.value, 1), name, name != ""
+	case current, !isOldRequest(data):
+	case string(bytesOf(data, oldPath)) == "/0/version":
+		a.Version = string(bytesOf(data, oldValue))
+	default:
+		if _, err := fmt.Sscanf(string(bytesOf(data, oldPath)), "/0/members/%x/attributes", &a.ID); err == nil {
+			a.Name, a.ClientURLs = attributes(bytesOf(data, oldValue))
+		}
 	}
-	if !isOldRequest(data) {
-		return 0, "", false
-	}
-	hex, found := strings.CutPrefix(string(bytesOf(data, oldPath)), "/0/members/")
-	hex, whole := strings.CutSuffix(hex, "/attributes")
-	if !found || !whole {
-		return 0, "", false
-	}
-	id, err := strconv.ParseUint(hex, 16, 64)
-	name, _ = attributes(bytesOf(data, oldValue))
-	return id, name, err == nil && name != ""
+	return a
 }
 
 // attributes reads the JSON with which a member announces itself in the old API.

@@ -43,8 +43,7 @@ func (s *State) applyOperation(r field, certain bool) *State {
 // lease. Such a key is deleted when its lease ends, but the entry about the end of the lease does not name the keys.
 func putOf(m []byte) Put {
 	p := Put{Key: string(bytesOf(m, 1)), Val: string(bytesOf(m, 2))}
-	const lease, ignoreValue, ignoreLease = 3, 5, 6
-	if integerOf(m, lease)|integerOf(m, ignoreValue)|integerOf(m, ignoreLease) != 0 {
+	if integerOf(m, putLease)|integerOf(m, ignoreValue)|integerOf(m, ignoreLease) != 0 {
 		p.Val = unknown
 	}
 	return p

@@ -22,6 +22,8 @@ type State struct {
 	// first.
 	base *tree
 	puts []Put
+	// db is the database of etcd whose keys these are, nil for none.
+	db *database
 
 	mu sync.Mutex
 	// all is base with the puts. It is nil until all keys are needed.
@@ -91,18 +93,25 @@ func (s *State) merged() *tree {
 	return s.all
 }
 
-// Get returns the value of key, and whether there is one.
+// Get returns the value of key, and whether there is one. A key that a partial Database lacks is Unknown.
 func (s *State) Get(key string) (value string, ok bool) {
+	if value, ok = s.stored(key); !ok && s.Database().Partial {
+		return Unknown, true
+	}
+	return textOf(value), ok
+}
+
+// stored returns the value of key, which can be a stand-in.
+func (s *State) stored(key string) (value string, ok bool) {
 	if s == nil {
 		return "", false
 	}
 	for _, p := range slices.Backward(s.puts) {
 		if p.Key == key {
-			return textOf(p.Val), true
+			return p.Val, true
 		}
 	}
-	value, ok = s.base.Get(key)
-	return textOf(value), ok
+	return s.base.Get(key)
 }
 
 // Len returns the number of keys.
@@ -159,7 +168,7 @@ func (s *State) agrees(other *State) bool {
 	content, agrees := other.content(), true
 	s.content().Scan(func(key, value string) bool {
 		theirs, ok := content.Get(key)
-		agrees = ok && theirs == value || textOf(value) == Unknown || ok && alike(theirs, value)
+		agrees = ok && theirs == value || textOf(value) == Unknown || ok && alike(theirs, value) || !ok && other.Database().Partial
 		return agrees
 	})
 	return agrees
@@ -176,13 +185,15 @@ func alike(a, b string) bool {
 // afterwards. Data that is not a proposal is an error.
 //
 // A proposal can also be an entry of etcd. If it does not tell the new value of a key, the value is
-// Unknown. An entry that changes no keys returns the same State.
+// Unknown. Without a Database, an entry that changes no keys returns the same State.
 func (s *State) Apply(data []byte) (*State, error) {
 	if next := s.after(data); next != nil {
 		return next, nil
 	}
 	if !bytes.HasPrefix(data, header) {
-		if r, ok := request(data); ok {
+		if r, ok := request(data); ok && s.db != nil {
+			return s.db.apply(r), nil
+		} else if ok {
 			return s.applyRequest(r), nil
 		}
 		if isOldRequest(data) {
@@ -193,7 +204,13 @@ func (s *State) Apply(data []byte) (*State, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.with(p, data), nil
+	switch {
+	case s.db == nil:
+		return s.with(p, data), nil
+	case len(s.db.Alarms) > 0:
+		return s, nil
+	}
+	return s.db.applyPut(p), nil
 }
 
 // with returns the State after p. If another replica has already applied the same put to s, both

@@ -5,6 +5,7 @@
 package kv
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 )
@@ -27,24 +28,42 @@ func (s *Store) Lookup(key string) (value string, ok bool) { return s.state.Get(
 // a proposal, Apply returns an error and changes nothing, so every replica skips the same entry.
 // The data must not be changed afterwards.
 func (s *Store) Apply(index uint64, data []byte) (Put, error) {
-	next, err := s.state.Apply(data)
+	old := s.state
+	if old.db != nil && index <= old.db.Applied {
+		return Put{}, nil
+	}
+	next, err := old.Apply(data)
 	if err != nil {
 		return Put{}, fmt.Errorf("entry %d is not a proposal: %w", index, err)
 	}
-	if next == s.state {
+	s.state = next
+	if next == old || old.db != nil && next.db.keys == old.db.keys {
 		return Put{}, nil
 	}
-	s.state = next
 	put, _ := next.Last()
 	return put, nil
 }
 
 // Snapshot returns the content in raftexample's form: a JSON object of strings, with sorted keys.
-func (s *Store) Snapshot() ([]byte, error) { return json.Marshal(s.state.Map()) }
+// A store with a Database has a form of its own, which only such a store can recover.
+func (s *Store) Snapshot() ([]byte, error) {
+	if s.hasDatabase() {
+		return s.state.db.snapshot()
+	}
+	return json.Marshal(s.state.Map())
+}
+
+func (s *Store) hasDatabase() bool { return s.state != nil && s.state.db != nil }
 
 // Recover replaces the content with that of a snapshot. If the snapshot has no data, the store is
-// empty afterwards. After an error the store is unchanged.
+// empty afterwards, unless it has a Database. After an error the store is unchanged.
 func (s *Store) Recover(snapshot []byte) error {
+	if saved, ok := bytes.CutPrefix(snapshot, []byte(standInMark)); ok && s.hasDatabase() {
+		return s.recoverDatabase(saved)
+	}
+	if len(snapshot) == 0 && s.hasDatabase() {
+		return nil // etcd's own snapshots have no keys
+	}
 	var content map[string]string
 	if len(snapshot) > 0 {
 		if err := json.Unmarshal(snapshot, &content); err != nil {

@@ -78,6 +78,8 @@ var exampleErrors = map[string]string{
 	"restart 2 slowly":        "restart: n2 is up",
 	"restart 2 alone":         "restart: n2 is up",
 	"restore 3 /backup/gamma": "restore: this cluster was not started from data directories",
+	"plan":                    "plan: this needs a lab from data directories",
+	"disarm":                  "disarm: this needs a lab from data directories",
 	"wipe 2":                  "wipe: n2 is up",
 
 	"violated election-safety": "violated: election-safety holds",

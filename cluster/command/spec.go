@@ -63,7 +63,7 @@ func (s *Spec) InRecordings() bool {
 	switch {
 	case s.OfSession():
 		return !slices.Contains([]string{"cluster", "undo", "redo", "fork", "branches", "branch", "rename-branch", "delete-branch", "save", "save!", "load", "explore"}, s.Name)
-	case s.Name == "first" || s.OnlyPauses:
+	case s.Name == "first" || s.Name == "plan" || s.OnlyPauses:
 		return false
 	}
 	return s.Look != nil
@@ -187,6 +187,7 @@ func init() {
 		{say.Word("Clients"), clientSpecs},
 		{say.Word("Members"), memberSpecs},
 		{say.Word("Nodes"), nodeSpecs},
+		{say.Word("Repairs"), repairSpecs},
 		{say.Word("Looking and checking"), lookingSpecs},
 		{say.Word("History"), historySpecs},
 	}

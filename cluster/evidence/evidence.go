@@ -7,11 +7,13 @@
 package evidence
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -329,6 +331,21 @@ type Data struct {
 	// Keys is the content of the database after the entry Applied, nil if it could not be read. It has the sizes of
 	// the values instead of the values, unless the user wants to see them: see kv.Hide.
 	Keys *kv.State
+	// Damage is the first problem that made the files Unusable.
+	Damage *say.Text
+	// Etcd is nil for the files of other programs.
+	Etcd *repair.Files
+}
+
+// CannotStart says why the member cannot start from the files, nil if nothing is known to prevent it.
+func (d *Data) CannotStart() *say.Text {
+	switch {
+	case d.Unusable:
+		return cmp.Or(d.Damage, say.New("its files are damaged"))
+	case d.Hard.Commit > d.Log.Last():
+		return say.New("The log ends at index %d, but the member knew that %d is committed. Entries are lost.", d.Log.Last(), d.Hard.Commit)
+	}
+	return nil
 }
 
 // Committed returns the last index that the member knew to be committed.

@@ -209,6 +209,13 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 			w.block("breach", view.Warning, say.WrapHanging(w.p.Sprintf("step %d: %s", b.Step, b), columns-indent, 2))
 		}
 	}
+	if plan, _ := lab.Plan(v.Step); plan != nil && ExitStatus(err) <= ExitUnmet {
+		weight := view.Usual
+		if plan.Fails != nil || plan.Doubt != nil {
+			weight = view.Warning
+		}
+		w.block("repair", weight, say.WrapHanging(w.p.Say(plan.Verdict()), columns-indent, 0))
+	}
 	if err != nil {
 		w.block("status", view.Bad, fmt.Sprintf("%d, because %s", ExitStatus(err), reason(err)))
 	}

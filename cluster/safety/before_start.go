@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -22,14 +23,14 @@ func (c *Checker) SetCommittedBefore(node view.NodeID, log *view.Log) {
 
 // elected checks that a new leader has all these writes. It reports each lost write once.
 func (p *beforeStart) elected(c *Checker, n *view.Node) {
-	first := p.log.Last() + 1
-	for first > max(p.log.First(), n.Log.First()) && !holds(n.Log, p.log.Entry(first-1)) {
-		first-- // if the leader has an entry, it also has all entries before it (log matching)
-	}
-	if first > p.log.Last() {
+	if p.log == nil {
 		return
 	}
-	lost := p.log.Writes(first, p.log.Last())
+	loss := repair.Lost([]repair.Source{{ID: p.node, Log: p.log, Committed: p.log.Last()}}, n.Log)
+	if loss.Entries == 0 {
+		return
+	}
+	first, lost := max(p.log.Last()+1-uint64(loss.Entries), p.log.First()), loss.Writes
 	p.log = p.log.UpTo(first - 1)
 	if lost.Count == 0 {
 		return
@@ -37,6 +38,9 @@ func (p *beforeStart) elected(c *Checker, n *view.Node) {
 	count := say.New("%d writes", lost.Count)
 	if lost.Count == 1 {
 		count = say.New("1 write")
+	}
+	if loss.AtLeast() {
+		count = say.New("at least %v", count)
 	}
 	c.report(view.Violation{
 		Property: view.Durability, Nodes: nodesOf(p.node, n.ID), Term: n.Term, Index: first,

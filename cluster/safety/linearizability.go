@@ -152,14 +152,20 @@ func (p *linearizability) registers(at int) []*register {
 		}
 		r.add(o, at)
 	}
+	var written []kv.Range
 	// Puts of an earlier run may be committed after the start. They have no answer.
 	for _, log := range p.logs {
 		for i := max(log.First(), p.applied+1); i <= log.Last(); i++ {
 			if put, err := kv.Decode(log.Entry(i).Data); err == nil && byKey[put.Key] != nil {
 				r := byKey[put.Key]
 				r.calls = append(r.calls, call{answer: kv.Answer{Value: put.Val, Found: true}, asked: -1, answered: never})
+			} else if err != nil {
+				written = append(written, kv.WrittenKeys(log.Entry(i).Data)...)
 			}
 		}
 	}
-	return list
+	// etcd's own entries and the end of a lease change keys in ways that a register does not have.
+	return slices.DeleteFunc(list, func(r *register) bool {
+		return p.content.Leased(r.key) || slices.ContainsFunc(written, func(w kv.Range) bool { return w.Has(r.key) })
+	})
 }

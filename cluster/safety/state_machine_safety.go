@@ -176,6 +176,9 @@ type content struct {
 // nodes have applied all entries themselves, it does not compare them, because equal entries lead
 // to equal contents.
 func (p *stateMachineSafety) differs(step int, n *view.Node, loaded bool) (first content, text *say.Text) {
+	if n.KV.Database().Applied > n.Applied {
+		return first, nil // etcd's database is ahead until the node has read its log again
+	}
 	first, ok := p.contents[n.Applied]
 	if !ok {
 		p.contents[n.Applied] = content{n.KV, n.Config, step, n.ID, loaded}
@@ -209,7 +212,7 @@ func difference(first content, n *view.Node) *say.Text {
 			return say.New("%s is %s on %v, and %s on %v", k, a, first.node, b, n.ID)
 		}
 	}
-	return nil
+	return say.New("the databases of %v and %v differ", first.node, n.ID) // in hidden values of the same size
 }
 
 // valueOf returns the value of a key in quotes, or the words "not set".

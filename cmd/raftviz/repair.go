@@ -29,6 +29,7 @@ type repair struct {
 	restored []string
 	// restart is set if all members restart, even if the logs say that some kept running.
 	restart bool
+	strict  bool
 	script  string
 	seed    uint64
 }
@@ -38,12 +39,15 @@ func (r *repair) flags(in lang.Language, c *cobra.Command) {
 	flags.BoolVar(&r.lab, "lab", false, in.T("start a lab from copies of the data directories, in which you can try a repair"))
 	flags.StringSliceVar(&r.restored, "restored", nil, in.T("with --lab: `MEMBER` was restored from an old copy while the others kept running"))
 	flags.BoolVar(&r.restart, "restart-all", false, in.T("with --lab: restart all members; without this flag, only the members run that ran at the end of the logs"))
+	flags.BoolVar(&r.strict, "strict-reconfig-check", true, in.T("with --lab: refuse membership changes that endanger the quorum, as etcd does"))
 	flags.StringVar(&r.script, "run", "", in.T("with --lab: run the commands in `FILE`, print their output, and open no screen"))
 	numberFlag(flags, &r.seed, "seed", 1, 0, math.MaxUint64, in.T("with --lab: use the random seed `N`"))
 	c.PreRunE = func(*cobra.Command, []string) error {
 		switch {
 		case !r.lab && (r.script != "" || len(r.restored) > 0 || r.restart || flags.Changed("seed")):
 			return say.Errorf("open: --restored, --restart-all, --run and --seed need the flag --lab")
+		case !r.lab && !r.strict:
+			return say.Errorf("open: --strict-reconfig-check needs the flag --lab")
 		case r.restart && len(r.restored) > 0:
 			return say.Errorf("open: --restored and --restart-all cannot be used together, because --restored means that the others kept running")
 		}
@@ -92,6 +96,7 @@ func (r *repair) state(e *evidence.Evidence) (s copies.State, err error) {
 	if !r.restart {
 		s = copies.Logged(e)
 	}
+	s.NoStrictCheck = !r.strict
 	if len(r.restored) == 0 {
 		return s, nil
 	}

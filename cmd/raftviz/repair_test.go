@@ -22,7 +22,7 @@ func TestTheRepairsInTheDocumentationRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	examples := strings.Split(string(page), "\n    $ raftviz open --lab ")[1:]
-	incidents := []string{"member-that-never-started", "data-lost", "data-lost"}
+	incidents := []string{"data-lost", "data-lost"}
 	if len(examples) != len(incidents) {
 		t.Fatalf("docs/open.md has %d examples, want one for each of %v", len(examples), incidents)
 	}

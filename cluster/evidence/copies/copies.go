@@ -31,9 +31,25 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 		c.Ended = c.Dir != "" && !c.Outdated && slices.Contains(s.Ended, c.ID)
 	}
 	settings := cluster.EtcdSettings()
-	settings.Seed = seed
-	if e.Newest().Program != "etcd" { // raftexample and raftviz use raft's defaults
+	settings.Seed, settings.NoStrictCheck = seed, s.NoStrictCheck
+	minor := 0
+	for _, c := range all {
+		if c.Etcd != nil {
+			minor = max(minor, c.Etcd.Minor)
+		}
+	}
+	switch {
+	case e.Newest().Program != "etcd": // raftexample and raftviz use raft's defaults
 		settings.PreVote, settings.CheckQuorum = false, false
+	case minor >= 6:
+		settings.Snapshot = 10_000
+	case minor > 0 && minor < 5:
+		settings.PreVote = false
+	}
+	for i := range e.Lines {
+		if l := &e.Lines[i]; l.Kind == evidence.Starting && l.Text != nil && l.Text.PreVote != "" {
+			settings.PreVote = l.Text.PreVote == "true"
+		}
 	}
 	return cluster.Restore(settings, all)
 }
@@ -65,7 +81,8 @@ func of(e *evidence.Evidence) ([]cluster.Copy, error) {
 
 // Of returns the copy of one member's data, without the name of the member.
 func Of(d *evidence.Data) (c cluster.Copy, err error) {
-	c = cluster.Copy{ID: d.Member, Dir: d.Dir, Hard: d.Hard, Log: d.Log, Damaged: d.Unusable}
+	c = cluster.Copy{ID: d.Member, Dir: d.Dir, Hard: d.Hard, Log: d.Log, Damage: d.CannotStart(), Config: d.Config, Etcd: d.Etcd}
+	c.Damaged = c.Damage != nil
 	if d.Member == 0 {
 		return c, say.Errorf("%s does not say to which member it belongs; the name of a directory of raftexample ends in the member's number", d.Dir)
 	}
@@ -76,31 +93,10 @@ func Of(d *evidence.Data) (c cluster.Copy, err error) {
 	}
 	s := *d.Snapshot
 	c.Snapshot = &s
-	s.Data, err = contentAt(d, s.Index)
-	return c, err
-}
-
-// contentAt returns the content of the store after the entry `index`, as kv.Store.Snapshot returns it. It comes from
-// etcd's database, which is newer. So a key that a later entry writes gets the value kv.Unknown. The lab finds out its
-// value when it applies that entry.
-func contentAt(d *evidence.Data, index uint64) ([]byte, error) {
-	content := d.Keys.Map()
-	for i := max(index+1, d.Log.First()); i <= min(d.Applied, d.Log.Last()); i++ {
-		for _, keys := range kv.WrittenKeys(d.Log.Entry(i).Data) {
-			if _, ok := content[keys.From]; ok {
-				content[keys.From] = kv.Unknown
-			}
-			if keys.To == "" {
-				continue
-			}
-			for key := range content {
-				if keys.Has(key) {
-					content[key] = kv.Unknown
-				}
-			}
-		}
+	if d.Etcd == nil {
+		s.Data, err = kv.NewStore(d.Keys).Snapshot()
 	}
-	return kv.NewStore(kv.NewState(content)).Snapshot()
+	return c, err
 }
 
 // Read reads the data directory of one member.

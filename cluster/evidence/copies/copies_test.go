@@ -100,7 +100,7 @@ func TestRemovingTheMemberThatNeverStartedMakesTheClusterSurviveAFailure(t *test
 		t.Fatalf("the member that never started is %+v", missing)
 	}
 	do(t, s, "", "until leader != 0", "remove "+missing.ID.String(), "run 5", "crash alpha", "run 50", "put x 1", "run 5",
-		"add 5", "run 5", `expect node(5).kv["x"] == "1"`, "restart alpha", "run 5", "expect len(leaders) == 1")
+		"restart alpha", "run 5", "add 5", "run 5", `expect node(5).kv["x"] == "1"`, "expect len(leaders) == 1")
 	if n := s.View().Node(ids["alpha"]); n.Config.Has(missing.ID) || n.KV.Len() < 6 {
 		t.Errorf("after its restart, alpha has the configuration %v and %d keys", n.Config, n.KV.Len())
 	}

@@ -16,6 +16,8 @@ type State struct {
 	Restored []view.NodeID
 	// Ended has the members whose processes did not run any more at the end of the evidence.
 	Ended []view.NodeID
+	// NoStrictCheck is set if the members run with --strict-reconfig-check=false.
+	NoStrictCheck bool
 }
 
 // Logged returns the state of the cluster at the end of the logs. It is empty if there are no logs, or if the processes
@@ -30,7 +32,7 @@ func Logged(e *evidence.Evidence) (s State) {
 			s.Restored = append(s.Restored, m.ID)
 		case slices.Contains(ended, m.ID):
 			s.Ended = append(s.Ended, m.ID)
-		case !m.Data.Unusable:
+		case m.Data.CannotStart() == nil:
 			running = append(running, m.ID)
 		}
 	}

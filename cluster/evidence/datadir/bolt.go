@@ -1,9 +1,11 @@
 package datadir
 
 import (
+	"bytes"
 	"encoding/binary"
 	"hash/fnv"
 	"io"
+	"slices"
 
 	"raftviz/cluster/say"
 )
@@ -23,8 +25,14 @@ type bolt struct {
 	root uint64
 	// transaction is the number of the last transaction whose changes are visible.
 	transaction uint64
-	// read is the number of bytes that the current walk has read.
+	// pages is the number of pages in use or free.
+	pages uint64
+	// read is the number of bytes that were read.
 	read int64
+	// buffers has the current page at each depth.
+	buffers [maxDepth][]byte
+	// progress is called with the size of each page. An error ends the reading.
+	progress func(bytes int64) error
 }
 
 const (
@@ -48,7 +56,7 @@ var (
 
 // openBolt reads the meta pages.
 func openBolt(file io.ReaderAt, size int64) (*bolt, error) {
-	b := &bolt{file: file, size: size}
+	b := &bolt{file: file, size: size, progress: func(int64) error { return nil }}
 	if !b.readMeta(0) {
 		// The first meta page is damaged, so the page size is unknown. The second meta page follows after one page.
 		for pageSize := int64(1 << 9); pageSize <= 1<<16 && !b.readMeta(pageSize); pageSize *= 2 {
@@ -77,105 +85,103 @@ func (b *bolt) readMeta(offset int64) bool {
 	}
 	if transaction := little.Uint64(m[48:]); b.pageSize == 0 || transaction > b.transaction {
 		b.pageSize, b.root, b.transaction = pageSize, little.Uint64(m[16:]), transaction
+		b.pages = min(little.Uint64(m[40:]), uint64(b.size/pageSize))
 	}
 	return true
 }
 
-// page returns a page with its overflow pages.
-func (b *bolt) page(id uint64) ([]byte, error) {
-	if id > uint64(b.size/b.pageSize) {
+// page returns a page with its overflow pages. It is valid until the next page of this depth is read.
+func (b *bolt) page(id uint64, depth int) ([]byte, error) {
+	if id >= b.pages || depth >= maxDepth {
 		return nil, errBolt
 	}
-	page := make([]byte, b.pageSize)
-	if _, err := b.file.ReadAt(page, int64(id)*b.pageSize); err != nil {
+	page, offset := slices.Grow(b.buffers[depth][:0], int(b.pageSize))[:b.pageSize], int64(id)*b.pageSize
+	if _, err := b.file.ReadAt(page, offset); err != nil || little.Uint64(page) != id {
 		return nil, errBolt
 	}
 	if more := int64(little.Uint32(page[12:])); more > 0 {
 		length := (more + 1) * b.pageSize
-		if int64(id)*b.pageSize+length > b.size || length > maxPageBytes {
+		if id+uint64(more) >= b.pages || length > maxPageBytes {
 			return nil, errBolt
 		}
-		page = make([]byte, length)
-		if _, err := b.file.ReadAt(page, int64(id)*b.pageSize); err != nil {
+		page = slices.Grow(page, int(more*b.pageSize))[:length]
+		if _, err := b.file.ReadAt(page[b.pageSize:], offset+b.pageSize); err != nil {
 			return nil, errBolt
 		}
 	}
 	if b.read += int64(len(page)); b.read > b.size {
 		return nil, errBolt // the pages refer to each other in a circle
 	}
-	return page, nil
+	b.buffers[depth] = page
+	return page, b.progress(int64(len(page)))
 }
 
-// bucket is a bucket in the root bucket. A small bucket has no page of its own: root is 0, and inline has the content.
-type bucket struct {
-	root   uint64
-	inline []byte
-}
-
-// bucket returns a bucket of the root bucket. A missing one is an error.
-func (b *bolt) bucket(name string) (found bucket, err error) {
-	ok := false
-	_, err = b.walk(bucket{root: b.root}, func(key, value []byte) bool {
-		if string(key) == name && len(value) >= bucketHeadBytes {
-			found, ok = bucket{root: little.Uint64(value)}, true
-			if found.root == 0 {
-				found.inline = value[bucketHeadBytes:]
-			}
+// each calls yield for each key of each bucket, both in descending order, until there is an error. yield must not keep
+// the key and the value. etcd has no buckets inside buckets.
+func (b *bolt) each(yield func(bucket string, key, value []byte) error) error {
+	root := walk{bolt: b, yield: func(name, head []byte, depth int) error {
+		bucket := string(name)
+		w := walk{bolt: b, yield: func(key, value []byte, _ int) error { return yield(bucket, key, value) }}
+		switch {
+		case len(head) < bucketHeadBytes:
+			return errBolt
+		case little.Uint64(head) == 0: // a small bucket has no page of its own
+			return w.elements(head[bucketHeadBytes:], depth+1)
 		}
-		return !ok
-	})
-	if err == nil && !ok {
-		err = say.Errorf("the bucket %q is missing", name)
-	}
-	return found, err
+		return w.tree(little.Uint64(head), depth+1)
+	}}
+	return root.tree(b.root, 0)
 }
 
-// walk calls yield for each key of a bucket in descending order, until yield returns false. more is false if yield
-// stopped the walk. yield must not keep the key and the value.
-func (b *bolt) walk(of bucket, yield func(key, value []byte) bool) (more bool, err error) {
-	b.read = 0
-	if of.root == 0 {
-		return b.walkPage(of.inline, yield, 0)
-	}
-	page, err := b.page(of.root)
+// walk visits the keys of one tree. It checks their order, as bbolt does when etcd opens the file (tx_check.go).
+type walk struct {
+	*bolt
+	yield func(key, value []byte, depth int) error
+	// last is the lowest key so far.
+	last []byte
+}
+
+func (w *walk) tree(id uint64, depth int) error {
+	page, err := w.page(id, depth)
 	if err != nil {
-		return false, err
+		return err
 	}
-	return b.walkPage(page, yield, 0)
+	return w.elements(page, depth)
 }
 
-func (b *bolt) walkPage(page []byte, yield func(key, value []byte) bool, depth int) (more bool, err error) {
-	if len(page) < pageHeadBytes || depth > maxDepth {
-		return false, errBolt
+func (w *walk) elements(page []byte, depth int) (err error) {
+	if len(page) < pageHeadBytes {
+		return errBolt
 	}
 	kind, count := little.Uint16(page[8:]), int(little.Uint16(page[10:]))
-	if pageHeadBytes+count*elementBytes > len(page) {
-		return false, errBolt
+	if pageHeadBytes+count*elementBytes > len(page) || kind != leafPage && kind != branchPage {
+		return errBolt
 	}
 	for i := count - 1; i >= 0; i-- {
 		element := page[pageHeadBytes+i*elementBytes:]
-		switch kind {
-		case leafPage:
-			begin, keyBytes, valueBytes := uint64(little.Uint32(element[4:])), uint64(little.Uint32(element[8:])), uint64(little.Uint32(element[12:]))
-			if begin+keyBytes+valueBytes > uint64(len(element)) {
-				return false, errBolt
-			}
-			if !yield(element[begin:begin+keyBytes], element[begin+keyBytes:begin+keyBytes+valueBytes]) {
-				return false, nil
-			}
-		case branchPage:
-			child, err := b.page(little.Uint64(element[8:]))
-			if err != nil {
-				return false, err
-			}
-			if more, err := b.walkPage(child, yield, depth+1); err != nil || !more {
-				return false, err
-			}
-		default:
-			return false, errBolt
+		field := func(i int) uint64 { return uint64(little.Uint32(element[4*i:])) }
+		begin, keyBytes, valueBytes := field(1), field(2), field(3)
+		if kind == branchPage {
+			begin, keyBytes, valueBytes = field(0), field(1), 0
 		}
+		if begin+keyBytes+valueBytes > uint64(len(element)) {
+			return errBolt
+		}
+		key := element[begin : begin+keyBytes]
+		if kind == branchPage {
+			err = w.tree(little.Uint64(element[8:]), depth+1)
+		} else {
+			err = w.yield(key, element[begin+keyBytes:][:valueBytes], depth)
+		}
+		if err != nil {
+			return err
+		}
+		if order := bytes.Compare(key, w.last); w.last != nil && (order > 0 || order == 0 && kind == leafPage) {
+			return errBolt
+		}
+		w.last = append(w.last[:0], key...)
 	}
-	return true, nil
+	return nil
 }
 
 // overwritten reports whether a writer may have overwritten pages since the database was opened. If a transaction

@@ -277,9 +277,8 @@ func FuzzDatabase(f *testing.F) {
 		if err != nil {
 			return
 		}
-		r := &reader{ctx: context.Background(), Content: Content{Data: &evidence.Data{Names: view.Names{}}}}
-		if keys, _, err := r.readBuckets(b); err == nil && keys == nil {
-			t.Error("there are no keys and no error")
+		if d := newDatabase(false); d.read(b) == nil && d.State(d.records, d.leases).Len() != len(d.records) {
+			t.Error("keys are missing, and there is no error")
 		}
 	})
 }

@@ -1,12 +1,20 @@
 package datadir
 
 import (
+	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
+	"hash/maphash"
 	"io/fs"
+	"maps"
+
+	"google.golang.org/protobuf/encoding/protowire"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
@@ -14,105 +22,189 @@ import (
 const databaseName = "db"
 
 const (
-	// maxRevisions and maxDatabaseBytes limit how much of a database is read.
-	maxRevisions     = 200_000
-	maxDatabaseBytes = 256 << 20
+	// maxKeys and maxKeptBytes limit the keys and values that are kept. The rest is only checked and added to the checksums.
+	maxKeys      = 200_000
+	maxKeptBytes = 256 << 20
+	// maxSums is the number of revisions by which two databases can be apart and still be compared.
+	maxSums = 200_000
 	// maxReads is the maximum number of attempts to read a database while the member changes it.
 	maxReads = 3
 )
 
-// readDatabase reads the last applied index, the names of the members, and the keys from etcd's database.
+// readDatabase reads all pages of etcd's database, as etcd does when it starts. It does nothing if the file is missing
+// or empty.
 func (r *reader) readDatabase(path string) {
+	var info fs.FileInfo
 	file, err := disk.OpenFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return // raftexample and raftviz have no database
+	if err == nil {
+		defer file.Close()
+		info, err = file.Stat()
 	}
-	if err != nil {
-		r.problem(path, 0, say.New("The database cannot be read: %v.", reason(err)))
+	if errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
 		return
 	}
-	defer file.Close()
-	info, err := file.Stat()
 	if err != nil {
-		r.problem(path, 0, say.New("The database cannot be read: %v.", reason(err)))
+		r.uncertain(path, say.New("The database cannot be read: %v.", reason(err)))
 		return
 	}
 	r.file(path, info.Size())
-	var keys map[string]string
-	for try := 1; ; try++ {
+	var d *database
+	changed := true
+	for try := 0; try < maxReads && changed && r.ctx.Err() == nil; try++ {
 		var b *bolt
-		complete := false
+		d = newDatabase(r.options.Values)
+		r.total += info.Size()
+		end := r.done + info.Size()
 		if b, err = openBolt(file, info.Size()); err == nil {
-			keys, complete, err = r.readBuckets(b)
-		}
-		if err == nil && !b.overwritten() {
-			if !complete {
-				r.problem(path, 0, say.New("The database is large. Only the keys that were changed last are shown."))
+			b.progress = func(bytes int64) error {
+				r.advance(min(bytes, end-r.done))
+				return r.ctx.Err()
 			}
-			break
+			err = d.read(b)
 		}
-		if try == maxReads {
-			if err == nil {
-				r.problem(path, 0, say.New("The member changed the database while it was read. Some keys can be missing or old."))
-				break
-			}
-			r.problem(path, 0, say.New("The database cannot be read completely: %v.", err))
-			break
-		}
+		r.advance(end - r.done)
+		changed = b != nil && b.overwritten()
 	}
-	if keys != nil {
-		r.Data.Keys = kv.NewState(keys)
+	if r.ctx.Err() != nil {
+		return
+	}
+	r.etcd, r.database, r.stored = d.files, info, maps.Clone(d.files.Members)
+	switch {
+	case changed:
+		r.uncertain(path, say.New("The member changed the database while it was read. Some keys can be missing or old."))
+	case err != nil:
+		r.unusable(path, 0, say.New("The database cannot be read completely: %v.", err))
+	case d.Partial:
+		r.problem(path, 0, say.New("The database is large. Only the keys that were changed last are shown."))
+	}
+	if changed || err != nil {
+		r.etcd.Sums, d.Partial = nil, true
+	}
+	r.Data.Applied = d.Applied
+	if err == nil || len(d.records) > 0 {
+		r.Data.Keys = d.State(d.records, d.leases)
 	}
 }
 
-// readBuckets reads the buckets meta, members and key. complete is false if the database has more keys than the limits
-// allow.
-func (r *reader) readBuckets(b *bolt) (keys map[string]string, complete bool, err error) {
-	meta, err := b.bucket("meta")
-	if err != nil {
-		return nil, false, err
-	}
-	if _, err := b.walk(meta, func(key, value []byte) bool {
-		if string(key) == "consistent_index" && len(value) == 8 {
-			r.Data.Applied = binary.BigEndian.Uint64(value)
-		}
-		return true
-	}); err != nil {
-		return nil, false, err
-	}
-	if members, err := b.bucket("members"); err == nil {
-		_, _ = b.walk(members, func(_, value []byte) bool {
-			readMember(r.Data.Names, value)
-			return true
-		})
-	}
-	revisions, err := b.bucket("key")
-	if err != nil {
-		return nil, false, err
-	}
-	return r.readRevisions(b, revisions)
+// database collects the content of the buckets (etcd's storage/schema).
+type database struct {
+	kv.Database
+	files   repair.Files
+	records map[string]kv.Record
+	deleted map[string]bool
+	leases  [][]byte
+	// values is Options.Values.
+	values    bool
+	keptBytes int
+	// scheduled is the revision of the last compaction that has begun.
+	scheduled int64
+	// sum is the checksum of the records so far.
+	sum uint64
 }
 
-// readRevisions returns the newest value of each key. The bucket is sorted by revision, so it has the newest value
-// last. walk begins with the last one, so the first value that it returns for a key is the newest. The revision of a
-// deletion has one more byte, "t".
-func (r *reader) readRevisions(b *bolt, revisions bucket) (keys map[string]string, complete bool, err error) {
-	const revisionBytes = 17
-	keys, deleted, count := map[string]string{}, map[string]bool{}, 0
-	complete, err = b.walk(revisions, func(revision, content []byte) bool {
-		count++
-		key, value := kv.DecodeKeyValue(content)
-		if _, newer := keys[string(key)]; !newer && !deleted[string(key)] {
-			switch {
-			case len(revision) > revisionBytes:
-				deleted[string(key)] = true
-			case r.options.Values:
-				keys[string(key)] = string(value)
-			default:
-				keys[string(key)] = kv.HideValue(value)
-			}
+func newDatabase(values bool) *database {
+	return &database{
+		files:   repair.Files{Members: map[view.NodeID]repair.Member{}},
+		records: map[string]kv.Record{}, deleted: map[string]bool{}, values: values,
+	}
+}
+
+// read reads all buckets. "meta" comes before "key", because the order is descending.
+func (d *database) read(b *bolt) error {
+	if err := b.each(d.add); err != nil {
+		return err
+	}
+	d.Revision = max(d.Revision, d.scheduled, d.files.Compacted)
+	if d.scheduled > d.files.Compacted {
+		d.files.Compacted = -1
+	}
+	d.addSum(0)
+	for i := range d.files.Sums {
+		d.files.Sums[i].Sum = d.sum - d.files.Sums[i].Sum
+	}
+	return nil
+}
+
+func (d *database) add(bucket string, key, value []byte) error {
+	switch bucket {
+	case "key":
+		return d.addRevision(key, value)
+	case "members":
+		return addMember(&d.files, value)
+	case "lease":
+		d.leases = append(d.leases, bytes.Clone(value))
+		return checkMessage(value)
+	case "alarm":
+		d.Alarms = append(d.Alarms, kv.DecodeAlarm(key))
+		return checkMessage(key)
+	}
+	var number [8]byte
+	copy(number[:], value)
+	switch n := binary.BigEndian.Uint64(number[:]); bucket + "/" + string(key) {
+	case "meta/consistent_index":
+		d.Applied = n
+	case "meta/scheduledCompactRev":
+		d.scheduled = int64(n)
+	case "meta/finishedCompactRev":
+		d.files.Compacted = int64(n)
+	case "meta/storageVersion", "cluster/clusterVersion":
+		d.files.Minor = max(d.files.Minor, minorOf(string(value)))
+	case "auth/authEnabled":
+		d.Auth = number[0] == 1
+	}
+	return nil
+}
+
+// sumSeed is random, so that a checksum says nothing about the values.
+var sumSeed = maphash.MakeSeed()
+
+// addRevision adds a record of the bucket "key". The newest one comes first. The position of a deletion has one more
+// byte, "t".
+func (d *database) addRevision(position, record []byte) error {
+	const positionBytes = 17
+	if err := checkMessage(record); err != nil || len(position) < positionBytes {
+		return errBolt
+	}
+	revision, deletes := int64(binary.BigEndian.Uint64(position)), len(position) > positionBytes
+	d.Revision = cmp.Or(d.Revision, revision)
+	d.addSum(revision)
+	if !deletes || revision > d.scheduled { // only some releases keep a deletion at the compacted revision
+		d.sum += maphash.Bytes(sumSeed, record)
+	}
+	if d.Partial {
+		return nil
+	}
+	key, _ := kv.DecodeKeyValue(record)
+	switch _, newer := d.records[string(key)]; {
+	case newer, d.deleted[string(key)], len(key) == 0: // etcdutl's --bump-revision writes an empty record
+	case len(d.records)+len(d.deleted) >= maxKeys, d.keptBytes >= maxKeptBytes:
+		d.Partial = true
+	case deletes:
+		d.deleted[string(key)] = true
+		d.keptBytes += len(key)
+	default:
+		r := kv.DecodeRecord(record, d.values)
+		d.records[string(key)] = r
+		d.keptBytes += len(key) + len(r.Value)
+	}
+	return nil
+}
+
+// addSum notes the checksum of the records after a revision. read subtracts it from that of all records.
+func (d *database) addSum(revision int64) {
+	if n := len(d.files.Sums); n == 0 || n < maxSums && d.files.Sums[n-1].Revision != revision {
+		d.files.Sums = append(d.files.Sums, repair.Sum{Revision: revision, Sum: d.sum})
+	}
+}
+
+// checkMessage returns an error for malformed protobuf, on which etcd panics.
+func checkMessage(m []byte) error {
+	for len(m) > 0 {
+		_, _, n := protowire.ConsumeField(m)
+		if n < 0 {
+			return errBolt
 		}
-		return count < maxRevisions && b.read < maxDatabaseBytes && r.ctx.Err() == nil
-	})
-	return keys, complete, err
+		m = m[n:]
+	}
+	return nil
 }

@@ -139,7 +139,7 @@ func (p *part) record(record *walpb.Record) bool {
 			p.save(raftpb.HardState{})
 		}
 		if s.Index > 0 {
-			p.snapshots = append(p.snapshots, snapshotRecord{s.Term, s.Index})
+			p.snapshots = append(p.snapshots, snapshotRecord{s.Term, s.Index, s.ConfState})
 			p.records = append(p.records, evidence.Record{SnapshotTerm: s.Term, SnapshotIndex: s.Index, File: p.file, Offset: int64(p.end)})
 		}
 	}

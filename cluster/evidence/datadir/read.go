@@ -1,8 +1,10 @@
 package datadir
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"io/fs"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -11,6 +13,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -23,8 +26,8 @@ type Options struct {
 	// works like the decoder of etcd-dump-logs, and is started once for each member. Each line of its input is the data
 	// of one entry in hexadecimal digits. For each of them, it writes one line: "status|text" or only a text.
 	Decoder string
-	// Progress is called from time to time. done is the number of bytes of the WAL that were read, and total is its
-	// size. Progress can be nil.
+	// Progress is called from time to time. done is the number of bytes that were read, and total is the size of
+	// the database and the WAL, as far as it is known. Progress can be nil.
 	Progress func(done, total int64)
 }
 
@@ -41,11 +44,13 @@ type Content struct {
 // content has everything that could be read, and Problems says what is wrong.
 func (p Place) Read(ctx context.Context, o Options) (*Content, error) {
 	r := &reader{
-		ctx: ctx, place: p, options: o,
+		ctx: ctx, place: p, options: o, etcd: newDatabase(false).files,
 		Content: Content{Data: &evidence.Data{Dir: p.Dir, Names: view.Names{}}},
 	}
 	// A running member can write meanwhile. The database is read before the WAL, so that the WAL has all entries that
 	// were applied to the database.
+	r.total = 1 // the progress is not complete between two files
+	defer r.advance(1)
 	if p.Snap != "" {
 		r.readDatabase(filepath.Join(p.Snap, databaseName))
 	}
@@ -62,9 +67,15 @@ func (p Place) Read(ctx context.Context, o Options) (*Content, error) {
 			return nil, err
 		}
 	}
+	if r.Data.Program == etcd {
+		r.readAnnouncements()
+	}
 	r.readSnapshot()
 	r.Data.Log = r.buildLog()
-	r.Data.Config = r.configuration()
+	if r.Data.Program == etcd {
+		r.checkDatabase()
+	}
+	r.Data.Config = r.configuration(r.Data.Committed())
 	for i := range r.Files {
 		r.Files[i].Member = r.Data.Member
 	}
@@ -84,6 +95,26 @@ type reader struct {
 	metadata []byte
 	// snapshots are the WAL's snapshot records.
 	snapshots []snapshotRecord
+	// etcd becomes Data.Etcd. database is the file that was read for it, and stored has the members in that file.
+	etcd     repair.Files
+	database fs.FileInfo
+	stored   map[view.NodeID]repair.Member
+	// done is the number of bytes that are read, and total that of all files so far.
+	done, total int64
+}
+
+// advance reports that more bytes are read.
+func (r *reader) advance(bytes int64) {
+	const step = 1 << 20
+	if r.done += bytes; r.options.Progress != nil && (r.done%step < bytes || r.done == r.total) {
+		r.options.Progress(r.done, r.total)
+	}
+}
+
+// uncertain adds a problem because of which it is unknown how the member starts.
+func (r *reader) uncertain(file string, text *say.Text) {
+	r.problem(file, 0, text)
+	r.etcd.Doubt = text
 }
 
 func (r *reader) problem(file string, offset int64, text *say.Text) {
@@ -94,7 +125,7 @@ func (r *reader) problem(file string, offset int64, text *say.Text) {
 func (r *reader) unusable(file string, offset int64, text *say.Text) {
 	r.problem(file, offset, text)
 	r.Problems[len(r.Problems)-1].Unusable = true
-	r.Data.Unusable = true
+	r.Data.Unusable, r.Data.Damage = true, cmp.Or(r.Data.Damage, text)
 }
 
 // file adds a file to the list, and returns its index.

@@ -32,9 +32,14 @@ func (r *reader) readSnapshot() {
 		valid = files
 	}
 	slices.SortStableFunc(valid, func(a, b snapshotRecord) int { return cmp.Compare(b.index, a.index) })
+	if r.etcd.Minor >= 7 && len(valid) > 0 && valid[0].config != nil { // etcd 3.7 reads no snapshot file
+		r.Data.Snapshot = &view.Snapshot{Index: valid[0].index, Term: valid[0].term, Config: node.FromConfState(valid[0].config)}
+		return
+	}
 	for _, f := range files {
+		recorded := func(s snapshotRecord) bool { return s.term == f.term && s.index == f.index }
 		// Snapshots that are older than the WAL are normal. Their records were in WAL files that etcd has deleted.
-		if len(valid) > 0 && f.index < valid[len(valid)-1].index || slices.Contains(valid, f) {
+		if len(valid) > 0 && f.index < valid[len(valid)-1].index || slices.ContainsFunc(valid, recorded) {
 			continue
 		}
 		r.problem(r.snapshotPath(f), 0, say.New("The WAL has no valid record of this snapshot, so a restart does not use it."))
@@ -158,9 +163,9 @@ func (r *reader) readOldNames(data []byte) {
 	}
 }
 
-// configuration returns the configuration after all committed entries, nil if it is unknown. If there is no snapshot,
+// configuration returns the configuration after the entry at an index, nil if it is unknown. If there is no snapshot,
 // the first entries of the log add the first voters.
-func (r *reader) configuration() *view.Config {
+func (r *reader) configuration(index uint64) *view.Config {
 	d := r.Data
 	now, from := &view.Config{}, uint64(0)
 	if d.Snapshot != nil {
@@ -168,7 +173,7 @@ func (r *reader) configuration() *view.Config {
 	} else if d.Log.Compacted > 0 {
 		return nil
 	}
-	last := min(d.Committed(), d.Log.Last())
+	last := min(index, d.Log.Last())
 	for i := d.Log.NextConfChange(from + 1); i > 0 && i <= last; i = d.Log.NextConfChange(i + 1) {
 		change, err := view.DecodeConfChange(d.Log.Entry(i))
 		if err != nil {

@@ -31,7 +31,11 @@ type segment struct {
 }
 
 // snapshotRecord is the position of a snapshot. It comes from a record in the WAL, or from a file name.
-type snapshotRecord struct{ term, index uint64 }
+type snapshotRecord struct {
+	term, index uint64
+	// config is nil for a file, and before etcd 3.5.
+	config *raftpb.ConfState
+}
 
 // segments returns the files of the WAL, oldest first.
 func (r *reader) segments() (all []segment) {
@@ -77,9 +81,7 @@ func (r *reader) readWAL() error {
 		if !w.segment(s, i == len(segments)-1) {
 			break
 		}
-		if w.done += s.bytes; r.options.Progress != nil {
-			r.options.Progress(w.done, w.total)
-		}
+		r.advance(s.bytes)
 	}
 	if r.metadata == nil && len(r.Problems) == 0 {
 		r.problem(r.place.WAL, 0, say.New("The WAL has no records."))
@@ -90,8 +92,6 @@ func (r *reader) readWAL() error {
 // walReader reads the segments of a WAL in order.
 type walReader struct {
 	*reader
-	// done is the size of the files that are read, and total that of all files.
-	done, total int64
 	// buffer has the content of the current file. Nothing else uses its memory.
 	buffer []byte
 	// sum is the checksum of all records so far.
@@ -110,7 +110,7 @@ const maxExpected = 2_000_000
 // used.
 func (w *walReader) segment(s segment, last bool) bool {
 	if s.bytes > maxSegmentBytes {
-		w.problem(s.path, 0, say.New("The file is too large for a WAL file. The entries from here on are not shown."))
+		w.uncertain(s.path, say.New("The file is too large for a WAL file. The entries from here on are not shown."))
 		return false
 	}
 	data, err := disk.ReadFile(s.path, w.buffer)
@@ -118,19 +118,19 @@ func (w *walReader) segment(s segment, last bool) bool {
 		return true // the running member has removed its oldest file
 	}
 	if err != nil {
-		w.problem(s.path, 0, say.New("The file cannot be read: %v.", reason(err)))
+		w.uncertain(s.path, say.New("The file cannot be read: %v.", reason(err)))
 		return false
 	}
 	w.buffer = data
 	used, decoded := w.read(data, w.file(s.path, int64(len(data))))
 	if !decoded {
-		w.problem(s.path, int64(used), say.New("A record cannot be decoded. The records from here on are not shown."))
+		w.unusable(s.path, int64(used), say.New("A record cannot be decoded. The records from here on are not shown."))
 		return false
 	}
 	rest := len(bytes.TrimRight(data[used:], "\x00"))
 	switch {
 	case rest == 0 && used == 0:
-		w.problem(s.path, 0, say.New("The file has no records."))
+		w.uncertain(s.path, say.New("The file has no records."))
 		return last
 	case rest == 0:
 		return true

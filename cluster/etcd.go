@@ -1,0 +1,192 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/node"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file adds etcd's own rules to a lab from etcd's data directories. In other labs, Lab.rehearsal is nil.
+
+// ticksPerSecond follows from etcd's default --heartbeat-interval.
+const ticksPerSecond = 10
+
+// Plan returns the result of the repair up to step `at`, and its commands for production.
+func (l *Lab) Plan(at int) (*repair.Plan, error) {
+	if l.rehearsal == nil {
+		return nil, errNoEtcd("plan")
+	}
+	s := l.Step(at)
+	return l.rehearsal.Plan(&s.View, l.commands[:s.Command]), nil
+}
+
+// Disarm proposes the end of all alarms.
+func (l *Lab) Disarm() error {
+	if l.rehearsal == nil {
+		return errNoEtcd("disarm")
+	}
+	m, err := l.client("disarm", 0)
+	if err != nil {
+		return err
+	}
+	alarms := m.now.KV.Database().Alarms
+	if len(alarms) == 0 {
+		return say.Errorf("disarm: no alarm is active")
+	}
+	l.rehearse(repair.Action{Kind: repair.Disarm, Via: m.id})
+	for _, a := range alarms {
+		dropped, failure := m.node.Propose(a.Disarm())
+		if err = failure; dropped != nil {
+			l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: say.OfError(dropped)})
+		}
+		if dropped != nil || failure != nil {
+			break
+		}
+	}
+	return l.done(m, err, view.Step{Kind: view.KindControl})
+}
+
+func errNoEtcd(command string) error {
+	return say.Errorf("%s: this needs a lab from data directories of etcd: raftviz open --lab DIR...", command)
+}
+
+// beginRehearsal is called after step 0.
+func (l *Lab) beginRehearsal() {
+	l.rehearsal = &repair.Rehearsal{Begin: l.View(), NoStrictCheck: l.settings.NoStrictCheck}
+	for _, c := range l.copies {
+		s := repair.Source{ID: c.ID, Log: c.Log, Committed: c.Hard.Commit, Config: c.Config, Files: c.Etcd, Damaged: c.Damaged}
+		if c.Etcd != nil {
+			s.Committed = max(s.Committed, c.Etcd.Keys.Database().Applied)
+		}
+		l.rehearsal.Sources = append(l.rehearsal.Sources, s)
+	}
+}
+
+// rehearse adds an action of the current step.
+func (l *Lab) rehearse(a repair.Action) *repair.Action {
+	if l.rehearsal != nil {
+		a.Before = l.View()
+		l.rehearsal.Actions = append(l.rehearsal.Actions, &a)
+	}
+	return &a
+}
+
+// rehearseEvents adds the actions that the events of the current step show.
+func (l *Lab) rehearseEvents() {
+	for _, e := range l.recorder.events {
+		var current *repair.Action
+		if all := l.rehearsal.Actions; len(all) > 0 && all[len(all)-1].After == nil {
+			current = all[len(all)-1]
+		}
+		a := repair.Action{Member: e.Node}
+		switch failed := e.Kind == view.Stopped && e.Count == 0; {
+		case (failed || e.Kind == view.Refused) && current != nil:
+			current.Refused = e.Reason
+			continue
+		case failed:
+			a.Kind, a.Refused = repair.Failed, e.Reason
+		case e.Kind == view.Crashed, e.Kind == view.Stopped && e.Count == 2:
+			a.Kind = repair.Stop
+		case e.Kind == view.Wiped:
+			a.Kind = repair.Wipe
+		case e.Kind == view.Started && e.Subject == view.StartFromFiles:
+			a.Kind = repair.Start
+		case e.Kind == view.Started && e.Subject != view.StartAlone:
+			a.Kind = repair.Join
+		case e.Kind == view.TransferStarted:
+			a.Kind, a.Member, a.Via = repair.Transfer, e.Peer, e.Node
+		case e.Kind == view.RoleChanged && e.Subject == view.Leader:
+			a.Kind, l.members.get(e.Node).electedAt = repair.Elected, l.tick
+		default:
+			continue
+		}
+		l.rehearse(a)
+	}
+}
+
+// endActions is called after a step is recorded.
+func (l *Lab) endActions() {
+	for _, a := range slices.Backward(l.rehearsal.Actions) {
+		if a.After != nil {
+			return
+		}
+		a.After = l.View()
+	}
+}
+
+// refusesChange says why etcd refuses a change that m is asked for, nil if it does not.
+func (l *Lab) refusesChange(m *member, command string, change raftpb.ConfChangeI) *say.Text {
+	cc, single := change.AsV1()
+	if l.rehearsal == nil || !single {
+		return nil
+	}
+	a := l.rehearse(repair.Action{Kind: repair.Add, Member: view.NodeID(cc.NodeID), Via: m.id})
+	switch {
+	case cc.Type == raftpb.ConfChangeRemoveNode:
+		a.Kind = repair.Remove
+	case cc.Type == raftpb.ConfChangeAddLearnerNode:
+		a.Kind = repair.AddLearner
+	case command == "promote", slices.Contains(m.now.Config.Learners, a.Member):
+		a.Kind = repair.Promote
+	}
+	if m.now.Lead != 0 { // otherwise raft refuses
+		l.rehearsal.Check(a)
+	}
+	return a.Refused
+}
+
+// cannotJoin returns an error if a member without data finds no peer from which it can get the list of members.
+func (l *Lab) cannotJoin(id view.NodeID, r *disk.Recovered) error {
+	if l.rehearsal == nil || !r.Empty() || slices.ContainsFunc(l.members, func(m *member) bool {
+		return repair.Connected(l.View(), id, m.id) && m.now.Config.Has(id)
+	}) {
+		return nil
+	}
+	l.rehearse(repair.Action{Kind: repair.Join, Member: id})
+	return say.Errorf("etcd starts without data only if it reaches a member that knows it")
+}
+
+// cannotForce returns an error if --force-new-cluster fails. The entries of r must end at the commit index.
+func (l *Lab) cannotForce(id view.NodeID, r *disk.Recovered) error {
+	if l.rehearsal == nil {
+		return nil
+	}
+	l.rehearse(repair.Action{Kind: repair.Force, Member: id})
+	config := new(node.FromConfState(&r.Snapshot.Metadata.ConfState))
+	for _, e := range r.Entries {
+		if e.Type == raftpb.EntryNormal {
+			continue
+		}
+		if change, err := view.DecodeConfChange(&e); err == nil {
+			next, _ := node.Reconfigure(config, change) // etcd ignores impossible changes
+			config = cmp.Or(next, config)
+		}
+	}
+	m := l.members.get(id)
+	if why := repair.CannotForce(id, config, m.keys.Database().Applied, m.now.Log.Last()); why != nil {
+		return say.Errorf("%s", why)
+	}
+	return nil
+}
+
+// expireLeases lets a leader revoke the leases that no client has renewed. A new leader gives each lease its whole TTL
+// and an election timeout (lessor.Promote).
+func (l *Lab) expireLeases(m *member) error {
+	ticks := l.tick - m.electedAt - l.settings.Election
+	if l.rehearsal == nil || m.now.Role != view.Leader || ticks <= 0 || ticks%ticksPerSecond != 0 {
+		return nil
+	}
+	for _, revoke := range m.now.KV.Expired(int64(ticks / ticksPerSecond)) {
+		if _, failure := m.node.Propose(revoke); failure != nil {
+			return failure
+		}
+	}
+	return nil
+}

@@ -1,0 +1,116 @@
+package datadir
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/kv"
+)
+
+// The rules in this file are those of etcdserver.NewServer in etcd 3.5, and of etcdserver/bootstrap.go later.
+
+// checkDatabase finds out whether etcd can start with its database, and sets Data.Etcd.
+func (r *reader) checkDatabase() {
+	d, path := r.Data, filepath.Join(cmp.Or(r.place.Snap, r.place.Dir), databaseName)
+	old := func() bool { return d.Snapshot != nil && d.Applied < d.Snapshot.Index }
+	if old() && !d.Unusable && r.etcd.Doubt == nil && r.place.Snap != "" {
+		// The member may have stopped before it had renamed the database that it got from the leader.
+		r.readDatabase(filepath.Join(r.place.Snap, fmt.Sprintf("%016x.snap.db", d.Snapshot.Index)))
+		r.readAnnouncements()
+	}
+	switch {
+	case d.Unusable, r.etcd.Doubt != nil:
+	case d.Keys == nil && old():
+		r.unusable(path, 0, say.New("The database is missing or empty, and the snapshot at index %d needs it.", d.Snapshot.Index))
+	case old() && r.databaseChanged(path):
+		r.uncertain(path, say.New("The member changed the database while it was read. Some keys can be missing or old."))
+	case old():
+		r.unusable(path, 0, say.New("The database is older than the snapshot: it has applied index %d, and needs index %d.", d.Applied, d.Snapshot.Index))
+	case d.Keys != nil:
+		r.checkMembers()
+	case r.place.WAL != r.place.Dir:
+		r.problem(path, 0, say.New("The database is missing or empty. There is no snapshot yet, so etcd builds it again from the WAL."))
+	}
+	files := r.etcd
+	files.Cluster = d.Cluster
+	files.Keys = cmp.Or(d.Keys, kv.Database{Partial: files.Doubt != nil}.State(nil, nil))
+	for id, m := range files.Members {
+		if m.Name != "" && d.Names[id] == "" {
+			d.Names[id] = m.Name
+		}
+	}
+	d.Etcd = &files
+}
+
+// databaseChanged reports whether a running member has written the database since it was read.
+func (r *reader) databaseChanged(path string) bool {
+	now, err := os.Stat(path)
+	return err == nil && now.Name() == r.database.Name() && !now.ModTime().Equal(r.database.ModTime())
+}
+
+// checkMembers compares the members in the database with raft's configuration. Since 3.6, etcd uses the former.
+func (r *reader) checkMembers() {
+	c := r.configuration(r.Data.Applied)
+	if c == nil || r.etcd.Minor < 6 || r.Data.Applied > r.Data.Log.Last() {
+		return
+	}
+	differs := len(r.stored) != len(c.Voters)+len(c.Learners)
+	for id, m := range r.stored {
+		differs = differs || !c.Has(id) || m.IsLearner != slices.Contains(c.Learners, id)
+	}
+	if differs {
+		r.uncertain(r.place.Dir, say.New("The database has other members or learners than the WAL."))
+	}
+}
+
+// readAnnouncements adds the version and the addresses from the committed entries that the database has not applied.
+func (r *reader) readAnnouncements() {
+	for _, record := range r.Data.Records {
+		for _, e := range record.Entries {
+			var change raftpb.ConfChange
+			if e.Index <= r.Data.Applied && len(r.etcd.Sums) > 0 || e.Index > r.Data.Committed() {
+				continue
+			}
+			if e.Type == raftpb.EntryConfChange && change.Unmarshal(e.Data) == nil {
+				_ = addMember(&r.etcd, change.Context) // a removal has no description
+			} else if a := kv.Announced(e.Data); a.Name != "" {
+				m := r.etcd.Members[view.NodeID(a.ID)]
+				m.Name, m.ClientURLs = a.Name, a.ClientURLs
+				r.etcd.Members[view.NodeID(a.ID)] = m
+			} else if a.Version != "" {
+				r.etcd.Minor = minorOf(a.Version)
+			}
+		}
+	}
+}
+
+// addMember adds a member from etcd's JSON. A later description changes only the peer URLs.
+func addMember(to *repair.Files, description []byte) error {
+	var m repair.Member
+	if json.Unmarshal(description, &m) != nil {
+		return errBolt
+	}
+	id := view.NodeID(m.ID)
+	if old, ok := to.Members[id]; ok {
+		m.Name, m.ClientURLs = old.Name, old.ClientURLs
+	}
+	if len(m.PeerURLs) > 0 {
+		to.Members[id] = m
+	}
+	return nil
+}
+
+// minorOf returns 5 for "3.5.0", and 0 for a text that is no version.
+func minorOf(version string) (minor int) {
+	_, _ = fmt.Sscanf(version, "3.%d", &minor)
+	return minor
+}

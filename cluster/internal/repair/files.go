@@ -1,0 +1,77 @@
+// Package repair has the rules of etcd that decide whether a repair works, and writes the commands of a repair. The
+// report about data directories and the lab use the same rules.
+package repair
+
+import (
+	"slices"
+	"sort"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/kv"
+)
+
+// Files has what a data directory of etcd says besides the raft log. It is immutable.
+type Files struct {
+	// Minor is 5 for etcd 3.5, and 0 if the version is unknown. The files have no patch version.
+	Minor   int
+	Cluster uint64
+	Members map[view.NodeID]Member
+	// Keys is the database from which etcd would start.
+	Keys *kv.State
+	// Compacted is the revision up to which old values are removed. It is -1 while a compaction runs.
+	Compacted int64
+	// Sums has checksums for the newest revisions, newest first. It is empty unless the whole database was read.
+	Sums []Sum
+	// Doubt says why it is unknown how etcd starts from the files, nil if it is known.
+	Doubt *say.Text
+}
+
+// Member is etcd's description of a member. Name is "" until the member has started.
+type Member struct {
+	ID                   uint64
+	Name                 string
+	PeerURLs, ClientURLs []string
+	IsLearner            bool
+}
+
+// Sum is the checksum of all records of keys up to a revision.
+type Sum struct {
+	Revision int64
+	Sum      uint64
+}
+
+// CannotForce says why --force-new-cluster fails on a member that could otherwise start, nil if it works. config is
+// the member's committed configuration, applied the index of its database, and last that of its log.
+func CannotForce(id view.NodeID, config *view.Config, applied, last uint64) *say.Text {
+	switch {
+	case config == nil || !config.Has(id):
+		return say.New("its own log does not have it as a member, so it cannot start a new cluster")
+	case slices.Contains(config.Learners, id):
+		return say.New("a learner cannot start a new cluster (panic: removed all voters)")
+	case applied > last:
+		return say.New("its database is newer than its log, so it cannot start a new cluster")
+	}
+	return nil
+}
+
+// Differ reports whether two databases cannot come from the same entries. compared is false if the files cannot tell.
+// Like etcd's own check, it compares the checksums at the newest revision that both have.
+func Differ(a, b *Files) (differ, compared bool) {
+	if a == nil || b == nil || len(a.Sums) == 0 || len(b.Sums) == 0 {
+		return false, false
+	}
+	x, y := a.Keys.Database(), b.Keys.Database()
+	if x.Applied > y.Applied {
+		return Differ(b, a)
+	}
+	if y.Revision < x.Revision || uint64(y.Revision-x.Revision) > y.Applied-x.Applied {
+		return true, true // an entry adds at most one revision
+	}
+	i := sort.Search(len(b.Sums), func(i int) bool { return b.Sums[i].Revision <= x.Revision })
+	if i < len(b.Sums) && a.Compacted == b.Compacted && a.Compacted >= 0 {
+		return a.Sums[0].Sum != b.Sums[i].Sum, true
+	}
+	compared = x.Revision == y.Revision && !x.Partial && !y.Partial
+	return compared && !a.Keys.Equal(b.Keys), compared
+}

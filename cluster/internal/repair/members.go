@@ -1,0 +1,75 @@
+package repair
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Check sets a.Refused if etcd refuses a change of the members (mayAddMember, mayRemoveMember and mayPromoteMember in
+// etcdserver/server.go). etcd counts a connection only after 5 s. The plan waits for this, so the lab need not.
+func (r *Rehearsal) Check(a *Action) {
+	via := a.Before.Node(a.Via)
+	voters, id := via.Config.Voters, a.Member
+	learner := slices.Contains(via.Config.Learners, id)
+	connected := func(id view.NodeID) bool { return Connected(a.Before, a.Via, id) }
+	others := slices.DeleteFunc(slices.Clone(voters), func(v view.NodeID) bool { return v == id })
+	started, active, after := count(others, r.started), count(others, connected), len(others)+1
+	switch a.Kind {
+	case Remove:
+		after--
+	case Promote:
+		started++
+	}
+	adds, quorum := a.Kind == Add || a.Kind == AddLearner, after/2+1
+	switch {
+	case adds && via.Config.Has(id):
+		a.Refused = say.New("%v is a member already", id)
+	case !adds && !via.Config.Has(id):
+		a.Refused = say.New("%v is not a member", id)
+	case a.Kind == AddLearner && len(via.Config.Learners) > 0:
+		a.Refused = say.New("etcd allows only one learner by default (too many learner members in cluster)")
+	case a.Kind == Promote && !slices.ContainsFunc(via.Progress, func(p view.Progress) bool { return p.ID == id && 10*p.Match >= 9*via.Log.Last() }):
+		a.Refused = say.New("etcd promotes only a learner that is in sync with the leader")
+	case r.NoStrictCheck, a.Kind == Remove && learner, adds && len(voters) == 1:
+	case a.Kind != AddLearner && started < quorum:
+		a.Refused = say.New("etcd answers \"not enough started members\": %d voters have ever started, and the change needs %d", started, quorum)
+	case a.Kind == Promote, a.Kind == Remove && !connected(id):
+	case active < quorum:
+		a.Refused = say.New("etcd answers \"unhealthy cluster\": the change needs %d connected voters besides %v, and has %d", quorum, id, active)
+	case adds && active < len(voters):
+		a.Doubt = say.New("older patch releases of etcd refuse to add %v while any voter is down", id)
+	}
+}
+
+// Applied notes that a change of a member has led to a configuration. r can be nil.
+func (r *Rehearsal) Applied(id view.NodeID, now *view.Config, step int) {
+	for i := 0; r != nil && i < len(r.Actions); i++ {
+		a := r.Actions[i]
+		if a.Member == id && a.Applied == 0 && now.Has(id) == (a.Kind != Remove) && slices.Contains(now.Learners, id) == (a.Kind == AddLearner) {
+			a.Applied = step
+		}
+	}
+}
+
+// started reports whether etcd knows the name of a member. The lab starts its own members when it adds them.
+func (r *Rehearsal) started(id view.NodeID) bool {
+	return r.member(id).Name != "" || slices.ContainsFunc(r.Actions, func(a *Action) bool { return a.Kind == Join && a.Member == id && a.Refused == nil })
+}
+
+// Connected reports whether a peer runs and can talk to a member.
+func Connected(v *view.View, member, peer view.NodeID) bool {
+	return runs(v, peer) && v.Links.Between(member, peer) == nil && v.Links.Between(peer, member) == nil
+}
+
+func runs(v *view.View, id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Up }
+
+func count(ids []view.NodeID, f func(view.NodeID) bool) (n int) {
+	for _, id := range ids {
+		if f(id) {
+			n++
+		}
+	}
+	return n
+}
