@@ -154,24 +154,33 @@ func (s *State) All(yield func(key, value string) bool) {
 //
 // A key whose value is Unknown in one State can have any value in the other, or none.
 func (s *State) Equal(other *State) bool {
-	return s == other || s.agrees(other) && other.agrees(s)
+	return s == other || len(s.Different(other)) == 0
 }
 
-// agrees reports whether the other State has all keys of s, with the same values.
-func (s *State) agrees(other *State) bool {
+// Different returns the keys because of which two States are not Equal, sorted.
+func (s *State) Different(other *State) []string {
+	keys := append(s.unmatched(other), other.unmatched(s)...)
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}
+
+// unmatched returns the keys of s that the other State does not have with the same values.
+func (s *State) unmatched(other *State) (keys []string) {
 	if s == nil {
-		return true
+		return nil
 	}
 	if other == nil {
 		other = NewState(nil)
 	}
-	content, agrees := other.content(), true
+	content := other.content()
 	s.content().Scan(func(key, value string) bool {
 		theirs, ok := content.Get(key)
-		agrees = ok && theirs == value || textOf(value) == Unknown || ok && alike(theirs, value) || !ok && other.Database().Partial
-		return agrees
+		if agrees := ok && theirs == value || textOf(value) == Unknown || ok && alike(theirs, value) || !ok && other.Database().Partial; !agrees {
+			keys = append(keys, key)
+		}
+		return true
 	})
-	return agrees
+	return keys
 }
 
 // alike reports whether two different values can stand for the same one. A snapshot has only the text of

@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/api"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -244,7 +245,7 @@ func (m *Model) report(out outcome, left int) {
 	case strings.Contains(output, "\n"):
 		m.status = frame.Status{Line: out.line, Note: fork}
 		if left == 0 {
-			m.overlay = &pager{Dialog: frame.Dialog{Title: out.line}, lines: textLines(output)}
+			m.overlay = &pager{Dialog: frame.Dialog{Title: out.line}, lines: textLines(output), text: say.Printable(output) + "\n"}
 		}
 	default:
 		m.status = frame.Status{Line: out.line, Note: output}

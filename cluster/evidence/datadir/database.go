@@ -64,6 +64,9 @@ func (r *reader) readDatabase(path string) {
 		}
 		r.advance(end - r.done)
 		changed = b != nil && b.overwritten()
+		if now, err := file.Stat(); err == nil && now.Size() != info.Size() {
+			info, changed = now, true
+		}
 	}
 	if r.ctx.Err() != nil {
 		return

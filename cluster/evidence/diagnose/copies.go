@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -23,49 +24,75 @@ type Copy struct {
 	SavedTerm uint64
 	// Damaged is set if the member cannot start from its files.
 	Damaged bool
-	// Lost is the number of entries that the copy lacks, although another copy shows that they were committed. Writes
+	// Lost is the number of committed entries that a new cluster from this copy (--force-new-cluster) lacks. Writes
 	// has those of them that write keys.
 	Lost   int
 	Writes view.Writes
+
+	loss repair.Loss
+	// cannotForce says why no new cluster starts from files that are not Damaged, nil if one does.
+	cannotForce *say.Text
+	// differing is the number of databases from which that of the member differs.
+	differing int
 }
 
 // canStart reports whether a member can start from its files.
-func canStart(d *evidence.Data) bool { return !d.Unusable && d.Hard.Commit <= d.Log.Last() }
+func canStart(d *evidence.Data) bool { return d.CannotStart() == nil }
 
-// compareCopies compares the data directories. The best one to keep is first: one from which a member can start, which
-// lacks the fewest committed entries, and which has the newest last entry.
+// compareCopies compares the data directories. The best one to keep is first: one from which a new cluster can start,
+// whose database agrees with the most others, which loses the fewest entries, and which has the newest last entry.
 func compareCopies(e *evidence.Evidence) (copies []Copy) {
+	var sources []repair.Source
 	best := e.Newest()
 	for _, m := range e.Members {
 		if d := m.Data; d != nil {
-			known := best.Committed()
-			lost := lacks(d, best)
-			copies = append(copies, Copy{
-				Member: m.ID, Last: d.Log.Last(), Term: d.Log.Term(d.Log.Last()), Committed: d.Committed(), Applied: d.Applied,
-				SavedTerm: d.Hard.Term, Damaged: !canStart(d), Lost: lost, Writes: best.Log.Writes(known+1-uint64(lost), known),
-			})
+			sources = append(sources, repair.Source{ID: m.ID, Log: d.Log, Committed: d.Committed(), Config: d.Config, Files: d.Etcd, Damaged: !canStart(d)})
+		} else if best != nil && best.Config != nil && best.Config.Has(m.ID) {
+			sources = append(sources, repair.Source{ID: m.ID})
+		}
+	}
+	for _, s := range sources {
+		if d := e.Member(s.ID).Data; d != nil {
+			loss := repair.Lost(sources, s.Forced())
+			c := Copy{
+				Member: s.ID, Last: d.Log.Last(), Term: d.Log.Term(d.Log.Last()), Committed: d.Committed(), Applied: d.Applied,
+				SavedTerm: d.Hard.Term, Damaged: s.Damaged, Lost: loss.Entries, Writes: loss.Writes, loss: loss, differing: len(differingFrom(e, d)),
+			}
+			if d.Etcd != nil && !s.Damaged {
+				c.cannotForce = repair.CannotForce(s.ID, d.Config, d.Applied, c.Last)
+			}
+			copies = append(copies, c)
 		}
 	}
 	slices.SortStableFunc(copies, func(a, b Copy) int {
-		switch {
-		case a.Damaged && !b.Damaged:
-			return 1
-		case b.Damaged && !a.Damaged:
-			return -1
-		}
-		return cmp.Or(cmp.Compare(a.Lost, b.Lost), cmp.Compare(b.Term, a.Term), cmp.Compare(b.Last, a.Last))
+		return cmp.Or(a.flaw()-b.flaw(), a.differing-b.differing, cmp.Compare(a.Lost, b.Lost), cmp.Compare(b.Term, a.Term), cmp.Compare(b.Last, a.Last))
 	})
 	return copies
 }
 
-// lacks returns how many of the committed entries of best are not in d. Only the last entries of best can be missing,
-// because two logs that have the same entry are equal up to there (log matching).
-func lacks(d, best *evidence.Data) int {
-	agreed := min(d.Log.Last(), best.Log.Last())
-	if at := differsAt(d.Log, best.Log); at > 0 {
-		agreed = at - 1
+// flaw is 0 if a new cluster can start from the copy, and higher for worse copies.
+func (c Copy) flaw() int {
+	switch {
+	case c.Damaged:
+		return 2
+	case c.cannotForce != nil:
+		return 1
 	}
-	return int(max(best.Committed(), agreed) - agreed)
+	return 0
+}
+
+// atLeast returns a number, with "at least" if it can be higher.
+func atLeast(n int, higher bool) any {
+	if higher {
+		return say.New("at least %v", n)
+	}
+	return n
+}
+
+// lacks returns the committed entries of best that are not in the log of d.
+func lacks(d, best *evidence.Data) (entries int, writes view.Writes) {
+	loss := repair.Lost([]repair.Source{{Log: best.Log, Committed: best.Committed()}}, d.Log)
+	return loss.Entries, loss.Writes
 }
 
 // differsAt returns the first index at which two logs have different entries. It returns 0 if one log is the beginning
@@ -104,12 +131,14 @@ func (r *Report) Table() *say.Table {
 		if c.Applied == 0 {
 			row[3] = "—"
 		}
-		switch {
+		switch lost := atLeast(c.Writes.Count, c.loss.AtLeast()); {
 		case len(r.Copies) == 1: // only other copies can show what it lacks
 		case c.Damaged:
-			row = append(row, say.New("%d; the member cannot start from these files", c.Writes.Count))
+			row = append(row, say.New("%v; the member cannot start from these files", lost))
+		case c.cannotForce != nil:
+			row = append(row, say.New("%v; it cannot start a new cluster", lost))
 		default:
-			row = append(row, c.Writes.Count)
+			row = append(row, lost)
 		}
 		t.Row(row...)
 	}

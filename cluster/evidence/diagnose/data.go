@@ -175,12 +175,14 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 			note(say.New("the log of %v has the entries %d to %d", best.Member, best.Log.First(), best.Log.Last()))
 		}
 		if len(copies) == 1 && best.Keys != nil {
-			note(say.New("the database of %v has %d keys", best.Member, best.Keys.Len()))
+			note(say.New("the database of %v has %v keys", best.Member, atLeast(best.Keys.Len(), best.Keys.Database().Partial)))
 		}
+		all = append(all, agreement(e)...)
 	}
 	for _, c := range copies {
 		d := e.Member(c.Member).Data
 		at := differsAt(d.Log, best.Log)
+		behind, writes := lacks(d, best)
 		switch {
 		case at > best.Committed():
 			note(say.New("the logs of %v and %v differ from index %d on: %s and %s. These entries were not committed. All members will get those of the next leader",
@@ -188,18 +190,24 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 		case at > d.Committed():
 			note(say.New("the logs of %v and %v differ from index %d on: %s and %s. %v will replace its entries by those of the next leader",
 				best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at), c.Member))
-		case at == 0 && c.Lost > 0 && !c.Damaged && len(e.Lines) == 0:
-			note(say.New("%v lacks the last %d committed entries, of which %d are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, c.Lost, c.Writes.Count))
+		case at == 0 && behind > 0 && !c.Damaged && len(e.Lines) == 0:
+			note(say.New("%v lacks the last %d committed entries, of which %d are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, behind, writes.Count))
 		}
 	}
-	if slices.ContainsFunc(copies, func(c Copy) bool {
-		return c.Damaged || c.Lost > 0 || c.Last != copies[0].Last || c.Term != copies[0].Term
+	if keep := copies[0]; keep.flaw() == 0 && keep.differing == 0 && slices.ContainsFunc(copies, func(c Copy) bool {
+		return c.flaw() > 0 || c.Lost > 0 || c.Last != copies[0].Last || c.Term != copies[0].Term
 	}) {
-		note(say.New("if you can keep only one data directory, keep that of %v", copies[0].Member))
+		note(say.New("if you can keep only one data directory, keep that of %v", keep.Member))
+		if keep.loss.AtLeast() || keep.Writes.Count > 0 {
+			note(say.New("with --force-new-cluster on %v, %s", keep.Member, keep.loss.Text()))
+		}
 	}
 	for _, c := range copies {
-		if c.Writes.Count > 0 {
-			note(say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, c.Writes, c.Member))
+		if c.cannotForce != nil {
+			note(say.New("%v: %s", c.Member, c.cannotForce))
+		}
+		if _, writes := lacks(e.Member(c.Member).Data, best); writes.Count > 0 {
+			note(say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, writes, c.Member))
 		}
 	}
 	return all

@@ -43,7 +43,7 @@ func TestDataDirectoriesAlone(t *testing.T) {
 		"an old copy": {
 			"data-lost", []string{"alpha", "beta", "gamma"},
 			"the data directories show no problem; open the logs of the members to find out what happened",
-			[]string{"they can elect a leader: beta or gamma\n", "alpha lacks the last 31 committed entries", "keep that of beta", "\n  alpha   2/23        23         23       2     30\n"},
+			[]string{"they can elect a leader: beta or gamma\n", "alpha lacks the last 31 committed entries", "keep that of beta", "\n  alpha   2/23        23         23       2     at least 30\n"},
 		},
 		"different logs": {
 			"network-cut-refused", []string{"alpha", "beta", "gamma"},

@@ -56,6 +56,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 	for _, c := range r.Copies {
 		out.Copies = append(out.Copies, jsonCopy{
 			name(c.Member), c.Term, c.Last, c.Committed, c.Applied, c.SavedTerm, c.Damaged, c.Lost, c.Writes.Count, append([]string{}, c.Writes.Keys...),
+			c.loss.AtLeast(), !c.Damaged && c.cannotForce == nil,
 		})
 	}
 	for _, problem := range r.Evidence.Problems {
@@ -146,10 +147,12 @@ type jsonCopy struct {
 	Applied   uint64 `json:"applied"`
 	SavedTerm uint64 `json:"savedTerm"`
 	Damaged   bool   `json:"damaged"`
-	// Lost is the number of committed entries that the copy lacks.
+	// Lost is the number of committed entries that a new cluster from the copy lacks.
 	Lost       int      `json:"lost"`
 	LostWrites int      `json:"lostWrites"`
 	LostKeys   []string `json:"lostKeys"`
+	AtLeast    bool     `json:"atLeast"`
+	CanForce   bool     `json:"canForce"`
 }
 
 // jsonTime returns a time in RFC 3339, "" for 0.

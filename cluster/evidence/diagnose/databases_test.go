@@ -1,0 +1,33 @@
+package diagnose
+
+import (
+	"strings"
+	"testing"
+)
+
+// The directories are from real etcd, without the zeros at the ends of their files.
+func TestTheReportKnowsEtcdsRules(t *testing.T) {
+	const fine = "the data directories show no problem; open the logs of the members to find out what happened"
+	for name, want := range map[string][]string{
+		"different-snapshots": {"the database of alpha differs from those of beta, gamma", "alpha has 25 keys", "beta has 55 keys"},
+		"corrupt":             {"the database of alpha differs from those of beta, gamma", "the alarm CORRUPT is active"},
+		"nospace":             {"the alarm NOSPACE is active in the data directories, so a cluster that starts from them refuses writes"},
+		"late-commit":         {fine, "the databases agree", "keep that of alpha", "2523     2     0\n", "2405     2     11\n"},
+		"learner":             {fine, "gamma: a learner cannot start a new cluster"},
+		"zeroed":              {"alpha cannot start from its data directory: the files are damaged or incomplete", "keep that of beta"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			check(t, Of(read(t, "../testdata/directories/"+name+".tar.xz")), want[0], want[1:]...)
+		})
+	}
+}
+
+func TestAnUnusableCopyIsNeverTheOneToKeep(t *testing.T) {
+	t.Parallel()
+	e := data(t, "data-lost", "beta")
+	ofMember(e, "beta").Unusable = true
+	if report := Of(e).String(); strings.Contains(report, "keep that of") {
+		t.Error(report)
+	}
+}

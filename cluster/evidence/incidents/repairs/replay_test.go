@@ -1,0 +1,32 @@
+//go:build linux
+
+package main
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+func TestMain(m *testing.M) { labtest.Main(m) }
+
+// Each file has outcome.json and the folder "opened" of a seed. If the commands of the plan change, record the seeds
+// again: only real etcd can show that the new commands work.
+func TestTheLabPredictsWhatEtcdDid(t *testing.T) {
+	for _, file := range must(os.ReadDir("testdata")) {
+		t.Run(file.Name(), func(t *testing.T) {
+			t.Parallel()
+			archive, dir := must(zip.OpenReader(filepath.Join("testdata", file.Name()))), t.TempDir()
+			defer archive.Close()
+			check(os.CopyFS(dir, archive))
+			r := read(dir)
+			p := r.rehearse(dir)
+			if differences, dangers := r.compare(p); len(differences)+len(dangers) > 0 || (p.verdict() == "works") != r.Works {
+				t.Error(p.Verdict(), dangers, differences)
+			}
+		})
+	}
+}
