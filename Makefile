@@ -100,6 +100,7 @@ bench:
 	GOMAXPROCS=1 go test ./cluster -run '^$$' -bench 'Checked|Kept' -benchtime 30000x
 	go test ./cluster -run '^$$' -bench Flat -benchtime 1x
 	GOMAXPROCS=1 go test ./cluster/explore -run '^$$' -bench Explore -benchtime 10s
+	go test ./cmd/raftviz/internal/loopcheck -run '^$$' -bench Verdict -benchtime 1x
 	GOMAXPROCS=1 go test ./cluster/session -run '^$$' -bench Goto -benchtime 20000x
 	GOMAXPROCS=1 go test ./cluster/session -run '^$$' -bench 'Fork|Memory' -benchtime 3x
 	go test ./walkthrough -run '^$$' -bench Check -benchtime 20x
