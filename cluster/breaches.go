@@ -1,8 +1,7 @@
 package cluster
 
 import (
-	"time"
-
+	"fmt"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -14,7 +13,7 @@ func (l *Lab) Breaches(at int) []*view.Breach { return l.recorder.history.Breach
 
 // Overdue says that a node has had enough time for rule.AdvanceEach or rule.ApplyConfChanges, or has run for this time
 // without rule.Tick. If the obligation is open, the next step has a breach.
-func (r *Recording) Overdue(id view.NodeID, o rule.Obligation, waited time.Duration) {
+func (r *Recording) Overdue(id view.NodeID, o rule.Obligation, waited fmt.Stringer) {
 	r.recorder.contract.Overdue(id, o, waited)
 }
 

@@ -72,6 +72,8 @@ type Node struct {
 	readyView *view.Ready
 	// stageIndex is the index of the current stage in readyView.Plan.
 	stageIndex int
+	// plans has each plan so far once, so that the Readies in the history share them.
+	plans [][]view.Stage
 	// readies is the number of Readies so far.
 	readies int
 	// own are the rules that the Program breaks with the current Ready.

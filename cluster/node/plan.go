@@ -13,7 +13,14 @@ import (
 // plan returns the stages of the node's loop that have something to do, in order.
 func (n *Node) plan() []view.Stage {
 	needed := n.needed()
-	return slices.DeleteFunc(n.loop.Stages(), func(s view.Stage) bool { return !needed[s] })
+	plan := slices.DeleteFunc(n.loop.Stages(), func(s view.Stage) bool { return !needed[s] })
+	for _, known := range n.plans {
+		if slices.Equal(known, plan) {
+			return known
+		}
+	}
+	n.plans = append(n.plans, slices.Clip(plan))
+	return plan
 }
 
 // needed reports for each stage whether it has something to do for the Ready.

@@ -112,7 +112,7 @@ var descriptions = [count]description{
 			"one Ready asks both to save and to apply it. If the node applies the entry first, the client learns that " +
 			"the write is done. If the node then crashes before it saves the entry, the write is lost. etcd 3.5 had " +
 			"this bug: it passed the entries to its applier before it called Save (server/etcdserver/raft.go; etcd " +
-			"issue 14370).",
+			"issue 14370). From raft 3.6 on, a node counts its own entry only at Advance, so this order does no harm there.",
 	},
 	ApplyBeforeCommit: {
 		name:    "apply-before-commit",

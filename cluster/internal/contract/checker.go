@@ -5,8 +5,8 @@
 package contract
 
 import (
+	"fmt"
 	"slices"
-	"time"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -57,7 +57,7 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 
 // Overdue says that a node has had enough time for AdvanceEach or ApplyConfChanges, or has run for this time without a
 // Tick. If the obligation is open, the next Check returns a breach.
-func (c *Checker) Overdue(id view.NodeID, o rule.Obligation, waited time.Duration) {
+func (c *Checker) Overdue(id view.NodeID, o rule.Obligation, waited fmt.Stringer) {
 	switch m := c.member(id); {
 	case o == rule.AdvanceEach && m.rd != nil && !m.advanced:
 		m.breach(o, say.New("it has not called Advance after %v", waited))

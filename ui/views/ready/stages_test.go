@@ -205,7 +205,7 @@ func TestSourceScrolls(t *testing.T) {
 	}
 	later := frameOf(t, 1, script(lines, "stage 1 2")...)
 	later.Cursors, later.Tops, later.RealSource = f.Cursors, f.Tops, true
-	if text := draw(later, 120, 40).Render(grid.Plain()); !strings.Contains(text, "▶   n.cfg.Send(n.readyView.Messages)") {
+	if text := draw(later, 120, 40).Render(grid.Plain()); !strings.Contains(text, "▶   n.cfg.Send(rd.Messages)") {
 		t.Errorf("the marked line is not shown:\n%s", text)
 	}
 }
