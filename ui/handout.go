@@ -32,7 +32,7 @@ type handoutStep struct {
 	Question *walkthrough.Question
 	// Right is the index of the right option. It is -1 in a handout without answers.
 	Right int
-	// Commands are those of walkthrough.Step.Acts.
+	// Commands are those of walkthrough.Step.Acts. A worksheet has only those that its question is about.
 	Commands []string
 	// Picture is an SVG.
 	Picture template.HTML
@@ -41,8 +41,8 @@ type handoutStep struct {
 // handout returns a lesson as an HTML page that loads nothing, for the screen and for paper. pictures and right are
 // those of Picture.drawLesson.
 //
-// Without answers, the page has the lesson up to the first question. After that, it has only the questions and the
-// texts before them, because everything else could tell an answer.
+// Without answers, the page has the lesson up to the first question. After that, it has only the questions, their
+// commands and the texts before them, because everything else could tell an answer.
 func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
 	var steps []handoutStep
 	questions := 0
@@ -58,7 +58,7 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 		case s.Question == nil:
 			continue
 		default:
-			step.Title, step.Right = "", -1
+			step.Title, step.Right, step.Commands = "", -1, s.ActsAfterSetup()
 		}
 		steps = append(steps, step)
 	}

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"html"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -66,6 +67,9 @@ func TestWorksheetHasNoAnswers(t *testing.T) {
 		for _, s := range l.Steps[first:] {
 			told := s.After
 			if s.Question != nil {
+				if commands := strings.Join(s.ActsAfterSetup(), "\n"); !strings.Contains(html.UnescapeString(without), "<pre>"+commands+"\n</pre>\n<ol") {
+					t.Errorf("%s: no question of the worksheet has the commands %q", l.Name, commands)
+				}
 				told = append(told, s.Question.Explanation...)
 				for _, o := range s.Question.Options {
 					if o.WhyNot != nil {

@@ -66,7 +66,7 @@ func showLesson(m *Model, f *frame.Frame, class *Hall) {
 		f.Lesson.Votes, f.Lesson.Voters = class.count(asked{w.Lesson.Key(), w.Step}, len(q.Options))
 	}
 	if w.OpenQuestion() != nil && !away {
-		f.Newest, f.Upcoming = f.At, ""
+		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
 	}
 	if where, _ := w.Place(w.Position); !away || where.Branch == f.Branch {
 		f.Branch = "" // the lesson has made it, and not the reader
@@ -256,7 +256,8 @@ func chooseAnswer(option int) action {
 	return func(m *Model) {
 		w := m.walk
 		if n := len(w.OpenQuestion().Options); option > n {
-			m.showError(m.F("there is no answer %d; answers are 1 to %d", option, n))
+			m.showError(m.joined(m.F("there is no answer %d; answers are 1 to %d", option, n),
+				m.F("%s and %s show other views", m.keyOf("previous-view"), m.keyOf("next-view"))))
 			return
 		}
 		w.Answers[w.Step] = option
@@ -349,6 +350,9 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 			h.Does = m.Within("key", "run")
 		}
 		hints = append(hints, h)
+	}
+	if w.OpenQuestion() != nil && whyNotInLesson(m) == "" { // the digits answer
+		hints = append(hints, frame.Hint{Key: m.keyOf("previous-view") + " " + m.keyOf("next-view"), Does: m.Within("key", "views"), Action: "next-view"})
 	}
 	return hints, taken
 }

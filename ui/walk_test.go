@@ -171,7 +171,10 @@ func TestOpenQuestionsDoNotShowTheirAnswers(t *testing.T) {
 				}
 				s.send(func() { s.m.lesson().walkTo(s.m, s.m.walk.Beginning(i)) })
 				s.at(i+1, false)
-				for _, check := range []string{"expect ", "▶ violated", "recovery"} {
+				if s.m.at == 0 {
+					t.Errorf("step %d asks above a cluster in which nothing has happened", i+1)
+				}
+				for _, check := range []string{"expect ", "▶ violated", "recovery", "! breach"} {
 					if strings.Contains(s.m.View(), check) {
 						t.Errorf("step %d: before the commands run, the screen has %q:\n%s", i+1, check, s.m.View())
 					}
@@ -569,4 +572,19 @@ func TestASmallScreenShowsTheQuestionAndItsAnswers(t *testing.T) {
 	long := strings.Repeat("This text is long enough to fill a small screen. ", 12)
 	s := openLesson(t, 60, 15, strings.Replace(small, "The one whose *timeout* is shortest.", long, 1))
 	s.shows("? Who wins?", "1 n1", "2 n3", "rows above")
+}
+
+func TestAQuestionIsAskedAboveItsSituation(t *testing.T) {
+	s := openLesson(t, 80, 24, strings.Replace(small, "until leader != 0", "crash 1\n---\nuntil leader != 0", 1))
+	for range 2 {
+		s.at(1, false)
+		if v := s.m.view(); v.Node(1).Up || v.Leader() != 0 {
+			t.Fatalf("want n1 down, and no leader yet:\n%s", s.m.View())
+		}
+		s.shows("▶ until leader != 0", "< > views")
+		s.press(">", "1", " ")
+		s.at(1, true)
+		s.shows("leader ★ n3")
+		s.press("backspace")
+	}
 }

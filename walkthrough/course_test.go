@@ -58,8 +58,10 @@ func TestRightAnswersAreEquallyOftenInEachPlace(t *testing.T) {
 		conditions := map[int]string{}
 		for i, s := range l.Steps {
 			if s.Question != nil {
-				conditions[i] = s.Question.Options[right[i]].Right
-				questions[len(s.Question.Options)]++
+				if q := s.Question; !q.ordered && !q.numeric() {
+					conditions[i] = q.Options[right[i]].Right
+					questions[len(q.Options)]++
+				}
 				keys[right[i]]++
 				all++
 			}
@@ -123,7 +125,7 @@ const courseLessons = 17
 func withoutText(l *Lesson) []string {
 	all := []string{l.Cluster.Command.String()}
 	for _, s := range l.Steps {
-		all = append(all, fmt.Sprintf("step %s of n%d", s.Looks.View, s.Looks.Node))
+		all = append(all, fmt.Sprintf("step %s of n%d, setup %d", s.Looks.View, s.Looks.Node, s.setup))
 		if s.Looks.Zoom {
 			all = append(all, "zoom")
 		}

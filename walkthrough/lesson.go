@@ -44,12 +44,19 @@ type Step struct {
 	// Lines are the commands, including checks such as expect.
 	Lines []script.Line
 	Looks Look
+	// setup is the number of Lines above setupMark.
+	setup int
 }
 
-// Begins returns the command "cluster" with which the step begins, as a list. It is empty for a step that goes on
-// with the same cluster. The screen runs this command first, so that readers see the new cluster together with
-// the question. Rest has the other commands.
-func (s *Step) Begins() (cluster, rest []script.Line) {
+// setupMark is the line that ends the commands which set up the situation of a step.
+const setupMark = "---"
+
+// Begins returns the commands that the screen runs before it shows the step, so that readers see the situation that the
+// text describes. These are the commands above a line "---", or else a first command "cluster". Rest has the others.
+func (s *Step) Begins() (setup, rest []script.Line) {
+	if s.setup > 0 {
+		return s.Lines[:s.setup], s.Lines[s.setup:]
+	}
 	if len(s.Lines) > 0 && s.Lines[0].Command.StartsCluster() {
 		return s.Lines[:1], s.Lines[1:]
 	}
@@ -121,8 +128,13 @@ func (l *Lesson) Violates(p view.Property) bool {
 
 // Acts returns the commands of the step without its checks, such as expect. A check would tell readers the
 // answer to the question before the commands run.
-func (s *Step) Acts() (lines []string) {
-	for _, l := range s.Lines {
+func (s *Step) Acts() []string { return acts(s.Lines) }
+
+// ActsAfterSetup returns those of Acts that are not above a line "---". The step's question is about them.
+func (s *Step) ActsAfterSetup() []string { return acts(s.Lines[s.setup:]) }
+
+func acts(all []script.Line) (lines []string) {
+	for _, l := range all {
 		if spec := l.Command.Spec; spec.Run != nil || !spec.Checks {
 			lines = append(lines, l.Command.String())
 		}

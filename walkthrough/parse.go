@@ -176,7 +176,11 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	default:
 		p.step.Question = p.question(p.doc.lines(n), line+1)
 		for _, option := range words[1:] {
-			p.wrong(line, p.step.Question.Looks.set(option))
+			if option == "ordered" {
+				p.step.Question.ordered = true
+			} else {
+				p.wrong(line, p.step.Question.Looks.set(option))
+			}
 		}
 	}
 }
@@ -191,14 +195,22 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 	for _, option := range options {
 		p.wrong(line, p.step.Looks.set(option))
 	}
+	var marks []int
 	for i, source := range strings.Split(p.doc.lines(n), "\n") {
-		c, err := p.lines.Parse(source)
 		at := line + 1 + i
+		if strings.TrimSpace(source) == setupMark {
+			marks, p.step.setup = append(marks, at), len(p.step.Lines)
+			continue
+		}
+		c, err := p.lines.Parse(source)
 		p.wrong(at, err)
 		if c.Spec != nil {
 			p.wrong(at, p.refuse(c))
 			p.step.Lines = append(p.step.Lines, script.Line{Number: at, Command: c})
 		}
+	}
+	if n := len(marks); n > 1 || n == 1 && (p.step.setup == 0 || p.step.setup == len(p.step.Lines)) {
+		p.wrong(marks[n-1], say.Errorf("unexpected ---; a step can have one such line, with commands above and below it"))
 	}
 }
 

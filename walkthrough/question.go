@@ -2,10 +2,13 @@ package walkthrough
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster"
@@ -29,6 +32,8 @@ type Question struct {
 	// Looks says what the screen shows until the commands run, if the view of the step would give the answer
 	// away. It is zero if the screen shows the view of the step.
 	Looks Look
+	// ordered is set if the options keep the order of the file.
+	ordered bool
 }
 
 // Option is a possible answer to a question.
@@ -88,10 +93,10 @@ const orderSeed = 1
 
 // shuffle changes the order of the options of each question, so that the place of an option says nothing about
 // it. The order depends on the seed, the name of the lesson, the step, and the conditions of the options. So it
-// is the same in all languages.
+// is the same in all languages. Options that are nodes or numbers get their natural order instead.
 func (l *Lesson) shuffle(seed int) {
 	for i, s := range l.Steps {
-		if s.Question == nil {
+		if s.Question == nil || s.Question.ordered {
 			continue
 		}
 		random := func(o Option) []byte {
@@ -99,7 +104,37 @@ func (l *Lesson) shuffle(seed int) {
 			return sum[:]
 		}
 		slices.SortFunc(s.Question.Options, func(a, b Option) int { return bytes.Compare(random(a), random(b)) })
+		if s.Question.numeric() {
+			slices.SortStableFunc(s.Question.Options, func(a, b Option) int { return cmp.Compare(a.number(), b.number()) })
+		}
 	}
+}
+
+// numeric reports whether the options are nodes or numbers: at least two have a number, and these numbers differ.
+func (q *Question) numeric() bool {
+	var numbers []int
+	for _, o := range q.Options {
+		if n := o.number(); slices.Contains(numbers, n) {
+			return false
+		} else if n != noNumber {
+			numbers = append(numbers, n)
+		}
+	}
+	return len(numbers) > 1
+}
+
+// noNumber sorts options such as "nobody" and "n1 and n2" after the others.
+const noNumber = math.MaxInt
+
+var digits = regexp.MustCompile(`\d+`)
+
+// number returns the only number in the text, such as that of "n3" or "up to 7", or else noNumber.
+func (o Option) number() int {
+	if all := digits.FindAllString(plain(o.Text), 2); len(all) == 1 {
+		n, _ := strconv.Atoi(all[0]) // noNumber if it is too large
+		return n
+	}
+	return noNumber
 }
 
 // givesAway returns an error if readers see the condition of an option, or a part of it, before they answer the

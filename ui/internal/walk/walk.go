@@ -164,11 +164,11 @@ func (w *Walk) lines(p Position) []script.Line {
 	if p.Step == len(w.Lesson.Steps) {
 		return nil
 	}
-	cluster, rest := w.Lesson.Steps[p.Step].Begins()
+	setup, rest := w.Lesson.Steps[p.Step].Begins()
 	if p.Ran {
 		return rest
 	}
-	return cluster
+	return setup
 }
 
 // Question returns the question of the shown step, nil for none.

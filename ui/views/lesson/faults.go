@@ -47,9 +47,7 @@ func Faults(l *walkthrough.Lesson) []error {
 	return all
 }
 
-// rowsAbove returns the number of rows that a step needs above a view on the smallest screen. Of the
-// commands, it counts only the first row, because readers can scroll to the others.
+// rowsAbove returns the number of rows that a step needs above a view on the smallest screen.
 func rowsAbove(l *walkthrough.Lesson, shown *frame.Lesson) int {
-	p := text(lang.Of(l.Language), shown, frame.FullWidth, false)
-	return len(p.rows) - max(p.commands-1, 0)
+	return len(text(lang.Of(l.Language), shown, frame.FullWidth, false).rows)
 }

@@ -196,3 +196,15 @@ func TestTextAfterTheRunIsVisible(t *testing.T) {
 		t.Errorf("before the run, the text is\n%s", s)
 	}
 }
+
+func TestFaultsCountsTheRowsOfCommands(t *testing.T) {
+	for end, want := range map[string]int{"settle": 1, "---\nsettle": 0} {
+		l, err := walkthrough.Parse("a.md", "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 5\n+++\n## A\n```raft\n"+strings.Repeat("tick all\n", 99)+end+"\n```\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := Faults(l); len(got) != want {
+			t.Errorf("with %q, the faults are %v, want %d", end, got, want)
+		}
+	}
+}

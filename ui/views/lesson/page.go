@@ -31,8 +31,6 @@ type page struct {
 	// asked has the first row of an open question, and the row after its last option. Both are 0 if there is
 	// none.
 	asked [2]int
-	// commands is the number of rows that the commands need above a view, 0 if they are not there.
-	commands int
 	// loose is set if blank rows separate the parts.
 	loose bool
 }
@@ -79,10 +77,8 @@ func (p *page) beforeRun() {
 	p.blocks(p.Step.Before, paint.Text)
 	p.question()
 	p.votes()
-	if lines := p.Step.Acts(); len(lines) > 0 {
-		first := len(p.rows)
+	if lines := p.Step.ActsAfterSetup(); len(lines) > 0 {
 		p.wrap("▶ ", paint.In(paint.Command, strings.Join(lines, "; ")))
-		p.commands = len(p.rows) - first
 	}
 	p.terms(p.Terms.Before)
 }
@@ -114,7 +110,7 @@ func (p *page) whole() {
 	if p.Ran {
 		sign = "✓ "
 	}
-	for _, line := range p.Step.Acts() {
+	for _, line := range p.Step.ActsAfterSetup() {
 		p.wrap(sign, paint.In(paint.Command, line))
 	}
 	if p.Ran && len(p.Step.Lines) > 0 {
