@@ -6,34 +6,54 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
 )
 
-// example is a short script that ends before an interesting step, or at one.
+// example is a short script that the screen plays. Its first paragraph sets the scene, and the example begins after it.
+// If there are more paragraphs, the example plays their steps. Otherwise the cluster makes new ones.
 type example struct {
 	// name is the name of the script, without folder and extension.
 	name  string
 	title say.Word
-	// about says what the screen shows at the end of the script. It is "" if the interesting steps come after
-	// the script. Then the example plays them.
-	about say.Word
-	// page and node are the view and the node that are shown.
-	page frame.Page
-	node view.NodeID
+	page  frame.Page
+	speed player.Speed
+	// captions has a text for each paragraph, and one for the last step. Package story tells the steps that have none.
+	captions []say.Word
 }
 
 // examples are the examples in the order of their menu.
 var examples = []example{
-	{"election", "An election", "", frame.ClusterPage, 3},
-	{"put", "A write, stage by stage", "", frame.ClusterPage, 3},
-	{"crash", "A crash between two stages", "", frame.ClusterPage, 2},
-	{"minority", "A leader without a majority", "", frame.ClusterPage, 3},
-	{"figure8", "A majority's entry is lost",
-		"Four of five nodes had x=blue at index 7. Now n5 leads, and overwrites it on n2 with x=red. The lesson :walk figure8 explains why.", frame.LogsPage, 2},
-	{"send-before-save", "A node that breaks a rule",
-		"n3 sent its vote before it saved it, and forgot it in a crash. It voted twice, so term 2 has two leaders. Press ! to see the other one's election.", frame.ClusterPage, 3},
+	{"election", "An election", frame.ClusterPage, narratedSpeed, nil},
+	{"put", "A write, stage by stage", frame.ClusterPage, narratedSpeed, nil},
+	{"snapshot", "A snapshot is taken and sent", frame.ClusterPage, narratedSpeed, []say.Word{
+		"n1 is down, and has missed six puts. Watch how n3 takes a snapshot, and how n1 gets it after a restart.",
+	}},
+	{"join", "A member joins", frame.ClusterPage, player.Normal, nil},
+	{"leave", "A member leaves", frame.ClusterPage, player.Normal, nil},
+	{"crash", "A crash between two stages", frame.ClusterPage, narratedSpeed, nil},
+	{"minority", "A leader without a majority", frame.ClusterPage, narratedSpeed, nil},
+	{"figure8", "A majority's entry is lost", frame.LogsPage, 2 * player.Normal, []say.Word{
+		"Five nodes have the same log. Watch index 7: a majority will save an entry there, and still lose it.",
+		"n1 campaigns for term 2, and wins. Then it reaches only n2.",
+		"n1 appends x=blue at index 7. Only n2 gets it, so it is not committed.",
+		"n1 crashes. n5 campaigns for term 3, and wins with the votes of n3 and n4.",
+		"n5 saves x=red at index 7, and crashes before it sends it.",
+		"n1 restarts. It loses the election of term 3, and wins that of term 4.",
+		"n1 sends x=blue to n3 and n4. It must not commit this old entry until a majority also has an entry of term 4.",
+		"n1 crashes, and n5 restarts. It wins term 5, because its log ends with term 3, and the logs of its voters with term 2.",
+		"n5 looks for the last entry that the others share with it, and replaces all entries after that one.",
+		"Four of five nodes had x=blue at index 7. Now n5 leads, and overwrites it on n2 with x=red. The lesson :walk figure8 explains why.",
+	}},
+	{"send-before-save", "A node that breaks a rule", frame.ClusterPage, narratedSpeed, []say.Word{
+		"n3 has a bug: it sends its messages before it saves. n1 and n2 cannot reach each other.",
+		"n1 campaigns for term 2. Only n3 gets its request.",
+		"n3 sends its vote to n1, and crashes before it has saved the vote.",
+		"n1 gets the vote, and leads term 2.",
+		"n3 restarts. Its disk has no vote.",
+		"n2 campaigns for term 2 too, and n3 votes again.",
+		"n3 sent its vote before it saved it, and forgot it in a crash. It voted twice, so term 2 has two leaders. Press ! to see the other one's election.",
+	}},
 }
 
 //go:embed examples
@@ -82,6 +102,5 @@ func showExample(name string) action {
 	return func(m *Model) { m.show(Options{example: exampleNamed(name)}) }
 }
 
-// narratedSpeed is the speed at which an example plays. Each stage can be read, and an election
-// takes about 20 seconds.
+// narratedSpeed is the speed at which each stage can be read.
 const narratedSpeed player.Speed = 2

@@ -81,7 +81,7 @@ func homeItems(m *Model) []item {
 		item{does: m.T("Watch an election"), line: m.T("plays slowly; space pauses, ← looks back"), act: showExample("election")},
 		item{does: m.T("Take the course"), line: m.home.lessons, act: openCourse},
 		item{does: m.T("Step by hand"), line: m.T("nothing moves until you press a key"), act: byHand},
-		item{does: m.T("Examples"), line: m.T("two leaders, a crash, a lost entry, a broken rule"), act: openExamples},
+		item{does: m.T("Examples"), line: m.T("a put, a snapshot, a new member, a crash and more"), act: openExamples},
 	)
 	if whyNoFiles(m) == "" {
 		items = append(items, item{does: m.T("Open your own cluster"), line: m.T("log files or data directories of etcd"), act: promptWith("open ")})

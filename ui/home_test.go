@@ -236,10 +236,13 @@ func TestOpeningAnotherScreenLosesNothing(t *testing.T) {
 }
 
 // The scripts of the examples say with "expect" what their end has.
-func TestExamplesPlayOrSayWhatTheyShow(t *testing.T) {
+func TestExamplesPlayToTheirEnds(t *testing.T) {
 	for name, want := range map[string][]string{ // the ends of what the example plays: P plays on
 		"election":         {"n3 leads, and its first entry is committed"},
 		"put":              {"x=1 is committed, and all nodes have applied it"},
+		"snapshot":         {"n1 has caught up with the snapshot at index 10"},
+		"join":             {"n4 has joined"},
+		"leave":            {"n1 is no member any more"},
 		"crash":            {"n2 has crashed before its stage send", "x=1 is committed, and all nodes that n3 reaches have applied it"},
 		"minority":         {"n2 leads term 3, and its first entry is committed"},
 		"figure8":          {"Four of five nodes had x=blue"},
@@ -247,6 +250,9 @@ func TestExamplesPlayOrSayWhatTheyShow(t *testing.T) {
 	} {
 		p := openAtHome(t, 200, 60)
 		p.press(":examples "+name, "enter")
+		if !p.m.play.On() || !p.m.status.Explains {
+			t.Errorf("%s does not begin to play with a sentence:\n%s", name, p.m.View())
+		}
 		for i, text := range want {
 			if i > 0 {
 				p.press("P")
@@ -330,7 +336,7 @@ func TestTheStorySurvivesOtherCommands(t *testing.T) {
 		p.press(k)
 	}
 	p.shows("Nobody leads")
-	p.press(":examples figure8", "enter", "left", " ")
+	p.press(":examples figure8", "enter", "}", "left", " ")
 	p.shows("Four of five nodes had x=blue")
 	p.press(" ", "q")
 	p.shows("Nobody leads") // steps alone are no work that can be lost

@@ -125,6 +125,7 @@ var (
 	inThePast    = hint{urgent, (*Model).past}
 	inLabPast    = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
 	onOtherViews = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
+	whenNarrated = hint{spare, func(m *Model) bool { return m.mode.traits().narrated }}
 	whenDown     = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
 )
 

@@ -47,6 +47,7 @@ func keyTable() []binding {
 			on(never, "g", "get …", "read a node's store; it can be stale", "get KEY", promptWith("get "), whyNoChange),
 			on(never, "e", "campaign", "make the node start an election", "campaign N", nil, whyNoChange, whyNotUp),
 			on(extra, "m", "members", "add, promote, remove, transfer …", "add N …", openMenu("members", memberItems), whyNoChange),
+			on(whenNarrated, "Z", "snapshot", "take a snapshot, and compact the log", "snapshot N", nil, whyNoChange, whyNotUp),
 			on(extra, "f", "faults", "isolate, partition, crash, lose power …", "isolate N …", openMenu("faults", faultItems), whyNoChange),
 			on(always, "c", "crash", "kill the node's process", "crash N", nil, whyNoChange, whyNotRunning).also("stop"),
 			on(whenDown, "R", "restart", "restart the node from its disk", "restart N", nil, whyNoChange, whyNoRestart),

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
+	"raftviz/ui/story"
 )
 
 // mode is what a screen shows: a lab, a lab with a narrator, a lesson, a live cluster, a recording, or the screen of
@@ -76,6 +77,8 @@ func (labMode) describe(m *Model, out outcome, s *frame.Status) {
 	case out.moved && m.past() && !m.mode.traits().readOnly:
 		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.keyOf("play"))
 	case s.Note != "":
+	case out.made() == 1 && strings.HasPrefix(out.line, "snapshot"):
+		s.Note = m.Say(story.Taken(m.trace.step(out.first)))
 	case out.made() == 0 && strings.HasPrefix(out.line, "until"):
 		s.Note = m.T("the condition holds already")
 	case out.made() == 0:

@@ -28,6 +28,11 @@ func (m *Model) scheduleSteps() {
 // only, so that nobody has to watch how the nodes wait. In the story, this is also so for all steps before the first
 // node asks for votes.
 func (m *Model) untilNextStep() time.Duration {
+	if n, ok := m.mode.(*narrator); ok {
+		if d := n.stay(m); d > 0 {
+			return d
+		}
+	}
 	if s := m.trace.step(m.at); s.Kind == view.KindTick && len(s.Events) == 1 || m.mode.traits().narrated && s.Term() <= 1 {
 		return player.Frame
 	}
@@ -64,11 +69,15 @@ func togglePlay(m *Model) {
 		m.selectForPlaying(m.view())
 		m.run("resume")
 	default:
-		m.play.Start(m.replays())
-		m.selectForPlaying(m.view())
-		m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.keyOf("play"), m.keyOf("step"))}
+		m.startPlaying()
 		m.playSteps()
 	}
+}
+
+func (m *Model) startPlaying() {
+	m.play.Start(m.replays())
+	m.selectForPlaying(m.view())
+	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.keyOf("play"), m.keyOf("step"))}
 }
 
 // pauseLab pauses the player if it works, and says so. A live cluster goes on.

@@ -1,22 +1,34 @@
 package ui
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftviz/cluster"
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
 )
 
 // narrator is the mode of a lab that a newcomer has opened from the home screen. It says what happens in the cluster.
 type narrator struct {
 	labMode
-	// example is nil if the user steps by hand. script has its lines, and end is their last step.
+	// example is nil if the user steps by hand. script has its lines.
 	example *example
 	script  []string
-	end     int
+	// ends has the last step of each paragraph of the script. lab has these steps.
+	ends []int
+	lab  *cluster.Lab
+	// said is the last sentence, and saidAt the step at which it was new.
+	said   string
+	saidAt int
 }
 
 func (n *narrator) traits() traits {
@@ -28,29 +40,66 @@ func (n *narrator) traits() traits {
 	return t
 }
 
-// start runs the script of the example. Then it plays the example, or shows what it is about.
 func (n *narrator) start(m *Model, lines []string) {
-	e := n.example
-	if e == nil {
+	if n.example == nil {
 		n.labMode.start(m, lines)
+	} else {
+		n.run(m, n.example.script().Lines)
+	}
+}
+
+// run runs the lines of the example. Then it goes to the end of the first paragraph, and plays from there.
+func (n *narrator) run(m *Model, lines []script.Line) {
+	if len(lines) == 0 {
+		m.begin(fmt.Sprintf("goto %d", n.ends[0]), func(outcome) {
+			e := n.example
+			n.lab, m.page, m.unsaved, m.play.Speed = m.trace.lab, e.page, false, e.speed
+			m.startPlaying()
+			n.tell(m, m.at)
+			m.scheduleSteps()
+		})
 		return
 	}
-	m.begin(lines[0], func(out outcome) {
-		switch {
-		case out.err != nil && !errors.As(out.err, new(*cluster.Violated)): // the script expects a violation
+	m.begin(lines[0].Command.String(), func(out outcome) {
+		if out.err != nil && !errors.As(out.err, new(*cluster.Violated)) { // the script expects a violation
 			m.fail(out, len(lines)-1)
-		case len(lines) > 1:
-			n.start(m, lines[1:])
-		default:
-			m.page, m.selected, m.pinned, n.end, m.unsaved = e.page, e.node, e.about != "", m.at, false
-			if e.about == "" {
-				m.play.Speed = narratedSpeed
-				togglePlay(m)
-			} else {
-				n.tell(m, m.at)
-			}
+			return
 		}
+		if len(lines) == 1 || lines[1].Number > lines[0].Number+1 {
+			n.ends = append(n.ends, m.at)
+		}
+		n.run(m, lines[1:])
 	})
+}
+
+// caption returns the example's own text for a step, "" for none.
+func (n *narrator) caption(lab *cluster.Lab, at int) say.Word {
+	i, ends := slices.BinarySearch(n.ends, at)
+	if lab != n.lab || i == len(n.ends) || at < n.ends[0] {
+		return ""
+	}
+	if ends && i == len(n.ends)-1 {
+		i++
+	}
+	if i >= len(n.example.captions) {
+		return ""
+	}
+	return n.example.captions[i]
+}
+
+// columnTime is the time for reading one column of text, at the speed with which an example begins.
+const columnTime = 30 * time.Millisecond
+
+// stay returns how long an example shows a step, 0 for the usual time. It hurries through the steps that set the
+// scene, and gives time to read each new sentence.
+func (n *narrator) stay(m *Model) time.Duration {
+	switch {
+	case m.trace.lab == n.lab && m.at < n.ends[0]:
+		return player.Frame
+	case n.example == nil || m.at != n.saidAt:
+		return 0
+	}
+	return max(columnTime*time.Duration(grid.Width(n.said)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
 }
 
 // hasOwnCommands reports whether there are other commands than the script of an example and the steps of the player.
@@ -69,25 +118,30 @@ func (m *Model) tell(before int) {
 }
 
 func (n *narrator) tell(m *Model, before int) {
-	if e := n.example; e != nil && e.about != "" && m.at == n.end && !m.past() && !n.hasOwnCommands(m.state.commands) {
-		m.explain(m.Say(e.about) + " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play")))
+	now, last := m.storyAt(m.at), len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1] && !m.past()
+	caption := n.caption(m.trace.lab, m.at)
+	text := cmp.Or(m.Say(caption), m.Say(now.Text))
+	if text == "" {
+		if m.status.Explains { // it is about another step
+			m.status = frame.Status{Line: m.status.Line}
+		}
 		return
 	}
-	now := m.storyAt(m.at)
-	if now.Text == nil {
-		return
+	if text != n.said {
+		n.said, n.saidAt = text, m.at
 	}
 	if m.play.On() && !m.past() && now.Ended && !m.storyAt(before).Ended {
 		m.play.Pause()
 		m.selectForPlaying(m.view())
 	}
-	text := m.Say(now.Text)
 	node := m.node()
 	explained := node != nil && node.ReadyWaiting && node.Ready == nil // by the pane of the Ready
-	if _, elected := m.summary.Last(moment.Elected, m.at); !elected && !explained && !m.past() {
+	if _, elected := m.summary.Last(moment.Elected, m.at); caption == "" && !elected && !explained && !m.past() {
 		text += " " + m.T("A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.")
 	}
 	switch {
+	case last:
+		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play"))
 	case now.Ended && m.play.On():
 	case now.Ended && !m.past():
 		text += " " + n.whatNext(m)
@@ -113,6 +167,8 @@ func (*narrator) whatNext(m *Model) string {
 	case len(m.summary.OperationsUpTo(m.at)) > 0:
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
 			m.keyOf("first-step"), m.keyOf("play"), m.keyOf("crash"), m.selected, m.keyOf("home-screen"))
+	case m.summary.Count(moment.Configured, 0, m.at+1) > 0:
+		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf("members"), m.keyOf("home-screen"))
 	case m.selected == v.Leader():
 		return m.T("In its log, each box is an entry with its term, and a committed entry is filled.") + " " + m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf("put"), m.keyOf("crash"), m.keyOf("home-screen"))
 	}

@@ -1,8 +1,11 @@
 package scene
 
 import (
+	"strings"
+
 	"github.com/charmbracelet/bubbles/textinput"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -147,6 +150,9 @@ func upcomingWidth(f *frame.Frame, columns int) int {
 func upcoming(f *frame.Frame, c grid.Canvas, taken int) int {
 	label, text := next(f)
 	room := c.W() - taken - grid.Width(label) - 6
+	if i := strings.IndexAny(text, ":："); i > 0 && f.Past() && grid.Width(text) > room && f.Step(f.At+1).Kind == view.KindTake {
+		text = text[:i] // without the parts of the Ready
+	}
 	if text == "" || room < minUpcoming && room < grid.Width(text) {
 		return c.W() + 1
 	}

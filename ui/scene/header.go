@@ -41,6 +41,10 @@ func header(f *frame.Frame, c grid.Canvas) {
 		need, choices = need[:len(need)-1], withLost(choices, lost(f, &a))
 		play = playingWithoutQuorum(play, c.W())
 	}
+	if crowded(f, c.W()) && len(play) > 0 {
+		sign, _, _ := strings.Cut(play[0].Text, " ")
+		play = []paint.Piece{paint.In(play[0].Style, sign)}
+	}
 	end, safe := 0, []paint.Piece(nil) // end is the column in which safe begins
 	for _, safe = range choices {
 		end = c.W() - 1 - paint.Width(safe) - len(gap) - paint.Width(play)
@@ -88,11 +92,24 @@ func join(facts [][]paint.Piece, gap string) []paint.Piece {
 	return ps
 }
 
+// crowded reports whether the description of a lab, such as the address of a class, leaves too little room for the
+// facts. Then the header has no title, and only the symbol for playing.
+func crowded(f *frame.Frame, columns int) bool {
+	rest := 57 // the title, an older step, the leader, safety and playing
+	if columns >= wideHeader {
+		rest = 78
+	}
+	return !f.Live && f.Branch == "" && columns >= frame.FullWidth && grid.Width(f.About)+rest > columns
+}
+
 // title has the name of the program, the cluster, and the branch if there are several.
 func title(f *frame.Frame, columns int) []paint.Piece {
 	var ps []paint.Piece
 	if columns >= wideHeader {
 		ps = append(ps, paint.In(paint.AccentStrong, "raftviz"), paint.Plain("  "))
+	}
+	if crowded(f, columns) {
+		return []paint.Piece{paint.Label(f.About)}
 	}
 	ps = append(ps, paint.Label(f.Title))
 	if f.Recorded() {

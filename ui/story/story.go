@@ -6,6 +6,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -43,10 +44,22 @@ type teller struct {
 // At returns the line for a step. The function step returns the recorded steps, and past has the facts about them.
 func At(step func(int) *view.Step, past *summary.Summary, at int) Line {
 	t := &teller{step: step, past: past, at: at, View: &step(at).View}
+	if len(t.Violations) > 0 {
+		return Line{}
+	}
+	l := t.course()
+	if text := Taken(step(at)); text != nil {
+		l.Text = text
+	} else if text := t.snapshot(); text != nil {
+		l.Text, l.Ended = text, false
+	}
+	return l
+}
+
+// course tells the most important thing that goes on in the cluster. It sets t.lead.
+func (t *teller) course() Line {
 	available := why.AvailabilityOf(t.View)
 	switch {
-	case len(t.Violations) > 0:
-		return Line{}
 	case available.State == why.Leaderless:
 		return t.election()
 	case available.State == why.QuorumLost:
@@ -56,7 +69,7 @@ func At(step func(int) *view.Step, past *summary.Summary, at int) Line {
 	}
 	t.lead = t.Node(available.Node)
 	told := t.crash()
-	if told.Text != nil && told.began == at {
+	if told.Text != nil && told.began == t.at {
 		return told
 	}
 	for _, part := range []func() Line{t.newLeader, t.put, t.change, t.restart, t.cut, t.heal} {
@@ -90,14 +103,14 @@ func (t *teller) last(m moment.Kind, kinds ...view.EventKind) (e *view.Event, st
 	return nil, 0
 }
 
-// reached reports whether a node is up and the leader reaches it.
+// reached reports whether a node is a member that is up, and the leader reaches it.
 func (t *teller) reached(n *view.Node) bool {
-	return n.Up && t.Links.Between(t.lead.ID, n.ID) == nil && t.Links.Between(n.ID, t.lead.ID) == nil
+	return n.Up && t.lead.Config.Has(n.ID) && t.Links.Between(t.lead.ID, n.ID) == nil && t.Links.Between(n.ID, t.lead.ID) == nil
 }
 
-// apart returns the nodes that are up, but that the leader does not reach.
+// apart returns the members that are up, but that the leader does not reach.
 func (t *teller) apart() []view.NodeID {
-	return t.Where(func(n *view.Node) bool { return n.Up && !t.reached(n) })
+	return t.Where(func(n *view.Node) bool { return n.Up && t.lead.Config.Has(n.ID) && !t.reached(n) })
 }
 
 // everywhere reports whether a condition holds for each node that the leader reaches.
@@ -192,6 +205,9 @@ func (t *teller) newLeader() Line {
 func (t *teller) change() Line {
 	if i := t.lead.Log.NextConfChange(t.lead.Applied + 1); i > 0 {
 		if cc, err := view.DecodeConfChange(t.lead.Log.Entry(i)); err == nil {
+			if t.lead.Commit >= i {
+				return ongoing(t.at, say.New("A majority has saved the entry %q, so it is committed. Each node changes its list of members when it applies the entry.", view.SayConfChange(cc)))
+			}
 			return ongoing(t.at, say.New("%v has the entry %q. The change takes effect when the entry is committed and applied.", t.lead.ID, view.SayConfChange(cc)))
 		}
 	}
@@ -205,6 +221,8 @@ func (t *teller) change() Line {
 	}
 	id := view.NodeID(cc.AsV2().Changes[0].NodeID)
 	switch n := t.Node(id); {
+	case !t.lead.Config.Has(id) && !t.everywhere(func(n *view.Node) bool { return !n.Config.Has(id) }):
+		return ongoing(began, say.New("%v has applied the change, and sends %v no new entries. The other members still have to apply it.", t.lead.ID, id))
 	case !t.lead.Config.Has(id):
 		return ended(began, say.New("%v is no member any more. The others count their majority without it.", id))
 	case n == nil || !n.Up:
@@ -225,8 +243,10 @@ func (t *teller) restart() Line {
 	heard := n.Lead != 0 || n.Term > t.step(began).View.Node(n.ID).Term
 	switch {
 	case heard && t.caughtUp(n, began):
-		return ended(began, say.New("%v has caught up: it has applied all committed entries.", n.ID))
-	case heard:
+		return ended(began, cmp.Or(t.caughtUpBy(n.ID, began), say.New("%v has caught up: it has applied all committed entries.", n.ID)))
+	case n.Role == view.Leader:
+		return Line{}
+	case n.Lead != 0:
 		return ongoing(began, say.New("%v has heard from the leader. Now it learns which entries are committed, and applies them.", n.ID))
 	case n.Log.Entry(n.Log.Last()) != nil:
 		return ongoing(began, say.New("%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.",
@@ -271,6 +291,11 @@ func (t *teller) heal() Line {
 	case together && o != nil && o.FateAt(t.at) == summary.Overwritten:
 		return ended(began, say.New("All logs are the same again. %s is gone: it was never committed, and the entry of %v has taken its place.", written(o), t.lead.ID))
 	case together:
+		for _, n := range t.Nodes {
+			if text := t.caughtUpBy(n.ID, began); text != nil && t.reached(n) {
+				return ended(began, text)
+			}
+		}
 		return ended(began, say.New("The nodes can reach one another again, and all logs are the same."))
 	case len(t.Leaders()) > 1:
 		return ongoing(began, say.New("The nodes can reach one another again. The leader with the lower term steps down when it gets a message from %v.", t.lead.ID))

@@ -51,6 +51,8 @@ func TestStory(t *testing.T) {
 		"a leader cannot reach the others":     {"isolate 3", "put y 2 via 3", "run 15", "heal", "run 2", "isolate 2", "run 20"},
 		"a follower cannot be reached":         {"isolate 1", "put x 1", "run 20", "heal", "run 30"},
 		"members come and go":                  {"add 4", "run 2", "remove 1", "run 2", "add 5 learner", "run 2"},
+		"a follower gets a snapshot":           {"crash 1", "put a 1", "put b 1", "put c 1", "put d 1", "put e 1", "put f 1", "settle", "snapshot 3", "restart 1", "run 2"},
+		"a follower gets the kept entries":     {"isolate 1", "put a 1", "put b 1", "settle", "snapshot 3", "heal", "run 2"},
 		"no majority is left":                  {"crash 1", "crash 2", "put x 1", "run 2", "crash 3", "restart 1", "restart 2", "run 20"},
 	} {
 		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {

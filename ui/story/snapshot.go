@@ -1,0 +1,111 @@
+package story
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/moment"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Taken tells about the snapshot that a node has taken in a step. It returns nil if none has.
+func Taken(s *view.Step) *say.Text {
+	i := slices.IndexFunc(s.Events, func(e view.Event) bool { return e.Kind == view.TriggeredSnapshot })
+	if i < 0 {
+		return nil
+	}
+	e := &s.Events[i]
+	n := s.View.Node(e.Node)
+	if n.Log.Compacted >= e.Index {
+		return say.New("%v has taken a snapshot at index %d. Its log has no entries up to there any more.", n.ID, e.Index)
+	}
+	return say.New("%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.",
+		n.ID, e.Index, entries(e.Index-n.Log.Compacted))
+}
+
+func entries(n uint64) *say.Text {
+	if n == 1 {
+		return say.New("1 entry")
+	}
+	return say.New("%d entries", n)
+}
+
+// snapshot tells how a snapshot gets to a follower, or why it gets entries instead. It returns nil if neither
+// happens, or if the step is something that the user has done.
+func (t *teller) snapshot() *say.Text {
+	s := t.step(t.at)
+	if !slices.Contains([]view.Kind{view.KindTake, view.KindStage, view.KindDeliver, view.KindTick}, s.Kind) {
+		return nil
+	}
+	for _, n := range append([]*view.Node{t.Node(s.Node)}, t.Nodes...) { // the node that acts is first
+		if text := installs(n); text != nil {
+			return text
+		}
+	}
+	if t.lead == nil {
+		return nil
+	}
+	for _, m := range t.Messages {
+		switch to := t.Node(m.To); {
+		case m.From != t.lead.ID || to == nil || !t.reached(to):
+		case m.Snapshot != nil:
+			return say.New("%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.", m.From, m.To, m.Snapshot.Index)
+		case m.Type == raftpb.MsgApp && len(m.Entries) > 0 && m.Index == to.Log.Last() && keptFor(t.lead, to):
+			return say.New("%v gets entries, not the snapshot: %v has kept %s up to its snapshot, and no older one is missing.", m.To, m.From, kept(t.lead))
+		}
+	}
+	for _, n := range t.Nodes {
+		if t.reached(n) && n.Log.Last() < t.lead.Log.Compacted {
+			return say.New("%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
+				n.ID, n.Log.Last()+1, t.lead.ID, t.lead.Log.First())
+		}
+	}
+	return nil
+}
+
+// installs tells how far a node has come with a snapshot that it has received, nil if it has none.
+func installs(n *view.Node) *say.Text {
+	if n == nil || !n.Up {
+		return nil
+	}
+	index := n.Log.Compacted
+	if n.Ready != nil && n.Ready.Snapshot != nil {
+		index = n.Ready.Snapshot.Index
+	} else if index <= n.Applied {
+		return nil
+	}
+	switch {
+	case n.Applied >= index:
+		return say.New("%v has applied the snapshot at index %d: it has replaced the content of its store and of MemoryStorage.", n.ID, index)
+	case n.Disk.Snapshot >= index:
+		return say.New("%v has saved the snapshot at index %d on its disk. Its store does not have it yet.", n.ID, index)
+	}
+	return say.New("%v has received the snapshot at index %d. raft hands it over in a Ready, to be saved and applied.", n.ID, index)
+}
+
+// keptFor reports whether a follower lacks entries of the leader's snapshot, all of which are still in the leader's log.
+func keptFor(lead, n *view.Node) bool {
+	last := n.Log.Last()
+	return lead.Log.Compacted <= last && last < lead.Disk.Snapshot && n.Log.Term(last) == lead.Log.Term(last)
+}
+
+func kept(n *view.Node) *say.Text { return entries(n.Disk.Snapshot - n.Log.Compacted) }
+
+// caughtUpBy says whether a node that has caught up since a step has needed a snapshot. It returns nil if no snapshot
+// had entries that the node lacked.
+func (t *teller) caughtUpBy(id view.NodeID, since int) *say.Text {
+	for at, ok := t.past.Next(moment.Snapshotted, since); ok && at <= t.at; at, ok = t.past.Next(moment.Snapshotted, at+1) {
+		for _, e := range t.step(at).Events {
+			if e.Kind == view.AppliedSnapshot && e.Node == id {
+				return say.New("%v has caught up with the snapshot at index %d.", id, e.Index)
+			}
+		}
+	}
+	then := &t.step(since).View
+	if lead, n := then.Node(t.Leader()), then.Node(id); lead != nil && n != nil && keptFor(lead, n) {
+		return say.New("%v has caught up without a snapshot: %v had kept %s up to its snapshot, and no older one was missing.", id, lead.ID, kept(lead))
+	}
+	return nil
+}
