@@ -225,7 +225,7 @@ func (t *teller) change() Line {
 		return ongoing(began, say.New("%v has applied the change, and sends %v no new entries. The other members still have to apply it.", t.lead.ID, id))
 	case !t.lead.Config.Has(id):
 		return ended(began, say.New("%v is no member any more. The others count their majority without it.", id))
-	case n == nil || !n.Up:
+	case n == nil || !t.reached(n):
 		return Line{}
 	case !t.caughtUp(n, began):
 		return ongoing(began, say.New("%v is a member now. %v sends it the entries that it does not have.", id, t.lead.ID))
@@ -284,7 +284,10 @@ func (t *teller) heal() Line {
 	if e == nil || len(t.apart()) > 0 {
 		return Line{}
 	}
-	together := len(t.Leaders()) == 1 && t.everywhere(func(n *view.Node) bool { return t.caughtUp(n, began) })
+	together := len(t.Leaders()) == 1 && t.everywhere(func(n *view.Node) bool {
+		last := t.lead.Log.Last()
+		return t.caughtUp(n, began) && n.Log.Last() == last && n.Log.Term(last) == t.lead.Log.Term(last)
+	})
 	switch o := t.lastPut(); {
 	case t.step(began).View.Term() > t.lead.Term:
 		return ongoing(began, say.New("The nodes can reach one another again. One has asked for votes meanwhile, and has a higher term than %v. So there will be an election.", t.lead.ID))

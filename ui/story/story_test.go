@@ -53,6 +53,7 @@ func TestStory(t *testing.T) {
 		"members come and go":                  {"add 4", "run 2", "remove 1", "run 2", "add 5 learner", "run 2"},
 		"a follower gets a snapshot":           {"crash 1", "put a 1", "put b 1", "put c 1", "put d 1", "put e 1", "put f 1", "settle", "snapshot 3", "restart 1", "run 2"},
 		"a follower gets the kept entries":     {"isolate 1", "put a 1", "put b 1", "settle", "snapshot 3", "heal", "run 2"},
+		"a new member cannot be reached":       {"add 4", "isolate 4", "run 2"},
 		"no majority is left":                  {"crash 1", "crash 2", "put x 1", "run 2", "crash 3", "restart 1", "restart 2", "run 20"},
 	} {
 		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {
