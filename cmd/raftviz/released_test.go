@@ -112,7 +112,10 @@ func TestReleasedProgressKeepsItsAnswers(t *testing.T) {
 	lesson := walkthrough.Own("en").Find("election")
 	for _, dir := range releases(t) {
 		want := lesson.Steps[2].Question.Options[1].Right
-		if filepath.Base(dir) == "d5b0543" { // it showed the options in another order
+		switch filepath.Base(dir) { // these showed the options in other orders
+		case "f015e866":
+			want = `node(1).role == "candidate"`
+		case "d5b0543":
 			want = `node(3).role == "candidate" && node(1).role == "follower"`
 		}
 		p, err := walkthrough.OpenProgress(filepath.Join(dir, "progress.toml"))
