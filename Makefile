@@ -54,26 +54,23 @@ compat:
 interop:
 	cd cluster/live/upstream && go vet ./... && go test -count 1 ./...
 
-# The packages that record the raft nodes of other programs are modules of their own, one for each version of
-# raft. They have the same files, but for the import path and version.go.
+# The packages that record the raft nodes of other programs are modules of their own, one for each version of raft.
 RECORDER = cluster/recorder
-RECORDER_FILES = $(filter-out version.go,$(notdir $(wildcard $(RECORDER)/etcd/*.go)))
-OTHER_RAFT = sed 's|go.etcd.io/etcd/raft/v3"|go.etcd.io/raft/v3"|; s|go.etcd.io/etcd/raft/v3/|go.etcd.io/raft/v3/|; s|recorder/etcd"|recorder/raft"|'
 
-# Tests both modules, and whether raftviz reads what they write.
+# Tests the modules, and what raftviz says about their recordings.
 recorder:
-	@for file in $(RECORDER_FILES); do \
-		$(OTHER_RAFT) $(RECORDER)/etcd/$$file | diff - $(RECORDER)/raft/$$file || { echo "run 'make copy-recorder'"; exit 1; }; \
+	bash $(RECORDER)/generate --check
+	lint=$$(go tool -n staticcheck) && for raft in etcd raft raft37; do \
+		(cd $(RECORDER)/$$raft && go vet ./... && $$lint ./...) || exit 1; \
 	done
 	files=$$(mktemp -d) && trap 'rm -rf $$files' EXIT && for raft in etcd raft; do \
-		(cd $(RECORDER)/$$raft && go vet . && go test -count 1 . -keep $$files) && \
+		go test -C $(RECORDER)/$$raft -count 1 . -keep $$files && \
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 		rm $$files/*; \
 	done
 
-# Copies the recorder for etcd 3.5 to the one for 3.6.
 copy-recorder:
-	for file in $(RECORDER_FILES); do $(OTHER_RAFT) $(RECORDER)/etcd/$$file >$(RECORDER)/raft/$$file; done
+	bash $(RECORDER)/generate
 
 # Measures how much recording a cluster costs.
 bench-recorder:

@@ -40,6 +40,8 @@ import (
 //	  uint64 read_states = 18; // the number of ReadStates
 //	  uint64 id = 19;          // the member's ID
 //	  uint64 applied = 20;
+//	  uint64 next_index = 21;  // the last index in the storage + 1; 0 if it is unknown
+//	  bool async = 22;         // the Ready has messages to the storage threads of AsyncStorageWrites
 //	}
 //
 // The other types are those of raftpb, and an Entry can have two more fields:
@@ -52,14 +54,18 @@ const magic = "\x89raftviz recording 1\r\n"
 type kind uint64
 
 const (
-	started    kind = 1 // id, hard, lead, role, config, applied: the state of the node at the start
-	continued  kind = 2 // the same for a running node, after the magic in a new file or after a megabyte
-	took       kind = 3 // the fields of a Ready that the node returned
-	advanced   kind = 5 // the program called Advance
-	stepped    kind = 6 // message: raft received it
-	refusal    kind = 7 // message, which has only the type, and error: raft refused the message
-	configured kind = 8 // config: the result of ApplyConfChange
-	stopped    kind = 9 // the node was stopped
+	started    kind = 1  // id, hard, lead, role, config, applied, next_index: the state of the node at the start
+	continued  kind = 2  // the same for a running node, after the magic in a new file or after a megabyte
+	took       kind = 3  // the fields of a Ready that the node returned
+	advanced   kind = 5  // the program called Advance
+	stepped    kind = 6  // message: raft received it
+	refusal    kind = 7  // message, which has only the type, and error: raft refused the message
+	configured kind = 8  // config: the result of ApplyConfChange
+	stopped    kind = 9  // the node was stopped
+	saved      kind = 10 // hard, snapshot, entries (only the last one): the program called Saved
+	sent       kind = 11 // messages: the program called Sent
+	applied    kind = 12 // message, which has only the positions of the entries: the program called Applied
+	idle       kind = 13 // the process runs, but nothing happened for idleInterval
 )
 
 // record has the values of a record that the recorder does not know itself.
@@ -78,6 +84,8 @@ const (
 	maxBuffered = 16 << 20
 	// writeInterval is the shortest time between two writes. After a longer pause, a record is written immediately.
 	writeInterval = 10 * time.Millisecond
+	// idleInterval is the longest time without a record. So a reader can tell a hanging program from a killed one.
+	idleInterval = 500 * time.Millisecond
 	// partBytes is the number of bytes after which the magic and the state of the node are written again.
 	partBytes = 1 << 20
 )
@@ -87,6 +95,8 @@ type recorder struct {
 	file    string
 	options Options
 	ticks   atomic.Uint64
+	// nextIndex is the result of the function nextIndex at the start.
+	nextIndex uint64
 
 	mu sync.Mutex
 	// buffer has the records that are not written yet.
@@ -99,7 +109,7 @@ type recorder struct {
 	firstEntry uint64
 	// status and config are the newest state of the node.
 	status raft.BasicStatus
-	config raftpb.ConfState
+	config []byte // encoded
 	// ended is set when the recording has ended. err is the reason if it ended too early.
 	ended bool
 	err   error
@@ -109,24 +119,26 @@ type recorder struct {
 	done chan struct{} // closed when the goroutine has ended
 }
 
-func newRecorder(file string, o Options, s raft.Status) *recorder {
+func newRecorder(file string, o Options, s raft.Status, nextIndex uint64) *recorder {
 	if o.MaxBytes == 0 {
 		o.MaxBytes = defaultMaxBytes
 	}
 	r := &recorder{
-		file: file, options: o, status: s.BasicStatus,
-		config: raftpb.ConfState{
-			Voters: s.Config.Voters[0].Slice(), VotersOutgoing: s.Config.Voters[1].Slice(), AutoLeave: s.Config.AutoLeave,
-		},
+		file: file, options: o, status: s.BasicStatus, nextIndex: nextIndex,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), done: make(chan struct{}),
 	}
+	config := &raftpb.ConfState{
+		Voters: s.Config.Voters[0].Slice(), VotersOutgoing: s.Config.Voters[1].Slice(), AutoLeave: s.Config.AutoLeave,
+	}
 	for id := range s.Config.Learners {
-		r.config.Learners = append(r.config.Learners, id)
+		config.Learners = append(config.Learners, id)
 	}
 	for id := range s.Config.LearnersNext {
-		r.config.LearnersNext = append(r.config.LearnersNext, id)
+		config.LearnersNext = append(config.LearnersNext, id)
 	}
+	r.config = encodeConfig(config)
 	r.begin(started)
+	r.wake <- struct{}{} // a node that has lost entries can panic at its first message
 	go r.run()
 	return r
 }
@@ -141,7 +153,9 @@ func (r *recorder) Err() error {
 func (r *recorder) addReady(rd *raft.Ready)      { r.add(record{kind: took, ready: rd}) }
 func (r *recorder) addMessage(m *raftpb.Message) { r.add(record{kind: stepped, message: m}) }
 func (r *recorder) addConfig(config *raftpb.ConfState) {
-	r.add(record{kind: configured, config: config})
+	if len(config.Voters) > 0 { // a stopped node returns none
+		r.add(record{kind: configured, config: config})
+	}
 }
 
 // refused records that raft refused a message. If err is nil, it records nothing. It returns err.
@@ -190,6 +204,8 @@ func (r *recorder) run() {
 	for quit := false; err == nil && !quit; {
 		select {
 		case <-r.wake:
+		case <-time.After(idleInterval):
+			r.add(record{kind: idle})
 		case <-r.quit:
 			quit = true
 		}
@@ -250,7 +266,7 @@ func (r *recorder) rename(full *os.File) (*os.File, int64, error) {
 func (r *recorder) begin(k kind) {
 	r.buffer = append(r.buffer, magic...)
 	r.time = 0
-	r.encode(record{kind: k, config: &r.config})
+	r.encode(record{kind: k})
 }
 
 // encode adds a record to the buffer. The caller holds the lock.
@@ -268,20 +284,38 @@ func (r *recorder) encode(rec record) {
 		b = appendBytes(b, 5, []byte(rec.err.Error()))
 	}
 	if rec.config != nil {
-		r.config = *rec.config
-		b = appendConfig(b, 9, &r.config)
+		r.config = encodeConfig(rec.config)
+		b = appendBytes(b, 9, r.config)
 	}
 	if rec.message != nil {
 		b = r.appendMessage(b, 10, rec.message)
 	}
 	switch rec.kind {
-	case started, continued:
+	case started:
+		b = appendNumber(b, 21, r.nextIndex)
+		fallthrough
+	case continued:
+		b = appendBytes(b, 9, r.config)
 		b = appendHardState(b, r.status.HardState)
 		b = appendSoftState(b, &r.status.SoftState)
 		b = appendNumber(b, 19, r.status.ID)
 		b = appendNumber(b, 20, r.status.Applied)
 	case took:
 		b = r.appendReady(b, rec.ready)
+	case saved:
+		rd := rec.ready
+		b = appendHardState(b, rd.HardState)
+		b = appendPositions(b, 11, rd.Entries[max(len(rd.Entries)-1, 0):])
+		if s := rd.Snapshot.Metadata; s.Index > 0 {
+			b = appendSnapshot(b, 16, &s)
+		}
+	case sent:
+		messages := rec.ready.Messages
+		for i := range messages {
+			b = r.appendMessage(b, 15, &messages[i])
+		}
+	case applied:
+		b = r.appendMessage(b, 10, &raftpb.Message{Entries: rec.ready.CommittedEntries})
 	}
 	r.buffer = closeMessage(b, start)
 }
@@ -296,7 +330,7 @@ func (r *recorder) appendReady(b []byte, rd *raft.Ready) []byte {
 		b = appendSoftState(b, rd.SoftState)
 	}
 	if s := rd.Snapshot.Metadata; s.Index > 0 {
-		r.status.Applied, r.config = s.Index, s.ConfState
+		r.status.Applied, r.config = s.Index, encodeConfig(&s.ConfState)
 		b = appendSnapshot(b, 16, &s)
 	}
 	b = r.appendEntries(b, 11, rd.Entries, r.options.DataBytes)
@@ -317,6 +351,9 @@ func (r *recorder) appendReady(b []byte, rd *raft.Ready) []byte {
 	messages := outbound(rd)
 	for i := range messages {
 		b = r.appendMessage(b, 15, &messages[i])
+	}
+	if isAsync(rd) {
+		b = appendNumber(b, 22, 1)
 	}
 	if rd.MustSync {
 		b = appendNumber(b, 17, 1)
@@ -388,7 +425,8 @@ func (r *recorder) appendEntries(b []byte, field int, entries []raftpb.Entry, da
 func appendPositions(b []byte, field int, entries []raftpb.Entry) []byte {
 	for i := 0; i < len(entries); {
 		first, next := &entries[i], i+1
-		for next < len(entries) && entries[next].Term == first.Term && entries[next].Type == first.Type {
+		for next < len(entries) && entries[next].Term == first.Term && entries[next].Type == first.Type &&
+			entries[next].Index == entries[next-1].Index+1 {
 			next++
 		}
 		var start int
@@ -418,15 +456,22 @@ func appendSoftState(b []byte, s *raft.SoftState) []byte {
 
 func appendSnapshot(b []byte, field int, s *raftpb.SnapshotMetadata) []byte {
 	b, start := openMessage(b, field)
-	b = appendConfig(b, 1, &s.ConfState)
+	b = appendBytes(b, 1, encodeConfig(&s.ConfState))
 	b = appendNumber(b, 2, s.Index)
 	b = appendNumber(b, 3, s.Term)
 	return closeMessage(b, start)
 }
 
-func appendConfig(b []byte, field int, c *raftpb.ConfState) []byte {
-	data, _ := c.Marshal() // never fails
-	return appendBytes(b, field, data)
+func encodeConfig(c *raftpb.ConfState) (b []byte) {
+	for i, ids := range [][]uint64{c.Voters, c.Learners, c.VotersOutgoing, c.LearnersNext} {
+		for _, id := range ids {
+			b = appendNumber(b, i+1, id)
+		}
+	}
+	if c.AutoLeave {
+		b = appendNumber(b, 5, 1)
+	}
+	return b
 }
 
 // The functions below write protobuf's wire format. They use no other package for this, because it would be a new

@@ -13,12 +13,15 @@
 // The recorder never blocks or stops the node. If it cannot write the file, the recording ends, and Err returns the
 // reason.
 //
-// There are two versions of this package: one for go.etcd.io/etcd/raft/v3 (etcd 3.5), and one for go.etcd.io/raft/v3
-// (etcd 3.6).
+// The recorder does not see what the program does with a Ready. Saved, Sent and Applied are optional calls that say it.
+//
+// There is a version of this package for each version of raft: recorder/etcd for 3.5, recorder/raft for 3.6, and
+// recorder/raft37 for 3.7.
 package record
 
 import (
 	"context"
+	"reflect"
 	"sync"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -43,6 +46,54 @@ func Node(node raft.Node, file string) *NodeRecorder { return Options{}.Node(nod
 // RawNode starts to record a raw node. It works as Node does. The caller must call Stop at the end.
 func RawNode(node *raft.RawNode, file string) *RawNodeRecorder { return Options{}.RawNode(node, file) }
 
+// Saved records that the program has durably saved the HardState, the Entries and the Snapshot of a Ready. node is the
+// result of Node or RawNode. With any other node, Saved does nothing, so a program can keep the call when it does not
+// record. Any goroutine may call Saved, Sent and Applied.
+func Saved(node any, rd raft.Ready) {
+	if len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.HardState) || !raft.IsEmptySnap(rd.Snapshot) {
+		report(node, record{kind: saved, ready: &rd})
+	}
+}
+
+// Sent records that the program has given messages to its transport. See Saved.
+func Sent(node any, messages ...raftpb.Message) {
+	if len(messages) > 0 {
+		report(node, record{kind: sent, ready: &raft.Ready{Messages: messages}})
+	}
+}
+
+// Applied records that the state machine has applied committed entries. See Saved.
+func Applied(node any, entries ...raftpb.Entry) {
+	if len(entries) > 0 {
+		report(node, record{kind: applied, ready: &raft.Ready{CommittedEntries: entries}})
+	}
+}
+
+func report(node any, rec record) {
+	if r, ok := node.(interface{ add(record) }); ok {
+		r.add(rec)
+	}
+}
+
+// nextIndex returns the index after the last entry in the storage of a node that was just started. raft has no method
+// for it, so this reads a private field. It returns 0 if there is no such field, for example in a wrapped node.
+func nextIndex(node any) uint64 {
+	v, path := reflect.ValueOf(node), []string{"rn", "raft", "raftLog", "unstable", "offset"}
+	if _, raw := node.(*raft.RawNode); raw {
+		path = path[1:]
+	}
+	for _, name := range path {
+		if v = reflect.Indirect(v); v.Kind() != reflect.Struct {
+			return 0
+		}
+		v = v.FieldByName(name)
+	}
+	if !v.CanUint() {
+		return 0
+	}
+	return v.Uint()
+}
+
 // NodeRecorder is a raft.Node that records what it does.
 //
 // A goroutine receives each Ready from the node, records it, and gives it to the program. So a Ready leaves raft as
@@ -59,7 +110,7 @@ type NodeRecorder struct {
 // Node does the same as the function Node, with options.
 func (o Options) Node(node raft.Node, file string) *NodeRecorder {
 	n := &NodeRecorder{
-		Node: node, recorder: newRecorder(file, o, node.Status()),
+		Node: node, recorder: newRecorder(file, o, node.Status(), nextIndex(node)),
 		ready: make(chan raft.Ready), stopped: make(chan struct{}), forwarder: make(chan struct{}),
 	}
 	go n.forward()
@@ -162,7 +213,7 @@ type RawNodeRecorder struct {
 
 // RawNode does the same as the function RawNode, with options.
 func (o Options) RawNode(node *raft.RawNode, file string) *RawNodeRecorder {
-	return &RawNodeRecorder{node, newRecorder(file, o, node.Status())}
+	return &RawNodeRecorder{node, newRecorder(file, o, node.Status(), nextIndex(node))}
 }
 
 // Stop stops the recording and closes the file. The node still works after that, but it is not recorded.

@@ -5,8 +5,10 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 )
 
-// This file has the differences between go.etcd.io/etcd/raft/v3 (etcd 3.5) and go.etcd.io/raft/v3
-// (etcd 3.6).
+// This file has what only raft 3.5 needs.
+
+// isAsync returns false, because raft 3.5 has no AsyncStorageWrites.
+func isAsync(*raft.Ready) bool { return false }
 
 // outbound returns the messages of a Ready that go to other members.
 func outbound(rd *raft.Ready) []raftpb.Message { return rd.Messages }

@@ -5,8 +5,22 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// This file has the differences between go.etcd.io/etcd/raft/v3 (etcd 3.5) and go.etcd.io/raft/v3
-// (etcd 3.6).
+// This file has what raft needs from version 3.6 on.
+
+// SavedMessage is Saved for a program with AsyncStorageWrites. Call it when the content of a MsgStorageAppend is
+// durable, before its Responses are sent.
+func SavedMessage(node any, m raftpb.Message) {
+	Saved(node, raft.Ready{
+		HardState: raftpb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit},
+		Entries:   m.Entries,
+		Snapshot:  raftpb.Snapshot{Metadata: snapshotOf(&m)},
+	})
+}
+
+// isAsync reports whether a Ready has messages to the storage threads. raft puts them last.
+func isAsync(rd *raft.Ready) bool {
+	return len(rd.Messages) > 0 && raft.IsLocalMsgTarget(rd.Messages[len(rd.Messages)-1].To)
+}
 
 // outbound returns the messages of a Ready that go to other members. With AsyncStorageWrites, some
 // of them are in the Responses of the messages to the local storage threads.
