@@ -68,6 +68,7 @@ recorder:
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 		rm $$files/*; \
 	done
+	go test -count 1 ./cluster/evidence/recorder -run TestExample -parallel 12 -example
 
 copy-recorder:
 	bash $(RECORDER)/generate

@@ -35,6 +35,9 @@ func (m *Model) showView(p frame.Page) {
 
 // aboutView describes the view.
 func (m *Model) aboutView() string {
+	if m.page == frame.ReadyPage && m.mode.traits().recorded && m.recording().report.Unknown.Foreign() {
+		return m.T("what the program did")
+	}
 	return strings.ReplaceAll(m.Say(m.page.About()), "%v", m.Node(readyNode(m)))
 }
 

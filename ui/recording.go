@@ -33,8 +33,6 @@ type Recording struct {
 	files map[view.NodeID]*frame.Disk
 	// remove removes temporary files, when the screen is closed. It can be nil.
 	remove func() error
-	// problems are what was wrong with the files of a recording without a report.
-	problems []evidence.Problem
 }
 
 // NewRecording returns the recording and the report for the evidence of a cluster. The evidence must have at least one
@@ -236,10 +234,6 @@ func whyNoReport(m *Model) string {
 func (r *Recording) start(m *Model, lines []string) {
 	m.begin(lines[0], func(outcome) {
 		m.status = frame.Status{}
-		if len(r.problems) > 0 {
-			p := r.problems[0]
-			m.showError(m.F("%s: %s", p.File, p.Text))
-		}
 		if len(r.report.Incidents) > 0 {
 			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.keyOf("inspect"), m.keyOf("view-report"))
 		}

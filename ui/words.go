@@ -10,7 +10,6 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/evidence/load"
-	"raftviz/cluster/evidence/recorder"
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
@@ -208,19 +207,6 @@ func withHome(path string) string {
 // readCluster reads the log files and data directories of a real cluster, or the recordings of a
 // program.
 func readCluster(ctx context.Context, paths []string) (*Recording, error) {
-	recorded, err := recorder.AreRecordings(paths)
-	switch {
-	case err != nil:
-		return nil, err
-	case recorded:
-		members, problems, err := recorder.Read(ctx, paths, recorder.Options{})
-		if err != nil {
-			return nil, err
-		}
-		r := NewRecordingWithoutReport(recorder.Replay(members))
-		r.problems = problems
-		return r, nil
-	}
 	e, err := load.Open(ctx, paths, load.Options{})
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ package evidence
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -33,6 +34,8 @@ type Evidence struct {
 	Lines []Line
 	// Problems say what could not be read, and which evidence is missing.
 	Problems []Problem
+	// Program is nil if no recording was read. Members has only what the other files mention.
+	Program *Program
 }
 
 // Member returns the member with this ID, nil if there is none.
@@ -63,8 +66,11 @@ func (e *Evidence) Source(l *Line) view.Source {
 // Names returns the names of the members that have one.
 func (e *Evidence) Names() view.Names {
 	names := view.Names{}
+	if e.Program != nil {
+		maps.Copy(names, e.Program.Steps.View().Names)
+	}
 	for _, m := range e.Members {
-		if m.Name != "" {
+		if m.Name != "" && names[m.ID] == "" {
 			names[m.ID] = m.Name
 		}
 	}

@@ -53,7 +53,7 @@ type reportKey struct {
 
 // changed checks a node that the step changed. was is the node before the step.
 func (p *recording) changed(c *Checker, was, n *view.Node) {
-	if leads(n) && !(leads(was) && was.Term == n.Term) {
+	if leads(n) && !(leads(was) && was.Term == n.Term) && !(n.Unknown.Foreign() && n.Unknown.Has(view.FactTerm)) {
 		p.elected(c, n)
 	}
 	if n.Unknown.Has(view.FactLog | view.FactDisk) {
@@ -149,17 +149,20 @@ func (p *recording) elected(c *Checker, n *view.Node) {
 
 // event checks the votes in an event.
 func (p *recording) event(c *Checker, e *view.Event) {
+	foreign := func() bool { n := c.now.Node(e.Node); return n != nil && n.Unknown.Foreign() }
 	switch e.Kind {
 	case view.Voted:
 		// A candidate votes for itself before it saves this vote, so a crash can undo it. The vote is final when the
-		// candidate asks other nodes for their votes.
-		if e.Peer != e.Node {
+		// candidate asks other nodes for their votes. The same holds for each vote in a Ready of another program.
+		if e.Peer != e.Node && !foreign() {
 			p.voted(c, e.Node, e.Term, e.Peer)
 		}
 	case view.Sent:
 		for _, m := range e.Subject.(*view.Ready).Messages {
 			if m.Type == raftpb.MsgVote {
 				p.voted(c, m.From, m.Term, m.From)
+			} else if m.Type == raftpb.MsgVoteResp && !m.Reject && foreign() {
+				p.voted(c, m.From, m.Term, m.To)
 			}
 		}
 	}

@@ -20,7 +20,7 @@ import (
 var highest = map[reflect.Type]uint64{
 	reflect.TypeFor[view.ProgressState](): uint64(view.StateSnapshot),
 	reflect.TypeFor[view.Timer]():         uint64(view.StallTimer),
-	reflect.TypeFor[view.Start]():         uint64(view.StartAlone),
+	reflect.TypeFor[view.Start]():         uint64(view.StartRecorded),
 	reflect.TypeFor[rule.Rule]():          uint64(len(rule.All())),
 	reflect.TypeFor[view.Kind]():          uint64(view.KindNote),
 	reflect.TypeFor[view.Stage]():         uint64(view.LoadStore),

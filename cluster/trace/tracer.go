@@ -123,7 +123,7 @@ func (t *tracer) forwarded(step int, e *view.Event) {
 		if t.forwarders[e.Node] == 0 {
 			delete(t.forwarders, e.Node)
 		}
-	case view.Crashed, view.Stopped:
+	case view.Crashed, view.Stopped, view.Ended:
 		delete(t.forwarders, e.Node)
 		t.tell(step, "lost: %v went down before it forwarded the request", e.Node)
 	}
@@ -186,7 +186,7 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 		if e.Index >= entry.Index && onNode.Applied == 0 && entry.committed() {
 			onNode.Snapshot = step
 		}
-	case view.Crashed, view.Stopped, view.Wiped, view.Raft:
+	case view.Crashed, view.Stopped, view.Ended, view.Wiped, view.Raft:
 		// A node loses entries only in these steps: raft logs a line when it truncates a log.
 		t.lost(step, e, entry)
 	}

@@ -100,7 +100,7 @@ const (
 // The kinds of events. The comments say which fields an event has besides Node.
 const (
 	// Started: Subject says how the node started, Index is the index of its last entry. Reason says
-	// which files the start repaired, nil for none.
+	// which files the start repaired, nil for none. Count is 1 if a recording does not have the index.
 	Started EventKind = iota
 
 	Ticked // Subject is the timer, Count its ticks, Bytes its timeout.
@@ -113,7 +113,7 @@ const (
 	SavedWAL
 	AppliedSnapshot   // MemoryStorage and the store have the snapshot at Term, Index.
 	AppendedStorage   // Count entries up to Term, Index.
-	Sent              // Count messages of the Ready that is the Subject.
+	Sent              // Count messages of the Ready that is the Subject. Reason is set if this is only inferred.
 	Published         // Count entries up to Term, Index.
 	Applied           // Subject is the normal entry that the store applied.
 	ConfigChanged     // Subject is the applied entry, Reason the new configuration.
@@ -121,7 +121,7 @@ const (
 	Undecodable       // Subject is a committed entry that the store cannot read, Reason says why.
 	TriggeredSnapshot // Term, Index and Bytes of the snapshot.
 	Compacted         // The log now begins after Index.
-	Advanced          // Index is the number of the Ready that is done.
+	Advanced          // Index is the number of the Ready that is done. Count is 1 with AsyncStorageWrites.
 	Delivered         // Subject is the message.
 	Dropped           // Subject is the message that a user dropped.
 	Lost              // Subject is the message, Reason says why.
@@ -194,6 +194,7 @@ const (
 	// found.
 	Recovered
 	Breached // Node has breached the Ready contract in the Ready with the number Index. Reason says how.
+	Ended    // The recorded program has stopped Node, which is no fault.
 	endOfKinds
 )
 

@@ -22,3 +22,6 @@ const (
 
 // Has reports whether the set has one of the groups in f.
 func (all Facts) Has(f Facts) bool { return all&f != 0 }
+
+// Foreign reports whether these unknown facts are those of another program's recording: it has Readies, but no stages.
+func (all Facts) Foreign() bool { return all&(FactStages|FactReady) == FactStages }

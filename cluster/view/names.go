@@ -51,10 +51,11 @@ const (
 	StartToJoin                 // the first start of a node that joins a running cluster
 	StartFromFiles              // a restart from the WAL and the snapshots
 	StartAlone                  // the same, but as the only member of a new cluster
+	StartRecorded               // a start of another program, which may have no files
 )
 
 var startNames = [...]say.Word{"with an empty disk", "with an empty log", "with an empty log, to join the cluster", "from its files",
-	"from its files, as the only member of a new cluster"}
+	"from its files, as the only member of a new cluster", "from its Storage"}
 
 func (s Start) In(p say.Printer) string { return startNames[s].In(p) }
 func (s Start) String() string          { return string(startNames[s]) }

@@ -232,6 +232,14 @@ func (n *Node) Down() bool { return !n.Up && !n.Unobserved() }
 // only in memory.
 func (n *Node) Saved() uint64 { return n.Disk.Last - uint64(n.Overwritten) }
 
+// NextStage names the next stage for a sentence. It is "unknown" for another program.
+func (n *Node) NextStage() any {
+	if n.Unknown.Foreign() {
+		return say.Word("unknown")
+	}
+	return n.Stage
+}
+
 // StagesLeft returns the stages of the current Ready that have not run, nil if there is none or they are unknown.
 func (n *Node) StagesLeft() []Stage {
 	if n.Ready == nil || n.Ready.Foreign {

@@ -36,14 +36,18 @@ var eventKinds = [endOfKinds]eventKind{
 		}
 		return say.New("%v ticked: %s %d/%d", e.Node, e.Subject, e.Count, e.Bytes)
 	}},
-	Took:            {"took-ready", SubjectReady, Minor, "", sentence("%v took Ready #%d: %s", node, index, subject)},
-	SavedSnapshot:   {"saved-snapshot", NoSubject, Usual, "disk,snapshot", sentence("%v saved snapshot %s of %d bytes: %s, %s", node, position, size, reason, synced)},
-	SavedWAL:        {"saved-wal", SubjectReady, Usual, "disk", sentence("%v saved %s to the WAL: %d bytes, %s", node, saved, size, synced)},
+	Took:          {"took-ready", SubjectReady, Minor, "", sentence("%v took Ready #%d: %s", node, index, subject)},
+	SavedSnapshot: {"saved-snapshot", NoSubject, Usual, "disk,snapshot", sentence("%v saved snapshot %s of %d bytes: %s, %s", node, position, size, reason, synced)},
+	SavedWAL: {"saved-wal", SubjectReady, Usual, "disk", either(foreign,
+		sentence("%v saved %s", node, saved),
+		sentence("%v saved %s to the WAL: %d bytes, %s", node, saved, size, synced))},
 	AppliedSnapshot: {"applied-snapshot", NoSubject, Usual, "snapshot", sentence("%v recovered MemoryStorage and store from snapshot %s", node, position)},
 	AppendedStorage: {"appended-storage", NoSubject, Usual, "", either(count,
 		sentence("%v appended %s up to %s to MemoryStorage", node, entries, position),
 		sentence("%v set MemoryStorage's HardState", node))},
-	Sent:              {"sent", SubjectReady, Usual, "message", sentence("%v sent %s", node, messageTypes)},
+	Sent: {"sent", SubjectReady, Usual, "message", either(reason,
+		sentence("%v sent %s (%s)", node, messageTypes, reason),
+		sentence("%v sent %s", node, messageTypes))},
 	Published:         {"published", NoSubject, Usual, "", sentence("%v applied %s up to %s", node, entries, position)},
 	Applied:           {"applied", SubjectEntry, Usual, "", sentence("%v applied %s", node, entry)},
 	ConfigChanged:     {"config-changed", SubjectEntry, Notable, "member", sentence("%v applied %s: the configuration is %s", node, entry, reason)},
@@ -51,19 +55,21 @@ var eventKinds = [endOfKinds]eventKind{
 	Undecodable:       {"undecodable", SubjectEntry, Bad, "", sentence("%v skipped an entry: %s", node, reason)},
 	TriggeredSnapshot: {"triggered-snapshot", NoSubject, Usual, "snapshot", sentence("%v made a snapshot at %s: %d bytes", node, position, size)},
 	Compacted:         {"compacted", NoSubject, Usual, "snapshot", sentence("%v compacted its log up to index %d", node, index)},
-	Advanced:          {"advanced", NoSubject, Minor, "", sentence("%v advanced: Ready #%d is done", node, index)},
-	Delivered:         {"delivered", SubjectMessage, Usual, "message", sentence("%v received %s", node, message)},
-	Arrived:           {"arrived", SubjectMessage, Usual, "message", sentence("%s arrived at %v", message, node)},
-	Dropped:           {"dropped", SubjectMessage, Bad, "fault,message", sentence("%s was dropped", message)},
-	Lost:              {"lost", SubjectMessage, Bad, "fault,message", sentence("%s was lost: %s", message, reason)},
-	Duplicated:        {"duplicated", SubjectMessage, Usual, "fault,message", sentence("%s was duplicated as #%d", message, count)},
-	Delayed:           {"delayed", SubjectMessage, Usual, "fault,message", sentence("%s was delayed until tick %d", message, count)},
-	Unreachable:       {"unreachable", NoSubject, Warning, "", sentence("%v's raft was told that %v is unreachable", node, peer)},
-	SnapshotReported:  {"snapshot-reported", NoSubject, Usual, "snapshot", sentence("%v's raft was told that its snapshot to %v %s", node, peer, reason)},
-	LinksChanged:      {"links-changed", NoSubject, Warning, "fault", sentence("%s", reason)},
-	RoleChanged:       {"role-changed", SubjectRole, Notable, "election", sentence("%v became %s at term %d", node, subject, term)},
-	TermChanged:       {"term-changed", NoSubject, Minor, "election", sentence("%v is at term %d", node, term)},
-	Voted:             {"voted", NoSubject, Usual, "election", sentence("%v voted for %v at term %d", node, peer, term)},
+	Advanced: {"advanced", NoSubject, Minor, "", either(count,
+		sentence("%v awaits no more answers of storage threads for Ready #%d", node, index),
+		sentence("%v advanced: Ready #%d is done", node, index))},
+	Delivered:        {"delivered", SubjectMessage, Usual, "message", sentence("%v received %s", node, message)},
+	Arrived:          {"arrived", SubjectMessage, Usual, "message", sentence("%s arrived at %v", message, node)},
+	Dropped:          {"dropped", SubjectMessage, Bad, "fault,message", sentence("%s was dropped", message)},
+	Lost:             {"lost", SubjectMessage, Bad, "fault,message", sentence("%s was lost: %s", message, reason)},
+	Duplicated:       {"duplicated", SubjectMessage, Usual, "fault,message", sentence("%s was duplicated as #%d", message, count)},
+	Delayed:          {"delayed", SubjectMessage, Usual, "fault,message", sentence("%s was delayed until tick %d", message, count)},
+	Unreachable:      {"unreachable", NoSubject, Warning, "", sentence("%v's raft was told that %v is unreachable", node, peer)},
+	SnapshotReported: {"snapshot-reported", NoSubject, Usual, "snapshot", sentence("%v's raft was told that its snapshot to %v %s", node, peer, reason)},
+	LinksChanged:     {"links-changed", NoSubject, Warning, "fault", sentence("%s", reason)},
+	RoleChanged:      {"role-changed", SubjectRole, Notable, "election", sentence("%v became %s at term %d", node, subject, term)},
+	TermChanged:      {"term-changed", NoSubject, Minor, "election", sentence("%v is at term %d", node, term)},
+	Voted:            {"voted", NoSubject, Usual, "election", sentence("%v voted for %v at term %d", node, peer, term)},
 	LeaderChanged: {"leader-changed", NoSubject, Usual, "election", either(peer,
 		sentence("%v follows leader %v at term %d", node, peer, term),
 		sentence("%v knows no leader at term %d", node, term))},
@@ -133,6 +139,7 @@ var eventKinds = [endOfKinds]eventKind{
 	Logged:         {"logged", NoSubject, Usual, "", sentence("%v: %s", node, reason)},
 	Warned:         {"warned", NoSubject, Warning, "", sentence("%v: %s", node, reason)},
 
+	Ended:     {"ended", NoSubject, Usual, "", sentence("the program stopped %v", node)},
 	Recovered: {"recovered", SubjectStage, Usual, "disk", sentence("%v %s", node, reason)},
 }
 
@@ -160,12 +167,16 @@ func either(field func(*Event) any, with, without func(*Event) *say.Text) func(*
 
 // started is the text of a Started event without a reason.
 func started(e *Event) *say.Text {
+	if e.Count == 1 {
+		return say.New("%v started; its last index is not recorded", e.Node)
+	}
 	if e.Subject == StartEmpty && e.Index > 0 {
 		return say.New("%v started with an empty disk; its log lists the members: %s", e.Node, Entries(int(e.Index)))
 	}
 	return say.New("%v started %s; last index %d", e.Node, e.Subject, e.Index)
 }
 
+func foreign(e *Event) any { return e.Subject.(*Ready).Foreign }
 func node(e *Event) any    { return e.Node }
 func peer(e *Event) any    { return e.Peer }
 func subject(e *Event) any { return e.Subject }

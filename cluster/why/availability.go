@@ -215,7 +215,7 @@ func isVoter(c *view.Config, id view.NodeID) bool {
 // Matters reports whether an event can change the availability.
 func Matters(e view.Event) bool {
 	switch e.Kind {
-	case view.Started, view.Crashed, view.Stopped, view.LinksChanged, view.LoopChanged, view.ConfigChanged, view.AppliedSnapshot,
+	case view.Started, view.Crashed, view.Stopped, view.Ended, view.LinksChanged, view.LoopChanged, view.ConfigChanged, view.AppliedSnapshot,
 		view.RoleChanged, view.LeaderChanged, view.Watched, view.Unwatched, view.ActivityChanged,
 		view.ConfigSwitched, view.ConnectionLost, view.ConnectionBack, view.LogEnded:
 		return true

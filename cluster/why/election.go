@@ -191,7 +191,7 @@ func (q *election) tellSilence(lead view.NodeID) {
 		q.Linef("%v runs in another process, so it is not known here whether it was down or cut off", lead)
 	case l == nil || !l.Up:
 		q.Linef("%v has been down since %s", lead, q.timeOfLast(func(_ int, e *view.Event) bool {
-			return (e.Kind == view.Crashed || e.Kind == view.Stopped) && e.Node == lead
+			return (e.Kind == view.Crashed || e.Kind == view.Stopped || e.Kind == view.Ended) && e.Node == lead
 		}))
 	case l.Role != view.Leader:
 		q.tellStepDown(lead)

@@ -286,6 +286,10 @@ func (q *question) application() {
 // stagesLeft says how many stages the node must run to apply an entry in its current Ready. applies
 // is the stage that applies the entry. where says in which part of the Ready the entry is.
 func (q *question) stagesLeft(applies view.Stage, where *say.Text) {
+	if q.n.Ready.Foreign {
+		q.Linef("it is %s; the recording does not show that it is applied", where)
+		return
+	}
 	if !slices.Contains(q.n.Ready.Plan, applies) {
 		q.Linef("it is not applied: it is %s, but the node's Ready loop does not have the stage %v", where, applies)
 		return

@@ -86,6 +86,9 @@ func (q *question) isDown() {
 	switch {
 	case n.Failure != nil:
 		q.Linef("%v stopped by itself: %s", n.ID, n.Failure)
+	case n.Unknown.Foreign():
+		q.Linef("the program stopped %v", n.ID)
+		return
 	case n.Remote:
 		q.Linef("%v is down; it belongs to another process", n.ID)
 		return
@@ -238,6 +241,8 @@ func (q *question) ownWork() {
 	n := q.n
 	switch {
 	case strings.Contains(q.String(), q.try("ready", n)):
+	case n.Ready != nil && n.Ready.Foreign:
+		q.Linef("it has not finished Ready #%d; its stages are unknown", n.Ready.Number)
 	case n.Ready != nil:
 		q.Linef("it is processing Ready #%d; stages left: %s; try: %s", n.Ready.Number, say.Join(n.StagesLeft(), ", "), q.try("ready", n))
 	case n.ReadyWaiting:

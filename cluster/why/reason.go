@@ -192,7 +192,7 @@ func (q *question) unsent(n *view.Node, name *say.Text, matches func(*view.Messa
 	if !slices.Contains(n.StagesLeft(), view.Send) || !slices.ContainsFunc(n.Ready.Messages, matches) {
 		return reason{}
 	}
-	return reason{say.New("%s is in %v's Ready #%d; the next stage is %v", name, n.ID, n.Ready.Number, n.Stage), q.try("ready", n)}
+	return reason{say.New("%s is in %v's Ready #%d; the next stage is %v", name, n.ID, n.Ready.Number, n.NextStage()), q.try("ready", n)}
 }
 
 // unfinishedReady returns a reason if a node has a Ready to process, else the zero reason. The
@@ -200,7 +200,7 @@ func (q *question) unsent(n *view.Node, name *say.Text, matches func(*view.Messa
 func (q *question) unfinishedReady(n *view.Node) reason {
 	switch {
 	case n.Ready != nil:
-		return reason{say.New("%v has not finished Ready #%d; the next stage is %v", n.ID, n.Ready.Number, n.Stage), q.try("ready", n)}
+		return reason{say.New("%v has not finished Ready #%d; the next stage is %v", n.ID, n.Ready.Number, n.NextStage()), q.try("ready", n)}
 	case n.ReadyWaiting:
 		return reason{say.New("a Ready of %v waits to be taken", n.ID), q.try("ready", n)}
 	}

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"cmp"
 	"context"
-	"fmt"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -12,7 +11,7 @@ import (
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/diagnose"
 	"raftviz/cluster/evidence/load"
-	"raftviz/cluster/evidence/recorder"
+	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/ui"
 	"raftviz/ui/frame"
@@ -23,8 +22,8 @@ import (
 type opening struct {
 	look
 	load.Options
-	report, json bool
-	repair       repair
+	report, json, fail bool
+	repair             repair
 	// picture is the file for a picture of the first screen, and size the size of that screen.
 	picture, size string
 }
@@ -34,9 +33,10 @@ func newOpen(in lang.Language) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "open FILE|DIR...",
 		Short: in.T("show what happened in a real cluster, from its log files and data directories"),
-		Long: in.T("raftviz open reads the log files and the data directories of the members of a real cluster. It does\n" +
-			"not change them. It shows each change of leader and each time without a leader, and explains why this\n" +
-			"happened. See docs/open.md."),
+		Long: in.T("raftviz open reads the log files and the data directories of the members of a real cluster. It does\n"+
+			"not change them. It shows each change of leader and each time without a leader, and explains why this\n"+
+			"happened. See docs/open.md.") + "\n\n" +
+			in.T("It also checks recordings of your own program against the Ready contract. See docs/recordings.md."),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return say.Errorf("open: no files are given; give the log files or data directories of the members, or - for standard input")
@@ -47,15 +47,10 @@ func newOpen(in lang.Language) *cobra.Command {
 			if _, err := o.look.read(c); err != nil {
 				return err
 			}
-			recorded, err := recorder.AreRecordings(paths)
-			switch {
-			case err != nil:
-				return err
-			case recorded && o.Since+o.Until != "":
-				return say.Errorf("open: --since and --until work only with log files; leave them out")
-			case recorded:
-				return o.openRecordings(c.Context(), paths)
-			case !o.repair.lab && !c.Flags().Changed("view"):
+			if o.fail && (o.picture != "" || o.repair.lab) {
+				return say.Errorf("open: --fail works only with --report and --json")
+			}
+			if !o.repair.lab && !c.Flags().Changed("view") {
 				o.View = frame.ReportPage.String()
 			}
 			return o.open(c.Context(), paths)
@@ -68,6 +63,7 @@ func newOpen(in lang.Language) *cobra.Command {
 	flags.StringVar(&o.Until, "until", "", in.T("read only the log lines up to `TIME`"))
 	flags.BoolVar(&o.report, "report", false, in.T("print the report as text, and open no screen"))
 	flags.BoolVar(&o.json, "json", false, in.T("print the report as one JSON object, and open no screen"))
+	flags.BoolVar(&o.fail, "fail", false, in.T("print the report, and exit with status 1 if it has a finding"))
 	o.repair.flags(in, c)
 	flags.StringVar(&o.picture, "screenshot", "", in.T("save the first screen as a picture or as text in `FILE`.svg or .txt, and open no screen"))
 	flags.StringVar(&o.size, "size", "120x40", in.T("draw a screen of `COLUMNSxROWS` for --screenshot"))
@@ -79,7 +75,7 @@ func newOpen(in lang.Language) *cobra.Command {
 // open reads the files. Then it does what the flags ask for: it opens the screen, prints the report, saves a picture or
 // starts a lab.
 func (o *opening) open(ctx context.Context, paths []string) (err error) {
-	onScreen := !o.report && !o.json && o.picture == "" && !o.repair.lab
+	onScreen := !o.report && !o.json && !o.fail && o.picture == "" && !o.repair.lab
 	if onScreen {
 		if err := ui.CheckTerminal(ui.InsteadOfRecording); err != nil {
 			return err // reading the files can take long, so this comes first
@@ -106,30 +102,11 @@ func (o *opening) open(ctx context.Context, paths []string) (err error) {
 		}
 		return p.save(ui.Newest)
 	}
-	return o.print(diagnose.Of(e))
-}
-
-// openRecordings shows what the nodes of another program have recorded with package record.
-func (o *opening) openRecordings(ctx context.Context, paths []string) error {
-	if o.report || o.json || o.picture != "" || o.repair.lab {
-		return say.Errorf("open: recordings of your own program can only be shown on the screen; leave out --report, --json, --screenshot and --lab")
-	}
-	if err := ui.CheckTerminal(ui.InsteadOfRecording); err != nil {
+	r := diagnose.Of(e)
+	if err := o.print(r); err != nil || !o.fail || !r.Failed() {
 		return err
 	}
-	members, problems, err := recorder.Read(ctx, paths, recorder.Options{Values: o.Values, Decoder: o.Decoder})
-	if err != nil {
-		return err
-	}
-	defer func() { // after the screen has closed, which would hide them
-		for _, p := range problems {
-			fmt.Fprintln(os.Stderr, say.Printable(o.F("%s: %s", p.File, p.Text)))
-		}
-	}()
-	if o.View == frame.ReportPage.String() {
-		o.View = "" // there is no report
-	}
-	return runScreen(ctx, ui.Options{Appearance: o.Appearance, Recording: ui.NewRecordingWithoutReport(recorder.Replay(members))})
+	return &ui.ExitError{Code: report.ExitUnmet}
 }
 
 // readFiles reads the files. It shows the progress if this takes long.

@@ -54,6 +54,11 @@ func (s *Screen) arrangement() arrangement {
 	if p.recorded != nil && (s.Unknown.Has(view.FactReady) || s.Copied && s.Page == ClusterPage) {
 		return p.recorded
 	}
+	if s.Unknown.Foreign() && s.Page == ReadyPage { // there is no code
+		return func(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
+			panes[FieldsPane], panes[StagesPane] = above(body, body.H/2)
+		}
+	}
 	return p.arrange
 }
 

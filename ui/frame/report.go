@@ -31,15 +31,21 @@ func NewReport(r *diagnose.Report, step func(i int) *view.Step, newest int) *Rep
 		out.Unknown &= n.Unknown
 	}
 	var byTime []int
+	oldest, p := 0, r.Evidence.Program
+	if p != nil {
+		oldest = p.Steps.Oldest()
+	}
 	for i := range r.Incidents {
-		if r.Incidents[i].Begin != 0 {
+		if p != nil && i < len(p.Findings) {
+			out.Steps[i] = max(p.Findings[i].Step, oldest)
+		} else if r.Incidents[i].Begin != 0 || p != nil {
 			byTime = append(byTime, i)
 		} else {
 			out.Steps[i] = out.saved(i, step, newest)
 		}
 	}
 	slices.SortFunc(byTime, func(a, b int) int { return cmp.Compare(r.Incidents[a].Begin, r.Incidents[b].Begin) })
-	for at := 0; len(byTime) > 0; at++ {
+	for at := oldest; len(byTime) > 0; at++ {
 		for len(byTime) > 0 && (at == newest || out.clock(step(at)) >= secondOf(r.Incidents[byTime[0]].Begin)) {
 			out.Steps[byTime[0]] = at
 			byTime = byTime[1:]

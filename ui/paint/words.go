@@ -52,6 +52,7 @@ var (
 	unknown         = State{Glyph: "?", Style: Dim, words: []say.Word{"unknown"}}
 	leaderByOthers  = State{Glyph: "☆", Style: Leader, words: []say.Word{"leader, as others say", "leader"}}
 	running         = State{Glyph: "●", Style: Strong, words: []say.Word{"role unknown", "unknown"}}
+	ended           = State{Glyph: "▼", Style: Dim, words: []say.Word{"stopped"}}
 	down            = State{Glyph: "✗", Style: Bad, words: []say.Word{"down"}}
 	starting        = State{Glyph: "◐", Style: Warn, words: []say.Word{"starting"}}
 	crashed         = State{Glyph: "✗", Style: Bad, words: []say.Word{"crashed"}}
@@ -82,6 +83,8 @@ func StateOf(n *view.Node) State {
 		return starting
 	case !n.Up && n.Failure != nil:
 		return failed
+	case !n.Up && n.Unknown.Foreign():
+		return ended
 	case !n.Up && n.Unknown != 0: // in a recording, which does not always say why
 		return down
 	case !n.Up:

@@ -55,19 +55,23 @@ type need struct {
 var needs = [frame.Panes]need{
 	frame.StagesPane:     {view.FactReady, "The files do not say which Readys a member has processed."},
 	frame.FieldsPane:     {view.FactReady, "The files do not say which Readys a member has processed."},
-	frame.SourcePane:     {view.FactReady, "The files do not say which Readys a member has processed."},
+	frame.SourcePane:     {view.FactReady | view.FactStages, "The files do not say which Readys a member has processed."},
 	frame.LogsPane:       {view.FactLog, "Log files do not have the entries of raft's log. Open the members' data directories too."},
 	frame.StoresPane:     {view.FactStore, "Log files do not have keys. Open the members' data directories too."},
-	frame.OperationsPane: {view.FactReady, "The files do not have the requests of clients."},
+	frame.OperationsPane: {view.FactReady | view.FactStages, "The files do not have the requests of clients."},
 	frame.FilesPane:      {view.FactDisk, "No data directory was opened."},
 	frame.RecoveryPane:   {view.FactDisk, "No data directory was opened."},
-	frame.InsidePane:     {view.FactReady, "The files do not say what happens inside a member."},
+	frame.InsidePane:     {view.FactReady | view.FactStages, "The files do not say what happens inside a member."},
 }
 
 // notInFiles draws a pane for which the files of a recording have nothing.
 func notInFiles(f *frame.Frame, p frame.Pane, c grid.Canvas) {
 	body := paint.Heading(c, f.Focus == p, []paint.Piece{paint.In(paint.Title, f.T(p.String()))})
-	paint.WriteWrapped(body, 3, 0, paint.Dim, f.Say(needs[p].why))
+	why := f.Say(needs[p].why)
+	if f.Unknown().Foreign() {
+		why = f.T("The recording of another program does not have this.")
+	}
+	paint.WriteWrapped(body, 3, 0, paint.Dim, why)
 }
 
 // Layout returns the positions of the frame's parts on a screen of w by h.
@@ -108,7 +112,9 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 	for p, r := range l.Panes {
 		switch pane := frame.Pane(p); {
 		case r.Empty():
-		case f.Unknown().Has(needs[p].facts):
+		case f.Unknown().Foreign() && pane == frame.StagesPane:
+			ready.DrawRecorded(f, c.Sub(r))
+		case f.Unknown().Has(needs[p].facts), f.Unknown().Foreign() && needs[p].facts == view.FactDisk:
 			notInFiles(f, pane, c.Sub(r))
 		default:
 			panes[p](f, c.Sub(r))

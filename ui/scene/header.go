@@ -37,7 +37,8 @@ func header(f *frame.Frame, c grid.Canvas) {
 		need = [][]paint.Piece{facts[0][:3], facts[1]} // without the number of the newest step
 	}
 	play, choices := playing(f), safety(f, c.W())
-	if a := why.AvailabilityOf(f.View()); a.State.Lost() || a.State == why.Unknown && !rolesUnknown(f.View()) {
+	// A node of another program is down only if that program has stopped it.
+	if a := why.AvailabilityOf(f.View()); !f.Unknown().Foreign() && (a.State.Lost() || a.State == why.Unknown && !rolesUnknown(f.View())) {
 		need, choices = need[:len(need)-1], withLost(choices, lost(f, &a))
 		play = playingWithoutQuorum(play, c.W())
 	}

@@ -22,7 +22,7 @@ func smallHeader(f *frame.Frame, c grid.Canvas) {
 	if wrong[0].Style != paint.Bad {
 		wrong = nil
 	}
-	if a := why.AvailabilityOf(f.View()); wrong == nil && a.State.Lost() {
+	if a := why.AvailabilityOf(f.View()); wrong == nil && a.State.Lost() && !f.Unknown().Foreign() {
 		texts := lost(f, &a)
 		wrong = []paint.Piece{paint.In(paint.Bad, texts[len(texts)-1])}
 	}

@@ -91,7 +91,7 @@ func timer(n *view.Node) *say.Text {
 func readyState(n *view.Node) *say.Text {
 	switch {
 	case n.Ready != nil:
-		return say.New("#%d, next %s", n.Ready.Number, n.Stage)
+		return say.New("#%d, next %s", n.Ready.Number, n.NextStage())
 	case n.ReadyWaiting:
 		return say.New("waiting")
 	}

@@ -101,7 +101,10 @@ func Ready(n *view.Node) say.Sayer {
 }
 
 // plan lists the stages of the node's Ready. A ▶ marks the next stage.
-func plan(n *view.Node) string {
+func plan(n *view.Node) any {
+	if n.Ready.Foreign {
+		return n.NextStage()
+	}
 	words := make([]string, len(n.Ready.Plan))
 	for i, s := range n.Ready.Plan {
 		words[i] = s.String()

@@ -87,6 +87,8 @@ type Incident struct {
 	destructive *say.Text
 	// untimed is set if Begin is only a time before the incident.
 	untimed bool
+	// recorded is set for a finding in a recording.
+	recorded bool
 	// repeats says how often and when the same happened, if the report is folded.
 	repeats *say.Text
 }
@@ -122,7 +124,8 @@ const (
 // Report is the diagnosis of a cluster.
 type Report struct {
 	Evidence *evidence.Evidence
-	// Incidents are sorted by importance, the most important one first, and then by time.
+	// Incidents are sorted by importance, the most important one first, and then by time. The findings of
+	// Evidence.Program come before all others.
 	Incidents []Incident
 	// Copies compares the data directories. The best one to keep is first.
 	Copies []Copy
@@ -142,7 +145,7 @@ func Of(e *evidence.Evidence) *Report {
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
-	r := &Report{Evidence: e, Incidents: all, Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
+	r := &Report{Evidence: e, Incidents: withProgram(e, all), Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
 	r.DataNotes = dataNotes(e, r.Copies)
 	for _, p := range e.Problems {
 		if !slices.ContainsFunc(all, func(in Incident) bool { return in.explains(&p) }) {

@@ -23,7 +23,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 	}
 	member := func(id view.NodeID) jsonMember { return jsonMember{name(id), hexID(id)} }
 	s := &r.state
-	out.AllClear = r.allClear()
+	out.AllClear, out.Recording = r.allClear(), r.recordingJSON(p)
 	out.State = jsonState{
 		jsonTime(s.time), name(s.leader), hexID(s.leader), s.term, s.quorum, s.probable, append([]activeAlarm{}, s.alarms...),
 		say.Each(s.members, func(m memberState) jsonMemberState {
@@ -80,6 +80,7 @@ type jsonReport struct {
 		Understood  int           `json:"understood"`
 		Unexplained []unexplained `json:"unexplained"`
 	} `json:"lines"`
+	Recording *jsonRecording `json:"recording,omitempty"`
 }
 
 type jsonState struct {

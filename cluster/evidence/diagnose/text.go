@@ -56,7 +56,7 @@ func (r *Report) Folded() *Report {
 	var times [][]string
 	for _, in := range r.Incidents {
 		k := key{in.Cause, in.Probable, in.weight, in.status, fmt.Sprint(in.blamed()), cmp.Or(in.Explanation, in.Headline).Format}
-		if in.Begin == 0 {
+		if in.Begin == 0 || in.recorded {
 			k.explanation = in.Headline.String()
 		} else if (in.Cause == Exited || in.Cause == Panicked) && len(in.Because) > 0 {
 			k.explanation = digits.ReplaceAllString(in.Because[0].Text.String(), "")
@@ -97,6 +97,8 @@ func (r *Report) NoIncident() *say.Text {
 	switch {
 	case len(r.unexplained) > 0:
 		return say.New("raftviz found no cause that it knows, but the logs have errors that it cannot explain: see below")
+	case r.Evidence.Program != nil:
+		return say.New("the recordings show no breach of the Ready contract, as far as it could be checked")
 	case len(r.Evidence.Lines) > 0 && !r.allClear():
 		return say.New("raftviz found no cause that it knows, but these lines do not show that the cluster works")
 	case len(r.Evidence.Lines) > 0:
@@ -124,7 +126,7 @@ func (in *Incident) Sections() []Section {
 		return say.Each(texts, func(t *say.Text) Reason { return Reason{Text: t} })
 	}
 	outcome := [...]*say.Text{over: say.New("over"), ongoing: say.New("not over at the end of the logs")}[in.status]
-	if outcome == nil && in.Begin != 0 {
+	if outcome == nil && in.Begin != 0 && !in.recorded {
 		outcome = say.New("the logs do not show whether it is over")
 	}
 	all := []Section{
@@ -223,7 +225,7 @@ func (r *Report) Notes() (notes []*say.Text) {
 			notes = append(notes, say.New("The clock of %v is %v behind the others. The report corrects this.", m.ID, rounded(-d)))
 		}
 	}
-	return slices.Concat(notes, say.Each(r.Problems, sayProblem), r.lineNotes())
+	return slices.Concat(programNotes(r.Evidence.Program), notes, say.Each(r.Problems, sayProblem), r.lineNotes())
 }
 
 // sayProblem returns a problem with its place in a file.

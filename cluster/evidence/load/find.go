@@ -22,6 +22,8 @@ type inputs struct {
 	progress *progress
 	budget   unpack.Budget
 	logs     []logFile
+	// recordings are the files of the recorder.
+	recordings []string
 	// places are the data directories that the user named, or that are directly in a named folder. found has those at
 	// any depth.
 	places, found []datadir.Place
@@ -48,7 +50,7 @@ func (f *inputs) find(paths []string) error {
 		return err
 	}
 	for _, path := range paths {
-		before := len(f.logs) + len(f.found) + len(f.skipped) + len(dirs)
+		before := len(f.logs) + len(f.recordings) + len(f.found) + len(f.skipped) + len(dirs)
 		info, err := os.Stat(path)
 		switch {
 		case path == "-":
@@ -69,7 +71,7 @@ func (f *inputs) find(paths []string) error {
 		if err != nil {
 			return say.Errorf("open: %w", err)
 		}
-		if before == len(f.logs)+len(f.found)+len(f.skipped)+len(dirs) {
+		if before == len(f.logs)+len(f.recordings)+len(f.found)+len(f.skipped)+len(dirs) {
 			return errEmpty(path)
 		}
 	}
@@ -95,8 +97,12 @@ func (f *inputs) find(paths []string) error {
 	return nil
 }
 
-// addFile adds a log or an archive. depth is the number of archives around it.
+// addFile adds a log, a recording or an archive. depth is the number of archives around it.
 func (f *inputs) addFile(l logFile, depth int) error {
+	if isRecording(l.path) {
+		f.recordings = append(f.recordings, l.path)
+		return nil
+	}
 	isArchive, err := f.addArchive(l.path, depth)
 	if !isArchive {
 		f.logs = append(f.logs, l)
@@ -176,9 +182,9 @@ func expand(paths []string) (all []string, err error) {
 const logExtensions = `logs?|txt|out|err|json|jsonl|ndjson|csv|tsv`
 
 var (
-	// logName matches the names of files that can be logs or archives: alpha.log, etcd.log.2.gz, syslog.1, logs.zip.
+	// logName matches the names of files that can be logs, recordings or archives: alpha.log, etcd.log.2.gz, syslog.1, logs.zip.
 	logName = regexp.MustCompile(`(?i)(\.(` + logExtensions + `)|^(messages|syslog|stderr|stdout))([.-][\w.:-]+)?$` +
-		`|\.(gz|xz|zst|bz2|tar|t[gx]z|tbz2?|zip)$|^journalctl|^(etcd[_-]|k[03]s[_-])[^.]*$|logs?\.yaml$`)
+		`|\.(gz|xz|zst|bz2|tar|t[gx]z|tbz2?|zip|raftrec(\.old)?)$|^journalctl|^(etcd[_-]|k[03]s[_-])[^.]*$|logs?\.yaml$`)
 	// dataName matches the names in a data directory.
 	dataName = regexp.MustCompile(`^(member|wal|[0-9a-f]{16}-[0-9a-f]{16}\.wal)$`)
 )

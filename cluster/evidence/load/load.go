@@ -31,7 +31,7 @@ type Options struct {
 	Progress func(done, total int64)
 }
 
-// Open reads log files and data directories. A path can be a log file, a data directory, a folder or an archive
+// Open reads log files and data directories. A path can be a log file, a data directory, a recording, a folder or an archive
 // with these at any depth, "-" for a log on standard input, or a pattern such as *.log.
 //
 // Compressed logs and standard input are unpacked into temporary files. The caller must remove them with Close. The
@@ -51,13 +51,22 @@ func Open(ctx context.Context, paths []string, o Options) (*evidence.Evidence, e
 	if err := r.read(ctx, o, w); err != nil {
 		return nil, say.Errorf("open: %w", err)
 	}
-	if len(r.logs)+len(r.members) == 0 && w == (window{}) {
+	if len(r.logs)+len(r.members)+len(r.inputs.recordings) == 0 && w == (window{}) {
 		return nil, errEmpty(strings.Join(paths, ", "))
+	}
+	if len(r.all) == 0 && len(r.inputs.recordings) > 0 && w != (window{}) {
+		return nil, say.Errorf("open: --since and --until work only with log files; leave them out")
 	}
 	if err := w.check(r.logs); err != nil {
 		return nil, err
 	}
-	e, err = r.evidence()
+	all, err := r.evidence()
+	if err == nil {
+		err = r.inputs.addRecordings(all, o)
+	}
+	if err == nil {
+		e = all
+	}
 	return e, err
 }
 
@@ -129,7 +138,7 @@ func (r *reader) read(ctx context.Context, o Options, w window) error {
 	}
 	r.chooseData(data)
 	r.chooseLogs(files, errs)
-	if len(r.logs)+len(r.members) == 0 {
+	if len(r.logs)+len(r.members)+len(r.inputs.recordings) == 0 {
 		return cmp.Or(in.skipped...)
 	}
 	for _, err := range in.skipped { // one bad file does not hide the others

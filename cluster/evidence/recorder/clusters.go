@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -53,8 +54,11 @@ func beginsCluster(older, newer [][]Record) bool {
 // add its voters in term 1, and raft has them before the first Ready.
 func startsEmpty(run []Record) bool {
 	r := &run[0]
-	if r.Kind != Started || r.Applied > 0 || r.Hard.Term > 1 || r.Hard.Vote != 0 {
+	if r.Kind != Started || r.Hard.Term > 1 || r.Hard.Vote != 0 {
 		return false
+	}
+	if r.Applied > 0 { // a program can also begin with a snapshot that has only the voters
+		return r.nextIndex == r.Applied+1
 	}
 	for i := range run {
 		rd := run[i].Ready
@@ -69,4 +73,19 @@ func startsEmpty(run []Record) bool {
 		}
 	}
 	return true
+}
+
+// checkOneCluster returns an error if two files have the same member at the same time.
+func checkOneCluster(runs [][]Record) error {
+	last := map[view.NodeID]*Record{}
+	for _, run := range slices.SortedStableFunc(slices.Values(runs), func(a, b []Record) int { return cmp.Compare(a[0].Time, b[0].Time) }) {
+		r := &run[0]
+		if l := last[r.ID]; l != nil && l.Time > r.Time && l.Source.File != r.Source.File {
+			return say.Errorf("open: %s and %s both record %v at the same time; give the files of one cluster", l.Source.File, r.Source.File, r.ID)
+		}
+		if last[r.ID] = &run[len(run)-1]; len(last) > maxMembers {
+			return errTooMany()
+		}
+	}
+	return nil
 }

@@ -63,6 +63,8 @@ func (d *decoder) record(message []byte) (r Record, err error) {
 			r.Kind = Kind(number)
 		case 2:
 			r.Time = protowire.DecodeZigZag(number)
+		case 3:
+			r.ticks = number
 		case 4:
 			r.Lost = number
 		case 5:
@@ -91,11 +93,11 @@ func (d *decoder) record(message []byte) (r Record, err error) {
 		case 14:
 			ready.LastCommitted = number
 		case 15:
-			m := d.message(data)
-			if int(m.Type) >= cluster.MessageTypes {
+			if m := d.message(data); uint(m.Type) < uint(cluster.MessageTypes) {
+				ready.Messages = append(ready.Messages, m)
+			} else if r.Kind != didSend { // a program can report the messages to its storage threads too
 				d.err = errNoRecord
 			}
-			ready.Messages = append(ready.Messages, m)
 		case 16:
 			ready.Snapshot = d.snapshot(data)
 		case 17:
@@ -104,21 +106,29 @@ func (d *decoder) record(message []byte) (r Record, err error) {
 			state.ID = view.NodeID(number)
 		case 20:
 			state.Applied = number
+		case 21:
+			state.nextIndex = number
+		case 22:
+			ready.Async = number != 0
 		}
 	})
 	complete := true
 	switch r.Kind {
 	case Started, Continued:
 		r.State = &state
-		complete = state.ID != 0 && r.Config != nil
+		complete = state.ID != 0 && r.Config != nil && max(state.nextIndex, state.Applied, state.Hard.Commit) <= maxIndex
 	case Took:
 		ready.Hard = state.Hard
 		r.Ready = &ready
-	case Stepped, Refused:
+		complete = max(ready.Hard.Commit, ready.LastCommitted) <= maxIndex
+	case didSave, didSend:
+		ready.Hard = state.Hard
+		r.done = &ready
+	case Stepped, Refused, didApply:
 		complete = r.Message != nil
 	case Configured:
 		complete = r.Config != nil
-	case Advanced, Stopped:
+	case Advanced, Stopped, idle:
 	default:
 		complete = false
 	}
@@ -209,6 +219,9 @@ func (d *decoder) run(message []byte) (r Run) {
 			r.Count = number
 		}
 	})
+	if r.Index > maxIndex || r.Count > math.MaxInt32 {
+		d.err = errNoRecord
+	}
 	return r
 }
 

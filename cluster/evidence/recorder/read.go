@@ -27,8 +27,8 @@ const magic = "\x89raftviz recording 1\r\n"
 // IsRecording reports whether a file is a recording. head has the first 32 bytes of the file or more.
 func IsRecording(head []byte) bool { return bytes.HasPrefix(head, []byte(magic)) }
 
-// AreRecordings reports whether the files are recordings. Recordings and other files together are
-// an error.
+// AreRecordings reports whether the files are recordings. Recordings and other files together are an error, because
+// Read cannot read them. load.Open can.
 func AreRecordings(paths []string) (bool, error) {
 	recordings := 0
 	for _, path := range paths {
@@ -80,6 +80,10 @@ type Record struct {
 	Config *view.Config
 	// Error says why raft refused the message: Refused.
 	Error string
+	// ticks is the number of ticks since the record before.
+	ticks uint64
+	// done has the parts of a Ready that the program has reported: didSave, didSend.
+	done *Ready
 }
 
 // State is the state of a node when its recording begins.
@@ -89,6 +93,10 @@ type State struct {
 	Soft raft.SoftState
 	// Applied is the last index that the program had applied.
 	Applied uint64
+	// nextIndex follows the last index in the storage. It is 0 if it is unknown. line is the place of the log line that
+	// has it, nil if the recording has it.
+	nextIndex uint64
+	line      *view.Source
 }
 
 // Ready is a raft.Ready.
@@ -100,6 +108,10 @@ type Ready struct {
 	Stored []raftpb.Entry
 	// FirstCommitted and LastCommitted are the indexes of the committed entries, 0 for none.
 	FirstCommitted, LastCommitted uint64
+	// took is the time of the record.
+	took int64
+	// appending and applying are set while raft waits for the program to save and to apply.
+	appending, applying bool
 }
 
 // Message is a raft message.
@@ -108,6 +120,10 @@ type Message struct {
 	view.Message
 	// Runs has the terms and indexes of the entries of all other messages. The content of these entries is in the members' logs.
 	Runs []Run
+	// ready is the Ready that has the message, nil for a received one.
+	ready *Ready
+	// reported is set if the program has called Sent for it, and shown once a step has it.
+	reported, shown bool
 }
 
 // proposals returns the entries of a forwarded proposal, nil for other messages.
@@ -140,6 +156,10 @@ const (
 	Refused                    // raft refused a message
 	Configured                 // the program applied a configuration change
 	Stopped                    // the node was stopped
+	didSave                    // the program called Saved
+	didSend                    // the program called Sent
+	didApply                   // the program called Applied
+	idle                       // the process was alive
 )
 
 // Options say how files are read.
@@ -155,23 +175,42 @@ type Options struct {
 // is read. One megabyte of a busy cluster has about 17,000 steps, which need up to 65 MB of memory.
 const maxBytes = 8 << 20
 
+const (
+	// maxPartBytes is the size of the largest part that a recorder writes: a megabyte and its full buffer.
+	maxPartBytes = 18 << 20
+	// Each file gives at least one part, even above its share. So all files together have further limits.
+	maxTotalBytes, maxParts, maxMembers = 32 << 20, 5000, 64
+)
+
 // Read reads recordings. One member can have several files. An incomplete record at the end of a file is ignored,
 // because it is normal if the program was killed. If the program has started a new cluster with the same files, only the
 // newest cluster is read. It is an error if the decoder fails.
 func Read(ctx context.Context, paths []string, o Options) ([]Member, []evidence.Problem, error) {
 	var runs [][]Record
 	var problems []evidence.Problem
+	sizes, total := map[string]int64{}, 0
 	for _, path := range paths {
-		data, err := os.ReadFile(path)
-		if err != nil {
+		if info, err := os.Stat(path); err == nil {
+			sizes[path] = info.Size()
+		}
+	}
+	// Small files leave their share to the large ones.
+	for i, path := range slices.SortedStableFunc(slices.Values(paths), func(a, b string) int { return cmp.Compare(sizes[a], sizes[b]) }) {
+		data, from, err := readEnd(path, sizes[path], int64(max(maxBytes-total, 0)/(len(paths)-i)))
+		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return nil, nil, say.Errorf("open: %w", err)
 		}
-		from := newestPart(data, maxBytes/len(paths))
 		if from > 0 {
-			problems = append(problems, evidence.Problem{File: path, Offset: int64(from), Text: say.New("The recording is large. Only the part from here on is shown.")})
+			problems = append(problems, evidence.Problem{File: path, Offset: from, Text: say.New("The recording is large. Only the part from here on is shown and checked.")})
 		}
 		r, p := parse(path, data, from)
 		runs, problems = append(runs, r...), append(problems, p...)
+		if total += len(data); total > maxTotalBytes || len(runs)+len(problems) > maxParts {
+			return nil, nil, errTooMany()
+		}
+	}
+	if err := checkOneCluster(runs); err != nil {
+		return nil, nil, err
 	}
 	newest := newestCluster(runs)
 	if len(newest) < len(runs) {
@@ -230,18 +269,30 @@ func hideData(ctx context.Context, runs [][]Record, o Options) error {
 	return err
 }
 
-// newestPart returns the offset of the newest part of a file that has at most size bytes. A part begins with the magic.
-// The offset is 0 if the whole file is small enough, or if it has no such part.
-func newestPart(data []byte, size int) int {
-	if len(data) <= size {
-		return 0
+func errTooMany() error {
+	return say.Errorf("open: the recordings have too many files, starts or members; give fewer files")
+}
+
+// readEnd returns the newest parts of a file that fit into share bytes, but at least one, and their offset. A part
+// begins with the magic.
+func readEnd(path string, size, share int64) ([]byte, int64, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, 0, err
 	}
-	from := len(data) - size
-	i := bytes.Index(data[from:], []byte(magic))
-	if i < 0 {
-		return 0
+	defer f.Close()
+	from := max(size-maxPartBytes, 0)
+	data := make([]byte, size-from)
+	if _, err := f.ReadAt(data, from); err != nil || size <= share {
+		return data, 0, err
 	}
-	return from + i
+	at := len(data) - int(share)
+	if i := bytes.Index(data[at:], []byte(magic)); i >= 0 {
+		at += i
+	} else if at = bytes.LastIndex(data, []byte(magic)); at < 0 {
+		return nil, 0, say.Errorf("the end of %s is not a recording", path)
+	}
+	return bytes.Clone(data[at:]), from + int64(at), nil
 }
 
 // joinRuns joins the runs of each member.
@@ -259,19 +310,16 @@ func joinRuns(runs [][]Record) []Member {
 	return members
 }
 
-// parse returns the runs in a file from an offset on. A run has the records between two magics, and is never empty.
-func parse(path string, data []byte, from int) (runs [][]Record, problems []evidence.Problem) {
+// parse returns the runs in data, which begins at an offset of a file. A run has the records between two magics, and is never empty.
+func parse(path string, data []byte, from int64) (runs [][]Record, problems []evidence.Problem) {
 	problem := func(offset int, text *say.Text) {
-		problems = append(problems, evidence.Problem{File: path, Offset: int64(offset), Text: text})
+		problems = append(problems, evidence.Problem{File: path, Offset: from + int64(offset), Text: text})
 	}
-	next := bytes.Index(data[from:], []byte(magic))
+	next, gap := bytes.Index(data, []byte(magic)), from > 0
 	if next != 0 {
-		problem(from, say.New("The beginning of the file is not a recording."))
+		problem(0, say.New("The beginning of the file is not a recording."))
 	}
-	if next >= 0 {
-		next += from
-	}
-	for next >= 0 {
+	for next >= 0 && len(runs)+len(problems) <= maxParts {
 		at := next + len(magic)
 		end := len(data)
 		if next = bytes.Index(data[at:], []byte(magic)); next >= 0 {
@@ -283,6 +331,7 @@ func parse(path string, data []byte, from int) (runs [][]Record, problems []evid
 		for at < end {
 			length, n := binary.Uvarint(data[at:end])
 			if n <= 0 || length > uint64(end-at-n) {
+				gap = true
 				break // the last record is incomplete
 			}
 			r, err := new(decoder).record(data[at+n : at+n+int(length)])
@@ -291,11 +340,12 @@ func parse(path string, data []byte, from int) (runs [][]Record, problems []evid
 			}
 			if err != nil {
 				problem(at, say.New("The recording is damaged here. The next records, up to one megabyte, are not shown."))
+				gap = true
 				break
 			}
-			r.Gap = from > 0 && len(runs) == 0 && len(run) == 0
+			r.Gap, gap = gap && (r.Kind == Continued || len(runs) == 0), false
 			time += r.Time
-			r.Time, r.Source = time, view.Source{File: path, Offset: int64(at)}
+			r.Time, r.Source = time, view.Source{File: path, Offset: from + int64(at)}
 			run = append(run, r)
 			at += n + int(length)
 		}

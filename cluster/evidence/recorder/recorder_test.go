@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/evidence"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
@@ -65,12 +66,12 @@ func TestThreeFilesAreOneCluster(t *testing.T) {
 			case view.ConfigChanged:
 				changed++
 			case view.Started:
-				if e.Subject == view.StartFromFiles {
+				if e.Subject == view.StartRecorded {
 					restarts++
 				}
 			case view.Lost:
 				lost++
-			case view.Violated, view.Noted:
+			case view.Violated, view.Noted, view.Breached, view.SavedWAL, view.AppendedStorage, view.Published:
 				t.Errorf("step %d: %v", i, e.String())
 			}
 		}
@@ -160,7 +161,7 @@ func TestRecordingCanBeginInTheMiddle(t *testing.T) {
 		// The beginning of a new file differs from the start of a node only in the kind of the record, which
 		// follows the record's length and the tag of the field.
 		data[len(magic)+2] = byte(Continued)
-		runs, problems := parse(path, append([]byte("older records"), data...), len("older records"))
+		runs, problems := parse(path, data, 100)
 		if len(problems) > 0 {
 			t.Fatal(problems)
 		}
@@ -169,9 +170,6 @@ func TestRecordingCanBeginInTheMiddle(t *testing.T) {
 	r := Replay(members)
 	if e := r.Step(0).Events[0]; e.Kind != view.Watched || len(r.View().Violations) > 0 {
 		t.Errorf("the recording begins with %v and has the violations %v", e.String(), r.View().Violations)
-	}
-	if from := newestPart([]byte("older records"+magic+"newer records"), 40); from != len("older records") {
-		t.Errorf("the newest part begins at %d", from)
 	}
 }
 
@@ -292,8 +290,73 @@ func TestEntriesAreHiddenOrDecoded(t *testing.T) {
 	}
 }
 
+// gamma is a correct member that makes the optional calls. It restarts, and gets a snapshot.
+const gamma = "testdata/3.7/send-first/gamma.raftrec"
+
+// findingsAfter returns the findings in the changed records of gamma.
+func findingsAfter(t *testing.T, change func([]Record) []Record) string {
+	members, _, err := Read(t.Context(), []string{gamma}, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	members[0].Records = change(members[0].Records)
+	return strings.Join(say.Each(play(members, func(float64) {}).result.Findings, func(f evidence.Finding) string {
+		if f.Breach == nil {
+			return f.Violation.String()
+		}
+		return f.Breach.Obligation.String()
+	}), " ")
+}
+
+func TestAdvanceCanBeEarlyButNotBeforeTheSave(t *testing.T) {
+	t.Parallel()
+	for want, passed := range map[string][]Kind{"": {didSend, didApply, Configured, Stepped}, "save-before-advance": {didSave, didSend, didApply, Configured, Stepped}} {
+		got := findingsAfter(t, func(rs []Record) []Record {
+			for i := range rs {
+				for ; rs[i].Kind == Advanced && slices.Contains(passed, rs[i-1].Kind); i-- {
+					rs[i], rs[i-1] = rs[i-1], rs[i]
+				}
+			}
+			return rs
+		})
+		if got != want {
+			t.Errorf("found %q, want %q", got, want)
+		}
+	}
+}
+
+func TestOnlyEntriesWithDataMustBeReported(t *testing.T) {
+	t.Parallel()
+	for index, want := range map[uint64]string{4: "", 7: "", 8: "apply-in-order", 9: "apply-in-order"} { // 9 is the last one
+		got := findingsAfter(t, func(rs []Record) []Record {
+			return slices.DeleteFunc(rs, func(r Record) bool { return r.Kind == didApply && r.Runs[0].Index == index })
+		})
+		if got != want {
+			t.Errorf("without index %d: found %q, want %q", index, got, want)
+		}
+	}
+}
+
+func TestLostRecordsRaiseNoAlarm(t *testing.T) {
+	t.Parallel()
+	for i := 1; i < 90; i++ {
+		for _, n := range []int{1, 3, 8} {
+			got := findingsAfter(t, func(rs []Record) []Record {
+				if slices.ContainsFunc(rs[i:i+n+1], Record.begins) {
+					return rs
+				}
+				rs[i+n].Lost = uint64(n)
+				return slices.Delete(rs, i, i+n)
+			})
+			if got != "" {
+				t.Errorf("without %d records from %d on: %s", n, i, got)
+			}
+		}
+	}
+}
+
 func FuzzRead(f *testing.F) {
-	for _, path := range files() {
+	for _, path := range append(files(), gamma, "testdata/3.6/async/beta.raftrec") {
 		data, err := os.ReadFile(path)
 		if err != nil {
 			f.Fatal(err)

@@ -19,6 +19,9 @@ import (
 
 // Of returns the evidence as a recording. The evidence must have at least one member.
 func Of(e *evidence.Evidence) *cluster.Recording {
+	if e.Program != nil { // its steps are more exact than those of logs
+		return e.Program.Steps
+	}
 	p := &player{
 		evidence: e, recording: cluster.NewRecording(e.Names()), members: map[view.NodeID]*member{},
 		facts: facts.Of(e), empty: kv.NewState(nil),

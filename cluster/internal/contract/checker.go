@@ -55,10 +55,14 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 	return found
 }
 
-// Overdue says that a node has had enough time for AdvanceEach or ApplyConfChanges, or has run for this time without a
+// Overdue says that a node has had enough time for AdvanceEach, ApplyInOrder or ApplyConfChanges, or has run for this time without a
 // Tick. If the obligation is open, the next Check returns a breach.
 func (c *Checker) Overdue(id view.NodeID, o rule.Obligation, waited fmt.Stringer) {
 	switch m := c.member(id); {
+	case o == rule.AdvanceEach && len(m.open) > 0:
+		m.breachIn(m.open[0], o, say.New("its storage threads have not answered after %v", waited))
+	case o == rule.ApplyInOrder && m.now != nil:
+		m.breachIn(0, o, say.New("it has not applied the committed index %d after %v", m.nextToApply(m.now.Commit), waited))
 	case o == rule.AdvanceEach && m.rd != nil && !m.advanced:
 		m.breach(o, say.New("it has not called Advance after %v", waited))
 	case o == rule.ApplyConfChanges && len(m.changes) > 0:
@@ -108,11 +112,18 @@ func (m *member) event(s *view.Step, e *view.Event) {
 	case view.Applied:
 		m.appliedEntry(e.Subject.(*raftpb.Entry))
 	case view.ConfigChanged, view.ConfigSwitched, view.ConfigRejected:
-		m.changes = m.changes[min(1, len(m.changes)):]
+		i := max(slices.IndexFunc(m.changes, func(c change) bool { return m.recorded() && e.Subject == c.entry }), 0)
+		m.changes = slices.Delete(m.changes, i, min(i+1, len(m.changes)))
 	case view.TriggeredSnapshot:
 		m.tookSnapshot(e.Index)
 	case view.Advanced:
-		m.advance()
+		if m.rd.Async {
+			m.answered(int(e.Index))
+		} else {
+			m.advance()
+		}
+	case view.Ended:
+		m.ended = true
 	case view.Stopped:
 		m.stoppedIn(s.Stage)
 	}

@@ -14,6 +14,9 @@ import (
 // process is the state of a node since its start.
 type process struct {
 	work
+	threads
+	// ended is set if the program has stopped the node, so that its last records are not missing.
+	ended bool
 	// hard is the last HardState from raft.
 	hard raftpb.HardState
 	// applied is the last applied index, 0 if a recording has not shown it yet. snapshot is the index of the last
@@ -48,17 +51,21 @@ type work struct {
 // promises has the last vote of a node, and the last index that it has acknowledged, with the numbers of their Readies.
 type promises struct {
 	vote                  *view.Message
-	index                 uint64
+	index, term           uint64
 	voteReady, indexReady int
 }
 
 func (m *member) started(e *view.Event) {
 	n, p := m.now, m.promised
+	if m.recorded() && !m.ended && n.Term > p.term { // in missing records, a later leader may have replaced entries
+		p.index = min(p.index, m.hard.Commit)
+		m.promised = p
+	}
 	m.process = process{hard: raftpb.HardState{Term: n.Term, Vote: uint64(n.Vote)}}
 	switch v := p.vote; {
 	case e.Subject == view.StartAlone, e.Subject == view.StartToJoin: // it is a new member
 		m.promised = promises{}
-	case e.Index < p.index && !n.Unknown.Has(view.FactLog):
+	case e.Index < p.index && e.Count == 0 && !n.Unknown.Has(view.FactLog):
 		m.breachIn(p.indexReady, rule.KeepPromises, say.New("it acknowledged index %d, and restarted with a log that ends at %d", p.index, e.Index))
 	case v != nil && (n.Term < v.Term || n.Term == v.Term && n.Vote != v.To) && !n.Unknown.Has(view.FactTerm):
 		m.breachIn(p.voteReady, rule.KeepPromises, say.New("it voted for %v in term %d, and restarted without this vote", v.To, v.Term))
@@ -66,6 +73,9 @@ func (m *member) started(e *view.Event) {
 }
 
 func (m *member) took(rd *view.Ready) {
+	if rd.Async {
+		m.enqueue(rd)
+	}
 	m.work = work{rd: rd, unsent: rd.Messages}
 	if !raft.IsEmptyHardState(rd.Hard) {
 		m.hardUnsaved, m.voteUnsaved = true, rd.MustSync && raft.MustSync(rd.Hard, m.hard, 0)
@@ -122,6 +132,7 @@ func (m *member) written(o rule.Obligation, had, count int, last uint64) int {
 func (m *member) savedWAL(e *view.Event) {
 	part, hard := e.Subject.(*view.Ready), e.Reason != nil
 	if m.recorded() {
+		m.queued = slices.DeleteFunc(m.queued, func(w work) bool { return w.rd.Number <= part.Number })
 		if m.showsSaves = true; part.Number == m.rd.Number {
 			m.saved, m.hardUnsaved, m.voteUnsaved, m.snapshotUnsaved = len(m.rd.Entries), false, false, false
 		}
@@ -167,22 +178,23 @@ func (m *member) sent(e *view.Event) {
 	} else {
 		m.unsent = slices.DeleteFunc(slices.Clone(m.unsent), func(x *view.Message) bool { return slices.Contains(part.Messages, x) })
 	}
-	ordered := m.showsSaves && e.Reason == nil && part.Number == m.rd.Number
+	ordered := m.showsSaves && e.Reason == nil
 	for _, x := range part.Messages {
 		switch {
 		case x.Reject:
 		case x.Type == raftpb.MsgVoteResp:
 			m.promised.vote, m.promised.voteReady = x, part.Number
-			if ordered && m.voteUnsaved {
-				m.breach(rule.SaveBeforeSend, say.New("it sent its vote for %v before it saved the HardState", x.To))
+			if ordered && m.findWork(part.Number, func(w *work) bool { return w.voteUnsaved }) != nil {
+				m.breachIn(part.Number, rule.SaveBeforeSend, say.New("it sent its vote for %v before it saved the HardState", x.To))
 			}
 		case x.Type == raftpb.MsgAppResp:
 			if x.Term >= m.hard.Term && x.Index > m.promised.index { // a later leader may have replaced the entry
-				m.promised.index, m.promised.indexReady = x.Index, part.Number
+				m.promised.index, m.promised.term, m.promised.indexReady = x.Index, x.Term, part.Number
 			}
 			// A restart uses a snapshot only up to the saved commit index.
-			if what := m.unsaved(x.Index, m.voteUnsaved || m.rd.Snapshot != nil); ordered && what != nil {
-				m.breach(rule.SaveBeforeSend, say.New("it sent %v an acknowledgement of index %d before it saved %s", x.To, x.Index, what))
+			what := func(w *work) *say.Text { return w.unsaved(x.Index, w.voteUnsaved || w.rd.Snapshot != nil) }
+			if w := m.findWork(part.Number, func(w *work) bool { return what(w) != nil }); ordered && w != nil {
+				m.breachIn(part.Number, rule.SaveBeforeSend, say.New("it sent %v an acknowledgement of index %d before it saved %s", x.To, x.Index, what(w)))
 			}
 		}
 	}
@@ -191,14 +203,18 @@ func (m *member) sent(e *view.Event) {
 func (m *member) published(e *view.Event) {
 	m.needSnapshot(view.Publish)
 	first := e.Index + 1 - uint64(e.Count)
+	ready := m.rd.Number
+	if es := m.rd.CommittedEntries; m.recorded() && (len(es) == 0 || e.Index < es[0].Index) {
+		ready = 0 // the entry is from an earlier one
+	}
 	switch {
 	case e.Index > m.now.Commit && m.now.Up:
-		m.breach(rule.ApplyInOrder, say.New("it applied index %d, which is not committed", e.Index))
+		m.breachIn(ready, rule.ApplyInOrder, say.New("it applied index %d, which is not committed", e.Index))
 	case e.Count == 0, m.recorded() && m.applied == 0:
 	case first <= m.applied:
-		m.breach(rule.ApplyInOrder, say.New("it applied index %d again", first))
-	case first > max(m.applied, m.snapshot)+1:
-		m.breach(rule.ApplyInOrder, say.New("it applied index %d before index %d", first, m.applied+1))
+		m.breachIn(ready, rule.ApplyInOrder, say.New("it applied index %d again", first))
+	case first > m.nextToApply(first):
+		m.breachIn(ready, rule.ApplyInOrder, say.New("it applied index %d before index %d", first, m.nextToApply(first)))
 	case m.showsSaves && m.now.Role == view.Leader: // a follower's committed entries are on the disks of others
 		if what := m.unsaved(e.Index, false); what != nil && len(m.rd.Entries) > 0 && e.Term == m.now.Term {
 			m.breach(rule.SaveBeforeApply, say.New("it applied %s before any node had saved it", what))

@@ -8,6 +8,7 @@ require (
 	github.com/creack/pty v1.1.24
 	go.etcd.io/etcd/server/v3 v3.6.8
 	go.uber.org/zap v1.27.0
+	raftviz/cluster/recorder/raft v0.0.0
 )
 
 require (
@@ -39,3 +40,5 @@ require (
 	google.golang.org/grpc v1.71.1 // indirect
 	google.golang.org/protobuf v1.36.5 // indirect
 )
+
+replace raftviz/cluster/recorder/raft => ../../recorder/raft

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -187,6 +188,8 @@ func stage(n *view.Node, room int) string {
 	number := fmt.Sprintf("#%d ", n.Ready.Number)
 	longest := len("▶ ") + len(view.TriggerSnapshot.String())
 	switch {
+	case n.Ready.Foreign:
+		stage = "▶ Ready " + strings.TrimSpace(number)
 	case n.Ready.IsStart():
 	case room >= len("Ready ")+len(number)+longest:
 		stage = "Ready " + number + stage

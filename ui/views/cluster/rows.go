@@ -50,7 +50,7 @@ func (p *pane) drawRows(c grid.Canvas) int {
 
 // listRows lists the rows in the order in which they are drawn on the canvas.
 func (p *pane) listRows(c grid.Canvas) {
-	if p.f.Unknown().Has(view.FactReady) {
+	if p.f.Unknown().Has(view.FactReady | view.FactStages) {
 		p.listRecorded()
 		return
 	}
@@ -107,7 +107,7 @@ func (p *pane) listRecorded() {
 		}
 	}
 	add(2, view.FactCommit, (*pane).commit)
-	if !p.n.Up {
+	if !p.n.Up && !p.n.Unknown.Foreign() {
 		p.notice(0, paint.Bad, p.whyDown())
 	}
 	p.rows = append(p.rows, row{3, (*pane).log})

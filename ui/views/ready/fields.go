@@ -97,14 +97,21 @@ func (v *readyView) hardState(all bool) []paint.Piece {
 // before returns what was on the disk when the node took the Ready. If that is not known,
 // it returns the Ready's own HardState.
 func (v *readyView) before() *view.Disk {
-	if v.taken != nil {
+	if v.taken != nil && !v.rd.Foreign {
 		return v.taken.Disk
+	}
+	if v.taken != nil && v.taken.Ready == v.rd { // the disk of another program is unknown
+		n := v.Step(max(v.Ready[0].Step-1, v.Oldest)).View.Node(v.taken.ID)
+		return &view.Disk{Term: n.Term, Vote: n.Vote, Commit: n.Commit}
 	}
 	hs := v.rd.Hard
 	return &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
 }
 
 func (v *readyView) readStates() []paint.Piece {
+	if v.rd.Foreign {
+		return paint.CellOf(paint.Faint, v.T("unknown"))
+	}
 	parts := make([]string, len(v.rd.ReadStates))
 	for i, r := range v.rd.ReadStates {
 		parts[i] = v.F("request %s may read at index %d", r.RequestCtx, r.Index)
@@ -136,6 +143,9 @@ func (v *readyView) snapshot() []paint.Piece {
 	s := v.rd.Snapshot
 	if s == nil {
 		return nil
+	}
+	if v.rd.Foreign { // the size is not recorded
+		return text(fmt.Sprintf("%d/%d  %v", s.Term, s.Index, &s.Config))
 	}
 	return []paint.Piece{
 		paint.In(paint.Term(s.Term), fmt.Sprintf("%d/%d", s.Term, s.Index)),

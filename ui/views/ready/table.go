@@ -72,6 +72,8 @@ func (v *readyView) none() string {
 	switch {
 	case v.node == nil:
 		return v.T("no such node")
+	case v.node.Unknown.Foreign():
+		return v.T("no recorded Ready")
 	case v.node.Unobserved():
 		return v.F("%v runs in another process, so its Readies are not known here", v.node.ID)
 	case v.node.Remote && !v.node.Up:

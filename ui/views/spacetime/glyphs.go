@@ -22,6 +22,8 @@ func glyphOf(e *view.Event) glyph {
 	switch e.Kind {
 	case view.Crashed, view.Stopped:
 		return glyph{10, '✗', paint.Bad}
+	case view.Ended:
+		return glyph{10, '▼', paint.Dim}
 	case view.Started:
 		return glyph{9, '▲', paint.Good}
 	case view.RoleChanged:

@@ -10,6 +10,11 @@ import (
 // messages in the same step.
 func (b *builder) send(s *view.Step) {
 	lane, messages := b.laneOf(s.Node), b.sentIn(s)
+	for i := range s.Events { // a recording does not know whether a lost message was sent
+		if m, ok := s.Events[i].Subject.(*view.Message); ok && b.recorded && s.Events[i].Kind == view.Lost && !slices.Contains(messages, m) {
+			messages = append(slices.Clip(messages), m)
+		}
+	}
 	if lane < 0 || len(messages) == 0 {
 		return
 	}

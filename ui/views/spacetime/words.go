@@ -31,7 +31,7 @@ func (p *picture) drawWords() {
 		return
 	}
 	for i, id := range p.lanes {
-		if n := p.rows[p.hi-1].after.Node(id); n != nil && n.Ready != nil {
+		if n := p.rows[p.hi-1].after.Node(id); n != nil && n.Stage != view.NoStage {
 			p.writeBeside(i, p.hi-1, paint.Accent, p.f.F("next: %s", n.Stage), 1, -1)
 		}
 	}
@@ -127,7 +127,7 @@ func (p *picture) shortText(e *view.Event) string {
 		return p.f.Say(e.Reason)
 	case view.Started:
 		return p.f.T("starts")
-	case view.Stopped:
+	case view.Stopped, view.Ended:
 		return p.f.T("stopped")
 	case view.RoleChanged:
 		if e.Subject == view.Leader {
