@@ -118,7 +118,7 @@ type Seat struct {
 	guest   *guest
 	program *tea.Program
 	// screens is the model of the program. Only its updates use it.
-	screens screens
+	screens *screens
 	// stage shows the guest's own cluster to the presenter. It is nil until the guest has one.
 	stage published[*stage]
 	keys  *io.PipeWriter
@@ -155,8 +155,8 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) 
 	}
 	keys, typed := io.Pipe()
 	s := &Seat{guest: g, keys: typed, ended: make(chan struct{})}
-	s.screens = screens{open: []*Model{m}, stage: &s.stage}
-	all := &s.screens
+	s.screens = &screens{open: []*Model{m}, stage: &s.stage}
+	all := s.screens
 	h.enter(s)
 	s.program = tea.NewProgram(all, tea.WithInput(keys), tea.WithOutput(g), tea.WithFPS(guestFrames), tea.WithoutSignalHandler())
 	all.quit = s.program.Quit
