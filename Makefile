@@ -156,7 +156,7 @@ accuracy: etcd
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/%.0f' $(SEEDS))
 
 # Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
-REPAIRS ?= 3001 3078
+REPAIRS ?= 4001 4078
 repairs: etcd
 	go build -o .cache/ ./cluster/evidence/incidents/repairs
 	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired

@@ -206,15 +206,19 @@ func (w *writer) wipe(id view.NodeID) {
 	}
 }
 
-// health returns the check for those of the members that serve clients in v, "" if none does.
+// health returns a check that waits until the members that follow a leader in v serve clients, "" if there are none.
+// A start can take several of etcd's timeouts.
 func (w *writer) health(v *view.View, ids ...view.NodeID) string {
-	serving := v.Where(func(n *view.Node) bool {
-		return slices.Contains(ids, n.ID) && n.Up && n.Lead != 0 && slices.Contains(n.Config.Voters, n.ID) && Alarmed(n.KV) == nil
-	})
+	serving, check := v.Where(func(n *view.Node) bool { return slices.Contains(ids, n.ID) && n.Up && n.Lead != 0 }), "health"
 	if len(serving) == 0 {
 		return ""
 	}
-	return w.ctl(serving...) + "\\\n  --command-timeout=60s endpoint health" // a start can take several timeouts of 7 s
+	for _, id := range serving {
+		if n := v.Node(id); !slices.Contains(n.Config.Voters, id) || Alarmed(n.KV) != nil {
+			check = "status" // a learner, or a member with an alarm, is never healthy
+		}
+	}
+	return w.ctl(serving...) + "\\\n  --command-timeout=60s endpoint " + check
 }
 
 func (w *writer) ctl(ids ...view.NodeID) string {
