@@ -111,20 +111,9 @@ bench:
 # Runs each fuzz test for FUZZTIME. `make test` runs only their seeds.
 FUZZTIME ?= 30s
 fuzz:
-	go test ./kv -run '^$$' -fuzz FuzzDecode -fuzztime $(FUZZTIME)
-	go test ./cluster/node -run '^$$' -fuzz FuzzAdmits -fuzztime $(FUZZTIME)
-	go test ./cluster/evidence/logs -run '^$$' -fuzz FuzzRead -fuzztime $(FUZZTIME)
-	go test ./cluster/command -run '^$$' -fuzz FuzzParse -fuzztime $(FUZZTIME)
-	go test ./cluster/command -run '^$$' -fuzz FuzzComplete -fuzztime $(FUZZTIME)
-	go test ./cluster/live -run '^$$' -fuzz FuzzPeerPort -fuzztime $(FUZZTIME)
-	go test ./cluster/api -run '^$$' -fuzz FuzzHandler -fuzztime $(FUZZTIME)
-	go test ./cluster/session -run '^$$' -fuzz FuzzCutEnd -fuzztime $(FUZZTIME)
-	go test ./cluster/watch -run '^$$' -fuzz FuzzReader -fuzztime $(FUZZTIME)
-	go test ./cluster/evidence/recorder -run '^$$' -fuzz FuzzRead -fuzztime $(FUZZTIME)
-	go test ./walkthrough -run '^$$' -fuzz FuzzParse -fuzztime $(FUZZTIME)
-	go test ./ui/config -run '^$$' -fuzz FuzzParse -fuzztime $(FUZZTIME)
-	go test ./ui/filter -run '^$$' -fuzz FuzzParse -fuzztime $(FUZZTIME)
-	go test ./ui/filter -run '^$$' -fuzz FuzzTerm -fuzztime $(FUZZTIME)
+	git grep -o '^func Fuzz[A-Za-z0-9_]*' -- '*_test.go' | while IFS=': ' read -r file _ name; do \
+		go test -C $$(dirname $$file) -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) || exit 1; \
+	done
 
 # Lists the texts of the interface that have no translation. They appear in English.
 untranslated:
