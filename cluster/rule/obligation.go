@@ -23,11 +23,13 @@ const (
 	KeepPromises
 )
 
-var obligations = [...]struct {
+type obligation struct {
 	name    string
 	summary say.Word
 	source  string
-}{
+}
+
+var obligations = [...]obligation{
 	SaveBeforeSend:      {"save-before-send", "save before a vote or an acknowledgement is sent", "raft/doc.go; Ready.Messages"},
 	SaveBeforeAdvance:   {"save-before-advance", "save the snapshot, the entries and the HardState of each Ready before Advance", "raft/doc.go"},
 	SaveInOrder:         {"save-in-order", "save the snapshot first, then the entries in order, and no commit index before its entry", "raft/README.md; loadState in raft/raft.go"},
