@@ -59,13 +59,13 @@ func lostLeaders(h *history) (all []Incident) {
 }
 
 // fellSilent reports whether a leader without a log was lost by two members that reached each other, while the
-// connections to it stayed open.
+// connections to it stayed open. Unless the log is a short excerpt, a late message of the leader must show this.
 func (h *history) fellSilent(leader view.NodeID, lost int) bool {
 	p, t := h.LifeOf(lost), h.Time(lost)
 	return h.LifeAt(leader, facts.Forever) == nil &&
-		!slices.ContainsFunc(h.During(p, t-h.Timeout, t+2*aftermath), func(i int) bool { // a leader that is cut off asks for votes
-			return h.Lines[i].Peer == leader && (h.Lines[i].Message == raftpb.MsgVote || h.Lines[i].Message == raftpb.MsgPreVote) && !h.Is(i, evidence.SentVoteRequest)
-		}) &&
+		(p.To-t < h.Timeout && !p.Begun || slices.ContainsFunc(h.During(p, t, t+2*h.Timeout), func(i int) bool {
+			return h.Lines[i].Peer == leader && h.Is(i, evidence.LowerTerm)
+		})) &&
 		!slices.ContainsFunc(h.BreaksTo(leader, t-aftermath, t+aftermath), func(b *facts.Break) bool { return b.Stream || b.How != facts.Unanswered }) &&
 		slices.ContainsFunc(h.During(p, t, t+3*h.Timeout), func(i int) bool {
 			return h.Is(i, evidence.ReceivedVote, evidence.GrantedVote) && h.Lines[i].Peer != p.Member && h.Lines[i].Peer != leader

@@ -63,7 +63,8 @@ func (h *history) requestGaps() (all []gap) {
 			g.To = min(h.Time(r.Read), until)
 			until = g.To - wait/4
 		}
-		g.awake = len(h.During(to, h.Latest(r.Sent)+wait/10, until)) > 0
+		g.awake = len(h.During(to, h.Latest(r.Sent)+wait/10, until)) > 0 &&
+			(r.Read != facts.None || len(h.During(to, t-wait, t)) > 0 && len(h.During(to, t+1, t+wait)) > 0) // the log can have a hole
 		if to.To >= t && h.First(near, evidence.CutVote) == facts.None {
 			all = append(all, g)
 		}
@@ -241,7 +242,8 @@ func ignoredCandidates(h *history) (all []Incident) {
 		return h.Lines[i].Peer, facts.Span{From: h.Time(i), To: h.Time(i)}
 	}) {
 		first, end, id := lines[0], last(lines), h.Lines[lines[0]].Peer
-		if h.Time(end)-h.Latest(first) < 2*max(h.Timeout, facts.Second) {
+		leader, _ := h.LeaderOf(h.LifeOf(first), h.Time(first))
+		if h.Absent(cmp.Or(leader, h.Lines[first].Member), h.Time(first), h.Time(end)) || h.Time(end)-h.Latest(first) < 2*max(h.Timeout, facts.Second) {
 			continue
 		}
 		in := Incident{
@@ -270,6 +272,8 @@ func unreachable(h *history) (all []Incident) {
 		}
 		if o.How == facts.Unresolved {
 			in.Explanation = say.New("the host name in its peer URL has no address. In Kubernetes, a pod that does not run or is not ready has none")
+		} else if o.How == facts.Aborted {
+			in.Explanation = say.New("the stream broke in the middle. So its process died, or a proxy or a firewall closed the connection")
 		} else if o.WasRefused {
 			in.Explanation = say.New("the connection was refused. So no process listened at the peer address, or a firewall rejected it")
 		}

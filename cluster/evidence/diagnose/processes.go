@@ -37,7 +37,7 @@ func endedProcesses(h *history) (all []Incident) {
 			in.End, in.status = d.To, over
 		} else if gone != facts.None {
 			in.End, in.status = max(h.Time(gone), in.Begin), over
-		} else if !d.Certain {
+		} else if c := h.main.Config(facts.Forever); !d.Certain || c != nil && !c.Has(id) {
 			in.status = unsettled
 		}
 		restarted := p != nil && p.Next != nil

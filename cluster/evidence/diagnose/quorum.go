@@ -64,7 +64,8 @@ func lostQuorums(h *history) (all []Incident) {
 				best = b
 			}
 		}
-		if best.tooFew || end-group[0].From > 4*max(h.Timeout, facts.Second) { // an election can need some rounds
+		answered := slices.ContainsFunc(group, func(b *blockade) bool { return end-b.From > 2*h.Timeout && h.quorumAnswered(b) })
+		if best.tooFew || !answered && end-group[0].From > 4*max(h.Timeout, facts.Second) { // an election can need some rounds
 			all = append(all, h.describeBlockade(best, facts.Span{From: group[0].From, To: end}, last(group).search))
 		}
 	}
@@ -79,6 +80,16 @@ type blockade struct {
 	losses map[view.NodeID]*loss
 	// tooFew is set if the members that ran were no quorum.
 	tooFew, certain bool
+}
+
+// quorumAnswered reports whether a quorum answered the election that begins a blockade, even if it did not agree.
+func (h *history) quorumAnswered(b *blockade) bool {
+	lines := h.During(b.search.Life, b.From, b.From+h.Timeout)
+	return facts.Quorum(b.config, func(id view.NodeID) bool {
+		return slices.ContainsFunc(lines, func(i int) bool {
+			return h.Lines[i].Peer == id && h.Is(i, evidence.ReceivedVote, evidence.ReceivedNoVote)
+		})
+	})
 }
 
 // blockadeAt returns the blockade at a line, nil if a quorum is possible.

@@ -100,8 +100,9 @@ func splitBrains(h *history) (all []Incident) {
 				leader, _ := h.LeaderOf(p, h.Time(i)+h.Timeout)
 				return p.History == r.History.Parent && leader == m.ID && !p.EndsAt(i) && !h.Absent(r.Leader, h.Time(i), h.Time(i))
 			})
-			quiet := at < 0 && p != nil && p.History == r.History.Parent && h.leads(m.ID, begin) && !h.Absent(m.ID, begin, begin) && begin-p.To < aftermath &&
-				h.Lines[p.Last()].Peer == r.Leader && !evidence.IsClosed(h.Text(p.Last()).Reason) && h.Is(p.Last(), evidence.PeerUnreachable, evidence.DroppedMessage)
+			quiet := at < 0 && p != nil && p.History == r.History.Parent && h.leads(m.ID, begin) && !h.Absent(m.ID, begin, begin) && begin-p.To < 2*aftermath &&
+				h.Lines[p.Last()].Peer == r.Leader && !slices.ContainsFunc(h.BreaksTo(r.Leader, p.To-aftermath, p.To), func(b *facts.Break) bool { return b.WasRefused || b.How == facts.Closed }) &&
+				h.Is(p.Last(), evidence.PeerUnreachable, evidence.PeerInactive, evidence.StreamLost, evidence.DroppedMessage)
 			if quiet {
 				lines, at = p.Lines, len(p.Lines)-1
 			} else if at < 0 {

@@ -141,7 +141,7 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 	possible := func(doubt bool) bool {
 		return config == nil || facts.Quorum(config, func(id view.NodeID) bool {
 			leader, known := follows[id]
-			return states[id].state != down && (!known || leader != 0) || doubt && states[id].probable
+			return states[id].state != down && (!known || leader != 0) || doubt && (states[id].probable || known && h.End-states[id].time > 3*h.Timeout)
 		})
 	}
 	switch {
@@ -149,7 +149,9 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 		s.quorum, s.probable, s.leader, s.term = no, possible(true), 0, 0
 	case s.leader != 0:
 		s.quorum = yes
-		s.probable = config == nil || follows[s.leader] == 0 || !facts.Quorum(config, func(id view.NodeID) bool {
+		// A member that still looks for a leader can know more than the silent log of the leader.
+		doubted := slices.ContainsFunc(h.Searches, func(o *facts.Search) bool { return o.Found == facts.None && o.To > states[s.leader].time })
+		s.probable = doubted || config == nil || follows[s.leader] == 0 || !facts.Quorum(config, func(id view.NodeID) bool {
 			return follows[id] == s.leader && !states[id].probable && (outages[id] == nil || outages[id].Back != facts.None)
 		})
 	}
@@ -177,7 +179,7 @@ func (r *Report) State() (lines []*say.Text) {
 		var names []*say.Text
 		for _, m := range s.members {
 			if m.state == group.state {
-				names = append(names, m.name())
+				names = append(names, r.describeMember(m))
 			}
 		}
 		if names != nil {
@@ -191,8 +193,12 @@ func (r *Report) State() (lines []*say.Text) {
 	return lines
 }
 
-func (m *memberState) name() *say.Text {
+func (r *Report) describeMember(m memberState) *say.Text {
 	name := say.New("%v", m.id)
+	names := r.Evidence.Names()
+	if names[m.id] != "" && hexID(m.id) != "" && slices.ContainsFunc(r.state.members, func(o memberState) bool { return o.id != m.id && names[o.id] == names[m.id] }) {
+		name = say.New("%v (ID %s)", m.id, hexID(m.id))
+	}
 	if m.learner {
 		name = say.New("%s (learner)", name)
 	}

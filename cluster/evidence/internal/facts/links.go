@@ -135,7 +135,7 @@ func (f *Facts) findBreaks() {
 			o.Listens = o.Listens || b.Listens
 			o.To, o.Back, o.WasRefused = max(o.To, b.To), max(o.Back, b.Back), o.WasRefused || b.WasRefused
 		}
-		if last := f.Contact(o.Peer); o.Back == None && last != None && f.Time(last) > o.To {
+		if last := f.Contact(o.Peer); o.Back == None && o.How >= Refused && last != None && f.Time(last) > o.To {
 			o.Back = last
 		}
 		if slices.ContainsFunc(group, func(b *Break) bool {

@@ -212,7 +212,7 @@ func (f *Facts) findDowns() {
 	}
 	for _, o := range f.Outages {
 		p := f.LifeAt(o.Peer, o.From)
-		if o.How >= Refused && (o.WasRefused || o.How == Closed || !o.Listens && !f.lostSeveral(&o.Break)) && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
+		if o.How >= Refused && (o.WasRefused || o.How == Closed || f.startsDuring(o)) && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
 			d := &Down{Span: o.Span, Member: o.Peer, Line: o.Line, Outage: o}
 			if o.Back == None {
 				d.To = Forever
@@ -233,11 +233,10 @@ func (f *Facts) findDowns() {
 	}
 }
 
-// lostSeveral reports whether the streams of a member to several others broke at once. Then the fault can be its own.
-func (f *Facts) lostSeveral(b *Break) bool {
-	return slices.ContainsFunc(f.During(f.LifeOf(b.Line), b.From-Second/10, b.From+Second/10), func(i int) bool {
-		return f.Lines[i].Peer != b.Peer && f.how(i) == Aborted
-	})
+// startsDuring reports whether the log of a member begins with a start that ends its outage.
+func (f *Facts) startsDuring(o *Outage) bool {
+	p := f.LifeAt(o.Peer, o.To)
+	return p != nil && p.Begun && p.From > o.From
 }
 
 // downAfter returns the time from the end of a process to the next one. It is nil if nothing shows an end.

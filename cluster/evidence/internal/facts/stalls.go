@@ -56,7 +56,7 @@ func (f *Facts) findStalls() {
 				continue
 			}
 			least := limit
-			if m.ID == r.Leader && !f.Is(r.Resigned, evidence.SteppedDown) {
+			if m.ID == r.Leader && !f.Is(r.Resigned, evidence.SteppedDown) && f.First(f.During(p, f.Time(r.Lost)-2*Second, f.Time(r.Lost)+2*Second), evidence.TransferBegan) == None {
 				least = f.Timeout / 2
 			}
 			if s := silent(p, f.Time(r.Lost), since, max(least, Second/2)); s != nil {
@@ -65,6 +65,9 @@ func (f *Facts) findStalls() {
 		}
 	}
 	for _, b := range f.Breaks {
+		if slices.ContainsFunc(f.BreaksTo(b.Member, b.From-2*proberDelay, b.From+2*proberDelay), func(o *Break) bool { return o.Member != b.Peer && o.How == TimedOut }) {
+			continue // the member that complains is hard to reach itself
+		}
 		// If only its network had failed, the peer would have complained at about the same time.
 		if p := f.LifeAt(b.Peer, b.From); p != nil && b.How <= TimedOut || p != nil && f.Time(b.Line) > b.From+Second {
 			woke, least := f.During(p, b.From-Second, Forever), 3*Second/2
