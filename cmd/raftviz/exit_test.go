@@ -33,14 +33,14 @@ func TestEachSubcommandEndsAndCleansUpAtEachSignal(t *testing.T) {
 		"long.raft": long,
 		"goal.raft": "student\n" + long + "expect true\n",
 		"long.md":   "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 1\n+++\n## A\n```raft\n" + long + "```\n",
-		"hangs.go":  "package main\nimport \"go.etcd.io/etcd/raft/v3\"\ntype Node interface{ Ready() <-chan raft.Ready }\nfunc readyLoop(n Node) { c := n.Ready(); c = nil; <-c }\n",
+		"slow.go":   "package main\nimport \"go.etcd.io/etcd/raft/v3\"\ntype Node interface{ Ready() <-chan raft.Ready }\nfunc readyLoop(n Node) { b := make([]byte, 1<<24); for { copy(b, b[1:]) } }\n",
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for _, line := range []string{
-		"run long.raft", "explore --time 1h", "loop check --time 1h hangs.go", "grade --time 1h goal.raft long.raft", "open --report -",
+		"run long.raft", "explore --time 1h", "loop check --time 1h slow.go", "grade --time 1h goal.raft long.raft", "open --report -",
 		"screenshot long.raft -o a.txt", "record long.raft -o a.cast", "walk check long.md", "walk export long.md -o a.html",
 	} {
 		for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP} {
