@@ -34,11 +34,12 @@ func moves(m *Model) bool {
 	if m.appearance.NoMotion || m.guest != nil || m.running != nil || m.clusterRuns() && !m.past() {
 		return false
 	}
+	shows := func(p frame.Pane) bool { return !m.layout().Panes[p].Empty() }
 	switch s := m.trace.step(m.at); s.Kind {
 	case view.KindStage:
-		return s.Stage < view.TriggerSnapshot && (m.page == frame.ClusterPage || m.page == frame.ReadyPage)
+		return s.Stage < view.TriggerSnapshot && (shows(frame.FieldsPane) || s.Stage == view.Send && shows(frame.MessagesPane))
 	case view.KindDeliver, view.KindNetwork, view.KindTick:
-		return m.page == frame.ClusterPage && len(m.trace.step(max(m.at-1, 0)).Messages) > 0
+		return len(m.trace.step(max(m.at-1, 0)).Messages) > 0 && shows(frame.MessagesPane)
 	}
 	return false
 }

@@ -194,13 +194,19 @@ func arrangeReport(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
 const (
 	explainedStages = 22 // the height of the stages with their explanations
 	codeRows        = 12 // a title and the shortest form of the whole loop
+	clusterRows     = 8  // the nodes, and also the messages
 	codeWidth       = 43 // the width for its lines
 	stagesRow       = 1  // the stages in one row
 	sourceLine      = 2  // a title and one line of code
 )
 
-// arrangeReady shows the fields of a Ready, and below them its stages and the code of the loop.
-func arrangeReady(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
+// arrangeReady shows the fields of a Ready, and below them its stages and the code of the loop. A large screen has
+// the nodes and their messages above them.
+func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
+	if body.H >= largePage && nodes > 0 && body.W >= nodes*minBoxWidth {
+		panes[NodesPane], body = above(body, clusterRows)
+		panes[MessagesPane], body = above(body, clusterRows)
+	}
 	switch {
 	case body.H < littlePage || body.W < FullWidth-gap:
 		source := 0

@@ -32,19 +32,23 @@ func (p *pane) progress(c grid.Canvas, pr *view.Progress) {
 }
 
 // matches returns the match index of each follower, for one row. If there is room, it adds the
-// state of each follower that is not in state replicate.
+// state of each follower that is not in state replicate. With little room, it leaves out the names.
 func (p *pane) matches(lead *view.Node, room int) []paint.Piece {
 	followers := slices.DeleteFunc(slices.Clone(lead.Progress), func(p view.Progress) bool { return p.ID == lead.ID })
-	var long, short []paint.Piece
+	var long, short, bare []paint.Piece
 	for i, pr := range followers {
 		match := []paint.Piece{paint.Label(p.f.Node(pr.ID) + " "), paint.Plain(fmt.Sprint(pr.Match))}
 		if i > 0 {
 			match[0].Text = "  " + match[0].Text
 		}
 		long, short = append(long, match...), append(short, match...)
+		bare = append(bare, match[1], paint.Plain(" "))
 		if pr.State != view.StateReplicate {
 			long = append(long, paint.In(paint.ProgressStyle(pr.State), " "+pr.State.String()))
 		}
+	}
+	if paint.Width(short) > room && len(bare) > 0 {
+		return bare[:len(bare)-1]
 	}
 	if paint.Width(long) > room {
 		return short
