@@ -49,6 +49,7 @@ func (n *Node) Take() (err error) {
 	}
 	if n.cfg.Code != nil {
 		n.readyView.Plan = n.planCalls()
+		n.readyView.Code = n.process.Code(n.calls)
 	}
 	if !raft.IsEmptySnap(n.ready.Snapshot) {
 		n.readyView.Snapshot = fromSnapshot(&n.ready.Snapshot)

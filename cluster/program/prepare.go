@@ -67,7 +67,7 @@ func compile(file, source string) (*Program, error) {
 	if !types.AssignableTo(ours, loop.Signature().Params().At(0).Type()) {
 		u.refuse(loop, say.Errorf("the type Node differs from the one that raftviz loop new writes"))
 	}
-	p := &Program{file: file, line: u.line(loop.Pos())}
+	p := &Program{file: file, text: source, line: u.line(loop.Pos())}
 	if !slices.ContainsFunc(main.Scope().Names(), func(name string) bool { return is[*types.Var](main.Scope().Lookup(name)) }) {
 		p.idle = make(chan *Process, maxIdle)
 	}

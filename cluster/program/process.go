@@ -104,6 +104,15 @@ func (r *Process) Calls(rd raft.Ready) (calls []Call, printed string, err error)
 // Waits returns the line in which the loop waits for the next Ready.
 func (r *Process) Waits() view.Source { return view.Source{File: r.program.file, Line: r.line} }
 
+// Code returns the file of the loop with the lines of some calls, for a view.
+func (r *Process) Code(calls []Call) *view.Code {
+	code := &view.Code{File: r.program.file, Text: &r.program.text, Waits: r.line}
+	for _, c := range calls {
+		code.Calls = append(code.Calls, c.Line)
+	}
+	return code
+}
+
 // Stop ends the process. The caller must not use it afterwards.
 func (r *Process) Stop() {
 	healthy := r.err == nil

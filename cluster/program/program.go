@@ -20,7 +20,8 @@ import (
 
 // Program is a Ready loop in Go. It is safe for concurrent use.
 type Program struct {
-	file string
+	// text is the content of the file.
+	file, text string
 	// source is the text for the interpreter, and line the line of readyLoop.
 	source string
 	line   int

@@ -42,6 +42,10 @@ func check(v any) (err error) {
 		if v.ID == 0 || v.From == 0 || v.To == 0 || read && len(v.Entries) == 0 {
 			err = errors.New("it is incomplete")
 		}
+	case *view.Code:
+		if v.Text == nil {
+			err = errors.New("it is incomplete")
+		}
 	case *view.Request:
 		if v.Node == 0 {
 			err = errors.New("it is incomplete")

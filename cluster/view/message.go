@@ -111,6 +111,19 @@ type Ready struct {
 	// Foreign is set for the Ready of another program, which has no Plan. Async is set if that program uses
 	// AsyncStorageWrites: it calls no Advance, and can have several unfinished Readies.
 	Foreign, Async bool
+	// Code is set if a user's loop in Go processes the Ready.
+	Code *Code
+}
+
+// Code is a user's Ready loop in Go, and what it does with one Ready.
+type Code struct {
+	File string
+	// Text is the content of the file. All Readies share it.
+	Text *string
+	// Calls has the line of the call for each stage of the Plan with which the Ready was taken. It is nil if a broken rule
+	// replaces the calls. Waits is the line that receives the next Ready. Lines count from 1.
+	Calls []int
+	Waits int
 }
 
 // IsStart reports whether r stands for the start of a node.

@@ -216,7 +216,7 @@ func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 		body, panes[SourcePane] = above(body, body.H-source)
 		panes[StagesPane], panes[FieldsPane] = above(body, stagesRow) // a tall status would cover them at the bottom
 	case body.W >= minPair:
-		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), min(body.H-explainedStages, body.H/3), partRows))
+		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), min(body.H-explainedStages, body.H*2/5), partRows))
 		panes[StagesPane], panes[SourcePane] = halves(body)
 	case body.H >= fieldRows+LoopRows+codeRows:
 		body, panes[SourcePane] = above(body, body.H-codeRows)

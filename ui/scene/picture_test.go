@@ -2,11 +2,13 @@ package scene
 
 import (
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftviz/cluster/program"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -153,4 +155,30 @@ func TestTheCodeHasTheOrderOfTheNode(t *testing.T) {
 	f.Page = frame.ReadyPage
 	column(t, smallest(f), `(?s)✓ +n.Send\(rd.Messages\).*▶ +n.SaveWAL\(rd.HardState, rd.Entries\).*· +n.Advance\(\)`)
 	column(t, smallest(f), "network sent before the save")
+}
+
+// TestAnOwnLoopShowsItsFile has a loop that sends each message by itself, and forgets the HardState.
+func TestAnOwnLoopShowsItsFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := program.WriteTemplate("mine.go"); err != nil {
+		t.Fatal(err)
+	}
+	template, err := os.ReadFile("mine.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const loop = "n.SaveWAL(raftpb.HardState{}, rd.Entries)\nn.Send(rd.Messages[:1])\nn.AppendStorage(rd.Entries)\nn.Send(rd.Messages[1:])\nn.Advance()"
+	if err := os.WriteFile("mine.go", []byte(strings.Replace(string(template), "_ = rd", loop, 1)), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for stages, patterns := range map[string][]string{
+		"stage 3 3": {"── mine.go", `✓ n.Send\(rd.Messages\[:1`, `▶ n.Send\(rd.Messages\[1:`, "▷ network", "HardState .*✗ WAL incomplete", "Entries .*▶ WAL ✓ on disk"},
+		"stage 3 4": {`✓ n.Send\(rd.Messages\[1:`, `▶ n.Advance`, "▶ network"},
+	} {
+		f := ledByN3(t, "put x 1", "ready 3", "settle 1", "deliver 1->3", "put y 2", "loop 3 mine.go", stages)
+		f.Page = frame.ReadyPage
+		for _, pattern := range patterns {
+			column(t, smallest(f), pattern)
+		}
+	}
 }

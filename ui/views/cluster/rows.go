@@ -89,7 +89,7 @@ func (p *pane) listRows(c grid.Canvas) {
 	if n := len(p.n.Broken.Rules()); n > 1 {
 		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), p.f.F("✗ %d faults", n))
 	} else if n == 1 {
-		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), "✗ "+p.n.Broken.String())
+		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken))
 	} else if p.n.Loop != (view.Loop{}) {
 		p.notice(0, paint.Bad, p.f.F("✗ Ready loop: %s", p.n.Loop), p.f.T("✗ own Ready loop"))
 	}

@@ -24,7 +24,7 @@ var levels = [...]say.Word{inMemory: "in memory", inBuffer: "in the buffer", wit
 func (v *readyView) level(s view.Stage) level {
 	d := v.node.Disk
 	switch {
-	case v.state(s) != done:
+	case v.partState("", s) != done:
 		return inMemory
 	case v.synced(s):
 		return onDisk
@@ -55,7 +55,7 @@ func (v *readyView) synced(s view.Stage) bool {
 
 // hardLevel returns how durable the Ready's HardState is.
 func (v *readyView) hardLevel() level {
-	if v.breaks(rule.ForgetHardState) {
+	if v.breaks(rule.ForgetHardState) || v.leftOut("HardState", view.SaveWAL) {
 		return inMemory
 	}
 	return v.level(view.SaveWAL)
@@ -98,8 +98,11 @@ func (v *readyView) durabilities() []durability {
 		saved("HardState", v.hardLevel(), v.node.Term == hs.Term && uint64(v.node.Vote) == hs.Vote && v.node.Commit == hs.Commit)
 	}
 	if es := v.rd.Entries; len(es) > 0 {
-		last := es[len(es)-1]
-		saved("Entries", v.level(view.SaveWAL), v.node.Log.Term(last.Index) == last.Term)
+		last, l := es[len(es)-1], v.level(view.SaveWAL)
+		if v.leftOut("Entries", view.SaveWAL) {
+			l = inMemory
+		}
+		saved("Entries", l, v.node.Log.Term(last.Index) == last.Term)
 	}
 	if s := v.rd.Snapshot; s != nil {
 		saved("Snapshot", v.snapshotLevel(), v.node.Disk.Snapshot >= s.Index)

@@ -24,29 +24,44 @@ const fullLoop = 15
 // listing is the code in the pane.
 type listing struct {
 	node.Source
-	// lines has the number of the line that runs each stage, 0 for none. The line of NoStage takes the Ready.
-	lines [view.LoadStore + 1]int
+	// marks has the state of each line that runs a stage, by its number. Source[0].Marked is the present line.
+	marks map[int]state
+}
+
+// mark marks the line that runs stage s, or that takes the Ready if s is NoStage. While the next Ready waits, only that
+// line has a mark.
+func (v *readyView) mark(l *listing, s view.Stage, line int) {
+	chosen := v.chosen()
+	if s == chosen {
+		l.Source[0].Marked = line
+	}
+	switch {
+	case s != view.NoStage && chosen != view.NoStage:
+		l.marks[line] = v.state(s)
+	case s == chosen && v.node != nil && v.node.Up:
+		l.marks[line] = next
+	}
 }
 
 // loopListing returns the node's Ready loop as a user of raft writes it. If it must fit in few rows, it has no checks for an
 // empty snapshot, because the calls then do nothing.
 func (v *readyView) loopListing(rows int) listing {
-	var l listing
+	l := listing{node.Source{{First: 1}}, map[int]state{}}
 	text := append(make([]string, 0, fullLoop), "for {")
 	if v.loop() != view.EmptyLoop {
 		text = append(text, "\trd := <-n.Ready()")
-		l.lines[view.NoStage] = len(text)
+		v.mark(&l, view.NoStage, len(text))
 	}
 	for _, s := range v.loop().Stages() {
 		if rows >= fullLoop && (s == view.SaveSnapshot || s == view.ApplySnapshot) {
 			text = append(text, "\tif !raft.IsEmptySnap(rd.Snapshot) {", "\t\t"+v.call(s), "\t}")
-			l.lines[s] = len(text) - 1
+			v.mark(&l, s, len(text)-1)
 		} else {
 			text = append(text, "\t"+v.call(s))
-			l.lines[s] = len(text)
+			v.mark(&l, s, len(text))
 		}
 	}
-	l.Source = node.Source{{First: 1, Lines: append(text, "}")}}
+	l.Source[0].Lines = append(text, "}")
 	return l
 }
 

@@ -77,7 +77,7 @@ func (v *readyView) drawField(c grid.Canvas, d *field, durable []durability) {
 	if len(route) > 1 {
 		x += 1 + max(grid.Width(outcome.Text), len("+ on disk"))
 		if to = min(x+3*minArrow, c.W()-1-grid.Width(v.Say(route[1].to))); to >= x+minArrow {
-			v.drawHop(c, x, to, route[1], v.state(route[1].stage))
+			v.drawHop(c, x, to, route[1], v.partState(d.name, route[1].stage))
 		}
 	}
 }
@@ -90,7 +90,7 @@ func (v *readyView) firstState(part string) state {
 	case part == "Snapshot" && v.breaks(rule.SnapshotRecordBeforeFile):
 		return v.state(view.ApplySnapshot)
 	}
-	return v.state(routes[part][0].stage)
+	return v.partState(part, routes[part][0].stage)
 }
 
 // drawHop draws an arrow from column x to a destination in column to, and returns the column after the destination. The
@@ -126,6 +126,8 @@ func (v *readyView) drawHop(c grid.Canvas, x, to int, h hop, s state) (end int, 
 func (v *readyView) outcome(part string, s state, durable []durability) paint.Piece {
 	i := slices.IndexFunc(durable, func(d durability) bool { return d.field == part })
 	switch {
+	case s == skipped && v.rd.Code != nil && v.ran[routes[part][0].stage] != nil:
+		return paint.In(paint.Warn, v.T("incomplete"))
 	case s == skipped || i < 0:
 		return paint.In(paint.Warn, v.Say(looks[skipped].word))
 	case s == toCome && part == "Messages" && v.savesBeforeSend():

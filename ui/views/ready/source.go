@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"go/token"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +18,9 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
+
+// minNumbersWidth is the least width of a pane with the numbers of the lines.
+const minNumbersWidth = 50
 
 // codeRow is a line of a function, or the row with the file's name between two functions.
 type codeRow struct {
@@ -51,12 +55,12 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 		}
 	}
 	body := paint.Heading(c, f.Focus == frame.SourcePane, title, v.otherCode(s, c.W()-paint.Width(title)-9)...)
-	near := l.lines[s] - first.First
+	near := first.Marked - first.First
 	if near < body.H() {
 		near = 0 // the function is shown from its beginning
 	}
 	x := 2 // the column behind the line numbers
-	if first.File != "" {
+	if first.File != "" && c.W() >= minNumbersWidth {
 		x += 1 + max(len(fmt.Sprint(first.First+len(first.Lines))), 3)
 	}
 	f.List(body, frame.List{
@@ -67,17 +71,15 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 			r := rows[i]
 			r.draw(row, x)
 			code := row.Sub(grid.Rect{X: x + 1, W: row.W() - x - 1, H: 1})
-			switch stage := slices.Index(l.lines[:], r.number); {
-			case r.number == 0:
-			case r.Function != first:
-				if r.number == r.Marked {
-					code.Text(0, 0, paint.Accent, "›")
-				}
-			case r.number == l.lines[s]:
-				v.markLine(code, s)
+			if s, marked := l.marks[r.number]; marked && r.Function == first {
+				markLine(code, s)
+			}
+			switch {
+			case r.number == 0 || r.number != r.Marked:
+			case r.Function == first:
 				code.Select()
-			case stage > 0 && s != view.NoStage:
-				v.markLine(code, view.Stage(stage))
+			default:
+				code.Text(0, 0, paint.Accent, "›")
 			}
 		},
 	})
@@ -87,15 +89,18 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 // the real source.
 func (v *readyView) listing(s view.Stage, rows int) (listing, []paint.Piece) {
 	if !v.RealSource && !s.InStart() {
+		if rd := v.lastTaken(); rd != nil && rd.Code != nil {
+			return v.ownListing(rd), []paint.Piece{paint.In(paint.Title, filepath.Base(rd.Code.File))}
+		}
 		return v.loopListing(rows), []paint.Piece{paint.In(paint.Title, v.T("the Ready loop"))}
 	}
 	var broken rule.Set
 	if v.node != nil {
 		broken = v.node.Broken
 	}
-	l := listing{Source: node.SourceOf(s, v.rd, broken)}
+	l := listing{slices.Clone(node.SourceOf(s, v.rd, broken)), map[int]state{}}
 	fn := &l.Source[0]
-	l.lines[s] = fn.Marked
+	v.mark(&l, s, fn.Marked)
 	return l, []paint.Piece{paint.In(paint.Title, fmt.Sprintf("%s:%d", fn.File, fn.Marked)), paint.Label("  " + fn.Name)}
 }
 
@@ -113,14 +118,7 @@ func (v *readyView) otherCode(s view.Stage, width int) []paint.Piece {
 }
 
 // markLine marks the line of a stage with the stage's state. A line that has nothing to do is faint.
-func (v *readyView) markLine(c grid.Canvas, s view.Stage) {
-	state := next
-	switch {
-	case s != view.NoStage:
-		state = v.state(s)
-	case v.node == nil || !v.node.Up:
-		return
-	}
+func markLine(c grid.Canvas, state state) {
 	if state == skipped {
 		c.Restyle(func(grid.Style) grid.Style { return paint.Faint })
 	}
@@ -133,13 +131,13 @@ func (r codeRow) draw(c grid.Canvas, x int) {
 		c.Within(x+3, 0, c.W()-x-4, paint.Faint, r.File)
 		return
 	}
-	if r.File != "" {
+	if x > 2 {
 		c.Right(x, 0, paint.Faint, strconv.Itoa(r.number))
 	}
 	line := r.Lines[r.number-r.First]
 	code := strings.TrimLeft(line, "\t")
 	var pieces [32]paint.Piece
-	paint.Write(c, x+3+2*(len(line)-len(code)), 0, c.W()-1, highlight(pieces[:0], code)...)
+	paint.Write(c, x+3+2*(len(line)-len(code)), 0, c.W()-1, highlight(pieces[:0], strings.ReplaceAll(code, "\t", " "))...)
 }
 
 // highlight appends a line of Go to ps. Keywords, calls, the fields of rd, strings and comments have their own styles.

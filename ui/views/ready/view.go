@@ -59,13 +59,13 @@ func (v *readyView) state(s view.Stage) state {
 		return skipped
 	case v.ran[s] != nil && stopped(v.ran[s]):
 		return failed
-	case v.ran[s] != nil:
+	case v.ran[s] != nil && !slices.Contains(v.node.StagesLeft(), s): // a loop in Go can call a stage again
 		return done
 	case !v.InProgress():
 		return lost
 	case s == v.node.Stage:
 		return next
-	case at < slices.Index(v.rd.Plan, v.node.Stage):
+	case !slices.Contains(v.node.StagesLeft(), s):
 		return done
 	}
 	return toCome
@@ -81,6 +81,9 @@ func stopped(s *view.Step) bool {
 func (v *readyView) current() view.Stage {
 	if v.rd == nil || !v.InProgress() && v.node != nil && v.node.ReadyWaiting {
 		return view.NoStage
+	}
+	if v.InProgress() {
+		return v.node.Stage
 	}
 	last := view.NoStage // it stays so if the node's loop had no stage for the Ready
 	for _, s := range v.rd.Plan {
