@@ -127,13 +127,13 @@ func BenchmarkIdle(b *testing.B) {
 func BenchmarkKeyToFrame(b *testing.B) {
 	path := build(b)
 	tmux := []string{"tmux", "-L", fmt.Sprint("raftviz-bench-", os.Getpid()), "-u", "-f", "/dev/null"}
-	for name, line := range map[string][]string{"pty": {path}, "tmux": append(slices.Clone(tmux), "attach")} {
+	for name, line := range map[string][]string{"pty": {path, "--seed=1"}, "tmux": append(slices.Clone(tmux), "attach")} {
 		b.Run(name, func(b *testing.B) {
 			if _, err := exec.LookPath(line[0]); err != nil {
 				b.Skip("tmux is not installed")
 			}
 			if name == "tmux" {
-				start := append(slices.Clone(tmux[1:]), "new-session", "-d", "-x", "120", "-y", "40", path)
+				start := append(slices.Clone(tmux[1:]), "new-session", "-d", "-x", "120", "-y", "40", path, "--seed=1")
 				if out, err := exec.Command(tmux[0], start...).CombinedOutput(); err != nil {
 					b.Skipf("tmux does not start: %v: %s", err, out)
 				}

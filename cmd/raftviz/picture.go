@@ -120,9 +120,6 @@ func newRecord(in lang.Language) *cobra.Command {
 			if pace < 10*time.Millisecond || pace > time.Hour {
 				return say.Errorf("--pace %v is out of range; allowed are 10ms to 1h", pace)
 			}
-			if p.From < 0 {
-				return say.Errorf("--from %d is out of range; allowed are 0 and more", p.From)
-			}
 			record := p.Record
 			if ext := filepath.Ext(p.out); ext == ".svg" {
 				record = p.RecordSVG
@@ -137,7 +134,7 @@ func newRecord(in lang.Language) *cobra.Command {
 		},
 	}
 	p.fileFlags(in, c)
-	c.Flags().IntVar(&p.From, "from", 0, in.T("begin the recording at this `STEP`"))
+	numberFlag(c.Flags(), &p.From, "from", 0, 0, math.MaxInt32, in.T("begin the recording at this `STEP`"))
 	c.Flags().DurationVar(&pace, "pace", time.Second, in.T("show the result of each command for this `DURATION`"))
 	return c
 }

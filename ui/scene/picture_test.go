@@ -57,6 +57,12 @@ func TestALostMessageEndsAtTheGap(t *testing.T) {
 	column(t, smallest(ledByN3(t, "put x 1", "ready 3", "drop 3->1")), "dropped ✗ .*MsgApp x=1 ─+┤")
 }
 
+func TestOneCutLinkIsNoGap(t *testing.T) {
+	if screen := smallest(ledByN3(t, "cut 1->2", "cut 2->1")); strings.Contains(screen, "╱") {
+		t.Errorf("n1 looks isolated, although it reaches n3:\n%s", screen)
+	}
+}
+
 // TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected and stays in
 // its row, and so do the parts of the Ready.
 func TestThePictureKeepsItsPlaces(t *testing.T) {

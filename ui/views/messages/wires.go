@@ -98,10 +98,14 @@ func (w wires) joins(m *view.Message) bool {
 	return m.From != m.To && w.post(m.From) >= 0 && w.post(m.To) >= 0
 }
 
-// gap returns the column in the middle between two posts. parted is set if their nodes cannot reach each other.
+// gap returns the column in the middle between two posts. parted is set if their nodes cannot reach each other, and no
+// third node has a link to both: a single cut link is no partition.
 func (w wires) gap(i, k int) (x int, parted bool) {
 	a, b, links := w.posts[i], w.posts[k], w.View().Links
-	return (a.x + b.x) / 2, links.Between(a.node, b.node) != nil && links.Between(b.node, a.node) != nil
+	linked := func(p, q post) bool {
+		return p == q || links.Between(p.node, q.node) == nil || links.Between(q.node, p.node) == nil
+	}
+	return (a.x + b.x) / 2, !slices.ContainsFunc(w.posts, func(p post) bool { return linked(a, p) && linked(p, b) })
 }
 
 // drawPosts draws the lines of the nodes, and the gaps between neighbours that cannot reach each other.
