@@ -153,8 +153,10 @@ func TestAFewPastedLinesGetAnAnswer(t *testing.T) {
 		"":                    {journal + "etcd[4]: a1 became leader at term 2", journal + "systemd[1]: etcd-backup.service: Main process exited, code=exited, status=1/FAILURE"},
 		"no-space? alpha":     {healthyStart(0), zap(5, "error", "failed to preallocate space", "error", "no space left on device")},
 		"slow-requests alpha": {zap(0, "warn", "apply request took too long", "took", "300ms")},
-		"unreachable":         {probe("b1", "dial tcp: lookup beta: no such host")},
-		"unknown alpha":       {zap(0, "info", "a1 no leader at term 7; dropping proposal"), zap(9, "info", "a1 no leader at term 7; dropping index reading msg")},
+		"slow-disk? alpha": {zap(0, "warn", "leader failed to send out heartbeat on time", "exceeded-duration", "818ms"),
+			zap(1, "info", "a1 [term: 7] received a MsgAppResp message with higher term from b1 [term: 8]"), zap(1, "info", "raft.node: a1 lost leader a1 at term 8")},
+		"unreachable":   {probe("b1", "dial tcp: lookup beta: no such host")},
+		"unknown alpha": {zap(0, "info", "a1 no leader at term 7; dropping proposal"), zap(9, "info", "a1 no leader at term 7; dropping index reading msg")},
 		"quorum-lost? +, unreachable, unreachable": {probe("b1", "connection refused"), probe("c1", "connection refused"),
 			zap(1, "info", "a1 is starting a new election at term 7"), zap(2, "info", "a1 is starting a new election at term 8")},
 	} {

@@ -132,6 +132,9 @@ func higherTerms(h *history) (all []Incident) {
 		if l.Message != raftpb.MsgAppResp || r.Next != nil && r.Next.Term <= l.LogTerm || h.Absent(r.Leader, at-2*h.Timeout, at) {
 			continue
 		}
+		if l.LogTerm == r.Term+1 && h.First(h.During(h.LifeOf(r.Resigned), at-3*h.Timeout, at), evidence.SlowHeartbeat) != facts.None {
+			continue // the leader's own delay explains one election
+		}
 		by := l.Peer
 		own := h.First(h.During(h.LifeAt(by, at), at-5*h.Timeout, at), evidence.BecameCandidate)
 		in := Incident{

@@ -68,7 +68,12 @@ var failures = []failure{
 		lookAt:      texts(say.New("other processes of etcd on this host. `ss -ltnp` shows which process listens at an address")),
 	}, {
 		cause:       WrongSettings,
-		parts:       []string{"cannot assign requested address", "expected IP in URL"},
+		parts:       []string{"expected IP in URL"},
+		clause:      say.New("one of its flags is not valid"),
+		explanation: say.New("--listen-peer-urls and --listen-client-urls need IP addresses, not host names"),
+	}, {
+		cause:       WrongSettings,
+		parts:       []string{"cannot assign requested address"},
 		clause:      say.New("this host does not have the address at which it should listen"),
 		explanation: say.New("--listen-peer-urls and --listen-client-urls need IP addresses of this host. An address can change after a reboot"),
 		lookAt:      texts(say.New("the addresses that `ip address` shows")),

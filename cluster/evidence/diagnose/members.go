@@ -105,6 +105,7 @@ func mixedClusters(h *history) (all []Incident) {
 			in.Because[0].Text = say.New("%v belongs to cluster %x, and received a message from a member of cluster %x", l.Member, t.Cluster, t.OtherCluster)
 		}
 		in.Fix = texts(say.New("stop the member that does not belong to the cluster"), say.New("to use its host again, add a new member with `etcdctl member add`, and give it a new --data-dir"))
+		in.LookAt = texts(say.New("the cluster_id of each member in `etcdctl endpoint status -w json`. Usually the member that differs from most others is the wrong one"))
 		inMain := func(want bool) []view.NodeID {
 			return h.sorted(func(id view.NodeID) bool {
 				p := h.LifeAt(id, in.End)

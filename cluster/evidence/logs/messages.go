@@ -172,6 +172,7 @@ var messages = []message{
 	{evidence.Blocked, "another etcd process is using {_} and holds the file lock", ""},
 	{evidence.Blocked, "Failed to test {_} connection: this server is {_} member of the etcd cluster", ""},
 	{evidence.Blocked, "Waiting for other members to finish joining etcd cluster", ""},
+	{evidence.UnknownError, "Failed to test {_} connection: {_}connection refused", ""}, // etcd does not listen, and its own log says why
 	{evidence.NotPublished, "Failed to test data store connection: {reason}", ""},
 	{evidence.NotPublished, "Failed to test etcd connection: {reason}", ""},
 
