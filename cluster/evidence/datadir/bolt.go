@@ -31,6 +31,9 @@ type bolt struct {
 	read int64
 	// buffers has the current page at each depth.
 	buffers [maxDepth][]byte
+	// window has the bytes of the file from windowAt on, and lastAt is the offset of the last page that was read.
+	window           []byte
+	windowAt, lastAt int64
 	// progress is called with the size of each page. An error ends the reading.
 	progress func(bytes int64) error
 }
@@ -96,7 +99,7 @@ func (b *bolt) page(id uint64, depth int) ([]byte, error) {
 		return nil, errBolt
 	}
 	page, offset := slices.Grow(b.buffers[depth][:0], int(b.pageSize))[:b.pageSize], int64(id)*b.pageSize
-	if _, err := b.file.ReadAt(page, offset); err != nil || little.Uint64(page) != id {
+	if err := b.readPage(page, offset); err != nil || little.Uint64(page) != id {
 		return nil, errBolt
 	}
 	if more := int64(little.Uint32(page[12:])); more > 0 {
@@ -114,6 +117,22 @@ func (b *bolt) page(id uint64, depth int) ([]byte, error) {
 	}
 	b.buffers[depth] = page
 	return page, b.progress(int64(len(page)))
+}
+
+// readPage reads one page. While the pages follow each other, it reads many with one system call.
+func (b *bolt) readPage(page []byte, offset int64) (err error) {
+	const windowPages = 32
+	follows, end := offset+b.pageSize == b.lastAt, offset+b.pageSize
+	b.lastAt = offset
+	if offset < b.windowAt || end > b.windowAt+int64(len(b.window)) {
+		if b.windowAt = offset; follows {
+			b.windowAt = max(end-windowPages*b.pageSize, 0)
+		}
+		b.window = slices.Grow(b.window[:0], int(end-b.windowAt))[:end-b.windowAt]
+		_, err = b.file.ReadAt(b.window, b.windowAt)
+	}
+	copy(page, b.window[offset-b.windowAt:])
+	return err
 }
 
 // each calls yield for each key of each bucket, both in descending order, until there is an error. yield must not keep

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"hash/maphash"
+	"io"
 	"io/fs"
 	"maps"
 
@@ -48,12 +49,16 @@ func (r *reader) readDatabase(path string) {
 		return
 	}
 	r.file(path, info.Size())
+	r.total += info.Size() // for the first attempt
+	r.prefetch(file, info.Size())
 	var d *database
 	changed := true
 	for try := 0; try < maxReads && changed && r.ctx.Err() == nil; try++ {
 		var b *bolt
 		d = newDatabase(r.options.Values)
-		r.total += info.Size()
+		if try > 0 {
+			r.total += info.Size()
+		}
 		end := r.done + info.Size()
 		if b, err = openBolt(file, info.Size()); err == nil {
 			b.progress = func(bytes int64) error {
@@ -86,6 +91,18 @@ func (r *reader) readDatabase(path string) {
 	r.Data.Applied = d.Applied
 	if err == nil || len(d.records) > 0 {
 		r.Data.Keys = d.State(d.records, d.leases)
+	}
+}
+
+// prefetch reads a file in order, so that the system caches it. A disk is much slower in the order of the trees.
+func (r *reader) prefetch(file io.ReaderAt, size int64) {
+	const maxBytes = 8 << 30 // etcd's largest recommended quota
+	size = min(size, maxBytes)
+	buffer := make([]byte, min(size, 256<<10))
+	r.total += size
+	for at := int64(0); at < size && r.ctx.Err() == nil; at += int64(len(buffer)) {
+		_, _ = file.ReadAt(buffer, at) // an error counts only if the page is used
+		r.advance(min(int64(len(buffer)), size-at))
 	}
 }
 
