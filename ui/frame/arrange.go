@@ -149,6 +149,11 @@ func arrangeCluster(body grid.Rect, count int, panes *[Panes]grid.Rect) {
 		left -= more * cost
 	}
 	panes[NodesPane], body = above(body, rows*heights[nodes])
+	if rows > 1 && heights[ready] == partRows {
+		// A tall status covers the last rows. The list of messages can scroll, but the parts keep their places.
+		panes[FieldsPane], panes[MessagesPane] = above(body, partRows)
+		return
+	}
 	panes[MessagesPane], body = above(body, heights[messages]+max(left, 0))
 	if wide {
 		body, panes[EventsPane] = halves(body)

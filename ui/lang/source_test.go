@@ -25,7 +25,7 @@ var calls = map[string][]int{
 	"T": {0}, "Within": {1}, "Plural": {1}, "say.Word": {0}, "say.Join": {1},
 	"Head": {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10}, // the headings of a table
 	// package ui: the table of keys
-	"on": {2, 3}, "in": {3}, "inLesson": {2}, "inLive": {0, 1}, "inRecording": {0, 1}, "notLive": {0},
+	"on": {2, 3}, "in": {3}, "inLesson": {2}, "inLive": {0, 1}, "replaying": {0, 1}, "notLive": {0},
 }
 
 // formats has the functions and methods with a format of the catalogue, and its position.
@@ -38,7 +38,7 @@ var formats = map[string]int{
 }
 
 // contexts has the functions whose texts are translated with Within, and the context that they use.
-var contexts = map[string]string{"on": "key", "in": "key", "inLesson": "key", "inLive": "key", "inRecording": "key", "notLive": "key"}
+var contexts = map[string]string{"on": "key", "in": "key", "inLesson": "key", "inLive": "key", "replaying": "key", "notLive": "key"}
 
 // fields has the fields that are texts of the catalogue, by the name of their struct: all fields of type
 // say.Word. declaration fills it.

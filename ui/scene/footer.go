@@ -28,13 +28,13 @@ func statusRows(f *frame.Frame, width int) int {
 	if s.Busy || s.Note == "" || !ownRow && paint.Width(s.pieces())+upcomingWidth(f, width) <= width-2 {
 		return 1
 	}
-	return s.noteRow() + len(s.wrapped(width))
+	return s.noteRow(width) + len(s.wrapped(width))
 }
 
 // noteRow returns the row in which a note with several lines begins: 1, below the command, or 0 if
-// there is no command.
-func (s statusRow) noteRow() int {
-	if s.Line == "" {
+// there is no command. A long explanation takes the row of the command, so that it covers no part of the Ready.
+func (s statusRow) noteRow(width int) int {
+	if s.Line == "" || s.Explains && len(s.wrapped(width)) >= maxNote {
 		return 0
 	}
 	return 1
@@ -96,12 +96,12 @@ func status(f *frame.Frame, c grid.Canvas) {
 	first := s.pieces()
 	if c.H() > 1 {
 		first = s.command()
-		y := s.noteRow()
+		y := s.noteRow(c.W())
 		x := c.Text(1, y, s.symbol().Style, s.symbol().Text)
 		for i, line := range s.wrapped(c.W()) {
 			c.Text(x, y+i, s.noteStyle(), line)
 		}
-		if first == nil {
+		if y == 0 {
 			return
 		}
 	}

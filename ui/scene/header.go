@@ -286,6 +286,10 @@ func lost(f *frame.Frame, a *why.Availability) []string {
 	if a.Node == 0 && a.State == why.QuorumLost {
 		return []string{what + since + f.T(": no node is up"), f.T("✗ no node is up")}
 	}
+	sends := func(n *view.Node) bool { return !n.Down() && n.Loop.Has(view.Send) }
+	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, sends) {
+		return []string{f.T("✗ no Ready loop sends messages"), f.T("✗ no node sends")}
+	}
 	texts := []string{what + since, what}
 	if missing := a.Missing(); len(missing) > 0 {
 		names := ""

@@ -188,3 +188,53 @@ func TestAnOwnLoopShowsItsFile(t *testing.T) {
 		}
 	}
 }
+
+func TestATallStatusHidesNoPartWithoutAMark(t *testing.T) {
+	for nodes := 1; nodes <= 6; nodes++ {
+		for _, line := range []string{"tick 1", "stage 1"} {
+			f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), line)
+			want := Layout(f, 80, 24).Panes[frame.FieldsPane]
+			for rows := 1; rows <= maxNote; rows++ {
+				f.Status = frame.Status{Line: line, Note: strings.Repeat("word ", 14*rows) + "end", Explains: true}
+				if got := Layout(f, 80, 24).Panes[frame.FieldsPane]; got != want {
+					t.Errorf("%d nodes, a note of %d rows: the parts are in %v, want %v", nodes, rows, got, want)
+				}
+				column(t, smallest(f), "(?s)   Snapshot .*word end")
+			}
+			f.Status.Explains = false
+			column(t, smallest(f), "   Snapshot |Ready of.*↓ 1 more row|Ready #.*↓ 4 more rows")
+		}
+	}
+}
+
+func TestThePartsOfAWaitingReadyAreUnknown(t *testing.T) {
+	column(t, smallest(ledByN3(t, "put x 1")), ` Entries +\? not taken yet`)
+	column(t, smallest(ledByN3(t, "put x 1", "stage 3")), ` Snapshot +–`)
+}
+
+func TestACrashLosesWhatWasApplied(t *testing.T) {
+	f := ledByN3(t, "put x 1", "settle", "crash 2")
+	f.Page = frame.ReadyPage
+	frametest.Select(f, 2)
+	column(t, Draw(f, 80, 24).Render(grid.Plain()), "▶ kv lost with the memory")
+}
+
+func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {
+	for keys, pattern := range map[string]string{
+		"abc":        "(?s)stores ─.*operations ─",
+		"abcdefghij": "(?s)stores ↑ more ─.*operations ↑ more ─",
+		"jihgfedcba": "stores ↓ more ─",
+	} {
+		var lines []string
+		for _, key := range keys {
+			lines = append(lines, fmt.Sprintf("put %c 1", key), "settle")
+		}
+		f := ledByN3(t, lines...)
+		f.Page = frame.KeyValuePage
+		column(t, smallest(f), pattern)
+	}
+}
+
+func TestNodesWithEmptyLoopsAreNotMissing(t *testing.T) {
+	column(t, firstRow(frametest.Of(t, frame.ClusterPage, "cluster", "settle", "loop all"), 80), "✗ no Ready loop sends messages")
+}

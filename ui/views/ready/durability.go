@@ -86,7 +86,7 @@ func (v *readyView) durabilities() []durability {
 	// survived is only used if the node went down. It is set if the field was on disk.
 	saved := func(field string, l level, survived bool) {
 		word := levels[l]
-		if v.stoppedAt() != view.NoStage || v.node.Down() {
+		if v.memoryLost() {
 			l, word = inMemory, say.Word("lost")
 			if survived {
 				l, word = onDisk, say.Word("still on disk")
@@ -108,13 +108,20 @@ func (v *readyView) durabilities() []durability {
 		saved("Snapshot", v.snapshotLevel(), v.node.Disk.Snapshot >= s.Index)
 	}
 	if len(v.publishes()) > 0 {
-		all = append(all, durability{field: "CommittedEntries", words: v.T("applied, only in memory")})
+		words := v.T("applied, only in memory")
+		if v.memoryLost() {
+			words = v.T("lost with the memory")
+		}
+		all = append(all, durability{field: "CommittedEntries", words: words})
 	}
 	if len(v.rd.Messages) > 0 {
 		all = append(all, durability{field: "Messages", words: v.T("sent")})
 	}
 	return all
 }
+
+// memoryLost reports whether the node went down during or after the Ready.
+func (v *readyView) memoryLost() bool { return v.stoppedAt() != view.NoStage || v.node.Down() }
 
 // sentTooEarly reports whether the node has sent the messages before it wrote the data that it
 // must fsync first. A crash would lose this data.

@@ -49,7 +49,11 @@ func (v *readyView) drawField(c grid.Canvas, d *field, durable []durability) {
 	}
 	if d.value == nil {
 		c.Text(3, 0, paint.Faint, d.name)
-		c.Text(valueColumn, 0, paint.Faint, "–")
+		content := "–"
+		if v.rd == nil && v.node.ReadyWaiting {
+			content = grid.Fit(to-valueColumn-1, v.T("? not taken yet"), "?")
+		}
+		c.Text(valueColumn, 0, paint.Faint, content)
 		if route != nil {
 			c.Text(to, 0, paint.Faint, v.Say(route[0].to))
 		}
@@ -138,6 +142,8 @@ func (v *readyView) outcome(part string, s state, durable []durability) paint.Pi
 		return paint.In(paint.Warn, durable[i].words)
 	case s != done:
 		return paint.In(paint.Warn, v.Say(looks[s].word))
+	case part == "CommittedEntries" && v.memoryLost():
+		return paint.In(paint.Warn, durable[i].words)
 	case part == "Messages" && v.sentTooEarly():
 		return paint.In(paint.Bad, v.T("sent before the save"))
 	}

@@ -16,18 +16,25 @@ import (
 func Draw(f *frame.Frame, c grid.Canvas) {
 	v := newReadyView(f)
 	body, right := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}), v.progress()
+	hidden := 0
 	switch {
 	case v.rd == nil:
-		v.drawNone(body)
+		hidden = v.drawNone(body)
 	case v.rd.IsStart():
 		body.Within(3, 0, c.W()-4, paint.Faint, v.T("a start has stages, but no fields"))
 	default:
-		if hidden := v.table(body); hidden > 0 && f.Page == frame.ReadyPage && v.node.Up {
-			right = slices.Concat(f.MoreRows(hidden), text("  "), right)
+		if hidden = v.table(body); body.H() >= parts && (f.Page != frame.ReadyPage || !v.node.Up) {
+			hidden = 0 // all parts fit, and the title needs the room
 		}
 		if !f.InProgress() {
 			body.Restyle(paint.Fade)
 		}
+	}
+	if hidden > 0 {
+		if right != nil {
+			right = append(text("  "), right...)
+		}
+		right = append(f.MoreRows(hidden), right...)
 	}
 	paint.Heading(c, f.Focus == frame.FieldsPane, v.title(), right...)
 }
@@ -50,10 +57,11 @@ func (v *readyView) title() []paint.Piece {
 	return []paint.Piece{paint.In(paint.Title, fmt.Sprintf("Ready #%d", v.rd.Number)), paint.Label(v.F(" of %s", name)), state}
 }
 
-// drawNone draws the empty places of the parts and, if there is room, what a Ready is.
-func (v *readyView) drawNone(c grid.Canvas) {
+// drawNone draws the places of the parts and, if there is room, what a Ready is. It returns the number of parts that do
+// not fit.
+func (v *readyView) drawNone(c grid.Canvas) (hidden int) {
 	if v.node == nil || v.node.Unobserved() {
-		return
+		return 0
 	}
 	for y, d := range v.fields() {
 		v.drawField(c.Row(y), &d, nil)
@@ -61,6 +69,7 @@ func (v *readyView) drawNone(c grid.Canvas) {
 	if c.H() >= parts+3 && v.Page == frame.ReadyPage {
 		paint.WriteWrapped(c, 3, parts+1, paint.Text, v.about())
 	}
+	return parts - c.H()
 }
 
 func (v *readyView) about() string {

@@ -28,7 +28,7 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		paint.WriteWrapped(paint.Heading(c, f.Focus == frame.OperationsPane, title), 3, 0, paint.Faint, text)
 		return
 	}
-	body := paint.Heading(c, f.Focus == frame.OperationsPane, title, verdict(f, c.W()-20)...)
+	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	table := paint.NewTable(min(body.W(), maxTableWidth),
 		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(f.Summary.Operations))), 2), Right: true},
 		paint.Column{Title: f.T("request"), Width: min(max(body.W()/6, 14), 30)}, paint.Column{Title: f.T("on"), Width: f.NodeWidth()},
@@ -40,13 +40,16 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	if cursor.Kind != frame.Operation || !ok || chosen >= len(ops) {
 		chosen = -1
 	}
-	f.List(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}), frame.List{
+	rows := body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1})
+	top := f.List(rows, frame.List{
 		Pane: frame.OperationsPane, Len: len(ops), Chosen: chosen, Tail: true,
 		Item: func(i int) frame.Item {
 			return frame.Item{Kind: frame.Operation, Node: ops[i].Node, Step: ops[i].Asked, Number: ops[i].ID}
 		},
 		Draw: func(row grid.Canvas, i int) { table.Row(row, cells(f, &ops[i])...) },
 	})
+	title = append(title, more(f, top > 0, top+rows.H() < len(ops))...)
+	paint.Heading(c, f.Focus == frame.OperationsPane, title, verdict(f, c.W()-10-paint.Width(title))...)
 }
 
 // cells returns the row of an operation.

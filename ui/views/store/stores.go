@@ -29,6 +29,8 @@ type stores struct {
 	// diverged is a node with the same applied index as the reference, but with another visible value. It is nil if
 	// there is none. A node that is only behind can have other values.
 	diverged *view.Node
+	// above and below are set if there are keys outside of the visible rows.
+	above, below bool
 }
 
 // Draw draws the stores side by side: each key has a row, and each node a column.
@@ -41,7 +43,19 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	} else {
 		paint.WriteWrapped(body, 3, headRows, paint.Faint, s.nothing())
 	}
-	paint.Heading(c, f.Focus == frame.StoresPane, []paint.Piece{paint.In(paint.Title, f.T("stores"))}, s.summary(c.W()-14)...)
+	title := append([]paint.Piece{paint.In(paint.Title, f.T("stores"))}, more(f, s.above, s.below)...)
+	paint.Heading(c, f.Focus == frame.StoresPane, title, s.summary(c.W()-8-paint.Width(title))...)
+}
+
+// more returns the end of a title that says whether there are rows above and below the visible ones.
+func more(f *frame.Frame, above, below bool) (marks []paint.Piece) {
+	if above {
+		marks = append(marks, paint.In(paint.Key, " ↑"), paint.Label(f.T(" more")))
+	}
+	if below {
+		marks = append(marks, paint.In(paint.Key, " ↓"), paint.Label(f.T(" more")))
+	}
+	return marks
 }
 
 func newStores(f *frame.Frame, width int) *stores {
@@ -119,6 +133,7 @@ func (s *stores) rows(c grid.Canvas, first string) {
 		f.Hit(frame.StoresPane, c, grid.Rect{}, item(next))
 	}
 	last, _ := s.keys.Last()
+	s.above, s.below = keys[0] != first, keys[len(keys)-1] != last
 	f.Ends[frame.StoresPane] = [2]frame.Item{item(first), item(last)}
 }
 
