@@ -52,7 +52,7 @@ func (h *history) requestGaps() (all []gap) {
 			r.Read, g.proof = near[i], near[i]
 			leader, since := h.LeaderOf(to, h.Time(r.Read)-1)
 			if own, _ := h.LeaderOf(from, h.Latest(r.Sent)+wait/2); leader == l.Peer && own != leader && (since == facts.None || h.Latest(since) < t-wait/2) &&
-				h.Is(r.Read, evidence.IgnoredVote, evidence.RejectedVote) {
+				h.Is(r.Read, evidence.IgnoredVote, evidence.RejectedVote) && h.First(near, evidence.TransferBegan) == facts.None {
 				g.Link, g.kind, g.awake = facts.Link{Member: l.Peer, Peer: l.Member}, unheard, true
 				all = append(all, g)
 			}
@@ -270,6 +270,8 @@ func unreachable(h *history) (all []Incident) {
 			Because:     []Reason{h.broke(o.Line)},
 			LookAt:      texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer)),
 		}
+		// A member that has stood still itself logs timeouts too, but only at the moment when it goes on.
+		in.Probable = o.How == facts.TimedOut && o.Length() < facts.Second
 		if o.How == facts.Unresolved {
 			in.Explanation = say.New("the host name in its peer URL has no address. In Kubernetes, a pod that does not run or is not ready has none")
 		} else if o.How == facts.Aborted {

@@ -72,6 +72,9 @@ func endedProcesses(h *history) (all []Incident) {
 				in.Cause, in.Probable = Restarted, false
 			}
 		}
+		if in.Cause == Restarted && !p.Verbose { // a log with only warnings lacks the first lines of a process
+			in.Probable = true
+		}
 		h.describeEnd(&in, sudden)
 		all = append(all, in)
 	}

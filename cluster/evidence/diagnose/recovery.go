@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // restores finds the clusters that were restored from a snapshot. The first line of raft is certain evidence if an
@@ -69,7 +70,14 @@ func forcedClusters(h *history) (all []Incident) {
 			Because:     []Reason{{say.New("the log of %v says this", l.Member), h.source(history.Forced)}},
 			Fix:         texts(say.New("remove this flag before the next start")),
 		}
-		if h.twoHistoriesRun {
+		mayRun := h.sorted(func(id view.NodeID) bool {
+			old := h.LifeAt(id, h.End)
+			return old != nil && old.History == history.Parent && !h.Absent(id, h.End, h.End)
+		})
+		if len(mayRun) > 0 {
+			in.LookAt = texts(say.New("whether %s still run in the old cluster. If they have a quorum, two clusters accept writes", say.Join(mayRun, ", ")))
+		}
+		if h.twoHistoriesRun || len(mayRun) > 0 {
 			in.status = unsettled
 		}
 		if p.Next != nil {

@@ -52,7 +52,7 @@ var errorWords = []string{"error", "failed", "cannot", "couldn't", "denied", "bi
 // isError reports whether a line with an unknown message is an error.
 func isError(e *parsedLine) bool {
 	if e.level != levelInfo || e.logged {
-		return e.level == levelError || e.level == levelWarn && (e.field(errorKey) != nil || containsAny(e.text, "timed out", "failed", "error", "/health"))
+		return e.level == levelError || e.level == levelWarn && (e.field(errorKey) != nil || containsAny(e.text, "timed out", "failed", "error", "/health", "alarm raised"))
 	}
 	return containsAny(e.process, "etcd[", "etcd:") && containsAny(e.text, errorWords...)
 }

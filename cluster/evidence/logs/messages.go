@@ -131,7 +131,7 @@ var messages = []message{
 	{evidence.SavedSnapshot, "saved snapshot", "snapshot-index=index"},
 	{evidence.NoSpace, "message exceeded backend quota; raising alarm", "error=reason"},
 	{evidence.NoSpace, "applying raft message exceeded backend quota", ""},
-	{evidence.AlarmRaised, "alarm raised", "alarm=reason from=peer"},
+	{evidence.AlarmRaised, "alarm raised", "alarm=alarm! from=peer"},
 	{evidence.AlarmRaised, "alarm {reason} raised by peer {peer}", ""},
 	{evidence.AlarmActive, "failed to apply request {_} err is {alarm}", ""},
 	{evidence.AlarmActive, "failed to apply request", "error=alarm!"},

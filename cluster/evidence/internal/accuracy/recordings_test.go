@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"testing"
 	"testing/fstest"
 
@@ -41,6 +42,28 @@ func TestReportsAboutRealClustersAreTrue(t *testing.T) {
 	}
 	if table.Injected == 0 || 100*table.Named < 90*table.Injected || 100*table.Cases[WrongProbably] > 5*table.Cases.Total() {
 		t.Errorf("want 90 %% named, and at most 5 %% wrong with \"probably\":\n%v", &table)
+	}
+}
+
+// Each of these cases lacks the lines that would rule out a wrong cause.
+func TestMissingLinesGiveNoCertainty(t *testing.T) {
+	files := unpack(t, "testdata/misleading.tar.xz")
+	for seed, name := range map[string]string{"2088": "warnings", "2110": "warnings", "2095": "pd", "2119": "fabric", "2021": "all"} {
+		r, err := Read(files, seed)
+		check(t, err)
+		cases := r.Cases(1000)
+		c := &cases[slices.IndexFunc(cases, func(c Case) bool { return c.Name == name })]
+		report := reportOf(t, c)
+		statements, err := r.Score(c, report)
+		check(t, err)
+		for _, s := range statements {
+			if s.Verdict >= WrongCertain {
+				t.Errorf("seed %s, case %s: %v: %s", seed, name, s.Verdict, s.Text)
+			}
+		}
+		if seed == "2021" && !bytes.Contains(report, []byte("still run in the old cluster")) {
+			t.Errorf("the report does not warn of the split brain whose old side is silent: %s", report)
+		}
 	}
 }
 
