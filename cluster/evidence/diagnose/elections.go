@@ -143,6 +143,8 @@ func higherTerms(h *history) (all []Incident) {
 			Because:     []Reason{{say.New("%v received the higher term %d from %v at %v", r.Leader, l.LogTerm, by, h.at(r.Resigned)), h.source(r.Resigned)}},
 			Fix:         texts(say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5")),
 		}
+		// The leader may itself have been away, unless it wrote lines as the leader during the member's elections.
+		in.Probable = in.Probable || len(h.During(h.LifeOf(r.Resigned), max(h.Time(r.Line), h.Time(own)-2*h.Timeout), at-h.Timeout)) == 0
 		if r.Next != nil {
 			in.status = over
 		}

@@ -48,7 +48,7 @@ func TestReportsAboutRealClustersAreTrue(t *testing.T) {
 // Each of these cases lacks the lines that would rule out a wrong cause.
 func TestMissingLinesGiveNoCertainty(t *testing.T) {
 	files := unpack(t, "testdata/misleading.tar.xz")
-	for seed, name := range map[string]string{"2088": "warnings", "2110": "warnings", "2095": "pd", "2119": "fabric", "2021": "all"} {
+	for seed, name := range map[string]string{"2088": "warnings", "2110": "warnings", "2095": "pd", "2119": "fabric", "2021": "all", "5008": "swarm", "5025": "second-half"} {
 		r, err := Read(files, seed)
 		check(t, err)
 		cases := r.Cases(1000)
