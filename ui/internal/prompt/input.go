@@ -2,6 +2,7 @@ package prompt
 
 import (
 	"cmp"
+	"slices"
 	"unicode/utf8"
 
 	"github.com/charmbracelet/bubbles/key"
@@ -34,6 +35,7 @@ func Edited(in textinput.Model, k tea.KeyMsg) textinput.Model {
 		times = after
 	}
 	for range times {
+		k.Runes = slices.Clone(k.Runes) // Update writes to them, and all programs of a process share those of the space key
 		in, _ = in.Update(k)
 	}
 	return in
