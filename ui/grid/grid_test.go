@@ -168,9 +168,9 @@ func TestEscapeCodesOnlyWhereTheStyleChanges(t *testing.T) {
 		profile termenv.Profile
 		want    string
 	}{
-		{termenv.TrueColor, "\x1b[0;1mab\x1b[0;38;2;255;0;0mcd\x1b[0m  "},
-		{termenv.ANSI256, "\x1b[0;1mab\x1b[0;38;5;196mcd\x1b[0m  "},
-		{termenv.ANSI, "\x1b[0;1mab\x1b[0;91mcd\x1b[0m  "},
+		{termenv.TrueColor, "\x1b[0;1mab\x1b[0;38;2;255;0;0mcd  \x1b[0m"},
+		{termenv.ANSI256, "\x1b[0;1mab\x1b[0;38;5;196mcd  \x1b[0m"},
+		{termenv.ANSI, "\x1b[0;1mab\x1b[0;91mcd  \x1b[0m"},
 		{termenv.Ascii, "\x1b[0;1mab\x1b[0mcd  "},
 	} {
 		if got := g.Render(NewPalette(look, tt.profile)); got != tt.want {
@@ -179,6 +179,25 @@ func TestEscapeCodesOnlyWhereTheStyleChanges(t *testing.T) {
 	}
 	if got := text(g); got != "abcd  " {
 		t.Errorf("plain: got %q", got)
+	}
+}
+
+func TestABlankHasItsOwnStyleOnlyWhereThatCanBeSeen(t *testing.T) {
+	g := New(5, 1)
+	g.Canvas().Text(0, 0, 1, "a")
+	g.Canvas().Text(2, 0, 1, " b")
+	g.Canvas().Text(4, 0, 0, "c")
+	red := Color{Hex: "#ff0000", ANSI: 1}
+	for spec, want := range map[Spec]string{
+		{Fg: red, Bold: true}: "[0;1;31ma  b[0mc",
+		{Bg: red}:             "[0;41ma[0m [0;41m b[0mc",
+		{Underline: true}:     "[0;4ma[0m [0;4m b[0mc",
+		{Invert: true}:        "[0;7ma[0m [0;7m b[0mc",
+	} {
+		got := g.Render(NewPalette(&Look{Specs: []Spec{1: spec}}, termenv.ANSI))
+		if got != strings.ReplaceAll(want, "[", "\x1b[") {
+			t.Errorf("%+v: got %q, want %q", spec, got, want)
+		}
 	}
 }
 

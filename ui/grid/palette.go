@@ -51,7 +51,11 @@ func (l *Look) spec(s Style) Spec {
 }
 
 // Palette has the escape codes of all styles for one terminal.
-type Palette struct{ codes [256]string }
+type Palette struct {
+	codes [256]string
+	// marksBlank is set for the styles that can be seen on a blank.
+	marksBlank [256]bool
+}
 
 // Plain returns a palette that writes no escape codes.
 func Plain() *Palette { return &Palette{} }
@@ -60,7 +64,9 @@ func Plain() *Palette { return &Palette{} }
 func NewPalette(look *Look, profile termenv.Profile) *Palette {
 	p := &Palette{}
 	for s := range p.codes {
-		p.codes[s] = escape(look.spec(Style(s)), profile)
+		spec := look.spec(Style(s))
+		p.codes[s] = escape(spec, profile)
+		p.marksBlank[s] = spec.Bg != Color{} || spec.Underline || spec.Invert
 	}
 	return p
 }
@@ -112,12 +118,13 @@ func (g *Grid) Render(p *Palette) string {
 }
 
 // renderRow writes one row. Several styles can have the same escape code. So renderRow compares the
-// codes, and writes a code only if it differs from the last one.
+// codes, and writes a code only if it differs from the last one. A blank keeps the style before it if nobody
+// can see that, because each change of style takes time in the terminal.
 func (g *Grid) renderRow(b *strings.Builder, y int, p *Palette) {
 	reset := p.codes[0]
 	style, now := Style(0), reset
 	for x, c := range g.cells[y*g.w : (y+1)*g.w] {
-		if c.style != style {
+		if c.style != style && (c.r != ' ' || p.marksBlank[style] || p.marksBlank[c.style]) {
 			style = c.style
 			if code := p.codes[style]; code != now {
 				b.WriteString(code)
