@@ -2,11 +2,9 @@ package ui
 
 import (
 	"io"
-	"os"
 	"strings"
 	"time"
 
-	"github.com/atotto/clipboard"
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
@@ -15,19 +13,6 @@ import (
 )
 
 // This file copies texts to the clipboard, and handles texts that the user pastes.
-
-// clipboardLimit is how long the screen waits for the system's clipboard. On most systems, another program
-// writes to it, which can hang.
-const clipboardLimit = 500 * time.Millisecond
-
-// systemClipboard returns the function that writes to the system's clipboard. It returns nil if there is
-// none. Over SSH, it also returns nil, because that clipboard is not the one of the user's machine.
-func systemClipboard() func(text string) error {
-	if clipboard.Unsupported || os.Getenv("SSH_CONNECTION") != "" || os.Getenv("SSH_TTY") != "" {
-		return nil
-	}
-	return clipboard.WriteAll
-}
 
 // copy copies a text to the system's clipboard in the background. If that fails or takes too long, the
 // terminal gets this text and all later ones.
@@ -55,6 +40,9 @@ func (m *Model) copy(text string) {
 				return func() { report(m.F("copied %s bytes (system clipboard)", thousands(len(text))), false) }
 			}
 		case <-time.After(clipboardLimit):
+		}
+		if inPage {
+			return func() { report(m.T("not copied: the browser does not allow it"), true) }
 		}
 		return func() {
 			m.clipboard = nil

@@ -1,10 +1,9 @@
 package ui
 
 import (
-	"bytes"
 	"cmp"
 	"io"
-	"path"
+	"os"
 	"strings"
 	"syscall/js"
 	"time"
@@ -16,7 +15,10 @@ import (
 
 // This file shows the screens in a browser. cmd/raftviz/internal/web has the other side.
 
-const inPage = true
+const (
+	inPage         = true
+	clipboardLimit = time.Hour // the browser may ask the user
+)
 
 // A page has no HTTP clients.
 type httpPorts struct{}
@@ -27,15 +29,16 @@ func (*Model) serve(func(tea.Msg)) func() error   { return func() error { return
 // host is the object of that name in worker.ts.
 var host = js.Global().Get("host")
 
-// await calls a method of the host with a callback, and returns the callback's arguments.
-func await(method string) []js.Value {
-	result := make(chan []js.Value, 1)
-	callback := js.FuncOf(func(_ js.Value, args []js.Value) any { result <- args; return nil })
+// await calls a method of the host with the arguments and a callback, and returns the callback's argument.
+func await(method string, args ...any) js.Value {
+	result := make(chan js.Value, 1)
+	callback := js.FuncOf(func(_ js.Value, args []js.Value) any { result <- args[0]; return nil })
 	defer callback.Release()
-	host.Call(method, callback)
+	host.Call(method, append(args, callback)...)
 	return <-result
 }
 
+// yielded is when the program last got a message of the page.
 var yielded time.Time
 
 // yield lets the screen handle keys during long work, because WebAssembly does not preempt goroutines.
@@ -48,12 +51,17 @@ func yield() {
 
 func chooseFiles(*Model) { host.Call("choose") }
 
-// webPage is the program in a page, and its terminal.
-type webPage struct {
-	*screens
-	// drawn gets a value after a frame.
-	drawn chan struct{}
+func systemClipboard() func(text string) error {
+	return func(text string) error {
+		if !await("copy", text).Bool() {
+			return os.ErrPermission
+		}
+		return nil
+	}
 }
+
+// webPage is the program in a page.
+type webPage struct{ *screens }
 
 // RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
 func RunPage(a Appearance) error {
@@ -63,20 +71,17 @@ func RunPage(a Appearance) error {
 		return err
 	}
 	input, keys := io.Pipe()
-	p := webPage{&screens{open: []*Model{m}}, make(chan struct{}, 1)}
-	program := tea.NewProgram(p, tea.WithInput(input), tea.WithOutput(p), tea.WithFPS(120), tea.WithAltScreen(), tea.WithMouseCellMotion(), tea.WithoutSignalHandler())
+	p := webPage{&screens{open: []*Model{m}}}
+	program := tea.NewProgram(p, tea.WithInput(input), tea.WithoutRenderer(), tea.WithoutSignalHandler())
 	p.quit, m.crash = program.Quit, &crash{engine: m.engine, quit: program.Quit}
-	m.maxWait = time.Minute // the first cluster must run before the link arrives
+	m.maxWait = time.Minute // the first update starts a cluster, which must run before a link arrives
 	go func() {
 		for {
-			switch e := await("next")[0]; e.Get("kind").String() {
-			case "keys":
+			e := await("next")
+			if yielded = time.Now(); e.Get("kind").String() == "keys" {
 				_, _ = io.WriteString(keys, e.Get("text").String())
-			case "size":
-				program.Send(tea.WindowSizeMsg{Width: e.Get("cols").Int(), Height: e.Get("rows").Int()})
-				program.Send(func() { m.maxWait = maxWait })
-			default:
-				program.Send(func() { p.handle(e.Get("kind").String(), e.Get("text").String()) })
+			} else {
+				program.Send(e)
 			}
 		}
 	}()
@@ -84,49 +89,40 @@ func RunPage(a Appearance) error {
 	return cmp.Or(p.crashed(), m.failure, err)
 }
 
-// Init reads the course only after the first frame.
-func (p webPage) Init() tea.Cmd {
-	return tea.Sequence(func() tea.Msg { <-p.drawn; return nil }, p.screens.Init())
-}
+// Init starts no work, which would delay the first frame.
+func (webPage) Init() tea.Cmd { return nil }
 
 func (p webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if e, ok := msg.(js.Value); ok {
+		msg = p.message(e)
+	}
 	_, cmd := p.screens.Update(msg)
-	host.Set("unsaved", p.top().anyWork())
+	p.open[0].maxWait = maxWait
 	return p, cmd
 }
 
-func (p webPage) Write(text []byte) (int, error) {
-	host.Call("draw", string(text))
-	if len(p.drawn) == 0 && bytes.ContainsRune(text, '\n') {
-		p.drawn <- struct{}{}
-	}
-	return len(text), nil
+// View gives the frame to the page at once. Bubble Tea's renderer would wait for a timer, and measure each row again.
+func (p webPage) View() string {
+	host.Call("draw", p.screens.View(), p.top().anyWork())
+	return ""
 }
 
-// handle handles an Input of messages.ts.
-func (p webPage) handle(kind, text string) {
-	m := p.top()
-	switch {
-	case kind == "theme":
-		lipgloss.SetHasDarkBackground(text == "dark")
+// message returns the message for an Input of messages.ts.
+func (p webPage) message(e js.Value) tea.Msg {
+	m, kind, text := p.top(), e.Get("kind").String(), e.Get("text").String()
+	if kind == "display" {
+		lipgloss.SetHasDarkBackground(e.Get("theme").String() == "dark")
 		for _, m := range p.open {
 			m.palette = onTerminal(m.appearance.Theme)
 		}
-		return
-	case m.running != nil && kind != "button":
-		m.showError(whyBusy(m))
-		return
+		return tea.WindowSizeMsg{Width: e.Get("cols").Int(), Height: e.Get("rows").Int()}
 	}
-	m.overlay = nil
-	switch paths := strings.Split(text, "\x00"); {
-	case kind == "link":
-		openLink(m, text)
-	case kind == "button":
-		pressButton(m, text)
-	case len(paths) == 1 && path.Ext(text) == ".md":
-		runWalk(m, paths)
-	default:
-		openFiles(m, paths)
+	return func() {
+		if m.overlay = nil; kind == "button" {
+			pressButton(m, text)
+		} else if !m.refuse(whyBusy(m)) {
+			openFiles(m, strings.Split(text, "\x00"))
+		}
 	}
 }
 

@@ -179,7 +179,7 @@ func runExample(m *Model, args []string) {
 	}
 }
 
-// openFiles opens what the command "raftviz open" would open, a script, or a link.
+// openFiles opens what the command "raftviz open" would open, a script, or a link. The page also opens a lesson.
 func openFiles(m *Model, args []string) {
 	if len(args) == 0 {
 		m.showError(m.T("open: no files are given; give the log files or data directories of the members"))
@@ -192,6 +192,10 @@ func openFiles(m *Model, args []string) {
 	paths := say.Each(args, withHome)
 	if len(paths) == 1 && filepath.Ext(paths[0]) == ".raft" {
 		m.show(Options{Script: paths[0]})
+		return
+	}
+	if inPage && len(paths) == 1 && filepath.Ext(paths[0]) == ".md" {
+		runWalk(m, paths)
 		return
 	}
 	m.prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {

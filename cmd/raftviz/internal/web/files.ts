@@ -6,7 +6,7 @@ export const env = { HOME: "/", TMPDIR: "/.temp", XDG_STATE_HOME: "/.state" };
 const stateDir = "/.state/raftviz/";
 for (const dir of [env.TMPDIR, stateDir]) fs.mkdirSync(dir, { recursive: true });
 
-export const post = (message: ToPage) => postMessage(message);
+export const post = (message: ToPage, ...transfer: Transferable[]) => postMessage(message, { transfer });
 const read = (path: string) => String(fs.readFileSync(path, "utf8"));
 const list = (dir: string) => fs.readdirSync(dir) as string[];
 const download = (path: string) => post({ kind: "download", name: path.replace(/.*\//, ""), text: read(path) });

@@ -1,9 +1,9 @@
 // The messages between the page and its worker.
 
-/** Input goes to Go: see ui/page_js.go. The text of "open" has paths, separated by NUL. */
+/** Input goes to Go: see ui/page_js.go. The text of "open" has a link, or paths that are separated by NUL. */
 export type Input =
-  | { kind: "keys" | "button" | "link" | "theme" | "open"; text: string }
-  | { kind: "size"; cols: number; rows: number };
+  | { kind: "keys" | "button" | "open"; text: string }
+  | { kind: "display"; cols: number; rows: number; theme: string };
 
 /** State is a file that survives a reload, such as the progress of the course. A text of null removes it. */
 type State = { kind: "state"; name: string; text: string | null };
@@ -15,7 +15,7 @@ export type ToWorker = Input | State | { kind: "start"; program: WebAssembly.Mod
 export type ToPage =
   | State
   | { kind: "draw"; text: string; unsaved: boolean }
-  | { kind: "copy" | "unreadable"; text: string }
-  | { kind: "choose" }
+  | { kind: "copy"; text: string; done: MessagePort }
+  | { kind: "choose" | "unreadable"; text?: string }
   | { kind: "download"; name: string; text: string }
   | { kind: "exit"; status: number; output: string };

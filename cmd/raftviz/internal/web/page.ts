@@ -2,7 +2,7 @@
 import initBrotli, { BrotliStreamResultCode, DecompressStream } from "brotli-dec-wasm/web";
 import * as brotli from "brotli-dec-wasm/web/bg.wasm";
 import type { Chosen, ToPage, ToWorker } from "./messages";
-import { openTerminal, themes } from "./terminal";
+import { draw, terminal, themes } from "./terminal";
 
 /** build.ts defines these. */
 declare const WORKER_SOURCE: string, PROGRAM_BYTES: number;
@@ -14,7 +14,6 @@ const language = (settings.get("lang") ?? navigator.language).startsWith("zh") ?
 document.documentElement.lang = language;
 if (language === "zh") for (const e of all("[data-zh]")) e.textContent = e.dataset.zh!;
 
-const terminal = openTerminal(element("screen"));
 const dialog = element<HTMLDialogElement>("dialog");
 let worker: Worker | undefined, unsaved = false, chosenBytes = 0;
 const send = (message: ToWorker) => worker?.postMessage(message);
@@ -59,28 +58,29 @@ function start(program: WebAssembly.Module) {
   element("loading").hidden = false;
   withStorage((storage) => Object.keys(storage).forEach((key) => sendState(key, storage.getItem(key))));
   send({ kind: "start", program, args: ["screen", language, location.href.replace(/[?#].*/, "")] });
-  applyTheme();
-  send({ kind: "size", cols: terminal.cols, rows: terminal.rows });
+  display();
   sendLink();
   if (window === top || document.hasFocus()) terminal.focus(); // a figure must not take the keys from the page around it
 }
 
-function receive(m: ToPage) {
+async function receive(m: ToPage) {
   switch (m.kind) {
     case "draw":
       unsaved = m.unsaved;
-      element("loading").hidden ||= m.text.includes("\n");
-      return terminal.write(m.text);
+      element("loading").hidden ||= m.text !== "";
+      return draw(m.text);
     case "state":
       return withStorage((storage) => (m.text === null ? storage.removeItem(statePrefix + m.name) : storage.setItem(statePrefix + m.name, m.text)));
-    case "copy": // navigator.clipboard does not exist over plain HTTP
-      return Promise.resolve().then(() => navigator.clipboard.writeText(m.text)).catch(() => show("copy", m.text));
+    case "copy": { // navigator.clipboard does not exist over plain HTTP
+      const copied = await navigator.clipboard?.writeText(m.text).then(() => true, () => false);
+      if (!copied) show("copy", m.text);
+      return m.done.postMessage(Boolean(copied));
+    }
     case "download":
       return Object.assign(document.createElement("a"), { download: m.name, href: URL.createObjectURL(new Blob([m.text], { type: "application/octet-stream" })) }).click();
     case "choose":
-      return show("choose");
     case "unreadable":
-      return show("unreadable", m.text);
+      return show(m.kind, m.text);
     case "exit":
       worker?.terminate();
       [worker, unsaved, chosenBytes] = [undefined, false, 0];
@@ -103,15 +103,17 @@ function sendState(key: string | null, text: string | null) {
 }
 
 function sendLink() {
-  if (location.hash) send({ kind: "link", text: location.hash.slice(1) });
+  if (location.hash) send({ kind: "open", text: location.href });
 }
 
 const prefersDark = matchMedia("(prefers-color-scheme: dark)");
-function applyTheme() {
+
+/** display applies the theme, and asks the program for a frame that fits the terminal. */
+function display() {
   const name = (settings.has("theme") ? settings.get("theme") === "dark" : prefersDark.matches) ? "dark" : "light";
   terminal.options.theme = themes[name];
   Object.assign(document.documentElement.style, { colorScheme: name, background: themes[name].background });
-  send({ kind: "theme", text: name });
+  send({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name });
 }
 
 /** These limits are also in index.html and docs/limits.md. */
@@ -180,12 +182,12 @@ element("language").onclick = () => {
   location.search = settings.toString();
 };
 
-terminal.onResize((size) => send({ kind: "size", ...size }));
-prefersDark.onchange = applyTheme;
+terminal.onResize(display);
+prefersDark.onchange = document.onvisibilitychange = display;
 onhashchange = sendLink;
 onstorage = ({ key, newValue }) => sendState(key, newValue); // from another tab
 onbeforeunload = (event) => {
   if (unsaved && window === top) event.preventDefault();
 };
-applyTheme();
+display();
 load().then(start, (error) => show("failed", String(error)));

@@ -14,22 +14,25 @@ declare class Go {
 
 const queue = new TransformStream<Input, Input>();
 const toGo = queue.writable.getWriter(), inputs = queue.readable.getReader();
-const pauses = new MessageChannel(), paused: (() => void)[] = [];
+const pauses = new MessageChannel(), paused: ((time: number) => void)[] = [];
 let resumed = 0;
 pauses.port1.onmessage = () => {
   resumed = performance.now();
-  paused.shift()?.();
+  paused.shift()?.(resumed);
 };
 
 /** host is what ui/page_js.go calls. */
 const host = {
-  unsaved: false,
-  draw: (text: string) => post({ kind: "draw", text, unsaved: host.unsaved }),
-  copy: (text: string) => post({ kind: "copy", text }),
+  draw: (text: string, unsaved: boolean) => post({ kind: "draw", text, unsaved }),
+  copy(text: string, then: (copied: boolean) => void) {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = ({ data }) => then(data);
+    post({ kind: "copy", text, done: port2 }, port2);
+  },
   choose: () => post({ kind: "choose" }),
   next: (then: (input?: Input) => void) => void inputs.read().then(({ value }) => then(value)),
   /** pause lets the page's messages in. A timer would take 4 ms. */
-  pause(then: () => void) {
+  pause(then: (time: number) => void) {
     paused.push(then);
     pauses.port2.postMessage(null);
   },

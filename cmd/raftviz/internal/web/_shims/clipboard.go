@@ -1,11 +1,5 @@
 package clipboard
 
-import "syscall/js"
-
-// The browser pastes by itself.
+// The browser pastes by itself, and ui/page_js.go copies.
 func readAll() (string, error) { return "", nil }
-
-func writeAll(text string) error {
-	js.Global().Get("host").Call("copy", text)
-	return nil
-}
+func writeAll(string) error    { return nil }

@@ -31,7 +31,7 @@ async function keys() {
   for (const steps of [1000, 10_000]) {
     await run(page, `until step == ${steps}`, new RegExp(`^.*step ${steps}`));
     const times = [];
-    for (let i = 1; i <= 100; i++) {
+    for (let i = 1; i <= 300; i++) {
       await page.evaluate((step) => {
         globalThis.drawn = new Promise((resolve) => addEventListener("keydown", ({ timeStamp }) => {
           const rows = document.querySelector(".xterm-rows");

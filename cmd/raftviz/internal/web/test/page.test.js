@@ -79,6 +79,7 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
   await press(figure, "share"); // this frame may not use the clipboard
   await figure.locator("#copy").waitFor();
   assert.equal(await figure.inputValue("#details"), link);
+  assert.doesNotMatch(await shows(figure, /not copied: the browser/), /copied \d+ bytes/);
 });
 
 test("the text of a link stays text", async () => {
