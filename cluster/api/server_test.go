@@ -8,35 +8,50 @@ import (
 	"log"
 	"net"
 	"net/http"
-	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"raftviz/cluster"
 	"raftviz/cluster/view"
 )
 
-// start serves a handler like Ports, but with another read timeout.
-func start(t *testing.T, h http.Handler, readTime time.Duration, errors *log.Logger) *httptest.Server {
-	t.Helper()
-	s := httptest.NewUnstartedServer(nil)
-	s.Config = newServer(context.Background(), h, errors)
-	s.Config.ReadTimeout = readTime
-	s.Start()
-	t.Cleanup(s.Close)
-	return s
+// pipeListener has connections in memory, so that a server can run in the virtual time of synctest.
+type pipeListener chan net.Conn
+
+func (l pipeListener) Addr() net.Addr { return &net.TCPAddr{} }
+func (l pipeListener) Close() error   { close(l); return nil }
+
+func (l pipeListener) Accept() (net.Conn, error) {
+	if c, ok := <-l; ok {
+		return c, nil
+	}
+	return nil, net.ErrClosed
+}
+
+// start serves a handler like Ports, and returns its client. All URLs lead to the handler.
+func start(t *testing.T, errors *log.Logger, h http.HandlerFunc) *http.Client {
+	s, l := newServer(t.Context(), h, errors), make(pipeListener)
+	go s.Serve(l)
+	t.Cleanup(func() { s.Close() })
+	return &http.Client{Transport: &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) {
+		client, server := net.Pipe()
+		l <- server
+		return client, nil
+	}}}
 }
 
 func TestAPanicEndsOnlyItsRequest(t *testing.T) {
 	var logged bytes.Buffer
-	s := start(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	client := start(t, log.New(&logged, "", 0), func(w http.ResponseWriter, r *http.Request) {
 		if r.RequestURI == "/panic" {
 			panic("no")
 		}
-	}), readTime, log.New(&logged, "", 0))
+	})
 	for uri, status := range map[string]int{"/panic": 500, "/": 200} {
-		got, err := http.Get(s.URL + uri)
+		got, err := client.Get("http://localhost" + uri)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -45,34 +60,31 @@ func TestAPanicEndsOnlyItsRequest(t *testing.T) {
 			t.Errorf("%s gets status %d, want %d", uri, got.StatusCode, status)
 		}
 	}
-	s.Close() // the server logs nothing after this
 	if want := `a bug: GET "/panic" panics: no`; !strings.HasPrefix(logged.String(), want) {
 		t.Errorf("the log is %q, want %s", logged.String(), want)
 	}
 }
 
 func TestTheReadTimeoutDoesNotEndAWaitingRequest(t *testing.T) {
-	t.Parallel()
-	const short = 100 * time.Millisecond
-	s := start(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if _, err := body(w, r); err != nil {
-			t.Error(err)
+	synctest.Test(t, func(t *testing.T) {
+		client := start(t, nil, func(w http.ResponseWriter, r *http.Request) {
+			if _, err := body(w, r); err != nil {
+				t.Error(err)
+			}
+			if time.Sleep(3 * readTime); r.Context().Err() != nil {
+				t.Error("the read timeout has ended a request that was read")
+			}
+			_, _ = io.WriteString(w, "late\n")
+		})
+		got, err := client.Post("http://localhost", "", strings.NewReader("x"))
+		if err != nil {
+			t.Fatal(err)
 		}
-		select {
-		case <-r.Context().Done():
-			t.Error("the read timeout has ended a request that was read")
-		case <-time.After(3 * short):
+		defer got.Body.Close()
+		if line, err := bufio.NewReader(got.Body).ReadString('\n'); line != "late\n" {
+			t.Errorf("the answer is %q (error: %v), want late", line, err)
 		}
-		_, _ = io.WriteString(w, "late\n")
-	}), short, nil)
-	got, err := http.Post(s.URL, "", strings.NewReader("x"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer got.Body.Close()
-	if line, err := bufio.NewReader(got.Body).ReadString('\n'); line != "late\n" {
-		t.Errorf("the answer is %q (error: %v), want late", line, err)
-	}
+	})
 }
 
 // largeValue is a member with a value that is larger than the buffers of a connection. read is
@@ -120,30 +132,23 @@ func TestAClientThatReadsNothingLosesItsConnection(t *testing.T) {
 }
 
 func TestTheReadTimeoutEndsAnIncompleteRequest(t *testing.T) {
-	t.Parallel()
-	ended := make(chan error, 1)
-	s := start(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		_, err := body(w, r)
-		ended <- err
-		if err != nil {
-			refuse(w, err)
+	synctest.Test(t, func(t *testing.T) {
+		began, ended := time.Now(), make(chan error, 1)
+		client := start(t, nil, func(w http.ResponseWriter, r *http.Request) {
+			_, err := body(w, r)
+			ended <- err
+		})
+		r, stop := io.Pipe()
+		defer stop.Close()
+		go func() {
+			if got, err := client.Post("http://localhost", "", r); err == nil {
+				got.Body.Close()
+			}
+		}()
+		if err := <-ended; err == nil || err.Error() != "Failed on POST" || time.Since(began) != readTime {
+			t.Errorf("reading the body ends after %v with the error %v, want %v and Failed on POST", time.Since(began), err, readTime)
 		}
-	}), 100*time.Millisecond, nil)
-	r, stop := io.Pipe()
-	defer stop.Close()
-	go func() {
-		if got, err := http.Post(s.URL, "", r); err == nil {
-			got.Body.Close()
-		}
-	}()
-	select {
-	case err := <-ended:
-		if err == nil || err.Error() != "Failed on POST" {
-			t.Errorf("reading the body ends with the error %v, want Failed on POST", err)
-		}
-	case <-time.After(10 * time.Second):
-		t.Error("the server still waits for the rest of the body")
-	}
+	})
 }
 
 func TestCutParameterRemovesOnlyThisParameter(t *testing.T) {
@@ -171,31 +176,27 @@ func TestCutParameterRemovesOnlyThisParameter(t *testing.T) {
 // The read timeout does not end a stream. The stream ends when its client disconnects, even if there is no
 // new step.
 func TestAStreamEndsWhenItsClientDisconnects(t *testing.T) {
-	t.Parallel()
-	const short = 100 * time.Millisecond
-	lab, err := cluster.New(cluster.Defaults(), "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer lab.Close()
-	h, ended := NewHandler(&store{lab: lab}), make(chan struct{})
-	s := start(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		h.ServeHTTP(w, r)
-		close(ended)
-	}), short, nil)
-	got, err := http.Get(s.URL + "/_raftviz/events")
-	if err != nil {
-		t.Fatal(err)
-	}
-	select {
-	case <-ended:
-		t.Fatal("the stream has ended before its client disconnects")
-	case <-time.After(3 * short):
-	}
-	got.Body.Close()
-	select {
-	case <-ended:
-	case <-time.After(10 * time.Second):
-		t.Error("the stream continues after its client has disconnected")
-	}
+	synctest.Test(t, func(t *testing.T) {
+		lab, err := cluster.New(cluster.Defaults(), "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer lab.Close()
+		var ended atomic.Bool
+		client := start(t, nil, func(w http.ResponseWriter, r *http.Request) {
+			NewHandler(&store{lab: lab}).ServeHTTP(w, r)
+			ended.Store(true)
+		})
+		got, err := client.Get("http://localhost/_raftviz/events")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if time.Sleep(3 * readTime); ended.Load() {
+			t.Error("the stream has ended before its client disconnects")
+		}
+		got.Body.Close()
+		if synctest.Wait(); !ended.Load() {
+			t.Error("the stream continues after its client has disconnected")
+		}
+	})
 }

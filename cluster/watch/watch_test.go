@@ -315,9 +315,14 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 	for id := 1; id <= 3; id++ {
 		startClient(id)
 	}
+	awaitWrites := func(id view.NodeID) {
+		applied := func() uint64 { return p.lab(int(id)).View().Node(id).Applied }
+		goal := applied() + 60 // enough for a snapshot
+		p.await(fmt.Sprintf("%v has applied entry %d", id, goal), func() bool { return applied() >= goal })
+	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for round := range labtest.Size(1, labtest.Rounds(3)) {
-		time.Sleep(30 * testTick)
+		awaitWrites(1)
 		id := view.NodeID(random.IntN(3) + 1)
 		if lead := p.lab(1).View().KnownLeader(); round%2 == 0 && lead != 0 {
 			id = lead
@@ -329,7 +334,7 @@ func TestWatchersReportNoFalseViolations(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(30 * testTick)
+		awaitWrites(id%3 + 1)
 		lab.Lock()
 		err = lab.Restart(id)
 		lab.Unlock()
