@@ -31,7 +31,8 @@ func Shared(text string, l Limits, progress func(done, total int) error) (s *Ses
 	return s, compared, nil
 }
 
-// CheckScript returns the errors of Shared that can be found without running the script.
+// CheckScript returns an error if a script is malformed, names a file, or exceeds the limits. It does not run the
+// script, so Shared can still fail.
 func (l Limits) CheckScript(text string) error {
 	parsed, err := script.Parse(sharedName, text)
 	if err != nil {

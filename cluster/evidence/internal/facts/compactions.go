@@ -5,7 +5,8 @@ import "raftviz/cluster/evidence"
 // compaction is a compaction of a member's database. It is an entry of the raft log, so all members that keep up with
 // the leader begin it at the same time.
 type compaction struct {
-	// Line is the member's own line. First is the first line of any member about the same revision.
+	// Line is the line in which this member reports the compaction. First is the earliest such line of all members for
+	// the same revision. Both are indexes of Facts.Lines.
 	Line, First int
 	// Late is set if the member began it much later, and its clock cannot be the reason.
 	Late bool

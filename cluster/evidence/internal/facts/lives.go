@@ -23,7 +23,8 @@ type Life struct {
 	Successor *Life
 	// Begun is set if the log has the start of the process, and Ran if its raft node did something.
 	Begun, Ran bool
-	// RanFrom is the time of the first line that shows Ran. A start can wait for its database long before that.
+	// RanFrom is the time of the first line in which the raft node does something. This can be long after the start,
+	// because a process opens its database first.
 	RanFrom int64
 	// Verbose is set if the log has lines of the level info. Without them, it lacks elections and signals.
 	Verbose bool
