@@ -5,7 +5,7 @@
 ci: fmt vet lint test-long interop race web-test windows recorder compat example
 
 fmt:
-	@files="$$(gofmt -l .)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
+	@files="$$(gofmt -l */)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
 
 # Checks go.mod and go.sum. It downloads the modules that the tests of all dependencies need, so CI does
 # not run it.
@@ -94,7 +94,9 @@ web: $(WEB)/node_modules/.package-lock.json
 $(WEB)/node_modules/.package-lock.json: $(WEB)/package-lock.json
 	cd $(WEB) && npm ci --no-audit --no-fund
 web-test: web
-	GOOS=js GOARCH=wasm go vet -trimpath -modfile .cache/web/go.mod -overlay .cache/web/overlay.json ./ui ./$(WEB)
+	lint=$$(go tool -n staticcheck) && export GOOS=js GOARCH=wasm GOWORK="$(CURDIR)/.cache/web/go.work" && \
+		$$lint -tests=false ./ui ./cluster/program ./$(WEB) && go vet ./$(WEB) && \
+		cd ui && go vet $$(go list -f '{{join .GoFiles " "}}') # its tests do not compile for a browser
 	go build -o .cache/ ./cmd/raftviz
 	cd $(WEB) && npx tsc && npx eslint && node --test --test-reporter spec test/page.test.js
 bench-web: web

@@ -8,37 +8,40 @@ import { buildSync } from "esbuild";
 
 const root = path.resolve("../../../.."), dist = `${root}/dist`, cache = `${root}/.cache/web`;
 const read = (file: string) => fs.readFileSync(file, "utf8");
+function write(file: string, text: string) {
+  fs.mkdirSync(path.dirname(file), { recursive: true });
+  fs.writeFileSync(file, text);
+}
 const sha256 = (data: string | Buffer, encoding: "hex" | "base64") => createHash("sha256").update(data).digest(encoding);
-const go = (...args: string[]) => execFileSync("go", args, { encoding: "utf8", env: { ...process.env, GOOS: "js", GOARCH: "wasm" } }).trim();
+const env = { ...process.env, GOOS: "js", GOARCH: "wasm", GOWORK: `${cache}/go.work` };
+const go = (...args: string[]) => execFileSync("go", args, { encoding: "utf8", env }).trim();
 
-// An overlay adds a file of _shims to a package, and removes the files that match. Go refuses overlays in the module
-// cache, so a copy of go.mod reaches the modules through links.
+// The build has a workspace with copies of these modules. A copy gets a file of _shims, and lacks the files that match.
 const shims = [
   // These do not compile for a browser.
   { module: "github.com/charmbracelet/bubbletea", add: "tea.go" },
   { module: "github.com/atotto/clipboard", add: "clipboard.go" },
-  { module: "go.etcd.io/etcd/client/pkg/v3", dir: "fileutil", add: "fileutil.go", remove: /^lock_flock/ },
+  { module: "go.etcd.io/etcd/client/pkg/v3", dir: "fileutil", add: "fileutil.go", remove: /lock_flock/ },
   // These would add HTTP, TLS and a second protobuf library to the download.
   { module: "github.com/prometheus/client_golang", dir: "prometheus", add: "prometheus.go", remove: /\.go$/ },
   { module: "go.uber.org/zap", remove: /^http_handler/ },
-  { module: "github.com/gogo/protobuf", dir: "gogoproto", remove: /^(gogo\.pb|helper)\.go$/ },
+  { module: "github.com/gogo/protobuf", remove: /^gogoproto.(gogo\.pb|helper)\.go$/ },
 ];
 for (const dir of [cache, `${dist}/web`]) {
   fs.rmSync(dir, { recursive: true, force: true });
   fs.mkdirSync(dir, { recursive: true });
 }
-for (const file of ["go.mod", "go.sum"]) fs.copyFileSync(`${root}/${file}`, `${cache}/${file}`);
-const overlay: Record<string, string> = {};
-for (const file of fs.readdirSync(`${root}/ui`)) if (file.endsWith("_test.go")) overlay[`${root}/ui/${file}`] = ""; // for go vet
+go("work", "init", root);
 for (const { module, dir = "", add, remove } of shims) {
-  const link = `${cache}/${module.replaceAll("/", "-")}`;
-  fs.symlinkSync(JSON.parse(go("mod", "download", "-json", module)).Dir, link, "junction");
-  go("mod", "edit", `-replace=${module}=./${path.relative(root, link)}`, `${cache}/go.mod`);
-  for (const file of fs.readdirSync(`${link}/${dir}`)) if (remove?.test(file)) overlay[path.join(link, dir, file)] = "";
-  if (add) overlay[path.join(link, dir, "shim.go")] = path.resolve("_shims", add);
+  const source = JSON.parse(go("mod", "download", "-json", module)).Dir;
+  for (const file of fs.readdirSync(source, { recursive: true }) as string[]) {
+    if (!/\.(go|mod)$/.test(file) || /^test|_test/.test(file) || remove?.test(file)) continue;
+    write(`${cache}/${module}/${file}`, read(`${source}/${file}`)); // a copy would keep the cache's read-only mode
+  }
+  if (add) write(`${cache}/${module}/${dir}/shim.go`, read(`_shims/${add}`));
+  go("work", "edit", `-replace=${module}=./${module}`);
 }
-fs.writeFileSync(`${cache}/overlay.json`, JSON.stringify({ Replace: overlay }));
-go("build", `-modfile=${cache}/go.mod`, `-overlay=${cache}/overlay.json`, "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
+go("build", "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
 const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 6, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
 const program = zlib.brotliCompressSync(fs.readFileSync(`${cache}/raftviz.wasm`), { params });
 
