@@ -1,8 +1,6 @@
 package messages
 
 import (
-	"fmt"
-
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
@@ -12,53 +10,46 @@ import (
 // Explain explains a message in one or more sentences. It returns an empty text for a type of
 // message that raft does not send.
 func Explain(m *view.Message) say.Sayer {
-	if m.Partial && m.Type == raftpb.MsgApp {
-		return say.New("%v leads term %d. The logs do not say what is in the message.", m.From, m.Term)
-	}
-	if f := explanations[m.Type]; f != nil {
-		return f(m)
+	switch m.Type {
+	case raftpb.MsgApp:
+		return explainApp(m)
+	case raftpb.MsgAppResp:
+		return explainAppResp(m)
+	case raftpb.MsgVote:
+		return explainVote(m, say.New("%v asks %v for its vote in term %d.", m.From, m.To, m.Term))
+	case raftpb.MsgPreVote:
+		return explainVote(m, say.New("%v asks whether %v would vote for %v in term %d.", m.From, m.To, m.From, m.Term))
+	case raftpb.MsgVoteResp:
+		return explainVoteAnswer(m)
+	case raftpb.MsgPreVoteResp:
+		return explainPreVoteAnswer(m)
+	case raftpb.MsgHeartbeat:
+		return say.New("%v leads term %d, so %v does not start an election. At least the entries up to index %d are committed.",
+			m.From, m.Term, m.To, m.Commit)
+	case raftpb.MsgHeartbeatResp:
+		return say.New("%v has received the heartbeat of %v. If the log of %v is behind, %v sends the missing entries.", m.From, m.To, m.From, m.To)
+	case raftpb.MsgSnap:
+		return explainSnap(m)
+	case raftpb.MsgTimeoutNow:
+		return say.New("%v transfers its leadership. %v starts an election at once, without waiting for its timeout.", m.From, m.To)
+	case raftpb.MsgProp:
+		proposals := say.Each(m.Entries, func(e raftpb.Entry) say.Sayer { return view.SayData(&e) })
+		return say.New("%v is not the leader, so it forwards a proposal to %v: %s.", m.From, m.To, say.Join(proposals, ", "))
+	case raftpb.MsgReadIndex:
+		return say.New("Before a linearizable read, %v asks %v which index %v must have applied.", m.From, m.To, m.From)
+	case raftpb.MsgReadIndexResp:
+		return say.New("%v is still the leader. %v can answer the read when it has applied index %d.", m.From, m.To, m.Index)
+	case raftpb.MsgTransferLeader:
+		return say.New("%v is asked to transfer its leadership to %v.", m.To, m.From)
 	}
 	return say.Word("")
 }
 
-var explanations = map[raftpb.MessageType]func(*view.Message) say.Sayer{
-	raftpb.MsgApp:     explainApp,
-	raftpb.MsgAppResp: explainAppResp,
-	raftpb.MsgVote: func(m *view.Message) say.Sayer {
-		return explainVote(m, say.New("%v asks %v for its vote in term %d.", m.From, m.To, m.Term))
-	},
-	raftpb.MsgPreVote: func(m *view.Message) say.Sayer {
-		return explainVote(m, say.New("%v asks whether %v would vote for %v in term %d.", m.From, m.To, m.From, m.Term))
-	},
-	raftpb.MsgVoteResp:    explainVoteAnswer,
-	raftpb.MsgPreVoteResp: explainPreVoteAnswer,
-	raftpb.MsgHeartbeat: func(m *view.Message) say.Sayer {
-		return say.New("%v leads term %d, so %v does not start an election. At least the entries up to index %d are committed.",
-			m.From, m.Term, m.To, m.Commit)
-	},
-	raftpb.MsgHeartbeatResp: func(m *view.Message) say.Sayer {
-		return say.New("%v has received the heartbeat of %v. If the log of %v is behind, %v sends the missing entries.", m.From, m.To, m.From, m.To)
-	},
-	raftpb.MsgSnap: explainSnap,
-	raftpb.MsgTimeoutNow: func(m *view.Message) say.Sayer {
-		return say.New("%v transfers its leadership. %v starts an election at once, without waiting for its timeout.", m.From, m.To)
-	},
-	raftpb.MsgProp: func(m *view.Message) say.Sayer {
-		return say.New("%v is not the leader, so it forwards a proposal to %v: %s.", m.From, m.To, proposals(m))
-	},
-	raftpb.MsgReadIndex: func(m *view.Message) say.Sayer {
-		return say.New("Before a linearizable read, %v asks %v which index %v must have applied.", m.From, m.To, m.From)
-	},
-	raftpb.MsgReadIndexResp: func(m *view.Message) say.Sayer {
-		return say.New("%v is still the leader. %v can answer the read when it has applied index %d.", m.From, m.To, m.Index)
-	},
-	raftpb.MsgTransferLeader: func(m *view.Message) say.Sayer {
-		return say.New("%v is asked to transfer its leadership to %v.", m.To, m.From)
-	},
-}
-
 func explainApp(m *view.Message) say.Sayer {
-	at := fmt.Sprintf("%d/%d", m.LogTerm, m.Index)
+	if m.Partial {
+		return say.New("%v leads term %d. The logs do not say what is in the message.", m.From, m.Term)
+	}
+	at := position(m.LogTerm, m.Index)
 	if len(m.Entries) == 0 {
 		return say.New("%v sends %v no entries. It asks whether the receiver's log has %s, and announces that the entries up to index %d are committed.",
 			m.From, m.To, at, m.Commit)
@@ -113,13 +104,4 @@ func explainSnap(m *view.Message) say.Sayer {
 	}
 	return say.New("%v needs entries that %v has compacted. The snapshot at %d/%d replaces them. It has %d bytes.",
 		m.To, m.From, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data))
-}
-
-// proposals lists the entries of a MsgProp.
-func proposals(m *view.Message) say.Sayer {
-	words := make([]say.Sayer, len(m.Entries))
-	for i := range m.Entries {
-		words[i] = view.SayData(&m.Entries[i])
-	}
-	return say.Join(words, ", ")
 }

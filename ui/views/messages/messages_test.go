@@ -141,9 +141,9 @@ func TestInChinese(t *testing.T) {
 			}
 		}
 	}
-	for kind := range explanations {
+	for kind := range raftpb.MessageType_name {
 		for _, m := range []view.Message{{Index: 3}, {Reject: true}, {Entries: []raftpb.Entry{{Term: 1, Index: 1}}}, {Snapshot: &view.Snapshot{}}} {
-			m.Type = kind
+			m.Type = raftpb.MessageType(kind)
 			frametest.OnlyTerms(t, f.Say(Explain(&m)))
 		}
 	}
