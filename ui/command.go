@@ -251,10 +251,8 @@ func (m *Model) fail(out outcome, left int) {
 		}
 	case errors.As(out.err, new(*session.Break)):
 		s.Error, s.Paused = false, true
-	case left == 1:
-		s.Note = m.joined(s.Note, m.T("1 line of the script did not run"))
-	case left > 1:
-		s.Note = m.joined(s.Note, m.F("%d lines of the script did not run", left))
+	case left > 0:
+		s.Note = m.joined(s.Note, m.Plural(left, "1 line of the script did not run", "%d lines of the script did not run"))
 	}
 	m.status = s
 	if more != "" || m.width > 0 && scene.Clipped(m.frame(), m.width, m.height) {

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -48,12 +49,8 @@ func (l *lookups) take(f finding) {
 	if f.lab != nil && f.lab != l.lab {
 		l.finding = finding{lab: f.lab}
 	}
-	if f.disk != nil {
-		l.disk = f.disk
-	}
-	if f.verdict != nil {
-		l.verdict = f.verdict
-	}
+	l.disk = cmp.Or(f.disk, l.disk)
+	l.verdict = cmp.Or(f.verdict, l.verdict)
 }
 
 // lookUp starts a lookup if the view needs one and no command runs.

@@ -261,10 +261,7 @@ func freshItems(m *Model) []item {
 		if n == s.Nodes || s.Index != 0 { // a snapshot at Index has its own list of members
 			continue
 		}
-		does := m.F("with %d nodes", n)
-		if n == 1 {
-			does = m.T("with 1 node")
-		}
+		does := m.Plural(n, "with 1 node", "with %d nodes")
 		items = append(items, item{key: fmt.Sprint(n), does: does, line: with(func(o *cluster.Settings) { o.Nodes = n })})
 	}
 	return items

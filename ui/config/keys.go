@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -162,9 +163,7 @@ var shownNames = map[string]string{"left": "←", "right": "→", "up": "↑", "
 func Shown(keys []string) string {
 	var shown []string
 	for _, k := range keys {
-		if s, ok := shownNames[k]; ok {
-			k = s
-		}
+		k = cmp.Or(shownNames[k], k)
 		if len(k) > 1 {
 			k = strings.ReplaceAll(k, "+", "-")
 		}
@@ -182,9 +181,6 @@ func (a Action) Line() string {
 	if len(a.Keys) == 0 {
 		return fmt.Sprintf("%-36s # %s", "# "+a.Name+" has no key", a.Does)
 	}
-	var keys []string
-	for _, k := range a.Keys {
-		keys = append(keys, fmt.Sprintf("%q", withSpace(k)))
-	}
+	keys := say.Each(a.Keys, func(k string) string { return fmt.Sprintf("%q", withSpace(k)) })
 	return fmt.Sprintf("%-36s # %s", fmt.Sprintf("%s = [%s]", a.Name, strings.Join(keys, ", ")), a.Does)
 }

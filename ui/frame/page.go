@@ -100,13 +100,7 @@ func (p Page) About() say.Word { return pages[p].about }
 func (p Page) Main() Pane { return pages[p].main }
 
 // PageNames returns the names of the views that every session has, in the order of their keys.
-func PageNames() []string {
-	var names []string
-	for p := range Pages {
-		names = append(names, p.String())
-	}
-	return names
-}
+func PageNames() []string { return say.Each(PagesOf(false, false), Page.String) }
 
 // ParsePage returns the view with that name. It also finds the view that only recordings have.
 func ParsePage(name string) (p Page, ok bool) {

@@ -3,6 +3,7 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -142,10 +143,7 @@ func fieldsOf(kind say.Word, of any) group {
 		if f.Value == "" {
 			continue
 		}
-		means := explained(string(kind)+" "+f.Name, f.Name)
-		if means == nil {
-			means = say.Word(f.Doc)
-		}
+		means := cmp.Or[any](explained(string(kind)+" "+f.Name, f.Name), say.Word(f.Doc))
 		g.rows = append(g.rows, row{f.Name, f.Value, means})
 	}
 	return g

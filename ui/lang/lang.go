@@ -63,11 +63,7 @@ func (l Language) Node(id view.NodeID) string {
 
 // NodeList joins the names of members: "n1 n2".
 func (l Language) NodeList(ids []view.NodeID, separator string) string {
-	names := make([]string, len(ids))
-	for i, id := range ids {
-		names[i] = l.Node(id)
-	}
-	return strings.Join(names, separator)
+	return strings.Join(say.Each(ids, l.Node), separator)
 }
 
 // Languages returns all languages, the default first.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -38,12 +39,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 // chain returns the names of the functions as one line: "kvstore.Propose → raftNode.serveChannels". It leaves out the first
 // ones if there is not enough room.
 func chain(list []call, width int) []paint.Piece {
-	for i := range list {
-		names := make([]string, 0, len(list))
-		for _, c := range list[i:] {
-			names = append(names, c.function)
-		}
-		if text := strings.Join(names, " → "); grid.Width(text) <= width {
+	names := say.Each(list, func(c call) string { return c.function })
+	for i := range names {
+		if text := strings.Join(names[i:], " → "); grid.Width(text) <= width {
 			return []paint.Piece{paint.In(paint.AccentStrong, text)}
 		}
 	}

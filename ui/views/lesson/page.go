@@ -1,9 +1,11 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
@@ -190,15 +192,7 @@ var styles = map[walkthrough.Style]grid.Style{
 }
 
 func pieces(spans []walkthrough.Span, plain grid.Style) []paint.Piece {
-	var ps []paint.Piece
-	for _, s := range spans {
-		style, ok := styles[s.Style]
-		if !ok {
-			style = plain
-		}
-		ps = append(ps, paint.In(style, s.Text))
-	}
-	return ps
+	return say.Each(spans, func(s walkthrough.Span) paint.Piece { return paint.In(cmp.Or(styles[s.Style], plain), s.Text) })
 }
 
 // question adds the step's question. Its options can be clicked until the commands have run.
@@ -259,10 +253,7 @@ func (p *page) votes() {
 		row := []paint.Piece{paint.In(style, mark), paint.In(paint.Key, fmt.Sprint(i+1)+" "), paint.In(style, bar), paint.Plain(fmt.Sprintf(" %d", n))}
 		if !p.loose {
 			row[3].Text = fmt.Sprintf("%*d  ", room-grid.Width(bar)+4, n)
-			var text string
-			for _, s := range p.Step.Question.Options[i].Text {
-				text += s.Text
-			}
+			text := walkthrough.Block{Spans: p.Step.Question.Options[i].Text}.String()
 			row = append(row, paint.In(style, grid.Clip(text, p.width-paint.Width(row))))
 		}
 		p.line(row...)

@@ -176,10 +176,8 @@ func (s *sheet) legend(columns int) []paint.Piece {
 			absent = append(absent, text)
 		}
 	}
-	has := func(f func(*column) bool) bool {
-		return slices.ContainsFunc(s.columns, func(c column) bool { return f(&c) })
-	}
-	add(has(func(c *column) bool { return firstConflict(c.Node, s.lead) > 0 }), sign(conflict.style, s.f.Say(conflict.word)))
+	conflicting := func(c column) bool { return firstConflict(c.Node, s.lead) > 0 }
+	add(slices.ContainsFunc(s.columns, conflicting), sign(conflict.style, s.f.Say(conflict.word)))
 	add(s.held > 0, sign(heldBack.style, s.f.Say(heldBack.word)))
 	if s.worded() {
 		groups = append(groups, sign(paint.Dim, s.f.T("+ more marks")))

@@ -9,6 +9,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -164,10 +165,7 @@ func linkFaults(in lang.Language, l *view.Links) (faults []string) {
 		return nil
 	}
 	if len(l.Groups) > 0 {
-		groups := make([]string, len(l.Groups))
-		for i, g := range l.Groups {
-			groups[i] = in.NodeList(g, " ")
-		}
+		groups := say.Each(l.Groups, func(g []view.NodeID) string { return in.NodeList(g, " ") })
 		if len(groups) == 1 {
 			groups = append(groups, in.T("all others"))
 		}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -61,10 +62,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 
 // leaders returns the leaders: the selected node first, then the others from the highest term down.
 func leaders(f *frame.Frame) []*view.Node {
-	var ls []*view.Node
-	for _, id := range f.View().Leaders() {
-		ls = append(ls, f.View().Node(id))
-	}
+	ls := say.Each(f.View().Leaders(), f.View().Node)
 	slices.SortStableFunc(ls, func(a, b *view.Node) int {
 		switch f.Selected {
 		case a.ID:

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/paint"
 )
@@ -186,9 +187,6 @@ func (v *readyView) syncReason() string {
 
 // messageList returns the types and receivers of the messages of a Ready: "MsgApp → n1 n3".
 func (v *readyView) messageList(rd *view.Ready) string {
-	var parts []string
-	for _, g := range rd.MessageGroups() {
-		parts = append(parts, g.Types()+" → "+v.NodeList(g.To, " "))
-	}
+	parts := say.Each(rd.MessageGroups(), func(g view.MessageGroup) string { return g.Types() + " → " + v.NodeList(g.To, " ") })
 	return strings.Join(parts, ", ")
 }
