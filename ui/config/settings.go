@@ -34,25 +34,16 @@ var Settings = []Setting{
 		return oneOf(&c.Lang, v, []string{lang.English.Code(), lang.Chinese.Code()})
 	}},
 	{"ascii", "use only ASCII characters", "true or false", "false", func(c *Config, v any) error {
-		return yesOrNo(&c.ASCII, v)
+		return setIf(&c.ASCII, v, true)
 	}},
 	{"mouse", "use the mouse: clicks, the wheel and dragging", "true or false", "true", func(c *Config, v any) error {
-		on := true
-		err := yesOrNo(&on, v)
-		c.NoMouse = !on
-		return err
+		return setIf(&c.NoMouse, v, false)
 	}},
 	{"motion", "let messages and the parts of a Ready move; false shows only still pictures", "true or false", "true", func(c *Config, v any) error {
-		on := true
-		err := yesOrNo(&on, v)
-		c.NoMotion = !on
-		return err
+		return setIf(&c.NoMotion, v, false)
 	}},
 	{"home", "begin with the home screen, which says what to do first", "true or false", "true", func(c *Config, v any) error {
-		on := true
-		err := yesOrNo(&on, v)
-		c.NoHome = !on
-		return err
+		return setIf(&c.NoHome, v, false)
 	}},
 	{"view", "the view that is shown first", strings.Join(frame.PageNames(), ", "), `"cluster"`, func(c *Config, v any) error {
 		return oneOf(&c.View, v, frame.PageNames())
@@ -112,12 +103,13 @@ func oneOf(to *string, v any, names []string) error {
 	return nil
 }
 
-func yesOrNo(to *bool, v any) error {
+// setIf sets a flag if v has the given value, and clears it if v has the other one.
+func setIf(flag *bool, v any, value bool) error {
 	on, ok := v.(bool)
 	if !ok {
 		return say.Errorf("%s is not allowed; allowed are true and false", written(v))
 	}
-	*to = on
+	*flag = on == value
 	return nil
 }
 
