@@ -63,14 +63,7 @@ func (h *Hall) leave(s *Seat) {
 
 // students returns the number of guests who are connected.
 func (h *Hall) students() int {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	n := 0
-	for _, s := range h.seats {
-		if s.Connected() {
-			n++
-		}
-	}
+	_, n := h.count(asked{}, 0) // no question, so no votes
 	return n
 }
 

@@ -294,13 +294,12 @@ func (m *Model) typed(k tea.KeyMsg) {
 	switch {
 	case k.Paste && m.trace.len > 0 && (m.overlay == nil || atPrompt && p.place == inPrompt):
 		m.paste(k)
-		return
 	case k.Type != tea.KeyRunes || k.Paste:
 		m.key(k)
-		return
-	}
-	for _, r := range k.Runes {
-		m.key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: k.Alt})
+	default:
+		for _, r := range k.Runes {
+			m.key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: k.Alt})
+		}
 	}
 }
 

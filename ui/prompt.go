@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/config"
 	"raftviz/ui/filter"
@@ -195,23 +196,16 @@ func openFilter(m *Model) {
 	p.Hint, m.overlay = m.Say(filter.Help), p
 }
 
+// completeFilter returns the terms of a filter that begin with the last word.
 func completeFilter(_, last string) (choices []frame.Choice) {
-	for _, word := range filterWords {
+	kinds := say.Each(filter.KindNames(), func(name string) string { return "kind:" + name })
+	for _, word := range slices.Concat(filter.TermNames, kinds) {
 		if last != "" && strings.HasPrefix(word, last) {
 			choices = append(choices, frame.Choice{Text: word})
 		}
 	}
 	return choices
 }
-
-// filterWords are the terms that a filter can have.
-var filterWords = func() []string {
-	words := slices.Clone(filter.TermNames)
-	for _, k := range filter.KindNames() {
-		words = append(words, "kind:"+k)
-	}
-	return words
-}()
 
 // HistoryFile returns the file for the lines that are typed at the prompt, "" if the user has no
 // directory for it.
