@@ -42,7 +42,8 @@ func (s statusRow) noteRow(width int) int {
 
 // wrapped breaks a long note into lines. Their width leaves space for the symbol before the note.
 func (s statusRow) wrapped(width int) []string {
-	return grid.Wrap(s.Note, width-2-grid.Width(s.symbol().Text))
+	symbol, _ := s.look()
+	return grid.Wrap(s.Note, width-2-grid.Width(symbol.Text))
 }
 
 // pieces returns the command and the note as one row.
@@ -54,19 +55,8 @@ func (s statusRow) pieces() []paint.Piece {
 	if ps != nil {
 		ps = append(ps, paint.Plain("  "))
 	}
-	return append(ps, s.symbol(), paint.In(s.noteStyle(), s.Note))
-}
-
-func (s statusRow) noteStyle() grid.Style {
-	switch {
-	case s.Explains:
-		return paint.Strong
-	case s.Error, s.Paused:
-		return paint.Warn
-	case s.Busy:
-		return paint.AccentStrong
-	}
-	return paint.Dim
+	symbol, style := s.look()
+	return append(ps, symbol, paint.In(style, s.Note))
 }
 
 // command returns the command, nil if there is none.
@@ -77,17 +67,20 @@ func (s statusRow) command() []paint.Piece {
 	return []paint.Piece{paint.In(paint.Faint, "› "), paint.In(paint.Command, s.Line)}
 }
 
-// symbol returns the symbol before an explanation, an error or the reason for a pause. Other notes have none.
-func (s statusRow) symbol() paint.Piece {
+// look returns the symbol before the note, and the note's style. Only an explanation, an error and the reason for a pause
+// have a symbol.
+func (s statusRow) look() (symbol paint.Piece, style grid.Style) {
 	switch {
 	case s.Explains:
-		return paint.In(paint.Accent, "▏ ")
+		return paint.In(paint.Accent, "▏ "), paint.Strong
 	case s.Paused:
-		return paint.In(paint.AccentStrong, "▮▮ ")
+		return paint.In(paint.AccentStrong, "▮▮ "), paint.Warn
 	case s.Error:
-		return paint.In(paint.Bad, "✗ ")
+		return paint.In(paint.Bad, "✗ "), paint.Warn
+	case s.Busy:
+		return paint.Plain(""), paint.AccentStrong
 	}
-	return paint.Plain("")
+	return paint.Plain(""), paint.Dim
 }
 
 // status draws the last command with its note at the left, and the next step at the right.
@@ -97,9 +90,10 @@ func status(f *frame.Frame, c grid.Canvas) {
 	if c.H() > 1 {
 		first = s.command()
 		y := s.noteRow(c.W())
-		x := c.Text(1, y, s.symbol().Style, s.symbol().Text)
+		symbol, style := s.look()
+		x := c.Text(1, y, symbol.Style, symbol.Text)
 		for i, line := range s.wrapped(c.W()) {
-			c.Text(x, y+i, s.noteStyle(), line)
+			c.Text(x, y+i, style, line)
 		}
 		if y == 0 {
 			return

@@ -40,14 +40,11 @@ func drawHome(f *frame.Frame, screen grid.Canvas) {
 		about = nil
 	}
 	left := screen.H() - 1 - rows // for blank rows
-	blank := func() int {
-		if left <= 0 {
-			return 0
-		}
+	var gaps [4]int
+	for i := range min(left, len(gaps)) {
+		gaps[i] = 1
 		left--
-		return 1
 	}
-	gaps := [4]int{blank(), blank(), blank(), blank()}
 	top := max(min((left+len(notes)+len(h.Menu)-homeItems)/3, left), 0)
 	c := screen.Sub(grid.Rect{X: (screen.W() - width) / 2, Y: top, W: width, H: screen.H() - 1 - top})
 

@@ -14,20 +14,16 @@ func window(f *frame.Frame, height int) []row {
 	if height <= 0 || f.At < 0 {
 		return nil
 	}
-	top := &f.Tops[frame.EventsPane]
 	rows := upTo(f, keyOf(f.At, keysPerStep), height)
 	if selected := f.Cursors[frame.EventsPane]; selected.Kind == frame.Event && selected.Step <= f.At && selected.Step >= f.Oldest {
 		key := keyOf(selected.Step, int(selected.Number))
-		shown := from(f, min(*top, key), height)
+		shown := from(f, min(f.Tops[frame.EventsPane], key), height)
 		if !slices.ContainsFunc(shown, func(r row) bool { return r.has(selected) }) {
 			shown = upTo(f, key, height)
 		}
 		if len(shown) == height {
 			rows = shown
 		}
-	}
-	if len(rows) > 0 {
-		*top = rows[0].key()
 	}
 	return rows
 }

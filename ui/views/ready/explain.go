@@ -85,14 +85,6 @@ func (v *readyView) sentence(s view.Stage) string {
 	return v.does(s)
 }
 
-// selectable lets the user select a row of the stages' pane. It marks the row if it is selected.
-func (v *readyView) selectable(row grid.Canvas, item frame.Item) {
-	v.Hit(frame.StagesPane, row, grid.Rect{W: row.W(), H: 1}, item)
-	if v.Cursors[frame.StagesPane] == item {
-		v.Mark(frame.StagesPane, row)
-	}
-}
-
 // purposes has the purpose of each stage in a few words.
 var purposes = [...]say.Word{
 	view.SaveSnapshot:    "save the leader's snapshot in a file and the WAL",

@@ -122,7 +122,10 @@ func (v *readyView) list(c grid.Canvas) {
 		for i, line := range lines {
 			c.Text(noteColumn, y+i, l.note, line)
 		}
-		v.selectable(row, v.stageItem(s))
+		v.Hit(frame.StagesPane, row, grid.Rect{W: row.W(), H: 1}, v.stageItem(s))
+		if v.Cursors[frame.StagesPane] == v.stageItem(s) {
+			v.Mark(frame.StagesPane, row)
+		}
 		spare -= len(lines) - 1
 		y += len(lines)
 	}

@@ -153,7 +153,7 @@ func (v *readyView) rows() []row {
 func (v *readyView) item(r row) frame.Item {
 	switch {
 	case r.item < 0:
-		return v.fieldItem(r.name)
+		return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: r.name}
 	case r.entries != nil:
 		return frame.Item{Kind: frame.Entry, Node: v.ReadyNode(), Number: r.entries[r.item].Index, Name: r.name}
 	}
@@ -163,10 +163,6 @@ func (v *readyView) item(r row) frame.Item {
 		t.Step = v.Ready[0].View.Step
 	}
 	return t
-}
-
-func (v *readyView) fieldItem(name string) frame.Item {
-	return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: name}
 }
 
 // drawItem draws an entry or a message with its place in the field: "Messages[0]".
