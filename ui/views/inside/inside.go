@@ -26,12 +26,12 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	step := f.Step(f.At)
 	list := callsOf(step, n.ID)
 	body := paint.Heading(c, f.Focus == frame.InsidePane, title, chain(list, c.W()-paint.Width(title)-12)...)
-	if c.W() < len(mask[2]) { // too narrow for the picture
+	if c.W() < len(large.mask[2]) { // too narrow for the picture
 		drawCalls(f, body, step, list)
 		return
 	}
 	d := drawingFor(body.H())
-	left := (c.W() - len(mask[2])) / 2
+	left := (c.W() - len(large.mask[2])) / 2
 	d.draw(f, body.Sub(grid.Rect{X: left, W: c.W() - left, H: body.H()}), n, list)
 	drawCalls(f, body.Sub(grid.Rect{X: left, Y: len(d.picture), W: c.W() - left, H: body.H() - len(d.picture)}), step, list)
 }

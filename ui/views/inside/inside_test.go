@@ -15,7 +15,7 @@ import (
 func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
 func TestThePicturesAndTheirMasksHaveTheSameSize(t *testing.T) {
-	for _, height := range []int{len(smallPicture), len(picture)} {
+	for _, height := range []int{len(small.picture), len(large.picture)} {
 		d := drawingFor(height)
 		if len(d.picture) != height || len(d.mask) != height {
 			t.Fatalf("for %d rows, the picture has %d rows, the mask %d", height, len(d.picture), len(d.mask))
@@ -50,7 +50,7 @@ func allCalls() []call {
 func TestEachCallGoesThroughPlacesOfThePicture(t *testing.T) {
 	for _, c := range allCalls() {
 		for _, place := range c.places {
-			if !strings.ContainsRune(strings.Join(mask, ""), place) {
+			if !strings.ContainsRune(strings.Join(large.mask, ""), place) {
 				t.Errorf("%s goes through %q, which the picture does not have", c.function, place)
 			}
 		}

@@ -25,9 +25,19 @@ const (
 //	c  confChangeC                  e  errorC      t  stopc          h  httpstopc
 //	m  commitC                      d  httpdonec   y  snapshotterReady
 
-// picture is what the view draws. mask says to which place each character belongs.
-var (
-	picture = rows(`
+// drawing is a picture with its mask, and the places of the texts in it.
+type drawing struct {
+	// picture is what the view draws. mask says to which place each character belongs.
+	picture, mask []string
+	// insides has the place of the text in each box.
+	insides map[place]cells
+}
+
+// cells is a part of a row.
+type cells struct{ x, y, w int }
+
+var large = drawing{
+	picture: rows(`
   │ PUT GET POST DELETE                                     │         ▲
   ▼                                                         ▼         │ rafthttp
 ╭ REST API ─────╮          ╭ kvstore ─────────────╮      ╭ transport ─────────╮
@@ -44,8 +54,8 @@ var (
 │               │          │                      │      │                    │
 ╰───────────────╯          ╰──────────────────────╯      ╰────────────────────╯
   errorC   stopc   httpstopc   httpdonec   snapshotterReady
-`)
-	mask = rows(`
+`),
+	mask: rows(`
   r rrr rrr rrrr rrrrrr                                     i         o
   r                                                         i         o oooooooo
 AAAAAAAAAAAAAAAAA          KKKKKKKKKKKKKKKKKKKKKKKK      TTTTTTTTTTTTTTTTTTTTTT
@@ -62,12 +72,21 @@ WWWWWWWWWWWWWWWWW          MMMMMMMMMMMMMMMMMMMMMMMM      SSSSSSSSSSSSSSSSSSSSSS
 W               W          M                      M      S                    S
 WWWWWWWWWWWWWWWWW          MMMMMMMMMMMMMMMMMMMMMMMM      SSSSSSSSSSSSSSSSSSSSSS
   eeeeee   ttttt   hhhhhhhhh   ddddddddd   yyyyyyyyyyyyyyyy
-`)
-)
+`),
+	insides: map[place]cells{
+		restAPI:       {2, 3, 13},
+		kvStore:       {29, 3, 20},
+		transport:     {59, 3, 18},
+		raftNode:      {2, 8, 75},
+		walFiles:      {2, 13, 13},
+		memoryStorage: {29, 13, 20},
+		snapshotter:   {59, 13, 18},
+	},
+}
 
-// smallPicture is for panes that do not have room for picture, for example below the text of a lesson.
-var (
-	smallPicture = rows(`
+// small is for panes that do not have room for large, for example below the text of a lesson.
+var small = drawing{
+	picture: rows(`
 ╭ REST API ─────╮          ╭ kvstore ─────────────╮      ╭ transport ─────────╮
 │               │─Propose─▶│                      │      │                    │
 ╰─▼ confChangeC─╯─Lookup──▶╰─▼ proposeC─▲ commitC─╯      ╰─▼ Process─▲ Send───╯
@@ -75,8 +94,8 @@ var (
 │                                                                             │
 ╰─▼ Save ───────────▼ Append ────────────────────────▼ SaveSnap ──────────────╯
   WAL               MemoryStorage                    snapshotter
-`)
-	smallMask = rows(`
+`),
+	mask: rows(`
 AAAAAAAAAAAAAAAAA          KKKKKKKKKKKKKKKKKKKKKKKK      TTTTTTTTTTTTTTTTTTTTTT
 A               AppppppppppK                      K      T                    T
 AAcccccccccccccAAllllllllllKKqqqqqqqqqqKmmmmmmmmmKK      TTjjjjjjjjjTssssssTTTT
@@ -84,46 +103,24 @@ RRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRRR
 R                                                                             R
 RRwwwwwwwRRRRRRRRRRRaaaaaaaaaRRRRRRRRRRRRRRRRRRRRRRRRnnnnnnnnnnnRRRRRRRRRRRRRRR
   WWW               MMMMMMMMMMMMM                    SSSSSSSSSSS
-`)
-)
-
-// cells is a part of a row.
-type cells struct{ x, y, w int }
-
-// insides has the place of the text in each box.
-var insides = map[place]cells{
-	restAPI:       {2, 3, 13},
-	kvStore:       {29, 3, 20},
-	transport:     {59, 3, 18},
-	raftNode:      {2, 8, 75},
-	walFiles:      {2, 13, 13},
-	memoryStorage: {29, 13, 20},
-	snapshotter:   {59, 13, 18},
-}
-
-// smallInsides has the same for smallPicture.
-var smallInsides = map[place]cells{
-	restAPI:       {2, 1, 13},
-	kvStore:       {29, 1, 20},
-	transport:     {59, 1, 18},
-	raftNode:      {2, 4, 75},
-	walFiles:      {6, 6, 12},
-	memoryStorage: {34, 6, 17},
-	snapshotter:   {65, 6, 14},
-}
-
-// drawing is a picture with its mask, and the places of the texts in it.
-type drawing struct {
-	picture, mask []string
-	insides       map[place]cells
+`),
+	insides: map[place]cells{
+		restAPI:       {2, 1, 13},
+		kvStore:       {29, 1, 20},
+		transport:     {59, 1, 18},
+		raftNode:      {2, 4, 75},
+		walFiles:      {6, 6, 12},
+		memoryStorage: {34, 6, 17},
+		snapshotter:   {65, 6, 14},
+	},
 }
 
 // drawingFor returns the largest drawing that fits a number of rows.
 func drawingFor(height int) drawing {
-	if height < len(picture)-1 { // the last row has only the channels that signal
-		return drawing{smallPicture, smallMask, smallInsides}
+	if height < len(large.picture)-1 { // the last row has only the channels that signal
+		return small
 	}
-	return drawing{picture, mask, insides}
+	return large
 }
 
 func rows(text string) []string { return strings.Split(strings.Trim(text, "\n"), "\n") }
