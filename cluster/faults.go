@@ -250,23 +250,10 @@ func (l *Lab) isMember(id view.NodeID) bool {
 
 // join starts a new node with an empty log, like raftexample's --join, and records a step.
 func (l *Lab) join(id view.NodeID) error {
-	if err := l.startToJoin(id); err != nil {
+	if err := l.startEmpty(id, beginning{how: view.StartToJoin}); err != nil {
 		return err
 	}
 	return l.record(view.Step{Kind: view.KindStart, Node: id})
-}
-
-// startToJoin starts a new node with an empty log.
-func (l *Lab) startToJoin(id view.NodeID) error {
-	files, err := l.dir.Create(id)
-	if err != nil {
-		return err
-	}
-	n, err := node.Start(l.config(id), files, disk.Recovered{}, nil)
-	if err != nil {
-		return err
-	}
-	return l.started(id, n, beginning{how: view.StartToJoin})
 }
 
 // Violate makes node `on` break a rule from now on. The node can be down. If `on` is 0, all nodes

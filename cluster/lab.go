@@ -211,20 +211,25 @@ func (l *Lab) startFirst(id view.NodeID) error {
 		return err
 	}
 	if l.joins {
-		return l.startToJoin(id)
+		return l.startEmpty(id, beginning{how: view.StartToJoin})
 	}
 	if l.settings.Index > 0 {
 		return l.startFromSnapshot(id)
 	}
+	return l.startEmpty(id, beginning{how: view.StartEmpty, peers: l.first})
+}
+
+// startEmpty starts a new node with new files.
+func (l *Lab) startEmpty(id view.NodeID, b beginning) error {
 	files, err := l.dir.Create(id)
 	if err != nil {
 		return err
 	}
-	n, err := node.Start(l.config(id), files, disk.Recovered{}, l.first)
+	n, err := node.Start(l.config(id), files, disk.Recovered{}, b.peers)
 	if err != nil {
 		return err
 	}
-	return l.started(id, n, beginning{how: view.StartEmpty})
+	return l.started(id, n, b)
 }
 
 // startFromSnapshot writes the files of a node with a snapshot, and starts it from them.

@@ -21,7 +21,7 @@ func (all members) get(id view.NodeID) *member {
 	if id-1 < view.NodeID(len(all)) && all[id-1].id == id {
 		return all[id-1] // the usual case: the IDs are 1, 2, 3, ...
 	}
-	if i, ok := all.search(id); ok {
+	if i := slices.IndexFunc(all, func(m *member) bool { return m.id == id }); i >= 0 {
 		return all[i]
 	}
 	return nil
@@ -29,13 +29,8 @@ func (all members) get(id view.NodeID) *member {
 
 // add adds a member with a new ID.
 func (all *members) add(m *member) {
-	i, _ := all.search(m.id)
+	i, _ := slices.BinarySearchFunc(*all, m, func(a, b *member) int { return cmp.Compare(a.id, b.id) })
 	*all = slices.Insert(*all, i, m)
-}
-
-// search returns the index of the member with this ID, or the index where it belongs.
-func (all members) search(id view.NodeID) (i int, ok bool) {
-	return slices.BinarySearchFunc(all, id, func(m *member, id view.NodeID) int { return cmp.Compare(m.id, id) })
 }
 
 // member returns node id, which can be down. It is an error if the node runs in another process.
@@ -206,10 +201,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 	l.recall(m, &recovered)
 	m.now.Term, m.now.Vote = recovered.Hard.Term, view.NodeID(recovered.Hard.Vote)
 	m.now.Commit = recovered.Hard.Commit
-	m.now.Log = view.NewLog(recovered.Snapshot.Metadata.Index, recovered.Snapshot.Metadata.Term)
-	for _, e := range recovered.Entries {
-		m.now.Log = m.now.Log.Append(e)
-	}
+	m.now.Log = view.NewLog(recovered.Snapshot.Metadata.Index, recovered.Snapshot.Metadata.Term).AppendAll(recovered.Entries)
 	config := node.FromConfState(&recovered.Snapshot.Metadata.ConfState)
 	m.now.Config = &config
 	return err != nil

@@ -50,7 +50,7 @@ func (l *Lab) Recorded() bool {
 // If the step violates a safety property, Add adds a Violated event to it.
 func (r *Recording) Add(s view.Step, changed ...*view.Node) {
 	if s.Kind == view.KindDeliver {
-		r.arrived(s.Message)
+		r.Forget(s.Message)
 	}
 	for _, e := range s.Events {
 		switch subject := e.Subject.(type) {
@@ -62,7 +62,7 @@ func (r *Recording) Add(s view.Step, changed ...*view.Node) {
 			}
 		case *view.Message:
 			if e.Kind == view.Lost || e.Kind == view.Untracked {
-				r.arrived(subject)
+				r.Forget(subject)
 			}
 		}
 		r.recorder.emit(e)
@@ -74,10 +74,7 @@ func (r *Recording) Add(s view.Step, changed ...*view.Node) {
 }
 
 // Forget removes a message from the messages in flight. Use it if it is unknown whether the message was received.
-func (r *Recording) Forget(m *view.Message) { r.arrived(m) }
-
-// arrived removes a message from the messages in flight.
-func (r *Recording) arrived(m *view.Message) {
+func (r *Recording) Forget(m *view.Message) {
 	if i := slices.IndexFunc(r.net.InFlight(), func(f view.InFlight) bool { return f.ID == m.ID }); i >= 0 {
 		r.net.Remove(i)
 	}

@@ -182,10 +182,7 @@ func (c *Checker) refused(m *view.Message) {
 		return
 	}
 	lacks := sent[i].Index
-	log := view.NewLog(lacks-1, 0)
-	for _, e := range sent[i:] {
-		log = log.Append(e)
-	}
+	log := view.NewLog(lacks-1, 0).AppendAll(sent[i:])
 	if known != nil {
 		known.lacks = true
 	} else {
