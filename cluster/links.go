@@ -1,6 +1,9 @@
 package cluster
 
 import (
+	"cmp"
+	"slices"
+
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -48,16 +51,14 @@ func (l *Lab) Mend(link view.Link) error {
 // before it. Nodes that are not in groups form one more group.
 func (l *Lab) Partition(groups [][]view.NodeID) error {
 	seen := map[view.NodeID]bool{}
-	for _, g := range groups {
-		for _, id := range g {
-			if err := l.known("partition", id); err != nil {
-				return err
-			}
-			if seen[id] {
-				return say.Errorf("partition: %v is in two groups; each node is in one", id)
-			}
-			seen[id] = true
+	for _, id := range slices.Concat(groups...) {
+		if err := l.known("partition", id); err != nil {
+			return err
 		}
+		if seen[id] {
+			return say.Errorf("partition: %v is in two groups; each node is in one", id)
+		}
+		seen[id] = true
 	}
 	l.net.Partition(groups)
 	return l.linksChanged(0, say.New("the network is partitioned into %s", say.Join(groups, " and ")))
@@ -85,10 +86,8 @@ func (l *Lab) linksChanged(mended int32, what *say.Text) error {
 }
 
 func (l *Lab) checkLink(command string, link view.Link) error {
-	for _, id := range []view.NodeID{link.From, link.To} {
-		if err := l.known(command, id); err != nil {
-			return err
-		}
+	if err := cmp.Or(l.known(command, link.From), l.known(command, link.To)); err != nil {
+		return err
 	}
 	if link.From == link.To {
 		return say.Errorf("%s: a node has no link to itself; give two different nodes", command)

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -233,10 +234,7 @@ func (l *Lab) lost(m *view.Message, why *say.Text, reported bool) {
 // rafthttp does after an error.
 func (l *Lab) ReportUnreachable(link view.Link) error {
 	from, err := l.running("unreachable", link.From)
-	if err == nil {
-		err = l.known("unreachable", link.To)
-	}
-	if err != nil {
+	if err := cmp.Or(err, l.known("unreachable", link.To)); err != nil {
 		return err
 	}
 	l.recorder.emit(view.Event{Kind: view.Unreachable, Node: link.From, Peer: link.To})

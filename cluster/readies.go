@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 	"syscall"
@@ -14,10 +15,7 @@ import (
 // current one.
 func (l *Lab) Stage(id view.NodeID, count int) error {
 	m, err := l.working("stage", id)
-	if err == nil {
-		err = l.checkPaused("stage")
-	}
-	if err != nil {
+	if err := cmp.Or(err, l.checkPaused("stage")); err != nil {
 		return err
 	}
 	for i := range count {
@@ -46,10 +44,7 @@ func (l *Lab) Stage(id view.NodeID, count int) error {
 // takes the next Ready first.
 func (l *Lab) Ready(id view.NodeID) error {
 	m, err := l.working("ready", id)
-	if err == nil {
-		err = l.checkPaused("ready")
-	}
-	if err != nil {
+	if err := cmp.Or(err, l.checkPaused("ready")); err != nil {
 		return err
 	}
 	if !hasReady(m) {

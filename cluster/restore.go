@@ -181,8 +181,7 @@ func (l *Lab) beginHere() error {
 		}
 	}
 	err := l.record(view.Step{Kind: view.KindStart})
-	var violated *Violated
-	if errors.As(err, &violated) {
+	if errors.As(err, new(*Violated)) {
 		return nil // the copies contradict each other, and the step says how
 	}
 	return err

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -15,10 +16,7 @@ const maxSettle = 1_000_000
 // Tick ticks the raft of node id count times. The clock of the cluster does not move.
 func (l *Lab) Tick(id view.NodeID, count int) error {
 	m, err := l.running("tick", id)
-	if err == nil {
-		err = l.checkPaused("tick")
-	}
-	if err != nil {
+	if err := cmp.Or(err, l.checkPaused("tick")); err != nil {
 		return err
 	}
 	for range count {
@@ -35,10 +33,7 @@ func (l *Lab) Tick(id view.NodeID, count int) error {
 // TickAll advances the clock by count ticks. Each time it ticks every node that is up, in the order
 // of their IDs.
 func (l *Lab) TickAll(count int) error {
-	if err := l.anyUp("tick"); err != nil {
-		return err
-	}
-	if err := l.checkPaused("tick"); err != nil {
+	if err := cmp.Or(l.anyUp("tick"), l.checkPaused("tick")); err != nil {
 		return err
 	}
 	if err := l.finishRound(); err != nil {

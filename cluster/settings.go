@@ -131,16 +131,14 @@ func (s Settings) validateMembers() error {
 		return say.Errorf("cluster: voters= and learners= need index=: they are the configuration of a snapshot at that index")
 	}
 	seen := map[view.NodeID]bool{}
-	for _, ids := range [][]view.NodeID{s.Voters, s.Learners} {
-		for _, id := range ids {
-			if id < 1 || id > view.MaxNodes {
-				return say.Errorf("cluster: node %d is out of range; allowed is 1..%d", id, view.MaxNodes)
-			}
-			if seen[id] {
-				return say.Errorf("cluster: %v is listed twice in voters= and learners=", id)
-			}
-			seen[id] = true
+	for _, id := range slices.Concat(s.Voters, s.Learners) {
+		if id < 1 || id > view.MaxNodes {
+			return say.Errorf("cluster: node %d is out of range; allowed is 1..%d", id, view.MaxNodes)
 		}
+		if seen[id] {
+			return say.Errorf("cluster: %v is listed twice in voters= and learners=", id)
+		}
+		seen[id] = true
 	}
 	return nil
 }

@@ -56,8 +56,7 @@ func until(l *cluster.Lab, c *condition.Condition, within int) error {
 		holds, failed = c.Holds(v)
 		return holds, failed
 	}, within)
-	var timeout *cluster.Timeout
-	if errors.As(err, &timeout) {
+	if timeout, ok := errors.AsType[*cluster.Timeout](err); ok {
 		failed = timeout
 	}
 	if failed != nil {

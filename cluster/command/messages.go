@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -155,12 +156,9 @@ func readRange(word string) (*tickRange, error) {
 	if !isRange {
 		last = first
 	}
-	low, err := readNumber(first, 0, cluster.MaxTicks)
-	if err != nil {
-		return nil, err
-	}
-	high, err := readNumber(last, 0, cluster.MaxTicks)
-	if err != nil {
+	low, errLow := readNumber(first, 0, cluster.MaxTicks)
+	high, errHigh := readNumber(last, 0, cluster.MaxTicks)
+	if err := cmp.Or(errLow, errHigh); err != nil {
 		return nil, err
 	}
 	if high < low {

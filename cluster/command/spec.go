@@ -106,12 +106,7 @@ func (p Param) isNamedBy(word string) bool {
 }
 
 // fallback returns the value of an optional argument that is left out.
-func (p Param) fallback() any {
-	if p.Default != nil {
-		return p.Default
-	}
-	return p.Type.zero
-}
+func (p Param) fallback() any { return cmp.Or(p.Default, p.Type.zero) }
 
 // subject returns the beginning of an error about the argument. It has the words that the user
 // gave: `COUNT "0"` or "nodes=12".

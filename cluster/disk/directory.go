@@ -273,8 +273,7 @@ func (d *Directory) errorf(format string, args ...any) error {
 
 // reason returns the cause of a file error, without the operation and the path.
 func reason(err error) error {
-	var path *os.PathError
-	if errors.As(err, &path) {
+	if path, ok := errors.AsType[*os.PathError](err); ok {
 		if runtime.GOOS == "js" {
 			return lowerCase{path.Err}
 		}

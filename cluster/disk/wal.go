@@ -2,6 +2,7 @@ package disk
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -86,11 +87,7 @@ func (t *Taken) readWAL(describe bool) (*walContent, error) {
 }
 
 // damaged records the first damage.
-func (w *walContent) damaged(err error) {
-	if w.err == nil {
-		w.err = err
-	}
-}
+func (w *walContent) damaged(err error) { w.err = cmp.Or(w.err, err) }
 
 // FrameBytes is the size of the length field at the beginning of a frame.
 //

@@ -125,8 +125,7 @@ func ofMachine(err error) error {
 
 // describe returns the first error of a student's file without the name of the file.
 func describe(err error) error {
-	var at *script.Error
-	if errors.As(err, &at) {
+	if at, ok := errors.AsType[*script.Error](err); ok {
 		return say.Errorf("line %d: %w", at.Line, at.Err)
 	}
 	return err

@@ -206,8 +206,7 @@ func ListenAt(id view.NodeID, host string) (net.Listener, error) {
 
 // plain returns the operating system's part of an error, without the operation and the address.
 func plain(err error) error {
-	var op *net.OpError
-	if errors.As(err, &op) {
+	if op, ok := errors.AsType[*net.OpError](err); ok {
 		err = op.Err
 	}
 	text := err.Error()

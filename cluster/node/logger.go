@@ -44,12 +44,8 @@ func (l *logger) Infof(format string, v ...any) {
 	l.ignored(format, v)
 }
 
-func (l *logger) Warningf(format string, v ...any) {
-	l.line(fmt.Sprintf(format, v...))
-	l.ignored(format, v)
-}
-
-func (l *logger) Errorf(format string, v ...any) { l.line(fmt.Sprintf(format, v...)) }
+func (l *logger) Warningf(format string, v ...any) { l.Infof(format, v...) }
+func (l *logger) Errorf(format string, v ...any)   { l.line(fmt.Sprintf(format, v...)) }
 
 func (l *logger) Fatal(v ...any)                 { panic(fmt.Sprint(v...)) }
 func (l *logger) Fatalf(format string, v ...any) { panic(fmt.Sprintf(format, v...)) }

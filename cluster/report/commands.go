@@ -157,13 +157,11 @@ func (w *commandWriter) line(weight view.Weight, text string) {
 
 // result returns the words at the end of a command's line, and counts the expectations.
 func (w *commandWriter) result(output say.Sayer, err error) (view.Weight, string) {
-	var unmet *command.Unmet
-	var violated *cluster.Violated
-	if errors.As(err, &unmet) {
+	if errors.As(err, new(*command.Unmet)) {
 		w.failed++
 	}
 	switch c := w.running.Command; {
-	case err != nil && !errors.As(err, &violated):
+	case err != nil && !errors.As(err, new(*cluster.Violated)):
 		return view.Bad, "failed"
 	case c.StartsCluster():
 		return view.Minor, counted(command.Settings(c.Args).Nodes, "node")

@@ -114,12 +114,10 @@ const (
 // ExitStatus returns the exit status for the error of a run: 0 for nil, 1 for a failed expectation or a
 // violated safety property, 130 for an interrupt, and 2 for all other errors.
 func ExitStatus(err error) int {
-	var unmet *command.Unmet
-	var violated *cluster.Violated
 	switch {
 	case err == nil:
 		return exitHeld
-	case errors.As(err, &unmet), errors.As(err, &violated):
+	case errors.As(err, new(*command.Unmet)), errors.As(err, new(*cluster.Violated)):
 		return ExitUnmet
 	case errors.Is(err, context.Canceled):
 		return ExitInterrupted

@@ -251,10 +251,7 @@ func (c *Checker) report(v view.Violation) {
 
 // nodesOf returns two nodes in the order of their IDs, or one node if both are the same.
 func nodesOf(a, b view.NodeID) []view.NodeID {
-	if a == b {
-		return []view.NodeID{a}
-	}
-	return []view.NodeID{min(a, b), max(a, b)}
+	return slices.Compact([]view.NodeID{min(a, b), max(a, b)})
 }
 
 // same reports whether two entries with the same index are equal. nil is equal only to nil.

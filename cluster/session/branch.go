@@ -64,11 +64,10 @@ const (
 
 // endingOf returns the ending of a command that returned err.
 func endingOf(err error) ending {
-	var violated *cluster.Violated
 	switch {
 	case err == nil:
 		return completed
-	case errors.As(err, &violated):
+	case errors.As(err, new(*cluster.Violated)):
 		return violating
 	}
 	return stoppedEarly

@@ -2,6 +2,7 @@ package steps
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -252,9 +253,7 @@ func (e *Encoder) snapshot(s *view.Snapshot) int {
 
 // flush writes the values since the last frame as a frame.
 func (e *Encoder) flush() {
-	if err := encoding.MarshalToBuffer(e.frame, &e.buffer); err != nil && e.err == nil {
-		e.err = err
-	}
+	e.err = cmp.Or(e.err, encoding.MarshalToBuffer(e.frame, &e.buffer))
 	clear(e.frame)
 	e.frame = e.frame[:0]
 	e.write()

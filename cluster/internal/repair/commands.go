@@ -3,6 +3,7 @@ package repair
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -100,7 +101,8 @@ func (w *writer) action(i int, a *Action) {
 			w.copy(id) // the first copy was of a running member
 		}
 		w.step(id, say.New("start a new cluster; use this flag only for this one start"), started, w.etcd(id, "--force-new-cluster"), waitForEtcd)
-		w.free = a.Before.Where(func(n *view.Node) bool { return n.ID != id && !w.isReplaced(n.ID) })
+		replaced := slices.Collect(maps.Values(w.replaces))
+		w.free = a.Before.Where(func(n *view.Node) bool { return n.ID != id && !slices.Contains(replaced, n.ID) })
 	case Join:
 		w.wipe(id)
 		w.step(id, say.New("start etcd without data"), started, w.etcd(id, "--initial-cluster="+w.initialCluster(a), "--initial-cluster-state=existing"), waitForEtcd)
@@ -167,15 +169,6 @@ func (w *writer) reuseHost(i int, id view.NodeID) bool {
 		if w.r.member(w.host(old)).Name != "" && !slices.ContainsFunc(w.r.Actions[i:], func(a *Action) bool { return a.Member == old }) {
 			w.replaces[id], w.free = old, slices.Delete(w.free, k, k+1)
 			w.wipe(id)
-			return true
-		}
-	}
-	return false
-}
-
-func (w *writer) isReplaced(id view.NodeID) bool {
-	for _, old := range w.replaces {
-		if old == id {
 			return true
 		}
 	}
