@@ -20,11 +20,7 @@ type Limits struct {
 func ForGuest(l Limits) *Session { return &Session{limits: &l, keep: l.Kept} }
 
 // Reading returns a session that only looks at the cluster of another session.
-func Reading(r *cluster.Recording, l Limits) *Session {
-	s := ForGuest(l)
-	s.add(&branch{name: "recording", lab: r.Lab, shown: -1})
-	return s
-}
+func Reading(r *cluster.Recording, l Limits) *Session { return ForGuest(l).with("recording", r.Lab) }
 
 // UsesFiles reports whether the user can name files that commands read and write.
 func (s *Session) UsesFiles() bool { return s.files.Granted() }

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -11,10 +12,7 @@ import (
 
 // forkHere runs the command "fork".
 func (s *Session) forkHere(a command.Args) (say.Sayer, error) {
-	name := a.Text("NAME")
-	if name == "" {
-		name = s.unused("branch-%d")
-	}
+	name := cmp.Or(a.Text("NAME"), s.unused("branch-%d"))
 	if err := s.fork(name); err != nil {
 		return nil, err
 	}

@@ -57,26 +57,20 @@ func New(dataDir string) *Session { return &Session{dataDir: dataDir, files: use
 
 // Live returns a session for a live cluster. The caller has started the cluster, and must close it.
 // Other goroutines may use the cluster at the same time.
-func Live(live *cluster.Live) *Session {
-	s := New("")
-	s.add(&branch{name: "live", lab: live.Lab, shown: -1})
-	return s
-}
+func Live(live *cluster.Live) *Session { return New("").with("live", live.Lab) }
 
 // Recorded returns a session for a recording. It shows the last step.
-func Recorded(r *cluster.Recording) *Session {
-	s := New("")
-	s.add(&branch{name: "recording", lab: r.Lab, shown: -1})
-	return s
-}
+func Recorded(r *cluster.Recording) *Session { return New("").with("recording", r.Lab) }
 
 // recorded reports whether the session is for a recording.
 func (s *Session) recorded() bool { return s.current != nil && s.current.lab.Recorded() }
 
 // With returns a session for a cluster in virtual time that the caller has started. Close closes it.
-func With(lab *cluster.Lab) *Session {
-	s := New("")
-	s.add(&branch{name: "main", lab: lab, shown: -1})
+func With(lab *cluster.Lab) *Session { return New("").with("main", lab) }
+
+// with adds a branch for a cluster that exists already, and returns s.
+func (s *Session) with(name string, lab *cluster.Lab) *Session {
+	s.add(&branch{name: name, lab: lab, shown: -1})
 	return s
 }
 
