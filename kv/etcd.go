@@ -260,12 +260,8 @@ func Announced(data []byte) (a Announcement) {
 	case current && r.number == fieldVersion:
 		a.Version = string(bytesOf(r.value, 1))
 	case current && r.number == fieldAttributes:
-		a.ID, a.Name = integerOf(r.value, 1), string(bytesOf(bytesOf(r.value, 2), 1))
-		for f := range fieldsOf(bytesOf(r.value, 2)) {
-			if f.number == 2 {
-				a.ClientURLs = append(a.ClientURLs, string(f.value))
-			}
-		}
+		a.ID = integerOf(r.value, 1)
+		a.Name, a.ClientURLs = currentAttributes(r.value)
 	case current, !isOldRequest(data):
 	case string(bytesOf(data, oldPath)) == "/0/version":
 		a.Version = string(bytesOf(data, oldValue))
@@ -275,6 +271,17 @@ func Announced(data []byte) (a Announcement) {
 		}
 	}
 	return a
+}
+
+// currentAttributes reads the request with which a member announces itself in the current API.
+func currentAttributes(m []byte) (name string, urls []string) {
+	a := bytesOf(m, 2)
+	for f := range fieldsOf(a) {
+		if f.number == 2 {
+			urls = append(urls, string(f.value))
+		}
+	}
+	return string(bytesOf(a, 1)), urls
 }
 
 // attributes reads the JSON with which a member announces itself in the old API.

@@ -2,6 +2,7 @@ package kv
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"google.golang.org/protobuf/encoding/protowire"
@@ -82,13 +83,10 @@ func appendInside(dst []byte, f field, inside *visibleFields, depth int) []byte 
 // hideRequest appends an entry of etcd's current API to dst without its values.
 func hideRequest(dst, data []byte) []byte {
 	for f := range fieldsOf(data) {
-		switch inside := requestFields[f.number]; {
-		case f.kind != protowire.BytesType:
+		if f.kind == protowire.BytesType {
+			dst = appendInside(dst, f, cmp.Or(requestFields[f.number], onlyName), 0)
+		} else {
 			dst = appendField(dst, f)
-		case inside == nil:
-			dst = appendInside(dst, f, onlyName, 0)
-		default:
-			dst = appendInside(dst, f, inside, 0)
 		}
 	}
 	return dst

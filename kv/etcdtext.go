@@ -50,14 +50,7 @@ func describeRequest(r field) string {
 	case fieldVersion:
 		return "cluster version " + string(bytesOf(m, 1))
 	case fieldAttributes:
-		a := bytesOf(m, 2)
-		var urls []string
-		for f := range fieldsOf(a) {
-			if f.number == 2 {
-				urls = append(urls, string(f.value))
-			}
-		}
-		return describeMember(string(bytesOf(a, 1)), urls)
+		return describeMember(currentAttributes(m))
 	case fieldDowngrade:
 		return "downgrade to " + string(bytesOf(m, 2))
 	}
