@@ -287,7 +287,7 @@ func (s *Session) delete(a command.Args) (say.Sayer, error) {
 	if b == s.current {
 		return nil, say.Errorf(`delete-branch: %s is the branch that is shown; "branch NAME" shows another one`, b.name)
 	}
-	s.undone = slices.DeleteFunc(s.undone, func(u undoneCommand) bool { return u.on == b })
+	s.forgetUndone(b)
 	if err := s.drop(b); err != nil {
 		return nil, err
 	}

@@ -44,7 +44,7 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 		undone.commands = append(undone.commands, done.again(begin))
 		begin = done.end - 1
 	}
-	if b.automatic && before == b.fork {
+	if b.automatic && b.parent != nil && before == b.fork {
 		undone.on, undone.removed = b.parent, b
 		if err := s.drop(b); err != nil {
 			return nil, err
@@ -143,4 +143,15 @@ func (s *Session) redo(command.Args) (say.Sayer, error) {
 	}
 	s.undone = left
 	return output, err
+}
+
+// forgetUndone removes the undone commands of a deleted branch, and those of the branches that they had started.
+func (s *Session) forgetUndone(deleted *branch) {
+	gone := []*branch{deleted}
+	for _, u := range slices.Backward(s.undone) {
+		if slices.Contains(gone, u.on) {
+			gone = append(gone, u.removed)
+		}
+	}
+	s.undone = slices.DeleteFunc(s.undone, func(u undoneCommand) bool { return slices.Contains(gone, u.on) })
 }

@@ -169,3 +169,15 @@ func TestBranchesCanBeRenamedAndDeleted(t *testing.T) {
 	}
 	mustFail(t, s, "delete-branch branch-1", "delete-branch: unknown branch branch-1; branches are main, third")
 }
+
+func TestRedoForgetsABranchThatBeganOnADeletedOne(t *testing.T) {
+	s := newSession(t, "cluster", "tick all", "goto 0", "crash 1", "tick 2", "undo", "undo", "fork other", "delete-branch main")
+	mustFail(t, s, "redo", `redo: nothing was undone; "undo" takes back the last command`)
+}
+
+func TestUndoKeepsABranchWhoseParentWasDeleted(t *testing.T) {
+	s := newSession(t, "cluster", "tick all", "goto 0", "crash 1", "delete-branch main", "undo")
+	shows(t, s, "branch-1", 0, 0)
+	mustDo(t, s, "redo")
+	shows(t, s, "branch-1", 1, 1)
+}
