@@ -21,11 +21,7 @@ const width = 100
 // In returns the report as text. It begins with the state at the end of the logs.
 func (r *Report) In(p say.Printer) string {
 	p.NodeName = r.nameOf(p.NodeName)
-	var b strings.Builder
-	for _, line := range r.State() {
-		b.WriteString(say.WrapHanging(line.In(p), width, 2) + "\n")
-	}
-	parts := []string{b.String()}
+	parts := []string{paragraphs(r.State(), p)}
 	if len(r.Incidents) == 0 || r.allClear() {
 		parts = append(parts, p.Say(r.NoIncident())+"\n")
 	}
@@ -177,9 +173,7 @@ func (r Reason) In(p say.Printer) string {
 // copiesText says what the data directories show, "" if none was read.
 func (r *Report) copiesText(p say.Printer) string {
 	var lines strings.Builder
-	for _, note := range r.DataNotes {
-		lines.WriteString(say.WrapHanging(note.In(p), width, 2) + "\n")
-	}
+	lines.WriteString(paragraphs(r.DataNotes, p))
 	for line := range strings.Lines(r.Table().In(p)) {
 		lines.WriteString("  " + line)
 	}
@@ -195,10 +189,12 @@ func (r *Report) evidenceText(p say.Printer) string {
 		b.WriteString(say.New("read: %s, from %s to %s",
 			files(r.FileCount()), time.Unix(0, from).UTC().Format(time.DateTime), time.Unix(0, to).UTC().Format(time.DateTime)).In(p) + "\n")
 	}
-	for _, note := range r.Notes() {
-		b.WriteString(say.WrapHanging(note.In(p), width, 2) + "\n")
-	}
-	return b.String()
+	return b.String() + paragraphs(r.Notes(), p)
+}
+
+// paragraphs wraps each sentence, and ends it with a line break.
+func paragraphs(all []*say.Text, p say.Printer) string {
+	return strings.Join(say.Each(all, func(t *say.Text) string { return say.WrapHanging(t.In(p), width, 2) + "\n" }), "")
 }
 
 // FileCount returns the number of files that were read. Evidence.Files has an export once for each of its hosts.
