@@ -176,7 +176,7 @@ func splitVotes(h *history) (all []Incident) {
 			candidates[t] = append(candidates[t], l.Member)
 		} else if c := t.history.Config(h.Time(i)); l.Message == raftpb.MsgVote && c != nil && !settled[t] {
 			took[t] = append(took[t], l.Member, l.Peer)
-			if l.Kind == evidence.RejectedVote && slices.Contains(candidates[t], l.Member) && facts.Quorum(c, func(id view.NodeID) bool { return slices.Contains(took[t], id) }) {
+			if l.Kind == evidence.RejectedVote && slices.Contains(candidates[t], l.Member) && c.Majority(func(id view.NodeID) bool { return slices.Contains(took[t], id) }) {
 				settled[t], failed = true, append(failed, i)
 			}
 		}

@@ -218,7 +218,7 @@ func (h *history) sides(in *Incident, gaps []gap) *say.Text {
 	}
 	// The members of which nothing is known could make the small side the larger one.
 	c := cmp.Or(h.LifeOf(gaps[0].line).History.Config(in.Begin), &view.Config{Voters: h.everyone()})
-	if facts.Quorum(c, func(id view.NodeID) bool { return slices.Contains(large, id) }) && len(small) < len(large) || len(everyone) == 2 && h.leads(large[0], in.End) && in.End-in.Begin > 3*h.Timeout {
+	if c.Majority(func(id view.NodeID) bool { return slices.Contains(large, id) }) && len(small) < len(large) || len(everyone) == 2 && h.leads(large[0], in.End) && in.End-in.Begin > 3*h.Timeout {
 		in.Member, in.involved, in.deposes = small[0], small, nil
 	}
 	return say.New("the network was cut between %s on one side and %s on the other", say.Join(small, ", "), say.Join(large, ", "))

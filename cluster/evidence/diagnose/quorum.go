@@ -95,7 +95,7 @@ func (b *blockade) ended() bool {
 // quorumAnswered reports whether a quorum answered the election that begins a blockade, even if it did not agree.
 func (h *history) quorumAnswered(b *blockade) bool {
 	lines := h.During(b.search.Life, b.From, b.From+h.Timeout)
-	return facts.Quorum(b.config, func(id view.NodeID) bool {
+	return b.config.Majority(func(id view.NodeID) bool {
 		return slices.ContainsFunc(lines, func(i int) bool {
 			return h.Lines[i].Peer == id && h.Is(i, evidence.ReceivedVote, evidence.ReceivedNoVote)
 		})
@@ -120,7 +120,7 @@ func (h *history) blockadeAt(losses *facts.Index[view.NodeID, *loss], line int) 
 		}
 	}
 	blocks := func(counts func(*loss) bool) bool {
-		return !facts.Quorum(b.config, func(id view.NodeID) bool { return b.losses[id] == nil || !counts(b.losses[id]) })
+		return !b.config.Majority(func(id view.NodeID) bool { return b.losses[id] == nil || !counts(b.losses[id]) })
 	}
 	if !blocks(func(*loss) bool { return true }) {
 		return nil

@@ -139,7 +139,7 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 		s.leader, s.term = 0, 0
 	}
 	possible := func(doubt bool) bool {
-		return config == nil || facts.Quorum(config, func(id view.NodeID) bool {
+		return config == nil || config.Majority(func(id view.NodeID) bool {
 			leader, known := follows[id]
 			return states[id].state != down && (!known || leader != 0) || doubt && (states[id].probable || known && h.End-states[id].time > 3*h.Timeout)
 		})
@@ -151,7 +151,7 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 		s.quorum = yes
 		// A member that still looks for a leader can know more than the silent log of the leader.
 		doubted := slices.ContainsFunc(h.Searches, func(o *facts.Search) bool { return o.Found == facts.None && o.To > states[s.leader].time })
-		s.probable = doubted || config == nil || follows[s.leader] == 0 || !facts.Quorum(config, func(id view.NodeID) bool {
+		s.probable = doubted || config == nil || follows[s.leader] == 0 || !config.Majority(func(id view.NodeID) bool {
 			return follows[id] == s.leader && !states[id].probable && (outages[id] == nil || outages[id].Back != facts.None)
 		})
 	}

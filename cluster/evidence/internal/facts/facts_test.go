@@ -27,7 +27,7 @@ func TestIndexFindsExactlyTheOverlappingSpans(t *testing.T) {
 func TestAQuorumNeedsBothHalvesAndNoLearner(t *testing.T) {
 	c := &view.Config{Voters: []view.NodeID{1, 2, 3}, Outgoing: []view.NodeID{3, 4, 5}, Learners: []view.NodeID{6}}
 	for ids, want := range map[[3]view.NodeID]bool{{2, 3, 4}: true, {1, 2, 3}: false, {3, 4, 6}: false} {
-		if got := Quorum(c, func(id view.NodeID) bool { return slices.Contains(ids[:], id) }); got != want {
+		if got := c.Majority(func(id view.NodeID) bool { return slices.Contains(ids[:], id) }); got != want {
 			t.Errorf("%v: got %v", ids, got)
 		}
 	}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"go.etcd.io/etcd/raft/v3/quorum"
-
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/view"
 )
@@ -38,17 +36,6 @@ func (h *History) Config(t int64) *view.Config {
 		return h.configs[n-1].config
 	}
 	return nil
-}
-
-// Quorum reports whether the voters for which `counts` is true are a quorum.
-func Quorum(c *view.Config, counts func(view.NodeID) bool) bool {
-	joint, votes := quorum.JointConfig{{}, {}}, map[uint64]bool{}
-	for half, voters := range [][]view.NodeID{c.Voters, c.Outgoing} {
-		for _, id := range voters {
-			joint[half][uint64(id)], votes[uint64(id)] = struct{}{}, counts(id)
-		}
-	}
-	return joint.VoteResult(votes) == quorum.VoteWon
 }
 
 func (f *Facts) newHistory() *History {

@@ -250,10 +250,7 @@ func (f *Facts) downAfter(p *Life) *Down {
 	if d.Line != None {
 		d.From = f.Time(d.Line)
 	}
-	next := p.Next
-	if next == nil {
-		next = p.Successor
-	}
+	next := cmp.Or(p.Next, p.Successor)
 	if next != nil {
 		d.To = max(next.From, d.From)
 	}
