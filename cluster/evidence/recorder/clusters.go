@@ -1,18 +1,13 @@
 package recorder
 
 import (
-	"cmp"
-	"slices"
-
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // newestCluster returns the runs of the newest cluster. A program that keeps its raft logs only in memory starts a new
-// cluster each time, and its recordings are appended to the same files.
+// cluster each time, and its recordings are appended to the same files. The runs are sorted by time.
 func newestCluster(runs [][]Record) [][]Record {
-	runs = slices.Clone(runs)
-	slices.SortStableFunc(runs, func(a, b []Record) int { return cmp.Compare(a[0].Time, b[0].Time) })
 	for i := len(runs) - 1; i > 0; i-- {
 		if beginsCluster(runs[:i], runs[i:]) {
 			return runs[i:]
@@ -75,10 +70,10 @@ func startsEmpty(run []Record) bool {
 	return true
 }
 
-// checkOneCluster returns an error if two files have the same member at the same time.
+// checkOneCluster returns an error if two files have the same member at the same time. The runs are sorted by time.
 func checkOneCluster(runs [][]Record) error {
 	last := map[view.NodeID]*Record{}
-	for _, run := range slices.SortedStableFunc(slices.Values(runs), func(a, b []Record) int { return cmp.Compare(a[0].Time, b[0].Time) }) {
+	for _, run := range runs {
 		r := &run[0]
 		if l := last[r.ID]; l != nil && l.Time > r.Time && l.Source.File != r.Source.File {
 			return say.Errorf("open: %s and %s both record %v at the same time; give the files of one cluster", l.Source.File, r.Source.File, r.ID)

@@ -1,7 +1,6 @@
 package recorder
 
 import (
-	"errors"
 	"math"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -14,23 +13,23 @@ import (
 	"raftviz/kv"
 )
 
-// errNoRecord is the error for bytes that are not a valid record.
-var errNoRecord = errors.New("not a record")
-
 // maxIndex is far above the index of any real entry. Higher numbers could overflow in calculations.
 const maxIndex = 1 << 60
 
-// decoder decodes one record. err is its first or a later error, nil if the record is valid so far.
+// decoder decodes one record. invalid is set once the bytes are known not to be a valid record.
 type decoder struct {
-	err error
+	invalid bool
 }
+
+// require marks the record as invalid unless ok is true.
+func (d *decoder) require(ok bool) { d.invalid = d.invalid || !ok }
 
 // fields calls f for each field of a protobuf message. A field has either a number or data.
 func (d *decoder) fields(message []byte, f func(field protowire.Number, number uint64, data []byte)) {
-	for len(message) > 0 && d.err == nil {
+	for len(message) > 0 && !d.invalid {
 		field, kind, n := protowire.ConsumeTag(message)
 		if n < 0 {
-			d.err = errNoRecord
+			d.invalid = true
 			return
 		}
 		message = message[n:]
@@ -45,7 +44,7 @@ func (d *decoder) fields(message []byte, f func(field protowire.Number, number u
 			n = -1
 		}
 		if n < 0 {
-			d.err = errNoRecord
+			d.invalid = true
 			return
 		}
 		message = message[n:]
@@ -54,7 +53,7 @@ func (d *decoder) fields(message []byte, f func(field protowire.Number, number u
 }
 
 // record decodes a record. Its Time is the time since the previous record.
-func (d *decoder) record(message []byte) (r Record, err error) {
+func (d *decoder) record(message []byte) (r Record, valid bool) {
 	var state State
 	var ready Ready
 	d.fields(message, func(field protowire.Number, number uint64, data []byte) {
@@ -70,14 +69,11 @@ func (d *decoder) record(message []byte) (r Record, err error) {
 		case 5:
 			r.Error = string(data)
 		case 6:
-			d.unmarshal(state.Hard.Unmarshal(data))
+			d.require(state.Hard.Unmarshal(data) == nil)
 		case 7:
 			state.Soft.Lead = number
 		case 8:
-			if number < 1 || number > uint64(view.PreCandidate)+1 {
-				d.err = errNoRecord
-				return
-			}
+			d.require(1 <= number && number <= uint64(view.PreCandidate)+1)
 			state.Soft.RaftState = raft.StateType(number - 1)
 			ready.Soft = &state.Soft
 		case 9:
@@ -95,8 +91,8 @@ func (d *decoder) record(message []byte) (r Record, err error) {
 		case 15:
 			if m := d.message(data); uint(m.Type) < uint(cluster.MessageTypes) {
 				ready.Messages = append(ready.Messages, m)
-			} else if r.Kind != didSend { // a program can report the messages to its storage threads too
-				d.err = errNoRecord
+			} else {
+				d.require(r.Kind == didSend) // a program can report the messages to its storage threads too
 			}
 		case 16:
 			ready.Snapshot = d.snapshot(data)
@@ -112,51 +108,39 @@ func (d *decoder) record(message []byte) (r Record, err error) {
 			ready.Async = number != 0
 		}
 	})
-	complete := true
 	switch r.Kind {
 	case Started, Continued:
 		r.State = &state
-		complete = state.ID != 0 && r.Config != nil && max(state.nextIndex, state.Applied, state.Hard.Commit) <= maxIndex
+		d.require(state.ID != 0 && r.Config != nil && max(state.nextIndex, state.Applied, state.Hard.Commit) <= maxIndex)
 	case Took:
 		ready.Hard = state.Hard
 		r.Ready = &ready
-		complete = max(ready.Hard.Commit, ready.LastCommitted) <= maxIndex
+		d.require(max(ready.Hard.Commit, ready.LastCommitted) <= maxIndex)
 	case didSave, didSend:
 		ready.Hard = state.Hard
 		r.done = &ready
 	case Stepped, Refused, didApply:
-		complete = r.Message != nil
+		d.require(r.Message != nil)
 	case Configured:
-		complete = r.Config != nil
+		d.require(r.Config != nil)
 	case Advanced, Stopped, idle:
 	default:
-		complete = false
+		d.invalid = true
 	}
-	if !complete {
-		return r, errNoRecord
-	}
-	return r, d.err
-}
-
-func (d *decoder) unmarshal(err error) {
-	if err != nil {
-		d.err = errNoRecord
-	}
+	return r, !d.invalid
 }
 
 func (d *decoder) config(data []byte) *view.Config {
 	var state raftpb.ConfState
-	d.unmarshal(state.Unmarshal(data))
+	d.require(state.Unmarshal(data) == nil)
 	config := node.FromConfState(&state)
 	return &config
 }
 
 func (d *decoder) snapshot(data []byte) *view.Snapshot {
 	var s raftpb.SnapshotMetadata
-	d.unmarshal(s.Unmarshal(data))
-	if s.Index > maxIndex {
-		d.err = errNoRecord
-	}
+	d.require(s.Unmarshal(data) == nil)
+	d.require(s.Index <= maxIndex)
 	return &view.Snapshot{Index: s.Index, Term: s.Term, Config: node.FromConfState(&s.ConfState)}
 }
 
@@ -210,9 +194,8 @@ func (d *decoder) message(message []byte) *Message {
 // appendEntry decodes an entry of a log.
 func (d *decoder) appendEntry(entries []raftpb.Entry, message []byte) []raftpb.Entry {
 	e, _ := d.entry(message)
-	if e.Index == 0 || len(entries) > 0 && e.Index <= entries[len(entries)-1].Index {
-		d.err = errNoRecord
-	}
+	d.require(e.Index > 0)
+	d.require(len(entries) == 0 || e.Index > entries[len(entries)-1].Index)
 	return append(entries, e)
 }
 
@@ -235,9 +218,7 @@ func (d *decoder) entry(message []byte) (e raftpb.Entry, count uint64) {
 			count = number
 		}
 	})
-	if e.Index > maxIndex || count > math.MaxInt32 {
-		d.err = errNoRecord
-	}
+	d.require(e.Index <= maxIndex && count <= math.MaxInt32)
 	if size > 0 { // only the beginning of the data was recorded
 		e.Data = kv.HidePart(nil, e.Data, int(min(size, math.MaxInt32)))
 	}

@@ -209,6 +209,7 @@ func Read(ctx context.Context, paths []string, o Options) ([]Member, []evidence.
 			return nil, nil, errTooMany()
 		}
 	}
+	slices.SortStableFunc(runs, func(a, b []Record) int { return cmp.Compare(a[0].Time, b[0].Time) })
 	if err := checkOneCluster(runs); err != nil {
 		return nil, nil, err
 	}
@@ -295,9 +296,8 @@ func readEnd(path string, size, share int64) ([]byte, int64, error) {
 	return bytes.Clone(data[at:]), from + int64(at), nil
 }
 
-// joinRuns joins the runs of each member.
+// joinRuns joins the runs of each member. The runs are sorted by time.
 func joinRuns(runs [][]Record) []Member {
-	slices.SortStableFunc(runs, func(a, b []Record) int { return cmp.Compare(a[0].Time, b[0].Time) })
 	var members []Member
 	for _, run := range runs {
 		i := slices.IndexFunc(members, func(m Member) bool { return m.ID == run[0].ID })
@@ -334,11 +334,8 @@ func parse(path string, data []byte, from int64) (runs [][]Record, problems []ev
 				gap = true
 				break // the last record is incomplete
 			}
-			r, err := new(decoder).record(data[at+n : at+n+int(length)])
-			if first := len(run) == 0; err == nil && first != (r.Kind == Started || r.Kind == Continued) {
-				err = errNoRecord
-			}
-			if err != nil {
+			r, valid := new(decoder).record(data[at+n : at+n+int(length)])
+			if first := len(run) == 0; !valid || first != (r.Kind == Started || r.Kind == Continued) {
 				problem(at, say.New("The recording is damaged here. The next records, up to one megabyte, are not shown."))
 				gap = true
 				break
