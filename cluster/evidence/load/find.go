@@ -43,13 +43,9 @@ type logFile struct {
 }
 
 // find finds out which paths are logs, and which are data directories.
-func (f *inputs) find(paths []string) error {
+func (f *inputs) find(paths []string) (err error) {
 	var dirs []string
-	paths, err := expand(paths)
-	if err != nil {
-		return err
-	}
-	for _, path := range paths {
+	for _, path := range expand(paths) {
 		before := len(f.logs) + len(f.recordings) + len(f.found) + len(f.skipped) + len(dirs)
 		info, err := os.Stat(path)
 		switch {
@@ -84,16 +80,9 @@ func (f *inputs) find(paths []string) error {
 		return cmp.Or(target, l.path)
 	})
 	f.places = unique(f.places, func(p datadir.Place) string { return p.WAL + "\n" + p.Snap })
-	seen := map[string]bool{}
-	again := func(p datadir.Place) bool {
-		wal := filepath.Clean(p.WAL)
-		defer func() { seen[wal] = true }()
-		return p.WAL == "" || seen[wal]
-	}
-	for _, p := range f.places {
-		again(p)
-	}
-	f.found = slices.DeleteFunc(f.found, again)
+	wal := func(p datadir.Place) string { return filepath.Clean(p.WAL) }
+	named := say.Each(f.places, wal)
+	f.found = slices.DeleteFunc(unique(f.found, wal), func(p datadir.Place) bool { return p.WAL == "" || slices.Contains(named, wal(p)) })
 	return nil
 }
 
@@ -168,7 +157,7 @@ func unique[T any](all []T, path func(T) string) []T {
 
 // expand replaces patterns such as *.log by the files that match them. Only Windows needs this, because the shells of
 // other systems do it.
-func expand(paths []string) (all []string, err error) {
+func expand(paths []string) (all []string) {
 	for _, path := range paths {
 		matches, err := filepath.Glob(path)
 		if _, missing := os.Lstat(path); missing == nil || path == "-" || err != nil || len(matches) == 0 {
@@ -176,7 +165,7 @@ func expand(paths []string) (all []string, err error) {
 		}
 		all = append(all, matches...)
 	}
-	return all, nil
+	return all
 }
 
 const logExtensions = `logs?|txt|out|err|json|jsonl|ndjson|csv|tsv`

@@ -1,7 +1,6 @@
 package load
 
 import (
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,13 +15,8 @@ func isRecording(path string) bool {
 	if filepath.Ext(strings.TrimSuffix(path, ".old")) == ".raftrec" {
 		return true
 	}
-	f, err := os.Open(path)
-	if err != nil {
-		return false // reading it as a log says why
-	}
-	defer f.Close()
-	head, _ := io.ReadAll(io.LimitReader(f, 32))
-	return recorder.IsRecording(head)
+	is, _ := recorder.AreRecordings([]string{path}) // only several files can give an error
+	return is
 }
 
 // addRecordings reads and checks the recordings, and adds the result to the evidence.
