@@ -109,9 +109,8 @@ func text(l *evidence.Line) *evidence.Text {
 
 func setID(to *view.NodeID, b []byte) bool { return setHex((*uint64)(to), b) }
 
-func setHex(to *uint64, b []byte) bool {
-	n, ok := parseHex(b)
-	*to = n
+func setHex(to *uint64, b []byte) (ok bool) {
+	*to, ok = parseHex(b)
 	return ok
 }
 
@@ -313,7 +312,7 @@ func plain(s []byte) []byte {
 
 // match sets the fields of l if the text has this pattern.
 func (p *pattern) match(text []byte, l *evidence.Line) bool {
-	if len(text) < len(p.start) || string(text[:len(p.start)]) != p.start {
+	if !hasPrefix(text, p.start) {
 		return false
 	}
 	text = text[len(p.start):]

@@ -56,9 +56,7 @@ func parts(logs []*Log) (all [][]evidence.Line) {
 		for _, l := range log.Lines {
 			byMember[l.Member] = append(byMember[l.Member], l)
 		}
-		for _, part := range byMember {
-			all = append(all, part)
-		}
+		all = slices.AppendSeq(all, maps.Values(byMember))
 	}
 	slices.SortFunc(all, func(a, b []evidence.Line) int {
 		return cmp.Or(cmp.Compare(a[0].Time, b[0].Time), cmp.Compare(a[0].File, b[0].File), cmp.Compare(a[0].Number, b[0].Number))
@@ -201,11 +199,7 @@ func clocks(members map[view.NodeID][]evidence.Line, known []clockLimit) map[vie
 		}
 		ahead[id] = min(max(0, least), most)
 	}
-	for id := range members {
-		if time.Duration(ahead[id]).Abs() < minClockDifference || id == 0 {
-			delete(ahead, id)
-		}
-	}
+	maps.DeleteFunc(ahead, func(id view.NodeID, d int64) bool { return id == 0 || time.Duration(d).Abs() < minClockDifference })
 	return ahead
 }
 
@@ -317,12 +311,11 @@ func latest(t int64) int64 {
 // merge merges the lines of the members by their corrected times. A line about a received message waits for the line
 // about sending it.
 func merge(members map[view.NodeID][]evidence.Line, ahead map[view.NodeID]int64) []evidence.Line {
-	var ids []view.NodeID
+	ids := slices.Sorted(maps.Keys(members))
 	total := 0
 	// senders has, for each message, the indexes of the lines about sending it that are not merged yet.
 	senders := map[messageID][]int{}
-	for id, lines := range members {
-		ids = append(ids, id)
+	for _, lines := range members {
 		total += len(lines)
 		for i := range lines {
 			if m, ok := sent(&lines[i]); ok {
@@ -330,7 +323,6 @@ func merge(members map[view.NodeID][]evidence.Line, ahead map[view.NodeID]int64)
 			}
 		}
 	}
-	slices.Sort(ids)
 	merged := make([]evidence.Line, 0, total)
 	next := map[view.NodeID]int{}
 	// arrived has the messages that were sent and not received yet.

@@ -196,10 +196,7 @@ func (r *reader) dropOldest() {
 	half := len(r.log.Lines) / 2
 	r.log.Problems = nil
 	r.problem(0, say.New("The file has too many lines of raft. Only the lines from %d on are shown.", r.log.Lines[half].Number))
-	copy(r.log.Lines, r.log.Lines[half:])
-	copy(r.sources, r.sources[half:])
-	clear(r.log.Lines[half:])
-	r.log.Lines, r.sources = r.log.Lines[:half], r.sources[:half]
+	r.log.Lines, r.sources = slices.Delete(r.log.Lines, 0, half), slices.Delete(r.sources, 0, half)
 	r.resetMerging()
 }
 
