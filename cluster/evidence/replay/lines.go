@@ -38,7 +38,7 @@ func (p *player) addLines(first, end int) {
 	lines := p.evidence.Lines[first:end]
 	m, l := p.member(lines[0].Member), &lines[0]
 	p.setUp(m, first)
-	s := view.Step{View: view.View{Origin: &view.Origin{Time: l.Time, Source: p.source(l)}}, Kind: view.KindNote, Node: l.Member}
+	s := view.Step{View: view.View{Origin: &view.Origin{Time: l.Time, Source: new(p.evidence.Source(l))}}, Kind: view.KindNote, Node: l.Member}
 	if received := p.facts.Messages.Received[first]; received != nil {
 		s.Kind, s.Message = view.KindDeliver, received
 		p.emit(view.Event{Kind: view.Delivered, Node: l.Member, Subject: received})
@@ -77,10 +77,6 @@ func (p *player) send(m *member, messages []*view.Message, s view.Step) {
 		p.emit(e)
 	}
 	p.step(s)
-}
-
-func (p *player) source(l *evidence.Line) *view.Source {
-	return &view.Source{File: p.evidence.Files[l.File].Path, Line: int(l.Number), Offset: l.Offset}
 }
 
 // applyLine changes the state of the member that wrote a line, and emits the events of the line.

@@ -9,29 +9,24 @@ import (
 	"raftviz/cluster/view"
 )
 
+// measured has the events for the lines that have a duration.
+var measured = map[evidence.Kind]view.EventKind{
+	evidence.SlowDisk:      view.SlowDisk,
+	evidence.SlowApply:     view.SlowApply,
+	evidence.SlowHeartbeat: view.LateHeartbeat,
+	evidence.ClockDiffers:  view.ClockDiffers,
+}
+
 // otherLine emits the event for a line that does not change the state of raft.
 func (p *player) otherLine(m *member, l *evidence.Line) {
 	if p.connectionLine(m, l) {
 		return
 	}
-	e := view.Event{Node: l.Member, Peer: l.Peer, Count: int32(time.Duration(l.Took).Milliseconds())}
-	switch l.Kind {
-	case evidence.SlowDisk:
-		e.Kind = view.SlowDisk
-	case evidence.SlowApply:
-		e.Kind = view.SlowApply
-	case evidence.SlowHeartbeat:
-		e.Kind = view.LateHeartbeat
-	case evidence.ClockDiffers:
-		e.Kind = view.ClockDiffers
-	default:
-		var text *say.Text
-		if e.Kind, text = describe(l); text == nil {
-			return
-		}
-		e.Reason, e.Peer, e.Count = text, 0, 0
+	if kind, ok := measured[l.Kind]; ok {
+		p.emit(view.Event{Kind: kind, Node: l.Member, Peer: l.Peer, Count: int32(time.Duration(l.Took).Milliseconds())})
+	} else if kind, text := describe(l); text != nil {
+		p.emit(view.Event{Kind: kind, Node: l.Member, Reason: text})
 	}
-	p.emit(e)
 }
 
 // connectionLine handles a line about a connection, and returns false for other lines. A connection has several
