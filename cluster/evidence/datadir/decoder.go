@@ -61,11 +61,7 @@ func Decode(ctx context.Context, decoder string, entries []*raftpb.Entry) (decod
 		return 0, err
 	}
 	// The loop below changes Entry.Data while the goroutine still writes, so the goroutine gets its own list.
-	data := make([][]byte, len(entries))
-	for i, e := range entries {
-		data[i] = e.Data
-	}
-	go write(in, data)
+	go write(in, say.Each(entries, func(e *raftpb.Entry) []byte { return e.Data }))
 	lines := bufio.NewReader(out)
 	for decoded < len(entries) {
 		line, err := lines.ReadString('\n')

@@ -190,7 +190,10 @@ func (p *part) entry(data []byte) (e raftpb.Entry, ok bool) {
 	}
 	if e.Type != raftpb.EntryNormal {
 		e.Data = p.blocks.keep(content)
-		p.readAddedMember(&e)
+		var change raftpb.ConfChange
+		if e.Type == raftpb.EntryConfChange && change.Unmarshal(e.Data) == nil {
+			readMember(p.names, change.Context) // the member that the change adds
+		}
 	} else {
 		if id, name, named := kv.MemberName(content); named {
 			p.names[view.NodeID(id)] = name
@@ -198,16 +201,6 @@ func (p *part) entry(data []byte) (e raftpb.Entry, ok bool) {
 		e.Data = p.hide(content)
 	}
 	return e, e.Index > 0 && e.Index < math.MaxUint64
-}
-
-// readAddedMember reads the name of a member that a configuration change adds.
-func (p *part) readAddedMember(e *raftpb.Entry) {
-	if e.Type != raftpb.EntryConfChange {
-		return
-	}
-	if cc, err := view.DecodeConfChange(e); err == nil {
-		readMember(p.names, cc.(raftpb.ConfChange).Context)
-	}
 }
 
 // hide returns a copy of the data of a normal entry, without the values that must not be shown.

@@ -129,36 +129,22 @@ func (r *reader) readStore(s raftpb.Snapshot) {
 // oldNode is a node in the JSON of the store of etcd's old API.
 type oldNode struct {
 	Value    string
-	Children map[string]*oldNode
-}
-
-func (s *oldNode) child(names ...string) *oldNode {
-	for _, name := range names {
-		if s == nil {
-			return nil
-		}
-		s = s.Children[name]
-	}
-	return s
+	Children map[string]oldNode
 }
 
 // readOldNames reads the names of the members in the store of etcd's old API.
 func (r *reader) readOldNames(data []byte) {
-	var store struct{ Root *oldNode }
+	var store struct{ Root oldNode }
 	if json.Unmarshal(data, &store) != nil {
 		return
 	}
-	members := store.Root.child("0", "members")
-	if members == nil {
-		return
-	}
-	for hex, m := range members.Children {
+	for hex, m := range store.Root.Children["0"].Children["members"].Children {
 		var attributes struct {
 			Name string `json:"name"`
 		}
 		id, err := strconv.ParseUint(hex, 16, 64)
-		about := m.child("attributes")
-		if err == nil && about != nil && json.Unmarshal([]byte(about.Value), &attributes) == nil && attributes.Name != "" {
+		about := m.Children["attributes"]
+		if err == nil && json.Unmarshal([]byte(about.Value), &attributes) == nil && attributes.Name != "" {
 			r.Data.Names[view.NodeID(id)] = attributes.Name
 		}
 	}
