@@ -40,10 +40,8 @@ func main() {
 	flag.Parse()
 	switch args := flag.Args(); {
 	case len(args) == 4 && args[0] == "record":
-		programs, err := filepath.Abs(args[1])
-		check(err)
-		seed, err := strconv.ParseUint(args[3], 10, 31)
-		check(err)
+		programs := must(filepath.Abs(args[1]))
+		seed := must(strconv.ParseUint(args[3], 10, 31))
 		into := filepath.Join(args[2], args[3])
 		if _, err := os.Stat(filepath.Join(into, "truth.json")); err != nil {
 			record(int(seed), programs, into)
@@ -67,9 +65,7 @@ func score(raftviz string, dirs []string, formats int, list bool) {
 			report, refusal := open(raftviz, &c)
 			statements := []accuracy.Statement{{Verdict: accuracy.Missed, Text: "refused: " + refusal}}
 			if refusal == "" {
-				var err error
-				statements, err = r.Score(&c, report)
-				check(err)
+				statements = must(r.Score(&c, report))
 			}
 			table.Add(&r.Truth, &c, statements)
 			for _, s := range statements {
@@ -85,11 +81,10 @@ func score(raftviz string, dirs []string, formats int, list bool) {
 
 // open returns the JSON report about a case, or the line with which raftviz refuses the files.
 func open(raftviz string, c *accuracy.Case) (report []byte, refusal string) {
-	dir, err := os.MkdirTemp("", "case")
-	check(err)
+	dir := must(os.MkdirTemp("", "case"))
 	defer os.RemoveAll(dir)
 	check(c.Write(dir))
-	report, err = exec.Command(raftviz, append([]string{"open", "--json"}, c.Paths(dir)...)...).Output()
+	report, err := exec.Command(raftviz, append([]string{"open", "--json"}, c.Paths(dir)...)...).Output()
 	if exit, ok := err.(*exec.ExitError); ok {
 		if bytes.Count(exit.Stderr, []byte("\n")) != 1 {
 			log.Fatalf("%s failed on %s: %v\n%s", raftviz, dir, err, exit.Stderr)
@@ -127,4 +122,9 @@ func check(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
+}
+
+func must[T any](value T, err error) T {
+	check(err)
+	return value
 }

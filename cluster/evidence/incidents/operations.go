@@ -79,8 +79,7 @@ func (in *injector) neverStart() {
 
 // restore restores all voters from one snapshot. Sometimes a member of the new cluster is killed later.
 func (in *injector) restore() {
-	_, err := in.leader().Ctl("snapshot", "save", "backup.db")
-	check(err)
+	must(in.leader().Ctl("snapshot", "save", "backup.db"))
 	in.sleep(1, 2)
 	end := in.note("restore", in.Members())
 	for _, m := range in.Members() {
@@ -89,9 +88,8 @@ func (in *injector) restore() {
 	token := oneOf(in.random, "etcd-cluster", "restored") // With the default token, all IDs stay the same.
 	for _, m := range in.voters {
 		check(os.RemoveAll(m.Path()))
-		_, err := in.Run("etcdutl", "snapshot", "restore", "backup.db", "--name="+m.Name, "--data-dir="+m.Name,
-			etcdtest.InitialCluster(in.voters...), "--initial-cluster-token="+token, "--initial-advertise-peer-urls="+m.PeerURL())
-		check(err)
+		must(in.Run("etcdutl", "snapshot", "restore", "backup.db", "--name="+m.Name, "--data-dir="+m.Name,
+			etcdtest.InitialCluster(in.voters...), "--initial-cluster-token="+token, "--initial-advertise-peer-urls="+m.PeerURL()))
 	}
 	for _, m := range in.voters {
 		m.Start()

@@ -39,8 +39,7 @@ type recording struct {
 func record(seed int, programs, into string) {
 	random := rand.New(rand.NewPCG(uint64(seed), 1))
 	p := planOf(seed, random)
-	dir, err := os.MkdirTemp("", fmt.Sprint("incident-", seed, "-"))
-	check(err)
+	dir := must(os.MkdirTemp("", fmt.Sprint("incident-", seed, "-")))
 	log.SetPrefix(fmt.Sprintf("seed %d (see %s): ", seed, dir))
 	r := &recording{
 		Cluster: etcdtest.New(etcdtest.Config{
@@ -112,8 +111,7 @@ func (r *recording) save(into string) {
 	check(os.MkdirAll(into, 0o755))
 	for _, m := range r.Members() {
 		if len(m.Lives()) > 0 {
-			text, err := os.ReadFile(m.Path() + ".log")
-			check(err)
+			text := must(os.ReadFile(m.Path() + ".log"))
 			check(os.WriteFile(filepath.Join(into, m.Name+".log"), text, 0o644))
 		}
 	}
@@ -137,8 +135,7 @@ func (r *recording) save(into string) {
 			t.Lives = append(t.Lives, accuracy.Life{Member: m.Name, Ending: ending, Span: accuracy.Span{Begin: l.Begin, End: l.End}})
 		}
 	}
-	text, err := json.MarshalIndent(t, "", " ")
-	check(err)
+	text := must(json.MarshalIndent(t, "", " "))
 	check(os.WriteFile(filepath.Join(into, "truth.json"), text, 0o644))
 }
 

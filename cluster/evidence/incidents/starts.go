@@ -50,8 +50,7 @@ func (in *injector) wrongFlag() {
 
 func (in *injector) addressInUse() {
 	in.shutDown()
-	l, err := net.Listen("tcp", strings.TrimPrefix(in.victim.ClientURL(), "http://"))
-	check(err)
+	l := must(net.Listen("tcp", strings.TrimPrefix(in.victim.ClientURL(), "http://")))
 	in.failToStart("address-in-use", func() { l.Close() })
 }
 
@@ -74,8 +73,7 @@ func (in *injector) noPermission() {
 // lockedDatabase holds the lock, as a second etcd does. The member waits for it, and says so after 10 s.
 func (in *injector) lockedDatabase() {
 	in.shutDown()
-	fd, err := syscall.Open(in.victim.Path(database), syscall.O_RDWR|syscall.O_CLOEXEC, 0)
-	check(err)
+	fd := must(syscall.Open(in.victim.Path(database), syscall.O_RDWR|syscall.O_CLOEXEC, 0))
 	check(syscall.Flock(fd, syscall.LOCK_EX))
 	end := in.begin("locked")
 	in.victim.Start()
@@ -149,8 +147,7 @@ const (
 )
 
 func edit(path string, change func([]byte)) {
-	data, err := os.ReadFile(path)
-	check(err)
+	data := must(os.ReadFile(path))
 	change(data)
 	check(os.WriteFile(path, data, 0o600))
 }

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"io/fs"
 	"maps"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -95,20 +94,14 @@ func (r *Recording) Cases(formats int) []Case {
 
 // Write writes the files of the case to a directory.
 func (c *Case) Write(dir string) error {
-	files, suffix := c.logs, ".log"
 	if c.form != nil {
-		files, suffix = c.form.Write(c.logs), ""
+		return logforms.Save(dir, c.form.Write(c.logs))
 	}
-	for name, content := range files {
-		file := filepath.Join(dir, name+suffix)
-		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			return err
-		}
-		if err := os.WriteFile(file, content, 0o644); err != nil {
-			return err
-		}
+	files := map[string][]byte{}
+	for name, log := range c.logs {
+		files[name+".log"] = log
 	}
-	return nil
+	return logforms.Save(dir, files)
 }
 
 // Paths returns the arguments for "raftviz open" after Write: the plain logs, or the directory of an export.

@@ -16,6 +16,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"raftviz/cluster/say"
 )
 
 // Form is one way to store the logs of a cluster.
@@ -149,15 +151,8 @@ func archive(name string, pack func(map[string][]byte) []byte, w writer) writer 
 	return func(all []line) map[string][]byte { return map[string][]byte{name: pack(w(all))} }
 }
 
-func each[T any](all []line, f func(line) T) (result []T) {
-	for _, l := range all {
-		result = append(result, f(l))
-	}
-	return result
-}
-
 func text(f func(line) string) content {
-	return func(all []line) string { return strings.Join(each(all, f), "\n") + "\n" }
+	return func(all []line) string { return strings.Join(say.Each(all, f), "\n") + "\n" }
 }
 
 func newestFirst(c content) content {
@@ -174,14 +169,14 @@ func jsonLines(f func(line) any) content {
 // document writes an indented JSON array in place of the "*" in frame.
 func document(frame string, f func(line) any) content {
 	return func(all []line) string {
-		return strings.Replace(frame, "*", string(must(json.MarshalIndent(each(all, f), "", "  "))), 1)
+		return strings.Replace(frame, "*", string(must(json.MarshalIndent(say.Each(all, f), "", "  "))), 1)
 	}
 }
 
 func table(header string, f func(line) []string) content {
 	return func(all []line) string {
 		b := bytes.NewBufferString(header + "\n")
-		must(0, csv.NewWriter(b).WriteAll(each(all, f)))
+		must(0, csv.NewWriter(b).WriteAll(say.Each(all, f)))
 		return b.String()
 	}
 }
