@@ -1,6 +1,7 @@
 package walkthrough
 
 import (
+	"cmp"
 	"errors"
 	"path"
 	"regexp"
@@ -104,8 +105,5 @@ var number = regexp.MustCompile(`^[0-9]+[-_. ]+`)
 func nameOf(file string) string {
 	base := path.Base(strings.ReplaceAll(file, `\`, "/"))
 	base = strings.TrimSuffix(base, path.Ext(base))
-	if name := number.ReplaceAllString(base, ""); name != "" {
-		return name
-	}
-	return base
+	return cmp.Or(number.ReplaceAllString(base, ""), base)
 }

@@ -6,8 +6,6 @@ import (
 	"sync"
 
 	"github.com/pelletier/go-toml/v2"
-
-	"raftviz/cluster/say"
 )
 
 // numberedOptions has the conditions of a lesson's options, by the number of the step. They are in the order to
@@ -30,7 +28,7 @@ func numberOptions(steps []Step) numberedOptions {
 	options := numberedOptions{}
 	for i, s := range steps {
 		if s.Question != nil {
-			options[strconv.Itoa(i)] = say.Each(s.Question.Options, func(o Option) string { return o.Right })
+			options[strconv.Itoa(i)] = s.conditions()
 		}
 	}
 	return options

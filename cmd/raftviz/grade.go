@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -170,26 +171,18 @@ func (g *grading) print(r grade.Result, width int) error {
 	if g.json {
 		return writeJSON(r)
 	}
-	text := padded(r.File, width)
+	mark := "✗"
 	if r.Reached {
-		text += "  ✓"
-	} else {
-		text += "  ✗"
+		mark = "✓"
 	}
-	text += fmt.Sprintf(" %d of %d points", r.Points, r.Of)
+	text := fmt.Sprintf("%s  %s %d of %d points", padded(r.File, width), mark, r.Points, r.Of)
 	if r.Error != "" {
 		text += "; " + firstLine(r.Error)
 	}
-	for i, m := range r.Missing {
-		if i == 0 {
-			text += "; missing: "
-		} else {
-			text += ", "
-		}
-		if m.Text == "" {
-			m.Text = m.Command
-		}
-		text += m.Text
+	separator := "; missing: "
+	for _, m := range r.Missing {
+		text += separator + cmp.Or(m.Text, m.Command)
+		separator = ", "
 	}
 	_, err := fmt.Println(say.Printable(text))
 	return err

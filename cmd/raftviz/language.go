@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
 )
@@ -36,11 +37,7 @@ func language(args []string) (lang.Language, error) {
 // addLangFlag adds --lang to all commands.
 func addLangFlag(in lang.Language, root *cobra.Command) {
 	root.PersistentFlags().String(langName, "", in.T("use this `LANGUAGE`: en or zh (default: that of LC_ALL, LC_MESSAGES or LANG)"))
-	var names []string
-	for _, l := range lang.Languages() {
-		names = append(names, l.Code())
-	}
-	complete(root, langName, names)
+	complete(root, langName, say.Each(lang.Languages(), lang.Language.Code))
 }
 
 // screenLanguage returns the language in which a command draws. The flag --lang comes first, then the

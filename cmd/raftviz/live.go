@@ -214,10 +214,9 @@ func (o *liveOptions) local() (ids []view.NodeID) {
 type notes struct{ lab *cluster.Live }
 
 func (n notes) Write(text []byte) (int, error) {
-	line, _, _ := strings.Cut(string(text), "\n")
 	n.lab.Lock()
 	defer n.lab.Unlock()
-	return len(text), n.lab.Note(line)
+	return len(text), n.lab.Note(firstLine(string(text)))
 }
 
 // apiAddress returns the address of a node's REST API.
@@ -251,8 +250,7 @@ func (o *liveOptions) warning(c live.Config) string {
 
 // loopback reports whether host is "localhost" or a loopback address, which other machines cannot reach.
 func loopback(host string) bool {
-	ip := net.ParseIP(host)
-	return host == "localhost" || ip != nil && ip.IsLoopback()
+	return host == "localhost" || net.ParseIP(host).IsLoopback()
 }
 
 // about returns the text for the header of the screen. If this process runs only one node, the text is like

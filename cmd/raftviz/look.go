@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -79,9 +80,4 @@ func (l *look) read(c *cobra.Command) (config.Config, error) {
 }
 
 // path returns the path of the configuration file.
-func (l *look) path() string {
-	if l.file != "" {
-		return l.file
-	}
-	return config.File()
-}
+func (l *look) path() string { return cmp.Or(l.file, config.File()) }

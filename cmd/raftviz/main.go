@@ -66,8 +66,7 @@ func hasScreen(c *cobra.Command) bool {
 
 // exitStatus returns the exit status for an error: the Code of a ui.ExitError, else that of report.ExitStatus.
 func exitStatus(err error) int {
-	var exit *ui.ExitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*ui.ExitError](err); ok {
 		return exit.Code
 	}
 	return report.ExitStatus(err)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -84,8 +85,7 @@ func (o *opening) tryRepair(ctx context.Context, e *evidence.Evidence) (err erro
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
 	err = report.Run(ctx, s, on, os.Stdout, readable())
-	var at *script.Error
-	if errors.As(err, &at) {
+	if at, ok := errors.AsType[*script.Error](err); ok {
 		return &script.Error{Name: at.Name, Line: at.Line, Err: withNames{at.Err, lab.View().Names.Printer()}}
 	}
 	return err
@@ -131,9 +131,4 @@ func memberOf(e *evidence.Evidence, name string) *evidence.Member {
 }
 
 // nameOf returns the member's name, or its ID if it has none.
-func nameOf(m *evidence.Member) string {
-	if m.Name != "" {
-		return m.Name
-	}
-	return m.ID.String()
-}
+func nameOf(m *evidence.Member) string { return cmp.Or(m.Name, m.ID.String()) }
