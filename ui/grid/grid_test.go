@@ -106,11 +106,12 @@ func TestCharactersThatTerminalsObeyAreEscaped(t *testing.T) {
 // TestDisputedSignsKeepTheirPlace checks that the text after a sign does not depend on the width that the
 // terminal gives to the sign.
 func TestDisputedSignsKeepTheirPlace(t *testing.T) {
-	g := New(6, 1)
-	g.Canvas().Text(1, 0, 0, "👍🏽b")
-	want := "   \x1b[2G\x1b[4X👍🏽\x1b[6Gb"
-	if got := g.Render(NewPalette(&Look{}, termenv.Ascii)); got != want || ansi.StringWidth(got) != 6 {
-		t.Errorf("got %q, %d columns wide, want %q", got, ansi.StringWidth(got), want)
+	for text, want := range map[string]string{"👍🏽b": "   \x1b[2G\x1b[4X👍🏽\x1b[6Gb", "🫠語b": " \x1b[2G\x1b[2X🫠\x1b[4G語b"} {
+		g := New(6, 1)
+		g.Canvas().Text(1, 0, 0, text)
+		if got := g.Render(NewPalette(&Look{}, termenv.Ascii)); got != want || ansi.StringWidth(got) != 6 {
+			t.Errorf("got %q, %d columns wide, want %q", got, ansi.StringWidth(got), want)
+		}
 	}
 }
 

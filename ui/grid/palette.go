@@ -132,7 +132,7 @@ func (g *Grid) renderRow(b *strings.Builder, y int, p *Palette) {
 			}
 		}
 		switch {
-		case c.r >= firstCluster:
+		case c.r >= firstEmoji: // and all clusters
 			b.WriteString(placed(g.sign(c), x, reset == ""))
 		case c.r >= utf8.RuneSelf:
 			b.WriteRune(c.r)
@@ -144,6 +144,9 @@ func (g *Grid) renderRow(b *strings.Builder, y int, p *Palette) {
 		b.WriteString(reset)
 	}
 }
+
+// firstEmoji begins the blocks to which Unicode adds wide signs. A terminal with older tables gives the new ones one cell.
+const firstEmoji = '\U0001F000'
 
 // placed returns a sign with what keeps the rest of its row in place. Terminals do not agree on the width of
 // some signs. So the cells of such a sign are cleared first, and the cursor is moved behind them at the end.
@@ -157,7 +160,7 @@ func placed(sign string, x int, plain bool) string {
 	switch {
 	case plain:
 		return sign + blanks
-	case measured == ansi.StringWidthWc(sign):
+	case measured == ansi.StringWidthWc(sign) && sign < string(firstEmoji):
 		return sign
 	}
 	begin, end := ansi.CursorHorizontalAbsolute(x+1), ansi.CursorHorizontalAbsolute(x+width+1)
