@@ -196,6 +196,7 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 		p.wrong(line, p.step.Looks.set(option))
 	}
 	var marks []int
+	errorsBefore := len(p.errors)
 	for i, source := range strings.Split(p.doc.lines(n), "\n") {
 		at := line + 1 + i
 		if strings.TrimSpace(source) == setupMark {
@@ -209,7 +210,8 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 			p.step.Lines = append(p.step.Lines, script.Line{Number: at, Command: c})
 		}
 	}
-	if n := len(marks); n > 1 || n == 1 && (p.step.setup == 0 || p.step.setup == len(p.step.Lines)) {
+	allRead := len(p.errors) == errorsBefore // a wrong command is not in Lines
+	if n := len(marks); n > 1 || n == 1 && allRead && (p.step.setup == 0 || p.step.setup == len(p.step.Lines)) {
 		p.wrong(marks[n-1], say.Errorf("unexpected ---; a step can have one such line, with commands above and below it"))
 	}
 }

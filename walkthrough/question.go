@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"math"
 	"regexp"
 	"slices"
@@ -207,8 +208,8 @@ func (p *parser) question(source string, line int) *Question {
 	if q.Text, err = paragraph(strings.Join(asked, "\n")); err != nil {
 		p.wrong(line, say.Errorf("the text above the options: %w", err))
 	}
-	for option, lines := range whyNot {
-		if q.Options[option].WhyNot, err = paragraph(strings.Join(lines, "\n")); err != nil {
+	for _, option := range slices.Sorted(maps.Keys(whyNot)) {
+		if q.Options[option].WhyNot, err = paragraph(strings.Join(whyNot[option], "\n")); err != nil {
 			p.wrong(line, say.Errorf("the text below option %d: %w", option+1, err))
 		}
 	}

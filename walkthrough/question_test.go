@@ -42,3 +42,12 @@ func TestTheSetupEndsOnceBetweenCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestAWrongCommandBesideTheEndOfTheSetupGetsOneError(t *testing.T) {
+	for _, lines := range []string{"settel\n---\nsettle", "settle\n---\nsettel"} {
+		_, err := Parse("a.md", "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 5\n+++\n## A\n```raft\n"+lines+"\n```\n")
+		if err == nil || !strings.Contains(err.Error(), "settel") || strings.Contains(err.Error(), "---") {
+			t.Errorf("%q has the error %v", lines, err)
+		}
+	}
+}
