@@ -280,3 +280,27 @@ func TestRepeatingACommandAtItsFirstStepStartsNoBranch(t *testing.T) {
 		}
 	})
 }
+
+func TestBranchesStayATreeThroughUndoAndDeletion(t *testing.T) {
+	lines := rapid.SampledFrom([]string{
+		"tick 1", "tick 2", "step 3", "goto 0", "back 1", "undo", "undo", "redo", "redo", "fork", "fork other",
+		"branch main", "branch branch-1", "delete-branch main", "delete-branch branch-1", "delete-branch other",
+	})
+	rapid.Check(t, func(t *rapid.T) {
+		s := New("")
+		defer s.Close()
+		mustDo(t, s, "cluster nodes=2")
+		for _, line := range rapid.SliceOfN(lines, 15, 30).Draw(t, "lines") {
+			_, err := s.Do(line)
+			t.Log(line, err)
+			if !slices.Contains(s.branches, s.current) || s.At() > s.current.newest() {
+				t.Fatalf("the session shows step %d of %s, but has %+v", s.At(), s.current.name, s.Branches())
+			}
+			for _, b := range s.branches {
+				if b.parent != nil && (!slices.Contains(s.branches, b.parent) || b.fork > min(b.newest(), b.parent.newest())) {
+					t.Fatalf("%s begins at no step of %+v", b.name, s.Branches())
+				}
+			}
+		}
+	})
+}
