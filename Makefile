@@ -112,7 +112,8 @@ kill:
 BENCH = -run '^$$' -bench
 bench:
 	@go version
-	GOMAXPROCS=1 go test ./cluster $(BENCH) 'Puts|Flat/all_up' -benchtime 1x
+	for round in 1 2 3 4 5; do GOMAXPROCS=1 go test ./cluster $(BENCH) Puts -benchtime 1x || exit 1; done
+	GOMAXPROCS=1 go test ./cluster $(BENCH) Flat/all_up -benchtime 1x
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork'
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 300x
