@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -208,6 +209,9 @@ func openCommands(m *Model) {
 // saveProgress saves the reader's position. If this fails several times, it shows only the first
 // error.
 func (l *lessonMode) saveProgress(m *Model) {
+	if linkable(m.walk.Lesson) {
+		setAddress(link.Link{Lesson: m.walk.Lesson.Name, Step: link.NoStep})
+	}
 	if err := m.walk.Save(); err != nil && !l.unsaved {
 		l.unsaved = true
 		m.showFailure(err)

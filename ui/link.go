@@ -16,6 +16,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
 )
 
 // This file gives a screen to other people, as a link or as a picture, and opens links.
@@ -125,6 +126,12 @@ func share(m *Model) {
 		example := link.Link{Example: n.example.name, Step: link.NoStep}
 		text += "\n\n" + m.T("This link plays the example from its beginning:") + "\n" + page + example.String()
 	}
+	if m.walk != nil && l.Lesson == "" {
+		text += "\n\n" + m.T("This link has the cluster, but not the text of the lesson.")
+	}
+	if strings.HasPrefix(page, "file:") {
+		text += "\n\n" + m.T("This link names a file on your computer. Others paste it after :open in their raftviz.")
+	}
 	m.overlay = &pager{Dialog: frame.Dialog{Title: m.T("a link to this screen")}, lines: textLines(text), text: address}
 	m.copy(address)
 }
@@ -137,7 +144,7 @@ func linkTo(m *Model) (link.Link, error) {
 		return link.Link{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
 	case m.running != nil:
 		return link.Link{}, say.Errorf("%s", whyBusy(m))
-	case w != nil && w.Lesson.Key() == w.Lesson.Name && !m.away(): // the page has only raftviz's own course
+	case w != nil && linkable(w.Lesson) && !m.away():
 		return link.Link{Lesson: w.Lesson.Name, Step: min(w.Step+1, len(w.Lesson.Steps)), Ran: w.Ran || w.Current() == nil}, nil
 	case traits.readOnly || traits.realTime:
 		return link.Link{}, say.Errorf("a link can repeat only a lab or a lesson")
@@ -153,6 +160,9 @@ func linkTo(m *Model) (link.Link, error) {
 	}
 	return l, cmp.Or(err, guestLimits.CheckScript(text))
 }
+
+// linkable reports whether the page has a lesson. It has only raftviz's own course.
+func linkable(l *walkthrough.Lesson) bool { return l.Key() == l.Name }
 
 // saveScreenshot writes the screen into a new file.
 func saveScreenshot(m *Model, args []string) {

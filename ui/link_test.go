@@ -76,6 +76,23 @@ func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
 	}
 }
 
+func TestShareSaysWhenALinkLacksTheLesson(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("walk election", "crash 1")
+	p.shared()
+	p.shows("This link has the cluster, but not the text of the lesson.")
+}
+
+func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "UP.RAFT")
+	if err := os.WriteFile(file, []byte("step 7\r\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p := openAtHome(t, 120, 40)
+	p.enter("open " + command.Quote(file))
+	p.shows("step 7 of 7")
+}
+
 func TestABadLinkGetsOneLine(t *testing.T) {
 	t.Chdir(t.TempDir())
 	p := openAtHome(t, 120, 40)

@@ -8,6 +8,8 @@ import (
 	"syscall/js"
 	"time"
 
+	"raftviz/ui/internal/link"
+
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
@@ -49,7 +51,10 @@ func yield() {
 	}
 }
 
-func chooseFiles(*Model) { host.Call("choose") }
+func chooseFiles(*Model) { host.Call("post", "choose") }
+
+// setAddress sets the link that a reload opens.
+func setAddress(l link.Link) { host.Call("post", "address", l.String()) }
 
 func systemClipboard() func(text string) error {
 	return func(text string) error {
@@ -61,7 +66,11 @@ func systemClipboard() func(text string) error {
 }
 
 // webPage is the program in a page.
-type webPage struct{ *screens }
+type webPage struct {
+	*screens
+	// waiting has a link, or paths, to open as soon as no command runs.
+	waiting []string
+}
 
 // RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
 func RunPage(a Appearance) error {
@@ -71,10 +80,10 @@ func RunPage(a Appearance) error {
 		return err
 	}
 	input, keys := io.Pipe()
-	p := webPage{&screens{open: []*Model{m}}}
+	p := &webPage{screens: &screens{open: []*Model{m}}}
 	program := tea.NewProgram(p, tea.WithInput(input), tea.WithoutRenderer(), tea.WithoutSignalHandler())
 	p.quit, m.crash = program.Quit, &crash{engine: m.engine, quit: program.Quit}
-	m.maxWait = time.Minute // the first update starts a cluster, which must run before a link arrives
+	m.maxWait = time.Minute // the first update starts a cluster, which must run before the user types
 	go func() {
 		for {
 			e := await("next")
@@ -90,44 +99,46 @@ func RunPage(a Appearance) error {
 }
 
 // Init starts no work, which would delay the first frame.
-func (webPage) Init() tea.Cmd { return nil }
+func (*webPage) Init() tea.Cmd { return nil }
 
-func (p webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+func (p *webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if e, ok := msg.(js.Value); ok {
 		msg = p.message(e)
 	}
 	_, cmd := p.screens.Update(msg)
 	p.open[0].maxWait = maxWait
+	if m := p.top(); p.waiting != nil && m.running == nil {
+		m.overlay = nil
+		_, more := p.screens.Update(func() { openFiles(m, p.waiting) })
+		p.waiting, cmd = nil, tea.Batch(cmd, more)
+	}
 	return p, cmd
 }
 
 // View gives the frame to the page at once. Bubble Tea's renderer would wait for a timer, and measure each row again.
-func (p webPage) View() string {
+func (p *webPage) View() string {
 	host.Call("draw", p.screens.View(), p.top().anyWork())
 	return ""
 }
 
 // message returns the message for an Input of messages.ts.
-func (p webPage) message(e js.Value) tea.Msg {
-	m, kind, text := p.top(), e.Get("kind").String(), e.Get("text").String()
-	if kind == "display" {
-		lipgloss.SetHasDarkBackground(e.Get("theme").String() == "dark")
-		for _, m := range p.open {
-			m.palette = onTerminal(m.appearance.Theme)
-		}
-		return tea.WindowSizeMsg{Width: e.Get("cols").Int(), Height: e.Get("rows").Int()}
+func (p *webPage) message(e js.Value) tea.Msg {
+	switch text := e.Get("text").String(); e.Get("kind").String() {
+	case "button":
+		return func() { pressButton(p.top(), text) }
+	case "open":
+		return func() { p.waiting = strings.Split(text, "\x00") }
 	}
-	return func() {
-		if m.overlay = nil; kind == "button" {
-			pressButton(m, text)
-		} else if !m.refuse(whyBusy(m)) {
-			openFiles(m, strings.Split(text, "\x00"))
-		}
+	lipgloss.SetHasDarkBackground(e.Get("theme").String() == "dark")
+	for _, m := range p.open {
+		m.palette = onTerminal(m.appearance.Theme)
 	}
+	return tea.WindowSizeMsg{Width: e.Get("cols").Int(), Height: e.Get("rows").Int()}
 }
 
 // pressButton does what a button below the screen says. In a lesson, "step" and "back" move through the lesson.
 func pressButton(m *Model, name string) {
+	m.overlay = nil
 	if m.home != nil && name != "home-screen" {
 		closeHome(m)
 	}

@@ -6,6 +6,8 @@ import (
 	"os"
 	"time"
 
+	"raftviz/ui/internal/link"
+
 	"github.com/atotto/clipboard"
 )
 
@@ -13,6 +15,8 @@ import (
 const inPage = false
 
 func yield() {}
+
+func setAddress(link.Link) {}
 
 func chooseFiles(m *Model) { m.openPrompt("open ") }
 

@@ -190,11 +190,11 @@ func openFiles(m *Model, args []string) {
 		return
 	}
 	paths := say.Each(args, withHome)
-	if len(paths) == 1 && filepath.Ext(paths[0]) == ".raft" {
+	if len(paths) == 1 && strings.EqualFold(filepath.Ext(paths[0]), ".raft") {
 		m.show(Options{Script: paths[0]})
 		return
 	}
-	if inPage && len(paths) == 1 && filepath.Ext(paths[0]) == ".md" {
+	if inPage && len(paths) == 1 && strings.EqualFold(filepath.Ext(paths[0]), ".md") {
 		runWalk(m, paths)
 		return
 	}

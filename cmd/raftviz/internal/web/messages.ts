@@ -16,6 +16,6 @@ export type ToPage =
   | State
   | { kind: "draw"; text: string; unsaved: boolean }
   | { kind: "copy"; text: string; done: MessagePort }
-  | { kind: "choose" | "unreadable"; text?: string }
+  | { kind: "address" | "choose" | "unreadable"; text?: string }
   | { kind: "download"; name: string; text: string }
   | { kind: "exit"; status: number; output: string };

@@ -76,6 +76,8 @@ async function receive(m: ToPage) {
       if (!copied) show("copy", m.text);
       return m.done.postMessage(Boolean(copied));
     }
+    case "address": // a figure keeps its link
+      return window === top && history.replaceState(null, "", `#${m.text}`);
     case "download":
       return Object.assign(document.createElement("a"), { download: m.name, href: URL.createObjectURL(new Blob([m.text], { type: "application/octet-stream" })) }).click();
     case "choose":
@@ -171,6 +173,7 @@ for (const button of all("nav button")) {
     if (button.ariaPressed) button.ariaPressed = String(button.ariaPressed === "false");
     if (button.id === "keyboard") terminal.textarea!.inputMode = button.ariaPressed === "true" ? "text" : "none";
     if (button.dataset.action) send({ kind: "button", text: button.dataset.action });
+    terminal.clearSelection();
     terminal.blur();
     terminal.focus();
   };

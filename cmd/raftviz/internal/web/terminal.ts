@@ -1,6 +1,6 @@
 // The terminal in the page: its size, its colours, and the keys that it leaves to the browser.
 import { FitAddon } from "@xterm/addon-fit";
-import { Unicode11Addon } from "@xterm/addon-unicode11";
+import { UnicodeGraphemesAddon } from "@xterm/addon-unicode-graphemes";
 import { WebglAddon } from "@xterm/addon-webgl";
 import { Terminal } from "@xterm/xterm";
 
@@ -17,8 +17,7 @@ export const terminal = new Terminal({
 });
 const fit = new FitAddon();
 terminal.loadAddon(fit);
-terminal.loadAddon(new Unicode11Addon());
-terminal.unicode.activeVersion = "11";
+terminal.loadAddon(new UnicodeGraphemesAddon());
 terminal.open(parent);
 // WebGL draws lines and blocks without seams, but is slow without a graphics card.
 if (document.createElement("canvas").getContext("webgl2", { failIfMajorPerformanceCaveat: true })) {
@@ -35,6 +34,16 @@ new ResizeObserver(() => {
 terminal.attachCustomKeyEventHandler((e) => !(/^F\d/.test(e.key) || (e.ctrlKey && !e.altKey && /^[cv0=+-]$/i.test(e.key))));
 terminal.write("\x1b[?1049;1002;1006;2004h\x1b[?7;25l"); // alternate screen, mouse and marked pastes; no wrapping and no cursor
 
+// A figure leaves the wheel to the page around it, until it has the focus. A swipe acts as the wheel.
+parent.addEventListener("wheel", (e) => window === top || document.hasFocus() || e.stopPropagation(), { capture: true });
+let swipeY = 0;
+parent.onpointerdown = ({ clientY }) => (swipeY = clientY);
+parent.onpointermove = ({ pointerType, clientX, clientY }) => {
+  if (pointerType !== "touch" || Math.abs(swipeY - clientY) < 50) return;
+  terminal.element!.dispatchEvent(new WheelEvent("wheel", { clientX, clientY, deltaY: swipeY - clientY }));
+  swipeY = clientY;
+};
+
 let shown: string[] = [];
 terminal.onResize(() => (shown = []));
 
@@ -42,7 +51,8 @@ terminal.onResize(() => (shown = []));
 export function draw(frame: string) {
   if (document.hidden) return;
   const rows = frame.split("\n", terminal.rows);
-  terminal.write(rows.map((row, y) => (row === shown[y] ? "" : `\x1b[${y + 1}H${row}`)).join(""));
+  const clear = shown.length ? "" : "\x1b[2J"; // a narrower terminal keeps the cells beyond its edge
+  terminal.write(clear + rows.map((row, y) => (row === shown[y] ? "" : `\x1b[${y + 1}H\x1b[K${row}`)).join(""));
   shown = rows;
 }
 

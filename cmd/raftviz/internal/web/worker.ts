@@ -29,7 +29,7 @@ const host = {
     port1.onmessage = ({ data }) => then(data);
     post({ kind: "copy", text, done: port2 }, port2);
   },
-  choose: () => post({ kind: "choose" }),
+  post: (kind: "address" | "choose", text?: string) => post({ kind, text }),
   next: (then: (input?: Input) => void) => void inputs.read().then(({ value }) => then(value)),
   /** pause lets the page's messages in. A timer would take 4 ms. */
   pause(then: (time: number) => void) {

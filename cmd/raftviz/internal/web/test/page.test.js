@@ -43,7 +43,8 @@ test("the one file elects, puts, saves and starts again without a network", asyn
   await electAndPut(page);
   native((await download(page, "save", "a.raft")) + 'expect node(1).kv["x"] == "值"', "run", "-");
   assert.match(await download(page, "screenshot", "a.svg"), /<svg[^]*★/);
-  await page.keyboard.press("q");
+  await run(page, "share", /names a file on your computer/);
+  await page.keyboard.type("qq");
   await page.getByText("raftviz has ended").waitFor();
   await press(page, "OK");
   await shows(page, home);
@@ -54,7 +55,6 @@ test("a lesson goes on after a reload, also in Chinese", async () => {
   await shows(page, /── 2\/\d+/);
   await press(page, "step");
   await shows(page, /── 3\/\d+[^]*space run/);
-  await page.goto(`${address}#v=1&lesson=election`);
   await page.reload();
   await shows(page, /── 3\/\d+[^]*space run/);
   await Promise.all([page.waitForEvent("load"), press(page, "中文")]);
@@ -71,11 +71,14 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
   await press(page, "share");
   await shows(page, /copied \d+ bytes/);
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  const html = `<iframe src="${link}" width="1100" height="770" sandbox="allow-scripts allow-same-origin"></iframe>`;
+  const html = `<iframe src="${link}" width="1100" height="770" sandbox="allow-scripts allow-same-origin"></iframe><p style="height: 200vh">`;
   const notes = await open(`${address.replace("127.0.0.1", "localhost")}notes.html?${new URLSearchParams({ html })}`);
   const figure = notes.frames()[1];
   assert.equal(top(await shows(figure, /ended in the same state/)), before);
   assert.equal(await notes.evaluate(() => document.activeElement.tagName), "BODY");
+  await notes.mouse.move(300, 300);
+  await notes.mouse.wheel(0, 100);
+  await notes.waitForFunction(() => scrollY > 0);
   await press(figure, "share"); // this frame may not use the clipboard
   await figure.locator("#copy").waitFor();
   assert.equal(await figure.inputValue("#details"), link);
@@ -114,15 +117,22 @@ test("dropped and chosen logs open the report, and nothing leaves the page", asy
   await page.locator("#too-large").waitFor();
 });
 
-test("esc stops a long command and a search", async () => {
+test("esc stops a long command and a search, and a link waits for that", async () => {
   const page = await atHome();
-  await run(page, "run 100000", /running… step/);
+  await run(page, "run 100000", /running… step [\d,]{4}/); // before the election, the narrator would hide the command
   await page.keyboard.press("Escape");
   const [, tick] = (await shows(page, /› run 100000 +next/)).match(/tick (\d+)/);
   assert.ok(Number(tick) < 100_000);
   await run(page, "explore", /searching: /);
   await press(page, "esc");
   await shows(page, /stopped; nothing has changed/);
+  await run(page, "run 100000", /running… step/);
+  await page.evaluate((link) => new Promise((resolve) => {
+    addEventListener("hashchange", () => resolve());
+    location.href = link;
+  }), sessionLink("step 7"));
+  await page.keyboard.press("Escape");
+  await shows(page, /step 7 of 7/);
 });
 
 test("the search of the lesson loop finds the run of the native program", async () => {
@@ -133,7 +143,7 @@ test("the search of the lesson loop finds the run of the native program", async 
   assert.equal(commands, fs.readFileSync(`${root}/ui/testdata/TestTheSearchOfTheLessonLoop.golden`, "utf8"));
 });
 
-test("taps, buttons, pasting, the size and the theme reach the program", async () => {
+test("taps, swipes, buttons, pasting, the size and the theme reach the program", async () => {
   const page = await atHome(address, { hasTouch: true });
   const item = await page.getByText("Step by hand").boundingBox();
   await page.touchscreen.tap(item.x + item.width / 2, item.y + 5);
@@ -155,6 +165,13 @@ test("taps, buttons, pasting, the size and the theme reach the program", async (
   await shows(page, /› tick 3.*next/);
   await press(page, "play / pause");
   await shows(page, /playing/);
+  await page.keyboard.press("?");
+  const [below] = (await shows(page, /\d+ more ↓/)).match(/\d+(?= more ↓)/);
+  const devtools = await page.context().newCDPSession(page);
+  for (const [type, y] of [["touchStart", 500], ["touchMove", 440], ["touchMove", 380], ["touchEnd", 380]]) {
+    await devtools.send("Input.dispatchTouchEvent", { type, touchPoints: [{ x: 500, y }] });
+  }
+  await shows(page, new RegExp(`${below - 6} more ↓`));
   await press(page, "home");
   await shows(page, home);
   const light = await page.locator(".xterm-rows").innerHTML();
@@ -164,6 +181,15 @@ test("taps, buttons, pasting, the size and the theme reach the program", async (
   await page.setViewportSize({ width: 768, height: 1024 });
   await shows(page, /^(.*\n){48,}.*q quit *$/);
   assert.match(await text(page), home);
+});
+
+test("new emoji have two cells, and a narrower window keeps nothing of the old rows", async () => {
+  const page = await open(sessionLink("until leader != 0\nput k 🫠🥲\nsettle"), { viewport: { width: 1500, height: 770 } });
+  await shows(page, /opened from a link/);
+  const right = (label) => page.locator(".xterm-rows > div", { hasText: label }).first().evaluate((row) => row.lastChild.getBoundingClientRect().right);
+  assert.ok(Math.abs((await right("🫠")) - (await right("applied"))) < 4);
+  await page.setViewportSize({ width: 800, height: 770 });
+  assert.doesNotMatch(await shows(page, /✓ safe/), /properties hold/);
 });
 
 test("all test scripts give the JSON of the native program", async () => {
