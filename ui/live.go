@@ -76,15 +76,20 @@ func (*liveMode) describe(m *Model, out outcome, s *frame.Status) {
 // poll reads the state of the live cluster when the next frame is due.
 func (l *liveMode) poll(m *Model) {
 	m.async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
+		command := m.engine.last.Load()
 		now := m.engine.snapshot()
-		return timer(func() { l.polled(m, now) })
+		return timer(func() {
+			l.poll(m)
+			if m.engine.last.Load() == command { // else a command has ended meanwhile, and the state is stale
+				l.polled(m, now)
+			}
+		})
 	}))
 }
 
 // polled shows the newest step of a live cluster. If the user looks at an older step, the screen
 // stays at that step.
 func (l *liveMode) polled(m *Model, now outcome) {
-	l.poll(m)
 	if now.lab == nil || m.running != nil {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/exp/teatest"
 
 	"raftviz/cluster"
@@ -200,5 +201,26 @@ func TestABreakpointPausesALiveCluster(t *testing.T) {
 	m := fl.quitLive()
 	if v, _ := m.view().Node(1).KV.Get("x"); v != "1" || !m.state.paused {
 		t.Errorf("n1 has x=%q and the cluster is paused: %v; want x=1 and a paused cluster", v, m.state.paused)
+	}
+}
+
+func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
+	t.Parallel()
+	c, err := startLive()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	m, err := Options{Live: &Live{Session: session.Live(c.Lab())}}.model()
+	if err != nil {
+		t.Fatal(err)
+	}
+	m.maxWait = waitLimit
+	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
+	m.mode.(*liveMode).poll(m)
+	stale := m.commands()()
+	m.Update(func() { m.run("goto 3") })
+	if m.Update(stale); m.at != 3 {
+		t.Errorf("step %d is shown, want step 3", m.at)
 	}
 }
