@@ -177,6 +177,9 @@ func TestStatusesAreTheSameAsInRaftexample(t *testing.T) {
 	if a := s.ask(leader, "GET", "/x", ""); a.header.Get("Content-Type") != "text/plain; charset=utf-8" || a.header.Get("X-Content-Type-Options") != "nosniff" {
 		t.Errorf("a value is sent with the header %v; want plain text and nosniff", a.header)
 	}
+	if a := s.ask(leader, "PUT", "/x", "\xff"); a.status != 400 || a.header.Get("Content-Type") != "text/plain; charset=utf-8" || a.header.Get("X-Content-Type-Options") != "nosniff" {
+		t.Errorf("a wrong PUT gets %d with the header %v; want 400, plain text and nosniff", a.status, a.header)
+	}
 }
 
 func TestMembersCanBeAddedAndRemoved(t *testing.T) {

@@ -50,8 +50,11 @@ func NewHandler(m Member) http.Handler {
 
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	// A client can store a web page as a value. Browsers must show it as plain text.
-	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-	w.Header().Set("X-Content-Type-Options", "nosniff")
+	// The answer to a PUT has no content, unless it is from http.Error, which sets the same headers.
+	if r.Method != http.MethodPut {
+		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+		w.Header().Set("X-Content-Type-Options", "nosniff")
+	}
 	own := live.Reserved(r.RequestURI)
 	switch {
 	case !slices.Contains(methods, r.Method):
