@@ -79,7 +79,7 @@ bench-recorder:
 
 # Compares the speed of raftviz and raftexample. docs/performance.md has the results.
 bench-upstream:
-	cd cluster/live/upstream && go run ./bench -rounds 5
+	cd cluster/live/upstream && go run ./bench -rounds 15
 
 # Tests the Windows build under Wine. This is skipped if Wine cannot be installed.
 windows:
