@@ -8,11 +8,11 @@ import (
 	"syscall/js"
 	"time"
 
-	"raftviz/ui/internal/link"
-
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
+
+	"raftviz/ui/internal/link"
 )
 
 // This file shows the screens in a browser. cmd/raftviz/internal/web has the other side.

@@ -115,6 +115,17 @@ func TestDisputedSignsKeepTheirPlace(t *testing.T) {
 	}
 }
 
+func TestEachEmojiLeavesItsRowAsWideAsTheGrid(t *testing.T) {
+	p := NewPalette(&Look{}, termenv.Ascii)
+	for r := firstEmoji; r <= 0x1FFFF; r++ {
+		g := New(4, 1)
+		g.Canvas().Text(1, 0, 0, string(r))
+		if got := g.Render(p); ansi.StringWidth(got) != 4 {
+			t.Fatalf("%U is drawn as %q", r, got)
+		}
+	}
+}
+
 // TestRepeatDrawsOneColumnForEachRune also has runes that do not fill one column. Repeat replaces them.
 func TestRepeatDrawsOneColumnForEachRune(t *testing.T) {
 	for _, r := range []rune{'─', '語', '\x1b', '\u0301', 'ᄀ'} {
