@@ -93,6 +93,12 @@ func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
 	p.shows("step 7 of 7")
 }
 
+func TestOpenDoesNotTakeTwoScriptsForLogs(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("open a.raft b.RAFT")
+	p.shows("open: 2 scripts or lessons are given; open one at a time")
+}
+
 func TestABadLinkGetsOneLine(t *testing.T) {
 	t.Chdir(t.TempDir())
 	p := openAtHome(t, 120, 40)

@@ -190,19 +190,23 @@ func openFiles(m *Model, args []string) {
 		return
 	}
 	paths := say.Each(args, withHome)
-	if len(paths) == 1 && strings.EqualFold(filepath.Ext(paths[0]), ".raft") {
+	switch {
+	case slices.ContainsFunc(paths, func(path string) bool { return !isScript(path) && !isDroppedLesson(path) }):
+		m.prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {
+			r, err := readCluster(ctx, paths)
+			return Options{Recording: r}, err
+		})
+	case len(paths) > 1:
+		m.showError(m.F("open: %d scripts or lessons are given; open one at a time", len(paths)))
+	case isScript(paths[0]):
 		m.show(Options{Script: paths[0]})
-		return
-	}
-	if inPage && len(paths) == 1 && strings.EqualFold(filepath.Ext(paths[0]), ".md") {
+	default:
 		runWalk(m, paths)
-		return
 	}
-	m.prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {
-		r, err := readCluster(ctx, paths)
-		return Options{Recording: r}, err
-	})
 }
+
+func isScript(path string) bool        { return strings.EqualFold(filepath.Ext(path), ".raft") }
+func isDroppedLesson(path string) bool { return inPage && strings.EqualFold(filepath.Ext(path), ".md") }
 
 // withHome returns a path in which a ~ at the beginning is replaced by the home directory, as in a shell.
 func withHome(path string) string {
