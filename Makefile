@@ -95,7 +95,8 @@ $(WEB)/node_modules/.package-lock.json: $(WEB)/package-lock.json
 	cd $(WEB) && npm ci --no-audit --no-fund
 web-test: web
 	lint=$$(go tool -n staticcheck) && export GOOS=js GOARCH=wasm GOWORK="$(CURDIR)/.cache/web/go.work" && \
-		$$lint -tests=false ./ui ./cluster/program ./$(WEB) && go vet ./$(WEB) && \
+		$$lint -tests=false ./ui ./cluster/program ./$(WEB)/... && go vet ./$(WEB)/... && \
+		go build -o .cache/scripts.wasm ./$(WEB)/test/scripts && \
 		cd ui && go vet $$(go list -f '{{join .GoFiles " "}}') # its tests do not compile for a browser
 	go build -o .cache/ ./cmd/raftviz
 	cd $(WEB) && npx tsc && npx eslint && node --test --test-reporter spec test/page.test.js

@@ -28,15 +28,15 @@ type httpPorts struct{}
 func (Options) listen(string) (*httpPorts, error) { return nil, nil }
 func (*Model) serve(func(tea.Msg)) func() error   { return func() error { return nil } }
 
-// host is the object of that name in worker.ts.
-var host = js.Global().Get("host")
+// jsPage has the actions of page.ts, and jsInputs the queue of the inputs in worker.ts.
+var jsPage, jsInputs = js.Global().Get("page"), js.Global().Get("inputs")
 
-// await calls a method of the host with the arguments and a callback, and returns the callback's argument.
-func await(method string, args ...any) js.Value {
+// await returns the value of a promise, which must not be rejected.
+func await(promise js.Value) js.Value {
 	result := make(chan js.Value, 1)
 	callback := js.FuncOf(func(_ js.Value, args []js.Value) any { result <- args[0]; return nil })
 	defer callback.Release()
-	host.Call(method, append(args, callback)...)
+	promise.Call("then", callback)
 	return <-result
 }
 
@@ -46,19 +46,19 @@ var yielded time.Time
 // yield lets the screen handle keys during long work, because WebAssembly does not preempt goroutines.
 func yield() {
 	if time.Since(yielded) > 20*time.Millisecond {
-		await("pause")
+		await(js.Global().Call("pause"))
 		yielded = time.Now()
 	}
 }
 
-func chooseFiles(*Model) { host.Call("post", "choose") }
+func chooseFiles(*Model) { jsPage.Call("show", "choose") }
 
 // setAddress sets the link that a reload opens.
-func setAddress(l link.Link) { host.Call("post", "address", l.String()) }
+func setAddress(l link.Link) { jsPage.Call("setAddress", l.String()) }
 
 func systemClipboard() func(text string) error {
 	return func(text string) error {
-		if !await("copy", text).Bool() {
+		if !await(jsPage.Call("copy", text)).Bool() {
 			return os.ErrPermission
 		}
 		return nil
@@ -86,7 +86,7 @@ func RunPage(a Appearance) error {
 	m.maxWait = time.Minute // the first update starts a cluster, which must run before the user types
 	go func() {
 		for {
-			e := await("next")
+			e := await(jsInputs.Call("read")).Get("value")
 			if yielded = time.Now(); e.Get("kind").String() == "keys" {
 				_, _ = io.WriteString(keys, e.Get("text").String())
 			} else {
@@ -117,11 +117,11 @@ func (p *webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 
 // View gives the frame to the page at once. Bubble Tea's renderer would wait for a timer, and measure each row again.
 func (p *webPage) View() string {
-	host.Call("draw", p.screens.View(), p.top().anyWork())
+	jsPage.Call("draw", p.screens.View(), p.top().anyWork())
 	return ""
 }
 
-// message returns the message for an Input of messages.ts.
+// message returns the message for an Input of worker.ts.
 func (p *webPage) message(e js.Value) tea.Msg {
 	switch text := e.Get("text").String(); e.Get("kind").String() {
 	case "button":
@@ -136,14 +136,14 @@ func (p *webPage) message(e js.Value) tea.Msg {
 	return tea.WindowSizeMsg{Width: e.Get("cols").Int(), Height: e.Get("rows").Int()}
 }
 
-// pressButton does what a button below the screen says. In a lesson, "step" and "back" move through the lesson.
+// pressButton does what a button below the screen says. If the cluster is covered, the button acts as esc.
 func pressButton(m *Model, name string) {
-	m.overlay = nil
-	if m.home != nil && name != "home-screen" {
-		closeHome(m)
-	}
-	inLesson := map[string]string{"step": "lesson-next", "back": "lesson-back"}[name]
-	switch {
+	switch inLesson := map[string]string{"step": "lesson-next", "back": "lesson-back"}[name]; {
+	case name == "home-screen":
+		m.overlay = nil
+		m.named(name).perform(m)
+	case m.overlay != nil:
+		m.overlay.key(m, tea.KeyMsg{Type: tea.KeyEsc})
 	case name == "share":
 		share(m)
 	case inLesson != "" && m.walk != nil && !m.away():

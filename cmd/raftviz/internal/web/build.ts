@@ -2,44 +2,33 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import fs from "node:fs";
-import path from "node:path";
 import zlib from "node:zlib";
 import { buildSync } from "esbuild";
 
-const root = path.resolve("../../../.."), dist = `${root}/dist`, cache = `${root}/.cache/web`;
+const root = fs.realpathSync("../../../.."), dist = `${root}/dist`, cache = `${root}/.cache/web`;
 const read = (file: string) => fs.readFileSync(file, "utf8");
-function write(file: string, text: string) {
-  fs.mkdirSync(path.dirname(file), { recursive: true });
-  fs.writeFileSync(file, text);
-}
 const sha256 = (data: string | Buffer, encoding: "hex" | "base64") => createHash("sha256").update(data).digest(encoding);
 const env = { ...process.env, GOOS: "js", GOARCH: "wasm", GOWORK: `${cache}/go.work` };
 const go = (...args: string[]) => execFileSync("go", args, { encoding: "utf8", env }).trim();
 
-// The build has a workspace with copies of these modules. A copy gets a file of _shims, and lacks the files that match.
-const shims = [
-  // These do not compile for a browser.
-  { module: "github.com/charmbracelet/bubbletea", add: "tea.go" },
-  { module: "github.com/atotto/clipboard", add: "clipboard.go" },
-  { module: "go.etcd.io/etcd/client/pkg/v3", dir: "fileutil", add: "fileutil.go", remove: /lock_flock/ },
-  // These would add HTTP, TLS and a second protobuf library to the download.
-  { module: "github.com/prometheus/client_golang", dir: "prometheus", add: "prometheus.go", remove: /\.go$/ },
-  { module: "go.uber.org/zap", remove: /^http_handler/ },
-  { module: "github.com/gogo/protobuf", remove: /^gogoproto.(gogo\.pb|helper)\.go$/ },
-];
 for (const dir of [cache, `${dist}/web`]) {
   fs.rmSync(dir, { recursive: true, force: true });
   fs.mkdirSync(dir, { recursive: true });
 }
+// The build has a workspace with copies of the libraries. The first three do not compile for a browser as they are. The
+// others would add HTTP, TLS and a second protobuf library to the download.
 go("work", "init", root);
-for (const { module, dir = "", add, remove } of shims) {
-  const source = JSON.parse(go("mod", "download", "-json", module)).Dir;
-  for (const file of fs.readdirSync(source, { recursive: true }) as string[]) {
-    if (!/\.(go|mod)$/.test(file) || /^test|_test/.test(file) || remove?.test(file)) continue;
-    write(`${cache}/${module}/${file}`, read(`${source}/${file}`)); // a copy would keep the cache's read-only mode
-  }
-  if (add) write(`${cache}/${module}/${dir}/shim.go`, read(`_shims/${add}`));
-  go("work", "edit", `-replace=${module}=./${module}`);
+go("work", "vendor");
+for (const { dir, add, remove } of [
+  { dir: "github.com/charmbracelet/bubbletea", add: "tea.go" },
+  { dir: "github.com/atotto/clipboard", add: "clipboard.go" },
+  { dir: "go.etcd.io/etcd/client/pkg/v3/fileutil", add: "fileutil.go", remove: /^lock_flock/ },
+  { dir: "github.com/prometheus/client_golang/prometheus", add: "prometheus.go", remove: /\.go$/ },
+  { dir: "go.uber.org/zap", remove: /^http_handler/ },
+  { dir: "github.com/gogo/protobuf/gogoproto", remove: /^(gogo\.pb|helper)\.go$/ },
+]) {
+  for (const file of fs.readdirSync(`${cache}/vendor/${dir}`)) if (remove?.test(file)) fs.rmSync(`${cache}/vendor/${dir}/${file}`);
+  if (add) fs.copyFileSync(`_shims/${add}`, `${cache}/vendor/${dir}/shim.go`);
 }
 go("build", "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
 const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 6, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };

@@ -1,17 +1,18 @@
 // The files of the program. They exist only in the worker's memory.
+import { wrap } from "comlink";
 import { fs } from "memfs";
-import type { Chosen, ToPage } from "./messages";
+import type { actions } from "./page";
 
 export const env = { HOME: "/", TMPDIR: "/.temp", XDG_STATE_HOME: "/.state" };
 const stateDir = "/.state/raftviz/";
 for (const dir of [env.TMPDIR, stateDir]) fs.mkdirSync(dir, { recursive: true });
 
-export const post = (message: ToPage, ...transfer: Transferable[]) => postMessage(message, { transfer });
+export const page = wrap<typeof actions>(self as unknown as Worker);
 const read = (path: string) => String(fs.readFileSync(path, "utf8"));
 const list = (dir: string) => fs.readdirSync(dir) as string[];
-const download = (path: string) => post({ kind: "download", name: path.replace(/.*\//, ""), text: read(path) });
+const download = (path: string) => page.download(path.replace(/.*\//, ""), read(path));
 
-/** stored has the state as the page knows it. */
+/** stored has the files that survive a reload, as the page knows them. A text of null removes a file. */
 const stored = new Map<string, string | null>();
 
 export function setState(name: string, text: string | null) {
@@ -22,9 +23,11 @@ export function setState(name: string, text: string | null) {
 
 fs.watch(stateDir, {}, (_, file) => queueMicrotask(() => {
   const name = String(file), text = fs.existsSync(stateDir + name) ? read(stateDir + name) : null;
-  if (!name.startsWith(".") && text !== stored.get(name)) post({ kind: "state", name, text });
+  if (!name.startsWith(".") && text !== stored.get(name)) page.setState(name, text);
   stored.set(name, text);
 }));
+
+export type Chosen = { path: string; file: File };
 
 /** add copies the user's files, and returns the paths to open. It replaces none, because a report may still use them. */
 export async function add(files: Chosen[]): Promise<string[]> {

@@ -1,8 +1,10 @@
 // The page loads the program, and connects its worker to the terminal, the buttons and the browser.
 import initBrotli, { BrotliStreamResultCode, DecompressStream } from "brotli-dec-wasm/web";
 import * as brotli from "brotli-dec-wasm/web/bg.wasm";
-import type { Chosen, ToPage, ToWorker } from "./messages";
+import { expose, type Remote, wrap } from "comlink";
+import { type FileWithPath, fromEvent } from "file-selector";
 import { draw, terminal, themes } from "./terminal";
+import type * as worker from "./worker";
 
 /** build.ts defines these. */
 declare const WORKER_SOURCE: string, PROGRAM_BYTES: number;
@@ -15,8 +17,7 @@ document.documentElement.lang = language;
 if (language === "zh") for (const e of all("[data-zh]")) e.textContent = e.dataset.zh!;
 
 const dialog = element<HTMLDialogElement>("dialog");
-let worker: Worker | undefined, unsaved = false, chosenBytes = 0;
-const send = (message: ToWorker) => worker?.postMessage(message);
+let program: Remote<typeof worker.program> | undefined, unsaved = false, chosenBytes = 0;
 
 /** show opens the dialog with one of its messages, and a text that the user can copy. */
 function show(id: string, text = "") {
@@ -45,50 +46,52 @@ async function load(): Promise<WebAssembly.Module> {
       }
     },
   }));
-  const program = await WebAssembly.compileStreaming(new Response(code, { headers: { "Content-Type": "application/wasm" } }));
+  const compiled = await WebAssembly.compileStreaming(new Response(code, { headers: { "Content-Type": "application/wasm" } }));
   document.head.append(Object.assign(document.createElement("meta"), { httpEquiv: "Content-Security-Policy", content: "connect-src 'none'" }));
-  return program;
+  return compiled;
 }
 
-function start(program: WebAssembly.Module) {
-  worker = new Worker(URL.createObjectURL(new Blob([WORKER_SOURCE], { type: "text/javascript" })));
-  worker.onmessage = ({ data }: MessageEvent<ToPage>) => receive(data);
-  worker.onerror = ({ message }) => receive({ kind: "exit", status: 1, output: message });
-  dialog.onclose = () => (worker ? terminal.focus() : start(program));
+function start(code: WebAssembly.Module) {
+  const thread = new Worker(URL.createObjectURL(new Blob([WORKER_SOURCE], { type: "text/javascript" })));
+  function end(output: unknown) {
+    thread.terminate();
+    [program, unsaved, chosenBytes] = [undefined, false, 0];
+    show("ended", String(output));
+  }
+  thread.onerror = ({ message }) => end(message);
+  expose(actions, thread);
+  program = wrap<typeof worker.program>(thread);
+  dialog.onclose = () => (program ? terminal.focus() : start(code));
   element("loading").hidden = false;
   withStorage((storage) => Object.keys(storage).forEach((key) => sendState(key, storage.getItem(key))));
-  send({ kind: "start", program, args: ["screen", language, location.href.replace(/[?#].*/, "")] });
+  program.run(code, language, location.href.replace(/[?#].*/, "")).then(end, end);
   display();
   sendLink();
   if (window === top || document.hasFocus()) terminal.focus(); // a figure must not take the keys from the page around it
 }
 
-async function receive(m: ToPage) {
-  switch (m.kind) {
-    case "draw":
-      unsaved = m.unsaved;
-      element("loading").hidden ||= m.text !== "";
-      return draw(m.text);
-    case "state":
-      return withStorage((storage) => (m.text === null ? storage.removeItem(statePrefix + m.name) : storage.setItem(statePrefix + m.name, m.text)));
-    case "copy": { // navigator.clipboard does not exist over plain HTTP
-      const copied = await navigator.clipboard?.writeText(m.text).then(() => true, () => false);
-      if (!copied) show("copy", m.text);
-      return m.done.postMessage(Boolean(copied));
-    }
-    case "address": // a figure keeps its link
-      return window === top && history.replaceState(null, "", `#${m.text}`);
-    case "download":
-      return Object.assign(document.createElement("a"), { download: m.name, href: URL.createObjectURL(new Blob([m.text], { type: "application/octet-stream" })) }).click();
-    case "choose":
-    case "unreadable":
-      return show(m.kind, m.text);
-    case "exit":
-      worker?.terminate();
-      [worker, unsaved, chosenBytes] = [undefined, false, 0];
-      return show("ended", m.output);
-  }
-}
+/** actions is what the worker calls. */
+export const actions = {
+  show,
+  draw(frame: string, hasWork: boolean) {
+    unsaved = hasWork;
+    element("loading").hidden ||= frame !== "";
+    draw(frame);
+  },
+  setState(name: string, text: string | null) {
+    withStorage((storage) => (text === null ? storage.removeItem(statePrefix + name) : storage.setItem(statePrefix + name, text)));
+  },
+  async copy(text: string): Promise<boolean> {
+    const copied = await navigator.clipboard?.writeText(text).then(() => true, () => false); // plain HTTP has no clipboard
+    if (!copied) show("copy", text);
+    return Boolean(copied);
+  },
+  setAddress: (fragment: string) => window === top && history.replaceState(null, "", `#${fragment}`), // a figure keeps its link
+  download(name: string, text: string) {
+    const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+    Object.assign(document.createElement("a"), { download: name, href }).click();
+  },
+};
 
 const statePrefix = "raftviz/";
 
@@ -101,11 +104,11 @@ function withStorage(use: (storage: Storage) => void) {
 }
 
 function sendState(key: string | null, text: string | null) {
-  if (key?.startsWith(statePrefix)) send({ kind: "state", name: key.slice(statePrefix.length), text });
+  if (key?.startsWith(statePrefix)) program?.setState(key.slice(statePrefix.length), text);
 }
 
 function sendLink() {
-  if (location.hash) send({ kind: "open", text: location.href });
+  if (location.hash) program?.input({ kind: "open", text: location.href });
 }
 
 const prefersDark = matchMedia("(prefers-color-scheme: dark)");
@@ -115,48 +118,30 @@ function display() {
   const name = (settings.has("theme") ? settings.get("theme") === "dark" : prefersDark.matches) ? "dark" : "light";
   terminal.options.theme = themes[name];
   Object.assign(document.documentElement.style, { colorScheme: name, background: themes[name].background });
-  send({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name });
+  program?.input({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name });
 }
 
 /** These limits are also in index.html and docs/limits.md. */
 const maxBytes = 512 << 20, maxFiles = 10_000;
 
-function openFiles(files: Chosen[]) {
-  const bytes = files.reduce((sum, { file }) => sum + file.size, chosenBytes);
-  if (bytes > maxBytes || files.length > maxFiles) return show("too-large");
-  if (!files.length) return show("choose");
-  chosenBytes = bytes;
-  dialog.close();
-  send({ kind: "files", files });
-}
-
-/** collect adds the files at or below a dropped entry. */
-async function collect(entry: FileSystemEntry, files: Chosen[]) {
-  if (entry.isFile) return files.push({ path: entry.fullPath.slice(1), file: await new Promise((...then) => (entry as FileSystemFileEntry).file(...then)) });
-  const reader = (entry as FileSystemDirectoryEntry).createReader();
-  while (files.length <= maxFiles) {
-    const entries = await new Promise<FileSystemEntry[]>((...then) => reader.readEntries(...then));
-    if (!entries.length) return;
-    for (const below of entries) await collect(below, files);
+/** openFiles opens the files and folders that the user has dropped or chosen. */
+async function openFiles(event: Event) {
+  event.preventDefault();
+  try {
+    const files = (await fromEvent(event)) as FileWithPath[];
+    for (const input of all<HTMLInputElement>("input")) input.value = "";
+    const bytes = files.reduce((sum, file) => sum + file.size, chosenBytes);
+    if (bytes > maxBytes || files.length > maxFiles) return show("too-large");
+    if (!files.length) return show("choose");
+    chosenBytes = bytes;
+    dialog.close();
+    await program?.open(files.map((file) => ({ path: file.relativePath.replace(/^\.?\//, ""), file })));
+  } catch (error) {
+    show("unreadable", String(error));
   }
 }
-
 ondragover = (event) => event.preventDefault();
-ondrop = (event) => {
-  event.preventDefault();
-  const files: Chosen[] = [];
-  Promise.all([...event.dataTransfer!.items].map(async (item) => {
-    const entry = item.webkitGetAsEntry(), file = item.getAsFile();
-    if (entry?.isDirectory) await collect(entry, files);
-    else if (file) files.push({ path: file.name, file });
-  })).then(() => openFiles(files), (error) => show("unreadable", String(error)));
-};
-for (const input of all<HTMLInputElement>("input")) {
-  input.onchange = () => {
-    openFiles([...input.files!].map((file) => ({ path: file.webkitRelativePath || file.name, file })));
-    input.value = "";
-  };
-}
+ondrop = dialog.onchange = openFiles;
 
 // The buttons ctrl and alt apply to the next key.
 terminal.onData((text) => {
@@ -165,20 +150,20 @@ terminal.onData((text) => {
     if (element("alt").ariaPressed === "true") text = "\x1b" + text;
     element("ctrl").ariaPressed = element("alt").ariaPressed = "false";
   }
-  send({ kind: "keys", text });
+  program?.input({ kind: "keys", text });
 });
 if (matchMedia("(pointer: coarse)").matches) terminal.textarea!.inputMode = "none"; // a tap must not open the keyboard
 for (const button of all("nav button")) {
   button.onclick = () => {
     if (button.ariaPressed) button.ariaPressed = String(button.ariaPressed === "false");
     if (button.id === "keyboard") terminal.textarea!.inputMode = button.ariaPressed === "true" ? "text" : "none";
-    if (button.dataset.action) send({ kind: "button", text: button.dataset.action });
+    if (button.dataset.action) program?.input({ kind: "button", text: button.dataset.action });
     terminal.clearSelection();
     terminal.blur();
     terminal.focus();
   };
 }
-element("esc").addEventListener("click", () => send({ kind: "keys", text: "\x1b" }));
+element("esc").addEventListener("click", () => program?.input({ kind: "keys", text: "\x1b" }));
 element("open").onclick = () => show("choose");
 element("language").onclick = () => {
   settings.set("lang", language === "zh" ? "en" : "zh");

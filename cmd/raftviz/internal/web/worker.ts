@@ -1,47 +1,31 @@
 // The worker runs the Go program, so that the page never waits for it.
+import { expose } from "comlink";
 import { fs } from "memfs";
-import { add, call, downloadCrash, env, post, setState } from "./files";
+import { add, call, type Chosen, downloadCrash, env, page, setState } from "./files";
 import "go-runtime"; // after memfs, which must not see its stand-in for process
-import type { Input, ToWorker } from "./messages";
 
-declare class Go {
-  argv: string[];
-  env: Record<string, string>;
-  importObject: WebAssembly.Imports;
-  exit: (status: number) => void;
-  run(instance: WebAssembly.Instance): Promise<void>;
-}
+/** Input goes to Go: see ui/page_js.go. The text of "open" has a link, or paths that are separated by NUL. */
+type Input = { kind: "keys" | "button" | "open"; text: string } | { kind: "display"; cols: number; rows: number; theme: string };
 
 const queue = new TransformStream<Input, Input>();
 const toGo = queue.writable.getWriter(), inputs = queue.readable.getReader();
-const pauses = new MessageChannel(), paused: ((time: number) => void)[] = [];
+const pauses = new MessageChannel(), paused: (() => void)[] = [];
 let resumed = 0;
 pauses.port1.onmessage = () => {
   resumed = performance.now();
-  paused.shift()?.(resumed);
+  paused.shift()?.();
 };
 
-/** host is what ui/page_js.go calls. */
-const host = {
-  draw: (text: string, unsaved: boolean) => post({ kind: "draw", text, unsaved }),
-  copy(text: string, then: (copied: boolean) => void) {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data }) => then(data);
-    post({ kind: "copy", text, done: port2 }, port2);
-  },
-  post: (kind: "address" | "choose", text?: string) => post({ kind, text }),
-  next: (then: (input?: Input) => void) => void inputs.read().then(({ value }) => then(value)),
-  /** pause lets the page's messages in. A timer would take 4 ms. */
-  pause(then: (time: number) => void) {
-    paused.push(then);
-    pauses.port2.postMessage(null);
-  },
-};
+/** pause lets the page's messages in. A timer would take 4 ms. */
+function pause(): Promise<void> {
+  pauses.port2.postMessage(null);
+  return new Promise((resolve) => paused.push(resolve));
+}
 
 /** output has the standard output and standard error. */
 let output = "";
 const decoder = new TextDecoder();
-function writeSync(_: number, data: Uint8Array) {
+function writeSync(_: number, data: Uint8Array): number {
   output += decoder.decode(data, { stream: true });
   return data.length;
 }
@@ -57,35 +41,27 @@ for (const name of Object.keys(node.fs)) {
     } catch (e) {
       error = { code: /^E[A-Z]+$/.exec((e as { code?: string }).code ?? "")?.[0] ?? "EIO" }; // other codes make Go panic
     }
-    if (performance.now() - resumed > 20) host.pause(() => callback(error, result));
+    if (performance.now() - resumed > 20) pause().then(() => callback(error, result));
     else callback(error, result);
   };
 }
 Object.assign(node.fs, { constants: fs.constants, writeSync });
 Object.assign(node.process, { cwd: () => "/" });
-Object.assign(globalThis, { host });
-
-function exit(status: number) {
-  downloadCrash();
-  post({ kind: "exit", status, output });
-}
-
+Object.assign(globalThis, { page, pause, inputs }); // for ui/page_js.go
 Error.stackTraceLimit = 0; // Go ignores the stacks of file errors, which are slow to record
 onunhandledrejection = (event) => reportError(event.reason);
-onmessage = async ({ data }: MessageEvent<ToWorker>) => {
-  switch (data.kind) {
-    case "start": {
-      const go = Object.assign(new Go(), { argv: ["raftviz", ...data.args], env: { ...env, GOGC: "off" }, exit });
-      return go.run(await WebAssembly.instantiate(data.program, go.importObject));
-    }
-    case "state":
-      return setState(data.name, data.text);
-    case "files":
-      return add(data.files).then(
-        (paths) => toGo.write({ kind: "open", text: paths.join("\0") }),
-        (error) => post({ kind: "unreadable", text: String(error) }),
-      );
-    default:
-      return toGo.write(data);
-  }
+
+/** program is what the page calls. */
+export const program = {
+  setState,
+  input: (input: Input) => toGo.write(input),
+  open: async (files: Chosen[]) => toGo.write({ kind: "open", text: (await add(files)).join("\0") }),
+  /** run returns the output when the program has ended. */
+  async run(code: WebAssembly.Module, ...args: string[]): Promise<string> {
+    const go = Object.assign(new Go(), { argv: ["raftviz", ...args], env: { ...env, GOGC: "off" } });
+    await go.run(await WebAssembly.instantiate(code, go.importObject));
+    downloadCrash();
+    return output;
+  },
 };
+expose(program);

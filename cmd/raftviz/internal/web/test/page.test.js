@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import fs from "node:fs";
+import os from "node:os";
 import { after, afterEach, test } from "node:test";
-import { deflateSync } from "node:zlib";
+import { brotliCompressSync, constants, deflateSync } from "node:zlib";
 import { address, browser, open, root, run, served, shows, text } from "./browser.js";
 
 afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
@@ -30,6 +31,13 @@ async function download(page, command, name) {
   const [file] = await Promise.all([page.waitForEvent("download"), run(page, `${command} ${name}`, new RegExp(` in ${name}`))]);
   assert.equal(file.suggestedFilename(), name);
   return fs.readFileSync(await file.path(), "utf8");
+}
+
+async function drop(page, files) {
+  const devtools = await page.context().newCDPSession(page);
+  for (const type of ["dragEnter", "dragOver", "drop"]) {
+    await devtools.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data: { items: [], files, dragOperationsMask: 1 } });
+  }
 }
 
 test("the download has at most 10 MB, and the lock file names no registry", () => {
@@ -97,10 +105,7 @@ test("dropped and chosen logs open the report, and nothing leaves the page", asy
   const page = await atHome(), requests = [];
   page.context().on("request", (request) => requests.push(request.url()));
   served.length = 0;
-  const devtools = await page.context().newCDPSession(page);
-  for (const type of ["dragEnter", "dragOver", "drop"]) {
-    await devtools.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data: { items: [], files: logs, dragOperationsMask: 1 } });
-  }
+  await drop(page, logs);
   await shows(page, /raftviz +recording[^]*gamma/);
   await page.keyboard.press("q");
   await shows(page, home);
@@ -115,6 +120,34 @@ test("dropped and chosen logs open the report, and nothing leaves the page", asy
     dispatchEvent(new DragEvent("drop", { dataTransfer }));
   });
   await page.locator("#too-large").waitFor();
+});
+
+for (const [from, url] of [["a host", address], ["a disk", `file://${root}/dist/raftviz.html`]]) {
+  test(`a dropped or chosen folder opens the report in a page from ${from}`, async (t) => {
+    const folder = fs.mkdtempSync(`${os.tmpdir()}/logs-`);
+    t.after(() => fs.rmSync(folder, { recursive: true }));
+    logs.forEach((log, i) => fs.cpSync(log, `${folder}/member ${i}/etcd.log.gz`));
+    const page = await atHome(url);
+    for (const give of [() => drop(page, [folder]), () => page.setInputFiles("#folder", folder)]) {
+      await give();
+      const screen = await shows(page, /raftviz +recording/);
+      for (const name of ["alpha", "beta", "gamma"]) assert.match(screen, new RegExp(name));
+      await page.keyboard.press("q");
+      await shows(page, home);
+    }
+  });
+}
+
+test("a button closes a menu, and leaves the cluster behind it as it is", async () => {
+  const page = await atHome();
+  await page.keyboard.type("j\r");
+  await shows(page, /═ the course ═/);
+  await press(page, "step");
+  await shows(page, /^(?![^]*═ the course ═)[^]*Watch an election/);
+  await press(page, "step");
+  await shows(page, /step 0 of 0/);
+  await press(page, "step");
+  await shows(page, /step 1 of 1/);
 });
 
 test("esc stops a long command and a search, and a link waits for that", async () => {
@@ -193,30 +226,18 @@ test("new emoji have two cells, and a narrower window keeps nothing of the old r
 });
 
 test("all test scripts give the JSON of the native program", async () => {
-  const page = await open("about:blank");
-  await page.addInitScript(() => {
-    globalThis.Worker = class extends Worker {
-      constructor(url) {
-        super((globalThis.workerURL = url));
-      }
-      postMessage(message) {
-        globalThis.compiled ??= message.program;
-        super.postMessage(message);
-      }
-    };
-  });
-  await page.goto(address);
-  await shows(page, home);
   const files = fs.readdirSync(`${root}/cluster/testdata`, { recursive: true }).filter((file) => file.endsWith(".raft"));
   assert.ok(files.length >= 46);
   const scripts = files.map((file) => fs.readFileSync(`${root}/cluster/testdata/${file}`, "utf8"));
-  const { status, output } = await page.evaluate((scripts) => new Promise((resolve, reject) => {
-    const worker = Object.assign(new Worker(globalThis.workerURL), { onmessage: ({ data }) => resolve(data), onerror: reject });
-    scripts.forEach((text, i) => worker.postMessage({ kind: "state", name: String(i), text }));
-    worker.postMessage({ kind: "start", program: globalThis.compiled, args: ["run", ...scripts.map((_, i) => `/.state/raftviz/${i}`)] });
-  }), scripts);
-  assert.equal(status, 0, output.slice(-500));
-  const lines = output.trimEnd().split("\n").values();
+  const body = brotliCompressSync(fs.readFileSync(`${root}/.cache/scripts.wasm`), { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } });
+  const page = await open("about:blank");
+  await page.route("**/*.bin", (route) => route.fulfill({ body }));
+  await page.addInitScript((scripts) => scripts.forEach((text, i) => localStorage.setItem(`raftviz/${1000 + i}.raft`, text)), scripts);
+  const downloaded = page.waitForEvent("download");
+  await page.goto(address);
+  await page.locator("#ended").waitFor();
+  assert.equal(await page.inputValue("#details"), "");
+  const lines = fs.readFileSync(await (await downloaded).path(), "utf8").trimEnd().split("\n").values();
   scripts.forEach((script, i) => {
     for (const line of native(script, "run", "--json", "-").trimEnd().split("\n")) assert.equal(`${files[i]}: ${lines.next().value}`, `${files[i]}: ${line}`);
   });
