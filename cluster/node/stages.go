@@ -25,6 +25,7 @@ func (n *Node) Stage() view.Stage {
 func (n *Node) Take() (err error) {
 	defer n.guard(&err)
 	n.ready = n.raw.Ready()
+	n.ready.CommittedEntries = n.fromLog(n.ready.CommittedEntries)
 	n.seen.waiting = false
 	n.readies++
 	n.stageIndex, n.snapshotFileMissing = 0, false
@@ -59,6 +60,15 @@ func (n *Node) Take() (err error) {
 	n.events = slices.Insert(n.events, 0, view.Event{Kind: view.Took, Node: n.cfg.ID, Index: uint64(n.readies), Subject: n.readyView})
 	n.endReady()
 	return err
+}
+
+// fromLog returns the same entries as a part of seen.log, if that has them. A step that kept
+// raft's slice would keep an array of MemoryStorage alive after the storage has outgrown it.
+func (n *Node) fromLog(entries []raftpb.Entry) []raftpb.Entry {
+	if len(entries) == 0 || !n.seen.log.Has(entries) {
+		return entries
+	}
+	return n.seen.log.Slice(entries[0].Index, len(entries))
 }
 
 // messages returns the messages of the Ready, with their numbers. It replaces the
