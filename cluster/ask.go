@@ -76,7 +76,7 @@ func (l *Live) serving(id view.NodeID) (*member, error) {
 	case m == nil:
 		return nil, downError(id)
 	case m.stall.left > 0:
-		return nil, fmt.Errorf("%v is stalled for %d more ticks", id, m.stall.left)
+		return nil, say.Errorf("%v is stalled for %d more ticks", id, m.stall.left)
 	}
 	return m, notServing(m)
 }

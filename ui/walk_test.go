@@ -146,7 +146,7 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	}
 	s.press(" ")
 	s.at(5, false)
-	s.shows("the end", "1 of 1 questions answered right")
+	s.shows("the end", "1 of 1 question answered right")
 	s.press(" ")
 	s.status("", "this was the last lesson; q quits")
 	s.press("backspace")

@@ -105,13 +105,13 @@ func (p Printer) Word(english string) string {
 }
 
 // Sprintf is fmt.Sprintf with a translated format and translated arguments. A translation may
-// use the arguments in another order: %[2]s.
+// use the arguments in another order: %[2]s. "%d ticks" gives "1 tick" for the nouns in singular.go.
 func (p Printer) Sprintf(format string, args ...any) string {
 	if len(args) == 0 && !strings.Contains(format, "%") {
 		return p.Word(format)
 	}
 	if p.Translate == nil && p.NodeName == nil {
-		return fmt.Sprintf(strings.ReplaceAll(format, "%w", "%v"), args...) // all Sayers have String
+		return fmt.Sprintf(strings.ReplaceAll(singular(format, args), "%w", "%v"), args...) // all Sayers have String
 	}
 	translated := args
 	for i, a := range args {
@@ -123,7 +123,7 @@ func (p Printer) Sprintf(format string, args ...any) string {
 			translated[i] = argument{a, p.Say(a)}
 		}
 	}
-	return fmt.Sprintf(strings.ReplaceAll(p.Word(format), "%w", "%v"), translated...)
+	return fmt.Sprintf(strings.ReplaceAll(singular(p.Word(format), args), "%w", "%v"), translated...)
 }
 
 // argument is a translated argument of a format.
