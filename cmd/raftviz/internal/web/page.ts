@@ -135,6 +135,7 @@ async function openFiles(event: Event) {
     if (!files.length) return show("choose");
     chosenBytes = bytes;
     dialog.close();
+    await loaded;
     await program?.open(files.map((file) => ({ path: file.relativePath.replace(/^\.?\//, ""), file })));
   } catch (error) {
     show("unreadable", String(error));
@@ -178,4 +179,4 @@ onbeforeunload = (event) => {
   if (unsaved && window === top) event.preventDefault();
 };
 display();
-load().then(start, (error) => show("failed", String(error)));
+const loaded = load().then(start, (error) => show("failed", String(error)));

@@ -138,6 +138,15 @@ for (const [from, url] of [["a host", address], ["a disk", `file://${root}/dist/
   });
 }
 
+test("logs that are dropped while the program loads open after that", async () => {
+  const page = await open("about:blank");
+  const download = new Promise((resolve) => page.route("**/*.bin", resolve));
+  await page.goto(address);
+  await drop(page, logs);
+  await (await download).continue();
+  await shows(page, /raftviz +recording[^]*gamma/);
+});
+
 test("a button closes a menu, and leaves the cluster behind it as it is", async () => {
   const page = await atHome();
   await page.keyboard.type("j\r");
