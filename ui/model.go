@@ -10,7 +10,6 @@
 package ui
 
 import (
-	"cmp"
 	"io"
 	"time"
 
@@ -162,7 +161,9 @@ func (m *Model) frame() *frame.Frame {
 	f := m.content()
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
 	followed, _ := m.mode.(*follows)
-	f.About = cmp.Or(m.whose(m.Language, followed), f.About)
+	if whose := m.whose(m.Language, followed); whose != "" {
+		f.About, f.InClass = whose, true
+	}
 	if !m.past() && m.running == nil {
 		f.Upcoming = m.Say(m.state.upcoming)
 	}

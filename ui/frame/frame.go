@@ -26,6 +26,9 @@ type Frame struct {
 	lang.Language
 	// Title and About describe the cluster in the header: "lab", "seed 42".
 	Title, About string
+	// InClass is set if About is a student's number, or the address of a class. A narrow header then keeps it, and
+	// shortens the name of the branch.
+	InClass bool
 	// Address returns the network address of a node, "" if it is unknown. Address is nil if
 	// nodes have no addresses.
 	Address func(view.NodeID) string

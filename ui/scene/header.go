@@ -96,11 +96,12 @@ func join(facts [][]paint.Piece, gap string) []paint.Piece {
 // crowded reports whether the description of a lab, such as the address of a class, leaves too little room for the
 // facts. Then the header has no title, and only the symbol for playing.
 func crowded(f *frame.Frame, columns int) bool {
-	rest := 57 // the title, an older step, the leader, safety and playing
+	rest := 59 // the title, an older step of four digits, the leader, safety and playing
 	if columns >= wideHeader {
-		rest = 78
+		rest = 83
 	}
-	return !f.Live && f.Branch == "" && columns >= frame.FullWidth && grid.Width(f.About)+rest > columns
+	rest += paint.Width(branch(f, columns/5))
+	return !f.Live && (f.Branch == "" || f.InClass) && columns >= frame.FullWidth && grid.Width(f.About)+rest > columns
 }
 
 // title has the name of the program, the cluster, and the branch if there are several.
@@ -110,19 +111,37 @@ func title(f *frame.Frame, columns int) []paint.Piece {
 		ps = append(ps, paint.In(paint.AccentStrong, "raftviz"), paint.Plain("  "))
 	}
 	if crowded(f, columns) {
-		return []paint.Piece{paint.Label(f.About)}
+		return crowdedTitle(f, columns)
 	}
 	ps = append(ps, paint.Label(f.Title))
 	if f.Recorded() {
 		return ps
 	}
-	if f.Branch == "" || columns >= wideHeader {
+	if f.Branch == "" || f.InClass || columns >= wideHeader {
 		ps = append(ps, paint.Label(" · "+f.About))
 	}
-	if f.Branch != "" {
-		ps = append(ps, paint.Label(" · "), paint.In(paint.Accent, grid.Clip(f.Branch, columns/5)))
+	return append(ps, branch(f, columns/5)...)
+}
+
+// crowdedTitle has the description of the lab, and as much of the branch's name as the facts leave room for.
+func crowdedTitle(f *frame.Frame, columns int) []paint.Piece {
+	rest := 43 // the dot before the name, an older step, the leader, safety and the symbol for playing
+	if columns >= wideHeader {
+		rest = 58
 	}
-	return ps
+	return append([]paint.Piece{paint.Label(f.About)}, branch(f, min(columns/5, columns-rest-grid.Width(f.About)))...)
+}
+
+// minBranchWidth is the fewest columns in which the name of a branch can be recognized.
+const minBranchWidth = 4
+
+// branch returns a dot and the name of the branch, which has at most width columns. It returns nil if there is only one
+// branch, or too little room.
+func branch(f *frame.Frame, width int) []paint.Piece {
+	if f.Branch == "" || width < minBranchWidth {
+		return nil
+	}
+	return []paint.Piece{paint.Label(" · "), paint.In(paint.Accent, grid.Clip(f.Branch, width))}
 }
 
 // facts returns facts about the cluster, the most important first.
