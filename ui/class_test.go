@@ -76,3 +76,22 @@ func TestABranchDoesNotHideWhoseClusterTheHeaderShows(t *testing.T) {
 	presenter.press("q", ":fork mine", "enter")
 	shows(presenter, "ssh -p 2222 192.168.10.20 · code 123456", "no leader", "✓")
 }
+
+func TestAFollowedScreenSaysWhoRunsTheNextStep(t *testing.T) {
+	presenter, student := openClassOfOne(t, "")
+	says := func(p *openProgram, want string) {
+		t.Helper()
+		for _, key := range []string{" ", "P"} {
+			if p.press(key); !strings.HasSuffix(p.m.status.Note, "this is the newest step; "+want) {
+				t.Errorf("the key %q says %q, want %q", key, p.m.status.Note, want)
+			}
+		}
+	}
+	says(student, "the presenter runs the next one")
+	student.press("a", "S")
+	presenter.press("A", "enter")
+	says(presenter, "student 12 runs the next one")
+	presenter.press("A", "enter")
+	h := presenter.m.hall
+	says(openOnStage(t, Options{guest: &guest{hall: h}, follow: &h.stage}, nil), "student 12 runs the next one")
+}

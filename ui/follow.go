@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -230,9 +231,16 @@ func (s *shown) following() bool {
 	return ok
 }
 
-// whyPresenterSteps returns why a user who follows a presenter cannot go on, "" if there are later steps.
-func whyPresenterSteps(m *Model) string {
-	return unless(!m.following() || m.past(), m.T("this is the newest step; the presenter runs the next one"))
+// whyOwnerSteps returns why a user who follows another screen cannot go on, "" if there are later steps.
+func whyOwnerSteps(m *Model) string {
+	f, following := m.mode.(*follows)
+	if !following || m.past() {
+		return ""
+	}
+	if student := cmp.Or(f.student, f.seen.student); student != 0 {
+		return m.F("this is the newest step; student %d runs the next one", student)
+	}
+	return m.T("this is the newest step; the presenter runs the next one")
 }
 
 func whyNotFollowing(m *Model) string {

@@ -19,10 +19,10 @@ import (
 func keyTable() []binding {
 	return slices.Concat(
 		group("time",
-			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep, whyPresenterSteps).
+			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep, whyOwnerSteps).
 				inLive("step", "pause, then run the next step", "pause, step").
 				replaying("next step", "look at the next step", "forward", nil),
-			on(whenPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy, whyPresenterSteps).
+			on(whenPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy, whyOwnerSteps).
 				inLive("resume", "pause or resume the cluster", "pause, resume").
 				replaying("play", "show steps one after another, or pause", "forward …", nil),
 			on(whilePlaying, "+ =", "faster", "play faster, up to 64×", "", changeSpeed(1), whyRealTime).shown("+").also("speed"),
