@@ -64,6 +64,7 @@ func startSteady(t *testing.T, change func(*Config)) *fixture {
 			change(c)
 		}
 	})
+	f.do("pause") // until does not pause if its condition holds already
 	f.do("until node(2).applied == 3 && node(2).ready == 0", "campaign 2", "until all(1..3, node(#).applied == 4)", "settle")
 	return f
 }
