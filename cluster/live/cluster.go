@@ -35,6 +35,9 @@ type Config struct {
 	Tick time.Duration
 	// Unattended is set if no user can resume the cluster: see cluster.Outside.
 	Unattended bool
+
+	// waitForWire replaces the short wait of a settle for messages, unless it is nil. Tests wait longer.
+	waitForWire func(*cluster.Live)
 }
 
 // raftexample's constants.
@@ -150,9 +153,18 @@ func (c *Cluster) outside() *cluster.Outside {
 		Wake:         func(id view.NodeID) { c.ports[id].wake() },
 		Configured:   c.configured,
 		Address:      c.address,
-		WaitForWire:  func() { time.Sleep(2 * time.Millisecond) },
+		WaitForWire:  c.waitForWire,
 		Later:        func(millis int, f func()) { time.AfterFunc(time.Duration(millis)*time.Millisecond, f) },
 	}
+}
+
+// waitForWire waits a moment, in which messages can arrive.
+func (c *Cluster) waitForWire() {
+	if wait := c.config.waitForWire; wait != nil {
+		wait(c.lab)
+		return
+	}
+	time.Sleep(2 * time.Millisecond)
 }
 
 // firstRequest returns a number. The first client request of this process gets the next number as its

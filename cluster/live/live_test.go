@@ -6,6 +6,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -56,10 +57,11 @@ func startCluster(t *testing.T, nodes int, change func(*Config)) *fixture {
 }
 
 // startSteady starts a paused cluster of three nodes that n2 leads. Only commands start elections, so a busy machine
-// cannot change the leader.
+// cannot change the leader. A settle waits for its messages, even if they are slow.
 func startSteady(t *testing.T, change func(*Config)) *fixture {
 	t.Helper()
 	f := startCluster(t, 3, func(c *Config) {
+		c.waitForWire = awaitArrival
 		if c.Settings.Election = cluster.MaxTicks; change != nil {
 			change(c)
 		}
@@ -67,6 +69,15 @@ func startSteady(t *testing.T, change func(*Config)) *fixture {
 	f.do("pause") // until does not pause if its condition holds already
 	f.do("until node(2).applied == 3 && node(2).ready == 0", "campaign 2", "until all(1..3, node(#).applied == 4)", "settle")
 	return f
+}
+
+// awaitArrival waits until no message is on the wire, but at most 200 ms. A settle calls it up to 100 times, so a
+// message has 20 seconds to arrive.
+func awaitArrival(l *cluster.Live) {
+	onWire := func(f view.InFlight) bool { return f.Due == view.OnWire }
+	for i := 0; i < 200 && slices.ContainsFunc(l.View().Messages, onWire); i++ {
+		time.Sleep(time.Millisecond)
+	}
 }
 
 // replaceLeader elects n1 or n3, whichever has the longer log, after n2 has failed.
