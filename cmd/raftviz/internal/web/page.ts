@@ -70,7 +70,7 @@ function start(code: WebAssembly.Module) {
   if (window === top || document.hasFocus()) terminal.focus(); // a figure must not take the keys from the page around it
 }
 
-/** actions is what the worker calls. */
+/** actions is what the worker calls. An error in one of them ends the program. */
 export const actions = {
   show,
   draw(frame: string, hasWork: boolean) {
@@ -86,7 +86,9 @@ export const actions = {
     if (!copied) show("copy", text);
     return Boolean(copied);
   },
-  setAddress: (fragment: string) => window === top && history.replaceState(null, "", `#${fragment}`), // a figure keeps its link
+  setAddress(fragment: string) { // a figure keeps its link, and browsers refuse frequent changes
+    if (window === top && location.hash !== `#${fragment}`) history.replaceState(null, "", `#${fragment}`);
+  },
   download(name: string, text: string) {
     const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
     Object.assign(document.createElement("a"), { download: name, href }).click();
