@@ -81,15 +81,19 @@ type decoder struct {
 	gob    *gob.Decoder
 }
 
+// interfaceType is the byte with which a type definition of gob declares an interface. The header of
+// a proposal does not have it.
+const interfaceType = 8 << 1
+
 func (d *decoder) decode(data []byte) (Put, error) {
 	var p Put
 	length := firstMessage(data)
-	if length == 0 || firstMessage(data[length:]) != len(data)-length {
-		// It is not one type definition and one value. A second definition would change how the
-		// decoder reads later proposals.
+	head, rest := data[:length], data[length:]
+	if length == 0 || len(rest) == 0 || firstMessage(rest) != len(rest) || bytes.IndexByte(head, interfaceType) >= 0 {
+		// It is not one type definition and one value, or the value can define a type. A second
+		// definition would change how the decoder reads later proposals.
 		return p, decodeWhole(gob.NewDecoder(bytes.NewReader(data)), &p)
 	}
-	head, rest := data[:length], data[length:]
 	if d.gob == nil || !bytes.Equal(d.header, head) {
 		d.header = append(d.header[:0], head...)
 		d.in.Reset()

@@ -132,6 +132,35 @@ func TestDecodeDoesNotDependOnEarlierData(t *testing.T) {
 	}
 }
 
+func TestTheSameDataIsAlwaysDecodedInTheSameWay(t *testing.T) {
+	type inner struct{ N int }
+	gob.RegisterName("inner", inner{})
+	var stream bytes.Buffer
+	if err := gob.NewEncoder(&stream).Encode(struct {
+		Key string
+		Any any
+	}{"k", inner{1}}); err != nil {
+		t.Fatal(err)
+	}
+	// gob ends a message after the definition of inner, but it also accepts the rest in the same message.
+	joined := stream.Bytes()
+	at := firstMessage(joined)
+	joined[at] = byte(len(joined) - at - 1)
+
+	for name, data := range map[string][]byte{"a value without a definition": []byte("\x01$"), "a definition inside a value": joined} {
+		var want Put
+		if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&want); err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		var d decoder
+		for i := range 3 {
+			if got, err := d.decode(data); got != want || err != nil {
+				t.Errorf("%s, call %d: %+v, %v; want %+v", name, i+1, got, err, want)
+			}
+		}
+	}
+}
+
 func TestFirstMessageEndsWhereTheStreamDoes(t *testing.T) {
 	for _, n := range []int{0, 1, 50, 300, 70_000} {
 		stream := Put{Key: "k", Val: strings.Repeat("v", n)}.Encode()[len(header):]
