@@ -54,7 +54,13 @@ func ParseIn(v *view.View, text string) (Filter, error) {
 }
 
 // Term returns a term as the user would type it, with quotes if the value needs them.
-func Term(name, value string) string { return shellquote.Join(name + ":" + value) }
+func Term(name, value string) string {
+	term := shellquote.Join(name + ":" + value)
+	if strings.TrimSpace(term) != term { // shellquote does not know all blanks that Parse trims
+		return term + "''"
+	}
+	return term
+}
 
 // TermNames has the names of the terms, with their colons.
 var TermNames = []string{"node:", "kind:", "key:", "term:"}

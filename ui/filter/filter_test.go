@@ -227,6 +227,8 @@ func FuzzParse(f *testing.F) {
 func FuzzTerm(f *testing.F) {
 	f.Add("x")
 	f.Add(`a "b' c\`)
+	f.Add("\r")
+	f.Add("键'\u3000")
 	f.Fuzz(func(t *testing.T, key string) {
 		if key == "" {
 			return
