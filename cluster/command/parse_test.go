@@ -208,6 +208,7 @@ func FuzzParse(f *testing.F) {
 	for _, line := range []string{
 		`put 'a b' "c'd" via n2 # x`, `note it's # x`, `expect all(leaders, # != 1) # x`, `change +4 ~5 -1 implicit`,
 		`until "a" == "b within 5" within 6`, `partition 1, 2|3`, "note \u00a0x\u00a0", `put x \`, `put x "\`,
+		"cluster names=",
 	} {
 		f.Add(line)
 	}

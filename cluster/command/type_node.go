@@ -52,7 +52,12 @@ func replaceMembers(words []string, v *view.View) []string {
 
 // nameList is a list of names, "alpha,beta".
 var nameList = oneWord(say.Word("names separated by commas, such as alpha,beta"), []string(nil),
-	func(word string) ([]string, error) { return strings.Split(word, ","), nil },
+	func(word string) ([]string, error) {
+		if word == "" {
+			return nil, say.Errorf("is empty; give names separated by commas, such as alpha,beta")
+		}
+		return strings.Split(word, ","), nil
+	},
 	func(names []string) string { return strings.Join(names, ",") })
 
 // readNode reads "2", "n2", or an ID above view.MaxNodes in hex.
