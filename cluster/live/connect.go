@@ -5,6 +5,7 @@ import (
 	"net"
 	"time"
 
+	"go.etcd.io/etcd/client/pkg/v3/types"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
@@ -99,8 +100,24 @@ func (c *Cluster) down(id view.NodeID) {
 
 // send gives a message to rafthttp. It does not block. If the sender is down, the message is lost.
 func (c *Cluster) send(from view.NodeID, m raftpb.Message) {
-	if p := c.ports[from]; p != nil && p.transport != nil {
-		p.transport.Send([]raftpb.Message{m})
+	p := c.ports[from]
+	if p == nil || p.transport == nil {
+		return
+	}
+	// A node that was down while a member joined must answer that member before it can apply the change.
+	if to := view.NodeID(m.To); p.transport.Get(types.ID(to)) == nil && !c.members.get(to).removed {
+		c.connect(p, to)
+	}
+	p.transport.Send([]raftpb.Message{m})
+}
+
+// connect connects a node to a member. If the member's URL is unknown, it starts to search for it.
+func (c *Cluster) connect(p *port, peer view.NodeID) {
+	if url := c.members.url(peer); url != "" {
+		p.add(peer, url)
+	} else if !c.members.get(peer).sought {
+		c.members.change(peer, func(m *member) { m.sought = true })
+		c.running.Go(func() { c.find(peer) })
 	}
 }
 
@@ -122,12 +139,7 @@ func (c *Cluster) configured(id view.NodeID, cc raftpb.ConfChangeV2, now *view.C
 			continue
 		}
 		c.members.change(peer, func(m *member) { m.removed = false })
-		if url := c.members.url(peer); url != "" {
-			p.add(peer, url)
-		} else if !c.members.get(peer).sought {
-			c.members.change(peer, func(m *member) { m.sought = true })
-			c.running.Go(func() { c.find(peer) })
-		}
+		c.connect(p, peer)
 	}
 }
 
@@ -140,7 +152,8 @@ func (c *Cluster) receive(ms ...raftpb.Message) error {
 }
 
 // find asks the other members for the URL of a member until one of them knows it. This is
-// necessary after a snapshot, because its configuration contains the member, but not the URL.
+// necessary after a snapshot, because its configuration contains the member, but not the URL, and
+// after a message from a member that is not in the node's configuration yet.
 func (c *Cluster) find(peer view.NodeID) {
 	defer c.members.change(peer, func(m *member) { m.sought = false })
 	for range Every(c.ended, 10*c.config.Tick) {

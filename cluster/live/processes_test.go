@@ -244,6 +244,22 @@ func TestAMemberAsksForURLsThatASnapshotLacks(t *testing.T) {
 	p.await("n3 knows the URL of n4 again", func() bool { return p.members[2].cluster.members.url(4) == p.peers[3] })
 }
 
+// A member that was down while another one joined must answer that one before it can get the ConfChange.
+func TestAMemberAsksForTheURLOfALeaderThatItDoesNotKnow(t *testing.T) {
+	t.Parallel()
+	p := startSteadyProcesses(t)
+	p.putKeys(3, 1)
+	p.await("n1 has the first key", func() bool { return p.hasKey(1, "key-0") })
+	p.stop(1)
+	p.addFourth(3)
+	p.putKeys(3, 2)
+	p.await("n2 and n4 have the second key", func() bool { return p.hasKey(2, "key-1") && p.hasKey(4, "key-1") })
+	p.members[3].do("campaign 4")
+	p.await("n4 leads", func() bool { return p.node(4).Role == view.Leader })
+	p.start(1, p.peers[:3], false)
+	p.await("n1 has the second key", func() bool { return p.hasKey(1, "key-1") })
+}
+
 // An entry has the number of its request. If two processes used the same number, one would acknowledge
 // its put when the put of the other is applied.
 func TestRequestNumbersAreUniqueAfterARestart(t *testing.T) {
