@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
+	"sync"
 
 	"go.etcd.io/etcd/server/v3/wal"
 )
@@ -137,16 +137,33 @@ func hasRoom(dir string) bool {
 	return err == nil
 }
 
-// lastPort counts the ports that FreePort has tried.
-var lastPort atomic.Int64
+// portBlock is the number of ports that a process reserves at once.
+const portBlock = 100
+
+// ports has the state of FreePort.
+var ports struct {
+	sync.Mutex
+	tried int
+	// reserved has a listener on the first port of each block that this process uses. Tests of other packages run at the
+	// same time, and skip these blocks.
+	reserved []net.Listener
+}
 
 // FreePort returns a free port of 127.0.0.1, for a process that starts soon. The port is below
 // those that the operating system chooses for connections and listeners, so other tests do not take
 // it in the meantime.
 func FreePort() int {
+	ports.Lock()
+	defer ports.Unlock()
 	for {
-		port := 10_000 + (100*os.Getpid()+int(lastPort.Add(1)))%20_000
-		if l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port)); err == nil {
+		port := 10_000 + (portBlock*os.Getpid()+ports.tried)%20_000
+		ports.tried++
+		switch l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port)); {
+		case port%portBlock == 0 && err == nil:
+			ports.reserved = append(ports.reserved, l)
+		case port%portBlock == 0:
+			ports.tried += portBlock - 1
+		case err == nil:
 			l.Close()
 			return port
 		}
