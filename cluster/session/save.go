@@ -173,5 +173,5 @@ func (s *Session) runText(b *branch, path, text string) (compared *say.Text, err
 	if compared = cmp.Or(compared, missing); err != nil || compared != nil {
 		return compared, err
 	}
-	return b.endLine(commands).compare(saved), nil
+	return saved.compare(commands, b.lab.View()), nil
 }
