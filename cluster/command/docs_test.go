@@ -47,12 +47,27 @@ func page(t *testing.T) []byte {
 	err = tmpl.Execute(&b, map[string]any{
 		"Renew": renew, "MaxLine": MaxLine, "Groups": groups, "Specs": Specs(), "Scopes": condition.Scopes(),
 		"Roles":  []string{"follower", "pre-candidate", "candidate", "leader"},
-		"Stages": stages, "Rules": rule.All(), "MessageTypes": messageTypes(),
+		"Stages": stages, "Rules": rule.All(), "MessageTypes": messageTypes(), "Faults": faultNames(),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
+}
+
+// faultNames returns the commands that are faults, and those that a flag makes one: "restart … alone".
+func faultNames() (names []string) {
+	for _, s := range Specs() {
+		if s.Fault {
+			names = append(names, s.Name)
+		}
+		for _, p := range s.Params {
+			if p.fault {
+				names = append(names, s.Name+" … "+p.Word)
+			}
+		}
+	}
+	return names
 }
 
 func TestDocsMatchTheCommandTable(t *testing.T) {

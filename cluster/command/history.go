@@ -22,6 +22,7 @@ var historySpecs = []*Spec{
 		Help: "The steps are in memory, so nothing runs again. If a command acts on the cluster while an older step is " +
 			"shown, a new branch starts at that step. No branch starts if the command only repeats what a branch has.",
 		Examples: []string{"back", "back 10"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "forward",
@@ -29,6 +30,7 @@ var historySpecs = []*Spec{
 		Summary:  "look at a later step",
 		Help:     "It stops at breakpoints.",
 		Examples: []string{"forward", "forward 10"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:    "goto",
@@ -38,6 +40,7 @@ var historySpecs = []*Spec{
 			"With \"newest\", the screen always shows the newest step. The steps of a recording also have wall-clock times " +
 			"in UTC. If you give a time, the first step at or after it is shown. A time without a date is on the day of the shown step.",
 		Examples: []string{"goto 0", "goto 24", "goto newest", "goto 14:46:23", "goto 2021-09-11 14:46:23.6"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:    "undo",
@@ -46,12 +49,14 @@ var historySpecs = []*Spec{
 			"branch at an older step, raftviz removes that branch instead. If the cluster played after the command, undo takes " +
 			"back these steps too. On a live cluster, no command can be undone.",
 		Examples: []string{"undo"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "redo",
 		Summary:  "run the undone command again",
 		Help:     "You can redo a command until another one acts on the cluster.",
 		Examples: []string{"redo"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:    "fork",
@@ -60,29 +65,34 @@ var historySpecs = []*Spec{
 		Help: "raftviz repeats the commands up to that step on a new cluster, whose files are in a temporary directory. " +
 			"The old branch does not change. Without NAME, the branch is called branch-1, branch-2 and so on.",
 		Examples: []string{"fork", "fork no-crash"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "branches",
 		Summary:  "list the branches",
 		Examples: []string{"branches"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}},
 		Summary:  "go to another branch, at the step that was shown there last",
 		Examples: []string{"branch main"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "rename-branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}, {Name: "NEW", Type: aBranch}},
 		Summary:  "give a branch another name",
 		Examples: []string{"rename-branch branch-1 two-leaders"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "delete-branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}},
 		Summary:  "delete a branch that is not shown",
 		Examples: []string{"delete-branch branch-1"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "diff",
@@ -90,6 +100,7 @@ var historySpecs = []*Spec{
 		Summary:  "compare two steps or branches, node by node",
 		Help:     "The name of a branch means its newest step. Without B, A is compared with the shown step.",
 		Examples: []string{"diff 0", "diff 3 24", "diff main", "diff main@24 branch-1@24"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:    "save",
@@ -99,12 +110,14 @@ var historySpecs = []*Spec{
 			`the checks that held. Its last line is a comment with checksums. "load" uses them to check the ` +
 			"replay.",
 		Examples: []string{"save election.raft"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:     "save!",
 		Params:   []Param{{Name: "FILE", Type: aFile}},
 		Summary:  "write the branch to a file, and overwrite the file if it exists",
 		Examples: []string{"save! election.raft"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:    "load",
@@ -113,6 +126,7 @@ var historySpecs = []*Spec{
 		Help: `The branch gets the name of the file. "load" says whether the replay of a saved session ended in ` +
 			`the same state. If a command fails, "load" reports the error, and the session does not change.`,
 		Examples:       []string{"load election.raft"},
+		harm:           causesNoFault,
 		NeedsNoCluster: true,
 	},
 	{
@@ -122,6 +136,7 @@ var historySpecs = []*Spec{
 			"property is violated, or if a node stops by itself, raftviz makes the run as short as it can, and shows its last step on a " +
 			`new branch. The same nodes always have the same result. "raftviz explore" has more settings.`,
 		Examples: []string{"explore"},
+		harm:     causesNoFault,
 	},
 	{
 		Name:    "breakpoint",
@@ -131,12 +146,14 @@ var historySpecs = []*Spec{
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
 			"gets its answer. Breakpoints are numbered from 1. A replay does not stop at them.",
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
+		harm:           causesNoFault,
 		NeedsNoCluster: true,
 	},
 	{
 		Name:           "breakpoints",
 		Summary:        "list the breakpoints",
 		Examples:       []string{"breakpoints"},
+		harm:           causesNoFault,
 		NeedsNoCluster: true,
 	},
 	{
@@ -144,6 +161,7 @@ var historySpecs = []*Spec{
 		Params:         []Param{{Name: "NUMBER", Type: number(1, maxPlace), Optional: true}},
 		Summary:        "remove one breakpoint, or all",
 		Examples:       []string{"clear", "clear 1"},
+		harm:           causesNoFault,
 		NeedsNoCluster: true,
 	},
 }

@@ -14,13 +14,14 @@ import (
 var memberSpecs = []*Spec{
 	{
 		Name:    "add",
-		Params:  []Param{{Name: "N", Type: newNode}, {Word: "learner", Type: yesOrNo, Optional: true}, {Word: "again", Type: yesOrNo, Optional: true}},
+		Params:  []Param{{Name: "N", Type: newNode}, {Word: "learner", Type: yesOrNo, Optional: true}, {Word: "again", Type: yesOrNo, Optional: true, fault: true}},
 		Summary: "propose a ConfChange that adds a voter or a learner",
 		Help: "A new node starts with an empty log, and the leader sends it the entries. If the node is a " +
 			`learner, "add" makes it a voter. An ID cannot be used a second time, so "add" refuses the ID of a ` +
 			`removed node. With "again", "add" uses the old ID anyway, to show the damage. "restart" then starts ` +
 			`the node from its old files, or, after "wipe", with an empty log.`,
 		Examples: []string{"add 4", "add 4 learner", "add 3 again"},
+		harm:     causesNoFault,
 		Run: func(l *cluster.Lab, a Args) error {
 			if a.Bool("again") {
 				return l.AddAgain(a.Node("N"), a.Bool("learner"))
@@ -33,6 +34,7 @@ var memberSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: aNode}},
 		Summary:  "propose a ConfChange that makes a learner a voter",
 		Examples: []string{"promote 4"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Promote(a.Node("N")) },
 	},
 	{
@@ -41,6 +43,7 @@ var memberSpecs = []*Spec{
 		Summary:  "propose a ConfChange that removes a node",
 		Help:     "The node stops when it has applied the change. If the change does not reach the node, the node keeps running.",
 		Examples: []string{"remove 3"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Remove(a.Node("N")) },
 	},
 	{
@@ -55,6 +58,7 @@ var memberSpecs = []*Spec{
 			`one. After "explicit", the command "leave-joint" ends the joint configuration. Otherwise raft ends ` +
 			"it automatically.",
 		Examples: []string{"change +4 +5 -1", "change ~4", "change +4 -1 explicit"},
+		harm:     causesNoFault,
 		Run: func(l *cluster.Lab, a Args) error {
 			return l.Change(a["+4 ~5 -1"].([]raftpb.ConfChangeSingle), transitions[a.Text("auto|implicit|explicit")])
 		},
@@ -63,6 +67,7 @@ var memberSpecs = []*Spec{
 		Name:     "leave-joint",
 		Summary:  "propose to leave the joint configuration",
 		Examples: []string{"leave-joint"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, _ Args) error { return l.LeaveJoint() },
 	},
 	{
@@ -70,6 +75,7 @@ var memberSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "transfer leadership to a node",
 		Examples: []string{"transfer 2"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Transfer(a.Node("N")) },
 	},
 }

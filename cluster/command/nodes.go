@@ -16,6 +16,7 @@ var nodeSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "make a node start an election now",
 		Examples: []string{"campaign 2"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Campaign(a.Node("N")) },
 	},
 	{
@@ -30,7 +31,7 @@ var nodeSpecs = []*Spec{
 			`fsync is lost too. With "at", the node crashes when it next reaches STAGE. A Ready skips the stages ` +
 			"that have nothing to do. The stages from load-snapshot on belong to the node's start.",
 		Examples: []string{"crash 2", "crash 2 at save-wal", "crash 2 at send power"},
-		Fault:    true,
+		harm:     causesFault,
 		Run:      runCrash,
 	},
 	{
@@ -40,17 +41,19 @@ var nodeSpecs = []*Spec{
 		Help: "The node closes its WAL, which also saves what was in the buffer. In raftexample, this happens when proposeC is closed. " +
 			`"crash" ends the process at once, and "restart" starts it again.`,
 		Examples: []string{"stop 2"},
+		harm:     causesFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Stop(a.Node("N")) },
 	},
 	{
 		Name:    "restart",
-		Params:  []Param{{Name: "N", Type: offNode}, {Word: "alone", Type: yesOrNo, Optional: true}, {Word: "slowly", Type: yesOrNo, Optional: true}},
+		Params:  []Param{{Name: "N", Type: offNode}, {Word: "alone", Type: yesOrNo, Optional: true, fault: true}, {Word: "slowly", Type: yesOrNo, Optional: true}},
 		Summary: "start a node again from its WAL and snapshots",
 		Help: `With "slowly", only the first stage of the start runs. "stage" runs the next one, and "ready" all ` +
 			"that are left. The stages are load-snapshot, open-wal, read-wal, fill-storage, start-node and load-store. " +
 			`The node is up after the last one. With "alone", the node starts as the only member of a new cluster, as with etcd's flag ` +
 			"--force-new-cluster. It drops the entries that it does not know to be committed, and removes all other members.",
 		Examples: []string{"restart 2", "restart 2 slowly", "restart 2 alone"},
+		harm:     causesNoFault,
 		Run:      runRestart,
 	},
 	{
@@ -60,6 +63,7 @@ var nodeSpecs = []*Spec{
 		Help: "This works in a lab that was started from data directories with `raftviz open --lab`. DIR is another " +
 			"data directory of the same member, such as a backup. It is only read.",
 		Examples:   []string{"restore 3 /backup/gamma"},
+		harm:       causesFault,
 		ReadsFiles: true,
 		Run: func(l *cluster.Lab, a Args) error {
 			if d := a["DIR"].(Directory); d.Copy != nil {
@@ -76,7 +80,7 @@ var nodeSpecs = []*Spec{
 			"TICKS ticks the node goes on with its old state, and does not know that time has passed. The other " +
 			`nodes go on meanwhile. "crash" ends the stall earlier.`,
 		Examples: []string{"stall 1 30"},
-		Fault:    true,
+		harm:     causesFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Stall(a.Node("N"), a.Int("TICKS")) },
 	},
 	{
@@ -87,7 +91,7 @@ var nodeSpecs = []*Spec{
 			"acknowledged and for whom it voted. A member must never forget this, and the command shows the " +
 			"damage. To replace a member correctly, remove it, and add a new one with an unused ID.",
 		Examples: []string{"wipe 2"},
-		Fault:    true,
+		harm:     causesFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Wipe(a.Node("N")) },
 	},
 	{
@@ -97,6 +101,7 @@ var nodeSpecs = []*Spec{
 		Help: `TICKS must be from E to 2*E-1, where E is the cluster's setting "election". raft chooses from the ` +
 			"same range. The timeout is valid until raft chooses the next one.",
 		Examples: []string{"timeout 1 12"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.SetTimeout(a.Node("N"), a.Int("TICKS")) },
 	},
 	{
@@ -104,6 +109,7 @@ var nodeSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "make a node take a snapshot and compact its log now",
 		Examples: []string{"snapshot 1"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Snapshot(a.Node("N")) },
 	},
 	{
@@ -113,6 +119,7 @@ var nodeSpecs = []*Spec{
 		Help: "If the last snapshot is older than INDEX, the node takes a new one first. If a follower needs a removed " +
 			"entry, the leader sends it a snapshot.",
 		Examples: []string{"compact 1 11"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Compact(a.Node("N"), uint64(a.Int("INDEX"))) },
 	},
 	{
@@ -123,7 +130,7 @@ var nodeSpecs = []*Spec{
 			"stages only the snapshot file fails, because the WAL has allocated its space before. The node stops " +
 			`with the error, and acknowledges nothing that it has not saved. "restart" starts it again.`,
 		Examples: []string{"fail-disk 2 at save-wal"},
-		Fault:    true,
+		harm:     causesFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.FailDisk(a.Node("N"), a["at"].(view.Stage)) },
 	},
 	{
@@ -132,6 +139,7 @@ var nodeSpecs = []*Spec{
 		Summary:  "break a rule of the Ready contract from now on, to show the damage",
 		Help:     `Without "on", all nodes break the rule, also those that join later.`,
 		Examples: []string{"violate send-before-save", "violate no-fsync on 2"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Violate(a["RULE"].(rule.Rule), a.Node("on")) },
 	},
 	{
@@ -139,6 +147,7 @@ var nodeSpecs = []*Spec{
 		Params:   []Param{{Name: "RULE", Type: aRule}, {Word: "on", Name: "N", Type: aNode, Optional: true}},
 		Summary:  "stop breaking a rule",
 		Examples: []string{"obey send-before-save", "obey no-fsync on 2"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Obey(a["RULE"].(rule.Rule), a.Node("on")) },
 	},
 	{
@@ -151,6 +160,7 @@ var nodeSpecs = []*Spec{
 			`"default" is the usual loop. A restart keeps the loop. "all" includes the nodes that join later. The name of a file ending in .go is a loop in Go: ` +
 			`see "raftviz loop". The command reads the file each time it runs.`,
 		Examples: []string{"loop 1 send save-wal advance", "loop all", "loop all default"},
+		harm:     causesNoFault,
 		Run: func(l *cluster.Lab, a Args) error {
 			if file, ok := a["STAGE..."].(goFile); ok {
 				return l.SetProgram(string(file), a.Node("N|all"))

@@ -23,7 +23,8 @@ var setupSpecs = []*Spec{{
 		"cluster nodes=3 names=alpha,beta,gamma",
 		"cluster nodes=3 checkquorum=true readonly=lease inflight=4",
 	},
-	Run: func(*cluster.Lab, Args) error { return ErrSecondCluster },
+	harm: causesNoFault,
+	Run:  func(*cluster.Lab, Args) error { return ErrSecondCluster },
 }}
 
 // settingParams returns one argument for each field of cluster.Settings. Each key is the name of

@@ -38,7 +38,10 @@ type Spec struct {
 	Look func(l *cluster.Lab, at int, a Args) (output say.Sayer, err error)
 	// Checks is set if the command fails unless something is true of the cluster.
 	Checks bool
-	// Fault is set if the command causes a fault, such as a crash or a lost message.
+	// harm says whether the command is a fault. Each row must set it.
+	harm harm
+	// Fault is set if the command causes a fault, such as a crash or a lost message. Rows do not set it: it follows from
+	// harm. For one line with its arguments, see Command.IsFault.
 	Fault bool
 	// ReadsFiles is set if the command reads files that it names. Lessons cannot have such commands.
 	ReadsFiles bool
@@ -91,6 +94,8 @@ type Param struct {
 	// the zero value of the Type, and Command.Full does not print it.
 	Optional bool
 	Default  any
+	// fault is set for a flag that makes a fault of a command that otherwise is none.
+	fault bool
 }
 
 // key returns the argument's name in Args.
@@ -188,6 +193,9 @@ func init() {
 	}
 	for _, g := range groups {
 		specs = append(specs, g.Specs...)
+	}
+	for _, s := range specs {
+		s.Fault = s.harm != causesNoFault
 	}
 }
 

@@ -21,6 +21,7 @@ var timeSpecs = []*Spec{
 		Summary:  "tick a node's RawNode, and do nothing else",
 		Help:     `If a tick causes a Ready, the Ready waits. "tick all" ticks every node that is up, and advances the virtual clock.`,
 		Examples: []string{"tick 2", "tick all 12"},
+		harm:     causesNoFault,
 		Run:      runTick,
 	},
 	{
@@ -28,6 +29,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}, {Name: "COUNT", Type: number(1, maxStages), Optional: true, Default: 1}},
 		Summary:  "run the next stage of a node's Ready; if a Ready is waiting, take it first",
 		Examples: []string{"stage 1", "stage 1 2"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Stage(a.Node("N"), a.Int("COUNT")) },
 	},
 	{
@@ -35,6 +37,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "run all remaining stages of a node's Ready",
 		Examples: []string{"ready 1"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Ready(a.Node("N")) },
 	},
 	{
@@ -45,6 +48,7 @@ var timeSpecs = []*Spec{
 			`With "rounds", it uses the order of etcd raft's own tests: every node processes one Ready, then ` +
 			"every node receives its messages, and so on.",
 		Examples: []string{"settle", "settle 1,2", "settle 1,2 rounds"},
+		harm:     causesNoFault,
 		Run:      runSettle,
 	},
 	{
@@ -52,6 +56,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "COUNT", Type: number(1, maxSteps), Optional: true, Default: 1}},
 		Summary:  "run the next action of the schedule",
 		Examples: []string{"step", "step 10"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Next(a.Int("COUNT")) },
 	},
 	{
@@ -59,6 +64,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "TICKS", Type: number(1, maxTicks)}},
 		Summary:  "run the schedule for a number of ticks",
 		Examples: []string{"run 20"},
+		harm:     causesNoFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Run(a.Int("TICKS")) },
 	},
 	{
@@ -72,6 +78,7 @@ var timeSpecs = []*Spec{
 			`true, "until" does nothing. If the condition is still false after TICKS ticks, "until" reports an ` +
 			"error.",
 		Examples: []string{"until leader != 0", "until node(3).commit >= 5 within 50"},
+		harm:     causesNoFault,
 		Checks:   true,
 		Run: func(l *cluster.Lab, a Args) error {
 			return until(l, a["COND"].(*condition.Condition).Fresh(), a.Int("within"))
@@ -84,6 +91,7 @@ var timeSpecs = []*Spec{
 			`"stage", "ready", "deliver", "step" and "settle" work on a paused cluster. In the lab, "pause" does ` +
 			"nothing, because the lab runs only while a command runs.",
 		Examples:   []string{"pause"},
+		harm:       causesNoFault,
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Pause),
 		Look:       explainLabClock,
@@ -92,6 +100,7 @@ var timeSpecs = []*Spec{
 		Name:       "resume",
 		Summary:    "let a paused live cluster run again",
 		Examples:   []string{"resume"},
+		harm:       causesNoFault,
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Resume),
 		Look:       explainLabClock,
@@ -103,6 +112,7 @@ var timeSpecs = []*Spec{
 		Help: "COMMAND must be a command that acts on the cluster. It stops after COUNT steps. If a command was " +
 			`stopped early, "save" writes it in this form.`,
 		Examples: []string{"first 3 settle", "first 17 run 20"},
+		harm:     causesNoFault,
 		Run: func(l *cluster.Lab, a Args) error {
 			p := a[partUsage].(part)
 			return p.command.Replay(l, p.steps)
