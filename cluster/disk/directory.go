@@ -46,6 +46,8 @@ type Directory struct {
 	realFsync bool
 	// unsynced has the data that each node did not fsync in this run.
 	unsynced map[view.NodeID]*unsynced
+	// quota is nil if the files have no limit: see Charge.
+	quota *Quota
 }
 
 // marker is the file that identifies a data directory of raftviz.

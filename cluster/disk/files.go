@@ -30,12 +30,14 @@ func SetSegmentBytes(n int64) { wal.SegmentSizeBytes = n }
 // Files are the WAL and the snapshots of one running node. They are not safe for
 // concurrent use.
 type Files struct {
+	directory       *Directory
 	walDir, snapDir string
 	// metadata is the first record of the WAL. It names the node.
 	metadata []byte
 
 	wal         *wal.WAL
 	snapshotter *snap.Snapshotter
+	snapshots   snapshots
 	// state is the last HardState. The WAL compares it with the next one to decide whether to
 	// fsync.
 	state raftpb.HardState
@@ -75,7 +77,7 @@ func (d *Directory) Create(id view.NodeID) (*Files, error) {
 	if err != nil {
 		return nil, d.errorf("cannot be written: %w", reason(err))
 	}
-	if err := f.begin(w, headBytes); err != nil {
+	if err := f.begin(w, headBytes, nil); err != nil {
 		return nil, d.errorf("cannot be read: %w", reason(err))
 	}
 	return f, nil
@@ -85,17 +87,22 @@ func (d *Directory) Create(id view.NodeID) (*Files, error) {
 func (d *Directory) files(id view.NodeID) *Files {
 	wal, snap := d.Folders(id)
 	return &Files{
-		walDir: wal, snapDir: snap, metadata: []byte("raftviz " + id.String()),
+		directory: d, walDir: wal, snapDir: snap, metadata: []byte("raftviz " + id.String()),
 		tail: tail{unsynced: d.unsyncedOf(id)}, realFsync: d.realFsync,
 	}
 }
 
-// begin prepares f for writing to an open WAL, whose last segment has `used` bytes of records.
-func (f *Files) begin(w *wal.WAL, used int) (err error) {
+// begin prepares f for writing to an open WAL, whose last segment has `used` bytes of records. records are
+// those of all segments.
+func (f *Files) begin(w *wal.WAL, used int, records []Record) (err error) {
 	f.wal = w
 	f.snapshotter = snap.New(nil, f.snapDir)
 	if !f.realFsync {
 		f.wal.SetUnsafeNoFsync()
+	}
+	f.directory.quota.addSegments(2) // the WAL prepares the next one
+	if f.snapshots, err = findSnapshots(f.snapDir, records); err != nil {
+		return err
 	}
 	f.tail.flushed = used
 	f.tail.segment, err = lastSegment(f.walDir)
@@ -128,10 +135,12 @@ func (f *Files) Save(hs raftpb.HardState, entries []raftpb.Entry) (Written, erro
 		return Written{}, err
 	}
 	f.remember(hs, entries)
+	f.directory.quota.add(framed)
 	f.holds.BufferedBytes += data
 	synced := false
 	switch {
 	case cut:
+		f.directory.quota.addSegments(1)
 		synced = f.afterSync()
 	case flush:
 		synced = f.afterFlush()
@@ -193,16 +202,20 @@ func (f *Files) SaveSnapshotFile(s raftpb.Snapshot) error {
 	if err := f.snapshotter.SaveSnap(s); err != nil {
 		return say.Errorf("snapshot file: %w", reason(err))
 	}
-	f.holds.Snapshot = s.Metadata.Index
+	at := Position{s.Metadata.Term, s.Metadata.Index}
+	f.holds.Snapshot = at.Index
+	f.snapshots.addFile(at)
+	f.directory.quota.add(len(s.Data) + blockBytes)
 	if f.skipsFsync {
-		f.tail.files = append(f.tail.files, f.snapshotPath(Position{s.Metadata.Term, s.Metadata.Index}))
+		f.tail.files = append(f.tail.files, f.snapshotPath(at))
 		f.tail.bytes += len(s.Data)
 		f.holds.UnsyncedBytes = f.tail.bytes
 	}
 	return nil
 }
 
-// SaveSnapshotRecord writes only the WAL's record of a snapshot, and fsyncs it.
+// SaveSnapshotRecord writes only the WAL's record of a snapshot, and fsyncs it. It then removes old
+// snapshot files.
 func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	if err := f.tail.beforeSave(f.skipsFsync); err != nil {
 		return err
@@ -216,6 +229,8 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	f.holds.BufferedBytes += record.Size()
 	f.afterFlush()
 	f.holds.Last = max(f.holds.Last, m.Index)
+	f.snapshots.recorded[Position{m.Term, m.Index}] = true
+	f.purge()
 	if err := f.wal.ReleaseLockTo(m.Index); err != nil {
 		return say.Errorf("WAL: %w", err)
 	}

@@ -2,7 +2,6 @@ package disk
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -65,8 +64,9 @@ type Taken struct {
 	last     []byte
 	durable  int
 	buffered []raftpb.HardState
-	// snapshots are the paths of the snapshot files, and unsynced those that were not fsynced.
-	snapshots, unsynced []string
+	// snapshots are the snapshot files in the folder snapDir, not yet read.
+	snapDir   string
+	snapshots []SnapshotFile
 }
 
 // Take returns the state of the files of a node that is down.
@@ -74,11 +74,11 @@ func (d *Directory) Take(id view.NodeID) (*Taken, error) { return d.files(id).Ta
 
 // Take returns the state of the files.
 func (f *Files) Take() (t *Taken, err error) {
-	t = &Taken{metadata: f.metadata, open: f.wal != nil, buffered: slices.Clone(f.buffered), unsynced: slices.Clone(f.tail.files)}
+	t = &Taken{metadata: f.metadata, open: f.wal != nil, buffered: slices.Clone(f.buffered), snapDir: f.snapDir}
 	if t.segments, err = list(f.walDir, ".wal"); err != nil {
 		return nil, reason(err)
 	}
-	if t.snapshots, err = list(f.snapDir, ".snap"); err != nil {
+	if t.snapshots, err = f.snapshotFiles(); err != nil {
 		return nil, reason(err)
 	}
 	if n := len(t.segments); n > 0 {
@@ -92,17 +92,36 @@ func (f *Files) Take() (t *Taken, err error) {
 	return t, nil
 }
 
-// List returns the content of the files at the time of Take, without files that were removed
-// since then.
+// snapshotFiles returns the snapshot files, and does not read them.
+func (f *Files) snapshotFiles() (all []SnapshotFile, err error) {
+	paths, err := list(f.snapDir, ".snap")
+	for _, path := range paths {
+		info, err := os.Stat(path)
+		if errors.Is(err, os.ErrNotExist) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		at, named := parseSnapshotName(info.Name())
+		s := SnapshotFile{Name: info.Name(), Term: at.Term, Index: at.Index, Bytes: int(info.Size()), Unsynced: slices.Contains(f.tail.files, path)}
+		if !named {
+			s.Why = say.New("not the name of a snapshot file")
+		}
+		all = append(all, s)
+	}
+	return all, err
+}
+
+// List returns the content of the files at the time of Take, without WAL segments that were removed
+// since then. A snapshot file that was removed since then counts as intact.
 func (t *Taken) List() (*Listing, error) {
 	w, err := t.readWAL(true)
 	if err != nil {
 		return nil, err
 	}
 	l := &Listing{Records: w.records, Segments: w.segments}
-	if err := l.addSnapshots(t); err != nil {
-		return nil, err
-	}
+	l.addSnapshots(t)
 	l.Killed = w.restart(len(w.records), func(p Position) error { return l.load(p, false) })
 	if l.PowerLost = l.Killed; w.err == nil {
 		l.PowerLost = w.restart(w.durable, func(p Position) error { return l.load(p, true) })
@@ -126,26 +145,17 @@ func (t *Taken) List() (*Listing, error) {
 	return l, nil
 }
 
-func (l *Listing) addSnapshots(t *Taken) error {
-	for _, path := range t.snapshots {
-		info, err := os.Stat(path)
-		if errors.Is(err, os.ErrNotExist) {
-			continue
-		}
-		if err != nil {
-			return reason(err)
-		}
-		s := SnapshotFile{Name: filepath.Base(path), Bytes: int(info.Size()), Unsynced: slices.Contains(t.unsynced, path)}
-		if _, err := fmt.Sscanf(s.Name, "%016x-%016x.snap", &s.Term, &s.Index); err != nil {
-			s.Why = say.New("not the name of a snapshot file")
-		} else if _, err := snap.Read(nil, path); err != nil {
-			s.damage = reason(err)
-			s.Why = say.New("damaged: %v", s.damage)
+func (l *Listing) addSnapshots(t *Taken) {
+	for _, s := range t.snapshots {
+		if s.Why == nil {
+			if _, err := snap.Read(nil, filepath.Join(t.snapDir, s.Name)); err != nil && !errors.Is(err, os.ErrNotExist) {
+				s.damage = reason(err)
+				s.Why = say.New("damaged: %v", s.damage)
+			}
 		}
 		l.Snapshots = append(l.Snapshots, s)
 	}
 	slices.SortStableFunc(l.Snapshots, func(a, b SnapshotFile) int { return int(a.Index) - int(b.Index) })
-	return nil
 }
 
 // load returns the error that a restart after a crash would get when it reads the file of a
@@ -206,15 +216,16 @@ func (l *Listing) explain(s *SnapshotFile) {
 	}
 }
 
-// MissingSnapshots returns the snapshots that have a record in the WAL but no file. Each has
-// the form "2/8", with its term and index.
+// MissingSnapshots returns the snapshots that have a record in the WAL but no file, without old ones
+// whose files were purged. Each has the form "2/8", with its term and index.
 func (l *Listing) MissingSnapshots() (missing []string) {
+	files := say.Each(l.Snapshots, func(s SnapshotFile) Position { return Position{s.Term, s.Index} })
 	for i := range l.Records {
 		r := &l.Records[i]
 		if r.Kind != "snapshot" || r.Index == 0 {
 			continue
 		}
-		if !slices.ContainsFunc(l.Snapshots, func(s SnapshotFile) bool { return s.Term == r.Term && s.Index == r.Index }) {
+		if at := (Position{r.Term, r.Index}); !slices.Contains(files, at) && !obsolete(at, files) {
 			missing = append(missing, r.Text.String())
 		}
 	}

@@ -237,6 +237,8 @@ type plan struct {
 	damaged []string
 	// used is the size of the records in the last segment, in bytes.
 	used int
+	// records are those of the WAL.
+	records []Record
 }
 
 // plan plans a restart. It does not change the files.
@@ -252,6 +254,7 @@ func (f *Files) plan() (p plan, err error) {
 	if n := len(w.segments); n > 0 {
 		p.used = w.segments[n-1].Used
 	}
+	p.records = w.records
 	p.Left = w.restart(len(w.records), func(at Position) error {
 		path := f.snapshotPath(at)
 		read, err := snap.Read(nil, path)

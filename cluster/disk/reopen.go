@@ -38,22 +38,21 @@ func (d *Directory) Reopen(id view.NodeID) (*Files, Recovered, error) {
 // Close and Crash can be called.
 func (d *Directory) Closed(id view.NodeID) *Files {
 	f := d.files(id)
-	f.opening = &opening{directory: d, id: id}
+	f.opening = &opening{id: id}
 	return f
 }
 
 // opening is the state of files that are not completely open yet.
 type opening struct {
-	directory *Directory
-	id        view.NodeID
-	plan      plan
+	id   view.NodeID
+	plan plan
 }
 
 // LoadSnapshot loads the newest snapshot that has a record in the WAL. It only reads the files.
 func (f *Files) LoadSnapshot() (err error) {
 	o := f.opening
 	if o.plan, err = f.plan(); err != nil {
-		return o.directory.damaged(o.id, err)
+		return f.directory.damaged(o.id, err)
 	}
 	return nil
 }
@@ -65,10 +64,10 @@ func (f *Files) Snapshot() Position { return f.opening.plan.Snapshot }
 func (f *Files) OpenWAL() (err error) {
 	o := f.opening
 	if o.plan.Torn > 0 && !wal.Repair(zap.NewNop(), f.walDir) {
-		return o.directory.errorf("has a torn record in the WAL of %v, which cannot be cut off; free some disk space, and make the files writable", o.id)
+		return f.directory.errorf("has a torn record in the WAL of %v, which cannot be cut off; free some disk space, and make the files writable", o.id)
 	}
 	if f.wal, err = retryLocked(func() (*wal.WAL, error) { return f.openAt(wal.Open, o.plan) }); err != nil {
-		return o.failure(err)
+		return f.directory.openFailure(o.id, err)
 	}
 	return nil
 }
@@ -78,31 +77,31 @@ func (f *Files) ReadWAL() (Recovered, error) {
 	o := f.opening
 	r, err := f.readAll(f.wal, o.plan)
 	if err != nil {
-		return Recovered{}, o.failure(err)
+		return Recovered{}, f.directory.openFailure(o.id, err)
 	}
 	for _, path := range o.plan.damaged {
 		err = errors.Join(err, os.Rename(path, path+".broken"))
 	}
 	if err == nil {
-		err = f.begin(f.wal, o.plan.used)
+		err = f.begin(f.wal, o.plan.used, o.plan.records)
 	}
 	if err != nil {
-		return Recovered{}, o.directory.errorf("cannot be used: %v", reason(err))
+		return Recovered{}, f.directory.errorf("cannot be used: %v", reason(err))
 	}
 	// f.state stays empty, because the opened WAL does not know its last HardState either.
 	f.holds, f.opening = *Describe(r), nil
 	return r, nil
 }
 
-// failure returns the error for a WAL that cannot be opened or read because of cause.
-func (o *opening) failure(cause error) error {
+// openFailure returns the error for a WAL that cannot be opened or read because of cause.
+func (d *Directory) openFailure(id view.NodeID, cause error) error {
 	if IsFull(cause) {
-		return o.directory.errorf("has no room to start %v: %w; free some space", o.id, cause)
+		return d.errorf("has no room to start %v: %w; free some space", id, cause)
 	}
 	if IsMachineError(cause) {
-		return o.directory.errorf("cannot be read: %w", cause)
+		return d.errorf("cannot be read: %w", cause)
 	}
-	return o.directory.damaged(o.id, cause)
+	return d.damaged(id, cause)
 }
 
 // openAt opens the WAL at the snapshot of the plan.

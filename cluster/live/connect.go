@@ -83,7 +83,8 @@ func (c *Cluster) up(id view.NodeID, empty bool) error {
 	if err := p.open(); err != nil {
 		return err
 	}
-	p.stopPurge = purge(c.files.Folders(id))
+	walDir, _ := c.files.Folders(id)
+	p.stopPurge = purgeWAL(walDir)
 	for i := range c.config.Peers {
 		peer := view.NodeID(i + 1)
 		p.add(peer, c.members.url(peer))

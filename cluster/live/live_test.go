@@ -343,17 +343,10 @@ func TestOldFilesAreRemoved(t *testing.T) {
 	if err := f.cluster.Close(); err != nil {
 		t.Fatal(err)
 	}
-	// The cluster removes old files when it starts.
-	g := startCluster(t, 1, configure)
-	for deadline := time.Now().Add(10 * time.Second); ; time.Sleep(testTick) {
-		snaps, err := filepath.Glob(filepath.Join(dir, "n1", "snap", "*.snap"))
-		if err == nil && len(snaps) == keptFiles {
-			break
-		}
-		if time.Now().After(deadline) {
-			t.Fatalf("there are %d snapshots (error: %v), want %d", len(snaps), err, keptFiles)
-		}
+	if snaps, err := filepath.Glob(filepath.Join(dir, "n1", "snap", "*.snap")); err != nil || len(snaps) != 5 {
+		t.Fatalf("there are %d snapshots (error: %v), want 5", len(snaps), err)
 	}
+	g := startCluster(t, 1, configure)
 	g.do("until leader != 0", `expect node(1).kv["99"] == "1"`)
 }
 

@@ -1,0 +1,94 @@
+package disk
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// keptSnapshots is the number of usable snapshots that stay. It is the same as in etcd's server. raftexample never
+// removes files.
+const keptSnapshots = 5
+
+// snapshots are the snapshots of a node whose files are open.
+type snapshots struct {
+	// files has the positions of the snapshot files.
+	files []Position
+	// recorded has the snapshots with a record in the WAL.
+	recorded map[Position]bool
+}
+
+// findSnapshots returns the snapshots of a node from its folder of snapshots and the records of its WAL.
+func findSnapshots(snapDir string, records []Record) (snapshots, error) {
+	s := snapshots{recorded: map[Position]bool{}}
+	paths, err := list(snapDir, ".snap")
+	for _, path := range paths {
+		if p, ok := parseSnapshotName(filepath.Base(path)); ok {
+			s.files = append(s.files, p)
+		}
+	}
+	for i := range records {
+		if r := &records[i]; r.Kind == "snapshot" {
+			s.recorded[Position{r.Term, r.Index}] = true
+		}
+	}
+	return s, err
+}
+
+func parseSnapshotName(name string) (p Position, ok bool) {
+	_, err := fmt.Sscanf(name, "%016x-%016x.snap", &p.Term, &p.Index)
+	return p, err == nil
+}
+
+// addFile notes that a snapshot has a file.
+func (s *snapshots) addFile(p Position) {
+	if !slices.Contains(s.files, p) {
+		s.files = append(s.files, p)
+	}
+}
+
+// usable returns the snapshots that a restart can load if the WAL has this commit index.
+func (s *snapshots) usable(commit uint64) (all []Position) {
+	for _, p := range s.files {
+		if p.Index <= commit && s.recorded[p] {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// obsolete reports whether keptSnapshots of the others are newer than p. A restart chooses a snapshot by its index,
+// and NewestSnapshot by its term, so a newer one must come first for both.
+func obsolete(p Position, others []Position) bool {
+	newer := 0
+	for _, other := range others {
+		if other.Index > p.Index && other.Term >= p.Term {
+			newer++
+		}
+	}
+	return newer >= keptSnapshots
+}
+
+// purge removes the snapshot files that no restart will load, so it changes no step of a lab. The WAL's buffer must be
+// empty, so that the commit index survives a kill.
+//
+// If the node skips fsyncs, a loss of power can remove the newer snapshots. So the fsynced files stay then.
+func (f *Files) purge() {
+	usable := f.snapshots.usable(f.holds.Commit)
+	f.snapshots.files = slices.DeleteFunc(f.snapshots.files, func(p Position) bool {
+		if !obsolete(p, usable) {
+			return false
+		}
+		path := f.snapshotPath(p)
+		if f.skipsFsync && !slices.Contains(f.tail.files, path) {
+			return false
+		}
+		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+			return false // an old file does no harm, and the next purge tries again
+		}
+		delete(f.snapshots.recorded, p)
+		return true
+	})
+}
