@@ -21,7 +21,9 @@ import (
 	"github.com/charmbracelet/wish"
 	"github.com/muesli/termenv"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 )
@@ -212,7 +214,7 @@ func (s *Server) session(on ssh.Session) {
 	err = p.seat.Show(on.Context(), t)
 	time.AfterFunc(farewellTime, func() { _ = l.conn.Close() }) // this also ends the writes to a client that reads nothing
 	if err != nil {
-		fmt.Fprintf(on.Stderr(), "%s\r\n", in.T("Your place has ended because of an error. Connect again to get a new one."))
+		fmt.Fprintf(on.Stderr(), "%s\r\n", whyEnded(in, err))
 	}
 	s.mu.Lock()
 	closed := s.closed
@@ -221,6 +223,14 @@ func (s *Server) session(on ssh.Session) {
 		fmt.Fprintf(on, "%s\r\n", in.T("The presenter has ended the class."))
 	}
 	_ = on.Exit(0)
+}
+
+// whyEnded tells a user why their place has ended with an error. It names no path of the server.
+func whyEnded(in lang.Language, err error) string {
+	if disk.IsMachineError(err) {
+		return in.F("The server cannot write the files of a cluster: %v. Tell your teacher, and connect again later.", script.Cause(err))
+	}
+	return in.T("Your place has ended because of an error. Connect again to get a new one.")
 }
 
 // place returns the place of the user, a new one if they have none. It also adds the session to s.sessions.

@@ -212,3 +212,16 @@ func TestASessionThatIsHandedInCanBeGraded(t *testing.T) {
 		t.Errorf("the result is %+v", r)
 	}
 }
+
+func TestANewcomerIsToldWhyNoClusterStarts(t *testing.T) {
+	s, writable := serve(t, Options{Users: 1}), os.TempDir()
+	t.Setenv("TMPDIR", filepath.Join(t.TempDir(), "missing"))
+	connect(t, s.Addr().String(), "anna").wait("The server cannot write the files of a cluster: no such file or directory. Tell your teacher")
+	until(t, "the place is free", func() bool {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		return len(s.places) == 0
+	})
+	t.Setenv("TMPDIR", writable)
+	connect(t, s.Addr().String(), "anna").wait("Watch an election")
+}

@@ -270,6 +270,9 @@ func (l *Lab) Note(text string) error {
 	return l.record(view.Step{Kind: view.KindNote})
 }
 
+// Charge makes the files of the nodes count towards a quota, which can be nil.
+func (l *Lab) Charge(q *disk.Quota) { l.dir.Charge(q) }
+
 // Disk lists the content of a node's files, whether the node is up or down.
 func (l *Lab) Disk(id view.NodeID) (*disk.Listing, error) {
 	taken, err := l.TakeDisk(id)

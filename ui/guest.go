@@ -14,6 +14,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/session"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -24,6 +25,9 @@ import (
 
 // guestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
 var guestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1000}
+
+// guestFileBytes limits the files of all clusters of a guest. A node needs 128 KiB when it starts.
+const guestFileBytes = 64 << 20
 
 // The largest screen of a guest.
 const (
@@ -53,6 +57,8 @@ type guest struct {
 	back Return
 	// progress keeps the positions in the lessons in memory.
 	progress *walkthrough.Progress
+	// files limits the size of the files of all their clusters.
+	files *disk.Quota
 	// colours and light describe the terminal. Only updates of the screen use them.
 	colours termenv.Profile
 	light   bool
@@ -146,7 +152,7 @@ type Return struct {
 func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) {
 	defer recoverAs(&err)
 	progress, _ := walkthrough.OpenProgress("")
-	g := &guest{hall: h, back: r, progress: progress, colours: t.Colours, light: t.Light}
+	g := &guest{hall: h, back: r, progress: progress, files: disk.NewQuota(guestFileBytes), colours: t.Colours, light: t.Light}
 	o := Options{Home: true, guest: g, Appearance: a}
 	if h.stage.get() != nil {
 		o.Home, o.follow = false, &h.stage
@@ -167,6 +173,7 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) 
 		defer close(s.ended)
 		_, s.err = s.program.Run()
 		h.leave(s)
+		s.err = cmp.Or(s.err, m.failure)
 		if crashed := all.crashed(); crashed != nil {
 			s.err = crashed
 		}

@@ -146,7 +146,9 @@ func (o Options) palette() *grid.Palette {
 // session returns the session for a new lab.
 func (o Options) session() *session.Session {
 	if o.guest != nil {
-		return session.ForGuest(guestLimits)
+		limits := guestLimits
+		limits.Files = o.guest.files
+		return session.ForGuest(limits)
 	}
 	s := session.New(o.DataDir)
 	s.Keep(keptSteps)

@@ -163,9 +163,9 @@ func (m *Model) leave() {
 	}
 }
 
-// end ends the program. The program of a guest goes on, and only the connection ends.
+// end ends the program. The program of a guest goes on, and only the connection ends, unless it has no cluster.
 func (m *Model) end() {
-	if m.guest != nil {
+	if m.guest != nil && m.failure == nil {
 		m.guest.hangUp()
 	} else {
 		m.async(tea.Quit)

@@ -2,6 +2,7 @@ package session
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 )
 
@@ -13,6 +14,8 @@ type Limits struct {
 	Branches int
 	// Line is the maximum length of a command line in bytes. It also limits keys and values.
 	Line int
+	// Files limits the size of the nodes' files, nil for no limit. All sessions of a guest share it.
+	Files *disk.Quota
 }
 
 // ForGuest returns a session for a guest. Its clusters have temporary directories, and no command of it can read or
@@ -25,10 +28,26 @@ func Reading(r *cluster.Recording, l Limits) *Session { return ForGuest(l).with(
 // UsesFiles reports whether the user can name files that commands read and write.
 func (s *Session) UsesFiles() bool { return s.files.Granted() }
 
-// check returns an error if a cluster has reached the maximum number of steps.
+// check returns an error if a cluster has reached the maximum number of steps, or the files their maximum size.
 func (l *Limits) check(step int) error {
 	if l == nil || step < l.Steps {
-		return nil
+		return l.checkFiles()
 	}
 	return say.Errorf("the cluster has %d steps, and no more are allowed here; the command \"cluster\" starts a new one", step)
+}
+
+// quota returns the limit of the files, nil for none.
+func (l *Limits) quota() *disk.Quota {
+	if l == nil {
+		return nil
+	}
+	return l.Files
+}
+
+// checkFiles returns an error if the files of the guest's clusters are too large.
+func (l *Limits) checkFiles() error {
+	if !l.quota().Exceeded() {
+		return nil
+	}
+	return say.Errorf("the files of your clusters have more than %d MiB; \"cluster\" starts a new one, and delete-branch deletes an old one", l.Files.Bytes()>>20)
 }

@@ -110,6 +110,9 @@ func (s *Session) build(b *branch, start func() (*cluster.Lab, error), total int
 	s.restrict(lab)
 	b.lab = lab
 	lab.Watch(func(step int) error {
+		if err := s.limits.checkFiles(); err != nil {
+			return err
+		}
 		if s.progress == nil || step%progressEvery != 0 && s.limits == nil { // a guest's steps can be slow on purpose
 			return nil
 		}

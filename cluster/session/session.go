@@ -261,6 +261,7 @@ func (s *Session) start(settings cluster.Settings) (output say.Sayer, err error)
 func (s *Session) restrict(lab *cluster.Lab) {
 	lab.Keep(s.keep)
 	lab.UseFiles(s.files)
+	lab.Charge(s.limits.quota())
 }
 
 // look runs a command that only reads, on the shown step. A command without output is a check, such
@@ -284,6 +285,9 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 // shown or because it belongs to a lesson, the command runs on a new branch. That branch is removed again
 // if the command makes no step, or if another branch has the same steps already.
 func (s *Session) act(c command.Command, options []Option) (output say.Sayer, err error) {
+	if err := s.limits.checkFiles(); err != nil {
+		return nil, err
+	}
 	from, ofLesson := s.current, slices.Contains(options, OfLesson)
 	switch {
 	case s.past() && s.live() && !c.Spec.OnlyPauses:
