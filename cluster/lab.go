@@ -171,7 +171,7 @@ func NewWithIDs(s Settings, d *disk.Directory, members view.Names) (*Lab, error)
 func newLab(s Settings, d *disk.Directory) *Lab {
 	return &Lab{
 		settings: s, named: s.NamesByID(), first: s.nodeIDs(), dir: d, net: network.New(s.Seed, s.Delay), empty: kv.NewState(nil),
-		recorder: recorder{history: history.New(), safety: safety.New()},
+		recorder: recorder{history: history.New(), safety: safety.New(), timing: s.timing()},
 		requests: requests{maxListed: math.MaxInt},
 		files:    userfile.Local,
 	}

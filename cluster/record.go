@@ -31,6 +31,9 @@ type recorder struct {
 	line view.Source
 	// violations are all violations so far. Steps share the slice.
 	violations []*view.Violation
+	committed  view.Committed
+	// timing is shared by all steps.
+	timing *view.Timing
 	// machineError ends the command after the current step, nil for none.
 	machineError error
 	// watch is the function that Watch has set, nil for none.
@@ -52,9 +55,13 @@ func (r *recorder) change(n *view.Node) {
 func (l *Lab) record(s view.Step) error {
 	r := &l.recorder
 	l.mode.beforeStep()
+	for _, n := range r.changed {
+		r.committed = r.committed.With(n)
+	}
 	s.View = view.View{
 		Step: r.steps, Tick: l.tick, Origin: s.Origin, Nodes: r.nodesNow(), Names: l.named,
 		Messages: l.net.InFlight(), Links: l.net.Links(), Requests: l.requests.listed(),
+		Committed: r.committed, Timing: r.timing,
 	}
 	s.Command, s.Events = int32(len(l.commands)), r.events
 	var found []*view.Violation

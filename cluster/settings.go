@@ -75,6 +75,10 @@ func Defaults() Settings {
 	}
 }
 
+func (s Settings) timing() *view.Timing {
+	return &view.Timing{Election: s.Election, Heartbeat: s.Heartbeat, PreVote: s.PreVote, CheckQuorum: s.CheckQuorum, Delay: s.Delay}
+}
+
 // Validate returns an error for the first wrong setting. It says which values are allowed.
 func (s Settings) Validate() error {
 	ranges := []struct {

@@ -42,7 +42,7 @@ type Sayer interface {
 type Word string
 
 func (w Word) In(p Printer) string { return p.Word(string(w)) }
-func (w Word) String() string      { return string(w) }
+func (w Word) String() string      { return w.In(Printer{}) }
 
 // Func makes a Sayer from a function, which becomes its method In.
 type Func func(p Printer) string
@@ -96,8 +96,19 @@ type Printer struct {
 	NodeName func(id uint64) string
 }
 
+// Printed is nil, except in tests that judge what raftviz says. There it is called for each text that is printed, and
+// then for the texts among its arguments.
+var Printed func(format string, args []any)
+
 // Word returns the translation of a text that has no verbs such as %s.
 func (p Printer) Word(english string) string {
+	if Printed != nil {
+		Printed(english, nil)
+	}
+	return p.translate(english)
+}
+
+func (p Printer) translate(english string) string {
 	if p.Translate == nil || english == "" {
 		return english
 	}
@@ -109,6 +120,9 @@ func (p Printer) Word(english string) string {
 func (p Printer) Sprintf(format string, args ...any) string {
 	if len(args) == 0 && !strings.Contains(format, "%") {
 		return p.Word(format)
+	}
+	if Printed != nil {
+		Printed(format, args)
 	}
 	if p.Translate == nil && p.NodeName == nil {
 		return fmt.Sprintf(strings.ReplaceAll(singular(format, args), "%w", "%v"), args...) // all Sayers have String
@@ -123,7 +137,7 @@ func (p Printer) Sprintf(format string, args ...any) string {
 			translated[i] = argument{a, p.Say(a)}
 		}
 	}
-	return fmt.Sprintf(strings.ReplaceAll(singular(p.Word(format), args), "%w", "%v"), translated...)
+	return fmt.Sprintf(strings.ReplaceAll(singular(p.translate(format), args), "%w", "%v"), translated...)
 }
 
 // argument is a translated argument of a format.

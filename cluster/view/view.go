@@ -35,6 +35,19 @@ type View struct {
 	Requests []*Request
 	// Violations are the violations in all steps so far, in the order in which they were found.
 	Violations []*Violation
+	// Committed has the entries that the cluster has committed so far.
+	Committed Committed
+	// Timing is nil in a recording, which does not have the settings of raft.
+	Timing *Timing
+}
+
+// Timing has the settings that decide when a leader keeps or loses its lead. All times are in ticks.
+type Timing struct {
+	// Election and Heartbeat are raft's ElectionTick and HeartbeatTick.
+	Election, Heartbeat  int
+	PreVote, CheckQuorum bool
+	// Delay is the delay of the links that have no rule.
+	Delay int
 }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no
@@ -109,17 +122,6 @@ func (v *View) Term() uint64 {
 		}
 	}
 	return term
-}
-
-// CommittedTerm returns the term of the committed entry at an index. It returns 0 if no node has committed
-// the index, or if no log has the entry any more.
-func (v *View) CommittedTerm(index uint64) uint64 {
-	for _, n := range v.Nodes {
-		if term := n.Log.Term(index); n.Commit >= index && term != 0 {
-			return term
-		}
-	}
-	return 0
 }
 
 // HasRemote reports whether any node runs in another process.

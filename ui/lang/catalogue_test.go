@@ -2,12 +2,16 @@ package lang
 
 import (
 	"flag"
+	"fmt"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	source "raftviz/ui/internal/texts"
 )
 
 var update = flag.Bool("update", false, "rewrite zh_CN.po: sort it, add missing texts, remove unused ones")
@@ -18,9 +22,9 @@ const catalogueFile = "zh_CN.po"
 // without a translation is not an error, because it appears in English. With -v, the test lists these
 // texts.
 func TestTheCatalogueFitsTheSource(t *testing.T) {
-	texts := readSource(t)
-	if len(texts) == 0 {
-		t.Fatal("the source has no texts")
+	texts, err := source.Read("../..")
+	if len(texts) == 0 || err != nil {
+		t.Fatalf("the source has %d texts; error: %v", len(texts), err)
 	}
 	known := catalogue(chinese)
 	if *update {
@@ -33,9 +37,9 @@ func TestTheCatalogueFitsTheSource(t *testing.T) {
 		switch {
 		case !ok && !letters.MatchString(verb.ReplaceAllString(english, "")): // the same in every language
 		case !ok || strings.TrimSpace(translation) == "":
-			t.Logf("%s: %q is not translated", text.files[0], english)
-		case text.format && !sameVerbs(english, translation):
-			t.Errorf("%s: %q and %q do not have the same verbs", text.files[0], english, translation)
+			t.Logf("%s: %q is not translated", text.Files[0], english)
+		case text.Format && !sameVerbs(english, translation):
+			t.Errorf("%s: %q and %q do not have the same verbs", text.Files[0], english, translation)
 		}
 	}
 	for english := range known {
@@ -74,13 +78,13 @@ func TestVerbsAreCompared(t *testing.T) {
 }
 
 // write returns the catalogue as a PO file. It is ordered by the first file that has the text.
-func write(texts map[string]*text, known map[string]string) []byte {
+func write(texts map[string]*source.Text, known map[string]string) []byte {
 	var b strings.Builder
 	b.WriteString("# raftviz in Simplified Chinese. The English texts are in the source.\n" +
 		"# go test ./ui/lang -update adds new texts, and removes those that the source no longer has.\n" +
 		"msgid \"\"\nmsgstr \"\"\n\"Content-Type: text/plain; charset=UTF-8\\n\"\n\"Language: zh_CN\\n\"\n\"Plural-Forms: nplurals=1; plural=0;\\n\"\n")
 	all := slices.SortedFunc(maps.Keys(texts), func(x, y string) int {
-		if c := strings.Compare(texts[x].files[0], texts[y].files[0]); c != 0 {
+		if c := strings.Compare(texts[x].Files[0], texts[y].Files[0]); c != 0 {
 			return c
 		}
 		return strings.Compare(x, y)
@@ -89,7 +93,7 @@ func write(texts map[string]*text, known map[string]string) []byte {
 		if known[english] == "" && !letters.MatchString(verb.ReplaceAllString(english, "")) {
 			continue
 		}
-		b.WriteString("\n#: " + strings.Join(texts[english].files, " ") + "\n")
+		b.WriteString("\n#: " + strings.Join(texts[english].Files, " ") + "\n")
 		id := english
 		if context, text, ok := strings.Cut(english, within("", "")); ok {
 			b.WriteString("msgctxt " + strconv.Quote(context) + "\n")
@@ -98,4 +102,33 @@ func write(texts map[string]*text, known map[string]string) []byte {
 		b.WriteString("msgid " + strconv.Quote(id) + "\nmsgstr " + strconv.Quote(known[english]) + "\n")
 	}
 	return []byte(b.String())
+}
+
+var (
+	verb    = regexp.MustCompile(`%[-+# 0-9.]*(\[\d+\])?[a-zA-Z%]`)
+	letters = regexp.MustCompile(`[a-zA-Z]{2}`)
+)
+
+// verbsOf returns the verbs of a format by the positions of their arguments.
+func verbsOf(format string) map[int]string {
+	verbs, next := map[int]string{}, 0
+	for i := 0; i < len(format); i++ {
+		if format[i] != '%' {
+			continue
+		}
+		i++
+		for i < len(format) && strings.ContainsRune("+-# 0123456789.", rune(format[i])) {
+			i++
+		}
+		if i < len(format) && format[i] == '[' {
+			_, _ = fmt.Sscanf(format[i:], "[%d]", &next)
+			next--
+			i += strings.IndexByte(format[i:], ']') + 1
+		}
+		if i < len(format) && format[i] != '%' {
+			verbs[next] = format[i : i+1]
+			next++
+		}
+	}
+	return verbs
 }

@@ -146,7 +146,7 @@ var Untranslated func(text string)
 func (l Language) T(text string) string {
 	all := l.translations()
 	if all == nil {
-		return text
+		return say.Printer{}.Word(text)
 	}
 	if said, ok := all[text]; ok {
 		return said

@@ -1,23 +1,23 @@
-package lang
+// Package texts finds the texts of the interface in the source. Only tests use it: those of the translations, and those
+// that judge whether the texts are true.
+package texts
 
 import (
-	"fmt"
 	"go/ast"
 	"go/constant"
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
-	"testing"
 	"unicode"
 )
 
 // roots has the folders with texts of the interface.
-var roots = []string{"../../cmd", "../../ui", "../../cluster", "../../walkthrough"}
+var roots = []string{"cmd", "ui", "cluster", "walkthrough"}
 
 // calls has the functions and methods with parameters that are texts of the catalogue, and the
 // positions of these parameters. The test adds functions with parameters of type say.Word.
@@ -49,53 +49,56 @@ type field struct {
 	position int // in literals without names
 }
 
-// text says where the source has a text of the catalogue.
-type text struct {
-	// files are the paths of the files that have the text, from the repository's root.
-	files []string
-	// format is set if the text is a format with verbs.
-	format bool
+// Text says where the source has a text of the catalogue.
+type Text struct {
+	// Files are the paths of the files that have the text, from the repository's root.
+	Files []string
+	// Format is set if the text is a format with verbs.
+	Format bool
 }
 
 // source has the texts that were found in the repository.
 type source struct {
-	t     *testing.T
-	set   *token.FileSet
-	texts map[string]*text
+	texts map[string]*Text
 	file  string
 }
 
-// readSource returns every text in the source.
-func readSource(t *testing.T) map[string]*text {
-	t.Helper()
-	s := &source{t: t, texts: map[string]*text{}}
-	eachFile(t, func(_ *token.FileSet, _ string, f *ast.File) { ast.Inspect(f, declaration) })
-	eachFile(t, func(set *token.FileSet, path string, f *ast.File) {
-		s.set, s.file = set, path
+// Read returns every text in the source, by its key in the catalogue. repository is the path of the repository's root.
+func Read(repository string) (map[string]*Text, error) {
+	s := &source{texts: map[string]*Text{}}
+	if err := eachFile(repository, func(_ string, f *ast.File) { ast.Inspect(f, declaration) }); err != nil {
+		return nil, err
+	}
+	err := eachFile(repository, func(path string, f *ast.File) {
+		s.file = path
 		ast.Inspect(f, s.visit)
 	})
-	return s.texts
+	return s.texts, err
 }
 
+// Within returns the key of a text that has a context, in gettext's form.
+func Within(context, text string) string { return context + "\x04" + text }
+
 // eachFile parses each file except tests. Paths are from the repository's root.
-func eachFile(t *testing.T, visit func(set *token.FileSet, path string, f *ast.File)) {
-	t.Helper()
+func eachFile(repository string, visit func(path string, f *ast.File)) error {
 	set := token.NewFileSet()
 	for _, root := range roots {
-		err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-			if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") || strings.Contains(path, "testdata") {
+		err := fs.WalkDir(os.DirFS(repository), root, func(path string, d fs.DirEntry, err error) error {
+			isSource := strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") && !strings.Contains(path, "testdata")
+			if err != nil || d.IsDir() || !isSource {
 				return err
 			}
-			f, err := parser.ParseFile(set, path, nil, 0)
+			f, err := parser.ParseFile(set, filepath.Join(repository, path), nil, 0)
 			if err == nil {
-				visit(set, filepath.ToSlash(strings.TrimPrefix(path, "../../")), f)
+				visit(path, f)
 			}
 			return err
 		})
 		if err != nil {
-			t.Fatal(err)
+			return err
 		}
 	}
+	return nil
 }
 
 // declaration adds parameters and fields of type say.Word to the tables above.
@@ -178,7 +181,7 @@ func (s *source) call(c *ast.CallExpr) {
 		}
 		text, ok := literal(c.Args[i])
 		if ok && context != "" && text != "" {
-			text = within(context, text)
+			text = Within(context, text)
 		}
 		s.add(text, false)
 	}
@@ -250,11 +253,6 @@ func (s *source) structLiteral(name string, c *ast.CompositeLit) {
 	}
 }
 
-var (
-	verb    = regexp.MustCompile(`%[-+# 0-9.]*(\[\d+\])?[a-zA-Z%]`)
-	letters = regexp.MustCompile(`[a-zA-Z]{2}`)
-)
-
 // add adds a text that the current file has.
 func (s *source) add(english string, format bool) {
 	if english == "" {
@@ -262,13 +260,13 @@ func (s *source) add(english string, format bool) {
 	}
 	t := s.texts[english]
 	if t == nil {
-		t = &text{}
+		t = &Text{}
 		s.texts[english] = t
 	}
-	if !slices.Contains(t.files, s.file) {
-		t.files = append(t.files, s.file)
+	if !slices.Contains(t.Files, s.file) {
+		t.Files = append(t.Files, s.file)
 	}
-	t.format = t.format || format
+	t.Format = t.Format || format
 }
 
 // nameOf returns the name of a function or method, with "say." before those of package say.
@@ -301,28 +299,4 @@ func literal(e ast.Expr) (string, bool) {
 		return literal(e.X)
 	}
 	return "", false
-}
-
-// verbsOf returns the verbs of a format by the positions of their arguments.
-func verbsOf(format string) map[int]string {
-	verbs, next := map[int]string{}, 0
-	for i := 0; i < len(format); i++ {
-		if format[i] != '%' {
-			continue
-		}
-		i++
-		for i < len(format) && strings.ContainsRune("+-# 0123456789.", rune(format[i])) {
-			i++
-		}
-		if i < len(format) && format[i] == '[' {
-			_, _ = fmt.Sscanf(format[i:], "[%d]", &next)
-			next--
-			i += strings.IndexByte(format[i:], ']') + 1
-		}
-		if i < len(format) && format[i] != '%' {
-			verbs[next] = format[i : i+1]
-			next++
-		}
-	}
-	return verbs
 }

@@ -1,0 +1,86 @@
+package view
+
+// Committed says which entries the cluster has committed. A node's Commit says only what this node knows, and the
+// nodes that knew more can crash. The zero value has no entries. A Committed is immutable.
+type Committed struct {
+	// Index is the highest index that has been committed in any step so far.
+	Index uint64
+	// Newest has the terms of the entries, nil for none. The method Term reads it.
+	Newest *termRun
+}
+
+// termRun is a sequence of committed entries that have the same term. It ends where the next one begins. The term is 0
+// for entries that no node has shown.
+type termRun struct {
+	First, Term uint64
+	Older       *termRun
+}
+
+// Term returns the term of the committed entry at an index. It returns 0 if the index is not committed, or if the entry
+// was only seen as a part of a snapshot.
+func (c Committed) Term(index uint64) uint64 {
+	if index > c.Index {
+		return 0
+	}
+	for run := c.Newest; run != nil; run = run.Older {
+		if run.First <= index {
+			return run.Term
+		}
+	}
+	return 0
+}
+
+// With returns c with the entries that a node has committed.
+func (c Committed) With(n *Node) Committed {
+	last := min(n.Commit, n.Log.Last())
+	if last <= c.Index {
+		return c
+	}
+	// A leader counts its own entry before it has saved it. If it crashes then, no node has learned of the commit.
+	if n.Role == Leader && n.Disk != nil && !n.Unknown.Has(FactDisk) {
+		last = min(last, n.Saved())
+	}
+	for c.Index < last {
+		first := c.Index + 1
+		if term := n.Log.Term(first); c.Newest == nil || c.Newest.Term != term {
+			c.Newest = &termRun{first, term, c.Newest}
+		}
+		c.Index = first
+		if first < n.Log.Compacted {
+			c.Index = min(n.Log.Compacted-1, last) // the log knows no term up to there
+		}
+	}
+	return c
+}
+
+// CommittedTerm returns the term of the committed entry at an index. It returns 0 if the index is not committed, or if
+// the term is not known.
+func (v *View) CommittedTerm(index uint64) uint64 {
+	if term := v.Committed.Term(index); term != 0 {
+		return term
+	}
+	for _, n := range v.Nodes {
+		if term := n.Log.Term(index); n.Commit >= index && term != 0 {
+			return term
+		}
+	}
+	return 0
+}
+
+// IsCommitted reports whether the entry at an index of n's log is committed in the cluster. n need not know this.
+func (v *View) IsCommitted(n *Node, index uint64) bool {
+	if index <= n.Commit {
+		return true
+	}
+	term := n.Log.Term(index)
+	return term != 0 && term == v.CommittedTerm(index)
+}
+
+// IsSuperseded reports whether the entry term/index can never be committed. This is so if another entry is committed at
+// its index, or if an entry of a later term is committed before it: the terms in a log never decrease.
+func (v *View) IsSuperseded(term, index uint64) bool {
+	if committed := v.CommittedTerm(index); committed != 0 {
+		return committed != term
+	}
+	return index > v.Committed.Index && v.Committed.Term(v.Committed.Index) > term
+}

@@ -1,0 +1,214 @@
+package truth
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
+	"raftviz/ui/internal/texts"
+)
+
+var (
+	seedsFlag   = flag.String("seeds", "", "the seeds of the runs, such as 1000-1999")
+	speakerFlag = flag.String("speaker", "", "judge only the speakers whose names begin with this")
+	reachFlag   = flag.Bool("reach", false, "fail for a check that no run reaches")
+)
+
+func TestMain(m *testing.M) {
+	disk.SetSegmentBytes(16 << 10) // a branch starts all nodes again
+	labtest.Main(m)
+}
+
+func TestEachTextHasACheck(t *testing.T) {
+	all, err := texts.Read("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, sp := range chosenSpeakers() {
+		isOwn := func(file string) bool {
+			return slices.ContainsFunc(sp.source, func(path string) bool { return strings.HasPrefix(file, path) })
+		}
+		for _, format := range sortedKeys(all) {
+			if _, ok := sp.checks[format]; !ok && slices.ContainsFunc(all[format].Files, isOwn) {
+				t.Errorf("%s: %q has no check", sp.name, format)
+			}
+		}
+		for _, format := range sortedKeys(sp.checks) {
+			if all[format] == nil {
+				t.Errorf("%s: the source does not have %q", sp.name, format)
+			}
+		}
+	}
+}
+
+func TestEachStatementIsTrue(t *testing.T) {
+	first, last := 1, labtest.Size(20, 200)
+	if *seedsFlag != "" {
+		if _, err := fmt.Sscanf(*seedsFlag, "%d-%d", &first, &last); err != nil {
+			t.Fatalf("-seeds: %v", err)
+		}
+	}
+	j := &judge{verdicts: map[sentence]*verdict{}}
+	scripts, _ := filepath.Glob("testdata/*.raft")
+	for _, path := range scripts {
+		j.script(t, path)
+	}
+	for seed := first; seed <= last; seed++ {
+		j.seed(seed)
+	}
+	j.report(t, last-first+1, len(scripts))
+}
+
+func chosenSpeakers() []*speaker {
+	return slices.DeleteFunc(slices.Clone(speakers), func(sp *speaker) bool { return !strings.HasPrefix(sp.name, *speakerFlag) })
+}
+
+// judge collects the verdicts on statements.
+type judge struct{ verdicts map[sentence]*verdict }
+
+// sentence is a kind of statement.
+type sentence struct {
+	speaker *speaker
+	format  string
+}
+
+// verdict counts the statements of one kind.
+type verdict struct {
+	judged, void, wrong int
+	// example is the false statement with the shortest run, and steps the length of that run.
+	example string
+	steps   int
+}
+
+// script judges the last step of a script, and the steps in which it has a command that asks: why, trace or check.
+func (j *judge) script(t *testing.T, path string) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := newRun(path)
+	var steps []int
+	for line := range strings.Lines(string(text)) {
+		switch word, _, _ := strings.Cut(strings.TrimSpace(line), " "); word {
+		case "", "#":
+		case "why", "trace", "check":
+			steps = append(steps, r.lab.Len()-1)
+		default:
+			if err := r.do(strings.TrimSpace(line)); err != nil && !isViolation(err) {
+				t.Fatalf("%s: %v", path, err)
+			}
+		}
+	}
+	steps = slices.Compact(append(steps, r.lab.Len()-1))
+	j.run(r, steps, func(*speaker) int { return len(steps) })
+}
+
+// seed judges some steps of a seeded run. Half of them are ends of commands, where a user would ask.
+func (j *judge) seed(seed int) {
+	r := generate(seed)
+	random := rand.New(rand.NewPCG(uint64(seed), 0))
+	var steps []int
+	for _, sp := range chosenSpeakers() {
+		for len(steps) < sp.steps {
+			i := random.IntN(len(r.lines))
+			step := r.lines[i].end
+			if len(steps)%2 == 1 && i > 0 {
+				step -= random.IntN(step - r.lines[i-1].end)
+			}
+			steps = append(steps, step)
+		}
+	}
+	j.run(r, steps, func(sp *speaker) int { return sp.steps })
+}
+
+// run asks each speaker about the first steps of a list. count returns their number.
+func (j *judge) run(r *run, steps []int, count func(*speaker) int) {
+	defer r.session.Close()
+	r.past.Grow(r.lab, r.lab.Len())
+	for i, step := range steps {
+		m := &moment{run: r, at: step, v: &r.lab.Step(step).View, results: map[string]any{}}
+		for _, sp := range chosenSpeakers() {
+			if i < count(sp) {
+				m.heard = func(all []*statement) { j.answer(sp, all) }
+				sp.speak(m)
+			}
+		}
+		m.close()
+	}
+}
+
+// answer judges the statements of one answer. It skips texts that the speaker only passes on, such as entries.
+func (j *judge) answer(sp *speaker, all []*statement) {
+	for _, s := range all {
+		c, ok := sp.checks[s.format]
+		if !ok {
+			continue
+		}
+		v := j.verdicts[sentence{sp, s.format}]
+		if v == nil {
+			v = &verdict{}
+			j.verdicts[sentence{sp, s.format}] = v
+		}
+		holds, failure := c.try(s)
+		if !holds && s.void {
+			v.void++
+			continue
+		}
+		v.judged++
+		if holds {
+			continue
+		}
+		if v.wrong++; v.example == "" || s.at < v.steps {
+			v.steps = s.at
+			v.example = fmt.Sprintf("%s, step %d, %s: %s%s\n%s", s.name, s.at, s.asked, s, failure, strings.Join(s.script(s.at), "\n"))
+		}
+	}
+}
+
+// try runs the check. A check that panics has met something that it does not expect, so the statement counts as false.
+func (c check) try(s *statement) (holds bool, failure string) {
+	defer func() {
+		if p := recover(); p != nil {
+			failure = fmt.Sprintf("\nthe check has panicked: %v\n%s", p, debug.Stack())
+		}
+	}()
+	return c.holds(s), ""
+}
+
+func (j *judge) report(t *testing.T, runs, scripts int) {
+	var total verdict
+	kinds := map[checkKind]int{}
+	for _, sp := range chosenSpeakers() {
+		for _, format := range sortedKeys(sp.checks) {
+			kind, v := sp.checks[format].kind, j.verdicts[sentence{sp, format}]
+			claims := kind != kindWording && kind != kindElsewhere
+			if v == nil || v.judged == 0 {
+				if claims && *reachFlag {
+					t.Errorf("%s: no run has reached %q", sp.name, format)
+				}
+				continue
+			}
+			if v.wrong > 0 {
+				t.Errorf("%s: %q is false in %d of %d statements:\n%s", sp.name, format, v.wrong, v.judged, v.example)
+			}
+			if claims {
+				kinds[kind]++
+				total.judged, total.void, total.wrong = total.judged+v.judged, total.void+v.void, total.wrong+v.wrong
+			}
+		}
+	}
+	t.Logf("%d seeded runs and %d scripts: %d statements, of which %d are false; %d predictions were overtaken by a failing node",
+		runs, scripts, total.judged, total.wrong, total.void)
+	t.Logf("kinds of sentences: %d facts, %d predictions, %d about Raft in general", kinds[kindFact], kinds[kindPrediction], kinds[kindGeneral])
+}
+
+func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

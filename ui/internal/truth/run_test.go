@@ -1,0 +1,209 @@
+package truth
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/summary"
+)
+
+// run is a lab and the commands that have made it.
+type run struct {
+	// name is "seed 7", or the name of a script.
+	name    string
+	session *session.Session
+	lab     *cluster.Lab
+	lines   []line
+	past    *summary.Summary
+}
+
+// line is a command of a run. end is the number of the last step after it.
+type line struct {
+	text string
+	end  int
+}
+
+func newRun(name string) *run {
+	return &run{name: name, session: session.New(""), past: &summary.Summary{}}
+}
+
+// do runs a command. If the command is not possible and makes no step, it is not a part of the run.
+func (r *run) do(text string) error {
+	_, err := r.session.Do(text)
+	r.lab = r.session.Lab()
+	if r.lab != nil && (len(r.lines) == 0 || r.lines[len(r.lines)-1].end < r.lab.Len()-1) {
+		r.lines = append(r.lines, line{text, r.lab.Len() - 1})
+	}
+	return err
+}
+
+// script returns the commands that lead to a step, and end there.
+func (r *run) script(step int) (lines []string) {
+	made := 0
+	for _, l := range r.lines {
+		switch {
+		case l.end <= step:
+			lines = append(lines, l.text)
+		case made < step:
+			count, rest := 0, l.text
+			if _, err := fmt.Sscanf(l.text, "first %d", &count); err == nil {
+				rest = strings.SplitN(l.text, " ", 3)[2]
+			}
+			lines = append(lines, fmt.Sprintf("first %d %s", step-made, rest))
+		}
+		made = l.end
+	}
+	return lines
+}
+
+// moment is a step of a run, about which the speakers are asked.
+type moment struct {
+	*run
+	at int
+	v  *view.View
+	// heard gets the statements of each answer.
+	heard func([]*statement)
+	// branches are closed when the moment has been judged. results has those of remember.
+	branches []*branch
+	results  map[string]any
+}
+
+// step returns a recorded step.
+func (m *moment) step(i int) *view.Step { return m.lab.Step(i) }
+
+// lastEvent returns the newest matching event up to the moment, and its step. It returns nil if there is none.
+func (m *moment) lastEvent(matches func(e *view.Event) bool) (*view.Event, int) {
+	for step := m.at; step >= 0; step-- {
+		events := m.step(step).Events
+		for i := len(events) - 1; i >= 0; i-- {
+			if matches(&events[i]) {
+				return &events[i], step
+			}
+		}
+	}
+	return nil, 0
+}
+
+// listen judges the texts that are printed during a call of print.
+func (m *moment) listen(about topic, print func()) {
+	var all []*statement
+	say.Printed = func(format string, args []any) {
+		all = append(all, &statement{moment: m, topic: about, format: format, args: slices.Clone(args)})
+	}
+	print()
+	say.Printed = nil
+	for i, s := range all {
+		s.earlier, s.later = all[:i], all[i+1:]
+	}
+	m.heard(all)
+}
+
+// ask judges the output of a command that only looks. It ignores a command that is refused.
+func (m *moment) ask(about topic) {
+	if output, err := m.still().Do(about.asked); err == nil {
+		m.listen(about, func() { say.English(output) })
+	}
+}
+
+// still returns a session that has ended in the moment. The caller must not run commands that make steps.
+func (m *moment) still() *session.Session {
+	return remember(m, "still", func() *session.Session { return m.branch().session })
+}
+
+// frame returns the frame of a view at the moment, with a selected node.
+func (m *moment) frame(page frame.Page, selected view.NodeID) *frame.Frame {
+	f := frametest.Showing(m.still(), page)
+	frametest.Select(f, selected)
+	if page == frame.DiskPage {
+		f.Disk = &frame.Disk{Node: selected, Step: m.at}
+		f.Disk.Listing, f.Disk.Err = m.still().Lab().Disk(selected)
+	}
+	return f
+}
+
+// remember calls try only once for each moment and key. Several statements can then share an experiment.
+func remember[T any](m *moment, key string, try func() T) T {
+	result, ok := m.results[key]
+	if !ok {
+		result = try()
+		m.results[key] = result
+	}
+	return result.(T)
+}
+
+func (m *moment) close() {
+	for _, b := range m.branches {
+		_ = b.session.Close()
+	}
+}
+
+// branch is a new lab that has the steps up to a moment.
+type branch struct {
+	session *session.Session
+	lab     *cluster.Lab
+	// from is the step of the moment.
+	from int
+}
+
+// branch replays the run up to the moment.
+func (m *moment) branch() *branch {
+	b := &branch{session: session.New(""), from: m.at}
+	for _, text := range m.script(m.at) {
+		_, _ = b.session.Do(text) // it can fail in the same way as in the run
+	}
+	b.lab = b.session.Lab()
+	if b.lab.Len()-1 != m.at {
+		panic(fmt.Sprintf("%s: the replay up to step %d has ended in step %d", m.name, m.at, b.lab.Len()-1))
+	}
+	m.branches = append(m.branches, b)
+	return b
+}
+
+// view returns the cluster after the last step of the branch.
+func (b *branch) view() *view.View { return b.lab.View() }
+
+// do runs a command, and reports whether it was possible. A violation of safety ends it early, but is no failure.
+func (b *branch) do(format string, args ...any) bool {
+	_, err := b.session.Do(fmt.Sprintf(format, args...))
+	return err == nil || isViolation(err)
+}
+
+func isViolation(err error) bool { return errors.As(err, new(*cluster.Violated)) }
+
+// until runs the schedule until a condition holds, and reports whether it has held within a number of ticks.
+func (b *branch) until(ticks int, holds func(v *view.View) bool) bool {
+	for end := b.view().Tick + ticks; ; {
+		err := b.lab.Until(func(v *view.View) (bool, error) { return holds(v), nil }, end-b.view().Tick)
+		if !isViolation(err) {
+			return err == nil || holds(b.view())
+		}
+	}
+}
+
+// happened returns the first matching event of the branch's own steps, nil for none.
+func (b *branch) happened(matches func(e *view.Event) bool) (found *view.Event) {
+	b.lab.Walk(b.from+1, func(_ int, events []view.Event) bool {
+		if i := slices.IndexFunc(events, func(e view.Event) bool { return matches(&e) }); i >= 0 {
+			found = &events[i]
+		}
+		return found == nil
+	})
+	return found
+}
+
+// overtaken reports whether a node has gone down on the branch in a way that no prediction covers: by a crash or a
+// failed write that the user has planned, or by a panic after a node has breached the Ready contract or lost its files.
+func (b *branch) overtaken() bool {
+	return b.happened(func(e *view.Event) bool {
+		const failed = 0 // the Count of a Stopped event
+		return e.Kind == view.Crashed || e.Kind == view.Stopped && e.Count == failed
+	}) != nil
+}

@@ -1,0 +1,119 @@
+package truth
+
+import (
+	"slices"
+
+	"raftviz/cluster/view"
+)
+
+// This file has the plain scans of recorded steps that the checks of several speakers share.
+
+// isUp reports whether a node is up. n can be nil.
+func isUp(n *view.Node) bool { return n != nil && n.Up }
+
+// leads reports whether a node is up and a leader. n can be nil.
+func leads(n *view.Node) bool { return isUp(n) && n.Role == view.Leader }
+
+// votersOf returns the voters of both halves of a configuration, by ID.
+func votersOf(c *view.Config) []view.NodeID {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Voters, c.Outgoing))))
+}
+
+// isVoter reports whether a node is a voter in the configuration that it has applied.
+func isVoter(n *view.Node) bool { return slices.Contains(votersOf(n.Config), n.ID) }
+
+// every reports whether a condition holds for all items.
+func every[T any](items []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(items, func(item T) bool { return !holds(item) })
+}
+
+// count returns the number of items for which a condition holds.
+func count[T any](items []T, holds func(T) bool) (n int) {
+	for _, item := range items {
+		if holds(item) {
+			n++
+		}
+	}
+	return n
+}
+
+// progressOf returns what a leader knows about a member, nil if it is none.
+func progressOf(leader *view.Node, id view.NodeID) *view.Progress {
+	if i := slices.IndexFunc(leader.Progress, func(p view.Progress) bool { return p.ID == id }); i >= 0 {
+		return &leader.Progress[i]
+	}
+	return nil
+}
+
+// wasCommitted reports whether the commit index of a node has covered the entry term/index in a step up to the moment.
+// A commit of a leader that has crashed before it saved the entry does not count, because no other node has seen it.
+func (m *moment) wasCommitted(term, index uint64) bool {
+	for step := m.at; step >= 0; step-- {
+		for _, n := range m.step(step).Nodes {
+			durable := step == m.at || n.Role != view.Leader || n.Saved() >= index
+			if n.Commit >= index && n.Log.Term(index) == term && durable {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isCut reports whether a link is cut, or leads from one group of a partition to another.
+func isCut(v *view.View, from, to view.NodeID) bool {
+	apart := func(group []view.NodeID) bool { return slices.Contains(group, from) != slices.Contains(group, to) }
+	return slices.Contains(v.Links.Cut, view.Link{From: from, To: to}) || slices.ContainsFunc(v.Links.Groups, apart)
+}
+
+// lossOf returns the loss of a link in percent.
+func lossOf(v *view.View, from, to view.NodeID) (percent int) {
+	for _, r := range v.Links.Rules {
+		if r.Link == (view.Link{}) || r.Link == (view.Link{From: from, To: to}) {
+			percent = r.LossPercent
+		}
+	}
+	return percent
+}
+
+// sends reports whether a node's Ready loop has the stage send.
+func sends(n *view.Node) bool { return slices.Contains(n.Loop.Stages(), view.Send) }
+
+// arrives reports whether a message from one node can arrive at another.
+func arrives(v *view.View, from, to view.NodeID) bool {
+	if !isUp(v.Node(from)) || !isUp(v.Node(to)) {
+		return false
+	}
+	return from == to || !isCut(v, from, to) && lossOf(v, from, to) < 100 && sends(v.Node(from))
+}
+
+// answers reports whether node `to` gets a request of node `from` now, accepts its term, and can answer.
+func answers(v *view.View, from, to view.NodeID) bool {
+	if !arrives(v, from, to) || !arrives(v, to, from) {
+		return false
+	}
+	asks, asked := v.Node(from), v.Node(to)
+	return asks.StalledTicks == 0 && asked.StalledTicks == 0 && asked.Term <= asks.Term
+}
+
+// obstacleChecks returns the checks of the texts of view.Obstacle, which several speakers print.
+func obstacleChecks() checks {
+	return checks{
+		"%v was never started": fact(func(s *statement) bool { return s.node(0) == nil }),
+		"%v is still starting": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Stage != view.NoStage }),
+		"%v is down":           fact(func(s *statement) bool { return !s.node(0).Up }),
+		"link %v->%v is cut": fact(func(s *statement) bool {
+			return slices.Contains(s.v.Links.Cut, view.Link{From: s.nodeID(0), To: s.nodeID(1)})
+		}),
+		"%v and %v are partitioned": fact(func(s *statement) bool {
+			return isCut(s.v, s.nodeID(0), s.nodeID(1)) && isCut(s.v, s.nodeID(1), s.nodeID(0))
+		}),
+		"link %v->%v loses all messages":     fact(func(s *statement) bool { return lossOf(s.v, s.nodeID(0), s.nodeID(1)) == 100 }),
+		"the Ready loop of %v does not send": fact(func(s *statement) bool { return !sends(s.node(0)) }),
+		"%v is at term %d, and ignores messages of term %d": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
+			return s.node(0).Term == s.number(1) && s.number(2) < s.number(1)
+		}),
+		"%v is stalled for %d more ticks": fact(func(s *statement) bool {
+			return s.int(1) > 0 && int(s.node(0).StalledTicks) == s.int(1)
+		}),
+	}.and(elsewhere("%v does not answer"))
+}
