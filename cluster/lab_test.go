@@ -145,7 +145,7 @@ func TestASecondChangeWhileOneIsPendingIsRefused(t *testing.T) {
 	since := l.Len()
 	do(t, l.Add(4, false))
 	do(t, l.Add(5, false))
-	if !happened(l, since, "n1 refused: a configuration change: possible unapplied conf change") {
+	if !happened(l, since, "n1 refused: a configuration change: add n5 is not allowed until the change at index 5 is applied") {
 		t.Error("no event reports that the second change was refused")
 	}
 	do(t, l.Run(5))

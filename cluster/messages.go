@@ -173,6 +173,9 @@ func (l *Lab) giveToRaft(i int, raw raftpb.Message) error {
 	}
 	to.traffic.Received[msg.Type]++
 	l.recorder.emit(view.Event{Kind: view.Delivered, Node: msg.To, Peer: msg.From, Subject: msg})
+	if why := to.node.Ignores(msg); why != nil {
+		l.recorder.emit(view.Event{Kind: view.Ignored, Node: msg.To, Peer: msg.From, Term: to.now.Term, Reason: why, Subject: msg})
+	}
 	dropped, failure := to.node.Step(raw)
 	if dropped != nil {
 		l.recorder.events = append(l.recorder.events, to.node.Events()...)

@@ -31,7 +31,7 @@ func TestARefusalSaysWhy(t *testing.T) {
 		"transfer, a second time":    {elect + "isolate 3\ntransfer 3\ntransfer 3", "n1 refused: a transfer: the transfer to n3 has not ended yet"},
 		"transfer, no leader":        {"cluster\nsettle\ntransfer 2", "n1 refused: a transfer: n1 knows no leader at term 1"},
 		"promotion of a voter":       {elect + "promote 2", "n1 refused: n2 cannot be promoted, because it is a voter already"},
-		"leave-joint where none is":  {elect + "leave-joint", "n1 refused: a configuration change: not in joint state; refusing empty conf change"},
+		"leave-joint where none is":  {elect + "leave-joint", "n1 refused: a configuration change: leave-joint is allowed only in a joint configuration; raft appended the empty entry 2/5 in its place, and ProposeConfChange returns nil"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

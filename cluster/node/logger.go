@@ -6,6 +6,7 @@ import (
 	"log"
 
 	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -23,13 +24,16 @@ func init() { raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "",
 // error then.
 const (
 	// stepLeader logs ignoredChange when it replaces a configuration change with an empty entry.
-	// The last argument is the reason.
+	// The second argument is the change.
 	ignoredChange = "%x ignoring conf change %v at config %s: %s"
 	// hup logs the others when it does not start an election.
 	alreadyLeader  = "%x ignoring MsgHup because already leader"
 	unpromotable   = "%x is unpromotable and can not campaign"
 	pendingChanges = "%x cannot campaign at term %d since there are still %d pending configuration changes to apply"
 )
+
+// newElection is the format of the line that hup logs when it starts an election.
+const newElection = "%x is starting a new election at term %d"
 
 func (l *logger) Debug(...any) {}
 
@@ -56,15 +60,19 @@ func (l *logger) line(text string) {
 	(*Node)(l).emit(view.Event{Kind: view.Raft, Reason: say.New("%s", text)})
 }
 
-// ignored emits a Refused event if a line says that raft ignores a request.
+// ignored emits an event if a line says that raft ignores a request, or a configuration change in its log.
 func (l *logger) ignored(format string, v []any) {
 	n := (*Node)(l)
 	switch format {
 	case ignoredChange:
-		n.emit(view.Event{Kind: view.Refused, Count: 1, Reason: say.New("%v", v[len(v)-1])})
+		n.refuseChange(v[1].(raftpb.ConfChangeI))
 	case alreadyLeader:
 		n.refuse("an election: %v leads already", n.cfg.ID)
 	case unpromotable, pendingChanges:
-		n.refuse("an election: %s", n.unpromotable())
+		n.refuse("an election: %s", n.cannotCampaign())
+	case newElection:
+		if change := n.unappliedChange(); change != nil {
+			n.emit(view.Event{Kind: view.ConfigUnapplied, Index: change.Index, Reason: say.New("%v", n.seen.config), Subject: change})
+		}
 	}
 }

@@ -114,6 +114,8 @@ type Node struct {
 	// reads are linearizable reads that a quorum has confirmed. They wait until their index is
 	// applied.
 	reads []raft.ReadState
+	// proposal has the entries of the MsgProp that Step gives to raft at the moment, else nil.
+	proposal []raftpb.Entry
 
 	// userTimeout is the election timeout that a user has set.
 	userTimeout timeout
@@ -131,22 +133,30 @@ type timeout struct {
 // Tick advances raft's clock by one tick.
 func (n *Node) Tick() (err error) {
 	defer n.observe(&err)
+	transferee := n.transferee()
 	n.raw.Tick()
+	if n.aborted(transferee) {
+		n.emitAborted(transferee, n.transferTimedOut(transferee))
+	}
 	return nil
 }
 
 // Step gives a message to raft. If raft drops a proposal, or a response from a node that is not in its
-// configuration, dropped is the reason in one line. It is nil for other messages that raft ignores.
+// configuration, dropped is the reason in one line. It is nil for other messages that raft ignores:
+// see Ignores.
 func (n *Node) Step(m raftpb.Message) (dropped, err error) {
 	defer n.observe(&err)
 	switch m.Type {
 	case raftpb.MsgTransferLeader:
 		n.refuseTransfer(view.NodeID(m.From))
+		defer n.transferReplaced(n.transferee(), view.NodeID(m.From))
 	case raftpb.MsgProp:
 		m.Entries = slices.Clone(m.Entries) // raft changes them in place, and views share them
+		n.proposal = m.Entries
 	}
 	lease := n.leaseLeft(&m) // before Step changes the state
 	dropped = n.dropped(n.raw.Step(m))
+	n.proposal = nil
 	if lease > 0 {
 		n.emit(view.Event{Kind: view.VoteIgnored, Peer: view.NodeID(m.From), Term: m.Term, Count: int32(lease), Reason: say.New("%v", m.Type)})
 	}
@@ -204,7 +214,9 @@ func (n *Node) Campaign() (err error) {
 func (n *Node) Transfer(to view.NodeID) (err error) {
 	defer n.observe(&err)
 	n.refuseTransfer(to)
+	before := n.transferee()
 	n.raw.TransferLeader(uint64(to))
+	n.transferReplaced(before, to)
 	return nil
 }
 

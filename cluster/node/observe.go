@@ -15,6 +15,8 @@ type observed struct {
 	vote, lead   view.NodeID
 	role         view.Role
 	waiting      bool
+	// inherited is the last index before the node was elected. raft assumes a pending change there.
+	inherited uint64
 
 	config *view.Config
 	log    *view.Log
@@ -79,6 +81,7 @@ func (n *Node) observeState() {
 	}
 	if role != s.role {
 		n.emit(view.Event{Kind: view.RoleChanged, Term: st.HardState.Term, Subject: role})
+		s.inherited = *n.raft.pendingConfIndex
 	}
 	if vote != s.vote && vote != 0 && vote != n.cfg.ID {
 		n.emit(view.Event{Kind: view.Voted, Term: st.HardState.Term, Peer: vote})

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"slices"
+
 	"go.etcd.io/etcd/raft/v3/confchange"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -90,15 +92,26 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		n.emit(view.Event{Kind: view.ConfigRejected, Index: e.Index, Reason: say.OfError(err), Subject: e})
 		return
 	}
-	was := n.seen.config.Has(n.cfg.ID)
+	was, wasVoter, transferee := n.seen.config.Has(n.cfg.ID), n.isVoter(), n.transferee()
 	n.confState = *n.raw.ApplyConfChange(cc)
 	n.observeConfig()
 	n.emit(view.Event{Kind: view.ConfigChanged, Index: e.Index, Reason: say.New("%v", n.seen.config), Subject: e})
+	if n.seen.role == view.Leader && wasVoter && !n.isVoter() {
+		n.emit(view.Event{Kind: view.LeaderNotVoter, Index: e.Index, Subject: e})
+	}
+	if n.aborted(transferee) {
+		n.emitAborted(transferee, say.New("%v is not a voter any more", transferee))
+	}
 	// In a joint configuration, a node that will be removed is still a voter. A
 	// node that joins applies entries from before it was a member, and is not
 	// removed either.
 	n.removed = was && !n.seen.config.Has(n.cfg.ID)
 	n.configured(cc.AsV2())
+}
+
+// isVoter reports whether the node is a voter in the configuration that it has applied.
+func (n *Node) isVoter() bool {
+	return n.seen.config.Has(n.cfg.ID) && !slices.Contains(n.seen.config.Learners, n.cfg.ID)
 }
 
 // configured reports a new configuration to the driver.

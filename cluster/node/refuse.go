@@ -2,9 +2,9 @@ package node
 
 import (
 	"errors"
-	"slices"
 
 	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -53,36 +53,41 @@ func (n *Node) refuse(format string, args ...any) {
 	n.emit(view.Event{Kind: view.Refused, Reason: say.New(format, args...)})
 }
 
-// refuseTransfer emits the reason if raft will ignore a leadership transfer (stepLeader, for
-// MsgTransferLeader). raft does not return an error then.
+// refuseTransfer emits the reason if raft will ignore a leadership transfer. raft does not return an error then.
 func (n *Node) refuseTransfer(to view.NodeID) {
-	s := &n.seen
-	switch {
-	case s.lead == 0:
-		n.refuse("a transfer: %v", n.leaderless())
-	case s.lead == to:
-		n.refuse("a transfer: %v leads already", to)
-	case s.role != view.Leader: // raft forwards it to the leader
-	case !s.config.Has(to):
-		n.refuse("a transfer: %v is not in the configuration", to)
-	case slices.Contains(s.config.Learners, to):
-		n.refuse("a transfer: %v is a learner", to)
-	case to == view.NodeID(*n.raft.transferee):
-		n.refuse("a transfer: the transfer to %v has not ended yet", to)
+	if why := n.ignoresTransfer(to); why != nil {
+		n.refuse("a transfer: %s", why)
 	}
 }
 
-// unpromotable returns the reason why the node cannot be elected (promotable in raft.go).
-func (n *Node) unpromotable() *say.Text {
+// refuseChange emits the event for a configuration change that raft is about to replace with an empty entry. The
+// reasons are those of stepLeader in raft.go, in the same order.
+func (n *Node) refuseChange(cc raftpb.ConfChangeI) {
 	s := &n.seen
-	change := s.log.NextConfChange(n.applied + 1)
+	change := view.SayConfChange(cc)
+	pending, applied := *n.raft.pendingConfIndex, n.raftApplied()
+	var why *say.Text
 	switch {
-	case *n.raft.unstableSnapshot != nil:
-		return say.New("%v must apply a snapshot first", n.cfg.ID)
-	case slices.Contains(s.config.Learners, n.cfg.ID):
-		return say.New("%v is a learner", n.cfg.ID)
-	case change != 0 && change <= s.commit:
-		return say.New("%v must apply configuration changes first", n.cfg.ID)
+	case pending > applied && pending == s.inherited:
+		why = say.New("%s is not allowed until the new leader has applied its old entries up to index %d; raft's applied index is %d", change, pending, applied)
+	case pending > applied:
+		why = say.New("%s is not allowed until the change at index %d is applied; raft's applied index is %d", change, pending, applied)
+	case s.config.Joint():
+		why = say.New("%s is not allowed in a joint configuration", change)
+	default:
+		why = say.New("%s is allowed only in a joint configuration", change)
 	}
-	return say.New("%v is not in the configuration that it has applied", n.cfg.ID)
+	n.emit(view.Event{Kind: view.Refused, Count: 1, Term: s.term, Index: n.refusedIndex(), Reason: why})
+}
+
+// refusedIndex returns the index of the entry that raft is about to replace. The MsgProp of another program can have
+// several entries. raft has accepted or replaced the changes before this one.
+func (n *Node) refusedIndex() uint64 {
+	first := n.seen.log.Last() + 1
+	for i, e := range n.proposal {
+		if index := first + uint64(i); e.Type != raftpb.EntryNormal && index > *n.raft.pendingConfIndex {
+			return index
+		}
+	}
+	return first
 }

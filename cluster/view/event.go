@@ -138,7 +138,7 @@ const (
 	CommitAdvanced    // Index is the new commit index.
 	Proposed          // Subject is the client's request.
 	// Refused: Node did not accept a request, Reason says why. Count is 1 if raft replaced a
-	// configuration change with an empty entry.
+	// configuration change with an empty entry. Term and Index are that entry then.
 	Refused
 	// Acknowledged: Subject is the client's request, with the answer of a read. A put was
 	// applied at Term, Index.
@@ -195,6 +195,17 @@ const (
 	Recovered
 	Breached // Node has breached the Ready contract in the Ready with the number Index. Reason says how.
 	Ended    // The recorded program has stopped Node, which is no fault.
+
+	// The following kinds say what raft did not do. raft returns no error in these cases.
+
+	// Ignored: Node's raft ignored the message that is the Subject, Reason says why. Peer is the sender, and Term
+	// is Node's term before the message. The event follows the Delivered event. See also VoteIgnored.
+	Ignored
+	TransferAborted // Node gave up the transfer to Peer, and still leads Term. Reason says why.
+	// ConfigUnapplied: Node starts an election, but has not applied the configuration change that is the Subject.
+	// Reason is the configuration in which raft counts the votes.
+	ConfigUnapplied
+	LeaderNotVoter // Node, a leader, has applied the entry that is the Subject, and is not a voter any more.
 	endOfKinds
 )
 

@@ -76,7 +76,9 @@ var eventKinds = [endOfKinds]eventKind{
 	CommitAdvanced: {"commit-advanced", NoSubject, Notable, "commit", sentence("%v's commit index is now %d", node, index)},
 	Proposed:       {"proposed", SubjectRequest, Usual, "client", sentence("client asks %v: %s", node, subject)},
 	Refused: {"refused", NoSubject, Warning, "client", either(count,
-		sentence("%v refused: a configuration change: %s", node, reason),
+		either(index,
+			sentence("%v refused: a configuration change: %s; raft appended the empty entry %s in its place, and ProposeConfChange returns nil", node, reason, position),
+			sentence("%v refused: a configuration change: %s", node, reason)), // the steps of older releases have no index
 		sentence("%v refused: %s", node, reason))},
 	Acknowledged: {"acknowledged", SubjectRequest, Notable, "client", func(e *Event) *say.Text {
 		if r := e.Subject.(*Request); r.Kind == ReadRequest {
@@ -141,6 +143,14 @@ var eventKinds = [endOfKinds]eventKind{
 
 	Ended:     {"ended", NoSubject, Usual, "", sentence("the program stopped %v", node)},
 	Recovered: {"recovered", SubjectStage, Usual, "disk", sentence("%v %s", node, reason)},
+
+	Ignored: {"ignored", SubjectMessage, Warning, "message", func(e *Event) *say.Text {
+		m := e.Subject.(*Message)
+		return say.New("%v ignored #%d %v of %v: %s", e.Node, m.ID, m.Type, m.From, e.Reason)
+	}},
+	TransferAborted: {"transfer-aborted", NoSubject, Warning, "member", sentence("%v aborted the transfer of its leadership to %v: %s", node, peer, reason)},
+	ConfigUnapplied: {"config-unapplied", SubjectEntry, Warning, "election,member", sentence("%v starts an election, but has not applied %s: raft counts the votes in %s", node, entry, reason)},
+	LeaderNotVoter:  {"leader-not-voter", SubjectEntry, Warning, "member", sentence("%v is not a voter after %s, but raft does not make it step down", node, entry)},
 }
 
 // sentence returns a function for eventKind.text. Each verb of format stands for one of the fields.

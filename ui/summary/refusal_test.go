@@ -19,8 +19,8 @@ func TestRefusedChangesAreListed(t *testing.T) {
 	}
 	want := []string{
 		`n1, "add n4": n4 was removed, and a raft ID is never used twice; unused IDs: 5, 6, 7, 8, 9`,
-		`n1, "change +n6 -n2": must transition out of joint config first`,
-		`n1, "change +n7": must transition out of joint config first`,
+		`n1, "change +n6 -n2": change +n6 -n2 is not allowed in a joint configuration`,
+		`n1, "change +n7": change +n7 is not allowed in a joint configuration`,
 	}
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("the refused changes are %q\nwant %q", got, want)
