@@ -46,8 +46,10 @@ func (n *Node) Admits(m *raftpb.Message) error {
 	switch {
 	case m.To != uint64(n.cfg.ID):
 		return fmt.Errorf("a message for %x came to %v", m.To, n.cfg.ID)
-	case m.From == m.To || m.From < 1 || m.From > view.MaxNodes:
+	case m.From < 1 || m.From > view.MaxNodes:
 		return fmt.Errorf("a message from %x; members are 1..%d", m.From, view.MaxNodes)
+	case m.From == m.To && !forwardable(m.Type):
+		return fmt.Errorf("%v is from %v to itself", m.Type, n.cfg.ID)
 	case raft.IsLocalMsg(m.Type):
 		return fmt.Errorf("%v is a message that raft sends to itself", m.Type)
 	}
@@ -58,6 +60,12 @@ func (n *Node) Admits(m *raftpb.Message) error {
 		return err
 	}
 	return n.admitContent(m)
+}
+
+// forwardable reports whether a follower forwards messages of a type to its leader (stepFollower in raft.go). It does
+// not change From, so after a change of the leader such a message can come to the node that From names.
+func forwardable(t raftpb.MessageType) bool {
+	return t == raftpb.MsgProp || t == raftpb.MsgReadIndex || t == raftpb.MsgTransferLeader
 }
 
 // admitTerm checks the term of a message. Messages that a follower may forward have none: raft
