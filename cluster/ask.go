@@ -22,22 +22,19 @@ type Answer struct {
 // ErrNoLeader is the error of a request to a node that knows no leader.
 var ErrNoLeader = errors.New("no leader is known")
 
-// Ask starts a put or a linearizable read through local node via, and does not wait for the answer.
+// Ask gives a put or a linearizable read to the raft of local node via, and does not wait for the answer.
 // done receives the answer once. It can be nil, and must not call the Lab. If Ask returns an error,
 // the node has not received the request, and done is not called.
 func (l *Live) Ask(kind view.RequestKind, via view.NodeID, key, value string, done func(Answer)) error {
+	if kind == view.PutRequest {
+		p := &clientPut{key: key, value: value, done: done}
+		l.submit(via, p)
+		return p.refused
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if kind != view.PutRequest {
-		l.proposeBatches()
-	}
-	m, err := l.following(via)
-	if err != nil {
+	if _, err := l.following(via); err != nil {
 		return err
-	}
-	if kind == view.PutRequest {
-		l.askPut(m, clientPut{key, value, done})
-		return nil
 	}
 	if done != nil {
 		l.clients[l.requests.lastID+1] = done // the ID of the new request
@@ -173,7 +170,6 @@ const changeTicks = 20
 func (l *Live) Reconfigure(via view.NodeID, cc raftpb.ConfChange, done func(error)) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.proposeBatches()
 	m, err := l.following(via)
 	switch {
 	case err != nil:

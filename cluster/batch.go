@@ -2,121 +2,140 @@ package cluster
 
 import (
 	"cmp"
-	"slices"
+	"runtime"
+	"sync"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// batch has the puts that wait for a node of a live cluster. raft gets them as one MsgProp, so they share
-// messages, Readies and steps.
+// batch has the puts that arrive for a node of a live cluster while the Lab is busy. raft gets them as one MsgProp,
+// so they share messages and steps.
 //
-// A put waits only if raft would accept it now. The batch is proposed before anything that can change this: a
-// command, a tick, another kind of request, or an unusual message. So a client learns at once whether raft accepts
-// its put.
+// The client of a put waits until raft has it. So the puts of a batch are concurrent with each other and with all
+// that overtakes them, and no client can see the difference to puts that raft gets one by one.
 type batch struct {
-	puts []clientPut
-	// bytes is an upper bound for the size of the puts' entries.
-	bytes int
-	// awaited is set if a client waits for a commit. The batch is then proposed before the next Ready.
-	awaited bool
-	// open is set from a put until an interval ends without a waiting put: see openBatch.
-	open bool
+	// mu guards puts. It is not the Lab's lock, so that a put can join the batch while the Lab is locked.
+	mu   sync.Mutex
+	puts []*clientPut
 }
 
-// clientPut is a put that is no request yet. done receives its answer, and can be nil.
+// clientPut is a put on its way to raft.
 type clientPut struct {
 	key, value string
-	done       func(Answer)
+	// done receives the answer, and can be nil.
+	done func(Answer)
+	// proposed is done when the two errors are valid.
+	proposed sync.WaitGroup
+	// refused is the reason if the put has not become a request. dropped is the reason if raft has dropped the
+	// request.
+	refused, dropped error
 }
 
 const (
-	// maxBatchPuts and maxBatchBytes limit the size of a step and of a MsgProp.
-	maxBatchPuts  = 256
+	// maxBatchBytes limits the size of a step and of a MsgProp.
 	maxBatchBytes = 64 << 10
-	// maxBatchMillis is the longest interval. It delays only puts whose clients do not wait for the commit.
-	maxBatchMillis = 10
 	// putOverheadBytes is an upper bound for the size of an encoded kv.Put without its key and value.
 	putOverheadBytes = 128
+	// maxWaitingBytes limits the keys and values of the puts that a node has taken and not applied. Clients that do
+	// not wait for commits could otherwise fill the memory of a node that is slow, paused or cut off.
+	maxWaitingBytes = 64 << 20
 )
 
-// Offer starts a put through local node via, for a client that does not wait for the commit. It returns an error if
-// the node or its raft does not accept the put. If the put follows another one closely, its step is recorded later.
+// Offer gives a put to the raft of local node via, for a client that does not wait for the commit. It returns when
+// raft has appended the put or will forward it. Otherwise it returns an error.
 func (l *Live) Offer(via view.NodeID, key, value string) error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	m, err := l.following(via)
-	if err != nil {
-		return err
-	}
-	p := clientPut{key: key, value: value}
-	if m.batch.open && l.addToBatch(m, p) {
-		return nil
-	}
-	l.proposeBatch(m)
-	l.openBatch(m, 1)
-	return l.proposePuts(m, p)
+	p := &clientPut{key: key, value: value}
+	l.submit(via, p)
+	return cmp.Or(p.refused, p.dropped)
 }
 
-// askPut starts a put whose client waits for the commit. The put waits only while the node is busy with a Ready,
-// so it is in the same Ready as without a batch.
-func (l *Live) askPut(m *member, p clientPut) {
-	if hasNews(m) && l.addToBatch(m, p) {
-		m.batch.awaited = true
-		l.outside.Wake(m.id)
+// Batched returns the number of puts that wait in the batch of member id, which is in 1..view.MaxNodes. It does not
+// lock the Lab, and is safe to call at any time.
+func (l *Live) Batched(id view.NodeID) int {
+	b := &l.batches[id-1]
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.puts)
+}
+
+// submit adds a put to the batch of node via, and returns when the batch was proposed. The goroutine of the first put
+// proposes it. The Lab must not be locked.
+func (l *Live) submit(via view.NodeID, p *clientPut) {
+	if via < 1 || via > view.MaxNodes {
+		p.refused = downError(via)
 		return
 	}
-	l.proposeBatch(m)
-	_ = l.proposePuts(m, p) // p.done receives the error
-}
-
-// addToBatch adds a put to the batch of m, if the put can wait. It reports whether it has done so.
-func (l *Live) addToBatch(m *member, p clientPut) bool {
-	b := &m.batch
-	bytes := b.bytes + len(p.key) + len(p.value) + putOverheadBytes
-	if l.paused || l.outside.Later == nil || len(b.puts) == maxBatchPuts || bytes > maxBatchBytes || !m.node.Accepts(bytes) {
-		return false
-	}
-	b.puts, b.bytes = append(b.puts, p), bytes
-	return true
-}
-
-// openBatch lets the next puts to m wait for one interval. It lasts a millisecond for each put of the last proposal,
-// so it grows only while the node gets more than 1,000 puts a second.
-func (l *Live) openBatch(m *member, lastPuts int) {
-	if m.batch.open || l.outside.Later == nil {
-		return
-	}
-	m.batch.open = true
-	l.outside.Later(min(lastPuts, maxBatchMillis), func() {
+	b := &l.batches[via-1]
+	p.proposed.Add(1)
+	if first := b.add(p); first {
+		runtime.Gosched() // the goroutines that can run already may have puts too
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		m.batch.open = false
-		if puts := len(m.batch.puts); puts > 0 {
-			l.proposeBatch(m)
-			l.openBatch(m, puts)
+		l.proposeBatch(via, b.take())
+	}
+	p.proposed.Wait()
+}
+
+// add adds a put, and reports whether it is the first one.
+func (b *batch) add(p *clientPut) (first bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.puts = append(b.puts, p)
+	return len(b.puts) == 1
+}
+
+// take returns all puts, and removes them.
+func (b *batch) take() []*clientPut {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	puts := b.puts
+	b.puts = nil
+	return puts
+}
+
+// proposeBatch proposes puts in their order, in as few steps as possible.
+func (l *Live) proposeBatch(via view.NodeID, puts []*clientPut) {
+	for len(puts) > 0 {
+		count := 1
+		if m, err := l.takingPuts(via); err != nil {
+			puts[0].refused = err
+		} else {
+			count = l.together(m, puts)
+			l.proposePuts(m, puts[:count])
 		}
-	})
-}
-
-// proposeBatch proposes the puts that wait for m, if there are any.
-func (l *Live) proposeBatch(m *member) {
-	if puts := m.batch.puts; len(puts) > 0 {
-		m.batch = batch{open: m.batch.open}
-		_ = l.proposePuts(m, puts...) // the step and the answers have the error
+		for _, p := range puts[:count] {
+			p.proposed.Done()
+		}
+		puts = puts[count:]
 	}
 }
 
-func (l *Live) proposeBatches() {
-	for _, m := range l.members {
-		l.proposeBatch(m)
+// takingPuts is like following, but also returns an error if too many puts wait for the node.
+func (l *Live) takingPuts(id view.NodeID) (*member, error) {
+	m, err := l.following(id)
+	if err == nil && l.requests.bytes[id] >= maxWaitingBytes {
+		err = say.Errorf("%v has %d MiB of requests without an answer; try again later", id, maxWaitingBytes>>20)
 	}
+	return m, err
 }
 
-// proposePuts proposes puts in one step, and returns the reason if they are dropped. An error of the step pauses the
-// cluster. The clients still get their answers.
-func (l *Live) proposePuts(m *member, puts ...clientPut) error {
+// together returns how many of the first puts can share a MsgProp, at least 1. raft takes or drops a MsgProp as a
+// whole. So puts share one only if each of them would be taken alone.
+func (l *Live) together(m *member, puts []*clientPut) int {
+	room := min(maxBatchBytes, maxWaitingBytes-l.requests.bytes[m.id])
+	bytes := 0
+	for i, p := range puts {
+		bytes += len(p.key) + len(p.value) + putOverheadBytes
+		if l.paused || bytes > room || !m.node.Accepts(bytes) {
+			return max(i, 1)
+		}
+	}
+	return len(puts)
+}
+
+// proposePuts proposes puts in one step. An error of the step pauses the cluster. The clients still get their answers.
+func (l *Live) proposePuts(m *member, puts []*clientPut) {
 	asked := make([]*view.Request, len(puts))
 	for i, p := range puts {
 		asked[i] = l.newRequest(view.PutRequest, m, p.key, p.value)
@@ -126,17 +145,7 @@ func (l *Live) proposePuts(m *member, puts ...clientPut) error {
 	}
 	dropped, failure := l.propose(m, asked...)
 	_ = l.recordRequests(m, dropped, failure)
-	return cmp.Or(dropped, failure)
-}
-
-// overtakesBatch reports whether raft can get a message before the batch of m, because it will still accept the batch.
-func (m *member) overtakesBatch(msg *raftpb.Message) bool {
-	switch msg.Type {
-	case raftpb.MsgApp, raftpb.MsgAppResp, raftpb.MsgHeartbeat, raftpb.MsgHeartbeatResp:
-		return msg.Term == m.now.Term
-	case raftpb.MsgProp:
-		changes := slices.ContainsFunc(msg.Entries, func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal })
-		return !changes && m.node.Accepts(m.batch.bytes+msg.Size())
+	for _, p := range puts {
+		p.dropped = cmp.Or(dropped, failure)
 	}
-	return false
 }

@@ -4,22 +4,22 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"math/rand/v2"
+	"reflect"
+	"regexp"
+	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
-// batching is a cluster that collects puts. n1 leads it.
+// batching is a cluster with concurrent clients. n1 leads it.
 type batching struct {
 	*testLive
-	timers []func()
-	// millis has the lengths of all intervals so far.
-	millis []int
 	// answers has the answers to the puts of ask, by key.
 	answers map[string][]Answer
 }
@@ -29,36 +29,51 @@ var batchKeys = []string{"a", "b", "c"}
 func startBatching(t *testing.T) *batching {
 	t.Parallel()
 	w := &batching{testLive: startLive(t, 3, allLocal), answers: map[string][]Answer{}}
-	w.outside.Later = func(millis int, f func()) { w.timers, w.millis = append(w.timers, f), append(w.millis, millis) }
 	w.elect()
 	return w
 }
 
-func (w *batching) endInterval() {
-	timers := w.timers
-	w.timers = nil
-	for _, f := range timers {
-		f()
+// whileBusy calls put(0), put(1) and so on in goroutines of their own, so that their puts arrive at node via in this
+// order while the Lab is locked. It returns their results.
+func (w *testLive) whileBusy(via view.NodeID, count int, put func(i int) error) []error {
+	results := make([]error, count)
+	var clients sync.WaitGroup
+	w.Lock()
+	for i := range count {
+		clients.Go(func() { results[i] = put(i) })
+		for w.Batched(via) <= i {
+			runtime.Gosched()
+		}
 	}
+	w.Unlock()
+	clients.Wait()
+	return results
 }
 
+// oneByOne is like whileBusy, but each put begins after the last one has returned.
+func (w *testLive) oneByOne(_ view.NodeID, count int, put func(i int) error) (results []error) {
+	for i := range count {
+		results = append(results, put(i))
+	}
+	return results
+}
+
+// offer puts the keys in one batch.
 func (w *batching) offer(via view.NodeID, keys ...string) {
 	w.Helper()
-	for _, key := range keys {
-		if err := w.Offer(via, key, "v"); err != nil {
-			w.Fatal(err)
-		}
+	if err := errors.Join(w.whileBusy(via, len(keys), func(i int) error { return w.Offer(via, keys[i], "v") })...); err != nil {
+		w.Fatal(err)
 	}
 }
 
-// ask makes a node busy with a first put. Then clients put the batchKeys, and wait for their answers.
+// ask puts the batchKeys in one batch, for clients that wait for their answers.
 func (w *batching) ask(via view.NodeID) {
 	w.Helper()
-	w.offer(via, "first")
-	for _, key := range batchKeys {
-		if err := w.Ask(view.PutRequest, via, key, "v", func(a Answer) { w.answers[key] = append(w.answers[key], a) }); err != nil {
-			w.Fatal(err)
-		}
+	if err := errors.Join(w.whileBusy(via, len(batchKeys), func(i int) error {
+		key := batchKeys[i]
+		return w.Ask(view.PutRequest, via, key, "v", func(a Answer) { w.answers[key] = append(w.answers[key], a) })
+	})...); err != nil {
+		w.Fatal(err)
 	}
 }
 
@@ -80,7 +95,7 @@ func (w *batching) checkSteps(want ...int) {
 // checkEach checks that each put of ask has one answer with a text in its error, and a trace with a text.
 func (w *batching) checkEach(failure, traced string) {
 	w.Helper()
-	w.checkSteps(1, len(batchKeys))
+	w.checkSteps(len(batchKeys))
 	for _, key := range batchKeys {
 		if a := w.answers[key]; len(a) != 1 || a[0].Request.Key != key || !strings.Contains(fmt.Sprint(a[0].Err), failure) {
 			w.Errorf("%s has the answers %v, want one with the error %s", key, a, failure)
@@ -112,13 +127,6 @@ func TestEachPutOfABatchIsAnsweredAndTraced(t *testing.T) {
 			w.checkEach("<nil>", fmt.Sprint(via, " ", name, " it"))
 		})
 	}
-	t.Run("dropped by a node that has failed", func(t *testing.T) {
-		w := startBatching(t)
-		w.ask(1)
-		w.fail(w.members[0], errors.New("the disk is full"))
-		w.exchange()
-		w.checkEach("n1 is down", "lost: n1 is down")
-	})
 	for traced, fault := range map[string]func(*Lab) error{
 		"lost: n1 transfers its leadership": func(l *Lab) error { return errors.Join(l.Crash(3, false), l.Transfer(3)) },
 		"n2->n1 MsgProp: ":                  func(l *Lab) error { return l.Cut(view.Link{From: 2, To: 1}) },
@@ -136,50 +144,112 @@ func TestEachPutOfABatchIsAnsweredAndTraced(t *testing.T) {
 	}
 }
 
-func TestOnlyPutsThatFollowCloselyWait(t *testing.T) {
+func TestRaftHasAPutWhenItsClientGetsTheAnswer(t *testing.T) {
 	w := startBatching(t)
-	w.offer(1, "first", "a", "b")
-	w.checkSteps(1)
-	w.endInterval()
-	w.offer(1, slices.Repeat([]string{"x"}, 30)...)
-	w.endInterval()
-	w.endInterval()
-	w.offer(1, "alone")
-	w.checkSteps(1, 2, 30, 1)
-	if want := []int{1, 2, maxBatchMillis, 1}; !slices.Equal(w.millis, want) {
-		t.Errorf("the intervals last %v ms, want %v", w.millis, want)
+	first := w.View().Node(1).Log.Last() + 1
+	if err := errors.Join(w.whileBusy(1, len(batchKeys), func(i int) error {
+		err := w.Offer(1, batchKeys[i], "v")
+		if e := w.View().Node(1).Log.Entry(first + uint64(i)); e == nil || kv.Describe(e.Data) != "put "+batchKeys[i]+"=v" {
+			return fmt.Errorf("the put of %s has returned, and its place in the log has %v", batchKeys[i], e)
+		}
+		return err
+	})...); err != nil {
+		t.Error(err)
 	}
 }
 
-func TestRaftGetsABatchBeforeItCouldDropIt(t *testing.T) {
-	t.Parallel()
-	remove := raftpb.ConfChange{Type: raftpb.ConfChangeRemoveNode, NodeID: 1}
-	data, err := remove.Marshal()
-	if err != nil {
-		t.Fatal(err)
+// observed is all that clients can learn from a history.
+type observed struct {
+	// Results are those of Offer and Ask, and Answers those for the clients that wait, by request ID.
+	Results []string
+	Answers map[uint64]string
+	Logs    [][]string
+	Stores  []map[string]string
+}
+
+// messageNumber finds the number of a message in an error. Batches need fewer messages, so the numbers differ.
+var messageNumber = regexp.MustCompile(`#\d+`)
+
+// playHistory runs the clients and faults of a seed. arrive decides whether the puts of a round are concurrent. It also
+// returns the number of steps.
+func playHistory(t *testing.T, seed uint64, arrive func(*testLive, view.NodeID, int, func(int) error) []error) (observed, int) {
+	w, r := startLive(t, 3, allLocal), rand.New(rand.NewPCG(seed, 0))
+	// With a small limit, only n1 gets puts, and it stays the leader. A leader drops a forwarded MsgProp as a whole.
+	limited := seed%3 == 0
+	if limited {
+		w.settings.Uncommitted = 1500
+		w.do(func() error { return errors.Join(w.Stop(1), w.Restart(1)) })
 	}
-	receive := func(m raftpb.Message) func(*batching) error {
-		m.From, m.To = 2, 1
-		return func(w *batching) error { return w.Received(m) }
+	w.elect()
+	seen := observed{Answers: map[uint64]string{}}
+	answer := func(a Answer) {
+		seen.Answers[a.Request.ID] = messageNumber.ReplaceAllString(fmt.Sprint(a.Request.Value, a.Err), "#")
 	}
-	for name, act := range map[string]func(*batching) error{
-		"command":          func(w *batching) error { return w.try(func() error { return w.Transfer(2) }) },
-		"tick":             func(w *batching) error { w.Clock(); return nil },
-		"read":             func(w *batching) error { return w.Ask(view.ReadRequest, 1, "b", "", nil) },
-		"change":           func(w *batching) error { return w.Reconfigure(1, remove, func(error) {}) },
-		"forwarded change": receive(raftpb.Message{Type: raftpb.MsgProp, Entries: []raftpb.Entry{{Type: raftpb.EntryConfChange, Data: data}}}),
-		"higher term":      receive(raftpb.Message{Type: raftpb.MsgAppResp, Term: 9}),
-		"transfer":         receive(raftpb.Message{Type: raftpb.MsgTransferLeader}),
-	} {
-		t.Run(name, func(t *testing.T) {
-			w := startBatching(t)
-			last := w.Node(1).Log.Last()
-			w.offer(1, "first", "a", "b")
-			if err := act(w); err != nil {
-				t.Fatal(err)
+	for round := range 25 {
+		via, key, waits := view.NodeID(1+r.IntN(3)), fmt.Sprint("k", r.IntN(3)), r.Uint64()
+		if limited {
+			via = 1
+		}
+		for _, err := range arrive(w, via, 1+r.IntN(20), func(i int) error {
+			value := fmt.Sprint(round, ".", i)
+			if waits>>i&1 == 0 {
+				return w.Offer(via, key, value)
 			}
-			if got := w.Node(1).Log.Writes(last+1, last+3).String(); got != "first, a, b" {
-				t.Errorf("the log continues with %q", got)
+			return w.Ask(view.PutRequest, via, key, value, answer)
+		}) {
+			seen.Results = append(seen.Results, fmt.Sprint(err))
+		}
+		switch id := view.NodeID(1 + r.IntN(3)); r.IntN(4) {
+		case 0:
+			_ = w.Ask(view.ReadRequest, id, key, "", answer) // the node may know no leader
+		case 1:
+			if !limited {
+				_ = w.try(func() error { return disturb(w.Lab, id, r) }) // raft may refuse the command
+			}
+		default:
+			w.Clock()
+			w.exchange()
+		}
+	}
+	w.do(w.Heal)
+	w.exchange()
+	w.do(w.Check)
+	for _, n := range w.View().Nodes {
+		var log []string
+		for i := n.Log.First(); i <= n.Log.Last(); i++ {
+			log = append(log, view.SayEntry(n.Log.Entry(i)).String())
+		}
+		seen.Logs, seen.Stores = append(seen.Logs, log), append(seen.Stores, n.KV.Map())
+	}
+	return seen, w.Len()
+}
+
+// disturb runs a random command that changes the leader, a node or the network.
+func disturb(l *Lab, id view.NodeID, r *rand.Rand) error {
+	switch r.IntN(5) {
+	case 0:
+		return l.Transfer(id)
+	case 1:
+		return l.Campaign(id)
+	case 2:
+		return l.Isolate(id)
+	case 3:
+		return l.Heal()
+	}
+	return errors.Join(l.Crash(id, false), l.Restart(id))
+}
+
+func TestBatchesGiveTheSameResultsAsSinglePuts(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(6) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			want, plainSteps := playHistory(t, seed, (*testLive).oneByOne)
+			got, steps := playHistory(t, seed, (*testLive).whileBusy)
+			if !reflect.DeepEqual(got, want) {
+				t.Errorf("with batches, clients see\n%v\nand without\n%v", got, want)
+			}
+			if steps >= plainSteps {
+				t.Errorf("there are %d steps with batches and %d without, want fewer", steps, plainSteps)
 			}
 		})
 	}
@@ -199,14 +269,13 @@ func TestAPutThatRaftDropsIsRefusedAtOnce(t *testing.T) {
 			w := startBatching(t)
 			fault(w)
 			want, refused := w.Node(1).Log.Last(), 0
-			for range 50 {
-				if err := w.Offer(1, "x", "v"); err == nil {
+			for _, err := range w.whileBusy(1, 50, func(int) error { return w.Offer(1, "x", "v") }) {
+				if err == nil {
 					want++
 				} else if refused++; !strings.Contains(err.Error(), reason) {
 					t.Fatal(err)
 				}
 			}
-			w.endInterval()
 			if got := w.Node(1).Log.Last(); got != want || refused == 0 {
 				t.Errorf("%d puts were refused, and the log ends at %d; want some, and %d", refused, got, want)
 			}
@@ -214,45 +283,43 @@ func TestAPutThatRaftDropsIsRefusedAtOnce(t *testing.T) {
 	}
 }
 
-func TestAPausedClusterMovesOneStepAtATime(t *testing.T) {
+func TestAPausedClusterHasAStepForEachPut(t *testing.T) {
 	w := startBatching(t)
-	w.offer(1, "x", "y", "z")
 	w.do(w.Pause)
 	w.ask(1)
-	w.checkSteps(1, 2, 1, 1, 1, 1)
-	for range 4 {
-		before := w.Len()
-		w.endInterval()
-		w.Turn(1)
-		w.Clock()
-		w.do(func() error { return w.Next(1) })
-		if got := w.Len() - before; got != 1 {
-			t.Fatalf("the cluster has made %d steps", got)
-		}
-	}
+	w.checkSteps(1, 1, 1)
 }
 
 func TestABatchHasALimitedSize(t *testing.T) {
 	w := startBatching(t)
-	w.offer(1, slices.Repeat([]string{"x"}, maxBatchPuts+2)...)
-	w.offer(1, "a", "b", strings.Repeat("x", maxBatchBytes))
-	w.checkSteps(1, maxBatchPuts, 1, 2, 1)
-	text := strings.Repeat("x", maxBatchBytes)
+	third, text := strings.Repeat("x", maxBatchBytes/3), strings.Repeat("x", maxBatchBytes)
+	w.offer(1, third, third, third, "a", text, "b")
+	w.checkSteps(2, 2, 1, 1)
 	if got := len(kv.Put{Key: text, Val: text, ID: math.MaxUint64}.Encode()) - 2*len(text); got > putOverheadBytes {
 		t.Errorf("a put has an overhead of %d bytes", got)
 	}
 }
 
-func TestStepsWithManyEntriesAreDroppedEarlier(t *testing.T) {
+func TestANodeRefusesPutsWhileTooManyWait(t *testing.T) {
 	w := startBatching(t)
-	const keep = 10_000
-	w.Keep(keep)
-	for range minLargeBytes / entryBytes / maxBatchPuts / 2 { // three nodes apply each put
-		w.offer(1, slices.Repeat([]string{"x"}, maxBatchPuts)...)
-		w.endInterval()
-		w.exchange()
+	w.do(func() error { return w.Cut(view.Link{From: 2, To: 1}) })
+	w.offer(2, slices.Repeat([]string{strings.Repeat("x", maxWaitingBytes/16)}, 16)...)
+	if err := w.Offer(2, "x", "v"); err == nil || !strings.Contains(err.Error(), "of requests without an answer") {
+		t.Errorf("the error is %v, want that too many requests wait", err)
 	}
-	if w.Len() > keep || w.Oldest() == 0 || w.Oldest() > w.Len()/2 {
-		t.Errorf("the steps %d to %d are kept, want about two thirds", w.Oldest(), w.Len())
+	w.offer(1, "another node")
+	for range clientTicks + 1 {
+		w.exchange()
+		w.Clock()
+	}
+	w.offer(2, "after the timeout")
+}
+
+func TestAPutThroughAnUnknownNodeIsRefused(t *testing.T) {
+	w := startBatching(t)
+	for _, via := range []view.NodeID{0, 4, view.MaxNodes + 1} {
+		if err := w.Offer(via, "x", "v"); err == nil {
+			t.Errorf("%v takes a put", via)
+		}
 	}
 }

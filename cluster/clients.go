@@ -38,9 +38,6 @@ func (l *Lab) Put(key, value string, via view.NodeID) error {
 
 // propose gives puts to the raft of m in one MsgProp. The results are for recordRequests.
 func (l *Lab) propose(m *member, puts ...*view.Request) (dropped, failure error) {
-	if m.node == nil { // it has failed while the puts waited
-		return say.Errorf("%v is down", m.id), nil
-	}
 	if why := notServing(m); why != nil {
 		return why, nil
 	}
@@ -170,22 +167,13 @@ func (l *Lab) answerRead(m *member, context string) {
 
 // abandon ends the requests for which lost returns true. They get no answer.
 func (l *Lab) abandon(why *say.Text, lost func(*view.Request) bool) {
-	if !slices.ContainsFunc(l.requests.waiting, lost) {
-		return
-	}
-	var kept []*view.Request // views share the old slice
-	for _, r := range l.requests.waiting {
-		if !lost(r) {
-			kept = append(kept, r)
-			continue
-		}
+	for _, r := range l.requests.removeAll(lost) {
 		reason := why
 		if r.Kind == view.PutRequest {
 			reason = say.New("%s; the put may commit", why)
 		}
 		l.recorder.emit(view.Event{Kind: view.Abandoned, Node: r.Node, Subject: r, Reason: reason})
 	}
-	l.requests.waiting = kept
 }
 
 // leadership is a node's term, and whether the node is the leader of that term.

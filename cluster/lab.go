@@ -110,8 +110,6 @@ type member struct {
 	// failure is an error that occurred while the node waited for the disk. The node stops when
 	// that write has ended.
 	failure error
-	// batch is empty in virtual time.
-	batch batch
 	// traffic has the statistics of the node, without Waiting.
 	traffic Counts
 	// now is the current state, which the next step records.
@@ -172,7 +170,7 @@ func newLab(s Settings, d *disk.Directory) *Lab {
 	return &Lab{
 		settings: s, named: s.NamesByID(), first: s.nodeIDs(), dir: d, net: network.New(s.Seed, s.Delay), empty: kv.NewState(nil),
 		recorder: recorder{history: history.New(), safety: safety.New(), timing: s.timing()},
-		requests: requests{maxListed: math.MaxInt},
+		requests: newRequests(math.MaxInt),
 		files:    userfile.Local,
 	}
 }

@@ -35,10 +35,14 @@ type Live struct {
 
 	// outbox has the messages that are sent after the current step is recorded.
 	outbox []outgoing
+	// wireTicks has for each message on the wire the calls of Clock since it was put there, by its number.
+	wireTicks map[int]int
 	// reports are the transports' reports that arrived while the cluster was paused.
 	reports []Report
 	matcher messageMatcher
 
+	// batches has for each member the puts that raft has not got yet.
+	batches [view.MaxNodes]batch
 	// clients has the functions that receive the answers to requests, by request ID.
 	clients map[uint64]func(Answer)
 	// answers are calls of these functions. They are made after the current step is recorded.
@@ -87,7 +91,9 @@ type Outside struct {
 	Address func(id view.NodeID) (context []byte, err error)
 	// WaitForWire waits for some milliseconds, in which messages can arrive. The Lab is unlocked.
 	WaitForWire func()
-	// Later calls f in another goroutine after some milliseconds. If it is nil, puts do not wait for a batch.
+	// Later is never called.
+	//
+	// Deprecated: No put waits for a timer.
 	Later func(millis int, f func())
 }
 
@@ -99,7 +105,8 @@ func NewLive(s Settings, d *disk.Directory, o *Outside) (*Live, error) {
 		return nil, err
 	}
 	l := &Live{Lab: newLab(s, d), outside: o, paused: true, clients: map[uint64]func(Answer){}}
-	l.mode, l.joins, l.requests = l, o.Join, requests{lastID: o.FirstRequest, maxListed: maxListedLive}
+	l.mode, l.joins = l, o.Join
+	l.requests.lastID, l.requests.maxListed = o.FirstRequest, maxListedLive
 	l.pauseChanged = sync.NewCond(&l.mu)
 	l.net.UseWire()
 	if err := l.start(); err != nil {
@@ -155,9 +162,6 @@ func (l *Live) Turn(id view.NodeID) (did bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	m := l.members.get(id)
-	if m != nil && m.batch.awaited {
-		l.proposeBatch(m)
-	}
 	for {
 		if l.paused || m == nil || !hasNews(m) {
 			return did
@@ -175,7 +179,7 @@ func (l *Live) Turn(id view.NodeID) (did bool) {
 func (l *Live) Clock() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.proposeBatches()
+	l.ageWire()
 	if l.paused || l.nextUp(0) == nil {
 		return
 	}
@@ -231,6 +235,22 @@ func (l *Live) release() {
 	for _, answer := range answers {
 		answer()
 	}
+}
+
+// Drain prepares a clean stop, and reports whether the local nodes have finished: they have applied the puts that they
+// took, and have no Ready. Call it until it returns true or the time is over. If a put waits, Drain removes the function
+// of Watch and ends a pause, because the client may have got a 204 for a put that is not saved yet.
+func (l *Live) Drain() (finished bool) {
+	l.Lock()
+	defer l.Unlock()
+	for r := range l.requests.all() {
+		if r.Kind == view.PutRequest {
+			l.Watch(nil)
+			_ = l.Resume() // after a violation, the next call resumes again
+			return false
+		}
+	}
+	return l.paused || !slices.ContainsFunc(l.members, hasNews)
 }
 
 // Paused reports whether the cluster is paused. halt is the violation or breakpoint that has paused
@@ -379,15 +399,12 @@ type monitor struct {
 	mu sync.Mutex
 }
 
-// Lock locks the Lab and waits until no stage is running and no put waits. A Lab in virtual time needs no lock.
+// Lock locks the Lab and waits until no stage is running. A Lab in virtual time needs no lock.
 func (l *Lab) Lock() {
 	l.queued.Add(1)
 	l.stages.Lock()
 	l.queued.Add(-1)
 	l.mu.Lock()
-	if live := l.Live(); live != nil {
-		live.proposeBatches()
-	}
 }
 
 // Unlock undoes Lock.

@@ -291,7 +291,7 @@ func (l *Lab) Counts(id view.NodeID) Counts {
 	if m := l.members.get(id); m != nil {
 		counts = m.traffic
 	}
-	for _, r := range l.requests.waiting {
+	for r := range l.requests.all() {
 		if r.Node == id {
 			counts.Waiting++
 		}

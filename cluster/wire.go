@@ -56,11 +56,23 @@ func (l *Live) sendDue() {
 	}
 }
 
+// ageWire counts a tick of the wall clock for the messages on the wire. The delay of a link does not count, because
+// it ends before a message is sent. The ticks of commands do not count, because they take no time.
+func (l *Live) ageWire() {
+	ticks := map[int]int{}
+	for _, f := range l.net.InFlight() {
+		if f.Due == view.OnWire {
+			ticks[f.ID] = l.wireTicks[f.ID] + 1
+		}
+	}
+	l.wireTicks = ticks
+}
+
 // loseOverdue gives up the messages that have been on the wire for too long.
 func (l *Live) loseOverdue() {
 	for i := 0; i < len(l.net.InFlight()); i++ {
 		f := l.net.InFlight()[i]
-		if f.Due == view.OnWire && int(f.Sent)+maxWireTicks < l.tick {
+		if f.Due == view.OnWire && l.wireTicks[f.ID] > maxWireTicks {
 			l.loseOnWire(i, say.New("it did not arrive: the connection was broken"))
 			i--
 		}
@@ -124,9 +136,6 @@ func (l *Live) Received(ms ...raftpb.Message) (err error) {
 
 // receive delivers one message, or keeps it until the end of a pause or a stall.
 func (l *Live) receive(m *raftpb.Message) error {
-	if to := l.memberUp(view.NodeID(m.To)); to != nil && !to.overtakesBatch(m) {
-		l.proposeBatch(to)
-	}
 	to := l.memberUp(view.NodeID(m.To))
 	if to == nil {
 		return downError(view.NodeID(m.To))

@@ -15,7 +15,7 @@ import (
 type Member interface {
 	// ID returns the node's number.
 	ID() view.NodeID
-	// Put proposes to set a key. It returns when it is known that raft accepts the proposal or, if
+	// Put proposes to set a key. It returns when raft has the proposal or, if
 	// commit is set, when the node has applied it.
 	Put(ctx context.Context, key, value string, commit bool) error
 	// Get reads a key from the node's store. If linearizable is set, the result includes all writes

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"errors"
 	"fmt"
 	"sync"
 	"testing"
@@ -12,7 +13,7 @@ import (
 func TestConcurrentPutsAreAppliedOnceAndInTheOrderOfTheirClients(t *testing.T) {
 	t.Parallel()
 	const clients, puts = 8, 100
-	f := startCluster(t, 1, func(c *Config) { c.Tick = time.Hour }) // no tick proposes a batch
+	f := startCluster(t, 1, func(c *Config) { c.Tick = time.Hour }) // the puts need no tick
 	f.do("pause", "settle", "campaign 1", "settle", "resume")
 	lab := f.cluster.Lab()
 	first := lab.View().Node(1).Applied
@@ -52,4 +53,26 @@ func TestConcurrentPutsAreAppliedOnceAndInTheOrderOfTheirClients(t *testing.T) {
 		t.Errorf("%d puts were applied, want %d", total, clients*puts)
 	}
 	f.do("check")
+}
+
+// The leader's raft has a put when its client gets the answer. So the put is in the log before all later ones.
+func TestAnAnsweredPutOfTheLeaderIsNotOvertaken(t *testing.T) {
+	t.Parallel()
+	f := startSteady(t, nil)
+	f.do("resume")
+	lab := f.cluster.Lab()
+	for round := range 30 {
+		key := fmt.Sprint("x", round)
+		for _, value := range []string{"a", "b", "c", "d", "old"} {
+			if err := lab.Offer(2, key, value); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := errors.Join(f.put(1, key, "new"), f.put(2, "last", "v")); err != nil {
+			t.Fatal(err)
+		}
+		if got, _, err := lab.Lookup(2, key); got != "new" {
+			t.Fatalf("%s is %q, want new; the error is %v", key, got, err)
+		}
+	}
 }

@@ -38,6 +38,8 @@ type Config struct {
 
 	// waitForWire replaces the short wait of a settle for messages, unless it is nil. Tests wait longer.
 	waitForWire func(*cluster.Live)
+	// drainTime replaces the constant, unless it is 0.
+	drainTime time.Duration
 }
 
 // raftexample's constants.
@@ -154,7 +156,6 @@ func (c *Cluster) outside() *cluster.Outside {
 		Configured:   c.configured,
 		Address:      c.address,
 		WaitForWire:  c.waitForWire,
-		Later:        func(millis int, f func()) { time.AfterFunc(time.Duration(millis)*time.Millisecond, f) },
 	}
 }
 
@@ -198,9 +199,11 @@ func (c *Cluster) Run() error {
 	return c.lab.Resume()
 }
 
-// Close stops the clock and the nodes, then closes the files and the connections.
+// Close lets the nodes finish their puts and Readies, for at most a second. Then it stops the clock and the nodes, and
+// closes the files and the connections.
 func (c *Cluster) Close() error {
 	c.closing.Do(func() {
+		c.drain()
 		c.end()
 		c.running.Wait()
 		c.lab.Lock()

@@ -2,6 +2,8 @@ package summary
 
 import (
 	"errors"
+	"runtime"
+	"sync"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -12,8 +14,7 @@ import (
 	"raftviz/kv"
 )
 
-// startLive returns a live cluster that n1 leads, and a function that runs it until nothing is pending. Its puts
-// wait for the next tick.
+// startLive returns a live cluster that n1 leads, and a function that runs it until nothing is pending.
 func startLive(t *testing.T) (l *cluster.Live, settle func()) {
 	d, err := disk.Open("", disk.Contents{Nodes: 3})
 	if err != nil {
@@ -27,7 +28,6 @@ func startLive(t *testing.T) (l *cluster.Live, settle func()) {
 		Send:       func(_ view.NodeID, m raftpb.Message) { wire = append(wire, m) },
 		Wake:       func(view.NodeID) {},
 		Configured: func(view.NodeID, raftpb.ConfChangeV2, *view.Config) {},
-		Later:      func(int, func()) {},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -49,6 +49,22 @@ func startLive(t *testing.T) (l *cluster.Live, settle func()) {
 	return l, settle
 }
 
+// offerBatch puts keys while the cluster is locked, so that they share a batch.
+func offerBatch(l *cluster.Live, via view.NodeID, keys ...string) error {
+	errs := make([]error, len(keys))
+	var clients sync.WaitGroup
+	l.Lock()
+	for i, key := range keys {
+		clients.Go(func() { errs[i] = l.Offer(via, key, "v") })
+		for l.Batched(via) <= i {
+			runtime.Gosched()
+		}
+	}
+	l.Unlock()
+	clients.Wait()
+	return errors.Join(errs...)
+}
+
 func TestEachPutOfABatchHasItsOwnFate(t *testing.T) {
 	none := func(*cluster.Live) error { return nil }
 	for name, c := range map[string]struct {
@@ -59,12 +75,11 @@ func TestEachPutOfABatchHasItsOwnFate(t *testing.T) {
 		"appended":    {1, none, Acknowledged},
 		"forwarded":   {2, none, Acknowledged},
 		"lost":        {2, func(l *cluster.Live) error { return l.Isolate(2) }, Lost},
-		"refused":     {2, func(l *cluster.Live) error { return l.Crash(2, false) }, Refused},
 		"overwritten": {1, func(l *cluster.Live) error { return errors.Join(l.Isolate(1), l.Campaign(2)) }, Overwritten},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l, settle := startLive(t)
-			if err := errors.Join(l.Offer(c.via, "first", "v"), l.Offer(c.via, "a", "v"), l.Offer(c.via, "b", "v"), c.fault(l)); err != nil {
+			if err := errors.Join(l.Offer(c.via, "first", "v"), offerBatch(l, c.via, "a", "b"), c.fault(l)); err != nil {
 				t.Fatal(err)
 			}
 			l.Clock()
