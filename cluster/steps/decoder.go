@@ -234,13 +234,13 @@ func (d *Decoder) plain(f *form, data []byte) (any, error) {
 	}
 	if f.of.Kind() == reflect.Pointer {
 		v := reflect.New(f.of.Elem())
-		convert(v.Elem(), from, link)
+		convert(v.Elem(), from, nil, link)
 		return v.Interface(), err
 	}
 	d.room -= from.Len() * int(f.of.Elem().Size())
 	v := reflect.MakeSlice(f.of, from.Len(), from.Len())
 	for i := range from.Len() {
-		convert(v.Index(i), from.Index(i), link)
+		convert(v.Index(i), from.Index(i), nil, link)
 	}
 	return v.Interface(), err
 }

@@ -5,6 +5,9 @@
 // the number (see value). Values are encoded as CBOR by reflection over the types of package view,
 // so a new field at the end of a struct there needs no change here.
 //
+// Two programs of the same Version exchange everything. Other programs use the common format, which has no fields and
+// events that are newer than release f015e866 (see NewEncoderFor).
+//
 // A Decoder does not trust its input. It limits the memory that it uses, and returns only steps
 // that the rest of the program can handle (see check).
 package steps

@@ -11,10 +11,10 @@ import (
 	"raftviz/cluster/view"
 )
 
-// releasedVersions are the formats of releases that a Decoder reads besides its own. It can, because the format
-// only grows: forms and fields keep their numbers, and a missing field is zero. testdata/released.txt has these
-// numbers, and a test compares them.
-var releasedVersions = []string{"2.70.13d3a475"}
+// releasedVersions are the formats that a Decoder reads besides its own: the common one, and that of 1b4c0dad, which
+// writes no other. It can, because the format only grows: forms and fields keep their numbers, and a missing field is
+// zero. The text files in testdata have these numbers, and a test compares them.
+var releasedVersions = []string{commonVersion, "2.72.49721e77"}
 
 // releasedForms has the types of the released forms, in the order of their numbers. Other types get the numbers
 // after them.
@@ -30,5 +30,5 @@ var releasedForms = []reflect.Type{
 	reflect.TypeFor[*view.Start](), reflect.TypeFor[*view.NodeID](), reflect.TypeFor[*int64](),
 	reflect.TypeFor[*string](), reflect.TypeFor[[]view.InFlight](), reflect.TypeFor[*view.Links](),
 	reflect.TypeFor[[]view.Link](), reflect.TypeFor[[]view.LinkRule](), reflect.TypeFor[[]*view.Request](),
-	reflect.TypeFor[[]*view.Violation](), reflect.TypeFor[[]view.Event](),
+	reflect.TypeFor[[]*view.Violation](), reflect.TypeFor[[]view.Event](), reflect.TypeFor[*view.Code](),
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -27,27 +28,45 @@ func numbering(path string, t reflect.Type) (lines []string) {
 	return lines
 }
 
-func TestReleasedFormsAndFieldsKeepTheirNumbers(t *testing.T) {
+// releasedNumbers returns the lines of the file with the numbers that a release has added to the format.
+func releasedNumbers(t *testing.T, release string) []string {
+	text, err := os.ReadFile("testdata/" + release + ".txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.Collect(strings.Lines(string(text)))
+}
+
+func TestReleasedFormsFieldsAndEventsKeepTheirNumbers(t *testing.T) {
 	var now []string
 	for _, f := range forms[firstForm:] {
 		now = append(now, numbering(fmt.Sprintf("%d:%v", f.number, f.of), f.data)...)
 	}
-	released, err := os.ReadFile("testdata/released.txt")
-	if err != nil {
-		t.Fatal(err)
+	for kind := range view.EventKind(view.NumEventKinds()) {
+		now = append(now, fmt.Sprintln("event", int(kind), kind, kind.Subject()))
 	}
-	for line := range strings.Lines(string(released)) {
+	for _, line := range slices.Concat(releasedNumbers(t, "f015e866"), releasedNumbers(t, "1b4c0dad")) {
 		if !slices.Contains(now, line) {
-			t.Errorf("the format no longer has %q; add new fields at the end of their struct", line)
+			t.Errorf("the format no longer has %q; add new fields and kinds of events at the end", line)
 		}
 	}
 }
 
-// The file is the stream of a live cluster, in which a client has put x=1.
+// Each file is the stream of a live cluster, in which a client has put x=1.
 func TestReleasedStreamIsReadAfterTheFormatHasGrown(t *testing.T) {
 	defer func(was string) { version = was }(version)
 	version += ".grown"
-	stream, err := os.ReadFile("testdata/f015e866.steps")
+	paths, _ := filepath.Glob("testdata/*.steps")
+	if len(paths) < 2 {
+		t.Fatalf("streams are missing: %v", paths)
+	}
+	for _, path := range paths {
+		t.Run(filepath.Base(path), func(t *testing.T) { readReleasedStream(t, path) })
+	}
+}
+
+func readReleasedStream(t *testing.T, path string) {
+	stream, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package steps
 
 import (
+	"cmp"
 	"fmt"
 	"hash/crc32"
 	"reflect"
@@ -102,6 +103,14 @@ var version = func() string {
 	return fmt.Sprintf("2.%d.%x", view.NumEventKinds(), sum.Sum32())
 }()
 
+// Version returns the version of this program's format. A reader gives it to the writer: see NewEncoderFor.
+func Version() string { return version }
+
+// formOfArgument returns the form in which a value of an interface is written, nil if its type has none.
+func formOfArgument(t reflect.Type) *form {
+	return cmp.Or(formOf[t], formOf[reflect.PointerTo(t)])
+}
+
 // addForms adds a form for a type, and for all types that its values can point to.
 func addForms(t reflect.Type) {
 	if formOf[t] != nil || t == reflect.TypeFor[*view.Log]() || t == reflect.TypeFor[*kv.State]() {
@@ -156,13 +165,13 @@ func points(t reflect.Type) bool {
 }
 
 // convert copies a value to a value of its wire type, or the other way round. It calls link where
-// one of them has a pointer and the other a number.
-func convert(to, from reflect.Value, link func(to, from reflect.Value)) {
+// one of them has a pointer and the other a number. Of a struct in `fields`, it copies only that many fields.
+func convert(to, from reflect.Value, fields map[reflect.Type]int, link func(to, from reflect.Value)) {
 	switch {
 	case from.IsZero():
 	case from.Kind() == reflect.Struct:
-		for i := range from.NumField() {
-			convert(to.Field(i), from.Field(i), link)
+		for i := range cmp.Or(fields[from.Type()], from.NumField()) {
+			convert(to.Field(i), from.Field(i), fields, link)
 		}
 	case to.Type() == from.Type():
 		to.Set(from)

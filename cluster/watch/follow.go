@@ -157,6 +157,7 @@ func (w *watcher) readStream(ctx context.Context, feed *cluster.RemoteFeed) erro
 	if err != nil {
 		return err
 	}
+	req.Header.Set(versionHeader, steps.Version())
 	res, err := w.client.Do(req)
 	if err != nil {
 		return err
