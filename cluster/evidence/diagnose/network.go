@@ -147,6 +147,7 @@ func cuts(h *history) (all []Incident) {
 				in.Cause = Lease
 			}
 		}
+		in.Explanation = explainCut(&in, first >= 0)
 		if h.healed(gaps) {
 			in.status = over
 		} else {
@@ -157,6 +158,20 @@ func cuts(h *history) (all []Incident) {
 		all = append(all, in)
 	}
 	return all
+}
+
+// explainCut returns the explanation of an incident that cuts has found. awake is set if lines prove that the members at
+// both ends of a gap ran.
+func explainCut(in *Incident, awake bool) *say.Text {
+	switch {
+	case in.Cause == Lease:
+		return say.New("members ignore a candidate while they receive heartbeats from their leader. So %v got no votes and no new entries", in.Member)
+	case in.Cause == NetworkOneWay:
+		return say.New("both processes ran, and the leader received the member's requests. But the member did not hear the leader")
+	case awake:
+		return say.New("the processes ran, but messages between them did not arrive in time")
+	}
+	return say.New("messages between the members did not arrive in time. No line proves that the receivers ran meanwhile")
 }
 
 func (h *history) proofOf(g gap) []Reason {

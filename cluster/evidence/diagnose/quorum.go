@@ -157,7 +157,9 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 	if b.tooFew {
 		in.Headline = in.hedged(say.New("%s: only %d of %d voters ran, and %d are needed", what, voters-len(in.involved), voters, voters/2+1))
 	}
-	if in.status != over && in.involved != nil {
+	if in.status == over && in.involved != nil {
+		in.LookAt = texts(say.New("why %s did not take part: the logs of etcd and of the host", say.Join(in.involved, ", ")))
+	} else if in.involved != nil {
 		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", say.Join(in.involved, " or ")))
 	}
 	return in

@@ -93,6 +93,9 @@ func (h *history) applyRules() (all []Incident) {
 			}
 		}
 	}
+	for _, in := range kept {
+		h.addLeader(in)
+	}
 	all = say.Each(kept, func(in *Incident) Incident { return *in })
 	for _, find := range dataRules {
 		for _, in := range find(h) {
