@@ -1,8 +1,11 @@
 # CI runs `make ci` (see .ci/run). The other targets are for developers.
 
-.PHONY: ci fmt vet lint test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
+# RELEASE is the newest release.
+RELEASE = 1b4c0dad
 
-ci: fmt vet lint test-long interop race web-test windows recorder compat example
+.PHONY: ci fmt vet lint complexity test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
+
+ci: fmt vet lint complexity test-long interop race web-test windows recorder compat example
 
 fmt:
 	@files="$$(gofmt -l */)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
@@ -18,6 +21,10 @@ vet:
 # go.mod has the version of the linter.
 lint:
 	go tool staticcheck ./...
+
+# Fails for a new function with a cyclomatic complexity above 20.
+complexity:
+	bash .ci/complexity $(RELEASE)
 
 test:
 	go test ./...
@@ -37,13 +44,12 @@ race:
 example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
 
-# Checks that what was released keeps working. RELEASE is the newest release.
-RELEASE = f015e866
+# Checks that what was released keeps working. The API of RELEASE includes that of f015e866.
 RELEASED = ./cmd/raftviz/testdata/released
 compat:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
-	go test ./cmd/raftviz ./cluster/steps -run TestReleased
+	go test ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch ./ui -run TestReleased
 	for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 	done

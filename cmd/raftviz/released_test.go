@@ -97,7 +97,7 @@ func TestReleasedSessionsLoad(t *testing.T) {
 		if v := s.View(); strconv.Itoa(v.Step) != steps || v.Node(1).KV.Len() != 4 || v.Node(3).Failure == nil {
 			t.Errorf("%s: step %d has %d keys and the failure %v; want step %s, 4 keys and a failure", release, v.Step, v.Node(1).KV.Len(), v.Node(3).Failure, steps)
 		}
-		want := "in the same state|the states are not compared"
+		want := "the replay ended in the same state"
 		if release == "d5b0543" {
 			want = `differs from the saved session, first in line \d+: .*n3`
 		}
