@@ -35,6 +35,8 @@ func fillAll(v reflect.Value, depth int) {
 	case v.Kind() == reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
 		fillAll(v.Index(0), depth)
+	case v.Kind() == reflect.Array:
+		fillAll(v.Index(0), depth)
 	case v.Kind() == reflect.Struct:
 		for i := range v.NumField() {
 			fillAll(v.Field(i), depth)
@@ -128,8 +130,8 @@ func TestReleasedReadersGetOnlyTheFieldsThatTheyKnow(t *testing.T) {
 	}
 }
 
-// notFilled are the fields that fillAll leaves empty: View.Names, Loop.Order, Node.Log, Node.KV and Event.Subject.
-var notFilled = []string{"4 0 4", "8 12 1", "8 28", "8 29", "38 9"}
+// notFilled are the fields that fillAll leaves empty: View.Names, Node.Log, Node.KV and Event.Subject.
+var notFilled = []string{"4 0 4", "8 28", "8 29", "38 9"}
 
 // roundTrip returns the events that a reader with a version gets.
 func roundTrip(t *testing.T, reader string, events []view.Event) []view.Event {
