@@ -37,6 +37,28 @@ func (l *layout) sum(v *view.View) uint32 {
 	return h.Sum32()
 }
 
+// matches reports whether a view has a saved checksum. JSON tells a nil list from an empty one, but for the requests and
+// the messages this depends only on how the last element was removed. So both forms count.
+func (l *layout) matches(v *view.View, saved uint32) bool {
+	same := *v
+	for _, same.Requests = range equalLists(v.Requests) {
+		for _, same.Messages = range equalLists(v.Messages) {
+			if l.sum(&same) == saved {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// equalLists returns the list, or both forms of an empty one.
+func equalLists[T any](list []T) [][]T {
+	if len(list) == 0 {
+		return [][]T{nil, {}}
+	}
+	return [][]T{list}
+}
+
 // write writes a value as encoding/json does, but only the fields that the layout covers.
 func (l *layout) write(w io.Writer, v reflect.Value) {
 	names, listed := l.fields[v.Type()]

@@ -63,7 +63,7 @@ func (saved endLine) compare(commands string, v *view.View) *say.Text {
 	switch {
 	case l == nil:
 		return say.New("another version of raftviz saved the file, so the states are not compared")
-	case l.sum(v) == saved.state:
+	case l.matches(v, saved.state):
 		return say.New("the replay ended in the same state")
 	case crc32.ChecksumIEEE([]byte(commands)) != saved.commands:
 		return say.New("the replay ended in another state: the file was changed after it was saved")

@@ -189,3 +189,18 @@ func TestASavedStateCoversFailuresAndViolations(t *testing.T) {
 		}
 	}
 }
+
+func TestASavedStateTakesNilAndEmptyListsForTheSame(t *testing.T) {
+	withNil := *newWithLeader(t).View()
+	withEmpty := withNil
+	withNil.Requests, withNil.Messages = nil, nil
+	withEmpty.Requests, withEmpty.Messages = []*view.Request{}, []view.InFlight{}
+	l := layoutToSave(&withNil)
+	if !l.matches(&withNil, l.sum(&withEmpty)) || !l.matches(&withEmpty, l.sum(&withNil)) {
+		t.Error("nil and empty lists are different states")
+	}
+	withEmpty.Requests = []*view.Request{{ID: 1}}
+	if l.matches(&withNil, l.sum(&withEmpty)) {
+		t.Error("a lost request is not noticed")
+	}
+}
