@@ -2,6 +2,11 @@ package session
 
 import (
 	"math"
+	"slices"
+	"sort"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/view"
 )
 
 // This file finds out whether a command at an older step has only repeated what another branch has
@@ -12,11 +17,26 @@ import (
 // returns nil if there is no such branch.
 func (s *Session) sameAs(b *branch) *branch {
 	for _, other := range s.branches {
-		if other != b && shared(other, b) >= b.fork && repeats(other, b, b.fork+1) {
+		if other == b || shared(other, b) < b.fork {
+			continue
+		}
+		if b.newest() > other.newest() && !other.canContinueAs(b) {
+			continue
+		}
+		if repeats(other, b, b.fork+1) {
 			return other
 		}
 	}
 	return nil
+}
+
+// canContinueAs reports whether b loses nothing if it gets the cluster and the commands of a longer branch.
+func (b *branch) canContinueAs(longer *branch) bool {
+	if b.keepsFiles || b.ofLesson && !longer.ofLesson {
+		return false
+	}
+	isLaterCheck := func(d doneCommand) bool { return d.command.Spec.Run == nil && d.end-1 > longer.fork }
+	return !slices.ContainsFunc(b.done, isLaterCheck)
 }
 
 // shared returns the number of the last step that both branches have from a common ancestor, -1 if they have no
@@ -45,11 +65,60 @@ func repeats(a, b *branch, from int) bool {
 	}
 	for i := from; i <= last; i++ {
 		x, y := a.lab.Step(i), b.lab.Step(i)
-		if x.Kind != y.Kind || x.Node != y.Node || x.Stage != y.Stage || len(x.Events) != len(y.Events) {
+		if !sameAction(x, y) || !sameEffect(a.commandOf(i), b.commandOf(i), x) {
 			return false
 		}
 	}
 	return stateSum(&a.lab.Step(last).View) == stateSum(&b.lab.Step(last).View)
+}
+
+// sameAction reports whether two steps do the same thing on the same node at the same time.
+func sameAction(x, y *view.Step) bool {
+	if x.Message != nil && y.Message != nil && x.Message.ID != y.Message.ID {
+		return false
+	}
+	return x.Kind == y.Kind && x.Node == y.Node && x.Stage == y.Stage && x.Tick == y.Tick && len(x.Events) == len(y.Events)
+}
+
+// commandOf returns the command that made a step, without "first". It returns the zero Command if no command made it.
+func (b *branch) commandOf(step int) command.Command {
+	i := sort.Search(len(b.done), func(i int) bool { return b.done[i].end > step })
+	if i == len(b.done) {
+		return command.Command{}
+	}
+	return b.done[i].command.Whole()
+}
+
+// sameEffect reports whether two commands leave the same cluster if both make this step. The step alone does not prove
+// it. For example, no step shows whether a planned crash is a power loss.
+func sameEffect(c, d command.Command, step *view.Step) bool {
+	switch {
+	case c.Spec == nil || d.Spec == nil:
+		return false
+	case c.File() != "":
+		return false // the file can have changed
+	case movesClockUnseen(c, step) || movesClockUnseen(d, step):
+		return false
+	case ticksOneNode(c) || ticksOneNode(d):
+		return ticksOneNode(c) && ticksOneNode(d) // only a tick of the schedule continues the round of ticks
+	case slices.Contains(scheduling, c.Spec.Name) && slices.Contains(scheduling, d.Spec.Name):
+		return true
+	}
+	return c.String() == d.String()
+}
+
+// scheduling has the commands that only choose which pending action comes next. A step shows all of their effect. A
+// command that is not listed equals only itself, with the same arguments.
+var scheduling = []string{"tick", "stage", "ready", "deliver", "settle", "step", "run", "until"}
+
+// ticksOneNode reports whether c is "tick N", and not "tick all".
+func ticksOneNode(c command.Command) bool { return c.Spec.Name == "tick" && c.Args.Node("N|all") != 0 }
+
+// movesClockUnseen reports whether c can move the clock after this step without making another step. This happens if
+// no node is up.
+func movesClockUnseen(c command.Command, step *view.Step) bool {
+	movesClock := slices.Contains([]string{"tick", "run", "until"}, c.Spec.Name)
+	return movesClock && !slices.ContainsFunc(step.Nodes, func(n *view.Node) bool { return n.Up })
 }
 
 // merge removes b, which has the same steps as another branch, and shows the other one at the step that b
