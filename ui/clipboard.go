@@ -90,6 +90,20 @@ func (m *Model) paste(k tea.KeyMsg) {
 	}
 }
 
+// isCut reports whether k is a pasted text that was too long for a keyFilter.
+func isCut(k tea.KeyMsg) bool {
+	return k.Paste && len(k.Runes) > 0 && k.Runes[len(k.Runes)-1] == cutMark
+}
+
+// refusePaste says that a pasted text was too long. A prompt stays open, with the text that it has.
+func (m *Model) refusePaste() {
+	problem := m.F("the pasted text is too long; at most %d KiB are allowed", maxPasted>>10)
+	if p, ok := m.overlay.(*promptLine); ok {
+		p.Hint = problem
+	}
+	m.showError(problem)
+}
+
 // commandLines returns the lines of a script without blank lines and comments.
 func commandLines(text string) (lines []string) {
 	for _, line := range strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
@@ -104,8 +118,8 @@ func commandLines(text string) (lines []string) {
 func pastedItems(m *Model, lines []string) []item {
 	items := make([]item, len(lines))
 	for i, line := range lines {
-		items[i] = item{does: line, about: m.T("runs this line and the lines after it, up to the first error"), disabled: whyBusy(m), act: func(m *Model) {
-			m.runScript(lines[i:], false)
+		items[i] = item{does: line, about: m.T("runs this line and the lines after it, up to the first error"), act: func(m *Model) {
+			m.inTurn(func(m *Model) { m.runScript(lines[i:], false) })
 		}}
 	}
 	return items

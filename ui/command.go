@@ -27,6 +27,8 @@ type runner struct {
 	script []string
 	// running is the running command, nil for none.
 	running *running
+	// ahead has the lines that run after it.
+	ahead typedAhead
 	// An update waits for the end of its commands until deadline, which is maxWait after its
 	// beginning.
 	maxWait  time.Duration
@@ -127,8 +129,9 @@ func (m *Model) begin(line string, then func(outcome), options ...session.Option
 	}
 }
 
-// stop ends the running command after its current step. The commands after it do not run.
+// stop ends the running command after its current step. The commands after it, and the lines that wait, do not run.
 func (r *runner) stop() {
+	r.ahead.waiting = nil
 	r.running.stopping = true
 	if r.running.cancel != nil {
 		r.running.cancel()
@@ -286,5 +289,5 @@ func (m *Model) shownStatus() frame.Status {
 	case m.status.Error:
 		note += " ✗ " + m.status.Note
 	}
-	return frame.Status{Line: m.running.line, Note: note, Busy: true}
+	return frame.Status{Line: m.running.line, Note: m.joined(note, m.waitingNote()), Busy: true}
 }

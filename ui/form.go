@@ -81,7 +81,7 @@ func (fo *form) submit(m *Model) {
 	}
 	m.lastPut = [2]string{key, value}
 	m.overlay = nil
-	m.run(line)
+	m.inTurn(func(m *Model) { m.run(line) })
 }
 
 func (fo *form) show(_ *Model, f *frame.Frame) { f.Dialog = &fo.Dialog }

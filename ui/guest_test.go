@@ -6,9 +6,13 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 
+	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/termenv"
+
+	"raftviz/cluster/grade"
 )
 
 func TestOnlyKeysOfAGuestAreRead(t *testing.T) {
@@ -20,7 +24,7 @@ func TestOnlyKeysOfAGuestAreRead(t *testing.T) {
 		"a\x1b]11;rgb:ffff/ffff/ffff\x07b": "ab",
 		"a\x1bP1$r0m\x1b\\b":               "ab",
 		"\x1b[200~put x 1\x1b[201~j":       "\x1b[200~put x 1\x1b[201~j",
-		"\x1b[200~" + long + "\x1b[201~j":  "\x1b[200~" + long[:maxPasted] + "\x1b[201~j",
+		"\x1b[200~" + long + "\x1b[201~j":  "\x1b[200~" + long[:maxPasted] + "\x18\x1b[201~j",
 	} {
 		got, err := io.ReadAll(newKeyFilter(strings.NewReader(sent)))
 		if string(got) != want || err != nil {
@@ -31,6 +35,39 @@ func TestOnlyKeysOfAGuestAreRead(t *testing.T) {
 	got, err := io.ReadAll(newKeyFilter(io.MultiReader(strings.NewReader(pasted[:3]), strings.NewReader(pasted[3:16]), strings.NewReader(pasted[16:]))))
 	if string(got) != pasted || err != nil {
 		t.Errorf("in pieces, %q becomes %q; %v", pasted, got, err)
+	}
+}
+
+func TestAGuestCanPasteWhatTheyCanHandIn(t *testing.T) {
+	t.Parallel()
+	script := strings.Repeat("note 67\n", grade.MaxBytes/8)
+	const refusal = "the pasted text is too long; at most 64 KiB are allowed"
+	for name, tt := range map[string]struct{ before, text, want string }{
+		"the limit":     {"", script, "run 8192 pasted lines?"},
+		"one byte more": {"", script + "x", refusal},
+		"at the prompt": {":", script + "x", refusal},
+		"not UTF-8":     {"", "\xb5\xb5\xb5\n" + script, refusal},
+	} {
+		t.Run(name, func(t *testing.T) {
+			keys, keyboard := io.Pipe()
+			defer keyboard.Close()
+			seen := make(chan error, 1)
+			report := sync.OnceFunc(func() { seen <- nil })
+			paste := sync.OnceFunc(func() { // H closes the home screen
+				go func() { _, _ = io.WriteString(keyboard, "H"+tt.before+"\x1b[200~"+tt.text+"\x1b[201~") }()
+			})
+			screen := writerFunc(func(text string) {
+				switch text = ansi.Strip(text); {
+				case strings.Contains(text, tt.want):
+					report()
+				case strings.Contains(text, "Watch an election"):
+					paste()
+				}
+			})
+			seat := newTestSeat(t, NewHall(1))
+			go func() { _ = seat.Show(t.Context(), Terminal{Keys: keys, Screen: screen, Width: 80, Height: 24}) }()
+			_ = received(t, seen)
+		})
 	}
 }
 

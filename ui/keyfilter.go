@@ -3,6 +3,8 @@ package ui
 import (
 	"bytes"
 	"io"
+
+	"raftviz/cluster/grade"
 )
 
 // keyFilter reads what the terminal of a guest sends, and removes what is no key. Terminals answer questions with
@@ -16,8 +18,11 @@ type keyFilter struct {
 	held []byte
 }
 
-// maxPasted is the maximum length of a pasted text in bytes.
-const maxPasted = 16 << 10
+// maxPasted is the maximum length of a pasted text in bytes. A student can paste each script that they can hand in.
+const maxPasted = grade.MaxBytes
+
+// cutMark replaces the rest of a longer text, so that the screen refuses the text. It is the control character CAN.
+const cutMark = 0x18
 
 func newKeyFilter(from io.Reader) *keyFilter { return &keyFilter{from: from, pasted: -1} }
 
@@ -43,7 +48,10 @@ func (f *keyFilter) Read(p []byte) (int, error) {
 			f.pasted, size = 0, len(pasteBegins)
 		case f.pasted >= 0 && bytes.HasPrefix(rest, pasteEnds):
 			f.pasted, size = -1, len(pasteEnds)
-		case f.pasted >= maxPasted:
+		case f.pasted == maxPasted:
+			f.pasted++
+			rest[0] = cutMark
+		case f.pasted > maxPasted:
 			rest = rest[1:]
 			continue
 		case f.pasted >= 0:

@@ -112,7 +112,7 @@ func keyTable() []binding {
 		group("the program",
 			on(whenPossible, "a", "try it", "start a cluster of your own from here", "", tryIt, whyNotFollowing).as("try"),
 			on(last, "A", "class", "look at the clusters of your students", "", openClass, whyNoClass),
-			on(always, ":", "command", "type a command", "", promptWith(""), whyBusy),
+			on(always, ":", "command", "type a command", "", promptWith("")),
 			on(never, "H", "home screen", "what to do first: the course, examples …", "", openHome, whyBusy),
 			on(last, "?", "help", "show this help", "", openHelp),
 			on(whileRunning, "esc", "back", "stop, or leave an old step, zoom, filter …", "", back).as("leave"),

@@ -78,10 +78,12 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	model = m // also after a panic
 	defer m.crash.guard()
 	m.deadline = time.Now().Add(m.maxWait)
-	before := m.at
+	before, typing := m.at, m.commandPrompt()
 	m.route(msg)
 	animate(m, before)
 	m.start()
+	m.runWaiting()
+	m.keepPrompt(typing, msg)
 	if m.overlay == nil && m.home != nil {
 		m.overlay = m.home
 	}

@@ -90,6 +90,10 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		p.Scroll = 0
 	case "to-the-end":
 		p.Scroll = len(p.lines(width))
+	default:
+		if m.actionIn(onMain, k) == "command" { // the user may have typed on before the dialog opened
+			m.openPrompt("")
+		}
 	}
 }
 

@@ -27,12 +27,14 @@ type promptLine struct {
 	changed func(text string) string
 	// done is called when a key closes the prompt. ok is false if the user has cancelled it.
 	done func(text string, ok bool)
+	// covers is the overlay that is shown when the prompt closes, nil for none.
+	covers overlay
 }
 
 func (p *promptLine) key(m *Model, k tea.KeyMsg) {
 	switch action := m.actionIn(p.place, k); action {
 	case "run", "keep", "close", "cancel":
-		m.overlay = nil
+		m.overlay = p.covers
 		p.done(p.Input.Value(), action == "run" || action == "keep")
 	default:
 		p.Key(action, k)
@@ -63,23 +65,32 @@ type shell struct {
 
 func (m *Model) openPrompt(text string) {
 	s := newShell(m)
-	p := &promptLine{prompt.New("", text, s.complete, &m.history), inPrompt, s.usage, s.run}
+	p := &promptLine{Line: prompt.New("", text, s.complete, &m.history), place: inPrompt, changed: s.usage, done: s.enter}
 	p.Hint, m.overlay = s.usage(text), p
 }
 
-func (s shell) run(text string, ok bool) {
-	m, line := s.m, strings.TrimSpace(text)
-	switch w := s.wordOf(line); {
-	case !ok || line == "":
+// enter takes the line with which the user has closed the prompt.
+func (s shell) enter(text string, ok bool) {
+	line := strings.TrimSpace(text)
+	if !ok || line == "" {
 		return
+	}
+	s.m.inTurn(func(m *Model) { newShell(m).run(line) })
+	s.m.checkHistory(s.m.history.Add(line))
+}
+
+func (s shell) run(line string) {
+	switch w := s.wordOf(line); {
 	case w != nil:
-		w.runLine(m, line)
+		w.runLine(s.m, line)
 	case s.explainTerm(line):
 	default:
-		m.home = nil
-		m.run(line)
+		if s.m.overlay == overlay(s.m.home) { // it was shown again while the line waited
+			s.m.overlay = nil
+		}
+		s.m.home = nil
+		s.m.run(line)
 	}
-	m.checkHistory(m.history.Add(line))
 }
 
 func (s shell) complete(line, last string) (choices []frame.Choice) {
@@ -192,7 +203,7 @@ func openFilter(m *Model) {
 			m.setFilter(old)
 		}
 	}
-	p := &promptLine{prompt.New("/", text, completeFilter, &prompt.History{}), inFilter, changed, done}
+	p := &promptLine{Line: prompt.New("/", text, completeFilter, &prompt.History{}), place: inFilter, changed: changed, done: done}
 	p.Hint, m.overlay = m.Say(filter.Help), p
 }
 

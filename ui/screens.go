@@ -89,6 +89,9 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	default:
 		return s, cmd
 	}
+	if s.top() != m {
+		s.top().takeTyped(m)
+	}
 	_, resized := s.top().Update(s.size)
 	return s, tea.Batch(cmd, resized)
 }
