@@ -37,26 +37,39 @@ func expect(v *view.View, c *condition.Condition) error {
 
 // happened returns an error unless c holds after any step up to step at.
 func happened(l *cluster.Lab, at int, c *condition.Condition) error {
+	var unknown error
 	for step := l.Oldest(); step <= at; step++ {
 		switch holds, err := c.Holds(&l.Step(step).View); {
 		case holds:
 			return nil
 		case errors.Is(err, condition.ErrLimit):
 			return NewUnmet("happened", err, c)
+		case errors.Is(err, condition.ErrUnknown):
+			unknown = say.Errorf("cannot be decided: at step %d, %w", step, err)
 		}
+	}
+	if unknown != nil {
+		return NewUnmet("happened", unknown, c)
 	}
 	return NewUnmet("happened", say.New("never held"), c)
 }
 
 // until runs the schedule until c holds, or until the ticks are used up. It returns an *Unmet if c cannot be
-// evaluated, or is still false at the end.
+// evaluated, or is still false at the end. An unknown value is an error only at the end, because the steps of another
+// process can still arrive.
 func until(l *cluster.Lab, c *condition.Condition, within int) error {
-	var failed error
+	var failed, unknown error
 	err := l.Until(func(v *view.View) (holds bool, err error) {
+		unknown = nil
 		holds, failed = c.Holds(v)
+		if errors.Is(failed, condition.ErrUnknown) {
+			unknown, failed = failed, nil
+		}
 		return holds, failed
 	}, within)
-	if timeout, ok := errors.AsType[*cluster.Timeout](err); ok {
+	if timeout, ok := errors.AsType[*cluster.Timeout](err); ok && unknown != nil {
+		failed = say.Errorf("%v; %w", timeout, unknown)
+	} else if ok {
 		failed = timeout
 	}
 	if failed != nil {

@@ -126,7 +126,7 @@ func TestTheBudgetChangesNoResult(t *testing.T) {
 		}
 		c.begin(v)
 		plain, _ := expr.Compile(text, c.reader.options()...)
-		metered, _ := c.budget.compile(text, c.reader.options()...)
+		metered, _ := c.budget.compile(text, &c.reader)
 		if got, want := fmt.Sprint(expr.Run(metered, &c.reader.env)), fmt.Sprint(expr.Run(plain, &c.reader.env)); got != want {
 			t.Errorf("%s is %s, want %s", text, got, want)
 		}

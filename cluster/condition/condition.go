@@ -57,7 +57,7 @@ func Compile(text string) (*Condition, error) {
 func newEvaluator(text string) (e *evaluator, err error) {
 	e = &evaluator{reader: reader{used: make(map[string]bool), nodes: make(map[view.NodeID]cached)}}
 	e.machine.MemoryBudget = math.MaxUint // e.budget has the limits
-	if e.program, err = e.budget.compile(text, append(e.reader.options(), expr.AsBool())...); err != nil {
+	if e.program, err = e.budget.compile(text, &e.reader, expr.AsBool()); err != nil {
 		return nil, explainCompile(err)
 	}
 	return e, e.reader.wrongNode
@@ -81,7 +81,8 @@ func (c *Condition) String() string { return c.text }
 
 // Holds reports whether the condition is true in v. It returns an error if the condition
 // cannot be evaluated there, for example because it reads a field of an entry that does not
-// exist. The error is ErrLimit if the evaluation needs too much work.
+// exist. The error is ErrLimit if the evaluation needs too much work, and it matches ErrUnknown if the
+// evaluation reads a value that the source of v does not know.
 func (c *Condition) Holds(v *view.View) (bool, error) {
 	c.begin(v)
 	out, err := c.machine.Run(c.program, &c.reader.env)
@@ -96,6 +97,9 @@ func (e *evaluator) runtimeError(err error) error {
 	var at *file.Error
 	if !errors.As(err, &at) {
 		return err
+	}
+	if unknown, ok := errors.AsType[unknownValue](err); ok {
+		return unknown
 	}
 	switch {
 	case e.budget.exceeded():

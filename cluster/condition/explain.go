@@ -1,6 +1,7 @@
 package condition
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,12 +37,15 @@ func (e *evaluator) value(part string) (value any, ok bool) {
 	if e.budget.exceeded() {
 		return nil, false
 	}
-	program, err := e.budget.compile(part, e.reader.options()...)
+	program, err := e.budget.compile(part, &e.reader)
 	if err != nil {
 		return nil, false
 	}
 	e.budget.ranges = 0
 	out, err := e.machine.Run(program, &e.reader.env)
+	if errors.Is(err, ErrUnknown) {
+		return say.Word("unknown"), true
+	}
 	if err != nil {
 		return say.New("unknown: %v", e.runtimeError(err)), !e.budget.exceeded()
 	}

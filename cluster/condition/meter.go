@@ -21,10 +21,10 @@ import (
 )
 
 // compile is expr.Compile for a program that pays for its work from b. It adds the payments after the check of types,
-// so that they change no error and no result.
-func (b *budget) compile(text string, options ...expr.Option) (*vm.Program, error) {
+// so that they change no error and no result. The program reads its names from r, and fails at an unknown value.
+func (b *budget) compile(text string, r *reader, options ...expr.Option) (*vm.Program, error) {
 	config := conf.CreateNew()
-	for _, option := range options {
+	for _, option := range append(r.options(), options...) {
 		option(config)
 	}
 	for name := range config.Disabled {
@@ -51,6 +51,7 @@ func (b *budget) compile(text string, options ...expr.Option) (*vm.Program, erro
 	for _, n := range m.nodes {
 		m.charge(n)
 	}
+	r.guard(m, &tree.Node)
 	return compiler.Compile(tree, config)
 }
 

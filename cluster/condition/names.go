@@ -53,6 +53,8 @@ type message struct {
 	record.Message
 	Sender   int `expr:"from"`
 	Receiver int `expr:"to"`
+	// partial is view.Message.Partial.
+	partial bool
 }
 
 // String returns "#41 n1->n2 MsgApp".

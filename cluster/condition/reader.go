@@ -2,6 +2,7 @@ package condition
 
 import (
 	"cmp"
+	"fmt"
 	"strconv"
 
 	"github.com/expr-lang/expr"
@@ -110,7 +111,7 @@ func (r *reader) message(m view.InFlight) message {
 		plain := *m.Message
 		plain.Entries, m.Message = nil, &plain
 	}
-	return message{record.InFlight(m), r.view.Number(m.From), r.view.Number(m.To)}
+	return message{record.InFlight(m), r.view.Number(m.From), r.view.Number(m.To), m.Partial}
 }
 
 // idOf returns the node that the first argument of a function means: its number, or a text as in
@@ -190,6 +191,9 @@ func (r *reader) entryFunc(args ...any) (any, error) {
 	n, index := r.view.Node(id), args[1].(int)
 	if n == nil || index < 1 {
 		return nil, nil
+	}
+	if !record.Knows(n, "log") {
+		return nil, unknownOf(n, fmt.Sprintf("entry %d", index))
 	}
 	e := n.Log.Entry(uint64(index))
 	if e == nil {

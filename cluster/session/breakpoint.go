@@ -114,10 +114,30 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 	if s.limits != nil && len(ps.set) >= maxGuestBreakpoints {
 		return nil, say.Errorf("breakpoint: there are %d breakpoints, and no more are allowed here; \"clear\" removes them", len(ps.set))
 	}
+	if s.recorded() && stop.Condition != nil {
+		if err := checkKnown(s.current, stop.Condition.Fresh()); err != nil {
+			return nil, say.Errorf("breakpoint: %w", err)
+		}
+	}
 	ps.last++
 	p := &breakpoint{number: ps.last, stop: stop}
 	ps.set = append(ps.set, p)
 	return p.line(), nil
+}
+
+// checkKnown returns the error for an unknown value if a condition needs one at the end of a recording, and holds at no
+// step. Such a breakpoint would never stop, which would prove nothing.
+func checkKnown(b *branch, c *condition.Condition) error {
+	_, unknown := c.Holds(&b.lab.Step(b.newest()).View)
+	if !errors.Is(unknown, condition.ErrUnknown) {
+		return nil
+	}
+	for i := b.lab.Oldest(); i < b.newest(); i++ {
+		if holds, err := c.Holds(&b.lab.Step(i).View); holds || errors.Is(err, condition.ErrLimit) {
+			return nil // it stops there
+		}
+	}
+	return unknown
 }
 
 func (p *breakpoint) line() say.Sayer { return say.Line("breakpoint %d: %s", p.number, p.stop) }

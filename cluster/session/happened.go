@@ -18,13 +18,17 @@ var errHeld = errors.New("the condition held")
 func (s *Session) happened(b *branch, c command.Command) error {
 	cond := c.Args["COND"].(*condition.Condition).Fresh()
 	at, oldest, done := b.at(), b.lab.Oldest(), 0
+	var unknown error
 	visit := func(step *view.Step) error {
 		switch holds, err := cond.Holds(&step.View); {
 		case holds:
 			return errHeld
 		case errors.Is(err, condition.ErrLimit):
 			return command.NewUnmet("happened", err, cond)
-		case s.progress == nil:
+		case errors.Is(err, condition.ErrUnknown):
+			unknown = say.Errorf("cannot be decided: at step %d, %w", step.View.Step, err)
+		}
+		if s.progress == nil {
 			return nil
 		}
 		done++
@@ -45,6 +49,8 @@ func (s *Session) happened(b *branch, c command.Command) error {
 		return nil
 	case err != nil:
 		return err
+	case unknown != nil:
+		return command.NewUnmet("happened", unknown, cond)
 	}
 	return command.NewUnmet("happened", say.New("never held"), cond)
 }

@@ -84,3 +84,45 @@ func TestCommandsThatActAreRefusedInARecording(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestUnknownValuesAreNotComparedOrShown(t *testing.T) {
+	r := cluster.NewRecording(nil)
+	logged := view.Node{ // as from a log file, in which a vote request has the last index
+		ID: 1, Up: true, Role: view.Leader, Term: 2, Lead: 1, Unknown: ^(view.FactUp | view.FactRole | view.FactTerm),
+		Log: view.NewLog(138, 1), KV: kv.NewState(nil), Config: &view.Config{}, Disk: &view.Disk{},
+	}
+	unseen := logged
+	unseen.Up, unseen.Role, unseen.Term, unseen.Lead, unseen.Log, unseen.Unknown = false, view.Follower, 0, 0, &view.Log{}, ^view.Facts(0)
+	for _, n := range []*view.Node{&unseen, &logged} {
+		r.Add(view.Step{Kind: view.KindControl, View: view.View{Origin: &view.Origin{}}}, n)
+	}
+	s := Recorded(r)
+	for _, c := range []struct{ line, want string }{
+		{"expect node(leader).applied == 0", "expect: applied of n1 is unknown, because the files do not have it"},
+		{"expect node(leader).term == 2", ""},
+		{"happened node(1).commit == 0", "happened: cannot be decided: at step 1, commit of n1 is unknown"},
+		{"happened leader == 0", "happened: cannot be decided: at step 0, leader is unknown"},
+		{"happened node(1).term == 2", ""},
+		{"breakpoint node(1).last > 5", "breakpoint: last of n1 is unknown"},
+		{"breakpoint node(1).term == 3", "breakpoint 1"},
+		{"show node 1", "n1: leader id 1 up true role leader term 2 lead 1 unknown: waitsForNil, learner, commit, applied, first, last,"},
+		{"show cluster", "step 1, tick ?, term 2, leader n1, ? in flight node role term vote lead commit applied log timer Ready " +
+			"configuration n1 leader 2 - n1 ? ? ? ? ? ?"},
+		{"show log", "the entries of all logs are unknown"},
+		{"show kv", "no key is known; the stores of these nodes are unknown: n1"},
+		{"show ready 1", "the Ready of n1 is unknown"},
+		{"show disk 1", "the files of n1 are unknown"},
+		{"show messages", "the messages in flight are unknown"},
+		{"diff 0", "step 0 of recording | step 1 of recording n1: up ? | true n1: role ? | leader n1: term ? | 2 n1: vote ? | - " +
+			"n1: lead ? | 1 n1: failure ? | - messages"},
+	} {
+		output, err := s.Do(c.line)
+		got := say.English(output)
+		if err != nil {
+			got = err.Error()
+		}
+		if got = strings.Join(strings.Fields(got), " "); !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%s:\n got %s\nwant %s", c.line, got, c.want)
+		}
+	}
+}

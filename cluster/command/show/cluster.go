@@ -4,6 +4,7 @@ package show
 import (
 	"slices"
 
+	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -21,23 +22,21 @@ func Cluster(v *view.View) say.Sayer {
 	var t say.Table
 	t.Head("node", "role", "term", "vote", "lead", "commit", "applied", "log", "timer", "Ready", "configuration")
 	for _, n := range v.Nodes {
-		if n.Unobserved() {
-			t.Row(n.ID, role(n), n.Term, "?", "?", "?", "?", "?", "-", "-", "?")
-			continue
-		}
 		state := role(n)
 		if n.Failure != nil {
 			state = say.Word("stopped") // the reason has a line of its own
 		}
-		t.Row(n.ID, state, n.Term, orNone(n.Vote), orNone(n.Lead), n.Commit, n.Applied,
-			logRange(n.Log), timer(n), readyState(n), config(n))
+		t.Row(n.ID, state, ifKnown(n, "term", n.Term), ifKnown(n, "vote", orNone(n.Vote)), ifKnown(n, "lead", orNone(n.Lead)),
+			ifKnown(n, "commit", n.Commit), ifKnown(n, "applied", n.Applied), ifKnown(n, "log", logRange(n.Log)),
+			ifKnown(n, "electionElapsed", timer(n)), ifKnown(n, "ready", readyState(n)), ifKnown(n, "configuration", config(n)))
 	}
 	var l say.Lines
 	leader := orNone(v.KnownLeader())
 	if n := v.Node(v.KnownLeader()); n != nil && n.Term < v.Term() {
 		leader = say.New("%v in term %d", n.ID, n.Term)
 	}
-	l.Linef("step %d, tick %d, term %d, leader %s, %d in flight", v.Step, v.Tick, v.Term(), leader, len(v.Messages))
+	l.Linef("step %d, tick %v, term %v, leader %s, %v in flight", v.Step, ifKnownOfCluster(v, "tick", v.Tick),
+		ifKnownOfCluster(v, "term", v.Term()), ifKnownOfCluster(v, "leader", leader), ifKnownOfCluster(v, "messages", len(v.Messages)))
 	l.Append(&t)
 	for _, n := range v.Nodes {
 		if n.Failure != nil {
@@ -55,6 +54,10 @@ func role(n *view.Node) say.Sayer {
 	switch {
 	case n.Removed && !n.Up:
 		return say.Word("removed")
+	case n.Unobserved() && !n.Remote && n.Role == view.Leader:
+		return say.Word("leader, as others say")
+	case n.Unobserved() && !n.Remote:
+		return say.Word(unknown)
 	case n.Unobserved() && n.Role == view.Leader:
 		return say.Word("leader, elsewhere")
 	case n.Unobserved():
@@ -63,6 +66,8 @@ func role(n *view.Node) say.Sayer {
 		return say.New("stopped: %s", n.Failure)
 	case !n.Up:
 		return say.Word("down")
+	case !record.Knows(n, "role"):
+		return say.Word(unknown)
 	case n.Learner:
 		return say.New("%s (learner)", name)
 	}
@@ -135,16 +140,22 @@ func requests(v *view.View) []*say.Text {
 
 // Messages lists the messages in flight, oldest first.
 func Messages(v *view.View) say.Sayer {
+	if !record.KnowsOfCluster(v, "messages") {
+		return say.Line("the messages in flight are unknown")
+	}
 	if len(v.Messages) == 0 {
 		return say.Line("no message is in flight")
 	}
 	var t say.Table
 	for _, m := range v.Messages {
-		t.Row(messageCells(m)...)
+		t.Row(messageCells(v, m)...)
 	}
 	return &t
 }
 
-func messageCells(m view.InFlight) []any {
+func messageCells(v *view.View, m view.InFlight) []any {
+	if !record.KnowsOfCluster(v, "tick") {
+		return []any{say.New("#%d", m.ID), m.Message}
+	}
 	return []any{say.New("#%d", m.ID), m.Message, say.New("sent at tick %d, %s", m.Sent, m.WhenDue())}
 }

@@ -22,7 +22,7 @@ const diffWidth = 80
 func Diff(a, b *view.View) say.Sayer {
 	return say.Func(func(p say.Printer) string { // the layout of a line depends on the length of its words
 		d := &diff{p: p}
-		d.row(say.Word("cluster"), say.Word("tick"), a.Tick, b.Tick)
+		d.row(say.Word("cluster"), say.Word("tick"), ifKnownOfCluster(a, "tick", a.Tick), ifKnownOfCluster(b, "tick", b.Tick))
 		pairs(a.Nodes, b.Nodes, func(n *view.Node) view.NodeID { return n.ID }, d.node)
 		d.section(say.Word("messages, links, requests, violations"), func() {
 			lines(d, say.Word("messages"), messages(a), messages(b))
@@ -51,7 +51,7 @@ func pairs[K cmp.Ordered, T any](a, b []T, key func(T) K, compare func(a, b T)) 
 }
 
 func messages(v *view.View) []say.Sayer {
-	return say.Each(v.Messages, func(m view.InFlight) say.Sayer { return say.Join(messageCells(m), "  ") })
+	return say.Each(v.Messages, func(m view.InFlight) say.Sayer { return say.Join(messageCells(v, m), "  ") })
 }
 
 // diff writes the lines of a comparison in one language.
@@ -119,20 +119,21 @@ func (d *diff) node(a, b *view.Node) {
 	default:
 		d.section(a.ID, func() {
 			left, right := record.WithoutLog(a), record.WithoutLog(b)
-			d.fields(a.ID, "", left, right)
+			d.fields(a.ID, "", nodeFields(a), nodeFields(b))
 			pairs(left.Progress, right.Progress, func(p record.Progress) record.ID { return p.ID }, func(p, q record.Progress) {
-				d.fields(a.ID, fmt.Sprintf("progress %v ", max(p.ID, q.ID)), p, q)
+				d.fields(a.ID, fmt.Sprintf("progress %v ", max(p.ID, q.ID)), record.Fields(p), record.Fields(q))
 			})
-			d.logs(a, b)
+			if record.Knows(a, "log") && record.Knows(b, "log") {
+				d.logs(a, b)
+			}
 			d.stores(a, b)
 		})
 	}
 }
 
-func (d *diff) fields(of view.NodeID, prefix string, a, b any) {
-	right := record.Fields(b)
-	for i, left := range record.Fields(a) {
-		d.row(of, prefix+left.Name, left.Value, right[i].Value)
+func (d *diff) fields(of view.NodeID, prefix string, a, b []record.Field) {
+	for i, left := range a {
+		d.row(of, prefix+left.Name, left.Value, b[i].Value)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -18,9 +19,6 @@ const (
 	// cellWidth is the maximum width of a cell, in columns.
 	cellWidth = 24
 )
-
-// unknown is the text for a value of an unobserved node.
-const unknown = "?"
 
 // row adds a row to t: a first cell and then one for each node.
 func row(t *say.Table, first any, nodes []*view.Node, cell func(n *view.Node) any) {
@@ -37,9 +35,12 @@ func Log(v *view.View) say.Sayer {
 	nodes := v.Nodes
 	first, last := uint64(math.MaxUint64), uint64(0)
 	for _, n := range nodes {
-		if !n.Unobserved() {
+		if record.Knows(n, "log") {
 			first, last = min(first, n.Log.First()), max(last, n.Log.Last())
 		}
+	}
+	if first == math.MaxUint64 {
+		return say.Line("the entries of all logs are unknown")
 	}
 	var l say.Lines
 	l.Linef("term and content; ● committed, ○ not, · missing")
@@ -59,7 +60,7 @@ func Log(v *view.View) say.Sayer {
 func logCell(n *view.Node, index uint64) any {
 	mark := "○ "
 	switch {
-	case n.Unobserved():
+	case !record.Knows(n, "log"):
 		return unknown
 	case index < n.Log.First():
 		return say.Word("● compacted")
@@ -84,7 +85,12 @@ func entryText(l *view.Log, index uint64) string {
 func KV(v *view.View) say.Sayer {
 	nodes := v.Nodes
 	keys := keysOf(nodes...)
-	if len(keys) == 0 {
+	unknownStores := v.Where(func(n *view.Node) bool { return !record.Knows(n, "kv") })
+	switch {
+	case len(keys) > 0:
+	case len(unknownStores) > 0:
+		return say.Line("no key is known; the stores of these nodes are unknown: %s", say.Join(unknownStores, ", "))
+	default:
 		return say.Line("every store is empty")
 	}
 	var t say.Table
@@ -104,6 +110,9 @@ func KV(v *view.View) say.Sayer {
 func keysOf(nodes ...*view.Node) []string {
 	keys := make(map[string]bool)
 	for _, n := range nodes {
+		if !record.Knows(n, "kv") {
+			continue
+		}
 		for key := range n.KV.All {
 			keys[key] = true
 		}
@@ -112,7 +121,7 @@ func keysOf(nodes ...*view.Node) []string {
 }
 
 func kvCell(n *view.Node, key string) string {
-	if n.Unobserved() {
+	if !record.Knows(n, "kv") {
 		return unknown
 	}
 	value, ok := n.KV.Get(key)

@@ -17,18 +17,22 @@ func Node(n *view.Node) say.Sayer {
 	whole := record.WithoutLog(n)
 	var l say.Lines
 	l.Linef("%v: %s", n.ID, role(n))
-	l.Append(fields(whole))
+	known, unknownNames := splitKnown(n, record.Fields(whole))
+	l.Append(fields(known))
 	if len(n.Progress) > 0 {
 		l.Linef("progress")
 		l.Append(progress(whole.Progress))
+	}
+	if len(unknownNames) > 0 {
+		l.Linef("unknown: %s", strings.Join(unknownNames, ", "))
 	}
 	return &l
 }
 
 // fields returns a table with the names and values of a record's fields. It omits empty fields.
-func fields(of any) say.Sayer {
+func fields(all []record.Field) say.Sayer {
 	var t say.Table
-	for _, f := range record.Fields(of) {
+	for _, f := range all {
 		if f.Value != "" {
 			t.Row("  "+f.Name, f.Value)
 		}
@@ -62,6 +66,8 @@ func progress(members []record.Progress) say.Sayer {
 func Ready(n *view.Node) say.Sayer {
 	r := n.Ready
 	switch {
+	case !record.Knows(n, "ready"):
+		return say.Line("the Ready of %v is unknown", n.ID)
 	case r == nil && n.ReadyWaiting:
 		return say.Line("a Ready of %v waits to be taken", n.ID)
 	case r == nil:
@@ -117,10 +123,13 @@ func plan(n *view.Node) any {
 
 // Disk returns the fields of view.Disk, the state in the node's WAL and snapshot files.
 func Disk(n *view.Node) say.Sayer {
+	if !record.Knows(n, "disk") {
+		return say.Line("the files of %v are unknown", n.ID)
+	}
 	if n.Disk == nil {
 		return say.Line("%v has no files", n.ID)
 	}
-	return fields(record.WithoutLog(n).Disk)
+	return fields(record.Fields(record.WithoutLog(n).Disk))
 }
 
 func hardState(term uint64, vote view.NodeID, commit uint64) *say.Text {
