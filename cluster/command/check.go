@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
@@ -112,6 +113,13 @@ func firstViolation(l *cluster.Lab, at int, p view.Property) *view.Violation {
 	return nil
 }
 
+// needsEntries reports whether the check of a property reads the entries or the commit indexes of the nodes.
+func needsEntries(p view.Property) bool {
+	return p != view.ElectionSafety && p != view.SingleVote && p != view.Linearizability
+}
+
+func knowsLog(n *view.Node) bool { return record.Knows(n, "log") }
+
 // properties returns a table with the safety properties. It says whether each one held up to step
 // at, and whether the cluster can commit entries.
 func properties(l *cluster.Lab, at int) *say.Table {
@@ -125,6 +133,8 @@ func properties(l *cluster.Lab, at int) *say.Table {
 		switch {
 		case found != nil:
 			state = say.New("violated in step %d: %s", found.Steps[1], found.Text)
+		case needsEntries(p) && !slices.ContainsFunc(l.Step(at).View.Nodes, knowsLog):
+			state = say.New("not checked: the entries of all logs are unknown")
 		case p == view.Linearizability && l.Recorded():
 			state = say.New("not checked: a recording has no requests of clients")
 		case p == view.Linearizability && l.Step(at).View.HasRemote():

@@ -108,6 +108,7 @@ func TestUnknownValuesAreNotComparedOrShown(t *testing.T) {
 		{"show node 1", "n1: leader id 1 up true role leader term 2 lead 1 unknown: waitsForNil, learner, commit, applied, first, last,"},
 		{"show cluster", "step 1, tick ?, term 2, leader n1, ? in flight node role term vote lead commit applied log timer Ready " +
 			"configuration n1 leader 2 - n1 ? ? ? ? ? ?"},
+		{"check", "election-safety holds leader-append-only not checked: the entries of all logs are unknown log-matching not checked"},
 		{"show log", "the entries of all logs are unknown"},
 		{"show kv", "no key is known; the stores of these nodes are unknown: n1"},
 		{"show ready 1", "the Ready of n1 is unknown"},

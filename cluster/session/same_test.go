@@ -94,7 +94,11 @@ func TestALineAtAnOlderStepHasItsOwnEffect(t *testing.T) {
 			}
 		}
 	}
-	for _, pair := range slices.Concat(labtest.Sample(similar, 5), labtest.Sample(different, 300)) {
+	pairs := labtest.Sample(similar, 5)
+	for i := 0; i < len(different); i += labtest.Size(300, 13) { // all of them need minutes
+		pairs = append(pairs, different[i])
+	}
+	for _, pair := range pairs {
 		t.Run(pair[0]+", "+pair[1], func(t *testing.T) { checkSecondLine(t, pair[0], pair[1]) })
 	}
 }

@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"fmt"
+	"slices"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/record"
@@ -23,6 +24,7 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 	}
 	whole := record.WithoutLog(n)
 	state := fieldsOf("node", whole.Node)
+	state.rows = slices.DeleteFunc(state.rows, func(r row) bool { return !record.Knows(n, fmt.Sprint(r.name)) })
 	state.set("failure", n.Failure)
 	ready := group{title: "Ready"}
 	if n.Ready != nil && !n.Ready.IsStart() {
