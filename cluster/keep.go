@@ -3,13 +3,15 @@ package cluster
 import (
 	"unsafe"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 )
 
 // Keep limits the number of steps that the lab keeps, 0 for no limit. When there are more, the lab
 // drops the oldest eighth, and the safety checks forget the entries that only these steps had. The lab keeps fewer steps
-// while they are unusually large: in virtual time because of snapshots or of many messages in flight, and in a live
-// cluster because of many entries.
+// while they are unusually large: because of snapshots or of many messages in flight, and in a live cluster also
+// because of many or large entries.
 func (l *Lab) Keep(steps int) {
 	l.recorder.history.Keep(steps)
 	if !l.Recorded() {
@@ -22,8 +24,11 @@ const (
 	largeBytes = 512
 	// minLargeBytes is the room for large steps in a lab that keeps only a few steps.
 	minLargeBytes = 16 << 20
-	// entryBytes is about the memory that steps keep for a small put: its entry, its events and its part of the store.
+	// entryBytes is about the memory that steps keep for an applied put without its data: its entry, its events and
+	// its part of the store.
 	entryBytes = 1024
+	// eventBytes is about the memory of another event, with its request or its reason.
+	eventBytes = 256
 )
 
 // largeSteps limits the memory of large steps to about that of the usual steps that a lab keeps.
@@ -60,18 +65,59 @@ func (l *largeSteps) add(s *view.Step) (stay int) {
 
 // size returns the memory that the next step needs in addition to that of a usual step.
 func (l *largeSteps) size(s *view.Step) (size int) {
-	if l.live {
-		if len(s.Events) > 0 && s.Events[0].Kind == view.Published {
-			size = int(s.Events[0].Count-1) * entryBytes
-		}
-		return size
-	}
 	size = copiedBytes(l.messages, s.Messages) + copiedBytes(l.requests, s.Requests)
 	l.messages, l.requests = s.Messages, s.Requests
 	for i := range s.Events {
 		if m, ok := s.Events[i].Subject.(*view.Message); ok && m.Snapshot != nil {
 			size += len(m.Snapshot.Data)
 		}
+	}
+	if l.live {
+		size += clientBytes(s.Events)
+	}
+	return size
+}
+
+// clientBytes returns an upper bound for the memory that the events of a step keep because of clients' requests. A
+// usual step has room for the overhead of one request.
+func clientBytes(events []view.Event) int {
+	data, overhead := 0, 0
+	for i := range events {
+		switch e := &events[i]; subject := e.Subject.(type) {
+		case *view.Request:
+			data, overhead = data+requestBytes(subject), overhead+eventBytes
+		case *raftpb.Entry: // the store has its own copy of the value
+			data, overhead = data+len(subject.Data), overhead+entryBytes
+		case *view.Message:
+			data += entriesBytes(subject.Entries)
+		case *view.Ready:
+			if e.Kind == view.Took {
+				data += readyBytes(subject)
+			}
+		}
+	}
+	return data + max(overhead-entryBytes, 0)
+}
+
+// readyBytes returns the size of the data that is new in a Ready. The entries of a MsgApp are those of the log.
+func readyBytes(r *view.Ready) int {
+	size := entriesBytes(r.Entries)
+	if r.Snapshot != nil {
+		size += 2 * len(r.Snapshot.Data) // the store is made from it
+	}
+	for _, m := range r.Messages {
+		if m.Snapshot != nil {
+			size += len(m.Snapshot.Data)
+		} else if m.Type == raftpb.MsgProp {
+			size += entriesBytes(m.Entries)
+		}
+	}
+	return size
+}
+
+func entriesBytes(entries []raftpb.Entry) (size int) {
+	for i := range entries {
+		size += len(entries[i].Data)
 	}
 	return size
 }

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"slices"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -83,6 +84,7 @@ func (f *RemoteFeed) Take(s *RemoteStep) error {
 			f.event(e)
 		}
 	}
+	f.forgetRefused()
 	if len(l.recorder.changed)+len(l.recorder.events) == 0 {
 		return nil
 	}
@@ -225,6 +227,19 @@ func (f *RemoteFeed) event(e view.Event) {
 		e.Subject = f.request(e.Kind, subject)
 	}
 	f.lab.recorder.emit(e)
+}
+
+// forgetRefused removes the requests of the current step if raft has refused them. No later event names them.
+func (f *RemoteFeed) forgetRefused() {
+	events := f.lab.recorder.events
+	if !slices.ContainsFunc(events, func(e view.Event) bool { return e.Kind == view.Refused }) {
+		return
+	}
+	for _, e := range events {
+		if r, ok := e.Subject.(*view.Request); ok && e.Kind == view.Proposed {
+			delete(f.requests, r.ID)
+		}
+	}
 }
 
 // request returns the request of an event. Its Step is the local step in which it was proposed, or

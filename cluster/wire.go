@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -73,7 +74,7 @@ func (l *Live) loseOverdue() {
 	for i := 0; i < len(l.net.InFlight()); i++ {
 		f := l.net.InFlight()[i]
 		if f.Due == view.OnWire && l.wireTicks[f.ID] > maxWireTicks {
-			l.loseOnWire(i, say.New("it did not arrive: the connection was broken"))
+			l.loseOnWire(i, say.New("it has not arrived after %d ticks on the wire, so its connection has probably broken", maxWireTicks))
 			i--
 		}
 	}
@@ -160,6 +161,8 @@ func (l *Live) receive(m *raftpb.Message) error {
 		}
 		l.net.Put(msg, l.tick, l.tick)
 		i = len(l.net.InFlight()) - 1
+	} else {
+		shareEntries(m, l.net.InFlight()[i].Message)
 	}
 	switch {
 	case waits:
@@ -184,6 +187,17 @@ func (l *Live) onWire(m *view.Message) int {
 	return slices.IndexFunc(l.net.InFlight(), func(f view.InFlight) bool {
 		return f.Due == view.OnWire && f.From == m.From && f.To == m.To && f.Type == m.Type && keyOf(f.Message) == key
 	})
+}
+
+// shareEntries replaces the entries of a message from a local node by the equal ones that were sent. So the nodes of a
+// process have each value once in memory, as in virtual time.
+func shareEntries(arrived *raftpb.Message, sent *view.Message) {
+	equal := func(a, b raftpb.Entry) bool {
+		return a.Term == b.Term && a.Index == b.Index && a.Type == b.Type && bytes.Equal(a.Data, b.Data)
+	}
+	if slices.EqualFunc(arrived.Entries, sent.Entries, equal) {
+		arrived.Entries = sent.Entries
+	}
 }
 
 // Reported gives a report of a transport to the node's raft, now or after a pause.

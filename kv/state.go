@@ -30,6 +30,8 @@ type State struct {
 	all *tree
 	// extended is set if a later State has appended to the array of puts.
 	extended bool
+	// putBytes is the size of the keys and values in puts, but at most maxPutBytes. It never changes.
+	putBytes int32
 	// next is the State after the newest put on this one, as long as it is in use, and data is the
 	// encoded put. Another replica that applies the same put gets the same State.
 	next weak.Pointer[State]
@@ -39,6 +41,9 @@ type State struct {
 // maxPuts is the maximum number of puts outside the tree. Adding many puts to the tree at once
 // copies fewer of its nodes than adding each put separately.
 const maxPuts = 256
+
+// maxPutBytes limits the size of these puts, because they keep values in memory that later puts have overwritten.
+const maxPutBytes = 1 << 20
 
 // degree is the degree of the btree, whose nodes have up to twice as many keys. Changing a key
 // copies one node on each level, so small nodes are cheaper here.
@@ -230,15 +235,16 @@ func (s *State) with(p Put, data []byte) *State {
 	if next := s.next.Value(); next != nil && next.puts[len(next.puts)-1] == p {
 		return next
 	}
-	next := &State{base: s.base, puts: s.puts}
-	if s.all != nil || len(s.puts) == maxPuts {
-		next.base, next.puts = s.merged(), nil
+	next := &State{base: s.base, puts: s.puts, putBytes: s.putBytes}
+	if s.all != nil || len(s.puts) == maxPuts || s.putBytes == maxPutBytes {
+		next.base, next.puts, next.putBytes = s.merged(), nil, 0
 	} else if s.extended {
 		next.puts = slices.Clip(s.puts)
 	} else {
 		s.extended = true
 	}
 	next.puts = append(next.puts, p)
+	next.putBytes = int32(min(int(next.putBytes)+len(p.Key)+len(p.Val), maxPutBytes))
 	s.next, s.data = weak.Make(next), data
 	return next
 }

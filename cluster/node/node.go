@@ -26,6 +26,8 @@ type Config struct {
 	// CatchUpEntries is the number of entries before a snapshot that stay in the log for slow
 	// followers. It can be 0.
 	CatchUpEntries uint64
+	// LogBytes limits both numbers by the size of the entries' data, 0 for no limit.
+	LogBytes int
 	// Broken are the rules that the node breaks on purpose. Some of them change its Loop: see LoopOf.
 	Broken rule.Set
 	// Loop has the stages that the node runs for each Ready.
@@ -109,6 +111,8 @@ type Node struct {
 	applied, snapshotted uint64
 	confState            raftpb.ConfState
 	removed              bool
+	// size is counted for Config.LogBytes.
+	size logSize
 	// writing is set while a stage waits for the disk: see Config.Unlocked.
 	writing bool
 	// reads are linearizable reads that a quorum has confirmed. They wait until their index is

@@ -66,14 +66,15 @@ func (n *Node) unapplied() []raftpb.Entry {
 }
 
 // willSnapshot reports whether the node must take a snapshot after it has published
-// this Ready: more than SnapshotEntries entries are then applied since the last one.
+// this Ready: more than SnapshotEntries entries are then applied since the last one,
+// or more than LogBytes.
 func (n *Node) willSnapshot() bool {
 	applied, snapshotted := n.applied, n.snapshotted
 	if !raft.IsEmptySnap(n.ready.Snapshot) {
 		applied = n.ready.Snapshot.Metadata.Index
 		snapshotted = applied
 	}
-	return n.appliedAfterReady(applied)-snapshotted > n.cfg.SnapshotEntries
+	return n.appliedAfterReady(applied)-snapshotted > n.cfg.SnapshotEntries || n.logTooLarge()
 }
 
 // appliedAfterReady returns the last applied index after the publish stage. applied

@@ -20,6 +20,7 @@ func (n *Node) publish() (err error) {
 	if n.calls != nil {
 		es = n.part().Entries
 	}
+	n.size.appliedBytes += dataBytes(es)
 	last := &es[len(es)-1]
 	n.emit(view.Event{Kind: view.Published, Count: int32(len(es)), Term: last.Term, Index: last.Index})
 	for i := range es {

@@ -72,6 +72,7 @@ func (n *Node) applySnapshot() error {
 		n.omitReturn(s.Metadata)
 	}
 	n.confState, n.applied, n.snapshotted = s.Metadata.ConfState, s.Metadata.Index, s.Metadata.Index
+	n.size = logSize{snapshotBytes: len(s.Data)}
 	n.emit(view.Event{Kind: view.AppliedSnapshot, Term: s.Metadata.Term, Index: s.Metadata.Index})
 	n.configured(raftpb.ConfChangeV2{})
 	return nil
@@ -120,16 +121,13 @@ func (n *Node) snapshot(index uint64) error {
 	if err != nil {
 		return err
 	}
-	n.snapshotted = index
+	n.snapshotted, n.size = index, logSize{snapshotBytes: len(s.Data)}
 	n.seen.saved = max(n.seen.saved, index)
 	n.emit(view.Event{Kind: view.TriggeredSnapshot, Term: s.Metadata.Term, Index: index, Bytes: int32(len(s.Data))})
-	if index <= n.cfg.CatchUpEntries {
-		return nil
-	}
 	// raft learns only in the advance stage which entries are applied. Until then
 	// it can read them from the storage, so the log must keep them (contract of
 	// raft.Storage).
-	return n.compact(min(index-n.cfg.CatchUpEntries, n.raw.BasicStatus().Applied))
+	return n.compact(min(n.compactionIndex(index), n.raw.BasicStatus().Applied))
 }
 
 // saveOwn writes a snapshot that this node has taken. It writes the file and the

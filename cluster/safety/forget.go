@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/view"
+	"raftviz/kv"
 )
 
 // Forget removes old data, so that the Checker does not grow with the run. oldest is the oldest
@@ -27,7 +28,7 @@ func (c *Checker) ForgetEntries(oldest *view.Step) {
 	c.completeness.commits.forget(c.gone)
 	c.durability.acks.forget(c.gone)
 	c.durability.early = slices.DeleteFunc(c.durability.early, c.gone)
-	c.machines.entries.forget(c.gone)
+	c.machines.entries.forget(func(index uint64) bool { return c.gone(index) && !c.clients.needsEntry(index) })
 	c.machines.configs.forget(c.gone)
 	for term, first := range c.matching.first {
 		if first.forget(c.gone); len(first) == 0 {
@@ -85,9 +86,11 @@ func (l *leaders) forget(term uint64, oldest int) {
 // step. Its applied index is X.
 //
 // Answered operations up to X are removed. This does not change the result as long as the order of
-// the log explains every answer (register.inLogOrder). Operations without an answer stay, because
-// they may still take effect after X.
+// the log explains every answer (register.inLogOrder). Operations without an answer are removed
+// with the step of their request. If such a put takes effect after X, its entry stands for it: see
+// unlistedPuts.
 func (p *linearizability) forget(oldest *view.Step) {
+	p.forgets = true
 	for _, n := range oldest.Nodes {
 		if n.Up && !n.Removed && n.Applied > p.applied {
 			p.content, p.applied, p.forgotten = n.KV, n.Applied, n.Applied
@@ -96,10 +99,28 @@ func (p *linearizability) forget(oldest *view.Step) {
 	p.logs = slices.DeleteFunc(p.logs, func(l *view.Log) bool { return l.Last() <= p.applied })
 	for id, o := range p.operations {
 		p.removeIncluded(o)
-		if o.void && o.request.Step < oldest.Step {
+		if o.answered == 0 && o.request.Step < oldest.Step {
 			delete(p.operations, id)
 		}
 	}
+}
+
+// needsEntry reports whether unlistedPuts needs the entry that was applied at an index.
+func (p *linearizability) needsEntry(index uint64) bool { return p.forgets && index > p.applied }
+
+// unlistedPuts returns the puts without an operation that were applied after p.content, in the order of the log.
+func (p *linearizability) unlistedPuts(entries byIndex[applied]) (puts []kv.Put) {
+	for _, page := range slices.Sorted(maps.Keys(entries)) {
+		for _, a := range entries[page] {
+			if a.entry == nil || !p.needsEntry(a.entry.Index) {
+				continue
+			}
+			if put, err := kv.Decode(a.entry.Data); err == nil && p.operations[put.ID] == nil {
+				puts = append(puts, put)
+			}
+		}
+	}
+	return puts
 }
 
 // removeIncluded removes an answered operation if its entry is already applied in p.content. But a

@@ -29,6 +29,8 @@ type linearizability struct {
 	logs []*view.Log
 	// forgotten is the index up to which answered operations were removed, 0 for none.
 	forgotten uint64
+	// forgets is set after the first call of forget.
+	forgets bool
 }
 
 // operation is a request and its answer.
@@ -123,7 +125,7 @@ func (c *Checker) Operations(at int) (count int) {
 // that is not, it returns a violation that describes the first read with a wrong answer.
 func (c *Checker) Linearizable(at int) []*view.Violation {
 	var found []*view.Violation
-	for _, r := range c.clients.registers(at) {
+	for _, r := range c.clients.registers(at, c.clients.unlistedPuts(c.machines.entries)) {
 		if v := r.check(); v != nil {
 			found = append(found, v)
 		}
@@ -133,8 +135,8 @@ func (c *Checker) Linearizable(at int) []*view.Violation {
 
 // registers returns a register for each key, with its operations up to step `at`. Each key can be
 // checked separately: a history is linearizable if the history of each key is (locality, in Herlihy
-// and Wing's paper).
-func (p *linearizability) registers(at int) []*register {
+// and Wing's paper). unlisted are further puts, whose requests are unknown.
+func (p *linearizability) registers(at int, unlisted []kv.Put) []*register {
 	var list []*register
 	byKey := map[string]*register{}
 	for _, id := range slices.Sorted(maps.Keys(p.operations)) {
@@ -156,12 +158,16 @@ func (p *linearizability) registers(at int) []*register {
 	// Puts of an earlier run may be committed after the start. They have no answer.
 	for _, log := range p.logs {
 		for i := max(log.First(), p.applied+1); i <= log.Last(); i++ {
-			if put, err := kv.Decode(log.Entry(i).Data); err == nil && byKey[put.Key] != nil {
-				r := byKey[put.Key]
-				r.calls = append(r.calls, call{answer: kv.Answer{Value: put.Val, Found: true}, asked: -1, answered: never})
-			} else if err != nil {
+			if put, err := kv.Decode(log.Entry(i).Data); err == nil {
+				unlisted = append(unlisted, put)
+			} else {
 				written = append(written, kv.WrittenKeys(log.Entry(i).Data)...)
 			}
+		}
+	}
+	for _, put := range unlisted {
+		if r := byKey[put.Key]; r != nil {
+			r.calls = append(r.calls, call{answer: kv.Answer{Value: put.Val, Found: true}, asked: -1, answered: never})
 		}
 	}
 	// etcd's own entries and the end of a lease change keys in ways that a register does not have.

@@ -24,7 +24,7 @@ type register struct {
 
 // call is a put or a read, with the steps of its request and its answer.
 type call struct {
-	// request is nil for a put of an earlier run.
+	// request is nil for a put of an earlier run, and for one that was forgotten.
 	request *view.Request
 	read    bool
 	// answer is the answer of a read, or the value of a put.

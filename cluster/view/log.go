@@ -1,6 +1,10 @@
 package view
 
-import "go.etcd.io/etcd/raft/v3/raftpb"
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+)
 
 // chunkLen is the number of entries in one array. With a larger one, overwriting an entry copies
 // more. With a smaller one, each Log has a longer list of chunks.
@@ -207,7 +211,7 @@ func (l *Log) Compact(index, term uint64) *Log {
 	next.Compacted, next.CompactedTerm = index, term
 	if drop := (index + 1 - l.base) / chunkLen; drop > 0 {
 		next.base += drop * chunkLen
-		next.chunks = l.chunks[drop:]
+		next.chunks = slices.Clone(l.chunks[drop:]) // the old array would keep the dropped chunks in memory
 	}
 	return &next
 }

@@ -10,7 +10,6 @@ import (
 	"net"
 	"net/url"
 	"os"
-	"runtime/debug"
 	"strings"
 	"time"
 
@@ -46,10 +45,9 @@ type liveOptions struct {
 }
 
 const (
-	// gcPercent is Go's GOGC. Recorded steps live long. With the usual value of 100, the garbage
-	// collector takes a tenth of the time of a busy cluster.
-	gcPercent = 200
-	maxPort   = 65535
+	maxPort = 65535
+	// defaultKeep is the default of --keep.
+	defaultKeep = 200_000
 	// minKeep is the minimum of --keep. The screen needs this number of steps.
 	minKeep = 10_000
 )
@@ -82,7 +80,7 @@ func newLive(in lang.Language) *cobra.Command {
 	flags.StringVar(&o.dataDir, "data-dir", "", in.T("keep the nodes' files in `DIR` (default: a temporary directory, or raftviz-N with --id)"))
 	flags.StringVar(&o.listen, "listen", "127.0.0.1", in.T("serve the REST API at the address `HOST`"))
 	flags.BoolVar(&o.headless, "headless", false, in.T("run without a screen until a signal arrives"))
-	numberFlag(flags, &o.keep, "keep", 200_000, minKeep, math.MaxInt32, in.T("keep only the newest `N` steps in memory"))
+	numberFlag(flags, &o.keep, "keep", defaultKeep, minKeep, math.MaxInt32, in.T("keep only the newest `N` steps in memory"))
 	flags.StringVar(&o.watch, "watch", "", in.T("show the nodes of other processes in full, from their REST APIs at these `URLS`, separated by commas"))
 	flags.BoolVar(&o.settings.PreVote, "prevote", false, in.T("let a node start an election only if a quorum would vote for it (raft's PreVote)"))
 	flags.BoolVar(&o.settings.CheckQuorum, "checkquorum", false, in.T("make a leader step down if it does not hear from a quorum (raft's CheckQuorum)"))
@@ -160,7 +158,9 @@ func (o *liveOptions) run(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, ports.Close()) }()
 	disk.SetSegmentBytes(live.SegmentBytes)
-	debug.SetGCPercent(gcPercent)
+	pacing, stopPacing := context.WithCancel(ctx)
+	defer stopPacing()
+	go paceGC(pacing)
 	c, err := live.Start(config)
 	if err != nil {
 		err = say.Errorf("live: %w", err)

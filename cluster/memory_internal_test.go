@@ -1,0 +1,154 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+	"pgregory.net/rapid"
+
+	"raftviz/cluster/view"
+)
+
+// keptPutBytes returns the size of the keys and values that clients have put in the kept steps.
+func (w *testLive) keptPutBytes() (bytes int) {
+	w.Walk(0, func(_ int, events []view.Event) bool {
+		for _, e := range events {
+			if e.Kind == view.Proposed {
+				bytes += requestBytes(e.Subject.(*view.Request))
+			}
+		}
+		return true
+	})
+	return bytes
+}
+
+func TestLargeValuesAreLimitedInStepsAndLogs(t *testing.T) {
+	w := startBatching(t)
+	w.settings.Snapshot, w.settings.CatchUp = 10_000, 10_000
+	for id := view.NodeID(1); id <= 3; id++ {
+		w.do(func() error { return errors.Join(w.Stop(id), w.Restart(id)) })
+	}
+	w.elect()
+	w.Keep(10_000)
+	value := strings.Repeat("x", 1<<20)
+	for range 2*liveLogBytes/len(value) + 2 {
+		if err := w.Offer(2, "x", value); err != nil {
+			t.Fatal(err)
+		}
+		w.exchange()
+	}
+	if got := w.keptPutBytes(); got == 0 || got > minLargeBytes {
+		t.Errorf("the kept steps have %d bytes of puts, want 1..%d", got, minLargeBytes)
+	}
+	for _, n := range w.View().Nodes {
+		got := entriesBytes(n.Log.Slice(n.Log.First(), int(n.Log.Last()-n.Log.Compacted)))
+		if got < liveLogBytes/2 || got > 2*liveLogBytes {
+			t.Errorf("the log of %v has %d bytes, want %d..%d", n.ID, got, liveLogBytes/2, 2*liveLogBytes)
+		}
+	}
+	w.do(w.Check)
+}
+
+func TestLocalNodesShareTheEntriesThatCameOverTheWire(t *testing.T) {
+	w := startBatching(t)
+	w.offer(1, "x")
+	w.Turn(1)
+	for i := range w.sent {
+		data, err := w.sent[i].Marshal()
+		w.sent[i] = raftpb.Message{}
+		if err := errors.Join(err, w.sent[i].Unmarshal(data)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	w.exchange()
+	if log := w.Node(1).Log; !w.Node(2).Log.Holds(log.Entry(log.Last())) {
+		t.Error("n2 has its own copy of the entry")
+	}
+}
+
+func TestStepsWithManyEntriesAreDroppedEarlier(t *testing.T) {
+	w := startBatching(t)
+	const keep, puts = 10_000, 256
+	w.Keep(keep)
+	for range minLargeBytes / entryBytes / puts / 2 { // three nodes apply each put
+		w.offer(1, slices.Repeat([]string{"x"}, puts)...)
+		w.exchange()
+	}
+	if w.Len() > keep || w.Oldest() < w.Len()/4 || w.Oldest() > w.Len()*3/4 {
+		t.Errorf("the steps %d to %d are kept, want about half of them", w.Oldest(), w.Len())
+	}
+}
+
+// The check of linearizability forgets a put without an answer, although it can still take effect.
+func TestAForgottenPutThatCommitsIsNoViolation(t *testing.T) {
+	w := startBatching(t)
+	w.Keep(100)
+	w.offer(2, "late")
+	w.Turn(2)
+	slow := w.sent
+	w.sent = nil
+	for range clientTicks + 1 {
+		w.Clock()
+		w.exchange()
+	}
+	if got := w.recorder.safety.Operations(w.Len()); got != 0 {
+		t.Errorf("the check has %d operations, want none", got)
+	}
+	w.sent = slow
+	w.exchange()
+	var read string
+	if err := w.Ask(view.ReadRequest, 1, "late", "", func(a Answer) { read = a.Request.Value }); err != nil {
+		t.Fatal(err)
+	}
+	w.exchange()
+	if found := w.Linearizable(w.Len() - 1); read != "v" || len(found) > 0 {
+		t.Errorf("the read returns %q with the violations %v, want v and none", read, found)
+	}
+}
+
+// The requests behave like one list, of which views keep the beginning.
+func TestViewsKeepTheOldestRequests(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		const listed = 3
+		r := newRequests(listed)
+		var want []*view.Request
+		var views, copies [][]*view.Request
+		t.Repeat(map[string]func(*rapid.T){
+			"add": func(t *rapid.T) {
+				from := len(want)
+				for range rapid.IntRange(1, 5).Draw(t, "count") {
+					want = append(want, &view.Request{ID: r.nextID(), Node: 1, Key: "x"})
+				}
+				r.add(want[from:]...)
+			},
+			"answer": func(t *rapid.T) {
+				if len(want) == 0 {
+					t.Skip()
+				}
+				i := rapid.IntRange(0, len(want)-1).Draw(t, "index")
+				r.remove(r.find(want[i].ID))
+				want = slices.Delete(want, i, i+1)
+			},
+			"abandon": func(t *rapid.T) {
+				every := rapid.Uint64Range(2, 5).Draw(t, "every")
+				lost := func(r *view.Request) bool { return r.ID%every == 0 }
+				r.removeAll(lost)
+				want = slices.DeleteFunc(want, lost)
+			},
+			"": func(t *rapid.T) {
+				if !slices.Equal(slices.Collect(r.all()), want) || len(r.listed) != min(listed, len(want)) || r.bytes[1] != len(want) {
+					t.Fatalf("%v are listed and %v are not, with %d bytes; want %v", r.listed, r.unlisted, r.bytes[1], want)
+				}
+				views, copies = append(views, r.listed), append(copies, slices.Clone(r.listed))
+			},
+		})
+		if fmt.Sprint(views) != fmt.Sprint(copies) {
+			t.Fatalf("the views have changed from %v to %v", copies, views)
+		}
+	})
+}
