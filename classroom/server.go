@@ -35,7 +35,7 @@ type Options struct {
 	// HostKey is the path of the server's key. New creates the file if it does not exist.
 	HostKey string
 	// AuthorizedKeys is the path of a file with the keys of the users, in the format of OpenSSH. It is "" if they
-	// need no key.
+	// need no key. New returns an error if the file has a bad line.
 	AuthorizedKeys string
 	// AsksCode is set if users on this machine need the code too. Others always need it, unless they need a key.
 	AsksCode bool
@@ -97,10 +97,11 @@ func New(o Options) (*Server, error) {
 		wish.WithMiddleware(func(ssh.Handler) ssh.Handler { return s.session }),
 	}
 	if o.AuthorizedKeys != "" {
-		if _, err := os.Stat(o.AuthorizedKeys); err != nil {
-			return nil, say.Errorf("--keys: %w", err)
+		keys, err := openKeys(o.AuthorizedKeys)
+		if err != nil {
+			return nil, err
 		}
-		options = append(options, wish.WithAuthorizedKeys(o.AuthorizedKeys))
+		options = append(options, wish.WithPublicKeyAuth(keys.allows))
 	} else if o.AsksCode || !isLoopback(o.Address) {
 		s.Code = newCode(classCodeLen)
 		options = append(options, wish.WithKeyboardInteractiveAuth(s.askCode))

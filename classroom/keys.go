@@ -1,0 +1,188 @@
+package classroom
+
+import (
+	"encoding/base64"
+	"errors"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/charmbracelet/ssh"
+	gossh "golang.org/x/crypto/ssh"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+)
+
+const (
+	// maxKeyFileBytes is enough for more than a thousand RSA keys.
+	maxKeyFileBytes = 1 << 20
+	// maxKeyErrors is the number of bad lines that are named.
+	maxKeyErrors = 10
+)
+
+// keyFile is the file with the public keys of the users. It is safe for concurrent use.
+type keyFile struct {
+	path string
+
+	mu sync.Mutex
+	// read describes the file at the time when keys were read, nil if that is unknown.
+	read fs.FileInfo
+	keys []gossh.PublicKey
+}
+
+// openKeys reads a file of keys. The error has a line FILE:LINE: MESSAGE for each bad line.
+func openKeys(path string) (*keyFile, error) {
+	f := &keyFile{path: path}
+	if err := f.load(); err != nil {
+		return nil, err
+	}
+	if len(f.keys) == 0 {
+		return nil, say.Errorf("%s: has no key; write the public key of each user on a line of its own", path)
+	}
+	return f, nil
+}
+
+// load reads the file. If it has bad lines, the keys of the others count. If it cannot be read, the keys stay.
+func (f *keyFile) load() (err error) {
+	info, _ := os.Stat(f.path) // reading it says what is wrong
+	_, text, err := script.ReadAs(f.path, nil, say.Word("a file of keys"), maxKeyFileBytes)
+	if err != nil {
+		return err
+	}
+	f.read = info
+	f.keys, err = parseKeys(f.path, text)
+	return err
+}
+
+// allows implements ssh.PublicKeyHandler. It reads the file again after a change, so that a student who comes late
+// needs no restart of the server.
+func (f *keyFile) allows(_ ssh.Context, key ssh.PublicKey) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.changed() {
+		_ = f.load() // a bad line must not lock the others out
+	}
+	return slices.ContainsFunc(f.keys, func(k gossh.PublicKey) bool { return ssh.KeysEqual(k, key) })
+}
+
+func (f *keyFile) changed() bool {
+	now, err := os.Stat(f.path)
+	if err != nil || !now.Mode().IsRegular() { // a pipe can be read only once
+		return false
+	}
+	return f.read == nil || now.Size() != f.read.Size() || !now.ModTime().Equal(f.read.ModTime())
+}
+
+// The first and the last line of a key in the format of RFC 4716, which PuTTYgen and "ssh-keygen -e" write.
+const (
+	exportBegin = "---- BEGIN SSH2 PUBLIC KEY ----"
+	exportEnd   = "---- END SSH2 PUBLIC KEY ----"
+)
+
+// invisible removes the characters that come with text from other files and from web pages.
+var invisible = strings.NewReplacer("\ufeff", "", "\u200b", "")
+
+// parseKeys returns the keys in the text of a file, and an error that names the bad lines.
+func parseKeys(path, text string) (keys []gossh.PublicKey, _ error) {
+	lines := say.Each(strings.Split(invisible.Replace(text), "\n"), func(line string) string {
+		return strings.Join(strings.Fields(line), " ")
+	})
+	var bad []error
+	for at, lastBad := 0, -2; at < len(lines); {
+		key, length, err := parseEntry(lines[at:])
+		if key != nil {
+			keys = append(keys, key)
+		}
+		if err != nil {
+			isRest := errors.Is(err, errNoKey) && lastBad == at-1 // of a wrapped key, which has its error
+			if !isRest && len(bad) < maxKeyErrors {
+				bad = append(bad, &script.Error{Name: path, Line: at + 1, Err: err})
+			}
+			lastBad = at
+		}
+		at += length
+	}
+	return keys, errors.Join(bad...)
+}
+
+// parseEntry reads the first entry of some lines, and returns the number of its lines. A comment has no key.
+func parseEntry(lines []string) (key gossh.PublicKey, length int, err error) {
+	switch line := lines[0]; {
+	case line == "", strings.HasPrefix(line, "#"):
+		return nil, 1, nil
+	case line == exportBegin:
+		return parseExported(lines)
+	}
+	key, err = parseLine(lines[0])
+	return key, 1, err
+}
+
+// parseExported reads a key in the format of RFC 4716. Its headers have a colon, and can continue after a backslash.
+func parseExported(lines []string) (key gossh.PublicKey, length int, err error) {
+	var data strings.Builder
+	for i := 1; i < len(lines) && lines[i] != exportBegin; i++ {
+		if lines[i] == exportEnd {
+			if key = decodeKey(data.String()); key == nil {
+				return nil, i + 1, say.Errorf("the exported key is damaged; ask for it again")
+			}
+			return key, i + 1, nil
+		}
+		if isHeader := strings.Contains(lines[i], ":") || strings.HasSuffix(lines[i-1], `\`); !isHeader {
+			data.WriteString(lines[i])
+		}
+	}
+	return nil, 1, say.Errorf("the exported key has no end; it ends with the line %s", exportEnd)
+}
+
+// decodeKey returns the key in a text in base64, nil for none.
+func decodeKey(text string) gossh.PublicKey {
+	data, err := base64.StdEncoding.DecodeString(text)
+	if err != nil {
+		return nil
+	}
+	key, err := gossh.ParsePublicKey(data)
+	if err != nil {
+		return nil
+	}
+	return key
+}
+
+// keptOptions are the options of authorized_keys that hold for all users, because the server never offers more.
+var keptOptions = []string{"no-agent-forwarding", "no-port-forwarding", "no-user-rc", "no-x11-forwarding", "pty"}
+
+// parseLine reads a line in the format of authorized_keys.
+func parseLine(line string) (gossh.PublicKey, error) {
+	key, comment, options, _, err := gossh.ParseAuthorizedKey([]byte(line))
+	if err != nil {
+		return nil, whyNoKey(line)
+	}
+	for _, option := range options {
+		if name, _, _ := strings.Cut(option, "="); !slices.Contains(keptOptions, strings.ToLower(name)) {
+			return nil, say.Errorf("%.40q before the key is no option that raftviz enforces; remove it, and write names after the key", name)
+		}
+	}
+	if _, ok := key.(*gossh.Certificate); ok {
+		return nil, say.Errorf("this is a certificate, and raftviz does not enforce its limits; use the public key itself")
+	}
+	if slices.ContainsFunc(strings.Fields(comment), func(word string) bool { return decodeKey(word) != nil }) {
+		return nil, say.Errorf("the line has two keys; write each key on a line of its own")
+	}
+	return key, nil
+}
+
+var errNoKey = say.Errorf("the line is no public key; allowed are a key such as ssh-ed25519 AAAA… NAME, and a comment that begins with #")
+
+// whyNoKey returns the error for a line without a valid key. It does not repeat the line, which can be secret.
+func whyNoKey(line string) error {
+	kind, _, _ := strings.Cut(line, " ")
+	switch {
+	case strings.Contains(line, "BEGIN") && strings.Contains(line, "PRIVATE KEY"), strings.HasPrefix(line, "PuTTY-User-Key-File"):
+		return say.Errorf("this is a private key, which must stay secret; use the public key, from the file that ends in .pub")
+	case strings.HasPrefix(kind, "ssh-"), strings.HasPrefix(kind, "ecdsa-"), strings.HasPrefix(kind, "sk-"):
+		return say.Errorf("the key is incomplete or damaged; write the whole key on one line")
+	}
+	return errNoKey
+}

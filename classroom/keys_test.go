@@ -1,0 +1,100 @@
+package classroom
+
+import (
+	"encoding/base64"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"golang.org/x/crypto/ssh"
+	"golang.org/x/text/encoding/unicode"
+)
+
+func keyLine(key ssh.Signer) string {
+	return strings.TrimSpace(string(ssh.MarshalAuthorizedKey(key.PublicKey())))
+}
+
+func exported(key ssh.Signer) string {
+	data := base64.StdEncoding.EncodeToString(key.PublicKey().Marshal())
+	return exportBegin + "\nComment: \"the laptop \\\nof Anna\"\n" + data[:64] + "\n" + data[64:] + "\n" + exportEnd
+}
+
+func writeKeys(t *testing.T, path, text string) string {
+	t.Helper()
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func logsIn(s *Server, key ssh.Signer) bool {
+	conn, err := ssh.Dial("tcp", s.Addr().String(), &ssh.ClientConfig{HostKeyCallback: ssh.InsecureIgnoreHostKey(), Auth: []ssh.AuthMethod{ssh.PublicKeys(key)}})
+	return err == nil && conn.Close() == nil
+}
+
+func TestKeysAreReadAsTeachersCollectThem(t *testing.T) {
+	t.Parallel()
+	anna, ben, stranger := newKey(t), newKey(t), newKey(t)
+	a, b := keyLine(anna), keyLine(ben)
+	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(a + "\r\n" + b)
+	for name, text := range map[string]string{
+		"byte order marks":     "\ufeff" + a + "\r\n\ufeff" + b + "\r\n",
+		"UTF-16":               wide,
+		"indented comment":     "  # " + keyLine(stranger) + "\n" + a + " Anna Li\n\t" + b,
+		"exported key":         exported(anna) + "\n" + b,
+		"blanks of a web page": strings.ReplaceAll(a+" anna\n"+b, " ", "\u00a0"),
+		"options that hold":    "no-port-forwarding,no-X11-forwarding " + a + "\n" + b,
+	} {
+		s := serve(t, Options{AuthorizedKeys: writeKeys(t, filepath.Join(t.TempDir(), "keys"), text)})
+		if got := [3]bool{logsIn(s, anna), logsIn(s, ben), logsIn(s, stranger)}; got != [3]bool{true, true, false} {
+			t.Errorf("%s: the two students and a stranger log in: %v", name, got)
+		}
+	}
+}
+
+func TestABadLineOfKeysIsNamedAtTheStart(t *testing.T) {
+	t.Parallel()
+	anna, ben := newKey(t), newKey(t)
+	a, b := keyLine(anna), keyLine(ben)
+	certificate := &ssh.Certificate{Key: anna.PublicKey(), CertType: ssh.UserCert, ValidPrincipals: []string{"anna"}}
+	if err := certificate.SignCert(strings.NewReader(strings.Repeat("n", 32)), ben); err != nil {
+		t.Fatal(err)
+	}
+	for bad, want := range map[string]string{
+		a[:50] + "\n" + a[50:]:        "the key is incomplete",
+		"Anna Li":                     "the line is no public key",
+		"anna " + a:                   `"anna" before the key`,
+		`from="10.0.0.1" ` + a:        `"from" before the key`,
+		`expiry-time="20200101" ` + a: `"expiry-time" before the key`,
+		"cert-authority " + a:         `"cert-authority" before the key`,
+		a + " anna@laptop" + b:        "the line has two keys",
+		exportBegin + "\nAAAA":        "the exported key has no end",
+
+		exportBegin + "\nAAAA\n" + exportEnd:                                           "the exported key is damaged",
+		"-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----": "this is a private key",
+		string(ssh.MarshalAuthorizedKey(certificate)):                                  "this is a certificate",
+	} {
+		dir := t.TempDir()
+		path := writeKeys(t, filepath.Join(dir, "keys"), "# class\n"+bad+"\n"+b+"\n")
+		_, err := New(Options{Address: "127.0.0.1:0", HostKey: filepath.Join(dir, "host"), AuthorizedKeys: path})
+		if got := fmt.Sprint(err); !strings.HasPrefix(got, path+":2: "+want) || strings.Contains(got, "\n") {
+			t.Errorf("%q: the error is %q, want one line with %q", bad, got, want)
+		}
+	}
+	if _, err := openKeys(writeKeys(t, filepath.Join(t.TempDir(), "keys"), "# nobody\n")); !strings.Contains(fmt.Sprint(err), "has no key") {
+		t.Errorf("a file without a key has the error %v", err)
+	}
+}
+
+func TestKeysCanChangeDuringTheClass(t *testing.T) {
+	t.Parallel()
+	anna, ben, late := newKey(t), newKey(t), newKey(t)
+	path := writeKeys(t, filepath.Join(t.TempDir(), "keys"), keyLine(anna))
+	s := serve(t, Options{AuthorizedKeys: path})
+	writeKeys(t, path, `from="10.0.0.1" `+keyLine(ben)+"\nLate Comer\n"+keyLine(late))
+	if got := [3]bool{logsIn(s, anna), logsIn(s, ben), logsIn(s, late)}; got != [3]bool{false, false, true} {
+		t.Errorf("a removed key, one with from= and a new one log in: %v", got)
+	}
+}
