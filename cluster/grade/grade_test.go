@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -8,6 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/program"
 	"raftviz/cluster/session"
 )
 
@@ -170,6 +172,44 @@ func TestOpenRefusesAGoalWithoutAClearCheck(t *testing.T) {
 	} {
 		if _, err := Open(write(t, text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: the error is %v, want %q", text, err, want)
+		}
+	}
+}
+
+func TestALoopIsFoundBesideTheScriptThatNamesIt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := program.WriteTemplate("template.go"); err != nil {
+		t.Fatal(err)
+	}
+	template, _ := os.ReadFile("template.go")
+	loop := string(template)
+	for path, text := range map[string]string{
+		"goals/goal.raft": "cluster nodes=1\nloop all given.go\nstudent allow=loop\nloop all given.go\nexpect true",
+		"goals/given.go":  loop, "homework/a/loop.go": loop, "homework/b/other.go": loop, "outside.go": loop, "loop.go": "not Go",
+	} {
+		if err := cmp.Or(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	goal, err := Open("goals/goal.raft")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line, allowed := range map[string]bool{
+		"loop all loop.go":            true,
+		"first 1 loop 1 ./loop.go":    true,
+		"loop all homework/a/loop.go": true,
+		"loop all outside.go":         false,
+		"loop all ../b/other.go":      false,
+		"loop 1 given.go":             false,
+	} {
+		if err := os.WriteFile("homework/a/a.raft", []byte(line), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		r := goal.Run("homework/a/a.raft", t.TempDir(), 100)
+		refused := strings.Contains(r.Error, "in the folder of their script")
+		if allowed && (!r.Reached || r.Error != "") || refused == allowed {
+			t.Errorf("%s: the result is %+v", line, r)
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -80,12 +81,13 @@ func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
 		return r, err
 	}
 	r = Result{File: path, Of: g.of, Missing: []Missing{}}
-	switch err := runStudent(on, lines, steps); {
+	switch err := runStudent(on, path, lines, steps); {
 	case disk.IsMachineError(err):
 		return r, describe(err)
 	case err != nil:
 		r.Error = describe(err).Error()
 	}
+	useFilesBeside(on, g.name)
 	for _, t := range g.after {
 		switch err := run(on, t.Command); {
 		case disk.IsMachineError(err):
@@ -107,12 +109,18 @@ func (g *Goal) prepare(on *session.Session, start command.Command) error {
 	if _, err := on.Run(start); err != nil {
 		return err
 	}
+	useFilesBeside(on, g.name)
 	for _, l := range g.setup {
 		if err := run(on, l.Command); err != nil {
 			return &script.Error{Name: g.name, Line: l.Number, Err: err}
 		}
 	}
 	return nil
+}
+
+// useFilesBeside makes the next commands find their files in the folder of a script.
+func useFilesBeside(on *session.Session, script string) {
+	on.Lab().UseFiles(userfile.Local.Beside(script))
 }
 
 // ofMachine returns err if the machine has caused it, else nil.
@@ -201,8 +209,9 @@ func (g *Goal) check(path string, lines []script.Line) error {
 	return nil
 }
 
-// isBeside reports whether file is a regular file in the same folder as the script.
+// isBeside reports whether a file that a script names is a regular file in the same folder as the script.
 func isBeside(file, script string) bool {
+	file = userfile.Local.Beside(script).Find(file)
 	folder := func(path string) fs.FileInfo {
 		dir, _ := filepath.Split(path) // filepath.Dir would remove "link/..", which the system follows
 		info, _ := os.Stat(dir + ".")
@@ -213,7 +222,8 @@ func isBeside(file, script string) bool {
 }
 
 // runStudent runs the student's commands up to the first that fails. It skips those that only look or check.
-func runStudent(on *session.Session, lines []script.Line, steps int) error {
+func runStudent(on *session.Session, path string, lines []script.Line, steps int) error {
+	useFilesBeside(on, path)
 	made := 0
 	on.Watch(func(int) error {
 		if made++; made > steps {

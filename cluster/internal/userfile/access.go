@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"syscall"
 
 	"raftviz/cluster/disk"
@@ -12,7 +13,11 @@ import (
 )
 
 // Access is the only way in which a command reaches a file that its user names. The zero value refuses all files.
-type Access struct{ granted bool }
+type Access struct {
+	granted bool
+	// folder is searched before the working directory: see Beside. It is "", or ends with a separator.
+	folder string
+}
 
 // Local is the access of the user who has started the process.
 var Local = Access{granted: true}
@@ -23,12 +28,31 @@ var ErrDenied = say.Errorf("files cannot be used over the network")
 // Granted reports whether files can be used.
 func (a Access) Granted() bool { return a.granted }
 
+// Beside returns an access that reads the files that a script names from the script's folder. If a file is not there,
+// its path is relative to the working directory.
+func (a Access) Beside(script string) Access {
+	a.folder, _ = filepath.Split(script)
+	return a
+}
+
+// Find returns the path of the file that Read reads.
+func (a Access) Find(path string) string {
+	if a.folder == "" || filepath.IsAbs(path) {
+		return path
+	}
+	beside := a.folder + path // filepath.Join would remove "link/..", which the system follows
+	if _, err := a.Lstat(beside); err != nil {
+		return path
+	}
+	return beside
+}
+
 // Read returns the text of a file: see Kind.Read. Errors about the file begin with its path.
 func (a Access) Read(path string, k Kind) (string, error) {
 	if !a.granted {
 		return "", ErrDenied
 	}
-	f, err := os.Open(path)
+	f, err := os.Open(a.Find(path))
 	if err != nil {
 		return "", say.Errorf("%s: cannot be opened: %w", path, Cause(err))
 	}
