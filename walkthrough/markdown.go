@@ -1,14 +1,12 @@
 package walkthrough
 
 import (
-	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
-	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
 
 	"raftviz/cluster/say"
 )
@@ -17,15 +15,25 @@ import (
 type document struct {
 	source []byte
 	root   ast.Node
+	// lineEnds has the offset of each line break.
+	lineEnds []int
 }
 
-func readMarkdown(source string) document {
-	return document{[]byte(source), goldmark.DefaultParser().Parse(text.NewReader([]byte(source)))}
+func readMarkdown(source string) (d document, refused *pastLimit) {
+	d.source = []byte(source)
+	for at, b := range d.source {
+		if b == '\n' {
+			d.lineEnds = append(d.lineEnds, at)
+		}
+	}
+	d.root, refused = parseWithinLimits(d.source)
+	return d, refused
 }
 
 // line returns the line in which a block begins, from 1.
 func (d document) line(n ast.Node) int {
-	return 1 + bytes.Count(d.source[:max(n.Pos(), 0)], []byte("\n"))
+	before, _ := slices.BinarySearch(d.lineEnds, n.Pos())
+	return before + 1
 }
 
 // lines returns the source text of a block of code or HTML.
@@ -165,10 +173,22 @@ func describe(n ast.Node) *say.Text {
 
 // paragraph parses a text that must be one paragraph.
 func paragraph(source string) ([]Span, error) {
-	d := readMarkdown(strings.TrimSpace(source))
+	d, refused := readMarkdown(strings.TrimSpace(source))
+	if refused != nil {
+		return nil, refused.error
+	}
 	first := d.root.FirstChild()
 	if first == nil || first.NextSibling() != nil || first.Kind() != ast.KindParagraph {
 		return nil, say.Errorf("%q is not one paragraph", source)
 	}
 	return d.spans(first, Plain)
+}
+
+// paragraphs parses a text that can have several blocks.
+func paragraphs(source string) ([]Block, error) {
+	d, refused := readMarkdown(source)
+	if refused != nil {
+		return nil, refused.error
+	}
+	return collect(d.root, d.blocks)
 }

@@ -63,7 +63,9 @@ type parser struct {
 	// read.
 	step        *Step
 	hasCommands bool
-	lines       command.Parser
+	// comments are the speaker's notes of the current step.
+	comments []string
+	lines    command.Parser
 }
 
 // wrong adds an error in a line of the file. It ignores nil, and all errors after the first maxErrors.
@@ -75,7 +77,11 @@ func (p *parser) wrong(line int, err error) {
 
 // body reads the part after the front matter.
 func (p *parser) body(text string) {
-	p.doc = readMarkdown(text)
+	var refused *pastLimit
+	if p.doc, refused = readMarkdown(text); refused != nil {
+		p.wrong(refused.line, refused.error)
+		return
+	}
 	for n := p.doc.root.FirstChild(); n != nil; n = n.NextSibling() {
 		p.block(n)
 	}
@@ -123,6 +129,7 @@ func (p *parser) endStep() {
 	if s == nil {
 		return
 	}
+	s.Notes, p.comments = strings.Join(p.comments, "\n"), nil
 	if s.Question != nil && len(s.Lines) == 0 {
 		p.wrong(s.Question.Line, say.Errorf("the step has a question, but no commands that show the answer"))
 	}
@@ -155,7 +162,9 @@ func (p *parser) notes(n *ast.HTMLBlock, line int) {
 		p.wrong(line, say.Errorf("the lesson has HTML; allowed are only comments, which are the speaker's notes: <!-- ... -->"))
 		return
 	}
-	p.step.Notes = strings.TrimSpace(p.step.Notes + "\n" + strings.TrimSpace(text))
+	if text = strings.TrimSpace(text); text != "" {
+		p.comments = append(p.comments, text)
+	}
 }
 
 // fenced reads a fenced block: commands, a question, or code that is only shown.

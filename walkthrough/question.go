@@ -213,8 +213,7 @@ func (p *parser) question(source string, line int) *Question {
 			p.wrong(line, say.Errorf("the text below option %d: %w", option+1, err))
 		}
 	}
-	d := readMarkdown(strings.Join(explained, "\n"))
-	if q.Explanation, err = collect(d.root, d.blocks); err != nil {
+	if q.Explanation, err = paragraphs(strings.Join(explained, "\n")); err != nil {
 		p.wrong(line, say.Errorf("the explanation: %w", err))
 	}
 	return q
