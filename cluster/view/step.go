@@ -3,6 +3,8 @@ package view
 import (
 	"fmt"
 	"slices"
+
+	"raftviz/cluster/say"
 )
 
 // Kind is the kind of a step.
@@ -74,7 +76,7 @@ type Source struct {
 // String returns "gamma.log:100", or "0000.wal at byte 4096" for a file without lines.
 func (s *Source) String() string {
 	if s.Line == 0 {
-		return fmt.Sprintf("%s at byte %d", s.File, s.Offset)
+		return fmt.Sprintf("%s at byte %d", say.UTF8(s.File), s.Offset)
 	}
-	return fmt.Sprintf("%s:%d", s.File, s.Line)
+	return fmt.Sprintf("%s:%d", say.UTF8(s.File), s.Line)
 }

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
@@ -163,7 +164,9 @@ func (g *grading) student(ctx context.Context, goal *grade.Goal, goalFile, file 
 	case err != nil:
 		return r, err
 	}
-	return r, json.Unmarshal(out.Bytes(), &r)
+	err = json.Unmarshal(out.Bytes(), &r)
+	r.File = file // writeJSON can have changed it
+	return r, err
 }
 
 // print prints a result. In text, the file's name has this width.
@@ -203,16 +206,26 @@ func padded(file string, width int) string {
 	return name + strings.Repeat(" ", max(width-ansi.StringWidth(name), 0))
 }
 
-// printable returns a file's name, quoted if it has control characters, which could change the terminal.
+// printable returns a file's name, quoted if it has control characters, which could change the terminal, or bytes that
+// are not UTF-8.
 func printable(name string) string {
 	if quoted := strconv.Quote(name); strings.ContainsAny(quoted, `\`) && filepath.Separator != '\\' {
 		return quoted
 	}
-	return name
+	return say.UTF8(name)
 }
 
+// writeJSON prints a result. If the path of its file is not UTF-8, it adds the exact bytes.
 func writeJSON(r grade.Result) error {
+	object := struct {
+		grade.Result
+		FileBytes []byte `json:"fileBytes,omitempty"`
+	}{Result: r}
+	if !utf8.ValidString(r.File) {
+		object.File, object.FileBytes = say.UTF8(r.File), []byte(r.File)
+	}
+	object.Error = say.UTF8(r.Error)
 	enc := json.NewEncoder(os.Stdout)
 	enc.SetEscapeHTML(false)
-	return enc.Encode(r)
+	return enc.Encode(object)
 }

@@ -60,7 +60,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 		})
 	}
 	for _, problem := range r.Evidence.Problems {
-		out.Problems = append(out.Problems, sayProblem(problem).In(p))
+		out.Problems = append(out.Problems, say.UTF8(sayProblem(problem).In(p)))
 	}
 	enc := json.NewEncoder(to)
 	enc.SetEscapeHTML(false)
