@@ -5,6 +5,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"encoding/binary"
+	"fmt"
 	"hash/crc32"
 	"os"
 	"path/filepath"
@@ -113,4 +114,33 @@ func TestLinksNeitherLoopNorLeaveAnArchive(t *testing.T) {
 	if e := open(t, dir); summary(e) != "a+L" || len(e.Files) != 1 {
 		t.Errorf("the members are %q, in %d files", summary(e), len(e.Files))
 	}
+}
+
+func TestPackedShortLinesAndValuesAreRefused(t *testing.T) {
+	expectNoTemporaryFiles(t)
+	type input struct{ name, start, repeated string }
+	inputs := []input{{"blank.log", leads + "\n", "\n"}}
+	if labtest.Long() {
+		inputs = append(inputs, []input{
+			{"returns.log", "", "\r"}, {"utf16.log", "\xff\xfe", "\n\x00"},
+			{"rows.csv", "time,message\n", "1,\n"}, {"cells.csv", "time;message\n", strings.Repeat(";", 1000) + "\n"},
+			{"elements.json", "[[0],", "0,"}, {"fields.json", "{\n", `"a":0,`}, {"records.yaml", "---\ninsertId: a\n", "---\n"},
+		}...)
+	}
+	for _, in := range inputs {
+		t.Run(in.name, func(t *testing.T) {
+			block := zstd.EncodeTo(nil, bytes.Repeat([]byte(in.repeated), 8<<20/len(in.repeated)))
+			packed := append(zstd.EncodeTo(nil, []byte(in.start)), bytes.Repeat(block, 16)...) // within the limit of bytes
+			expectRefusal(t, filepath.Join(save(t, files{in.name + ".zst": packed}), in.name+".zst"), "too many for its size")
+		})
+	}
+}
+
+func TestARecordWithTooManyFieldsIsRefused(t *testing.T) {
+	expectNoTemporaryFiles(t)
+	record := []byte("---\ninsertId: a\nlabels:\n")
+	for i := range 1001 {
+		record = fmt.Appendf(record, "  key%d: a\n", i)
+	}
+	expectRefusal(t, filepath.Join(save(t, files{"logs.yaml": record}), "logs.yaml"), "more than 1000 fields")
 }

@@ -2,6 +2,7 @@ package logs
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"encoding/json"
 	"errors"
@@ -35,11 +36,16 @@ type export struct {
 	pending bytes.Buffer
 	offset  int64
 	number  int
+	// comma separates the values. valueWeight is the number of quarters of a line that each counts for the Budget.
+	comma       byte
+	valueWeight int
+	// refused is the error of the Budget. All further reads return it, because a decoder can ignore one.
+	refused error
 }
 
 // findExport returns the function that reads an export with this beginning, nil if it is not an export.
 func (s *scanner) findExport(start []byte) func() error {
-	x := &export{scanner: s, number: 1}
+	x := &export{scanner: s, number: 1, comma: ',', valueWeight: 1}
 	rows := bytes.SplitN(start, []byte("\n"), 11)
 	skip := len(preamble.Find(start[:min(len(start), 1000)]))
 	first, _, _ := bytes.Cut(start[skip:], []byte("\n"))
@@ -71,8 +77,13 @@ func (x *export) Read(b []byte) (int, error) {
 	if x.pending.Len() > maxRecordBytes {
 		return 0, unpack.Limit(say.New("it has a record of more than %d MB", maxRecordBytes>>20))
 	}
+	if x.refused != nil {
+		return 0, x.refused
+	}
 	n, err := x.in.Read(b[:min(len(b), bufferBytes)])
 	x.pending.Write(b[:n])
+	values := bytes.Count(b[:n], []byte{x.comma}) + bytes.Count(b[:n], []byte("\n"))
+	x.refused = x.countLines(values * x.valueWeight / 4)
 	return n, err
 }
 
@@ -87,7 +98,11 @@ func (x *export) add(object []byte, number int) error {
 	var r record
 	r.read(nil, object, 0)
 	prefix := x.appendEnvelope(nil, &r)
-	for line := range bytes.Lines(r.appendText(nil)) {
+	text := r.appendText(nil)
+	if err := x.countLines(1 + bytes.Count(text, []byte("\n"))); err != nil {
+		return err
+	}
+	for line := range bytes.Lines(text) {
 		if err := x.rewrite(append(prefix, trim(line)...), number); err != nil {
 			return err
 		}
@@ -96,6 +111,7 @@ func (x *export) add(object []byte, number int) error {
 }
 
 func (x *export) readTable(comma rune, headerLine int) error {
+	x.comma = byte(comma)
 	table := csv.NewReader(x)
 	table.Comma, table.LazyQuotes, table.FieldsPerRecord, table.TrimLeadingSpace = comma, true, -1, comma != '\t'
 	var header []string
@@ -136,11 +152,15 @@ func quote(value any) []byte {
 
 // readYAML reads the output of "gcloud logging read".
 func (x *export) readYAML() error {
+	x.valueWeight = 4 // YAML is read much more slowly than JSON
 	for d := yaml.NewDecoder(x); ; x.pending.Reset() {
 		var node yaml.Node
 		var entry any
 		if err := d.Decode(&node); err != nil {
-			return err
+			return cmp.Or(x.refused, err) // the decoder keeps only the text of a reader's error
+		}
+		if hasLargeMapping(&node) {
+			return unpack.Limit(say.New("it has a record with more than %d fields", maxYAMLFields))
 		}
 		if err := node.Decode(&entry); err != nil {
 			return errors.New(strings.Join(strings.Fields(err.Error()), " "))
@@ -149,6 +169,13 @@ func (x *export) readYAML() error {
 			return err
 		}
 	}
+}
+
+// maxYAMLFields limits a mapping, because the decoder compares each of its keys with all others.
+const maxYAMLFields = 1000
+
+func hasLargeMapping(n *yaml.Node) bool {
+	return n.Kind == yaml.MappingNode && len(n.Content)/2 > maxYAMLFields || slices.ContainsFunc(n.Content, hasLargeMapping)
 }
 
 func (x *export) readJSON() error {

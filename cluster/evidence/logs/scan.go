@@ -78,6 +78,8 @@ type scanner struct {
 	programs map[string]bool
 	// tried is memory for isForeign.
 	tried evidence.Line
+	// uncounted is the number of lines that the Budget does not know yet.
+	uncounted int
 	// known is set if a line was kept.
 	known bool
 }
@@ -183,7 +185,7 @@ func (s *scanner) readRows(from io.Reader, use func(row []byte, number int, offs
 			s.bytes = end
 		}
 		if len(row) > 0 {
-			if err := use(trim(row[:min(len(row), maxLineBytes)]), number, begin); err != nil {
+			if err := cmp.Or(use(trim(row[:min(len(row), maxLineBytes)]), number, begin), s.countLines(1)); err != nil {
 				return err
 			}
 		}
@@ -191,6 +193,16 @@ func (s *scanner) readRows(from io.Reader, use func(row []byte, number int, offs
 			return err
 		}
 	}
+}
+
+// countLines counts lines towards the Budget. It does so in batches, because all readers share the Budget.
+func (s *scanner) countLines(n int) error {
+	const batch = 64
+	if s.uncounted += n; s.uncounted < batch {
+		return nil
+	}
+	n, s.uncounted = s.uncounted, 0
+	return s.Budget.Lines(n)
 }
 
 // report shows the progress. It returns an error if the user has cancelled.

@@ -21,6 +21,9 @@ import (
 const (
 	// Input can unpack to freeBytes plus maxRatio times its size, but not to more than maxBytes.
 	freeBytes, maxRatio, maxBytes = 256 << 20, 500, 16 << 30
+	// lineBytes is what a line counts towards that limit, because the time for short lines depends on their number.
+	// Most lines of etcd are longer.
+	lineBytes = 100
 	// maxWindowBytes is the memory of a decoder. "xz -9" needs half of it, and "zstd --long" all.
 	maxWindowBytes = 128 << 20
 	// MaxDepth is the maximum number of compressions around a file, and of archives around it.
@@ -44,13 +47,21 @@ func IsFatal(err error) bool {
 }
 
 // Budget counts what is unpacked from all files together. The zero value is ready, also for concurrent use.
-type Budget struct{ allowed, decoded, written, files atomic.Int64 }
+type Budget struct{ allowed, decoded, written, lines, files atomic.Int64 }
 
 // Input counts bytes of the user's own files.
 func (b *Budget) Input(n int64) { b.allowed.Add(min(n, maxBytes) * maxRatio) }
 
 // Write counts bytes of temporary files.
 func (b *Budget) Write(n int64) error { return b.check(b.written.Add(min(n, maxBytes+1))) }
+
+// Lines counts lines of logs, and records of exports. Files that are not packed cannot reach the limit.
+func (b *Budget) Lines(n int) error {
+	if allowed := (freeBytes + b.allowed.Load()) / lineBytes; b.lines.Add(int64(n)) > allowed {
+		return Limit(say.New("it unpacks to more than %d lines, which is too many for its size; if you trust it, unpack it first", allowed))
+	}
+	return nil
+}
 
 // File counts an entry of a folder or an archive.
 func (b *Budget) File() error {
