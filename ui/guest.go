@@ -12,6 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/termenv"
+	"go.etcd.io/etcd/server/v3/wal"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
@@ -26,8 +27,9 @@ import (
 // guestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
 var guestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1000}
 
-// guestFileBytes limits the files of all clusters of a guest. A node needs 128 KiB when it starts.
-const guestFileBytes = 64 << 20
+// guestFileBytes returns the limit for the files of all clusters of a guest. It is 64 MiB in raftviz serve, and more
+// with larger WAL segments, because each node allocates two of them when it starts.
+func guestFileBytes() int64 { return max(64<<20, 1024*wal.SegmentSizeBytes) }
 
 // The largest screen of a guest.
 const (
@@ -152,7 +154,7 @@ type Return struct {
 func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) {
 	defer recoverAs(&err)
 	progress, _ := walkthrough.OpenProgress("")
-	g := &guest{hall: h, back: r, progress: progress, files: disk.NewQuota(guestFileBytes), colours: t.Colours, light: t.Light}
+	g := &guest{hall: h, back: r, progress: progress, files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light}
 	o := Options{Home: true, guest: g, Appearance: a}
 	if h.stage.get() != nil {
 		o.Home, o.follow = false, &h.stage
