@@ -61,7 +61,7 @@ var gauges = []gauge{
 	{describe("term", "The node's term."), func(_ *view.View, n *view.Node) float64 { return float64(n.Term) }},
 	{describe("is_leader", "Whether the node leads."), func(_ *view.View, n *view.Node) float64 { return number(n.Up && n.Role == view.Leader) }},
 	{describe("leader", "The number of the leader that the node follows, 0 for none."), func(_ *view.View, n *view.Node) float64 { return float64(n.Lead) }},
-	{describe("available", "Whether a leader reaches a quorum, as far as the node's process knows."), available},
+	{describe("available", "Whether a leader can commit new entries now, as far as the node's process knows."), available},
 	{describe("commit_index", "The node's commit index."), func(_ *view.View, n *view.Node) float64 { return float64(n.Commit) }},
 	{describe("applied_index", "The last index that the node's store has applied."), func(_ *view.View, n *view.Node) float64 { return float64(n.Applied) }},
 	{describe("last_index", "The last index of the node's log."), func(_ *view.View, n *view.Node) float64 { return float64(n.Log.Last()) }},

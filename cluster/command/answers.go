@@ -100,7 +100,7 @@ func explain(l *cluster.Lab, at int, subject string, index int) (say.Sayer, erro
 	if _, err := nodeOf("why", v, id); err != nil {
 		return nil, err
 	}
-	return why.Entry(v, id, uint64(index)), nil
+	return why.EntryAt(h, at, l.Settings(), id, uint64(index)), nil
 }
 
 // help explains the command called name, or lists all commands if name is "". For a recording, it lists only the

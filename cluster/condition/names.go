@@ -17,7 +17,7 @@ type env struct {
 	Step       int       `expr:"step" doc:"the number of the last step"`
 	Leader     int       `expr:"leader" doc:"the leader with the highest term, or 0"`
 	Leaders    []int     `expr:"leaders" doc:"the numbers of all nodes in the role of a leader"`
-	Available  bool      `expr:"available" doc:"whether a leader reaches a quorum, so that entries can be committed"`
+	Available  bool      `expr:"available" doc:"whether a leader can commit new entries now"`
 	Term       int       `expr:"term" doc:"the highest term of any node that is up"`
 	Messages   []message `expr:"messages" doc:"the messages in flight, oldest first"`
 	Violations []string  `expr:"violations" doc:"the names of the violated safety properties"`

@@ -190,7 +190,7 @@ func (g *Goal) check(path string, lines []script.Line) error {
 	faults := 0
 	for _, l := range lines {
 		spec := l.Command.Whole().Spec
-		if spec.Fault {
+		if l.Command.IsFault() {
 			faults++
 		}
 		var err error

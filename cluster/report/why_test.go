@@ -72,7 +72,7 @@ func askAll(t *testing.T, on *session.Session) (commands []string) {
 				t.Fatal(err)
 			}
 			answer := say.English(output)
-			checkAnswer(t, answer, n, index)
+			checkAnswer(t, answer, on.View(), n, index)
 			commands = append(commands, suggested(answer)...)
 		}
 	}
@@ -90,12 +90,12 @@ func checkWidth(t *testing.T, answer string) {
 }
 
 // checkAnswer checks the answer about the entry of a node at an index.
-func checkAnswer(t *testing.T, answer string, n *view.Node, index uint64) {
+func checkAnswer(t *testing.T, answer string, v *view.View, n *view.Node, index uint64) {
 	t.Helper()
 	checkWidth(t, answer)
 	first, _, _ := strings.Cut(strings.ReplaceAll(answer, "\n    ", " "), "\n") // without the line breaks in a sentence
 	inLog := n.Log.Entry(index) != nil
-	if got, want := strings.Contains(first, "is not committed"), inLog && index > n.Commit; got != want {
+	if got, want := strings.Contains(first, "is not committed"), inLog && !v.IsCommitted(n, index); got != want {
 		t.Errorf("%v has commit %d, and the answer about entry %d is: %s", n.ID, n.Commit, index, first)
 	}
 	if got, want := strings.Contains(answer, "it is applied"), index <= n.Applied && index <= n.Commit && n.Up; got != want {

@@ -4,119 +4,142 @@ import (
 	"slices"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// Availability says whether a cluster can commit entries, and if not, why. It depends only on
-// the network and the processes. Temporary states, such as a message in flight, do not change it.
+// Availability says whether a cluster can commit entries, and if not, why. It assumes that the user does nothing more.
+// It does not consider a crash or a failed write that is only planned, the random loss of messages, or an election
+// timeout that ends before a leader with a quorum has committed its next entry.
 type Availability struct {
 	State State
-	// Node is the leader if it reaches a quorum, else the node that reaches most voters. It is 0 if
-	// no node is up.
+	// Node is the leader that can commit entries. Without one, it is a node that can be elected, or else the voter that
+	// reaches most voters. It is 0 if no voter is up.
 	Node view.NodeID
-	// halves has the voters in Node's configuration. In a joint configuration there are two halves,
-	// the incoming one first.
-	halves []half
+	// Cause says why the leader with the highest term cannot commit new entries. It is nil if it can, or if no node leads.
+	Cause *say.Text
 	// Candidates has the nodes that ask for votes now. It can be nil if State is Available.
 	Candidates []view.NodeID
+	// quorum is that of Node, in the outlook.
+	quorum  quorum
+	outlook *outlook
+	// held is set if the State is Deadlocked only because a leader keeps the others from asking for votes.
+	held bool
 }
 
-// State says whether a cluster can commit entries. A lower State is better.
+// State says whether a cluster can commit entries.
 type State uint8
 
 const (
 	// Available: a leader reaches a quorum, so entries can be committed.
 	Available State = iota
-	// Leaderless: no leader reaches a quorum, but one can be elected.
+	// Leaderless: no leader can commit, but a new one can be elected.
 	Leaderless
-	// Deadlocked: some node reaches a quorum, but no node can win an election, because too
-	// many of the nodes that it reaches have a newer log.
+	// Deadlocked: some node reaches a quorum, but no node will win an election. The voters that it reaches have
+	// newer logs or answer too late, or the heartbeats of a leader without a quorum keep it from asking for votes.
 	Deadlocked
 	// QuorumLost: no node reaches a quorum, or no node is up.
 	QuorumLost
 	// Unknown: the answer depends on nodes in other processes, or the files of a recording do not say
 	// whether the nodes run.
 	Unknown
+	// Waiting: no entry can be committed until something ends by itself, such as a stall or a transfer of the leadership.
+	Waiting
 )
 
 // Lost reports whether the cluster cannot commit entries until somebody repairs it.
 func (s State) Lost() bool { return s == Deadlocked || s == QuorumLost }
 
-// half is the set of voters of a configuration, or of one half of a joint configuration. A majority
-// of each half must agree.
-type half struct {
-	voters []view.NodeID
-	// missing has the voters that cannot be reached.
-	missing []view.NodeID
-}
-
-// need returns how many voters are a majority.
-func (h half) need() int { return len(h.voters)/2 + 1 }
-
-// have returns how many voters can be reached.
-func (h half) have() int { return len(h.voters) - len(h.missing) }
-
-// lost reports whether the voters that can be reached are no majority.
-func (h half) lost() bool { return h.have() < h.need() }
-
 // Missing returns the voters that Node cannot reach, sorted by ID. In a joint configuration, it
 // leaves out a half in which Node reaches a majority.
-func (a *Availability) Missing() []view.NodeID {
-	var all []view.NodeID
-	for _, h := range a.halves {
-		if h.lost() {
-			all = append(all, h.missing...)
-		}
-	}
-	slices.Sort(all)
-	return slices.Compact(all)
-}
+func (a *Availability) Missing() []view.NodeID { return a.quorum.missing() }
 
 // AvailabilityOf returns the availability of the cluster in v.
 func AvailabilityOf(v *view.View) Availability {
-	if l := v.Node(v.Leader()); l != nil {
-		// This usual case must be fast, because it is checked for every frame of the screen.
-		if a := (Availability{Node: l.ID, halves: halves(v, l)}); !slices.ContainsFunc(a.halves, half.lost) {
-			return a
+	var a Availability
+	if leader := v.Leader(); leader != 0 {
+		soon := outlookOf(v, commitTime(v))
+		for _, l := range v.Nodes {
+			if l.Up && l.Role == view.Leader && soon.hindrance(l) == nil {
+				return Availability{Node: l.ID}
+			}
 		}
+		a.Cause = soon.hindrance(v.Node(leader))
 	}
-	var best Availability
-	for _, n := range v.Nodes {
-		if !n.Up || n.Config == nil || len(n.Config.Voters) == 0 {
-			continue
-		}
-		a := Availability{Node: n.ID, halves: halves(v, n)}
-		switch {
-		case slices.ContainsFunc(a.halves, half.lost):
-			a.State = QuorumLost
-		case n.Role == view.Leader:
-			a.State = Available
-		case canWin(v, n) || v.Leader() != 0 && obstacleTo(v, v.Leader(), n.ID) == noObstacle:
-			// A leader without a quorum still sends its newest entries to the nodes that it reaches.
-			a.State = Leaderless
-		default:
-			a.State = Deadlocked
-		}
-		if best.Node == 0 || a.State < best.State || a.State == best.State && a.votersReached() > best.votersReached() {
-			best = a
-		}
-	}
-	if best.State != Available || best.Node == 0 {
-		best.considerRemote(v)
-	}
-	best.Candidates = v.Where(func(n *view.Node) bool {
+	a.outlook = outlookOf(v, never)
+	a.predict()
+	a.considerRemote(v)
+	a.Candidates = v.Where(func(n *view.Node) bool {
 		return n.Up && (n.Role == view.Candidate || n.Role == view.PreCandidate)
 	})
-	return best
+	return a
 }
 
-// votersReached returns how many voters Node reaches.
-func (a *Availability) votersReached() int {
-	n := 0
-	for _, h := range a.halves {
-		n += h.have()
+// commitTime returns the ticks in which a leader usually commits a new entry: a follower answers a heartbeat, and then the
+// entry. A message that arrives later does not prevent that.
+func commitTime(v *view.View) int { return timing(v).Heartbeat + 4*timing(v).Delay }
+
+// hindrance says why a leader cannot commit new entries, nil if it can. l is the leader as it is now.
+func (o *outlook) hindrance(l *view.Node) *say.Text {
+	v := o.now
+	switch quorum := leaderQuorum(v, l); {
+	case l.StalledTicks > 0:
+		return v.Obstacle(l.ID, l.ID).Text()
+	case l.Removed:
+		return o.fates[l.ID]
+	case quorum.lost():
+		return say.New("%v reaches %s", l.ID, quorum.sayReached())
+	case l.Transferee != 0:
+		return say.New("%v refuses proposals while it transfers its leadership to %v", l.ID, l.Transferee)
+	case o.commits(o.Node(l.ID)):
+		return nil
+	case o.fates[l.ID] != nil:
+		return o.fates[l.ID]
 	}
-	return n
+	return say.New("too many of the voters that %v reaches can never catch up with it, or are about to stop", l.ID)
+}
+
+// predict sets the State and the Node of a cluster in which no leader can commit now.
+func (a *Availability) predict() {
+	o := a.outlook
+	if i := slices.IndexFunc(o.Nodes, o.commits); i >= 0 {
+		a.State, a.Node = Waiting, o.Nodes[i].ID
+		return
+	}
+	restless := o.restless()
+	isRunning := func(id view.NodeID) bool { return o.now.Node(id).StalledTicks == 0 }
+	electable := func(usable func(view.NodeID) bool) []view.NodeID {
+		return o.Where(func(n *view.Node) bool { return restless[n.ID] && o.canWin(n, usable) })
+	}
+	if ids := electable(isRunning); len(ids) > 0 {
+		a.State, a.Node = Leaderless, ids[0]
+		return
+	}
+	if ids := electable(anyNode); len(ids) > 0 {
+		a.State, a.Node = Waiting, ids[0]
+		return
+	}
+	a.State = QuorumLost
+	for _, n := range o.Nodes {
+		if !n.Up || n.Config == nil || len(n.Config.Voters) == 0 || !isVoter(n.Config, n.ID) && n.Role != view.Leader {
+			continue
+		}
+		if q := candidateQuorum(&o.View, n); a.Node == 0 || q.isBetter(a.quorum) {
+			a.Node, a.quorum = n.ID, q
+		}
+		a.held = a.held || n.Role != view.Leader && o.canWin(n, anyNode)
+	}
+	if a.Node != 0 && !a.quorum.lost() {
+		a.State = Deadlocked
+	}
+}
+
+// isBetter reports whether q has a majority and the other has none, or else whether it reaches more voters.
+func (q quorum) isBetter(other quorum) bool {
+	if q.lost() != other.lost() {
+		return other.lost()
+	}
+	return q.reached() > other.reached()
 }
 
 // considerRemote corrects a.State if it depends on nodes in other processes. The State is Available
@@ -135,90 +158,24 @@ func (a *Availability) considerRemote(v *view.View) {
 		}
 	case a.Node == 0 && (v.HasRemote() || 2*len(v.Where(isUnclear)) > len(v.Nodes)):
 		a.State = Unknown
-	case a.Node == 0:
-		a.State = QuorumLost
 	}
 }
 
 // isUnclear reports whether the files of a recording do not say whether a node runs, or in which configuration.
 func isUnclear(n *view.Node) bool { return n.Unobserved() || n.Up && n.Unknown.Has(view.FactConfig) }
 
-// halves returns the sets of voters in n's configuration, and which of them n cannot reach.
-func halves(v *view.View, n *view.Node) []half {
-	all := []half{{voters: n.Config.Voters}}
-	if n.Config.Joint() {
-		all = append(all, half{voters: n.Config.Outgoing})
-	}
-	for i := range all {
-		for _, id := range all[i].voters {
-			if obstacleTo(v, n.ID, id) != noObstacle {
-				all[i].missing = append(all[i].missing, id)
-			}
-		}
-	}
-	return all
-}
-
-// obstacle is the reason why a node cannot be reached.
-type obstacle uint8
-
-const (
-	noObstacle obstacle = iota // it can be reached
-	neverStarted
-	down
-	cutOff // it runs, but a link to or from it is cut
-	silent // it is in another process and does not answer
-	mute   // one of the two nodes never sends a message: its Ready loop does not have the stage send
-)
-
-// obstacleTo returns the reason why node `from` gets no answer from node id.
-func obstacleTo(v *view.View, from, id view.NodeID) obstacle {
-	n := v.Node(id)
-	switch {
-	case n == nil:
-		return neverStarted
-	case n.Down():
-		return down
-	case id != from && (v.Links.Between(from, id) != nil || v.Links.Between(id, from) != nil):
-		return cutOff
-	case n.Unobserved() && n.Silent:
-		return silent
-	case id != from && (isMute(n) || isMute(v.Node(from))):
-		return mute
-	}
-	return noObstacle
-}
-
-// isMute reports whether a node never sends a message.
-func isMute(n *view.Node) bool { return !n.Loop.Has(view.Send) }
-
-// canWin reports whether n could be elected in a later term: it reaches enough voters whose log is
-// not newer than its own (Raft 5.4.1). An unobserved node has an empty log here, so it counts as a
-// voter for n.
-func canWin(v *view.View, n *view.Node) bool {
-	return isVoter(n.Config, n.ID) && n.Config.Majority(func(id view.NodeID) bool {
-		return obstacleTo(v, n.ID, id) == noObstacle && !newer(v.Node(id).Log, n.Log)
-	})
-}
-
-// newer reports whether raft treats log a as newer than b. It compares the terms of the last
-// entries, and if they are equal the indices.
-func newer(a, b *view.Log) bool {
-	ta, tb := a.Term(a.Last()), b.Term(b.Last())
-	return ta > tb || ta == tb && a.Last() > b.Last()
-}
-
-func isVoter(c *view.Config, id view.NodeID) bool {
-	return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id)
-}
-
-// Matters reports whether an event can change the availability.
+// Matters reports whether an event is a usual cause of a change of the availability. A routine step, such as the delivery
+// of a message, can change it too.
 func Matters(e view.Event) bool {
 	switch e.Kind {
 	case view.Started, view.Crashed, view.Stopped, view.Ended, view.LinksChanged, view.LoopChanged, view.ConfigChanged, view.AppliedSnapshot,
 		view.RoleChanged, view.LeaderChanged, view.Watched, view.Unwatched, view.ActivityChanged,
-		view.ConfigSwitched, view.ConnectionLost, view.ConnectionBack, view.LogEnded:
+		view.ConfigSwitched, view.ConnectionLost, view.ConnectionBack, view.LogEnded,
+		view.TermChanged, view.Stalled, view.TransferStarted, view.TransferAborted, view.ConfigProposed, view.Dropped, view.Wiped,
+		view.RuleBroken, view.RuleObeyed, view.Recovered:
 		return true
+	case view.Ticked:
+		return e.Subject == view.StallTimer && e.Count == e.Bytes
 	}
 	return false
 }
@@ -230,12 +187,19 @@ const maxCompared = 20_000
 // since returns the step in which the State after step `at` began, or the oldest step that it has
 // compared.
 func since(h *history.Kept, at int) int {
-	state, compared := AvailabilityOf(&h.Step(at).View).State, 0
+	stateAfter := func(step int) State { return AvailabilityOf(&h.Step(step).View).State }
+	state, compared := stateAfter(at), 0
 	for step := at; step > h.Oldest(); step-- {
 		if !slices.ContainsFunc(h.Step(step).Events, Matters) {
 			continue
 		}
-		if compared++; compared == maxCompared || AvailabilityOf(&h.Step(step-1).View).State != state {
+		if compared++; compared == maxCompared {
+			return step
+		}
+		if stateAfter(step) != state || stateAfter(step-1) != state {
+			for stateAfter(step) != state {
+				step++
+			}
 			return step
 		}
 	}

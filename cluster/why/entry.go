@@ -39,6 +39,17 @@ type question struct {
 	h  *history.Kept
 	at int
 	s  cluster.Settings
+
+	// outlook is nil until the method later needs it.
+	outlook *outlook
+}
+
+// later returns the cluster after everything that is under way has ended.
+func (q *question) later() *outlook {
+	if q.outlook == nil {
+		q.outlook = outlookOf(q.v, never)
+	}
+	return q.outlook
 }
 
 func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
@@ -46,32 +57,53 @@ func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
 	return &question{v: v, leader: v.Node(v.Leader()), h: h, at: at, s: s}
 }
 
-// Entry says whether node id has committed and applied the entry at an index of its log, and why. v
-// must have the node. index can be any number.
+// Entry is EntryAt for a caller that has only a view. It leaves out what only earlier steps say.
 func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {
 	q := &question{v: v, n: v.Node(id), index: index, leader: v.Node(v.Leader())}
+	q.entry()
+	return &q.Lines
+}
+
+// EntryAt says whether the entry at an index of node id's log is committed and applied after step `at`, and why. The step
+// must have the node. index can be any number.
+func EntryAt(h *history.Kept, at int, s cluster.Settings, id view.NodeID, index uint64) say.Sayer {
+	q := newQuestion(h, at, s)
+	q.n, q.index = q.v.Node(id), index
+	q.entry()
+	return &q.Lines
+}
+
+func (q *question) entry() {
+	n := q.n
 	switch {
-	case recorded(v):
+	case recorded(q.v):
 		q.recordedEntry()
-		return &q.Lines
-	case q.n.Unobserved():
-		q.Linef("%v runs in another process, so its log is not known here", id)
-		return &q.Lines
-	case index == 0:
+		return
+	case n.Unobserved():
+		q.Linef("%v runs in another process, so its log is not known here", n.ID)
+		return
+	case q.index == 0:
 		q.Linef("there is no entry 0: a log begins with entry 1")
-	case index <= q.n.Log.Compacted:
-		q.Linef("%v's log no longer has entry %d: it begins after %d/%d", id, index, q.n.Log.CompactedTerm, q.n.Log.Compacted)
+	case q.index <= n.Log.Compacted:
+		q.Linef("%v's log no longer has entry %d: it begins after %d/%d", n.ID, q.index, n.Log.CompactedTerm, n.Log.Compacted)
 		q.Linef("a snapshot has only committed entries, so the entry is committed")
 		q.application()
-	case index > q.n.Log.Last():
+	case q.index > n.Log.Last():
 		q.notInLog()
-	case index <= q.n.Commit:
+	case q.index <= n.Commit:
 		q.committed()
 	default:
-		q.uncommitted()
+		q.beyondCommit()
 	}
+	q.replacedChange()
 	q.brokenRules()
-	return &q.Lines
+}
+
+// replacedChange says which change of the configuration raft has replaced with the entry, if it has.
+func (q *question) replacedChange() {
+	if e := q.n.Log.Entry(q.index); q.h != nil && e != nil && len(e.Data) == 0 {
+		q.recall(0, func(r *view.Event) bool { return r.Kind == view.Refused && r.Index == e.Index && r.Term == e.Term })
+	}
 }
 
 // brokenRules names the rules that the node breaks, and its Ready loop if this is not the usual one.
@@ -94,7 +126,7 @@ func (q *question) notInLog() {
 	switch l := q.leader; {
 	case l == nil:
 		q.leaderless()
-	case l == q.n && l.StalledTicks > 0:
+	case l == q.n && !q.takesPuts(l):
 		q.Linef("it is the leader, so this entry does not exist yet")
 	case l == q.n:
 		q.Linef("it is the leader, so this entry does not exist yet; try: put x 1")
@@ -102,7 +134,7 @@ func (q *question) notInLog() {
 		q.Linef("leader %v does not have it either: its log ends with index %d", l.ID, l.Log.Last())
 	default:
 		committed := say.New("not committed")
-		if q.index <= l.Commit {
+		if q.v.IsCommitted(l, q.index) {
 			committed = say.New("committed")
 		}
 		q.Linef("leader %v has %s, which is %s", l.ID, entryOf(l, q.index), committed)
@@ -110,11 +142,21 @@ func (q *question) notInLog() {
 	}
 }
 
+// takesPuts reports whether a leader appends a client's put to its log.
+func (q *question) takesPuts(l *view.Node) bool {
+	isIdle := l.Applied == l.Log.Last() && l.Ready == nil
+	hasRoom := q.s.Uncommitted == 0 || q.s.Uncommitted >= cluster.Defaults().Uncommitted || isIdle
+	accepts := l.Transferee == 0 && l.Config.Has(l.ID) && hasRoom
+	return accepts && l.StalledTicks == 0 && !l.WaitsForNil
+}
+
 // committed answers for an entry that the node has committed.
 func (q *question) committed() {
 	n := q.n
 	q.Linef("%v's entry %s is committed", n.ID, entryOf(n, q.index))
-	if n.Up {
+	if n.Up && n.Role == view.Leader && n.Saved() < q.index && q.v.Committed.Index < q.index {
+		q.Linef("%v's commit index is %d, but it has counted itself before it has saved the entry", n.ID, n.Commit)
+	} else if n.Up {
 		q.Linef("%v's commit index is %d", n.ID, n.Commit)
 	} else {
 		q.Linef("%v's disk has commit index %d", n.ID, n.Commit)
@@ -125,24 +167,32 @@ func (q *question) committed() {
 	q.application()
 }
 
-// uncommitted answers for an entry that the node has not committed.
-func (q *question) uncommitted() {
+// beyondCommit answers for an entry after the node's commit index.
+func (q *question) beyondCommit() {
 	n, l := q.n, q.leader
-	if n.Applied >= q.index {
-		q.Linef("%v has applied its entry %s, although it is not committed", n.ID, entryOf(n, q.index))
-	} else {
-		q.Linef("%v's entry %s is not committed", n.ID, entryOf(n, q.index))
+	switch entry := entryOf(n, q.index); {
+	case q.v.IsCommitted(n, q.index):
+		q.Linef("%v's entry %s is committed, but %v does not know this yet (commit index %d)", n.ID, entry, n.ID, n.Commit)
+	case n.Applied >= q.index:
+		q.Linef("%v has applied its entry %s, although it is not committed", n.ID, entry)
+	default:
+		q.Linef("%v's entry %s is not committed", n.ID, entry)
+	}
+	if q.v.IsSuperseded(n.Log.Term(q.index), q.index) && len(q.v.Violations) == 0 {
+		q.Linef("it can never be committed, because the committed entries of another term have taken its place")
 	}
 	if !n.Up {
 		q.Linef("%v is down; its disk has the entry and commit index %d", n.ID, n.Commit)
 	}
-	deposed := l != nil && l != n && n.Up && n.Role == view.Leader
+	deposed := l != nil && n.Up && n.Role == view.Leader && n.Term < l.Term
 	if deposed {
 		q.Linef("%v still leads term %d, but %v leads term %d; the nodes that know the newer term ignore %v", n.ID, n.Term, l.ID, l.Term, n.ID)
 	}
 	switch {
 	case l == nil:
 		q.leaderless()
+	case l.Term < n.Term && !q.sameAsLeaders():
+		q.Linef("%v still leads term %d, but %v is at term %d and ignores it", l.ID, l.Term, n.ID, n.Term)
 	case !q.sameAsLeaders():
 		q.conflict()
 	case deposed:
@@ -155,11 +205,9 @@ func (q *question) uncommitted() {
 }
 
 // sameAsLeaders reports whether the leader has the entry too. Entries with the same term and
-// index are equal (Log Matching, Raft §5.3). Entries that the leader has compacted were
-// committed.
+// index are equal (Log Matching, Raft §5.3).
 func (q *question) sameAsLeaders() bool {
-	return q.leader == q.n || q.index < q.leader.Log.Compacted ||
-		q.leader.Log.Term(q.index) == q.n.Log.Term(q.index)
+	return q.leader == q.n || q.leaderTerm(q.index) == q.n.Log.Term(q.index)
 }
 
 // conflict answers for an entry that the leader does not have.
@@ -169,11 +217,15 @@ func (q *question) conflict() {
 	for first > n.Log.First() && first > l.Log.First() && n.Log.Term(first-1) != l.Log.Term(first-1) {
 		first--
 	}
-	if l.Log.Last() < first {
-		q.Linef("leader %v, term %d, has no entry %d; the next entry that %v appends will replace this one", l.ID, l.Term, first, l.ID)
+	switch {
+	case l.Log.Last() < first:
+		q.Linef("leader %v, term %d, has no entry %d; if it appends one and %v accepts it, that entry replaces this one", l.ID, l.Term, first, n.ID)
 		return
+	case first <= l.Log.Compacted:
+		q.Linef("leader %v, term %d, has compacted index %d; its snapshot replaces the log of %v when %v accepts it", l.ID, l.Term, first, n.ID, n.ID)
+	default:
+		q.Linef("leader %v, term %d, has %s instead; this replaces %v's log from index %d on when %v accepts it", l.ID, l.Term, entryOf(l, first), n.ID, first, n.ID)
 	}
-	q.Linef("leader %v, term %d, has %s instead, so it will overwrite %v's log from index %d on", l.ID, l.Term, entryOf(l, first), n.ID, first)
 	q.sayReason(q.whyNoAcknowledgement(n.ID, first))
 }
 
@@ -183,22 +235,17 @@ func (q *question) leaderless() {
 		q.Linef("%v leads term %d in another process, and only that process knows which nodes have the entry", n.ID, n.Term)
 		return
 	}
-	q.Linef("no node leads term %d, so no entry can be committed now", q.v.Term())
+	q.Linef("no node leads, and only a leader commits entries")
 	have := q.v.Where(func(n *view.Node) bool {
 		return q.n.Log.Entry(q.index) != nil && n.Log.Term(q.index) == q.n.Log.Term(q.index)
 	})
 	if len(have) > 0 {
 		q.Linef("it is in the logs of %s", say.Join(have, ", "))
 	}
-	switch a := AvailabilityOf(q.v); a.State {
-	case QuorumLost:
-		q.quorumLost(&a)
-	case Deadlocked:
-		q.deadlocked()
-	case Unknown:
-		q.Linef("the voters run in other processes, and their state is not known here")
-	default:
+	if a := AvailabilityOf(q.v); a.State == Leaderless {
 		q.Linef("a leader can be elected; try: why leader")
+	} else {
+		q.prospects(&a)
 	}
 }
 
@@ -206,23 +253,22 @@ func (q *question) leaderless() {
 // yet.
 func (q *question) unknownCommit() {
 	n, l := q.n, q.leader
-	q.Linef("leader %v has committed it (commit index %d), but %v does not know this yet (commit index %d)", l.ID, l.Commit, n.ID, n.Commit)
-	p := q.progress(n.ID)
-	if !n.Up || p.ID == 0 || p.Match < q.index {
+	q.Linef("leader %v has committed the entries up to %d/%d, but %v knows only of those up to index %d", l.ID, l.Log.Term(l.Commit), l.Commit, n.ID, n.Commit)
+	p := progressOf(l, n.ID)
+	if !n.Up || p.ID == 0 || p.Match < q.index || n.Term > l.Term || lostAcknowledged(l, n) {
 		// A heartbeat has no commit index above match (raft.sendHeartbeat).
 		q.sayReason(q.whyNoAcknowledgement(n.ID, q.index))
 		return
 	}
 	hasCommit := func(m *view.Message) bool {
-		return m.From == l.ID && m.To == n.ID && m.Commit >= q.index &&
-			(m.Type == raftpb.MsgApp || m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgSnap)
+		return m.From == l.ID && m.To == n.ID && m.Commit >= q.index && isFromLeader(m)
 	}
 	q.sayReason(cmp.Or(
 		q.inFlight(hasCommit, say.New(" with the commit index")),
 		q.cutOff(l.ID, n.ID),
 		q.unsent(l, say.New("the message with the commit index"), hasCommit),
 		q.unfinishedReady(l),
-		reason{say.New("%v sends the commit index with its next MsgApp or heartbeat", l.ID), q.try("tick", l)},
+		reason{say.New("%v sends the commit index with its next MsgApp or heartbeat", l.ID), q.tryHeartbeat(l)},
 	))
 }
 
@@ -232,17 +278,17 @@ func (q *question) unknownCommit() {
 func (q *question) otherConfig() bool {
 	l := q.leader
 	next := l.Log.NextConfChange(q.index)
-	for isFirst(l.Log, next) && next != q.index {
+	for q.isFirst(l.Log, next) && next != q.index {
 		next = l.Log.NextConfChange(next + 1)
 	}
 	switch {
-	case isFirst(l.Log, q.index):
+	case q.isFirst(l.Log, q.index):
 		q.Linef("it is part of the first configuration, which is committed from the start")
 	case next == q.index:
 		q.Linef("it is a configuration change, and was committed under the old configuration")
 	case next != 0 && next <= l.Applied:
 		q.Linef("it was committed before the leader applied the configuration change %s", entryOf(l, next))
-	case l.Log.Term(q.index) == l.Term && !l.Config.Majority(func(id view.NodeID) bool { return q.progress(id).Match >= q.index }):
+	case l.Log.Term(q.index) == l.Term && !l.Config.Majority(func(id view.NodeID) bool { return progressOf(l, id).Match >= q.index }):
 		q.Linef("it was committed under an earlier configuration")
 	default:
 		return false
@@ -250,26 +296,28 @@ func (q *question) otherConfig() bool {
 	return true
 }
 
-// isFirst reports whether an entry is a configuration change of raft.RawNode.Bootstrap. No other
-// configuration change has term 1.
-func isFirst(log *view.Log, index uint64) bool {
+// isFirst reports whether an entry is a configuration change of raft.RawNode.Bootstrap. No other configuration change has
+// term 1, unless the cluster has started from a snapshot: then its first leader has this term.
+func (q *question) isFirst(log *view.Log, index uint64) bool {
 	e := log.Entry(index)
-	return e != nil && e.Type != raftpb.EntryNormal && e.Term <= 1
+	return e != nil && e.Type != raftpb.EntryNormal && e.Term <= 1 && q.s.Index == 0
 }
 
 // application says whether a committed entry is applied, and if not, what the node must do first.
 func (q *question) application() {
 	n, r := q.n, q.n.Ready
 	switch {
-	case !n.Up && q.leader != nil && q.lostAcknowledged(n):
+	case !n.Up && q.leader != nil && lostAcknowledged(q.leader, n):
 		q.Linef("it is not applied: %v is down", n.ID)
 		q.sayReason(q.replacement(n))
 	case !n.Up:
-		q.Linef("it is not applied: %v is down, and applies the committed entries when it restarts; try: restart %d", n.ID, n.ID)
+		q.sayReason(reason{say.New("it is not applied: %v is down", n.ID), q.tryRestart(n)})
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
 	case !n.Loop.Has(view.Publish):
 		q.Linef("it is not applied: the Ready loop of %v does not have the stage %v", n.ID, view.Publish)
+	case r == nil && n.ReadyWaiting && q.index > n.Applied+1 && q.s.MessageSize < cluster.Defaults().MessageSize:
+		q.Linef("it is not applied: it comes in one of the next Readies, because msgsize limits their committed entries; try: %s", q.try("settle", n))
 	case r == nil && n.ReadyWaiting:
 		q.Linef("it is not applied: it is in a Ready that waits to be taken; try: %s", q.try("ready", n))
 	case r == nil:

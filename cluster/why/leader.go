@@ -2,7 +2,8 @@ package why
 
 import (
 	"slices"
-	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
@@ -31,22 +32,47 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 // Progress says in one sentence whether the cluster can commit entries after step `at`. If it
 // cannot until somebody repairs it, the sentence also says since when.
 func Progress(h *history.Kept, at int) say.Sayer {
-	a := AvailabilityOf(&h.Step(at).View)
+	v := &h.Step(at).View
+	a := AvailabilityOf(v)
 	switch {
 	case a.State == Available:
 		return say.New("%v leads, and entries can be committed", a.Node)
 	case a.State == Unknown:
 		return say.New("not known, because it depends on nodes in other processes")
-	case a.State == Leaderless && len(a.Candidates) > 0:
+	case a.State.Lost():
+		return a.sayLost(v, since(h, at))
+	case a.State == Waiting && a.Cause != nil:
+		return say.New("%s; new entries can be committed later, without a repair", a.Cause)
+	case a.State == Waiting:
+		return say.New("no node leads, and a leader can be elected only after the stall of %s", names(stalled(v), say.Word(" and ")))
+	case a.Cause != nil:
+		return say.New("%s; a new leader can be elected", a.Cause)
+	case len(a.Candidates) > 0:
 		return say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
-	case a.State == Leaderless:
-		return say.New("no node leads, but a leader can be elected")
-	case a.State == Deadlocked:
-		return say.New("no leader can be elected; this began in step %d", since(h, at))
-	case a.Node == 0:
-		return say.New("quorum lost since step %d; no node is up", since(h, at))
 	}
-	return say.New("quorum lost since step %d; unreachable: %s", since(h, at), names(a.Missing(), say.Word(" and ")))
+	return say.New("no node leads, but a leader can be elected")
+}
+
+// sayLost is the result of Progress for a State that is lost since a step.
+func (a *Availability) sayLost(v *view.View, step int) *say.Text {
+	switch {
+	case a.held:
+		return say.New("%s; its heartbeats keep the others from electing a new leader; this began in step %d", a.Cause, step)
+	case a.State == Deadlocked:
+		return say.New("no leader can be elected; this began in step %d", step)
+	case a.Node != 0:
+		return say.New("quorum lost since step %d; unreachable: %s", step, names(a.Missing(), say.Word(" and ")))
+	case slices.ContainsFunc(v.Nodes, runs):
+		return say.New("quorum lost since step %d; no voter is left that can ask for votes", step)
+	}
+	return say.New("quorum lost since step %d; no node is up", step)
+}
+
+// runs reports whether a node is up or starting.
+func runs(n *view.Node) bool { return n.Up || n.Starting() }
+
+func stalled(v *view.View) []view.NodeID {
+	return v.Where(func(n *view.Node) bool { return n.StalledTicks > 0 })
 }
 
 // leads describes the leader: which voters it reaches, what could end its term, and who could
@@ -54,74 +80,142 @@ func Progress(h *history.Kept, at int) say.Sayer {
 func (q *question) leads(a *Availability) {
 	l := q.leader
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.moment(q.electedIn(l.ID)))
-	own := Availability{Node: l.ID, halves: halves(q.v, l)}
-	lost := slices.ContainsFunc(own.halves, half.lost)
-	if lost {
-		q.Linef("it reaches %s, so it cannot commit entries:", sayReached(own.halves))
-		q.missing(l.ID, own.Missing())
-		if a.State.Lost() {
-			q.Linef("this began in %s", q.moment(since(q.h, q.at)))
-		}
-	} else {
-		q.Linef("it reaches %s, so it can commit entries", sayReached(own.halves))
-	}
-	for _, other := range q.v.Leaders() {
-		if n := q.v.Node(other); other != l.ID {
-			q.Linef("%v still leads term %d, because it does not know term %d yet", other, n.Term, l.Term)
-		}
-	}
-	q.transfers()
+	q.noVoter(l)
+	quorum := leaderQuorum(q.v, l)
+	hindrance := outlookOf(q.v, commitTime(q.v)).hindrance(l)
 	switch {
-	case lost && q.s.CheckQuorum:
-		q.Linef("CheckQuorum is on, so it steps down in %d ticks unless it hears from a quorum", int32(q.s.Election)-l.ElectionElapsed)
-	case lost:
-		q.Linef("it stays leader anyway, because CheckQuorum is off")
+	case hindrance == nil:
+		q.Linef("it reaches %s, so it can commit entries", quorum.sayReached())
+	case l.StalledTicks > 0:
+		q.sayReason(q.blocked(q.v.Obstacle(l.ID, l.ID)))
+	case quorum.lost():
+		q.Linef("it reaches %s, so it cannot commit entries:", quorum.sayReached())
+		q.missing(q.v, l.ID, quorum.missing())
+	case l.Transferee == 0:
+		q.Linef("%s", hindrance)
 	}
-	for _, n := range q.v.Nodes {
-		if n.Up && n.Role != view.Leader && isVoter(n.Config, n.ID) && q.v.Links.Between(l.ID, n.ID) != nil {
-			q.Linef("%v does not receive the leader's heartbeats, and asks for votes in %d ticks", n.ID, ticksLeft(n))
+	if a.State.Lost() {
+		q.Linef("this began in %s", q.moment(since(q.h, q.at)))
+	}
+	q.otherLeaders()
+	q.transfers()
+	if quorum.lost() && l.StalledTicks == 0 && q.later().Node(l.ID).Up {
+		q.keepsLead()
+	}
+	q.unheard()
+	q.plannedFaults()
+	q.unreliableLinks()
+	if hindrance == nil {
+		q.successors()
+	} else {
+		q.prospects(a)
+	}
+}
+
+// noVoter says that a leader is no voter any more, if this is so.
+func (q *question) noVoter(l *view.Node) {
+	switch {
+	case isVoter(l.Config, l.ID):
+		return
+	case l.Learner:
+		q.Linef("%v is a learner now, and still leads; it does not count itself in a quorum", l.ID)
+	default:
+		q.Linef("%v is not a member any more, and still leads; it drops all proposals", l.ID)
+	}
+	q.Linef("raft 3.5 does not make such a leader step down; from raft 3.6 on, StepDownOnRemoval does")
+}
+
+// otherLeaders names the leaders besides that of the highest term.
+func (q *question) otherLeaders() {
+	for _, id := range q.v.Leaders() {
+		switch n := q.v.Node(id); {
+		case n == q.leader:
+		case n.Term == q.leader.Term:
+			q.Linef("%v leads term %d too", id, n.Term)
+		default:
+			q.Linef("%v still leads term %d, because it does not know term %d yet", id, n.Term, q.leader.Term)
 		}
 	}
-	if !lost {
-		q.successors()
-	}
 }
 
-// transfers says to which node the leader is transferring its leadership, if it does.
+// transfers says to which node the leader is transferring its leadership, if it does, and why its last transfer has
+// failed.
 func (q *question) transfers() {
-	if l := q.leader; l.Transferee != 0 {
-		q.Linef("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks", l.Transferee, int32(q.s.Election)-l.ElectionElapsed)
+	l := q.leader
+	if l.Transferee != 0 {
+		q.Linef("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks", l.Transferee, quorumCheckIn(q.v, l))
+	}
+	began, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+		return e.Node == l.ID && (e.Kind == view.TransferStarted || became(e, l.ID, view.Leader))
+	})
+	if e == nil || e.Kind != view.TransferStarted {
+		return
+	}
+	q.recall(began, func(e *view.Event) bool {
+		m, _ := e.Subject.(*view.Message)
+		failed := e.Kind == view.Ignored || e.Kind == view.Lost || e.Kind == view.Dropped
+		return failed && m.Type == raftpb.MsgTimeoutNow && m.From == l.ID
+	})
+	q.recall(began, func(e *view.Event) bool { return e.Kind == view.TransferAborted && e.Node == l.ID })
+}
+
+// keepsLead says how long a leader without a quorum stays leader.
+func (q *question) keepsLead() {
+	if q.s.CheckQuorum {
+		q.Linef("CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before", stepDownIn(q.v, q.leader))
+	} else {
+		q.Linef("CheckQuorum is off, so it stays leader until it hears of a higher term")
 	}
 }
 
-// missing says why node `from` cannot reach these nodes, and which commands would help.
-func (q *question) missing(from view.NodeID, ids []view.NodeID) {
-	var hints hints
-	unstarted := false
-	for _, id := range ids {
-		what, r := q.unreachable(from, id)
-		hints.add(r.help)
-		unstarted = unstarted || what == neverStarted || what == silent
-		q.Linef("  %v  %s", id, r.why)
-	}
-	if unstarted {
-		q.Linef("start these members; you cannot remove them, because that needs the same quorum")
-	}
-	if len(hints) > 0 {
-		q.Linef("try: %s", strings.Join(hints, ", "))
+// unheard names the voters of the leader that get no heartbeats, and says when they ask for votes.
+func (q *question) unheard() {
+	o := q.later()
+	for _, n := range q.v.Nodes {
+		if !n.Up || n.Role == view.Leader || !mayCampaign(o.Node(n.ID)) || heardLeader(q.v, n) != nil {
+			continue
+		}
+		if q.v.Obstacle(q.leader.ID, n.ID).Kind == view.TermTooLow {
+			q.Linef("%v is at term %d and ignores the leader; it asks for votes in %d ticks, unless a message resets its timer", n.ID, n.Term, timeoutIn(n))
+		} else {
+			q.Linef("%v does not receive the leader's heartbeats; it asks for votes in %d ticks, unless a message resets its timer", n.ID, timeoutIn(n))
+		}
 	}
 }
 
-// sayReached returns the end of a sentence that begins with "it reaches", for example "2 of 3 voters
-// and needs 2".
-func sayReached(halves []half) *say.Text {
-	in := halves[0]
-	if len(halves) == 1 {
-		return say.New("%d of %d voters and needs %d", in.have(), len(in.voters), in.need())
+// plannedFaults names the faults that a user has planned. The other sentences do not consider them.
+func (q *question) plannedFaults() {
+	for _, n := range q.v.Nodes {
+		if runs(n) && n.CrashAt != view.NoStage {
+			q.Linef("%v is set to crash before its next stage %v", n.ID, n.CrashAt)
+		}
+		if runs(n) && n.FailDiskAt != view.NoStage {
+			q.Linef("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt)
+		}
 	}
-	out := halves[1]
-	return say.New("%d of %d incoming voters (it needs %d) and %d of %d outgoing ones (it needs %d)",
-		in.have(), len(in.voters), in.need(), out.have(), len(out.voters), out.need())
+}
+
+// unreliableLinks says that the network can make an election timeout end at any time, if this is so.
+func (q *question) unreliableLinks() {
+	loss, delay := 0, 0
+	for _, from := range q.v.Nodes {
+		for _, to := range q.v.Nodes {
+			if from == to || q.v.Obstacle(from.ID, to.ID).Lasting() {
+				continue
+			}
+			if rule := q.v.Links.Rule(view.Link{From: from.ID, To: to.ID}); rule != nil {
+				loss = max(loss, rule.LossPercent)
+			}
+			_, longest := delays(q.v, from.ID, to.ID)
+			delay = max(delay, longest)
+		}
+	}
+	if loss > 0 {
+		q.Linef("links lose up to %d%% of their messages, so a request or its answer can be lost", loss)
+	}
+	if 2*delay >= q.s.Election {
+		q.Linef("messages take up to %d ticks, so an election timeout can end before an answer arrives", delay)
+	}
 }
 
 // successors says who could win an election if the leader stopped now.
@@ -131,116 +225,15 @@ func (q *question) successors() {
 	gone := *q.leader
 	gone.Up = false
 	without.Nodes[slices.Index(q.v.Nodes, q.leader)] = &gone
-	able := without.Where(func(n *view.Node) bool { return n.Up && canWin(&without, n) })
-	switch {
-	case len(members(q.leader.Config)) == 1:
-		q.Linef("it is the only voter, so no other node could take over")
-	case len(able) == 0:
-		q.Linef("if it stopped now, no other node could win an election")
-	default:
+	o := outlookOf(&without, never)
+	switch able := o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) }); {
+	case len(able) > 0:
 		q.Linef("if it stopped now, %s could win an election", names(able, say.Word(" or ")))
+	case slices.Equal(members(q.leader.Config), []view.NodeID{q.leader.ID}):
+		q.Linef("it is the only voter, so no other node could take over")
+	default:
+		q.Linef("if it stopped now, no other node could win an election")
 	}
-}
-
-// nobodyLeads says why no node leads, who could win an election, and when the next one starts.
-func (q *question) nobodyLeads(a *Availability) {
-	until, e := q.h.Last(q.at, func(step int, e *view.Event) bool { return Matters(*e) && q.h.Step(step-1).View.Leader() != 0 })
-	if e == nil {
-		q.Linef("no node has led yet")
-	} else {
-		q.Linef("no node has led since %s; the last leader was %v", q.moment(until), q.h.Step(until-1).View.Leader())
-	}
-	switch a.State {
-	case Unknown:
-		q.Linef("the voters run in other processes, and their state is not known here")
-		return
-	case QuorumLost:
-		q.quorumLost(a)
-		if a.Node != 0 {
-			q.Linef("this began in %s", q.moment(since(q.h, q.at)))
-		}
-		return
-	case Deadlocked:
-		q.deadlocked()
-	}
-	pending := false
-	for _, id := range a.Candidates {
-		pending = q.tallyVotes(q.v.Node(id)) || pending
-	}
-	if !pending {
-		q.chances()
-	}
-	if a.State == Leaderless && !pending {
-		q.nextTimeout()
-	}
-}
-
-// deadlocked explains the state Deadlocked.
-func (q *question) deadlocked() {
-	q.Linef("no node can win an election with these links: the nodes that reach a quorum have older logs than the " +
-		"voters that they reach; try: heal")
-}
-
-// quorumLost explains the state QuorumLost.
-func (q *question) quorumLost(a *Availability) {
-	if a.Node != 0 {
-		q.Linef("no leader can be elected: %v reaches %s", a.Node, sayReached(a.halves))
-		q.missing(a.Node, a.Missing())
-		return
-	}
-	q.Linef("no node is up")
-	q.missing(0, q.v.Where(func(n *view.Node) bool { return n.Down() && !n.Removed }))
-}
-
-// chances says for each node whether it would win if it asked for votes now, and who would refuse.
-// It leaves out the nodes that are already asking.
-func (q *question) chances() {
-	var sure []view.NodeID
-	for _, n := range q.v.Nodes {
-		switch {
-		case !n.Up || n.Role == view.Candidate || n.Role == view.PreCandidate:
-			continue
-		case len(n.Config.Voters) == 0:
-			q.Linef("%v does not know the members yet, so it cannot ask for votes", n.ID)
-			continue
-		case !isVoter(n.Config, n.ID):
-			q.Linef("%v is not a voter, so it never asks for votes", n.ID)
-			continue
-		}
-		won, reasons := q.wouldWin(n)
-		switch {
-		case len(reasons) == 0:
-			sure = append(sure, n.ID)
-		case won:
-			q.Linef("%v would win if it asked for votes now, although %s", n.ID, say.Join(reasons, "; "))
-		default:
-			q.Linef("%v would lose if it asked for votes now: %s", n.ID, say.Join(reasons, "; "))
-		}
-	}
-	if len(sure) > 0 {
-		q.Linef("%s would win if it asked for votes now, because no voter would refuse", names(sure, say.Word(" or ")))
-	}
-}
-
-// wouldWin reports whether a node would win if it asked for votes now. reasons says why some voters
-// would not vote for it.
-func (q *question) wouldWin(n *view.Node) (won bool, reasons []*say.Text) {
-	r := requestOf(n, q.s)
-	against := map[view.NodeID]bool{}
-	for _, id := range members(n.Config) {
-		what, unreachable := q.unreachable(n.ID, id)
-		why := unreachable.why
-		if v := q.v.Node(id); why == nil && id != n.ID && !v.Unobserved() {
-			why = refusal(v, r, q.s)
-		} else if why != nil && what != cutOff { // that text names both nodes
-			why = say.New("%v %s", id, why)
-		}
-		if why != nil {
-			against[id] = true
-			reasons = append(reasons, why)
-		}
-	}
-	return n.Config.Majority(func(id view.NodeID) bool { return !against[id] }), reasons
 }
 
 // names lists nodes, with the word `last` before the last one: "n1, n2 or n3".
@@ -251,19 +244,3 @@ func names(ids []view.NodeID, last say.Word) say.Sayer {
 	first, end := ids[:len(ids)-1], ids[len(ids)-1]
 	return say.Join([]any{say.Join(first, ", "), end}, string(last))
 }
-
-// nextTimeout says which node's election timeout ends first.
-func (q *question) nextTimeout() {
-	var first *view.Node
-	for _, n := range q.v.Nodes {
-		if n.Up && n.Role != view.Leader && isVoter(n.Config, n.ID) && (first == nil || ticksLeft(n) < ticksLeft(first)) {
-			first = n
-		}
-	}
-	if first != nil {
-		q.Linef("the election timeout of %v ends first, in %d ticks; try: run %d", first.ID, ticksLeft(first), ticksLeft(first))
-	}
-}
-
-// ticksLeft returns the ticks until a node's election timeout ends.
-func ticksLeft(n *view.Node) int32 { return n.ElectionTimeout - n.ElectionElapsed }

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -39,15 +40,28 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 		q.isLeader()
 	case n.Role == view.Candidate || n.Role == view.PreCandidate:
 		q.tallyVotes(n)
+		q.oldConfigurations([]view.NodeID{id})
 	default:
 		q.follows()
 	}
 	if q.n.Up {
+		q.lastIgnored()
 		q.notServing()
 		q.ownWork()
 		q.brokenRules()
 	}
 	return &q.Lines
+}
+
+// lastIgnored names the last message that the node has ignored, unless it has made progress since then.
+func (q *question) lastIgnored() {
+	id := q.n.ID
+	progress, _ := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+		return e.Node == id && (e.Kind == view.CommitAdvanced || e.Kind == view.Started || e.Kind == view.RoleChanged || e.Kind == view.TermChanged)
+	})
+	q.recall(progress, func(e *view.Event) bool {
+		return e.Node == id && (e.Kind == view.Ignored || e.Kind == view.VoteIgnored)
+	})
 }
 
 // notServing says why the node serves no clients, if this is so.
@@ -57,12 +71,9 @@ func (q *question) notServing() {
 		return
 	}
 	q.Linef("it serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay")
-	step, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+	q.recall(0, func(e *view.Event) bool {
 		return e.Node == n.ID && e.Kind == view.Omitted && e.Subject == rule.WaitForNil
 	})
-	if e != nil {
-		q.Linef("in %s: %s", q.moment(step), e)
-	}
 }
 
 // neverStarted says whether a node that was never started is a member.
@@ -73,8 +84,8 @@ func (q *question) neverStarted(id view.NodeID) {
 			return
 		}
 	}
-	if asked := q.v.Node(q.v.ClientNode()); asked == nil || asked.StalledTicks > 0 {
-		q.Linef("%v was never started", id) // and no node can add it now
+	if !q.takesChange() {
+		q.Linef("%v was never started", id)
 		return
 	}
 	q.Linef("%v was never started, and it is not a member; try: add %d", id, id)
@@ -95,11 +106,11 @@ func (q *question) isDown() {
 	default:
 		q.Linef("%v is down", n.ID)
 	}
-	if q.leader != nil && q.lostAcknowledged(n) {
+	if q.leader != nil && lostAcknowledged(q.leader, n) {
 		q.sayReason(q.replacement(n)) // a restart would panic again
 		return
 	}
-	q.Linef("its disk has the log up to index %d, the vote and term %d; try: restart %d", n.Disk.Last, n.Disk.Term, n.ID)
+	q.sayReason(reason{say.New("its disk has the log up to index %d, and term %d", n.Disk.Last, n.Disk.Term), q.tryRestart(n)})
 }
 
 // isUnobserved says what a local leader knows about a node in another process.
@@ -113,7 +124,7 @@ func (q *question) isUnobserved() {
 	if q.leader == nil {
 		return
 	}
-	if p := q.progress(n.ID); p.ID != 0 {
+	if p := progressOf(q.leader, n.ID); p.ID != 0 {
 		q.Linef("leader %v knows that it has the entries up to index %d; its progress is in state %s", q.leader.ID, p.Match, state(p))
 	}
 }
@@ -122,13 +133,15 @@ func (q *question) isUnobserved() {
 func (q *question) isLeader() {
 	n := q.n
 	q.Linef("%v leads term %d", n.ID, n.Term)
-	if q.leader != n {
+	q.noVoter(n)
+	if q.leader.Term > n.Term {
 		q.Linef("%v leads the newer term %d, and the nodes that know this term ignore %v", q.leader.ID, q.leader.Term, n.ID)
 		return
 	}
+	q.leader = n // after a violation, two nodes can lead one term
 	q.transfers()
 	if last := n.Log.Last(); n.Commit < last {
-		q.Linef("its log ends with %d/%d; the entries from %s on are not committed", n.Log.Term(last), last, entryOf(n, n.Commit+1))
+		q.Linef("its log ends with %d/%d; its commit index does not cover the entries from %s on", n.Log.Term(last), last, entryOf(n, n.Commit+1))
 		q.index = n.Commit + 1
 		q.tally()
 		return
@@ -151,26 +164,28 @@ func (q *question) follows() {
 	default:
 		q.Linef("%v is a %s of %v at term %d", n.ID, word, n.Lead, n.Term)
 	}
-	if l == nil || l.ID != n.Lead || q.v.Links.Between(l.ID, n.ID) != nil {
+	if heardLeader(q.v, n) == nil {
 		q.campaigns()
 	}
 	if l == nil {
 		return
 	}
-	p := q.progress(n.ID)
+	p := progressOf(q.leader, n.ID)
 	if p.ID == 0 {
 		q.Linef("it is not in the configuration of leader %v, which sends it nothing", l.ID)
 		return
 	}
 	q.replication(p)
 	switch last := l.Log.Last(); {
+	case lostAcknowledged(l, n):
+		q.sayReason(q.replacement(n))
 	case p.Match < last:
 		q.Linef("it has acknowledged entries up to index %d, but the log of %v ends with %d/%d", p.Match, l.ID, l.Log.Term(last), last)
 		q.sayReason(q.whyNoAcknowledgement(n.ID, last))
 	case n.Commit < l.Commit:
 		q.index = l.Commit
 		q.unknownCommit()
-	default:
+	case n.Log.Term(last) == l.Log.Term(last) || n.Log.Compacted > last:
 		q.Linef("it has all entries of the leader, up to %d/%d", l.Log.Term(last), last)
 	}
 }
@@ -178,17 +193,17 @@ func (q *question) follows() {
 // campaigns says when a node that hears from no leader will ask for votes.
 func (q *question) campaigns() {
 	n := q.n
-	switch {
-	case len(n.Config.Voters) == 0:
-		q.Linef("it does not know the members yet, so it cannot ask for votes")
-		return
-	case !isVoter(n.Config, n.ID):
-		q.Linef("it is not a voter, so it never asks for votes")
-	default:
-		q.Linef("it hears from no leader, and asks for votes in %d ticks", ticksLeft(n))
+	switch then := q.later().Node(n.ID); {
+	case mayCampaign(then):
+		q.Linef("it hears from no leader; it asks for votes in %d ticks, unless a message resets its timer", timeoutIn(n))
+		q.oldConfigurations([]view.NodeID{n.ID})
+	case !mayCampaign(n):
+		q.Linef("%s", q.cannotCampaign(n))
 	}
-	if l := q.leader; l != nil && q.v.Links.Between(l.ID, n.ID) != nil {
-		q.sayReason(q.cutOff(l.ID, n.ID))
+	if l := q.leader; l != nil && l.Config.Has(n.ID) {
+		if r := q.blocked(q.v.Obstacle(l.ID, n.ID)); r.why != nil {
+			q.sayReason(r)
+		}
 	}
 }
 
@@ -198,8 +213,7 @@ func (q *question) replication(p view.Progress) {
 	l := q.leader
 	switch {
 	case p.State == view.StateSnapshot:
-		q.Linef("%v sends it the snapshot at %d, because the leader's log no longer has entry %d; until there is a report "+
-			"about the snapshot, the leader sends no entries", l.ID, p.PendingSnapshot, p.Match+1)
+		q.snapshot(p)
 	case p.State == view.StateProbe:
 		q.Linef("%v probes it: the leader sends one MsgApp, and waits for the answer", l.ID)
 		q.Linef("%s", q.probing())
@@ -208,32 +222,44 @@ func (q *question) replication(p view.Progress) {
 	}
 }
 
-// probing says why the leader probes the node: it had no answer since its election, a message could
-// not be delivered, or the logs differ.
+// snapshot says which snapshot the leader sends to the node. A node of raftviz replaces raft's snapshot with its current
+// state, so the index can be higher than that in the progress.
+func (q *question) snapshot(p view.Progress) {
+	l := q.leader
+	isSnapshot := func(m *view.Message) bool {
+		return m.Snapshot != nil && m.From == l.ID && m.To == p.ID && m.Term == l.Term
+	}
+	pending := pendingMessages(q.v, never)
+	if i := slices.IndexFunc(pending, isSnapshot); i >= 0 {
+		q.Linef("%v sends it the snapshot at %d, because the leader's log no longer has entry %d; until there is a report "+
+			"about the snapshot, the leader sends no entries", l.ID, pending[i].Snapshot.Index, p.Match+1)
+		return
+	}
+	q.Linef("it needs a snapshot, because the log of %v no longer has entry %d; until there is a report about the snapshot, "+
+		"the leader sends no entries", l.ID, p.Match+1)
+}
+
+// probing says why the leader probes the node. It reads the steps back to the one in which the probe began.
 func (q *question) probing() *say.Text {
 	l, id := q.leader, q.n.ID
-	step, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
-		switch e.Kind {
-		case view.Unreachable, view.SnapshotReported:
-			return e.Node == l.ID && e.Peer == id
-		case view.Delivered:
-			m := e.Subject.(*view.Message)
-			return e.Node == l.ID && m.From == id && m.Type == raftpb.MsgAppResp && m.Reject
+	for step := q.at; step > q.h.Oldest(); step-- {
+		s, before := q.h.Step(step), q.h.Step(step-1).View.Node(l.ID)
+		old, m := progressOf(before, id), s.Message
+		isAnswer := s.Kind == view.KindDeliver && m.From == id && m.To == l.ID && m.Type == raftpb.MsgAppResp && m.Term == l.Term
+		switch {
+		case before.Role != view.Leader:
+			return say.New("it does so because it was elected in %s, and %v has not acknowledged anything since", q.moment(step), id)
+		case isAnswer && m.Reject:
+			return say.New("%v rejected a MsgApp in %s, because its log lacked the entry before the new ones", id, q.moment(step))
+		case old.ID == 0:
+			return say.New("it does so because %v became a member in %s, and has not acknowledged anything since", id, q.moment(step))
+		case old.State == view.StateReplicate:
+			return say.New("it does so because %v was reported as unreachable in %s", id, q.moment(step))
+		case old.State == view.StateSnapshot:
+			return say.New("it does so because it got the report about its snapshot to %v in %s", id, q.moment(step))
 		}
-		return became(e, l.ID, view.Leader)
-	})
-	if e == nil {
-		return say.New("the reason is in a step that is no longer kept")
 	}
-	switch e.Kind {
-	case view.Unreachable:
-		return say.New("it does so because a message to %v could not be delivered in %s", id, q.moment(step))
-	case view.SnapshotReported:
-		return say.New("it does so because the snapshot to %v %s in %s", id, e.Reason, q.moment(step))
-	case view.Delivered:
-		return say.New("%v rejected a MsgApp in %s, because their logs differ", id, q.moment(step))
-	}
-	return say.New("it does so because it was elected in %s, and %v has not acknowledged anything since", q.moment(step), id)
+	return say.New("the reason is in a step that is no longer kept")
 }
 
 // ownWork says which Ready the node must process, unless the answer already has this command.

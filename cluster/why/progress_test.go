@@ -18,7 +18,7 @@ func TestWhyTheLeaderSendsNothing(t *testing.T) {
 	}{
 		{
 			view.Progress{ID: 2, State: view.StateSnapshot, PendingSnapshot: 7, Paused: true},
-			"(match 0, snapshot): n1 waits for a report about its snapshot at 7, and no message is in flight",
+			"(match 0, snapshot): n1 waits for a report about its snapshot, and sends no entries until then",
 		},
 		{
 			view.Progress{ID: 2, State: view.StateReplicate, Inflight: 256, Paused: true},
@@ -26,7 +26,7 @@ func TestWhyTheLeaderSendsNothing(t *testing.T) {
 		},
 		{
 			view.Progress{ID: 2, State: view.StateProbe, Paused: true},
-			"(match 0, probe, paused): it has not answered the probe; n1 sends again when n2 answers a heartbeat",
+			"(match 0, probe, paused): the leader has paused its probe; n1 sends again when n2 answers a heartbeat",
 		},
 		{
 			view.Progress{ID: 2, State: view.StateReplicate},

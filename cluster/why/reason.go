@@ -27,86 +27,120 @@ func (q *question) sayReason(r reason) {
 	q.Linef("%s; try: %s", r.why, r.help)
 }
 
+// recall adds the last matching event since a step to the answer, if there is one.
+func (q *question) recall(since int, matches func(e *view.Event) bool) {
+	step, e := q.h.Last(q.at, func(step int, e *view.Event) bool { return step < since || matches(e) })
+	if e != nil && step >= since {
+		q.Linef("in %s: %s", q.moment(step), e)
+	}
+}
+
+// blocked returns an obstacle as a reason. It is zero for the zero Obstacle.
+func (q *question) blocked(o view.Obstacle) reason { return reason{o.Text(), q.remedy(o)} }
+
+// absent is like blocked for a list of nodes, where the text follows the name of a node that does not answer. The obstacle
+// can be one of the outlook.
+func (q *question) absent(o view.Obstacle) reason {
+	r, n := q.blocked(o), q.v.Node(o.Node)
+	switch {
+	case o.Kind == view.NodeNeverStarted:
+		r.why = say.New("was never started")
+	case o.Kind == view.NodeSilent:
+		r.why = say.New("does not answer")
+	case o.Kind != view.NodeDown || n.Starting():
+	case n.Up:
+		r.why = say.New("stops when it has applied its removal")
+	case n.Removed:
+		r.why = say.New("was removed, and has stopped")
+	case n.Failure != nil:
+		r.why = say.New("is down: %s", n.Failure)
+	default:
+		r.why = say.New("is down")
+	}
+	return r
+}
+
 // whyNoAcknowledgement returns the reason why node id has not acknowledged the leader's entry at
 // index.
 func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) reason {
-	l, n, p := q.leader, q.v.Node(id), q.progress(id)
+	l, n := q.leader, q.v.Node(id)
+	p := progressOf(l, id)
 	switch {
 	case n == nil:
-		return reason{say.New("%v was never started", id), "restart " + q.v.Word(id)}
+		return q.blocked(q.v.Obstacle(l.ID, id))
 	case n.Removed && !n.Up:
 		return reason{why: say.New("%v was removed and has stopped", id)}
 	case p.ID == 0:
 		return reason{why: say.New("%v is not in the configuration of leader %v, which sends it nothing", id, l.ID)}
-	case q.lostAcknowledged(n):
+	case lostAcknowledged(l, n):
 		return q.replacement(n)
 	case n.Down() && n.Remote:
 		return reason{why: say.New("%v is down; it belongs to another process", id)}
-	case n.Starting():
-		return reason{say.New("%v is still starting", id), q.try("ready", n)}
-	case n.Down():
-		return reason{say.New("%v is down", id), "restart " + q.v.Word(id)}
-	case n.StalledTicks > 0:
-		return reason{say.New("%v is stalled for %d more ticks", id, n.StalledTicks), fmt.Sprintf("run %d", n.StalledTicks)}
+	case n.Down() || n.StalledTicks > 0:
+		return q.blocked(q.v.Obstacle(id, id))
 	case n.Unobserved():
 		return reason{why: say.New("%v runs in another process; leader %v knows that it has the entries up to index %d", id, l.ID, p.Match)}
 	case n.Term > l.Term:
 		return reason{why: say.New("%v is at term %d, and ignores messages of term %d", id, n.Term, l.Term)}
-	case n.Log.Compacted >= index || n.Log.Term(index) == l.Log.Term(index):
+	case q.hasOfLeader(n, index):
 		return q.whyNoResponse(n, index)
 	}
 	return q.whyNoEntry(n, p, index)
 }
 
-// lostAcknowledged reports whether a member has lost committed entries that it had acknowledged to
-// the leader. Then the leader sends it a commit index after the end of its log, and raft panics:
-// "tocommit is out of range" (commitTo in log.go). The log of a member in another process arrives
-// late, so lostAcknowledged is true for it only if the member has stopped with an error.
-func (q *question) lostAcknowledged(n *view.Node) bool {
-	if n.Unobserved() || n.Remote && n.Failure == nil {
-		return false
+// hasOfLeader reports whether a node has the leader's entry at an index, or a snapshot with it. n can be nil.
+func (q *question) hasOfLeader(n *view.Node, index uint64) bool {
+	return n != nil && (index <= n.Log.Compacted || index <= n.Log.Last() && n.Log.Term(index) == q.leaderTerm(index))
+}
+
+// leaderTerm returns the term of the leader's entry at an index, also if it has compacted the entry. It is 0 for none.
+func (q *question) leaderTerm(index uint64) uint64 {
+	if index < q.leader.Log.Compacted {
+		return q.v.CommittedTerm(index)
 	}
-	return min(q.progress(n.ID).Match, q.leader.Commit) > n.Log.Last()
+	return q.leader.Log.Term(index)
 }
 
 // replacement says how to replace a member that has lost acknowledged entries. The new member needs
 // another ID, because the old one may also have lost a vote.
 func (q *question) replacement(n *view.Node) reason {
 	l := q.leader
-	help := "remove " + q.v.Word(n.ID)
-	for _, id := range q.v.Unused() {
-		if !l.Config.Has(id) {
-			help = fmt.Sprintf("%s, add %d", help, id)
-			break
-		}
+	help := ""
+	if q.takesChange() {
+		help = "remove " + q.v.Word(n.ID)
 	}
 	return reason{say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
 		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a message (tocommit is "+
 		"out of range). Remove the node, and add a new member with an unused ID and an empty directory",
-		n.ID, n.Log.Last(), l.ID, q.progress(n.ID).Match, l.ID), help}
+		n.ID, n.Log.Last(), l.ID, progressOf(l, n.ID).Match, l.ID), help}
 }
 
 // whyNoResponse returns the reason for a member that has the entry, so that only its MsgAppResp is
 // missing.
 func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
-	acknowledges := func(m *view.Message) bool {
-		return m.From == n.ID && m.To == q.leader.ID && m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
+	isAnswer := func(m *view.Message) bool {
+		return acknowledges(m, n.ID, q.leader.ID, index) && m.Term == q.leader.Term
 	}
 	return cmp.Or(
-		q.inFlight(acknowledges, say.New(" with its acknowledgement")),
-		q.unsent(n, say.New("its acknowledgement"), acknowledges),
+		q.inFlight(isAnswer, say.New(" with its acknowledgement")),
+		q.unsent(n, say.New("its acknowledgement"), isAnswer),
 		q.cutOff(n.ID, q.leader.ID),
 		q.unfinishedReady(n),
 		q.cutOff(q.leader.ID, n.ID),
-		q.untilHeartbeat(n, say.New("its acknowledgement was lost")),
+		q.untilHeartbeat(n, say.New("no acknowledgement is on its way")),
 	)
+}
+
+// acknowledges reports whether a message from a member to a leader acknowledges an index.
+func acknowledges(m *view.Message, member, leader view.NodeID, index uint64) bool {
+	return m.From == member && m.To == leader && m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
 }
 
 // whyNoEntry returns the reason for a member that lacks the entry. p is its progress.
 func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reason {
 	l := q.leader
 	carries := func(m *view.Message) bool {
-		return m.From == l.ID && m.To == n.ID && (m.Type == raftpb.MsgSnap && m.Snapshot.Index >= index ||
+		return m.From == l.ID && m.To == n.ID && m.Term == l.Term && (m.Type == raftpb.MsgSnap && m.Snapshot.Index >= index ||
 			m.Type == raftpb.MsgApp && m.Index < index && m.Index+uint64(len(m.Entries)) >= index)
 	}
 	between := func(m *view.Message) bool {
@@ -131,9 +165,9 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reaso
 	case r.why != nil:
 		return r
 	case p.State == view.StateSnapshot:
-		return reason{why: say.New("%v waits for a report about its snapshot at %d, and no message is in flight", l.ID, p.PendingSnapshot)}
+		return q.waitsForReport()
 	case p.State == view.StateProbe && p.Paused:
-		return q.untilHeartbeat(n, say.New("it has not answered the probe"))
+		return q.untilHeartbeat(n, say.New("the leader has paused its probe"))
 	case p.Paused:
 		return q.untilHeartbeat(n, say.New("the window of %d messages is full", p.Inflight))
 	}
@@ -143,7 +177,15 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reaso
 // untilHeartbeat returns `why` as a reason, and adds when the leader sends again: after the member
 // has answered a heartbeat.
 func (q *question) untilHeartbeat(n *view.Node, why *say.Text) reason {
-	return reason{say.New("%s; %v sends again when %v answers a heartbeat", why, q.leader.ID, n.ID), q.try("tick", q.leader)}
+	if progressOf(q.leader, n.ID).State == view.StateSnapshot {
+		return q.waitsForReport()
+	}
+	return reason{say.New("%s; %v sends again when %v answers a heartbeat", why, q.leader.ID, n.ID), q.tryHeartbeat(q.leader)}
+}
+
+// waitsForReport is the reason for a member whose progress is in the state snapshot.
+func (q *question) waitsForReport() reason {
+	return reason{why: say.New("%v waits for a report about its snapshot, and sends no entries until then", q.leader.ID)}
 }
 
 // inFlight returns a reason if a matching message is in flight, else the zero reason. The reason
@@ -158,32 +200,18 @@ func (q *question) inFlight(matches func(*view.Message) bool, content *say.Text)
 	if to := q.v.Node(m.To); to != nil && to.StalledTicks > 0 {
 		return reason{
 			say.New("#%d %v->%v %v%s waits: %v is stalled for %d more ticks", m.ID, m.From, m.To, m.Type, content, m.To, to.StalledTicks),
-			fmt.Sprintf("run %d", to.StalledTicks),
+			q.try("run", to),
 		}
 	}
 	return reason{say.New("#%d %v->%v %v%s is in flight", m.ID, m.From, m.To, m.Type, content), fmt.Sprintf("deliver #%d", m.ID)}
 }
 
-// cutOff returns a reason if the link from one node to the other loses all messages, else the zero
-// reason.
+// cutOff returns a reason if no message gets from one node to the other, else the zero reason.
 func (q *question) cutOff(from, to view.NodeID) reason {
-	between := q.v.Links.Between(from, to)
-	switch {
-	case between == nil:
-		return reason{}
-	case q.v.Links.Severed(from, to):
-		return reason{between, "mend " + q.v.Word(from) + "->" + q.v.Word(to)}
+	if o := q.v.Obstacle(from, to); o.Lasting() {
+		return q.blocked(o)
 	}
-	return reason{between, "heal"}
-}
-
-// try returns the command for a node, such as "tick 1". If the node is stalled, it returns the command that ends
-// this.
-func (q *question) try(command string, n *view.Node) string {
-	if n.StalledTicks > 0 {
-		return fmt.Sprintf("run %d", n.StalledTicks)
-	}
-	return command + " " + q.v.Word(n.ID)
+	return reason{}
 }
 
 // unsent returns a reason if a node has a matching message in its current Ready and has not sent it

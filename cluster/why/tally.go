@@ -2,7 +2,6 @@ package why
 
 import (
 	"slices"
-	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -15,12 +14,12 @@ import (
 func (q *question) tally() {
 	l := q.leader
 	target := q.index
-	for target < l.Log.Last() && l.Log.Term(target) < l.Term {
+	for l.Commit < target && target < l.Log.Last() && l.Log.Term(target) < l.Term {
 		target++
 	}
 	if term := l.Log.Term(q.index); l.Commit < q.index && term < l.Term {
 		q.Linef("it is from term %d, but %v leads term %d. raft counts nodes only for entries of the leader's own term "+
-			"(Raft 5.4.2, figure 8), so this entry is committed together with %s",
+			"(Raft 5.4.2, figure 8), so the leader's commit index passes this entry together with %s",
 			term, l.ID, l.Term, entryOf(l, target))
 	}
 	var hints hints
@@ -40,7 +39,7 @@ func (q *question) tally() {
 	case missing > 0:
 		q.Linef("voters still needed: %d%v", missing, hints.try())
 	default:
-		q.Linef("a quorum has it; raft commits it when the leader counts the acknowledgements again")
+		q.Linef("a quorum has it; the leader commits it when it counts the acknowledgements again")
 	}
 }
 
@@ -52,7 +51,7 @@ func (q *question) tallyHalf(h *hints, which *say.Text, voters []view.NodeID, ta
 	missing = len(voters)/2 + 1
 	q.Linef("leader %v, term %d; it needs %d of %d voters%s:", l.ID, l.Term, missing, len(voters), which)
 	for _, id := range voters {
-		p, n := q.progress(id), q.v.Node(id)
+		p, n := progressOf(l, id), q.v.Node(id)
 		if p.Match < target {
 			r := q.whyNoAcknowledgement(id, target)
 			h.add(r.help)
@@ -60,7 +59,7 @@ func (q *question) tallyHalf(h *hints, which *say.Text, voters []view.NodeID, ta
 			continue
 		}
 		missing--
-		if n != nil && target > n.Log.Last() && q.lostAcknowledged(n) {
+		if n != nil && !n.Remote && !q.hasOfLeader(n, q.index) {
 			q.Linef("  %v  has acknowledged it, and has lost it since (match %d)", id, p.Match)
 		} else {
 			q.Linef("  %v  has it (match %d)", id, p.Match)
@@ -73,7 +72,7 @@ func (q *question) tallyHalf(h *hints, which *say.Text, voters []view.NodeID, ta
 // would count in both halves.
 func (q *question) lackInBoth(target uint64) (count int) {
 	for _, id := range q.leader.Config.Voters {
-		if slices.Contains(q.leader.Config.Outgoing, id) && q.progress(id).Match < target {
+		if slices.Contains(q.leader.Config.Outgoing, id) && progressOf(q.leader, id).Match < target {
 			count++
 		}
 	}
@@ -83,26 +82,15 @@ func (q *question) lackInBoth(target uint64) (count int) {
 // lacks describes a voter that has not acknowledged the target: it lacks the entry, has the entry but
 // not the target, or has both. A new leader does not know which entries the others have.
 func (q *question) lacks(n *view.Node, p view.Progress, target uint64) *say.Text {
-	term := q.leader.Log.Term(target)
 	switch {
-	case n != nil && n.Log.Term(target) == term:
+	case q.hasOfLeader(n, target):
 		return say.New("has it, unacknowledged")
-	case p.Match >= q.index:
-		return say.New("has it, but lacks %d/%d", term, target)
-	case n != nil && n.Log.Entry(q.index) != nil && n.Log.Term(q.index) == q.leader.Log.Term(q.index):
+	case q.hasOfLeader(n, q.index) && p.Match >= q.index:
+		return say.New("has it, but lacks %d/%d", q.leaderTerm(target), target)
+	case q.hasOfLeader(n, q.index):
 		return say.New("has it, but has not acknowledged it in this term")
 	}
 	return say.New("lacks it")
-}
-
-// progress returns the leader's progress of a member. For other nodes it returns the zero Progress.
-func (q *question) progress(id view.NodeID) view.Progress {
-	for _, p := range q.leader.Progress {
-		if p.ID == id {
-			return p
-		}
-	}
-	return view.Progress{}
 }
 
 // state returns the state of a member's progress in raft's words.
@@ -111,21 +99,4 @@ func state(p view.Progress) *say.Text {
 		return say.New("%s, paused", p.State)
 	}
 	return say.New("%s", p.State)
-}
-
-// hints are commands that would help, without duplicates.
-type hints []string
-
-func (h *hints) add(command string) {
-	if command != "" && !slices.Contains(*h, command) {
-		*h = append(*h, command)
-	}
-}
-
-// try returns the hints as the end of a sentence, nil for none.
-func (h hints) try() *say.Text {
-	if len(h) == 0 {
-		return nil
-	}
-	return say.New("; try: %s", strings.Join(h, ", "))
 }

@@ -2,8 +2,6 @@ package why
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -11,6 +9,10 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
+
+// campaignTransfer is the Context of the vote requests of a leadership transfer. The voters then do not wait for the end
+// of a lease.
+const campaignTransfer = "CampaignTransfer"
 
 // requestOf returns the MsgVote or MsgPreVote that node n sends, or would send if its election timeout
 // ended now.
@@ -25,125 +27,220 @@ func requestOf(n *view.Node, s cluster.Settings) *view.Message {
 	return r
 }
 
+// leaseLeft returns for how many more ticks a node ignores requests for votes of higher terms (inLease in raft.Step).
+func leaseLeft(t view.Timing, n *view.Node) int {
+	if !t.CheckQuorum || n.Lead == 0 {
+		return 0
+	}
+	return t.Election - int(n.ElectionElapsed)
+}
+
 // refusal says why a voter that receives the request r does not vote for the sender, nil if it does.
 // The rules and their order are those of raft.Step.
 func refusal(voter *view.Node, r *view.Message, s cluster.Settings) *say.Text {
-	last := voter.Log.Last()
-	lastTerm := voter.Log.Term(last)
-	lease := int32(s.Election) - voter.ElectionElapsed
-	transfer := r.Context == "CampaignTransfer" // then the voters do not wait until the lease ends
+	lease := leaseLeft(view.Timing{CheckQuorum: s.CheckQuorum, Election: s.Election}, voter)
+	inLease := r.Term > voter.Term && lease > 0 && r.Context != campaignTransfer
 	switch {
 	case r.Term < voter.Term:
-		return say.New("%v is at term %d already, and ignores a request for term %d", voter.ID, voter.Term, r.Term)
-	case r.Term > voter.Term && s.CheckQuorum && voter.Lead == voter.ID && !transfer:
+		return say.New("%v is at term %d already, and the request is for term %d", voter.ID, voter.Term, r.Term)
+	case inLease && voter.Lead == voter.ID:
 		return say.New("%v leads and ignores other candidates, because CheckQuorum is on", voter.ID)
-	case r.Term > voter.Term && s.CheckQuorum && voter.Lead != 0 && lease > 0 && !transfer:
+	case inLease:
 		return say.New("%v has heard from leader %v, whose lease ends in %d ticks", voter.ID, voter.Lead, lease)
-	case r.Term == voter.Term && voter.Vote == voter.ID:
+	case r.Term > voter.Term || voter.Vote == r.From:
+	case voter.Vote == voter.ID:
 		return say.New("%v has voted for itself at term %d", voter.ID, r.Term)
-	case r.Term == voter.Term && voter.Vote != 0 && voter.Vote != r.From:
+	case voter.Vote != 0:
 		return say.New("%v has voted for %v at term %d", voter.ID, voter.Vote, r.Term)
-	case r.Term == voter.Term && voter.Vote == 0 && voter.Lead != 0:
+	case voter.Lead != 0:
 		return say.New("%v follows %v at term %d", voter.ID, voter.Lead, r.Term)
-	case lastTerm > r.LogTerm || lastTerm == r.LogTerm && last > r.Index:
+	}
+	last := voter.Log.Last()
+	if lastTerm := voter.Log.Term(last); lastTerm > r.LogTerm || lastTerm == r.LogTerm && last > r.Index {
 		return say.New("%v has a newer log (it ends with %d/%d, the log of %v with %d/%d)", voter.ID, lastTerm, last, r.From, r.LogTerm, r.Index)
 	}
 	return nil
 }
 
-// tallyVotes says for each voter whether it has voted for candidate n. pending is true if the next
-// step is to deliver a message or to process a Ready.
-func (q *question) tallyVotes(n *view.Node) (pending bool) {
+// round is one request of a candidate for votes or for pre-votes, and what has become of it at each voter.
+type round struct {
+	request *view.Message
+	ballots map[view.NodeID]*ballot
+}
+
+// ballot is what has become of a request at one voter.
+type ballot struct {
+	// decided is set once the voter has received the request. Then it has granted it, or refusal says why not. refusal is
+	// nil for a voter in another process.
+	decided, granted bool
+	refusal          *say.Text
+	// counted is set once the candidate has received the answer.
+	counted bool
+	// lostRequest and lostAnswer say why a message did not arrive, nil if none was lost.
+	lostRequest, lostAnswer *say.Text
+}
+
+// roundOf reads the steps from one to another, and returns what has become of the request r in them.
+func (q *question) roundOf(r *view.Message, from, to int) *round {
+	rd := &round{request: r, ballots: map[view.NodeID]*ballot{}}
+	q.h.Walk(from, func(step int, events []view.Event) bool {
+		for i := range events {
+			e := &events[i]
+			switch m, _ := e.Subject.(*view.Message); {
+			case m == nil:
+			case rd.asks(m):
+				rd.ballot(m.To).request(e, q.h.Step(step-1).View.Node(m.To), q.s)
+			case rd.answers(m):
+				rd.ballot(m.From).answer(e)
+			}
+		}
+		return step < min(to, from+maxElectionSteps)
+	})
+	return rd
+}
+
+func (rd *round) ballot(id view.NodeID) *ballot {
+	if rd.ballots[id] == nil {
+		rd.ballots[id] = &ballot{}
+	}
+	return rd.ballots[id]
+}
+
+// asks reports whether a message is the request.
+func (rd *round) asks(m *view.Message) bool {
+	return m.From == rd.request.From && m.Type == rd.request.Type && m.Term == rd.request.Term
+}
+
+// answers reports whether a message is an answer to the request. The rejection of a pre-vote has the voter's own term.
+func (rd *round) answers(m *view.Message) bool {
+	r := rd.request
+	if r.Type == raftpb.MsgPreVote {
+		return m.To == r.From && m.Type == raftpb.MsgPreVoteResp && (m.Term == r.Term || m.Reject && m.Term >= r.Term-1)
+	}
+	return m.To == r.From && m.Type == raftpb.MsgVoteResp && m.Term == r.Term
+}
+
+// request records an event of the request. voter is its receiver before the event.
+func (b *ballot) request(e *view.Event, voter *view.Node, s cluster.Settings) {
+	switch {
+	case e.Kind == view.Lost || e.Kind == view.Dropped:
+		b.lostRequest = whyLost(e)
+	case e.Kind == view.Delivered && voter != nil && voter.Up && !b.granted:
+		b.refusal = refusal(voter, e.Subject.(*view.Message), s)
+		b.decided, b.granted = true, b.refusal == nil
+	}
+}
+
+// answer records an event of the voter's answer.
+func (b *ballot) answer(e *view.Event) {
+	switch {
+	case e.Kind == view.Lost || e.Kind == view.Dropped:
+		b.lostAnswer = whyLost(e)
+	case e.Kind == view.Delivered && !b.counted:
+		granted := !e.Subject.(*view.Message).Reject
+		if granted != b.granted {
+			b.refusal = nil // the answer is that to an earlier request
+		}
+		b.decided, b.granted, b.counted = true, granted, true
+	}
+}
+
+// whyLost returns the reason of a Lost or Dropped event.
+func whyLost(e *view.Event) *say.Text { return cmp.Or(e.Reason, say.New("it was dropped")) }
+
+// outcome says what a voter has done with the request, nil if it has neither received nor missed it.
+func (rd *round) outcome(id view.NodeID) *say.Text {
+	b := rd.ballot(id)
+	var text *say.Text
+	switch {
+	case !b.decided && b.lostRequest != nil:
+		return say.New("did not get the request: %s", b.lostRequest)
+	case !b.decided:
+		return nil
+	case b.refusal != nil:
+		return say.New("did not vote for it: %s", b.refusal)
+	case !b.granted:
+		return say.New("did not vote for it")
+	case rd.request.Type == raftpb.MsgPreVote:
+		text = say.New("granted its pre-vote")
+	default:
+		text = say.New("voted for it")
+	}
+	if b.lostAnswer != nil && !b.counted {
+		return say.New("%s, but its answer was lost: %s", text, b.lostAnswer)
+	}
+	return text
+}
+
+// tallyVotes says for each voter whether it has voted for candidate n.
+func (q *question) tallyVotes(n *view.Node) {
 	r := requestOf(n, q.s)
 	if r.Type == raftpb.MsgPreVote {
-		q.Linef("%v asks whether it could win term %d (PreVote); it needs %s", n.ID, r.Term, majorities(halves(q.v, n)))
+		q.Linef("%v asks whether it could win term %d (PreVote); it needs %s", n.ID, r.Term, sayMajority(n.Config))
 	} else {
-		q.Linef("%v asks for votes at term %d; it needs %s", n.ID, r.Term, majorities(halves(q.v, n)))
+		q.Linef("%v asks for votes at term %d; it needs %s", n.ID, r.Term, sayMajority(n.Config))
 	}
+	rd := q.roundOf(r, q.roundBegan(n), q.at)
 	var hints hints
 	for _, id := range members(n.Config) {
-		vote := q.vote(n, id, r)
+		vote := q.vote(n, id, rd)
 		hints.add(vote.help)
-		pending = pending || strings.HasPrefix(vote.help, "deliver") || strings.HasPrefix(vote.help, "ready")
 		q.Linef("  %v  %s", id, vote.why)
 	}
-	if left := ticksLeft(n); left > 0 {
-		q.Linef("if it does not get enough votes, it asks again in %d ticks%v", left, hints.try())
+	if mayCampaign(q.later().Node(n.ID)) {
+		q.Linef("if this election has no result, it asks again in %d ticks%v", timeoutIn(n), hints.try())
 	}
-	return pending
 }
 
-// majorities says how many voters are needed: "2 of 3 voters".
-func majorities(halves []half) say.Sayer {
-	need := func(h half) *say.Text { return say.New("%d of %d voters", h.need(), len(h.voters)) }
-	return say.Join(say.Each(halves, need), " and ")
-}
-
-// members returns the voters of both halves of a configuration by ID, without duplicates.
-func members(c *view.Config) []view.NodeID {
-	ids := slices.Concat(c.Voters, c.Outgoing)
-	slices.Sort(ids)
-	return slices.Compact(ids)
+// roundBegan returns the step in which a candidate or pre-candidate made its current request.
+func (q *question) roundBegan(n *view.Node) int {
+	step, _ := q.h.Last(q.at, func(step int, e *view.Event) bool {
+		if e.Node != n.ID {
+			return false
+		}
+		started, _ := q.campaign(step)
+		return e.Kind == view.RoleChanged || started != nil && started.ID == n.ID
+	})
+	return step
 }
 
 // vote says how a voter has reacted to the request of candidate n, or why it has not.
-func (q *question) vote(n *view.Node, id view.NodeID, r *view.Message) reason {
+func (q *question) vote(n *view.Node, id view.NodeID, rd *round) reason {
 	if id == n.ID {
 		return reason{why: say.New("votes for itself")}
 	}
-	asks := func(m *view.Message) bool {
-		return m.From == n.ID && m.To == id && (m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote)
-	}
-	answers := func(m *view.Message) bool {
-		return m.From == id && m.To == n.ID && (m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp)
-	}
-	voter := q.v.Node(id)
-	_, unreachable := q.unreachable(n.ID, id)
-	first := cmp.Or(q.inFlight(answers, nil), q.inFlight(asks, nil), unreachable, q.unsent(n, say.New("the request"), asks))
+	b, voter := rd.ballot(id), q.v.Node(id)
+	asks := func(m *view.Message) bool { return m.To == id && rd.asks(m) }
+	answers := func(m *view.Message) bool { return m.From == id && rd.answers(m) }
+	var next reason
 	switch {
-	case first.why != nil:
-		return first
-	case n.ReadyWaiting:
-		return reason{say.New("the request is in a Ready of %v that waits to be taken", n.ID), q.try("ready", n)}
+	case b.counted:
+	case b.decided && b.granted && b.lostAnswer == nil:
+		next = cmp.Or(q.inFlight(answers, nil), q.unsent(voter, say.New("its answer"), answers), q.unfinishedReady(voter))
+	case b.decided:
+		next = q.inFlight(answers, nil)
+	default:
+		next = cmp.Or(q.inFlight(answers, nil), q.inFlight(asks, nil), q.unreachable(n.ID, id), q.unsent(n, say.New("the request"), asks))
+	}
+	switch outcome := rd.outcome(id); {
+	case b.decided && next.why != nil:
+		return reason{say.New("%s; %s", outcome, next.why), next.help}
+	case next.why != nil:
+		return next
+	case outcome != nil:
+		return reason{outcome, q.unreachable(n.ID, id).help}
+	case n.ReadyWaiting || n.Ready != nil:
+		return q.unfinishedReady(n)
 	case voter.Unobserved():
 		return reason{why: say.New("runs in another process, so its vote is not known here")}
 	}
-	if answer := q.unsent(voter, say.New("its answer"), answers); answer.why != nil {
-		return answer
-	}
-	why := refusal(voter, r, q.s)
-	switch {
-	case voter.ReadyWaiting:
-		return reason{say.New("a Ready of %v waits to be taken", id), q.try("ready", voter)}
-	case why != nil:
-		return reason{why: say.New("refuses: %s", why)}
-	case voter.Vote == n.ID && voter.Term == r.Term || r.Type == raftpb.MsgPreVote:
-		return reason{why: say.New("votes for it")}
-	}
-	return reason{why: say.New("did not get the request: it was lost")}
+	return reason{why: say.New("has not received the request")}
 }
 
-// unreachable returns the obstacle between node `from` and node id, and the reason for it. The reason
-// is zero if the node can be reached.
-func (q *question) unreachable(from, id view.NodeID) (what obstacle, r reason) {
-	n := q.v.Node(id)
-	switch what = obstacleTo(q.v, from, id); {
-	case what == neverStarted:
-		r.why = say.New("was never started")
-	case what == silent:
-		r.why = say.New("does not answer")
-	case what == down && n.Failure != nil:
-		r.why = say.New("is down: %s", n.Failure)
-	case what == down && n.Remote:
-		r.why = say.New("is down")
-	case what == down:
-		r = reason{say.New("is down"), "restart " + q.v.Word(id)}
-	case what == mute && !isMute(n):
-		r.why = say.New("gets no message: the Ready loop of %v does not send", from)
-	case what == mute:
-		r.why = say.New("sends no message: its Ready loop does not send")
-	case what == cutOff:
-		r = cmp.Or(q.cutOff(from, id), q.cutOff(id, from))
+// unreachable returns the reason why node id cannot answer a request for its vote. It is zero if the node can.
+func (q *question) unreachable(from, id view.NodeID) reason {
+	if o := q.v.Exchange(from, id); o.Lasting() {
+		return q.absent(o)
 	}
-	return what, r
+	return reason{}
 }

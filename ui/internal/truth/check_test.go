@@ -126,6 +126,24 @@ func (s *statement) after(formats ...string) *statement {
 	return nil
 }
 
+// within returns the nearest statement that has one of the formats, and has s among its arguments. It is nil for none.
+func (s *statement) within(formats ...string) *statement {
+	for i, other := range slices.Backward(s.earlier) {
+		if slices.Contains(formats, other.format) && i+other.size() > len(s.earlier) {
+			return other
+		}
+	}
+	return nil
+}
+
+// size returns the number of texts in a statement, with itself.
+func (s *statement) size() (texts int) {
+	say.Printed = func(string, []any) { texts++ }
+	defer func() { say.Printed = nil }()
+	_ = s.String()
+	return texts
+}
+
 // nodeID returns argument i, which is a node's ID or the printed form of one: "n2".
 func (s *statement) nodeID(i int) view.NodeID {
 	ids := s.nodeIDs(i)

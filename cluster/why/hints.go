@@ -1,0 +1,108 @@
+package why
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// hints are commands that would help, without duplicates. They can be run in their order.
+type hints []string
+
+func (h *hints) add(command string) {
+	if command != "" && !slices.Contains(*h, command) {
+		*h = append(*h, command)
+	}
+}
+
+// String lists the commands. Those that run the clock come last, because they also deliver messages and finish Readies.
+func (h hints) String() string {
+	isRun := func(command string) bool { return strings.HasPrefix(command, "run ") }
+	others := slices.DeleteFunc(slices.Clone(h), isRun)
+	runs := slices.DeleteFunc(slices.Clone(h), func(command string) bool { return !isRun(command) })
+	return strings.Join(append(others, runs...), ", ")
+}
+
+// try returns the hints as the end of a sentence, nil for none.
+func (h hints) try() *say.Text {
+	if len(h) == 0 {
+		return nil
+	}
+	return say.New("; try: %s", h.String())
+}
+
+// try returns the command for a node, such as "ready 1". If the node is stalled, it returns the command that ends
+// this.
+func (q *question) try(command string, n *view.Node) string {
+	if n.StalledTicks > 0 {
+		return fmt.Sprintf("run %d", n.StalledTicks)
+	}
+	return command + " " + q.v.Word(n.ID)
+}
+
+// tryHeartbeat returns the command that makes a leader send its next heartbeats.
+func (q *question) tryHeartbeat(l *view.Node) string {
+	if ticks := heartbeatIn(q.v, l); ticks > 1 && l.StalledTicks == 0 {
+		return fmt.Sprintf("%s %d", q.try("tick", l), ticks)
+	}
+	return q.try("tick", l)
+}
+
+// takesChange reports whether the leader accepts a change of the members now, and can commit it.
+func (q *question) takesChange() bool {
+	l := q.leader
+	if l == nil || !q.takesPuts(l) || l.Config.Joint() {
+		return false
+	}
+	hasPendingChange := l.PendingConfIndex > l.Applied || l.Ready != nil || !l.Loop.Has(view.Advance)
+	return !hasPendingChange && AvailabilityOf(q.v).State == Available
+}
+
+// remedy returns the command that removes an obstacle, "" for none.
+func (q *question) remedy(o view.Obstacle) string {
+	n := q.v.Node(o.Node)
+	switch o.Kind {
+	case view.NodeNeverStarted:
+		return q.tryStart(o.Node)
+	case view.NodeDown:
+		return q.tryRestart(n)
+	case view.LinkCut:
+		mended := view.Links{Groups: q.v.Links.Groups}
+		if mended.Between(o.From, o.To) == nil {
+			return "mend " + q.v.Word(o.From) + "->" + q.v.Word(o.To)
+		}
+		return "heal"
+	case view.LinkLosesAll:
+		return "heal"
+	case view.NodeMute:
+		if !n.Remote {
+			return "loop " + q.v.Word(n.ID) + " default"
+		}
+	case view.NodeStalled:
+		return q.try("run", n)
+	}
+	return ""
+}
+
+// tryStart returns the command that starts a member for the first time, "" if no node that is up knows the member.
+func (q *question) tryStart(id view.NodeID) string {
+	if slices.ContainsFunc(q.v.Nodes, func(n *view.Node) bool { return n.Up && n.Config.Has(id) }) {
+		return "restart " + q.v.Word(id)
+	}
+	return ""
+}
+
+// tryRestart returns the command that brings up a node that is down. It is "" if the node belongs to another process, or
+// would stop again.
+func (q *question) tryRestart(n *view.Node) string {
+	switch {
+	case n.Starting():
+		return q.try("ready", n)
+	case n.Up || n.Remote || n.Removed:
+		return ""
+	}
+	return "restart " + q.v.Word(n.ID)
+}

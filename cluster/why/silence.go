@@ -1,0 +1,135 @@
+package why
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// silence has what happened between a leader and a node while the node's election timer ran.
+type silence struct {
+	// lost and ignored count the leader's messages to the node. whyLost is the reason for the last lost one, and
+	// ignoredTerm the term of the last ignored one.
+	lost, ignored int
+	whyLost       *say.Text
+	ignoredTerm   uint64
+	// ticks and stalled count the ticks of the leader, and those that it missed.
+	ticks, stalled int
+}
+
+// tellSilence says why the node got no message from a leader before it asked for votes.
+func (q *election) tellSilence(lead view.NodeID) {
+	v := &q.h.Step(q.step).View
+	switch l := v.Node(lead); {
+	case l != nil && l.Unobserved():
+		q.Linef("%v runs in another process, so it is not known here whether it was down or cut off", lead)
+	case l == nil || !l.Up:
+		q.Linef("%v has been down since %s", lead, q.timeOfLast(func(step int, e *view.Event) bool {
+			before := q.h.Step(step - 1).View.Node(lead)
+			return wentDown(e, lead) && before != nil && before.Up
+		}))
+	case l.Role != view.Leader || lead == q.node.ID:
+		q.tellStepDown(lead)
+	default:
+		q.tellNoHeartbeat(v, l)
+	}
+}
+
+// wentDown reports whether an event says that the process of node id has ended.
+func wentDown(e *view.Event, id view.NodeID) bool {
+	return e.Node == id && (e.Kind == view.Crashed || e.Kind == view.Stopped || e.Kind == view.Ended)
+}
+
+// tellStepDown says why a node that is up has stopped leading.
+func (q *election) tellStepDown(lead view.NodeID) {
+	step, e := q.h.Last(q.step, func(step int, e *view.Event) bool {
+		before := q.h.Step(step - 1).View.Node(lead)
+		led := before != nil && before.Up && before.Role == view.Leader
+		return led && (wentDown(e, lead) || became(e, lead, view.Follower))
+	})
+	switch {
+	case e == nil:
+	case wentDown(e, lead):
+		q.Linef("%v had gone down in %s, and restarted as a follower", lead, q.moment(step))
+	case q.h.Step(step).Kind == view.KindTick:
+		q.Linef("%v had stepped down in %s, because it had not heard from a quorum (CheckQuorum)", lead, q.moment(step))
+	default:
+		q.Linef("%v had stepped down in %s, because it had learned of term %d", lead, q.moment(step), e.Term)
+	}
+}
+
+// tellNoHeartbeat says why no heartbeat of a running leader reset the node's election timer.
+func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
+	id, s := q.node.ID, q.silenceOf(l.ID)
+	inFlight := slices.IndexFunc(v.Messages, func(f view.InFlight) bool { return f.From == l.ID && f.To == id && isFromLeader(f.Message) })
+	switch cut := v.Links.Between(l.ID, id); {
+	case !l.Config.Has(id):
+		q.Linef("%v was not in the configuration of %v, which sends heartbeats only to its members", id, l.ID)
+	case s.ignored > 0:
+		q.Linef("%d messages from %v arrived, but %v ignored them, because their term %d was lower than its own", s.ignored, l.ID, id, s.ignoredTerm)
+	case cut != nil:
+		q.Linef("%s, since %s", cut, q.timeOfLast(func(step int, e *view.Event) bool {
+			return e.Kind == view.LinksChanged && q.h.Step(step-1).View.Links.Between(l.ID, id) == nil
+		}))
+	case s.lost > 0:
+		q.Linef("%d messages from %v were lost: %s", s.lost, l.ID, s.whyLost)
+	case s.stalled > 0:
+		q.Linef("%v was stalled for %d ticks of this time, and sent nothing in them", l.ID, s.stalled)
+	case inFlight >= 0:
+		q.Linef("#%d, a %v from %v, was still in flight", v.Messages[inFlight].ID, v.Messages[inFlight].Type, l.ID)
+	case !l.Loop.Has(view.Send):
+		q.Linef("the Ready loop of %v did not send its heartbeats", l.ID)
+	case s.ticks < q.s.Heartbeat:
+		q.Linef("%v had not ticked often enough in this time to send a heartbeat", l.ID)
+	case l.Ready != nil || l.ReadyWaiting:
+		q.Linef("%v had not finished its Ready, so its messages had not been sent", l.ID)
+	default:
+		q.Linef("%v had sent it no heartbeat in this time", l.ID)
+	}
+}
+
+// silenceOf reads the steps in which the node's election timer ran.
+func (q *election) silenceOf(lead view.NodeID) (s silence) {
+	for step := q.timerBegan() + 1; step < q.step; step++ {
+		events := q.h.Step(step).Events
+		for i := range events {
+			e := &events[i]
+			m, _ := e.Subject.(*view.Message)
+			switch {
+			case e.Kind == view.Ticked && e.Node == lead && e.Subject == view.StallTimer:
+				s.stalled++
+			case e.Kind == view.Ticked && e.Node == lead && e.Subject == view.HeartbeatTimer:
+				s.ticks++
+			case m == nil || m.From != lead || m.To != q.node.ID || !isFromLeader(m):
+			case e.Kind == view.Lost || e.Kind == view.Dropped:
+				s.lost, s.whyLost = s.lost+1, whyLost(e)
+			case e.Kind == view.Ignored && m.Term < e.Term:
+				s.ignored, s.ignoredTerm = s.ignored+1, m.Term
+			}
+		}
+	}
+	return s
+}
+
+// timerBegan returns the last step before the election that has reset the node's election timer, or has started the node.
+func (q *election) timerBegan() int {
+	id := q.node.ID
+	for step := q.step - 1; step > q.h.Oldest(); step-- {
+		before, after := q.h.Step(step-1).View.Node(id), q.h.Step(step).View.Node(id)
+		if before == nil || !before.Up || after.ElectionElapsed < before.ElectionElapsed || after.Term != before.Term {
+			return step
+		}
+		if m := q.h.Step(step).Message; q.h.Step(step).Kind == view.KindDeliver && m.To == id && isFromLeader(m) && m.Term == after.Term {
+			return step // the timer was 0 already
+		}
+	}
+	return q.h.Oldest()
+}
+
+// timeOfLast returns the time of the last matching event up to the election, or of the oldest step if
+// the event is no longer kept.
+func (q *election) timeOfLast(matches func(step int, e *view.Event) bool) *say.Text {
+	step, _ := q.h.Last(q.step, matches)
+	return q.moment(step)
+}

@@ -1,0 +1,318 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// This file has the experiments on branches that the checks of several speakers share.
+
+// trial is the result of an experiment.
+type trial struct {
+	happened bool
+	on       *branch
+}
+
+// is reports whether an experiment had the predicted result.
+func (s *statement) is(t trial, predicted bool) bool {
+	s.void = t.on.overtaken()
+	return t.happened == predicted
+}
+
+// patience is the number of election timeouts after which an election that is possible must have succeeded.
+const patience = 200
+
+// electionTicks returns raft's ElectionTick.
+func (m *moment) electionTicks() int { return m.lab.Settings().Election }
+
+// quietAfter returns the ticks after which all stalls have ended, and all messages and their answers have arrived.
+func (m *moment) quietAfter() (ticks int) {
+	for _, n := range m.v.Nodes {
+		ticks = max(ticks, int(n.StalledTicks))
+	}
+	for _, f := range m.v.Messages {
+		ticks = max(ticks, int(f.Due)-m.v.Tick)
+	}
+	delay := m.lab.Settings().Delay
+	for _, r := range m.v.Links.Rules {
+		delay = max(delay, r.MaxDelay)
+	}
+	return ticks + 4*delay + m.lab.Settings().Linger + m.lab.Settings().Heartbeat
+}
+
+// run runs the schedule for a number of ticks.
+func (b *branch) run(ticks int) { b.until(ticks, func(*view.View) bool { return false }) }
+
+// hurry processes all Readies, and delivers the messages that the branch has sent, until there are none. No timer runs. Of
+// the messages that were in flight before, it delivers those that are due or wanted.
+func (b *branch) hurry(wanted func(*view.Message) bool) {
+	const rounds = 100 // with broken rules, messages can cause each other for ever
+	old := b.lab.Step(b.from).Messages
+	for range rounds {
+		b.do("settle")
+		i := slices.IndexFunc(b.view().Messages, func(f view.InFlight) bool {
+			isNew := !slices.ContainsFunc(old, func(o view.InFlight) bool { return o.ID == f.ID })
+			to := b.view().Node(f.To)
+			return (isNew || wanted(f.Message)) && (to == nil || to.StalledTicks == 0)
+		})
+		if i < 0 {
+			return
+		}
+		b.do("deliver #%d", b.view().Messages[i].ID)
+	}
+}
+
+func noMessage(*view.Message) bool { return false }
+
+// lostByChance reports whether a link with a loss below 100 % has lost a message on the branch.
+func (b *branch) lostByChance() bool {
+	return b.happened(func(e *view.Event) bool {
+		return e.Kind == view.Lost && strings.Contains(e.Reason.Format, "loses") && lossOf(b.view(), e.Node, e.Peer) < 100
+	}) != nil
+}
+
+// startsElection reports whether an event is raft's own line about the start of an election.
+func startsElection(e *view.Event) bool {
+	return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "is starting a new election")
+}
+
+func isElected(e *view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader }
+
+// propose gives a leader a new entry. A node that serves no clients still takes a change of the members.
+func (b *branch) propose(leader view.NodeID) {
+	if n := b.view().Node(leader); n.WaitsForNil {
+		b.do("change +%d", n.Config.Voters[0])
+		return
+	}
+	b.do("put judge 1 via %d", leader)
+}
+
+// commitsAtOnce tries whether a leader commits a new entry in its term. It runs the schedule. If a timer ends first, or a
+// message is lost by chance, it tries again with only the leader's clock.
+func (m *moment) commitsAtOnce(id view.NodeID) trial {
+	return remember(m, fmt.Sprint("commits ", id), func() trial {
+		l := m.v.Node(id)
+		grown := func(v *view.View) bool { return v.Node(id).Log.Last() > l.Log.Last() }
+		committed := func(v *view.View) bool { return v.Node(id).Commit > l.Log.Last() && v.Node(id).Term == l.Term }
+		attempt := func(b *branch, rounds int, pass func()) trial {
+			for range rounds {
+				if !grown(b.view()) { // raft drops a proposal while too many entries are not committed
+					b.propose(id)
+				}
+				pass()
+				if heldOn(b, committed) {
+					return trial{true, b}
+				}
+			}
+			return trial{false, b}
+		}
+		b := m.branch()
+		plain := attempt(b, m.quietAfter()+m.electionTicks(), func() { b.until(1, committed) })
+		timerEnded := b.happened(func(e *view.Event) bool {
+			return e.Kind == view.Ticked && e.Subject == view.ElectionTimer && e.Count == 0
+		})
+		if plain.happened || timerEnded == nil && !b.lostByChance() {
+			return plain
+		}
+		b = m.branch()
+		return attempt(b, 40, func() {
+			b.hurry(func(x *view.Message) bool { return x.Term == l.Term && x.Type != raftpb.MsgTimeoutNow })
+			b.do("tick %d", id)
+		})
+	})
+}
+
+// heldOn reports whether a condition has held after any step of a branch.
+func heldOn(b *branch, holds func(*view.View) bool) bool {
+	for step := b.lab.Len() - 1; step > b.from; step-- {
+		if holds(&b.lab.Step(step).View) {
+			return true
+		}
+	}
+	return false
+}
+
+// commitsWhile tries whether a leader commits a new entry while a condition holds.
+func (m *moment) commitsWhile(id view.NodeID, holds func(v *view.View) bool) trial {
+	l, b := m.v.Node(id), m.branch()
+	b.propose(id)
+	committed := func(v *view.View) bool { return v.Node(id).Commit > l.Log.Last() && v.Node(id).Term == l.Term }
+	b.until(2*m.electionTicks(), func(v *view.View) bool { return !holds(v) || !leads(v.Node(id)) || committed(v) })
+	return trial{holds(b.view()) && committed(b.view()), b}
+}
+
+// elects tries whether the schedule alone elects a leader.
+func (m *moment) elects() trial {
+	return remember(m, "elects", func() trial {
+		b := m.branch()
+		elected := func(v *view.View) bool {
+			return v.Step > b.from && slices.ContainsFunc(b.lab.Step(v.Step).Events, func(e view.Event) bool { return isElected(&e) })
+		}
+		return trial{b.until(m.quietAfter()+patience*m.electionTicks(), elected), b}
+	})
+}
+
+// recovers tries whether the schedule alone leads to a commit of a new entry, or to an election.
+func (m *moment) recovers() trial {
+	return remember(m, "recovers", func() trial {
+		b := m.branch()
+		b.run(m.quietAfter())
+		for range patience {
+			if b.progresses(m.quietAfter() + m.electionTicks()) {
+				return trial{true, b}
+			}
+		}
+		return trial{b.happened(isElected) != nil, b}
+	})
+}
+
+// goesOn tries whether the cluster still elects a leader or commits a new entry after all that is under way has ended.
+func (m *moment) goesOn() trial {
+	return remember(m, "goes on", func() trial { return m.goesOnAt(m.branch()) })
+}
+
+func (m *moment) goesOnAt(b *branch) trial {
+	b.run(m.quietAfter() + m.electionTicks())
+	return trial{b.progresses(m.quietAfter() + 6*m.electionTicks()), b}
+}
+
+// progresses gives each leader a new entry, and reports whether one is committed or a leader is elected within some ticks.
+func (b *branch) progresses(ticks int) bool {
+	start := b.view()
+	for _, id := range start.Leaders() {
+		b.propose(id)
+	}
+	return b.until(ticks, func(v *view.View) bool {
+		return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
+			was := start.Node(n.ID)
+			return leads(n) && (!leads(was) || n.Term > was.Term || n.Commit > was.Log.Last())
+		})
+	})
+}
+
+// future returns a branch on which the schedule has run until each timer has ended twice.
+func (m *moment) future() *branch {
+	return remember(m, "future", func() *branch {
+		b := m.branch()
+		b.run(m.quietAfter() + 2*m.electionTicks() + 1)
+		return b
+	})
+}
+
+// eachTick calls f for each step of a branch, with the number of ticks that node id has got up to that step, until f
+// returns false.
+func (b *branch) eachTick(id view.NodeID, f func(s *view.Step, ticks int) bool) {
+	ticks := 0
+	for step := b.from + 1; step < b.lab.Len(); step++ {
+		s := b.lab.Step(step)
+		if s.Kind == view.KindTick && s.Node == id {
+			ticks++
+		}
+		if !f(s, ticks) {
+			return
+		}
+	}
+}
+
+// campaignOf returns after how many of its ticks a node starts an election in the future, 0 for never. reset is set if a
+// message resets its timer before.
+func (m *moment) campaignOf(id view.NodeID) (after int, reset bool) {
+	b := m.future()
+	b.eachTick(id, func(s *view.Step, ticks int) bool {
+		if s.Node != id {
+			return true
+		}
+		before, n := b.lab.Step(s.View.Step-1).View.Node(id), s.View.Node(id)
+		changed := n.ElectionElapsed < before.ElectionElapsed || n.Term != before.Term || n.Role != before.Role
+		if reset = s.Kind == view.KindDeliver && changed; reset {
+			return false
+		}
+		if slices.ContainsFunc(s.Events, func(e view.Event) bool { return startsElection(&e) }) {
+			after = ticks
+		}
+		return after == 0
+	})
+	return after, reset
+}
+
+// asksIn reports whether a node starts an election in a number of ticks, unless a message resets its timer.
+func (s *statement) asksIn(id view.NodeID, ticks int) bool {
+	after, reset := s.campaignOf(id)
+	s.void = s.future().overtaken()
+	return reset || after == ticks
+}
+
+// winsNow tries whether a node wins if it campaigns now, and the messages arrive before any timer ends.
+func (s *statement) winsNow(id view.NodeID, predicted bool) bool {
+	b := s.branch()
+	b.do("campaign %d", id)
+	b.hurry(noMessage)
+	won := b.happened(func(e *view.Event) bool { return isElected(e) && e.Node == id }) != nil
+	// The answer says so itself if links lose messages.
+	warned := slices.ContainsFunc(s.later, func(o *statement) bool { return strings.HasPrefix(o.format, "links lose") })
+	return s.is(trial{won, b}, predicted) || warned && b.lostByChance()
+}
+
+// winsWithout tries whether a node can be elected after the leader has stopped. The others lose their own requests.
+func (m *moment) winsWithout(leader, id view.NodeID) trial {
+	b := m.branch()
+	b.do("crash %d", leader)
+	if len(m.v.Where(func(n *view.Node) bool { return n.StalledTicks > 0 })) > 0 {
+		b.run(m.quietAfter())
+	}
+	b.hurry(func(*view.Message) bool { return true })
+	for range 40 {
+		for _, n := range b.view().Nodes {
+			if n.Up && n.ID != id && n.Lead != 0 && m.lab.Settings().CheckQuorum { // end the lease
+				b.do("tick %d %d", n.ID, 2*m.electionTicks())
+				b.do("ready %d", n.ID)
+				b.do("drop all")
+			}
+		}
+		b.do("campaign %d", id)
+		b.hurry(noMessage)
+		if b.happened(func(e *view.Event) bool { return isElected(e) && e.Node == id }) != nil {
+			return trial{true, b}
+		}
+	}
+	return trial{false, b}
+}
+
+// helps runs the commands after a "try:", and reports whether each is possible and has its effect.
+func (s *statement) helps(commands string) bool {
+	t := remember(s.moment, "try "+commands, func() trial {
+		b := s.branch()
+		return trial{every(strings.Split(commands, ", "), b.hasEffect), b}
+	})
+	return s.is(t, true)
+}
+
+// hasEffect runs a command, and reports whether it has done what it is suggested for.
+func (b *branch) hasEffect(command string) bool {
+	before := b.view()
+	if !b.do("%s", command) {
+		return false
+	}
+	v := b.view()
+	var id, other view.NodeID
+	word, rest, _ := strings.Cut(command, " ")
+	_, _ = fmt.Sscanf(rest, "%d->%d", &id, &other)
+	switch word {
+	case "restart":
+		return isUp(v.Node(id))
+	case "mend":
+		return !isCut(v, id, other)
+	case "tick":
+		return v.Node(id).HeartbeatElapsed == 0
+	case "deliver":
+		return b.lab.Step(v.Step).Events[0].Kind == view.Delivered
+	case "put", "add", "remove":
+		return b.lab.Step(before.Step+1).Refusal() == nil
+	}
+	return v.Step > before.Step || word == "settle"
+}

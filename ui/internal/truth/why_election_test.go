@@ -1,0 +1,380 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+const (
+	startedFormat = "%v started the last election in %s, to lead term %d"
+	asksFormat    = "%v asks for votes at term %d; it needs %s"
+	preAsksFormat = "%v asks whether it could win term %d (PreVote); it needs %s"
+	preWonFormat  = "a quorum granted its pre-vote by %s; then it asked for votes"
+)
+
+// request is the request for votes that an answer speaks of.
+type request struct {
+	from view.NodeID
+	term uint64
+	kind raftpb.MessageType
+}
+
+// request returns the request of the nearest heading.
+func (s *statement) request() request {
+	heading := s.after(startedFormat, asksFormat, preAsksFormat)
+	switch heading.format {
+	case asksFormat:
+		return request{heading.nodeID(0), heading.number(1), raftpb.MsgVote}
+	case preAsksFormat:
+		return request{heading.nodeID(0), heading.number(1), raftpb.MsgPreVote}
+	}
+	r := request{heading.nodeID(0), heading.number(2), raftpb.MsgVote}
+	if heading.stepAt(1).View.Node(r.from).Role == view.PreCandidate && s.after(preWonFormat) == nil {
+		r.kind = raftpb.MsgPreVote
+	}
+	return r
+}
+
+func (r request) is(m *view.Message) bool {
+	return m != nil && m.From == r.from && m.Term == r.term && m.Type == r.kind
+}
+
+// rowNode returns the node whose row of a list has the statement.
+func (s *statement) rowNode() view.NodeID {
+	return s.within("  %v  %s", "  %v  %s (match %d, %s): %s").nodeID(0)
+}
+
+// receipts returns the steps up to a step in which a voter has received the request.
+func (s *statement) receipts(voter view.NodeID, last int) (steps []*view.Step) {
+	r := s.request()
+	for i := range last + 1 {
+		if step := s.step(i); step.Kind == view.KindDeliver && step.Events[0].Kind == view.Delivered && step.Node == voter && r.is(step.Message) {
+			steps = append(steps, step)
+		}
+	}
+	return steps
+}
+
+// casts reports whether raft has logged that it grants a vote or a pre-vote in a step.
+func casts(step *view.Step) bool {
+	return hasEvent(step, func(e *view.Event) bool {
+		return e.Kind == view.Raft && strings.Contains(e.Reason.String(), " cast Msg")
+	})
+}
+
+func declines(step *view.Step) bool { return !casts(step) }
+
+// wasLost reports whether a matching message was lost or dropped for the reason in argument i.
+func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
+	e, _ := s.lastEvent(func(e *view.Event) bool {
+		m, _ := e.Subject.(*view.Message)
+		return m != nil && matches(m) && (e.Kind == view.Dropped && s.text(i) == "it was dropped" || e.Kind == view.Lost && e.Reason.String() == s.text(i))
+	})
+	return e != nil
+}
+
+// refuses returns the check of a reason for which the voter in argument 0 refuses its vote. The reason is about now, or
+// about a step in which the voter has received the request.
+func refuses(holds func(s *statement, voter *view.Node) bool) check {
+	return general("raft.Step: inLease, canVote and isUpToDate", func(s *statement) bool {
+		if s.within("did not vote for it: %s") == nil {
+			return holds(s, s.node(0))
+		}
+		return slices.ContainsFunc(s.receipts(s.nodeID(0), s.at), func(step *view.Step) bool {
+			return declines(step) && holds(s, s.before(step, s.nodeID(0)))
+		})
+	})
+}
+
+func whyVoteChecks() checks {
+	needs := func(role view.Role, ahead uint64) check {
+		return fact(func(s *statement) bool {
+			n := s.node(0)
+			return n.Up && n.Role == role && n.Term+ahead == s.number(1) && majorityOf(n.Config) == s.text(2)
+		})
+	}
+	granted := func(kind raftpb.MessageType) check {
+		return fact(func(s *statement) bool {
+			return s.request().kind == kind && slices.ContainsFunc(s.receipts(s.rowNode(), s.at), casts)
+		})
+	}
+	declined := fact(func(s *statement) bool { return slices.ContainsFunc(s.receipts(s.rowNode(), s.at), declines) })
+	return checks{
+		asksFormat: needs(view.Candidate, 0), preAsksFormat: needs(view.PreCandidate, 1),
+		"votes for itself": general("raft.campaign", func(s *statement) bool { return s.rowNode() == s.request().from }),
+		"voted for it":     granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
+		"did not vote for it: %s": declined,
+		"did not vote for it": fact(func(s *statement) bool {
+			e, _ := s.lastEvent(func(e *view.Event) bool {
+				m, _ := e.Subject.(*view.Message)
+				return e.Kind == view.Delivered && m.From == s.rowNode() && m.To == s.request().from && m.Reject
+			})
+			return e != nil
+		}),
+		"did not get the request: %s": fact(func(s *statement) bool {
+			return s.wasLost(0, func(m *view.Message) bool { return s.request().is(m) && m.To == s.rowNode() }) && s.unanswered(s.rowNode())
+		}),
+		"%s, but its answer was lost: %s": fact(func(s *statement) bool {
+			return s.wasLost(1, func(m *view.Message) bool {
+				return m.From == s.rowNode() && m.To == s.request().from && m.Term == s.request().term
+			})
+		}),
+		"has not received the request":          fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
+		"was never started":                     fact(func(s *statement) bool { return s.v.Node(s.rowNode()) == nil }),
+		"is down":                               fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
+		"is down: %s":                           fact(func(s *statement) bool { return s.v.Node(s.rowNode()).Failure.String() == s.text(0) }),
+		"was removed, and has stopped":          fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
+		"stops when it has applied its removal": prediction(func(s *statement) bool { return s.retires(s.rowNode()) }),
+		"if this election has no result, it asks again in %d ticks%v": prediction(func(s *statement) bool { return s.asksIn(s.request().from, s.int(0)) }),
+
+		"%v is at term %d already, and the request is for term %d": refuses(func(s *statement, n *view.Node) bool {
+			return n.Term == s.number(1) && s.number(2) < n.Term
+		}),
+		"%v leads and ignores other candidates, because CheckQuorum is on": refuses(func(s *statement, n *view.Node) bool {
+			return leads(n) && s.lab.Settings().CheckQuorum
+		}),
+		"%v has heard from leader %v, whose lease ends in %d ticks": refuses(func(s *statement, n *view.Node) bool {
+			return n.Lead == s.nodeID(1) && int(n.ElectionElapsed)+s.int(2) == s.electionTicks() && s.lab.Settings().CheckQuorum
+		}),
+		"%v has voted for itself at term %d": refuses(func(s *statement, n *view.Node) bool { return n.Vote == n.ID && n.Term == s.number(1) }),
+		"%v has voted for %v at term %d":     refuses(func(s *statement, n *view.Node) bool { return n.Vote == s.nodeID(1) && n.Term == s.number(2) }),
+		"%v follows %v at term %d":           refuses(func(s *statement, n *view.Node) bool { return n.Lead == s.nodeID(1) && n.Term == s.number(2) }),
+		"%v has a newer log (it ends with %d/%d, the log of %v with %d/%d)": refuses(func(s *statement, n *view.Node) bool {
+			return s.endsWith(n.Log, 1) && (s.number(1) > s.number(4) || s.number(1) == s.number(4) && s.number(2) > s.number(5))
+		}),
+
+		"%s would win if it asked for votes now, because no voter would refuse": prediction(func(s *statement) bool {
+			ids := s.nodeIDs(0)
+			return s.winsNow(ids[s.at%len(ids)], true)
+		}),
+		"%v would win if it asked for votes now, although %s": prediction(func(s *statement) bool { return s.winsNow(s.nodeID(0), true) }),
+		"%v would lose if it asked for votes now: %s":         prediction(func(s *statement) bool { return s.winsNow(s.nodeID(0), false) }),
+		"%v does not know the members yet, so it cannot ask for votes": prediction(func(s *statement) bool {
+			return len(s.node(0).Config.Voters) == 0 && cannotAsk(s)
+		}),
+		"%v is not a voter in the configuration that it has applied, so it cannot ask for votes": prediction(func(s *statement) bool {
+			return !isVoter(s.node(0)) && cannotAsk(s)
+		}),
+		"%v cannot ask for votes, because it has not finished a Ready with a committed configuration change": prediction(cannotAsk),
+	}
+}
+
+func cannotAsk(s *statement) bool {
+	b := s.branch()
+	b.do("campaign %d", s.nodeID(0))
+	return b.happened(startsElection) == nil
+}
+
+// unanswered reports whether a voter has not received the request between its last start and the end of the election.
+func (s *statement) unanswered(voter view.NodeID) bool {
+	r := s.request()
+	_, began := s.lastEvent(func(e *view.Event) bool { return e.Node == r.from && startsElection(e) })
+	end := s.at
+	if s.asked == "why election" {
+		began = s.election().View.Step
+		for end = began; end < s.at && isCandidate(s.step(end).View.Node(r.from)); end++ {
+		}
+	}
+	return !slices.ContainsFunc(s.receipts(voter, end), func(step *view.Step) bool { return step.View.Step > began })
+}
+
+// election returns the step in which the election of "why election" began.
+func (s *statement) election() *view.Step { return s.after(startedFormat).stepAt(1) }
+
+// starter returns the node that began the election, as it was just before.
+func (s *statement) starter() *view.Node { return s.before(s.election(), s.request().from) }
+
+// timedOut reports whether the election began with the tick that has ended a timer of a number of ticks.
+func (s *statement) timedOut(ticks int) bool {
+	n := s.starter()
+	return s.election().Kind == view.KindTick && int(n.ElectionElapsed)+1 == ticks && ticks >= int(n.ElectionTimeout)
+}
+
+// lastLeaderBefore returns the node that was elected last before the election, 0 for none.
+func (s *statement) lastLeaderBefore() (id view.NodeID) {
+	for step := range s.election().View.Step {
+		if hasEvent(s.step(step), isElected) {
+			id = s.step(step).Node
+		}
+	}
+	return id
+}
+
+func whyElectionChecks() checks {
+	unanswered := fact(func(s *statement) bool { return s.unanswered(s.nodeID(0)) })
+	endedAs := func(ended func(n *view.Node) bool) check {
+		return fact(func(s *statement) bool {
+			id, end := s.nodeID(0), s.stepAt(1)
+			interrupted := s.anyStep(s.election().View.Step, end.View.Step-1, func(x *view.Step) bool { return !isCandidate(x.View.Node(id)) })
+			return !interrupted && ended(end.View.Node(id))
+		})
+	}
+	return checks{
+		"no node has asked for votes in the steps that are kept": fact(func(s *statement) bool { e, _ := s.lastEvent(startsElection); return e == nil }),
+		startedFormat: fact(startedLast),
+		`the command "campaign %d" started it`: fact(func(s *statement) bool {
+			return strings.HasSuffix(s.lab.CommandText(int(s.election().Command)), fmt.Sprintf("campaign %d", s.nodeID(0)))
+		}),
+		"leader %v had asked it to campaign, to transfer its leadership": fact(func(s *statement) bool {
+			m := s.election().Message
+			return m.Type == raftpb.MsgTimeoutNow && m.From == s.nodeID(0)
+		}),
+		"its election timeout had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
+			return s.timedOut(s.int(0)) && s.lastLeaderBefore() == 0
+		}),
+		"its election timeout had ended after %d ticks in which it knew no leader; the last leader was %v": fact(func(s *statement) bool {
+			return s.timedOut(s.int(0)) && s.starter().Lead == 0 && s.lastLeaderBefore() == s.nodeID(1)
+		}),
+		"its election timeout had ended: it had heard nothing from leader %v for %d ticks": fact(func(s *statement) bool {
+			accepted := s.duringSilence(s.nodeID(0), func(e *view.Event, m *view.Message) bool {
+				return e.Kind == view.Delivered && m.Term == s.starter().Term
+			})
+			return s.timedOut(s.int(1)) && s.starter().Lead == s.nodeID(0) && accepted == 0
+		}),
+		preWonFormat: fact(func(s *statement) bool {
+			id, step := s.request().from, s.stepAt(0)
+			return s.before(step, id).Role == view.PreCandidate && step.View.Node(id).Role == view.Candidate
+		}),
+		"  %v  had not answered when it won": unanswered, "  %v  had not answered when the election ended": unanswered, "  %v  has not answered": unanswered,
+		"%v won in %s": endedAs(leads),
+		"%v did not win: it became a follower again in %s": endedAs(func(n *view.Node) bool { return n.Up && n.Role == view.Follower }),
+		"%v did not win: it went down in %s":               endedAs(func(n *view.Node) bool { return !n.Up }),
+		"%v has not won yet; it needs %s":                  fact(func(s *statement) bool { return isCandidate(s.node(0)) && majorityOf(s.node(0).Config) == s.text(1) }),
+		"%v has led term %d since %s; try: goto %d, why election": prediction(func(s *statement) bool {
+			b := s.branch()
+			b.do("goto %d", s.int(3))
+			output, _ := b.session.Do("why election")
+			return ledSince(s) && strings.Contains(fmt.Sprint(output), fmt.Sprintf("%v won in step %d ", s.nodeID(0), s.int(3)))
+		}),
+	}
+}
+
+// startedLast checks the first sentence of "why election". Elections that ran beside the one that was won do not count.
+func startedLast(s *statement) bool {
+	id, step := s.nodeID(0), s.stepAt(1)
+	n := step.View.Node(id)
+	term := n.Term
+	if n.Role == view.PreCandidate {
+		term++
+	}
+	_, won := s.lastEvent(func(e *view.Event) bool { return isElected(e) && e.Node == id })
+	later := s.anyStep(max(step.View.Step, won)+1, s.at, func(x *view.Step) bool { return hasEvent(x, startsElection) })
+	return hasEvent(step, startsElection) && step.Node == id && term == s.number(2) && !later
+}
+
+// silenceBegan returns the step of the first tick of the timer that has started the election.
+func (s *statement) silenceBegan() int {
+	n := s.starter()
+	step, ticks := s.election().View.Step, 0
+	for ; ticks < int(n.ElectionElapsed) && step > 0; step-- {
+		if before := s.step(step - 1); before.Kind == view.KindTick && before.Node == n.ID && before.Events[0].Subject != view.StallTimer {
+			ticks++
+		}
+	}
+	return step
+}
+
+// duringSilence counts the matching events of a leader's heartbeats, entries and snapshots to the node, while its timer ran.
+func (s *statement) duringSilence(lead view.NodeID, matches func(e *view.Event, m *view.Message) bool) (n int) {
+	return s.countBetween(s.silenceBegan(), lead, matches)
+}
+
+func (s *statement) countBetween(from int, lead view.NodeID, matches func(e *view.Event, m *view.Message) bool) (n int) {
+	for step := from; step < s.election().View.Step; step++ {
+		n += count(s.step(step).Events, func(e view.Event) bool {
+			m, _ := e.Subject.(*view.Message)
+			return m != nil && m.From == lead && m.To == s.request().from && replicates(m) && matches(&e, m)
+		})
+	}
+	return n
+}
+
+// replicates reports whether a message is one with which a leader leads.
+func replicates(m *view.Message) bool {
+	return m.Type == raftpb.MsgApp || m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgSnap
+}
+
+// isSilenceCount checks a number of a leader's messages. The timer was reset at some time before its first tick.
+func (s *statement) isSilenceCount(n int, lead view.NodeID, matches func(e *view.Event, m *view.Message) bool) bool {
+	return n > 0 && s.duringSilence(lead, matches) <= n && n <= s.countBetween(0, lead, matches)
+}
+
+func whySilenceChecks() checks {
+	then := func(s *statement, i int) *view.Node { return s.election().View.Node(s.nodeID(i)) }
+	// stoppedLeading checks that the node in argument 0 led up to the step in argument 1, and not since.
+	stoppedLeading := func(how func(s *statement, step *view.Step, before *view.Node) bool) check {
+		return fact(func(s *statement) bool {
+			id, step := s.nodeID(0), s.stepAt(1)
+			ledAgain := s.anyStep(step.View.Step, s.election().View.Step-1, func(x *view.Step) bool { return leads(x.View.Node(id)) })
+			return leads(s.before(step, id)) && !ledAgain && how(s, step, s.before(step, id))
+		})
+	}
+	sentNone := func(s *statement) bool {
+		return !s.anyStep(s.silenceBegan(), s.election().View.Step, func(x *view.Step) bool {
+			return x.Node == s.nodeID(0) && hasEvent(x, func(e *view.Event) bool {
+				return e.Kind == view.Sent && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool {
+					return m.To == s.request().from && m.Type == raftpb.MsgHeartbeat
+				})
+			})
+		})
+	}
+	return checks{
+		"%v has been down since %s": fact(func(s *statement) bool {
+			id, step := s.nodeID(0), s.stepAt(1)
+			return isUp(s.before(step, id)) && !s.anyStep(step.View.Step, s.election().View.Step, func(x *view.Step) bool { return isUp(x.View.Node(id)) })
+		}),
+		"%v had gone down in %s, and restarted as a follower": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
+			return !step.View.Node(n.ID).Up && then(s, 0).Up
+		}),
+		"%v had stepped down in %s, because it had not heard from a quorum (CheckQuorum)": stoppedLeading(func(_ *statement, step *view.Step, _ *view.Node) bool {
+			return hasEvent(step, func(e *view.Event) bool {
+				return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "quorum is not active")
+			})
+		}),
+		"%v had stepped down in %s, because it had learned of term %d": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
+			return step.Message.Term == s.number(2) && n.Term < s.number(2)
+		}),
+		"%v was not in the configuration of %v, which sends heartbeats only to its members": general("raft.bcastHeartbeat", func(s *statement) bool {
+			return leads(then(s, 1)) && progressOf(then(s, 1), s.nodeID(0)) == nil
+		}),
+		"%d messages from %v arrived, but %v ignored them, because their term %d was lower than its own": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
+			return s.isSilenceCount(s.int(0), s.nodeID(1), func(e *view.Event, m *view.Message) bool {
+				return e.Kind == view.Delivered && m.Term < s.starter().Term
+			})
+		}),
+		"%d messages from %v were lost: %s": fact(func(s *statement) bool {
+			lost := func(e *view.Event, _ *view.Message) bool { return e.Kind == view.Lost || e.Kind == view.Dropped }
+			return s.isSilenceCount(s.int(0), s.nodeID(1), lost) && s.wasLost(2, replicates)
+		}),
+		"%s, since %s": fact(func(s *statement) bool {
+			from, to, step := s.part(0).nodeID(0), s.part(0).nodeID(1), s.stepAt(1).View.Step
+			mended := s.anyStep(step, s.election().View.Step, func(x *view.Step) bool { return !isCut(&x.View, from, to) })
+			return to == s.request().from && !isCut(&s.step(step-1).View, from, to) && !mended
+		}),
+		"%v was stalled for %d ticks of this time, and sent nothing in them": fact(func(s *statement) bool {
+			stalled := func(from int) (ticks int) {
+				for step := from; step < s.election().View.Step; step++ {
+					ticks += count(s.step(step).Events, func(e view.Event) bool { return e.Node == s.nodeID(0) && e.Subject == view.StallTimer })
+				}
+				return ticks
+			}
+			return stalled(s.silenceBegan()) <= s.int(1) && s.int(1) <= stalled(0)
+		}),
+		"#%d, a %v from %v, was still in flight": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.election().Messages, func(f view.InFlight) bool {
+				return f.ID == s.int(0) && f.Type == s.args[1] && f.From == s.nodeID(2) && f.To == s.request().from
+			})
+		}),
+		"the Ready loop of %v did not send its heartbeats": fact(func(s *statement) bool { return !sends(then(s, 0)) }),
+		"%v had not ticked often enough in this time to send a heartbeat": fact(sentNone),
+		"%v had not finished its Ready, so its messages had not been sent": fact(func(s *statement) bool {
+			return (then(s, 0).Ready != nil || then(s, 0).ReadyWaiting) && sentNone(s)
+		}),
+		"%v had sent it no heartbeat in this time": fact(sentNone),
+	}
+}

@@ -1,0 +1,267 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// entryIndex returns the index of the entry that an answer speaks of. "why N" of a leader speaks of its next one to commit.
+func (s *statement) entryIndex() uint64 {
+	if s.asked == fmt.Sprintf("why %d", s.id) {
+		return s.subject().Commit + 1
+	}
+	return s.index
+}
+
+// committedIn reports whether the entry at an index of a node's log has been committed.
+func (s *statement) committedIn(n *view.Node, index uint64) bool {
+	return index <= n.Log.Compacted || s.wasCommitted(n.Log.Term(index), index)
+}
+
+// isAsked reports whether argument i is the entry that the question is about.
+func (s *statement) isAsked(i int) bool {
+	_, index := s.position(i)
+	return index == s.index && s.holdsEntry(s.subject(), i)
+}
+
+// leaderDiffers reports whether the leader in the arguments 0 and 1 is not known to have the entry of the question.
+func leaderDiffers(s *statement) bool {
+	return leadsTerm(s, 0) && s.node(0).Log.Term(s.index) != s.subject().Log.Term(s.index) && s.subject().Term <= s.number(1)
+}
+
+func whyEntryChecks() checks {
+	beyondLeader := func(s *statement) bool { return leads(s.subject()) && s.index > s.subject().Log.Last() }
+	const appending = "raftLog.maybeAppend; Raft 5.3"
+	return checks{
+		"there is no entry 0: a log begins with entry 1": general("MemoryStorage.FirstIndex", func(s *statement) bool { return s.index == 0 }),
+		"%v's log no longer has entry %d: it begins after %d/%d": fact(func(s *statement) bool {
+			log := s.node(0).Log
+			return log.Entry(s.number(1)) == nil && log.Compacted == s.number(3) && log.Term(log.Compacted) == s.number(2)
+		}),
+		"a snapshot has only committed entries, so the entry is committed": general("Raft 7", func(s *statement) bool { return s.index <= s.subject().Log.Compacted }),
+		"%v has no entry %d: its log ends with %d/%d":                      fact(func(s *statement) bool { return s.endsWith(s.node(0).Log, 2) && s.number(1) > s.number(3) }),
+		"it is the leader, so this entry does not exist yet":               fact(beyondLeader),
+		"it is the leader, so this entry does not exist yet; try: put x 1": prediction(func(s *statement) bool {
+			return beyondLeader(s) && s.helps("put x 1")
+		}),
+		"leader %v does not have it either: its log ends with index %d": fact(func(s *statement) bool {
+			return leads(s.node(0)) && s.node(0).Log.Last() == s.number(1) && s.number(1) < s.index
+		}),
+		"leader %v has %s, which is %s": fact(func(s *statement) bool {
+			return leads(s.node(0)) && s.holdsEntry(s.node(0), 1) && s.committedIn(s.node(0), s.index) == (s.text(2) == "committed")
+		}),
+		"%v's entry %s is committed":     fact(func(s *statement) bool { return s.isAsked(1) && s.committedIn(s.node(0), s.index) }),
+		"%v's entry %s is not committed": fact(func(s *statement) bool { return s.isAsked(1) && !s.committedIn(s.node(0), s.index) }),
+		"%v's entry %s is committed, but %v does not know this yet (commit index %d)": fact(func(s *statement) bool {
+			return s.isAsked(1) && s.committedIn(s.node(0), s.index) && s.node(0).Commit == s.number(3) && s.number(3) < s.index
+		}),
+		"%v has applied its entry %s, although it is not committed": fact(func(s *statement) bool {
+			return s.isAsked(1) && s.node(0).Applied >= s.index && !s.committedIn(s.node(0), s.index)
+		}),
+		"it can never be committed, because the committed entries of another term have taken its place": prediction(neverCommits),
+		"%v's commit index is %d":       fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Commit == s.number(1) }),
+		"%v's disk has commit index %d": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Disk.Commit == s.number(1) }),
+		"%v's commit index is %d, but it has counted itself before it has saved the entry": general("raft.appendEntry", func(s *statement) bool {
+			return s.node(0).Commit == s.number(1) && s.node(0).Saved() < s.index
+		}),
+		"%v is down; its disk has the entry and commit index %d": fact(func(s *statement) bool {
+			n := s.node(0)
+			return !n.Up && n.Disk.Last >= s.index && n.Disk.Commit == s.number(1)
+		}),
+		"%v still leads term %d, but %v leads term %d; the nodes that know the newer term ignore %v": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
+			return leadsTerm(s, 0) && leadsTerm(s, 2) && s.number(1) < s.number(3)
+		}),
+		"%v still leads term %d, but %v is at term %d and ignores it": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
+			return leadsTerm(s, 0) && s.node(2).Term == s.number(3) && s.number(1) < s.number(3)
+		}),
+		"leader %v, term %d, has no entry %d; if it appends one and %v accepts it, that entry replaces this one": general(appending, func(s *statement) bool {
+			return leaderDiffers(s) && s.node(0).Log.Last() < s.number(2) && s.number(2) <= s.index
+		}),
+		"leader %v, term %d, has compacted index %d; its snapshot replaces the log of %v when %v accepts it": general("raft.restore", func(s *statement) bool {
+			return leaderDiffers(s) && s.node(0).Log.Compacted >= s.number(2) && (!s.committedIn(s.subject(), s.index) || len(s.v.Violations) > 0)
+		}),
+		"leader %v, term %d, has %s instead; this replaces %v's log from index %d on when %v accepts it": general(appending, func(s *statement) bool {
+			return leaderDiffers(s) && s.holdsEntry(s.node(0), 2) && !s.holdsEntry(s.subject(), 2) && s.number(4) <= s.index
+		}),
+		"no node leads, and only a leader commits entries": general("raft.maybeCommit", func(s *statement) bool { return s.leader() == nil }),
+		"it is in the logs of %s": fact(func(s *statement) bool {
+			return slices.Equal(s.nodeIDs(0), s.v.Where(func(n *view.Node) bool { return n.Log.Term(s.index) == s.subject().Log.Term(s.index) }))
+		}),
+		"leader %v has committed the entries up to %d/%d, but %v knows only of those up to index %d": fact(func(s *statement) bool {
+			l := s.node(0)
+			return leads(l) && l.Commit == s.number(2) && l.Log.Term(l.Commit) == s.number(1) && s.node(3).Commit == s.number(4) && s.number(4) < l.Commit
+		}),
+		"%v sends the commit index with its next MsgApp or heartbeat": general("raft.sendHeartbeat: up to Match", func(s *statement) bool {
+			return progressOf(s.node(0), s.id).Match > s.subject().Commit && arrives(s.v, s.nodeID(0), s.id)
+		}),
+		"it is part of the first configuration, which is committed from the start": general("RawNode.Bootstrap", func(s *statement) bool {
+			return s.step(0).Nodes[0].Commit >= s.index
+		}),
+		"it is a configuration change, and was committed under the old configuration": general("raft applies a change after its commit", func(s *statement) bool {
+			return s.subject().Log.Entry(s.index).Type != raftpb.EntryNormal
+		}),
+		"it was committed before the leader applied the configuration change %s": general("entries are applied in order", func(s *statement) bool {
+			_, index := s.position(0)
+			return s.index < index && index <= s.leader().Applied && s.holdsEntry(s.leader(), 0)
+		}),
+		"it was committed under an earlier configuration": fact(func(s *statement) bool {
+			l := s.leader()
+			return s.anyStep(0, s.at, func(x *view.Step) bool {
+				n := x.View.Node(l.ID)
+				return leads(n) && n.Commit < s.index && !slices.Equal(votersOf(n.Config), votersOf(l.Config)) || leads(n) && n.Config.Joint() != l.Config.Joint()
+			})
+		}),
+	}
+}
+
+// neverCommits repairs all links and nodes, and checks that the entry is not committed then.
+func neverCommits(s *statement) bool {
+	term := s.subject().Log.Term(s.index)
+	b := remember(s.moment, "repaired", func() *branch {
+		b := s.branch()
+		b.do("heal")
+		for _, id := range s.v.Where(func(n *view.Node) bool { return !n.Up }) {
+			b.do("restart %d", id)
+		}
+		b.run(4 * s.electionTicks())
+		return b
+	})
+	committed := func(v *view.View) bool {
+		return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Commit >= s.index && n.Log.Term(s.index) == term })
+	}
+	s.void = len(b.view().Violations) > 0 && len(b.lab.Breaches(b.view().Step)) > 0
+	return !s.committedIn(s.subject(), s.index) && !heldOn(b, committed)
+}
+
+// inReady reports whether the current Ready has the entry in the part that argument i names.
+func (s *statement) inReady(i int) bool {
+	rd, part := s.subject().Ready, s.part(i)
+	if strings.HasPrefix(part.format, "in snapshot") {
+		return rd.Snapshot.Index == part.number(1) && s.index <= rd.Snapshot.Index && rd.Number == part.int(2)
+	}
+	return rd.Number == part.int(0) && slices.ContainsFunc(rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == s.index })
+}
+
+// appliedAfter runs commands, and reports whether the node has applied the entry then.
+func (s *statement) appliedAfter(commands ...string) bool {
+	b := s.branch()
+	for _, command := range commands {
+		b.do("%s", command)
+	}
+	applied := heldOn(b, func(v *view.View) bool { return v.Node(s.id).Applied >= s.index })
+	return s.is(trial{applied, b}, true)
+}
+
+func whyApplicationChecks() checks {
+	unapplied := func(holds func(s *statement, n *view.Node) bool) func(*statement) bool {
+		return func(s *statement) bool { return s.subject().Applied < s.index && holds(s, s.subject()) }
+	}
+	lacks := func(n *view.Node, stage any) bool { return !slices.Contains(n.Loop.Stages(), stage.(view.Stage)) }
+	return checks{
+		"it is applied: %v's applied index is %d":                            fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) && s.index <= s.number(1) }),
+		"it is not applied: %v is down":                                      fact(func(s *statement) bool { return !s.node(0).Up }),
+		"it is not applied: the Ready loop of %v does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool { return lacks(n, s.args[1]) })),
+		"it is not applied, and no Ready contains it":                        fact(unapplied(func(_ *statement, n *view.Node) bool { return n.Ready == nil && !n.ReadyWaiting })),
+		"it is not applied: it is in a Ready that waits to be taken; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
+			return n.ReadyWaiting && s.appliedAfter(s.text(0))
+		})),
+		"it is not applied: it comes in one of the next Readies, because msgsize limits their committed entries; try: %s": prediction(
+			unapplied(func(s *statement, n *view.Node) bool { return n.ReadyWaiting && s.appliedAfter(s.text(0)) })),
+		"it is not applied: it comes in a Ready after the current Ready #%d; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
+			return n.Ready.Number == s.int(0) && s.helps(s.text(1)) && s.appliedAfter(s.text(1), fmt.Sprintf("settle %d", n.ID))
+		})),
+		"it is not applied: it is %s, and stage %v applies it; %s; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
+			next := s.args[1]
+			if part := s.part(2); len(part.args) > 0 {
+				next = part.args[0]
+			}
+			return s.inReady(0) && n.Stage == next && s.appliedAfter(s.text(3))
+		})),
+		"it is not applied: it is %s, but the node's Ready loop does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool {
+			return s.inReady(0) && !slices.Contains(n.Ready.Plan, s.args[1].(view.Stage))
+		})),
+		"it is not applied, although it was %s and stage %v has run": fact(unapplied(func(s *statement, n *view.Node) bool {
+			return s.inReady(0) && slices.Index(n.Ready.Plan, s.args[1].(view.Stage)) < slices.Index(n.Ready.Plan, n.Stage)
+		})),
+	}
+}
+
+// target returns the index whose acknowledgements commit the entry: the entry itself, or the first one of the leader's term.
+func (s *statement) target() uint64 {
+	l, index := s.leader(), s.entryIndex()
+	for l.Commit < index && index < l.Log.Last() && l.Log.Term(index) != l.Term {
+		index++
+	}
+	return index
+}
+
+// hasOfLeader reports whether a node has the leader's entry at an index, or a snapshot with it. n can be nil.
+func (s *statement) hasOfLeader(n *view.Node, index uint64) bool {
+	if n != nil && index < s.leader().Log.Compacted {
+		return index <= n.Log.Last() && s.committedIn(n, index)
+	}
+	return n != nil && (index <= n.Log.Compacted || n.Log.Term(index) == s.leader().Log.Term(index))
+}
+
+// votersNeeded returns the fewest further voters whose acknowledgements would commit the entry. It tries all sets.
+func (s *statement) votersNeeded() int {
+	l := s.leader()
+	voters := votersOf(l.Config)
+	fewest := len(voters)
+	for set := range 1 << len(voters) {
+		added := func(id view.NodeID) bool { return set>>slices.Index(voters, id)&1 == 1 }
+		if l.Config.Majority(func(id view.NodeID) bool { return added(id) || progressOf(l, id).Match >= s.target() }) {
+			fewest = min(fewest, count(voters, added))
+		}
+	}
+	return fewest
+}
+
+func whyTallyChecks() checks {
+	match := func(s *statement, id view.NodeID) uint64 { return progressOf(s.leader(), id).Match }
+	row := func(holds func(s *statement, n *view.Node, match uint64) bool) check {
+		return fact(func(s *statement) bool { return holds(s, s.v.Node(s.rowNode()), match(s, s.rowNode())) })
+	}
+	return checks{
+		"it is from term %d, but %v leads term %d. raft counts nodes only for entries of the leader's own term (Raft 5.4.2, figure 8), " +
+			"so the leader's commit index passes this entry together with %s": general("raftLog.maybeCommit", func(s *statement) bool {
+			term, index := s.position(3)
+			return leadsTerm(s, 1) && s.node(1).Log.Term(s.entryIndex()) == s.number(0) && term == s.number(2) && index == s.target()
+		}),
+		"leader %v, term %d; it needs %d of %d voters%s:": fact(func(s *statement) bool {
+			voters := s.node(0).Config.Voters
+			if strings.Contains(s.text(4), "outgoing") {
+				voters = s.node(0).Config.Outgoing
+			}
+			return leadsTerm(s, 0) && s.int(3) == len(voters) && s.int(2) == len(voters)/2+1
+		}),
+		"  %v  has it (match %d)": fact(func(s *statement) bool {
+			return match(s, s.nodeID(0)) == s.number(1) && s.number(1) >= s.target() && s.hasOfLeader(s.node(0), s.entryIndex())
+		}),
+		"  %v  has acknowledged it, and has lost it since (match %d)": fact(func(s *statement) bool {
+			return match(s, s.nodeID(0)) >= s.entryIndex() && !s.hasOfLeader(s.node(0), s.entryIndex())
+		}),
+		"  %v  %s (match %d, %s): %s": fact(func(s *statement) bool {
+			p := progressOf(s.leader(), s.nodeID(0))
+			return p.Match == s.number(2) && p.Match < s.target() && strings.HasPrefix(s.text(3), p.State.String())
+		}),
+		"lacks it":               row(func(s *statement, n *view.Node, _ uint64) bool { return !s.hasOfLeader(n, s.entryIndex()) }),
+		"has it, unacknowledged": row(func(s *statement, n *view.Node, _ uint64) bool { return s.hasOfLeader(n, s.target()) }),
+		"has it, but lacks %d/%d": row(func(s *statement, n *view.Node, _ uint64) bool {
+			return s.hasOfLeader(n, s.entryIndex()) && !s.hasOfLeader(n, s.number(1))
+		}),
+		"has it, but has not acknowledged it in this term": row(func(s *statement, n *view.Node, match uint64) bool {
+			return s.hasOfLeader(n, s.entryIndex()) && match < s.entryIndex()
+		}),
+		"  %v  is a learner, so it does not count": general("ProgressTracker.Committed", func(s *statement) bool { return progressOf(s.leader(), s.nodeID(0)).Learner }),
+		"voters still needed: %d%v":                fact(func(s *statement) bool { return s.votersNeeded() == s.int(0) }),
+		"a quorum has it; the leader commits it when it counts the acknowledgements again": general("raft.maybeCommit", func(s *statement) bool {
+			return s.votersNeeded() == 0 && s.leader().Commit < s.entryIndex()
+		}),
+	}
+}

@@ -1,0 +1,315 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+func whyLeaderChecks() checks {
+	return checks{
+		"%v has led term %d since %s":            fact(ledSince),
+		"%v leads, and entries can be committed": prediction(func(s *statement) bool { return s.is(s.commitsAtOnce(s.nodeID(0)), true) }),
+		"it reaches %s, so it can commit entries": prediction(func(s *statement) bool {
+			right, quorum := s.leaderCounts(s.leader(), 0)
+			return right && quorum && s.is(s.commitsAtOnce(s.leader().ID), true)
+		}),
+		"it reaches %s, so it cannot commit entries:": prediction(func(s *statement) bool { return s.lacksQuorum(s.leader(), 0) }),
+		"%v reaches %s": prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
+		"%v is a learner now, and still leads; it does not count itself in a quorum": general("raft.switchToConfig", func(s *statement) bool {
+			return leads(s.node(0)) && slices.Contains(s.node(0).Config.Learners, s.nodeID(0))
+		}),
+		"%v is not a member any more, and still leads; it drops all proposals": prediction(func(s *statement) bool {
+			return leads(s.node(0)) && progressOf(s.node(0), s.nodeID(0)) == nil && s.refusesPut(s.nodeID(0))
+		}),
+		"raft 3.5 does not make such a leader step down; from raft 3.6 on, StepDownOnRemoval does": general("raft.switchToConfig in both versions",
+			func(s *statement) bool { return !isVoter(s.earlier[len(s.earlier)-1].node(0)) }),
+		"%v leads term %d too": fact(func(s *statement) bool { return leadsTerm(s, 0) && s.leader().Term == s.number(1) }),
+		"%v still leads term %d, because it does not know term %d yet": fact(func(s *statement) bool {
+			return leadsTerm(s, 0) && s.leader().Term == s.number(2) && s.number(1) < s.number(2)
+		}),
+		"%v refuses proposals while it transfers its leadership to %v": prediction(func(s *statement) bool {
+			return s.node(0).Transferee == s.nodeID(1) && s.refusesPut(s.nodeID(0))
+		}),
+		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks":       prediction(transferEnds),
+		"CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before": prediction(stepsDown),
+		"CheckQuorum is off, so it stays leader until it hears of a higher term":                                    prediction(staysLeader),
+		"%v is at term %d and ignores the leader; it asks for votes in %d ticks, unless a message resets its timer": prediction(func(s *statement) bool {
+			return s.node(0).Term == s.number(1) && s.number(1) > s.leader().Term && s.asksIn(s.nodeID(0), s.int(2))
+		}),
+		"%v does not receive the leader's heartbeats; it asks for votes in %d ticks, unless a message resets its timer": prediction(func(s *statement) bool {
+			l, id := s.leader(), s.nodeID(0)
+			return (!arrives(s.v, l.ID, id) || progressOf(l, id) == nil) && s.asksIn(id, s.int(1))
+		}),
+		"%v is set to crash before its next stage %v":         fact(func(s *statement) bool { return s.node(0).CrashAt == s.args[1] }),
+		"the next write of %v in the stage %v is set to fail": fact(func(s *statement) bool { return s.node(0).FailDiskAt == s.args[1] }),
+		"links lose up to %d%% of their messages, so a request or its answer can be lost": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.LossPercent == s.int(0) })
+		}),
+		"messages take up to %d ticks, so an election timeout can end before an answer arrives": fact(func(s *statement) bool {
+			return 2*s.int(0) >= s.electionTicks() && slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay == s.int(0) })
+		}),
+		"if it stopped now, %s could win an election": prediction(func(s *statement) bool {
+			ids := s.nodeIDs(0)
+			t := s.winsWithout(s.leader().ID, ids[s.at%len(ids)])
+			s.void = t.on.overtakenAfter(1)
+			return t.happened
+		}),
+		"if it stopped now, no other node could win an election": prediction(hasNoSuccessor),
+		"it is the only voter, so no other node could take over": prediction(func(s *statement) bool {
+			return slices.Equal(votersOf(s.leader().Config), []view.NodeID{s.leader().ID}) && hasNoSuccessor(s)
+		}),
+		"%v is about to lose its quorum to the higher term %d of %v": prediction(func(s *statement) bool {
+			return s.number(1) > s.node(0).Term && s.losesQuorum(s.node(0))
+		}),
+		"%v reaches no quorum when it has applied %s": prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.losesQuorum(s.node(0)) }),
+		"%v stops when it has applied %s":             prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.stopsOnApplying(0, 1) }),
+		"%v was removed, and is about to stop":        prediction(func(s *statement) bool { return s.node(0).Removed && s.retires(s.nodeID(0)) }),
+		"too many of the voters that %v reaches can never catch up with it, or are about to stop": prediction(func(s *statement) bool {
+			return s.losesQuorum(s.node(0))
+		}),
+	}
+}
+
+// leadsTerm reports whether the node in argument i leads the term in the next argument.
+func leadsTerm(s *statement, i int) bool { return leads(s.node(i)) && s.node(i).Term == s.number(i+1) }
+
+// ledSince checks the arguments node, term and step.
+func ledSince(s *statement) bool {
+	return leadsTerm(s, 0) && hasEvent(s.stepAt(2), func(e *view.Event) bool {
+		return isElected(e) && e.Node == s.nodeID(0) && e.Term == s.number(1)
+	})
+}
+
+// leaderCounts is countsRight for the voters that answer a leader. Argument i has the numbers.
+func (s *statement) leaderCounts(l *view.Node, i int) (right, quorum bool) {
+	return countsRight(s.part(i), l.Config, func(id view.NodeID) bool { return answers(s.v, l.ID, id) })
+}
+
+// lacksQuorum checks that a leader commits no new entry while it has this configuration, and no further voter answers it.
+func (s *statement) lacksQuorum(l *view.Node, i int) bool {
+	right, quorum := s.leaderCounts(l, i)
+	unchanged := func(v *view.View) bool {
+		return v.Node(l.ID).Config == l.Config && every(votersOf(l.Config), func(id view.NodeID) bool {
+			return answers(s.v, l.ID, id) || !answers(v, l.ID, id)
+		})
+	}
+	t := remember(s.moment, fmt.Sprint("lacks quorum ", l.ID), func() trial { return s.commitsWhile(l.ID, unchanged) })
+	return right && !quorum && s.is(t, false)
+}
+
+// losesQuorum checks that a leader commits no new entry once all that is under way has ended.
+func (s *statement) losesQuorum(l *view.Node) bool {
+	b := s.branch()
+	b.run(s.quietAfter() + s.electionTicks())
+	then := b.view().Node(l.ID)
+	if !leads(then) || then.Term != l.Term {
+		return true
+	}
+	b.propose(l.ID)
+	committed := func(v *view.View) bool { return v.Node(l.ID).Term == l.Term && v.Node(l.ID).Commit > then.Log.Last() }
+	return s.is(trial{b.until(s.quietAfter()+s.electionTicks(), committed), b}, false)
+}
+
+func (s *statement) refusesPut(id view.NodeID) bool {
+	b := s.branch()
+	return !b.do("put judge 1 via %d", id) || b.lab.Step(b.view().Step).Refusal() != nil
+}
+
+// retires reports whether a node stops in the future because it was removed.
+func (s *statement) retires(id view.NodeID) bool {
+	const removed = 1 // the Count of a Stopped event
+	s.void = s.future().overtaken()
+	return s.future().happened(func(e *view.Event) bool { return e.Kind == view.Stopped && e.Node == id && e.Count == removed }) != nil
+}
+
+// stopsOnApplying reports whether the node in one argument stops if it applies the entry in another one.
+func (s *statement) stopsOnApplying(node, entry int) bool {
+	term, index := s.position(entry)
+	applied := s.future().happened(func(e *view.Event) bool {
+		change, _ := e.Subject.(*raftpb.Entry)
+		return e.Kind == view.ConfigChanged && e.Node == s.nodeID(node) && change.Index == index && change.Term == term
+	})
+	return applied == nil || s.retires(s.nodeID(node))
+}
+
+func transferEnds(s *statement) bool {
+	l, ended := s.leader(), false
+	s.future().eachTick(l.ID, func(step *view.Step, ticks int) bool {
+		ended = ticks <= s.int(1) && step.View.Node(l.ID).Transferee != l.Transferee
+		return !ended && ticks <= s.int(1)
+	})
+	return l.Transferee == s.nodeID(0) && ended && s.refusesPut(l.ID)
+}
+
+// leadEnds returns the step of the future in which the leader stops leading, and its ticks until then. The step is nil if
+// it leads on.
+func (s *statement) leadEnds() (end *view.Step, after int) {
+	l := s.leader()
+	s.future().eachTick(l.ID, func(step *view.Step, ticks int) bool {
+		if n := step.View.Node(l.ID); !leads(n) || n.Term != l.Term {
+			end, after = step, ticks
+		}
+		return end == nil
+	})
+	s.void = s.future().overtaken()
+	return end, after
+}
+
+func stepsDown(s *statement) bool {
+	l := s.leader()
+	end, after := s.leadEnds()
+	if end != nil && after <= s.int(0) {
+		return end.Kind == view.KindTick && after == s.int(0) || end.View.Node(l.ID).Term > l.Term
+	}
+	// It has heard from a quorum if a voter has answered that did not at the moment, or if it has another quorum now.
+	return s.future().happened(func(e *view.Event) bool {
+		isNews := e.Kind == view.Delivered && !answers(s.v, l.ID, e.Peer) && slices.Contains(votersOf(l.Config), e.Peer)
+		return e.Node == l.ID && (isNews || e.Kind == view.ConfigChanged)
+	}) != nil
+}
+
+func staysLeader(s *statement) bool {
+	end, _ := s.leadEnds()
+	return !s.lab.Settings().CheckQuorum && (end == nil || end.View.Node(s.leader().ID).Term > s.leader().Term)
+}
+
+func hasNoSuccessor(s *statement) bool {
+	b := s.branch()
+	b.do("crash %d", s.leader().ID)
+	t := s.goesOnAt(b)
+	s.void = b.overtakenAfter(1)
+	return !t.happened
+}
+
+func whyProspectChecks() checks {
+	elects := prediction(func(s *statement) bool { return s.is(s.elects(), true) })
+	electsFirst := prediction(func(s *statement) bool { return s.leader() == nil && s.is(s.elects(), true) })
+	recovers := prediction(func(s *statement) bool { return s.is(s.recovers(), true) })
+	stuck := func(also func(s *statement) bool) check {
+		return prediction(func(s *statement) bool { return s.is(s.goesOn(), false) && also(s) })
+	}
+	always := func(*statement) bool { return true }
+	return checks{
+		"no node has led yet": fact(func(s *statement) bool { e, _ := s.lastEvent(isElected); return e == nil }),
+		"no node has led since %s; the last leader was %v": fact(func(s *statement) bool {
+			step := s.stepAt(0)
+			return leads(s.before(step, s.nodeID(1))) && !s.anyStep(step.View.Step, s.at, func(x *view.Step) bool { return len(x.Leaders()) > 0 })
+		}),
+		"a new leader can be elected": elects, "%s; a new leader can be elected": elects,
+		"no node leads, but a leader can be elected": electsFirst, "a leader can be elected; try: why leader": electsFirst,
+		"a leader can be elected; first there are Readies or messages for %s; try: settle": prediction(func(s *statement) bool {
+			b := s.branch()
+			b.do("settle")
+			worked := func(id view.NodeID) bool { return b.happened(func(e *view.Event) bool { return e.Node == id }) != nil }
+			return every(s.nodeIDs(0), worked) && s.is(s.elects(), true)
+		}),
+		"an election is running, started by %s": prediction(func(s *statement) bool {
+			return every(s.nodeIDs(0), func(id view.NodeID) bool { return isCandidate(s.v.Node(id)) }) && s.is(s.elects(), true)
+		}),
+		"new entries can be committed later, without a repair": recovers, "%s; new entries can be committed later, without a repair": recovers,
+		"no node leads, and a leader can be elected only after the stall of %s": prediction(electsAfterStall),
+		"this began in %s": prediction(func(s *statement) bool { return s.stuckSince(s.stepAt(0).View.Step) }),
+		"%s; its heartbeats keep the others from electing a new leader; this began in step %d": stuck(func(s *statement) bool { return s.stuckSince(s.int(1)) }),
+		"the leader's heartbeats still arrive, so no node that could win asks for votes": stuck(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n != s.leader() && arrives(s.v, s.leader().ID, n.ID) })
+		}),
+		"no leader can be elected; this began in step %d": stuck(func(s *statement) bool { return s.stuckSince(s.int(0)) }),
+		"no node can win an election: those that reach a quorum have too old a log, get their answers too late, or cannot ask for votes%v": stuck(func(s *statement) bool {
+			if s.text(0) == "" {
+				return true
+			}
+			b := s.branch()
+			b.do("heal")
+			return s.is(trial{b.progresses(s.quietAfter() + patience*s.electionTicks()), b}, true)
+		}),
+		"quorum lost since step %d; unreachable: %s": stuck(func(s *statement) bool {
+			return len(s.nodeIDs(1)) > 0 && s.stuckSince(s.int(0))
+		}),
+		"quorum lost since step %d; no node is up":                           stuck(func(s *statement) bool { return noneUp(s) && s.stuckSince(s.int(0)) }),
+		"quorum lost since step %d; no voter is left that can ask for votes": stuck(func(s *statement) bool { return nobodyAsks(s) && s.stuckSince(s.int(0)) }),
+		"no node is up": fact(noneUp),
+		"no voter is left that can ask for votes": stuck(nobodyAsks),
+		"no other node reaches a quorum either":   stuck(always),
+		"no leader can be elected: %v reaches %s": stuck(func(s *statement) bool {
+			then, id := s.goesOn().on.view(), s.nodeID(0)
+			right, quorum := countsRight(s.part(1), then.Node(id).Config, func(voter view.NodeID) bool {
+				return arrives(then, id, voter) && arrives(then, voter, id)
+			})
+			return right && !quorum
+		}),
+		"start these members; you cannot remove them, because that needs the same quorum": general("stepLeader: a change is an entry", func(s *statement) bool {
+			return s.after("was never started") != nil
+		}),
+		"%v is about to apply the committed %s; then it needs only %s": prediction(func(s *statement) bool {
+			_, index := s.position(1)
+			b, id := s.branch(), s.nodeID(0)
+			applied := b.until(s.quietAfter()+s.electionTicks(), func(v *view.View) bool { return v.Node(id).Applied >= index })
+			return s.is(trial{applied, b}, true) && majorityOf(b.view().Node(id).Config) == s.text(2)
+		}),
+		"%s is in the log of %s, but is not applied there; until then, an election there needs %s": general("raft.poll counts in the applied configuration",
+			func(s *statement) bool {
+				_, index := s.position(0)
+				return every(s.nodeIDs(1), func(id view.NodeID) bool {
+					n := s.v.Node(id)
+					return s.holdsEntry(n, 0) && n.Applied < index && majorityOf(n.Config) == s.text(2)
+				})
+			}),
+		"the election timeout of %v ends first, in %d ticks; try: run %d": prediction(func(s *statement) bool {
+			after, _ := s.campaignOf(s.nodeID(0))
+			return timesOutFirst(s) && after == s.int(1)
+		}),
+		"the election timeout of %v ends first, in %d ticks, unless a message resets its timer; try: run %d": prediction(timesOutFirst),
+	}
+}
+
+func isCandidate(n *view.Node) bool {
+	return isUp(n) && (n.Role == view.Candidate || n.Role == view.PreCandidate)
+}
+
+func noneUp(s *statement) bool { return !slices.ContainsFunc(s.v.Nodes, isUp) }
+
+// nobodyAsks reports whether no node starts an election once all that is under way has ended.
+func nobodyAsks(s *statement) bool {
+	b := s.branch()
+	b.run(s.quietAfter())
+	b.from = b.view().Step
+	b.run(2 * s.electionTicks())
+	return b.happened(startsElection) == nil
+}
+
+// stuckSince reports whether the cluster could not go on after an earlier step either.
+func (s *statement) stuckSince(step int) bool {
+	then := remember(s.moment, fmt.Sprint("stuck since ", step), func() trial {
+		earlier := &moment{run: s.run, at: step, v: &s.step(step).View, results: map[string]any{}}
+		t := earlier.goesOn()
+		s.branches = append(s.branches, earlier.branches...)
+		return t
+	})
+	return step <= s.at && s.is(then, false)
+}
+
+func electsAfterStall(s *statement) bool {
+	shortest := 0
+	for _, id := range s.nodeIDs(0) {
+		ticks := int(s.v.Node(id).StalledTicks)
+		if ticks == 0 {
+			return false
+		}
+		if shortest == 0 || ticks < shortest {
+			shortest = ticks
+		}
+	}
+	t := s.elects()
+	return s.is(t, true) && t.on.view().Tick >= s.v.Tick+shortest-1
+}
+
+func timesOutFirst(s *statement) bool {
+	return s.asksIn(s.nodeID(0), s.int(1)) && every(s.v.Nodes, func(n *view.Node) bool {
+		after, _ := s.campaignOf(n.ID)
+		return after == 0 || after >= s.int(1) || !n.Up
+	})
+}

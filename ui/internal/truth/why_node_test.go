@@ -1,0 +1,238 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+func isMember(v *view.View, id view.NodeID) bool {
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Up && n.Config.Has(id) })
+}
+
+// follows checks the arguments node and role of a follower or learner.
+func follows(s *statement, lead view.NodeID, term uint64) bool {
+	n := s.node(0)
+	return n.Up && n.Role == view.Follower && n.Lead == lead && n.Term == term && slices.Contains(n.Config.Learners, n.ID) == (s.text(1) == "learner")
+}
+
+func whyNodeChecks() checks {
+	return checks{
+		"%v is a member, but it was never started": fact(func(s *statement) bool { return s.node(0) == nil && isMember(s.v, s.id) }),
+		"%v was never started, and it is not a member; try: add %d": prediction(func(s *statement) bool {
+			return s.node(0) == nil && !isMember(s.v, s.id) && s.helps(fmt.Sprintf("add %d", s.id))
+		}),
+		"%v is starting; the next stage of its start is %v; try: %s": prediction(func(s *statement) bool {
+			return !s.node(0).Up && s.node(0).Stage == s.args[1] && s.helps(s.text(2))
+		}),
+		"%v was removed from the cluster, and still runs": fact(func(s *statement) bool { return s.node(0).Up && !s.node(0).Config.Has(s.id) }),
+		"%v was removed from the cluster and has stopped; its ID cannot be used again": prediction(func(s *statement) bool {
+			b := s.branch()
+			return !s.node(0).Up && (!b.do("add %d", s.id) || b.lab.Step(s.at+1).Refusal() != nil)
+		}),
+		"%v stopped by itself: %s": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Failure.String() == s.text(1) }),
+		"its disk has the log up to index %d, and term %d": fact(func(s *statement) bool {
+			return s.subject().Log.Last() == s.number(0) && s.subject().Term == s.number(1)
+		}),
+		"it serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay": prediction(func(s *statement) bool {
+			return s.refusesPut(s.id)
+		}),
+		"%v leads term %d": fact(func(s *statement) bool { return leadsTerm(s, 0) }),
+		"%v leads the newer term %d, and the nodes that know this term ignore %v": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
+			return leadsTerm(s, 0) && s.node(2).Term < s.number(1)
+		}),
+		"its log ends with %d/%d; its commit index does not cover the entries from %s on": fact(func(s *statement) bool {
+			_, index := s.position(2)
+			return s.endsWith(s.subject().Log, 0) && index == s.subject().Commit+1
+		}),
+		"all entries of its log are committed, up to %d/%d": fact(func(s *statement) bool {
+			return s.endsWith(s.subject().Log, 0) && s.subject().Commit == s.number(1)
+		}),
+		"%v is a %s at term %d, and knows no leader": fact(func(s *statement) bool { return follows(s, 0, s.number(2)) }),
+		"%v is a %s of %v at term %d":                fact(func(s *statement) bool { return follows(s, s.nodeID(2), s.number(3)) }),
+		"it hears from no leader; it asks for votes in %d ticks, unless a message resets its timer": prediction(func(s *statement) bool {
+			heard := func(l *view.Node) bool {
+				return leads(l) && progressOf(l, s.id) != nil && arrives(s.v, l.ID, s.id) && l.Term >= s.subject().Term
+			}
+			return !slices.ContainsFunc(s.v.Nodes, heard) && s.asksIn(s.id, s.int(0))
+		}),
+		"it is processing Ready #%d; stages left: %s; try: %s": prediction(func(s *statement) bool {
+			n := s.subject()
+			left := n.Ready.Plan[slices.Index(n.Ready.Plan, n.Stage):]
+			return n.Ready.Number == s.int(0) && s.text(1) == say.English(say.Join(left, ", ")) && s.helps(s.text(2))
+		}),
+		"a Ready waits to be taken; try: %s": prediction(func(s *statement) bool { return s.subject().ReadyWaiting && s.helps(s.text(0)) }),
+		"it has applied entries up to index %d; its commit index is %d": fact(func(s *statement) bool {
+			return s.subject().Applied == s.number(0) && s.subject().Commit == s.number(1)
+		}),
+	}
+}
+
+// probedSince reports whether the leader has probed the node of the question in each step from one on.
+func (s *statement) probedSince(step *view.Step) bool {
+	l := s.leader()
+	return !s.anyStep(step.View.Step, s.at, func(x *view.Step) bool {
+		p := progressOf(x.View.Node(l.ID), s.id)
+		return p == nil || p.State != view.StateProbe
+	})
+}
+
+func whyReplicationChecks() checks {
+	progress := func(s *statement) *view.Progress { return progressOf(s.leader(), s.id) }
+	// began checks the step in argument i, in which a probe began with an event of the leader.
+	began := func(i int, matches func(s *statement, e *view.Event) bool) check {
+		return fact(func(s *statement) bool {
+			return s.probedSince(s.stepAt(i)) && hasEvent(s.stepAt(i), func(e *view.Event) bool { return e.Node == s.leader().ID && matches(s, e) })
+		})
+	}
+	needsSnapshot := func(s *statement, i int) bool {
+		return progress(s).State == view.StateSnapshot && s.leader().Log.Entry(s.number(i)) == nil && s.number(i) == progress(s).Match+1
+	}
+	return checks{
+		"it is not in the configuration of leader %v, which sends it nothing": general("raft.bcastAppend", func(s *statement) bool { return progressOf(s.node(0), s.id) == nil }),
+		"it has acknowledged entries up to index %d, but the log of %v ends with %d/%d": fact(func(s *statement) bool {
+			return progress(s).Match == s.number(0) && s.endsWith(s.node(1).Log, 2) && s.number(0) < s.number(3)
+		}),
+		"it has all entries of the leader, up to %d/%d": fact(func(s *statement) bool {
+			return s.endsWith(s.leader().Log, 0) && s.hasOfLeader(s.subject(), s.number(1))
+		}),
+		"%v sends it the snapshot at %d, because the leader's log no longer has entry %d; until there is a report about the snapshot, " +
+			"the leader sends no entries": general("Progress.IsPaused", func(s *statement) bool {
+			isIt := func(m *view.Message) bool {
+				return m.To == s.id && m.Snapshot != nil && m.Snapshot.Index == s.number(1)
+			}
+			rd := s.leader().Ready
+			inFlight := slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return isIt(f.Message) })
+			return needsSnapshot(s, 2) && (inFlight || rd != nil && slices.ContainsFunc(rd.Messages, isIt))
+		}),
+		"it needs a snapshot, because the log of %v no longer has entry %d; until there is a report about the snapshot, the leader sends no entries": general(
+			"Progress.IsPaused", func(s *statement) bool { return needsSnapshot(s, 1) }),
+		"%v probes it: the leader sends one MsgApp, and waits for the answer": general("tracker.StateProbe", func(s *statement) bool { return progress(s).State == view.StateProbe }),
+		"its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more": general("Inflights.Full", func(s *statement) bool {
+			return s.int(1) == s.lab.Settings().Inflight && int(progress(s).Inflight) == s.int(1)
+		}),
+		"it does so because it was elected in %s, and %v has not acknowledged anything since": began(0, func(s *statement, e *view.Event) bool {
+			return isElected(e) && progress(s).Match == 0
+		}),
+		"it does so because %v became a member in %s, and has not acknowledged anything since": began(1, func(s *statement, e *view.Event) bool {
+			return e.Kind == view.ConfigChanged && progress(s).Match == 0
+		}),
+		"it does so because %v was reported as unreachable in %s": began(1, func(s *statement, e *view.Event) bool {
+			return e.Kind == view.Unreachable && e.Peer == s.id
+		}),
+		"it does so because it got the report about its snapshot to %v in %s": began(1, func(s *statement, e *view.Event) bool {
+			return e.Kind == view.SnapshotReported && e.Peer == s.id
+		}),
+		"%v rejected a MsgApp in %s, because its log lacked the entry before the new ones": began(1, func(s *statement, e *view.Event) bool {
+			return e.Kind == view.Delivered && e.Peer == s.id && e.Subject.(*view.Message).Reject
+		}),
+	}
+}
+
+// member returns the node for which a reason says why it has not acknowledged an entry.
+func (s *statement) member() view.NodeID {
+	if row := s.within("  %v  %s (match %d, %s): %s"); row != nil {
+		return row.nodeID(0)
+	}
+	return s.id
+}
+
+// inFlight returns the message in flight that the arguments number, sender, receiver and type name, nil for none.
+func (s *statement) inFlight() *view.Message {
+	for _, f := range s.v.Messages {
+		if f.ID == s.int(0) && f.From == s.nodeID(1) && f.To == s.nodeID(2) && f.Type == s.args[3] && hasContent(f.Message, s.text(4)) {
+			return f.Message
+		}
+	}
+	return nil
+}
+
+// hasContent reports whether a message is of the kind that some words name.
+func hasContent(m *view.Message, words string) bool {
+	switch {
+	case strings.HasSuffix(words, "acknowledgement"):
+		return m.Type == raftpb.MsgAppResp && !m.Reject
+	case strings.HasSuffix(words, "the entry"), words == "the MsgApp":
+		return len(m.Entries) > 0 || m.Snapshot != nil
+	case strings.HasSuffix(words, "commit index"):
+		return m.Commit > 0
+	case words == "the request":
+		return m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote
+	case words == "its answer":
+		return m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp
+	}
+	return words == ""
+}
+
+// sendsAgain lets the leader send heartbeats, and checks that it sends the member entries or a snapshot after an answer.
+func sendsAgain(s *statement) bool {
+	l, id := s.nodeID(1), s.nodeID(2)
+	t := remember(s.moment, fmt.Sprint("sends again ", l, id), func() trial {
+		b := s.branch()
+		b.do("tick %d %d", l, s.lab.Settings().Heartbeat)
+		b.hurry(noMessage)
+		answered := b.happened(func(e *view.Event) bool {
+			return e.Kind == view.Delivered && e.Node == l && e.Peer == id && e.Subject.(*view.Message).Type == raftpb.MsgHeartbeatResp
+		})
+		sent := b.happened(func(e *view.Event) bool {
+			return e.Kind == view.Took && e.Node == l && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool {
+				return m.To == id && (m.Type == raftpb.MsgApp || m.Type == raftpb.MsgSnap)
+			})
+		})
+		return trial{answered == nil || sent != nil || !leads(b.view().Node(l)), b}
+	})
+	return s.is(t, true)
+}
+
+func whyReasonChecks() checks {
+	progress := func(s *statement) *view.Progress { return progressOf(s.leader(), s.member()) }
+	windowFull := general("Inflights.Full", func(s *statement) bool {
+		return int(progress(s).Inflight) == s.int(0) && s.int(0) == s.lab.Settings().Inflight
+	})
+	between := func(s *statement, f view.InFlight) bool {
+		return f.From == s.member() && f.To == s.leader().ID || f.From == s.leader().ID && f.To == s.member()
+	}
+	return checks{
+		"%v was removed and has stopped": fact(func(s *statement) bool { return s.node(0).Removed && !s.node(0).Up }),
+		"%v is not in the configuration of leader %v, which sends it nothing": general("raft.bcastAppend", func(s *statement) bool {
+			return leads(s.node(1)) && progressOf(s.node(1), s.nodeID(0)) == nil
+		}),
+		"%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its acknowledgement up to index %d. " +
+			"So raft panics on the node whenever %v sends it a message (tocommit is out of range). Remove the node, and add a new member " +
+			"with an unused ID and an empty directory": general("raftLog.commitTo", func(s *statement) bool {
+			l := s.node(2)
+			return s.node(0).Log.Last() == s.number(1) && progressOf(l, s.nodeID(0)).Match == s.number(3) && min(s.number(3), l.Commit) > s.number(1)
+		}),
+		"#%d %v->%v %v%s is in flight": fact(func(s *statement) bool { return s.inFlight() != nil }),
+		"#%d %v->%v %v%s waits: %v is stalled for %d more ticks": fact(func(s *statement) bool {
+			return s.inFlight().To == s.nodeID(5) && int(s.node(5).StalledTicks) == s.int(6)
+		}),
+		"%s is in %v's Ready #%d; the next stage is %v": fact(func(s *statement) bool {
+			n := s.node(1)
+			unsent := slices.Index(n.Ready.Plan, n.Stage) <= slices.Index(n.Ready.Plan, view.Send)
+			has := slices.ContainsFunc(n.Ready.Messages, func(m *view.Message) bool { return hasContent(m, s.text(0)) })
+			return n.Ready.Number == s.int(2) && n.Stage == s.args[3] && unsent && has
+		}),
+		"%v has not finished Ready #%d; the next stage is %v": fact(func(s *statement) bool { return s.node(0).Ready.Number == s.int(1) && s.node(0).Stage == s.args[2] }),
+		"a Ready of %v waits to be taken":                     fact(func(s *statement) bool { return s.node(0).ReadyWaiting }),
+		"the window of %d messages is full":                   windowFull, "the window of %d messages is full, and %s": windowFull,
+		"%s; %v sends again when %v answers a heartbeat": prediction(sendsAgain),
+		"the leader has paused its probe":                fact(func(s *statement) bool { return progress(s).State == view.StateProbe && progress(s).Paused }),
+		"no message is in flight": fact(func(s *statement) bool {
+			return !slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return between(s, f) })
+		}),
+		"no acknowledgement is on its way": fact(func(s *statement) bool {
+			return !slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool {
+				return between(s, f) && f.Type == raftpb.MsgAppResp && !f.Reject && f.Term == s.leader().Term && f.Index >= s.leader().Log.Last()
+			})
+		}),
+		"%v waits for a report about its snapshot, and sends no entries until then": general("Progress.IsPaused", func(s *statement) bool {
+			return progress(s).State == view.StateSnapshot
+		}),
+	}
+}
