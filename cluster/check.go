@@ -3,9 +3,15 @@ package cluster
 import (
 	"slices"
 
+	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
+
+// newChecker returns the checker of safety for a cluster with these settings.
+func newChecker(s Settings) *safety.Checker {
+	return safety.New().WithLeaseReads(s.ReadOnly == "lease")
+}
 
 // Check checks whether the clients' puts and reads are linearizable. The lab does not do this after
 // each step. If there are new violations, Check records a step and returns a *Violated.

@@ -19,7 +19,6 @@ import (
 	"raftviz/cluster/program"
 	"raftviz/cluster/random"
 	"raftviz/cluster/rule"
-	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -169,7 +168,7 @@ func NewWithIDs(s Settings, d *disk.Directory, members view.Names) (*Lab, error)
 func newLab(s Settings, d *disk.Directory) *Lab {
 	return &Lab{
 		settings: s, named: s.NamesByID(), first: s.nodeIDs(), dir: d, net: network.New(s.Seed, s.Delay), empty: kv.NewState(nil),
-		recorder: recorder{history: history.New(), safety: safety.New(), timing: s.timing()},
+		recorder: recorder{history: history.New(), safety: newChecker(s), timing: s.timing()},
 		requests: newRequests(math.MaxInt),
 		files:    userfile.Local,
 	}

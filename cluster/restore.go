@@ -6,7 +6,6 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
-	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -143,7 +142,7 @@ func (l *Lab) restoreOutdated() error {
 
 // beginHere makes the current state of the cluster step 0.
 func (l *Lab) beginHere() error {
-	l.recorder = recorder{history: history.New(), safety: safety.New()}
+	l.recorder = recorder{history: history.New(), safety: newChecker(l.settings)}
 	l.tick, l.round, l.lastMessage, l.resumed = 0, 0, 0, false
 	var newest *Copy // the one that knows the highest committed index
 	for i := range l.copies {

@@ -60,7 +60,7 @@ func withoutLists(v *view.View) *View {
 
 // ViolationOf converts a violation.
 func ViolationOf(v *view.Violation) Violation {
-	return Violation{v.Property.String(), say.Each(v.Nodes, toID), v.Term, v.Index, v.Steps, v.Text.String()}
+	return Violation{v.Property.String(), say.Each(v.Nodes, toID), v.Term, v.Index, v.Steps, v.Text.String(), v.Cause.String()}
 }
 
 func toWholeNode(n *view.Node) WholeNode {

@@ -179,6 +179,7 @@ type Violation struct {
 	Index    uint64 `json:"index" doc:"the index in question, or 0"`
 	Steps    [2]int `json:"steps" doc:"the two steps that contradict each other; the violation was found in the second"`
 	Text     string `json:"text" doc:"what is wrong, in words"`
+	Cause    string `json:"cause,omitempty" doc:"why it happened although each node kept the Ready contract; missing if no such cause is known"`
 }
 
 // Links says which links are cut, partitioned, slow or lossy.

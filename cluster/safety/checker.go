@@ -68,6 +68,9 @@ func (c *Checker) Check(s *view.Step) []*view.Violation {
 	for i := range s.Events {
 		c.event(&s.Events[i])
 	}
+	if c.clients.duplicates && s.Stage == view.Publish {
+		c.clients.findRepeats(&was, s)
+	}
 	for _, n := range c.touched {
 		if n.Unknown == 0 {
 			c.machines.endOfStep(c, n)

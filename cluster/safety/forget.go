@@ -128,8 +128,8 @@ func (p *linearizability) unlistedPuts(entries byIndex[applied]) (puts []kv.Put)
 func (p *linearizability) removeIncluded(o *operation) {
 	switch {
 	case p.forgotten == 0 || o.answered == 0 || o.index > p.forgotten:
-	case o.mayRepeat:
-		*o = operation{request: o.request, mayRepeat: true}
+	case o.repeats != nil:
+		*o = operation{request: o.request, repeats: o.repeats}
 	default:
 		delete(p.operations, o.request.ID)
 	}

@@ -31,6 +31,9 @@ type linearizability struct {
 	forgotten uint64
 	// forgets is set after the first call of forget.
 	forgets bool
+
+	// leaseReads is set if leaders answer reads from their lease, and duplicates once a MsgProp was duplicated.
+	leaseReads, duplicates bool
 }
 
 // operation is a request and its answer.
@@ -44,8 +47,12 @@ type operation struct {
 	// void is set if the operation will get no answer and changes nothing: an abandoned read, or a
 	// request that raft refused.
 	void bool
-	// mayRepeat is set on a put whose entry may come into the log more than once.
-	mayRepeat bool
+	// term is the term of the node when it answered.
+	term uint64
+	// repeats is set on a put whose entry may come into the log more than once.
+	repeats *repeats
+	// rounds has an element for each time that a read has reached a leader.
+	rounds []round
 }
 
 // started records the state of the nodes when the cluster starts.
@@ -65,6 +72,11 @@ func (p *linearizability) event(c *Checker, e *view.Event) {
 		r := e.Subject.(*view.Request)
 		p.operations[r.ID] = &operation{request: r}
 		p.last = r.ID
+		if r.Kind == view.ReadRequest {
+			p.operations[r.ID].readReached(c, r.Node)
+		}
+	case view.Delivered:
+		p.delivered(c, e.Subject.(*view.Message))
 	case view.Refused:
 		// raft refuses all requests of a step together. It also refuses proposals that are not from clients.
 		for o := p.operations[p.last]; o != nil && o.request.Step == c.now.Step && o.request.Node == e.Node; o = p.operations[o.request.ID-1] {
@@ -81,6 +93,9 @@ func (p *linearizability) event(c *Checker, e *view.Event) {
 		r, index := e.Subject.(*view.Request), e.Index
 		if r.Kind == view.ReadRequest {
 			index = c.machines.machine(r.Node).last
+		}
+		if o := p.operations[r.ID]; o != nil && c.now.Node(r.Node) != nil {
+			o.term = c.now.Node(r.Node).Term
 		}
 		p.answered(c.now.Step, index, r)
 	}
@@ -104,10 +119,18 @@ func (p *linearizability) duplicated(m *view.Message) {
 		return
 	}
 	for i := range m.Entries {
-		if put, err := kv.Decode(m.Entries[i].Data); err == nil && p.operations[put.ID] != nil {
-			p.operations[put.ID].mayRepeat = true
+		put, err := kv.Decode(m.Entries[i].Data)
+		if o := p.operations[put.ID]; err == nil && o != nil && o.repeats == nil {
+			o.repeats, p.duplicates = &repeats{}, true
 		}
 	}
+}
+
+// WithLeaseReads says whether the leaders answer reads from their lease (raft.ReadOnlyLeaseBased), because no step shows
+// this. It returns c.
+func (c *Checker) WithLeaseReads(on bool) *Checker {
+	c.clients.leaseReads = on
+	return c
 }
 
 // Operations returns the number of puts and linearizable reads that clients had requested up to
@@ -126,7 +149,9 @@ func (c *Checker) Operations(at int) (count int) {
 func (c *Checker) Linearizable(at int) []*view.Violation {
 	var found []*view.Violation
 	for _, r := range c.clients.registers(at, c.clients.unlistedPuts(c.machines.entries)) {
-		if v := r.check(); v != nil {
+		if wrong := r.check(); wrong != nil {
+			v := wrong.violation
+			v.Cause = c.clients.cause(r, wrong)
 			found = append(found, v)
 		}
 	}

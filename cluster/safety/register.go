@@ -24,9 +24,10 @@ type register struct {
 
 // call is a put or a read, with the steps of its request and its answer.
 type call struct {
-	// request is nil for a put of an earlier run, and for one that was forgotten.
-	request *view.Request
-	read    bool
+	// operation and request are nil for a put of an earlier run, and for one that was forgotten.
+	operation *operation
+	request   *view.Request
+	read      bool
 	// answer is the answer of a read, or the value of a put.
 	answer kv.Answer
 	// asked is the step of the request, and answered the step of the answer. answered is never for
@@ -44,7 +45,7 @@ const never = math.MaxInt
 // add adds an operation as it was after step `at`. It ignores a read without an answer.
 func (r *register) add(o *operation, at int) {
 	q := o.request
-	c := call{request: q, read: q.Kind == view.ReadRequest, answer: kv.Answer{Value: q.Value, Found: true}, asked: q.Step, answered: o.answered, index: o.index}
+	c := call{operation: o, request: q, read: q.Kind == view.ReadRequest, answer: kv.Answer{Value: q.Value, Found: true}, asked: q.Step, answered: o.answered, index: o.index}
 	if o.answered == 0 || o.answered > at {
 		c.answered = never
 	}
@@ -56,8 +57,16 @@ func (r *register) add(o *operation, at int) {
 	}
 }
 
-// check returns the first violation, nil if the operations are linearizable.
-func (r *register) check() *view.Violation {
+// wrongPart has calls that are not linearizable, as they were when the first read got a wrong answer.
+type wrongPart struct {
+	violation *view.Violation
+	// begins is the register's value before the calls.
+	begins kv.Answer
+	calls  []call
+}
+
+// check returns the first part with a violation, nil if the operations are linearizable.
+func (r *register) check() *wrongPart {
 	if !slices.ContainsFunc(r.calls, func(c call) bool { return c.read }) {
 		return nil
 	}
@@ -70,7 +79,8 @@ func (r *register) check() *view.Violation {
 		var part []call
 		part, rest = cut(rest)
 		if !r.linearizable(begins, part) {
-			return r.violation(part, r.wrongRead(begins, part))
+			read := r.wrongRead(begins, part)
+			return &wrongPart{r.violation(part, read), begins, callsAt(part, read.answered)}
 		}
 		begins = part[len(part)-1].answer
 	}
@@ -108,8 +118,8 @@ func (r *register) limitOpenPuts() {
 }
 
 // inLogOrder reports whether the order of the log explains every answer. A read comes after the
-// entries that its node had applied. This is always true while no node breaks raft's rules, and it
-// is cheap to check. A search with porcupine tries all orders: its time doubles with each put that
+// entries that its node had applied. This is true while no node breaks raft's rules, except for the
+// causes in cause.go, and it is cheap to check. A search with porcupine tries all orders: its time doubles with each put that
 // overlaps the others.
 func (r *register) inLogOrder() bool {
 	calls := slices.Clone(r.calls)

@@ -144,7 +144,7 @@ func (d *Decoder) measure(text *say.Text) {
 // argument of this text. times says how often the value is printed. countTexts itself prints nothing.
 func (d *Decoder) countTexts(value any, times int) {
 	if v, ok := value.(*view.Violation); ok {
-		value = v.Text
+		value = v.WithCause(v.Text)
 	}
 	text, ok := value.(*say.Text)
 	if !ok || text == nil || d.room < 0 {

@@ -59,10 +59,21 @@ type Violation struct {
 	Steps [2]int
 	// Text describes the violation: "n1 and n3 both lead term 2".
 	Text *say.Text
+	// Cause says why the property was violated without a mistake in a Ready loop, nil if the steps show no such cause.
+	// It begins with a short name of the cause, because a screen may cut it off.
+	Cause *say.Text
 }
 
 func (v *Violation) In(p say.Printer) string {
-	return say.New("%v is violated: %s (steps %d and %d)", v.Property, v.Text, v.Steps[0], v.Steps[1]).In(p)
+	return v.WithCause(say.New("%v is violated: %s (steps %d and %d)", v.Property, v.Text, v.Steps[0], v.Steps[1])).In(p)
+}
+
+// WithCause returns a sentence about the violation, followed by its Cause if it has one.
+func (v *Violation) WithCause(sentence *say.Text) *say.Text {
+	if v.Cause == nil {
+		return sentence
+	}
+	return say.New("%s. Cause: %s", sentence, v.Cause)
 }
 
 func (v *Violation) String() string { return v.In(say.Printer{}) }

@@ -69,6 +69,7 @@ func (d *Description) subject(e *view.Event) {
 		d.Term = subject.Property.String()
 		g := fieldsOf("violation", record.ViolationOf(subject))
 		g.set("text", subject.Text)
+		g.set("cause", subject.Cause)
 		d.add(g)
 		d.see = append(d.see, fmt.Sprintf("goto %d", subject.Steps[0]))
 	}
