@@ -21,6 +21,7 @@ const (
 	AdvanceEach
 	Tick
 	KeepPromises
+	ApplyBeforeAdvance
 )
 
 type obligation struct {
@@ -30,7 +31,7 @@ type obligation struct {
 }
 
 var obligations = [...]obligation{
-	SaveBeforeSend:      {"save-before-send", "save before a vote or an acknowledgement is sent", "raft/doc.go; Ready.Messages"},
+	SaveBeforeSend:      {"save-before-send", "save before a vote, an acknowledgement or the commit of a new entry is sent", "raft/doc.go; Ready.Messages"},
 	SaveBeforeAdvance:   {"save-before-advance", "save the snapshot, the entries and the HardState of each Ready before Advance", "raft/doc.go"},
 	SaveInOrder:         {"save-in-order", "save the snapshot first, then the entries in order, and no commit index before its entry", "raft/README.md; loadState in raft/raft.go"},
 	SnapshotFirst:       {"snapshot-first", "apply a snapshot before the entries of its Ready are appended or applied", "raft/doc.go; MemoryStorage.Append"},
@@ -43,6 +44,7 @@ var obligations = [...]obligation{
 	AdvanceEach:         {"advance-each", "call Advance once for each Ready", "Node.Ready"},
 	Tick:                {"tick", "call Tick at regular intervals", "raft/doc.go"},
 	KeepPromises:        {"keep-promises", "restart with each vote that was sent, and each entry that was acknowledged", "raft/doc.go; Storage.InitialState"},
+	ApplyBeforeAdvance:  {"apply-before-advance", "apply a ConfChange before Advance, if raft acts on the configuration", "advance and hup in raft/raft.go"},
 }
 
 // Obligations returns all obligations. The caller owns the slice.

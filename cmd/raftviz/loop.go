@@ -178,6 +178,12 @@ func (l *loopCheck) run(ctx context.Context) error {
 	if len(missed) > 0 {
 		l.print("not covered: %s", strings.Join(missed, "; "))
 	}
+	for _, warning := range c.Warnings {
+		l.print("warning: %s", warning)
+	}
+	if len(c.Warnings) > 0 {
+		l.print("raft's documentation allows this order, but it is wrong in such a cluster. In other clusters:")
+	}
 	fmt.Fprintf(l.to, "%s is correct, as far as these Readies and %d clusters with random faults can show\n", l.file, l.seeds)
 	return nil
 }

@@ -31,6 +31,8 @@ type member struct {
 	now *view.Node
 	// promised has what the node has told others. It outlives the process.
 	promised promises
+	// candidacy is its last election that began with an unsaved vote. It also outlives the process.
+	candidacy candidacy
 	process
 }
 
@@ -87,15 +89,24 @@ func (c *Checker) member(id view.NodeID) *member {
 func (m *member) event(s *view.Step, e *view.Event) {
 	switch e.Kind {
 	case view.Watched, view.Wiped: // steps are missing, or a user has removed the files
-		m.process, m.promised = process{}, promises{}
+		m.process, m.promised, m.candidacy = process{}, promises{}, candidacy{}
 	case view.Started:
 		m.started(e)
+		m.checkOwnVote()
 	case view.Took:
 		m.took(e.Subject.(*view.Ready))
+	case view.RoleChanged:
+		if e.Subject == view.Leader {
+			m.elected(e.Term)
+		}
 	}
-	if m.rd == nil {
-		return
+	if m.rd != nil {
+		m.eventInReady(s, e)
 	}
+}
+
+// eventInReady is event for a node that has taken a Ready.
+func (m *member) eventInReady(s *view.Step, e *view.Event) {
 	switch e.Kind {
 	case view.SavedSnapshot:
 		m.snapshotUnsaved = m.snapshotUnsaved && e.Count == 0
@@ -112,8 +123,9 @@ func (m *member) event(s *view.Step, e *view.Event) {
 	case view.Applied:
 		m.appliedEntry(e.Subject.(*raftpb.Entry))
 	case view.ConfigChanged, view.ConfigSwitched, view.ConfigRejected:
-		i := max(slices.IndexFunc(m.changes, func(c change) bool { return m.recorded() && e.Subject == c.entry }), 0)
-		m.changes = slices.Delete(m.changes, i, min(i+1, len(m.changes)))
+		m.appliedChange(e)
+	case view.CommitAdvanced:
+		m.committed(e.Index)
 	case view.TriggeredSnapshot:
 		m.tookSnapshot(e.Index)
 	case view.Advanced:
@@ -125,6 +137,9 @@ func (m *member) event(s *view.Step, e *view.Event) {
 	case view.Ended:
 		m.ended = true
 	case view.Stopped:
+		if s.Kind == view.KindControl && e.Count == 0 {
+			m.checkAppended(m.applied) // of a user's commands, only a snapshot needs the Storage
+		}
 		m.stoppedIn(s.Stage)
 	}
 }

@@ -44,6 +44,8 @@ type work struct {
 	hardUnsaved, voteUnsaved           bool
 	snapshotUnsaved, snapshotUnapplied bool
 	advanced                           bool
+	// atAdvance is the node after Advance, if a ConfChange of the Ready was not applied then. It is nil in a recording.
+	atAdvance *view.Node
 	// lastEntry is the index of the last Applied event.
 	lastEntry uint64
 }
@@ -169,8 +171,8 @@ func (m *member) needSnapshot(s view.Stage) {
 	}
 }
 
-// sent checks votes and acknowledgements. Other messages promise nothing, so a leader can send while it saves (Raft
-// thesis, section 10.2.1). An event with a Reason is inferred from the receiver, and proves no order.
+// sent checks the messages that promise something. An event with a Reason is inferred from the receiver, and proves no
+// order.
 func (m *member) sent(e *view.Event) {
 	part := e.Subject.(*view.Ready)
 	if part == m.rd {
@@ -182,6 +184,10 @@ func (m *member) sent(e *view.Event) {
 	for _, x := range part.Messages {
 		switch {
 		case x.Reject:
+		case x.Type == raftpb.MsgApp && ordered && part.Number == m.rd.Number:
+			m.sentCommit(x)
+		case x.Type == raftpb.MsgVote && m.voteUnsaved && !m.recorded():
+			m.candidacy = candidacy{request: x, ready: part.Number}
 		case x.Type == raftpb.MsgVoteResp:
 			m.promised.vote, m.promised.voteReady = x, part.Number
 			if ordered && m.findWork(part.Number, func(w *work) bool { return w.voteUnsaved }) != nil {
@@ -197,6 +203,16 @@ func (m *member) sent(e *view.Event) {
 				m.breachIn(part.Number, rule.SaveBeforeSend, say.New("it sent %v an acknowledgement of index %d before it saved %s", x.To, x.Index, what(w)))
 			}
 		}
+	}
+}
+
+// sentCommit checks the commit index in a MsgApp. A leader can send entries while it saves them (Raft thesis, section
+// 10.2.1). But in raft 3.5 the only voter commits an entry at once, so the MsgApp also says that it is committed. etcd saves
+// first in this case (shouldWaitWALSync in server/etcdserver/raft.go).
+func (m *member) sentCommit(x *view.Message) {
+	savedEarlier := !m.recorded() && m.now.Saved() >= x.Commit // without Advance, raft returns saved entries again
+	if what := m.unsaved(x.Commit, false); what != nil && !savedEarlier {
+		m.breach(rule.SaveBeforeSend, say.New("it sent %v the commit index %d before any node had saved %s", x.To, x.Commit, what))
 	}
 }
 
@@ -236,12 +252,15 @@ func (m *member) tookSnapshot(index uint64) {
 	}
 }
 
-// advance checks a call of Advance. Sending and applying can follow it.
+// advance checks a call of Advance. Sending and applying can follow it, but see changes.go.
 func (m *member) advance() {
 	if m.advanced {
 		m.breach(rule.AdvanceEach, say.New("it called Advance twice, which blocks raft.Node"))
 	}
 	m.advanced = true
+	if len(m.changes) > 0 && !m.recorded() {
+		m.atAdvance = m.now
+	}
 	if what := m.unsaved(^uint64(0), m.voteUnsaved || !m.recorded()); what != nil && m.showsSaves {
 		m.breach(rule.SaveBeforeAdvance, say.New("it called Advance, but had not saved %s", what))
 	}
@@ -263,7 +282,14 @@ func (m *member) stoppedIn(s view.Stage) {
 		m.breach(rule.AppendBeforeAdvance, say.New("it left a gap in the Storage"))
 	case s == view.AppendStorage, s == view.Publish:
 		m.needSnapshot(s)
-	case s == view.TriggerSnapshot && len(rest) > 0 && len(committed) > 0 && rest[0].Index <= committed[len(committed)-1].Index:
+	case s == view.TriggerSnapshot && len(committed) > 0:
+		m.checkAppended(committed[len(committed)-1].Index)
+	}
+}
+
+// checkAppended checks a node that has failed to take a snapshot at an index.
+func (m *member) checkAppended(index uint64) {
+	if rest := m.rd.Entries[m.appended:]; len(rest) > 0 && rest[0].Index <= index && !m.recorded() {
 		m.breach(rule.SnapshotApplied, say.New("it took a snapshot before it appended %s", sayEntry(&rest[0])))
 	}
 }

@@ -26,7 +26,7 @@ import (
 const Steps = 1000
 
 // faults leaves out full disks, which are only another crash. It leaves out changes of the members, because they can leave
-// a single voter with followers. There raft 3.5 is unsafe with orders that its documentation allows.
+// a single voter with followers. There raft 3.5 is unsafe with orders that its documentation allows: see exceptions.
 const faults = explore.AllFaults &^ (explore.Disk | explore.Members)
 
 // Check is the check of one file.
@@ -37,6 +37,8 @@ type Check struct {
 	// Passed is called for each part that has passed, and Ran after each cluster.
 	Passed func(what string)
 	Ran    func()
+	// Warnings is set by Run if the loop passes. It has the breaches in clusters that need more than raft documents.
+	Warnings []string
 
 	// unshortened saves tests the time for shortening scripts.
 	unshortened bool
@@ -94,7 +96,21 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 		}
 		c.Passed(s.what)
 	}
-	return nil, nil
+	return nil, c.warn(ctx)
+}
+
+// warn sets the Warnings.
+func (c *Check) warn(ctx context.Context) error {
+	for _, t := range exceptions {
+		r, err := c.task(ctx, t)
+		if err != nil {
+			return err
+		}
+		if r.breach != nil {
+			c.Warnings = append(c.Warnings, fmt.Sprintf("%s, %v", t.what, r.breach))
+		}
+	}
+	return nil
 }
 
 // Shapes returns the shapes of Ready that the loop got in the tasks, and the others.

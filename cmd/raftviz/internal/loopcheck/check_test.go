@@ -68,6 +68,11 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 				got = fmt.Sprintf("wrong %v %s", f.Breach, f.Harm)
 			} else if len(missed) > 0 {
 				t.Errorf("the tasks do not reach %q", missed)
+			} else if len(c.Warnings) > 0 {
+				got = "right but " + strings.Join(c.Warnings, "; ")
+			}
+			if want == "right" {
+				want += "$"
 			}
 			if !regexp.MustCompile("^" + strings.ReplaceAll(want, " ", " .*")).MatchString(got) {
 				t.Errorf("the verdict is %q, want %q", got, want)

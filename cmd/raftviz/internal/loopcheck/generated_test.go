@@ -106,10 +106,12 @@ func TestGeneratedLoopsGetTheVerdictOfTheDocumentation(t *testing.T) {
 		}
 		t.Run(fmt.Sprint(len(seen)), func(t *testing.T) {
 			t.Parallel()
-			_, f, err := check(t, inLoop(m.code), 1)
+			c, f, err := check(t, inLoop(m.code), 1)
 			switch code := strings.ReplaceAll(m.code, "\n", "; "); {
 			case err != nil || (f != nil) != m.wrong:
 				t.Errorf("wrong is %v, but the result is %+v, %v: %s", m.wrong, f, err, code)
+			case !m.wrong && (len(c.Warnings) > 0) != (strings.Index(code, calls[advance]) < strings.Index(code, calls[publish])):
+				t.Errorf("the warnings are %q, want one only for Advance before Publish: %s", c.Warnings, code)
 			case m.harmful && f.Harm == "":
 				t.Errorf("no run confirms the harm of %s", code)
 			case m.wrong && strings.Contains(code, calls[trigger]) && (f.Breach == nil || f.Breach.Source == nil):

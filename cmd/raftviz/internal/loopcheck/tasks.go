@@ -53,6 +53,12 @@ var tasks = []task{
 		commands: elect + "add 4; until 4 in node(4).voters within 100; settle; change +5 -2 explicit; run 3; leave-joint; until 5 in node(5).voters within 100; settle"},
 }
 
+// exceptions are clusters in which raft 3.5 needs more than its documentation says. A breach there is only a warning.
+var exceptions = []task{
+	{what: "with one voter and a learner", settings: " nodes=2 index=5 voters=1 learners=2", commands: elect + "put x 1; settle"},
+	{what: "with a joint configuration that raft ends by itself", commands: elect + "change +4 +5; run 3"},
+}
+
 // shapes are the kinds of Readies that a loop can get wrong by themselves. was is the node's role in the Ready before.
 var shapes = []struct {
 	name string
