@@ -170,7 +170,7 @@ func (l *Lab) abandon(why *say.Text, lost func(*view.Request) bool) {
 	for _, r := range l.requests.removeAll(lost) {
 		reason := why
 		if r.Kind == view.PutRequest {
-			reason = say.New("%s; the put may commit", why)
+			reason = say.New("%s; the client cannot know if it commits", why)
 		}
 		l.recorder.emit(view.Event{Kind: view.Abandoned, Node: r.Node, Subject: r, Reason: reason})
 	}

@@ -124,7 +124,7 @@ func TestFlowFailedHTTPRequestsSayWhy(t *testing.T) {
 	pending := s.startRequest(2, "PUT", "/x?wait=commit", "1")
 	s.waitFor("› put /x 1 via 2")
 	s.press(":crash 2", "enter")
-	s.checkAnswer(<-pending, "503 n2 went down; the put may commit")
+	s.checkAnswer(<-pending, "503 n2 went down; the client cannot know if it commits")
 	s.checkAnswer(s.request(2, "PUT", "/x", "1"), "503 put: n2 is down; these nodes are up: 1, 3, 4")
 	s.press("[", "[")
 	s.waitFor("◀ step")

@@ -222,7 +222,7 @@ func TestWaitForCommitFailsWithoutAQuorum(t *testing.T) {
 	leader, follower, other := s.awaitLeader()
 	s.do("partition %d | %d,%d", leader, follower, other)
 	s.check(leader, "PUT", "/x", "1", 204, "")
-	s.check(leader, "PUT", "/x?wait=commit", "1", 503, "the client gave up after 50 ticks; the put may commit\n")
+	s.check(leader, "PUT", "/x?wait=commit", "1", 503, "the client gave up after 50 ticks; the client cannot know if it commits\n")
 	s.check(leader, "GET", "/x?consistency=linearizable", "", 503, "the client gave up after 50 ticks\n")
 	s.check(leader, "GET", "/x", "", 404, "Failed to GET\n")
 }

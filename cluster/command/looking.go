@@ -141,7 +141,8 @@ var lookingSpecs = []*Spec{
 		Summary: "follow the last put of a key, or one request, step by step",
 		Help: `"trace" says which node the client asked and which node proposed the entry. It lists the steps in ` +
 			"which the entry was saved, committed and applied, and the answer to the client. If the put was " +
-			`lost, "trace" says where. If the key was never put, "trace" follows the last linearizable read.`,
+			`lost, "trace" says where. If the key was never put, "trace" follows the last linearizable read. ` +
+			"For a read it shows the read index, the heartbeats and answers that confirmed it, and the wait for the applied index.",
 		Examples: []string{"trace x", "trace x 1"},
 		harm:     causesNoFault,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {

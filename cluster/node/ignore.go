@@ -67,10 +67,7 @@ func (n *Node) ignoresAs(role view.Role, m *view.Message) *say.Text {
 			return say.OfError(n.leaderless())
 		}
 	case raftpb.MsgTransferLeader:
-		if m.Term <= n.seen.term {
-			return n.ignoresTransfer(m.From)
-		}
-		return say.New("%v knows no leader at term %d", n.cfg.ID, m.Term)
+		return n.ignoresTransfer(m.From, m.Term)
 	}
 	return nil
 }
@@ -109,10 +106,12 @@ func (n *Node) ignoresSnapshot(snap *view.Snapshot) *say.Text {
 }
 
 // ignoresTransfer returns the reason why raft will ignore a leadership transfer to a node (stepLeader, for
-// MsgTransferLeader), nil if it will not.
-func (n *Node) ignoresTransfer(to view.NodeID) *say.Text {
+// MsgTransferLeader), nil if it will not. term is that of a forwarded request, else 0.
+func (n *Node) ignoresTransfer(to view.NodeID, term uint64) *say.Text {
 	s := &n.seen
 	switch {
+	case term > s.term: // raft moves to that term first
+		return say.New("%v knows no leader at term %d", n.cfg.ID, term)
 	case s.lead == 0:
 		return say.OfError(n.leaderless())
 	case s.lead == to:

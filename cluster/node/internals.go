@@ -3,11 +3,14 @@ package node
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"unsafe"
 
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/raft/v3/tracker"
+
+	"raftviz/cluster/view"
 )
 
 // internals points to private fields of raft that have no accessor. No other file uses raft's
@@ -27,6 +30,10 @@ type internals struct {
 	pendingConfIndex *uint64
 	uncommittedSize  *uint64
 	readStates       *[]raft.ReadState
+	// messages are those for the next Ready. postponedReads wait for the leader's first commit.
+	messages, postponedReads *[]raftpb.Message
+	// readOnly is a pointer to the reads that wait for a quorum. raft replaces it with each new role or term.
+	readOnly reflect.Value
 }
 
 // reveal returns the private fields of a RawNode. It panics if this version of raft does not have
@@ -44,10 +51,43 @@ func reveal(rn *raft.RawNode) internals {
 		pendingConfIndex:          pointer[uint64](r, "pendingConfIndex"),
 		uncommittedSize:           pointer[uint64](r, "uncommittedSize"),
 		readStates:                pointer[[]raft.ReadState](r, "readStates"),
+		messages:                  pointer[[]raftpb.Message](r, "msgs"),
+		postponedReads:            pointer[[]raftpb.Message](r, "pendingReadIndexMessages"),
+		readOnly:                  field(r, "readOnly"),
 		unstableSnapshot:          pointer[*raftpb.Snapshot](unstable, "snapshot"),
 		unstableEntries:           pointer[[]raftpb.Entry](unstable, "entries"),
 		unstableOffset:            pointer[uint64](unstable, "offset"),
 	}
+}
+
+// queuedReads returns the number of reads that wait for a quorum.
+func (in *internals) queuedReads() int { return field(in.readOnly.Elem(), "readIndexQueue").Len() }
+
+// queuedContext returns the context of the i-th of these reads, from 0.
+func (in *internals) queuedContext(i int) string {
+	return field(in.readOnly.Elem(), "readIndexQueue").Index(i).String()
+}
+
+// queuedRead returns the read with a context. If there is none, the methods of the result must not be called.
+func (in *internals) queuedRead(context string) queuedRead {
+	return queuedRead{field(in.readOnly.Elem(), "pendingReadIndex").MapIndex(reflect.ValueOf(context))}
+}
+
+// queuedRead is a pointer to raft's readIndexStatus.
+type queuedRead struct{ status reflect.Value }
+
+func (r queuedRead) index() uint64 { return field(r.status.Elem(), "index").Uint() }
+
+// from returns the node that has forwarded the read, 0 if the leader's own client has asked.
+func (r queuedRead) from() uint64 { return field(field(r.status.Elem(), "req"), "From").Uint() }
+
+// acks returns the leader and the nodes that have answered a heartbeat for the read, sorted.
+func (r queuedRead) acks() (ids []view.NodeID) {
+	for _, id := range field(r.status.Elem(), "acks").MapKeys() {
+		ids = append(ids, view.NodeID(id.Uint()))
+	}
+	slices.Sort(ids)
+	return ids
 }
 
 func pointer[T any](v reflect.Value, name string) *T {

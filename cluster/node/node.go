@@ -152,14 +152,18 @@ func (n *Node) Step(m raftpb.Message) (dropped, err error) {
 	defer n.observe(&err)
 	switch m.Type {
 	case raftpb.MsgTransferLeader:
-		n.refuseTransfer(view.NodeID(m.From))
+		n.refuseTransfer(view.NodeID(m.From), m.Term)
 		defer n.transferReplaced(n.transferee(), view.NodeID(m.From))
 	case raftpb.MsgProp:
 		m.Entries = slices.Clone(m.Entries) // raft changes them in place, and views share them
 		n.proposal = m.Entries
 	}
 	lease := n.leaseLeft(&m) // before Step changes the state
-	dropped = n.dropped(n.raw.Step(m))
+	if n.concernsReads(&m) {
+		dropped = n.dropped(n.stepRead(m))
+	} else {
+		dropped = n.dropped(n.raw.Step(m))
+	}
 	n.proposal = nil
 	if lease > 0 {
 		n.emit(view.Event{Kind: view.VoteIgnored, Peer: view.NodeID(m.From), Term: m.Term, Count: int32(lease), Reason: say.New("%v", m.Type)})
@@ -217,7 +221,7 @@ func (n *Node) Campaign() (err error) {
 // Refused event has the reason.
 func (n *Node) Transfer(to view.NodeID) (err error) {
 	defer n.observe(&err)
-	n.refuseTransfer(to)
+	n.refuseTransfer(to, 0)
 	before := n.transferee()
 	n.raw.TransferLeader(uint64(to))
 	n.transferReplaced(before, to)
@@ -240,8 +244,8 @@ func (n *Node) RaiseTerm(term uint64) (err error) {
 // ReadIndex starts a linearizable read. Confirmed returns context when the node can answer the read.
 func (n *Node) ReadIndex(context string) (err error) {
 	defer n.observe(&err)
-	n.raw.ReadIndex([]byte(context))
-	return nil
+	// This is the message of RawNode.ReadIndex.
+	return n.stepRead(raftpb.Message{Type: raftpb.MsgReadIndex, Entries: []raftpb.Entry{{Data: []byte(context)}}})
 }
 
 // ReportUnreachable tells raft that the last send to peer failed.

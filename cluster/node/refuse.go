@@ -27,6 +27,8 @@ func (n *Node) dropped(err error) error {
 		return say.Errorf("%v leads, but was removed from the configuration, so it takes no proposals", n.cfg.ID)
 	case transferee != 0:
 		return say.Errorf("%v transfers its leadership to %v", n.cfg.ID, transferee)
+	case s.commit == s.log.Last(): // raft counts an entry until Advance
+		return say.Errorf("%v has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize)", n.cfg.ID)
 	}
 	return say.Errorf("%v has too many entries that are not committed (MaxUncommittedEntriesSize)", n.cfg.ID)
 }
@@ -54,8 +56,8 @@ func (n *Node) refuse(format string, args ...any) {
 }
 
 // refuseTransfer emits the reason if raft will ignore a leadership transfer. raft does not return an error then.
-func (n *Node) refuseTransfer(to view.NodeID) {
-	if why := n.ignoresTransfer(to); why != nil {
+func (n *Node) refuseTransfer(to view.NodeID, term uint64) {
+	if why := n.ignoresTransfer(to, term); why != nil {
 		n.refuse("a transfer: %s", why)
 	}
 }

@@ -40,7 +40,7 @@ func TestAProposalIsDroppedWhileTheUncommittedLogIsFull(t *testing.T) {
 		t.Fatal(err)
 	}
 	err = n.dropped(n.raw.Propose(make([]byte, 20)))
-	if want := "n1 has too many entries that are not committed (MaxUncommittedEntriesSize)"; err == nil || err.Error() != want {
+	if want := "n1 has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize)"; err == nil || err.Error() != want {
 		t.Errorf("the error of the second proposal is %v, want %s", err, want)
 	}
 }

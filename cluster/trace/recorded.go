@@ -39,7 +39,7 @@ func ofEntry(h *history.Kept, key string, last int) *Story {
 		}
 		return step < last
 	})
-	outcome, _ := t.putOutcome(&h.Step(last).View)
+	outcome := (&put{tracer: t}).state(&h.Step(last).View)
 	s.Outcome = say.New("%s; %s", view.SayEntry(newest), outcome)
 	return s
 }

@@ -1,6 +1,7 @@
 // Package trace finds out what happened to one put: which node the client asked, which leader
 // appended the put to its log, when each node saved, committed and applied it, which answer the
-// client got, and where the put was lost. It does the same for a linearizable read.
+// client got, and where the put was lost. For a linearizable read it finds the read index, the
+// heartbeats that confirmed it, and the wait for the applied index.
 //
 // It reads the events of all steps once, and the views of only a few steps.
 package trace
@@ -64,6 +65,12 @@ type Copy struct {
 	// superseded is set if the node has committed the index when its log did not have the entry: it
 	// had another entry there, or a snapshot.
 	superseded bool
+	// inWAL is set while the node's WAL has the entry, even if its log does not.
+	inWAL bool
+	// lostAt is the last step in which the node's log lost the entry, 0 for none. justRemoved is set from then until the
+	// node takes its next Ready.
+	lostAt      int
+	justRemoved bool
 }
 
 // Exists reports whether the node has the entry.
@@ -74,7 +81,7 @@ func (c *Copy) Exists() bool { return c.Saved+c.Appended+c.Committed+c.Applied+c
 // error if the steps that are kept have no such request.
 func Of(all *history.History, key string, request uint64, last int) (*Story, error) {
 	h := all.Kept()
-	puts, reads := requestsFor(h, key, last)
+	puts, reads, unsafe := requestsFor(h, key, last)
 	requests := slices.Concat(reads, puts)
 	if oldest := h.Oldest(); len(requests) == 0 && oldest > 0 {
 		return nil, say.Errorf("trace: no put of key %q is in the kept steps, %d-%d", key, oldest, h.Len()-1)
@@ -93,21 +100,29 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 		chosen = requests[i]
 	}
 	s := &Story{Request: chosen, Others: idsOf(puts, chosen)}
-	t := &tracer{h: h, story: s, last: last, forwarders: map[view.NodeID]int{}, proposals: map[int]bool{}}
+	t := &tracer{h: h, story: s, last: last, route: newRoute()}
 	first := chosen.Step
 	if n := t.node(first, chosen.Node); n != nil && n.Remote {
 		first = 0 // its step can be recorded after its effects on other nodes
 	}
+	if chosen.Kind == view.PutRequest {
+		t.kind = &put{tracer: t, unsafe: unsafe}
+	} else {
+		t.kind, first = newRead(t), 0
+	}
 	h.Walk(first, t.step)
-	s.Outcome = t.outcome()
+	s.Outcome = t.kind.outcome(&h.Step(last).View)
 	return s, nil
 }
 
-// requestsFor returns the puts and linearizable reads of a key up to a step, oldest first.
-func requestsFor(h *history.Kept, key string, last int) (puts, reads []*view.Request) {
+// requestsFor returns the puts and linearizable reads of a key up to a step, oldest first. unsafe is the field of
+// the type put.
+func requestsFor(h *history.Kept, key string, last int) (puts, reads []*view.Request, unsafe bool) {
 	h.Walk(0, func(step int, events []view.Event) bool {
 		for i := range events {
-			if events[i].Kind != view.Proposed {
+			kind := events[i].Kind
+			unsafe = unsafe || kind == view.RuleBroken || kind == view.LoopChanged || kind == view.Wiped || kind == view.Breached || kind == view.Violated
+			if kind != view.Proposed {
 				continue
 			}
 			switch r := events[i].Subject.(*view.Request); {
@@ -120,7 +135,7 @@ func requestsFor(h *history.Kept, key string, last int) (puts, reads []*view.Req
 		}
 		return step < last
 	})
-	return puts, reads
+	return puts, reads, unsafe
 }
 
 // idsOf returns the IDs of all requests except one. except may be nil.
@@ -147,12 +162,16 @@ func (e *Entry) inLogOf(n *view.Node) bool { return n != nil && n.Log.Term(e.Ind
 
 // isOneOf reports whether the entry is in a list.
 func (e *Entry) isOneOf(entries []raftpb.Entry) bool {
-	return slices.ContainsFunc(entries, func(other raftpb.Entry) bool { return other.Index == e.Index && other.Term == e.Term })
+	return slices.ContainsFunc(entries, func(other raftpb.Entry) bool { return e.is(&other) })
 }
 
-// committed reports whether any node has committed the entry.
-func (e *Entry) committed() bool {
-	return slices.ContainsFunc(e.Copies, func(c *Copy) bool { return c.Committed > 0 })
+// is reports whether a log entry has the position of e.
+func (e *Entry) is(other *raftpb.Entry) bool { return other.Index == e.Index && other.Term == e.Term }
+
+// committed reports whether the entry is committed in the cluster. After a violation of safety, nodes can have committed
+// different entries at its index.
+func (e *Entry) committed(v *view.View) bool {
+	return v.CommittedTerm(e.Index) == e.Term || slices.ContainsFunc(e.Copies, func(c *Copy) bool { return c.Committed > 0 })
 }
 
 // on returns the copy on a node.

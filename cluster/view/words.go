@@ -151,6 +151,10 @@ var eventKinds = [endOfKinds]eventKind{
 	TransferAborted: {"transfer-aborted", NoSubject, Warning, "member", sentence("%v aborted the transfer of its leadership to %v: %s", node, peer, reason)},
 	ConfigUnapplied: {"config-unapplied", SubjectEntry, Warning, "election,member", sentence("%v starts an election, but has not applied %s: raft counts the votes in %s", node, entry, reason)},
 	LeaderNotVoter:  {"leader-not-voter", SubjectEntry, Warning, "member", sentence("%v is not a voter after %s, but raft does not make it step down", node, entry)},
+
+	ReadPostponed: {"read-postponed", SubjectText, Usual, "client", sentence("%v holds read request %s back: it has not committed an entry of term %d yet", node, subject, term)},
+	ReadIndexed:   {"read-indexed", SubjectText, Usual, "client", sentence("%v noted its commit index %d as the read index of read request %s", node, index, subject)},
+	ReadConfirmed: {"read-confirmed", SubjectText, Usual, "client", sentence("%v confirmed read index %d of read request %s: %s", node, index, subject, reason)},
 }
 
 // sentence returns a function for eventKind.text. Each verb of format stands for one of the fields.

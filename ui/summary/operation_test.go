@@ -36,7 +36,7 @@ func TestOperationsHaveTheirFates(t *testing.T) {
 		},
 		"a put, lost with its node": {
 			[]string{"cluster seed=1", "settle", "campaign 1", "settle", "put x 1", "crash 1"},
-			[]string{"put x=1, n1, lost, n1 went down; the put may commit"},
+			[]string{"put x=1, n1, lost, n1 went down; the client cannot know if it commits"},
 		},
 		"a put whose client gets no answer, although it is committed": {
 			[]string{"cluster seed=1", "settle", "campaign 1", "settle", "put x 1", "until node(1).commit == 5", "crash 1"},
@@ -63,7 +63,7 @@ func TestOperationsHaveTheirFates(t *testing.T) {
 		},
 		"overwritten after its client has lost its node": {
 			append([]string{"cluster seed=1", "settle", "campaign 1", "settle", "isolate 1", "put x 1", "settle", "crash 1"}, "campaign 2", "settle"),
-			[]string{"put x=1, n1, overwritten at 3/5, n1 went down; the put may commit"},
+			[]string{"put x=1, n1, overwritten at 3/5, n1 went down; the client cannot know if it commits"},
 		},
 		"a forwarded put that a new leader overwrites": {
 			[]string{

@@ -1,0 +1,129 @@
+package trace
+
+import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// inLogs records what a node does with an entry of the put.
+func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
+	if e.Node == 0 {
+		return
+	}
+	onNode := entry.on(e.Node)
+	switch e.Kind {
+	case view.Took:
+		onNode.justRemoved = false
+	case view.SavedWAL:
+		t.saved(step, e, entry)
+	case view.AppendedStorage:
+		if e.Count > 0 && onNode.Appended == 0 && e.Index >= entry.Index && t.inReady(step, e.Node, entry) {
+			onNode.Appended = step
+		}
+	case view.CommitAdvanced:
+		if e.Index >= entry.Index && onNode.Committed == 0 && !onNode.superseded {
+			t.commitCovers(step, onNode, entry)
+		}
+	case view.Applied, view.Published, view.AppliedSnapshot:
+		if onNode.Applied == 0 && onNode.Snapshot == 0 && e.Index >= entry.Index {
+			t.applied(step, e, entry)
+		}
+	case view.Crashed, view.Stopped, view.Ended, view.Wiped, view.Started, view.Raft:
+		// A log loses entries only in these steps: raft logs a line when it truncates or replaces a log.
+		t.logChanged(step, e, entry)
+	}
+}
+
+// inReady reports whether the Ready on which a node works in a step has the entry.
+func (t *tracer) inReady(step int, id view.NodeID, entry *Entry) bool {
+	rd := t.node(step, id).Ready
+	if before := t.node(step-1, id); rd == nil && before != nil {
+		rd = before.Ready // the step has run its last stage
+	}
+	return rd != nil && entry.isOneOf(rd.Entries)
+}
+
+// saved handles a SavedWAL event.
+func (t *tracer) saved(step int, e *view.Event, entry *Entry) {
+	onNode, entries := entry.on(e.Node), e.Subject.(*view.Ready).Entries
+	switch {
+	case e.Count == 0 || len(entries) == 0 || entries[0].Index > entry.Index:
+	case entry.isOneOf(entries):
+		onNode.inWAL = true
+		if onNode.Saved == 0 {
+			onNode.Saved, onNode.Synced = step, e.Synced
+		}
+	case e.Synced: // the new entries replace it
+		onNode.inWAL = false
+	}
+}
+
+// commitCovers handles the step in which a node's commit index reaches the index of the entry.
+func (t *tracer) commitCovers(step int, onNode *Copy, entry *Entry) {
+	if onNode.superseded = !entry.inLogOf(t.node(step, onNode.Node)); !onNode.superseded {
+		onNode.Committed = step
+	}
+}
+
+// applied handles an event that takes a node's store to the index of the entry, or beyond it.
+func (t *tracer) applied(step int, e *view.Event, entry *Entry) {
+	onNode := entry.on(e.Node)
+	switch e.Kind {
+	case view.Applied:
+		if entry.is(e.Subject.(*raftpb.Entry)) {
+			onNode.Applied = step
+		}
+	case view.Published:
+		// A recording has no Applied events for the entries of other programs.
+		if n := t.node(step, e.Node); n.Unknown != 0 && entry.inLogOf(n) {
+			onNode.Applied = step
+		}
+	case view.AppliedSnapshot:
+		if entry.committed(&t.h.Step(step).View) {
+			onNode.Snapshot = step
+		}
+	}
+}
+
+// logChanged checks whether a step has removed the entry from a node's log, or has brought it back from its files.
+func (t *tracer) logChanged(step int, e *view.Event, entry *Entry) {
+	before, after := t.node(step-1, e.Node), t.node(step, e.Node)
+	if after == nil || after.Unobserved() {
+		return
+	}
+	onNode, had, has := entry.on(e.Node), entry.inLogOf(before), entry.inLogOf(after)
+	if !after.Up {
+		onNode.inWAL, onNode.justRemoved = has, false
+	}
+	switch {
+	case has && !had && wentDown(e):
+		t.tell(step, "%v went down with %v still in its WAL, so its log has it again", e.Node, entry)
+	case has || !had || onNode.lostAt == step:
+	case after.Log.Compacted >= entry.Index && entry.committed(&t.h.Step(step).View):
+		// A snapshot has the put.
+	default:
+		t.tellLoss(step, e, after, entry)
+		*onNode = Copy{Node: e.Node, inWAL: onNode.inWAL, justRemoved: after.Up, lostAt: step}
+	}
+}
+
+// tellLoss tells how a node has lost the entry. n is the node after the step.
+func (t *tracer) tellLoss(step int, e *view.Event, n *view.Node, entry *Entry) {
+	switch onNode, other := entry.on(n.ID), n.Log.Entry(entry.Index); {
+	case e.Kind == view.Wiped:
+		t.tell(step, "%v lost its disk, and %v with it", n.ID, entry)
+	case n.Up && other != nil:
+		t.tell(step, "%v's %v was overwritten by %s", n.ID, entry, view.SayEntry(other))
+	case n.Log.Compacted >= entry.Index:
+		t.tell(step, "%v lost %v to a snapshot that does not have it", n.ID, entry)
+	case n.Up:
+		t.tell(step, "%v removed %v from its log, which ends with index %d now", n.ID, entry, n.Log.Last())
+	case onNode.Saved == 0:
+		t.tell(step, "%v went down before it saved %v, and has lost it", n.ID, entry)
+	case !onNode.Synced:
+		t.tell(step, "%v went down before %v was fsynced, and has lost it", n.ID, entry)
+	default:
+		t.tell(step, "%v is down, and a restart would not read %v from its files", n.ID, entry)
+	}
+}

@@ -1,0 +1,303 @@
+package trace
+
+import (
+	"slices"
+	"strconv"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// read follows a linearizable read. A leader notes its commit index as the read index, and confirms with heartbeats that
+// it still leads. The client's node then waits until it has applied that index.
+type read struct {
+	*tracer
+	// context is the name of the read in raft's messages.
+	context string
+	// postponed has the nodes that hold the read back.
+	postponed map[view.NodeID]bool
+	// rounds has the leaders that have noted a read index, and wait for a quorum.
+	rounds map[view.NodeID]*round
+	// heartbeats has the first heartbeats of each read, and sentIn the step in which each answer to one was sent, by the
+	// answer's ID. They include earlier reads, because an old answer can confirm this one.
+	heartbeats map[heartbeatKey]heartbeats
+	sentIn     map[int]int
+	// confirmed is set once the raft of the client's node has a read index. index is the lowest one that the node has got
+	// in a Ready, if taken is set.
+	confirmed, taken bool
+	index            uint64
+}
+
+// round is the wait of a leader for a quorum.
+type round struct {
+	// answers has the first answer of each node to the heartbeats of a read, by the read's context. It has this read and
+	// those behind it in the leader's queue: a quorum for any of them confirms this one (readOnly.advance in raft).
+	answers map[string][]answer
+}
+
+// answer is a MsgHeartbeatResp and the step of its arrival.
+type answer struct {
+	*view.Message
+	step int
+}
+
+type heartbeatKey struct {
+	leader  view.NodeID
+	term    uint64
+	context string
+}
+
+// heartbeats are the receivers of the heartbeats that a leader has sent in a step.
+type heartbeats struct {
+	step int
+	to   []view.NodeID
+}
+
+func newRead(t *tracer) *read {
+	return &read{
+		tracer: t, context: strconv.FormatUint(t.story.Request.ID, 10), postponed: map[view.NodeID]bool{},
+		rounds: map[view.NodeID]*round{}, heartbeats: map[heartbeatKey]heartbeats{}, sentIn: map[int]int{},
+	}
+}
+
+func (r *read) carries(m *view.Message) bool {
+	reader := r.story.Request.Node
+	ofReader := m.Type == raftpb.MsgReadIndex && m.From == reader || m.Type == raftpb.MsgReadIndexResp && m.To == reader
+	return ofReader && len(m.Entries) == 1 && string(m.Entries[0].Data) == r.context
+}
+
+func (r *read) received(step int, n *view.Node, m *view.Message, _ []view.Event) {
+	switch {
+	case m != nil && m.Type == raftpb.MsgReadIndexResp:
+		r.confirmed = true
+	case n.Role != view.Leader: // a leader has events for what it does
+		r.route.queued[n.ID] = true
+	}
+}
+
+func (r *read) event(step int, e *view.Event) {
+	switch e.Kind {
+	case view.ReadPostponed, view.ReadIndexed, view.ReadConfirmed:
+		r.atLeader(step, e)
+	case view.Sent:
+		r.heartbeatsSent(step, e.Subject.(*view.Ready).Messages)
+	case view.Duplicated:
+		if sent, ok := r.sentIn[e.Subject.(*view.Message).ID]; ok {
+			r.sentIn[int(e.Count)] = sent
+		}
+	case view.Delivered:
+		r.delivered(step, e.Subject.(*view.Message))
+	case view.Ignored:
+		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && m.Context == r.context {
+			r.tellIgnored(step, e)
+		}
+	case view.Took:
+		r.tookState(step, e.Node, e.Subject.(*view.Ready))
+	case view.Published, view.AppliedSnapshot:
+		if r.taken && r.waits() && e.Node == r.story.Request.Node && e.Index >= r.index {
+			r.tell(step, "%v has applied index %d, so the wait ends", e.Node, e.Index)
+		}
+	default:
+		r.leaderLost(step, e)
+	}
+}
+
+// leaderLost handles the events in which a leader forgets its reads. raft keeps the postponed ones when it steps down.
+func (r *read) leaderLost(step int, e *view.Event) {
+	queued := r.rounds[e.Node] != nil
+	switch {
+	case queued && (e.Kind == view.RoleChanged || e.Kind == view.TermChanged):
+		delete(r.rounds, e.Node)
+		r.tell(step, "lost: %v stepped down, and raft dropped its unconfirmed reads", e.Node)
+	case wentDown(e) && (queued || r.postponed[e.Node]):
+		delete(r.rounds, e.Node)
+		delete(r.postponed, e.Node)
+		r.tell(step, "lost: %v went down before it confirmed the read", e.Node)
+	}
+}
+
+// atLeader handles the events of a leader about any read.
+func (r *read) atLeader(step int, e *view.Event) {
+	context := e.Subject.(*say.Text).String()
+	if context != r.context || e.Peer != r.story.Request.Node {
+		if waiting := r.rounds[e.Node]; waiting != nil && e.Kind == view.ReadIndexed {
+			waiting.answers[context] = nil
+		}
+		return
+	}
+	delete(r.postponed, e.Node)
+	switch e.Kind {
+	case view.ReadPostponed:
+		r.postponed[e.Node] = true
+	case view.ReadIndexed:
+		r.rounds[e.Node] = &round{answers: map[string][]answer{context: nil}}
+	case view.ReadConfirmed:
+		r.confirm(step, e)
+	}
+	r.tell(step, "%s", e)
+}
+
+// confirm handles the step in which a leader confirms the read.
+func (r *read) confirm(step int, e *view.Event) {
+	if e.Peer == e.Node {
+		r.confirmed = true
+	} else {
+		r.route.queued[e.Node] = true
+	}
+	waiting, last := r.rounds[e.Node], r.h.Step(step).Message
+	if waiting == nil || last == nil || last.Type != raftpb.MsgHeartbeatResp {
+		return
+	}
+	delete(r.rounds, e.Node)
+	if last.Context == r.context {
+		return // the story has its heartbeats already
+	}
+	r.tellHeartbeats(heartbeatKey{e.Node, e.Term, last.Context})
+	for _, a := range waiting.answers[last.Context] {
+		r.tellAnswer(a)
+	}
+	r.tell(step, "read request %s is behind this one in the queue of %v, so its quorum counts for both", last.Context, e.Node)
+}
+
+// heartbeatsSent notes the heartbeats of reads among some messages, and the answers to such heartbeats.
+func (r *read) heartbeatsSent(step int, messages []*view.Message) {
+	var own heartbeatKey
+	for _, m := range messages {
+		switch {
+		case m.Context == "":
+		case m.Type == raftpb.MsgHeartbeatResp:
+			r.sentIn[m.ID] = step
+		case m.Type == raftpb.MsgHeartbeat:
+			key := heartbeatKey{m.From, m.Term, m.Context}
+			first, known := r.heartbeats[key]
+			if known && (first.step != step || slices.Contains(first.to, m.To)) {
+				continue
+			}
+			r.heartbeats[key] = heartbeats{step, append(first.to, m.To)}
+			if m.Context == r.context {
+				own = key
+			}
+		}
+	}
+	r.tellHeartbeats(own)
+}
+
+func (r *read) tellHeartbeats(key heartbeatKey) {
+	if first, ok := r.heartbeats[key]; ok {
+		r.tell(first.step, "%v sent heartbeats for read request %s to %s", key.leader, key.context, say.Join(first.to, ", "))
+	}
+}
+
+// delivered notes an answer to a heartbeat that a leader counts for this read, or for one behind it.
+func (r *read) delivered(step int, m *view.Message) {
+	waiting := r.rounds[m.To]
+	if waiting == nil || m.Type != raftpb.MsgHeartbeatResp {
+		return
+	}
+	answers, queued := waiting.answers[m.Context]
+	leader := r.node(step, m.To)
+	if !queued || m.Term != leader.Term || leader.Role != view.Leader || !leader.Config.Has(m.From) || hasAnswerOf(answers, m.From) {
+		return
+	}
+	waiting.answers[m.Context] = append(answers, answer{m, step})
+	if m.Context == r.context {
+		r.tellAnswer(answer{m, step})
+	}
+}
+
+func hasAnswerOf(answers []answer, id view.NodeID) bool {
+	return slices.ContainsFunc(answers, func(a answer) bool { return a.From == id })
+}
+
+func (r *read) tellAnswer(a answer) {
+	text := say.New("%v received #%d, the answer of %v to a heartbeat for read request %s", a.To, a.ID, a.From, a.Context)
+	if sent, ok := r.sentIn[a.ID]; ok && sent < r.story.Request.Step {
+		r.tell(a.step, "%s; %v sent it in step %d, before the client asked", text, a.From, sent)
+	} else {
+		r.tell(a.step, "%s", text)
+	}
+}
+
+// tookState handles a Ready, which can have the ReadState of the read.
+func (r *read) tookState(step int, id view.NodeID, rd *view.Ready) {
+	if id != r.story.Request.Node || !r.waits() {
+		return
+	}
+	for _, state := range rd.ReadStates {
+		if string(state.RequestCtx) != r.context || r.taken && state.Index >= r.index {
+			continue
+		}
+		r.taken, r.index = true, state.Index
+		if applied := r.node(step, id).Applied; applied < state.Index {
+			r.tell(step, "%v took a Ready with read index %d, and waits: it has applied only index %d", id, state.Index, applied)
+		} else {
+			r.tell(step, "%v took a Ready with read index %d, which it has applied already", id, state.Index)
+		}
+	}
+}
+
+// outcome says whether the read was answered, and if not, what it waits for.
+func (r *read) outcome(v *view.View) *say.Text {
+	switch {
+	case r.answered:
+		return say.New("it was answered")
+	case r.ended:
+		return say.New("it was not answered, and will not be")
+	}
+	if wait := r.wait(v); wait != nil {
+		return say.New("it is not answered yet: %s", wait)
+	}
+	if v.HasRemote() {
+		return say.New("it is not answered yet; the client waits for %v", r.story.Request.Node)
+	}
+	return say.New("no node works on it any more, and raft does not repeat a read; it will never be answered")
+}
+
+// wait says what the read waits for, nil if no observed node has it.
+func (r *read) wait(v *view.View) *say.Text {
+	reader := v.Node(r.story.Request.Node)
+	switch {
+	case reader == nil || reader.Unobserved():
+		return nil
+	case r.taken:
+		return say.New("%v has applied index %d, and waits for read index %d", reader.ID, reader.Applied, r.index)
+	case r.confirmed:
+		return say.New("the read index is in the next Ready of %v", reader.ID)
+	}
+	for _, n := range v.Nodes {
+		switch {
+		case n.Unobserved():
+		case r.rounds[n.ID] != nil:
+			return r.rounds[n.ID].missing(v, n, r.context)
+		case r.postponed[n.ID]:
+			return say.New("%v holds it back until a MsgAppResp lets it commit an entry as the leader", n.ID)
+		}
+	}
+	if r.route.open() && !v.HasRemote() { // no step shows an arrival at an unobserved node
+		return say.New("a message with the read or its read index is on its way")
+	}
+	return nil
+}
+
+// missing names the voters that have not answered the heartbeats of a read, and the obstacles on their links.
+func (w *round) missing(v *view.View, leader *view.Node, context string) *say.Text {
+	var silent []view.NodeID
+	var obstacles []*say.Text
+	for _, pr := range leader.Progress {
+		if pr.ID == leader.ID || pr.Learner || hasAnswerOf(w.answers[context], pr.ID) {
+			continue
+		}
+		silent = append(silent, pr.ID)
+		if o := v.Exchange(leader.ID, pr.ID); o.Exists() {
+			obstacles = append(obstacles, o.Text())
+		}
+	}
+	if len(silent) == 0 {
+		// A configuration change has made the answers so far a quorum. raft counts them only when another one arrives.
+		return say.New("%v waits for another answer to a heartbeat", leader.ID)
+	}
+	text := say.New("%v waits for a quorum, and has no answer of %s", leader.ID, say.Join(silent, ", "))
+	return say.New("%s", say.Join(slices.Insert(obstacles, 0, text), "; "))
+}

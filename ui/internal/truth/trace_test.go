@@ -1,0 +1,360 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/command/show"
+	"raftviz/cluster/say"
+	"raftviz/cluster/trace"
+	"raftviz/cluster/view"
+	"raftviz/kv"
+)
+
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "trace", source: []string{"cluster/trace/", "cluster/command/show/trace.go"}, steps: 4, speak: speakTrace,
+		checks: traceClientChecks().and(traceRouteChecks(), traceLogChecks(), tracePutOutcomeChecks(), traceTableChecks(),
+			traceReadChecks(), traceReadOutcomeChecks(), obstacleChecks()),
+	})
+}
+
+// tracedRequests is the number of the newest requests that are traced in each moment.
+const tracedRequests = 5
+
+// speakTrace prints each line of a trace as a statement about the step that the line names.
+func speakTrace(m *moment) {
+	var requests []*view.Request
+	m.lastEvent(func(e *view.Event) bool {
+		if e.Kind == view.Proposed {
+			requests = append(requests, e.Subject.(*view.Request))
+		}
+		return len(requests) == tracedRequests
+	})
+	for _, r := range requests {
+		story, err := m.lab.Trace(r.Key, r.ID, m.at)
+		if err != nil {
+			panic(err)
+		}
+		about := topic{asked: fmt.Sprintf("trace %s %d in step %d", r.Key, r.ID, m.at), id: r.Node, more: story}
+		for _, line := range story.Moments {
+			m.rewound(line.Step).listen(about, func() { say.English(line.Text) })
+		}
+		rest := *story
+		rest.Moments = nil
+		m.listen(about, func() { say.English(show.Trace(&rest)) })
+	}
+}
+
+// rewound returns the moment of another step, for facts. Its checks must not make branches.
+func (m *moment) rewound(step int) *moment {
+	return &moment{run: m.run, at: step, v: &m.step(step).View, heard: m.heard}
+}
+
+// traced returns the request of a trace.
+func (s *statement) traced() *view.Request { return s.more.(*trace.Story).Request }
+
+// former returns a node as it was before the step of the moment.
+func (m *moment) former(id view.NodeID) *view.Node { return m.step(m.at - 1).View.Node(id) }
+
+// inStep returns the first event of a kind that a node has in the step of the moment, nil for none.
+func (m *moment) inStep(kind view.EventKind, id view.NodeID) *view.Event {
+	events := m.step(m.at).Events
+	if i := slices.IndexFunc(events, func(e view.Event) bool { return e.Kind == kind && e.Node == id }); i >= 0 {
+		return &events[i]
+	}
+	return nil
+}
+
+// endsInStep reports whether the process of a node has ended in the step of the moment.
+func (m *moment) endsInStep(id view.NodeID) bool { return isUp(m.former(id)) && !m.v.Node(id).Up }
+
+// sentInStep returns the messages that a node has sent in the step of the moment.
+func (m *moment) sentInStep(id view.NodeID) []*view.Message {
+	if e := m.inStep(view.Sent, id); e != nil {
+		return e.Subject.(*view.Ready).Messages
+	}
+	return nil
+}
+
+// isAbout returns a function that reports whether an event has a kind, and is about the traced request.
+func (s *statement) isAbout(kind view.EventKind) func(e *view.Event) bool {
+	return func(e *view.Event) bool {
+		r, ok := e.Subject.(*view.Request)
+		return ok && e.Kind == kind && r.ID == s.traced().ID
+	}
+}
+
+// ofClient returns the event of a kind about the traced request in the step of the statement, nil for none.
+func (s *statement) ofClient(kind view.EventKind) *view.Event {
+	if e, step := s.lastEvent(s.isAbout(kind)); step == s.at {
+		return e
+	}
+	return nil
+}
+
+func (s *statement) clientWaits() bool {
+	return slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return r.ID == s.traced().ID })
+}
+
+// isTracedPut reports whether an entry has the traced put. e can be nil.
+func (s *statement) isTracedPut(e *raftpb.Entry) bool {
+	if e == nil || e.Type != raftpb.EntryNormal || len(e.Data) == 0 {
+		return false
+	}
+	p, err := kv.Decode(e.Data)
+	return err == nil && p.ID == s.traced().ID
+}
+
+// hasTraced reports whether a message has the traced request.
+func (s *statement) hasTraced(m *view.Message) bool {
+	if m.Type == raftpb.MsgReadIndex || m.Type == raftpb.MsgReadIndexResp {
+		return string(m.Entries[0].Data) == fmt.Sprint(s.traced().ID)
+	}
+	return slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool { return s.isTracedPut(&e) })
+}
+
+// tracedIndex returns the first index at which a log has the traced put, 0 for none.
+func (s *statement) tracedIndex(n *view.Node) uint64 {
+	for i := n.Log.First(); i <= n.Log.Last(); i++ {
+		if s.isTracedPut(n.Log.Entry(i)) {
+			return i
+		}
+	}
+	return 0
+}
+
+// tracedEntries returns the positions at which a leader has appended the traced put up to the moment.
+func (s *statement) tracedEntries() (all []raftpb.Entry) {
+	for step := s.traced().Step; step <= s.at; step++ {
+		n := s.step(step).View.Node(s.step(step).Node)
+		if !leads(n) {
+			continue
+		}
+		e := n.Log.Entry(n.Log.Last())
+		if isNew := n.Log.Last() > s.step(step-1).View.Node(n.ID).Log.Last(); isNew && s.isTracedPut(e) {
+			all = append(all, *e)
+		}
+	}
+	return all
+}
+
+// holds reports whether a node's log has the entry at the position that is argument i.
+func (s *statement) holds(n *view.Node, i int) bool {
+	term, index := s.position(i)
+	return n.Log.Term(index) == term
+}
+
+func traceClientChecks() checks {
+	return checks{
+		"the client asked %v, %s": fact(func(s *statement) bool { return s.ofClient(view.Proposed).Node == s.nodeID(0) }),
+		"which leads term %d":     fact(func(s *statement) bool { return leads(s.former(s.id)) && s.former(s.id).Term == s.number(0) }),
+		"which follows %v at term %d": fact(func(s *statement) bool {
+			n := s.former(s.id)
+			return n.Role == view.Follower && n.Lead == s.nodeID(0) && n.Term == s.number(1)
+		}),
+		"a %v that knows no leader at term %d": fact(func(s *statement) bool {
+			n := s.former(s.id)
+			return n.Up && n.Role.String() == s.text(0) && n.Lead == 0 && n.Term == s.number(1)
+		}),
+		"answered by %v: %s": fact(func(s *statement) bool {
+			value, found := s.node(0).KV.Map()[s.traced().Key]
+			return s.ofClient(view.Acknowledged).Node == s.nodeID(0) && found == strings.HasSuffix(s.text(1), "="+value)
+		}),
+		"acknowledged: %v applied %d/%d": fact(func(s *statement) bool {
+			return s.ofClient(view.Acknowledged).Node == s.nodeID(0) && slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
+				entry, _ := e.Subject.(*raftpb.Entry)
+				return e.Kind == view.Applied && s.isTracedPut(entry) && entry.Term == s.number(1) && entry.Index == s.number(2)
+			})
+		}),
+		"the client gets no answer: %s": fact(func(s *statement) bool { return s.ofClient(view.Abandoned) != nil && !s.clientWaits() }),
+		"other puts of %s: %s":          fact(listsOtherPuts),
+		"%d earlier ones and %s": fact(func(s *statement) bool {
+			return s.int(0)+len(strings.Fields(s.text(1))) == len(s.otherPuts())
+		}),
+	}.and(elsewhere("the client asked %v"), wording("  %v", "%s", "%s; %s", ", ", "; ",
+		`trace: no put of key %q is in the kept steps, %d-%d`, `trace: key %q was never put; put it first`,
+		`trace: request %d is not for key %q; the requests for this key are %s`))
+}
+
+// otherPuts returns the IDs of the other puts of the traced key, oldest first.
+func (s *statement) otherPuts() (ids []string) {
+	s.lastEvent(func(e *view.Event) bool {
+		r, _ := e.Subject.(*view.Request)
+		if e.Kind == view.Proposed && r.Kind == view.PutRequest && r.Key == s.traced().Key && r.ID != s.traced().ID {
+			ids = slices.Insert(ids, 0, fmt.Sprint(r.ID))
+		}
+		return false
+	})
+	return ids
+}
+
+func listsOtherPuts(s *statement) bool {
+	ids := s.otherPuts()
+	return strings.HasSuffix(s.text(1), strings.Join(ids[max(len(ids)-10, 0):], " "))
+}
+
+// traceRouteChecks has the checks of the way between the client's node and the leader.
+func traceRouteChecks() checks {
+	sends := func(s *statement, id int, to view.NodeID, kind string) bool {
+		return slices.ContainsFunc(s.sentInStep(s.nodeID(0)), func(m *view.Message) bool {
+			return m.ID == id && m.To == to && m.Type.String() == kind && s.hasTraced(m)
+		})
+	}
+	ends := func(kind view.EventKind) check {
+		return fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
+				m, _ := e.Subject.(*view.Message)
+				return e.Kind == kind && m.ID == s.int(0) && s.hasTraced(m)
+			})
+		})
+	}
+	return checks{
+		"%v forwarded it: #%d %v->%v %v": fact(func(s *statement) bool { return sends(s, s.int(1), s.nodeID(3), s.text(4)) }),
+		"%v sent the read index to %v: #%d MsgReadIndexResp": fact(func(s *statement) bool {
+			return sends(s, s.int(2), s.nodeID(1), "MsgReadIndexResp")
+		}),
+		"#%d was duplicated as #%d":       ends(view.Duplicated),
+		"lost: #%d %v->%v %v was dropped": ends(view.Dropped),
+		"lost: #%d %v->%v %v: %s":         ends(view.Lost),
+		"lost: %s": fact(func(s *statement) bool {
+			id, m := s.step(s.at).Node, s.step(s.at).Message
+			got := s.ofClient(view.Proposed) != nil && !s.clientWaits() || m != nil && s.hasTraced(m)
+			return got && s.inStep(view.Refused, id) != nil && s.v.Node(id).Log.Last() == s.former(id).Log.Last()
+		}),
+		"lost: %v went down before it sent its message": fact(func(s *statement) bool {
+			_, got := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && s.getsTraced(e) })
+			_, sent := s.lastEvent(func(e *view.Event) bool {
+				return e.Node == s.nodeID(0) && e.Kind == view.Sent && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, s.hasTraced)
+			})
+			// A node that got two copies can send the first one after it got the second.
+			return s.endsInStep(s.nodeID(0)) && got > 0 && (sent < got || s.former(s.nodeID(0)).ReadyWaiting || s.former(s.nodeID(0)).Ready != nil)
+		}),
+		"lost: the Ready loop of %v does not send #%d %v": fact(func(s *statement) bool {
+			rd := s.inStep(view.Took, s.nodeID(0)).Subject.(*view.Ready)
+			return !slices.Contains(rd.Plan, view.Send) && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.ID == s.int(1) && s.hasTraced(m) })
+		}),
+	}
+}
+
+// getsTraced reports whether an event gives the traced request to its node.
+func (s *statement) getsTraced(e *view.Event) bool {
+	return s.isAbout(view.Proposed)(e) || e.Kind == view.Delivered && s.hasTraced(e.Subject.(*view.Message))
+}
+
+// traceLogChecks has the checks of what happens to the entry of a put in one step.
+func traceLogChecks() checks {
+	appends := func(s *statement) bool {
+		all := s.tracedEntries()
+		last := all[len(all)-1]
+		return last.Term == s.number(1) && last.Index == s.number(2) && s.former(s.nodeID(0)).Log.Last() == last.Index-1
+	}
+	// loses checks that node 0 has lost the entry that is argument 1.
+	loses := func(how func(s *statement, n *view.Node, index uint64) bool) check {
+		return fact(func(s *statement) bool {
+			_, index := s.position(1)
+			return s.holds(s.former(s.nodeID(0)), 1) && !s.holds(s.node(0), 1) && how(s, s.node(0), index)
+		})
+	}
+	return checks{
+		"%v appended it to its log as %d/%d": fact(appends),
+		"%v appended it again, as %d/%d: raft does not recognize a repeated proposal": general("raft.stepLeader: MsgProp", func(s *statement) bool {
+			return appends(s) && len(s.tracedEntries()) > 1
+		}),
+		"%v's %v was overwritten by %s": loses(func(s *statement, n *view.Node, _ uint64) bool { return n.Up && s.holds(n, 2) }),
+		"%v removed %v from its log, which ends with index %d now": loses(func(s *statement, n *view.Node, _ uint64) bool {
+			return n.Up && n.Log.Last() == s.number(2)
+		}),
+		"%v lost its disk, and %v with it": loses(func(s *statement, n *view.Node, _ uint64) bool { return s.inStep(view.Wiped, n.ID) != nil }),
+		"%v lost %v to a snapshot that does not have it": loses(func(s *statement, n *view.Node, index uint64) bool {
+			return n.Log.Compacted >= index && !s.wasCommitted(s.position(1))
+		}),
+		"%v went down before it saved %v, and has lost it": loses(func(s *statement, n *view.Node, _ uint64) bool {
+			return s.endsInStep(n.ID) && s.lastSave(n.ID) == nil
+		}),
+		"%v went down before %v was fsynced, and has lost it": loses(func(s *statement, n *view.Node, _ uint64) bool {
+			return s.endsInStep(n.ID) && !s.lastSave(n.ID).Synced
+		}),
+		"%v is down, and a restart would not read %v from its files": loses(func(_ *statement, n *view.Node, _ uint64) bool { return !n.Up }),
+		"%v went down with %v still in its WAL, so its log has it again": fact(func(s *statement) bool {
+			return s.endsInStep(s.nodeID(0)) && !s.holds(s.former(s.nodeID(0)), 1) && s.isTracedPut(s.node(0).Log.Entry(s.tracedIndex(s.node(0))))
+		}),
+	}
+}
+
+// lastSave returns the event in which a node has saved the entry that is argument 1, nil for none. It looks only at the
+// steps since the node's log has got the entry.
+func (s *statement) lastSave(id view.NodeID) *view.Event {
+	term, index := s.position(1)
+	for step := s.at - 1; s.holds(s.step(step).View.Node(id), 1); step-- {
+		if e := s.rewound(step).inStep(view.SavedWAL, id); e != nil && hasPosition(e.Subject.(*view.Ready).Entries, term, index) {
+			return e
+		}
+	}
+	return nil
+}
+
+func hasPosition(entries []raftpb.Entry, term, index uint64) bool {
+	return slices.ContainsFunc(entries, func(e raftpb.Entry) bool { return e.Term == term && e.Index == index })
+}
+
+// traceTableChecks has the checks of the table of an entry. Each heading stands for its column in all tables.
+func traceTableChecks() checks {
+	column := func(step func(c *trace.Copy) int, holds func(m *moment, id view.NodeID, e *trace.Entry) bool) check {
+		return fact(func(s *statement) bool {
+			return every(s.more.(*trace.Story).Entries, func(e *trace.Entry) bool {
+				return every(e.Copies, func(c *trace.Copy) bool { return step(c) == 0 || holds(s.rewound(step(c)), c.Node, e) })
+			})
+		})
+	}
+	saves := func(m *moment, id view.NodeID, e *trace.Entry) bool {
+		return hasPosition(m.inStep(view.SavedWAL, id).Subject.(*view.Ready).Entries, e.Term, e.Index)
+	}
+	unsynced := func(c *trace.Copy) int {
+		if c.Synced {
+			return 0
+		}
+		return c.Saved
+	}
+	return checks{
+		"saved":        column(func(c *trace.Copy) int { return c.Saved }, saves),
+		"%s, no fsync": column(unsynced, func(m *moment, id view.NodeID, _ *trace.Entry) bool { return !m.inStep(view.SavedWAL, id).Synced }),
+		"appended": column(func(c *trace.Copy) int { return c.Appended }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
+			return m.inStep(view.AppendedStorage, id) != nil && hasPosition(m.former(id).Ready.Entries, e.Term, e.Index)
+		}),
+		"committed": column(func(c *trace.Copy) int { return c.Committed }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
+			n := m.v.Node(id)
+			return m.former(id).Commit < e.Index && n.Commit >= e.Index && n.Log.Term(e.Index) == e.Term
+		}),
+		"applied": fact(listsEachApplication),
+		"%s, in a snapshot": column(func(c *trace.Copy) int { return c.Snapshot }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
+			return m.inStep(view.AppliedSnapshot, id).Index >= e.Index && m.wasCommitted(e.Term, e.Index)
+		}),
+	}
+}
+
+// listsEachApplication checks the column "applied". A step in it has applied the entry, and it has a step for each node
+// that has applied the entry and has not lost it since.
+func listsEachApplication(s *statement) bool {
+	return every(s.more.(*trace.Story).Entries, func(e *trace.Entry) bool {
+		return every(e.Copies, func(c *trace.Copy) bool {
+			applies := func(event view.Event) bool {
+				entry, _ := event.Subject.(*raftpb.Entry)
+				return event.Kind == view.Applied && event.Node == c.Node && entry.Term == e.Term && entry.Index == e.Index
+			}
+			if c.Applied > 0 {
+				return slices.ContainsFunc(s.step(c.Applied).Events, applies)
+			}
+			event, step := s.lastEvent(func(e *view.Event) bool { return applies(*e) })
+			for ; event != nil && c.Snapshot == 0 && step <= s.at; step++ {
+				if s.step(step).View.Node(c.Node).Log.Term(e.Index) != e.Term {
+					return true
+				}
+			}
+			return event == nil || c.Snapshot > 0
+		})
+	})
+}
