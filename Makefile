@@ -3,7 +3,7 @@
 # RELEASE is the newest release.
 RELEASE = 1b4c0dad
 
-.PHONY: ci fmt vet lint complexity test test-long race example compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
+.PHONY: ci fmt vet lint complexity test test-long race example truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
 ci: fmt vet lint complexity test-long interop race web-test windows recorder compat example
 
@@ -43,6 +43,11 @@ race:
 
 example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
+
+# Judges the statements about 5,000 runs. docs/explanations.md has the result. Mend with lower seeds than these.
+TRUTH ?= 100000-104999
+truth:
+	go test ./ui/internal/truth -count 1 -timeout 2h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
 
 # Checks that what was released keeps working. The API of RELEASE includes that of f015e866.
 RELEASED = ./cmd/raftviz/testdata/released

@@ -198,9 +198,9 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 	}
 	w.leader(lab)
 	if violated := v.Violated(); len(violated) > 0 {
-		w.block("safety", view.Bad, fmt.Sprintf("violated: %s", say.Join(violated, ", ")))
+		w.block("safety", view.Bad, w.p.Say(say.New("violated: %s", say.Join(violated, ", "))))
 	} else {
-		w.block("safety", view.Usual, "no property is violated")
+		w.block("safety", view.Usual, w.p.Say(say.New("no property is violated")))
 	}
 	for i, b := range lab.Breaches(v.Step) {
 		if !slices.ContainsFunc(lab.Breaches(v.Step)[:i], func(x *view.Breach) bool { return x.Obligation == b.Obligation }) {

@@ -9,8 +9,8 @@ import (
 )
 
 // Availability says whether a cluster can commit entries, and if not, why. It assumes that the user does nothing more.
-// It does not consider a crash or a failed write that is only planned, the random loss of messages, or an election
-// timeout that ends before a leader with a quorum has committed its next entry.
+// It does not consider a crash or a failed write that is only planned, the random loss of messages, or a race that a
+// leader with a quorum can still win: an election timeout or a pre-vote that ends before its next entry is committed.
 type Availability struct {
 	State State
 	// Node is the leader that can commit entries. Without one, it is a node that can be elected, or else the voter that
@@ -88,7 +88,7 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 	case l.Removed:
 		return o.fates[l.ID]
 	case quorum.lost():
-		return say.New("%v reaches %s", l.ID, quorum.sayReached())
+		return say.New("%v leads, but reaches %s (%s)", l.ID, quorum.sayReached(), v.Exchange(l.ID, quorum.missing()[0]).Text())
 	case l.Transferee != 0:
 		return say.New("%v refuses proposals while it transfers its leadership to %v", l.ID, l.Transferee)
 	case o.commits(o.Node(l.ID)):

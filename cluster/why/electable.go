@@ -13,6 +13,14 @@ func mayCampaign(n *view.Node) bool {
 	return !n.Loop.Own || n.Loop.Has(view.Advance) || nextChange(n, n.Commit) == 0
 }
 
+// timesOut reports whether a node asks for votes when its timer ends, also if no further message reaches it.
+func (o *outlook) timesOut(id view.NodeID) bool {
+	alone := *o.now.Node(id)
+	alone.Role = view.Follower
+	(&outlook{View: *o.now, now: o.now}).applyChanges(&alone)
+	return mayCampaign(&alone) && mayCampaign(o.Node(id))
+}
+
 // canWin reports whether n could be elected in a later term: it reaches enough voters whose log is
 // not newer than its own (Raft 5.4.1), and their answers arrive before its longest election timeout. An unobserved node
 // has an empty log here, so it counts as a voter for n. usable leaves out nodes.

@@ -149,7 +149,7 @@ func (q *question) electedIn(id view.NodeID) int {
 // tellStart says which node started the election, and why.
 func (q *election) tellStart() {
 	n, before := q.node, q.h.Step(max(q.step-1, q.h.Oldest())).View.Node(q.node.ID)
-	r := requestOf(n, q.s)
+	r := requestOf(n, timing(q.v))
 	if n.Role == view.Leader {
 		r.Term = n.Term
 	}
@@ -232,7 +232,7 @@ func (q *election) tellVotes() {
 		q.Linef("a quorum granted its pre-vote by %s; then it asked for votes", q.moment(q.preWon))
 		began, candidate = q.preWon, q.h.Step(q.preWon).View.Node(q.node.ID)
 	}
-	rd := q.roundOf(requestOf(candidate, q.s), began, q.end)
+	rd := q.roundOf(requestOf(candidate, timing(q.v)), began, q.end)
 	for _, id := range members(candidate.Config) {
 		switch outcome := rd.outcome(id); {
 		case id == q.node.ID:

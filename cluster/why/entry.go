@@ -316,18 +316,31 @@ func (q *question) application() {
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
 	case !n.Loop.Has(view.Publish):
 		q.Linef("it is not applied: the Ready loop of %v does not have the stage %v", n.ID, view.Publish)
-	case r == nil && n.ReadyWaiting && q.index > n.Applied+1 && q.s.MessageSize < cluster.Defaults().MessageSize:
-		q.Linef("it is not applied: it comes in one of the next Readies, because msgsize limits their committed entries; try: %s", q.try("settle", n))
-	case r == nil && n.ReadyWaiting:
-		q.Linef("it is not applied: it is in a Ready that waits to be taken; try: %s", q.try("ready", n))
-	case r == nil:
-		q.Linef("it is not applied, and no Ready contains it")
-	case r.Snapshot != nil && r.Snapshot.Index >= q.index:
+	case r != nil && r.Snapshot != nil && r.Snapshot.Index >= q.index:
 		q.stagesLeft(view.ApplySnapshot, say.New("in snapshot %d/%d of Ready #%d", r.Snapshot.Term, r.Snapshot.Index, r.Number))
-	case slices.ContainsFunc(r.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == q.index }):
+	case r != nil && slices.ContainsFunc(r.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == q.index }):
 		q.stagesLeft(view.Publish, say.New("in CommittedEntries of Ready #%d", r.Number))
 	default:
-		q.Linef("it is not applied: it comes in a Ready after the current Ready #%d; try: %s", r.Number, q.try("ready", n))
+		q.laterReady()
+	}
+}
+
+// laterReady says which Ready has a committed entry that is not in the current one. raft limits the committed entries of
+// a Ready to MaxSizePerMsg.
+func (q *question) laterReady() {
+	n := q.n
+	limited := q.s.MessageSize < cluster.Defaults().MessageSize
+	switch {
+	case n.Ready == nil && !n.ReadyWaiting:
+		q.Linef("it is not applied, and no Ready contains it")
+	case limited && !n.Loop.Has(view.Advance):
+		q.Linef("it is not applied; without Advance, each Ready begins with the same committed entry, and msgsize limits their number")
+	case n.Ready != nil:
+		q.Linef("it is not applied: it comes in a Ready after the current Ready #%d; try: %s", n.Ready.Number, q.try("ready", n))
+	case limited && q.index > n.Applied+1:
+		q.Linef("it is not applied: it comes in one of the next Readies, because msgsize limits their committed entries; try: %s", q.try("settle", n))
+	default:
+		q.Linef("it is not applied: it is in a Ready that waits to be taken; try: %s", q.try("ready", n))
 	}
 }
 
@@ -338,13 +351,9 @@ func (q *question) stagesLeft(applies view.Stage, where *say.Text) {
 		q.Linef("it is %s; the recording does not show that it is applied", where)
 		return
 	}
-	if !slices.Contains(q.n.Ready.Plan, applies) {
-		q.Linef("it is not applied: it is %s, but the node's Ready loop does not have the stage %v", where, applies)
-		return
-	}
 	left := slices.Index(q.n.StagesLeft(), applies) + 1
 	if left == 0 {
-		q.Linef("it is not applied, although it was %s and stage %v has run", where, applies)
+		q.Linef("it is not applied: it is %s, but the node does not run the stage %v for it", where, applies)
 		return
 	}
 	next := say.New("this stage is next")

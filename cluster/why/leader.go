@@ -168,11 +168,14 @@ func (q *question) keepsLead() {
 	}
 }
 
-// unheard names the voters of the leader that get no heartbeats, and says when they ask for votes.
+// unheard names the voters that get no heartbeats or ask for pre-votes, and says when they ask for votes.
 func (q *question) unheard() {
 	o := q.later()
 	for _, n := range q.v.Nodes {
-		if !n.Up || n.Role == view.Leader || !mayCampaign(o.Node(n.ID)) || heardLeader(q.v, n) != nil {
+		if n.Up && n.Role == view.PreCandidate && hearsHeartbeats(q.v, q.leader, n) {
+			q.Linef("%v asks for pre-votes; it starts an election if a quorum grants them before it hears from the leader", n.ID)
+		}
+		if !n.Up || n.Role == view.Leader || !o.timesOut(n.ID) || heardLeader(q.v, n) != nil {
 			continue
 		}
 		if q.v.Obstacle(q.leader.ID, n.ID).Kind == view.TermTooLow {
@@ -227,6 +230,7 @@ func (q *question) successors() {
 	without.Nodes[slices.Index(q.v.Nodes, q.leader)] = &gone
 	o := outlookOf(&without, never)
 	switch able := o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) }); {
+	case slices.ContainsFunc(o.Nodes, o.commits): // after a violation, a second leader has a quorum too
 	case len(able) > 0:
 		q.Linef("if it stopped now, %s could win an election", names(able, say.Word(" or ")))
 	case slices.Equal(members(q.leader.Config), []view.NodeID{q.leader.ID}):

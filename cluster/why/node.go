@@ -193,11 +193,11 @@ func (q *question) follows() {
 // campaigns says when a node that hears from no leader will ask for votes.
 func (q *question) campaigns() {
 	n := q.n
-	switch then := q.later().Node(n.ID); {
-	case mayCampaign(then):
+	switch {
+	case q.later().timesOut(n.ID):
 		q.Linef("it hears from no leader; it asks for votes in %d ticks, unless a message resets its timer", timeoutIn(n))
 		q.oldConfigurations([]view.NodeID{n.ID})
-	case !mayCampaign(n):
+	case !mayCampaign(n) && nextChange(n, n.Commit) == 0:
 		q.Linef("%s", q.cannotCampaign(n))
 	}
 	if l := q.leader; l != nil && l.Config.Has(n.ID) {

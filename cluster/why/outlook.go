@@ -41,8 +41,8 @@ func outlookOf(v *view.View, within int) *outlook {
 		o.receive(m)
 	}
 	for _, n := range v.Nodes {
-		if n.Role == view.Leader && int(n.StalledTicks) > 2*v.Timing.Election {
-			o.Node(n.ID).Role = view.Follower // all election timeouts end before its stall
+		if n.Up && n.Role == view.Leader {
+			o.outrun(n)
 		}
 	}
 	for changed := true; changed; {
@@ -114,6 +114,17 @@ func (o *outlook) resume(n *view.Node) {
 	}
 }
 
+// outrun makes a leader a follower if a timer ends before it can act.
+func (o *outlook) outrun(l *view.Node) {
+	switch {
+	case int(l.StalledTicks) > 2*o.Timing.Election: // all election timeouts end before its stall
+		o.Node(l.ID).Role = view.Follower
+	case o.Timing.CheckQuorum && hearsTooLate(o.now, l):
+		o.Node(l.ID).Role = view.Follower
+		o.setFate(l, say.New("%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)", l.ID, quorumCheckIn(o.now, l)))
+	}
+}
+
 // receive lets a node receive a message. It follows raft.Step.
 func (o *outlook) receive(m *view.Message) {
 	n := o.Node(m.To)
@@ -133,6 +144,7 @@ func (o *outlook) receive(m *view.Message) {
 	case m.Type == raftpb.MsgTimeoutNow && n.Role == view.Follower && mayCampaign(n):
 		o.transfer(n)
 	case isFromLeader(m) && n.Role != view.Leader:
+		n.Role, n.Lead, n.ElectionElapsed = view.Follower, m.From, 0
 		o.replicate(m, n)
 		o.applyChanges(n)
 	}
@@ -182,12 +194,13 @@ func (o *outlook) depose(n *view.Node, term uint64, by view.NodeID) {
 	n.Term, n.Role, n.Lead = term, view.Follower, 0
 }
 
-// transfer lets a node campaign for a transfer of the leadership. Its voters do not wait for the end of a lease.
+// transfer lets a node campaign for a transfer of the leadership.
 func (o *outlook) transfer(n *view.Node) {
 	term := n.Term + 1
+	o.depose(n, term, n.ID)
 	for _, id := range members(n.Config) {
-		if voter := o.Node(id); !o.Obstacle(n.ID, id).Lasting() && voter.Term < term {
-			o.depose(voter, term, n.ID)
+		if !o.Obstacle(n.ID, id).Lasting() {
+			o.receive(&view.Message{Type: raftpb.MsgVote, From: n.ID, To: id, Term: term, Context: campaignTransfer})
 		}
 	}
 }

@@ -229,7 +229,7 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 // wouldWin reports whether a node would win if it asked for votes now. reasons says why some voters
 // would not vote for it.
 func (q *question) wouldWin(n *view.Node) (won bool, reasons []*say.Text) {
-	r := requestOf(n, q.s)
+	r := requestOf(n, timing(q.v))
 	granted := map[view.NodeID]bool{n.ID: true}
 	hasMajority := func() bool { return n.Config.Majority(func(id view.NodeID) bool { return granted[id] }) }
 	if hasMajority() {
@@ -248,7 +248,7 @@ func (q *question) wouldWin(n *view.Node) (won bool, reasons []*say.Text) {
 		case voter.StalledTicks > 0:
 			why = q.v.Obstacle(id, id).Text()
 		case !voter.Unobserved():
-			why = refusal(voter, r, q.s)
+			why = refusal(voter, r, timing(q.v))
 			deposed = deposed || why != nil && rejectionDeposes(voter, r, hasMajority())
 		}
 		if granted[id] = why == nil; why != nil {
@@ -266,16 +266,18 @@ func rejectionDeposes(voter *view.Node, r *view.Message, won bool) bool {
 
 // nextTimeout says which node's election timeout ends first.
 func (q *question) nextTimeout() {
-	var first *view.Node
 	o := q.later()
-	for _, n := range q.v.Nodes {
-		if n.Up && n.Role != view.Leader && mayCampaign(o.Node(n.ID)) && (first == nil || timeoutIn(n) < timeoutIn(first)) {
-			first = n
-		}
+	timers := slices.DeleteFunc(slices.Clone(q.v.Nodes), func(n *view.Node) bool {
+		return !n.Up || n.Role == view.Leader || !mayCampaign(o.Node(n.ID))
+	})
+	slices.SortStableFunc(timers, func(a, b *view.Node) int { return timeoutIn(a) - timeoutIn(b) })
+	if len(timers) == 0 || !o.timesOut(timers[0].ID) || slices.ContainsFunc(q.v.Nodes, (*view.Node).Starting) {
+		return
 	}
+	first := timers[0]
+	isTied := len(timers) > 1 && timeoutIn(timers[1]) == timeoutIn(first)
 	switch {
-	case first == nil:
-	case len(pendingMessages(q.v, timeoutIn(first))) > 0 || len(stalled(q.v)) > 0:
+	case isTied || len(pendingMessages(q.v, timeoutIn(first))) > 0 || len(stalled(q.v)) > 0:
 		q.Linef("the election timeout of %v ends first, in %d ticks, unless a message resets its timer; try: run %d", first.ID, timeoutIn(first), timeoutIn(first))
 	default:
 		q.Linef("the election timeout of %v ends first, in %d ticks; try: run %d", first.ID, timeoutIn(first), timeoutIn(first))

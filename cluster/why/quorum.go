@@ -3,6 +3,8 @@ package why
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -128,14 +130,31 @@ func lostAcknowledged(l, n *view.Node) bool {
 }
 
 // neverCatchesUp reports whether a member that answers the leader can still not acknowledge new entries. It has lost
-// acknowledged ones, or the leader waits for a report about a snapshot, and never gets one.
+// acknowledged ones, it ignores the leader's snapshot, or the leader waits for a report about a snapshot and never gets one.
 func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	if n == nil || n.Unobserved() || n.ID == l.ID {
 		return false
 	}
 	p := progressOf(l, n.ID)
 	unreported := p.State == view.StateSnapshot && l.Broken.Has(rule.NoReportSnapshot)
-	return lostAcknowledged(l, n) || unreported && !snapshotUnderWay(v, l, n)
+	getsSnapshot := p.Next <= l.Log.Compacted // which can come before the heartbeat that makes it panic
+	return lostAcknowledged(l, n) && !getsSnapshot || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
+}
+
+// ignoresSnapshot reports whether a new member needs the leader's snapshot, whose ConfState lacks it because it was added
+// later (restore in raft.go).
+func ignoresSnapshot(l, n *view.Node) bool {
+	if !l.Broken.Has(rule.SkipSnapshotConfState) || n.Log.Last() > 0 || l.Log.Compacted == 0 {
+		return false
+	}
+	for i := l.Log.NextConfChange(l.Disk.Snapshot + 1); i != 0; i = l.Log.NextConfChange(i + 1) {
+		cc, err := view.DecodeConfChange(l.Log.Entry(i))
+		isAbout := func(c raftpb.ConfChangeSingle) bool { return view.NodeID(c.NodeID) == n.ID }
+		if err == nil && slices.ContainsFunc(cc.AsV2().Changes, isAbout) {
+			return true
+		}
+	}
+	return false
 }
 
 // snapshotUnderWay reports whether the leader's snapshot or the answer to it may still arrive.

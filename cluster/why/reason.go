@@ -47,6 +47,10 @@ func (q *question) absent(o view.Obstacle) reason {
 		r.why = say.New("was never started")
 	case o.Kind == view.NodeSilent:
 		r.why = say.New("does not answer")
+	case o.Kind == view.TermTooLow:
+		r.why = say.New("is at term %d, and ignores the messages of a lower term", n.Term)
+	case o.Kind == view.NodeStalled:
+		r.why = say.New("is stalled for %d more ticks", n.StalledTicks)
 	case o.Kind != view.NodeDown || n.Starting():
 	case n.Up:
 		r.why = say.New("stops when it has applied its removal")
@@ -110,7 +114,7 @@ func (q *question) replacement(n *view.Node) reason {
 		help = "remove " + q.v.Word(n.ID)
 	}
 	return reason{say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
-		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a message (tocommit is "+
+		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a heartbeat (tocommit is "+
 		"out of range). Remove the node, and add a new member with an unused ID and an empty directory",
 		n.ID, n.Log.Last(), l.ID, progressOf(l, n.ID).Match, l.ID), help}
 }
@@ -188,16 +192,19 @@ func (q *question) waitsForReport() reason {
 	return reason{why: say.New("%v waits for a report about its snapshot, and sends no entries until then", q.leader.ID)}
 }
 
-// inFlight returns a reason if a matching message is in flight, else the zero reason. The reason
+// inFlight returns a reason if a matching message is in flight to a node that runs, else the zero reason. The reason
 // names the oldest such message. content says what the message contains, such as " with the entry",
 // or is nil.
 func (q *question) inFlight(matches func(*view.Message) bool, content *say.Text) reason {
-	i := slices.IndexFunc(q.v.Messages, func(f view.InFlight) bool { return matches(f.Message) })
+	i := slices.IndexFunc(q.v.Messages, func(f view.InFlight) bool {
+		to := q.v.Node(f.To)
+		return matches(f.Message) && to != nil && !to.Down()
+	})
 	if i < 0 {
 		return reason{}
 	}
 	m := q.v.Messages[i]
-	if to := q.v.Node(m.To); to != nil && to.StalledTicks > 0 {
+	if to := q.v.Node(m.To); to.StalledTicks > 0 {
 		return reason{
 			say.New("#%d %v->%v %v%s waits: %v is stalled for %d more ticks", m.ID, m.From, m.To, m.Type, content, m.To, to.StalledTicks),
 			q.try("run", to),

@@ -2,6 +2,7 @@ package why
 
 import (
 	"math"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -80,6 +81,29 @@ func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	return l.Config.Majority(func(id view.NodeID) bool {
 		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+roundTrip(v, l.ID, id) < check
 		return id == l.ID || progressOf(l, id).RecentActive || answersInTime
+	})
+}
+
+// hearsTooLate reports whether a leader reaches a quorum again, but gets no answers before its next check of the quorum.
+func hearsTooLate(v *view.View, l *view.Node) bool {
+	if passesQuorumCheck(v, l) || leaderQuorum(v, l).lost() {
+		return false
+	}
+	check := quorumCheckIn(v, l)
+	return !l.Config.Majority(func(id view.NodeID) bool {
+		p, n := progressOf(l, id), v.Node(id)
+		if id == l.ID || p.RecentActive || v.Exchange(l.ID, id).Exists() {
+			return id == l.ID || p.RecentActive
+		}
+		between := func(f view.InFlight) bool { return f.From == l.ID && f.To == id || f.From == id && f.To == l.ID }
+		if n.Ready != nil || n.ReadyWaiting || slices.ContainsFunc(v.Messages, between) {
+			return true
+		}
+		next := heartbeatIn(v, l)
+		if !p.Paused || l.Ready != nil || l.ReadyWaiting { // a new entry, or a Ready, can go to the voter at once
+			next = 0
+		}
+		return next+roundTrip(v, l.ID, id) < check
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -16,12 +15,12 @@ const campaignTransfer = "CampaignTransfer"
 
 // requestOf returns the MsgVote or MsgPreVote that node n sends, or would send if its election timeout
 // ended now.
-func requestOf(n *view.Node, s cluster.Settings) *view.Message {
+func requestOf(n *view.Node, t view.Timing) *view.Message {
 	last := n.Log.Last()
 	r := &view.Message{Type: raftpb.MsgVote, From: n.ID, Term: n.Term + 1, LogTerm: n.Log.Term(last), Index: last}
 	if n.Role == view.Candidate {
 		r.Term = n.Term
-	} else if s.PreVote || n.Role == view.PreCandidate {
+	} else if t.PreVote || n.Role == view.PreCandidate {
 		r.Type = raftpb.MsgPreVote
 	}
 	return r
@@ -37,8 +36,8 @@ func leaseLeft(t view.Timing, n *view.Node) int {
 
 // refusal says why a voter that receives the request r does not vote for the sender, nil if it does.
 // The rules and their order are those of raft.Step.
-func refusal(voter *view.Node, r *view.Message, s cluster.Settings) *say.Text {
-	lease := leaseLeft(view.Timing{CheckQuorum: s.CheckQuorum, Election: s.Election}, voter)
+func refusal(voter *view.Node, r *view.Message, t view.Timing) *say.Text {
+	lease := leaseLeft(t, voter)
 	inLease := r.Term > voter.Term && lease > 0 && r.Context != campaignTransfer
 	switch {
 	case r.Term < voter.Term:
@@ -89,7 +88,7 @@ func (q *question) roundOf(r *view.Message, from, to int) *round {
 			switch m, _ := e.Subject.(*view.Message); {
 			case m == nil:
 			case rd.asks(m):
-				rd.ballot(m.To).request(e, q.h.Step(step-1).View.Node(m.To), q.s)
+				rd.ballot(m.To).request(e, q.h.Step(step-1).View.Node(m.To), timing(q.v))
 			case rd.answers(m):
 				rd.ballot(m.From).answer(e)
 			}
@@ -121,12 +120,12 @@ func (rd *round) answers(m *view.Message) bool {
 }
 
 // request records an event of the request. voter is its receiver before the event.
-func (b *ballot) request(e *view.Event, voter *view.Node, s cluster.Settings) {
+func (b *ballot) request(e *view.Event, voter *view.Node, t view.Timing) {
 	switch {
 	case e.Kind == view.Lost || e.Kind == view.Dropped:
 		b.lostRequest = whyLost(e)
 	case e.Kind == view.Delivered && voter != nil && voter.Up && !b.granted:
-		b.refusal = refusal(voter, e.Subject.(*view.Message), s)
+		b.refusal = refusal(voter, e.Subject.(*view.Message), t)
 		b.decided, b.granted = true, b.refusal == nil
 	}
 }
@@ -174,7 +173,7 @@ func (rd *round) outcome(id view.NodeID) *say.Text {
 
 // tallyVotes says for each voter whether it has voted for candidate n.
 func (q *question) tallyVotes(n *view.Node) {
-	r := requestOf(n, q.s)
+	r := requestOf(n, timing(q.v))
 	if r.Type == raftpb.MsgPreVote {
 		q.Linef("%v asks whether it could win term %d (PreVote); it needs %s", n.ID, r.Term, sayMajority(n.Config))
 	} else {
@@ -187,7 +186,7 @@ func (q *question) tallyVotes(n *view.Node) {
 		hints.add(vote.help)
 		q.Linef("  %v  %s", id, vote.why)
 	}
-	if mayCampaign(q.later().Node(n.ID)) {
+	if q.later().timesOut(n.ID) {
 		q.Linef("if this election has no result, it asks again in %d ticks%v", timeoutIn(n), hints.try())
 	}
 }

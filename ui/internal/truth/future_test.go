@@ -48,13 +48,19 @@ func (m *moment) quietAfter() (ticks int) {
 // run runs the schedule for a number of ticks.
 func (b *branch) run(ticks int) { b.until(ticks, func(*view.View) bool { return false }) }
 
+// settle runs the command settle to its end. Each violation of safety interrupts it.
+func (b *branch) settle() {
+	for isViolation(b.lab.Settle()) {
+	}
+}
+
 // hurry processes all Readies, and delivers the messages that the branch has sent, until there are none. No timer runs. Of
 // the messages that were in flight before, it delivers those that are due or wanted.
 func (b *branch) hurry(wanted func(*view.Message) bool) {
 	const rounds = 100 // with broken rules, messages can cause each other for ever
 	old := b.lab.Step(b.from).Messages
 	for range rounds {
-		b.do("settle")
+		b.settle()
 		i := slices.IndexFunc(b.view().Messages, func(f view.InFlight) bool {
 			isNew := !slices.ContainsFunc(old, func(o view.InFlight) bool { return o.ID == f.ID })
 			to := b.view().Node(f.To)
@@ -92,8 +98,8 @@ func (b *branch) propose(leader view.NodeID) {
 	b.do("put judge 1 via %d", leader)
 }
 
-// commitsAtOnce tries whether a leader commits a new entry in its term. It runs the schedule. If a timer ends first, or a
-// message is lost by chance, it tries again with only the leader's clock.
+// commitsAtOnce tries whether a leader commits a new entry in its term. It runs the schedule. If a timer or a pre-vote ends
+// first, or a message is lost by chance, it tries again without pre-votes and with only the leader's clock.
 func (m *moment) commitsAtOnce(id view.NodeID) trial {
 	return remember(m, fmt.Sprint("commits ", id), func() trial {
 		l := m.v.Node(id)
@@ -116,15 +122,29 @@ func (m *moment) commitsAtOnce(id view.NodeID) trial {
 		timerEnded := b.happened(func(e *view.Event) bool {
 			return e.Kind == view.Ticked && e.Subject == view.ElectionTimer && e.Count == 0
 		})
-		if plain.happened || timerEnded == nil && !b.lostByChance() {
+		preVotes := slices.ContainsFunc(m.v.Nodes, func(n *view.Node) bool { return n.Role == view.PreCandidate })
+		if raced := timerEnded != nil || preVotes || b.lostByChance(); plain.happened || !raced {
 			return plain
 		}
 		b = m.branch()
+		if preVotes {
+			b.dropPreVotes()
+		}
 		return attempt(b, 40, func() {
 			b.hurry(func(x *view.Message) bool { return x.Term == l.Term && x.Type != raftpb.MsgTimeoutNow })
 			b.do("tick %d", id)
 		})
 	})
+}
+
+// dropPreVotes lets each node send its messages, and drops those of pre-votes.
+func (b *branch) dropPreVotes() {
+	for _, n := range b.view().Nodes {
+		b.do("ready %d", n.ID)
+		b.do("ready %d", n.ID) // the one that waited behind the current one
+	}
+	b.do("drop MsgPreVote")
+	b.do("drop MsgPreVoteResp")
 }
 
 // heldOn reports whether a condition has held after any step of a branch.

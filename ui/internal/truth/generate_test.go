@@ -31,18 +31,25 @@ var families = map[string][]string{
 		"crash $node", "crash $leader", "crash $node power", "stop $node", "restart $down", "restart $down", "restart $down;run $few",
 		"restart $down slowly", "crash $node;restart $down", "crash $node at $stage;put $key $value;settle",
 	},
-	"partitions": {"isolate $node", "isolate $leader", "partition $nodes", "heal", "heal;run $few"},
-	"cuts":       {"cut $link", "cut $link", "cut $node->$leader", "cut $leader->$node", "mend $cut", "heal"},
-	"links":      {"link $link loss=$loss%", "link $link delay=$few", "link $link delay=1..$many", "link all delay=0..2", "link all loss=10%", "heal"},
+	"partitions": {
+		"isolate $node", "isolate $leader", "partition $nodes", "heal", "heal;run $few",
+		"isolate $leader;put $key $value;put $key $value;run $many;put $key $value via $node;settle",
+	},
+	"cuts": {
+		"cut $link", "cut $link;cut $link", "cut $node->$leader", "cut $leader->$node", "mend $cut", "heal",
+		"cut $link;cut $link;put $key $value;settle;isolate $leader",
+	},
+	"links": {"link $link loss=$loss%", "link $link delay=$few", "link $link delay=$many", "link $link delay=1..$many", "link all delay=0..2", "link all loss=10%", "heal"},
 	"messages": {
 		"step $few;drop $flying", "step $few;duplicate $flying", "step $few;delay $flying $many", "unreachable $link",
 		"put $key $value via $node;step $few;duplicate all", "step $few;drop all",
 	},
 	"stalls":    {"stall $node $many", "stall $leader $many", "stall $node $few"},
-	"elections": {"campaign $node", "campaign $node;step $many", "campaign $node;campaign $node", "transfer $node", "transfer $node;step $few", "timeout $node $timeout"},
+	"elections": {"campaign $node", "campaign $node;step $many", "campaign $node;campaign $node", "transfer $node", "transfer $node;step $few", "put $key $value;step $many;campaign $node;step $many", "timeout $node $timeout"},
 	"members": {
 		"add $new", "add $new learner", "promote $node", "remove $node", "remove $leader", "change ~$leader", "change ~$node",
 		"change +$new -$node $transition", "change +$new ~$node $transition", "change -$node explicit", "leave-joint", "add $new;step $many",
+		"first 1 add $new", "remove $node;step $many",
 	},
 	"snapshots": {
 		"snapshot $node", "snapshot $leader", "compact $leader $applied", "put $key $value;put $key $value;settle;snapshot $leader",

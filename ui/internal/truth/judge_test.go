@@ -21,6 +21,7 @@ var (
 	seedsFlag   = flag.String("seeds", "", "the seeds of the runs, such as 1000-1999")
 	speakerFlag = flag.String("speaker", "", "judge only the speakers whose names begin with this")
 	reachFlag   = flag.Bool("reach", false, "fail for a check that no run reaches")
+	workersFlag = flag.Int("workers", 1, "the number of processes that share the seeds")
 )
 
 func TestMain(m *testing.M) {
@@ -57,13 +58,22 @@ func TestEachStatementIsTrue(t *testing.T) {
 			t.Fatalf("-seeds: %v", err)
 		}
 	}
-	j := &judge{verdicts: map[sentence]*verdict{}}
+	j := judge{}
+	if isWorker() {
+		j.work(t, first, last)
+		return
+	}
 	scripts, _ := filepath.Glob("testdata/*.raft")
+	if *seedsFlag == "" {
+		scripts = labtest.Sample(scripts, 4)
+	}
+	workers, own := startWorkers(t, first, last)
 	for _, path := range scripts {
 		j.script(t, path)
 	}
-	for seed := first; seed <= last; seed++ {
-		j.seed(seed)
+	j.seeds(first, own)
+	for _, w := range workers {
+		j.merge(w.wait(t))
 	}
 	j.report(t, last-first+1, len(scripts))
 }
@@ -72,25 +82,48 @@ func chosenSpeakers() []*speaker {
 	return slices.DeleteFunc(slices.Clone(speakers), func(sp *speaker) bool { return !strings.HasPrefix(sp.name, *speakerFlag) })
 }
 
-// judge collects the verdicts on statements.
-type judge struct{ verdicts map[sentence]*verdict }
+// judge has the verdict on each kind of statement.
+type judge map[sentence]*verdict
 
 // sentence is a kind of statement.
-type sentence struct {
-	speaker *speaker
-	format  string
-}
+type sentence struct{ Speaker, Format string }
 
 // verdict counts the statements of one kind.
 type verdict struct {
-	judged, void, wrong int
-	// example is the false statement with the shortest run, and steps the length of that run.
-	example string
-	steps   int
+	Judged, Void, Wrong int
+	// Example is the false statement with the shortest run, and Steps the length of that run.
+	Example string
+	Steps   int
+}
+
+func (j judge) verdict(s sentence) *verdict {
+	if j[s] == nil {
+		j[s] = &verdict{}
+	}
+	return j[s]
+}
+
+func (v *verdict) add(other verdict) {
+	v.Judged, v.Void, v.Wrong = v.Judged+other.Judged, v.Void+other.Void, v.Wrong+other.Wrong
+	if other.Example != "" && (v.Example == "" || other.Steps < v.Steps) {
+		v.Example, v.Steps = other.Example, other.Steps
+	}
+}
+
+func (j judge) merge(other judge) {
+	for s, v := range other {
+		j.verdict(s).add(*v)
+	}
+}
+
+func (j judge) seeds(first, last int) {
+	for seed := first; seed <= last; seed++ {
+		j.seed(seed)
+	}
 }
 
 // script judges the last step of a script, and the steps in which it has a command that asks: why, trace or check.
-func (j *judge) script(t *testing.T, path string) {
+func (j judge) script(t *testing.T, path string) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -113,7 +146,7 @@ func (j *judge) script(t *testing.T, path string) {
 }
 
 // seed judges some steps of a seeded run. Half of them are ends of commands, where a user would ask.
-func (j *judge) seed(seed int) {
+func (j judge) seed(seed int) {
 	r := generate(seed)
 	random := rand.New(rand.NewPCG(uint64(seed), 0))
 	var steps []int
@@ -131,7 +164,7 @@ func (j *judge) seed(seed int) {
 }
 
 // run asks each speaker about the first steps of a list. count returns their number.
-func (j *judge) run(r *run, steps []int, count func(*speaker) int) {
+func (j judge) run(r *run, steps []int, count func(*speaker) int) {
 	defer r.session.Close()
 	r.past.Grow(r.lab, r.lab.Len())
 	for i, step := range steps {
@@ -147,29 +180,21 @@ func (j *judge) run(r *run, steps []int, count func(*speaker) int) {
 }
 
 // answer judges the statements of one answer. It skips texts that the speaker only passes on, such as entries.
-func (j *judge) answer(sp *speaker, all []*statement) {
+func (j judge) answer(sp *speaker, all []*statement) {
 	for _, s := range all {
 		c, ok := sp.checks[s.format]
 		if !ok {
 			continue
 		}
-		v := j.verdicts[sentence{sp, s.format}]
-		if v == nil {
-			v = &verdict{}
-			j.verdicts[sentence{sp, s.format}] = v
-		}
-		holds, failure := c.try(s)
-		if !holds && s.void {
-			v.void++
-			continue
-		}
-		v.judged++
-		if holds {
-			continue
-		}
-		if v.wrong++; v.example == "" || s.at < v.steps {
-			v.steps = s.at
-			v.example = fmt.Sprintf("%s, step %d, %s: %s%s\n%s", s.name, s.at, s.asked, s, failure, strings.Join(s.script(s.at), "\n"))
+		v := j.verdict(sentence{sp.name, s.format})
+		switch holds, failure := c.try(s); {
+		case holds:
+			v.Judged++
+		case s.void:
+			v.Void++
+		default:
+			example := fmt.Sprintf("%s, step %d, %s: %s%s\n%s", s.name, s.at, s.asked, s, failure, strings.Join(s.script(s.at), "\n"))
+			v.add(verdict{Judged: 1, Wrong: 1, Example: example, Steps: s.at})
 		}
 	}
 }
@@ -184,30 +209,30 @@ func (c check) try(s *statement) (holds bool, failure string) {
 	return c.holds(s), ""
 }
 
-func (j *judge) report(t *testing.T, runs, scripts int) {
+func (j judge) report(t *testing.T, runs, scripts int) {
 	var total verdict
 	kinds := map[checkKind]int{}
 	for _, sp := range chosenSpeakers() {
 		for _, format := range sortedKeys(sp.checks) {
-			kind, v := sp.checks[format].kind, j.verdicts[sentence{sp, format}]
+			kind, v := sp.checks[format].kind, j.verdict(sentence{sp.name, format})
 			claims := kind != kindWording && kind != kindElsewhere
-			if v == nil || v.judged == 0 {
+			if v.Judged == 0 {
 				if claims && *reachFlag {
 					t.Errorf("%s: no run has reached %q", sp.name, format)
 				}
 				continue
 			}
-			if v.wrong > 0 {
-				t.Errorf("%s: %q is false in %d of %d statements:\n%s", sp.name, format, v.wrong, v.judged, v.example)
+			if v.Wrong > 0 {
+				t.Errorf("%s: %q is false in %d of %d statements:\n%s", sp.name, format, v.Wrong, v.Judged, v.Example)
 			}
 			if claims {
 				kinds[kind]++
-				total.judged, total.void, total.wrong = total.judged+v.judged, total.void+v.void, total.wrong+v.wrong
+				total.add(*v)
 			}
 		}
 	}
 	t.Logf("%d seeded runs and %d scripts: %d statements, of which %d are false; %d predictions were overtaken by a failing node",
-		runs, scripts, total.judged, total.wrong, total.void)
+		runs, scripts, total.Judged, total.Wrong, total.Void)
 	t.Logf("kinds of sentences: %d facts, %d predictions, %d about Raft in general", kinds[kindFact], kinds[kindPrediction], kinds[kindGeneral])
 }
 

@@ -124,7 +124,11 @@ func whyVoteChecks() checks {
 				return m.From == s.rowNode() && m.To == s.request().from && m.Term == s.request().term
 			})
 		}),
-		"has not received the request":          fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
+		"has not received the request": fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
+		"is at term %d, and ignores the messages of a lower term": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
+			return s.v.Node(s.rowNode()).Term == s.number(0) && s.leader().Term < s.number(0)
+		}),
+		"is stalled for %d more ticks":          fact(func(s *statement) bool { return int(s.v.Node(s.rowNode()).StalledTicks) == s.int(0) && s.int(0) > 0 }),
 		"was never started":                     fact(func(s *statement) bool { return s.v.Node(s.rowNode()) == nil }),
 		"is down":                               fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
 		"is down: %s":                           fact(func(s *statement) bool { return s.v.Node(s.rowNode()).Failure.String() == s.text(0) }),
@@ -370,7 +374,7 @@ func whySilenceChecks() checks {
 				return f.ID == s.int(0) && f.Type == s.args[1] && f.From == s.nodeID(2) && f.To == s.request().from
 			})
 		}),
-		"the Ready loop of %v did not send its heartbeats": fact(func(s *statement) bool { return !sends(then(s, 0)) }),
+		"the Ready loop of %v did not send its heartbeats":                fact(func(s *statement) bool { return !sends(then(s, 0)) }),
 		"%v had not ticked often enough in this time to send a heartbeat": fact(sentNone),
 		"%v had not finished its Ready, so its messages had not been sent": fact(func(s *statement) bool {
 			return (then(s, 0).Ready != nil || then(s, 0).ReadyWaiting) && sentNone(s)

@@ -172,6 +172,8 @@ func whyApplicationChecks() checks {
 		})),
 		"it is not applied: it comes in one of the next Readies, because msgsize limits their committed entries; try: %s": prediction(
 			unapplied(func(s *statement, n *view.Node) bool { return n.ReadyWaiting && s.appliedAfter(s.text(0)) })),
+		"it is not applied; without Advance, each Ready begins with the same committed entry, and msgsize limits their number": general(
+			"raftLog.nextEnts", unapplied(func(_ *statement, n *view.Node) bool { return lacks(n, view.Advance) })),
 		"it is not applied: it comes in a Ready after the current Ready #%d; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			return n.Ready.Number == s.int(0) && s.helps(s.text(1)) && s.appliedAfter(s.text(1), fmt.Sprintf("settle %d", n.ID))
 		})),
@@ -182,10 +184,7 @@ func whyApplicationChecks() checks {
 			}
 			return s.inReady(0) && n.Stage == next && s.appliedAfter(s.text(3))
 		})),
-		"it is not applied: it is %s, but the node's Ready loop does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool {
-			return s.inReady(0) && !slices.Contains(n.Ready.Plan, s.args[1].(view.Stage))
-		})),
-		"it is not applied, although it was %s and stage %v has run": fact(unapplied(func(s *statement, n *view.Node) bool {
+		"it is not applied: it is %s, but the node does not run the stage %v for it": fact(unapplied(func(s *statement, n *view.Node) bool {
 			return s.inReady(0) && slices.Index(n.Ready.Plan, s.args[1].(view.Stage)) < slices.Index(n.Ready.Plan, n.Stage)
 		})),
 	}

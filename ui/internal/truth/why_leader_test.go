@@ -18,7 +18,7 @@ func whyLeaderChecks() checks {
 			return right && quorum && s.is(s.commitsAtOnce(s.leader().ID), true)
 		}),
 		"it reaches %s, so it cannot commit entries:": prediction(func(s *statement) bool { return s.lacksQuorum(s.leader(), 0) }),
-		"%v reaches %s": prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
+		"%v leads, but reaches %s (%s)":               prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
 		"%v is a learner now, and still leads; it does not count itself in a quorum": general("raft.switchToConfig", func(s *statement) bool {
 			return leads(s.node(0)) && slices.Contains(s.node(0).Config.Learners, s.nodeID(0))
 		}),
@@ -44,6 +44,8 @@ func whyLeaderChecks() checks {
 			l, id := s.leader(), s.nodeID(0)
 			return (!arrives(s.v, l.ID, id) || progressOf(l, id) == nil) && s.asksIn(id, s.int(1))
 		}),
+		"%v asks for pre-votes; it starts an election if a quorum grants them before it hears from the leader": general("stepCandidate",
+			func(s *statement) bool { return s.node(0).Role == view.PreCandidate }),
 		"%v is set to crash before its next stage %v":         fact(func(s *statement) bool { return s.node(0).CrashAt == s.args[1] }),
 		"the next write of %v in the stage %v is set to fail": fact(func(s *statement) bool { return s.node(0).FailDiskAt == s.args[1] }),
 		"links lose up to %d%% of their messages, so a request or its answer can be lost": fact(func(s *statement) bool {
@@ -64,6 +66,10 @@ func whyLeaderChecks() checks {
 		}),
 		"%v is about to lose its quorum to the higher term %d of %v": prediction(func(s *statement) bool {
 			return s.number(1) > s.node(0).Term && s.losesQuorum(s.node(0))
+		}),
+		"%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)": prediction(func(s *statement) bool {
+			end, after := s.leadEnds()
+			return end != nil && after <= s.int(1)
 		}),
 		"%v reaches no quorum when it has applied %s": prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.losesQuorum(s.node(0)) }),
 		"%v stops when it has applied %s":             prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.stopsOnApplying(0, 1) }),
@@ -203,7 +209,7 @@ func whyProspectChecks() checks {
 		"no node leads, but a leader can be elected": electsFirst, "a leader can be elected; try: why leader": electsFirst,
 		"a leader can be elected; first there are Readies or messages for %s; try: settle": prediction(func(s *statement) bool {
 			b := s.branch()
-			b.do("settle")
+			b.settle()
 			worked := func(id view.NodeID) bool { return b.happened(func(e *view.Event) bool { return e.Node == id }) != nil }
 			return every(s.nodeIDs(0), worked) && s.is(s.elects(), true)
 		}),
@@ -310,6 +316,6 @@ func electsAfterStall(s *statement) bool {
 func timesOutFirst(s *statement) bool {
 	return s.asksIn(s.nodeID(0), s.int(1)) && every(s.v.Nodes, func(n *view.Node) bool {
 		after, _ := s.campaignOf(n.ID)
-		return after == 0 || after >= s.int(1) || !n.Up
+		return after == 0 || after >= s.int(1)
 	})
 }

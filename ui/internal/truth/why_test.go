@@ -143,6 +143,11 @@ func whyCommonChecks() checks {
 		}),
 		"%d of %d incoming voters (it needs %d) and %d of %d outgoing ones (it needs %d)": general("quorum.JointConfig.VoteResult",
 			func(s *statement) bool { return s.int(2) == s.int(1)/2+1 && s.int(5) == s.int(4)/2+1 }),
+		"its Ready loop is empty: it never asks raft for a Ready, so it saves, sends and applies nothing": prediction(func(s *statement) bool {
+			return s.future().happened(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.Took }) == nil
+		}),
+		"it never calls Advance: raft 3.5's RawNode then returns the same Ready again, and raft.Node would return no further Ready": general(
+			"RawNode.HasReady; node.run", func(s *statement) bool { return !slices.Contains(s.subject().Loop.Stages(), view.Advance) }),
 		"%v has this fault on purpose: %v": fact(func(s *statement) bool { return s.node(0).Broken == s.args[1] }),
 		"its Ready loop has only these stages, in this order: %s": fact(func(s *statement) bool {
 			return s.text(0) == say.English(say.Join(s.subject().Loop.Stages(), ", "))

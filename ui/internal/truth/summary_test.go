@@ -1,0 +1,95 @@
+package truth
+
+import (
+	"context"
+	"io"
+	"slices"
+
+	"raftviz/cluster/report"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/view"
+)
+
+// The sentences that these two take from package why have their checks in the speaker "why".
+func init() {
+	speakers = append(speakers,
+		&speaker{name: "check", source: []string{"cluster/command/check.go"}, steps: 1, speak: askCheck, checks: checkChecks()},
+		&speaker{name: "summary", source: []string{"cluster/report/commands.go"}, steps: 1, speak: askSummary, checks: summaryChecks()},
+	)
+}
+
+// askCheck uses a branch, because check makes a step if the history is not linearizable.
+func askCheck(m *moment) {
+	b := m.branch()
+	b.do("check")
+	output, _ := b.session.Do("check")
+	m.listen(topic{asked: "check", more: b}, func() { say.English(output) })
+}
+
+func askSummary(m *moment) {
+	b := m.branch()
+	m.listen(topic{asked: "the summary of run", more: b}, func() {
+		plain := func(_ view.Weight, text string) string { return text }
+		_ = report.Run(context.Background(), &script.Script{}, b.session, io.Discard, report.Commands(plain)) // fails after a violation
+	})
+}
+
+// eventsOf returns the events of a kind in all steps of the branch on which the speaker was asked.
+func (s *statement) eventsOf(kind view.EventKind) (all []view.Event) {
+	s.more.(*branch).lab.Walk(0, func(_ int, events []view.Event) bool {
+		all = append(all, slices.DeleteFunc(slices.Clone(events), func(e view.Event) bool { return e.Kind != kind })...)
+		return true
+	})
+	return all
+}
+
+// violationOfRow returns the first violation of the property in whose row the statement is, nil for none.
+func (s *statement) violationOfRow() *view.Violation {
+	for _, e := range s.eventsOf(view.Violated) {
+		if v := e.Subject.(*view.Violation); v.Property == s.after("  %v").args[0] {
+			return v
+		}
+	}
+	return nil
+}
+
+func isBreachStep(s *statement) bool {
+	return hasEvent(s.step(s.int(0)), func(e *view.Event) bool { return e.Kind == view.Breached && e.Reason.String() == s.text(1) })
+}
+
+func checkChecks() checks {
+	return checks{
+		"holds": fact(func(s *statement) bool { return s.violationOfRow() == nil }),
+		"holds for %d operations": fact(func(s *statement) bool {
+			answered, asked := len(s.eventsOf(view.Acknowledged)), len(s.eventsOf(view.Proposed))
+			return s.violationOfRow() == nil && answered <= s.int(0) && s.int(0) <= asked
+		}),
+		"violated in step %d: %s":                 fact(func(s *statement) bool { return s.violationOfRow().Steps[1] == s.int(0) }),
+		"step %d: %s":                             fact(isBreachStep),
+		"no node of this process has breached it": fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
+	}.and(
+		wording("  %s", "  %v", "%s", "Ready contract", "availability"),
+		// These are errors of the commands expect, happened, until and violated. They only repeat the user's own condition.
+		wording("%s: %s: %s", "%v holds", "%v was violated", "does not hold", "never held", "no property was violated", "%v; %w"),
+		elsewhere("not checked: a recording has no requests of clients", "not checked: other processes have clients too",
+			"not checked: the entries of all logs are unknown", "cannot be decided: at step %d, %w"),
+	)
+}
+
+func summaryChecks() checks {
+	return checks{
+		"%v leads term %d":        fact(func(s *statement) bool { return leadsTerm(s, 0) }),
+		"step %d: %s":             fact(isBreachStep),
+		"no property is violated": fact(func(s *statement) bool { return len(s.eventsOf(view.Violated)) == 0 }),
+		"violated: %s": fact(func(s *statement) bool {
+			var found []view.Property
+			for _, e := range s.eventsOf(view.Violated) {
+				if p := e.Subject.(*view.Violation).Property; !slices.Contains(found, p) {
+					found = append(found, p)
+				}
+			}
+			return s.text(0) == say.English(say.Join(found, ", "))
+		}),
+	}.and(wording(", ", "%s"))
+}
