@@ -132,7 +132,7 @@ func properties(l *cluster.Lab, at int) *say.Table {
 		found := firstViolation(l, at, p)
 		switch {
 		case found != nil:
-			state = say.New("violated in step %d: %s", found.Steps[1], found.Text)
+			state = found.WithCause(say.New("violated in step %d: %s", found.Steps[1], found.Text))
 		case needsEntries(p) && !slices.ContainsFunc(l.Step(at).View.Nodes, knowsLog):
 			state = say.New("not checked: the entries of all logs are unknown")
 		case p == view.Linearizability && l.Recorded():
