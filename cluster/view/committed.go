@@ -84,3 +84,15 @@ func (v *View) IsSuperseded(term, index uint64) bool {
 	}
 	return index > v.Committed.Index && v.Committed.Term(v.Committed.Index) > term
 }
+
+// SupersededBy returns the committed entry that makes IsSuperseded true for the entry term/index. It returns 0/0 if
+// there is none.
+func (v *View) SupersededBy(term, index uint64) (byTerm, byIndex uint64) {
+	if !v.IsSuperseded(term, index) {
+		return 0, 0
+	}
+	if v.CommittedTerm(index) == 0 {
+		index = v.Committed.Index
+	}
+	return v.CommittedTerm(index), index
+}

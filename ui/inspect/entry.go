@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"bytes"
 	"fmt"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -31,7 +32,7 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 	d.Title = say.New("%s of %v", view.SayEntry(e), n.ID)
 	nodes := group{title: say.Word("on the nodes")}
 	for _, n := range f.Nodes() {
-		nodes.add(n.ID, statusOf(n, e))
+		nodes.add(n.ID, statusOf(f.View(), n, e))
 	}
 	d.add(entryFields(e), nodes)
 	return d
@@ -61,18 +62,23 @@ func hexOf(data []byte) string {
 
 // statusOf says whether a node has the entry e, and whether the entry is committed, applied and saved
 // there.
-func statusOf(n *view.Node, e *raftpb.Entry) any {
+func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	have := n.Log.Entry(e.Index)
+	byTerm, byIndex := v.SupersededBy(e.Term, e.Index)
 	switch {
+	case e.Index < n.Log.First() && byIndex > 0:
+		return say.New("no: its snapshot has %d/%d instead", byTerm, byIndex)
 	case e.Index < n.Log.First():
 		return say.Word("compacted: the snapshot replaces it")
 	case have == nil:
 		return say.New("no: its log ends at index %d", n.Log.Last())
-	case have.Term != e.Term:
+	case have.Term != e.Term || !bytes.Equal(have.Data, e.Data):
 		return say.New("no: it has %s at this index", view.SayEntry(have))
 	}
 	text := say.Word("not committed, as far as the node knows")
 	switch {
+	case n.Applied >= e.Index && n.Commit < e.Index:
+		text = say.Word("applied, but not committed, as far as the node knows")
 	case n.Applied >= e.Index:
 		text = say.Word("committed and applied")
 	case n.Commit >= e.Index:

@@ -141,6 +141,9 @@ func describeOperation(f *frame.Frame, item frame.Item) *Description {
 			g.add(say.Word("why"), why)
 		}
 	}
+	if o.Stale != nil {
+		g.add(say.Word("≠ stale"), o.Stale)
+	}
 	d.add(g)
 	if o.Kind == view.PutRequest {
 		d.see = append(d.see, fmt.Sprintf("trace %s %d", command.Quote(o.Key), o.Request.ID))

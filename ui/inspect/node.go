@@ -118,8 +118,13 @@ func describeConfiguration(f *frame.Frame, item frame.Item) *Description {
 		return nil
 	}
 	d := &Description{Title: say.New("the configuration that %v has applied", n.ID), Term: "configuration"}
+	if n.Down() && n.Unknown == 0 {
+		d.Title = say.New("the configuration in the snapshot of %v", n.ID)
+	}
 	g := fieldsOf("configuration", record.ConfigurationOf(n.Config))
-	g.add(say.Word("quorum"), quorum(n.Config), "quorum")
+	if len(n.Config.Voters) > 0 {
+		g.add(say.Word("quorum"), quorum(n.Config), "quorum")
+	}
 	d.add(g)
 	return d
 }
@@ -146,7 +151,11 @@ func describeKey(f *frame.Frame, item frame.Item) *Description {
 	all := f.Summary.OperationsUpTo(f.At)
 	for i := len(all) - 1; i >= 0 && len(operations.rows) < maxKeyOperations; i-- {
 		if o := &all[i]; o.Key == item.Name {
-			operations.add(say.New("request %d", o.ID), say.New("%v, %s", o.Request, o.Outcome(f.At)))
+			name := say.New("request %d", o.ID)
+			if o.Kind == view.GetRequest { // it has no number
+				name = say.New("step %d", o.Asked)
+			}
+			operations.add(name, say.New("%v, %s", o.Request, o.Outcome(f.At)))
 		}
 	}
 	d.add(nodes, operations)

@@ -24,15 +24,20 @@ type Operation struct {
 	// Overwritten is the step in which another entry was committed in the place of a put, 0 for none. The
 	// put can never take effect after that.
 	Overwritten int
-	// Committed is the step in which a node has committed a put, 0 for none.
+	// Committed is the step in which the cluster has committed a put, 0 for none.
 	Committed int
 	// Term and Index are the log position of a committed put, or of the entry that has overwritten it.
 	Term, Index uint64
+	// AcknowledgedTerm is the term of the entry with which a put was acknowledged. It stays if the entry is overwritten.
+	AcknowledgedTerm uint64
 	// Why says why the client got no answer. It is nil if they got one.
 	Why *say.Text
 	// Stale is set for a get that returned an old value. It has the newest value, and a node that had
 	// it: "n1 had x=2".
 	Stale *say.Text
+
+	// forwarded is the number of MsgProps with a put that are on their way to a leader. A user can duplicate them.
+	forwarded int
 }
 
 // Fate says how an operation has ended.
@@ -102,8 +107,17 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgProp {
 			s.addForwarded(appended(kept, step, m.To))
 		}
+	case view.Duplicated:
+		for _, o := range s.putsIn(e.Subject.(*view.Message)) {
+			o.forwarded++
+		}
 	case view.CommitAdvanced:
-		s.decide(kept, step, e.Index)
+		s.decide(kept.Step(step))
+	case view.SavedWAL:
+		// The commit of a sole voter counts only when the entry is saved.
+		if now := kept.Step(step); now.Committed.Index > kept.Step(step-1).Committed.Index {
+			s.decide(now)
+		}
 	case view.Lost:
 		s.loseProposal(kept.Step(step), e.Subject.(*view.Message), e.Reason)
 	case view.Dropped:
@@ -129,16 +143,18 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 	}
 }
 
-// end records the result of an operation if it is still pending.
+// end records the result of an operation if it is still pending. After a violation of safety, an overwritten put can
+// still be acknowledged.
 func (s *Summary) end(step int, r *view.Request, e *view.Event, fate Fate) {
 	i, ok := s.Find(r.Step, r.ID)
-	if !ok || s.Operations[i].Fate != Pending {
+	if !ok || s.Operations[i].Fate != Pending && fate != Acknowledged {
 		return
 	}
 	o := &s.Operations[i]
 	o.Request, o.End, o.Fate = r, step, fate
 	if fate == Acknowledged {
-		o.Term, o.Index = e.Term, e.Index
+		o.Term, o.Index, o.AcknowledgedTerm = e.Term, e.Index, e.Term
+		o.Overwritten, o.Why = 0, nil
 	} else {
 		o.Why = e.Reason
 	}

@@ -42,6 +42,17 @@ func TestOperationsHaveTheirFates(t *testing.T) {
 			[]string{"cluster seed=1", "settle", "campaign 1", "settle", "put x 1", "until node(1).commit == 5", "crash 1"},
 			[]string{"put x=1, n1, lost at 2/5, the put is committed"},
 		},
+		"a sole voter commits a put, and crashes before it has saved it": {
+			[]string{"cluster nodes=1", "settle", "campaign 1", "settle", "put x 1", "crash 1", "restart 1", "settle", "campaign 1", "settle"},
+			[]string{"put x=1, n1, overwritten at 3/3, n1 went down; the put may commit"},
+		},
+		"a put is not overwritten while a duplicate is on its way": {
+			[]string{
+				"cluster seed=1", "settle", "campaign 1", "settle", "put x 1 via 3", "ready 3", "duplicate 3->1", "isolate 1", "first 1 deliver 3->1",
+				"delay 3->1 5", "settle", "campaign 2", "settle", "heal", "run 8",
+			},
+			[]string{"put x=1, n3, acknowledged at 3/6"},
+		},
 		"refused: no leader": {
 			[]string{"cluster seed=1", "put x 1 via 2", "read x via 3"},
 			[]string{

@@ -13,7 +13,10 @@ import (
 )
 
 // proposal is a log entry with a put. id is the ID of the request.
-type proposal struct{ id, term, index uint64 }
+type proposal struct {
+	id uint64
+	*raftpb.Entry
+}
 
 // appended returns the entries that node id has appended to its log in a step, if it leads.
 func appended(kept *history.Kept, step int, id view.NodeID) []raftpb.Entry {
@@ -32,7 +35,9 @@ func (s *Summary) addPut(r *view.Request, step int, entries []raftpb.Entry) {
 	s.putSteps[r.ID] = step
 	first, _ := s.AskedIn(step)
 	if i := len(s.Operations) - 1 - first; i < len(entries) {
-		s.proposals = append(s.proposals, proposal{r.ID, entries[i].Term, entries[i].Index})
+		s.proposals = append(s.proposals, proposal{r.ID, &entries[i]})
+	} else {
+		s.Operations[len(s.Operations)-1].forwarded = 1
 	}
 }
 
@@ -40,7 +45,8 @@ func (s *Summary) addPut(r *view.Request, step int, entries []raftpb.Entry) {
 func (s *Summary) addForwarded(entries []raftpb.Entry) {
 	for i := range entries {
 		if o := s.putIn(&entries[i]); o != nil {
-			s.proposals = append(s.proposals, proposal{o.ID, entries[i].Term, entries[i].Index})
+			o.forwarded--
+			s.proposals = append(s.proposals, proposal{o.ID, &entries[i]})
 		}
 	}
 }
@@ -64,27 +70,41 @@ func (s *Summary) putIn(e *raftpb.Entry) *Operation {
 	return s.put(p.ID)
 }
 
-// undecided reports whether a put has an entry that can still commit.
-func (s *Summary) undecided(o *Operation) bool {
-	return slices.ContainsFunc(s.proposals, func(p proposal) bool { return p.id == o.ID })
+// putsIn returns the operations whose puts a message forwards.
+func (s *Summary) putsIn(m *view.Message) (puts []*Operation) {
+	if m.Type != raftpb.MsgProp {
+		return nil
+	}
+	for i := range m.Entries {
+		if o := s.putIn(&m.Entries[i]); o != nil {
+			puts = append(puts, o)
+		}
+	}
+	return puts
 }
 
-// decide is called when a node has committed all entries up to an index. It finds the puts that can no
-// longer commit, because other entries were committed in their places.
-func (s *Summary) decide(kept *history.Kept, step int, committed uint64) {
-	var replaced []proposal // with the terms of the committed entries
+// undecided reports whether a put can still commit: it has an entry at an index that is not committed, or it is on its
+// way to a leader.
+func (s *Summary) undecided(o *Operation) bool {
+	return o.forwarded > 0 || slices.ContainsFunc(s.proposals, func(p proposal) bool { return p.id == o.ID })
+}
+
+// decide is called when the cluster may have committed entries. It finds the puts that are committed, and those that can
+// no longer commit, because other entries were committed in their places.
+func (s *Summary) decide(step *view.Step) {
+	var replaced []proposal
 	open := s.proposals[:0]
 	for _, p := range s.proposals {
-		if p.index > committed {
+		if p.Index > step.Committed.Index || hasTwinCommitted(&step.View, p.Entry) {
 			open = append(open, p)
 			continue
 		}
-		switch o, term := s.put(p.id), kept.Step(step).CommittedTerm(p.index); {
+		switch o, term := s.put(p.id), step.CommittedTerm(p.Index); {
 		case o == nil || o.Committed > 0 || term == 0:
-		case term == p.term:
-			o.Committed, o.Term, o.Index = step, p.term, p.index
+		case term == p.Term:
+			o.Committed, o.Term, o.Index = step.View.Step, p.Term, p.Index
 		default:
-			replaced = append(replaced, proposal{p.id, term, p.index})
+			replaced = append(replaced, p)
 		}
 	}
 	s.proposals = open
@@ -93,26 +113,33 @@ func (s *Summary) decide(kept *history.Kept, step int, committed uint64) {
 		if o.Committed > 0 || s.undecided(o) {
 			continue // a duplicate of it is committed, or can still commit
 		}
-		o.Overwritten, o.Term, o.Index = step, p.term, p.index
+		o.Overwritten, o.Term, o.Index = step.View.Step, step.CommittedTerm(p.Index), p.Index
 		if o.Fate == Pending {
-			o.End, o.Fate = step, Overwritten
+			o.End, o.Fate = step.View.Step, Overwritten
 		}
 	}
+}
+
+// hasTwinCommitted reports whether nodes have committed an entry with the term and the index of e, but only with other
+// data. This is possible after a broken rule or a lost disk, and e can then still commit too.
+func hasTwinCommitted(v *view.View, e *raftpb.Entry) (twin bool) {
+	for _, n := range v.Nodes {
+		if own := n.Log.Entry(e.Index); own != nil && own.Term == e.Term && n.Commit >= e.Index {
+			if bytes.Equal(own.Data, e.Data) {
+				return false
+			}
+			twin = true
+		}
+	}
+	return twin
 }
 
 // loseProposal is called when a message was lost. If a node has forwarded puts with it, they are lost too,
 // because raft does not send them again.
 func (s *Summary) loseProposal(step *view.Step, m *view.Message, why *say.Text) {
-	if m.Type != raftpb.MsgProp || len(m.Entries) == 0 {
-		return
-	}
-	for _, other := range step.Messages {
-		if other.Type == m.Type && other.ID != m.ID && bytes.Equal(other.Entries[0].Data, m.Entries[0].Data) {
-			return // a duplicate can still arrive
-		}
-	}
-	for i := range m.Entries {
-		if o := s.putIn(&m.Entries[i]); o != nil && o.Fate == Pending && !s.undecided(o) {
+	for _, o := range s.putsIn(m) {
+		o.forwarded--
+		if o.Fate == Pending && o.Committed == 0 && !s.undecided(o) {
 			o.End, o.Fate, o.Why = step.View.Step, Lost, say.New("#%d %v->%v %v: %s", m.ID, m.From, m.To, m.Type, why)
 		}
 	}

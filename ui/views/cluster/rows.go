@@ -247,7 +247,7 @@ func (p *pane) timer(c grid.Canvas) {
 func (p *pane) whyDown() string {
 	switch {
 	case p.n.Removed:
-		return p.f.T("not a member any more")
+		return p.f.T("removed from the cluster")
 	case p.n.Starting():
 		return p.f.F("starting; %s runs the next stage", p.f.Key("stage", "s"))
 	case p.n.Failure != nil:

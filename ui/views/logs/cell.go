@@ -82,7 +82,7 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, taken int) int {
 	var room [marks + 4]*mark
 	list := room[:0]
-	if conflicts(col.Node, s.lead, i) {
+	if conflicts(s.f.View(), col.Node, s.lead, i) {
 		list = append(list, &conflict)
 	}
 	if i == s.differ && i > 0 && col.Log.Entry(i) != nil {

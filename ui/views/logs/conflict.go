@@ -7,15 +7,27 @@ import (
 	"raftviz/cluster/view"
 )
 
-// conflicts reports whether node n has an entry at index i that the leader does not have. The
-// leader's next MsgApp for this index overwrites it (Raft §5.3). Indexes that the leader has
-// compacted cannot be compared, and never conflict.
-func conflicts(n, lead *view.Node, i uint64) bool {
-	if lead == nil || lead == n || i < lead.Log.First()-1 {
+// conflicts reports whether the entry of node n at index i does not belong in its log: the cluster has committed another
+// entry, or the leader replaces it. lead can be nil.
+func conflicts(v *view.View, n, lead *view.Node, i uint64) bool {
+	e := n.Log.Entry(i)
+	if e == nil {
 		return false
 	}
-	e := n.Log.Entry(i)
-	return e != nil && (lead.Log.Term(i) != e.Term || differs(n, lead, i))
+	isLost := i > n.Commit && v.IsSuperseded(e.Term, i)
+	return isLost || conflictsWithLeader(v, n, lead, i)
+}
+
+// conflictsWithLeader reports whether node n accepts the MsgApps of a leader that does not have n's entry at index i
+// (Raft §5.3). Indexes that the leader has compacted cannot be compared.
+func conflictsWithLeader(v *view.View, n, lead *view.Node, i uint64) bool {
+	if lead == nil || lead == n || lead.Term < n.Term || i < lead.Log.Compacted {
+		return false
+	}
+	if i > n.Commit && v.IsCommitted(n, i) {
+		return false // a later leader has committed it, so it is the entry of this leader that is lost
+	}
+	return lead.Log.Term(i) != n.Log.Term(i) || differs(n, lead, i)
 }
 
 // differs reports whether two nodes have different entries with the same index and term. This
@@ -46,15 +58,12 @@ func firstDifference(nodes []column) (index uint64, a, b *column) {
 	return index, a, b
 }
 
-// firstConflict returns the first index at which node n's log conflicts with the leader's, 0
-// if there is none. Every entry after a conflict conflicts too (Log Matching, Raft §5.3).
-func firstConflict(n, lead *view.Node) uint64 {
-	if lead == nil || lead == n {
-		return 0
-	}
-	first := max(n.Log.First(), lead.Log.First()-1)
+// firstConflict returns the first index at which node n's log conflicts, 0 if there is none. Every entry
+// after a conflict conflicts too (Log Matching, Raft §5.3).
+func firstConflict(v *view.View, n, lead *view.Node) uint64 {
+	first := n.Log.First()
 	count := max(int(n.Log.Last())-int(first)+1, 0)
-	i := sort.Search(count, func(i int) bool { return conflicts(n, lead, first+uint64(i)) })
+	i := sort.Search(count, func(i int) bool { return conflicts(v, n, lead, first+uint64(i)) })
 	if i == count {
 		return 0
 	}

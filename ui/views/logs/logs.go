@@ -97,7 +97,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	paint.Heading(c, f.Focus == frame.LogsPane, title, s.legend(c.W()-paint.Width(title)-9)...)
 	if count == 0 {
-		body.Text(s.gutter, headingRows, paint.Faint, f.F("all logs are empty: %s runs the next step, %s puts a value", f.Key("step", "space"), f.Key("put", "p")))
+		body.Text(s.gutter, headingRows, paint.Faint, f.T("all logs are empty"))
 		return
 	}
 	s.findArriving(from, to)
@@ -176,7 +176,7 @@ func (s *sheet) legend(columns int) []paint.Piece {
 			absent = append(absent, text)
 		}
 	}
-	conflicting := func(c column) bool { return firstConflict(c.Node, s.lead) > 0 }
+	conflicting := func(c column) bool { return firstConflict(s.f.View(), c.Node, s.lead) > 0 }
 	add(slices.ContainsFunc(s.columns, conflicting), sign(conflict.style, s.f.Say(conflict.word)))
 	add(s.held > 0, sign(heldBack.style, s.f.Say(heldBack.word)))
 	if s.worded() {

@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/majority"
 	"raftviz/ui/paint"
 )
 
@@ -22,7 +24,7 @@ func (s *sheet) note() []paint.Piece {
 			s.differ, a.ID, view.SayEntry(a.Log.Entry(s.differ)), b.ID, view.SayEntry(b.Log.Entry(s.differ))))}
 	}
 	for _, col := range s.columns {
-		if at := firstConflict(col.Node, s.lead); at > 0 {
+		if at := firstConflict(s.f.View(), col.Node, s.lead); at > 0 {
 			return s.explain(col.ID, at)
 		}
 	}
@@ -36,12 +38,20 @@ func (s *sheet) note() []paint.Piece {
 	switch waiting := l.Log.Last() - l.Commit; {
 	case s.held > 0:
 		return s.explain(l.ID, s.held)
+	case waiting > 0 && !s.waitsForMajority():
+		return s.explain(l.ID, l.Commit+1)
 	case waiting == 1:
 		return []paint.Piece{paint.Label(s.f.F("leader %v has committed up to %d/%d; 1 more entry waits for a majority", l.ID, l.Log.Term(l.Commit), l.Commit))}
 	case waiting > 0:
 		return []paint.Piece{paint.Label(s.f.F("leader %v has committed up to %d/%d; %d more entries wait for a majority", l.ID, l.Log.Term(l.Commit), l.Commit, waiting))}
 	}
 	return []paint.Piece{paint.Label(s.f.F("leader %v has committed all of its log, up to %d/%d", l.ID, l.Log.Term(l.Commit), l.Commit))}
+}
+
+// waitsForMajority reports whether the entry after the leader's commit index still needs acknowledgements.
+func (s *sheet) waitsForMajority() bool {
+	next := s.lead.Commit + 1
+	return !s.f.View().IsCommitted(s.lead, next) && majority.Of(s.lead).Index < next
 }
 
 // explain returns a sentence about a node's entry at an index.
@@ -61,21 +71,54 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	}
 	position := paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, i))
 	content := paint.Plain(s.f.EntryText(e))
-	if conflicts(col.Node, s.lead, i) {
+	if conflicts(s.f.View(), col.Node, s.lead, i) {
 		return []paint.Piece{paint.In(paint.Bad, "✗ "), name, position, content, paint.Label(" " + s.resolution(col, i))}
 	}
 	return []paint.Piece{name, position, content, paint.Label(" " + s.status(col, i))}
 }
 
-// resolution returns what will happen to an entry that conflicts with the leader's log.
+// resolution returns what happens to an entry that conflicts.
 func (s *sheet) resolution(col *column, i uint64) string {
 	l := s.lead
-	if e := l.Log.Entry(i); e != nil && differs(col.Node, l, i) {
-		return s.f.F("differs from %v's %d/%d, although the terms are equal. This violates log-matching, and no MsgApp repairs it", l.ID, e.Term, i)
-	} else if e != nil {
-		return s.f.F("conflicts with %v's %d/%d: a MsgApp from %v will overwrite it", l.ID, e.Term, i, l.ID)
+	if !conflictsWithLeader(s.f.View(), col.Node, l, i) {
+		return s.loss(col, i)
 	}
-	return s.f.F("is after the end of leader %v's log: entries that %v appends there will overwrite it", l.ID, l.ID)
+	term := l.Log.Term(i) // 0 after the end of the log
+	switch committed := i <= col.Commit; {
+	case differs(col.Node, l, i):
+		return s.f.F("differs from %v's %d/%d, although the terms are equal. This violates log-matching, and no MsgApp repairs it", l.ID, term, i)
+	case committed && term == 0:
+		return s.f.F("is missing in leader %v's log, although %v has committed it. raft never overwrites a committed entry", l.ID, col.ID)
+	case committed:
+		return s.f.F("conflicts with %v's %d/%d, although %v has committed it. raft never overwrites a committed entry", l.ID, term, i, col.ID)
+	case term == 0:
+		return s.f.F("is after the end of leader %v's log: it is removed when %v replicates its log", l.ID, l.ID) + s.obstacle(col)
+	}
+	return s.f.F("conflicts with %v's %d/%d: it is overwritten when %v replicates its log", l.ID, term, i, l.ID) + s.obstacle(col)
+}
+
+// obstacle returns the end of a sentence that says why the leader cannot replicate its log to a node, "" if it can.
+func (s *sheet) obstacle(col *column) string {
+	why := s.f.View().Exchange(s.lead.ID, col.ID).Text()
+	if c := s.lead.Config; c != nil && !s.lead.Unknown.Has(view.FactConfig) && !c.Has(col.ID) {
+		why = say.New("%v is not in the configuration of %v", col.ID, s.lead.ID)
+	}
+	if why == nil {
+		return ""
+	}
+	return s.f.F(", but %s", why)
+}
+
+// loss returns which committed entry has taken the place of an entry. If the node still leads, it also says why the node
+// cannot overwrite the committed one.
+func (s *sheet) loss(col *column, i uint64) string {
+	v := s.f.View()
+	term, index := v.SupersededBy(col.Log.Term(i), i)
+	text := s.f.F("is lost: %d/%d is committed instead", term, index)
+	if col.Role == view.Leader && col.Term < v.Term() {
+		text += s.f.F(". %v leads an older term, so the nodes at term %d ignore its MsgApps", col.ID, v.Term())
+	}
+	return text
 }
 
 // status returns whether an entry is committed and applied. If it is not committed, status also
@@ -87,15 +130,20 @@ func (s *sheet) status(col *column, i uint64) string {
 			holders = append(holders, other.ID)
 		}
 	}
+	holds := func(id view.NodeID) bool { return slices.Contains(holders, id) }
 	var text string
-	switch {
+	switch committed, held := s.f.View().IsCommitted(col.Node, i), s.isHeldBack(col, i); {
 	case i <= col.Applied && i > col.Commit:
 		text = s.f.T("is applied, but the node does not know that it is committed")
 	case i <= col.Applied:
 		text = s.f.T("is committed and applied")
 	case i <= col.Commit:
 		text = s.f.T("is committed, but not applied yet")
-	case s.isHeldBack(col, i):
+	case committed && held:
+		return s.f.F("is committed, but leader %v does not know it yet: it counts only entries of its own term %d (§5.4.2)", col.ID, col.Term)
+	case committed:
+		text = s.f.T("is committed, but the node does not know it yet")
+	case held && col.Config.Majority(holds):
 		return s.f.F("is on a majority (%s), but not committed: leader %v counts only entries of its own term %d (§5.4.2, figure 8)",
 			s.f.NodeList(holders, " "), s.lead.ID, s.lead.Term)
 	default:

@@ -3,6 +3,7 @@ package logs
 import (
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 )
 
@@ -20,11 +21,11 @@ func NextPlace(f *frame.Frame, by int) (item frame.Item, text string) {
 	first, last, at := int(n.Log.First()), int(n.Log.Last()), marksOf(n, lead)
 	places := []struct {
 		index uint64
-		name  string
+		name  any // a say.Word, or a string if it is the same in every language
 	}{
-		{n.Log.First(), f.T("first index")}, {at[snapshot], f.T("snapshot")}, {at[commit], f.T("commit index")}, {at[applied], f.T("applied")},
-		{at[disk], f.T("last on disk")}, {at[match], "match"}, {at[next], "next"},
-		{firstConflict(n, lead), f.T("first conflict")}, {n.Log.Last(), f.T("last index")},
+		{n.Log.First(), say.Word("first index")}, {at[snapshot], say.Word("snapshot")}, {at[commit], say.Word("commit index")}, {at[applied], say.Word("applied")},
+		{at[disk], say.Word("last on disk")}, {at[match], "match"}, {at[next], "next"},
+		{firstConflict(v, n, lead), say.Word("first conflict")}, {n.Log.Last(), say.Word("last index")},
 	}
 	from := last + 1
 	if t := f.Cursors[frame.LogsPane]; t.Kind == frame.Entry {
@@ -35,11 +36,11 @@ func NextPlace(f *frame.Frame, by int) (item frame.Item, text string) {
 		var names []string
 		for _, p := range places {
 			if p.index == index {
-				names = append(names, p.name)
+				names = append(names, f.Say(p.name))
 			}
 		}
 		term := n.Log.Term(index)
-		if i == first || n.Log.Term(index-1) != term {
+		if n.Log.Term(index-1) != term {
 			names = append(names, f.F("first of term %d", term))
 		}
 		if len(names) > 0 {

@@ -43,11 +43,11 @@ func TestFirstConflict(t *testing.T) {
 		{"an empty log", nodeWith(1, 0, 0), nodeWith(2, 0, 0, 1), 0},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			if got := firstConflict(tt.n, tt.lead); got != tt.want {
+			if got := firstConflict(&view.View{}, tt.n, tt.lead); got != tt.want {
 				t.Errorf("the first conflict is at %d, want %d", got, tt.want)
 			}
 			for i := uint64(1); i <= tt.n.Log.Last(); i++ {
-				if got, want := conflicts(tt.n, tt.lead, i), tt.want > 0 && i >= tt.want; got != want {
+				if got, want := conflicts(&view.View{}, tt.n, tt.lead, i), tt.want > 0 && i >= tt.want; got != want {
 					t.Errorf("entry %d conflicts: %v, want %v", i, got, want)
 				}
 			}

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
+	"raftviz/ui/summary"
 )
 
 // DrawConfig draws the configuration that each node has applied, and the configuration changes that
@@ -73,15 +74,47 @@ func appliedConfig(in lang.Language, n, lead *view.Node) []paint.Piece {
 	case n.Unobserved():
 		return []paint.Piece{paint.Label(in.T("runs in another process, so its configuration is not known here"))}
 	case n.Removed:
-		return []paint.Piece{paint.Label(in.T("no longer in the cluster"))}
+		return []paint.Piece{paint.Label(in.T("removed from the cluster"))}
+	case n.Starting():
+		return []paint.Piece{paint.Label(in.T("starting: it has applied no configuration yet"))}
+	case n.Down() && max(n.Commit, n.Log.First()-1) == 0:
+		return []paint.Piece{paint.Label(in.T("down: its files have no committed configuration"))}
 	case n.Config == nil || n.Down():
 		return []paint.Piece{paint.Label(in.T("down: it applies its configuration again after a restart"))}
 	}
 	words := configPieces(in, n.Config)
 	if lead != nil && lead.Config != nil && !slices.Equal(words, configPieces(in, lead.Config)) {
-		return append([]paint.Piece{paint.In(paint.Warn, in.T("✗ differs  "))}, words...)
+		words = append([]paint.Piece{paint.In(paint.Warn, in.T("✗ differs  "))}, words...)
+		lead = nil // its state says nothing about this configuration
 	}
-	return words
+	return append(words, jointPieces(in, n.Config, lead)...)
+}
+
+// jointPieces says how a joint configuration ends. lead is the leader if it has this configuration, else nil.
+func jointPieces(in lang.Language, cfg *view.Config, lead *view.Node) []paint.Piece {
+	var end string
+	switch {
+	case !cfg.Joint():
+		return nil
+	case !cfg.AutoLeave:
+		end = in.T(`, until it applies a "leave-joint"`)
+	case lead != nil && hasMissedAutoLeave(lead):
+		end = in.F(`, auto-leave, but leader %v has missed it; "leave-joint" leaves it`, lead.ID)
+	default:
+		end = in.T(", auto-leave: raft itself proposes to leave it")
+	}
+	return []paint.Piece{paint.In(paint.Warn, in.T("  joint")), paint.Label(end)}
+}
+
+// hasMissedAutoLeave reports whether a leader in a joint configuration is past the moment to propose its end. raft
+// proposes it in the Advance that reaches or leaves PendingConfIndex, and raises that index. It misses the moment if the
+// node calls Advance before it applies the change.
+func hasMissedAutoLeave(lead *view.Node) bool {
+	if lead.Ready != nil || lead.Unknown != 0 {
+		return false
+	}
+	hasNoNextEntry := lead.Applied == lead.Log.Last()
+	return lead.Applied > lead.PendingConfIndex || lead.Applied == lead.PendingConfIndex && hasNoNextEntry
 }
 
 // configPieces describes a configuration in raft's words.
@@ -98,12 +131,6 @@ func configPieces(in lang.Language, cfg *view.Config) (ps []paint.Piece) {
 	add(paint.In(paint.Warn, in.T(" & outgoing ")), cfg.Outgoing)
 	add(paint.Label(in.T("  learners ")), cfg.Learners)
 	add(paint.Label(in.T("  learners next ")), cfg.LearnersNext)
-	switch {
-	case cfg.Joint() && cfg.AutoLeave:
-		ps = append(ps, paint.In(paint.Warn, in.T("  joint")), paint.Label(in.T(", auto-leave: raft itself proposes to leave it")))
-	case cfg.Joint():
-		ps = append(ps, paint.In(paint.Warn, in.T("  joint")), paint.Label(in.T(`, until the command "leave-joint" runs`)))
-	}
 	return ps
 }
 
@@ -125,56 +152,62 @@ func refusedRows(f *frame.Frame, width int) (rows []row) {
 	return rows
 }
 
-// pending is a configuration change that a running node has in its log, but has not applied yet.
-type pending struct {
-	entry         *raftpb.Entry
-	have, applied []view.NodeID // the nodes that have the entry, and those that have applied it
-	committed     bool          // a node knows that the entry is committed
-}
-
 // pendingChanges returns the changes that a running node has in its log and has not applied.
-func pendingChanges(nodes []*view.Node) (found []pending) {
+func pendingChanges(nodes []*view.Node) (found []*raftpb.Entry) {
 	// A leader accepts one change at a time, and a node applies it soon. So the change is among the
 	// next entries.
 	const lookAhead = 1024
 	for _, n := range nodes {
 		for i := max(n.Applied+1, n.Log.First()); n.Up && i <= min(n.Log.Last(), n.Applied+lookAhead); i++ {
 			e := n.Log.Entry(i)
-			known := func(p pending) bool { return p.entry.Index == i && p.entry.Term == e.Term }
+			known := func(other *raftpb.Entry) bool { return other.Index == i && other.Term == e.Term }
 			if e.Type != raftpb.EntryNormal && !slices.ContainsFunc(found, known) {
-				found = append(found, pendingChange(nodes, e))
+				found = append(found, e)
 			}
 		}
 	}
 	return found
 }
 
-// pendingChange returns a change with the nodes that have it now.
-func pendingChange(nodes []*view.Node, e *raftpb.Entry) pending {
-	p := pending{entry: e}
-	for _, n := range nodes {
-		if n.Log.Entry(e.Index) == nil || n.Log.Term(e.Index) != e.Term {
-			continue
-		}
-		p.have = append(p.have, n.ID)
-		p.committed = p.committed || n.Commit >= e.Index
-		if n.Applied >= e.Index {
-			p.applied = append(p.applied, n.ID)
-		}
-	}
-	return p
-}
-
 func pendingRows(f *frame.Frame, width int) (rows []row) {
-	for _, p := range pendingChanges(f.Nodes()) {
-		state := f.T(", not committed")
-		if p.committed {
-			state = f.F(", committed, applied by %s", names(f.Language, p.applied))
+	v := f.View()
+	for _, e := range pendingChanges(f.Nodes()) {
+		have := nodesWhere(f, func(n *view.Node) bool { return n.Log.Entry(e.Index) != nil && n.Log.Term(e.Index) == e.Term })
+		committed := slices.ContainsFunc(have, func(id view.NodeID) bool { return v.IsCommitted(v.Node(id), e.Index) })
+		var label, state string
+		switch term, index := v.SupersededBy(e.Term, e.Index); {
+		case committed:
+			label, state = f.T("■ pending "), f.F(", committed, applied by %s", names(f.Language, appliers(f, e)))
+		case index > 0:
+			label, state = f.T("□ pending "), f.F(", lost: %d/%d is committed instead", term, index)
+		default:
+			label, state = f.T("□ pending "), f.T(", not committed")
 		}
-		item := frame.Item{Kind: frame.Entry, Node: selectedOr(f, p.have), Number: p.entry.Index}
+		item := frame.Item{Kind: frame.Entry, Node: selectedOr(f, have), Number: e.Index}
 		rows = append(rows, paragraphRows(item, 3, width,
-			paint.In(paint.Warn, f.T("□ pending ")), paint.In(paint.Term(p.entry.Term), fmt.Sprintf("%d/%d ", p.entry.Term, p.entry.Index)),
-			paint.Plain(f.EntryText(p.entry)), paint.Label(f.T(" in the logs of ")), paint.Plain(f.NodeList(p.have, " ")), paint.Label(state))...)
+			paint.In(paint.Warn, label), paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, e.Index)),
+			paint.Plain(f.EntryText(e)), paint.Label(f.T(" in the logs of ")), paint.Plain(f.NodeList(have, " ")), paint.Label(state))...)
 	}
 	return rows
+}
+
+// appliers returns the nodes that have applied a committed change. They can have compacted it since. If one node has
+// rejected the change, all do.
+func appliers(f *frame.Frame, e *raftpb.Entry) []view.NodeID {
+	if slices.ContainsFunc(f.Summary.RefusalsUpTo(f.At), func(r summary.Refusal) bool { return r.Index == e.Index }) {
+		return nil
+	}
+	return nodesWhere(f, func(n *view.Node) bool {
+		return n.Applied >= e.Index && (e.Index < n.Log.First() || n.Log.Term(e.Index) == e.Term)
+	})
+}
+
+// nodesWhere returns the nodes for which a condition holds, in the order of the screen.
+func nodesWhere(f *frame.Frame, holds func(*view.Node) bool) (ids []view.NodeID) {
+	for _, n := range f.Nodes() {
+		if holds(n) {
+			ids = append(ids, n.ID)
+		}
+	}
+	return ids
 }

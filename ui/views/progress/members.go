@@ -96,15 +96,11 @@ func (t *table) details(p *view.Progress) []paint.Piece {
 	if p.Paused {
 		add(paint.Warn, "▮▮ "+t.pausedWhy(p))
 	}
-	if n := t.f.View().Node(p.ID); n == nil {
-		add(paint.Dim, t.f.T("never started"))
-	} else if n.Down() {
-		add(paint.Bad, t.f.T("it is down"))
-	} else if why := t.f.View().Links.Between(t.lead.ID, p.ID); why != nil {
-		add(paint.Bad, t.f.Say(why))
+	if obstacle := t.f.View().Exchange(t.lead.ID, p.ID); obstacle.Exists() {
+		add(paint.Bad, t.f.Say(obstacle.Text()))
 	}
 	if !p.RecentActive {
-		add(paint.Dim, t.f.T("no recent answer to a MsgApp"))
+		add(paint.Dim, t.inactivity(p))
 	}
 	if p.Learner {
 		add(paint.Dim, t.f.T("a learner does not count for a majority"))
@@ -112,23 +108,50 @@ func (t *table) details(p *view.Progress) []paint.Piece {
 	return ps
 }
 
+// inactivity says since when a member that is not RecentActive has not answered. Only CheckQuorum resets this field
+// during a term.
+func (t *table) inactivity(p *view.Progress) string {
+	if timing := t.f.View().Timing; timing != nil && !timing.CheckQuorum {
+		return t.f.F("%v has not answered this leader yet", p.ID)
+	}
+	return t.f.F("%v has not answered since the last CheckQuorum", p.ID)
+}
+
 // pausedWhy returns why raft sends the member no MsgApp now (tracker.Progress.IsPaused). In state
-// probe, raft waits for the answer to a MsgApp. After a snapshot it waits for the member although
+// probe, raft waits for the answer to a MsgApp or a heartbeat. After a snapshot it waits for the member although
 // no MsgApp is in flight (raft.go, MsgSnapStatus).
 func (t *table) pausedWhy(p *view.Progress) string {
 	switch p.State {
 	case view.StateReplicate:
 		return t.f.F("paused: %d MsgApps are not acknowledged, which is the limit", p.Inflight)
 	case view.StateSnapshot:
-		return t.f.F("paused until %v acknowledges index %d, or until the snapshot is reported as received or failed", p.ID, p.PendingSnapshot)
+		return t.f.F("paused until %v acknowledges index %d, or answers after the snapshot is reported as received or failed", p.ID, p.PendingSnapshot)
 	}
 	for _, m := range slices.Backward(t.f.View().Messages) {
 		switch {
-		case m.From == t.lead.ID && m.To == p.ID && m.Type == raftpb.MsgApp:
-			return t.f.F("paused until MsgApp #%d is answered", m.ID)
-		case m.From == p.ID && m.To == t.lead.ID && m.Type == raftpb.MsgAppResp:
-			return t.f.F("paused until MsgAppResp #%d arrives", m.ID)
+		case m.Term != t.lead.Term:
+		case m.From == t.lead.ID && m.To == p.ID && isProbe(m.Message, p):
+			return t.f.F("paused until MsgApp #%d or a heartbeat is answered", m.ID)
+		case m.From == p.ID && m.To == t.lead.ID && endsProbe(m.Message, p):
+			return t.f.F("paused until MsgAppResp #%d or another answer arrives", m.ID)
 		}
 	}
 	return t.f.F("paused until %v answers with a MsgAppResp or a MsgHeartbeatResp", p.ID)
+}
+
+// isProbe reports whether a message is a MsgApp whose answer ends the pause of a probe, whether it is a rejection or not.
+func isProbe(m *view.Message, p *view.Progress) bool {
+	return m.Type == raftpb.MsgApp && m.Index == p.Next-1 && m.Index+uint64(len(m.Entries)) > p.Match
+}
+
+// endsProbe reports whether a message is a MsgAppResp that ends the pause of a probe. raft ignores an outdated one
+// (tracker.Progress.MaybeUpdate and MaybeDecrTo).
+func endsProbe(m *view.Message, p *view.Progress) bool {
+	switch {
+	case m.Type != raftpb.MsgAppResp:
+		return false
+	case m.Reject:
+		return m.Index == p.Next-1
+	}
+	return m.Index > p.Match
 }

@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
+	"raftviz/ui/summary"
 )
 
 // leading returns the leader n1, with a log of the given length and p as its progress for n2.
@@ -38,24 +39,25 @@ func text(ps []paint.Piece) string {
 // TestPausedMembersShowTheReason has a member in each state in which raft can pause it. For a probe
 // the reason depends on the messages in flight.
 func TestPausedMembersShowTheReason(t *testing.T) {
-	app := &view.Message{ID: 41, Type: raftpb.MsgApp, From: 1, To: 2}
-	resp := &view.Message{ID: 42, Type: raftpb.MsgAppResp, From: 2, To: 1}
+	app := &view.Message{ID: 41, Type: raftpb.MsgApp, From: 1, To: 2, Term: 1, Index: 4}
+	resp := &view.Message{ID: 42, Type: raftpb.MsgAppResp, From: 2, To: 1, Term: 1, Index: 4}
+	outdated := &view.Message{ID: 44, Type: raftpb.MsgAppResp, From: 2, To: 1, Term: 1, Index: 7, Reject: true}
 	other := &view.Message{ID: 43, Type: raftpb.MsgApp, From: 1, To: 3}
 	for _, tt := range []struct {
 		p        view.Progress
 		messages []*view.Message
 		want     string
 	}{
-		{view.Progress{State: view.StateProbe, Paused: true}, []*view.Message{other, app}, "paused until MsgApp #41 is answered"},
-		{view.Progress{State: view.StateProbe, Paused: true}, []*view.Message{resp}, "paused until MsgAppResp #42 arrives"},
-		{view.Progress{State: view.StateProbe, Paused: true}, []*view.Message{other}, "paused until n2 answers with a MsgAppResp or a MsgHeartbeatResp"},
+		{view.Progress{State: view.StateProbe, Paused: true, Next: 5}, []*view.Message{other, app}, "paused until MsgApp #41 or a heartbeat is answered"},
+		{view.Progress{State: view.StateProbe, Paused: true, Next: 5}, []*view.Message{resp}, "paused until MsgAppResp #42 or another answer arrives"},
+		{view.Progress{State: view.StateProbe, Paused: true, Next: 5}, []*view.Message{other, outdated}, "paused until n2 answers with a MsgAppResp or a MsgHeartbeatResp"},
 		{view.Progress{State: view.StateReplicate, Paused: true, Inflight: 256}, nil, "paused: 256 MsgApps are not acknowledged, which is the limit"},
-		{view.Progress{State: view.StateSnapshot, Paused: true, PendingSnapshot: 9}, nil, "paused until n2 acknowledges index 9, or until the snapshot is reported as received or failed"},
+		{view.Progress{State: view.StateSnapshot, Paused: true, PendingSnapshot: 9}, nil, "paused until n2 acknowledges index 9, or answers after the snapshot is reported as received or failed"},
 		{view.Progress{State: view.StateReplicate}, nil, ""},
 	} {
 		tt.p.RecentActive = true
 		lead := leading(9, tt.p)
-		s := &view.Step{View: view.View{Nodes: []*view.Node{lead, {ID: 2, Up: true}}}}
+		s := &view.Step{View: view.View{Nodes: []*view.Node{lead, {ID: 2, Up: true, Term: 1}}}}
 		for _, m := range tt.messages {
 			s.Messages = append(s.Messages, view.InFlight{Message: m})
 		}
@@ -119,7 +121,11 @@ func TestTheTrackFollowsTheMessages(t *testing.T) {
 // applied.
 func TestPendingChangesAreNotAppliedByAllNodes(t *testing.T) {
 	change := func(term, index uint64) raftpb.Entry {
-		return raftpb.Entry{Type: raftpb.EntryConfChange, Term: term, Index: index}
+		data, err := (&raftpb.ConfChange{NodeID: 5}).Marshal()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return raftpb.Entry{Type: raftpb.EntryConfChange, Term: term, Index: index, Data: data}
 	}
 	node := func(id view.NodeID, commit, applied uint64, es ...raftpb.Entry) *view.Node {
 		n := &view.Node{ID: id, Up: true, Commit: commit, Applied: applied, Log: view.NewLog(0, 0)}
@@ -130,19 +136,22 @@ func TestPendingChangesAreNotAppliedByAllNodes(t *testing.T) {
 	}
 	down := node(4, 0, 0, change(1, 1), change(1, 2))
 	down.Up = false
-	var got []string
-	for _, p := range pendingChanges([]*view.Node{
+	s := &view.Step{View: view.View{Nodes: []*view.Node{
 		node(1, 2, 2, change(1, 1), change(1, 2), change(2, 3)),
 		node(2, 1, 1, change(1, 1), change(1, 2)),
 		node(3, 1, 1, change(1, 1), change(1, 2), change(3, 3)),
 		down,
-	}) {
-		got = append(got, fmt.Sprintf("%d/%d in %v, applied by %v, committed %v", p.entry.Term, p.entry.Index, p.have, p.applied, p.committed))
+	}}}
+	var got []string
+	for _, r := range pendingRows(&frame.Frame{Step: func(int) *view.Step { return s }, Summary: &summary.Summary{}}, 100) {
+		g := grid.New(100, 1)
+		r.draw(g.Canvas())
+		got = append(got, strings.TrimSpace(g.Render(grid.Plain())))
 	}
 	want := []string{
-		"2/3 in [n1], applied by [], committed false",
-		"1/2 in [n1 n2 n3 n4], applied by [n1], committed true",
-		"3/3 in [n3], applied by [], committed false",
+		"□ pending 2/3 add n5 in the logs of n1, not committed",
+		"■ pending 1/2 add n5 in the logs of n1 n2 n3 n4, committed, applied by n1",
+		"□ pending 3/3 add n5 in the logs of n3, not committed",
 	}
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("the pending changes are\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))

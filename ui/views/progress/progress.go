@@ -45,7 +45,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if len(ls) > 1 {
 		facts[0].text = append([]paint.Piece{paint.Label(f.T("for ")), paint.In(paint.Strong, f.Node(lead.ID)), paint.Label(f.T(": "))}, facts[0].text...)
 	}
-	height := drawFacts(body.Sub(grid.Rect{W: c.W()}), 0, facts) // a canvas without rows, so this only counts them
+	maxRows, height := fitFacts(body, facts)
 	left := max(body.H()-height, 0)
 	room := max(left-1, 0)
 	rows := memberRows(f, ls, c.W(), room)
@@ -57,7 +57,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		right = f.MoreRows(more)
 	}
 	paint.Heading(c, focused, title, right...)
-	drawFacts(body, min(len(rows)+1, left), facts)
+	drawFacts(body, min(len(rows)+1, left), maxRows, facts)
 }
 
 // leaders returns the leaders: the selected node first, then the others from the highest term down.
@@ -125,9 +125,20 @@ func drawLeaderless(f *frame.Frame, c grid.Canvas) {
 		paint.Paragraph(c, 3, min(len(rows)+1, c.H()-2), c.W()-1, 2, paint.Label(f.T("The files do not say what a leader knows about the other members.")))
 		return
 	}
-	paint.Paragraph(c, 3, min(len(rows)+1, c.H()-2), c.W()-1, 3,
-		paint.Label(f.F("A follower starts an election after its election timeout. %s ticks the selected node, and %s starts an election now.",
-			f.Key("tick", "t"), f.Key("campaign", "e"))))
+	paint.Paragraph(c, 3, min(len(rows)+1, c.H()-2), c.W()-1, 3, paint.Label(electionAdvice(f)))
+}
+
+// electionAdvice says how the selected node starts an election, or why it cannot.
+func electionAdvice(f *frame.Frame) string {
+	why := f.View().Obstacle(f.Selected, f.Selected).Text()
+	if n := f.View().Node(f.Selected); why == nil && n.Config != nil && !slices.Contains(slices.Concat(n.Config.Voters, n.Config.Outgoing), n.ID) {
+		why = say.New("%v is not a voter in its configuration", n.ID)
+	}
+	if why != nil {
+		return f.F("A follower starts an election after its election timeout, but %s.", why)
+	}
+	return f.F("A follower starts an election after its election timeout. %s ticks the selected node, and %s tells it to campaign.",
+		f.Key("tick", "t"), f.Key("campaign", "e"))
 }
 
 // nodeCells returns the cells of a node for drawLeaderless.

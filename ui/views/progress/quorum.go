@@ -11,7 +11,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// fact is a text about the majority, on one or two rows, with a label before it.
+// fact is a text about the majority, with a label before it.
 type fact struct {
 	label paint.Piece
 	text  []paint.Piece
@@ -19,13 +19,26 @@ type fact struct {
 
 const labelWidth = len("held back ")
 
-// drawFacts draws the facts from row y on, and returns the row below.
-func drawFacts(c grid.Canvas, y int, facts []fact) int {
+// drawFacts draws the facts from row y on, each on at most maxRows rows. It returns the row below.
+func drawFacts(c grid.Canvas, y, maxRows int, facts []fact) int {
 	for _, f := range facts {
 		c.Text(3, y, f.label.Style, f.label.Text)
-		y = paint.Paragraph(c, 3+labelWidth, y, c.W()-1, 2, f.text...)
+		y = paint.Paragraph(c, 3+labelWidth, y, c.W()-1, maxRows, f.text...)
 	}
 	return y
+}
+
+// fitFacts returns the most rows that a fact can have on a canvas, and the height of all facts. It cuts facts only if
+// they would hide the table of the members.
+func fitFacts(c grid.Canvas, facts []fact) (maxRows, height int) {
+	const minTableRows, minFactRows = 3, 2
+	counter := c.Sub(grid.Rect{W: c.W()}) // a canvas without rows, so drawFacts only counts them
+	for maxRows = max(c.H(), minFactRows); ; maxRows-- {
+		height = drawFacts(counter, 0, maxRows, facts)
+		if height+minTableRows <= c.H() || maxRows == minFactRows {
+			return maxRows, height
+		}
+	}
 }
 
 // quorum says which entries a majority has acknowledged, and which nodes are missing to commit the
@@ -51,7 +64,7 @@ func halfFact(in lang.Language, t *majority.Tally, i int) fact {
 		name = [...]string{in.T("incoming"), in.T("outgoing")}[i]
 	}
 	ps := []paint.Piece{
-		paint.Label(in.F("%d of %d have index ", h.Need, len(h.Acks))), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(in.T(":")),
+		paint.Label(in.F("%d of %d match index ", h.Need, len(h.Acks))), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(in.T(":")),
 	}
 	for k, a := range h.Acks {
 		style := paint.Text
@@ -106,10 +119,21 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 		}
 		next.text = append(next.text, acknowledged(in, &t.Halves[k], t.Next)...)
 	}
-	if t.Index >= t.Next {
-		next.text = append(next.text, paint.Label(in.T("; raft commits it the next time it counts acknowledgements")))
-	}
+	next.text = append(next.text, paint.Label(prospect(f, t, lead)))
 	return append(facts, next)
+}
+
+// prospect returns the end of the text about the next entry if further acknowledgements do not decide its fate, else "".
+func prospect(f *frame.Frame, t *majority.Tally, lead *view.Node) string {
+	switch term, index := f.View().SupersededBy(lead.Term, t.Next); {
+	case index > 0:
+		return f.F("; it is lost: %d/%d is committed instead", term, index)
+	case f.View().IsCommitted(lead, t.Next):
+		return f.F("; it is committed, but %v does not know it", lead.ID)
+	case t.Index >= t.Next:
+		return f.T("; raft commits it the next time it counts acknowledgements")
+	}
+	return ""
 }
 
 // acknowledged returns which voters of a half have acknowledged the entry at an index, and which

@@ -1,8 +1,6 @@
 package progress
 
 import (
-	"slices"
-
 	"raftviz/cluster/view"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -13,7 +11,7 @@ import (
 //	■  the member has acknowledged the entry
 //	□  the leader has sent the entry and has no answer yet: see sent
 //	?  the leader probes the member, and guesses that it has the entry
-//	·  the leader has not sent the entry
+//	·  the leader has to send the entry, for the first time or again
 //
 // The tracks of all members begin at the same index, so that they can be compared.
 type track struct {
@@ -57,7 +55,7 @@ func (t *track) label(in lang.Language) string {
 // fit in that many columns.
 func legend(in lang.Language, columns int) []paint.Piece {
 	return paint.Fitting(columns, []paint.Piece{paint.Plain("■"), paint.Label(in.T(" acknowledged"))}, []paint.Piece{paint.Plain("  □"), paint.Label(in.T(" sent"))},
-		[]paint.Piece{paint.Label(in.T("  · unsent"))}, []paint.Piece{paint.Label(in.T("  ? guessed"))})
+		[]paint.Piece{paint.Label(in.T("  · to send"))}, []paint.Piece{paint.Label(in.T("  ? guessed"))})
 }
 
 // cell returns the track of one member. Each column has the sign of its last entry.
@@ -80,10 +78,10 @@ func (t *track) cell(p *view.Progress) paint.Cell {
 }
 
 // sent returns the index of the last entry that the leader has sent to a member. In state replicate, raft raises Next
-// when it prepares a message. So while the leader has messages that it has not sent, sent looks for the entry in
-// the messages in flight and in the member's log.
+// when it prepares a message. So while the leader can have messages that it has not sent, sent looks for the entry
+// in the messages in flight and in the member's log.
 func (t *track) sent(p *view.Progress) uint64 {
-	prepared := t.lead.ReadyWaiting || slices.Contains(t.lead.StagesLeft(), view.Send)
+	prepared := t.lead.ReadyWaiting || t.lead.Ready != nil || !t.lead.Loop.Has(view.Send)
 	if p.State == view.StateReplicate && !prepared {
 		return p.Next - 1
 	}
@@ -93,8 +91,8 @@ func (t *track) sent(p *view.Progress) uint64 {
 			last = max(last, m.Entries[n-1].Index)
 		}
 	}
-	// An entry of the leader's own term can only come from this leader.
-	if n := t.view.Node(p.ID); n != nil && n.Log != nil && n.Log.Term(n.Log.Last()) == t.lead.Term {
+	// An entry of the leader's own term can only come from this leader, unless a safety property is violated.
+	if n := t.view.Node(p.ID); n != nil && len(t.view.Violations) == 0 && n.Log.Term(n.Log.Last()) == t.lead.Term {
 		last = max(last, n.Log.Last())
 	}
 	return last

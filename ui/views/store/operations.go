@@ -80,7 +80,7 @@ func fate(in lang.Language, o *summary.Operation, at int) paint.Cell {
 	answer := paint.Plain(in.Say(o.Answer()))
 	switch {
 	case o.Kind == view.PutRequest:
-		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.Term), fmt.Sprintf(" %d/%d", o.Term, o.Index))}
+		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.AcknowledgedTerm), fmt.Sprintf(" %d/%d", o.AcknowledgedTerm, o.Index))}
 	case o.Stale != nil:
 		return paint.Cell{paint.In(paint.Warn, in.T("≠ stale")), colon, answer, paint.Label(in.T("; ") + in.Say(o.Stale))}
 	case o.Kind == view.GetRequest:

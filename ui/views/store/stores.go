@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
+	"raftviz/ui/summary"
 )
 
 // headRows is the number of rows above the keys. They have the nodes and their applied indexes.
@@ -230,8 +231,15 @@ func (s *stores) nothing() string {
 	switch {
 	case s.reference == nil:
 		return s.f.F("no node is up: the stores are in memory, and a restart (%s) recovers them from disk", s.f.Key("restart", "R"))
+	case s.hasCommittedPut():
+		return s.f.T("a put is committed, but no node that is up has applied it")
 	case s.f.Past():
 		return s.f.T("no key had a value at this step")
 	}
 	return s.f.F("no key has a value yet: %s writes one", s.f.Key("put", "p"))
+}
+
+func (s *stores) hasCommittedPut() bool {
+	isCommitted := func(o summary.Operation) bool { return o.Committed > 0 && o.Committed <= s.f.At }
+	return slices.ContainsFunc(s.f.Summary.OperationsUpTo(s.f.At), isCommitted)
 }

@@ -18,7 +18,7 @@ type sign struct {
 var signs = [moment.Kinds]sign{
 	moment.Snapshotted: {'▣', paint.Snapshot, "a node makes a snapshot, or recovers from one"},
 	moment.Mended:      {'=', paint.Good, "links are mended, or a rule is obeyed again"},
-	moment.Faulted:     {'≠', paint.Warn, "a fault: a cut link, a planned failure or a broken rule"},
+	moment.Faulted:     {'≠', paint.Warn, "a fault of a link, a disk or a node, or a broken rule"},
 	moment.Configured:  {'±', paint.Accent, "a configuration change is applied"},
 	moment.Restarted:   {'↑', paint.Good, "a node starts again"},
 	moment.Elected:     {'★', paint.Leader, "a node becomes leader"},
@@ -45,7 +45,7 @@ func Signs() [][2]say.Word {
 		rows = append(rows, [2]say.Word{say.Word(signs[k].glyph), signs[k].means})
 	}
 	return append(rows,
-		[2]say.Word{say.Word(bars), "entries are committed; a higher bar means more entries"},
+		[2]say.Word{say.Word(bars), "entries are committed; a higher bar means more commits"},
 		[2]say.Word{say.Word(otherBranch.glyph), otherBranch.means},
 		[2]say.Word{say.Word(thisBranch.glyph), thisBranch.means},
 	)

@@ -1,0 +1,240 @@
+package truth
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	nodespane "raftviz/ui/views/cluster"
+)
+
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "pane of the nodes", source: []string{"ui/views/cluster/"}, steps: paneSteps,
+		speak: func(m *moment) {
+			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 240, 72, nodespane.Draw)
+			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
+		},
+		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(),
+			wording("disk", "log", "store ", "voters"),
+			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
+				"knows no leader", "not a member any more", "no answer", "watched")),
+	})
+}
+
+// inBox checks a text in the box of a node. The first text of each box is its term.
+func inBox(holds func(s *statement, n *view.Node) bool) func(*statement) bool {
+	return func(s *statement) bool { return holds(s, s.v.Nodes[s.countEarlier("term %d")-1]) }
+}
+
+// boxText returns all that the box of a node shows.
+func (s *statement) boxText(n *view.Node) string {
+	i := slices.IndexFunc(s.pane().f.HitAreas, func(a frame.HitArea) bool { return a.Item.Node == n.ID })
+	return s.pane().words(s.pane().f.HitAreas[i].Rect)
+}
+
+// boxValue checks the value that follows a label in a box.
+func boxValue(pattern string, value func(n *view.Node) any) check {
+	compiled := regexp.MustCompile(pattern)
+	return fact(inBox(func(s *statement, n *view.Node) bool { return labelShows(s.boxText(n), compiled, value(n)) }))
+}
+
+func idOrDash(id view.NodeID) any {
+	if id == 0 {
+		return "—"
+	}
+	return id
+}
+
+func boxValueChecks() checks {
+	const diskRow = `disk last [^│┃]*`
+	anyMember := func(holds func(view.Progress) bool) check {
+		return fact(inBox(func(_ *statement, n *view.Node) bool { return slices.ContainsFunc(n.Progress, holds) }))
+	}
+	return checks{
+		"term %d":        fact(func(s *statement) bool { return s.v.Nodes[s.countEarlier("term %d")].Term == s.number(0) }),
+		"commit":         boxValue(`[│┃] commit (\d+) `, func(n *view.Node) any { return n.Commit }),
+		"applied":        boxValue(`applied (\d+) `, func(n *view.Node) any { return n.Applied }),
+		"applied up to ": boxValue(`applied up to (\d+) `, func(n *view.Node) any { return n.Applied }),
+		"vote":           boxValue(`[│┃] vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Vote) }),
+		"leader":         boxValue(`vote \S+ leader (\S+) `, func(n *view.Node) any { return idOrDash(n.Lead) }),
+		"last ":          boxValue(`disk last (\d+) `, func(n *view.Node) any { return n.Disk.Last }),
+		"  commit ":      boxValue(diskRow+`commit (\d+) `, func(n *view.Node) any { return n.Disk.Commit }),
+		"  snapshot ":    boxValue(diskRow+`snapshot (\d+) `, func(n *view.Node) any { return n.Disk.Snapshot }),
+		"  term ":        boxValue(diskRow+`term (\d+) `, func(n *view.Node) any { return n.Disk.Term }),
+		"  vote ":        boxValue(diskRow+`vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Disk.Vote) }),
+		"  learner ":     boxValue(`voters [^│┃]*learner (n\d(?: n\d)*) `, func(n *view.Node) any { return spacedIDs(n.Config.Learners) }),
+		"election": boxValue(`election [^│┃\d]*(\d+/\d+) `, func(n *view.Node) any {
+			return fmt.Sprintf("%d/%d", n.ElectionElapsed, n.ElectionTimeout)
+		}),
+		"heartbeat":     boxValue(`heartbeat [^│┃\d]*(\d+)/`, func(n *view.Node) any { return n.HeartbeatElapsed }),
+		"%d B buffered": fact(inBox(func(s *statement, n *view.Node) bool { return n.Disk.BufferedBytes == s.int(0) })),
+		"  joint":       fact(inBox(func(_ *statement, n *view.Node) bool { return len(n.Config.Outgoing) > 0 })),
+		" inflight ":    anyMember(func(p view.Progress) bool { return p.Inflight > 0 }),
+		" snapshot ":    anyMember(func(p view.Progress) bool { return p.State == view.StateSnapshot }),
+		"empty": fact(inBox(func(s *statement, n *view.Node) bool {
+			text := s.boxText(n)
+			return (n.Log.Last() == 0 || !strings.Contains(text, "log empty")) && (n.KV.Len() == 0 || !strings.Contains(text, "kv empty"))
+		})),
+		"and %d more": fact(inBox(func(s *statement, n *view.Node) bool {
+			return strings.Count(s.boxText(n), " = ")+s.int(0) == n.KV.Len()
+		})),
+	}
+}
+
+func boxStateChecks() checks {
+	stalled := fact(inBox(func(s *statement, n *view.Node) bool {
+		e, _ := s.lastEvent(func(e *view.Event) bool {
+			return e.Node == n.ID && (e.Kind == view.Stalled || e.Subject == view.StallTimer)
+		})
+		if e.Kind == view.Stalled {
+			return int(e.Count) == s.int(0)
+		}
+		return int(e.Bytes-e.Count) == s.int(0)
+	}))
+	storeIsGone := fact(inBox(func(_ *statement, n *view.Node) bool { return !n.Up && n.KV.Len() == 0 }))
+	return checks{
+		"stalled for %d more ticks": stalled, "stalled: %d": stalled,
+		"was in memory": storeIsGone, "lost": storeIsGone,
+		"removed from the cluster": fact(inBox(func(s *statement, n *view.Node) bool { return s.hasAppliedRemoval(n.ID) })),
+		"down; %s restarts it": prediction(inBox(func(s *statement, n *view.Node) bool {
+			b := s.afterStartKeys()
+			s.void = b.overtaken()
+			return !n.Up && b.view().Node(n.ID).Up
+		})),
+		"starting; %s runs the next stage": prediction(inBox(func(s *statement, n *view.Node) bool {
+			b := s.afterStartKeys()
+			s.void = b.overtaken()
+			return !n.Up && b.view().Node(n.ID).Stage != n.Stage
+		})),
+		"▷ a Ready waits": prediction(inBox(func(s *statement, n *view.Node) bool {
+			b := s.untouchedRun()
+			s.void = b.overtaken()
+			return b.happened(func(e *view.Event) bool { return e.Kind == view.Took && e.Node == n.ID }) != nil
+		})),
+	}
+}
+
+// afterStartKeys returns a branch on which each node that is down was restarted, and each one that starts has run a stage.
+func (m *moment) afterStartKeys() *branch {
+	return remember(m, "start keys", func() *branch {
+		b := m.branch()
+		for _, n := range m.v.Nodes {
+			if !n.Up && !b.do("restart %d", n.ID) {
+				b.do("stage %d", n.ID)
+			}
+		}
+		return b
+	})
+}
+
+func boxNoticeChecks() checks {
+	crashes := prediction(inBox(func(s *statement, n *view.Node) bool {
+		return s.isPlanned(view.Armed, n) && !s.untouchedRun().runsStageWhileUp(n.ID, s.args[0].(view.Stage))
+	}))
+	diskFails := fact(inBox(func(s *statement, n *view.Node) bool { return s.isPlanned(view.DiskArmed, n) }))
+	servesNobody := prediction(inBox(func(s *statement, n *view.Node) bool {
+		b := s.branch()
+		b.do("get x via %d", n.ID)
+		return b.happened(func(e *view.Event) bool { return e.Kind == view.Got }) == nil
+	}))
+	transfers := fact(inBox(func(s *statement, n *view.Node) bool { return leads(n) && n.Transferee == s.nodeID(0) }))
+	return checks{
+		"✗ will crash before %s": crashes, "✗ crash at %s": crashes,
+		"✗ its disk will fail in %s": diskFails, "✗ disk fails in %s": diskFails, "✗ disk: %s": diskFails,
+		"✗ does not serve clients": servesNobody, "✗ does not serve": servesNobody,
+		"→ transferring leadership to %s": transfers, "→ transfer to %s": transfers,
+		"✗ fault: %s": fact(inBox(func(s *statement, n *view.Node) bool {
+			return slices.Equal(s.args[0].(rule.Set).Rules(), s.rulesBrokenBy(n.ID))
+		})),
+		"✗ %d faults":      fact(inBox(func(s *statement, n *view.Node) bool { return len(s.rulesBrokenBy(n.ID)) == s.int(0) })),
+		"✗ Ready loop: %s": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) == s.text(0) })),
+		"✗ own Ready loop": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) != "default" })),
+	}
+}
+
+// isPlanned reports whether the newest plan of a kind for a node is for the stage in argument 0.
+func (s *statement) isPlanned(kind view.EventKind, n *view.Node) bool {
+	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Node == n.ID })
+	return e.Subject == s.args[0]
+}
+
+// runsStageWhileUp reports whether a node runs a stage on the branch before it crashes.
+func (b *branch) runsStageWhileUp(id view.NodeID, stage view.Stage) bool {
+	for i := b.from + 1; i < b.lab.Len(); i++ {
+		switch step := b.lab.Step(i); {
+		case step.Node != id:
+		case step.Events[0].Kind == view.Crashed:
+			return false
+		case step.Kind == view.KindStage && step.Stage == stage:
+			return true
+		}
+	}
+	return false
+}
+
+func (m *moment) rulesBrokenBy(id view.NodeID) []rule.Rule {
+	return slices.DeleteFunc(slices.Clone(rule.All()), func(r rule.Rule) bool {
+		e, _ := m.lastEvent(func(e *view.Event) bool {
+			return (e.Kind == view.RuleBroken || e.Kind == view.RuleObeyed) && e.Subject == r && (e.Node == 0 || e.Node == id)
+		})
+		return e == nil || e.Kind == view.RuleObeyed
+	})
+}
+
+func (m *moment) loopSetFor(id view.NodeID) string {
+	e, _ := m.lastEvent(func(e *view.Event) bool { return e.Kind == view.LoopChanged && (e.Node == 0 || e.Node == id) })
+	return e.Reason.String()
+}
+
+func boxGaugeChecks() checks {
+	return checks{
+		"votes":      fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role != view.Follower })),
+		"pre-votes":  fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role == view.PreCandidate })),
+		"acks":       fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
+		" for %d/%d": fact(inBox(func(s *statement, n *view.Node) bool { return n.Log.Term(s.number(1)) == s.number(0) })),
+		"%d of %d": fact(inBox(func(s *statement, n *view.Node) bool {
+			voters := n.Config.Voters
+			if s.earlier[len(s.earlier)-1].format == s.format {
+				voters = n.Config.Outgoing
+			}
+			agreeing := s.agreeingInGauge(n)
+			has := count(voters, func(id view.NodeID) bool { return slices.Contains(agreeing, id) })
+			return s.int(1) == len(voters)/2+1 && s.int(0) == min(has, s.int(1))
+		})),
+		"quorum": fact(inBox(func(s *statement, n *view.Node) bool { return isMajorityOf(n.Config, s.agreeingInGauge(n)) })),
+	}
+}
+
+// agreeingInGauge returns the nodes that have acknowledged the entry of a gauge, or whose votes raft has counted.
+func (s *statement) agreeingInGauge(n *view.Node) []view.NodeID {
+	if subject := s.after("votes", " for %d/%d"); subject.format != "votes" {
+		return matchingUpTo(n, votersOf(n.Config), subject.number(1))
+	}
+	return s.votesInRaftsLog(n.ID)
+}
+
+// raftVoteLine matches the line that raft.poll logs for each answer, also for the node's own vote.
+var raftVoteLine = regexp.MustCompile(`^\d received Msg(?:Pre)?VoteResp (rejection )?from (\d) at term`)
+
+// votesInRaftsLog returns the nodes whose first answer since a node last became a candidate or a pre-candidate was a vote.
+func (m *moment) votesInRaftsLog(id view.NodeID) (granted []view.NodeID) {
+	m.lastEvent(func(e *view.Event) bool {
+		if e.Kind != view.Raft || e.Node != id {
+			return false
+		}
+		if match := raftVoteLine.FindStringSubmatch(e.Reason.String()); match != nil {
+			voter := view.NodeID(match[2][0] - '0')
+			granted = slices.DeleteFunc(granted, func(id view.NodeID) bool { return id == voter })
+			if match[1] == "" {
+				granted = append(granted, voter)
+			}
+		}
+		return strings.Contains(e.Reason.String(), "candidate at term")
+	})
+	return granted
+}

@@ -1,0 +1,247 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/kv"
+	"raftviz/ui/frame"
+	"raftviz/ui/views/store"
+)
+
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "pane of the stores", source: []string{"ui/views/store/"}, steps: paneSteps, speak: speakOfStores,
+		checks: storePaneChecks().and(operationRowChecks(), operationReasonChecks(), verdictChecks(),
+			wording("stores", "key", "applied", "operations", "request", "on", "step", "outcome", "took", " more", ", ", ": ", "; "),
+			elsewhere("linearizability: not checked, because other processes have clients too", "not checked")),
+	})
+}
+
+// speakOfStores draws both panes at the newest step, and as a step of the past. The check of the history is up to date,
+// older, or missing.
+func speakOfStores(m *moment) {
+	const rows = 60 // for all operations of a run
+	for i, f := range []*frame.Frame{m.paneFrame(1), m.pastPaneFrame()} {
+		if i > 0 {
+			f.Checks, f.Verdict = m.at%2 == 0, nil
+			if step := m.at / 2; m.at%3 > 0 {
+				f.Verdict = &frame.Verdict{Step: step, Operations: m.lab.Operations(step), Violations: m.lab.Linearizable(step)}
+			}
+		}
+		m.drawPane(topic{asked: "stores"}, f, 120, 8, store.Draw)
+		m.drawPane(topic{asked: "operations"}, f, 150, rows, store.DrawOperations)
+	}
+}
+
+// requestsUpTo returns the requests of the clients up to a step, with the gets.
+func (m *moment) requestsUpTo(last int) (all []*view.Request) {
+	for step := 0; step <= last; step++ {
+		for _, e := range m.step(step).Events {
+			if e.Kind == view.Proposed || e.Kind == view.Got {
+				all = append(all, e.Subject.(*view.Request))
+			}
+		}
+	}
+	return all
+}
+
+// endOfRequest returns the event of a kind that has ended a request up to the moment, and its step.
+func (m *moment) endOfRequest(r *view.Request, kind view.EventKind) (*view.Event, int) {
+	return m.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Subject.(*view.Request).ID == r.ID })
+}
+
+// carriesPut reports whether an entry has the put of a request.
+func carriesPut(e *raftpb.Entry, r *view.Request) bool {
+	if e == nil || e.Type != raftpb.EntryNormal {
+		return false
+	}
+	put, err := kv.Decode(e.Data)
+	return err == nil && put.ID == r.ID
+}
+
+// entriesOfPut returns the log positions that a put has had up to the moment.
+func (m *moment) entriesOfPut(r *view.Request) (all []*raftpb.Entry) {
+	for step := r.Step; step <= m.at; step++ {
+		n := m.step(step).View.Node(m.step(step).Node)
+		if !leads(n) || n.Log == m.step(step-1).View.Node(n.ID).Log {
+			continue
+		}
+		if e := n.Log.Entry(n.Log.Last()); carriesPut(e, r) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// isPutCommitted reports whether a node has committed an entry with a put, and had saved it.
+func (m *moment) isPutCommitted(r *view.Request) bool {
+	for _, e := range m.entriesOfPut(r) {
+		for step := m.at; step >= r.Step; step-- {
+			if slices.ContainsFunc(m.step(step).Nodes, func(n *view.Node) bool {
+				return n.Commit >= e.Index && carriesPut(n.Log.Entry(e.Index), r) && (n.Role != view.Leader || n.Saved() >= e.Index)
+			}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// getsNoAnswer reports whether a request has no answer so far, and gets none if the user does nothing.
+func (m *moment) getsNoAnswer(r *view.Request) bool {
+	if e, _ := m.endOfRequest(r, view.Acknowledged); e != nil {
+		return false
+	}
+	waits := slices.ContainsFunc(m.v.Requests, func(other *view.Request) bool { return other.ID == r.ID })
+	return !waits || m.untouchedRun().happened(func(e *view.Event) bool {
+		return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == r.ID
+	}) == nil
+}
+
+// fateFormats has the texts with which the outcome in a row begins.
+var fateFormats = []string{"○ pending", "✓ acknowledged", "✓ answered", "✓ got", "≠ stale", "✗ no answer", "✗ refused",
+	"%d/%d is committed instead", "acknowledged, but %d/%d is committed instead"}
+
+// ofRequest checks a text about a request: that of its row in the pane, or the one that the inspector describes.
+func ofRequest(holds func(s *statement, r *view.Request) bool) func(*statement) bool {
+	return func(s *statement) bool {
+		if _, inPane := s.more.(*panePicture); !inPane {
+			return holds(s, s.inspectedRequest())
+		}
+		row := s.countEarlier(fateFormats...)
+		if !slices.Contains(fateFormats, s.format) {
+			row--
+		}
+		return holds(s, s.requestsUpTo(s.at)[row])
+	}
+}
+
+func requestIsPending(s *statement, r *view.Request) bool {
+	return slices.ContainsFunc(s.v.Requests, func(other *view.Request) bool { return other.ID == r.ID })
+}
+
+func requestWasRefused(s *statement, r *view.Request) bool {
+	return slices.ContainsFunc(s.step(r.Step).Events, func(e view.Event) bool { return e.Kind == view.Refused }) && s.getsNoAnswer(r)
+}
+
+func requestIsUnanswered(s *statement, r *view.Request) bool { return s.getsNoAnswer(r) }
+
+func operationRowChecks() checks {
+	took := func(s *statement, r *view.Request, steps int) bool {
+		end := r.Step + steps
+		if s.after(fateFormats...).format == "○ pending" {
+			return end == s.at
+		}
+		_, acknowledged := s.endOfRequest(r, view.Acknowledged)
+		return end <= s.at && (acknowledged == 0 || acknowledged == end)
+	}
+	hasNoRequests := fact(func(s *statement) bool { return len(s.requestsUpTo(s.at)) == 0 })
+	isGet := fact(ofRequest(func(s *statement, r *view.Request) bool {
+		value, found := s.step(r.Step).View.Node(r.Node).KV.Get(r.Key)
+		return r.Kind == view.GetRequest && value == r.Value && found == r.Found
+	}))
+	return checks{
+		"there were no client requests up to this step": hasNoRequests,
+		"there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node": hasNoRequests,
+
+		"○ pending":   fact(ofRequest(requestIsPending)),
+		"✗ refused":   prediction(ofRequest(requestWasRefused)),
+		"✗ no answer": prediction(ofRequest(requestIsUnanswered)),
+		"✓ acknowledged": fact(ofRequest(func(s *statement, r *view.Request) bool {
+			e, _ := s.endOfRequest(r, view.Acknowledged)
+			return s.pane().has("%d %s %v %d ✓ acknowledged %d/%d ", r.ID, r.Asks(), r.Node, r.Step, e.Term, e.Index)
+		})),
+		"✓ answered": fact(ofRequest(func(s *statement, r *view.Request) bool {
+			e, _ := s.endOfRequest(r, view.Acknowledged)
+			return s.pane().has("%d %s %v %d ✓ answered: %s ", r.ID, r.Asks(), r.Node, r.Step, e.Subject.(*view.Request).Answer())
+		})),
+		"✓ got": isGet, "≠ stale": isGet, ", from the node's own store": isGet,
+		"1 step":   fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, 1) })),
+		"%d steps": fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, s.int(0)) })),
+	}
+}
+
+// operationReasonChecks returns the checks of the texts of package summary that the pane prints.
+func operationReasonChecks() checks {
+	isReplaced := func(s *statement, r *view.Request) bool {
+		wasThere := slices.ContainsFunc(s.entriesOfPut(r), func(e *raftpb.Entry) bool { return e.Index == s.number(1) })
+		return wasThere && s.wasCommitted(s.number(0), s.number(1)) && !s.isPutCommitted(r)
+	}
+	endsMessage := func(s *statement, holds func(e *view.Event) bool) bool {
+		return slices.ContainsFunc([]view.EventKind{view.Lost, view.Dropped, view.Delivered}, func(kind view.EventKind) bool {
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Subject.(*view.Message).ID == s.int(0) })
+			return e != nil && holds(e)
+		})
+	}
+	const message = "#%d %v->%v %v: %s"
+	return checks{
+		"%d/%d is committed instead": prediction(ofRequest(func(s *statement, r *view.Request) bool { return isReplaced(s, r) && s.getsNoAnswer(r) })),
+		"acknowledged, but %d/%d is committed instead": fact(ofRequest(func(s *statement, r *view.Request) bool {
+			e, _ := s.endOfRequest(r, view.Acknowledged)
+			return e != nil && isReplaced(s, r)
+		})),
+		"the put is committed": fact(ofRequest(func(s *statement, r *view.Request) bool { return s.isPutCommitted(r) })),
+		message: fact(ofRequest(func(s *statement, r *view.Request) bool {
+			return endsMessage(s, func(e *view.Event) bool {
+				m := e.Subject.(*view.Message)
+				return m.From == s.nodeID(1) && m.To == s.nodeID(2) && carriesPut(&m.Entries[0], r)
+			})
+		})),
+		"a user dropped it": fact(func(s *statement) bool {
+			return endsMessage(s.after(message), func(e *view.Event) bool { return e.Kind == view.Dropped })
+		}),
+		"%v had %s": fact(ofRequest(func(s *statement, r *view.Request) bool {
+			then, newer := &s.step(r.Step).View, *r
+			newer.Value, newer.Found = then.Node(s.nodeID(0)).KV.Get(r.Key)
+			return newer != *r && newer.Answer().String() == s.text(1) && then.Node(s.nodeID(0)).Applied > then.Node(r.Node).Applied
+		})),
+	}
+}
+
+func storePaneChecks() checks {
+	hasKeys := func(s *statement, keys int) bool {
+		var applied uint64
+		for _, n := range s.v.Nodes {
+			if n.Up {
+				applied = max(applied, n.Applied)
+			}
+		}
+		return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && n.Applied == applied && n.KV.Len() == keys })
+	}
+	storesAreEmpty := func(s *statement) bool {
+		return every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || n.KV.Len() == 0 })
+	}
+	hasNoValue := fact(func(s *statement) bool {
+		return storesAreEmpty(s) && !slices.ContainsFunc(s.requestsUpTo(s.at), s.isPutCommitted)
+	})
+	const differs = "≠ %v differs from %v at the same applied index"
+	storesDiffer := func(s *statement) bool {
+		a, b := s.node(0), s.node(1)
+		return a.Applied == b.Applied && storeText(a.KV) != storeText(b.KV)
+	}
+	return checks{
+		"1 key":          fact(func(s *statement) bool { return hasKeys(s, 1) }),
+		"%d keys":        fact(func(s *statement) bool { return hasKeys(s, s.int(0)) }),
+		"at step %d, %s": fact(func(s *statement) bool { return s.int(0) == s.at }),
+		"down":           fact(func(s *statement) bool { return !every(s.v.Nodes, isUp) }),
+
+		differs: fact(storesDiffer), "≠ stores differ": fact(func(s *statement) bool { return storesDiffer(s.after(differs)) }),
+		"no key had a value at this step": hasNoValue, "no key has a value yet: %s writes one": hasNoValue,
+		"a put is committed, but no node that is up has applied it": fact(func(s *statement) bool {
+			return storesAreEmpty(s) && slices.ContainsFunc(s.requestsUpTo(s.at), s.isPutCommitted)
+		}),
+		"no node is up: the stores are in memory, and a restart (%s) recovers them from disk": general("raftexample: newKVStore, replayWAL",
+			func(s *statement) bool { return !slices.ContainsFunc(s.v.Nodes, isUp) }),
+	}
+}
+
+func storeText(state *kv.State) (text string) {
+	for key, value := range state.All {
+		text += fmt.Sprintf("%q=%q ", key, value)
+	}
+	return text
+}
