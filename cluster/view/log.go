@@ -213,5 +213,25 @@ func (l *Log) Compact(index, term uint64) *Log {
 		next.base += drop * chunkLen
 		next.chunks = slices.Clone(l.chunks[drop:]) // the old array would keep the dropped chunks in memory
 	}
+	next.releaseCompacted()
 	return &next
+}
+
+// maxCompactedBytes is the most data of compacted entries that a log keeps in its first chunk.
+const maxCompactedBytes = 1 << 20
+
+// releaseCompacted replaces the first chunk by a copy without the compacted entries, if their data is large. Nobody else
+// may have the log yet.
+func (l *Log) releaseCompacted() {
+	from, bytes := int(l.First()-l.base), 0
+	for i := range from {
+		bytes += len(l.chunks[0].entries[i].Data)
+	}
+	if bytes <= maxCompactedBytes {
+		return
+	}
+	c := &chunk{used: int(min(l.last+1-l.base, chunkLen))}
+	copy(c.entries[from:], l.chunks[0].entries[from:c.used])
+	l.chunks = slices.Clone(l.chunks)
+	l.chunks[0] = c
 }

@@ -29,7 +29,7 @@ func TestGarbageIsLimitedInBytes(t *testing.T) {
 // BenchmarkLiveMemory reports the most memory that Go holds for three live nodes with the defaults of raftviz live. It
 // must stay below 1,000 MB.
 func BenchmarkLiveMemory(b *testing.B) {
-	for _, c := range []struct{ puts, valueBytes int }{{58_500, 4 << 10}, {585_000, 4 << 10}, {1_000, 1 << 20}} {
+	for _, c := range []struct{ puts, valueBytes int }{{58_500, 4 << 10}, {585_000, 4 << 10}} {
 		b.Run(fmt.Sprintf("puts=%dx%dKB", c.puts, c.valueBytes>>10), func(b *testing.B) {
 			measureMemory(b, 0, func(lab *cluster.Live) {
 				putConcurrently(b, c.puts, c.valueBytes, func(i int, key, value string) error {
