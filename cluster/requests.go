@@ -121,6 +121,9 @@ func (r *requests) removeAll(lost func(*view.Request) bool) (removed []*view.Req
 	if len(removed) > 0 {
 		r.listed, r.unlisted = slices.DeleteFunc(slices.Clone(r.listed), lost), slices.DeleteFunc(r.unlisted, lost)
 		r.fillListed()
+		if len(r.listed) == 0 {
+			r.listed = nil // releases up to 1b4c0dad compare saved sessions with this form
+		}
 	}
 	return removed
 }

@@ -102,7 +102,7 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 // predict sets the State and the Node of a cluster in which no leader can commit now.
 func (a *Availability) predict() {
 	o := a.outlook
-	if i := slices.IndexFunc(o.Nodes, o.commits); i >= 0 {
+	if i := slices.IndexFunc(o.Nodes, o.commits); i >= 0 && o.outlastsTimeouts(o.Nodes[i]) {
 		a.State, a.Node = Waiting, o.Nodes[i].ID
 		return
 	}

@@ -1,6 +1,8 @@
 package why
 
 import (
+	"slices"
+
 	"raftviz/cluster/view"
 )
 
@@ -47,6 +49,15 @@ func tooSlow(v *view.View, candidate, voter view.NodeID) bool {
 func newer(a, b *view.Log) bool {
 	ta, tb := a.Term(a.Last()), b.Term(b.Last())
 	return ta > tb || ta == tb && a.Last() > b.Last()
+}
+
+// outlastsTimeouts reports whether the cluster has a leader after leader l can act again: no election timeout ends before,
+// or an election can succeed.
+func (o *outlook) outlastsTimeouts(l *view.Node) bool {
+	now := o.now.Node(l.ID)
+	timesOut := func(n *view.Node) bool { return n != l && mayCampaign(n) && !heardInTime(o.now, now, o.now.Node(n.ID)) }
+	canWin := func(n *view.Node) bool { return o.canWin(n, anyNode) }
+	return now.StalledTicks == 0 || !slices.ContainsFunc(o.Nodes, timesOut) || slices.ContainsFunc(o.Nodes, canWin)
 }
 
 // restless returns the nodes whose election timeouts will end again and again, if no leader can commit. The heartbeats of a

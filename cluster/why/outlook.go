@@ -56,9 +56,11 @@ func outlookOf(v *view.View, within int) *outlook {
 	return o
 }
 
-// pendingMessages returns the messages that arrive within a number of ticks, or that a node is about to send.
+// pendingMessages returns the messages that arrive within a number of ticks, in the order of their arrival, and then those
+// that a node is about to send.
 func pendingMessages(v *view.View, within int) (all []*view.Message) {
-	for _, f := range v.Messages {
+	byArrival := func(a, b view.InFlight) int { return dueIn(v, a) - dueIn(v, b) }
+	for _, f := range slices.SortedStableFunc(slices.Values(v.Messages), byArrival) {
 		if dueIn(v, f) <= within {
 			all = append(all, f.Message)
 		}

@@ -137,8 +137,9 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	}
 	p := progressOf(l, n.ID)
 	unreported := p.State == view.StateSnapshot && l.Broken.Has(rule.NoReportSnapshot)
-	getsSnapshot := p.Next <= l.Log.Compacted // which can come before the heartbeat that makes it panic
-	return lostAcknowledged(l, n) && !getsSnapshot || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
+	// A probe or a snapshot can repair the log before a heartbeat makes the member panic.
+	mayBeRepaired := p.State != view.StateReplicate && (!p.Paused || l.ReadyWaiting || l.Ready != nil)
+	return lostAcknowledged(l, n) && !mayBeRepaired || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
 }
 
 // ignoresSnapshot reports whether a new member needs the leader's snapshot, whose ConfState lacks it because it was added

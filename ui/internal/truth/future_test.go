@@ -285,7 +285,12 @@ func (m *moment) winsWithout(leader, id view.NodeID) trial {
 	if len(m.v.Where(func(n *view.Node) bool { return n.StalledTicks > 0 })) > 0 {
 		b.run(m.quietAfter())
 	}
-	b.hurry(func(*view.Message) bool { return true })
+	for _, f := range slices.SortedStableFunc(slices.Values(b.view().Messages), func(x, y view.InFlight) int {
+		return max(int(x.Due), m.v.Tick) - max(int(y.Due), m.v.Tick)
+	}) {
+		b.do("deliver #%d", f.ID)
+	}
+	b.hurry(noMessage)
 	for range 40 {
 		for _, n := range b.view().Nodes {
 			if n.Up && n.ID != id && n.Lead != 0 && m.lab.Settings().CheckQuorum { // end the lease
