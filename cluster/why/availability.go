@@ -87,6 +87,8 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 		return v.Obstacle(l.ID, l.ID).Text()
 	case l.Removed:
 		return o.fates[l.ID]
+	case len(l.Config.Voters) == 0: // a recording does not have the configuration
+		return say.New("%v leads, but its voters are not known", l.ID)
 	case quorum.lost():
 		return say.New("%v leads, but reaches %s (%s)", l.ID, quorum.sayReached(), v.Exchange(l.ID, quorum.missing()[0]).Text())
 	case l.Transferee != 0:

@@ -61,6 +61,17 @@ func (q *question) takesChange() bool {
 	return !hasPendingChange && AvailabilityOf(q.v).State == Available
 }
 
+// tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the
+// first is applied, and the time for that is known only for links without rules.
+func (q *question) tryReplacement(n *view.Node) string {
+	remove := "remove " + q.v.Word(n.ID)
+	unused := slices.DeleteFunc(q.v.Unused(), q.leader.Config.Has)
+	if len(unused) == 0 || q.v.Links != nil && len(q.v.Links.Rules) > 0 {
+		return remove
+	}
+	return fmt.Sprintf("%s, run %d, add %d", remove, commitTime(q.v), unused[0])
+}
+
 // remedy returns the command that removes an obstacle, "" for none.
 func (q *question) remedy(o view.Obstacle) string {
 	n := q.v.Node(o.Node)

@@ -111,7 +111,7 @@ func (q *question) replacement(n *view.Node) reason {
 	l := q.leader
 	help := ""
 	if q.takesChange() {
-		help = "remove " + q.v.Word(n.ID)
+		help = q.tryReplacement(n)
 	}
 	return reason{say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
 		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a heartbeat (tocommit is "+

@@ -172,7 +172,7 @@ func whyCommonChecks() checks {
 			"%v runs in another process; leader %v knows that it has the entries up to index %d",
 			"leader %v knows that it has the entries up to index %d; its progress is in state %s",
 			"not known, because it depends on nodes in other processes", "the voters run in other processes, and their state is not known here"),
-		elsewhere("step %d", "step %d (%s)", "%v %s", "%v has %s", "asks for votes", "follows %v", "knows no leader", "no member says that it leads",
+		elsewhere("%v leads, but its voters are not known", "step %d", "step %d (%s)", "%v %s", "%v has %s", "asks for votes", "follows %v", "knows no leader", "no member says that it leads",
 			"  %v  does not have it", "  %v  has another entry there: %s", "  %v  has it, and does not know that it is committed",
 			"  %v  has it, and knows that it is committed", "  %v  its log is unknown", "%v has no entry %d, or the files do not have it any more",
 			"is not known to run: there are no lines of it at this time", "it stopped by itself: %s",

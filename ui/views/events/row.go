@@ -134,7 +134,7 @@ func sign(e *view.Event) string {
 		return paint.StateOf(&view.Node{Up: true, Role: e.Subject.(view.Role)}).Glyph
 	case view.CommitAdvanced, view.Acknowledged:
 		return "✓"
-	case view.Refused, view.VoteIgnored, view.Abandoned:
+	case view.Refused, view.VoteIgnored, view.Ignored, view.TransferAborted, view.Abandoned:
 		return "✗"
 	case view.Sent:
 		return "→"

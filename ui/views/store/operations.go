@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -109,7 +110,7 @@ func verdict(f *frame.Frame, room int) []paint.Piece {
 	case f.View().HasRemote():
 		return []paint.Piece{paint.Label(grid.Fit(room, f.T("linearizability: not checked, because other processes have clients too"), f.T("not checked")))}
 	case v != nil && len(v.Violations) > 0:
-		return []paint.Piece{paint.In(paint.Bad, grid.Clip(f.F("✗ not linearizable: %s", v.Violations[0].Text), room))}
+		return []paint.Piece{paint.In(paint.Bad, grid.Clip(f.F("✗ not linearizable: %s", cmp.Or(v.Violations[0].Cause, v.Violations[0].Text)), room))}
 	case v != nil && v.Operations == 0:
 		return []paint.Piece{paint.Label(f.T("linearizability: only puts and reads are checked"))}
 	case v != nil:
