@@ -43,7 +43,8 @@ type Files struct {
 	state raftpb.HardState
 	tail  tail
 	// holds is the result of Holds.
-	holds view.Disk
+	holds   view.Disk
+	outline outline
 	// buffered are the HardStates that were saved after the last flush. Entries are
 	// always flushed (raft.MustSync).
 	buffered []raftpb.HardState
@@ -80,6 +81,8 @@ func (d *Directory) Create(id view.NodeID) (*Files, error) {
 	if err := f.begin(w, headBytes, nil); err != nil {
 		return nil, d.errorf("cannot be read: %w", reason(err))
 	}
+	f.holds = *Describe(Recovered{})
+	f.holds.JustOpened = true
 	return f, nil
 }
 
@@ -160,6 +163,7 @@ func (f *Files) afterFlush() (synced bool) {
 	f.buffered = f.buffered[:0]
 	f.tail.bytes += f.holds.BufferedBytes
 	f.holds.BufferedBytes, f.holds.UnsyncedBytes = 0, f.tail.bytes
+	f.updateRemains(f.lastHardState())
 	return false
 }
 
@@ -170,18 +174,25 @@ func (f *Files) afterSync() bool {
 	f.tail.afterSync()
 	f.buffered = f.buffered[:0]
 	f.holds.BufferedBytes, f.holds.UnsyncedBytes = 0, 0
+	f.updateRemains(f.lastHardState())
 	return true
+}
+
+// lastHardState returns the last HardState in the WAL or in its buffer, also if an earlier process has saved it.
+func (f *Files) lastHardState() raftpb.HardState {
+	return raftpb.HardState{Term: f.holds.Term, Vote: uint64(f.holds.Vote), Commit: f.holds.Commit}
 }
 
 // remember updates the state after a HardState and entries were saved.
 func (f *Files) remember(hs raftpb.HardState, entries []raftpb.Entry) {
 	if !raft.IsEmptyHardState(hs) {
-		f.state = hs
+		f.state, f.holds.JustOpened = hs, false
 		f.holds.Term, f.holds.Vote, f.holds.Commit = hs.Term, view.NodeID(hs.Vote), hs.Commit
 	}
 	if n := len(entries); n > 0 {
 		f.holds.Last = entries[n-1].Index
 	}
+	f.outline.add(entries)
 }
 
 // SaveSnapshot writes the snapshot's file first, and its record in the WAL second. So
@@ -211,6 +222,8 @@ func (f *Files) SaveSnapshotFile(s raftpb.Snapshot) error {
 		f.tail.bytes += len(s.Data)
 		f.holds.UnsyncedBytes = f.tail.bytes
 	}
+	flushed := f.holds.Killed
+	f.updateRemains(raftpb.HardState{Term: flushed.Term, Vote: uint64(flushed.Vote), Commit: flushed.Commit})
 	return nil
 }
 
@@ -227,9 +240,9 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	}
 	f.tail.buffered += framedSize(record.Size())
 	f.holds.BufferedBytes += record.Size()
+	f.snapshots.addRecord(Position{m.Term, m.Index})
 	f.afterFlush()
 	f.holds.Last = max(f.holds.Last, m.Index)
-	f.snapshots.recorded[Position{m.Term, m.Index}] = true
 	f.purge()
 	if err := f.wal.ReleaseLockTo(m.Index); err != nil {
 		return say.Errorf("WAL: %w", err)

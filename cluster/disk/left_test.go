@@ -8,6 +8,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"pgregory.net/rapid"
+
+	"raftviz/cluster/view"
 )
 
 // writer writes random data that a node could write.
@@ -81,11 +83,24 @@ func TestListingPredictsWhatACrashLeaves(t *testing.T) {
 		if power {
 			want = l.PowerLost
 		}
+		holds := f.Holds()
+		checkRemains(rt, (&view.Node{Disk: &holds}).Remains(power), want)
 		crash(rt, f, power)
 		after := listing(rt, down(d))
 		r, err := d.Inspect(1)
 		checkLeft(rt, want, after, r, err)
 	})
+}
+
+// checkRemains checks what the files say about a crash, without reading, against the listing.
+func checkRemains(t *rapid.T, got *view.Remains, want Left) {
+	hard := raftpb.HardState{Term: got.Term, Vote: uint64(got.Vote), Commit: got.Commit}
+	if got.Unusable() != (want.Err != nil) || hard != want.Hard || got.Snapshot != want.Snapshot.Index {
+		t.Fatalf("Holds says that %+v remains, the listing %+v", got, want)
+	}
+	if last := want.Last; !got.Has(last.Term, last.Index) || got.Last != max(last.Index, got.Snapshot) {
+		t.Fatalf("Holds says that the log %+v remains, but it ends with %v", got, last)
+	}
 }
 
 // checkTaken checks that the listing of taken files does not have later changes. want is the

@@ -18,6 +18,8 @@ type snapshots struct {
 	files []Position
 	// recorded has the snapshots with a record in the WAL.
 	recorded map[Position]bool
+	// fileless has the snapshots whose record was written, and whose file is still missing.
+	fileless []Position
 }
 
 // findSnapshots returns the snapshots of a node from its folder of snapshots and the records of its WAL.
@@ -31,7 +33,7 @@ func findSnapshots(snapDir string, records []Record) (snapshots, error) {
 	}
 	for i := range records {
 		if r := &records[i]; r.Kind == "snapshot" {
-			s.recorded[Position{r.Term, r.Index}] = true
+			s.addRecord(Position{r.Term, r.Index})
 		}
 	}
 	return s, err
@@ -46,6 +48,15 @@ func parseSnapshotName(name string) (p Position, ok bool) {
 func (s *snapshots) addFile(p Position) {
 	if !slices.Contains(s.files, p) {
 		s.files = append(s.files, p)
+	}
+	s.fileless = slices.DeleteFunc(s.fileless, func(other Position) bool { return other == p })
+}
+
+// addRecord notes that a snapshot has a record in the WAL.
+func (s *snapshots) addRecord(p Position) {
+	s.recorded[p] = true
+	if !slices.Contains(s.files, p) && !obsolete(p, s.files) {
+		s.fileless = append(s.fileless, p)
 	}
 }
 

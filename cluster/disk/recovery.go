@@ -178,6 +178,10 @@ type Recovered struct {
 	UnsyncedBytes int
 	// Repaired describes what was repaired in the files, nil for nothing.
 	Repaired *say.Text
+	// fsynced is what a loss of power would leave, nil if that is everything.
+	fsynced *view.Remains
+	// damaged is set if Inspect could not read the log.
+	damaged bool
 }
 
 // Empty reports whether nothing was ever saved.
@@ -220,7 +224,7 @@ func (d *Directory) Inspect(id view.NodeID) (Recovered, error) {
 	f := d.files(id)
 	p, err := f.plan()
 	if err != nil {
-		return Recovered{Hard: p.Hard}, err
+		return Recovered{Hard: p.Hard, damaged: true}, err
 	}
 	w, err := f.openAt(wal.OpenForRead, p)
 	if err != nil {
@@ -292,5 +296,9 @@ func Describe(r Recovered) *view.Disk {
 	if n := len(r.Entries); n > 0 {
 		d.Last = r.Entries[n-1].Index
 	}
+	entries := outlineOf(&r)
+	d.Killed = entries.remains(r.Hard, d.Snapshot)
+	d.Killed.Damaged = r.damaged
+	d.PowerLost = cmp.Or(r.fsynced, d.Killed)
 	return d
 }

@@ -89,7 +89,8 @@ func (f *Files) ReadWAL() (Recovered, error) {
 		return Recovered{}, f.directory.errorf("cannot be used: %v", reason(err))
 	}
 	// f.state stays empty, because the opened WAL does not know its last HardState either.
-	f.holds, f.opening = *Describe(r), nil
+	f.holds, f.outline, f.opening = *Describe(r), outlineOf(&r), nil
+	f.holds.JustOpened = true
 	return r, nil
 }
 
@@ -122,5 +123,5 @@ func (f *Files) readAll(w *wal.WAL, p plan) (Recovered, error) {
 	if len(entries) > 0 && stale(entries[0].Term, p.Snapshot.Term) {
 		entries = nil
 	}
-	return Recovered{Snapshot: p.snapshot, Hard: hard, Entries: entries, UnsyncedBytes: f.tail.bytes, Repaired: p.Repaired()}, nil
+	return Recovered{Snapshot: p.snapshot, Hard: hard, Entries: entries, UnsyncedBytes: f.tail.bytes, Repaired: p.Repaired(), fsynced: f.tail.remains}, nil
 }

@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/etcd/server/v3/wal/walpb"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // tail tracks how many bytes of the WAL's last segment are in the WAL's buffer, in the
@@ -37,6 +38,8 @@ type unsynced struct {
 	// bytes is the size of the data that was not fsynced because the node skips fsyncs,
 	// without the WAL's framing.
 	bytes int
+	// remains is what a loss of power leaves. It is nil while bytes is 0.
+	remains *view.Remains
 }
 
 const (

@@ -1,11 +1,75 @@
 package view
 
-import "raftviz/cluster/say"
+import (
+	"slices"
+	"sort"
 
-// Loss names the data that a node loses when it crashes: its vote or its term, and the last entries of its log. It
-// returns nil for nothing. before is the node before the crash. after has the Term, Vote, Commit and Log that are in
-// its files.
+	"raftviz/cluster/say"
+)
+
+// Remains is what a crash leaves of a node's files. It is immutable.
+type Remains struct {
+	// Term, Vote and Commit are the last HardState.
+	Term   uint64
+	Vote   NodeID
+	Commit uint64
+	// Snapshot is the index of the snapshot that a restart loads, 0 for none.
+	Snapshot uint64
+	// Last is the index of the WAL's last entry, or Snapshot if that is higher.
+	Last uint64
+	// Terms has the terms of the entries after the snapshot, oldest first.
+	Terms []TermStart
+	// Damaged is set if a restart cannot read the log, because entries or a snapshot file are missing.
+	Damaged bool
+}
+
+// TermStart is the first entry of a term in a log.
+type TermStart struct{ Term, Index uint64 }
+
+// Has reports whether the entry term/index remains, in the WAL or as a part of the snapshot.
+func (r *Remains) Has(term, index uint64) bool {
+	if index <= r.Snapshot {
+		return true
+	}
+	for _, start := range slices.Backward(r.Terms) {
+		if start.Index <= index {
+			return index <= r.Last && start.Term == term
+		}
+	}
+	return false
+}
+
+// Unusable reports whether a node cannot start from the files. raft refuses a commit index beyond the end of the log.
+func (r *Remains) Unusable() bool { return r.Damaged || r.Commit > r.Last }
+
+// Remains returns what the node's files would have after a crash of its process, or after a power loss.
+func (n *Node) Remains(power bool) *Remains {
+	switch d := n.Disk; {
+	case d.Killed == nil: // the source has only the other fields, so all that was saved counts
+		return &Remains{Term: d.Term, Vote: d.Vote, Commit: d.Commit, Snapshot: n.Saved(), Last: n.Saved()}
+	case power:
+		return d.PowerLost
+	default:
+		return d.Killed
+	}
+}
+
+// WouldLose names the data that the node would lose by a crash of its process now, or by a power loss. It returns nil
+// for nothing. The Crashed event then has the same text, unless the Remains are Damaged.
+func (n *Node) WouldLose(power bool) say.Sayer {
+	r := n.Remains(power)
+	return lossOf(n, &Node{Term: r.Term, Vote: r.Vote, Commit: r.Commit}, r.Has)
+}
+
+// Loss names the data that a node has lost in a crash: its vote or its term, a snapshot, and entries. If it has lost none
+// of these, Loss names its commit index. It returns nil for nothing. before is the node before the crash. after has the
+// Term, Vote, Commit and Log that are in its files.
 func Loss(before, after *Node) say.Sayer {
+	return lossOf(before, after, func(term, index uint64) bool { return index < after.Log.First() || after.Log.Term(index) == term })
+}
+
+// lossOf is Loss without after.Log. remains reports whether the files have an entry.
+func lossOf(before, after *Node, remains func(term, index uint64) bool) say.Sayer {
 	var parts []*say.Text
 	switch {
 	case before.Vote != 0 && (before.Term != after.Term || before.Vote != after.Vote):
@@ -13,17 +77,15 @@ func Loss(before, after *Node) say.Sayer {
 	case before.Term > after.Term:
 		parts = append(parts, say.New("term %d", before.Term))
 	}
-	// Terms never decrease in a log. So an entry that has a higher term than the last one in the files is not there.
-	kept, last := min(after.Log.Last(), before.Log.Last()), before.Log.Last()
-	for kept > before.Log.Compacted && before.Log.Term(kept) > after.Log.Term(after.Log.Last()) {
-		kept--
+	log := before.Log
+	if start := log.First() - 1; !remains(log.Term(start), start) {
+		if before.Disk != nil {
+			start = max(start, before.Disk.Snapshot) // a node keeps some entries before its own snapshot
+		}
+		parts = append(parts, say.New("snapshot %d/%d", log.Term(start), start))
 	}
-	switch first := before.Log.Entry(max(kept, before.Log.Compacted) + 1); {
-	case first == nil:
-	case first.Index == last:
-		parts = append(parts, say.New("entry %s", SayEntry(first)))
-	default:
-		parts = append(parts, say.New("entries %d/%d to %d/%d", first.Term, first.Index, before.Log.Term(last), last))
+	if entries := lostEntries(log, remains); entries != nil {
+		parts = append(parts, entries)
 	}
 	switch {
 	case len(parts) > 0:
@@ -32,4 +94,21 @@ func Loss(before, after *Node) say.Sayer {
 		return say.New("the commit index %d, which raft learns again", before.Commit)
 	}
 	return nil
+}
+
+// lostEntries names the entries at the end of a log that do not remain, nil for none.
+func lostEntries(log *Log, remains func(term, index uint64) bool) *say.Text {
+	// If the files have an entry, they also have those before it (log matching).
+	first := log.First() + uint64(sort.Search(int(log.Last()+1-log.First()), func(i int) bool {
+		index := log.First() + uint64(i)
+		return !remains(log.Term(index), index)
+	}))
+	switch last := log.Last(); {
+	case first > last:
+		return nil
+	case first == last:
+		return say.New("entry %s", SayEntry(log.Entry(last)))
+	default:
+		return say.New("entries %d/%d to %d/%d", log.Term(first), first, log.Term(last), last)
+	}
 }

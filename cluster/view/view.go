@@ -329,6 +329,12 @@ type Disk struct {
 	UnsyncedBytes int
 	// Snapshot is the index of the newest snapshot, 0 for none.
 	Snapshot uint64
+	// Killed and PowerLost are what a crash of the process and a power loss would leave. They are nil in a recording.
+	// Node.Remains reads them.
+	Killed, PowerLost *Remains
+	// JustOpened is set until the first HardState is saved after a start. The WAL does not know its last HardState
+	// then, so it fsyncs the next one.
+	JustOpened bool
 }
 
 // RequestKind is the kind of a client's request.

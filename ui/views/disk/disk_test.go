@@ -45,8 +45,15 @@ func TestABufferedHardState(t *testing.T) {
 func TestDataInMemoryIsLost(t *testing.T) {
 	check(t, frametest.Files(t, 2, "cluster seed=1", "settle", "campaign 1", "ready 1", "deliver 1->2"))
 	f := frametest.Files(t, 1, with("put x 1", "put y 1")...)
-	if got := draw(f, 200, 60).Render(grid.Plain()); !strings.Contains(got, "✗ lost: entries 2/5 to 2/6 (only in memory)") {
+	if got := draw(f, 200, 60).Render(grid.Plain()); !strings.Contains(got, "✗ lost: entries 2/5 to 2/6") {
 		t.Errorf("the lost entries are not shown:\n%s", got)
+	}
+}
+
+func TestACommitIndexThatIsOnlyInMemoryIsLost(t *testing.T) {
+	f := frametest.Files(t, 1, with("put x 1", "until node(1).commit == 5")...)
+	if got := draw(f, 200, 60).Render(grid.Plain()); !strings.Contains(got, "✗ lost: the commit index 5, which raft learns again") {
+		t.Errorf("the lost commit index is not shown:\n%s", got)
 	}
 }
 

@@ -79,6 +79,10 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 	}
 	d := n.Disk
 	at := f.F("step %d  ", f.At)
+	if !n.Up && n.Remains(false).Damaged {
+		paint.Write(c, 3, 0, c.W()-1, paint.Label(at), paint.In(paint.Bad, f.T("the files cannot be recovered")))
+		return 2
+	}
 	snapshot := ""
 	if d.Snapshot > 0 {
 		snapshot = f.F(" · snapshot %d", d.Snapshot)

@@ -2,7 +2,6 @@ package disk
 
 import (
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
 
@@ -26,16 +25,17 @@ func DrawRecovery(f *frame.Frame, c grid.Canvas) {
 		return
 	}
 	r := recovery{Frame: f, c: body, l: f.Disk.Listing, short: body.H() < minLongHeight}
-	killed, up := f.F("%v is down; a restart (%s) recovers", f.Selected, f.Key("restart", "R")), false
 	n := f.Step(f.Newest).View.Node(f.Selected)
-	if n != nil && n.Up {
-		killed, up = f.F("if the process crashes now (%s), a restart recovers", f.Key("crash", "c")), true
+	up := n != nil && n.Up
+	if up {
+		r.state(f.F("if the process crashes now (%s), a restart recovers", f.Key("crash", "c")), &r.l.Killed)
+	} else {
+		r.state(f.F("%v is down; a restart (%s) recovers", f.Selected, f.Key("restart", "R")), &r.l.Killed)
 	}
-	r.state(killed, &r.l.Killed)
 	r.gap()
-	if k, p := &r.l.Killed, &r.l.PowerLost; k.Err != nil || p.Err != nil || k.Records != p.Records || k.Snapshot != p.Snapshot {
+	if k, p := &r.l.Killed, &r.l.PowerLost; k.Records != p.Records || k.Snapshot != p.Snapshot || (k.Err == nil) != (p.Err == nil) {
 		r.state(f.T("if the machine loses power now, a restart recovers"), p)
-	} else if up {
+	} else if up && k.Err == nil {
 		r.say(3, paint.Dim, f.T("after a power loss, a restart recovers the same: the files are fsynced"))
 	}
 	r.gap()
@@ -80,11 +80,7 @@ func (r *recovery) state(when string, left *disk.Left) {
 	case left.Empty():
 		r.say(5, paint.Text, r.T("nothing: the node starts without any data"))
 	case r.short:
-		snapshot := r.T("none")
-		if left.Snapshot.Index > 0 {
-			snapshot = left.Snapshot.String()
-		}
-		r.say(5, paint.Text, r.F("snapshot: %s · %s · entries: %s", snapshot, r.hardState(left), r.entries(left.First, left.Last)))
+		r.say(5, paint.Text, r.F("snapshot: %s · %s · entries: %s", r.entries(left.Snapshot, left.Snapshot), r.hardState(left), r.entries(left.First, left.Last)))
 	default:
 		r.part(r.T("snapshot"), r.snapshotReason(left))
 		state := r.hardState(left)
@@ -94,12 +90,15 @@ func (r *recovery) state(when string, left *disk.Left) {
 		r.part("HardState", state)
 		r.part(r.T("entries"), r.entriesReason(left))
 	}
-	if repaired := left.Repaired(); repaired != nil && left.Err == nil {
+	if left.Err != nil {
+		return
+	}
+	if repaired := left.Repaired(); repaired != nil {
 		r.say(5, paint.Warn, r.F("the restart repairs the files: %s", repaired))
 	}
-	if lost := r.lost(left); lost != "" {
+	if lost := r.lost(left == &r.l.PowerLost); lost != nil {
 		r.say(5, paint.Warn, r.F("✗ lost: %s", lost))
-	} else if left.Err == nil && !r.short {
+	} else if !r.short {
 		r.part(r.T("lost"), r.T("nothing"))
 	}
 }
@@ -125,7 +124,7 @@ func (r *recovery) hardState(l *disk.Left) string {
 	return r.F("term %d, vote %s, commit %d", l.Hard.Term, r.Node(view.NodeID(l.Hard.Vote)), l.Hard.Commit)
 }
 
-// entries returns a range of entries: "2/5 to 2/7".
+// entries returns a range of positions: "2/5 to 2/7", "2/5" or "none".
 func (r *recovery) entries(first, last disk.Position) string {
 	switch {
 	case last.Index == 0:
@@ -148,53 +147,13 @@ func (r *recovery) entriesReason(l *disk.Left) string {
 	return r.F("%s; if several records have the same index, the last one counts", text)
 }
 
-// onlyInMemory returns the data that the node has not written to its files yet, nil for none.
-func (r *recovery) onlyInMemory() say.Sayer {
+// lost names the data that a crash or a power loss would lose, nil for none.
+func (r *recovery) lost(power bool) say.Sayer {
 	n := r.Step(min(r.Disk.Step, r.Newest)).View.Node(r.Disk.Node) // the files of a live node can be ahead of the screen
-	if n == nil || !n.Up || n.Disk == nil {
+	if n == nil || n.Disk == nil || r.Recorded() {
 		return nil
 	}
-	return view.Loss(n, &view.Node{Term: n.Disk.Term, Vote: n.Disk.Vote, Commit: n.Commit, Log: view.NewLog(n.Saved(), n.Log.Term(n.Saved()))})
-}
-
-// lost lists the data that one kind of crash loses, "" for none.
-func (r *recovery) lost(left *disk.Left) string {
-	var parts []string
-	if unsaved := r.onlyInMemory(); unsaved != nil {
-		parts = append(parts, r.F("%s (only in memory)", unsaved))
-	}
-	var first, last disk.Position
-	var hard *disk.Record
-	for i := range r.l.Records[left.Records:] {
-		switch rec := &r.l.Records[left.Records+i]; rec.Kind {
-		case "HardState":
-			hard = rec
-		case "entry":
-			last = disk.Position{Term: rec.Term, Index: rec.Index}
-			if first.Index == 0 {
-				first = last
-			}
-		case "snapshot":
-			parts = append(parts, r.F("the WAL's record of snapshot %s", rec.Text))
-		}
-	}
-	if first.Index > 0 {
-		parts = append(parts, r.F("entries %s, which other nodes may rely on", r.entries(first, last)))
-	}
-	switch {
-	case hard == nil:
-	case len(parts) == 0 && left.Hard.Term == hard.Hard.Term && left.Hard.Vote == hard.Hard.Vote:
-		// raft does not ask for an fsync if only the commit index is new.
-		parts = append(parts, r.F("only the commit index %d, which raft learns again", hard.Hard.Commit))
-	default:
-		parts = append(parts, "HardState "+r.Say(hard.Text))
-	}
-	for _, s := range r.l.Snapshots {
-		if s.Unsynced && left == &r.l.PowerLost {
-			parts = append(parts, r.F("the file of snapshot %d/%d", s.Term, s.Index))
-		}
-	}
-	return strings.Join(parts, r.T("; "))
+	return n.WouldLose(power)
 }
 
 // snapshots writes for each snapshot whether a restart loads it, and why.

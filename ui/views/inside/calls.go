@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -19,10 +20,15 @@ type call struct {
 	does say.Word
 }
 
-// Calls that several events have.
+// Calls that several events have, or that do not run in each of their events.
 var (
-	serveHTTP     = call{"httpKVAPI.ServeHTTP", "rA", "reads the client's HTTP request"}
-	serveChannels = call{"raftNode.serveChannels", "R", "waits in a select for the clock, the next Ready, an error or the end"}
+	serveHTTP       = call{"httpKVAPI.ServeHTTP", "rA", "reads the client's HTTP request"}
+	serveChannels   = call{"raftNode.serveChannels", "R", "waits in a select for the clock, the next Ready, an error or the end"}
+	listen          = call{"serveHTTPKVAPI", "A", "begins to listen for clients"}
+	triggerSnapshot = call{"raftNode.maybeTriggerSnapshot", "R", "takes a snapshot after snapCount entries"}
+	saveSnap        = call{"raftNode.saveSnap", "RnSwW", "writes the snapshot file, and then its record in the WAL"}
+	// saveRecordFirst replaces saveSnap on a node with the fault snapshot-record-before-file.
+	saveRecordFirst = call{"raftNode.saveSnap", "RnSwW", "writes the record in the WAL before the snapshot file"}
 )
 
 // calls has the functions of raftexample that belong to each kind of event.
@@ -31,14 +37,16 @@ var calls = map[view.EventKind][]call{
 		{"raftNode.startRaft", "RS", "creates the snapshotter and starts everything else"},
 		{"raftNode.replayWAL", "SWaM", "reads the snapshot and the WAL, and fills MemoryStorage"},
 		{"newKVStore", "yK", "gets the snapshotter from snapshotterReady, and loads the snapshot"},
-		{"serveHTTPKVAPI", "A", "begins to listen for clients"},
+		listen,
 	},
-	view.ConfigProposed: {serveHTTP, {"raftNode.serveChannels", "cR", "receives the change from confChangeC and proposes it to raft"}},
-	view.Got:            {serveHTTP, {"kvstore.Lookup", "lK", "reads the map of this node, which can be stale"}},
-	view.Ticked:         {serveChannels, {"node.Tick", "R", "advances raft's clock, every 100 ms"}},
-	view.Took:           {serveChannels, {"node.Ready", "R", "returns what raft asks the program to do next"}},
-	view.SavedSnapshot:  {{"raftNode.saveSnap", "RnSwW", "writes the snapshot file, and then its record in the WAL"}},
-	view.SavedWAL:       {{"wal.Save", "RwW", "writes HardState and Entries to the disk"}},
+	view.ConfigProposed:  {serveHTTP, {"raftNode.serveChannels", "cR", "receives the change from confChangeC and proposes it to raft"}},
+	view.Campaigned:      {{"node.Campaign", "R", "starts an election at once; raftexample does not do this"}},
+	view.TransferStarted: {{"node.TransferLeadership", "R", "asks the leader to hand over; raftexample does not do this"}},
+	view.Got:             {serveHTTP, {"kvstore.Lookup", "lK", "reads the map of this node, which can be stale"}},
+	view.Ticked:          {serveChannels, {"node.Tick", "R", "advances raft's clock, every 100 ms"}},
+	view.Took:            {serveChannels, {"node.Ready", "R", "returns what raft asks the program to do next"}},
+	view.SavedSnapshot:   {saveSnap},
+	view.SavedWAL:        {{"wal.Save", "RwW", "gives HardState and Entries to the WAL"}},
 	view.AppliedSnapshot: {
 		{"raftStorage.ApplySnapshot", "RaM", "replaces raft's log in memory by the snapshot"},
 		{"raftNode.publishSnapshot", "RmK", "sends nil on commitC, so that the store loads the snapshot"},
@@ -49,9 +57,9 @@ var calls = map[view.EventKind][]call{
 	view.Applied:         {{"kvstore.readCommits", "mK", "decodes the entry and writes the key into the map"}},
 	view.ConfigChanged:   {{"node.ApplyConfChange", "R", "tells raft the new configuration"}, {"transport.AddPeer, RemovePeer", "RsT", "connects to a new member, or forgets a removed one"}},
 	view.TriggeredSnapshot: {
-		{"raftNode.maybeTriggerSnapshot", "R", "takes a snapshot after snapCount entries"},
+		triggerSnapshot,
 		{"kvstore.getSnapshot", "K", "returns the map as JSON"},
-		{"raftNode.saveSnap", "RnSwW", "writes the snapshot file, and then its record in the WAL"},
+		saveSnap,
 	},
 	view.Compacted:        {{"raftStorage.Compact", "RaM", "removes old entries from MemoryStorage"}},
 	view.Advanced:         {{"node.Advance", "R", "tells raft that the Ready is done"}},
@@ -69,7 +77,7 @@ var (
 		{"kvstore.Propose", "pK", "encodes key and value with gob"},
 		{"raftNode.serveChannels", "qR", "reads the text from proposeC and proposes it to raft"},
 	}
-	read = []call{{"node.ReadIndex", "rAR", "confirms that this node still leads; raftexample does not do this"}}
+	read = []call{{"node.ReadIndex", "rAR", "asks the leader for a read index; raftexample does not do this"}}
 	// sendSnapshot is the call before transport.Send if one of the messages has a snapshot.
 	sendSnapshot = call{"raftNode.processMessages", "R", "puts the current ConfState into the MsgSnap"}
 	// removed is what happens when a node reads its own removal, and closed when proposeC is closed. Both lead to stop.
@@ -94,7 +102,7 @@ var starts = map[view.Stage][]call{
 	view.StartNode:   {{"raft.RestartNode", "RM", "starts raft with the content of MemoryStorage"}},
 	view.LoadStore: {
 		{"newKVStore", "ySK", "gets the snapshotter from snapshotterReady, and loads the snapshot"},
-		{"serveHTTPKVAPI", "A", "begins to listen for clients"},
+		listen,
 	},
 }
 
@@ -108,7 +116,8 @@ func callsOf(s *view.Step, id view.NodeID) (list []call) {
 			continue
 		}
 		for _, c := range callsFor(e) {
-			if !seen[c.function+c.places] {
+			c, runs := asItRuns(c, s, s.View.Node(id))
+			if runs && !seen[c.function+c.places] {
 				seen[c.function+c.places] = true
 				list = append(list, c)
 			}
@@ -117,8 +126,31 @@ func callsOf(s *view.Step, id view.NodeID) (list []call) {
 	return list
 }
 
+// asItRuns returns a call as node n makes it in a step. runs is false if the node leaves it out.
+func asItRuns(c call, s *view.Step, n *view.Node) (_ call, runs bool) {
+	switch c {
+	case saveSnap:
+		if n.Broken.Has(rule.SnapshotRecordBeforeFile) || s.Stage == view.ApplySnapshot {
+			return saveRecordFirst, true
+		}
+	case triggerSnapshot:
+		if s.Stage != view.TriggerSnapshot {
+			c.does = say.Word("takes a snapshot early, because a user has asked for it")
+		}
+	case sendSnapshot:
+		return c, !n.Broken.Has(rule.SkipSnapshotConfState)
+	case listen:
+		return c, !n.WaitsForNil
+	}
+	return c, true
+}
+
 func callsFor(e *view.Event) []call {
 	switch e.Kind {
+	case view.Ticked:
+		if e.Subject == view.StallTimer { // only the time passes
+			return nil
+		}
 	case view.Proposed:
 		if r, ok := e.Subject.(*view.Request); ok && r.Kind == view.ReadRequest {
 			return read

@@ -4,6 +4,7 @@ package inside
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -78,10 +79,7 @@ func (d drawing) draw(f *frame.Frame, c grid.Canvas, n *view.Node, list []call) 
 // contents returns what each box has inside.
 func contents(f *frame.Frame, n *view.Node) map[place][]paint.Piece {
 	disk := []paint.Piece{paint.Label(f.T("last ")), paint.Plain(fmt.Sprint(n.Disk.Last))}
-	snapshot := []paint.Piece{paint.Label(f.T("no snapshot"))}
-	if n.Disk.Snapshot > 0 {
-		snapshot = []paint.Piece{paint.Label(f.T("snapshot at ")), paint.Plain(fmt.Sprint(n.Disk.Snapshot))}
-	}
+	snapshot := newestSnapshot(f, n)
 	if n.Starting() {
 		return map[place][]paint.Piece{walFiles: disk, snapshotter: snapshot, raftNode: {paint.In(paint.Warn, f.F("starts; the next stage is %v", n.Stage))}}
 	}
@@ -90,18 +88,14 @@ func contents(f *frame.Frame, n *view.Node) map[place][]paint.Piece {
 	}
 	state := paint.StateOf(n)
 	words := state.Words(f.Language)
-	serves := paint.Label(f.T("serves"))
-	if n.WaitsForNil {
-		serves = paint.In(paint.Bad, f.T("✗ closed"))
-	}
 	return map[place][]paint.Piece{
-		restAPI:   {serves},
+		restAPI:   {serves(f, n)},
 		kvStore:   store(f, n),
 		transport: {paint.Label(f.F("to %d nodes", peers(n)))},
 		raftNode: {
 			paint.In(state.Style, state.Glyph+" "+words[0]), paint.Label(f.T("  term ")), paint.In(paint.Term(n.Term), fmt.Sprint(n.Term)),
 			paint.Label("  commit "), paint.Plain(fmt.Sprint(n.Commit)), paint.Label("  appliedIndex "), paint.Plain(fmt.Sprint(n.Applied)),
-			paint.Label("  snapshotIndex "), paint.Plain(fmt.Sprint(n.Log.Compacted)),
+			paint.Label("  snapshotIndex "), paint.Plain(fmt.Sprint(snapshotIndex(f, n))),
 		},
 		walFiles:      disk,
 		memoryStorage: stored(f, n),
@@ -109,20 +103,27 @@ func contents(f *frame.Frame, n *view.Node) map[place][]paint.Piece {
 	}
 }
 
-// stored returns the entries in MemoryStorage. Newer ones are only in raft until the stage append-storage has run.
+func newestSnapshot(f *frame.Frame, n *view.Node) []paint.Piece {
+	if n.Disk.Snapshot == 0 {
+		return []paint.Piece{paint.Label(f.T("no snapshot"))}
+	}
+	return []paint.Piece{paint.Label(f.T("snapshot at ")), paint.Plain(fmt.Sprint(n.Disk.Snapshot))}
+}
+
+func serves(f *frame.Frame, n *view.Node) paint.Piece {
+	if n.WaitsForNil {
+		return paint.In(paint.Bad, f.T("✗ closed"))
+	}
+	return paint.Label(f.T("serves"))
+}
+
+// stored returns the entries in MemoryStorage.
 func stored(f *frame.Frame, n *view.Node) []paint.Piece {
-	if n.Ready != nil && n.Ready.Snapshot != nil && n.Stage <= view.ApplySnapshot {
-		// Log has the snapshot already, but MemoryStorage does not.
-		return []paint.Piece{paint.Label(f.T("old entries"))}
-	}
-	last := n.Saved()
-	if n.Ready != nil && n.Stage <= view.AppendStorage && len(n.Ready.Entries) > 0 {
-		last = min(last, n.Ready.Entries[0].Index-1)
-	}
-	if last < n.Log.First() {
+	first, last := storedRange(f, n)
+	if last < first {
 		return []paint.Piece{paint.Label(f.T("empty"))}
 	}
-	return []paint.Piece{paint.Label(f.T("entries ")), paint.Plain(fmt.Sprintf("%d–%d", n.Log.First(), last))}
+	return []paint.Piece{paint.Label(f.T("entries ")), paint.Plain(fmt.Sprintf("%d–%d", first, last))}
 }
 
 // store returns the newest keys of the store, or their number if there are many.
@@ -140,23 +141,28 @@ func store(f *frame.Frame, n *view.Node) []paint.Piece {
 	return []paint.Piece{paint.Plain(strings.Join(text, " "))}
 }
 
-// peers returns the number of the other members.
+// peers returns the number of the nodes to which a node sends: the other members, also those of both halves of a joint
+// configuration. A node that joins answers its leader before it knows the members.
 func peers(n *view.Node) int {
-	if n.Config == nil {
+	c := n.Config
+	if c == nil {
 		return 0
 	}
-	return max(len(n.Config.Voters)+len(n.Config.Learners)-1, 0)
+	all := slices.Concat(c.Voters, c.Outgoing, c.Learners, []view.NodeID{n.Lead})
+	all = slices.DeleteFunc(all, func(id view.NodeID) bool { return id == 0 || id == n.ID })
+	slices.Sort(all)
+	return len(slices.Compact(all))
 }
 
 // drawCalls lists the functions, one in a row with what it does. It leaves out the first ones if there is not enough
 // room. If the node does nothing in the step, it says who does.
 func drawCalls(f *frame.Frame, c grid.Canvas, s *view.Step, list []call) {
 	if len(list) == 0 {
-		text := f.F("%v does nothing in this step.", f.ReadyNode())
-		if s.Node != 0 && s.Node != f.ReadyNode() {
-			text = f.F("%v does nothing in this step. %v acts.", f.ReadyNode(), s.Node)
+		if s.Node != 0 && callsOf(s, s.Node) != nil {
+			c.Text(2, 0, paint.Dim, f.F("%v does nothing in this step. %v acts.", f.ReadyNode(), s.Node))
+		} else {
+			c.Text(2, 0, paint.Dim, f.F("%v does nothing in this step.", f.ReadyNode()))
 		}
-		c.Text(2, 0, paint.Dim, text)
 		return
 	}
 	list = list[max(len(list)-c.H(), 0):]

@@ -37,7 +37,7 @@ func TestThePicturesAndTheirMasksHaveTheSameSize(t *testing.T) {
 
 // allCalls returns every call that the view can name.
 func allCalls() []call {
-	all := slices.Concat([]call{sendSnapshot}, put, read, removed, closed, stop, fail)
+	all := slices.Concat([]call{sendSnapshot, saveRecordFirst}, put, read, removed, closed, stop, fail)
 	for _, list := range calls {
 		all = append(all, list...)
 	}
@@ -86,12 +86,28 @@ func TestAPutGoesThroughAllParts(t *testing.T) {
 func TestMemoryStorageKeepsItsEntriesUntilTheSnapshotIsApplied(t *testing.T) {
 	lines := []string{"cluster seed=1 snapshot=2 catchup=0", "until leader == 3", "settle", "isolate 1", "put x 1", "settle", "put x 2", "settle",
 		"put x 3", "settle", "heal", `until node(1).stage == "apply-snapshot" within 40`}
-	for _, want := range []string{"old entries", "empty"} {
+	for _, want := range []string{"entries ", "empty"} {
 		f := frametest.Of(t, frame.InsidePage, lines...)
 		if got := stored(f, f.View().Node(1))[0].Text; got != want {
 			t.Errorf("after %q, MemoryStorage has %q, want %q", lines[len(lines)-1], got, want)
 		}
 		lines = append(lines, "stage 1")
+	}
+}
+
+func TestTheBoxesShowTheValuesOfTheProgram(t *testing.T) {
+	led := []string{"cluster nodes=3", "settle", "campaign 1", "settle"}
+	for want, lines := range map[string][]string{
+		// raft has replaced 2/5 and 2/6, but MemoryStorage still has them.
+		"entries 1–6":     {"isolate 1", "put a 1 via 1", "put b 2 via 1", "settle", "campaign 2", "settle", "heal", "until entry(1, 5).term == 3"},
+		"snapshotIndex 5": {"put x 1", "settle", "snapshot 1"},
+		"to 4 nodes":      {"change +4 +5 -2 -3 explicit", "run 2"},
+	} {
+		g := grid.New(120, 24)
+		Draw(frametest.Of(t, frame.InsidePage, slices.Concat(led, lines)...), g.Canvas())
+		if got := g.Render(grid.Plain()); !strings.Contains(got, want) {
+			t.Errorf("%q is not shown:\n%s", want, got)
+		}
 	}
 }
 

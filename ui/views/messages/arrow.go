@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -31,6 +32,8 @@ const (
 
 // fates has the events that end a message.
 var fates = map[view.EventKind]fate{view.Delivered: delivered, view.Dropped: dropped, view.Lost: lost}
+
+var fateWords = [...]say.Word{dropped: "dropped", lost: "lost"}
 
 // track is the part of a lane between the sender and the receiver. Its cells count from 1, beside the sender, to length.
 type track struct {
@@ -70,10 +73,7 @@ func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
 	case flying:
 		end = t.rest(a.InFlight, w.View().Tick, grid.Width(label))
 	case dropped, lost:
-		end, note = w.lostAt(t, a, cmp.Or(start, t.rest(a.InFlight, 0, grid.Width(label)))), w.T("lost")
-		if a.fate == dropped {
-			note = w.T("dropped")
-		}
+		end, note = w.lostAt(t, a, cmp.Or(start, t.rest(a.InFlight, 0, grid.Width(label)))), w.Say(fateWords[a.fate])
 		if label = w.label(a, end-1); !strings.Contains(label, a.Type.String()) {
 			label, note = "", a.Type.String()+" "+note
 		}

@@ -81,7 +81,7 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 	var parts [][][]paint.Piece
 	if d.selected != nil {
 		var meaning [][]paint.Piece
-		for _, text := range grid.Wrap(fmt.Sprintf("#%d: %s", d.selected.ID, d.Say(Explain(d.selected))), width-8) {
+		for _, text := range grid.Wrap(fmt.Sprintf("#%d: %s", d.selected.ID, d.Say(ExplainIn(v, d.selected))), width-8) {
 			meaning = append(meaning, []paint.Piece{paint.Label(text)})
 		}
 		parts = append(parts, meaning)
@@ -175,7 +175,7 @@ func linkCell(faults *view.Links, l view.Link, n int) paint.Piece {
 	switch {
 	case l.From == l.To:
 		return paint.Plain("")
-	case faults.Between(l.From, l.To) != nil:
+	case faults.Between(l.From, l.To) != nil, rule != nil && rule.LossPercent == 100:
 		return paint.In(paint.Bad, "✗")
 	case slow && n > 0:
 		return paint.In(paint.Warn, fmt.Sprintf("%d~", n))

@@ -1,14 +1,16 @@
 package messages
 
 import (
+	"slices"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// Explain explains a message in one or more sentences. It returns an empty text for a type of
-// message that raft does not send.
+// Explain explains in one or more sentences what the sender says with a message. They stay true when the message is
+// old. Explain returns an empty text for a type of message that raft does not send.
 func Explain(m *view.Message) say.Sayer {
 	switch m.Type {
 	case raftpb.MsgApp:
@@ -24,25 +26,50 @@ func Explain(m *view.Message) say.Sayer {
 	case raftpb.MsgPreVoteResp:
 		return explainPreVoteAnswer(m)
 	case raftpb.MsgHeartbeat:
-		return say.New("%v leads term %d, so %v does not start an election. At least the entries up to index %d are committed.",
-			m.From, m.Term, m.To, m.Commit)
+		return say.New("%v announces that it leads term %d. At least the entries up to index %d are committed.", m.From, m.Term, m.Commit)
 	case raftpb.MsgHeartbeatResp:
-		return say.New("%v has received the heartbeat of %v. If the log of %v is behind, %v sends the missing entries.", m.From, m.To, m.From, m.To)
+		return say.New("%v has received the heartbeat of %v. Such an answer makes a leader send the entries that the follower lacks.", m.From, m.To)
 	case raftpb.MsgSnap:
 		return explainSnap(m)
 	case raftpb.MsgTimeoutNow:
-		return say.New("%v transfers its leadership. %v starts an election at once, without waiting for its timeout.", m.From, m.To)
+		return say.New("%v transfers its leadership. It asks %v to start an election at once, without waiting for its timeout.", m.From, m.To)
 	case raftpb.MsgProp:
 		proposals := say.Each(m.Entries, func(e raftpb.Entry) say.Sayer { return view.SayData(&e) })
-		return say.New("%v is not the leader, so it forwards a proposal to %v: %s.", m.From, m.To, say.Join(proposals, ", "))
+		return say.New("A follower forwards a proposal of %v to its leader %v: %s.", m.From, m.To, say.Join(proposals, ", "))
 	case raftpb.MsgReadIndex:
 		return say.New("Before a linearizable read, %v asks %v which index %v must have applied.", m.From, m.To, m.From)
 	case raftpb.MsgReadIndexResp:
-		return say.New("%v is still the leader. %v can answer the read when it has applied index %d.", m.From, m.To, m.Index)
+		return say.New("%v answers as the leader of term %d: the read on %v must wait until index %d is applied.", m.From, m.Term, m.To, m.Index)
 	case raftpb.MsgTransferLeader:
 		return say.New("%v is asked to transfer its leadership to %v.", m.To, m.From)
 	}
 	return say.Word("")
+}
+
+// ExplainIn is Explain for a message in the cluster v. If the message is in flight, ExplainIn adds what its receiver
+// would do with it now.
+func ExplainIn(v *view.View, m *view.Message) say.Sayer {
+	flies := slices.ContainsFunc(v.Messages, func(f view.InFlight) bool { return f.ID == m.ID })
+	if effect := outlook(v.Node(m.To), m); flies && effect != nil {
+		return say.Join([]say.Sayer{Explain(m), effect}, "")
+	}
+	return Explain(m)
+}
+
+// outlook says what node `to` would do with a message now, nil if that is unknown or what the sender asks for. to is nil
+// for a node that was never started.
+func outlook(to *view.Node, m *view.Message) *say.Text {
+	switch {
+	case to != nil && (to.Unobserved() || to.Unknown != 0):
+		return nil
+	case to == nil || !to.Up:
+		return say.New(" %v is down, so the message is lost if it arrives now.", m.To)
+	case m.Term != 0 && m.Term < to.Term && m.Type != raftpb.MsgPreVote: // raft rejects a MsgPreVote
+		return say.New(" %v is at the higher term %d, so it ignores the message.", m.To, to.Term)
+	case m.Type == raftpb.MsgHeartbeat && to.StalledTicks == 0 && (to.Role != view.Leader || to.Term < m.Term):
+		return say.New(" If it arrives now, %v restarts its election timer.", m.To)
+	}
+	return nil
 }
 
 func explainApp(m *view.Message) say.Sayer {
@@ -64,21 +91,21 @@ func explainApp(m *view.Message) say.Sayer {
 
 func explainAppResp(m *view.Message) say.Sayer {
 	if m.Reject {
-		return say.New("%v has no entry at index %d, or a different one than %v. The two logs may agree up to %d/%d.", m.From, m.Index, m.To, m.LogTerm, m.RejectHint)
+		return say.New("%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %d/%d.", m.From, m.Index, m.To, m.LogTerm, m.RejectHint)
 	}
 	if m.Index == 0 {
 		// raft answers this to a leader of a lower term (raft.go, Step), and to a snapshot that it
 		// does not need. Other answers have at least index 1, because a leader's log is never
 		// empty.
-		return say.New("%v acknowledges no entries. It is in term %d, so a leader of a lower term steps down.", m.From, m.Term)
+		return say.New("%v acknowledges no entries, and reports its term %d. This makes a leader of a lower term step down.", m.From, m.Term)
 	}
-	return say.New("The log of %v agrees with the log of %v up to index %d.", m.From, m.To, m.Index)
+	return say.New("%v reports that its log agrees with the log of %v up to index %d.", m.From, m.To, m.Index)
 }
 
 // explainVote explains a MsgVote or MsgPreVote. question says what the candidate asks. explainVote
 // adds the condition for a vote.
 func explainVote(m *view.Message, question say.Sayer) say.Sayer {
-	rule := say.New(" The log of %v ends at %d/%d. %v votes only if its own log is not more up to date.", m.From, m.LogTerm, m.Index, m.To)
+	rule := say.New(" %v reports that its log ends at %d/%d. %v votes only if its own log is not more up to date.", m.From, m.LogTerm, m.Index, m.To)
 	return say.Join([]say.Sayer{question, rule}, "")
 }
 
@@ -93,7 +120,7 @@ func explainVoteAnswer(m *view.Message) say.Sayer {
 // planned election if the answer is yes, and the current term of the answering node if it is no.
 func explainPreVoteAnswer(m *view.Message) say.Sayer {
 	if m.Reject {
-		return say.New("%v, which is in term %d, would not vote for %v.", m.From, m.Term, m.To)
+		return say.New("%v answers in term %d that it would not vote for %v.", m.From, m.Term, m.To)
 	}
 	return say.New("%v would vote for %v in term %d.", m.From, m.To, m.Term)
 }
@@ -102,6 +129,6 @@ func explainSnap(m *view.Message) say.Sayer {
 	if m.Snapshot == nil {
 		return say.New("%v sends %v a snapshot.", m.From, m.To)
 	}
-	return say.New("%v needs entries that %v has compacted. The snapshot at %d/%d replaces them. It has %d bytes.",
-		m.To, m.From, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data))
+	return say.New("%v has compacted the entries that it would send to %v. The snapshot at %d/%d replaces them. It has %d bytes.",
+		m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data))
 }

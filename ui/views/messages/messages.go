@@ -175,9 +175,9 @@ func linkFaults(in lang.Language, l *view.Links) (faults []string) {
 		faults = append(faults, in.F("cut %v→%v", cut.From, cut.To))
 	}
 	for _, r := range l.Rules {
-		fault := in.T("all links")
-		if r.From != 0 || r.To != 0 {
-			fault = in.Node(r.From) + "→" + in.Node(r.To)
+		fault := in.Node(r.From) + "→" + in.Node(r.To)
+		if r.Link == (view.Link{}) {
+			fault = in.T("all links")
 		}
 		if r.MaxDelay > 0 || r.LossPercent == 0 {
 			fault += in.F(" delay %d..%d", r.MinDelay, r.MaxDelay)

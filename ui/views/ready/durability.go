@@ -3,7 +3,6 @@ package ready
 import (
 	"go.etcd.io/etcd/raft/v3"
 
-	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -12,122 +11,82 @@ import (
 type level uint8
 
 const (
-	inMemory level = iota // lost when the process ends
-	inBuffer              // in the WAL's own buffer: lost when the process ends
-	withOS                // written, but not fsynced: lost when the machine loses power
-	onDisk                // fsynced
+	inProcess level = iota // lost when the process ends
+	withOS                 // written, but not fsynced: lost when the machine loses power
+	onDisk                 // fsynced
 )
 
-var levels = [...]say.Word{inMemory: "in memory", inBuffer: "in the buffer", withOS: "in the OS cache", onDisk: "on disk"}
-
-// level returns how durable the data of a stage is now.
-func (v *readyView) level(s view.Stage) level {
-	d := v.node.Disk
+// level returns how durable the HardState, the Entries or the Snapshot of the Ready is now.
+func (v *readyView) level(part string) level {
 	switch {
-	case v.partState("", s) != done:
-		return inMemory
-	case v.synced(s):
+	case v.remainsIn(part, v.node.Remains(true)):
 		return onDisk
-	case d.BufferedBytes > 0:
-		return inBuffer
-	case d.UnsyncedBytes > 0:
+	case v.remainsIn(part, v.node.Remains(false)):
 		return withOS
 	}
-	return onDisk
+	return inProcess
 }
 
-// synced reports whether a stage wrote data and fsynced all of it.
-func (v *readyView) synced(s view.Stage) bool {
-	if v.ran[s] == nil {
-		return false
+// remainsIn reports whether a crash leaves a part of the Ready. An empty part counts as left.
+func (v *readyView) remainsIn(part string, r *view.Remains) bool {
+	switch hs, es := v.rd.Hard, v.rd.Entries; part {
+	case "HardState":
+		return raft.IsEmptyHardState(hs) || r.Term == hs.Term && uint64(r.Vote) == hs.Vote && r.Commit >= hs.Commit
+	case "Entries":
+		return len(es) == 0 || r.Has(es[len(es)-1].Term, es[len(es)-1].Index)
 	}
-	synced := false
-	for _, e := range v.ran[s].Events {
-		if e.Kind == view.SavedWAL || e.Kind == view.SavedSnapshot {
-			if !e.Synced {
-				return false
-			}
-			synced = true
-		}
-	}
-	return synced
+	return v.rd.Snapshot == nil || r.Snapshot >= v.rd.Snapshot.Index
 }
 
-// hardLevel returns how durable the Ready's HardState is.
-func (v *readyView) hardLevel() level {
-	if v.breaks(rule.ForgetHardState) || v.leftOut("HardState", view.SaveWAL) {
-		return inMemory
+// durability says where the HardState, the Entries or the Snapshot is after the stage that saves it, or after the node
+// went down. safe is set if it is on disk.
+func (v *readyView) durability(part string) (words say.Word, safe bool) {
+	switch l := v.level(part); {
+	case v.node.Down() && l == inProcess:
+		return say.Word("lost"), false
+	case v.node.Down():
+		return say.Word("still on disk"), true
+	case l == onDisk:
+		return say.Word("on disk"), true
+	case l == withOS:
+		return say.Word("in the OS cache"), false
+	case part == "Snapshot": // a restart ignores it until the WAL has a commit index that covers it
+		return say.Word("not valid yet"), false
 	}
-	return v.level(view.SaveWAL)
+	return say.Word("in the buffer"), false
 }
-
-// snapshotLevel returns how durable the Ready's Snapshot is: its file and the WAL's record.
-func (v *readyView) snapshotLevel() level {
-	if v.breaks(rule.SnapshotRecordBeforeFile) { // the stage apply-snapshot writes the file
-		return min(v.level(view.SaveSnapshot), v.level(view.ApplySnapshot))
-	}
-	return v.level(view.SaveSnapshot)
-}
-
-// durability says whether one field of the Ready is saved, applied or sent.
-type durability struct {
-	field string
-	// saved is set for a field that belongs on disk. level is only valid for such a field.
-	saved bool
-	level level
-	// words describe the state: "in the buffer". For other fields they describe the state after the stage.
-	words string
-}
-
-// durabilities returns the durability of each field that is saved, applied or sent. It leaves
-// out empty fields.
-func (v *readyView) durabilities() []durability {
-	var all []durability
-	// survived is only used if the node went down. It is set if the field was on disk.
-	saved := func(field string, l level, survived bool) {
-		word := levels[l]
-		if v.memoryLost() {
-			l, word = inMemory, say.Word("lost")
-			if survived {
-				l, word = onDisk, say.Word("still on disk")
-			}
-		}
-		all = append(all, durability{field, true, l, v.Say(word)})
-	}
-	if hs := v.rd.Hard; !raft.IsEmptyHardState(hs) {
-		saved("HardState", v.hardLevel(), v.node.Term == hs.Term && uint64(v.node.Vote) == hs.Vote && v.node.Commit == hs.Commit)
-	}
-	if es := v.rd.Entries; len(es) > 0 {
-		last, l := es[len(es)-1], v.level(view.SaveWAL)
-		if v.leftOut("Entries", view.SaveWAL) {
-			l = inMemory
-		}
-		saved("Entries", l, v.node.Log.Term(last.Index) == last.Term)
-	}
-	if s := v.rd.Snapshot; s != nil {
-		saved("Snapshot", v.snapshotLevel(), v.node.Disk.Snapshot >= s.Index)
-	}
-	if len(v.publishes()) > 0 {
-		words := v.T("applied, only in memory")
-		if v.memoryLost() {
-			words = v.T("lost with the memory")
-		}
-		all = append(all, durability{field: "CommittedEntries", words: words})
-	}
-	if len(v.rd.Messages) > 0 {
-		all = append(all, durability{field: "Messages", words: v.T("sent")})
-	}
-	return all
-}
-
-// memoryLost reports whether the node went down during or after the Ready.
-func (v *readyView) memoryLost() bool { return v.stoppedAt() != view.NoStage || v.node.Down() }
 
 // sentTooEarly reports whether the node has sent the messages before it wrote the data that it
 // must fsync first. A crash would lose this data.
 func (v *readyView) sentTooEarly() bool {
-	if v.state(view.Send) != done || !v.rd.MustSync {
-		return false
+	return v.state(view.Send) == done && v.rd.MustSync && (v.level("HardState") == inProcess || v.level("Entries") == inProcess)
+}
+
+// crashNow returns what a crash would lose now. It names the loss of a power failure if that is another one.
+func (v *readyView) crashNow() string {
+	var text string
+	killed, powerLost := v.node.Remains(false), v.node.Remains(true)
+	loss := v.node.WouldLose(false)
+	switch {
+	case killed.Unusable():
+		text = v.T("After a crash now, the node could not start from its files.")
+	case loss == nil:
+		text = v.T("A crash now would lose no data.")
+	default:
+		text = v.F("A crash now would lose %s.", loss)
 	}
-	return v.level(view.SaveWAL) < withOS || !raft.IsEmptyHardState(v.rd.Hard) && v.hardLevel() < withOS
+	switch powerLoss := v.node.WouldLose(true); {
+	case powerLost == killed || killed.Unusable():
+	case powerLost.Unusable():
+		text += v.T(" After a power loss, the node could not start from its files.")
+	case say.English(powerLoss) != say.English(loss) && powerLoss != nil:
+		text += v.F(" A power loss would lose %s.", powerLoss)
+	}
+	switch {
+	case v.sentTooEarly():
+		text += v.T(" The Messages were sent before the save.")
+	case len(v.rd.Messages) > 0 && v.state(view.Send) != done:
+		text += v.T(" The Messages would not be sent.")
+	}
+	return text
 }

@@ -2,7 +2,6 @@ package ready
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -81,29 +80,25 @@ func crashAtEachStage(t *testing.T, id view.NodeID, lines []string) {
 func compareWithCrashed(t *testing.T, where string, v *readyView, left *view.Node, need level) {
 	t.Helper()
 	rd := v.rd
-	check := func(field string, shown, recovered bool) {
-		i := slices.IndexFunc(v.durabilities(), func(d durability) bool { return d.field == field })
-		if i < 0 {
-			t.Errorf("%s: the view does not show %v", where, field)
-		} else if shown != recovered {
-			t.Errorf("%s: the view shows %v as %q, but the crashed node still has it: %v", where, field, v.durabilities()[i].words, recovered)
+	check := func(field string, recovered bool) {
+		if shown := v.level(field) >= need; shown != recovered {
+			t.Errorf("%s: the view shows that %v survives: %v, but the crashed node still has it: %v", where, field, shown, recovered)
 		}
 	}
 	if hs := rd.Hard; !raft.IsEmptyHardState(hs) {
-		recovered := left.Term == hs.Term && uint64(left.Vote) == hs.Vote && left.Commit == hs.Commit
-		check("HardState", v.hardLevel() >= need, recovered)
+		check("HardState", left.Term == hs.Term && uint64(left.Vote) == hs.Vote && left.Commit == hs.Commit)
 	}
 	if es := rd.Entries; len(es) > 0 {
-		check("Entries", v.level(view.SaveWAL) >= need, left.Log.Term(es[len(es)-1].Index) == es[len(es)-1].Term)
+		check("Entries", left.Log.Term(es[len(es)-1].Index) == es[len(es)-1].Term)
 	}
 	if s := rd.Snapshot; s != nil {
-		check("Snapshot", min(v.snapshotLevel(), v.hardLevel()) >= need, left.Disk.Snapshot >= s.Index)
+		check("Snapshot", left.Disk.Snapshot >= s.Index)
 	}
-	if e := event(v, view.TriggerSnapshot, view.TriggeredSnapshot); e != nil {
-		shown, recovered := v.level(view.TriggerSnapshot) >= need && v.hardLevel() >= need, left.Disk.Snapshot >= e.Index
-		if shown != recovered {
-			t.Errorf("%s: the view shows the node's own snapshot as saved: %v, but the crashed node still has it: %v", where, shown, recovered)
-		}
+	switch r := v.node.Remains(need == onDisk); {
+	case r.Damaged != (left.Failure != nil):
+		t.Errorf("%s: the view has the files as damaged: %v, but the crashed node has the failure %v", where, r.Damaged, left.Failure)
+	case !r.Damaged && r.Snapshot != left.Disk.Snapshot:
+		t.Errorf("%s: the view has snapshot %d as saved, but the crashed node has %d", where, r.Snapshot, left.Disk.Snapshot)
 	}
 }
 
@@ -113,17 +108,32 @@ func TestACrashAfterTheReadyLosesTheBufferedCommitIndex(t *testing.T) {
 	if v.rd.MustSync {
 		t.Fatal("the last Ready has MustSync true")
 	}
-	if d := v.durabilities()[0]; d.field != "HardState" || d.words != "lost" {
-		t.Errorf("the view shows %s as %q, want HardState as lost", d.field, d.words)
+	if words, _ := v.durability("HardState"); words != "lost" {
+		t.Errorf("the view shows the HardState as %q, want lost", words)
 	}
 }
 
-// event returns the first event of a kind in a stage of the Ready, nil if there is none.
-func event(v *readyView, s view.Stage, kind view.EventKind) *view.Event {
-	if step := v.ran[s]; step != nil {
-		if i := slices.IndexFunc(step.Events, func(e view.Event) bool { return e.Kind == kind }); i >= 0 {
-			return &step.Events[i]
-		}
+func TestACrashLosesAnEntryThatIsInNoReadyYet(t *testing.T) {
+	v := newReadyView(frameOf(t, 1, script(led, "tick 1", "stage 1", "put x 1")...))
+	if got, want := v.crashNow(), "A crash now would lose entry 2/5 put x=1."; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
-	return nil
+}
+
+func TestACrashLosesASnapshotUntilTheCommitIndexIsSaved(t *testing.T) {
+	v := newReadyView(frameOf(t, 3, "cluster nodes=3 catchup=0", "settle", "campaign 1", "settle", "crash 3", "put a 1", "settle",
+		"snapshot 1", "restart 3", `until any(messages, .type == "MsgSnap")`, "ready 1", "deliver MsgSnap", "stage 3"))
+	if got, want := v.crashNow(), "A crash now would lose snapshot 2/5. The Messages would not be sent."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if words, safe := v.durability("Snapshot"); safe || words != "not valid yet" {
+		t.Errorf("the view shows the Snapshot as %q", words)
+	}
+}
+
+func TestAPowerLossIsNamedIfItLosesMore(t *testing.T) {
+	v := newReadyView(frameOf(t, 1, script(led, "violate no-fsync", "put x 1", "stage 1 3")...))
+	if got, want := v.crashNow(), "A crash now would lose no data. A power loss would lose entry 2/5 put x=1."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
@@ -43,7 +42,13 @@ func (v *readyView) explain(c grid.Canvas) {
 // paragraphs returns the explanation of the chosen stage. There must be a Ready.
 func (v *readyView) paragraphs() []paint.Piece {
 	s := v.chosen()
-	if s == view.NoStage {
+	switch {
+	case s != view.NoStage:
+	case !v.node.ReadyWaiting: // the node's loop had no stage for the Ready
+		return nil
+	case v.node.StalledTicks > 0:
+		return []paint.Piece{paint.Plain(v.F("A Ready waits, but %s.", v.stall()))}
+	default:
 		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.", v.Key("stage", "s")))}
 	}
 	var ps []paint.Piece
@@ -66,11 +71,11 @@ func (v *readyView) sentence(s view.Stage) string {
 		return v.F("The stage %v is skipped: %s.", s, v.whySkipped(s))
 	case lost:
 		if v.rd.IsStart() {
-			return v.F("%v %s before the stage %v. The files have not changed, so the next start runs all stages again.", v.node.ID, v.whyDown(), s)
+			return v.F("%v %s before the stage %v. The next start runs all stages again.", v.node.ID, v.whyDown(), s)
 		}
 		return v.F("%v %s before the stage %v. A restart recovers only the part of Ready #%d that is on disk.", v.node.ID, v.whyDown(), s, v.rd.Number)
 	case failed:
-		return v.F("The stage %v failed, so %v stopped. A node must not send or apply data that it could not save. %s.", s, v.node.ID, v.node.Failure)
+		return v.F("The stage %v failed, so %v stopped. A node must not send or apply data that it could not save. %s.", s, v.node.ID, eventOf(v.ran[s], view.Stopped).Reason)
 	case done:
 		if step := v.ran[s]; step != nil {
 			var events []string
@@ -81,6 +86,7 @@ func (v *readyView) sentence(s view.Stage) string {
 			}
 			return v.F("Step %d: %s.", step.View.Step, strings.Join(events, v.T("; ")))
 		}
+		return v.F("The stage %v has run.", s) // its step is too old
 	}
 	return v.does(s)
 }
@@ -102,95 +108,6 @@ var purposes = [...]say.Word{
 	view.FillStorage:  "give snapshot, HardState and entries to MemoryStorage",
 	view.StartNode:    "start raft with the content of MemoryStorage",
 	view.LoadStore:    "load the snapshot into the store",
-}
-
-// does returns in sentences what a stage does with the Ready: which functions it calls, and
-// whether it fsyncs and why. It assumes that the node breaks no rule.
-func (v *readyView) does(s view.Stage) string {
-	rd := v.rd
-	if rd.IsStart() {
-		return v.F("This stage of the start will %s.", purposes[s])
-	}
-	switch s {
-	case view.SaveSnapshot:
-		return v.F("This stage calls Snapshotter.SaveSnap, which writes snapshot %d/%d to a file. Then it calls WAL.SaveSnapshot, which adds a record to the WAL, and fsyncs. The file comes first, so that every record has its file.",
-			rd.Snapshot.Term, rd.Snapshot.Index)
-	case view.SaveWAL:
-		return v.doesSaveWAL()
-	case view.ApplySnapshot:
-		return v.F("This stage calls MemoryStorage.ApplySnapshot with snapshot %d/%d, and the store recovers from the snapshot. Both are in memory, so nothing is fsynced.",
-			rd.Snapshot.Term, rd.Snapshot.Index)
-	case view.AppendStorage:
-		return v.F("This stage adds %s to MemoryStorage, where raft reads its log. MemoryStorage is in memory, so nothing is fsynced.", v.saved())
-	case view.Send:
-		text := v.F("This stage gives these messages to the network: %s. ", v.messageList(rd))
-		if rd.MustSync {
-			return text + v.T("Before that, HardState and Entries must be fsynced.")
-		}
-		return text + v.T("This Ready has no data that must be fsynced before.")
-	case view.Publish:
-		es := v.publishes()
-		if len(es) == 1 && es[0].Type != raftpb.EntryNormal {
-			return v.F("This stage calls RawNode.ApplyConfChange for %s. The node uses the new configuration from now on.", view.SayEntry(&es[0]))
-		}
-		return v.F("This stage applies %s to the store in memory, and answers the clients that wait for them.", paint.EntryList(es))
-	case view.TriggerSnapshot:
-		return v.F("This stage calls MemoryStorage.CreateSnapshot with the data of the store, and saves the snapshot with Snapshotter.SaveSnap and WAL.SaveSnapshot. Then it calls MemoryStorage.Compact, which keeps at least the last %s for slow followers.",
-			view.Entries(int(v.Settings.CatchUp)))
-	}
-	return v.F("This stage calls RawNode.Advance. Now raft knows that Ready #%d is done, and can return the next one.", rd.Number)
-}
-
-// doesSaveWAL is the part of does for the stage save-wal.
-func (v *readyView) doesSaveWAL() string {
-	switch {
-	case v.rd.MustSync:
-		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is true, because %s.", v.saved(), v.syncReason())
-	case v.rd.Snapshot != nil:
-		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is false, but the Ready has a snapshot. A restart uses the snapshot only if the commit index is also on disk.", v.saved())
-	case v.rd.Number == 1: // the first since the WAL was opened
-		return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. After a start, etcd's WAL does not know the saved HardState, and takes every HardState as new.", v.saved())
-	}
-	return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer. MustSync is false, because %s.", v.saved(), v.syncReason())
-}
-
-// saved returns the data that the Ready asks to save: "2 entries and HardState".
-func (v *readyView) saved() any {
-	switch n := len(v.rd.Entries); {
-	case n == 0:
-		return "HardState"
-	case raft.IsEmptyHardState(v.rd.Hard):
-		return view.Entries(n)
-	default:
-		return say.New("%s and %s", view.Entries(n), "HardState")
-	}
-}
-
-// crashNow returns which fields of the Ready a crash would lose now, and the consequences.
-func (v *readyView) crashNow() string {
-	var crash, power []string
-	for _, d := range v.durabilities() {
-		switch {
-		case d.saved && d.level < withOS, d.field == "Messages" && v.state(view.Send) != done:
-			crash = append(crash, d.field)
-		case d.saved && d.level == withOS:
-			power = append(power, d.field)
-		}
-	}
-	text := v.T("A crash now would lose nothing: a restart recovers everything.")
-	if len(crash) > 0 {
-		text = v.F("A crash now would lose: %s.", say.Join(crash, ", "))
-	}
-	if len(power) > 0 {
-		text += v.F(" A power loss would also lose %s.", say.Join(power, ", "))
-	}
-	switch {
-	case v.sentTooEarly():
-		text += v.T(" The messages are already sent, so other nodes rely on the lost data.")
-	case !v.rd.MustSync && !raft.IsEmptyHardState(v.rd.Hard) && v.rd.Snapshot == nil && v.hardLevel() < withOS:
-		text += v.T(" In the HardState only the commit index is new, and raft learns it again.")
-	}
-	return text
 }
 
 // whySkipped returns why a stage has nothing to do.

@@ -6,20 +6,23 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/frametest"
 )
 
-// TestTheFirstSaveAfterARestartFsyncs has a Ready with a HardState and without MustSync.
+// TestTheFirstSaveAfterARestartFsyncs has a Ready with a HardState and without MustSync. It is not the first Ready.
 func TestTheFirstSaveAfterARestartFsyncs(t *testing.T) {
-	f := frametest.Of(t, frame.ReadyPage, "cluster nodes=3 seed=1", "settle", "campaign 1", "settle", "put x 1", "settle",
-		"crash 2", "restart 2", "tick 1", "settle 1", "deliver 1->2", "ready 2")
-	frametest.Select(f, 2)
-	v := newReadyView(f)
-	e := event(v, view.SaveWAL, view.SavedWAL)
-	if e == nil || !e.Synced || v.rd.MustSync {
-		t.Fatalf("Ready #%d has MustSync %v and the event %v, want a fsync without MustSync", v.rd.Number, v.rd.MustSync, e)
-	}
-	if got := v.does(view.SaveWAL); !strings.Contains(got, "and fsyncs, although MustSync is false") {
+	lines := script(led, "put x 1", "settle", "crash 2", "restart 2", "settle", "tick 1", "ready 1", "deliver 1->2", "first 1 stage 2")
+	if got := newReadyView(frameOf(t, 2, lines...)).does(view.SaveWAL); !strings.Contains(got, "and fsyncs, although MustSync is false") {
 		t.Errorf("the stage is explained as %q", got)
+	}
+	if v := newReadyView(frameOf(t, 2, script(lines, "stage 2")...)); !v.walSynced() || v.rd.MustSync {
+		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.rd.Number, v.rd.MustSync)
+	}
+}
+
+func TestAStalledNodeOffersNoKeyForAStage(t *testing.T) {
+	f := frameOf(t, 1, script(led, "put x 1", "stall 1 5")...)
+	f.Page = frame.ClusterPage
+	if got, want := newReadyView(f).none(), "a Ready waits, but n1 is stalled for 5 more ticks"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -1,6 +1,7 @@
 package ready
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -28,25 +29,27 @@ const parts = 5
 
 // fields returns the five parts, and then the other fields. Without a Ready it returns five empty parts.
 func (v *readyView) fields() []field {
-	rd := v.rd
-	if rd == nil {
-		empty := *v
-		empty.rd = &view.Ready{}
-		return empty.fields()[:parts]
-	}
-	snapshot := v.snapshot()
-	return []field{
-		{name: "HardState", value: v.hardState(true), short: v.hardState(false)},
+	rd := cmp.Or(v.rd, &view.Ready{})
+	all := append(make([]field, 0, parts+3),
+		field{name: "HardState"},
 		v.entries("Entries", rd.Entries),
-		{name: "Messages", value: text(v.messageList(rd)), messages: rd.Messages},
+		field{name: "Messages", value: text(v.messageList(rd)), messages: rd.Messages},
 		v.entries("CommittedEntries", rd.CommittedEntries),
-		{name: "Snapshot", value: snapshot, short: snapshot[:min(len(snapshot), 2)]},
+		field{name: "Snapshot"})
+	if v.rd == nil {
+		return all
+	}
+	hard, snapshot := &all[0], &all[parts-1]
+	hard.value, hard.short = v.hardState(true), v.hardState(false)
+	snapshot.value = v.snapshot()
+	snapshot.short = snapshot.value[:min(len(snapshot.value), 2)]
+	return append(all, []field{
 		{name: "SoftState", value: v.softState()},
 		{name: "ReadStates", value: v.readStates()},
 		{name: "MustSync", value: []paint.Piece{
 			paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced()),
 		}},
-	}
+	}...)
 }
 
 // text returns the value of a field that has only a plain text, nil for "".
@@ -152,37 +155,6 @@ func (v *readyView) snapshot() []paint.Piece {
 		paint.In(paint.Term(s.Term), fmt.Sprintf("%d/%d", s.Term, s.Index)),
 		paint.Plain(" " + s.Config.String()), paint.Label(v.F("  %d bytes", len(s.Data))),
 	}
-}
-
-// whySynced explains the value of MustSync. The WAL can fsync although MustSync is false: see disk.Files.Save.
-func (v *readyView) whySynced() string {
-	if !v.rd.MustSync && v.synced(view.SaveWAL) {
-		if v.rd.Snapshot != nil {
-			return v.T("  but fsynced, because there is a snapshot")
-		}
-		return v.T("  but fsynced, because the WAL was just opened")
-	}
-	return v.F("  because %s", v.syncReason())
-}
-
-// syncReason returns why MustSync is true or false: see raft.MustSync in raft's node.go.
-func (v *readyView) syncReason() string {
-	hs, before := v.rd.Hard, v.before()
-	switch {
-	case len(v.rd.Entries) > 0:
-		return v.T("there are Entries")
-	case !v.rd.MustSync && raft.IsEmptyHardState(hs):
-		return v.T("there is nothing to save")
-	case !v.rd.MustSync:
-		return v.T("only the commit index is new")
-	case before.Term != hs.Term && uint64(before.Vote) != hs.Vote:
-		return v.T("term and vote are new")
-	case before.Term != hs.Term:
-		return v.T("the term is new")
-	case uint64(before.Vote) != hs.Vote:
-		return v.T("the vote is new")
-	}
-	return v.T("term or vote is new")
 }
 
 // messageList returns the types and receivers of the messages of a Ready: "MsgApp → n1 n3".

@@ -69,7 +69,7 @@ func (v *readyView) loopListing(rows int) listing {
 func (v *readyView) call(s view.Stage) string {
 	switch {
 	case v.node == nil:
-	case s == view.SaveWAL && v.breaks(rule.ForgetHardState):
+	case s == view.SaveWAL && v.breaksIn(s, rule.ForgetHardState):
 		return "n.SaveWAL(raftpb.HardState{}, rd.Entries)"
 	case s == view.Publish && v.breaks(rule.ApplyUncommittedEntries):
 		return "n.Publish(rd.Entries)"

@@ -42,7 +42,7 @@ func destinationColumn(width int) int {
 }
 
 // drawField draws the content of a field. From each of the five parts, an arrow leads to its destination.
-func (v *readyView) drawField(c grid.Canvas, d *field, durable []durability) {
+func (v *readyView) drawField(c grid.Canvas, d *field) {
 	route, to := routes[d.name], destinationColumn(c.W())
 	if v.node == nil || v.node.Unknown != 0 { // the destinations of another program are not known
 		route = nil
@@ -74,7 +74,7 @@ func (v *readyView) drawField(c grid.Canvas, d *field, durable []durability) {
 	if c.W() < minRoutedWidth {
 		return
 	}
-	outcome := v.outcome(d.name, first, durable)
+	outcome := v.outcome(d.name, first)
 	if !moving {
 		paint.Write(c, x+1, 0, c.W()-1, outcome)
 	}
@@ -89,9 +89,9 @@ func (v *readyView) drawField(c grid.Canvas, d *field, durable []durability) {
 // firstState returns the state of a part's first hop. A node with a fault can run the stage without the part.
 func (v *readyView) firstState(part string) state {
 	switch {
-	case part == "HardState" && v.breaks(rule.ForgetHardState), part == "CommittedEntries" && v.breaks(rule.ApplyUncommittedEntries):
+	case part == "HardState" && v.breaksIn(view.SaveWAL, rule.ForgetHardState), part == "CommittedEntries" && v.breaks(rule.ApplyUncommittedEntries):
 		return skipped
-	case part == "Snapshot" && v.breaks(rule.SnapshotRecordBeforeFile):
+	case part == "Snapshot" && v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
 		return v.state(view.ApplySnapshot)
 	}
 	return v.partState(part, routes[part][0].stage)
@@ -127,27 +127,40 @@ func (v *readyView) drawHop(c grid.Canvas, x, to int, h hop, s state) (end int, 
 }
 
 // outcome says what has become of a part whose first hop is in state s.
-func (v *readyView) outcome(part string, s state, durable []durability) paint.Piece {
-	i := slices.IndexFunc(durable, func(d durability) bool { return d.field == part })
+func (v *readyView) outcome(part string, s state) paint.Piece {
 	switch {
 	case s == skipped && v.rd.Code != nil && v.ran[routes[part][0].stage] != nil:
 		return paint.In(paint.Warn, v.T("incomplete"))
-	case s == skipped || i < 0:
+	case s == skipped:
 		return paint.In(paint.Warn, v.Say(looks[skipped].word))
 	case s == toCome && part == "Messages" && v.savesBeforeSend():
 		return paint.Label(v.T("waits for the save"))
 	case s == next || s == toCome:
 		return paint.Piece{}
-	case durable[i].saved && durable[i].level < onDisk:
-		return paint.In(paint.Warn, durable[i].words)
-	case s != done:
+	}
+	words, good := v.result(part)
+	switch {
+	case s != done && (good || part == "CommittedEntries"):
 		return paint.In(paint.Warn, v.Say(looks[s].word))
-	case part == "CommittedEntries" && v.memoryLost():
-		return paint.In(paint.Warn, durable[i].words)
 	case part == "Messages" && v.sentTooEarly():
 		return paint.In(paint.Bad, v.T("sent before the save"))
+	case !good:
+		return paint.In(paint.Warn, v.Say(words))
 	}
-	return paint.In(paint.Good, "✓ "+durable[i].words)
+	return paint.In(paint.Good, "✓ "+v.Say(words))
+}
+
+// result returns where a part is after its first hop. good is false if it is lost, or not on disk yet.
+func (v *readyView) result(part string) (words say.Word, good bool) {
+	switch {
+	case part == "Messages":
+		return say.Word("sent"), true
+	case part != "CommittedEntries":
+		return v.durability(part)
+	case v.node.Down():
+		return say.Word("lost with the memory"), false
+	}
+	return say.Word("applied, only in memory"), true
 }
 
 // savesBeforeSend reports whether the node has yet to run save-wal, and runs it before send.

@@ -226,7 +226,8 @@ func (v *readyView) progress() []paint.Piece {
 // look says how a stage in a certain state is drawn.
 type look struct {
 	glyph string
-	word  say.Word
+	// word is for the states in which a stage does not run to its end.
+	word say.Word
 	// mark is the style of the glyph, name that of the stage's name, and note that of the
 	// text beside it.
 	mark, name, note grid.Style
@@ -234,9 +235,9 @@ type look struct {
 
 var looks = [...]look{
 	skipped: {"–", "skipped", paint.Faint, paint.Faint, paint.Faint},
-	done:    {"✓", "has run", paint.Good, paint.Text, paint.Text},
-	next:    {"▶", "runs next", paint.AccentStrong, paint.AccentStrong, paint.Strong},
-	toCome:  {"·", "runs later", paint.Dim, paint.Dim, paint.Dim},
+	done:    {"✓", "", paint.Good, paint.Text, paint.Text},
+	next:    {"▶", "", paint.AccentStrong, paint.AccentStrong, paint.Strong},
+	toCome:  {"·", "", paint.Dim, paint.Dim, paint.Dim},
 	lost:    {"✗", "did not run", paint.Bad, paint.Dim, paint.Dim},
 	failed:  {"✗", "failed", paint.Bad, paint.Bad, paint.Warn},
 }
@@ -247,7 +248,7 @@ func (v *readyView) note(s view.Stage) string {
 	case lost:
 		return v.F("not run: the node %s", v.whyDown())
 	case failed:
-		return v.F("failed: %s", v.node.Failure)
+		return v.F("failed: %s", eventOf(v.ran[s], view.Stopped).Reason)
 	case done:
 		if step := v.ran[s]; step != nil { // the first event says what the stage did
 			note, lost := strings.TrimPrefix(v.Say(step.Events[0]), v.Node(v.node.ID)+" "), 0

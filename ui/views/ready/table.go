@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -45,11 +46,14 @@ func (v *readyView) title() []paint.Piece {
 	if v.rd == nil {
 		return []paint.Piece{paint.In(paint.Title, "Ready"), paint.Label(v.F(" of %s", name)), paint.Label(" · " + v.none())}
 	}
-	state := paint.Label(v.T(", the last one"))
-	if v.InProgress() {
+	var state paint.Piece
+	switch {
+	case v.InProgress():
 		state = paint.Label(v.T(", in progress"))
-	} else if v.stoppedAt() != view.NoStage {
+	case v.stoppedAt() != view.NoStage:
 		state = paint.In(paint.Bad, v.F(", not done: %s %s", name, v.whyDown()))
+	default:
+		state = paint.Label(v.T(", the last one"))
 	}
 	if v.rd.IsStart() {
 		return []paint.Piece{paint.In(paint.Title, v.T("start")), paint.Label(v.F(" of %s", name)), state}
@@ -64,7 +68,7 @@ func (v *readyView) drawNone(c grid.Canvas) (hidden int) {
 		return 0
 	}
 	for y, d := range v.fields() {
-		v.drawField(c.Row(y), &d, nil)
+		v.drawField(c.Row(y), &d)
 	}
 	if c.H() >= parts+3 && v.Page == frame.ReadyPage {
 		paint.WriteWrapped(c, 3, parts+1, paint.Text, v.about())
@@ -91,15 +95,24 @@ func (v *readyView) none() string {
 		return v.T("a Ready waits, in another process")
 	case v.node.Remote:
 		return v.T("no Ready: raft has nothing to do")
+	case !v.node.Up && v.node.Remains(false).Unusable():
+		return v.F("%v is down, and cannot start from its files", v.node.ID)
 	case !v.node.Up:
 		return v.F("%v is down: %s starts it again", v.node.ID, v.Key("restart", "R"))
 	case v.node.Loop == view.EmptyLoop:
 		return v.F("%v: %s", v.node.ID, v.node.Loop.Gap())
+	case v.node.StalledTicks > 0 && v.node.ReadyWaiting:
+		return v.F("a Ready waits, but %s", v.stall())
+	case v.node.StalledTicks > 0:
+		return v.F("no Ready: %s", v.stall())
 	case v.node.ReadyWaiting:
 		return v.F("a Ready waits: %s runs one stage, %s runs all", v.Key("stage", "s"), v.Key("ready", "r"))
 	}
 	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", v.Key("tick", "t"), v.Selected, v.Key("put", "p"))
 }
+
+// stall says for how long the node is stalled. It accepts no key for a stage or a tick then.
+func (v *readyView) stall() *say.Text { return v.View().Obstacle(v.node.ID, v.node.ID).Text() }
 
 // row is a row of the table: a field, or one of its entries or messages.
 type row struct {
@@ -110,7 +123,7 @@ type row struct {
 
 // table draws the rows, and returns the number of those below the visible ones.
 func (v *readyView) table(c grid.Canvas) (hidden int) {
-	rows, durable := v.rows(), v.durabilities()
+	rows := v.rows()
 	cursor := v.Cursors[frame.FieldsPane]
 	cursor.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	top := v.List(c, frame.List{
@@ -119,7 +132,7 @@ func (v *readyView) table(c grid.Canvas) (hidden int) {
 		Item:   func(i int) frame.Item { return v.item(rows[i]) },
 		Draw: func(c grid.Canvas, i int) {
 			if r := rows[i]; r.item < 0 {
-				v.drawField(c, r.field, durable)
+				v.drawField(c, r.field)
 			} else {
 				v.drawItem(c, r)
 			}

@@ -72,8 +72,16 @@ func (v *readyView) state(s view.Stage) state {
 }
 
 // stopped reports whether an error stopped the node in the step.
-func stopped(s *view.Step) bool {
-	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.Stopped && e.Node == s.Node })
+func stopped(s *view.Step) bool { return eventOf(s, view.Stopped) != nil }
+
+// eventOf returns the first event of a kind on the node of a step, nil for none. s can be nil.
+func eventOf(s *view.Step, kind view.EventKind) *view.Event {
+	for i := 0; s != nil && i < len(s.Events); i++ {
+		if e := &s.Events[i]; e.Kind == kind && e.Node == s.Node {
+			return e
+		}
+	}
+	return nil
 }
 
 // current returns the first stage that is not done, or the last stage if all are. It
@@ -105,18 +113,41 @@ func (v *readyView) stoppedAt() view.Stage {
 
 // whyDown returns why the node went down, as the end of a sentence: "crashed".
 func (v *readyView) whyDown() string {
-	switch {
-	case v.node.Failure != nil:
-		return v.T("was stopped by an error")
-	case v.node.Removed:
+	const removed, byUser = 1, 2 // the Count of a Stopped event
+	switch e := v.end(); {
+	case e == nil || e.Kind == view.Crashed:
+		return v.T("crashed")
+	case e.Count == removed:
 		return v.T("was removed and stopped")
+	case e.Count == byUser:
+		return v.T("was stopped by a user")
 	}
-	return v.T("crashed")
+	return v.T("was stopped by an error")
+}
+
+// end returns the event in which the node went down after it took the Ready, nil for none.
+func (v *readyView) end() *view.Event {
+	for i := v.Ready[len(v.Ready)-1].Step; i <= v.At; i++ {
+		if s := v.Step(i); s.Node == v.node.ID {
+			if e := cmp.Or(eventOf(s, view.Crashed), eventOf(s, view.Stopped)); e != nil {
+				return e
+			}
+		}
+	}
+	return nil
 }
 
 // breaks reports whether the node broke a rule when it took the Ready. If that step is not known,
 // it reports whether the node breaks the rule now.
 func (v *readyView) breaks(r rule.Rule) bool { return cmp.Or(v.taken, v.node).Broken.Has(r) }
+
+// breaksIn reports whether the node broke a rule when it ran a stage. Before that, it reports whether it breaks it now.
+func (v *readyView) breaksIn(s view.Stage, r rule.Rule) bool {
+	if step := v.ran[s]; step != nil {
+		return step.View.Node(step.Node).Broken.Has(r)
+	}
+	return v.node.Broken.Has(r)
+}
 
 // loop returns the loop that the node had when it took the Ready. If that step is not known, it returns
 // the loop that it has now.

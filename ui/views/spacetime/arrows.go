@@ -74,11 +74,15 @@ func (p *picture) reach(a *arrow) (from, tip int) {
 	if !a.breaksOff() {
 		return from, p.x[a.to] - side
 	}
-	length := p.gap
-	if length > 24 {
-		length = length * 2 / 3
+	return from, p.x[a.from] + side*(p.breakLength()-p.arrows[a.first].others+a.place)
+}
+
+// breakLength returns the length of an arrow that breaks off.
+func (d *diagram) breakLength() int {
+	if d.gap > 24 {
+		return d.gap * 2 / 3
 	}
-	return from, p.x[a.from] + side*(length-p.arrows[a.first].others+a.place)
+	return d.gap
 }
 
 // drawArrow draws the horizontal part of an arrow and its tip: a head, or a cross for a lost
@@ -86,7 +90,7 @@ func (p *picture) reach(a *arrow) (from, tip int) {
 func (p *picture) drawArrow(a *arrow, style grid.Style) {
 	from, tip := p.reach(a)
 	side, y := a.direction(), p.y(a.end)
-	for x := from; a.place == 0 && (tip-x)*side > 0; x += side {
+	for x := from; (a.place == 0 || a.atReceiver) && (tip-x)*side > 0; x += side {
 		p.line(x, y, left|right, style)
 	}
 	head := '▶'

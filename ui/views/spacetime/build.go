@@ -15,6 +15,7 @@ type builder struct {
 	diagram
 	wordy     bool       // there is room for words between two lanes
 	maxBreaks int        // how many lost messages can share an arrow
+	nameWidth int        // the width of the longest name of a node
 	previous  *view.View // the cluster after the previous step
 	tick      int        // the tick of the last row
 	ticked    int        // how many steps since the last row were ticks
@@ -58,7 +59,7 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 		b.lanes = append(b.lanes, n.ID)
 	}
 	b.placeLanes(width)
-	b.recorded = f.Recorded()
+	b.recorded, b.nameWidth = f.Recorded(), f.NodeWidth()
 	b.wordy, b.maxBreaks, b.on = b.gap >= wordyGap, max(b.gap-4, 1), make([]content, len(b.lanes))
 	if from > 0 {
 		s := f.Step(max(from-1, f.Oldest))

@@ -99,6 +99,9 @@ type arrow struct {
 	// messages, and place the position of this message among them, from 0. others is only set for
 	// the first message: it is the number of the others.
 	first, place, others int
+	// atReceiver is set if the cross of a message that was lost on its way is before the lane of its receiver. Beside the
+	// sender it would seem to belong to the neighbour, unless the label has room for the receiver's name.
+	atReceiver bool
 }
 
 // direction returns 1 for an arrow to the right, -1 for one to the left.
@@ -112,8 +115,10 @@ func directionTo(from, to int) int {
 	return 1
 }
 
-// breaksOff reports whether the arrow ends before it reaches the receiver's lane.
-func (a *arrow) breaksOff() bool { return a.outcome == lostOnWay || a.outcome == leftProcess }
+// breaksOff reports whether the arrow ends near the sender's lane.
+func (a *arrow) breaksOff() bool {
+	return a.outcome == lostOnWay && !a.atReceiver || a.outcome == leftProcess
+}
 
 // bundle is a group of messages that a node sent in one step to the same side. Their arrows share a
 // vertical track beside the sender's lane, until each arrow turns to its receiver.

@@ -49,12 +49,23 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 	case leftProcess:
 		status += f.T("to another process")
 	case inFlight:
-		status += f.T("in flight")
+		if p.to < f.At { // the diagram ends before the present
+			status += f.F("in flight at step %d", p.to)
+		} else {
+			status += f.T("in flight")
+		}
 	default:
 		style, status = paint.Bad, status+f.F("✗ lost at step %d", a.endStep)
 	}
 	body.Within(1, 0, body.W()-2, style, status)
-	y = drawParagraph(body, 1, f.Say(messages.Explain(m)))
+	y = drawParagraph(body, 1, f.Say(messages.ExplainIn(f.View(), m)))
+	if a.outcome == delivered {
+		for _, e := range f.Step(a.endStep).Events {
+			if e.Kind == view.Ignored || e.Kind == view.VoteIgnored {
+				y = drawParagraph(body, y, f.Say(e))
+			}
+		}
+	}
 	if len(m.Entries) > 0 {
 		y = drawParagraph(body, y, "+ "+f.Say(view.SayEntries(m.Entries)))
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/grid"
 )
 
 // send adds the arrows of the messages that a send stage gives to the network. The network can lose
@@ -168,17 +169,49 @@ func loss(s *view.Step, m *view.Message) (how outcome, lost bool) {
 // before it ended in the same way, the two share a line.
 func (b *builder) breakOff(s *view.Step, i int, how outcome) {
 	a := &b.arrows[i]
-	if o := b.sameEnd(s, i, how); o != nil && o.place+2 <= b.maxBreaks {
+	farthest := -1
+	if how == lostOnWay && a.to >= 0 {
+		farthest = b.unnamedReceiver(s, a)
+	}
+	a.atReceiver = farthest >= 0
+	if o := b.sameEnd(s, i, how); o != nil && (a.atReceiver || o.place+2 <= b.maxBreaks) {
 		a.first, a.place = o.first, o.place+1
 		b.arrows[a.first].others = a.place
 	} else {
 		gaps, lanes := gapBeside(a.from, a.direction()), uint64(0)
-		if how == lostAtReceiver {
+		switch {
+		case how == lostAtReceiver:
 			gaps, lanes = between(a.from, a.to)
+		case a.atReceiver:
+			gaps, lanes = between(a.from, farthest)
 		}
 		b.reserve(s, a, gaps, lanes, true)
 	}
 	b.end(s, i, how)
+}
+
+// unnamedReceiver looks at the messages that are lost in a step like that of arrow a. If a label has no room for the
+// names of their receivers, it returns the lane of the farthest one. It returns -1 if there is room, or if all are for the
+// neighbour.
+func (b *builder) unnamedReceiver(s *view.Step, a *arrow) (farthest int) {
+	const margins = 4 // the track, and the blanks around the label
+	side, width := a.direction(), margins+grid.Width(label(a.Message, 1))
+	farthest = a.to
+	for i := range s.Events {
+		e := &s.Events[i]
+		m, ok := e.Subject.(*view.Message)
+		if !ok || e.Kind != view.Lost && e.Kind != view.Dropped || m.From != a.From || m.Type != a.Type {
+			continue
+		}
+		if lane := b.laneOf(m.To); lane >= 0 && directionTo(a.from, lane) == side {
+			width += b.nameWidth + len(" x") // a separator and the cross
+			farthest = side * max(side*farthest, side*lane)
+		}
+	}
+	if farthest == a.from+side || farthest == a.from || width <= b.breakLength() {
+		return -1
+	}
+	return farthest
 }
 
 // sameEnd returns the last message before arrow i that can share its line with arrow i, nil if
@@ -187,7 +220,7 @@ func (b *builder) sameEnd(s *view.Step, i int, how outcome) *arrow {
 	a := &b.arrows[i]
 	for k := i - 1; k >= 0 && b.arrows[k].sentStep == a.sentStep; k-- {
 		o := &b.arrows[k]
-		if o.bundle == a.bundle && o.Type == a.Type && o.outcome == how && o.breaksOff() && o.endStep == s.View.Step && o.end == b.current() {
+		if o.bundle == a.bundle && o.Type == a.Type && o.outcome == how && how != lostAtReceiver && o.atReceiver == a.atReceiver && o.endStep == s.View.Step && o.end == b.current() {
 			return o
 		}
 	}

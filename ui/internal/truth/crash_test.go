@@ -1,0 +1,128 @@
+package truth
+
+import (
+	"fmt"
+	"strings"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// crashTrial is the result of a crash of one node on a branch.
+type crashTrial struct {
+	before, after *view.Node
+	// event is the Crashed event, nil if the node was down and stays so.
+	event *view.Event
+	files *disk.Listing
+	// restarted is the node after the restart that follows the crash.
+	restarted *view.Node
+	// crashedAgain is set if a planned crash has ended the restart.
+	crashedAgain bool
+}
+
+// crashOf crashes a node on a branch, and restarts it. The crashes of different nodes do not affect each other, so they
+// share the branch.
+func (m *moment) crashOf(id view.NodeID, power bool) *crashTrial {
+	how := ""
+	if power {
+		how = "power"
+	}
+	return remember(m, fmt.Sprint("crash ", id, how), func() *crashTrial {
+		b := remember(m, "crashes "+how, m.branch)
+		t := &crashTrial{before: m.v.Node(id)}
+		if power && !t.before.Up && !t.before.Starting() { // only a process can lose power
+			b.do("restart %d slowly", id)
+		}
+		if b.do("crash %d %s", id, how) {
+			t.event = eventIn([]*view.Step{b.lab.Step(b.lab.Len() - 1)}, id, view.Crashed)
+		}
+		t.after = b.view().Node(id)
+		t.files, _ = b.lab.Disk(id)
+		b.do("restart %d", id)
+		t.restarted = b.view().Node(id)
+		t.crashedAgain = t.after.CrashAt.InStart()
+		return t
+	})
+}
+
+// damaged reports whether the files cannot be read after the crash.
+func (t *crashTrial) damaged() bool {
+	return t.files.Killed.Err != nil && t.after.Log.Last() == 0 && t.after.Failure != nil
+}
+
+// keepsEntry reports whether the node has an entry after the crash, in its log or in its snapshot.
+func (t *crashTrial) keepsEntry(term, index uint64) bool {
+	return index <= t.after.Log.Compacted || t.after.Log.Term(index) == term
+}
+
+// loss compares the node before and after the crash. It returns the English text for the difference, "" for none.
+func (t *crashTrial) loss() string {
+	var parts []string
+	before, after, log := t.before, t.after, t.before.Log
+	switch {
+	case before.Vote != 0 && (after.Vote != before.Vote || after.Term != before.Term):
+		parts = append(parts, fmt.Sprintf("its vote for %v at term %d", before.Vote, before.Term))
+	case after.Term < before.Term:
+		parts = append(parts, fmt.Sprint("term ", before.Term))
+	}
+	if !t.keepsEntry(log.CompactedTerm, log.Compacted) {
+		index := max(log.Compacted, before.Disk.Snapshot)
+		parts = append(parts, fmt.Sprintf("snapshot %d/%d", log.Term(index), index))
+	}
+	var missing []uint64
+	for i := log.First(); i <= log.Last(); i++ {
+		if !t.keepsEntry(log.Term(i), i) {
+			missing = append(missing, i)
+		}
+	}
+	if len(missing) == 1 {
+		parts = append(parts, "entry "+view.SayEntry(log.Entry(missing[0])).String())
+	} else if len(missing) > 1 {
+		first, last := missing[0], missing[len(missing)-1]
+		parts = append(parts, fmt.Sprintf("entries %d/%d to %d/%d", log.Term(first), first, log.Term(last), last))
+	}
+	if parts == nil && after.Commit < before.Commit {
+		return fmt.Sprintf("the commit index %d, which raft learns again", before.Commit)
+	}
+	return say.English(say.Join(parts, " and "))
+}
+
+// loses reports whether the crash has lost exactly what a text names, and whether the Crashed event says the same. The
+// text is "" for nothing.
+func (t *crashTrial) loses(text string) bool {
+	want := "nothing is lost"
+	if text != "" {
+		want = "it lost " + text
+	}
+	return !t.damaged() && t.loss() == text && (t.event == nil || fmt.Sprint(t.event.Subject) == want)
+}
+
+// This speaker is the Crashed event of each node whose process runs.
+func init() {
+	named := fact(func(s *statement) bool { return strings.Contains(s.more.(*crashTrial).loss(), s.String()) })
+	speakers = append(speakers, &speaker{
+		name: "ready: crash", source: []string{"cluster/view/loss.go"}, steps: 2,
+		speak: func(m *moment) {
+			for _, id := range m.nodesOfPanes() {
+				for _, power := range []bool{false, true} {
+					if t := m.crashOf(id, power); t.event != nil {
+						m.listen(topic{asked: fmt.Sprint("crash ", id, ", power: ", power), id: id, more: t}, func() { say.English(t.event) })
+					}
+				}
+			}
+		},
+		checks: checks{
+			"it lost %s":            fact(func(s *statement) bool { return s.more.(*crashTrial).loses(s.text(0)) }),
+			"nothing is lost":       fact(func(s *statement) bool { return s.more.(*crashTrial).loses("") }),
+			"its files are damaged": fact(func(s *statement) bool { return !s.more.(*crashTrial).restarted.Up }),
+
+			"its vote for %v at term %d": named,
+			"term %d":                    named,
+			"snapshot %d/%d":             named,
+			"entry %s":                   named,
+			"entries %d/%d to %d/%d":     named,
+			"the commit index %d, which raft learns again": general("raft paper, figure 2: commitIndex is volatile state", named.holds),
+		}.and(wording(" and ")),
+	})
+}

@@ -1,0 +1,362 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/views/ready"
+)
+
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
+		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyCrashChecks(),
+			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks()),
+	})
+}
+
+// speakReady draws the fields of a node's Ready, and its stages with each stage selected.
+func speakReady(m *moment) {
+	for _, id := range m.nodesOfPanes() {
+		about := topic{asked: fmt.Sprint("view ready of ", id), id: id}
+		f := m.frameWithoutFiles(frame.ReadyPage, id)
+		m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
+		if m.v.Node(id).ReadyWaiting { // the cluster view does not show the last Ready then
+			m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
+		}
+		stages := []view.Stage{view.NoStage}
+		if rd := f.ShownReady(); rd != nil && rd.IsStart() {
+			stages = append(stages, rd.Plan...)
+		} else if rd != nil {
+			stages = append(stages, view.Stages()...)
+		}
+		for _, stage := range stages {
+			if stage != view.NoStage {
+				f.Cursors[frame.StagesPane] = frame.Item{Kind: frame.Stage, Node: id, Step: m.at, Number: uint64(stage)}
+			}
+			m.judgeDrawing(about, drawing{stage: stage}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
+		}
+	}
+}
+
+// lastReady is the last Ready of a node, or its last start in stages, as the steps have recorded it.
+type lastReady struct {
+	*view.Ready
+	// first is the step that took it, and taken the node after that step.
+	first int
+	taken *view.Node
+	// steps have run its stages.
+	steps []*view.Step
+}
+
+// lastReady returns the last Ready of the subject. The field Ready is nil if there is none since the node's start.
+func (s *statement) lastReady() *lastReady {
+	return remember(s.moment, fmt.Sprint("last Ready ", s.id), func() *lastReady {
+		r := &lastReady{}
+		for r.first = s.at; r.first >= 0; r.first-- {
+			step := s.step(r.first)
+			if step.Node != s.id {
+				continue
+			}
+			r.taken = step.View.Node(s.id)
+			switch {
+			case step.Kind == view.KindStart:
+				return r
+			case step.Kind == view.KindTake:
+				r.Ready, _ = step.Events[0].Subject.(*view.Ready)
+				return r
+			case step.Kind == view.KindStage:
+				r.steps = slices.Insert(r.steps, 0, step)
+			}
+			if step.Stage == view.LoadSnapshot {
+				r.Ready = &view.Ready{Plan: view.StartStages()}
+				return r
+			}
+		}
+		return r
+	})
+}
+
+// stepOf returns the step that ran a stage, nil for none.
+func (r *lastReady) stepOf(stage view.Stage) *view.Step {
+	if i := slices.IndexFunc(r.steps, func(s *view.Step) bool { return s.Stage == stage }); i >= 0 {
+		return r.steps[i]
+	}
+	return nil
+}
+
+// failure returns the event of the error that has ended a stage, nil for none.
+func (r *lastReady) failure(stage view.Stage) *view.Event {
+	if step := r.stepOf(stage); step != nil {
+		if e := eventIn([]*view.Step{step}, step.Node, view.Stopped); e != nil && e.Count == 0 {
+			return e
+		}
+	}
+	return nil
+}
+
+// complete reports whether all stages have run without an error.
+func (r *lastReady) complete() bool {
+	return every(r.Plan, func(s view.Stage) bool { return r.stepOf(s) != nil && r.failure(s) == nil })
+}
+
+// takesReady reports whether the command "stage" takes a new Ready.
+func (s *statement) takesReady() bool {
+	return remember(s.moment, fmt.Sprint("takes a Ready ", s.id), func() bool {
+		b := s.branch()
+		b.do("stage %d", s.id)
+		return b.happened(func(e *view.Event) bool { return e.Kind == view.Took && e.Node == s.id }) != nil
+	})
+}
+
+// wentDownBy returns the check of a text that says how the subject went down.
+func wentDownBy(kind view.EventKind, count int32) check {
+	return fact(func(s *statement) bool {
+		for i := s.lastReady().first; i <= s.at; i++ {
+			for _, e := range s.step(i).Events {
+				if e.Node == s.id && (e.Kind == view.Crashed || e.Kind == view.Stopped) {
+					return e.Kind == kind && e.Count == count
+				}
+			}
+		}
+		return false
+	})
+}
+
+func readyTitleChecks() checks {
+	waits := fact(func(s *statement) bool { return s.subject().ReadyWaiting })
+	return checks{
+		", in progress":      fact(func(s *statement) bool { return s.subject().Stage != view.NoStage && !s.lastReady().complete() }),
+		", the last one":     fact(func(s *statement) bool { return s.lastReady().complete() }),
+		", not done: %s %s":  fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
+		"✓ done":             fact(func(s *statement) bool { return s.lastReady().complete() }),
+		"✗ %v is down":       fact(func(s *statement) bool { return !s.node(0).Up }),
+		"▶ next Ready waits": waits,
+		"? not taken yet":    waits,
+		" of %d": fact(func(s *statement) bool {
+			r := s.lastReady()
+			return s.int(0) == len(r.Plan) && s.paneShows(fmt.Sprintf("stage %d of", len(r.steps)+1))
+		}),
+		"a start has stages, but no fields": fact(func(s *statement) bool { return s.lastReady().IsStart() }),
+
+		"crashed":                 wentDownBy(view.Crashed, 0),
+		"was stopped by an error": wentDownBy(view.Stopped, 0),
+		"was stopped by a user":   wentDownBy(view.Stopped, 2),
+		"was removed and stopped": wentDownBy(view.Stopped, 1),
+
+		"%v is down: %s starts it again": prediction(func(s *statement) bool {
+			t := s.crashOf(s.id, false)
+			s.void = t.crashedAgain
+			return !s.subject().Up && t.restarted.Up
+		}),
+		"%v is down, and cannot start from its files":                                             prediction(func(s *statement) bool { return !s.crashOf(s.id, false).restarted.Up }),
+		"a Ready waits: %s runs one stage, %s runs all":                                           prediction((*statement).takesReady),
+		"%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.": prediction((*statement).takesReady),
+		"A Ready waits, but %s.":                                                                  waits,
+		"a Ready waits, but %s":                                                                   waits,
+		"no Ready: %s":                                                                            fact(func(s *statement) bool { return s.subject().Ready == nil && !s.subject().ReadyWaiting }),
+		"no Ready: raft has nothing to do. %s ticks %v, %s proposes a put": prediction(func(s *statement) bool {
+			b := s.branch()
+			return !b.do("stage %d", s.id) && b.do("tick %d", s.nodeID(1))
+		}),
+		"%v is stalled for %d more ticks": obstacleChecks()["%v is stalled for %d more ticks"],
+		"%v has the fault %v: it %s. ": fact(func(s *statement) bool {
+			return slices.Contains(s.node(0).Broken.Names(), s.text(1))
+		}),
+		"%v: %s":   fact(func(s *statement) bool { return len(s.node(0).Loop.Stages()) == 0 }),
+		"%v: %s. ": fact(func(s *statement) bool { return !slices.Contains(s.node(0).Loop.Stages(), view.Advance) }),
+		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
+			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),
+	}.and(
+		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "the Ready loop", "file", "network", "no such node"),
+		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
+			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready", "unknown", "incomplete",
+			"what the program did", "Advance has not been called", "the stages inside the program: so far no call of %s",
+			"AsyncStorageWrites: storage threads save and apply, and there is no Advance"),
+	)
+}
+
+// hardBefore returns the HardState with which raft compares that of the last Ready: see RawNode.prevHardSt.
+func (s *statement) hardBefore() (hs raftpb.HardState) {
+	for i := range s.lastReady().first {
+		step := s.step(i)
+		if n := step.View.Node(s.id); eventIn([]*view.Step{step}, s.id, view.Started) != nil {
+			hs = raftpb.HardState{Term: n.Term, Vote: uint64(n.Vote), Commit: n.Commit}
+		}
+		if eventIn([]*view.Step{step}, s.id, view.Advanced) != nil {
+			if rd := s.step(i - 1).View.Node(s.id).Ready; !raft.IsEmptyHardState(rd.Hard) {
+				hs = rd.Hard
+			}
+		}
+	}
+	return hs
+}
+
+// hardIsNewIn returns the check of a reason for MustSync.
+func hardIsNewIn(term, vote bool) check {
+	return fact(func(s *statement) bool {
+		r, before := s.lastReady(), s.hardBefore()
+		return !raft.IsEmptyHardState(r.Hard) && r.MustSync == (term || vote) && (r.Hard.Term != before.Term) == term && (r.Hard.Vote != before.Vote) == vote
+	})
+}
+
+// savedHardSinceStart reports whether the subject has saved a HardState between its start and its last Ready.
+func (s *statement) savedHardSinceStart() bool {
+	_, started := s.lastEventOn(view.Started)
+	for i := started; i < s.lastReady().first; i++ {
+		if e := eventIn([]*view.Step{s.step(i)}, s.id, view.SavedWAL); e != nil && e.Reason != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// walHadOtherVote reports whether the last HardState before the Ready has another term or vote than that of the Ready.
+func (s *statement) walHadOtherVote() bool {
+	r := s.lastReady()
+	return r.taken.Disk.Term != r.Hard.Term || uint64(r.taken.Disk.Vote) != r.Hard.Vote
+}
+
+// walIsLong reports whether the subject's WAL has more than one segment.
+func (s *statement) walIsLong() bool { return len(s.crashOf(s.id, false).files.Segments) > 1 }
+
+func readyFieldChecks() checks {
+	syncedBecause := func(reason func(s *statement) bool) check {
+		return fact(func(s *statement) bool {
+			r := s.lastReady()
+			return !r.MustSync && eventIn(r.steps, s.id, view.SavedWAL).Synced && reason(s)
+		})
+	}
+	return checks{
+		"there are Entries": fact(func(s *statement) bool { return s.lastReady().MustSync && len(s.lastReady().Entries) > 0 }),
+		"there is nothing to save": fact(func(s *statement) bool {
+			r := s.lastReady()
+			return len(r.Entries) == 0 && r.Snapshot == nil && raft.IsEmptyHardState(r.Hard)
+		}),
+		"only the commit index is new": hardIsNewIn(false, false),
+		"term and vote are new":        hardIsNewIn(true, true),
+		"the term is new":              hardIsNewIn(true, false),
+		"the vote is new":              hardIsNewIn(false, true),
+		"term or vote is new":          fact(func(s *statement) bool { return s.lastReady().MustSync && len(s.lastReady().Entries) == 0 }),
+
+		"  but fsynced, because there is a snapshot":              syncedBecause(func(s *statement) bool { return s.lastReady().Snapshot != nil }),
+		"  but fsynced, because the WAL was just opened":          syncedBecause(func(s *statement) bool { return !s.savedHardSinceStart() }),
+		"  but fsynced, because the WAL had another term or vote": syncedBecause((*statement).walHadOtherVote),
+		"  but fsynced, because a segment was full":               syncedBecause((*statement).walIsLong),
+
+		"  %d bytes": fact(func(s *statement) bool { return s.int(0) == len(s.lastReady().Snapshot.Data) }),
+		"request %s may read at index %d": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.lastReady().ReadStates, func(r raft.ReadState) bool {
+				return string(r.RequestCtx) == string(s.args[0].([]byte)) && r.Index == s.number(1)
+			})
+		}),
+	}.and(wording("  because %s", "  commit ", "  role ", "  vote ", "lead ", "term "))
+}
+
+// forParts returns the check of a word beside the fields of a Ready. holds is called for each field whose row has it.
+func forParts(holds func(s *statement, part string) bool) func(s *statement) bool {
+	return func(s *statement) bool {
+		return every(s.rowsWith(s.format), func(row string) bool {
+			part := strings.Fields(strings.TrimLeft(row, " ▸"))[0]
+			return !slices.Contains([]string{"HardState", "Entries", "Snapshot", "Messages", "CommittedEntries"}, part) || holds(s, part)
+		})
+	}
+}
+
+// survives reports whether a part of the last Ready is in the node's files after a crash.
+func (s *statement) survives(part string, power bool) bool {
+	r, t := s.lastReady(), s.crashOf(s.id, power)
+	switch part {
+	case "HardState":
+		return t.after.Term == r.Hard.Term && uint64(t.after.Vote) == r.Hard.Vote && t.after.Commit >= r.Hard.Commit
+	case "Snapshot":
+		return t.files.Killed.Snapshot.Index >= r.Snapshot.Index
+	}
+	last := r.Entries[len(r.Entries)-1]
+	if !t.damaged() || !t.before.Up {
+		return t.keepsEntry(last.Term, last.Index)
+	}
+	for _, record := range t.files.Records {
+		if record.Kind == "entry" && record.Term == last.Term && record.Index == last.Index {
+			return true
+		}
+	}
+	return false
+}
+
+// sentBeforeSave reports whether the last Ready was sent, and has data that must be fsynced but is not in the files.
+func (s *statement) sentBeforeSave() bool {
+	r := s.lastReady()
+	unsaved := len(r.Entries) > 0 && !s.survives("Entries", false) || !raft.IsEmptyHardState(r.Hard) && !s.survives("HardState", false)
+	return r.stepOf(view.Send) != nil && r.MustSync && unsaved
+}
+
+// stageOfPart has the stage that takes each part of a Ready to its first destination.
+var stageOfPart = map[string]view.Stage{
+	"HardState": view.SaveWAL, "Entries": view.SaveWAL, "Snapshot": view.SaveSnapshot, "Messages": view.Send, "CommittedEntries": view.Publish,
+}
+
+func readyOutcomeChecks() checks {
+	saved := func(killed, powerLost bool) check {
+		return prediction(forParts(func(s *statement, part string) bool {
+			return s.survives(part, false) == killed && s.survives(part, true) == powerLost
+		}))
+	}
+	published := func(s *statement) bool { return eventIn(s.lastReady().steps, s.id, view.Published) != nil }
+	return checks{
+		"on disk":         saved(true, true),
+		"in the OS cache": saved(true, false),
+		"in the buffer": prediction(forParts(func(s *statement, part string) bool {
+			return !s.survives(part, false) && s.subject().Disk.BufferedBytes > 0
+		})),
+		"not valid yet": general("wal.ValidSnapshotEntries", forParts(func(s *statement, part string) bool {
+			return part == "Snapshot" && !s.survives(part, false) && s.lastReady().stepOf(view.SaveSnapshot) != nil
+		})),
+		"still on disk": fact(forParts(func(s *statement, part string) bool { return !s.subject().Up && s.survives(part, false) })),
+		"lost": fact(forParts(func(s *statement, part string) bool {
+			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false))
+		})),
+		"applied, only in memory": fact(func(s *statement) bool { return published(s) && s.subject().Up }),
+		"lost with the memory":    fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
+		"sent":                    fact(func(s *statement) bool { return s.lastReady().stepOf(view.Send) != nil }),
+		"sent before the save":    fact((*statement).sentBeforeSave),
+		"waits for the save": fact(func(s *statement) bool {
+			r := s.lastReady()
+			return r.stepOf(view.SaveWAL) == nil && slices.Contains(r.Plan[:slices.Index(r.Plan, view.Send)], view.SaveWAL)
+		}),
+		"did not run": fact(forParts(func(s *statement, part string) bool {
+			return !s.subject().Up && (s.lastReady().stepOf(stageOfPart[part]) == nil || part == "Snapshot")
+		})),
+		"failed": fact(forParts(func(s *statement, part string) bool {
+			return s.lastReady().failure(stageOfPart[part]) != nil || part == "Snapshot" && s.lastReady().failure(view.ApplySnapshot) != nil
+		})),
+		"skipped": fact(forParts(func(s *statement, part string) bool {
+			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || s.lastReady().taken.Broken != 0 || s.subject().Broken != 0
+		})),
+	}
+}
+
+func readyCrashChecks() checks {
+	return checks{
+		"A crash now would lose no data.": prediction(func(s *statement) bool { return s.crashOf(s.id, false).loses("") }),
+		"A crash now would lose %s.":      prediction(func(s *statement) bool { return s.crashOf(s.id, false).loses(s.text(0)) }),
+		" A power loss would lose %s.":    prediction(func(s *statement) bool { return s.crashOf(s.id, true).loses(s.text(0)) }),
+		"After a crash now, the node could not start from its files.": prediction(func(s *statement) bool {
+			return !s.crashOf(s.id, false).restarted.Up
+		}),
+		" After a power loss, the node could not start from its files.": prediction(func(s *statement) bool {
+			return !s.crashOf(s.id, true).restarted.Up
+		}),
+		" The Messages would not be sent.": fact(func(s *statement) bool {
+			return len(s.lastReady().Messages) > 0 && s.lastReady().stepOf(view.Send) == nil
+		}),
+		" The Messages were sent before the save.": fact((*statement).sentBeforeSave),
+	}
+}

@@ -1,0 +1,120 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/views/spacetime"
+)
+
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "ready: space-time", source: []string{"ui/views/spacetime/"}, steps: 2, speak: speakSpaceTime,
+		checks: spaceTimeMarkChecks().and(spaceTimePanelChecks()),
+	})
+}
+
+// speakSpaceTime draws the diagram, and then selects the first and the last message in it.
+func speakSpaceTime(m *moment) {
+	about, f := topic{asked: "view space-time"}, m.frameWithoutFiles(frame.SpaceTimePage, m.v.Nodes[0].ID)
+	m.judgeDrawing(about, drawing{}, 120, 24, func(c grid.Canvas) { spacetime.Draw(f, c) })
+	arrows := slices.DeleteFunc(slices.Clone(f.HitAreas), func(a frame.HitArea) bool { return a.Item.Kind != frame.Message })
+	for i, a := range arrows {
+		if i == 0 || i == len(arrows)-1 {
+			f.Cursors[frame.SpaceTimePane] = a.Item
+			selected := drawing{message: &view.Message{ID: int(a.Item.Number)}}
+			about.asked = fmt.Sprint("view space-time with message #", a.Item.Number)
+			m.judgeDrawing(about, selected, 100, 16, func(c grid.Canvas) { spacetime.Draw(f, c) })
+		}
+	}
+}
+
+// marksEvent returns the check of the words beside a mark: a step up to the moment must have a matching event of one of the kinds.
+func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.EventKind) check {
+	return fact(func(s *statement) bool {
+		e, _ := s.lastEvent(func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) && (matches == nil || matches(s, e)) })
+		return e != nil
+	})
+}
+
+func spaceTimeMarkChecks() checks {
+	term := func(s *statement, e *view.Event) bool { return e.Term == s.number(0) }
+	index := func(s *statement, e *view.Event) bool { return e.Index == s.number(0) }
+	peer := func(s *statement, e *view.Event) bool { return e.Peer == s.nodeID(0) }
+	return checks{
+		"leads term %d": marksEvent(func(s *statement, e *view.Event) bool { return e.Subject == view.Leader && term(s, e) }, view.RoleChanged),
+		"term %d": fact(func(s *statement) bool { // the speaker "crash" judges it as a part of a Crashed event
+			return s.after("it lost %s") != nil || marksEvent(term, view.TermChanged).holds(s)
+		}),
+		"votes %v":    marksEvent(peer, view.Voted),
+		"ignores %v":  marksEvent(peer, view.VoteIgnored),
+		"commit %d":   marksEvent(index, view.CommitAdvanced),
+		"applied %d":  marksEvent(index, view.Published),
+		"snapshot %d": marksEvent(index, view.TriggeredSnapshot, view.AppliedSnapshot),
+		"applied":     marksEvent(nil, view.Published),
+		"starts":      marksEvent(nil, view.Started),
+		"stopped":     marksEvent(nil, view.Stopped),
+		"refused":     marksEvent(nil, view.Refused),
+		"applied %s": marksEvent(func(s *statement, e *view.Event) bool {
+			return say.English(view.SayData(e.Subject.(*raftpb.Entry))) == s.text(0)
+		}, view.ConfigChanged),
+		"next: %s": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Stage == s.args[0] })
+		}),
+		"%d ticks": fact(func(s *statement) bool { return s.hadQuietTicks(s.int(0)) }),
+	}
+}
+
+// hadQuietTicks reports whether so many ticks have passed without a delivery: those of the clock, or of single nodes.
+func (s *statement) hadQuietTicks(want int) bool {
+	since, single := 0, 0
+	for i := range s.at + 1 {
+		step := s.step(i)
+		if step.Kind == view.KindTick {
+			single++
+		}
+		if step.Tick-since >= want || single >= want {
+			return true
+		}
+		if step.Kind == view.KindDeliver && step.View.Node(step.Node) != nil {
+			since, single = step.Tick, 0
+		}
+	}
+	return false
+}
+
+func spaceTimePanelChecks() checks {
+	endsWith := func(kinds ...view.EventKind) check {
+		return fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.step(s.int(0)).Events, func(e view.Event) bool {
+				m, ok := e.Subject.(*view.Message)
+				return ok && m.ID == s.drawing().message.ID && slices.Contains(kinds, e.Kind)
+			})
+		})
+	}
+	return checks{
+		"sent at step %d":    fact(func(s *statement) bool { return s.int(0) == s.sendingStep(s.drawing().message.ID) }),
+		"arrived at step %d": endsWith(view.Delivered),
+		"✗ lost at step %d":  endsWith(view.Lost, view.Dropped),
+		"in flight": fact(func(s *statement) bool {
+			m := s.drawing().message // without a selected message, it is a part of the legend
+			return m == nil || slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return f.ID == m.ID })
+		}),
+		"in flight at step %d": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.step(s.int(0)).Messages, func(f view.InFlight) bool { return f.ID == s.drawing().message.ID })
+		}),
+		"from step %d on ": fact(func(s *statement) bool { return 0 < s.int(0) && s.int(0) <= s.at }),
+	}.and(
+		wording("space-time", "signs", "step", "step ", "tick", "  tick ", "now", "now %d", "now: step %d", ", ", "request",
+			"the pane is too narrow for all nodes; %s zooms", "─▶ append ", "─▶ heartbeat ", "─▶ snapshot", "─▶ vote "),
+		wording("leads", "while it leads", "candidate", "pre-candidate", "votes, new term", "commit advances", "sends", "answer follows",
+			"client request", "client answer", "snapshot", "configuration", "crash, loss", "start", "only ticks"), // the legend
+		elsewhere("%s later", "time", "step %d", "nothing logged", "warning", "its log ends", "to another process"),
+	)
+}

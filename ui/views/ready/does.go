@@ -1,0 +1,122 @@
+package ready
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/node"
+	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/paint"
+)
+
+// does returns in sentences what a stage will do with the Ready: which functions it calls, and whether it fsyncs and why.
+func (v *readyView) does(s view.Stage) string {
+	rd := v.rd
+	if rd.IsStart() {
+		return v.F("This stage of the start will %s.", purposes[s])
+	}
+	switch s {
+	case view.SaveSnapshot:
+		return v.doesSaveSnapshot(rd.Snapshot)
+	case view.SaveWAL:
+		return v.doesSaveWAL()
+	case view.ApplySnapshot:
+		return v.doesApplySnapshot(rd.Snapshot)
+	case view.AppendStorage:
+		return v.F("This stage adds %s to MemoryStorage, where raft reads its log. MemoryStorage is in memory, so nothing is fsynced.", saved(rd.Hard, rd.Entries))
+	case view.Send:
+		return v.F("This stage gives these messages to the network: %s. ", v.messageList(rd)) + v.beforeSend()
+	case view.Publish:
+		return v.doesPublish()
+	case view.TriggerSnapshot:
+		return v.doesTriggerSnapshot()
+	}
+	return v.F("This stage calls RawNode.Advance. Now raft knows that Ready #%d is done, and can return the next one.", rd.Number)
+}
+
+// saved names the data that a stage saves: "2 entries and HardState".
+func saved(hs raftpb.HardState, entries []raftpb.Entry) any {
+	switch n := len(entries); {
+	case n == 0:
+		return "HardState"
+	case raft.IsEmptyHardState(hs):
+		return view.Entries(n)
+	default:
+		return say.New("%s and %s", view.Entries(n), "HardState")
+	}
+}
+
+// runsBefore reports whether the Ready has two stages, and in this order.
+func (v *readyView) runsBefore(first, second view.Stage) bool {
+	at := slices.Index(v.rd.Plan, first)
+	return at >= 0 && at < slices.Index(v.rd.Plan, second)
+}
+
+func (v *readyView) doesSaveSnapshot(s *view.Snapshot) string {
+	switch {
+	case v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
+		return v.F("This stage adds the record of snapshot %d/%d to the WAL, but does not write its file.", s.Term, s.Index)
+	case v.breaksIn(view.SaveSnapshot, rule.NoFsync):
+		return v.F("This stage writes snapshot %d/%d to a file, and adds its record to the WAL. It skips the fsync, so both stay in the OS cache.", s.Term, s.Index)
+	}
+	return v.F("This stage calls Snapshotter.SaveSnap, which writes snapshot %d/%d to a file. Then it calls WAL.SaveSnapshot, which adds a record to the WAL, and fsyncs. The file comes first, so that every record has its file.",
+		s.Term, s.Index)
+}
+
+func (v *readyView) doesApplySnapshot(s *view.Snapshot) string {
+	if v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile) && v.runsBefore(view.SaveSnapshot, view.ApplySnapshot) {
+		return v.F("This stage writes the missing file of snapshot %d/%d. Then MemoryStorage and the store recover from the snapshot.", s.Term, s.Index)
+	}
+	return v.F("This stage calls MemoryStorage.ApplySnapshot with snapshot %d/%d, and the store recovers from the snapshot. Both are in memory, so nothing is fsynced.",
+		s.Term, s.Index)
+}
+
+// beforeSend says what must be fsynced before the messages are sent.
+func (v *readyView) beforeSend() string {
+	switch {
+	case v.rd.MustSync:
+		return v.T("Before that, HardState and Entries must be fsynced.")
+	case v.rd.Snapshot != nil:
+		return v.T("Before that, Snapshot and HardState must be fsynced.")
+	}
+	return v.T("This Ready has no data that must be fsynced before.")
+}
+
+func (v *readyView) doesPublish() string {
+	es := v.publishes()
+	if len(es) != 1 || es[0].Type == raftpb.EntryNormal {
+		return v.F("This stage applies %s in memory, and answers the clients that wait for them.", paint.EntryList(es))
+	}
+	change := view.SayEntry(&es[0])
+	if v.breaksIn(view.Publish, rule.DropConfChangeApply) {
+		return v.F("This stage skips %s: the node does not call RawNode.ApplyConfChange.", change)
+	}
+	cc, err := view.DecodeConfChange(&es[0])
+	if err == nil {
+		_, err = node.Reconfigure(v.node.Config, cc)
+	}
+	if err != nil {
+		return v.F("This stage skips %s, because the configuration does not allow this change.", change)
+	}
+	return v.F("This stage calls RawNode.ApplyConfChange for %s. The node uses the new configuration from now on.", change)
+}
+
+func (v *readyView) doesTriggerSnapshot() string {
+	index := v.node.Applied
+	if es := v.publishes(); len(es) > 0 {
+		index = max(index, es[len(es)-1].Index)
+	}
+	newest := v.node.Disk.Snapshot // a user can have made one since the Ready was taken
+	if s := v.rd.Snapshot; s != nil && !v.runsBefore(view.ApplySnapshot, view.TriggerSnapshot) {
+		index, newest = s.Index, s.Index
+	}
+	if index <= newest {
+		return v.F("This stage makes no snapshot, because the node has one at index %d.", newest)
+	}
+	return v.F("This stage calls MemoryStorage.CreateSnapshot with the data of the store, and saves the snapshot with Snapshotter.SaveSnap and WAL.SaveSnapshot. If it then calls MemoryStorage.Compact, it spares the last %s for slow followers.",
+		view.Entries(int(v.Settings.CatchUp)))
+}

@@ -1,0 +1,112 @@
+package ready
+
+import (
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+)
+
+// This file says whether the stage save-wal fsyncs, and why. etcd's WAL does not get MustSync. It compares the HardState
+// with the last one that it has saved itself: see disk.Files.Save.
+
+// doesSaveWAL is the part of does for the stage save-wal.
+func (v *readyView) doesSaveWAL() string {
+	rd, wal, hs := v.rd, v.node.Disk, v.rd.Hard
+	if v.breaksIn(view.SaveWAL, rule.ForgetHardState) {
+		hs = raftpb.HardState{}
+	}
+	data := saved(hs, rd.Entries)
+	switch {
+	case raft.IsEmptyHardState(hs) && len(rd.Entries) == 0:
+		return v.T("This stage saves nothing, because the node leaves out the HardState.")
+	case rd.Snapshot == nil && !flushes(wal, hs, rd.Entries):
+		if rd.MustSync {
+			return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer, although MustSync is true: the WAL has this term and vote already.", data)
+		}
+		return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer. MustSync is false, because %s.", data, v.syncReason())
+	case v.breaksIn(view.SaveWAL, rule.NoFsync):
+		return v.F("This stage calls WAL.Save with %s, but skips the fsync. The data stays in the OS cache.", data)
+	case rd.MustSync:
+		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is true, because %s.", data, v.syncReason())
+	case rd.Snapshot != nil:
+		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is false, but the Ready has a snapshot. A restart uses the snapshot only if the commit index is also on disk.", data)
+	case wal.JustOpened:
+		return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. After a start, etcd's WAL does not know the saved HardState, and takes every HardState as new.", data)
+	}
+	return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. The last HardState in the WAL has another term or vote.", data)
+}
+
+// flushes reports whether WAL.Save writes its buffer to the file and fsyncs, if the segment is not full.
+func flushes(wal *view.Disk, hs raftpb.HardState, entries []raftpb.Entry) bool {
+	var known raftpb.HardState
+	if !wal.JustOpened {
+		known = raftpb.HardState{Term: wal.Term, Vote: uint64(wal.Vote)}
+	}
+	return raft.MustSync(hs, known, len(entries))
+}
+
+// whySynced explains the value of MustSync, or why the WAL has fsynced without it.
+func (v *readyView) whySynced() string {
+	switch wal := v.before(); {
+	case v.rd.MustSync || !v.walSynced():
+		return v.F("  because %s", v.syncReason())
+	case v.rd.Snapshot != nil:
+		return v.T("  but fsynced, because there is a snapshot")
+	case wal.JustOpened:
+		return v.T("  but fsynced, because the WAL was just opened")
+	case flushes(wal, v.rd.Hard, nil):
+		return v.T("  but fsynced, because the WAL had another term or vote")
+	}
+	return v.T("  but fsynced, because a segment was full")
+}
+
+// walSynced reports whether the stage save-wal has run and fsynced.
+func (v *readyView) walSynced() bool {
+	e := eventOf(v.ran[view.SaveWAL], view.SavedWAL)
+	return e != nil && e.Synced
+}
+
+// syncReason returns why MustSync is true or false: see raft.MustSync in raft's node.go.
+func (v *readyView) syncReason() string {
+	hs := v.rd.Hard
+	switch {
+	case len(v.rd.Entries) > 0:
+		return v.T("there are Entries")
+	case !v.rd.MustSync && raft.IsEmptyHardState(hs):
+		return v.T("there is nothing to save")
+	case !v.rd.MustSync:
+		return v.T("only the commit index is new")
+	}
+	switch term, vote := v.voteBefore(); {
+	case term != hs.Term && uint64(vote) != hs.Vote:
+		return v.T("term and vote are new")
+	case term != hs.Term:
+		return v.T("the term is new")
+	case uint64(vote) != hs.Vote:
+		return v.T("the vote is new")
+	}
+	return v.T("term or vote is new")
+}
+
+// voteBefore returns the term and the vote with which raft has compared those of the Ready. The node had them when it took
+// the last Ready for which it has called Advance, or at its start. Only in a correct loop, they are those on its disk.
+func (v *readyView) voteBefore() (term uint64, vote view.NodeID) {
+	if v.taken != nil && !v.rd.Foreign {
+		advanced := false
+		for i := v.Ready[0].Step - 1; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
+			s := v.Step(i)
+			if s.Node != v.node.ID {
+				continue
+			}
+			if advanced && s.Kind == view.KindTake || eventOf(s, view.Started) != nil {
+				n := s.View.Node(s.Node)
+				return n.Term, n.Vote
+			}
+			advanced = advanced || s.Stage == view.Advance
+		}
+	}
+	return v.before().Term, v.before().Vote
+}
