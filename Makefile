@@ -141,6 +141,7 @@ bench:
 	go test ./cluster/evidence/datadir $(BENCH) LargeDatabases -benchtime 1x
 	go test -C $(RECORDER)/raft $(BENCH) Recording -benchtime 5x
 	go test ./cluster/live $(BENCH) 'Put$$' -benchtime 30000x
+	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x
 	@began=$$(date +%s) && go test -count 1 ./... && echo "BenchmarkTests 1 $$(($$(date +%s) - began)) s"
 
 # Runs each fuzz test for FUZZTIME. `make test` runs only their seeds.

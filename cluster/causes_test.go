@@ -82,7 +82,7 @@ func TestRandomRunsGetTheCauseThatTheyHave(t *testing.T) {
 	for cause, commands := range map[string]string{byLease: staleLease, byProposal: repeatedPut, byReadIndex: repeatedRead} {
 		t.Run(cause, func(t *testing.T) {
 			violations := 0
-			for seed := range uint64(labtest.Size(6, 1000)) {
+			for seed := range uint64(labtest.Size(6, labtest.Rounds(50))) {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) { violations += checkCauses(t, seed, commands, cause) })
 			}
 			if t.Log(violations, "violations"); violations == 0 {

@@ -142,7 +142,7 @@ func (l *Lab) restoreOutdated() error {
 
 // beginHere makes the current state of the cluster step 0.
 func (l *Lab) beginHere() error {
-	l.recorder = recorder{history: history.New(), safety: newChecker(l.settings)}
+	l.recorder = recorder{history: history.New(), safety: newChecker(l.settings), timing: l.settings.timing()}
 	l.tick, l.round, l.lastMessage, l.resumed = 0, 0, 0, false
 	var newest *Copy // the one that knows the highest committed index
 	for i := range l.copies {

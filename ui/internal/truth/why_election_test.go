@@ -135,7 +135,11 @@ func whyVoteChecks() checks {
 		"was removed, and has stopped":          fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
 		"stops when it has applied its removal": prediction(func(s *statement) bool { return s.retires(s.rowNode()) }),
 		"if this election has no result, it asks again in %d ticks%v": prediction(func(s *statement) bool { return s.asksIn(s.request().from, s.int(0)) }),
+	}
+}
 
+func whyRefusalChecks() checks {
+	return checks{
 		"%v is at term %d already, and the request is for term %d": refuses(func(s *statement, n *view.Node) bool {
 			return n.Term == s.number(1) && s.number(2) < n.Term
 		}),
@@ -318,15 +322,6 @@ func whySilenceChecks() checks {
 			return leads(s.before(step, id)) && !ledAgain && how(s, step, s.before(step, id))
 		})
 	}
-	sentNone := func(s *statement) bool {
-		return !s.anyStep(s.silenceBegan(), s.election().View.Step, func(x *view.Step) bool {
-			return x.Node == s.nodeID(0) && hasEvent(x, func(e *view.Event) bool {
-				return e.Kind == view.Sent && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool {
-					return m.To == s.request().from && m.Type == raftpb.MsgHeartbeat
-				})
-			})
-		})
-	}
 	return checks{
 		"%v has been down since %s": fact(func(s *statement) bool {
 			id, step := s.nodeID(0), s.stepAt(1)
@@ -360,6 +355,20 @@ func whySilenceChecks() checks {
 			mended := s.anyStep(step, s.election().View.Step, func(x *view.Step) bool { return !isCut(&x.View, from, to) })
 			return to == s.request().from && !isCut(&s.step(step-1).View, from, to) && !mended
 		}),
+	}
+}
+
+func whyUnsentChecks() checks {
+	sentNone := func(s *statement) bool {
+		return !s.anyStep(s.silenceBegan(), s.election().View.Step, func(x *view.Step) bool {
+			return x.Node == s.nodeID(0) && hasEvent(x, func(e *view.Event) bool {
+				return e.Kind == view.Sent && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool {
+					return m.To == s.request().from && m.Type == raftpb.MsgHeartbeat
+				})
+			})
+		})
+	}
+	return checks{
 		"%v was stalled for %d ticks of this time, and sent nothing in them": fact(func(s *statement) bool {
 			stalled := func(from int) (ticks int) {
 				for step := from; step < s.election().View.Step; step++ {

@@ -36,7 +36,6 @@ func leaderDiffers(s *statement) bool {
 
 func whyEntryChecks() checks {
 	beyondLeader := func(s *statement) bool { return leads(s.subject()) && s.index > s.subject().Log.Last() }
-	const appending = "raftLog.maybeAppend; Raft 5.3"
 	return checks{
 		"there is no entry 0: a log begins with entry 1": general("MemoryStorage.FirstIndex", func(s *statement) bool { return s.index == 0 }),
 		"%v's log no longer has entry %d: it begins after %d/%d": fact(func(s *statement) bool {
@@ -55,6 +54,11 @@ func whyEntryChecks() checks {
 		"leader %v has %s, which is %s": fact(func(s *statement) bool {
 			return leads(s.node(0)) && s.holdsEntry(s.node(0), 1) && s.committedIn(s.node(0), s.index) == (s.text(2) == "committed")
 		}),
+	}
+}
+
+func whyVerdictChecks() checks {
+	return checks{
 		"%v's entry %s is committed":     fact(func(s *statement) bool { return s.isAsked(1) && s.committedIn(s.node(0), s.index) }),
 		"%v's entry %s is not committed": fact(func(s *statement) bool { return s.isAsked(1) && !s.committedIn(s.node(0), s.index) }),
 		"%v's entry %s is committed, but %v does not know this yet (commit index %d)": fact(func(s *statement) bool {
@@ -73,6 +77,12 @@ func whyEntryChecks() checks {
 			n := s.node(0)
 			return !n.Up && n.Disk.Last >= s.index && n.Disk.Commit == s.number(1)
 		}),
+	}
+}
+
+func whyUncommittedChecks() checks {
+	const appending = "raftLog.maybeAppend; Raft 5.3"
+	return checks{
 		"%v still leads term %d, but %v leads term %d; the nodes that know the newer term ignore %v": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			return leadsTerm(s, 0) && leadsTerm(s, 2) && s.number(1) < s.number(3)
 		}),
@@ -92,6 +102,11 @@ func whyEntryChecks() checks {
 		"it is in the logs of %s": fact(func(s *statement) bool {
 			return slices.Equal(s.nodeIDs(0), s.v.Where(func(n *view.Node) bool { return n.Log.Term(s.index) == s.subject().Log.Term(s.index) }))
 		}),
+	}
+}
+
+func whyCommittedChecks() checks {
+	return checks{
 		"leader %v has committed the entries up to %d/%d, but %v knows only of those up to index %d": fact(func(s *statement) bool {
 			l := s.node(0)
 			return leads(l) && l.Commit == s.number(2) && l.Log.Term(l.Commit) == s.number(1) && s.node(3).Commit == s.number(4) && s.number(4) < l.Commit

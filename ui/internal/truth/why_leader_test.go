@@ -46,6 +46,11 @@ func whyLeaderChecks() checks {
 		}),
 		"%v asks for pre-votes; it starts an election if a quorum grants them before it hears from the leader": general("stepCandidate",
 			func(s *statement) bool { return s.node(0).Role == view.PreCandidate }),
+	}
+}
+
+func whyThreatChecks() checks {
+	return checks{
 		"%v is set to crash before its next stage %v":         fact(func(s *statement) bool { return s.node(0).CrashAt == s.args[1] }),
 		"the next write of %v in the stage %v is set to fail": fact(func(s *statement) bool { return s.node(0).FailDiskAt == s.args[1] }),
 		"links lose up to %d%% of their messages, so a request or its answer can be lost": fact(func(s *statement) bool {

@@ -42,6 +42,11 @@ func whyNodeChecks() checks {
 		"it serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay": prediction(func(s *statement) bool {
 			return s.refusesPut(s.id)
 		}),
+	}
+}
+
+func whyRoleChecks() checks {
+	return checks{
 		"%v leads term %d": fact(func(s *statement) bool { return leadsTerm(s, 0) }),
 		"%v leads the newer term %d, and the nodes that know this term ignore %v": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			return leadsTerm(s, 0) && s.node(2).Term < s.number(1)

@@ -13,8 +13,11 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "why", source: []string{"cluster/why/", "cluster/view/obstacle.go"}, steps: 3, speak: askWhy,
 		checks: unlessQuoted(obstacleChecks()).and(
-			whyLeaderChecks(), whyProspectChecks(), whyVoteChecks(), whyElectionChecks(), whySilenceChecks(), whyNodeChecks(),
-			whyReplicationChecks(), whyEntryChecks(), whyApplicationChecks(), whyTallyChecks(), whyReasonChecks(), whyCommonChecks(),
+			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(),
+			whyVoteChecks(), whyRefusalChecks(), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(),
+			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(),
+			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
+			whyTallyChecks(), whyCommonChecks(),
 		),
 	})
 }
