@@ -313,7 +313,6 @@ func (s *statement) isSilenceCount(n int, lead view.NodeID, matches func(e *view
 }
 
 func whySilenceChecks() checks {
-	then := func(s *statement, i int) *view.Node { return s.election().View.Node(s.nodeID(i)) }
 	// stoppedLeading checks that the node in argument 0 led up to the step in argument 1, and not since.
 	stoppedLeading := func(how func(s *statement, step *view.Step, before *view.Node) bool) check {
 		return fact(func(s *statement) bool {
@@ -328,7 +327,7 @@ func whySilenceChecks() checks {
 			return isUp(s.before(step, id)) && !s.anyStep(step.View.Step, s.election().View.Step, func(x *view.Step) bool { return isUp(x.View.Node(id)) })
 		}),
 		"%v had gone down in %s, and restarted as a follower": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
-			return !step.View.Node(n.ID).Up && then(s, 0).Up
+			return !step.View.Node(n.ID).Up && s.nodeAtElection(0).Up
 		}),
 		"%v had stepped down in %s, because it had not heard from a quorum (CheckQuorum)": stoppedLeading(func(_ *statement, step *view.Step, _ *view.Node) bool {
 			return hasEvent(step, func(e *view.Event) bool {
@@ -339,7 +338,7 @@ func whySilenceChecks() checks {
 			return step.Message.Term == s.number(2) && n.Term < s.number(2)
 		}),
 		"%v was not in the configuration of %v, which sends heartbeats only to its members": general("raft.bcastHeartbeat", func(s *statement) bool {
-			return leads(then(s, 1)) && progressOf(then(s, 1), s.nodeID(0)) == nil
+			return leads(s.nodeAtElection(1)) && progressOf(s.nodeAtElection(1), s.nodeID(0)) == nil
 		}),
 		"%d messages from %v arrived, but %v ignored them, because their term %d was lower than its own": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			return s.isSilenceCount(s.int(0), s.nodeID(1), func(e *view.Event, m *view.Message) bool {
@@ -383,11 +382,14 @@ func whyUnsentChecks() checks {
 				return f.ID == s.int(0) && f.Type == s.args[1] && f.From == s.nodeID(2) && f.To == s.request().from
 			})
 		}),
-		"the Ready loop of %v did not send its heartbeats":                fact(func(s *statement) bool { return !sends(then(s, 0)) }),
+		"the Ready loop of %v did not send its heartbeats":                fact(func(s *statement) bool { return !sends(s.nodeAtElection(0)) }),
 		"%v had not ticked often enough in this time to send a heartbeat": fact(sentNone),
 		"%v had not finished its Ready, so its messages had not been sent": fact(func(s *statement) bool {
-			return (then(s, 0).Ready != nil || then(s, 0).ReadyWaiting) && sentNone(s)
+			return (s.nodeAtElection(0).Ready != nil || s.nodeAtElection(0).ReadyWaiting) && sentNone(s)
 		}),
 		"%v had sent it no heartbeat in this time": fact(sentNone),
 	}
 }
+
+// nodeAtElection returns the node in argument i as it was when the election began.
+func (s *statement) nodeAtElection(i int) *view.Node { return s.election().View.Node(s.nodeID(i)) }
