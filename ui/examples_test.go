@@ -30,7 +30,7 @@ func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
 func TestCaptionsEndWhenTheUserChangesAnExample(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.press(":examples send-before-save", "enter", " ", ":campaign 2", "enter", " ")
-	p.shows("n2 has heard from no leader")
+	p.shows("n2 has started an election")
 }
 
 func TestASnapshotSaysWhichEntriesAreKept(t *testing.T) {

@@ -124,7 +124,7 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 		p.send(p.m.play.Due(p.m.playSteps))
 	}
 	want := []string{
-		"Nobody leads", "n3 has heard from no leader for too long, and asks the others for their votes", "2 of 3 members have voted for n3", "3 of 3 members have voted for n3", "n3 has a majority of the votes, and leads",
+		"Nobody leads", "n3 has heard from no leader for too long, and asks the others for their votes", "2 of 3 voters have voted for n3", "3 of 3 voters have voted for n3", "n3 has a majority of the votes, and leads",
 		"n3 leads, and its first entry is committed",
 	}
 	if !slices.Equal(said, want) {

@@ -37,10 +37,11 @@ func header(f *frame.Frame, c grid.Canvas) {
 		need = [][]paint.Piece{facts[0][:3], facts[1]} // without the number of the newest step
 	}
 	play, choices := playing(f), safety(f, c.W())
-	// A node of another program is down only if that program has stopped it.
-	if a := why.AvailabilityOf(f.View()); !f.Unknown().Foreign() && (a.State.Lost() || a.State == why.Unknown && !rolesUnknown(f.View())) {
-		need, choices = need[:len(need)-1], withLost(choices, lost(f, &a))
-		play = playingWithoutQuorum(play, c.W())
+	if style, texts := trouble(f); texts != nil {
+		choices, play = withTrouble(choices, style, texts), playingWithoutQuorum(play, c.W())
+		if style == paint.Bad {
+			need = need[:len(need)-1]
+		}
 	}
 	if crowded(f, c.W()) && len(play) > 0 {
 		sign, _, _ := strings.Cut(play[0].Text, " ")
@@ -196,7 +197,13 @@ func highestTerm(in lang.Language, v *view.View) []paint.Piece {
 	if lead := v.Node(v.KnownLeader()); lead != nil && lead.Term < v.Term() {
 		label = in.T("others reached term ")
 	}
-	return []paint.Piece{paint.Label(label), paint.In(paint.Strong, fmt.Sprint(v.Term()))}
+	term := v.Term()
+	if term == 0 { // no node that is up has a term, so take it from the files
+		for _, n := range v.Nodes {
+			term = max(term, n.Term)
+		}
+	}
+	return []paint.Piece{paint.Label(label), paint.In(paint.Strong, fmt.Sprint(term))}
 }
 
 // leaderOf names the only leader. It adds the leader's term if that is not the highest one.
@@ -282,6 +289,36 @@ func playing(f *frame.Frame) []paint.Piece {
 	return []paint.Piece{paint.In(paint.Dim, f.T("▮▮ paused ")), paint.Label(f.Speed)}
 }
 
+// trouble says why the cluster cannot commit entries. It returns several forms of the text, the longest first. The style
+// is Bad if that needs a repair. There are no texts if entries can be committed, or during a usual election.
+func trouble(f *frame.Frame) (grid.Style, []string) {
+	v := f.View()
+	switch a := why.AvailabilityOf(v); {
+	case f.Unknown().Foreign(): // a node of another program is down only if that program has stopped it
+	case a.State.Lost(), a.State == why.Unknown && !rolesUnknown(v):
+		return paint.Bad, lost(f, &a)
+	case a.Cause != nil && !f.Recorded(): // a recording does not say which messages arrive
+		return paint.Warn, hindered(f, &a)
+	}
+	return paint.Good, nil
+}
+
+// hindered says why the leader cannot commit entries. It returns a long and a short form.
+func hindered(f *frame.Frame, a *why.Availability) []string {
+	v := f.View()
+	l := v.Node(v.Leader())
+	long := "! " + f.Say(a.Cause)
+	switch o := why.Unanswered(v, l); {
+	case o.Exists():
+		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}
+	case l.StalledTicks > 0:
+		return []string{long, f.F("! %v is stalled", l.ID)}
+	case l.Transferee != 0:
+		return []string{long, f.F("! %v refuses puts", l.ID)}
+	}
+	return []string{long, f.F("! %v soon cannot commit", l.ID)}
+}
+
 // lost says that the cluster cannot commit entries, or that this is unknown. It returns several
 // forms of the text, the longest first. The longest form also names the missing voters, and the
 // step or tick at which this state began.
@@ -290,6 +327,8 @@ func lost(f *frame.Frame, a *why.Availability) []string {
 	switch {
 	case a.State == why.Unknown:
 		what = f.T("? leader unknown")
+	case a.Held():
+		what = f.F("✗ %v keeps its lead but cannot commit", f.View().Leader())
 	case a.State == why.Deadlocked:
 		what = f.T("✗ no node can be elected")
 	}
@@ -302,13 +341,24 @@ func lost(f *frame.Frame, a *why.Availability) []string {
 			since = f.F(" since %s", f.Clock(s.Step))
 		}
 	}
-	if a.Node == 0 && a.State == why.QuorumLost {
+	if a.Held() {
+		return []string{what + since, what, f.F("✗ %v cannot commit", f.View().Leader())}
+	}
+	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, isUp) {
 		return []string{what + since + f.T(": no node is up"), f.T("✗ no node is up")}
 	}
-	sends := func(n *view.Node) bool { return !n.Down() && n.Loop.Has(view.Send) }
 	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, sends) {
 		return []string{f.T("✗ no Ready loop sends messages"), f.T("✗ no node sends")}
 	}
+	return withMissing(f, a, what, since)
+}
+
+func isUp(n *view.Node) bool { return n.Up }
+
+func sends(n *view.Node) bool { return !n.Down() && n.Loop.Has(view.Send) }
+
+// withMissing returns the forms of lost that name the missing voters.
+func withMissing(f *frame.Frame, a *why.Availability, what, since string) []string {
 	v, missing := f.View(), a.Missing()
 	if len(missing) == 0 {
 		return []string{what + since, what}
@@ -328,14 +378,13 @@ func lost(f *frame.Frame, a *why.Availability) []string {
 	return []string{long, f.F("%s: %s", what, noSend), what}
 }
 
-// withLost joins the results of the functions safety and lost: first the violated properties, then
-// the text of lost. If no property is violated, it returns only the texts of lost, because a green
-// "safe" would look as if the cluster was healthy.
-func withLost(safe [][]paint.Piece, texts []string) [][]paint.Piece {
+// withTrouble joins the results of the functions safety and trouble. It keeps the text of safety only if that is at least
+// as serious, because a green "safe" would look as if the cluster was healthy.
+func withTrouble(safe [][]paint.Piece, style grid.Style, texts []string) [][]paint.Piece {
 	choices := make([][]paint.Piece, len(texts))
 	for i, text := range texts {
-		choices[i] = []paint.Piece{paint.In(paint.Bad, text)}
-		if safe[0][0].Style == paint.Bad {
+		choices[i] = []paint.Piece{paint.In(style, text)}
+		if safe[0][0].Style == paint.Bad || safe[0][0].Style == style {
 			choices[i] = slices.Concat(safe[min(i, len(safe)-1)], []paint.Piece{paint.Plain("  ")}, choices[i])
 		}
 	}

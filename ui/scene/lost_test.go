@@ -37,6 +37,11 @@ func TestHeaderSaysThatNothingCanBeCommitted(t *testing.T) {
 		{"the leader is cut off, and n2 has a higher term", append(slices.Clone(lead), "isolate 1", "campaign 2", "campaign 2"), false},
 		{"there are two leaders", frametest.Divided(), false},
 		{"the only node that reaches a quorum has an older log", noNewLeader, false},
+		{"only the links to the leader are cut", append(slices.Clone(lead), "cut 2->1", "cut 3->1", "put x 1", "run 30"), false},
+		{"both followers are stalled", append(slices.Clone(lead), "stall 2 100", "stall 3 100"), false},
+		{"the leader is stalled", append(slices.Clone(lead), "stall 1 5"), false},
+		{"the leader hands over", append(slices.Clone(lead), "transfer 2"), false},
+		{"the leader removes itself", append(slices.Clone(lead), "remove 1"), false},
 	} {
 		f := frametest.Of(t, frame.ClusterPage, tt.lines...)
 		if tt.live {
@@ -48,6 +53,16 @@ func TestHeaderSaysThatNothingCanBeCommitted(t *testing.T) {
 		}
 	}
 	golden.RequireEqual(t, got.String())
+}
+
+func TestTheHeaderOfAHealthyClusterDoesNotFlicker(t *testing.T) {
+	f := frametest.Of(t, frame.ClusterPage, "cluster delay=1 snapshot=3", "until leader != 0", "put x 1", "run 5", "add 4", "run 10",
+		"put y 2 via 4", "run 5", "remove 4", "run 5", "add 5 learner", "run 8", "promote 5", "run 8", "crash 5", "put z 3", "run 3", "restart 5", "run 5")
+	for f.At = range f.Newest + 1 {
+		if _, texts := trouble(f); texts != nil {
+			t.Fatalf("the header of step %d has %q", f.At, texts)
+		}
+	}
 }
 
 // firstRow returns the header of a screen with that many columns.

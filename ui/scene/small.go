@@ -3,7 +3,6 @@ package scene
 import (
 	"slices"
 
-	"raftviz/cluster/why"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -22,9 +21,8 @@ func smallHeader(f *frame.Frame, c grid.Canvas) {
 	if wrong[0].Style != paint.Bad {
 		wrong = nil
 	}
-	if a := why.AvailabilityOf(f.View()); wrong == nil && a.State.Lost() && !f.Unknown().Foreign() {
-		texts := lost(f, &a)
-		wrong = []paint.Piece{paint.In(paint.Bad, texts[len(texts)-1])}
+	if style, texts := trouble(f); wrong == nil && texts != nil {
+		wrong = []paint.Piece{paint.In(style, texts[len(texts)-1])}
 	}
 	right := slices.Concat(wrong, []paint.Piece{paint.Plain(" ")}, play)
 	end := paint.WriteRight(c, c.W()-1, 0, right...)

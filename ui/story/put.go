@@ -3,6 +3,8 @@ package story
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -22,15 +24,14 @@ func (t *teller) lastPut() *summary.Operation {
 // written returns what a put writes: "x=1".
 func written(o *summary.Operation) string { return o.Key + "=" + o.Value }
 
-// index returns the index of a put in the leader's log, 0 if the leader does not have it.
-func (t *teller) index(o *summary.Operation) uint64 {
-	committed := t.step(o.Asked).View.Node(o.Node).Commit
-	for i := t.lead.Log.Last(); i > committed; i-- {
-		e := t.lead.Log.Entry(i)
-		if e == nil {
-			break
-		}
-		if p, err := kv.Decode(e.Data); err == nil && p.ID == o.ID {
+// index returns the index of a put in a node's log, 0 if the node does not have it.
+func (t *teller) index(n *view.Node, o *summary.Operation) uint64 {
+	if o.Committed > 0 && o.Committed <= t.at && o.Index <= n.Log.Last() && t.IsCommitted(n, o.Index) {
+		return o.Index // the log may have compacted it
+	}
+	older := t.step(o.Asked - 1).Committed.Index
+	for i := max(older+1, n.Log.First()); i <= n.Log.Last(); i++ {
+		if p, err := kv.Decode(n.Log.Entry(i).Data); err == nil && p.ID == o.ID {
 			return i
 		}
 	}
@@ -43,48 +44,52 @@ func (t *teller) put() Line {
 	if o == nil {
 		return Line{}
 	}
-	index := t.index(o)
+	index := t.index(t.lead, o)
 	if index == 0 {
-		if o.FateAt(t.at) == summary.Pending {
-			return ongoing(o.Asked, say.New("%s waits at %v until the leader has it.", written(o), o.Node))
-		}
-		return Line{}
+		return t.awayFromLeader(o)
 	}
-	l := Line{Text: t.progress(o, index), began: o.Asked}
+	l := Line{began: o.Asked}
 	if o.FateAt(t.at) != summary.Pending {
 		l.began = o.End
 	}
-	l.Ended = t.everywhere(func(n *view.Node) bool { return n.Applied >= index })
+	applied := func(n *view.Node) bool { return n.Up && n.Applied >= index }
+	switch {
+	case !t.committed(index):
+		l.Text = t.replication(o, index)
+	case t.all(applied):
+		l.Text, l.Ended = say.New("%s is committed, and all nodes have applied it.", written(o)), true
+	case t.everywhere(applied):
+		l.Text, l.Ended = say.New("%s is committed, and all nodes that %v reaches have applied it.", written(o), t.lead.ID), true
+	default:
+		l.Text = t.application(o, index)
+	}
 	return l
 }
 
-// progress says how far the put at an index of the leader's log has come.
-func (t *teller) progress(o *summary.Operation, index uint64) *say.Text {
-	what, lead := written(o), t.lead
-	follower := func(has func(*view.Node) bool) *view.Node {
-		for _, n := range t.Nodes {
-			if n != lead && n.Up && n.Log.Term(index) == lead.Log.Term(index) && has(n) {
-				return n
-			}
-		}
-		return nil
+// awayFromLeader tells about a put that the leader does not have.
+func (t *teller) awayFromLeader(o *summary.Operation) Line {
+	if o.FateAt(t.at) != summary.Pending {
+		return Line{}
 	}
-	saved := follower(func(n *view.Node) bool { return n.Saved() >= index })
-	received := follower(func(*view.Node) bool { return true })
+	if n := t.first(func(n *view.Node) bool { return t.index(n, o) > 0 }); n != nil {
+		return ended(o.Asked, say.New("%s is in the log of %v, but the leader %v does not have it.", written(o), n.ID, t.lead.ID))
+	}
+	return ongoing(o.Asked, say.New("%s waits at %v until the leader has it.", written(o), o.Node))
+}
+
+// replication says how far the put at an index of the leader's log has come, which is not committed.
+func (t *teller) replication(o *summary.Operation, index uint64) *say.Text {
+	what, lead := written(o), t.lead
+	holds := func(n *view.Node) bool { return n != lead && t.follows(n) && t.has(n, index) }
+	if n := t.first(func(n *view.Node) bool { return holds(n) && n.Saved() >= index && t.answers(n, index) }); n != nil {
+		return say.New("%v has saved %s, and answers the leader.", n.ID, what)
+	}
+	if n := t.first(func(n *view.Node) bool { return holds(n) && n.Saved() < index }); n != nil {
+		return say.New("%v has received %s. It saves it before it answers.", n.ID, what)
+	}
 	switch {
-	case t.everywhere(func(n *view.Node) bool { return n.Applied >= index }):
-		if len(t.Where(t.reached)) < len(t.Nodes) {
-			return say.New("%s is committed, and all nodes that %v reaches have applied it.", what, lead.ID)
-		}
-		return say.New("%s is committed, and all nodes have applied it.", what)
-	case lead.Applied >= index:
-		return say.New("%s is committed: a majority has saved it. %v has applied it. The others learn with its next message that it is committed.", what, lead.ID)
-	case lead.Commit >= index:
-		return say.New("A majority has saved %s, so it is committed. %v applies it, and answers the client.", what, lead.ID)
-	case saved != nil:
-		return say.New("%v has saved %s, and answers the leader.", saved.ID, what)
-	case received != nil:
-		return say.New("%v has received %s. It saves it before it answers.", received.ID, what)
+	case !t.hasFollower() || t.first(holds) != nil:
+		return say.New("%s is in the log of %v, and is not committed yet.", what, lead.ID)
 	case lead.Saved() >= index:
 		return say.New("%v has saved %s, and sends it to the others.", lead.ID, what)
 	case t.at > o.Asked:
@@ -93,22 +98,45 @@ func (t *teller) progress(o *summary.Operation, index uint64) *say.Text {
 	return say.New("%s waits at %v. Watch how it is saved, sent and committed.", what, lead.ID)
 }
 
-// oldPutOnMajority returns the last put if a majority has its entry, but the leader has not committed it because it
-// comes from an older term: section 5.4.2 of the Raft paper. It returns nil otherwise.
+// answers reports whether a follower's acknowledgement of an index is in its Ready, is in flight, or has arrived.
+func (t *teller) answers(n *view.Node, index uint64) bool {
+	acknowledges := func(m *view.Message) bool {
+		return m.Type == raftpb.MsgAppResp && !m.Reject && m.From == n.ID && m.Term == t.lead.Term && m.Index >= index
+	}
+	return slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledges) ||
+		slices.ContainsFunc(t.Messages, func(f view.InFlight) bool { return acknowledges(f.Message) }) ||
+		slices.ContainsFunc(t.lead.Progress, func(p view.Progress) bool { return p.ID == n.ID && p.Match >= index })
+}
+
+// application says how far the committed put at an index has come, which some nodes have not applied.
+func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
+	what, lead := written(o), t.lead
+	usual := t.foreseeable && t.savedByMajority(index)
+	switch {
+	case lead.Applied >= index && usual:
+		return say.New("%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.", what, lead.ID)
+	case lead.Applied >= index:
+		return say.New("%s is committed, and %v has applied it.", what, lead.ID)
+	case lead.Commit < index || !usual:
+		return say.New("%s is committed, but %v has not applied it yet.", what, lead.ID)
+	case o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
+		return say.New("A majority has saved %s, so it is committed. %v applies it, and answers the client.", what, lead.ID)
+	}
+	return say.New("A majority has saved %s, so it is committed. %v applies it.", what, lead.ID)
+}
+
+// oldPutOnMajority returns the last put if a majority has its entry, but it is not committed because it comes from an
+// older term: section 5.4.2 of the Raft paper. It returns nil otherwise.
 func (t *teller) oldPutOnMajority() *summary.Operation {
 	o := t.lastPut()
 	if o == nil {
 		return nil
 	}
-	index := t.index(o)
-	if index <= t.lead.Commit || t.lead.Log.Term(index) == t.lead.Term {
+	index := t.index(t.lead, o)
+	if index == 0 || t.IsCommitted(t.lead, index) || t.lead.Log.Term(index) == t.lead.Term {
 		return nil
 	}
-	has := func(id view.NodeID) bool {
-		n := t.Node(id)
-		return n != nil && n.Log.Term(index) == t.lead.Log.Term(index)
-	}
-	if !t.lead.Config.Majority(has) {
+	if !t.lead.Config.Majority(func(id view.NodeID) bool { return t.has(t.Node(id), index) }) {
 		return nil
 	}
 	return o

@@ -50,7 +50,7 @@ func (t *teller) snapshot() *say.Text {
 		}
 	}
 	for _, n := range t.Nodes {
-		if t.reached(n) && n.Log.Last() < t.lead.Log.Compacted {
+		if t.follows(n) && n.Log.Last() < t.lead.Log.Compacted && !t.getsNextEntry(n) {
 			return say.New("%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
 				n.ID, n.Log.Last()+1, t.lead.ID, t.lead.Log.First())
 		}
@@ -58,9 +58,16 @@ func (t *teller) snapshot() *say.Text {
 	return nil
 }
 
+// getsNextEntry reports whether a message is in flight that has the entry after the end of a node's log.
+func (t *teller) getsNextEntry(n *view.Node) bool {
+	return slices.ContainsFunc(t.Messages, func(m view.InFlight) bool {
+		return m.Type == raftpb.MsgApp && m.To == n.ID && m.Index <= n.Log.Last() && n.Log.Last() < m.Index+uint64(len(m.Entries))
+	})
+}
+
 // installs tells how far a node has come with a snapshot that it has received, nil if it has none.
 func installs(n *view.Node) *say.Text {
-	if n == nil || !n.Up {
+	if n == nil || !n.Up || n.StalledTicks > 0 {
 		return nil
 	}
 	index := n.Log.Compacted
@@ -86,9 +93,15 @@ func keptFor(lead, n *view.Node) bool {
 
 func kept(n *view.Node) *say.Text { return view.Entries(int(n.Disk.Snapshot - n.Log.Compacted)) }
 
+// maxSnapshots limits the snapshots that caughtUpBy reads. With more of them, the catching up is old news.
+const maxSnapshots = 50
+
 // caughtUpBy says whether a node that has caught up since a step has needed a snapshot. It returns nil if no snapshot
 // had entries that the node lacked.
 func (t *teller) caughtUpBy(id view.NodeID, since int) *say.Text {
+	if t.past.Count(moment.Snapshotted, since, t.at+1) > maxSnapshots {
+		return nil
+	}
 	for at, ok := t.past.Next(moment.Snapshotted, since); ok && at <= t.at; at, ok = t.past.Next(moment.Snapshotted, at+1) {
 		for _, e := range t.step(at).Events {
 			if e.Kind == view.AppliedSnapshot && e.Node == id {
@@ -97,7 +110,7 @@ func (t *teller) caughtUpBy(id view.NodeID, since int) *say.Text {
 		}
 	}
 	then := &t.step(since).View
-	if lead, n := then.Node(t.Leader()), then.Node(id); lead != nil && n != nil && keptFor(lead, n) {
+	if lead, n := then.Node(then.Leader()), then.Node(id); lead != nil && n != nil && keptFor(lead, n) {
 		return say.New("%v has caught up without a snapshot: %v had kept %s up to its snapshot, and no older one was missing.", id, lead.ID, kept(lead))
 	}
 	return nil

@@ -66,6 +66,27 @@ func TestStory(t *testing.T) {
 	}
 }
 
+func TestStoryOfUnusualRuns(t *testing.T) {
+	const elected = "cluster nodes=3;settle;campaign 1;settle;"
+	for name, script := range map[string]string{
+		"only the links to the leader are cut": elected + "cut 2->1;cut 3->1;put x 1;run 50",
+		"all nodes restart":                    elected + "crash 1;crash 2;crash 3;restart 1;restart 2;restart 3;step",
+		"a member leaves in two steps":         elected + "change -3 explicit;run 3;leave-joint;run 3",
+		"a voter becomes a learner":            elected + "change ~3 explicit;run 3;leave-joint;run 3;promote 3;run 3",
+		"both followers are stalled":           elected + "stall 2 1000;stall 3 1000;put x 1;run 2",
+		"the others have higher terms":         elected + "partition 1 | 2 | 3;run 30;heal;put x 1 via 1;run 60",
+		"the leader hands over":                elected + "transfer 2;settle",
+		"one of two removes itself":            "cluster nodes=2;settle;campaign 1;settle;remove 1;run 30",
+		"a pre-vote is no vote":                "cluster nodes=3 prevote=true;settle;campaign 1;ready 1;settle 2,3;deliver 2->1;ready 1;delay 1->3 50;settle",
+		"a sole voter saves before it commits": "cluster nodes=1;settle;campaign 1;settle;put x 1;settle",
+	} {
+		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {
+			t.Parallel()
+			golden.RequireEqual(t, told(t, strings.Split(script, ";")...))
+		})
+	}
+}
+
 // The user can do anything, so the story must know what to say, or say nothing.
 func TestEveryStepOfAScriptCanBeTold(t *testing.T) {
 	files, err := filepath.Glob("../examples/*.raft")

@@ -28,6 +28,8 @@ type Summary struct {
 	terms  []term
 	states []State
 	marks  marks
+	// loopChanged is the first step that has changed a Ready loop or the rules that it breaks, 0 for none.
+	loopChanged int
 	// steps is the number of the next step to read. oldest is the oldest step that the
 	// cluster still has.
 	steps, oldest int
@@ -73,6 +75,10 @@ func (s *Summary) TermAt(step int) uint64 { return last(s.terms, step).term }
 // Since returns the state of the cluster after a step, and when this state began.
 func (s *Summary) Since(step int) State { return last(s.states, step) }
 
+// LoopChangedUpTo reports whether a step up to this one has changed a Ready loop or the rules that it breaks. A node can
+// keep the damage of such a loop after it has the usual one again.
+func (s *Summary) LoopChangedUpTo(step int) bool { return s.loopChanged > 0 && s.loopChanged <= step }
+
 // OperationsUpTo returns the operations that clients requested in the steps up to a step.
 func (s *Summary) OperationsUpTo(step int) []Operation { return upTo(s.Operations, step) }
 
@@ -100,6 +106,7 @@ func (s *Summary) Grow(lab *cluster.Lab, steps int) {
 			}
 			s.addOperation(kept, step, e)
 			s.addRefusal(kept, step, e)
+			s.addLoopChange(step, e)
 			s.marks.add(step, e)
 		}
 		if slices.ContainsFunc(events, why.Matters) {
@@ -115,6 +122,13 @@ func (s *Summary) Grow(lab *cluster.Lab, steps int) {
 func (s *Summary) addTerm(step int, number uint64) {
 	if n := len(s.terms); number > 0 && (n == 0 || s.terms[n-1].term < number) {
 		s.terms = append(s.terms, term{step, number})
+	}
+}
+
+// addLoopChange notes the first event that changes a Ready loop.
+func (s *Summary) addLoopChange(step int, e *view.Event) {
+	if s.loopChanged == 0 && (e.Kind == view.LoopChanged || e.Kind == view.RuleBroken || e.Kind == view.RuleObeyed) {
+		s.loopChanged = step
 	}
 }
 

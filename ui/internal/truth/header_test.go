@@ -1,0 +1,169 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/scene"
+)
+
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "header", source: []string{"ui/scene/header.go", "ui/scene/small.go"}, steps: 3, speak: drawHeaders,
+		checks: headerFactChecks().and(headerSafetyChecks(), headerTroubleChecks()),
+	})
+}
+
+// drawHeaders draws a screen whose header has room for everything, and a small one. The header prints a label and its
+// value apart, so the checks read the value in the row, which is the topic.
+func drawHeaders(m *moment) {
+	for _, size := range [][2]int{{240, 24}, {frame.MinWidth, frame.MinHeight}} {
+		f := m.frame(frame.LogsPage, 1)
+		f.Step, f.Summary, f.Newest = m.lab.Step, m.past, m.lab.Len()-1
+		row := new(string)
+		m.listen(topic{asked: fmt.Sprintf("the header at %dx%d", size[0], size[1]), more: row}, func() {
+			*row, _, _ = strings.Cut(scene.Draw(f, size[0], size[1]).Render(grid.Plain()), "\n")
+		})
+	}
+}
+
+func (s *statement) headerRow() string { return *s.more.(*string) + " " }
+
+// labels returns the check of a label. The row must have its value after it, unless there is no room for both.
+func labels(value func(s *statement) any) check {
+	return fact(func(s *statement) bool {
+		row := strings.NewReplacer(" in term ", " in ", " since step ", " since ").Replace(s.headerRow()) // these are no labels
+		_, rest, shown := strings.Cut(row, s.format)
+		return !shown || strings.HasPrefix(rest, fmt.Sprint(value(s), " ")) || strings.Contains(rest, "…")
+	})
+}
+
+// nodesWhere lists the nodes for which a condition holds.
+func (s *statement) nodesWhere(holds func(*view.Node) bool, separator string) string {
+	var names []string
+	for _, n := range s.v.Nodes {
+		if holds(n) {
+			names = append(names, n.ID.String())
+		}
+	}
+	return strings.Join(names, separator)
+}
+
+// headerTerm returns the highest term of the nodes that are up. If they have none, it returns the highest one in their files.
+func headerTerm(s *statement) (term uint64) {
+	for _, n := range s.v.Nodes {
+		if n.Up || !slices.ContainsFunc(s.v.Nodes, func(other *view.Node) bool { return other.Up && other.Term > 0 }) {
+			term = max(term, n.Term)
+		}
+	}
+	return term
+}
+
+// leaderTerms returns the terms of the leaders, by ID.
+func leaderTerms(s *statement) (terms []string) {
+	for _, n := range s.v.Nodes {
+		if leads(n) {
+			terms = append(terms, fmt.Sprint(n.Term))
+		}
+	}
+	return terms
+}
+
+func headerFactChecks() checks {
+	term := labels(func(s *statement) any { return headerTerm(s) })
+	return checks{
+		"step ":                labels(func(s *statement) any { return s.at }),
+		"tick ":                labels(func(s *statement) any { return s.v.Tick }),
+		"leader ":              labels(func(s *statement) any { return "★ " + s.nodesWhere(leads, " ") }),
+		"election ":            labels(func(s *statement) any { return s.nodesWhere(isCandidate, " ") }),
+		"term ":                term,
+		" of %d":               fact(func(s *statement) bool { return s.int(0) == s.lab.Len()-1 }),
+		"others reached term ": fact(func(s *statement) bool { return s.leader().Term < headerTerm(s) && term.holds(s) }),
+		" in term %d":          fact(func(s *statement) bool { return s.leader().Term == s.number(0) }),
+		"no leader  ":          fact(func(s *statement) bool { return s.leader() == nil }),
+		"leaders ": fact(func(s *statement) bool {
+			all := func(separator string) bool {
+				return labels(func(*statement) any { return s.nodesWhere(leads, separator) }).holds(s)
+			}
+			return len(leaderTerms(s)) > 1 && (all(" ") || all(", "))
+		}),
+		" in terms %s: allowed": general("section 5.2: at most one leader in a term", func(s *statement) bool {
+			terms := leaderTerms(s)
+			return s.text(0) == strings.Join(terms, ", ") && len(slices.Compact(slices.Sorted(slices.Values(terms)))) == len(terms)
+		}),
+	}.and(
+		wording("%s: %s", ", ", ":", "all panes", "panes", "▮▮ paused ", "▮▮ paused", "▶ playing ", "▶ running",
+			"raftviz needs a window of at least %d×%d characters."),
+		elsewhere("time unknown", "leader unknown", "? leader unknown", "no violation", " since tick %d", " since %s"),
+	)
+}
+
+// violatedProperties returns the number of properties that events have reported as violated up to the moment.
+func violatedProperties(s *statement) int {
+	properties := map[view.Property]bool{}
+	s.lastEvent(func(e *view.Event) bool {
+		if e.Kind == view.Violated {
+			properties[e.Subject.(*view.Violation).Property] = true
+		}
+		return false
+	})
+	return len(properties)
+}
+
+func headerSafetyChecks() checks {
+	// A green header beside a leader also says that all is well, so some leader must be able to commit.
+	green := prediction(func(s *statement) bool {
+		commits := func(n *view.Node) bool { return s.leadsMajority(n) && s.is(s.commitsAtOnce(n.ID), true) }
+		return violatedProperties(s) == 0 && (!strings.Contains(s.headerRow(), "✓") || s.leader() == nil || slices.ContainsFunc(s.v.Nodes, commits))
+	})
+	breached := func(s *statement) bool {
+		e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Breached })
+		return e != nil
+	}
+	return checks{
+		"✓ %d properties hold": green, "✓ safe": green,
+		"✗ violated":    fact(func(s *statement) bool { return violatedProperties(s) == 1 }),
+		"✗ %d violated": fact(func(s *statement) bool { return violatedProperties(s) == s.int(0) }),
+		"! breach":      fact(breached),
+		"! breach of %v": fact(func(s *statement) bool {
+			return breached(s) && slices.ContainsFunc(s.lab.Breaches(s.at), func(b *view.Breach) bool { return b.Obligation == s.args[0] })
+		}),
+	}
+}
+
+func headerTroubleChecks() checks {
+	stuck := func(s *statement) bool { return s.is(s.goesOn(), false) }
+	held := prediction(func(s *statement) bool {
+		return leads(s.node(0)) && stuck(s) && leads(s.goesOn().on.view().Node(s.nodeID(0)))
+	})
+	noneSends := fact(func(s *statement) bool {
+		return every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !sends(n) })
+	})
+	return checks{
+		// The header prints this text first, and shows it only if no other text fits better.
+		"✗ quorum lost": prediction(stuck), "✗ no node can be elected": prediction(stuck),
+		"✗ %v keeps its lead but cannot commit": held, "✗ %v cannot commit": held,
+		" since step %d":  prediction(func(s *statement) bool { return s.stuckSince(s.int(0)) }),
+		": no node is up": fact(noneUp), "✗ no node is up": fact(noneUp),
+		"✗ no Ready loop sends messages": noneSends, "✗ no node sends": noneSends,
+		"no stage send on %s": fact(func(s *statement) bool {
+			return every(s.nodeIDs(0), func(id view.NodeID) bool { return !sends(s.v.Node(id)) })
+		}),
+		":%s missing": prediction(func(s *statement) bool {
+			then := s.goesOn().on.view()
+			missesAll := func(n *view.Node) bool {
+				return n.Up && every(s.nodeIDs(0), func(id view.NodeID) bool { return !arrives(then, n.ID, id) || !arrives(then, id, n.ID) })
+			}
+			return stuck(s) && slices.ContainsFunc(then.Nodes, missesAll)
+		}),
+		"! %v cannot commit: %s":  prediction(func(s *statement) bool { return s.obstacleHolds(1) && s.cannotCommit(s.node(0)) }),
+		"! %v cannot commit":      prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
+		"! %v is stalled":         fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
+		"! %v refuses puts":       prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
+		"! %v soon cannot commit": prediction(func(s *statement) bool { return s.losesQuorum(s.node(0)) }),
+	}
+}

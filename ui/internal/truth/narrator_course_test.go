@@ -1,0 +1,246 @@
+package truth
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// This file checks the facts that the narrator tells about elections, members and faults.
+
+func narratorElectionChecks() checks {
+	firstCommitted := func(s *statement) bool {
+		l := s.node(0)
+		return leads(l) && l.Log.Term(max(min(s.highestCommit(), l.Log.Last()), l.Log.Compacted)) == l.Term
+	}
+	firstOpen := func(s *statement) bool { return leads(s.node(0)) && !firstCommitted(s) }
+	unheard := func(s *statement, l *view.Node) bool {
+		return leads(l) && !s.leadsMajority(l) && every(s.v.Nodes, func(n *view.Node) bool { return n == l || !arrives(s.v, l.ID, n.ID) })
+	}
+	return checks{
+		"Nobody leads. %s":         fact(func(s *statement) bool { return s.leader() == nil }),
+		"Nobody leads, and %s. %s": fact(func(s *statement) bool { return s.leader() == nil && s.obstacleHolds(0) }),
+		"%v is down, and the others wait for its heartbeat. %s": fact(func(s *statement) bool {
+			return !s.node(0).Up && !noneUp(s) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || n.Lead == s.nodeID(0) })
+		}),
+		"No node is up.": fact(noneUp),
+		"No voter reaches a majority. So nobody can be elected, and no new entry can be committed.": fact(noVoterReachesMajority),
+		"%s waits: no voter reaches a majority, so it cannot be committed.": fact(func(s *statement) bool {
+			return s.waitingPut(0) != nil && noVoterReachesMajority(s)
+		}),
+		"%v reaches no majority, and the others get no heartbeat from it. %s": fact(func(s *statement) bool { return unheard(s, s.node(0)) }),
+		"%s waits: %v reaches no majority, so it cannot commit. The others get no heartbeat. %s": fact(func(s *statement) bool {
+			return s.waitingPut(0).Node == s.nodeID(1) && unheard(s, s.node(1)) && !s.putWasCommitted(0)
+		}),
+		"%v leads, but cannot commit, because no majority answers it: %s. %s": fact(func(s *statement) bool {
+			return leads(s.node(0)) && !s.leadsMajority(s.node(0)) && s.obstacleHolds(1)
+		}),
+		"%v wants to hand its leadership over to %v, and refuses puts meanwhile.": fact(func(s *statement) bool { return s.node(0).Transferee == s.nodeID(1) }),
+		"%v leads, but not as usual: %s. %s":                                      fact(func(s *statement) bool { return leads(s.node(0)) }),
+		"%v asks whether the others would vote for it. It starts an election only if a majority would.": general("stepCandidate: VoteWon of a pre-candidate",
+			func(s *statement) bool { return s.node(0).Up && s.node(0).Role == view.PreCandidate }),
+		"%d of %d voters have voted for %v. That is a majority, but it still waits for their answers.": fact(func(s *statement) bool {
+			return countsVotes(s) && s.int(0) > s.int(1)/2
+		}),
+		"%d of %d voters have voted for %v. It needs %d votes.": fact(func(s *statement) bool {
+			return countsVotes(s) && s.int(3) == s.int(1)/2+1 && s.int(0) < s.int(3)
+		}),
+		"%v has heard from no leader for too long, and asks the others for their votes.": fact(func(s *statement) bool {
+			_, at := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && startsElection(e) })
+			return s.node(0).Role == view.Candidate && s.step(at).Kind == view.KindTick
+		}),
+		"%v has started an election, and asks the others for their votes.":                 fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
+		"%v has a majority of the votes, and leads. It sends the others an empty entry.":   fact(firstOpen),
+		"%v has a majority of the votes, and leads. Its first entry is not committed yet.": fact(firstOpen),
+		"%v leads, and its first entry is committed.":                                      fact(firstCommitted),
+		"%v leads term %d, and its first entry is committed. %v does not know that, and still leads term %d.": fact(func(s *statement) bool {
+			return firstCommitted(s) && leadsTerm(s, 0) && leadsTerm(s, 2) && s.number(3) < s.number(1)
+		}),
+		"A majority has %s, but %v must not commit it yet, because it comes from an older term. First an entry of its own term must be on a majority.": general("section 5.4.2",
+			func(s *statement) bool {
+				l, e := s.node(1), s.narratedPut(0)
+				return e.Term < l.Term && !s.isCommittedEntry(e) && holdsForMajority(l.Config, func(id view.NodeID) bool { return keepsEntry(s.v.Node(id), e) })
+			}),
+		// narratorStuckPredictions tries what the rest says about the future.
+		"The voter whose election timeout ends first asks for votes.": general("raft.tickElection", func(s *statement) bool {
+			return !slices.ContainsFunc(s.v.Nodes, s.leadsMajority) || s.leader() != nil && !s.leadsMajority(s.leader())
+		}),
+		"Its heartbeats still arrive, so no other leader is elected.": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n != s.leader() && arrives(s.v, s.leader().ID, n.ID) })
+		}),
+	}.and(judgedAtFewSteps("A new leader can be elected.", "The cluster gets over this without a repair.", "No node can win an election."))
+}
+
+// judgedAtFewSteps returns the entries of texts that have only a prediction. It panics if the other speaker lacks one.
+func judgedAtFewSteps(formats ...string) checks {
+	for _, format := range formats {
+		if narratorStuckPredictions()[format].kind != kindPrediction {
+			panic(format + " has no check")
+		}
+	}
+	return wording(formats...)
+}
+
+// obstacleHolds checks the text of a view.Obstacle in argument i.
+func (s *statement) obstacleHolds(i int) bool {
+	return obstacleChecks()[s.part(i).format].holds(s.part(i))
+}
+
+func noVoterReachesMajority(s *statement) bool {
+	return every(s.v.Nodes, func(n *view.Node) bool {
+		return !n.Up || !isVoter(n) || !holdsForMajority(n.Config, func(id view.NodeID) bool { return arrives(s.v, n.ID, id) && arrives(s.v, id, n.ID) })
+	})
+}
+
+// countsVotes checks the arguments votes, voters and candidate. A vote that a crash has lost does not count.
+func countsVotes(s *statement) bool {
+	c := s.node(2)
+	voted := func(id view.NodeID) bool {
+		granted := s.newestStep(func(step *view.Step) bool {
+			m := step.Message
+			isRequest := step.Kind == view.KindDeliver && m != nil && m.Type == raftpb.MsgVote && m.From == c.ID && m.To == id && m.Term == c.Term
+			return isRequest && step.View.Node(id) != nil && step.View.Node(id).Vote == c.ID && step.View.Node(id).Term == c.Term
+		})
+		forgot := func(step *view.Step) bool {
+			return step.View.Node(id).Term < c.Term || step.View.Node(id).Term == c.Term && step.View.Node(id).Vote != c.ID
+		}
+		return id == c.ID || granted != nil && !s.anyStep(granted.View.Step, s.at, forgot)
+	}
+	return c.Role == view.Candidate && len(c.Config.Outgoing) == 0 && s.int(1) == len(c.Config.Voters) && s.int(0) == count(c.Config.Voters, voted)
+}
+
+// unappliedChange returns the entry that argument i describes, among those that a leader has not applied.
+func (s *statement) unappliedChange(l *view.Node, i int) *raftpb.Entry {
+	for index := l.Applied + 1; index <= l.Log.Last(); index++ {
+		if e := l.Log.Entry(index); e != nil && e.Type != raftpb.EntryNormal {
+			if cc, _ := view.DecodeConfChange(e); view.SayConfChange(cc).String() == s.text(i) {
+				return e
+			}
+		}
+	}
+	return nil
+}
+
+// wasOnce reports whether a condition has held for the configuration of a leader in an earlier step.
+func (s *statement) wasOnce(holds func(*view.Config) bool) bool {
+	return s.newestStep(func(step *view.Step) bool {
+		return slices.ContainsFunc(step.Nodes, func(n *view.Node) bool { return leads(n) && holds(n.Config) })
+	}) != nil
+}
+
+func narratorMemberChecks() checks {
+	config := func(s *statement) *view.Config { return s.narratedLeader().Config }
+	leaves := func(s *statement) bool {
+		return slices.Contains(config(s).Outgoing, s.nodeID(0)) && !slices.Contains(config(s).Voters, s.nodeID(0))
+	}
+	isNew := func(s *statement) bool {
+		return config(s).Has(s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return !c.Has(s.nodeID(0)) })
+	}
+	stillHave := func(s *statement, id view.NodeID) bool {
+		return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && config(s).Has(n.ID) && n.Config.Has(id) })
+	}
+	return checks{
+		"%v has the entry %q, and has not applied it yet.": fact(func(s *statement) bool { return s.unappliedChange(s.node(0), 1) != nil }),
+		"%v has the entry %q. The change takes effect when the entry is committed and applied.": fact(func(s *statement) bool {
+			e := s.unappliedChange(s.node(0), 1)
+			return e != nil && !s.isCommittedEntry(e)
+		}),
+		"A majority has saved the entry %q, so it is committed. Each node changes its list of members when it applies the entry.": fact(func(s *statement) bool {
+			e := s.unappliedChange(s.narratedLeader(), 0)
+			return s.isCommittedEntry(e) && s.majoritySaved(s.narratedLeader(), e)
+		}),
+		"Until the joint configuration ends, each decision needs a majority of the old voters and one of the new voters.": general("quorum.JointConfig",
+			func(s *statement) bool { return len(config(s).Outgoing) > 0 }),
+		"%v is being made a learner. %s": fact(func(s *statement) bool { return leaves(s) && slices.Contains(config(s).LearnersNext, s.nodeID(0)) }),
+		"%v is being removed. %s":        fact(func(s *statement) bool { return leaves(s) && !slices.Contains(config(s).LearnersNext, s.nodeID(0)) }),
+		"%v is a learner now. The leader does not count it in a majority.": fact(func(s *statement) bool {
+			return slices.Contains(config(s).Learners, s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return slices.Contains(c.Voters, s.nodeID(0)) })
+		}),
+		"%v is a voter now. The leader counts it in a majority.": fact(func(s *statement) bool {
+			return slices.Contains(config(s).Voters, s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return !slices.Contains(c.Voters, s.nodeID(0)) })
+		}),
+		"%v is no member any more. The others count their majority without it.": fact(func(s *statement) bool {
+			return !stillHave(s, s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return c.Has(s.nodeID(0)) })
+		}),
+		"%v has applied the change, and sends %v no new entries. Other members still have to apply it.": fact(func(s *statement) bool {
+			return leads(s.node(0)) && progressOf(s.node(0), s.nodeID(1)) == nil && stillHave(s, s.nodeID(1))
+		}),
+		"%v has joined, and has all entries.": fact(func(s *statement) bool { return isNew(s) && endsAlike(s.node(0), s.narratedLeader()) }),
+		"%v is a member now. %v sends it the entries that it does not have.": fact(func(s *statement) bool {
+			return isNew(s) && leads(s.node(1)) && answers(s.v, s.nodeID(1), s.nodeID(0))
+		}),
+	}.and(wording("%s"))
+}
+
+// lastRestart returns the step in which a node has started last, nil if that was its first start.
+func (s *statement) lastRestart(id view.NodeID) *view.Step {
+	e, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Started && e.Node == id })
+	if e == nil || at == 0 || s.step(at-1).View.Node(id) == nil {
+		return nil
+	}
+	return s.step(at)
+}
+
+// healed reports whether links were repaired, and all nodes that are up reach each other.
+func healed(s *statement) bool {
+	const repaired = 1 // the Count of a LinksChanged event
+	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.LinksChanged && e.Count == repaired })
+	return e != nil && every(s.v.Nodes, func(from *view.Node) bool {
+		return every(s.v.Nodes, func(to *view.Node) bool { return !from.Up || !to.Up || arrives(s.v, from.ID, to.ID) })
+	})
+}
+
+func allLogsAlike(s *statement) bool {
+	return every(s.v.Nodes, func(n *view.Node) bool { return endsAlike(n, s.v.Nodes[0]) })
+}
+
+func narratorFaultChecks() checks {
+	knowsNoLeader := func(s *statement) bool {
+		return s.node(0).Up && s.node(0).Lead == 0 && s.lastRestart(s.nodeID(0)) != nil
+	}
+	return checks{
+		"%v is down. The others are a majority, and %v still leads.": fact(func(s *statement) bool { return !s.node(0).Up && s.leadsMajority(s.node(1)) }),
+		"%v has crashed before its stage %v. The others are a majority, and %v still leads.": fact(func(s *statement) bool {
+			_, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Crashed && e.Node == s.nodeID(0) })
+			return !s.node(0).Up && s.before(s.step(at), s.nodeID(0)).Stage == s.args[1] && s.leadsMajority(s.node(2))
+		}),
+		"%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.": fact(func(s *statement) bool {
+			log := s.lastRestart(s.nodeID(0)).View.Node(s.nodeID(0)).Log
+			return knowsNoLeader(s) && view.SayEntry(log.Entry(log.Last())).String() == s.text(1)
+		}),
+		"%v runs again. It does not know the leader until it gets a message.": fact(knowsNoLeader),
+		"%v has heard from the leader. Now it learns which entries are committed, and applies them.": fact(func(s *statement) bool {
+			return s.node(0).Lead == s.narratedLeader().ID && s.node(0).Applied < s.highestCommit()
+		}),
+		"%v has caught up: it has applied all committed entries.": fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Applied >= s.highestCommit() }),
+		"%v and %v cannot reach each other. %v still reaches a majority, and leads.": fact(func(s *statement) bool {
+			return !arrives(s.v, s.nodeID(0), s.nodeID(1)) && !arrives(s.v, s.nodeID(1), s.nodeID(0)) && s.leadsMajority(s.node(2))
+		}),
+		"%v gets no answer from %v: %s. %v still reaches a majority, and leads.": fact(func(s *statement) bool {
+			return !answers(s.v, s.nodeID(0), s.nodeID(1)) && s.obstacleHolds(2) && s.leadsMajority(s.node(3))
+		}),
+		"The nodes can reach one another again. One has asked for votes meanwhile, and has a higher term than %v. So there will be an election.": fact(func(s *statement) bool {
+			asks := func(n *view.Node) bool { return n.Vote == n.ID && n.Term > s.node(0).Term }
+			asked := s.newestStep(func(step *view.Step) bool { return slices.ContainsFunc(step.Nodes, asks) })
+			return healed(s) && asked != nil && slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && n.Term > s.node(0).Term })
+		}),
+		"The nodes can reach one another again. The leader with the lower term steps down when it gets a message from %v.": general("raft.Step: m.Term > r.Term",
+			func(s *statement) bool {
+				return healed(s) && slices.ContainsFunc(s.answerersOf(s.node(0)), func(n *view.Node) bool { return leads(n) && n.Term < s.node(0).Term })
+			}),
+		"The nodes can reach one another again. %v sends the others the entries that they do not have.": fact(func(s *statement) bool {
+			return healed(s) && leads(s.node(0)) && !allLogsAlike(s)
+		}),
+		"The nodes can reach one another again, but their logs differ.":     fact(func(s *statement) bool { return healed(s) && !allLogsAlike(s) }),
+		"The nodes can reach one another again, and all logs are the same.": fact(func(s *statement) bool { return healed(s) && allLogsAlike(s) }),
+		"The nodes can reach one another again, and all members that answer %v have the same log.": fact(func(s *statement) bool {
+			return healed(s) && every(s.answerersOf(s.node(0)), func(n *view.Node) bool { return endsAlike(n, s.node(0)) })
+		}),
+		"All logs are the same again. %s is gone: it was never committed, and the entry of %v has taken its place.": fact(func(s *statement) bool {
+			replaced := func(e *raftpb.Entry) bool { return s.wasCommitted(s.node(1).Term, e.Index) }
+			return allLogsAlike(s) && entryOfPut(s.node(1), s.text(0)) == nil && !s.putWasCommitted(0) && slices.ContainsFunc(s.narratedEntries(0), replaced)
+		}),
+	}
+}

@@ -1,0 +1,298 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/kv"
+	"raftviz/ui/story"
+)
+
+// The narrator is cheap, and many of its sentences last only a few steps. So one speaker checks its facts at many steps,
+// and a second one tries its predictions at a few. A sentence that has both has a check in both tables.
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: narrate,
+		checks: narratorElectionChecks().and(narratorPutChecks(), narratorMemberChecks(), narratorFaultChecks(), narratorSnapshotChecks()),
+	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
+}
+
+func narrate(m *moment) {
+	line := story.At(m.lab.Step, m.past, m.at)
+	m.listen(topic{asked: "the narrator"}, func() { say.English(line.Text) })
+}
+
+// answerersOf returns the other members that answer a leader.
+func (s *statement) answerersOf(l *view.Node) []*view.Node {
+	return slices.DeleteFunc(slices.Clone(s.v.Nodes), func(n *view.Node) bool {
+		return n == l || progressOf(l, n.ID) == nil || !answers(s.v, l.ID, n.ID)
+	})
+}
+
+// holdsForMajority reports whether a condition holds for a majority of each half of a configuration.
+func holdsForMajority(c *view.Config, holds func(view.NodeID) bool) bool {
+	return isMajorityOf(c, slices.DeleteFunc(votersOf(c), func(id view.NodeID) bool { return !holds(id) }))
+}
+
+// leadsMajority reports whether a node leads, and a majority answers it.
+func (s *statement) leadsMajority(l *view.Node) bool {
+	return leads(l) && holdsForMajority(l.Config, func(id view.NodeID) bool { return answers(s.v, l.ID, id) })
+}
+
+// narratedLeader returns the leader that the narrator means if it names none: one that a majority answers.
+func (s *statement) narratedLeader() *view.Node {
+	return s.v.Nodes[slices.IndexFunc(s.v.Nodes, s.leadsMajority)]
+}
+
+// newestStep returns the newest step up to the moment for which a condition holds, nil for none.
+func (s *statement) newestStep(holds func(*view.Step) bool) *view.Step {
+	for step := s.at; step >= 0; step-- {
+		if holds(s.step(step)) {
+			return s.step(step)
+		}
+	}
+	return nil
+}
+
+// highestCommit returns the highest index that was committed up to the moment.
+func (s *statement) highestCommit() uint64 {
+	return remember(s.moment, "highest commit", func() (index uint64) {
+		for step := range s.at + 1 {
+			for _, n := range s.step(step).Nodes {
+				commit := min(n.Commit, n.Log.Last())
+				if n.Role == view.Leader { // it counts its own entry before it has saved it
+					commit = min(commit, n.Saved())
+				}
+				index = max(index, commit)
+			}
+		}
+		return index
+	})
+}
+
+// isCommittedEntry reports whether an entry was committed up to the moment.
+func (s *statement) isCommittedEntry(e *raftpb.Entry) bool {
+	return e != nil && remember(s.moment, fmt.Sprint("is committed ", e.Term, e.Index), func() bool {
+		return e.Index <= s.highestCommit() && s.wasCommitted(e.Term, e.Index)
+	})
+}
+
+// keepsEntry reports whether a node has an entry in its log, or a snapshot in its place. n and e can be nil.
+func keepsEntry(n *view.Node, e *raftpb.Entry) bool {
+	return n != nil && e != nil && (n.Log.Term(e.Index) == e.Term || e.Index < n.Log.Compacted)
+}
+
+func savedEntry(n *view.Node, e *raftpb.Entry) bool { return keepsEntry(n, e) && n.Saved() >= e.Index }
+
+func appliedEntry(n *view.Node, e *raftpb.Entry) bool {
+	return keepsEntry(n, e) && n.Up && n.Applied >= e.Index
+}
+
+func (s *statement) majoritySaved(l *view.Node, e *raftpb.Entry) bool {
+	return holdsForMajority(l.Config, func(id view.NodeID) bool { return savedEntry(s.v.Node(id), e) })
+}
+
+func endsAlike(a, b *view.Node) bool {
+	return a.Log.Last() == b.Log.Last() && a.Log.Term(a.Log.Last()) == b.Log.Term(b.Log.Last())
+}
+
+// entryOfPut returns the first entry of a log that writes "key=value", nil for none.
+func entryOfPut(n *view.Node, put string) *raftpb.Entry {
+	for i := n.Log.First(); i <= n.Log.Last(); i++ {
+		if e := n.Log.Entry(i); writesPut(e, put) {
+			return e
+		}
+	}
+	return nil
+}
+
+func writesPut(e *raftpb.Entry, put string) bool {
+	p, err := kv.Decode(e.Data)
+	return err == nil && e.Type == raftpb.EntryNormal && p.Key+"="+p.Val == put
+}
+
+// narratedEntries returns the entries that leaders have appended for the put in argument i, oldest first.
+func (s *statement) narratedEntries(i int) []*raftpb.Entry {
+	put := s.text(i)
+	return remember(s.moment, "entries of "+put, func() (all []*raftpb.Entry) {
+		for at := 1; at <= s.at; at++ {
+			step := s.step(at)
+			if n := step.View.Node(step.Node); leads(n) && (step.Kind == view.KindRequest || step.Kind == view.KindDeliver) {
+				for index := s.before(step, n.ID).Log.Last() + 1; index <= n.Log.Last(); index++ {
+					if e := n.Log.Entry(index); writesPut(e, put) {
+						all = append(all, e)
+					}
+				}
+			}
+		}
+		return all
+	})
+}
+
+// narratedPut returns the leader's first entry with the put in argument i, nil for none. It can be compacted.
+func (s *statement) narratedPut(i int) *raftpb.Entry {
+	l := s.narratedLeader()
+	for _, e := range s.narratedEntries(i) {
+		if l.Log.Term(e.Index) == e.Term || e.Index < l.Log.Compacted && s.isCommittedEntry(e) {
+			return e
+		}
+	}
+	return nil
+}
+
+// waitingPut returns the unanswered request of the put in argument i, nil for none.
+func (s *statement) waitingPut(i int) *view.Request {
+	key, value, _ := strings.Cut(s.text(i), "=")
+	for _, r := range s.v.Requests {
+		if r.Kind == view.PutRequest && r.Key == key && r.Value == value {
+			return r
+		}
+	}
+	return nil
+}
+
+// putWasCommitted reports whether any entry with the put in argument i was committed.
+func (s *statement) putWasCommitted(i int) bool {
+	return slices.ContainsFunc(s.narratedEntries(i), s.isCommittedEntry)
+}
+
+// sendsMessage reports whether an event is the stage send of a Ready that has a matching message.
+func sendsMessage(e *view.Event, matches func(*view.Message) bool) bool {
+	rd, _ := e.Subject.(*view.Ready)
+	return e.Kind == view.Sent && slices.ContainsFunc(rd.Messages, matches)
+}
+
+func acknowledgesEntry(from view.NodeID, e *raftpb.Entry) func(*view.Message) bool {
+	return func(m *view.Message) bool {
+		return m.From == from && m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= e.Index && m.Term >= e.Term
+	}
+}
+
+func narratorPutChecks() checks {
+	committed := func(s *statement) bool { return s.isCommittedEntry(s.narratedPut(0)) }
+	// open checks that the node in one argument has the put in another one, which is not committed.
+	open := func(s *statement, node, put int) bool {
+		return keepsEntry(s.node(node), s.narratedPut(put)) && !s.isCommittedEntry(s.narratedPut(put))
+	}
+	appliesNext := func(s *statement) bool {
+		l, e := s.node(1), s.narratedPut(0)
+		return committed(s) && s.majoritySaved(l, e) && l.Commit >= e.Index && !appliedEntry(l, e)
+	}
+	return checks{
+		"%s is committed, and all nodes have applied it.": fact(func(s *statement) bool {
+			return committed(s) && every(s.v.Nodes, func(n *view.Node) bool { return appliedEntry(n, s.narratedPut(0)) })
+		}),
+		"%s is committed, and all nodes that %v reaches have applied it.": fact(func(s *statement) bool {
+			return committed(s) && every(append(s.answerersOf(s.node(1)), s.node(1)), func(n *view.Node) bool { return appliedEntry(n, s.narratedPut(0)) })
+		}),
+		"%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.": fact(func(s *statement) bool {
+			return committed(s) && s.majoritySaved(s.node(1), s.narratedPut(0)) && appliedEntry(s.node(1), s.narratedPut(0))
+		}),
+		"%s is committed, and %v has applied it.":         fact(func(s *statement) bool { return committed(s) && appliedEntry(s.node(1), s.narratedPut(0)) }),
+		"%s is committed, but %v has not applied it yet.": fact(func(s *statement) bool { return committed(s) && !appliedEntry(s.node(1), s.narratedPut(0)) }),
+		"A majority has saved %s, so it is committed. %v applies it, and answers the client.": fact(func(s *statement) bool {
+			return appliesNext(s) && s.waitingPut(0).Node == s.nodeID(1)
+		}),
+		"A majority has saved %s, so it is committed. %v applies it.": fact(appliesNext),
+		"%s is in the log of %v, but the leader %v does not have it.": fact(func(s *statement) bool {
+			return entryOfPut(s.node(1), s.text(0)) != nil && leads(s.node(2)) && s.narratedPut(0) == nil
+		}),
+		"%s waits at %v until the leader has it.": fact(func(s *statement) bool {
+			return s.waitingPut(0).Node == s.nodeID(1) && s.narratedPut(0) == nil && !s.putWasCommitted(0)
+		}),
+		"%v has saved %s, and answers the leader.": fact(func(s *statement) bool {
+			n, e := s.node(0), s.narratedPut(1)
+			sent, _ := s.lastEvent(func(event *view.Event) bool { return sendsMessage(event, acknowledgesEntry(n.ID, e)) })
+			next := slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledgesEntry(n.ID, e))
+			return savedEntry(n, e) && arrives(s.v, n.ID, s.narratedLeader().ID) && (sent != nil || next)
+		}),
+		"%v has received %s. It saves it before it answers.": fact(func(s *statement) bool {
+			return open(s, 0, 1) && !leads(s.node(0)) && !savedEntry(s.node(0), s.narratedPut(1))
+		}),
+		"%s is in the log of %v, and is not committed yet.": fact(func(s *statement) bool { return open(s, 1, 0) }),
+		"%v has saved %s, and sends it to the others.":      fact(func(s *statement) bool { return open(s, 0, 1) && savedEntry(s.node(0), s.narratedPut(1)) }),
+		"%v saves %s, and sends it to the others.":          fact(func(s *statement) bool { return open(s, 0, 1) && !savedEntry(s.node(0), s.narratedPut(1)) }),
+		"%s waits at %v. Watch how it is saved, sent and committed.": fact(func(s *statement) bool {
+			return open(s, 1, 0) && s.waitingPut(0).Node == s.nodeID(1)
+		}),
+	}
+}
+
+func narratorSnapshotChecks() checks {
+	took := func(s *statement) bool {
+		return s.node(0).Disk.Snapshot >= s.number(1) && hasEvent(s.step(s.at), func(e *view.Event) bool {
+			return e.Kind == view.TriggeredSnapshot && e.Node == s.nodeID(0) && e.Index == s.number(1)
+		})
+	}
+	return checks{
+		"%v has taken a snapshot at index %d. Its log has no entries up to there any more.": fact(func(s *statement) bool {
+			return took(s) && s.node(0).Log.First() > s.number(1)
+		}),
+		"%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.": general("raft.maybeSendAppend",
+			func(s *statement) bool { return took(s) && keepsUpTo(s.node(0), s.number(1), s.text(2)) }),
+		"%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
+				return m.Type == raftpb.MsgSnap && m.From == s.nodeID(0) && m.To == s.nodeID(1) && m.Snapshot.Index == s.number(2)
+			})
+		}),
+		"%v gets entries, not the snapshot: %v has kept %s up to its snapshot, and no older one is missing.": fact(func(s *statement) bool {
+			return needsOnlyKept(s.node(0), s.node(1), s.text(2)) && slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
+				return m.From == s.nodeID(1) && m.To == s.nodeID(0) && m.Type == raftpb.MsgApp && len(m.Entries) > 0
+			})
+		}),
+		"%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.": fact(func(s *statement) bool {
+			return s.node(0).Log.Last()+1 == s.number(1) && leads(s.node(2)) && s.node(2).Log.First() == s.number(3) && s.number(1) < s.number(3)
+		}),
+		"%v has received the snapshot at index %d. raft hands it over in a Ready, to be saved and applied.": general("raft.restore and newReady", func(s *statement) bool {
+			return s.snapshotEvent(view.Delivered) && s.node(0).Applied < s.number(1)
+		}),
+		"%v has saved the snapshot at index %d on its disk. Its store does not have it yet.": fact(func(s *statement) bool {
+			return (s.snapshotEvent(view.SavedSnapshot) || s.snapshotEvent(view.TriggeredSnapshot)) && s.node(0).Applied < s.number(1)
+		}),
+		"%v has applied the snapshot at index %d: it has replaced the content of its store and of MemoryStorage.": fact(func(s *statement) bool {
+			return s.snapshotEvent(view.AppliedSnapshot) && s.node(0).Applied >= s.number(1)
+		}),
+		"%v has caught up with the snapshot at index %d.": fact(func(s *statement) bool {
+			return s.snapshotEvent(view.AppliedSnapshot) && s.node(0).Applied >= s.number(1)
+		}),
+		"%v has caught up without a snapshot: %v had kept %s up to its snapshot, and no older one was missing.": fact(caughtUpWithoutSnapshot),
+	}
+}
+
+// keepsUpTo reports whether a text such as "5 entries" counts the entries of a node's log up to an index.
+func keepsUpTo(n *view.Node, index uint64, kept string) bool {
+	entries := 0
+	for n.Log.Entry(index-uint64(entries)) != nil {
+		entries++
+	}
+	return kept == view.Entries(entries).String()
+}
+
+// needsOnlyKept reports whether a node lacks entries of a leader's snapshot, and the leader's log has all of them.
+func needsOnlyKept(n, l *view.Node, kept string) bool {
+	return n != nil && leads(l) && n.Log.Last() < l.Disk.Snapshot && l.Log.Entry(n.Log.Last()+1) != nil && keepsUpTo(l, l.Disk.Snapshot, kept)
+}
+
+func caughtUpWithoutSnapshot(s *statement) bool {
+	id, l := s.nodeID(0), s.nodeID(1)
+	behind := s.newestStep(func(step *view.Step) bool { return needsOnlyKept(step.View.Node(id), step.View.Node(l), s.text(2)) })
+	applied, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.AppliedSnapshot && e.Node == id })
+	return (applied == nil || at <= behind.View.Step) && s.node(0).Applied >= behind.View.Node(l).Disk.Snapshot
+}
+
+// snapshotEvent reports whether the node in argument 0 has had an event about the snapshot whose index is argument 1.
+func (s *statement) snapshotEvent(kind view.EventKind) bool {
+	e, _ := s.lastEvent(func(e *view.Event) bool {
+		index := e.Index
+		if m, ok := e.Subject.(*view.Message); ok && m.Snapshot != nil {
+			return kind == e.Kind && m.To == s.nodeID(0) && m.Snapshot.Index == s.number(1)
+		}
+		return kind == e.Kind && kind != view.Delivered && e.Node == s.nodeID(0) && index == s.number(1)
+	})
+	return e != nil
+}

@@ -1,0 +1,185 @@
+package story
+
+import (
+	"raftviz/cluster/moment"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/cluster/why"
+	"raftviz/ui/summary"
+)
+
+// These sentences say how it goes on in a cluster that cannot commit entries.
+const (
+	nextElection say.Word = "The voter whose election timeout ends first asks for votes."
+	newElection  say.Word = "A new leader can be elected."
+	recovery     say.Word = "The cluster gets over this without a repair."
+	held         say.Word = "Its heartbeats still arrive, so no other leader is elected."
+	noWinner     say.Word = "No node can win an election."
+)
+
+// election tells about a cluster that cannot commit entries now, but needs no repair.
+func (t *teller) election(a *why.Availability) Line {
+	if l := t.restart(); l.Text != nil && l.began == t.at {
+		return l
+	}
+	candidate, leader := t.bestCandidate(a), t.Node(t.Leader())
+	var text *say.Text
+	switch {
+	case leader != nil && t.handsOver(leader) && candidate == nil:
+		text = say.New("%v wants to hand its leadership over to %v, and refuses puts meanwhile.", leader.ID, leader.Transferee)
+	case a.State == why.Waiting && leader != nil:
+		text = t.hindered(a, recovery)
+	case a.State == why.Waiting:
+		text = say.New("Nobody leads, and %s. %s", t.Obstacle(t.stalled().ID, t.stalled().ID).Text(), newElection)
+	case candidate != nil:
+		text = t.votes(candidate)
+	case leader != nil && t.isUnheard(leader):
+		text = t.unheard(leader)
+	case leader != nil:
+		text = t.hindered(a, newElection)
+	default:
+		text = t.nobodyLeads()
+	}
+	return ongoing(t.at, text)
+}
+
+// handsOver reports whether a leader transfers its leadership, and has no worse problem.
+func (t *teller) handsOver(leader *view.Node) bool {
+	return leader.Transferee != 0 && leader.StalledTicks == 0 && !why.Unanswered(t.View, leader).Exists()
+}
+
+// bestCandidate returns the candidate with most votes, nil if there is none.
+func (t *teller) bestCandidate(a *why.Availability) (best *view.Node) {
+	most := -1
+	for _, id := range a.Candidates {
+		if votes, _ := why.Votes(t.View, t.Node(id)); votes > most {
+			best, most = t.Node(id), votes
+		}
+	}
+	return best
+}
+
+// votes says how far a candidate has come.
+func (t *teller) votes(candidate *view.Node) *say.Text {
+	votes, counted := why.Votes(t.View, candidate)
+	voters := len(candidate.Config.Voters)
+	switch majority := voters/2 + 1; {
+	case candidate.Role == view.PreCandidate:
+		return say.New("%v asks whether the others would vote for it. It starts an election only if a majority would.", candidate.ID)
+	case counted && votes > 1 && votes >= majority:
+		return say.New("%d of %d voters have voted for %v. That is a majority, but it still waits for their answers.", votes, voters, candidate.ID)
+	case counted && votes > 1:
+		return say.New("%d of %d voters have voted for %v. It needs %d votes.", votes, voters, candidate.ID, majority)
+	case t.timedOut(candidate):
+		return say.New("%v has heard from no leader for too long, and asks the others for their votes.", candidate.ID)
+	}
+	return say.New("%v has started an election, and asks the others for their votes.", candidate.ID)
+}
+
+// maxElectionSteps limits the steps that timedOut reads. An election has far fewer, unless a user stops the clock.
+const maxElectionSteps = 1000
+
+// timedOut reports whether a tick has started the election of a candidate, and not a user or a message.
+func (t *teller) timedOut(candidate *view.Node) bool {
+	for at := t.at; at > max(t.at-maxElectionSteps, 0); at-- {
+		if before := t.step(at - 1).View.Node(candidate.ID); before == nil || before.Term != candidate.Term {
+			return t.step(at).Kind == view.KindTick
+		}
+	}
+	return false
+}
+
+// isUnheard reports whether a leader reaches no majority, and its heartbeats get to no other node.
+func (t *teller) isUnheard(leader *view.Node) bool {
+	return why.Unanswered(t.View, leader).Exists() && t.all(func(n *view.Node) bool { return n == leader || t.Obstacle(leader.ID, n.ID).Lasting() })
+}
+
+// unheard tells about a leader whose heartbeats get to no other node.
+func (t *teller) unheard(leader *view.Node) *say.Text {
+	if o := t.blockedPut(); o != nil && o.Node == leader.ID {
+		return say.New("%s waits: %v reaches no majority, so it cannot commit. The others get no heartbeat. %s", written(o), leader.ID, nextElection)
+	}
+	return say.New("%v reaches no majority, and the others get no heartbeat from it. %s", leader.ID, nextElection)
+}
+
+// hindered says why the leader cannot commit entries. then says how it goes on.
+func (t *teller) hindered(a *why.Availability, then say.Word) *say.Text {
+	leader := t.Node(t.Leader())
+	if o := why.Unanswered(t.View, leader); o.Exists() {
+		return say.New("%v leads, but cannot commit, because no majority answers it: %s. %s", leader.ID, o.Text(), then)
+	}
+	return say.New("%v leads, but not as usual: %s. %s", leader.ID, a.Cause, then)
+}
+
+// nobodyLeads tells about a cluster that waits for an election timeout.
+func (t *teller) nobodyLeads() *say.Text {
+	if up := t.first(func(n *view.Node) bool { return n.Up }); up != nil {
+		last := t.Node(up.Lead)
+		if last != nil && !last.Up && t.all(func(n *view.Node) bool { return !n.Up || n.Lead == last.ID }) {
+			return say.New("%v is down, and the others wait for its heartbeat. %s", last.ID, nextElection)
+		}
+	}
+	return say.New("Nobody leads. %s", nextElection)
+}
+
+// stuck tells about a cluster that cannot commit entries until somebody repairs it.
+func (t *teller) stuck(a *why.Availability) *say.Text {
+	switch {
+	case t.all((*view.Node).Down):
+		return say.New("No node is up.")
+	case a.Held():
+		return t.hindered(a, held)
+	case a.State == why.QuorumLost && a.Node != 0 && !why.AnyReachesQuorum(t.View):
+		if o := t.blockedPut(); o != nil {
+			return say.New("%s waits: no voter reaches a majority, so it cannot be committed.", written(o))
+		}
+		return say.New("No voter reaches a majority. So nobody can be elected, and no new entry can be committed.")
+	case a.Cause != nil:
+		return t.hindered(a, noWinner)
+	}
+	return say.New("Nobody leads. %s", noWinner)
+}
+
+// blockedPut returns the last put if it is pending, and no leader has reached a majority with it. It returns nil otherwise.
+// An earlier put can still be committed by the answers that are in flight.
+func (t *teller) blockedPut() *summary.Operation {
+	o := t.lastPut()
+	if o == nil || o.FateAt(t.at) != summary.Pending || o.Asked < t.past.Since(t.at).Step {
+		return nil
+	}
+	return o
+}
+
+// newLeader tells about the leader until its first entry is committed.
+func (t *teller) newLeader() Line {
+	_, began := t.last(moment.Elected, view.RoleChanged)
+	lead := t.lead
+	if began == 0 {
+		return Line{}
+	}
+	if t.CommittedTerm(t.Committed.Index) < lead.Term {
+		return ongoing(began, t.firstEntry())
+	}
+	if stale := t.staleLeader(); stale != nil {
+		return ended(began, say.New("%v leads term %d, and its first entry is committed. %v does not know that, and still leads term %d.",
+			lead.ID, lead.Term, stale.ID, stale.Term))
+	}
+	return ended(began, say.New("%v leads, and its first entry is committed.", lead.ID))
+}
+
+// firstEntry tells about a leader whose first entry is not committed.
+func (t *teller) firstEntry() *say.Text {
+	if o := t.oldPutOnMajority(); o != nil {
+		return say.New("A majority has %s, but %v must not commit it yet, because it comes from an older term. First an entry of its own term must be on a majority.",
+			written(o), t.lead.ID)
+	}
+	if !t.hasFollower() {
+		return say.New("%v has a majority of the votes, and leads. Its first entry is not committed yet.", t.lead.ID)
+	}
+	return say.New("%v has a majority of the votes, and leads. It sends the others an empty entry.", t.lead.ID)
+}
+
+// staleLeader returns a leader of a lower term, nil for none.
+func (t *teller) staleLeader() *view.Node {
+	return t.first(func(n *view.Node) bool { return n.Up && n.Role == view.Leader && n.Term < t.lead.Term })
+}

@@ -1,0 +1,114 @@
+package story
+
+import (
+	"cmp"
+
+	"raftviz/cluster/moment"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/cluster/why"
+	"raftviz/ui/summary"
+)
+
+// crash tells about the last crash, if the others go on.
+func (t *teller) crash() Line {
+	e, began := t.last(moment.Crashed, view.Crashed, view.Stopped)
+	if e == nil || t.Node(e.Node).Up || t.Node(e.Node).Starting() {
+		return Line{}
+	}
+	if n := t.step(began - 1).View.Node(e.Node); e.Kind == view.Crashed && n.CrashAt != view.NoStage && n.CrashAt == n.Stage {
+		return ended(began, say.New("%v has crashed before its stage %v. The others are a majority, and %v still leads.", e.Node, n.Stage, t.lead.ID))
+	}
+	return ended(began, say.New("%v is down. The others are a majority, and %v still leads.", e.Node, t.lead.ID))
+}
+
+// restart tells about the last node that was restarted, until it has caught up.
+func (t *teller) restart() Line {
+	e, began := t.last(moment.Restarted, view.Started)
+	if e == nil || !t.Node(e.Node).Up {
+		return Line{}
+	}
+	n, started := t.Node(e.Node), t.step(began).View.Node(e.Node)
+	switch {
+	case n.Lead == 0 && n.Term == started.Term:
+		cutOff := t.lead != nil && !t.reached(n)
+		return Line{Text: restarted(started), Ended: cutOff, began: began}
+	case t.caughtUp(n, t.at):
+		return ended(began, cmp.Or(t.caughtUpBy(n.ID, began), say.New("%v has caught up: it has applied all committed entries.", n.ID)))
+	case t.lead != nil && n != t.lead && n.Lead == t.lead.ID && t.follows(n) && !t.caughtUp(n, began):
+		return ongoing(began, say.New("%v has heard from the leader. Now it learns which entries are committed, and applies them.", n.ID))
+	}
+	return Line{}
+}
+
+// restarted tells about a node as it was after its start.
+func restarted(n *view.Node) *say.Text {
+	if last := n.Log.Entry(n.Log.Last()); last != nil {
+		return say.New("%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.", n.ID, view.SayEntry(last))
+	}
+	return say.New("%v runs again. It does not know the leader until it gets a message.", n.ID)
+}
+
+// cut tells about a member that is up and does not answer the leader, if the others go on.
+func (t *teller) cut() Line {
+	began, faulted := t.past.Last(moment.Faulted, t.at)
+	lead := t.lead.ID
+	n := t.first(func(n *view.Node) bool { return n.Up && t.lead.Config.Has(n.ID) && !t.reached(n) })
+	if !faulted || n == nil {
+		return Line{}
+	}
+	if t.Obstacle(lead, n.ID).Lasting() && t.Obstacle(n.ID, lead).Lasting() {
+		return ended(began, say.New("%v and %v cannot reach each other. %v still reaches a majority, and leads.", lead, n.ID, lead))
+	}
+	o := t.Exchange(lead, n.ID)
+	text := say.New("%v gets no answer from %v: %s. %v still reaches a majority, and leads.", lead, n.ID, o.Text(), lead)
+	return Line{Text: text, Ended: o.Kind != view.TermTooLow || !why.WillCampaign(t.View, n.ID), began: began}
+}
+
+// connected reports whether the messages between all nodes that are up arrive.
+func (t *teller) connected() bool {
+	return t.all(func(from *view.Node) bool {
+		return t.all(func(to *view.Node) bool { return !from.Up || !to.Up || !t.Obstacle(from.ID, to.ID).Lasting() })
+	})
+}
+
+// heal tells how the logs become the same again after the links were repaired.
+func (t *teller) heal() Line {
+	e, began := t.last(moment.Mended, view.LinksChanged)
+	if e == nil || !t.connected() {
+		return Line{}
+	}
+	lead := t.lead
+	disrupts := func(n *view.Node) bool { return n.Up && n.Term > lead.Term && why.WillCampaign(t.View, n.ID) }
+	switch stale := t.staleLeader(); {
+	case t.first(disrupts) != nil:
+		return ongoing(began, say.New("The nodes can reach one another again. One has asked for votes meanwhile, and has a higher term than %v. So there will be an election.", lead.ID))
+	case stale != nil && t.reached(stale):
+		return ongoing(began, say.New("The nodes can reach one another again. The leader with the lower term steps down when it gets a message from %v.", lead.ID))
+	case t.everywhere(t.hasLeadersLog):
+		applied := t.everywhere(func(n *view.Node) bool { return t.caughtUp(n, began) })
+		return Line{Text: t.together(began), Ended: applied, began: began}
+	case t.everywhere(t.follows):
+		return ongoing(began, say.New("The nodes can reach one another again. %v sends the others the entries that they do not have.", lead.ID))
+	}
+	return ended(began, say.New("The nodes can reach one another again, but their logs differ."))
+}
+
+// together says that the nodes which the leader reaches have its log again, after the links were repaired in a step.
+func (t *teller) together(began int) *say.Text {
+	same := t.all(t.hasLeadersLog)
+	if o := t.lastPut(); same && o != nil && o.FateAt(t.at) == summary.Overwritten && o.Term == t.lead.Term {
+		return say.New("All logs are the same again. %s is gone: it was never committed, and the entry of %v has taken its place.", written(o), t.lead.ID)
+	}
+	for _, n := range t.Nodes {
+		if t.reached(n) && t.caughtUp(n, began) {
+			if text := t.caughtUpBy(n.ID, began); text != nil {
+				return text
+			}
+		}
+	}
+	if same {
+		return say.New("The nodes can reach one another again, and all logs are the same.")
+	}
+	return say.New("The nodes can reach one another again, and all members that answer %v have the same log.", t.lead.ID)
+}

@@ -1,0 +1,104 @@
+package story
+
+import (
+	"slices"
+
+	"raftviz/cluster/moment"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/cluster/why"
+)
+
+// change tells about the last change of the members.
+func (t *teller) change() Line {
+	if index := t.lead.Log.NextConfChange(t.lead.Applied + 1); index > 0 {
+		return ongoing(t.at, t.pendingChange(index))
+	}
+	e, began := t.last(moment.Configured, view.ConfigChanged)
+	if e == nil {
+		return Line{}
+	}
+	if c := t.lead.Config; c.Joint() {
+		return Line{Text: joint(c), Ended: !c.AutoLeave, began: began}
+	}
+	before := t.step(began - 1).View.Node(e.Node).Config
+	for id := view.NodeID(1); id <= view.MaxNodes; id++ {
+		if l := t.changeOf(id, before, began); l.Text != nil {
+			return l
+		}
+	}
+	return Line{}
+}
+
+// pendingChange tells about the change at an index of the leader's log, which the leader has not applied.
+func (t *teller) pendingChange(index uint64) *say.Text {
+	e := t.lead.Log.Entry(index)
+	cc, err := view.DecodeConfChange(e)
+	if err != nil {
+		return nil
+	}
+	change, takesEffect := view.SayConfChange(cc), t.foreseeable && why.CanApply(t.lead.Config, e)
+	switch {
+	case takesEffect && !t.committed(index):
+		return say.New("%v has the entry %q. The change takes effect when the entry is committed and applied.", t.lead.ID, change)
+	case takesEffect && t.savedByMajority(index):
+		return say.New("A majority has saved the entry %q, so it is committed. Each node changes its list of members when it applies the entry.", change)
+	}
+	return say.New("%v has the entry %q, and has not applied it yet.", t.lead.ID, change)
+}
+
+// joint tells about a joint configuration.
+func joint(c *view.Config) *say.Text {
+	const both say.Word = "Until the joint configuration ends, each decision needs a majority of the old voters and one of the new voters."
+	for _, id := range c.Outgoing {
+		switch {
+		case slices.Contains(c.LearnersNext, id):
+			return say.New("%v is being made a learner. %s", id, both)
+		case !slices.Contains(c.Voters, id):
+			return say.New("%v is being removed. %s", id, both)
+		}
+	}
+	return say.New("%s", both)
+}
+
+// changeOf tells how the leader's configuration differs for a node from the one before the change, which began in a step.
+func (t *teller) changeOf(id view.NodeID, before *view.Config, began int) Line {
+	oldVoters := before.Voters
+	if before.Joint() {
+		oldVoters = before.Outgoing
+	}
+	now := t.lead.Config
+	switch wasVoter, isVoter := slices.Contains(oldVoters, id), slices.Contains(now.Voters, id); {
+	case before.Has(id) && !now.Has(id):
+		return t.removed(id, began)
+	case !before.Has(id) && now.Has(id):
+		return t.added(id, began)
+	case wasVoter && !isVoter:
+		return ended(began, say.New("%v is a learner now. The leader does not count it in a majority.", id))
+	case !wasVoter && isVoter:
+		return ended(began, say.New("%v is a voter now. The leader counts it in a majority.", id))
+	}
+	return Line{}
+}
+
+// removed tells about a node that the leader has removed.
+func (t *teller) removed(id view.NodeID, began int) Line {
+	knows := func(n *view.Node) bool { return !n.Up || !t.lead.Config.Has(n.ID) || !n.Config.Has(id) }
+	if t.all(knows) {
+		return ended(began, say.New("%v is no member any more. The others count their majority without it.", id))
+	}
+	text := say.New("%v has applied the change, and sends %v no new entries. Other members still have to apply it.", t.lead.ID, id)
+	return Line{Text: text, Ended: t.everywhere(knows), began: began}
+}
+
+// added tells about a new member until it has all entries.
+func (t *teller) added(id view.NodeID, began int) Line {
+	switch n := t.Node(id); {
+	case n == nil || !t.reached(n):
+	case t.caughtUp(n, began) && t.hasLeadersLog(n):
+		return ended(began, say.New("%v has joined, and has all entries.", id))
+	case !t.caughtUp(n, began) && t.follows(n):
+		return ongoing(began, say.New("%v is a member now. %v sends it the entries that it does not have.", id, t.lead.ID))
+	}
+	return Line{}
+}
