@@ -44,7 +44,7 @@ func TestOperationsHaveTheirFates(t *testing.T) {
 		},
 		"a sole voter commits a put, and crashes before it has saved it": {
 			[]string{"cluster nodes=1", "settle", "campaign 1", "settle", "put x 1", "crash 1", "restart 1", "settle", "campaign 1", "settle"},
-			[]string{"put x=1, n1, overwritten at 3/3, n1 went down; the put may commit"},
+			[]string{"put x=1, n1, overwritten at 3/3, n1 went down; the client cannot know if it commits"},
 		},
 		"a put is not overwritten while a duplicate is on its way": {
 			[]string{
