@@ -76,6 +76,11 @@ func messageMeaningChecks() checks {
 				p := progressOf(n, m.To)
 				return ledItsTerm(m, n) && p != nil && p.Next <= n.Log.Compacted+1 && p.State == view.StateSnapshot
 			}),
+	}
+}
+
+func messageRequestChecks() checks {
+	return checks{
 		"%v transfers its leadership. It asks %v to start an election at once, without waiting for its timeout.": explains(raftpb.MsgTimeoutNow,
 			fromAndTo, func(m *view.Message, n *view.Node) bool { return ledItsTerm(m, n) && n.Transferee == m.To }),
 		"%v is asked to transfer its leadership to %v.": fact(func(s *statement) bool {

@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: messages", source: []string{"ui/views/messages/"}, steps: 2, speak: speakMessages,
-		checks: messageListChecks().and(messageMeaningChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks()),
+		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks()),
 	})
 }
 

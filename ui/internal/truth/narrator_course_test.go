@@ -11,11 +11,6 @@ import (
 // This file checks the facts that the narrator tells about elections, members and faults.
 
 func narratorElectionChecks() checks {
-	firstCommitted := func(s *statement) bool {
-		l := s.node(0)
-		return leads(l) && l.Log.Term(max(min(s.highestCommit(), l.Log.Last()), l.Log.Compacted)) == l.Term
-	}
-	firstOpen := func(s *statement) bool { return leads(s.node(0)) && !firstCommitted(s) }
 	unheard := func(s *statement, l *view.Node) bool {
 		return leads(l) && !s.leadsMajority(l) && every(s.v.Nodes, func(n *view.Node) bool { return n == l || !arrives(s.v, l.ID, n.ID) })
 	}
@@ -39,6 +34,16 @@ func narratorElectionChecks() checks {
 		}),
 		"%v wants to hand its leadership over to %v, and refuses puts meanwhile.": fact(func(s *statement) bool { return s.node(0).Transferee == s.nodeID(1) }),
 		"%v leads, but not as usual: %s. %s":                                      fact(func(s *statement) bool { return leads(s.node(0)) }),
+	}
+}
+
+func narratorVoteChecks() checks {
+	firstCommitted := func(s *statement) bool {
+		l := s.node(0)
+		return leads(l) && l.Log.Term(max(min(s.highestCommit(), l.Log.Last()), l.Log.Compacted)) == l.Term
+	}
+	firstOpen := func(s *statement) bool { return leads(s.node(0)) && !firstCommitted(s) }
+	return checks{
 		"%v asks whether the others would vote for it. It starts an election only if a majority would.": general("stepCandidate: VoteWon of a pre-candidate",
 			func(s *statement) bool { return s.node(0).Up && s.node(0).Role == view.PreCandidate }),
 		"%d of %d voters have voted for %v. That is a majority, but it still waits for their answers.": fact(func(s *statement) bool {
@@ -215,6 +220,11 @@ func narratorFaultChecks() checks {
 			return s.node(0).Lead == s.narratedLeader().ID && s.node(0).Applied < s.highestCommit()
 		}),
 		"%v has caught up: it has applied all committed entries.": fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Applied >= s.highestCommit() }),
+	}
+}
+
+func narratorLinkChecks() checks {
+	return checks{
 		"%v and %v cannot reach each other. %v still reaches a majority, and leads.": fact(func(s *statement) bool {
 			return !arrives(s.v, s.nodeID(0), s.nodeID(1)) && !arrives(s.v, s.nodeID(1), s.nodeID(0)) && s.leadsMajority(s.node(2))
 		}),

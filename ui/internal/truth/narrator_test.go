@@ -18,7 +18,8 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: narrate,
-		checks: narratorElectionChecks().and(narratorPutChecks(), narratorMemberChecks(), narratorFaultChecks(), narratorSnapshotChecks()),
+		checks: narratorElectionChecks().and(narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
+			narratorFaultChecks(), narratorLinkChecks(), narratorSnapshotChecks(), narratorCatchUpChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
 }
 
@@ -175,10 +176,6 @@ func acknowledgesEntry(from view.NodeID, e *raftpb.Entry) func(*view.Message) bo
 
 func narratorPutChecks() checks {
 	committed := func(s *statement) bool { return s.isCommittedEntry(s.narratedPut(0)) }
-	// open checks that the node in one argument has the put in another one, which is not committed.
-	open := func(s *statement, node, put int) bool {
-		return keepsEntry(s.node(node), s.narratedPut(put)) && !s.isCommittedEntry(s.narratedPut(put))
-	}
 	appliesNext := func(s *statement) bool {
 		l, e := s.node(1), s.narratedPut(0)
 		return committed(s) && s.majoritySaved(l, e) && l.Commit >= e.Index && !appliedEntry(l, e)
@@ -199,6 +196,15 @@ func narratorPutChecks() checks {
 			return appliesNext(s) && s.waitingPut(0).Node == s.nodeID(1)
 		}),
 		"A majority has saved %s, so it is committed. %v applies it.": fact(appliesNext),
+	}
+}
+
+func narratorPendingPutChecks() checks {
+	// open checks that the node in one argument has the put in another one, which is not committed.
+	open := func(s *statement, node, put int) bool {
+		return keepsEntry(s.node(node), s.narratedPut(put)) && !s.isCommittedEntry(s.narratedPut(put))
+	}
+	return checks{
 		"%s is in the log of %v, but the leader %v does not have it.": fact(func(s *statement) bool {
 			return entryOfPut(s.node(1), s.text(0)) != nil && leads(s.node(2)) && s.narratedPut(0) == nil
 		}),
@@ -248,6 +254,11 @@ func narratorSnapshotChecks() checks {
 		"%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.": fact(func(s *statement) bool {
 			return s.node(0).Log.Last()+1 == s.number(1) && leads(s.node(2)) && s.node(2).Log.First() == s.number(3) && s.number(1) < s.number(3)
 		}),
+	}
+}
+
+func narratorCatchUpChecks() checks {
+	return checks{
 		"%v has received the snapshot at index %d. raft hands it over in a Ready, to be saved and applied.": general("raft.restore and newReady", func(s *statement) bool {
 			return s.snapshotEvent(view.Delivered) && s.node(0).Applied < s.number(1)
 		}),
