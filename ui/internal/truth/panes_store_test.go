@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -106,6 +107,15 @@ func (m *moment) getsNoAnswer(r *view.Request) bool {
 var fateFormats = []string{"○ pending", "✓ acknowledged", "✓ answered", "✓ got", "≠ stale", "✗ no answer", "✗ refused",
 	"%d/%d is committed instead", "acknowledged, but %d/%d is committed instead"}
 
+// shownRequest returns what a request asks, or the beginning of that if the pane has cut it.
+func shownRequest(p *panePicture, r *view.Request) string {
+	_, row, _ := strings.Cut(p.all(), fmt.Sprintf("%d %v ", r.ID, r.Kind))
+	if shown, _, isCut := strings.Cut(fmt.Sprintf("%v %s", r.Kind, row), "…"); isCut && strings.HasPrefix(r.Asks(), shown) {
+		return shown + "…"
+	}
+	return r.Asks()
+}
+
 // ofRequest checks a text about a request: that of its row in the pane, or the one that the inspector describes.
 func ofRequest(holds func(s *statement, r *view.Request) bool) func(*statement) bool {
 	return func(s *statement) bool {
@@ -153,7 +163,7 @@ func operationRowChecks() checks {
 		"✗ no answer": prediction(ofRequest(requestIsUnanswered)),
 		"✓ acknowledged": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			e, _ := s.endOfRequest(r, view.Acknowledged)
-			return s.pane().has("%d %s %v %d ✓ acknowledged %d/%d ", r.ID, r.Asks(), r.Node, r.Step, e.Term, e.Index)
+			return s.pane().has("%d %s %v %d ✓ acknowledged %d/%d ", r.ID, shownRequest(s.pane(), r), r.Node, r.Step, e.Term, e.Index)
 		})),
 		"✓ answered": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			e, _ := s.endOfRequest(r, view.Acknowledged)
