@@ -17,15 +17,21 @@ type put struct {
 }
 
 // history returns the PUTs of a client, and the values that its keys must have after them. A key gets some values
-// through the leader, and the last one through any node. The leader has each PUT in its log when it answers. So no
-// later PUT can overtake it.
-func history(client uint64) (puts []put, want map[string]string) {
+// through the leader, and the last one through any node. A leader of raftviz has each PUT in its log when it answers.
+// So no later PUT can overtake it.
+//
+// raftexample answers when a goroutine has taken the PUT from proposeC, just before it calls Propose. Only its next
+// answer shows that raft has the PUT. So it gets one more PUT, to another key, before the last value.
+func history(client uint64, k Kind) (puts []put, want map[string]string) {
 	r := rand.New(rand.NewPCG(client, 0))
 	want = map[string]string{}
 	for round := range 30 {
 		key := fmt.Sprintf("/order/%d/%d", client, round)
 		for i := range 1 + r.IntN(8) {
 			puts = append(puts, put{0, key, fmt.Sprint("old ", i)})
+		}
+		if k == Upstream {
+			puts = append(puts, put{0, "/order/fence", "v"})
 		}
 		want[key] = fmt.Sprint("new ", round)
 		puts = append(puts, put{r.IntN(3), key, want[key]})
@@ -61,28 +67,28 @@ func TestClientHistoriesEndAsInRaftexample(t *testing.T) {
 			s := &scenario{T: t, Cluster: startCluster(t, k, k, k)}
 			s.putThroughEachNode()
 			for client := range uint64(4) {
-				s.playTogether(client)
+				s.playTogether(k, client)
 			}
-			s.playTogether(4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15)
+			s.playTogether(k, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15)
 		})
 	}
 }
 
 // playTogether plays the histories of clients at the same time, and checks the values on all nodes.
-func (s *scenario) playTogether(clients ...uint64) {
+func (s *scenario) playTogether(k Kind, clients ...uint64) {
 	s.Helper()
 	nodes := s.leaderFirst()
 	errs := make([]error, len(clients))
 	var all sync.WaitGroup
 	for i, client := range clients {
-		puts, _ := history(client)
+		puts, _ := history(client, k)
 		all.Go(func() { errs[i] = play(puts, nodes) })
 	}
 	all.Wait()
 	s.must(errors.Join(errs...))
 	s.putThroughEachNode() // after that, no old value is on its way
 	for _, client := range clients {
-		_, want := history(client)
+		_, want := history(client, k)
 		for _, n := range nodes {
 			s.expectValues(n, want)
 		}
