@@ -154,12 +154,21 @@ func stagePlanChecks() checks {
 			}),
 		"This stage calls RawNode.Advance. Now raft knows that Ready #%d is done, and can return the next one.": stageDoes(view.Advance, view.Advanced,
 			func(s *statement, _ *view.Step, e *view.Event) bool { return e.Index == s.number(0) }),
+		"%v applies its own removal before this stage. The stage runs only if the node does not stop at once.": prediction(removesItself),
 		"This stage of the start will %s.": prediction(func(s *statement) bool {
 			r := s.finishedReady()
 			s.void = r.overtaken
 			return r.stepOf(stageOfPurpose[s.text(0)]) != nil && s.lastReady().stepOf(stageOfPurpose[s.text(0)]) == nil
 		}),
 	}
+}
+
+// removesItself reports whether the node is removed when its stage publish has run.
+func removesItself(s *statement) bool {
+	r := s.finishedReady()
+	s.void = r.overtaken
+	step := r.stepOf(view.Publish)
+	return step != nil && step.View.Node(s.id).Removed
 }
 
 // namesSubject reports whether the first argument is the entry of an event.

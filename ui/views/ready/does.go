@@ -19,6 +19,9 @@ func (v *readyView) does(s view.Stage) string {
 	if rd.IsStart() {
 		return v.F("This stage of the start will %s.", purposes[s])
 	}
+	if publish := slices.Index(rd.Plan, view.Publish); publish >= 0 && publish < slices.Index(rd.Plan, s) && v.willRemoveItself() {
+		return v.F("%v applies its own removal before this stage. The stage runs only if the node does not stop at once.", v.node.ID)
+	}
 	switch s {
 	case view.SaveSnapshot:
 		return v.doesSaveSnapshot(rd.Snapshot)
@@ -36,6 +39,32 @@ func (v *readyView) does(s view.Stage) string {
 		return v.doesTriggerSnapshot()
 	}
 	return v.F("This stage calls RawNode.Advance. Now raft knows that Ready #%d is done, and can return the next one.", rd.Number)
+}
+
+// willRemoveItself reports whether the stage publish is still to come, and removes the node from its configuration.
+func (v *readyView) willRemoveItself() bool {
+	if v.state(view.Publish) == done || v.breaksIn(view.Publish, rule.DropConfChangeApply) {
+		return false
+	}
+	config := v.node.Config
+	for _, e := range v.publishes() {
+		if e.Type == raftpb.EntryNormal || e.Index <= v.node.Applied {
+			continue
+		}
+		cc, err := view.DecodeConfChange(&e)
+		if err != nil {
+			continue
+		}
+		next, err := node.Reconfigure(config, cc)
+		if err != nil {
+			continue
+		}
+		wasMember := config.Has(v.node.ID)
+		if config = next; wasMember && !config.Has(v.node.ID) {
+			return true
+		}
+	}
+	return false
 }
 
 // saved names the data that a stage saves: "2 entries and HardState".
