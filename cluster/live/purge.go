@@ -17,7 +17,7 @@ const (
 
 // purgeWAL removes old WAL segments of a node until end is called. It does not remove segments that a
 // restart needs, because the WAL has locked them. It ignores errors, because old files do no harm.
-// Package disk removes old snapshots, for all kinds of cluster.
+// It leaves snapshot files alone, because package disk removes those.
 func purgeWAL(walDir string) (end func()) {
 	stop := make(chan struct{})
 	done, _ := fileutil.PurgeFileWithDoneNotify(zap.NewNop(), walDir, "wal", keptSegments, purgeEvery, stop)

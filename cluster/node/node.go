@@ -244,7 +244,7 @@ func (n *Node) RaiseTerm(term uint64) (err error) {
 // ReadIndex starts a linearizable read. Confirmed returns context when the node can answer the read.
 func (n *Node) ReadIndex(context string) (err error) {
 	defer n.observe(&err)
-	// This is the message of RawNode.ReadIndex.
+	// RawNode.ReadIndex steps the same message.
 	return n.stepRead(raftpb.Message{Type: raftpb.MsgReadIndex, Entries: []raftpb.Entry{{Data: []byte(context)}}})
 }
 

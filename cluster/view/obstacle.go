@@ -74,7 +74,7 @@ func (v *View) Exchange(from, to NodeID) Obstacle {
 	if request.Lasting() {
 		return request
 	}
-	// The answer has the term of the request, so only its way matters.
+	// An answer is never ignored for its term, so only the path back can stop it.
 	if answer := v.Obstacle(to, from); answer.Lasting() {
 		return answer
 	}
