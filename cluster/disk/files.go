@@ -192,7 +192,7 @@ func (f *Files) remember(hs raftpb.HardState, entries []raftpb.Entry) {
 	if n := len(entries); n > 0 {
 		f.holds.Last = entries[n-1].Index
 	}
-	f.outline.add(entries)
+	f.outline.addAll(entries)
 }
 
 // SaveSnapshot writes the snapshot's file first, and its record in the WAL second. So

@@ -14,28 +14,35 @@ import (
 
 // writer writes random data that a node could write.
 type writer struct {
-	f           *Files
-	term        uint64
-	last, saved uint64 // the last index of the log and of the newest snapshot
-	commit      uint64
+	f             *Files
+	term          uint64
+	terms         []uint64 // of the log's entries, by index
+	saved, commit uint64   // saved is the index of the newest snapshot
 }
+
+func (w *writer) last() uint64 { return uint64(len(w.terms) - 1) }
 
 // step saves something, or changes whether the files skip fsyncs.
 func (w *writer) step(t *rapid.T) {
 	var err error
-	switch rapid.SampledFrom([]string{"append", "append", "commit", "overwrite", "snapshot", "file", "fsync"}).Draw(t, "what") {
+	switch rapid.SampledFrom([]string{"append", "append", "commit", "overwrite", "receive", "snapshot", "file", "fsync"}).Draw(t, "what") {
 	case "append":
-		w.last++
-		_, err = w.f.Save(raftpb.HardState{}, []raftpb.Entry{{Term: w.term, Index: w.last}})
+		w.terms = append(w.terms, w.term)
+		_, err = w.f.Save(raftpb.HardState{}, []raftpb.Entry{{Term: w.term, Index: w.last()}})
 	case "commit":
-		if w.commit < w.last {
+		if w.commit < w.last() {
 			w.commit++
 			_, err = w.f.Save(raftpb.HardState{Term: w.term, Vote: 1, Commit: w.commit}, nil)
 		}
 	case "overwrite":
-		w.term++
-		w.last = w.commit + 1
-		_, err = w.f.Save(raftpb.HardState{Term: w.term, Commit: w.commit}, []raftpb.Entry{{Term: w.term, Index: w.last}})
+		w.newLeader(t)
+		_, err = w.f.Save(raftpb.HardState{Term: w.term, Commit: w.commit}, []raftpb.Entry{{Term: w.terms[w.last()], Index: w.last()}})
+	case "receive":
+		w.newLeader(t)
+		w.commit, w.saved = w.last(), w.last()
+		if err = w.f.SaveSnapshot(w.snapshot()); err == nil {
+			_, err = w.f.Save(raftpb.HardState{Term: w.term, Commit: w.commit}, nil)
+		}
 	case "snapshot":
 		if w.commit > w.saved {
 			w.saved = w.commit
@@ -54,8 +61,16 @@ func (w *writer) step(t *rapid.T) {
 	}
 }
 
+// newLeader begins a term whose leader has another entry after the committed ones. As in figure 8 of the paper, this entry
+// can be older than the one that it replaces.
+func (w *writer) newLeader(t *rapid.T) {
+	w.term++
+	term := rapid.Uint64Range(max(w.terms[w.commit], 1), w.term).Draw(t, "term")
+	w.terms = append(w.terms[:w.commit+1], term)
+}
+
 func (w *writer) snapshot() raftpb.Snapshot {
-	return raftpb.Snapshot{Data: []byte("{}"), Metadata: raftpb.SnapshotMetadata{Index: w.saved, Term: 1}}
+	return raftpb.Snapshot{Data: []byte("{}"), Metadata: raftpb.SnapshotMetadata{Index: w.saved, Term: w.terms[w.saved]}}
 }
 
 // A listing says what a kill and a loss of power would leave. The test compares this with the files
@@ -64,7 +79,7 @@ func TestListingPredictsWhatACrashLeaves(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		d := newDirectory(rt)
 		f := create(rt, d)
-		w := &writer{f: f, term: 1}
+		w := &writer{f: f, term: 1, terms: []uint64{0}}
 		for range rapid.IntRange(0, 30).Draw(rt, "steps") {
 			w.step(rt)
 		}
@@ -92,8 +107,32 @@ func TestListingPredictsWhatACrashLeaves(t *testing.T) {
 	})
 }
 
+// The WAL skips the entries up to the snapshot. So an entry there no longer replaces the later ones, and a restart reads
+// these again, unless their term shows that they are stale.
+func TestRemainsHaveTheOverwrittenEntriesThatARestartReads(t *testing.T) {
+	for _, c := range []struct{ newTerm, last uint64 }{{newTerm: 2, last: 3}, {newTerm: 4, last: 1}} {
+		for _, restart := range []bool{false, true} {
+			d := newDirectory(t)
+			f := create(t, d)
+			save(t, f, raftpb.HardState{Term: 3}, raftpb.Entry{Term: 3, Index: 1}, raftpb.Entry{Term: 3, Index: 2}, raftpb.Entry{Term: 3, Index: 3})
+			save(t, f, raftpb.HardState{Term: 4, Commit: 1}, raftpb.Entry{Term: c.newTerm, Index: 1})
+			if restart {
+				crash(t, f, false)
+				f, _ = reopen(t, d)
+			}
+			if err := f.SaveSnapshot(raftpb.Snapshot{Data: []byte("{}"), Metadata: raftpb.SnapshotMetadata{Index: 1, Term: c.newTerm}}); err != nil {
+				t.Fatal(err)
+			}
+			if got := f.Holds().Killed.Last; got != c.last {
+				t.Errorf("%+v, restart %v: the log remains up to %d", c, restart, got)
+			}
+			checkRemains(t, f.Holds().Killed, listing(t, f).Killed)
+		}
+	}
+}
+
 // checkRemains checks what the files say about a crash, without reading, against the listing.
-func checkRemains(t *rapid.T, got *view.Remains, want Left) {
+func checkRemains(t rapid.TB, got *view.Remains, want Left) {
 	hard := raftpb.HardState{Term: got.Term, Vote: uint64(got.Vote), Commit: got.Commit}
 	if got.Unusable() != (want.Err != nil) || hard != want.Hard || got.Snapshot != want.Snapshot.Index {
 		t.Fatalf("Holds says that %+v remains, the listing %+v", got, want)

@@ -296,8 +296,9 @@ func Describe(r Recovered) *view.Disk {
 	if n := len(r.Entries); n > 0 {
 		d.Last = r.Entries[n-1].Index
 	}
-	entries := outlineOf(&r)
-	d.Killed = entries.remains(r.Hard, d.Snapshot)
+	var entries outline
+	entries.addAll(r.Entries)
+	d.Killed = entries.remains(r.Hard, Position{r.Snapshot.Metadata.Term, d.Snapshot})
 	d.Killed.Damaged = r.damaged
 	d.PowerLost = cmp.Or(r.fsynced, d.Killed)
 	return d

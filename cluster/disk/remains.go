@@ -11,58 +11,94 @@ import (
 // outline follows the entries that are written to a WAL. With it, each step knows what a crash would leave, and no file
 // must be read. walContent.restart gives the same answer from the files.
 type outline struct {
-	// last is the index of the last entry, or of the snapshot from which the node has started.
+	// written has the entries after the snapshot in the order of the WAL. It keeps the overwritten ones, because a restart
+	// reads them again once a snapshot covers the entry that has replaced them: see stale.
+	written []run
+	// snapshot is the one that a restart loads. The other fields describe the log that it reads after this snapshot.
+	snapshot Position
+	// last is the index of the last entry, or of the snapshot.
 	last uint64
 	// terms shares its array with older Remains, so its elements never change.
 	terms []view.TermStart
-	// afterGap is the index of the last entry that did not follow the entry before it, 0 for none.
-	afterGap uint64
+	// hasGap is set if entries are missing.
+	hasGap bool
 }
 
-// outlineOf returns the outline of the files that r was recovered from.
-func outlineOf(r *Recovered) outline {
-	o := outline{last: r.Snapshot.Metadata.Index}
-	o.add(r.Entries)
+// run is a sequence of entries that have the same term.
+type run struct{ term, first, last uint64 }
+
+// outlineOf returns the outline of a WAL that has these records.
+func outlineOf(records []Record) (o outline) {
+	for i := range records {
+		if r := &records[i]; r.Kind == "entry" {
+			o.add(Position{r.Term, r.Index})
+		}
+	}
 	return o
 }
 
-// add notes entries that were written. They replace the entries with the same or a higher index.
-func (o *outline) add(entries []raftpb.Entry) {
-	if len(entries) == 0 {
+// addAll notes entries that were written.
+func (o *outline) addAll(entries []raftpb.Entry) {
+	for i := range entries {
+		o.add(Position{entries[i].Term, entries[i].Index})
+	}
+}
+
+func (o *outline) add(entry Position) {
+	r := run{entry.Term, entry.Index, entry.Index}
+	o.read(r)
+	if n := len(o.written); n > 0 && o.written[n-1].term == r.term && o.written[n-1].last+1 == r.first {
+		o.written[n-1].last = r.last
+	} else {
+		o.written = append(o.written, r)
+	}
+}
+
+// read puts entries into the log. They replace the entries with the same or a higher index.
+func (o *outline) read(r run) {
+	first := max(r.first, o.snapshot.Index+1)
+	if first > r.last {
 		return
 	}
-	first := entries[0].Index
-	if first > o.last+1 {
-		o.afterGap = first
-	}
+	o.hasGap = o.hasGap || first > o.last+1
 	for len(o.terms) > 0 && o.terms[len(o.terms)-1].Index >= first {
 		o.terms = slices.Clip(o.terms[:len(o.terms)-1])
 	}
-	for i := range entries {
-		if e := &entries[i]; len(o.terms) == 0 || o.terms[len(o.terms)-1].Term != e.Term {
-			o.terms = append(o.terms, view.TermStart{Term: e.Term, Index: e.Index})
-		}
+	if len(o.terms) == 0 || o.terms[len(o.terms)-1].Term != r.term {
+		o.terms = append(o.terms, view.TermStart{Term: r.term, Index: first})
 	}
-	o.last = entries[len(entries)-1].Index
+	o.last = r.last
 }
 
-// remains returns what a restart reads if the files have a HardState, and a snapshot at an index. It forgets the terms
-// that end in the snapshot.
-func (o *outline) remains(hs raftpb.HardState, snapshot uint64) *view.Remains {
-	for len(o.terms) > 1 && o.terms[1].Index <= snapshot+1 {
-		o.terms = o.terms[1:]
+// readAfter reads the log again, after a newer snapshot.
+func (o *outline) readAfter(snapshot Position) {
+	written := slices.DeleteFunc(o.written, func(r run) bool { return r.last <= snapshot.Index })
+	*o = outline{written: written, snapshot: snapshot, last: snapshot.Index}
+	for _, r := range written {
+		o.read(r)
 	}
-	return &view.Remains{
+}
+
+// remains returns what a restart reads if the files have a HardState and a snapshot.
+func (o *outline) remains(hs raftpb.HardState, snapshot Position) *view.Remains {
+	if snapshot != o.snapshot {
+		o.readAfter(snapshot)
+	}
+	r := &view.Remains{
 		Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit,
-		Snapshot: snapshot, Last: max(o.last, snapshot), Terms: slices.Clip(o.terms), Damaged: o.afterGap > snapshot+1,
+		Snapshot: snapshot.Index, Last: snapshot.Index, Damaged: o.hasGap,
 	}
+	if len(o.terms) > 0 && !stale(o.terms[0].Term, snapshot.Term) {
+		r.Last, r.Terms = o.last, slices.Clip(o.terms)
+	}
+	return r
 }
 
 // updateRemains notes what a crash leaves, after the WAL has flushed its buffer or a snapshot file was written. hs is the
 // last HardState outside of the buffer.
 func (f *Files) updateRemains(hs raftpb.HardState) {
 	loaded, missing := f.snapshots.newestValid(hs.Commit)
-	killed := f.outline.remains(hs, loaded.Index)
+	killed := f.outline.remains(hs, loaded)
 	if missing.Index > loaded.Index && (killed.Last < hs.Commit || !killed.Has(missing.Term, missing.Index)) {
 		killed.Damaged = true // the log cannot replace the snapshot
 	}

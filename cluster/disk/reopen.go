@@ -89,7 +89,7 @@ func (f *Files) ReadWAL() (Recovered, error) {
 		return Recovered{}, f.directory.errorf("cannot be used: %v", reason(err))
 	}
 	// f.state stays empty, because the opened WAL does not know its last HardState either.
-	f.holds, f.outline, f.opening = *Describe(r), outlineOf(&r), nil
+	f.holds, f.outline, f.opening = *Describe(r), outlineOf(o.plan.records), nil
 	f.holds.JustOpened = true
 	return r, nil
 }
