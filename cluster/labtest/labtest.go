@@ -86,7 +86,7 @@ const (
 //
 // Temporary files are in memory if there is room and TMPDIR names no other place, because
 // etcd's wal syncs each file that it creates. Go collects garbage less often, because each WAL
-// has buffers of more than a megabyte.
+// has buffers of more than a megabyte. Property tests have a fixed seed; -rapid.seed=0 chooses a random one.
 //
 // Benchmarks run without these settings, because users do not have them.
 func Main(m interface{ Run() int }) int {
@@ -104,6 +104,9 @@ func Main(m interface{ Run() int }) int {
 	}
 	if f := flag.Lookup("rapid.checks"); f != nil {
 		_ = f.Value.Set(strconv.Itoa(Size(fewChecks, checks*effort()))) // rapid tries a fifth with -short
+	}
+	if f := flag.Lookup("rapid.seed"); f != nil && os.Getenv("RAPID_SEED") == "" {
+		_ = f.Value.Set("1")
 	}
 	if f := flag.Lookup("test.parallel"); f != nil {
 		_ = f.Value.Set(strconv.Itoa(max(parallel, runtime.GOMAXPROCS(0))))
