@@ -125,12 +125,12 @@ func (l *Live) local(id view.NodeID) bool { return l.outside.Local(id) }
 
 func (l *Live) address(id view.NodeID) ([]byte, error) { return l.outside.Address(id) }
 
-// liveLogBytes is node.Config.LogBytes in a live cluster. raftexample counts only entries, so 20,000 large values stay in
+// LiveLogBytes is node.Config.LogBytes in a live cluster. raftexample counts only entries, so 20,000 large values stay in
 // its memory.
-const liveLogBytes = 32 << 20
+const LiveLogBytes = 32 << 20
 
 func (l *Live) configure(c *node.Config) {
-	c.Unlocked, c.LogBytes = l.unlocked, liveLogBytes
+	c.Unlocked, c.LogBytes = l.unlocked, LiveLogBytes
 	c.Configured = func(cc raftpb.ConfChangeV2, now *view.Config) { l.outside.Configured(c.ID, cc, now) }
 }
 

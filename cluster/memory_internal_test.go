@@ -35,7 +35,7 @@ func TestLargeValuesAreLimitedInStepsAndLogs(t *testing.T) {
 	w.elect()
 	w.Keep(10_000)
 	value := strings.Repeat("x", 1<<20)
-	for range 2*liveLogBytes/len(value) + 2 {
+	for range 2*LiveLogBytes/len(value) + 2 {
 		if err := w.Offer(2, "x", value); err != nil {
 			t.Fatal(err)
 		}
@@ -46,8 +46,8 @@ func TestLargeValuesAreLimitedInStepsAndLogs(t *testing.T) {
 	}
 	for _, n := range w.View().Nodes {
 		got := entriesBytes(n.Log.Slice(n.Log.First(), int(n.Log.Last()-n.Log.Compacted)))
-		if got < liveLogBytes/2 || got > 2*liveLogBytes {
-			t.Errorf("the log of %v has %d bytes, want %d..%d", n.ID, got, liveLogBytes/2, 2*liveLogBytes)
+		if got < LiveLogBytes/2 || got > 2*LiveLogBytes {
+			t.Errorf("the log of %v has %d bytes, want %d..%d", n.ID, got, LiveLogBytes/2, 2*LiveLogBytes)
 		}
 	}
 	w.do(w.Check)

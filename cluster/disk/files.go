@@ -113,7 +113,11 @@ func (f *Files) begin(w *wal.WAL, used int, records []Record) (err error) {
 }
 
 // Holds describes the current content of the files.
-func (f *Files) Holds() view.Disk { return f.holds }
+func (f *Files) Holds() view.Disk {
+	d := f.holds
+	d.SegmentFull = f.tail.full()
+	return d
+}
 
 // Save writes a Ready's HardState and Entries to the WAL. Either can be empty. If
 // both are, Save does nothing. It fsyncs if raft.MustSync asks for it, and when a

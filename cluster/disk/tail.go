@@ -71,8 +71,8 @@ func (t *tail) afterSave(bytes int) (cut bool, err error) {
 	if err != nil || segment == t.segment {
 		return false, err
 	}
+	t.flushed, t.buffered, t.segment = headBytes, 0, segment
 	t.afterSync()
-	t.flushed, t.segment = headBytes, segment
 	return true, nil
 }
 
@@ -80,7 +80,16 @@ func (t *tail) afterSave(bytes int) (cut bool, err error) {
 func (t *tail) afterFlush() {
 	t.flushed += t.buffered
 	t.buffered = 0
+	if !t.full() {
+		return
+	}
+	if used, err := t.used(); err == nil { // an upper bound is not enough for full
+		t.flushed = used
+	}
 }
+
+// full reports whether the records in the file fill the segment. The WAL checks this in each save, before it flushes.
+func (t *tail) full() bool { return int64(t.flushed) >= wal.SegmentSizeBytes }
 
 // afterSync updates the state after an fsync.
 func (t *tail) afterSync() {

@@ -335,6 +335,8 @@ type Disk struct {
 	// JustOpened is set until the first HardState is saved after a start. The WAL does not know its last HardState
 	// then, so it fsyncs the next one.
 	JustOpened bool
+	// SegmentFull is set if the next save ends the WAL's segment, and therefore fsyncs.
+	SegmentFull bool
 }
 
 // RequestKind is the kind of a client's request.

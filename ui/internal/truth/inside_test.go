@@ -119,6 +119,11 @@ func insideCallChecks() checks {
 			return e.Kind == view.Stopped && slices.Contains(counts, e.Count)
 		})
 	}
+	publishes := func(puts bool) check {
+		return callsOn("raftNode.publishEntries", func(s *statement, e *view.Event) bool {
+			return e.Kind == view.Published && (eventIn([]*view.Step{s.step(s.at)}, s.id, view.Applied) != nil) == puts
+		})
+	}
 	savesSnapshot := func(recordFirst bool) check {
 		return callsOn("raftNode.saveSnap", func(s *statement, e *view.Event) bool {
 			saves := e.Kind == view.SavedSnapshot || e.Kind == view.TriggeredSnapshot
@@ -143,7 +148,8 @@ func insideCallChecks() checks {
 		"replaces raft's log in memory by the snapshot":                        callsAt("raftNode.serveChannels", view.AppliedSnapshot),
 		"sends nil on commitC, so that the store loads the snapshot":           callsAt("raftNode.publishSnapshot", view.AppliedSnapshot),
 		"sends the messages to the other nodes":                                callsAt("raftNode.serveChannels", view.Sent),
-		"sends the committed entries on commitC":                               callsAt("raftNode.publishEntries", view.Published),
+		"sends the committed puts on commitC":                                  publishes(true),
+		"reads the committed entries; none of them is a put for commitC":       publishes(false),
 		"decodes the entry and writes the key into the map":                    callsAt("kvstore.readCommits", view.Applied),
 		"tells raft the new configuration":                                     callsAt("raftNode.publishEntries", view.ConfigChanged),
 		"connects to a new member, or forgets a removed one":                   callsAt("raftNode.publishEntries", view.ConfigChanged),

@@ -71,6 +71,16 @@ func savesWAL(synced bool, because func(s *statement, r *lastReady, after *view.
 	})
 }
 
+// beginsSegment reports whether the subject's WAL has one more segment when its Ready is done.
+func (s *statement) beginsSegment() bool {
+	b := s.branch()
+	before, _ := b.lab.Disk(s.id)
+	b.until(int(s.subject().StalledTicks), func(v *view.View) bool { return v.Node(s.id).StalledTicks == 0 })
+	b.do("ready %d", s.id)
+	after, _ := b.lab.Disk(s.id)
+	return len(after.Segments) == len(before.Segments)+1
+}
+
 func stageSaveChecks() checks {
 	savesSnapshot := func(files int32, synced bool) check {
 		return stageDoes(view.SaveSnapshot, view.SavedSnapshot, func(s *statement, step *view.Step, e *view.Event) bool {
@@ -96,6 +106,8 @@ func stageSaveChecks() checks {
 			func(_ *statement, _ *lastReady, d *view.Disk) bool {
 				return d.BufferedBytes == 0 && d.UnsyncedBytes > 0
 			}),
+		"This stage calls WAL.Save with %s. The WAL's segment is full, so the WAL fsyncs it and begins a new one.": savesWAL(true,
+			func(s *statement, _ *lastReady, _ *view.Disk) bool { return s.beginsSegment() }),
 		"This stage saves nothing, because the node leaves out the HardState.": stageDoes(view.SaveWAL, view.SavedWAL,
 			func(_ *statement, _ *view.Step, e *view.Event) bool { return e.Bytes == 0 }),
 
@@ -135,6 +147,9 @@ func stagePlanChecks() checks {
 				first, _, _ := strings.Cut(s.text(0), " ")
 				return strings.HasSuffix(first, fmt.Sprint("/", e.Index+1-uint64(e.Count)))
 			}),
+		" A ConfChange is for RawNode.ApplyConfChange, not for the store.": general("raftexample: publishEntries", func(s *statement) bool {
+			return slices.ContainsFunc(slices.Concat(s.lastReady().CommittedEntries, s.lastReady().Entries), isConfChange)
+		}),
 		"This stage calls RawNode.ApplyConfChange for %s. The node uses the new configuration from now on.": stageDoes(view.Publish, view.ConfigChanged, namesSubject),
 		"This stage skips %s, because the configuration does not allow this change.":                        stageDoes(view.Publish, view.ConfigRejected, namesSubject),
 		"This stage skips %s: the node does not call RawNode.ApplyConfChange.": stageDoes(view.Publish, view.Omitted,
@@ -162,6 +177,8 @@ func stagePlanChecks() checks {
 		}),
 	}
 }
+
+func isConfChange(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
 
 // removesItself reports whether the node is removed when its stage publish has run.
 func removesItself(s *statement) bool {
@@ -269,7 +286,7 @@ var stageOfPurpose = map[string]view.Stage{
 	"load the leader's snapshot into memory and the store":   view.ApplySnapshot,
 	"add HardState and Entries to memory":                    view.AppendStorage,
 	"send the Messages to other nodes":                       view.Send,
-	"apply CommittedEntries to the store":                    view.Publish,
+	"apply committed puts and ConfChanges":                   view.Publish,
 	"snapshot the store and compact the log":                 view.TriggerSnapshot,
 	"tell raft that this Ready is done":                      view.Advance,
 	"open the WAL at the position of the snapshot":           view.OpenWAL,

@@ -177,7 +177,8 @@ func readyTitleChecks() checks {
 	}.and(
 		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "the Ready loop", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
-			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready", "unknown", "incomplete",
+			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready", "unknown",
+			"%s, or more than %d MiB in them", " It spares at most %d MiB.",
 			"what the program did", "Advance has not been called", "the stages inside the program: so far no call of %s",
 			"AsyncStorageWrites: storage threads save and apply, and there is no Advance"),
 	)
@@ -310,6 +311,11 @@ func readyOutcomeChecks() checks {
 		}))
 	}
 	published := func(s *statement) bool { return eventIn(s.lastReady().steps, s.id, view.Published) != nil }
+	changes := func(s *statement) int { return count(s.lastReady().CommittedEntries, isConfChange) }
+	skipsChange := func(s *statement) bool {
+		step := s.lastReady().stepOf(view.Publish)
+		return step != nil && count(step.Events, func(e view.Event) bool { return e.Kind == view.ConfigChanged }) < changes(s)
+	}
 	return checks{
 		"on disk":         saved(true, true),
 		"in the OS cache": saved(true, false),
@@ -324,6 +330,8 @@ func readyOutcomeChecks() checks {
 			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false))
 		})),
 		"applied, only in memory": fact(func(s *statement) bool { return published(s) && s.subject().Up }),
+		"applied":                 fact(func(s *statement) bool { return published(s) && s.subject().Up && changes(s) > 0 && !skipsChange(s) }),
+		"incomplete":              fact(func(s *statement) bool { return published(s) && skipsChange(s) }),
 		"lost with the memory":    fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
 		"sent":                    fact(func(s *statement) bool { return s.lastReady().stepOf(view.Send) != nil }),
 		"sent before the save":    fact((*statement).sentBeforeSave),
@@ -338,7 +346,8 @@ func readyOutcomeChecks() checks {
 			return s.lastReady().failure(stageOfPart[part]) != nil || part == "Snapshot" && s.lastReady().failure(view.ApplySnapshot) != nil
 		})),
 		"skipped": fact(forParts(func(s *statement, part string) bool {
-			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || s.lastReady().taken.Broken != 0 || s.subject().Broken != 0
+			broken := s.lastReady().taken.Broken != 0 || s.subject().Broken != 0
+			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && skipsChange(s)
 		})),
 	}
 }

@@ -26,6 +26,7 @@ var (
 	serveChannels   = call{"raftNode.serveChannels", "R", "waits in a select for the clock, the next Ready, an error or the end"}
 	listen          = call{"serveHTTPKVAPI", "A", "begins to listen for clients"}
 	triggerSnapshot = call{"raftNode.maybeTriggerSnapshot", "R", "takes a snapshot after snapCount entries"}
+	publishPuts     = call{"raftNode.publishEntries", "Rm", "sends the committed puts on commitC"}
 	saveSnap        = call{"raftNode.saveSnap", "RnSwW", "writes the snapshot file, and then its record in the WAL"}
 	// saveRecordFirst replaces saveSnap on a node with the fault snapshot-record-before-file.
 	saveRecordFirst = call{"raftNode.saveSnap", "RnSwW", "writes the record in the WAL before the snapshot file"}
@@ -53,7 +54,7 @@ var calls = map[view.EventKind][]call{
 	},
 	view.AppendedStorage: {{"raftStorage.Append", "RaM", "gives raft its saved log back, in memory"}},
 	view.Sent:            {{"transport.Send", "RsTo", "sends the messages to the other nodes"}},
-	view.Published:       {{"raftNode.publishEntries", "Rm", "sends the committed entries on commitC"}},
+	view.Published:       {publishPuts},
 	view.Applied:         {{"kvstore.readCommits", "mK", "decodes the entry and writes the key into the map"}},
 	view.ConfigChanged:   {{"node.ApplyConfChange", "R", "tells raft the new configuration"}, {"transport.AddPeer, RemovePeer", "RsT", "connects to a new member, or forgets a removed one"}},
 	view.TriggeredSnapshot: {
@@ -136,6 +137,10 @@ func asItRuns(c call, s *view.Step, n *view.Node) (_ call, runs bool) {
 	case triggerSnapshot:
 		if s.Stage != view.TriggerSnapshot {
 			c.does = say.Word("takes a snapshot early, because a user has asked for it")
+		}
+	case publishPuts:
+		if !slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.Applied || e.Kind == view.Undecodable }) {
+			c.places, c.does = "R", say.Word("reads the committed entries; none of them is a put for commitC")
 		}
 	case sendSnapshot:
 		return c, !n.Broken.Has(rule.SkipSnapshotConfState)

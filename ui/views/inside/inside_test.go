@@ -136,3 +136,16 @@ func TestASmallPaneShowsAllParts(t *testing.T) {
 	Draw(f, g.Canvas())
 	frametest.RequireEqual(t, g)
 }
+
+func TestAConfChangeDoesNotGoThroughCommitC(t *testing.T) {
+	f := frametest.Of(t, frame.InsidePage, "cluster seed=1", "until leader == 3", "settle", "add 4 learner", `until node(3).stage == "publish"`, "stage 3")
+	list := callsOf(f.Step(f.At), 3)
+	if !slices.ContainsFunc(list, func(c call) bool { return c.function == "node.ApplyConfChange" }) {
+		t.Errorf("ApplyConfChange is missing in %v", list)
+	}
+	for _, c := range list {
+		if strings.ContainsAny(c.places, "mK") {
+			t.Errorf("%s lights commitC or the store", c.function)
+		}
+	}
+}

@@ -118,7 +118,11 @@ func (v *readyView) beforeSend() string {
 func (v *readyView) doesPublish() string {
 	es := v.publishes()
 	if len(es) != 1 || es[0].Type == raftpb.EntryNormal {
-		return v.F("This stage applies %s in memory, and answers the clients that wait for them.", paint.EntryList(es))
+		text := v.F("This stage applies %s in memory, and answers the clients that wait for them.", paint.EntryList(es))
+		if _, changes := countKinds(es); changes > 0 {
+			text += v.T(" A ConfChange is for RawNode.ApplyConfChange, not for the store.")
+		}
+		return text
 	}
 	change := view.SayEntry(&es[0])
 	if v.breaksIn(view.Publish, rule.DropConfChangeApply) {
@@ -146,6 +150,10 @@ func (v *readyView) doesTriggerSnapshot() string {
 	if index <= newest {
 		return v.F("This stage makes no snapshot, because the node has one at index %d.", newest)
 	}
-	return v.F("This stage calls MemoryStorage.CreateSnapshot with the data of the store, and saves the snapshot with Snapshotter.SaveSnap and WAL.SaveSnapshot. If it then calls MemoryStorage.Compact, it spares the last %s for slow followers.",
+	text := v.F("This stage calls MemoryStorage.CreateSnapshot with the data of the store, and saves the snapshot with Snapshotter.SaveSnap and WAL.SaveSnapshot. If it then calls MemoryStorage.Compact, it spares the last %s for slow followers.",
 		view.Entries(int(v.Settings.CatchUp)))
+	if v.Live {
+		text += v.F(" It spares at most %d MiB.", liveLogMiB)
+	}
+	return text
 }

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -98,7 +99,7 @@ var purposes = [...]say.Word{
 	view.ApplySnapshot:   "load the leader's snapshot into memory and the store",
 	view.AppendStorage:   "add HardState and Entries to memory",
 	view.Send:            "send the Messages to other nodes",
-	view.Publish:         "apply CommittedEntries to the store",
+	view.Publish:         "apply committed puts and ConfChanges",
 	view.TriggerSnapshot: "snapshot the store and compact the log",
 	view.Advance:         "tell raft that this Ready is done",
 
@@ -131,13 +132,24 @@ func (v *readyView) whySkipped(s view.Stage) string {
 		}
 		return v.T("no CommittedEntries")
 	case view.TriggerSnapshot:
-		needed := v.Settings.Snapshot + 1 // as in etcd, exactly Settings.Snapshot entries are not enough
-		if v.taken != nil {
-			return v.F("a snapshot needs %d applied entries (now %d)", needed, v.sinceSnapshot())
+		if v.Live {
+			return v.F("%s, or more than %d MiB in them", v.snapshotNeeds(), liveLogMiB)
 		}
-		return v.F("a snapshot needs %d applied entries", needed)
+		return v.snapshotNeeds()
 	}
 	return ""
+}
+
+// liveLogMiB limits the data in the log of a live node: see node.Config.LogBytes.
+const liveLogMiB = cluster.LiveLogBytes >> 20
+
+// snapshotNeeds says after how many entries the node takes a snapshot.
+func (v *readyView) snapshotNeeds() string {
+	needed := v.Settings.Snapshot + 1 // as in etcd, exactly Settings.Snapshot entries are not enough
+	if v.taken != nil {
+		return v.F("a snapshot needs %d applied entries (now %d)", needed, v.sinceSnapshot())
+	}
+	return v.F("a snapshot needs %d applied entries", needed)
 }
 
 // publishes returns the entries that the stage publish applies. These are the CommittedEntries,

@@ -1,11 +1,15 @@
 package ready
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"go.etcd.io/etcd/server/v3/wal"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 )
 
 // TestTheFirstSaveAfterARestartFsyncs has a Ready with a HardState and without MustSync. It is not the first Ready.
@@ -24,5 +28,48 @@ func TestAStalledNodeOffersNoKeyForAStage(t *testing.T) {
 	f.Page = frame.ClusterPage
 	if got, want := newReadyView(f).none(), "a Ready waits, but n1 is stalled for 5 more ticks"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// The WAL compares the size of its file with that of a segment before it flushes. So the save after the one that fills
+// the segment ends it.
+func TestTheSaveThatEndsASegmentFsyncs(t *testing.T) {
+	const valueBytes = 1024
+	fill := slices.Repeat([]string{"put x " + strings.Repeat("v", valueBytes)}, int(wal.SegmentSizeBytes)/valueBytes)
+	lines := script(script(led, fill...), "ready 1", "settle 2", "deliver 2->1", takeReady)
+	if got := newReadyView(frameOf(t, 1, lines...)).does(view.SaveWAL); !strings.Contains(got, "segment is full") {
+		t.Errorf("the stage is explained as %q", got)
+	}
+	if v := newReadyView(frameOf(t, 1, script(lines, "stage 1")...)); !v.walSynced() || v.rd.MustSync {
+		t.Errorf("Ready #%d has MustSync %v, want a fsync without MustSync", v.rd.Number, v.rd.MustSync)
+	}
+}
+
+func TestALiveNodeAlsoCountsTheBytesOfItsEntries(t *testing.T) {
+	f := frameOf(t, 1, script([]string{"cluster seed=5 snapshot=1"}, script(committing[1:], "stage 1")...)...)
+	for _, f.Live = range []bool{false, true} {
+		v := newReadyView(f)
+		for _, text := range []string{v.whySkipped(view.TriggerSnapshot), v.does(view.TriggerSnapshot)} {
+			if strings.Contains(text, "32 MiB") != f.Live {
+				t.Errorf("with Live=%v, the pane says %q", f.Live, text)
+			}
+		}
+	}
+}
+
+func TestAConfChangeGoesToApplyConfChange(t *testing.T) {
+	published := []string{`until node(1).stage == "publish" within 5`, "stage 1"}
+	together := []string{"ready 1", "settle 2", "deliver 2->1", "ready 1"}
+	for want, lines := range map[string][]string{
+		"▶ ApplyConfChange ✓ applied":      script([]string{"add 4 learner"}, published...),
+		"▶ kv, ApplyConfChange ✓ applied":  script([]string{"put x 1", "add 4 learner"}, together...),
+		"✗ ApplyConfChange skipped":        script([]string{"violate drop-confchange-apply on 1", "add 4 learner"}, published...),
+		"▶ kv, ApplyConfChange incomplete": script([]string{"violate drop-confchange-apply on 1", "put x 1", "add 4 learner"}, together...),
+	} {
+		g := grid.New(100, 6)
+		Draw(frameOf(t, 1, script(led, lines...)...), g.Canvas())
+		if got := g.Render(grid.Plain()); !strings.Contains(got, want) {
+			t.Errorf("%q is not shown:\n%s", want, got)
+		}
 	}
 }

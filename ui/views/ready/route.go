@@ -3,6 +3,8 @@ package ready
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -26,6 +28,32 @@ var routes = map[string][]hop{
 	"Snapshot":         {{view.SaveSnapshot, say.Word("file")}, {view.ApplySnapshot, "kv"}},
 }
 
+// route returns the destinations of a field, nil if it is none of the five parts.
+func (d *field) route() []hop {
+	if d.name != "CommittedEntries" {
+		return routes[d.name]
+	}
+	switch puts, changes := countKinds(d.entries); {
+	case changes == 0:
+		return routes[d.name]
+	case puts == 0:
+		return []hop{{view.Publish, "ApplyConfChange"}}
+	}
+	return []hop{{view.Publish, "kv, ApplyConfChange"}}
+}
+
+// countKinds counts the entries for the store, and those for raft. An empty entry is for neither.
+func countKinds(es []raftpb.Entry) (puts, changes int) {
+	for i := range es {
+		if es[i].Type != raftpb.EntryNormal {
+			changes++
+		} else if len(es[i].Data) > 0 {
+			puts++
+		}
+	}
+	return puts, changes
+}
+
 // Columns of the row of a field.
 const (
 	valueColumn    = 3 + len("CommittedEntries ")
@@ -33,19 +61,22 @@ const (
 	minArrow       = 4  // with the blanks around it
 )
 
-// destinationColumn returns the column of the first destinations in a pane of that width.
-func destinationColumn(width int) int {
+// destinationColumn returns the column of a first destination in a pane of that width.
+func destinationColumn(width int, name string) int {
 	if width < minRoutedWidth {
-		return width - len("network ")
+		return width - 1 - max(len("network"), grid.Width(name))
 	}
 	return min(width-len("WAL + on disk => MemoryStorage "), width*5/8, 70)
 }
 
 // drawField draws the content of a field. From each of the five parts, an arrow leads to its destination.
 func (v *readyView) drawField(c grid.Canvas, d *field) {
-	route, to := routes[d.name], destinationColumn(c.W())
+	route, to := d.route(), c.W()
 	if v.node == nil || v.node.Unknown != 0 { // the destinations of another program are not known
 		route = nil
+	}
+	if route != nil {
+		to = destinationColumn(c.W(), v.Say(route[0].to))
 	}
 	if d.value == nil {
 		c.Text(3, 0, paint.Faint, d.name)
@@ -91,10 +122,31 @@ func (v *readyView) firstState(part string) state {
 	switch {
 	case part == "HardState" && v.breaksIn(view.SaveWAL, rule.ForgetHardState), part == "CommittedEntries" && v.breaks(rule.ApplyUncommittedEntries):
 		return skipped
+	case part == "CommittedEntries" && v.skippedChange() && !v.publishedAny():
+		return skipped
 	case part == "Snapshot" && v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
 		return v.state(view.ApplySnapshot)
 	}
 	return v.partState(part, routes[part][0].stage)
+}
+
+// skippedChange reports whether the stage publish has left out ApplyConfChange for a ConfChange.
+func (v *readyView) skippedChange() bool {
+	for _, step := range v.Ready {
+		for i := range step.Events {
+			if e := &step.Events[i]; e.Kind == view.ConfigRejected || e.Kind == view.Omitted && e.Subject == rule.DropConfChangeApply {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// publishedAny reports whether the stage publish has changed the store or the configuration.
+func (v *readyView) publishedAny() bool {
+	return slices.ContainsFunc(v.Ready, func(s *view.Step) bool {
+		return eventOf(s, view.Applied) != nil || eventOf(s, view.ConfigChanged) != nil
+	})
 }
 
 // drawHop draws an arrow from column x to a destination in column to, and returns the column after the destination. The
@@ -133,6 +185,8 @@ func (v *readyView) outcome(part string, s state) paint.Piece {
 		return paint.In(paint.Warn, v.T("incomplete"))
 	case s == skipped:
 		return paint.In(paint.Warn, v.Say(looks[skipped].word))
+	case s == done && part == "CommittedEntries" && v.skippedChange():
+		return paint.In(paint.Warn, v.T("incomplete"))
 	case s == toCome && part == "Messages" && v.savesBeforeSend():
 		return paint.Label(v.T("waits for the save"))
 	case s == next || s == toCome:
@@ -159,6 +213,9 @@ func (v *readyView) result(part string) (words say.Word, good bool) {
 		return v.durability(part)
 	case v.node.Down():
 		return say.Word("lost with the memory"), false
+	}
+	if _, changes := countKinds(v.rd.CommittedEntries); changes > 0 { // their destination leaves less room
+		return say.Word("applied"), true
 	}
 	return say.Word("applied, only in memory"), true
 }

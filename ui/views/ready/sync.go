@@ -22,6 +22,8 @@ func (v *readyView) doesSaveWAL() string {
 	switch {
 	case raft.IsEmptyHardState(hs) && len(rd.Entries) == 0:
 		return v.T("This stage saves nothing, because the node leaves out the HardState.")
+	case wal.SegmentFull:
+		return v.F("This stage calls WAL.Save with %s. The WAL's segment is full, so the WAL fsyncs it and begins a new one.", data)
 	case rd.Snapshot == nil && !flushes(wal, hs, rd.Entries):
 		if rd.MustSync {
 			return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer, although MustSync is true: the WAL has this term and vote already.", data)
