@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
@@ -191,7 +192,7 @@ func (m *Model) applyOutcome(out *outcome) {
 	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
-	stepped := (out.line == "step" || out.line == "forward") && !m.play.On() && m.page != frame.DiskPage
+	stepped := (out.line == "step" || out.line == "forward") && !m.play.On()
 	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
 		m.follow(out.first)
 	}
@@ -229,7 +230,7 @@ func (m *Model) report(out outcome, left int) {
 	default:
 		m.status = frame.Status{Line: out.line, Note: output}
 		if refused := m.refusal(out); refused != nil {
-			m.status.Note, m.status.Error = m.Say(*refused), true
+			m.status.Note, m.status.Error = m.joined(m.Say(*refused), m.Say(command.Remedy(m.trace.step(out.first)))), true
 		} else {
 			m.mode.describe(m, out, &m.status)
 		}

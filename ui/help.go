@@ -17,10 +17,13 @@ import (
 	"raftviz/ui/views/timeline"
 )
 
+// openHelp opens the first page of the help. The whole help follows it.
 func openHelp(m *Model) {
 	width, _ := scene.DialogText(m.width, m.height)
-	h := m.helpPage(width) // before the overlay is open: some reasons need the frame below it
-	m.overlay = &pager{Dialog: frame.Dialog{Title: m.T("help")}, lines: func(int) []frame.Line { return h.lines }, words: h.words}
+	first, h := m.basics(width), m.helpPage(width) // before the overlay is open: some reasons need the frame below it
+	dialog := frame.Dialog{Title: m.T("help")}
+	rest := &pager{Dialog: dialog, lines: func(int) []frame.Line { return h.lines }, words: h.words}
+	m.overlay = &pager{Dialog: dialog, lines: func(int) []frame.Line { return first }, rest: rest}
 }
 
 // helpPage is the text of the help.
@@ -74,15 +77,10 @@ func (h *helpPage) key(m *Model, b *binding, label, line string) {
 		helpText, m.keyText(cmp.Or(text.more, text.does)))
 }
 
-// helpPage returns the help: first the keys for what is selected now and the signs on the screen, then all
+// helpPage returns the help after its first page: first the keys for what is selected now and the signs on the screen, then all
 // keys, and then what has no key.
 func (m *Model) helpPage(width int) *helpPage {
 	h := &helpPage{width: width, words: map[int]string{}}
-	if m.guest != nil {
-		h.title(m.T("if the connection breaks"))
-		h.text(m.T("This command brings you back to your place:"))
-		h.lines = append(h.lines, frame.Words(paint.Command, m.guest.back.Command))
-	}
 	h.addNow(m)
 	h.title(m.T("signs on this screen"))
 	h.addSigns(m, true)
@@ -104,10 +102,19 @@ func (m *Model) helpPage(width int) *helpPage {
 	return h
 }
 
-// addNow adds what is selected, and the keys that are useful now: those of the bottom line.
+// addWayBack adds the command with which a guest returns to their place.
+func (h *helpPage) addWayBack(m *Model) {
+	if m.guest != nil {
+		h.title(m.T("if the connection breaks"))
+		h.text(m.T("This command brings you back to your place:"))
+		h.lines = append(h.lines, frame.Words(paint.Command, m.guest.back.Command))
+	}
+}
+
+// addNow adds what is selected, and the keys that are useful now. The bottom line has the first of them.
 func (h *helpPage) addNow(m *Model) {
 	f := m.drawn()
-	hints, _ := m.hints()
+	hints, _ := m.usefulKeys()
 	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
 		h.text(d.About())
@@ -177,13 +184,18 @@ type sign struct {
 // logPanes are the panes that draw logs.
 var logPanes = []frame.Pane{frame.NodesPane, frame.LogsPane, frame.ProgressPane}
 
+// signs has the most important ones first, because the first page of the help has room for only a few.
 var signs = []sign{
+	{[]frame.Pane{frame.NodesPane}, "★ ◆ ◇ ● ○", "leader, candidate, pre-candidate, follower, learner"},
 	{logPanes, "▐2▌", "an entry of term 2 that the node knows to be committed"},
 	{logPanes, "▕2▏", "an entry of term 2 that is not committed yet"},
+	{nil, "2/7", "a position in the log: term 2, index 7"},
+	{[]frame.Pane{frame.MessagesPane}, "──●··▷", "a message on its way to the receiver"},
+	{[]frame.Pane{frame.FieldsPane}, "Ready", "raft's list of what a node must write, send and apply"},
+	{[]frame.Pane{frame.FieldsPane}, "··▷ ──▶", "a part of the Ready before and after its stage"},
 	{logPanes, "·", "no entry here yet, but other nodes have one"},
 	{logPanes, "░", "compacted: the entry is only in the snapshot"},
 	{[]frame.Pane{frame.LogsPane}, "match, next", "in the logs: the last entry that the node has acknowledged, and the one that the leader sends next"},
-	{[]frame.Pane{frame.NodesPane}, "★ ◆ ◇ ● ○", "leader, candidate, pre-candidate, follower, learner"},
 	{[]frame.Pane{frame.NodesPane}, "match n1 4", "the leader knows that n1 has its entries up to 4"},
 	{[]frame.Pane{frame.NodesPane}, "n2 0 probe", "the leader does not know yet which of its entries n2 has, and sends one message to learn it"},
 	{[]frame.Pane{frame.NodesPane}, "+6 B", "bytes in the WAL's buffer, which a crash loses"},
@@ -192,27 +204,32 @@ var signs = []sign{
 	{[]frame.Pane{frame.NodesPane, frame.EventsPane}, "▷", "a Ready waits; among the events: a node took a Ready"},
 	{[]frame.Pane{frame.LogsPane}, "commit+", "in the logs: the commit index and other indexes are at this entry"},
 	{[]frame.Pane{frame.NodesPane}, "■□", "one of the two votes or acknowledgements that a quorum needs has arrived"},
-	{[]frame.Pane{frame.MessagesPane}, "──●··▷", "a message on its way to the receiver"},
 	{[]frame.Pane{frame.MessagesPane}, "╱ ╱", "a partition between the two nodes beside it"},
-	{[]frame.Pane{frame.FieldsPane}, "··▷ ──▶", "a part of the Ready before and after its stage"},
 	{[]frame.Pane{frame.StagesPane}, "▶ ✓ ·", "stages of a Ready: next, done, and later ones"},
 	{[]frame.Pane{frame.EventsPane}, "→ ← □ ■", "events: sent, received, written without and with an fsync"},
 	{nil, "✗", "down, lost, refused or violated"},
 	{nil, "✓ safe", "Raft's safety properties held after every step so far"},
-	{nil, "2/7", "a position in the log: term 2, index 7"},
 }
 
-// addSigns adds the signs of the panes that are on the screen or, if here is false, the other signs.
-func (h *helpPage) addSigns(m *Model, here bool) {
+// signs returns the signs of the panes that are on the screen or, if here is false, the other signs.
+func (m *Model) signs(here bool) []sign {
 	panes := m.layout().Panes
 	visible := func(p frame.Pane) bool { return !panes[p].Empty() }
 	all := slices.Clone(signs)
 	for _, s := range timeline.Signs() {
 		all = append(all, sign{[]frame.Pane{frame.TimelinePane}, s[0], s[1]})
 	}
-	for _, s := range all {
-		if here == (s.panes == nil || slices.ContainsFunc(s.panes, visible)) {
-			h.row(frame.Line{{At: 0, Style: paint.Strong, Text: m.Say(s.glyph)}}, helpCommand, m.Say(s.means))
-		}
+	return slices.DeleteFunc(all, func(s sign) bool { return here != (s.panes == nil || slices.ContainsFunc(s.panes, visible)) })
+}
+
+// sign adds a row for a sign.
+func (h *helpPage) sign(m *Model, s sign) {
+	h.row(frame.Line{{At: 0, Style: paint.Strong, Text: m.Say(s.glyph)}}, helpCommand, m.Say(s.means))
+}
+
+// addSigns adds the signs that Model.signs returns.
+func (h *helpPage) addSigns(m *Model, here bool) {
+	for _, s := range m.signs(here) {
+		h.sign(m, s)
 	}
 }

@@ -4,7 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/lang"
+	"raftviz/ui/paint"
 )
 
 func TestNoTextsOfTheHelpTouch(t *testing.T) {
@@ -29,7 +32,7 @@ func TestHelpExplainsTermsAndCommands(t *testing.T) {
 
 func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
-	s.press("?")
+	s.press("?", " ")
 	text := s.m.overlay.(*pager).plain()
 	for _, mark := range []string{"\ncommit+ ", "\nmatch, next "} {
 		if !strings.Contains(text, mark) {
@@ -58,7 +61,7 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 
 func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("?")
+	s.press("?", " ")
 	signs, more, _ := strings.Cut(s.m.overlay.(*pager).plain(), "\nall keys\n")
 	if !strings.Contains(signs, "▕2▏") || !strings.Contains(signs, "★") || !strings.Contains(more, "match, next") {
 		t.Errorf("before all keys, the help has\n%s", signs)
@@ -71,4 +74,52 @@ func TestASearchInTheHelpFindsTermsOfRaft(t *testing.T) {
 	if line := s.foundLine(); !strings.Contains(line, "logs agree") && !strings.HasPrefix(line, "State") {
 		t.Errorf("the search finds %q, want the state of a progress", line)
 	}
+}
+
+func TestTheFirstPageOfTheHelpFitsASmallScreen(t *testing.T) {
+	screens := map[string]*screen{"lab": elected(t, 80, 24), "lesson": openLesson(t, 80, 24, small).screen, "recording": openIncident(t, 80, 24, "killed")}
+	for name, s := range screens {
+		for _, code := range []string{"en", "zh"} {
+			s.m.Language = lang.Of(code)
+			for p := range frame.Pages - 1 {
+				s.m.page = p
+				s.press("?")
+				d := s.m.frame().Dialog
+				if len(d.Lines) > 18 || frame.Widest(d.Lines) > textWidth(s.m) || keysIn(d.Lines) != 12 {
+					t.Errorf("%s, view %v: the first page must fit, and have twelve keys:\n%s", name, p, s.m.View())
+				}
+				s.press("esc")
+			}
+		}
+	}
+}
+
+// keysIn counts the keys in a text whose descriptions are whole.
+func keysIn(lines []frame.Line) (keys int) {
+	for _, l := range lines {
+		for i, p := range l {
+			if p.Style == paint.Key && !strings.HasSuffix(l[i+1].Text, "…") {
+				keys++
+			}
+		}
+	}
+	return keys
+}
+
+func TestTheWholeHelpIsOneKeyAway(t *testing.T) {
+	for _, key := range []string{" ", "down", "pgdown", "/"} {
+		s := elected(t, 80, 24)
+		s.press("?")
+		s.shows("keys to begin with", "write a key", "how to read the picture", "▐2▌", "space shows all keys")
+		s.press(key)
+		s.shows("A node is one server", "more ↓")
+	}
+}
+
+func TestANarrowFirstPageScrollsBeforeTheWholeHelp(t *testing.T) {
+	s := elected(t, 50, 20)
+	s.press("?", " ")
+	s.shows("searches them")
+	s.press(" ")
+	s.shows("A node is one server")
 }

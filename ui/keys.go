@@ -102,31 +102,33 @@ const (
 	urgent
 	front
 	usual
-	spare // after all others, if there is room
+	spare // after all others, so often only in the help
 	atEnd // always visible, at the right end
 )
 
 var (
-	never        = hint{}
-	always       = hint{rank: usual}
-	first        = hint{rank: urgent}
-	extra        = hint{rank: spare}
-	last         = hint{rank: atEnd}
-	whenPossible = hint{rank: urgent}
-	whenPaused   = hint{usual, paused}
-	whenIdle     = hint{spare, paused}
-	whilePlaying = hint{usual, (*Model).playing}
-	whileRunning = hint{urgent, func(m *Model) bool { return m.running != nil }}
-	onSelected   = hint{front, (*Model).hasSelected}
-	onMessages   = hint{urgent, inFocus(frame.MessagesPane)}
-	onEvents     = hint{urgent, inFocus(frame.EventsPane)}
-	onLogs       = hint{urgent, inFocus(frame.LogsPane)}
-	onMatches    = hint{urgent, func(m *Model) bool { return m.found != nil }}
-	inThePast    = hint{urgent, (*Model).past}
-	inLabPast    = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
-	onOtherViews = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
-	whenNarrated = hint{spare, func(m *Model) bool { return m.mode.traits().narrated }}
-	whenDown     = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
+	never         = hint{}
+	always        = hint{rank: usual}
+	first         = hint{rank: urgent}
+	extra         = hint{rank: spare}
+	last          = hint{rank: atEnd}
+	whenPossible  = hint{rank: urgent}
+	whenPaused    = hint{usual, paused}
+	firstIfPaused = hint{urgent, paused}
+	whenIdle      = hint{spare, paused}
+	whilePlaying  = hint{usual, (*Model).playing}
+	whileRunning  = hint{urgent, func(m *Model) bool { return m.running != nil }}
+	onSelected    = hint{front, (*Model).hasSelected}
+	onOneNode     = hint{front, func(m *Model) bool { return paused(m) && m.showsOneNode() }}
+	onMessages    = hint{urgent, inFocus(frame.MessagesPane)}
+	onEvents      = hint{urgent, inFocus(frame.EventsPane)}
+	onLogs        = hint{urgent, inFocus(frame.LogsPane)}
+	onMatches     = hint{urgent, func(m *Model) bool { return m.found != nil }}
+	inThePast     = hint{urgent, (*Model).past}
+	inLabPast     = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
+	onOtherViews  = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
+	whenNarrated  = hint{spare, func(m *Model) bool { return m.mode.traits().narrated }}
+	whenDown      = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
 )
 
 func paused(m *Model) bool { return !m.playing() }
@@ -383,9 +385,26 @@ func (b *binding) target(m *Model) string {
 	return ""
 }
 
-// hints returns the hints for the bottom line: those for the current state, and those that are
-// always at its end. While a lesson is presented, the first part has only the lesson's keys.
+// maxHints is the number of keys that the bottom line offers before those at its end. The help has the others.
+const maxHints = 7
+
+// hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
+// name a node or a message name the same one.
 func (m *Model) hints() (keys, end []frame.Hint) {
+	useful, end := m.usefulKeys()
+	target := ""
+	for _, h := range useful {
+		target = cmp.Or(target, h.Target)
+		if len(keys) < maxHints && (h.Target == "" || h.Target == target) {
+			keys = append(keys, h)
+		}
+	}
+	return keys, end
+}
+
+// usefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
+// bottom line. While a lesson is presented, the first part has only the lesson's keys.
+func (m *Model) usefulKeys() (keys, end []frame.Hint) {
 	keys, taken := m.lessonHints()
 	keys = slices.Grow(keys, 24)
 	if m.pane() == frame.ReportPane && m.hasSelected() {

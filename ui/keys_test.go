@@ -118,10 +118,10 @@ func TestKeysNameTheirTarget(t *testing.T) {
 	s.press("S")
 	s.do("campaign 1", "ready 1")
 	s.press("alt+2")
-	s.shows("t tick n2")
+	s.shows("c crash n2")
 	s.press("w")
 	s.shows("d deliver #1", "x drop #1", "D duplicate #1")
-	s.press("c")
+	s.press("c", "esc")
 	s.shows("R restart n2")
 }
 
@@ -150,7 +150,7 @@ func TestRestartNeedsNoSelection(t *testing.T) {
 	s := open(t, 120, 40)
 	s.do("settle", "crash 2")
 	s.press("alt+1")
-	s.shows("R restart n2", "c crash n1")
+	s.shows("R restart n2")
 	s.press("R")
 	s.status("restart 2", "")
 }
@@ -162,5 +162,61 @@ func TestPlayingLeavesANodeThatIsDown(t *testing.T) {
 	s.press("P", "c")
 	if s.m.selected == leader {
 		t.Errorf("%v is down, but stays selected", leader)
+	}
+}
+
+func TestTheViewsOfOneNodeShowTheSameNode(t *testing.T) {
+	s := elected(t, 80, 24)
+	s.do("put x 1")
+	selected, seen := s.m.selected, map[string]bool{}
+	for _, key := range slices.Concat(slices.Repeat([]string{" "}, 25), slices.Repeat([]string{"left"}, 25)) {
+		s.press(key)
+		node := s.m.readyNode().String()
+		seen[node] = true
+		for view, title := range map[string]string{"2": " of ", "7": "files of ", "9": "raftexample on "} {
+			s.press(view)
+			s.shows(title + node)
+			if s.m.selected.String() != node {
+				t.Fatalf("at step %d, view %s shows %s, but the keys act on %v", s.m.at, view, node, s.m.selected)
+			}
+		}
+		if s.press("1"); s.m.selected != selected {
+			t.Fatalf("at step %d, the cluster has %v selected, want %v again", s.m.at, s.m.selected, selected)
+		}
+	}
+	if len(seen) != 3 {
+		t.Errorf("the nodes that have acted are %v, want all three", seen)
+	}
+}
+
+func TestTheBottomLineHasFewKeysAndOneTarget(t *testing.T) {
+	s := elected(t, 200, 60)
+	s.do("crash 1", "put x 1")
+	for _, key := range slices.Repeat([]string{" ", "2", " ", "7", " ", "1", "w", " ", "esc"}, 4) {
+		s.press(key)
+		keys, targets := s.m.frame().Keys, map[string]bool{"": true}
+		for _, h := range keys {
+			targets[h.Target] = true
+		}
+		if len(keys) > 7 || len(targets) > 2 {
+			t.Fatalf("at step %d, the bottom line has %v", s.m.at, keys)
+		}
+	}
+}
+
+func TestBreakSetsABreakpoint(t *testing.T) {
+	s := open(t, 80, 24)
+	s.do("break election", "run 30")
+	s.shows("breakpoint 1 at step")
+}
+
+func TestARefusedCampaignNamesSettle(t *testing.T) {
+	s := open(t, 80, 24)
+	s.press("e")
+	s.status("campaign 1", `run "settle" before "campaign"`)
+	s.do("settle", "campaign 1", "settle")
+	s.press(":campaign 1", "enter")
+	if note := s.m.status.Note; !strings.HasSuffix(note, "n1 leads already") {
+		t.Errorf("the campaign of the leader is refused with %q", note)
 	}
 }

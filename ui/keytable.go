@@ -22,14 +22,14 @@ func keyTable() []binding {
 			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep, whyOwnerSteps).
 				inLive("step", "pause, then run the next step", "pause, step").
 				replaying("next step", "look at the next step", "forward", nil),
-			on(whenPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy, whyOwnerSteps).
+			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy, whyOwnerSteps).
 				inLive("resume", "pause or resume the cluster", "pause, resume").
 				replaying("play", "show steps one after another, or pause", "forward …", nil),
 			on(whilePlaying, "+ =", "faster", "play faster, up to 64×", "", changeSpeed(1), whyRealTime).shown("+").also("speed"),
 			on(whilePlaying, "-", "slower", "play slower, down to 1/4×", "", changeSpeed(-1), whyRealTime).also("speed"),
-			on(whenIdle, "s", "stage", "run the next stage of the node's Ready", "stage N", nil, whyNoChange, whyNoReady).
+			on(onOneNode, "s", "stage", "run the next stage of the node's Ready", "stage N", nil, whyNoChange, whyNoReady).
 				replaying("stage", "look at the node's next stage", "goto STEP", toNext((*Model).readyNode, runsStage, "no later stage of %v was recorded")),
-			on(whenIdle, "r", "ready", "run all stages of the node's Ready", "ready N", nil, whyNoChange, whyNoReady).
+			on(onOneNode, "r", "ready", "run all stages of the node's Ready", "ready N", nil, whyNoChange, whyNoReady).
 				replaying("ready", "look at the end of the node's next Ready", "goto STEP", toNext((*Model).readyNode, endsReady, "no later Ready of %v was recorded")),
 			on(whenIdle, "t", "tick", "tick the selected node", "tick N", nil, whyNoChange, whyNotUp).
 				replaying("tick", "look at the node's next tick", "goto STEP", toNext(func(m *Model) view.NodeID { return m.selected }, isTick, "no later tick of %v was recorded")),
@@ -190,7 +190,7 @@ func overlayKeys() []binding {
 		in(inPager, never, "up k", "up"),
 		in(inPager, always, "y", "copy"),
 		in(inPager, always, "/", "search"),
-		in(inPager, always, "pgdown ctrl+d space f", "page down"),
+		in(inPager, always, "space pgdown ctrl+d f", "page down"),
 		in(inPager, never, "pgup ctrl+u b", "page up"),
 		in(inPager, never, "n", "next match").as("next-place"),
 		in(inPager, never, "N", "previous match").as("place-before"),

@@ -142,7 +142,7 @@ func TestKeysOfALabAreRefusedInALiveCluster(t *testing.T) {
 	fl.waitFor("a live cluster has no branches")
 	fl.press("C")
 	fl.waitFor("a live session has only one cluster")
-	fl.press("?")
+	fl.press("?", " ")
 	fl.waitFor("pause, then run the next step")
 	fl.press("esc", ":until leader == 9", "enter")
 	fl.waitFor("waiting…")

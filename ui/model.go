@@ -87,6 +87,7 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	if m.overlay == nil && m.home != nil {
 		m.overlay = m.home
 	}
+	m.selectShownNode()
 	m.mode.update(m, msg)
 	m.searchMore()
 	return m, m.commands()

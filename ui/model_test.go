@@ -381,7 +381,7 @@ func TestTheBottomLineHasTheKeysOfTheSelectedItem(t *testing.T) {
 	s.press("up", "up")
 	s.shows("enter inspect")
 	s.press("4", "up", "up")
-	s.shows("space step  enter inspect  o go there")
+	s.shows("space step  P play  enter inspect  o go there")
 	s.press("alt+2")
 	s.shows("n2 selected; enter inspects it, 0 follows the node that acts")
 }

@@ -141,7 +141,7 @@ func TestTheMouseChoosesACompletion(t *testing.T) {
 
 func TestTheWheelScrollsADialog(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("?")
+	s.press("?", " ")
 	s.wheel(tea.MouseButtonWheelDown, 2)
 	if p := s.m.overlay.(*pager); p.Scroll != 2*wheelRows {
 		t.Errorf("the first visible line is %d, want %d", p.Scroll, 2*wheelRows)
@@ -185,13 +185,14 @@ func TestAClickOnAKeyPressesIt(t *testing.T) {
 		t.Errorf("a click on the tab of the events shows the view %v", s.m.page)
 	}
 	s.clickAt(s.findItem(frame.Item{Kind: frame.Press, Name: "help"}))
-	s.shows("═ help ═", "signs on this screen")
+	s.shows("═ help ═", "keys to begin with")
 }
 
 func TestTheKeysOfADialogCanBeClicked(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("?")
-	s.click("pgdn page down")
+	s.click("space page down")
+	s.click("space page down")
 	if s.m.frame().Dialog.Scroll == 0 {
 		t.Error("a click on \"page down\" does not scroll the help")
 	}

@@ -28,6 +28,9 @@ type pager struct {
 	copied string
 	// from is the first line that was visible before the search.
 	from int
+	// rest is the text that follows this one, nil for none. It replaces this one when the user scrolls beyond the end,
+	// or searches.
+	rest *pager
 }
 
 func textPager(title, text string) *pager {
@@ -62,7 +65,13 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		return
 	}
 	width, rows := scene.DialogText(m.width, m.height)
-	switch m.actionIn(inPager, k) {
+	action := m.actionIn(inPager, k)
+	if p.rest != nil && (action == "search" || action == "to-the-end") {
+		m.overlay = p.rest
+		p.rest.key(m, k)
+		return
+	}
+	switch action {
 	case "close":
 		m.overlay = nil
 	case "copy":
@@ -100,8 +109,12 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 func (p *pager) click(*Model, int) {}
 
 func (p *pager) wheel(m *Model, by int) {
-	p.Scroll = p.clamp(m) + by
+	before := p.clamp(m)
+	p.Scroll = before + by
 	p.Scroll = p.clamp(m)
+	if p.rest != nil && by > 0 && p.Scroll == before {
+		m.overlay = p.rest
+	}
 }
 
 // clamp returns Scroll, limited to the text and the size of the screen.

@@ -58,16 +58,16 @@ func TestTheHelpFindsTheWordsOfItsUsers(t *testing.T) {
 	}
 }
 
-func TestTheHelpBeginsWithTheSelectedItem(t *testing.T) {
+func TestTheWholeHelpBeginsWithTheSelectedItem(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.do("put x 1", "ready 3")
-	s.press("alt+2", "?")
+	s.press("alt+2", "?", " ")
 	s.shows("n2 follower", "A node is one server", "crash 2 ", "kill the node's process")
-	s.press("esc", "w", "down", "?")
+	s.press("esc", "w", "down", "?", " ")
 	s.shows("MsgApp n3 → n2", "drop #", "show all details")
-	s.press("esc", "8", "?")
+	s.press("esc", "8", "?", " ")
 	s.shows("filter by words")
-	s.press("esc", "3", "?")
+	s.press("esc", "3", "?", " ")
 	s.shows("a column for each node", "in the logs: the next commit")
 }
 

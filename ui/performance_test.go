@@ -150,7 +150,7 @@ func BenchmarkKeyToFrame(b *testing.B) {
 				tm.skipOutput()
 				begun := time.Now()
 				tm.typeKeys("?")
-				tm.poll("signs on this screen", pollInterval)
+				tm.poll("keys to begin with", pollInterval)
 				all = append(all, time.Since(begun))
 				tm.typeKeys("q")
 				// Without different pauses, all keys would meet the renderer's clock at the same moment.

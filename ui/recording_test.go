@@ -234,7 +234,7 @@ func TestOnlyRecordingsHaveAReport(t *testing.T) {
 func TestHelpOpensInEachViewOfARecording(t *testing.T) {
 	s := openIncident(t, 80, 24, "killed")
 	for _, p := range frame.PagesOf(true, true) {
-		s.press(s.m.keyOf("view-"+p.String()), "?")
+		s.press(s.m.keyOf("view-"+p.String()), "?", " ")
 		s.shows("help", "look at the previous step")
 		s.press("esc")
 	}

@@ -45,9 +45,9 @@ func TestARemappedKeyReplacesTheOldOne(t *testing.T) {
 }
 
 func TestRemappedKeysAreShown(t *testing.T) {
-	s := remapped(t, map[string][]string{"step": {"f2"}, "tick-all": {"X", "f5"}, "zoom": {"Z"}, "restart": {"f8"}, "view-kv": {"f9"}})
+	s := remapped(t, map[string][]string{"step": {"f2"}, "tick-all": {"X", "f5"}, "put": {"f3", "f4"}, "zoom": {"Z"}, "restart": {"f8"}, "view-kv": {"f9"}})
 	s.send(tea.WindowSizeMsg{Width: 160, Height: 40})
-	s.shows("f2 step", "X f5 tick all", "f9 kv")
+	s.shows("f2 step", "f3 f4 put", "f9 kv")
 	s.do("crash 1")
 	s.press("alt+1")
 	s.shows("f8 restarts it")
@@ -171,6 +171,7 @@ func TestTheHelpListsActionsWithoutKeys(t *testing.T) {
 	s := remapped(t, map[string][]string{"help": all, "dialog-close": all})
 	s.shows("(no key) cluster")
 	s.press("q")
+	s.wheel(tea.MouseButtonWheelDown, 1)
 	s.shows("(no key)                      show all details")
 }
 

@@ -22,15 +22,38 @@ type selection struct {
 	tops    [frame.Panes]int
 	// selected is the node on which keys act, and whose log and disk are shown. If the user has selected it, pinned
 	// is set. Otherwise it is the node that acted last in a command. It does not change while the cluster plays or
-	// the user steps: see selectForPlaying and readyNode.
+	// the user steps: see selectForPlaying and readyNode. Only selectShownNode makes an exception.
 	selected view.NodeID
 	pinned   bool
+	// displaced is the node that was selected before a view of one node selected the node that it shows, 0 for none.
+	displaced view.NodeID
 	// realSource is set while the code pane shows raftviz's own source.
 	realSource bool
 }
 
 // pane returns the pane in focus.
 func (s *selection) pane() frame.Pane { return cmp.Or(s.focus[s.page], s.page.Main()) }
+
+// showsOneNode reports whether the view is about one node: its Ready, its files or its inside.
+func (s *selection) showsOneNode() bool {
+	return s.page == frame.ReadyPage || s.page == frame.DiskPage || s.page == frame.InsidePage
+}
+
+// selectShownNode selects the node that acts while a view of one node stands still. So these views show the same node
+// at a step, and the keys act on that node. The other views get their selected node back.
+func (v *viewer) selectShownNode() {
+	switch {
+	case v.trace.len == 0 || v.following() || v.mode.traits().recorded: // the files of a recording belong to no step
+	case v.pinned || v.playing():
+		v.displaced = 0
+	case v.showsOneNode():
+		v.displaced = cmp.Or(v.displaced, v.selected)
+		v.selected = v.readyNode()
+	case v.displaced != 0:
+		v.selected, v.displaced = v.displaced, 0
+		v.adapt(v.view())
+	}
+}
 
 // message returns the number of the selected message, 0 for none.
 func (s *selection) message() int { return int(s.cursors[frame.MessagesPane].Number) }

@@ -115,10 +115,12 @@ func (v *viewer) follow(first int) {
 // node returns the selected node at the shown step, nil if the cluster has no such node.
 func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
 
-// readyNode returns the node whose Ready is shown: the pinned one, or else the one that acts. Beside a node's files, and
-// in a live cluster that runs too fast to follow, it is the selected one.
+// readyNode returns the node whose Ready is shown: the pinned one, or else the one that acts. It is the selected one
+// in a live cluster that runs too fast to follow, and beside files that do not follow the steps: those of a cluster that
+// plays, and those of a recording.
 func (v *viewer) readyNode() view.NodeID {
-	if v.pinned || v.page == frame.DiskPage || v.clusterRuns() && !v.past() {
+	besideFiles := v.page == frame.DiskPage && (v.playing() || v.mode.traits().recorded)
+	if v.pinned || besideFiles || v.clusterRuns() && !v.past() {
 		return v.selected
 	}
 	return cmp.Or(frame.ActingNode(v.trace.step, v.trace.oldest, v.at), v.selected)

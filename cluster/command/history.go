@@ -140,11 +140,12 @@ var historySpecs = []*Spec{
 	},
 	{
 		Name:    "breakpoint",
+		alias:   "break",
 		Params:  []Param{{Name: "COND", Type: aStop}},
 		Summary: "stop every command at a step that makes a condition true",
 		Help: "The condition must be false at the step before. COND can also be one of three words: \"election\" stops " +
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
-			"gets its answer. Breakpoints are numbered from 1. A replay does not stop at them.",
+			"gets its answer. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
 		harm:           causesNoFault,
 		NeedsNoCluster: true,

@@ -20,6 +20,8 @@ import (
 type Spec struct {
 	// Name is the first word of the line.
 	Name string
+	// alias is another first word that Find accepts, "" for none. Lines are always printed with the name.
+	alias string
 	// Params are its arguments in the order in which they are printed. The positional ones
 	// come first.
 	Params []Param
@@ -203,9 +205,9 @@ func init() {
 // them.
 func Specs() []*Spec { return specs }
 
-// Find returns the command called name, nil if there is none.
+// Find returns the command with this name or alias, nil if there is none.
 func Find(name string) *Spec {
-	if i := slices.IndexFunc(specs, func(s *Spec) bool { return s.Name == name }); i >= 0 {
+	if i := slices.IndexFunc(specs, func(s *Spec) bool { return s.Name == name || s.alias != "" && s.alias == name }); i >= 0 {
 		return specs[i]
 	}
 	return nil

@@ -41,6 +41,8 @@ func rephrase(message string) *say.Text {
 	switch {
 	case strings.HasPrefix(message, "unexpected token EOF"):
 		return say.New("the condition ends too early")
+	case strings.HasPrefix(message, `unexpected token Operator("=")`):
+		return say.New("unexpected =; write == to compare")
 	case message == "literal not terminated":
 		return say.New("a quote is not closed")
 	case strings.HasPrefix(message, "invalid integer literal") && strings.HasSuffix(message, "value out of range"):

@@ -66,6 +66,8 @@ type effect struct {
 	// answered is the number of requests that got an answer, and answer the last of these events.
 	answered int
 	answer   *view.Event
+	// remedy names the command that helps after a refusal, nil for none.
+	remedy *say.Text
 }
 
 // show adds an important event.
@@ -97,6 +99,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 	w.running.steps++
 	if refused := s.Refusal(); refused != nil {
 		w.running.show(refused)
+		w.running.remedy = command.Remedy(s)
 	}
 	for i := range s.Events {
 		e := &s.Events[i]
@@ -136,6 +139,9 @@ func (w *commandWriter) done(output say.Sayer, err error) {
 			w.line(view.Minor, fmt.Sprintf("… %d more events like these …", f.omitted))
 		}
 		w.line(e.Kind.Weight(), e.In(w.p))
+	}
+	if f.remedy != nil {
+		w.line(view.Usual, f.remedy.In(w.p))
 	}
 	if f.committed != nil {
 		w.line(view.Usual, w.p.Sprintf("committed up to %s", f.committed))

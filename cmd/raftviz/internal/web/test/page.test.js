@@ -208,6 +208,8 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   await press(page, "play / pause");
   await shows(page, /playing/);
   await page.keyboard.press("?");
+  await page.keyboard.press("End"); // leaves the first page
+  await page.keyboard.press("Home");
   const [below] = (await shows(page, /\d+ more ↓/)).match(/\d+(?= more ↓)/);
   const devtools = await page.context().newCDPSession(page);
   for (const [type, y] of [["touchStart", 500], ["touchMove", 440], ["touchMove", 380], ["touchEnd", 380]]) {

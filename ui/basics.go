@@ -1,0 +1,109 @@
+package ui
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// This file has the first page of the help: the keys that a beginner needs, and how to read the picture.
+
+// basicKey is a row of the first page.
+type basicKey struct {
+	// action names the action. If the row stands for several keys, last names the last one, and between is the text
+	// between the two keys.
+	action, between, last string
+	does                  say.Word
+}
+
+// basicKeys has the most important keys first. A screen shows the first basicKeyCount of those that work in its session.
+// The last ones fill the page of a session that cannot be changed.
+var basicKeys = []basicKey{
+	{action: "lesson-next", does: "go on with the lesson"},
+	{action: "lesson-back", does: "go back in the lesson"},
+	{action: "step", does: "the next step"},
+	{action: "play", does: "play or pause"},
+	{action: "back", between: " ", last: "forward", does: "look back, look forward"},
+	{action: "view-cluster", between: " … ", last: "view-inside", does: "choose a view"},
+	{action: "next-node", does: "select the next node"},
+	{action: "command", does: "type a command"},
+	{action: "put", does: "write a key"},
+	{action: "crash", does: "crash the selected node"},
+	{action: "restart", does: "restart a crashed node"},
+	{action: "undo", does: "undo the last command"},
+	{action: "home-screen", does: "examples and the course"},
+	{action: "quit", does: "leave this screen"},
+	{action: "down", between: " ", last: "up", does: "select an item"},
+	{action: "inspect", does: "details of the selected item"},
+	{action: "filter", does: "filter the events"},
+	{action: "leave", does: "stop, or go back"},
+}
+
+const (
+	basicKeyCount = 12
+	// basicKeyWidth is the width of a key with its text. Two of them fit into the help on a screen of 80 columns.
+	basicKeyWidth = 36
+	// basicTextColumn is the column of a key's text, from the key on.
+	basicTextColumn = 7
+	// basicRows is the height of the first page. It is that of a dialog on a screen of 24 rows.
+	basicRows = 18
+	// minBasicSigns is the number of signs that the first page has even if it must scroll for them.
+	minBasicSigns = 3
+)
+
+// basics returns the first page of the help.
+func (m *Model) basics(width int) []frame.Line {
+	h := &helpPage{width: width}
+	h.addWayBack(m)
+	h.title(m.T("keys to begin with"))
+	h.addBasicKeys(m)
+	h.title(m.T("how to read the picture"))
+	end := &helpPage{width: width, lines: []frame.Line{nil}}
+	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.keyOf("dialog-page-down"), m.keyOf("dialog-search")))
+	for i, s := range m.signs(true) {
+		before := len(h.lines)
+		h.sign(m, s)
+		if i >= minBasicSigns && len(h.lines)+len(end.lines) > basicRows {
+			h.lines = h.lines[:before]
+			break
+		}
+	}
+	return append(h.lines, end.lines...)
+}
+
+// addBasicKeys adds the basic keys, in two columns if there is room.
+func (h *helpPage) addBasicKeys(m *Model) {
+	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.named(k.action)) })
+	keys = keys[:min(len(keys), basicKeyCount)]
+	rows := len(keys)
+	if h.width >= 2*basicKeyWidth {
+		rows = (rows + 1) / 2
+	}
+	lines := make([]frame.Line, rows)
+	for i, k := range keys {
+		x, label := i/rows*basicKeyWidth, m.keyOf(k.action)
+		if k.last != "" {
+			label += k.between + m.keyOf(k.last)
+		}
+		text := max(basicTextColumn, grid.Width(label)+1)
+		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},
+			frame.Part{At: x + text, Text: grid.Clip(m.Say(k.does), basicKeyWidth-text-1)})
+	}
+	h.lines = append(h.lines, lines...)
+}
+
+// isOffered reports whether the user can use a binding in this session. In a lesson, a key of the lesson hides the action
+// of the main screen that has the same key.
+func (m *Model) isOffered(b *binding) bool {
+	switch {
+	case len(b.keys) == 0 || b.impossible(m):
+		return false
+	case m.walk == nil:
+		return b.place == onMain
+	}
+	next := m.named("lesson-next")
+	return b.place == onLesson || !slices.Contains(next.keys, b.keys[0])
+}
