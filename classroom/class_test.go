@@ -142,7 +142,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 	p := newPresenter(t)
 	first := connect(t, p.address, "student")
 	first.wait("What you will see")
-	for _, title := range []string{"2/14", "3/14"} {
+	for _, title := range []string{"2 of 14", "3 of 14"} {
 		p.press(" ")
 		p.press(" ")
 		first.wait(title)
@@ -222,7 +222,7 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	p := newPresenter(t)
 	c := connect(t, p.address, "anna")
 	c.wait("you: student")
-	for _, title := range []string{"2/14", "3/14"} {
+	for _, title := range []string{"2 of 14", "3 of 14"} {
 		p.press("  ")
 		c.wait(title)
 	}

@@ -79,7 +79,7 @@ func TestLeavingALessonReturnsToTheHomeScreen(t *testing.T) {
 	p.press("down", "enter")
 	p.shows("the course", "Ticks, timeouts and the first election")
 	p.press("down", "enter")
-	p.shows("1/", "One PUT, three stores")
+	p.shows("1 of ", "One PUT, three stores")
 	p.press(" ", "q")
 	p.shows("Watch an election", "you are in lesson 2")
 	p.press(":walk ready", "enter")
@@ -464,7 +464,7 @@ func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 func TestTitlesOfALessonAreWhole(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.press(":walk tour", "enter")
-	p.shows("1/6 A lesson has a text and a", "   cluster ")
+	p.shows("1 of 6: A lesson has a text and a", "   cluster ")
 	p.press(" ", " ")
 	if strings.Contains(p.m.View(), "A tour of the…") {
 		t.Errorf("the title of the lesson is cut off:\n%s", p.m.View())

@@ -26,7 +26,7 @@ func keyTable() []binding {
 				inLive("resume", "pause or resume the cluster", "pause, resume").
 				replaying("play", "show steps one after another, or pause", "forward …", nil),
 			on(whilePlaying, "+ =", "faster", "play faster, up to 64×", "", changeSpeed(1), whyRealTime).shown("+").also("speed"),
-			on(whilePlaying, "-", "slower", "play slower, down to 1/4×", "", changeSpeed(-1), whyRealTime).also("speed"),
+			on(whilePlaying, "-", "slower", "play slower, down to 0.25×", "", changeSpeed(-1), whyRealTime).also("speed"),
 			on(onOneNode, "s", "stage", "run the next stage of the node's Ready", "stage N", nil, whyNoChange, whyNoReady).
 				replaying("stage", "look at the node's next stage", "goto STEP", toNext((*Model).readyNode, runsStage, "no later stage of %v was recorded")),
 			on(onOneNode, "r", "ready", "run all stages of the node's Ready", "ready N", nil, whyNoChange, whyNoReady).

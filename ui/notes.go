@@ -158,7 +158,7 @@ func (n *notes) lines() (lines []frame.Line) {
 	if n.now.Ran {
 		state = n.T("its commands have run")
 	}
-	row(paint.Dim, fmt.Sprintf("%s · %d/%d · %s · %s / %s", n.lesson.Title, n.now.Step+1, len(n.lesson.Steps), state, since(n.stepBegan), since(n.began)))
+	row(paint.Dim, fmt.Sprintf("%s · %s · %s · %s / %s", n.lesson.Title, paint.OutOf(n.Language, n.now.Step+1, len(n.lesson.Steps)), state, since(n.stepBegan), since(n.began)))
 	row(paint.AccentStrong, s.Title)
 	row(paint.Text, "")
 	for paragraph := range strings.SplitSeq(s.Notes, "\n\n") {

@@ -65,14 +65,14 @@ func TestNotesFollowThePresentation(t *testing.T) {
 		}
 	}
 	present()
-	shows("Small · 1/4 · its commands have not run yet", "Ask the class why.", "? Who wins?", "2 n3 (leader == 3)", "It was the first.", "next: In between")
+	shows("Small · 1 of 4 · its commands have not run yet", "Ask the class why.", "? Who wins?", "2 n3 (leader == 3)", "It was the first.", "next: In between")
 	n.Update(findAnswers(n.lesson)())
 	shows("its commands have not run yet", "✓ 2 n3")
 	position.Ran = true
 	present()
 	shows("its commands have run", "✓ 2 n3")
 	n.Update(tea.WindowSizeMsg{Width: 80, Height: 8})
-	shows("Small · 1/4", "↑ ↓ scroll")
+	shows("Small · 1 of 4", "↑ ↓ scroll")
 	for range 20 {
 		n.Update(config.Press("down"))
 	}

@@ -112,7 +112,7 @@ func (s *lessonScreen) at(step int, ran bool) {
 func TestALessonGoesFromStepToStep(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.at(1, false)
-	s.shows("1/4 Who leads", "? Who wins?", "1 n1", "2 n3", "▶ settle; until leader != 0", "space run", "1 … 2 answer")
+	s.shows("1 of 4: Who leads", "? Who wins?", "1 n1", "2 n3", "▶ settle; until leader != 0", "space run", "1 … 2 answer")
 	if s.m.trace.newest() != 0 {
 		t.Error("the commands of the first step have run before the reader pressed space")
 	}
@@ -131,7 +131,7 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	}
 	s.press("enter")
 	s.at(2, true) // the step has no commands
-	s.shows("2/4 In between", "Nothing runs here.")
+	s.shows("2 of 4: In between", "Nothing runs here.")
 	s.press(" ")
 	s.at(3, false)
 	if s.m.page != frame.LogsPage || !s.m.zoom {
@@ -456,7 +456,7 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 	m.maxWait = waitLimit // the next key must not meet a command that still runs
 	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
 	for i, s := range lesson.Steps {
-		fl.waitFor(fmt.Sprintf("%d/%d %s", i+1, len(lesson.Steps), firstWords(s.Title)))
+		fl.waitFor(fmt.Sprintf("%d of %d: %s", i+1, len(lesson.Steps), firstWords(s.Title)))
 		if s.Question != nil {
 			fl.press("1")
 			fl.waitFor("answer 1;")

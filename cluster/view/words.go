@@ -32,9 +32,9 @@ var eventKinds = [endOfKinds]eventKind{
 		case e.Subject == ElectionTimer && e.Bytes == 0: // a recording does not have the number of ticks
 			return say.New("%v's election timeout ended", e.Node)
 		case e.Subject == StallTimer:
-			return say.New("%v is stalled: %d/%d ticks", e.Node, e.Count, e.Bytes)
+			return say.New("%v is stalled: %d of %d ticks", e.Node, e.Count, e.Bytes)
 		}
-		return say.New("%v ticked: %s %d/%d", e.Node, e.Subject, e.Count, e.Bytes)
+		return say.New("%v ticked: %s %d of %d", e.Node, e.Subject, e.Count, e.Bytes)
 	}},
 	Took:          {"took-ready", SubjectReady, Minor, "", sentence("%v took Ready #%d: %s", node, index, subject)},
 	SavedSnapshot: {"saved-snapshot", NoSubject, Usual, "disk,snapshot", sentence("%v saved snapshot %s of %d bytes: %s, %s", node, position, size, reason, synced)},

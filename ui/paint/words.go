@@ -1,6 +1,8 @@
 package paint
 
 import (
+	"strconv"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
@@ -19,6 +21,11 @@ func EntryList(es []raftpb.Entry) *say.Text {
 		return say.New("%s", view.SayEntries(es))
 	}
 	return say.New("%s and %d more", view.SayEntries(es[:maxListed]), len(es)-maxListed)
+}
+
+// OutOf returns a count with its limit: "3 of 10". A slash would look like a position in the log.
+func OutOf(in lang.Language, count, limit int) string {
+	return strconv.Itoa(count) + in.F(" of %d", limit)
 }
 
 // State has the symbol, the style and the words for the role of a node, or for the reason why the

@@ -44,7 +44,7 @@ func TestDialogsAreASCII(t *testing.T) {
 	checkASCII(t, "prompt", Draw(f, 80, 24))
 	f.Prompt = nil
 	f.Dialog = &frame.Dialog{Title: "put", Lines: make([]frame.Line, 90), Menu: []frame.MenuItem{{Key: "a", Does: "b"}}}
-	f.Playing, f.Speed = true, "1/4×"
+	f.Playing, f.Speed = true, "0.25×"
 	checkASCII(t, "dialog", Draw(f, 120, 40))
 	checkASCII(t, "too small", Draw(f, 20, 10))
 }

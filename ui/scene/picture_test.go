@@ -143,14 +143,14 @@ func TestVotesFillUpWhenRaftElects(t *testing.T) {
 
 func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
 	answered := []string{"put x 1", "ready 3", "deliver 3->1", "ready 1"}
-	column(t, smallest(ledByN3(t, answered...)), "acks ■□ 1 of 2 for 2/5")
-	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "acks ■■ quorum for 2/5")
+	column(t, smallest(ledByN3(t, answered...)), "entry 5 acks ■□ 1 of 2")
+	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "entry 5 acks ■■ quorum")
 }
 
 func TestEveryNodeShowsItsTimer(t *testing.T) {
 	for nodes := 1; nodes <= view.MaxNodes; nodes++ {
 		screen := smallest(frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick all"))
-		if timers := regexp.MustCompile(`election +[━─]+ 1/`).FindAllString(screen, -1); len(timers) != nodes {
+		if timers := regexp.MustCompile(`━─* 1 of `).FindAllString(screen, -1); len(timers) != nodes {
 			t.Errorf("%d of %d timers are shown:\n%s", len(timers), nodes, screen)
 		}
 	}

@@ -90,7 +90,7 @@ func timer(n *view.Node) *say.Text {
 	case n.Role == view.Leader:
 		return say.New("heartbeat %d", n.HeartbeatElapsed)
 	}
-	return say.New("election %d/%d", n.ElectionElapsed, n.ElectionTimeout)
+	return say.New("election %d of %d", n.ElectionElapsed, n.ElectionTimeout)
 }
 
 func readyState(n *view.Node) *say.Text {

@@ -69,10 +69,7 @@ type Speed int
 const Normal Speed = 4
 
 func (s Speed) String() string {
-	if s < Normal {
-		return fmt.Sprintf("1/%d×", Normal/s)
-	}
-	return fmt.Sprintf("%d×", s/Normal)
+	return fmt.Sprintf("%g×", float64(s)/float64(Normal))
 }
 
 // ParseSpeed returns the normal speed multiplied by times. If times is 0, it returns the normal

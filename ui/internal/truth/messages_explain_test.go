@@ -140,6 +140,9 @@ func ifDelivered(holds func(s *statement, step *view.Step, before, after *view.N
 
 func messageOutlookChecks() checks {
 	return checks{
+		" %v was removed, so the message is lost if it arrives now.": ifDelivered(func(s *statement, step *view.Step, _, _ *view.Node) bool {
+			return s.hasAppliedRemoval(s.nodeID(0)) && step.Events[0].Kind == view.Lost
+		}),
 		" %v is down, so the message is lost if it arrives now.": ifDelivered(func(_ *statement, step *view.Step, before, _ *view.Node) bool {
 			return !isUp(before) && step.Events[0].Kind == view.Lost
 		}),

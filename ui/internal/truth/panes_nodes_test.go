@@ -20,7 +20,7 @@ func init() {
 			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
 		},
 		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(),
-			wording("disk", "log", "store ", "voters"),
+			wording("disk", "log", "store ", "voters", " for "),
 			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
 				"knows no leader", "not a member any more", "no answer", "watched")),
 	})
@@ -55,7 +55,19 @@ func boxValueChecks() checks {
 	anyMember := func(holds func(view.Progress) bool) check {
 		return fact(inBox(func(_ *statement, n *view.Node) bool { return slices.ContainsFunc(n.Progress, holds) }))
 	}
+	matching := func(s *statement, n *view.Node, index uint64) bool {
+		return index == n.Log.Last() && s.int(0) == count(n.Progress, func(p view.Progress) bool { return p.Match == index })
+	}
+	someMatch := fact(inBox(func(s *statement, n *view.Node) bool {
+		return s.int(1) == len(n.Progress) && matching(s, n, s.number(2))
+	}))
 	return checks{
+		"%d of %d match index %d": someMatch, "%d of %d match %d": someMatch,
+		"%d at %d": fact(inBox(func(s *statement, n *view.Node) bool { return matching(s, n, s.number(1)) })),
+		" of %d": fact(inBox(func(s *statement, n *view.Node) bool {
+			return leads(n) && s.int(0) == s.lab.Settings().Heartbeat || !leads(n) && s.int(0) == int(n.ElectionTimeout)
+		})),
+
 		"term %d":        fact(func(s *statement) bool { return s.v.Nodes[s.countEarlier("term %d")].Term == s.number(0) }),
 		"commit":         boxValue(`[│┃] commit (\d+) `, func(n *view.Node) any { return n.Commit }),
 		"applied":        boxValue(`applied (\d+) `, func(n *view.Node) any { return n.Applied }),
@@ -68,10 +80,10 @@ func boxValueChecks() checks {
 		"  term ":        boxValue(diskRow+`term (\d+) `, func(n *view.Node) any { return n.Disk.Term }),
 		"  vote ":        boxValue(diskRow+`vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Disk.Vote) }),
 		"  learner ":     boxValue(`voters [^│┃]*learner (n\d(?: n\d)*) `, func(n *view.Node) any { return spacedIDs(n.Config.Learners) }),
-		"election": boxValue(`election [^│┃\d]*(\d+/\d+) `, func(n *view.Node) any {
-			return fmt.Sprintf("%d/%d", n.ElectionElapsed, n.ElectionTimeout)
+		"election": boxValue(`election [^│┃\d]*(\d+ of \d+) `, func(n *view.Node) any {
+			return fmt.Sprintf("%d of %d", n.ElectionElapsed, n.ElectionTimeout)
 		}),
-		"heartbeat":     boxValue(`heartbeat [^│┃\d]*(\d+)/`, func(n *view.Node) any { return n.HeartbeatElapsed }),
+		"heartbeat":     boxValue(`heartbeat [^│┃\d]*(\d+) of `, func(n *view.Node) any { return n.HeartbeatElapsed }),
 		"%d B buffered": fact(inBox(func(s *statement, n *view.Node) bool { return n.Disk.BufferedBytes == s.int(0) })),
 		"  joint":       fact(inBox(func(_ *statement, n *view.Node) bool { return len(n.Config.Outgoing) > 0 })),
 		" inflight ":    anyMember(func(p view.Progress) bool { return p.Inflight > 0 }),
@@ -193,10 +205,10 @@ func (m *moment) loopSetFor(id view.NodeID) string {
 
 func boxGaugeChecks() checks {
 	return checks{
-		"votes":      fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role != view.Follower })),
-		"pre-votes":  fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role == view.PreCandidate })),
-		"acks":       fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
-		" for %d/%d": fact(inBox(func(s *statement, n *view.Node) bool { return n.Log.Term(s.number(1)) == s.number(0) })),
+		"votes":     fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role != view.Follower })),
+		"pre-votes": fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role == view.PreCandidate })),
+		"acks":      fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
+		"entry %d":  fact(inBox(func(s *statement, n *view.Node) bool { return n.Log.Term(s.number(0)) == n.Term })),
 		"%d of %d": fact(inBox(func(s *statement, n *view.Node) bool {
 			voters := n.Config.Voters
 			if s.earlier[len(s.earlier)-1].format == s.format {
@@ -212,8 +224,8 @@ func boxGaugeChecks() checks {
 
 // agreeingInGauge returns the nodes that have acknowledged the entry of a gauge, or whose votes raft has counted.
 func (s *statement) agreeingInGauge(n *view.Node) []view.NodeID {
-	if subject := s.after("votes", " for %d/%d"); subject.format != "votes" {
-		return matchingUpTo(n, votersOf(n.Config), subject.number(1))
+	if subject := s.after("votes", "entry %d"); subject.format != "votes" {
+		return matchingUpTo(n, votersOf(n.Config), subject.number(0))
 	}
 	return s.votesInRaftsLog(n.ID)
 }

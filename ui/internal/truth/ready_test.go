@@ -137,7 +137,8 @@ func readyTitleChecks() checks {
 		", the last one":     fact(func(s *statement) bool { return s.lastReady().complete() }),
 		", not done: %s %s":  fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
 		"✓ done":             fact(func(s *statement) bool { return s.lastReady().complete() }),
-		"✗ %v is down":       fact(func(s *statement) bool { return !s.node(0).Up }),
+		"✗ %v is down":       fact(func(s *statement) bool { return !s.node(0).Up && !s.node(0).Removed }),
+		"%v was removed":     fact(func(s *statement) bool { return s.hasAppliedRemoval(s.nodeID(0)) }),
 		"▶ next Ready waits": waits,
 		"? not taken yet":    waits,
 		" of %d": fact(func(s *statement) bool {

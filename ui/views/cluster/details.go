@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"strconv"
 
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -35,7 +36,8 @@ func (p *pane) entries(c grid.Canvas) int {
 		if e.Index > p.n.Commit {
 			mark = "□ "
 		}
-		x := max(c.Text(0, y, term, fmt.Sprintf("%s%d/%d", mark, e.Term, e.Index))+1, contentColumn)
+		position := strconv.FormatUint(e.Term, 10) + "/" + strconv.FormatUint(e.Index, 10)
+		x := max(c.Text(c.Text(0, y, term, mark), y, term, position)+1, contentColumn)
 		c.Within(x, y, c.W()-x, paint.Text, p.f.EntryText(e))
 	}
 	return max(rows, 0)

@@ -31,29 +31,36 @@ func (p *pane) progress(c grid.Canvas, pr *view.Progress) {
 	p.labelled(c, label, paint.Fitting(room, state, indexes, snapshot, inflight)...)
 }
 
-// matches returns the match index of each follower, for one row. If there is room, it adds the
-// state of each follower that is not in state replicate. With little room, it leaves out the names.
-func (p *pane) matches(lead *view.Node, room int) []paint.Piece {
-	followers := slices.DeleteFunc(slices.Clone(lead.Progress), func(p view.Progress) bool { return p.ID == lead.ID })
-	var long, short, bare []paint.Piece
-	for i, pr := range followers {
+// matches draws the match index of each follower in one row. If there is room, it adds the state of each follower that is
+// not in state replicate. If there is no room for the names, it counts the members that have the leader's whole log.
+func (p *pane) matches(c grid.Canvas) {
+	var long, short []paint.Piece
+	complete, last := 0, p.n.Log.Last()
+	for _, pr := range p.n.Progress {
+		if pr.Match >= last {
+			complete++
+		}
+		if pr.ID == p.n.ID {
+			continue
+		}
 		match := []paint.Piece{paint.Label(p.f.Node(pr.ID) + " "), paint.Plain(fmt.Sprint(pr.Match))}
-		if i > 0 {
+		if len(short) > 0 {
 			match[0].Text = "  " + match[0].Text
 		}
 		long, short = append(long, match...), append(short, match...)
-		bare = append(bare, match[1], paint.Plain(" "))
 		if pr.State != view.StateReplicate {
 			long = append(long, paint.In(paint.ProgressStyle(pr.State), " "+pr.State.String()))
 		}
 	}
-	if paint.Width(short) > room && len(bare) > 0 {
-		return bare[:len(bare)-1]
+	switch room, members := c.W()-p.valueColumn("match"), len(p.n.Progress); {
+	case paint.Width(long) <= room:
+		p.labelled(c, "match", long...)
+	case paint.Width(short) <= room:
+		p.labelled(c, "match", short...)
+	default:
+		c.Text(0, 0, paint.Text, grid.Fit(c.W(), p.f.F("%d of %d match index %d", complete, members, last),
+			p.f.F("%d of %d match %d", complete, members, last), p.f.F("%d at %d", complete, last)))
 	}
-	if paint.Width(long) > room {
-		return short
-	}
-	return long
 }
 
 // unobserved draws a node that runs in another process and does not stream its steps. It draws the

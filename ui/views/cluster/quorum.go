@@ -38,14 +38,14 @@ func (p *pane) quorum(c grid.Canvas) bool {
 	if index == 0 {
 		return false
 	}
-	p.gauge(c, p.f.T("acks"), p.f.F(" for %d/%d", n.Term, index), func(id view.NodeID) bool {
+	p.gauge(c, p.f.T("acks"), p.f.F("entry %d", index), func(id view.NodeID) bool {
 		return slices.ContainsFunc(n.Progress, func(pr view.Progress) bool { return pr.ID == id && pr.Match >= index })
 	})
 	return true
 }
 
 // gauge draws a square for each voter that a quorum needs, and fills one for each voter that agrees. A joint
-// configuration has two groups of squares.
+// configuration has two groups of squares. subject names what they agree to, "" for an election.
 func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.NodeID) bool) {
 	var squares, counts []string
 	for _, voters := range [][]view.NodeID{p.n.Config.Voters, p.n.Config.Outgoing} {
@@ -64,9 +64,17 @@ func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.Node
 	if p.n.Config.Majority(agrees) {
 		style, words = paint.Good, p.f.T("quorum")
 	}
-	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label),
-		[]paint.Piece{paint.In(style, strings.Join(squares, " & "))},
-		[]paint.Piece{paint.In(style, " "+words)}, []paint.Piece{paint.Label(subject)})...)
+	room := c.W() - p.valueColumn(label)
+	value := paint.Fitting(room, []paint.Piece{paint.In(style, strings.Join(squares, " & "))}, []paint.Piece{paint.In(style, " "+words)})
+	if subject != "" {
+		after, before := paint.Label(p.f.T(" for ")+subject), subject+" "+label
+		if paint.Width(value)+grid.Width(after.Text) <= room {
+			value = append(value, after)
+		} else if p.valueColumn(before)+paint.Width(value) <= c.W() && len(value) > 1 {
+			label = before
+		}
+	}
+	p.labelled(c, label, value...)
 }
 
 // votesFor returns the answers that node n has received in its present election, or in the one that it has won in the

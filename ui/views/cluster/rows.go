@@ -168,7 +168,7 @@ func (p *pane) votes(c grid.Canvas) {
 		return
 	}
 	if len(p.n.Progress) > 1 {
-		p.labelled(c, "match", p.matches(p.n, c.W()-p.valueColumn("match"))...)
+		p.matches(c)
 		return
 	}
 	leader := p.f.T("leader")
@@ -207,6 +207,9 @@ func (p *pane) applied() paint.Piece {
 	return value(p.known(view.FactApplied, p.n.Applied), p.n.Applied != p.was.Applied)
 }
 
+// minTimerWidth is the least width of a timer without its label.
+const minTimerWidth = len("--- 10 of 10")
+
 // timer draws the timer of the node's next election or heartbeat. If the node is down or stalled,
 // it draws that instead.
 func (p *pane) timer(c grid.Canvas) {
@@ -234,13 +237,18 @@ func (p *pane) timer(c grid.Canvas) {
 	case n.Role != view.Leader && limit-now <= 2:
 		style = paint.Warn
 	}
-	c.Text(0, 0, paint.Dim, label)
 	count := paint.Text
 	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
 		count = paint.Changed
 	}
-	end := c.Right(c.W(), 0, count, fmt.Sprintf("%d/%d", now, limit)) - 1
-	paint.Bar(c, p.valueColumn(label), end, now, limit, style)
+	end := c.Right(c.W(), 0, count, paint.OutOf(p.f.Language, now, limit)) - 1
+	// The label gives way to the bar. Its room does not depend on the count, so that it stays while the timer runs.
+	x := p.valueColumn(label)
+	if x+minTimerWidth > c.W() {
+		label, x = "", 0
+	}
+	c.Text(0, 0, paint.Dim, label)
+	paint.Bar(c, x, end, now, limit, style)
 }
 
 // whyDown returns why the node is down, or how to restart it.

@@ -29,6 +29,8 @@ func DrawRecovery(f *frame.Frame, c grid.Canvas) {
 	up := n != nil && n.Up
 	if up {
 		r.state(f.F("if the process crashes now (%s), a restart recovers", f.Key("crash", "c")), &r.l.Killed)
+	} else if n != nil && n.Removed {
+		r.state(f.F("%v was removed; a restart (%s) recovers", f.Selected, f.Key("restart", "R")), &r.l.Killed)
 	} else {
 		r.state(f.F("%v is down; a restart (%s) recovers", f.Selected, f.Key("restart", "R")), &r.l.Killed)
 	}

@@ -104,7 +104,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 	t.Row(c, step, paint.Cell{name, paint.In(style, sign(e))}, words, command)
 }
 
-// ticked lists the nodes that ticked, with their timers: "ticked: n1 3/10, n2 1/2".
+// ticked lists the nodes that ticked, with their timers: "ticked: n1 3 of 10, n2 1 of 2".
 func ticked(in lang.Language, steps []*view.Step) string {
 	var b strings.Builder
 	b.WriteString(in.T("ticked: "))
@@ -117,7 +117,7 @@ func ticked(in lang.Language, steps []*view.Step) string {
 			b.WriteString(in.Say(e))
 			continue
 		}
-		fmt.Fprintf(&b, "%s %d/%d", in.Node(e.Node), e.Count, e.Bytes) // the timer's ticks and its timeout
+		fmt.Fprintf(&b, "%s %s", in.Node(e.Node), paint.OutOf(in, int(e.Count), int(e.Bytes))) // the timer's ticks and its timeout
 	}
 	return b.String()
 }

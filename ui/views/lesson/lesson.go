@@ -97,7 +97,7 @@ func hidden(f *frame.Frame, above, more, room int) []paint.Piece {
 func titleRows(in lang.Language, l *frame.Lesson, width int, beside bool) [][]paint.Piece {
 	title := []paint.Piece{paint.In(paint.Title, in.T("the end"))}
 	if l.Step != nil {
-		title = []paint.Piece{paint.In(paint.AccentStrong, fmt.Sprintf("%d/%d", l.Number, l.Steps)), paint.Plain(" "), paint.In(paint.Title, l.Step.Title)}
+		title = []paint.Piece{paint.In(paint.AccentStrong, paint.OutOf(in, l.Number, l.Steps)), paint.Label(in.T(": ")), paint.In(paint.Title, l.Step.Title)}
 	}
 	if !beside {
 		return [][]paint.Piece{title}

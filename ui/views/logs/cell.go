@@ -113,17 +113,20 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, t
 
 // worded reports whether a column has room for the word of a mark. Otherwise only the headings have the marks.
 func (s *sheet) worded() bool {
-	return s.width >= minWordsWidth || s.width < minContentWidth && s.width > s.tile.Width()+len("applied+")
+	return s.width >= minWordsWidth || s.width < minContentWidth && s.width > s.tile.Width()+len(" applied")
 }
 
-// drawWords draws the words of marks at the end of a cell, and returns their first column. "+" stands for those after the
-// first that do not fit in room columns.
+// drawWords draws the words of marks at the end of a cell, and returns their first column. "etc." stands for those after
+// the first that do not fit in room columns, if it fits itself. The heading has all marks.
 func (s *sheet) drawWords(c grid.Canvas, list []*mark, room int) int {
 	ps := make([]paint.Piece, 0, 2*marks)
+	others := s.f.T(" etc.")
 	for k, m := range list {
 		word := s.f.Say(m.word)
-		if k > 0 && paint.Width(ps)+1+grid.Width(word)+min(len(list)-1-k, 1) > room {
-			ps = append(ps, paint.Label("+"))
+		if k > 0 && paint.Width(ps)+1+grid.Width(word)+min(len(list)-1-k, 1)*grid.Width(others) > room {
+			if paint.Width(ps)+grid.Width(others) <= room {
+				ps = append(ps, paint.Label(others))
+			}
 			break
 		}
 		ps = append(ps, paint.Plain(" "), paint.In(m.style, word))

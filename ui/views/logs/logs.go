@@ -179,9 +179,6 @@ func (s *sheet) legend(columns int) []paint.Piece {
 	conflicting := func(c column) bool { return firstConflict(s.f.View(), c.Node, s.lead) > 0 }
 	add(slices.ContainsFunc(s.columns, conflicting), sign(conflict.style, s.f.Say(conflict.word)))
 	add(s.held > 0, sign(heldBack.style, s.f.Say(heldBack.word)))
-	if s.worded() {
-		groups = append(groups, sign(paint.Dim, s.f.T("+ more marks")))
-	}
 	groups = append(groups, sign(paint.Text, s.f.T("□ not yet")), sign(coming.style, s.f.Say(coming.word)))
 	groups = append(groups, absent...)
 	return paint.Fitting(columns, append(groups, sign(paint.Faint, s.f.T("· missing")), sign(paint.Faint, s.f.T("░ compacted")))...)

@@ -62,6 +62,8 @@ func outlook(to *view.Node, m *view.Message) *say.Text {
 	switch {
 	case to != nil && (to.Unobserved() || to.Unknown != 0):
 		return nil
+	case to != nil && to.Removed && !to.Up:
+		return say.New(" %v was removed, so the message is lost if it arrives now.", m.To)
 	case to == nil || !to.Up:
 		return say.New(" %v is down, so the message is lost if it arrives now.", m.To)
 	case m.Term != 0 && m.Term < to.Term && m.Type != raftpb.MsgPreVote: // raft rejects a MsgPreVote

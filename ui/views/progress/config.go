@@ -69,12 +69,12 @@ func appliedConfig(in lang.Language, n, lead *view.Node) []paint.Piece {
 	switch {
 	case n.Unknown.Has(view.FactConfig) || n.Unobserved() && !n.Remote:
 		return []paint.Piece{paint.Label(in.T("unknown"))}
+	case n.Removed:
+		return []paint.Piece{paint.Label(in.T("removed from the cluster"))}
 	case n.Down() && n.Unknown != 0:
 		return []paint.Piece{paint.Label(in.T("down"))}
 	case n.Unobserved():
 		return []paint.Piece{paint.Label(in.T("runs in another process, so its configuration is not known here"))}
-	case n.Removed:
-		return []paint.Piece{paint.Label(in.T("removed from the cluster"))}
 	case n.Starting():
 		return []paint.Piece{paint.Label(in.T("starting: it has applied no configuration yet"))}
 	case n.Down() && max(n.Commit, n.Log.First()-1) == 0:

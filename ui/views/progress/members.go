@@ -1,7 +1,6 @@
 package progress
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,7 +31,7 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 		{},
 		// Without CheckQuorum, raft never resets RecentActive during a term.
 		{Title: f.T("active"), Width: len("active"), Hidden: width < 76 || !f.Settings.CheckQuorum},
-		{Title: f.T("inflight"), Width: len("inflight"), Right: true},
+		{Title: f.T("inflight"), Width: max(len("inflight"), grid.Width(paint.OutOf(f.Language, 0, f.Settings.Inflight))), Right: true},
 	}
 	const logColumn = 4
 	t := &table{Table: paint.NewTable(width, columns...), f: f, lead: lead}
@@ -67,13 +66,13 @@ func (t *table) member(c grid.Canvas, p *view.Progress) {
 }
 
 // inflight returns the number of MsgApps with entries that the member has not answered yet, and the largest
-// number that raft allows: "3/256".
+// number that raft allows: "3 of 256".
 func (t *table) inflight(p *view.Progress) paint.Cell {
 	style, limit := paint.Text, t.f.Settings.Inflight
 	if int(p.Inflight) >= limit {
 		style = paint.Warn
 	}
-	return paint.CellOf(style, fmt.Sprintf("%d/%d", p.Inflight, limit))
+	return paint.CellOf(style, paint.OutOf(t.f.Language, int(p.Inflight), limit))
 }
 
 // details returns why the leader sends a member no entries, or why the member does not answer. It

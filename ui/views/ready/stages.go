@@ -215,6 +215,8 @@ func (v *readyView) progress() []paint.Piece {
 	case v.InProgress():
 		at := slices.Index(v.rd.Plan, v.node.Stage) + 1
 		return []paint.Piece{paint.Label(v.T("stage ")), paint.In(paint.AccentStrong, fmt.Sprint(at)), paint.Label(v.F(" of %d", len(v.rd.Plan)))}
+	case !v.node.Up && v.node.Removed:
+		return []paint.Piece{paint.Label(v.F("%v was removed", v.node.ID))}
 	case !v.node.Up:
 		return []paint.Piece{paint.In(paint.Bad, v.F("✗ %v is down", v.node.ID))}
 	case v.node.ReadyWaiting:

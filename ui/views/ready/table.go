@@ -89,6 +89,8 @@ func (v *readyView) none() string {
 		return v.T("no recorded Ready")
 	case v.node.Unobserved():
 		return v.F("%v runs in another process, so its Readies are not known here", v.node.ID)
+	case v.node.Removed && !v.node.Up:
+		return v.F("%v was removed", v.node.ID)
 	case v.node.Remote && !v.node.Up:
 		return v.F("%v, of another process, is down", v.node.ID)
 	case v.node.Remote && v.node.ReadyWaiting:

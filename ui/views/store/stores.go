@@ -94,7 +94,7 @@ func (s *stores) head(c grid.Canvas) {
 		c.Within(x+2, 0, s.valueWidth-3, name, s.f.Node(n.ID))
 		if !n.Up {
 			words := state.Words(s.f.Language)
-			if !n.Unobserved() {
+			if !n.Unobserved() && !n.Removed {
 				words = append(words, s.f.T("down"))
 			}
 			c.Within(x+2, 1, s.valueWidth-3, paint.Faint, grid.Fit(s.valueWidth-3, words...))
