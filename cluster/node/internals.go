@@ -30,6 +30,11 @@ type internals struct {
 	pendingConfIndex *uint64
 	uncommittedSize  *uint64
 	readStates       *[]raft.ReadState
+	// applied is the last index that Advance has reported as applied. maxCommittedBytes limits CommittedEntries.
+	applied, maxCommittedBytes *uint64
+	// A Ready has the SoftState and the HardState if they differ from these.
+	prevSoftState **raft.SoftState
+	prevHardState *raftpb.HardState
 	// messages are those for the next Ready. postponedReads wait for the leader's first commit.
 	messages, postponedReads *[]raftpb.Message
 	// readOnly is a pointer to the reads that wait for a quorum. raft replaces it with each new role or term.
@@ -39,7 +44,8 @@ type internals struct {
 // reveal returns the private fields of a RawNode. It panics if this version of raft does not have
 // one of them.
 func reveal(rn *raft.RawNode) internals {
-	r := reflect.ValueOf(rn).Elem().FieldByName("raft").Elem()
+	raw := reflect.ValueOf(rn).Elem()
+	r := raw.FieldByName("raft").Elem()
 	log := field(r, "raftLog").Elem()
 	unstable := field(log, "unstable")
 	return internals{
@@ -54,6 +60,10 @@ func reveal(rn *raft.RawNode) internals {
 		messages:                  pointer[[]raftpb.Message](r, "msgs"),
 		postponedReads:            pointer[[]raftpb.Message](r, "pendingReadIndexMessages"),
 		readOnly:                  field(r, "readOnly"),
+		applied:                   pointer[uint64](log, "applied"),
+		maxCommittedBytes:         pointer[uint64](log, "maxNextEntsSize"),
+		prevSoftState:             pointer[*raft.SoftState](raw, "prevSoftSt"),
+		prevHardState:             pointer[raftpb.HardState](raw, "prevHardSt"),
 		unstableSnapshot:          pointer[*raftpb.Snapshot](unstable, "snapshot"),
 		unstableEntries:           pointer[[]raftpb.Entry](unstable, "entries"),
 		unstableOffset:            pointer[uint64](unstable, "offset"),

@@ -124,6 +124,7 @@ type Node struct {
 	// userTimeout is the election timeout that a user has set.
 	userTimeout timeout
 	seen        observed
+	outlines    outlines
 	events      []view.Event
 }
 

@@ -181,4 +181,7 @@ func (n *Node) View(v *view.Node) {
 		Transferee: view.NodeID(*n.raft.transferee), PendingConfIndex: *n.raft.pendingConfIndex, Ready: n.shownReady(), Disk: &s.disk,
 		Overwritten: uint32(s.disk.Last - min(s.saved, s.disk.Last)),
 	}
+	if v.ReadyWaiting {
+		v.Waiting = n.waiting()
+	}
 }

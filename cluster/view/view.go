@@ -215,6 +215,9 @@ type Node struct {
 	Disk *Disk
 	// Failure says why the node stopped with an error, nil if it did not.
 	Failure *say.Text
+	// Waiting describes the Ready that waits: see Outline. It is nil unless ReadyWaiting is set, and in the steps of a
+	// recording or of another release.
+	Waiting *Waiting
 }
 
 // Unobserved reports whether nothing comes from the node itself: it runs in another process that sends no

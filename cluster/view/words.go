@@ -3,7 +3,6 @@ package view
 import (
 	"fmt"
 	"reflect"
-	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -273,25 +272,11 @@ func (g MessageGroup) Types() string {
 
 // MessageGroups groups the messages of the Ready by type and by their number for each receiver.
 func (r *Ready) MessageGroups() []MessageGroup {
-	var groups []MessageGroup
-	for i, m := range r.Messages {
-		same := func(o *Message) bool { return o.Type == m.Type && o.To == m.To }
-		if slices.ContainsFunc(r.Messages[:i], same) {
-			continue // the group of the first one has all of them
-		}
-		each := 0
-		for _, o := range r.Messages[i:] {
-			if same(o) {
-				each++
-			}
-		}
-		at := slices.IndexFunc(groups, func(g MessageGroup) bool { return g.Type == m.Type && g.Each == each })
-		if at < 0 {
-			at, groups = len(groups), append(groups, MessageGroup{Type: m.Type, Each: each})
-		}
-		groups[at].To = append(groups[at].To, m.To)
+	var counts MessageCounts
+	for _, m := range r.Messages {
+		counts = counts.Add(m.Type, m.To)
 	}
-	return groups
+	return counts.Groups()
 }
 
 // In lists the fields of the Ready that are set, with the lengths of lists: "HardState, Entries 1, Messages 2".

@@ -207,8 +207,8 @@ func TestATallStatusHidesNoPartWithoutAMark(t *testing.T) {
 	}
 }
 
-func TestThePartsOfAWaitingReadyAreUnknown(t *testing.T) {
-	column(t, smallest(ledByN3(t, "put x 1")), ` Entries +\? not taken yet`)
+func TestAWaitingReadyShowsItsParts(t *testing.T) {
+	column(t, smallest(ledByN3(t, "put x 1")), ` Entries +2/5 put x=1 ·+▷ WAL`)
 	column(t, smallest(ledByN3(t, "put x 1", "stage 3")), ` Snapshot +–`)
 }
 

@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
-		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyCrashChecks(),
+		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyCrashChecks(), readyOutlineChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks()),
 	})
 }
@@ -28,8 +28,10 @@ func speakReady(m *moment) {
 		about := topic{asked: fmt.Sprint("view ready of ", id), id: id}
 		f := m.frameWithoutFiles(frame.ReadyPage, id)
 		m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
-		if m.v.Node(id).ReadyWaiting { // the cluster view does not show the last Ready then
+		if m.v.Node(id).ReadyWaiting {
 			m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
+			m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
+			f.Page = frame.DiskPage // it still has the stages of the last Ready
 		}
 		stages := []view.Stage{view.NoStage}
 		if rd := f.ShownReady(); rd != nil && rd.IsStart() {
@@ -140,7 +142,6 @@ func readyTitleChecks() checks {
 		"✗ %v is down":       fact(func(s *statement) bool { return !s.node(0).Up && !s.node(0).Removed }),
 		"%v was removed":     fact(func(s *statement) bool { return s.hasAppliedRemoval(s.nodeID(0)) }),
 		"▶ next Ready waits": waits,
-		"? not taken yet":    waits,
 		" of %d": fact(func(s *statement) bool {
 			r := s.lastReady()
 			return s.int(0) == len(r.Plan) && s.paneShows(fmt.Sprintf("stage %d of", len(r.steps)+1))
@@ -178,7 +179,8 @@ func readyTitleChecks() checks {
 	}.and(
 		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "the Ready loop", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
-			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready", "unknown",
+			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
+			"? not known until it is taken", "? not known", "unknown",
 			"%s, or more than %d MiB in them", " It spares at most %d MiB.",
 			"what the program did", "Advance has not been called", "the stages inside the program: so far no call of %s",
 			"AsyncStorageWrites: storage threads save and apply, and there is no Advance"),

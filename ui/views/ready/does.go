@@ -32,7 +32,7 @@ func (v *readyView) does(s view.Stage) string {
 	case view.AppendStorage:
 		return v.F("This stage adds %s to MemoryStorage, where raft reads its log. MemoryStorage is in memory, so nothing is fsynced.", saved(rd.Hard, rd.Entries))
 	case view.Send:
-		return v.F("This stage gives these messages to the network: %s. ", v.messageList(rd)) + v.beforeSend()
+		return v.F("This stage gives these messages to the network: %s. ", v.messageList(rd.MessageGroups())) + v.beforeSend()
 	case view.Publish:
 		return v.doesPublish()
 	case view.TriggerSnapshot:

@@ -1,8 +1,8 @@
 package ready
 
 import (
-	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -27,29 +27,30 @@ type field struct {
 // parts is the number of the fields that a node must save, send or apply.
 const parts = 5
 
-// fields returns the five parts, and then the other fields. Without a Ready it returns five empty parts.
+// fields returns the five parts of the Ready, and then its other fields.
 func (v *readyView) fields() []field {
-	rd := cmp.Or(v.rd, &view.Ready{})
-	all := append(make([]field, 0, parts+3),
-		field{name: "HardState"},
-		v.entries("Entries", rd.Entries),
-		field{name: "Messages", value: text(v.messageList(rd)), messages: rd.Messages},
-		v.entries("CommittedEntries", rd.CommittedEntries),
-		field{name: "Snapshot"})
-	if v.rd == nil {
-		return all
-	}
-	hard, snapshot := &all[0], &all[parts-1]
-	hard.value, hard.short = v.hardState(true), v.hardState(false)
+	rd := v.rd
+	all := v.parts(rd, rd.MessageGroups(), v.before())
+	snapshot := &all[parts-1]
 	snapshot.value = v.snapshot()
 	snapshot.short = snapshot.value[:min(len(snapshot.value), 2)]
+	mustSync := []paint.Piece{paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced())}
 	return append(all, []field{
-		{name: "SoftState", value: v.softState()},
+		{name: "SoftState", value: v.softState(rd)},
 		{name: "ReadStates", value: v.readStates()},
-		{name: "MustSync", value: []paint.Piece{
-			paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced()),
-		}},
+		{name: "MustSync", value: mustSync, short: mustSync[:1]},
 	}...)
+}
+
+// parts returns the five parts of a Ready with these messages. The Snapshot has no value yet. before has the HardState
+// with which that of the Ready is compared.
+func (v *readyView) parts(rd *view.Ready, groups []view.MessageGroup, before *view.Disk) []field {
+	return append(make([]field, 0, parts+3),
+		field{name: "HardState", value: v.hardState(rd.Hard, before, true), short: v.hardState(rd.Hard, before, false)},
+		v.entries("Entries", rd.Entries),
+		field{name: "Messages", value: text(v.messageList(groups)), short: text(messageTotals(groups)), messages: rd.Messages},
+		v.entries("CommittedEntries", rd.CommittedEntries),
+		field{name: "Snapshot"})
 }
 
 // text returns the value of a field that has only a plain text, nil for "".
@@ -60,8 +61,8 @@ func text(s string) []paint.Piece {
 	return []paint.Piece{paint.Plain(s)}
 }
 
-func (v *readyView) softState() []paint.Piece {
-	s := v.rd.Soft
+func (v *readyView) softState(rd *view.Ready) []paint.Piece {
+	s := rd.Soft
 	if s == nil {
 		return nil
 	}
@@ -72,8 +73,7 @@ func (v *readyView) softState() []paint.Piece {
 
 // hardState returns the HardState. A value that has changed has its old value before it: "4→5". The other
 // values are left out unless all is set.
-func (v *readyView) hardState(all bool) []paint.Piece {
-	hs, before := v.rd.Hard, v.before()
+func (v *readyView) hardState(hs raftpb.HardState, before *view.Disk, all bool) []paint.Piece {
 	if raft.IsEmptyHardState(hs) {
 		return nil
 	}
@@ -152,13 +152,30 @@ func (v *readyView) snapshot() []paint.Piece {
 		return text(fmt.Sprintf("%d/%d  %v", s.Term, s.Index, &s.Config))
 	}
 	return []paint.Piece{
-		paint.In(paint.Term(s.Term), fmt.Sprintf("%d/%d", s.Term, s.Index)),
+		snapshotPosition(s),
 		paint.Plain(" " + s.Config.String()), paint.Label(v.F("  %d bytes", len(s.Data))),
 	}
 }
 
-// messageList returns the types and receivers of the messages of a Ready: "MsgApp → n1 n3".
-func (v *readyView) messageList(rd *view.Ready) string {
-	parts := say.Each(rd.MessageGroups(), func(g view.MessageGroup) string { return g.Types() + " → " + v.NodeList(g.To, " ") })
+func snapshotPosition(s *view.Snapshot) paint.Piece {
+	return paint.In(paint.Term(s.Term), fmt.Sprintf("%d/%d", s.Term, s.Index))
+}
+
+// messageTotals returns the types of messages without their receivers: "4 MsgApp".
+func messageTotals(groups []view.MessageGroup) string {
+	var totals view.MessageCounts
+	for _, g := range groups {
+		if i := slices.IndexFunc(totals, func(c view.MessageCount) bool { return c.Type == g.Type }); i >= 0 {
+			totals[i].Count += g.Each * len(g.To)
+		} else {
+			totals = append(totals, view.MessageCount{Type: g.Type, Count: g.Each * len(g.To)})
+		}
+	}
+	return strings.Join(say.Each(totals.Groups(), view.MessageGroup.Types), ", ")
+}
+
+// messageList returns the types and receivers of messages: "MsgApp → n1 n3".
+func (v *readyView) messageList(groups []view.MessageGroup) string {
+	parts := say.Each(groups, func(g view.MessageGroup) string { return g.Types() + " → " + v.NodeList(g.To, " ") })
 	return strings.Join(parts, ", ")
 }

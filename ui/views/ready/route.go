@@ -56,9 +56,10 @@ func countKinds(es []raftpb.Entry) (puts, changes int) {
 
 // Columns of the row of a field.
 const (
-	valueColumn    = 3 + len("CommittedEntries ")
-	minRoutedWidth = 72 // a narrower pane has only the first destination, without words
-	minArrow       = 4  // with the blanks around it
+	valueColumn     = 3 + len("CommittedEntries ")
+	minRoutedWidth  = 72 // a narrower pane has only the first destination, without words
+	minAlignedWidth = 56 // a narrower pane is tight
+	minArrow        = 4  // with the blanks around it
 )
 
 // destinationColumn returns the column of a first destination in a pane of that width.
@@ -69,10 +70,28 @@ func destinationColumn(width int, name string) int {
 	return min(width-len("WAL + on disk => MemoryStorage "), width*5/8, 70)
 }
 
-// drawField draws the content of a field. From each of the five parts, an arrow leads to its destination.
+// contentColumn returns the column in which the content of a row begins. In a tight pane, the longest name does not
+// move the other rows.
+func contentColumn(width int, name string) int {
+	if width < minAlignedWidth {
+		return 3 + max(len("HardState"), len(name)) + 1
+	}
+	return max(valueColumn, 3+len(name)+1)
+}
+
+// within returns the value, or its short form if the value is wider than room.
+func (d *field) within(room int) []paint.Piece {
+	if d.short != nil && paint.Width(d.value) > room {
+		return d.short
+	}
+	return d.value
+}
+
+// drawField draws the content of a field. From each of the five parts, an arrow leads to its destination. A tight pane
+// leaves out the destination if the content needs the room.
 func (v *readyView) drawField(c grid.Canvas, d *field) {
-	route, to := d.route(), c.W()
-	if v.node == nil || v.node.Unknown != 0 { // the destinations of another program are not known
+	route, from, to := d.route(), contentColumn(c.W(), d.name), c.W()
+	if v.node.Unknown != 0 { // the destinations of another program are not known
 		route = nil
 	}
 	if route != nil {
@@ -80,26 +99,39 @@ func (v *readyView) drawField(c grid.Canvas, d *field) {
 	}
 	if d.value == nil {
 		c.Text(3, 0, paint.Faint, d.name)
-		content := "–"
-		if v.rd == nil && v.node.ReadyWaiting {
-			content = grid.Fit(to-valueColumn-1, v.T("? not taken yet"), "?")
-		}
-		c.Text(valueColumn, 0, paint.Faint, content)
+		c.Text(from, 0, paint.Faint, v.noContent(to-from-1))
 		if route != nil {
 			c.Text(to, 0, paint.Faint, v.Say(route[0].to))
 		}
 		return
 	}
 	c.Text(3, 0, paint.Text, d.name)
-	if route == nil {
-		paint.Write(c, valueColumn, 0, c.W()-1, d.value...)
+	room := to - minArrow - from
+	value := d.within(room)
+	if route == nil || c.W() < minAlignedWidth && paint.Width(value) > room {
+		paint.Write(c, from, 0, c.W()-1, d.within(c.W()-1-from)...)
 		return
 	}
-	value := d.value
-	if d.short != nil && valueColumn+paint.Width(value) > to-minArrow {
-		value = d.short
+	x := paint.Write(c, from, 0, to-minArrow, value...)
+	if v.rd == nil { // no stage is next yet
+		v.drawHop(c, x, to, route[0], toCome)
+		return
 	}
-	x := paint.Write(c, valueColumn, 0, to-minArrow, value...)
+	v.drawRoute(c, x, to, d)
+}
+
+// noContent returns what stands for the content of a field without a value.
+func (v *readyView) noContent(width int) string {
+	if v.rd == nil && v.node.ReadyWaiting && v.node.Waiting == nil {
+		return grid.Fit(width, v.T("? not known until it is taken"), v.T("? not known"), "?")
+	}
+	return "–"
+}
+
+// drawRoute draws the way of a part from column x to its first destination in column to. A wide pane also has what has
+// become of the part, and its second destination.
+func (v *readyView) drawRoute(c grid.Canvas, x, to int, d *field) {
+	route := d.route()
 	first := v.firstState(d.name)
 	x, moving := v.drawHop(c, x, to, route[0], first)
 	if c.W() < minRoutedWidth {

@@ -22,7 +22,7 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	}
 	title := []paint.Piece{paint.In(paint.Title, f.T("stages"))}
 	if f.Page == frame.DiskPage || f.Zoom == frame.StagesPane { // the pane of the fields is not shown
-		title = v.title()
+		title = v.title(titleRoom(c.W(), nil))
 	}
 	body := paint.Heading(c, f.Focus == frame.StagesPane, title)
 	switch {

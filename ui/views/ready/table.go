@@ -3,6 +3,7 @@ package ready
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -31,20 +32,50 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 			body.Restyle(paint.Fade)
 		}
 	}
-	if hidden > 0 {
+	if hidden > 0 && (right == nil || c.W() >= minAlignedWidth) {
 		if right != nil {
 			right = append(text("  "), right...)
 		}
 		right = append(f.MoreRows(hidden), right...)
 	}
-	paint.Heading(c, f.Focus == frame.FieldsPane, v.title(), right...)
+	paint.Heading(c, f.Focus == frame.FieldsPane, v.title(titleRoom(c.W(), right)), right...)
 }
 
-// title returns the number of the Ready, its node, and whether it is still in progress.
-func (v *readyView) title() []paint.Piece {
+// titleRoom returns the number of columns that paint.Heading has for a title beside the pieces on its right.
+func titleRoom(width int, right []paint.Piece) int {
+	if right == nil {
+		return width - 5
+	}
+	return width - 8 - paint.Width(right)
+}
+
+// firstClauses returns as many clauses of a text as fit a width, and at least one.
+func firstClauses(text string, width int) string {
+	for grid.Width(text) > width {
+		end := -1
+		for _, mark := range []string{". ", ": ", ", ", "。", "：", "，"} {
+			end = max(end, strings.LastIndex(text, mark))
+		}
+		if end < 0 {
+			break
+		}
+		text = text[:end]
+	}
+	return text
+}
+
+// title returns the number of the Ready, its node and, if there is room, whether it is still in progress.
+func (v *readyView) title(room int) []paint.Piece {
 	name := v.Node(v.ReadyNode())
-	if v.rd == nil {
-		return []paint.Piece{paint.In(paint.Title, "Ready"), paint.Label(v.F(" of %s", name)), paint.Label(" · " + v.none())}
+	title := []paint.Piece{paint.In(paint.Title, "Ready"), paint.Label(v.F(" of %s", name))}
+	switch {
+	case v.rd == nil:
+		title = append(title, paint.Label(" · "))
+		return append(title, paint.Label(firstClauses(v.none(), room-paint.Width(title))))
+	case v.rd.IsStart():
+		title[0].Text = v.T("start")
+	default:
+		title[0].Text = fmt.Sprintf("Ready #%d", v.rd.Number)
 	}
 	var state paint.Piece
 	switch {
@@ -55,23 +86,24 @@ func (v *readyView) title() []paint.Piece {
 	default:
 		state = paint.Label(v.T(", the last one"))
 	}
-	if v.rd.IsStart() {
-		return []paint.Piece{paint.In(paint.Title, v.T("start")), paint.Label(v.F(" of %s", name)), state}
+	if paint.Width(title)+grid.Width(state.Text) > room {
+		return title
 	}
-	return []paint.Piece{paint.In(paint.Title, fmt.Sprintf("Ready #%d", v.rd.Number)), paint.Label(v.F(" of %s", name)), state}
+	return append(title, state)
 }
 
-// drawNone draws the places of the parts and, if there is room, what a Ready is. It returns the number of parts that do
-// not fit.
+// drawNone draws the places of the parts, with what waits in them. If there is room, it says what a Ready is. It returns
+// the number of parts that do not fit.
 func (v *readyView) drawNone(c grid.Canvas) (hidden int) {
 	if v.node == nil || v.node.Unobserved() {
 		return 0
 	}
-	for y, d := range v.fields() {
-		v.drawField(c.Row(y), &d)
+	fields := v.outline()
+	for y := range min(len(fields), c.H()) {
+		v.drawField(c.Row(y), &fields[y])
 	}
-	if c.H() >= parts+3 && v.Page == frame.ReadyPage {
-		paint.WriteWrapped(c, 3, parts+1, paint.Text, v.about())
+	if c.H() >= len(fields)+3 && v.Page == frame.ReadyPage {
+		paint.WriteWrapped(c, 3, len(fields)+1, paint.Text, v.about())
 	}
 	return parts - c.H()
 }
@@ -182,7 +214,9 @@ func (v *readyView) item(r row) frame.Item {
 
 // drawItem draws an entry or a message with its place in the field: "Messages[0]".
 func (v *readyView) drawItem(c grid.Canvas, r row) {
-	x := max(c.Text(3, 0, paint.Faint, fmt.Sprintf("%s[%d] ", r.name, r.item)), valueColumn)
+	name := fmt.Sprintf("%s[%d]", r.name, r.item)
+	c.Text(3, 0, paint.Faint, name)
+	x := contentColumn(c.W(), name)
 	if r.messages == nil {
 		paint.Write(c, x, 0, c.W()-1, v.entry(&r.entries[r.item])...)
 		return

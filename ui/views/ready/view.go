@@ -26,8 +26,8 @@ type readyView struct {
 
 func newReadyView(f *frame.Frame) *readyView {
 	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.View().Node(f.ReadyNode())}
-	if f.Page == frame.ClusterPage && v.node != nil && v.node.ReadyWaiting && !f.InProgress() {
-		v.rd = nil // the last Ready would look like the one that waits
+	if v.showsWaiting() {
+		v.rd = nil
 	}
 	for _, step := range f.Ready {
 		if step.Kind == view.KindTake {

@@ -1,0 +1,88 @@
+package view
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+)
+
+// Waiting says what raft has collected for a Ready that the node has not taken yet. It has only what the other fields of
+// the node lack, and no indexes, so that many steps can share one value. Node.Outline puts both together.
+type Waiting struct {
+	// Soft, Hard and Snapshot are set if the Ready has a SoftState, a HardState and a Snapshot.
+	Soft, Hard, Snapshot bool
+	// Entries is the number of its Entries. They are the last ones of the log.
+	Entries uint64
+	// Unapplied is the number of entries up to the commit index that raft has yet to return. The first Committed of them
+	// are the CommittedEntries, because raft limits their size.
+	Unapplied, Committed uint64
+	// Reads is the number of its ReadStates.
+	Reads int
+	// Messages counts its messages.
+	Messages MessageCounts
+}
+
+// Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The
+// result has Soft, Hard, Entries, CommittedEntries, and the position of the Snapshot. Waiting counts the rest.
+func (n *Node) Outline() *Ready {
+	w := n.Waiting
+	if w == nil {
+		return nil
+	}
+	rd := &Ready{
+		Entries:          n.Log.part(n.Log.Last()+1-w.Entries, w.Entries),
+		CommittedEntries: n.Log.part(n.Commit+1-w.Unapplied, w.Committed),
+	}
+	if w.Soft {
+		rd.Soft = &raft.SoftState{Lead: uint64(n.Lead), RaftState: raft.StateType(n.Role)}
+	}
+	if w.Hard {
+		rd.Hard = raftpb.HardState{Term: n.Term, Vote: uint64(n.Vote), Commit: n.Commit}
+	}
+	if w.Snapshot {
+		rd.Snapshot = &Snapshot{Term: n.Log.CompactedTerm, Index: n.Log.Compacted}
+	}
+	return rd
+}
+
+// part returns count entries from an index on. It returns nil if the log lacks one, because another process can send any
+// numbers.
+func (l *Log) part(from, count uint64) []raftpb.Entry {
+	if count == 0 || l.Entry(from) == nil || count > l.Last()+1-from {
+		return nil
+	}
+	return l.Slice(from, int(count))
+}
+
+// MessageCount is the number of messages of one type for one receiver.
+type MessageCount struct {
+	Type  raftpb.MessageType
+	To    NodeID
+	Count int
+}
+
+// MessageCounts counts a list of messages. Its order is that of the first message for each type and receiver.
+type MessageCounts []MessageCount
+
+// Add counts one more message. Like append, it can change the elements of all.
+func (all MessageCounts) Add(t raftpb.MessageType, to NodeID) MessageCounts {
+	i := slices.IndexFunc(all, func(c MessageCount) bool { return c.Type == t && c.To == to })
+	if i < 0 {
+		return append(all, MessageCount{Type: t, To: to, Count: 1})
+	}
+	all[i].Count++
+	return all
+}
+
+// Groups groups the messages by type and by their number for each receiver.
+func (all MessageCounts) Groups() (groups []MessageGroup) {
+	for _, c := range all {
+		at := slices.IndexFunc(groups, func(g MessageGroup) bool { return g.Type == c.Type && g.Each == c.Count })
+		if at < 0 {
+			at, groups = len(groups), append(groups, MessageGroup{Type: c.Type, Each: c.Count})
+		}
+		groups[at].To = append(groups[at].To, c.To)
+	}
+	return groups
+}

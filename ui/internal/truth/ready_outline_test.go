@@ -1,0 +1,88 @@
+package truth
+
+import (
+	"fmt"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
+)
+
+// takenNext returns the Ready that the subject takes on a branch, nil if it takes none now.
+func (s *statement) takenNext() *view.Ready {
+	return remember(s.moment, fmt.Sprint("taken next ", s.id), func() *view.Ready {
+		b := s.branch()
+		b.do("first 1 stage %d", s.id)
+		if e := b.happened(func(e *view.Event) bool { return e.Kind == view.Took }); e != nil {
+			return e.Subject.(*view.Ready)
+		}
+		return nil
+	})
+}
+
+func readyOutlineChecks() checks {
+	reads := func(count func(s *statement) int) check {
+		return prediction(func(s *statement) bool {
+			s.void = s.subject().StalledTicks > 0
+			return !s.void && len(s.takenNext().ReadStates) == count(s)
+		})
+	}
+	return checks{
+		"1 confirmed read":   reads(func(*statement) int { return 1 }),
+		"%d confirmed reads": reads(func(s *statement) int { return s.int(0) }),
+	}
+}
+
+// outlined has the parts of a Ready that an outline knows.
+type outlined struct {
+	Soft, Hard, Entries, Committed, Messages string
+	Snapshot                                 [2]uint64
+	Reads                                    int
+}
+
+func outlinedOf(rd *view.Ready, messages []view.MessageGroup, reads int) outlined {
+	o := outlined{
+		Soft: fmt.Sprint(rd.Soft), Hard: fmt.Sprint(rd.Hard), Entries: fmt.Sprint(rd.Entries), Committed: fmt.Sprint(rd.CommittedEntries),
+		Messages: fmt.Sprint(messages), Reads: reads,
+	}
+	if s := rd.Snapshot; s != nil {
+		o.Snapshot = [2]uint64{s.Term, s.Index}
+	}
+	return o
+}
+
+func TestTheOutlineIsTheReadyThatIsTakenNext(t *testing.T) {
+	seen := map[string]bool{}
+	for seed := 1; seed <= labtest.Size(40, 2000); seed++ {
+		r := generate(seed)
+		for at := 1; at < r.lab.Len(); at++ {
+			step := r.lab.Step(at)
+			if n := step.View.Node(step.Node); n != nil && n.ReadyWaiting != (n.Waiting != nil) {
+				t.Fatalf("seed %d, step %d: ReadyWaiting is %v, and Waiting is %v", seed, at, n.ReadyWaiting, n.Waiting)
+			}
+			took := eventIn([]*view.Step{step}, step.Node, view.Took)
+			if took == nil {
+				continue
+			}
+			n, rd := r.lab.Step(at-1).View.Node(step.Node), took.Subject.(*view.Ready)
+			got, want := outlinedOf(n.Outline(), n.Waiting.Messages.Groups(), n.Waiting.Reads), outlinedOf(rd, rd.MessageGroups(), len(rd.ReadStates))
+			if got != want {
+				t.Fatalf("seed %d, step %d: the outline is\n%+v, but the Ready is\n%+v", seed, at, got, want)
+			}
+			noteRareParts(seen, n.Waiting)
+		}
+		_ = r.session.Close()
+	}
+	for part, reached := range seen {
+		if !reached {
+			t.Errorf("no run has a Ready with %s", part)
+		}
+	}
+}
+
+// noteRareParts notes which of the parts that few Readies have are in w.
+func noteRareParts(seen map[string]bool, w *view.Waiting) {
+	for part, has := range map[string]bool{"a snapshot": w.Snapshot, "reads": w.Reads > 0, "only some committed entries": w.Committed < w.Unapplied} {
+		seen[part] = seen[part] || has
+	}
+}

@@ -1,0 +1,45 @@
+package ready
+
+import (
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/paint"
+)
+
+// This file has the Ready that waits: raft has collected its content, and the node has not taken it yet.
+
+// showsWaiting reports whether the panes show the Ready that waits instead of the last one, which would look like it.
+// The view of the Ready keeps the last one in the step that ends it, and if the content of the next one is unknown.
+func (v *readyView) showsWaiting() bool {
+	if v.node == nil || !v.node.ReadyWaiting || v.InProgress() {
+		return false
+	}
+	switch v.Page {
+	case frame.DiskPage:
+		return false
+	case frame.ReadyPage:
+		justEnded := len(v.Ready) > 0 && v.Ready[len(v.Ready)-1].Step == v.At
+		return v.node.Waiting != nil && !justEnded
+	}
+	return true
+}
+
+// outline returns the five parts of the Ready that waits, and its other fields that have a value. The parts are empty if
+// no Ready waits.
+func (v *readyView) outline() []field {
+	rd, w := v.node.Outline(), v.node.Waiting
+	if rd == nil {
+		return v.parts(&view.Ready{}, nil, v.node.Disk)
+	}
+	all := v.parts(rd, w.Messages.Groups(), v.node.Disk)
+	if s := rd.Snapshot; s != nil {
+		all[parts-1].value = []paint.Piece{snapshotPosition(s)}
+	}
+	if rd.Soft != nil {
+		all = append(all, field{name: "SoftState", value: v.softState(rd)})
+	}
+	if w.Reads > 0 {
+		all = append(all, field{name: "ReadStates", value: text(v.Plural(w.Reads, "1 confirmed read", "%d confirmed reads"))})
+	}
+	return all
+}
