@@ -27,10 +27,15 @@ func switchView(by int) action {
 	}
 }
 
-// showView shows a view. The status row describes the view.
+// showView shows a view. The status row describes the view, unless a narrator speaks there.
 func (m *Model) showView(p frame.Page) {
 	m.page, m.zoom = p, false
-	m.showNote(m.F("%s: %s", m.T(p.String()), m.aboutView()))
+	if m.status.Explains {
+		m.tell(m.at) // the selected node may differ in this view
+	}
+	if !m.status.Explains || !m.narrates() {
+		m.showNote(m.F("%s: %s", m.T(p.String()), m.aboutView()))
+	}
 }
 
 // aboutView describes the view.

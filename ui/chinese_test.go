@@ -87,7 +87,7 @@ func TestKeysShowChineseTexts(t *testing.T) {
 				}
 				b.perform(s.m)
 				s.wait(s.m.commands())
-				frametest.OnlyTerms(t, ownWords(s.m.frame()), append(englishNames(), "OSC")...)
+				frametest.OnlyTerms(t, ownWords(s.m.frame()), append(englishNames(), "OSC", "colour", "blue")...) // the narrator names a put of the session
 				s.m.overlay = nil
 				s.m.play.Pause()
 				s.do(fmt.Sprintf("goto %d", at))

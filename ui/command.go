@@ -78,7 +78,7 @@ func (m *Model) run(line string) {
 	m.begin(line, func(out outcome) {
 		m.report(out, 0)
 		answered := m.Say(out.output) != "" && !out.moved
-		if m.at != before && !answered && !m.status.Error && !m.status.Paused {
+		if m.at != before && !answered && out.err == nil && !m.status.Error {
 			m.tell(before)
 		}
 	})

@@ -124,7 +124,7 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 		p.send(p.m.play.Due(p.m.playSteps))
 	}
 	want := []string{
-		"Nobody leads", "n3 has heard from no leader for too long, and asks the others for their votes", "2 of 3 voters have voted for n3", "3 of 3 voters have voted for n3", "n3 has a majority of the votes, and leads",
+		"Nobody leads", "n3 has heard from no leader for too long, and asks the others for their votes", "n1 has voted for n3, but its answer has not arrived", "n3 has a majority of the votes, and leads",
 		"n3 leads, and its first entry is committed",
 	}
 	if !slices.Equal(said, want) {
@@ -243,7 +243,7 @@ func TestExamplesPlayToTheirEnds(t *testing.T) {
 		"snapshot":         {"n1 has caught up with the snapshot at index 10"},
 		"join":             {"n4 has joined"},
 		"leave":            {"n1 is no member any more"},
-		"crash":            {"n2 has crashed before its stage send", "x=1 is committed, and all nodes that n3 reaches have applied it"},
+		"crash":            {"n2 had saved 2/5 put x=1, but has crashed before it could send its answer", "x=1 is committed, and all nodes that n3 reaches have applied it"},
 		"minority":         {"n2 leads term 3, and its first entry is committed"},
 		"figure8":          {"Four of five nodes had x=blue"},
 		"send-before-save": {"n3 sent its vote before it saved it"},

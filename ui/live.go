@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/story"
 )
 
 // Live is a live cluster, which makes steps by the wall clock.
@@ -57,7 +58,7 @@ func (l *liveMode) show(m *Model, f *frame.Frame) {
 	}
 }
 
-func (*liveMode) describe(m *Model, out outcome, s *frame.Status) {
+func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
 	switch back := out.moved && m.past(); {
 	case out.line == toNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
@@ -68,8 +69,25 @@ func (*liveMode) describe(m *Model, out outcome, s *frame.Status) {
 	case s.Note != "":
 	case out.state.paused:
 		s.Note = m.pausedNote()
+		l.tell(m)
 	default:
 		s.Note = m.T("the cluster is running")
+	}
+}
+
+// tell says what happens at the shown step while the cluster is paused.
+func (*liveMode) tell(m *Model) {
+	text := ""
+	if m.narrates() {
+		text = m.Say(story.Live(m.trace.step, &m.summary, m.at))
+	}
+	switch {
+	case text == "":
+		m.dropExplanation()
+	case m.past():
+		m.explain(text)
+	default:
+		m.explain(text + " " + m.F("Press %s for the next step, or %s to resume.", m.keyOf("step"), m.keyOf("play")))
 	}
 }
 
@@ -105,6 +123,9 @@ func (l *liveMode) polled(m *Model, now outcome) {
 		m.at = at
 		m.adapt(m.view())
 		m.deselectSpaceTime()
+	}
+	if m.status.Explains && (at != before || !m.state.paused) { // a client can send a request, or resume the cluster
+		l.tell(m)
 	}
 	if len(l.Warnings) > 0 {
 		m.showError(m.Say(<-l.Warnings))

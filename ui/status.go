@@ -33,6 +33,13 @@ func (s *statusRow) explain(text string) {
 	s.status.Explains, s.status.Note = true, strings.ReplaceAll(text, "。 ", "。")
 }
 
+// dropExplanation removes an explanation, because it is about another step.
+func (s *statusRow) dropExplanation() {
+	if s.status.Explains {
+		s.status = frame.Status{Line: s.status.Line}
+	}
+}
+
 // checkHistory shows an error of the history file.
 func (s *statusRow) checkHistory(err error) {
 	if err != nil {

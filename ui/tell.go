@@ -12,9 +12,9 @@ import (
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/story"
 )
 
 // narrator is the mode of a lab that a newcomer has opened from the home screen. It says what happens in the cluster.
@@ -29,6 +29,10 @@ type narrator struct {
 	// said is the last sentence, and saidAt the step at which it was new.
 	said   string
 	saidAt int
+	// news is the last line of the story, and newsAt the step at which it was new. At other steps, the narrator may tell
+	// about heartbeats instead.
+	news   string
+	newsAt int
 }
 
 func (n *narrator) traits() traits {
@@ -109,22 +113,41 @@ func (n *narrator) hasOwnCommands(commands []string) bool {
 	})
 }
 
+// narrates reports whether the status row tells the story of the cluster.
+func (m *Model) narrates() bool {
+	return m.mode.traits().narrated || m.mode.traits().realTime && m.state.paused
+}
+
 // tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
 // that was shown before. If the cluster plays, tell pauses it at the end of each part of the story.
 func (m *Model) tell(before int) {
-	if n, ok := m.mode.(*narrator); ok {
-		n.tell(m, before)
+	switch mode := m.mode.(type) {
+	case *narrator:
+		mode.tell(m, before)
+	case *liveMode:
+		mode.tell(m)
 	}
 }
 
+// sentence returns the text of a line of the story at the shown step. The user first gets the news, also if a command has run
+// far beyond them, and then the heartbeats that follow.
+func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) {
+	if text = m.Say(l.Text); text != n.news {
+		n.news, n.newsAt = text, m.at
+	}
+	if l.Heartbeats != nil && m.at != n.newsAt {
+		return m.Say(l.Heartbeats), true
+	}
+	return text, false
+}
+
 func (n *narrator) tell(m *Model, before int) {
-	now, last := m.storyAt(m.at), len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1] && !m.past()
+	now := m.storyAt(m.at)
 	caption := n.caption(m.trace.lab, m.at)
-	text := cmp.Or(m.Say(caption), m.Say(now.Text))
+	sentence, routine := n.sentence(m, now)
+	text := cmp.Or(m.Say(caption), sentence)
 	if text == "" {
-		if m.status.Explains { // it is about another step
-			m.status = frame.Status{Line: m.status.Line}
-		}
+		m.dropExplanation()
 		return
 	}
 	if text != n.said {
@@ -134,25 +157,41 @@ func (n *narrator) tell(m *Model, before int) {
 		m.play.Pause()
 		m.selectForPlaying(m.view())
 	}
-	node := m.node()
-	explained := node != nil && node.ReadyWaiting && node.Ready == nil // by the pane of the Ready
-	if _, elected := m.summary.Last(moment.Elected, m.at); caption == "" && !elected && !explained && !m.past() {
+	m.selectShownNode() // the text may name the selected node
+	if caption == "" && needsWordOnReady(m) {
 		text += " " + m.T("A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.")
 	}
-	switch {
-	case last:
-		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play"))
-	case now.Ended && m.play.On():
-	case now.Ended && !m.past():
-		text += " " + n.whatNext(m)
-	case !m.play.On() && m.status.Line != m.nextStep(1): // somebody who steps knows these keys
-		text += " " + m.F("Press %s to play on, or %s for the next step.", m.keyOf("play"), m.keyOf("step"))
-	}
-	m.explain(text)
+	m.explain(strings.TrimSpace(text + " " + n.advice(m, now.Ended, routine)))
 }
 
-// whatNext proposes what the user can do when nothing new happens by itself.
-func (*narrator) whatNext(m *Model) string {
+// needsWordOnReady reports whether the narrator must say what a Ready is. It does so until the first election has ended,
+// unless the pane of the Ready explains a Ready that waits.
+func needsWordOnReady(m *Model) bool {
+	node := m.node()
+	explained := node != nil && node.ReadyWaiting && node.Ready == nil
+	_, elected := m.summary.Last(moment.Elected, m.at)
+	return !elected && !explained && !m.past()
+}
+
+// advice says which keys the user can press now, "" if that is not needed. ended is set if the line of the story has ended.
+func (n *narrator) advice(m *Model, ended, routine bool) string {
+	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
+	switch {
+	case scriptEnds && !m.past():
+		return m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play"))
+	case m.play.On():
+		return ""
+	case ended && !m.past():
+		return n.whatNext(m, routine)
+	case m.status.Line != m.nextStep(1): // somebody who steps knows these keys
+		return m.F("Press %s to play on, or %s for the next step.", m.keyOf("play"), m.keyOf("step"))
+	}
+	return ""
+}
+
+// whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
+// news, and watches heartbeats.
+func (*narrator) whatNext(m *Model, routine bool) string {
 	v := m.view()
 	switch l := v.Links; {
 	case l != nil && len(l.Cut)+len(l.Groups) > 0:
@@ -164,7 +203,7 @@ func (*narrator) whatNext(m *Model) string {
 			m.keyOf("first-step"), m.keyOf("play"), m.keyOf("crash"), m.selected, m.keyOf("home-screen"))
 	case m.summary.Count(moment.Configured, 0, m.at+1) > 0:
 		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf("members"), m.keyOf("home-screen"))
-	case m.selected == v.Leader():
+	case m.selected == v.Leader() && !routine:
 		return m.T("In its log, each box is an entry with its term, and a committed entry is filled.") + " " + m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf("put"), m.keyOf("crash"), m.keyOf("home-screen"))
 	}
 	return m.F("Press %s to write a key, or %s for what to do next.", m.keyOf("put"), m.keyOf("home-screen"))

@@ -1,6 +1,10 @@
 package story
 
 import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -59,34 +63,55 @@ func (t *teller) bestCandidate(a *why.Availability) (best *view.Node) {
 	return best
 }
 
-// votes says how far a candidate has come.
+// votes says how far a candidate has come. Like the candidate's box, it counts a vote when the answer has arrived.
 func (t *teller) votes(candidate *view.Node) *say.Text {
-	votes, counted := why.Votes(t.View, candidate)
-	voters := len(candidate.Config.Voters)
-	switch majority := voters/2 + 1; {
-	case candidate.Role == view.PreCandidate:
-		return say.New("%v asks whether the others would vote for it. It starts an election only if a majority would.", candidate.ID)
-	case counted && votes > 1 && votes >= majority:
-		return say.New("%d of %d voters have voted for %v. That is a majority, but it still waits for their answers.", votes, voters, candidate.ID)
-	case counted && votes > 1:
-		return say.New("%d of %d voters have voted for %v. It needs %d votes.", votes, voters, candidate.ID, majority)
-	case t.timedOut(candidate):
-		return say.New("%v has heard from no leader for too long, and asks the others for their votes.", candidate.ID)
+	id := candidate.ID
+	if candidate.Role == view.PreCandidate {
+		return say.New("%v asks whether the others would vote for it. It starts an election only if a majority would.", id)
 	}
-	return say.New("%v has started an election, and asks the others for their votes.", candidate.ID)
-}
-
-// maxElectionSteps limits the steps that timedOut reads. An election has far fewer, unless a user stops the clock.
-const maxElectionSteps = 1000
-
-// timedOut reports whether a tick has started the election of a candidate, and not a user or a message.
-func (t *teller) timedOut(candidate *view.Node) bool {
-	for at := t.at; at > max(t.at-maxElectionSteps, 0); at-- {
-		if before := t.step(at - 1).View.Node(candidate.ID); before == nil || before.Term != candidate.Term {
-			return t.step(at).Kind == view.KindTick
+	began, answers := t.campaign(candidate)
+	if began != nil && !candidate.Config.Joint() {
+		voters, has := candidate.Config.Voters, 0
+		for _, voter := range voters {
+			if answers[voter] {
+				has++
+			}
+		}
+		count := say.New("%v has %d of the %d votes that it needs.", id, has, len(voters)/2+1)
+		unheard := t.first(func(n *view.Node) bool {
+			_, answered := answers[n.ID]
+			return !answered && n.Term == candidate.Term && n.Vote == id && slices.Contains(voters, n.ID)
+		})
+		if unheard != nil {
+			return say.New("%v has voted for %v, but its answer has not arrived. %s", unheard.ID, id, count)
+		}
+		if has > 1 {
+			return count
 		}
 	}
-	return false
+	if began != nil && began.Kind == view.KindTick {
+		return say.New("%v has heard from no leader for too long, and asks the others for their votes.", id)
+	}
+	return say.New("%v has started an election, and asks the others for their votes.", id)
+}
+
+// campaign returns the step in which the election of a candidate began, nil if that is too long ago. answers says for each
+// node whose answer has arrived whether it grants its vote. It also has the candidate's own vote.
+func (t *teller) campaign(candidate *view.Node) (began *view.Step, answers map[view.NodeID]bool) {
+	answers = map[view.NodeID]bool{candidate.ID: true}
+	for at := t.at; at > max(t.at-lookBack, 0); at-- {
+		s := t.step(at)
+		if before := t.step(at - 1).View.Node(candidate.ID); before == nil || before.Term != candidate.Term {
+			return s, answers
+		}
+		for _, e := range s.Events {
+			m, ok := e.Subject.(*view.Message)
+			if ok && e.Kind == view.Delivered && m.Type == raftpb.MsgVoteResp && m.To == candidate.ID && m.Term == candidate.Term {
+				answers[m.From] = !m.Reject // raft keeps the first answer, which this loop sees last
+			}
+		}
+	}
+	return nil, nil
 }
 
 // isUnheard reports whether a leader reaches no majority, and its heartbeats get to no other node.

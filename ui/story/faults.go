@@ -2,6 +2,9 @@ package story
 
 import (
 	"cmp"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
@@ -17,9 +20,36 @@ func (t *teller) crash() Line {
 		return Line{}
 	}
 	if n := t.step(began - 1).View.Node(e.Node); e.Kind == view.Crashed && n.CrashAt != view.NoStage && n.CrashAt == n.Stage {
+		if entry := t.unanswered(n); entry != nil {
+			return ended(began, say.New("%v had saved %s, but has crashed before it could send its answer. The others are a majority, and %v still leads.",
+				e.Node, view.SayEntry(entry), t.lead.ID))
+		}
 		return ended(began, say.New("%v has crashed before its stage %v. The others are a majority, and %v still leads.", e.Node, n.Stage, t.lead.ID))
 	}
 	return ended(began, say.New("%v is down. The others are a majority, and %v still leads.", e.Node, t.lead.ID))
+}
+
+// unanswered returns the last entry that a follower has on its disk, and was about to acknowledge when it crashed. n is
+// the follower before the crash. The result is nil if there is no such entry.
+func (t *teller) unanswered(n *view.Node) *raftpb.Entry {
+	if n.Stage != view.Send || len(n.Ready.Entries) == 0 {
+		return nil
+	}
+	last := n.Ready.Entries[len(n.Ready.Entries)-1]
+	acknowledges := func(m *view.Message) bool { return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == last.Index }
+	if t.Node(n.ID).Saved() < last.Index || !slices.ContainsFunc(n.Ready.Messages, acknowledges) {
+		return nil
+	}
+	return n.Log.Entry(last.Index)
+}
+
+// unconfirmed tells about a follower that has applied all committed entries, but whose answer the leader lacks. It returns
+// nil for other nodes.
+func (t *teller) unconfirmed(n *view.Node) *say.Text {
+	if t.lead == nil || n == t.lead || !t.lead.Config.Has(n.ID) || !t.caughtUp(n, t.at) || t.acknowledged(n, t.Committed.Index) {
+		return nil
+	}
+	return say.New("%v has applied all committed entries, but %v does not know yet that it has them.", n.ID, t.lead.ID)
 }
 
 // restart tells about the last node that was restarted, until it has caught up.
@@ -34,7 +64,7 @@ func (t *teller) restart() Line {
 		cutOff := t.lead != nil && !t.reached(n)
 		return Line{Text: restarted(started), Ended: cutOff, began: began}
 	case t.caughtUp(n, t.at):
-		return ended(began, cmp.Or(t.caughtUpBy(n.ID, began), say.New("%v has caught up: it has applied all committed entries.", n.ID)))
+		return ended(began, cmp.Or(t.unconfirmed(n), t.caughtUpBy(n.ID, began), say.New("%v has caught up: it has applied all committed entries.", n.ID)))
 	case t.lead != nil && n != t.lead && n.Lead == t.lead.ID && t.follows(n) && !t.caughtUp(n, began):
 		return ongoing(began, say.New("%v has heard from the leader. Now it learns which entries are committed, and applies them.", n.ID))
 	}
@@ -103,7 +133,7 @@ func (t *teller) together(began int) *say.Text {
 	for _, n := range t.Nodes {
 		if t.reached(n) && t.caughtUp(n, began) {
 			if text := t.caughtUpBy(n.ID, began); text != nil {
-				return text
+				return cmp.Or(t.unconfirmed(n), text)
 			}
 		}
 	}

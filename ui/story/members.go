@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/moment"
@@ -96,7 +97,7 @@ func (t *teller) added(id view.NodeID, began int) Line {
 	switch n := t.Node(id); {
 	case n == nil || !t.reached(n):
 	case t.caughtUp(n, began) && t.hasLeadersLog(n):
-		return ended(began, say.New("%v has joined, and has all entries.", id))
+		return ended(began, cmp.Or(t.unconfirmed(n), say.New("%v has joined, and has all entries.", id)))
 	case !t.caughtUp(n, began) && t.follows(n):
 		return ongoing(began, say.New("%v is a member now. %v sends it the entries that it does not have.", id, t.lead.ID))
 	}

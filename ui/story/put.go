@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
+	"raftviz/ui/grid"
 	"raftviz/ui/summary"
 )
 
@@ -21,8 +22,11 @@ func (t *teller) lastPut() *summary.Operation {
 	return nil
 }
 
+// maxWritten is the number of columns for a put in a sentence. A client can write megabytes.
+const maxWritten = 40
+
 // written returns what a put writes: "x=1".
-func written(o *summary.Operation) string { return o.Key + "=" + o.Value }
+func written(o *summary.Operation) string { return grid.Clip(o.Key+"="+o.Value, maxWritten) }
 
 // index returns the index of a put in a node's log, 0 if the node does not have it.
 func (t *teller) index(n *view.Node, o *summary.Operation) uint64 {
@@ -105,7 +109,7 @@ func (t *teller) answers(n *view.Node, index uint64) bool {
 	}
 	return slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledges) ||
 		slices.ContainsFunc(t.Messages, func(f view.InFlight) bool { return acknowledges(f.Message) }) ||
-		slices.ContainsFunc(t.lead.Progress, func(p view.Progress) bool { return p.ID == n.ID && p.Match >= index })
+		t.acknowledged(n, index)
 }
 
 // application says how far the committed put at an index has come, which some nodes have not applied.
@@ -119,7 +123,7 @@ func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 		return say.New("%s is committed, and %v has applied it.", what, lead.ID)
 	case lead.Commit < index || !usual:
 		return say.New("%s is committed, but %v has not applied it yet.", what, lead.ID)
-	case o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
+	case !t.live && o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
 		return say.New("A majority has saved %s, so it is committed. %v applies it, and answers the client.", what, lead.ID)
 	}
 	return say.New("A majority has saved %s, so it is committed. %v applies it.", what, lead.ID)

@@ -7,6 +7,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/moment"
@@ -20,8 +21,12 @@ import (
 type Line struct {
 	// Text is nil if nothing is worth telling.
 	Text *say.Text
-	// Ended is set if nothing new happens until the user does something.
+	// Ended is set if the last answer has arrived, and nothing new happens until the user does something. It is also
+	// set in the step of a crash.
 	Ended bool
+	// Heartbeats is for a reader who knows Text already. It is nil unless the leader has begun a round of heartbeats since
+	// the line ended.
+	Heartbeats *say.Text
 	// began is the step in which the told part of the story began.
 	began int
 }
@@ -41,16 +46,46 @@ type teller struct {
 	// foreseeable is set if no node has departed from the usual Ready loop, and no pre-candidate is about to challenge the
 	// leader. Only then does the story say what a node does next.
 	foreseeable bool
+	// live is set for a live cluster. There a client can have its answer before its put is committed.
+	live bool
 }
 
 // At returns the line for a step. The function step returns the recorded steps, and past has the facts about them.
 func At(step func(int) *view.Step, past *summary.Summary, at int) Line {
-	t := &teller{step: step, past: past, at: at, View: &step(at).View}
+	t := newTeller(step, past, at)
+	l := t.line()
+	l.Heartbeats = t.heartbeats(l)
+	return l
+}
+
+// Live returns the text for a step of a live cluster, nil for none. It has the heartbeats as soon as there are some,
+// because the news are old when a user pauses such a cluster. It says nothing if a node runs in another process: that node
+// is not paused, and its steps can be missing.
+func Live(step func(int) *view.Step, past *summary.Summary, at int) *say.Text {
+	t := newTeller(step, past, at)
+	if t.first(func(n *view.Node) bool { return n.Remote }) != nil {
+		return nil
+	}
+	t.live = true
+	l := t.line()
+	return cmp.Or(t.heartbeats(l), l.Text)
+}
+
+// lookBack limits the steps that a line reads. An election or a round of heartbeats has far fewer, unless a user stops
+// the clock.
+const lookBack = 1000
+
+func newTeller(step func(int) *view.Step, past *summary.Summary, at int) *teller {
+	return &teller{step: step, past: past, at: at, View: &step(at).View}
+}
+
+// line returns the line without its heartbeats.
+func (t *teller) line() Line {
 	if len(t.Violations) > 0 {
 		return Line{}
 	}
 	l := t.course()
-	if text := Taken(step(at)); text != nil {
+	if text := Taken(t.step(t.at)); text != nil {
 		l.Text = text
 	} else if text := t.snapshot(); text != nil {
 		l.Text, l.Ended = text, false
@@ -84,7 +119,7 @@ func (t *teller) course() Line {
 			told = l
 		}
 	}
-	told.Ended = told.Ended && t.stalled() == nil // a stall ends by itself
+	told.Ended = told.Ended && t.atRest() && t.stalled() == nil // a stall ends by itself
 	return told
 }
 

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -35,7 +36,7 @@ func told(t *testing.T, lines ...string) string {
 		fmt.Fprintf(&b, "> %s\n", line)
 		for ; next < lab.Len(); next++ {
 			l := At(lab.Step, past, next)
-			text := map[bool]string{true: "■ "}[l.Ended] + l.Text.String()
+			text := map[bool]string{true: "■ "}[l.Ended] + cmp.Or(l.Heartbeats, l.Text).String()
 			if text != said && text != "" {
 				fmt.Fprintf(&b, "%4d %s\n", next, text)
 			}

@@ -46,11 +46,10 @@ func narratorVoteChecks() checks {
 	return checks{
 		"%v asks whether the others would vote for it. It starts an election only if a majority would.": general("stepCandidate: VoteWon of a pre-candidate",
 			func(s *statement) bool { return s.node(0).Up && s.node(0).Role == view.PreCandidate }),
-		"%d of %d voters have voted for %v. That is a majority, but it still waits for their answers.": fact(func(s *statement) bool {
-			return countsVotes(s) && s.int(0) > s.int(1)/2
-		}),
-		"%d of %d voters have voted for %v. It needs %d votes.": fact(func(s *statement) bool {
-			return countsVotes(s) && s.int(3) == s.int(1)/2+1 && s.int(0) < s.int(3)
+		"%v has %d of the %d votes that it needs.": fact(countsVotes),
+		"%v has voted for %v, but its answer has not arrived. %s": fact(func(s *statement) bool {
+			voter, c := s.node(0), s.node(1)
+			return voter != c && voter.Vote == c.ID && voter.Term == c.Term && s.firstVoteAnswer(voter.ID, c) == nil
 		}),
 		"%v has heard from no leader for too long, and asks the others for their votes.": fact(func(s *statement) bool {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && startsElection(e) })
@@ -99,21 +98,26 @@ func noVoterReachesMajority(s *statement) bool {
 	})
 }
 
-// countsVotes checks the arguments votes, voters and candidate. A vote that a crash has lost does not count.
-func countsVotes(s *statement) bool {
-	c := s.node(2)
-	voted := func(id view.NodeID) bool {
-		granted := s.newestStep(func(step *view.Step) bool {
-			m := step.Message
-			isRequest := step.Kind == view.KindDeliver && m != nil && m.Type == raftpb.MsgVote && m.From == c.ID && m.To == id && m.Term == c.Term
-			return isRequest && step.View.Node(id) != nil && step.View.Node(id).Vote == c.ID && step.View.Node(id).Term == c.Term
-		})
-		forgot := func(step *view.Step) bool {
-			return step.View.Node(id).Term < c.Term || step.View.Node(id).Term == c.Term && step.View.Node(id).Vote != c.ID
+// firstVoteAnswer returns the first answer of a voter that a candidate has received in its term, nil for none.
+func (s *statement) firstVoteAnswer(voter view.NodeID, c *view.Node) *view.Message {
+	for at := range s.at + 1 {
+		step := s.step(at)
+		m, arrived := step.Message, hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Delivered })
+		if arrived && m.Type == raftpb.MsgVoteResp && m.From == voter && m.To == c.ID && m.Term == c.Term {
+			return m
 		}
-		return id == c.ID || granted != nil && !s.anyStep(granted.View.Step, s.at, forgot)
 	}
-	return c.Role == view.Candidate && len(c.Config.Outgoing) == 0 && s.int(1) == len(c.Config.Voters) && s.int(0) == count(c.Config.Voters, voted)
+	return nil
+}
+
+// countsVotes checks the arguments candidate, votes and quorum. A vote counts when its answer has arrived.
+func countsVotes(s *statement) bool {
+	c := s.node(0)
+	votes := count(c.Config.Voters, func(id view.NodeID) bool {
+		answer := s.firstVoteAnswer(id, c)
+		return id == c.ID || answer != nil && !answer.Reject
+	})
+	return c.Role == view.Candidate && len(c.Config.Outgoing) == 0 && s.int(1) == votes && s.int(2) == len(c.Config.Voters)/2+1
 }
 
 // unappliedChange returns the entry that argument i describes, among those that a leader has not applied.
@@ -211,6 +215,10 @@ func narratorFaultChecks() checks {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Crashed && e.Node == s.nodeID(0) })
 			return !s.node(0).Up && s.before(s.step(at), s.nodeID(0)).Stage == s.args[1] && s.leadsMajority(s.node(2))
 		}),
+		"%v had saved %s, but has crashed before it could send its answer. The others are a majority, and %v still leads.": fact(crashedBeforeAnswer),
+		"%v has applied all committed entries, but %v does not know yet that it has them.": fact(func(s *statement) bool {
+			return s.node(0).Applied >= s.highestCommit() && leads(s.node(1)) && progressOf(s.node(1), s.nodeID(0)).Match < s.highestCommit()
+		}),
 		"%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.": fact(func(s *statement) bool {
 			log := s.lastRestart(s.nodeID(0)).View.Node(s.nodeID(0)).Log
 			return knowsNoLeader(s) && view.SayEntry(log.Entry(log.Last())).String() == s.text(1)
@@ -220,6 +228,39 @@ func narratorFaultChecks() checks {
 			return s.node(0).Lead == s.narratedLeader().ID && s.node(0).Applied < s.highestCommit()
 		}),
 		"%v has caught up: it has applied all committed entries.": fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Applied >= s.highestCommit() }),
+	}
+}
+
+// crashedBeforeAnswer checks that a node is down with an entry on its disk, and has not acknowledged it since it got it.
+func crashedBeforeAnswer(s *statement) bool {
+	id := s.nodeID(0)
+	_, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Crashed && e.Node == id })
+	before := s.before(s.step(at), id)
+	e := &before.Ready.Entries[len(before.Ready.Entries)-1]
+	got := s.newestStep(func(step *view.Step) bool { return step.View.Step < at && !keepsEntry(step.View.Node(id), e) })
+	_, answered := s.lastEvent(func(event *view.Event) bool { return sendsMessage(event, acknowledgesEntry(id, e)) })
+	isSaved := view.SayEntry(e).String() == s.text(1) && savedEntry(s.node(0), e)
+	return !s.node(0).Up && isSaved && answered <= got.View.Step && s.leadsMajority(s.node(2))
+}
+
+// sendsHeartbeats reports whether a node leads, and has sent heartbeats in its term or has them in its next Ready.
+func sendsHeartbeats(s *statement) bool {
+	l := s.node(0)
+	isHeartbeat := func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.From == l.ID && m.Term == l.Term }
+	sent, _ := s.lastEvent(func(e *view.Event) bool { return sendsMessage(e, isHeartbeat) })
+	ticked := s.newestStep(func(step *view.Step) bool {
+		return step.Node == l.ID && (step.Kind == view.KindTick || step.Kind == view.KindTake)
+	})
+	prepared := l.Ready != nil && slices.ContainsFunc(l.Ready.Messages, isHeartbeat) || l.ReadyWaiting && ticked.Kind == view.KindTick
+	return s.leadsMajority(l) && (sent != nil || prepared)
+}
+
+func narratorHeartbeatChecks() checks {
+	return checks{
+		"%v sends heartbeats to show that it still leads. Each one restarts the receiver's election timeout.": general("stepFollower: MsgHeartbeat", sendsHeartbeats),
+		"%v sends heartbeats to show that it still leads. It gets no answer from %v: %s.": fact(func(s *statement) bool {
+			return sendsHeartbeats(s) && !answers(s.v, s.nodeID(0), s.nodeID(1)) && s.obstacleHolds(2)
+		}),
 	}
 }
 

@@ -19,13 +19,16 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: narrate,
 		checks: narratorElectionChecks().and(narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
-			narratorFaultChecks(), narratorLinkChecks(), narratorSnapshotChecks(), narratorCatchUpChecks()),
+			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
 }
 
 func narrate(m *moment) {
 	line := story.At(m.lab.Step, m.past, m.at)
-	m.listen(topic{asked: "the narrator"}, func() { say.English(line.Text) })
+	m.listen(topic{asked: "the narrator"}, func() {
+		say.English(line.Text)
+		say.English(line.Heartbeats)
+	})
 }
 
 // answerersOf returns the other members that answer a leader.
