@@ -130,6 +130,7 @@ bench:
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork'
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 300x
 	GOMAXPROCS=1 go test ./ui $(BENCH) 'View$$' -benchtime 300x
+	go test ./ui $(BENCH) BackInTheDiskView -benchtime 20x
 	go test ./ui $(BENCH) FirstFrame -benchtime 20x
 	go test ./ui $(BENCH) KeyToFrame/pty -benchtime 200x
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x

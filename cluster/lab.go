@@ -64,6 +64,8 @@ type Lab struct {
 
 	// resumed is set if a node was started from files of an earlier run, and by NewWithIDs.
 	resumed bool
+	// skipsPastFiles is set by SkipPastFiles.
+	skipsPastFiles bool
 	// joins is set if the first nodes join a running cluster, so that their log is empty.
 	joins bool
 	// copies are those from which the cluster was started, nil for none: see Restore.
@@ -111,6 +113,8 @@ type member struct {
 	failure error
 	// traffic has the statistics of the node, without Waiting.
 	traffic Counts
+	// past knows its files at earlier steps.
+	past disk.Past
 	// now is the current state, which the next step records.
 	now view.Node
 }

@@ -55,6 +55,7 @@ func (r *recorder) change(n *view.Node) {
 func (l *Lab) record(s view.Step) error {
 	r := &l.recorder
 	l.mode.beforeStep()
+	l.noteFiles()
 	for _, n := range r.changed {
 		r.committed = r.committed.With(n)
 	}

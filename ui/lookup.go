@@ -2,6 +2,7 @@ package ui
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 
@@ -40,6 +41,8 @@ const (
 	lookupInterval = 300 * time.Millisecond
 	// maxAutoChecked is the number of operations that are checked without the command "check".
 	maxAutoChecked = 2000
+	// newestFiles stands for the newest step of the lab. In a live cluster, that is ahead of the screen.
+	newestFiles = math.MaxInt
 )
 
 // take adds the result of a lookup. If this is the first one in a new lab, it drops the results of
@@ -61,7 +64,10 @@ func (l *lookups) lookUp(m *Model) {
 	e, lab, id, at := m.engine, m.trace.lab, m.selected, m.at
 	switch {
 	case m.page == frame.DiskPage && m.wantsFiles():
-		l.find(m, func() finding { return e.files(lab, id) })
+		if !m.past() {
+			at = newestFiles
+		}
+		l.find(m, func() finding { return e.files(lab, id, at) })
 	case m.page == frame.KeyValuePage && m.wantsVerdict():
 		l.find(m, func() finding { return e.verdict(lab, at) })
 	}
@@ -76,20 +82,37 @@ func (l *lookups) find(m *Model, look func() finding) {
 	})
 }
 
-// shownDisk returns the files of the selected node, nil before they were read.
+// shownDisk returns the files of the selected node, nil before they were read. Those of an earlier step stay until the
+// next ones are read. Those of a later step are not shown in the past, but a recording has no others.
 func (v *viewer) shownDisk() *frame.Disk {
-	if d := v.known.disk; d != nil && v.known.lab == v.trace.lab && d.Node == v.selected {
+	d := v.known.disk
+	switch {
+	case d == nil || v.known.lab != v.trace.lab || d.Node != v.selected:
+		return nil
+	case d.Step <= v.at || !v.past() || v.mode.traits().recorded:
 		return d
+	case v.hasSameFiles(d.Step):
+		same := *d
+		same.Step = v.at
+		return &same
 	}
 	return nil
 }
 
-// wantsFiles reports whether the files are to be read now. They are if they were never read for the
-// selected node, or if there are newer steps. While the cluster plays, lookupInterval must have
+// hasSameFiles reports whether the files of the selected node are the same at the shown step and at a later one.
+func (v *viewer) hasSameFiles(later int) bool {
+	if later > v.trace.newest() || v.node() == nil {
+		return false
+	}
+	return v.node().Disk == v.trace.step(later).View.Node(v.selected).Disk // steps share it until the next write
+}
+
+// wantsFiles reports whether the files are to be read now. They are if they were not read for the
+// selected node, or for an earlier step than the shown one. While the cluster plays, lookupInterval must have
 // passed since the last time.
 func (v *viewer) wantsFiles() bool {
 	d := v.shownDisk()
-	return d == nil || d.Step < v.trace.newest() && !v.justLooked()
+	return d == nil || d.Step < v.at && !v.justLooked()
 }
 
 // justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended.
@@ -126,14 +149,14 @@ func (v *viewer) wantsVerdict() bool {
 	})
 }
 
-// files lists the files of a node. The result is empty if the engine is busy or has another lab.
+// files lists the files that a node had after a step. The result is empty if the engine is busy or has another lab.
 // It locks the lab only while it reads the parts that can change. Listing a long WAL can take as
 // long as an election timeout, and must not stop the lab for that time.
-func (e *engine) files(lab *cluster.Lab, id view.NodeID) (f finding) {
+func (e *engine) files(lab *cluster.Lab, id view.NodeID, at int) (f finding) {
 	var taken *disk.Taken
 	e.withLab(lab, func() {
-		f = finding{lab: lab, disk: &frame.Disk{Node: id, Step: lab.Len() - 1}}
-		taken, f.disk.Err = lab.TakeDisk(id)
+		f = finding{lab: lab, disk: &frame.Disk{Node: id, Step: min(at, lab.Len()-1)}}
+		taken, f.disk.Err = lab.TakeDiskAt(id, at)
 	})
 	if taken != nil {
 		f.disk.Listing, f.disk.Err = taken.List()

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"fmt"
+	"reflect"
 	"testing"
 	"time"
 
@@ -18,12 +19,12 @@ func openWithLeader1(t *testing.T) *screen {
 	return s
 }
 
-// checkFiles fails unless the screen knows the files of this node at the newest step.
+// checkFiles fails unless the screen knows the files of this node at the shown step.
 func (s *screen) checkFiles(node int) {
 	s.t.Helper()
 	d := s.m.shownDisk()
-	if d == nil || d.Err != nil || int(d.Node) != node || d.Step != s.m.trace.newest() || len(d.Listing.Records) == 0 {
-		s.t.Fatalf("the known files are %+v, want those of n%d at step %d", d, node, s.m.trace.newest())
+	if d == nil || d.Err != nil || int(d.Node) != node || d.Step != s.m.at || len(d.Listing.Records) == 0 {
+		s.t.Fatalf("the known files are %+v, want those of n%d at step %d", d, node, s.m.at)
 	}
 }
 
@@ -46,16 +47,33 @@ func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
 	s.shows("n2 is down; a restart (R) recovers")
 }
 
-func TestOlderStepsShowTheNewestFiles(t *testing.T) {
+func TestOlderStepsShowTheFilesAsTheyWere(t *testing.T) {
 	s := openWithLeader1(t)
 	s.press("alt+1", "7")
 	before := s.m.at
-	s.do("put x 1", "settle", fmt.Sprint("goto ", before))
+	then := s.m.shownDisk().Listing
+	s.do("put x 1", "settle", "snapshot 1", fmt.Sprint("goto ", before))
 	s.checkFiles(1)
-	s.shows("these files are from the newest step", "2/5 put x=1")
+	if got := s.m.shownDisk().Listing; !reflect.DeepEqual(got, then) {
+		t.Errorf("the files are %+v, want %+v", got, then)
+	}
+	s.shows(fmt.Sprint("as of step ", before), "if the process crashes now")
 	s.do("put y 2", "settle") // this starts a branch, which has its own files
 	s.checkFiles(1)
 	s.shows("2/5 put y=2")
+}
+
+// The screen is drawn between a key and the end of the lookup that the key starts.
+func TestFilesOfALaterStepAreNotShown(t *testing.T) {
+	s := openWithLeader1(t)
+	s.press("alt+1", "7")
+	s.do("put x 1", "stage 1 2")
+	s.m.at-- // append-storage has not changed the files
+	s.checkFiles(1)
+	s.m.at-- // save-wal has
+	if d := s.m.shownDisk(); d != nil {
+		t.Errorf("step %d shows the files of step %d", s.m.at, d.Step)
+	}
 }
 
 // TestPlayingDoesNotReadFilesInEachFrame changes the time at which the files were read last. While
@@ -104,12 +122,12 @@ func TestKeysWorkDuringALongCommand(t *testing.T) {
 func TestALookupDoesNotWaitForACommand(t *testing.T) {
 	s := openWithLeader1(t)
 	s.m.engine.using.Lock()
-	f := s.m.engine.files(s.m.trace.lab, 1)
+	f := s.m.engine.files(s.m.trace.lab, 1, 0)
 	s.m.engine.using.Unlock()
 	if f.disk != nil || f.verdict != nil {
 		t.Errorf("the lookup has found %+v, want nothing", f)
 	}
-	if f := s.m.engine.files(nil, 1); f.disk != nil {
+	if f := s.m.engine.files(nil, 1, 0); f.disk != nil {
 		t.Error("the lookup has found files of a lab that the session does not have")
 	}
 }

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
 )
 
 // This file measures the output and the processor time of the program.
@@ -162,4 +164,42 @@ func BenchmarkKeyToFrame(b *testing.B) {
 			<-tm.ended
 		})
 	}
+}
+
+// BenchmarkBackInTheDiskView holds the key for the step before, in a lab with 100,000 steps of puts. It measures the time
+// from a key to its screen while files are read in the background, and from the last key until its files are known.
+func BenchmarkBackInTheDiskView(b *testing.B) {
+	s := open(b, 200, 60, "cluster seed=1", "until leader != 0", "settle")
+	for i := 0; s.m.engine.driver.Lab().Len() < 100_000; i++ {
+		s.m.engine.run(fmt.Sprintf("put key%d value", i%40))
+		s.m.engine.run("settle")
+	}
+	s.do("put x 1")
+	s.press("alt+1", "7")
+	msgs := make(chan tea.Msg, 1000)
+	update := func(msg tea.Msg) {
+		_, cmd := s.m.Update(msg)
+		perform(cmd, msgs)
+	}
+	var keys, files []time.Duration
+	for b.Loop() {
+		for range 40 { // the steps of one put
+			begun := time.Now()
+			for len(msgs) > 0 {
+				update(<-msgs)
+			}
+			update(tea.KeyMsg{Type: tea.KeyLeft})
+			_ = s.m.View()
+			keys = append(keys, time.Since(begun))
+		}
+		begun := time.Now()
+		s.waitUntilIdle(msgs)
+		files = append(files, time.Since(begun))
+		if d := s.m.shownDisk(); d == nil || d.Step != s.m.at || !s.m.past() {
+			b.Fatalf("step %d has the files %+v", s.m.at, d)
+		}
+	}
+	b.ReportMetric(percentile(keys, 50), "median-ms")
+	b.ReportMetric(percentile(keys, 99), "p99-ms")
+	b.ReportMetric(percentile(files, 50), "files-ms")
 }

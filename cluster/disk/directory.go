@@ -48,6 +48,9 @@ type Directory struct {
 	unsynced map[view.NodeID]*unsynced
 	// quota is nil if the files have no limit: see Charge.
 	quota *Quota
+	// removals has the result of nextRemoval for each folder of a WAL. removedBytes is the size of all that they keep.
+	removals     map[string]*removal
+	removedBytes int
 }
 
 // marker is the file that identifies a data directory of raftviz.
@@ -241,6 +244,11 @@ func (d *Directory) Has(id view.NodeID) bool {
 
 // Remove removes all files of a node that is down.
 func (d *Directory) Remove(id view.NodeID) error {
+	walDir, _ := d.Folders(id)
+	segments, _ := list(walDir, ".wal") // if they cannot be read, removeAll reports it
+	for _, path := range segments {
+		d.keepRemoved(walDir, path, 0)
+	}
 	if err := removeAll(d.node(id)); err != nil {
 		return d.errorf("cannot be written: %w", reason(err))
 	}

@@ -46,8 +46,10 @@ type Files struct {
 	holds   view.Disk
 	outline outline
 	// buffered are the HardStates that were saved after the last flush. Entries are
-	// always flushed (raft.MustSync).
+	// always flushed (raft.MustSync). A Past shares the elements.
 	buffered []raftpb.HardState
+	// snapshotWrites counts the files and the records of snapshots that were written.
+	snapshotWrites int
 	// failure and fileFailure are the errors that the next Save and the next snapshot file
 	// return, nil for none.
 	failure, fileFailure error
@@ -107,7 +109,7 @@ func (f *Files) begin(w *wal.WAL, used int, records []Record) (err error) {
 	if f.snapshots, err = findSnapshots(f.snapDir, records); err != nil {
 		return err
 	}
-	f.tail.flushed = used
+	f.tail.flushed, f.tail.records = used, inLastSegment(records)
 	f.tail.segment, err = lastSegment(f.walDir)
 	return err
 }
@@ -137,6 +139,7 @@ func (f *Files) Save(hs raftpb.HardState, entries []raftpb.Entry) (Written, erro
 		return Written{}, say.Errorf("WAL: %w", reason(err))
 	}
 	data, framed := sizes(hs, entries)
+	f.tail.bufferedRecords += countRecords(hs, entries)
 	cut, err := f.tail.afterSave(framed)
 	if err != nil {
 		return Written{}, err
@@ -148,6 +151,7 @@ func (f *Files) Save(hs raftpb.HardState, entries []raftpb.Entry) (Written, erro
 	switch {
 	case cut:
 		f.directory.quota.addSegments(1)
+		f.tail.records = headRecords + countRecords(f.state, nil)
 		synced = f.afterSync()
 	case flush:
 		synced = f.afterFlush()
@@ -164,7 +168,7 @@ func (f *Files) afterFlush() (synced bool) {
 		return f.afterSync()
 	}
 	f.tail.afterFlush()
-	f.buffered = f.buffered[:0]
+	f.buffered = nil
 	f.tail.bytes += f.holds.BufferedBytes
 	f.holds.BufferedBytes, f.holds.UnsyncedBytes = 0, f.tail.bytes
 	f.updateRemains(f.lastHardState())
@@ -176,7 +180,7 @@ func (f *Files) afterFlush() (synced bool) {
 // whole file system.
 func (f *Files) afterSync() bool {
 	f.tail.afterSync()
-	f.buffered = f.buffered[:0]
+	f.buffered = nil
 	f.holds.BufferedBytes, f.holds.UnsyncedBytes = 0, 0
 	f.updateRemains(f.lastHardState())
 	return true
@@ -220,6 +224,7 @@ func (f *Files) SaveSnapshotFile(s raftpb.Snapshot) error {
 	at := Position{s.Metadata.Term, s.Metadata.Index}
 	f.holds.Snapshot = at.Index
 	f.snapshots.addFile(at)
+	f.snapshotWrites++
 	f.directory.quota.add(len(s.Data) + blockBytes)
 	if f.skipsFsync {
 		f.tail.files = append(f.tail.files, f.snapshotPath(at))
@@ -244,7 +249,9 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	}
 	f.tail.buffered += framedSize(record.Size())
 	f.holds.BufferedBytes += record.Size()
+	f.tail.bufferedRecords++
 	f.snapshots.addRecord(Position{m.Term, m.Index})
+	f.snapshotWrites++
 	f.afterFlush()
 	f.holds.Last = max(f.holds.Last, m.Index)
 	f.purge()
@@ -310,6 +317,9 @@ func (f *Files) Crash(power bool) (err error) {
 	left, err := f.tail.surviving(power)
 	if err != nil {
 		return err
+	}
+	if power && f.tail.durable > 0 {
+		f.directory.keepRemoved(f.walDir, f.tail.segment, left)
 	}
 	// Close flushes the buffer. Truncate removes those records again.
 	if err := f.Close(); err != nil {

@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"path/filepath"
@@ -67,29 +68,47 @@ type Taken struct {
 	// snapshots are the snapshot files in the folder snapDir, not yet read.
 	snapDir   string
 	snapshots []SnapshotFile
+	// restore reads a segment for an earlier step. It is nil for the present files.
+	restore func(path string) ([]byte, error)
 }
 
 // Take returns the state of the files of a node that is down.
 func (d *Directory) Take(id view.NodeID) (*Taken, error) { return d.files(id).Take() }
 
 // Take returns the state of the files.
-func (f *Files) Take() (t *Taken, err error) {
-	t = &Taken{metadata: f.metadata, open: f.wal != nil, buffered: slices.Clone(f.buffered), snapDir: f.snapDir}
+func (f *Files) Take() (*Taken, error) {
+	t, err := f.takeNames()
+	if err != nil || len(t.segments) == 0 {
+		return t, err
+	}
+	if t.last, err = t.readSegment(t.segments[len(t.segments)-1]); err != nil {
+		return nil, reason(err)
+	}
+	t.buffered = slices.Clone(f.buffered)
+	t.setDurable(f.tail.durable)
+	return t, nil
+}
+
+// takeNames returns the state of the files without the content of the WAL.
+func (f *Files) takeNames() (t *Taken, err error) {
+	t = &Taken{metadata: f.metadata, open: f.wal != nil, snapDir: f.snapDir}
 	if t.segments, err = list(f.walDir, ".wal"); err != nil {
 		return nil, reason(err)
 	}
 	if t.snapshots, err = f.snapshotFiles(); err != nil {
 		return nil, reason(err)
 	}
-	if n := len(t.segments); n > 0 {
-		if t.last, err = ReadFile(t.segments[n-1], nil); err != nil {
-			return nil, reason(err)
-		}
-		if t.durable = f.tail.durable; t.durable == 0 {
-			t.durable = len(t.last)
-		}
-	}
 	return t, nil
+}
+
+// setDurable sets the length of the fsynced part of the last segment. 0 stands for all of it.
+func (t *Taken) setDurable(length int) { t.durable = cmp.Or(length, len(t.last)) }
+
+func (t *Taken) readSegment(path string) ([]byte, error) {
+	if t.restore != nil {
+		return t.restore(path)
+	}
+	return ReadFile(path, nil)
 }
 
 // snapshotFiles returns the snapshot files, and does not read them.

@@ -24,6 +24,8 @@ type tail struct {
 	// flushed is the size of the records in the file, and buffered that of the records that
 	// were saved after the last flush. Both are upper bounds, in bytes.
 	flushed, buffered int
+	// records is the number of the records in the file, and bufferedRecords that of the others.
+	records, bufferedRecords int
 	*unsynced
 }
 
@@ -48,6 +50,8 @@ const (
 	bufferBytes = 64 << 10
 	// headBytes is an upper bound for the first records of a segment: CRC, metadata, HardState.
 	headBytes = 128
+	// headRecords is the number of the records with which each segment begins: CRC and metadata.
+	headRecords = 2
 )
 
 // beforeSave stores the fsynced length before a save that can write to the file without an
@@ -78,12 +82,14 @@ func (t *tail) afterSave(bytes int) (cut bool, err error) {
 
 // afterFlush updates the sizes after the WAL has written its buffer to the file.
 func (t *tail) afterFlush() {
-	t.flushed += t.buffered
-	t.buffered = 0
-	if !t.full() {
+	t.flushed, t.records = t.flushed+t.buffered, t.records+t.bufferedRecords
+	t.buffered, t.bufferedRecords = 0, 0
+	// An upper bound is not enough for full. A short checksum can make a frame smaller by eight bytes.
+	atLeast := t.flushed - headBytes - 8*t.records
+	if !t.full() || int64(atLeast) >= wal.SegmentSizeBytes {
 		return
 	}
-	if used, err := t.used(); err == nil { // an upper bound is not enough for full
+	if used, err := t.used(); err == nil {
 		t.flushed = used
 	}
 }
@@ -124,6 +130,25 @@ func (u *unsynced) removeFiles() error {
 		}
 	}
 	return nil
+}
+
+// countRecords returns the number of the records that a save writes.
+func countRecords(hs raftpb.HardState, entries []raftpb.Entry) int {
+	if raft.IsEmptyHardState(hs) {
+		return len(entries)
+	}
+	return len(entries) + 1
+}
+
+// inLastSegment returns how many of the records of a WAL are in its last segment, which begins with a CRC. A new WAL has
+// no list of records yet.
+func inLastSegment(records []Record) int {
+	for i := len(records) - 1; i >= 0; i-- {
+		if records[i].Kind == kinds[CRCType] {
+			return len(records) - i
+		}
+	}
+	return headRecords + 1 // an empty snapshot
 }
 
 // sizes returns the size of the data that a save writes, and an upper bound for its size

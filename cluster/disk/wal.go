@@ -40,7 +40,7 @@ func (t *Taken) readWAL(describe bool) (*walContent, error) {
 	for i, path := range t.segments {
 		segment, isLast, err := t.last, i == len(t.segments)-1, error(nil)
 		if !isLast {
-			if segment, err = ReadFile(path, nil); errors.Is(err, os.ErrNotExist) {
+			if segment, err = t.readSegment(path); errors.Is(err, os.ErrNotExist) {
 				continue
 			} else if err != nil {
 				return nil, reason(err)

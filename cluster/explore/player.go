@@ -48,7 +48,9 @@ func (p *player) run(line string) error {
 	case err != nil:
 		return err
 	case c.StartsCluster():
-		p.lab, err = cluster.New(command.Settings(c.Args), "")
+		if p.lab, err = cluster.New(command.Settings(c.Args), ""); err == nil {
+			p.lab.SkipPastFiles()
+		}
 	default:
 		_, err = c.Do(p.lab)
 	}

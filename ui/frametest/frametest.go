@@ -50,9 +50,17 @@ func Files(t testing.TB, id view.NodeID, lines ...string) *frame.Frame {
 	s := run(t, 0, lines)
 	f := of(s, frame.DiskPage)
 	Select(f, id)
-	f.Disk = &frame.Disk{Node: id, Step: f.Newest}
-	f.Disk.Listing, f.Disk.Err = s.Lab().Disk(id)
+	ReadFiles(f, s.Lab())
 	return f
+}
+
+// ReadFiles gives a frame the files that its selected node had at its step.
+func ReadFiles(f *frame.Frame, lab *cluster.Lab) {
+	taken, err := lab.TakeDiskAt(f.Selected, f.At)
+	f.Disk = &frame.Disk{Node: f.Selected, Step: f.At, Err: err}
+	if err == nil {
+		f.Disk.Listing, f.Disk.Err = taken.List()
+	}
 }
 
 // run runs commands in a new session. keep is the number of steps that the session keeps, 0 for

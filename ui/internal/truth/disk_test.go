@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	diskview "raftviz/ui/views/disk"
 )
@@ -25,8 +26,7 @@ func init() {
 func speakDisk(m *moment) {
 	for _, id := range m.nodesOfPanes() {
 		about, f := topic{asked: fmt.Sprint("view disk of ", id), id: id}, m.frameWithoutFiles(frame.DiskPage, id)
-		f.Disk = &frame.Disk{Node: id, Step: m.at}
-		f.Disk.Listing, f.Disk.Err = m.still().Lab().Disk(id)
+		frametest.ReadFiles(f, m.lab) // from the end of the run
 		m.judgeDrawing(about, drawing{}, 100, 12, func(c grid.Canvas) { diskview.Draw(f, c) })
 		for _, height := range []int{12, 40} { // the short form and the long one
 			m.judgeDrawing(about, drawing{}, 100, height, func(c grid.Canvas) { diskview.DrawRecovery(f, c) })
@@ -140,8 +140,8 @@ func diskFileChecks() checks {
 	}.and(
 		wording("%s of %s", "bytes", "content", "record", "state", "recovery", "snapshot", "entries", "lost", "snapshot %d/%d: ",
 			"✓ marks the records that a restart after a crash uses"),
-		// The judge always draws the newest step of a branch, with files that it has read.
-		elsewhere("the files are being read", "the files cannot be read: %v", "these files are from the newest step, %d",
+		// The judge always draws a node that exists, with files that it has read.
+		elsewhere("the files are being read", "the files cannot be read: %v", "as collected, not as of this step",
 			"%v has no files at this step; %s and %s select another node", "the restart repairs the files: %s"),
 	)
 }

@@ -46,10 +46,16 @@ func (m *moment) drawPane(about topic, f *frame.Frame, w, h int, draw func(*fram
 	about.asked, about.more = fmt.Sprintf("%s at %dx%d", about.asked, w, h), p
 	m.listen(about, func() {
 		draw(f, g.Canvas())
-		for row := range strings.SplitSeq(g.Render(grid.Plain()), "\n") {
-			p.rows = append(p.rows, []rune(row))
-		}
+		p.rows = rowsOf(g)
 	})
+}
+
+// rowsOf returns the characters of a picture in English, which has one in each cell.
+func rowsOf(g *grid.Grid) (rows [][]rune) {
+	for row := range strings.SplitSeq(g.Render(grid.Plain()), "\n") {
+		rows = append(rows, []rune(row))
+	}
+	return rows
 }
 
 func (s *statement) pane() *panePicture { return s.more.(*panePicture) }

@@ -195,3 +195,12 @@ func TestInChinese(t *testing.T) {
 	}
 	frametest.RequireEqual(t, draw(frametest.Files(t, 3, snapshots...), 120, 40))
 }
+
+func TestFilesThatCannotBeKnownAreNotShown(t *testing.T) {
+	f := frametest.Files(t, 1, with("put x 1", "settle", "back 20")...)
+	f.Disk.Listing, f.Disk.Err = nil, files.ErrGone
+	got := draw(f, 200, 60).Render(grid.Plain())
+	if !strings.Contains(got, "are not known any more") || strings.Contains(got, "recovers") || strings.Contains(got, "cannot be read") {
+		t.Errorf("want only that the files are not known:\n%s", got)
+	}
+}

@@ -2,6 +2,7 @@
 package disk
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"sort"
@@ -41,14 +42,14 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	})
 }
 
-// asOf returns a text with the step at which the files were read. This is the newest step, even if
-// the screen shows an older one, because the files of older steps no longer exist.
+// asOf returns a text with the step that the files are from. While the cluster plays, it can differ from the shown one. A
+// recording has only the files of its end.
 func asOf(f *frame.Frame) []paint.Piece {
 	switch {
-	case f.Disk == nil || f.Recorded():
+	case f.Disk == nil || f.Disk.Err != nil || f.Recorded() && !f.Past():
 		return nil
-	case f.Past():
-		return []paint.Piece{paint.In(paint.Warn, f.F("these files are from the newest step, %d", f.Disk.Step))}
+	case f.Recorded():
+		return []paint.Piece{paint.In(paint.Warn, f.T("as collected, not as of this step"))}
 	}
 	return []paint.Piece{paint.Label(f.F("as of step %d", f.Disk.Step))}
 }
@@ -56,8 +57,11 @@ func asOf(f *frame.Frame) []paint.Piece {
 // unread reports whether the listing of the files is missing. If it is, unread draws the reason.
 func unread(f *frame.Frame, c grid.Canvas) bool {
 	switch {
+	case f.View().Node(f.Selected) == nil && !f.Recorded(): // the summary says so
 	case f.Disk == nil:
 		paint.WriteWrapped(c, 3, 0, paint.Faint, f.T("the files are being read"))
+	case errors.Is(f.Disk.Err, disk.ErrGone):
+		paint.WriteWrapped(c, 3, 0, paint.Dim, f.Say(f.Disk.Err))
 	case f.Disk.Err != nil:
 		paint.WriteWrapped(c, 3, 0, paint.Faint, f.F("the files cannot be read: %v", f.Disk.Err))
 	default:

@@ -25,7 +25,7 @@ func DrawRecovery(f *frame.Frame, c grid.Canvas) {
 		return
 	}
 	r := recovery{Frame: f, c: body, l: f.Disk.Listing, short: body.H() < minLongHeight}
-	n := f.Step(f.Newest).View.Node(f.Selected)
+	n := r.node()
 	up := n != nil && n.Up
 	if up {
 		r.state(f.F("if the process crashes now (%s), a restart recovers", f.Key("crash", "c")), &r.l.Killed)
@@ -149,9 +149,14 @@ func (r *recovery) entriesReason(l *disk.Left) string {
 	return r.F("%s; if several records have the same index, the last one counts", text)
 }
 
+// node returns the node at the step of its files. Those of a live node can be ahead of the screen.
+func (r *recovery) node() *view.Node {
+	return r.Step(min(r.Disk.Step, r.Newest)).View.Node(r.Disk.Node)
+}
+
 // lost names the data that a crash or a power loss would lose, nil for none.
 func (r *recovery) lost(power bool) say.Sayer {
-	n := r.Step(min(r.Disk.Step, r.Newest)).View.Node(r.Disk.Node) // the files of a live node can be ahead of the screen
+	n := r.node()
 	if n == nil || n.Disk == nil || r.Recorded() {
 		return nil
 	}
