@@ -193,6 +193,14 @@ func toggleSource(m *Model) {
 	}
 }
 
+// toggleFolds unfolds or folds the messages of the space-time view, and shows that view.
+func toggleFolds(m *Model) {
+	m.unfolded = !m.unfolded
+	if m.page != frame.SpaceTimePage {
+		m.showView(frame.SpaceTimePage)
+	}
+}
+
 func toggleRaftLog(m *Model) {
 	m.raftLog = !m.raftLog
 	if m.found != nil {

@@ -220,3 +220,15 @@ func TestARefusedCampaignNamesSettle(t *testing.T) {
 		t.Errorf("the campaign of the leader is refused with %q", note)
 	}
 }
+
+func TestAKeyUnfoldsSpaceTime(t *testing.T) {
+	s := elected(t, 80, 24)
+	s.do("run 5")
+	s.press("4")
+	s.shows("4 rounds of heartbeats", "(O unfolds)")
+	if s.press("O"); strings.Contains(s.m.View(), "rounds of heartbeats") {
+		t.Errorf("O does not unfold the heartbeats:\n%s", s.m.View())
+	}
+	s.press("O")
+	s.shows("4 rounds of heartbeats")
+}

@@ -60,6 +60,7 @@ func keyTable() []binding {
 			on(never, "<", "previous view", "", "", switchView(-1)).as("previous-view"),
 			on(never, "z", "zoom", "show only the pane in focus, or all panes", "", func(m *Model) { m.zoom = !m.zoom }).also("maximize full"),
 			on(never, "V", "source", "show raftviz's source, or the Ready loop", "", toggleSource).also("code"),
+			on(never, "O", "unfold", "in space-time: draw every message, or fold them", "", toggleFolds),
 		),
 		group("selecting",
 			on(never, "w", "next pane", "", "", moveFocus(1)).as("next-pane"),

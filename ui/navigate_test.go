@@ -2,6 +2,7 @@ package ui
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"raftviz/cluster/view"
@@ -63,11 +64,11 @@ func TestANewBranchDeselectsItemsItDoesNotHave(t *testing.T) {
 }
 
 // TestEveryMessageCanBeSelectedInSpaceTime selects one item after another, from the first one to
-// the newest step.
+// the newest step. The diagram is unfolded.
 func TestEveryMessageCanBeSelectedInSpaceTime(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=42")
 	s.do("until leader != 0", "run 20")
-	s.press("4", "home")
+	s.press("4", "O", "home")
 	seen := map[frame.Item]bool{}
 	for range 2000 {
 		now := s.m.cursors[frame.SpaceTimePane]
@@ -121,5 +122,19 @@ func TestKeysFindTheSelectedOneOfTwoGets(t *testing.T) {
 	s.press("o")
 	if r := s.m.trace.step(s.m.at).Events[0].Subject.(*view.Request); s.m.at != askedStep || r.Key != "second" {
 		t.Errorf("o shows step %d with a get of %q, want step %d with a get of \"second\"", s.m.at, r.Key, askedStep)
+	}
+}
+
+// A screen reads fewer steps than these rounds have, so the arrow keys pass several folds.
+func TestTheArrowKeysPassFoldedHeartbeats(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=42", "until leader != 0", "run 150")
+	s.press("4")
+	s.press(slices.Repeat([]string{"k"}, 150)...)
+	if first := s.m.cursors[frame.SpaceTimePane]; first.Step != 0 {
+		t.Fatalf("the up key stops at %+v, want step 0", first)
+	}
+	s.press(slices.Repeat([]string{"j"}, 150)...)
+	if last := s.m.cursors[frame.SpaceTimePane]; last.Step != s.m.at {
+		t.Errorf("the down key stops at %+v, want step %d", last, s.m.at)
 	}
 }

@@ -29,6 +29,8 @@ type selection struct {
 	displaced view.NodeID
 	// realSource is set while the code pane shows raftviz's own source.
 	realSource bool
+	// unfolded is set while the space-time view has an arrow for every message.
+	unfolded bool
 }
 
 // pane returns the pane in focus.

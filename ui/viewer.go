@@ -56,6 +56,7 @@ func (v *viewer) content() *frame.Frame {
 		Raft:       v.raftLog,
 		Found:      v.found,
 		RealSource: v.realSource,
+		Unfolded:   v.unfolded,
 		Commands:   v.state.command,
 	}
 	if v.trace.lab != nil {

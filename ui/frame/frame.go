@@ -82,6 +82,8 @@ type Frame struct {
 	Motion float64
 	// RealSource is set if the code pane shows raftviz's own source instead of the Ready loop.
 	RealSource bool
+	// Unfolded is set if the space-time view has an arrow for every message.
+	Unfolded bool
 	// Cursors has the selected item of each pane. If that item does not exist, the pane shows
 	// its most important item.
 	Cursors [Panes]Item

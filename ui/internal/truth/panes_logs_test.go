@@ -67,12 +67,35 @@ func cellsWith(sign string, holds func(s *statement, n *view.Node, index uint64)
 	})
 }
 
+// showsPartition checks that the groups in the title have each node once, and that the network separates exactly these
+// groups. In the pane without a selected entry, it also checks the walls between the columns.
+func showsPartition(s *statement) bool {
+	groups := strings.Split(s.text(0), "║")
+	groupOf := func(n *view.Node) int {
+		return slices.IndexFunc(groups, func(g string) bool { return strings.Contains(g, n.ID.String()) })
+	}
+	walls := 0
+	for i, a := range s.v.Nodes {
+		for _, b := range s.v.Nodes {
+			apart := slices.ContainsFunc(s.v.Links.Groups, func(g []view.NodeID) bool { return slices.Contains(g, a.ID) != slices.Contains(g, b.ID) })
+			if strings.Count(s.text(0), a.ID.String()) != 1 || apart != (groupOf(a) != groupOf(b)) {
+				return false
+			}
+		}
+		if i > 0 && groupOf(a) != groupOf(s.v.Nodes[i-1]) {
+			walls++
+		}
+	}
+	return s.id != 0 || strings.Count(string(s.pane().rows[1]), "║") == walls
+}
+
 func logSignChecks() checks {
 	return checks{
-		"■ committed": cellsWith("▐", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Commit }),
-		"□ not yet":   cellsWith("▕", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Commit }),
-		"· missing":   cellsWith("·", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Log.Last() }),
-		"░ compacted": cellsWith("░", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Log.Compacted }),
+		"partition: %s": fact(showsPartition),
+		"■ committed":   cellsWith("▐", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Commit }),
+		"□ not yet":     cellsWith("▕", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Commit }),
+		"· missing":     cellsWith("·", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Log.Last() }),
+		"░ compacted":   cellsWith("░", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Log.Compacted }),
 		"→ in flight": cellsWith("→", func(s *statement, n *view.Node, i uint64) bool {
 			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return m.To == n.ID && carriesIndex(m.Message, i) })
 		}),

@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -20,13 +21,13 @@ func init() {
 	})
 }
 
-// speakSpaceTime draws the diagram, and then selects the first and the last message in it.
+// speakSpaceTime draws the diagram, and then selects the first, a middle and the last message in it.
 func speakSpaceTime(m *moment) {
 	about, f := topic{asked: "view space-time"}, m.frameWithoutFiles(frame.SpaceTimePage, m.v.Nodes[0].ID)
 	m.judgeDrawing(about, drawing{}, 120, 24, func(c grid.Canvas) { spacetime.Draw(f, c) })
 	arrows := slices.DeleteFunc(slices.Clone(f.HitAreas), func(a frame.HitArea) bool { return a.Item.Kind != frame.Message })
 	for i, a := range arrows {
-		if i == 0 || i == len(arrows)-1 {
+		if i == 0 || i == len(arrows)/2 || i == len(arrows)-1 {
 			f.Cursors[frame.SpaceTimePane] = a.Item
 			selected := drawing{message: &view.Message{ID: int(a.Item.Number)}}
 			about.asked = fmt.Sprint("view space-time with message #", a.Item.Number)
@@ -35,11 +36,19 @@ func speakSpaceTime(m *moment) {
 	}
 }
 
-// marksEvent returns the check of the words beside a mark: a step up to the moment must have a matching event of one of the kinds.
+// marksEvent returns the check of the words beside a mark. A step up to the moment must have a matching event of one of the
+// kinds. Wherever the diagram has the words, the steps of that row must have such an event on a lane beside them.
 func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.EventKind) check {
 	return fact(func(s *statement) bool {
-		e, _ := s.lastEvent(func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) && (matches == nil || matches(s, e)) })
-		return e != nil
+		fits := func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) && (matches == nil || matches(s, e)) }
+		e, _ := s.lastEvent(fits)
+		return e != nil && every(s.diagramRows(), func(r diagramRow) bool {
+			return every(r.lanesBeside(s.String()), func(beside []view.NodeID) bool {
+				return s.anyStep(r.first, r.last, func(step *view.Step) bool {
+					return hasEvent(step, func(e *view.Event) bool { return fits(e) && slices.Contains(beside, e.Node) })
+				})
+			})
+		})
 	})
 }
 
@@ -67,11 +76,14 @@ func spaceTimeMarkChecks() checks {
 		"next: %s": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Stage == s.args[0] })
 		}),
-		"%d ticks": fact(func(s *statement) bool { return s.hadQuietTicks(s.int(0)) }),
+		"%d ticks":                fact(func(s *statement) bool { return s.hadQuietTicks(s.int(0)) }),
+		"%d rounds of heartbeats": fact(foldsRounds),
+		"1 round of heartbeats":   fact(foldsRounds),
 	}
 }
 
-// hadQuietTicks reports whether so many ticks have passed without a delivery: those of the clock, or of single nodes.
+// hadQuietTicks reports whether so many ticks have passed without a delivery of more than heartbeats: those of the clock,
+// or of single nodes.
 func (s *statement) hadQuietTicks(want int) bool {
 	since, single := 0, 0
 	for i := range s.at + 1 {
@@ -82,11 +94,45 @@ func (s *statement) hadQuietTicks(want int) bool {
 		if step.Tick-since >= want || single >= want {
 			return true
 		}
-		if step.Kind == view.KindDeliver && step.View.Node(step.Node) != nil {
+		if step.Kind == view.KindDeliver && step.View.Node(step.Node) != nil && !isHeartbeatOrAnswer(step.Message) {
 			since, single = step.Tick, 0
 		}
 	}
 	return false
+}
+
+func isHeartbeatOrAnswer(m *view.Message) bool {
+	return m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgHeartbeatResp
+}
+
+// foldsRounds checks each row that has the statement. Between its neighbours, so many stages must have sent heartbeats
+// that have no arrow, and from the first to the last of them no node may have changed.
+func foldsRounds(s *statement) bool {
+	want := 1
+	if len(s.args) > 0 {
+		want = s.int(0)
+	}
+	return every(s.diagramRows(), func(r diagramRow) bool {
+		if !strings.Contains(r.text, " "+s.String()+" ") {
+			return true
+		}
+		var sends []int
+		for at := r.first; at <= r.last; at++ {
+			if hasEvent(s.step(at), func(e *view.Event) bool {
+				return sendsMessage(e, func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat })
+			}) {
+				sends = append(sends, at)
+			}
+		}
+		if len(sends) < want {
+			return false
+		}
+		before, after := s.step(sends[len(sends)-want]), s.step(sends[len(sends)-1])
+		return every(after.Nodes, func(n *view.Node) bool {
+			was := before.View.Node(n.ID)
+			return was.Term == n.Term && was.Role == n.Role && was.Commit == n.Commit && was.Applied == n.Applied && was.Log.Last() == n.Log.Last()
+		})
+	})
 }
 
 func spaceTimePanelChecks() checks {
@@ -109,8 +155,25 @@ func spaceTimePanelChecks() checks {
 		"in flight at step %d": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.step(s.int(0)).Messages, func(f view.InFlight) bool { return f.ID == s.drawing().message.ID })
 		}),
+		"The arrow also stands for %d later messages of this type on the same way.": fact(func(s *statement) bool {
+			id := s.drawing().message.ID
+			var sent []*view.Message
+			for at := s.sendingStep(id); at <= s.at; at++ {
+				for _, e := range s.step(at).Events {
+					if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Sent {
+						sent = append(sent, rd.Messages...)
+					}
+				}
+			}
+			i := slices.IndexFunc(sent, func(m *view.Message) bool { return m.ID == id })
+			follows := func(m *view.Message) bool {
+				return m.From == sent[i].From && m.To == sent[i].To && m.Type == sent[i].Type
+			}
+			return count(sent[i+1:], follows) >= s.int(0)
+		}),
 		"from step %d on ": fact(func(s *statement) bool { return 0 < s.int(0) && s.int(0) <= s.at }),
 	}.and(
+		wording("(%s folds) ", "(%s unfolds) "),
 		wording("space-time", "signs", "step", "step ", "tick", "  tick ", "now", "now %d", "now: step %d", ", ", "request",
 			"the pane is too narrow for all nodes; %s zooms", "─▶ append ", "─▶ heartbeat ", "─▶ snapshot", "─▶ vote "),
 		wording("leads", "while it leads", "candidate", "pre-candidate", "votes, new term", "commit advances", "sends", "answer follows",

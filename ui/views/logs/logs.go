@@ -86,6 +86,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if shown < count {
 		title = append(title, paint.Label(" "+f.F("%d…%d of %d", from, to-1, s.last)))
 	}
+	title = append(title, s.partition()...)
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	for i := range s.columns {
 		s.heading(&s.columns[i], body.Sub(grid.Rect{W: body.W(), H: headingRows}))
@@ -102,6 +103,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	s.findArriving(from, to)
 	f.List(body.Sub(grid.Rect{Y: headingRows, W: body.W(), H: rows}), list)
+	s.drawWalls(body.Sub(grid.Rect{W: body.W(), H: headingRows + shown}))
 	if c.H() >= minNoteHeight {
 		below := min(1+headingRows+shown+1, c.H()-noteRows)
 		paint.Paragraph(c, 3, below, c.W()-1, noteRows, s.note()...)

@@ -63,3 +63,7 @@ func TestManyNodes(t *testing.T) {
 		})
 	}
 }
+
+func TestAPartitionOfNodesThatAreNoNeighbours(t *testing.T) {
+	check(t, frametest.Of(t, frame.LogsPage, "cluster nodes=5 seed=1", "settle", "campaign 1", "settle", "partition 2,4 | 1,3,5", "put x 1", "settle"))
+}

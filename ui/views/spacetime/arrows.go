@@ -162,7 +162,7 @@ func (p *picture) messagesOnTracks(lane, side, level int) (words string, style g
 		if labels == nil {
 			style = paint.MessageStyle(a.Message)
 		}
-		labels = append(labels, label(a.Message, level))
+		labels = append(labels, a.label(level))
 	}
 	return strings.Join(slices.Compact(labels), p.f.T(", ")), style
 }

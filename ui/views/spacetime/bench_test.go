@@ -44,3 +44,12 @@ func TestDrawAllocatesLittle(t *testing.T) {
 		t.Errorf("drawing makes %v allocations, want at most 250", n)
 	}
 }
+
+// BenchmarkDrawIdle draws a cluster that has sent only heartbeats for long, so the diagram reads as many steps as it may.
+func BenchmarkDrawIdle(b *testing.B) {
+	f := frametest.Of(b, frame.SpaceTimePage, "cluster nodes=9 seed=7", "until leader != 0", "run 60", "back 600")
+	for b.Loop() {
+		f.HitAreas = f.HitAreas[:0]
+		Draw(f, grid.New(200, 54).Canvas())
+	}
+}

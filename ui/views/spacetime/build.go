@@ -25,6 +25,9 @@ type builder struct {
 	// early has the IDs of messages that arrived before the step that sent them: the steps of
 	// another process can be late.
 	early []int
+	folds folds
+	// rounds is the number of folded rounds of heartbeats since the last row.
+	rounds int
 
 	// The other fields describe the last row.
 
@@ -59,6 +62,7 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 		b.lanes = append(b.lanes, n.ID)
 	}
 	b.placeLanes(width)
+	b.folds = foldsOf(f, from, to)
 	b.recorded, b.nameWidth = f.Recorded(), f.NodeWidth()
 	b.wordy, b.maxBreaks, b.on = b.gap >= wordyGap, max(b.gap-4, 1), make([]content, len(b.lanes))
 	if from > 0 {
@@ -89,7 +93,7 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 // in flight before this step, so add leaves out its messages.
 func (b *builder) add(s *view.Step, oldest bool) {
 	switch {
-	case s.Kind == view.KindDeliver && !oldest:
+	case s.Kind == view.KindDeliver && !oldest && !b.folds.hides(s.Message):
 		b.deliver(s)
 	case s.Kind == view.KindNetwork && !oldest:
 		b.changeMessage(s)
@@ -100,19 +104,23 @@ func (b *builder) add(s *view.Step, oldest bool) {
 		if s.Kind == view.KindStage && s.Stage == view.Send && !oldest {
 			b.send(s)
 		}
-		for lane, id := range b.lanes {
-			if g := glyphAt(s, id); g.rank > 0 {
-				b.markChange(s, lane, g)
-			}
-		}
+		b.markChanges(s)
 	}
 	for i := range s.Events {
-		switch e := &s.Events[i]; e.Kind {
-		case view.LinksChanged, view.RuleBroken, view.RuleObeyed, view.LoopChanged, view.Noted, view.Violated:
+		if e := &s.Events[i]; isBanner(e) {
 			b.newRow(s, banner)
 			b.row().event = e
 		}
 	}
+}
+
+// isBanner reports whether an event concerns the network or all nodes.
+func isBanner(e *view.Event) bool {
+	switch e.Kind {
+	case view.LinksChanged, view.RuleBroken, view.RuleObeyed, view.LoopChanged, view.Noted, view.Violated:
+		return true
+	}
+	return false
 }
 
 // current returns the index of the last row.
@@ -126,7 +134,10 @@ const sameMoment = 20 * time.Millisecond
 // open reports whether the last row has steps of the same tick as s, or in a recording of the same
 // moment. Only then can s be in that row.
 func (b *builder) open(s *view.Step) bool {
-	return len(b.rows) > 0 && b.row().kind == eventful && b.row().after.Tick == s.Tick && b.since(s) <= sameMoment
+	if len(b.rows) == 0 || b.rounds > 0 {
+		return false
+	}
+	return b.row().kind == eventful && b.row().after.Tick == s.Tick && b.since(s) <= sameMoment
 }
 
 // since returns the time from the last row to step s of a recording. It is 0 if this is unknown.
@@ -171,16 +182,17 @@ func (b *builder) newRow(s *view.Step, kind rowKind) {
 }
 
 // addQuiet adds a row that stands for the ticks before step s, which changed nothing. It adds none
-// for fewer than two ticks.
+// for fewer than two ticks, unless they have folded rounds of heartbeats.
 func (b *builder) addQuiet(s *view.Step, ticks int) {
-	if ticks <= 1 || b.previous == nil {
+	if ticks <= 1 && b.rounds == 0 || b.previous == nil {
 		return
 	}
 	first := b.from
 	if len(b.rows) > 0 {
 		first = b.row().last + 1
 	}
-	b.rows = append(b.rows, row{kind: quiet, first: min(first, s.View.Step), last: max(first, s.View.Step-1), after: b.previous, ticks: ticks})
+	b.rows = append(b.rows, row{kind: quiet, first: min(first, s.View.Step), last: max(first, s.View.Step-1), after: b.previous, ticks: ticks, rounds: b.rounds})
+	b.rounds = 0
 }
 
 // longPause is the shortest time without steps that a recording shows as a row.
@@ -193,6 +205,18 @@ func (b *builder) addPause(s *view.Step) {
 	}
 }
 
+// markChanges adds a mark for each node that a step has changed.
+func (b *builder) markChanges(s *view.Step) {
+	if !hasGlyph(s) {
+		return
+	}
+	for lane, id := range b.lanes {
+		if g := glyphAt(s, id); g.rank > 0 {
+			b.markChange(s, lane, g)
+		}
+	}
+}
+
 // markChange adds a mark for a step that changed a lane's node. The stages of a Ready share the
 // mark of the message that caused them.
 func (b *builder) markChange(s *view.Step, lane int, g glyph) {
@@ -202,8 +226,12 @@ func (b *builder) markChange(s *view.Step, lane int, g glyph) {
 		b.enter(s, true)
 		return
 	}
-	b.enter(s, free && p.mark == 0 && (stage || !p.taken()) && (b.freeSide(lane) != 0 || !b.wordy))
-	b.mark(s, lane, g, b.freeSide(lane))
+	sides := []int{1, -1}
+	if s.Kind == view.KindDeliver { // the words of a folded message are where those of its arrow would be
+		sides = []int{directionTo(b.laneOf(s.Message.From), lane)}
+	}
+	b.enter(s, free && p.mark == 0 && (stage || !p.taken()) && (b.freeSide(lane, sides) != 0 || !b.wordy))
+	b.mark(s, lane, g, b.freeSide(lane, sides))
 }
 
 // mark adds a mark to the last row, and reserves the gap on one side for its words.
@@ -228,9 +256,9 @@ func (m *mark) add(s *view.Step, g glyph) bool {
 	return true
 }
 
-// freeSide returns the side of a lane on which the last row has room for words, 0 if there is none.
-func (b *builder) freeSide(lane int) int {
-	for _, side := range []int{1, -1} {
+// freeSide returns the first of some sides of a lane on which the last row has room for words, 0 if there is none.
+func (b *builder) freeSide(lane int, sides []int) int {
+	for _, side := range sides {
 		if b.gaps&gapBeside(lane, side) == 0 {
 			return side
 		}

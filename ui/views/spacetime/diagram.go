@@ -53,6 +53,7 @@ type row struct {
 	command     int        // the command that caused the first step
 	after       *view.View // the cluster after the last step
 	ticks       int        // of a quiet row
+	rounds      int        // the folded rounds of heartbeats of a quiet row
 	// pause is the time without steps for which a quiet row of a recording stands.
 	pause time.Duration
 	event *view.Event // of a banner
@@ -102,6 +103,8 @@ type arrow struct {
 	// atReceiver is set if the cross of a message that was lost on its way is before the lane of its receiver. Beside the
 	// sender it would seem to belong to the neighbour, unless the label has room for the receiver's name.
 	atReceiver bool
+	// followers is the number of later messages with the same way that have no arrow of their own.
+	followers int
 }
 
 // direction returns 1 for an arrow to the right, -1 for one to the left.

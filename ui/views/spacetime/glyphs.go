@@ -71,3 +71,13 @@ func glyphAt(s *view.Step, id view.NodeID) (best glyph) {
 	}
 	return best
 }
+
+// hasGlyph reports whether a step has changed any node. Most steps have not.
+func hasGlyph(s *view.Step) bool {
+	for i := range s.Events {
+		if glyphOf(&s.Events[i]).rank > 0 {
+			return true
+		}
+	}
+	return false
+}

@@ -114,7 +114,9 @@ func (g gutter) draw(p *picture, c grid.Canvas) {
 		y, row := p.y(r)+1, &p.rows[r]
 		switch row.kind {
 		case quiet:
-			c.Right(g.tick, y, paint.Faint, p.f.F("%d ticks", row.ticks))
+			if row.ticks > 1 {
+				c.Right(g.tick, y, paint.Faint, p.f.F("%d ticks", row.ticks))
+			}
 			continue
 		case present:
 			g.drawPresent(p, c, y)

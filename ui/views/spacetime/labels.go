@@ -46,7 +46,7 @@ func (p *picture) longestLine(a *arrow) (start, length int) {
 // labelFor returns the longest label that fits into the given number of columns, "" if none does.
 func (p *picture) labelFor(a *arrow, columns int) string {
 	for level := range labelLevels {
-		words := label(a.Message, level)
+		words := a.label(level)
 		if a.breaksOff() && level < labelLevels-1 {
 			words += p.receivers(a)
 		}
@@ -70,6 +70,22 @@ func (p *picture) receivers(a *arrow) string {
 
 // labelLevels is the number of labels that each message has. Level 0 is the longest one.
 const labelLevels = 3
+
+// label returns the label of an arrow at a level. An arrow for several messages has their type and number: "App ×6".
+func (a *arrow) label(level int) string {
+	if a.followers == 0 {
+		return label(a.Message, level)
+	}
+	times := "×" + number(uint64(a.followers+1))
+	if level == labelLevels-1 {
+		return times
+	}
+	word, _, _ := strings.Cut(label(a.Message, level), " ")
+	if a.Reject {
+		word += " ✗"
+	}
+	return word + " " + times
+}
 
 // label returns the label of a message at a level: "App 2/4+1", "App".
 func label(m *view.Message, level int) string {

@@ -69,6 +69,9 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 	if len(m.Entries) > 0 {
 		y = drawParagraph(body, y, "+ "+f.Say(view.SayEntries(m.Entries)))
 	}
+	if a.followers > 0 {
+		y = drawParagraph(body, y, f.F("The arrow also stands for %d later messages of this type on the same way.", a.followers))
+	}
 	return 1 + y
 }
 

@@ -1,6 +1,8 @@
 package spacetime
 
 import (
+	"slices"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -42,6 +44,7 @@ func (p *picture) draw() {
 	p.drawLanes()
 	p.drawMarks()
 	p.drawBanners()
+	p.drawRounds()
 	p.drawTerms()
 	p.drawLabels()
 	p.drawOpenTracks()
@@ -160,4 +163,20 @@ func (p *picture) drawBanners() {
 		words := grid.Clip(p.f.Say(e), p.w-4)
 		p.write((p.w-grid.Width(words))/2-1, y, style, " ", words, " ")
 	}
+}
+
+// drawRounds writes across the lanes how many rounds of heartbeats a row stands for.
+func (p *picture) drawRounds() {
+	for r := p.lo; r < p.hi; r++ {
+		if rounds := p.rows[r].rounds; rounds > 0 {
+			words := grid.Clip(p.f.Plural(rounds, "1 round of heartbeats", "%d rounds of heartbeats"), p.w-2)
+			p.write((p.w-grid.Width(words))/2-1, p.y(r), paint.Heartbeat, " ", words, " ")
+		}
+	}
+}
+
+// hasFolds reports whether the window has a row or an arrow that stands for folded messages.
+func (p *picture) hasFolds() bool {
+	return slices.ContainsFunc(p.rows[p.lo:p.hi], func(r row) bool { return r.rounds > 0 }) ||
+		slices.ContainsFunc(p.arrows, func(a arrow) bool { return a.followers > 0 && a.sent < p.hi && a.end >= p.lo })
 }

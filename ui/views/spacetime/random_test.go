@@ -2,6 +2,7 @@ package spacetime
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
-// randomLine returns a command for a cluster with the given number of nodes. The cluster may refuse
+// randomLine returns a command, or several with semicolons, for a cluster with the given number of nodes. The cluster may refuse
 // it.
 func randomLine(t *rapid.T, nodes int) string {
 	node := func(name string) int { return rapid.IntRange(1, nodes).Draw(t, name) }
@@ -38,6 +39,7 @@ func randomLine(t *rapid.T, nodes int) string {
 		func() string { return fmt.Sprintf("snapshot %d", node("snapshot")) },
 		func() string { return fmt.Sprintf("add %d", nodes) },
 		func() string { return fmt.Sprintf("remove %d", node("gone")) },
+		func() string { return "put k 1;put k 2;put k 3;put k 4" },
 		func() string { return "heal" },
 		func() string { return "read k" },
 		func() string { return "note 語語 two columns wide" },
@@ -60,7 +62,7 @@ func randomFrame(t *rapid.T) *frame.Frame {
 	lines := []string{fmt.Sprintf("cluster nodes=%d seed=%d delay=%d heartbeat=2 snapshot=3 catchup=1", nodes,
 		rapid.IntRange(1, 1000).Draw(t, "seed"), rapid.IntRange(0, 2).Draw(t, "delay")), "run 15"}
 	for range rapid.IntRange(0, 14).Draw(t, "lines") {
-		lines = append(lines, randomLine(t, nodes))
+		lines = append(lines, strings.Split(randomLine(t, nodes), ";")...)
 	}
 	for _, line := range lines {
 		_, _ = s.Do(line) // some fail, because there is no such message or the node is already down
@@ -70,6 +72,7 @@ func randomFrame(t *rapid.T) *frame.Frame {
 		Step: lab.Step, At: lab.Len() - 1, Oldest: lab.Oldest(), Newest: lab.Len() - 1, Settings: lab.Settings(), Summary: &summary.Summary{},
 		Page: frame.SpaceTimePage, Focus: frame.SpaceTimePane, Selected: 1, Commands: func(int) string { return "put 語 1" },
 	}
+	f.Unfolded = rapid.Bool().Draw(t, "unfolded")
 	if rapid.Bool().Draw(t, "past") {
 		f.At = rapid.IntRange(f.Oldest, f.Newest).Draw(t, "at")
 	}
@@ -123,6 +126,10 @@ func checkEnds(t *rapid.T, f *frame.Frame, p *picture) {
 		return
 	}
 	arrived, lost := ended(f, p.rows[p.lo].first, p.rows[p.hi-1].last)
+	folded := foldsOf(f, p.from, p.to) // TestFoldsLoseNothing checks these
+	for _, ids := range []map[int]bool{arrived, lost} {
+		maps.DeleteFunc(ids, func(id int, _ bool) bool { return folded.hides(&view.Message{ID: id}) })
+	}
 	tips := map[[2]int]int{}
 	for i := range p.arrows {
 		a := &p.arrows[i]

@@ -3,6 +3,8 @@ package spacetime
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 )
@@ -10,7 +12,7 @@ import (
 // send adds the arrows of the messages that a send stage gives to the network. The network can lose
 // messages in the same step.
 func (b *builder) send(s *view.Step) {
-	lane, messages := b.laneOf(s.Node), b.sentIn(s)
+	lane, messages := b.laneOf(s.Node), b.withArrows(sentIn(s))
 	for i := range s.Events { // a recording does not know whether a lost message was sent
 		if m, ok := s.Events[i].Subject.(*view.Message); ok && b.recorded && s.Events[i].Kind == view.Lost && !slices.Contains(messages, m) {
 			messages = append(slices.Clip(messages), m)
@@ -41,18 +43,33 @@ func (b *builder) send(s *view.Step) {
 	}
 }
 
-// sentIn returns the messages that a send stage gave to the network, without those that had already
-// arrived.
-func (b *builder) sentIn(s *view.Step) []*view.Message {
+// sentIn returns the messages that a step gave to the network, nil if it is no send stage.
+func sentIn(s *view.Step) []*view.Message {
+	if s.Kind != view.KindStage || s.Stage != view.Send {
+		return nil
+	}
 	for i := range s.Events {
 		if rd, ok := s.Events[i].Subject.(*view.Ready); ok && s.Events[i].Kind == view.Sent {
-			if len(b.early) == 0 {
-				return rd.Messages
-			}
-			return slices.DeleteFunc(slices.Clone(rd.Messages), func(m *view.Message) bool { return slices.Contains(b.early, m.ID) })
+			return rd.Messages
 		}
 	}
 	return nil
+}
+
+// withArrows returns the messages of a send stage that need an arrow: those that are not folded, and have not already
+// arrived. It counts the stage as a folded round if it has a folded heartbeat.
+func (b *builder) withArrows(messages []*view.Message) []*view.Message {
+	needsNone := func(m *view.Message) bool { return b.folds.hides(m) || slices.Contains(b.early, m.ID) }
+	if !slices.ContainsFunc(messages, needsNone) {
+		return messages
+	}
+	if slices.ContainsFunc(messages, func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && b.folds.hides(m) }) {
+		b.rounds++
+	}
+	if !slices.ContainsFunc(messages, func(m *view.Message) bool { return !needsNone(m) }) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(messages), needsNone)
 }
 
 // launch adds the arrow of a message that was sent in a row and a step, and returns its index. If
@@ -60,6 +77,7 @@ func (b *builder) sentIn(s *view.Step) []*view.Message {
 func (b *builder) launch(m *view.Message, row, step int) int {
 	i := len(b.arrows)
 	a := arrow{Message: m, from: max(b.laneOf(m.From), 0), to: b.laneOf(m.To), sent: row, end: never, sentStep: step, endStep: -1, bundle: -1, first: i}
+	a.followers = b.folds.followers(m)
 	for k := i - 1; k >= 0 && step >= 0 && b.arrows[k].sentStep == step; k-- {
 		if b.arrows[k].direction() == a.direction() {
 			a.bundle = b.arrows[k].bundle

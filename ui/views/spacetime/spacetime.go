@@ -4,7 +4,7 @@
 // An arrow goes down beside the lane of its sender, on a track, until the row in which the message
 // arrives. From there it goes to the receiver.
 //
-// A builder turns steps into a diagram of rows, marks and arrows. choose selects the rows that the
+// A builder turns steps into a diagram of rows, marks and arrows, without the messages that are folded. choose selects the rows that the
 // pane shows. A picture draws these rows on a sheet, where lines that meet are joined, and copies
 // the sheet to the screen.
 package spacetime
@@ -48,9 +48,22 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	p.fade(body)
 	p.addHitAreas(body, left.width)
 	p.describe(panel)
-	if p.lo == 0 && p.from > 0 {
-		// The steps that a screen may read do not fill the pane.
-		c.Text(4+grid.Width(f.T("space-time")), 0, paint.Dim, f.F("from step %d on ", p.from))
+	p.annotateTitle(c)
+}
+
+// annotateTitle writes after the title what the diagram leaves out.
+func (p *picture) annotateTitle(c grid.Canvas) {
+	f := p.f
+	x := 4 + grid.Width(f.T("space-time"))
+	if p.lo == 0 && p.from > 0 { // the steps that a screen may read do not fill the pane
+		x = c.Text(x, 0, paint.Dim, f.F("from step %d on ", p.from))
+	}
+	switch {
+	case f.NoKeys:
+	case f.Unfolded:
+		c.Text(x, 0, paint.Dim, f.F("(%s folds) ", f.Key("unfold", "O")))
+	case p.hasFolds():
+		c.Text(x, 0, paint.Dim, f.F("(%s unfolds) ", f.Key("unfold", "O")))
 	}
 }
 

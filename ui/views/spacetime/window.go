@@ -30,7 +30,9 @@ func choose(f *frame.Frame, width, rows int) window {
 			below = rows * 2 / 3
 		}
 		w := d.window(now+1+max(below, rows-1-now), rows)
-		if r := d.rowOfItem(selected); selected.Kind == frame.Nothing || r >= w.lo && r < w.hi {
+		r := d.rowOfItem(selected)
+		atEdge := r == 0 && d.from > f.Oldest // the arrow keys need the steps before the diagram
+		if selected.Kind == frame.Nothing || r >= w.lo && r < w.hi && !atEdge {
 			*scrolled = 0
 			return w
 		}

@@ -1,0 +1,85 @@
+package spacetime
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+	"pgregory.net/rapid"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+)
+
+// sixPuts has six puts between rounds of heartbeats.
+var sixPuts = slices.Concat([]string{"cluster seed=1", "until leader != 0", "settle", "run 5"}, slices.Repeat([]string{"put x 1"}, 6), []string{"settle", "run 5"})
+
+func drawn(f *frame.Frame, w, h int) string {
+	g := grid.New(w, h)
+	Draw(f, g.Canvas())
+	return g.Render(grid.Plain())
+}
+
+func TestSixPutsAreNoKnot(t *testing.T) {
+	f := frametest.Of(t, frame.SpaceTimePage, sixPuts...)
+	check(t, f, 100, 50)
+	f.Unfolded = true
+	if got := drawn(f, 100, 200); strings.Contains(got, "×") || strings.Contains(got, "rounds") || !strings.Contains(got, "(O folds)") {
+		t.Errorf("the unfolded diagram is\n%s", got)
+	}
+}
+
+func TestTheRoundOfTheShownStepHasArrows(t *testing.T) {
+	f := frametest.Of(t, frame.SpaceTimePage, sixPuts...)
+	for f.At = 0; f.At <= f.Newest; f.At++ {
+		d := build(f, 0, f.Newest, 80)
+		for _, m := range f.View().Messages {
+			if isHeartbeat(m.Message) && !slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.ID == m.ID }) {
+				t.Fatalf("#%d is in flight at step %d, but has no arrow", m.ID, f.At)
+			}
+		}
+	}
+}
+
+// contents counts what a diagram stands for: the steps of its marks, and its messages by their way and by what has
+// become of them at the shown step. rounds is the number of steps that have sent heartbeats.
+func contents(d *diagram, at int) (counts map[string]int, rounds int) {
+	counts = map[string]int{}
+	sends := map[int]bool{}
+	for _, m := range d.marks {
+		for _, s := range m.steps {
+			if s != nil {
+				counts[fmt.Sprint("mark of step ", s.View.Step, " in lane ", m.lane)]++
+			}
+		}
+	}
+	for _, a := range d.arrows {
+		if a.Type == raftpb.MsgHeartbeat {
+			sends[a.sentStep] = true
+		}
+		if !isHeartbeat(a.Message) {
+			counts[fmt.Sprint(a.From, a.To, a.Type, a.Reject, a.outcome, a.sentStep > at, a.endStep > at)] += 1 + a.followers
+		}
+	}
+	for _, r := range d.rows {
+		rounds += r.rounds
+	}
+	return counts, rounds + len(sends)
+}
+
+func TestFoldsLoseNothing(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		f := randomFrame(t)
+		f.Unfolded = false
+		folded, foldedRounds := contents(build(f, f.Oldest, f.Newest, 100), f.At)
+		f.Unfolded = true
+		all, rounds := contents(build(f, f.Oldest, f.Newest, 100), f.At)
+		if !maps.Equal(folded, all) || foldedRounds != rounds {
+			t.Fatalf("the folded diagram has %d rounds and %v, the whole one %d and %v", foldedRounds, folded, rounds, all)
+		}
+	})
+}
