@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -35,7 +36,11 @@ func moves(m *Model) bool {
 		return false
 	}
 	shows := func(p frame.Pane) bool { return !m.layout().Panes[p].Empty() }
-	switch s := m.trace.step(m.at); s.Kind {
+	s := m.trace.step(m.at)
+	if answers := slices.ContainsFunc(s.Events, isAnswer); (answers || s.Kind == view.KindRequest) && shows(frame.MessagesPane) {
+		return true
+	}
+	switch s.Kind {
 	case view.KindStage:
 		return s.Stage < view.TriggerSnapshot && (shows(frame.FieldsPane) || s.Stage == view.Send && shows(frame.MessagesPane))
 	case view.KindDeliver, view.KindNetwork, view.KindTick:
@@ -43,3 +48,5 @@ func moves(m *Model) bool {
 	}
 	return false
 }
+
+func isAnswer(e view.Event) bool { return e.Kind == view.Acknowledged }

@@ -40,19 +40,18 @@ const (
 	flatBoxHeight = 3
 	// voteBoxHeight is the height of a box with the vote, the indexes, the timer and the log.
 	voteBoxHeight = 6
-	// Boxes can be narrower if this puts all of them in one row, so that messages can travel between them. A pane that is
-	// higher than narrowBoxHeight has room for two rows instead.
-	narrowBoxWidth  = 20
+	// Boxes can be as narrow as slimBoxWidth if this saves a row of boxes. In one row, messages can travel between them.
+	// A box that could be higher than narrowBoxHeight has room for its usual width instead.
+	slimBoxWidth    = 10
 	narrowBoxHeight = 9
-	maxNarrowBoxes  = 7
 )
 
 // Boxes divides a pane between the nodes. It places as many boxes side by side as fit, and
 // about the same number in each row. columns is the number of boxes in a row.
 func Boxes(pane grid.Rect, nodes int) (boxes []grid.Rect, columns int) {
-	rows, columns := boxRows(pane.W, nodes)
-	if pane.H <= narrowBoxHeight && narrowBoxes(pane.W, nodes) {
-		rows, columns = 1, nodes
+	rows, columns := boxRows(pane.W, nodes, slimBoxWidth)
+	if pane.H > rows*narrowBoxHeight {
+		rows, columns = boxRows(pane.W, nodes, minBoxWidth)
 	}
 	boxes = make([]grid.Rect, nodes)
 	height := pane.H / rows
@@ -64,16 +63,17 @@ func Boxes(pane grid.Rect, nodes int) (boxes []grid.Rect, columns int) {
 	return boxes, columns
 }
 
-// boxRows returns the number of rows of boxes, and the number of boxes in a row.
-func boxRows(width, nodes int) (rows, columns int) {
-	most := max(min(width/minBoxWidth, nodes), 1)
+// boxRows returns the number of rows of boxes with a least width, and the number of boxes in a row.
+func boxRows(width, nodes, least int) (rows, columns int) {
+	most := max(min(width/least, nodes), 1)
 	rows = (nodes + most - 1) / most
 	return rows, (nodes + rows - 1) / rows
 }
 
-// narrowBoxes reports whether the boxes fit in one row only if they are narrower than minBoxWidth.
-func narrowBoxes(width, nodes int) bool {
-	return nodes <= maxNarrowBoxes && width >= nodes*narrowBoxWidth && width < nodes*minBoxWidth
+// fewestRows returns the least number of rows of boxes. narrow is set if the boxes are narrower than minBoxWidth then.
+func fewestRows(width, nodes int) (rows int, narrow bool) {
+	rows, columns := boxRows(width, nodes, slimBoxWidth)
+	return rows, columns > 1 && width/columns < minBoxWidth
 }
 
 // The sections of the cluster view, from top to bottom. On a wide screen, the events are beside the Ready.
@@ -122,11 +122,7 @@ var (
 // arrangeCluster shows the nodes, the messages in flight, a Ready and the last events.
 func arrangeCluster(body grid.Rect, count int, panes *[Panes]grid.Rect) {
 	wide := body.W >= minBands
-	rows, _ := boxRows(body.W, count)
-	narrow := narrowBoxes(body.W, count)
-	if narrow {
-		rows = 1
-	}
+	rows, narrow := fewestRows(body.W, count)
 	heights, targets := [sections]int{nodes: flatBoxHeight, messages: minMessages}, targets
 	switch {
 	case body.H < littlePage:
@@ -176,7 +172,7 @@ const recordedBox = 8
 // arrangeRecorded shows the nodes, the messages in flight and the last events. On a wide screen, messages and
 // events are side by side.
 func arrangeRecorded(body grid.Rect, count int, panes *[Panes]grid.Rect) {
-	rows, _ := boxRows(body.W, count)
+	rows, _ := boxRows(body.W, count, minBoxWidth)
 	panes[NodesPane], body = above(body, rows*max(min(recordedBox, (body.H-2*minMessages)/rows), minBoxHeight))
 	if body.W >= minBands {
 		panes[MessagesPane], panes[EventsPane] = halves(body)
@@ -234,6 +230,38 @@ func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 	}
 }
 
+// Heights of a view that has the cluster above a detail.
+const (
+	minDetail    = 21 // the least rows of the detail
+	narratorRows = 3  // the rows that a tall status takes from it
+	lowMessages  = 5  // four arrows, and a row for the client
+	highMessages = 8
+	minLogsBelow = 36 // the rows of a detail that has the logs below it
+)
+
+// clusterAbove gives the spare rows of the views logs, progress and kv to the boxes of the nodes and to the messages. It
+// returns the rest of the view. The boxes stay if the detail needs more rows than it gets, because a detail can scroll.
+func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect {
+	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
+	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
+	if !isDetail || s.Unknown != 0 || body.H-rows*voteBoxHeight < minDetail {
+		return body
+	}
+	box, arrows := voteBoxHeight, 0
+	spare := body.H - s.Detail - narratorRows
+	switch {
+	case spare >= rows*narrowBoxHeight+highMessages:
+		box, arrows = narrowBoxHeight, highMessages
+	case spare >= narrowBoxHeight+lowMessages && rows == 1:
+		box, arrows = narrowBoxHeight, lowMessages
+	case spare >= voteBoxHeight+lowMessages && rows == 1:
+		arrows = lowMessages
+	}
+	panes[NodesPane], body = above(body, rows*box)
+	panes[MessagesPane], body = above(body, arrows)
+	return body
+}
+
 // Heights of the panes of the progress view, if they are below one another.
 const (
 	aroundMembers      = 8 // the rows of the progress pane besides one row for each member
@@ -246,14 +274,14 @@ const (
 // screen has the logs below them.
 func arrangeProgress(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 	if body.W < minPair {
-		rows := min(nodes+aroundMembers, max(body.H-minConfig, nodes+tightAroundMembers))
+		rows := min(max(nodes+aroundMembers, body.H*2/3), max(body.H-minConfig, nodes+tightAroundMembers))
 		if body.H-rows < titledConfig {
 			rows = body.H // all members are more important than the configurations
 		}
 		panes[ProgressPane], panes[ConfigPane] = above(body, rows)
 		return
 	}
-	if body.H >= largePage {
+	if body.H >= minLogsBelow {
 		body, panes[LogsPane] = above(body, body.H/2)
 	}
 	panes[ProgressPane], panes[ConfigPane] = beside(body, body.W*55/100)
@@ -273,7 +301,7 @@ const (
 func arrangeKeyValue(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 	left := max(storeKeys+nodes*storeColumn, body.W*2/5)
 	if body.W-left-gap >= operationsWidth {
-		if body.H >= largePage {
+		if body.H >= minLogsBelow {
 			body, panes[LogsPane] = above(body, body.H/2)
 		}
 		panes[StoresPane], panes[OperationsPane] = beside(body, left)
@@ -337,10 +365,7 @@ func (p Page) minHeight(width, nodes int) int {
 	case KeyValuePage, ReadyPage:
 		return 0
 	case ClusterPage:
-		rows, _ := boxRows(width, max(nodes, 1))
-		if narrowBoxes(width, nodes) {
-			rows = 1
-		}
+		rows, _ := fewestRows(width, max(nodes, 1))
 		return max(rows*minBoxHeight, voteBoxHeight) + minMessages
 	}
 	return minPage

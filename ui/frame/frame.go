@@ -156,12 +156,15 @@ func (f *Frame) View() *view.View { return &f.Step(f.At).View }
 // Past reports whether the screen shows an older step than the newest one.
 func (f *Frame) Past() bool { return f.At < f.Newest }
 
-// Quiet reports whether no message was in flight in the last steps. It does not change at every step,
+// RecentSteps is the number of steps that count as recent. They are a few rounds of ticks: a leader sends heartbeats
+// more often.
+const RecentSteps = 100
+
+// Quiet reports whether the recent steps had no message in flight and no client. It does not change at every step,
 // so the layout can depend on it.
 func (f *Frame) Quiet() bool {
-	const steps = 100 // a few rounds of ticks: a leader sends heartbeats more often
-	for i := f.At; i >= f.Oldest && i > f.At-steps; i-- {
-		if len(f.Step(i).View.Messages) > 0 {
+	for i := f.At; i >= f.Oldest && i > f.At-RecentSteps; i-- {
+		if s := f.Step(i); len(s.Messages)+len(s.Requests) > 0 || s.Kind == view.KindRequest {
 			return false
 		}
 	}

@@ -14,6 +14,9 @@ const (
 	FullHeight = 24
 )
 
+// minTallWidth is the least width of a narrow screen that has all panes of a view, one below another. It needs FullHeight.
+const minTallWidth = 44
+
 // tallTimeline is the screen height at which the timeline gets a second row, for its marks.
 const tallTimeline = 30
 
@@ -34,6 +37,8 @@ type Screen struct {
 	Quiet bool
 	// Zoom is the pane that fills the view, NoPane for none.
 	Zoom Pane
+	// Detail is the number of rows that the logs, the progress or the stores need. The cluster gets the spare rows.
+	Detail int
 	// Status is the number of rows that the status needs.
 	Status int
 	// Lesson is the number of rows that the text of a lesson needs, 0 for no lesson.
@@ -84,20 +89,20 @@ func Compute(s Screen) Layout {
 	l.Status, foot = above(foot, 1)
 	l.Next, foot = above(foot, next)
 	l.Panes[TimelinePane], l.Keys = above(foot, timeline)
-	zoom := s.Zoom
+	zoom, cramped := s.Zoom, s.W < minTallWidth || s.H < FullHeight
 	if s.Lesson > 0 {
 		l.Lesson, body = lesson(body, s.Lesson)
-		if zoom == NoPane && !small && body.H < s.Page.minHeight(body.W, s.Nodes) {
+		if zoom == NoPane && !cramped && body.H < s.Page.minHeight(body.W, s.Nodes) {
 			zoom = s.Page.Main()
 		}
 	}
 	switch {
 	case zoom != NoPane:
 		l.Panes[zoom] = body
-	case small:
+	case cramped:
 		arrangeSmall(body, s.Page, &l.Panes)
 	default:
-		s.arrangement()(body, max(s.Nodes, 1), &l.Panes)
+		s.arrangement()(s.clusterAbove(body, &l.Panes), max(s.Nodes, 1), &l.Panes)
 	}
 	if s.Quiet {
 		l.closeMessages()

@@ -28,12 +28,16 @@ func TestClusterPageDividesTheScreen(t *testing.T) {
 		{80, 24, 1, 1, 6, 5, 2, 0},
 		{80, 24, 3, 3, 6, 5, 2, 0},
 		{80, 24, 4, 4, 6, 5, 2, 0},
-		{80, 24, 9, 3, 3, 4, 0, 0},
+		{80, 24, 5, 5, 6, 5, 2, 0},
+		{80, 24, 7, 7, 6, 5, 2, 0},
+		{80, 24, 9, 5, 5, 3, 0, 0},
+		{44, 40, 3, 3, 9, 12, 2, 7},
+		{50, 60, 7, 4, 9, 12, 2, 18},
 		{120, 40, 3, 3, 9, 10, 2, 7},
 		{120, 40, 5, 5, 9, 10, 2, 7},
-		{120, 40, 9, 3, 7, 5, 2, 0},
+		{120, 40, 9, 9, 9, 10, 2, 7},
 		{200, 60, 3, 3, 16, 14, 15, 24},
-		{200, 60, 9, 5, 13, 10, 9, 18},
+		{200, 60, 9, 9, 9, 14, 22, 31},
 		{1000, 500, 9, 9, 22, 14, 449, 458},
 	} {
 		t.Run(fmt.Sprintf("%dx%d with %d nodes", tt.w, tt.h, tt.nodes), func(t *testing.T) {
@@ -62,7 +66,7 @@ func TestClusterPageAtEverySize(t *testing.T) {
 					least = flatBoxHeight
 				}
 				for i, b := range boxes {
-					if b.W < narrowBoxWidth || b.H < least || b.H != boxes[0].H || b.Right() > pane.W || b.Bottom() > pane.H {
+					if b.W < slimBoxWidth || b.H < least || b.H != boxes[0].H || b.Right() > pane.W || b.Bottom() > pane.H {
 						t.Fatalf("%dx%d with %d nodes: box %d of %v is %v", w, h, nodes, i+1, pane, b)
 					}
 					for _, o := range boxes[:i] {
@@ -181,6 +185,26 @@ func TestLargeScreensHaveAnAdditionalPane(t *testing.T) {
 		}
 		if usual := Compute(Screen{W: 120, H: 40, Nodes: 3, Page: page}); !usual.Panes[pane].Empty() {
 			t.Errorf("%v at 120x40: %v is %v, want no such pane", page, pane, usual.Panes[pane])
+		}
+	}
+}
+
+func TestDetailsGiveTheirSpareRowsToTheCluster(t *testing.T) {
+	for _, page := range []Page{LogsPage, ProgressPage, KeyValuePage} {
+		for detail := range 60 {
+			s := Screen{W: 120, H: 40, Nodes: 5, Page: page, Detail: detail, Status: 1 + narratorRows}
+			checkLayout(t, s)
+			l := Compute(s)
+			if l.Panes[NodesPane].H < voteBoxHeight {
+				t.Errorf("%+v: the nodes have %d rows", s, l.Panes[NodesPane].H)
+			}
+			rows, hasMessages := l.Status.Y-l.Panes[page.Main()].Y, !l.Panes[MessagesPane].Empty()
+			if hasMessages && rows < detail || !hasMessages && detail < 20 {
+				t.Errorf("%+v: the detail has %d rows, and the messages have %d", s, rows, l.Panes[MessagesPane].H)
+			}
+		}
+		if l := Compute(Screen{W: 80, H: 24, Nodes: 3, Page: page}); !l.Panes[NodesPane].Empty() {
+			t.Errorf("%v at 80x24 has the nodes", page)
 		}
 	}
 }

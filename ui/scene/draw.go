@@ -74,14 +74,21 @@ func notInFiles(f *frame.Frame, p frame.Pane, c grid.Canvas) {
 	paint.WriteWrapped(body, 3, 0, paint.Dim, why)
 }
 
+// An explanation can take one in narratorShare rows of the screen.
+const narratorShare = 5
+
 // Layout returns the positions of the frame's parts on a screen of w by h.
 func Layout(f *frame.Frame, w, h int) frame.Layout {
-	s := frame.Screen{W: w, H: h, Nodes: len(f.Nodes()), Page: f.Page, Unknown: f.Unknown(), Copied: f.Copied, Zoom: f.Zoom, Quiet: f.Quiet()}
+	s := frame.Screen{W: w, H: h, Nodes: len(f.Nodes()), Page: f.Page, Unknown: f.Unknown(), Copied: f.Copied, Zoom: f.Zoom, Quiet: f.Quiet(), Detail: f.DetailRows()}
 	if f.Lesson != nil {
 		s.Lesson = lesson.Rows(f.Language, f.Lesson, w)
 	}
 	if f.Prompt == nil {
-		s.Status = min(statusRows(f, w), 1+maxNote)
+		most := 1 + maxNote
+		if f.Status.Explains { // no dialog shows the rest of an explanation
+			most = max(most, h/narratorShare)
+		}
+		s.Status = min(statusRows(f, w), most)
 	}
 	return frame.Compute(s)
 }

@@ -63,8 +63,8 @@ func TestOneCutLinkIsNoGap(t *testing.T) {
 	}
 }
 
-// TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected and stays in
-// its row, and so do the parts of the Ready.
+// TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected or is counted. It
+// stays in its row, and so do the parts of the Ready.
 func TestThePictureKeepsItsPlaces(t *testing.T) {
 	for seed := range 3 {
 		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=4", seed, 2+seed), "link all delay=0..1 loss=10%",
@@ -77,12 +77,8 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 					t.Fatalf("%s has moved:\n%s", part, screen)
 				}
 			}
-			if len(f.View().Messages) > 4 {
-				column(t, screen, "── in flight")
-				continue
-			}
-			if len(frametest.Items(f, frame.Message)) != len(f.View().Messages) {
-				t.Fatalf("not all messages can be selected:\n%s", screen)
+			if hidden := len(f.View().Messages) - len(frametest.Items(f, frame.Message)); hidden > 0 {
+				column(t, screen, fmt.Sprintf(" %d not drawn", hidden))
 			}
 			for _, a := range f.HitAreas {
 				if a.Pane != frame.MessagesPane {
@@ -150,7 +146,7 @@ func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
 func TestEveryNodeShowsItsTimer(t *testing.T) {
 	for nodes := 1; nodes <= view.MaxNodes; nodes++ {
 		screen := smallest(frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick all"))
-		if timers := regexp.MustCompile(`━─* 1 of `).FindAllString(screen, -1); len(timers) != nodes {
+		if timers := regexp.MustCompile(` 1 of 1\d`).FindAllString(screen, -1); len(timers) != nodes {
 			t.Errorf("%d of %d timers are shown:\n%s", len(timers), nodes, screen)
 		}
 	}

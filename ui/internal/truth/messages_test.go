@@ -17,20 +17,23 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: messages", source: []string{"ui/views/messages/"}, steps: 2, speak: speakMessages,
-		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks()),
+		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks(),
+			clientChecks()),
 	})
 }
 
 // speakMessages draws the messages as arrows, and as a list. It selects the oldest message of each kind.
 func speakMessages(m *moment) {
 	about, f := topic{asked: "the messages in flight"}, m.frameWithoutFiles(frame.ClusterPage, m.v.Nodes[0].ID)
-	m.judgeDrawing(about, drawing{}, 160, 20, func(c grid.Canvas) {
-		for i, n := range m.v.Nodes { // the arrows hang below the boxes of the nodes
-			f.Hit(frame.NodesPane, c, grid.Rect{X: i * 160 / len(m.v.Nodes), W: 10, H: 1}, frame.Item{Kind: frame.Node, Node: n.ID})
-		}
-		messages.Draw(f, c.Sub(grid.Rect{Y: 1, W: 160, H: 19}))
-	})
-	f.HitAreas = nil
+	for _, rows := range []int{19, 4} {
+		m.judgeDrawing(about, drawing{}, 160, 1+rows, func(c grid.Canvas) {
+			for i, n := range m.v.Nodes { // the arrows hang below the boxes of the nodes
+				f.Hit(frame.NodesPane, c, grid.Rect{X: i * 160 / len(m.v.Nodes), W: 10, H: 1}, frame.Item{Kind: frame.Node, Node: n.ID})
+			}
+			messages.Draw(f, c.Sub(grid.Rect{Y: 1, W: 160, H: rows}))
+		})
+		f.HitAreas = nil
+	}
 	m.judgeDrawing(about, drawing{}, 160, 4, func(c grid.Canvas) { messages.Draw(f, c) })
 	seen := map[string]bool{}
 	for _, flight := range m.v.Messages {
@@ -63,7 +66,7 @@ func (s *statement) waitingRequest(id uint64) (request *view.Request, step int) 
 // namesOldestRequest reports whether the first argument names the oldest request, and whether so many others wait.
 func (s *statement) namesOldestRequest(others int) bool {
 	r, _ := s.waitingRequest(s.v.Requests[0].ID)
-	return r != nil && s.text(0) == fmt.Sprintf("%s via %v", r.Asks(), r.Node) && len(s.v.Requests) == others+1
+	return r != nil && s.text(0) == grid.Clip(fmt.Sprintf("%s via %v", r.Asks(), r.Node), 32) && len(s.v.Requests) == others+1
 }
 
 // isOverwritten reports whether a put was in a log, and another entry is committed in each place that it had.
@@ -122,6 +125,9 @@ func messageListChecks() checks {
 		}),
 		": nothing":      fact(func(s *statement) bool { return len(s.v.Messages) == 0 }),
 		" · %d–%d of %d": fact(func(s *statement) bool { return s.int(1) <= s.int(2) && s.int(2) == len(s.v.Messages) }),
+		"%d not drawn": fact(func(s *statement) bool {
+			return len(s.v.Messages)-s.int(0) == count(s.rowsWith("●"), func(row string) bool { return strings.Contains(row, "Msg") })
+		}),
 		"sent at tick %d": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return s.step(s.sendingStep(m.ID)).Tick == s.int(0) })
 		}),

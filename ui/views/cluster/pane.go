@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -14,9 +15,10 @@ import (
 	"raftviz/ui/paint"
 )
 
-// A box has these details only if it is wide enough. minTermWidth and minMarkWidth are widths of the whole box,
-// the others are the width of the space for text.
+// A box has these details only if it is wide enough. minPaddedWidth, minTermWidth and minMarkWidth are widths of the
+// whole box, the others are the width of the space for text.
 const (
+	minPaddedWidth  = 20 // there is a blank between the border and the text
 	minAlignedWidth = 25 // the values begin in the same column
 	minTermWidth    = 26 // the title has the word "term"
 	minMarkWidth    = 30 // the selected box has the mark ▸
@@ -35,13 +37,16 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	boxes, columns := frame.Boxes(grid.Rect{W: c.W(), H: c.H()}, len(nodes))
 	p := pane{f: f, narrowest: c.W() / columns}
-	switch inner := p.narrowest - 4; {
+	if !p.slim() {
+		p.pad = 1
+	}
+	switch inner := p.room(); {
 	case inner >= minWideWidth:
 		p.label = wideLabel
 	case inner >= minAlignedWidth:
 		p.label = grid.Width(f.T("voters")) + 1
 	}
-	p.strip = paint.NewStrip(f.Language, logsOf(nodes), p.narrowest-4-max(p.label, 5))
+	p.placeStrip(logsOf(nodes))
 	for i, n := range nodes {
 		p.n, p.was = n, n
 		if before := f.Before(); before != nil && !(f.Live && f.Playing) {
@@ -98,6 +103,8 @@ type pane struct {
 	strip  paint.Strip
 	// narrowest is the width of the narrowest box.
 	narrowest int
+	// pad is the number of blanks between the border and the text, and stripColumn the column of the first tile.
+	pad, stripColumn int
 	// label is the least width of a label with the gap after it. It is 0 if the values need not
 	// begin in the same column.
 	label int
@@ -105,8 +112,28 @@ type pane struct {
 	// room for the row of the store or of the votes.
 	rows             []row
 	noStore, noVotes bool
-	// flat is set if the box has only one row, and timed once its timer is drawn.
-	flat, timed bool
+	// flat is set if the box has only one row, high if it has minHighRows, and timed once its timer is drawn.
+	flat, high, timed bool
+}
+
+// slim reports whether the boxes have only the shortest form of each row.
+func (p *pane) slim() bool { return p.narrowest < minPaddedWidth }
+
+// room returns the width of the text in the narrowest box.
+func (p *pane) room() int { return p.narrowest - 2 - 2*p.pad }
+
+// placeStrip chooses the entries that the boxes show. In a slim box, the tiles also get the room of the word "log".
+func (p *pane) placeStrip(nodes []*view.Node) {
+	if !p.slim() {
+		p.strip = paint.NewStrip(p.f.Language, nodes, p.room()-max(p.label, 5))
+		p.stripColumn = p.valueColumn(p.strip.Scale)
+		return
+	}
+	p.strip = paint.NewStrip(p.f.Language, nodes, p.room())
+	for p.strip.Scale != p.f.T("log") && p.stripColumn < grid.Width(p.strip.Scale) {
+		p.stripColumn = grid.Width(p.strip.Scale)
+		p.strip = paint.NewStrip(p.f.Language, nodes, p.room()-p.stripColumn)
+	}
 }
 
 // draw draws the box of node n.
@@ -121,7 +148,7 @@ func (p *pane) draw(c grid.Canvas) {
 	inner := c.Box(style, border)
 	p.title(c, style)
 	p.foot(c, style)
-	inner = inner.Sub(grid.Rect{X: 1, W: inner.W() - 2, H: inner.H()})
+	inner = inner.Sub(grid.Rect{X: p.pad, W: inner.W() - 2*p.pad, H: inner.H()})
 	if p.n.Unobserved() {
 		p.unobserved(inner)
 		return
@@ -131,7 +158,7 @@ func (p *pane) draw(c grid.Canvas) {
 	if n := p.n; !p.timed && n.Up && n.Ready == nil && !n.ReadyWaiting && !n.Watched && !p.f.Recorded() { // the lower border is free
 		edge := c.Sub(grid.Rect{X: 1, Y: c.H() - 1, W: c.W() - 2, H: 1})
 		edge.Clear()
-		p.timer(edge.Sub(grid.Rect{X: 1, W: inner.W(), H: 1}))
+		p.timer(edge.Sub(grid.Rect{X: p.pad, W: inner.W(), H: 1}))
 	}
 	p.details(inner.Sub(grid.Rect{Y: rows, W: inner.W(), H: inner.H() - rows}))
 	if !p.n.Up {
@@ -147,14 +174,8 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 	if p.n.ID == p.f.Selected && p.narrowest >= minMarkWidth {
 		name = "▸ " + name
 	}
-	words := s.Words(p.f.Language)
-	choices := make([]string, 0, len(words)+1)
-	for _, w := range words {
-		choices = append(choices, s.Glyph+" "+w)
-	}
-	choices = append(choices, words[len(words)-1])
 	if p.narrowest < minTermWidth {
-		term, choices = fmt.Sprintf("t%d", p.n.Term), append(choices, s.Glyph)
+		term = "t" + strconv.FormatUint(p.n.Term, 10)
 	}
 	termStyle := paint.Term(p.n.Term)
 	if p.n.Term != p.was.Term {
@@ -163,11 +184,29 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 	if p.n.Role != p.was.Role || p.n.Up != p.was.Up {
 		s.Style |= grid.Highlight
 	}
-	role := grid.Fit(c.W()-6-grid.Width(term)-grid.Width(name), choices...)
-	x := c.Text(1, 0, paint.Text, " ")
+	blank, width := " "[:p.pad], c.W()
+	if p.slim() {
+		width = p.narrowest
+	}
+	role := p.role(s, width-3-3*p.pad-grid.Width(term)-grid.Width(name))
+	x := c.Text(1, 0, paint.Text, blank)
 	x = paint.Write(c, x, 0, c.W()-2, paint.In(paint.Strong, name), paint.In(s.Style, role))
 	c.Text(x, 0, border, " ")
-	paint.WriteRight(c, c.W()-1, 0, paint.In(border, " "), paint.In(termStyle, term), paint.In(border, " "))
+	paint.WriteRight(c, c.W()-1, 0, paint.In(border, blank), paint.In(termStyle, term), paint.In(border, blank))
+}
+
+// role returns the symbol and the longest word of a state that fit in room columns, or only one of the two.
+func (p *pane) role(s paint.State, room int) string {
+	words := s.Words(p.f.Language)
+	for _, w := range words {
+		if len("* ")+grid.Width(w) <= room {
+			return s.Glyph + " " + w
+		}
+	}
+	if short := words[len(words)-1]; grid.Width(short) <= room || p.narrowest >= minTermWidth {
+		return grid.Clip(short, room)
+	}
+	return s.Glyph
 }
 
 // watched marks the box of a node that runs in another process, if this process receives the node's
@@ -176,21 +215,21 @@ const watched say.Word = "watched"
 
 // foot writes the state of the node's Ready on the lower border.
 func (p *pane) foot(c grid.Canvas, border grid.Style) {
-	room, y := p.narrowest-4, c.H()-1
-	if p.n.Watched {
+	room, y, blank := p.room(), c.H()-1, paint.In(border, " "[:p.pad])
+	if hasReady := p.n.Ready != nil || p.n.ReadyWaiting; p.n.Watched && !(hasReady && p.slim()) {
 		room -= grid.Width(p.f.Say(watched)) + 2
-		paint.WriteRight(c, c.W()-1, y, paint.In(border, " "), paint.In(paint.Dim, p.f.Say(watched)), paint.In(border, " "))
+		paint.WriteRight(c, c.W()-1, y, blank, paint.In(paint.Dim, p.f.Say(watched)), blank)
 	}
 	if p.n.Ready != nil {
-		paint.Write(c, 1, y, c.W(), paint.In(border, " "), paint.In(paint.AccentStrong, stage(p.n, room)), paint.In(border, " "))
+		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.AccentStrong, stage(p.n, room)), blank)
 	} else if p.n.ReadyWaiting {
-		paint.Write(c, 1, y, c.W(), paint.In(border, " "), paint.In(paint.Accent, grid.Clip(p.f.T("▷ a Ready waits"), room)), paint.In(border, " "))
+		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ a Ready waits"), "▷ Ready")), blank)
 	}
 }
 
 // stage returns the next stage of a node's Ready: "Ready #3 ▶ send". If there is no room for
 // the longest stage name, it leaves out "Ready", and then also the number. So the text has the same
-// form for all stages.
+// form for all stages. A slim box can have only the first word of the name.
 func stage(n *view.Node, room int) string {
 	stage := fmt.Sprintf("▶ %v", n.Stage)
 	number := fmt.Sprintf("#%d ", n.Ready.Number)
@@ -204,5 +243,9 @@ func stage(n *view.Node, room int) string {
 	case room >= len(number)+longest:
 		stage = number + stage
 	}
-	return grid.Clip(stage, room)
+	if grid.Width(stage) <= room || n.Ready.Foreign {
+		return grid.Clip(stage, room)
+	}
+	verb, _, _ := strings.Cut(stage, "-")
+	return grid.Fit(room, n.Stage.String(), verb)
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -34,7 +35,7 @@ func (p *pane) progress(c grid.Canvas, pr *view.Progress) {
 // matches draws the match index of each follower in one row. If there is room, it adds the state of each follower that is
 // not in state replicate. If there is no room for the names, it counts the members that have the leader's whole log.
 func (p *pane) matches(c grid.Canvas) {
-	var long, short []paint.Piece
+	long, short := make([]paint.Piece, 0, 4*view.MaxNodes), make([]paint.Piece, 0, 3*view.MaxNodes)
 	complete, last := 0, p.n.Log.Last()
 	for _, pr := range p.n.Progress {
 		if pr.Match >= last {
@@ -43,9 +44,9 @@ func (p *pane) matches(c grid.Canvas) {
 		if pr.ID == p.n.ID {
 			continue
 		}
-		match := []paint.Piece{paint.Label(p.f.Node(pr.ID) + " "), paint.Plain(fmt.Sprint(pr.Match))}
-		if len(short) > 0 {
-			match[0].Text = "  " + match[0].Text
+		match := []paint.Piece{paint.Plain("  "), paint.Label(p.f.Node(pr.ID) + " "), paint.Plain(strconv.FormatUint(pr.Match, 10))}
+		if len(short) == 0 {
+			match = match[1:]
 		}
 		long, short = append(long, match...), append(short, match...)
 		if pr.State != view.StateReplicate {

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -45,17 +46,20 @@ func (p *pane) quorum(c grid.Canvas) bool {
 }
 
 // gauge draws a square for each voter that a quorum needs, and fills one for each voter that agrees. A joint
-// configuration has two groups of squares. subject names what they agree to, "" for an election.
+// configuration has two groups of squares. subject names what they agree to, "" for an election. A box without room
+// for the squares has the number of these voters.
 func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.NodeID) bool) {
-	var squares, counts []string
+	var squares, counts, numbers []string
 	for _, voters := range [][]view.NodeID{p.n.Config.Voters, p.n.Config.Outgoing} {
 		has, need := 0, len(voters)/2+1
 		for _, id := range voters {
-			if agrees(id) && has < need {
+			if agrees(id) {
 				has++
 			}
 		}
 		if len(voters) > 0 {
+			numbers = append(numbers, strconv.Itoa(has))
+			has = min(has, need)
 			squares = append(squares, strings.Repeat("■", has)+strings.Repeat("□", need-has))
 			counts = append(counts, p.f.F("%d of %d", has, need))
 		}
@@ -66,6 +70,9 @@ func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.Node
 	}
 	room := c.W() - p.valueColumn(label)
 	value := paint.Fitting(room, []paint.Piece{paint.In(style, strings.Join(squares, " & "))}, []paint.Piece{paint.In(style, " "+words)})
+	if p.slim() && paint.Width(value) > room {
+		value = []paint.Piece{paint.In(style, strings.Join(numbers, "&"))}
+	}
 	if subject != "" {
 		after, before := paint.Label(p.f.T(" for ")+subject), subject+" "+label
 		if paint.Width(value)+grid.Width(after.Text) <= room {

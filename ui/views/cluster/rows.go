@@ -21,9 +21,12 @@ type row struct {
 // The ranks of the rows of the votes and of the store, except in a recording.
 const votesRank, storeRank = 4, 5
 
+// minHighRows is the least number of rows in a box that can spare two for a notice.
+const minHighRows = 6
+
 // drawRows draws the rows for which the box has room, and returns their number.
 func (p *pane) drawRows(c grid.Canvas) int {
-	p.flat = c.H() == 1
+	p.flat, p.high = c.H() == 1, c.H() >= minHighRows
 	p.listRows(c)
 	room := c.H()-len(p.rows) >= len(p.n.Progress)-1 // for all followers
 	for i := range p.n.Progress {
@@ -67,23 +70,30 @@ func (p *pane) listRows(c grid.Canvas) {
 		row{commit, (*pane).commit},
 		row{timer, (*pane).timer},
 		row{log, (*pane).log},
-		row{7, func(p *pane, c grid.Canvas) { p.strip.Ruler(c, p.valueColumn(p.strip.Scale), 0) }},
+		row{7, func(p *pane, c grid.Canvas) { p.strip.Ruler(c, p.stripColumn, 0) }},
 		row{storeRank, (*pane).kv},
 		row{6, (*pane).disk},
 	)
 	if p.n.Failure != nil {
 		p.rows = slices.Replace(p.rows, 2, 3, p.failure(c)...) // instead of the timer
 	}
-	if p.narrowest < minTermWidth {
+	if p.narrowest < minTermWidth && p.room() >= len("applied 10") {
 		p.rows = slices.Insert(p.rows, 2, row{storeRank, func(p *pane, c grid.Canvas) { p.labelled(c, p.f.T("applied"), p.applied()) }})
 	}
 	switch cfg := p.n.Config; {
 	case cfg == nil:
+	case cfg.Joint() && p.slim():
+		p.notice(-2, paint.Warn, strings.TrimSpace(p.f.T("  joint")))
 	case cfg.Joint():
 		p.rows = append(p.rows, row{-2, (*pane).config}) // it changes which majorities are needed, so it is important
-	case len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes):
+	case len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes) && !p.slim():
 		p.rows = append(p.rows, row{20, (*pane).config})
 	}
+	p.listNotices()
+}
+
+// listNotices adds the rows for the faults of the node, and for a transfer of its leadership.
+func (p *pane) listNotices() {
 	if at := p.n.CrashAt; at != view.NoStage {
 		p.notice(0, paint.Bad, p.f.F("✗ will crash before %s", at), p.f.F("✗ crash at %s", at), "✗ at "+at.String())
 	}
@@ -101,7 +111,7 @@ func (p *pane) listRows(c grid.Canvas) {
 		p.notice(0, paint.Bad, p.f.F("✗ Ready loop: %s", p.n.Loop), p.f.T("✗ own Ready loop"))
 	}
 	if to := p.n.Transferee; to != 0 {
-		p.notice(-1, paint.Warn, p.f.F("→ transferring leadership to %s", to), p.f.F("→ transfer to %s", to))
+		p.notice(-1, paint.Warn, p.f.F("→ transferring leadership to %s", to), p.f.F("→ transfer to %s", to), "★ → "+p.f.Node(to))
 	}
 }
 
@@ -118,7 +128,7 @@ func (p *pane) listRecorded() {
 		p.notice(0, paint.Bad, p.whyDown())
 	}
 	p.rows = append(p.rows, row{3, (*pane).log})
-	add(5, view.FactLog, func(p *pane, c grid.Canvas) { p.strip.Ruler(c, p.valueColumn(p.strip.Scale), 0) })
+	add(5, view.FactLog, func(p *pane, c grid.Canvas) { p.strip.Ruler(c, p.stripColumn, 0) })
 	add(6, view.FactStore, (*pane).kv)
 	add(4, view.FactConfig, (*pane).config)
 }
@@ -132,25 +142,57 @@ func (p *pane) known(facts view.Facts, n uint64) string {
 }
 
 // notice adds a row with a text. The texts have the same meaning, and the first one that fits is
-// drawn.
+// drawn. If none fits, a high box breaks the last one after a hyphen or a blank, and a slim one leaves out its symbol.
 func (p *pane) notice(rank int, style grid.Style, texts ...string) {
-	p.rows = append(p.rows, row{rank, func(_ *pane, c grid.Canvas) { c.Text(0, 0, style, grid.Fit(c.W(), texts...)) }})
+	add := func(texts ...string) {
+		p.rows = append(p.rows, row{rank, func(_ *pane, c grid.Canvas) { c.Text(0, 0, style, grid.Fit(c.W(), texts...)) }})
+	}
+	last := texts[len(texts)-1]
+	bare := strings.TrimPrefix(last, "✗ ")
+	cut := strings.LastIndexAny(grid.Clip(last, p.room()+1), "- ") + 1
+	switch {
+	case grid.Width(last) <= p.room():
+		add(texts...)
+	case p.slim() && grid.Width(bare) <= p.room():
+		add(bare)
+	case p.high && cut > len("✗ "):
+		add(strings.TrimSpace(last[:cut]))
+		add(last[cut:])
+	default:
+		add(texts...)
+	}
 }
 
 // valueColumn returns the column in which the value after a label begins.
-func (p *pane) valueColumn(label string) int { return max(p.label, grid.Width(label)+1, 5) }
+func (p *pane) valueColumn(label string) int {
+	if p.slim() {
+		return grid.Width(label) + 1
+	}
+	return max(p.label, grid.Width(label)+1, 5)
+}
 
-// labelled draws a label and a value.
+// minLabelWidth is the least width in which a shortened label can be recognized.
+const minLabelWidth = 4
+
+// labelled draws a label and a value. A slim box shortens the label before it cuts a number.
 func (p *pane) labelled(c grid.Canvas, label string, value ...paint.Piece) {
+	if room := c.W() - paint.Width(value) - 1; p.slim() && room >= minLabelWidth {
+		label = grid.Clip(label, room)
+	}
 	c.Text(0, 0, paint.Dim, label)
 	paint.Write(c, p.valueColumn(label), 0, c.W(), value...)
 }
 
-// pair draws two labelled values side by side.
+// pair draws two labelled values side by side. A slim box can have only the first one.
 func (p *pane) pair(c grid.Canvas, a string, av paint.Piece, b string, bv paint.Piece) {
 	p.labelled(c, a, av)
 	x := max(c.W()/2, p.valueColumn(a)+grid.Width(av.Text)+2)
-	paint.Write(c, x, 0, c.W(), paint.Label(b+" "), bv)
+	if p.slim() {
+		x = p.valueColumn(a) + grid.Width(av.Text) + 1
+	}
+	if !p.slim() || x+grid.Width(b)+1+grid.Width(bv.Text) <= p.room() {
+		paint.Write(c, x, 0, c.W(), paint.Label(b+" "), bv)
+	}
 }
 
 // value returns a value of a node. It is highlighted if the shown step has changed it.
@@ -191,8 +233,8 @@ func (p *pane) commit(c grid.Canvas) {
 		if p.narrowest >= minTermWidth {
 			x = c.Text(x, 0, paint.Dim, "kv ")
 			paint.Write(c, x, 0, c.W(), p.keys(c.W()-x)...)
-		} else if p.n.KV.Len() > 0 {
-			paint.Write(c, x, 0, c.W(), p.keys(c.W())...)
+		} else if keys := p.keys(c.W()); p.n.KV.Len() > 0 && (!p.slim() || x+paint.Width(keys) <= c.W()) {
+			paint.Write(c, x, 0, c.W(), keys...)
 		}
 		return
 	}
@@ -241,7 +283,10 @@ func (p *pane) timer(c grid.Canvas) {
 	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
 		count = paint.Changed
 	}
-	end := c.Right(c.W(), 0, count, paint.OutOf(p.f.Language, now, limit)) - 1
+	end := c.W()
+	if text := paint.OutOf(p.f.Language, now, limit); grid.Width(text) <= end {
+		end = c.Right(end, 0, count, text) - 1
+	}
 	// The label gives way to the bar. Its room does not depend on the count, so that it stays while the timer runs.
 	x := p.valueColumn(label)
 	if x+minTimerWidth > c.W() {
@@ -295,12 +340,14 @@ func (p *pane) log(c grid.Canvas) {
 		return
 	}
 	first, label := p.strip.Scale, p.strip.Scale
-	if long := p.f.T("log") + " " + first; first != p.f.T("log") && grid.Width(long) < p.valueColumn(first) {
+	if long := p.f.T("log") + " " + first; first != p.f.T("log") && grid.Width(long) < p.stripColumn {
 		label = long
 	}
-	c.Text(0, 0, paint.Dim, label)
-	p.strip.Draw(c, p.valueColumn(first), 0, p.n)
-	p.strip.MarkChanges(c, p.valueColumn(first), 0, p.was, p.n)
+	if p.stripColumn > 0 {
+		c.Text(0, 0, paint.Dim, label)
+	}
+	p.strip.Draw(c, p.stripColumn, 0, p.n)
+	p.strip.MarkChanges(c, p.stripColumn, 0, p.was, p.n)
 }
 
 // kv draws the keys and values of the store for which there is room.
@@ -354,8 +401,12 @@ func (p *pane) disk(c grid.Canvas) {
 	if d.Snapshot > 0 {
 		snapshot = number(p.f.T("  snapshot "), d.Snapshot)
 	}
-	votes := append(number(p.f.T("  term "), d.Term), paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(d.Vote)))
 	label := p.f.T("disk")
+	if p.slim() {
+		p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number("", d.Last), buffered)...)
+		return
+	}
+	votes := []paint.Piece{paint.Label(p.f.T("  term ")), paint.Plain(strconv.FormatUint(d.Term, 10)), paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(d.Vote))}
 	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number(p.f.T("last "), d.Last), number(commit, d.Commit), buffered, snapshot, votes)...)
 }
 

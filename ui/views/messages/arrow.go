@@ -19,6 +19,8 @@ type arrow struct {
 	fate fate
 }
 
+func (a arrow) exists() bool { return a.Message != nil }
+
 // fate is the state of a message after the shown step.
 type fate uint8
 
@@ -53,13 +55,60 @@ func (t track) fill(first, last int, style grid.Style, rightwards, leftwards run
 	t.Repeat(t.left(first, last), 0, last-first+1, style, rightwards)
 }
 
+// travelled draws the way from the sender to the cell head, with a label that follows the head.
+func (t track) travelled(head int, style grid.Style, label string) {
+	t.fill(1, head, style, '─', '─')
+	if first := head - grid.Width(label); first > 0 { // the whole label has left the sender
+		t.Text(t.left(first, head-1), 0, style, label)
+	}
+}
+
+// ahead draws the way from the cell head to the receiver.
+func (t track) ahead(head int, style grid.Style) {
+	t.fill(head+1, t.length, paint.Faint, '·', '·')
+	t.fill(t.length, t.length, style, '▷', '◁')
+}
+
+// spare returns the number of columns beyond a cell, and behind the sender. The first two columns are for a mark.
+func (t track) spare(cell int) (beyond, behind int) {
+	const mark = 2
+	if t.by < 0 {
+		return t.from - cell - mark, t.W() - t.from - 1
+	}
+	return t.W() - t.from - cell - 1, t.from - mark
+}
+
+// aside draws a text beyond a cell, or behind the sender if it only has room there.
+func (t track) aside(cell int, style grid.Style, text string) {
+	width := grid.Width(text)
+	first := cell + 1
+	if beyond, behind := t.spare(cell); width > beyond && behind > beyond {
+		first = -width
+	}
+	t.Text(t.left(first, first+width-1), 0, style, text)
+}
+
+// minLabelledTrack is the length of a track that has room for the type of every message.
+const minLabelledTrack = len("- MsgHeartbeatResp >")
+
+// labels returns the text on a track, or the text beside it if the track is too short for that.
+func (w wires) labels(t track, a arrow) (on, beside string) {
+	if t.length < minLabelledTrack {
+		beyond, behind := t.spare(t.length + 1)
+		if text := w.text(a, min(max(beyond, behind)-2, minLabelledTrack)); grid.Width(text)+4 > t.length {
+			return "", " " + text + " "
+		}
+	}
+	return w.label(a, t.length-2), ""
+}
+
 // drawArrow draws a message, and returns the place of its track. The way behind the message is a line, and the way
 // before it is dotted: ├── MsgApp x=1 ●····▷│.
 func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
 	from, to := w.posts[w.post(a.From)].x, w.posts[w.post(a.To)].x
 	t := track{c, from, cmp.Compare(to, from), max(to-from, from-to) - 1}
 	area := grid.Rect{X: t.left(1, t.length), W: t.length, H: 1}
-	label := w.label(a, t.length-2)
+	label, beside := w.labels(t, a)
 	start := 0
 	if before := w.Before(); before != nil {
 		for _, m := range before.Messages {
@@ -80,23 +129,21 @@ func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
 	}
 	head, style := w.Moved(min(start, end), end), paint.MessageStyle(a.Message)
 	t.fill(0, 0, style, '├', '┤')
-	t.fill(1, head, style, '─', '─')
-	if first := head - grid.Width(label); first > 0 { // the whole label has left the sender
-		c.Text(t.left(first, head-1), 0, style, label)
+	t.travelled(head, style, label)
+	if note == "" {
+		t.aside(t.length+1, style, beside)
 	}
 	switch {
 	case head < end || a.fate == flying:
 		if note == "" {
-			t.fill(head+1, t.length, paint.Faint, '·', '·')
-			t.fill(t.length, t.length, style, '▷', '◁')
+			t.ahead(head, style)
 		}
 		t.fill(head, head, style, '●', '●')
 	case a.fate == delivered:
 		t.fill(head, head, style, '▶', '◀')
 	default:
 		t.fill(head, head, paint.Bad, '✗', '✗')
-		note = " " + note + " "
-		c.Text(t.left(head+1, head+grid.Width(note)), 0, paint.Bad, note)
+		t.aside(head, paint.Bad, " "+note+" ")
 	}
 	return area
 }
@@ -133,11 +180,7 @@ func (w wires) lostAt(t track, a arrow, rest int) int {
 func (w wires) label(a arrow, width int) string {
 	const way = 6 // the number must leave so many cells for the line
 	kind, room := a.Type.String(), width-2
-	text := kind
-	// Only the content of an entry still says something if it is cut.
-	if gist, left := w.gist(a.Message), room-len(kind)-1; gist != "" && (grid.Width(gist) <= left || len(a.Entries) == 1 && left >= 4) {
-		text += " " + gist
-	}
+	text := w.text(a, room)
 	if numbered := "#" + strconv.Itoa(a.ID) + " " + text; grid.Width(numbered)+way <= room {
 		text = numbered
 	}
@@ -145,6 +188,16 @@ func (w wires) label(a arrow, width int) string {
 		return kind
 	}
 	return " " + grid.Clip(text, room) + " "
+}
+
+// text returns the type of a message, with its gist if that fits in room columns.
+func (w wires) text(a arrow, room int) string {
+	kind := a.Type.String()
+	// Only the content of an entry still says something if it is cut.
+	if gist, left := w.gist(a.Message), room-len(kind)-1; gist != "" && (grid.Width(gist) <= left || len(a.Entries) == 1 && left >= 4) {
+		return grid.Clip(kind+" "+gist, room)
+	}
+	return kind
 }
 
 // gist returns the most important content of a message, "" for none.

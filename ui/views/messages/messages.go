@@ -54,9 +54,15 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 
 // tableFor returns the columns for the messages in flight. There must be one.
 func tableFor(f *frame.Frame, width int) *paint.Table {
-	v := f.View()
+	v, kind := f.View(), len("MsgHeartbeatResp")
+	if width < frame.FullWidth-2 { // beside a lesson, the columns still keep their places
+		kind = 0
+		for _, m := range v.Messages {
+			kind = max(kind, len(m.Type.String()))
+		}
+	}
 	return paint.NewTable(width,
-		paint.Column{Width: len(fmt.Sprint("#", v.Messages[len(v.Messages)-1].ID))}, paint.Column{Width: 2*f.NodeWidth() + len(">")}, paint.Column{Width: len("MsgHeartbeatResp")},
+		paint.Column{Width: len(fmt.Sprint("#", v.Messages[len(v.Messages)-1].ID))}, paint.Column{Width: 2*f.NodeWidth() + len(">")}, paint.Column{Width: kind},
 		paint.Column{}, paint.Column{Width: 1, Right: true, Optional: true}, paint.Column{Width: 1, Right: true})
 }
 
@@ -67,32 +73,44 @@ func item(f *frame.Frame, m view.InFlight) frame.Item {
 // title returns the number of messages, which of them are visible, and which clients wait. top is
 // the first visible message, and rows the number of rows for messages.
 func title(f *frame.Frame, top, rows int) []paint.Piece {
-	in, v := f.Language, f.View()
-	ps := []paint.Piece{paint.In(paint.Title, in.T("in flight"))}
-	switch n := len(v.Messages); {
-	case n > rows && rows > 0:
-		ps = append(ps, paint.Label(in.F(" · %d–%d of %d", top+1, top+rows, n)))
-	case n > 0:
-		ps = append(ps, paint.Label(fmt.Sprintf(" · %d", n)))
-	default:
-		ps = append(ps, paint.Label(in.T(": nothing")))
+	ps := inFlight(f)
+	if n := len(f.View().Messages); n > rows && rows > 0 {
+		ps[1].Text = f.F(" · %d–%d of %d", top+1, top+rows, n)
 	}
-	if len(v.Requests) > 0 {
-		ps = append(ps, paint.Label(" · "), paint.In(paint.Warn, waiting(f, v.Requests)))
-	}
-	return ps
+	return append(ps, waiting(f)...)
 }
 
-// waiting names the oldest request that has no answer yet, and says how many others there are.
-func waiting(f *frame.Frame, rs []*view.Request) string {
+// inFlight returns two pieces with the number of messages.
+func inFlight(f *frame.Frame) []paint.Piece {
+	count := fmt.Sprintf(" · %d", len(f.View().Messages))
+	if len(f.View().Messages) == 0 {
+		count = f.T(": nothing")
+	}
+	return []paint.Piece{paint.In(paint.Title, f.T("in flight")), paint.Label(count)}
+}
+
+// waiting names the oldest request that has no answer yet, and says how many others there are. It is nil for none.
+func waiting(f *frame.Frame) []paint.Piece {
+	rs := f.View().Requests
+	if len(rs) == 0 {
+		return nil
+	}
 	text := grid.Clip(operation(f.Language, rs[0]), 32)
-	if n := len(rs) - 1; n > 0 {
-		return f.F("%s and %d more wait", text, n)
+	switch {
+	case len(rs) > 1:
+		text = f.F("%s and %d more wait", text, len(rs)-1)
+	case isOverwritten(f, rs[0]):
+		text = f.F("%s is overwritten; its client still waits", text)
+	default:
+		text = f.F("%s waits", text)
 	}
-	if i, ok := f.Summary.Find(rs[0].Step, rs[0].ID); ok && f.Summary.Operations[i].FateAt(f.At) == summary.Overwritten {
-		return f.F("%s is overwritten; its client still waits", text)
-	}
-	return f.F("%s waits", text)
+	return []paint.Piece{paint.Label(" · "), paint.In(paint.Warn, text)}
+}
+
+// isOverwritten reports whether another entry is committed in the place of a put.
+func isOverwritten(f *frame.Frame, r *view.Request) bool {
+	i, ok := f.Summary.Find(r.Step, r.ID)
+	return ok && f.Summary.Operations[i].FateAt(f.At) == summary.Overwritten
 }
 
 // operation returns what a client asked for, and the node that it asked: "put x=1 via n2".

@@ -12,9 +12,18 @@ import (
 // Heights of the pane.
 const (
 	minWires     = 3 // two arrows and the caption
+	minOwnRows   = 7 // the client has a row of its own, and there is one for the names of the lines
 	minExplained = 9 // the selected message has its fields and its explanation below the arrows
-	explained    = 3 // the rows for them
+	minLanes     = 3 // the lanes that they leave
 )
+
+// explainedRows returns the rows for the fields and the explanation of a message, in a pane of that width.
+func explainedRows(width int) int {
+	if width < frame.FullWidth {
+		return 6
+	}
+	return 3
+}
 
 // wires is the picture of the network. A line hangs from the box of each node, and a message is an arrow from one line
 // to another. Each arrow has a row of its own: its lane.
@@ -30,62 +39,102 @@ type post struct {
 	x    int
 }
 
-// drawWires draws the messages as arrows. It draws nothing and returns false unless all boxes are directly above the
-// pane, and each message gets a lane. chosen is the index of the selected message, -1 for none.
+// drawWires draws the messages as arrows. It draws nothing and returns false if the list must be shown instead: without
+// the boxes of the nodes, with far more messages than lanes, or if the user may want to select a message that has no lane.
+// chosen is the index of the selected message, -1 for none.
 func drawWires(f *frame.Frame, c grid.Canvas, chosen int) bool {
-	w := wires{f, postsAbove(f, c)}
-	if w.posts == nil || c.H() < minWires {
+	posts, hang := postsFor(f, c)
+	w, top := wires{f, posts}, 0
+	if len(posts) == 0 || c.H() < minWires || slices.ContainsFunc(f.View().Messages, func(m view.InFlight) bool { return !w.joins(m.Message) }) {
 		return false
 	}
-	rows := c.H() - 1
+	if !hang {
+		top++
+	}
+	ownRow := c.H() >= minOwnRows
+	if ownRow {
+		top++
+	}
+	lanes, hidden, ok := lanesAt(f, c.H()-1-top)
+	if !ok || hidden > 0 && f.Focus == frame.MessagesPane {
+		return false
+	}
 	if c.H() >= minExplained {
-		rows -= explained
+		lanes = lanes.trimmed(explainedRows(c.W()))
 	}
-	lanes, ok := lanesAt(f, rows)
-	if !ok || slices.ContainsFunc(f.View().Messages, func(m view.InFlight) bool { return !w.joins(m.Message) }) {
-		return false
-	}
+	rows := top + len(lanes)
 	w.drawPosts(c, rows)
+	if !hang {
+		w.drawNames(c.Row(0))
+	}
+	w.drawLanes(c.Sub(grid.Rect{Y: top, W: c.W(), H: len(lanes)}), lanes)
+	below := c.Sub(grid.Rect{Y: rows, W: c.W(), H: c.H() - rows})
+	if ownRow {
+		w.drawClient(c.Row(top-1), clientAt(f), '┤', '├')
+		w.caption(below, chosen, hidden)
+	} else {
+		w.lastRow(below, chosen, hidden)
+	}
+	return true
+}
+
+// drawLanes draws an arrow in each row, and adds the areas of the messages in flight.
+func (w wires) drawLanes(c grid.Canvas, lanes []arrow) {
 	var ends [2]frame.Item
+	focused := w.Focus == frame.MessagesPane
 	for y, a := range lanes {
-		if a.Message == nil || !w.joins(a.Message) {
+		if !a.exists() || !w.joins(a.Message) {
 			continue
 		}
-		row, item := c.Row(y), item(f, a.InFlight)
+		row, item := c.Row(y), item(w.Frame, a.InFlight)
 		area := w.drawArrow(row, a)
 		if a.fate != flying {
 			continue
 		}
-		f.Hit(frame.MessagesPane, row, grid.Rect{W: row.W(), H: 1}, item)
+		w.Hit(frame.MessagesPane, row, grid.Rect{W: row.W(), H: 1}, item)
 		if ends[1] = item; ends[0].Kind == frame.Nothing {
 			ends[0] = item
 		}
-		if item == f.Cursors[frame.MessagesPane] && (!f.Playing || f.Focus == frame.MessagesPane) {
+		if item == w.Cursors[frame.MessagesPane] && (!w.Playing || focused) {
 			row.Text(1, 0, paint.AccentStrong, "▸")
-			if f.Focus == frame.MessagesPane {
+			if focused {
 				row.Sub(area).Select()
 			}
 		}
 	}
-	f.Ends[frame.MessagesPane] = ends
-	w.caption(c.Sub(grid.Rect{Y: rows, W: c.W(), H: c.H() - rows}), chosen)
-	return true
+	w.Ends[frame.MessagesPane] = ends
 }
 
-// postsAbove returns a post below the middle of each box that was drawn. It returns nil if a box does not touch the pane.
-func postsAbove(f *frame.Frame, c grid.Canvas) (posts []post) {
-	pane := c.OnScreen(grid.Rect{W: c.W(), H: c.H()})
+// postsFor returns a post for each box that was drawn. If all boxes touch the pane, the posts hang below their middles.
+// Otherwise they are spread over the pane and need names, or there are none if the pane is too low for those.
+func postsFor(f *frame.Frame, c grid.Canvas) (posts []post, hang bool) {
+	pane, hang := c.OnScreen(grid.Rect{W: c.W(), H: c.H()}), true
+	posts = make([]post, 0, view.MaxNodes)
 	for _, a := range f.HitAreas {
-		if a.Pane != frame.NodesPane {
-			continue
+		if a.Pane == frame.NodesPane {
+			x := a.Rect.X + a.Rect.W/2
+			hang = hang && a.Rect.Bottom() == pane.Y && pane.Contains(x, pane.Y)
+			posts = append(posts, post{a.Item.Node, x - pane.X})
 		}
-		x := a.Rect.X + a.Rect.W/2
-		if a.Rect.Bottom() != pane.Y || !pane.Contains(x, pane.Y) {
-			return nil
-		}
-		posts = append(posts, post{a.Item.Node, x - pane.X})
 	}
-	return posts
+	if hang {
+		return posts, true
+	}
+	if c.H() < minOwnRows || f.Recorded() || c.W() < len(posts)*(f.NodeWidth()+2) {
+		return nil, false
+	}
+	for i := range posts {
+		posts[i].x = (2*i + 1) * c.W() / (2 * len(posts))
+	}
+	return posts, false
+}
+
+// drawNames draws the name of each node at the top of its line.
+func (w wires) drawNames(c grid.Canvas) {
+	for _, p := range w.posts {
+		name := w.Node(p.node)
+		c.Text(p.x-grid.Width(name)/2, 0, paint.Strong, name)
+	}
 }
 
 // post returns the index of a node's post, -1 if the node has no box.
@@ -125,77 +174,135 @@ func (w wires) drawPosts(c grid.Canvas, rows int) {
 	}
 }
 
-// caption draws what the heading of the list would say, and below it the selected message. If there is only one row,
-// the message gets it while the user or a lesson looks at messages.
-func (w wires) caption(c grid.Canvas, chosen int) {
+// lastRow draws the only row below the arrows. The client and the summary share it. The selected message gets it while the
+// user looks at messages, and also in a lesson unless the client's request or answer moves.
+func (w wires) lastRow(c grid.Canvas, chosen, hidden int) {
+	focused, client := w.Focus == frame.MessagesPane, clientAt(w.Frame)
+	inLesson := w.Lesson != nil && !w.Playing && !client.moves
+	if focused {
+		c.Text(0, 0, paint.AccentStrong, "━▸")
+	}
+	if chosen >= 0 && (focused || inLesson) {
+		drawMessage(w.Language, tableFor(w.Frame, c.W()), c, w.View().Messages[chosen], w.View().Tick)
+		return
+	}
+	w.summary(c.Sub(w.drawClient(c, client, '╯', '╰')), hidden, nil)
+}
+
+// caption draws what the heading of the list would say, and below it the selected message.
+func (w wires) caption(c grid.Canvas, chosen, hidden int) {
 	v, focused := w.View(), w.Focus == frame.MessagesPane
 	if focused {
 		c.Text(0, 0, paint.AccentStrong, "━▸")
 	}
-	y := 0
-	if c.H() > 1 || chosen < 0 || !focused && w.Lesson == nil {
-		ps := title(w.Frame, 0, 0)
-		ps[0].Style = paint.Dim
-		end := c.W()
-		if faults := links(w.Language, v.Links); faults != nil && (len(v.Links.Cut)+len(v.Links.Rules) > 0 || paint.Width(ps)+paint.Width(faults)+5 <= end) {
-			end = paint.WriteRight(c, end-1, 0, faults...) // the picture has a partition, but no other fault
-		}
-		paint.Write(c, 3, 0, end-1, ps...)
-		y++
+	if chosen < 0 || c.H() > 1 || !focused {
+		w.summary(c.Sub(grid.Rect{X: 3, W: c.W() - 4, H: 1}), hidden, waiting(w.Frame))
+		c = c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	}
-	if chosen < 0 || y == c.H() || w.Playing && !focused {
+	if chosen < 0 || c.H() == 0 || w.Playing && !focused {
 		return
 	}
 	m := v.Messages[chosen]
-	drawMessage(w.Language, tableFor(w.Frame, c.W()), c.Row(y), m, v.Tick)
-	if y++; y < c.H() {
-		drawDetails(c.Sub(grid.Rect{Y: y, W: c.W(), H: c.H() - y}), details{Frame: w.Frame, selected: m.Message}.lines(c.W()))
+	drawMessage(w.Language, tableFor(w.Frame, c.W()), c.Row(0), m, v.Tick)
+	if c.H() > 1 {
+		drawDetails(c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}), details{Frame: w.Frame, selected: m.Message}.lines(c.W()))
 	}
+}
+
+// summary draws the number of messages, the clients that wait, and the faults of the network at the right. With little
+// room, it keeps what the picture does not show: the hidden messages, and faults other than a partition.
+func (w wires) summary(c grid.Canvas, hidden int, clients []paint.Piece) {
+	var needed []paint.Piece
+	title := inFlight(w.Frame)
+	title[0].Style = paint.Dim
+	if hidden > 0 {
+		needed = []paint.Piece{paint.Label(w.F("%d not drawn", hidden))}
+		title = append(title, paint.Label(w.T(", ")), needed[0])
+	}
+	l, end := w.View().Links, c.W()
+	if faults := links(w.Language, l); faults != nil {
+		x := end - paint.Width(faults)
+		if paint.Width(title)+paint.Width(clients) < x || len(l.Cut)+len(l.Rules) > 0 {
+			end = max(x-1, paint.Width(needed))
+			paint.Write(c, end+1, 0, c.W(), faults...)
+		}
+	}
+	if paint.Width(title) > end {
+		title, clients = needed, nil
+	}
+	paint.Write(c, 0, 0, end, paint.Fitting(end, title, clients)...)
 }
 
 // laneMemory is the least number of steps for which lanesAt looks back.
 const laneMemory = 128
 
+// maxPerLane is the most messages in flight for each lane. With more, the arrows would show too small a part of them.
+const maxPerLane = 3
+
+// laneSet has the arrow in each lane, and the zero arrow in a free one.
+type laneSet []arrow
+
+func (l laneSet) find(id int) int {
+	return slices.IndexFunc(l, func(a arrow) bool { return a.exists() && a.ID == id })
+}
+
+func (l laneSet) free() int { return slices.IndexFunc(l, func(a arrow) bool { return !a.exists() }) }
+
+// trimmed returns the lanes without at most n free ones at their end.
+func (l laneSet) trimmed(n int) laneSet {
+	for ; n > 0 && len(l) > minLanes && !l[len(l)-1].exists(); n-- {
+		l = l[:len(l)-1]
+	}
+	return l
+}
+
+// advance changes the lanes to those of the next step, and returns the number of its messages that get no lane. A message
+// that ends keeps its lane for this step, with the fate gone.
+func (l laneSet) advance(flights []view.InFlight) (hidden int) {
+	for k := range l {
+		if l[k].fate == gone {
+			l[k] = arrow{}
+		}
+		l[k].fate = gone
+	}
+	for _, m := range flights {
+		k := l.find(m.ID)
+		if k < 0 {
+			k = l.free()
+		}
+		if k < 0 {
+			hidden++
+		} else {
+			l[k] = arrow{m, flying}
+		}
+	}
+	return hidden
+}
+
 // lanesAt returns the arrow in each of so many lanes: the messages in flight, and those that ended in the shown step. A
-// message keeps the first lane that was free when it was sent. ok is false if too many are in flight.
-func lanesAt(f *frame.Frame, count int) (lanes []arrow, ok bool) {
-	if len(f.View().Messages) > count {
-		return nil, false
+// message keeps the first lane that became free for it. hidden is the number of messages that still wait for a lane. ok is
+// false if too many are in flight.
+func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
+	if len(f.View().Messages) > maxPerLane*count {
+		return nil, 0, false
 	}
 	// The limit is rounded, so that it does not move with every step on a network that is never empty.
 	first, limit := max(f.At-1, f.Oldest), max((f.At/laneMemory-1)*laneMemory, f.Oldest)
 	for first > limit && len(f.Step(first).Messages) > 0 {
 		first--
 	}
-	lanes = make([]arrow, count)
-	find := func(id int) int {
-		return slices.IndexFunc(lanes, func(a arrow) bool { return a.Message != nil && a.ID == id })
-	}
-	free := func() int { return slices.IndexFunc(lanes, func(a arrow) bool { return a.fate == gone }) }
+	lanes = make(laneSet, count)
 	for i := first; i <= f.At; i++ {
-		flights := f.Step(i).Messages
-		for k := range lanes {
-			lanes[k].fate = gone
-		}
-		for _, m := range flights {
-			if k := find(m.ID); k >= 0 {
-				lanes[k] = arrow{m, flying}
-			}
-		}
-		for _, m := range flights {
-			if k := free(); k >= 0 && find(m.ID) < 0 {
-				lanes[k] = arrow{m, flying}
-			}
-		}
+		hidden = lanes.advance(f.Step(i).Messages)
 	}
 	for _, e := range f.Step(f.At).Events {
 		m, isMessage := e.Subject.(*view.Message)
 		if !isMessage || fates[e.Kind] == gone {
 			continue
 		}
-		k := find(m.ID)
+		k := lanes.find(m.ID)
 		if k < 0 {
-			k = free()
+			k = lanes.free()
 		}
 		if k >= 0 {
 			lanes[k] = arrow{view.InFlight{Message: m}, fates[e.Kind]}
@@ -206,5 +313,5 @@ func lanesAt(f *frame.Frame, count int) (lanes []arrow, ok bool) {
 			lanes[k] = arrow{}
 		}
 	}
-	return lanes, true
+	return lanes, hidden, true
 }

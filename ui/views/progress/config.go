@@ -28,11 +28,10 @@ type group struct {
 	text []paint.Piece
 }
 
-// configRows returns a paragraph for each group: the names of its nodes, and the text beside them.
+// configRows returns a paragraph for each group: the names of its nodes, and the text beside or below them.
 func configRows(f *frame.Frame, width int) (rows []row) {
 	var groups []group
 	lead := f.View().Node(f.View().Leader())
-	namesWidth := 0 // of the group with the longest names
 	for _, n := range f.Nodes() {
 		text := appliedConfig(f.Language, n, lead)
 		i := slices.IndexFunc(groups, func(g group) bool { return slices.Equal(g.text, text) })
@@ -40,10 +39,18 @@ func configRows(f *frame.Frame, width int) (rows []row) {
 			i, groups = len(groups), append(groups, group{text: text})
 		}
 		groups[i].ids = append(groups[i].ids, n.ID)
-		namesWidth = max(namesWidth, grid.Width(f.NodeList(groups[i].ids, " ")))
+	}
+	namesWidth := 0 // of the group with the longest names
+	for _, g := range groups {
+		namesWidth = max(namesWidth, grid.Width(f.NodeList(g.ids, " ")))
 	}
 	for _, g := range groups {
 		item := frame.Item{Kind: frame.Configuration, Node: selectedOr(f, g.ids)}
+		if namesWidth > width/3 { // the text would be a narrow column
+			rows = append(rows, row{item, func(c grid.Canvas) { c.Text(3, 0, paint.Strong, f.NodeList(g.ids, " ")) }})
+			rows = append(rows, paragraphRows(frame.Item{}, 5, width, g.text...)...)
+			continue
+		}
 		paragraph := paragraphRows(item, 3+namesWidth+2, width, g.text...)
 		draw := paragraph[0].draw
 		paragraph[0].draw = func(c grid.Canvas) {
@@ -83,11 +90,17 @@ func appliedConfig(in lang.Language, n, lead *view.Node) []paint.Piece {
 		return []paint.Piece{paint.Label(in.T("down: it applies its configuration again after a restart"))}
 	}
 	words := configPieces(in, n.Config)
-	if lead != nil && lead.Config != nil && !slices.Equal(words, configPieces(in, lead.Config)) {
+	if lead != nil && lead.Config != nil && !sameMembers(n.Config, lead.Config) {
 		words = append([]paint.Piece{paint.In(paint.Warn, in.T("✗ differs  "))}, words...)
 		lead = nil // its state says nothing about this configuration
 	}
 	return append(words, jointPieces(in, n.Config, lead)...)
+}
+
+// sameMembers reports whether two configurations have the same voters and learners.
+func sameMembers(a, b *view.Config) bool {
+	return slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
+		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.LearnersNext, b.LearnersNext)
 }
 
 // jointPieces says how a joint configuration ends. lead is the leader if it has this configuration, else nil.

@@ -21,17 +21,24 @@ type table struct {
 	track track
 }
 
+// minWideTable is the least width of a table with all its columns.
+const minWideTable = 62
+
 func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 	digits := max(len(strconv.FormatUint(lead.Log.Last()+1, 10)), len("match"))
+	narrow, name := width < minWideTable, f.NodeWidth()+len(" learner")
+	if narrow && !slices.ContainsFunc(lead.Progress, func(p view.Progress) bool { return p.Learner }) {
+		name = max(f.NodeWidth()+2, len("member"))
+	}
 	columns := []paint.Column{
-		{Title: f.T("member"), Width: f.NodeWidth() + len(" learner")},
+		{Title: f.T("member"), Width: name},
 		{Title: f.T("state"), Width: 12},
 		{Title: "match", Width: digits, Right: true},
 		{Title: "next", Width: digits, Right: true},
 		{},
 		// Without CheckQuorum, raft never resets RecentActive during a term.
 		{Title: f.T("active"), Width: len("active"), Hidden: width < 76 || !f.Settings.CheckQuorum},
-		{Title: f.T("inflight"), Width: max(len("inflight"), grid.Width(paint.OutOf(f.Language, 0, f.Settings.Inflight))), Right: true},
+		{Title: f.T("inflight"), Width: max(len("inflight"), grid.Width(paint.OutOf(f.Language, 0, f.Settings.Inflight))), Right: true, Hidden: narrow},
 	}
 	const logColumn = 4
 	t := &table{Table: paint.NewTable(width, columns...), f: f, lead: lead}

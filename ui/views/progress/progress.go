@@ -37,6 +37,8 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	title = append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))
 	right := legend(f.Language, c.W()-paint.Width(title)-9)
+	whole := legend(f.Language, c.W()-4)
+	legendIsCut := paint.Width(whole) > paint.Width(right)
 	if len(ls) > 1 {
 		right = []paint.Piece{paint.In(paint.Warn, f.F("%v leads term %d: see below", ls[1].ID, ls[1].Term))}
 	}
@@ -56,8 +58,12 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if more := len(rows) - top - room; more > 0 && len(ls) == 1 {
 		right = f.MoreRows(more)
 	}
+	below := drawFacts(body, min(len(rows)+1, left), maxRows, facts) + 1
+	if legendIsCut && len(ls) == 1 && below < body.H() {
+		paint.Write(body, 3, below, c.W()-1, whole...)
+		right = nil
+	}
 	paint.Heading(c, focused, title, right...)
-	drawFacts(body, min(len(rows)+1, left), maxRows, facts)
 }
 
 // leaders returns the leaders: the selected node first, then the others from the highest term down.
@@ -112,10 +118,12 @@ func leaderRows(f *frame.Frame, lead *view.Node, i, width int, details bool) (ro
 
 // drawLeaderless draws the state of each node while there is no leader, and how an election begins.
 func drawLeaderless(f *frame.Frame, c grid.Canvas) {
+	narrow := c.W() < minWideTable
 	t := paint.NewTable(c.W(),
 		paint.Column{Title: f.T("node"), Width: max(f.NodeWidth(), 4)}, paint.Column{Title: f.T("role"), Width: 15},
 		paint.Column{Title: f.T("term"), Width: 4}, paint.Column{Title: f.T("vote"), Width: max(f.NodeWidth(), 4)},
-		paint.Column{Title: f.T("leader"), Width: max(f.NodeWidth(), 6)}, paint.Column{Title: f.T("last"), Width: 8}, paint.Column{Title: f.T("commit")})
+		paint.Column{Title: f.T("leader"), Width: max(f.NodeWidth(), 6), Hidden: narrow}, paint.Column{Title: f.T("last"), Width: 8},
+		paint.Column{Title: f.T("commit"), Hidden: narrow})
 	rows := []row{{draw: t.Head}}
 	for _, n := range f.Nodes() {
 		rows = append(rows, row{frame.Item{Kind: frame.Node, Node: n.ID}, func(c grid.Canvas) { t.Row(c, nodeCells(f.Language, n)...) }})
@@ -125,7 +133,7 @@ func drawLeaderless(f *frame.Frame, c grid.Canvas) {
 		paint.Paragraph(c, 3, min(len(rows)+1, c.H()-2), c.W()-1, 2, paint.Label(f.T("The files do not say what a leader knows about the other members.")))
 		return
 	}
-	paint.Paragraph(c, 3, min(len(rows)+1, c.H()-2), c.W()-1, 3, paint.Label(electionAdvice(f)))
+	paint.Paragraph(c, 3, min(len(rows)+1, c.H()-2), c.W()-1, max(c.H()-len(rows)-1, 3), paint.Label(electionAdvice(f)))
 }
 
 // electionAdvice says how the selected node starts an election, or why it cannot.

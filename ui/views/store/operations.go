@@ -16,6 +16,10 @@ import (
 // maxTableWidth is the largest width of the table. In a wider one the columns would be far apart.
 const maxTableWidth = 150
 
+// A table that is narrower than minWideTable has no numbers of requests and steps. If it is higher than minVerdictHeight,
+// the verdict has a row of its own.
+const minWideTable, minVerdictHeight = 70, 4
+
 // DrawOperations draws the operations that clients have started up to the current step, with their
 // state at this step.
 func DrawOperations(f *frame.Frame, c grid.Canvas) {
@@ -30,11 +34,17 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		return
 	}
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
+	narrow := body.W() < minWideTable
+	ownRow := narrow && body.H() > minVerdictHeight
+	if ownRow {
+		paint.Write(body, 3, 0, body.W(), verdict(f, body.W()-3)...)
+		body = body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1})
+	}
 	table := paint.NewTable(min(body.W(), maxTableWidth),
-		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(f.Summary.Operations))), 2), Right: true},
+		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(f.Summary.Operations))), 2), Right: true, Hidden: narrow},
 		paint.Column{Title: f.T("request"), Width: min(max(body.W()/6, 14), 30)}, paint.Column{Title: f.T("on"), Width: f.NodeWidth()},
-		paint.Column{Title: f.T("step"), Width: max(len(fmt.Sprint(f.Newest)), 4)}, paint.Column{Title: f.T("outcome")},
-		paint.Column{Title: f.T("took"), Width: 8, Right: true, Optional: true})
+		paint.Column{Title: f.T("step"), Width: max(len(fmt.Sprint(f.Newest)), 4), Hidden: narrow}, paint.Column{Title: f.T("outcome")},
+		paint.Column{Title: f.T("took"), Width: 8, Right: true, Optional: true, Hidden: narrow})
 	table.Head(body)
 	cursor := f.Cursors[frame.OperationsPane]
 	chosen, ok := f.Summary.Find(cursor.Step, cursor.Number)
@@ -50,7 +60,11 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		Draw: func(row grid.Canvas, i int) { table.Row(row, cells(f, &ops[i])...) },
 	})
 	title = append(title, more(f, top > 0, top+rows.H() < len(ops))...)
-	paint.Heading(c, f.Focus == frame.OperationsPane, title, verdict(f, c.W()-10-paint.Width(title))...)
+	var right []paint.Piece
+	if !ownRow {
+		right = verdict(f, c.W()-10-paint.Width(title))
+	}
+	paint.Heading(c, f.Focus == frame.OperationsPane, title, right...)
 }
 
 // cells returns the row of an operation.

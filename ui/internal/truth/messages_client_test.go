@@ -1,0 +1,78 @@
+package truth
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// clientRowHas reports whether the client's track has a label, and is joined to the line of the node that was asked.
+func (s *statement) clientRowHas(label string, r *view.Request) bool {
+	const uncut = 20
+	line := slices.IndexFunc(s.v.Nodes, func(n *view.Node) bool { return n.ID == r.Node })*160/len(s.v.Nodes) + 5
+	return slices.ContainsFunc(s.rowsWith(label[:min(len(label), uncut)]), func(row string) bool {
+		return strings.Contains(row, "client") && strings.ContainsRune("├┤╰╯", []rune(row)[line])
+	})
+}
+
+// lastRequestWith returns the newest event of one of the kinds, and its request.
+func (s *statement) lastRequestWith(kinds ...view.EventKind) (*view.Event, *view.Request) {
+	e, _ := s.lastEvent(func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) })
+	return e, e.Subject.(*view.Request)
+}
+
+// lastRefusal returns the reason why the newest request was refused at once, and the request. The reason is nil if it was not.
+func (s *statement) lastRefusal() (*say.Text, *view.Request) {
+	for at := s.at; ; at-- {
+		if step := s.step(at); step.Kind == view.KindRequest {
+			steps := []*view.Step{step}
+			if e := eventIn(steps, step.Node, view.Refused); e != nil {
+				r := &view.Request{Node: step.Node}
+				if asked := eventIn(steps, step.Node, view.Proposed); asked != nil {
+					r = asked.Subject.(*view.Request)
+				}
+				return e.Reason, r
+			}
+		}
+	}
+}
+
+func clientChecks() checks {
+	oldestWaits := func(s *statement) bool {
+		r, _ := s.waitingRequest(s.v.Requests[0].ID)
+		return r != nil && s.clientRowHas(r.Asks(), r)
+	}
+	return checks{
+		"client asks": fact(func(s *statement) bool {
+			_, r := s.lastRequestWith(view.Proposed)
+			return r.Step == s.at && s.clientRowHas(r.Asks(), r)
+		}),
+		"client waits":    fact(oldestWaits),
+		"%d clients wait": fact(func(s *statement) bool { return oldestWaits(s) && len(s.v.Requests) == s.int(0) }),
+		"client waits; the put is overwritten": fact(func(s *statement) bool {
+			return oldestWaits(s) && s.isOverwritten(s.v.Requests[0])
+		}),
+		"client has its answer": fact(func(s *statement) bool {
+			_, r := s.lastRequestWith(view.Acknowledged, view.Got)
+			if r.Kind == view.PutRequest {
+				return s.clientRowHas("✓ "+r.Asks(), r)
+			}
+			return s.clientRowHas("✓ "+r.Answer().String(), r)
+		}),
+		"client is refused": fact(func(s *statement) bool {
+			_, r := s.lastRefusal()
+			return s.clientRowHas("✗ "+r.Asks(), r)
+		}),
+		"client is refused: %s": fact(func(s *statement) bool { why, _ := s.lastRefusal(); return why.String() == s.text(0) }),
+		"client gets no answer": fact(func(s *statement) bool {
+			_, r := s.lastRequestWith(view.Abandoned)
+			return s.clientRowHas(r.Asks(), r)
+		}),
+		"client gets no answer: %s": fact(func(s *statement) bool {
+			e, _ := s.lastRequestWith(view.Abandoned)
+			return e.Reason.String() == s.text(0)
+		}),
+	}.and(wording("client"))
+}
