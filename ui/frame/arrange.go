@@ -206,12 +206,13 @@ const (
 // arrangeReady shows the fields of a Ready, and below them its stages and the code of the loop. A large screen has
 // the nodes and their messages above them.
 func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
-	if body.H >= largePage && nodes > 0 && body.W >= nodes*minBoxWidth {
+	if rows, _ := fewestRows(body.W, max(nodes, 1)); body.H >= largePage && nodes > 0 && rows == 1 {
 		panes[NodesPane], body = above(body, clusterRows)
 		panes[MessagesPane], body = above(body, clusterRows)
 	}
+	stacks := body.H >= fieldRows+LoopRows+codeRows
 	switch {
-	case body.H < littlePage || body.W < FullWidth-gap:
+	case body.H < littlePage || body.W < FullWidth-gap && !stacks:
 		source := 0
 		if body.H > minPage {
 			source = max(sourceLine, body.H-minPage-sourceLine)
@@ -221,7 +222,7 @@ func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 	case body.W >= minPair:
 		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), min(body.H-explainedStages, body.H*2/5), partRows))
 		panes[StagesPane], panes[SourcePane] = halves(body)
-	case body.H >= fieldRows+LoopRows+codeRows:
+	case stacks:
 		body, panes[SourcePane] = above(body, body.H-codeRows)
 		panes[FieldsPane], panes[StagesPane] = above(body, body.H/2)
 	default:

@@ -32,7 +32,7 @@ func TestTheClientShowsWhatHasBecomeOfItsRequest(t *testing.T) {
 		"client has its answer ├◀ ✓ put x=1 ─+╯":    {"put x 1", "settle"},
 		"client has its answer ├◀ ✓ x=1 ─+╯":        {"put x 1", "settle", "read x", "settle"},
 		"client gets no answer ├╌+ put x=1 ✗╯":      {"put x 1", "crash 3"},
-		"╰─+ ✗ put x=1 ▶┤ client is refused":        {"campaign 1", "put x 1 via 1"},
+		"╰─+ ✗ put x=1 ▶┤ client was refused":       {"campaign 1", "put x 1 via 1"},
 		"client waits; the put is overwritten ├╌+ ": {"isolate 3", "put x 1", "until leader != 3", "settle"},
 		"^   in flight": {"put x 1", "run 20"},
 	} {

@@ -55,3 +55,23 @@ func TestANarrowWindowHasTheWholeExplanation(t *testing.T) {
 		column(t, Draw(f, 44, 60).Render(grid.Plain()), "word end|▏ end|  end")
 	}
 }
+
+func TestATallNarrowWindowListsTheStages(t *testing.T) {
+	f := sending(t, 3)
+	f.Page = frame.ReadyPage
+	column(t, Draw(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ save-wal.*\n +. advance.*n\.Advance`)
+}
+
+func TestNarrowColumnsKeepNamesAndShortValues(t *testing.T) {
+	f := frametest.Of(t, frame.KeyValuePage, "cluster nodes=7", "settle", "campaign 1", "settle", "put x blue", "settle")
+	column(t, Draw(f, 50, 60).Render(grid.Plain()), `x +(blue ){7}`)
+	f.Page = frame.LogsPage
+	column(t, Draw(f, 50, 60).Render(grid.Plain()), `n1★ 2 n2● 2`)
+}
+
+func TestABoxShowsNoPartOfAJointConfiguration(t *testing.T) {
+	f := frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "change +4 +5 -3 explicit", "run 2")
+	if screen := Draw(f, 120, 40).Render(grid.Plain()); !strings.Contains(screen, "┃ joint") {
+		t.Errorf("the box of n1 does not say that its configuration is joint:\n%s", screen)
+	}
+}

@@ -61,11 +61,11 @@ func clientChecks() checks {
 			}
 			return s.clientRowHas("✓ "+r.Answer().String(), r)
 		}),
-		"client is refused": fact(func(s *statement) bool {
+		"client was refused": fact(func(s *statement) bool {
 			_, r := s.lastRefusal()
 			return s.clientRowHas("✗ "+r.Asks(), r)
 		}),
-		"client is refused: %s": fact(func(s *statement) bool { why, _ := s.lastRefusal(); return why.String() == s.text(0) }),
+		"client was refused: %s": fact(func(s *statement) bool { why, _ := s.lastRefusal(); return why.String() == s.text(0) }),
 		"client gets no answer": fact(func(s *statement) bool {
 			_, r := s.lastRequestWith(view.Abandoned)
 			return s.clientRowHas(r.Asks(), r)

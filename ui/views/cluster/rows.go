@@ -82,8 +82,6 @@ func (p *pane) listRows(c grid.Canvas) {
 	}
 	switch cfg := p.n.Config; {
 	case cfg == nil:
-	case cfg.Joint() && p.slim():
-		p.notice(-2, paint.Warn, strings.TrimSpace(p.f.T("  joint")))
 	case cfg.Joint():
 		p.rows = append(p.rows, row{-2, (*pane).config}) // it changes which majorities are needed, so it is important
 	case len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes) && !p.slim():
@@ -249,8 +247,8 @@ func (p *pane) applied() paint.Piece {
 	return value(p.known(view.FactApplied, p.n.Applied), p.n.Applied != p.was.Applied)
 }
 
-// minTimerWidth is the least width of a timer without its label.
-const minTimerWidth = len("--- 10 of 10")
+// minBarWidth is the least width of a timer's bar, with the gap after it.
+const minBarWidth = 3
 
 // timer draws the timer of the node's next election or heartbeat. If the node is down or stalled,
 // it draws that instead.
@@ -288,8 +286,8 @@ func (p *pane) timer(c grid.Canvas) {
 		end = c.Right(end, 0, count, text) - 1
 	}
 	// The label gives way to the bar. Its room does not depend on the count, so that it stays while the timer runs.
-	x := p.valueColumn(label)
-	if x+minTimerWidth > c.W() {
+	x, widest := p.valueColumn(label), len(" of ")+2*len(strconv.Itoa(limit))
+	if x+minBarWidth+widest > c.W() {
 		label, x = "", 0
 	}
 	c.Text(0, 0, paint.Dim, label)
@@ -434,5 +432,10 @@ func (p *pane) config(c grid.Canvas) {
 		learners = []paint.Piece{paint.Label(word), paint.Plain(p.f.NodeList(cfg.Learners, " "))}
 	}
 	label := p.f.T("voters")
-	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), voters, learners, joint)...)
+	room := c.W() - p.valueColumn(label)
+	if joint != nil && paint.Width(voters) > room { // a part of the voters would mislead
+		c.Text(0, 0, paint.Warn, strings.TrimSpace(joint[0].Text))
+		return
+	}
+	p.labelled(c, label, paint.Fitting(room, voters, learners, joint)...)
 }

@@ -86,7 +86,7 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	for _, w := range state.Words(s.f.Language) {
 		words = append(words, " "+state.Glyph+" "+w)
 	}
-	words = append(words, " "+state.Glyph)
+	words = append(words, " "+state.Glyph, state.Glyph, "")
 	x = title.Text(x, 0, state.Style, grid.Fit(s.width-x-grid.Width(term)-1, words...))
 	x = title.Text(x, 0, paint.Term(col.Term), term)
 	title.Text(x, 0, style, " ")

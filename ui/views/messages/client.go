@@ -30,6 +30,14 @@ const (
 
 var clientStyles = [...]grid.Style{waits: paint.Warn, answered: paint.Good, refused: paint.Bad, abandoned: paint.Bad}
 
+// style returns the style of the client's state. A request that ended in an earlier step is dim.
+func (c client) style() grid.Style {
+	if c.state != waits && !c.moves {
+		return paint.Dim
+	}
+	return clientStyles[c.state]
+}
+
 // clientAt returns the client whose request the shown step has made or ended. If there is none, it returns the one that has
 // waited longest, or else the last one of the recent steps. So an answer can still be read when the cluster has settled.
 func clientAt(f *frame.Frame) client {
@@ -90,7 +98,7 @@ func (w wires) drawClient(c grid.Canvas, cl client, fromLeft, fromRight rune) (f
 	room, _ := back.spare(1)
 	request := min(max(grid.Width(cl.Asks()), grid.Width(w.answer(cl))), maxRequestWidth)
 	back.length = min(max(room-clientWords, request+minClientWay), request+clientWay, room-len(" client"))
-	style := clientStyles[cl.state]
+	style := cl.style()
 	back.fill(0, 0, style, fromRight, fromLeft)
 	back.fill(back.length+1, back.length+1, style, '┤', '├')
 	w.drawExchange(back, cl)
@@ -121,7 +129,7 @@ func (w wires) drawExchange(back track, cl client) {
 	if cl.moves {
 		at = w.Moved(first, last)
 	}
-	style := clientStyles[cl.state]
+	style := cl.style()
 	switch {
 	case cl.state == abandoned:
 		forth.hold(style, label(cl.Asks()), '✗')
@@ -170,7 +178,7 @@ func (w wires) clientWords(cl client) []string {
 	case cl.state == answered:
 		return []string{w.T("client has its answer"), name}
 	case cl.state == refused:
-		return []string{w.F("client is refused: %s", cl.why), w.T("client is refused"), name}
+		return []string{w.F("client was refused: %s", cl.why), w.T("client was refused"), name}
 	case cl.state == abandoned:
 		return []string{w.F("client gets no answer: %s", cl.why), w.T("client gets no answer"), name}
 	case cl.moves:

@@ -135,6 +135,7 @@ func configPieces(in lang.Language, cfg *view.Config) (ps []paint.Piece) {
 	if len(cfg.Voters) == 0 {
 		return []paint.Piece{paint.Label(in.T("no voters: it has applied no configuration yet"))}
 	}
+	ps = make([]paint.Piece, 0, 8)
 	add := func(label paint.Piece, ids []view.NodeID) {
 		if len(ids) > 0 {
 			ps = append(ps, label, paint.Plain(in.NodeList(ids, " ")))

@@ -19,6 +19,8 @@ type table struct {
 	f     *frame.Frame
 	lead  *view.Node
 	track track
+	// ofLimit follows each number in the column inflight.
+	ofLimit string
 }
 
 // minWideTable is the least width of a table with all its columns.
@@ -30,6 +32,7 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 	if narrow && !slices.ContainsFunc(lead.Progress, func(p view.Progress) bool { return p.Learner }) {
 		name = max(f.NodeWidth()+2, len("member"))
 	}
+	ofLimit := f.F(" of %d", f.Settings.Inflight)
 	columns := []paint.Column{
 		{Title: f.T("member"), Width: name},
 		{Title: f.T("state"), Width: 12},
@@ -38,10 +41,10 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 		{},
 		// Without CheckQuorum, raft never resets RecentActive during a term.
 		{Title: f.T("active"), Width: len("active"), Hidden: width < 76 || !f.Settings.CheckQuorum},
-		{Title: f.T("inflight"), Width: max(len("inflight"), grid.Width(paint.OutOf(f.Language, 0, f.Settings.Inflight))), Right: true, Hidden: narrow},
+		{Title: f.T("inflight"), Width: max(len("inflight"), 1+grid.Width(ofLimit)), Right: true, Hidden: narrow},
 	}
 	const logColumn = 4
-	t := &table{Table: paint.NewTable(width, columns...), f: f, lead: lead}
+	t := &table{Table: paint.NewTable(width, columns...), f: f, lead: lead, ofLimit: ofLimit}
 	t.track = newTrack(f.View(), lead, columns[logColumn].Width) // t has the same columns
 	columns[logColumn].Title = t.track.label(f.Language)
 	return t
@@ -79,7 +82,7 @@ func (t *table) inflight(p *view.Progress) paint.Cell {
 	if int(p.Inflight) >= limit {
 		style = paint.Warn
 	}
-	return paint.CellOf(style, paint.OutOf(t.f.Language, int(p.Inflight), limit))
+	return paint.CellOf(style, strconv.Itoa(int(p.Inflight))+t.ofLimit)
 }
 
 // details returns why the leader sends a member no entries, or why the member does not answer. It

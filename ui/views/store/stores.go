@@ -16,6 +16,9 @@ import (
 // headRows is the number of rows above the keys. They have the nodes and their applied indexes.
 const headRows = 2
 
+// minGappedColumn is the least width of a node's column that has blanks around its symbol.
+const minGappedColumn = 8
+
 // stores is the table of the stores.
 type stores struct {
 	f     *frame.Frame
@@ -27,6 +30,8 @@ type stores struct {
 	keys kv.Keys
 	// keyWidth is the width of the column of the keys, and valueWidth the width of a node's column.
 	keyWidth, valueWidth int
+	// indent is the width of the symbol before a name or a value, with its gap, and room the width of that text.
+	indent, room int
 	// diverged is a node with the same applied index as the reference, but with another visible value. It is nil if
 	// there is none. A node that is only behind can have other values.
 	diverged *view.Node
@@ -74,6 +79,10 @@ func newStores(f *frame.Frame, width int) *stores {
 	s.keys = kv.KeysOf(states...)
 	s.keyWidth = min(max(width/6, 8), 22)
 	s.valueWidth = min((width-4-s.keyWidth)/max(len(s.nodes), 1), 24)
+	s.indent, s.room = 2, s.valueWidth-3
+	if s.valueWidth < minGappedColumn {
+		s.indent, s.room = 1, s.valueWidth-1
+	}
 	return s
 }
 
@@ -91,20 +100,20 @@ func (s *stores) head(c grid.Canvas) {
 			name = paint.AccentStrong
 		}
 		c.Text(x, 0, state.Style, state.Glyph)
-		c.Within(x+2, 0, s.valueWidth-3, name, s.f.Node(n.ID))
+		c.Within(x+s.indent, 0, s.room, name, s.f.Node(n.ID))
 		if !n.Up {
 			words := state.Words(s.f.Language)
 			if !n.Unobserved() && !n.Removed {
 				words = append(words, s.f.T("down"))
 			}
-			c.Within(x+2, 1, s.valueWidth-3, paint.Faint, grid.Fit(s.valueWidth-3, words...))
+			c.Within(x+s.indent, 1, s.room, paint.Faint, grid.Fit(s.room, words...))
 			continue
 		}
 		style := paint.Dim
 		if s.behind(n) {
 			style = paint.Warn
 		}
-		c.Within(x+2, 1, s.valueWidth-3, style, fmt.Sprint(n.Applied))
+		c.Within(x+s.indent, 1, s.room, style, fmt.Sprint(n.Applied))
 		s.f.HitClickOnly(frame.StoresPane, c, grid.Rect{X: x, W: s.valueWidth - 1, H: headRows}, frame.Item{Kind: frame.Node, Node: n.ID})
 	}
 }
@@ -180,7 +189,7 @@ func (s *stores) row(c grid.Canvas, key string) {
 	for i, n := range s.nodes {
 		x := s.x(i)
 		if !n.Up {
-			c.Text(x+2, 0, paint.Faint, "·")
+			c.Text(x+s.indent, 0, paint.Faint, "·")
 			continue
 		}
 		v, ok := n.KV.Get(key)
@@ -202,7 +211,7 @@ func (s *stores) cell(c grid.Canvas, x int, n *view.Node, value string, has, dif
 		style, s.diverged = paint.Bad, n
 		c.Text(x, 0, style, "≠")
 	}
-	c.Within(x+2, 0, s.valueWidth-3, style, value)
+	c.Within(x+s.indent, 0, s.room, style, value)
 }
 
 // summary returns the meaning of the visible marks, and the number of keys.
