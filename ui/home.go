@@ -164,7 +164,7 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if m.guest == nil {
 		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
 	}
-	f.Last = []frame.Hint{{Key: m.keyOf("help"), Does: m.Within("key", "all keys")}, {Key: m.keyOf("quit"), Does: m.quitHint()}}
+	f.Last = []frame.Hint{{Key: m.keyOf("help"), Does: m.keyText("help")}, {Key: m.keyOf("quit"), Does: m.quitHint()}}
 }
 
 // shown returns the content of the home screen.

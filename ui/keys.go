@@ -332,7 +332,7 @@ func (m *Model) mainKey(k tea.KeyMsg) {
 	case b != nil:
 		b.perform(m)
 	default:
-		m.showError(m.F("%v does nothing here; %s shows all keys", k, m.keyOf("help")))
+		m.showError(m.F("%v does nothing here; %s shows the keys", k, m.keyOf("help")))
 	}
 }
 

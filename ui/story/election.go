@@ -189,6 +189,10 @@ func (t *teller) newLeader() Line {
 		return ended(began, say.New("%v leads term %d, and its first entry is committed. %v does not know that, and still leads term %d.",
 			lead.ID, lead.Term, stale.ID, stale.Term))
 	}
+	unaware := func(n *view.Node) bool { return n != lead && t.reached(n) && n.Log.Term(n.Commit) < lead.Term }
+	if n := t.first(unaware); n != nil {
+		return ended(began, say.New("%v leads, and its first entry is committed. %v does not know yet that it is committed.", lead.ID, n.ID))
+	}
 	return ended(began, say.New("%v leads, and its first entry is committed.", lead.ID))
 }
 

@@ -59,6 +59,10 @@ func narratorVoteChecks() checks {
 		"%v has a majority of the votes, and leads. It sends the others an empty entry.":   fact(firstOpen),
 		"%v has a majority of the votes, and leads. Its first entry is not committed yet.": fact(firstOpen),
 		"%v leads, and its first entry is committed.":                                      fact(firstCommitted),
+		"%v leads, and its first entry is committed. %v does not know yet that it is committed.": fact(func(s *statement) bool {
+			l, n := s.node(0), s.node(1)
+			return firstCommitted(s) && n.Up && (n.Commit < l.Log.Compacted || l.Log.Term(n.Commit) < l.Term) && n.Log.Term(n.Commit) != l.Term
+		}),
 		"%v leads term %d, and its first entry is committed. %v does not know that, and still leads term %d.": fact(func(s *statement) bool {
 			return firstCommitted(s) && leadsTerm(s, 0) && leadsTerm(s, 2) && s.number(3) < s.number(1)
 		}),

@@ -117,7 +117,13 @@ func entryOfPut(n *view.Node, put string) *raftpb.Entry {
 
 func writesPut(e *raftpb.Entry, put string) bool {
 	p, err := kv.Decode(e.Data)
-	return err == nil && e.Type == raftpb.EntryNormal && p.Key+"="+p.Val == put
+	return err == nil && e.Type == raftpb.EntryNormal && namesPut(put, p.Key, p.Val)
+}
+
+// namesPut reports whether a text is "key=value", or the beginning of a long one with "…".
+func namesPut(text, key, value string) bool {
+	begin, clipped := strings.CutSuffix(text, "…")
+	return text == key+"="+value || clipped && strings.HasPrefix(key+"="+value, begin)
 }
 
 // narratedEntries returns the entries that leaders have appended for the put in argument i, oldest first.
@@ -151,9 +157,8 @@ func (s *statement) narratedPut(i int) *raftpb.Entry {
 
 // waitingPut returns the unanswered request of the put in argument i, nil for none.
 func (s *statement) waitingPut(i int) *view.Request {
-	key, value, _ := strings.Cut(s.text(i), "=")
 	for _, r := range s.v.Requests {
-		if r.Kind == view.PutRequest && r.Key == key && r.Value == value {
+		if r.Kind == view.PutRequest && namesPut(s.text(i), r.Key, r.Value) {
 			return r
 		}
 	}
