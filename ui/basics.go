@@ -48,14 +48,13 @@ const (
 	basicKeyWidth = 36
 	// basicTextColumn is the column of a key's text, from the key on.
 	basicTextColumn = 7
-	// basicRows is the height of the first page. It is that of a dialog on a screen of 24 rows.
-	basicRows = 18
-	// minBasicSigns is the number of signs that the first page has even if it must scroll for them.
+	// The first page has minBasicSigns signs even if it must scroll for them, and up to maxBasicSigns if they fit.
 	minBasicSigns = 3
+	maxBasicSigns = 9
 )
 
-// basics returns the first page of the help.
-func (m *Model) basics(width int) []frame.Line {
+// basics returns the first page of the help, for a dialog of that size.
+func (m *Model) basics(width, rows int) []frame.Line {
 	h := &helpPage{width: width}
 	h.addWayBack(m)
 	h.title(m.T("keys to begin with"))
@@ -66,7 +65,8 @@ func (m *Model) basics(width int) []frame.Line {
 	for i, s := range m.signs(true) {
 		before := len(h.lines)
 		h.sign(m, s)
-		if i >= minBasicSigns && len(h.lines)+len(end.lines) > basicRows {
+		fits := len(h.lines)+len(end.lines) <= rows
+		if i == maxBasicSigns || i >= minBasicSigns && !fits {
 			h.lines = h.lines[:before]
 			break
 		}

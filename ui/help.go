@@ -19,8 +19,8 @@ import (
 
 // openHelp opens the first page of the help. The whole help follows it.
 func openHelp(m *Model) {
-	width, _ := scene.DialogText(m.width, m.height)
-	first, h := m.basics(width), m.helpPage(width) // before the overlay is open: some reasons need the frame below it
+	width, rows := scene.DialogText(m.width, m.height)
+	first, h := m.basics(width, rows), m.helpPage(width) // before the overlay is open: some reasons need the frame below it
 	dialog := frame.Dialog{Title: m.T("help")}
 	rest := &pager{Dialog: dialog, lines: func(int) []frame.Line { return h.lines }, words: h.words}
 	m.overlay = &pager{Dialog: dialog, lines: func(int) []frame.Line { return first }, rest: rest}
@@ -194,6 +194,8 @@ var signs = []sign{
 	{[]frame.Pane{frame.SpaceTimePane}, "App ×6", "six messages with the same way, drawn as the first one"},
 	{[]frame.Pane{frame.MessagesPane}, "──●··▷", "a message on its way to the receiver"},
 	{[]frame.Pane{frame.FieldsPane}, "Ready", "raft's list of what a node must write, send and apply"},
+	{[]frame.Pane{frame.NodesPane}, "━━━───", "the ticks until an election or the next heartbeat"},
+	{[]frame.Pane{frame.MessagesPane}, "├╌╌╌╯", "a client waits for the answer of the node above"},
 	{[]frame.Pane{frame.FieldsPane}, "··▷ ──▶", "a part of the Ready before and after its stage"},
 	{logPanes, "·", "no entry here yet, but other nodes have one"},
 	{logPanes, "░", "compacted: the entry is only in the snapshot"},
@@ -201,7 +203,6 @@ var signs = []sign{
 	{[]frame.Pane{frame.NodesPane}, "match n1 4", "the leader knows that n1 has its entries up to 4"},
 	{[]frame.Pane{frame.NodesPane}, "n2 0 probe", "the leader does not know yet which of its entries n2 has, and sends one message to learn it"},
 	{[]frame.Pane{frame.NodesPane}, "+6 B", "bytes in the WAL's buffer, which a crash loses"},
-	{[]frame.Pane{frame.NodesPane}, "━━━───", "the ticks until an election or the next heartbeat"},
 	{[]frame.Pane{frame.NodesPane, frame.ProgressPane}, "→ n3", "what the leader knows about n3; 5→6 is match 5, next 6"},
 	{[]frame.Pane{frame.NodesPane, frame.EventsPane}, "▷", "a Ready waits; among the events: a node took a Ready"},
 	{[]frame.Pane{frame.LogsPane}, "commit etc.", "in the logs: the commit index and other indexes are at this entry"},

@@ -46,11 +46,8 @@ func narratorVoteChecks() checks {
 	return checks{
 		"%v asks whether the others would vote for it. It starts an election only if a majority would.": general("stepCandidate: VoteWon of a pre-candidate",
 			func(s *statement) bool { return s.node(0).Up && s.node(0).Role == view.PreCandidate }),
-		"%v has %d of the %d votes that it needs.": fact(countsVotes),
-		"%v has voted for %v, but its answer has not arrived. %s": fact(func(s *statement) bool {
-			voter, c := s.node(0), s.node(1)
-			return voter != c && voter.Vote == c.ID && voter.Term == c.Term && s.firstVoteAnswer(voter.ID, c) == nil
-		}),
+		"%v has %d of the %d votes that it needs.":                fact(countsVotes),
+		"%v has voted for %v, but its answer has not arrived. %s": fact(voteIsOnItsWay),
 		"%v has heard from no leader for too long, and asks the others for their votes.": fact(func(s *statement) bool {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && startsElection(e) })
 			return s.node(0).Role == view.Candidate && s.step(at).Kind == view.KindTick
@@ -112,6 +109,12 @@ func (s *statement) firstVoteAnswer(voter view.NodeID, c *view.Node) *view.Messa
 		}
 	}
 	return nil
+}
+
+// voteIsOnItsWay checks the arguments voter and candidate.
+func voteIsOnItsWay(s *statement) bool {
+	voter, c := s.node(0), s.node(1)
+	return voter != c && voter.Vote == c.ID && voter.Term == c.Term && s.firstVoteAnswer(voter.ID, c) == nil
 }
 
 // countsVotes checks the arguments candidate, votes and quorum. A vote counts when its answer has arrived.
