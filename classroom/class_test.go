@@ -147,7 +147,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 		p.press(" ")
 		first.wait(title)
 	}
-	first.wait("Which node is a candidate")
+	first.wait("ten more ticks?")
 
 	const students = 50
 	clients := make([]*client, students)
@@ -157,7 +157,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 			c, err := join(t, p.address, nil)
 			for round := range 3 {
 				if err == nil {
-					err = c.waitFor("Which node is a candidate")
+					err = c.waitFor("ten more ticks?")
 				}
 				if err != nil {
 					t.Error(err)
@@ -173,7 +173,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 				c, err = open(t, p.address, c.own, nil)
 			}
 			if err == nil {
-				err = c.waitFor("Which node is a candidate")
+				err = c.waitFor("ten more ticks?")
 			}
 			if err != nil {
 				t.Error(err)
@@ -230,7 +230,7 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	c.wait("you chose answer 1")
 	c.breakOff()
 	c = connect(t, p.address, "anna") // without the code
-	c.wait("Which node is a candidate")
+	c.wait("ten more ticks?")
 	c.press("2")
 	c.wait("you chose answer 2")
 	p.press(" ")
