@@ -39,11 +39,15 @@ const (
 	ifLosesPower = "if the machine loses power now, a restart recovers"
 	ifRestarts   = "%v is down; a restart (%s) recovers"
 	ifReturns    = "%v was removed; a restart (%s) recovers"
+	ifStarting   = "%v is starting, and recovers"
 )
+
+// sections has the headings of the parts of the recovery pane.
+var sections = []string{ifCrashes, ifLosesPower, ifRestarts, ifReturns, ifStarting}
 
 // trialOfSection returns the crash that the part of the recovery pane with the statement is about.
 func (s *statement) trialOfSection() *crashTrial {
-	return s.crashOf(s.id, s.after(ifCrashes, ifLosesPower, ifRestarts, ifReturns).format == ifLosesPower)
+	return s.crashOf(s.id, s.after(sections...).format == ifLosesPower)
 }
 
 // recovers returns the check of a prediction about the node after the crash.
@@ -85,7 +89,7 @@ func (s *statement) namesHardState(term uint64, vote view.NodeID, commit uint64)
 func diskFileChecks() checks {
 	return checks{
 		"term %d, vote %s, commit %d": fact(func(s *statement) bool {
-			if s.after(ifCrashes, ifRestarts, ifReturns) != nil {
+			if s.after(sections...) != nil {
 				n := s.trialOfSection().after
 				return s.namesHardState(n.Term, n.Vote, n.Commit)
 			}
@@ -173,8 +177,11 @@ func hasNoHardState(n *view.Node) bool {
 func diskRecoveryChecks() checks {
 	namesEntries := recovers(func(s *statement, n *view.Node) bool { return strings.HasPrefix(s.text(0)+",", entriesText(n.Log)+",") })
 	return checks{
-		ifCrashes:    fact(func(s *statement) bool { return s.subject().Up }),
-		ifRestarts:   fact(func(s *statement) bool { return !s.subject().Up && !s.subject().Removed }),
+		ifCrashes: fact(func(s *statement) bool { return s.subject().Up }),
+		ifRestarts: fact(func(s *statement) bool {
+			return !s.subject().Up && !s.subject().Removed && s.subject().Stage == view.NoStage
+		}),
+		ifStarting:   fact(func(s *statement) bool { return slices.Contains(view.StartStages(), s.subject().Stage) }),
 		ifReturns:    fact(func(s *statement) bool { return !s.subject().Up && s.hasAppliedRemoval(s.id) }),
 		ifLosesPower: fact(func(s *statement) bool { return s.cacheHasData() || !s.crashOf(s.id, true).restarted.Up }),
 		"after a power loss, a restart recovers the same: the files are fsynced": prediction(func(s *statement) bool { return !s.cacheHasData() }),

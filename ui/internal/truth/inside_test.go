@@ -58,6 +58,17 @@ func (s *statement) hasWorked(id view.NodeID) bool {
 	})
 }
 
+// showsStore reports whether the box of the store has the first key and its value, if there are few and they are short.
+func (s *statement) showsStore() bool {
+	const few, short = 3, 16
+	if n := s.subject(); n.Up && n.KV.Len() <= few {
+		for key, value := range n.KV.All {
+			return len(key+value) > short || s.paneShows("▶│ "+key+"="+value)
+		}
+	}
+	return true
+}
+
 func insideBoxChecks() checks {
 	return checks{
 		"  term ": fact(func(s *statement) bool {
@@ -80,12 +91,13 @@ func insideBoxChecks() checks {
 			}
 			return s.int(0) == len(peers)-2 && (!leads(n) || s.int(0) == count(n.Progress, func(p view.Progress) bool { return p.ID != n.ID }))
 		}),
-		"last ":        fact(func(s *statement) bool { return s.paneShows(fmt.Sprintf("last %d ", s.subject().Disk.Last)) }),
-		"snapshot at ": fact(func(s *statement) bool { return s.paneShows(fmt.Sprintf("snapshot at %d ", s.subject().Disk.Snapshot)) }),
-		"no snapshot":  fact(func(s *statement) bool { return s.subject().Disk.Snapshot == 0 }),
-		"%d keys":      fact(func(s *statement) bool { return s.int(0) == len(s.subject().KV.Map()) }),
-		"serves":       fact(func(s *statement) bool { return s.subject().Up && !s.subject().WaitsForNil }),
-		"✗ closed":     fact(func(s *statement) bool { return s.subject().WaitsForNil }),
+		"last ":             fact(func(s *statement) bool { return s.paneShows(fmt.Sprintf("last %d ", s.subject().Disk.Last)) }),
+		"snapshot at ":      fact(func(s *statement) bool { return s.paneShows(fmt.Sprintf("snapshot at %d ", s.subject().Disk.Snapshot)) }),
+		"no snapshot":       fact(func(s *statement) bool { return s.subject().Disk.Snapshot == 0 }),
+		"%d keys":           fact(func(s *statement) bool { return s.int(0) == len(s.subject().KV.Map()) }),
+		"serves":            fact(func(s *statement) bool { return s.subject().Up && !s.subject().WaitsForNil }),
+		"raftexample on %v": fact(func(s *statement) bool { return s.nodeID(0) == s.id && s.showsStore() }),
+		"✗ closed":          fact(func(s *statement) bool { return s.subject().WaitsForNil }),
 
 		"starts; the next stage is %v": fact(func(s *statement) bool { return !s.subject().Up && s.args[0] == s.subject().Stage }),
 		"✗ the process does not run; only its files are left": fact(func(s *statement) bool {
@@ -93,7 +105,7 @@ func insideBoxChecks() checks {
 		}),
 		"%v does nothing in this step.":          fact(func(s *statement) bool { return !s.hasWorked(s.nodeID(0)) }),
 		"%v does nothing in this step. %v acts.": fact(func(s *statement) bool { return !s.hasWorked(s.nodeID(0)) && s.hasWorked(s.nodeID(1)) }),
-	}.and(wording("raftexample on %v"), elsewhere("This node runs in another process, so raftviz does not know its internal state."))
+	}.and(elsewhere("This node runs in another process, so raftviz does not know its internal state."))
 }
 
 // callsOn returns the check of a text about a function of raftexample. The step must have a matching event of the subject.

@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
-		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyCrashChecks(), readyOutlineChecks(),
+		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks()),
 	})
 }
@@ -313,12 +313,6 @@ func readyOutcomeChecks() checks {
 			return s.survives(part, false) == killed && s.survives(part, true) == powerLost
 		}))
 	}
-	published := func(s *statement) bool { return eventIn(s.lastReady().steps, s.id, view.Published) != nil }
-	changes := func(s *statement) int { return count(s.lastReady().CommittedEntries, isConfChange) }
-	skipsChange := func(s *statement) bool {
-		step := s.lastReady().stepOf(view.Publish)
-		return step != nil && count(step.Events, func(e view.Event) bool { return e.Kind == view.ConfigChanged }) < changes(s)
-	}
 	return checks{
 		"on disk":         saved(true, true),
 		"in the OS cache": saved(true, false),
@@ -332,12 +326,8 @@ func readyOutcomeChecks() checks {
 		"lost": fact(forParts(func(s *statement, part string) bool {
 			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false))
 		})),
-		"applied, only in memory": fact(func(s *statement) bool { return published(s) && s.subject().Up }),
-		"applied":                 fact(func(s *statement) bool { return published(s) && s.subject().Up && changes(s) > 0 && !skipsChange(s) }),
-		"incomplete":              fact(func(s *statement) bool { return published(s) && skipsChange(s) }),
-		"lost with the memory":    fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
-		"sent":                    fact(func(s *statement) bool { return s.lastReady().stepOf(view.Send) != nil }),
-		"sent before the save":    fact((*statement).sentBeforeSave),
+		"sent":                 fact(func(s *statement) bool { return s.lastReady().stepOf(view.Send) != nil }),
+		"sent before the save": fact((*statement).sentBeforeSave),
 		"waits for the save": fact(func(s *statement) bool {
 			r := s.lastReady()
 			return r.stepOf(view.SaveWAL) == nil && slices.Contains(r.Plan[:slices.Index(r.Plan, view.Send)], view.SaveWAL)
@@ -350,8 +340,25 @@ func readyOutcomeChecks() checks {
 		})),
 		"skipped": fact(forParts(func(s *statement, part string) bool {
 			broken := s.lastReady().taken.Broken != 0 || s.subject().Broken != 0
-			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && skipsChange(s)
+			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && s.skippedChange()
 		})),
+	}
+}
+
+// skippedChange reports whether the stage publish has run, and has not applied each ConfChange of the last Ready.
+func (s *statement) skippedChange() bool {
+	r := s.lastReady()
+	step := r.stepOf(view.Publish)
+	return step != nil && count(step.Events, func(e view.Event) bool { return e.Kind == view.ConfigChanged }) < count(r.CommittedEntries, isConfChange)
+}
+
+func readyAppliedChecks() checks {
+	published := func(s *statement) bool { return eventIn(s.lastReady().steps, s.id, view.Published) != nil }
+	return checks{
+		"applied, only in memory": fact(func(s *statement) bool { return published(s) && s.subject().Up }),
+		"applied":                 fact(func(s *statement) bool { return published(s) && s.subject().Up && !s.skippedChange() }),
+		"incomplete":              fact((*statement).skippedChange),
+		"lost with the memory":    fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
 	}
 }
 

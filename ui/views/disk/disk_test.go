@@ -204,3 +204,20 @@ func TestFilesThatCannotBeKnownAreNotShown(t *testing.T) {
 		t.Errorf("want only that the files are not known:\n%s", got)
 	}
 }
+
+func TestOnlyANodeThatIsDownIsCalledSo(t *testing.T) {
+	for want, lines := range map[string][]string{
+		"n3 was removed; a restart (R) recovers": with("remove 3", "until !node(3).up within 40"),
+		"n3 is starting, and recovers":           with("crash 3", "restart 3 slowly"),
+	} {
+		if got := draw(frametest.Files(t, 3, lines...), 200, 60).Render(grid.Plain()); !strings.Contains(got, want) {
+			t.Errorf("%q is not shown:\n%s", want, got)
+		}
+	}
+}
+
+func TestANarrowPaneKeepsTheContentOfTheRecords(t *testing.T) {
+	g := grid.New(44, 22)
+	disk.Draw(frametest.Files(t, 1, with("put x 1", "settle", "put y 2", "settle")...), g.Canvas())
+	frametest.RequireEqual(t, g)
+}

@@ -4,21 +4,23 @@ package disk
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"sort"
+	"strings"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
 
 const (
 	maxTableWidth = 100 // in a wider table the columns would be far apart
 	minGapHeight  = 14  // the least height of a pane with a blank row below the summary
+	minFullWidth  = 64  // a narrower pane has no sizes, and only the sign of each state
 )
 
 // Draw draws the selected node's files: the snapshots, and the WAL's segments with their
@@ -30,11 +32,15 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if unread(f, body) {
 		return
 	}
-	l := f.Disk.Listing
-	t := files{f, l, paint.NewTable(min(body.W(), maxTableWidth),
+	l, narrow := f.Disk.Listing, c.W() < minFullWidth
+	state := paint.Column{Title: f.T("state"), Width: len("in the OS cache") + 2, Hidden: f.Recorded()}
+	if narrow {
+		state.Title, state.Width = "", 1
+	}
+	t := files{f, l, narrow, paint.NewTable(min(body.W(), maxTableWidth),
 		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(l.Records))), 3), Right: true},
 		paint.Column{Title: f.T("record"), Width: len("  HardState")}, paint.Column{Title: f.T("content")},
-		paint.Column{Title: f.T("bytes"), Width: 6, Right: true}, paint.Column{Title: f.T("state"), Width: len("in the OS cache") + 2, Hidden: f.Recorded()})}
+		paint.Column{Title: f.T("bytes"), Width: 6, Right: true, Hidden: narrow}, state)}
 	t.Head(body)
 	f.List(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}), frame.List{
 		Pane: frame.FilesPane, Len: len(l.Snapshots) + len(l.Segments) + len(l.Records), Chosen: t.chosen(), Tail: true,
@@ -82,7 +88,10 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 		return 2
 	}
 	d := n.Disk
-	at := f.F("step %d  ", f.At)
+	at := ""
+	if c.W() >= minFullWidth {
+		at = f.F("step %d  ", f.At)
+	}
 	if !n.Up && n.Remains(false).Damaged {
 		paint.Write(c, 3, 0, c.W()-1, paint.Label(at), paint.In(paint.Bad, f.T("the files cannot be recovered")))
 		return 2
@@ -91,8 +100,12 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 	if d.Snapshot > 0 {
 		snapshot = f.F(" · snapshot %d", d.Snapshot)
 	}
-	paint.Write(c, 3, 0, c.W()-1, paint.Label(at), paint.In(paint.Strong, f.F("term %d, vote %s, commit %d", d.Term, f.Node(d.Vote), d.Commit)),
-		paint.Plain(f.F(" · log up to %d%s", d.Last, snapshot)))
+	x := paint.Write(c, 3, 0, c.W()-1, paint.Label(at), paint.In(paint.Strong, f.F("term %d, vote %s, commit %d", d.Term, f.Node(d.Vote), d.Commit)))
+	y, log := 0, f.F(" · log up to %d%s", d.Last, snapshot)
+	if c.W() < minFullWidth {
+		x, y, log = 3, 1, strings.TrimPrefix(log, " · ")
+	}
+	paint.Write(c, x, y, c.W()-1, paint.Plain(log))
 	var ps []paint.Piece
 	if d.BufferedBytes > 0 {
 		ps = append(ps, paint.In(paint.Warn, f.F("○ %d bytes in the WAL's buffer", d.BufferedBytes)))
@@ -103,11 +116,11 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 	if ps == nil && !f.Recorded() {
 		ps = append(ps, paint.In(paint.Good, f.T("■ everything is fsynced")))
 	}
-	paint.Write(c, 3+grid.Width(at), 1, c.W()-1, ps...)
+	paint.Write(c, 3+grid.Width(at), y+1, c.W()-1, ps...)
 	if c.H() < minGapHeight {
-		return 2
+		return y + 2
 	}
-	return 3
+	return y + 3
 }
 
 // files is the table of a listing. It has a row for each snapshot file and for each segment of the
@@ -115,6 +128,8 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 type files struct {
 	f *frame.Frame
 	l *disk.Listing
+	// narrow is set below minFullWidth.
+	narrow bool
 	*paint.Table
 }
 
@@ -163,12 +178,25 @@ func (t *files) row(c grid.Canvas, i int) {
 	switch snapshot, segment, record := t.at(i); {
 	case snapshot != nil:
 		t.snapshot(c, snapshot)
+	case segment != nil && t.narrow:
+		t.Row(c, paint.Cell{paint.In(paint.Snapshot, "wal/"), paint.Plain(t.name(segment.Name))}, nil, nil, nil, nil)
 	case segment != nil:
 		t.Row(c, paint.Cell{paint.In(paint.Snapshot, "wal/"), paint.Plain(segment.Name)}, nil, nil, nil,
 			paint.CellOf(paint.Faint, t.used(segment)))
 	default:
 		t.record(c, record)
 	}
+}
+
+// leadingZeros matches the zeros before a number in the name of a file.
+var leadingZeros = regexp.MustCompile(`\b0+([0-9a-f])`)
+
+// name returns the name of a file. A narrow pane leaves out the leading zeros, so that the numbers stay visible.
+func (t *files) name(file string) string {
+	if t.narrow {
+		return leadingZeros.ReplaceAllString(file, "…$1")
+	}
+	return file
 }
 
 // used returns how much of a segment has records: "12 KiB of 64 MiB". In a recording, this is only the size of the file.
@@ -187,8 +215,8 @@ func (t *files) snapshot(c grid.Canvas, file *disk.SnapshotFile) {
 	if file.Unsynced {
 		where = disk.HandedOver
 	}
-	t.Row(c, paint.Cell{paint.In(paint.Snapshot, "snap/"), paint.In(style, file.Name)}, nil, nil,
-		paint.CellOf(style, fmt.Sprint(file.Bytes)), durability(t.f.Language, where, file.Chosen))
+	t.Row(c, paint.Cell{paint.In(paint.Snapshot, "snap/"), paint.In(style, t.name(file.Name))}, nil, nil,
+		paint.CellOf(style, fmt.Sprint(file.Bytes)), t.durability(where, file.Chosen))
 }
 
 // size returns a number of bytes with its unit: "12 KiB".
@@ -214,13 +242,17 @@ func (t *files) record(c grid.Canvas, i int) {
 	case r.Kind == "entry":
 		text = paint.Term(r.Term)
 	}
+	content := t.f.Say(r.Text)
+	if t.narrow && r.Kind == "HardState" { // the summary names term, vote and commit in this order
+		content = fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
+	}
 	t.Row(c, paint.CellOf(paint.Faint, fmt.Sprint(i+1)), paint.Cell{paint.In(paint.Good, mark), paint.In(kind, t.f.Say(r.Kind))},
-		paint.CellOf(text, t.f.Say(r.Text)), paint.CellOf(paint.Dim, fmt.Sprint(r.Bytes)), durability(t.f.Language, r.Where, r.Used))
+		paint.CellOf(text, content), paint.CellOf(paint.Dim, fmt.Sprint(r.Bytes)), t.durability(r.Where, r.Used))
 }
 
 // durability returns a cell that says whether data is fsynced, in the operating system's cache, or
 // in the WAL's buffer. used is set if a restart would use the data.
-func durability(in lang.Language, where disk.Where, used bool) paint.Cell {
+func (t *files) durability(where disk.Where, used bool) paint.Cell {
 	words := [...]say.Word{disk.Synced: "■ fsynced", disk.HandedOver: "□ in the OS cache", disk.Buffered: "○ in the buffer"}
 	style := paint.Warn
 	if where == disk.Synced {
@@ -229,5 +261,9 @@ func durability(in lang.Language, where disk.Where, used bool) paint.Cell {
 			style = paint.Good
 		}
 	}
-	return paint.CellOf(style, in.Say(words[where]))
+	text := t.f.Say(words[where])
+	if t.narrow {
+		text, _, _ = strings.Cut(text, " ")
+	}
+	return paint.CellOf(style, text)
 }

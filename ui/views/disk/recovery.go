@@ -27,13 +27,7 @@ func DrawRecovery(f *frame.Frame, c grid.Canvas) {
 	r := recovery{Frame: f, c: body, l: f.Disk.Listing, short: body.H() < minLongHeight}
 	n := r.node()
 	up := n != nil && n.Up
-	if up {
-		r.state(f.F("if the process crashes now (%s), a restart recovers", f.Key("crash", "c")), &r.l.Killed)
-	} else if n != nil && n.Removed {
-		r.state(f.F("%v was removed; a restart (%s) recovers", f.Selected, f.Key("restart", "R")), &r.l.Killed)
-	} else {
-		r.state(f.F("%v is down; a restart (%s) recovers", f.Selected, f.Key("restart", "R")), &r.l.Killed)
-	}
+	r.state(r.occasion(n), &r.l.Killed)
 	r.gap()
 	if k, p := &r.l.Killed, &r.l.PowerLost; k.Records != p.Records || k.Snapshot != p.Snapshot || (k.Err == nil) != (p.Err == nil) {
 		r.state(f.T("if the machine loses power now, a restart recovers"), p)
@@ -58,6 +52,20 @@ type recovery struct {
 	short bool
 	// y is the next row.
 	y int
+}
+
+// occasion says when a node recovers from its files. n can be nil.
+func (r *recovery) occasion(n *view.Node) string {
+	switch {
+	case n == nil:
+	case n.Up:
+		return r.F("if the process crashes now (%s), a restart recovers", r.Key("crash", "c"))
+	case n.Starting():
+		return r.F("%v is starting, and recovers", n.ID)
+	case n.Removed:
+		return r.F("%v was removed; a restart (%s) recovers", n.ID, r.Key("restart", "R"))
+	}
+	return r.F("%v is down; a restart (%s) recovers", r.Selected, r.Key("restart", "R"))
 }
 
 // say writes a text from column x on, in as many rows as it needs.

@@ -16,9 +16,9 @@ import (
 // field is one field of raft's Ready struct.
 type field struct {
 	name string
-	// value is the content in one line. It is nil if the field is empty. short replaces a value that does not fit, unless
-	// it is nil.
-	value, short []paint.Piece
+	// value is the content in one line. It is nil if the field is empty. short replaces a value that does not fit, and
+	// shortest a short one that does not fit, unless they are nil.
+	value, short, shortest []paint.Piece
 	// entries and messages are the content of a field that is a list, nil for other fields.
 	entries  []raftpb.Entry
 	messages []*view.Message
@@ -45,8 +45,10 @@ func (v *readyView) fields() []field {
 // parts returns the five parts of a Ready with these messages. The Snapshot has no value yet. before has the HardState
 // with which that of the Ready is compared.
 func (v *readyView) parts(rd *view.Ready, groups []view.MessageGroup, before *view.Disk) []field {
+	hs := rd.Hard
+	unchanged := &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
 	return append(make([]field, 0, parts+3),
-		field{name: "HardState", value: v.hardState(rd.Hard, before, true), short: v.hardState(rd.Hard, before, false)},
+		field{name: "HardState", value: v.hardState(hs, before, true), short: v.hardState(hs, before, false), shortest: v.hardState(hs, unchanged, true)},
 		v.entries("Entries", rd.Entries),
 		field{name: "Messages", value: text(v.messageList(groups)), short: text(messageTotals(groups)), messages: rd.Messages},
 		v.entries("CommittedEntries", rd.CommittedEntries),

@@ -79,12 +79,15 @@ func contentColumn(width int, name string) int {
 	return max(valueColumn, 3+len(name)+1)
 }
 
-// within returns the value, or its short form if the value is wider than room.
+// within returns the first form of the value that fits in room columns, or else the narrowest one.
 func (d *field) within(room int) []paint.Piece {
-	if d.short != nil && paint.Width(d.value) > room {
-		return d.short
+	best := d.value
+	for _, form := range [...][]paint.Piece{d.short, d.shortest} {
+		if width := paint.Width(best); form != nil && width > room && paint.Width(form) < width {
+			best = form
+		}
 	}
-	return d.value
+	return best
 }
 
 // drawField draws the content of a field. From each of the five parts, an arrow leads to its destination. A tight pane

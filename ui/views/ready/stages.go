@@ -27,7 +27,11 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	body := paint.Heading(c, f.Focus == frame.StagesPane, title)
 	switch {
 	case v.rd == nil && c.W() < minNotesWidth:
-		paint.WriteWrapped(body, 3, 0, paint.Text, v.about())
+		text := v.about()
+		if width := body.W() - 4; len(grid.Wrap(text, width)) > body.H() {
+			text = firstClauses(text, width)
+		}
+		paint.WriteWrapped(body, 3, 0, paint.Text, text)
 		return
 	case v.rd == nil:
 		v.purposes(body)
@@ -61,6 +65,8 @@ func (v *readyView) drawRow(c grid.Canvas) {
 		}
 	case len(v.Ready) == 0 && c.H() > 1 && v.node != nil && v.node.Up:
 		paint.WriteWrapped(c, 3, 0, paint.Dim, v.about())
+	case v.Focus == frame.StagesPane:
+		c.Text(3, 0, paint.Faint, v.T("stages"))
 	}
 }
 

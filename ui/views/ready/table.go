@@ -123,12 +123,8 @@ func (v *readyView) none() string {
 		return v.F("%v runs in another process, so its Readies are not known here", v.node.ID)
 	case v.node.Removed && !v.node.Up:
 		return v.F("%v was removed", v.node.ID)
-	case v.node.Remote && !v.node.Up:
-		return v.F("%v, of another process, is down", v.node.ID)
-	case v.node.Remote && v.node.ReadyWaiting:
-		return v.T("a Ready waits, in another process")
 	case v.node.Remote:
-		return v.T("no Ready: raft has nothing to do")
+		return v.noneElsewhere()
 	case !v.node.Up && v.node.Remains(false).Unusable():
 		return v.F("%v is down, and cannot start from its files", v.node.ID)
 	case !v.node.Up:
@@ -143,6 +139,17 @@ func (v *readyView) none() string {
 		return v.F("a Ready waits: %s runs one stage, %s runs all", v.Key("stage", "s"), v.Key("ready", "r"))
 	}
 	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", v.Key("tick", "t"), v.Selected, v.Key("put", "p"))
+}
+
+// noneElsewhere is none for a node of another process, on which no key acts.
+func (v *readyView) noneElsewhere() string {
+	switch {
+	case !v.node.Up:
+		return v.F("%v, of another process, is down", v.node.ID)
+	case v.node.ReadyWaiting:
+		return v.T("a Ready waits, in another process")
+	}
+	return v.T("no Ready: raft has nothing to do")
 }
 
 // stall says for how long the node is stalled. It accepts no key for a stage or a tick then.

@@ -1,0 +1,235 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+)
+
+// roleSigns matches the sign of a role, or of a node that is not up.
+const roleSigns = `([★●○◐◆◇✗–])`
+
+// signOf returns the sign of a node.
+func signOf(n *view.Node) string {
+	switch {
+	case n.Removed && !n.Up:
+		return "–"
+	case n.Starting():
+		return "◐"
+	case !n.Up:
+		return "✗"
+	case n.Learner:
+		return "○"
+	}
+	return map[view.Role]string{view.Follower: "●", view.Candidate: "◆", view.PreCandidate: "◇", view.Leader: "★"}[n.Role]
+}
+
+// either returns yes or no.
+func either(holds bool, yes, no string) string {
+	if holds {
+		return yes
+	}
+	return no
+}
+
+// ofMember returns the check of a figure whose first group names a member of the item's leader.
+func ofMember(values func(p *view.Progress) string) func(*sighting) any {
+	return func(s *sighting) any {
+		p := progressOf(s.n, view.NodeID(s.number(0)))
+		return spaced(p.ID, values(p))
+	}
+}
+
+func cardFigures() []figure {
+	card := func(pattern string, want func(s *sighting) any) figure {
+		return figure{frame.NodesPane, frame.Node, pattern, want}
+	}
+	return []figure{
+		card(`^\S+ (?:▸ )?(n\d) `+roleSigns, func(s *sighting) any { return spaced(s.n.ID, signOf(s.n)) }),
+		card(`Ready #(\d+) ▶ ([a-z-]+) `, func(s *sighting) any { return spaced(s.n.Ready.Number, s.n.Stage) }),
+		card(`→ (n\d) (\w+) (\d+)→(\d+) `, ofMember(func(p *view.Progress) string { return spaced(p.State, p.Match, p.Next) })),
+		card(`([■□]) (\d+)/(\d+) `, func(s *sighting) any {
+			index := s.number(2)
+			return spaced(either(index <= s.n.Commit, "■", "□"), s.n.Log.Term(index), index)
+		}),
+		card(`kv (\w)=(\d+) `, func(s *sighting) any { return spaced(s.groups[0], s.n.KV.Map()[s.groups[0]]) }),
+		card(`\+(\d+) B `, func(s *sighting) any { return s.n.Disk.BufferedBytes }),
+		card(`([▐▕])(\d+)[▌▏]? (?:· )*[│┃]`, func(s *sighting) any { // the last entry
+			last := s.n.Log.Last()
+			return spaced(either(last <= s.n.Commit, "▐", "▕"), s.n.Log.Term(last))
+		}),
+	}
+}
+
+func logFigures() []figure {
+	// cell leaves out the item that is the whole row.
+	cell := func(pattern string, want func(n *view.Node, index uint64) any) figure {
+		return figure{frame.LogsPane, frame.Entry, pattern, func(s *sighting) any {
+			if strings.HasPrefix(s.text, fmt.Sprint(s.item.Number, " ")) {
+				return nil
+			}
+			return want(s.n, s.item.Number)
+		}}
+	}
+	mark := func(word string, at func(n *view.Node) uint64) figure {
+		return cell(` (`+word+`) `, func(n *view.Node, index uint64) any { return either(at(n) == index, word, "") })
+	}
+	return []figure{
+		cell(`^[▐▕] ?(\d+)`, func(n *view.Node, index uint64) any { return n.Log.Term(index) }),
+		cell(`[▌▏] (put \w=\d+) `, func(n *view.Node, index uint64) any { return say.English(view.SayData(n.Log.Entry(index))) }),
+		mark("commit", func(n *view.Node) uint64 { return n.Commit }),
+		mark("applied", func(n *view.Node) uint64 { return n.Applied }),
+		mark("disk", (*view.Node).Saved),
+		mark("snapshot", func(n *view.Node) uint64 { return n.Disk.Snapshot }),
+	}
+}
+
+// ready returns the last Ready of the item's node.
+func (s *sighting) ready() *lastReady {
+	return (&statement{moment: s.moment, topic: topic{id: s.item.Node}}).lastReady()
+}
+
+// entries returns the field of the Ready that the item names.
+func (s *sighting) entries() []raftpb.Entry {
+	if s.item.Name == "Entries" {
+		return s.ready().Entries
+	}
+	return s.ready().CommittedEntries
+}
+
+func readyFigures() []figure {
+	field := func(pattern string, want func(s *sighting) any) figure {
+		return figure{frame.FieldsPane, frame.ReadyField, pattern, want}
+	}
+	return []figure{
+		field(`^HardState.* term (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Term }),
+		field(`^HardState.* vote (?:\S+→)?(n\d|—) `, func(s *sighting) any { return idOrDash(view.NodeID(s.ready().Hard.Vote)) }),
+		field(`^HardState.* commit (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Commit }),
+		field(`^\w*Entries (\d+)/(\d+) `, func(s *sighting) any { return spaced(s.entries()[0].Term, s.entries()[0].Index) }),
+		field(`^\w*Entries (–) `, func(s *sighting) any { return either(len(s.entries()) == 0, "–", "") }),
+		field(`^CommittedEntries .*[▶▷✗] (kv,|kv|ApplyConfChange) `, func(s *sighting) any {
+			hasPut := slices.ContainsFunc(s.entries(), func(e raftpb.Entry) bool { return !isConfChange(e) && len(e.Data) > 0 })
+			return either(slices.ContainsFunc(s.entries(), isConfChange), either(hasPut, "kv,", "ApplyConfChange"), "kv")
+		}),
+		field(`^Messages (Msg\w+) → (n\d) `, func(s *sighting) any { return spaced(s.ready().Messages[0].Type, s.ready().Messages[0].To) }),
+		field(`^Messages .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(view.Send) != nil, "▶", "▷") }),
+		field(`^MustSync (\w+) `, func(s *sighting) any { return s.ready().MustSync }),
+		{frame.FieldsPane, frame.Entry, `\[(\d+)\] (\d+)/(\d+) `, func(s *sighting) any {
+			e := s.entries()[s.number(0)]
+			return spaced(s.number(0), e.Term, e.Index)
+		}},
+		{frame.StagesPane, frame.Stage, `^([✓▶·✗]) ([a-z-]+) `, func(s *sighting) any {
+			stage := view.Stage(s.item.Number)
+			return spaced(s.signOfStage(stage), stage)
+		}},
+	}
+}
+
+func (s *sighting) signOfStage(stage view.Stage) string {
+	switch r := s.ready(); {
+	case r.stepOf(stage) != nil:
+		return either(r.failure(stage) == nil, "✓", "✗")
+	case s.n.Stage == view.NoStage:
+		return "✗"
+	}
+	return either(s.n.Stage == stage, "▶", "·")
+}
+
+// message returns the message of the item. It can be from a later step, because space-time shows these too.
+func (s *sighting) message() *view.Message {
+	return remember(s.moment, "messages", func() map[int]*view.Message {
+		all := map[int]*view.Message{}
+		s.lab.Walk(0, func(step int, events []view.Event) bool {
+			for _, m := range s.step(step).Messages {
+				all[m.ID] = m.Message
+			}
+			for _, e := range events {
+				if rd, ok := e.Subject.(*view.Ready); ok {
+					for _, m := range rd.Messages {
+						all[m.ID] = m
+					}
+				}
+			}
+			return true
+		})
+		return all
+	})[int(s.item.Number)]
+}
+
+func messageFigures() []figure {
+	of := func(pane frame.Pane, pattern string, want func(m *view.Message) any) figure {
+		return figure{pane, frame.Message, pattern, func(s *sighting) any { return want(s.message()) }}
+	}
+	all := []figure{
+		of(frame.MessagesPane, `^#(\d+) (n\d)→(n\d) (Msg\w+) +term (\d+) `, func(m *view.Message) any { return spaced(m.ID, m.From, m.To, m.Type, m.Term) }),
+		of(frame.MessagesPane, ` index (\d+) `, func(m *view.Message) any { return m.Index }),
+		of(frame.MessagesPane, `([◁◀]·|·[▷▶])`, func(m *view.Message) any { return either(m.To < m.From, "◁·", "·▷") }),
+		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),
+		of(frame.SpaceTimePane, `^(◀)|(▶) $`, func(m *view.Message) any { return either(m.To < m.From, "◀", "▶") }),
+		of(frame.SpaceTimePane, ` App (\d+)/(\d+)\+(\d+) `, func(m *view.Message) any { return spaced(m.LogTerm, m.Index, len(m.Entries)) }),
+	}
+	for _, pane := range []frame.Pane{frame.MessagesPane, frame.FieldsPane} {
+		all = append(all,
+			of(pane, ` commit (\d+) `, func(m *view.Message) any { return m.Commit }),
+			of(pane, ` log (\d+)/(\d+) `, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }))
+	}
+	return all
+}
+
+// tableFigures returns the figures of the views progress, kv and events.
+func tableFigures() []figure {
+	return []figure{
+		{frame.ProgressPane, frame.Member, `^(n\d) .*(probe|replicate|snapshot) (?:▮▮ )?(?:\d+/\d+ )?(\d+) (\d+) `,
+			ofMember(func(p *view.Progress) string { return spaced(p.State, p.Match, p.Next) })},
+		{frame.ProgressPane, frame.Member, `^(n\d) .* (\d+) of \d+ $`, ofMember(func(p *view.Progress) string { return spaced(p.Inflight) })},
+		{frame.ProgressPane, frame.Node, `^n\d ` + roleSigns + ` \D+ (\d+) (\S+) (\S+) (\d+)/(\d+) (\d+) $`, func(s *sighting) any {
+			n, last := s.n, s.n.Log.Last()
+			return spaced(signOf(n), n.Term, idOrDash(n.Vote), idOrDash(n.Lead), n.Log.Term(last), last, n.Commit)
+		}},
+		{frame.ConfigPane, frame.Configuration, ` voters (n\d(?: n\d)*) (?:learners|$)`, func(s *sighting) any {
+			if s.n.Config.Joint() {
+				return nil
+			}
+			voters := s.n.Config.Voters
+			if s.area.Rect.W < 80 { // a narrow pane continues the list in the next row
+				voters = voters[:min(len(voters), len(strings.Fields(s.groups[0])))]
+			}
+			return spacedIDs(voters)
+		}},
+		{frame.StoresPane, frame.Node, `^` + roleSigns + ` (n\d) (\d+) $`, func(s *sighting) any { return spaced(signOf(s.n), s.n.ID, s.n.Applied) }},
+		{frame.StoresPane, frame.Key, `^(?:≠ )?(\d+|·) $`, func(s *sighting) any {
+			value, has := s.n.KV.Get(s.item.Name)
+			return either(has, value, "·")
+		}},
+		{frame.EventsPane, frame.Event, `^(\d+) (n\d) \S? ?(?:took|saved|sent|received|applied) `, func(s *sighting) any {
+			return spaced(s.item.Step, s.step(s.item.Step).Events[s.item.Number].Node)
+		}},
+	}
+}
+
+// fileFigures compares the rows of the disk view with the files of a run that has ended in the step.
+func fileFigures() []figure {
+	record := func(s *sighting) *disk.Record {
+		return &remember(s.moment, fmt.Sprint("files ", s.n.ID), func() *disk.Listing {
+			files, _ := s.still().Lab().Disk(s.n.ID)
+			return files
+		}).Records[s.item.Number-1]
+	}
+	return []figure{
+		{frame.FilesPane, frame.Record, `^(\d+) (?:✓ )?(entry|snapshot) (\d+)/(\d+) `, func(s *sighting) any {
+			return spaced(s.item.Number, record(s).Kind, record(s).Term, record(s).Index)
+		}},
+		{frame.FilesPane, frame.Record, ` (\d+) [■□○] [a-z]`, func(s *sighting) any { return record(s).Bytes }},
+		{frame.FilesPane, frame.Record, `^\d+ (✓) entry (\d+)/(\d+) `, func(s *sighting) any {
+			left := remember(s.moment, "crash of all", func() *view.View { return s.afterCrashOfAll("").view() }).Node(s.n.ID).Log
+			return spaced(either(left.Entry(s.number(2)) != nil, "✓", ""), left.Term(s.number(2)), s.number(2))
+		}},
+	}
+}
