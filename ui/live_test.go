@@ -177,6 +177,18 @@ func TestFilesOfALiveClusterAreShown(t *testing.T) {
 	}
 }
 
+func TestALiveClusterShowsTheFilesOfAnEarlierStep(t *testing.T) {
+	t.Parallel()
+	fl := startLiveFlow(t)
+	fl.press("alt+2", "7", ":put x 1", "enter")
+	fl.waitFor("put x=1")
+	fl.press(":goto 0", "enter")
+	fl.waitFor("as of step 0 ")
+	if d := fl.quitLive().shownDisk(); d == nil || d.Err != nil || d.Step != 0 || !d.Listing.Killed.Empty() {
+		t.Errorf("the known files are %+v, want those of step 0, without entries", d)
+	}
+}
+
 // TestASelectedItemInSpaceTimeStopsTheLiveScreen selects an item. The screen must stay at its step,
 // because the item would scroll away with the next ticks.
 func TestASelectedItemInSpaceTimeStopsTheLiveScreen(t *testing.T) {

@@ -21,6 +21,7 @@ const (
 	maxTableWidth = 100 // in a wider table the columns would be far apart
 	minGapHeight  = 14  // the least height of a pane with a blank row below the summary
 	minFullWidth  = 64  // a narrower pane has no sizes, and only the sign of each state
+	minNamesWidth = 52  // a narrower pane has only the values of a HardState
 )
 
 // Draw draws the selected node's files: the snapshots, and the WAL's segments with their
@@ -243,7 +244,7 @@ func (t *files) record(c grid.Canvas, i int) {
 		text = paint.Term(r.Term)
 	}
 	content := t.f.Say(r.Text)
-	if t.narrow && r.Kind == "HardState" { // the summary names term, vote and commit in this order
+	if c.W() < minNamesWidth && r.Kind == "HardState" { // the summary names term, vote and commit in this order
 		content = fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
 	}
 	t.Row(c, paint.CellOf(paint.Faint, fmt.Sprint(i+1)), paint.Cell{paint.In(paint.Good, mark), paint.In(kind, t.f.Say(r.Kind))},
