@@ -89,9 +89,9 @@ func (s *statement) listsTicks(first frame.Item, row string) bool {
 	for i, part := range strings.Split(list, ", ") {
 		step := s.step(first.Step + i)
 		n := step.View.Node(step.Node)
-		timer := fmt.Sprintf("%v %d/%d", n.ID, n.ElectionElapsed, n.ElectionTimeout)
+		timer := fmt.Sprintf("%v %d of %d", n.ID, n.ElectionElapsed, n.ElectionTimeout)
 		if n.Role == view.Leader {
-			timer = fmt.Sprintf("%v %d/%d", n.ID, n.HeartbeatElapsed, s.v.Timing.Heartbeat)
+			timer = fmt.Sprintf("%v %d of %d", n.ID, n.HeartbeatElapsed, s.v.Timing.Heartbeat)
 		}
 		if step.Kind != view.KindTick || step.Events[0].Subject != view.StallTimer && !strings.HasPrefix(part, timer) {
 			return false
