@@ -49,3 +49,17 @@ func TestARestartDoesNotVote(t *testing.T) {
 		t.Error("the restart has a Voted event")
 	}
 }
+
+func TestAVoteForTheSameCandidateInALaterTermIsAnEvent(t *testing.T) {
+	l := withLeader(t, nil)
+	do(t, l.Crash(3, false))
+	do(t, l.Crash(1, false))
+	do(t, l.Restart(1))
+	do(t, l.Settle())
+	since := l.Len()
+	do(t, l.Campaign(1))
+	do(t, l.Settle())
+	if l.View().Leader() != 1 || !happened(l, since, "voted") {
+		t.Errorf("n%d leads; want n1, and a Voted event of n2", l.View().Leader())
+	}
+}

@@ -83,7 +83,8 @@ func (n *Node) observeState() {
 		n.emit(view.Event{Kind: view.RoleChanged, Term: st.HardState.Term, Subject: role})
 		s.inherited = *n.raft.pendingConfIndex
 	}
-	if vote != s.vote && vote != 0 && vote != n.cfg.ID {
+	inLaterTerm := s.term != 0 && st.HardState.Term != s.term // a node that has just started has seen no term
+	if isNew := vote != s.vote || inLaterTerm; isNew && vote != 0 && vote != n.cfg.ID {
 		n.emit(view.Event{Kind: view.Voted, Term: st.HardState.Term, Peer: vote})
 	}
 	if lead != s.lead && lead != n.cfg.ID && role == view.Follower {

@@ -61,8 +61,10 @@ func (p *linearizability) causeOfAnswer(r *register, read *call) *say.Text {
 func (r *register) missedBy(read *call) (newest *call) {
 	for i := range r.calls {
 		c := &r.calls[i]
-		missed := c.operation != nil && !c.seen && c.answered < read.asked && c.index > read.index && c.answer != read.answer
-		if missed && (newest == nil || c.index > newest.index) {
+		endedBefore := c.operation != nil && !c.seen && c.answered < read.asked
+		hasNewerValue := c.index > read.index && c.answer != read.answer
+		isNewest := newest == nil || c.index > newest.index
+		if endedBefore && hasNewerValue && isNewest {
 			newest = c
 		}
 	}

@@ -77,7 +77,9 @@ func sameAction(x, y *view.Step) bool {
 	if x.Message != nil && y.Message != nil && x.Message.ID != y.Message.ID {
 		return false
 	}
-	return x.Kind == y.Kind && x.Node == y.Node && x.Stage == y.Stage && x.Tick == y.Tick && len(x.Events) == len(y.Events)
+	sameWork := x.Kind == y.Kind && x.Stage == y.Stage
+	samePlaceAndTime := x.Node == y.Node && x.Tick == y.Tick
+	return sameWork && samePlaceAndTime && len(x.Events) == len(y.Events)
 }
 
 // commandOf returns the command that made a step, without "first". It returns the zero Command if no command made it.

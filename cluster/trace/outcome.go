@@ -62,12 +62,8 @@ func (p *put) state(v *view.View) *say.Text {
 		return say.New("it is on its way to a leader")
 	}
 	for _, entry := range p.story.Entries {
-		if v.IsSuperseded(entry.Term, entry.Index) {
-			index := entry.Index
-			if v.CommittedTerm(index) == 0 {
-				index = v.Committed.Index
-			}
-			return say.New("%v can never be committed, because %d/%d is committed", entry, v.CommittedTerm(index), index)
+		if term, index := v.SupersededBy(entry.Term, entry.Index); index != 0 {
+			return say.New("%v can never be committed, because %d/%d is committed", entry, term, index)
 		}
 	}
 	if len(p.story.Entries) > 0 {

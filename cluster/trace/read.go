@@ -198,7 +198,8 @@ func (r *read) delivered(step int, m *view.Message) {
 	}
 	answers, queued := waiting.answers[m.Context]
 	leader := r.node(step, m.To)
-	if !queued || m.Term != leader.Term || leader.Role != view.Leader || !leader.Config.Has(m.From) || hasAnswerOf(answers, m.From) {
+	accepted := leader.Role == view.Leader && m.Term == leader.Term && leader.Config.Has(m.From)
+	if !queued || !accepted || hasAnswerOf(answers, m.From) {
 		return
 	}
 	waiting.answers[m.Context] = append(answers, answer{m, step})

@@ -123,7 +123,7 @@ func (a *Availability) predict() {
 	}
 	a.State = QuorumLost
 	for _, n := range o.Nodes {
-		if !n.Up || n.Config == nil || len(n.Config.Voters) == 0 || !isVoter(n.Config, n.ID) && n.Role != view.Leader {
+		if !needsQuorum(n) {
 			continue
 		}
 		if q := candidateQuorum(&o.View, n); a.Node == 0 || q.isBetter(a.quorum) {
@@ -134,6 +134,12 @@ func (a *Availability) predict() {
 	if a.Node != 0 && !a.quorum.lost() {
 		a.State = Deadlocked
 	}
+}
+
+// needsQuorum reports whether a node is up, and is a voter or a leader in a known configuration.
+func needsQuorum(n *view.Node) bool {
+	knowsVoters := n.Config != nil && len(n.Config.Voters) > 0
+	return n.Up && knowsVoters && (isVoter(n.Config, n.ID) || n.Role == view.Leader)
 }
 
 // isBetter reports whether q has a majority and the other has none, or else whether it reaches more voters.

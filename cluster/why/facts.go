@@ -27,7 +27,7 @@ func Unanswered(v *view.View, leader *view.Node) view.Obstacle {
 // AnyReachesQuorum reports whether a voter or a leader reaches a quorum of the configuration that it has applied.
 func AnyReachesQuorum(v *view.View) bool {
 	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-		return n.Up && (isVoter(n.Config, n.ID) || n.Role == view.Leader) && !candidateQuorum(v, n).lost()
+		return needsQuorum(n) && !candidateQuorum(v, n).lost()
 	})
 }
 

@@ -15,13 +15,15 @@ func (h *history) addLeader(in *Incident) {
 	}
 	stillLeads := r.Lost == facts.None || h.Latest(r.Lost) >= in.Begin
 	processEnded := in.Cause == Stopped || in.Cause == Killed || in.Cause == Restarted
+	leaderEnded := processEnded && in.Member == r.Leader
+	concernsLeader := leaderEnded || in.isOfNetwork() || in.Cause == NeverStarted
 	switch {
 	case in.Cause == SplitVotes:
 		in.Leader, in.Term = r.Leader, r.Term
 		if r.Next != nil {
 			in.NewLeader, in.NewTerm = r.Next.Leader, r.Next.Term
 		}
-	case stillLeads && (in.isOfNetwork() || in.Cause == NeverStarted || processEnded && in.Member == r.Leader):
+	case stillLeads && concernsLeader:
 		in.Leader, in.Term = r.Leader, r.Term
 	}
 }

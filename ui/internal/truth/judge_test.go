@@ -52,7 +52,7 @@ func TestEachTextHasACheck(t *testing.T) {
 }
 
 func TestEachStatementIsTrue(t *testing.T) {
-	first, last := 1, labtest.Size(20, 200)
+	first, last := 1, labtest.Size(15, 200)
 	if *seedsFlag != "" {
 		if _, err := fmt.Sscanf(*seedsFlag, "%d-%d", &first, &last); err != nil {
 			t.Fatalf("-seeds: %v", err)
@@ -63,10 +63,7 @@ func TestEachStatementIsTrue(t *testing.T) {
 		j.work(t, first, last)
 		return
 	}
-	scripts, _ := filepath.Glob("testdata/*.raft")
-	if *seedsFlag == "" {
-		scripts = labtest.Sample(scripts, 4)
-	}
+	scripts := chosenScripts()
 	workers, own := startWorkers(t, first, last)
 	for _, path := range scripts {
 		j.script(t, path)
@@ -76,6 +73,18 @@ func TestEachStatementIsTrue(t *testing.T) {
 		j.merge(w.wait(t))
 	}
 	j.report(t, last-first+1, len(scripts))
+}
+
+// chosenScripts returns the scripts to judge. They reach the rare sentences, so -seeds needs them only with -reach.
+func chosenScripts() []string {
+	scripts, _ := filepath.Glob("testdata/*.raft")
+	switch {
+	case *reachFlag:
+		return scripts
+	case *seedsFlag != "":
+		return nil
+	}
+	return labtest.Sample(scripts, 8)
 }
 
 func chosenSpeakers() []*speaker {
@@ -94,6 +103,8 @@ type verdict struct {
 	// Example is the false statement with the shortest run, and Steps the length of that run.
 	Example string
 	Steps   int
+	// Runs names the run of each false statement.
+	Runs []string
 }
 
 func (j judge) verdict(s sentence) *verdict {
@@ -105,6 +116,7 @@ func (j judge) verdict(s sentence) *verdict {
 
 func (v *verdict) add(other verdict) {
 	v.Judged, v.Void, v.Wrong = v.Judged+other.Judged, v.Void+other.Void, v.Wrong+other.Wrong
+	v.Runs = append(v.Runs, other.Runs...)
 	if other.Example != "" && (v.Example == "" || other.Steps < v.Steps) {
 		v.Example, v.Steps = other.Example, other.Steps
 	}
@@ -194,7 +206,7 @@ func (j judge) answer(sp *speaker, all []*statement) {
 			v.Void++
 		default:
 			example := fmt.Sprintf("%s, step %d, %s: %s%s\n%s", s.name, s.at, s.asked, s, failure, strings.Join(s.script(s.at), "\n"))
-			v.add(verdict{Judged: 1, Wrong: 1, Example: example, Steps: s.at})
+			v.add(verdict{Judged: 1, Wrong: 1, Example: example, Steps: s.at, Runs: []string{s.name}})
 		}
 	}
 }
@@ -223,7 +235,7 @@ func (j judge) report(t *testing.T, runs, scripts int) {
 				continue
 			}
 			if v.Wrong > 0 {
-				t.Errorf("%s: %q is false in %d of %d statements:\n%s", sp.name, format, v.Wrong, v.Judged, v.Example)
+				t.Errorf("%s: %q is false in %d of %d statements (%s):\n%s", sp.name, format, v.Wrong, v.Judged, strings.Join(slices.Compact(v.Runs), ", "), v.Example)
 			}
 			if claims {
 				kinds[kind]++
