@@ -76,7 +76,10 @@ func Defaults() Settings {
 }
 
 func (s Settings) timing() *view.Timing {
-	return &view.Timing{Election: s.Election, Heartbeat: s.Heartbeat, PreVote: s.PreVote, CheckQuorum: s.CheckQuorum, Delay: s.Delay}
+	return &view.Timing{
+		Election: s.Election, Heartbeat: s.Heartbeat, PreVote: s.PreVote, CheckQuorum: s.CheckQuorum, Delay: s.Delay,
+		UncommittedBytes: s.Uncommitted,
+	}
 }
 
 // Validate returns an error for the first wrong setting. It says which values are allowed.

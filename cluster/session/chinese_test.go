@@ -45,7 +45,7 @@ func onlyTerms(t *testing.T, text string) {
 	for _, f := range append(record.Fields(record.WholeNode{}), record.Fields(record.Progress{})...) {
 		terms = append(terms, strings.Split(f.Name, ".")...)
 	}
-	frametest.OnlyTerms(t, text, append(terms, "empty", "kill", "match", "next", "probe", "replicate", "restore", "storage",
+	frametest.OnlyTerms(t, text, append(terms, "break", "empty", "kill", "match", "next", "probe", "replicate", "restore", "storage",
 		"doc", "out", "range", "request", "state")...)
 }
 

@@ -94,8 +94,11 @@ func (o Obstacle) Text() *say.Text {
 	case NodeNeverStarted:
 		return say.New("%v was never started", o.Node)
 	case NodeDown:
-		if o.v.Node(o.Node).Starting() {
+		switch n := o.v.Node(o.Node); {
+		case n.Starting():
 			return say.New("%v is still starting", o.Node)
+		case n.Removed:
+			return say.New("%v was removed and has stopped", o.Node)
 		}
 		return say.New("%v is down", o.Node)
 	case LinkCut:

@@ -41,13 +41,15 @@ type View struct {
 	Timing *Timing
 }
 
-// Timing has the settings that decide when a leader keeps or loses its lead. All times are in ticks.
+// Timing has the settings that decide when a leader loses its lead, or stops committing. All times are in ticks.
 type Timing struct {
 	// Election and Heartbeat are raft's ElectionTick and HeartbeatTick.
 	Election, Heartbeat  int
 	PreVote, CheckQuorum bool
 	// Delay is the delay of the links that have no rule.
 	Delay int
+	// UncommittedBytes is raft's MaxUncommittedEntriesSize, 0 for no limit.
+	UncommittedBytes uint64
 }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no

@@ -93,6 +93,8 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 		return say.New("%v leads, but reaches %s (%s)", l.ID, quorum.sayReached(), v.Exchange(l.ID, quorum.missing()[0]).Text())
 	case l.Transferee != 0:
 		return say.New("%v refuses proposals while it transfers its leadership to %v", l.ID, l.Transferee)
+	case refusesPutsForever(v, l):
+		return say.New("%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize", l.ID)
 	case o.commits(o.Node(l.ID)):
 		return nil
 	case o.fates[l.ID] != nil:
@@ -104,21 +106,24 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 // predict sets the State and the Node of a cluster in which no leader can commit now.
 func (a *Availability) predict() {
 	o := a.outlook
-	if i := slices.IndexFunc(o.Nodes, o.commits); i >= 0 && o.outlastsTimeouts(o.Nodes[i]) {
+	commitsPuts := func(l *view.Node) bool { return o.commits(l) && !refusesPutsForever(o.now, o.now.Node(l.ID)) }
+	if i := slices.IndexFunc(o.Nodes, commitsPuts); i >= 0 && o.outlastsElections(o.Nodes[i]) {
 		a.State, a.Node = Waiting, o.Nodes[i].ID
 		return
 	}
-	restless := o.restless()
 	isRunning := func(id view.NodeID) bool { return o.now.Node(id).StalledTicks == 0 }
-	electable := func(usable func(view.NodeID) bool) []view.NodeID {
+	electable := func(restless map[view.NodeID]bool, usable func(view.NodeID) bool) []view.NodeID {
 		return o.Where(func(n *view.Node) bool { return restless[n.ID] && o.canWin(n, usable) })
 	}
-	if ids := electable(isRunning); len(ids) > 0 {
+	if ids := electable(o.restless(false), isRunning); len(ids) > 0 {
 		a.State, a.Node = Leaderless, ids[0]
 		return
 	}
-	if ids := electable(anyNode); len(ids) > 0 {
+	if ids := electable(o.restless(true), anyNode); len(ids) > 0 {
 		a.State, a.Node = Waiting, ids[0]
+		if i := slices.IndexFunc(o.now.Nodes, o.getsVotes); i >= 0 {
+			a.State, a.Node = Leaderless, o.now.Nodes[i].ID
+		}
 		return
 	}
 	a.State = QuorumLost

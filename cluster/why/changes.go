@@ -3,9 +3,7 @@ package why
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/confchange"
 	"go.etcd.io/etcd/raft/v3/raftpb"
-	"go.etcd.io/etcd/raft/v3/tracker"
 
 	"raftviz/cluster/node"
 	"raftviz/cluster/rule"
@@ -28,29 +26,26 @@ func appliesChanges(n *view.Node) bool {
 	return !n.Broken.Has(rule.DropConfChangeApply) && (!n.Loop.Own || n.Loop.Has(view.Publish))
 }
 
+// lastTaken returns the last index that was in the Entries of a Ready whose stage publish is over. A node that applies
+// Entries instead of CommittedEntries never applies the entries up to there again.
+func lastTaken(n *view.Node) uint64 {
+	if slices.Contains(n.StagesLeft(), view.Publish) && len(n.Ready.Entries) > 0 {
+		return n.Ready.Entries[0].Index - 1
+	}
+	return n.Saved()
+}
+
 // changed returns a configuration after the change in an entry. Like a node, it skips a change that is not possible.
 func changed(c *view.Config, e *raftpb.Entry) *view.Config {
 	cc, err := view.DecodeConfChange(e)
 	if err != nil {
 		return c
 	}
-	t := tracker.MakeProgressTracker(1)
-	if t.Config, t.Progress, err = confchange.Restore(confchange.Changer{Tracker: t}, node.ToConfState(c)); err != nil {
-		return c
-	}
-	changer, v2 := confchange.Changer{Tracker: t}, cc.AsV2()
-	if autoLeave, joint := v2.EnterJoint(); v2.LeaveJoint() {
-		t.Config, t.Progress, err = changer.LeaveJoint()
-	} else if joint {
-		t.Config, t.Progress, err = changer.EnterJoint(autoLeave, v2.Changes...)
-	} else {
-		t.Config, t.Progress, err = changer.Simple(v2.Changes...)
-	}
+	next, err := node.Reconfigure(c, cc)
 	if err != nil {
 		return c
 	}
-	state := t.ConfState()
-	return new(node.FromConfState(&state))
+	return next
 }
 
 // sameVoters reports whether two configurations need the same quorum.

@@ -3,16 +3,28 @@ package why
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 )
 
-// mayCampaign reports whether a node asks for votes when its election timeout ends. raft refuses while a committed change
-// of the configuration is not applied (hup in raft.go), and it learns of applied entries only in Advance.
-func mayCampaign(n *view.Node) bool {
-	if !n.Up || n.Config == nil || !isVoter(n.Config, n.ID) {
+// mayCampaign reports whether a node asks for votes when its election timeout ends.
+func mayCampaign(n *view.Node) bool { return mayCampaignFrom(n, n) }
+
+// mayCampaign is the function mayCampaign for a node of the outlook.
+func (o *outlook) mayCampaign(n *view.Node) bool { return mayCampaignFrom(o.now.Node(n.ID), n) }
+
+// mayCampaignFrom is mayCampaign for a node in a later state. raft refuses while a committed change of the configuration is
+// not applied (hup in raft.go), and it learns of applied entries only in Advance.
+func mayCampaignFrom(now, later *view.Node) bool {
+	if !later.Up || later.Config == nil || !isVoter(later.Config, later.ID) {
 		return false
 	}
-	return !n.Loop.Own || n.Loop.Has(view.Advance) || nextChange(n, n.Commit) == 0
+	if advances(now) {
+		return true
+	}
+	change := later.Log.NextConfChange(lastAdvanced(now) + 1)
+	return change == 0 || change > later.Commit
 }
 
 // timesOut reports whether a node asks for votes when its timer ends, also if no further message reaches it.
@@ -20,14 +32,14 @@ func (o *outlook) timesOut(id view.NodeID) bool {
 	alone := *o.now.Node(id)
 	alone.Role = view.Follower
 	(&outlook{View: *o.now, now: o.now}).applyChanges(&alone)
-	return mayCampaign(&alone) && mayCampaign(o.Node(id))
+	return o.mayCampaign(&alone) && o.mayCampaign(o.Node(id))
 }
 
 // canWin reports whether n could be elected in a later term: it reaches enough voters whose log is
 // not newer than its own (Raft 5.4.1), and their answers arrive before its longest election timeout. An unobserved node
 // has an empty log here, so it counts as a voter for n. usable leaves out nodes.
 func (o *outlook) canWin(n *view.Node, usable func(view.NodeID) bool) bool {
-	return mayCampaign(n) && usable(n.ID) && n.Config.Majority(func(id view.NodeID) bool {
+	return o.mayCampaign(n) && usable(n.ID) && n.Config.Majority(func(id view.NodeID) bool {
 		if o.Exchange(n.ID, id).Lasting() || !usable(id) {
 			return false
 		}
@@ -51,25 +63,70 @@ func newer(a, b *view.Log) bool {
 	return ta > tb || ta == tb && a.Last() > b.Last()
 }
 
-// outlastsTimeouts reports whether the cluster has a leader after leader l can act again: no election timeout ends before,
-// or an election can succeed.
-func (o *outlook) outlastsTimeouts(l *view.Node) bool {
-	now := o.now.Node(l.ID)
-	timesOut := func(n *view.Node) bool { return n != l && mayCampaign(n) && !heardInTime(o.now, now, o.now.Node(n.ID)) }
-	canWin := func(n *view.Node) bool { return o.canWin(n, anyNode) }
-	return now.StalledTicks == 0 || !slices.ContainsFunc(o.Nodes, timesOut) || slices.ContainsFunc(o.Nodes, canWin)
+// getsVotes reports whether a candidate wins its present election without a stalled node. The requests and the answers can
+// still be in flight. c is the candidate as it is now.
+func (o *outlook) getsVotes(c *view.Node) bool {
+	if !c.Up || c.Role != view.Candidate || c.StalledTicks > 0 {
+		return false
+	}
+	return c.Config.Majority(func(id view.NodeID) bool {
+		n := o.now.Node(id)
+		isGranted := func(f view.InFlight) bool {
+			isRequest := f.Type == raftpb.MsgVote && f.From == c.ID && f.To == id && f.Term == c.Term
+			return isRequest && n.Up && n.StalledTicks == 0 && refusal(n, f.Message, timing(o.now)) == nil
+		}
+		return n != nil && (n.Term == c.Term && n.Vote == c.ID || slices.ContainsFunc(o.now.Messages, isGranted))
+	})
+}
+
+// winners returns the nodes that could be elected.
+func (o *outlook) winners() []view.NodeID {
+	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
+}
+
+// outlastsElections reports whether the cluster has a leader after the elections that leader l cannot prevent: one of
+// them can succeed, or the higher terms leave l a quorum.
+func (o *outlook) outlastsElections(l *view.Node) bool {
+	if len(o.winners()) > 0 {
+		return true
+	}
+	candidates := o.Where(func(n *view.Node) bool {
+		isHeard := hearsHeartbeats(&o.View, l, n) && heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
+		timesOut := !isHeard && !timing(o.now).PreVote
+		return n != l && o.mayCampaign(n) && (timesOut || o.getsTimeoutNow(l, n))
+	})
+	keepsTerm := func(id view.NodeID) bool {
+		return !slices.ContainsFunc(candidates, func(from view.NodeID) bool { return o.disturbs(from, id) })
+	}
+	return keepsTerm(l.ID) && l.Config.Majority(func(id view.NodeID) bool { return o.acknowledges(l, id) && keepsTerm(id) })
+}
+
+// getsTimeoutNow reports whether a leader is going to send MsgTimeoutNow to a node. It does that when the transferee has
+// caught up.
+func (o *outlook) getsTimeoutNow(l, n *view.Node) bool {
+	return n.ID == l.Transferee && o.acknowledges(l, n.ID) && progressOf(l, n.ID).Match < l.Log.Last()
+}
+
+// disturbs reports whether a node gets the higher term of a candidate. With CheckQuorum, it ignores the request for a vote,
+// but the candidate answers a leader's heartbeat with its term.
+func (o *outlook) disturbs(candidate, id view.NodeID) bool {
+	if timing(o.now).CheckQuorum && candidate != id {
+		return o.Node(id).Role == view.Leader && !o.Exchange(id, candidate).Lasting()
+	}
+	return !o.Obstacle(candidate, id).Lasting()
 }
 
 // restless returns the nodes whose election timeouts will end again and again, if no leader can commit. The heartbeats of a
-// leader keep the others quiet, unless CheckQuorum makes it step down, or a higher term gets to them.
-func (o *outlook) restless() map[view.NodeID]bool {
+// leader keep the others quiet, unless CheckQuorum makes it step down, or a higher term gets to them. If afterStalls is set,
+// it leaves out the pre-votes during the stall of a leader, which have no lasting effect.
+func (o *outlook) restless(afterStalls bool) map[view.NodeID]bool {
 	restless := map[view.NodeID]bool{}
 	// disturbed has the nodes that get ever higher terms from a restless one. PreVote prevents that.
 	disturbed := map[view.NodeID]bool{}
 	for changed := true; changed; {
 		changed = false
 		for _, n := range o.Nodes {
-			if restless[n.ID] || !mayCampaign(n) || o.isQuiet(n, disturbed) {
+			if restless[n.ID] || !o.mayCampaign(n) || o.isQuiet(n, disturbed, afterStalls) {
 				continue
 			}
 			restless[n.ID], changed = true, true
@@ -84,7 +141,7 @@ func (o *outlook) restless() map[view.NodeID]bool {
 }
 
 // isQuiet reports whether a node keeps its lead, or keeps hearing a leader.
-func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool) bool {
+func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterStalls bool) bool {
 	if o.Timing == nil || disturbed[n.ID] {
 		return false
 	}
@@ -92,7 +149,8 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool) bool {
 		if !l.Up || l.Role != view.Leader || disturbed[l.ID] || o.Timing.CheckQuorum && leaderQuorum(&o.View, l).lost() {
 			continue
 		}
-		if l == n || hearsHeartbeats(&o.View, l, n) && heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID)) {
+		inTime := afterStalls && o.Timing.PreVote || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
+		if l == n || hearsHeartbeats(&o.View, l, n) && inTime {
 			return true
 		}
 	}

@@ -20,6 +20,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -318,6 +319,8 @@ func (q *question) application() {
 		q.Linef("it is not applied: the Ready loop of %v does not have the stage %v", n.ID, view.Publish)
 	case r != nil && r.Snapshot != nil && r.Snapshot.Index >= q.index:
 		q.stagesLeft(view.ApplySnapshot, say.New("in snapshot %d/%d of Ready #%d", r.Snapshot.Term, r.Snapshot.Index, r.Number))
+	case n.Broken.Has(rule.ApplyUncommittedEntries) && q.index <= lastTaken(n):
+		q.Linef("it is not applied: %v applies Entries instead of CommittedEntries, and has saved this entry before", n.ID)
 	case r != nil && slices.ContainsFunc(r.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == q.index }):
 		q.stagesLeft(view.Publish, say.New("in CommittedEntries of Ready #%d", r.Number))
 	default:

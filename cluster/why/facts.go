@@ -14,6 +14,18 @@ import (
 // from asking for votes.
 func (a *Availability) Held() bool { return a.held }
 
+// NeedsLastCommit reports whether the State is Leaderless only if the others learn that the removal of the leader is
+// committed. Until then they need its vote. The leader stops when it has applied the removal, so flow control or a slow link
+// can prevent that.
+func (a *Availability) NeedsLastCommit() bool {
+	if a.State != Leaderless || a.Cause == nil {
+		return false
+	}
+	v := a.outlook.now
+	leader := v.Node(v.Leader())
+	return !a.outlook.Node(leader.ID).Up && len(outlookWithout(v, leader).winners()) == 0
+}
+
 // Unanswered returns the reason why a leader reaches no quorum now: the obstacle between it and a voter that it needs. It
 // returns the zero Obstacle if the leader reaches a quorum, or if it is itself stalled or about to stop.
 func Unanswered(v *view.View, leader *view.Node) view.Obstacle {
@@ -37,7 +49,7 @@ func Follows(v *view.View, leader, n *view.Node) bool {
 }
 
 // WillCampaign reports whether a node can ask for votes, and no leader keeps its election timeout from ending.
-func WillCampaign(v *view.View, id view.NodeID) bool { return outlookOf(v, never).restless()[id] }
+func WillCampaign(v *view.View, id view.NodeID) bool { return outlookOf(v, never).restless(false)[id] }
 
 // Votes returns how many voters have voted for a candidate in its term. Their answers need not have arrived. ok is false if
 // one number cannot say it: the configuration is joint, or a voter has a higher term, and has forgotten its vote.

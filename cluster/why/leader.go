@@ -45,6 +45,8 @@ func Progress(h *history.Kept, at int) say.Sayer {
 		return say.New("%s; new entries can be committed later, without a repair", a.Cause)
 	case a.State == Waiting:
 		return say.New("no node leads, and a leader can be elected only after the stall of %s", names(stalled(v), say.Word(" and ")))
+	case a.NeedsLastCommit():
+		return say.New("%s; a new leader can be elected if the others learn of the last commit before the leader stops", a.Cause)
 	case a.Cause != nil:
 		return say.New("%s; a new leader can be elected", a.Cause)
 	case len(a.Candidates) > 0:
@@ -223,13 +225,8 @@ func (q *question) unreliableLinks() {
 
 // successors says who could win an election if the leader stopped now.
 func (q *question) successors() {
-	without := *q.v
-	without.Nodes = slices.Clone(q.v.Nodes)
-	gone := *q.leader
-	gone.Up = false
-	without.Nodes[slices.Index(q.v.Nodes, q.leader)] = &gone
-	o := outlookOf(&without, never)
-	switch able := o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) }); {
+	o := outlookWithout(q.v, q.leader)
+	switch able := o.winners(); {
 	case slices.ContainsFunc(o.Nodes, o.commits): // after a violation, a second leader has a quorum too
 	case len(able) > 0:
 		q.Linef("if it stopped now, %s could win an election", names(able, say.Word(" or ")))

@@ -69,6 +69,8 @@ func (q *question) prospects(a *Availability) {
 		q.Linef("new entries can be committed later, without a repair")
 	case a.State == Waiting:
 		q.Linef("no node leads, and a leader can be elected only after the stall of %s", names(stalled(q.v), say.Word(" and ")))
+	case a.NeedsLastCommit():
+		q.Linef("a new leader can be elected if the others learn of the last commit before the leader stops")
 	case a.State == Leaderless:
 		q.changesUnderWay(a.outlook)
 		q.Linef("a new leader can be elected")
@@ -109,7 +111,7 @@ func (q *question) deadlocked() {
 // quorumLost explains the state QuorumLost. It does not repeat which voters a leader misses.
 func (q *question) quorumLost(a *Availability) {
 	o := a.outlook
-	isOther := func(n *view.Node) bool { return mayCampaign(n) && n.Role != view.Leader }
+	isOther := func(n *view.Node) bool { return o.mayCampaign(n) && n.Role != view.Leader }
 	switch {
 	case q.leader != nil && a.Node != 0:
 		q.Linef("no other node reaches a quorum either")
@@ -268,7 +270,7 @@ func rejectionDeposes(voter *view.Node, r *view.Message, won bool) bool {
 func (q *question) nextTimeout() {
 	o := q.later()
 	timers := slices.DeleteFunc(slices.Clone(q.v.Nodes), func(n *view.Node) bool {
-		return !n.Up || n.Role == view.Leader || !mayCampaign(o.Node(n.ID))
+		return !n.Up || n.Role == view.Leader || !o.mayCampaign(o.Node(n.ID))
 	})
 	slices.SortStableFunc(timers, func(a, b *view.Node) int { return timeoutIn(a) - timeoutIn(b) })
 	if len(timers) == 0 || !o.timesOut(timers[0].ID) || slices.ContainsFunc(q.v.Nodes, (*view.Node).Starting) {

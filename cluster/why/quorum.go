@@ -138,7 +138,11 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	p := progressOf(l, n.ID)
 	unreported := p.State == view.StateSnapshot && l.Broken.Has(rule.NoReportSnapshot)
 	// A probe or a snapshot can repair the log before a heartbeat makes the member panic.
-	mayBeRepaired := p.State != view.StateReplicate && (!p.Paused || l.ReadyWaiting || l.Ready != nil)
+	startsProbe := func(f view.InFlight) bool {
+		return f.Type == raftpb.MsgApp && f.From == l.ID && f.To == n.ID && f.Index > p.Match
+	}
+	probes := p.State != view.StateReplicate && (!p.Paused || hasReadyAhead(l))
+	mayBeRepaired := probes || slices.ContainsFunc(v.Messages, startsProbe)
 	return lostAcknowledged(l, n) && !mayBeRepaired || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
 }
 

@@ -80,7 +80,7 @@ func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	check := quorumCheckIn(v, l)
 	return l.Config.Majority(func(id view.NodeID) bool {
 		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+roundTrip(v, l.ID, id) < check
-		return id == l.ID || progressOf(l, id).RecentActive || answersInTime
+		return id == l.ID || progressOf(l, id).RecentActive || answersInTime || answerInFlight(v, l, id, 0) < check
 	})
 }
 
@@ -107,6 +107,101 @@ func hearsTooLate(v *view.View, l *view.Node) bool {
 	})
 }
 
+// answersAfterStepDown reports whether a leader needs voters whose stalls or slow links make them answer only after
+// CheckQuorum has made it step down.
+func answersAfterStepDown(v *view.View, l *view.Node) bool {
+	if !timing(v).CheckQuorum || l.Role != view.Leader {
+		return false
+	}
+	stepDown := stepDownIn(v, l)
+	checkBefore := stepDown - timing(v).Election // it forgets all answers then
+	inTime := func(id view.NodeID) bool { return id == l.ID || nextAnswerIn(v, l, id, checkBefore) < stepDown }
+	return !candidateQuorum(v, l).lost() && !l.Config.Majority(inTime)
+}
+
+// nextAnswerIn returns the earliest time, from a time on, at which a leader can get an answer of a member.
+func nextAnswerIn(v *view.View, l *view.Node, id view.NodeID, from int) int {
+	next := answerInFlight(v, l, id, from)
+	if v.Exchange(l.ID, id).Lasting() {
+		return next
+	}
+	n := v.Node(id)
+	there, _ := delays(v, l.ID, id)
+	back, _ := delays(v, id, l.ID)
+	answerTo := func(request int) int { return max(request, int(n.StalledTicks)) + back }
+	next = min(next, answerTo(int(l.StalledTicks)+there)) // from then on, each heartbeat gets one
+	for _, f := range v.Messages {
+		if answer := answerTo(dueIn(v, f)); f.From == l.ID && f.To == id && answer >= from {
+			next = min(next, answer)
+		}
+	}
+	if hasReadyAhead(n) && answerTo(0) >= from {
+		next = min(next, answerTo(0))
+	}
+	return next
+}
+
+// answerInFlight returns the first time, from a time on, at which a leader gets an answer of a member that is in flight.
+func answerInFlight(v *view.View, l *view.Node, id view.NodeID, from int) int {
+	first := never
+	for _, f := range v.Messages {
+		isAnswer := f.From == id && f.To == l.ID && f.Term == l.Term && isAnswerToLeader(f.Message)
+		if arrival := max(dueIn(v, f), int(l.StalledTicks)); isAnswer && arrival >= from {
+			first = min(first, arrival)
+		}
+	}
+	return first
+}
+
+// isReplacedInStall reports whether a leader is stalled for so long that a pre-vote succeeds, if one can. A failed pre-vote
+// changes nothing, so there must be time for several tries.
+func isReplacedInStall(v *view.View, l *view.Node) bool {
+	const tries = 3
+	longestTimeout := 2 * timing(v).Election
+	return timing(v).PreVote && int(l.StalledTicks) > tries*longestTimeout
+}
+
+// earlyTimeout returns when the election timeout of a node ends, if that is before a leader's message arrives because
+// of a stall or a slow link. It returns never otherwise.
+func earlyTimeout(v *view.View, n *view.Node) int {
+	if !n.Up || n.Role == view.Leader {
+		return never
+	}
+	timeout, isOverdue := timeoutAfterMessages(v, n)
+	if l := heardLeader(v, n); l != nil {
+		delay, _ := delays(v, l.ID, n.ID)
+		isDelayed := l.StalledTicks > 0 || delay > timing(v).Delay
+		isOverdue = isDelayed && timeout < int(l.StalledTicks)+delay // a leader can send as soon as it runs
+	}
+	if !isOverdue {
+		return never
+	}
+	return timeout
+}
+
+// timeoutAfterMessages returns when a node's election timeout ends, if only the messages in flight reset its timer. missed
+// is set if one of them arrives too late.
+func timeoutAfterMessages(v *view.View, n *view.Node) (timeout int, missed bool) {
+	if n.Starting() { // it has no timer yet
+		return timing(v).Election, false
+	}
+	var arrivals []int
+	for _, f := range v.Messages {
+		if f.To == n.ID && f.Term >= n.Term && isFromLeader(f.Message) {
+			arrivals = append(arrivals, max(dueIn(v, f), int(n.StalledTicks)))
+		}
+	}
+	slices.Sort(arrivals)
+	timeout = timeoutIn(n)
+	for _, arrival := range arrivals {
+		if arrival >= timeout {
+			return timeout, true
+		}
+		timeout = arrival + int(n.ElectionTimeout)
+	}
+	return timeout, false
+}
+
 // hearsHeartbeats reports whether a node gets the heartbeats of leader l and accepts them.
 func hearsHeartbeats(v *view.View, l, n *view.Node) bool {
 	o := v.Obstacle(l.ID, n.ID)
@@ -123,22 +218,26 @@ func heardLeader(v *view.View, n *view.Node) *view.Node {
 	return nil
 }
 
-// heardInTime reports whether the next message of leader l reaches a node before its election timeout ends.
+// heardInTime reports whether the next message that leader l sends reaches a node before it starts an election.
 func heardInTime(v *view.View, l, n *view.Node) bool {
 	delay, _ := delays(v, l.ID, n.ID)
 	next := heartbeatIn(v, l) + delay
 	if l.Ready != nil || l.ReadyWaiting && l.HeartbeatElapsed == 0 {
 		next = int(l.StalledTicks) + delay
 	}
-	for _, f := range v.Messages {
-		if f.From == l.ID && f.To == n.ID && isFromLeader(f.Message) {
-			next = min(next, dueIn(v, f))
-		}
+	timeout, _ := timeoutAfterMessages(v, n)
+	if timing(v).PreVote { // the message can also end the pre-vote
+		return next <= timeout+2*timing(v).Delay
 	}
-	return next < timeoutIn(n)
+	return next < timeout
 }
 
 // isFromLeader reports whether only a leader sends such a message. It resets the election timer of a node that accepts it.
 func isFromLeader(m *view.Message) bool {
 	return m.Type == raftpb.MsgApp || m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgSnap
+}
+
+// isAnswerToLeader reports whether a message answers one for which isFromLeader holds.
+func isAnswerToLeader(m *view.Message) bool {
+	return m.Type == raftpb.MsgAppResp || m.Type == raftpb.MsgHeartbeatResp
 }

@@ -16,6 +16,7 @@ import (
 const (
 	nextElection say.Word = "The voter whose election timeout ends first asks for votes."
 	newElection  say.Word = "A new leader can be elected."
+	lastCommit   say.Word = "A new leader can be elected if the others learn of the last commit before the leader stops."
 	recovery     say.Word = "The cluster gets over this without a repair."
 	held         say.Word = "Its heartbeats still arrive, so no other leader is elected."
 	noWinner     say.Word = "No node can win an election."
@@ -39,6 +40,8 @@ func (t *teller) election(a *why.Availability) Line {
 		text = t.votes(candidate)
 	case leader != nil && t.isUnheard(leader):
 		text = t.unheard(leader)
+	case a.NeedsLastCommit():
+		text = t.hindered(a, lastCommit)
 	case leader != nil:
 		text = t.hindered(a, newElection)
 	default:
@@ -140,7 +143,8 @@ func (t *teller) hindered(a *why.Availability, then say.Word) *say.Text {
 func (t *teller) nobodyLeads() *say.Text {
 	if up := t.first(func(n *view.Node) bool { return n.Up }); up != nil {
 		last := t.Node(up.Lead)
-		if last != nil && !last.Up && t.all(func(n *view.Node) bool { return !n.Up || n.Lead == last.ID }) {
+		hasFailed := last != nil && !last.Up && !last.Removed
+		if hasFailed && t.all(func(n *view.Node) bool { return !n.Up || n.Lead == last.ID }) {
 			return say.New("%v is down, and the others wait for its heartbeat. %s", last.ID, nextElection)
 		}
 	}

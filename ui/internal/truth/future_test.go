@@ -282,7 +282,7 @@ func (s *statement) winsNow(id view.NodeID, predicted bool) bool {
 func (m *moment) winsWithout(leader, id view.NodeID) trial {
 	b := m.branch()
 	b.do("crash %d", leader)
-	if len(m.v.Where(func(n *view.Node) bool { return n.StalledTicks > 0 })) > 0 {
+	if m.anyStalls() {
 		b.run(m.quietAfter())
 	}
 	for _, f := range slices.SortedStableFunc(slices.Values(b.view().Messages), func(x, y view.InFlight) int {

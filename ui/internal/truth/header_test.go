@@ -164,6 +164,6 @@ func headerTroubleChecks() checks {
 		"! %v cannot commit":      prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
 		"! %v is stalled":         fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
 		"! %v refuses puts":       prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
-		"! %v soon cannot commit": prediction(func(s *statement) bool { return s.losesQuorum(s.node(0)) }),
+		"! %v soon cannot commit": prediction(func(s *statement) bool { return s.needsStalledVoter(s.node(0)) || s.losesQuorum(s.node(0)) }),
 	}
 }

@@ -75,7 +75,8 @@ func narratorVoteChecks() checks {
 		"Its heartbeats still arrive, so no other leader is elected.": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n != s.leader() && arrives(s.v, s.leader().ID, n.ID) })
 		}),
-	}.and(judgedAtFewSteps("A new leader can be elected.", "The cluster gets over this without a repair.", "No node can win an election."))
+	}.and(judgedAtFewSteps("A new leader can be elected.", "The cluster gets over this without a repair.", "No node can win an election.",
+		"A new leader can be elected if the others learn of the last commit before the leader stops."))
 }
 
 // judgedAtFewSteps returns the entries of texts that have only a prediction. It panics if the other speaker lacks one.

@@ -98,9 +98,10 @@ func answers(v *view.View, from, to view.NodeID) bool {
 // obstacleChecks returns the checks of the texts of view.Obstacle, which several speakers print.
 func obstacleChecks() checks {
 	return checks{
-		"%v was never started": fact(func(s *statement) bool { return s.node(0) == nil }),
-		"%v is still starting": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Stage != view.NoStage }),
-		"%v is down":           fact(func(s *statement) bool { return !s.node(0).Up }),
+		"%v was never started":           fact(func(s *statement) bool { return s.node(0) == nil }),
+		"%v is still starting":           fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Stage != view.NoStage }),
+		"%v is down":                     fact(func(s *statement) bool { return !s.node(0).Up }),
+		"%v was removed and has stopped": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Removed }),
 		"link %v->%v is cut": fact(func(s *statement) bool {
 			return slices.Contains(s.v.Links.Cut, view.Link{From: s.nodeID(0), To: s.nodeID(1)})
 		}),

@@ -19,6 +19,8 @@ type diagramRow struct {
 	// The row can show the steps first..last. A row without a number has those between the numbers around it.
 	first, last int
 	lanes       []diagramLane
+	// commandColumn is where the gutter has the user's command, which can look like the words of a mark.
+	commandColumn int
 }
 
 type diagramLane struct {
@@ -59,7 +61,8 @@ func (s *statement) diagramRows() (rows []diagramRow) {
 			}
 		}
 		if !strings.Contains(line, "╌") {
-			rows = append(rows, diagramRow{text: string([]rune(line)[:min(width, len([]rune(line)))]), first: first, last: s.at, lanes: lanes})
+			text := string([]rune(line)[:min(width, len([]rune(line)))])
+			rows = append(rows, diagramRow{text: text, first: first, last: s.at, lanes: lanes, commandColumn: strings.Index(header, "tick") + len("tick  ")})
 		}
 	}
 	return rows
@@ -84,6 +87,9 @@ func (r diagramRow) lanesBeside(words string) (places [][]view.NodeID) {
 	pattern := regexp.MustCompile(`(?:` + edge + `) ?(` + regexp.QuoteMeta(words) + `)(?: ?$| ?(?:` + edge + `))`)
 	for _, at := range pattern.FindAllStringSubmatchIndex(r.text, -1) {
 		column := grid.Width(r.text[:at[2]])
+		if column == r.commandColumn {
+			continue
+		}
 		right, _ := slices.BinarySearchFunc(r.lanes, column, func(l diagramLane, column int) int { return l.column - column })
 		var beside []view.NodeID
 		for _, l := range r.lanes[max(right-1, 0):min(right+1, len(r.lanes))] {

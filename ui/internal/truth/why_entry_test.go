@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
 
@@ -182,6 +183,10 @@ func whyApplicationChecks() checks {
 		"it is not applied: %v is down":                                      fact(func(s *statement) bool { return !s.node(0).Up }),
 		"it is not applied: the Ready loop of %v does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool { return lacks(n, s.args[1]) })),
 		"it is not applied, and no Ready contains it":                        fact(unapplied(func(_ *statement, n *view.Node) bool { return n.Ready == nil && !n.ReadyWaiting })),
+		"it is not applied: %v applies Entries instead of CommittedEntries, and has saved this entry before": fact(
+			unapplied(func(s *statement, n *view.Node) bool {
+				return n.Broken.Has(rule.ApplyUncommittedEntries) && n.Disk.Last >= s.index
+			})),
 		"it is not applied: it is in a Ready that waits to be taken; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			return n.ReadyWaiting && s.appliedAfter(s.text(0))
 		})),

@@ -63,7 +63,8 @@ func whyThreatChecks() checks {
 			ids := s.nodeIDs(0)
 			t := s.winsWithout(s.leader().ID, ids[s.at%len(ids)])
 			s.void = t.on.overtakenAfter(1)
-			return t.happened
+			otherWon := t.on.happened(func(e *view.Event) bool { return isElected(e) && slices.Contains(ids, e.Node) }) != nil
+			return t.happened || otherWon && s.anyStalls() // the election timeouts run during a stall
 		}),
 		"if it stopped now, no other node could win an election": prediction(hasNoSuccessor),
 		"it is the only voter, so no other node could take over": prediction(func(s *statement) bool {
@@ -76,9 +77,13 @@ func whyThreatChecks() checks {
 			end, after := s.leadEnds()
 			return end != nil && after <= s.int(1)
 		}),
-		"%v reaches no quorum when it has applied %s": prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.losesQuorum(s.node(0)) }),
-		"%v stops when it has applied %s":             prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.stopsOnApplying(0, 1) }),
-		"%v was removed, and is about to stop":        prediction(func(s *statement) bool { return s.node(0).Removed && s.retires(s.nodeID(0)) }),
+		"%v reaches no quorum when it has applied %s":     prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.losesQuorum(s.node(0)) }),
+		"%v needs a stalled voter when it has applied %s": prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.needsStalledVoter(s.node(0)) }),
+		"%v stops when it has applied %s":                 prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.stopsOnApplying(0, 1) }),
+		"%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize": prediction(func(s *statement) bool {
+			return !s.node(0).Loop.Has(view.Advance) && s.refusesPut(s.nodeID(0))
+		}),
+		"%v was removed, and is about to stop": prediction(func(s *statement) bool { return s.node(0).Removed && s.retires(s.nodeID(0)) }),
 		"too many of the voters that %v reaches can never catch up with it, or are about to stop": prediction(func(s *statement) bool {
 			return s.losesQuorum(s.node(0))
 		}),
@@ -123,6 +128,21 @@ func (s *statement) losesQuorum(l *view.Node) bool {
 	b.propose(l.ID)
 	committed := func(v *view.View) bool { return v.Node(l.ID).Term == l.Term && v.Node(l.ID).Commit > then.Log.Last() }
 	return s.is(trial{b.until(s.quietAfter()+s.electionTicks(), committed), b}, false)
+}
+
+// needsStalledVoter checks that a leader gets a configuration in which it has a quorum only with a voter that is stalled
+// now, unless it loses its lead before.
+func (s *statement) needsStalledVoter(l *view.Node) bool {
+	isRunning := func(id view.NodeID) bool { return answers(s.v, l.ID, id) }
+	s.void = s.future().overtaken()
+	return s.anyStalls() && heldOn(s.future(), func(v *view.View) bool {
+		n := v.Node(l.ID)
+		return !leads(n) || !holdsForMajority(n.Config, isRunning)
+	})
+}
+
+func (m *moment) anyStalls() bool {
+	return slices.ContainsFunc(m.v.Nodes, func(n *view.Node) bool { return n.StalledTicks > 0 })
 }
 
 func (s *statement) refusesPut(id view.NodeID) bool {
@@ -174,7 +194,9 @@ func stepsDown(s *statement) bool {
 	l := s.leader()
 	end, after := s.leadEnds()
 	if end != nil && after <= s.int(0) {
-		return end.Kind == view.KindTick && after == s.int(0) || end.View.Node(l.ID).Term > l.Term
+		node := end.View.Node(l.ID)
+		hasHeardQuorum := node.Config != l.Config && node.Commit > l.Commit // it has committed a change meanwhile
+		return end.Kind == view.KindTick && after == s.int(0) || node.Term > l.Term || hasHeardQuorum
 	}
 	// It has heard from a quorum if a voter has answered that did not at the moment, or if it has another quorum now.
 	return s.future().happened(func(e *view.Event) bool {
@@ -211,7 +233,9 @@ func whyProspectChecks() checks {
 			return leads(s.before(step, s.nodeID(1))) && !s.anyStep(step.View.Step, s.at, func(x *view.Step) bool { return len(x.Leaders()) > 0 })
 		}),
 		"a new leader can be elected": elects, "%s; a new leader can be elected": elects,
-		"no node leads, but a leader can be elected": electsFirst, "a leader can be elected; try: why leader": electsFirst,
+		"a new leader can be elected if the others learn of the last commit before the leader stops":     prediction(electsAfterLastCommit),
+		"%s; a new leader can be elected if the others learn of the last commit before the leader stops": prediction(electsAfterLastCommit),
+		"no node leads, but a leader can be elected":                                                     electsFirst, "a leader can be elected; try: why leader": electsFirst,
 		"a leader can be elected; first there are Readies or messages for %s; try: settle": prediction(func(s *statement) bool {
 			b := s.branch()
 			b.settle()
@@ -235,7 +259,8 @@ func whyProspectChecks() checks {
 			}
 			b := s.branch()
 			b.do("heal")
-			return s.is(trial{b.progresses(s.quietAfter() + patience*s.electionTicks()), b}, true)
+			b.run(s.quietAfter()) // a stalled leader takes no proposal
+			return s.is(trial{b.happened(isElected) != nil || b.progresses(s.quietAfter()+patience*s.electionTicks()), b}, true)
 		}),
 		"quorum lost since step %d; unreachable: %s": stuck(func(s *statement) bool {
 			return len(s.nodeIDs(1)) > 0 && s.stuckSince(s.int(0))
@@ -301,6 +326,14 @@ func (s *statement) stuckSince(step int) bool {
 		return t
 	})
 	return step <= s.at && s.is(then, false)
+}
+
+// electsAfterLastCommit checks that a leader is elected, unless the leader has stopped and a node lacks its last commit.
+func electsAfterLastCommit(s *statement) bool {
+	t := s.elects()
+	end := t.on.view()
+	missedCommit := slices.ContainsFunc(end.Nodes, func(n *view.Node) bool { return n.Up && n.Commit < end.Committed.Index })
+	return s.is(t, true) || missedCommit && end.Node(s.leader().ID).Removed
 }
 
 func electsAfterStall(s *statement) bool {

@@ -203,7 +203,6 @@ func whyReasonChecks() checks {
 		return f.From == s.member() && f.To == s.leader().ID || f.From == s.leader().ID && f.To == s.member()
 	}
 	return checks{
-		"%v was removed and has stopped": fact(func(s *statement) bool { return s.node(0).Removed && !s.node(0).Up }),
 		"%v is not in the configuration of leader %v, which sends it nothing": general("raft.bcastAppend", func(s *statement) bool {
 			return leads(s.node(1)) && progressOf(s.node(1), s.nodeID(0)) == nil
 		}),

@@ -1,0 +1,118 @@
+package why
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// pendingMessages returns the messages that arrive within a number of ticks, as far as a view has them.
+func pendingMessages(v *view.View, within int) []*view.Message {
+	return arrivals(v, 0, within, unsentMessages)
+}
+
+// arrivals returns the messages that arrive from one time up to another: those in flight in the order of their arrival,
+// and then those that the nodes are about to send.
+func arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Message) (all []*view.Message) {
+	inTime := func(arrival int) bool { return from <= arrival && arrival <= upTo }
+	byArrival := func(a, b view.InFlight) int { return dueIn(v, a) - dueIn(v, b) }
+	inFlight := slices.Clone(v.Messages)
+	slices.SortStableFunc(inFlight, byArrival)
+	all = make([]*view.Message, 0, 2*len(inFlight)) // an outlook appends the answers
+	for _, f := range inFlight {
+		if inTime(dueIn(v, f)) {
+			all = append(all, f.Message)
+		}
+	}
+	for _, n := range v.Nodes {
+		if !n.Up || n.Unknown != 0 {
+			continue
+		}
+		for _, m := range unsent(n) {
+			delay, _ := delays(v, n.ID, m.To)
+			if !v.Obstacle(n.ID, m.To).Lasting() && inTime(int(n.StalledTicks)+delay) {
+				all = append(all, m)
+			}
+		}
+	}
+	return all
+}
+
+// unsentMessages returns the messages of a node's Ready that it has not sent yet. A candidate that has not taken the Ready
+// with its new term also has a MsgVote for each voter.
+func unsentMessages(n *view.Node) (all []*view.Message) {
+	if slices.Contains(n.StagesLeft(), view.Send) {
+		all = n.Ready.Messages
+	}
+	if n.Role == view.Candidate && hasUntakenTerm(n) {
+		for _, id := range members(n.Config) {
+			all = append(slices.Clip(all), &view.Message{Type: raftpb.MsgVote, From: n.ID, To: id, Term: n.Term})
+		}
+	}
+	return all
+}
+
+// expectedMessages returns unsentMessages, and the messages of the next Ready that matter to an outlook. A view has at most
+// their types and receivers, so their fields follow from the state of the node.
+func expectedMessages(n *view.Node) []*view.Message {
+	all := slices.Clip(unsentMessages(n))
+	switch {
+	case !hasReadyAhead(n):
+	case n.Role == view.Leader:
+		all = append(all, collectedAppends(n)...)
+	case n.Role == view.Follower && n.Lead != 0 && n.Saved() < n.Log.Last():
+		all = append(all, acknowledgement(n, n.Log.Last()))
+	}
+	return append(all, collectedRequests(n)...)
+}
+
+// collectedAppends returns the MsgApps with the unsaved entries of a leader. In the state replicate, raft has collected
+// each entry before Next.
+func collectedAppends(l *view.Node) (all []*view.Message) {
+	saved := l.Saved()
+	for _, p := range l.Progress {
+		last := min(p.Next-1, l.Log.Last())
+		if p.State == view.StateReplicate && l.Log.Compacted <= saved && saved < last {
+			all = append(all, &view.Message{
+				Type: raftpb.MsgApp, From: l.ID, To: p.ID, Term: l.Term, Commit: l.Commit,
+				Index: saved, LogTerm: l.Log.Term(saved), Entries: l.Log.Slice(saved+1, int(last-saved)),
+			})
+		}
+	}
+	return all
+}
+
+// collectedRequests returns the MsgProps and MsgTimeoutNows of a waiting Ready. A MsgProp gets an empty entry, because its
+// content is not known.
+func collectedRequests(n *view.Node) (all []*view.Message) {
+	if n.Waiting == nil {
+		return nil
+	}
+	for _, c := range n.Waiting.Messages {
+		switch c.Type {
+		case raftpb.MsgProp:
+			all = append(all, &view.Message{Type: c.Type, From: n.ID, To: c.To, Entries: make([]raftpb.Entry, 1)})
+		case raftpb.MsgTimeoutNow:
+			all = append(all, &view.Message{Type: c.Type, From: n.ID, To: c.To, Term: n.Term})
+		}
+	}
+	return all
+}
+
+// hasReadyAhead reports whether raft can have collected messages that the node has not taken yet.
+func hasReadyAhead(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil }
+
+// acknowledgement returns the MsgAppResp with which a follower accepts the entries up to an index.
+func acknowledgement(n *view.Node, index uint64) *view.Message {
+	return &view.Message{Type: raftpb.MsgAppResp, From: n.ID, To: n.Lead, Term: n.Term, Index: index}
+}
+
+// hasUntakenTerm reports whether a node's term is only in a Ready that it has not taken yet.
+func hasUntakenTerm(n *view.Node) bool {
+	if n.Ready != nil {
+		return max(n.Ready.Hard.Term, n.Disk.Term) < n.Term
+	}
+	return n.ReadyWaiting && n.Disk.Term < n.Term
+}

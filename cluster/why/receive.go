@@ -1,0 +1,214 @@
+package why
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file lets the nodes of an outlook receive the messages that are under way.
+
+// receiveAll lets the nodes receive the messages that are under way. In a long outlook, the election timeouts that end
+// before a leader is heard come between them.
+func (o *outlook) receiveAll() {
+	candidates, firstTimeout := o.earlyCandidates()
+	early := min(o.within, firstTimeout-1)
+	o.queue = arrivals(o.now, 0, early, expectedMessages)
+	o.deliver()
+	if len(candidates) == 0 {
+		return
+	}
+	for _, n := range candidates {
+		o.campaign(n, "")
+	}
+	o.queue = append(o.queue, arrivals(o.now, early+1, never, expectedMessages)...)
+	o.deliver()
+}
+
+// deliver lets the nodes receive the messages of the queue, and those that these cause.
+func (o *outlook) deliver() {
+	for i := 0; i < len(o.queue); i++ {
+		o.receive(o.queue[i])
+	}
+	o.queue = nil
+}
+
+// earlyCandidates returns the voters whose election timeouts end before the next message of a stalled or distant leader
+// arrives, and when the first one ends. A pre-vote changes no term, so there are none with PreVote.
+func (o *outlook) earlyCandidates() (candidates []*view.Node, first int) {
+	first = never
+	if o.within != never || o.Timing.PreVote {
+		return nil, first
+	}
+	for _, n := range o.now.Nodes {
+		if timeout := earlyTimeout(o.now, n); timeout != never && o.timesOut(n.ID) {
+			candidates, first = append(candidates, o.Node(n.ID)), min(first, timeout)
+		}
+	}
+	return candidates, first
+}
+
+// receive lets a node receive a message. It follows raft.Step.
+func (o *outlook) receive(m *view.Message) {
+	n := o.Node(m.To)
+	switch {
+	case n == nil || !n.Up:
+		return
+	case m.Type == raftpb.MsgProp && n.Role == view.Leader:
+		o.propose(n, m.Entries)
+		return
+	case m.From == m.To:
+		return
+	case m.Term < n.Term:
+		if isFromLeader(m) && !o.Obstacle(n.ID, m.From).Lasting() {
+			o.outdated = append(o.outdated, view.Link{From: m.From, To: n.ID})
+		}
+		return
+	}
+	if m.Term > n.Term && raisesTerm(o.now, m, n) {
+		o.depose(n, m.Term, m.From)
+	}
+	switch {
+	case m.Type == raftpb.MsgTimeoutNow && n.Role == view.Follower && o.mayCampaign(n):
+		o.campaign(n, campaignTransfer)
+	case isFromLeader(m) && n.Role != view.Leader:
+		n.Role, n.Lead, n.ElectionElapsed = view.Follower, m.From, 0
+		o.replicate(m, n)
+		o.applyChanges(n)
+	case isAnswerToLeader(m):
+		o.noteAnswer(m)
+	}
+}
+
+// acknowledge lets a follower answer that it has the entries up to an index.
+func (o *outlook) acknowledge(n *view.Node, index uint64) {
+	if o.Obstacle(n.ID, n.Lead).Lasting() || n.StalledTicks > 0 {
+		return
+	}
+	comesTooLate := o.now.Node(n.ID).StalledTicks > 0 && answersAfterStepDown(o.now, o.now.Node(n.Lead))
+	if !comesTooLate {
+		o.queue = append(o.queue, acknowledgement(n, index))
+	}
+}
+
+// noteAnswer notes that a leader gets an answer of a member, also if no later one can arrive.
+func (o *outlook) noteAnswer(m *view.Message) {
+	l := o.Node(m.To)
+	if l.Role != view.Leader || l.Term != m.Term {
+		return
+	}
+	if o.answers == nil {
+		o.answers = map[view.Link]uint64{}
+	}
+	link, acknowledged := view.Link{From: m.From, To: m.To}, m.Index
+	if m.Reject {
+		acknowledged = 0
+	}
+	o.answers[link] = max(o.answers[link], acknowledged)
+	hasIt := func(id view.NodeID) bool { return o.matchOf(l, id) >= acknowledged }
+	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && l.Config.Majority(hasIt) {
+		l.Commit = acknowledged
+	}
+}
+
+// propose lets a leader append the entries of a forwarded proposal.
+func (o *outlook) propose(l *view.Node, entries []raftpb.Entry) {
+	if l.Transferee != 0 || !l.Config.Has(l.ID) {
+		return
+	}
+	o.appendEntries(l, entries)
+}
+
+// appendEntries appends entries to a leader's log. A change becomes an empty entry while another one is pending.
+func (o *outlook) appendEntries(l *view.Node, entries []raftpb.Entry) {
+	if !slices.Contains(o.ownLogs, l.ID) {
+		l.Log, o.ownLogs = unapplied(l, l.Log.Last()), append(o.ownLogs, l.ID)
+	}
+	for _, e := range entries {
+		e.Term, e.Index = l.Term, l.Log.Last()+1
+		switch isPending := l.PendingConfIndex > l.Applied; {
+		case e.Type == raftpb.EntryNormal:
+		case isPending:
+			e.Type = raftpb.EntryNormal
+		default:
+			l.PendingConfIndex = e.Index
+		}
+		l.Log = l.Log.Append(e)
+	}
+}
+
+// raisesTerm reports whether a node takes the higher term of a message.
+func raisesTerm(v *view.View, m *view.Message, n *view.Node) bool {
+	switch m.Type {
+	case raftpb.MsgPreVote:
+		return false
+	case raftpb.MsgPreVoteResp:
+		return m.Reject
+	case raftpb.MsgVote:
+		return leaseLeft(timing(v), n) <= 0 || m.Context == campaignTransfer
+	}
+	return true
+}
+
+// depose makes a node a follower at a higher term, which it has from node `by`.
+func (o *outlook) depose(n *view.Node, term uint64, by view.NodeID) {
+	for _, l := range o.Nodes {
+		if l.Up && l.Role == view.Leader && l.Term < term && o.fates[l.ID] == nil {
+			o.setFate(l, say.New("%v is about to lose its quorum to the higher term %d of %v", l.ID, term, by))
+		}
+	}
+	n.Term, n.Role, n.Lead = term, view.Follower, 0
+}
+
+// campaign lets a node ask for votes. context is that of its MsgVotes.
+func (o *outlook) campaign(n *view.Node, context string) {
+	term := n.Term + 1
+	o.depose(n, term, n.ID)
+	for _, id := range members(n.Config) {
+		if !o.Obstacle(n.ID, id).Lasting() {
+			o.queue = append(o.queue, &view.Message{Type: raftpb.MsgVote, From: n.ID, To: id, Term: term, Context: context})
+		}
+	}
+}
+
+// replicate gives a node the entries and the commit index of a leader's message.
+func (o *outlook) replicate(m *view.Message, n *view.Node) {
+	switch {
+	case m.Type == raftpb.MsgHeartbeat:
+		n.Commit = max(n.Commit, min(m.Commit, n.Log.Last()))
+	case m.Snapshot != nil:
+		if s := m.Snapshot; s.Index > n.Commit && s.Config.Has(n.ID) && n.Log.Term(s.Index) != s.Term {
+			n.Log, n.Config, n.Commit, n.Applied = view.NewLog(s.Index, s.Term), &s.Config, s.Index, s.Index
+		}
+	case m.Index >= n.Commit && m.Index <= n.Log.Last() && n.Log.Term(m.Index) == m.LogTerm:
+		last := m.Index + uint64(len(m.Entries))
+		if k := len(m.Entries); k > 0 && n.Log.Term(last) != m.Entries[k-1].Term {
+			n.Log = o.appended(n, m)
+		}
+		n.Commit = max(n.Commit, min(m.Commit, last))
+		o.acknowledge(n, last)
+	}
+}
+
+// appended returns the log of a node with the entries of a MsgApp.
+func (o *outlook) appended(n *view.Node, m *view.Message) *view.Log {
+	last := &m.Entries[len(m.Entries)-1]
+	if sender := o.now.Node(m.From); sender != nil && sender.Log.Compacted <= n.Applied && sender.Log.Holds(last) {
+		return sender.Log.UpTo(last.Index) // the usual case, which copies nothing
+	}
+	return unapplied(n, m.Index).AppendAll(m.Entries)
+}
+
+// unapplied returns a log with a copy of a node's unapplied entries up to an index. The outlook must not append to the
+// node's own log, which shares memory with the running node.
+func unapplied(n *view.Node, last uint64) *view.Log {
+	applied := min(max(n.Applied, n.Log.Compacted), last)
+	log := view.NewLog(applied, n.Log.Term(applied))
+	if applied == last {
+		return log
+	}
+	return log.AppendAll(n.Log.Slice(applied+1, int(last-applied)))
+}

@@ -1,0 +1,130 @@
+package why
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// This file lets the leaders of an outlook send their logs, and commit.
+
+// lead lets a leader send its log, and commit and apply its next change of the configuration. It reports whether that has
+// changed the leader.
+func (o *outlook) lead(l *view.Node) bool {
+	change := uint64(0)
+	if l.PendingConfIndex > l.Applied {
+		change = nextChange(l, l.Log.Last())
+	}
+	appliesFirst := change != 0 && change <= l.Commit && appliesChanges(l) // the change can remove the node that answers
+	if by := o.answersWithHigherTerm(l); by != nil && !appliesFirst {
+		o.depose(l, by.Term, by.ID)
+		return true
+	}
+	if change > l.Commit && o.commitsUpTo(l, change) {
+		l.Commit = change
+	}
+	o.broadcast(l)
+	if change != 0 && o.applyChanges(l) {
+		return true
+	}
+	leave := raftpb.Entry{Type: raftpb.EntryConfChangeV2}
+	if change == 0 && o.leavesJoint(l) && CanApply(l.Config, &leave) {
+		o.appendEntries(l, []raftpb.Entry{leave})
+		return true
+	}
+	if n := o.Node(l.Transferee); n != nil && !o.commits(l) && o.getsTimeoutNow(l, n) && o.mayCampaign(n) {
+		o.campaign(n, campaignTransfer)
+		o.deliver()
+		return true
+	}
+	return false
+}
+
+// leavesJoint reports whether raft is going to propose the end of a leader's joint configuration. A short outlook has only
+// the entries that exist. A node with its own Ready loop can miss the moment.
+func (o *outlook) leavesJoint(l *view.Node) bool {
+	isUsual := !l.Loop.Own && appliesChanges(l)
+	return o.within == never && l.Config.AutoLeave && isUsual && l.PendingConfIndex <= l.Applied
+}
+
+// answersWithHigherTerm returns a member that answers the leader's next message with a higher term, nil for none. Without
+// PreVote and CheckQuorum, raft ignores such a message in silence.
+func (o *outlook) answersWithHigherTerm(l *view.Node) *view.Node {
+	if !o.Timing.PreVote && !o.Timing.CheckQuorum {
+		return nil
+	}
+	for _, n := range o.Nodes {
+		gotOldTerm := slices.Contains(o.outdated, view.Link{From: l.ID, To: n.ID}) && n.Term > l.Term
+		if l.Config.Has(n.ID) && (gotOldTerm || o.Exchange(l.ID, n.ID).Kind == view.TermTooLow) {
+			return n
+		}
+	}
+	return nil
+}
+
+// broadcast gives the leader's log to the members that answer it.
+func (o *outlook) broadcast(l *view.Node) {
+	for _, n := range o.Nodes {
+		isRival := n.Role == view.Leader && n.Term == l.Term
+		if !n.Up || isRival || !hearsHeartbeats(&o.View, l, n) {
+			continue
+		}
+		n.Term, n.Role, n.Lead = l.Term, view.Follower, l.ID
+		if !o.acknowledges(l, n.ID) {
+			o.sendWithoutAnswers(l, n)
+		} else {
+			if n.Applied < l.Log.Compacted {
+				n.Config, n.Applied = l.Config, l.Applied
+			}
+			n.Log, n.Commit = l.Log, max(n.Commit, l.Commit)
+		}
+		o.applyChanges(n)
+	}
+}
+
+// sendWithoutAnswers is broadcast for a member whose further answers do not arrive. It gets the log after its last answer.
+// A heartbeat has the commit index only up to the acknowledged entries (sendHeartbeat in raft.go), but the MsgApp after a
+// commit has all of it.
+func (o *outlook) sendWithoutAnswers(l, n *view.Node) {
+	n.Commit = max(n.Commit, min(o.matchOf(l, n.ID), l.Commit, n.Log.Last()))
+	if !o.Obstacle(n.ID, l.ID).Lasting() || !isPrefix(n.Log, l.Log) {
+		return
+	}
+	p := progressOf(l, n.ID)
+	_, isAnswered := o.answers[view.Link{From: n.ID, To: l.ID}]
+	isUpToDate := p.State == view.StateReplicate && !p.Paused && n.Log.Last() >= p.Next-1
+	if isAnswered || isUpToDate && l.Commit > o.now.Node(l.ID).Commit {
+		n.Log, n.Commit = l.Log, max(n.Commit, l.Commit)
+	}
+}
+
+// isPrefix reports whether a log has the last entry of another one.
+func isPrefix(short, long *view.Log) bool {
+	return short.Last() <= long.Last() && long.Term(short.Last()) == short.Term(short.Last())
+}
+
+// matchOf returns the highest index that a member has acknowledged to a leader, or is about to.
+func (o *outlook) matchOf(l *view.Node, id view.NodeID) uint64 {
+	return max(progressOf(l, id).Match, o.answers[view.Link{From: id, To: l.ID}])
+}
+
+// acknowledges reports whether a member acknowledges the new entries of a leader.
+func (o *outlook) acknowledges(l *view.Node, id view.NodeID) bool {
+	return !o.Exchange(l.ID, id).Exists() && !neverCatchesUp(o.now, o.now.Node(l.ID), o.now.Node(id))
+}
+
+// commits reports whether a node leads, and a quorum acknowledges its entries.
+func (o *outlook) commits(l *view.Node) bool {
+	return l.Up && l.Role == view.Leader && l.Config.Majority(func(id view.NodeID) bool { return o.acknowledges(l, id) })
+}
+
+// commitsUpTo reports whether a leader commits the entry at an index. A voter that has acknowledged the entry counts, even if
+// the leader does not reach it any more.
+func (o *outlook) commitsUpTo(l *view.Node, index uint64) bool {
+	for index < l.Log.Last() && l.Log.Term(index) != l.Term { // a leader counts only entries of its own term
+		index++
+	}
+	return l.Config.Majority(func(id view.NodeID) bool { return o.acknowledges(l, id) || o.matchOf(l, id) >= index })
+}
