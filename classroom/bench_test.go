@@ -86,7 +86,22 @@ func processorTime(b *testing.B, process int) time.Duration {
 
 // BenchmarkFollowers has 200 students who follow a lesson. It measures the time from the presenter's key to the change on
 // each of their screens, and the memory of the server for each of them.
-func BenchmarkFollowers(b *testing.B) {
+func BenchmarkFollowers(b *testing.B) { follow(b, func(*presenter, int) {}) }
+
+// BenchmarkFollowersWhileAStepPlays measures the same while a step of the lesson plays. The keys come at different times
+// between two of its pictures.
+func BenchmarkFollowersWhileAStepPlays(b *testing.B) {
+	follow(b, func(p *presenter, round int) {
+		if round == 0 {
+			p.press(" ")
+		}
+		p.press("i")
+		time.Sleep(time.Second + time.Duration(round%10)*100*time.Millisecond)
+	})
+}
+
+// follow measures a class of followers. It calls prepare before each key.
+func follow(b *testing.B, prepare func(p *presenter, round int)) {
 	const students = 200
 	p := newPresenter(b)
 	first := connect(b, p.address, "student")
@@ -107,6 +122,7 @@ func BenchmarkFollowers(b *testing.B) {
 	used := processorTime(b, p.cmd.Process.Pid)
 	b.ResetTimer()
 	for i := range b.N {
+		prepare(p, i)
 		for _, w := range watchers {
 			w.want(viewTexts[i%2])
 		}

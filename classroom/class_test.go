@@ -137,14 +137,17 @@ func join(t testing.TB, address string, seen func([]byte)) (*client, error) {
 	return open(t, address, "student", seen)
 }
 
+// toNextStep has the keys that run a step, go to its end, and show the next one. A space in place of } would go too far if
+// the step has played to its end already.
+const toNextStep = " } "
+
 func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 	t.Parallel()
 	p := newPresenter(t)
 	first := connect(t, p.address, "student")
 	first.wait("What you will see")
 	for _, title := range []string{"2 of 14", "3 of 14"} {
-		p.press(" ")
-		p.press(" ")
+		p.press(toNextStep)
 		first.wait(title)
 	}
 	first.wait("ten more ticks?")
@@ -207,7 +210,7 @@ func TestAStudentTriesSomethingAndReturnsToTheClass(t *testing.T) {
 	c.wait("you: student")
 	c.press("a")
 	c.wait("yours, student 1")
-	p.press("    ")
+	p.press(toNextStep + toNextStep)
 	c.wait("the class has a new question")
 	p.press("A\rA\r")
 	c.wait("the class sees your cluster")
@@ -223,7 +226,7 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	c := connect(t, p.address, "anna")
 	c.wait("you: student")
 	for _, title := range []string{"2 of 14", "3 of 14"} {
-		p.press("  ")
+		p.press(toNextStep)
 		c.wait(title)
 	}
 	c.press("1")

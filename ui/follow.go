@@ -24,6 +24,8 @@ type stage struct {
 	scenery
 	commands []string
 	done     []walk.Result
+	// since is when the screen has published it.
+	since time.Time
 }
 
 // scenery is the part of a stage that can be compared.
@@ -43,10 +45,29 @@ type scenery struct {
 	// lesson is nil for a screen without a lesson.
 	lesson *walkthrough.Lesson
 	walk.Position
+	// pending is that of the lesson's walk. plays is set while a step of the lesson plays.
+	pending, plays bool
 }
 
-// publish shows the visible screen to those that follow it.
-func (s *screens) publish() {
+// playTimePerStudent sets the time between two pictures that a class gets of a step that plays. It is several times as long
+// as the server needs for one screen, so that the server is seldom busy when the presenter presses a key.
+const playTimePerStudent = 5 * time.Millisecond
+
+// skipsPicture reports whether the class does without the picture after a message, because a step plays and the last
+// picture is too recent. The class always gets the result of a key or a click, and the end of the step.
+func skipsPicture(m *Model, msg tea.Msg, last *stage) bool {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg:
+		return false
+	}
+	if m.hall == nil || last == nil || !last.plays {
+		return false
+	}
+	return m.stepPlays() && time.Since(last.since) < time.Duration(m.hall.students())*playTimePerStudent
+}
+
+// publish shows the visible screen to those that follow it, after it has handled a message.
+func (s *screens) publish(msg tea.Msg) {
 	m := s.top()
 	f, following := m.mode.(*follows)
 	if s.stage == nil || m.trace.lab == nil || following && !f.toClass {
@@ -61,7 +82,8 @@ func (s *screens) publish() {
 	}
 	if m.walk != nil {
 		now.lesson, now.Position = m.walk.Lesson, m.walk.Position
-		if m.walk.Running {
+		now.pending, now.plays = m.walk.Pending, m.stepPlays()
+		if m.walk.Running || skipsPicture(m, msg, before) {
 			return // it shows the next position when it has reached it
 		}
 	}
@@ -76,7 +98,7 @@ func (s *screens) publish() {
 	if before != nil && before.scenery == now {
 		return
 	}
-	next := &stage{scenery: now, commands: m.state.commands}
+	next := &stage{scenery: now, commands: m.state.commands, since: time.Now()}
 	if m.walk != nil {
 		next.done = m.walk.Done
 	}
@@ -116,12 +138,13 @@ func (f *follows) traits() traits {
 	return traits{readOnly: true, reopens: f.seen.lesson != nil, back: "Back to the class", past: f.labMode.traits().past, newest: "this is the newest step"}
 }
 
-func (*follows) show(m *Model, f *frame.Frame) {
+func (fs *follows) show(m *Model, f *frame.Frame) {
 	if m.guest != nil && f.Status == (frame.Status{}) {
 		f.Status = frame.Status{Explains: true, Note: m.guest.back.note(&m.keymap)}
 	}
 	if m.walk != nil {
 		showLesson(m, f, m.class())
+		f.Playing = f.Playing || fs.seen.plays && !fs.away
 	}
 }
 
@@ -195,7 +218,7 @@ func (f *follows) takeLesson(m *Model) {
 		own := lesson.In(m.Code())
 		m.walk = newWalk(Walk{Lesson: own, Course: walkthrough.Own(own.Language), Progress: progress})
 	}
-	m.walk.Follow(f.seen.Position, f.seen.done)
+	m.walk.Follow(f.seen.Position, f.seen.pending, f.seen.done)
 }
 
 // files returns the files of a node if the followed screen shows them.

@@ -22,7 +22,7 @@ func keyTable() []binding {
 			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep, whyOwnerSteps).
 				inLive("step", "pause, then run the next step", "pause, step").
 				replaying("next step", "look at the next step", "forward", nil),
-			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy, whyOwnerSteps).
+			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", playOrPause, whyBusy, whyOwnerSteps).
 				inLive("resume", "pause or resume the cluster", "pause, resume").
 				replaying("play", "show steps one after another, or pause", "forward …", nil),
 			on(whilePlaying, "+ =", "faster", "play faster, up to 64×", "", changeSpeed(1), whyRealTime).shown("+").also("speed"),
@@ -88,8 +88,8 @@ func keyTable() []binding {
 			on(never, "v", "show or hide raft's log messages", "", "", toggleRaftLog).as("raft-log"),
 		),
 		group("going back",
-			on(inThePast, "left", "back", "look at the previous step", "back", look("back"), whyBusy, whyNoOlder).also("rewind"),
-			on(whenPossible, "right", "forward", "look at the next step", "forward", look("forward"), whyBusy, whyNoNewer),
+			on(inThePast, "left", "back", "look at the previous step", "back", lookBack, whyBusy, whyNoOlder).also("rewind"),
+			on(inThePast, "right", "forward", "look at the next step", "forward", lookForward, whyBusy, whyNoForward),
 			on(never, "[", "10 back", "ten steps back", "back 10", look("back 10"), whyBusy, whyNoOlder).as("back-10"),
 			on(never, "]", "10 forward", "ten steps forward", "forward 10", look("forward 10"), whyBusy, whyNoNewer).as("forward-10"),
 			on(inLabPast, "{", "first", "look at the first step", "goto 0", lookAtOldest, whyBusy, whyNoOlder).as("first-step").also("rewind start beginning"),
@@ -164,6 +164,7 @@ func lessonKeys() []binding {
 		inLesson(always, "backspace", "back", lessonBack, whyFixed, whyNotInLesson, whyBusy),
 		inLesson(never, "pgdown", "next, from a remote control", lessonNext, whyNotPresented, whyNotInLesson, whyBusy).as("present-next"),
 		inLesson(never, "pgup", "back, from a remote control", lessonBack, whyNotPresented, whyNotInLesson, whyBusy).as("present-back"),
+		inLesson(always, "i", "replay", replayStep, whyFixed, whyNotInLesson, whyBusy, whyNoReplay).yielding(),
 		inLesson(always, "L", "steps", openSteps, whyNoSteps, whyBusy),
 		inLesson(never, "E", "show the step's commands and checks", openCommands, whyNoCommands).as("checks").yielding(),
 		inLesson(never, "J", "scroll the text down", func(m *Model) { m.scrollLesson(1) }).as("read-on").yielding(),

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -38,6 +39,7 @@ func newWalk(w Walk) *walk.Walk { return walk.New(w.Lesson, w.Progress, w.Course
 // lessonMode is a lab in which a lesson runs the commands.
 type lessonMode struct {
 	labMode
+	stepPlayer
 	again bool
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *walk.Position
@@ -59,21 +61,27 @@ func (l *lessonMode) traits() traits {
 
 func (*lessonMode) show(m *Model, f *frame.Frame) { showLesson(m, f, m.hall) }
 
-func (*lessonMode) wayBack(m *Model) action { return when(m.walk.Away(m.here()), returnToLesson) }
+func (*lessonMode) wayBack(m *Model) action {
+	return when(m.walk.Away(m.here()) && !m.midStep(), returnToLesson)
+}
 
 // away reports whether the screen shows another state of the cluster than its mode is about.
 func (m *Model) away() bool { return m.mode.wayBack(m) != nil }
 
 // showLesson adds the lesson to a frame, with the votes of a class unless that is nil. While the reader can answer a
-// question, the frame does not show what happens next, even if the later steps have run already.
+// question or the step plays for the first time, the frame does not show what happens next, even if the later steps have
+// run already.
 func showLesson(m *Model, f *frame.Frame, class *Hall) {
 	w, away := m.walk, m.away()
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
-	if q := w.Question(); class != nil && q != nil && (m.hall != nil || w.Ran) {
+	if q := w.Question(); class != nil && q != nil && (m.hall != nil || w.ShowsResult()) {
 		f.Lesson.Votes, f.Lesson.Voters = class.count(asked{w.Lesson.Key(), w.Step}, len(q.Options))
 	}
 	if w.OpenQuestion() != nil && !away {
 		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
+	}
+	if w.Pending && !away {
+		f.Newest = f.At
 	}
 	if where, _ := w.Place(w.Position); !away || where.Branch == f.Branch {
 		f.Branch = "" // the lesson has made it, and not the reader
@@ -90,17 +98,20 @@ func (l *lessonMode) start(m *Model, lines []string) {
 	}, session.OfLesson)
 }
 
-// walkTo goes to a position of the lesson. First it runs the steps up to there that have not run
+// walkTo goes to a position of the lesson at once.
+func (l *lessonMode) walkTo(m *Model, p walk.Position) { l.reach(m, p, func() {}) }
+
+// reach goes to a position of the lesson, and calls then if it arrives. First it runs the steps up to there that have not run
 // yet, one after another. Then it shows the step of the cluster that belongs to the position. It
 // calls itself after each command, until nothing is left to do.
-func (l *lessonMode) walkTo(m *Model, p walk.Position) {
+func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 	if m.refuse(whyBusy(m)) {
 		return
 	}
 	m.play.Pause()
 	m.deadline = time.Now().Add(8 * m.maxWait) // keys that are typed ahead must not be lost
 	w := m.walk
-	w.Running = true
+	w.Running, w.Pending = true, false
 	where, reached := w.Place(p)
 	line := fmt.Sprintf("goto %d", where.At)
 	if where.Branch != m.state.branch.Name {
@@ -114,10 +125,10 @@ func (l *lessonMode) walkTo(m *Model, p walk.Position) {
 				return
 			}
 			m.status = frame.Status{}
-			l.walkTo(m, p)
+			l.reach(m, p, then)
 		}, session.OfLesson)
 	case !reached:
-		l.runLines(m, p, w.Advance(), nil)
+		l.runLines(m, w.Advance(), nil, func() { l.reach(m, p, then) })
 	default:
 		w.Position, w.Scroll, w.Running = p, 0, false
 		if !m.status.Error {
@@ -128,19 +139,20 @@ func (l *lessonMode) walkTo(m *Model, p walk.Position) {
 			l.saveProgress(m)
 		}
 		l.linked = nil
+		then()
 	}
 }
 
-// runLines runs the lines that lead from the latest position to the next one, and goes on to a
-// position p. printed has the outputs of the lines before. The violation of a property is no error if
+// runLines runs the lines that lead from the latest position to the next one, and calls then.
+// printed has the outputs of the lines before. The violation of a property is no error if
 // the lesson expects it.
-func (l *lessonMode) runLines(m *Model, p walk.Position, lines []script.Line, printed []string) {
+func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, then func()) {
 	w := m.walk
 	if len(lines) == 0 {
 		if err := w.Reached(m.here(), m.view(), printed); err != nil {
 			m.showError(m.Say(err))
 		}
-		l.walkTo(m, p)
+		then()
 		return
 	}
 	m.begin(lines[0].Command.String(), func(out outcome) {
@@ -153,7 +165,7 @@ func (l *lessonMode) runLines(m *Model, p walk.Position, lines []script.Line, pr
 		if out.output != nil && !lines[0].Command.StartsCluster() {
 			printed = append(printed, m.Say(out.output))
 		}
-		l.runLines(m, p, lines[1:], printed)
+		l.runLines(m, lines[1:], printed, then)
 	}, session.OfLesson)
 }
 
@@ -200,7 +212,7 @@ func whyNoCommands(m *Model) string {
 func openCommands(m *Model) {
 	s := m.walk.Current()
 	lines := s.Acts()
-	if m.walk.Ran {
+	if m.walk.ShowsResult() {
 		lines = commandsOf(s.Lines)
 	}
 	m.overlay = textPager(s.Title, strings.Join(lines, "\n"))
@@ -235,15 +247,29 @@ func whyNoQuestion(m *Model) string {
 	return unless(m.walk.OpenQuestion() != nil, m.T("there is no open question"))
 }
 
-// lessonNext goes to the next position, or at the end to the next lesson. If the reader has not answered the
-// question, it asks for an answer instead, once for each question.
+// urgeAnswer asks for an answer if the reader has not answered the question, once for each question. It reports whether
+// it has asked.
+func urgeAnswer(m *Model) bool {
+	if !m.walk.Urge() {
+		return false
+	}
+	last := fmt.Sprintf("lesson-answer-%d", len(m.walk.Question().Options))
+	m.showNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
+		m.keyOf("lesson-answer-1"), m.keyOf(last), m.keyOf("lesson-next")))
+	return true
+}
+
+// lessonNext goes to the next position, or at the end to the next lesson. While a step plays, it goes to the end of
+// that step.
 func lessonNext(m *Model) {
 	w := m.walk
-	q := w.OpenQuestion()
 	switch {
-	case w.Urge():
-		m.showNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
-			m.keyOf("lesson-answer-1"), m.keyOf(fmt.Sprintf("lesson-answer-%d", len(q.Options))), m.keyOf("lesson-next")))
+	case urgeAnswer(m):
+	case m.midStep():
+		m.showInStep(w.Passage().To)
+	case m.beforeStep():
+		m.status = frame.Status{}
+		m.runStep(true)
 	case w.Current() != nil:
 		m.status = frame.Status{}
 		m.lesson().walkTo(m, w.After(w.Position))
@@ -334,6 +360,19 @@ func stepItems(m *Model) []item {
 	return items
 }
 
+// nextHint returns what lessonNext does now, "" if it goes to the next step.
+func (m *Model) nextHint() string {
+	switch {
+	case m.walk.Current() == nil:
+		return m.Within("key", "next lesson")
+	case !m.walk.Ran:
+		return m.Within("key", "run")
+	case m.midStep():
+		return m.Within("key", "skip")
+	}
+	return ""
+}
+
 // lessonHints returns the hints of the lesson's keys that can do something now. taken has all
 // these keys, also those without a hint.
 func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
@@ -356,12 +395,13 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 			h.Key = fmt.Sprintf("%s … %s", m.keyOf("lesson-answer-1"), m.keyOf(fmt.Sprintf("lesson-answer-%d", len(w.OpenQuestion().Options))))
 		case b.id == "steps" && m.away():
 			h.Does = m.Within("key", "return")
-		case b.id == "next" && w.Current() == nil:
-			h.Does = m.Within("key", "next lesson")
-		case b.id == "next" && !w.Ran:
-			h.Does = m.Within("key", "run")
+		case b.id == "next":
+			h.Does = cmp.Or(m.nextHint(), h.Does)
 		}
 		hints = append(hints, h)
+	}
+	if m.stepPlays() {
+		hints = slices.Insert(hints, min(1, len(hints)), frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "pause"), Action: "play"})
 	}
 	if w.OpenQuestion() != nil && whyNotInLesson(m) == "" { // the digits answer
 		hints = append(hints, frame.Hint{Key: m.keyOf("previous-view") + " " + m.keyOf("next-view"), Does: m.Within("key", "views"), Action: "next-view"})

@@ -19,6 +19,8 @@ func animate(m *Model, before int) {
 	case m.at == before:
 	case m.at < before || !moves(m):
 		motion.Stop()
+	case m.stepPlays():
+		motion.Start(m.stayInStep())
 	case m.play.On():
 		motion.Start(min(m.untilNextStep(), m.play.Interval()))
 	default:

@@ -27,6 +27,9 @@ func (m *Model) scheduleSteps() {
 // only, so that nobody has to watch how the nodes wait. In the story, this is also so for all steps before the first
 // node asks for votes.
 func (m *Model) untilNextStep() time.Duration {
+	if m.midStep() {
+		return m.stayInStep()
+	}
 	if n, ok := m.mode.(*narrator); ok {
 		if d := n.stay(m); d > 0 {
 			return d
@@ -81,6 +84,10 @@ func (m *Model) pauseLab() {
 func (m *Model) playSteps() {
 	defer m.scheduleSteps()
 	if m.running != nil {
+		return
+	}
+	if m.midStep() {
+		m.playInStep()
 		return
 	}
 	before := m.at

@@ -57,7 +57,7 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	}
 	_, cmd = m.Update(msg)
 	defer m.crash.guard()
-	defer s.publish()
+	defer s.publish(msg)
 	if s.announceQuestion(); s.open[0] != m && s.open[0].following() { // it still follows
 		cmd = tea.Batch(cmd, s.open[0].commands())
 	}

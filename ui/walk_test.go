@@ -89,11 +89,12 @@ func openLesson(t *testing.T, w, h int, source string) *lessonScreen {
 	return openWalk(t, w, h, Walk{Lesson: l, Progress: p})
 }
 
-// openWalk returns a screen of w by h cells with a lesson.
+// openWalk returns a screen of w by h cells with a lesson, whose steps do not play.
 func openWalk(t *testing.T, w, h int, walk Walk) *lessonScreen {
 	t.Helper()
 	s := newScreen(t, session.New(""), walk.Lesson.Cluster.Command.String())
 	walk.teach(s.m)
+	s.m.appearance.NoMotion = true
 	s.m.walk.Urged = 1 // most tests are not about this
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.wait(s.m.Init())
@@ -451,7 +452,7 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.palette = grid.Plain()
+	m.palette, m.appearance.NoMotion = grid.Plain(), true
 	t.Cleanup(func() { _ = m.engine.close() })
 	m.maxWait = waitLimit // the next key must not meet a command that still runs
 	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}

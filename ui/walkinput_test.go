@@ -31,7 +31,7 @@ func TestKeysWaitForTheStartOfALesson(t *testing.T) {
 	s := &lessonScreen{newScreen(t, session.New(""), l.Cluster.Command.String()), p}
 	Walk{Lesson: l, Progress: p}.teach(s.m)
 	s.m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
-	s.send(runes("2 "))
+	s.send(runes("2  "))
 	s.at(1, true)
 	s.shows("✓ right: n3")
 }

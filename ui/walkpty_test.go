@@ -28,8 +28,9 @@ func runLesson() error {
 	return Run(context.Background(), Options{Walk: &Walk{Lesson: c.Lessons[0], Course: c, Progress: p, Again: true}})
 }
 
-// toTheEnd has the keys from the beginning of the lesson to its end. The first one only asks for an answer.
-const toTheEnd = "        "
+// toTheEnd has the keys from the beginning of the lesson to its end. The first one only asks for an answer, and
+// each } goes to the end of a step that plays.
+const toTheEnd = "  }   }  } "
 
 // The exit status after a signal.
 const (

@@ -39,7 +39,7 @@ var Settings = []Setting{
 	{"mouse", "use the mouse: clicks, the wheel and dragging", "true or false", "true", func(c *Config, v any) error {
 		return setIf(&c.NoMouse, v, false)
 	}},
-	{"motion", "let messages and the parts of a Ready move; false shows only still pictures", "true or false", "true", func(c *Config, v any) error {
+	{"motion", "let messages and the parts of a Ready move, and the steps of lessons play; false shows only still pictures", "true or false", "true", func(c *Config, v any) error {
 		return setIf(&c.NoMotion, v, false)
 	}},
 	{"home", "begin with the home screen, which says what to do first", "true or false", "true", func(c *Config, v any) error {

@@ -30,6 +30,8 @@ type Walk struct {
 	Done   []Result
 	// Running is set while the lesson itself runs commands, to start or to go to another position.
 	Running bool
+	// Pending is set while the step's commands have run, but the reader has not yet seen them play to their end.
+	Pending bool
 	// Answers are the options that the reader has chosen, counted from 1, by step.
 	Answers map[int]int
 	// terms are the terms that each step uses for the first time.
@@ -54,6 +56,15 @@ type Location struct {
 	At     int
 }
 
+// Passage is a part of a branch: the steps after From, up to and including To.
+type Passage struct {
+	Branch   string
+	From, To int
+}
+
+// Has reports whether a location is in the passage, or is the step before it.
+func (p Passage) Has(l Location) bool { return l.Branch == p.Branch && p.From <= l.At && l.At <= p.To }
+
 // Result has the data that the lesson keeps about a step after the step's commands have run.
 type Result struct {
 	// Right is the right option of the step's question, counted from 0. It is -1 without a
@@ -75,11 +86,11 @@ func (w *Walk) Begin(here Location) {
 }
 
 // Follow shows a position, for which a presenter has run the commands.
-func (w *Walk) Follow(p Position, done []Result) {
-	if w.Position != p {
+func (w *Walk) Follow(p Position, pending bool, done []Result) {
+	if w.Position != p || w.Pending != pending {
 		w.Scroll = 0
 	}
-	w.Position, w.Done, w.Running = p, done, false
+	w.Position, w.Pending, w.Done, w.Running = p, pending, done, false
 }
 
 // Place returns where the cluster is at a position. If the lesson has not reached it, Place returns where the
@@ -90,6 +101,23 @@ func (w *Walk) Place(p Position) (where Location, reached bool) {
 	}
 	return where, reached
 }
+
+// Passage returns the steps of the cluster that the commands of the shown step have made after its setup. It is empty
+// before they have run.
+func (w *Walk) Passage() Passage {
+	from, begun := w.places[Position{w.Step, false}]
+	to, ended := w.places[Position{w.Step, true}]
+	if !w.Ran || !begun || !ended {
+		return Passage{}
+	}
+	if from.Branch != to.Branch { // explore has started a cluster
+		from.At = 0
+	}
+	return Passage{to.Branch, from.At, to.At}
+}
+
+// ShowsResult reports whether the reader sees the answer, and the text after the commands.
+func (w *Walk) ShowsResult() bool { return w.Ran && !w.Pending }
 
 // Away reports whether the cluster is in another state than the lesson explains.
 func (w *Walk) Away(here Location) bool { return !w.Running && w.places[w.Position] != here }
@@ -252,7 +280,7 @@ func (w *Walk) Resume(again bool) Position {
 func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 	l := &frame.Lesson{
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
-		Ran: w.Ran, Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
+		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
 	}
 	if w.Current() == nil {
 		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {

@@ -67,8 +67,8 @@ async function lessons() {
   await shows(page, /Watch an election/);
   for (let n = 1; n <= fs.readdirSync(`${root}/walkthrough/course/en`).length; n++) {
     await timed(() => page.goto(`${address}#v=1&lesson=${n}`));
-    // The key 1 answers a question, if there is one.
-    while ((await progress()).includes("finished = false")) await timed(() => page.keyboard.type("1 "));
+    // The key } ends a step that plays. The key 1 answers a question, if there is one.
+    while ((await progress()).includes("finished = false")) await timed(() => page.keyboard.type("}1 "));
   }
   report("a step of a lesson", times);
   await page.close();

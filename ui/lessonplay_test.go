@@ -1,0 +1,279 @@
+package ui
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/walkthrough"
+)
+
+// openPlaying returns a screen with the lesson small, whose steps play.
+func openPlaying(t *testing.T, source string) *lessonScreen {
+	s := openLesson(t, 80, 24, source)
+	s.m.appearance.NoMotion = false
+	return s
+}
+
+// watch lets the timers of a step fire until it has played. It returns the shown steps of the cluster, and their time.
+func (s *screen) watch() (shown []int, took time.Duration) {
+	for s.m.stepPlays() {
+		shown, took = append(shown, s.m.at), took+s.m.untilNextStep()
+		s.send(s.m.play.Due(s.m.playSteps))
+	}
+	return shown, took
+}
+
+func TestAStepPlaysBeforeItsResultIsShown(t *testing.T) {
+	s := openPlaying(t, small)
+	s.press("2", " ")
+	s.at(1, true)
+	s.shows("Who wins?", "▶ playing", "space skip", "P pause", "no leader")
+	s.hides("It leads term 2.")
+	s.hides("right:")
+	if f := s.m.frame(); f.Newest != f.At {
+		t.Errorf("at step %d, the screen shows the steps up to %d", f.At, f.Newest)
+	}
+	s.watch()
+	s.at(1, true)
+	s.shows("✓ right: n3", "It leads term 2.", "space next", "i replay", "paused")
+}
+
+func TestTheSetupOfAStepDoesNotPlay(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "settle\nuntil", "settle\n---\nuntil", 1))
+	afterSetup := s.m.at
+	if s.m.play.On() || afterSetup == 0 {
+		t.Fatalf("the lesson opens at step %d, playing %t; want it still, after its setup", afterSetup, s.m.play.On())
+	}
+	s.press(" ")
+	if shown, _ := s.watch(); shown[0] != afterSetup+1 {
+		t.Errorf("the step plays from %d, want %d", shown[0], afterSetup+1)
+	}
+}
+
+func TestSpaceGoesToTheEndOfAStepThatPlays(t *testing.T) {
+	s := openPlaying(t, small)
+	s.press(" ", " ")
+	s.at(1, true)
+	s.shows("It leads term 2.", "leader ★ n3", "paused")
+	s.press(" ")
+	s.at(2, true)
+}
+
+func TestAStepPlaysAgainWithItsResult(t *testing.T) {
+	s := openPlaying(t, small)
+	s.press(" ", " ")
+	end := s.m.at
+	s.press("i")
+	s.shows("It leads term 2.", "▶ playing", "no leader")
+	if shown, _ := s.watch(); shown[0] != 0 || s.m.at != end || s.m.trace.newest() != end {
+		t.Errorf("the replay goes from step %d to %d of %d, want from 0 to %d", shown[0], s.m.at, s.m.trace.newest(), end)
+	}
+	s.m.appearance.NoMotion = true
+	s.press("i")
+	s.status("", "motion = false")
+}
+
+func TestTheArrowsStayInTheStep(t *testing.T) {
+	s := openPlaying(t, small)
+	s.press("right")
+	if s.m.at != 1 || s.m.play.On() {
+		t.Fatalf("→ shows step %d, playing %t; want step 1, paused", s.m.at, s.m.play.On())
+	}
+	s.press("left", "left")
+	s.at(1, true)
+	s.hides("It leads term 2.")
+	for s.m.midStep() {
+		s.press("right")
+	}
+	s.shows("It leads term 2.")
+	s.press(" ", " ", " ", " ")
+	s.at(3, true)
+	for range s.m.at {
+		s.press("left")
+	}
+	s.at(3, true)
+	s.status("", "the step begins here")
+	s.press("backspace", "backspace", "backspace", "right")
+	s.at(1, true)
+	s.status("", "the step ends here")
+}
+
+func TestPPlaysFreelyOnlyAfterTheEndOfTheStep(t *testing.T) {
+	s := openPlaying(t, small)
+	s.press("P", "P")
+	if !s.m.midStep() || s.m.play.On() {
+		t.Fatalf("P and P do not pause in the step:\n%s", s.m.View())
+	}
+	s.press("P")
+	s.watch()
+	s.at(1, true)
+	s.shows("It leads term 2.", "paused")
+	s.press("P")
+	s.shows("free play", "▶ playing")
+}
+
+func TestACommandLeavesAStepThatPlays(t *testing.T) {
+	s := openPlaying(t, small)
+	s.press(" ", "T")
+	s.shows("free play", "paused")
+	s.hides("It leads term 2.")
+	s.press("L")
+	s.at(1, true)
+	s.shows("It leads term 2.", "leader ★ n3")
+}
+
+func TestAStepPlaysAfterSlowCommands(t *testing.T) {
+	s := openPlaying(t, small)
+	s.m.maxWait = 0
+	s.press(" ")
+	s.hides("It leads term 2.")
+	s.watch()
+	s.at(1, true)
+	s.shows("It leads term 2.")
+}
+
+// TestPlayingChangesNothing takes lessons of the course twice, with and without motion.
+func TestPlayingChangesNothing(t *testing.T) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").Lessons, 2) {
+		t.Run(l.Name, func(t *testing.T) {
+			open := func() *lessonScreen {
+				p, _ := walkthrough.OpenProgress("")
+				return openWalk(t, 120, 40, Walk{Lesson: l, Progress: p})
+			}
+			still, played := open(), open()
+			played.m.appearance.NoMotion = false
+			for still.m.walk.Current() != nil {
+				if still.m.walk.OpenQuestion() != nil {
+					still.press("1")
+					played.press("1")
+				}
+				still.press(" ")
+				played.press(" ")
+				if _, took := played.watch(); took > 9*time.Second {
+					t.Errorf("step %d plays for %v", still.m.walk.Step+1, took)
+				}
+				if got, want := played.state(), still.state(); !reflect.DeepEqual(got, want) {
+					t.Fatalf("after playing:\n%+v\nwithout motion:\n%+v", got, want)
+				}
+			}
+		})
+	}
+}
+
+// state returns what must not depend on motion.
+func (s *lessonScreen) state() []any {
+	m := s.m
+	return []any{m.walk.Position, m.walk.Done, m.here(), m.trace.len, m.state.commands, len(m.state.branches),
+		m.page, m.selected, s.progress.Of(m.walk.Lesson)}
+}
+
+func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "show messages", "run 40", 1))
+	s.press(" ")
+	var total, elected, idle time.Duration
+	for s.m.stepPlays() {
+		stay, step := s.m.untilNextStep(), s.m.trace.step(s.m.at)
+		total += stay
+		if step.Leader() != 0 && s.m.trace.step(s.m.at-1).Leader() == 0 {
+			elected = stay
+		}
+		if step.Tick > 20 {
+			idle += stay
+		}
+		s.send(s.m.play.Due(s.m.playSteps))
+	}
+	if total < 3*time.Second || total > 8*time.Second || elected < 150*time.Millisecond || idle > time.Second {
+		t.Errorf("%d steps play for %v; the new leader is shown for %v, and the heartbeats for %v", s.m.at, total, elected, idle)
+	}
+}
+
+func TestMessagesTravelWhileAStepPlays(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=cluster\nsettle\n---\n", 1))
+	s.press(" ")
+	deliveries := 0
+	for s.m.stepPlays() {
+		s.m.Update(s.m.play.Due(s.m.playSteps))
+		if s.m.trace.step(s.m.at).Kind != view.KindDeliver {
+			continue
+		}
+		if deliveries++; s.m.frame().Motion == 0 && !s.m.layout().Panes[frame.MessagesPane].Empty() {
+			t.Errorf("the message of step %d does not move", s.m.at)
+		}
+	}
+	if deliveries != 3 {
+		t.Errorf("%d deliveries were shown, want two requests and a vote", deliveries)
+	}
+}
+
+func TestAClassSeesAStepPlay(t *testing.T) {
+	presenter, student := openClassOfOne(t, "election")
+	follow := func() {
+		f := student.m.mode.(*follows)
+		student.send(func() { f.take(student.m, f.stage.get()) })
+	}
+	presenter.press(" ")
+	for presenter.m.stepPlays() {
+		follow()
+		if f := student.m.frame(); f.At != presenter.m.at || f.Lesson.Ran || !f.Playing {
+			t.Fatalf("the presenter plays step %d, and the student sees:\n%s", presenter.m.at, student.m.View())
+		}
+		presenter.m.hall.stage.get().since = time.Time{} // the next picture is due
+		presenter.send(presenter.m.play.Due(presenter.m.playSteps))
+	}
+	follow()
+	if f := student.m.frame(); f.At != presenter.m.at || f.At < 2 || !f.Lesson.Ran || f.Playing {
+		t.Errorf("the step has ended at %d, and the student sees:\n%s", presenter.m.at, student.m.View())
+	}
+}
+
+func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
+	presenter, _ := openClassOfOne(t, "election")
+	h := presenter.m.hall
+	presenter.press(" ")
+	h.stage.get().since = time.Now().Add(time.Hour) // the next picture is not due in this test
+	first := presenter.m.at
+	presenter.send(presenter.m.play.Due(presenter.m.playSteps))
+	seen := []int{h.stage.get().at}
+	presenter.press("3")
+	seen = append(seen, h.stage.get().at)
+	want := []int{first, presenter.m.at}
+	h.stage.get().since = time.Now().Add(time.Hour)
+	for presenter.m.stepPlays() {
+		presenter.send(presenter.m.play.Due(presenter.m.playSteps))
+	}
+	if got, want := fmt.Sprint(append(seen, h.stage.get().at)), fmt.Sprint(append(want, presenter.m.at)); got != want {
+		t.Errorf("after a timer, a key and the end, the class sees the steps %s, want %s", got, want)
+	}
+}
+
+// After any keys in and around a step that plays, the lesson's key leads back to its text and its cluster.
+func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
+	keys := []string{" ", " ", " ", "P", "i", "left", "right", "backspace", "[", "]", "{", "}", "T", "u", "+", "-", "esc", "2", "timer", "timer", "timer"}
+	for seed := range uint64(labtest.Size(3, 100)) {
+		s, random := openPlaying(t, small), rand.New(rand.NewPCG(seed, 0))
+		for range 150 {
+			if key := keys[random.IntN(len(keys))]; key == "timer" {
+				s.send(s.m.play.Due(s.m.playSteps))
+			} else {
+				s.press(key)
+			}
+			s.m.View()
+			if s.m.overlay = nil; s.m.away() && random.IntN(3) == 0 {
+				s.press("L")
+				if s.m.away() || s.m.walk.Pending {
+					t.Fatalf("with seed %d, L does not return:\n%s", seed, s.m.View())
+				}
+			}
+			if w := s.m.walk; w.Pending && !s.m.midStep() && !s.m.away() {
+				t.Fatalf("with seed %d, the result is hidden at the end of the step:\n%s", seed, s.m.View())
+			}
+		}
+	}
+}
