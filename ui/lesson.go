@@ -74,6 +74,7 @@ func (m *Model) away() bool { return m.mode.wayBack(m) != nil }
 func showLesson(m *Model, f *frame.Frame, class *Hall) {
 	w, away := m.walk, m.away()
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
+	f.Lesson.CommandsKey = m.keyOf("lesson-checks")
 	if q := w.Question(); class != nil && q != nil && (m.hall != nil || w.ShowsResult()) {
 		f.Lesson.Votes, f.Lesson.Voters = class.count(asked{w.Lesson.Key(), w.Step}, len(q.Options))
 	}

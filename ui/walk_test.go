@@ -592,3 +592,17 @@ func TestAQuestionIsAskedAboveItsSituation(t *testing.T) {
 		s.press("backspace")
 	}
 }
+
+func TestAKeyOrAClickShowsFoldedCommands(t *testing.T) {
+	for _, size := range [][2]int{{80, 24}, {120, 40}} {
+		s := openLesson(t, size[0], size[1], strings.Replace(small, "## A put\n", "## A put\n\nA client writes.\n", 1))
+		s.press(" ", " ", " ")
+		s.shows("▶ 2 commands · E show")
+		s.hides("put x 1")
+		s.press("E")
+		s.shows("put x 1")
+		s.press("esc")
+		s.click("2 commands")
+		s.shows("put x 1")
+	}
+}

@@ -45,7 +45,8 @@ type Step struct {
 	Lines []script.Line
 	Looks Look
 	// setup is the number of Lines above setupMark.
-	setup int
+	setup   int
+	folding folding
 }
 
 // setupMark is the line that ends the commands which set up the situation of a step.

@@ -202,7 +202,7 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 	}
 	p.hasCommands = true
 	for _, option := range options {
-		p.wrong(line, p.step.Looks.set(option))
+		p.wrong(line, p.step.set(option))
 	}
 	var marks []int
 	errorsBefore := len(p.errors)
@@ -241,6 +241,16 @@ func (p *parser) refuse(c command.Command) error {
 // Views has the names of the views that a lesson can choose.
 var Views = []string{"cluster", "ready", "logs", "space-time", "progress", "kv", "disk", "events", "inside"}
 
+// set reads one option of the step's commands.
+func (s *Step) set(option string) (err error) {
+	value, ok := strings.CutPrefix(option, "commands=")
+	if !ok {
+		return s.Looks.set(option)
+	}
+	s.folding, err = foldingOf(value)
+	return err
+}
+
 // set reads one option, such as "view=logs".
 func (l *Look) set(option string) error {
 	key, value, _ := strings.Cut(option, "=")
@@ -259,7 +269,7 @@ func (l *Look) set(option string) error {
 	case key == "zoom" && value == "":
 		l.Zoom = true
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N and zoom", option)
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N and zoom, and after \"raft\" also commands=show|fold", option)
 	}
 	return nil
 }

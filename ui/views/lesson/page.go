@@ -79,9 +79,7 @@ func (p *page) beforeRun() {
 	p.blocks(p.Step.Before, paint.Text)
 	p.question()
 	p.votes()
-	if lines := p.Step.ActsAfterSetup(); len(lines) > 0 {
-		p.wrap("▶ ", paint.In(paint.Command, strings.Join(lines, "; ")))
-	}
+	p.commands("▶ ")
 	p.terms(p.Terms.Before)
 }
 
@@ -112,9 +110,7 @@ func (p *page) whole() {
 	if p.Ran {
 		sign = "✓ "
 	}
-	for _, line := range p.Step.ActsAfterSetup() {
-		p.wrap(sign, paint.In(paint.Command, line))
-	}
+	p.commands(sign)
 	if p.Ran && len(p.Step.Lines) > 0 {
 		p.afterRow = len(p.rows)
 		p.gap()
@@ -126,6 +122,27 @@ func (p *page) whole() {
 	p.terms(p.Terms.Before)
 	if p.Ran {
 		p.terms(p.Terms.After)
+	}
+}
+
+// commands adds the commands after the setup: each in a row of its own if the page is loose. If they are folded, it adds
+// only their number, and the key that shows them.
+func (p *page) commands(sign string) {
+	lines := p.Step.ActsAfterSetup()
+	switch {
+	case len(lines) == 0:
+	case !p.Step.ShowsCommands():
+		count := p.Plural(len(lines), "1 command", "%d commands")
+		p.rows = append(p.rows, row{
+			pieces: []paint.Piece{paint.In(paint.Accent, sign), paint.Label(count + " · "), paint.In(paint.Key, p.CommandsKey), paint.Label(" " + p.Within("key", "show"))},
+			item:   frame.Item{Kind: frame.Press, Name: "lesson-checks"},
+		})
+	case p.loose:
+		for _, line := range lines {
+			p.wrap(sign, paint.In(paint.Command, line))
+		}
+	default:
+		p.wrap(sign, paint.In(paint.Command, strings.Join(lines, "; ")))
 	}
 }
 
