@@ -4,6 +4,10 @@ import (
 	"bytes"
 	_ "embed"
 	"html/template"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
 
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -21,6 +25,20 @@ var handoutTemplate = template.Must(template.New("handout").Funcs(template.FuncM
 	"isCode": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Code },
 	"quoted": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Quote },
 }).Parse(handoutPage))
+
+// otherDocuments are the extensions of files that somebody could expect as a handout, but that raftviz does not write.
+var otherDocuments = []string{".pdf", ".htm", ".html", ".md", ".txt", ".doc", ".docx", ".odt", ".rtf", ".tex", ".epub", ".ppt", ".pptx", ".svg", ".png", ".zip"}
+
+// namesDocument reports whether the path for a handout is meant as a file of another kind than .html, and not as a folder.
+// A folder that exists can have any name.
+func namesDocument(path string) bool {
+	ext := filepath.Ext(path)
+	if ext == ".html" || !slices.Contains(otherDocuments, strings.ToLower(ext)) {
+		return false
+	}
+	info, err := os.Stat(path)
+	return err != nil || !info.IsDir()
+}
 
 // handoutStep is a step in a handout. Empty fields are left out.
 type handoutStep struct {

@@ -111,3 +111,39 @@ func TestPicturesForPaperNameNoKeys(t *testing.T) {
 		}
 	}
 }
+
+// withTable returns a lesson that has only a table.
+func withTable(t *testing.T) *walkthrough.Lesson {
+	t.Helper()
+	l, err := walkthrough.Parse("a.md", "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 1\n+++\n## A\n| a | b |\n|---|--:|\n| `<i>` | 2 |\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l
+}
+
+func TestAHandoutHasTheTablesOfALesson(t *testing.T) {
+	t.Parallel()
+	const want = `<table>
+<tr><th>a</th><th class="number-cell">b</th></tr>
+<tr><td><code>&lt;i&gt;</code></td><td class="number-cell">2</td></tr>
+</table>`
+	if page := export(t, withTable(t), true); !strings.Contains(page, want) {
+		t.Errorf("the handout has no table:\n%s", page)
+	}
+}
+
+func TestTheNameOfADocumentDoesNotBecomeAFolder(t *testing.T) {
+	t.Parallel()
+	dir, l := t.TempDir(), withTable(t)
+	if err := os.Mkdir(filepath.Join(dir, "old.pdf"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]bool{"x.pdf": false, "x.PDF": false, "x.md": false, "x.HTML": false, "week-1.2": true, "y.pdf/": true, "old.pdf": true} {
+		path := dir + "/" + name
+		err := Picture{Width: 80, Height: 24}.ExportLesson(t.Context(), l, false, true, path)
+		if _, missing := os.Stat(path); (err == nil) != want || (missing == nil) != want {
+			t.Errorf("the export to %s returns %v, and the folder exists: %t", name, err, missing == nil)
+		}
+	}
+}

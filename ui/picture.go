@@ -131,6 +131,9 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if err := disk.CheckOutput(text, inputs...); err != nil {
 		return err
 	}
+	if namesDocument(to) {
+		return say.Errorf("%q is not a kind of file that walk export writes; give FILE.html, which a browser can print as PDF, or a folder", to)
+	}
 	if _, err := walkthrough.Open(text, nil); err == nil {
 		return say.Errorf("%s: the handout would replace this lesson; give another folder", text)
 	}

@@ -50,6 +50,8 @@ func writeBlocks(b *strings.Builder, bs []Block) {
 			fmt.Fprintf(b, "```\n%s\n```\n", block)
 		case Item:
 			fmt.Fprintf(b, "%s %s\n", strings.Replace(block.Marker, "•", "-", 1), markdown(block.Spans))
+		case Table:
+			writeTable(b, block.Rows)
 		case Quote:
 			fmt.Fprintf(b, "> %s\n", markdown(block.Spans))
 		default:

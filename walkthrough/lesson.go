@@ -80,8 +80,10 @@ type Block struct {
 	// Marker stands before an Item: "•", or its number. It is "" for the further paragraphs of
 	// the item.
 	Marker string
-	// Spans is the text. Only the text of Code can have several lines.
+	// Spans is the text. Only the text of Code can have several lines. For a Table it has the text of all cells.
 	Spans []Span
+	// Rows are the rows of a Table, which all have the same number of cells. The first one has the headings.
+	Rows [][]Cell
 }
 
 // BlockKind is the kind of a block.
@@ -93,6 +95,7 @@ const (
 	Item
 	Quote
 	Code
+	Table
 )
 
 // Span is a piece of text in one style.

@@ -4,6 +4,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	gm "github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
 
 	"raftviz/cluster/say"
 )
@@ -22,8 +23,9 @@ type pastLimit struct {
 	line int
 }
 
-// parseWithinLimits parses Markdown as goldmark's default parser does. It stops at the first block that is past a limit.
-func parseWithinLimits(source []byte) (root ast.Node, refused *pastLimit) {
+// parseWithinLimits parses Markdown as goldmark's default parser does, with more paragraph transformers. It stops at the
+// first block that is past a limit.
+func parseWithinLimits(source []byte, more ...util.PrioritizedValue) (root ast.Node, refused *pastLimit) {
 	defer func() {
 		r := recover()
 		if refused, _ = r.(*pastLimit); r != nil && refused == nil {
@@ -37,7 +39,7 @@ func parseWithinLimits(source []byte) (root ast.Node, refused *pastLimit) {
 	p := gm.NewParser(
 		gm.WithBlockParsers(blocks...),
 		gm.WithInlineParsers(gm.DefaultInlineParsers()...),
-		gm.WithParagraphTransformers(gm.DefaultParagraphTransformers()...),
+		gm.WithParagraphTransformers(append(gm.DefaultParagraphTransformers(), more...)...),
 	)
 	return p.Parse(text.NewReader(source)), nil
 }

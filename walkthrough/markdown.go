@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/yuin/goldmark/ast"
+	tableast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/util"
 
 	"raftviz/cluster/say"
 )
@@ -19,14 +21,14 @@ type document struct {
 	lineEnds []int
 }
 
-func readMarkdown(source string) (d document, refused *pastLimit) {
+func readMarkdown(source string, more ...util.PrioritizedValue) (d document, refused *pastLimit) {
 	d.source = []byte(source)
 	for at, b := range d.source {
 		if b == '\n' {
 			d.lineEnds = append(d.lineEnds, at)
 		}
 	}
-	d.root, refused = parseWithinLimits(d.source)
+	d.root, refused = parseWithinLimits(d.source, more...)
 	return d, refused
 }
 
@@ -75,8 +77,11 @@ func (d document) blocks(n ast.Node) ([]Block, error) {
 		})
 	case *ast.Blockquote:
 		return d.inside(n, Quote, "")
+	case *tableast.Table:
+		table, err := d.table(n)
+		return []Block{table}, err
 	}
-	return nil, say.Errorf("the lesson has %s; allowed are paragraphs, lists, quotes and code", describe(n))
+	return nil, say.Errorf("the lesson has %s; allowed are paragraphs, lists, quotes, tables and code", describe(n))
 }
 
 // inside returns the blocks inside a node, such as an item of a list. It changes the kind of the paragraphs to
@@ -186,7 +191,7 @@ func paragraph(source string) ([]Span, error) {
 
 // paragraphs parses a text that can have several blocks.
 func paragraphs(source string) ([]Block, error) {
-	d, refused := readMarkdown(source)
+	d, refused := readMarkdown(source, withTables)
 	if refused != nil {
 		return nil, refused.error
 	}

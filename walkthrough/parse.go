@@ -78,7 +78,7 @@ func (p *parser) wrong(line int, err error) {
 // body reads the part after the front matter.
 func (p *parser) body(text string) {
 	var refused *pastLimit
-	if p.doc, refused = readMarkdown(text); refused != nil {
+	if p.doc, refused = readMarkdown(text, withTables); refused != nil {
 		p.wrong(refused.line, refused.error)
 		return
 	}

@@ -24,7 +24,7 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"no step", frontMatter, "a.md:1: the lesson has no step; a step begins with ## and its title"},
 		{"text before the first step", frontMatter + "hello\n\n## A\n", "a.md:8: text before the first step; a step begins with ## and its title"},
 		{"underlined heading", frontMatter + "## A\n\nhello\n---\n", "a.md:10: a line such as --- makes the text above it a heading; a step begins with ## and its title"},
-		{"heading", frontMatter + "## A\n\n### B\n", "a.md:10: the lesson has a heading of level 3; allowed are paragraphs, lists, quotes and code"},
+		{"heading", frontMatter + "## A\n\n### B\n", "a.md:10: the lesson has a heading of level 3; allowed are paragraphs, lists, quotes, tables and code"},
 		{"html", frontMatter + "## A\n\n<b>hi</b>\n", "a.md:10: the text has HTML that is not a comment; allowed are *terms*, **strong** words, `code` and links"},
 		{"html block", frontMatter + "## A\n\n<div>\n</div>\n", "a.md:10: the lesson has HTML; allowed are only comments, which are the speaker's notes: <!-- ... -->"},
 		{"image", frontMatter + "## A\n\n![x](y.png)\n", "a.md:10: the text has an image; allowed are *terms*, **strong** words, `code` and links"},

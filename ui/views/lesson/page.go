@@ -196,6 +196,8 @@ func (p *page) blocks(bs []walkthrough.Block, plain grid.Style) {
 			}
 		case walkthrough.Item:
 			p.wrap(b.Marker+" ", pieces(b.Spans, plain)...)
+		case walkthrough.Table:
+			p.table(b.Rows, plain)
 		case walkthrough.Quote:
 			p.wrap("│ ", pieces(b.Spans, plain)...)
 		default:
