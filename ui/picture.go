@@ -165,19 +165,13 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 
 // drawLesson returns a picture of the panes after each step, and the index of the right option of each step's question.
 func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []string, right []int, err error) {
-	h, err := p.screen(&script.Script{Name: l.File})
+	h, err := p.startLesson(l)
 	if err != nil {
 		return nil, nil, err
 	}
 	defer func() { err = errors.Join(err, h.engine.close()) }()
-	progress, err := walkthrough.OpenProgress("")
-	if err != nil {
-		return nil, nil, err
-	}
-	Walk{Lesson: l, Progress: progress}.teach(h.Model)
 	mode := h.lesson()
 	h.noKeys = true
-	mode.start(h.Model, []string{l.Cluster.Command.String()})
 	for i := range l.Steps {
 		mode.walkTo(h.Model, walk.Position{Step: i, Ran: true})
 		if len(h.walk.Done) <= i {
@@ -193,6 +187,21 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []st
 		right = append(right, h.walk.Done[i].Right)
 	}
 	return pictures, right, nil
+}
+
+// startLesson returns a screen at the first step of a lesson. The caller closes its engine.
+func (p Picture) startLesson(l *walkthrough.Lesson) (*headless, error) {
+	progress, err := walkthrough.OpenProgress("")
+	if err != nil {
+		return nil, err
+	}
+	h, err := p.screen(&script.Script{Name: l.File})
+	if err != nil {
+		return nil, err
+	}
+	Walk{Lesson: l, Progress: progress}.teach(h.Model)
+	h.lesson().start(h.Model, []string{l.Cluster.Command.String()})
+	return h, nil
 }
 
 // headless is a screen without a terminal.

@@ -102,6 +102,8 @@ const (
 type Span struct {
 	Text  string
 	Style Style
+	// Mark is the item on the screen that the text names, zero for none.
+	Mark Mark
 }
 
 // Style is the style of a span.

@@ -64,7 +64,7 @@ func (d document) blocks(n ast.Node) ([]Block, error) {
 		spans, err := d.spans(n, Plain)
 		return []Block{{Kind: Paragraph, Spans: spans}}, err
 	case *ast.FencedCodeBlock, *ast.CodeBlock:
-		return []Block{{Kind: Code, Spans: []Span{{strings.TrimRight(d.lines(n), "\n"), Literal}}}}, nil
+		return []Block{{Kind: Code, Spans: []Span{{Text: strings.TrimRight(d.lines(n), "\n"), Style: Literal}}}}, nil
 	case *ast.List:
 		number := n.Start
 		return collect(n, func(item ast.Node) ([]Block, error) {
@@ -116,19 +116,32 @@ func (d document) inline(n ast.Node, style Style) ([]Span, error) {
 		if n.SoftLineBreak() || n.HardLineBreak() {
 			s += lineBreak
 		}
-		return []Span{{s, style}}, nil
+		return []Span{{Text: s, Style: style}}, nil
 	case *ast.String:
-		return []Span{{string(n.Value), style}}, nil
+		return []Span{{Text: string(n.Value), Style: style}}, nil
 	case *ast.CodeSpan:
 		return d.spans(n, Literal)
 	case *ast.Emphasis:
 		return d.spans(n, map[int]Style{1: Term, 2: Strong}[n.Level])
 	case *ast.Link:
-		return d.spans(n, style)
+		return d.link(n, style)
 	case *ast.AutoLink:
-		return []Span{{string(n.URL(d.source)), Literal}}, nil
+		return []Span{{Text: string(n.URL(d.source)), Style: Literal}}, nil
 	}
 	return nil, say.Errorf("the text has %s; allowed are *terms*, **strong** words, `code` and links", describe(n))
+}
+
+// link returns the words of a link, with their mark if the link is one.
+func (d document) link(n *ast.Link, style Style) ([]Span, error) {
+	mark, err := parseMark(string(n.Destination))
+	if err != nil {
+		return nil, err
+	}
+	spans, err := d.spans(n, style)
+	for i := range spans {
+		spans[i].Mark = mark
+	}
+	return spans, err
 }
 
 // lineBreak marks the end of a source line until appendSpan adds the next line.
@@ -149,7 +162,7 @@ func appendSpan(all []Span, s Span) []Span {
 			last.Text += " "
 		}
 	}
-	if last.Style == s.Style {
+	if last.Style == s.Style && last.Mark == s.Mark {
 		last.Text += s.Text
 		return all
 	}
@@ -186,7 +199,11 @@ func paragraph(source string) ([]Span, error) {
 	if first == nil || first.NextSibling() != nil || first.Kind() != ast.KindParagraph {
 		return nil, say.Errorf("%q is not one paragraph", source)
 	}
-	return d.spans(first, Plain)
+	spans, err := d.spans(first, Plain)
+	if slices.ContainsFunc(spans, func(s Span) bool { return s.Mark != Mark{} }) {
+		return nil, say.Errorf("a question and its options cannot have a mark; the text and the explanation can")
+	}
+	return spans, err
 }
 
 // paragraphs parses a text that can have several blocks.

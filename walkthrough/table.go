@@ -46,7 +46,7 @@ func (d document) table(t *tableast.Table) (b Block, err error) {
 	})
 	for _, row := range b.Rows {
 		for _, c := range row {
-			b.Spans = append(append(b.Spans, c.Spans...), Span{" | ", Plain})
+			b.Spans = append(append(b.Spans, c.Spans...), Span{Text: " | "})
 		}
 	}
 	return b, err

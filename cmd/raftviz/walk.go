@@ -151,6 +151,9 @@ func checkLessons(ctx context.Context, paths []string) error {
 		}
 		for _, l := range ls {
 			err := l.Check(ctx)
+			if err == nil {
+				err = ui.CheckMarks(l)
+			}
 			switch {
 			case ctx.Err() != nil && len(wrong) == 0:
 				return ctx.Err()

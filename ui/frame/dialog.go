@@ -109,6 +109,8 @@ type Lesson struct {
 	// Votes are how many students have chosen each option, nil without a class. Voters is the number of students.
 	Votes  []int
 	Voters int
+	// Marks name the items that the text points at.
+	Marks []walkthrough.Mark
 	// CommandsKey is the key that shows folded commands.
 	CommandsKey string
 	// Outputs has the output of the step's commands.

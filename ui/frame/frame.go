@@ -105,6 +105,8 @@ type Frame struct {
 	// Commands returns the text of command number i. It may be nil.
 	Commands func(i int) string
 	Status   Status
+	// located has the areas that Locate has added.
+	located []HitArea
 	// Lesson, Prompt, Dialog and Home are nil if they are not open. Home hides the cluster.
 	Lesson *Lesson
 	Home   *Home

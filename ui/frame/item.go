@@ -164,7 +164,7 @@ type List struct {
 // List draws the rows that fit, with the selected row among them, and adds their areas. It
 // returns the first row that it drew.
 func (f *Frame) List(c grid.Canvas, l List) (top int) {
-	top = f.Top(&l, c.H())
+	top = f.showMarked(&l, f.Top(&l, c.H()), c.H())
 	end := min(top+c.H(), l.Len)
 	f.hitHidden(&l, top-1, -1)
 	for i := top; i < end; i++ {

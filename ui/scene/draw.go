@@ -127,6 +127,7 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 			panes[p](f, c.Sub(r))
 		}
 	}
+	lesson.Highlight(f, c)
 	status(f, c.Sub(l.Status))
 	if !l.Next.Empty() {
 		label, text := next(f)

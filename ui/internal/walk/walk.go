@@ -292,6 +292,9 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		return l
 	}
 	l.Terms = w.terms[w.Step]
+	if !away {
+		l.Marks = l.Step.Marks(l.Ran)
+	}
 	if w.Ran {
 		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].outputs
 	}

@@ -211,7 +211,13 @@ var styles = map[walkthrough.Style]grid.Style{
 }
 
 func pieces(spans []walkthrough.Span, plain grid.Style) []paint.Piece {
-	return say.Each(spans, func(s walkthrough.Span) paint.Piece { return paint.In(cmp.Or(styles[s.Style], plain), s.Text) })
+	return say.Each(spans, func(s walkthrough.Span) paint.Piece {
+		style := cmp.Or(styles[s.Style], plain)
+		if s.Mark != (walkthrough.Mark{}) && plain != paint.Dim { // a dim text is about an earlier picture
+			style |= grid.Highlight
+		}
+		return paint.In(style, s.Text)
+	})
 }
 
 // question adds the step's question. Its options can be clicked until the commands have run.

@@ -101,6 +101,7 @@ func (v *readyView) drawNone(c grid.Canvas) (hidden int) {
 	fields := v.outline()
 	for y := range min(len(fields), c.H()) {
 		v.drawField(c.Row(y), &fields[y])
+		v.Locate(c, grid.Rect{Y: y, W: c.W(), H: 1}, frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: fields[y].name})
 	}
 	if c.H() >= len(fields)+3 && v.Page == frame.ReadyPage {
 		paint.WriteWrapped(c, 3, len(fields)+1, paint.Text, v.about())

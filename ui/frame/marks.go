@@ -1,0 +1,104 @@
+package frame
+
+import (
+	"slices"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/walkthrough"
+)
+
+// marks returns the marks of the lesson's text that the reader sees now.
+func (f *Frame) marks() []walkthrough.Mark {
+	if f.Lesson == nil {
+		return nil
+	}
+	return f.Lesson.Marks
+}
+
+// Locate notes the position of an item that cannot be selected, so that a lesson can point at it.
+func (f *Frame) Locate(c grid.Canvas, r grid.Rect, item Item) {
+	if f.marked(item) {
+		f.located = append(f.located, HitArea{Item: item, Rect: c.OnScreen(r)})
+	}
+}
+
+// AreasOf returns the visible areas of the items that a mark names, after the frame was drawn.
+func (f *Frame) AreasOf(m walkthrough.Mark) (areas []grid.Rect) {
+	for _, a := range slices.Concat(f.HitAreas, f.located) {
+		if !a.Rect.Empty() && f.names(m, a.Item) {
+			areas = append(areas, a.Rect)
+		}
+	}
+	return areas
+}
+
+// marked reports whether the text of the lesson points at an item.
+func (f *Frame) marked(item Item) bool {
+	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return f.names(m, item) })
+}
+
+// names reports whether a mark names an item.
+func (f *Frame) names(m walkthrough.Mark, item Item) bool {
+	switch item.Kind {
+	case Node:
+		return m.Kind == "node" && m.Number == uint64(item.Node)
+	case Member:
+		return m.Kind == "progress" && m.Number == item.Number
+	case Configuration:
+		return m.Kind == "configuration" && m.Number == uint64(item.Node)
+	case Entry:
+		return m.Kind == "entry" && m.Number == item.Number
+	case Operation:
+		return m.Kind == "request" && m.Number == item.Number
+	case Message:
+		return m.Kind == "message" && m.Name == f.messageType(item)
+	case ReadyField:
+		return m.Kind == "field" && m.Name == item.Name
+	case Stage:
+		return m.Kind == "stage" && m.Name == view.Stage(item.Number).String()
+	case Key:
+		return m.Kind == "key" && m.Name == item.Name
+	}
+	return false
+}
+
+// messageType returns the type of the message that an item stands for, "" if it is not known.
+func (f *Frame) messageType(item Item) string {
+	var candidates []*view.Message
+	for _, at := range []int{item.Step, f.At} {
+		s := f.Step(min(max(at, f.Oldest), f.Newest))
+		candidates = append(candidates, s.Message)
+		for _, m := range s.Messages {
+			candidates = append(candidates, m.Message)
+		}
+	}
+	if rd := f.ShownReady(); rd != nil { // its messages may have arrived already
+		candidates = append(candidates, rd.Messages...)
+	}
+	for _, m := range candidates {
+		if m != nil && uint64(m.ID) == item.Number {
+			return m.Type.String()
+		}
+	}
+	return ""
+}
+
+// maxMarkedRows is the number of rows at the end of a list in which marked items are looked for. It limits the time for a
+// frame.
+const maxMarkedRows = 200
+
+// showMarked returns the first row to draw of a list with room for so many rows. It is the nearest one to top with which
+// the marked rows are visible, or else the first of them. The user's selection goes before the marks.
+func (f *Frame) showMarked(l *List, top, rows int) int {
+	userSelects := f.Cursors[l.Pane].Kind != Nothing && l.Pane != MessagesPane // that pane selects a message by itself
+	if len(f.marks()) == 0 || userSelects {
+		return top
+	}
+	for i := l.Len - 1; i >= max(l.Len-maxMarkedRows, 0) && rows > 0; i-- {
+		if f.marked(l.Item(i)) {
+			top = min(max(top, i-rows+1), i)
+		}
+	}
+	return top
+}
