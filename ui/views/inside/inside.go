@@ -28,7 +28,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	list := callsOf(step, n.ID)
 	body := paint.Heading(c, f.Focus == frame.InsidePane, title, chain(list, c.W()-paint.Width(title)-12)...)
 	if c.W() < len(large.mask[2]) { // too narrow for the picture
-		drawCalls(f, body, step, list)
+		top := 0
+		if body.H() >= minListHeight {
+			top = drawBoxList(f, body, n, list) + 1
+		}
+		drawCalls(f, body.Sub(grid.Rect{Y: top, W: c.W(), H: body.H() - top}), step, list)
 		return
 	}
 	d := drawingFor(body.H())

@@ -149,3 +149,15 @@ func TestAConfChangeDoesNotGoThroughCommitC(t *testing.T) {
 		}
 	}
 }
+
+func TestANarrowPaneListsTheBoxes(t *testing.T) {
+	f := frametest.Of(t, frame.InsidePage, "cluster seed=1", "until leader == 3", "settle", "put x 1", "settle")
+	g := grid.New(44, 20)
+	Draw(f, g.Canvas())
+	text := strings.Join(strings.Fields(g.Render(grid.Plain())), " ")
+	for _, want := range []string{"kvstore x=1", "transport to 2 nodes", "appliedIndex 5", "WAL last 5", "MemoryStorage entries 1–5"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is missing in %q", want, text)
+		}
+	}
+}
