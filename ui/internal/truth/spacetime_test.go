@@ -127,7 +127,11 @@ func foldsRounds(s *statement) bool {
 		if len(sends) < want {
 			return false
 		}
-		before, after := s.step(sends[len(sends)-want]), s.step(sends[len(sends)-1])
+		folded := sends[len(sends)-want:]
+		if r.last == s.at { // no row below it says where it ends
+			folded = sends[:want]
+		}
+		before, after := s.step(folded[0]), s.step(folded[want-1])
 		return every(after.Nodes, func(n *view.Node) bool {
 			was := before.View.Node(n.ID)
 			return was.Term == n.Term && was.Role == n.Role && was.Commit == n.Commit && was.Applied == n.Applied && was.Log.Last() == n.Log.Last()
