@@ -63,7 +63,14 @@ func TestEachStatementIsTrue(t *testing.T) {
 		j.work(t, first, last)
 		return
 	}
-	scripts := chosenScripts()
+	scripts, _ := filepath.Glob("testdata/*.raft")
+	switch {
+	case *reachFlag: // it needs all of them for the rare sentences
+	case *seedsFlag != "":
+		scripts = nil
+	default:
+		scripts = labtest.Sample(scripts, 8)
+	}
 	workers, own := startWorkers(t, first, last)
 	for _, path := range scripts {
 		j.script(t, path)
@@ -73,18 +80,6 @@ func TestEachStatementIsTrue(t *testing.T) {
 		j.merge(w.wait(t))
 	}
 	j.report(t, last-first+1, len(scripts))
-}
-
-// chosenScripts returns the scripts to judge. They reach the rare sentences, so -seeds needs them only with -reach.
-func chosenScripts() []string {
-	scripts, _ := filepath.Glob("testdata/*.raft")
-	switch {
-	case *reachFlag:
-		return scripts
-	case *seedsFlag != "":
-		return nil
-	}
-	return labtest.Sample(scripts, 8)
 }
 
 func chosenSpeakers() []*speaker {
