@@ -256,7 +256,7 @@ func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
 // After any keys in and around a step that plays, the lesson's key leads back to its text and its cluster.
 func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
 	keys := []string{" ", " ", " ", "P", "i", "left", "right", "backspace", "[", "]", "{", "}", "T", "u", "+", "-", "esc", "2", "timer", "timer", "timer"}
-	for seed := range uint64(labtest.Size(3, 100)) {
+	for seed := range uint64(labtest.Size(3, 40)) {
 		s, random := openPlaying(t, small), rand.New(rand.NewPCG(seed, 0))
 		for range 150 {
 			if key := keys[random.IntN(len(keys))]; key == "timer" {

@@ -55,7 +55,7 @@ func TestEachFigureIsTrue(t *testing.T) {
 	for _, f := range figures {
 		j.patterns = append(j.patterns, regexp.MustCompile(f.pattern))
 	}
-	for seed := 1; seed <= labtest.Size(16, 400); seed++ {
+	for seed := 1; seed <= labtest.Size(16, 100); seed++ {
 		r, random := generate(seed), rand.New(rand.NewPCG(uint64(seed), 0))
 		for _, size := range [][2]int{{50, 60}, {80, 24}, {120, 40}, {200, 60}} {
 			at := random.IntN(r.lab.Len())

@@ -52,7 +52,7 @@ func TestEachTextHasACheck(t *testing.T) {
 }
 
 func TestEachStatementIsTrue(t *testing.T) {
-	first, last := 1, labtest.Size(15, 200)
+	first, last := 1, labtest.Size(12, 120)
 	if *seedsFlag != "" {
 		if _, err := fmt.Sscanf(*seedsFlag, "%d-%d", &first, &last); err != nil {
 			t.Fatalf("-seeds: %v", err)

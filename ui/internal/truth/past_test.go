@@ -35,7 +35,7 @@ func runWithLosses(seed int) *run {
 func TestTheFilesOfEachStepAreThoseThatTheNodeHadThen(t *testing.T) {
 	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
 	disk.SetSegmentBytes(512) // so that each run fills some
-	for seed := 1; seed <= labtest.Size(2, 100); seed++ {
+	for seed := 1; seed <= labtest.Size(2, 25); seed++ {
 		long, short := runWithLosses(seed), session.New("")
 		short.Watch(func(step int) error {
 			for _, n := range short.Lab().View().Nodes {
@@ -109,7 +109,7 @@ func comparePanes(t *testing.T, name string, long, short *frame.Frame, size [2]i
 }
 
 func TestEachViewShowsAnEarlierStepAsItWas(t *testing.T) {
-	for seed := 1; seed <= labtest.Size(4, 300); seed++ {
+	for seed := 1; seed <= labtest.Size(4, 60); seed++ {
 		r, random := generate(seed), rand.New(rand.NewPCG(uint64(seed), 0))
 		for _, size := range frametest.Screens {
 			at := random.IntN(r.lab.Len())

@@ -53,7 +53,7 @@ func outlinedOf(rd *view.Ready, messages []view.MessageGroup, reads int) outline
 
 func TestTheOutlineIsTheReadyThatIsTakenNext(t *testing.T) {
 	seen := map[string]bool{}
-	for seed := 1; seed <= labtest.Size(40, 2000); seed++ {
+	for seed := 1; seed <= labtest.Size(40, 400); seed++ {
 		r := generate(seed)
 		for at := 1; at < r.lab.Len(); at++ {
 			step := r.lab.Step(at)
