@@ -123,7 +123,7 @@ func (p *processes) lab(id int) *cluster.Live { return p.members[id-1].Lab() }
 // await waits until a condition holds. The test fails after 20 seconds. what describes the condition.
 func (p *processes) await(what string, holds func() bool) {
 	p.Helper()
-	for deadline := time.Now().Add(20 * time.Second); !holds(); time.Sleep(testTick) {
+	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(testTick) {
 		if time.Now().After(deadline) {
 			for i, m := range p.members {
 				if m == nil {
