@@ -60,13 +60,13 @@ test("the one file elects, puts, saves and starts again without a network", asyn
 
 test("a lesson goes on after a reload, also in Chinese", async () => {
   const page = await open(`${address}#v=1&lesson=election&step=2&ran=1`);
-  await shows(page, /── 2\/\d+/);
+  await shows(page, /── 2 of \d+/);
   await press(page, "step");
-  await shows(page, /── 3\/\d+[^]*space run/);
+  await shows(page, /── 3 of \d+[^]*space run/);
   await page.reload();
-  await shows(page, /── 3\/\d+[^]*space run/);
+  await shows(page, /── 3 of \d+[^]*space run/);
   await Promise.all([page.waitForEvent("load"), press(page, "中文")]);
-  await shows(page, /── 3\/\d+ +\p{Script=Han}/u);
+  await shows(page, /── 3，? *共 *\d+[： ]+\p{Script=Han}/u);
 });
 
 test("a link opens the same step and view for somebody else, in a frame of another site", async () => {
@@ -75,7 +75,7 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
   await run(page, "goto 90", /step 90 of/);
   await page.keyboard.press("3");
   const top = (screen) => screen.split("\n").slice(0, 12).join("\n");
-  const before = top(await shows(page, /logs: /));
+  const before = top(await shows(page, /▸ logs /));
   await press(page, "share");
   await shows(page, /copied \d+ bytes/);
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -161,9 +161,9 @@ test("a button closes a menu, and leaves the cluster behind it as it is", async 
 
 test("esc stops a long command and a search, and a link waits for that", async () => {
   const page = await atHome();
-  await run(page, "run 100000", /running… step [\d,]{4}/); // before the election, the narrator would hide the command
+  await run(page, "run 100000", /running… step [\d,]{4}/);
   await page.keyboard.press("Escape");
-  const [, tick] = (await shows(page, /› run 100000 +next/)).match(/tick (\d+)/);
+  const [, tick] = (await shows(page, /tick \d+ .* paused/)).match(/tick (\d+)/);
   assert.ok(Number(tick) < 100_000);
   await run(page, "explore", /searching: /);
   await press(page, "esc");
