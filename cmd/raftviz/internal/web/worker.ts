@@ -60,6 +60,7 @@ export const program = {
   async run(code: WebAssembly.Module, ...args: string[]): Promise<string> {
     const go = Object.assign(new Go(), { argv: ["raftviz", ...args], env: { ...env, GOGC: "off" } });
     await go.run(await WebAssembly.instantiate(code, go.importObject));
+    addEventListener("error", (event) => event.preventDefault()); // Go throws if one of its timers fires after the exit
     downloadCrash();
     return output;
   },
