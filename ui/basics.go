@@ -20,7 +20,7 @@ type basicKey struct {
 }
 
 // basicKeys has the most important keys first. A screen shows the first basicKeyCount of those that work in its session.
-// The last ones fill the page of a session that cannot be changed.
+// A read-only session lacks keys such as put, so it shows the last ones instead.
 var basicKeys = []basicKey{
 	{action: "lesson-next", does: "go on with the lesson"},
 	{action: "lesson-back", does: "go back in the lesson"},

@@ -13,7 +13,7 @@ import (
 	"raftviz/walkthrough"
 )
 
-// CheckMarks takes a lesson on a screen of 80×24 without a terminal. It returns an error for the first mark whose item is
+// CheckMarks draws each step of a lesson at 80×24, without a terminal. It returns an error for the first mark whose item is
 // not visible together with its text. The lesson must have passed its own Check.
 func CheckMarks(l *walkthrough.Lesson) (err error) {
 	hasMarks := func(s walkthrough.Step) bool { return len(s.Marks(false))+len(s.Marks(true)) > 0 }

@@ -74,7 +74,7 @@ func (v *View) Exchange(from, to NodeID) Obstacle {
 	if request.Lasting() {
 		return request
 	}
-	// An answer is never ignored for its term, so only the path back can stop it.
+	// The request arrives. Its answer cannot have too low a term, so only a lasting obstacle on the way back counts.
 	if answer := v.Obstacle(to, from); answer.Lasting() {
 		return answer
 	}

@@ -109,7 +109,11 @@ func (t *teller) campaign(candidate *view.Node) (began *view.Step, answers map[v
 		}
 		for _, e := range s.Events {
 			m, ok := e.Subject.(*view.Message)
-			if ok && e.Kind == view.Delivered && m.Type == raftpb.MsgVoteResp && m.To == candidate.ID && m.Term == candidate.Term {
+			if !ok || e.Kind != view.Delivered {
+				continue
+			}
+			answersCandidate := m.Type == raftpb.MsgVoteResp && m.To == candidate.ID && m.Term == candidate.Term
+			if answersCandidate {
 				answers[m.From] = !m.Reject // raft keeps the first answer, which this loop sees last
 			}
 		}

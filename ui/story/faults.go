@@ -46,7 +46,8 @@ func (t *teller) unanswered(n *view.Node) *raftpb.Entry {
 // unconfirmed tells about a follower that has applied all committed entries, but whose answer the leader lacks. It returns
 // nil for other nodes.
 func (t *teller) unconfirmed(n *view.Node) *say.Text {
-	if t.lead == nil || n == t.lead || !t.lead.Config.Has(n.ID) || !t.caughtUp(n, t.at) || t.acknowledged(n, t.Committed.Index) {
+	isOtherMember := t.lead != nil && n != t.lead && t.lead.Config.Has(n.ID)
+	if !isOtherMember || !t.caughtUp(n, t.at) || t.acknowledged(n, t.Committed.Index) {
 		return nil
 	}
 	return say.New("%v has applied all committed entries, but %v does not know yet that it has them.", n.ID, t.lead.ID)
@@ -59,13 +60,14 @@ func (t *teller) restart() Line {
 		return Line{}
 	}
 	n, started := t.Node(e.Node), t.step(began).View.Node(e.Node)
+	knowsLeader := t.lead != nil && n != t.lead && n.Lead == t.lead.ID
 	switch {
 	case n.Lead == 0 && n.Term == started.Term:
 		cutOff := t.lead != nil && !t.reached(n)
 		return Line{Text: restarted(started), Ended: cutOff, began: began}
 	case t.caughtUp(n, t.at):
 		return ended(began, cmp.Or(t.unconfirmed(n), t.caughtUpBy(n.ID, began), say.New("%v has caught up: it has applied all committed entries.", n.ID)))
-	case t.lead != nil && n != t.lead && n.Lead == t.lead.ID && t.follows(n) && !t.caughtUp(n, began):
+	case knowsLeader && t.follows(n) && !t.caughtUp(n, began):
 		return ongoing(began, say.New("%v has heard from the leader. Now it learns which entries are committed, and applies them.", n.ID))
 	}
 	return Line{}

@@ -105,7 +105,8 @@ func (t *teller) replication(o *summary.Operation, index uint64) *say.Text {
 // answers reports whether a follower's acknowledgement of an index is in its Ready, is in flight, or has arrived.
 func (t *teller) answers(n *view.Node, index uint64) bool {
 	acknowledges := func(m *view.Message) bool {
-		return m.Type == raftpb.MsgAppResp && !m.Reject && m.From == n.ID && m.Term == t.lead.Term && m.Index >= index
+		acceptsEntry := m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
+		return acceptsEntry && m.From == n.ID && m.Term == t.lead.Term
 	}
 	return slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledges) ||
 		slices.ContainsFunc(t.Messages, func(f view.InFlight) bool { return acknowledges(f.Message) }) ||

@@ -5,8 +5,8 @@ import (
 	"raftviz/ui/grid"
 )
 
-// Highlight highlights the items that the text of the lesson points at. c is the whole screen, with the panes drawn. Of a
-// box, only the first row is highlighted.
+// Highlight highlights the items that the text of the lesson points at. c is the whole screen, with the panes drawn. If an
+// item has several rows, only its first row is highlighted.
 func Highlight(f *frame.Frame, c grid.Canvas) {
 	if f.Lesson == nil {
 		return

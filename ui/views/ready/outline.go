@@ -9,7 +9,8 @@ import (
 // This file has the Ready that waits: raft has collected its content, and the node has not taken it yet.
 
 // showsWaiting reports whether the panes show the Ready that waits instead of the last one, which would look like it.
-// The view of the Ready keeps the last one in the step that ends it, and if the content of the next one is unknown.
+// The view "ready" still shows the last Ready in two cases: the shown step has ended it, or the content of the next Ready
+// is unknown.
 func (v *readyView) showsWaiting() bool {
 	if v.node == nil || !v.node.ReadyWaiting || v.InProgress() {
 		return false

@@ -230,7 +230,8 @@ func (b *builder) markChange(s *view.Step, lane int, g glyph) {
 	if s.Kind == view.KindDeliver { // the words of a folded message are where those of its arrow would be
 		sides = []int{directionTo(b.laneOf(s.Message.From), lane)}
 	}
-	b.enter(s, free && p.mark == 0 && (stage || !p.taken()) && (b.freeSide(lane, sides) != 0 || !b.wordy))
+	markFits := free && p.mark == 0 && (stage || !p.taken())
+	b.enter(s, markFits && (b.freeSide(lane, sides) != 0 || !b.wordy))
 	b.mark(s, lane, g, b.freeSide(lane, sides))
 }
 

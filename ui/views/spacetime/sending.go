@@ -218,7 +218,8 @@ func (b *builder) unnamedReceiver(s *view.Step, a *arrow) (farthest int) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		m, ok := e.Subject.(*view.Message)
-		if !ok || e.Kind != view.Lost && e.Kind != view.Dropped || m.From != a.From || m.Type != a.Type {
+		isLoss := ok && (e.Kind == view.Lost || e.Kind == view.Dropped)
+		if !isLoss || m.From != a.From || m.Type != a.Type {
 			continue
 		}
 		if lane := b.laneOf(m.To); lane >= 0 && directionTo(a.from, lane) == side {
