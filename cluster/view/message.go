@@ -31,6 +31,11 @@ type Message struct {
 	Context  string
 }
 
+// IsPlainHeartbeat reports whether m is a heartbeat or the answer to one, and confirms no read. m can be nil.
+func (m *Message) IsPlainHeartbeat() bool {
+	return m != nil && m.Context == "" && (m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgHeartbeatResp)
+}
+
 // OnWire is the Due time of a message that is sent over TCP. Its delivery time is unknown.
 const OnWire = math.MaxInt32
 

@@ -104,17 +104,12 @@ func (fs *folds) add(s *view.Step) {
 	}
 }
 
-// isHeartbeat reports whether a message is a heartbeat, or the answer to one.
-func isHeartbeat(m *view.Message) bool {
-	return m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgHeartbeatResp
-}
-
 // isIdle reports whether the diagram has nothing to show of a step but heartbeats.
 func isIdle(s *view.Step) bool {
 	switch s.Kind {
 	case view.KindTick, view.KindTake, view.KindStage:
 	case view.KindDeliver:
-		if !isHeartbeat(s.Message) {
+		if !s.Message.IsPlainHeartbeat() {
 			return false
 		}
 	default:
@@ -123,7 +118,7 @@ func isIdle(s *view.Step) bool {
 	if hasGlyph(s) || slices.ContainsFunc(s.Events, func(e view.Event) bool { return isBanner(&e) }) {
 		return false
 	}
-	return !slices.ContainsFunc(sentIn(s), func(m *view.Message) bool { return !isHeartbeat(m) })
+	return !slices.ContainsFunc(sentIn(s), func(m *view.Message) bool { return !m.IsPlainHeartbeat() })
 }
 
 // foldRounds gets the trips that began in a run of idle steps. It folds those of all rounds but the last one. The
@@ -174,7 +169,7 @@ func (fs *folds) foldSameWays(at, keep int) {
 	for i := range fs.trips {
 		t := &fs.trips[i]
 		headOf[i] = i
-		if t.folded || t.lost || isHeartbeat(t.Message) {
+		if t.folded || t.lost || t.IsPlainHeartbeat() {
 			continue
 		}
 		w := way{t.From, t.To, t.Type, t.Term, t.sentTick, t.endTick, t.Reject, t.sent > at, t.end > at}

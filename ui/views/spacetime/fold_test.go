@@ -38,7 +38,7 @@ func TestTheRoundOfTheShownStepHasArrows(t *testing.T) {
 	for f.At = 0; f.At <= f.Newest; f.At++ {
 		d := build(f, 0, f.Newest, 80)
 		for _, m := range f.View().Messages {
-			if isHeartbeat(m.Message) && !slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.ID == m.ID }) {
+			if m.IsPlainHeartbeat() && !slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.ID == m.ID }) {
 				t.Fatalf("#%d is in flight at step %d, but has no arrow", m.ID, f.At)
 			}
 		}
@@ -61,7 +61,7 @@ func contents(d *diagram, at int) (counts map[string]int, rounds int) {
 		if a.Type == raftpb.MsgHeartbeat {
 			sends[a.sentStep] = true
 		}
-		if !isHeartbeat(a.Message) {
+		if !a.IsPlainHeartbeat() {
 			counts[fmt.Sprint(a.From, a.To, a.Type, a.Reject, a.outcome, a.sentStep > at, a.endStep > at)] += 1 + a.followers
 		}
 	}
