@@ -47,31 +47,61 @@ type scenery struct {
 	walk.Position
 	// pending is that of the lesson's walk. plays is set while a step of the lesson plays.
 	pending, plays bool
+	// news is the result of newsInStep. motion is that of the frame, if the class is small enough to see things move.
+	news   int
+	motion float64
 }
 
 // playTimePerStudent sets the time between two pictures that a class gets of a step that plays. It is several times as long
 // as the server needs for one screen, so that the server is seldom busy when the presenter presses a key.
-const playTimePerStudent = 5 * time.Millisecond
+const playTimePerStudent = 2 * time.Millisecond
 
-// skipsPicture reports whether the class does without the picture after a message, because a step plays and the last
-// picture is too recent. The class always gets the result of a key or a click, and the end of the step.
-func skipsPicture(m *Model, msg tea.Msg, last *stage) bool {
-	switch msg.(type) {
-	case tea.KeyMsg, tea.MouseMsg:
-		return false
-	}
-	if m.hall == nil || last == nil || !last.plays {
-		return false
-	}
-	return m.stepPlays() && time.Since(last.since) < time.Duration(m.hall.students())*playTimePerStudent
+// maxMotionInterval is the longest time between two pictures that still look like a motion.
+const maxMotionInterval = 100 * time.Millisecond
+
+// pictureInterval returns the least time between two pictures that the class gets of a step that plays.
+func (h *Hall) pictureInterval() time.Duration {
+	return time.Duration(h.students()) * playTimePerStudent
 }
 
-// publish shows the visible screen to those that follow it, after it has handled a message.
-func (s *screens) publish(msg tea.Msg) {
+// classMotion returns the motion that the followers of a screen see. A large class gets still pictures.
+func classMotion(m *Model) float64 {
+	if m.hall == nil || !m.stepPlays() || m.hall.pictureInterval() > maxMotionInterval {
+		return 0
+	}
+	return m.play.Motion.Left()
+}
+
+// untilNextPicture returns how long the class must wait for the picture after a message, because a step plays and the last
+// picture is too recent. The class gets the result of a key or a click, and the end of the step, at once.
+func untilNextPicture(m *Model, msg tea.Msg, last *stage) time.Duration {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg:
+		return 0
+	}
+	if m.hall == nil || last == nil || !last.plays || !m.stepPlays() {
+		return 0
+	}
+	return max(m.hall.pictureInterval()-time.Since(last.since), 0)
+}
+
+// publishLater returns a command after which the screen is published again, nil if there is one already. Without it, the
+// class would miss a picture that stays long.
+func (s *screens) publishLater(wait time.Duration) tea.Cmd {
+	if s.pictureWaits {
+		return nil
+	}
+	s.pictureWaits = true
+	return tea.Tick(wait, func(time.Time) tea.Msg { return timer(func() { s.pictureWaits = false }) })
+}
+
+// publish shows the visible screen to those that follow it, after it has handled a message. It returns a command if
+// they must wait for it, else nil.
+func (s *screens) publish(msg tea.Msg) tea.Cmd {
 	m := s.top()
 	f, following := m.mode.(*follows)
 	if s.stage == nil || m.trace.lab == nil || following && !f.toClass {
-		return
+		return nil
 	}
 	before := s.stage.get()
 	now := scenery{lab: m.trace.lab, steps: m.trace.len, at: m.at, selection: m.selection, raftLog: m.raftLog,
@@ -81,11 +111,15 @@ func (s *screens) publish(msg tea.Msg) {
 		now.disk, now.student = f.seen.disk, f.student
 	}
 	if m.walk != nil {
+		if m.walk.Running {
+			return nil // it shows the next position when it has reached it
+		}
+		if wait := untilNextPicture(m, msg, before); wait > 0 {
+			return s.publishLater(wait)
+		}
 		now.lesson, now.Position = m.walk.Lesson, m.walk.Position
 		now.pending, now.plays = m.walk.Pending, m.stepPlays()
-		if m.walk.Running || skipsPicture(m, msg, before) {
-			return // it shows the next position when it has reached it
-		}
+		now.news, now.motion = m.newsInStep(), classMotion(m)
 	}
 	switch {
 	case before != nil && before.lab == now.lab:
@@ -96,13 +130,14 @@ func (s *screens) publish(msg tea.Msg) {
 		now.reader = now.lab.Reader()
 	}
 	if before != nil && before.scenery == now {
-		return
+		return nil
 	}
 	next := &stage{scenery: now, commands: m.state.commands, since: time.Now()}
 	if m.walk != nil {
 		next.done = m.walk.Done
 	}
 	s.stage.set(next)
+	return nil
 }
 
 // follows is the mode of a screen that follows another one.
@@ -139,12 +174,18 @@ func (f *follows) traits() traits {
 }
 
 func (fs *follows) show(m *Model, f *frame.Frame) {
-	if m.guest != nil && f.Status == (frame.Status{}) {
-		f.Status = frame.Status{Explains: true, Note: m.guest.back.note(&m.keymap)}
-	}
 	if m.walk != nil {
 		showLesson(m, f, m.class())
-		f.Playing = f.Playing || fs.seen.plays && !fs.away
+	}
+	if m.at == fs.seen.at && !fs.away {
+		f.Playing = f.Playing || fs.seen.plays
+		showNews(m, f, fs.seen.news)
+		if !m.appearance.NoMotion {
+			f.Motion = max(f.Motion, fs.seen.motion)
+		}
+	}
+	if m.guest != nil && f.Status == (frame.Status{}) {
+		f.Status = frame.Status{Explains: true, Note: m.guest.back.note(&m.keymap)}
 	}
 }
 

@@ -59,7 +59,10 @@ func (l *lessonMode) traits() traits {
 	return traits{reopens: true, back: "Back to the lesson", past: l.labMode.traits().past}
 }
 
-func (*lessonMode) show(m *Model, f *frame.Frame) { showLesson(m, f, m.hall) }
+func (*lessonMode) show(m *Model, f *frame.Frame) {
+	showLesson(m, f, m.hall)
+	showNews(m, f, m.newsInStep())
+}
 
 func (*lessonMode) wayBack(m *Model) action {
 	return when(m.walk.Away(m.here()) && !m.midStep(), returnToLesson)

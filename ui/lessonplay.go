@@ -2,6 +2,7 @@ package ui
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -9,6 +10,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
 )
@@ -64,11 +66,7 @@ const guestFrame = 4 * player.Frame
 func (m *Model) lessonPace() (*player.Pace, time.Duration) {
 	l := m.lesson()
 	if p, _ := m.passage(); l.pace == nil || l.paced != p {
-		about := player.Subject{Stages: m.showsOneNode()}
-		if m.pinned {
-			about.Node = m.selected
-		}
-		l.pace, l.paced = player.NewPace(m.trace.step, p.From, p.To, about), p
+		l.pace, l.paced = player.NewPace(m.trace.step, p.From, p.To, m.subjectOfStep()), p
 	}
 	if m.guest != nil {
 		return l.pace, guestFrame
@@ -76,10 +74,53 @@ func (m *Model) lessonPace() (*player.Pace, time.Duration) {
 	return l.pace, player.Frame
 }
 
+// subjectOfStep returns what the shown step of the lesson is about: the stages that its view shows, and the items that its
+// text marks.
+func (m *Model) subjectOfStep() player.Subject {
+	about := player.Subject{Stages: m.showsOneNode()}
+	if m.pinned {
+		about.Node = m.selected
+	}
+	step := m.walk.Current()
+	for _, mark := range slices.Concat(step.Marks(false), step.Marks(true)) {
+		switch mark.Kind {
+		case "message":
+			about.Messages = append(about.Messages, mark.Name)
+		case "entry":
+			about.Entries = append(about.Entries, mark.Number)
+		}
+	}
+	return about
+}
+
 // stayInStep returns how long the shown step of the passage stays.
 func (m *Model) stayInStep() time.Duration {
 	pace, shortest := m.lessonPace()
 	return pace.Stay(m.at, m.play.Speed, shortest)
+}
+
+// newsInStep returns the step of the cluster whose events the status row names, 0 for none. It is the latest one with an
+// event while the screen is in the middle of a passage.
+func (m *Model) newsInStep() int {
+	if !m.midStep() {
+		return 0
+	}
+	pace, _ := m.lessonPace()
+	return pace.LastEvent(m.at)
+}
+
+// showNews names the events of a step in the status row, unless that row has another text or step is 0. So a reader sees
+// a vote or a fault also in a view that has no place for it. The text never takes a second row from the picture.
+func showNews(m *Model, f *frame.Frame, step int) {
+	if step == 0 || f.Status != (frame.Status{}) {
+		return
+	}
+	const margins = 4
+	text := ""
+	for _, e := range player.News(m.trace.step(step)) {
+		text = m.joined(text, m.Say(e))
+	}
+	f.Status = frame.Status{Explains: true, Note: grid.Clip(oneLine(text), m.width-margins)}
 }
 
 // playInStep shows the next picture of the passage.

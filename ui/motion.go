@@ -31,8 +31,8 @@ func animate(m *Model, before int) {
 	}
 }
 
-// moves reports whether the shown step can move something on the screen. The students of a class get still pictures,
-// because one server draws all their screens.
+// moves reports whether the shown step can move something on the screen. A guest's own screen has still pictures,
+// because one server draws the screens of all guests.
 func moves(m *Model) bool {
 	if m.appearance.NoMotion || m.guest != nil || m.running != nil || m.clusterRuns() && !m.past() {
 		return false

@@ -20,6 +20,8 @@ type screens struct {
 	quit func()
 	// stage shows the visible screen to others. It is nil if there are none.
 	stage *published[*stage]
+	// pictureWaits is set while a timer runs after which the stage gets the next picture.
+	pictureWaits bool
 	// known is the position of the presenter's lesson that the user has seen.
 	known walk.Position
 }
@@ -57,7 +59,7 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	}
 	_, cmd = m.Update(msg)
 	defer m.crash.guard()
-	defer s.publish(msg)
+	defer func() { cmd = tea.Batch(cmd, s.publish(msg)) }()
 	if s.announceQuestion(); s.open[0] != m && s.open[0].following() { // it still follows
 		cmd = tea.Batch(cmd, s.open[0].commands())
 	}

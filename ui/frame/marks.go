@@ -51,6 +51,8 @@ func (f *Frame) names(m walkthrough.Mark, item Item) bool {
 		return m.Kind == "entry" && m.Number == item.Number
 	case Operation:
 		return m.Kind == "request" && m.Number == item.Number
+	case Record:
+		return m.Kind == "record" && m.Number == item.Number
 	case Message:
 		return m.Kind == "message" && m.Name == f.messageType(item)
 	case ReadyField:

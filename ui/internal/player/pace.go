@@ -12,9 +12,11 @@ import (
 // Pace says how long each step of a recorded passage is shown. Events pass slowly, and idle ticks and heartbeats
 // quickly.
 type Pace struct {
-	// from is the step before the passage. times has the time of each step from there on, at the normal speed.
+	// from is the step before the passage. steps has the steps after it, but not the last one, which stays on the screen.
 	from  int
-	times []time.Duration
+	steps []interest
+	// each has the time of one step of each interest, at the normal speed.
+	each [interests]time.Duration
 }
 
 // Subject says what a passage is about.
@@ -23,51 +25,61 @@ type Subject struct {
 	Stages bool
 	// Node is the node whose stages are shown, 0 for the one that acts.
 	Node view.NodeID
+	// Messages has the types of the messages that the text points at, such as "MsgVote".
+	Messages []string
+	// Entries has the indexes of the entries that the text points at.
+	Entries []uint64
 }
 
 // interest is how much a step has to show.
 type interest uint8
 
 const (
-	idle    interest = iota // a tick without an effect, or a part of a heartbeat
-	routine                 // a stage of a Ready that the screen does not show
-	moving                  // a message travels, or a stage runs on the screen
-	event                   // a vote, a commit, a fault, a request
+	idle     interest = iota // a tick without an effect, or a stage of a Ready that has only heartbeats
+	beat                     // a heartbeat or its answer travels
+	routine                  // a stage of a Ready that the screen does not show, or a tick shortly before a timeout
+	moving                   // a message travels, a stage runs on the screen, or a follower learns of a commit
+	event                    // a request, a commit, a snapshot
+	decisive                 // a vote, a refusal, a fault, or a message that the text is about
 	interests
 )
 
-// A passage takes between shortest and longest, unless it has so few steps that each one would stand still for more
-// than maxStay. leadIn is the time for the picture before it.
+// A passage takes between shortest and longest, unless it has so few steps that each one would need more than
+// maxStretch in addition. leadIn is the time for the picture before it.
 const (
-	shortest = 3 * time.Second
-	longest  = 8 * time.Second
-	maxStay  = 1200 * time.Millisecond
-	leadIn   = 500 * time.Millisecond
+	shortest   = 3 * time.Second
+	longest    = 8 * time.Second
+	maxStretch = 800 * time.Millisecond
+	leadIn     = 500 * time.Millisecond
 )
 
-// allowances has for each interest the usual time of a step, and the time that all these steps together keep in a
-// passage that is too long. The kept times add up to longest.
-var allowances = [interests]struct{ usual, kept time.Duration }{
-	idle:    {25 * time.Millisecond, 1000 * time.Millisecond},
-	routine: {100 * time.Millisecond, 500 * time.Millisecond},
-	moving:  {450 * time.Millisecond, 2500 * time.Millisecond},
-	event:   {700 * time.Millisecond, 4000 * time.Millisecond},
+// allowance is the time for the steps of one interest.
+type allowance struct {
+	// usual is the time of one step. All these steps together take no longer than most.
+	usual, most time.Duration
+	// kept is the time that they keep together in a passage that is too long. The kept times add up to longest.
+	kept time.Duration
+}
+
+var allowances = [interests]allowance{
+	idle:     {usual: 25 * time.Millisecond, most: 1500 * time.Millisecond, kept: 400 * time.Millisecond},
+	beat:     {usual: 300 * time.Millisecond, most: 1500 * time.Millisecond, kept: 500 * time.Millisecond},
+	routine:  {usual: 100 * time.Millisecond, most: longest, kept: 400 * time.Millisecond},
+	moving:   {usual: 450 * time.Millisecond, most: longest, kept: 1500 * time.Millisecond},
+	event:    {usual: 700 * time.Millisecond, most: longest, kept: 1200 * time.Millisecond},
+	decisive: {usual: 800 * time.Millisecond, most: longest, kept: 4000 * time.Millisecond},
 }
 
 // NewPace returns the pace for the steps after from, up to and including to. It needs from < to.
 func NewPace(read func(step int) *view.Step, from, to int, about Subject) *Pace {
-	var between []interest // the last step stays on the screen, so it needs no time
+	p := &Pace{from: from}
 	var counts [interests]int
 	for i := from + 1; i < to; i++ {
 		in := about.interestOf(read(i-1), read(i))
-		between = append(between, in)
+		p.steps = append(p.steps, in)
 		counts[in]++
 	}
-	p, each := &Pace{from: from, times: []time.Duration{leadIn}}, share(counts)
-	for _, in := range between {
-		p.times = append(p.times, each[in])
-	}
-	p.times = append(p.times, maxStay)
+	p.each = share(counts)
 	return p
 }
 
@@ -75,9 +87,11 @@ func NewPace(read func(step int) *view.Step, from, to int, about Subject) *Pace 
 // long, the least interesting steps lose their time first.
 func share(counts [interests]int) (each [interests]time.Duration) {
 	var total time.Duration
+	steps := 0
 	for in, n := range counts {
-		each[in] = allowances[in].usual
+		each[in] = min(allowances[in].usual, allowances[in].most/time.Duration(max(n, 1)))
 		total += each[in] * time.Duration(n)
+		steps += n
 	}
 	for in, n := range counts {
 		all := each[in] * time.Duration(n)
@@ -85,9 +99,9 @@ func share(counts [interests]int) (each [interests]time.Duration) {
 			each[in], total = (all-cut)/time.Duration(n), total-cut
 		}
 	}
-	if 0 < total && total < shortest {
+	if steps > 0 && total < shortest {
 		for in := range each {
-			each[in] = min(each[in]*shortest/total, maxStay)
+			each[in] += min((shortest-total)/time.Duration(steps), maxStretch)
 		}
 	}
 	return each
@@ -101,33 +115,87 @@ func (p *Pace) Stay(step int, speed Speed, frame time.Duration) time.Duration {
 // Next returns the step that is shown after another one, which must not be the last. It skips steps that together take
 // less than frame.
 func (p *Pace) Next(step int, speed Speed, frame time.Duration) int {
-	last := p.from + len(p.times) - 1
+	last := p.from + len(p.steps) + 1
 	for passed := time.Duration(0); passed < frame && step < last; passed += p.time(step, speed) {
 		step++
 	}
 	return step
 }
 
+// LastEvent returns the latest step of the passage up to step that has an event for the reader, 0 for none.
+func (p *Pace) LastEvent(step int) int {
+	for i, in := range slices.Backward(p.steps[:min(step-p.from, len(p.steps))]) {
+		if in >= event {
+			return p.from + 1 + i
+		}
+	}
+	return 0
+}
+
 func (p *Pace) time(step int, speed Speed) time.Duration {
-	return p.times[step-p.from] * time.Duration(Normal) / time.Duration(speed)
+	usual := leadIn
+	if i := step - p.from - 1; 0 <= i && i < len(p.steps) {
+		usual = p.each[p.steps[i]]
+	}
+	return usual * time.Duration(Normal) / time.Duration(speed)
+}
+
+// News returns the events that say best what has happened in a step.
+func News(s *view.Step) (news []view.Event) {
+	most := idle
+	for _, e := range s.Events {
+		switch in := interestOfEvent(s, e); {
+		case in > most, news == nil:
+			most, news = in, []view.Event{e}
+		case in == most && in > idle:
+			news = append(news, e)
+		}
+	}
+	return news
 }
 
 // interestOf returns the interest of the step s, which follows the step before.
 func (about Subject) interestOf(before, s *view.Step) interest {
+	most := about.interestOfKind(before, s)
+	for _, e := range s.Events {
+		most = max(most, interestOfEvent(s, e))
+	}
+	return most
+}
+
+// interestOfKind returns the interest of a step without its events.
+func (about Subject) interestOfKind(before, s *view.Step) interest {
 	switch {
-	case slices.ContainsFunc(s.Events, isNews):
-		return event
-	case s.Kind == view.KindTick, s.Kind == view.KindNote, isHeartbeat(s.Message):
+	case s.Kind == view.KindDeliver && about.names(s.Message):
+		return decisive
+	case s.Kind == view.KindTick && timeoutIsNear(s.View.Node(s.Node)):
+		return routine
+	case s.Kind == view.KindTick, s.Kind == view.KindNote:
 		return idle
+	case s.Message.IsPlainHeartbeat() && !timeoutIsNear(before.View.Node(s.Node)):
+		return beat
 	case s.Kind == view.KindDeliver:
 		return moving
-	case s.Kind != view.KindTake && s.Kind != view.KindStage:
-		return event // a command has caused it
+	case s.Kind == view.KindTake, s.Kind == view.KindStage:
+		return about.interestOfStage(before, s)
 	}
+	return event // a command has caused it
+}
+
+// timeoutIsNear reports whether more than half of a node's election timeout has passed. n can be nil.
+func timeoutIsNear(n *view.Node) bool {
+	return n != nil && n.Role != view.Leader && 2*n.ElectionElapsed > n.ElectionTimeout
+}
+
+// interestOfStage returns the interest of a step in which a node takes a Ready, or runs one of its stages.
+func (about Subject) interestOfStage(before, s *view.Step) interest {
 	rd := readyOf(before, s)
 	sends := s.Kind == view.KindStage && s.Stage == view.Send && rd != nil && len(rd.Messages) > 0
+	beats := rd != nil && hasOnlyHeartbeats(rd)
 	switch {
-	case rd != nil && hasOnlyHeartbeats(rd):
+	case beats && sends:
+		return beat
+	case beats:
 		return idle
 	case sends, about.Stages && (about.Node == 0 || about.Node == s.Node):
 		return moving
@@ -135,15 +203,39 @@ func (about Subject) interestOf(before, s *view.Step) interest {
 	return routine
 }
 
-// isNews reports whether a reader must have the time to see an event.
-func isNews(e view.Event) bool {
+// names reports whether the text points at messages like m, or at one of its entries. m can be nil.
+func (about Subject) names(m *view.Message) bool {
+	isNamed := func(e raftpb.Entry) bool { return slices.Contains(about.Entries, e.Index) }
+	return m != nil && (slices.Contains(about.Messages, m.Type.String()) || slices.ContainsFunc(m.Entries, isNamed))
+}
+
+// interestOfEvent returns the interest of an event of the step s. It is idle for an event that adds nothing to its step.
+func interestOfEvent(s *view.Step, e view.Event) interest {
 	switch e.Kind {
-	case view.Voted, view.SavedSnapshot, view.AppliedSnapshot, view.Compacted, view.ReadConfirmed:
-		return true
+	case view.RoleChanged, view.Voted, view.Refused, view.Dropped, view.LinksChanged, view.AppliedSnapshot,
+		view.Crashed, view.Stopped, view.Violated:
+		return decisive
+	case view.TermChanged:
+		if s.Kind == view.KindTick { // a candidate campaigns again
+			return decisive
+		}
+	case view.Delivered:
+		if m := s.Message; m != nil && (m.Reject || m.Type == raftpb.MsgSnap) {
+			return decisive
+		}
+	case view.CommitAdvanced, view.ConfigChanged, view.ConfigSwitched:
+		if n := s.View.Node(e.Node); n != nil && n.Role != view.Leader {
+			return moving // each follower repeats the leader's event
+		}
+	case view.Started, view.SavedSnapshot, view.Compacted, view.ReadConfirmed:
+		return event
 	case view.Lost, view.Unreachable: // behind a broken link, they come with each heartbeat
-		return false
+		return idle
 	}
-	return e.Kind.Weight() >= view.Notable
+	if e.Kind.Weight() >= view.Notable {
+		return event
+	}
+	return idle
 }
 
 // readyOf returns the Ready that a step has taken or processed, nil if it is not known.
@@ -159,11 +251,6 @@ func readyOf(before, s *view.Step) *view.Ready {
 func hasOnlyHeartbeats(rd *view.Ready) bool {
 	changesState := rd.Soft != nil || rd.Hard != (raftpb.HardState{}) || rd.Snapshot != nil
 	hasData := len(rd.Entries)+len(rd.CommittedEntries)+len(rd.ReadStates) > 0
-	sendsMore := slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return !isHeartbeat(m) })
+	sendsMore := slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return !m.IsPlainHeartbeat() })
 	return !rd.IsStart() && !changesState && !hasData && !sendsMore
-}
-
-// isHeartbeat reports whether m is a heartbeat or its answer, and confirms no read. m can be nil.
-func isHeartbeat(m *view.Message) bool {
-	return m != nil && m.Context == "" && (m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgHeartbeatResp)
 }

@@ -2,8 +2,11 @@ package player
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 )
@@ -22,10 +25,24 @@ func TestAPassageTakesThreeToEightSeconds(t *testing.T) {
 			total += each[in] * time.Duration(n)
 		}
 		long := total > longest
-		short := total < shortest-time.Millisecond && counts[event] >= 3
+		short := total < shortest-time.Millisecond && counts[event] >= 2
 		if long || short {
 			t.Fatalf("the steps %v take %v each, and %v together", counts, each, total)
 		}
+	}
+}
+
+func TestAMessageThatTheTextIsAboutPassesSlowly(t *testing.T) {
+	messages := []*view.Message{
+		1: {Type: raftpb.MsgAppResp},
+		2: {Type: raftpb.MsgReadIndex},
+		3: {Type: raftpb.MsgApp, Entries: []raftpb.Entry{{Index: 7}}},
+		4: {Type: raftpb.MsgApp, Entries: []raftpb.Entry{{Index: 8}}},
+	}
+	read := func(i int) *view.Step { return &view.Step{Kind: view.KindDeliver, Message: messages[i]} }
+	p := NewPace(read, 0, len(messages), Subject{Messages: []string{"MsgReadIndex"}, Entries: []uint64{8}})
+	if want := []interest{moving, decisive, moving, decisive}; !slices.Equal(p.steps, want) {
+		t.Errorf("the interests are %v, want %v", p.steps, want)
 	}
 }
 
@@ -41,7 +58,7 @@ func TestIdleTicksAreSkippedButNoEvent(t *testing.T) {
 	for at := 0; at != last; at = p.Next(at, Normal, Frame) {
 		stays[at] = p.Stay(at, Normal, Frame)
 	}
-	if len(stays) > last/5 || stays[crash] != allowances[event].usual {
+	if len(stays) > last/5 || stays[crash] < allowances[event].usual {
 		t.Errorf("%d of %d steps are shown, and the crash for %v", len(stays), last, stays[crash])
 	}
 	if fast := p.Stay(crash, 2*Normal, Frame); fast != stays[crash]/2 {
