@@ -44,6 +44,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=progress", "configuration/1", "voters"},
 		{"view=kv", "key/k", "k 0"},
 		{"view=kv", "request/1", "put k=0"},
+		{"view=disk node=1", "record/11", "put k=0"},
 	} {
 		t.Run(tt.look+" "+tt.mark, func(t *testing.T) {
 			s := openLesson(t, 80, 24, marked(tt.look, "", "See [these words](raft:"+tt.mark+")."))
@@ -92,9 +93,12 @@ func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
 func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
 		for _, l := range walkthrough.Own(language).Lessons {
-			if err := CheckMarks(l); err != nil {
-				t.Error(err)
-			}
+			t.Run(language+"/"+l.Name, func(t *testing.T) {
+				t.Parallel()
+				if err := CheckMarks(l); err != nil {
+					t.Error(err)
+				}
+			})
 		}
 	}
 }

@@ -3,7 +3,10 @@ package ui
 import (
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +14,8 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
 
@@ -156,9 +161,7 @@ func TestPlayingChangesNothing(t *testing.T) {
 				}
 				still.press(" ")
 				played.press(" ")
-				if _, took := played.watch(); took > 9*time.Second {
-					t.Errorf("step %d plays for %v", still.m.walk.Step+1, took)
-				}
+				played.watch()
 				if got, want := played.state(), still.state(); !reflect.DeepEqual(got, want) {
 					t.Fatalf("after playing:\n%+v\nwithout motion:\n%+v", got, want)
 				}
@@ -172,6 +175,109 @@ func (s *lessonScreen) state() []any {
 	m := s.m
 	return []any{m.walk.Position, m.walk.Done, m.here(), m.trace.len, m.state.commands, len(m.state.branches),
 		m.page, m.selected, s.progress.Of(m.walk.Lesson)}
+}
+
+func TestMotionChangesNoHandout(t *testing.T) {
+	l, _ := smallLesson(t)
+	export := func(a Appearance) string {
+		file := filepath.Join(t.TempDir(), "small.html")
+		if err := (Picture{Width: 80, Height: 24, Appearance: a}).ExportLesson(t.Context(), l, true, true, file); err != nil {
+			t.Fatal(err)
+		}
+		page, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(page)
+	}
+	if export(Appearance{}) != export(Appearance{NoMotion: true}) {
+		t.Error("the handouts with and without motion differ")
+	}
+}
+
+// TestEachStepOfTheCourseHasTimeForItsEvents adds up the times of the pace, and needs no clock. Another test checks that
+// the Chinese lessons have the same commands and marks.
+func TestEachStepOfTheCourseHasTimeForItsEvents(t *testing.T) {
+	for _, l := range walkthrough.Own("en").Lessons {
+		t.Run(l.Name, func(t *testing.T) {
+			t.Parallel()
+			p, _ := walkthrough.OpenProgress("")
+			s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p})
+			s.m.appearance.NoMotion = false
+			for step := range l.Steps {
+				s.send(func() { s.m.lesson().walkTo(s.m, walk.Position{Step: step, Ran: true}) })
+				s.checkPace()
+			}
+		})
+	}
+}
+
+// checkPace fails if the shown step of the lesson plays for too short or too long a time, or if it hurries over a vote,
+// a refusal or a fault.
+func (s *lessonScreen) checkPace() {
+	const (
+		least, most = 2500 * time.Millisecond, 8500 * time.Millisecond
+		noticeable  = 250 * time.Millisecond
+		// fewSteps is the length of a passage that would only stand still if it took longer.
+		fewSteps = 2
+	)
+	p, plays := s.m.passage()
+	if !plays || p.To-p.From <= fewSteps {
+		return
+	}
+	pace, shortest := s.m.lessonPace()
+	stays, total := map[int]time.Duration{}, time.Duration(0)
+	for at := p.From + 1; at < p.To; at = pace.Next(at, player.Normal, shortest) {
+		stays[at] = pace.Stay(at, player.Normal, shortest)
+		total += stays[at]
+	}
+	if total < least || total > most {
+		s.t.Errorf("step %d plays for %v", s.m.walk.Step+1, total)
+	}
+	mustBeSeen := []view.EventKind{view.RoleChanged, view.Voted, view.Refused, view.Dropped, view.Crashed, view.Stopped, view.Violated}
+	for at := p.From + 1; at < p.To; at++ {
+		for _, e := range s.m.trace.step(at).Events {
+			if slices.Contains(mustBeSeen, e.Kind) && stays[at] < noticeable {
+				s.t.Errorf("step %d shows %q for %v", s.m.walk.Step+1, e, stays[at])
+			}
+		}
+	}
+}
+
+func TestTheVotesAreSeenToSplit(t *testing.T) {
+	p, _ := walkthrough.OpenProgress("")
+	s := openWalk(t, 80, 24, Walk{Lesson: walkthrough.Own("en").Find("election"), Progress: p})
+	s.m.appearance.NoMotion = false
+	s.send(func() { s.m.lesson().walkTo(s.m, s.m.walk.Beginning(12)) })
+	s.press(" ")
+	var refusals time.Duration
+	for s.m.stepPlays() {
+		if screen := s.m.View(); strings.Contains(screen, "MsgVoteResp no") && strings.Count(screen, "◆ candidate") == 2 {
+			refusals += s.m.untilNextStep()
+		}
+		s.send(s.m.play.Due(s.m.playSteps))
+	}
+	if refusals < time.Second {
+		t.Errorf("two candidates and a refused vote are on the screen for %v, want at least 1s", refusals)
+	}
+}
+
+func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=kv\nsettle\n---\n", 1))
+	s.press(" ")
+	var named []string
+	for s.m.stepPlays() {
+		named = append(named, s.m.frame().Status.Note)
+		if rows := s.m.layout().Status.H; rows != 1 {
+			t.Errorf("at step %d, the status has %d rows", s.m.at, rows)
+		}
+		s.send(s.m.play.Due(s.m.playSteps))
+	}
+	named = slices.Compact(append(named, s.m.frame().Status.Note))
+	want := []string{"", "n3 became candidate at term 2", "n1 voted for n3 at term 2", "n2 voted for n3 at term 2", ""}
+	if !slices.Equal(named, want) {
+		t.Errorf("the status row has %q, want %q", named, want)
+	}
 }
 
 func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
@@ -230,6 +336,43 @@ func TestAClassSeesAStepPlay(t *testing.T) {
 	follow()
 	if f := student.m.frame(); f.At != presenter.m.at || f.At < 2 || !f.Lesson.Ran || f.Playing {
 		t.Errorf("the step has ended at %d, and the student sees:\n%s", presenter.m.at, student.m.View())
+	}
+}
+
+func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
+	for students, wantMotion := range map[int]bool{30: true, 200: false} {
+		presenter, student := openClassOfOne(t, "tour")
+		h := presenter.m.hall
+		for len(h.seats) < students {
+			h.seats = append(h.seats, h.seats[0])
+		}
+		presenter.press(" ")
+		for presenter.m.trace.step(presenter.m.at).Kind != view.KindDeliver {
+			h.stage.get().since = time.Time{} // the next picture is due
+			presenter.screens.Update(presenter.m.play.Due(presenter.m.playSteps))
+		}
+		follows := student.m.mode.(*follows)
+		student.send(func() { follows.take(student.m, h.stage.get()) })
+		got, want := student.m.frame(), presenter.m.frame()
+		if got.At != want.At || got.Status != want.Status || (got.Motion > 0) != wantMotion {
+			t.Errorf("one of %d students has the motion %v, and sees\n%s", students, got.Motion, student.m.View())
+		}
+	}
+}
+
+func TestAClassGetsAPictureThatCameTooEarly(t *testing.T) {
+	presenter, _ := openClassOfOne(t, "election")
+	stage := &presenter.m.hall.stage
+	presenter.press(" ")
+	stage.get().since = time.Now().Add(time.Hour)
+	presenter.send(presenter.m.play.Due(presenter.m.playSteps))
+	if stage.get().at == presenter.m.at || !presenter.screens.pictureWaits {
+		t.Fatal("the picture does not wait for a timer")
+	}
+	stage.get().since = time.Time{}
+	presenter.send(timer(func() {}))
+	if got := stage.get().at; got != presenter.m.at {
+		t.Errorf("after the timer, the class sees step %d, want %d", got, presenter.m.at)
 	}
 }
 

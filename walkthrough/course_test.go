@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/say"
 )
 
 func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
@@ -131,6 +132,9 @@ func withoutText(l *Lesson) []string {
 		if s.Looks.Zoom {
 			all = append(all, "zoom")
 		}
+		marks := say.Each(slices.Concat(s.Marks(false), s.Marks(true)), Mark.String)
+		slices.Sort(marks)
+		all = append(all, fmt.Sprintf("marks %v, shows commands %t", marks, s.ShowsCommands()))
 		for _, line := range s.Lines {
 			all = append(all, line.Command.String())
 		}
