@@ -52,21 +52,23 @@ type scenery struct {
 	motion float64
 }
 
-// playTimePerStudent sets the time between two pictures that a class gets of a step that plays. It is several times as long
-// as the server needs for one screen, so that the server is seldom busy when the presenter presses a key.
-const playTimePerStudent = 2 * time.Millisecond
+// smallClass is the number of students up to which a class gets enough pictures to see things move.
+const smallClass = 50
 
-// maxMotionInterval is the longest time between two pictures that still look like a motion.
-const maxMotionInterval = 100 * time.Millisecond
-
-// pictureInterval returns the least time between two pictures that the class gets of a step that plays.
+// pictureInterval returns the least time between two pictures that the class gets of a step that plays. The server needs
+// about half a millisecond for a screen. A large class gets far fewer pictures than that allows, because a key of the
+// presenter must seldom wait until all screens are drawn.
 func (h *Hall) pictureInterval() time.Duration {
-	return time.Duration(h.students()) * playTimePerStudent
+	students, each := h.students(), 2*time.Millisecond
+	if students > smallClass {
+		each = 5 * time.Millisecond
+	}
+	return time.Duration(students) * each
 }
 
 // classMotion returns the motion that the followers of a screen see. A large class gets still pictures.
 func classMotion(m *Model) float64 {
-	if m.hall == nil || !m.stepPlays() || m.hall.pictureInterval() > maxMotionInterval {
+	if m.hall == nil || !m.stepPlays() || m.hall.students() > smallClass {
 		return 0
 	}
 	return m.play.Motion.Left()

@@ -26,6 +26,15 @@ func openPlaying(t *testing.T, source string) *lessonScreen {
 	return s
 }
 
+// openCourseAt returns a screen with a step of a lesson of the course, counted from 1. Its steps play.
+func openCourseAt(t *testing.T, lesson string, step int) *lessonScreen {
+	p, _ := walkthrough.OpenProgress("")
+	s := openWalk(t, 80, 24, Walk{Lesson: walkthrough.Own("en").Find(lesson), Progress: p})
+	s.m.appearance.NoMotion = false
+	s.send(func() { s.m.lesson().walkTo(s.m, s.m.walk.Beginning(step-1)) })
+	return s
+}
+
 // watch lets the timers of a step fire until it has played. It returns the shown steps of the cluster, and their time.
 func (s *screen) watch() (shown []int, took time.Duration) {
 	for s.m.stepPlays() {
@@ -201,9 +210,7 @@ func TestEachStepOfTheCourseHasTimeForItsEvents(t *testing.T) {
 	for _, l := range walkthrough.Own("en").Lessons {
 		t.Run(l.Name, func(t *testing.T) {
 			t.Parallel()
-			p, _ := walkthrough.OpenProgress("")
-			s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p})
-			s.m.appearance.NoMotion = false
+			s := openCourseAt(t, l.Name, 1)
 			for step := range l.Steps {
 				s.send(func() { s.m.lesson().walkTo(s.m, walk.Position{Step: step, Ran: true}) })
 				s.checkPace()
@@ -245,10 +252,7 @@ func (s *lessonScreen) checkPace() {
 }
 
 func TestTheVotesAreSeenToSplit(t *testing.T) {
-	p, _ := walkthrough.OpenProgress("")
-	s := openWalk(t, 80, 24, Walk{Lesson: walkthrough.Own("en").Find("election"), Progress: p})
-	s.m.appearance.NoMotion = false
-	s.send(func() { s.m.lesson().walkTo(s.m, s.m.walk.Beginning(12)) })
+	s := openCourseAt(t, "election", 13)
 	s.press(" ")
 	var refusals time.Duration
 	for s.m.stepPlays() {
@@ -277,6 +281,24 @@ func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
 	want := []string{"", "n3 became candidate at term 2", "n1 voted for n3 at term 2", "n2 voted for n3 at term 2", ""}
 	if !slices.Equal(named, want) {
 		t.Errorf("the status row has %q, want %q", named, want)
+	}
+}
+
+func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
+	s := openCourseAt(t, "find-the-bug", 2)
+	for s.press(" "); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
+		if note := s.m.frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
+			t.Errorf("at step %d, the status row has %q", s.m.at, note)
+		}
+	}
+}
+
+func TestTheFilesFollowAStepThatPlays(t *testing.T) {
+	s := openCourseAt(t, "crash", 10)
+	for s.press(" "); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
+		if got := s.m.shownDisk().Step; got != s.m.at {
+			t.Fatalf("at step %d, the screen has the files of step %d", s.m.at, got)
+		}
 	}
 }
 

@@ -115,8 +115,12 @@ func (v *viewer) wantsFiles() bool {
 	return d == nil || d.Step < v.at && !v.justLooked()
 }
 
-// justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended.
+// justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended. A
+// lesson never waits, because it stays at an event and then needs the files of that step.
 func (v *viewer) justLooked() bool {
+	if _, inLesson := v.mode.(*lessonMode); inLesson && v.past() {
+		return false
+	}
 	return (v.play.On() || v.clusterRuns()) && time.Since(v.known.looked) < lookupInterval
 }
 

@@ -231,6 +231,8 @@ func interestOfEvent(s *view.Step, e view.Event) interest {
 		return event
 	case view.Lost, view.Unreachable: // behind a broken link, they come with each heartbeat
 		return idle
+	case view.Omitted, view.Breached: // they name a node's fault, which a later question can ask for
+		return idle
 	}
 	if e.Kind.Weight() >= view.Notable {
 		return event
