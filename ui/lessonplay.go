@@ -99,14 +99,18 @@ func (m *Model) stayInStep() time.Duration {
 	return pace.Stay(m.at, m.play.Speed, shortest)
 }
 
-// newsInStep returns the step of the cluster whose events the status row names, 0 for none. It is the latest one with an
-// event while the screen is in the middle of a passage.
+// newsInStep returns the step of the cluster whose events the status row names, 0 for none. In the middle of a
+// passage, it is the latest one with an event. At the end, only the last step counts.
 func (m *Model) newsInStep() int {
-	if !m.midStep() {
-		return 0
+	_, inPassage := m.passage()
+	switch {
+	case m.midStep():
+		pace, _ := m.lessonPace()
+		return pace.LastEvent(m.at)
+	case inPassage && player.HasNews(m.trace.step(m.at)):
+		return m.at
 	}
-	pace, _ := m.lessonPace()
-	return pace.LastEvent(m.at)
+	return 0
 }
 
 // showNews names the events of a step in the status row, unless that row has another text or step is 0. So a reader sees
@@ -194,10 +198,10 @@ func (l *lessonMode) update(m *Model, msg tea.Msg) {
 	l.labMode.update(m, msg)
 }
 
-// describe gives no advice in a passage. It would take a row from the picture.
+// describe leaves the status row to showNews in a passage. An advice would also take a row from the picture.
 func (l *lessonMode) describe(m *Model, out outcome, s *frame.Status) {
 	if out.moved && m.midStep() {
-		s.Note = ""
+		*s = frame.Status{}
 		return
 	}
 	l.labMode.describe(m, out, s)
@@ -206,6 +210,8 @@ func (l *lessonMode) describe(m *Model, out outcome, s *frame.Status) {
 // playOrPause is the action of the key that plays. In a lesson it plays the step, and plays on freely only after its end.
 func playOrPause(m *Model) {
 	switch {
+	case m.stepPlays():
+		m.play.Pause() // the status row keeps the latest event
 	case !m.beforeStep() || m.play.On():
 		togglePlay(m)
 	case !urgeAnswer(m):

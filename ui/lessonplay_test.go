@@ -278,10 +278,18 @@ func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
 		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	named = slices.Compact(append(named, s.m.frame().Status.Note))
-	want := []string{"", "n3 became candidate at term 2", "n1 voted for n3 at term 2", "n2 voted for n3 at term 2", ""}
+	want := []string{"", "n3 became candidate at term 2", "n1 voted for n3 at term 2", "n2 voted for n3 at term 2", "n3 became leader at term 2"}
 	if !slices.Equal(named, want) {
 		t.Errorf("the status row has %q, want %q", named, want)
 	}
+}
+
+func TestTheStatusRowNamesTheEventAlsoAfterAPauseAndAnArrow(t *testing.T) {
+	s := openCourseAt(t, "save-before-send", 6)
+	s.press(" ", "P")
+	s.shows("n3 crashed: it lost its vote", "P play")
+	s.press("right")
+	s.shows("n1 became leader at term 2")
 }
 
 func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {

@@ -140,6 +140,11 @@ func (p *Pace) time(step int, speed Speed) time.Duration {
 	return usual * time.Duration(Normal) / time.Duration(speed)
 }
 
+// HasNews reports whether a step has an event that a reader must not miss.
+func HasNews(s *view.Step) bool {
+	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return interestOfEvent(s, e) >= event })
+}
+
 // News returns the events that say best what has happened in a step.
 func News(s *view.Step) (news []view.Event) {
 	most := idle
