@@ -1,0 +1,79 @@
+// Package raftexample describes the source of etcd's raftexample: its names, and outlines of its functions. The view
+// inside, the inspector, the help and the reference in docs/raftexample.md show these texts.
+//
+// The package knows nothing about a running node. Package process has the values at a step.
+package raftexample
+
+import (
+	"fmt"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/lang"
+)
+
+// NameSection is a table of the reference.
+type NameSection struct {
+	Title string
+	Names []Identifier
+}
+
+// Identifier is a channel, a type, a field or a function.
+type Identifier struct {
+	// Name is as in the source. The name of a method begins with its receiver: "kvstore.Lookup".
+	Name string
+	// Versions are the releases of etcd that have the name, "" for all.
+	Versions string
+	// Writers and Readers list functions. Both are "" for a function or a constant.
+	Writers, Readers string
+	// Try has the commands that show it, separated by commas. It is "" if raftviz has nothing to show.
+	Try string
+	// Does continues a sentence that begins with the name. It marks other names with backquotes.
+	Does say.Word
+}
+
+// Sentence returns the name with what it does, for a screen.
+func (id *Identifier) Sentence(in lang.Language) string {
+	return strings.ReplaceAll(fmt.Sprintf(in.Within("name and purpose", "%s %s."), id.Name, strings.TrimRight(in.Say(id.Does), ".。")), "`", "")
+}
+
+// Short returns a name without its receiver.
+func Short(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
+
+// aliases has the titles of boxes, and other spellings that articles have.
+var aliases = map[string]string{
+	"REST API": "httpKVAPI", "MemoryStorage": "raftStorage", "serveHttpKVAPI": "serveHTTPKVAPI", "defaultSnapCount": "defaultSnapshotCount",
+	"AddPeer": "transport.AddPeer, RemovePeer", "RemovePeer": "transport.AddPeer, RemovePeer",
+	"StartNode": "raftNode.startRaft", "RestartNode": "raftNode.startRaft", "ErrorC": "raftNode.writeError",
+}
+
+// Find returns the identifier with a name, nil for none. It prefers the exact name, but the receiver can be missing, and the
+// case of the letters can differ.
+func Find(name string) *Identifier {
+	if full, ok := aliases[name]; ok {
+		name = full
+	}
+	for _, matches := range []func(string) bool{
+		func(full string) bool { return full == name },
+		func(full string) bool { return Short(full) == Short(name) },
+		func(full string) bool { return strings.EqualFold(Short(full), Short(name)) },
+	} {
+		for id := range All {
+			if matches(id.Name) {
+				return id
+			}
+		}
+	}
+	return nil
+}
+
+// All yields all identifiers, in the order of the reference.
+func All(yield func(*Identifier) bool) {
+	for _, s := range Sections {
+		for i := range s.Names {
+			if !yield(&s.Names[i]) {
+				return
+			}
+		}
+	}
+}
