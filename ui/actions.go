@@ -140,7 +140,7 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 	case frame.Node:
 		m.chooseNode(t.Node)
 		return
-	case frame.Entry, frame.Configuration, frame.Key:
+	case frame.Entry, frame.Configuration, frame.Key, frame.Identifier:
 		m.selected, m.pinned = t.Node, true
 	}
 	if p == frame.EventsPane && t == events.Newest(m.frame()) {
@@ -269,8 +269,12 @@ func openSelected(m *Model) {
 
 func openInspector(m *Model) {
 	if about := m.describe(); about != nil {
-		m.overlay = &pager{Dialog: frame.Dialog{Title: m.Say(about.Title)}, lines: about.Lines, text: about.Text()}
+		m.showDescription(about)
 	}
+}
+
+func (m *Model) showDescription(about *inspect.Description) {
+	m.overlay = &pager{Dialog: frame.Dialog{Title: m.Say(about.Title)}, lines: about.Lines, text: about.Text()}
 }
 
 func copySelected(m *Model) {

@@ -7,10 +7,13 @@ import (
 )
 
 func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
-	for _, name := range []string{"figure8", "send-before-save"} {
+	for _, name := range []string{"figure8", "send-before-save", "raftexample"} {
 		p := openAtHome(t, 80, 24)
 		p.press(":examples "+name, "enter")
 		for _, caption := range exampleNamed(name).captions {
+			if caption == "" {
+				continue
+			}
 			for !strings.HasPrefix(p.m.status.Note, string(caption)) {
 				if !p.m.play.On() {
 					t.Fatalf("%s ends without %q:\n%s", name, caption, p.m.View())

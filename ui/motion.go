@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/views/inside"
 )
 
 // animate starts, continues or ends the motion after an update. before is the step that was shown before it. No key and
@@ -19,6 +20,8 @@ func animate(m *Model, before int) {
 	case m.at == before:
 	case m.at < before || !moves(m):
 		motion.Stop()
+	case m.page == frame.InsidePage:
+		animateCalls(m)
 	case m.stepPlays():
 		motion.Start(m.stayInStep())
 	case m.play.On():
@@ -31,6 +34,16 @@ func animate(m *Model, before int) {
 	}
 }
 
+// animateCalls starts the motion of the view inside, in which the calls of a step run one after another.
+func animateCalls(m *Model) {
+	calls := inside.Motions(m.trace.step(m.at))
+	shownFor := time.Duration(calls) * time.Second
+	if m.play.On() {
+		shownFor = m.untilNextStep()
+	}
+	m.play.Motion.StartSeries(shownFor, calls)
+}
+
 // moves reports whether the shown step can move something on the screen. A guest's own screen has still pictures,
 // because one server draws the screens of all guests.
 func moves(m *Model) bool {
@@ -39,6 +52,9 @@ func moves(m *Model) bool {
 	}
 	shows := func(p frame.Pane) bool { return !m.layout().Panes[p].Empty() }
 	s := m.trace.step(m.at)
+	if shows(frame.InsidePane) {
+		return inside.Motions(s) > 0
+	}
 	if answers := slices.ContainsFunc(s.Events, isAnswer); (answers || s.Kind == view.KindRequest) && shows(frame.MessagesPane) {
 		return true
 	}

@@ -16,7 +16,9 @@ import (
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
+	"raftviz/ui/inspect"
 	"raftviz/ui/internal/prompt"
+	"raftviz/ui/internal/raftexample"
 )
 
 // promptLine is the overlay for a command, or for a filter of the events.
@@ -96,7 +98,7 @@ func (s shell) run(line string) {
 func (s shell) complete(line, last string) (choices []frame.Choice) {
 	m := s.m
 	words := append(command.Complete(line, m.view()), branchWords(line, last, m.state.branches)...)
-	words = append(words, s.completeWord(line, last)...)
+	words = slices.Concat(words, s.completeWord(line, last), helpWords(line, last))
 	if whyNoFiles(m) == "" {
 		words = append(words, fileWords(line)...)
 	}
@@ -222,16 +224,37 @@ func completeFilter(_, last string) (choices []frame.Choice) {
 // directory for it.
 func HistoryFile() string { return config.StateFile("history") }
 
-// helpWord is the command that explains a command. On the screen, it also explains a term.
+// helpWord is the command that explains a command. On the screen, it also explains a term of raft or a name of raftexample.
 const helpWord = "help "
 
-// explainTerm shows the explanation of a term of raft. It returns false if the line does not ask for one.
+// explainTerm shows the explanation of a term or a name. It returns false if the line does not ask for one.
 func (s shell) explainTerm(line string) bool {
 	name, asks := strings.CutPrefix(line, helpWord)
-	t, ok := glossary.Of(strings.TrimSpace(name))
-	if !asks || !ok || command.Find(strings.TrimSpace(name)) != nil {
+	if name = strings.TrimSpace(name); !asks || command.Find(name) != nil {
 		return false
 	}
-	s.m.overlay = textPager(t.Name, s.m.Say(t.Says)+"\n\n"+t.Source)
+	if t, ok := glossary.Of(name); ok {
+		s.m.overlay = textPager(t.Name, s.m.Say(t.Says)+"\n\n"+t.Source)
+		return true
+	}
+	if raftexample.Find(name) == nil {
+		return false
+	}
+	s.m.showDescription(inspect.Describe(s.m.frame(), frame.Item{Kind: frame.Identifier, Node: s.m.readyNode(), Name: name}))
 	return true
+}
+
+// helpWords returns the names of raftexample that complete the argument of help.
+func helpWords(line, last string) (words []string) {
+	if last == "" || strings.TrimSpace(strings.TrimSuffix(line, last))+" " != helpWord {
+		return nil
+	}
+	for id := range raftexample.All {
+		name := raftexample.Short(id.Name)
+		isOneWord := !strings.Contains(name, " ")
+		if strings.HasPrefix(name, last) && isOneWord && command.Find(name) == nil && !slices.Contains(words, name) {
+			words = append(words, name)
+		}
+	}
+	return words
 }

@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/lang"
 	"raftviz/ui/summary"
 	"raftviz/ui/views/events"
+	"raftviz/ui/views/inside"
 )
 
 // viewer has everything that the panes show: the steps, and what the user has selected and filtered in them. It keeps
@@ -124,6 +125,9 @@ func (v *viewer) readyNode() view.NodeID {
 	if v.pinned || besideFiles || v.clusterRuns() && !v.past() {
 		return v.selected
 	}
+	if s := v.trace.step(v.at); v.page == frame.InsidePage && s.Kind != view.KindTick && inside.Acts(s) {
+		return s.Node // the view also shows starts, stops and reads, which have no Ready
+	}
 	return cmp.Or(frame.ActingNode(v.trace.step, v.trace.oldest, v.at), v.selected)
 }
 
@@ -138,8 +142,8 @@ func (v *viewer) nodeToRestart() view.NodeID {
 }
 
 // cursor returns the selected item of a pane. If no event is selected, it returns the newest event.
-// If the user has selected a log entry or a key and then another node, it returns the entry with the
-// same index, or the same key, on that other node.
+// If the user has selected a log entry, a key or a part of raftexample and then another node, it returns
+// the entry with the same index, or the same key or part, on that other node.
 func (v *viewer) cursor(p frame.Pane) frame.Item {
 	t := v.cursors[p]
 	switch {
@@ -151,7 +155,7 @@ func (v *viewer) cursor(p frame.Pane) frame.Item {
 		return v.recording().report.Selected(t)
 	case p == frame.FieldsPane && t.Kind != frame.Nothing:
 		t.Node = v.readyNode()
-	case t.Kind == frame.Entry || t.Kind == frame.Key:
+	case t.Kind == frame.Entry || t.Kind == frame.Key || t.Kind == frame.Identifier:
 		t.Node = v.selected
 	}
 	return t

@@ -78,6 +78,8 @@ const (
 	Code
 	// Above is the part of a dialog or a prompt in which a click has no effect.
 	Above
+	// Identifier is a box, a channel, a field or a function of raftexample on Node. Name is its name in the source.
+	Identifier
 )
 
 // HitArea is the position of an item on the screen.

@@ -57,6 +57,7 @@ var describers = map[frame.Kind]func(*frame.Frame, frame.Item) *Description{
 	frame.File:          describeFile,
 	frame.Event:         describeEvent,
 	frame.Moment:        describeMoment,
+	frame.Identifier:    describeIdentifier,
 }
 
 // Describe returns the description of an item at the step that the frame shows. It returns nil for

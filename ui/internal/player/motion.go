@@ -16,8 +16,11 @@ type Motion struct {
 }
 
 // Start begins the motion of a step that is shown for the given time. If this is too short, nothing moves.
-func (m *Motion) Start(shownFor time.Duration) {
-	m.all = min(int(shownFor*3/4/MotionFrame), maxPictures)
+func (m *Motion) Start(shownFor time.Duration) { m.StartSeries(shownFor, 1) }
+
+// StartSeries works like Start, for a step in which several things move one after another.
+func (m *Motion) StartSeries(shownFor time.Duration, things int) {
+	m.all = min(int(shownFor*3/4/MotionFrame), things*maxPictures)
 	if m.left = m.all; m.all < minPictures {
 		m.Stop()
 	}

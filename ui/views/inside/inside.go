@@ -1,192 +1,158 @@
-// Package inside draws one node as the program raftexample: its HTTP server, its store, its raft node, and the
-// channels between them. Each step lights the way that its data takes, and names the functions of raftexample that run.
+// Package inside draws nodes as a debugger of the program raftexample. Each node has a picture of its boxes and channels,
+// through which the data of the step moves, the outlines of the functions that run, and the places of its goroutines.
 package inside
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/process"
+	"raftviz/ui/internal/raftexample"
 	"raftviz/ui/paint"
 )
 
-// Draw draws the selected node at the shown step. Below the picture it lists the functions that run in the step, if there
-// is room. A narrow pane has only the list.
+// Sizes of the parts of a node.
+const (
+	// gap is the number of blank columns between two nodes.
+	gap = 2
+	// outlineWidth has room for a line and its mark, and outlineRows for the event loop with its title.
+	outlineWidth, outlineRows = raftexample.OutlineWidth + 2, 13
+	// besideWidth is the least width at which the outline is beside the picture.
+	besideWidth = usualPicture + 1 + outlineWidth
+	// twoColumns is the least width at which the goroutines are only below the picture.
+	twoColumns = 100
+	// goroutineRows has room for all goroutines and their title.
+	goroutineRows = int(process.Goroutines) + 1
+	// fewNodes is the least number of nodes that are shown side by side if not all fit.
+	fewNodes = 3
+)
+
+// Draw draws the node that acts, or the selected one. A wide pane has its neighbours beside it.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	n := f.View().Node(f.ReadyNode())
-	title := []paint.Piece{paint.In(paint.Title, f.F("raftexample on %v", f.ReadyNode()))}
-	if n == nil || n.Unobserved() {
-		body := paint.Heading(c, f.Focus == frame.InsidePane, title)
+	ids := shownNodes(f, c.W(), c.H())
+	for i, id := range ids {
+		x, end := i*(c.W()+gap)/len(ids), (i+1)*(c.W()+gap)/len(ids)-gap
+		drawNode(f, c.Sub(grid.Rect{X: x, W: end - x, H: c.H()}), id)
+	}
+}
+
+// shownNodes returns the nodes for a pane of a size. If not all of them fit, they are divided into pages, so that the
+// columns seldom change.
+func shownNodes(f *frame.Frame, w, h int) []view.NodeID {
+	least := besideWidth
+	if h > medium.rows+goroutineRows+outlineRows {
+		least = leastRoomy
+	}
+	nodes := f.Nodes()
+	count := min((w+gap)/(least+gap), len(nodes))
+	at := slices.IndexFunc(nodes, func(n *view.Node) bool { return n.ID == f.ReadyNode() })
+	if at < 0 || count < min(fewNodes, len(nodes)) {
+		return []view.NodeID{f.ReadyNode()}
+	}
+	first := min(at/count*count, len(nodes)-count)
+	ids := make([]view.NodeID, count)
+	for i := range ids {
+		ids[i] = nodes[first+i].ID
+	}
+	return ids
+}
+
+func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
+	isMain := id == f.ReadyNode()
+	title := []paint.Piece{paint.In(paint.Title, f.F("raftexample on %v", id))}
+	f.Locate(c, grid.Rect{X: 3, W: paint.Width(title), H: 1}, frame.Item{Kind: frame.Node, Node: id})
+	p := newPane(f, id)
+	if p == nil {
+		body := paint.Heading(c, isMain && f.Focus == frame.InsidePane, title)
 		paint.WriteWrapped(body, 3, 0, paint.Dim, f.T("This node runs in another process, so raftviz does not know its internal state."))
 		return
 	}
-	step := f.Step(f.At)
-	list := callsOf(step, n.ID)
-	body := paint.Heading(c, f.Focus == frame.InsidePane, title, chain(list, c.W()-paint.Width(title)-12)...)
-	if c.W() < len(large.mask[2]) { // too narrow for the picture
-		top := 0
-		if body.H() >= minListHeight {
-			top = drawBoxList(f, body, n, list) + 1
-		}
-		drawCalls(f, body.Sub(grid.Rect{Y: top, W: c.W(), H: body.H() - top}), step, list)
-		return
+	if isMain {
+		p.offerItems()
 	}
-	d := drawingFor(body.H())
-	left := (c.W() - len(large.mask[2])) / 2
-	d.draw(f, body.Sub(grid.Rect{X: left, W: c.W() - left, H: body.H()}), n, list)
-	drawCalls(f, body.Sub(grid.Rect{X: left, Y: len(d.picture), W: c.W() - left, H: body.H() - len(d.picture)}), step, list)
-}
-
-// chain returns the names of the functions as one line: "kvstore.Propose → raftNode.serveChannels". It leaves out the first
-// ones if there is not enough room.
-func chain(list []call, width int) []paint.Piece {
-	names := say.Each(list, func(c call) string { return c.function })
-	for i := range names {
-		if text := strings.Join(names[i:], " → "); grid.Width(text) <= width {
-			return []paint.Piece{paint.In(paint.AccentStrong, text)}
-		}
-	}
-	return nil
-}
-
-// draw draws the picture. The places through which the data of the step goes are bright.
-func (d drawing) draw(f *frame.Frame, c grid.Canvas, n *view.Node, list []call) {
-	lit := ""
-	for _, call := range list {
-		lit += call.places
-	}
-	for y, row := range d.picture {
-		for x, r := range []rune(row) {
-			if r == ' ' {
-				continue
-			}
-			style := paint.Dim
-			switch place := d.mask[y][x]; {
-			case strings.IndexByte(lit, place) >= 0:
-				style = paint.AccentStrong
-			case !n.Up:
-				style = paint.Faint
-			}
-			c.Text(x, y, style, string(r))
-		}
-	}
-	for place, text := range contents(f, n) {
-		at := d.insides[place]
-		paint.Write(c, at.x, at.y, at.x+at.w, text...)
+	body := paint.Heading(c, isMain && f.Focus == frame.InsidePane, title, p.headline(c.W()-paint.Width(title)-10)...)
+	switch {
+	case body.W() < besideWidth:
+		p.drawStacked(body)
+	case body.W() >= twoColumns && body.H() >= medium.rows+goroutineRows:
+		p.drawInColumns(body)
+	default:
+		p.drawInBands(body)
 	}
 }
 
-// contents returns what each box has inside.
-func contents(f *frame.Frame, n *view.Node) map[place][]paint.Piece {
-	disk := []paint.Piece{paint.Label(f.T("last ")), paint.Plain(fmt.Sprint(n.Disk.Last))}
-	snapshot := newestSnapshot(f, n)
-	if n.Starting() {
-		return map[place][]paint.Piece{walFiles: disk, snapshotter: snapshot, raftNode: {paint.In(paint.Warn, f.F("starts; the next stage is %v", n.Stage))}}
-	}
-	if !n.Up {
-		return map[place][]paint.Piece{walFiles: disk, snapshotter: snapshot, raftNode: {paint.In(paint.Bad, f.T("✗ the process does not run; only its files are left"))}}
-	}
-	state := paint.StateOf(n)
-	words := state.Words(f.Language)
-	return map[place][]paint.Piece{
-		restAPI:   {serves(f, n)},
-		kvStore:   store(f, n),
-		transport: {paint.Label(f.F("to %d nodes", peers(n)))},
-		raftNode: {
-			paint.In(state.Style, state.Glyph+" "+words[0]), paint.Label(f.T("  term ")), paint.In(paint.Term(n.Term), fmt.Sprint(n.Term)),
-			paint.Label("  commit "), paint.Plain(fmt.Sprint(n.Commit)), paint.Label("  appliedIndex "), paint.Plain(fmt.Sprint(n.Applied)),
-			paint.Label("  snapshotIndex "), paint.Plain(fmt.Sprint(snapshotIndex(f, n))),
-		},
-		walFiles:      disk,
-		memoryStorage: stored(f, n),
-		snapshotter:   snapshot,
-	}
+// drawStacked draws the parts one below another.
+func (p *pane) drawStacked(c grid.Canvas) {
+	const leastOutline = 6
+	s := shapeFor(c.W(), max(c.H()-goroutineRows-outlineRows, min(c.H()-goroutineRows-leastOutline, medium.rows)))
+	picture, c := top(c, s.rows)
+	p.drawPicture(left(picture, maxPicture), s)
+	goroutines, c := top(c, min(goroutineRows, (c.H()+1)/2))
+	p.drawGoroutines(goroutines)
+	c = spaced(c, outlineRows)
+	outlines, c := top(c, outlineRows)
+	p.drawOutlines(outlines)
+	p.drawNotes(c)
 }
 
-func newestSnapshot(f *frame.Frame, n *view.Node) []paint.Piece {
-	if n.Disk.Snapshot == 0 {
-		return []paint.Piece{paint.Label(f.T("no snapshot"))}
+// drawInBands draws the outline beside the picture, and the other parts below both.
+func (p *pane) drawInBands(c grid.Canvas) {
+	s := shapeFor(usualPicture, min(c.H(), medium.rows))
+	width := min(max(c.W()-outlineWidth-gap, usualPicture), maxPicture)
+	rows := s.rows
+	if c.H()-rows < pairedRows { // the goroutines do not fit
+		rows = c.H()
 	}
-	return []paint.Piece{paint.Label(f.T("snapshot at ")), paint.Plain(fmt.Sprint(n.Disk.Snapshot))}
+	band, c := top(c, rows)
+	p.drawPicture(left(band, width), s)
+	p.drawOutlines(right(band, width+1))
+	rows = goroutineRows
+	if c.H() <= goroutineRows {
+		rows = min(pairedRows+1, max(c.H()-1, pairedRows))
+	}
+	goroutines, c := top(c, rows)
+	p.drawGoroutines(goroutines)
+	p.drawNotes(c)
 }
 
-func serves(f *frame.Frame, n *view.Node) paint.Piece {
-	if n.WaitsForNil {
-		return paint.In(paint.Bad, f.T("✗ closed"))
-	}
-	return paint.Label(f.T("serves"))
+// drawInColumns draws the picture and the goroutines on the left, and the outlines and the notes on the right.
+func (p *pane) drawInColumns(c grid.Canvas) {
+	width := min(max(c.W()-2*outlineWidth-gap, leastRoomy), maxPicture)
+	s := shapeFor(width, c.H()-goroutineRows)
+	picture, goroutines := top(left(c, width), s.rows)
+	p.drawPicture(picture, s)
+	p.drawGoroutines(goroutines)
+	outlines, notes := top(right(c, width+gap), max(outlineRows+1, c.H()/2))
+	p.drawOutlines(outlines)
+	p.drawNotes(notes)
 }
 
-// stored returns the entries in MemoryStorage.
-func stored(f *frame.Frame, n *view.Node) []paint.Piece {
-	first, last := storedRange(f, n)
-	if last < first {
-		return []paint.Piece{paint.Label(f.T("empty"))}
-	}
-	return []paint.Piece{paint.Label(f.T("entries ")), paint.Plain(fmt.Sprintf("%d–%d", first, last))}
+// top cuts the first rows off a canvas.
+func top(c grid.Canvas, rows int) (first, rest grid.Canvas) {
+	rows = min(rows, c.H())
+	return c.Sub(grid.Rect{W: c.W(), H: rows}), c.Sub(grid.Rect{Y: rows, W: c.W(), H: c.H() - rows})
 }
 
-// store returns the newest keys of the store, or their number if there are many.
-func store(f *frame.Frame, n *view.Node) []paint.Piece {
-	if n.KV.Len() == 0 {
-		return []paint.Piece{paint.Label(f.T("empty"))}
-	}
-	if n.KV.Len() > 3 {
-		return []paint.Piece{paint.Plain(f.F("%d keys", n.KV.Len()))}
-	}
-	var text []string
-	for key, value := range n.KV.All {
-		text = append(text, key+"="+value)
-	}
-	return []paint.Piece{paint.Plain(strings.Join(text, " "))}
+func left(c grid.Canvas, width int) grid.Canvas {
+	return c.Sub(grid.Rect{W: min(width, c.W()), H: c.H()})
 }
 
-// peers returns the number of the nodes to which a node sends: the other members, also those of both halves of a joint
-// configuration. A node that joins answers its leader before it knows the members.
-func peers(n *view.Node) int {
-	c := n.Config
-	if c == nil {
-		return 0
+func right(c grid.Canvas, x int) grid.Canvas { return c.Sub(grid.Rect{X: x, W: c.W() - x, H: c.H()}) }
+
+// spaced leaves the first row of a canvas blank if it has more rows than its content needs.
+func spaced(c grid.Canvas, needs int) grid.Canvas {
+	if c.H() > needs {
+		_, c = top(c, 1)
 	}
-	all := slices.Concat(c.Voters, c.Outgoing, c.Learners, []view.NodeID{n.Lead})
-	all = slices.DeleteFunc(all, func(id view.NodeID) bool { return id == 0 || id == n.ID })
-	slices.Sort(all)
-	return len(slices.Compact(all))
+	return c
 }
 
-// drawCalls lists the functions, one in a row with what it does. It leaves out the first ones if there is not enough
-// room. If the node does nothing in the step, it says who does.
-func drawCalls(f *frame.Frame, c grid.Canvas, s *view.Step, list []call) {
-	if len(list) == 0 {
-		if s.Node != 0 && callsOf(s, s.Node) != nil {
-			c.Text(2, 0, paint.Dim, f.F("%v does nothing in this step. %v acts.", f.ReadyNode(), s.Node))
-		} else {
-			c.Text(2, 0, paint.Dim, f.F("%v does nothing in this step.", f.ReadyNode()))
-		}
-		return
-	}
-	list = list[max(len(list)-c.H(), 0):]
-	width := 0
-	for _, call := range list {
-		width = max(width, len(call.function))
-	}
-	rows := 0
-	for _, call := range list {
-		rows += len(grid.Wrap(f.Say(call.does), c.W()-width-5))
-	}
-	y := 0
-	if rows < c.H() {
-		y = 1
-	}
-	free := c.H() - y - len(list) // the rows for texts that are longer than one row
-	for _, call := range list {
-		c.Text(2, y, paint.Strong, call.function)
-		end := paint.Paragraph(c, width+4, y, c.W()-1, 1+max(free, 0), paint.Label(f.Say(call.does)))
-		free -= end - y - 1
-		y = end
-	}
+// subtitle draws the title of a part in the first row, and returns the other rows.
+func subtitle(c grid.Canvas, title string) grid.Canvas {
+	c.Repeat(0, 0, c.W(), paint.Faint, '─')
+	c.Text(c.Text(c.Text(2, 0, paint.Text, " "), 0, paint.Dim, title), 0, paint.Text, " ")
+	_, rest := top(c, 1)
+	return rest
 }

@@ -1,6 +1,7 @@
 package inside
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -10,154 +11,264 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/lang"
 )
 
 func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
-func TestThePicturesAndTheirMasksHaveTheSameSize(t *testing.T) {
-	for _, height := range []int{len(small.picture), len(large.picture)} {
-		d := drawingFor(height)
-		if len(d.picture) != height || len(d.mask) != height {
-			t.Fatalf("for %d rows, the picture has %d rows, the mask %d", height, len(d.picture), len(d.mask))
-		}
-		for y, row := range d.picture {
-			cells := []rune(row)
-			if len(cells) != len(d.mask[y]) {
-				t.Errorf("row %d of the picture has %d characters, the mask %d", y, len(cells), len(d.mask[y]))
-				continue
-			}
-			for x, r := range cells {
-				if r != ' ' && d.mask[y][x] == ' ' {
-					t.Errorf("the mask has no place for %q in row %d, column %d", r, y, x)
-				}
-			}
-		}
-	}
+// Commands that several tests begin with.
+var (
+	applied  = []string{"put x 1", "until node(1).applied == 5"}
+	oldStart = []string{"put x 1", "settle", "violate wait-for-nil on 1", "crash 1"}
+	forEver  = []string{"put x 1", "settle", "snapshot 1", "violate wait-for-nil on 1", "crash 1", "restart 1"}
+	// behind ends when n1 has taken a Ready with a snapshot.
+	behind = []string{"transfer 2", "settle", "isolate 1", "put x 1", "settle", "put x 2", "settle", "compact 2 7", "heal", "until node(1).ready > 0 && node(1).last == 7 within 40"}
+)
+
+func then(lines []string, more ...string) []string { return slices.Concat(lines, more) }
+
+// led returns the frame for n1 after some commands in a cluster that n1 leads.
+func led(t *testing.T, lines ...string) *frame.Frame {
+	return frametest.Of(t, frame.InsidePage, then([]string{"cluster seed=1", "settle", "campaign 1", "settle"}, lines...)...)
 }
 
-// allCalls returns every call that the view can name.
-func allCalls() []call {
-	all := slices.Concat([]call{sendSnapshot, saveRecordFirst}, put, read, removed, closed, stop, fail)
-	for _, list := range calls {
-		all = append(all, list...)
-	}
-	for _, list := range starts {
-		all = append(all, list...)
-	}
-	return all
+func gridOf(f *frame.Frame, w, h int) *grid.Grid {
+	g := grid.New(w, h)
+	f.HitAreas = nil
+	Draw(f, g.Canvas())
+	return g
 }
 
-func TestEachCallGoesThroughPlacesOfThePicture(t *testing.T) {
-	for _, c := range allCalls() {
-		for _, place := range c.places {
-			if !strings.ContainsRune(strings.Join(large.mask, ""), place) {
-				t.Errorf("%s goes through %q, which the picture does not have", c.function, place)
-			}
-		}
+// textOf returns the pane with single blanks between its words.
+func textOf(f *frame.Frame, w, h int) string {
+	var rows []string
+	for row := range strings.Lines(gridOf(f, w, h).Render(grid.Plain())) {
+		rows = append(rows, strings.Join(strings.Fields(row), " "))
 	}
-}
-
-// TestAPutGoesThroughAllParts follows a put on the leader, from the client to the store.
-func TestAPutGoesThroughAllParts(t *testing.T) {
-	f := frametest.Of(t, frame.InsidePage, "cluster seed=1", "until leader == 3", "settle", "put x 1", "settle")
-	first := f.Newest
-	for f.Step(first).Kind != view.KindRequest {
-		first--
-	}
-	var functions []string
-	for i := first; i <= f.Newest; i++ {
-		for _, c := range callsOf(f.Step(i), 3) {
-			functions = append(functions, c.function)
-		}
-	}
-	story, at := strings.Join(functions, "\n"), 0
-	for _, name := range []string{
-		"httpKVAPI.ServeHTTP", "kvstore.Propose", "raftNode.serveChannels", "node.Ready", "wal.Save", "raftStorage.Append", "transport.Send",
-		"node.Advance", "raftNode.Process", "node.Ready", "raftNode.publishEntries", "kvstore.readCommits", "node.Advance",
-	} {
-		next := strings.Index(story[at:], name)
-		if next < 0 {
-			t.Fatalf("%s is missing after this part of the story:\n%s", name, story[:at])
-		}
-		at += next + len(name)
-	}
-}
-
-func TestMemoryStorageKeepsItsEntriesUntilTheSnapshotIsApplied(t *testing.T) {
-	lines := []string{"cluster seed=1 snapshot=2 catchup=0", "until leader == 3", "settle", "isolate 1", "put x 1", "settle", "put x 2", "settle",
-		"put x 3", "settle", "heal", `until node(1).stage == "apply-snapshot" within 40`}
-	for _, want := range []string{"entries ", "empty"} {
-		f := frametest.Of(t, frame.InsidePage, lines...)
-		if got := stored(f, f.View().Node(1))[0].Text; got != want {
-			t.Errorf("after %q, MemoryStorage has %q, want %q", lines[len(lines)-1], got, want)
-		}
-		lines = append(lines, "stage 1")
-	}
-}
-
-func TestTheBoxesShowTheValuesOfTheProgram(t *testing.T) {
-	led := []string{"cluster nodes=3", "settle", "campaign 1", "settle"}
-	for want, lines := range map[string][]string{
-		// raft has replaced 2/5 and 2/6, but MemoryStorage still has them.
-		"entries 1–6":     {"isolate 1", "put a 1 via 1", "put b 2 via 1", "settle", "campaign 2", "settle", "heal", "until entry(1, 5).term == 3"},
-		"snapshotIndex 5": {"put x 1", "settle", "snapshot 1"},
-		"to 4 nodes":      {"change +4 +5 -2 -3 explicit", "run 2"},
-	} {
-		g := grid.New(120, 24)
-		Draw(frametest.Of(t, frame.InsidePage, slices.Concat(led, lines)...), g.Canvas())
-		if got := g.Render(grid.Plain()); !strings.Contains(got, want) {
-			t.Errorf("%q is not shown:\n%s", want, got)
-		}
-	}
+	return strings.Join(rows, "\n")
 }
 
 func TestDraw(t *testing.T) {
 	for name, lines := range map[string][]string{
 		"put":      {"put x 1"},
-		"publish":  {"put x 1", "settle", "put x 2", "until node(3).kv[\"x\"] == \"2\" within 5"},
-		"snapshot": {"snapshot 3"},
-		"removed":  {"remove 3", "until !node(3).up within 40"},
-		"crashed":  {"crash 3"},
-		"starting": {"crash 3", "restart 3 slowly", "stage 3 2"},
+		"publish":  applied,
+		"snapshot": {"snapshot 1"},
+		"removed":  {"remove 1", "until !node(1).up within 40"},
+		"crashed":  {"crash 1"},
+		"starting": {"crash 1", "restart 1 slowly", "stage 1 2"},
+		"old":      forEver,
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := frametest.Of(t, frame.InsidePage, append([]string{"cluster seed=1", "until leader == 3", "settle"}, lines...)...)
-			frametest.Select(f, view.NodeID(3))
-			frametest.Golden(t, f, map[frame.Pane]func(*frame.Frame, grid.Canvas){frame.InsidePane: Draw})
+			frametest.Golden(t, led(t, lines...), frametest.Draw{frame.InsidePane: Draw})
 		})
 	}
 }
 
-// TestASmallPaneShowsAllParts draws the view with the rows that the text of a lesson leaves to it on a small screen.
-func TestASmallPaneShowsAllParts(t *testing.T) {
-	f := frametest.Of(t, frame.InsidePage, "cluster seed=1", "until leader == 3", "settle", "put x 1")
-	frametest.Select(f, view.NodeID(3))
-	g := grid.New(80, 8)
-	Draw(f, g.Canvas())
-	frametest.RequireEqual(t, g)
+// TestSmallPanes draws the view below the text of a lesson, and in narrow windows.
+func TestSmallPanes(t *testing.T) {
+	f := led(t, "put x 1")
+	frametest.EachSize(t, [][2]int{{80, 8}, {44, 20}, {50, 56}}, func(t *testing.T, w, h int) { frametest.RequireEqual(t, gridOf(f, w, h)) })
 }
 
-func TestAConfChangeDoesNotGoThroughCommitC(t *testing.T) {
-	f := frametest.Of(t, frame.InsidePage, "cluster seed=1", "until leader == 3", "settle", "add 4 learner", `until node(3).stage == "publish"`, "stage 3")
-	list := callsOf(f.Step(f.At), 3)
-	if !slices.ContainsFunc(list, func(c call) bool { return c.function == "node.ApplyConfChange" }) {
-		t.Errorf("ApplyConfChange is missing in %v", list)
+// TestEachPartThatArticlesDescribeHasAStep goes through the parts of raftexample that articles on its source explain.
+func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
+	type sight struct{ lines, shows []string }
+	see := func(lines []string, shows ...string) sight { return sight{lines, shows} }
+	one := func(line string) []string { return []string{line} }
+	slowly := []string{"put x 1", "settle", "snapshot 1", "put y 2", "settle", "crash 1", "restart 1 slowly"}
+	for part, sights := range map[string][]sight{
+		"httpKVAPI.ServeHTTP": {
+			see(one("put x 1"), "PUT x=1 → kvstore.Propose → proposeC → 204", "→ answer 204 at once"),
+			see(then(applied, "get x"), `GET x → kvstore.Lookup → "1"`),
+			see(one("remove 3"), "DELETE /3 → confChangeC → 204"),
+			see(then(one("add 4"), "back"), "POST /4 → confChangeC → 204"),
+		},
+		"kvstore: proposeC, mu, kvStore, snapshotter": {
+			see(one("put x 1"), "encodes key and value with gob"),
+			see(applied, "│ x=1", " mu ╯", "✓ puts: lock mu, set kvStore"),
+			see(then(applied, "snapshot 1"), "getSnapshot: the map as JSON", "│ at 5"),
+		},
+		"newKVStore, readCommits": {
+			see(then(oldStart, "restart 1"), "→ readCommits, until it returns", "main › newKVStore › readCommits ← commitC", "readCommits not started"),
+			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "→ go readCommits, a second time", "readCommits ← commitC"),
+		},
+		"the nil on commitC": {
+			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "→ at lastIndex: nil on commitC", "→ nil, no snapshot: return"),
+			see(then(behind, "until node(1).applied == 7"), "→ send nil on commitC", "→ nil: load the snapshot"),
+			see(forEver, "→ none: send nil on commitC", "→ nil, a snapshot: load it,", "newKVStore waits for ever"),
+		},
+		"raftNode's fields": {see(then(oldStart, "restart 1"),
+			"lastIndex 5", "confState empty", "snapshotIndex 0", "appliedIndex 0", "snapCount 20", "waldir raftexample-1", "raftexample-1-snap", "getSnapshot func", "join false")},
+		"newRaftNode, startRaft": {
+			see(slowly, "→ newRaftNode: go startRaft", "→ create the snapshotter", "main ← snapshotterReady"),
+			see(then(slowly, "stage 1 4"), "✓ StartNode or RestartNode", "→ go serveRaft, serveChannels"),
+			see(then(slowly, "stage 1 5"), "→ send on snapshotterReady"),
+		},
+		"replayWAL, loadSnapshot, openWAL": {
+			see(slowly, "→ loadSnapshot", "snapshot 5"),
+			see(then(slowly, "stage 1"), "→ openWAL at that snapshot"),
+			see(then(slowly, "stage 1 2"), "→ wal.ReadAll after it", "ReadAll"),
+		},
+		"serveChannels, first goroutine": {
+			see(one("put x 1"), "→ proposeC: node.Propose", "serveChannels ← proposeC confChangeC"),
+			see(one("remove 3"), "→ confChangeC:"),
+			see(one("stop 1"), "→ one is closed: close stopc"),
+		},
+		"serveChannels, event loop": {
+			see(nil, "▷ ticker.C: node.Tick", "▷ node.Ready:", "▷ transport.ErrorC: writeError", "▷ stopc: stop"),
+			see(one("tick 1"), "→ ticker.C: node.Tick"),
+		},
+		"the Ready case": {
+			see(then(behind, "stage 1"), "→ saveSnap", "▶ wal.Save"),
+			see(applied, "✓ wal.Save", "✓ raftStorage.Append", "✓ transport.Send", "→ publishEntries", "▶ node.Advance"),
+		},
+		"entriesToApply, publishEntries": {
+			see(applied, "entriesToApply: new ones only", "→ send all puts on commitC"),
+			see([]string{"remove 3", "until node(1).applied == 5"}, "✓ ConfChange: ApplyConfChange", "→ AddPeer or RemovePeer", "confState 1 2 │"),
+			see([]string{"remove 1", "until !node(1).up within 40"}, "→ own removal: stop"),
+		},
+		"maybeTriggerSnapshot": {
+			see([]string{"cluster snapshot=8 catchup=1", "settle", "campaign 1", "settle", "put a 1", "put b 1", "put c 1", "put d 1", "settle", "put e 1", "until node(1).snapshot == 9"},
+				"✓ over snapCount new entries?", "→ raftStorage.Compact", "snapshotIndex 9", "│ 9–9"),
+		},
+		"stopc, httpstopc, httpdonec, errorC": {see(one("stop 1"), "✗ stopc ✗ httpstopc ✗ httpdonec ✗ errorC", "→ stopc: stop", "→ close errorC")},
+		"MemoryStorage as stable storage": {
+			see(then(slowly, "stage 1 2"), "▶ fill raftStorage with both"),
+			see(then(slowly, "stage 1 3"), "→ fill raftStorage with both", "│ 6–6"),
+		},
+	} {
+		t.Run(part, func(t *testing.T) {
+			t.Parallel()
+			for _, s := range sights {
+				text := textOf(led(t, s.lines...), 140, 70)
+				for _, want := range s.shows {
+					if !strings.Contains(text, want) {
+						t.Errorf("after %q, %q is missing in\n%s", s.lines, want, text)
+					}
+				}
+			}
+		})
 	}
-	for _, c := range list {
-		if strings.ContainsAny(c.places, "mK") {
-			t.Errorf("%s lights commitC or the store", c.function)
+}
+
+func TestAnOldNodeSavesTheHardStateBeforeTheSnapshot(t *testing.T) {
+	text := textOf(led(t, "violate save-hardstate-before-snapshot"), 80, 19)
+	if wal, snap := strings.Index(text, "wal.Save"), strings.Index(text, "saveSnap"); wal < 0 || wal > snap || !strings.Contains(text, "etcd ≤ 3.5") {
+		t.Errorf("this is not the old event loop:\n%s", text)
+	}
+}
+
+// rowWith returns the number of the last row of the picture in which a text is, and its column. Both are -1 if it is missing.
+func rowWith(g *grid.Grid, text string) (x, y int) {
+	x, y = -1, -1
+	for i, row := range strings.Split(g.Render(grid.Plain()), "\n")[1 : 1+medium.rows] {
+		if before, _, found := strings.Cut(string([]rune(row)[:usualPicture]), text); found {
+			x, y = grid.Width(before), i
+		}
+	}
+	return x, y
+}
+
+func TestDataTravelsThroughThePicture(t *testing.T) {
+	const pictures = 60
+	for _, test := range []struct {
+		lines []string
+		cargo string
+		// rows are the rows of the picture that the cargo goes through.
+		rows []int
+	}{
+		{[]string{"put x 1"}, "x=1", []int{medium.client, medium.calls, medium.channels[1]}},
+		{[]string{"put x 1", "stage 1"}, "x=1", []int{medium.resources.y}},
+		{[]string{"put x 1", "stage 1 3"}, "MsgApp", []int{medium.resources.y + 3}},
+		{[]string{"remove 3"}, "remove n3", []int{medium.channels[0]}},
+		{then(behind, "until node(1).applied == 7"), "nil", []int{medium.channels[2]}},
+		{[]string{"stop 1"}, "close", []int{medium.channels[1], medium.signals, medium.channels[2]}},
+	} {
+		f := led(t, test.lines...)
+		columns := map[int][]int{}
+		for i := pictures - 1; i > 0; i-- {
+			f.Motion = float64(i) / pictures
+			x, y := rowWith(gridOf(f, 80, 19), test.cargo)
+			columns[y] = slices.Compact(append(columns[y], x))
+		}
+		for _, y := range test.rows {
+			if len(columns[y]) < 2 {
+				t.Errorf("after %q, %s does not move in row %d: %v", test.lines, test.cargo, y, columns)
+			}
 		}
 	}
 }
 
-func TestANarrowPaneListsTheBoxes(t *testing.T) {
-	f := frametest.Of(t, frame.InsidePage, "cluster seed=1", "until leader == 3", "settle", "put x 1", "settle")
-	g := grid.New(44, 20)
-	Draw(f, g.Canvas())
-	text := strings.Join(strings.Fields(g.Render(grid.Plain())), " ")
-	for _, want := range []string{"kvstore x=1", "transport to 2 nodes", "appliedIndex 5", "WAL last 5", "MemoryStorage entries 1–5"} {
-		if !strings.Contains(text, want) {
-			t.Errorf("%q is missing in %q", want, text)
+func TestTheMapChangesWhenThePutArrives(t *testing.T) {
+	f := led(t, applied...)
+	for motion, want := range map[float64][]string{0.7: {"│ empty", "→ send all puts on commitC"}, 0.1: {"│ x=1", "→ close applyDoneC"}} {
+		f.Motion = motion
+		if text := textOf(f, 80, 19); !strings.Contains(text, want[0]) || !strings.Contains(text, want[1]) {
+			t.Errorf("with the motion %v, %q are not both in\n%s", motion, want, text)
+		}
+	}
+}
+
+func TestEachItemCanBeSelectedAndShowsItsValue(t *testing.T) {
+	f := led(t, forEver...)
+	gridOf(f, 80, 19)
+	var items []frame.Item
+	for item := f.Next(frame.InsidePane, frame.Item{}, 1); !slices.Contains(items, item); item = f.Next(frame.InsidePane, item, 1) {
+		items = append(items, item)
+	}
+	if len(items) < len(selectable) {
+		t.Fatalf("the arrow keys reach only %v", items)
+	}
+	for _, item := range items {
+		f.Cursors[frame.InsidePane] = item
+		if id := raftexample.Find(item.Name); id == nil || id.Name != item.Name {
+			t.Errorf("%s has no description", item.Name)
+		}
+		if text := textOf(f, 80, 19); !strings.Contains(text, label(item.Name)+": ") {
+			t.Errorf("the value of %s is missing in\n%s", item.Name, text)
+		}
+		isClickable := func(a frame.HitArea) bool {
+			return a.Item == item && !a.Rect.Empty() && f.HitAt(a.Rect.X, a.Rect.Y).Item == item
+		}
+		if !slices.ContainsFunc(f.HitAreas, isClickable) {
+			t.Errorf("no click selects %s", item.Name)
+		}
+	}
+}
+
+func TestAWidePaneHasSeveralNodes(t *testing.T) {
+	for _, test := range []struct {
+		nodes, w, h int
+		selected    view.NodeID
+		want        []view.NodeID
+	}{
+		{3, 120, 35, 2, []view.NodeID{2}},
+		{3, 160, 45, 2, []view.NodeID{1, 2, 3}},
+		{3, 200, 20, 2, []view.NodeID{2}},
+		{3, 250, 20, 2, []view.NodeID{1, 2, 3}},
+		{7, 200, 55, 5, []view.NodeID{4, 5, 6}},
+		{7, 200, 55, 7, []view.NodeID{5, 6, 7}},
+	} {
+		f := frametest.Of(t, frame.InsidePage, fmt.Sprint("cluster nodes=", test.nodes))
+		frametest.Select(f, test.selected)
+		if got := shownNodes(f, test.w, test.h); !slices.Equal(got, test.want) {
+			t.Errorf("%+v: got %v", test, got)
+		}
+	}
+}
+
+func TestEachSizeCanBeDrawnInEachLanguage(t *testing.T) {
+	f := led(t, then(forEver, "put "+strings.Repeat("k", 300)+" 值 via 2", "settle")...)
+	for _, in := range lang.Languages() {
+		f.Language = in
+		for w := 40; w < 170; w += 13 {
+			for h := 2; h < 60; h += 5 {
+				f.At, f.Motion = f.Newest-(w+h)%40, float64(h%3)/3
+				if text := textOf(f, w, h); !strings.Contains(text, "raftexample") || h > medium.rows && !strings.Contains(text, "commitC") && f.Motion == 0 {
+					t.Fatalf("%dx%d:\n%s", w, h, text)
+				}
+			}
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package inside
+package process
 
 import (
 	"cmp"
@@ -8,16 +8,16 @@ import (
 	"raftviz/ui/frame"
 )
 
-// This file finds two values of the program that a view does not have. It reads them from the last steps of the node.
+// This file finds the values of the program that a view does not have. It reads them from the last steps of the node.
 
-// eventsBack returns the events of a node up to the shown step, newest first, each with the node after its step. It
+// eventsBack returns the events of the node up to the step, newest first, each with the node after its step. It
 // searches at most frame.LookBack steps.
-func eventsBack(f *frame.Frame, id view.NodeID) iter.Seq2[*view.Event, *view.Node] {
+func (p *Process) eventsBack() iter.Seq2[*view.Event, *view.Node] {
 	return func(yield func(*view.Event, *view.Node) bool) {
-		for i := f.At; i >= max(f.Oldest, f.At-frame.LookBack); i-- {
-			s := f.Step(i)
+		for i := p.at; i >= max(p.f.Oldest, p.at-frame.LookBack); i-- {
+			s := p.f.Step(i)
 			for k := len(s.Events) - 1; k >= 0; k-- {
-				if e := &s.Events[k]; e.Node == id && !yield(e, s.View.Node(id)) {
+				if e := &s.Events[k]; e.Node == p.ID && !yield(e, s.View.Node(p.ID)) {
 					return
 				}
 			}
@@ -27,9 +27,12 @@ func eventsBack(f *frame.Frame, id view.NodeID) iter.Seq2[*view.Event, *view.Nod
 
 // snapshotIndex returns raftexample's variable of that name: the index of the last snapshot that the node has made,
 // applied or started from. The files can have a newer snapshot, which the node has only saved.
-func snapshotIndex(f *frame.Frame, n *view.Node) uint64 {
-	saved := n.Disk.Snapshot
-	for e, then := range eventsBack(f, n.ID) {
+func (p *Process) snapshotIndex() uint64 {
+	saved := p.Disk.Snapshot
+	if p.Log.Compacted <= saved && saved <= p.Applied { // the node has saved and applied the same snapshot
+		return saved
+	}
+	for e, then := range p.eventsBack() {
 		if e.Kind == view.TriggeredSnapshot || e.Kind == view.AppliedSnapshot {
 			return e.Index
 		}
@@ -42,11 +45,14 @@ func snapshotIndex(f *frame.Frame, n *view.Node) uint64 {
 
 // storedRange returns the indexes of the first and the last entry in MemoryStorage. raft's log differs from it from the
 // moment when raft gets entries or a snapshot, until the stages append-storage and apply-snapshot have run.
-func storedRange(f *frame.Frame, n *view.Node) (first, last uint64) {
+func (p *Process) storedRange() (first, last uint64) {
 	var compacted, appended uint64 // the indexes of the newest of these events, 0 for none
-	first, last = n.Log.First(), n.Disk.Last
+	first, last = p.Log.First(), p.Disk.Last
+	if p.Starting() {
+		return first, last
+	}
 search:
-	for e, then := range eventsBack(f, n.ID) {
+	for e, then := range p.eventsBack() {
 		caughtUp := then.Ready == nil && !then.ReadyWaiting && then.Loop != view.EmptyLoop
 		switch {
 		case caughtUp:
@@ -65,4 +71,23 @@ search:
 		}
 	}
 	return max(first, compacted+1), cmp.Or(appended, last)
+}
+
+// lastIndex returns the variable of that name in raftexample up to etcd 3.4: the index of the last entry that the WAL had at
+// the start, 0 for none. known is false if the start was too long ago.
+func (p *Process) lastIndex() (index uint64, known bool) {
+	atStart := p.Node
+	if !p.Starting() {
+		atStart = nil
+		for e, then := range p.eventsBack() {
+			if e.Kind == view.Started {
+				atStart = then
+				break
+			}
+		}
+	}
+	if atStart == nil || !hasEntriesToReplay(atStart) {
+		return 0, atStart != nil
+	}
+	return atStart.Disk.Last, true
 }

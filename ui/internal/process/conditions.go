@@ -1,0 +1,99 @@
+package process
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the conditions under which calls run.
+
+func not(holds func(occasion) bool) func(occasion) bool {
+	return func(o occasion) bool { return !holds(o) }
+}
+
+// has reports whether the node has an event of a kind in the step.
+func (o occasion) has(kind view.EventKind) bool {
+	return slices.ContainsFunc(o.step.Events, func(e view.Event) bool { return e.Kind == kind && e.Node == o.node.ID })
+}
+
+// asks reports whether the event is about a client's request of a kind.
+func (o occasion) asks(kind view.RequestKind) bool {
+	r, ok := o.event.Subject.(*view.Request)
+	return ok && r.Kind == kind && !o.node.WaitsForNil
+}
+
+func inStage(s view.Stage) func(occasion) bool {
+	return func(o occasion) bool { return o.step.Stage == s }
+}
+
+func isPut(o occasion) bool           { return o.asks(view.PutRequest) }
+func isRead(o occasion) bool          { return o.asks(view.ReadRequest) }
+func isRefused(o occasion) bool       { return o.has(view.Refused) }
+func hasPuts(o occasion) bool         { return o.has(view.Applied) || o.has(view.Undecodable) }
+func runsOld(o occasion) bool         { return isOld(o.node) }
+func waitsForNil(o occasion) bool     { return o.node.WaitsForNil }
+func findsPortClosed(o occasion) bool { return o.node.WaitsForNil && o.step.Kind == view.KindRequest }
+func ticksRaft(o occasion) bool       { return o.event.Subject != view.StallTimer }
+func startsAtOnce(o occasion) bool    { return o.step.Stage == view.NoStage }
+
+// hasEntriesToReplay reports whether the WAL of a node that starts has entries after the snapshot.
+func hasEntriesToReplay(n *view.Node) bool { return n.Disk.Last > n.Log.Compacted }
+
+func getsNilAtOnce(o occasion) bool { return isOld(o.node) && !hasEntriesToReplay(o.node) }
+
+// endsReplay reports whether the event says that the nil after the last replayed entry has loaded the snapshot.
+func endsReplay(o occasion) bool {
+	return o.event.Subject == rule.WaitForNil && o.step.Stage == view.Publish
+}
+
+// method returns the method of the HTTP request that proposes the event's change. It returns "" for the changes that
+// raftexample's API does not have: those with a learner, and joint ones.
+func method(e *view.Event) string {
+	switch verb, _, _ := strings.Cut(say.English(e.Reason), " n"); verb {
+	case "add":
+		return "POST"
+	case "remove":
+		return "DELETE"
+	}
+	return ""
+}
+
+func comesByHTTP(o occasion) bool { return !o.node.WaitsForNil && method(o.event) != "" }
+
+func renewsConfState(o occasion) bool {
+	rd, ok := o.event.Subject.(*view.Ready)
+	isSnapshot := func(m *view.Message) bool { return m.Type == raftpb.MsgSnap }
+	return ok && slices.ContainsFunc(rd.Messages, isSnapshot) && !o.node.Broken.Has(rule.SkipSnapshotConfState)
+}
+
+// A node that breaks snapshot-record-before-file writes the file of a received snapshot only in the stage apply-snapshot.
+
+func writesRecordFirst(o occasion) bool {
+	if o.event.Kind == view.SavedSnapshot {
+		return o.event.Count == 0
+	}
+	return o.node.Broken.Has(rule.SnapshotRecordBeforeFile)
+}
+
+func writesFile(o occasion) bool { return o.event.Kind != view.SavedSnapshot || o.event.Count > 0 }
+
+func writesRecordLast(o occasion) bool {
+	return !writesRecordFirst(o) && o.step.Stage != view.ApplySnapshot
+}
+
+// The causes of a stop, as the Count of the event Stopped.
+const (
+	failure = iota
+	removal
+	user
+)
+
+func stoppedBy(cause int32) func(occasion) bool {
+	return func(o occasion) bool { return o.event.Count == cause }
+}

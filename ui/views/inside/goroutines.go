@@ -1,0 +1,125 @@
+package inside
+
+import (
+	"strings"
+
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/process"
+	"raftviz/ui/paint"
+)
+
+// pairedRows is the number of rows for the goroutines in two columns.
+const pairedRows = int(process.Goroutines) / 2
+
+// The marks of goroutines and of the lines of an outline.
+const (
+	markRuns  = "→" // it runs in this step
+	markDone  = "✓" // it has run earlier in this step or in this Ready
+	markNext  = "▶" // it runs next
+	markWaits = "▷" // a goroutine waits here
+)
+
+// drawGoroutines lists the goroutines with their places. A low canvas has two columns if it is wide, or else the last ones.
+func (p *pane) drawGoroutines(c grid.Canvas) {
+	rows := int(process.Goroutines)
+	paired := c.H() < rows && c.W() >= besideWidth
+	if paired {
+		rows = pairedRows
+	}
+	if c.H() > rows {
+		c = subtitle(c, "goroutines")
+	}
+	if paired {
+		half := c.W()/2 - 3 // the event loop needs more
+		p.drawPlaces(left(c, half), 0, process.Goroutine(pairedRows))
+		p.drawPlaces(right(c, half), process.Goroutine(pairedRows), process.Goroutines)
+		return
+	}
+	hidden := max(rows-c.H(), 0)
+	first := min(process.Goroutine(hidden), p.mainGoroutine())
+	p.drawPlaces(c, first, first+process.Goroutine(rows-hidden))
+}
+
+// mainGoroutine returns the goroutine that must be visible: the selected one, or the last one that has run.
+func (p *pane) mainGoroutine() process.Goroutine {
+	main := process.Loop
+	if p.WaitsForNil {
+		main = process.Main
+	}
+	for i := range p.begun {
+		if g, ok := p.Runner(&p.begun[i]); ok {
+			main = g
+		}
+	}
+	for g := range process.Goroutines {
+		if g.Name() == p.chosen {
+			return g
+		}
+	}
+	return main
+}
+
+// drawPlaces draws the goroutines from first to the one before end. Their states begin in the same column, if all fit then.
+func (p *pane) drawPlaces(c grid.Canvas, first, end process.Goroutine) {
+	state := p.stateAfter("httpKVAPI")
+	column, longest := 0, 0
+	for g := first; g < end; g++ {
+		place := state.Place(g)
+		prefix, status := p.Status(place)
+		column, longest = max(column, grid.Width(place.Stack)+3), max(longest, grid.Width(prefix)+grid.Width(status))
+	}
+	for g := first; g < end; g++ {
+		p.drawPlace(c.Row(int(g-first)), g, state.Place(g), min(column, c.W()-longest))
+	}
+}
+
+func (p *pane) drawPlace(row grid.Canvas, g process.Goroutine, place process.Place, column int) {
+	prefix, status := p.Status(place)
+	stackStyle, statusStyle := paint.Text, paint.Dim
+	switch running, hasRun := p.runs(g); {
+	case running:
+		row.Text(0, 0, paint.AccentStrong, markRuns)
+		stackStyle, statusStyle = paint.AccentStrong, paint.Accent
+		if p.moving != nil {
+			prefix, status = "› ", label(p.moving.Function)
+		}
+		if strings.HasSuffix(place.Stack, status) { // it makes the call itself
+			prefix, status = "", ""
+		}
+	case hasRun:
+		row.Text(0, 0, paint.Accent, markDone)
+		stackStyle = paint.Accent
+	case !place.Runs():
+		stackStyle, statusStyle = paint.Faint, paint.Faint
+	}
+	if g == process.Main && p.WaitsForNil {
+		stackStyle, statusStyle = paint.Bad, paint.Bad
+	}
+	x := row.Text(2, 0, stackStyle, shortStack(place.Stack, row.W()-grid.Width(prefix)-grid.Width(status)-3))
+	x = row.Text(max(x+1, column), 0, statusStyle, prefix)
+	row.Within(x, 0, row.W()-x, statusStyle, status)
+	p.hit(row, g.Name())
+}
+
+// runs reports whether a goroutine makes the last call that has begun, and whether it makes any of them.
+func (p *pane) runs(g process.Goroutine) (last, some bool) {
+	for i := range p.begun {
+		if runner, ok := p.Runner(&p.begun[i]); ok {
+			last = runner == g
+			some = some || last
+		}
+	}
+	return last, some
+}
+
+// shortStack leaves out the outer functions of a stack until it fits in a width.
+func shortStack(stack string, width int) string {
+	for grid.Width(stack) > width {
+		_, inner, ok := strings.Cut(stack, " › ")
+		if !ok {
+			break
+		}
+		stack = inner
+	}
+	return stack
+}
