@@ -136,7 +136,7 @@ func (n *Node) cannotCampaign() *say.Text {
 		return say.New("%v must apply a snapshot first", n.cfg.ID)
 	case slices.Contains(s.config.Learners, n.cfg.ID):
 		return n.withUnapplied(say.New("%v is a learner", n.cfg.ID))
-	case change != 0 && change <= s.commit:
+	case change != 0 && change <= s.commit && (s.config.Has(n.cfg.ID) || change > n.applied):
 		return say.New("%v must apply configuration changes first", n.cfg.ID)
 	case !s.config.Has(n.cfg.ID):
 		return n.withUnapplied(say.New("%v is not in the configuration that it has applied", n.cfg.ID))

@@ -21,6 +21,23 @@ func nextChange(n *view.Node, last uint64) uint64 {
 	return 0
 }
 
+// membersAfterCommitted returns the configuration of a node after it has applied the next change, if that is committed.
+func membersAfterCommitted(n *view.Node) *view.Config {
+	if index := nextChange(n, n.Commit); index != 0 && appliesChanges(n) {
+		return changed(n.Config, n.Log.Entry(index))
+	}
+	return n.Config
+}
+
+// pendingRemoval returns the index of the change in a leader's log that is not applied and removes a member, 0 for none.
+func pendingRemoval(l *view.Node, id view.NodeID) uint64 {
+	index := nextChange(l, l.Log.Last())
+	if index == 0 || changed(l.Config, l.Log.Entry(index)).Has(id) {
+		return 0
+	}
+	return index
+}
+
 // appliesChanges reports whether a node calls ApplyConfChange for its committed changes.
 func appliesChanges(n *view.Node) bool {
 	return !n.Broken.Has(rule.DropConfChangeApply) && (!n.Loop.Own || n.Loop.Has(view.Publish))

@@ -118,7 +118,7 @@ func (o *outlook) disturbs(candidate, id view.NodeID) bool {
 
 // restless returns the nodes whose election timeouts will end again and again, if no leader can commit. The heartbeats of a
 // leader keep the others quiet, unless CheckQuorum makes it step down, or a higher term gets to them. If afterStalls is set,
-// it leaves out the pre-votes during the stall of a leader, which have no lasting effect.
+// it leaves out the pre-votes during the stall of a leader, if they have no lasting effect.
 func (o *outlook) restless(afterStalls bool) map[view.NodeID]bool {
 	restless := map[view.NodeID]bool{}
 	// disturbed has the nodes that get ever higher terms from a restless one. PreVote prevents that.
@@ -149,10 +149,16 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 		if !l.Up || l.Role != view.Leader || disturbed[l.ID] || o.Timing.CheckQuorum && leaderQuorum(&o.View, l).lost() {
 			continue
 		}
-		inTime := afterStalls && o.Timing.PreVote || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
+		inTime := afterStalls && endsPreVotes(o.now, o.now.Node(l.ID)) || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
 		if l == n || hearsHeartbeats(&o.View, l, n) && inTime {
 			return true
 		}
 	}
 	return false
+}
+
+// endsPreVotes reports whether a leader grants no pre-vote in time that has waited for the end of its stall. Its lease
+// makes it ignore them, or the messages of its unfinished Ready arrive before its answers.
+func endsPreVotes(v *view.View, l *view.Node) bool {
+	return v.Timing.PreVote && (v.Timing.CheckQuorum || l.StalledTicks == 0 || hasReadyAhead(l))
 }

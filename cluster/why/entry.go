@@ -321,7 +321,7 @@ func (q *question) application() {
 		q.stagesLeft(view.ApplySnapshot, say.New("in snapshot %d/%d of Ready #%d", r.Snapshot.Term, r.Snapshot.Index, r.Number))
 	case n.Broken.Has(rule.ApplyUncommittedEntries) && q.index <= lastTaken(n):
 		q.Linef("it is not applied: %v applies Entries instead of CommittedEntries, and has saved this entry before", n.ID)
-	case r != nil && slices.ContainsFunc(r.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == q.index }):
+	case r != nil && q.isCommittedIn(r):
 		q.stagesLeft(view.Publish, say.New("in CommittedEntries of Ready #%d", r.Number))
 	default:
 		q.laterReady()
@@ -333,7 +333,9 @@ func (q *question) application() {
 func (q *question) laterReady() {
 	n := q.n
 	limited := q.s.MessageSize < cluster.Defaults().MessageSize
-	switch {
+	switch skipped := q.skippedIn(); {
+	case skipped != nil:
+		q.Linef("it is not applied: %v has skipped it in CommittedEntries of Ready #%d, and raft does not return it again", n.ID, skipped.Number)
 	case n.Ready == nil && !n.ReadyWaiting:
 		q.Linef("it is not applied, and no Ready contains it")
 	case limited && !n.Loop.Has(view.Advance):
@@ -345,6 +347,31 @@ func (q *question) laterReady() {
 	default:
 		q.Linef("it is not applied: it is in a Ready that waits to be taken; try: %s", q.try("ready", n))
 	}
+}
+
+// skippedIn returns the Ready with the entry in CommittedEntries for which the node has called Advance since its start,
+// nil for none.
+func (q *question) skippedIn() *view.Ready {
+	if q.h == nil {
+		return nil
+	}
+	var rd *view.Ready
+	_, e := q.h.Last(q.at, func(step int, e *view.Event) bool {
+		if e.Node != q.n.ID || e.Kind != view.Advanced || step == q.h.Oldest() {
+			return e.Node == q.n.ID && e.Kind == view.Started
+		}
+		rd = q.h.Step(step - 1).View.Node(e.Node).Ready
+		return rd != nil && len(rd.CommittedEntries) > 0 && rd.CommittedEntries[0].Index <= q.index
+	})
+	if e == nil || e.Kind == view.Started || !q.isCommittedIn(rd) {
+		return nil
+	}
+	return rd
+}
+
+// isCommittedIn reports whether the CommittedEntries of a Ready have the entry.
+func (q *question) isCommittedIn(rd *view.Ready) bool {
+	return slices.ContainsFunc(rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == q.index })
 }
 
 // stagesLeft says how many stages the node must run to apply an entry in its current Ready. applies

@@ -18,12 +18,17 @@ func (h *hints) add(command string) {
 	}
 }
 
-// String lists the commands. Those that run the clock come last, because they also deliver messages and finish Readies.
+// lateCommands come after all others, in this order. A Ready can stop its node, and the clock also delivers messages and
+// finishes Readies.
+var lateCommands = []string{"ready", "run"}
+
+// String lists the commands.
 func (h hints) String() string {
-	isRun := func(command string) bool { return strings.HasPrefix(command, "run ") }
-	others := slices.DeleteFunc(slices.Clone(h), isRun)
-	runs := slices.DeleteFunc(slices.Clone(h), func(command string) bool { return !isRun(command) })
-	return strings.Join(append(others, runs...), ", ")
+	rank := func(command string) int {
+		word, _, _ := strings.Cut(command, " ")
+		return slices.Index(lateCommands, word)
+	}
+	return strings.Join(slices.SortedStableFunc(slices.Values(h), func(a, b string) int { return rank(a) - rank(b) }), ", ")
 }
 
 // try returns the hints as the end of a sentence, nil for none.
@@ -57,7 +62,7 @@ func (q *question) takesChange() bool {
 	if l == nil || !q.takesPuts(l) || l.Config.Joint() {
 		return false
 	}
-	hasPendingChange := l.PendingConfIndex > l.Applied || l.Ready != nil || !l.Loop.Has(view.Advance)
+	hasPendingChange := l.PendingConfIndex > min(l.Applied, l.Commit) || l.Ready != nil || !l.Loop.Has(view.Advance)
 	return !hasPendingChange && AvailabilityOf(q.v).State == Available
 }
 

@@ -230,13 +230,17 @@ func (q *question) snapshot(p view.Progress) {
 		return m.Snapshot != nil && m.From == l.ID && m.To == p.ID && m.Term == l.Term
 	}
 	pending := pendingMessages(q.v, never)
-	if i := slices.IndexFunc(pending, isSnapshot); i >= 0 {
+	switch i := slices.IndexFunc(pending, isSnapshot); {
+	case p.Match >= l.Log.Compacted:
+		q.Linef("%v chose a snapshot before it knew that %v has the entries up to index %d; until there is a report about the "+
+			"snapshot, the leader sends no entries", l.ID, p.ID, p.Match)
+	case i >= 0:
 		q.Linef("%v sends it the snapshot at %d, because the leader's log no longer has entry %d; until there is a report "+
 			"about the snapshot, the leader sends no entries", l.ID, pending[i].Snapshot.Index, p.Match+1)
-		return
+	default:
+		q.Linef("it needs a snapshot, because the log of %v no longer has entry %d; until there is a report about the snapshot, "+
+			"the leader sends no entries", l.ID, p.Match+1)
 	}
-	q.Linef("it needs a snapshot, because the log of %v no longer has entry %d; until there is a report about the snapshot, "+
-		"the leader sends no entries", l.ID, p.Match+1)
 }
 
 // probing says why the leader probes the node. It reads the steps back to the one in which the probe began.

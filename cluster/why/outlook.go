@@ -23,8 +23,6 @@ type outlook struct {
 	fates map[view.NodeID]*say.Text
 	// answers has the links on which an answer to a leader is under way, with the highest index that is acknowledged.
 	answers map[view.Link]uint64
-	// outdated has the links on which a leader's message has arrived at a node with a higher term, which can answer.
-	outdated []view.Link
 	// within is the argument of outlookOf.
 	within int
 	// ownLogs has the leaders whose logs are copies.

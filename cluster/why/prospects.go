@@ -91,7 +91,7 @@ func (q *question) changesUnderWay(o *outlook) {
 			continue
 		}
 		if e := then.Log.Entry(then.Applied); e != nil && candidateQuorum(&o.View, n).lost() && o.canWin(then, anyNode) {
-			q.Linef("%v is about to apply the committed %s; then it needs only %s", n.ID, entryOf(then, e.Index), sayMajority(then.Config))
+			q.Linef("when %v has applied %s, it needs only %s", n.ID, entryOf(then, e.Index), sayMajority(then.Config))
 		}
 	}
 }

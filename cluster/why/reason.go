@@ -184,7 +184,11 @@ func (q *question) untilHeartbeat(n *view.Node, why *say.Text) reason {
 	if progressOf(q.leader, n.ID).State == view.StateSnapshot {
 		return q.waitsForReport()
 	}
-	return reason{say.New("%s; %v sends again when %v answers a heartbeat", why, q.leader.ID, n.ID), q.tryHeartbeat(q.leader)}
+	l := q.leader
+	if index := pendingRemoval(l, n.ID); index != 0 {
+		return reason{say.New("%s; %v sends again when %v answers a heartbeat, unless it has applied %s by then", why, l.ID, n.ID, entryOf(l, index)), q.tryHeartbeat(l)}
+	}
+	return reason{say.New("%s; %v sends again when %v answers a heartbeat", why, l.ID, n.ID), q.tryHeartbeat(l)}
 }
 
 // waitsForReport is the reason for a member whose progress is in the state snapshot.

@@ -63,9 +63,9 @@ func (o *outlook) receive(m *view.Message) {
 	case m.From == m.To:
 		return
 	case m.Term < n.Term:
-		if isFromLeader(m) && !o.Obstacle(n.ID, m.From).Lasting() {
-			o.outdated = append(o.outdated, view.Link{From: m.From, To: n.ID})
-		}
+		o.answerOldTerm(m, n)
+		return
+	case isAnswerToLeader(m) && !membersAfterCommitted(n).Has(m.From): // ErrStepPeerNotFound
 		return
 	}
 	if m.Term > n.Term && raisesTerm(o.now, m, n) {
@@ -80,6 +80,15 @@ func (o *outlook) receive(m *view.Message) {
 		o.applyChanges(n)
 	case isAnswerToLeader(m):
 		o.noteAnswer(m)
+	}
+}
+
+// answerOldTerm lets a node answer a leader's message of an old term with its own term. Without PreVote and CheckQuorum,
+// raft ignores such a message in silence.
+func (o *outlook) answerOldTerm(m *view.Message, n *view.Node) {
+	answers := isFromLeader(m) && (o.Timing.PreVote || o.Timing.CheckQuorum)
+	if answers && !o.Obstacle(n.ID, m.From).Lasting() {
+		o.queue = append(o.queue, &view.Message{Type: raftpb.MsgAppResp, From: n.ID, To: m.From, Term: n.Term})
 	}
 }
 

@@ -1,8 +1,6 @@
 package why
 
 import (
-	"slices"
-
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
@@ -56,8 +54,7 @@ func (o *outlook) answersWithHigherTerm(l *view.Node) *view.Node {
 		return nil
 	}
 	for _, n := range o.Nodes {
-		gotOldTerm := slices.Contains(o.outdated, view.Link{From: l.ID, To: n.ID}) && n.Term > l.Term
-		if l.Config.Has(n.ID) && (gotOldTerm || o.Exchange(l.ID, n.ID).Kind == view.TermTooLow) {
+		if l.Config.Has(n.ID) && o.Exchange(l.ID, n.ID).Kind == view.TermTooLow {
 			return n
 		}
 	}

@@ -73,7 +73,7 @@ func installs(n *view.Node) *say.Text {
 	index := n.Log.Compacted
 	if n.Ready != nil && n.Ready.Snapshot != nil {
 		index = n.Ready.Snapshot.Index
-	} else if index <= n.Applied {
+	} else if index <= n.Applied || index <= n.Disk.Snapshot { // a node can take a snapshot without applying its entries
 		return nil
 	}
 	switch {

@@ -166,28 +166,48 @@ func (m *moment) commitsWhile(id view.NodeID, holds func(v *view.View) bool) tri
 	return trial{holds(b.view()) && committed(b.view()), b}
 }
 
-// elects tries whether the schedule alone elects a leader.
-func (m *moment) elects() trial {
-	return remember(m, "elects", func() trial {
+// possibly tries something that a sentence calls possible. If that fails on links with random loss or delays, it tries once
+// more with the luck that the predictions assume: no loss, and the shortest delays.
+func (m *moment) possibly(key string, try func(b *branch) bool) trial {
+	return remember(m, key, func() trial {
 		b := m.branch()
-		elected := func(v *view.View) bool {
-			return v.Step > b.from && slices.ContainsFunc(b.lab.Step(v.Step).Events, func(e view.Event) bool { return isElected(&e) })
+		if happened := try(b); happened || !slices.ContainsFunc(m.v.Links.Rules, isRandom) {
+			return trial{happened, b}
 		}
-		return trial{b.until(m.quietAfter()+patience*m.electionTicks(), elected), b}
+		b = m.branch()
+		for _, r := range m.v.Links.Rules {
+			link, loss := "all", r.LossPercent/100*100
+			if r.Link != (view.Link{}) {
+				link = fmt.Sprintf("%d->%d", r.From, r.To)
+			}
+			b.do("link %s delay=%d loss=%d%%", link, r.MinDelay, loss)
+		}
+		return trial{try(b), b}
 	})
 }
 
-// recovers tries whether the schedule alone leads to a commit of a new entry, or to an election.
+func isRandom(r view.LinkRule) bool { return r.MinDelay < r.MaxDelay || r.LossPercent%100 != 0 }
+
+// elects tries whether the schedule alone can elect a leader.
+func (m *moment) elects() trial {
+	return m.possibly("elects", func(b *branch) bool {
+		elected := func(v *view.View) bool {
+			return v.Step > b.from && slices.ContainsFunc(b.lab.Step(v.Step).Events, func(e view.Event) bool { return isElected(&e) })
+		}
+		return b.until(m.quietAfter()+patience*m.electionTicks(), elected)
+	})
+}
+
+// recovers tries whether the schedule alone can lead to a commit of a new entry, or to an election.
 func (m *moment) recovers() trial {
-	return remember(m, "recovers", func() trial {
-		b := m.branch()
+	return m.possibly("recovers", func(b *branch) bool {
 		b.run(m.quietAfter())
 		for range patience {
 			if b.progresses(m.quietAfter() + m.electionTicks()) {
-				return trial{true, b}
+				return true
 			}
 		}
-		return trial{b.happened(isElected) != nil, b}
+		return b.happened(isElected) != nil
 	})
 }
 
@@ -282,6 +302,9 @@ func (s *statement) winsNow(id view.NodeID, predicted bool) bool {
 func (m *moment) winsWithout(leader, id view.NodeID) trial {
 	b := m.branch()
 	b.do("crash %d", leader)
+	for _, id := range m.v.Where((*view.Node).Starting) {
+		b.do("ready %d", id)
+	}
 	if m.anyStalls() {
 		b.run(m.quietAfter())
 	}

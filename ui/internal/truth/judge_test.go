@@ -19,7 +19,8 @@ import (
 
 var (
 	seedsFlag   = flag.String("seeds", "", "the seeds of the runs, such as 1000-1999")
-	speakerFlag = flag.String("speaker", "", "judge only the speakers whose names begin with this")
+	speakerFlag = flag.String("speaker", "", "judge only the speakers whose names begin with one of these words, such as why,trace")
+	scriptsFlag = flag.String("scripts", "", "judge only the scripts that match this pattern, such as testdata/joint-*")
 	reachFlag   = flag.Bool("reach", false, "fail for a check that no run reaches")
 	workersFlag = flag.Int("workers", 1, "the number of processes that share the seeds")
 )
@@ -65,6 +66,9 @@ func TestEachStatementIsTrue(t *testing.T) {
 	}
 	scripts, _ := filepath.Glob("testdata/*.raft")
 	switch {
+	case *scriptsFlag != "":
+		scripts, _ = filepath.Glob(*scriptsFlag)
+		last = first - 1
 	case *reachFlag: // it needs all of them for the rare sentences
 	case *seedsFlag != "":
 		scripts = nil
@@ -83,7 +87,10 @@ func TestEachStatementIsTrue(t *testing.T) {
 }
 
 func chosenSpeakers() []*speaker {
-	return slices.DeleteFunc(slices.Clone(speakers), func(sp *speaker) bool { return !strings.HasPrefix(sp.name, *speakerFlag) })
+	words := strings.Split(*speakerFlag, ",")
+	return slices.DeleteFunc(slices.Clone(speakers), func(sp *speaker) bool {
+		return !slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(sp.name, word) })
+	})
 }
 
 // judge has the verdict on each kind of statement.
@@ -125,7 +132,11 @@ func (j judge) merge(other judge) {
 
 func (j judge) seeds(first, last int) {
 	for seed := first; seed <= last; seed++ {
-		j.seed(seed)
+		if *huntFlag {
+			j.hunt(seed)
+		} else {
+			j.seed(seed)
+		}
 	}
 }
 
@@ -152,28 +163,21 @@ func (j judge) script(t *testing.T, path string) {
 	j.run(r, steps, func(*speaker) int { return len(steps) })
 }
 
-// seed judges some steps of a seeded run. Half of them are ends of commands, where a user would ask.
+// seed judges some steps of a seeded run.
 func (j judge) seed(seed int) {
-	r := generate(seed)
-	random := rand.New(rand.NewPCG(uint64(seed), 0))
-	var steps []int
+	r, most := generate(seed), 0
 	for _, sp := range chosenSpeakers() {
-		for len(steps) < sp.steps {
-			i := random.IntN(len(r.lines))
-			step := r.lines[i].end
-			if len(steps)%2 == 1 && i > 0 {
-				step -= random.IntN(step - r.lines[i-1].end)
-			}
-			steps = append(steps, step)
-		}
+		most = max(most, sp.steps)
 	}
-	j.run(r, steps, func(sp *speaker) int { return sp.steps })
+	j.run(r, r.someSteps(rand.New(rand.NewPCG(uint64(seed), 0)), most), func(sp *speaker) int { return sp.steps })
 }
 
 // run asks each speaker about the first steps of a list. count returns their number.
 func (j judge) run(r *run, steps []int, count func(*speaker) int) {
 	defer r.session.Close()
-	r.past.Grow(r.lab, r.lab.Len())
+	if len(steps) > 0 {
+		r.past.Grow(r.lab, r.lab.Len())
+	}
 	for i, step := range steps {
 		m := &moment{run: r, at: step, v: &r.lab.Step(step).View, results: map[string]any{}}
 		for _, sp := range chosenSpeakers() {

@@ -3,6 +3,7 @@ package truth
 import (
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -62,6 +63,19 @@ func (r *run) script(step int) (lines []string) {
 		made = l.end
 	}
 	return lines
+}
+
+// someSteps draws steps of the run. Half of them are ends of commands, where a user would ask.
+func (r *run) someSteps(random *rand.Rand, count int) (steps []int) {
+	for len(steps) < count {
+		i := random.IntN(len(r.lines))
+		step := r.lines[i].end
+		if len(steps)%2 == 1 && i > 0 {
+			step -= random.IntN(step - r.lines[i-1].end)
+		}
+		steps = append(steps, step)
+	}
+	return steps
 }
 
 // moment is a step of a run, about which the speakers are asked.

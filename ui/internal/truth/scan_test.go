@@ -50,13 +50,25 @@ func progressOf(leader *view.Node, id view.NodeID) *view.Progress {
 func (m *moment) wasCommitted(term, index uint64) bool {
 	for step := m.at; step >= 0; step-- {
 		for _, n := range m.step(step).Nodes {
-			durable := step == m.at || n.Role != view.Leader || n.Saved() >= index
-			if n.Commit >= index && n.Log.Term(index) == term && durable {
+			if n.Commit < index || n.Log.Term(index) != term {
+				continue
+			}
+			if n.Role != view.Leader || n.Saved() >= index || m.keepsCommit(n.ID, step, index) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// keepsCommit reports whether a node stays up after a step until the moment, or until it has saved an index.
+func (m *moment) keepsCommit(id view.NodeID, step int, index uint64) bool {
+	for ; step <= m.at; step++ {
+		if n := m.step(step).View.Node(id); !n.Up || n.Disk.Snapshot >= index {
+			return n.Up
+		}
+	}
+	return true
 }
 
 // isCut reports whether a link is cut, or leads from one group of a partition to another.

@@ -173,6 +173,16 @@ func (s *statement) appliedAfter(commands ...string) bool {
 	return s.is(trial{applied, b}, true)
 }
 
+// isSkippedForGood checks that the Ready in argument 1 had the entry in its CommittedEntries, and that no later one has.
+func isSkippedForGood(s *statement, n *view.Node) bool {
+	takesIt := func(e *view.Event) bool {
+		return e.Kind == view.Took && e.Node == n.ID &&
+			slices.ContainsFunc(e.Subject.(*view.Ready).CommittedEntries, func(entry raftpb.Entry) bool { return entry.Index == s.index })
+	}
+	last, _ := s.lastEvent(takesIt)
+	return last != nil && last.Subject.(*view.Ready).Number == s.int(1) && s.future().happened(takesIt) == nil
+}
+
 func whyApplicationChecks() checks {
 	unapplied := func(holds func(s *statement, n *view.Node) bool) func(*statement) bool {
 		return func(s *statement) bool { return s.subject().Applied < s.index && holds(s, s.subject()) }
@@ -187,6 +197,7 @@ func whyApplicationChecks() checks {
 			unapplied(func(s *statement, n *view.Node) bool {
 				return n.Broken.Has(rule.ApplyUncommittedEntries) && n.Disk.Last >= s.index
 			})),
+		"it is not applied: %v has skipped it in CommittedEntries of Ready #%d, and raft does not return it again": prediction(unapplied(isSkippedForGood)),
 		"it is not applied: it is in a Ready that waits to be taken; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			return n.ReadyWaiting && s.appliedAfter(s.text(0))
 		})),

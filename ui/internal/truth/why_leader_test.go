@@ -59,13 +59,7 @@ func whyThreatChecks() checks {
 		"messages take up to %d ticks, so an election timeout can end before an answer arrives": fact(func(s *statement) bool {
 			return 2*s.int(0) >= s.electionTicks() && slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay == s.int(0) })
 		}),
-		"if it stopped now, %s could win an election": prediction(func(s *statement) bool {
-			ids := s.nodeIDs(0)
-			t := s.winsWithout(s.leader().ID, ids[s.at%len(ids)])
-			s.void = t.on.overtakenAfter(1)
-			otherWon := t.on.happened(func(e *view.Event) bool { return isElected(e) && slices.Contains(ids, e.Node) }) != nil
-			return t.happened || otherWon && s.anyStalls() // the election timeouts run during a stall
-		}),
+		"if it stopped now, %s could win an election": prediction(hasSuccessor),
 		"if it stopped now, no other node could win an election": prediction(hasNoSuccessor),
 		"it is the only voter, so no other node could take over": prediction(func(s *statement) bool {
 			return slices.Equal(votersOf(s.leader().Config), []view.NodeID{s.leader().ID}) && hasNoSuccessor(s)
@@ -210,6 +204,21 @@ func staysLeader(s *statement) bool {
 	return !s.lab.Settings().CheckQuorum && (end == nil || end.View.Node(s.leader().ID).Term > s.leader().Term)
 }
 
+// hasSuccessor tries one of the nodes in argument 0. If it cannot win after the messages in flight have arrived, the schedule
+// must elect one of them: election timeouts can end during a stall, or before a slow message.
+func hasSuccessor(s *statement) bool {
+	ids, l := s.nodeIDs(0), s.leader()
+	t := s.winsWithout(l.ID, ids[s.at%len(ids)])
+	if !t.happened && (s.anyStalls() || len(s.v.Links.Rules) > 0) {
+		t = s.possibly("successor", func(b *branch) bool {
+			b.do("crash %d", l.ID)
+			return b.until(s.quietAfter()+patience*s.electionTicks(), func(v *view.View) bool { return slices.Contains(ids, v.Leader()) })
+		})
+	}
+	s.void = t.on.overtakenAfter(1)
+	return t.happened
+}
+
 func hasNoSuccessor(s *statement) bool {
 	b := s.branch()
 	b.do("crash %d", s.leader().ID)
@@ -280,11 +289,13 @@ func whyProspectChecks() checks {
 		"start these members; you cannot remove them, because that needs the same quorum": general("stepLeader: a change is an entry", func(s *statement) bool {
 			return s.after("was never started") != nil
 		}),
-		"%v is about to apply the committed %s; then it needs only %s": prediction(func(s *statement) bool {
+		"when %v has applied %s, it needs only %s": prediction(func(s *statement) bool {
 			_, index := s.position(1)
-			b, id := s.branch(), s.nodeID(0)
-			applied := b.until(s.quietAfter()+s.electionTicks(), func(v *view.View) bool { return v.Node(id).Applied >= index })
-			return s.is(trial{applied, b}, true) && majorityOf(b.view().Node(id).Config) == s.text(2)
+			id := s.nodeID(0)
+			t := s.possibly(fmt.Sprint("applies ", id, index), func(b *branch) bool {
+				return b.until(s.quietAfter()+s.electionTicks(), func(v *view.View) bool { return v.Node(id).Applied >= index })
+			})
+			return s.is(t, true) && majorityOf(t.on.view().Node(id).Config) == s.text(2)
 		}),
 		"%s is in the log of %s, but is not applied there; until then, an election there needs %s": general("raft.poll counts in the applied configuration",
 			func(s *statement) bool {

@@ -117,6 +117,14 @@ func whyReplicationChecks() checks {
 		}),
 		"it needs a snapshot, because the log of %v no longer has entry %d; until there is a report about the snapshot, the leader sends no entries": general(
 			"Progress.IsPaused", func(s *statement) bool { return needsSnapshot(s, 1) }),
+		"%v chose a snapshot before it knew that %v has the entries up to index %d; until there is a report about the snapshot, " +
+			"the leader sends no entries": fact(func(s *statement) bool {
+			knewLess := s.anyStep(0, s.at, func(x *view.Step) bool {
+				p := progressOf(x.View.Node(s.nodeID(0)), s.id)
+				return p != nil && p.State == view.StateSnapshot && p.Match < s.number(2)
+			})
+			return progress(s).State == view.StateSnapshot && progress(s).Match == s.number(2) && knewLess
+		}),
 		"%v probes it: the leader sends one MsgApp, and waits for the answer": general("tracker.StateProbe", func(s *statement) bool { return progress(s).State == view.StateProbe }),
 		"its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more": general("Inflights.Full", func(s *statement) bool {
 			return s.int(1) == s.lab.Settings().Inflight && int(progress(s).Inflight) == s.int(1)
@@ -175,9 +183,11 @@ func hasContent(m *view.Message, words string) bool {
 }
 
 // sendsAgain lets the leader send heartbeats, and checks that it sends the member entries or a snapshot after an answer.
-func sendsAgain(s *statement) bool {
+func sendsAgain(s *statement) bool { return s.is(s.sendsAgainOn(), true) }
+
+func (s *statement) sendsAgainOn() trial {
 	l, id := s.nodeID(1), s.nodeID(2)
-	t := remember(s.moment, fmt.Sprint("sends again ", l, id), func() trial {
+	return remember(s.moment, fmt.Sprint("sends again ", l, id), func() trial {
 		b := s.branch()
 		b.do("tick %d %d", l, s.lab.Settings().Heartbeat)
 		b.hurry(noMessage)
@@ -191,7 +201,13 @@ func sendsAgain(s *statement) bool {
 		})
 		return trial{answered == nil || sent != nil || !leads(b.view().Node(l)), b}
 	})
-	return s.is(t, true)
+}
+
+// sendsAgainToMember is sendsAgain, unless the leader applies the entry in argument 3, and that removes the member.
+func sendsAgainToMember(s *statement) bool {
+	_, index := s.position(3)
+	then := s.sendsAgainOn().on.view().Node(s.nodeID(1))
+	return s.holdsEntry(s.node(1), 3) && (sendsAgain(s) || then.Applied >= index && !then.Config.Has(s.nodeID(2)))
 }
 
 func whyReasonChecks() checks {
@@ -226,6 +242,7 @@ func whyReasonChecks() checks {
 		"a Ready of %v waits to be taken":                     fact(func(s *statement) bool { return s.node(0).ReadyWaiting }),
 		"the window of %d messages is full":                   windowFull, "the window of %d messages is full, and %s": windowFull,
 		"%s; %v sends again when %v answers a heartbeat": prediction(sendsAgain),
+		"%s; %v sends again when %v answers a heartbeat, unless it has applied %s by then": prediction(sendsAgainToMember),
 		"the leader has paused its probe":                fact(func(s *statement) bool { return progress(s).State == view.StateProbe && progress(s).Paused }),
 		"no message is in flight": fact(func(s *statement) bool {
 			return !slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return between(s, f) })
