@@ -93,19 +93,19 @@ func (o *outlook) resume(n *view.Node) {
 	}
 }
 
-// outrun makes a leader a follower if a timer ends before it can act.
+// outrun makes a leader a follower if a timer ends before it can act. It still sends what the answers in time have committed.
 func (o *outlook) outrun(l *view.Node) {
-	stepsDown := func(ticks int) {
-		o.Node(l.ID).Role = view.Follower
-		o.setFate(l, say.New("%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)", l.ID, ticks))
+	later := o.Node(l.ID)
+	if isReplacedInStall(o.now, l) {
+		later.Role = view.Follower
+		return
 	}
-	switch {
-	case isReplacedInStall(o.now, l):
-		o.Node(l.ID).Role = view.Follower
-	case o.Timing.CheckQuorum && hearsTooLate(o.now, l):
-		stepsDown(quorumCheckIn(o.now, l))
-	case answersAfterStepDown(o.now, l):
-		stepsDown(stepDownIn(o.now, l))
+	if ticks := failedCheckIn(o.now, l); ticks != never {
+		if later.Role == view.Leader && later.Commit > l.Commit {
+			o.broadcast(later)
+		}
+		later.Role = view.Follower
+		o.setFate(l, say.New("%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)", l.ID, ticks))
 	}
 }
 

@@ -22,7 +22,7 @@ func arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Mess
 	slices.SortStableFunc(inFlight, byArrival)
 	all = make([]*view.Message, 0, 2*len(inFlight)) // an outlook appends the answers
 	for _, f := range inFlight {
-		if inTime(dueIn(v, f)) {
+		if inTime(dueIn(v, f)) && !isLateAnswer(v, f) {
 			all = append(all, f.Message)
 		}
 	}
@@ -38,6 +38,13 @@ func arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Mess
 		}
 	}
 	return all
+}
+
+// isLateAnswer reports whether an answer on a slow link arrives only after its leader has stepped down.
+func isLateAnswer(v *view.View, f view.InFlight) bool {
+	l, arrival := v.Node(f.To), dueIn(v, f)
+	isSlow := arrival > timing(v).Delay
+	return isSlow && l != nil && f.Type == raftpb.MsgAppResp && f.Term == l.Term && arrival >= failedCheckIn(v, l)
 }
 
 // unsentMessages returns the messages of a node's Ready that it has not sent yet. A candidate that has not taken the Ready

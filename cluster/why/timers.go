@@ -84,6 +84,20 @@ func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	})
 }
 
+// failedCheckIn returns when CheckQuorum makes a leader step down although it reaches a quorum, because the answers come
+// too late. It returns never otherwise.
+func failedCheckIn(v *view.View, l *view.Node) int {
+	switch {
+	case !timing(v).CheckQuorum || !l.Up || l.Role != view.Leader:
+		return never
+	case hearsTooLate(v, l):
+		return quorumCheckIn(v, l)
+	case answersAfterStepDown(v, l):
+		return stepDownIn(v, l)
+	}
+	return never
+}
+
 // hearsTooLate reports whether a leader reaches a quorum again, but gets no answers before its next check of the quorum.
 func hearsTooLate(v *view.View, l *view.Node) bool {
 	if passesQuorumCheck(v, l) || leaderQuorum(v, l).lost() {

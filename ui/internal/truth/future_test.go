@@ -118,7 +118,7 @@ func (m *moment) commitsAtOnce(id view.NodeID) trial {
 			return trial{false, b}
 		}
 		b := m.branch()
-		plain := attempt(b, m.quietAfter()+m.electionTicks(), func() { b.until(1, committed) })
+		plain := attempt(b, m.quietAfter()+m.electionTicks()+m.backlogTicks(l), func() { b.until(1, committed) })
 		timerEnded := b.happened(func(e *view.Event) bool {
 			return e.Kind == view.Ticked && e.Subject == view.ElectionTimer && e.Count == 0
 		})
@@ -135,6 +135,11 @@ func (m *moment) commitsAtOnce(id view.NodeID) trial {
 			b.do("tick %d", id)
 		})
 	})
+}
+
+// backlogTicks returns the time that a leader needs to send its whole log, if flow control allows one entry at a time.
+func (m *moment) backlogTicks(l *view.Node) int {
+	return int(l.Log.Last()-l.Log.Compacted) * (2*m.lab.Settings().Delay + m.lab.Settings().Heartbeat)
 }
 
 // dropPreVotes lets each node send its messages, and drops those of pre-votes.
