@@ -43,6 +43,11 @@ func appliesChanges(n *view.Node) bool {
 	return !n.Broken.Has(rule.DropConfChangeApply) && (!n.Loop.Own || n.Loop.Has(view.Publish))
 }
 
+// appliesBeforeCommit reports whether a node applies all entries of its log with its next Ready.
+func appliesBeforeCommit(n *view.Node) bool {
+	return n.Role == view.Leader && n.Broken.Has(rule.ApplyBeforeCommit)
+}
+
 // lastTaken returns the last index that was in the Entries of a Ready whose stage publish is over. A node that applies
 // Entries instead of CommittedEntries never applies the entries up to there again.
 func lastTaken(n *view.Node) uint64 {

@@ -160,5 +160,5 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 // endsPreVotes reports whether a leader grants no pre-vote in time that has waited for the end of its stall. Its lease
 // makes it ignore them, or the messages of its unfinished Ready arrive before its answers.
 func endsPreVotes(v *view.View, l *view.Node) bool {
-	return v.Timing.PreVote && (v.Timing.CheckQuorum || l.StalledTicks == 0 || hasReadyAhead(l))
+	return timing(v).PreVote && (timing(v).CheckQuorum || l.StalledTicks == 0 || hasReadyAhead(l))
 }

@@ -119,6 +119,8 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 	last := n.Commit
 	if n.Broken.Has(rule.ApplyUncommittedEntries) {
 		n.Applied, last = max(n.Applied, lastTaken(o.now.Node(n.ID))), n.Log.Last()
+	} else if appliesBeforeCommit(n) {
+		last = n.Log.Last()
 	}
 	for index := nextChange(n, last); index != 0; index = nextChange(n, last) {
 		e, was := n.Log.Entry(index), n.Config.Has(n.ID)

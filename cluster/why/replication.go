@@ -25,6 +25,9 @@ func (o *outlook) lead(l *view.Node) bool {
 	}
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
+		reconfigured := *o.now.Node(l.ID)
+		reconfigured.Config, reconfigured.Commit = l.Config, l.Commit
+		o.outrun(&reconfigured)
 		return true
 	}
 	leave := raftpb.Entry{Type: raftpb.EntryConfChangeV2}

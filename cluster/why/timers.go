@@ -80,8 +80,15 @@ func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	check := quorumCheckIn(v, l)
 	return l.Config.Majority(func(id view.NodeID) bool {
 		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+roundTrip(v, l.ID, id) < check
-		return id == l.ID || progressOf(l, id).RecentActive || answersInTime || answerInFlight(v, l, id, 0) < check
+		return id == l.ID || isRecentActive(l, id) || answersInTime || answerInFlight(v, l, id, 0) < check
 	})
+}
+
+// isRecentActive reports whether a member counts in the leader's next check of the quorum. A member that the leader has yet
+// to add does (initProgress in confchange.go).
+func isRecentActive(l *view.Node, id view.NodeID) bool {
+	p := progressOf(l, id)
+	return p.RecentActive || p.ID == 0
 }
 
 // failedCheckIn returns when CheckQuorum makes a leader step down although it reaches a quorum, because the answers come

@@ -180,6 +180,9 @@ func (t *teller) blockedPut() *summary.Operation {
 	if o == nil || o.FateAt(t.at) != summary.Pending || o.Asked < t.past.Since(t.at).Step {
 		return nil
 	}
+	if isCommitted := o.Committed > 0 && o.Committed <= t.at; isCommitted {
+		return nil
+	}
 	return o
 }
 

@@ -119,11 +119,8 @@ func (m *moment) commitsAtOnce(id view.NodeID) trial {
 		}
 		b := m.branch()
 		plain := attempt(b, m.quietAfter()+m.electionTicks()+m.backlogTicks(l), func() { b.until(1, committed) })
-		timerEnded := b.happened(func(e *view.Event) bool {
-			return e.Kind == view.Ticked && e.Subject == view.ElectionTimer && e.Count == 0
-		})
 		preVotes := slices.ContainsFunc(m.v.Nodes, func(n *view.Node) bool { return n.Role == view.PreCandidate })
-		if raced := timerEnded != nil || preVotes || b.lostByChance(); plain.happened || !raced {
+		if raced := b.timerEnded() || preVotes || b.lostByChance(); plain.happened || !raced {
 			return plain
 		}
 		b = m.branch()
@@ -135,6 +132,20 @@ func (m *moment) commitsAtOnce(id view.NodeID) trial {
 			b.do("tick %d", id)
 		})
 	})
+}
+
+// timerEnded reports whether an election timeout has ended on the branch. An only voter leads at once then, so its tick has
+// the heartbeat timer.
+func (b *branch) timerEnded() bool {
+	ends := func(e *view.Event) bool {
+		return e.Kind == view.Ticked && e.Subject == view.ElectionTimer && e.Count == 0 || isElected(e)
+	}
+	for step := b.from + 1; step < b.lab.Len(); step++ {
+		if s := b.lab.Step(step); s.Kind == view.KindTick && hasEvent(s, ends) {
+			return true
+		}
+	}
+	return false
 }
 
 // backlogTicks returns the time that a leader needs to send its whole log, if flow control allows one entry at a time.

@@ -257,12 +257,12 @@ func stageSkipChecks() checks {
 	}
 	return checks{
 		"The stage %v is skipped: %s.": fact(func(s *statement) bool { return !slices.Contains(s.lastReady().Plan, s.args[0].(view.Stage)) }),
-		"skipped: %s":                  fact(func(s *statement) bool { return len(s.subject().Loop.Stages()) < len(view.Stages()) }),
+		"skipped: %s":                  fact(lacksAStage),
 		"the node's Ready loop does not have this stage": fact(func(s *statement) bool {
 			if stage := s.drawing().stage; stage != view.NoStage {
 				return !slices.Contains(s.lastReady().taken.Loop.Stages(), stage)
 			}
-			return len(s.subject().Loop.Stages()) < len(view.Stages())
+			return lacksAStage(s)
 		}),
 		"no Snapshot in this Ready":   lacks(func(r *lastReady) bool { return r.Snapshot == nil }),
 		"no Entries and no HardState": lacks(func(r *lastReady) bool { return len(r.Entries) == 0 && raft.IsEmptyHardState(r.Hard) }),
@@ -306,4 +306,13 @@ func stagePurposeChecks() checks {
 		})
 	}
 	return all
+}
+
+// lacksAStage reports whether the loop that has taken the shown Ready lacks a stage.
+func lacksAStage(s *statement) bool {
+	n := s.subject()
+	if r := s.lastReady(); r != nil {
+		n = r.taken
+	}
+	return len(n.Loop.Stages()) < len(view.Stages())
 }

@@ -59,7 +59,7 @@ func whyThreatChecks() checks {
 		"messages take up to %d ticks, so an election timeout can end before an answer arrives": fact(func(s *statement) bool {
 			return 2*s.int(0) >= s.electionTicks() && slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay == s.int(0) })
 		}),
-		"if it stopped now, %s could win an election": prediction(hasSuccessor),
+		"if it stopped now, %s could win an election":            prediction(hasSuccessor),
 		"if it stopped now, no other node could win an election": prediction(hasNoSuccessor),
 		"it is the only voter, so no other node could take over": prediction(func(s *statement) bool {
 			return slices.Equal(votersOf(s.leader().Config), []view.NodeID{s.leader().ID}) && hasNoSuccessor(s)

@@ -241,9 +241,9 @@ func whyReasonChecks() checks {
 		"%v has not finished Ready #%d; the next stage is %v": fact(func(s *statement) bool { return s.node(0).Ready.Number == s.int(1) && s.node(0).Stage == s.args[2] }),
 		"a Ready of %v waits to be taken":                     fact(func(s *statement) bool { return s.node(0).ReadyWaiting }),
 		"the window of %d messages is full":                   windowFull, "the window of %d messages is full, and %s": windowFull,
-		"%s; %v sends again when %v answers a heartbeat": prediction(sendsAgain),
+		"%s; %v sends again when %v answers a heartbeat":                                   prediction(sendsAgain),
 		"%s; %v sends again when %v answers a heartbeat, unless it has applied %s by then": prediction(sendsAgainToMember),
-		"the leader has paused its probe":                fact(func(s *statement) bool { return progress(s).State == view.StateProbe && progress(s).Paused }),
+		"the leader has paused its probe":                                                  fact(func(s *statement) bool { return progress(s).State == view.StateProbe && progress(s).Paused }),
 		"no message is in flight": fact(func(s *statement) bool {
 			return !slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return between(s, f) })
 		}),
