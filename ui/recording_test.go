@@ -214,6 +214,13 @@ func TestARecordingOfAnotherProgramHasNoReport(t *testing.T) {
 	s.shows("this is a recording")
 }
 
+// The leader of the recording sends a round every 50 ms, and nothing else for 3.7 seconds.
+func TestARecordingOfAnotherProgramFoldsItsHeartbeats(t *testing.T) {
+	s := openIncident(t, 120, 40, "../../recorder/testdata/3.6/stuck")
+	s.press("4", "}")
+	s.shows("3.7 s later", "73 rounds of heartbeats", "(O unfolds)")
+}
+
 func TestOnlyRecordingsHaveAReport(t *testing.T) {
 	s := open(t, 120, 40)
 	s.press("9")

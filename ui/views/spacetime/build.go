@@ -26,8 +26,9 @@ type builder struct {
 	// another process can be late.
 	early []int
 	folds folds
-	// rounds is the number of folded rounds of heartbeats since the last row.
-	rounds int
+	// rounds is the number of folded rounds of heartbeats since the last row, and lastRound the Ready of the last one.
+	rounds    int
+	lastRound readyID
 
 	// The other fields describe the last row.
 
@@ -198,10 +199,12 @@ func (b *builder) addQuiet(s *view.Step, ticks int) {
 // longPause is the shortest time without steps that a recording shows as a row.
 const longPause = time.Second
 
-// addPause adds a row that stands for the time before step s if nothing was logged for long.
+// addPause adds a row that stands for the time before step s if nothing was logged for long, or only folded rounds of
+// heartbeats.
 func (b *builder) addPause(s *view.Step) {
-	if pause := b.since(s); pause >= longPause && b.previous != nil {
-		b.rows = append(b.rows, row{kind: quiet, first: s.View.Step, last: s.View.Step, after: b.previous, pause: pause})
+	if pause := b.since(s); (pause >= longPause || b.rounds > 0) && b.previous != nil {
+		b.rows = append(b.rows, row{kind: quiet, first: s.View.Step, last: s.View.Step, after: b.previous, pause: pause, rounds: b.rounds})
+		b.rounds = 0
 	}
 }
 

@@ -2,6 +2,7 @@ package spacetime
 
 import (
 	"slices"
+	"time"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -19,6 +20,8 @@ type folds struct {
 	// trips has the messages that were sent in the range, in that order. index has their positions by ID.
 	trips []trip
 	index map[int]int
+	// early has the messages that ended before any step sent them. The steps of another process can be late.
+	early []trip
 }
 
 // trip is what became of a message in a range of steps.
@@ -40,22 +43,25 @@ const (
 	minSameWay = 3
 )
 
-// foldsOf returns the folds of the steps from..to. It folds nothing if some steps can be missing: in a recording, and with
-// nodes of other processes. The selected message always keeps its arrow.
+// mayFold reports whether the diagram of a frame has folds. Log files get none, because they lack most steps.
+func mayFold(f *frame.Frame) bool { return !f.Unfolded && (!f.Recorded() || f.Unknown().Foreign()) }
+
+// foldsOf returns the folds of the steps from..to. The selected message always keeps its arrow.
 func foldsOf(f *frame.Frame, from, to int) folds {
-	if f.Unfolded || f.Recorded() || slices.ContainsFunc(f.Step(to).Nodes, func(n *view.Node) bool { return n.Remote }) {
+	if !mayFold(f) {
 		return folds{}
 	}
 	keep := -1
 	if selected := f.Cursors[frame.SpaceTimePane]; selected.Kind == frame.Message {
 		keep = int(selected.Number)
 	}
+	secondHand := f.Recorded() || f.Step(to).View.HasRemote()
 	size := (to - from) / 3 // a message takes at least that many steps, unless it is lost
 	fs := folds{trips: make([]trip, 0, size), index: make(map[int]int, size)}
 	idleFrom := 0 // the first trip since the last step that was not idle
 	for i := from; i <= to; i++ {
 		s := f.Step(i)
-		idle := isIdle(s)
+		idle := isIdle(s) && (!secondHand || isComplete(s, f.Step(max(i-1, from))))
 		if !idle {
 			foldRounds(fs.trips[idleFrom:], keep)
 		}
@@ -69,8 +75,17 @@ func foldsOf(f *frame.Frame, from, to int) folds {
 			idleFrom = len(fs.trips)
 		}
 	}
-	fs.foldSameWays(f.At, keep)
+	if !secondHand { // the ticks of such steps do not say how long a message took
+		fs.foldSameWays(f.At, keep)
+	}
 	return fs
+}
+
+// isComplete reports whether a step of a recording or of a cluster with other processes has everything that happened since
+// the step before it. This is not known while a node is unobserved, or after a long time without steps.
+func isComplete(s, before *view.Step) bool {
+	paused := time.Duration(s.Time()-before.Time()) >= longPause
+	return !paused && !slices.ContainsFunc(s.Nodes, (*view.Node).Unobserved)
 }
 
 // trip returns the trip of a message, nil if it was not sent in the range.
@@ -90,16 +105,26 @@ func (fs *folds) hides(m *view.Message) bool {
 // add notes the messages that a step sends, and those that arrive or are lost in it.
 func (fs *folds) add(s *view.Step) {
 	for _, m := range sentIn(s) {
+		t := trip{Message: m, end: never, endTick: never}
+		if i := slices.IndexFunc(fs.early, func(t trip) bool { return t.ID == m.ID }); i >= 0 {
+			t = fs.early[i]
+			fs.early = slices.Delete(fs.early, i, i+1)
+		}
+		t.sent, t.sentTick = s.View.Step, s.Tick
 		fs.index[m.ID] = len(fs.trips)
-		fs.trips = append(fs.trips, trip{Message: m, sent: s.View.Step, sentTick: s.Tick, end: never, endTick: never})
+		fs.trips = append(fs.trips, t)
 	}
 	for i := range s.Events {
 		e := &s.Events[i]
 		lost := e.Kind == view.Lost || e.Kind == view.Dropped
-		if m, ok := e.Subject.(*view.Message); ok && (lost || e.Kind == view.Delivered) {
-			if t := fs.trip(m.ID); t != nil {
-				t.end, t.endTick, t.lost = s.View.Step, s.Tick, lost
-			}
+		m, ok := e.Subject.(*view.Message)
+		if !ok || !lost && e.Kind != view.Delivered {
+			continue
+		}
+		if t := fs.trip(m.ID); t != nil {
+			t.end, t.endTick, t.lost = s.View.Step, s.Tick, lost
+		} else if sender := s.View.Node(m.From); sender != nil && sender.Watched {
+			fs.early = append(fs.early, trip{Message: m, end: s.View.Step, endTick: s.Tick, lost: lost})
 		}
 	}
 }
@@ -129,16 +154,11 @@ func foldRounds(trips []trip, keep int) {
 		return
 	}
 	trips = trips[first:] // earlier answers belong to a round that has arrows
-	rounds, lastTick := 0, -1
-	for i := range trips {
-		if t := &trips[i]; t.Type == raftpb.MsgHeartbeat && t.sentTick != lastTick {
-			rounds, lastTick = rounds+1, t.sentTick
-		}
-	}
+	rounds, lastBegins := countRounds(trips)
 	if rounds <= minRounds {
 		return
 	}
-	for len(trips) > 0 && trips[0].sentTick < lastTick {
+	for len(trips) > 0 && trips[0].sent < lastBegins {
 		n := 1
 		for n < len(trips) && trips[n].sent == trips[0].sent {
 			n++
@@ -149,6 +169,22 @@ func foldRounds(trips []trip, keep int) {
 		}
 		trips = trips[n:]
 	}
+}
+
+// countRounds returns the number of rounds in trips that begin with a heartbeat, and the step in which the last one
+// begins. A round begins whenever the link of the first heartbeat has another one. Ticks would not do, because a
+// recording has none.
+func countRounds(trips []trip) (rounds, lastBegins int) {
+	first := trips[0].Message
+	lastBegins = -1
+	for i := range trips {
+		t := &trips[i]
+		repeats := t.Type == raftpb.MsgHeartbeat && t.From == first.From && t.To == first.To
+		if repeats && t.sent != lastBegins {
+			rounds, lastBegins = rounds+1, t.sent
+		}
+	}
+	return rounds, lastBegins
 }
 
 // way is what the messages of one arrow have in common. They are also on the same sides of the shown step, so that no
@@ -164,7 +200,7 @@ type way struct {
 // foldSameWays folds each message that follows another one on the same way while that one is in flight. at is the shown
 // step, and keep the ID of a message that must not be folded.
 func (fs *folds) foldSameWays(at, keep int) {
-	heads := make(map[way]int, len(fs.trips)) // the positions of the last messages with arrows
+	heads := map[way]int{} // the positions of the last messages with arrows
 	headOf := make([]int, len(fs.trips))
 	for i := range fs.trips {
 		t := &fs.trips[i]

@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"pgregory.net/rapid"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -42,6 +43,41 @@ func TestTheRoundOfTheShownStepHasArrows(t *testing.T) {
 				t.Fatalf("#%d is in flight at step %d, but has no arrow", m.ID, f.At)
 			}
 		}
+	}
+}
+
+// elsewhere returns a frame in which the leader n1 has sent ten rounds of heartbeats from another process. Each of its send
+// stages is recorded after the first heartbeat has arrived.
+func elsewhere(t *testing.T, watched bool) *frame.Frame {
+	f := frametest.Of(t, frame.SpaceTimePage, "cluster", "settle", "campaign 1", "settle", "run 10")
+	steps := make([]view.Step, f.Newest+1)
+	for i := range steps {
+		steps[i] = *f.Step(i)
+		leader := *steps[i].Nodes[0]
+		leader.Remote, leader.Watched = true, watched
+		steps[i].Nodes = append([]*view.Node{&leader}, steps[i].Nodes[1:]...)
+	}
+	for i := range steps {
+		if s := steps[i]; s.Kind == view.KindDeliver && s.Message.Type == raftpb.MsgHeartbeat && s.Node == 2 {
+			sent := slices.IndexFunc(steps, func(o view.Step) bool { return slices.Contains(sentIn(&o), s.Message) })
+			steps[i], steps[sent] = steps[sent], s
+			steps[i].View.Step, steps[sent].View.Step = i, sent
+		}
+	}
+	f.Step = func(i int) *view.Step { return &steps[i] }
+	return f
+}
+
+func TestTheHeartbeatsOfAWatchedLeaderAreFolded(t *testing.T) {
+	got := drawn(elsewhere(t, true), 100, 60)
+	if !strings.Contains(got, " 9 rounds of heartbeats ") || strings.Count(got, " Hb ") != 2 {
+		t.Errorf("want one row for nine rounds, and the two arrows of the last one:\n%s", got)
+	}
+}
+
+func TestNothingIsFoldedWhileANodeIsUnobserved(t *testing.T) {
+	if got := drawn(elsewhere(t, false), 100, 60); strings.Contains(got, "rounds") {
+		t.Errorf("the diagram folds heartbeats that may have changed n1:\n%s", got)
 	}
 }
 

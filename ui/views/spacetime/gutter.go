@@ -63,7 +63,11 @@ func (g gutter) drawTimes(p *picture, c grid.Canvas) {
 		y, row := p.y(r)+1, &p.rows[r]
 		switch row.kind {
 		case quiet:
-			c.Right(g.tick, y, paint.Warn, p.f.F("%s later", lasted(row.pause)))
+			style := paint.Warn
+			if row.rounds > 0 { // the cluster was not silent
+				style = paint.Faint
+			}
+			c.Right(g.tick, y, style, p.f.F("%s later", lasted(row.pause)))
 			continue
 		case present:
 			g.drawPresent(p, c, y)

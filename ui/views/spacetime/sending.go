@@ -12,7 +12,7 @@ import (
 // send adds the arrows of the messages that a send stage gives to the network. The network can lose
 // messages in the same step.
 func (b *builder) send(s *view.Step) {
-	lane, messages := b.laneOf(s.Node), b.withArrows(sentIn(s))
+	lane, messages := b.laneOf(s.Node), b.withArrows(s)
 	for i := range s.Events { // a recording does not know whether a lost message was sent
 		if m, ok := s.Events[i].Subject.(*view.Message); ok && b.recorded && s.Events[i].Kind == view.Lost && !slices.Contains(messages, m) {
 			messages = append(slices.Clip(messages), m)
@@ -45,31 +45,53 @@ func (b *builder) send(s *view.Step) {
 
 // sentIn returns the messages that a step gave to the network, nil if it is no send stage.
 func sentIn(s *view.Step) []*view.Message {
+	if rd := sentReady(s); rd != nil {
+		return rd.Messages
+	}
+	return nil
+}
+
+// sentReady returns the Ready whose messages a step gave to the network, nil if it is no send stage.
+func sentReady(s *view.Step) *view.Ready {
 	if s.Kind != view.KindStage || s.Stage != view.Send {
 		return nil
 	}
 	for i := range s.Events {
 		if rd, ok := s.Events[i].Subject.(*view.Ready); ok && s.Events[i].Kind == view.Sent {
-			return rd.Messages
+			return rd
 		}
 	}
 	return nil
 }
 
 // withArrows returns the messages of a send stage that need an arrow: those that are not folded, and have not already
-// arrived. It counts the stage as a folded round if it has a folded heartbeat.
-func (b *builder) withArrows(messages []*view.Message) []*view.Message {
+// arrived. It counts the Ready as a folded round if it has a folded heartbeat.
+func (b *builder) withArrows(s *view.Step) []*view.Message {
+	messages := sentIn(s)
 	needsNone := func(m *view.Message) bool { return b.folds.hides(m) || slices.Contains(b.early, m.ID) }
 	if !slices.ContainsFunc(messages, needsNone) {
 		return messages
 	}
 	if slices.ContainsFunc(messages, func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && b.folds.hides(m) }) {
-		b.rounds++
+		b.countRound(readyID{s.Node, sentReady(s).Number})
 	}
 	if !slices.ContainsFunc(messages, func(m *view.Message) bool { return !needsNone(m) }) {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(messages), needsNone)
+}
+
+// readyID identifies a Ready.
+type readyID struct {
+	node   view.NodeID
+	number int
+}
+
+// countRound counts the heartbeats of a Ready as one round. A recording can have a send stage for each of them.
+func (b *builder) countRound(rd readyID) {
+	if rd != b.lastRound {
+		b.rounds, b.lastRound = b.rounds+1, rd
+	}
 }
 
 // launch adds the arrow of a message that was sent in a row and a step, and returns its index. If

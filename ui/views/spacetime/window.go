@@ -65,11 +65,28 @@ const stepsPerRow = 6
 // in both directions, unless this needs more steps than a screen may read.
 func read(f *frame.Frame, step, width, rows int) *diagram {
 	few := rows * stepsPerRow
-	d := build(f, firstStep(f, step, few), min(step+few, f.Newest), width)
-	if row := d.rowOf(step); row < rows && d.from > f.Oldest || row+rows >= len(d.rows) && !d.newest {
-		d = build(f, firstStep(f, step, frame.LookBack*3/4), min(step+frame.LookBack/2, f.Newest), width)
+	from, to := firstStep(f, step, few), min(step+few, f.Newest)
+	if !mayFold(f) || !seemsIdle(f, from, to) {
+		d := build(f, from, to, width)
+		row := d.rowOf(step)
+		enoughAbove, enoughBelow := row >= rows || d.from == f.Oldest, row+rows < len(d.rows) || d.newest
+		if enoughAbove && enoughBelow {
+			return d
+		}
 	}
-	return d
+	return build(f, firstStep(f, step, frame.LookBack*3/4), min(step+frame.LookBack/2, f.Newest), width)
+}
+
+// seemsIdle looks at some of the steps from..to, and reports whether they have only heartbeats. Then the folded steps
+// fill few rows, and it would be a waste to build their diagram.
+func seemsIdle(f *frame.Frame, from, to int) bool {
+	const every = 16
+	for i := from; i <= to; i += every {
+		if !isIdle(f.Step(i)) {
+			return false
+		}
+	}
+	return true
 }
 
 // firstStep returns the first step of a diagram that has about back steps before the given one. If
