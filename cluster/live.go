@@ -152,7 +152,7 @@ func (l *Live) disconnect(id view.NodeID) {
 	for i := 0; i < len(l.net.InFlight()); i++ {
 		f := l.net.InFlight()[i]
 		if f.To == id || l.net.Transit(f.ID).Sender == id {
-			l.loseOnWire(i, say.New("%v is down", id))
+			l.loseOnWire(i, l.absence(id))
 			i--
 		}
 	}

@@ -168,7 +168,7 @@ func (l *Lab) giveToRaft(i int, raw raftpb.Message) error {
 	step := view.Step{Kind: view.KindDeliver, Node: msg.To, Message: msg}
 	to := l.memberUp(msg.To)
 	if to == nil {
-		l.lost(msg, say.New("%v is down", msg.To), true)
+		l.lost(msg, l.absence(msg.To), true)
 		return l.record(step)
 	}
 	to.traffic.Received[msg.Type]++
@@ -195,6 +195,14 @@ func (l *Lab) memberUp(id view.NodeID) *member {
 		return m
 	}
 	return nil
+}
+
+// absence says why a node that is not up gets no message. id can be any number.
+func (l *Lab) absence(id view.NodeID) *say.Text {
+	if m := l.members.get(id); m != nil && m.removed {
+		return say.New("%v was removed and has stopped", id)
+	}
+	return say.New("%v is down", id)
 }
 
 // send sends the messages of a node's Ready.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"raftviz/cluster/node"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -65,7 +64,7 @@ func (l virtualTime) sent(view.NodeID) {
 	i := len(l.net.InFlight()) - 1
 	if m := l.net.InFlight()[i].Message; l.memberUp(m.To) == nil {
 		l.net.Remove(i)
-		l.lost(m, say.New("%v is down", m.To), true)
+		l.lost(m, l.absence(m.To), true)
 	}
 }
 

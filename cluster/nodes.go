@@ -93,7 +93,7 @@ func (l *Lab) up(command string, id view.NodeID) (*member, error) {
 		return nil, say.Errorf("%s: %v is still starting; \"ready %d\" runs the rest of its start", command, id, id)
 	}
 	if m.node == nil {
-		return nil, say.Errorf("%s: %v is down; these nodes are up: %s", command, id, l.names(isUp))
+		return nil, say.Errorf("%s: %s; these nodes are up: %s", command, l.absence(id), l.names(isUp))
 	}
 	return m, nil
 }
@@ -186,7 +186,11 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 	if l.nextUp(l.round) == nil {
 		l.round = 0 // no node is left to tick in this round
 	}
-	l.abandon(say.New("%v went down", m.id), func(r *view.Request) bool { return r.Node == m.id })
+	why := say.New("%v went down", m.id)
+	if m.removed {
+		why = l.absence(m.id)
+	}
+	l.abandon(why, func(r *view.Request) bool { return r.Node == m.id })
 	m.now = view.Node{ID: m.id, Failure: failure, Removed: m.removed, CrashAt: m.crash.at, FailDiskAt: m.failDisk, Broken: m.broken, Loop: m.now.Loop}
 	l.recorder.change(&m.now)
 	recovered, err := l.dir.Inspect(m.id)

@@ -42,7 +42,7 @@ func (l *Live) post(by view.NodeID, i int) {
 		l.matcher.add(f.Message, true, f.ID)
 		l.net.Remove(i)
 	case l.memberUp(f.To) == nil:
-		l.loseOnWire(i, say.New("%v is down", f.To))
+		l.loseOnWire(i, l.absence(f.To))
 	case f.Due != view.OnWire:
 		l.net.Postpone(i, view.OnWire)
 	}

@@ -8,8 +8,10 @@ import (
 )
 
 func TestNoViewCallsARemovedNodeDown(t *testing.T) {
-	s := open(t, 120, 40, "cluster seed=1", "until leader == 3", "settle", "remove 1", "settle", "run 2")
-	s.press("alt+1")
+	s := open(t, 120, 40, "cluster seed=1", "until leader == 3", "settle", "remove 1", "until node(3).commit == 5", "tick 3", "ready 3")
+	s.do("delay MsgHeartbeat 1", "run 2")
+	s.press("alt+1", "8")
+	s.shows("n1 was removed and has stopped") // the reason why a heartbeat is lost
 	for p := range frame.Pages {
 		s.press(strconv.Itoa(int(p) + 1))
 		s.hides(`n1 is down|n1 . (down|crashed)`)
