@@ -1,6 +1,10 @@
 package frame
 
-import "raftviz/ui/grid"
+import (
+	"slices"
+
+	"raftviz/ui/grid"
+)
 
 // only returns an arrangement that gives the whole space to one pane.
 func only(p Pane) arrangement {
@@ -94,6 +98,9 @@ const (
 // minMessages is the least height that shows more than one message.
 const minMessages = 3
 
+// bareArrows is the height of two arrows without a caption. A long lesson leaves no more below the boxes.
+const bareArrows = 2
+
 // target is a height that a section grows to if there are enough rows.
 type target struct {
 	section, height int
@@ -116,6 +123,8 @@ var (
 		{ready, fieldRows + LoopRows, true}, {nodes, 13, false}, {messages, 14, false}, {ready, 24, false}, {nodes, 22, false},
 		{ready, 1000, false},
 	}
+	// With two rows of boxes, the messages need a row for the names of their lines, and a row of the boxes costs two.
+	twoRowTargets = []target{{ready, partRows, true}, {messages, 5, false}}
 	littleTargets = []target{{nodes, 7, false}, {messages, 4, false}, {messages, 5, false}, {nodes, 8, false}, {messages, 100, false}}
 )
 
@@ -125,10 +134,14 @@ func arrangeCluster(body grid.Rect, count int, panes *[Panes]grid.Rect) {
 	rows, narrow := fewestRows(body.W, count)
 	heights, targets := [sections]int{nodes: flatBoxHeight, messages: minMessages}, targets
 	switch {
+	case body.H == voteBoxHeight+bareArrows && rows == 1:
+		heights[messages], targets = bareArrows, littleTargets
 	case body.H < littlePage:
 		targets = littleTargets
 	case wide:
 		targets = wideTargets
+	case rows > 1:
+		targets = slices.Concat(twoRowTargets, targets)
 	}
 	left := body.H - rows*heights[nodes] - heights[messages]
 	for _, t := range targets {
@@ -148,7 +161,7 @@ func arrangeCluster(body grid.Rect, count int, panes *[Panes]grid.Rect) {
 	}
 	panes[NodesPane], body = above(body, rows*heights[nodes])
 	if rows > 1 && heights[ready] == partRows {
-		// A tall status covers the last rows. The list of messages can scroll, but the parts keep their places.
+		// A tall status covers the last rows. The messages can do with fewer, but the parts keep their places.
 		panes[FieldsPane], panes[MessagesPane] = above(body, partRows)
 		return
 	}
@@ -224,7 +237,11 @@ func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 		panes[StagesPane], panes[SourcePane] = halves(body)
 	case stacks:
 		body, panes[SourcePane] = above(body, body.H-codeRows)
-		panes[FieldsPane], panes[StagesPane] = above(body, body.H/2)
+		fields := body.H / 2
+		if body.W < FullWidth-gap { // the notes of the stages need several rows each
+			fields = max(body.H*2/5, fieldRows)
+		}
+		panes[FieldsPane], panes[StagesPane] = above(body, fields)
 	default:
 		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), partRows))
 		panes[StagesPane], panes[SourcePane] = beside(body, body.W-codeWidth-gap)
@@ -367,7 +384,10 @@ func (p Page) minHeight(width, nodes int) int {
 		return 0
 	case ClusterPage:
 		rows, _ := fewestRows(width, max(nodes, 1))
-		return max(rows*minBoxHeight, voteBoxHeight) + minMessages
+		if rows == 1 {
+			return voteBoxHeight + bareArrows
+		}
+		return rows*minBoxHeight + minMessages
 	}
 	return minPage
 }

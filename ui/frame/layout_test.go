@@ -30,7 +30,7 @@ func TestClusterPageDividesTheScreen(t *testing.T) {
 		{80, 24, 4, 4, 6, 5, 2, 0},
 		{80, 24, 5, 5, 6, 5, 2, 0},
 		{80, 24, 7, 7, 6, 5, 2, 0},
-		{80, 24, 9, 5, 5, 3, 0, 0},
+		{80, 24, 9, 5, 4, 5, 0, 0},
 		{44, 40, 3, 3, 9, 12, 2, 7},
 		{50, 60, 7, 4, 9, 12, 2, 18},
 		{120, 40, 3, 3, 9, 10, 2, 7},
@@ -247,8 +247,12 @@ func TestViewsKeepTheirPanesBelowALesson(t *testing.T) {
 	}
 	for nodes := 1; nodes <= 9; nodes++ {
 		for lesson := 1; lesson <= 20; lesson++ {
+			least := minMessages
+			if rows, _ := fewestRows(80, nodes); rows == 1 {
+				least = bareArrows // the lines hang from the boxes, and need no names
+			}
 			for pane, r := range panes(ClusterPage, nodes, lesson) {
-				if r.H < 0 || Pane(pane) == MessagesPane && !r.Empty() && r.H < minMessages {
+				if r.H < 0 || Pane(pane) == MessagesPane && !r.Empty() && r.H < least {
 					t.Errorf("with %d nodes and a lesson of %d rows, %v has %d rows", nodes, lesson, Pane(pane), r.H)
 				}
 			}

@@ -64,7 +64,7 @@ func next(lead *view.Node) uint64 {
 
 // half returns the acknowledgements of one set of voters.
 func half(lead *view.Node, voters []view.NodeID) Half {
-	h := Half{Need: len(voters)/2 + 1}
+	h := Half{Need: len(voters)/2 + 1, Acks: make([]view.Progress, 0, len(voters))}
 	for _, id := range voters {
 		ack := view.Progress{ID: id}
 		if i := slices.IndexFunc(lead.Progress, func(p view.Progress) bool { return p.ID == id }); i >= 0 {

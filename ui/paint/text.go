@@ -102,6 +102,23 @@ func Heading(c grid.Canvas, focused bool, title []Piece, right ...Piece) grid.Ca
 	return c.Sub(grid.Rect{X: 0, Y: 1, W: w, H: c.H() - 1})
 }
 
+// TitleRoom returns the number of columns that a heading of that width has for its title, beside the pieces at its right.
+func TitleRoom(width int, right []Piece) int {
+	if right == nil {
+		return width - 5
+	}
+	return width - 8 - Width(right)
+}
+
+// Beside returns the pieces for the right end of a heading if they do not cut its title, and nil otherwise. width is that
+// of the heading.
+func Beside(width int, title []Piece, right ...Piece) []Piece {
+	if Width(title) > TitleRoom(width, right) {
+		return nil
+	}
+	return right
+}
+
 // Bar draws a line from column x to the column before end. The first part of the line is thick and
 // has the given style. The length of this part is now/limit of the line, but at least one column if
 // now is above 0.

@@ -51,6 +51,21 @@ func (s State) Words(in lang.Language) []string {
 	return words
 }
 
+// Word returns the longest word for the state that fits in width columns, "" if none does.
+func (s State) Word(in lang.Language, width int) string {
+	if s.removed {
+		if word := in.F("%s (removed)", s.words[0]); grid.Width(word) <= width {
+			return word
+		}
+	}
+	for _, w := range s.words {
+		if word := in.T(string(w)); grid.Width(word) <= width {
+			return word
+		}
+	}
+	return ""
+}
+
 var (
 	removed         = State{Glyph: "–", Style: Dim, words: []say.Word{"removed"}}
 	leaderElsewhere = State{Glyph: "☆", Style: Leader, words: []say.Word{"leader elsewhere", "elsewhere"}}

@@ -75,3 +75,20 @@ func TestABoxShowsNoPartOfAJointConfiguration(t *testing.T) {
 		t.Errorf("the box of n1 does not say that its configuration is joint:\n%s", screen)
 	}
 }
+
+func TestTwoRowsOfBoxesInALowWindowKeepTheArrowsAndTheClient(t *testing.T) {
+	f := sending(t, 9)
+	column(t, smallest(f), `n1 +n2 +n3 .* n9`)
+	column(t, smallest(f), `├.*MsgApp x=1 ●·*▷│`)
+	column(t, smallest(f), `put x=1 ╌+┤ client waits`)
+}
+
+func TestMessagesTravelBelowALongLesson(t *testing.T) {
+	f := sending(t, 3)
+	l := frame.Compute(frame.Screen{W: 80, H: 24, Nodes: 3, Page: frame.ClusterPage, Lesson: 20})
+	g := grid.New(80, 24)
+	for _, p := range []frame.Pane{frame.NodesPane, frame.MessagesPane} {
+		panes[p](f, g.Canvas().Sub(l.Panes[p]))
+	}
+	column(t, g.Render(grid.Plain()), `(?s)vote n1.*MsgApp x=1 ●·*▷│.*MsgApp x=1 ●·*▷│`)
+}

@@ -139,8 +139,8 @@ func TestVotesFillUpWhenRaftElects(t *testing.T) {
 
 func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
 	answered := []string{"put x 1", "ready 3", "deliver 3->1", "ready 1"}
-	column(t, smallest(ledByN3(t, answered...)), "entry 5 acks ■□ 1 of 2")
-	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "entry 5 acks ■■ quorum")
+	column(t, smallest(ledByN3(t, answered...)), "entry 5 ■□ 1 of 2 acks")
+	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "entry 5 ■■ quorum")
 }
 
 func TestEveryNodeShowsItsTimer(t *testing.T) {

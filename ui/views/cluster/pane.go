@@ -197,12 +197,10 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 
 // role returns the symbol and the longest word of a state that fit in room columns, or only one of the two.
 func (p *pane) role(s paint.State, room int) string {
-	words := s.Words(p.f.Language)
-	for _, w := range words {
-		if len("* ")+grid.Width(w) <= room {
-			return s.Glyph + " " + w
-		}
+	if word := s.Word(p.f.Language, room-len("* ")); word != "" {
+		return s.Glyph + " " + word
 	}
+	words := s.Words(p.f.Language)
 	if short := words[len(words)-1]; grid.Width(short) <= room || p.narrowest >= minTermWidth {
 		return grid.Clip(short, room)
 	}

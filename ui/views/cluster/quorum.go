@@ -65,7 +65,8 @@ func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.Node
 		}
 	}
 	style, words := paint.Warn, strings.Join(counts, " & ")
-	if p.n.Config.Majority(agrees) {
+	agreed := p.n.Config.Majority(agrees)
+	if agreed {
 		style, words = paint.Good, p.f.T("quorum")
 	}
 	room := c.W() - p.valueColumn(label)
@@ -73,13 +74,17 @@ func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.Node
 	if p.slim() && paint.Width(value) > room {
 		value = []paint.Piece{paint.In(style, strings.Join(numbers, "&"))}
 	}
-	if subject != "" {
-		after, before := paint.Label(p.f.T(" for ")+subject), subject+" "+label
-		if paint.Width(value)+grid.Width(after.Text) <= room {
-			value = append(value, after)
-		} else if p.valueColumn(before)+paint.Width(value) <= c.W() && len(value) > 1 {
-			label = before
+	after := paint.Label(p.f.T(" for ") + subject)
+	spareBehindSubject := c.W() - p.valueColumn(subject) - paint.Width(value)
+	switch {
+	case subject == "":
+	case paint.Width(value)+grid.Width(after.Text) <= room:
+		value = append(value, after)
+	case len(value) > 1 && spareBehindSubject >= 0: // "entry 5 acks" would read as five of them
+		if !agreed && spareBehindSubject > grid.Width(label) {
+			value = append(value, paint.Label(" "+label))
 		}
+		label = subject
 	}
 	p.labelled(c, label, value...)
 }

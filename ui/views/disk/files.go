@@ -21,7 +21,7 @@ const (
 	maxTableWidth = 100 // in a wider table the columns would be far apart
 	minGapHeight  = 14  // the least height of a pane with a blank row below the summary
 	minFullWidth  = 64  // a narrower pane has no sizes, and only the sign of each state
-	minNamesWidth = 52  // a narrower pane has only the values of a HardState
+	bytesWidth    = 6
 )
 
 // Draw draws the selected node's files: the snapshots, and the WAL's segments with their
@@ -38,15 +38,20 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if narrow {
 		state.Title, state.Width = "", 1
 	}
-	t := files{f, l, narrow, paint.NewTable(min(body.W(), maxTableWidth),
-		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(l.Records))), 3), Right: true},
-		paint.Column{Title: f.T("record"), Width: len("  HardState")}, paint.Column{Title: f.T("content")},
-		paint.Column{Title: f.T("bytes"), Width: 6, Right: true, Hidden: narrow}, state)}
+	const contentColumn = 2
+	columns := []paint.Column{
+		{Title: "#", Width: max(len(fmt.Sprint(len(l.Records))), 3), Right: true},
+		{Title: f.T("record"), Width: len("  HardState")}, {Title: f.T("content")},
+		{Title: f.T("bytes"), Width: bytesWidth, Right: true, Hidden: narrow}, state,
+	}
+	t := files{f: f, l: l, narrow: narrow, Table: paint.NewTable(min(body.W(), maxTableWidth), columns...)}
+	t.contentWidth = columns[contentColumn].Width + 1 // a cell can use one of the blanks after it
 	t.Head(body)
+	rows := len(l.Snapshots) + len(l.Segments) + len(l.Records)
 	f.List(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}), frame.List{
-		Pane: frame.FilesPane, Len: len(l.Snapshots) + len(l.Segments) + len(l.Records), Chosen: t.chosen(), Tail: true,
-		Item: t.item, Draw: t.row,
+		Pane: frame.FilesPane, Len: rows, Chosen: t.chosen(), Tail: true, Item: t.item, Draw: t.row,
 	})
+	t.cut.Draw(body, 1+rows+1)
 }
 
 // asOf returns a text with the step that the files are from. While the cluster plays, it can differ from the shown one. A
@@ -132,6 +137,9 @@ type files struct {
 	// narrow is set below minFullWidth.
 	narrow bool
 	*paint.Table
+	// contentWidth is the room for the content of a record beside the widest size. cut has the contents that did not fit.
+	contentWidth int
+	cut          paint.Footnotes
 }
 
 // at returns what row i shows: a snapshot file, a segment, or the record with that index.
@@ -244,11 +252,19 @@ func (t *files) record(c grid.Canvas, i int) {
 		text = paint.Term(r.Term)
 	}
 	content := t.f.Say(r.Text)
-	if c.W() < minNamesWidth && r.Kind == "HardState" { // the summary names term, vote and commit in this order
-		content = fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
+	bytes, room := fmt.Sprint(r.Bytes), t.contentWidth
+	if !t.narrow {
+		room += bytesWidth - len(bytes)
+	}
+	if r.Kind == "HardState" && grid.Width(content) > room { // the summary names term, vote and commit in this order
+		values := fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
+		content = grid.Fit(room, strings.ReplaceAll(content, ", ", " "), values)
+	}
+	if grid.Width(content) > room {
+		t.cut.Add(paint.In(paint.Faint, fmt.Sprint("#", i+1)), content)
 	}
 	t.Row(c, paint.CellOf(paint.Faint, fmt.Sprint(i+1)), paint.Cell{paint.In(paint.Good, mark), paint.In(kind, t.f.Say(r.Kind))},
-		paint.CellOf(text, content), paint.CellOf(paint.Dim, fmt.Sprint(r.Bytes)), t.durability(r.Where, r.Used))
+		paint.CellOf(text, content), paint.CellOf(paint.Dim, bytes), t.durability(r.Where, r.Used))
 }
 
 // durability returns a cell that says whether data is fsynced, in the operating system's cache, or

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -53,6 +54,9 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 		text = value // the key and the value distinguish entries, "put" does not
 	}
 	c.Within(x, 0, end-x, style, text)
+	if e := col.Log.Entry(i); e != nil && text != "" && grid.Width(text) > end-x {
+		s.cut.Add(paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d", e.Term, i)), s.f.EntryText(e))
+	}
 	if !col.Up {
 		c.Restyle(paint.Fade)
 	}
@@ -72,7 +76,8 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 	case arriving != nil:
 		return arriving.Type.String() + " #" + strconv.Itoa(arriving.ID)
 	case i > 0 && i == col.Log.Compacted:
-		return s.f.F("up to %d/%d", col.Log.CompactedTerm, i)
+		room := s.width - s.tile.Width() - len("   ") // a blank before the text, and two after it
+		return grid.Fit(room, s.f.F("up to %d/%d", col.Log.CompactedTerm, i), fmt.Sprintf("%d/%d", col.Log.CompactedTerm, i))
 	}
 	return ""
 }

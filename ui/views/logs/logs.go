@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	noteRows        = 2  // the rows of the note below the logs
+	noteRows        = 2  // the least rows of the note below the logs
 	minNoteHeight   = 16 // the least height of a pane with a note
 	maxColumnWidth  = 48 // in a wider column the marks would be far from the entry
 	minWordsWidth   = 20 // the least width of a column that has the content and the word of a mark
@@ -47,6 +47,8 @@ type sheet struct {
 	labelled bool
 	// arriving has the messages that carry entries of the visible rows.
 	arriving map[place]*view.Message
+	// cut has the entries that are too long for their cells.
+	cut paint.Footnotes
 }
 
 // column is one node's log.
@@ -96,7 +98,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 			body.Right(s.gutter-1, 1+y, m.style, f.Say(m.word))
 		}
 	}
-	paint.Heading(c, f.Focus == frame.LogsPane, title, s.legend(c.W()-paint.Width(title)-9)...)
+	paint.Heading(c, f.Focus == frame.LogsPane, title, paint.Beside(c.W(), title, s.legend(c.W()-paint.Width(title)-9)...)...)
 	if count == 0 {
 		body.Text(s.gutter, headingRows, paint.Faint, f.T("all logs are empty"))
 		return
@@ -106,7 +108,8 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	s.drawWalls(body.Sub(grid.Rect{W: body.W(), H: headingRows + shown}))
 	if c.H() >= minNoteHeight {
 		below := min(1+headingRows+shown+1, c.H()-noteRows)
-		paint.Paragraph(c, 3, below, c.W()-1, noteRows, s.note()...)
+		below = paint.Paragraph(c, 3, below, c.W()-1, c.H()-below, s.note()...)
+		s.cut.Draw(c, below)
 	}
 }
 

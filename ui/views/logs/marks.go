@@ -82,12 +82,7 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	x := title.Text(0, 0, style, start)
 	x = title.Within(x, 0, s.width-x-1, paint.Strong, s.f.Node(col.ID))
 	state := paint.StateOf(col.Node)
-	var words []string
-	for _, w := range state.Words(s.f.Language) {
-		words = append(words, " "+state.Glyph+" "+w)
-	}
-	words = append(words, " "+state.Glyph, state.Glyph, "")
-	x = title.Text(x, 0, state.Style, grid.Fit(s.width-x-grid.Width(term)-1, words...))
+	x = title.Text(x, 0, state.Style, s.role(state, s.width-x-grid.Width(term)-1))
 	x = title.Text(x, 0, paint.Term(col.Term), term)
 	title.Text(x, 0, style, " ")
 	room := s.room(col, c)
@@ -113,6 +108,14 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	if !col.Up {
 		room.Restyle(paint.Fade)
 	}
+}
+
+// role returns the sign and the word of a state after a blank, or as much of them as fits in room columns.
+func (s *sheet) role(state paint.State, room int) string {
+	if word := state.Word(s.f.Language, room-len(" * ")); word != "" {
+		return " " + state.Glyph + " " + word
+	}
+	return grid.Fit(room, " "+state.Glyph, state.Glyph, "")
 }
 
 // headingMarks returns the marks of each row of the headings, for a pane of that height. If two words do not fit in a

@@ -36,7 +36,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		about.selected = v.Messages[chosen].Message
 	}
 	rows, side, lines := divide(grid.Rect{W: c.W(), H: max(c.H()-1, 0)}, len(v.Messages), about)
-	body := paint.Heading(c, f.Focus == frame.MessagesPane, title(f, f.Top(&list, rows.H), rows.H), links(f.Language, v.Links)...)
+	body := drawHeading(f, c, f.Top(&list, rows.H), rows.H)
 	if about.full && links(f.Language, v.Links) != nil {
 		if matrix := about.matrix(); len(lines)+1+len(matrix) <= side.H {
 			lines = append(append(lines, nil), matrix...)
@@ -70,14 +70,20 @@ func item(f *frame.Frame, m view.InFlight) frame.Item {
 	return frame.Item{Kind: frame.Message, Number: uint64(m.ID), Step: f.At}
 }
 
-// title returns the number of messages, which of them are visible, and which clients wait. top is
-// the first visible message, and rows the number of rows for messages.
-func title(f *frame.Frame, top, rows int) []paint.Piece {
-	ps := inFlight(f)
+// drawHeading draws the heading of the list: the number of messages, which of them are visible, which clients wait, and the
+// faults of the network. top is the first visible message, and rows the number of rows for messages. With little room it
+// leaves out the clients, and then what the faults are. It returns the canvas below the heading.
+func drawHeading(f *frame.Frame, c grid.Canvas, top, rows int) grid.Canvas {
+	count := inFlight(f)
 	if n := len(f.View().Messages); n > rows && rows > 0 {
-		ps[1].Text = f.F(" · %d–%d of %d", top+1, top+rows, n)
+		count[1].Text = f.F(" · %d–%d of %d", top+1, top+rows, n)
 	}
-	return append(ps, waiting(f)...)
+	faults := links(f.Language, f.View().Links)
+	if faults != nil && paint.Beside(c.W(), count, faults...) == nil {
+		faults = []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, f.T("network"))}
+	}
+	title := paint.Fitting(paint.TitleRoom(c.W(), faults), count, waiting(f))
+	return paint.Heading(c, f.Focus == frame.MessagesPane, title, faults...)
 }
 
 // inFlight returns two pieces with the number of messages.
@@ -154,7 +160,9 @@ func Content(in lang.Language, m *view.Message) []paint.Piece {
 	} else if m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp {
 		ps = append(ps, paint.In(paint.Good, in.T("  granted")))
 	}
-	if len(m.Entries) > 0 {
+	if len(m.Entries) == 1 && m.Type == raftpb.MsgProp { // the leader gives the entry its position
+		ps = append(ps, paint.In(paint.Append, "  + "), paint.Plain(in.Say(view.SayData(&m.Entries[0]))))
+	} else if len(m.Entries) > 0 {
 		ps = append(ps, paint.In(paint.Append, "  + "), paint.Plain(in.Say(paint.EntryList(m.Entries))))
 	}
 	if s := m.Snapshot; s != nil {

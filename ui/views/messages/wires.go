@@ -11,8 +11,8 @@ import (
 
 // Heights of the pane.
 const (
-	minWires     = 3 // two arrows and the caption
-	minOwnRows   = 7 // the client has a row of its own, and there is one for the names of the lines
+	minWires     = 3 // two arrows, or one and the names of the lines, and the caption
+	minOwnRows   = 7 // the client has a row of its own
 	minExplained = 9 // the selected message has its fields and its explanation below the arrows
 	minLanes     = 3 // the lanes that they leave
 )
@@ -45,8 +45,11 @@ type post struct {
 func drawWires(f *frame.Frame, c grid.Canvas, chosen int) bool {
 	posts, hang := postsFor(f, c)
 	w, top := wires{f, posts}, 0
-	if len(posts) == 0 || c.H() < minWires || slices.ContainsFunc(f.View().Messages, func(m view.InFlight) bool { return !w.joins(m.Message) }) {
+	if len(posts) == 0 || slices.ContainsFunc(f.View().Messages, func(m view.InFlight) bool { return !w.joins(m.Message) }) {
 		return false
+	}
+	if c.H() < minWires {
+		return hang && c.H() > 1 && w.drawBare(c)
 	}
 	if !hang {
 		top++
@@ -78,6 +81,18 @@ func drawWires(f *frame.Frame, c grid.Canvas, chosen int) bool {
 	return true
 }
 
+// drawBare draws an arrow in each row of a pane that has no room for a caption. It draws nothing and returns false if a
+// message would have no lane, because nothing could say so.
+func (w wires) drawBare(c grid.Canvas) bool {
+	lanes, hidden, ok := lanesAt(w.Frame, c.H())
+	if !ok || hidden > 0 {
+		return false
+	}
+	w.drawPosts(c, c.H())
+	w.drawLanes(c, lanes)
+	return true
+}
+
 // drawLanes draws an arrow in each row, and adds the areas of the messages in flight.
 func (w wires) drawLanes(c grid.Canvas, lanes []arrow) {
 	var ends [2]frame.Item
@@ -106,7 +121,7 @@ func (w wires) drawLanes(c grid.Canvas, lanes []arrow) {
 }
 
 // postsFor returns a post for each box that was drawn. If all boxes touch the pane, the posts hang below their middles.
-// Otherwise they are spread over the pane and need names, or there are none if the pane is too low for those.
+// Otherwise they are spread over the pane and need names, or there are none if the pane is too narrow for those.
 func postsFor(f *frame.Frame, c grid.Canvas) (posts []post, hang bool) {
 	pane, hang := c.OnScreen(grid.Rect{W: c.W(), H: c.H()}), true
 	posts = make([]post, 0, view.MaxNodes)
@@ -120,7 +135,7 @@ func postsFor(f *frame.Frame, c grid.Canvas) (posts []post, hang bool) {
 	if hang {
 		return posts, true
 	}
-	if c.H() < minOwnRows || f.Recorded() || c.W() < len(posts)*(f.NodeWidth()+2) {
+	if f.Recorded() || c.W() < len(posts)*(f.NodeWidth()+2) {
 		return nil, false
 	}
 	for i := range posts {

@@ -32,8 +32,12 @@ type group struct {
 func configRows(f *frame.Frame, width int) (rows []row) {
 	var groups []group
 	lead := f.View().Node(f.View().Leader())
+	var last *view.Node
+	var text []paint.Piece
 	for _, n := range f.Nodes() {
-		text := appliedConfig(f.Language, n, lead)
+		if !shareConfig(n, last) {
+			text, last = appliedConfig(f.Language, n, lead), n
+		}
 		i := slices.IndexFunc(groups, func(g group) bool { return slices.Equal(g.text, text) })
 		if i < 0 {
 			i, groups = len(groups), append(groups, group{text: text})
@@ -60,6 +64,16 @@ func configRows(f *frame.Frame, width int) (rows []row) {
 		rows = append(rows, paragraph...)
 	}
 	return rows
+}
+
+// shareConfig reports whether two nodes run as usual with the same configuration, so that one text describes both. b can
+// be nil.
+func shareConfig(a, b *view.Node) bool {
+	usual := func(n *view.Node) bool { return n.Up && !n.Removed && n.Unknown == 0 && !n.Remote }
+	if b == nil || !usual(a) || !usual(b) {
+		return false
+	}
+	return a.Config != nil && b.Config != nil && a.Config.AutoLeave == b.Config.AutoLeave && sameMembers(a.Config, b.Config)
 }
 
 // selectedOr returns the selected node if ids has it, else the first node of ids.

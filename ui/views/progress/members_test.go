@@ -86,7 +86,7 @@ func TestTrackShowsTheProgressInTheLog(t *testing.T) {
 		{0, view.Progress{State: view.StateProbe, Next: 1}, 10, "log, empty:"},
 	} {
 		lead := leading(tt.entries, tt.p)
-		track := newTrack(&view.View{}, lead, tt.columns)
+		track := newTrack(&frame.Frame{Step: func(int) *view.Step { return &view.Step{} }}, lead, tt.columns)
 		got := strings.TrimSpace(track.label(lang.English) + ": " + text(track.cell(&lead.Progress[1])))
 		if got != tt.want {
 			t.Errorf("%d entries, %+v: the track is %q, want %q", tt.entries, tt.p, got, tt.want)
@@ -109,7 +109,7 @@ func TestTheTrackFollowsTheMessages(t *testing.T) {
 	} {
 		f := frametest.Of(t, frame.ProgressPage, append(start, tt.lines...)...)
 		lead := f.View().Node(1)
-		track := newTrack(f.View(), lead, 20)
+		track := newTrack(f, lead, 20)
 		if got := text(track.cell(&lead.Progress[1])); got != tt.want {
 			t.Errorf("after %q the track is %q, want %q", tt.lines, got, tt.want)
 		}

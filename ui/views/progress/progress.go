@@ -40,7 +40,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	whole := legend(f.Language, c.W()-4)
 	legendIsCut := paint.Width(whole) > paint.Width(right)
 	if len(ls) > 1 {
-		right = []paint.Piece{paint.In(paint.Warn, f.F("%v leads term %d: see below", ls[1].ID, ls[1].Term))}
+		right = paint.Beside(c.W(), title, paint.In(paint.Warn, f.F("%v leads term %d: see below", ls[1].ID, ls[1].Term)))
 	}
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	facts := quorum(f, lead)

@@ -2,6 +2,7 @@ package progress
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"raftviz/ui/frame"
@@ -80,5 +81,15 @@ func TestManyNodes(t *testing.T) {
 			f.Cursors[frame.ConfigPane] = frame.Item{Kind: frame.Configuration, Node: 1}
 			check(t, f)
 		})
+	}
+}
+
+func TestAnEntryThatTheLeaderHasLeftOutIsNotSent(t *testing.T) {
+	f := frametest.Of(t, frame.ProgressPage, "cluster", "settle", "campaign 1", "settle",
+		"loop all save-wal append-storage publish advance", "put y 2", "settle", "loop all default")
+	g := grid.New(80, 12)
+	Draw(f, g.Canvas())
+	if got := g.Render(grid.Plain()); strings.Count(got, "■■■■· ") != 2 {
+		t.Errorf("want entry 5 to be not sent to n2 and n3:\n%s", got)
 	}
 }

@@ -1,7 +1,11 @@
 package progress
 
 import (
+	"slices"
+
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -17,6 +21,8 @@ import (
 type track struct {
 	view *view.View
 	lead *view.Node
+	// withholds is set if the leader sends nothing, or has ever left out a message of a Ready.
+	withholds bool
 	// first is the index at which the first column begins.
 	first uint64
 	// columns is the number of columns, and perColumn the number of entries in each.
@@ -25,10 +31,12 @@ type track struct {
 
 // newTrack returns a track with at most maxColumns columns. It covers the end of the leader's log,
 // including the match indexes of all members.
-func newTrack(v *view.View, lead *view.Node, maxColumns int) track {
+func newTrack(f *frame.Frame, lead *view.Node, maxColumns int) track {
 	last := lead.Log.Last()
 	room := uint64(max(maxColumns, 1))
-	t := track{view: v, lead: lead, first: last + 1 - min(room, last)}
+	t := track{view: f.View(), lead: lead, first: last + 1 - min(room, last)}
+	breached := slices.ContainsFunc(f.Breaches, func(b *view.Breach) bool { return b.Node == lead.ID && b.Obligation == rule.SendAll })
+	t.withholds = breached || !lead.Loop.Has(view.Send)
 	for _, p := range lead.Progress {
 		t.first = min(t.first, p.Match)
 	}
@@ -81,7 +89,7 @@ func (t *track) cell(p *view.Progress) paint.Cell {
 // when it prepares a message. So while the leader can have messages that it has not sent, sent looks for the entry
 // in the messages in flight and in the member's log.
 func (t *track) sent(p *view.Progress) uint64 {
-	prepared := t.lead.ReadyWaiting || t.lead.Ready != nil || !t.lead.Loop.Has(view.Send)
+	prepared := t.lead.ReadyWaiting || t.lead.Ready != nil || t.withholds
 	if p.State == view.StateReplicate && !prepared {
 		return p.Next - 1
 	}

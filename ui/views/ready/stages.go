@@ -22,7 +22,7 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	}
 	title := []paint.Piece{paint.In(paint.Title, f.T("stages"))}
 	if f.Page == frame.DiskPage || f.Zoom == frame.StagesPane { // the pane of the fields is not shown
-		title = v.title(titleRoom(c.W(), nil))
+		title = v.title(paint.TitleRoom(c.W(), nil))
 	}
 	body := paint.Heading(c, f.Focus == frame.StagesPane, title)
 	switch {
@@ -45,6 +45,9 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	if body.H() >= 2*frame.LoopRows {
 		rows += 2 // for long notes
 	}
+	if body.H() >= minGapsHeight {
+		rows = max(rows, min(v.listHeight(body.W()), body.H()))
+	}
 	v.list(body.Sub(grid.Rect{W: body.W(), H: rows}))
 	v.explain(body.Sub(grid.Rect{Y: rows, W: body.W(), H: body.H() - rows}))
 }
@@ -59,6 +62,10 @@ func (v *readyView) drawRow(c grid.Canvas) {
 	}
 	switch {
 	case v.rd != nil:
+		if places := flow(v.rd.Plan, c.W()-4, glyphWidth); height(places) > 1 && height(places) <= c.H() {
+			v.names(c)
+			return
+		}
 		v.line(c)
 		if c.H() > 2 {
 			v.explain(c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
@@ -72,18 +79,16 @@ func (v *readyView) drawRow(c grid.Canvas) {
 
 // names draws the stages of the plan side by side in a narrow pane, and explains the chosen one below them.
 func (v *readyView) names(c grid.Canvas) {
-	x, y := 3, 0
-	for _, s := range v.rd.Plan {
-		if x+2+len(s.String()) > c.W() {
-			x, y = 3, y+1
-		}
-		l := looks[v.state(s)]
-		x = v.name(c, c.Text(x, y, l.mark, l.glyph+" "), y, s) + 2
+	places := flow(v.rd.Plan, c.W()-3, glyphWidth)
+	for _, p := range places {
+		l := looks[v.state(p.Stage)]
+		v.name(c, c.Text(3+p.x, p.y, l.mark, l.glyph+" "), p.y, p.Stage)
 	}
 	if plan := v.rd.Plan; len(plan) > 0 {
 		v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(plan[0]), v.stageItem(plan[len(plan)-1])}
 	}
-	v.explain(c.Sub(grid.Rect{Y: y + 1, W: c.W() + 1, H: c.H() - y - 1}))
+	rows := max(height(places), 1)
+	v.explain(c.Sub(grid.Rect{Y: rows, W: c.W() + 1, H: c.H() - rows}))
 }
 
 // noteColumn is the column in which the notes of the stages begin.
@@ -113,10 +118,7 @@ func (v *readyView) purposes(c grid.Canvas) {
 func (v *readyView) list(c grid.Canvas) {
 	width := c.W() - noteColumn - 1
 	skips := v.skipped(width)
-	spare, y := c.H()-len(v.rd.Plan), 0 // spare is the number of rows for long notes
-	if len(skips) > 0 {
-		spare -= skips[len(skips)-1].y + 1
-	}
+	spare, y := c.H()-len(v.rd.Plan)-height(skips), 0 // spare is the number of rows for long notes
 	for _, s := range v.rd.Plan {
 		l, note := looks[v.state(s)], v.note(s)
 		lines := grid.Wrap(note, width)
@@ -149,29 +151,54 @@ func (v *readyView) list(c grid.Canvas) {
 	v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(all[0]), v.stageItem(all[len(all)-1])}
 }
 
+// listHeight returns the number of rows in which list draws all notes whole, in a pane of that width.
+func (v *readyView) listHeight(paneWidth int) int {
+	width := paneWidth - noteColumn - 1
+	rows := height(v.skipped(width))
+	for _, s := range v.rd.Plan {
+		rows += len(grid.Wrap(v.note(s), width))
+	}
+	return rows
+}
+
 // place is the place of a stage's name among other names.
 type place struct {
 	view.Stage
 	x, y int
 }
 
-// skipped returns the skipped stages, side by side in rows of the given width.
-func (v *readyView) skipped(width int) (places []place) {
-	if v.rd.IsStart() {
-		return nil
-	}
+// glyphWidth is the width of the sign before the name of a stage, with its blank.
+const glyphWidth = 2
+
+// flow places stages side by side in rows of the given width. Each name has prefix columns before it.
+func flow(stages []view.Stage, width, prefix int) []place {
+	places := make([]place, 0, len(stages))
 	x, y := 0, 0
-	for _, s := range view.Stages() {
-		if v.state(s) != skipped {
-			continue
-		}
-		if x > 0 && x+len(s.String()) > width {
+	for _, s := range stages {
+		length := prefix + len(s.String())
+		if x > 0 && x+length > width {
 			x, y = 0, y+1
 		}
 		places = append(places, place{s, x, y})
-		x += len(s.String()) + 2
+		x += length + 2
 	}
 	return places
+}
+
+// height returns the number of rows that the result of flow fills.
+func height(places []place) int {
+	if len(places) == 0 {
+		return 0
+	}
+	return places[len(places)-1].y + 1
+}
+
+// skipped returns the skipped stages, side by side in rows of the given width.
+func (v *readyView) skipped(width int) []place {
+	if v.rd.IsStart() {
+		return nil
+	}
+	return flow(slices.DeleteFunc(slices.Clone(view.Stages()), func(s view.Stage) bool { return v.state(s) != skipped }), width, 0)
 }
 
 // name draws the name of a stage that can be selected, and returns the column after it.

@@ -38,15 +38,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		}
 		right = append(f.MoreRows(hidden), right...)
 	}
-	paint.Heading(c, f.Focus == frame.FieldsPane, v.title(titleRoom(c.W(), right)), right...)
-}
-
-// titleRoom returns the number of columns that paint.Heading has for a title beside the pieces on its right.
-func titleRoom(width int, right []paint.Piece) int {
-	if right == nil {
-		return width - 5
-	}
-	return width - 8 - paint.Width(right)
+	paint.Heading(c, f.Focus == frame.FieldsPane, v.title(paint.TitleRoom(c.W(), right)), right...)
 }
 
 // firstClauses returns as many clauses of a text as fit a width, and at least one.
@@ -161,16 +153,20 @@ type row struct {
 	*field
 	// item is the index of the entry or message, -1 for the field itself.
 	item int
+	// line is a part of the content of an entry or message that has several rows, nil for one row. continues is set in all
+	// of these rows but the first.
+	line      []paint.Piece
+	continues bool
 }
 
 // table draws the rows, and returns the number of those below the visible ones.
 func (v *readyView) table(c grid.Canvas) (hidden int) {
-	rows := v.rows()
+	rows := v.wrapped(v.rows(), c)
 	cursor := v.Cursors[frame.FieldsPane]
 	cursor.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	top := v.List(c, frame.List{
 		Pane: frame.FieldsPane, Len: len(rows),
-		Chosen: slices.IndexFunc(rows, func(r row) bool { return v.item(r) == cursor }),
+		Chosen: slices.IndexFunc(rows, func(r row) bool { return !r.continues && v.item(r) == cursor }),
 		Item:   func(i int) frame.Item { return v.item(rows[i]) },
 		Draw: func(c grid.Canvas, i int) {
 			if r := rows[i]; r.item < 0 {
@@ -191,22 +187,52 @@ func (v *readyView) rows() []row {
 	for i := range fields {
 		d := &fields[i]
 		if i < parts || d.value != nil {
-			rows = append(rows, row{d, -1})
+			rows = append(rows, row{field: d, item: -1})
 		} else {
-			empty = append(empty, row{d, -1})
+			empty = append(empty, row{field: d, item: -1})
 		}
 		if v.Page == frame.ReadyPage || v.Zoom == frame.FieldsPane {
 			for k := range len(d.entries) + len(d.messages) {
-				items = append(items, row{d, k})
+				items = append(items, row{field: d, item: k})
 			}
 		}
 	}
 	return slices.Concat(rows, items, empty)
 }
 
+// wrapped gives the spare rows of a canvas to the entries and messages that are too long for one row.
+func (v *readyView) wrapped(rows []row, c grid.Canvas) []row {
+	for i := 0; i < len(rows) && len(rows) < c.H(); i++ {
+		r := rows[i]
+		if r.item < 0 || r.continues {
+			continue
+		}
+		lines := paint.Lines(c.W()-1-contentColumn(c.W(), r.label()), v.content(r)...)
+		if more := c.H() - len(rows); len(lines) > 1+more {
+			lines = append(lines[:more], joined(lines[more:])) // it is cut when it is drawn
+		}
+		rows[i].line = lines[0]
+		for k, line := range lines[1:] {
+			rows = slices.Insert(rows, i+1+k, row{r.field, r.item, line, true})
+		}
+	}
+	return rows
+}
+
+// joined returns lines as one, with blanks between them.
+func joined(lines [][]paint.Piece) []paint.Piece {
+	all := lines[0]
+	for _, line := range lines[1:] {
+		all = slices.Concat(all, text(" "), line)
+	}
+	return all
+}
+
 // item returns the field, entry or message of a row as an item that can be selected.
 func (v *readyView) item(r row) frame.Item {
 	switch {
+	case r.continues:
+		return frame.Item{}
 	case r.item < 0:
 		return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: r.name}
 	case r.entries != nil:
@@ -220,16 +246,27 @@ func (v *readyView) item(r row) frame.Item {
 	return t
 }
 
-// drawItem draws an entry or a message with its place in the field: "Messages[0]".
+// label returns the place of an entry or a message in its field: "Messages[0]".
+func (r row) label() string { return fmt.Sprintf("%s[%d]", r.name, r.item) }
+
+// drawItem draws the row of an entry or a message.
 func (v *readyView) drawItem(c grid.Canvas, r row) {
-	name := fmt.Sprintf("%s[%d]", r.name, r.item)
-	c.Text(3, 0, paint.Faint, name)
-	x := contentColumn(c.W(), name)
+	label, line := r.label(), r.line
+	if !r.continues {
+		c.Text(3, 0, paint.Faint, label)
+	}
+	if line == nil {
+		line = v.content(r)
+	}
+	paint.Write(c, contentColumn(c.W(), label), 0, c.W()-1, line...)
+}
+
+// content describes the entry or message of a row.
+func (v *readyView) content(r row) []paint.Piece {
 	if r.messages == nil {
-		paint.Write(c, x, 0, c.W()-1, v.entry(&r.entries[r.item])...)
-		return
+		return v.entry(&r.entries[r.item])
 	}
 	m := r.messages[r.item]
-	content := []paint.Piece{paint.Label(fmt.Sprintf("#%d ", m.ID)), paint.In(paint.MessageStyle(m), m.Type.String()), paint.Plain(" → " + v.Node(m.To))}
-	paint.Write(c, x, 0, c.W()-1, append(content, messages.Content(v.Language, m)...)...)
+	head := []paint.Piece{paint.Label(fmt.Sprintf("#%d ", m.ID)), paint.In(paint.MessageStyle(m), m.Type.String()), paint.Plain(" → " + v.Node(m.To))}
+	return append(head, messages.Content(v.Language, m)...)
 }
