@@ -45,6 +45,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=kv", "key/k", "k 0"},
 		{"view=kv", "request/1", "put k=0"},
 		{"view=disk node=1", "record/11", "put k=0"},
+		{"view=inside node=1", "name/commitC", "commitC"},
 	} {
 		t.Run(tt.look+" "+tt.mark, func(t *testing.T) {
 			s := openLesson(t, 80, 24, marked(tt.look, "", "See [these words](raft:"+tt.mark+")."))

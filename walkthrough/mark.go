@@ -23,7 +23,7 @@ const markScheme = "raft:"
 // markKinds says for each kind of mark whether its items have numbers.
 var markKinds = map[string]bool{
 	"node": true, "progress": true, "configuration": true, "entry": true, "request": true, "record": true,
-	"message": false, "field": false, "stage": false, "key": false,
+	"message": false, "field": false, "stage": false, "key": false, "name": false,
 }
 
 func (m Mark) String() string { return markScheme + m.Kind + "/" + m.Name }
@@ -40,7 +40,7 @@ func parseMark(address string) (m Mark, err error) {
 		m.Number, _ = strconv.ParseUint(m.Name, 10, 64)
 	}
 	if !known || m.Name == "" || numbered && m.Number == 0 {
-		return Mark{}, say.Errorf("%q is not a mark; after raft: come node/N, progress/N, configuration/N, entry/INDEX, request/N, record/N, message/TYPE, field/NAME, stage/NAME or key/KEY", address)
+		return Mark{}, say.Errorf("%q is not a mark; after raft: come node/N, progress/N, configuration/N, entry/INDEX, request/N, record/N, message/TYPE, field/NAME, stage/NAME, key/KEY or name/NAME", address)
 	}
 	return m, nil
 }

@@ -61,6 +61,8 @@ func (f *Frame) names(m walkthrough.Mark, item Item) bool {
 		return m.Kind == "stage" && m.Name == view.Stage(item.Number).String()
 	case Key:
 		return m.Kind == "key" && m.Name == item.Name
+	case Identifier:
+		return m.Kind == "name" && m.Name == item.Name
 	}
 	return false
 }
