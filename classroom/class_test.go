@@ -190,7 +190,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 	p.press(" ")
 	for _, c := range append(clients, first) {
 		if c != nil {
-			c.wait("✓ tick all 10")
+			c.wait("✓ 1 command")
 		}
 	}
 	p.quit()
@@ -237,7 +237,7 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	c.press("2")
 	c.wait("you chose answer 2")
 	p.press(" ")
-	c.wait("✓ tick all 10")
+	c.wait("✓ 1 command")
 	c.press("\x03")
 	p.quit()
 	if out := ansi.Strip(string(p.output)); strings.Contains(out, "of 2 have") {
