@@ -19,7 +19,8 @@ const (
 	markWaits = "▷" // a goroutine waits here
 )
 
-// drawGoroutines lists the goroutines with their places. A low canvas has two columns if it is wide, or else the last ones.
+// drawGoroutines lists the goroutines with their places. A low canvas has two columns if it is wide. It leaves out the
+// first rows if it is still too low.
 func (p *pane) drawGoroutines(c grid.Canvas) {
 	rows := int(process.Goroutines)
 	paired := c.H() < rows && c.W() >= besideWidth
@@ -29,15 +30,15 @@ func (p *pane) drawGoroutines(c grid.Canvas) {
 	if c.H() > rows {
 		c = subtitle(c, "goroutines")
 	}
+	hidden := process.Goroutine(max(rows-c.H(), 0))
+	first := min(hidden, p.mainGoroutine()%process.Goroutine(rows))
+	end := first + process.Goroutine(rows) - hidden
 	if paired {
 		half := c.W()/2 - 3 // the event loop needs more
-		p.drawPlaces(left(c, half), 0, process.Goroutine(pairedRows))
-		p.drawPlaces(right(c, half), process.Goroutine(pairedRows), process.Goroutines)
-		return
+		p.drawPlaces(right(c, half), first+process.Goroutine(rows), end+process.Goroutine(rows))
+		c = left(c, half)
 	}
-	hidden := max(rows-c.H(), 0)
-	first := min(process.Goroutine(hidden), p.mainGoroutine())
-	p.drawPlaces(c, first, first+process.Goroutine(rows-hidden))
+	p.drawPlaces(c, first, end)
 }
 
 // mainGoroutine returns the goroutine that must be visible: the selected one, or the last one that has run.

@@ -25,6 +25,8 @@ const (
 	twoColumns = 100
 	// goroutineRows has room for all goroutines and their title.
 	goroutineRows = int(process.Goroutines) + 1
+	// stackedRows is the least height at which nodes side by side have their outlines below their pictures.
+	stackedRows = 30
 	// fewNodes is the least number of nodes that are shown side by side if not all fit.
 	fewNodes = 3
 )
@@ -42,7 +44,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 // columns seldom change.
 func shownNodes(f *frame.Frame, w, h int) []view.NodeID {
 	least := besideWidth
-	if h > medium.rows+goroutineRows+outlineRows {
+	if h >= stackedRows {
 		least = leastRoomy
 	}
 	nodes := f.Nodes()
@@ -102,7 +104,7 @@ func (p *pane) drawInBands(c grid.Canvas) {
 	s := shapeFor(usualPicture, min(c.H(), medium.rows))
 	width := min(max(c.W()-outlineWidth-gap, usualPicture), maxPicture)
 	rows := s.rows
-	if c.H()-rows < pairedRows { // the goroutines do not fit
+	if s == &flat && c.H()-rows < pairedRows { // the outline needs these rows more than some of the goroutines do
 		rows = c.H()
 	}
 	band, c := top(c, rows)
