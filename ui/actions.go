@@ -214,8 +214,8 @@ func toggleRaftLog(m *Model) {
 }
 
 // back does the first of these that is possible: it stops the running command, shows the newest
-// step, stops playing, ends the zoom, deselects the event, clears the filter, or moves the focus
-// to the main pane. It never quits. In a recording it does not change the step, and ends at the report.
+// step, stops playing, ends the zoom, deselects the event or the name, clears the filter, or moves
+// the focus to the main pane. It never quits. In a recording it does not change the step, and ends at the report.
 func back(m *Model) {
 	p := m.pane()
 	switch {
@@ -227,7 +227,7 @@ func back(m *Model) {
 		togglePlay(m)
 	case m.zoom:
 		m.zoom = false
-	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane):
+	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane || p == frame.InsidePane):
 		m.cursors[p] = frame.Item{}
 	case m.found != nil:
 		m.clearFilter()

@@ -41,11 +41,13 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 func TestASelectedChannelShowsItsValueAtEachStep(t *testing.T) {
 	s := openInside(t, 80, 24)
 	s.press("down", "down")
-	s.shows("confChangeC: is empty; serveChannels waits on it")
+	s.shows("confChangeC: empty; serveChannels waits on it")
 	s.do("remove 3")
 	s.shows("confChangeC: carries remove n3 in this step")
 	s.press("enter")
 	s.shows("written by", "ServeHTTP", "It does not go through the kvstore")
+	s.press("esc", "esc")
+	s.shows("DELETE /3 → confChangeC → 204")
 }
 
 func TestAClickSelectsAFieldOfAnotherNode(t *testing.T) {

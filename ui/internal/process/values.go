@@ -92,7 +92,7 @@ func (p *Process) channel(name string) string {
 	}
 	switch {
 	case slices.Equal(cargo, []string{Closing}):
-		return p.f.T("is closed in this step")
+		return p.f.T("closed in this step")
 	case len(cargo) > 0:
 		return p.f.F("carries %s in this step", strings.Join(cargo, ", "))
 	case !p.Up && !p.Starting():
@@ -100,7 +100,7 @@ func (p *Process) channel(name string) string {
 	}
 	for g := range Goroutines {
 		if place := p.Place(g); slices.Contains(strings.Fields(place.WaitsOn), name) {
-			return p.f.F("is empty; %s waits on it", place.Stack)
+			return p.f.F("empty; %s waits on it", place.Stack)
 		}
 	}
 	return p.f.T("carries nothing in this step")
@@ -147,12 +147,12 @@ func (p *Process) lock() string {
 	for _, c := range p.Calls {
 		switch {
 		case c.Function == "kvstore.Lookup", c.Function == "kvstore.getSnapshot":
-			return p.f.T("was locked for reading in this step")
+			return p.f.T("locked for reading in this step")
 		case c.Way == "kvStore" && p.Cargo(&c) != "":
-			return p.f.T("was locked for writing in this step")
+			return p.f.T("locked for writing in this step")
 		}
 	}
-	return p.f.T("is not locked")
+	return p.f.T("not locked")
 }
 
 func (p *Process) role() string {

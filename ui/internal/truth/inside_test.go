@@ -249,15 +249,15 @@ func insideValueChecks() checks {
 	}
 	return checks{
 		"carries %s in this step":      fact(func(s *statement) bool { sends, _ := s.usesChannel(); return sends }),
-		"is closed in this step":       fact(func(s *statement) bool { _, closes := s.usesChannel(); return closes }),
+		"closed in this step":          fact(func(s *statement) bool { _, closes := s.usesChannel(); return closes }),
 		"carries nothing in this step": fact(isIdle),
-		"is empty; %s waits on it": fact(func(s *statement) bool {
+		"empty; %s waits on it": fact(func(s *statement) bool {
 			isBusy := s.asked == "stopc" && s.subject().Up && s.subject().Stage != view.NoStage
 			return isIdle(s) && !s.isGone() && !isBusy
 		}),
-		"was locked for reading in this step": general("raftexample: kvstore.Lookup, kvstore.getSnapshot", reads),
-		"was locked for writing in this step": general("raftexample: kvstore.readCommits, kvstore.recoverFromSnapshot", writes),
-		"is not locked":                       fact(func(s *statement) bool { return !reads(s) && !writes(s) }),
+		"locked for reading in this step": general("raftexample: kvstore.Lookup, kvstore.getSnapshot", reads),
+		"locked for writing in this step": general("raftexample: kvstore.readCommits, kvstore.recoverFromSnapshot", writes),
+		"not locked":                      fact(func(s *statement) bool { return !reads(s) && !writes(s) }),
 		"%s, term %d, commit %d": fact(func(s *statement) bool {
 			n := s.subject()
 			return s.args[0] == n.Role && s.number(1) == n.Term && s.number(2) == n.Commit
