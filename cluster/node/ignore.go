@@ -131,8 +131,9 @@ func (n *Node) ignoresTransfer(to view.NodeID, term uint64) *say.Text {
 func (n *Node) cannotCampaign() *say.Text {
 	s := &n.seen
 	change := s.log.NextConfChange(n.raftApplied() + 1)
+	snapshot, _ := n.raw.unstableSnapshot()
 	switch {
-	case *n.raft.unstableSnapshot != nil:
+	case snapshot != 0:
 		return say.New("%v must apply a snapshot first", n.cfg.ID)
 	case slices.Contains(s.config.Learners, n.cfg.ID):
 		return n.withUnapplied(say.New("%v is a learner", n.cfg.ID))

@@ -6,7 +6,6 @@ import (
 	"log"
 
 	"go.etcd.io/etcd/raft/v3"
-	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -24,7 +23,6 @@ func init() { raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "",
 // error then.
 const (
 	// stepLeader logs ignoredChange when it replaces a configuration change with an empty entry.
-	// The second argument is the change.
 	ignoredChange = "%x ignoring conf change %v at config %s: %s"
 	// hup logs the others when it does not start an election.
 	alreadyLeader  = "%x ignoring MsgHup because already leader"
@@ -37,7 +35,7 @@ const newElection = "%x is starting a new election at term %d"
 
 func (l *logger) Debug(...any) {}
 
-func (l *logger) Debugf(format string, v ...any) { l.ignored(format, v) }
+func (l *logger) Debugf(format string, _ ...any) { l.ignored(format) }
 
 func (l *logger) Info(v ...any)    { l.line(fmt.Sprint(v...)) }
 func (l *logger) Warning(v ...any) { l.line(fmt.Sprint(v...)) }
@@ -45,7 +43,7 @@ func (l *logger) Error(v ...any)   { l.line(fmt.Sprint(v...)) }
 
 func (l *logger) Infof(format string, v ...any) {
 	l.line(fmt.Sprintf(format, v...))
-	l.ignored(format, v)
+	l.ignored(format)
 }
 
 func (l *logger) Warningf(format string, v ...any) { l.Infof(format, v...) }
@@ -61,11 +59,11 @@ func (l *logger) line(text string) {
 }
 
 // ignored emits an event if a line says that raft ignores a request, or a configuration change in its log.
-func (l *logger) ignored(format string, v []any) {
+func (l *logger) ignored(format string) {
 	n := (*Node)(l)
 	switch format {
 	case ignoredChange:
-		n.refuseChange(v[1].(raftpb.ConfChangeI))
+		n.refuseChange()
 	case alreadyLeader:
 		n.refuse("an election: %v leads already", n.cfg.ID)
 	case unpromotable, pendingChanges:

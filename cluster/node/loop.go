@@ -60,7 +60,7 @@ func (n *Node) endReady() {
 	advanced := slices.Contains(n.readyView.Plan, view.Advance)
 	n.readyView = nil
 	n.seen.waiting = n.raw.HasReady()
-	n.repeats = n.seen.waiting && !advanced
+	n.repeats = n.seen.waiting && !advanced && n.raw.repeatsReady()
 }
 
 // Repeats reports whether the next Ready has nothing new, because the node has not called Advance for the last one.

@@ -63,7 +63,7 @@ type Config struct {
 // driver must then crash the node. Otherwise the node could acknowledge data that is not saved.
 type Node struct {
 	cfg     Config
-	raw     *raft.RawNode
+	raw     rawNode
 	raft    internals
 	storage *raft.MemoryStorage
 	files   *disk.Files
@@ -118,6 +118,8 @@ type Node struct {
 	// reads are linearizable reads that a quorum has confirmed. They wait until their index is
 	// applied.
 	reads []raft.ReadState
+	// postponesReads is set while raft holds reads back until a leader's first commit.
+	postponesReads bool
 	// proposal has the entries of the MsgProp that Step gives to raft at the moment, else nil.
 	proposal []raftpb.Entry
 
@@ -209,7 +211,15 @@ func (n *Node) ProposeAll(entries []raftpb.Entry) (dropped, err error) {
 // another change is pending, raft appends an empty entry instead, and the node emits a Refused event.
 func (n *Node) ProposeConfChange(cc raftpb.ConfChangeI) (dropped, err error) {
 	defer n.observe(&err)
-	return n.dropped(n.raw.ProposeConfChange(cc)), nil
+	kind, data, err := raftpb.MarshalConfChange(cc)
+	if err != nil {
+		return err, nil
+	}
+	// RawNode.ProposeConfChange steps the same message.
+	n.proposal = []raftpb.Entry{{Type: kind, Data: data}}
+	dropped = n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: n.proposal}))
+	n.proposal = nil
+	return dropped, nil
 }
 
 // Campaign starts an election. If raft ignores the request, a Refused event has the reason.
@@ -289,8 +299,9 @@ func (n *Node) Confirmed() []string {
 // Waits reports whether a quorum has confirmed the read with this context, but Confirmed has not
 // returned the context yet.
 func (n *Node) Waits(context string) bool {
-	is := func(r raft.ReadState) bool { return string(r.RequestCtx) == context }
-	return slices.ContainsFunc(n.reads, is) || slices.ContainsFunc(*n.raft.readStates, is)
+	inReady := func(r raft.ReadState) bool { return string(r.RequestCtx) == context }
+	inRaft := func(r read) bool { return r.from == 0 && r.context == context }
+	return slices.ContainsFunc(n.reads, inReady) || slices.ContainsFunc(n.raw.confirmedReads(readCounts{}), inRaft)
 }
 
 // write calls f, which waits for the disk: see Config.Unlocked.

@@ -22,13 +22,8 @@ type observed struct {
 	log    *view.Log
 	// members are the IDs of all members, sorted. progress has their progress while this node
 	// leads.
-	members  []uint64
+	members  []view.NodeID
 	progress []view.Progress
-	// offset, count and first identify the unstable entries that are already in log: their first
-	// index, their number and the address of the first one.
-	offset uint64
-	count  int
-	first  *raftpb.Entry
 	// saved is the last index at which the files have the same entry as log.
 	saved uint64
 	// disk describes the content of the files after the last write.
@@ -101,27 +96,14 @@ func (n *Node) observeState() {
 // they were unstable before, or were loaded at the start.
 func (n *Node) observeLog() {
 	s := &n.seen
-	if snap := *n.raft.unstableSnapshot; snap != nil && snap.Metadata.Index > s.log.Compacted {
-		s.log = view.NewLog(snap.Metadata.Index, snap.Metadata.Term)
-		s.saved = min(s.saved, snap.Metadata.Index)
+	if index, term := n.raw.unstableSnapshot(); index > s.log.Compacted {
+		s.log = view.NewLog(index, term)
+		s.saved = min(s.saved, index)
 	}
-	entries, offset := *n.raft.unstableEntries, *n.raft.unstableOffset
-	if len(entries) == 0 {
-		s.first = nil
-		return
+	if entries := n.raw.newEntries(s.log); len(entries) > 0 {
+		s.log = s.log.AppendAll(entries)
+		s.saved = min(s.saved, entries[0].Index-1)
 	}
-	known := 0
-	if s.first == &entries[0] && s.offset == offset {
-		known = s.count
-	}
-	for i := known; i < len(entries); i++ {
-		if e := &entries[i]; !s.log.Holds(e) {
-			s.log = s.log.AppendAll(entries[i:])
-			s.saved = min(s.saved, e.Index-1)
-			break
-		}
-	}
-	s.offset, s.count, s.first = offset, len(entries), &entries[0]
 }
 
 // observeSaved updates seen.saved after the Ready's entries were written. raft may have replaced some
@@ -137,25 +119,17 @@ func (n *Node) observeSaved(entries []raftpb.Entry) {
 }
 
 func (n *Node) observeConfig() {
-	cs := n.raft.progress.ConfState()
+	cs := n.raw.confState()
 	c := FromConfState(&cs)
-	n.seen.config = &c
-	n.seen.members = n.seen.members[:0]
-	for id := range n.raft.progress.Progress {
-		n.seen.members = append(n.seen.members, id)
-	}
-	slices.Sort(n.seen.members)
+	members := slices.Concat(c.Voters, c.Outgoing, c.Learners)
+	slices.Sort(members)
+	n.seen.config, n.seen.members = &c, slices.Compact(members)
 }
 
 func (n *Node) observeProgress() {
 	n.seen.progress = n.seen.progress[:0]
 	for _, id := range n.seen.members {
-		pr := n.raft.progress.Progress[id]
-		n.seen.progress = append(n.seen.progress, view.Progress{
-			ID: view.NodeID(id), State: view.ProgressState(pr.State), Match: pr.Match, Next: pr.Next,
-			PendingSnapshot: pr.PendingSnapshot, Inflight: int32(pr.Inflights.Count()),
-			RecentActive: pr.RecentActive, Paused: pr.IsPaused(), Learner: pr.IsLearner,
-		})
+		n.seen.progress = append(n.seen.progress, n.raw.progress(id))
 	}
 }
 

@@ -3,7 +3,6 @@ package node
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/confchange"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
@@ -124,14 +123,6 @@ func (n *Node) configured(cc raftpb.ConfChangeV2) {
 
 // possible returns an error if the current configuration does not allow the change.
 func (n *Node) possible(cc raftpb.ConfChangeV2) error {
-	changer := confchange.Changer{Tracker: *n.raft.progress, LastIndex: n.seen.log.Last()}
-	var err error
-	if cc.LeaveJoint() {
-		_, _, err = changer.LeaveJoint()
-	} else if autoLeave, joint := cc.EnterJoint(); joint {
-		_, _, err = changer.EnterJoint(autoLeave, cc.Changes...)
-	} else {
-		_, _, err = changer.Simple(cc.Changes...)
-	}
+	_, err := Reconfigure(n.seen.config, cc)
 	return err
 }

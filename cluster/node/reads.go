@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
@@ -19,7 +20,7 @@ func (n *Node) concernsReads(m *raftpb.Message) bool {
 			return false
 		}
 	case raftpb.MsgAppResp:
-		if len(*n.raft.postponedReads) == 0 {
+		if !n.postponesReads {
 			return false
 		}
 	default:
@@ -28,55 +29,57 @@ func (n *Node) concernsReads(m *raftpb.Message) bool {
 	return n.seen.role == view.Leader
 }
 
-// stepRead gives raft a message that concerns reads, and emits events for what raft has done with them. raft logs
-// nothing about reads, so stepRead compares its queues before and after the message.
+// stepRead gives raft a message that concerns reads, and emits events for what raft has done with them.
 func (n *Node) stepRead(m raftpb.Message) error {
-	in := &n.raft
-	postponed, queued, messages, states := len(*in.postponedReads), in.queuedReads(), len(*in.messages), len(*in.readStates)
-	round := in.queuedRead(string(m.Context)) // raft removes it when it is confirmed
+	before := n.raw.readCounts()
+	var round func() quorumOfRead
+	if m.Type == raftpb.MsgHeartbeatResp {
+		round = n.raw.round(m.Context)
+	}
 	err := n.raw.Step(m)
-
-	if len(*in.postponedReads) > postponed {
-		n.emitRead(view.Event{Kind: view.ReadPostponed}, m.From, string(m.Entries[0].Data))
-	}
-	for i := queued; i < in.queuedReads(); i++ {
-		context := in.queuedContext(i)
-		r := in.queuedRead(context)
-		n.emitRead(view.Event{Kind: view.ReadIndexed, Index: r.index()}, r.from(), context)
-	}
-	confirmed := func(index, reader uint64, context []byte) {
-		n.emitRead(view.Event{Kind: view.ReadConfirmed, Index: index, Reason: n.confirmation(&m, round)}, reader, string(context))
-	}
-	for _, state := range (*in.readStates)[states:] {
-		confirmed(state.Index, 0, state.RequestCtx)
-	}
-	for _, answer := range (*in.messages)[messages:] {
-		if answer.Type == raftpb.MsgReadIndexResp {
-			confirmed(answer.Index, answer.To, answer.Entries[0].Data)
-		}
-	}
+	n.observeReads(before, &m, round)
 	return err
 }
 
-// emitRead emits an event about the read with a context. reader is the node that the client has asked, 0 for this one.
-func (n *Node) emitRead(e view.Event, reader uint64, context string) {
-	e.Peer, e.Term, e.Subject = cmp.Or(view.NodeID(reader), n.cfg.ID), n.seen.term, say.New("%s", context)
+// observeReads emits events for what raft has done with reads when it received m. raft logs nothing about reads, so
+// observeReads compares its queues with those before the message. round is nil unless m is a MsgHeartbeatResp.
+func (n *Node) observeReads(before readCounts, m *raftpb.Message, round func() quorumOfRead) {
+	now := n.raw.readCounts()
+	n.postponesReads = now.postponed > 0
+	if now.postponed > before.postponed {
+		n.emitRead(view.Event{Kind: view.ReadPostponed}, read{from: m.From, context: string(m.Entries[0].Data)})
+	}
+	for i := before.queued; i < now.queued; i++ {
+		n.emitRead(view.Event{Kind: view.ReadIndexed}, n.raw.queuedRead(i))
+	}
+	for _, r := range n.raw.confirmedReads(before) {
+		n.emitRead(view.Event{Kind: view.ReadConfirmed, Reason: n.confirmation(m.Type, round)}, r)
+	}
+}
+
+// emitRead emits an event about a read.
+func (n *Node) emitRead(e view.Event, r read) {
+	e.Peer, e.Term, e.Index = cmp.Or(view.NodeID(r.from), n.cfg.ID), n.seen.term, r.index
+	e.Subject = say.New("%s", r.context)
 	n.emit(e)
 }
 
-// confirmation says why the leader has confirmed a read when it received m. round is the read to which m answers, if m
-// is a MsgHeartbeatResp.
-func (n *Node) confirmation(m *raftpb.Message, round queuedRead) *say.Text {
+// confirmation says why the leader has confirmed a read when it received a message of type t.
+func (n *Node) confirmation(t raftpb.MessageType, round func() quorumOfRead) *say.Text {
+	c := n.seen.config
+	oneVoter := t == raftpb.MsgReadIndex && len(c.Voters) == 1 && !c.Joint()
 	switch {
-	case m.Type == raftpb.MsgHeartbeatResp:
-		voters := n.raft.progress.Voters.IDs()
-		quorum := slices.DeleteFunc(round.acks(), func(id view.NodeID) bool {
-			_, votes := voters[uint64(id)]
-			return !votes
+	case round != nil:
+		q := round()
+		voters := slices.DeleteFunc(q.acks, func(id view.NodeID) bool {
+			return !slices.Contains(c.Voters, id) && !slices.Contains(c.Outgoing, id)
 		})
-		return say.New("the voters %s are a quorum, and have acknowledged read request %s", say.Join(quorum, ", "), string(m.Context))
-	case m.Type == raftpb.MsgReadIndex && n.isVoter() && n.raft.progress.IsSingleton():
+		slices.Sort(voters)
+		return say.New("the voters %s are a quorum, and have acknowledged read request %s", say.Join(voters, ", "), q.context)
+	case oneVoter && n.isVoter():
 		return say.New("it is the only voter, so it asks no other node")
+	case oneVoter && n.cfg.Raft.ReadOnlyOption == raft.ReadOnlySafe:
+		return say.New("there is only one voter, so it asks no other node, although it is not this voter")
 	}
 	return say.New("it trusts its lease (ReadOnlyLeaseBased), so it asks no other node")
 }

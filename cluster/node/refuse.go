@@ -2,6 +2,7 @@ package node
 
 import (
 	"errors"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -64,9 +65,11 @@ func (n *Node) refuseTransfer(to view.NodeID, term uint64) {
 
 // refuseChange emits the event for a configuration change that raft is about to replace with an empty entry. The
 // reasons are those of stepLeader in raft.go, in the same order.
-func (n *Node) refuseChange(cc raftpb.ConfChangeI) {
-	s := &n.seen
+func (n *Node) refuseChange() {
+	s, at := &n.seen, n.refusedChange()
+	cc, _ := view.DecodeConfChange(&n.proposal[at]) // raft has decoded it too
 	change := view.SayConfChange(cc)
+	n.proposal[at] = raftpb.Entry{}
 	pending, applied := *n.raft.pendingConfIndex, n.raftApplied()
 	var why *say.Text
 	switch {
@@ -79,17 +82,19 @@ func (n *Node) refuseChange(cc raftpb.ConfChangeI) {
 	default:
 		why = say.New("%s is allowed only in a joint configuration", change)
 	}
-	n.emit(view.Event{Kind: view.Refused, Count: 1, Term: s.term, Index: n.refusedIndex(), Reason: why})
+	n.emit(view.Event{Kind: view.Refused, Count: 1, Term: s.term, Index: s.log.Last() + 1 + uint64(at), Reason: why})
 }
 
-// refusedIndex returns the index of the entry that raft is about to replace. The MsgProp of another program can have
-// several entries. raft has accepted or replaced the changes before this one.
-func (n *Node) refusedIndex() uint64 {
+// refusedChange returns the position in n.proposal of the entry that raft is about to replace. The MsgProp of another
+// program can have several entries. raft has accepted the changes before this one, or refuseChange has cleared them.
+func (n *Node) refusedChange() int {
+	isChange := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
 	first := n.seen.log.Last() + 1
 	for i, e := range n.proposal {
-		if index := first + uint64(i); e.Type != raftpb.EntryNormal && index > *n.raft.pendingConfIndex {
-			return index
+		if isChange(e) && first+uint64(i) > *n.raft.pendingConfIndex {
+			return i
 		}
 	}
-	return first
+	// The pending change was in a proposal that raft has dropped.
+	return slices.IndexFunc(n.proposal, isChange)
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 )
@@ -14,7 +15,7 @@ func TestAProposalIsDroppedWhileTheUncommittedLogIsFull(t *testing.T) {
 	n := &Node{cfg: Config{ID: 1}}
 	storage := raft.NewMemoryStorage()
 	var err error
-	n.raw, err = raft.NewRawNode(&raft.Config{
+	n.raw, err = n.newRawNode(raft.Config{
 		ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage,
 		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, MaxUncommittedEntriesSize: 10, Logger: (*logger)(n),
 	})
@@ -34,12 +35,12 @@ func TestAProposalIsDroppedWhileTheUncommittedLogIsFull(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	n.raft = reveal(n.raw)
+	n.raft = n.raw.fields()
 	n.seen.role, n.seen.config = view.Leader, &view.Config{Voters: []view.NodeID{1}}
-	if err := n.dropped(n.raw.Propose(make([]byte, 20))); err != nil {
+	if err := n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: []raftpb.Entry{{Data: make([]byte, 20)}}})); err != nil {
 		t.Fatal(err)
 	}
-	err = n.dropped(n.raw.Propose(make([]byte, 20)))
+	err = n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: []raftpb.Entry{{Data: make([]byte, 20)}}}))
 	if want := "n1 has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize)"; err == nil || err.Error() != want {
 		t.Errorf("the error of the second proposal is %v, want %s", err, want)
 	}

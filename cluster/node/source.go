@@ -115,7 +115,7 @@ var listings = []listing{
 	{of: view.ReadWAL, path: []passage{{"readWAL", "n.files.ReadWAL"}, {"ReadWAL", "f.readAll"}, {"readAll", "w.ReadAll"}}},
 	{of: view.FillStorage, when: breaking(rule.ForgetVoteOnRestart), path: []passage{{"fillStorage", "n.omit"}}},
 	{of: view.FillStorage, path: []passage{{"fillStorage", "n.storage.Append"}}},
-	{of: view.StartNode, path: []passage{{"startNode", "raft.NewRawNode"}}},
+	{of: view.StartNode, path: []passage{{"startNode", "n.newRawNode"}}},
 	{of: view.LoadStore, when: breaking(rule.WaitForNil), path: []passage{
 		{"loadStore", "n.waitForNil"}, {"waitForNil", "n.receiveNil"}, {"receiveNil", "n.files.NewestSnapshot"}}},
 	{of: view.LoadStore, when: breaking(rule.LoadNewestSnapshot), path: []passage{{"loadStore", "n.files.NewestSnapshot"}}},

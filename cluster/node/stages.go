@@ -27,8 +27,8 @@ func (n *Node) Take() (err error) {
 	n.ready = n.raw.Ready()
 	n.ready.CommittedEntries = n.fromLog(n.ready.CommittedEntries)
 	n.seen.waiting = false
-	n.outlines.taken()
 	n.readies++
+
 	n.stageIndex, n.snapshotFileMissing = 0, false
 	calls, err := n.runProgram()
 	if err != nil {

@@ -135,10 +135,10 @@ func (n *Node) fillStorage() error {
 func (n *Node) startNode() (err error) {
 	c := n.cfg.Raft
 	c.ID, c.Storage, c.Logger = uint64(n.cfg.ID), n.storage, (*logger)(n)
-	if n.raw, err = raft.NewRawNode(&c); err != nil {
+	if n.raw, err = n.newRawNode(c); err != nil {
 		return err
 	}
-	n.raft = reveal(n.raw)
+	n.raft = n.raw.fields()
 	var peers []raft.Peer
 	for _, id := range n.start.peers {
 		peers = append(peers, raft.Peer{ID: uint64(id)})

@@ -13,8 +13,11 @@ func (n *Node) transferee() view.NodeID { return view.NodeID(*n.raft.transferee)
 // aborted reports whether the last call into raft has aborted a transfer, and the node still leads. before is the
 // transferee before the call.
 func (n *Node) aborted(before view.NodeID) bool {
-	return before != 0 && n.transferee() != before && n.raw.BasicStatus().RaftState == raft.StateLeader
+	return before != 0 && n.transferee() != before && n.leads()
 }
+
+// leads reports whether the node leads after the last call into raft, which observe may not have seen yet.
+func (n *Node) leads() bool { return n.raw.BasicStatus().RaftState == raft.StateLeader }
 
 // emitAborted emits the event for an aborted transfer to a node.
 func (n *Node) emitAborted(to view.NodeID, why *say.Text) {
@@ -25,8 +28,10 @@ func (n *Node) emitAborted(to view.NodeID, why *say.Text) {
 // MsgTimeoutNow only when the transferee has its whole log.
 func (n *Node) transferTimedOut(to view.NodeID) *say.Text {
 	ticks, last := n.cfg.Raft.ElectionTick, n.seen.log.Last()
-	if pr := n.raft.progress.Progress[uint64(to)]; pr != nil && pr.Match < last {
-		return say.New("after %d ticks, %v has acknowledged the log only up to index %d of %d", ticks, to, pr.Match, last)
+	if n.seen.config.Has(to) {
+		if match := n.raw.progress(to).Match; match < last {
+			return say.New("after %d ticks, %v has acknowledged the log only up to index %d of %d", ticks, to, match, last)
+		}
 	}
 	return say.New("no vote request of %v has ended the term within %d ticks", to, ticks)
 }
