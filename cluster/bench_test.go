@@ -20,10 +20,11 @@ const keys = 1000
 func proposal(i int) (key, value string) { return fmt.Sprintf("key%d", i%keys), "value" }
 
 // BenchmarkPuts proposes one put at a time, and waits until all three nodes have applied it. "bare" is raft alone. "lab"
-// adds WAL files, stages and the recorded steps, and "checked" also the checks after each step.
+// adds WAL files, stages and the recorded steps, and "checked" also the checks after each step. A put has the same number of steps
+// on both versions of raft.
 func BenchmarkPuts(b *testing.B) {
 	for _, puts := range []int{10_000, 100_000} {
-		var bare, lab float64
+		var bare, lab, checked float64
 		b.Run(fmt.Sprint(puts, "/bare"), func(b *testing.B) { bare = barePuts(b, puts) })
 		b.Run(fmt.Sprint(puts, "/lab"), func(b *testing.B) {
 			l := newLab(b)
@@ -33,8 +34,13 @@ func BenchmarkPuts(b *testing.B) {
 			}
 		})
 		b.Run(fmt.Sprint(puts, "/checked"), func(b *testing.B) {
-			if checked := labPuts(b, newLab(b), puts); lab > 0 {
+			if checked = labPuts(b, newLab(b), puts); lab > 0 {
 				b.ReportMetric(checked/lab, "checked/lab")
+			}
+		})
+		b.Run(fmt.Sprint(puts, "/checked-3.7"), func(b *testing.B) {
+			if newer := labPuts(b, newLab(b, view.Raft37), puts); checked > 0 {
+				b.ReportMetric(newer/checked, "3.7/3.5")
 			}
 		})
 	}
@@ -141,9 +147,9 @@ func labPuts(b *testing.B, l *cluster.Lab, puts int) float64 {
 }
 
 // newLab returns a lab with a leader and the snapshot interval of raftexample.
-func newLab(b *testing.B) *cluster.Lab {
+func newLab(b *testing.B, versions ...view.RaftVersion) *cluster.Lab {
 	s := cluster.Defaults()
-	s.Snapshot, s.CatchUp = 10_000, 10_000
+	s.Snapshot, s.CatchUp, s.Raft = 10_000, 10_000, versions
 	l, err := cluster.New(s, "")
 	if err != nil {
 		b.Fatal(err)

@@ -143,6 +143,23 @@ func (l *Lab) Restart(id view.NodeID) error {
 	return err
 }
 
+// StartBehind starts a member that has never run, from a snapshot at an index up to Settings.Index. It is like a first
+// node that has missed the later entries.
+func (l *Lab) StartBehind(id view.NodeID, index uint64) error {
+	s := l.settings
+	isFirstMember := slices.Contains(s.Voters, id) || slices.Contains(s.Learners, id)
+	if l.members.get(id) != nil || !isFirstMember {
+		return say.Errorf("restart: index= is allowed only for a node in voters= or learners= that has never run")
+	}
+	if index < 1 || index > s.Index {
+		return say.Errorf("restart: index=%d is out of range; allowed is 1..%d", index, s.Index)
+	}
+	if err := l.startFromSnapshot(id, index); err != nil {
+		return err
+	}
+	return l.record(view.Step{Kind: view.KindStart, Node: id})
+}
+
 // restart starts node id, which must be down, and records a step. reopen opens its files and starts it.
 func (l *Lab) restart(id view.NodeID, reopen func(view.NodeID) error) error {
 	m, err := l.startable(id)

@@ -67,19 +67,21 @@ func TestWhatRaftIgnoresIsAnEvent(t *testing.T) {
 			three + "change ~1; settle",
 			"n1 is not a voter after 2/5 change ~n1, but raft does not make it step down"},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			got := warningsOf(t, c.commands)
-			if !slices.ContainsFunc(got, func(text string) bool { return strings.HasSuffix(text, c.want) }) {
-				t.Errorf("no event ends in %q; the warnings are:\n%s", c.want, strings.Join(got, "\n"))
-			}
-		})
+		for _, version := range view.AllVersions() {
+			t.Run(name+"/"+version.String(), func(t *testing.T) {
+				t.Parallel()
+				got := warningsOf(t, strings.Replace(c.commands, "cluster ", "cluster raft="+version.String()+" ", 1))
+				if !slices.ContainsFunc(got, func(text string) bool { return strings.HasSuffix(text, c.want) }) {
+					t.Errorf("no event ends in %q; the warnings are:\n%s", c.want, strings.Join(got, "\n"))
+				}
+			})
+		}
 	}
 }
 
 func TestRaftIgnoresNothingInAHealthyCluster(t *testing.T) {
 	t.Parallel()
-	got := warningsOf(t, "cluster nodes=5; settle; campaign 1; settle; put x 1 via 2; read x via 3; run 3; transfer 2; settle; run 20")
+	got := warningsOf(t, "cluster nodes=5 raft=3.5,3.7,3.5,3.7; settle; campaign 1; settle; put x 1 via 2; read x via 3; run 3; transfer 2; settle; run 20")
 	if len(got) > 0 {
 		t.Errorf("the warnings are %q, want none", got)
 	}

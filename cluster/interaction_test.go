@@ -2,6 +2,7 @@ package cluster_test
 
 import (
 	"fmt"
+	"io"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/tracker"
 
 	"raftviz/cluster/node"
+	"raftviz/cluster/report"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -25,7 +27,7 @@ import (
 // rafttest, and translated for the lab. After each command, the nodes and the messages in flight
 // must be the same.
 func TestLabAgreesWithRaftsOwnScenarios(t *testing.T) {
-	paths, err := filepath.Glob(filepath.Join(upstreamDir(t), "*.txt"))
+	paths, err := filepath.Glob(filepath.Join(upstreamDir(t, "go.etcd.io/etcd/raft/v3"), "*.txt"))
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("raft's module has no scenarios; the error is %v", err)
 	}
@@ -52,6 +54,57 @@ func TestLabAgreesWithRaftsOwnScenarios(t *testing.T) {
 	}
 }
 
+// The output in the files is that of raft's own tests. Run compares each Ready, each delivered message, and the roles,
+// progress and logs that a scenario prints.
+func TestRunHasTheExpectedOutputOfRaftsOwnScenarios(t *testing.T) {
+	for _, upstream := range []struct {
+		module    string
+		version   view.RaftVersion
+		scenarios int
+	}{
+		{"go.etcd.io/etcd/raft/v3", view.Raft35, 10},
+		{"go.etcd.io/raft/v3", view.Raft37, 26},
+	} {
+		paths, _ := filepath.Glob(filepath.Join(upstreamDir(t, upstream.module), "*.txt"))
+		paths = slices.DeleteFunc(paths, func(path string) bool { return strings.HasPrefix(filepath.Base(path), "async_storage_writes") })
+		if len(paths) != upstream.scenarios {
+			t.Errorf("%s has %d scenarios without asynchronous writes, want %d", upstream.module, len(paths), upstream.scenarios)
+		}
+		for _, path := range paths {
+			t.Run(fmt.Sprint(upstream.version, "/", filepath.Base(path)), func(t *testing.T) {
+				t.Parallel()
+				v, err := runScenario(t, path, nil)
+				if version, _ := v.RaftVersion(); err != nil || version != upstream.version {
+					t.Errorf("the run on raft %v ends with %v, want %v and no error", version, err, upstream.version)
+				}
+			})
+		}
+	}
+}
+
+func TestRunNamesTheFirstDifferenceOfAScenarioOnAnotherVersion(t *testing.T) {
+	path := filepath.Join(upstreamDir(t, "go.etcd.io/raft/v3"), "single_node.txt")
+	_, err := runScenario(t, path, view.Versions{view.Raft35})
+	want := `stabilize: the expected output has "Lead:0 State:StateCandidate", but the lab on raft 3.5 has "Lead:1 State:StateLeader"`
+	if report.ExitStatus(err) != report.ExitUnmet || !strings.HasSuffix(err.Error(), want) {
+		t.Errorf("the error is %v, want %s", err, want)
+	}
+}
+
+// runScenario runs a file as "raftviz run" does, and returns the last view.
+func runScenario(t *testing.T, path string, versions view.Versions) (*view.View, error) {
+	t.Helper()
+	s, err := script.Open(path, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.UseRaft(versions)
+	on := session.New("")
+	defer on.Close()
+	err = report.Run(t.Context(), s, on, io.Discard, report.Quiet)
+	return on.Lab().View(), err
+}
+
 // at returns line i, or a note that there are no more lines.
 func at(lines []string, i int) string {
 	if i < len(lines) {
@@ -60,10 +113,10 @@ func at(lines []string, i int) string {
 	return "nothing more"
 }
 
-// upstreamDir returns the directory with the scenarios of the raft module in go.mod.
-func upstreamDir(t *testing.T) string {
+// upstreamDir returns the directory with the scenarios of a raft module in go.mod.
+func upstreamDir(t *testing.T, module string) string {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/etcd/raft/v3").Output()
+	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", module).Output()
 	if err != nil {
 		t.Fatalf("go list: %v", err)
 	}

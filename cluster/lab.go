@@ -44,6 +44,8 @@ type Lab struct {
 
 	// usual is the behaviour of the nodes that join later.
 	usual behaviour
+	// versions has the version of raft of each node that was restarted with one.
+	versions map[view.NodeID]view.RaftVersion
 
 	tick int
 	// round is the node that got the last tick of the current round, 0 between rounds. In a round
@@ -113,6 +115,7 @@ type member struct {
 	failure error
 	// traffic has the statistics of the node, without Waiting.
 	traffic Counts
+	resends resends
 	// past knows its files at earlier steps.
 	past disk.Past
 	// now is the current state, which the next step records.
@@ -175,6 +178,7 @@ func newLab(s Settings, d *disk.Directory) *Lab {
 		recorder: recorder{history: history.New(), safety: newChecker(s), timing: s.timing()},
 		requests: newRequests(math.MaxInt),
 		files:    userfile.Local,
+		versions: map[view.NodeID]view.RaftVersion{},
 	}
 }
 
@@ -215,7 +219,7 @@ func (l *Lab) startFirst(id view.NodeID) error {
 		return l.startEmpty(id, beginning{how: view.StartToJoin})
 	}
 	if l.settings.Index > 0 {
-		return l.startFromSnapshot(id)
+		return l.startFromSnapshot(id, l.settings.Index)
 	}
 	return l.startEmpty(id, beginning{how: view.StartEmpty, peers: l.first})
 }
@@ -233,8 +237,8 @@ func (l *Lab) startEmpty(id view.NodeID, b beginning) error {
 	return l.started(id, n, b)
 }
 
-// startFromSnapshot writes the files of a node with a snapshot, and starts it from them.
-func (l *Lab) startFromSnapshot(id view.NodeID) error {
+// startFromSnapshot writes the files of a node with a snapshot at an index, and starts it from them.
+func (l *Lab) startFromSnapshot(id view.NodeID, index uint64) error {
 	files, err := l.dir.Create(id)
 	if err != nil {
 		return err
@@ -244,7 +248,7 @@ func (l *Lab) startFromSnapshot(id view.NodeID) error {
 		voters = slices.DeleteFunc(slices.Clone(l.first), func(id view.NodeID) bool { return slices.Contains(l.settings.Learners, id) })
 	}
 	s := view.Snapshot{
-		Index: l.settings.Index, Term: 1, Data: []byte("{}"),
+		Index: index, Term: 1, Data: []byte("{}"),
 		Config: view.Config{Voters: voters, Learners: l.settings.Learners},
 	}
 	// A snapshot is valid only if the WAL has a commit index that covers it. SaveSnapshot fsyncs
@@ -346,8 +350,10 @@ func (l *Lab) config(id view.NodeID) node.Config {
 		Raft: raft.Config{
 			ElectionTick: s.Election, HeartbeatTick: s.Heartbeat, PreVote: s.PreVote, CheckQuorum: s.CheckQuorum,
 			MaxSizePerMsg: s.MessageSize, MaxInflightMsgs: s.Inflight, MaxUncommittedEntriesSize: s.Uncommitted,
-			ReadOnlyOption: readOnly,
+			ReadOnlyOption: readOnly, DisableProposalForwarding: s.NoForwarding, MaxCommittedSizePerReady: s.CommittedSize,
 		},
+		Version:         l.version(id),
+		Newer:           node.NewerConfig{MaxInflightBytes: s.InflightBytes, DisableConfChangeValidation: s.NoValidation, StepDownOnRemoval: s.StepDown},
 		SnapshotEntries: s.Snapshot,
 		CatchUpEntries:  s.CatchUp,
 		Broken:          told.broken,

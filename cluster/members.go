@@ -59,24 +59,32 @@ func (l *Lab) changeOne(command string, t raftpb.ConfChangeType, id view.NodeID)
 	if err != nil {
 		return err
 	}
-	return l.change(command, raftpb.ConfChange{Type: t, NodeID: uint64(id), Context: address}, single)
+	return l.change(command, 0, raftpb.ConfChange{Type: t, NodeID: uint64(id), Context: address}, single)
 }
 
 // Change proposes a ConfChangeV2 with one or more changes. how says whether raft uses a joint
 // configuration, and whether raft leaves it by itself.
 func (l *Lab) Change(changes []raftpb.ConfChangeSingle, how raftpb.ConfChangeTransition) error {
+	return l.ChangeVia(0, changes, how)
+}
+
+// ChangeVia is Change through node via, or through the leader if via is 0.
+func (l *Lab) ChangeVia(via view.NodeID, changes []raftpb.ConfChangeSingle, how raftpb.ConfChangeTransition) error {
 	if len(changes) == 0 {
 		return say.Errorf("change: no node is given; give +N, ~N or -N, or use \"leave-joint\"")
 	}
 	if _, err := l.address("change", changes); err != nil {
 		return err
 	}
-	return l.change("change", raftpb.ConfChangeV2{Changes: changes, Transition: how}, changes)
+	return l.change("change", via, raftpb.ConfChangeV2{Changes: changes, Transition: how}, changes)
 }
 
 // LeaveJoint proposes to leave a joint configuration.
-func (l *Lab) LeaveJoint() error {
-	return l.change("leave-joint", raftpb.ConfChangeV2{}, nil)
+func (l *Lab) LeaveJoint() error { return l.LeaveJointVia(0) }
+
+// LeaveJointVia is LeaveJoint through node via, or through the leader if via is 0.
+func (l *Lab) LeaveJointVia(via view.NodeID) error {
+	return l.change("leave-joint", via, raftpb.ConfChangeV2{}, nil)
 }
 
 // address returns the Context of a change that adds a node: the node's URL. It returns an error if
@@ -94,12 +102,12 @@ func (l *Lab) address(command string, changes []raftpb.ConfChangeSingle) (contex
 	return context, nil
 }
 
-// change proposes a change through the leader, and starts the nodes that it adds.
-func (l *Lab) change(command string, cc raftpb.ConfChangeI, changes []raftpb.ConfChangeSingle) error {
+// change proposes a change through node via or the leader, and starts the nodes that it adds.
+func (l *Lab) change(command string, via view.NodeID, cc raftpb.ConfChangeI, changes []raftpb.ConfChangeSingle) error {
 	if err := l.checkChanges(command, changes); err != nil {
 		return err
 	}
-	m, err := l.client(command, 0)
+	m, err := l.client(command, via)
 	if err != nil {
 		return err
 	}

@@ -172,6 +172,9 @@ func (l *Lab) giveToRaft(i int, raw raftpb.Message) error {
 		return l.record(step)
 	}
 	to.traffic.Received[msg.Type]++
+	if from := l.members.get(msg.From); from != nil {
+		from.resends.received(msg)
+	}
 	l.recorder.emit(view.Event{Kind: view.Delivered, Node: msg.To, Peer: msg.From, Subject: msg})
 	if why := to.node.Ignores(msg); why != nil {
 		l.recorder.emit(view.Event{Kind: view.Ignored, Node: msg.To, Peer: msg.From, Term: to.now.Term, Reason: why, Subject: msg})
@@ -210,6 +213,9 @@ func (l *Lab) send(from *member, ms []*view.Message) {
 	l.recorder.events = append(l.recorder.events, from.node.Events()...)
 	for _, m := range ms {
 		from.traffic.Sent[m.Type]++
+		if to := l.members.get(m.To); to != nil {
+			to.resends.sent(m)
+		}
 		lost, reported := l.net.Send(from.id, m, l.tick)
 		if lost != nil {
 			l.lost(m, lost, reported)
@@ -252,6 +258,32 @@ func (l *Lab) ReportUnreachable(link view.Link) error {
 	return l.done(from, from.node.ReportUnreachable(link.To), view.Step{Kind: view.KindControl})
 }
 
+// SendSnapshot makes the sender of a link send its applied state as a snapshot, although its raft has not asked for it.
+func (l *Lab) SendSnapshot(link view.Link) error {
+	from, err := l.running("send-snapshot", link.From)
+	if err := cmp.Or(err, l.known("send-snapshot", link.To)); err != nil {
+		return err
+	}
+	return l.done(from, from.node.SendSnapshot(link.To), view.Step{Kind: view.KindControl})
+}
+
+// ReportSnapshot reports to the raft of a link's sender whether its snapshot has reached the receiver, as rafthttp does.
+func (l *Lab) ReportSnapshot(link view.Link, status raft.SnapshotStatus) error {
+	from, err := l.running("report-snapshot", link.From)
+	if err := cmp.Or(err, l.known("report-snapshot", link.To)); err != nil {
+		return err
+	}
+	l.recorder.emit(view.Event{Kind: view.SnapshotReported, Node: link.From, Peer: link.To, Reason: sayStatus(status)})
+	return l.done(from, from.node.ReportSnapshot(link.To, status), view.Step{Kind: view.KindControl})
+}
+
+func sayStatus(status raft.SnapshotStatus) *say.Text {
+	if status == raft.SnapshotFailure {
+		return say.New("failed")
+	}
+	return say.New("arrived")
+}
+
 // reportSnapshot reports to the sender whether its snapshot has arrived. It does nothing if m is
 // not a MsgSnap. Without the report, the follower's progress would stay in StateSnapshot
 // (raftexample's bug 9).
@@ -264,10 +296,7 @@ func (l *Lab) reportSnapshot(m *view.Message, status raft.SnapshotStatus) {
 // passSnapshotReport reports the status of a MsgSnap to the raft of its sender, unless the node
 // breaks rule.NoReportSnapshot.
 func (l *Lab) passSnapshotReport(from *member, peer view.NodeID, status raft.SnapshotStatus) {
-	how := say.New("arrived")
-	if status == raft.SnapshotFailure {
-		how = say.New("failed")
-	}
+	how := sayStatus(status)
 	if from.broken.Has(rule.NoReportSnapshot) {
 		what := say.New("tell raft that its snapshot to %v %s", peer, how)
 		l.recorder.emit(view.Event{Kind: view.Omitted, Node: from.id, Peer: peer, Subject: rule.NoReportSnapshot, Reason: what})

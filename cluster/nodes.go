@@ -191,7 +191,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 		why = l.absence(m.id)
 	}
 	l.abandon(why, func(r *view.Request) bool { return r.Node == m.id })
-	m.now = view.Node{ID: m.id, Failure: failure, Removed: m.removed, CrashAt: m.crash.at, FailDiskAt: m.failDisk, Broken: m.broken, Loop: m.now.Loop}
+	m.now = view.Node{ID: m.id, Raft: l.version(m.id), Failure: failure, Removed: m.removed, CrashAt: m.crash.at, FailDiskAt: m.failDisk, Broken: m.broken, Loop: m.now.Loop}
 	l.recorder.change(&m.now)
 	recovered, err := l.dir.Inspect(m.id)
 	if err != nil {

@@ -193,7 +193,7 @@ func (l *Lab) SettleInRounds(ids ...view.NodeID) error {
 		for _, id := range ids {
 			for i := l.pendingMessage([]view.NodeID{id}); i >= 0; i = l.pendingMessage([]view.NodeID{id}) {
 				did = true
-				if err := l.mode.deliver(i); err != nil {
+				if err := l.deliverDue(i); err != nil {
 					return err
 				}
 			}
@@ -232,7 +232,7 @@ func (l *Lab) settleOne(ids []view.NodeID) (did bool, err error) {
 	}
 	for waits := 0; ; waits++ {
 		if i := l.pendingMessage(ids); i >= 0 {
-			return true, l.mode.deliver(i)
+			return true, l.deliverDue(i)
 		}
 		if waits == maxWireWaits || !l.mode.waitForWire() {
 			return false, nil
@@ -343,6 +343,9 @@ func (l *Lab) Upcoming() *say.Text {
 		}
 		if i := l.pendingMessage(nil); i >= 0 {
 			m := l.net.InFlight()[i]
+			if l.isResent(m.Message) {
+				return say.New("hold #%d %v->%v %v until the next tick", m.ID, m.From, m.To, m.Type)
+			}
 			return say.New("deliver #%d %v->%v %v", m.ID, m.From, m.To, m.Type)
 		}
 	}

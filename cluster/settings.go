@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -51,6 +52,18 @@ type Settings struct {
 	Voters, Learners []view.NodeID
 	// NoStrictCheck is etcd's --strict-reconfig-check=false. Only a lab from etcd's data directories has this check.
 	NoStrictCheck bool
+	// Raft has the version of raft with which each node starts first.
+	Raft view.Versions
+	// NoForwarding is raft's DisableProposalForwarding: a follower drops proposals.
+	NoForwarding bool
+	// CommittedSize is raft's MaxCommittedSizePerReady, in bytes. 0 means the value of MessageSize.
+	CommittedSize uint64
+	// InflightBytes is raft's MaxInflightBytes, 0 for no limit. It needs raft 3.7 on all nodes, like the next two.
+	InflightBytes uint64
+	// StepDown is raft's StepDownOnRemoval: a leader becomes a follower when it is not a voter any more.
+	StepDown bool
+	// NoValidation is raft's DisableConfChangeValidation: a leader appends a change while another one is pending.
+	NoValidation bool
 }
 
 // The highest values of settings and of arguments of commands.
@@ -97,6 +110,8 @@ func (s Settings) Validate() error {
 		{"msgsize", s.MessageSize, 0, MaxBytes},
 		{"inflight", uint64(s.Inflight), 1, MaxInflight},
 		{"uncommitted", s.Uncommitted, 0, MaxBytes},
+		{"committedsize", s.CommittedSize, 0, MaxBytes},
+		{"inflightbytes", s.InflightBytes, 0, MaxBytes},
 		{"linger", uint64(s.Linger), 0, MaxTicks},
 		{"index", s.Index, 0, MaxEntries},
 	}
@@ -111,7 +126,7 @@ func (s Settings) Validate() error {
 	case s.ReadOnly == "lease" && !s.CheckQuorum:
 		return say.Errorf("cluster: readonly=lease needs checkquorum=true: without it a leader that is cut off keeps its lease for ever")
 	}
-	return s.validateMembers()
+	return cmp.Or(s.validateVersions(), s.validateMembers())
 }
 
 // memberName matches the name of a member. A name has no dash at its beginning or end, because

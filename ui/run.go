@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -22,6 +23,7 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/config"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
@@ -41,6 +43,8 @@ type Options struct {
 	// Nodes is the number of nodes, 0 for the default of the command cluster. If the script begins
 	// with a cluster command, Seed and Nodes are ignored.
 	Nodes int
+	// Raft has the versions of raft for the first cluster, unless the script names others.
+	Raft view.Versions
 	// HTTP is the address of the REST API of node 1: HOST:PORT. If it is "", no node has a REST
 	// API. The other nodes have the same host and the ports of raftexample.
 	HTTP string
@@ -325,6 +329,9 @@ func (o Options) lines() ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
+		if slices.ContainsFunc(s.Lines, func(l script.Line) bool { return l.Command.StartsCluster() }) {
+			s.UseRaft(o.Raft)
+		}
 		lines = commandsOf(s.Lines)
 	}
 	if len(lines) > 0 && strings.HasPrefix(lines[0], "cluster") {
@@ -336,6 +343,9 @@ func (o Options) lines() ([]string, error) {
 	}
 	if o.SeedSet {
 		first += fmt.Sprintf(" seed=%d", o.Seed)
+	}
+	if len(o.Raft) > 0 {
+		first += " raft=" + o.Raft.String()
 	}
 	_, err := command.Parse(first)
 	return append([]string{first}, lines...), err

@@ -25,7 +25,7 @@ func exampleView() *view.View {
 func TestCompleteListsOnlyWordsThatFit(t *testing.T) {
 	for _, tt := range []struct{ line, want string }{
 		{"t", "tick transfer timeout trace"},
-		{"  se", "settle"},
+		{"  set", "settle"},
 		{"xyzzy ", ""},
 		{"tick ", "all 1 2"},
 		{"tick a", "all"},
@@ -56,7 +56,7 @@ func TestCompleteListsOnlyWordsThatFit(t *testing.T) {
 		{"partition 1 | ", "2 3"},
 		{"change ", "-1 -2 -3 +4 +5 +6 +7 +8 +9"},
 		{"change +4 e", "explicit"},
-		{"cluster ", "nodes= seed= election= heartbeat= prevote= checkquorum= snapshot= catchup= delay= index= names= voters= learners= msgsize= linger= inflight= uncommitted= readonly="},
+		{"cluster ", "nodes= seed= election= heartbeat= prevote= checkquorum= snapshot= catchup= delay= index= names= voters= learners= msgsize= linger= inflight= uncommitted= readonly= raft= noforwarding= committedsize= inflightbytes= stepdown= novalidation="},
 		{"cluster nodes=3 se", "seed="},
 		{"cluster prevote=", "prevote=true prevote=false"},
 		{"show ", "cluster node ready messages log kv disk"},

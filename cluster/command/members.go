@@ -51,6 +51,7 @@ var memberSpecs = []*Spec{
 		Params: []Param{
 			{Name: "+4 ~5 -1", Type: changes},
 			{Name: "auto|implicit|explicit", Type: oneOf("auto", "implicit", "explicit"), Optional: true, Default: "auto"},
+			via,
 		},
 		Summary: "propose several membership changes in one ConfChangeV2",
 		Help: `+N makes N a voter, ~N makes it a learner, and -N removes it. With "auto", raft uses a joint ` +
@@ -60,15 +61,16 @@ var memberSpecs = []*Spec{
 		Examples: []string{"change +4 +5 -1", "change ~4", "change +4 -1 explicit"},
 		harm:     causesNoFault,
 		Run: func(l *cluster.Lab, a Args) error {
-			return l.Change(a["+4 ~5 -1"].([]raftpb.ConfChangeSingle), transitions[a.Text("auto|implicit|explicit")])
+			return l.ChangeVia(a.Node("via"), a["+4 ~5 -1"].([]raftpb.ConfChangeSingle), transitions[a.Text("auto|implicit|explicit")])
 		},
 	},
 	{
 		Name:     "leave-joint",
+		Params:   []Param{via},
 		Summary:  "propose to leave the joint configuration",
 		Examples: []string{"leave-joint"},
 		harm:     causesNoFault,
-		Run:      func(l *cluster.Lab, _ Args) error { return l.LeaveJoint() },
+		Run:      func(l *cluster.Lab, a Args) error { return l.LeaveJointVia(a.Node("via")) },
 	},
 	{
 		Name:     "transfer",

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3"
+
 	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -93,6 +95,31 @@ var messageSpecs = []*Spec{
 		Examples: []string{"unreachable 1->2"},
 		harm:     causesFault,
 		Run:      func(l *cluster.Lab, a Args) error { return l.ReportUnreachable(a["1->2"].(view.Link)) },
+	},
+	{
+		Name:     "send-snapshot",
+		Params:   []Param{{Name: "1->2", Type: aLink}},
+		Summary:  "make the leader send a snapshot for which its raft has not asked",
+		Help:     "The snapshot has the leader's applied state. The leader's progress changes only when the answer arrives.",
+		Examples: []string{"send-snapshot 1->2"},
+		harm:     causesNoFault,
+		Run:      func(l *cluster.Lab, a Args) error { return l.SendSnapshot(a["1->2"].(view.Link)) },
+	},
+	{
+		Name:    "report-snapshot",
+		Params:  []Param{{Name: "1->2", Type: aLink}, {Word: "failed", Type: yesOrNo, Optional: true}},
+		Summary: "report to the leader's raft that its snapshot has arrived or failed",
+		Help: "If the leader has the other node in state snapshot, it changes the state to probe. The lab reports each " +
+			`snapshot itself, as rafthttp does, except after "violate no-report-snapshot".`,
+		Examples: []string{"report-snapshot 1->2", "report-snapshot 1->2 failed"},
+		harm:     causesFault,
+		Run: func(l *cluster.Lab, a Args) error {
+			status := raft.SnapshotFinish
+			if a.Bool("failed") {
+				status = raft.SnapshotFailure
+			}
+			return l.ReportSnapshot(a["1->2"].(view.Link), status)
+		},
 	},
 	{
 		Name:     "partition",

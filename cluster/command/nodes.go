@@ -20,6 +20,16 @@ var nodeSpecs = []*Spec{
 		Run:      func(l *cluster.Lab, a Args) error { return l.Campaign(a.Node("N")) },
 	},
 	{
+		Name:    "forget-leader",
+		Params:  []Param{{Name: "N", Type: upNode}},
+		Summary: "make a follower forget its leader, so that it can vote at once",
+		Help: "This is raft's ForgetLeader, and needs raft 3.7. With CheckQuorum, a follower ignores vote requests for an " +
+			"election timeout after the leader's last message. A program that knows that the leader is dead can end this wait.",
+		Examples: []string{"forget-leader 2"},
+		harm:     causesNoFault,
+		Run:      func(l *cluster.Lab, a Args) error { return l.ForgetLeader(a.Node("N")) },
+	},
+	{
 		Name: "crash",
 		Params: []Param{
 			{Name: "N", Type: upNode},
@@ -45,14 +55,20 @@ var nodeSpecs = []*Spec{
 		Run:      func(l *cluster.Lab, a Args) error { return l.Stop(a.Node("N")) },
 	},
 	{
-		Name:    "restart",
-		Params:  []Param{{Name: "N", Type: offNode}, {Word: "alone", Type: yesOrNo, Optional: true, fault: true}, {Word: "slowly", Type: yesOrNo, Optional: true}},
+		Name: "restart",
+		Params: []Param{
+			{Name: "N", Type: offNode},
+			{Word: "alone", Type: yesOrNo, Optional: true, fault: true},
+			{Word: "slowly", Type: yesOrNo, Optional: true},
+			{Key: "raft", Name: "3.5|3.7", Type: aVersion, Optional: true, Doc: "the version of raft from now on, as in a rolling upgrade"},
+			{Key: "index", Name: "INDEX", Type: number(1, cluster.MaxEntries), Optional: true, Doc: "for a member that has never run, the index of the snapshot from which it starts"},
+		},
 		Summary: "start a node again from its WAL and snapshots",
 		Help: `With "slowly", only the first stage of the start runs. "stage" runs the next one, and "ready" all ` +
 			"that are left. The stages are load-snapshot, open-wal, read-wal, fill-storage, start-node and load-store. " +
 			`The node is up after the last one. With "alone", the node starts as the only member of a new cluster, as with etcd's flag ` +
 			"--force-new-cluster. It drops the entries that it does not know to be committed, and removes all other members.",
-		Examples: []string{"restart 2", "restart 2 slowly", "restart 2 alone"},
+		Examples: []string{"restart 2", "restart 2 slowly", "restart 2 alone", "restart 2 raft=3.7"},
 		harm:     causesNoFault,
 		Run:      runRestart,
 	},
@@ -231,16 +247,27 @@ var aDirectory = oneWord(say.Word("a path; quote it if it has spaces"), Director
 	func(d Directory) string { return Quote(d.Path) })
 
 func runRestart(l *cluster.Lab, a Args) error {
-	switch id := a.Node("N"); {
-	case a.Bool("alone") && a.Bool("slowly"):
+	restart, index := l.Restart, uint64(a.Int("index"))
+	switch alone, slowly := a.Bool("alone"), a.Bool("slowly"); {
+	case alone && slowly:
 		return say.Errorf("restart: \"alone\" and \"slowly\" cannot be used together")
-	case a.Bool("alone"):
-		return l.RestartAlone(id)
-	case a.Bool("slowly"):
-		return l.RestartInStages(id)
-	default:
-		return l.Restart(id)
+	case index > 0 && (alone || slowly):
+		return say.Errorf("restart: index= cannot be used together with \"alone\" or \"slowly\"")
+	case index > 0:
+		restart = func(id view.NodeID) error { return l.StartBehind(id, index) }
+	case alone:
+		restart = l.RestartAlone
+	case slowly:
+		restart = l.RestartInStages
 	}
+	if a.Text("raft") == "" {
+		return restart(a.Node("N"))
+	}
+	version, err := view.ParseVersions(a.Text("raft"))
+	if err != nil {
+		return err
+	}
+	return l.RestartWith(version[0], a.Node("N"), restart)
 }
 
 func runCrash(l *cluster.Lab, a Args) error {

@@ -54,6 +54,8 @@ var exampleErrors = map[string]string{
 	"cluster nodes=5 seed=42 prevote=true checkquorum=true delay=2": "cluster: there is a cluster already",
 	"cluster nodes=3 index=10 voters=1,2 learners=3":                "cluster: there is a cluster already",
 	"cluster nodes=3 checkquorum=true readonly=lease inflight=4":    "cluster: there is a cluster already",
+	"cluster raft=3.7 stepdown=true":                                "cluster: there is a cluster already",
+	"cluster raft=3.5,3.7,3.7":                                      "cluster: there is a cluster already",
 	"cluster nodes=3 names=alpha,beta,gamma":                        "cluster: there is a cluster already",
 
 	"until node(3).commit >= 5 within 50": "until: did not hold within 50 ticks",
@@ -76,6 +78,8 @@ var exampleErrors = map[string]string{
 	"read x via 3":            "read: n3 is down",
 	"restart 2":               "restart: n2 is up",
 	"restart 2 slowly":        "restart: n2 is up",
+	"restart 2 raft=3.7":      "restart: n2 is up",
+	"forget-leader 2":         "forget-leader: n2 runs raft 3.5",
 	"restart 2 alone":         "restart: n2 is up",
 	"restore 3 /backup/gamma": "restore: this cluster was not started from data directories",
 	"plan":                    "plan: this needs a lab from data directories",

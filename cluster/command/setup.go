@@ -15,13 +15,16 @@ var setupSpecs = []*Spec{{
 	Summary: "start a cluster; in a script, only the first command can do this",
 	Help: `In a session, the new cluster is on a branch of its own. With "index", the nodes start from a ` +
 		`snapshot at that index and term 1, and not from one ConfChange entry per node. "voters" and "learners" ` +
-		`set the configuration in that snapshot. Without "voters", all nodes that are not learners are voters.`,
+		`set the configuration in that snapshot. Without "voters", all nodes that are not learners are voters. ` +
+		`With a list of versions, "raft" starts a mixed cluster. The last version also holds for all further nodes.`,
 	Examples: []string{
 		"cluster nodes=3 seed=1",
 		"cluster nodes=5 seed=42 prevote=true checkquorum=true delay=2",
 		"cluster nodes=3 index=10 voters=1,2 learners=3",
 		"cluster nodes=3 names=alpha,beta,gamma",
 		"cluster nodes=3 checkquorum=true readonly=lease inflight=4",
+		"cluster raft=3.7 stepdown=true",
+		"cluster raft=3.5,3.7,3.7",
 	},
 	harm: causesNoFault,
 	Run:  func(*cluster.Lab, Args) error { return ErrSecondCluster },
@@ -50,12 +53,25 @@ func settingParams() []Param {
 		{Key: "inflight", Name: "MSGS", Type: orElse(d.Inflight, number(1, cluster.MaxInflight)), Doc: "raft's MaxInflightMsgs, the unanswered MsgApps per follower"},
 		{Key: "uncommitted", Name: "BYTES", Type: orElse(int(d.Uncommitted), number(0, cluster.MaxBytes)), Doc: "raft's MaxUncommittedEntriesSize; 0 means no limit"},
 		{Key: "readonly", Name: "safe|lease", Type: orElse(d.ReadOnly, oneOf(cluster.ReadOnlyOptions...)), Doc: "raft's ReadOnlyOption; lease needs checkquorum=true"},
+		{Key: "raft", Name: "3.5|3.7", Type: versionList, Doc: "the version of raft; 3.5 if it is left out"},
+		{Key: "noforwarding", Name: "true|false", Type: yesOrNo, Doc: "raft's DisableProposalForwarding"},
+		{Key: "committedsize", Name: "BYTES", Type: number(0, cluster.MaxBytes), Doc: "raft's MaxCommittedSizePerReady; 0 means msgsize"},
+		{Key: "inflightbytes", Name: "BYTES", Type: number(0, cluster.MaxBytes), Doc: "raft's MaxInflightBytes, at least msgsize; 0 means no limit; needs raft=3.7"},
+		{Key: "stepdown", Name: "true|false", Type: yesOrNo, Doc: "raft's StepDownOnRemoval; needs raft=3.7"},
+		{Key: "novalidation", Name: "true|false", Type: yesOrNo, Doc: "raft's DisableConfChangeValidation; needs raft=3.7"},
 	}
 	for i := range params {
 		params[i].Optional = true
 	}
 	return params
 }
+
+// versionList is the version of raft for all nodes, or one for each: "3.7", "3.5,3.7,3.7".
+var versionList = oneWord(view.VersionsAllowed(), view.Versions(nil), view.ParseVersions, view.Versions.String).
+	withCandidates(func(*view.View) []string { return say.Each(view.AllVersions(), view.RaftVersion.String) })
+
+// aVersion is one version of raft as a text, "" if it is left out.
+var aVersion = oneOf(say.Each(view.AllVersions(), view.RaftVersion.String)...)
 
 // ErrSecondCluster is the error for a script that starts a second cluster. Only a session can have
 // several clusters.

@@ -40,6 +40,7 @@ type node struct {
 	LaterLearners []int             `expr:"learnersNext"`
 	Broken        []string          `expr:"broken" doc:"the names of the rules that it breaks on purpose"`
 	Loop          []string          `expr:"loop" doc:"the stages that it runs for each Ready, in order"`
+	Raft          string            `expr:"raft" doc:"the version of raft that it runs, \"3.5\" or \"3.7\""`
 	Stalled       bool              `expr:"stalled" doc:"whether it is stalled, after the command stall"`
 	KV            map[string]string `expr:"kv" doc:"the keys and values in its store"`
 	Progress      map[int]progress  `expr:"progress" doc:"for a leader, the replication progress of each member, by number"`

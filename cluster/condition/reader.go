@@ -162,7 +162,7 @@ func (r *reader) node(id view.NodeID, n *view.Node, before cached) *node {
 		Number: number(id), VotedFor: number(n.Vote), Follows: number(n.Lead), TransfersTo: number(n.Transferee),
 		AllVoters: say.Each(config.Voters, number), AllOutgoing: say.Each(config.Outgoing, number),
 		AllLearners: say.Each(config.Learners, number), LaterLearners: say.Each(config.LearnersNext, number),
-		Stalled: n.StalledTicks > 0, Broken: n.Broken.Names(),
+		Stalled: n.StalledTicks > 0, Broken: n.Broken.Names(), Raft: n.Raft.String(),
 		Loop: say.Each(n.Loop.Stages(), view.Stage.String),
 	}
 	if r.used["kv"] {

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/view"
@@ -62,9 +63,13 @@ func (s *schedule) crashAtStage() {
 	}
 }
 
-// crashAndRestart crashes a node and restarts it at once.
+// crashAndRestart crashes a node and restarts it at once. In a mixed cluster the node can get another version of raft.
 func (s *schedule) crashAndRestart(id view.NodeID) {
 	s.add("crash %d%s", id, s.power())
+	if len(s.Raft) > 0 && slices.Min(s.Raft) != slices.Max(s.Raft) {
+		s.add("restart %d raft=%v", id, s.Raft[s.chance.Below(len(s.Raft))])
+		return
+	}
 	s.add("restart %d", id)
 }
 

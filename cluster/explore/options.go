@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // Options has the settings of a search.
@@ -34,6 +35,8 @@ type Options struct {
 	Workers int
 	// Contract makes a breach of the Ready contract a finding, also without harm.
 	Contract bool
+	// Raft has the versions of raft with which the nodes start. If they differ, a node can restart with any of them.
+	Raft view.Versions
 }
 
 // WithLoop returns the Setup that gives all nodes a Ready loop: the names of its stages, or the path of a Go file. Before the

@@ -61,6 +61,9 @@ func (s *schedule) setUp(seed uint64) {
 	if s.Faults.any(Delay) && c.OneIn(4) {
 		line += fmt.Sprintf(" delay=%d", c.Between(1, 2))
 	}
+	if len(s.Raft) > 0 {
+		line += " raft=" + s.Raft.String()
+	}
 	s.add("%s", line)
 	s.lines = append(s.lines, s.Setup...)
 	for _, r := range s.Violate {

@@ -21,7 +21,9 @@ type tester interface {
 
 // startMember returns n1 of a cluster of three nodes. It is the leader of term 2 with four
 // committed entries, or a follower at term 3 with five.
-func startMember(t tester, leads bool) *Node {
+func startMember(t tester, leads bool) *Node { return startMemberWith(t, view.Raft35, leads) }
+
+func startMemberWith(t tester, version view.RaftVersion, leads bool) *Node {
 	t.Helper()
 	d, err := disk.Open("", disk.Contents{Nodes: 3})
 	if err != nil {
@@ -37,7 +39,7 @@ func startMember(t tester, leads bool) *Node {
 		}
 	})
 	n, err := Start(Config{
-		ID: 1, SnapshotEntries: 100, CatchUpEntries: 5,
+		ID: 1, Version: version, SnapshotEntries: 100, CatchUpEntries: 5,
 		Raft:    raft.Config{ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256},
 		Timeout: func(uint64, view.Role) int { return 10 },
 		Empty:   kv.NewState(nil), Number: func() int { return 1 },

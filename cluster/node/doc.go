@@ -5,4 +5,7 @@
 // processes each Ready as a list of stages, which its driver runs one by one. It has no goroutine,
 // no clock and no network: the driver ticks it, gives messages to it, and receives the messages it
 // sends.
+//
+// A node runs raft 3.5 or 3.7. It is written once, in the types of 3.5, and reaches raft through the
+// interface in raw.go.
 package node

@@ -15,24 +15,27 @@ import (
 
 // eachVersion runs a test with a RawNode of each version, as node 1, on a storage that fill has filled.
 func eachVersion(t *testing.T, fill func(*raft.MemoryStorage) error, test func(t *testing.T, rn rawNode, process func())) {
-	storage, n := raft.NewMemoryStorage(), &Node{}
-	n.seen.log = view.NewLog(0, 0)
-	if err := fill(storage); err != nil {
-		t.Fatal(err)
+	for _, version := range view.AllVersions() {
+		t.Run(version.String(), func(t *testing.T) {
+			storage, n := raft.NewMemoryStorage(), &Node{cfg: Config{Version: version}}
+			if err := fill(storage); err != nil {
+				t.Fatal(err)
+			}
+			rn, err := n.newRawNode(raft.Config{
+				ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, Logger: (*logger)(n),
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			test(t, rn, func() {
+				rd := rn.Ready()
+				if err := storage.Append(rd.Entries); err != nil {
+					t.Fatal(err)
+				}
+				rn.Advance(rd)
+			})
+		})
 	}
-	rn, err := n.newRawNode(raft.Config{
-		ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, Logger: (*logger)(n),
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	test(t, rn, func() {
-		rd := rn.Ready()
-		if err := storage.Append(rd.Entries); err != nil {
-			t.Fatal(err)
-		}
-		rn.Advance(rd)
-	})
 }
 
 func TestInternals(t *testing.T) {

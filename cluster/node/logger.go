@@ -24,10 +24,14 @@ func init() { raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "",
 const (
 	// stepLeader logs ignoredChange when it replaces a configuration change with an empty entry.
 	ignoredChange = "%x ignoring conf change %v at config %s: %s"
+	// raft 3.7 formats the change itself.
+	ignoredChangeText = "%x ignoring conf change %s at config %s: %s"
 	// hup logs the others when it does not start an election.
 	alreadyLeader  = "%x ignoring MsgHup because already leader"
 	unpromotable   = "%x is unpromotable and can not campaign"
 	pendingChanges = "%x cannot campaign at term %d since there are still %d pending configuration changes to apply"
+	// From raft 3.6 on, that line has no number.
+	somePendingChanges = "%x cannot campaign at term %d since there are still pending configuration changes to apply"
 )
 
 // newElection is the format of the line that hup logs when it starts an election.
@@ -62,11 +66,11 @@ func (l *logger) line(text string) {
 func (l *logger) ignored(format string) {
 	n := (*Node)(l)
 	switch format {
-	case ignoredChange:
+	case ignoredChange, ignoredChangeText:
 		n.refuseChange()
 	case alreadyLeader:
 		n.refuse("an election: %v leads already", n.cfg.ID)
-	case unpromotable, pendingChanges:
+	case unpromotable, pendingChanges, somePendingChanges:
 		n.refuse("an election: %s", n.cannotCampaign())
 	case newElection:
 		if change := n.unappliedChange(); change != nil {

@@ -20,6 +20,9 @@ type Config struct {
 	ID view.NodeID
 	// Raft has the settings of raft. The node sets ID, Storage and Logger itself.
 	Raft raft.Config
+	// Version is the version of raft that the node runs. Newer has the settings that raft 3.5 lacks, and ignores.
+	Version view.RaftVersion
+	Newer   NewerConfig
 	// SnapshotEntries is the number of applied entries after which a node takes a snapshot, at
 	// least 1.
 	SnapshotEntries uint64
@@ -55,6 +58,13 @@ type Config struct {
 	// call, so that ticks, proposals and messages reach raft. If Unlocked is nil, the node calls
 	// write directly.
 	Unlocked func(write func() error) error
+}
+
+// NewerConfig has the fields that raft.Config has only after 3.5.
+type NewerConfig struct {
+	MaxInflightBytes            uint64
+	DisableConfChangeValidation bool
+	StepDownOnRemoval           bool
 }
 
 // Node is one running node. It is not safe for concurrent use.

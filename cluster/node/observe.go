@@ -134,10 +134,10 @@ func (n *Node) observeProgress() {
 }
 
 // View sets v to the current state of the node. The next call of a method changes the content of Disk
-// and Progress. While the node is starting, View sets only Stage and Ready.
+// and Progress. While the node is starting, View sets only Stage, Ready and Raft.
 func (n *Node) View(v *view.Node) {
 	if n.start != nil {
-		v.Stage, v.Ready = n.Stage(), n.readyView
+		v.Stage, v.Ready, v.Raft = n.Stage(), n.readyView, n.cfg.Version
 		return
 	}
 	s := &n.seen
@@ -145,7 +145,7 @@ func (n *Node) View(v *view.Node) {
 		s.disk = n.files.Holds()
 	}
 	*v = view.Node{
-		ID: n.cfg.ID, Up: true, Removed: n.removed, Role: s.role, Vote: s.vote, Lead: s.lead,
+		ID: n.cfg.ID, Raft: n.cfg.Version, Up: true, Removed: n.removed, Role: s.role, Vote: s.vote, Lead: s.lead,
 		Learner:      slices.Contains(s.config.Learners, n.cfg.ID),
 		ReadyWaiting: s.waiting && n.loop != view.EmptyLoop, Stage: n.Stage(), Loop: n.loop, WaitsForNil: n.waitsForNil,
 		ElectionElapsed:  int32(*n.raft.electionElapsed),

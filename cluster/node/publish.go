@@ -96,7 +96,7 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 	n.confState = *n.raw.ApplyConfChange(cc)
 	n.observeConfig()
 	n.emit(view.Event{Kind: view.ConfigChanged, Index: e.Index, Reason: say.New("%v", n.seen.config), Subject: e})
-	if n.seen.role == view.Leader && wasVoter && !n.isVoter() {
+	if n.leads() && wasVoter && !n.isVoter() {
 		n.emit(view.Event{Kind: view.LeaderNotVoter, Index: e.Index, Subject: e})
 	}
 	if n.aborted(transferee) {

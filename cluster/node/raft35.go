@@ -159,3 +159,5 @@ func (r *raft35) round(context []byte) func() quorumOfRead {
 		return q
 	}
 }
+
+func (r *raft35) acceptsContext([]byte) bool { return true }

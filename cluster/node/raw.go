@@ -28,6 +28,9 @@ type rawNode interface {
 	rawReads
 }
 
+// leaderForgetter is a rawNode whose version has ForgetLeader.
+type leaderForgetter interface{ ForgetLeader() error }
+
 // rawState reads the private state of a RawNode.
 type rawState interface {
 	// fields returns the private fields that all versions have.
@@ -59,6 +62,8 @@ type rawReads interface {
 	// round must be called before raft gets a MsgHeartbeatResp with this context. If the message confirms reads, the
 	// result can be called after it.
 	round(context []byte) func() quorumOfRead
+	// acceptsContext reports whether a leader can receive a MsgHeartbeatResp with this context without a panic.
+	acceptsContext(context []byte) bool
 }
 
 // nextReady has what the rest of raft's state does not say about the next Ready.
@@ -110,5 +115,9 @@ func (c *messageCounter) reset() { c.counts, c.counted = c.counts[:0], 0 }
 
 // newRawNode calls NewRawNode of the node's version of raft.
 func (n *Node) newRawNode(c raft.Config) (rawNode, error) {
+	if n.cfg.Version == view.Raft37 {
+		c.Storage = appliedStorage{c.Storage, n}
+		return newRaft37(config37(c, n.cfg.Newer), func() *view.Log { return n.seen.log })
+	}
 	return newRaft35(c)
 }

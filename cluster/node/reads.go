@@ -57,6 +57,12 @@ func (n *Node) observeReads(before readCounts, m *raftpb.Message, round func() q
 	}
 }
 
+// observeReleased emits the events for the postponed reads that Advance has released. From raft 3.6 on, the leader gets its
+// own MsgAppResp there, which can commit its first entry.
+func (n *Node) observeReleased(before readCounts) {
+	n.observeReads(before, &raftpb.Message{Type: raftpb.MsgAppResp}, nil)
+}
+
 // emitRead emits an event about a read.
 func (n *Node) emitRead(e view.Event, r read) {
 	e.Peer, e.Term, e.Index = cmp.Or(view.NodeID(r.from), n.cfg.ID), n.seen.term, r.index

@@ -22,6 +22,8 @@ func (n *Node) dropped(err error) error {
 		return say.Errorf("raft ignored a response from a node that is not in its configuration")
 	case !errors.Is(err, raft.ErrProposalDropped):
 		return err
+	case s.role == view.Follower && s.lead != 0 && n.cfg.Raft.DisableProposalForwarding:
+		return say.Errorf("%v does not forward proposals to the leader %v (DisableProposalForwarding)", n.cfg.ID, s.lead)
 	case s.role != view.Leader:
 		return n.leaderless()
 	case !s.config.Has(n.cfg.ID):
@@ -42,7 +44,7 @@ func (n *Node) Accepts(bytes int) bool {
 		return false
 	}
 	if s.role != view.Leader {
-		return s.lead != 0
+		return s.lead != 0 && !n.cfg.Raft.DisableProposalForwarding
 	}
 	// A pending change can remove the leader.
 	return s.config.Has(n.cfg.ID) && *n.raft.transferee == 0 && *n.raft.pendingConfIndex <= n.applied && len(s.config.Outgoing) == 0

@@ -20,9 +20,11 @@ import (
 // node sends its current state, like etcd's server.
 func (n *Node) currentSnapshot() (raftpb.Snapshot, error) {
 	data, err := n.store.Snapshot()
-	return raftpb.Snapshot{Data: data, Metadata: raftpb.SnapshotMetadata{
-		Index: n.applied, Term: n.seen.log.Term(n.applied), ConfState: n.confState,
-	}}, err
+	return raftpb.Snapshot{Data: data, Metadata: n.appliedMetadata()}, err
+}
+
+func (n *Node) appliedMetadata() raftpb.SnapshotMetadata {
+	return raftpb.SnapshotMetadata{Index: n.applied, Term: n.seen.log.Term(n.applied), ConfState: n.confState}
 }
 
 // saveSnapshot writes the snapshot file first, and its record in the WAL second.

@@ -28,7 +28,6 @@ func (n *Node) Take() (err error) {
 	n.ready.CommittedEntries = n.fromLog(n.ready.CommittedEntries)
 	n.seen.waiting = false
 	n.readies++
-
 	n.stageIndex, n.snapshotFileMissing = 0, false
 	calls, err := n.runProgram()
 	if err != nil {
@@ -81,7 +80,7 @@ func (n *Node) messages() ([]*view.Message, error) {
 	list := make([]*view.Message, len(n.ready.Messages))
 	for i := range n.ready.Messages {
 		m := &n.ready.Messages[i]
-		if m.Type == raftpb.MsgSnap && !n.breaks(rule.SkipSnapshotConfState) {
+		if m.Type == raftpb.MsgSnap && (m.Snapshot.Data == nil || !n.breaks(rule.SkipSnapshotConfState)) {
 			var err error
 			if m.Snapshot, err = n.currentSnapshot(); err != nil {
 				return nil, err
@@ -187,6 +186,9 @@ func (n *Node) advance() (err error) {
 	defer n.observe(&err)
 	if err := n.checkStored(); err != nil {
 		return err
+	}
+	if n.postponesReads {
+		defer n.observeReleased(n.raw.readCounts())
 	}
 	n.raw.Advance(n.ready)
 	n.emit(view.Event{Kind: view.Advanced, Index: uint64(n.readies)})

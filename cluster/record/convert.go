@@ -155,6 +155,9 @@ func NodeOf(n *view.Node) Node {
 	if n.ID > view.MaxNodes {
 		out.Member = n.ID.String()
 	}
+	if n.Raft != view.Raft35 {
+		out.Raft = n.Raft.String()
+	}
 	if n.Loop != (view.Loop{}) {
 		out.Loop = n.Loop.String()
 	}

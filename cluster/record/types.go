@@ -110,6 +110,7 @@ type Node struct {
 	Loop             string `json:"loop,omitempty" expr:"loop" fact:"stages" doc:"the stages that it runs for each Ready, separated by blanks, or empty; only if this is not the usual loop"`
 	Transferee       ID     `json:"transferee" expr:"transferee" fact:"progress" doc:"the node to which it is transferring its leadership, or 0"`
 	PendingConfIndex uint64 `json:"pendingConfIndex" expr:"pendingConfIndex" fact:"progress" doc:"for a leader, the index of the last configuration change that may be pending; else 0"`
+	Raft             string `json:"raft,omitempty" expr:"raft" fact:"stages" doc:"the version of raft that it runs; only if this is not 3.5"`
 	Failure          string `json:"failure" expr:"failure" fact:"up" doc:"the error that stopped it"`
 }
 

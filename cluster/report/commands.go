@@ -108,7 +108,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 		case e.Kind == view.Acknowledged:
 			w.running.answered++
 			w.running.answer = e
-		case e.Kind == view.Got, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.Kind == view.Started && e.Reason != nil: // Reason has the repaired files
+		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.Kind == view.Started && e.Reason != nil: // Reason has the repaired files
 			w.running.show(e)
 		case !ok, kind == moment.Snapshotted, kind == moment.Mended, kind == moment.Faulted: // the command says what it breaks and mends
 		case kind == moment.Committed:
@@ -254,6 +254,8 @@ func reason(err error) string {
 		return fmt.Sprintf("the script does not expect that %v is violated", violated.Property)
 	case ExitStatus(err) == ExitInterrupted:
 		return "the run was interrupted"
+	case errors.As(err, &at) && errors.As(err, new(*script.Difference)):
+		return fmt.Sprintf("the result of line %d differs from the expected output", at.Line)
 	case errors.As(err, &at) && ExitStatus(err) == ExitUnmet:
 		return fmt.Sprintf("the condition in line %d does not hold", at.Line)
 	case errors.As(err, &at):

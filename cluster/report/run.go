@@ -17,15 +17,15 @@ import (
 )
 
 // Run runs a script in a session and writes what happens. It ends early if a command fails, if writing fails, or
-// if ctx is done. The steps before that are written. If a command fails, or if a safety property is violated
-// and the script does not expect it, the error is a *script.Error.
+// if ctx is done. The steps before that are written. If a command fails, if a safety property is violated
+// and the script does not expect it, or if a test scenario has another output, the error is a *script.Error.
 func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Writer, f Format) error {
 	out := bufio.NewWriterSize(to, 32<<10)
 	var before *view.View
 	if on.Lab() != nil {
 		before = on.Lab().View()
 	}
-	w := f(out, before)
+	w, expected := f(out, before), s.Compare()
 	last := int32(0) // the number of the command that caused the previous step
 	on.Watch(func(number int) error {
 		lab, text := on.Lab(), ""
@@ -36,11 +36,12 @@ func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Write
 			text = lab.CommandText(int(step.Command))
 		}
 		w.step(text, before, step)
+		expected.Step(step)
 		before, last = &step.View, step.Command
 		_, err := out.Write(nil) // returns the error of an earlier write
 		return cmp.Or(ctx.Err(), err)
 	})
-	err := runLines(ctx, s, on, w, out)
+	err := runLines(ctx, s, expected, on, w, out)
 	w.end(on.Lab(), err)
 	if flushed := out.Flush(); !errors.Is(err, flushed) {
 		err = errors.Join(err, flushed)
@@ -52,9 +53,9 @@ func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Write
 //
 // If a safety property is violated, the current command ends, but the script continues, because a later
 // command "violated" can expect the violation. At the end, runLines returns the first violation that the
-// script does not expect.
-func runLines(ctx context.Context, s *script.Script, on *session.Session, w writer, out *bufio.Writer) error {
-	var unexpected error // the first violation that the script does not expect
+// script does not expect, or the first difference from the output of a test scenario.
+func runLines(ctx context.Context, s *script.Script, expected *script.Comparison, on *session.Session, w writer, out *bufio.Writer) error {
+	var unexpected error // the first violation that the script does not expect, or the first difference
 	// failed returns err with its line. If err is a violation, failed returns nil, because the script continues.
 	failed := func(line int, err error) error {
 		if err == nil {
@@ -80,7 +81,7 @@ func runLines(ctx context.Context, s *script.Script, on *session.Session, w writ
 		return err
 	}
 	last := 0 // the line of the last command
-	for _, l := range s.Lines {
+	for i, l := range s.Lines {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -91,6 +92,9 @@ func runLines(ctx context.Context, s *script.Script, on *session.Session, w writ
 		}
 		if err := cmp.Or(failed(l.Number, run(l)), out.Flush()); err != nil {
 			return err
+		}
+		if on.Lab() != nil {
+			unexpected = cmp.Or(unexpected, failed(l.Number, expected.Ran(i, on.Lab().View())))
 		}
 		last = l.Number
 	}
@@ -111,13 +115,13 @@ const (
 	ExitInterrupted = 130
 )
 
-// ExitStatus returns the exit status for the error of a run: 0 for nil, 1 for a failed expectation or a
-// violated safety property, 130 for an interrupt, and 2 for all other errors.
+// ExitStatus returns the exit status for the error of a run: 0 for nil, 1 for a failed expectation, another output
+// of a test scenario or a violated safety property, 130 for an interrupt, and 2 for all other errors.
 func ExitStatus(err error) int {
 	switch {
 	case err == nil:
 		return exitHeld
-	case errors.As(err, new(*command.Unmet)), errors.As(err, new(*cluster.Violated)):
+	case errors.As(err, new(*command.Unmet)), errors.As(err, new(*cluster.Violated)), errors.As(err, new(*script.Difference)):
 		return ExitUnmet
 	case errors.Is(err, context.Canceled):
 		return ExitInterrupted

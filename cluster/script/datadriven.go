@@ -29,9 +29,16 @@ type directive struct {
 	values map[string]string
 	// input has the words between the command and the line of dashes.
 	input []string
+	// output is the expected output.
+	output string
 }
 
-// directives reads the commands of a scenario, without their output.
+// isQuiet reports whether the expected output says nothing, as after "log-level none".
+func (d *directive) isQuiet() bool {
+	return slices.Contains([]string{"", "ok", "ok (quiet)"}, strings.TrimSpace(d.output))
+}
+
+// directives reads the commands of a scenario.
 func directives(text string) []directive {
 	var all []directive
 	var comment []string
@@ -49,8 +56,11 @@ func directives(text string) []directive {
 			for i++; i < len(lines) && !isSeparator(lines[i]); i++ {
 				d.input = append(d.input, strings.Fields(lines[i])...)
 			}
+			rest := lines[min(i+1, len(lines)):]
+			count := outputLines(rest)
+			d.output = strings.ReplaceAll(strings.Join(rest[:count], "\n"), "\r", "")
 			all = append(all, d)
-			i += outputLines(lines[min(i+1, len(lines)):])
+			i += count
 		}
 	}
 	return all

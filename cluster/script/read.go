@@ -33,6 +33,8 @@ type Script struct {
 	Name string
 	// Lines has the commands in order, without blank lines and comments.
 	Lines []Line
+	// scenario has the commands of a test scenario by their line. It is nil for other scripts.
+	scenario map[int]*directive
 }
 
 // Expects reports whether the script expects a violation of the property, with the command "violated".

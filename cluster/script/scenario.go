@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"slices"
@@ -9,27 +10,24 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // parseScenario translates a test scenario of etcd raft, a file of testdata in its repository, into
-// commands. It ignores the output in the file. The error has each problem only once, also if it is
+// commands. The error has each problem only once, also if it is
 // on several lines.
 func parseScenario(name, text string) (*Script, error) {
-	s := &Script{Name: name}
-	var t translator
+	s, all := &Script{Name: name, scenario: map[int]*directive{}}, directives(text)
+	t := translator{raft37: needsRaft37(all), showsSnapshots: strings.Contains(text, " MsgSnap ")}
 	var wrong []error
 	reported := make(map[string]bool)
-	for _, d := range directives(text) {
+	for _, d := range all {
+		s.scenario[d.line] = &d
 		lines, err := t.translate(&d)
 		for _, line := range lines {
 			var c command.Command
 			if c, err = command.Parse(line); err != nil {
 				break
-			}
-			// raft-log prints the log of one node, and show log the logs of all nodes. So one show
-			// log replaces several raft-log.
-			if n := len(s.Lines); line == "show log" && n > 0 && s.Lines[n-1].Command.String() == line {
-				continue
 			}
 			s.Lines = append(s.Lines, Line{d.line, c})
 		}
@@ -47,6 +45,12 @@ type translator struct {
 	nodes int
 	// members are the voters and learners in the configuration of the first nodes.
 	members []string
+	// started are the nodes that the lab has started.
+	started []int
+	// options are the options of the first nodes, as arguments of the command "cluster".
+	options []string
+	// raft37 is set if the nodes run raft 3.7, and showsSnapshots if the expected output has a MsgSnap.
+	raft37, showsSnapshots bool
 }
 
 // translate returns the lines for a directive. The comment before it becomes a note, if there is
@@ -72,7 +76,9 @@ const electionTicks = "3"
 var templates = map[string]string{
 	"campaign":                        "campaign $0",
 	"compact":                         "compact $0 $1",
-	"raft-log":                        "show log",
+	"forget-leader":                   "forget-leader $0",
+	"send-snapshot":                   "send-snapshot $0->$1",
+	"raft-log":                        "show log $0",
 	"raft-state":                      "show cluster",
 	"report-unreachable":              "unreachable $0->$1",
 	"set-randomized-election-timeout": "timeout $0 $timeout",
@@ -97,55 +103,97 @@ func (t *translator) commands(d *directive) ([]string, error) {
 	case "propose":
 		return []string{"put x " + command.Quote(d.values["1"]) + " via " + d.values["0"]}, nil
 	case "propose-conf-change":
-		return changes(d)
+		return t.changes(d)
 	case "stabilize":
-		return []string{"settle " + strings.Join(d.args, ",") + " rounds"}, nil
+		return []string{"settle " + t.toSettle(d) + " rounds"}, nil
 	case "log-level", "_breakpoint":
 		return nil, nil
-	case "forget-leader":
-		return nil, say.Errorf("%s: raft 3.5 cannot forget a leader", d.name)
 	case "process-append-thread", "process-apply-thread":
-		return nil, say.Errorf("%s: raft 3.5 has no asynchronous storage writes", d.name)
-	case "send-snapshot":
-		return nil, say.Errorf("%s: raftviz has no such command", d.name)
+		return nil, say.Errorf("%s: raftviz has no asynchronous storage writes", d.name)
 	}
 	return nil, say.Errorf("%s: unknown command; a file with a line of four dashes is read as a test scenario of etcd raft", d.name)
 }
 
-// newerOptions are the options of add-nodes that raft 3.5 does not have.
-var newerOptions = []string{"async-storage-writes", "disable-conf-change-validation", "step-down-on-removal"}
+// toSettle returns the nodes on which stabilize works, "" for all. The lab starts a node when a change adds it, but in
+// rafttest the node does nothing before its add-nodes.
+func (t *translator) toSettle(d *directive) string {
+	notAdded := func(id int) bool { return id > t.nodes }
+	if len(d.args) > 0 || !slices.ContainsFunc(t.started, notAdded) {
+		return strings.Join(d.args, ",")
+	}
+	added := slices.DeleteFunc(slices.Sorted(slices.Values(t.started)), notAdded)
+	return strings.Join(say.Each(slices.Compact(added), strconv.Itoa), ",")
+}
 
-// addNodes returns the lines for add-nodes. The first add-nodes starts the cluster. A later one
-// starts only nodes that are members of the first configuration. All others start when a change
-// adds them.
+// renamedOptions has the options of add-nodes that have another name in the command "cluster".
+var renamedOptions = map[string]string{
+	"disable-conf-change-validation": "novalidation",
+	"max-committed-size-per-ready":   "committedsize",
+	"read-only":                      "readonly",
+	"step-down-on-removal":           "stepdown",
+}
+
+// clusterOptions returns the options of add-nodes as arguments of the command "cluster".
+func clusterOptions(d *directive) (options []string, err error) {
+	for _, key := range d.options {
+		name := cmp.Or(renamedOptions[key], key)
+		switch {
+		case key == "async-storage-writes":
+			return nil, say.Errorf("%s: raftviz has no asynchronous storage writes", d.name)
+		case !isClusterOption(name):
+			return nil, say.Errorf("add-nodes: raftviz has no option %s", key)
+		}
+		options = append(options, name+"="+strings.Replace(d.values[key], "lease-based", "lease", 1))
+	}
+	return options, nil
+}
+
+// addNodes returns the lines for add-nodes. The first add-nodes starts the cluster.
 func (t *translator) addNodes(d *directive) ([]string, error) {
 	count, err := strconv.Atoi(d.values["0"])
-	if err != nil || count < 1 {
+	if err != nil || count < 1 || count > view.MaxNodes {
 		return nil, say.Errorf("add-nodes: %q is not a number of nodes", d.values["0"])
 	}
 	first := t.nodes + 1
 	t.nodes += count
+	options, err := clusterOptions(d)
+	switch {
+	case err != nil:
+		return nil, err
+	case first > 1:
+		return t.addLaterNodes(first, options)
+	}
+	t.members, t.options = strings.Split(d.values["voters"]+","+d.values["learners"], ","), options
+	for id := range count {
+		t.started = append(t.started, id+1)
+	}
 	// In rafttest only the compact command compacts a log, and a removed node goes on.
-	line := "cluster nodes=" + d.values["0"] + " election=" + electionTicks + " catchup=1000000000 linger=1000"
-	for _, key := range d.options {
+	line := "cluster nodes=" + d.values["0"] + " election=" + electionTicks + " catchup=1000000000 linger=1000 " + strings.Join(options, " ")
+	if t.raft37 {
+		line += " raft=" + view.Raft37.String()
+	}
+	if t.showsSnapshots { // rafttest has no transport that reports them
+		return []string{line, "violate no-report-snapshot"}, nil
+	}
+	return []string{line}, nil
+}
+
+// addLaterNodes returns the lines that start the nodes from first on, if they are members of the first configuration. All
+// others start when a change adds them. Only their index can differ from the first nodes.
+func (t *translator) addLaterNodes(first int, options []string) (lines []string, err error) {
+	index := ""
+	for _, option := range options {
+		key, _, _ := strings.Cut(option, "=")
 		switch {
-		case slices.Contains(newerOptions, key):
-			return nil, say.Errorf("add-nodes: raft 3.5 has no option %s", key)
-		case !isClusterOption(key):
-			err = say.Errorf("add-nodes: raftviz has no option %s", key)
-		case first > 1:
-			err = say.Errorf("add-nodes: %s= is allowed only for the first nodes; in raftviz a later node starts with an empty disk", key)
+		case key == "index" && slices.Contains(t.members, strconv.Itoa(t.nodes)):
+			index = " " + option
+		case key == "index" || !slices.Contains(t.options, option):
+			return nil, say.Errorf("add-nodes: %s= is allowed only for the first nodes; in raftviz a later node starts with an empty disk", key)
 		}
-		line += " " + key + "=" + d.values[key]
 	}
-	if err != nil || first == 1 {
-		t.members = strings.Split(d.values["voters"]+","+d.values["learners"], ",")
-		return []string{line}, err
-	}
-	var lines []string
 	for id := first; id <= t.nodes; id++ {
 		if n := strconv.Itoa(id); slices.Contains(t.members, n) {
-			lines = append(lines, "restart "+n)
+			lines, t.started = append(lines, "restart "+n+index), append(t.started, id)
 		}
 	}
 	return lines, nil
@@ -177,10 +225,11 @@ func each(command string, args []string) []string {
 
 // changes returns the line that proposes a change of the configuration. The input "v1 l2 r3" adds
 // n1 as a voter and n2 as a learner, and removes n3. An empty input leaves the joint configuration. In
-// raftviz the leader always gets the proposal.
-func changes(d *directive) ([]string, error) {
+// raftviz the leader always gets a change of v1.
+func (t *translator) changes(d *directive) ([]string, error) {
+	via := " via " + d.values["0"]
 	if len(d.input) == 0 {
-		return []string{"leave-joint"}, nil
+		return []string{"leave-joint" + via}, nil
 	}
 	line := "change"
 	for _, change := range d.input {
@@ -195,6 +244,9 @@ func changes(d *directive) ([]string, error) {
 		default:
 			return nil, say.Errorf("%s: raftviz has no change %q; v2, l2 and r2 are allowed", d.name, change)
 		}
+		if id, err := strconv.Atoi(node); err == nil && sign != "-" {
+			t.started = append(t.started, id)
+		}
 		if d.values["v1"] == "true" {
 			if len(d.input) > 1 {
 				return nil, say.Errorf("%s: v1=true allows one change, not %d", d.name, len(d.input))
@@ -203,5 +255,5 @@ func changes(d *directive) ([]string, error) {
 		}
 		line += " " + sign + node
 	}
-	return []string{line + " " + d.values["transition"]}, nil
+	return []string{line + " " + d.values["transition"] + via}, nil
 }

@@ -33,7 +33,7 @@ ok
 
 stabilize
 ----
-ok
+ok (quiet)
 
 stabilize 2 1 log-level=none
 ----
@@ -125,10 +125,11 @@ drop ->2 MsgApp
 drop ->3 MsgApp
 put x '"foo"' via 1
 add 4 learner
-change +4 ~5 -2 explicit
-leave-joint
+change +4 ~5 -2 explicit via 1
+leave-joint via 1
 restart 3
-show log
+show log 1
+show log 2
 show cluster
 show node 1
 compact 1 11
@@ -150,9 +151,9 @@ func TestAScenarioNamesCommandsThatCannotBeTranslated(t *testing.T) {
 	const output = "\n----\nok\n\n"
 	nodes := "add-nodes 3 voters=(1,2,3) index=2" + output
 	for _, tt := range []struct{ name, text, want string }{
-		{"newer than raft 3.5, each once", nodes + "# Why.\nforget-leader 2" + output + "forget-leader 3" + output + "process-append-thread 1" + output,
-			"a.txt:6: forget-leader: raft 3.5 cannot forget a leader\na.txt:14: process-append-thread: raft 3.5 has no asynchronous storage writes"},
-		{"newer option", "add-nodes 1 voters=(1) index=2 async-storage-writes=true" + output, "a.txt:1: add-nodes: raft 3.5 has no option async-storage-writes"},
+		{"threads, each once", nodes + "# Why.\nprocess-apply-thread 2" + output + "process-apply-thread 3" + output + "process-append-thread 1" + output,
+			"a.txt:6: process-apply-thread: raftviz has no asynchronous storage writes\na.txt:14: process-append-thread: raftviz has no asynchronous storage writes"},
+		{"asynchronous writes", "add-nodes 1 voters=(1) index=2 async-storage-writes=true" + output, "a.txt:1: add-nodes: raftviz has no asynchronous storage writes"},
 		{"unknown option", "add-nodes 1 voters=(1) index=2 content=foo" + output, "a.txt:1: add-nodes: raftviz has no option content"},
 		{"later nodes", nodes + "add-nodes 1 index=5" + output, "a.txt:5: add-nodes: index= is allowed only for the first nodes; in raftviz a later node starts with an empty disk"},
 		{"changes of v1", nodes + "propose-conf-change 1 v1=true\nv2 v3" + output, `a.txt:5: propose-conf-change: v1=true allows one change, not 2`},

@@ -24,6 +24,7 @@ var highest = map[reflect.Type]uint64{
 	reflect.TypeFor[rule.Rule]():          uint64(len(rule.All())),
 	reflect.TypeFor[view.Kind]():          uint64(view.KindNote),
 	reflect.TypeFor[view.Stage]():         uint64(view.LoadStore),
+	reflect.TypeFor[view.RaftVersion]():   uint64(len(view.AllVersions()) - 1),
 	reflect.TypeFor[view.Role]():          uint64(view.PreCandidate),
 	reflect.TypeFor[view.EventKind]():     uint64(view.NumEventKinds() - 1),
 	reflect.TypeFor[view.RequestKind]():   uint64(view.GetRequest),

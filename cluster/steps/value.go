@@ -6,6 +6,7 @@ import (
 	"hash/crc32"
 	"reflect"
 	"slices"
+	"strconv"
 
 	"github.com/fxamacker/cbor/v2"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -136,9 +137,9 @@ func wireType(t reflect.Type) reflect.Type {
 	switch {
 	case t.Kind() == reflect.Struct:
 		fields := make([]reflect.StructField, t.NumField())
-		for i := range fields {
-			tag := fmt.Sprintf(`cbor:"%d,keyasint,omitzero"`, i)
-			fields[i] = reflect.StructField{Name: t.Field(i).Name, Type: wireType(t.Field(i).Type), Tag: reflect.StructTag(tag)}
+		for number, i := range fieldOrder(t) {
+			tag := fmt.Sprintf(`cbor:"%d,keyasint,omitzero"`, number)
+			fields[number] = reflect.StructField{Name: t.Field(i).Name, Type: wireType(t.Field(i).Type), Tag: reflect.StructTag(tag)}
 		}
 		return reflect.StructOf(fields)
 	case t.Kind() == reflect.Interface:
@@ -151,6 +152,30 @@ func wireType(t reflect.Type) reflect.Type {
 		return reflect.TypeFor[int]()
 	}
 	return t
+}
+
+// fieldOrders has the result of fieldOrder for each struct with a tag. It does not change after the forms are made.
+var fieldOrders = map[reflect.Type][]int{}
+
+// fieldOrder returns the indexes of a struct's fields in the order of their numbers in the stream. This is the order of
+// their declaration, but a field with a tag such as stream:"36" has that number. Such fields must be in ascending order.
+func fieldOrder(t reflect.Type) (order []int) {
+	var tagged []int
+	for i := range t.NumField() {
+		if t.Field(i).Tag.Get("stream") == "" {
+			order = append(order, i)
+		} else {
+			tagged = append(tagged, i)
+		}
+	}
+	for _, i := range tagged {
+		number, _ := strconv.Atoi(t.Field(i).Tag.Get("stream"))
+		order = slices.Insert(order, number, i)
+	}
+	if len(tagged) > 0 {
+		fieldOrders[t] = order
+	}
+	return order
 }
 
 // points reports whether t is written as the number of a value. This is so for pointers,
@@ -170,14 +195,23 @@ func convert(to, from reflect.Value, fields map[reflect.Type]int, link func(to, 
 	switch {
 	case from.IsZero():
 	case from.Kind() == reflect.Struct:
-		for i := range cmp.Or(fields[from.Type()], from.NumField()) {
-			convert(to.Field(i), from.Field(i), fields, link)
+		toOrder, fromOrder := fieldOrders[to.Type()], fieldOrders[from.Type()]
+		for number := range cmp.Or(fields[from.Type()], from.NumField()) {
+			convert(numbered(to, toOrder, number), numbered(from, fromOrder, number), fields, link)
 		}
 	case to.Type() == from.Type():
 		to.Set(from)
 	default:
 		link(to, from)
 	}
+}
+
+// numbered returns the field of a struct that has a number in the stream. order is the struct's element of fieldOrders.
+func numbered(v reflect.Value, order []int, number int) reflect.Value {
+	if order != nil {
+		return v.Field(order[number])
+	}
+	return v.Field(number)
 }
 
 // graph says which values point to which others. The Encoder and the Decoder have the same graph,

@@ -213,6 +213,10 @@ const (
 	ReadPostponed // Node holds the read back, because it has not committed an entry of its term.
 	ReadIndexed   // Node has noted Index as the read index, and asks for a quorum with heartbeats.
 	ReadConfirmed // Node has confirmed the read index, which is Index. Reason says how.
+
+	ToldToForget // Node was told to forget its leader.
+	SentByHand   // Node sends Peer the message that is the Subject, although raft has not asked for it.
+	Held         // Node sends Peer the Subject again and again, for the Reason. The message is due at the next tick.
 	endOfKinds
 )
 

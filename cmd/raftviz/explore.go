@@ -64,6 +64,7 @@ func newExplore(in lang.Language) *cobra.Command {
 	}
 	flags := c.Flags()
 	numberFlag(flags, &e.Nodes, "nodes", 3, 1, view.MaxNodes, in.T("start each cluster with `N` nodes"))
+	raftFlag(in, flags, &e.Raft)
 	numberFlag(flags, &e.Steps, "steps", 3000, 1, explore.MaxSteps, in.T("end each run after `N` steps"))
 	flags.StringVar(&e.faults, "faults", explore.AllFaults.String(), in.T("cause these `KINDS` of faults, separated by commas; \"none\" causes no faults"))
 	flags.StringVar(&e.violate, "violate", "", in.T("make one node or all nodes break these `RULES` in every run"))

@@ -11,6 +11,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/lang"
 )
 
 // wholeNumber is the value of a flag that accepts the whole numbers from min to max. The default can be another
@@ -35,6 +37,24 @@ func (n wholeNumber[T]) Set(text string) error {
 		return notAllowed(text, say.New("%d to %d", n.min, n.max))
 	}
 	*n.to = T(value)
+	return nil
+}
+
+// versionList is the value of the flag --raft.
+type versionList struct{ to *view.Versions }
+
+// raftFlag adds the flag --raft.
+func raftFlag(in lang.Language, flags *pflag.FlagSet, to *view.Versions) {
+	flags.Var(versionList{to}, "raft", in.T("run this `VERSION` of raft: 3.5 (default), 3.7, or one for each node, such as 3.5,3.7,3.7"))
+}
+
+func (l versionList) String() string { return l.to.String() }
+func (l versionList) Type() string   { return "string" }
+
+func (l versionList) Set(text string) (err error) {
+	if *l.to, err = view.ParseVersions(text); err != nil {
+		return notAllowed(text, view.VersionsAllowed())
+	}
 	return nil
 }
 

@@ -82,6 +82,7 @@ func newLive(in lang.Language) *cobra.Command {
 	flags.BoolVar(&o.headless, "headless", false, in.T("run without a screen until a signal arrives"))
 	numberFlag(flags, &o.keep, "keep", defaultKeep, minKeep, math.MaxInt32, in.T("keep only the newest `N` steps in memory"))
 	flags.StringVar(&o.watch, "watch", "", in.T("show the nodes of other processes in full, from their REST APIs at these `URLS`, separated by commas"))
+	raftFlag(in, flags, &o.settings.Raft)
 	flags.BoolVar(&o.settings.PreVote, "prevote", false, in.T("let a node start an election only if a quorum would vote for it (raft's PreVote)"))
 	flags.BoolVar(&o.settings.CheckQuorum, "checkquorum", false, in.T("make a leader step down if it does not hear from a quorum (raft's CheckQuorum)"))
 	numberFlag(flags, &o.settings.Inflight, "inflight", o.settings.Inflight, 1, cluster.MaxInflight, in.T("send at most `N` MsgApps to a member before it answers (raft's MaxInflightMsgs)"))

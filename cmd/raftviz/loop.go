@@ -23,6 +23,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/cmd/raftviz/internal/loopcheck"
 	"raftviz/ui"
 	"raftviz/ui/lang"
@@ -72,6 +73,7 @@ type loopCheck struct {
 	time time.Duration
 	// child is set in the process that runs the loop.
 	child bool
+	raft  view.Versions
 	// to gets the report.
 	to io.Writer
 }
@@ -110,6 +112,7 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 	c.Flags().BoolVar(&l.child, "child", false, "")
 	c.Flags().Lookup("child").Hidden = true
 	numberFlag(c.Flags(), &l.seeds, "seeds", 100, 1, 1_000_000, in.T("run `N` clusters with random faults"))
+	raftFlag(in, c.Flags(), &l.raft)
 	c.Flags().StringVar(&l.out, "out", "loop.raft", in.T("write the script that shows the problem to `FILE`, and overwrite the file if it exists"))
 	return c
 }
@@ -117,7 +120,11 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 // runInChild runs the check in a child process, because the interpreter cannot limit time or memory.
 func (l *loopCheck) runInChild(ctx context.Context) error {
 	total := l.time * time.Duration(12+l.seeds/40) // 70 s by default
-	err := runChild(ctx, total, l.to, "loop", "check", "--child", "--time", l.time.String(), "--seeds", strconv.Itoa(l.seeds), "--out", l.out, "--", l.file)
+	args := []string{"loop", "check", "--child", "--time", l.time.String(), "--seeds", strconv.Itoa(l.seeds), "--out", l.out}
+	if len(l.raft) > 0 {
+		args = append(args, "--raft", l.raft.String())
+	}
+	err := runChild(ctx, total, l.to, append(args, "--", l.file)...)
 	child, exited := errors.AsType[*childError](err)
 	switch {
 	case errors.Is(err, errTime):
@@ -159,7 +166,7 @@ func (l *loopCheck) runAsChild(ctx context.Context) error {
 func (l *loopCheck) run(ctx context.Context) error {
 	bar := newBar(-1, "clusters", "checking")
 	c := loopcheck.Check{
-		File: l.file, Seeds: l.seeds,
+		File: l.file, Seeds: l.seeds, Raft: l.raft,
 		Passed: func(what string) { _ = bar.Clear(); l.print("✓ %s", what) },
 		Ran:    func() { endedRuns.Add(1); _ = bar.Add(1) },
 	}

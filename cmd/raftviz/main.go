@@ -120,6 +120,7 @@ func newRoot(in lang.Language) *cobra.Command {
 	flags.StringVar(&o.Script, "script", "", in.T("run the commands in `FILE` first"))
 	numberFlag(flags, &o.Nodes, "nodes", 0, 1, view.MaxNodes, in.T("start with `N` nodes (default 3)"))
 	numberFlag(flags, &o.Seed, "seed", 1, 0, math.MaxUint64, in.T("use the random seed `N`"))
+	raftFlag(in, flags, &o.Raft)
 	flags.StringVar(&o.HTTP, "http", "", in.T("serve the REST API of node 1 at `ADDRESS`, and of the other nodes at raftexample's ports"))
 	flags.Lookup("http").NoOptDefVal = ui.DefaultHTTP
 	l.screenFlags(in, root)
@@ -133,7 +134,7 @@ func newRoot(in lang.Language) *cobra.Command {
 
 // clusterFlags are the flags of users who know what they want to see. With one of them, the program begins with
 // the cluster and not with the home screen.
-var clusterFlags = []string{"data-dir", "script", "nodes", "seed", "http", "view"}
+var clusterFlags = []string{"data-dir", "script", "nodes", "seed", "raft", "http", "view"}
 
 // noCommand returns an error if raftviz has an argument that is not a subcommand. It allows only an address
 // after --http: cobra takes the address as an argument, because the value of this flag is optional.
@@ -184,6 +185,7 @@ func version() string {
 func newRun(in lang.Language) *cobra.Command {
 	var json, quiet, verbose bool
 	var dataDir string
+	var versions view.Versions
 	run := &cobra.Command{
 		Use:   "run FILE|-",
 		Short: in.T("run a script of commands without a screen"),
@@ -207,13 +209,14 @@ func newRun(in lang.Language) *cobra.Command {
 				format = report.Quiet
 			}
 			limitMemory()
-			return runScript(c.Context(), args[0], dataDir, format)
+			return runScript(c.Context(), args[0], dataDir, versions, format)
 		},
 	}
 	run.Flags().BoolVar(&json, "json", false, in.T("print one JSON object for each step, and then the final view"))
 	run.Flags().BoolVar(&verbose, "verbose", false, in.T("print every step"))
 	run.Flags().BoolVar(&quiet, "quiet", false, in.T("print only failures"))
 	run.Flags().StringVar(&dataDir, "data-dir", "", in.T("keep the nodes' files in `DIR` (default: a temporary directory)"))
+	raftFlag(in, run.Flags(), &versions)
 	return run
 }
 
@@ -234,11 +237,12 @@ func readable() report.Format {
 
 // runScript runs the script at path. It ends after the current step if there is an interrupt, or if
 // stdout cannot be written, for example because its reader has ended.
-func runScript(ctx context.Context, path, dataDir string, format report.Format) (err error) {
+func runScript(ctx context.Context, path, dataDir string, versions view.Versions, format report.Format) (err error) {
 	s, err := script.Open(path, os.Stdin)
 	if err != nil {
 		return err
 	}
+	s.UseRaft(versions)
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
 	on := session.New(dataDir)

@@ -38,6 +38,9 @@ func Cluster(v *view.View) say.Sayer {
 	l.Linef("step %d, tick %v, term %v, leader %s, %v in flight", v.Step, ifKnownOfCluster(v, "tick", v.Tick),
 		ifKnownOfCluster(v, "term", v.Term()), ifKnownOfCluster(v, "leader", leader), ifKnownOfCluster(v, "messages", len(v.Messages)))
 	l.Append(&t)
+	if version, mixed := v.RaftVersion(); mixed || version != view.Raft35 {
+		l.Linef("%s", versions(v))
+	}
 	for _, n := range v.Nodes {
 		if n.Failure != nil {
 			l.Linef("%v stopped: %s", n.ID, n.Failure)
@@ -47,6 +50,17 @@ func Cluster(v *view.View) say.Sayer {
 		l.Linef("%s", line)
 	}
 	return &l
+}
+
+// versions says which nodes run which version of raft: "raft 3.5: n1; raft 3.7: n2, n3".
+func versions(v *view.View) say.Sayer {
+	var parts []*say.Text
+	for _, version := range view.AllVersions() {
+		if ids := v.Where(func(n *view.Node) bool { return !n.Unobserved() && n.Raft == version }); len(ids) > 0 {
+			parts = append(parts, say.New("raft %s: %s", version.String(), say.Join(ids, ", ")))
+		}
+	}
+	return say.Join(parts, "; ")
 }
 
 func role(n *view.Node) say.Sayer {

@@ -34,6 +34,8 @@ type Check struct {
 	File string
 	// Seeds is the number of clusters with random faults.
 	Seeds int
+	// Raft has the versions of raft that the nodes run.
+	Raft view.Versions
 	// Passed is called for each part that has passed, and Ran after each cluster.
 	Passed func(what string)
 	Ran    func()
@@ -129,12 +131,16 @@ func (c *Check) setup() []string { return []string{"loop all " + command.LoopTex
 
 func (c *Check) search(ctx context.Context, o explore.Options) (*explore.Finding, error) {
 	o.Setup, o.Steps, o.Seed, o.Workers = c.setup(), cmp.Or(o.Steps, Steps), 1, runtime.NumCPU()
+	o.Raft = c.Raft
 	result, err := explore.Search(ctx, o, func(int) { c.Ran() })
 	return result.Finding, cmp.Or(ctx.Err(), err)
 }
 
 func (c *Check) task(ctx context.Context, t task) (*run, error) {
 	start := append([]string{"cluster" + t.settings}, c.setup()...)
+	if len(c.Raft) > 0 {
+		start[0] += " raft=" + c.Raft.String()
+	}
 	r, err := c.run(ctx, slices.Concat(start, strings.Split(t.commands, "; ")))
 	if err == nil && r.breach == nil && r.failed != nil && t.longer != "" {
 		if again, err := c.run(ctx, slices.Concat(start, strings.Split(t.longer, "; "))); err != nil || again.failed == nil {

@@ -1,0 +1,317 @@
+package node
+
+import (
+	"encoding/binary"
+	"reflect"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+	etcdraft "go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
+
+	"raftviz/cluster/node/internal/protoconflict"
+	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
+)
+
+func init() { protoconflict.Restore() }
+
+// raft37 is the rawNode of go.etcd.io/raft/v3 3.7. raft37_convert.go converts its types.
+type raft37 struct {
+	rn *etcdraft.RawNode
+	id uint64
+	// log returns the node's log, whose entries the Readies share.
+	log func() *view.Log
+
+	// The following fields point to private fields of raft: see internals.
+	common                   internals
+	term, vote, lead, commit *uint64
+	role                     *etcdraft.StateType
+	tracker                  *tracker.ProgressTracker
+	lastSoft                 **etcdraft.SoftState
+	lastHard                 **pb.HardState
+	states                   *[]etcdraft.ReadState
+	// snapshot and entries are unstable. raft has returned the entries before the index nextEntry in a Ready, and also the
+	// snapshot if snapshotReturned is set.
+	snapshot         **pb.Snapshot
+	entries          *[]*pb.Entry
+	offset           *uint64
+	nextEntry        *uint64
+	snapshotReturned *bool
+	// applying is the index of the last committed entry in a Ready. raft returns no more while applyingPaused is set.
+	applying       *uint64
+	applyingPaused *bool
+	// responses are the messages that must wait for the save. Advance steps those to the node itself.
+	messages, responses *[]*pb.Message
+	// postponed are reads that wait for the leader's first commit.
+	postponed *[]*pb.Message
+	// readOnly is a pointer to the reads that wait for a quorum. raft replaces it with each new role or term.
+	readOnly reflect.Value
+
+	messageCounter, responseCounter messageCounter
+	// counts has the counts of both counters.
+	counts view.MessageCounts
+	// lastKnown is the last unstable entry that newEntries has seen.
+	lastKnown *pb.Entry
+}
+
+// config37 returns the configuration of 3.7 with the same settings.
+func config37(c raft.Config, newer NewerConfig) *etcdraft.Config {
+	if c.MaxCommittedSizePerReady == 0 {
+		c.MaxCommittedSizePerReady = max(c.MaxSizePerMsg, 1) // raft's default, but 3.7 panics with 0
+	}
+	return &etcdraft.Config{
+		ID: c.ID, Storage: storage37{c.Storage}, Logger: logger37{c.Logger}, Applied: c.Applied,
+		ElectionTick: c.ElectionTick, HeartbeatTick: c.HeartbeatTick, CheckQuorum: c.CheckQuorum, PreVote: c.PreVote,
+		MaxSizePerMsg: c.MaxSizePerMsg, MaxCommittedSizePerReady: c.MaxCommittedSizePerReady,
+		MaxUncommittedEntriesSize: c.MaxUncommittedEntriesSize, MaxInflightMsgs: c.MaxInflightMsgs,
+		ReadOnlyOption: etcdraft.ReadOnlyOption(c.ReadOnlyOption), DisableProposalForwarding: c.DisableProposalForwarding,
+
+		MaxInflightBytes: newer.MaxInflightBytes, DisableConfChangeValidation: newer.DisableConfChangeValidation,
+		StepDownOnRemoval: newer.StepDownOnRemoval,
+	}
+}
+
+func newRaft37(c *etcdraft.Config, log func() *view.Log) (rawNode, error) {
+	rn, err := etcdraft.NewRawNode(c)
+	if err != nil {
+		return nil, err
+	}
+	s := structsOf(rn)
+	return &raft37{
+		rn: rn, id: c.ID, log: log,
+		common:           s.reveal("maxApplyingEntsSize"),
+		term:             pointer[uint64](s.raft, "Term"),
+		vote:             pointer[uint64](s.raft, "Vote"),
+		lead:             pointer[uint64](s.raft, "lead"),
+		commit:           pointer[uint64](s.log, "committed"),
+		role:             pointer[etcdraft.StateType](s.raft, "state"),
+		tracker:          pointer[tracker.ProgressTracker](s.raft, "trk"),
+		lastSoft:         pointer[*etcdraft.SoftState](s.rawNode, "prevSoftSt"),
+		lastHard:         pointer[*pb.HardState](s.rawNode, "prevHardSt"),
+		states:           pointer[[]etcdraft.ReadState](s.raft, "readStates"),
+		snapshot:         pointer[*pb.Snapshot](s.unstable, "snapshot"),
+		entries:          pointer[[]*pb.Entry](s.unstable, "entries"),
+		offset:           pointer[uint64](s.unstable, "offset"),
+		nextEntry:        pointer[uint64](s.unstable, "offsetInProgress"),
+		snapshotReturned: pointer[bool](s.unstable, "snapshotInProgress"),
+		applying:         pointer[uint64](s.log, "applying"),
+		applyingPaused:   pointer[bool](s.log, "applyingEntsPaused"),
+		messages:         pointer[[]*pb.Message](s.raft, "msgs"),
+		responses:        pointer[[]*pb.Message](s.raft, "msgsAfterAppend"),
+		postponed:        pointer[[]*pb.Message](s.raft, "pendingReadIndexMessages"),
+		readOnly:         field(s.raft, "readOnly"),
+	}, nil
+}
+
+// Bootstrap encodes the first entries as 3.5 does. Each node writes them itself, and 3.7 leaves out fields that are not
+// set. So the logs of a mixed cluster would differ.
+func (r *raft37) Bootstrap(peers []raft.Peer) error {
+	converted := make([]etcdraft.Peer, len(peers))
+	for i, p := range peers {
+		converted[i] = etcdraft.Peer(p)
+	}
+	if err := r.rn.Bootstrap(converted); err != nil {
+		return err
+	}
+	for i, p := range peers {
+		cc := raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: p.ID, Context: p.Context}
+		data, err := cc.Marshal()
+		if err != nil {
+			return err
+		}
+		(*r.entries)[i].Data = data
+	}
+	return nil
+}
+
+func (r *raft37) Tick()                         { r.rn.Tick() }
+func (r *raft37) Campaign() error               { return r.rn.Campaign() }
+func (r *raft37) ForgetLeader() error           { return r.rn.ForgetLeader() }
+func (r *raft37) TransferLeader(to uint64)      { r.rn.TransferLeader(to) }
+func (r *raft37) ReportUnreachable(peer uint64) { r.rn.ReportUnreachable(peer) }
+func (r *raft37) HasReady() bool                { return r.rn.HasReady() }
+
+func (r *raft37) ReportSnapshot(peer uint64, status raft.SnapshotStatus) {
+	r.rn.ReportSnapshot(peer, etcdraft.SnapshotStatus(status))
+}
+
+func (r *raft37) Step(m raftpb.Message) error {
+	switch err := r.rn.Step(messageTo37(&m)); err {
+	case etcdraft.ErrProposalDropped:
+		return raft.ErrProposalDropped
+	case etcdraft.ErrStepPeerNotFound:
+		return raft.ErrStepPeerNotFound
+	default:
+		return err
+	}
+}
+
+func (r *raft37) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
+	return new(confStateFrom37(r.rn.ApplyConfChange(confChangeTo37(cc.AsV2()))))
+}
+
+// BasicStatus reads the fields itself, because raft's method allocates memory, and the node calls it in each step.
+func (r *raft37) BasicStatus() raft.BasicStatus {
+	return raft.BasicStatus{
+		ID: r.id, Applied: *r.common.applied, LeadTransferee: *r.common.transferee,
+		HardState: raftpb.HardState{Term: *r.term, Vote: *r.vote, Commit: *r.commit},
+		SoftState: raft.SoftState{Lead: *r.lead, RaftState: raft.StateType(*r.role)},
+	}
+}
+
+func (r *raft37) Ready() raft.Ready {
+	r.messageCounter.reset()
+	r.responseCounter.reset()
+	return readyFrom37(r.rn.Ready(), r.log())
+}
+
+// Advance passes no Ready on, because 3.7 remembers what it has returned, and ignores the argument.
+func (r *raft37) Advance(raft.Ready) { r.rn.Advance(etcdraft.Ready{}) }
+
+func (r *raft37) fields() internals { return r.common }
+
+func (r *raft37) confState() raftpb.ConfState { return confStateFrom37(r.tracker.ConfState()) }
+
+func (r *raft37) progress(id view.NodeID) view.Progress {
+	pr := r.tracker.Progress[uint64(id)]
+	return view.Progress{
+		ID: id, State: view.ProgressState(pr.State), Match: pr.Match, Next: pr.Next,
+		PendingSnapshot: pr.PendingSnapshot, Inflight: int32(pr.Inflights.Count()),
+		RecentActive: pr.RecentActive, Paused: pr.IsPaused(), Learner: pr.IsLearner,
+	}
+}
+
+func (r *raft37) unstableSnapshot() (index, term uint64) {
+	m := (*r.snapshot).GetMetadata()
+	return m.GetIndex(), m.GetTerm()
+}
+
+func (r *raft37) newEntries(log *view.Log) []raftpb.Entry {
+	entries := *r.entries
+	if len(entries) == 0 {
+		return nil
+	}
+	first := len(entries)
+	for first > 0 && entries[first-1] != r.lastKnown {
+		first--
+	}
+	r.lastKnown = entries[len(entries)-1]
+	// An entry stays unstable if the term changes before Advance, so the node may have compacted it already.
+	for first < len(entries) && (entries[first].GetIndex() <= log.Compacted || holds37(log, entries[first])) {
+		first++
+	}
+	return entriesFrom37(entries[first:], nil)
+}
+
+// nextReady follows readyWithoutAccept in raft's rawnode.go.
+func (r *raft37) nextReady() nextReady {
+	r.count(&r.messageCounter, *r.messages)
+	r.count(&r.responseCounter, *r.responses)
+	// No type of message is in both queues.
+	r.counts = append(append(r.counts[:0], r.messageCounter.counts...), r.responseCounter.counts...)
+	hasSnapshot := *r.snapshot != nil
+	return nextReady{
+		lastSoft: softStateFrom37(*r.lastSoft), lastHard: hardStateFrom37(*r.lastHard),
+		snapshot: hasSnapshot && !*r.snapshotReturned, entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
+		returned: *r.applying, holdsCommitted: hasSnapshot || *r.applyingPaused, reads: len(*r.states), messages: r.counts,
+	}
+}
+
+// count counts the new messages to other nodes in a queue.
+func (r *raft37) count(c *messageCounter, queue []*pb.Message) {
+	for _, m := range queue[c.counted:] {
+		if m.GetTo() != r.id {
+			c.counts = c.counts.Add(raftpb.MessageType(m.GetType()), view.NodeID(m.GetTo()))
+		}
+	}
+	c.counted = len(queue)
+}
+
+func (r *raft37) entrySize(e *raftpb.Entry) uint64 { return entrySize37(e) }
+
+func (r *raft37) repeatsReady() bool { return false }
+
+func (r *raft37) readCounts() readCounts {
+	return readCounts{postponed: len(*r.postponed), queued: r.readQueue().Len(), messages: len(*r.messages), states: len(*r.states)}
+}
+
+// readQueue returns the reads that wait for a quorum, as pointers to readIndexRequests.
+func (r *raft37) readQueue() reflect.Value { return field(r.readOnly.Elem(), "unconfirmedReads") }
+
+// confirmedCount returns the number of reads that the leader has confirmed in its term.
+func (r *raft37) confirmedCount() uint64 { return field(r.readOnly.Elem(), "confirmedReads").Uint() }
+
+func (r *raft37) queuedRead(i int) read { return readOf37(r.readQueue().Index(i)) }
+
+// readOf37 converts a pointer to a readIndexRequest.
+func readOf37(request reflect.Value) read {
+	m := *pointer[*pb.Message](request.Elem(), "req")
+	return read{index: field(request.Elem(), "index").Uint(), from: m.GetFrom(), context: string(m.Entries[0].Data)}
+}
+
+func (r *raft37) confirmedReads(since readCounts) (reads []read) {
+	for _, state := range (*r.states)[since.states:] {
+		reads = append(reads, read{index: state.Index, context: string(state.RequestCtx)})
+	}
+	for _, m := range (*r.messages)[since.messages:] {
+		if m.GetType() == pb.MsgReadIndexResp {
+			reads = append(reads, read{index: m.GetIndex(), from: m.GetTo(), context: string(m.Entries[0].Data)})
+		}
+	}
+	return reads
+}
+
+// round uses that the context of a heartbeat is the number of the leader's reads so far. raft keeps the highest number
+// that each node has acknowledged.
+func (r *raft37) round([]byte) func() quorumOfRead {
+	queue, before := r.readQueue(), r.confirmedCount()
+	queue = queue.Slice(0, queue.Len()) // a copy, because raft removes the confirmed reads from its own slice
+	return func() quorumOfRead {
+		confirmed := r.confirmedCount()
+		q := quorumOfRead{context: readOf37(queue.Index(int(confirmed-before) - 1)).context}
+		for id, acknowledged := range *pointer[map[uint64]uint64](r.readOnly.Elem(), "acks") {
+			if acknowledged >= confirmed {
+				q.acks = append(q.acks, view.NodeID(id))
+			}
+		}
+		return q
+	}
+}
+
+func (r *raft37) acceptsContext(context []byte) bool {
+	const counterBytes = 8
+	reads := r.confirmedCount() + uint64(r.readQueue().Len())
+	return len(context) == counterBytes && binary.LittleEndian.Uint64(context) <= reads
+}
+
+// appliedStorage tells raft the position of the snapshot that the node really sends: see currentSnapshot. 3.7 derives from
+// it which commit index the follower knows, and would send a needless MsgApp after an older position.
+type appliedStorage struct {
+	raft.Storage
+	node *Node
+}
+
+// Snapshot leaves the data out, because Take adds it.
+func (s appliedStorage) Snapshot() (raftpb.Snapshot, error) {
+	saved, err := s.Storage.Snapshot()
+	if n := s.node; n.applied > saved.Metadata.Index && !n.breaks(rule.SkipSnapshotConfState) {
+		return raftpb.Snapshot{Metadata: n.appliedMetadata()}, err
+	}
+	return saved, err
+}
+
+// logger37 is the logger for 3.7. It prints a ConfState as 3.5 does, because protobuf's own text differs between builds.
+type logger37 struct{ raft.Logger }
+
+func (l logger37) Warningf(format string, v ...any) {
+	v = slices.Clone(v)
+	for i := range v {
+		if cs, ok := v[i].(*pb.ConfState); ok {
+			v[i] = confStateFrom37(cs)
+		}
+	}
+	l.Logger.Warningf(format, v...)
+}
