@@ -38,33 +38,28 @@ func (f *Frame) marked(item Item) bool {
 	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return f.names(m, item) })
 }
 
+// markKinds has the kind of mark for each kind of item that a lesson can point at.
+var markKinds = map[Kind]string{
+	Node: "node", Member: "progress", Configuration: "configuration", Entry: "entry", Operation: "request", Record: "record",
+	Message: "message", ReadyField: "field", Stage: "stage", Key: "key", Identifier: "name",
+}
+
 // names reports whether a mark names an item.
 func (f *Frame) names(m walkthrough.Mark, item Item) bool {
-	switch item.Kind {
-	case Node:
-		return m.Kind == "node" && m.Number == uint64(item.Node)
-	case Member:
-		return m.Kind == "progress" && m.Number == item.Number
-	case Configuration:
-		return m.Kind == "configuration" && m.Number == uint64(item.Node)
-	case Entry:
-		return m.Kind == "entry" && m.Number == item.Number
-	case Operation:
-		return m.Kind == "request" && m.Number == item.Number
-	case Record:
-		return m.Kind == "record" && m.Number == item.Number
-	case Message:
-		return m.Kind == "message" && m.Name == f.messageType(item)
-	case ReadyField:
-		return m.Kind == "field" && m.Name == item.Name
-	case Stage:
-		return m.Kind == "stage" && m.Name == view.Stage(item.Number).String()
-	case Key:
-		return m.Kind == "key" && m.Name == item.Name
-	case Identifier:
-		return m.Kind == "name" && m.Name == item.Name
+	if kind, ok := markKinds[item.Kind]; !ok || kind != m.Kind {
+		return false
 	}
-	return false
+	switch item.Kind {
+	case Node, Configuration:
+		return m.Number == uint64(item.Node)
+	case Message:
+		return m.Name == f.messageType(item)
+	case Stage:
+		return m.Name == view.Stage(item.Number).String()
+	case ReadyField, Key, Identifier:
+		return m.Name == item.Name
+	}
+	return m.Number == item.Number
 }
 
 // messageType returns the type of the message that an item stands for, "" if it is not known.
