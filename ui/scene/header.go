@@ -102,7 +102,7 @@ func crowded(f *frame.Frame, columns int) bool {
 		rest = 83
 	}
 	rest += paint.Width(branch(f, columns/5))
-	return !f.Live && (f.Branch == "" || f.InClass) && columns >= frame.FullWidth && grid.Width(f.About)+rest > columns
+	return !f.Live && (f.Branch == "" || f.InClass) && columns >= frame.FullWidth && grid.Width(about(f))+rest > columns
 }
 
 // title has the name of the program, the cluster, and the branch if there are several.
@@ -119,9 +119,20 @@ func title(f *frame.Frame, columns int) []paint.Piece {
 		return ps
 	}
 	if f.Branch == "" || f.InClass || columns >= wideHeader {
-		ps = append(ps, paint.Label(" · "+f.About))
+		ps = append(ps, paint.Label(" · "+about(f)))
 	}
 	return append(ps, branch(f, columns/5)...)
+}
+
+// about describes the cluster. It names the versions of raft, unless all nodes run the default.
+func about(f *frame.Frame) string {
+	switch version, mixed := f.View().RaftVersion(); {
+	case mixed:
+		return f.About + " · raft " + strings.ReplaceAll(view.AllVersions().String(), ",", "+")
+	case version != view.Raft35:
+		return f.About + " · raft " + version.String()
+	}
+	return f.About
 }
 
 // crowdedTitle has the description of the lab, and as much of the branch's name as the facts leave room for.
@@ -130,7 +141,7 @@ func crowdedTitle(f *frame.Frame, columns int) []paint.Piece {
 	if columns >= wideHeader {
 		rest = 58
 	}
-	return append([]paint.Piece{paint.Label(f.About)}, branch(f, min(columns/5, columns-rest-grid.Width(f.About)))...)
+	return append([]paint.Piece{paint.Label(about(f))}, branch(f, min(columns/5, columns-rest-grid.Width(about(f))))...)
 }
 
 // minBranchWidth is the fewest columns in which the name of a branch can be recognized.
