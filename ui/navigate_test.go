@@ -130,7 +130,7 @@ func TestTheArrowKeysPassFoldedHeartbeats(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=42", "until leader != 0", "run 150")
 	s.press("4")
 	s.press(slices.Repeat([]string{"k"}, 150)...)
-	if first := s.m.cursors[frame.SpaceTimePane]; first.Step != 0 {
+	if first := s.m.cursors[frame.SpaceTimePane]; first.Kind == frame.Nothing || first.Step != 0 {
 		t.Fatalf("the up key stops at %+v, want step 0", first)
 	}
 	s.press(slices.Repeat([]string{"j"}, 150)...)

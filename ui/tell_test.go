@@ -15,22 +15,22 @@ var (
 	caughtUpSentence = regexp.MustCompile(`(n\d) has (?:caught up|joined)`)
 )
 
-// checkWords compares the narrator's sentence with the picture of the shown step. It returns the number of comparisons.
-func (p *openProgram) checkWords() (compared int) {
+// checkWords compares the narrator's sentence with the picture of the shown step. It notes each kind of sentence that
+// it has compared.
+func (p *openProgram) checkWords(compared map[*regexp.Regexp]bool) {
 	p.t.Helper()
 	note, v := p.m.status.Note, p.m.view()
 	if votes := votesSentence.FindStringSubmatch(note); votes != nil && p.m.page == frame.ClusterPage {
-		compared++
+		compared[votesSentence] = true
 		p.shows("□ " + votes[1] + " of " + votes[2])
 	}
 	if node := caughtUpSentence.FindStringSubmatch(note); node != nil {
-		compared++
+		compared[caughtUpSentence] = true
 		lags := func(pr view.Progress) bool { return pr.ID.String() == node[1] && pr.Match < v.Committed.Index }
 		if slices.ContainsFunc(v.Node(v.Leader()).Progress, lags) {
 			p.t.Errorf("the leader's box does not show that %s has caught up:\n%s", node[1], p.m.View())
 		}
 	}
-	return compared
 }
 
 // checkRest fails unless the picture shows a cluster in which the last answer has arrived.
@@ -47,7 +47,7 @@ func (p *openProgram) checkRest() {
 }
 
 func TestWordsAndPictureOfTheExamplesAgree(t *testing.T) {
-	compared := 0
+	compared := map[*regexp.Regexp]bool{}
 	for name, parts := range map[string][]string{ // the keys before each part that the cluster plays
 		"election": {"", "p enter enter P", "c P", "R P"},
 		"put":      {""}, "snapshot": {""}, "join": {""}, "leave": {""},
@@ -59,7 +59,7 @@ func TestWordsAndPictureOfTheExamplesAgree(t *testing.T) {
 		for _, keys := range parts {
 			p.press(strings.Fields(keys)...)
 			for range 1000 {
-				if compared += p.checkWords(); !p.m.play.On() {
+				if p.checkWords(compared); !p.m.play.On() {
 					break
 				}
 				p.send(p.m.play.Due(p.m.playSteps))
@@ -69,8 +69,10 @@ func TestWordsAndPictureOfTheExamplesAgree(t *testing.T) {
 			}
 		}
 	}
-	if compared == 0 {
-		t.Error("no sentence was compared")
+	for _, sentence := range []*regexp.Regexp{votesSentence, caughtUpSentence} {
+		if !compared[sentence] {
+			t.Errorf("no example has said %q", sentence)
+		}
 	}
 }
 

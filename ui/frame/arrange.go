@@ -254,6 +254,8 @@ const (
 	narratorRows = 3  // the rows that a tall status takes from it
 	lowMessages  = 5  // four arrows, and a row for the client
 	highMessages = 8
+	manyMessages = 14 // for a cluster of manyNodes or more
+	manyNodes    = 5
 	minLogsBelow = 36 // the rows of a detail that has the logs below it
 )
 
@@ -267,7 +269,10 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	}
 	box, arrows := voteBoxHeight, 0
 	spare := body.H - s.Detail - narratorRows
+	logsBelow := s.Page != LogsPage && body.W >= minPair // they would lose their place
 	switch {
+	case spare >= rows*narrowBoxHeight+manyMessages && s.Nodes >= manyNodes && !logsBelow:
+		box, arrows = narrowBoxHeight, manyMessages
 	case spare >= rows*narrowBoxHeight+highMessages:
 		box, arrows = narrowBoxHeight, highMessages
 	case spare >= narrowBoxHeight+lowMessages && rows == 1:

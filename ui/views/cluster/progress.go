@@ -16,12 +16,14 @@ func (p *pane) progress(c grid.Canvas, pr *view.Progress) {
 	room := c.W() - p.valueColumn(label)
 	state := []paint.Piece{paint.In(paint.ProgressStyle(pr.State), fmt.Sprintf("%-9s", pr.State))}
 	indexes := []paint.Piece{paint.Label(" match "), paint.Plain(fmt.Sprint(pr.Match)), paint.Label(" next "), paint.Plain(fmt.Sprint(pr.Next))}
-	if room < 26 {
+	var paused []paint.Piece
+	if pr.Paused {
+		paused = []paint.Piece{paint.In(paint.Warn, " ▮▮")}
+	}
+	if room < 26 || paint.Width(state)+paint.Width(indexes)+paint.Width(paused) > room {
 		indexes = []paint.Piece{paint.Plain(fmt.Sprintf(" %d→%d", pr.Match, pr.Next))}
 	}
-	if pr.Paused {
-		indexes = append(indexes, paint.In(paint.Warn, " ▮▮"))
-	}
+	indexes = append(indexes, paused...)
 	var snapshot, inflight []paint.Piece
 	if pr.PendingSnapshot > 0 {
 		snapshot = []paint.Piece{paint.Label(p.f.T(" snapshot ")), paint.Plain(fmt.Sprint(pr.PendingSnapshot))}

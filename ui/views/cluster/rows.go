@@ -381,6 +381,7 @@ func (p *pane) disk(c grid.Canvas) {
 	if d == nil {
 		return
 	}
+	c = c.Sub(grid.Rect{W: p.room(), H: 1}) // if only the wider boxes had the buffer, the others would seem to have none
 	number := func(label string, n uint64) []paint.Piece {
 		return []paint.Piece{paint.Label(label), paint.Plain(strconv.FormatUint(n, 10))}
 	}

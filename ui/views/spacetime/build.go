@@ -57,7 +57,7 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 	last := f.Step(to)
 	b := &builder{diagram: diagram{
 		from: from, to: to, newest: to == f.Newest,
-		rows: make([]row, 0, 128), marks: make([]mark, 0, 256), arrows: make([]arrow, 0, 256), bundles: make([]bundle, 0, 256),
+		rows: make([]row, 0, 128), marks: make([]mark, 0, 64), arrows: make([]arrow, 0, 128), bundles: make([]bundle, 0, 128),
 	}}
 	for _, n := range f.Sorted(last.Nodes) {
 		b.lanes = append(b.lanes, n.ID)
