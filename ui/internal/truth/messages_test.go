@@ -170,6 +170,10 @@ func linkFaultChecks() checks {
 		" loss %d%%":    anyRule(func(s *statement, r view.LinkRule) bool { return r.LossPercent == s.int(0) }),
 		"cut %v→%v":     fact(func(s *statement) bool { return isCut(s.v, s.nodeID(0), s.nodeID(1)) }),
 		"all others":    fact(func(s *statement) bool { return len(s.v.Links.Groups) == 1 }),
+		"network": fact(func(s *statement) bool { // it stands for faults that have no room
+			l := s.v.Links
+			return len(l.Groups)+len(l.Cut)+len(l.Rules) > 0
+		}),
 		"partition %s": fact(func(s *statement) bool {
 			group, _, _ := strings.Cut(s.text(0), "|")
 			return every(s.v.Nodes, func(n *view.Node) bool {

@@ -107,15 +107,26 @@ func contents(d *diagram, at int) (counts map[string]int, rounds int) {
 	return counts, rounds + len(sends)
 }
 
+// checkFolds fails unless the folded diagram of a frame stands for the same as the whole one.
+func checkFolds(t rapid.TB, f *frame.Frame) {
+	t.Helper()
+	f.Unfolded = false
+	folded, foldedRounds := contents(build(f, f.Oldest, f.Newest, 100), f.At)
+	f.Unfolded = true
+	all, rounds := contents(build(f, f.Oldest, f.Newest, 100), f.At)
+	if !maps.Equal(folded, all) || foldedRounds != rounds {
+		t.Fatalf("at step %d, the folded diagram has %d rounds and %v, the whole one %d and %v", f.At, foldedRounds, folded, rounds, all)
+	}
+}
+
 func TestFoldsLoseNothing(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		f := randomFrame(t)
-		f.Unfolded = false
-		folded, foldedRounds := contents(build(f, f.Oldest, f.Newest, 100), f.At)
-		f.Unfolded = true
-		all, rounds := contents(build(f, f.Oldest, f.Newest, 100), f.At)
-		if !maps.Equal(folded, all) || foldedRounds != rounds {
-			t.Fatalf("the folded diagram has %d rounds and %v, the whole one %d and %v", foldedRounds, folded, rounds, all)
-		}
-	})
+	rapid.Check(t, func(t *rapid.T) { checkFolds(t, randomFrame(t)) })
+}
+
+// Few random sessions have messages with the same way.
+func TestTheFoldsOfSixPutsLoseNothingAtAnyStep(t *testing.T) {
+	f := frametest.Of(t, frame.SpaceTimePage, sixPuts...)
+	for f.At = 0; f.At <= f.Newest; f.At++ {
+		checkFolds(t, f)
+	}
 }
