@@ -145,41 +145,46 @@ func (s *statement) marksStages() bool {
 
 func (s *statement) isGone() bool { return !s.subject().Up && !s.subject().Starting() }
 
-func insideBoxChecks() checks {
-	peers := func(s *statement) int {
-		n := s.subject()
-		all := map[view.NodeID]bool{n.ID: true, n.Lead: true, 0: true}
-		for _, id := range slices.Concat(votersOf(n.Config), n.Config.Learners) {
-			all[id] = true
-		}
-		if others := count(n.Progress, func(p view.Progress) bool { return p.ID != n.ID }); leads(n) && others != len(all)-2 {
-			return -1
-		}
-		return len(all) - 2
+// peers returns the number of the nodes to which the subject sends. It is -1 if a leader has a progress for other nodes.
+func (s *statement) peers() int {
+	n := s.subject()
+	all := map[view.NodeID]bool{n.ID: true, n.Lead: true, 0: true}
+	for _, id := range slices.Concat(votersOf(n.Config), n.Config.Learners) {
+		all[id] = true
 	}
+	if others := count(n.Progress, func(p view.Progress) bool { return p.ID != n.ID }); leads(n) && others != len(all)-2 {
+		return -1
+	}
+	return len(all) - 2
+}
+
+// showsWhatIsEmpty reports whether the map, MemoryStorage and confState are called empty if and only if they are.
+func (s *statement) showsWhatIsEmpty() bool {
+	n := s.subject()
+	if s.asked == "kvstore" {
+		return n.KV.Len() == 0
+	}
+	if n.Starting() {
+		return n.Disk.Last < n.Log.First()
+	}
+	first, last := s.memoryStorage()
+	return len(s.rowsWith("│ empty ")) == countTrue(first > last, n.KV.Len() == 0) &&
+		s.showsField("confState", "empty") == (len(n.Config.Voters) == 0)
+}
+
+func insideBoxChecks() checks {
 	urls := func(s *statement) int { return max(s.lab.Settings().Nodes, int(s.id)) }
 	return checks{
 		"raftexample on %v": fact(func(s *statement) bool {
 			return s.nodeID(0) == s.id && (!s.subject().Up || s.showsFields() && s.marksStages())
 		}),
-		"empty": fact(func(s *statement) bool {
-			n := s.subject()
-			if s.asked == "kvstore" {
-				return n.KV.Len() == 0
-			}
-			if n.Starting() {
-				return n.Disk.Last < n.Log.First()
-			}
-			first, last := s.memoryStorage()
-			return len(s.rowsWith("│ empty ")) == countTrue(first > last, n.KV.Len() == 0) &&
-				s.showsField("confState", "empty") == (len(n.Config.Voters) == 0)
-		}),
+		"empty": fact((*statement).showsWhatIsEmpty),
 		"none": fact(func(s *statement) bool {
 			n := s.subject()
 			return s.paneShows("│ none ") == (n.Disk.Snapshot == 0) && s.showsField("Ready", "none") == (n.Up && n.Ready == nil && !n.ReadyWaiting)
 		}),
-		"1 peer":   fact(func(s *statement) bool { return peers(s) == 1 }),
-		"%d peers": fact(func(s *statement) bool { return peers(s) == s.int(0) }),
+		"1 peer":   fact(func(s *statement) bool { return s.peers() == 1 }),
+		"%d peers": fact(func(s *statement) bool { return s.peers() == s.int(0) }),
 		"1 URL":    general("raftexample: --cluster lists the node itself", func(s *statement) bool { return urls(s) == 1 }),
 		"%d URLs":  general("raftexample: --cluster lists the node itself", func(s *statement) bool { return urls(s) == s.int(0) }),
 		"last ":    fact(func(s *statement) bool { return s.paneShows(fmt.Sprintf("last %d ", s.subject().Disk.Last)) }),
