@@ -111,15 +111,11 @@ func (a *Availability) predict() {
 		a.State, a.Node = Waiting, o.Nodes[i].ID
 		return
 	}
-	isRunning := func(id view.NodeID) bool { return o.now.Node(id).StalledTicks == 0 }
-	electable := func(restless map[view.NodeID]bool, usable func(view.NodeID) bool) []view.NodeID {
-		return o.Where(func(n *view.Node) bool { return restless[n.ID] && o.canWin(n, usable) })
-	}
-	if ids := electable(o.restless(false), isRunning); len(ids) > 0 {
+	if ids := o.electableInStalls(); len(ids) > 0 {
 		a.State, a.Node = Leaderless, ids[0]
 		return
 	}
-	if ids := electable(o.restless(true), anyNode); len(ids) > 0 {
+	if ids := o.electableAfterStalls(); len(ids) > 0 {
 		a.State, a.Node = Waiting, ids[0]
 		if i := slices.IndexFunc(o.now.Nodes, o.getsVotes); i >= 0 {
 			a.State, a.Node = Leaderless, o.now.Nodes[i].ID

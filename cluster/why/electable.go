@@ -52,8 +52,7 @@ func anyNode(view.NodeID) bool { return true }
 
 // tooSlow reports whether a candidate always starts its next election before the answer of a voter arrives.
 func tooSlow(v *view.View, candidate, voter view.NodeID) bool {
-	longestTimeout := 2*timing(v).Election - 1
-	return v.Timing != nil && roundTrip(v, candidate, voter) >= longestTimeout
+	return v.Timing != nil && roundTrip(v, candidate, voter) >= longestTimeout(v)
 }
 
 // newer reports whether raft treats log a as newer than b. It compares the terms of the last
@@ -82,6 +81,26 @@ func (o *outlook) getsVotes(c *view.Node) bool {
 // winners returns the nodes that could be elected.
 func (o *outlook) winners() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
+}
+
+// electableInStalls returns the nodes that can be elected without waiting for a stall: they run, and so do enough voters
+// by the end of their election timeouts.
+func (o *outlook) electableInStalls() []view.NodeID {
+	restless := o.restless(false)
+	return o.Where(func(n *view.Node) bool {
+		now := o.now.Node(n.ID)
+		runsInTime := func(id view.NodeID) bool {
+			stall := int(o.now.Node(id).StalledTicks)
+			return stall == 0 || now.Role == view.Follower && id != n.ID && stall < timeoutIn(now)
+		}
+		return restless[n.ID] && o.canWin(n, runsInTime)
+	})
+}
+
+// electableAfterStalls returns the nodes that can be elected when all stalls have ended.
+func (o *outlook) electableAfterStalls() []view.NodeID {
+	restless := o.restless(true)
+	return o.Where(func(n *view.Node) bool { return restless[n.ID] && o.canWin(n, anyNode) })
 }
 
 // outlastsElections reports whether the cluster has a leader after the elections that leader l cannot prevent: one of

@@ -25,9 +25,9 @@ func (o *outlook) lead(l *view.Node) bool {
 	}
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
-		reconfigured := *o.now.Node(l.ID)
-		reconfigured.Config, reconfigured.Commit = l.Config, l.Commit
-		o.outrun(&reconfigured)
+		if o.within == never && answersTooSlowly(o.now, o.now.Node(l.ID), l.Config) {
+			l.Role = view.Follower
+		}
 		return true
 	}
 	leave := raftpb.Entry{Type: raftpb.EntryConfChangeV2}

@@ -80,15 +80,8 @@ func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	check := quorumCheckIn(v, l)
 	return l.Config.Majority(func(id view.NodeID) bool {
 		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+roundTrip(v, l.ID, id) < check
-		return id == l.ID || isRecentActive(l, id) || answersInTime || answerInFlight(v, l, id, 0) < check
+		return id == l.ID || progressOf(l, id).RecentActive || answersInTime || answerInFlight(v, l, id, 0) < check
 	})
-}
-
-// isRecentActive reports whether a member counts in the leader's next check of the quorum. A member that the leader has yet
-// to add does (initProgress in confchange.go).
-func isRecentActive(l *view.Node, id view.NodeID) bool {
-	p := progressOf(l, id)
-	return p.RecentActive || p.ID == 0
 }
 
 // failedCheckIn returns when CheckQuorum makes a leader step down although it reaches a quorum, because the answers come
@@ -140,6 +133,15 @@ func answersAfterStepDown(v *view.View, l *view.Node) bool {
 	return !candidateQuorum(v, l).lost() && !l.Config.Majority(inTime)
 }
 
+// answersTooSlowly reports whether CheckQuorum makes a leader step down after it has applied a configuration, because the
+// voters that it reaches do not answer by the check after the next one.
+func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
+	reaches := func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Lasting() }
+	secondCheck := quorumCheckIn(v, l) + timing(v).Election
+	inTime := func(id view.NodeID) bool { return id == l.ID || nextAnswerIn(v, l, id, 0) < secondCheck }
+	return timing(v).CheckQuorum && c.Majority(reaches) && !c.Majority(inTime)
+}
+
 // nextAnswerIn returns the earliest time, from a time on, at which a leader can get an answer of a member.
 func nextAnswerIn(v *view.View, l *view.Node, id view.NodeID, from int) int {
 	next := answerInFlight(v, l, id, from)
@@ -178,8 +180,7 @@ func answerInFlight(v *view.View, l *view.Node, id view.NodeID, from int) int {
 // changes nothing, so there must be time for several tries.
 func isReplacedInStall(v *view.View, l *view.Node) bool {
 	const tries = 3
-	longestTimeout := 2 * timing(v).Election
-	return timing(v).PreVote && int(l.StalledTicks) > tries*longestTimeout
+	return timing(v).PreVote && int(l.StalledTicks) > tries*(longestTimeout(v)+1)
 }
 
 // earlyTimeout returns when the election timeout of a node ends, if that is before a leader's message arrives because
@@ -218,10 +219,22 @@ func timeoutAfterMessages(v *view.View, n *view.Node) (timeout int, missed bool)
 		if arrival >= timeout {
 			return timeout, true
 		}
-		timeout = arrival + int(n.ElectionTimeout)
+		timeout = arrival + timeoutAsFollower(v, n)
 	}
 	return timeout, false
 }
+
+// timeoutAsFollower returns the election timeout of a node after a leader's message. A candidate draws a new one then, so
+// only the longest one is known.
+func timeoutAsFollower(v *view.View, n *view.Node) int {
+	if n.Role == view.Follower {
+		return int(n.ElectionTimeout)
+	}
+	return longestTimeout(v)
+}
+
+// longestTimeout returns the longest election timeout that raft draws.
+func longestTimeout(v *view.View) int { return 2*timing(v).Election - 1 }
 
 // hearsHeartbeats reports whether a node gets the heartbeats of leader l and accepts them.
 func hearsHeartbeats(v *view.View, l, n *view.Node) bool {
