@@ -87,6 +87,20 @@ func (s *statement) probedSince(step *view.Step) bool {
 	})
 }
 
+// choseSnapshotEarly checks that a member's progress was in the state snapshot before its match got to argument 2.
+func choseSnapshotEarly(s *statement) bool {
+	knewLess := s.anyStep(0, s.at, func(x *view.Step) bool {
+		l := x.View.Node(s.nodeID(0))
+		if l == nil {
+			return false
+		}
+		p := progressOf(l, s.id)
+		return p != nil && p.State == view.StateSnapshot && p.Match < s.number(2)
+	})
+	p := progressOf(s.leader(), s.id)
+	return p.State == view.StateSnapshot && p.Match == s.number(2) && knewLess
+}
+
 func whyReplicationChecks() checks {
 	progress := func(s *statement) *view.Progress { return progressOf(s.leader(), s.id) }
 	// began checks the step in argument i, in which a probe began with an event of the leader.
@@ -118,13 +132,7 @@ func whyReplicationChecks() checks {
 		"it needs a snapshot, because the log of %v no longer has entry %d; until there is a report about the snapshot, the leader sends no entries": general(
 			"Progress.IsPaused", func(s *statement) bool { return needsSnapshot(s, 1) }),
 		"%v chose a snapshot before it knew that %v has the entries up to index %d; until there is a report about the snapshot, " +
-			"the leader sends no entries": fact(func(s *statement) bool {
-			knewLess := s.anyStep(0, s.at, func(x *view.Step) bool {
-				p := progressOf(x.View.Node(s.nodeID(0)), s.id)
-				return p != nil && p.State == view.StateSnapshot && p.Match < s.number(2)
-			})
-			return progress(s).State == view.StateSnapshot && progress(s).Match == s.number(2) && knewLess
-		}),
+			"the leader sends no entries": fact(choseSnapshotEarly),
 		"%v probes it: the leader sends one MsgApp, and waits for the answer": general("tracker.StateProbe", func(s *statement) bool { return progress(s).State == view.StateProbe }),
 		"its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more": general("Inflights.Full", func(s *statement) bool {
 			return s.int(1) == s.lab.Settings().Inflight && int(progress(s).Inflight) == s.int(1)
