@@ -69,6 +69,8 @@ func TestVersionsAndSettingsChangeWhatRaftDoes(t *testing.T) {
 			commands: "cluster catchup=0" + elected + waitsInSnapshot + `report-snapshot 1->3 failed; expect node(1).progress[3].state == "probe"`},
 		"a read on 3.7": {
 			"cluster raft=3.7" + elected + "isolate 2; read x via 3; settle", "the voters n1, n3 are a quorum, and have acknowledged read request 1"},
+		"a demoted leader of 3.7 asks nobody for a read if one voter is left": {
+			"cluster nodes=2 raft=3.7" + elected + "change ~1; settle; isolate 1; read x via 1", "although it is not this voter"},
 		"Advance releases a postponed read": {
 			"cluster nodes=2 raft=3.7; settle; campaign 1; until leader == 1; read x; until node(1).stage == \"advance\"; settle 2; deliver ->1; " +
 				"expect node(1).commit == 2; ready 1; expect node(1).commit == 3", "n1 noted its commit index 3 as the read index of read request 1"},
