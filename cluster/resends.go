@@ -56,10 +56,12 @@ func sameReplication(a, b *view.Message) bool {
 	return a.Index == b.Index && a.Commit == b.Commit && len(a.Entries) == len(b.Entries)
 }
 
-// isResent reports whether the schedule holds a message instead of delivering it.
+// isResent reports whether the schedule holds a message instead of delivering it. It never holds one of raft 3.5, whose
+// scripts must replay as released: a node that skips Advance repeats its messages too.
 func (l *Lab) isResent(m *view.Message) bool {
 	to := l.memberUp(m.To)
-	return to != nil && to.resends.last == m && to.resends.count >= maxResends
+	repeats := to != nil && to.resends.last == m && to.resends.count >= maxResends
+	return repeats && l.version(m.From) != view.Raft35
 }
 
 // deliverDue makes the step of the schedule for the i-th message in flight.
