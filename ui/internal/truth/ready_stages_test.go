@@ -308,11 +308,9 @@ func stagePurposeChecks() checks {
 	return all
 }
 
-// lacksAStage reports whether the loop that has taken the shown Ready lacks a stage.
+// lacksAStage reports whether the shown loop lacks a stage. It is that of the last Ready, or of the one that waits.
 func lacksAStage(s *statement) bool {
-	n := s.subject()
-	if r := s.lastReady(); r != nil {
-		n = r.taken
-	}
-	return len(n.Loop.Stages()) < len(view.Stages())
+	lacks := func(n *view.Node) bool { return n != nil && len(n.Loop.Stages()) < len(view.Stages()) }
+	last := s.lastReady()
+	return lacks(s.subject()) || last != nil && lacks(last.taken)
 }

@@ -136,6 +136,10 @@ func readEventChecks() checks {
 				return slices.Contains(votersOf(leader.Config), id) && s.hasAcknowledged(leader, id, s.text(1))
 			})
 		}),
+		"there is only one voter, so it asks no other node, although it is not this voter": fact(func(s *statement) bool {
+			n := s.v.Node(s.step(s.at).Node)
+			return len(votersOf(n.Config)) == 1 && votersOf(n.Config)[0] != n.ID
+		}),
 		"it is the only voter, so it asks no other node": fact(func(s *statement) bool {
 			n := s.v.Node(s.step(s.at).Node)
 			return slices.Equal(votersOf(n.Config), []view.NodeID{n.ID})
@@ -191,6 +195,9 @@ func refusalChecks() checks {
 		"raft ignored a response from a node that is not in its configuration": fact(func(s *statement) bool { return !isMember(s.subject(), s.received().From) }),
 		"%v leads, but was removed from the configuration, so it takes no proposals": general("raft.stepLeader: MsgProp", func(s *statement) bool {
 			return leads(s.node(0)) && !isMember(s.node(0), s.nodeID(0))
+		}),
+		"%v does not forward proposals to the leader %v (DisableProposalForwarding)": fact(func(s *statement) bool {
+			return s.node(0).Lead == s.nodeID(1) && s.lab.Settings().NoForwarding
 		}),
 		"%v transfers its leadership to %v": fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).Transferee == s.nodeID(1) }),
 		"%v has too many entries that are not committed (MaxUncommittedEntriesSize)": fact(func(s *statement) bool {
