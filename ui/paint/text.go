@@ -40,11 +40,10 @@ func Write(c grid.Canvas, x, y, end int, ps ...Piece) int {
 			return x
 		}
 		w := grid.Width(p.Text)
-		text := p.Text
 		if rest > room && w >= room {
-			text = grid.Clip(text+"…", room)
+			return c.Text(x, y, p.Style, grid.Clip(p.Text+"…", room))
 		}
-		x = c.Text(x, y, p.Style, text)
+		x = c.Text(x, y, p.Style, p.Text)
 		rest -= w
 	}
 	return x

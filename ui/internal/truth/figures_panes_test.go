@@ -54,7 +54,7 @@ func cardFigures() []figure {
 	return []figure{
 		card(`^\S+ (?:▸ )?(n\d) `+roleSigns, func(s *sighting) any { return spaced(s.n.ID, signOf(s.n)) }),
 		card(`Ready #(\d+) ▶ ([a-z-]+) `, func(s *sighting) any { return spaced(s.n.Ready.Number, s.n.Stage) }),
-		card(`→ (n\d) (\w+) (\d+)→(\d+) `, ofMember(func(p *view.Progress) string { return spaced(p.State, p.Match, p.Next) })),
+		card(`→ (n\d) (\w+) match (\d+) `, ofMember(func(p *view.Progress) string { return spaced(p.State, p.Match) })),
 		card(`([■□]) (\d+)/(\d+) `, func(s *sighting) any {
 			index := s.number(2)
 			return spaced(either(index <= s.n.Commit, "■", "□"), s.n.Log.Term(index), index)

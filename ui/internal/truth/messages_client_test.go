@@ -49,8 +49,10 @@ func clientChecks() checks {
 			_, r := s.lastRequestWith(view.Proposed)
 			return r.Step == s.at && s.clientRowHas(r.Asks(), r)
 		}),
-		"client waits":    fact(oldestWaits),
-		"%d clients wait": fact(func(s *statement) bool { return oldestWaits(s) && len(s.v.Requests) == s.int(0) }),
+		"client waits": fact(oldestWaits),
+		"%d clients wait": fact(func(s *statement) bool {
+			return oldestWaits(s) && s.int(0) == count(s.v.Requests, func(r *view.Request) bool { return r.Node == s.v.Requests[0].Node })
+		}),
 		"client waits; the put is overwritten": fact(func(s *statement) bool {
 			return oldestWaits(s) && s.isOverwritten(s.v.Requests[0])
 		}),

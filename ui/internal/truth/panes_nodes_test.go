@@ -75,10 +75,10 @@ func boxValueChecks() checks {
 		"vote":           boxValue(`[│┃] vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Vote) }),
 		"leader":         boxValue(`vote \S+ leader (\S+) `, func(n *view.Node) any { return idOrDash(n.Lead) }),
 		"last ":          boxValue(`disk last (\d+) `, func(n *view.Node) any { return n.Disk.Last }),
-		"  commit ":      boxValue(diskRow+`commit (\d+) `, func(n *view.Node) any { return n.Disk.Commit }),
+		"  commit ":      boxValue(diskRow+`commit (\d+) `, func(n *view.Node) any { return n.Remains(false).Commit }),
 		"  snapshot ":    boxValue(diskRow+`snapshot (\d+) `, func(n *view.Node) any { return n.Disk.Snapshot }),
-		"  term ":        boxValue(diskRow+`term (\d+) `, func(n *view.Node) any { return n.Disk.Term }),
-		"  vote ":        boxValue(diskRow+`vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Disk.Vote) }),
+		"  term ":        boxValue(diskRow+`term (\d+) `, func(n *view.Node) any { return n.Remains(false).Term }),
+		"  vote ":        boxValue(diskRow+`vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Remains(false).Vote) }),
 		"  learner ":     boxValue(`voters [^│┃]*learner (n\d(?: n\d)*) `, func(n *view.Node) any { return spacedIDs(n.Config.Learners) }),
 		"election": boxValue(`election [^│┃\d]*(\d+ of \d+) `, func(n *view.Node) any {
 			return fmt.Sprintf("%d of %d", n.ElectionElapsed, n.ElectionTimeout)

@@ -170,8 +170,9 @@ func operationRowChecks() checks {
 			return s.pane().has("%d %s %v %d ✓ answered: %s ", r.ID, r.Asks(), r.Node, r.Step, e.Subject.(*view.Request).Answer())
 		})),
 		"✓ got": isGet, "≠ stale": isGet, ", from the node's own store": isGet,
-		"1 step":   fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, 1) })),
-		"%d steps": fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, s.int(0)) })),
+		"its client waits": fact(ofRequest(requestIsPending)),
+		"1 step":                 fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, 1) })),
+		"%d steps":               fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, s.int(0)) })),
 	}
 }
 

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"raftviz/ui/frame"
@@ -32,6 +33,22 @@ func check(t *testing.T, f *frame.Frame, w, h int) {
 	f.HitAreas = f.HitAreas[:0]
 	Draw(f, g.Canvas())
 	frametest.RequireEqual(t, g)
+}
+
+// TestTheDiskRowHasWhatARestartRecovers draws a node whose newest commit index is only in the WAL's buffer.
+func TestTheDiskRowHasWhatARestartRecovers(t *testing.T) {
+	lines := []string{"cluster seed=1", "settle", "campaign 1", "settle", "put x 1", "settle"}
+	f := frametest.Of(t, frame.ClusterPage, lines...)
+	recovered := frametest.Of(t, frame.ClusterPage, append(lines, "crash 1")...).View().Node(1).Commit
+	if commit := f.View().Node(1).Commit; recovered >= commit {
+		t.Fatalf("a crash leaves the commit index %d of %d, want less", recovered, commit)
+	}
+	g := grid.New(120, 12)
+	Draw(f, g.Canvas())
+	want := fmt.Sprintf("last %d  commit %d  +", f.View().Node(1).Disk.Last, recovered)
+	if got := g.Render(grid.Plain()); !strings.Contains(got, want) {
+		t.Errorf("the boxes do not have %q:\n%s", want, got)
+	}
 }
 
 func TestNodes(t *testing.T) {

@@ -227,7 +227,7 @@ func (p *pane) foot(c grid.Canvas, border grid.Style) {
 
 // stage returns the next stage of a node's Ready: "Ready #3 ▶ send". If there is no room for
 // the longest stage name, it leaves out "Ready", and then also the number. So the text has the same
-// form for all stages. A slim box can have only the first word of the name.
+// form for all stages. A slim box cuts the name.
 func stage(n *view.Node, room int) string {
 	stage := fmt.Sprintf("▶ %v", n.Stage)
 	number := fmt.Sprintf("#%d ", n.Ready.Number)
@@ -244,6 +244,5 @@ func stage(n *view.Node, room int) string {
 	if grid.Width(stage) <= room || n.Ready.Foreign {
 		return grid.Clip(stage, room)
 	}
-	verb, _, _ := strings.Cut(stage, "-")
-	return grid.Fit(room, n.Stage.String(), verb)
+	return grid.Clip(n.Stage.String(), room)
 }

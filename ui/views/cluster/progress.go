@@ -15,15 +15,23 @@ func (p *pane) progress(c grid.Canvas, pr *view.Progress) {
 	label := "→ " + p.f.Node(pr.ID)
 	room := c.W() - p.valueColumn(label)
 	state := []paint.Piece{paint.In(paint.ProgressStyle(pr.State), fmt.Sprintf("%-9s", pr.State))}
-	indexes := []paint.Piece{paint.Label(" match "), paint.Plain(fmt.Sprint(pr.Match)), paint.Label(" next "), paint.Plain(fmt.Sprint(pr.Next))}
+	match := []paint.Piece{paint.Label(" match "), paint.Plain(fmt.Sprint(pr.Match))}
+	next := []paint.Piece{paint.Label(" next "), paint.Plain(fmt.Sprint(pr.Next))}
 	var paused []paint.Piece
 	if pr.Paused {
 		paused = []paint.Piece{paint.In(paint.Warn, " ▮▮")}
 	}
-	if room < 26 || paint.Width(state)+paint.Width(indexes)+paint.Width(paused) > room {
-		indexes = []paint.Piece{paint.Plain(fmt.Sprintf(" %d→%d", pr.Match, pr.Next))}
+	tooWide := func() bool { return paint.Width(slices.Concat(state, match, next, paused)) > room }
+	if tooWide() {
+		state[0].Text = pr.State.String()
 	}
-	indexes = append(indexes, paused...)
+	if tooWide() {
+		next = nil
+	}
+	if tooWide() {
+		match = nil
+	}
+	indexes := slices.Concat(match, next, paused)
 	var snapshot, inflight []paint.Piece
 	if pr.PendingSnapshot > 0 {
 		snapshot = []paint.Piece{paint.Label(p.f.T(" snapshot ")), paint.Plain(fmt.Sprint(pr.PendingSnapshot))}

@@ -375,7 +375,8 @@ func (p *pane) keys(width int) []paint.Piece {
 	return ps[:max(len(ps)-1, 0)]
 }
 
-// disk draws the last index, the HardState and the snapshot that are in the node's files.
+// disk draws the last index, the HardState and the snapshot that are in the node's files. A HardState in the WAL's buffer
+// is not in them yet.
 func (p *pane) disk(c grid.Canvas) {
 	d := p.n.Disk
 	if d == nil {
@@ -405,8 +406,13 @@ func (p *pane) disk(c grid.Canvas) {
 		p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number("", d.Last), buffered)...)
 		return
 	}
-	votes := []paint.Piece{paint.Label(p.f.T("  term ")), paint.Plain(strconv.FormatUint(d.Term, 10)), paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(d.Vote))}
-	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number(p.f.T("last "), d.Last), number(commit, d.Commit), buffered, snapshot, votes)...)
+	var committed, votes []paint.Piece
+	if d.Killed != nil || d.BufferedBytes == 0 { // otherwise only the buffered HardState is known
+		kept := p.n.Remains(false)
+		committed = number(commit, kept.Commit)
+		votes = append(number(p.f.T("  term "), kept.Term), paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(kept.Vote)))
+	}
+	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number(p.f.T("last "), d.Last), committed, buffered, snapshot, votes)...)
 }
 
 // config draws the voters and learners. "&" separates the two halves of a joint configuration.

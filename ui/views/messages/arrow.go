@@ -78,14 +78,16 @@ func (t track) spare(cell int) (beyond, behind int) {
 	return t.W() - t.from - cell - 1, t.from - mark
 }
 
-// aside draws a text beyond a cell, or behind the sender if it only has room there.
-func (t track) aside(cell int, style grid.Style, text string) {
+// aside draws a text beyond a cell, or behind the sender if it only has room there. It returns the text's first column.
+func (t track) aside(cell int, style grid.Style, text string) (x int) {
 	width := grid.Width(text)
 	first := cell + 1
 	if beyond, behind := t.spare(cell); width > beyond && behind > beyond {
 		first = -width
 	}
-	t.Text(t.left(first, first+width-1), 0, style, text)
+	x = t.left(first, first+width-1)
+	t.Text(x, 0, style, text)
+	return x
 }
 
 // minLabelledTrack is the length of a track that has room for the type of every message.
@@ -130,8 +132,9 @@ func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
 	head, style := w.Moved(min(start, end), end), paint.MessageStyle(a.Message)
 	t.fill(0, 0, style, '├', '┤')
 	t.travelled(head, style, label)
-	if note == "" {
-		t.aside(t.length+1, style, beside)
+	if note == "" && beside != "" {
+		x := t.aside(t.length+1, style, beside)
+		w.removeHalfGaps(c, x, x+grid.Width(beside)-1)
 	}
 	switch {
 	case head < end || a.fate == flying:

@@ -82,6 +82,7 @@ const (
 	maxRequestWidth = 24
 	clientWay       = 10 // the cells of the track besides the request, if there is room
 	minClientWay    = 6  // a sign, three blanks, the tip and one cell of the line
+	shortClientWay  = 3  // the cells of a track without a label
 	clientWords     = len(" client has its answer ")
 )
 
@@ -98,25 +99,63 @@ func (w wires) drawClient(c grid.Canvas, cl client, fromLeft, fromRight rune) (f
 	room, _ := back.spare(1)
 	request := min(max(grid.Width(cl.Asks()), grid.Width(w.answer(cl))), maxRequestWidth)
 	back.length = min(max(room-clientWords, request+minClientWay), request+clientWay, room-len(" client"))
+	reach := w.reach(w.post(cl.Node), back.by)
+	labelled, texts := back.length <= reach || request+minClientWay <= reach, w.clientWords(cl)
+	back.length = min(back.length, reach)
+	if !labelled {
+		back.length = min(back.length, shortClientWay)
+		for i := range texts {
+			texts[i] += " · " + grid.Clip(w.subject(cl), maxRequestWidth)
+		}
+	}
 	style := cl.style()
 	back.fill(0, 0, style, fromRight, fromLeft)
 	back.fill(back.length+1, back.length+1, style, '┤', '├')
-	w.drawExchange(back, cl)
-	words := " " + grid.Fit(room-back.length-1, w.clientWords(cl)...) + " "
+	w.drawExchange(back, cl, labelled)
+	words := " " + grid.Fit(room-back.length-1, texts...) + " "
 	end := back.length + 1 + grid.Width(words)
 	x := back.left(0, end)
 	c.Text(back.left(back.length+2, end), 0, style, words)
+	w.removeHalfGaps(c, x, x+end)
 	if right := x + end + 2; c.W()-right > x {
 		return grid.Rect{X: right + 1, W: c.W() - right - 2, H: 1}
 	}
 	return grid.Rect{X: 3, W: x - 4, H: 1}
 }
 
+// reach returns the most cells that a client's track can have on one side of a post. A track that came near the next line, or
+// crossed a partition, would look like a message to another node.
+func (w wires) reach(post, side int) int {
+	const margin = 4 // the end of the track, and the space after it
+	next := post + side
+	if next < 0 || next >= len(w.posts) {
+		return maxRequestWidth + clientWay
+	}
+	obstacle := w.posts[next].x
+	if x, parted := w.gap(post, next); parted {
+		obstacle = x
+	}
+	return max((obstacle-w.posts[post].x)*side-margin, 1)
+}
+
+// subject returns the request of a client, or the answer if there is one.
+func (w wires) subject(cl client) string {
+	if cl.state == waits || cl.state == abandoned {
+		return cl.Asks()
+	}
+	return w.answer(cl)
+}
+
 // drawExchange draws what is between a client and its node. back is the track from the node to the client. If one step has
 // both the request and the answer, each gets half of the motion.
-func (w wires) drawExchange(back track, cl client) {
+func (w wires) drawExchange(back track, cl client, labelled bool) {
 	forth := track{back.Canvas, back.from + (back.length+1)*back.by, -back.by, back.length}
-	label := func(text string) string { return " " + grid.Clip(text, back.length-4) + " " }
+	label := func(text string) string {
+		if !labelled {
+			return ""
+		}
+		return " " + grid.Clip(text, back.length-4) + " "
+	}
 	// The places of the way count from the client to the node, and on from there back to the client.
 	first, last := back.length, 2*back.length
 	if cl.Step == w.At {
@@ -174,7 +213,13 @@ func (w wires) answer(cl client) string {
 // clientWords returns the texts for the state of a client, the longest first.
 func (w wires) clientWords(cl client) []string {
 	name := w.T("client")
-	switch others := len(w.View().Requests) - 1; {
+	atNode := 0
+	for _, r := range w.View().Requests {
+		if r.Node == cl.Node {
+			atNode++
+		}
+	}
+	switch {
 	case cl.state == answered:
 		return []string{w.T("client has its answer"), name}
 	case cl.state == refused:
@@ -183,8 +228,8 @@ func (w wires) clientWords(cl client) []string {
 		return []string{w.F("client gets no answer: %s", cl.why), w.T("client gets no answer"), name}
 	case cl.moves:
 		return []string{w.T("client asks"), name}
-	case others > 0:
-		return []string{w.F("%d clients wait", others+1), name}
+	case atNode > 1:
+		return []string{w.F("%d clients wait", atNode), name}
 	case isOverwritten(w.Frame, cl.Request):
 		return []string{w.T("client waits; the put is overwritten"), w.T("client waits"), name}
 	}

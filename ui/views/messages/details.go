@@ -61,11 +61,8 @@ func drawDetails(c grid.Canvas, lines [][]paint.Piece) {
 	if len(lines) > c.H() {
 		lines = slices.DeleteFunc(lines, func(l []paint.Piece) bool { return len(l) == 0 })
 	}
-	switch rows := c.H(); {
-	case len(lines) > rows && rows == 1:
-		lines = [][]paint.Piece{append(slices.Clone(lines[0]), paint.Label(" …"))}
-	case len(lines) > rows && rows > 1:
-		lines = append(lines[:rows-1], []paint.Piece{paint.Label("…")})
+	if rows := c.H(); len(lines) > rows && rows > 0 {
+		lines = append(lines[:rows-1], append(slices.Clone(lines[rows-1]), paint.Label(" …")))
 	}
 	for y, line := range lines {
 		if len(line) > 0 {

@@ -189,6 +189,19 @@ func (w wires) drawPosts(c grid.Canvas, rows int) {
 	}
 }
 
+// removeHalfGaps removes the rest of each sign of a partition that a text in the columns left..right has half covered.
+func (w wires) removeHalfGaps(c grid.Canvas, left, right int) {
+	for i := 1; i < len(w.posts); i++ {
+		switch x, parted := w.gap(i-1, i); {
+		case !parted:
+		case left == x || left == x+1:
+			c.Text(x-1, 0, paint.Text, " ")
+		case right == x || right == x-1:
+			c.Text(x+1, 0, paint.Text, " ")
+		}
+	}
+}
+
 // lastRow draws the only row below the arrows. The client and the summary share it. The selected message gets it while the
 // user looks at messages, and also in a lesson unless the client's request or answer moves.
 func (w wires) lastRow(c grid.Canvas, chosen, hidden int) {

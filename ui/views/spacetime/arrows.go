@@ -1,7 +1,6 @@
 package spacetime
 
 import (
-	"slices"
 	"strings"
 
 	"raftviz/ui/grid"
@@ -151,18 +150,24 @@ func (p *picture) drawOpenTracks() {
 }
 
 // messagesOnTracks lists the messages in flight on the tracks at one side of a lane, by their
-// labels. It writes a label once if the next messages have the same one.
+// labels. Consecutive messages with the same label have it once, with their number.
 func (p *picture) messagesOnTracks(lane, side, level int) (words string, style grid.Style) {
-	var labels []string
+	labels := make([]string, 0, 8)
+	last, count := "", 0
 	for i := range p.arrows {
 		a := &p.arrows[i]
 		if a.from != lane || a.direction() != side || a.sent >= p.hi || a.end < p.hi {
 			continue
 		}
-		if labels == nil {
+		if len(labels) == 0 {
 			style = paint.MessageStyle(a.Message)
 		}
-		labels = append(labels, a.label(level))
+		if own := label(a.Message, level); own != last {
+			last, count, labels = own, 0, append(labels, own)
+		}
+		if count += a.followers + 1; count > 1 {
+			labels[len(labels)-1] = countedLabel(a.Message, count, level)
+		}
 	}
-	return strings.Join(slices.Compact(labels), p.f.T(", ")), style
+	return strings.Join(labels, p.f.T(", ")), style
 }

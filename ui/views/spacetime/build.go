@@ -15,7 +15,6 @@ type builder struct {
 	diagram
 	wordy     bool       // there is room for words between two lanes
 	maxBreaks int        // how many lost messages can share an arrow
-	nameWidth int        // the width of the longest name of a node
 	previous  *view.View // the cluster after the previous step
 	tick      int        // the tick of the last row
 	ticked    int        // how many steps since the last row were ticks
@@ -64,7 +63,7 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 	}
 	b.placeLanes(width)
 	b.folds = foldsOf(f, from, to)
-	b.recorded, b.nameWidth = f.Recorded(), f.NodeWidth()
+	b.recorded = f.Recorded()
 	b.wordy, b.maxBreaks, b.on = b.gap >= wordyGap, max(b.gap-4, 1), make([]content, len(b.lanes))
 	if from > 0 {
 		s := f.Step(max(from-1, f.Oldest))
@@ -154,7 +153,7 @@ func (b *builder) since(s *view.Step) time.Duration {
 func (b *builder) enter(s *view.Step, room bool) {
 	if room && b.open(s) {
 		b.row().last, b.row().after, b.ticked = s.View.Step, &s.View, 0
-		b.time = cmp.Or(s.Time(), b.time)
+		b.row().lastCommand, b.time = int(s.Command), cmp.Or(s.Time(), b.time)
 	} else {
 		b.newRow(s, eventful)
 	}
@@ -176,7 +175,7 @@ func (b *builder) newRow(s *view.Step, kind rowKind) {
 		b.addPause(s)
 		b.time = cmp.Or(s.Time(), b.time)
 	}
-	b.rows = append(b.rows, row{kind: kind, first: s.View.Step, last: s.View.Step, command: int(s.Command), after: &s.View})
+	b.rows = append(b.rows, row{kind: kind, first: s.View.Step, last: s.View.Step, command: int(s.Command), lastCommand: int(s.Command), after: &s.View})
 	b.tick, b.ticked = s.Tick, 0
 	b.gaps, b.crossed = 0, 0
 	clear(b.on)
@@ -233,7 +232,10 @@ func (b *builder) markChange(s *view.Step, lane int, g glyph) {
 	if s.Kind == view.KindDeliver { // the words of a folded message are where those of its arrow would be
 		sides = []int{directionTo(b.laneOf(s.Message.From), lane)}
 	}
-	markFits := free && p.mark == 0 && (stage || !p.taken())
+	// A request, a crash or a timeout begins a row, which then has its number and its command. A recording has too many.
+	mayJoin := stage || b.recorded || len(b.rows) > 0 && b.row().first == s.View.Step
+	laneIsFree := p.mark == 0 && !p.arrived && (stage || !p.sent)
+	markFits := free && mayJoin && laneIsFree
 	b.enter(s, markFits && (b.freeSide(lane, sides) != 0 || !b.wordy))
 	b.mark(s, lane, g, b.freeSide(lane, sides))
 }

@@ -51,6 +51,7 @@ type row struct {
 	kind        rowKind
 	first, last int        // steps
 	command     int        // the command that caused the first step
+	lastCommand int        // the command that caused the last step of an eventful row
 	after       *view.View // the cluster after the last step
 	ticks       int        // of a quiet row
 	rounds      int        // the folded rounds of heartbeats of a quiet row
@@ -77,7 +78,7 @@ const (
 	inFlight       outcome = iota
 	delivered              // the arrow ends at the receiver's lane
 	lostAtReceiver         // the receiver is down: the arrow ends at its lane with a cross
-	lostOnWay              // the arrow breaks off near the sender's lane
+	lostOnWay              // the arrow ends with a cross; see arrow.atReceiver
 	leftProcess            // sent to a node of another process, which does not report when it arrives
 )
 
@@ -101,7 +102,7 @@ type arrow struct {
 	// the first message: it is the number of the others.
 	first, place, others int
 	// atReceiver is set if the cross of a message that was lost on its way is before the lane of its receiver. Beside the
-	// sender it would seem to belong to the neighbour, unless the label has room for the receiver's name.
+	// sender it would seem to belong to the neighbour.
 	atReceiver bool
 	// followers is the number of later messages with the same way that have no arrow of their own.
 	followers int

@@ -31,7 +31,7 @@ func newGutter(f *frame.Frame, width int) gutter {
 		return recordedGutter(f, width)
 	}
 	g := gutter{step: 3 + max(len(strconv.Itoa(f.Newest)), 4)}
-	g.tick = g.step + 1 + max(len(strconv.Itoa(f.Step(f.Newest).Tick)), 4)
+	g.tick = g.step + 2 + max(len(strconv.Itoa(f.Step(f.Newest).Tick)), 3)
 	g.command = g.tick
 	if f.Commands != nil && width-g.tick-commandWidth >= len(f.Nodes())*(readableLane+3) {
 		g.command += commandWidth
@@ -74,7 +74,7 @@ func (g gutter) drawTimes(p *picture, c grid.Canvas) {
 			continue
 		}
 		if g.step > 0 {
-			c.Right(g.step, y, paint.Dim, number(uint64(row.first)))
+			g.drawStep(c, y, row)
 		}
 		at := p.f.Step(row.first).Time()
 		if at == 0 {
@@ -126,7 +126,7 @@ func (g gutter) draw(p *picture, c grid.Canvas) {
 			g.drawPresent(p, c, y)
 			continue
 		}
-		c.Right(g.step, y, paint.Dim, number(uint64(row.first)))
+		g.drawStep(c, y, row)
 		if r == p.lo || p.rows[r-1].after.Tick != row.after.Tick || p.rows[r-1].kind == quiet {
 			c.Right(g.tick, y, paint.Dim, number(uint64(row.after.Tick)))
 		}
@@ -136,11 +136,28 @@ func (g gutter) draw(p *picture, c grid.Canvas) {
 	}
 }
 
+// drawStep draws the number of a row's first step, and "+" if the row also shows later steps.
+func (g gutter) drawStep(c grid.Canvas, y int, r *row) {
+	c.Right(g.step, y, paint.Dim, number(uint64(r.first)))
+	if r.last > r.first {
+		c.Text(g.step, y, paint.Faint, "+")
+	}
+}
+
 // newCommand returns the command that caused a row, "" if the row before it has the same command.
 func (p *picture) newCommand(r int) string {
-	line := p.f.Commands(p.rows[r].command)
-	if r > 0 && p.f.Commands(p.rows[r-1].command) == line {
+	line := p.commandOf(&p.rows[r])
+	if r > 0 && p.commandOf(&p.rows[r-1]) == line {
 		return ""
+	}
+	return line
+}
+
+// commandOf returns the command of a row's first step, and "…" after it if another command caused the last step.
+func (p *picture) commandOf(r *row) string {
+	line := p.f.Commands(r.command)
+	if r.kind == eventful && p.f.Commands(r.lastCommand) != line {
+		return line + " …"
 	}
 	return line
 }

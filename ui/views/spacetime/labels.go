@@ -71,17 +71,20 @@ func (p *picture) receivers(a *arrow) string {
 // labelLevels is the number of labels that each message has. Level 0 is the longest one.
 const labelLevels = 3
 
-// label returns the label of an arrow at a level. An arrow for several messages has their type and number: "App ×6".
-func (a *arrow) label(level int) string {
-	if a.followers == 0 {
-		return label(a.Message, level)
+// label returns the label of an arrow at a level.
+func (a *arrow) label(level int) string { return countedLabel(a.Message, a.followers+1, level) }
+
+// countedLabel returns the label of so many messages like m. Several messages have their type and number: "App ×6".
+func countedLabel(m *view.Message, count, level int) string {
+	if count == 1 {
+		return label(m, level)
 	}
-	times := "×" + number(uint64(a.followers+1))
+	times := "×" + number(uint64(count))
 	if level == labelLevels-1 {
 		return times
 	}
-	word, _, _ := strings.Cut(label(a.Message, level), " ")
-	if a.Reject {
+	word, _, _ := strings.Cut(label(m, level), " ")
+	if m.Reject {
 		word += " ✗"
 	}
 	return word + " " + times

@@ -6,7 +6,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/grid"
 )
 
 // send adds the arrows of the messages that a send stage gives to the network. The network can lose
@@ -142,7 +141,9 @@ func (b *builder) deliver(s *view.Step) {
 		words = gapBeside(a.to, a.direction())
 	}
 	p := b.on[a.to]
-	free := b.gaps&words == 0 && b.crossed&(1<<a.to) == 0 && !p.sent && (g.rank == 0 || p.mark == 0)
+	// An arrow that points to the mark of another step would seem to be its cause.
+	misleads := p.mark > 0 || g.rank > 0 && p.arrived
+	free := b.gaps&words == 0 && b.crossed&(1<<a.to) == 0 && !p.sent && !misleads
 	gaps, lanes := between(a.from, a.to)
 	b.reserve(s, a, gaps, lanes, free)
 	b.on[a.to].arrived = true
@@ -211,10 +212,10 @@ func (b *builder) breakOff(s *view.Step, i int, how outcome) {
 	a := &b.arrows[i]
 	farthest := -1
 	if how == lostOnWay && a.to >= 0 {
-		farthest = b.unnamedReceiver(s, a)
+		farthest = b.farthestReceiver(s, a)
 	}
 	a.atReceiver = farthest >= 0
-	if o := b.sameEnd(s, i, how); o != nil && (a.atReceiver || o.place+2 <= b.maxBreaks) {
+	if o := b.sameEnd(s, i, how); o != nil && b.hasPlace(o, i) {
 		a.first, a.place = o.first, o.place+1
 		b.arrows[a.first].others = a.place
 	} else {
@@ -230,12 +231,18 @@ func (b *builder) breakOff(s *view.Step, i int, how outcome) {
 	b.end(s, i, how)
 }
 
-// unnamedReceiver looks at the messages that are lost in a step like that of arrow a. If a label has no room for the
-// names of their receivers, it returns the lane of the farthest one. It returns -1 if there is room, or if all are for the
-// neighbour.
-func (b *builder) unnamedReceiver(s *view.Step, a *arrow) (farthest int) {
-	const margins = 4 // the track, and the blanks around the label
-	side, width := a.direction(), margins+grid.Width(label(a.Message, 1))
+// hasPlace reports whether the line of arrow o has a place for the tip of arrow i. Before each lane there is only one.
+func (b *builder) hasPlace(o *arrow, i int) bool {
+	if !o.atReceiver {
+		return o.place+2 <= b.maxBreaks
+	}
+	return !slices.ContainsFunc(b.arrows[o.first:i], func(a arrow) bool { return a.first == o.first && a.to == b.arrows[i].to })
+}
+
+// farthestReceiver looks at the messages that are lost in a step like that of arrow a, and returns the lane of their
+// farthest receiver. It returns -1 if all are for the neighbour.
+func (b *builder) farthestReceiver(s *view.Step, a *arrow) (farthest int) {
+	side := a.direction()
 	farthest = a.to
 	for i := range s.Events {
 		e := &s.Events[i]
@@ -245,11 +252,10 @@ func (b *builder) unnamedReceiver(s *view.Step, a *arrow) (farthest int) {
 			continue
 		}
 		if lane := b.laneOf(m.To); lane >= 0 && directionTo(a.from, lane) == side {
-			width += b.nameWidth + len(" x") // a separator and the cross
 			farthest = side * max(side*farthest, side*lane)
 		}
 	}
-	if farthest == a.from+side || farthest == a.from || width <= b.breakLength() {
+	if farthest == a.from+side || farthest == a.from {
 		return -1
 	}
 	return farthest

@@ -10,6 +10,8 @@
 package spacetime
 
 import (
+	"strings"
+
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -26,19 +28,27 @@ const (
 // Draw draws the diagram, and a panel that describes the selected item. If nothing is selected, the
 // panel describes the current step.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	body := paint.Heading(c, f.Focus == frame.SpaceTimePane, []paint.Piece{paint.In(paint.Title, f.T("space-time"))},
-		paint.In(paint.Append, f.T("─▶ append ")), paint.In(paint.Vote, f.T("─▶ vote ")),
+	title := []paint.Piece{paint.In(paint.Title, f.T("space-time"))}
+	if notes := drawBody(f, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})); notes != "" {
+		title = append(title, paint.Label(" "+notes))
+	}
+	colours := paint.Beside(c.W(), title, paint.In(paint.Append, f.T("─▶ append ")), paint.In(paint.Vote, f.T("─▶ vote ")),
 		paint.In(paint.Heartbeat, f.T("─▶ heartbeat ")), paint.In(paint.Snapshot, f.T("─▶ snapshot")))
+	paint.Heading(c, f.Focus == frame.SpaceTimePane, title, colours...)
+}
+
+// drawBody draws everything below the heading, and returns the notes for the title.
+func drawBody(f *frame.Frame, body grid.Canvas) (notes string) {
 	lanes := len(f.Nodes())
 	body, panel := split(body, lanes, f.Cursors[frame.SpaceTimePane])
 	rows := body.H() - 1
 	if rows < 1 {
-		return
+		return ""
 	}
 	left := newGutter(f, body.W())
 	if body.W() < left.width+4*lanes {
 		body.Within(3, 0, body.W()-3, paint.Dim, f.F("the pane is too narrow for all nodes; %s zooms", f.Key("zoom", "z")))
-		return
+		return ""
 	}
 	p := newPicture(f, body.W()-left.width, rows)
 	p.draw()
@@ -48,23 +58,23 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	p.fade(body)
 	p.addHitAreas(body, left.width)
 	p.describe(panel)
-	p.annotateTitle(c)
+	return p.omissions()
 }
 
-// annotateTitle writes after the title what the diagram leaves out.
-func (p *picture) annotateTitle(c grid.Canvas) {
+// omissions says what the diagram leaves out.
+func (p *picture) omissions() (notes string) {
 	f := p.f
-	x := 4 + grid.Width(f.T("space-time"))
 	if p.lo == 0 && p.from > 0 { // the steps that a screen may read do not fill the pane
-		x = c.Text(x, 0, paint.Dim, f.F("from step %d on ", p.from))
+		notes = f.F("from step %d on ", p.from)
 	}
 	switch {
 	case f.NoKeys:
 	case f.Unfolded:
-		c.Text(x, 0, paint.Dim, f.F("(%s folds) ", f.Key("unfold", "O")))
+		notes += f.F("(%s folds) ", f.Key("unfold", "O"))
 	case p.hasFolds():
-		c.Text(x, 0, paint.Dim, f.F("(%s unfolds) ", f.Key("unfold", "O")))
+		notes += f.F("(%s unfolds) ", f.Key("unfold", "O"))
 	}
+	return strings.TrimSpace(notes)
 }
 
 // split divides the pane between the diagram and the panel. In a wide pane, the panel is at the

@@ -8,7 +8,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
 )
@@ -40,9 +39,10 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		paint.Write(body, 3, 0, body.W(), verdict(f, body.W()-3)...)
 		body = body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1})
 	}
+	requestWidth := min(max(body.W()/6, 14), 30)
 	table := paint.NewTable(min(body.W(), maxTableWidth),
 		paint.Column{Title: "#", Width: max(len(fmt.Sprint(len(f.Summary.Operations))), 2), Right: true, Hidden: narrow},
-		paint.Column{Title: f.T("request"), Width: min(max(body.W()/6, 14), 30)}, paint.Column{Title: f.T("on"), Width: f.NodeWidth()},
+		paint.Column{Title: f.T("request"), Width: requestWidth}, paint.Column{Title: f.T("on"), Width: f.NodeWidth()},
 		paint.Column{Title: f.T("step"), Width: max(len(fmt.Sprint(f.Newest)), 4), Hidden: narrow}, paint.Column{Title: f.T("outcome")},
 		paint.Column{Title: f.T("took"), Width: 8, Right: true, Optional: true, Hidden: narrow})
 	table.Head(body)
@@ -52,14 +52,19 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		chosen = -1
 	}
 	rows := body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1})
-	top := f.List(rows, frame.List{
+	list := frame.List{
 		Pane: frame.OperationsPane, Len: len(ops), Chosen: chosen, Tail: true,
 		Item: func(i int) frame.Item {
 			return frame.Item{Kind: frame.Operation, Node: ops[i].Node, Step: ops[i].Asked, Number: ops[i].ID}
 		},
-		Draw: func(row grid.Canvas, i int) { table.Row(row, cells(f, &ops[i])...) },
-	})
-	title = append(title, more(f, top > 0, top+rows.H() < len(ops))...)
+		Draw: func(row grid.Canvas, i int) { table.Row(row, cells(f, &ops[i], fate(f, &ops[i]))...) },
+	}
+	if narrow && len(ops) < rows.H() {
+		const margins = 8 // the mark, the gaps between the columns, and the right edge
+		list = withReasonsBelow(f, list, ops, table, rows, body.W()-requestWidth-f.NodeWidth()-margins)
+	}
+	top := f.List(rows, list)
+	title = append(title, more(f, top > 0, top+rows.H() < list.Len)...)
 	var right []paint.Piece
 	if !ownRow {
 		right = verdict(f, c.W()-10-paint.Width(title))
@@ -67,20 +72,58 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	paint.Heading(c, f.Focus == frame.OperationsPane, title, right...)
 }
 
+// withReasonsBelow returns a list in which the reason of an outcome has rows of its own, if the outcome is wider than its
+// column. It returns the plain list if the canvas has too few rows for that.
+func withReasonsBelow(f *frame.Frame, plain frame.List, ops []summary.Operation, table *paint.Table, c grid.Canvas, column int) frame.List {
+	const indent, headPieces = 5, 2 // an outcome begins with its state and a separator
+	var items []frame.Item
+	var draws []func(grid.Canvas)
+	list := plain
+	for i := range ops {
+		outcome, reason := fate(f, &ops[i]), ""
+		if len(outcome) > headPieces && paint.Width(outcome) > column {
+			for _, p := range outcome[headPieces:] {
+				reason += p.Text
+			}
+			outcome = outcome[:1]
+		}
+		if i == plain.Chosen {
+			list.Chosen = len(items)
+		}
+		items = append(items, plain.Item(i))
+		draws = append(draws, func(row grid.Canvas) { table.Row(row, cells(f, &ops[i], outcome)...) })
+		if reason == "" {
+			continue
+		}
+		for _, line := range grid.Wrap(reason, c.W()-indent-1) {
+			items = append(items, frame.Item{})
+			draws = append(draws, func(row grid.Canvas) { row.Text(indent, 0, paint.Dim, line) })
+		}
+	}
+	if len(items) > c.H() {
+		return plain
+	}
+	list.Len = len(items)
+	list.Item = func(i int) frame.Item { return items[i] }
+	list.Draw = func(row grid.Canvas, i int) { draws[i](row) }
+	return list
+}
+
 // cells returns the row of an operation.
-func cells(f *frame.Frame, o *summary.Operation) []paint.Cell {
+func cells(f *frame.Frame, o *summary.Operation, outcome paint.Cell) []paint.Cell {
 	id := ""
 	if o.ID > 0 {
 		id = fmt.Sprint(o.ID)
 	}
 	return []paint.Cell{
 		paint.CellOf(paint.Dim, id), paint.CellOf(paint.Text, o.Asks()), paint.CellOf(paint.Text, f.Node(o.Node)),
-		paint.CellOf(paint.Dim, fmt.Sprint(o.Asked)), fate(f.Language, o, f.At), took(f.Language, o, f.At),
+		paint.CellOf(paint.Dim, fmt.Sprint(o.Asked)), outcome, took(f, o),
 	}
 }
 
-// fate returns the state of an operation at a step: lost, refused, overwritten, pending, or its answer.
-func fate(in lang.Language, o *summary.Operation, at int) paint.Cell {
+// fate returns the state of an operation at the shown step: lost, refused, overwritten, pending, or its answer.
+func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
+	in, at := f.Language, f.At
 	colon := paint.Label(in.T(": "))
 	switch o.FateAt(at) {
 	case summary.Lost:
@@ -88,7 +131,11 @@ func fate(in lang.Language, o *summary.Operation, at int) paint.Cell {
 	case summary.Refused:
 		return paint.Cell{paint.In(paint.Bad, in.T("✗ refused")), colon, paint.Plain(in.Say(o.Why))}
 	case summary.Overwritten:
-		return paint.CellOf(paint.Bad, "✗ "+in.Say(o.Outcome(at)))
+		outcome := paint.CellOf(paint.Bad, "✗ "+in.Say(o.Outcome(at)))
+		if clientWaits(f, o) {
+			outcome = append(outcome, paint.Label(in.T("; ")), paint.In(paint.Warn, in.T("its client waits")))
+		}
+		return outcome
 	case summary.Pending:
 		return paint.CellOf(paint.Accent, in.T("○ pending"))
 	}
@@ -104,17 +151,25 @@ func fate(in lang.Language, o *summary.Operation, at int) paint.Cell {
 	return paint.Cell{paint.In(paint.Good, in.T("✓ answered")), colon, answer}
 }
 
-// took returns the number of steps that an operation took, or for which it has been pending. It
-// returns nil for an operation that ended in the step in which it started.
-func took(in lang.Language, o *summary.Operation, at int) paint.Cell {
+// clientWaits reports whether the node still has the request of an operation at the shown step.
+func clientWaits(f *frame.Frame, o *summary.Operation) bool {
+	return slices.ContainsFunc(f.View().Requests, func(r *view.Request) bool { return r.ID == o.ID && r.Step == o.Step })
+}
+
+// took returns the number of steps that an operation took, or for which it has been pending. It returns nil for an
+// operation that ended in the step in which it started, and for one that has failed without its client's knowledge.
+func took(f *frame.Frame, o *summary.Operation) paint.Cell {
 	end := o.End
-	if o.FateAt(at) == summary.Pending {
-		end = at
+	switch {
+	case o.FateAt(f.At) == summary.Pending:
+		end = f.At
+	case o.Fate == summary.Overwritten || clientWaits(f, o):
+		return nil
 	}
 	if end == o.Asked {
 		return nil
 	}
-	return paint.CellOf(paint.Dim, in.Plural(end-o.Asked, "1 step", "%d steps"))
+	return paint.CellOf(paint.Dim, f.Plural(end-o.Asked, "1 step", "%d steps"))
 }
 
 // verdict returns whether the operations are linearizable, if this was checked.

@@ -252,3 +252,18 @@ func TestInChinese(t *testing.T) {
 	}
 	frametest.RequireEqual(t, draw(differ, 120, 40))
 }
+
+// TestAnOverwrittenPutHasNotEndedForItsClient also draws a narrow pane, where the reason needs a row of its own.
+func TestAnOverwrittenPutHasNotEndedForItsClient(t *testing.T) {
+	f := frameOf(t, "isolate 1", "put x old via 1", "settle", "campaign 2", "settle")
+	for width, want := range map[int]string{
+		120: "is committed instead; its client waits",
+		50:  "is committed instead its client waits",
+	} {
+		g := grid.New(width, 12)
+		store.DrawOperations(f, g.Canvas())
+		if got := strings.Join(strings.Fields(g.Render(grid.Plain())), " "); !strings.HasSuffix(got, want) {
+			t.Errorf("%d columns do not end with %q:\n%s", width, want, got)
+		}
+	}
+}

@@ -1,0 +1,31 @@
+package messages
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+)
+
+// TestAClientStaysAtItsNode has two clients at n1 and one at n3, and a partition between n1 and n2.
+func TestAClientStaysAtItsNode(t *testing.T) {
+	f := frametest.Of(t, frame.ClusterPage, "cluster seed=1", "settle", "campaign 1", "settle", "partition 1 | 2,3",
+		"put x 1 via 1", "put y 2 via 1", "read x via 3", "settle")
+	for _, tt := range []struct {
+		distance int // between two lines
+		want     string
+	}{
+		{16, "  ├╌╌╌┤ 2 clients wait · put x=1  │"},
+		{44, "  ├╌ put x=1 ╌╌╌╌╌╌╌╌┤ 2 clients wait         │"},
+	} {
+		w := wires{f, []post{{1, 2}, {2, 2 + tt.distance}, {3, 2 + 2*tt.distance}}}
+		g := grid.New(100, 1)
+		w.drawPosts(g.Canvas(), 1)
+		w.drawClient(g.Canvas(), clientAt(f), '┤', '├')
+		if got := g.Render(grid.Plain()); !strings.HasPrefix(got, tt.want) {
+			t.Errorf("the client's row is\n%s\nwant\n%s", got, tt.want)
+		}
+	}
+}
