@@ -80,7 +80,7 @@ func TestTwoRowsOfBoxesInALowWindowKeepTheArrowsAndTheClient(t *testing.T) {
 	f := sending(t, 9)
 	column(t, smallest(f), `n1 +n2 +n3 .* n9`)
 	column(t, smallest(f), `├.*MsgApp x=1 ●·*▷│`)
-	column(t, smallest(f), `put x=1 ╌+┤ client waits`)
+	column(t, smallest(f), `╌+┤ client waits · put x=1`)
 }
 
 func TestMessagesTravelBelowALongLesson(t *testing.T) {
