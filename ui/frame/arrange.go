@@ -8,7 +8,7 @@ import (
 
 // only returns an arrangement that gives the whole space to one pane.
 func only(p Pane) arrangement {
-	return func(body grid.Rect, _ int, panes *[Panes]grid.Rect) { panes[p] = body }
+	return func(body grid.Rect, _ needs, panes *[Panes]grid.Rect) { panes[p] = body }
 }
 
 // arrangeSmall shows the main pane of a view on a small screen. The cluster view has one row with the
@@ -18,7 +18,7 @@ func arrangeSmall(body grid.Rect, p Page, panes *[Panes]grid.Rect) {
 	case ClusterPage:
 		panes[NodesPane], panes[EventsPane] = above(body, 1)
 	case ReadyPage:
-		arrangeReady(body, 0, panes)
+		arrangeReady(body, needs{}, panes)
 	default:
 		panes[p.Main()] = body
 	}
@@ -129,9 +129,9 @@ var (
 )
 
 // arrangeCluster shows the nodes, the messages in flight, a Ready and the last events.
-func arrangeCluster(body grid.Rect, count int, panes *[Panes]grid.Rect) {
+func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	wide := body.W >= minBands
-	rows, narrow := fewestRows(body.W, count)
+	rows, narrow := fewestRows(body.W, n.nodes)
 	heights, targets := [sections]int{nodes: flatBoxHeight, messages: minMessages}, targets
 	switch {
 	case body.H == voteBoxHeight+bareArrows && rows == 1:
@@ -184,8 +184,8 @@ const recordedBox = 8
 
 // arrangeRecorded shows the nodes, the messages in flight and the last events. On a wide screen, messages and
 // events are side by side.
-func arrangeRecorded(body grid.Rect, count int, panes *[Panes]grid.Rect) {
-	rows, _ := boxRows(body.W, count, minBoxWidth)
+func arrangeRecorded(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
+	rows, _ := boxRows(body.W, n.nodes, minBoxWidth)
 	panes[NodesPane], body = above(body, rows*max(min(recordedBox, (body.H-2*minMessages)/rows), minBoxHeight))
 	if body.W >= minBands {
 		panes[MessagesPane], panes[EventsPane] = halves(body)
@@ -198,7 +198,7 @@ func arrangeRecorded(body grid.Rect, count int, panes *[Panes]grid.Rect) {
 const minReported = 30
 
 // arrangeReport shows the report. A large screen has the steps of the selected incident below it.
-func arrangeReport(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
+func arrangeReport(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 	if body.H < minReported {
 		panes[ReportPane] = body
 		return
@@ -209,6 +209,7 @@ func arrangeReport(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
 // Sizes of the panes of the Ready view.
 const (
 	explainedStages = 22 // the height of the stages with their explanations
+	usualStages     = 19 // the same for most stages. A long Ready can take the other rows.
 	codeRows        = 12 // a title and the shortest form of the whole loop
 	clusterRows     = 8  // the nodes, and also the messages
 	codeWidth       = 43 // the width for its lines
@@ -218,8 +219,8 @@ const (
 
 // arrangeReady shows the fields of a Ready, and below them its stages and the code of the loop. A large screen has
 // the nodes and their messages above them.
-func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
-	if rows, _ := fewestRows(body.W, max(nodes, 1)); body.H >= largePage && nodes > 0 && rows == 1 {
+func arrangeReady(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
+	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 {
 		panes[NodesPane], body = above(body, clusterRows)
 		panes[MessagesPane], body = above(body, clusterRows)
 	}
@@ -233,7 +234,8 @@ func arrangeReady(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 		body, panes[SourcePane] = above(body, body.H-source)
 		panes[StagesPane], panes[FieldsPane] = above(body, stagesRow) // a tall status would cover them at the bottom
 	case body.W >= minPair:
-		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), min(body.H-explainedStages, body.H*2/5), partRows))
+		usual := max(min(body.H-codeRows, codeRows), min(body.H-explainedStages, body.H*2/5), partRows)
+		panes[FieldsPane], body = above(body, max(usual, min(n.detail, body.H-usualStages)))
 		panes[StagesPane], panes[SourcePane] = halves(body)
 	case stacks:
 		body, panes[SourcePane] = above(body, body.H-codeRows)
@@ -268,7 +270,10 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 		return body
 	}
 	box, arrows := voteBoxHeight, 0
-	spare := body.H - s.Detail - narratorRows
+	spare := body.H - s.needs().detail - narratorRows
+	if s.Page == ProgressPage && body.W < minPair {
+		spare -= minConfig
+	}
 	logsBelow := s.Page != LogsPage && body.W >= minPair // they would lose their place
 	switch {
 	case spare >= rows*narrowBoxHeight+manyMessages && s.Nodes >= manyNodes && !logsBelow:
@@ -279,6 +284,8 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 		box, arrows = narrowBoxHeight, lowMessages
 	case spare >= voteBoxHeight+lowMessages && rows == 1:
 		arrows = lowMessages
+	case spare >= rows*voteBoxHeight+highMessages:
+		arrows = highMessages
 	}
 	panes[NodesPane], body = above(body, rows*box)
 	panes[MessagesPane], body = above(body, arrows)
@@ -289,15 +296,20 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 const (
 	aroundMembers      = 8 // the rows of the progress pane besides one row for each member
 	tightAroundMembers = 6 // the same on a small screen
+	aroundOtherLeader  = 3 // a blank row, the leader's name and the head of its table
+	wrappedFacts       = 6 // the additional rows for the texts about the majority on a narrow screen
+	usualConfig        = 8
 	minConfig          = 4
 	titledConfig       = 2 // a title and one row
 )
 
 // arrangeProgress shows what the leader knows of the members, and the configurations. A large
 // screen has the logs below them.
-func arrangeProgress(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
+func arrangeProgress(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	if body.W < minPair {
-		rows := min(max(nodes+aroundMembers, body.H*2/3), max(body.H-minConfig, nodes+tightAroundMembers))
+		least := n.nodes + tightAroundMembers + max(n.leaders-1, 0)*(n.nodes+aroundOtherLeader)
+		wanted := max(n.nodes+aroundMembers, body.H*2/3, min(n.detail, body.H-usualConfig))
+		rows := max(min(wanted, body.H-minConfig), least)
 		if body.H-rows < titledConfig {
 			rows = body.H // all members are more important than the configurations
 		}
@@ -305,7 +317,7 @@ func arrangeProgress(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 		return
 	}
 	if body.H >= minLogsBelow {
-		body, panes[LogsPane] = above(body, body.H/2)
+		body, panes[LogsPane] = above(body, max(body.H/2, min(n.detail, body.H*2/3)))
 	}
 	panes[ProgressPane], panes[ConfigPane] = beside(body, body.W*55/100)
 }
@@ -321,8 +333,8 @@ const (
 
 // arrangeKeyValue shows the stores and the clients' operations. A large screen has the logs
 // below them.
-func arrangeKeyValue(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
-	left := max(storeKeys+nodes*storeColumn, body.W*2/5)
+func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
+	left := max(storeKeys+n.nodes*storeColumn, body.W*2/5)
 	if body.W-left-gap >= operationsWidth {
 		if body.H >= minLogsBelow {
 			body, panes[LogsPane] = above(body, body.H/2)
@@ -339,7 +351,7 @@ func arrangeKeyValue(body grid.Rect, nodes int, panes *[Panes]grid.Rect) {
 
 // arrangeDisk shows the selected node's files, and what a restart would recover. A large screen
 // has the stages of the Ready that writes the files, too.
-func arrangeDisk(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
+func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 	if body.W < minPair {
 		panes[FilesPane], panes[RecoveryPane] = above(body, body.H*2/3)
 		return

@@ -26,9 +26,9 @@ const gap = 2
 // Screen has everything that a layout depends on.
 type Screen struct {
 	W, H int
-	// Nodes is the number of nodes in the cluster.
-	Nodes int
-	Page  Page
+	// Nodes is the number of nodes in the cluster, and Leaders the number of those that lead.
+	Nodes, Leaders int
+	Page           Page
 	// Unknown are the facts that the files of a recording do not have.
 	Unknown view.Facts
 	// Copied is set for a lab that started from copies of data directories.
@@ -37,7 +37,7 @@ type Screen struct {
 	Quiet bool
 	// Zoom is the pane that fills the view, NoPane for none.
 	Zoom Pane
-	// Detail is the number of rows that the logs, the progress or the stores need. The cluster gets the spare rows.
+	// Detail is the number of rows that the logs, the progress, the stores or the fields of a Ready need. The cluster gets the spare rows.
 	Detail int
 	// Status is the number of rows that the status needs.
 	Status int
@@ -102,7 +102,7 @@ func Compute(s Screen) Layout {
 	case cramped:
 		arrangeSmall(body, s.Page, &l.Panes)
 	default:
-		s.arrangement()(s.clusterAbove(body, &l.Panes), max(s.Nodes, 1), &l.Panes)
+		s.arrangement()(s.clusterAbove(body, &l.Panes), s.needs(), &l.Panes)
 	}
 	if s.Quiet {
 		l.closeMessages()

@@ -46,7 +46,18 @@ type page struct {
 }
 
 // arrangement is a function that divides the space of a view between its panes.
-type arrangement func(body grid.Rect, nodes int, panes *[Panes]grid.Rect)
+type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
+
+// needs says how much a view has to show. detail is Screen.Detail at the width of the screen.
+type needs struct{ nodes, leaders, detail int }
+
+func (s *Screen) needs() needs {
+	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail}
+	if s.Page == ProgressPage && s.W < FullWidth {
+		n.detail += wrappedFacts
+	}
+	return n
+}
 
 // arrangement returns how the view of the screen divides its space.
 func (s *Screen) arrangement() arrangement {
@@ -55,7 +66,7 @@ func (s *Screen) arrangement() arrangement {
 		return p.recorded
 	}
 	if s.Unknown.Foreign() && s.Page == ReadyPage { // there is no code
-		return func(body grid.Rect, _ int, panes *[Panes]grid.Rect) {
+		return func(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 			panes[FieldsPane], panes[StagesPane] = above(body, body.H/2)
 		}
 	}

@@ -26,8 +26,11 @@ var calls = map[view.EventKind][]Call{
 
 	view.Campaigned:      {{Function: "node.Campaign", Does: "starts an election at once; raftexample does not do this"}},
 	view.TransferStarted: {{Function: "node.TransferLeadership", Does: "asks the leader to hand over; raftexample does not do this"}},
-	view.Crashed:         {{Function: "kill -9", Does: "ends the process at once; only the files are left"}},
 	view.Ticked:          {{Function: "node.Tick", Line: Line{example.EventLoop, example.TickCase}, when: ticksRaft, Does: "advances raft's clock, every 100 ms"}},
+	view.Crashed: {
+		{Function: "kill -9", when: not(losesPower), Does: "ends the process at once; only the files are left"},
+		{Function: example.PowerLoss, when: losesPower, Does: "ends the process at once; only the fsynced data is left"},
+	},
 	view.Took: {{
 		Function: "node.Ready", Line: Line{example.EventLoop, example.ReadyCase}, Way: "node.Ready", cargo: readyCargo,
 		Does: "returns what raft asks the program to do next",

@@ -2,12 +2,10 @@ package process
 
 import (
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -42,6 +40,11 @@ func findsPortClosed(o occasion) bool { return o.node.WaitsForNil && o.step.Kind
 func ticksRaft(o occasion) bool       { return o.event.Subject != view.StallTimer }
 func startsAtOnce(o occasion) bool    { return o.step.Stage == view.NoStage }
 
+// losesPower reports whether an event Crashed is a power loss. Only its Reason says so.
+func losesPower(o occasion) bool {
+	return o.event.Reason != nil && o.event.Reason.Format == "lost power"
+}
+
 // hasEntriesToReplay reports whether the WAL of a node that starts has entries after the snapshot.
 func hasEntriesToReplay(n *view.Node) bool { return n.Disk.Last > n.Log.Compacted }
 
@@ -55,7 +58,10 @@ func endsReplay(o occasion) bool {
 // method returns the method of the HTTP request that proposes the event's change. It returns "" for the changes that
 // raftexample's API does not have: those with a learner, and joint ones.
 func method(e *view.Event) string {
-	switch verb, _, _ := strings.Cut(say.English(e.Reason), " n"); verb {
+	if e.Reason == nil || len(e.Reason.Args) == 0 {
+		return ""
+	}
+	switch command := e.Reason.Args[0]; command { // see view.SayConfChange
 	case "add":
 		return "POST"
 	case "remove":

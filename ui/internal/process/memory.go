@@ -91,3 +91,21 @@ func (p *Process) lastIndex() (index uint64, known bool) {
 	}
 	return atStart.Disk.Last, true
 }
+
+// publishedConfig returns the configuration that the program knows, nil if it got it too long ago. raft takes the
+// configuration of a snapshot when the message arrives, but the program only in publishSnapshot.
+func (p *Process) publishedConfig() *view.Config {
+	hasAppliedSnapshot := func(n *view.Node) bool { return n.Log.Compacted <= n.Applied }
+	if hasAppliedSnapshot(p.Node) {
+		return cmp.Or(p.Config, &view.Config{})
+	}
+	for e, then := range p.eventsBack() {
+		switch {
+		case hasAppliedSnapshot(then), e.Kind == view.ConfigChanged, e.Kind == view.Started:
+			return then.Config
+		case e.Kind == view.AppliedSnapshot && then.Ready != nil && then.Ready.Snapshot != nil: // raft has a newer one already
+			return &then.Ready.Snapshot.Config
+		}
+	}
+	return nil
+}

@@ -88,6 +88,7 @@ var course = sync.OnceValue(func() *walkthrough.Course { return walkthrough.Own(
 func TestValues(t *testing.T) {
 	behind := []string{"cluster seed=1 snapshot=2 catchup=0", "until leader == 3", "settle", "isolate 1", "put x 1", "settle", "put x 2", "settle",
 		"put x 3", "settle", "heal", `until node(1).stage == "apply-snapshot" within 40`}
+	missesChange := slices.Insert(slices.Clone(behind), 4, "add 4 learner", "settle")
 	old := []string{"put x 1", "settle", "violate wait-for-nil on 1", "crash 1", "restart 1"}
 	for _, test := range []struct {
 		name, want string
@@ -102,6 +103,12 @@ func TestValues(t *testing.T) {
 		{"snapshotIndex", "5", []string{"put x 1", "settle", "snapshot 1"}},
 		{"transport", "4 peers", []string{"change +4 +5 -2 -3 explicit", "run 2"}},
 		{"confState", "1 4 5 && 1 2 3", []string{"change +4 +5 -2 -3 explicit", "run 2"}},
+		{"confState", "1 2 3", missesChange},
+		{"transport", "2 peers", missesChange},
+		{"confState", "1 2 3 ~4", append(slices.Clone(missesChange), "stage 1")},
+		{"confState", "empty", []string{"cluster"}},
+		{"kill -9", "", []string{"crash 1 power"}},
+		{"power loss", "ends the process at once; only the fsynced data is left", []string{"crash 1 power"}},
 		{"proposeC", "carries x=1 in this step", []string{"put x 1"}},
 		{"commitC", "empty; readCommits waits on it", []string{"put x 1"}},
 		{"commitC", "empty; main › newKVStore › readCommits waits on it", old},

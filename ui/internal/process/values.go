@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,7 +46,7 @@ var variables = map[string]variable{
 	"wal":         {onDisk: true, value: func(p *Process) string { return p.f.T("last ") + number(p.Disk.Last) }},
 	"snapshotter": {onDisk: true, value: (*Process).snapshotFile},
 	"raftStorage": {from: view.FillStorage, value: (*Process).stored},
-	"transport":   {from: view.LoadStore, value: func(p *Process) string { return p.f.Plural(peers(p.Node), "1 peer", "%d peers") }},
+	"transport":   {from: view.LoadStore, value: func(p *Process) string { return p.f.Plural(p.peers(), "1 peer", "%d peers") }},
 }
 
 // channels has the names of raftexample's channels.
@@ -200,8 +201,11 @@ func (p *Process) ReadyValues() (values [len(ReadyFields)]string) {
 
 // members lists the voters. Learners follow with a tilde, and the outgoing voters of a joint configuration after &&.
 func (p *Process) members() string {
-	c := p.Config
-	if c == nil || len(c.Voters) == 0 {
+	c := p.publishedConfig()
+	if c == nil {
+		return p.f.T("unknown")
+	}
+	if len(c.Voters) == 0 || p.Applied == 0 { // raft knows the members of a new cluster before their entries are published
 		return p.f.T("empty")
 	}
 	text := appendIDs(make([]byte, 0, 64), " ", c.Voters)
@@ -263,13 +267,13 @@ func (p *Process) keys() string {
 
 // peers returns the number of the nodes to which a node sends: the other members, also those of both halves of a joint
 // configuration. A node that joins answers its leader before it knows the members.
-func peers(n *view.Node) int {
-	c := n.Config
+func (p *Process) peers() int {
+	c := cmp.Or(p.publishedConfig(), p.Config)
 	if c == nil {
 		return 0
 	}
-	all := slices.Concat(c.Voters, c.Outgoing, c.Learners, []view.NodeID{n.Lead})
-	all = slices.DeleteFunc(all, func(id view.NodeID) bool { return id == 0 || id == n.ID })
+	all := slices.Concat(c.Voters, c.Outgoing, c.Learners, []view.NodeID{p.Lead})
+	all = slices.DeleteFunc(all, func(id view.NodeID) bool { return id == 0 || id == p.ID })
 	slices.Sort(all)
 	return len(slices.Compact(all))
 }

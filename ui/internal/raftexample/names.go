@@ -387,5 +387,9 @@ var Sections = []NameSection{
 			Name: "kill -9", Try: ":crash 1",
 			Does: "ends the process from outside",
 		},
+		{
+			Name: PowerLoss, Try: ":crash 1 power",
+			Does: "ends the process, and loses the data that is not fsynced",
+		},
 	}},
 }

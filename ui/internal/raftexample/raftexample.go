@@ -40,6 +40,22 @@ func (id *Identifier) Sentence(in lang.Language) string {
 // Short returns a name without its receiver.
 func Short(name string) string { return name[strings.LastIndexByte(name, '.')+1:] }
 
+// PowerLoss is the name for a crash of the whole machine.
+const PowerLoss = "power loss"
+
+// Translated returns a name in a language. Only the names that are not in the source have a translation.
+func Translated(in lang.Language, name string) string {
+	switch name {
+	case EventLoop:
+		return in.T("event loop")
+	case Proposals:
+		return in.T("proposals")
+	case PowerLoss:
+		return in.T("power loss")
+	}
+	return name
+}
+
 // aliases has the titles of boxes, and other spellings that articles have.
 var aliases = map[string]string{
 	"REST API": "httpKVAPI", "MemoryStorage": "raftStorage", "serveHttpKVAPI": "serveHTTPKVAPI", "defaultSnapCount": "defaultSnapshotCount",

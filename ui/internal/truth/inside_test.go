@@ -56,6 +56,32 @@ func (s *statement) memoryStorage() (first, last uint64) {
 	return first, last
 }
 
+// publishedConfig returns the configuration that the subject has got at its start, from ApplyConfChange or from a snapshot
+// that it has applied.
+func (s *statement) publishedConfig() *view.Config {
+	config := &view.Config{}
+	for i := range s.at + 1 {
+		for _, e := range s.step(i).Events {
+			switch {
+			case e.Node != s.id:
+			case e.Kind == view.Started, e.Kind == view.ConfigChanged:
+				config = s.step(i).View.Node(s.id).Config
+			case e.Kind == view.AppliedSnapshot:
+				config = &s.step(i - 1).View.Node(s.id).Ready.Snapshot.Config
+			}
+		}
+	}
+	return config
+}
+
+// confState returns raftexample's field of that name. It is empty until the subject has applied something.
+func (s *statement) confState() *view.Config {
+	if s.subject().Applied == 0 {
+		return &view.Config{}
+	}
+	return s.publishedConfig()
+}
+
 // hasWorked reports whether a node's program has run in the step. What a user sets from outside does not count.
 func (s *statement) hasWorked(id view.NodeID) bool {
 	outside := []view.EventKind{
@@ -91,7 +117,7 @@ func (s *statement) showsFields() bool {
 		"Term": n.Term, "Commit": n.Commit, "appliedIndex": n.Applied, "snapshotIndex": s.snapshotIndexAt(s.at),
 		"snapCount": s.lab.Settings().Snapshot, "id": uint64(n.ID),
 	}
-	if c := n.Config; len(c.Voters) > 0 && len(c.Outgoing)+len(c.Learners) == 0 {
+	if c := s.confState(); len(c.Voters) > 0 && len(c.Outgoing)+len(c.Learners) == 0 {
 		fields["confState"] = strings.NewReplacer("n", "", "[", "", "]", "").Replace(fmt.Sprint(c.Voters))
 	}
 	if n.Ready != nil {
@@ -147,9 +173,9 @@ func (s *statement) isGone() bool { return !s.subject().Up && !s.subject().Start
 
 // peers returns the number of the nodes to which the subject sends. It is -1 if a leader has a progress for other nodes.
 func (s *statement) peers() int {
-	n := s.subject()
+	n, config := s.subject(), s.publishedConfig()
 	all := map[view.NodeID]bool{n.ID: true, n.Lead: true, 0: true}
-	for _, id := range slices.Concat(votersOf(n.Config), n.Config.Learners) {
+	for _, id := range slices.Concat(votersOf(config), config.Learners) {
 		all[id] = true
 	}
 	if others := count(n.Progress, func(p view.Progress) bool { return p.ID != n.ID }); leads(n) && others != len(all)-2 {
@@ -169,7 +195,7 @@ func (s *statement) showsWhatIsEmpty() bool {
 	}
 	first, last := s.memoryStorage()
 	return len(s.rowsWith("│ empty ")) == countTrue(first > last, n.KV.Len() == 0) &&
-		s.showsField("confState", "empty") == (len(n.Config.Voters) == 0)
+		s.showsField("confState", "empty") == (len(s.confState().Voters) == 0)
 }
 
 func insideBoxChecks() checks {
@@ -324,6 +350,11 @@ func insideCallChecks() checks {
 			return e.Kind == view.Stopped && slices.Contains(counts, e.Count)
 		})
 	}
+	crashes := func(how string) check {
+		return callsOn("it has no handler for signals", func(_ *statement, e *view.Event) bool {
+			return e.Kind == view.Crashed && e.Reason.String() == how
+		})
+	}
 	publishes := func(puts bool) check {
 		return callsOn("raftNode.publishEntries", func(s *statement, e *view.Event) bool {
 			return e.Kind == view.Published && (eventIn([]*view.Step{s.step(s.at)}, s.id, view.Applied) != nil) == puts
@@ -355,7 +386,8 @@ func insideCallChecks() checks {
 		"gives the message to raft: node.Step":                           callsAt("raftNode.Process", view.Delivered),
 		"tells raft that a node cannot be reached":                       callsAt("raftNode.ReportUnreachable", view.Unreachable),
 		"tells raft whether the snapshot has arrived":                    callsAt("raftNode.ReportSnapshot", view.SnapshotReported),
-		"ends the process at once; only the files are left":              callsAt("it has no handler for signals", view.Crashed),
+		"ends the process at once; only the files are left":              crashes("crashed"),
+		"ends the process at once; only the fsynced data is left":        crashes("lost power"),
 		"ends the process at once; nothing is closed":                    stops("log.Fatal", 0),
 		"finds the removal of this node, and ends the loop":              stops("raftNode.publishEntries", 1),
 

@@ -91,6 +91,8 @@ func showsPartition(s *statement) bool {
 
 func logSignChecks() checks {
 	return checks{
+		"  match, next: %v's view": fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).Term == newestLeader(s.v).Term }),
+
 		"partition: %s": fact(showsPartition),
 		"■ committed":   cellsWith("▐", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Commit }),
 		"□ not yet":     cellsWith("▕", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Commit }),

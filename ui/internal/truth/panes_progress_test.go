@@ -109,6 +109,7 @@ func progressRowChecks() checks {
 
 		" of %d":    fact(func(s *statement) bool { return s.int(0) == s.lab.Settings().Inflight }),
 		"log %d…%d": endsWithLog, "log %d…%d, %d per ■": endsWithLog,
+		"%d per ■":      fact(func(s *statement) bool { return 1 < s.number(0) && s.number(0) <= s.tableLeader().Log.Last() }),
 		" acknowledged": tracksWith('■', func(_ *statement, p *view.Progress, i uint64) bool { return i <= p.Match }),
 		"  ? guessed":   tracksWith('?', func(_ *statement, p *view.Progress, i uint64) bool { return p.Match < i && i < p.Next }),
 		"  · to send":   tracksWith('·', func(_ *statement, p *view.Progress, i uint64) bool { return i > p.Match }),

@@ -57,7 +57,8 @@ func progressQuorumChecks() checks {
 	return checks{
 		matchIndex: fact(func(s *statement) bool {
 			voters := s.halfOfLeader(s.countEarlier(matchIndex))
-			return s.int(0) == len(voters)/2+1 && s.int(1) == len(voters) && s.pane().has("%s%d:", s, highestMatchOf(s.subject(), voters))
+			index := highestMatchOf(s.subject(), voters)
+			return s.int(0) == len(matchingUpTo(s.subject(), voters, index)) && s.int(1) == len(voters) && s.pane().has("%s%d:", s, index)
 		}),
 		" at %d": matchesAreRight, " at %d,": matchesAreRight,
 		"  both: index ": fact(func(s *statement) bool {

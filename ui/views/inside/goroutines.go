@@ -82,7 +82,7 @@ func (p *pane) drawPlace(row grid.Canvas, g process.Goroutine, place process.Pla
 		row.Text(0, 0, paint.AccentStrong, markRuns)
 		stackStyle, statusStyle = paint.AccentStrong, paint.Accent
 		if p.moving != nil {
-			prefix, status = "› ", label(p.moving.Function)
+			prefix, status = "› ", p.label(p.moving.Function)
 		}
 		if strings.HasSuffix(place.Stack, status) { // it makes the call itself
 			prefix, status = "", ""

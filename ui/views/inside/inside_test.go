@@ -225,7 +225,7 @@ func TestEachItemCanBeSelectedAndShowsItsValue(t *testing.T) {
 		if id := raftexample.Find(item.Name); id == nil || id.Name != item.Name {
 			t.Errorf("%s has no description", item.Name)
 		}
-		if text := textOf(f, 80, 19); !strings.Contains(text, label(item.Name)+": ") {
+		if text := textOf(f, 80, 19); !strings.Contains(text, newPane(f, item.Node).label(item.Name)+": ") {
 			t.Errorf("the value of %s is missing in\n%s", item.Name, text)
 		}
 		isClickable := func(a frame.HitArea) bool {

@@ -15,7 +15,7 @@ import (
 func (p *pane) headline(width int) []paint.Piece {
 	var text string
 	if value := p.Value(p.chosen); value != "" {
-		text = label(p.chosen) + ": " + value
+		text = p.label(p.chosen) + ": " + value
 	} else {
 		text = p.route(width)
 	}
@@ -39,7 +39,7 @@ func (p *pane) route(width int) (text string) {
 		if text == "" {
 			text = p.Cargo(c)
 		}
-		next := label(wayName(c))
+		next := p.label(wayName(c))
 		if c.Way == process.Answer {
 			next = p.Cargo(c)
 		}
@@ -55,11 +55,11 @@ func (p *pane) route(width int) (text string) {
 
 // label returns the name of an identifier as articles write it. It keeps the receiver if the name alone says little, such as
 // in wal.Save.
-func label(name string) string {
+func (p *pane) label(name string) string {
 	if name == raftexample.ServeHTTP || name == raftexample.ReadCommits || strings.Contains(name, ",") {
 		return raftexample.Short(name)
 	}
-	return strings.TrimPrefix(name, "raftNode.")
+	return raftexample.Translated(p.f.Language, strings.TrimPrefix(name, "raftNode."))
 }
 
 // wayName returns the name of the channel or field that a call uses, or else the name of its function.
@@ -143,7 +143,7 @@ func (p *pane) drawCalls(c grid.Canvas) grid.Canvas {
 	}
 	column := 0
 	for _, call := range p.Calls {
-		column = max(column, len(label(call.Function))+4)
+		column = max(column, grid.Width(p.label(call.Function))+4)
 	}
 	below := 0 // the rows between a name and its text
 	if c.W()-column < leastText && c.H() >= leastTitled {
@@ -157,11 +157,11 @@ func (p *pane) drawCalls(c grid.Canvas) grid.Canvas {
 		}
 	}
 	if first == len(p.begun)-1 && below == 0 {
-		column = len(label(p.begun[first].Function)) + 4
+		column = grid.Width(p.label(p.begun[first].Function)) + 4
 	}
 	for _, call := range p.begun[first:] {
-		name := label(call.Function)
-		p.f.HitClickOnly(frame.InsidePane, c, grid.Rect{X: 2, W: len(name), H: 1}, p.item(call.Function))
+		name := p.label(call.Function)
+		p.f.HitClickOnly(frame.InsidePane, c, grid.Rect{X: 2, W: grid.Width(name), H: 1}, p.item(call.Function))
 		c.Text(2, 0, paint.Strong, name)
 		_, c = top(c, below)
 		c = drawEntry(c, column, "", paint.Label(p.f.T(string(call.Does))))
@@ -202,12 +202,12 @@ func (p *pane) drawChain(row grid.Canvas, calls []process.Call) {
 		if cargo == "" {
 			cargo = p.Cargo(&calls[i])
 		}
-		name := label(calls[i].Function)
+		name := p.label(calls[i].Function)
 		switch {
 		case i == 0:
 		case calls[i].Function == calls[i-1].Function, calls[i].Way == process.Answer:
 			continue
-		case x+len(name)+len(" > ")+len(" ~") > row.W():
+		case x+grid.Width(name)+len(" > ")+len(" ~") > row.W():
 			row.Text(x, 0, paint.Dim, " …")
 			return
 		default:

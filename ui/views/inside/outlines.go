@@ -158,7 +158,7 @@ func (p *pane) drawOutlineTitle(row grid.Canvas, o raftexample.Outline) {
 	if inServeChannels && (o.Until == "" || row.W() > usualPicture) {
 		x = row.Text(x, 0, paint.Title, "serveChannels: ")
 	}
-	x = row.Text(x, 0, paint.Title, raftexample.Short(o.Function))
+	x = row.Text(x, 0, paint.Title, raftexample.Translated(p.f.Language, raftexample.Short(o.Function)))
 	p.hit(left(row, x), o.Function)
 	if o.Until != "" {
 		row.Text(row.Text(x, 0, paint.Warn, " etcd ≤ "), 0, paint.Warn, o.Until)

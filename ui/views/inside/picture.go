@@ -18,7 +18,7 @@ import (
 const (
 	usualPicture, leastRoomy, maxPicture = 48, 50, 72
 	// A lane has room for "confChangeC" and its arrow. A shortLane is beside a box without a border.
-	leastLane, shortLane = 12, 10
+	leastLane, shortLane = 12, 9
 	leastRaftNode        = 18
 	maxRaftNode          = 30
 )
@@ -247,7 +247,11 @@ func (d *picture) drawResources() {
 		value := d.stateAfter(r.ways...).Value(r.name)
 		x := d.lanesX
 		if rows.rows == 1 {
-			x = d.drawBare(r.box, rows.y, min(d.raftNodeX-shortLane, d.lanesX+2)-1, value) + 1
+			x = min(d.raftNodeX-shortLane, d.lanesX+3)
+			if tooWide := 1+len(r.title)+1+grid.Width(value) >= x; tooWide && r.name == "snapshotter" {
+				value = strings.TrimPrefix(value, d.f.T("at ")) // its lane has no column to spare
+			}
+			x = max(x, d.drawBare(r.box, rows.y, x-1, value))
 		} else {
 			inner := d.drawBox(d.area(rows), r.box)
 			inner.Within(0, 0, inner.W(), valueStyle(value), value)

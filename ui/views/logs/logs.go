@@ -88,6 +88,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if shown < count {
 		title = append(title, paint.Label(" "+f.F("%d…%d of %d", from, to-1, s.last)))
 	}
+	if len(f.View().Leaders()) > 1 && s.lead != nil && len(s.lead.Progress) > 0 {
+		title = append(title, paint.In(paint.Append, f.F("  match, next: %v's view", s.lead.ID)))
+	}
 	title = append(title, s.partition()...)
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	for i := range s.columns {
@@ -98,12 +101,12 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 			body.Right(s.gutter-1, 1+y, m.style, f.Say(m.word))
 		}
 	}
-	paint.Heading(c, f.Focus == frame.LogsPane, title, paint.Beside(c.W(), title, s.legend(c.W()-paint.Width(title)-9)...)...)
+	s.findArriving(from, to)
+	paint.Heading(c, f.Focus == frame.LogsPane, title, paint.Beside(c.W(), title, s.legend(from, to, c.W()-paint.Width(title)-9)...)...)
 	if count == 0 {
 		body.Text(s.gutter, headingRows, paint.Faint, f.T("all logs are empty"))
 		return
 	}
-	s.findArriving(from, to)
 	f.List(body.Sub(grid.Rect{Y: headingRows, W: body.W(), H: rows}), list)
 	s.drawWalls(body.Sub(grid.Rect{W: body.W(), H: headingRows + shown}))
 	if c.H() >= minNoteHeight {
@@ -166,25 +169,38 @@ func (s *sheet) findArriving(from, to uint64) {
 	}
 }
 
-// legend returns the meaning of the signs. It leaves out the last signs, which are less important,
-// if they do not fit in that many columns. The rare signs ✗ and ◇ come first while an entry has them.
-func (s *sheet) legend(columns int) []paint.Piece {
-	sign := func(style grid.Style, text string) []paint.Piece {
-		return []paint.Piece{paint.Plain("  "), paint.In(style, text)}
-	}
-	groups := [][]paint.Piece{{paint.Plain(s.f.T("■ committed"))}}
-	var absent [][]paint.Piece
-	add := func(present bool, text []paint.Piece) {
-		if present {
-			groups = append(groups, text)
+// legend returns the meaning of the signs, as far as they fit in that many columns. The signs that the indexes
+// from..to-1 have come first.
+func (s *sheet) legend(from, to uint64, columns int) []paint.Piece {
+	var present, absent [][]paint.Piece
+	add := func(style grid.Style, text string, has func(col *column, i uint64) bool) {
+		if group := []paint.Piece{paint.Plain("  "), paint.In(style, text)}; s.anyCell(from, to, has) {
+			present = append(present, group)
 		} else {
-			absent = append(absent, text)
+			absent = append(absent, group)
 		}
 	}
-	conflicting := func(c column) bool { return firstConflict(s.f.View(), c.Node, s.lead) > 0 }
-	add(slices.ContainsFunc(s.columns, conflicting), sign(conflict.style, s.f.Say(conflict.word)))
-	add(s.held > 0, sign(heldBack.style, s.f.Say(heldBack.word)))
-	groups = append(groups, sign(paint.Text, s.f.T("□ not yet")), sign(coming.style, s.f.Say(coming.word)))
-	groups = append(groups, absent...)
-	return paint.Fitting(columns, append(groups, sign(paint.Faint, s.f.T("· missing")), sign(paint.Faint, s.f.T("░ compacted")))...)
+	add(paint.Text, s.f.T("■ committed"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i <= col.Commit })
+	add(conflict.style, s.f.Say(conflict.word), func(col *column, i uint64) bool { return conflicts(s.f.View(), col.Node, s.lead, i) })
+	add(heldBack.style, s.f.Say(heldBack.word), s.isHeldBack)
+	add(paint.Text, s.f.T("□ not yet"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i > col.Commit })
+	add(coming.style, s.f.Say(coming.word), func(col *column, i uint64) bool { return s.arriving[place{col.ID, i}] != nil })
+	add(paint.Faint, s.f.T("░ compacted"), func(col *column, i uint64) bool { return i < col.Log.First() })
+	add(paint.Faint, s.f.T("· missing"), func(col *column, i uint64) bool { return i > col.Log.Last() })
+	groups := slices.Concat(present, absent)
+	groups[0] = groups[0][1:] // without the blanks before it
+	return paint.Fitting(columns, groups...)
+}
+
+// anyCell reports whether a condition holds for one of the indexes from..to-1 of a known log.
+func (s *sheet) anyCell(from, to uint64, holds func(col *column, i uint64) bool) bool {
+	for k := range s.columns {
+		col := &s.columns[k]
+		for i := from; i < to && !col.Unknown.Has(view.FactLog); i++ {
+			if holds(col, i) {
+				return true
+			}
+		}
+	}
+	return false
 }

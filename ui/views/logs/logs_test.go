@@ -2,6 +2,7 @@ package logs
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"raftviz/ui/frame"
@@ -66,4 +67,13 @@ func TestManyNodes(t *testing.T) {
 
 func TestAPartitionOfNodesThatAreNoNeighbours(t *testing.T) {
 	check(t, frametest.Of(t, frame.LogsPage, "cluster nodes=5 seed=1", "settle", "campaign 1", "settle", "partition 2,4 | 1,3,5", "put x 1", "settle"))
+}
+
+func TestTheTitleExplainsWhatTheSheetShows(t *testing.T) {
+	for want, script := range map[string][]string{"match, next: n2's view": frametest.Divided(), "░ compacted": frametest.SendingSnapshot()} {
+		got := frametest.Panes(frametest.Of(t, frame.LogsPage, script...), 80, 24, panes).Render(grid.Plain())
+		if !strings.Contains(got, want) {
+			t.Errorf("want %q in:\n%s", want, got)
+		}
+	}
 }

@@ -46,7 +46,7 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 	const logColumn = 4
 	t := &table{Table: paint.NewTable(width, columns...), f: f, lead: lead, ofLimit: ofLimit}
 	t.track = newTrack(f, lead, columns[logColumn].Width) // t has the same columns
-	columns[logColumn].Title = t.track.label(f.Language)
+	columns[logColumn].Title = t.track.label(f.Language, columns[logColumn].Width)
 	return t
 }
 

@@ -87,7 +87,7 @@ func TestTrackShowsTheProgressInTheLog(t *testing.T) {
 	} {
 		lead := leading(tt.entries, tt.p)
 		track := newTrack(&frame.Frame{Step: func(int) *view.Step { return &view.Step{} }}, lead, tt.columns)
-		got := strings.TrimSpace(track.label(lang.English) + ": " + text(track.cell(&lead.Progress[1])))
+		got := strings.TrimSpace(track.label(lang.English, 80) + ": " + text(track.cell(&lead.Progress[1])))
 		if got != tt.want {
 			t.Errorf("%d entries, %+v: the track is %q, want %q", tt.entries, tt.p, got, tt.want)
 		}

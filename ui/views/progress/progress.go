@@ -38,7 +38,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	title = append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))
 	right := legend(f.Language, c.W()-paint.Width(title)-9)
 	whole := legend(f.Language, c.W()-4)
-	legendIsCut := paint.Width(whole) > paint.Width(right)
+	legendBelow := len(ls) > 1 || paint.Width(whole) > paint.Width(right)
 	if len(ls) > 1 {
 		right = paint.Beside(c.W(), title, paint.In(paint.Warn, f.F("%v leads term %d: see below", ls[1].ID, ls[1].Term)))
 	}
@@ -50,18 +50,24 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	maxRows, height := fitFacts(body, facts)
 	left := max(body.H()-height, 0)
 	room := max(left-1, 0)
-	rows := memberRows(f, ls, c.W(), room)
-	if len(ls) == 1 && len(rows) > room {
+	detailRoom := room
+	if legendBelow {
+		detailRoom--
+	}
+	rows := memberRows(f, ls, c.W(), detailRoom)
+	if len(rows) > room {
 		room = left // the last member instead of a blank row
 	}
 	top := drawList(f, frame.ProgressPane, body.Sub(grid.Rect{W: c.W(), H: room}), rows)
-	if more := len(rows) - top - room; more > 0 && len(ls) == 1 {
+	if more := len(rows) - top - room; more > 0 {
 		right = f.MoreRows(more)
 	}
-	below := drawFacts(body, min(len(rows)+1, left), maxRows, facts) + 1
-	if legendIsCut && len(ls) == 1 && below < body.H() {
-		paint.Write(body, 3, below, c.W()-1, whole...)
-		right = nil
+	below := drawFacts(body, min(len(rows)+1, left), maxRows, facts)
+	if legendBelow && below < body.H() {
+		paint.Write(body, 3, min(below+1, body.H()-1), c.W()-1, whole...)
+		if len(ls) == 1 {
+			right = nil
+		}
 	}
 	paint.Heading(c, focused, title, right...)
 }
@@ -81,39 +87,46 @@ func leaders(f *frame.Frame) []*view.Node {
 	return ls
 }
 
-// memberRows returns the rows of all leaders. room is the number of free rows. If the rows of the
-// first leader do not fit with the details of its members, only the selected member has details.
+// memberRows returns the rows of all leaders. room is the number of free rows. Each member gets its row first. Then each
+// leader's table gets the details of its members, if they fit.
 func memberRows(f *frame.Frame, ls []*view.Node, width, room int) []row {
-	rows := leaderRows(f, ls[0], 0, width, true)
-	details := len(rows) <= room
-	if !details {
-		rows = leaderRows(f, ls[0], 0, width, false)
+	tables, detailed := make([][]row, len(ls)), make([][]row, len(ls))
+	for i, lead := range ls {
+		tables[i], detailed[i] = leaderRows(f, lead, i, width)
+		room -= len(tables[i])
 	}
-	for i, lead := range ls[1:] {
-		rows = append(rows, leaderRows(f, lead, i+1, width, details)...)
+	for i := range tables {
+		if more := len(detailed[i]) - len(tables[i]); more <= room {
+			tables[i], room = detailed[i], room-more
+		}
 	}
-	return rows
+	return slices.Concat(tables...)
 }
 
-// leaderRows returns the rows of leader number i. They begin with its name, except for the first
-// leader, whose name is in the heading of the pane.
-func leaderRows(f *frame.Frame, lead *view.Node, i, width int, details bool) (rows []row) {
+// leaderRows returns the rows of leader number i: with the details of the selected member only, and with those of all
+// members. They begin with its name, except for the first leader, whose name is in the heading of the pane.
+func leaderRows(f *frame.Frame, lead *view.Node, i, width int) (brief, detailed []row) {
 	t := newTable(f, lead, width)
 	if i > 0 {
-		rows = append(rows, row{draw: func(grid.Canvas) {}}, row{frame.Item{Kind: frame.Node, Node: lead.ID}, func(c grid.Canvas) {
+		brief = append(brief, row{draw: func(grid.Canvas) {}}, row{frame.Item{Kind: frame.Node, Node: lead.ID}, func(c grid.Canvas) {
 			paint.Write(c, 3, 0, c.W()-1, paint.In(paint.Strong, f.Node(lead.ID)), paint.Label(f.F(" leads term %d. The progress of its members:", lead.Term)))
 		}})
 	}
-	rows = append(rows, row{draw: t.Head})
+	brief = append(brief, row{draw: t.Head})
+	detailed = slices.Clone(brief)
 	for k := range lead.Progress {
 		p := &lead.Progress[k]
-		member := frame.Item{Kind: frame.Member, Node: lead.ID, Number: uint64(p.ID)}
-		rows = append(rows, row{member, func(c grid.Canvas) { t.member(c, p) }})
-		if about := t.details(p); len(about) > 0 && (details || member == f.Cursors[frame.ProgressPane]) {
-			rows = append(rows, paragraphRows(frame.Item{}, 6, width, about...)...)
+		member := row{frame.Item{Kind: frame.Member, Node: lead.ID, Number: uint64(p.ID)}, func(c grid.Canvas) { t.member(c, p) }}
+		brief, detailed = append(brief, member), append(detailed, member)
+		if about := t.details(p); len(about) > 0 {
+			details := paragraphRows(frame.Item{}, 6, width, about...)
+			detailed = append(detailed, details...)
+			if member.item == f.Cursors[frame.ProgressPane] {
+				brief = append(brief, details...)
+			}
 		}
 	}
-	return rows
+	return brief, detailed
 }
 
 // drawLeaderless draws the state of each node while there is no leader, and how an election begins.

@@ -93,3 +93,33 @@ func TestAnEntryThatTheLeaderHasLeftOutIsNotSent(t *testing.T) {
 		t.Errorf("want entry 5 to be not sent to n2 and n3:\n%s", got)
 	}
 }
+
+func TestEachMemberOfTwoLeadersIsShownOrCounted(t *testing.T) {
+	f := frametest.Of(t, frame.ProgressPage, "cluster nodes=5 seed=2", "settle", "campaign 1", "settle", "put x 1", "put y 2", "settle",
+		"partition 1,2 | 3,4,5", "campaign 4", "settle", "put x 2 via 4", "put y 3 via 4", "settle")
+	for _, size := range append([][2]int{{50, 60}}, frametest.Screens...) {
+		got := frametest.Panes(f, size[0], size[1], draw).Render(grid.Plain())
+		if strings.Count(got, "   n5 ●") != 2 || !strings.Contains(got, "? guessed") {
+			t.Errorf("want the last member of both leaders, and the whole legend:\n%s", got)
+		}
+	}
+	g := grid.New(50, 14)
+	Draw(f, g.Canvas())
+	if got := g.Render(grid.Plain()); !strings.Contains(got, "more rows") || !strings.Contains(got, "2 per ■") {
+		t.Errorf("want the number of the hidden rows, and the scale of the track:\n%s", got)
+	}
+}
+
+func TestAllVotersThatMatchAreCounted(t *testing.T) {
+	f := frametest.Of(t, frame.ProgressPage, "cluster nodes=5", "settle", "campaign 1", "settle", "crash 5", "put x 1", "settle")
+	if got := frametest.Panes(f, 80, 24, draw).Render(grid.Plain()); !strings.Contains(got, "4 of 5 match index 7") {
+		t.Errorf("want four voters at index 7:\n%s", got)
+	}
+}
+
+func TestTheMembersOfAJointConfigurationFitANarrowScreen(t *testing.T) {
+	f := frametest.Of(t, frame.ProgressPage, "cluster nodes=7", "settle", "campaign 1", "settle", "crash 7", "change -5 ~4 explicit", "settle", "put x 1")
+	if got := frametest.Panes(f, 50, 60, draw).Render(grid.Plain()); !strings.Contains(got, "n7 ✗") || !strings.Contains(got, "? guessed") {
+		t.Errorf("want the last member, and the whole legend:\n%s", got)
+	}
+}

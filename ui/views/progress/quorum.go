@@ -63,8 +63,9 @@ func halfFact(in lang.Language, t *majority.Tally, i int) fact {
 	if len(t.Halves) > 1 {
 		name = [...]string{in.T("incoming"), in.T("outgoing")}[i]
 	}
+	matching, _ := h.Split(h.Index())
 	ps := []paint.Piece{
-		paint.Label(in.F("%d of %d match index ", h.Need, len(h.Acks))), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(in.T(":")),
+		paint.Label(in.F("%d of %d match index ", len(matching), len(h.Acks))), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(in.T(":")),
 	}
 	for k, a := range h.Acks {
 		style := paint.Text

@@ -1,11 +1,13 @@
 package progress
 
 import (
+	"fmt"
 	"slices"
 
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -47,16 +49,17 @@ func newTrack(f *frame.Frame, lead *view.Node, maxColumns int) track {
 	return t
 }
 
-// label returns the title of the track: "log 1…9", or "log 1…90, 10 per ■".
-func (t *track) label(in lang.Language) string {
+// label returns the title of the track: "log 1…9", or "log 1…90, 10 per ■". A narrow title keeps the scale, without
+// which the track would be misread.
+func (t *track) label(in lang.Language, width int) string {
 	last := t.lead.Log.Last()
 	if last < t.first {
 		return in.T("log, empty")
 	}
 	if t.perColumn > 1 {
-		return in.F("log %d…%d, %d per ■", t.first, last, t.perColumn)
+		return grid.Fit(width, in.F("log %d…%d, %d per ■", t.first, last, t.perColumn), in.F("%d per ■", t.perColumn))
 	}
-	return in.F("log %d…%d", t.first, last)
+	return grid.Fit(width, in.F("log %d…%d", t.first, last), fmt.Sprintf("%d…%d", t.first, last))
 }
 
 // legend returns the meaning of the signs of a track. It leaves out the last signs if they do not

@@ -34,6 +34,7 @@ func (v *readyView) fields() []field {
 	snapshot := &all[parts-1]
 	snapshot.value = v.snapshot()
 	snapshot.short = snapshot.value[:min(len(snapshot.value), 2)]
+	snapshot.shortest = snapshot.value[:min(len(snapshot.value), 1)]
 	mustSync := []paint.Piece{paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced())}
 	return append(all, []field{
 		{name: "SoftState", value: v.softState(rd)},
@@ -133,6 +134,7 @@ func (v *readyView) entries(name string, es []raftpb.Entry) field {
 	case n > 1:
 		d.value = text(v.Say(paint.EntryList(es)))
 		d.short = []paint.Piece{position(&es[0]), paint.Label("… "), position(&es[n-1]), paint.Plain(v.Say(view.Entries(n)))}
+		d.shortest = d.short[:3]
 	}
 	return d
 }

@@ -42,6 +42,14 @@ func (d *field) route() []hop {
 	return []hop{{view.Publish, "kv, ApplyConfChange"}}
 }
 
+// knownRoute returns the route of a field, nil if the node runs another program, whose destinations are not known.
+func (v *readyView) knownRoute(d *field) []hop {
+	if v.node.Unknown != 0 {
+		return nil
+	}
+	return d.route()
+}
+
 // countKinds counts the entries for the store, and those for raft. An empty entry is for neither.
 func countKinds(es []raftpb.Entry) (puts, changes int) {
 	for i := range es {
@@ -59,6 +67,7 @@ const (
 	valueColumn     = 3 + len("CommittedEntries ")
 	minRoutedWidth  = 72 // a narrower pane has only the first destination, without words
 	minAlignedWidth = 56 // a narrower pane is tight
+	minWrapped      = 12 // a value with less room is not broken into lines
 	minArrow        = 4  // with the blanks around it
 )
 
@@ -72,11 +81,11 @@ func destinationColumn(width int, name string) int {
 
 // contentColumn returns the column in which the content of a row begins. In a tight pane, the longest name does not
 // move the other rows.
-func contentColumn(width int, name string) int {
+func (v *readyView) contentColumn(width int, name string) int {
 	if width < minAlignedWidth {
 		return 3 + max(len("HardState"), len(name)) + 1
 	}
-	return max(valueColumn, 3+len(name)+1)
+	return max(valueColumn, 3+v.labelWidth+1)
 }
 
 // within returns the first form of the value that fits in room columns, or else the narrowest one.
@@ -93,10 +102,7 @@ func (d *field) within(room int) []paint.Piece {
 // drawField draws the content of a field. From each of the five parts, an arrow leads to its destination. A tight pane
 // leaves out the destination if the content needs the room.
 func (v *readyView) drawField(c grid.Canvas, d *field) {
-	route, from, to := d.route(), contentColumn(c.W(), d.name), c.W()
-	if v.node.Unknown != 0 { // the destinations of another program are not known
-		route = nil
-	}
+	route, from, to := v.knownRoute(d), v.contentColumn(c.W(), d.name), c.W()
 	if route != nil {
 		to = destinationColumn(c.W(), v.Say(route[0].to))
 	}

@@ -153,7 +153,7 @@ type row struct {
 	*field
 	// item is the index of the entry or message, -1 for the field itself.
 	item int
-	// line is a part of the content of an entry or message that has several rows, nil for one row. continues is set in all
+	// line is a part of the content of a field, an entry or a message that has several rows, nil for one row. continues is set in all
 	// of these rows but the first.
 	line      []paint.Piece
 	continues bool
@@ -161,7 +161,11 @@ type row struct {
 
 // table draws the rows, and returns the number of those below the visible ones.
 func (v *readyView) table(c grid.Canvas) (hidden int) {
-	rows := v.wrapped(v.rows(), c)
+	rows := v.rows()
+	for _, r := range rows {
+		v.labelWidth = max(v.labelWidth, len(r.label()))
+	}
+	rows = v.wrapped(rows, c)
 	cursor := v.Cursors[frame.FieldsPane]
 	cursor.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	top := v.List(c, frame.List{
@@ -169,10 +173,13 @@ func (v *readyView) table(c grid.Canvas) (hidden int) {
 		Chosen: slices.IndexFunc(rows, func(r row) bool { return !r.continues && v.item(r) == cursor }),
 		Item:   func(i int) frame.Item { return v.item(rows[i]) },
 		Draw: func(c grid.Canvas, i int) {
-			if r := rows[i]; r.item < 0 {
-				v.drawField(c, r.field)
-			} else {
+			switch r := rows[i]; {
+			case r.item >= 0 || r.continues:
 				v.drawItem(c, r)
+			case r.line != nil:
+				v.drawField(c, &field{name: r.name, value: r.line, entries: r.entries})
+			default:
+				v.drawField(c, r.field)
 			}
 		},
 	})
@@ -200,14 +207,17 @@ func (v *readyView) rows() []row {
 	return slices.Concat(rows, items, empty)
 }
 
-// wrapped gives the spare rows of a canvas to the entries and messages that are too long for one row.
+// wrapped gives the spare rows of a canvas to the fields, entries and messages that are too long for one row.
 func (v *readyView) wrapped(rows []row, c grid.Canvas) []row {
 	for i := 0; i < len(rows) && len(rows) < c.H(); i++ {
 		r := rows[i]
-		if r.item < 0 || r.continues {
+		if r.continues {
 			continue
 		}
-		lines := paint.Lines(c.W()-1-contentColumn(c.W(), r.label()), v.content(r)...)
+		lines := v.lines(r, c.W())
+		if len(lines) < 2 {
+			continue
+		}
 		if more := c.H() - len(rows); len(lines) > 1+more {
 			lines = append(lines[:more], joined(lines[more:])) // it is cut when it is drawn
 		}
@@ -217,6 +227,26 @@ func (v *readyView) wrapped(rows []row, c grid.Canvas) []row {
 		}
 	}
 	return rows
+}
+
+// lines breaks the content of a row into lines for a pane of that width. One of the five parts leaves room for its arrow,
+// and takes its short form before it takes a second line.
+func (v *readyView) lines(r row, width int) [][]paint.Piece {
+	from := v.contentColumn(width, r.label())
+	if r.item >= 0 {
+		return paint.Lines(width-1-from, v.content(r)...)
+	}
+	value, room := r.value, width-1-from
+	if route := v.knownRoute(r.field); route != nil {
+		room = destinationColumn(width, v.Say(route[0].to)) - minArrow - from
+		if r.short != nil && paint.Width(value) > room {
+			value = r.short
+		}
+	}
+	if paint.Width(value) <= room || room < minWrapped {
+		return nil
+	}
+	return paint.Lines(room, value...)
 }
 
 // joined returns lines as one, with blanks between them.
@@ -246,10 +276,15 @@ func (v *readyView) item(r row) frame.Item {
 	return t
 }
 
-// label returns the place of an entry or a message in its field: "Messages[0]".
-func (r row) label() string { return fmt.Sprintf("%s[%d]", r.name, r.item) }
+// label returns the place of an entry or a message in its field: "Messages[0]". For a field, it returns its name.
+func (r row) label() string {
+	if r.item < 0 {
+		return r.name
+	}
+	return fmt.Sprintf("%s[%d]", r.name, r.item)
+}
 
-// drawItem draws the row of an entry or a message.
+// drawItem draws the row of an entry or a message, or a further row of a field.
 func (v *readyView) drawItem(c grid.Canvas, r row) {
 	label, line := r.label(), r.line
 	if !r.continues {
@@ -258,7 +293,7 @@ func (v *readyView) drawItem(c grid.Canvas, r row) {
 	if line == nil {
 		line = v.content(r)
 	}
-	paint.Write(c, contentColumn(c.W(), label), 0, c.W()-1, line...)
+	paint.Write(c, v.contentColumn(c.W(), label), 0, c.W()-1, line...)
 }
 
 // content describes the entry or message of a row.

@@ -22,6 +22,8 @@ type readyView struct {
 	// ran has the step that ran each stage, nil if the stage did not run or its step is not
 	// known.
 	ran [view.LoadStore + 1]*view.Step
+	// labelWidth is the width of the longest label in the table of the fields.
+	labelWidth int
 }
 
 func newReadyView(f *frame.Frame) *readyView {
