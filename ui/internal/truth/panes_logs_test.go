@@ -266,6 +266,9 @@ func logConflictChecks() checks {
 		"is lost: %d/%d is committed instead": general("the paper, §5.4.3", notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
 			return s.replacesEntry(s.number(0), s.number(1), term, i)
 		})),
+		"is committed on %v, but %d/%d was committed too. No log can have both": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
+			return s.node(0).Commit >= i && s.node(0).Log.Term(i) == term && s.replacesEntry(s.number(1), s.number(2), term, i)
+		})),
 		". %v leads an older term, so the nodes at term %d ignore its MsgApps": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			isAtTerm := func(n *view.Node) bool { return n.Term == s.number(1) }
 			return leads(s.node(0)) && s.node(0).Term < s.number(1) && slices.ContainsFunc(s.v.Nodes, isAtTerm)
