@@ -89,3 +89,13 @@ func TestNoteSaysWhatBecomesOfAnEntry(t *testing.T) {
 		})
 	}
 }
+
+// TestOneOfTwoCommittedEntriesIsNotCalledLost has a node that forgets the committed entry 2/5, and helps to commit 3/5.
+func TestOneOfTwoCommittedEntriesIsNotCalledLost(t *testing.T) {
+	f := frametest.Of(t, frame.LogsPage, "cluster nodes=3 seed=1", "settle", "campaign 1", "settle", "violate no-fsync on 3",
+		"isolate 2", "put x 1", "settle", "crash 3 power", "heal", "isolate 1", "restart 3", "settle", "campaign 2",
+		"settle", "tick 2", "until node(2).commit == 5 within 20")
+	if got := screenWithSelected(f, 3, 5); !strings.Contains(got, "is committed on n2, but 2/5 was committed too") {
+		t.Errorf("the screen does not say that both entries are committed:\n%s", got)
+	}
+}
