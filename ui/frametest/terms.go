@@ -31,6 +31,7 @@ var terms = strings.Fields(`
 	kvstore leader rafthttp server false fsync learners loadState newLogWithSize raft raftexample raftviz
 	rawnode snap space tab true via voters wal quorum tick probe replicate peer URL TCP UTC bug nil goroutine pre-cand
 	ElectionTick HeartbeatTick PreVote CheckQuorum MaxSizePerMsg ReadOnlyOption
+	DisableProposalForwarding MaxCommittedSizePerReady MaxInflightBytes StepDownOnRemoval DisableConfChangeValidation ForgetLeader
 	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve LESSON ctrl-r Step theme dark LC_ALL LC_MESSAGES LANG ALL MESSAGES
 	REST PUT GET POST DELETE Propose Lookup Process Send Handler ServeHTTP Tick Fatal AddPeer RemovePeer
 	raftNode raftStorage transport httpKVAPI appliedIndex snapshotIndex proposeC confChangeC commitC errorC stopc
