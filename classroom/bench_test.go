@@ -86,22 +86,25 @@ func processorTime(b *testing.B, process int) time.Duration {
 
 // BenchmarkFollowers has 200 students who follow a lesson. It measures the time from the presenter's key to the change on
 // each of their screens, and the memory of the server for each of them.
-func BenchmarkFollowers(b *testing.B) { follow(b, func(*presenter, int) {}) }
+func BenchmarkFollowers(b *testing.B) { follow(b, func(*presenter, int) {}).quit() }
 
 // BenchmarkFollowersWhileAStepPlays measures the same while a step of the lesson plays. The keys come at different times
 // between two of its pictures.
 func BenchmarkFollowersWhileAStepPlays(b *testing.B) {
-	follow(b, func(p *presenter, round int) {
+	p := follow(b, func(p *presenter, round int) {
 		if round == 0 {
 			p.press(" ")
 		}
 		p.press("i")
 		time.Sleep(time.Second + time.Duration(round%10)*100*time.Millisecond)
 	})
+	p.press("P")
+	time.Sleep(2 * time.Second) // the presenter's process fails if a timer of the step outlives its screen
+	p.quit()
 }
 
-// follow measures a class of followers. It calls prepare before each key.
-func follow(b *testing.B, prepare func(p *presenter, round int)) {
+// follow measures a class of followers. It calls prepare before each key. The caller must quit the presenter.
+func follow(b *testing.B, prepare func(p *presenter, round int)) *presenter {
 	const students = 200
 	p := newPresenter(b)
 	first := connect(b, p.address, "student")
@@ -137,7 +140,7 @@ func follow(b *testing.B, prepare func(p *presenter, round int)) {
 	b.ReportMetric(percentile(times, 99), "ms/99%")
 	b.ReportMetric(float64((processorTime(b, p.cmd.Process.Pid)-used).Milliseconds())/float64(b.N), "server-ms/op")
 	b.ReportMetric((memory(b, p.cmd.Process.Pid)-before)/students, "KB/student")
-	p.quit()
+	return p
 }
 
 // BenchmarkPresenterWhileOthersPlay measures how long the presenter's screen needs to answer a key, alone and while the
