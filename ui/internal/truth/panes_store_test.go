@@ -171,8 +171,8 @@ func operationRowChecks() checks {
 		})),
 		"✓ got": isGet, "≠ stale": isGet, ", from the node's own store": isGet,
 		"its client waits": fact(ofRequest(requestIsPending)),
-		"1 step":                 fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, 1) })),
-		"%d steps":               fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, s.int(0)) })),
+		"1 step":           fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, 1) })),
+		"%d steps":         fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, s.int(0)) })),
 	}
 }
 
