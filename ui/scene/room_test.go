@@ -90,8 +90,8 @@ func checkRoom(t *testing.T, f *frame.Frame, w, h int) {
 func TestBoxesOfDifferentWidthsShowTheSameFacts(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, busyMoment(7)...)
 	f.Language = lang.Chinese
-	if screen := Draw(f, 200, 60).Render(grid.Plain()); strings.Count(screen, "提交 10 +6 B")%5 != 0 {
-		t.Errorf("only some of the five equal followers show their buffers:\n%s", screen)
+	if screen := Draw(f, 200, 60).Render(grid.Plain()); strings.Count(screen, "末尾 10 提交 9 +6 B") != 5 {
+		t.Errorf("not all of the five equal followers show their buffers:\n%s", screen)
 	}
 }
 
