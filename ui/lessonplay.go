@@ -54,8 +54,8 @@ type stepPlayer struct {
 	// pace belongs to the passage paced. It is nil before a step has played.
 	pace  *player.Pace
 	paced walk.Passage
-	// selectedAtEnd is the node that the commands of the step have selected.
-	selectedAtEnd view.NodeID
+	// selectedAtEnd and displacedAtEnd are the selection after the commands of the step. Playing changes both.
+	selectedAtEnd, displacedAtEnd view.NodeID
 }
 
 // guestFrame is the shortest time for which a guest's lesson shows a step, because one server draws the screens of all
@@ -151,7 +151,7 @@ func (m *Model) endStep() {
 	if w := m.walk; w.Pending {
 		w.Pending, w.Scroll = false, 0
 		if !m.pinned {
-			m.selected = m.lesson().selectedAtEnd
+			m.selected, m.displaced = m.lesson().selectedAtEnd, m.lesson().displacedAtEnd
 		}
 	}
 }
@@ -165,7 +165,8 @@ func (m *Model) runStep(plays bool) {
 		if !ok || p.From+1 == p.To || m.status.Error {
 			return
 		}
-		m.walk.Pending, l.selectedAtEnd = true, m.selected
+		m.walk.Pending = true
+		l.selectedAtEnd, l.displacedAtEnd = m.selected, m.displaced
 		m.rewindStep(p.From+1, plays)
 	})
 }
