@@ -102,6 +102,11 @@ func (fs *folds) hides(m *view.Message) bool {
 	return t != nil && t.folded
 }
 
+// hidesAsRound reports whether a message is a heartbeat of a folded round. The heartbeats for reads can only share an arrow.
+func (fs *folds) hidesAsRound(m *view.Message) bool {
+	return m.Type == raftpb.MsgHeartbeat && m.IsPlainHeartbeat() && fs.hides(m)
+}
+
 // add notes the messages that a step sends, and those that arrive or are lost in it.
 func (fs *folds) add(s *view.Step) {
 	for _, m := range sentIn(s) {

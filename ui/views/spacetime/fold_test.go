@@ -94,7 +94,7 @@ func contents(d *diagram, at int) (counts map[string]int, rounds int) {
 		}
 	}
 	for _, a := range d.arrows {
-		if a.Type == raftpb.MsgHeartbeat {
+		if a.Type == raftpb.MsgHeartbeat && a.IsPlainHeartbeat() {
 			sends[a.sentStep] = true
 		}
 		if !a.IsPlainHeartbeat() {
@@ -128,5 +128,12 @@ func TestTheFoldsOfSixPutsLoseNothingAtAnyStep(t *testing.T) {
 	f := frametest.Of(t, frame.SpaceTimePage, sixPuts...)
 	for f.At = 0; f.At <= f.Newest; f.At++ {
 		checkFolds(t, f)
+	}
+}
+
+func TestHeartbeatsOfReadsThatShareAnArrowAreNoFoldedRound(t *testing.T) {
+	f := frametest.Of(t, frame.SpaceTimePage, "cluster seed=113704 prevote=true", "until leader != 0", "settle", "read y", "read x via 2", "read x via 1", "settle")
+	if got := drawn(f, 100, 60); !strings.Contains(got, "Hb ×") || strings.Contains(got, "of heartbeats") {
+		t.Errorf("want one arrow for the heartbeats of the reads, and no row for rounds:\n%s", got)
 	}
 }

@@ -3,8 +3,6 @@ package spacetime
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/view"
 )
 
@@ -64,14 +62,14 @@ func sentReady(s *view.Step) *view.Ready {
 }
 
 // withArrows returns the messages of a send stage that need an arrow: those that are not folded, and have not already
-// arrived. It counts the Ready as a folded round if it has a folded heartbeat.
+// arrived. It counts the Ready as a folded round if it has a heartbeat for which no arrow stands.
 func (b *builder) withArrows(s *view.Step) []*view.Message {
 	messages := sentIn(s)
 	needsNone := func(m *view.Message) bool { return b.folds.hides(m) || slices.Contains(b.early, m.ID) }
 	if !slices.ContainsFunc(messages, needsNone) {
 		return messages
 	}
-	if slices.ContainsFunc(messages, func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && b.folds.hides(m) }) {
+	if slices.ContainsFunc(messages, b.folds.hidesAsRound) {
 		b.countRound(readyID{s.Node, sentReady(s).Number})
 	}
 	if !slices.ContainsFunc(messages, func(m *view.Message) bool { return !needsNone(m) }) {
