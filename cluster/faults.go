@@ -143,8 +143,8 @@ func (l *Lab) Restart(id view.NodeID) error {
 	return err
 }
 
-// StartBehind starts a member that has never run, from a snapshot at an index up to Settings.Index. It is like a first
-// node that has missed the later entries.
+// StartBehind starts a member for the first time, from a snapshot at index. index must be at most Settings.Index, where
+// the other nodes have started. So the member lacks the entries between the two.
 func (l *Lab) StartBehind(id view.NodeID, index uint64) error {
 	s := l.settings
 	isFirstMember := slices.Contains(s.Voters, id) || slices.Contains(s.Learners, id)

@@ -68,7 +68,7 @@ func (l *Lab) Change(changes []raftpb.ConfChangeSingle, how raftpb.ConfChangeTra
 	return l.ChangeVia(0, changes, how)
 }
 
-// ChangeVia is Change through node via, or through the leader if via is 0.
+// ChangeVia works like Change, but node via proposes the change. If via is 0, the leader does.
 func (l *Lab) ChangeVia(via view.NodeID, changes []raftpb.ConfChangeSingle, how raftpb.ConfChangeTransition) error {
 	if len(changes) == 0 {
 		return say.Errorf("change: no node is given; give +N, ~N or -N, or use \"leave-joint\"")
@@ -82,7 +82,7 @@ func (l *Lab) ChangeVia(via view.NodeID, changes []raftpb.ConfChangeSingle, how 
 // LeaveJoint proposes to leave a joint configuration.
 func (l *Lab) LeaveJoint() error { return l.LeaveJointVia(0) }
 
-// LeaveJointVia is LeaveJoint through node via, or through the leader if via is 0.
+// LeaveJointVia works like LeaveJoint, but node via proposes the change. If via is 0, the leader does.
 func (l *Lab) LeaveJointVia(via view.NodeID) error {
 	return l.change("leave-joint", via, raftpb.ConfChangeV2{}, nil)
 }

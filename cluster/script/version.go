@@ -10,8 +10,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// UseRaft makes the script run on these versions of raft, unless its cluster command names others. The version that Parse has
-// chosen for a test scenario is replaced. UseRaft does nothing if versions is empty.
+// UseRaft sets the versions of raft on which the script runs. It replaces the version that Parse has chosen for a test
+// scenario, but not one that the script's command "cluster" names. It does nothing if versions is empty.
 func (s *Script) UseRaft(versions view.Versions) {
 	first := slices.IndexFunc(s.Lines, func(l Line) bool { return l.Command.StartsCluster() || needsCluster(l) })
 	if len(versions) == 0 || first < 0 {

@@ -120,7 +120,7 @@ func (p *processes) watch(id int) { p.members[id-1].stopFollowing = Follow(p.lab
 
 func (p *processes) lab(id int) *cluster.Live { return p.members[id-1].Lab() }
 
-// await waits until a condition holds. The test fails after 20 seconds. what describes the condition.
+// await waits until a condition holds. The test fails after a minute. what describes the condition.
 func (p *processes) await(what string, holds func() bool) {
 	p.Helper()
 	for deadline := time.Now().Add(time.Minute); !holds(); time.Sleep(testTick) {

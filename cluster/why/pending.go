@@ -44,7 +44,8 @@ func arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Mess
 func isLateAnswer(v *view.View, f view.InFlight) bool {
 	l, arrival := v.Node(f.To), dueIn(v, f)
 	isSlow := arrival > timing(v).Delay
-	return isSlow && l != nil && f.Type == raftpb.MsgAppResp && f.Term == l.Term && arrival >= failedCheckIn(v, l)
+	answersLeader := l != nil && f.Type == raftpb.MsgAppResp && f.Term == l.Term
+	return isSlow && answersLeader && arrival >= failedCheckIn(v, l)
 }
 
 // unsentMessages returns the messages of a node's Ready that it has not sent yet. A candidate that has not taken the Ready

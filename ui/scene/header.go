@@ -102,7 +102,9 @@ func crowded(f *frame.Frame, columns int) bool {
 		rest = 83
 	}
 	rest += paint.Width(branch(f, columns/5))
-	return !f.Live && (f.Branch == "" || f.InClass) && columns >= frame.FullWidth && grid.Width(about(f))+rest > columns
+	lacksRoom := columns >= frame.FullWidth && grid.Width(about(f))+rest > columns
+	onOwnBranch := f.Branch != "" && !f.InClass
+	return lacksRoom && !f.Live && !onOwnBranch
 }
 
 // title has the name of the program, the cluster, and the branch if there are several.

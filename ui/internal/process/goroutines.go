@@ -8,7 +8,7 @@ import (
 	example "raftviz/ui/internal/raftexample"
 )
 
-// Goroutine is a goroutine of raftexample. Those of the libraries are left out.
+// Goroutine identifies a goroutine that raftexample starts itself. The goroutines of raft and rafthttp are not shown.
 type Goroutine uint8
 
 // The goroutines.

@@ -52,7 +52,7 @@ var variables = map[string]variable{
 // channels has the names of raftexample's channels.
 var channels = []string{"proposeC", "confChangeC", "commitC", "applyDoneC", "errorC", "snapshotterReady", "stopc", "httpstopc", "httpdonec"}
 
-// Unset is the value of a field that does not exist: the process does not run, or its start has not come so far.
+// Unset is shown for a field that has no value, because the process is down or has not initialised the field yet.
 const Unset = "–"
 
 // Value returns the value of a box, a field or a channel after the step, as one short line. For a function, it says where

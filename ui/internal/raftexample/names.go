@@ -1,6 +1,6 @@
 package raftexample
 
-// Sections has all names, in the order of the reference in docs/raftexample.md.
+// Sections lists the identifiers of raftexample's source. docs/raftexample.md prints them in this order.
 var Sections = []NameSection{
 	{Title: "Channels", Names: []Identifier{
 		{

@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// OutlineWidth is the number of columns that a line of an outline has at most, without the Says that follows a Code.
+// OutlineWidth is the maximum width of an OutlineLine, in columns. If a line has both Code and Says, only Code counts.
 const OutlineWidth = 29
 
 // Outline lists what a function does.
