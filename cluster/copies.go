@@ -6,7 +6,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/disk"
 	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
@@ -121,12 +120,4 @@ func (l *Lab) replaceFiles(m *member, c *Copy) error {
 	m.wiped, m.database, m.damage = false, 0, c.damage()
 	l.down(m, m.damage)
 	return nil
-}
-
-// recall raises the commit index that was recovered for a member to what etcd's database has applied. raft
-// saves the commit index late, and the database knows more. Other labs have no database. m can be nil.
-func (l *Lab) recall(m *member, r *disk.Recovered) {
-	if n := len(r.Entries); l.copies != nil && m != nil && n > 0 {
-		r.Hard.Commit = max(r.Hard.Commit, min(m.database, r.Entries[n-1].Index))
-	}
 }

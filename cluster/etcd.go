@@ -13,23 +13,30 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file adds etcd's own rules to a lab from etcd's data directories. In other labs, Lab.rehearsal is nil.
+// rehearsal is the mode of a lab from etcd's data directories, after step 0. It adds etcd's own rules, and notes each
+// action for the plan.
+type rehearsal struct {
+	fromCopies
+	notes *repair.Rehearsal
+}
 
 // ticksPerSecond follows from etcd's default --heartbeat-interval.
 const ticksPerSecond = 10
 
 // Plan returns the result of the repair up to step `at`, and its commands for production.
 func (l *Lab) Plan(at int) (*repair.Plan, error) {
-	if l.rehearsal == nil {
+	r, ok := l.mode.(*rehearsal)
+	if !ok {
 		return nil, errNoEtcd("plan")
 	}
 	s := l.Step(at)
-	return l.rehearsal.Plan(&s.View, l.commands[:s.Command]), nil
+	return r.notes.Plan(&s.View, l.commands[:s.Command]), nil
 }
 
 // Disarm proposes the end of all alarms.
 func (l *Lab) Disarm() error {
-	if l.rehearsal == nil {
+	r, ok := l.mode.(*rehearsal)
+	if !ok {
 		return errNoEtcd("disarm")
 	}
 	m, err := l.client("disarm", 0)
@@ -40,7 +47,7 @@ func (l *Lab) Disarm() error {
 	if len(alarms) == 0 {
 		return say.Errorf("disarm: no alarm is active")
 	}
-	l.rehearse(repair.Action{Kind: repair.Disarm, Via: m.id})
+	r.rehearse(repair.Action{Kind: repair.Disarm, Via: m.id})
 	for _, a := range alarms {
 		dropped, failure := m.node.Propose(a.Disarm())
 		if err = failure; dropped != nil {
@@ -57,32 +64,44 @@ func errNoEtcd(command string) error {
 	return say.Errorf("%s: this needs a lab from data directories of etcd: raftviz open --lab DIR...", command)
 }
 
-// beginRehearsal is called after step 0.
-func (l *Lab) beginRehearsal() {
-	l.rehearsal = &repair.Rehearsal{Begin: l.View(), NoStrictCheck: l.settings.NoStrictCheck}
+// newRehearsal is called after step 0.
+func newRehearsal(l fromCopies) *rehearsal {
+	notes := &repair.Rehearsal{Begin: l.View(), NoStrictCheck: l.settings.NoStrictCheck}
 	for _, c := range l.copies {
 		s := repair.Source{ID: c.ID, Log: c.Log, Committed: c.Hard.Commit, Config: c.Config, Files: c.Etcd, Damaged: c.Damaged}
 		if c.Etcd != nil {
 			s.Committed = max(s.Committed, c.Etcd.Keys.Database().Applied)
 		}
-		l.rehearsal.Sources = append(l.rehearsal.Sources, s)
+		notes.Sources = append(notes.Sources, s)
+	}
+	return &rehearsal{l, notes}
+}
+
+func (l *rehearsal) applied(cc raftpb.ConfChangeV2, config *view.Config) {
+	l.fromCopies.applied(cc, config)
+	for _, c := range cc.Changes {
+		l.notes.Applied(view.NodeID(c.NodeID), config, l.recorder.steps)
 	}
 }
 
 // rehearse adds an action of the current step.
-func (l *Lab) rehearse(a repair.Action) *repair.Action {
-	if l.rehearsal != nil {
-		a.Before = l.View()
-		l.rehearsal.Actions = append(l.rehearsal.Actions, &a)
-	}
+func (l *rehearsal) rehearse(a repair.Action) *repair.Action {
+	a.Before = l.View()
+	l.notes.Actions = append(l.notes.Actions, &a)
 	return &a
 }
 
-// rehearseEvents adds the actions that the events of the current step show.
-func (l *Lab) rehearseEvents() {
+func (l *rehearsal) restored(c *Copy) {
+	l.rehearse(repair.Action{Kind: repair.Restore, Member: c.ID, Dir: c.Dir, Files: c.Etcd})
+}
+
+func (l *rehearsal) startedByItself(id view.NodeID) bool { return l.tick == 0 && l.memberUp(id) != nil }
+
+// beforeStep adds the actions that the events of the current step show.
+func (l *rehearsal) beforeStep() {
 	for _, e := range l.recorder.events {
 		var current *repair.Action
-		if all := l.rehearsal.Actions; len(all) > 0 && all[len(all)-1].After == nil {
+		if all := l.notes.Actions; len(all) > 0 && all[len(all)-1].After == nil {
 			current = all[len(all)-1]
 		}
 		a := repair.Action{Member: e.Node}
@@ -111,20 +130,20 @@ func (l *Lab) rehearseEvents() {
 	}
 }
 
-// endActions is called after a step is recorded.
-func (l *Lab) endActions() {
-	for _, a := range slices.Backward(l.rehearsal.Actions) {
+// afterStep ends the actions of the step.
+func (l *rehearsal) afterStep(err error) error {
+	for _, a := range slices.Backward(l.notes.Actions) {
 		if a.After != nil {
-			return
+			break
 		}
 		a.After = l.View()
 	}
+	return err
 }
 
-// refusesChange says why etcd refuses a change that m is asked for, nil if it does not.
-func (l *Lab) refusesChange(m *member, command string, change raftpb.ConfChangeI) *say.Text {
+func (l *rehearsal) refusesChange(m *member, command string, change raftpb.ConfChangeI) *say.Text {
 	cc, single := change.AsV1()
-	if l.rehearsal == nil || !single {
+	if !single {
 		return nil
 	}
 	a := l.rehearse(repair.Action{Kind: repair.Add, Member: view.NodeID(cc.NodeID), Via: m.id})
@@ -137,14 +156,14 @@ func (l *Lab) refusesChange(m *member, command string, change raftpb.ConfChangeI
 		a.Kind = repair.Promote
 	}
 	if m.now.Lead != 0 { // otherwise raft refuses
-		l.rehearsal.Check(a)
+		l.notes.Check(a)
 	}
 	return a.Refused
 }
 
 // cannotJoin returns an error if a member without data finds no peer from which it can get the list of members.
-func (l *Lab) cannotJoin(id view.NodeID, r *disk.Recovered) error {
-	if l.rehearsal == nil || !r.Empty() || slices.ContainsFunc(l.members, func(m *member) bool {
+func (l *rehearsal) cannotJoin(id view.NodeID, r *disk.Recovered) error {
+	if !r.Empty() || slices.ContainsFunc(l.members, func(m *member) bool {
 		return repair.Connected(l.View(), id, m.id) && m.now.Config.Has(id)
 	}) {
 		return nil
@@ -153,11 +172,7 @@ func (l *Lab) cannotJoin(id view.NodeID, r *disk.Recovered) error {
 	return say.Errorf("etcd starts without data only if it reaches a member that knows it")
 }
 
-// cannotForce returns an error if --force-new-cluster fails. The entries of r must end at the commit index.
-func (l *Lab) cannotForce(id view.NodeID, r *disk.Recovered) error {
-	if l.rehearsal == nil {
-		return nil
-	}
+func (l *rehearsal) cannotForce(id view.NodeID, r *disk.Recovered) error {
 	l.rehearse(repair.Action{Kind: repair.Force, Member: id})
 	config := new(node.FromConfState(&r.Snapshot.Metadata.ConfState))
 	for _, e := range r.Entries {
@@ -176,11 +191,11 @@ func (l *Lab) cannotForce(id view.NodeID, r *disk.Recovered) error {
 	return nil
 }
 
-// expireLeases lets a leader revoke the leases that no client has renewed. A new leader gives each lease its whole TTL
+// afterTick lets a leader revoke the leases that no client has renewed. A new leader gives each lease its whole TTL
 // and an election timeout (lessor.Promote).
-func (l *Lab) expireLeases(m *member) error {
+func (l *rehearsal) afterTick(m *member) error {
 	ticks := l.tick - m.electedAt - l.settings.Election
-	if l.rehearsal == nil || m.now.Role != view.Leader || ticks <= 0 || ticks%ticksPerSecond != 0 {
+	if m.now.Role != view.Leader || ticks <= 0 || ticks%ticksPerSecond != 0 {
 		return nil
 	}
 	for _, revoke := range m.now.KV.Expired(int64(ticks / ticksPerSecond)) {

@@ -130,7 +130,7 @@ func (l *Lab) Restart(id view.NodeID) error {
 	if m == nil && l.isMember(id) && l.mode.local(id) {
 		return l.join(id)
 	}
-	if l.rehearsal != nil && l.tick == 0 && l.memberUp(id) != nil {
+	if l.mode.startedByItself(id) {
 		return l.needless(id, say.New("%v has started from its files already", id))
 	}
 	if m == nil || !m.crash.at.InStart() {

@@ -12,7 +12,6 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/network"
 	"raftviz/cluster/node"
@@ -29,7 +28,7 @@ import (
 // views are immutable and need no lock.
 type Lab struct {
 	monitor
-	// mode is virtualTime, recorded or *Live.
+	// mode is virtualTime, fromCopies, *rehearsal, recorded or *Live.
 	mode     mode
 	settings Settings
 	named    view.Names
@@ -70,10 +69,6 @@ type Lab struct {
 	skipsPastFiles bool
 	// joins is set if the first nodes join a running cluster, so that their log is empty.
 	joins bool
-	// copies are those from which the cluster was started, nil for none: see Restore.
-	copies []Copy
-	// rehearsal is nil unless the copies are from etcd.
-	rehearsal *repair.Rehearsal
 }
 
 // member is a node of the cluster, which can be up or down.
@@ -101,9 +96,9 @@ type member struct {
 	damage *say.Text
 	// keys is etcd's database in its copy, nil for none.
 	keys *kv.State
-	// electedAt is the tick in which it last became leader: see expireLeases.
+	// electedAt is the tick in which it last became leader: see rehearsal.afterTick.
 	electedAt int
-	// database is the last index that the member had applied before it went down. See Lab.recall.
+	// database is the last index that the member had applied before it went down. See fromCopies.recall.
 	database uint64
 	// retiring is set while a removed node still runs, until tick stopAt.
 	retiring bool
@@ -151,7 +146,7 @@ func New(s Settings, dir string) (*Lab, error) {
 		return nil, err
 	}
 	l := newLab(s, d)
-	l.mode = virtualTime{l}
+	l.mode = virtualTime{Lab: l}
 	if err := l.start(); err != nil {
 		return nil, err
 	}
@@ -164,7 +159,7 @@ func New(s Settings, dir string) (*Lab, error) {
 func NewWithIDs(s Settings, d *disk.Directory, members view.Names) (*Lab, error) {
 	s.Nodes, s.Names = len(members), nil
 	l := newLab(s, d)
-	l.mode, l.named, l.first, l.resumed = virtualTime{l}, members, slices.Sorted(maps.Keys(members)), true
+	l.mode, l.named, l.first, l.resumed = virtualTime{Lab: l}, members, slices.Sorted(maps.Keys(members)), true
 	if err := l.start(); err != nil {
 		return nil, err
 	}
@@ -271,7 +266,7 @@ func (l *Lab) reopen(id view.NodeID) error {
 	if err != nil {
 		return err
 	}
-	if err := l.cannotJoin(id, &recovered); err != nil {
+	if err := l.mode.cannotJoin(id, &recovered); err != nil {
 		return l.failedToStart(id, files, err)
 	}
 	b := l.beginning(id, &recovered)
@@ -296,7 +291,7 @@ type beginning struct {
 // joins the cluster starts with an empty log instead.
 func (l *Lab) beginning(id view.NodeID, r *disk.Recovered) beginning {
 	m := l.members.get(id)
-	l.recall(m, r)
+	l.mode.recall(m, r)
 	if l.recorder.steps == 0 {
 		l.skipRequests(r.Entries)
 	}
@@ -305,7 +300,7 @@ func (l *Lab) beginning(id view.NodeID, r *disk.Recovered) beginning {
 	case !r.Empty():
 	case wiped:
 		return beginning{how: view.StartWiped}
-	case l.copies != nil:
+	case l.Copied():
 		return beginning{how: view.StartToJoin}
 	case slices.Contains(l.first, id) && l.settings.Index == 0 && !l.joins:
 		return beginning{view.StartEmpty, l.first, r.Repaired}

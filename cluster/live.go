@@ -21,6 +21,7 @@ import (
 // steps without a command. An error of such a step pauses the cluster and is not returned.
 type Live struct {
 	*Lab
+	plainRaft
 	outside *Outside
 
 	// paused is set while the cluster makes no steps by itself. halt is the violation or breakpoint

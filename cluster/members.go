@@ -111,7 +111,7 @@ func (l *Lab) change(command string, via view.NodeID, cc raftpb.ConfChangeI, cha
 	if err != nil {
 		return err
 	}
-	if why := cmp.Or(l.spent(changes), l.refusesChange(m, command, cc)); why != nil {
+	if why := cmp.Or(l.spent(changes), l.mode.refusesChange(m, command, cc)); why != nil {
 		l.recorder.emit(configProposed(m, cc))
 		l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: why})
 		return l.record(view.Step{Kind: view.KindMember, Node: m.id})

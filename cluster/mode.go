@@ -1,15 +1,18 @@
 package cluster
 
 import (
-	"cmp"
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/node"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// mode has the methods that differ between virtual time and a live cluster. They are called with
-// the Lab locked.
+// mode has the methods that differ between the kinds of cluster. They are called with the Lab locked.
 type mode interface {
+	server
+
 	// local reports whether a member runs in this process.
 	local(id view.NodeID) bool
 	// address returns the Context of a change that adds a member. It says where the member is.
@@ -44,12 +47,53 @@ type mode interface {
 	until(holds func(*view.View) (bool, error), within int) error
 }
 
+// server has what the program around raft adds to raft's rules. Only a lab from copies has such additions.
+type server interface {
+	// sources returns the copies from which the cluster was started, nil for none.
+	sources() []Copy
+	// recall adds what the database of m knows to what was recovered from its files. m can be nil.
+	recall(m *member, r *disk.Recovered)
+	// restored is called when the files of a member were replaced by a copy.
+	restored(c *Copy)
+	// startedByItself reports whether a member runs although a script cannot know that.
+	startedByItself(id view.NodeID) bool
+	// cannotJoin returns an error if a member cannot start because r is empty.
+	cannotJoin(id view.NodeID, r *disk.Recovered) error
+	// cannotForce returns an error if --force-new-cluster fails. The entries of r must end at the commit index.
+	cannotForce(id view.NodeID, r *disk.Recovered) error
+	// refusesChange says why a change that m is asked for is refused before raft gets it, nil if it is not.
+	refusesChange(m *member, command string, change raftpb.ConfChangeI) *say.Text
+	// applied is called when a node has applied a change of the members, with the resulting configuration.
+	applied(cc raftpb.ConfChangeV2, config *view.Config)
+	// afterTick is called after m has ticked. An error stops m.
+	afterTick(m *member) error
+}
+
+// plainRaft is the server that adds nothing.
+type plainRaft struct{}
+
+func (plainRaft) sources() []Copy                                             { return nil }
+func (plainRaft) recall(*member, *disk.Recovered)                             {}
+func (plainRaft) restored(*Copy)                                              {}
+func (plainRaft) startedByItself(view.NodeID) bool                            { return false }
+func (plainRaft) cannotJoin(view.NodeID, *disk.Recovered) error               { return nil }
+func (plainRaft) cannotForce(view.NodeID, *disk.Recovered) error              { return nil }
+func (plainRaft) refusesChange(*member, string, raftpb.ConfChangeI) *say.Text { return nil }
+func (plainRaft) applied(raftpb.ConfChangeV2, *view.Config)                   {}
+func (plainRaft) afterTick(*member) error                                     { return nil }
+
 // virtualTime is the mode of a Lab whose clock and network are simulated.
-type virtualTime struct{ *Lab }
+type virtualTime struct {
+	*Lab
+	plainRaft
+}
 
 func (virtualTime) local(view.NodeID) bool                { return true }
 func (virtualTime) address(view.NodeID) ([]byte, error)   { return nil, nil }
 func (virtualTime) connect(view.NodeID, *node.Node) error { return nil }
+func (virtualTime) configure(*node.Config)                {}
+func (virtualTime) beforeStep()                           {}
+func (virtualTime) afterStep(err error) error             { return err }
 func (virtualTime) disconnect(view.NodeID)                {}
 func (virtualTime) waitForWire() bool                     { return false }
 func (virtualTime) beginTick()                            {}
@@ -68,29 +112,7 @@ func (l virtualTime) sent(view.NodeID) {
 	}
 }
 
-func (l virtualTime) beforeStep() {
-	if l.rehearsal != nil {
-		l.rehearseEvents()
-	}
-}
-
-func (l virtualTime) afterStep(err error) error {
-	if l.rehearsal != nil {
-		l.endActions()
-	}
-	return err
-}
-
-func (l virtualTime) configure(c *node.Config) {
-	if l.copies != nil {
-		c.Configured, c.Empty = l.configured, cmp.Or(l.members.get(c.ID).keys, c.Empty)
-	}
-}
-
 func (l virtualTime) deliver(i int) error {
-	if l.rejects(l.net.InFlight()[i].Message) {
-		return l.reject(i)
-	}
 	return l.giveToRaft(i, node.ToMessage(l.net.InFlight()[i].Message))
 }
 

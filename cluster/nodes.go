@@ -202,7 +202,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 		}
 	}
 	m.now.Disk = disk.Describe(recovered)
-	l.recall(m, &recovered)
+	l.mode.recall(m, &recovered)
 	m.now.Term, m.now.Vote = recovered.Hard.Term, view.NodeID(recovered.Hard.Vote)
 	m.now.Commit = recovered.Hard.Commit
 	m.now.Log = view.NewLog(recovered.Snapshot.Metadata.Index, recovered.Snapshot.Metadata.Term).AppendAll(recovered.Entries)

@@ -22,7 +22,7 @@ func NewRecording(names view.Names) *Recording {
 		settings: Defaults(), named: names, net: network.New(0, 0), empty: kv.NewState(nil),
 		recorder: recorder{history: history.New(), safety: safety.New()},
 	}
-	l.mode = recorded{virtualTime{l}}
+	l.mode = recorded{virtualTime{Lab: l}}
 	return &Recording{l}
 }
 

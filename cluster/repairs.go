@@ -7,7 +7,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -30,7 +29,7 @@ func (l *Lab) RestartFrom(id view.NodeID, c *Copy) error {
 		return say.Errorf("restore: %w", err)
 	}
 	l.recorder.emit(view.Event{Kind: view.Noted, Node: id, Reason: say.New("%v got a copy of the files in %s", id, c.Dir)})
-	l.rehearse(repair.Action{Kind: repair.Restore, Member: id, Dir: c.Dir, Files: c.Etcd})
+	l.mode.restored(c)
 	return l.Restart(id)
 }
 
@@ -44,12 +43,12 @@ func (l *Lab) reopenAlone(id view.NodeID) error {
 	if err != nil {
 		return err
 	}
-	l.recall(l.members.get(id), &r)
+	l.mode.recall(l.members.get(id), &r)
 	if r.Empty() {
 		return errors.Join(say.Errorf("%v has no data from which a cluster could start", id), files.Close())
 	}
 	r.Entries = slices.DeleteFunc(r.Entries, func(e raftpb.Entry) bool { return e.Index > r.Hard.Commit })
-	if err := l.cannotForce(id, &r); err != nil {
+	if err := l.mode.cannotForce(id, &r); err != nil {
 		return l.failedToStart(id, files, err)
 	}
 	removals := removeOthers(id, &r)

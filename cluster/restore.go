@@ -32,8 +32,8 @@ func Restore(s Settings, copies []Copy) (*Lab, error) {
 		return nil, err
 	}
 	s.Nodes, s.Names = len(copies), nil
-	l := newLab(s, d)
-	l.mode, l.copies, l.first, l.named = virtualTime{l}, copies, nil, view.Names{}
+	l := fromCopies{virtualTime{Lab: newLab(s, d)}, copies}
+	l.mode, l.first, l.named = l, nil, view.Names{}
 	l.recorder.safety = nil // it begins with step 0, when the members have their last state
 	ofEtcd := !slices.ContainsFunc(copies, func(c Copy) bool { return c.Dir != "" && c.Etcd == nil })
 	if ofEtcd {
@@ -71,15 +71,15 @@ func Restore(s Settings, copies []Copy) (*Lab, error) {
 		return nil, errors.Join(err, l.Close())
 	}
 	if ofEtcd {
-		l.beginRehearsal()
+		l.mode = newRehearsal(l)
 	}
-	return l, nil
+	return l.Lab, nil
 }
 
 // before returns the files that a member had before an old copy replaced them. They are not known, but the
 // member had acknowledged what was committed. So it gets the committed entries of the member that is
 // furthest ahead. Other members have their own files.
-func (l *Lab) before(c *Copy) *Copy {
+func (l fromCopies) before(c *Copy) *Copy {
 	if !c.Outdated {
 		return c
 	}
@@ -95,7 +95,7 @@ func (l *Lab) before(c *Copy) *Copy {
 
 // furthestAhead returns the copy that would win an election against all others that run and are not outdated, nil
 // if there is none.
-func (l *Lab) furthestAhead() (best *Copy) {
+func (l fromCopies) furthestAhead() (best *Copy) {
 	var term, index uint64
 	for i := range l.copies {
 		c := &l.copies[i]
@@ -112,7 +112,7 @@ func (l *Lab) furthestAhead() (best *Copy) {
 
 // restoreOutdated lets a leader learn what the outdated members have acknowledged. Then it stops them and
 // gives them their old files.
-func (l *Lab) restoreOutdated() error {
+func (l fromCopies) restoreOutdated() error {
 	if !slices.ContainsFunc(l.copies, func(c Copy) bool { return c.Outdated }) {
 		return nil
 	}
@@ -141,7 +141,7 @@ func (l *Lab) restoreOutdated() error {
 }
 
 // beginHere makes the current state of the cluster step 0.
-func (l *Lab) beginHere() error {
+func (l fromCopies) beginHere() error {
 	l.recorder = recorder{history: history.New(), safety: newChecker(l.settings), timing: l.settings.timing()}
 	l.tick, l.round, l.lastMessage, l.resumed = 0, 0, 0, false
 	var newest *Copy // the one that knows the highest committed index
@@ -188,11 +188,11 @@ func (l *Lab) beginHere() error {
 
 // StartAgain starts a new Lab as this one was started, with its files in a temporary directory.
 func (l *Lab) StartAgain() (*Lab, error) {
-	if l.copies != nil {
-		return Restore(l.settings, l.copies)
+	if l.Copied() {
+		return Restore(l.settings, l.mode.sources())
 	}
 	return New(l.settings, "")
 }
 
 // Copied reports whether the cluster was started by Restore.
-func (l *Lab) Copied() bool { return l.copies != nil }
+func (l *Lab) Copied() bool { return l.mode.sources() != nil }

@@ -133,7 +133,7 @@ func (l *Lab) tickMember(m *member) error {
 	m.node.View(&m.now)
 	l.recorder.emit(ticked(&m.now, l.settings))
 	if failure == nil {
-		failure = l.expireLeases(m)
+		failure = l.mode.afterTick(m)
 	}
 	l.updateMember(m, failure)
 	return l.record(view.Step{Kind: view.KindTick, Node: m.id})

@@ -45,8 +45,7 @@ func (r *Rehearsal) Check(a *Action) {
 
 // Applied notes that a change of a member has led to a configuration. r can be nil.
 func (r *Rehearsal) Applied(id view.NodeID, now *view.Config, step int) {
-	for i := 0; r != nil && i < len(r.Actions); i++ {
-		a := r.Actions[i]
+	for _, a := range r.Actions {
 		if a.Member == id && a.Applied == 0 && now.Has(id) == (a.Kind != Remove) && slices.Contains(now.Learners, id) == (a.Kind == AddLearner) {
 			a.Applied = step
 		}
