@@ -354,6 +354,7 @@ func (l *Lab) config(id view.NodeID) node.Config {
 		Broken:          told.broken,
 		Loop:            told.loop,
 		Code:            told.program,
+		Seed:            s.Seed,
 		Timeout: func(term uint64, role view.Role) int {
 			return s.Election + random.Below(s.Election, s.Seed, uint64(id), term, uint64(role))
 		},

@@ -39,6 +39,8 @@ type Config struct {
 	Program Program
 	// Code is the Loop if a user has written it in Go, else nil. The driver must then call StopCode at the node's end.
 	Code *program.Program
+	// Seed is the seed of the cluster. It decides when the goroutines of Code run.
+	Seed uint64
 	// Timeout returns the election timeout for a term and a role, in ticks from ElectionTick to
 	// 2*ElectionTick-1. It must return the same value for the same arguments.
 	Timeout func(term uint64, role view.Role) int

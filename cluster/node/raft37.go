@@ -11,7 +11,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 
-	"raftviz/cluster/node/internal/protoconflict"
+	"raftviz/cluster/internal/protoconflict"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
