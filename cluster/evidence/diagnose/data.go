@@ -166,49 +166,70 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 	if best == nil {
 		return nil
 	}
-	note := func(text *say.Text) { all = append(all, text) }
 	if len(e.Lines) == 0 {
-		if best.Config != nil {
-			all = append(all, election(e, best.Config)...)
-		}
-		if len(copies) == 1 && best.Log.Last() > best.Log.Compacted {
-			note(say.New("the log of %v has the entries %d to %d", best.Member, best.Log.First(), best.Log.Last()))
-		}
-		if len(copies) == 1 && best.Keys != nil {
-			note(say.New("the database of %v has %v keys", best.Member, atLeast(best.Keys.Len(), best.Keys.Database().Partial)))
-		}
-		all = append(all, agreement(e)...)
+		all = overview(e, len(copies) == 1)
 	}
 	for _, c := range copies {
-		d := e.Member(c.Member).Data
-		at := differsAt(d.Log, best.Log)
-		behind, writes := lacks(d, best)
-		switch {
-		case at > best.Committed():
-			note(say.New("the logs of %v and %v differ from index %d on: %s and %s. These entries were not committed. All members will get those of the next leader",
-				best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at)))
-		case at > d.Committed():
-			note(say.New("the logs of %v and %v differ from index %d on: %s and %s. %v will replace its entries by those of the next leader",
-				best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at), c.Member))
-		case at == 0 && behind > 0 && !c.Damaged && len(e.Lines) == 0:
-			note(say.New("%v lacks the last %d committed entries, of which %d are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, behind, writes.Count))
+		if note := compareWithNewest(e, c); note != nil {
+			all = append(all, note)
 		}
 	}
-	if keep := copies[0]; keep.flaw() == 0 && keep.differing == 0 && slices.ContainsFunc(copies, func(c Copy) bool {
-		return c.flaw() > 0 || c.Lost > 0 || c.Last != copies[0].Last || c.Term != copies[0].Term
-	}) {
-		note(say.New("if you can keep only one data directory, keep that of %v", keep.Member))
-		if keep.loss.AtLeast() || keep.Writes.Count > 0 {
-			note(say.New("with --force-new-cluster on %v, %s", keep.Member, keep.loss.Text()))
-		}
-	}
+	all = append(all, whichToKeep(copies)...)
 	for _, c := range copies {
 		if c.cannotForce != nil {
-			note(say.New("%v: %s", c.Member, c.cannotForce))
+			all = append(all, say.New("%v: %s", c.Member, c.cannotForce))
 		}
 		if _, writes := lacks(e.Member(c.Member).Data, best); writes.Count > 0 {
-			note(say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, writes, c.Member))
+			all = append(all, say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, writes, c.Member))
 		}
+	}
+	return all
+}
+
+// overview says whether the members can elect a leader, and whether their databases agree. For a single data directory,
+// it says what that has.
+func overview(e *evidence.Evidence, single bool) (all []*say.Text) {
+	best := e.Newest()
+	if best.Config != nil {
+		all = election(e, best.Config)
+	}
+	if single && best.Log.Last() > best.Log.Compacted {
+		all = append(all, say.New("the log of %v has the entries %d to %d", best.Member, best.Log.First(), best.Log.Last()))
+	}
+	if single && best.Keys != nil {
+		all = append(all, say.New("the database of %v has %v keys", best.Member, atLeast(best.Keys.Len(), best.Keys.Database().Partial)))
+	}
+	return append(all, agreement(e)...)
+}
+
+// compareWithNewest says how the log of a copy differs from the newest one, nil if there is nothing to say.
+func compareWithNewest(e *evidence.Evidence, c Copy) *say.Text {
+	d, best := e.Member(c.Member).Data, e.Newest()
+	at := differsAt(d.Log, best.Log)
+	behind, writes := lacks(d, best)
+	switch {
+	case at > best.Committed():
+		return say.New("the logs of %v and %v differ from index %d on: %s and %s. These entries were not committed. All members will get those of the next leader",
+			best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at))
+	case at > d.Committed():
+		return say.New("the logs of %v and %v differ from index %d on: %s and %s. %v will replace its entries by those of the next leader",
+			best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at), c.Member)
+	case at == 0 && behind > 0 && !c.Damaged && len(e.Lines) == 0:
+		return say.New("%v lacks the last %d committed entries, of which %d are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, behind, writes.Count)
+	}
+	return nil
+}
+
+// whichToKeep names the best copy, if it is good and the copies are not all alike.
+func whichToKeep(copies []Copy) (all []*say.Text) {
+	keep := copies[0]
+	isWorse := func(c Copy) bool { return c.flaw() > 0 || c.Lost > 0 || c.Last != keep.Last || c.Term != keep.Term }
+	if keep.flaw() > 0 || keep.differing > 0 || !slices.ContainsFunc(copies, isWorse) {
+		return nil
+	}
+	all = texts(say.New("if you can keep only one data directory, keep that of %v", keep.Member))
+	if keep.loss.AtLeast() || keep.Writes.Count > 0 {
+		all = append(all, say.New("with --force-new-cluster on %v, %s", keep.Member, keep.loss.Text()))
 	}
 	return all
 }

@@ -140,7 +140,11 @@ type Report struct {
 
 // Of returns the diagnosis of a cluster.
 func Of(e *evidence.Evidence) *Report {
-	h := historyOf(e)
+	needs := stateNeeds
+	for _, r := range rules {
+		needs |= r.needs
+	}
+	h := historyOf(e, needs)
 	all := h.applyRules()
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))

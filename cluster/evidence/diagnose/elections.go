@@ -20,7 +20,7 @@ func lostLeaders(h *history) (all []Incident) {
 		}
 		id, at := r.Leader, h.clock(h.Time(r.Lost))
 		in := Incident{Cause: Unknown, Member: id, Leader: id, Term: r.Term, Begin: h.Time(r.Lost), weight: harmful, affected: h.everyone()}
-		in.span = facts.Span{From: in.Begin - 3*h.Timeout, To: h.Latest(r.Lost)}
+		in.span = facts.Span{From: in.Begin - h.ElectionTime(), To: h.Latest(r.Lost)}
 		if h.Is(r.Line, evidence.BecameLeader, evidence.ElectedLeader) {
 			in.span.From = min(max(in.span.From, h.Time(r.Line)), in.Begin)
 		}
@@ -62,14 +62,18 @@ func lostLeaders(h *history) (all []Incident) {
 // connections to it stayed open. Unless the log is a short excerpt, a late message of the leader must show this.
 func (h *history) fellSilent(leader view.NodeID, lost int) bool {
 	p, t := h.LifeOf(lost), h.Time(lost)
-	return h.LifeAt(leader, facts.Forever) == nil &&
-		(p.To-t < h.Timeout && !p.Begun || slices.ContainsFunc(h.During(p, t, t+2*h.Timeout), func(i int) bool {
-			return h.Lines[i].Peer == leader && h.Is(i, evidence.LowerTerm)
-		})) &&
-		!slices.ContainsFunc(h.BreaksTo(leader, t-aftermath, t+aftermath), func(b *facts.Break) bool { return b.Stream || b.How != facts.Unanswered }) &&
-		slices.ContainsFunc(h.During(p, t, t+3*h.Timeout), func(i int) bool {
-			return h.Is(i, evidence.ReceivedVote, evidence.GrantedVote) && h.Lines[i].Peer != p.Member && h.Lines[i].Peer != leader
-		})
+	if h.LifeAt(leader, facts.Forever) != nil {
+		return false
+	}
+	isExcerpt := p.To-t < h.Timeout && !p.Begun
+	cameLate := slices.ContainsFunc(h.During(p, t, t+h.LongestTimeout()), func(i int) bool {
+		return h.Lines[i].Peer == leader && h.Is(i, evidence.LowerTerm)
+	})
+	broke := slices.ContainsFunc(h.BreaksTo(leader, t-aftermath, t+aftermath), func(b *facts.Break) bool { return b.Stream || b.How != facts.Unanswered })
+	anotherAgreed := slices.ContainsFunc(h.During(p, t, t+h.ElectionTime()), func(i int) bool {
+		return h.Is(i, evidence.ReceivedVote, evidence.GrantedVote) && h.Lines[i].Peer != p.Member && h.Lines[i].Peer != leader
+	})
+	return (isExcerpt || cameLate) && !broke && anotherAgreed
 }
 
 // transfers finds the leaders that handed over. It is certain if the old or the new leader logged it. It is probable if
@@ -81,7 +85,7 @@ func transfers(h *history) (all []Incident) {
 		if h.Is(i, evidence.TransferAsked) {
 			from = h.Lines[i].Peer
 		}
-		logged.Add(from, facts.Span{From: h.Time(i) - facts.Second, To: h.Latest(i) + h.Timeout}, i)
+		logged.Add(from, facts.Span{From: h.Time(i) - facts.Moment, To: h.Latest(i) + h.Timeout}, i)
 	}
 	for _, r := range h.Leaders {
 		if r.Lost == facts.None {
@@ -108,16 +112,20 @@ func (h *history) skipsPreVote(r *facts.Leadership) bool {
 	if l.Kind != evidence.HigherTerm || l.Message != raftpb.MsgVote || l.LogTerm != r.Term+1 {
 		return false
 	}
-	start := h.First(p.Lines[:min(len(p.Lines), 5)], evidence.Starting)
+	const firstLines = 5 // the flags are among the first lines of a process
+	start := h.First(p.Lines[:min(len(p.Lines), firstLines)], evidence.Starting)
 	return start != facts.None && h.Text(start).PreVote == "true" && !h.sawTimeout(r)
 }
 
 // sawTimeout reports whether the election that ended a leadership shows that a timeout began it.
 func (h *history) sawTimeout(r *facts.Leadership) bool {
 	return slices.ContainsFunc(h.During(h.LifeOf(r.Lost), h.Time(r.Lost)-h.Timeout, h.Time(r.Lost)), func(i int) bool {
+		if !h.Is(i, evidence.StartedElection) {
+			return h.Is(i, evidence.IgnoredVote) || h.Lines[i].Message == raftpb.MsgPreVote
+		}
 		// A transfer begins with the same line as a timeout, and the log can begin after the line that names it.
-		return h.Is(i, evidence.StartedElection) && (i != h.LifeOf(i).Lines[0] || h.First(h.During(h.LifeOf(i), h.Time(i), h.Latest(i)+h.Timeout/10), evidence.BecamePreCandidate) != facts.None) ||
-			h.Is(i, evidence.IgnoredVote) || h.Lines[i].Message == raftpb.MsgPreVote
+		p, tick := h.LifeOf(i), h.Timeout/10
+		return i != p.Lines[0] || h.First(h.During(p, h.Time(i), h.Latest(i)+tick), evidence.BecamePreCandidate) != facts.None
 	})
 }
 
@@ -129,14 +137,15 @@ func higherTerms(h *history) (all []Incident) {
 			continue
 		}
 		l, at := &h.Lines[r.Resigned], h.Time(r.Resigned)
-		if l.Message != raftpb.MsgAppResp || r.Next != nil && r.Next.Term <= l.LogTerm || h.Absent(r.Leader, at-2*h.Timeout, at) {
+		termHadLeader := r.Next != nil && r.Next.Term <= l.LogTerm
+		if l.Message != raftpb.MsgAppResp || termHadLeader || h.Absent(r.Leader, at-h.LongestTimeout(), at) {
 			continue
 		}
-		if l.LogTerm == r.Term+1 && h.First(h.During(h.LifeOf(r.Resigned), at-3*h.Timeout, at), evidence.SlowHeartbeat) != facts.None {
+		if l.LogTerm == r.Term+1 && h.First(h.During(h.LifeOf(r.Resigned), at-h.ElectionTime(), at), evidence.SlowHeartbeat) != facts.None {
 			continue // the leader's own delay explains one election
 		}
 		by := l.Peer
-		own := h.First(h.During(h.LifeAt(by, at), at-5*h.Timeout, at), evidence.BecameCandidate)
+		own := h.First(h.During(h.LifeAt(by, at), at-h.betweenCampaigns(), at), evidence.BecameCandidate)
 		in := Incident{
 			Cause: HigherTerm, Probable: own == facts.None || r.Next == nil || l.LogTerm < r.Term+2, Member: by, Begin: at, End: at, weight: harmful, deposes: []view.NodeID{r.Leader},
 			Explanation: say.New("%v had no connection to the others, so it started elections, and each one raised its term. When the connection worked again, the higher term made %v step down", by, r.Leader),
@@ -144,7 +153,7 @@ func higherTerms(h *history) (all []Incident) {
 			Fix:         texts(say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5")),
 		}
 		// The leader may itself have been away, unless it wrote lines as the leader during the member's elections.
-		in.Probable = in.Probable || len(h.During(h.LifeOf(r.Resigned), max(h.Time(r.Line), h.Time(own)-2*h.Timeout), at-h.Timeout)) == 0
+		in.Probable = in.Probable || len(h.During(h.LifeOf(r.Resigned), max(h.Time(r.Line), h.Time(own)-h.LongestTimeout()), at-h.Timeout)) == 0
 		if r.Next != nil {
 			in.status = over
 		}
@@ -153,6 +162,9 @@ func higherTerms(h *history) (all []Incident) {
 	}
 	return all
 }
+
+// betweenCampaigns is the longest time between two elections of one member, if the logs lack one in between.
+func (h *history) betweenCampaigns() int64 { return h.LongestTimeout() + h.ElectionTime() }
 
 // minSplits is the smallest number of failed elections in a row that is an incident. One split vote is normal.
 const minSplits = 3
@@ -181,7 +193,7 @@ func splitVotes(h *history) (all []Incident) {
 			}
 		}
 	}
-	for _, lines := range facts.Episodes(failed, 5*h.Timeout, func(i int) (bool, facts.Span) { return true, facts.Span{From: h.Time(i), To: h.Latest(i)} }) {
+	for _, lines := range facts.Episodes(failed, h.betweenCampaigns(), func(i int) (bool, facts.Span) { return true, facts.Span{From: h.Time(i), To: h.Latest(i)} }) {
 		if len(lines) < minSplits {
 			continue
 		}
@@ -203,14 +215,26 @@ func splitVotes(h *history) (all []Incident) {
 
 // isStart reports whether a member only looked for its first leader after its start.
 func (h *history) isStart(s *facts.Search) bool {
-	return s.Lost == nil && (s.Found != facts.None && s.Length() < 30*facts.Second || s.Length() < 3*h.Timeout && (s.Life.Begun || len(s.Elections) < 2))
+	const startAll = 30 * facts.Second // an operator needs this time to start the members of a cluster
+	waitedForOthers := s.Found != facts.None && s.Length() < startAll
+	justBegan := s.Length() < h.ElectionTime() && (s.Life.Begun || len(s.Elections) < 2)
+	return s.Lost == nil && (waitedForOthers || justBegan)
+}
+
+// isElection reports whether a member only took part in a normal change of the leader.
+func (h *history) isElection(s *facts.Search) bool {
+	if s.Lost == nil {
+		return false
+	}
+	quick := s.Found != facts.None && s.Length() < h.ElectionTime() && s.Lost.Next != nil
+	return quick || len(s.Elections) == 0
 }
 
 // searches finds the members that knew no leader for longer than an election takes. It claims a cause only if
 // the log ends in the first election, and the leader fell silent.
 func searches(h *history) (all []Incident) {
 	for _, s := range h.Searches {
-		if h.isStart(s) || len(s.Elections) == 0 && s.Lost != nil || s.Found != facts.None && s.Length() < 3*h.Timeout && s.Lost != nil && s.Lost.Next != nil {
+		if h.isStart(s) || h.isElection(s) {
 			continue
 		}
 		id := s.Life.Member

@@ -19,40 +19,53 @@ func failedProcesses(h *history) (all []Incident) {
 		if line == facts.None {
 			continue
 		}
-		id, at := p.Member, h.clock(h.Time(line))
-		in := Incident{Cause: Exited, Member: id, Begin: h.Time(line), LookAt: texts(say.New("the lines before this one, and etcd's issues with the same text"))}
-		in.Headline = say.New("%v ended at %v with an error that raftviz does not know: %s", id, at, h.reason(line))
-		in.Because = []Reason{h.quote(line)}
-		switch f, l := failureOf(h.Text(line).Reason), &h.Lines[line]; {
-		case l.Kind == evidence.CommitLost:
-			in.Cause = DataLost
-			in.Headline = say.New("%v panicked at %v: it has lost data that it had acknowledged, or was restored from an old copy", id, at)
-			in.Explanation = say.New("%v had acknowledged entries up to index %d or more, but now its log ends at index %d. A member must never lose entries that it has acknowledged", id, l.Index, l.Count)
-			in.Because[0].Text = say.New("the leader says that index %d is committed, but the last index of %v is %d", l.Index, id, l.Count)
-			in.LookAt = nil
-			if h.untilRunning(&in, p); h.replace(&in, id) {
-				in.Fix = append(in.Fix, say.New("do not restart the other members before that. The panic would stop, but the data would still be lost"))
-			}
+		in := Incident{Cause: Exited, Member: p.Member, Begin: h.Time(line), Because: []Reason{h.quote(line)}}
+		h.untilRunning(&in, p)
+		switch f := failureOf(h.Text(line).Reason); {
+		case h.Is(line, evidence.CommitLost):
+			h.describeLostCommit(&in, line)
 		case f != nil:
-			in.Probable = f.probable || l.Detail == evidence.UnknownError && (p.End == facts.None || h.Lines[p.End].Number-l.Number > 1)
-			in.Cause, in.Explanation, in.LookAt, in.Fix = f.cause, f.explanation, f.lookAt, f.fix
-			in.Headline = say.New("%v ended at %v: %s", id, at, in.hedged(f.clause))
-			if in.untimed = l.Detail == evidence.BadFlags && l.Count == 1 && in.Begin != 0; in.untimed {
-				in.Headline = say.New("%v did not start after %v: %s", id, at, f.clause)
-			} else if p.End == facts.None {
-				in.Headline = say.New("%v did not finish its start at %v: %s", id, at, in.hedged(f.clause))
-			}
-			if h.untilRunning(&in, p); f.replace {
-				h.replace(&in, id)
-			}
+			h.describeFailure(&in, line, f)
 		default:
-			if h.untilRunning(&in, p); l.Kind == evidence.Panicked && (p.Ran || !p.Begun) {
+			in.Headline = say.New("%v ended at %v with an error that raftviz does not know: %s", p.Member, h.clock(in.Begin), h.reason(line))
+			in.LookAt = texts(say.New("the lines before this one, and etcd's issues with the same text"))
+			if h.Is(line, evidence.Panicked) && (p.Ran || !p.Begun) {
 				in.Cause = Panicked
 			}
 		}
 		all = append(all, in)
 	}
 	return all
+}
+
+func (h *history) describeLostCommit(in *Incident, line int) {
+	id, l := in.Member, &h.Lines[line]
+	in.Cause = DataLost
+	in.Headline = say.New("%v panicked at %v: it has lost data that it had acknowledged, or was restored from an old copy", id, h.clock(in.Begin))
+	in.Explanation = say.New("%v had acknowledged entries up to index %d or more, but now its log ends at index %d. A member must never lose entries that it has acknowledged", id, l.Index, l.Count)
+	in.Because[0].Text = say.New("the leader says that index %d is committed, but the last index of %v is %d", l.Index, id, l.Count)
+	if h.replace(in, id) {
+		in.Fix = append(in.Fix, say.New("do not restart the other members before that. The panic would stop, but the data would still be lost"))
+	}
+}
+
+func (h *history) describeFailure(in *Incident, line int, f *failure) {
+	id, at, l, p := in.Member, h.clock(in.Begin), &h.Lines[line], h.LifeOf(line)
+	exitFollows := p.End != facts.None && h.Lines[p.End].Number-l.Number <= 1
+	in.Probable = f.probable || l.Detail == evidence.UnknownError && !exitFollows
+	in.Cause, in.Explanation, in.LookAt, in.Fix = f.cause, f.explanation, f.lookAt, f.fix
+	in.untimed = l.Detail == evidence.BadFlags && l.Count == 1 && in.Begin != 0
+	switch {
+	case in.untimed:
+		in.Headline = say.New("%v did not start after %v: %s", id, at, f.clause)
+	case p.End == facts.None:
+		in.Headline = say.New("%v did not finish its start at %v: %s", id, at, in.hedged(f.clause))
+	default:
+		in.Headline = say.New("%v ended at %v: %s", id, at, in.hedged(f.clause))
+	}
+	if f.replace {
+		h.replace(in, id)
+	}
 }
 
 // slowStarts finds the processes that waited for their database, and then went on. A lock is probable.
@@ -93,7 +106,9 @@ func knownErrors(h *history) (all []Incident) {
 // failureLine returns the line that says why a process failed, or None if it did not fail.
 func (h *history) failureLine(p *facts.Life) int {
 	switch {
-	case p.Removed != facts.None, h.Is(p.Stop, evidence.Signal) && p.Fatal != facts.None && strings.Contains(h.Text(p.Fatal).Reason, "stop"):
+	case p.Removed != facts.None:
+		return facts.None
+	case p.Fatal != facts.None && h.Is(p.Stop, evidence.Signal) && strings.Contains(h.Text(p.Fatal).Reason, "stop"):
 		return facts.None // a listener can fail while the server stops
 	case p.Fatal != facts.None:
 		return p.Fatal
@@ -103,15 +118,25 @@ func (h *history) failureLine(p *facts.Life) int {
 		exit = p.End
 	}
 	for _, i := range slices.Backward(p.Lines) {
-		known := h.Is(i, evidence.Blocked, evidence.UnknownError) && failureOf(h.Text(i).Reason) != nil
-		switch {
-		case known && h.Is(i, evidence.Blocked) && (!strings.Contains(h.Text(i).Reason, "lock") || !p.Ran && h.First(p.Lines, evidence.Created) == facts.None):
-			return i
-		case known && (exit != facts.None && h.Time(exit)-h.Time(i) <= 2*facts.Second || i == p.Last() && p.Begun && !p.Ran):
+		if h.Is(i, evidence.Blocked, evidence.UnknownError) && failureOf(h.Text(i).Reason) != nil && h.endsProcess(i, exit) {
 			return i
 		}
 	}
 	return exit
+}
+
+// endsProcess reports whether a process did not get past a known error. exit is systemd's line about its failure, or None.
+func (h *history) endsProcess(line, exit int) bool {
+	p := h.LifeOf(line)
+	if h.Is(line, evidence.Blocked) {
+		waitsForLock := strings.Contains(h.Text(line).Reason, "lock")
+		if !waitsForLock || !p.Ran && h.First(p.Lines, evidence.Created) == facts.None {
+			return true
+		}
+	}
+	exitFollows := exit != facts.None && h.Time(exit)-h.Time(line) <= facts.Shutdown
+	endsStart := line == p.Last() && p.Begun && !p.Ran
+	return exitFollows || endsStart
 }
 
 // bySignal reports whether the status in a line of systemd is a signal from outside, or no error.
@@ -122,7 +147,7 @@ func (h *history) bySignal(exit int) bool {
 
 // untilRunning lets the incident of a process last until the member works again.
 func (h *history) untilRunning(in *Incident, p *facts.Life) {
-	in.weight, in.status, in.span = lasting, ongoing, facts.Span{From: in.Begin - facts.Second, To: facts.Forever}
+	in.weight, in.status, in.span = lasting, ongoing, facts.Span{From: in.Begin - facts.Moment, To: facts.Forever}
 	if next := cmp.Or(p.Next, p.Successor); next != nil {
 		in.span.To = next.From
 	}

@@ -22,8 +22,8 @@ type history struct {
 	twoHistoriesRun bool
 }
 
-func historyOf(e *evidence.Evidence) *history {
-	h := &history{Facts: facts.Of(e), nextGood: map[*facts.Life]*facts.Life{}}
+func historyOf(e *evidence.Evidence, needs facts.Set) *history {
+	h := &history{Facts: facts.Only(e, needs), nextGood: map[*facts.Life]*facts.Life{}}
 	const day = 24 * 60 * 60 * facts.Second
 	h.severalDays = slices.ContainsFunc(h.Lives, func(p *facts.Life) bool { return p.From != 0 && p.From/day != h.End/day })
 	for _, p := range slices.Backward(h.Lives) {
@@ -68,7 +68,7 @@ func (h *history) removal(in *facts.History, id view.NodeID) int {
 // heardLater reports whether another member heard from the member of a process after the end of its log.
 func (h *history) heardLater(p *facts.Life) bool {
 	last := h.Contact(p.Member)
-	return last != facts.None && h.Time(last) > p.To+facts.Second
+	return last != facts.None && h.Time(last) > p.To+facts.Moment
 }
 
 // episodes groups the lines of each member that follow each other with pauses of at most maxPause.
@@ -103,9 +103,12 @@ func (h *history) broke(line int) Reason {
 	return Reason{text, h.source(line)}
 }
 
+// maxMadeUp is the number of IDs below the highest one that package load may have made up.
+const maxMadeUp = 1 << 20
+
 // hexID returns an ID as etcdctl writes it. It is "" for 0, and for the IDs that package load makes up.
 func hexID(id view.NodeID) string {
-	if id == 0 || ^id < 1<<20 {
+	if id == 0 || ^id < maxMadeUp {
 		return ""
 	}
 	return fmt.Sprintf("%x", uint64(id))
@@ -139,7 +142,7 @@ func (in *Incident) hedged(clause *say.Text) *say.Text {
 func (h *history) name(in *Incident, clause *say.Text) {
 	in.clause = in.hedged(clause)
 	in.Headline = say.New("%s, at %v", in.clause, h.clock(in.Begin))
-	if in.End-in.Begin >= facts.Second {
+	if in.End-in.Begin >= facts.Moment {
 		in.Headline = say.New("%s, from %v to %v", in.clause, h.clock(in.Begin), h.clock(in.End))
 	}
 }

@@ -3,7 +3,6 @@ package diagnose
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
@@ -25,11 +24,11 @@ func membershipChanges(h *history) (all []Incident) {
 		default:
 			in.Headline = say.New("%v (ID %s) was removed at %v", l.Peer, id, at)
 		}
-		if p := h.LifeOf(i); !p.Begun && in.Begin-p.From < facts.Second {
+		if p := h.LifeOf(i); !p.Begun && in.Begin-p.From < facts.Moment {
 			in.Probable, in.Explanation = true, say.New("the log begins here. A member that starts writes the same line for old changes")
 			in.Headline = in.hedged(in.Headline)
 		}
-		in.span = facts.Span{From: in.Begin - facts.Second, To: in.End + 2*h.Timeout}
+		in.span = facts.Span{From: in.Begin - facts.Moment, To: in.End + h.LongestTimeout()}
 		all = append(all, in)
 	}
 	return all
@@ -40,7 +39,7 @@ func membershipChanges(h *history) (all []Incident) {
 func missingMembers(h *history) (all []Incident) {
 	for _, d := range h.Downs {
 		c := h.LifeOf(d.Line).History.Config(facts.Forever)
-		if d.Life != nil || d.Outage != nil || h.End-d.From < 3*facts.Second || c != nil && !slices.Contains(c.Voters, d.Member) {
+		if d.Life != nil || d.Outage != nil || h.End-d.From < settling || c != nil && !slices.Contains(c.Voters, d.Member) {
 			continue
 		}
 		id := d.Member
@@ -67,7 +66,7 @@ func removedMembers(h *history) (all []Incident) {
 		own, removal := h.First(lines, evidence.SelfRemoved), h.removal(h.LifeOf(first).History, id)
 		in := Incident{
 			Cause: RemovedMember, Probable: own == facts.None && removal == facts.None, Member: id, Begin: h.Time(first), weight: notice,
-			span:        facts.Span{From: h.Time(first) - facts.Second, To: facts.Forever},
+			span:        facts.Span{From: h.Time(first) - facts.Moment, To: facts.Forever},
 			Explanation: say.New("a removed member can never join again with its old ID. Its process ends after each start. A member that was started with --force-new-cluster also takes all others as removed"),
 			Because:     []Reason{{say.New("%v refused a message of %v at %v", h.Lines[first].Member, id, h.at(first)), h.source(first)}},
 			LookAt:      texts(say.New("whether `etcdctl member list` of the other members has %v", id)),
@@ -81,8 +80,7 @@ func removedMembers(h *history) (all []Incident) {
 		if removal != facts.None {
 			since = removal
 		}
-		again := p != nil && p.Begun && p.Removed != facts.None && p.Published == facts.None && h.Time(p.Removed)-p.From < 2*facts.Second
-		if again || h.Time(end)-h.Time(since) > 3*facts.Second && h.SameClock(h.Lines[end].Member, h.Lines[since].Member) {
+		if p != nil && h.startedAsRemoved(p) || h.Time(end)-h.Time(since) > settling && h.SameClock(h.Lines[end].Member, h.Lines[since].Member) {
 			in.weight = harmful
 		} else if removal != facts.None {
 			continue
@@ -95,10 +93,16 @@ func removedMembers(h *history) (all []Incident) {
 	return all
 }
 
+// startedAsRemoved reports whether a process learned of its removal as soon as it had started.
+func (h *history) startedAsRemoved(p *facts.Life) bool {
+	const firstAnswer = 2 * facts.Second // the others refuse its first message
+	return p.Begun && p.Removed != facts.None && p.Published == facts.None && h.Time(p.Removed)-p.From < firstAnswer
+}
+
 // mixedClusters finds members of different clusters that talk to each other. A refused cluster ID is certain evidence.
 // A member is blamed only if it is alone in its cluster, and several members are in the other one.
 func mixedClusters(h *history) (all []Incident) {
-	for _, lines := range facts.Episodes(h.All(evidence.WrongCluster), int64(time.Hour), func(i int) (bool, facts.Span) { return true, facts.Span{From: h.Time(i), To: h.Time(i)} }) {
+	for _, lines := range facts.Episodes(h.All(evidence.WrongCluster), sameMistake, func(i int) (bool, facts.Span) { return true, facts.Span{From: h.Time(i), To: h.Time(i)} }) {
 		in, _ := h.measured(MixedClusters, lines)
 		l, t := &h.Lines[lines[0]], h.Text(lines[0])
 		in.Member, in.weight, in.affected = 0, lasting, h.everyone()

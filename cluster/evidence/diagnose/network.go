@@ -11,153 +11,79 @@ import (
 	"raftviz/cluster/view"
 )
 
-// gap is evidence that messages from one running member to another did not arrive.
-type gap struct {
-	facts.Span
-	facts.Link
-	// line and proof are the evidence. Their meaning depends on the kind.
-	line, proof int
-	kind        gapKind
-	// awake is set if lines prove that both members ran meanwhile. Otherwise the receiver may have stood still.
-	awake bool
-}
-
-type gapKind uint8
-
-const (
-	lostRequest gapKind = iota // the request for a vote in `line` was not read in time
-	bothBroke                  // both members complain about each other
-	unheard                    // the leader read the request in `line` at once, in `proof`, but the candidate did not hear it
-)
-
-// present reports whether two processes of one history ran without a known fault during a time.
-func (h *history) present(a, b *facts.Life, s facts.Span) bool {
-	return b != nil && a.History == b.History && !h.Absent(a.Member, s.From, s.To) && !h.Absent(b.Member, s.From, s.To)
-}
-
-// requestGaps returns the gaps that requests for votes show.
-func (h *history) requestGaps() (all []gap) {
-	wait := max(h.Timeout, facts.Second)
-	for _, r := range h.Messages.Requests {
-		l, t := &h.Lines[r.Sent], h.Time(r.Sent)
-		from, to := h.LifeOf(r.Sent), h.LifeAt(l.Peer, t)
-		if !h.present(from, to, facts.Span{From: t - wait, To: h.Latest(r.Sent) + wait/2}) || !to.Verbose || r.Read == facts.None && t+wait > h.End || !h.connected(from, t) || !h.connected(to, t) {
-			continue
-		}
-		g := gap{Span: facts.Span{From: t, To: t}, Link: facts.Link{Member: l.Member, Peer: l.Peer}, line: r.Sent, proof: r.Read}
-		// The clocks are not exact, so the line of the voter can come first, and be matched with an older request.
-		near := h.During(to, t-(h.Latest(r.Sent)-t)-wait/4, h.Latest(r.Sent)+wait/2)
-		if i := slices.IndexFunc(near, func(i int) bool {
-			return h.Lines[i].Peer == l.Member && h.Lines[i].Message == l.Message && !h.Is(i, evidence.SentVoteRequest)
-		}); i >= 0 && !h.timedOutTwice(near[:i]) {
-			r.Read, g.proof = near[i], near[i]
-			leader, since := h.LeaderOf(to, h.Time(r.Read)-1)
-			if own, _ := h.LeaderOf(from, h.Latest(r.Sent)+wait/2); leader == l.Peer && own != leader && (since == facts.None || h.Latest(since) < t-wait/2) &&
-				h.Is(r.Read, evidence.IgnoredVote, evidence.RejectedVote) && h.First(near, evidence.TransferBegan) == facts.None {
-				g.Link, g.kind, g.awake = facts.Link{Member: l.Peer, Peer: l.Member}, unheard, true
-				all = append(all, g)
-			}
-			continue
-		}
-		until := t + aftermath
-		if r.Read != facts.None {
-			g.To = min(h.Time(r.Read), until)
-			until = g.To - wait/4
-		}
-		g.awake = len(h.During(to, h.Latest(r.Sent)+wait/10, until)) > 0 &&
-			(r.Read != facts.None || len(h.During(to, t-wait, t)) > 0 && len(h.During(to, t+1, t+wait)) > 0) // the log can have a hole
-		if own := h.First(h.During(to, h.Latest(r.Sent), g.To), evidence.StartedElection); own != facts.None && own < r.Read && h.Time(own)-t > wait/2 {
-			g.awake = true // its timer ran out while the request waited
-		}
-		if to.To >= t && h.First(near, evidence.CutVote) == facts.None {
-			all = append(all, g)
-		}
-	}
-	return all
-}
-
-// timedOutTwice reports whether a leader stepped down and then started an election. So the lines took a timeout or more,
-// even if they have only whole seconds.
-func (h *history) timedOutTwice(lines []int) bool {
-	down := h.First(lines, evidence.SteppedDown)
-	return down != facts.None && h.First(lines, evidence.StartedElection) > down
-}
-
-// leads reports whether a member took itself for the leader at a time.
-func (h *history) leads(id view.NodeID, t int64) bool {
-	p := h.LifeAt(id, t)
-	if p == nil {
-		return false
-	}
-	leader, _ := h.LeaderOf(p, t)
-	return leader == id
-}
-
-// connected reports whether a process had had the time to open its connections.
-func (h *history) connected(p *facts.Life, t int64) bool {
-	if p.Published != facts.None && h.Time(p.Published) < t {
-		return true
-	}
-	return !p.Begun || p.Ran && t-p.RanFrom > aftermath
-}
-
-// connectionGaps returns the gaps in which two members complained about each other.
-func (h *history) connectionGaps() (all []gap) {
-	for _, a := range h.Breaks {
-		for _, b := range h.BreaksTo(a.Member, a.From, a.To) {
-			both := facts.Span{From: max(a.From, b.From), To: min(a.To, b.To)}
-			if b.Member == a.Peer && both.Length() > facts.Second && a.How != facts.Closed && b.How != facts.Closed && h.present(h.LifeOf(a.Line), h.LifeOf(b.Line), both) {
-				all = append(all, gap{both, a.Link, a.Line, b.Line, bothBroke, true})
-			}
-		}
-	}
-	return all
-}
-
 // cuts finds the times in which messages between running members did not arrive. It is certain if several gaps with
 // members that were awake show it, and their clocks agree. One direction is named only if the other one worked meanwhile.
 func cuts(h *history) (all []Incident) {
-	for _, gaps := range facts.Episodes(append(h.requestGaps(), h.connectionGaps()...), 5*h.Timeout/2, func(g gap) (bool, facts.Span) { return true, g.Span }) {
-		first := slices.IndexFunc(gaps, func(g gap) bool { return g.awake })
-		if first < 0 && !slices.ContainsFunc(gaps, func(g gap) bool {
-			return g.Peer != gaps[0].Peer || g.From-gaps[0].From > 2*h.Timeout && h.leads(g.Peer, g.From)
-		}) {
-			continue // one silent receiver can as well have stood still
+	betweenElections := h.LongestTimeout() + h.Timeout/2 // each election of a member that is cut off shows a gap
+	for _, gaps := range facts.Episodes(append(h.requestGaps(), h.connectionGaps()...), betweenElections, func(g gap) (bool, facts.Span) { return true, g.Span }) {
+		if h.showsCut(gaps) {
+			all = append(all, h.describeCut(gaps))
 		}
-		in := Incident{Cause: NetworkCut, Begin: gaps[0].From, weight: warning, affected: h.everyone()}
-		lost, proofs := map[facts.Link]bool{}, 0
-		for _, g := range gaps {
-			if in.End = max(in.End, g.To); g.awake && g.kind != unheard && h.SameClock(g.Member, g.Peer) {
-				proofs++
-			}
-			lost[g.Link] = lost[g.Link] || g.kind == lostRequest || g.kind == bothBroke && evidence.IsClosed(h.Text(g.line).Reason)
-		}
-		oneWay := slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.kind != unheard || lost[facts.Link{Member: g.Peer, Peer: g.Member}] })
-		in.Probable, in.span = proofs < 2, facts.Span{From: in.Begin - 3*h.Timeout, To: in.End + h.Timeout}
-		clause := h.sides(&in, gaps)
-		in.Because = h.proofOf(gaps[max(first, 0)])
-		if len(oneWay) > 0 {
-			g := oneWay[0]
-			in.Cause, in.Because = NetworkOneWay, h.proofOf(g)
-			in.Probable = last(oneWay).From-g.From < 2*h.Timeout || !h.SameClock(g.Member, g.Peer)
-			clause = say.New("messages from %v to %v did not arrive, but those in the other direction did", g.Member, g.Peer)
-			if in.Member, in.involved = g.Peer, nil; !h.leads(g.Member, g.From+2*h.Timeout) && in.Probable {
-				in.Member = g.Member
-			} else if h.Is(g.proof, evidence.IgnoredVote) {
-				in.Cause = Lease
-			}
-		}
-		in.Explanation = explainCut(&in, first >= 0)
-		if h.healed(gaps) {
-			in.status = over
-		} else {
-			in.End, in.span.To = 0, in.span.To+aftermath
-		}
-		in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)))
-		h.name(&in, clause)
-		all = append(all, in)
 	}
 	return all
+}
+
+// showsCut reports whether gaps show more than one silent receiver, which can as well have stood still.
+func (h *history) showsCut(gaps []gap) bool {
+	return slices.ContainsFunc(gaps, func(g gap) bool {
+		keptLeading := g.From-gaps[0].From > h.LongestTimeout() && h.leads(g.Peer, g.From)
+		return g.awake || g.Peer != gaps[0].Peer || keptLeading
+	})
+}
+
+// minProofs is the number of gaps that make a cut certain. A single message can get lost in a healthy network.
+const minProofs = 2
+
+func (h *history) describeCut(gaps []gap) Incident {
+	in := Incident{Cause: NetworkCut, Begin: gaps[0].From, weight: warning, affected: h.everyone()}
+	proofs := 0
+	for _, g := range gaps {
+		in.End = max(in.End, g.To)
+		if g.awake && g.kind != unheard && h.SameClock(g.Member, g.Peer) {
+			proofs++
+		}
+	}
+	in.Probable, in.span = proofs < minProofs, facts.Span{From: in.Begin - h.ElectionTime(), To: in.End + h.Timeout}
+	clause := h.sides(&in, gaps)
+	awake := slices.IndexFunc(gaps, func(g gap) bool { return g.awake })
+	in.Because = h.proofOf(gaps[max(awake, 0)])
+	if oneWay := h.oneWayGaps(gaps); len(oneWay) > 0 {
+		clause = h.describeOneWay(&in, oneWay)
+	}
+	in.Explanation = explainCut(&in, awake >= 0)
+	if h.healed(gaps) {
+		in.status = over
+	} else {
+		in.End, in.span.To = 0, in.span.To+aftermath
+	}
+	in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)))
+	h.name(&in, clause)
+	return in
+}
+
+// oneWayGaps returns the gaps in which a leader was not heard, and whose other direction lost nothing.
+func (h *history) oneWayGaps(gaps []gap) []gap {
+	lost := map[facts.Link]bool{}
+	for _, g := range gaps {
+		if g.kind == lostRequest || g.kind == bothBroke && evidence.IsClosed(h.Text(g.line).Reason) {
+			lost[g.Link] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return g.kind != unheard || lost[facts.Link{Member: g.Peer, Peer: g.Member}] })
+}
+
+// describeOneWay makes a cut one of a single direction, and returns its clause.
+func (h *history) describeOneWay(in *Incident, gaps []gap) *say.Text {
+	g := gaps[0]
+	repeats := last(gaps).From-g.From >= h.LongestTimeout() && h.SameClock(g.Member, g.Peer)
+	in.Cause, in.Probable, in.Because = NetworkOneWay, !repeats, h.proofOf(g)
+	in.Member, in.involved = g.Peer, nil
+	if !repeats && !h.leads(g.Member, g.From+h.LongestTimeout()) {
+		in.Member = g.Member // the others did not hear the leader either
+	} else if h.Is(g.proof, evidence.IgnoredVote) {
+		in.Cause = Lease
+	}
+	return say.New("messages from %v to %v did not arrive, but those in the other direction did", g.Member, g.Peer)
 }
 
 // explainCut returns the explanation of an incident that cuts has found. awake is set if lines prove that the members at
@@ -188,11 +114,11 @@ func (h *history) proofOf(g gap) []Reason {
 // candidate of that one found a leader.
 func (h *history) healed(gaps []gap) bool {
 	seen, from := map[facts.Link]bool{}, last(gaps).From
-	if leader, since := h.LeaderOf(h.LifeOf(last(gaps).line), facts.Forever); leader == 0 && since != facts.None && h.End-from < 2*h.Timeout {
+	if leader, since := h.LeaderOf(h.LifeOf(last(gaps).line), facts.Forever); leader == 0 && since != facts.None && h.End-from < h.LongestTimeout() {
 		return false
 	}
 	for _, g := range slices.Backward(gaps) {
-		if !seen[g.Link] && slices.ContainsFunc(h.During(h.LifeAt(g.Peer, g.To), max(from+1, g.To), max(from, g.To)+2*aftermath), func(i int) bool {
+		if !seen[g.Link] && slices.ContainsFunc(h.During(h.LifeAt(g.Peer, g.To), max(from+1, g.To), max(from, g.To)+maxQuiet), func(i int) bool {
 			return h.Lines[i].Peer == g.Member && (h.Is(i, evidence.StreamEstablished) || g.kind != bothBroke && h.Messages.Received[i] != nil)
 		}) {
 			return true
@@ -233,7 +159,9 @@ func (h *history) sides(in *Incident, gaps []gap) *say.Text {
 	}
 	// The members of which nothing is known could make the small side the larger one.
 	c := cmp.Or(h.LifeOf(gaps[0].line).History.Config(in.Begin), &view.Config{Voters: h.everyone()})
-	if c.Majority(func(id view.NodeID) bool { return slices.Contains(large, id) }) && len(small) < len(large) || len(everyone) == 2 && h.leads(large[0], in.End) && in.End-in.Begin > 3*h.Timeout {
+	hasQuorum := len(small) < len(large) && c.Majority(func(id view.NodeID) bool { return slices.Contains(large, id) })
+	keepsLeader := len(everyone) == 2 && h.leads(large[0], in.End) && in.End-in.Begin > h.ElectionTime()
+	if hasQuorum || keepsLeader {
 		in.Member, in.involved, in.deposes = small[0], small, nil
 	}
 	return say.New("the network was cut between %s on one side and %s on the other", say.Join(small, ", "), say.Join(large, ", "))
@@ -242,10 +170,11 @@ func (h *history) sides(in *Incident, gaps []gap) *say.Text {
 // isolatedMembers finds the members whose connections to several others timed out together. Without the logs of the
 // others, a fault of its own network is only probable.
 func isolatedMembers(h *history) (all []Incident) {
+	const together = 2 * facts.Second // the streams to all peers time out within one interval of their heartbeats
 	silent := slices.DeleteFunc(slices.Clone(h.Breaks), func(b *facts.Break) bool {
-		return b.How != facts.TimedOut || h.Absent(b.Peer, b.From, b.To) || h.Absent(b.Member, b.From-facts.Second, b.From)
+		return b.How != facts.TimedOut || h.Absent(b.Peer, b.From, b.To) || h.Absent(b.Member, b.From-facts.Moment, b.From)
 	})
-	for _, group := range facts.Episodes(silent, 2*facts.Second, func(b *facts.Break) (view.NodeID, facts.Span) { return b.Member, b.Span }) {
+	for _, group := range facts.Episodes(silent, together, func(b *facts.Break) (view.NodeID, facts.Span) { return b.Member, b.Span }) {
 		first, end := group[0], slices.MaxFunc(group, func(a, b *facts.Break) int { return cmp.Compare(a.To, b.To) })
 		peers := h.sorted(func(id view.NodeID) bool {
 			return slices.ContainsFunc(group, func(b *facts.Break) bool { return b.Peer == id })
@@ -272,12 +201,13 @@ func isolatedMembers(h *history) (all []Incident) {
 // ignoredCandidates finds the members that kept asking for votes while the others had a leader. It is probable that the
 // leader's messages did not reach them.
 func ignoredCandidates(h *history) (all []Incident) {
-	for _, lines := range facts.Episodes(h.All(evidence.IgnoredVote), 3*h.Timeout, func(i int) (view.NodeID, facts.Span) {
+	for _, lines := range facts.Episodes(h.All(evidence.IgnoredVote), h.ElectionTime(), func(i int) (view.NodeID, facts.Span) {
 		return h.Lines[i].Peer, facts.Span{From: h.Time(i), To: h.Time(i)}
 	}) {
 		first, end, id := lines[0], last(lines), h.Lines[lines[0]].Peer
 		leader, _ := h.LeaderOf(h.LifeOf(first), h.Time(first))
-		if h.Absent(cmp.Or(leader, h.Lines[first].Member), h.Time(first), h.Time(end)) || h.Time(end)-h.Latest(first) < 2*max(h.Timeout, facts.Second) {
+		oneElection := h.Time(end)-h.Latest(first) < 2*h.Noticeable()
+		if oneElection || h.Absent(cmp.Or(leader, h.Lines[first].Member), h.Time(first), h.Time(end)) {
 			continue
 		}
 		in := Incident{
@@ -295,12 +225,13 @@ func ignoredCandidates(h *history) (all []Incident) {
 // unheardFollowers finds the voters whose reads got no answer, although they heard their leader. If no log shows a slow
 // member, and the reads of the others did not wait, it is probable that their messages did not reach the leader.
 func unheardFollowers(h *history) (all []Incident) {
-	for _, lines := range h.episodes(h.All(evidence.SlowRead), 3*facts.Second) {
+	for _, lines := range h.episodes(h.All(evidence.SlowRead), readRetries) {
 		first, end, p := lines[0], last(lines), h.LifeOf(lines[0])
 		span := facts.Span{From: h.Time(first), To: h.Time(end)}
 		leader, since := h.LeaderOf(p, span.To+h.Timeout)
-		if span.Length() < 4*max(h.Timeout, facts.Second) || since > first || leader == p.Member || !h.Votes(p, span.From) ||
-			!h.leads(leader, span.To) || !h.present(p, h.LifeAt(leader, span.From), span) {
+		keptFollowing := since <= first && leader != p.Member && h.Votes(p, span.From)
+		leaderRan := h.leads(leader, span.To) && h.present(p, h.LifeAt(leader, span.From), span)
+		if span.Length() < h.twoElections() || !keptFollowing || !leaderRan {
 			continue
 		}
 		if slices.ContainsFunc(h.everyone(), func(id view.NodeID) bool {
@@ -323,7 +254,7 @@ func unheardFollowers(h *history) (all []Incident) {
 // unreachable finds the members that others could not reach. It claims no cause.
 func unreachable(h *history) (all []Incident) {
 	for _, o := range h.Outages {
-		if o.How == facts.Unanswered && o.Length() < facts.Second || h.Absent(o.Member, o.From-facts.Second, o.From) && o.Length() < facts.Second {
+		if o.Length() < facts.Moment && (o.How == facts.Unanswered || h.Absent(o.Member, o.From-facts.Moment, o.From)) {
 			continue
 		}
 		in := Incident{
@@ -333,7 +264,7 @@ func unreachable(h *history) (all []Incident) {
 			LookAt:      texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer)),
 		}
 		// A member that has stood still itself logs timeouts too, but only at the moment when it goes on.
-		in.Probable = o.How == facts.TimedOut && o.Length() < facts.Second
+		in.Probable = o.How == facts.TimedOut && o.Length() < facts.Moment
 		if o.How == facts.Unresolved {
 			in.Explanation = say.New("the host name in its peer URL has no address. In Kubernetes, a pod that does not run or is not ready has none")
 		} else if strings.Contains(h.Text(o.Line).Reason, "no route") {
@@ -346,8 +277,9 @@ func unreachable(h *history) (all []Incident) {
 		if o.Back != facts.None {
 			in.End, in.status = o.To, over
 		}
-		if (o.How == facts.Closed || o.How == facts.Refused || o.How == facts.Unanswered && o.Stream) && o.Length() < 2*aftermath {
-			in.weight = notice // a planned restart looks the same
+		likeRestart := o.How == facts.Closed || o.How == facts.Refused || o.How == facts.Unanswered && o.Stream
+		if likeRestart && o.Length() < maxQuiet {
+			in.weight = notice
 		}
 		h.name(&in, say.New("%v could not reach %v", o.Member, o.Peer))
 		all = append(all, in)

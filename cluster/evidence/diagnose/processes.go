@@ -11,8 +11,12 @@ import (
 	"raftviz/cluster/say"
 )
 
-// quickRestart is the longest time without a process that counts as a restart, and not as a stop.
-const quickRestart = 3 * facts.Second
+const (
+	// quickRestart is the longest time without a process that counts as a restart, and not as a stop.
+	quickRestart = 3 * facts.Second
+	// instantRestart is the same for a process that ended suddenly. No supervisor reacts to a crash so fast.
+	instantRestart = facts.Second / 4
+)
 
 // endedProcesses finds the processes that ended without an error. A stop is certain if the process logged it. A kill is
 // certain if systemd logged it, or if a stream broke in the middle where the log ends. Both are probable if only the
@@ -20,66 +24,110 @@ const quickRestart = 3 * facts.Second
 func endedProcesses(h *history) (all []Incident) {
 	mayBeRemoved := len(h.All(evidence.CutConfig)) > 0
 	for _, d := range h.Downs {
-		id, p, witness := d.Member, d.Life, &facts.Break{}
-		in := Incident{Member: id, Begin: d.From, status: ongoing, span: facts.Span{From: d.From - facts.Second, To: d.To}, affected: h.everyone()}
-		switch {
-		case p != nil && p.Ending() == facts.None && p.Next != nil && slices.Contains(p.Next.History.Restored, p.Next) && d.Length() < quickRestart:
-			continue // all members are ended for a restore
-		case p != nil && (p.Removed != facts.None || h.failureLine(p) != facts.None):
-			continue
-		case p != nil:
-			witness, in.span.From = cmp.Or(p.Witness, witness), min(in.span.From, p.To)
-		case d.Outage != nil:
-			witness = &d.Outage.Break
-		default:
+		if h.hasOtherCause(d) {
 			continue
 		}
-		if gone := h.removal(h.LifeOf(d.Line).History, id); d.To != facts.Forever {
-			in.End, in.status = d.To, over
-		} else if gone != facts.None {
-			in.End, in.status = max(h.Time(gone), in.Begin), over
-		} else if c := h.main.Config(facts.Forever); !d.Certain || mayBeRemoved || c != nil && !c.Has(id) {
-			in.status = unsettled
-		}
-		restarted := p != nil && p.Next != nil
-		if restarted && h.nextGood[p] == nil && p.Next.Removed == facts.None {
-			in.status = unsettled // all later starts failed
-		}
-		switch {
-		case p != nil && p.Stop != facts.None:
-			in.Cause = Stopped
-			in.Because = []Reason{{say.New("%v was asked to stop at %v", id, h.at(p.Stop)), h.source(p.Stop)}}
-		case p != nil && p.End != facts.None:
-			in.Cause, in.Because = Stopped, []Reason{h.quote(p.End)}
-			if status := h.Text(p.End).Reason; strings.HasPrefix(status, "9") || strings.HasPrefix(status, "137") {
-				in.Cause = Killed
-			}
-		case witness.How == facts.Aborted:
-			in.Cause, in.Probable, in.Because = Killed, !d.Certain, []Reason{h.broke(witness.Line)}
-		case witness.How == facts.Closed:
-			in.Cause, in.Probable, in.Because = Stopped, true, []Reason{h.broke(witness.Line)}
-		case restarted && p.Verbose && p.Ran && p.Next.Begun && h.Lines[p.Last()].File == h.Lines[p.Next.Lines[0]].File:
-			in.Cause, in.Probable = Killed, true // the file has no line about a stop
-		case restarted && p.Next.History == p.History:
-			in.Cause = Restarted
-		default:
+		in := h.howEnded(d)
+		if in.Cause == "" {
 			continue
 		}
+		in.Member, in.Begin, in.affected = d.Member, d.From, h.everyone()
+		in.span = facts.Span{From: d.From - facts.Moment, To: d.To}
+		in.End, in.status = h.endOf(d, mayBeRemoved)
 		sudden := in.Cause == Killed
-		if restarted {
-			start := p.Next.Lines[0]
-			in.Because = append(in.Because, Reason{say.New("a new process of %v started at %v", id, h.at(start)), h.source(start)})
-			if h.nextGood[p] == p.Next && p.Next.History == p.History && (witness.How == facts.Aborted && d.Length() < facts.Second/4 || !sudden && d.Length() < quickRestart) {
-				in.Cause, in.Probable = Restarted, false
-			}
-		}
-		if in.Cause == Restarted && !p.Verbose { // a log with only warnings lacks the first lines of a process
-			in.Probable = true
+		if p := d.Life; p != nil {
+			in.span.From = min(in.span.From, p.To)
+			h.addRestart(&in, d)
 		}
 		h.describeEnd(&in, sudden)
 		all = append(all, in)
 	}
 	return all
+}
+
+// hasOtherCause reports whether another rule explains a Down: a member that never started, a restore, a removal or a failure.
+func (h *history) hasOtherCause(d *facts.Down) bool {
+	p := d.Life
+	if p == nil {
+		return d.Outage == nil
+	}
+	restored := p.Next != nil && slices.Contains(p.Next.History.Restored, p.Next)
+	endedForRestore := restored && p.Ending() == facts.None && d.Length() < quickRestart
+	return endedForRestore || p.Removed != facts.None || h.failureLine(p) != facts.None
+}
+
+// witness returns the connection that shows the end of a process. It is the zero value for none.
+func witness(d *facts.Down) *facts.Break {
+	if d.Life == nil {
+		return &d.Outage.Break
+	}
+	return cmp.Or(d.Life.Witness, &facts.Break{})
+}
+
+// howEnded returns an incident with the cause of a Down and its evidence. The cause is "" if nothing shows one.
+func (h *history) howEnded(d *facts.Down) Incident {
+	switch p, w := d.Life, witness(d); {
+	case p != nil && p.Stop != facts.None:
+		return Incident{Cause: Stopped, Because: []Reason{{say.New("%v was asked to stop at %v", d.Member, h.at(p.Stop)), h.source(p.Stop)}}}
+	case p != nil && p.End != facts.None:
+		if status := h.Text(p.End).Reason; strings.HasPrefix(status, "9") || strings.HasPrefix(status, "137") { // SIGKILL
+			return Incident{Cause: Killed, Because: []Reason{h.quote(p.End)}}
+		}
+		return Incident{Cause: Stopped, Because: []Reason{h.quote(p.End)}}
+	case w.How == facts.Aborted:
+		return Incident{Cause: Killed, Probable: !d.Certain, Because: []Reason{h.broke(w.Line)}}
+	case w.How == facts.Closed:
+		return Incident{Cause: Stopped, Probable: true, Because: []Reason{h.broke(w.Line)}}
+	case p == nil || p.Next == nil:
+	case h.wouldShowStop(p):
+		return Incident{Cause: Killed, Probable: true}
+	case p.Next.History == p.History:
+		return Incident{Cause: Restarted}
+	}
+	return Incident{}
+}
+
+// wouldShowStop reports whether one file has all lines from a process to the start of the next one.
+func (h *history) wouldShowStop(p *facts.Life) bool {
+	return p.Verbose && p.Ran && p.Next.Begun && h.Lines[p.Last()].File == h.Lines[p.Next.Lines[0]].File
+}
+
+// endOf returns when a member was no longer missed, 0 for never, and whether that is known. mayBeRemoved is set if the
+// logs can lack a removal.
+func (h *history) endOf(d *facts.Down, mayBeRemoved bool) (end int64, s status) {
+	gone, c := h.removal(h.LifeOf(d.Line).History, d.Member), h.main.Config(facts.Forever)
+	switch {
+	case d.To != facts.Forever:
+		return d.To, over
+	case gone != facts.None:
+		return max(h.Time(gone), d.From), over
+	case !d.Certain || mayBeRemoved || c != nil && !c.Has(d.Member):
+		return 0, unsettled
+	}
+	return 0, ongoing
+}
+
+// addRestart adds the start of the next process, if a log has it. A quick start makes the incident a restart.
+func (h *history) addRestart(in *Incident, d *facts.Down) {
+	p := d.Life
+	if p.Next == nil {
+		return
+	}
+	if h.nextGood[p] == nil && p.Next.Removed == facts.None {
+		in.status = unsettled // all later starts failed
+	}
+	start := p.Next.Lines[0]
+	in.Because = append(in.Because, Reason{say.New("a new process of %v started at %v", d.Member, h.at(start)), h.source(start)})
+	quick := d.Length() < quickRestart
+	if in.Cause == Killed {
+		quick = witness(d).How == facts.Aborted && d.Length() < instantRestart
+	}
+	if quick && h.nextGood[p] == p.Next && p.Next.History == p.History {
+		in.Cause, in.Probable = Restarted, false
+	}
+	if in.Cause == Restarted && !p.Verbose { // a log with only warnings lacks the first lines of a process
+		in.Probable = true
+	}
 }
 
 func (h *history) describeEnd(in *Incident, sudden bool) {
@@ -108,7 +156,7 @@ func stalls(h *history) (all []Incident) {
 		id := s.Life.Member
 		in := Incident{
 			Cause: StalledProcess, Probable: !s.Certain, Member: id, Begin: s.From, End: s.To, weight: warning, status: over,
-			span: facts.Span{From: s.From - 2*h.Timeout, To: s.To + 2*h.Timeout}, affected: h.everyone(),
+			span: facts.Span{From: s.From - h.LongestTimeout(), To: s.To + h.LongestTimeout()}, affected: h.everyone(),
 			Explanation: say.New("a slow disk, a paused machine, or no processor time"),
 			LookAt:      texts(say.New("disk latency and processor time of %v's host at %v", id, h.clock(s.From))),
 		}
@@ -126,8 +174,9 @@ func stalls(h *history) (all []Incident) {
 			in.Because = append(in.Because, Reason{say.New("%v was so far behind that it needed a snapshot", id), h.source(i)})
 		}
 		h.name(&in, say.New("%v's process stood still for at least %v", id, rounded(s.Length()-h.Latest(s.Since)+h.Time(s.Since))))
-		if leader, _ := h.LeaderOf(s.Life, s.From); leader == id && h.Lines[s.Since].Member != id { // the others had waited for a timeout or more
-			h.name(&in, say.New("%v's process stood still for about %v", id, rounded(time.Duration(s.Length()+h.Timeout*4/3).Round(time.Second))))
+		if leader, _ := h.LeaderOf(s.Life, s.From); leader == id && h.Lines[s.Since].Member != id {
+			waited := h.Timeout * 4 / 3 // on average, the first of two followers gives up the leader after this time
+			h.name(&in, say.New("%v's process stood still for about %v", id, rounded(time.Duration(s.Length()+waited).Round(time.Second))))
 		}
 		all = append(all, in)
 	}

@@ -29,7 +29,7 @@ func (h *history) losses() (all []*loss) {
 	for _, s := range h.Searches {
 		l := &loss{s.Span, s.Life.Member, s.Line, true, s}
 		if s.Found == facts.None {
-			l.To = min(s.To+2*h.Timeout, h.End) // until its next election
+			l.To = min(s.To+h.LongestTimeout(), h.End) // until its next election
 		}
 		if !h.isStart(s) {
 			all = append(all, l)
@@ -60,12 +60,13 @@ func lostQuorums(h *history) (all []Incident) {
 	for _, group := range facts.Episodes(moments, h.Timeout/2, func(b *blockade) (*facts.History, facts.Span) { return b.search.Life.History, b.Span }) {
 		best, end := group[0], group[0].To
 		for _, b := range group {
-			if end = max(end, b.To); b.tooFew && !best.tooFew || b.tooFew == best.tooFew && b.certain && !best.certain {
+			end = max(end, b.To)
+			if b.saysMore(best) {
 				best = b
 			}
 		}
-		answered := slices.ContainsFunc(group, func(b *blockade) bool { return end-b.From > 2*h.Timeout && h.quorumAnswered(b) })
-		if best.tooFew || !answered && end-group[0].From > 4*max(h.Timeout, facts.Second) { // an election can need some rounds
+		answered := slices.ContainsFunc(group, func(b *blockade) bool { return end-b.From > h.LongestTimeout() && h.quorumAnswered(b) })
+		if best.tooFew || !answered && end-group[0].From > h.twoElections() {
 			all = append(all, h.describeBlockade(best, facts.Span{From: group[0].From, To: end}, last(group)))
 		}
 	}
@@ -80,6 +81,14 @@ type blockade struct {
 	losses map[view.NodeID]*loss
 	// tooFew is set if the members that ran were no quorum.
 	tooFew, certain bool
+}
+
+// saysMore reports whether a blockade is a better description of the same time than another one.
+func (b *blockade) saysMore(other *blockade) bool {
+	if b.tooFew != other.tooFew {
+		return b.tooFew
+	}
+	return b.certain && !other.certain
 }
 
 // ended reports whether one of the members found a leader.
@@ -102,13 +111,16 @@ func (h *history) quorumAnswered(b *blockade) bool {
 	})
 }
 
+// usualVoters is the size of most clusters. If the logs name fewer members, they probably lack some.
+const usualVoters = 3
+
 // blockadeAt returns the blockade at a line, nil if a quorum is possible.
 func (h *history) blockadeAt(losses *facts.Index[view.NodeID, *loss], line int) *blockade {
 	p, t := h.LifeOf(line), h.Time(line)
 	b := &blockade{Span: facts.Span{From: t, To: facts.Forever}, config: p.History.Config(t), losses: map[view.NodeID]*loss{}}
 	known := b.config != nil
 	if !known {
-		if b.config = (&view.Config{Voters: h.everyone()}); len(b.config.Voters) < 3 {
+		if b.config = (&view.Config{Voters: h.everyone()}); len(b.config.Voters) < usualVoters {
 			return nil
 		}
 	}
@@ -135,7 +147,7 @@ func (h *history) blockadeAt(losses *facts.Index[view.NodeID, *loss], line int) 
 func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockade) Incident {
 	in := Incident{
 		Cause: QuorumLost, Probable: !b.certain, Begin: span.From, weight: lasting, deposes: h.everyone(),
-		span:        facts.Span{From: span.From - 2*h.Timeout, To: span.To},
+		span:        facts.Span{From: span.From - h.LongestTimeout(), To: span.To},
 		Explanation: say.New("a leader needs the votes of a majority of the voters. Learners do not count"),
 	}
 	for _, id := range h.sorted(func(id view.NodeID) bool { return b.losses[id] != nil }) {

@@ -97,49 +97,64 @@ func splitBrains(h *history) (all []Incident) {
 		if r.History.Forced == facts.None || h.LifeOf(r.History.Forced) != h.LifeOf(r.Line) {
 			continue
 		}
-		begin := h.Time(r.Line)
 		for _, m := range h.Members {
-			p := h.LifeAt(m.ID, begin)
-			if later := h.LifeAt(m.ID, h.LifeOf(r.Line).To); later != nil && later.History == r.History.Parent {
-				p = later
+			if line, certain := h.ledOldCluster(m.ID, r); line != facts.None {
+				all = append(all, h.describeSplitBrain(r, line, certain))
+				break
 			}
-			lines := h.During(p, begin+2*h.Timeout, facts.Forever)
-			at := slices.IndexFunc(lines, func(i int) bool {
-				leader, _ := h.LeaderOf(p, h.Time(i)+h.Timeout)
-				return p.History == r.History.Parent && leader == m.ID && !p.EndsAt(i) && !h.Absent(r.Leader, h.Time(i), h.Time(i))
-			})
-			quiet := at < 0 && p != nil && p.History == r.History.Parent && h.leads(m.ID, begin) && !h.Absent(m.ID, begin, begin) && begin-p.To < 2*aftermath &&
-				h.ledWithout(p, r.Leader)
-			if quiet {
-				lines, at = p.Lines, len(p.Lines)-1
-			} else if at < 0 {
-				continue
-			}
-			in := Incident{
-				Cause: SplitBrain, Probable: quiet || !h.SameClock(m.ID, r.Leader), Member: r.Leader, Begin: begin, weight: grave,
-				Explanation: say.New("%v was started with --force-new-cluster while the others had a quorum. Both clusters accept writes, and raft cannot merge them", r.Leader),
-				Because: []Reason{
-					{say.New("%v was the leader at %v", r.Leader, h.at(r.Line)), h.source(r.Line)},
-					{say.New("%v was the leader at %v", m.ID, h.at(lines[at])), h.source(lines[at])},
-				},
-				Fix: texts(say.New("keep a copy of the data directories of all members"), say.New("send all clients to one of the clusters. Then compare the keys of both, and copy the missing writes")),
-			}
-			if p.Next == nil && h.LifeOf(r.Line).Next == nil && !h.Absent(m.ID, h.End, h.End) && !h.Absent(r.Leader, h.End, h.End) {
-				in.status = ongoing
-			}
-			in.Headline = in.hedged(say.New("split brain since %v: %v and %v lead two clusters with the same ID", h.clock(begin), r.Leader, m.ID))
-			all = append(all, in)
-			break
 		}
 	}
 	return all
+}
+
+// ledOldCluster returns a line that a member wrote as the leader of the old cluster during the forced leadership r, or
+// shortly before. It returns None if there is none.
+func (h *history) ledOldCluster(id view.NodeID, r *facts.Leadership) (line int, certain bool) {
+	begin := h.Time(r.Line)
+	p := h.LifeAt(id, h.LifeOf(r.Line).To)
+	if p == nil || p.History != r.History.Parent {
+		p = h.LifeAt(id, begin)
+	}
+	if p == nil || p.History != r.History.Parent {
+		return facts.None, false
+	}
+	for _, i := range h.During(p, begin+h.LongestTimeout(), facts.Forever) {
+		leader, _ := h.LeaderOf(p, h.Time(i)+h.Timeout)
+		if leader == id && !p.EndsAt(i) && !h.Absent(r.Leader, h.Time(i), h.Time(i)) {
+			return i, h.SameClock(id, r.Leader)
+		}
+	}
+	ledRecently := h.leads(id, begin) && !h.Absent(id, begin, begin) && begin-p.To < maxQuiet
+	if ledRecently && h.ledWithout(p, r.Leader) {
+		return p.Last(), false
+	}
+	return facts.None, false
+}
+
+func (h *history) describeSplitBrain(r *facts.Leadership, line int, certain bool) Incident {
+	old := h.LifeOf(line)
+	in := Incident{
+		Cause: SplitBrain, Probable: !certain, Member: r.Leader, Begin: h.Time(r.Line), weight: grave,
+		Explanation: say.New("%v was started with --force-new-cluster while the others had a quorum. Both clusters accept writes, and raft cannot merge them", r.Leader),
+		Because: []Reason{
+			{say.New("%v was the leader at %v", r.Leader, h.at(r.Line)), h.source(r.Line)},
+			{say.New("%v was the leader at %v", old.Member, h.at(line)), h.source(line)},
+		},
+		Fix: texts(say.New("keep a copy of the data directories of all members"), say.New("send all clients to one of the clusters. Then compare the keys of both, and copy the missing writes")),
+	}
+	stillRuns := func(p *facts.Life) bool { return p.Next == nil && !h.Absent(p.Member, h.End, h.End) }
+	if stillRuns(old) && stillRuns(h.LifeOf(r.Line)) {
+		in.status = ongoing
+	}
+	in.Headline = in.hedged(say.New("split brain since %v: %v and %v lead two clusters with the same ID", h.clock(in.Begin), r.Leader, old.Member))
+	return in
 }
 
 // ledWithout reports whether a leader was cut off from a member at the end of its log: the member looked for a leader in
 // vain meanwhile, or the last line is a timeout of the connection to it.
 func (h *history) ledWithout(leader *facts.Life, id view.NodeID) bool {
 	if h.SameClock(leader.Member, id) && slices.ContainsFunc(h.Searches, func(s *facts.Search) bool {
-		return s.Life.Member == id && s.Life.History == leader.History && s.Found == facts.None && s.From+2*h.Timeout < leader.To
+		return s.Life.Member == id && s.Life.History == leader.History && s.Found == facts.None && s.From+h.LongestTimeout() < leader.To
 	}) {
 		return true
 	}

@@ -3,7 +3,6 @@ package diagnose
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
@@ -16,7 +15,7 @@ func (h *history) measured(cause Cause, lines []int) (in Incident, worst int) {
 	first, end := lines[0], last(lines)
 	in = Incident{Cause: cause, Member: h.Lines[first].Member, Begin: h.Time(first), End: h.Time(end), weight: warning}
 	in.span = facts.Span{From: in.Begin - h.Lines[first].Took, To: h.Latest(end)}
-	if h.LifeAt(in.Member, facts.Forever).To > in.End+int64(time.Minute) {
+	if h.LifeAt(in.Member, facts.Forever).To > in.End+longQuiet {
 		in.status = over
 	}
 	return in, slices.MaxFunc(lines, func(a, b int) int { return cmp.Compare(h.Lines[a].Took, h.Lines[b].Took) })
@@ -32,7 +31,7 @@ func (h *history) keepMinor(in *Incident, lines []int) bool {
 // slowDisks finds slow writes of the WAL. They are certain, because etcd has measured them. But a single one can also
 // mean that the whole process was paused during the write.
 func slowDisks(h *history) (all []Incident) {
-	for _, lines := range h.episodes(h.All(evidence.SlowDisk), 2*aftermath) {
+	for _, lines := range h.episodes(h.All(evidence.SlowDisk), maxQuiet) {
 		in, worst := h.measured(SlowDisk, lines)
 		id := in.Member
 		in.affected = h.everyone()
@@ -50,11 +49,12 @@ func slowDisks(h *history) (all []Incident) {
 
 // lateHeartbeats finds leaders whose heartbeats were late by half an election timeout in all. A slow disk is probable.
 func lateHeartbeats(h *history) (all []Incident) {
-	for _, lines := range h.episodes(h.All(evidence.SlowHeartbeat), 2*aftermath) {
+	const severalBeats = 2 * facts.Moment // closer lines can be about the same heartbeat
+	for _, lines := range h.episodes(h.All(evidence.SlowHeartbeat), maxQuiet) {
 		in, worst := h.measured(SlowDisk, lines)
 		var total int64
 		for _, i := range lines {
-			if i == worst || in.End-in.Begin >= 2*facts.Second && h.Lines[i].Peer == h.Lines[worst].Peer { // each follower has its own line
+			if i == worst || in.End-in.Begin >= severalBeats && h.Lines[i].Peer == h.Lines[worst].Peer { // each follower has its own line
 				total += h.Lines[i].Took
 			}
 		}
@@ -73,10 +73,13 @@ func lateHeartbeats(h *history) (all []Incident) {
 
 // slowRequests finds requests that took very long, or long in many seconds. Healthy members have some slow ones too.
 func slowRequests(h *history) (all []Incident) {
-	const many = 10
-	for _, lines := range h.episodes(h.All(evidence.SlowApply), int64(time.Minute)) {
+	const (
+		many     = 10           // seconds with a slow request; a compaction or a large read causes fewer
+		veryLong = facts.Second // ten times etcd's limit for a warning
+	)
+	for _, lines := range h.episodes(h.All(evidence.SlowApply), longQuiet) {
 		in, worst := h.measured(SlowRequests, lines)
-		if len(lines) < many && h.Lines[worst].Took < facts.Second && !h.keepMinor(&in, lines) {
+		if len(lines) < many && h.Lines[worst].Took < veryLong && !h.keepMinor(&in, lines) {
 			continue
 		}
 		id, took := in.Member, rounded(h.Lines[worst].Took)
@@ -100,9 +103,9 @@ func (h *history) waited(lines []int) Reason {
 
 // slowReads finds linearizable reads that waited for their ReadIndex. One retry is normal when the leader changes.
 func slowReads(h *history) (all []Incident) {
-	for _, lines := range h.episodes(h.All(evidence.SlowRead, evidence.ReadTimedOut), 3*facts.Second) {
+	for _, lines := range h.episodes(h.All(evidence.SlowRead, evidence.ReadTimedOut), readRetries) {
 		in, _ := h.measured(SlowRequests, lines)
-		if in.End-in.Begin < 3*facts.Second && h.First(lines, evidence.ReadTimedOut) == facts.None && !h.keepMinor(&in, lines) {
+		if in.End-in.Begin < settling && h.First(lines, evidence.ReadTimedOut) == facts.None && !h.keepMinor(&in, lines) {
 			continue
 		}
 		in.Explanation = say.New("the leader confirms each linearizable read with a quorum. So there was no leader, a member was slow, or messages were lost")
@@ -116,11 +119,11 @@ func slowReads(h *history) (all []Incident) {
 
 // clocks finds clocks that differ. A delayed probe looks the same, so it is certain only if it lasts.
 func clocks(h *history) (all []Incident) {
-	for _, lines := range h.episodes(h.All(evidence.ClockDiffers), int64(time.Hour)) {
+	for _, lines := range h.episodes(h.All(evidence.ClockDiffers), sameMistake) {
 		in, worst := h.measured(ClockDiffers, lines)
 		l := &h.Lines[worst]
 		in.Member = l.Peer
-		in.Probable = in.End-in.Begin < int64(time.Minute) || l.Took-h.Lines[last(lines)].Took > facts.Second
+		in.Probable = in.End-in.Begin < longQuiet || l.Took-h.Lines[last(lines)].Took > facts.Moment
 		in.Headline = in.hedged(say.New("the clocks of %v and %v differ by %v", l.Member, l.Peer, rounded(l.Took)))
 		in.Explanation = say.New("raft does not need equal clocks, so this causes no election. But certificates can be refused, and logs are harder to read")
 		in.Because = []Reason{{say.New("%v received a time from %v that was %v old", l.Member, l.Peer, rounded(l.Took)), h.source(worst)}}
@@ -177,7 +180,7 @@ func (h *history) alarmStatus(a *facts.Alarm) status {
 		return over
 	case a.Defragmented != facts.None:
 		return unsettled
-	case h.End-h.Time(last(a.Lines)) < facts.Second, raised != facts.None && h.LifeOf(raised).Verbose && h.End-h.LifeOf(raised).To < facts.Second:
+	case h.End-h.Time(last(a.Lines)) < facts.Moment, raised != facts.None && h.LifeOf(raised).Verbose && h.End-h.LifeOf(raised).To < facts.Moment:
 		return ongoing
 	}
 	return unsettled

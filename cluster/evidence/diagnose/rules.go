@@ -29,6 +29,8 @@ const (
 // reads only facts, and never the findings of another rule.
 type rule struct {
 	find func(*history) []Incident
+	// needs has the facts that find reads, besides the lines, the lives and the histories.
+	needs facts.Set
 	// is says which symptom the findings are. Findings that are none are always reported.
 	is symptom
 	// explains says which symptoms of the same members at the same time are folded into a finding.
@@ -39,33 +41,33 @@ type rule struct {
 var rules = []rule{
 	{find: restores, explains: absence},
 	{find: differentSnapshots},
-	{find: forcedClusters, explains: absence | lostMessages},
-	{find: splitBrains},
-	{find: failedProcesses, explains: absence},
+	{find: forcedClusters, needs: facts.Stalls, explains: absence | lostMessages},
+	{find: splitBrains, needs: facts.Leaders | facts.Breaks | facts.Stalls},
+	{find: failedProcesses, needs: facts.Configs | facts.Breaks, explains: absence},
 	{find: knownErrors},
 	{find: slowStarts, explains: absence &^ lostLeader},
-	{find: removedMembers, explains: absence | lostMessages | handover},
-	{find: membershipChanges, explains: lostLeader | unanswered},
-	{find: endedProcesses, explains: absence | handover},
+	{find: removedMembers, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages | handover},
+	{find: membershipChanges, needs: facts.Configs, explains: lostLeader | unanswered},
+	{find: endedProcesses, needs: facts.Configs | facts.Downs, explains: absence | handover},
 	{find: mixedClusters, explains: leaderless | unanswered | lostMessages},
 	{find: certificates, explains: leaderless | unanswered | lostMessages},
-	{find: alarms},
-	{find: transfers, is: handover, explains: lostLeader},
-	{find: higherTerms, explains: lostLeader | leaderless},
+	{find: alarms, needs: facts.Alarms},
+	{find: transfers, needs: facts.Leaders, is: handover, explains: lostLeader},
+	{find: higherTerms, needs: facts.Leaders | facts.Stalls, explains: lostLeader | leaderless},
 	{find: slowDisks, explains: absence | silence},
-	{find: stalls, is: silence, explains: absence},
-	{find: missingMembers, explains: unanswered},
-	{find: lostQuorums, explains: lostLeader | leaderless | delays},
-	{find: splitVotes, explains: leaderless | delays},
-	{find: cuts, is: lostMessages, explains: absence},
-	{find: isolatedMembers, is: unanswered, explains: absence},
-	{find: ignoredCandidates, is: unanswered, explains: unanswered},
-	{find: unheardFollowers, is: lostMessages | unanswered, explains: unanswered | delays},
+	{find: stalls, needs: facts.Leaders | facts.Stalls, is: silence, explains: absence},
+	{find: missingMembers, needs: facts.Configs | facts.Downs, explains: unanswered},
+	{find: lostQuorums, needs: facts.Leaders | facts.Downs | facts.Stalls, explains: lostLeader | leaderless | delays},
+	{find: splitVotes, needs: facts.Configs | facts.Leaders, explains: leaderless | delays},
+	{find: cuts, needs: facts.Traffic | facts.Breaks | facts.Stalls, is: lostMessages, explains: absence},
+	{find: isolatedMembers, needs: facts.Breaks | facts.Stalls, is: unanswered, explains: absence},
+	{find: ignoredCandidates, needs: facts.Leaders | facts.Stalls, is: unanswered, explains: unanswered},
+	{find: unheardFollowers, needs: facts.Leaders | facts.Stalls, is: lostMessages | unanswered, explains: unanswered | delays},
 	{find: lateHeartbeats, is: delays, explains: lostLeader | delays},
-	{find: lostLeaders, is: lostLeader, explains: leaderless | delays},
-	{find: searches, is: leaderless, explains: delays},
-	{find: unpublished, is: leaderless},
-	{find: unreachable, is: unanswered},
+	{find: lostLeaders, needs: facts.Leaders | facts.Breaks, is: lostLeader, explains: leaderless | delays},
+	{find: searches, needs: facts.Leaders | facts.Breaks, is: leaderless, explains: delays},
+	{find: unpublished, needs: facts.Leaders, is: leaderless},
+	{find: unreachable, needs: facts.Breaks | facts.Stalls, is: unanswered},
 	{find: slowRequests, is: delays, explains: slowRead},
 	{find: slowReads, is: delays | slowRead},
 	{find: clocks, is: delays},
@@ -75,7 +77,7 @@ var rules = []rule{
 var dataRules = []func(*history) []Incident{damagedData, differentData, differentDatabases, storedAlarms, neverStarted, campaignedAlone}
 
 // applyRules returns the findings of all rules, without those that others explain.
-func (h *history) applyRules() (all []Incident) {
+func (h *history) applyRules() []Incident {
 	var kept []*Incident
 	found := make([]facts.Index[view.NodeID, *Incident], len(rules))
 	for n, r := range rules {
@@ -96,7 +98,11 @@ func (h *history) applyRules() (all []Incident) {
 	for _, in := range kept {
 		h.addLeader(in)
 	}
-	all = say.Each(kept, func(in *Incident) Incident { return *in })
+	return h.applyDataRules(say.Each(kept, func(in *Incident) Incident { return *in }))
+}
+
+// applyDataRules adds the findings in the data directories. One that the logs show too only adds its evidence.
+func (h *history) applyDataRules(all []Incident) []Incident {
 	for _, find := range dataRules {
 		for _, in := range find(h) {
 			same := slices.IndexFunc(all, func(other Incident) bool {
@@ -119,14 +125,7 @@ func causeOf(in *Incident, is symptom, found []facts.Index[view.NodeID, *Inciden
 			continue
 		}
 		for _, cause := range found[n].During(in.Member, in.span.From, in.span.To) {
-			direct := slices.Contains(cause.blamed(), in.Member)
-			switch {
-			case is == lostLeader && !direct && !slices.Contains(cause.deposes, in.Member):
-			case is&(unanswered|handover|silence|lostMessages) != 0 && !direct && rules[n].explains&lostMessages == 0 && !cause.isOfNetwork():
-			case is != lostLeader && (in.span.From < cause.span.From-aftermath || in.span.To > cause.span.To+aftermath):
-				// A short fault does not explain a long symptom.
-			case cause.Probable && !in.Probable && is&(lostMessages|silence) != 0:
-			default:
+			if rules[n].reaches(cause, in.Member, is) && cause.suffices(in, is) {
 				return cause
 			}
 		}
@@ -134,8 +133,25 @@ func causeOf(in *Incident, is symptom, found []facts.Index[view.NodeID, *Inciden
 	return nil
 }
 
-// aftermath is the time by which a symptom can be logged earlier or later than its cause: etcd's timeout of a request.
-const aftermath = 7 * facts.Second
+// reaches reports whether a finding of the rule can cause a symptom of a member.
+func (r *rule) reaches(cause *Incident, id view.NodeID, is symptom) bool {
+	switch {
+	case slices.Contains(cause.blamed(), id):
+		return true
+	case is == lostLeader:
+		return slices.Contains(cause.deposes, id)
+	case is&(unanswered|handover|silence|lostMessages) != 0: // the fault of one member does not silence another
+		return r.explains&lostMessages != 0 || cause.isOfNetwork()
+	}
+	return true
+}
+
+// suffices reports whether a finding is long and certain enough to explain a symptom.
+func (in *Incident) suffices(other *Incident, is symptom) bool {
+	covers := other.span.From >= in.span.From-aftermath && other.span.To <= in.span.To+aftermath
+	weaker := in.Probable && !other.Probable && is&(lostMessages|silence) != 0
+	return (covers || is == lostLeader) && !weaker
+}
 
 func (in *Incident) isOfNetwork() bool {
 	return in.Cause == NetworkCut || in.Cause == NetworkOneWay || in.Cause == Lease

@@ -2,7 +2,6 @@ package diagnose
 
 import (
 	"slices"
-	"time"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
@@ -49,9 +48,12 @@ type activeAlarm struct {
 	Probable bool   `json:"probable"`
 }
 
+// stateNeeds has the facts that stateAtEnd reads.
+const stateNeeds = facts.Configs | facts.Leaders | facts.Breaks | facts.Downs | facts.Alarms
+
 // Ended returns the members whose processes had ended at the end of the logs.
 func Ended(e *evidence.Evidence) (ids []view.NodeID) {
-	for _, m := range historyOf(e).stateAtEnd().members {
+	for _, m := range historyOf(e, stateNeeds).stateAtEnd().members {
 		if m.state == down || m.state == removed {
 			ids = append(ids, m.id)
 		}
@@ -64,19 +66,13 @@ func (h *history) stateAtEnd() state {
 	if len(h.Lines) == 0 {
 		return s
 	}
-	downs, outages := map[view.NodeID]*facts.Down{}, map[view.NodeID]*facts.Outage{}
-	for _, d := range h.Downs {
-		if d.To == facts.Forever && (d.Life != nil || d.Outage != nil && d.Outage.WasRefused || d.Outage != nil && d.Outage.How > facts.Refused) {
-			downs[d.Member] = d
-		}
-	}
+	config, outages := h.main.Config(facts.Forever), map[view.NodeID]*facts.Outage{}
 	for _, o := range h.Outages {
 		outages[o.Peer] = o
 	}
-	config := h.main.Config(facts.Forever)
+	downs := h.lastingDowns()
 	for _, m := range h.Members {
-		p := h.LifeAt(m.ID, facts.Forever)
-		if config != nil && config.Has(m.ID) || p != nil && p.Successor == nil || p == nil && config == nil {
+		if h.isListed(m.ID, config) {
 			one := h.stateOf(m.ID, downs[m.ID], outages[m.ID])
 			one.learner = config != nil && slices.Contains(config.Learners, m.ID)
 			s.members = append(s.members, one)
@@ -91,6 +87,29 @@ func (h *history) stateAtEnd() state {
 	return s
 }
 
+// lastingDowns returns the processes that ended and did not come back.
+func (h *history) lastingDowns() map[view.NodeID]*facts.Down {
+	downs := map[view.NodeID]*facts.Down{}
+	for _, d := range h.Downs {
+		seenEnding := d.Outage != nil && (d.Outage.WasRefused || d.Outage.How > facts.Refused)
+		if d.To == facts.Forever && (d.Life != nil || seenEnding) {
+			downs[d.Member] = d
+		}
+	}
+	return downs
+}
+
+// isListed reports whether the state has a member: one of the cluster, or one with a log that no other has replaced.
+func (h *history) isListed(id view.NodeID, config *view.Config) bool {
+	if config != nil && config.Has(id) {
+		return true
+	}
+	if p := h.LifeAt(id, facts.Forever); p != nil {
+		return p.Successor == nil
+	}
+	return config == nil
+}
+
 // stateOf returns the state of a member. d is the Down that lasts, and o the last Outage. Both can be nil.
 func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) memberState {
 	m, p := memberState{id: id, state: unknown}, h.LifeAt(id, facts.Forever)
@@ -101,59 +120,117 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 	switch {
 	case h.removal(history, id) != facts.None:
 		m.state = removed
-	case d != nil && !d.Certain && o != nil && h.End-o.To > aftermath && o.Blind:
-	case d != nil && d.Outage != nil && d.Outage.Listens:
 	case d != nil:
-		m.state, m.probable = down, !d.Certain || p != nil && (p.Stop != facts.None && p.End == facts.None && p.Witness == nil || h.heardLater(p))
+		m.state, m.probable = h.stateAfter(d, o)
 	case p != nil && p.Successor != nil:
-	case o != nil && o.Back == facts.None && (p == nil || p.To < o.From):
-	case p == nil || p.Ending() != facts.None || p.Witness != nil:
-		if at := h.Contact(id); at != facts.None && !slices.ContainsFunc(h.BreaksTo(id, h.Time(at), facts.Forever), func(b *facts.Break) bool { return b.Back == facts.None }) {
+	case o != nil && o.Back == facts.None && (p == nil || p.To < o.From): // it has not answered since its last line
+	case p == nil || p.Ending() != facts.None || p.Witness != nil: // no log has its last process
+		if h.answers(id) {
 			m.state, m.probable = running, true
 		}
 	case history != h.main && !h.twoHistoriesRun:
-	case p.Begun && !p.Ran && p.Verbose || h.failureLine(p) != facts.None:
-		m.state = starting
-	case p.Ran || h.First(p.Lines, evidence.PeerUnreachable, evidence.SlowDisk) != facts.None:
-		m.state, m.probable, m.apart = running, h.End-p.To > int64(time.Minute), history != h.main
+	default:
+		m.state = h.stateIn(p)
+		if m.state == running {
+			m.probable, m.apart = h.End-p.To > longQuiet, history != h.main
+		}
 	}
 	return m
+}
+
+// stateAfter returns the state of a member whose process has ended. o is its last Outage, or nil.
+func (h *history) stateAfter(d *facts.Down, o *facts.Outage) (state string, probable bool) {
+	complaintsEnded := o != nil && o.Blind && h.End-o.To > aftermath
+	somethingListens := d.Outage != nil && d.Outage.Listens
+	if !d.Certain && complaintsEnded || somethingListens {
+		return unknown, false
+	}
+	p := d.Life
+	if p == nil {
+		return down, !d.Certain
+	}
+	onlyAskedToStop := p.Stop != facts.None && p.End == facts.None && p.Witness == nil
+	return down, !d.Certain || onlyAskedToStop || h.heardLater(p)
+}
+
+// stateIn returns the state of a process that has not ended.
+func (h *history) stateIn(p *facts.Life) string {
+	switch {
+	case p.Begun && !p.Ran && p.Verbose, h.failureLine(p) != facts.None:
+		return starting
+	case p.Ran, h.First(p.Lines, evidence.PeerUnreachable, evidence.SlowDisk) != facts.None:
+		return running
+	}
+	return unknown
+}
+
+// answers reports whether the others heard from a member, and have not lost it since.
+func (h *history) answers(id view.NodeID) bool {
+	at := h.Contact(id)
+	return at != facts.None && !slices.ContainsFunc(h.BreaksTo(id, h.Time(at), facts.Forever), func(b *facts.Break) bool { return b.Back == facts.None })
+}
+
+// poll has what the members say about the leader at the ends of their logs.
+type poll struct {
+	states map[view.NodeID]memberState
+	// follows has the leader of each member whose log says it. It is 0 for a member that knows none.
+	follows map[view.NodeID]view.NodeID
+	// leader is the one with the highest term. It is 0 if that member does not run, or names another leader.
+	leader view.NodeID
+	term   uint64
+}
+
+func (h *history) pollOf(members []memberState) poll {
+	o := poll{states: map[view.NodeID]memberState{}, follows: map[view.NodeID]view.NodeID{}}
+	for _, m := range members {
+		o.states[m.id] = m
+		p := h.LifeAt(m.id, facts.Forever)
+		takesPart := m.state == running && !m.apart
+		if p == nil || !takesPart || !p.Verbose || p.Ending() != facts.None {
+			continue
+		}
+		leader, line := h.LeaderOf(p, facts.Forever)
+		if line == facts.None {
+			continue
+		}
+		o.follows[m.id] = leader
+		if leader != 0 && h.Lines[line].Term > o.term {
+			o.leader, o.term = leader, h.Lines[line].Term
+		}
+	}
+	if own, ok := o.follows[o.leader]; ok && own != o.leader || o.states[o.leader].state != running {
+		o.leader, o.term = 0, 0
+	}
+	return o
+}
+
+// mayFollow reports whether nothing says that a member is down or knows no leader.
+func (o *poll) mayFollow(id view.NodeID) bool {
+	leader, known := o.follows[id]
+	return o.states[id].state != down && (!known || leader != 0)
 }
 
 // findQuorum sets the leader and the quorum. A quorum is certain if the logs of a majority name the same leader at
 // their ends, and no connection between them is broken.
 func (h *history) findQuorum(s *state, config *view.Config, outages map[view.NodeID]*facts.Outage) {
-	states, follows := map[view.NodeID]memberState{}, map[view.NodeID]view.NodeID{}
-	for _, m := range s.members {
-		p := h.LifeAt(m.id, facts.Forever)
-		if states[m.id] = m; p == nil || m.state != running || m.apart || !p.Verbose || p.Ending() != facts.None {
-			continue
-		}
-		if leader, line := h.LeaderOf(p, facts.Forever); line != facts.None {
-			if follows[m.id] = leader; leader != 0 && h.Lines[line].Term > s.term {
-				s.leader, s.term = leader, h.Lines[line].Term
-			}
-		}
-	}
-	if own, ok := follows[s.leader]; ok && own != s.leader || states[s.leader].state != running {
-		s.leader, s.term = 0, 0
-	}
-	possible := func(doubt bool) bool {
-		return config == nil || config.Majority(func(id view.NodeID) bool {
-			leader, known := follows[id]
-			return states[id].state != down && (!known || leader != 0) || doubt && (states[id].probable || known && h.End-states[id].time > 3*h.Timeout)
-		})
-	}
+	o := h.pollOf(s.members)
 	switch {
-	case !possible(false):
-		s.quorum, s.probable, s.leader, s.term = no, possible(true), 0, 0
-	case s.leader != 0:
-		s.quorum = yes
-		// A member that still looks for a leader can know more than the silent log of the leader.
-		doubted := slices.ContainsFunc(h.Searches, func(o *facts.Search) bool { return o.Found == facts.None && o.To > states[s.leader].time })
-		s.probable = doubted || config == nil || follows[s.leader] == 0 || !config.Majority(func(id view.NodeID) bool {
-			return follows[id] == s.leader && !states[id].probable && (outages[id] == nil || outages[id].Back != facts.None)
+	case config != nil && !config.Majority(o.mayFollow):
+		s.quorum = no
+		s.probable = config.Majority(func(id view.NodeID) bool {
+			_, known := o.follows[id]
+			outdated := known && h.End-o.states[id].time > h.ElectionTime()
+			return o.mayFollow(id) || o.states[id].probable || outdated
 		})
+	case o.leader != 0:
+		s.quorum, s.leader, s.term = yes, o.leader, o.term
+		// A member that still looks for a leader can know more than the silent log of the leader.
+		doubted := slices.ContainsFunc(h.Searches, func(x *facts.Search) bool { return x.Found == facts.None && x.To > o.states[o.leader].time })
+		confirms := func(id view.NodeID) bool {
+			connected := outages[id] == nil || outages[id].Back != facts.None
+			return o.follows[id] == o.leader && !o.states[id].probable && connected
+		}
+		s.probable = doubted || config == nil || o.follows[o.leader] == 0 || !config.Majority(confirms)
 	}
 }
 

@@ -3,7 +3,6 @@ package diagnose
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
@@ -16,7 +15,7 @@ func certificates(h *history) (all []Incident) {
 	failed := slices.DeleteFunc(h.All(evidence.RejectedConnection, evidence.PeerUnreachable, evidence.PeerInactive, evidence.UnknownError), func(i int) bool {
 		return !isTLS(h.Text(i).Reason) || h.Is(i, evidence.UnknownError) && h.LifeOf(i).Fatal != facts.None
 	})
-	for _, lines := range h.episodes(failed, int64(time.Hour)) {
+	for _, lines := range h.episodes(failed, sameMistake) {
 		// One side logs the error (x509), and the other side often only "bad certificate".
 		exact := slices.IndexFunc(lines, func(i int) bool { return strings.Contains(h.Text(i).Reason, "x509: ") })
 		line := lines[max(exact, 0)]

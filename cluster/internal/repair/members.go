@@ -10,11 +10,42 @@ import (
 // Check sets a.Refused if etcd refuses a change of the members (mayAddMember, mayRemoveMember and mayPromoteMember in
 // etcdserver/server.go). etcd counts a connection only after 5 s. The plan waits for this, so the lab need not.
 func (r *Rehearsal) Check(a *Action) {
-	via := a.Before.Node(a.Via)
-	voters, id := via.Config.Voters, a.Member
-	learner := slices.Contains(via.Config.Learners, id)
+	a.Refused = invalid(a)
+	if a.Refused == nil && !r.NoStrictCheck {
+		a.Refused, a.Doubt = r.strictCheck(a)
+	}
+}
+
+func (a *Action) adds() bool { return a.Kind == Add || a.Kind == AddLearner }
+
+// readyPercent is the part of the leader's log that a learner needs for its promotion (isLearnerReady).
+const readyPercent = 90
+
+// invalid says why etcd refuses a change even without its strict check, nil if it does not.
+func invalid(a *Action) *say.Text {
+	via, id := a.Before.Node(a.Via), a.Member
+	inSync := func(p view.Progress) bool { return p.ID == id && 100*p.Match >= readyPercent*via.Log.Last() }
+	switch {
+	case a.adds() && via.Config.Has(id):
+		return say.New("%v is a member already", id)
+	case !a.adds() && !via.Config.Has(id):
+		return say.New("%v is not a member", id)
+	case a.Kind == AddLearner && len(via.Config.Learners) > 0:
+		return say.New("etcd allows only one learner by default (too many learner members in cluster)")
+	case a.Kind == Promote && !slices.ContainsFunc(via.Progress, inSync):
+		return say.New("etcd promotes only a learner that is in sync with the leader")
+	}
+	return nil
+}
+
+// strictCheck says why etcd fears for the quorum after a change, or why only some releases do. Both can be nil.
+func (r *Rehearsal) strictCheck(a *Action) (refused, doubt *say.Text) {
+	config, id := a.Before.Node(a.Via).Config, a.Member
+	if a.Kind == Remove && slices.Contains(config.Learners, id) || a.adds() && len(config.Voters) == 1 {
+		return nil, nil
+	}
 	connected := func(id view.NodeID) bool { return Connected(a.Before, a.Via, id) }
-	others := slices.DeleteFunc(slices.Clone(voters), func(v view.NodeID) bool { return v == id })
+	others := slices.DeleteFunc(slices.Clone(config.Voters), func(v view.NodeID) bool { return v == id })
 	started, active, after := count(others, r.started), count(others, connected), len(others)+1
 	switch a.Kind {
 	case Remove:
@@ -22,28 +53,19 @@ func (r *Rehearsal) Check(a *Action) {
 	case Promote:
 		started++
 	}
-	adds, quorum := a.Kind == Add || a.Kind == AddLearner, after/2+1
-	switch {
-	case adds && via.Config.Has(id):
-		a.Refused = say.New("%v is a member already", id)
-	case !adds && !via.Config.Has(id):
-		a.Refused = say.New("%v is not a member", id)
-	case a.Kind == AddLearner && len(via.Config.Learners) > 0:
-		a.Refused = say.New("etcd allows only one learner by default (too many learner members in cluster)")
-	case a.Kind == Promote && !slices.ContainsFunc(via.Progress, func(p view.Progress) bool { return p.ID == id && 10*p.Match >= 9*via.Log.Last() }):
-		a.Refused = say.New("etcd promotes only a learner that is in sync with the leader")
-	case r.NoStrictCheck, a.Kind == Remove && learner, adds && len(voters) == 1:
+	switch quorum := after/2 + 1; {
 	case a.Kind != AddLearner && started < quorum:
-		a.Refused = say.New("etcd answers \"not enough started members\": %d voters have ever started, and the change needs %d", started, quorum)
+		return say.New("etcd answers \"not enough started members\": %d voters have ever started, and the change needs %d", started, quorum), nil
 	case a.Kind == Promote, a.Kind == Remove && !connected(id):
 	case active < quorum:
-		a.Refused = say.New("etcd answers \"unhealthy cluster\": the change needs %d connected voters besides %v, and has %d", quorum, id, active)
-	case adds && active < len(voters):
-		a.Doubt = say.New("older patch releases of etcd refuse to add %v while any voter is down", id)
+		return say.New("etcd answers \"unhealthy cluster\": the change needs %d connected voters besides %v, and has %d", quorum, id, active), nil
+	case a.adds() && active < len(config.Voters):
+		return nil, say.New("older patch releases of etcd refuse to add %v while any voter is down", id)
 	}
+	return nil, nil
 }
 
-// Applied notes that a change of a member has led to a configuration. r can be nil.
+// Applied notes that a change of a member has led to a configuration.
 func (r *Rehearsal) Applied(id view.NodeID, now *view.Config, step int) {
 	for _, a := range r.Actions {
 		if a.Member == id && a.Applied == 0 && now.Has(id) == (a.Kind != Remove) && slices.Contains(now.Learners, id) == (a.Kind == AddLearner) {

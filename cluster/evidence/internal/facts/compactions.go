@@ -29,8 +29,8 @@ func (f *Facts) compactions() (all []*compaction) {
 			first[e] = i
 		}
 		c := &compaction{Line: i, First: first[e]}
-		c.Late = f.began(i)-f.Latest(c.First) > Second && f.SameClock(p.Member, f.Lines[c.First].Member)
-		if before := last[p]; before != nil && max(delay(c)-delay(before), delay(before)-delay(c)) < Second {
+		c.Late = f.began(i)-f.Latest(c.First) > Moment && f.SameClock(p.Member, f.Lines[c.First].Member)
+		if before := last[p]; before != nil && max(delay(c)-delay(before), delay(before)-delay(c)) < Moment {
 			c.Late, before.Late = false, false // a clock that was set shows as the same delay each time
 		}
 		last[p], all = c, append(all, c)

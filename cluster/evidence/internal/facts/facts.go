@@ -1,6 +1,6 @@
 // Package facts derives what the logs of a cluster show: the lives of the processes, the configurations, the leaders,
 // the messages, the broken connections and the alarms. It names no causes and has no sentences. The report and the
-// screen read the same facts.
+// screen read the same facts. detectors.go lists the detectors, and each has a file of its own.
 //
 // A line is its index in Evidence.Lines, or None. Times and durations are nanoseconds, corrected for clocks that differ.
 package facts
@@ -58,24 +58,6 @@ type Facts struct {
 	clock map[view.NodeID]view.NodeID
 }
 
-// Of derives the facts.
-func Of(e *evidence.Evidence) *Facts {
-	f := &Facts{Evidence: e, Timeout: Second}
-	f.index()
-	f.findLives()
-	f.estimateTimeout()
-	f.findHistories()
-	f.findConfigs()
-	f.findLeaders()
-	f.findMessages()
-	f.compareClocks()
-	f.findBreaks()
-	f.findDowns()
-	f.findStalls()
-	f.findAlarms()
-	return f
-}
-
 func (f *Facts) index() {
 	ahead, last := map[view.NodeID]int64{}, map[view.NodeID]int64{}
 	for _, m := range f.Members {
@@ -102,21 +84,6 @@ func (f *Facts) index() {
 			f.End = max(f.End, file.Last-ahead[file.Member])
 		}
 	}
-}
-
-// estimateTimeout estimates a timeout that no line has. A candidate repeats its election after one to two timeouts.
-func (f *Facts) estimateTimeout() {
-	shortest, repeats, began := Forever, 0, map[*Life]int{}
-	for _, i := range f.All(evidence.StartedElection, evidence.BecameFollower, evidence.BecameLeader) {
-		if before, ok := began[f.LifeOf(i)]; ok && f.Is(i, evidence.StartedElection) && f.Is(before, evidence.StartedElection) {
-			shortest, repeats = min(shortest, f.Latest(i)-f.Time(before)), repeats+1
-		}
-		began[f.LifeOf(i)] = i
-	}
-	if !f.timeoutKnown && repeats > 2 && shortest > 3*Second && shortest < 20*Second {
-		f.Timeout = shortest * 3 / 4
-	}
-	f.timeoutKnown = f.timeoutKnown || shortest <= 2*f.Timeout
 }
 
 // Time returns the time of a line, 0 if it has none.
@@ -148,38 +115,3 @@ func (f *Facts) Is(line int, kinds ...evidence.Kind) bool {
 func (f *Facts) Text(line int) *evidence.Text { return cmp.Or(f.Lines[line].Text, &noText) }
 
 var noText evidence.Text
-
-// compareClocks finds the members that logged the same event at the same time: a message or a new connection.
-func (f *Facts) compareClocks() {
-	f.clock = map[view.NodeID]view.NodeID{}
-	for id := range f.lives {
-		f.clock[id] = id
-	}
-	compare := func(first, second int) {
-		a, b := f.clock[f.Lines[first].Member], f.clock[f.Lines[second].Member]
-		if a == b || f.Time(first) == 0 || f.Time(second)-f.Time(first) > Second/5 {
-			return
-		}
-		for id := range f.clock {
-			if f.clock[id] == a {
-				f.clock[id] = b
-			}
-		}
-	}
-	for _, r := range f.Messages.Requests {
-		if r.Read != None && f.isVote(r.Sent) { // a MsgPreVote is repeated, so it can fit by chance
-			compare(r.Sent, r.Read)
-		}
-	}
-	opened := map[Link]int{}
-	for _, i := range f.All(evidence.StreamEstablished) {
-		l := &f.Lines[i]
-		if other, ok := opened[Link{l.Peer, l.Member}]; ok {
-			compare(other, i)
-		}
-		opened[Link{l.Member, l.Peer}] = i
-	}
-}
-
-// SameClock reports whether the logs prove that the times of two members can be compared.
-func (f *Facts) SameClock(a, b view.NodeID) bool { return f.clock[a] == f.clock[b] }

@@ -83,43 +83,57 @@ func (f *Facts) isRestored(p *Life) bool {
 	return true
 }
 
+// maxReplay is the time after its start in which a process applies old entries, if no line ends the start.
+const maxReplay = 10 * Second
+
 // replays reports whether a line can be about an old entry that a starting process applies again.
 func (f *Facts) replays(line int) bool {
 	p := f.LifeOf(line)
 	if p.Published != None {
 		return line < p.Published
 	}
-	return p.Begun && f.Time(line)-p.From < 10*Second
+	return p.Begun && f.Time(line)-p.From < maxReplay
 }
 
+// findConfigs gives each history the configurations that its processes have after their start.
 func (f *Facts) findConfigs() {
 	own := map[*Life]*view.Config{}
 	for _, i := range f.All(evidence.Created, evidence.SwitchedConfig, evidence.CutConfig, evidence.AddedMember, evidence.RemovedMember, evidence.Named, evidence.StartedElection) {
-		l, p := &f.Lines[i], f.LifeOf(i)
-		h, c := p.History, own[p]
-		switch {
-		case l.Kind == evidence.SwitchedConfig:
-			c = f.Text(i).Config
-		case f.Is(i, evidence.CutConfig):
-			if c = nil; h.configs != nil && !f.replays(i) {
-				h.configs = append(h.configs, configFrom{f.Time(i), nil})
-			}
-		case l.Kind == evidence.Created:
-			c = cmp.Or(c, f.Text(i).Config, &view.Config{})
-		case l.Kind == evidence.StartedElection && c == nil && h.configs == nil:
-			c = f.asked(i)
-		case c != nil:
-			c = Changed(c, l)
-		}
+		p := f.LifeOf(i)
+		h, c := p.History, f.configAfter(own[p], i)
 		changed := c != own[p] && !f.replays(i)
-		switch own[p] = c; {
+		own[p] = c
+		switch {
+		case f.Is(i, evidence.CutConfig) && h.configs != nil && !f.replays(i):
+			h.configs = append(h.configs, configFrom{f.Time(i), nil})
 		case c == nil || len(c.Voters) == 0:
-		case h.configs == nil && (l.Kind == evidence.StartedElection || i == p.Published):
+		case h.configs == nil && (f.Is(i, evidence.StartedElection) || i == p.Published):
 			h.configs = []configFrom{{0, c}}
 		case changed || i == p.Published:
 			h.configs = append(h.configs, configFrom{f.Time(i), c})
 		}
 	}
+}
+
+// configAfter returns the configuration of a process after a line. c is the one before it. Both are nil if unknown.
+func (f *Facts) configAfter(c *view.Config, line int) *view.Config {
+	switch {
+	case f.Is(line, evidence.SwitchedConfig):
+		return f.Text(line).Config
+	case f.Is(line, evidence.CutConfig):
+		return nil
+	case f.Is(line, evidence.Created):
+		return cmp.Or(c, f.Text(line).Config, &view.Config{})
+	case c != nil:
+		return Changed(c, &f.Lines[line])
+	case f.Is(line, evidence.StartedElection) && f.LifeOf(line).History.configs == nil:
+		return f.asked(line)
+	}
+	return nil
+}
+
+// findChanges sets Added and Removed of each history. It returns the lines about changes that are not replayed.
+func (f *Facts) findChanges() (changes []int) {
 	promoted := map[view.NodeID]int{}
 	for _, i := range f.All(evidence.AddedMember, evidence.RemovedMember, evidence.Promoted) {
 		l, seen := &f.Lines[i], promoted
@@ -130,11 +144,13 @@ func (f *Facts) findConfigs() {
 			seen = f.LifeOf(i).History.Removed
 		}
 		if _, again := seen[l.Peer]; !again && l.Peer != 0 {
-			if seen[l.Peer] = i; !f.replays(i) {
-				f.Changes = append(f.Changes, i)
+			seen[l.Peer] = i
+			if !f.replays(i) {
+				changes = append(changes, i)
 			}
 		}
 	}
+	return changes
 }
 
 // asked returns the voters of an election, because a candidate asks all of them. It is nil if the log may lack some.

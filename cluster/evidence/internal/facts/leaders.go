@@ -39,7 +39,8 @@ type Search struct {
 func (f *Facts) LeaderOf(p *Life, t int64) (leader view.NodeID, line int) {
 	n := sort.Search(len(p.views), func(i int) bool { return f.Time(p.views[i]) > t })
 	if n == 0 { // the log begins later than the election, but may say whom the process lost
-		if i := f.First(p.views[:min(len(p.views), 3)], evidence.LostLeader, evidence.ChangedLeader, evidence.ElectedLeader); i != None && !p.Begun {
+		const linesOfALoss = 3 // a timeout or a higher term, a step down, and the line that names the leader
+		if i := f.First(p.views[:min(len(p.views), linesOfALoss)], evidence.LostLeader, evidence.ChangedLeader, evidence.ElectedLeader); i != None && !p.Begun {
 			return f.formerLeader(i), None
 		}
 		return 0, None
@@ -69,72 +70,116 @@ func (f *Facts) formerLeader(line int) view.NodeID {
 	return 0
 }
 
-func (f *Facts) findLeaders() {
-	type key struct {
-		history *History
-		leader  view.NodeID
-		term    uint64
-	}
-	known := map[key]*Leadership{}
-	leadership := func(leader view.NodeID, term uint64, line int) *Leadership {
-		k := key{f.LifeOf(line).History, leader, term}
-		if known[k] == nil || term == 0 {
-			known[k] = &Leadership{History: k.history, Leader: leader, Term: term, Line: line, Resigned: None, Lost: None}
-			f.Leaders = append(f.Leaders, known[k])
-		}
-		return known[k]
-	}
-	follows, searches, reasons := map[*Life]*Leadership{}, map[*Life]*Search{}, map[*Life]int{}
-	for _, i := range f.All(evidence.BecameLeader, evidence.ElectedLeader, evidence.ChangedLeader, evidence.LostLeader, evidence.SteppedDown, evidence.StartedElection,
-		evidence.HigherTerm, evidence.NoLeader, evidence.DroppedProposal) {
-		l, p := &f.Lines[i], f.LifeOf(i)
-		if f.Is(i, evidence.NoLeader, evidence.DroppedProposal) && (follows[p] != nil || p.Begun) {
-			continue // other lines say more
-		}
-		p.views = append(p.views, i)
-		s := searches[p]
-		if f.Is(i, evidence.HigherTerm, evidence.SteppedDown, evidence.StartedElection) {
-			reasons[p] = i
-		}
-		if f.newLeader(i) == 0 && !p.EndsAt(i) && (s == nil || l.Kind == evidence.SteppedDown) {
-			s = &Search{Span: Span{f.Time(i), f.Time(i)}, Life: p, Lost: follows[p], Line: i, Found: None}
-			searches[p], f.Searches = s, append(f.Searches, s)
-		}
-		if former := f.formerLeader(i); former != 0 {
-			why, ok := reasons[p]
-			if !ok {
-				why = i
-			}
-			if r := follows[p]; r == nil || r.Leader != former || l.Kind == evidence.SteppedDown && r.Resigned != None {
-				follows[p] = leadership(former, f.termLeft(why), why)
-			}
-			if r := follows[p]; former == l.Member && r.Resigned == None {
-				r.Resigned, r.Lost = why, why
-			}
-			if s != nil {
-				s.Lost = follows[p]
-			}
-		}
-		if s != nil && !p.EndsAt(i) {
-			if s.To = f.Time(i); l.Kind == evidence.StartedElection {
-				s.Elections = append(s.Elections, i)
-			}
-		}
-		if leader := f.newLeader(i); leader != 0 {
-			follows[p] = leadership(leader, l.Term, i)
-			if delete(searches, p); s != nil {
-				s.Found = i
-			}
-			delete(reasons, p)
-		}
-	}
-	f.linkLeaders()
+// leaderFinder follows what each process knows about its leader.
+type leaderFinder struct {
+	*Facts
+	leaders  []*Leadership
+	searches []*Search
+	byTerm   map[termOf]*Leadership
+	beliefs  map[*Life]*belief
 }
+
+type termOf struct {
+	history *History
+	leader  view.NodeID
+	term    uint64
+}
+
+// belief is what a process knows about its leader.
+type belief struct {
+	// follows is the last leadership that it knew, and search is set while it knows none. Both can be nil.
+	follows *Leadership
+	search  *Search
+	// doubt is the last line since then that can make it give up the leader, or None.
+	doubt int
+}
+
+// findLeaders returns the leaderships and the searches in the order of their first lines.
+func (f *Facts) findLeaders() ([]*Leadership, []*Search) {
+	x := leaderFinder{Facts: f, byTerm: map[termOf]*Leadership{}, beliefs: map[*Life]*belief{}}
+	for _, p := range f.Lives {
+		x.beliefs[p] = &belief{doubt: None}
+	}
+	for _, i := range f.All(evidence.BecameLeader, evidence.ElectedLeader, evidence.ChangedLeader, evidence.LostLeader, evidence.SteppedDown,
+		evidence.StartedElection, evidence.HigherTerm, evidence.NoLeader, evidence.DroppedProposal) {
+		x.read(i)
+	}
+	linkTerms(x.leaders)
+	for _, s := range x.searches {
+		if f.noticedFirst(s) {
+			s.Lost.Lost = s.Line
+		}
+	}
+	return x.leaders, x.searches
+}
+
+func (x *leaderFinder) read(line int) {
+	p := x.LifeOf(line)
+	b := x.beliefs[p]
+	if x.Is(line, evidence.NoLeader, evidence.DroppedProposal) && (b.follows != nil || p.Begun) {
+		return // other lines say more
+	}
+	p.views = append(p.views, line)
+	if x.Is(line, evidence.HigherTerm, evidence.SteppedDown, evidence.StartedElection) {
+		b.doubt = line
+	}
+	leader := x.newLeader(line)
+	if leader == 0 && !p.EndsAt(line) && (b.search == nil || x.Is(line, evidence.SteppedDown)) {
+		b.search = &Search{Span: Span{x.Time(line), x.Time(line)}, Life: p, Lost: b.follows, Line: line, Found: None}
+		x.searches = append(x.searches, b.search)
+	}
+	if former := x.formerLeader(line); former != 0 {
+		x.lose(b, former, line)
+	}
+	if s := b.search; s != nil && !p.EndsAt(line) {
+		s.To = x.Time(line)
+		if x.Is(line, evidence.StartedElection) {
+			s.Elections = append(s.Elections, line)
+		}
+	}
+	if leader != 0 {
+		if b.search != nil {
+			b.search.Found = line
+		}
+		*b = belief{follows: x.leadership(leader, x.Lines[line].Term, line), doubt: None}
+	}
+}
+
+// lose reads a line in which a process gives up a leader.
+func (x *leaderFinder) lose(b *belief, former view.NodeID, line int) {
+	why := line
+	if b.doubt != None {
+		why = b.doubt
+	}
+	known := b.follows != nil && b.follows.Leader == former
+	if !known || x.Is(line, evidence.SteppedDown) && b.follows.Resigned != None { // the log lacks the election
+		b.follows = x.leadership(former, x.termLeft(why), why)
+	}
+	if r := b.follows; former == x.Lines[line].Member && r.Resigned == None {
+		r.Resigned, r.Lost = why, why
+	}
+	if b.search != nil {
+		b.search.Lost = b.follows
+	}
+}
+
+// leadership returns the leadership that a line names, and adds it if it is new.
+func (x *leaderFinder) leadership(leader view.NodeID, term uint64, line int) *Leadership {
+	k := termOf{x.LifeOf(line).History, leader, term}
+	if x.byTerm[k] == nil || term == 0 {
+		x.byTerm[k] = &Leadership{History: k.history, Leader: leader, Term: term, Line: line, Resigned: None, Lost: None}
+		x.leaders = append(x.leaders, x.byTerm[k])
+	}
+	return x.byTerm[k]
+}
+
+// sameStep is the time within which raft writes the lines about one change of its state.
+const sameStep = Second / 10
 
 // termLeft returns the term of the leader that a member lost because of a line, 0 if it is unknown.
 func (f *Facts) termLeft(why int) uint64 {
 	if f.Is(why, evidence.SteppedDown) {
-		why = f.First(f.During(f.LifeOf(why), f.Time(why), f.Latest(why)+Second/10), evidence.BecameFollower, evidence.LostLeader)
+		why = f.First(f.During(f.LifeOf(why), f.Time(why), f.Latest(why)+sameStep), evidence.BecameFollower, evidence.LostLeader)
 	} else if !f.Is(why, evidence.HigherTerm, evidence.StartedElection) {
 		return 0
 	}
@@ -144,9 +189,9 @@ func (f *Facts) termLeft(why int) uint64 {
 	return f.Lines[why].Term
 }
 
-// linkLeaders sets Next and Lost.
-func (f *Facts) linkLeaders() {
-	byTerm, last := slices.Clone(f.Leaders), map[*History]*Leadership{}
+// linkTerms sets Next. A leadership is lost when the next one begins, or earlier.
+func linkTerms(leaders []*Leadership) {
+	byTerm, last := slices.Clone(leaders), map[*History]*Leadership{}
 	sort.SliceStable(byTerm, func(a, b int) bool { return byTerm[a].Term < byTerm[b].Term })
 	for _, r := range byTerm {
 		if before := last[r.History]; before != nil && before.Term != 0 && before.Term < r.Term {
@@ -156,44 +201,16 @@ func (f *Facts) linkLeaders() {
 		}
 		last[r.History] = r
 	}
-	for _, s := range f.Searches {
-		// A member that lost the leader much earlier than the others was alone with this.
-		if r := s.Lost; r != nil && r.Next != nil && s.Line < r.Lost && s.Found >= r.Next.Line && f.Time(r.Next.Line)-s.From < 3*f.Timeout && (r.Resigned == None || r.Resigned > r.Next.Line) {
-			r.Lost = s.Line
-		}
-	}
 }
 
-// Alarm is a time in which an alarm of etcd was active.
-type Alarm struct {
-	// Name is NOSPACE or CORRUPT.
-	Name string
-	// Lines show that it was active.
-	Lines []int
-	// Disarmed is the line that ended it, or None. etcd 3.6 and later have no such line. Defragmented is a line about
-	// a defragmentation after the last of Lines, or None.
-	Disarmed, Defragmented int
-}
-
-func (f *Facts) findAlarms() {
-	last := map[string]*Alarm{}
-	for _, i := range f.All(evidence.AlarmRaised, evidence.NoSpace, evidence.AlarmActive, evidence.HashDiffers, evidence.AlarmDisarmed, evidence.Defragmented) {
-		name := "NOSPACE"
-		if f.Is(i, evidence.HashDiffers) || f.Text(i).Reason == "CORRUPT" {
-			name = "CORRUPT"
-		}
-		switch a := last[name]; {
-		case !f.Is(i, evidence.AlarmDisarmed, evidence.Defragmented):
-			if a == nil || a.Disarmed != None && f.Time(i)-f.Time(a.Disarmed) > Second {
-				a = &Alarm{Name: name}
-				last[name], f.Alarms = a, append(f.Alarms, a)
-			}
-			a.Lines, a.Disarmed, a.Defragmented = append(a.Lines, i), None, None
-		case a == nil || a.Disarmed != None:
-		case f.Is(i, evidence.AlarmDisarmed):
-			a.Disarmed = i
-		default:
-			a.Defragmented = i
-		}
+// noticedFirst reports whether a search is the first sign of the end of a leadership. A member that lost the leader much
+// earlier than the others was alone with this.
+func (f *Facts) noticedFirst(s *Search) bool {
+	r := s.Lost
+	if r == nil || r.Next == nil || s.Line >= r.Lost {
+		return false
 	}
+	ledToElection := s.Found >= r.Next.Line && f.Time(r.Next.Line)-s.From < f.ElectionTime()
+	resignedBefore := r.Resigned != None && r.Resigned <= r.Next.Line
+	return ledToElection && !resignedBefore
 }

@@ -1,7 +1,6 @@
 package facts
 
 import (
-	"slices"
 	"strings"
 
 	"raftviz/cluster/evidence"
@@ -41,14 +40,13 @@ type Break struct {
 
 // Lasting reports whether the break is more than a new connection, as a member makes it after a snapshot.
 func (b *Break) Lasting() bool {
-	return b.Back == None && (!b.Blind || b.How != Closed && b.How != Unanswered || b.WasRefused) || b.Length() > Second
+	if b.Length() > Moment {
+		return true
+	}
+	harmless := (b.How == Closed || b.How == Unanswered) && !b.WasRefused
+	mayBeBack := b.Back != None || b.Blind && harmless
+	return !mayBeBack
 }
-
-// Outage sums up the overlapping breaks of all connections to one member.
-type Outage struct{ Break }
-
-// proberDelay is the time for which rafthttp's prober can still report the result of an old probe.
-const proberDelay = 5 * Second
 
 func (f *Facts) how(line int) How {
 	reason := f.Text(line).Reason
@@ -76,78 +74,122 @@ func (f *Facts) BreaksTo(id view.NodeID, from, to int64) []*Break {
 	return f.breaks.During(id, from, to)
 }
 
-func (f *Facts) findBreaks() {
-	open, worked := map[Link]*Break{}, map[Link]int64{}
-	f.contact = map[view.NodeID]int{}
+// findContacts returns the last line in which another member heard from each member, plus one.
+func (f *Facts) findContacts() map[view.NodeID]int {
+	last := map[view.NodeID]int{}
 	for i := range f.Lines {
-		l, t := &f.Lines[i], f.Time(i)
-		link := Link{l.Member, l.Peer}
-		b := open[link]
-		if b != nil && (l.Kind == evidence.WrongCluster || l.Kind == evidence.PeerUnreachable && t-b.From > Second/2 && f.how(i) == Refused && !strings.Contains(f.Text(i).Reason, "refused")) {
-			b.Listens = true
-		}
-		if l.Kind == evidence.StreamEstablished || f.Messages.Received[i] != nil {
-			if f.contact[l.Peer] = i + 1; b != nil && (l.Kind == evidence.StreamEstablished || !b.Stream) {
-				if b.Back = i; b.Stream && f.LifeOf(b.Line) == f.LifeOf(i) {
-					b.To = t
-				}
-				delete(open, link)
-			}
-			if l.Kind == evidence.StreamEstablished {
-				worked[link] = t
-			}
-		}
-		if !f.Is(i, evidence.StreamLost, evidence.PeerInactive, evidence.PeerUnreachable, evidence.DroppedMessage) || l.Peer == 0 || l.Peer == l.Member ||
-			f.LifeOf(i).EndsAt(i) || f.LifeOf(i).Removed != None && f.Time(f.LifeOf(i).Removed)-t < 2*Second || strings.Contains(f.Text(i).Reason, "context canceled") {
-			continue
-		}
-		if at, ok := f.LifeOf(i).History.Removed[l.Peer]; ok && f.Time(at) <= t+Second {
-			continue
-		}
-		if b == nil || f.LifeOf(b.Line) != f.LifeOf(i) || (!b.Stream || b.Blind) && t-b.To > 2*proberDelay {
-			if at, ok := worked[link]; ok && t-at < proberDelay && l.Kind != evidence.StreamLost && (f.how(i) != Unanswered || t-at < Second) {
-				continue
-			}
-			b = &Break{Span: Span{t, t}, Link: link, First: i, Line: i, Back: None, Blind: !f.LifeOf(i).Verbose}
-			open[link], f.Breaks = b, append(f.Breaks, b)
-		}
-		if how := f.how(i); how > b.How && b.How != Closed {
-			b.How, b.Line = how, i
-		}
-		b.To, b.Stream = t, b.Stream || l.Kind == evidence.StreamLost
-		b.WasRefused = b.WasRefused || strings.Contains(f.Text(i).Reason, "refused")
-	}
-	var lasting []*Break
-	for _, b := range f.Breaks {
-		if f.breaks.Add(b.Peer, b.Span, b); b.Lasting() && !f.awaitsStart(b) && (b.How != Unanswered || b.Stream || b.Length() > Second) || b.How == Aborted && b.WasRefused {
-			lasting = append(lasting, b)
+		if f.isContact(i) {
+			last[f.Lines[i].Peer] = i + 1
 		}
 	}
-	for _, group := range Episodes(lasting, Second/2, func(b *Break) (view.NodeID, Span) { return b.Peer, b.Span }) {
-		o := &Outage{*group[0]}
-		for _, b := range group {
-			if b.How > o.How {
-				o.How, o.Line, o.Member = b.How, b.Line, b.Member
-			}
-			o.Listens = o.Listens || b.Listens
-			o.To, o.Back, o.WasRefused = max(o.To, b.To), max(o.Back, b.Back), o.WasRefused || b.WasRefused
-		}
-		if last := f.Contact(o.Peer); o.Back == None && o.How >= Refused && last != None && f.Time(last) > o.To {
-			o.Back = last
-		}
-		if slices.ContainsFunc(group, func(b *Break) bool {
-			return b.Back == None && b.Stream && !b.Blind && f.LifeOf(b.Line).To > o.To+Second
-		}) && o.How <= TimedOut {
-			o.Back = None // one member still has no connection
-		}
-		f.Outages = append(f.Outages, o)
-	}
+	return last
 }
 
-// awaitsStart reports whether a member only waited for a peer that started a little later.
-func (f *Facts) awaitsStart(b *Break) bool {
-	p := f.LifeOf(b.Line)
-	added, ok := p.History.Added[b.Peer]
-	isNew := ok && !f.replays(added) && b.From-f.Time(added) < 2*proberDelay
-	return !b.Stream && (isNew || b.Back != None && f.Is(b.Back, evidence.StreamEstablished) && p.Begun && b.To-p.From < 3*proberDelay)
+// isContact reports whether a line shows that its writer heard from its peer.
+func (f *Facts) isContact(line int) bool {
+	return f.Lines[line].Kind == evidence.StreamEstablished || f.Messages.Received[line] != nil
+}
+
+// isComplaint reports whether a line shows that its writer could not reach its peer, and should have.
+func (f *Facts) isComplaint(line int) bool {
+	l, p, t := &f.Lines[line], f.LifeOf(line), f.Time(line)
+	if !f.Is(line, evidence.StreamLost, evidence.PeerInactive, evidence.PeerUnreachable, evidence.DroppedMessage) {
+		return false
+	}
+	if l.Peer == 0 || l.Peer == l.Member {
+		return false
+	}
+	writerEnds := p.EndsAt(line) || p.Removed != None && f.Time(p.Removed)-t < Shutdown
+	writerClosed := strings.Contains(f.Text(line).Reason, "context canceled")
+	removal, removed := p.History.Removed[l.Peer]
+	peerLeft := removed && f.Time(removal) <= t+Moment
+	return !writerEnds && !writerClosed && !peerLeft
+}
+
+// breakFinder follows the connections through the lines.
+type breakFinder struct {
+	*Facts
+	found []*Break
+	// open has the breaks that have not ended, and established the time of the newest stream.
+	open        map[Link]*Break
+	established map[Link]int64
+}
+
+// findBreaks returns the breaks in the order of their first lines.
+func (f *Facts) findBreaks() []*Break {
+	x := breakFinder{Facts: f, open: map[Link]*Break{}, established: map[Link]int64{}}
+	for i := range f.Lines {
+		link := Link{f.Lines[i].Member, f.Lines[i].Peer}
+		if b := x.open[link]; b != nil && f.showsListener(b, i) {
+			b.Listens = true
+		}
+		if f.isContact(i) {
+			x.addContact(link, i)
+		} else if f.isComplaint(i) {
+			x.addComplaint(link, i)
+		}
+	}
+	return x.found
+}
+
+// showsListener reports whether a line shows that something accepted a new connection during a break.
+func (f *Facts) showsListener(b *Break, line int) bool {
+	if !f.Is(line, evidence.PeerUnreachable) {
+		return f.Is(line, evidence.WrongCluster)
+	}
+	isNew := f.Time(line)-b.From > jitter
+	return isNew && f.how(line) == Refused && !strings.Contains(f.Text(line).Reason, "refused")
+}
+
+// addContact ends the open break. Only a new stream ends the loss of a stream, because votes can take another way.
+func (x *breakFinder) addContact(link Link, line int) {
+	isStream := x.Is(line, evidence.StreamEstablished)
+	if isStream {
+		x.established[link] = x.Time(line)
+	}
+	b := x.open[link]
+	if b == nil || b.Stream && !isStream {
+		return
+	}
+	b.Back = line
+	if b.Stream && x.LifeOf(b.Line) == x.LifeOf(line) {
+		b.To = x.Time(line)
+	}
+	delete(x.open, link)
+}
+
+// addComplaint begins a break, or makes the open one longer.
+func (x *breakFinder) addComplaint(link Link, line int) {
+	b, t := x.open[link], x.Time(line)
+	if b == nil || !x.continues(b, line) {
+		if x.isStale(link, line) {
+			return
+		}
+		b = &Break{Span: Span{t, t}, Link: link, First: line, Line: line, Back: None, Blind: !x.LifeOf(line).Verbose}
+		x.open[link], x.found = b, append(x.found, b)
+	}
+	if how := x.how(line); how > b.How && b.How != Closed {
+		b.How, b.Line = how, line
+	}
+	b.To = t
+	b.Stream = b.Stream || x.Is(line, evidence.StreamLost)
+	b.WasRefused = b.WasRefused || strings.Contains(x.Text(line).Reason, "refused")
+}
+
+// continues reports whether a complaint belongs to an open break.
+func (f *Facts) continues(b *Break, line int) bool {
+	endWouldShow := b.Stream && !b.Blind
+	return f.LifeOf(b.Line) == f.LifeOf(line) && (endWouldShow || f.Time(line)-b.To <= twoProbes)
+}
+
+// isStale reports whether a complaint can be about the time before the newest stream.
+func (x *breakFinder) isStale(link Link, line int) bool {
+	at, ok := x.established[link]
+	if !ok || x.Is(line, evidence.StreamLost) {
+		return false
+	}
+	if x.how(line) == Unanswered { // not the result of a probe
+		return x.Time(line)-at < Moment
+	}
+	return x.Time(line)-at < proberDelay
 }

@@ -117,23 +117,38 @@ func (f *Facts) findLives() {
 		p.stages, p.Begun = p.stages|1<<stage, p.Begun || stage > 0
 		f.addToLife(p, i)
 	}
+	for _, p := range f.Lives {
+		f.extendToFile(p)
+	}
+	f.findSuccessors()
+}
+
+// extendToFile adds the time of the lines that were not kept to the first and the last process of a member.
+func (f *Facts) extendToFile(p *Life) {
+	first, last := &f.Lines[p.Lines[0]], &f.Lines[p.Last()]
+	if file := f.Files[first.File]; p.Previous == nil && !p.Begun && file.Member == p.Member && file.First != 0 {
+		p.From -= max(first.Time-file.First, 0)
+	}
+	if file := f.Files[last.File]; p.Next == nil && p.End == None && file.Member == p.Member {
+		p.To += max(file.Last-last.Time, 0)
+	}
+}
+
+// findSuccessors finds the processes that start under the name of an earlier member, or in the file of one without a name.
+func (f *Facts) findSuccessors() {
 	names, named, inFile := f.Names(), map[string]*Life{}, map[int32]*Life{}
 	for _, p := range f.Lives {
-		first, last := &f.Lines[p.Lines[0]], &f.Lines[p.Last()]
-		if file := f.Files[first.File]; p.Previous == nil && !p.Begun && file.Member == p.Member && file.First != 0 {
-			p.From -= max(first.Time-file.First, 0)
-		}
-		if file := f.Files[last.File]; p.Next == nil && p.End == None && file.Member == p.Member {
-			p.To += max(file.Last-last.Time, 0)
+		follows := func(old *Life) bool {
+			return old != nil && old.Next == nil && p.Begun && f.isBefore(old.Last(), p.Lines[0])
 		}
 		name := names[p.Member]
-		if old := named[name]; name != "" && old != nil && old.Next == nil && p.Begun && f.isBefore(old.Last(), p.Lines[0]) {
+		if old := named[name]; name != "" && follows(old) {
 			old.Successor = p
 		}
-		if old := inFile[first.File]; old != nil && old.Next == nil && names[old.Member] == "" && p.Previous == nil && p.Begun && f.isBefore(old.Last(), p.Lines[0]) {
+		if old := inFile[f.Lines[p.Lines[0]].File]; follows(old) && names[old.Member] == "" && p.Previous == nil {
 			old.Successor = p
 		}
-		named[name], inFile[last.File] = p, p
+		named[name], inFile[f.Lines[p.Last()].File] = p, p
 	}
 }
 
@@ -146,14 +161,16 @@ func (f *Facts) isBefore(a, b int) bool {
 func (f *Facts) isAfter(p *Life, line, stage int) bool {
 	switch {
 	case stage > 0:
-		// An export can change the order of the lines within a second.
-		return p.stages&(1<<stage) != 0 || p.stages > 1<<stage && f.Time(line)-p.To > Second || p.Ran || p.Ending() != None
+		repeats := p.stages&(1<<stage) != 0
+		goesBack := p.stages > 1<<stage && f.Time(line)-p.To > Moment // an export can change the order within a second
+		return repeats || goesBack || p.Ran || p.Ending() != None
 	case f.Is(line, evidence.Panicked, evidence.CommitLost):
 		// A start that fails closes the server first. A start with a wrong flag writes only its error.
-		return p.Fatal != None || f.Is(p.End, evidence.Exited) || f.Lines[line].Detail == evidence.BadFlags && (p.Ran || p.Ending() != None) ||
-			f.Is(p.Stop, evidence.Signal) && p.End != None
+		hasEnded := p.Fatal != None || f.Is(p.End, evidence.Exited) || f.Is(p.Stop, evidence.Signal) && p.End != None
+		hasReadFlags := p.Ran || p.Ending() != None
+		return hasEnded || f.Lines[line].Detail == evidence.BadFlags && hasReadFlags
 	}
-	return p.End != None && (f.Is(p.Last(), evidence.Exited) || f.Time(line)-f.Time(p.End) > 2*Second) && f.showsRunning(line)
+	return p.End != None && (f.Is(p.Last(), evidence.Exited) || f.Time(line)-f.Time(p.End) > Shutdown) && f.showsRunning(line)
 }
 
 // showsRunning reports whether only a running raft node writes a line.
@@ -193,95 +210,4 @@ func (f *Facts) addToLife(p *Life, i int) {
 	case evidence.Exited:
 		once(&p.End)
 	}
-}
-
-// Down is a time in which a member had no process that took part in the cluster.
-type Down struct {
-	Span
-	Member view.NodeID
-	// Line shows the beginning.
-	Line int
-	// Life is the process that ended. If no log has it, Outage is what the other members saw. If both are nil, the
-	// member was added, and nobody ever had a connection to it.
-	Life   *Life
-	Outage *Outage
-	// Certain is set if the member's own log, or its log and another one, prove the end of the process.
-	Certain bool
-}
-
-func (f *Facts) findDowns() {
-	for _, p := range f.Lives {
-		if d := f.downAfter(p); d != nil {
-			f.Downs = append(f.Downs, d)
-		}
-	}
-	for _, o := range f.Outages {
-		p := f.LifeAt(o.Peer, o.From)
-		if o.How >= Refused && (o.WasRefused || o.How == Closed || f.startsDuring(o)) && (p == nil || p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < o.From) {
-			d := &Down{Span: o.Span, Member: o.Peer, Line: o.Line, Outage: o}
-			if o.Back == None {
-				d.To = Forever
-			}
-			if lives := f.lives[o.Peer]; p == nil && lives != nil {
-				d.To = min(d.To, lives[0].From)
-			}
-			f.Downs = append(f.Downs, d)
-		}
-	}
-	for _, i := range f.Changes {
-		if id := f.Lines[i].Peer; f.Is(i, evidence.AddedMember) && f.Contact(id) == None && f.lives[id] == nil {
-			f.Downs = append(f.Downs, &Down{Span: Span{f.Time(i), Forever}, Member: id, Line: i})
-		}
-	}
-	for _, d := range f.Downs {
-		f.absent.Add(d.Member, d.Span, true)
-	}
-}
-
-// startsDuring reports whether the log of a member begins with a start that ends its outage.
-func (f *Facts) startsDuring(o *Outage) bool {
-	p := f.LifeAt(o.Peer, o.To)
-	return p != nil && p.Begun && p.From > o.From
-}
-
-// downAfter returns the time from the end of a process to the next one. It is nil if nothing shows an end.
-func (f *Facts) downAfter(p *Life) *Down {
-	d := &Down{Span: Span{p.To, Forever}, Member: p.Member, Life: p, Line: p.Ending(), Certain: true}
-	if d.Line != None {
-		d.From = f.Time(d.Line)
-	}
-	next := cmp.Or(p.Next, p.Successor)
-	if next != nil {
-		d.To = max(next.From, d.From)
-	}
-	refused := false
-	for _, b := range f.breaks.During(p.Member, d.From-Second/2, d.To) {
-		// A connection that worked again before the next start does not show the end.
-		if b.How >= Refused && f.Latest(b.Line) >= d.From-Second/2 && f.Time(b.Line) <= d.To+Second/2 && (next != nil && (b.Back == None || b.To >= d.To-Second) || next == nil && b.Lasting()) {
-			if refused = refused || b.WasRefused; p.Witness == nil || b.How > p.Witness.How && b.From-p.Witness.From < Second {
-				p.Witness = b
-			}
-		}
-	}
-	switch w := p.Witness; {
-	case d.Line != None:
-	case w != nil:
-		d.Line, d.From = w.Line, min(f.Time(w.Line), d.To)
-		d.Certain = f.SameClock(w.Member, p.Member) && (next != nil || refused)
-	case next != nil:
-		d.Line, d.From = next.Lines[0], d.To // the time of the end is unknown
-	default:
-		return nil
-	}
-	if last := f.Contact(p.Member); next == nil && p.Witness != nil && p.Witness.Back != None {
-		d.To, d.Certain = p.Witness.To, p.Ending() != None // the log of the next process is missing
-	} else if next == nil && p.Witness == nil && last != None && f.Time(last) > p.To+2*Second && f.SameClock(f.Lines[last].Member, p.Member) {
-		d.To = f.Time(last)
-	}
-	return d
-}
-
-// Absent reports whether a member was down, stood still or waited for its disk at some time between two times.
-func (f *Facts) Absent(id view.NodeID, from, to int64) bool {
-	return f.absent.During(id, from, to) != nil
 }

@@ -30,7 +30,7 @@ type Request struct{ Sent, Read int }
 
 // OnTime reports whether a request was read without a delay that matters.
 func (f *Facts) OnTime(r Request) bool {
-	return r.Read != None && f.Time(r.Read)-f.Latest(r.Sent) < max(f.Timeout, Second)/2
+	return r.Read != None && f.Time(r.Read)-f.Latest(r.Sent) < f.Noticeable()/2
 }
 
 func (f *Facts) isVote(line int) bool { return f.Lines[line].Message == raftpb.MsgVote }
@@ -50,7 +50,7 @@ type receiver struct {
 // findMessages finds the messages between the members. It goes through the lines backwards, so that it matches
 // each received message with the newest line that can have sent it. Messages with the same key arrive in the
 // order in which they were sent.
-func (f *Facts) findMessages() {
+func (f *Facts) findMessages() *Messages {
 	lines := f.Lines
 	p := &Messages{map[int][]*view.Message{}, map[int]*view.Message{}, map[*view.Message]bool{}, nil}
 	followUps := followUps(lines)
@@ -96,7 +96,7 @@ func (f *Facts) findMessages() {
 		}
 	}
 	slices.Reverse(p.Requests)
-	f.Messages = p
+	return p
 }
 
 // findReceiver returns the index of the receiver of a message, -1 if there is none. The receivers are in reverse

@@ -16,100 +16,200 @@ type Stall struct {
 	Late *Request
 	// Certain is set if Late exists, and the silence was too long for raft's timers.
 	Certain bool
+	// lost is the line about the lost leader whose election the process missed, if it missed one.
+	lost int
 }
 
-// catchUp is the time in which a process reads the messages that have waited for it.
-const catchUp = Second / 4
-
-func (f *Facts) findStalls() {
+// findStalls returns the stalls that the four detectors find, each once.
+func (f *Facts) findStalls() (all []*Stall) {
 	byWake := map[int]*Stall{}
-	// silent adds a stall if a process wrote nothing from a time until `least` after the line `since`.
-	silent := func(p *Life, from int64, since int, least int64) *Stall {
-		lines := f.During(p, from, Forever)
-		if len(lines) == 0 || f.Time(lines[0])-f.Latest(since) < least || p.EndsAt(lines[0]) {
-			return nil
+	for _, s := range f.missedElections() {
+		if first := byWake[s.Woke]; first != nil { // one stall can last for several elections
+			first.From, first.Certain = min(first.From, f.Time(s.lost)), first.Certain || s.Certain
+		} else {
+			byWake[s.Woke], all = s, append(all, s)
 		}
-		if byWake[lines[0]] == nil {
-			byWake[lines[0]] = &Stall{Span: Span{f.Time(since), f.Time(lines[0])}, Life: p, Since: since, Woke: lines[0]}
-			f.Stalls = append(f.Stalls, byWake[lines[0]])
-		}
-		return byWake[lines[0]]
 	}
+	for _, s := range slices.Concat(f.missedComplaints(), f.measuredPauses(), f.missedCompactions()) {
+		if byWake[s.Woke] == nil {
+			byWake[s.Woke], all = s, append(all, s)
+		}
+	}
+	for i := range f.Messages.Requests {
+		r := &f.Messages.Requests[i]
+		if s := byWake[f.wokeFor(r)]; s != nil && s.Late == nil {
+			s.Late = r
+		}
+	}
+	for _, s := range all {
+		s.Certain = s.Certain && s.Late != nil && f.timeoutKnown
+	}
+	return all
+}
+
+// nextLine returns the first line of a process from a time on, or None.
+func (f *Facts) nextLine(p *Life, from int64) int {
+	if lines := f.During(p, from, Forever); len(lines) > 0 {
+		return lines[0]
+	}
+	return None
+}
+
+// silence returns a stall if a process wrote nothing from a time until `least` after the line `since`, and else nil.
+func (f *Facts) silence(p *Life, from int64, since int, least int64) *Stall {
+	woke := f.nextLine(p, from)
+	if woke == None || f.Time(woke)-f.Latest(since) < least || p.EndsAt(woke) {
+		return nil
+	}
+	return &Stall{Span: Span{f.Time(since), f.Time(woke)}, Life: p, Since: since, Woke: woke}
+}
+
+// missedElections finds the leaders and voters that were silent when their leader was lost.
+func (f *Facts) missedElections() (all []*Stall) {
 	for _, r := range f.Leaders {
 		if r.Lost == None {
 			continue
 		}
 		for _, m := range f.Members {
-			p := f.LifeAt(m.ID, f.Time(r.Lost))
-			if p == nil || !p.Verbose || m.ID != r.Leader && !f.Votes(p, f.Time(r.Lost)) {
-				continue
-			}
-			// A leader without a quorum steps down within two timeouts, of which one has passed when the others
-			// elect the next one. A voter without a leader starts an election within two timeouts.
-			since, limit := r.Resigned, 5*f.Timeout/2
-			if m.ID == r.Leader && r.Next != nil {
-				since, limit = r.Next.Line, 3*f.Timeout/2
-			} else if since == None && r.Next != nil && f.Absent(r.Leader, f.Time(r.Lost), f.Time(r.Lost)) {
-				since = r.Lost
-			}
-			if leader, _ := f.LeaderOf(p, f.Time(r.Lost)); leader != r.Leader || since == None {
-				continue
-			}
-			least := limit
-			if m.ID == r.Leader && !f.Is(r.Resigned, evidence.SteppedDown) && f.First(f.During(p, f.Time(r.Lost)-2*Second, f.Time(r.Lost)+2*Second), evidence.TransferBegan) == None {
-				least = f.Timeout / 2
-			}
-			if s := silent(p, f.Time(r.Lost), since, max(least, Second/2)); s != nil {
-				s.From, s.Certain = min(s.From, f.Time(r.Lost)), s.Certain || s.To-f.Latest(since) > limit && f.SameClock(m.ID, f.Lines[since].Member)
+			if s := f.missedElection(r, f.LifeAt(m.ID, f.Time(r.Lost))); s != nil {
+				all = append(all, s)
 			}
 		}
 	}
+	return all
+}
+
+// missedElection returns the stall of a process at the end of a leadership, nil for none. p can be nil.
+func (f *Facts) missedElection(r *Leadership, p *Life) *Stall {
+	lost := f.Time(r.Lost)
+	if p == nil || !p.Verbose {
+		return nil
+	}
+	leads := p.Member == r.Leader
+	leader, _ := f.LeaderOf(p, lost)
+	since, limit := f.mustReact(r, leads)
+	if leader != r.Leader || since == None || !leads && !f.Votes(p, lost) {
+		return nil
+	}
+	least := limit
+	if leads && !f.gaveUp(r, p) {
+		least = f.Timeout / 2 // a leader that runs learns of its successor at once
+	}
+	s := f.silence(p, lost, since, max(least, jitter))
+	if s != nil {
+		s.From, s.lost = min(s.From, lost), r.Lost
+		s.Certain = s.To-f.Latest(since) > limit && f.SameClock(p.Member, f.Lines[since].Member)
+	}
+	return s
+}
+
+// mustReact returns a line, or None, and the time after it within which raft's timers make the leader or a voter write
+// about the end of a leadership. The time has half a timeout to spare.
+func (f *Facts) mustReact(r *Leadership, isLeader bool) (since int, limit int64) {
+	spare := f.Timeout / 2
+	switch {
+	case isLeader && r.Next != nil: // one of its two timeouts has passed when the others elect the next one
+		return r.Next.Line, f.Timeout + spare
+	case r.Resigned == None && r.Next != nil && f.Absent(r.Leader, f.Time(r.Lost), f.Time(r.Lost)):
+		return r.Lost, f.LongestTimeout() + spare
+	}
+	return r.Resigned, f.LongestTimeout() + spare
+}
+
+// gaveUp reports whether the leader p stepped down by itself, or began a transfer.
+func (f *Facts) gaveUp(r *Leadership, p *Life) bool {
+	const maxTransfer = 2 * Second // raft gives a transfer up after a timeout, and the lines can have whole seconds
+	around := f.During(p, f.Time(r.Lost)-maxTransfer, f.Time(r.Lost)+maxTransfer)
+	return f.Is(r.Resigned, evidence.SteppedDown) || f.First(around, evidence.TransferBegan) != None
+}
+
+// missedComplaints finds the processes that were silent while another member could not reach them. If only the network
+// had failed, they would have complained at about the same time.
+func (f *Facts) missedComplaints() (all []*Stall) {
 	for _, b := range f.Breaks {
-		if slices.ContainsFunc(f.BreaksTo(b.Member, b.From-2*proberDelay, b.From+2*proberDelay), func(o *Break) bool { return o.Member != b.Peer && o.How == TimedOut }) {
-			continue // the member that complains is hard to reach itself
-		}
-		// If only its network had failed, the peer would have complained at about the same time.
-		if p := f.LifeAt(b.Peer, b.From); p != nil && b.How <= TimedOut || p != nil && f.Time(b.Line) > b.From+Second {
-			woke, least := f.During(p, b.From-Second, Forever), 3*Second/2
-			if !b.Stream && b.How == TimedOut && p.Verbose {
-				least = Second / 2 // the request had waited before
-			}
-			if len(woke) > 0 && f.Time(woke[0]) < b.To+proberDelay && f.Time(woke[0]) > b.To-Second && b.Lasting() && (b.Length() > 0 || b.How == TimedOut) {
-				silent(p, b.From-Second, b.First, least)
-			}
-		}
-	}
-	for _, i := range f.All(evidence.SlowHeartbeat) { // a leader measures its own pause
-		p, from := f.LifeOf(i), f.Time(i)-f.Lines[i].Took
-		if woke := f.During(p, from, Forever); f.Lines[i].Took > 2*max(f.Timeout, Second) && len(woke) > 0 && f.Time(i)-f.Latest(woke[0]) < catchUp && byWake[woke[0]] == nil {
-			byWake[woke[0]] = &Stall{Span: Span{from, f.Time(i)}, Life: p, Since: i, Woke: woke[0]}
-			f.Stalls = append(f.Stalls, byWake[woke[0]])
-		}
-	}
-	for _, c := range f.compactions() {
-		// A voter that had only lost its network would have started an election.
-		if p, from := f.LifeOf(c.Line), f.Time(c.First); c.Late && p.From < from && f.Votes(p, from) && (!p.Begun || p.Published != None && p.Published < c.First) {
-			if woke := f.During(p, from, Forever); len(woke) > 0 && f.began(c.Line)-f.Latest(woke[0]) < catchUp && !f.Is(woke[0], evidence.Defragmented, evidence.SlowDisk) {
-				silent(p, from, c.First, 2*max(f.Timeout, Second))
-			}
-		}
-	}
-	for i, r := range f.Messages.Requests {
-		if r.Read == None {
+		p := f.LifeAt(b.Peer, b.From)
+		if p == nil || !f.looksLikeStall(b) {
 			continue
 		}
-		if lines := f.During(f.LifeOf(r.Read), f.Time(r.Sent), Forever); len(lines) > 0 {
-			if s := byWake[lines[0]]; s != nil && s.Late == nil && f.Time(r.Read) < f.Latest(s.Woke)+catchUp && !f.OnTime(r) {
-				s.Late = &f.Messages.Requests[i]
-			}
+		least := Moment + jitter
+		if !b.Stream && b.How == TimedOut && p.Verbose {
+			least = jitter // the request had waited before
+		}
+		s := f.silence(p, b.From-Moment, b.First, least)
+		if s != nil && b.To-Moment < s.To && s.To < b.To+proberDelay { // the complaints end when the process wakes
+			all = append(all, s)
 		}
 	}
-	for _, s := range f.Stalls {
-		s.Certain = s.Certain && s.Late != nil && f.timeoutKnown
-		f.absent.Add(s.Life.Member, Span{s.From - 2*f.Timeout, s.To}, true)
+	return all
+}
+
+// looksLikeStall reports whether a peer that stands still would cause such a break.
+func (f *Facts) looksLikeStall(b *Break) bool {
+	closedAtOnce := b.How > TimedOut && f.Time(b.Line) <= b.From+Moment
+	waited := b.Lasting() && (b.Length() > 0 || b.How == TimedOut)
+	if closedAtOnce || !waited {
+		return false
+	}
+	// The member that complains can be hard to reach itself.
+	return !slices.ContainsFunc(f.BreaksTo(b.Member, b.From-twoProbes, b.From+twoProbes), func(o *Break) bool {
+		return o.Member != b.Peer && o.How == TimedOut
+	})
+}
+
+// minPause is the shortest silence that counts as a stall without a complaint of another member.
+func (f *Facts) minPause() int64 { return 2 * f.Noticeable() }
+
+// measuredPauses finds the leaders that wrote nothing while their heartbeat was late.
+func (f *Facts) measuredPauses() (all []*Stall) {
+	for _, i := range f.All(evidence.SlowHeartbeat) {
+		if f.Lines[i].Took <= f.minPause() {
+			continue
+		}
+		p, from := f.LifeOf(i), f.began(i)
+		if woke := f.nextLine(p, from); woke != None && f.Time(i)-f.Latest(woke) < catchUp {
+			all = append(all, &Stall{Span: Span{from, f.Time(i)}, Life: p, Since: i, Woke: woke})
+		}
+	}
+	return all
+}
+
+// missedCompactions finds the voters that were silent from the compaction of the others until their own. A voter that
+// had only lost its network would have started an election.
+func (f *Facts) missedCompactions() (all []*Stall) {
+	for _, c := range f.compactions() {
+		p, from := f.LifeOf(c.Line), f.Time(c.First)
+		hadStarted := p.From < from && (!p.Begun || p.Published != None && p.Published < c.First)
+		if !c.Late || !hadStarted || !f.Votes(p, from) {
+			continue
+		}
+		s := f.silence(p, from, c.First, f.minPause())
+		if s != nil && f.began(c.Line)-f.Latest(s.Woke) < catchUp && !f.Is(s.Woke, evidence.Defragmented, evidence.SlowDisk) {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// wokeFor returns the first line of a voter after a request, if it read the request late and together with that line.
+// Otherwise it returns None.
+func (f *Facts) wokeFor(r *Request) int {
+	if r.Read == None || f.OnTime(*r) {
+		return None
+	}
+	woke := f.nextLine(f.LifeOf(r.Read), f.Time(r.Sent))
+	if woke == None || f.Time(r.Read) >= f.Latest(woke)+catchUp {
+		return None
+	}
+	return woke
+}
+
+// addPauses adds the stalls and the slow writes to the times in which members were absent.
+func (f *Facts) addPauses() {
+	for _, s := range f.Stalls { // the others notice a stall only after their timeout
+		f.absent.Add(s.Life.Member, Span{s.From - f.LongestTimeout(), s.To}, true)
 	}
 	for _, i := range f.All(evidence.SlowDisk) {
-		f.absent.Add(f.Lines[i].Member, Span{f.Time(i) - f.Lines[i].Took - Second, f.Latest(i)}, true)
+		f.absent.Add(f.Lines[i].Member, Span{f.began(i) - Moment, f.Latest(i)}, true)
 	}
 }
 

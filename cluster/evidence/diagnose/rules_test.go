@@ -1,0 +1,196 @@
+package diagnose
+
+import (
+	"path/filepath"
+	"reflect"
+	"runtime"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/evidence/internal/logforms"
+	"raftviz/cluster/say"
+)
+
+// sketch returns the evidence of a story: see logforms.Sketch.
+func sketch(t *testing.T, story string) *evidence.Evidence {
+	t.Helper()
+	dir := t.TempDir()
+	if err := logforms.Save(dir, logforms.Sketch(story)); err != nil {
+		t.Fatal(err)
+	}
+	return read(t, dir)
+}
+
+func (r *rule) name() string {
+	return filepath.Ext(runtime.FuncForPC(reflect.ValueOf(r.find).Pointer()).Name())[1:]
+}
+
+// Parts of stories.
+const (
+	// led is a cluster that a1 leads in term 2.
+	led = `a1 0 starts
+		b1 0 starts
+		c1 0 starts
+		a1 0 connects b1
+		b1 0 connects a1
+		a1 0 connects c1
+		c1 0 connects a1
+		a1 1 leads 2
+		b1 1 follows a1 2
+		c1 1 follows a1 2
+	`
+	// b1Wins is an election at second 10, which a1 does not take part in.
+	b1Wins = `b1 10 campaigns 2
+		b1 10 loses a1 3
+		b1 10 asks a1 3
+		b1 10 asks c1 3
+		c1 10 grants b1 3
+		b1 10.1 leads 3
+		c1 10.1 follows b1 3
+	`
+	fromSnapshot = " newRaft $0 [peers: [a1,b1], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"
+	forced       = "c1 5 starting an etcd server\n c1 5 forcing restart member | cluster-id=cc\n c1 6 leads 3\n"
+	lateBeat     = " leader failed to send out heartbeat on time | level=warn | exceeded-duration="
+	slowApply    = " apply request took too long | level=warn | took="
+	waitingRead  = " waiting for ReadIndex response took too long | level=warn\n"
+	drift        = " prober found high clock drift | level=warn | remote-peer-id=b1 | clock-drift=5s\n"
+	notPublished = " failed to publish local member to cluster through raft | level=warn | error=timed out\n"
+)
+
+// repeat returns a part of a story once for each value, which replaces "#".
+func repeat(part string, values ...string) (story string) {
+	for _, v := range values {
+		story += strings.ReplaceAll(part, "#", v)
+	}
+	return story
+}
+
+// ruleCases has stories for each rule, and its findings as "cause member", with "?" after a probable cause.
+var ruleCases = map[string][]struct{ story, want string }{
+	"restores": {
+		{"a1 0 kvstore restored | current-rev=9\n a1 0" + fromSnapshot, "restored a1"},
+		{"a1 0" + fromSnapshot, "restored? a1"},
+	},
+	"differentSnapshots": {
+		{"a1 0 kvstore restored | current-rev=9\n a1 0" + fromSnapshot + "b1 0 kvstore restored | current-rev=7\n b1 0" + fromSnapshot, "inconsistent-data"},
+		{repeat("# 0 kvstore restored | current-rev=9\n # 0"+fromSnapshot, "a1", "b1"), ""},
+	},
+	"forcedClusters": {{led + forced, "forced-new-cluster c1"}},
+	"splitBrains": {
+		{led + forced + "a1 20 compacts 7\n c1 20 compacts 7", "split-brain c1"},
+		{led + "a1 3 stops\n" + forced, ""},
+	},
+	"failedProcesses": {
+		{"a1 0 cannot open | level=fatal | error=permission denied", "wrong-settings a1"},
+		{led + "a1 5 odd | level=panic", "panicked a1"},
+		{"a1 0 starting an etcd server\n a1 0 odd | level=fatal", "exited a1"},
+		{led + "b1 5 tocommit(49) is out of range [lastIndex(20)] | level=panic", "data-lost b1"},
+		{led + "a1 5 stops\n a1 5 the server has stopped | level=fatal", "panicked a1"},
+	},
+	"knownErrors": {{led + "a1 5 cannot save | level=error | error=no space left on device", "no-space? a1"}},
+	"slowStarts": {
+		{"a1 0 starting an etcd server\n a1 10 db file is flocked by another process, or taking too long\n a1 15 leads 2", "wrong-settings? a1"},
+	},
+	"removedMembers": {
+		{repeat("a1 # rejected Raft message from removed member | removed-member-id=c1\n", "5", "9"), "removed-member? c1"},
+		{led + "a1 5 removed member | removed-remote-peer-id=c1\n c1 5 data-dir used by this member must be removed", ""},
+	},
+	"membershipChanges": {
+		{led + "a1 5 added member | added-peer-id=d1", "membership-changed d1"},
+		{"a1 5 added member | added-peer-id=d1", "membership-changed? d1"},
+	},
+	"endedProcesses": {
+		{led + "b1 5 stops", "stopped b1"},
+		{led + "b1 5 stops\n b1 6 starts", "restarted b1"},
+		{led + "b1 5 compacts 7\n b1 20 starts", "killed? b1"},
+		{"a1 0 leads 2\n a1 5 loses-stream b1 EOF", "stopped? b1"},
+		{led + "a1 5 loses-stream b1 unexpected EOF\n a1 6 probes b1 connection refused", "killed b1"},
+	},
+	"mixedClusters": {{"a1 0 request cluster ID mismatch (got dd want cc)", "mixed-clusters"}},
+	"certificates": {
+		{"a1 0 probes b1 x509: certificate signed by unknown authority", "certificates a1"},
+		{"a1 0 rejected connection | error=EOF", ""},
+	},
+	"alarms":    {{"a1 0 alarm raised | alarm=CORRUPT", "inconsistent-data"}, {"a1 0 alarm raised | alarm=NOSPACE", "no-space"}},
+	"transfers": {{led + "a1 10 a1 [term 2] starts to transfer leadership to b1\n b1 10.1 leads 3", "transferred a1"}, {led + b1Wins, ""}},
+	"higherTerms": {
+		{led + "a1 9 a1 [term: 2] received a MsgAppResp message with higher term from c1 [term: 6]\n a1 9 loses a1 6\n a1 11 leads 7", "higher-term? c1"},
+		{led + "a1 9 a1 [term: 2] received a MsgAppResp message with higher term from c1 [term: 3]\n a1 9 loses a1 3\n a1 9 follows b1 3", ""},
+	},
+	"slowDisks":      {{"a1 5 slow fdatasync | took=2s", "slow-disk a1"}},
+	"stalls":         {{led + b1Wins + "a1 15 grants b1 3", "stalled-process a1"}, {led + b1Wins + "a1 10.9 steps-down 2", ""}},
+	"missingMembers": {{led + "a1 5 added member | added-peer-id=d1\n a1 9 compacts 7", "never-started? d1"}, {led + "a1 5 added member | added-peer-id=d1", ""}},
+	"lostQuorums": {
+		{led + "b1 5 stops\n c1 5 stops\n a1 7 steps-down 2\n a1 9 campaigns 2", "quorum-lost b1+c1"},
+		{led + "a1 9 stops\n" + b1Wins, ""},
+	},
+	"splitVotes": {
+		{led + repeat("b1 # b1 became candidate at term #\n b1 # rejects c1 #\n", "3", "4", "5"), "split-votes"},
+		{led + repeat("b1 # b1 became candidate at term #\n b1 # rejects c1 #\n", "3", "4"), ""},
+	},
+	"cuts": {
+		{led + repeat("c1 # campaigns 2\n c1 # asks a1 #\n c1 # asks b1 #\n", "10", "12") + "a1 20 compacts 7\n b1 20 compacts 7", "network-cut? c1"},
+		{led + "c1 10 campaigns 2\n c1 10 asks b1 3\n b1 20 compacts 7", ""},
+		{led + repeat("c1 # campaigns 2\n c1 # asks a1 3\n a1 # ignores c1 2\n", "10", "12", "14"), "lease c1"},
+	},
+	"isolatedMembers": {
+		{"a1 5 probes b1 i/o timeout\n a1 5 probes c1 i/o timeout", "network-cut? a1"},
+		{"a1 5 probes b1 connection refused\n a1 5 probes c1 connection refused", ""},
+	},
+	"ignoredCandidates": {{repeat("a1 # ignores c1 2\n", "5", "7", "9"), "network-cut? c1"}, {"a1 5 ignores c1 2", ""}},
+	"unheardFollowers": {
+		{led + repeat("c1 #"+waitingRead, "5", "7", "9", "11"), "network-one-way? c1"},
+		{led + repeat("c1 #"+waitingRead+"b1 #"+waitingRead, "5", "7", "9", "11"), ""},
+	},
+	"lateHeartbeats": {{led + "a1 5" + lateBeat + "700ms", "slow-disk? a1"}, {led + "a1 5" + lateBeat + "50ms", ""}},
+	"lostLeaders":    {{led + b1Wins, "unknown a1"}, {led, ""}},
+	"searches":       {{led + repeat("c1 # campaigns 2\n", "5", "7", "9"), "unknown c1"}, {led + b1Wins, ""}},
+	"unpublished":    {{"a1 7" + notPublished, "quorum-lost? a1"}, {"a1 7" + notPublished + "a1 8 follows b1 2", ""}},
+	"unreachable":    {{"a1 5 probes b1 no route to host", "unreachable b1"}},
+	"slowRequests":   {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "200ms", ""}},
+	"slowReads":      {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
+	"clocks":         {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
+}
+
+// summary returns incidents in the form of ruleCases.
+func summary(all []Incident) string {
+	return strings.Join(say.Each(all, func(in Incident) string {
+		if in.Probable {
+			in.Cause += "?"
+		}
+		return strings.TrimSpace(string(in.Cause) + " " + strings.Join(say.Each(in.blamed(), hexID), "+"))
+	}), ", ")
+}
+
+func TestEachRule(t *testing.T) {
+	t.Parallel()
+	for _, r := range rules {
+		if len(ruleCases[r.name()]) == 0 {
+			t.Errorf("%s has no case", r.name())
+		}
+		for n, c := range ruleCases[r.name()] {
+			if got := summary(r.find(historyOf(sketch(t, c.story), r.needs))); got != c.want {
+				t.Errorf("%s, case %d: got %q, want %q", r.name(), n, got, c.want)
+			}
+		}
+	}
+}
+
+func TestRulesReadOnlyWhatTheyNeed(t *testing.T) {
+	t.Parallel()
+	dirs, _ := filepath.Glob(incidents + "/*")
+	for _, dir := range dirs {
+		e := read(t, dir)
+		all := historyOf(e, facts.Everything)
+		for _, r := range rules {
+			if !reflect.DeepEqual(r.find(historyOf(e, r.needs)), r.find(all)) {
+				t.Errorf("%s: %s reads facts that it does not declare", dir, r.name())
+			}
+		}
+		if !reflect.DeepEqual(historyOf(e, stateNeeds).stateAtEnd(), all.stateAtEnd()) {
+			t.Errorf("%s: the state reads facts that it does not declare", dir)
+		}
+	}
+}

@@ -1,0 +1,138 @@
+package facts
+
+import (
+	"cmp"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/view"
+)
+
+// Down is a time in which a member had no process that took part in the cluster.
+type Down struct {
+	Span
+	Member view.NodeID
+	// Line shows the beginning.
+	Line int
+	// Life is the process that ended. If no log has it, Outage is what the other members saw. If both are nil, the
+	// member was added, and nobody ever had a connection to it.
+	Life   *Life
+	Outage *Outage
+	// Certain is set if the member's own log, or its log and another one, prove the end of the process.
+	Certain bool
+}
+
+// endedLives returns the time after each process whose end the logs show.
+func (f *Facts) endedLives() (all []*Down) {
+	for _, p := range f.Lives {
+		if d := f.downAfter(p); d != nil {
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
+// downAfter returns the time from the end of a process to the next one. It is nil if nothing shows an end.
+func (f *Facts) downAfter(p *Life) *Down {
+	d := &Down{Span: Span{p.To, Forever}, Member: p.Member, Life: p, Line: p.Ending(), Certain: true}
+	if d.Line != None {
+		d.From = f.Time(d.Line)
+	}
+	next := cmp.Or(p.Next, p.Successor)
+	if next != nil {
+		d.To = max(next.From, d.From)
+	}
+	w, refused := f.witnessOf(d, next != nil)
+	p.Witness = w
+	switch {
+	case d.Line != None:
+	case w != nil:
+		d.Line, d.From = w.Line, min(f.Time(w.Line), d.To)
+		d.Certain = f.SameClock(w.Member, p.Member) && (next != nil || refused)
+	case next != nil:
+		d.Line, d.From = next.Lines[0], d.To // the time of the end is unknown
+	default:
+		return nil
+	}
+	if next == nil {
+		f.endWithoutLog(d)
+	}
+	return d
+}
+
+// witnessOf returns the connection that shows the end of a process best, nil for none. refused is set if the member
+// refused a connection then. restarted says whether a log has the next process.
+func (f *Facts) witnessOf(d *Down, restarted bool) (best *Break, refused bool) {
+	for _, b := range f.breaks.During(d.Member, d.From-jitter, d.To) {
+		inTime := f.Latest(b.Line) >= d.From-jitter && f.Time(b.Line) <= d.To+jitter
+		lasts := b.Lasting()
+		if restarted { // a connection that worked again before the next start does not show the end
+			lasts = b.Back == None || b.To >= d.To-Moment
+		}
+		if b.How < Refused || !inTime || !lasts {
+			continue
+		}
+		refused = refused || b.WasRefused
+		if best == nil || b.How > best.How && b.From-best.From < Moment {
+			best = b
+		}
+	}
+	return best, refused
+}
+
+// endWithoutLog ends a Down if the others heard from a later process, whose log is missing.
+func (f *Facts) endWithoutLog(d *Down) {
+	p, last := d.Life, f.Contact(d.Member)
+	heardLater := last != None && f.Time(last) > p.To+Shutdown && f.SameClock(f.Lines[last].Member, p.Member)
+	switch {
+	case p.Witness != nil && p.Witness.Back != None:
+		d.To, d.Certain = p.Witness.To, p.Ending() != None
+	case p.Witness == nil && heardLater:
+		d.To = f.Time(last)
+	}
+}
+
+// unloggedEnds returns the ends of processes whose logs are missing, as the other members saw them.
+func (f *Facts) unloggedEnds() (all []*Down) {
+	for _, o := range f.Outages {
+		p := f.LifeAt(o.Peer, o.From)
+		noProcess := o.How >= Refused && (o.WasRefused || o.How == Closed || f.startsDuring(o))
+		if !noProcess || p != nil && !p.replacedBefore(o.From) {
+			continue
+		}
+		d := &Down{Span: o.Span, Member: o.Peer, Line: o.Line, Outage: o}
+		if o.Back == None {
+			d.To = Forever
+		}
+		if lives := f.lives[o.Peer]; p == nil && lives != nil {
+			d.To = min(d.To, lives[0].From)
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// replacedBefore reports whether the others had reached a later process without a log before a time.
+func (p *Life) replacedBefore(t int64) bool {
+	return p.Next == nil && p.Witness != nil && p.Witness.Back != None && p.Witness.To < t
+}
+
+// startsDuring reports whether the log of a member begins with a start that ends its outage.
+func (f *Facts) startsDuring(o *Outage) bool {
+	p := f.LifeAt(o.Peer, o.To)
+	return p != nil && p.Begun && p.From > o.From
+}
+
+// neverSeen returns the members that were added, and of which no log shows a sign.
+func (f *Facts) neverSeen() (all []*Down) {
+	for _, i := range f.Changes {
+		if id := f.Lines[i].Peer; f.Is(i, evidence.AddedMember) && f.Contact(id) == None && f.lives[id] == nil {
+			all = append(all, &Down{Span: Span{f.Time(i), Forever}, Member: id, Line: i})
+		}
+	}
+	return all
+}
+
+// Absent reports whether a member was down, stood still or waited for its disk at some time between two times.
+func (f *Facts) Absent(id view.NodeID, from, to int64) bool {
+	return f.absent.During(id, from, to) != nil
+}
