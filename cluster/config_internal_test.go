@@ -12,7 +12,7 @@ import (
 func TestSettingsReachEveryFieldOfRaftsConfig(t *testing.T) {
 	s := Defaults()
 	s.Raft, s.ReadOnly, s.CommittedSize, s.InflightBytes = view.Versions{view.Raft37}, "lease", 1, s.MessageSize
-	s.PreVote, s.CheckQuorum, s.NoForwarding, s.StepDown, s.NoValidation = true, true, true, true, true
+	s.PreVote, s.CheckQuorum, s.NoForwarding, s.StepDown, s.NoValidation, s.Async = true, true, true, true, true, true
 	l, err := New(s, "")
 	if err != nil {
 		t.Fatal(err)

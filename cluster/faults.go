@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -36,7 +37,7 @@ func (l *Lab) CrashAt(id view.NodeID, at view.Stage, power bool) error {
 		find = l.member
 	}
 	m, err := find("crash", id)
-	if err != nil {
+	if err := cmp.Or(err, l.settings.checkStage("crash", at)); err != nil {
 		return err
 	}
 	m.crash = plannedCrash{at, power}
@@ -276,6 +277,9 @@ func (l *Lab) join(id view.NodeID) error {
 // Violate makes node `on` break a rule from now on. The node can be down. If `on` is 0, all nodes
 // break the rule, including those that join later.
 func (l *Lab) Violate(r rule.Rule, on view.NodeID) error {
+	if err := l.settings.checkRule(r); err != nil {
+		return err
+	}
 	return l.changeBehaviour("violate", on, view.Event{Kind: view.RuleBroken, Node: on, Subject: r}, func(b *behaviour) { b.broken = b.broken.With(r) })
 }
 
@@ -288,6 +292,9 @@ func (l *Lab) Obey(r rule.Rule, on view.NodeID) error {
 // SetLoop sets the stages that node `on` runs for each Ready from now on. The node can be down, and it
 // finishes its current Ready as before. If `on` is 0, all nodes get the loop, including those that join later.
 func (l *Lab) SetLoop(loop view.Loop, on view.NodeID) error {
+	if err := l.settings.checkOwnLoop(); err != nil {
+		return err
+	}
 	e := view.Event{Kind: view.LoopChanged, Node: on, Reason: say.New("%s", loop.String())}
 	if loop == (view.Loop{}) {
 		e.Count = 1
@@ -300,6 +307,9 @@ func (l *Lab) UseFiles(a userfile.Access) { l.files = a }
 
 // SetProgram is SetLoop for a loop that a user has written in Go. It reads the file.
 func (l *Lab) SetProgram(file string, on view.NodeID) error {
+	if err := l.settings.checkOwnLoop(); err != nil {
+		return err
+	}
 	p, err := program.LoadWith(l.files, file)
 	if err != nil {
 		return fmt.Errorf("loop: %w", err)
@@ -356,6 +366,7 @@ func (l *Lab) Stall(id view.NodeID, ticks int) error {
 		return err
 	}
 	m.stall = stall{left: ticks, total: ticks}
+	stallThreads(m, ticks)
 	l.recorder.emit(view.Event{Kind: view.Stalled, Node: id, Count: int32(ticks)})
 	return l.done(m, nil, view.Step{Kind: view.KindControl})
 }
@@ -368,6 +379,7 @@ func (l *Lab) tickStalled(m *member) error {
 		Kind: view.Ticked, Node: m.id, Subject: view.StallTimer,
 		Count: int32(m.stall.total - m.stall.left), Bytes: int32(m.stall.total),
 	})
+	l.tickThreads(m, m.stall.left == 0)
 	if m.stall.left == 0 {
 		reports := m.stall.reports
 		m.stall = stall{}

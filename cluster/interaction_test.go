@@ -63,12 +63,11 @@ func TestRunHasTheExpectedOutputOfRaftsOwnScenarios(t *testing.T) {
 		scenarios int
 	}{
 		{"go.etcd.io/etcd/raft/v3", view.Raft35, 10},
-		{"go.etcd.io/raft/v3", view.Raft37, 26},
+		{"go.etcd.io/raft/v3", view.Raft37, 28},
 	} {
 		paths, _ := filepath.Glob(filepath.Join(upstreamDir(t, upstream.module), "*.txt"))
-		paths = slices.DeleteFunc(paths, func(path string) bool { return strings.HasPrefix(filepath.Base(path), "async_storage_writes") })
 		if len(paths) != upstream.scenarios {
-			t.Errorf("%s has %d scenarios without asynchronous writes, want %d", upstream.module, len(paths), upstream.scenarios)
+			t.Errorf("%s has %d scenarios, want %d", upstream.module, len(paths), upstream.scenarios)
 		}
 		for _, path := range paths {
 			t.Run(fmt.Sprint(upstream.version, "/", filepath.Base(path)), func(t *testing.T) {

@@ -111,6 +111,9 @@ type member struct {
 	// traffic has the statistics of the node, without Waiting.
 	traffic Counts
 	resends resends
+	// responsesAfter has an element for each of now.Threads.Responses: the number of the newest message that was in flight
+	// to the node when they arrived, 0 for none.
+	responsesAfter []int
 	// past knows its files at earlier steps.
 	past disk.Past
 	// now is the current state, which the next step records.
@@ -348,7 +351,7 @@ func (l *Lab) config(id view.NodeID) node.Config {
 			ReadOnlyOption: readOnly, DisableProposalForwarding: s.NoForwarding, MaxCommittedSizePerReady: s.CommittedSize,
 		},
 		Version:         l.version(id),
-		Newer:           node.NewerConfig{MaxInflightBytes: s.InflightBytes, DisableConfChangeValidation: s.NoValidation, StepDownOnRemoval: s.StepDown},
+		Newer:           node.NewerConfig{MaxInflightBytes: s.InflightBytes, DisableConfChangeValidation: s.NoValidation, StepDownOnRemoval: s.StepDown, AsyncStorageWrites: s.Async},
 		SnapshotEntries: s.Snapshot,
 		CatchUpEntries:  s.CatchUp,
 		Broken:          told.broken,

@@ -101,7 +101,11 @@ type Outside struct {
 // NewLive starts the local nodes of a cluster. The cluster is paused until Resume. The Live owns d,
 // and NewLive closes it after an error.
 func NewLive(s Settings, d *disk.Directory, o *Outside) (*Live, error) {
-	if err := s.Validate(); err != nil {
+	err := s.Validate()
+	if err == nil && s.Async {
+		err = say.Errorf("AsyncStorageWrites works only in the lab")
+	}
+	if err != nil {
 		d.Close()
 		return nil, err
 	}

@@ -43,6 +43,14 @@ func (w Which) String() string {
 	return strings.TrimSpace(text)
 }
 
+// onlyReceiver returns node N if w is "->N", else 0.
+func (w Which) onlyReceiver() view.NodeID {
+	if w != (Which{Link: view.Link{To: w.Link.To}}) {
+		return 0
+	}
+	return w.Link.To
+}
+
 func (w Which) picks(m *view.Message) bool {
 	return (w.ID == 0 || w.ID == m.ID) &&
 		(w.Link.From == 0 || w.Link.From == m.From) &&
@@ -109,11 +117,13 @@ func (l *Lab) indexInFlight(id int) int {
 }
 
 // Deliver delivers the messages that w selects. A message to a node that is down is lost. A message
-// to a stalled node keeps waiting. If w selects only such messages, Deliver returns an error.
+// to a stalled node keeps waiting. If w selects only such messages, Deliver returns an error. If w selects
+// all messages to a node, the node's raft also gets the responses of its storage threads, in the order of arrival.
 func (l *Lab) Deliver(w Which) error {
 	if err := l.checkPaused("deliver"); err != nil {
 		return err
 	}
+	receiver := w.onlyReceiver()
 	delivered, waiting := 0, view.NodeID(0)
 	err := l.each("deliver", w, func(i int) error {
 		if to := l.net.InFlight()[i].To; l.stalled(to) {
@@ -121,8 +131,14 @@ func (l *Lab) Deliver(w Which) error {
 			return nil
 		}
 		delivered++
+		if err := l.stepOlderResponses(receiver); err != nil {
+			return err
+		}
 		return l.mode.deliver(i)
 	})
+	if err == nil {
+		err = l.stepAllResponses(receiver)
+	}
 	if err == nil && delivered == 0 && waiting != 0 {
 		_, err = l.running("deliver", waiting) // the error of a stalled node
 	}

@@ -65,10 +65,10 @@ func (l *Lab) process(command string, id view.NodeID) (*member, error) {
 	return l.up(command, id)
 }
 
-// working returns node id, which must be starting, or up and not stalled.
+// working returns node id, which must be starting, or up and not stalled. It is enough if one of its threads runs.
 func (l *Lab) working(command string, id view.NodeID) (*member, error) {
 	m, err := l.process(command, id)
-	if err == nil && m.starting == nil {
+	if err == nil && !isBusy(m) {
 		return l.running(command, id)
 	}
 	return m, err
@@ -181,6 +181,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 		m.node.StopCode()
 	}
 	m.node, m.starting, m.retiring, m.failure, m.stall = nil, nil, false, nil, stall{}
+	m.responsesAfter = nil
 	m.database = max(m.database, m.now.Applied)
 	l.mode.disconnect(m.id)
 	if l.nextUp(l.round) == nil {

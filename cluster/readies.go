@@ -12,7 +12,7 @@ import (
 )
 
 // Stage runs the next count stages of node id's start or Ready. It takes the next Ready if there is no
-// current one.
+// current one. A node with lanes goes on in the order of the schedule.
 func (l *Lab) Stage(id view.NodeID, count int) error {
 	m, err := l.working("stage", id)
 	if err := cmp.Or(err, l.checkPaused("stage")); err != nil {
@@ -25,15 +25,15 @@ func (l *Lab) Stage(id view.NodeID, count int) error {
 		if !hasReady(m) {
 			return noReady("stage", m, i)
 		}
-		if m.now.Stage == view.NoStage {
+		if !isBusy(m) {
 			if err := l.take(m); err != nil {
 				return err
 			}
 		}
-		if m.now.Stage == view.NoStage {
+		if !isBusy(m) {
 			continue // the node's loop has no stage for this Ready
 		}
-		if err := l.runStage(m); err != nil {
+		if err := l.work(m); err != nil {
 			return err
 		}
 	}
@@ -41,7 +41,7 @@ func (l *Lab) Stage(id view.NodeID, count int) error {
 }
 
 // Ready runs all remaining stages of node id's start or current Ready. If there is no current one, it
-// takes the next Ready first.
+// takes the next Ready first. A node with lanes runs all of them until they are idle or stalled.
 func (l *Lab) Ready(id view.NodeID) error {
 	m, err := l.working("ready", id)
 	if err := cmp.Or(err, l.checkPaused("ready")); err != nil {
@@ -54,7 +54,7 @@ func (l *Lab) Ready(id view.NodeID) error {
 		if err := l.work(m); err != nil {
 			return err
 		}
-		if m.now.Stage == view.NoStage { // also after a crash
+		if !isBusy(m) { // also after a crash
 			return nil
 		}
 	}
@@ -66,6 +66,11 @@ func noReady(command string, m *member, ran int) error {
 	if m.now.Loop == view.EmptyLoop {
 		return say.Errorf("%s: the Ready loop of %v is empty, so it never asks raft for a Ready; \"loop\" gives it stages", command, m.id)
 	}
+	for _, lane := range view.Lanes() {
+		if rd, _ := m.now.Work(lane); rd != nil && m.now.StalledIn(lane) > 0 {
+			return say.Errorf("%s: the %s of %v is stalled for %d more ticks, and its other lanes are idle", command, lane.Title(), m.id, m.now.StalledIn(lane))
+		}
+	}
 	if ran > 0 {
 		return say.Errorf("%s: %v has no Ready after %d stages; \"tick\", \"deliver\" or \"put\" can produce one", command, m.id, ran)
 	}
@@ -74,27 +79,38 @@ func noReady(command string, m *member, ran int) error {
 
 // hasReady reports whether a member has a Ready or a stage of its start that it can process now.
 func hasReady(m *member) bool {
-	return m.process() != nil && (m.now.Stage != view.NoStage || m.now.ReadyWaiting) && m.stall.left == 0
+	return isBusy(m) || m.process() != nil && m.now.ReadyWaiting && m.stall.left == 0
+}
+
+// isBusy reports whether a member can go on with a start, or with a Ready that it has taken.
+func isBusy(m *member) bool {
+	return m.process() != nil && (m.now.BusyLane() != view.NoLane || m.now.HasResponses())
 }
 
 // hasNews is like hasReady, but false for a Ready that raft only repeats. A schedule that takes such a Ready
 // again and again would never end.
 func hasNews(m *member) bool { return hasReady(m) && !m.process().Repeats() }
 
-// work takes the next Ready of a node, or runs the next stage of its start or current Ready.
+// work runs the next stage of a node's start or of a Ready, or else gives raft responses, or else takes the next Ready.
 func (l *Lab) work(m *member) error {
-	if m.now.Stage == view.NoStage {
-		return l.take(m)
+	if lane := m.now.BusyLane(); lane != view.NoLane {
+		return l.runStageIn(m, lane)
 	}
-	return l.runStage(m)
+	if m.now.HasResponses() {
+		return l.stepResponses(m)
+	}
+	return l.take(m)
 }
 
 func (l *Lab) take(m *member) error {
 	return l.done(m, m.node.Take(), view.Step{Kind: view.KindTake})
 }
 
-func (l *Lab) runStage(m *member) error {
-	stage := m.now.Stage
+// runStage runs the next stage of a start or of the current Ready.
+func (l *Lab) runStage(m *member) error { return l.runStageIn(m, view.RaftLane) }
+
+func (l *Lab) runStageIn(m *member, lane view.Lane) error {
+	_, stage := m.now.Work(lane)
 	if m.crash.at == stage {
 		power := m.crash.power
 		m.crash = plannedCrash{}
@@ -107,7 +123,12 @@ func (l *Lab) runStage(m *member) error {
 		m.failDisk = view.NoStage
 		failNext(m.node.Files(), stage)
 	}
-	failure := m.node.RunStage()
+	var failure error
+	if lane == view.RaftLane {
+		failure = m.node.RunStage()
+	} else {
+		failure = l.runThread(m, lane)
+	}
 	if m.node.Removed() && !m.retiring {
 		m.retiring, m.stopAt = true, l.tick+l.settings.Linger
 	}

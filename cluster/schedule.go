@@ -132,6 +132,7 @@ func (l *Lab) tickMember(m *member) error {
 	failure := m.node.Tick()
 	m.node.View(&m.now)
 	l.recorder.emit(ticked(&m.now, l.settings))
+	l.tickThreads(m, false)
 	if failure == nil {
 		failure = l.mode.afterTick(m)
 	}
@@ -170,7 +171,7 @@ func (l *Lab) Settle(ids ...view.NodeID) error {
 
 // SettleInRounds is Settle in the order of etcd raft's own tests. In each round every node
 // processes one Ready, if it has one, and then every node receives all messages that are on their
-// way to it.
+// way to it. Then the storage threads, if there are any, empty their queues.
 func (l *Lab) SettleInRounds(ids ...view.NodeID) error {
 	if err := l.canSettle(ids); err != nil {
 		return err
@@ -181,24 +182,11 @@ func (l *Lab) SettleInRounds(ids ...view.NodeID) error {
 		}
 	}
 	for range maxSettle {
-		did := false
-		for _, id := range ids {
-			if l.pendingNode([]view.NodeID{id}) != nil {
-				did = true
-				if err := l.Ready(id); err != nil {
-					return err
-				}
-			}
+		steps := l.recorder.steps
+		if err := l.settleRound(ids); err != nil {
+			return err
 		}
-		for _, id := range ids {
-			for i := l.pendingMessage([]view.NodeID{id}); i >= 0; i = l.pendingMessage([]view.NodeID{id}) {
-				did = true
-				if err := l.deliverDue(i); err != nil {
-					return err
-				}
-			}
-		}
-		if did {
+		if l.recorder.steps > steps {
 			continue
 		}
 		// A live cluster may have a message on the wire: settleOne waits for it.
@@ -207,6 +195,48 @@ func (l *Lab) SettleInRounds(ids ...view.NodeID) error {
 		}
 	}
 	return errUnsettled()
+}
+
+// settleRound is one round of SettleInRounds.
+func (l *Lab) settleRound(ids []view.NodeID) error {
+	for _, id := range ids {
+		if err := l.processReady(l.members.get(id)); err != nil {
+			return err
+		}
+	}
+	for _, id := range ids {
+		if err := l.receiveAll(id); err != nil {
+			return err
+		}
+	}
+	return l.emptyQueues(ids)
+}
+
+// processReady processes one Ready of a node, if it has one. It does not run the storage threads.
+func (l *Lab) processReady(m *member) error {
+	switch n := &m.now; {
+	case n.Threads == nil && hasNews(m):
+		return l.Ready(m.id)
+	case n.Threads != nil && n.StalledTicks == 0 && (n.Ready != nil || n.ReadyWaiting):
+		return l.readyIn(m, view.RaftLane)
+	}
+	return nil
+}
+
+// receiveAll gives a node the messages that are due, and the responses of its storage threads, oldest first.
+func (l *Lab) receiveAll(id view.NodeID) error {
+	for {
+		if err := l.stepOlderResponses(id); err != nil {
+			return err
+		}
+		i := l.pendingMessage([]view.NodeID{id})
+		if i < 0 {
+			return l.stepAllResponses(id)
+		}
+		if err := l.deliverDue(i); err != nil {
+			return err
+		}
+	}
 }
 
 func (l *Lab) canSettle(ids []view.NodeID) error {
@@ -248,7 +278,7 @@ func (l *Lab) pendingNode(ids []view.NodeID) *member {
 		if !hasNews(m) || !among(ids, m.id) {
 			continue
 		}
-		if m.now.Stage != view.NoStage {
+		if isBusy(m) {
 			return m
 		}
 		if waits == nil {
@@ -362,6 +392,9 @@ func (l *Lab) Upcoming() *say.Text {
 }
 
 func upcomingWork(m *member) *say.Text {
+	if text := upcomingInLanes(&m.now); text != nil {
+		return text
+	}
 	switch {
 	case m.now.Stage == view.NoStage:
 		return say.New("%v takes its Ready", m.id)

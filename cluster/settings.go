@@ -64,6 +64,9 @@ type Settings struct {
 	StepDown bool
 	// NoValidation is raft's DisableConfChangeValidation: a leader appends a change while another one is pending.
 	NoValidation bool
+	// Async is raft's AsyncStorageWrites: each node has an append thread and an apply thread. It needs raft 3.7 on all
+	// nodes, and virtual time.
+	Async bool
 }
 
 // The highest values of settings and of arguments of commands.

@@ -56,6 +56,7 @@ func (s Settings) supportedBy(version view.RaftVersion) error {
 		{"MaxInflightBytes", s.InflightBytes > 0, view.Raft37},
 		{"StepDownOnRemoval", s.StepDown, view.Raft37},
 		{"DisableConfChangeValidation", s.NoValidation, view.Raft37},
+		{"AsyncStorageWrites", s.Async, view.Raft37},
 	} {
 		if setting.isSet && version < setting.since {
 			return say.Errorf("raft %s has no %s; all nodes need raft=%s", version.String(), setting.field, setting.since.String())

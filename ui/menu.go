@@ -177,6 +177,9 @@ const ruleKeys = "abcdefghilmnoprstuvwxyz"
 func ruleItems(m *Model, id view.NodeID) []item {
 	var items []item
 	for i, r := range rule.All() {
+		if !r.Applies(m.state.settings.Async) {
+			continue
+		}
 		obeys := func(n *view.Node) bool { return (id == 0 || n.ID == id) && !n.Broken.Has(r) }
 		line := "obey " + r.String()
 		if slices.ContainsFunc(m.view().Nodes, obeys) {

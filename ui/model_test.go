@@ -217,6 +217,9 @@ func TestTheMenuOfRulesExplainsEachRule(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("alt+2", "f", "v")
 	for _, r := range rule.All() {
+		if !r.Applies(false) {
+			continue
+		}
 		s.shows("rules for n2", r.String(), string(r.Summary()))
 		s.press("down")
 	}

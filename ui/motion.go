@@ -60,7 +60,8 @@ func moves(m *Model) bool {
 	}
 	switch s.Kind {
 	case view.KindStage:
-		return s.Stage < view.TriggerSnapshot && (shows(frame.FieldsPane) || s.Stage == view.Send && shows(frame.MessagesPane))
+		movesPart := s.Stage < view.TriggerSnapshot || s.Stage == view.SendResponses
+		return movesPart && shows(frame.FieldsPane) || s.Stage.Sends() && shows(frame.MessagesPane)
 	case view.KindDeliver, view.KindNetwork, view.KindTick:
 		return len(m.trace.step(max(m.at-1, 0)).Messages) > 0 && shows(frame.MessagesPane)
 	}

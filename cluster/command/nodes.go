@@ -39,7 +39,8 @@ var nodeSpecs = []*Spec{
 		Summary: "kill a node's process, now or just before a stage of a Ready",
 		Help: `The data in the WAL's buffer is lost. With "power", the machine loses power, so data without an ` +
 			`fsync is lost too. With "at", the node crashes when it next reaches STAGE. A Ready skips the stages ` +
-			"that have nothing to do. The stages from load-snapshot on belong to the node's start.",
+			"that have nothing to do. The stages from load-snapshot to load-store belong to the node's start. With async=true, " +
+			"send-responses and report-applied take the place of advance.",
 		Examples: []string{"crash 2", "crash 2 at save-wal", "crash 2 at send power"},
 		harm:     causesFault,
 		Run:      runCrash,
@@ -90,14 +91,15 @@ var nodeSpecs = []*Spec{
 	},
 	{
 		Name:    "stall",
-		Params:  []Param{{Name: "N", Type: upNode}, {Name: "TICKS", Type: number(1, maxTicks)}},
+		Params:  []Param{{Name: "N", Type: upNode}, {Name: "TICKS", Type: number(1, maxTicks)}, laneParam},
 		Summary: "stall a node for some ticks, as on a slow disk or a paused machine",
 		Help: "The node stops its timers and its Ready loop, and answers no messages. Messages to it wait. After " +
 			"TICKS ticks the node goes on with its old state, and does not know that time has passed. The other " +
-			`nodes go on meanwhile. "crash" ends the stall earlier.`,
-		Examples: []string{"stall 1 30"},
+			`nodes go on meanwhile. "crash" ends the stall earlier. With async=true, lane=append stalls only the disk, and ` +
+			"lane=apply only the state machine. The queue of that thread grows, and raft goes on.",
+		Examples: []string{"stall 1 30", "stall 1 30 lane=append"},
 		harm:     causesFault,
-		Run:      func(l *cluster.Lab, a Args) error { return l.Stall(a.Node("N"), a.Int("TICKS")) },
+		Run:      runStall,
 	},
 	{
 		Name:    "wipe",
@@ -268,6 +270,13 @@ func runRestart(l *cluster.Lab, a Args) error {
 		return err
 	}
 	return l.RestartWith(version[0], a.Node("N"), restart)
+}
+
+func runStall(l *cluster.Lab, a Args) error {
+	if a.lane() != view.NoLane {
+		return l.StallIn(a.Node("N"), a.lane(), a.Int("TICKS"))
+	}
+	return l.Stall(a.Node("N"), a.Int("TICKS"))
 }
 
 func runCrash(l *cluster.Lab, a Args) error {

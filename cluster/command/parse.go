@@ -238,7 +238,11 @@ func (c Command) text(defaults bool) string {
 	}
 	words := []string{c.Spec.Name}
 	for _, p := range c.Spec.Params {
-		value := p.Type.write(c.Args[p.key()])
+		arg, isSet := c.Args[p.key()]
+		if !isSet && p.Optional { // a program has made the Args, before there was this Param
+			arg = p.fallback()
+		}
+		value := p.Type.write(arg)
 		isDefault := p.Optional && value == p.Type.write(p.fallback())
 		if !isDefault || defaults && p.Default != nil {
 			words = append(words, p.with(value))

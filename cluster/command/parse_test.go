@@ -147,7 +147,7 @@ func TestParseSaysWhatIsWrongAndWhatIsAllowed(t *testing.T) {
 		{"tick all 1e3", `tick: COUNT "1e3" is not a whole number; 1-100000 is allowed`},
 		{"tick 1 2 3", `tick: unexpected "3"; usage: tick N|all [COUNT]`},
 		{"crash 2 at", `crash: STAGE is missing; usage: crash N [at STAGE] [power]`},
-		{"crash 2 at noon", `crash: at "noon" is unknown; allowed are save-snapshot, save-wal, apply-snapshot, append-storage, send, publish, trigger-snapshot, advance, load-snapshot, open-wal, read-wal, fill-storage, start-node, load-store`},
+		{"crash 2 at noon", `crash: at "noon" is unknown; allowed are save-snapshot, save-wal, apply-snapshot, append-storage, send, publish, trigger-snapshot, advance, load-snapshot, open-wal, read-wal, fill-storage, start-node, load-store, send-responses, report-applied`},
 		{"crash 2 power power", `crash: power is given twice; once is allowed`},
 		{"put x", `put: VALUE is missing; usage: put KEY VALUE [via N]`},
 		{"put '' 1", `put: KEY "" is empty; at least one character is needed`},

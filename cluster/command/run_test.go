@@ -84,6 +84,9 @@ var exampleErrors = map[string]string{
 	"restore 3 /backup/gamma": "restore: this cluster was not started from data directories",
 	"plan":                    "plan: this needs a lab from data directories",
 	"disarm":                  "disarm: this needs a lab from data directories",
+	"stage 1 lane=append":     "stage: a node has lanes only with AsyncStorageWrites",
+	"ready 1 lane=apply":      "ready: a node has lanes only with AsyncStorageWrites",
+	"stall 1 30 lane=append":  "stall: a node has lanes only with AsyncStorageWrites",
 	"wipe 2":                  "wipe: n2 is up",
 
 	"violated election-safety": "violated: election-safety holds",

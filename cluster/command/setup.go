@@ -59,6 +59,7 @@ func settingParams() []Param {
 		{Key: "inflightbytes", Name: "BYTES", Type: number(0, cluster.MaxBytes), Doc: "raft's MaxInflightBytes, at least msgsize; 0 means no limit; needs raft=3.7"},
 		{Key: "stepdown", Name: "true|false", Type: yesOrNo, Doc: "raft's StepDownOnRemoval; needs raft=3.7"},
 		{Key: "novalidation", Name: "true|false", Type: yesOrNo, Doc: "raft's DisableConfChangeValidation; needs raft=3.7"},
+		{Key: "async", Name: "true|false", Type: yesOrNo, Doc: "raft's AsyncStorageWrites: each node has an append thread and an apply thread; needs raft=3.7"},
 	}
 	for i := range params {
 		params[i].Optional = true

@@ -25,20 +25,23 @@ var timeSpecs = []*Spec{
 		Run:      runTick,
 	},
 	{
-		Name:     "stage",
-		Params:   []Param{{Name: "N", Type: upNode}, {Name: "COUNT", Type: number(1, maxStages), Optional: true, Default: 1}},
-		Summary:  "run the next stage of a node's Ready; if a Ready is waiting, take it first",
-		Examples: []string{"stage 1", "stage 1 2"},
+		Name:    "stage",
+		Params:  []Param{{Name: "N", Type: upNode}, {Name: "COUNT", Type: number(1, maxStages), Optional: true, Default: 1}, laneParam},
+		Summary: "run the next stage of a node's Ready; if a Ready is waiting, take it first",
+		Help: `With async=true, the node goes on in the first lane that has work: raft, append, apply. Then raft gets the responses ` +
+			`of the threads, and then the node takes the next Ready. With lane=raft, the Ready comes before the responses.`,
+		Examples: []string{"stage 1", "stage 1 2", "stage 1 lane=append"},
 		harm:     causesNoFault,
-		Run:      func(l *cluster.Lab, a Args) error { return l.Stage(a.Node("N"), a.Int("COUNT")) },
+		Run:      runStage,
 	},
 	{
 		Name:     "ready",
-		Params:   []Param{{Name: "N", Type: upNode}},
+		Params:   []Param{{Name: "N", Type: upNode}, laneParam},
 		Summary:  "run all remaining stages of a node's Ready",
-		Examples: []string{"ready 1"},
+		Help:     `With async=true, all lanes run until they are idle or stalled. With a lane, only this lane runs, and only for one Ready.`,
+		Examples: []string{"ready 1", "ready 1 lane=apply"},
 		harm:     causesNoFault,
-		Run:      func(l *cluster.Lab, a Args) error { return l.Ready(a.Node("N")) },
+		Run:      runReady,
 	},
 	{
 		Name:    "settle",
@@ -46,7 +49,7 @@ var timeSpecs = []*Spec{
 		Summary: "run all Readies and deliver all messages, without ticks",
 		Help: `With a list of nodes, "settle" runs only their Readies, and delivers only the messages to them. ` +
 			`With "rounds", it uses the order of etcd raft's own tests: every node processes one Ready, then ` +
-			"every node receives its messages, and so on.",
+			"every node receives its messages, then the storage threads of async=true empty their queues, and so on.",
 		Examples: []string{"settle", "settle 1,2", "settle 1,2 rounds"},
 		harm:     causesNoFault,
 		Run:      runSettle,
@@ -137,6 +140,29 @@ func explainLabClock(l *cluster.Lab, _ int, _ Args) (say.Sayer, error) {
 		return nil, nil
 	}
 	return say.Line(`the lab runs only while a command runs, such as "step", "run" or "until"`), nil
+}
+
+// laneParam restricts a command to one lane of a node.
+var laneParam = Param{Key: "lane", Name: "LANE", Type: aLane, Optional: true, Doc: "only this lane of the node; needs async=true"}
+
+// lane returns the value of laneParam. It is NoLane if the argument is left out, also in Args that a program has made.
+func (a Args) lane() view.Lane {
+	lane, _ := a[laneParam.Key].(view.Lane)
+	return lane
+}
+
+func runStage(l *cluster.Lab, a Args) error {
+	if a.lane() != view.NoLane {
+		return l.StageIn(a.Node("N"), a.lane(), a.Int("COUNT"))
+	}
+	return l.Stage(a.Node("N"), a.Int("COUNT"))
+}
+
+func runReady(l *cluster.Lab, a Args) error {
+	if a.lane() != view.NoLane {
+		return l.ReadyIn(a.Node("N"), a.lane())
+	}
+	return l.Ready(a.Node("N"))
 }
 
 func runSettle(l *cluster.Lab, a Args) error {

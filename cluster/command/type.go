@@ -125,7 +125,8 @@ var (
 	).withCandidates(func(*view.View) []string { return commandNames() })
 
 	yesOrNo   = oneOf(true, false)
-	aStage    = oneOf(slices.Concat(view.Stages(), view.StartStages())...)
+	aStage    = oneOf(view.AllStages()...)
+	aLane     = oneOf(view.Lanes()...)
 	aRule     = oneOf(rule.All()...)
 	aProperty = oneOf(view.Properties()...)
 )

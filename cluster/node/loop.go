@@ -52,9 +52,9 @@ func moveBefore(stages []view.Stage, s, other view.Stage) []view.Stage {
 	return slices.Insert(slices.Delete(stages, from, from+1), to, s)
 }
 
-// endReady ends the current Ready if all its stages have run.
+// endReady ends the current Ready if all its stages have run, or if the storage threads run the rest.
 func (n *Node) endReady() {
-	if n.stageIndex < len(n.readyView.Plan) {
+	if s := n.stage(); s != view.NoStage && (n.threads == nil || s.Lane() == view.RaftLane) {
 		return
 	}
 	advanced := slices.Contains(n.readyView.Plan, view.Advance)
@@ -71,13 +71,13 @@ func (n *Node) Repeats() bool { return n.repeats }
 // methods then return an error, which stops the node, as log.Fatal would stop raftexample.
 
 // checkAppend returns an error if the Ready's entries cannot follow those in MemoryStorage.
-func (n *Node) checkAppend(entries []raftpb.Entry) error {
+func (n *Node) checkAppend(j *job, entries []raftpb.Entry) error {
 	if len(entries) == 0 {
 		return nil
 	}
 	last, err := n.storage.LastIndex()
 	if e := &entries[0]; err == nil && e.Index > last+1 {
-		if n.ready.Snapshot.Metadata.Index <= last {
+		if j.ready.Snapshot.Metadata.Index <= last {
 			return say.Errorf("append-storage cannot add entry %d/%d: MemoryStorage ends with index %d", e.Term, e.Index, last)
 		}
 		return say.Errorf("append-storage cannot add entry %d/%d: MemoryStorage ends with index %d, because apply-snapshot has not run", e.Term, e.Index, last)
@@ -87,8 +87,8 @@ func (n *Node) checkAppend(entries []raftpb.Entry) error {
 
 // checkPublish returns an error if the store has not applied all entries before the committed ones. raftexample
 // checks this in entriesToApply.
-func (n *Node) checkPublish() error {
-	es := n.ready.CommittedEntries
+func (n *Node) checkPublish(j *job) error {
+	es := j.ready.CommittedEntries
 	if len(es) == 0 || es[0].Index <= n.applied+1 || n.breaks(rule.ApplyUncommittedEntries) {
 		return nil
 	}

@@ -35,8 +35,8 @@ func TestStagesStopTheNodeIfAnEarlierStageIsMissing(t *testing.T) {
 		run  func(*Node) error
 		want string
 	}{
-		"append-storage before apply-snapshot": {func(n *Node) error { return n.checkAppend(n.ready.Entries) }, "append-storage cannot add entry 2/5: MemoryStorage ends with index 0"},
-		"publish before apply-snapshot":        {(*Node).checkPublish, "publish cannot apply entry 2/5: the store has applied only index 0"},
+		"append-storage before apply-snapshot": {func(n *Node) error { return n.checkAppend(&n.job, n.ready.Entries) }, "append-storage cannot add entry 2/5: MemoryStorage ends with index 0"},
+		"publish before apply-snapshot":        {func(n *Node) error { return n.checkPublish(&n.job) }, "publish cannot apply entry 2/5: the store has applied only index 0"},
 		"advance before append-storage":        {(*Node).checkStored, "append-storage has not added 2/7"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -67,6 +67,8 @@ type NewerConfig struct {
 	MaxInflightBytes            uint64
 	DisableConfChangeValidation bool
 	StepDownOnRemoval           bool
+	// AsyncStorageWrites gives the node Threads. Config.Loop, Program, Code and Unlocked must then be zero.
+	AsyncStorageWrites bool
 }
 
 // Node is one running node. It is not safe for concurrent use.
@@ -81,11 +83,9 @@ type Node struct {
 	files   *disk.Files
 	store   *kv.Store
 
-	// ready is the current Ready. readyView is the same Ready for views, nil if there is none.
-	ready     raft.Ready
-	readyView *view.Ready
-	// stageIndex is the index of the current stage in readyView.Plan.
-	stageIndex int
+	// job is the current Ready of the loop. With threads, the loop only sends, and they have jobs of their own.
+	job
+	threads *Threads
 	// plans has each plan so far once, so that the Readies in the history share them.
 	plans [][]view.Stage
 	// readies is the number of Readies so far.
@@ -101,11 +101,6 @@ type Node struct {
 	loop view.Loop
 	// repeats is the result of Repeats.
 	repeats bool
-	// toApply are the entries that the publish stage applies.
-	toApply []raftpb.Entry
-	// snapshotFileMissing is set while the WAL has a record of the Ready's snapshot, but the
-	// snapshot file does not exist yet (rule.SnapshotRecordBeforeFile).
-	snapshotFileMissing bool
 	// start is the state of the node's start, nil once the node runs.
 	start *start
 	// late.snapshot is a snapshot that the store loads only after it has applied the entry at index

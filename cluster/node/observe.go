@@ -110,6 +110,10 @@ func (n *Node) observeLog() {
 // of these entries since it returned the Ready, so seen.log may not have them.
 func (n *Node) observeSaved(entries []raftpb.Entry) {
 	s := &n.seen
+	if n.threads != nil && len(entries) > 0 {
+		// The write can replace entries that a later leader has put into raft's log again.
+		s.saved = min(s.saved, entries[0].Index-1)
+	}
 	for i := len(entries) - 1; i >= 0; i-- {
 		if e := &entries[i]; s.log.Holds(e) {
 			s.saved = max(s.saved, e.Index)
@@ -158,5 +162,8 @@ func (n *Node) View(v *view.Node) {
 	}
 	if v.ReadyWaiting {
 		v.Waiting = n.waiting()
+	}
+	if n.threads != nil {
+		v.Threads = n.threads.view()
 	}
 }

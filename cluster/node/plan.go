@@ -12,8 +12,15 @@ import (
 
 // plan returns the stages of the node's loop that have something to do, in order.
 func (n *Node) plan() []view.Stage {
+	if n.threads != nil {
+		return n.sharePlan(n.threads.planLanes(&n.job))
+	}
 	needed := n.needed()
-	plan := slices.DeleteFunc(n.loop.Stages(), func(s view.Stage) bool { return !needed[s] })
+	return n.sharePlan(slices.DeleteFunc(n.loop.Stages(), func(s view.Stage) bool { return !needed[s] }))
+}
+
+// sharePlan returns an equal plan of an earlier Ready, if there is one.
+func (n *Node) sharePlan(plan []view.Stage) []view.Stage {
 	for _, known := range n.plans {
 		if slices.Equal(known, plan) {
 			return known
@@ -74,14 +81,5 @@ func (n *Node) willSnapshot() bool {
 		applied = n.ready.Snapshot.Metadata.Index
 		snapshotted = applied
 	}
-	return n.appliedAfterReady(applied)-snapshotted > n.cfg.SnapshotEntries || n.logTooLarge()
-}
-
-// appliedAfterReady returns the last applied index after the publish stage. applied
-// is the one before it.
-func (n *Node) appliedAfterReady(applied uint64) uint64 {
-	if k := len(n.toApply); k > 0 {
-		return max(applied, n.toApply[k-1].Index)
-	}
-	return applied
+	return max(applied, n.lastToApply())-snapshotted > n.cfg.SnapshotEntries || n.logTooLarge()
 }

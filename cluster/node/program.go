@@ -80,9 +80,9 @@ func (n *Node) planCalls() []view.Stage {
 }
 
 // part returns the part of the Ready on which the current stage works. Only a call of the Code can have less than all.
-func (n *Node) part() *view.Ready {
+func (n *Node) part(j *job) *view.Ready {
 	if n.calls == nil {
-		return n.readyView
+		return j.readyView
 	}
 	c, part := &n.calls[n.stageIndex], *n.readyView
 	part.Hard, part.Entries, part.Messages = c.Hard, c.Entries, nil

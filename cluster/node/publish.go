@@ -10,17 +10,21 @@ import (
 	"raftviz/cluster/view"
 )
 
-func (n *Node) publish() (err error) {
+func (n *Node) publish(j *job) (err error) {
 	defer n.observe(&err)
-	if err := n.checkPublish(); err != nil {
+	es := j.toApply
+	if n.calls != nil {
+		es = n.part(j).Entries
+	}
+	last := &es[len(es)-1]
+	if n.threads != nil && n.threads.overtaken(j) {
+		n.emit(view.Event{Kind: view.Overtaken, Count: int32(len(es)), Term: last.Term, Index: last.Index, Subject: view.ApplyLane})
+		return nil
+	}
+	if err := n.checkPublish(j); err != nil {
 		return err
 	}
-	es := n.toApply
-	if n.calls != nil {
-		es = n.part().Entries
-	}
 	n.size.appliedBytes += dataBytes(es)
-	last := &es[len(es)-1]
 	n.emit(view.Event{Kind: view.Published, Count: int32(len(es)), Term: last.Term, Index: last.Index})
 	for i := range es {
 		e := &es[i]

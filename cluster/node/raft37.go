@@ -22,6 +22,8 @@ func init() { protoconflict.Restore() }
 type raft37 struct {
 	rn *etcdraft.RawNode
 	id uint64
+	// async is AsyncStorageWrites.
+	async bool
 	// log returns the node's log, whose entries the Readies share.
 	log func() *view.Log
 
@@ -43,6 +45,7 @@ type raft37 struct {
 	// applying is the index of the last committed entry in a Ready. raft returns no more while applyingPaused is set.
 	applying       *uint64
 	applyingPaused *bool
+	applyingBytes  *uint64
 	// responses are the messages that must wait for the save. Advance steps those to the node itself.
 	messages, responses *[]*pb.Message
 	// postponed are reads that wait for the leader's first commit.
@@ -70,7 +73,7 @@ func config37(c raft.Config, newer NewerConfig) *etcdraft.Config {
 		ReadOnlyOption: etcdraft.ReadOnlyOption(c.ReadOnlyOption), DisableProposalForwarding: c.DisableProposalForwarding,
 
 		MaxInflightBytes: newer.MaxInflightBytes, DisableConfChangeValidation: newer.DisableConfChangeValidation,
-		StepDownOnRemoval: newer.StepDownOnRemoval,
+		StepDownOnRemoval: newer.StepDownOnRemoval, AsyncStorageWrites: newer.AsyncStorageWrites,
 	}
 }
 
@@ -81,7 +84,7 @@ func newRaft37(c *etcdraft.Config, log func() *view.Log) (rawNode, error) {
 	}
 	s := structsOf(rn)
 	return &raft37{
-		rn: rn, id: c.ID, log: log,
+		rn: rn, id: c.ID, async: c.AsyncStorageWrites, log: log,
 		common:           s.reveal("maxApplyingEntsSize"),
 		term:             pointer[uint64](s.raft, "Term"),
 		vote:             pointer[uint64](s.raft, "Vote"),
@@ -99,6 +102,7 @@ func newRaft37(c *etcdraft.Config, log func() *view.Log) (rawNode, error) {
 		snapshotReturned: pointer[bool](s.unstable, "snapshotInProgress"),
 		applying:         pointer[uint64](s.log, "applying"),
 		applyingPaused:   pointer[bool](s.log, "applyingEntsPaused"),
+		applyingBytes:    pointer[uint64](s.log, "applyingEntsSize"),
 		messages:         pointer[[]*pb.Message](s.raft, "msgs"),
 		responses:        pointer[[]*pb.Message](s.raft, "msgsAfterAppend"),
 		postponed:        pointer[[]*pb.Message](s.raft, "pendingReadIndexMessages"),
@@ -162,10 +166,12 @@ func (r *raft37) BasicStatus() raft.BasicStatus {
 	}
 }
 
-func (r *raft37) Ready() raft.Ready {
+func (r *raft37) Ready() raft.Ready { return readyFrom37(r.ready(), r.log()) }
+
+func (r *raft37) ready() etcdraft.Ready {
 	r.messageCounter.reset()
 	r.responseCounter.reset()
-	return readyFrom37(r.rn.Ready(), r.log())
+	return r.rn.Ready()
 }
 
 // Advance passes no Ready on, because 3.7 remembers what it has returned, and ignores the argument.
@@ -209,7 +215,12 @@ func (r *raft37) newEntries(log *view.Log) []raftpb.Entry {
 // nextReady follows readyWithoutAccept in raft's rawnode.go.
 func (r *raft37) nextReady() nextReady {
 	r.count(&r.messageCounter, *r.messages)
-	r.count(&r.responseCounter, *r.responses)
+	var withheld uint64
+	if r.async { // the responses are in the MsgStorageAppend
+		withheld = *r.commit - min(*r.commit, *r.offset-1)
+	} else {
+		r.count(&r.responseCounter, *r.responses)
+	}
 	// No type of message is in both queues.
 	r.counts = append(append(r.counts[:0], r.messageCounter.counts...), r.responseCounter.counts...)
 	hasSnapshot := *r.snapshot != nil
@@ -217,6 +228,7 @@ func (r *raft37) nextReady() nextReady {
 		lastSoft: softStateFrom37(*r.lastSoft), lastHard: hardStateFrom37(*r.lastHard),
 		snapshot: hasSnapshot && !*r.snapshotReturned, entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
 		returned: *r.applying, holdsCommitted: hasSnapshot || *r.applyingPaused, reads: len(*r.states), messages: r.counts,
+		withheld: withheld, applyingBytes: *r.applyingBytes,
 	}
 }
 

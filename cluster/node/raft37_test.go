@@ -32,7 +32,7 @@ func TestConfigReachesEveryFieldOfRaft37(t *testing.T) {
 	var newer NewerConfig
 	fillFields(&c)
 	fillFields(&newer)
-	exceptions := []string{"AsyncStorageWrites", "TraceLogger"} // the node has no threads; a logger changes no behaviour
+	exceptions := []string{"TraceLogger"} // a logger changes no behaviour
 	for field, got := range reflect.ValueOf(config37(c, newer)).Elem().Fields() {
 		want := reflect.ValueOf(c).FieldByName(field.Name)
 		if !want.IsValid() {

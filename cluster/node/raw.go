@@ -31,6 +31,25 @@ type rawNode interface {
 // leaderForgetter is a rawNode whose version has ForgetLeader.
 type leaderForgetter interface{ ForgetLeader() error }
 
+// asyncNode is a rawNode whose version has AsyncStorageWrites.
+type asyncNode interface {
+	// AsyncReady is Ready for this mode. Its Messages are only those to other nodes.
+	AsyncReady() (raft.Ready, storageResponses)
+}
+
+// storageResponses has the responses in the MsgStorageAppend and the MsgStorageApply of a Ready.
+type storageResponses struct {
+	// messages and stable are those of the MsgStorageAppend.
+	messages []raftpb.Message
+	stable   *view.StorageAppendResp
+	// appended gives raft the MsgStorageAppendResp, if there is one. applied gives it the MsgStorageApplyResp, and is nil
+	// without CommittedEntries.
+	appended, applied func() error
+}
+
+// ofAppend reports whether the MsgStorageAppend has any response.
+func (s *storageResponses) ofAppend() bool { return len(s.messages) > 0 || s.stable != nil }
+
 // rawState reads the private state of a RawNode.
 type rawState interface {
 	// fields returns the private fields that all versions have.
@@ -77,6 +96,10 @@ type nextReady struct {
 	// Its CommittedEntries follow the index returned. It has none if holdsCommitted is set.
 	returned       uint64
 	holdsCommitted bool
+	// withheld is the number of committed entries that raft returns only after it knows that they are saved.
+	withheld uint64
+	// applyingBytes is the size of the entries that raft has returned, and does not know to be applied.
+	applyingBytes uint64
 	// messages is valid until the next call into raft.
 	messages view.MessageCounts
 }

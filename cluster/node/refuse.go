@@ -30,6 +30,8 @@ func (n *Node) dropped(err error) error {
 		return say.Errorf("%v leads, but was removed from the configuration, so it takes no proposals", n.cfg.ID)
 	case transferee != 0:
 		return say.Errorf("%v transfers its leadership to %v", n.cfg.ID, transferee)
+	case s.commit == s.log.Last() && n.threads != nil:
+		return say.Errorf("%v has too many committed entries that its apply thread has not reported (MaxUncommittedEntriesSize)", n.cfg.ID)
 	case s.commit == s.log.Last(): // raft counts an entry until Advance
 		return say.Errorf("%v has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize)", n.cfg.ID)
 	}

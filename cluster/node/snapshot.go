@@ -30,36 +30,36 @@ func (n *Node) appliedMetadata() raftpb.SnapshotMetadata {
 // saveSnapshot writes the snapshot file first, and its record in the WAL second.
 // After a crash between the two, the file has no record, and a restart ignores it.
 // With a record but no file, the node could not start.
-func (n *Node) saveSnapshot() error {
+func (n *Node) saveSnapshot(j *job) error {
 	if n.breaks(rule.SnapshotRecordBeforeFile) {
-		n.snapshotFileMissing = true
-		err := n.write(func() error { return n.files.SaveSnapshotRecord(n.ready.Snapshot) })
-		return n.saved(0, "the WAL's record, and no file yet", err)
+		j.snapshotFileMissing = true
+		err := n.write(func() error { return n.files.SaveSnapshotRecord(j.ready.Snapshot) })
+		return n.saved(j, 0, "the WAL's record, and no file yet", err)
 	}
-	err := n.write(func() error { return n.files.SaveSnapshot(n.ready.Snapshot) })
-	return n.saved(1, "the file, then the WAL's record", err)
+	err := n.write(func() error { return n.files.SaveSnapshot(j.ready.Snapshot) })
+	return n.saved(j, 1, "the file, then the WAL's record", err)
 }
 
 // saved emits an event after a part of the Ready's snapshot was written. part names
 // it. files is 0 if the snapshot file does not exist yet. If the write has failed
 // with err, saved only returns err.
-func (n *Node) saved(files int32, part string, err error) error {
+func (n *Node) saved(j *job, files int32, part string, err error) error {
 	if err == nil {
-		m := n.ready.Snapshot.Metadata
+		m := j.ready.Snapshot.Metadata
 		n.seen.saved = max(n.seen.saved, m.Index)
 		n.emit(view.Event{
-			Kind: view.SavedSnapshot, Term: m.Term, Index: m.Index, Bytes: int32(len(n.ready.Snapshot.Data)),
+			Kind: view.SavedSnapshot, Term: m.Term, Index: m.Index, Bytes: int32(len(j.ready.Snapshot.Data)),
 			Synced: !n.breaks(rule.NoFsync), Count: files, Reason: say.New(part),
 		})
 	}
 	return err
 }
 
-func (n *Node) applySnapshot() error {
-	s := n.ready.Snapshot
-	if n.snapshotFileMissing {
+func (n *Node) applySnapshot(j *job) error {
+	s := j.ready.Snapshot
+	if j.snapshotFileMissing {
 		err := n.write(func() error { return n.files.SaveSnapshotFile(s) })
-		if err := n.saved(1, "the file", err); err != nil {
+		if err := n.saved(j, 1, "the file", err); err != nil {
 			return err
 		}
 	}
@@ -87,13 +87,17 @@ func (n *Node) Snapshot() error { return n.snapshotAt(n.applied) }
 
 // triggerSnapshot takes a snapshot at the last entry of the Ready. If this stage runs
 // before publish, the store does not have these entries yet, and the snapshot is wrong.
-func (n *Node) triggerSnapshot() error { return n.snapshotAt(n.appliedAfterReady(n.applied)) }
+func (n *Node) triggerSnapshot(j *job) error { return n.snapshotAt(max(n.applied, j.lastToApply())) }
 
 // snapshotAt takes a snapshot of the store, and records it as the one at index.
 func (n *Node) snapshotAt(index uint64) (err error) {
 	defer n.observe(&err)
 	if n.readyView != nil && n.readyView.Snapshot != nil && n.readyView.Snapshot.Index > n.snapshotted {
 		n.refuse("a snapshot: the current Ready has a newer one")
+		return nil
+	}
+	if n.threads != nil && n.threads.pendingSnapshot() > n.snapshotted {
+		n.refuse("a snapshot: a newer one from the leader waits for the append thread")
 		return nil
 	}
 	if index <= n.snapshotted {

@@ -13,7 +13,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-//go:embed stages.go publish.go snapshot.go plan.go start.go
+//go:embed stages.go publish.go snapshot.go plan.go start.go threads.go
 var own embed.FS
 
 // Source is the code of a stage. It has the method of the stage first, then the methods that are
@@ -74,14 +74,16 @@ type listing struct {
 // passages returns the path, and after it the method that calls the first method of the path. Take has
 // no stage, so no such method calls it.
 func (l *listing) passages() []passage {
-	caller := "RunStage"
+	caller, receiver := "runStage", "n."
 	switch {
 	case l.of == view.NoStage:
 		return l.path
 	case l.of.InStart():
 		caller = "startStage"
+	case l.of.Responds():
+		caller, receiver = "Run", "t."
 	}
-	return append(slices.Clip(l.path), passage{caller, "n." + l.path[0].function})
+	return append(slices.Clip(l.path), passage{caller, receiver + l.path[0].function})
 }
 
 // passage has the name of a method, and the important call in the method. call is the text of this call
@@ -99,6 +101,7 @@ var listings = []listing{
 	{of: view.ApplySnapshot, path: []passage{{"applySnapshot", "n.storage.ApplySnapshot"}}},
 	{of: view.AppendStorage, when: withEntries, path: []passage{{"appendStorage", "n.storage.Append"}}},
 	{of: view.AppendStorage, path: []passage{{"appendStorage", "n.storage.SetHardState"}}},
+	{of: view.Send, when: withThreads, path: []passage{{"send", "n.threads.enqueue"}, {"enqueue", ""}}},
 	{of: view.Send, path: []passage{{"send", "n.cfg.Send"}}},
 	{of: view.Publish, when: withConfChange(true), path: []passage{
 		{"publish", "n.applyConfChange"}, {"applyConfChange", "n.omit"}}},
@@ -109,6 +112,8 @@ var listings = []listing{
 		{"triggerSnapshot", "n.snapshotAt"}, {"snapshotAt", "n.snapshot"}, {"snapshot", "n.storage.CreateSnapshot"},
 		{"saveOwn", "n.files.SaveSnapshot"}, {"compact", "n.storage.Compact"}}},
 	{of: view.Advance, path: []passage{{"advance", "n.raw.Advance"}}},
+	{of: view.SendResponses, path: []passage{{"sendResponses", "n.cfg.Send"}}},
+	{of: view.ReportApplied, path: []passage{{"reportApplied", "t.respond"}}},
 
 	{of: view.LoadSnapshot, path: []passage{{"loadSnapshot", "n.files.LoadSnapshot"}, {"LoadSnapshot", "f.plan"}}},
 	{of: view.OpenWAL, path: []passage{{"openWAL", "n.files.OpenWAL"}, {"OpenWAL", "f.openAt"}}},
@@ -126,6 +131,8 @@ var listings = []listing{
 func breaking(r rule.Rule) func(*view.Ready, rule.Set) bool {
 	return func(_ *view.Ready, broken rule.Set) bool { return broken.Has(r) }
 }
+
+func withThreads(rd *view.Ready, _ rule.Set) bool { return rd != nil && rd.Async }
 
 func withEntries(rd *view.Ready, _ rule.Set) bool { return rd != nil && len(rd.Entries) > 0 }
 

@@ -13,18 +13,17 @@ import (
 )
 
 // Stage returns the current stage, NoStage if there is no current Ready.
-func (n *Node) Stage() view.Stage {
-	if n.readyView == nil {
-		return view.NoStage
-	}
-	return n.readyView.Plan[n.stageIndex]
-}
+func (n *Node) Stage() view.Stage { return n.stage() }
 
 // Take gets the next Ready and plans its stages. All stages of the previous Ready
 // must have run. The Ready ends at once if the node's loop has no stage for it.
 func (n *Node) Take() (err error) {
 	defer n.guard(&err)
-	n.ready = n.raw.Ready()
+	if n.threads == nil {
+		n.ready = n.raw.Ready()
+	} else {
+		n.ready, n.responses = n.raw.(asyncNode).AsyncReady()
+	}
 	n.ready.CommittedEntries = n.fromLog(n.ready.CommittedEntries)
 	n.seen.waiting = false
 	n.readies++
@@ -46,6 +45,7 @@ func (n *Node) Take() (err error) {
 		Entries:          n.ready.Entries,
 		CommittedEntries: n.ready.CommittedEntries,
 		MustSync:         n.ready.MustSync,
+		Async:            n.threads != nil,
 		Plan:             n.plan(),
 	}
 	if n.cfg.Code != nil {
@@ -56,6 +56,9 @@ func (n *Node) Take() (err error) {
 		n.readyView.Snapshot = fromSnapshot(&n.ready.Snapshot)
 	}
 	n.readyView.Messages, err = n.messages()
+	if n.threads != nil {
+		n.readyView.Append = n.threads.appendView(&n.job)
+	}
 	// The first event describes the step. A loop in Go may have printed others.
 	n.events = slices.Insert(n.events, 0, view.Event{Kind: view.Took, Node: n.cfg.ID, Index: uint64(n.readies), Subject: n.readyView})
 	n.endReady()
@@ -102,29 +105,34 @@ func (n *Node) RunStage() (err error) {
 	if n.calls != nil {
 		n.source.Line = n.calls[n.stageIndex].Line
 	}
-	switch n.Stage() {
+	return n.runStage(&n.job)
+}
+
+// runStage runs the next stage of a job.
+func (n *Node) runStage(j *job) error {
+	switch j.stage() {
 	case view.SaveSnapshot:
-		return n.saveSnapshot()
+		return n.saveSnapshot(j)
 	case view.SaveWAL:
-		return n.saveWAL()
+		return n.saveWAL(j)
 	case view.ApplySnapshot:
-		return n.applySnapshot()
+		return n.applySnapshot(j)
 	case view.AppendStorage:
-		return n.appendStorage()
+		return n.appendStorage(j)
 	case view.Send:
-		n.send()
+		n.send(j)
 	case view.Publish:
-		return n.publish()
+		return n.publish(j)
 	case view.TriggerSnapshot:
-		return n.triggerSnapshot()
+		return n.triggerSnapshot(j)
 	case view.Advance:
 		return n.advance()
 	}
 	return nil
 }
 
-func (n *Node) saveWAL() error {
-	rd := n.part()
+func (n *Node) saveWAL(j *job) error {
+	rd := n.part(j)
 	hs := rd.Hard
 	if n.breaks(rule.ForgetHardState) && !raft.IsEmptyHardState(hs) {
 		n.omit(rule.ForgetHardState, "save the HardState")
@@ -133,10 +141,7 @@ func (n *Node) saveWAL() error {
 	var w disk.Written
 	err := n.write(func() (err error) {
 		w, err = n.files.Save(hs, rd.Entries)
-		// A restart uses a snapshot only up to the commit index in the WAL. So the
-		// HardState must be fsynced before the node acknowledges the snapshot (etcd
-		// issue 10219). raftexample does not do this.
-		if err == nil && !raft.IsEmptySnap(n.ready.Snapshot) && !w.Synced {
+		if err == nil && j.needsFsync() && !w.Synced {
 			w.Synced, err = n.files.Sync()
 		}
 		return err
@@ -153,14 +158,14 @@ func (n *Node) saveWAL() error {
 	return nil
 }
 
-func (n *Node) appendStorage() (err error) {
+func (n *Node) appendStorage(j *job) (err error) {
 	defer n.guard(&err)
-	rd := n.part()
-	if err := n.checkAppend(rd.Entries); err != nil {
+	rd := n.part(j)
+	if err := n.checkAppend(j, rd.Entries); err != nil {
 		return err
 	}
-	if !raft.IsEmptyHardState(n.ready.HardState) {
-		if err := n.storage.SetHardState(n.ready.HardState); err != nil {
+	if !raft.IsEmptyHardState(j.ready.HardState) {
+		if err := n.storage.SetHardState(j.ready.HardState); err != nil {
 			return err
 		}
 	}
@@ -176,10 +181,14 @@ func (n *Node) appendStorage() (err error) {
 	return nil
 }
 
-func (n *Node) send() {
-	rd := n.part()
-	n.emit(view.Event{Kind: view.Sent, Count: int32(len(rd.Messages)), Subject: rd})
-	n.cfg.Send(rd.Messages)
+func (n *Node) send(j *job) {
+	if rd := n.part(j); len(rd.Messages) > 0 || n.threads == nil {
+		n.emit(view.Event{Kind: view.Sent, Count: int32(len(rd.Messages)), Subject: rd})
+		n.cfg.Send(rd.Messages)
+	}
+	if n.threads != nil {
+		n.threads.enqueue(j)
+	}
 }
 
 func (n *Node) advance() (err error) {

@@ -56,7 +56,10 @@ func Start(cfg Config, files *disk.Files, r disk.Recovered, peers []view.NodeID)
 func Begin(cfg Config, files *disk.Files, prepare func(*disk.Recovered) []view.NodeID) *Node {
 	n := &Node{
 		cfg: cfg, files: files, store: kv.NewStore(cfg.Empty), storage: raft.NewMemoryStorage(),
-		start: &start{prepare: prepare}, readyView: &view.Ready{Plan: view.StartStages()},
+		start: &start{prepare: prepare}, job: job{readyView: &view.Ready{Plan: view.StartStages()}},
+	}
+	if cfg.Newer.AsyncStorageWrites {
+		n.threads = &Threads{node: n}
 	}
 	n.Behave(cfg.Loop, cfg.Program, cfg.Broken)
 	return n
@@ -137,6 +140,9 @@ func (n *Node) startNode() (err error) {
 	c.ID, c.Storage, c.Logger = uint64(n.cfg.ID), n.storage, (*logger)(n)
 	if n.raw, err = n.newRawNode(c); err != nil {
 		return err
+	}
+	if _, can := n.raw.(asyncNode); n.threads != nil && !can {
+		return say.Errorf("raft %s has no AsyncStorageWrites", n.cfg.Version.String())
 	}
 	n.raft = n.raw.fields()
 	var peers []raft.Peer

@@ -52,15 +52,16 @@ func (n *Node) waiting() *view.Waiting {
 		Messages:  next.messages,
 	}
 	if !next.holdsCommitted {
-		w.Committed = n.committedThatFit(first)
+		w.Committed = n.committedThatFit(first, s.commit-next.withheld, next.applyingBytes)
 	}
 	return n.outlines.share(&w)
 }
 
-// committedThatFit returns how many committed entries from an index on one Ready has: see limitSize in raft's util.go.
-func (n *Node) committedThatFit(first uint64) (count uint64) {
-	log, bytes := n.seen.log, uint64(0)
-	for i := first; i <= min(n.seen.commit, log.Last()); i++ {
+// committedThatFit returns how many of the entries from first to last one Ready has: see limitSize in raft's util.go. bytes
+// is the part of the limit that earlier Readies still use.
+func (n *Node) committedThatFit(first, last, bytes uint64) (count uint64) {
+	log := n.seen.log
+	for i := first; i <= min(last, log.Last()); i++ {
 		if bytes += n.raw.entrySize(log.Entry(i)); count > 0 && bytes > *n.raft.maxCommittedBytes {
 			break
 		}

@@ -167,6 +167,11 @@ func NodeOf(n *view.Node) Node {
 	if n.Ready != nil {
 		out.Ready = n.Ready.Number
 	}
+	if t := n.Threads; t != nil {
+		out.AppendQueue, out.AppendStage, out.AppendStalledTicks = len(t.Append.Queue), t.Append.Stage.String(), int(t.Append.StalledTicks)
+		out.ApplyQueue, out.ApplyStage, out.ApplyStalledTicks = len(t.Apply.Queue), t.Apply.Stage.String(), int(t.Apply.StalledTicks)
+		out.Responses = len(t.Responses)
+	}
 	return out
 }
 

@@ -23,7 +23,7 @@ type Step struct {
 	Step    int    `json:"step" doc:"the step's number; 0 is the cluster's start"`
 	Tick    int    `json:"tick" doc:"the virtual clock, in ticks"`
 	Command string `json:"command,omitempty" doc:"the command that caused the step; only the first step of a command has it"`
-	Kind    string `json:"kind" doc:"what the step did: start, tick, take, stage, deliver, network, request, member, control or note"`
+	Kind    string `json:"kind" doc:"what the step did: start, tick, take, stage, deliver, network, responses, request, member, control or note"`
 	Node    ID     `json:"node" doc:"the node of the step; 0 if the step belongs to the network or to the whole cluster"`
 	Stage   string `json:"stage,omitempty" doc:"the stage that ran, in a step of kind stage"`
 
@@ -79,39 +79,46 @@ type Entry struct {
 // Node has the state of one node without its log, store and files: see WholeNode. The tag fact says when a field is
 // unknown: see Knows.
 type Node struct {
-	ID               ID     `json:"id" expr:"id" fact:"-" doc:"its number"`
-	Member           string `json:"member,omitempty" fact:"-" doc:"its ID in hex, as etcd prints it; only for an ID above 9"`
-	Up               bool   `json:"up" expr:"up" fact:"up" doc:"whether its process runs"`
-	Remote           bool   `json:"remote,omitempty" expr:"remote" fact:"-" doc:"whether it runs in another process; unless it is watched, only its role, term and learner are known, and the other values are 0 in JSON"`
-	Watched          bool   `json:"watched,omitempty" expr:"watched" fact:"-" doc:"whether it runs in another process that sends its steps to this one"`
-	Silent           bool   `json:"silent,omitempty" expr:"silent" fact:"-" doc:"whether it runs in another process and does not answer"`
-	Removed          bool   `json:"removed" expr:"removed" fact:"-" doc:"whether it has applied its own removal"`
-	WaitsForNil      bool   `json:"waitsForNil,omitempty" expr:"waitsForNil" fact:"stages" doc:"whether it serves no clients, because its store waits for the nil that ends the replay: see the rule wait-for-nil"`
-	Role             string `json:"role" expr:"role" fact:"role,inferred" doc:"follower, pre-candidate, candidate or leader"`
-	Learner          bool   `json:"learner" expr:"learner" fact:"config,inferred" doc:"whether its applied configuration has it as a learner"`
-	Term             uint64 `json:"term" expr:"term" fact:"term,inferred" doc:"its term"`
-	Vote             ID     `json:"vote" expr:"vote" fact:"term" doc:"the node for which it voted in this term, or 0"`
-	Lead             ID     `json:"lead" expr:"lead" fact:"role" doc:"the leader that it follows, or 0"`
-	Commit           uint64 `json:"commit" expr:"commit" fact:"commit" doc:"raft's commit index"`
-	Applied          uint64 `json:"applied" expr:"applied" fact:"applied" doc:"the last index that its store has applied"`
-	First            uint64 `json:"first" expr:"first" fact:"log" doc:"the index of its log's first entry"`
-	Last             uint64 `json:"last" expr:"last" fact:"log" doc:"the index of its log's last entry"`
-	Snapshot         uint64 `json:"snapshot" expr:"snapshot" fact:"disk" doc:"the index of the newest snapshot that it has saved, or 0"`
-	ElectionElapsed  int    `json:"electionElapsed" expr:"electionElapsed" fact:"timers" doc:"raft's electionElapsed: for a follower, the ticks since it last heard from the leader"`
-	ElectionTimeout  int    `json:"electionTimeout" expr:"electionTimeout" fact:"timers" doc:"its randomized election timeout, in ticks"`
-	HeartbeatElapsed int    `json:"heartbeatElapsed" expr:"heartbeatElapsed" fact:"timers" doc:"for a leader, the ticks since it last sent heartbeats"`
-	Ready            int    `json:"ready" expr:"ready" fact:"ready" doc:"the number of the Ready that it processes now, or 0"`
-	Stage            string `json:"stage" expr:"stage" fact:"ready,stages" doc:"the next stage of that Ready, or of its start"`
-	ReadyWaiting     bool   `json:"readyWaiting" expr:"readyWaiting" fact:"ready,stages" doc:"whether a Ready is waiting to be taken"`
-	CrashAt          string `json:"crashAt" expr:"crashAt" fact:"stages" doc:"the stage before which it will crash"`
-	FailDiskAt       string `json:"failDiskAt" expr:"failDiskAt" fact:"stages" doc:"the stage in which its next write will fail"`
-	StalledTicks     int    `json:"stalledTicks,omitempty" expr:"stalledTicks" fact:"stages" doc:"how many more ticks it is stalled"`
-	Broken           string `json:"broken" expr:"broken" fact:"stages" doc:"the rules that it breaks on purpose, separated by commas"`
-	Loop             string `json:"loop,omitempty" expr:"loop" fact:"stages" doc:"the stages that it runs for each Ready, separated by blanks, or empty; only if this is not the usual loop"`
-	Transferee       ID     `json:"transferee" expr:"transferee" fact:"progress" doc:"the node to which it is transferring its leadership, or 0"`
-	PendingConfIndex uint64 `json:"pendingConfIndex" expr:"pendingConfIndex" fact:"progress" doc:"for a leader, the index of the last configuration change that may be pending; else 0"`
-	Raft             string `json:"raft,omitempty" expr:"raft" fact:"stages" doc:"the version of raft that it runs; only if this is not 3.5"`
-	Failure          string `json:"failure" expr:"failure" fact:"up" doc:"the error that stopped it"`
+	ID                 ID     `json:"id" expr:"id" fact:"-" doc:"its number"`
+	Member             string `json:"member,omitempty" fact:"-" doc:"its ID in hex, as etcd prints it; only for an ID above 9"`
+	Up                 bool   `json:"up" expr:"up" fact:"up" doc:"whether its process runs"`
+	Remote             bool   `json:"remote,omitempty" expr:"remote" fact:"-" doc:"whether it runs in another process; unless it is watched, only its role, term and learner are known, and the other values are 0 in JSON"`
+	Watched            bool   `json:"watched,omitempty" expr:"watched" fact:"-" doc:"whether it runs in another process that sends its steps to this one"`
+	Silent             bool   `json:"silent,omitempty" expr:"silent" fact:"-" doc:"whether it runs in another process and does not answer"`
+	Removed            bool   `json:"removed" expr:"removed" fact:"-" doc:"whether it has applied its own removal"`
+	WaitsForNil        bool   `json:"waitsForNil,omitempty" expr:"waitsForNil" fact:"stages" doc:"whether it serves no clients, because its store waits for the nil that ends the replay: see the rule wait-for-nil"`
+	Role               string `json:"role" expr:"role" fact:"role,inferred" doc:"follower, pre-candidate, candidate or leader"`
+	Learner            bool   `json:"learner" expr:"learner" fact:"config,inferred" doc:"whether its applied configuration has it as a learner"`
+	Term               uint64 `json:"term" expr:"term" fact:"term,inferred" doc:"its term"`
+	Vote               ID     `json:"vote" expr:"vote" fact:"term" doc:"the node for which it voted in this term, or 0"`
+	Lead               ID     `json:"lead" expr:"lead" fact:"role" doc:"the leader that it follows, or 0"`
+	Commit             uint64 `json:"commit" expr:"commit" fact:"commit" doc:"raft's commit index"`
+	Applied            uint64 `json:"applied" expr:"applied" fact:"applied" doc:"the last index that its store has applied"`
+	First              uint64 `json:"first" expr:"first" fact:"log" doc:"the index of its log's first entry"`
+	Last               uint64 `json:"last" expr:"last" fact:"log" doc:"the index of its log's last entry"`
+	Snapshot           uint64 `json:"snapshot" expr:"snapshot" fact:"disk" doc:"the index of the newest snapshot that it has saved, or 0"`
+	ElectionElapsed    int    `json:"electionElapsed" expr:"electionElapsed" fact:"timers" doc:"raft's electionElapsed: for a follower, the ticks since it last heard from the leader"`
+	ElectionTimeout    int    `json:"electionTimeout" expr:"electionTimeout" fact:"timers" doc:"its randomized election timeout, in ticks"`
+	HeartbeatElapsed   int    `json:"heartbeatElapsed" expr:"heartbeatElapsed" fact:"timers" doc:"for a leader, the ticks since it last sent heartbeats"`
+	Ready              int    `json:"ready" expr:"ready" fact:"ready" doc:"the number of the Ready that it processes now, or 0"`
+	Stage              string `json:"stage" expr:"stage" fact:"ready,stages" doc:"the next stage of that Ready, or of its start"`
+	ReadyWaiting       bool   `json:"readyWaiting" expr:"readyWaiting" fact:"ready,stages" doc:"whether a Ready is waiting to be taken"`
+	CrashAt            string `json:"crashAt" expr:"crashAt" fact:"stages" doc:"the stage before which it will crash"`
+	FailDiskAt         string `json:"failDiskAt" expr:"failDiskAt" fact:"stages" doc:"the stage in which its next write will fail"`
+	StalledTicks       int    `json:"stalledTicks,omitempty" expr:"stalledTicks" fact:"stages" doc:"how many more ticks it is stalled"`
+	Broken             string `json:"broken" expr:"broken" fact:"stages" doc:"the rules that it breaks on purpose, separated by commas"`
+	Loop               string `json:"loop,omitempty" expr:"loop" fact:"stages" doc:"the stages that it runs for each Ready, separated by blanks, or empty; only if this is not the usual loop"`
+	Transferee         ID     `json:"transferee" expr:"transferee" fact:"progress" doc:"the node to which it is transferring its leadership, or 0"`
+	PendingConfIndex   uint64 `json:"pendingConfIndex" expr:"pendingConfIndex" fact:"progress" doc:"for a leader, the index of the last configuration change that may be pending; else 0"`
+	Raft               string `json:"raft,omitempty" expr:"raft" fact:"stages" doc:"the version of raft that it runs; only if this is not 3.5"`
+	AppendQueue        int    `json:"appendQueue,omitempty" expr:"appendQueue" fact:"stages" doc:"with async=true, the number of MsgStorageAppends that its append thread has not finished"`
+	AppendStage        string `json:"appendStage,omitempty" expr:"appendStage" fact:"stages" doc:"the next stage of its append thread"`
+	AppendStalledTicks int    `json:"appendStalledTicks,omitempty" expr:"appendStalledTicks" fact:"stages" doc:"how many more ticks its append thread is stalled"`
+	ApplyQueue         int    `json:"applyQueue,omitempty" expr:"applyQueue" fact:"stages" doc:"with async=true, the number of MsgStorageApplies that its apply thread has not finished"`
+	ApplyStage         string `json:"applyStage,omitempty" expr:"applyStage" fact:"stages" doc:"the next stage of its apply thread"`
+	ApplyStalledTicks  int    `json:"applyStalledTicks,omitempty" expr:"applyStalledTicks" fact:"stages" doc:"how many more ticks its apply thread is stalled"`
+	Responses          int    `json:"responses,omitempty" expr:"responses" fact:"stages" doc:"with async=true, the number of finished storage messages whose responses wait for its raft"`
+	Failure            string `json:"failure" expr:"failure" fact:"up" doc:"the error that stopped it"`
 }
 
 // WholeNode is a node with its log, store and files.

@@ -17,7 +17,7 @@ func TestScriptsHaveEveryFault(t *testing.T) {
 		`^drop `, `^duplicate `, `^delay `, `^crash \d$`, `^crash \d power$`, `^restart `,
 		`^fail-disk \d at save-wal$`, `^fail-disk \d at save-snapshot$`, `^fail-disk \d at trigger-snapshot$`,
 	}
-	for _, s := range slices.Concat(view.Stages(), view.StartStages()) {
+	for _, s := range view.AllStages() {
 		want = append(want, `^crash \d at `+s.String()+`$`, `^crash \d at `+s.String()+` power$`)
 	}
 	for _, r := range rule.All() {

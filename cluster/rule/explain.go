@@ -194,4 +194,15 @@ var descriptions = [count]description{
 			"property is violated, but the follower gets no entries. raftexample had this bug: its ReportUnreachable " +
 			"and ReportSnapshot did nothing.",
 	},
+	RespondBeforeSave: {
+		name:    "respond-before-save",
+		against: SaveBeforeRespond,
+		summary: "delivers the responses of a MsgStorageAppend before it saves",
+		effect:  "violates leader-completeness and durability",
+		text: "This rule needs async=true. The append thread adds the data to MemoryStorage, delivers the responses, and " +
+			"only then writes to the disk. All writes of a MsgStorageAppend must be durable before its responses are " +
+			"delivered (Config.AsyncStorageWrites in raft/raft.go), because they are the node's votes and " +
+			"acknowledgements. If the node crashes in between, it forgets a vote, or lacks an entry that the leader has " +
+			"counted.",
+	},
 }

@@ -22,6 +22,7 @@ const (
 	Tick
 	KeepPromises
 	ApplyBeforeAdvance
+	SaveBeforeRespond
 )
 
 type obligation struct {
@@ -45,6 +46,7 @@ var obligations = [...]obligation{
 	Tick:                {"tick", "call Tick at regular intervals", "raft/doc.go"},
 	KeepPromises:        {"keep-promises", "restart with each vote that was sent, and each entry that was acknowledged", "raft/doc.go; Storage.InitialState"},
 	ApplyBeforeAdvance:  {"apply-before-advance", "apply a ConfChange before Advance, if raft acts on the configuration", "advance and hup in raft/raft.go"},
+	SaveBeforeRespond:   {"save-before-respond", "make the writes of a MsgStorageAppend durable before its responses are delivered", "Config.AsyncStorageWrites"},
 }
 
 // Obligations returns all obligations. The caller owns the slice.

@@ -13,7 +13,7 @@ import (
 // zero value is no rule.
 type Rule uint8
 
-// The rules, in the order of the stages to which they belong.
+// The rules. New ones go at the end.
 const (
 	None Rule = iota
 	SendBeforeSave
@@ -34,6 +34,7 @@ const (
 	SkipAdvance
 	SkipSnapshotConfState
 	NoReportSnapshot
+	RespondBeforeSave
 	count
 )
 
@@ -50,6 +51,17 @@ func (r Rule) Effect() say.Word { return descriptions[r].effect }
 // Explanation returns one paragraph. It says what the node does, where the contract forbids this,
 // and what can happen.
 func (r Rule) Explanation() say.Word { return descriptions[r].text }
+
+// Applies reports whether a node can break the rule with AsyncStorageWrites, or without if async is false.
+func (r Rule) Applies(async bool) bool {
+	switch r {
+	case RespondBeforeSave:
+		return async
+	case SendBeforeSave, PublishBeforeSave, ApplyBeforeCommit, ApplyUncommittedEntries, SkipAdvance:
+		return !async // these need one loop that has the whole Ready
+	}
+	return true
+}
 
 // All returns all rules, without None. The caller owns the slice.
 func All() []Rule { return (^Set(0)).Rules() }

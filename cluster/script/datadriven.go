@@ -38,6 +38,13 @@ func (d *directive) isQuiet() bool {
 	return slices.Contains([]string{"", "ok", "ok (quiet)"}, strings.TrimSpace(d.output))
 }
 
+// expectsEmptyReady reports whether the output of process-ready says that a node has nothing to do.
+func (d *directive) expectsEmptyReady(node string) bool {
+	const empty = "<empty Ready>"
+	output := strings.Join(strings.Fields(d.output), " ")
+	return output == empty || strings.Contains(output, "> "+node+" handling Ready "+empty)
+}
+
 // directives reads the commands of a scenario.
 func directives(text string) []directive {
 	var all []directive

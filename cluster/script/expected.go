@@ -22,6 +22,16 @@ type Comparison struct {
 	script *Script
 	// output is the text for the steps since the last line.
 	output strings.Builder
+	// before is the view after the last step.
+	before view.View
+	// written has the entry that each node has saved last at each index.
+	written map[written]raftpb.Entry
+}
+
+// written is an index in the WAL of a node.
+type written struct {
+	node  view.NodeID
+	index uint64
 }
 
 // Difference is the error for a command of a test scenario whose result is not the expected output.
@@ -30,7 +40,9 @@ type Difference struct{ *say.Text }
 func (d *Difference) Error() string { return d.String() }
 
 // Compare returns a Comparison for a run of the script. Its Step must be called with each step, and its Ran after each line.
-func (s *Script) Compare() *Comparison { return &Comparison{script: s} }
+func (s *Script) Compare() *Comparison {
+	return &Comparison{script: s, written: map[written]raftpb.Entry{}}
+}
 
 // Step adds a step.
 func (c *Comparison) Step(s *view.Step) {
@@ -41,10 +53,18 @@ func (c *Comparison) Step(s *view.Step) {
 		switch e := &s.Events[i]; e.Kind {
 		case view.Took:
 			fmt.Fprintln(&c.output, describeReady(e.Subject.(*view.Ready)))
+		case view.SavedWAL:
+			for _, entry := range e.Subject.(*view.Ready).Entries {
+				c.written[written{e.Node, entry.Index}] = entry
+			}
 		case view.Delivered, view.Dropped, view.SentByHand:
 			fmt.Fprintln(&c.output, raft.DescribeMessage(node.ToMessage(e.Subject.(*view.Message)), noData))
 		}
 	}
+	if rd := s.AsyncReady(&c.before); rd != nil {
+		c.output.WriteString(describeThreads(s, c.before.Node(s.Node), rd))
+	}
+	c.before = s.View
 }
 
 // Ran is called after Lines[i] has run, with the view after it. If the line ends a command of the scenario whose output
@@ -55,7 +75,7 @@ func (c *Comparison) Ran(i int, v *view.View) error {
 	if d == nil || i+1 < len(lines) && lines[i+1].Number == d.line {
 		return nil
 	}
-	got, want := facts(c.output.String()+describeState(d, v)), facts(d.output)
+	got, want := facts(c.output.String()+c.describeState(d, v)), facts(d.output)
 	c.output.Reset()
 	if d.isQuiet() || slices.Equal(got, want) {
 		return nil
@@ -83,7 +103,7 @@ var fact = regexp.MustCompile(strings.Join([]string{
 	`HardState Term:\d+( Vote:\d+)? Commit:\d+`,
 	`(?m:^ *(Entries|CommittedEntries|Messages):$)`,
 	`\d+/\d+ Entry(Normal|ConfChange(V2)?( [vlru]\d+)*)`,
-	`\d+->\d+ Msg\w+ Term:\d+ Log:\d+/\d+( Rejected \(Hint: \d+\))?( Commit:\d+)?`,
+	`\w+->\w+ Msg\w+ Term:\d+ Log:\d+/\d+( Rejected \(Hint: \d+\))?( Commit:\d+)?( Vote:\d+)?`,
 	`Index:\d+ Term:\d+ ConfState:.* AutoLeave:\w+`,
 	`\d+: State\w+ [^\[\n]*`, // a role or a progress, without the mark [full]
 }, "|"))
@@ -103,18 +123,22 @@ func describeReady(rd *view.Ready) string {
 		out.Snapshot = node.ToSnapshot(rd.Snapshot)
 	}
 	out.Messages = say.Each(rd.Messages, node.ToMessage)
-	return raft.DescribeReady(out, noData)
+	text := raft.DescribeReady(out, noData)
+	if hasStorageMessage := len(rd.Plan) > 1; rd.Async && hasStorageMessage && len(rd.Messages) == 0 {
+		text += "Messages:\n"
+	}
+	return text
 }
 
 // describeState returns the output of the commands that print the state of nodes, "" for other commands.
-func describeState(d *directive, v *view.View) string {
+func (c *Comparison) describeState(d *directive, v *view.View) string {
 	switch d.name {
 	case "raft-state":
 		return describeRoles(d, v)
 	case "status":
 		return describeProgress(nodeOf(v, d.values["0"]))
 	case "raft-log", "compact":
-		return describeLog(nodeOf(v, d.values["0"]))
+		return c.describeLog(nodeOf(v, d.values["0"]))
 	}
 	return ""
 }
@@ -167,11 +191,14 @@ func describeProgress(n *view.Node) string {
 	return text.String()
 }
 
-// describeLog has the saved entries of a node.
-func describeLog(n *view.Node) string {
+// describeLog has the saved entries of a node, also those that its raft has replaced since.
+func (c *Comparison) describeLog(n *view.Node) string {
 	var entries []raftpb.Entry
 	for i := n.Log.First(); i <= min(n.Saved(), n.Log.Last()); i++ {
 		entries = append(entries, *n.Log.Entry(i))
+	}
+	for i := n.Saved() + 1; i <= n.Disk.Last; i++ {
+		entries = append(entries, c.written[written{n.ID, i}])
 	}
 	return raft.DescribeEntries(entries, noData)
 }

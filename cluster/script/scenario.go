@@ -99,7 +99,7 @@ func (t *translator) commands(d *directive) ([]string, error) {
 	case "deliver-msgs":
 		return messages(d), nil
 	case "process-ready":
-		return each("ready ", d.args), nil
+		return t.processReady(d), nil
 	case "propose":
 		return []string{"put x " + command.Quote(d.values["1"]) + " via " + d.values["0"]}, nil
 	case "propose-conf-change":
@@ -108,10 +108,30 @@ func (t *translator) commands(d *directive) ([]string, error) {
 		return []string{"settle " + t.toSettle(d) + " rounds"}, nil
 	case "log-level", "_breakpoint":
 		return nil, nil
-	case "process-append-thread", "process-apply-thread":
-		return nil, say.Errorf("%s: raftviz has no asynchronous storage writes", d.name)
+	case "process-append-thread":
+		return readyIn(view.AppendLane, d.args), nil
+	case "process-apply-thread":
+		return readyIn(view.ApplyLane, d.args), nil
 	}
 	return nil, say.Errorf("%s: unknown command; a file with a line of four dashes is read as a test scenario of etcd raft", d.name)
+}
+
+// processReady returns the lines for process-ready. rafttest also takes an empty Ready, and the lab does not.
+func (t *translator) processReady(d *directive) []string {
+	return say.Each(d.args, func(node string) string {
+		switch {
+		case d.expectsEmptyReady(node):
+			return "expect !node(" + node + ").readyWaiting"
+		case slices.Contains(t.options, "async=true"):
+			return "ready " + node + " lane=" + view.RaftLane.String()
+		}
+		return "ready " + node
+	})
+}
+
+// readyIn returns a line for each node that processes one Ready in a lane.
+func readyIn(lane view.Lane, nodes []string) []string {
+	return say.Each(nodes, func(node string) string { return "ready " + node + " lane=" + lane.String() })
 }
 
 // toSettle returns the nodes on which stabilize works, "" for all. The lab starts a node when a change adds it, but in
@@ -127,6 +147,7 @@ func (t *translator) toSettle(d *directive) string {
 
 // renamedOptions has the options of add-nodes that have another name in the command "cluster".
 var renamedOptions = map[string]string{
+	"async-storage-writes":           "async",
 	"disable-conf-change-validation": "novalidation",
 	"max-committed-size-per-ready":   "committedsize",
 	"read-only":                      "readonly",
@@ -137,10 +158,7 @@ var renamedOptions = map[string]string{
 func clusterOptions(d *directive) (options []string, err error) {
 	for _, key := range d.options {
 		name := cmp.Or(renamedOptions[key], key)
-		switch {
-		case key == "async-storage-writes":
-			return nil, say.Errorf("%s: raftviz has no asynchronous storage writes", d.name)
-		case !isClusterOption(name):
+		if !isClusterOption(name) {
 			return nil, say.Errorf("add-nodes: raftviz has no option %s", key)
 		}
 		options = append(options, name+"="+strings.Replace(d.values[key], "lease-based", "lease", 1))

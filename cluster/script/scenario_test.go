@@ -151,9 +151,8 @@ func TestAScenarioNamesCommandsThatCannotBeTranslated(t *testing.T) {
 	const output = "\n----\nok\n\n"
 	nodes := "add-nodes 3 voters=(1,2,3) index=2" + output
 	for _, tt := range []struct{ name, text, want string }{
-		{"threads, each once", nodes + "# Why.\nprocess-apply-thread 2" + output + "process-apply-thread 3" + output + "process-append-thread 1" + output,
-			"a.txt:6: process-apply-thread: raftviz has no asynchronous storage writes\na.txt:14: process-append-thread: raftviz has no asynchronous storage writes"},
-		{"asynchronous writes", "add-nodes 1 voters=(1) index=2 async-storage-writes=true" + output, "a.txt:1: add-nodes: raftviz has no asynchronous storage writes"},
+		{"each problem once", nodes + "# Why.\nadd-nodes 1 a=1" + output + "add-nodes 1 a=2" + output + "add-nodes 1 b=1" + output,
+			"a.txt:6: add-nodes: raftviz has no option a\na.txt:14: add-nodes: raftviz has no option b"},
 		{"unknown option", "add-nodes 1 voters=(1) index=2 content=foo" + output, "a.txt:1: add-nodes: raftviz has no option content"},
 		{"later nodes", nodes + "add-nodes 1 index=5" + output, "a.txt:5: add-nodes: index= is allowed only for the first nodes; in raftviz a later node starts with an empty disk"},
 		{"changes of v1", nodes + "propose-conf-change 1 v1=true\nv2 v3" + output, `a.txt:5: propose-conf-change: v1=true allows one change, not 2`},

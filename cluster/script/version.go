@@ -53,5 +53,6 @@ var (
 
 // usesNewerFeature reports whether raft 3.5 cannot run a directive.
 func usesNewerFeature(d directive) bool {
-	return d.name == "forget-leader" || d.values["step-down-on-removal"] == "true" || d.values["disable-conf-change-validation"] == "true"
+	newerOptions := []string{"async-storage-writes", "disable-conf-change-validation", "step-down-on-removal"}
+	return d.name == "forget-leader" || slices.ContainsFunc(newerOptions, func(key string) bool { return d.values[key] == "true" })
 }

@@ -60,8 +60,18 @@ var (
 	layoutWithoutSentences = layout1b4c0dad.changed(3, func(l *layout) {
 		l.sentence, l.fields[reflect.TypeFor[say.Text]()] = nil, []string{}
 	})
+	layoutWithThreads = layoutWithoutSentences.changed(4, func(l *layout) {
+		node, ready := reflect.TypeFor[view.Node](), reflect.TypeFor[view.Ready]()
+		l.fields[node] = append(slices.Clip(l.fields[node]), "Threads")
+		l.fields[ready] = append(slices.Clip(l.fields[ready]), "Append")
+		l.fields[reflect.TypeFor[view.Threads]()] = strings.Fields("Append Apply Responses")
+		l.fields[reflect.TypeFor[view.Thread]()] = strings.Fields("Queue Stage StalledTicks")
+		l.fields[reflect.TypeFor[view.Responses]()] = strings.Fields("Lane Ready")
+		l.fields[reflect.TypeFor[view.StorageAppend]()] = strings.Fields("Responses Stable")
+		l.fields[reflect.TypeFor[view.StorageAppendResp]()] = strings.Fields("Term LogTerm Index")
+	})
 
-	layouts = []*layout{layoutF015e866, layout1b4c0dad, layoutWithoutSentences}
+	layouts = []*layout{layoutF015e866, layout1b4c0dad, layoutWithoutSentences, layoutWithThreads}
 )
 
 const (
@@ -92,6 +102,9 @@ func findLayout(id uint32) *layout {
 // layoutToSave returns the oldest layout that covers all of a state, but no wording. So earlier releases can compare
 // most files too.
 func layoutToSave(v *view.View) *layout {
+	if slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Threads != nil }) {
+		return layoutWithThreads
+	}
 	if hasSentences(v) {
 		return layoutWithoutSentences
 	}

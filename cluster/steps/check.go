@@ -16,7 +16,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// highest has the highest valid value of each enumeration.
+// highest has the highest valid value of each enumeration. Only live clusters send steps, so the stages and the kind of step
+// of AsyncStorageWrites are not valid.
 var highest = map[reflect.Type]uint64{
 	reflect.TypeFor[view.ProgressState](): uint64(view.StateSnapshot),
 	reflect.TypeFor[view.Timer]():         uint64(view.StallTimer),
@@ -24,6 +25,7 @@ var highest = map[reflect.Type]uint64{
 	reflect.TypeFor[rule.Rule]():          uint64(len(rule.All())),
 	reflect.TypeFor[view.Kind]():          uint64(view.KindNote),
 	reflect.TypeFor[view.Stage]():         uint64(view.LoadStore),
+	reflect.TypeFor[view.Lane]():          uint64(view.ApplyLane),
 	reflect.TypeFor[view.RaftVersion]():   uint64(len(view.AllVersions()) - 1),
 	reflect.TypeFor[view.Role]():          uint64(view.PreCandidate),
 	reflect.TypeFor[view.EventKind]():     uint64(view.NumEventKinds() - 1),
@@ -130,6 +132,8 @@ func checkNode(n *view.Node) error {
 	switch {
 	case n.ID == 0 || n.Log == nil || n.Disk == nil || n.Up && (n.Config == nil || n.KV == nil):
 		return errors.New("it is incomplete")
+	case n.Threads != nil:
+		return errors.New("it has storage threads")
 	case uint64(n.Overwritten) > n.Disk.Last:
 		return fmt.Errorf("it has overwritten %d entries of %d", n.Overwritten, n.Disk.Last)
 	case (n.Ready == nil) != (n.Stage == view.NoStage) || n.Ready != nil && !slices.Contains(n.Ready.Plan, n.Stage):

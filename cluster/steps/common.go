@@ -48,6 +48,7 @@ var commonHighest = map[reflect.Type]uint64{
 	reflect.TypeFor[view.Start]():     uint64(view.StartAlone),
 	reflect.TypeFor[view.Timer]():     uint64(view.StallTimer),
 	reflect.TypeFor[rule.Rule]():      18,
+	reflect.TypeFor[view.Lane]():      uint64(view.NoLane),
 }
 
 // isCommon reports whether the common format has a value that is the kind or the subject of an event, or an argument

@@ -37,7 +37,8 @@ func (c Committed) With(n *Node) Committed {
 		return c
 	}
 	// A leader counts its own entry before it has saved it. If it crashes then, no node has learned of the commit.
-	if n.Role == Leader && n.Disk != nil && !n.Unknown.Has(FactDisk) {
+	// With storage threads, it counts only what it has saved, and can commit through its followers before that.
+	if n.Role == Leader && n.Threads == nil && n.Disk != nil && !n.Unknown.Has(FactDisk) {
 		last = min(last, n.Saved())
 	}
 	for c.Index < last {

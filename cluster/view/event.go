@@ -27,7 +27,7 @@ type Event struct {
 	// Reason says why or how it happened, nil for no reason.
 	Reason *say.Text
 	// Subject is a *Message, a *Ready, a *raftpb.Entry, a *Request, a *Violation, a Role, a
-	// Stage, a Timer, a Start, a rule.Rule or a *say.Text, as the Kind declares. It is nil for none, never
+	// Stage, a Timer, a Start, a Lane, a rule.Rule or a *say.Text, as the Kind declares. It is nil for none, never
 	// a nil pointer.
 	Subject any
 }
@@ -83,6 +83,7 @@ var (
 	SubjectTimer     = reflect.TypeFor[Timer]()
 	SubjectRule      = reflect.TypeFor[rule.Rule]()
 	SubjectStart     = reflect.TypeFor[Start]()
+	SubjectLane      = reflect.TypeFor[Lane]()
 	SubjectText      = reflect.TypeFor[*say.Text]()
 )
 
@@ -217,6 +218,15 @@ const (
 	ToldToForget // Node was told to forget its leader.
 	SentByHand   // Node sends Peer the message that is the Subject, although raft has not asked for it.
 	Held         // Node sends Peer the Subject again and again, for the Reason. The message is due at the next tick.
+
+	// The following kinds need AsyncStorageWrites. The Subject is a lane.
+
+	Queued       // The thread has got its message of the Ready with the number Index. Count messages are before it.
+	Responded    // The thread has delivered its responses for the Ready with the number Index. A Sent event can follow.
+	GotResponses // Node's raft got the thread's responses for the Ready with the number Index. Reason has their types.
+	Overtaken    // The apply thread has skipped Count entries up to Term, Index, because a snapshot has them.
+	LaneStalled  // The lane is stalled for Count ticks.
+	LaneResumed  // The thread continues after a stall.
 	endOfKinds
 )
 

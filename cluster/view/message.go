@@ -111,13 +111,18 @@ type Ready struct {
 	Messages         []*Message
 	// MustSync is set if Hard and Entries must be fsynced.
 	MustSync bool
-	// Plan has the stages that the node runs for this Ready, in order. Node.Stage is the next one.
+	// Foreign is set for the Ready of another program, which has no Plan. This field and the next one fill a gap in
+	// memory here, and keep their places in the stream of steps.
+	Foreign bool `stream:"10"`
+	// Async is set with AsyncStorageWrites: the node calls no Advance, and can have several unfinished Readies.
+	Async bool `stream:"11"`
+	// Plan has the stages that the node runs for this Ready, in order. Node.Stage is the next one. With Async, it has the
+	// stages of one lane after another, and Messages has only those that raft's lane sends to other nodes.
 	Plan []Stage
-	// Foreign is set for the Ready of another program, which has no Plan. Async is set if that program uses
-	// AsyncStorageWrites: it calls no Advance, and can have several unfinished Readies.
-	Foreign, Async bool
 	// Code is set if a user's loop in Go processes the Ready.
 	Code *Code
+	// Append is set if the Ready has a MsgStorageAppend, and is not Foreign.
+	Append *StorageAppend
 }
 
 // Code is a user's Ready loop in Go, and what it does with one Ready.

@@ -63,7 +63,8 @@ func (s Start) String() string          { return string(startNames[s]) }
 // Stage is one stage of the Ready loop, or of a node's start.
 type Stage uint8
 
-// The stages of the Ready loop, and then those of a start, in the order in which a node runs them.
+// The stages of the Ready loop, and then those of a start, in the order in which a node runs them. With AsyncStorageWrites,
+// the last two end the work of the append thread and of the apply thread, and there is no Advance.
 const (
 	NoStage Stage = iota
 	SaveSnapshot
@@ -80,16 +81,28 @@ const (
 	FillStorage
 	StartNode
 	LoadStore
+	SendResponses
+	ReportApplied
 )
 
 var stageNames = [...]string{"", "save-snapshot", "save-wal", "apply-snapshot", "append-storage",
 	"send", "publish", "trigger-snapshot", "advance",
-	"load-snapshot", "open-wal", "read-wal", "fill-storage", "start-node", "load-store"}
+	"load-snapshot", "open-wal", "read-wal", "fill-storage", "start-node", "load-store",
+	"send-responses", "report-applied"}
 
 func (s Stage) String() string { return stageNames[s] }
 
 // InStart reports whether s is a stage of a node's start.
-func (s Stage) InStart() bool { return s > Advance }
+func (s Stage) InStart() bool { return s > Advance && s <= LoadStore }
+
+// Responds reports whether a storage thread delivers its responses in stage s.
+func (s Stage) Responds() bool { return s == SendResponses || s == ReportApplied }
+
+// Sends reports whether a node can give messages to the network in stage s.
+func (s Stage) Sends() bool { return s == Send || s == SendResponses }
+
+// AllStages returns the stages of all loops, threads and starts. The caller owns the slice.
+func AllStages() []Stage { return upTo(ReportApplied) }
 
 // Stages returns the stages of the Ready loop in order. The caller owns the slice.
 func Stages() []Stage { return upTo(Advance) }

@@ -12,19 +12,20 @@ type Kind uint8
 
 // The kinds of steps.
 const (
-	KindStart   Kind = iota // a start or restart of a node; step 0 is the start of the cluster
-	KindTick                // one tick of one node's RawNode
-	KindTake                // a node took a Ready from raft (RawNode.Ready)
-	KindStage               // one stage of one Ready
-	KindDeliver             // one message was given to its receiver's raft
-	KindNetwork             // a message was dropped, duplicated or delayed, or a link changed
-	KindRequest             // a client's request: put, get, read
-	KindMember              // a request for a configuration change or a leadership transfer
-	KindControl             // a user's action on a node: campaign, crash, timeout, snapshot
-	KindNote                // a note, or the result of a check of the history
+	KindStart     Kind = iota // a start or restart of a node; step 0 is the start of the cluster
+	KindTick                  // one tick of one node's RawNode
+	KindTake                  // a node took a Ready from raft (RawNode.Ready)
+	KindStage                 // one stage of one Ready
+	KindDeliver               // one message was given to its receiver's raft
+	KindNetwork               // a message was dropped, duplicated or delayed, or a link changed
+	KindRequest               // a client's request: put, get, read
+	KindMember                // a request for a configuration change or a leadership transfer
+	KindControl               // a user's action on a node: campaign, crash, timeout, snapshot
+	KindNote                  // a note, or the result of a check of the history
+	KindResponses             // raft got the responses of one of its node's storage threads
 )
 
-var kindNames = [...]string{"start", "tick", "take", "stage", "deliver", "network", "request", "member", "control", "note"}
+var kindNames = [...]string{"start", "tick", "take", "stage", "deliver", "network", "request", "member", "control", "note", "responses"}
 
 func (k Kind) String() string { return kindNames[k] }
 

@@ -223,6 +223,9 @@ type Node struct {
 	// Waiting describes the Ready that waits: see Outline. It is nil unless ReadyWaiting is set, and in the steps of a
 	// recording or of another release.
 	Waiting *Waiting
+	// Threads is set while a node with AsyncStorageWrites is up. Ready, Stage and StalledTicks are then those of raft's
+	// lane.
+	Threads *Threads
 }
 
 // Unobserved reports whether nothing comes from the node itself: it runs in another process that sends no

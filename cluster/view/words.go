@@ -3,6 +3,7 @@ package view
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -157,6 +158,15 @@ var eventKinds = [endOfKinds]eventKind{
 	ReadPostponed: {"read-postponed", SubjectText, Usual, "client", sentence("%v holds read request %s back: it has not committed an entry of term %d yet", node, subject, term)},
 	ReadIndexed:   {"read-indexed", SubjectText, Usual, "client", sentence("%v noted its commit index %d as the read index of read request %s", node, index, subject)},
 	ReadConfirmed: {"read-confirmed", SubjectText, Usual, "client", sentence("%v confirmed read index %d of read request %s: %s", node, index, subject, reason)},
+
+	Queued: {"queued", SubjectLane, Usual, "", either(count,
+		sentence("%v queued the %s of Ready #%d for its %s, behind %d more", node, laneMessage, index, lane, count),
+		sentence("%v queued the %s of Ready #%d for its %s", node, laneMessage, index, lane))},
+	Responded:    {"responded", SubjectLane, Usual, "", sentence("%v delivered the responses of its %s for Ready #%d", node, lane, index)},
+	GotResponses: {"got-responses", SubjectLane, Usual, "", sentence("%v gave raft the responses of its %s for Ready #%d: %s", node, lane, index, reason)},
+	Overtaken:    {"overtaken", SubjectLane, Usual, "snapshot", sentence("%v skipped %s up to %s, because the leader's snapshot has them", node, entries, position)},
+	LaneStalled:  {"lane-stalled", SubjectLane, Warning, "fault", sentence("the %s of %v is stalled for %d ticks", lane, node, count)},
+	LaneResumed:  {"lane-resumed", SubjectLane, Warning, "", sentence("the %s of %v continues", lane, node)},
 }
 
 // sentence returns a function for eventKind.text. Each verb of format stands for one of the fields.
@@ -204,6 +214,9 @@ func term(e *Event) any    { return e.Term }
 func index(e *Event) any   { return e.Index }
 func entries(e *Event) any { return Entries(int(e.Count)) }
 
+func lane(e *Event) any        { return e.Subject.(Lane).Title() }
+func laneMessage(e *Event) any { return e.Subject.(Lane).Message() }
+
 // position returns Term and Index as raft logs them: "2/5".
 func position(e *Event) any { return fmt.Sprintf("%d/%d", e.Term, e.Index) }
 
@@ -231,6 +244,8 @@ func synced(e *Event) any {
 	rd, ok := e.Subject.(*Ready)
 	required := !ok || rd.MustSync || rd.Snapshot != nil
 	switch {
+	case e.Synced && !required && slices.Contains(rd.Plan, SendResponses):
+		return say.New("fsync, because responses wait for the save")
 	case e.Synced && !required: // a WAL that was just opened does not know its last HardState
 		return say.New("fsync, though MustSync is false: the WAL was just opened, or began a new segment")
 	case e.Synced:
@@ -297,6 +312,9 @@ func (r *Ready) In(p say.Printer) string {
 	add(len(r.Entries) > 0, "Entries %d", len(r.Entries))
 	add(len(r.CommittedEntries) > 0, "CommittedEntries %d", len(r.CommittedEntries))
 	add(len(r.Messages) > 0, "Messages %d", len(r.Messages))
+	if r.Append != nil {
+		add(len(r.Append.Responses) > 0, "Responses %d", len(r.Append.Responses))
+	}
 	if len(parts) == 0 {
 		return say.Word("nothing").In(p)
 	}

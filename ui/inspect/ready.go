@@ -26,7 +26,7 @@ func readyOf(f *frame.Frame, id view.NodeID) *view.Ready {
 
 func describeStage(f *frame.Frame, item frame.Item) *Description {
 	n := f.View().Node(item.Node)
-	if n == nil || item.Number == 0 || item.Number > uint64(view.LoadStore) {
+	if n == nil || item.Number == 0 || item.Number > uint64(view.ReportApplied) {
 		return nil
 	}
 	stage := view.Stage(item.Number)

@@ -27,8 +27,8 @@ type member struct {
 	checker  *Checker
 	id       view.NodeID
 	reported []rule.Obligation
-	// now is the node after the step.
-	now *view.Node
+	// now is the node after the step, and before the node after its last earlier step with an event.
+	now, before *view.Node
 	// promised has what the node has told others. It outlives the process.
 	promised promises
 	// candidacy is its last election that began with an unsaved vote. It also outlives the process.
@@ -43,12 +43,14 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 		e := &s.Events[i]
 		if n := s.View.Node(e.Node); n != nil && !n.Remote {
 			m := c.member(n.ID)
-			m.now = n
+			if m.now != n {
+				m.before, m.now = m.now, n
+			}
 			m.event(s, e)
 		}
 	}
 	if s.Kind == view.KindTake || s.Kind == view.KindStage {
-		if n := s.View.Node(s.Node); n != nil && n.Up && n.Ready == nil && n.Unknown == 0 && !n.Remote {
+		if n := s.View.Node(s.Node); n != nil && n.Up && n.Ready == nil && isUsualLoop(n) {
 			c.member(n.ID).finished()
 		}
 	}
@@ -56,6 +58,9 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 	c.found = nil
 	return found
 }
+
+// isUsualLoop reports whether a node runs in this process, and has one loop for the whole Ready.
+func isUsualLoop(n *view.Node) bool { return n.Unknown == 0 && !n.Remote && n.Threads == nil }
 
 // Overdue says that a node has had enough time for AdvanceEach, ApplyInOrder or ApplyConfChanges, or has run for this time without a
 // Tick. If the obligation is open, the next Check returns a breach.
@@ -87,6 +92,10 @@ func (c *Checker) member(id view.NodeID) *member {
 
 // event passes an event of the node to the check that needs it.
 func (m *member) event(s *view.Step, e *view.Event) {
+	if m.hasLanes() {
+		m.eventInLane(s, e)
+		return
+	}
 	switch e.Kind {
 	case view.Watched, view.Wiped: // steps are missing, or a user has removed the files
 		m.process, m.promised, m.candidacy = process{}, promises{}, candidacy{}

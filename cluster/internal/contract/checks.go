@@ -26,6 +26,8 @@ type process struct {
 	changes []change
 	// showsSaves is set once a save is known, so that a missing one counts in a recording too.
 	showsSaves bool
+	// lastInThread is the index of the last Applied event of an apply thread.
+	lastInThread uint64
 }
 
 type change struct {
@@ -78,6 +80,15 @@ func (m *member) took(rd *view.Ready) {
 	if rd.Async {
 		m.enqueue(rd)
 	}
+	m.beginToSave(rd)
+	if !m.recorded() {
+		m.applied, m.changes, m.showsSaves = m.now.Applied, nil, true
+	}
+	m.awaitChanges(rd, m.applied)
+}
+
+// beginToSave makes a Ready the one that the node must save next.
+func (m *member) beginToSave(rd *view.Ready) {
 	m.work = work{rd: rd, unsent: rd.Messages}
 	if !raft.IsEmptyHardState(rd.Hard) {
 		m.hardUnsaved, m.voteUnsaved = true, rd.MustSync && raft.MustSync(rd.Hard, m.hard, 0)
@@ -91,11 +102,12 @@ func (m *member) took(rd *view.Ready) {
 	if len(rd.Entries) > 0 {
 		m.promised.index = min(m.promised.index, rd.Entries[0].Index-1)
 	}
-	if !m.recorded() {
-		m.applied, m.changes, m.showsSaves = m.now.Applied, nil, true
-	}
+}
+
+// awaitChanges notes the committed ConfChanges of a Ready that follow the index applied.
+func (m *member) awaitChanges(rd *view.Ready, applied uint64) {
 	for i := range rd.CommittedEntries {
-		if e := &rd.CommittedEntries[i]; e.Type != raftpb.EntryNormal && e.Index > m.applied {
+		if e := &rd.CommittedEntries[i]; e.Type != raftpb.EntryNormal && e.Index > applied {
 			m.changes = append(m.changes, change{e, rd.Number})
 		}
 	}
@@ -144,7 +156,7 @@ func (m *member) savedWAL(e *view.Event) {
 		m.breach(rule.SaveInOrder, say.New("it wrote to the WAL before it saved %s", m.saySnapshot()))
 	}
 	if !e.Synced && (e.Count > 0 || hard && m.voteUnsaved) {
-		m.breach(rule.SaveBeforeAdvance, say.New("it did not call fsync, although MustSync is true"))
+		m.breach(m.saveObligation(), say.New("it did not call fsync, although MustSync is true"))
 	}
 	if k := len(part.Entries); k > 0 {
 		m.saved = m.written(rule.SaveInOrder, m.saved, k, part.Entries[k-1].Index)

@@ -109,6 +109,9 @@ var purposes = [...]say.Word{
 	view.FillStorage:  "give snapshot, HardState and entries to MemoryStorage",
 	view.StartNode:    "start raft with the content of MemoryStorage",
 	view.LoadStore:    "load the snapshot into the store",
+
+	view.SendResponses: "deliver the votes and acknowledgements that waited for the save",
+	view.ReportApplied: "tell raft which entries are applied",
 }
 
 // whySkipped returns why a stage has nothing to do.

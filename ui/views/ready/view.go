@@ -21,7 +21,7 @@ type readyView struct {
 	node, taken *view.Node
 	// ran has the step that ran each stage, nil if the stage did not run or its step is not
 	// known.
-	ran [view.LoadStore + 1]*view.Step
+	ran [view.ReportApplied + 1]*view.Step
 	// labelWidth is the width of the longest label in the table of the fields.
 	labelWidth int
 }

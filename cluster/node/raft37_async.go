@@ -1,0 +1,43 @@
+package node
+
+import (
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// AsyncReady takes MsgStorageAppend and MsgStorageApply out of the Messages, because 3.5 has no such types. They have the
+// same data as the other fields of the Ready (newStorageAppendMsg and newStorageApplyMsg in raft's rawnode.go).
+func (r *raft37) AsyncReady() (raft.Ready, storageResponses) {
+	rd := r.ready()
+	all := rd.Messages
+	rd.Messages = nil
+	responses := storageResponses{appended: func() error { return nil }}
+	for _, m := range all {
+		switch m.GetType() {
+		case pb.MsgStorageAppend:
+			r.convertResponses(&responses, m.Responses)
+		case pb.MsgStorageApply:
+			responses.applied = func() error { return r.rn.Step(m.Responses[0]) }
+		default:
+			rd.Messages = append(rd.Messages, m)
+		}
+	}
+	return readyFrom37(rd, r.log()), responses
+}
+
+// convertResponses adds the responses of a MsgStorageAppend to out.
+func (r *raft37) convertResponses(out *storageResponses, responses []*pb.Message) {
+	for _, m := range responses {
+		if m.GetType() == pb.MsgStorageAppendResp {
+			out.stable = &view.StorageAppendResp{Term: m.GetTerm(), LogTerm: m.GetLogTerm(), Index: m.GetIndex()}
+			out.appended = func() error { return r.rn.Step(m) }
+			continue
+		}
+		var converted raftpb.Message
+		messageFrom37(&converted, m, nil)
+		out.messages = append(out.messages, converted)
+	}
+}

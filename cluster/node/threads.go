@@ -1,0 +1,254 @@
+package node
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Threads are the append thread and the apply thread of a node with AsyncStorageWrites (raft's doc.go). They run the
+// same stages as the usual Ready loop, but each from its own queue. Their responses take the place of Advance.
+//
+// The threads are no goroutines: the driver decides which lane runs next. The queues are in memory, so they end with
+// the node.
+type Threads struct {
+	node                *Node
+	appending, applying thread
+	// responses wait for raft, oldest first.
+	responses []ownResponses
+	// plannedSnapshot is the index of the newest snapshot in any Ready so far, received or still to be taken.
+	plannedSnapshot uint64
+	// shown is the state for views, nil after a change.
+	shown *view.Threads
+}
+
+// thread is a queue of MsgStorageAppends or MsgStorageApplies.
+type thread struct {
+	jobs []*job
+	// readies has the readyView of each job. Views share it, so it only grows at its end.
+	readies      []*view.Ready
+	stalledTicks int32
+}
+
+// ownResponses are the responses of a thread to its own node, for one job.
+type ownResponses struct {
+	lane view.Lane
+	job  *job
+}
+
+// Threads returns the node's storage threads, nil without AsyncStorageWrites.
+func (n *Node) Threads() *Threads { return n.threads }
+
+// Run runs the next stage of a thread, whose queue must not be empty.
+func (t *Threads) Run(lane view.Lane) error {
+	th := t.thread(lane)
+	j := th.jobs[0]
+	defer t.endStage(th, lane)
+	switch j.stage() {
+	case view.SendResponses:
+		t.sendResponses(j)
+	case view.ReportApplied:
+		t.reportApplied(j)
+	default:
+		return t.node.runStage(j)
+	}
+	return nil
+}
+
+// StepResponses gives raft the oldest responses that wait for it. There must be some.
+func (t *Threads) StepResponses() (err error) {
+	n, r := t.node, t.responses[0]
+	defer n.observe(&err)
+	t.responses, t.shown = t.responses[1:], nil
+	rd := r.job.readyView
+	types := view.Responses{Lane: r.lane, Ready: rd}.Types()
+	n.emit(view.Event{Kind: view.GotResponses, Index: uint64(rd.Number), Subject: r.lane, Reason: say.New("%s", say.Join(types, ", "))})
+	if r.lane == view.ApplyLane {
+		return r.job.responses.applied()
+	}
+	for _, m := range rd.OwnResponses() {
+		// raft drops the response of a node that is not a member any more, as in Advance.
+		if _, err := n.Step(ToMessage(m)); err != nil {
+			return err
+		}
+	}
+	return r.job.responses.appended()
+}
+
+// Stall stops a thread for a number of ticks. The driver must not run it meanwhile.
+func (t *Threads) Stall(lane view.Lane, ticks int) {
+	t.thread(lane).stalledTicks, t.shown = int32(ticks), nil
+}
+
+// Tick counts a tick of each stalled thread, and returns those that continue.
+func (t *Threads) Tick() (resumed []view.Lane) {
+	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
+		th := t.thread(lane)
+		if th.stalledTicks == 0 {
+			continue
+		}
+		th.stalledTicks--
+		t.shown = nil
+		if th.stalledTicks == 0 {
+			resumed = append(resumed, lane)
+		}
+	}
+	return resumed
+}
+
+func (t *Threads) thread(lane view.Lane) *thread {
+	if lane == view.AppendLane {
+		return &t.appending
+	}
+	return &t.applying
+}
+
+// planLanes returns the stages for a Ready, lane after lane. Within a lane, they have the order of the node's loop.
+func (t *Threads) planLanes(j *job) []view.Stage {
+	n := t.node
+	needed := n.needed()
+	needed[view.TriggerSnapshot] = t.planSnapshot(j)
+	stagesIn := func(lane view.Lane) []view.Stage {
+		return slices.DeleteFunc(n.loop.Stages(), func(s view.Stage) bool { return s.Lane() != lane || !needed[s] })
+	}
+	appending, applying := stagesIn(view.AppendLane), stagesIn(view.ApplyLane)
+	if j.responses.ofAppend() {
+		appending = append(appending, view.SendResponses)
+	}
+	if n.breaks(rule.RespondBeforeSave) {
+		appending = moveToEnd(appending, view.SaveSnapshot, view.SaveWAL)
+	}
+	if len(applying) > 0 {
+		applying = append(applying, view.ReportApplied)
+	}
+	if len(appending)+len(applying) == 0 && !needed[view.Send] {
+		return nil
+	}
+	return slices.Concat([]view.Stage{view.Send}, appending, applying)
+}
+
+// moveToEnd moves some of the stages behind all others, and keeps their order.
+func moveToEnd(stages []view.Stage, moved ...view.Stage) []view.Stage {
+	var first, last []view.Stage
+	for _, s := range stages {
+		if slices.Contains(moved, s) {
+			last = append(last, s)
+		} else {
+			first = append(first, s)
+		}
+	}
+	return append(first, last...)
+}
+
+// planSnapshot reports whether the apply thread must take a snapshot after the entries of a Ready. Unlike
+// Node.willSnapshot, it considers the snapshots that are still in the queues.
+func (t *Threads) planSnapshot(j *job) bool {
+	n := t.node
+	t.plannedSnapshot = max(t.plannedSnapshot, n.snapshotted, j.ready.Snapshot.Metadata.Index)
+	last := j.lastToApply()
+	if last <= t.plannedSnapshot+n.cfg.SnapshotEntries {
+		return false
+	}
+	t.plannedSnapshot = last
+	return true
+}
+
+// enqueue gives the threads their messages of a Ready.
+func (t *Threads) enqueue(j *job) {
+	rd := j.readyView
+	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
+		stages := rd.StagesIn(lane)
+		if len(stages) == 0 {
+			continue
+		}
+		queued, th := *j, t.thread(lane)
+		queued.stageIndex = slices.Index(rd.Plan, stages[0])
+		th.jobs, th.readies, t.shown = append(th.jobs, &queued), append(th.readies, rd), nil
+		t.node.emit(view.Event{Kind: view.Queued, Index: uint64(rd.Number), Count: int32(len(th.jobs) - 1), Subject: lane})
+	}
+}
+
+// endStage moves a thread to its next stage, or to its next job.
+func (t *Threads) endStage(th *thread, lane view.Lane) {
+	j := th.jobs[0]
+	j.stageIndex++
+	if j.stage().Lane() != lane {
+		th.jobs[0] = nil
+		th.jobs, th.readies = th.jobs[1:], th.readies[1:]
+	}
+	t.shown = nil
+}
+
+// sendResponses delivers the responses of a MsgStorageAppend. Votes and acknowledgements are
+// promises, so they must wait for the save. The node's own vote and acknowledgement wait too.
+func (t *Threads) sendResponses(j *job) {
+	n, rd := t.node, j.readyView
+	n.emit(view.Event{Kind: view.Responded, Index: uint64(rd.Number), Subject: view.AppendLane})
+	if len(rd.OwnResponses()) > 0 || rd.Append.Stable != nil {
+		t.respond(view.AppendLane, j)
+	}
+	if toPeers := rd.PeerResponses(); len(toPeers) > 0 {
+		sent := &view.Ready{Number: rd.Number, Async: true, Messages: toPeers}
+		n.emit(view.Event{Kind: view.Sent, Count: int32(len(toPeers)), Subject: sent})
+		n.cfg.Send(toPeers)
+	}
+}
+
+// reportApplied delivers the MsgStorageApplyResp, from which raft learns its applied index.
+func (t *Threads) reportApplied(j *job) {
+	t.node.emit(view.Event{Kind: view.Responded, Index: uint64(j.readyView.Number), Subject: view.ApplyLane})
+	t.respond(view.ApplyLane, j)
+}
+
+// respond adds a job's responses to those that wait for raft.
+func (t *Threads) respond(lane view.Lane, j *job) {
+	t.responses = append(t.responses, ownResponses{lane, j})
+}
+
+// overtaken reports whether raft has accepted a snapshot from the leader since it returned the committed entries of a
+// job. The snapshot has them all, and raft uses its configuration already. So the apply thread must skip them.
+func (t *Threads) overtaken(j *job) bool {
+	return max(t.node.applied, t.pendingSnapshot()) >= j.lastToApply()
+}
+
+// pendingSnapshot returns the index of a snapshot from the leader that raft does not know to be applied, 0 for none.
+func (t *Threads) pendingSnapshot() uint64 {
+	index, _ := t.node.raw.unstableSnapshot()
+	return index
+}
+
+// view returns the state for views. Steps share the result until it changes.
+func (t *Threads) view() *view.Threads {
+	if t.shown == nil {
+		t.shown = &view.Threads{Append: t.appending.view(), Apply: t.applying.view()}
+		for _, r := range t.responses {
+			t.shown.Responses = append(t.shown.Responses, view.Responses{Lane: r.lane, Ready: r.job.readyView})
+		}
+	}
+	return t.shown
+}
+
+func (th *thread) view() view.Thread {
+	if len(th.jobs) == 0 {
+		return view.Thread{StalledTicks: th.stalledTicks}
+	}
+	return view.Thread{Queue: slices.Clip(th.readies), Stage: th.jobs[0].stage(), StalledTicks: th.stalledTicks}
+}
+
+// appendView describes the responses of a Ready's MsgStorageAppend, and numbers them. It returns nil if there is none.
+func (t *Threads) appendView(j *job) *view.StorageAppend {
+	rd := &j.ready
+	saves := len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.HardState) || !raft.IsEmptySnap(rd.Snapshot)
+	if !saves && !j.responses.ofAppend() {
+		return nil
+	}
+	a := &view.StorageAppend{Stable: j.responses.stable}
+	for i := range j.responses.messages {
+		a.Responses = append(a.Responses, FromMessage(t.node.cfg.Number(), &j.responses.messages[i]))
+	}
+	return a
+}
