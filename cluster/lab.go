@@ -182,6 +182,7 @@ func newLab(s Settings, d *disk.Directory) *Lab {
 
 // start starts the first nodes. On an error it closes the Lab.
 func (l *Lab) start() (err error) {
+	l.recorder.timing.First = l.first
 	ids := slices.Concat(l.first, l.dir.Members())
 	slices.Sort(ids)
 	for _, id := range slices.Compact(ids) {
@@ -305,10 +306,19 @@ func (l *Lab) beginning(id view.NodeID, r *disk.Recovered) beginning {
 		return beginning{how: view.StartWiped}
 	case l.Copied():
 		return beginning{how: view.StartToJoin}
-	case slices.Contains(l.first, id) && l.settings.Index == 0 && !l.joins:
+	case l.bootstraps(id):
 		return beginning{view.StartEmpty, l.first, r.Repaired}
 	}
 	return beginning{how: view.StartFromFiles, repaired: r.Repaired}
+}
+
+// bootstraps reports whether a node with empty files writes the first configuration when it starts.
+func (l *Lab) bootstraps(id view.NodeID) bool {
+	if m := l.members.get(id); m != nil && m.wiped {
+		return false
+	}
+	isNewCluster := l.settings.Index == 0 && !l.joins && !l.Copied()
+	return isNewCluster && slices.Contains(l.first, id)
 }
 
 // started connects node n, which has just started, to its peers, and emits its Started event.

@@ -203,6 +203,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 		}
 	}
 	m.now.Disk = disk.Describe(recovered)
+	m.now.Disk.Bootstraps = err == nil && recovered.Empty() && l.bootstraps(m.id)
 	l.mode.recall(m, &recovered)
 	m.now.Term, m.now.Vote = recovered.Hard.Term, view.NodeID(recovered.Hard.Vote)
 	m.now.Commit = recovered.Hard.Commit

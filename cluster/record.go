@@ -32,8 +32,9 @@ type recorder struct {
 	// violations are all violations so far. Steps share the slice.
 	violations []*view.Violation
 	committed  view.Committed
-	// timing is shared by all steps.
-	timing *view.Timing
+	// timing is shared by all steps between rounds of ticks. inRound has those within a round, by their field Ticked.
+	timing  *view.Timing
+	inRound map[view.NodeID]*view.Timing
 	// machineError ends the command after the current step, nil for none.
 	machineError error
 	// watch is the function that Watch has set, nil for none.
@@ -62,7 +63,7 @@ func (l *Lab) record(s view.Step) error {
 	s.View = view.View{
 		Step: r.steps, Tick: l.tick, Origin: s.Origin, Nodes: r.nodesNow(), Names: l.named,
 		Messages: l.net.InFlight(), Links: l.net.Links(), Requests: l.requests.listed,
-		Committed: r.committed, Timing: r.timing,
+		Committed: r.committed, Timing: r.timingAfter(l.round),
 	}
 	s.Command, s.Events = int32(len(l.commands)), r.events
 	var found []*view.Violation
@@ -86,6 +87,21 @@ func (l *Lab) record(s view.Step) error {
 		err, r.machineError = r.machineError, nil
 	}
 	return l.mode.afterStep(err)
+}
+
+// timingAfter returns the Timing of a step in which the round of ticks has got to a node.
+func (r *recorder) timingAfter(ticked view.NodeID) *view.Timing {
+	if ticked == 0 || r.timing == nil {
+		return r.timing
+	}
+	if r.inRound == nil {
+		r.inRound = map[view.NodeID]*view.Timing{}
+	}
+	if r.inRound[ticked] == nil {
+		r.inRound[ticked] = new(*r.timing)
+		r.inRound[ticked].Ticked = ticked
+	}
+	return r.inRound[ticked]
 }
 
 // nodesNow returns the nodes for the current step. A node that did not change is the same

@@ -102,12 +102,17 @@ func TestInternalsOfReads(t *testing.T) {
 		}
 		step(raftpb.Message{Type: raftpb.MsgAppResp, From: 2, Term: 2, Index: 2})
 		want := read{index: 2, from: 2, context: "7"}
-		if got := rn.readCounts(); got.queued != 1 || got.postponed != 0 || rn.queuedRead(0) != want {
-			t.Fatalf("the queues have %+v, want only %+v in the queue", got, want)
+		if got := rn.readCounts(); got.queued != 1 || got.postponed != 0 {
+			t.Fatalf("the queues have %+v, want only one read in the queue", got)
 		}
 
 		sent := rn.Ready().Messages
 		heartbeat := sent[slices.IndexFunc(sent, func(m raftpb.Message) bool { return m.Type == raftpb.MsgHeartbeat })]
+		queued := want
+		queued.number = FromMessage(1, &heartbeat).ReadNumber()
+		if got := rn.queuedRead(0); got != queued {
+			t.Errorf("the queue has %+v, want %+v", got, queued)
+		}
 		before, round := rn.readCounts(), rn.round(heartbeat.Context)
 		step(raftpb.Message{Type: raftpb.MsgHeartbeatResp, From: 2, Term: 2, Context: heartbeat.Context})
 		quorum := round()

@@ -61,6 +61,7 @@ func (n *Node) endReady() {
 	n.readyView = nil
 	n.seen.waiting = n.raw.HasReady()
 	n.repeats = n.seen.waiting && !advanced && n.raw.repeatsReady()
+	n.owesAdvance = !advanced && n.threads == nil && !n.raw.repeatsReady()
 }
 
 // Repeats reports whether the next Ready has nothing new, because the node has not called Advance for the last one.

@@ -101,6 +101,8 @@ type Node struct {
 	loop view.Loop
 	// repeats is the result of Repeats.
 	repeats bool
+	// owesAdvance is set if the last Ready has ended without Advance, and raft does not repeat it.
+	owesAdvance bool
 	// start is the state of the node's start, nil once the node runs.
 	start *start
 	// late.snapshot is a snapshot that the store loads only after it has applied the entry at index

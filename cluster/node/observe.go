@@ -160,7 +160,7 @@ func (n *Node) View(v *view.Node) {
 		Transferee: view.NodeID(*n.raft.transferee), PendingConfIndex: *n.raft.pendingConfIndex, Ready: n.shownReady(), Disk: &s.disk,
 		Overwritten: uint32(s.disk.Last - min(s.saved, s.disk.Last)),
 	}
-	if v.ReadyWaiting {
+	if s.waiting || n.owesAdvance && n.readyView == nil {
 		v.Waiting = n.waiting()
 	}
 	if n.threads != nil {

@@ -256,7 +256,11 @@ func (r *raft37) readQueue() reflect.Value { return field(r.readOnly.Elem(), "un
 // confirmedCount returns the number of reads that the leader has confirmed in its term.
 func (r *raft37) confirmedCount() uint64 { return field(r.readOnly.Elem(), "confirmedReads").Uint() }
 
-func (r *raft37) queuedRead(i int) read { return readOf37(r.readQueue().Index(i)) }
+func (r *raft37) queuedRead(i int) read {
+	queued := readOf37(r.readQueue().Index(i))
+	queued.number = r.confirmedCount() + uint64(i) + 1
+	return queued
+}
 
 // readOf37 converts a pointer to a readIndexRequest.
 func readOf37(request reflect.Value) read {

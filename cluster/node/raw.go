@@ -118,6 +118,8 @@ type read struct {
 	// from is the node that has forwarded the read, 0 if the node's own client has asked.
 	from    uint64
 	context string
+	// number counts the leader's queued reads, if its heartbeats have this number as their context. Else it is 0.
+	number uint64
 }
 
 // quorumOfRead has the context of the newest confirmed read, and the nodes that have acknowledged it, in any order.

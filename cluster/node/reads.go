@@ -66,7 +66,7 @@ func (n *Node) observeReleased(before readCounts) {
 // emitRead emits an event about a read.
 func (n *Node) emitRead(e view.Event, r read) {
 	e.Peer, e.Term, e.Index = cmp.Or(view.NodeID(r.from), n.cfg.ID), n.seen.term, r.index
-	e.Subject = say.New("%s", r.context)
+	e.Subject, e.Count = say.New("%s", r.context), int32(r.number)
 	n.emit(e)
 }
 

@@ -32,8 +32,8 @@ func (o *outlines) share(w *view.Waiting) *view.Waiting {
 }
 
 func sameOutline(a, b *view.Waiting) bool {
-	states := a.Soft == b.Soft && a.Hard == b.Hard && a.Snapshot == b.Snapshot
-	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed
+	states := a.Soft == b.Soft && a.Hard == b.Hard && a.Snapshot == b.Snapshot && a.Repeats == b.Repeats
+	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed && a.Unadvanced == b.Unadvanced
 	return states && entries && a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages)
 }
 
@@ -50,6 +50,10 @@ func (n *Node) waiting() *view.Waiting {
 		Unapplied: s.commit + 1 - min(first, s.commit+1),
 		Reads:     next.reads,
 		Messages:  next.messages,
+		Repeats:   n.repeats,
+	}
+	if n.owesAdvance {
+		w.Unadvanced = next.returned - min(n.raftApplied(), next.returned)
 	}
 	if !next.holdsCommitted {
 		w.Committed = n.committedThatFit(first, s.commit-next.withheld, next.applyingBytes)

@@ -212,7 +212,7 @@ const (
 	// client has asked. Subject is the read's context in raft, which is the ID of the request.
 
 	ReadPostponed // Node holds the read back, because it has not committed an entry of its term.
-	ReadIndexed   // Node has noted Index as the read index, and asks for a quorum with heartbeats.
+	ReadIndexed   // Node has noted Index as the read index, and asks for a quorum with heartbeats. For Count, see Message.ReadNumber.
 	ReadConfirmed // Node has confirmed the read index, which is Index. Reason says how.
 
 	ToldToForget // Node was told to forget its leader.

@@ -87,3 +87,11 @@ func (l Loop) Gap() *say.Text {
 	}
 	return nil
 }
+
+// LoopGap is Loop.Gap for the node's version of raft.
+func (n *Node) LoopGap() *say.Text {
+	if n.Raft == Raft35 || n.Loop == EmptyLoop || n.Loop.Has(Advance) {
+		return n.Loop.Gap()
+	}
+	return say.New("it never calls Advance: raft 3.7 then counts neither its own vote nor its own entries, and panics at the next Ready if work still waits for Advance")
+}

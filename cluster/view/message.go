@@ -1,6 +1,7 @@
 package view
 
 import (
+	"encoding/binary"
 	"fmt"
 	"math"
 	"strings"
@@ -19,7 +20,9 @@ type Message struct {
 	Type   raftpb.MessageType
 	Reject bool
 	// Partial is set in a recording if only the type, the nodes, the term and Reject are known.
-	Partial  bool
+	Partial bool
+	// ByHand is set for a snapshot for which raft has not asked. The field fills a gap in memory, like Node.Raft.
+	ByHand   bool `stream:"14"`
 	From, To NodeID
 	Term     uint64
 	// LogTerm and Index are the position before Entries in a MsgApp, the candidate's last entry
@@ -34,6 +37,17 @@ type Message struct {
 // IsPlainHeartbeat reports whether m is a heartbeat or the answer to one, and confirms no read. m can be nil.
 func (m *Message) IsPlainHeartbeat() bool {
 	return m != nil && m.Context == "" && (m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgHeartbeatResp)
+}
+
+// ReadNumber returns the context of a heartbeat of raft 3.7, or of the answer to one: the number of the reads that the
+// leader has queued in its term. The event ReadIndexed has the number of its read in Count. raft 3.5 has the ID of a read
+// as the context instead. Then ReadNumber and Count are 0.
+func (m *Message) ReadNumber() uint64 {
+	const counterBytes = 8
+	if len(m.Context) != counterBytes || m.Context[counterBytes-1] != 0 { // an ID ends with a digit
+		return 0
+	}
+	return binary.LittleEndian.Uint64([]byte(m.Context))
 }
 
 // OnWire is the Due time of a message that is sent over TCP. Its delivery time is unknown.

@@ -41,7 +41,8 @@ type View struct {
 	Timing *Timing
 }
 
-// Timing has the settings that decide when a leader loses its lead, or stops committing. All times are in ticks.
+// Timing has what decides, besides the nodes and the network, when a leader loses its lead or stops committing. All times
+// are in ticks.
 type Timing struct {
 	// Election and Heartbeat are raft's ElectionTick and HeartbeatTick.
 	Election, Heartbeat  int
@@ -50,6 +51,18 @@ type Timing struct {
 	Delay int
 	// UncommittedBytes is raft's MaxUncommittedEntriesSize, 0 for no limit.
 	UncommittedBytes uint64
+	// CommittedBytes limits the CommittedEntries of one Ready. The first entry always fits.
+	CommittedBytes uint64
+	// Inflight and InflightBytes are raft's MaxInflightMsgs and MaxInflightBytes. InflightBytes is 0 for no limit.
+	Inflight      int
+	InflightBytes uint64
+	// StepDown and NoValidation are raft's StepDownOnRemoval and DisableConfChangeValidation.
+	StepDown, NoValidation bool
+	// First are the members with which the cluster began: see Disk.Bootstraps.
+	First []NodeID
+	// Ticked is the node that got the last tick of an unfinished round, 0 between rounds. The nodes after it get their
+	// ticks before anything else happens.
+	Ticked NodeID
 }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no
@@ -220,8 +233,8 @@ type Node struct {
 	Disk *Disk
 	// Failure says why the node stopped with an error, nil if it did not.
 	Failure *say.Text
-	// Waiting describes the Ready that waits: see Outline. It is nil unless ReadyWaiting is set, and in the steps of a
-	// recording or of another release.
+	// Waiting describes the Ready that waits: see Outline. It is nil if none waits, and in the steps of a recording or
+	// of another release. A node that lacks a call of Ready or Advance can have it without ReadyWaiting.
 	Waiting *Waiting
 	// Threads is set while a node with AsyncStorageWrites is up. Ready, Stage and StalledTicks are then those of raft's
 	// lane.
@@ -348,6 +361,8 @@ type Disk struct {
 	JustOpened bool
 	// SegmentFull is set if the next save ends the WAL's segment, and therefore fsyncs.
 	SegmentFull bool
+	// Bootstraps is set if the node is down, and its start would write the first configuration into its empty log.
+	Bootstraps bool
 }
 
 // RequestKind is the kind of a client's request.

@@ -17,10 +17,16 @@ type Waiting struct {
 	// Unapplied is the number of entries up to the commit index that raft has yet to return. The first Committed of them
 	// are the CommittedEntries, because raft limits their size.
 	Unapplied, Committed uint64
+	// Unadvanced is the number of committed entries before these that raft 3.7 has returned, in a Ready that ended without
+	// Advance. If no Ready waits, only this field is set.
+	Unadvanced uint64
 	// Reads is the number of its ReadStates.
 	Reads int
 	// Messages counts its messages.
 	Messages MessageCounts
+	// Repeats is set if raft only repeats the last Ready, because the node has not called Advance. The schedule does not
+	// take such a Ready.
+	Repeats bool
 }
 
 // Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The
