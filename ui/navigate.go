@@ -181,9 +181,8 @@ func (t *trace) sentIn(message, at int) int {
 // sends reports whether a step has sent a message, or has created it as a duplicate of another one.
 func sends(s *view.Step, message int) bool {
 	return slices.ContainsFunc(s.Events, func(e view.Event) bool {
-		rd, _ := e.Subject.(*view.Ready)
-		return e.Kind == view.Duplicated && int(e.Count) == message || e.Kind == view.Sent && rd != nil &&
-			slices.ContainsFunc(rd.Messages, func(msg *view.Message) bool { return msg.ID == message })
+		return e.Kind == view.Duplicated && int(e.Count) == message ||
+			slices.ContainsFunc(e.SentMessages(), func(msg *view.Message) bool { return msg.ID == message })
 	})
 }
 

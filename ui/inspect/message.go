@@ -77,6 +77,9 @@ func (d *delivery) read(f *frame.Frame, s *view.Step, id int) {
 	for i, e := range s.Events {
 		switch subject := e.Subject.(type) {
 		case *view.Message:
+			if subject.ID == id && e.Kind == view.SentByHand {
+				d.message, d.sent = subject, s.View.Step
+			}
 			if subject.ID == id && (e.Kind == view.Delivered || e.Kind == view.Dropped || e.Kind == view.Lost) {
 				d.message, d.end, d.how = subject, s.View.Step, f.EventText(s, i)
 			}

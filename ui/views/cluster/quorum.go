@@ -103,7 +103,7 @@ func votesFor(f *frame.Frame, n, was *view.Node) map[view.NodeID]bool {
 	default:
 		return nil
 	}
-	votes := map[view.NodeID]bool{n.ID: true}
+	votes := map[view.NodeID]bool{n.ID: n.Raft == view.Raft35}
 	for i := f.At; i > max(f.Oldest, f.At-frame.LookBack); i-- {
 		s, before := f.Step(i), f.Step(i-1).View.Node(n.ID)
 		if before == nil || before.Role != role || before.Term != n.Term {
@@ -118,6 +118,9 @@ func votesFor(f *frame.Frame, n, was *view.Node) map[view.NodeID]bool {
 		for _, e := range s.Events {
 			if e.Kind == view.Campaigned && s.Refusal() == nil {
 				return votes
+			}
+			if !votes[n.ID] && e.CountsOwnVote() {
+				votes[n.ID] = true
 			}
 			if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered && m.Type == answer && m.Term >= n.Term {
 				votes[m.From] = !m.Reject // raft keeps the first answer, which this loop sees last

@@ -131,6 +131,10 @@ func explainSnap(m *view.Message) say.Sayer {
 	if m.Snapshot == nil {
 		return say.New("%v sends %v a snapshot.", m.From, m.To)
 	}
+	if m.ByHand {
+		return say.New("%v sends %v the snapshot at %d/%d, although raft has not asked for it. It has %d bytes.",
+			m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data))
+	}
 	return say.New("%v has compacted the entries that it would send to %v. The snapshot at %d/%d replaces them. It has %d bytes.",
 		m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data))
 }

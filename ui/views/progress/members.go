@@ -132,6 +132,9 @@ func (t *table) inactivity(p *view.Progress) string {
 func (t *table) pausedWhy(p *view.Progress) string {
 	switch p.State {
 	case view.StateReplicate:
+		if s := t.f.Settings; s.InflightBytes > 0 && int(p.Inflight) < s.Inflight {
+			return t.f.F("paused: the MsgApps that are not acknowledged have reached the limit of %d bytes", s.InflightBytes)
+		}
 		return t.f.F("paused: %d MsgApps are not acknowledged, which is the limit", p.Inflight)
 	case view.StateSnapshot:
 		return t.f.F("paused until %v acknowledges index %d, or answers after the snapshot is reported as received or failed", p.ID, p.PendingSnapshot)

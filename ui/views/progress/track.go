@@ -92,6 +92,9 @@ func (t *track) cell(p *view.Progress) paint.Cell {
 // when it prepares a message. So while the leader can have messages that it has not sent, sent looks for the entry
 // in the messages in flight and in the member's log.
 func (t *track) sent(p *view.Progress) uint64 {
+	if p.ID == t.lead.ID { // raft 3.7 acknowledges the leader's own entries after the save
+		return p.Match
+	}
 	prepared := t.lead.ReadyWaiting || t.lead.Ready != nil || t.withholds
 	if p.State == view.StateReplicate && !prepared {
 		return p.Next - 1

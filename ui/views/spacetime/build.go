@@ -101,7 +101,7 @@ func (b *builder) add(s *view.Step, oldest bool) {
 		if s.Kind == view.KindTick {
 			b.ticked++
 		}
-		if s.Kind == view.KindStage && s.Stage == view.Send && !oldest {
+		if maySend(s) && !oldest {
 			b.send(s)
 		}
 		b.markChanges(s)

@@ -40,10 +40,18 @@ func (b *builder) send(s *view.Step) {
 	}
 }
 
-// sentIn returns the messages that a step gave to the network, nil if it is no send stage.
+// maySend reports whether a step is a send stage, or sends a snapshot by hand.
+func maySend(s *view.Step) bool {
+	return s.Kind == view.KindStage && s.Stage == view.Send || s.Kind == view.KindControl && sentIn(s) != nil
+}
+
+// sentIn returns the messages that a step gave to the network, nil for none.
 func sentIn(s *view.Step) []*view.Message {
 	if rd := sentReady(s); rd != nil {
 		return rd.Messages
+	}
+	if s.Kind == view.KindControl && len(s.Events) > 0 {
+		return s.Events[0].SentMessages()
 	}
 	return nil
 }
