@@ -44,6 +44,14 @@ func TestAnswersThatAreNotLinearizableGetTheirCause(t *testing.T) {
 			repeatedRead,
 			"It got read x (request 2) a second time",
 		},
+		"a demoted leader of raft 3.7": {
+			"cluster nodes=2 index=5 raft=3.7; campaign 1; settle; put x 1; settle; change ~1; settle; " + replaceLeader + "read x via 1; settle",
+			"but n1 still led term 1. It confirmed read x (request 3) without asking, because its configuration has only one voter",
+		},
+		"the only voter of raft 3.7 before its first commit": {
+			"cluster nodes=1 index=5 raft=3.7; campaign 1; settle; put x 1; settle; crash 1; restart 1; campaign 1; ready 1; " + readX,
+			"before it had committed an entry of its term 2. So its commit index was too low",
+		},
 		"a lease with exact clocks":                   {staleLease, "but n1 still led term 1, and confirmed read x (request 3) without asking a quorum"},
 		"a lease, and a MsgProp that changes nothing": {withLeaseReads + copyPut + "deliver MsgProp; run 1; " + replaceLeader + "read x via 1; settle", byLease},
 		"a broken rule, and a MsgProp that changes nothing": {

@@ -7,7 +7,7 @@ import (
 )
 
 // A cluster can give answers that are not linearizable although each node keeps the Ready contract. The causes are a
-// lease, a duplicated MsgReadIndex (stale_read.go) and a duplicated MsgProp (repeated_put.go).
+// lease, a duplicated MsgReadIndex, a read with only one voter on raft 3.7.0 (stale_read.go), and a duplicated MsgProp (repeated_put.go).
 
 // cause returns the known causes that make calls not linearizable, nil for none. A read is a suspect if the steps show
 // that one of the causes has decided its answer. cause names suspects only if the other calls are linearizable, and it

@@ -18,6 +18,9 @@ type round struct {
 	term   uint64
 	config *view.Config
 	step   int
+	// asksNobody is set if raft answers at once because there is only one voter. raft 3.7.0 also does that if the leader is
+	// not this voter. isEarly is set if the leader has not committed an entry of its term.
+	asksNobody, isEarly bool
 	// successor is a leader of a later term that was elected before the client sent the read, nil for none.
 	successor *leader
 	// heard has the first step in which each follower got a heartbeat for the read in this term. Only the first round of a term
@@ -47,6 +50,8 @@ func (o *operation) readReached(c *Checker, id view.NodeID) {
 		return
 	}
 	r := round{leader: id, term: n.Term, config: n.Config, step: c.now.Step}
+	hasOneVoter := len(n.Config.Voters) == 1 && !n.Config.Joint()
+	r.asksNobody, r.isEarly = hasOneVoter && n.Raft != view.Raft35, n.Log.Term(n.Commit) < n.Term
 	if later := c.leaders.above(n.Term); len(later) > 0 {
 		if l := slices.MinFunc(later, func(a, b leader) int { return a.step - b.step }); l.step < o.request.Step {
 			r.successor = &leader{node: l.node, term: l.term, step: l.step}
@@ -92,15 +97,23 @@ func (p *linearizability) readOf(m *view.Message) *operation {
 	return p.operations[id]
 }
 
-// causeOfStaleRead says why a replaced leader has answered a read that misses the operation newer. It returns nil if the
+// causeOfStaleRead says why a leader has answered a read that misses the operation newer. It returns nil if the
 // steps show no known cause.
 func (p *linearizability) causeOfStaleRead(read, newer *operation) *say.Text {
 	for _, r := range read.rounds {
+		if r.asksNobody && r.isEarly && newer.term < r.term && r.step <= read.answered {
+			return say.New("a read on the only voter, and a bug of raft 3.7.0 (stepLeader in raft.go). %v confirmed %v at once in step %d, "+
+				"before it had committed an entry of its term %d. So its commit index was too low", r.leader, read.request, r.step, r.term)
+		}
 		isOnlyVoter := r.config.Majority(func(id view.NodeID) bool { return id == r.leader }) // it asks nobody in any case
 		if r.successor == nil || newer.term <= r.term || r.step > read.answered || isOnlyVoter {
 			continue
 		}
 		replaced := say.New("%v was elected leader of term %d in step %d, but %v still led term %d", r.successor.node, r.successor.term, r.successor.step, r.leader, r.term)
+		if r.asksNobody {
+			return say.New("a read on a leader that is not a voter, and a bug of raft 3.7.0 (stepLeader in raft.go). %s. "+
+				"It confirmed %v without asking, because its configuration has only one voter", replaced, read.request)
+		}
 		if p.leaseReads {
 			return say.New("a lease read (readonly=lease). %s, and confirmed %v without asking a quorum. "+
 				"raft trusts the lease until the leader steps down, which can be after the next election, also with exact clocks", replaced, read.request)

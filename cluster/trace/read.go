@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -24,6 +25,8 @@ type read struct {
 	// answer's ID. They include earlier reads, because an old answer can confirm this one.
 	heartbeats map[heartbeatKey]heartbeats
 	sentIn     map[int]int
+	// names has the reads that the contexts of raft 3.7 stand for, from this read on.
+	names map[heartbeatKey]string
 	// confirmed is set once the raft of the client's node has a read index. index is the lowest one that the node has got
 	// in a Ready, if taken is set.
 	confirmed, taken bool
@@ -35,6 +38,18 @@ type round struct {
 	// answers has the first answer of each node to the heartbeats of a read, by the read's context. It has this read and
 	// those behind it in the leader's queue: a quorum for any of them confirms this one (readOnly.advance in raft).
 	answers map[string][]answer
+	// raft 3.7 numbers its reads, and an answer counts for all reads up to its number. numbers has those of this read that
+	// wait, which are several after a duplicated MsgReadIndex. acknowledged has the highest number of each node.
+	numbers      []uint64
+	acknowledged map[view.NodeID]uint64
+}
+
+// hasAnswerOf reports whether the leader has an answer of a node that counts for a read.
+func (w *round) hasAnswerOf(id view.NodeID, context string) bool {
+	if len(w.numbers) > 0 {
+		return w.acknowledged[id] >= w.numbers[0]
+	}
+	return hasAnswerOf(w.answers[context], id)
 }
 
 // answer is a MsgHeartbeatResp and the step of its arrival.
@@ -44,10 +59,27 @@ type answer struct {
 }
 
 type heartbeatKey struct {
-	leader  view.NodeID
-	term    uint64
+	leader view.NodeID
+	term   uint64
+	// context names the read on raft 3.5, and number on raft 3.7.
 	context string
+	number  uint64
 }
+
+// keyOf returns the key of a heartbeat or of the answer to one.
+func keyOf(m *view.Message) heartbeatKey {
+	key := heartbeatKey{leader: m.From, term: m.Term, number: m.ReadNumber()}
+	if m.Type == raftpb.MsgHeartbeatResp {
+		key.leader = m.To
+	}
+	if key.number == 0 {
+		key.context = m.Context
+	}
+	return key
+}
+
+// name returns the ID of the read that heartbeats are for. It is "" for an earlier read of raft 3.7.
+func (r *read) name(key heartbeatKey) string { return cmp.Or(key.context, r.names[key]) }
 
 // heartbeats are the receivers of the heartbeats that a leader has sent in a step.
 type heartbeats struct {
@@ -59,6 +91,7 @@ func newRead(t *tracer) *read {
 	return &read{
 		tracer: t, context: strconv.FormatUint(t.story.Request.ID, 10), postponed: map[view.NodeID]bool{},
 		rounds: map[view.NodeID]*round{}, heartbeats: map[heartbeatKey]heartbeats{}, sentIn: map[int]int{},
+		names: map[heartbeatKey]string{},
 	}
 }
 
@@ -90,7 +123,7 @@ func (r *read) event(step int, e *view.Event) {
 	case view.Delivered:
 		r.delivered(step, e.Subject.(*view.Message))
 	case view.Ignored:
-		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && m.Context == r.context {
+		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && r.name(keyOf(m)) == r.context {
 			r.tellIgnored(step, e)
 		}
 	case view.Took:
@@ -121,6 +154,9 @@ func (r *read) leaderLost(step int, e *view.Event) {
 // atLeader handles the events of a leader about any read.
 func (r *read) atLeader(step int, e *view.Event) {
 	context := e.Subject.(*say.Text).String()
+	if e.Count > 0 {
+		r.names[heartbeatKey{leader: e.Node, term: e.Term, number: uint64(e.Count)}] = context
+	}
 	if context != r.context || e.Peer != r.story.Request.Node {
 		if waiting := r.rounds[e.Node]; waiting != nil && e.Kind == view.ReadIndexed {
 			waiting.answers[context] = nil
@@ -132,11 +168,21 @@ func (r *read) atLeader(step int, e *view.Event) {
 	case view.ReadPostponed:
 		r.postponed[e.Node] = true
 	case view.ReadIndexed:
-		r.rounds[e.Node] = &round{answers: map[string][]answer{context: nil}}
+		r.queue(e)
 	case view.ReadConfirmed:
 		r.confirm(step, e)
 	}
 	r.tell(step, "%s", e)
+}
+
+// queue handles the event in which a leader queues the read.
+func (r *read) queue(e *view.Event) {
+	if r.rounds[e.Node] == nil || e.Count == 0 {
+		r.rounds[e.Node] = &round{answers: map[string][]answer{r.context: nil}, acknowledged: map[view.NodeID]uint64{}}
+	}
+	if waiting := r.rounds[e.Node]; e.Count > 0 {
+		waiting.numbers = append(waiting.numbers, uint64(e.Count))
+	}
 }
 
 // confirm handles the step in which a leader confirms the read.
@@ -150,11 +196,15 @@ func (r *read) confirm(step int, e *view.Event) {
 	if waiting == nil || last == nil || last.Type != raftpb.MsgHeartbeatResp {
 		return
 	}
+	if len(waiting.numbers) > 1 {
+		waiting.numbers = waiting.numbers[1:]
+		return
+	}
 	delete(r.rounds, e.Node)
-	if last.Context == r.context {
+	if last.Context == r.context || last.ReadNumber() > 0 {
 		return // the story has its heartbeats already
 	}
-	r.tellHeartbeats(heartbeatKey{e.Node, e.Term, last.Context})
+	r.tellHeartbeats(keyOf(last))
 	for _, a := range waiting.answers[last.Context] {
 		r.tellAnswer(a)
 	}
@@ -163,30 +213,32 @@ func (r *read) confirm(step int, e *view.Event) {
 
 // heartbeatsSent notes the heartbeats of reads among some messages, and the answers to such heartbeats.
 func (r *read) heartbeatsSent(step int, messages []*view.Message) {
-	var own heartbeatKey
+	var own []heartbeatKey
 	for _, m := range messages {
 		switch {
 		case m.Context == "":
 		case m.Type == raftpb.MsgHeartbeatResp:
 			r.sentIn[m.ID] = step
 		case m.Type == raftpb.MsgHeartbeat:
-			key := heartbeatKey{m.From, m.Term, m.Context}
+			key := keyOf(m)
 			first, known := r.heartbeats[key]
 			if known && (first.step != step || slices.Contains(first.to, m.To)) {
 				continue
 			}
 			r.heartbeats[key] = heartbeats{step, append(first.to, m.To)}
-			if m.Context == r.context {
-				own = key
+			if r.name(key) == r.context {
+				own = append(own, key)
 			}
 		}
 	}
-	r.tellHeartbeats(own)
+	for _, key := range own {
+		r.tellHeartbeats(key)
+	}
 }
 
 func (r *read) tellHeartbeats(key heartbeatKey) {
 	if first, ok := r.heartbeats[key]; ok {
-		r.tell(first.step, "%v sent heartbeats for read request %s to %s", key.leader, key.context, say.Join(first.to, ", "))
+		r.tell(first.step, "%v sent heartbeats for read request %s to %s", key.leader, r.name(key), say.Join(first.to, ", "))
 	}
 }
 
@@ -196,10 +248,16 @@ func (r *read) delivered(step int, m *view.Message) {
 	if waiting == nil || m.Type != raftpb.MsgHeartbeatResp {
 		return
 	}
-	answers, queued := waiting.answers[m.Context]
 	leader := r.node(step, m.To)
-	accepted := leader.Role == view.Leader && m.Term == leader.Term && leader.Config.Has(m.From)
-	if !queued || !accepted || hasAnswerOf(answers, m.From) {
+	if accepted := leader.Role == view.Leader && m.Term == leader.Term && leader.Config.Has(m.From); !accepted {
+		return
+	}
+	if len(waiting.numbers) > 0 {
+		r.countNumbered(waiting, answer{m, step})
+		return
+	}
+	answers, queued := waiting.answers[m.Context]
+	if !queued || hasAnswerOf(answers, m.From) {
 		return
 	}
 	waiting.answers[m.Context] = append(answers, answer{m, step})
@@ -208,12 +266,26 @@ func (r *read) delivered(step int, m *view.Message) {
 	}
 }
 
+// countNumbered is the rest of delivered for raft 3.7. It tells the first answer of each node that counts for this read.
+func (r *read) countNumbered(waiting *round, a answer) {
+	hadAnswered := waiting.hasAnswerOf(a.From, r.context)
+	waiting.acknowledged[a.From] = max(waiting.acknowledged[a.From], a.ReadNumber())
+	if hadAnswered || !waiting.hasAnswerOf(a.From, r.context) {
+		return
+	}
+	r.tellAnswer(a)
+	if key := keyOf(a.Message); r.name(key) != r.context {
+		r.tellHeartbeats(key)
+		r.tell(a.step, "read request %s is behind this one in the queue of %v, so this answer counts for both", r.name(key), a.To)
+	}
+}
+
 func hasAnswerOf(answers []answer, id view.NodeID) bool {
 	return slices.ContainsFunc(answers, func(a answer) bool { return a.From == id })
 }
 
 func (r *read) tellAnswer(a answer) {
-	text := say.New("%v received #%d, the answer of %v to a heartbeat for read request %s", a.To, a.ID, a.From, a.Context)
+	text := say.New("%v received #%d, the answer of %v to a heartbeat for read request %s", a.To, a.ID, a.From, r.name(keyOf(a.Message)))
 	if sent, ok := r.sentIn[a.ID]; ok && sent < r.story.Request.Step {
 		r.tell(a.step, "%s; %v sent it in step %d, before the client asked", text, a.From, sent)
 	} else {
@@ -287,7 +359,7 @@ func (w *round) missing(v *view.View, leader *view.Node, context string) *say.Te
 	var silent []view.NodeID
 	var obstacles []*say.Text
 	for _, pr := range leader.Progress {
-		if pr.ID == leader.ID || pr.Learner || hasAnswerOf(w.answers[context], pr.ID) {
+		if pr.ID == leader.ID || pr.Learner || w.hasAnswerOf(pr.ID, context) {
 			continue
 		}
 		silent = append(silent, pr.ID)

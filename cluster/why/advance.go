@@ -11,11 +11,11 @@ import (
 
 func advances(n *view.Node) bool { return !n.Loop.Own || n.Loop.Has(view.Advance) }
 
-// lastAdvanced returns the last index that raft gets to know as applied, for a node whose loop has no Advance. Each of its
-// Readies has the committed entries after this index again. Its current Ready can still have the stages of an earlier loop.
+// lastAdvanced returns the last index that raft gets to know as applied, for a node whose loop has no Advance. On raft 3.5,
+// each of its Readies has the committed entries after this index again. Its current Ready can still have the stages of an earlier loop.
 func lastAdvanced(n *view.Node) uint64 {
 	if n.Waiting != nil {
-		return n.Commit - n.Waiting.Unapplied
+		return n.Commit - n.Waiting.Unapplied - n.Waiting.Unadvanced
 	}
 	if n.Ready == nil || len(n.Ready.CommittedEntries) == 0 {
 		return n.Applied
@@ -25,6 +25,38 @@ func lastAdvanced(n *view.Node) uint64 {
 		return entries[len(entries)-1].Index
 	}
 	return entries[0].Index - 1
+}
+
+// owesAdvance reports whether raft 3.7 waits for the Advance of an earlier Ready. It panics at the next one.
+func owesAdvance(n *view.Node) bool { return n.Waiting != nil && n.Waiting.Unadvanced > 0 }
+
+// hasUnadvancedChange reports whether a log has a committed change that raft does not know to be applied on a node.
+func hasUnadvancedChange(now *view.Node, log *view.Log, commit uint64) bool {
+	change := log.NextConfChange(lastAdvanced(now) + 1)
+	return change != 0 && change <= commit
+}
+
+// countsItself reports whether raft counts a node's own vote and its own entries. raft 3.7 does that only in Advance.
+func countsItself(n *view.Node) bool { return n.Raft == view.Raft35 || advances(n) }
+
+// lastPublished returns the last index that a node gets in CommittedEntries if the commit index of its log is last. Without
+// Advance, raft returns only the entries that fit into one Ready.
+func lastPublished(v *view.View, now *view.Node, log *view.Log, last uint64) uint64 {
+	if advances(now) || !now.Up {
+		return last
+	}
+	return lastInReady(v, log, max(lastAdvanced(now)+1, log.First()), last)
+}
+
+// lastInReady returns the index of the last of some committed entries that fits into a Ready with the first one.
+func lastInReady(v *view.View, log *view.Log, first, last uint64) uint64 {
+	var bytes uint64
+	for i := first; i <= min(last, log.Last()); i++ {
+		if bytes += uint64(log.Entry(i).Size()); i > first && bytes > timing(v).CommittedBytes {
+			return i - 1
+		}
+	}
+	return last
 }
 
 // refusesPutsForever reports whether a leader has no room for another put. raft counts an entry towards

@@ -93,12 +93,16 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 		return say.New("%v leads, but reaches %s (%s)", l.ID, quorum.sayReached(), v.Exchange(l.ID, quorum.missing()[0]).Text())
 	case l.Transferee != 0:
 		return say.New("%v refuses proposals while it transfers its leadership to %v", l.ID, l.Transferee)
+	case !l.Config.Has(l.ID):
+		return say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID)
 	case refusesPutsForever(v, l):
 		return say.New("%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize", l.ID)
 	case o.commits(o.Node(l.ID)):
 		return nil
 	case o.fates[l.ID] != nil:
 		return o.fates[l.ID]
+	case !countsItself(l):
+		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", l.ID)
 	}
 	return say.New("too many of the voters that %v reaches can never catch up with it, or are about to stop", l.ID)
 }
@@ -106,7 +110,9 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 // predict sets the State and the Node of a cluster in which no leader can commit now.
 func (a *Availability) predict() {
 	o := a.outlook
-	commitsPuts := func(l *view.Node) bool { return o.commits(l) && !refusesPutsForever(o.now, o.now.Node(l.ID)) }
+	commitsPuts := func(l *view.Node) bool {
+		return o.commits(l) && l.Config.Has(l.ID) && !refusesPutsForever(o.now, o.now.Node(l.ID))
+	}
 	if i := slices.IndexFunc(o.Nodes, commitsPuts); i >= 0 && o.outlastsElections(o.Nodes[i]) {
 		a.State, a.Node = Waiting, o.Nodes[i].ID
 		return

@@ -43,9 +43,9 @@ func appliesChanges(n *view.Node) bool {
 	return !n.Broken.Has(rule.DropConfChangeApply) && (!n.Loop.Own || n.Loop.Has(view.Publish))
 }
 
-// appliesBeforeCommit reports whether a node applies all entries of its log with its next Ready.
-func appliesBeforeCommit(n *view.Node) bool {
-	return n.Role == view.Leader && n.Broken.Has(rule.ApplyBeforeCommit)
+// appliesUncommitted reports whether a node applies the entries of its log without waiting for their commit.
+func appliesUncommitted(n *view.Node) bool {
+	return n.Broken.Has(rule.ApplyUncommittedEntries) || n.Role == view.Leader && n.Broken.Has(rule.ApplyBeforeCommit)
 }
 
 // lastTaken returns the last index that was in the Entries of a Ready whose stage publish is over. A node that applies

@@ -20,11 +20,7 @@ func mayCampaignFrom(now, later *view.Node) bool {
 	if !later.Up || later.Config == nil || !isVoter(later.Config, later.ID) {
 		return false
 	}
-	if advances(now) {
-		return true
-	}
-	change := later.Log.NextConfChange(lastAdvanced(now) + 1)
-	return change == 0 || change > later.Commit
+	return advances(now) && !owesAdvance(now) || !hasUnadvancedChange(now, later.Log, later.Commit)
 }
 
 // timesOut reports whether a node asks for votes when its timer ends, also if no further message reaches it.
@@ -40,7 +36,7 @@ func (o *outlook) timesOut(id view.NodeID) bool {
 // has an empty log here, so it counts as a voter for n. usable leaves out nodes.
 func (o *outlook) canWin(n *view.Node, usable func(view.NodeID) bool) bool {
 	return o.mayCampaign(n) && usable(n.ID) && n.Config.Majority(func(id view.NodeID) bool {
-		if o.Exchange(n.ID, id).Lasting() || !usable(id) {
+		if o.Exchange(n.ID, id).Lasting() || !usable(id) || id == n.ID && !countsItself(n) {
 			return false
 		}
 		return !newer(o.Node(id).Log, n.Log) && !tooSlow(&o.View, n.ID, id)
@@ -111,13 +107,20 @@ func (o *outlook) outlastsElections(l *view.Node) bool {
 	}
 	candidates := o.Where(func(n *view.Node) bool {
 		isHeard := hearsHeartbeats(&o.View, l, n) && heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
-		timesOut := !isHeard && !timing(o.now).PreVote
+		timesOut := !isHeard && (!timing(o.now).PreVote || o.winsLatePreVote(l, n))
 		return n != l && o.mayCampaign(n) && (timesOut || o.getsTimeoutNow(l, n))
 	})
 	keepsTerm := func(id view.NodeID) bool {
 		return !slices.ContainsFunc(candidates, func(from view.NodeID) bool { return o.disturbs(from, id) })
 	}
 	return keepsTerm(l.ID) && l.Config.Majority(func(id view.NodeID) bool { return o.acknowledges(l, id) && keepsTerm(id) })
+}
+
+// winsLatePreVote reports whether a node gets a quorum of pre-votes that were granted before a stalled leader's next
+// heartbeat. Unlike a candidate, it also counts answers that arrive after its election timeout.
+func (o *outlook) winsLatePreVote(l, n *view.Node) bool {
+	grants := func(id view.NodeID) bool { return !o.Exchange(n.ID, id).Lasting() && !newer(o.Node(id).Log, n.Log) }
+	return !endsPreVotes(o.now, o.now.Node(l.ID)) && n.Config.Majority(grants)
 }
 
 // getsTimeoutNow reports whether a leader is going to send MsgTimeoutNow to a node. It does that when the transferee has

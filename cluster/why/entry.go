@@ -115,7 +115,7 @@ func (q *question) brokenRules() {
 	if loop := q.n.Loop; loop != (view.Loop{}) && loop != view.EmptyLoop {
 		q.Linef("its Ready loop has only these stages, in this order: %s", say.Join(loop.Stages(), ", "))
 	}
-	if gap := q.n.Loop.Gap(); gap != nil {
+	if gap := q.n.LoopGap(); gap != nil {
 		q.Linef("%s", gap)
 	}
 }
@@ -328,25 +328,47 @@ func (q *question) application() {
 	}
 }
 
-// laterReady says which Ready has a committed entry that is not in the current one. raft limits the committed entries of
-// a Ready to MaxSizePerMsg.
+// laterReady says which Ready has a committed entry that is not in the current one.
 func (q *question) laterReady() {
 	n := q.n
-	limited := q.s.MessageSize < cluster.Defaults().MessageSize
+	limit, isLimited := q.committedLimit()
 	switch skipped := q.skippedIn(); {
 	case skipped != nil:
 		q.Linef("it is not applied: %v has skipped it in CommittedEntries of Ready #%d, and raft does not return it again", n.ID, skipped.Number)
-	case n.Ready == nil && !n.ReadyWaiting:
+	case n.Ready == nil && (!n.ReadyWaiting || q.wasReturned()):
 		q.Linef("it is not applied, and no Ready contains it")
-	case limited && !n.Loop.Has(view.Advance):
-		q.Linef("it is not applied; without Advance, each Ready begins with the same committed entry, and msgsize limits their number")
+	case n.Ready == nil && q.isInWaitingReady():
+		q.Linef("it is not applied: it is in a Ready that waits to be taken; try: %s", q.try("ready", n))
+	case isLimited && !advances(n):
+		q.Linef("it is not applied: %s limits the committed entries that raft returns before Advance, and %v never calls Advance", limit, n.ID)
 	case n.Ready != nil:
 		q.Linef("it is not applied: it comes in a Ready after the current Ready #%d; try: %s", n.Ready.Number, q.try("ready", n))
-	case limited && q.index > n.Applied+1:
-		q.Linef("it is not applied: it comes in one of the next Readies, because msgsize limits their committed entries; try: %s", q.try("settle", n))
+	case n.Waiting.Snapshot && n.Raft != view.Raft35:
+		q.Linef("it is not applied: raft 3.7 returns it only after the Ready with the snapshot; try: %s", q.try("settle", n))
 	default:
-		q.Linef("it is not applied: it is in a Ready that waits to be taken; try: %s", q.try("ready", n))
+		q.Linef("it is not applied: it comes in one of the next Readies, because %s limits their committed entries; try: %s", limit, q.try("settle", n))
 	}
+}
+
+// committedLimit returns the setting that limits the committed entries of a Ready, and whether it is below the default.
+func (q *question) committedLimit() (setting string, isLimited bool) {
+	setting = "msgsize"
+	if q.s.CommittedSize > 0 {
+		setting = "committedsize"
+	}
+	return setting, timing(q.v).CommittedBytes < cluster.Defaults().MessageSize
+}
+
+// wasReturned reports whether raft has returned the entry in a Ready before the one that waits.
+func (q *question) wasReturned() bool {
+	w := q.n.Waiting
+	return w != nil && q.index <= q.n.Commit-w.Unapplied && !q.isInWaitingReady()
+}
+
+// isInWaitingReady reports whether the Ready that waits has the entry. It is true if the source of the step does not say.
+func (q *question) isInWaitingReady() bool {
+	rd := q.n.Outline()
+	return rd == nil || q.isCommittedIn(rd) || rd.Snapshot != nil && q.index <= rd.Snapshot.Index
 }
 
 // skippedIn returns the Ready with the entry in CommittedEntries for which the node has called Advance since its start,

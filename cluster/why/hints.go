@@ -19,8 +19,8 @@ func (h *hints) add(command string) {
 }
 
 // lateCommands come after all others, in this order. A Ready can stop its node, and the clock also delivers messages and
-// finishes Readies.
-var lateCommands = []string{"ready", "run"}
+// finishes Readies. The replacement of a member begins with "remove", and runs the clock too.
+var lateCommands = []string{"ready", "remove", "run"}
 
 // String lists the commands.
 func (h hints) String() string {

@@ -93,7 +93,7 @@ func (q *question) leads(a *Availability) {
 	case quorum.lost():
 		q.Linef("it reaches %s, so it cannot commit entries:", quorum.sayReached())
 		q.missing(q.v, l.ID, quorum.missing())
-	case l.Transferee == 0:
+	case l.Transferee == 0 && (l.Removed || l.Config.Has(l.ID)): // other lines say these two
 		q.Linef("%s", hindrance)
 	}
 	if a.State.Lost() {
@@ -124,7 +124,12 @@ func (q *question) noVoter(l *view.Node) {
 	default:
 		q.Linef("%v is not a member any more, and still leads; it drops all proposals", l.ID)
 	}
-	q.Linef("raft 3.5 does not make such a leader step down; from raft 3.6 on, StepDownOnRemoval does")
+	switch {
+	case l.Raft == view.Raft35:
+		q.Linef("raft 3.5 does not make such a leader step down; from raft 3.6 on, StepDownOnRemoval does")
+	case !q.s.StepDown:
+		q.Linef("StepDownOnRemoval is off, so raft does not make such a leader step down")
+	}
 }
 
 // otherLeaders names the leaders besides that of the highest term.

@@ -217,6 +217,8 @@ func (q *question) replication(p view.Progress) {
 	case p.State == view.StateProbe:
 		q.Linef("%v probes it: the leader sends one MsgApp, and waits for the answer", l.ID)
 		q.Linef("%s", q.probing())
+	case p.Paused && q.isFullOfBytes(p):
+		q.Linef("its window of %d bytes is full: %v waits for an answer before it sends more entries", timing(q.v).InflightBytes, l.ID)
 	case p.Paused:
 		q.Linef("its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more", l.ID, p.Inflight)
 	}

@@ -3,8 +3,6 @@ package why
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -32,6 +30,9 @@ type outlook struct {
 // outlookOf returns the outlook of a cluster. It leaves out the messages and the ends of stalls that come later than
 // `within` ticks. A recording does not show what is under way, so its outlook is the cluster as it is.
 func outlookOf(v *view.View, within int) *outlook {
+	if within == never {
+		v = afterRound(v)
+	}
 	o := &outlook{View: *v, now: v, within: within}
 	nodes := make([]view.Node, len(v.Nodes))
 	o.Nodes = make([]*view.Node, len(nodes))
@@ -77,20 +78,30 @@ func outlookWithout(v *view.View, n *view.Node) *outlook {
 }
 
 // resume ends the stall or the start of a node, and lets a follower apply its committed changes. A leader applies them
-// in lead, after it has sent its commit index.
+// in lead, after it has sent its commit index, unless it does not wait for the commit.
 func (o *outlook) resume(n *view.Node) {
 	if int(n.StalledTicks) <= o.within {
 		n.StalledTicks = 0
 	}
 	if n.Starting() && !n.CrashAt.InStart() {
 		n.Up, n.Stage, n.Applied = true, view.NoStage, n.Log.Compacted
+		if n.Disk.Bootstraps {
+			o.bootstrap(n)
+		}
 	}
 	if n.Up && n.Removed {
 		o.stop(n, say.New("%v was removed, and is about to stop", n.ID))
 	}
-	if n.Role != view.Leader {
+	if n.Role != view.Leader || appliesUncommitted(n) {
 		o.applyChanges(n)
 	}
+}
+
+// bootstrap gives a node the first configuration. Its log has a committed entry of term 1 for each member.
+func (o *outlook) bootstrap(n *view.Node) {
+	last := uint64(len(o.Timing.First))
+	n.Term, n.Commit, n.Applied = 1, last, last
+	n.Log, n.Config = view.NewLog(last, 1), &view.Config{Voters: o.Timing.First}
 }
 
 // outrun makes a leader a follower if a timer ends before it can act. It still sends what the answers in time have committed.
@@ -115,27 +126,44 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 	if !n.Up || !appliesChanges(n) {
 		return false
 	}
-	var removal *raftpb.Entry
-	last := n.Commit
+	last := lastPublished(o.now, o.now.Node(n.ID), n.Log, n.Commit)
 	if n.Broken.Has(rule.ApplyUncommittedEntries) {
-		n.Applied, last = max(n.Applied, lastTaken(o.now.Node(n.ID))), n.Log.Last()
-	} else if appliesBeforeCommit(n) {
+		n.Applied = max(n.Applied, lastTaken(o.now.Node(n.ID)))
+	}
+	if appliesUncommitted(n) {
 		last = n.Log.Last()
 	}
-	for index := nextChange(n, last); index != 0; index = nextChange(n, last) {
-		e, was := n.Log.Entry(index), n.Config.Has(n.ID)
-		n.Config, n.Applied, applied = changed(n.Config, e), index, true
-		if removal = nil; was && !n.Config.Has(n.ID) {
-			removal = e
+	for index := nextChange(n, last); index != 0 && n.Up; index = nextChange(n, last) {
+		was := n.Config.Has(n.ID)
+		n.Config, n.Applied, applied = changed(n.Config, n.Log.Entry(index)), index, true
+		if n.Role == view.Leader {
+			o.leadWithChange(n, index)
 		}
-		if n.Role == view.Leader && !o.commits(n) && o.fates[n.ID] == nil {
-			o.setFate(n, o.lossOfQuorum(n, index))
+		if was && !n.Config.Has(n.ID) && !o.missesRemoval(n, last) {
+			o.stop(n, say.New("%v stops when it has applied %s", n.ID, entryOf(n, index)))
 		}
-	}
-	if removal != nil {
-		o.stop(n, say.New("%v stops when it has applied %s", n.ID, entryOf(n, removal.Index)))
 	}
 	return applied
+}
+
+// missesRemoval reports whether a node runs on that has just applied its removal, because the same Ready has a further
+// change. last is the last index that it applies. A leader takes a Ready after each commit.
+func (o *outlook) missesRemoval(n *view.Node, last uint64) bool {
+	if now := o.now.Node(n.ID); now.Role == view.Leader {
+		last = min(last, now.Commit)
+	}
+	return nextChange(n, lastInReady(o.now, n.Log, n.Applied, last)) != 0
+}
+
+// leadWithChange notes what becomes of a leader that has applied the change at an index.
+func (o *outlook) leadWithChange(l *view.Node, index uint64) {
+	switch {
+	case o.Timing.StepDown && !isVoter(l.Config, l.ID):
+		l.Role, l.Lead = view.Follower, 0
+		o.setFate(l, say.New("%v steps down when it has applied %s (StepDownOnRemoval)", l.ID, entryOf(l, index)))
+	case !o.commits(l) && o.fates[l.ID] == nil:
+		o.setFate(l, o.lossOfQuorum(l, index))
+	}
 }
 
 // lossOfQuorum says why a leader cannot commit after it has applied the change at an index.

@@ -55,7 +55,8 @@ func (q *question) hasWork(n *view.Node) bool {
 		return false
 	}
 	isDue := func(f view.InFlight) bool { return f.To == n.ID && dueIn(q.v, f) == 0 }
-	return n.Stage != view.NoStage || n.ReadyWaiting && n.Loop.Has(view.Advance) || slices.ContainsFunc(q.v.Messages, isDue)
+	hasNewReady := n.ReadyWaiting && (n.Waiting == nil || !n.Waiting.Repeats)
+	return n.Stage != view.NoStage || hasNewReady && n.Loop.Has(view.Advance) || slices.ContainsFunc(q.v.Messages, isDue)
 }
 
 // prospects says whether a cluster in which no leader can commit gets over that by itself, and if not, what it needs.
@@ -222,7 +223,7 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 		return say.New("%v does not know the members yet, so it cannot ask for votes", n.ID)
 	case !isVoter(n.Config, n.ID):
 		return say.New("%v is not a voter in the configuration that it has applied, so it cannot ask for votes", n.ID)
-	case !mayCampaign(n):
+	case hasUnadvancedChange(n, n.Log, n.Commit):
 		return say.New("%v cannot ask for votes, because it has not finished a Ready with a committed configuration change", n.ID)
 	}
 	return nil
@@ -232,7 +233,10 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 // would not vote for it.
 func (q *question) wouldWin(n *view.Node) (won bool, reasons []*say.Text) {
 	r := requestOf(n, timing(q.v))
-	granted := map[view.NodeID]bool{n.ID: true}
+	granted := map[view.NodeID]bool{n.ID: countsItself(n)}
+	if !countsItself(n) {
+		reasons = append(reasons, say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", n.ID))
+	}
 	hasMajority := func() bool { return n.Config.Majority(func(id view.NodeID) bool { return granted[id] }) }
 	if hasMajority() {
 		return true, nil // it asks nobody

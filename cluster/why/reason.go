@@ -84,12 +84,28 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) reason {
 		return q.blocked(q.v.Obstacle(id, id))
 	case n.Unobserved():
 		return reason{why: say.New("%v runs in another process; leader %v knows that it has the entries up to index %d", id, l.ID, p.Match)}
+	case n == l:
+		return q.whyNotItself()
 	case n.Term > l.Term:
 		return reason{why: say.New("%v is at term %d, and ignores messages of term %d", id, n.Term, l.Term)}
 	case q.hasOfLeader(n, index):
 		return q.whyNoResponse(n, index)
 	}
 	return q.whyNoEntry(n, p, index)
+}
+
+// whyNotItself returns the reason why the leader has not acknowledged an entry of its own log.
+func (q *question) whyNotItself() reason {
+	return q.untilAdvance(q.leader, say.New("raft 3.7 counts the leader's own copy in Advance, after the save"))
+}
+
+// untilAdvance returns `why` as a reason, and adds how far a node is from its next Advance.
+func (q *question) untilAdvance(n *view.Node, why *say.Text) reason {
+	next := q.unfinishedReady(n)
+	if next.why == nil || !advances(n) {
+		return reason{why: why}
+	}
+	return reason{say.New("%s; %s", why, next.why), next.help}
 }
 
 // hasOfLeader reports whether a node has the leader's entry at an index, or a snapshot with it. n can be nil.
@@ -153,7 +169,7 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reaso
 	// withWindow adds that the window is full. raft sends no MsgApp then.
 	withWindow := func(r reason) reason {
 		if r.why != nil && p.State == view.StateReplicate && p.Paused {
-			r.why = say.New("the window of %d messages is full, and %s", p.Inflight, r.why)
+			r.why = say.New("%s, and %s", q.fullWindow(p), r.why)
 		}
 		return r
 	}
@@ -173,9 +189,22 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reaso
 	case p.State == view.StateProbe && p.Paused:
 		return q.untilHeartbeat(n, say.New("the leader has paused its probe"))
 	case p.Paused:
-		return q.untilHeartbeat(n, say.New("the window of %d messages is full", p.Inflight))
+		return q.untilHeartbeat(n, q.fullWindow(p))
 	}
 	return q.untilHeartbeat(n, say.New("no message is in flight"))
+}
+
+// fullWindow says which limit keeps the leader from sending more entries to a member in the state replicate.
+func (q *question) fullWindow(p view.Progress) *say.Text {
+	if q.isFullOfBytes(p) {
+		return say.New("the window of %d bytes is full", timing(q.v).InflightBytes)
+	}
+	return say.New("the window of %d messages is full", p.Inflight)
+}
+
+// isFullOfBytes reports whether it is MaxInflightBytes that has paused a member in the state replicate.
+func (q *question) isFullOfBytes(p view.Progress) bool {
+	return timing(q.v).InflightBytes > 0 && int(p.Inflight) < timing(q.v).Inflight
 }
 
 // untilHeartbeat returns `why` as a reason, and adds when the leader sends again: after the member

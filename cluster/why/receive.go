@@ -140,7 +140,7 @@ func (o *outlook) appendEntries(l *view.Node, entries []raftpb.Entry) {
 		e.Term, e.Index = l.Term, l.Log.Last()+1
 		switch isPending := l.PendingConfIndex > l.Applied; {
 		case e.Type == raftpb.EntryNormal:
-		case isPending:
+		case isPending && !o.Timing.NoValidation:
 			e.Type = raftpb.EntryNormal
 		default:
 			l.PendingConfIndex = e.Index

@@ -1,6 +1,8 @@
 package why
 
 import (
+	"cmp"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
@@ -20,8 +22,9 @@ func (o *outlook) lead(l *view.Node) bool {
 		o.depose(l, by.Term, by.ID)
 		return true
 	}
-	if change > l.Commit && o.commitsUpTo(l, change) {
-		l.Commit = change
+	// A leader that does not wait for the commit has applied its change already.
+	if next := cmp.Or(change, l.PendingConfIndex); next > l.Commit && next <= l.Log.Last() && o.commitsUpTo(l, next) {
+		l.Commit = next
 	}
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
@@ -95,7 +98,9 @@ func (o *outlook) sendWithoutAnswers(l, n *view.Node) {
 	p := progressOf(l, n.ID)
 	_, isAnswered := o.answers[view.Link{From: n.ID, To: l.ID}]
 	isUpToDate := p.State == view.StateReplicate && !p.Paused && n.Log.Last() >= p.Next-1
-	if isAnswered || isUpToDate && l.Commit > o.now.Node(l.ID).Commit {
+	now := o.now.Node(l.ID)
+	hasNews := l.Commit > now.Commit || l.Log.Last() > now.Log.Last()
+	if isAnswered || isUpToDate && hasNews {
 		n.Log, n.Commit = l.Log, max(n.Commit, l.Commit)
 	}
 }
@@ -112,6 +117,9 @@ func (o *outlook) matchOf(l *view.Node, id view.NodeID) uint64 {
 
 // acknowledges reports whether a member acknowledges the new entries of a leader.
 func (o *outlook) acknowledges(l *view.Node, id view.NodeID) bool {
+	if id == l.ID && !countsItself(l) {
+		return false
+	}
 	return !o.Exchange(l.ID, id).Exists() && !neverCatchesUp(o.now, o.now.Node(l.ID), o.now.Node(id))
 }
 

@@ -54,6 +54,8 @@ func (q *election) tellStepDown(lead view.NodeID) {
 		q.Linef("%v had gone down in %s, and restarted as a follower", lead, q.moment(step))
 	case q.h.Step(step).Kind == view.KindTick:
 		q.Linef("%v had stepped down in %s, because it had not heard from a quorum (CheckQuorum)", lead, q.moment(step))
+	case q.h.Step(step).Kind == view.KindStage:
+		q.Linef("%v had stepped down in %s, because it was no voter any more (StepDownOnRemoval)", lead, q.moment(step))
 	default:
 		q.Linef("%v had stepped down in %s, because it had learned of term %d", lead, q.moment(step), e.Term)
 	}

@@ -22,6 +22,36 @@ func timing(v *view.View) view.Timing {
 	return *v.Timing
 }
 
+// afterRound returns a view whose timers have the ticks that the nodes still get in an unfinished round.
+func afterRound(v *view.View) *view.View {
+	ticked := timing(v).Ticked
+	if ticked == 0 {
+		return v
+	}
+	after := *v
+	after.Nodes = slices.Clone(v.Nodes)
+	for i, n := range v.Nodes {
+		if n.Up && n.ID > ticked {
+			after.Nodes[i] = afterTick(v, *n)
+		}
+	}
+	return &after
+}
+
+// afterTick returns a node whose timers have got a tick. An election timer that ends stays at its end.
+func afterTick(v *view.View, n view.Node) *view.Node {
+	if n.StalledTicks > 0 {
+		n.StalledTicks--
+		return &n
+	}
+	n.ElectionElapsed++
+	if n.Role == view.Leader {
+		n.HeartbeatElapsed = (n.HeartbeatElapsed + 1) % int32(timing(v).Heartbeat)
+		n.ReadyWaiting = n.ReadyWaiting || n.HeartbeatElapsed == 0 && n.Ready == nil
+	}
+	return &n
+}
+
 // delays returns the shortest and the longest time that a message needs on a link.
 func delays(v *view.View, from, to view.NodeID) (shortest, longest int) {
 	if from == to {

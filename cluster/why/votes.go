@@ -65,6 +65,8 @@ func refusal(voter *view.Node, r *view.Message, t view.Timing) *say.Text {
 type round struct {
 	request *view.Message
 	ballots map[view.NodeID]*ballot
+	// ownCounted is set once raft 3.7 has counted the candidate's own vote.
+	ownCounted bool
 }
 
 // ballot is what has become of a request at one voter.
@@ -86,6 +88,8 @@ func (q *question) roundOf(r *view.Message, from, to int) *round {
 		for i := range events {
 			e := &events[i]
 			switch m, _ := e.Subject.(*view.Message); {
+			case e.Node == r.From && e.CountsOwnVote():
+				rd.ownCounted = step > from // in the first step, it is the pre-vote
 			case m == nil:
 			case rd.asks(m):
 				rd.ballot(m.To).request(e, q.h.Step(step-1).View.Node(m.To), timing(q.v))
@@ -206,7 +210,7 @@ func (q *question) roundBegan(n *view.Node) int {
 // vote says how a voter has reacted to the request of candidate n, or why it has not.
 func (q *question) vote(n *view.Node, id view.NodeID, rd *round) reason {
 	if id == n.ID {
-		return reason{why: say.New("votes for itself")}
+		return q.ownVote(n, rd)
 	}
 	b, voter := rd.ballot(id), q.v.Node(id)
 	asks := func(m *view.Message) bool { return m.To == id && rd.asks(m) }
@@ -234,6 +238,14 @@ func (q *question) vote(n *view.Node, id view.NodeID, rd *round) reason {
 		return reason{why: say.New("runs in another process, so its vote is not known here")}
 	}
 	return reason{why: say.New("has not received the request")}
+}
+
+// ownVote says whether raft has counted a candidate's own vote.
+func (q *question) ownVote(n *view.Node, rd *round) reason {
+	if rd.ownCounted || n.Raft == view.Raft35 {
+		return reason{why: say.New("votes for itself")}
+	}
+	return q.untilAdvance(n, say.New("votes for itself, but raft 3.7 counts this vote only in Advance, after the save"))
 }
 
 // unreachable returns the reason why node id cannot answer a request for its vote. It is zero if the node can.

@@ -92,6 +92,9 @@ func (t *teller) votes(candidate *view.Node) *say.Text {
 			return count
 		}
 	}
+	if began != nil && candidate.Config.Majority(func(voter view.NodeID) bool { return voter == id }) {
+		return say.New("%v is the only voter. Its own vote counts when it has saved it.", id)
+	}
 	if began != nil && began.Kind == view.KindTick {
 		return say.New("%v has heard from no leader for too long, and asks the others for their votes.", id)
 	}
@@ -99,15 +102,18 @@ func (t *teller) votes(candidate *view.Node) *say.Text {
 }
 
 // campaign returns the step in which the election of a candidate began, nil if that is too long ago. answers says for each
-// node whose answer has arrived whether it grants its vote. It also has the candidate's own vote.
+// node whose answer has arrived whether it grants its vote. It also says whether raft has counted the candidate's own vote.
 func (t *teller) campaign(candidate *view.Node) (began *view.Step, answers map[view.NodeID]bool) {
-	answers = map[view.NodeID]bool{candidate.ID: true}
+	answers = map[view.NodeID]bool{candidate.ID: candidate.Raft == view.Raft35}
 	for at := t.at; at > max(t.at-lookBack, 0); at-- {
 		s := t.step(at)
 		if before := t.step(at - 1).View.Node(candidate.ID); before == nil || before.Term != candidate.Term {
 			return s, answers
 		}
 		for _, e := range s.Events {
+			if e.Node == candidate.ID && e.CountsOwnVote() {
+				answers[candidate.ID] = true
+			}
 			m, ok := e.Subject.(*view.Message)
 			if !ok || e.Kind != view.Delivered {
 				continue

@@ -87,6 +87,10 @@ func startsElection(e *view.Event) bool {
 	return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "is starting a new election")
 }
 
+func isVoteLine(e *view.Event) bool {
+	return e.Kind == view.Raft && raftVoteLine.MatchString(e.Reason.String())
+}
+
 func isElected(e *view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader }
 
 // propose gives a leader a new entry. A node that serves no clients still takes a change of the members.
@@ -285,7 +289,9 @@ func (m *moment) campaignOf(id view.NodeID) (after int, reset bool) {
 		}
 		before, n := b.lab.Step(s.View.Step-1).View.Node(id), s.View.Node(id)
 		changed := n.ElectionElapsed < before.ElectionElapsed || n.Term != before.Term || n.Role != before.Role
-		if reset = s.Kind == view.KindDeliver && changed; reset {
+		// raft 3.7 gets its own vote as a message too.
+		getsMessage := s.Kind == view.KindDeliver || s.Kind != view.KindTick && hasEvent(s, isVoteLine)
+		if reset = getsMessage && changed; reset {
 			return false
 		}
 		if slices.ContainsFunc(s.Events, func(e view.Event) bool { return startsElection(&e) }) {

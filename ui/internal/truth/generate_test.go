@@ -55,6 +55,11 @@ var families = map[string][]string{
 		"snapshot $node", "snapshot $leader", "compact $leader $applied", "put $key $value;put $key $value;settle;snapshot $leader",
 		"isolate $node;put $key $value;settle;snapshot $leader;heal;step $many",
 	},
+	"upgrades": {"crash $node;restart $down raft=$version", "stop $leader;restart $down raft=$version;run $few", "restart $down raft=$version"},
+	"calls by hand": {
+		"forget-leader $node", "forget-leader $node;campaign $node;step $many", "send-snapshot $leader->$node", "send-snapshot $leader->$node;step $few",
+		"report-snapshot $leader->$node", "report-snapshot $leader->$node failed",
+	},
 	"reads": {"read $key", "read $key via $node", "read $key via $node;step $few", "read $key via $node;settle", "get $key via $node"},
 	"disks": {"fail-disk $node at save-wal", "fail-disk $node at trigger-snapshot", "crash $node;wipe $down", "restart $down", "crash $node at $stage"},
 	"rules": {"violate $rule", "violate $rule on $node", "obey $rule", "loop $node $loop", "loop all $loop", "loop all default"},
@@ -65,9 +70,13 @@ var placeholder = regexp.MustCompile(`\$[a-z]+`)
 // rare has the families that break the assumptions of Raft. Fewer runs use them.
 var rare = []string{"disks", "rules"}
 
+func newGenerator(seed int) *generator {
+	return &generator{Rand: rand.New(rand.NewPCG(uint64(seed), 37)), run: newRun(fmt.Sprint("seed ", seed))}
+}
+
 // generate returns the run of a seed.
 func generate(seed int) *run {
-	g := &generator{Rand: rand.New(rand.NewPCG(uint64(seed), 37)), run: newRun(fmt.Sprint("seed ", seed))}
+	g := newGenerator(seed)
 	if err := g.do(g.cluster(seed)); err != nil {
 		panic(err)
 	}
@@ -100,7 +109,29 @@ func (g *generator) cluster(seed int) string {
 			text += fmt.Sprint(" learners=", nodes)
 		}
 	}
-	return text
+	return text + g.versions(text)
+}
+
+// versions returns the versions of raft, and settings for them. text has the other settings.
+func (g *generator) versions(text string) string {
+	versions := pick(g, "3.5", "3.5", "3.7", "3.7", "mixed")
+	settings := []string{"noforwarding=true", "committedsize=1"}
+	switch versions {
+	case "mixed":
+		versions = pick(g, "3.5,3.7", "3.7,3.5", "3.5,3.7,3.5,3.7", "3.7,3.7,3.5")
+	case "3.7":
+		settings = append(settings, "stepdown=true", "novalidation=true", "inflightbytes=100")
+	}
+	more := " raft=" + versions
+	for _, setting := range settings {
+		if g.IntN(6) == 0 {
+			more += " " + setting
+		}
+	}
+	if strings.Contains(more, "inflightbytes") && !strings.Contains(text, "msgsize") {
+		more += " msgsize=100" // it must not be above inflightbytes
+	}
+	return more
 }
 
 // choices returns the commands of the families that the run uses.
@@ -156,6 +187,8 @@ func (g *generator) word(placeholder string) string {
 		return pick(g, view.Stages()...).String()
 	case "$transition":
 		return pick(g, "auto", "implicit", "explicit")
+	case "$version":
+		return pick(g, view.AllVersions()...).String()
 	case "$rule":
 		return pick(g, rule.All()...).String()
 	case "$loop":

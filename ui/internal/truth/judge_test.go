@@ -21,6 +21,7 @@ var (
 	seedsFlag   = flag.String("seeds", "", "the seeds of the runs, such as 1000-1999")
 	speakerFlag = flag.String("speaker", "", "judge only the speakers whose names begin with one of these words, such as why,trace")
 	scriptsFlag = flag.String("scripts", "", "judge only the scripts that match this pattern, such as testdata/joint-*")
+	clusterFlag = flag.String("cluster", "", "judge only the seeds whose first command has this text, such as raft=3.7")
 	reachFlag   = flag.Bool("reach", false, "fail for a check that no run reaches")
 	workersFlag = flag.Int("workers", 1, "the number of processes that share the seeds")
 )
@@ -132,9 +133,11 @@ func (j judge) merge(other judge) {
 
 func (j judge) seeds(first, last int) {
 	for seed := first; seed <= last; seed++ {
-		if *huntFlag {
+		switch {
+		case !strings.Contains(newGenerator(seed).cluster(seed), *clusterFlag):
+		case *huntFlag:
 			j.hunt(seed)
-		} else {
+		default:
 			j.seed(seed)
 		}
 	}
@@ -179,7 +182,7 @@ func (j judge) run(r *run, steps []int, count func(*speaker) int) {
 		r.past.Grow(r.lab, r.lab.Len())
 	}
 	for i, step := range steps {
-		m := &moment{run: r, at: step, v: &r.lab.Step(step).View, results: map[string]any{}}
+		m := r.moment(step)
 		for _, sp := range chosenSpeakers() {
 			if i < count(sp) {
 				m.heard = func(all []*statement) { j.answer(sp, all) }
@@ -206,6 +209,9 @@ func (j judge) answer(sp *speaker, all []*statement) {
 		default:
 			example := fmt.Sprintf("%s, step %d, %s: %s%s\n%s", s.name, s.at, s.asked, s, failure, strings.Join(s.script(s.at), "\n"))
 			v.add(verdict{Judged: 1, Wrong: 1, Example: example, Steps: s.at, Runs: []string{s.name}})
+			if *saveFlag != "" {
+				save(sp, s)
+			}
 		}
 	}
 }

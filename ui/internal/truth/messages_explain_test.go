@@ -68,6 +68,14 @@ func messageMeaningChecks() checks {
 			func(m *view.Message) []any { return []any{m.From, m.Term, m.Commit} }, ledItsTerm),
 		"%v has received the heartbeat of %v. Such an answer makes a leader send the entries that the follower lacks.": explains(raftpb.MsgHeartbeatResp,
 			fromAndTo, func(m *view.Message, n *view.Node) bool { return isInItsTerm(m, n) && n.Lead == m.To }),
+		"%v sends %v the snapshot at %d/%d, although raft has not asked for it. It has %d bytes.": fact(func(s *statement) bool {
+			m := s.drawing().message
+			isIt := slices.Equal(s.args, []any{m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data)})
+			e, _ := s.lastEvent(func(e *view.Event) bool {
+				return e.Kind == view.SentByHand && e.Subject.(*view.Message).Snapshot == m.Snapshot
+			})
+			return isIt && e != nil
+		}),
 		"%v has compacted the entries that it would send to %v. The snapshot at %d/%d replaces them. It has %d bytes.": explains(raftpb.MsgSnap,
 			func(m *view.Message) []any {
 				return []any{m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data)}

@@ -35,6 +35,7 @@ func speakMessages(m *moment) {
 		f.HitAreas = nil
 	}
 	m.judgeDrawing(about, drawing{}, 160, 4, func(c grid.Canvas) { messages.Draw(f, c) })
+	m.judgeDrawing(about, drawing{}, 40, 4, func(c grid.Canvas) { messages.Draw(f, c) }) // it has no room for the faults
 	seen := map[string]bool{}
 	for _, flight := range m.v.Messages {
 		if kind := fmt.Sprint(flight.Type, flight.Reject, flight.Term, len(flight.Entries) > 0); !seen[kind] {
@@ -152,6 +153,9 @@ func (m *moment) sendingStep(id int) int {
 	_, step := m.lastEvent(func(e *view.Event) bool {
 		if e.Kind == view.Sent {
 			return slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool { return m.ID == id })
+		}
+		if e.Kind == view.SentByHand {
+			return e.Subject.(*view.Message).ID == id
 		}
 		return e.Kind == view.Duplicated && int(e.Count) == id
 	})

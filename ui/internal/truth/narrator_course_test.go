@@ -52,6 +52,10 @@ func narratorVoteChecks() checks {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && startsElection(e) })
 			return s.node(0).Role == view.Candidate && s.step(at).Kind == view.KindTick
 		}),
+		"%v is the only voter. Its own vote counts when it has saved it.": general("raft.campaign of 3.7", func(s *statement) bool {
+			n := s.node(0)
+			return n.Role == view.Candidate && slices.Equal(votersOf(n.Config), []view.NodeID{n.ID}) && len(s.votesInRaftsLog(n.ID)) == 0
+		}),
 		"%v has started an election, and asks the others for their votes.":                 fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
 		"%v has a majority of the votes, and leads. It sends the others an empty entry.":   fact(firstOpen),
 		"%v has a majority of the votes, and leads. Its first entry is not committed yet.": fact(firstOpen),

@@ -226,7 +226,7 @@ func inspectedStepChecks() checks {
 		"step %d": fact(func(s *statement) bool {
 			switch item := s.inspected(); item.Kind {
 			case frame.Message:
-				return hasMessage(s, view.Sent)
+				return hasMessage(s, view.Sent, view.SentByHand)
 			case frame.Operation:
 				_, acknowledged := s.endOfRequest(s.inspectedRequest(), view.Acknowledged)
 				isReplaced := s.after("acknowledged, but %d/%d is committed instead") != nil
@@ -249,7 +249,16 @@ func (s *statement) survivesAsRecord() bool {
 	if s.after("after a power loss") != nil {
 		how = "power"
 	}
-	files, err := s.afterCrashOfAll(how).lab.Disk(s.id)
+	b := s.afterCrashOfAll(how)
+	if n := s.subject(); how != "" && !n.Up && !n.Starting() { // only a node that runs can lose power
+		b = remember(s.moment, fmt.Sprint("power loss of ", s.id), func() *branch {
+			b := s.branch()
+			b.do("restart %d slowly", s.id) // its first stage writes nothing
+			b.do("crash %d power", s.id)
+			return b
+		})
+	}
+	files, err := b.lab.Disk(s.id)
 	return err == nil && uint64(len(files.Records)) >= s.index
 }
 
@@ -266,8 +275,9 @@ func inspectedFileChecks() checks {
 		}),
 		"%d bytes: %s": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
+				isIt := func(m *view.Message) bool { return m.Snapshot != nil && len(m.Snapshot.Data) == s.int(0) }
 				rd, ok := e.Subject.(*view.Ready)
-				return ok && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Snapshot != nil && len(m.Snapshot.Data) == s.int(0) })
+				return ok && slices.ContainsFunc(rd.Messages, isIt) || e.Kind == view.SentByHand && isIt(e.Subject.(*view.Message))
 			})
 			return e != nil
 		}),

@@ -181,6 +181,11 @@ func progressPauseChecks() checks {
 			isFull := func(p view.Progress) bool { return p.Paused && int(p.Inflight) == s.int(0) }
 			return s.int(0) == s.lab.Settings().Inflight && slices.ContainsFunc(s.tableLeader().Progress, isFull)
 		}),
+		"paused: the MsgApps that are not acknowledged have reached the limit of %d bytes": general("tracker.Inflights.Full", func(s *statement) bool {
+			return slices.ContainsFunc(s.tableLeader().Progress, func(p view.Progress) bool {
+				return p.State == view.StateReplicate && s.fillsBytes(s.tableLeader(), &p, 0)
+			})
+		}),
 		"paused until %v answers with a MsgAppResp or a MsgHeartbeatResp":                                        untilAnswer,
 		"paused until %v acknowledges index %d, or answers after the snapshot is reported as received or failed": untilAnswer,
 		"paused until MsgAppResp #%d or another answer arrives":                                                  prediction(func(s *statement) bool { return s.staysPaused(inFlight(s).From, s.int(0)) }),

@@ -90,6 +90,10 @@ type moment struct {
 	results  map[string]any
 }
 
+func (r *run) moment(step int) *moment {
+	return &moment{run: r, at: step, v: &r.lab.Step(step).View, results: map[string]any{}}
+}
+
 // step returns a recorded step.
 func (m *moment) step(i int) *view.Step { return m.lab.Step(i) }
 

@@ -83,6 +83,9 @@ func (s *statement) lastStepBefore(first, next int, isPresent bool) int {
 
 // lanesBeside returns, for each place in which the row has words as those of a mark, the nodes left and right of it.
 func (r diagramRow) lanesBeside(words string) (places [][]view.NodeID) {
+	if !strings.Contains(r.text, words) {
+		return nil // most rows, for which the pattern would take much longer
+	}
 	const edge = `[^\w ]|  ` // a line, a sign, a comma or a gap: no further word
 	pattern := regexp.MustCompile(`(?:` + edge + `) ?(` + regexp.QuoteMeta(words) + `)(?: ?$| ?(?:` + edge + `))`)
 	for _, at := range pattern.FindAllStringSubmatchIndex(r.text, -1) {

@@ -117,7 +117,7 @@ func foldsRounds(s *statement) bool {
 			return true
 		}
 		var sends []int
-		for at := r.first; at <= r.last; at++ {
+		for at := r.first + 1; at <= r.last; at++ { // the row above has the step r.first
 			if hasEvent(s.step(at), func(e *view.Event) bool {
 				return sendsMessage(e, func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat })
 			}) {

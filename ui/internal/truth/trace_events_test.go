@@ -16,7 +16,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "trace-events", steps: 1, speak: speakRaftEvents,
-		source: []string{"cluster/node/ignore.go", "cluster/node/refuse.go", "cluster/node/transfer.go", "cluster/node/reads.go"},
+		source: []string{"cluster/node/ignore.go", "cluster/node/refuse.go", "cluster/node/transfer.go", "cluster/node/reads.go", "cluster/node/byhand.go"},
 		checks: raftEventChecks().and(refusalChecks(), transferChecks(), configEventChecks(), abandonChecks(), wording("%s", ", "), checks{
 			"%v received %s": fact(reportsWhatRaftLogs),
 		}),
@@ -93,8 +93,19 @@ func raftEventChecks() checks {
 		"%v is a %v, and only a follower accepts this message": general("raft.stepLeader, raft.stepCandidate", func(s *statement) bool {
 			return s.node(0).Role != view.Follower && s.node(0).Role.String() == s.text(1)
 		}),
-		"%v does not lead term %d": fact(func(s *statement) bool { return !leads(s.node(0)) && s.received().Term == s.number(1) }),
-		"%v leads term %d itself":  fact(func(s *statement) bool { return leads(s.node(0)) && s.received().Term == s.number(1) }),
+		"%v does not lead term %d": fact(func(s *statement) bool {
+			if s.within("a snapshot for %v: %s") != nil {
+				return !leads(s.node(0)) && s.node(0).Term == s.number(1)
+			}
+			return !leads(s.node(0)) && s.received().Term == s.number(1)
+		}),
+		"a snapshot for %v: %s":              fact(func(s *statement) bool { return s.inStep(view.SentByHand, s.id) == nil }),
+		"%v has applied nothing":             fact(func(s *statement) bool { return s.node(0).Applied == 0 }),
+		"a request to forget the leader: %s": fact(func(s *statement) bool { return s.subject().Lead == s.former(s.id).Lead }),
+		"reads rely on the leader's lease (ReadOnlyLeaseBased)": general("raft.stepFollower: MsgForgetLeader", func(s *statement) bool {
+			return s.lab.Settings().ReadOnly == "lease"
+		}),
+		"%v leads term %d itself": fact(func(s *statement) bool { return leads(s.node(0)) && s.received().Term == s.number(1) }),
 		"its entries follow index %d, which is below %v's commit index %d": general("raft.handleAppendEntries", func(s *statement) bool {
 			return s.received().Index == s.number(0) && s.node(1).Commit == s.number(2) && s.number(0) < s.number(2)
 		}),
@@ -118,7 +129,7 @@ func readEventChecks() checks {
 			return leads(n) && n.Term == s.number(2) && n.Log.Term(n.Commit) < n.Term && s.getsRead(n.ID, s.text(1)) == s.at
 		}),
 		"%v noted its commit index %d as the read index of read request %s": fact(func(s *statement) bool {
-			asks := func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context == s.text(2) }
+			asks := func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && s.readOf(m) == s.text(2) }
 			rd := s.nextReady(s.nodeID(0))
 			heartbeats := rd == nil || len(s.node(0).Progress) < 2 || slices.ContainsFunc(rd.Messages, asks)
 			return leads(s.node(0)) && s.node(0).Commit == s.number(1) && s.getsRead(s.nodeID(0), s.text(2)) > 0 && heartbeats
@@ -133,7 +144,7 @@ func readEventChecks() checks {
 				return len(voters) == 0 || 2*count(voters, func(id view.NodeID) bool { return slices.Contains(listed, id) }) > len(voters)
 			}
 			return isMajority(leader.Config.Voters) && isMajority(leader.Config.Outgoing) && every(listed, func(id view.NodeID) bool {
-				return slices.Contains(votersOf(leader.Config), id) && s.hasAcknowledged(leader, id, s.text(1))
+				return slices.Contains(votersOf(leader.Config), id) && s.hasAcknowledged(leader, id, s.text(1), s.confirmations(leader, s.text(1))-1)
 			})
 		}),
 		"there is only one voter, so it asks no other node, although it is not this voter": fact(func(s *statement) bool {

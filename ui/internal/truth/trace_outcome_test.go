@@ -190,13 +190,13 @@ func traceReadChecks() checks {
 		"%v sent heartbeats for read request %s to %s": fact(func(s *statement) bool {
 			return every(s.nodeIDs(2), func(to view.NodeID) bool {
 				return slices.ContainsFunc(s.sentInStep(s.nodeID(0)), func(m *view.Message) bool {
-					return m.Type == raftpb.MsgHeartbeat && m.To == to && m.Context == s.text(1)
+					return m.Type == raftpb.MsgHeartbeat && m.To == to && s.readOf(m) == s.text(1)
 				})
 			})
 		}),
 		"%v received #%d, the answer of %v to a heartbeat for read request %s": fact(func(s *statement) bool {
 			m := s.inStep(view.Delivered, s.nodeID(0)).Subject.(*view.Message)
-			return m.ID == s.int(1) && m.Type == raftpb.MsgHeartbeatResp && m.From == s.nodeID(2) && m.Context == s.text(3)
+			return m.ID == s.int(1) && m.Type == raftpb.MsgHeartbeatResp && m.From == s.nodeID(2) && s.readOf(m) == s.text(3)
 		}),
 		"%s; %v sent it in step %d, before the client asked": fact(func(s *statement) bool {
 			arrived := s.step(s.at).Message
@@ -208,6 +208,11 @@ func traceReadChecks() checks {
 		"read request %s is behind this one in the queue of %v, so its quorum counts for both": general("raft: readOnly.advance", func(s *statement) bool {
 			own := fmt.Sprint(s.traced().ID)
 			return s.step(s.at).Message.Context == s.text(0) && s.lastQueued(s.nodeID(1), s.text(0)) >= s.lastQueued(s.nodeID(1), own)
+		}),
+		"read request %s is behind this one in the queue of %v, so this answer counts for both": general("raft 3.7: readOnly.recvAck", func(s *statement) bool {
+			m := s.received()
+			own := slices.Index(s.queuedReads(m.To, m.Term), fmt.Sprint(s.traced().ID))
+			return s.readOf(m) == s.text(0) && m.To == s.nodeID(1) && 0 <= own && own < readCount(m)
 		}),
 		"lost: %v stepped down, and raft dropped its unconfirmed reads": general("raft.reset", func(s *statement) bool {
 			was, n := s.former(s.nodeID(0)), s.node(0)
@@ -255,6 +260,11 @@ func (m *moment) lastQueued(id view.NodeID, context string) int {
 // isUnconfirmed reports whether a node has got the traced read as a leader, and has not confirmed it since.
 func (s *statement) isUnconfirmed(id view.NodeID) bool {
 	e, _ := s.lastRead(id, fmt.Sprint(s.traced().ID), view.ReadPostponed, view.ReadIndexed, view.ReadConfirmed)
+	if e != nil && e.Kind == view.ReadConfirmed && s.v.Node(id).Raft == view.Raft37 { // it queues each copy of a MsgReadIndex
+		own := fmt.Sprint(s.traced().ID)
+		queued := count(s.queuedReads(id, e.Term), func(read string) bool { return read == own })
+		return queued > s.confirmations(&view.Node{ID: id, Term: e.Term}, own)
+	}
 	return e != nil && e.Kind != view.ReadConfirmed
 }
 
@@ -300,14 +310,7 @@ func (s *statement) waitsForQuorum() bool { return leads(s.node(0)) && s.isUncon
 // silentVoters returns the other voters of leader 0 that have not answered a heartbeat for the traced read.
 func (s *statement) silentVoters() []view.NodeID {
 	leader, context := s.node(0), fmt.Sprint(s.traced().ID)
-	return slices.DeleteFunc(votersOf(leader.Config), func(id view.NodeID) bool { return s.hasAcknowledged(leader, id, context) })
-}
-
-// hasAcknowledged reports whether a node is the leader, or has answered a heartbeat for a read since the leader has queued it.
-func (m *moment) hasAcknowledged(leader *view.Node, id view.NodeID, context string) bool {
-	_, step := m.lastEvent(func(e *view.Event) bool {
-		a, _ := e.Subject.(*view.Message)
-		return e.Kind == view.Delivered && a.Type == raftpb.MsgHeartbeatResp && a.From == id && a.To == leader.ID && a.Term == leader.Term && a.Context == context
+	return slices.DeleteFunc(votersOf(leader.Config), func(id view.NodeID) bool {
+		return s.hasAcknowledged(leader, id, context, s.confirmations(leader, context))
 	})
-	return id == leader.ID || step > m.lastQueued(leader.ID, context)
 }

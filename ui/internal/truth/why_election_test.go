@@ -103,11 +103,17 @@ func whyVoteChecks() checks {
 			return s.request().kind == kind && slices.ContainsFunc(s.receipts(s.rowNode(), s.at), casts)
 		})
 	}
+	ownVote := func(isCounted bool) check {
+		return general("raft.campaign", func(s *statement) bool {
+			id := s.rowNode()
+			return id == s.request().from && slices.Contains(s.votesInRaftsLog(id), id) == isCounted
+		})
+	}
 	declined := fact(func(s *statement) bool { return slices.ContainsFunc(s.receipts(s.rowNode(), s.at), declines) })
 	return checks{
 		asksFormat: needs(view.Candidate, 0), preAsksFormat: needs(view.PreCandidate, 1),
-		"votes for itself": general("raft.campaign", func(s *statement) bool { return s.rowNode() == s.request().from }),
-		"voted for it":     granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
+		"votes for itself": ownVote(true), "votes for itself, but raft 3.7 counts this vote only in Advance, after the save": ownVote(false),
+		"voted for it": granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
 		"did not vote for it: %s": declined,
 		"did not vote for it": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
@@ -333,6 +339,10 @@ func whySilenceChecks() checks {
 			return hasEvent(step, func(e *view.Event) bool {
 				return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "quorum is not active")
 			})
+		}),
+		"%v had stepped down in %s, because it was no voter any more (StepDownOnRemoval)": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
+			changes := hasEvent(step, func(e *view.Event) bool { return e.Kind == view.ConfigChanged && e.Node == n.ID })
+			return changes && s.lab.Settings().StepDown && step.View.Node(n.ID).Term == n.Term
 		}),
 		"%v had stepped down in %s, because it had learned of term %d": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
 			return step.Message.Term == s.number(2) && n.Term < s.number(2)

@@ -167,10 +167,49 @@ func (s *statement) inReady(i int) bool {
 func (s *statement) appliedAfter(commands ...string) bool {
 	b := s.branch()
 	for _, command := range commands {
-		b.do("%s", command)
+		// A violation of safety interrupts the command. Then the user repeats it.
+		for interrupted := true; interrupted; {
+			_, err := b.session.Do(command)
+			interrupted = isViolation(err) && (strings.HasPrefix(command, "settle") || b.view().Node(s.id).Ready != nil)
+		}
 	}
 	applied := heldOn(b, func(v *view.View) bool { return v.Node(s.id).Applied >= s.index })
 	return s.is(trial{applied, b}, true)
+}
+
+// isCommittedLimit reports whether argument i names the setting that limits the committed entries of a Ready.
+func (s *statement) isCommittedLimit(i int) bool {
+	first := s.lines[0].text
+	return strings.Contains(first, " "+s.text(i)+"=") && (s.text(i) == "committedsize" || !strings.Contains(first, "committedsize="))
+}
+
+// nextReadyOf returns the Ready that a node without a current one takes next, nil if it has none or fails.
+func (s *statement) nextReadyOf(n *view.Node) *view.Ready {
+	return remember(s.moment, fmt.Sprint("takes next ", n.ID), func() *view.Ready {
+		b := s.branch()
+		if n.StalledTicks > 0 {
+			b.run(int(n.StalledTicks))
+		}
+		b.do("ready %d", n.ID)
+		if e := b.happened(func(e *view.Event) bool { return e.Kind == view.Took && e.Node == n.ID }); e != nil {
+			return e.Subject.(*view.Ready)
+		}
+		return nil
+	})
+}
+
+func (s *statement) nextTakesOnlySnapshot(n *view.Node) bool {
+	rd := s.nextReadyOf(n)
+	return rd == nil || rd.Snapshot != nil && len(rd.CommittedEntries) == 0
+}
+
+// isInNoReady checks that a node has no current Ready, and that none with the entry waits.
+func isInNoReady(s *statement, n *view.Node) bool {
+	if n.Ready != nil || !n.ReadyWaiting {
+		return n.Ready == nil
+	}
+	rd := s.nextReadyOf(n)
+	return rd == nil || !slices.ContainsFunc(rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == s.index })
 }
 
 // isSkippedForGood checks that the Ready in argument 1 had the entry in its CommittedEntries, and that no later one has.
@@ -192,7 +231,7 @@ func whyApplicationChecks() checks {
 		"it is applied: %v's applied index is %d":                            fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) && s.index <= s.number(1) }),
 		"it is not applied: %v is down":                                      fact(func(s *statement) bool { return !s.node(0).Up }),
 		"it is not applied: the Ready loop of %v does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool { return lacks(n, s.args[1]) })),
-		"it is not applied, and no Ready contains it":                        fact(unapplied(func(_ *statement, n *view.Node) bool { return n.Ready == nil && !n.ReadyWaiting })),
+		"it is not applied, and no Ready contains it":                        prediction(unapplied(isInNoReady)),
 		"it is not applied: %v applies Entries instead of CommittedEntries, and has saved this entry before": fact(
 			unapplied(func(s *statement, n *view.Node) bool {
 				return n.Broken.Has(rule.ApplyUncommittedEntries) && n.Disk.Last >= s.index
@@ -201,10 +240,14 @@ func whyApplicationChecks() checks {
 		"it is not applied: it is in a Ready that waits to be taken; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			return n.ReadyWaiting && s.appliedAfter(s.text(0))
 		})),
-		"it is not applied: it comes in one of the next Readies, because msgsize limits their committed entries; try: %s": prediction(
-			unapplied(func(s *statement, n *view.Node) bool { return n.ReadyWaiting && s.appliedAfter(s.text(0)) })),
-		"it is not applied; without Advance, each Ready begins with the same committed entry, and msgsize limits their number": general(
-			"raftLog.nextEnts", unapplied(func(_ *statement, n *view.Node) bool { return lacks(n, view.Advance) })),
+		"it is not applied: it comes in one of the next Readies, because %s limits their committed entries; try: %s": prediction(
+			unapplied(func(s *statement, n *view.Node) bool {
+				return n.ReadyWaiting && s.isCommittedLimit(0) && s.appliedAfter(s.text(1))
+			})),
+		"it is not applied: raft 3.7 returns it only after the Ready with the snapshot; try: %s": prediction(
+			unapplied(func(s *statement, n *view.Node) bool { return s.nextTakesOnlySnapshot(n) && s.appliedAfter(s.text(0)) })),
+		"it is not applied: %s limits the committed entries that raft returns before Advance, and %v never calls Advance": general(
+			"raftLog.nextEnts", unapplied(func(s *statement, n *view.Node) bool { return s.isCommittedLimit(0) && lacks(n, view.Advance) })),
 		"it is not applied: it comes in a Ready after the current Ready #%d; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			return n.Ready.Number == s.int(0) && s.helps(s.text(1)) && s.appliedAfter(s.text(1), fmt.Sprintf("settle %d", n.ID))
 		})),

@@ -26,7 +26,9 @@ func whyLeaderChecks() checks {
 			return leads(s.node(0)) && progressOf(s.node(0), s.nodeID(0)) == nil && s.refusesPut(s.nodeID(0))
 		}),
 		"raft 3.5 does not make such a leader step down; from raft 3.6 on, StepDownOnRemoval does": general("raft.switchToConfig in both versions",
-			func(s *statement) bool { return !isVoter(s.earlier[len(s.earlier)-1].node(0)) }),
+			func(s *statement) bool { return s.leadsWithoutVote(view.Raft35) }),
+		"StepDownOnRemoval is off, so raft does not make such a leader step down": general("raft.switchToConfig of 3.7",
+			func(s *statement) bool { return s.leadsWithoutVote(view.Raft37) && !s.lab.Settings().StepDown }),
 		"%v leads term %d too": fact(func(s *statement) bool { return leadsTerm(s, 0) && s.leader().Term == s.number(1) }),
 		"%v still leads term %d, because it does not know term %d yet": fact(func(s *statement) bool {
 			return leadsTerm(s, 0) && s.leader().Term == s.number(2) && s.number(1) < s.number(2)
@@ -71,9 +73,10 @@ func whyThreatChecks() checks {
 			end, after := s.leadEnds()
 			return end != nil && after <= s.int(1)
 		}),
-		"%v reaches no quorum when it has applied %s":     prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.losesQuorum(s.node(0)) }),
-		"%v needs a stalled voter when it has applied %s": prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.needsStalledVoter(s.node(0)) }),
-		"%v stops when it has applied %s":                 prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.stopsOnApplying(0, 1) }),
+		"%v reaches no quorum when it has applied %s":              prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.losesQuorum(s.node(0)) }),
+		"%v needs a stalled voter when it has applied %s":          prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.needsStalledVoter(s.node(0)) }),
+		"%v stops when it has applied %s":                          prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.stopsOnApplying(0, 1) }),
+		"%v steps down when it has applied %s (StepDownOnRemoval)": prediction(stepsDownOnApplying),
 		"%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize": prediction(func(s *statement) bool {
 			return !s.node(0).Loop.Has(view.Advance) && s.refusesPut(s.nodeID(0))
 		}),
@@ -82,6 +85,23 @@ func whyThreatChecks() checks {
 			return s.losesQuorum(s.node(0))
 		}),
 	}
+}
+
+// leadsWithoutVote reports whether the sentence before is about a leader with a version of raft that is no voter.
+func (s *statement) leadsWithoutVote(version view.RaftVersion) bool {
+	l := s.earlier[len(s.earlier)-1].node(0)
+	return !isVoter(l) && l.Raft == version
+}
+
+// stepsDownOnApplying checks that the leader in argument 0 does not lead its term after it has applied the entry in argument 1.
+func stepsDownOnApplying(s *statement) bool {
+	l := s.node(0)
+	term, index := s.position(1)
+	leadsOn := heldOn(s.future(), func(v *view.View) bool {
+		n := v.Node(l.ID)
+		return leads(n) && n.Term == l.Term && n.Applied >= index
+	})
+	return s.lab.Settings().StepDown && l.Log.Term(index) == term && !leadsOn
 }
 
 // leadsTerm reports whether the node in argument i leads the term in the next argument.
@@ -331,7 +351,7 @@ func nobodyAsks(s *statement) bool {
 // stuckSince reports whether the cluster could not go on after an earlier step either.
 func (s *statement) stuckSince(step int) bool {
 	then := remember(s.moment, fmt.Sprint("stuck since ", step), func() trial {
-		earlier := &moment{run: s.run, at: step, v: &s.step(step).View, results: map[string]any{}}
+		earlier := s.run.moment(step)
 		t := earlier.goesOn()
 		s.branches = append(s.branches, earlier.branches...)
 		return t

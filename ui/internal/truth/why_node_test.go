@@ -137,6 +137,9 @@ func whyReplicationChecks() checks {
 		"its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more": general("Inflights.Full", func(s *statement) bool {
 			return s.int(1) == s.lab.Settings().Inflight && int(progress(s).Inflight) == s.int(1)
 		}),
+		"its window of %d bytes is full: %v waits for an answer before it sends more entries": general("Inflights.Full", func(s *statement) bool {
+			return s.fillsBytes(s.node(1), progress(s), 0)
+		}),
 		"it does so because it was elected in %s, and %v has not acknowledged anything since": began(0, func(s *statement, e *view.Event) bool {
 			return isElected(e) && progress(s).Match == 0
 		}),
@@ -153,6 +156,20 @@ func whyReplicationChecks() checks {
 			return e.Kind == view.Delivered && e.Peer == s.id && e.Subject.(*view.Message).Reject
 		}),
 	}
+}
+
+// fillsBytes reports whether argument i is MaxInflightBytes, and the entries that a paused member has not acknowledged reach it.
+// The leader's log of an earlier step has those that it has compacted since.
+func (s *statement) fillsBytes(l *view.Node, p *view.Progress, i int) bool {
+	var bytes uint64
+	for index := p.Match + 1; index < p.Next; index++ {
+		step := s.at
+		for s.step(step).View.Node(l.ID).Log.Entry(index) == nil {
+			step--
+		}
+		bytes += uint64(len(s.step(step).View.Node(l.ID).Log.Entry(index).Data))
+	}
+	return p.Paused && s.number(i) == s.lab.Settings().InflightBytes && bytes >= s.number(i)
 }
 
 // member returns the node for which a reason says why it has not acknowledged an entry.
@@ -248,7 +265,12 @@ func whyReasonChecks() checks {
 		}),
 		"%v has not finished Ready #%d; the next stage is %v": fact(func(s *statement) bool { return s.node(0).Ready.Number == s.int(1) && s.node(0).Stage == s.args[2] }),
 		"a Ready of %v waits to be taken":                     fact(func(s *statement) bool { return s.node(0).ReadyWaiting }),
-		"the window of %d messages is full":                   windowFull, "the window of %d messages is full, and %s": windowFull,
+		"the window of %d messages is full":                   windowFull,
+		"the window of %d bytes is full":                      general("Inflights.Full", func(s *statement) bool { return s.fillsBytes(s.leader(), progress(s), 0) }),
+		"raft 3.7 counts the leader's own copy in Advance, after the save": general("raft.appendEntry of 3.7", func(s *statement) bool {
+			l := s.leader()
+			return s.member() == l.ID && l.Raft == view.Raft37 && progress(s).Match < l.Log.Last()
+		}),
 		"%s; %v sends again when %v answers a heartbeat":                                   prediction(sendsAgain),
 		"%s; %v sends again when %v answers a heartbeat, unless it has applied %s by then": prediction(sendsAgainToMember),
 		"the leader has paused its probe":                                                  fact(func(s *statement) bool { return progress(s).State == view.StateProbe && progress(s).Paused }),

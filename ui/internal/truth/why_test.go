@@ -132,6 +132,10 @@ func countsRight(text *statement, c *view.Config, reaches func(view.NodeID) bool
 	return slices.Equal(text.args, want), in > len(c.Voters)/2 && (len(c.Outgoing) == 0 || out > len(c.Outgoing)/2)
 }
 
+func lacksAdvanceOn37(n *view.Node) bool {
+	return n.Raft == view.Raft37 && !slices.Contains(n.Loop.Stages(), view.Advance)
+}
+
 func whyCommonChecks() checks {
 	tries := func(i int) check { return prediction(func(s *statement) bool { return s.helps(s.text(i)) }) }
 	return checks{
@@ -151,13 +155,17 @@ func whyCommonChecks() checks {
 		}),
 		"it never calls Advance: raft 3.5's RawNode then returns the same Ready again, and raft.Node would return no further Ready": general(
 			"RawNode.HasReady; node.run", func(s *statement) bool { return !slices.Contains(s.subject().Loop.Stages(), view.Advance) }),
+		"it never calls Advance: raft 3.7 then counts neither its own vote nor its own entries, and panics at the next Ready if work still waits for Advance": general(
+			"RawNode.acceptReady of 3.7", func(s *statement) bool { return lacksAdvanceOn37(s.subject()) }),
+		"%v does not call Advance, so raft 3.7 does not count it in its own quorum": general("RawNode.Advance of 3.7: stepsOnAdvance",
+			func(s *statement) bool { return lacksAdvanceOn37(s.node(0)) }),
 		"%v has this fault on purpose: %v": fact(func(s *statement) bool { return s.node(0).Broken == s.args[1] }),
 		"its Ready loop has only these stages, in this order: %s": fact(func(s *statement) bool {
 			return s.text(0) == say.English(say.Join(s.subject().Loop.Stages(), ", "))
 		}),
 	}.and(
 		// The checks of the texts around these use them.
-		wording("%s", "%s; %s", "  %v  %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
+		wording("%s", "%s; %s", "%s, and %s", "  %v  %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
 			"entry %d, compacted", "it was dropped", " of the incoming configuration", " of the outgoing configuration",
 			" with its acknowledgement", " with the commit index", " with the entry", "its acknowledgement", "its answer", "the MsgApp",
 			"the request", "the message with the commit index", "in CommittedEntries of Ready #%d", "in snapshot %d/%d of Ready #%d",

@@ -29,7 +29,8 @@ func startWorkers(t *testing.T, first, last int) (workers []*worker, own int) {
 	for own = last; len(workers) < *workersFlag-1; own -= share {
 		w := &worker{result: filepath.Join(t.TempDir(), "verdicts")}
 		seeds := fmt.Sprintf("%d-%d", own-share+1, own)
-		w.process = exec.CommandContext(t.Context(), os.Args[0], "-test.run", t.Name(), "-seeds", seeds, "-speaker", *speakerFlag, fmt.Sprint("-hunt=", *huntFlag))
+		w.process = exec.CommandContext(t.Context(), os.Args[0], "-test.run", t.Name(), "-seeds", seeds, "-speaker", *speakerFlag, fmt.Sprint("-hunt=", *huntFlag),
+			"-cluster", *clusterFlag, "-save", *saveFlag)
 		w.process.Env = append(os.Environ(), resultVariable+"="+w.result)
 		w.process.Stdout, w.process.Stderr = &w.output, &w.output
 		if err := w.process.Start(); err != nil {
