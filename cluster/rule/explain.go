@@ -17,8 +17,9 @@ var descriptions = [count]description{
 		summary: "sends the messages of a Ready before it saves anything",
 		effect:  "violates election-safety",
 		text: "The send stage runs first. A node must not send a message before the latest HardState and the entries are " +
-			"on disk (raft/doc.go, step 2; Ready.Messages in raft/node.go), because a vote or an acknowledgement is a " +
-			"promise. If the node crashes after it has sent the message and before it has saved, it forgets the " +
+			"on disk (Ready.Messages in raft/node.go), because a vote or an acknowledgement is a promise. Step 2 of " +
+			"raft/doc.go allows sending while the entries of the same Ready are saved, but that is not safe for an " +
+			"acknowledgement. If the node crashes after it has sent the message and before it has saved, it forgets the " +
 			"promise. It can then vote a second time in the same term, so that two nodes lead the term. Or it lacks an " +
 			"entry that the leader counted when it committed the entry.",
 	},
@@ -30,7 +31,7 @@ var descriptions = [count]description{
 		text: "The save-wal stage runs before save-snapshot. A snapshot from the leader comes with a commit index, and " +
 			"only the snapshot has the entries up to this index. If the node crashes between the two stages, the " +
 			"commit index in its HardState is beyond the end of its log. raft then refuses to start (loadState in " +
-			"raft/raft.go). raftexample had this bug: it saved the HardState before the received snapshot.",
+			"raft/raft.go). raftexample has this bug up to etcd 3.5, and step 1 of raft's README gives the same order.",
 	},
 	SnapshotRecordBeforeFile: {
 		name:    "snapshot-record-before-file",

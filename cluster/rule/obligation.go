@@ -34,7 +34,7 @@ type obligation struct {
 var obligations = [...]obligation{
 	SaveBeforeSend:      {"save-before-send", "save before a vote, an acknowledgement or the commit of a new entry is sent", "raft/doc.go; Ready.Messages"},
 	SaveBeforeAdvance:   {"save-before-advance", "save the snapshot, the entries and the HardState of each Ready before Advance", "raft/doc.go"},
-	SaveInOrder:         {"save-in-order", "save the snapshot first, then the entries in order, and no commit index before its entry", "raft/README.md; loadState in raft/raft.go"},
+	SaveInOrder:         {"save-in-order", "save the snapshot first, then the entries in order, and no commit index before its entry", "loadState in raft/raft.go; raftexample since etcd 3.6"},
 	SnapshotFirst:       {"snapshot-first", "apply a snapshot before the entries of its Ready are appended or applied", "raft/doc.go; MemoryStorage.Append"},
 	AppendBeforeAdvance: {"append-before-advance", "add the snapshot and the entries, in order, to raft's Storage before Advance", "raft/doc.go"},
 	SendAll:             {"send-all", "send all messages of each Ready", "raft/doc.go"},
