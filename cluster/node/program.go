@@ -44,8 +44,11 @@ func (n *Node) runProgram() (stages []view.Stage, err error) {
 		}
 		return stages, err
 	}
+	if needed := n.cfg.Code.Raft(); n.cfg.Version < needed {
+		return nil, say.Errorf("%w a loop that imports go.etcd.io/raft/v3 on raft %s; begin with: cluster raft=%s", program.ErrUnsupported, n.cfg.Version.String(), needed.String())
+	}
 	if n.process == nil {
-		n.process = n.cfg.Code.Start()
+		n.process = n.cfg.Code.StartWith(n.cfg.Seed)
 	}
 	calls, printed, err := n.process.Calls(n.ready)
 	for line := range strings.Lines(printed) {

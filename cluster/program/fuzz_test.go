@@ -17,7 +17,7 @@ func FuzzLoop(f *testing.F) {
 		if err == nil {
 			_, _, err = p.Plan(full)
 		}
-		if err != nil && !strings.HasPrefix(err.Error(), "loop.go") && !strings.Contains(code+declarations, "line ") { // //line names another file
+		if err != nil && !strings.HasPrefix(err.Error(), "loop.go") {
 			t.Errorf("the error does not begin with the file: %q", err)
 		}
 	})

@@ -1,141 +1,245 @@
+//go:build !js
+
 package program
 
 import (
 	"cmp"
+	"errors"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"go/types"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/program/internal/interp"
 	"raftviz/cluster/say"
 )
 
 // unit is a file with its types.
 type unit struct {
-	types.Info
-	set    *token.FileSet
-	file   *ast.File
-	source string
+	*interp.File
+	name, source string
+	dialect      *dialect
+	goroutines   bool
 	// err is the first reason to refuse the file.
 	err error
-	// copies has the functions of generics that the file needs.
-	copies []string
-	// params and results, if they have names, belong to the function that is being rewritten.
-	params   []*ast.Field
-	results  []string
-	lastLine int
 }
 
-// compile checks a file as Go's compiler would, and rewrites it for the interpreter.
+// compile checks a file as Go's compiler would, and compiles it for the interpreter.
 func compile(file, source string) (*Program, error) {
-	u := &unit{set: token.NewFileSet(), source: source, Info: types.Info{
-		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}, Defs: map[*ast.Ident]types.Object{},
-		Instances: map[*ast.Ident]types.Instance{}, Selections: map[*ast.SelectorExpr]*types.Selection{},
-	}}
-	if u.file, u.err = parser.ParseFile(u.set, file, source, parser.SkipObjectResolution); u.err != nil {
+	set := token.NewFileSet()
+	syntax, err := parser.ParseFile(set, file, source, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, explainSyntax(file, source, err)
+	}
+	if !slices.ContainsFunc(syntax.Decls, isReadyLoop) {
+		return nil, noLoop(file)
+	}
+	if count := countStatements(syntax); count > maxFileStatements {
+		return nil, say.Errorf("%s: has %d statements; a loop has at most %d", file, count, maxFileStatements)
+	}
+	u := &unit{name: file, source: source, dialect: dialectOf(syntax)}
+	u.File = u.dialect.library().Check(set, syntax)
+	ast.Inspect(syntax, u.checkForNode)
+	ast.Inspect(syntax, u.check)
+	loop, ok := u.Package.Scope().Lookup("readyLoop").(*types.Func)
+	if ok {
+		u.checkNode(loop)
+	}
+	if len(u.Errors) > 0 {
+		u.refuse(u.Errors[0].Pos, u.explain(u.Errors[0]))
+	}
+	if u.err != nil {
 		return nil, u.err
 	}
-	statements := 0
-	for n := range ast.Preorder(u.file) {
-		if _, ok := n.(ast.Stmt); ok {
-			statements++
-		}
+	code, line, err := u.Compile(loop)
+	if err != nil {
+		return nil, say.Errorf("%s:%d: %w", file, line, ofInterpreter(err))
 	}
-	if statements > maxFileStatements {
-		return nil, say.Errorf("%s: has %d statements; a loop has at most %d", file, statements, maxFileStatements)
-	}
-	var wrong error
-	config := types.Config{Importer: theLibrary(), Error: func(err error) {
-		if e := err.(types.Error); !e.Soft && wrong == nil { // an unused name is no obstacle
-			wrong = say.Errorf("%s:%d: %s", file, u.line(e.Pos), strings.Join(strings.Fields(e.Msg), " "))
-		}
-	}}
-	main, _ := config.Check("main", u.set, []*ast.File{u.file}, &u.Info)
-	ast.Inspect(u.file, u.check)
-	if err := cmp.Or(u.err, wrong); err != nil {
-		return nil, err
-	}
-	loop, ok := main.Scope().Lookup("readyLoop").(*types.Func)
-	if !ok || loop.Signature().Params().Len() != 1 {
-		return nil, say.Errorf("%s has no function readyLoop(n Node); raftviz loop new FILE.go writes a file that has it", file)
-	}
-	ours := theLibrary().packages[labPath].Scope().Lookup("Node").(*types.Func).Signature().Results().At(0).Type()
-	if !types.AssignableTo(ours, loop.Signature().Params().At(0).Type()) {
-		u.refuse(loop, say.Errorf("the type Node differs from the one that raftviz loop new writes"))
-	}
-	p := &Program{file: file, text: source, line: u.line(loop.Pos())}
-	if !slices.ContainsFunc(main.Scope().Names(), func(name string) bool { return is[*types.Var](main.Scope().Lookup(name)) }) {
-		p.idle = make(chan *Process, maxIdle)
-	}
-	return u.program(p)
+	return &Program{file: file, text: source, line: u.Line(loop.Pos()), version: u.dialect.version, goroutines: u.goroutines, run: u.dialect.runner(code)}, nil
 }
 
-// program completes p. If the interpreter cannot compile it, its words would mislead, and often have no line. So program
-// searches for the first statement that fails.
-func (u *unit) program(p *Program) (*Program, error) {
-	fails := func(lastLine int) (failed bool) {
-		defer func() { failed = recover() != nil || failed }()
-		p.source = u.rewritten(lastLine)
-		return p.interpret(&Process{}) != nil
+// runner returns Program.run.
+func (d *dialect) runner(code *interp.Code) func(*Process, int) error {
+	return func(r *Process, delay int) error {
+		node, host := d.connect(r)
+		host.Delay = delay
+		m := interp.NewMachine(host)
+		r.machine = m
+		return ofInterpreter(m.Run(code, node))
 	}
-	lines := strings.Split(u.source, "\n")
-	if failed := fails(len(lines)); u.err != nil {
-		return nil, u.err
-	} else if !failed {
-		return p, nil
-	}
-	if n := sort.Search(len(lines), fails); n > 0 {
-		return nil, say.Errorf("%s:%d: %w", p.file, n, unsupported(say.Cut(strconv.Quote(strings.TrimSpace(lines[n-1])), 80)))
-	}
-	return nil, say.Errorf("%s: %w", p.file, unsupported(say.Word("a declaration of this file")))
 }
 
-func (u *unit) line(at token.Pos) int { return u.set.PositionFor(at, false).Line }
-
-func (u *unit) refuse(n interface{ Pos() token.Pos }, why error) {
-	u.err = cmp.Or(u.err, say.Errorf("%s:%d: %w", u.set.Position(n.Pos()).Filename, u.line(n.Pos()), why))
+// ofInterpreter puts ErrUnsupported into an error that means the same.
+func ofInterpreter(err error) error {
+	if u, ok := errors.AsType[*interp.Unsupported](err); ok {
+		return unsupported(u.What)
+	}
+	return err
 }
 
-// check refuses what could block the lab, and what the interpreter lacks. The types can be incomplete.
-func (u *unit) check(n ast.Node) bool {
-	switch n := n.(type) {
-	case *ast.ImportSpec:
-		path, _ := strconv.Unquote(n.Path.Value)
-		if _, err := theLibrary().Import(path); err != nil {
-			u.refuse(n, err)
+func isReadyLoop(d ast.Decl) bool {
+	f, ok := d.(*ast.FuncDecl)
+	return ok && f.Name.Name == "readyLoop" && f.Recv == nil && f.Type.Params.NumFields() == 1 && f.Type.TypeParams == nil && f.Body != nil
+}
+
+func countStatements(file *ast.File) (count int) {
+	for n := range ast.Preorder(file) {
+		if is[ast.Stmt](n) {
+			count++
 		}
-	case *ast.SelectorExpr:
-		if x, ok := n.X.(*ast.Ident); ok && is[*types.PkgName](u.Uses[x]) && u.Uses[n.Sel] == nil {
-			u.refuse(n, unsupported(types.ExprString(n)))
+	}
+	return count
+}
+
+// dialectOf returns the dialect of a file. raft 3.6 and 3.7 have one import path, so the methods of Node decide between them.
+func dialectOf(file *ast.File) *dialect {
+	if !slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return strings.HasPrefix(importPath(i), newPath) }) {
+		return dialect35
+	}
+	hasValues := false
+	for n := range ast.Preorder(file) {
+		method, ok := n.(*ast.Field)
+		if !ok || len(method.Names) != 1 || !slices.Contains(methodsWithData, method.Names[0].Name) {
+			continue
 		}
-	case *ast.ChanType:
-		if n.Dir != ast.RECV || u.TypeOf(n.Value) != theLibrary().packages[raftPath].Scope().Lookup("Ready").Type() {
-			u.refuse(n, say.Errorf("other channels than n.Ready() are not allowed"))
+		if strings.Contains(types.ExprString(method.Type), "*") {
+			return dialect37
 		}
-	case *ast.GoStmt:
-		u.refuse(n, say.Errorf("the statement go is not allowed, because the lab runs one statement at a time"))
-	case *ast.SelectStmt:
-		if len(n.Body.List) == 0 {
-			u.refuse(n, say.Errorf("a select without a case waits for ever"))
-		}
-	case *ast.RangeStmt:
-		if t := u.TypeOf(n.X); t != nil && is[*types.Signature](t.Underlying()) {
-			u.refuse(n, unsupported(say.Word("range over a function")))
-		}
-	case *ast.BranchStmt:
-		if n.Tok == token.GOTO {
-			u.refuse(n, say.Errorf("goto is not allowed; use for"))
-		}
-	case *ast.Ident:
-		if n.Name == labPath || is[*types.Builtin](u.Uses[n]) && (n.Name == "recover" || n.Name == "clear") {
-			u.refuse(n, unsupported(n.Name))
+		hasValues = true
+	}
+	if hasValues {
+		return dialect36
+	}
+	return dialect37
+}
+
+var methodsWithData = []string{"SaveWAL", "AppendStorage", "Send", "Publish", "SaveSnapshot", "ApplySnapshot"}
+
+func importPath(i *ast.ImportSpec) string {
+	path, _ := strconv.Unquote(i.Path.Value)
+	return path
+}
+
+func (u *unit) refuse(at token.Pos, why error) {
+	u.err = cmp.Or(u.err, say.Errorf("%s:%d: %w", u.name, u.Line(at), why))
+}
+
+// checkForNode refuses a file that has a node of raft of its own. It runs first, because such a file has many other errors.
+func (u *unit) checkForNode(n ast.Node) bool {
+	if s, ok := n.(*ast.SelectorExpr); ok && slices.Contains([]string{"StartNode", "RestartNode", "NewRawNode", "RawNode", "Node"}, s.Sel.Name) {
+		if p := u.packageOf(s); p != nil && strings.Contains(p.Path(), "raft") {
+			u.refuse(s.Pos(), wholeProgram(types.ExprString(s)))
 		}
 	}
 	return true
+}
+
+// packageOf returns the package of a name such as raft.Ready, nil for another selector.
+func (u *unit) packageOf(s *ast.SelectorExpr) *types.Package {
+	if x, ok := s.X.(*ast.Ident); ok {
+		if name, ok := u.Info.Uses[x].(*types.PkgName); ok {
+			return name.Imported()
+		}
+	}
+	return nil
+}
+
+// check refuses what the lab or the interpreter lacks. The types can be incomplete.
+func (u *unit) check(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.ImportSpec:
+		if _, err := u.dialect.library().Import(importPath(n)); err != nil {
+			u.refuse(n.Pos(), u.explainImport(importPath(n)))
+		}
+	case *ast.SelectorExpr:
+		if u.packageOf(n) != nil && u.Info.Uses[n.Sel] == nil {
+			u.refuse(n.Pos(), unsupported(types.ExprString(n)))
+		}
+		if f, ok := u.Info.Uses[n.Sel].(*types.Func); ok && f.FullName() == "(*sync.WaitGroup).Go" {
+			u.goroutines = true
+		}
+	case *ast.GoStmt:
+		u.goroutines = true
+	case *ast.SelectStmt:
+		u.checkDefault(n)
+	case *ast.BranchStmt:
+		if n.Tok == token.GOTO {
+			u.refuse(n.Pos(), say.Errorf("goto is not allowed; use for"))
+		}
+	case *ast.Ident:
+		if is[*types.Builtin](u.Info.Uses[n]) && n.Name == "recover" {
+			u.refuse(n.Pos(), unsupported(n.Name))
+		}
+	}
+	return true
+}
+
+// checkDefault refuses a default beside n.Ready() that does something. The lab runs the loop only when there is a Ready.
+func (u *unit) checkDefault(s *ast.SelectStmt) {
+	var otherwise *ast.CommClause
+	waitsForReady := false
+	for _, clause := range s.Body.List {
+		if c := clause.(*ast.CommClause); c.Comm == nil {
+			otherwise = c
+		} else {
+			waitsForReady = waitsForReady || u.receivesReady(c.Comm)
+		}
+	}
+	if otherwise == nil || !waitsForReady {
+		return
+	}
+	if body := interp.Statements(otherwise.Body); len(body) > 0 && !isContinue(body[0]) {
+		u.refuse(otherwise.Pos(), unsupported(say.Word("a default beside n.Ready() that does something")))
+	}
+}
+
+func (u *unit) receivesReady(s ast.Stmt) bool {
+	for n := range ast.Preorder(s) {
+		if receive, ok := n.(*ast.UnaryExpr); ok && receive.Op == token.ARROW {
+			channel, ok := u.Info.TypeOf(receive.X).(*types.Chan)
+			return ok && types.Identical(channel.Elem(), u.dialect.library().Type(u.dialect.ready))
+		}
+	}
+	return false
+}
+
+func isContinue(s ast.Stmt) bool {
+	b, ok := s.(*ast.BranchStmt)
+	return ok && b.Tok == token.CONTINUE && b.Label == nil
+}
+
+// checkNode refuses a parameter of readyLoop that the lab's node does not fit.
+func (u *unit) checkNode(loop *types.Func) {
+	parameter := loop.Signature().Params().At(0).Type()
+	if parameter == types.Typ[types.Invalid] {
+		return // Errors has the reason
+	}
+	node, ok := parameter.Underlying().(*types.Interface)
+	if !ok {
+		u.refuse(loop.Pos(), wholeProgram(types.TypeString(parameter, unqualified)))
+		return
+	}
+	for m := range node.Methods() {
+		switch ours := u.method(m.Name()); {
+		case ours == nil:
+			u.refuse(m.Pos(), u.noMethod(m.Name()))
+		case !types.Identical(ours.Type(), m.Type()) && !strings.Contains(m.Type().String(), "invalid type"):
+			u.refuse(m.Pos(), say.Errorf("the type Node differs from the one that raftviz loop new writes: the method is %s", declaration(ours)))
+		}
+	}
+}
+
+// method returns a method of the lab's node, nil if it has none with this name.
+func (u *unit) method(name string) *types.Func {
+	for _, m := range u.dialect.library().Methods(u.dialect.node) {
+		if m.Name() == name {
+			return m
+		}
+	}
+	return nil
 }
 
 func is[T any](v any) bool {

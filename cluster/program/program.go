@@ -8,23 +8,50 @@ package program
 import (
 	"errors"
 	"io/fs"
+	"math"
 	"runtime"
 	"sync"
 
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // Program is a Ready loop in Go. It is safe for concurrent use.
 type Program struct {
 	// text is the content of the file.
 	file, text string
-	// source is the text for the interpreter, and line the line of readyLoop.
-	source string
-	line   int
-	// idle has ended processes, because compiling takes longer than most of them run. It is nil for a file with package
-	// variables, which only a new interpreter resets.
-	idle chan *Process
+	// line is the line of readyLoop.
+	line int
+	// version is the oldest version of raft that the file's imports fit.
+	version    view.RaftVersion
+	goroutines bool
+	// run runs the loop for a process, from its beginning. It returns nil if readyLoop returns.
+	run func(r *Process, delay int) error
+}
+
+// Raft returns the oldest version of raft on which the loop runs: 3.7 if it imports go.etcd.io/raft/v3.
+func (p *Program) Raft() view.RaftVersion { return p.version }
+
+// schedules is the number of delays of a goroutine. It runs at once, or before one of the next eight calls of the loop, or
+// when the loop waits for the next Ready.
+const schedules = 10
+
+// Schedules returns the number of orders in which the loop's goroutines can run, 1 if it has none. Consecutive seeds give
+// each order: see StartWith.
+func (p *Program) Schedules() int {
+	if p.goroutines {
+		return schedules
+	}
+	return 1
+}
+
+// delay returns the number of calls for which a goroutine waits.
+func delay(seed uint64) int {
+	if calls := int((seed + schedules - 1) % schedules); calls < schedules-1 {
+		return calls
+	}
+	return math.MaxInt
 }
 
 // ErrUnsupported is in the error of a loop that the interpreter cannot run. Such a loop need not be wrong.
@@ -65,7 +92,7 @@ var recent struct {
 	programs map[[2]string]*Program
 }
 
-const maxRecent, maxIdle = 8, 16
+const maxRecent = 8
 
 // The limits of a file.
 const (

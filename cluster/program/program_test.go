@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +12,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // full is a Ready with something in most fields.
@@ -60,11 +63,19 @@ func TestPlanHasTheCallsInOrder(t *testing.T) {
 func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 	line := 1 + strings.Count(template[:strings.Index(template, "_ = rd")], "\n")
 	for code, want := range map[string]string{
-		"n.Save(rd.HardState)":                       "undefined",
-		"n.Send(rd.Entries)":                         "as []raftpb.Message value",
-		"n.Send(rd.Messages":                         "missing",
-		"go n.Advance()":                             "the statement go is not allowed",
-		"<-make(chan int)":                           "other channels",
+		"n.Save(rd.HardState)":                 "has no method Save; it has Advance, AppendStorage",
+		"n.Tick()":                             "the lab calls Tick itself",
+		"n.ApplyConfChange(nil)":               "Publish calls ApplyConfChange itself",
+		"if err := n.Advance(); err != nil {}": "n.Advance returns no error",
+		"n.SaveWAL(rd.Entries)":                "the method is SaveWAL(raftpb.HardState, []raftpb.Entry)",
+		"fmt.Println()":                        `the import "fmt" is missing`,
+		"x := 1; x = rd":                       `Go does not compile "x := 1; x = rd // Write your code here.": cannot use rd`,
+		"raft.StartNode(nil, nil)":             "the recorder checks a whole program",
+		"select { case <-n.Ready(): default: n.Advance() }": "a default beside n.Ready()",
+		"n.Send(rd.Entries)":                         "the method is Send([]raftpb.Message)",
+		"n.Send(rd.Messages":                         `Go does not compile "n.Send(rd.Messages`,
+		"go func() { <-n.Ready() }()":                "n.Ready() in a goroutine",
+		"<-make(chan int)":                           "waits for ever",
 		"select {}":                                  "waits for ever",
 		"recover()":                                  "raftviz cannot run recover",
 		"for { }":                                    "does not come back to n.Ready()",
@@ -147,6 +158,104 @@ func TestVariablesLiveAsLongAsTheProcess(t *testing.T) {
 			if want := "1\n2\n1\n"; got != want {
 				t.Errorf("%q: the loops print %q, want %q", declared, got, want)
 			}
+		}
+	}
+}
+
+// plan returns the stages of each of two Readies in a cluster with a seed, or the error.
+func plan(t *testing.T, source string, seed uint64, rd raft.Ready) string {
+	t.Helper()
+	p, err := compile("loop.go", source)
+	if err != nil {
+		return err.Error()
+	}
+	r := p.StartWith(seed)
+	defer r.Stop()
+	next := rd
+	next.Messages = []raftpb.Message{{Type: raftpb.MsgHeartbeat}}
+	calls, printed, err := r.Calls(rd)
+	if err == nil {
+		_, _, err = r.Calls(next)
+	}
+	if err != nil {
+		return err.Error()
+	}
+	return fmt.Sprint(say.Each(calls, func(c Call) view.Stage { return c.Stage })) + printed
+}
+
+func TestAGoroutineRunsAtEachLaterPoint(t *testing.T) {
+	const rest = "; n.Publish(rd.CommittedEntries); n.TriggerSnapshot(); n.Advance()"
+	want := []string{
+		"[send publish trigger-snapshot advance]", "[publish send trigger-snapshot advance]",
+		"[publish trigger-snapshot send advance]", "[publish trigger-snapshot advance send]",
+	}
+	for _, start := range []string{"go n.Send(rd.Messages)", "for _, m := range rd.Messages { go func() { n.Send([]raftpb.Message{m}) }() }"} {
+		var got []string
+		for seed := range uint64(schedules) {
+			got = append(got, plan(t, with(start+rest), seed+1, full))
+		}
+		if got = slices.Compact(got); !slices.Equal(got, want) {
+			t.Errorf("%s has the orders %q, want %q", start, got, want)
+		}
+	}
+}
+
+func TestAGoroutineThatOutlastsItsReady(t *testing.T) {
+	const head = "func readyLoop(n Node) {"
+	for code, want := range map[string]string{
+		"go n.Advance()": "raftviz cannot run advance in a goroutine that can outlast its Ready",
+		"kept = append(kept[:0], rd.Messages...); go n.Send(kept)":                                                                    "data race",
+		"kept = rd.Messages; go func() { n.Send(kept) }()":                                                                            "data race",
+		"kept = rd.Messages; go n.Send(kept)":                                                                                         "[send]",
+		"done := make(chan bool); go func() { n.Advance(); done <- true }(); <-done":                                                  "[advance]",
+		"if out == nil { out = make(chan []raftpb.Message); go func() { for ms := range out { n.Send(ms) } }() }; out <- rd.Messages": "[send]",
+	} {
+		source := strings.Replace(with(code), head, head+"var kept []raftpb.Message; var out chan []raftpb.Message", 1)
+		if got := plan(t, source, schedules, full); !strings.Contains(got, want) {
+			t.Errorf("%s gives %q, want %q", code, got, want)
+		}
+	}
+}
+
+func TestBothFormsOfTheNewImportRun(t *testing.T) {
+	const all = "n.SaveSnapshot(rd.Snapshot); n.SaveWAL(rd.HardState, rd.Entries); n.Send(rd.Messages); n.Publish(rd.CommittedEntries);"
+	const stages = "[save-snapshot save-wal send publish]"
+	rd := full
+	rd.Snapshot = raftpb.Snapshot{Data: []byte("x"), Metadata: raftpb.SnapshotMetadata{Index: 3, Term: 1, ConfState: raftpb.ConfState{Voters: []uint64{1}}}}
+	values, pointers := strings.ReplaceAll(template, oldPath, newPath), templateFor(view.Raft37)
+	for _, test := range []struct{ template, code, want string }{
+		{values, all + "print(rd.Term, rd.Messages[0].Snapshot == nil, rd.Messages[0].Type == raftpb.MsgStorageApply)", stages + "2 true false\n"},
+		{pointers, all + "print(rd.HardState.GetTerm(), rd.Messages[0].Snapshot == nil, rd.Snapshot != nil)", stages + "2 true true\n"},
+		{pointers, "n.SaveSnapshot(nil); n.SaveWAL(nil, rd.Entries); print(*rd.Entries[0].Index)", "[save-wal]5\n"},
+		{pointers, "_ = *rd.Entries[0].Type", "loop.go:64: panic: nil pointer dereference"},
+		{pointers, "*rd.Entries[0].Term++; n.AppendStorage(rd.Entries)", "not in rd.Entries"},
+		{pointers, "_ = rd.Entries[0].Index > 4", "with getters such as GetIndex"},
+		{values, "_ = rd.Entries[0].GetIndex()", "raftviz loop new --raft 3.7"},
+		{values, "_ = rd.Snapshot != nil", "raftviz loop new --raft 3.7"},
+		{strings.Replace(values, "s raftpb.Snapshot", "s *raftpb.Snapshot", 1), "", "the method is AppendStorage([]*raftpb.Entry)"},
+		{strings.Replace(template, oldPath, newPath, 1), "", "imports both"},
+	} {
+		if got := plan(t, strings.Replace(test.template, "_ = rd", test.code, 1), 1, rd); !strings.Contains(got, test.want) {
+			t.Errorf("%s gives %q, want %q", test.code, got, test.want)
+		}
+	}
+}
+
+func TestAnotherKindOfFileGetsOneLine(t *testing.T) {
+	const recorder = "the recorder checks a whole program: see docs/recordings.md"
+	for source, want := range map[string]string{
+		"package main\nimport \"net/http\"\nfunc main() { http.ListenAndServe(addr, nil) }": recorder,
+		"package main\nfunc (rc *raftNode) readyLoop() {}":                                  recorder,
+		"package main\ntype app struct{}\nfunc readyLoop(a *app) {}":                        recorder,
+		"module example": recorder,
+		"package main\nfunc readyLoop(n Node) {}":                            "the type Node is missing",
+		"package main\nfunc readyLoop(n Node) {":                             "a closing bracket is missing",
+		strings.Replace(template, "import (", `import ("time"`, 1):           "remove the ticker",
+		strings.Replace(template, "Advance()\n", "Advance()\nTick()\n", 1):   "the lab calls Tick itself",
+		strings.ReplaceAll(template, oldPath, "github.com/coreos/etcd/raft"): "an older raft",
+	} {
+		if got := plan(t, source, 1, full); !strings.Contains(got, want) || strings.Contains(got, "\n") {
+			t.Errorf("%.60q gives %q, want %q", source, got, want)
 		}
 	}
 }

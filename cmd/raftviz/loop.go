@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log"
 	"os"
 	"runtime"
 	"strconv"
@@ -44,7 +43,8 @@ func newLoop(in lang.Language) *cobra.Command {
 }
 
 func newLoopNew(in lang.Language) *cobra.Command {
-	return &cobra.Command{
+	var raft view.Versions
+	c := &cobra.Command{
 		Use:   "new FILE.go",
 		Short: in.T("write a file with an empty Ready loop"),
 		Long: in.T("raftviz loop new writes a new Go file with an empty Ready loop. The comments in the file say what the\n" +
@@ -54,13 +54,18 @@ func newLoopNew(in lang.Language) *cobra.Command {
 			if !command.IsLoopFile(args[0]) {
 				return say.Errorf("new: %s does not end in .go; a loop is a Go file", args[0])
 			}
-			if err := program.WriteTemplate(args[0]); err != nil {
+			if len(raft) > 1 {
+				return say.Errorf("new: a file has the types of one version of raft; allowed are --raft 3.5 and --raft 3.7")
+			}
+			if err := program.WriteTemplateFor(args[0], raft.Of(1)); err != nil {
 				return err
 			}
 			fmt.Printf("%s has an empty Ready loop; write it, then run: raftviz loop check %s\n", args[0], args[0])
 			return nil
 		},
 	}
+	c.Flags().Var(versionList{&raft}, "raft", in.T("write the imports and types of this `VERSION` of raft: 3.5 (default) or 3.7"))
+	return c
 }
 
 // loopCheck has the values of the flags of raftviz loop check.
@@ -74,6 +79,8 @@ type loopCheck struct {
 	// child is set in the process that runs the loop.
 	child bool
 	raft  view.Versions
+	// allowNoSnapshot accepts a loop that does not call TriggerSnapshot.
+	allowNoSnapshot bool
 	// to gets the report.
 	to io.Writer
 }
@@ -88,11 +95,9 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 			"clusters with random faults. A finding names the obligation, the node, the Ready and the line. raftviz\n" +
 			"prints the shortest run with harm that it can find, and writes it as a script.\n\n" +
 			"The exit status is 0 if the loop passes, 1 if it is wrong, 2 if raftviz cannot run the file."),
-		Args: oneArgument(1, "files", "loop check FILE.go"),
+		Args: oneLoop,
 		RunE: func(c *cobra.Command, args []string) error {
-			if l.file = args[0]; !command.IsLoopFile(l.file) {
-				return say.Errorf("check: %s does not end in .go; raftviz loop new FILE.go writes a loop", args[0])
-			}
+			l.file = args[0]
 			if l.time <= 0 {
 				return say.Errorf("check: --time %v is out of range; allowed is more than 0", l.time)
 			}
@@ -113,8 +118,26 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 	c.Flags().Lookup("child").Hidden = true
 	numberFlag(c.Flags(), &l.seeds, "seeds", 100, 1, 1_000_000, in.T("run `N` clusters with random faults"))
 	raftFlag(in, c.Flags(), &l.raft)
+	c.Flags().BoolVar(&l.allowNoSnapshot, "allow-no-snapshot", false, in.T("accept a loop that never calls TriggerSnapshot, so that its log grows for ever"))
 	c.Flags().StringVar(&l.out, "out", "loop.raft", in.T("write the script that shows the problem to `FILE`, and overwrite the file if it exists"))
 	return c
+}
+
+// oneLoop accepts the name of one Go file. Several files or a folder are probably a whole program.
+func oneLoop(c *cobra.Command, args []string) error {
+	isFolder := func(name string) bool {
+		info, err := os.Stat(strings.TrimSuffix(name, "..."))
+		return err == nil && info.IsDir()
+	}
+	switch {
+	case len(args) == 0:
+		return oneArgument(1, "files", "loop check FILE.go")(c, args)
+	case len(args) > 1 || isFolder(args[0]):
+		return say.Errorf("check: loop check takes one file with a function readyLoop(n Node); raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/recordings.md")
+	case !command.IsLoopFile(args[0]):
+		return say.Errorf("check: %s does not end in .go; raftviz loop new FILE.go writes a loop", args[0])
+	}
+	return nil
 }
 
 // runInChild runs the check in a child process, because the interpreter cannot limit time or memory.
@@ -123,6 +146,9 @@ func (l *loopCheck) runInChild(ctx context.Context) error {
 	args := []string{"loop", "check", "--child", "--time", l.time.String(), "--seeds", strconv.Itoa(l.seeds), "--out", l.out}
 	if len(l.raft) > 0 {
 		args = append(args, "--raft", l.raft.String())
+	}
+	if l.allowNoSnapshot {
+		args = append(args, "--allow-no-snapshot")
 	}
 	err := runChild(ctx, total, l.to, append(args, "--", l.file)...)
 	child, exited := errors.AsType[*childError](err)
@@ -145,8 +171,7 @@ var endedRuns atomic.Int64
 // runAsChild runs the check, and ends the process if no cluster has ended for l.time.
 func (l *loopCheck) runAsChild(ctx context.Context) error {
 	beChild()
-	log.SetOutput(io.Discard) // the interpreter logs its panics
-	barOutput = os.Stdout     // the parent reads standard error
+	barOutput = os.Stdout // the parent reads standard error
 	go func() {
 		const parts = 20 // a suspended process loses only one of them
 		for seen, idle := int64(0), 0; idle < parts; idle++ {
@@ -157,9 +182,6 @@ func (l *loopCheck) runAsChild(ctx context.Context) error {
 		}
 		exitWith(exitWrong, fmt.Sprintf("%s: one cluster takes longer than %v; --time allows more", l.file, l.time))
 	}()
-	if _, err := program.Load(l.file); err != nil {
-		return err
-	}
 	return l.run(ctx)
 }
 
@@ -180,10 +202,18 @@ func (l *loopCheck) run(ctx context.Context) error {
 	case f != nil:
 		return l.broken(ctx, f)
 	}
+	return l.passed(&c)
+}
+
+// passed reports a loop that has made no mistake.
+func (l *loopCheck) passed(c *loopcheck.Check) error {
 	covered, missed := c.Shapes()
 	l.print("covered %d of %d shapes of Ready: %s", len(covered), len(covered)+len(missed), strings.Join(covered, "; "))
 	if len(missed) > 0 {
 		l.print("not covered: %s", strings.Join(missed, "; "))
+	}
+	if c.Goroutines() > 1 {
+		l.print("each goroutine ran at once, before each later call, and at the end of its Ready")
 	}
 	for _, warning := range c.Warnings {
 		l.print("warning: %s", warning)
@@ -191,8 +221,30 @@ func (l *loopCheck) run(ctx context.Context) error {
 	if len(c.Warnings) > 0 {
 		l.print("raft's documentation allows this order, but it is wrong in such a cluster. In other clusters:")
 	}
-	fmt.Fprintf(l.to, "%s is correct, as far as these Readies and %d clusters with random faults can show\n", l.file, l.seeds)
+	if c.NoSnapshot != nil && !l.allowNoSnapshot {
+		return l.noSnapshot(c.NoSnapshot)
+	}
+	version := ""
+	if len(c.Raft) > 0 {
+		version = " on raft " + c.Raft.String()
+	}
+	fmt.Fprintf(l.to, "%s is correct%s, as far as these Readies and %d clusters with random faults can show\n", l.file, version, l.seeds)
+	if c.NoSnapshot != nil {
+		l.print("it did not call TriggerSnapshot within %d entries, so the place of that call is not checked", loopcheck.SnapshotEntries)
+	}
 	return nil
+}
+
+// noSnapshot reports a loop whose only flaw is that it does not compact its log.
+func (l *loopCheck) noSnapshot(lines []string) error {
+	fmt.Fprint(l.to, "✗ the loop calls TriggerSnapshot\n\n")
+	l.print("The loop did not call TriggerSnapshot within %d entries, so the log of a node grows for ever. raft allows that, and all "+
+		"other checks have passed. Call n.TriggerSnapshot() after Publish, or accept the loop with --allow-no-snapshot.", loopcheck.SnapshotEntries)
+	text := "# The loop does not call TriggerSnapshot, so no node compacts its log.\n" + strings.Join(lines, "\n") + "\n"
+	if err := disk.WriteOutput(l.out, []byte(text), l.file); err != nil {
+		return err
+	}
+	return &ui.ExitError{Code: report.ExitUnmet}
 }
 
 // print writes a paragraph of the report.
@@ -206,6 +258,9 @@ func (l *loopCheck) broken(ctx context.Context, f *loopcheck.Failure) error {
 	if b := f.Breach; b != nil {
 		l.print("%v", b)
 		l.print("raft requires: %s (%s)", b.Obligation.Summary(), b.Obligation.Source())
+		if caveat := f.Caveat(); caveat != "" {
+			l.print("note: %s", caveat)
+		}
 		if f.Ready != nil {
 			l.print("Ready #%d has: %v", b.Ready, f.Ready)
 		}

@@ -77,7 +77,7 @@ func TestLoopCheckFindsTypicalMistakes(t *testing.T) {
 		{"an empty loop", []string{correctLoop, "_ = rd"}, "the nodes elect a leader", "it did not call Advance"},
 		{"a panic", []string{send, "_ = rd.Entries[1000]\n"}, "the nodes elect a leader", "panic: index out of range"},
 		{"an endless loop", []string{send, "for {\n}\n"}, "the nodes elect a leader", "does not come back to n.Ready()"},
-		{"no snapshots", []string{"n.TriggerSnapshot()", ""}, "nodes take snapshots", "did not hold within 1000 ticks"},
+		{"no snapshots", []string{"n.TriggerSnapshot()", ""}, "the loop calls TriggerSnapshot", "accept the loop with --allow-no-snapshot"},
 		{"entries are applied before they are saved", []string{publish, "", save, publish + save}, "a single node commits", "durability is violated"},
 		{"a vote is sent before it is saved", []string{send, "", save, send + save}, "the nodes elect a leader", "election-safety is violated"},
 		{"a breach without harm", []string{"n.Advance()", "println(7); n.Advance(); n.Advance()"}, "the nodes elect a leader", "printed by n1: 7 raftviz found no run"},

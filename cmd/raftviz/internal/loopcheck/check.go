@@ -19,6 +19,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/program"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -34,17 +35,21 @@ type Check struct {
 	File string
 	// Seeds is the number of clusters with random faults.
 	Seeds int
-	// Raft has the versions of raft that the nodes run.
+	// Raft has the versions of raft that the nodes run. If it is empty, Run sets it from the imports of the file.
 	Raft view.Versions
 	// Passed is called for each part that has passed, and Ran after each cluster.
 	Passed func(what string)
 	Ran    func()
 	// Warnings is set by Run if the loop passes. It has the breaches in clusters that need more than raft documents.
 	Warnings []string
+	// NoSnapshot is set by Run if the loop takes no snapshot, which raft allows. It is a script that fails for this reason.
+	NoSnapshot []string
 
 	// unshortened saves tests the time for shortening scripts.
 	unshortened bool
 	covered     map[string]bool
+	// schedules is the number of seeds with which each task runs.
+	schedules int
 }
 
 // Failure says why a loop is wrong.
@@ -64,16 +69,19 @@ type Failure struct {
 
 // Run returns nil if the loop passes. With an error there is no verdict.
 func (c *Check) Run(ctx context.Context) (*Failure, error) {
-	c.covered = map[string]bool{}
+	if err := c.load(); err != nil {
+		return nil, err
+	}
 	for _, t := range tasks {
 		r, err := c.task(ctx, t)
-		if err != nil {
+		switch {
+		case err != nil:
 			return nil, err
-		}
-		if r.breach != nil || r.failed != nil {
+		case r.isWrong():
 			return c.explain(ctx, t.what, r)
+		case !t.isOptional() || c.NoSnapshot == nil:
+			c.Passed(t.what)
 		}
-		c.Passed(t.what)
 	}
 	for _, s := range []struct {
 		what string
@@ -101,6 +109,25 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 	return nil, c.warn(ctx)
 }
 
+// load reads what the check must know of the file.
+func (c *Check) load() error {
+	p, err := program.Load(c.File)
+	if err != nil {
+		return err
+	}
+	c.covered, c.schedules = map[string]bool{}, p.Schedules()
+	switch {
+	case len(c.Raft) == 0 && p.Raft() != view.Raft35:
+		c.Raft = view.Versions{p.Raft()}
+	case len(c.Raft) > 0 && slices.Min(c.Raft) < p.Raft():
+		return say.Errorf("check: %s imports go.etcd.io/raft/v3, so it runs only on raft %s; leave out --raft", c.File, p.Raft().String())
+	}
+	return nil
+}
+
+// Goroutines returns the number of orders of the loop's goroutines that Run has checked, 1 if it has none.
+func (c *Check) Goroutines() int { return c.schedules }
+
 // warn sets the Warnings.
 func (c *Check) warn(ctx context.Context) error {
 	for _, t := range exceptions {
@@ -115,12 +142,12 @@ func (c *Check) warn(ctx context.Context) error {
 	return nil
 }
 
-// Shapes returns the shapes of Ready that the loop got in the tasks, and the others.
+// Shapes returns the shapes of Ready that the loop got in the tasks, and the others that its version of raft has.
 func (c *Check) Shapes() (covered, missed []string) {
 	for _, s := range shapes {
 		if c.covered[s.name] {
 			covered = append(covered, s.name)
-		} else {
+		} else if s.name != onlyIn35 || c.Raft.Of(3) == view.Raft35 { // n3 gets the snapshots
 			missed = append(missed, s.name)
 		}
 	}
@@ -136,18 +163,37 @@ func (c *Check) search(ctx context.Context, o explore.Options) (*explore.Finding
 	return result.Finding, cmp.Or(ctx.Err(), err)
 }
 
-func (c *Check) task(ctx context.Context, t task) (*run, error) {
+// task runs a task with each order of the loop's goroutines. It returns the first run that is wrong, or else the last one.
+func (c *Check) task(ctx context.Context, t task) (r *run, err error) {
+	for seed := 1; seed <= c.schedules; seed++ {
+		if r, err = c.taskWith(ctx, t, seed); err != nil || r.isWrong() {
+			break
+		}
+	}
+	return r, err
+}
+
+func (c *Check) taskWith(ctx context.Context, t task, seed int) (*run, error) {
 	start := append([]string{"cluster" + t.settings}, c.setup()...)
+	if seed > 1 {
+		start[0] += fmt.Sprint(" seed=", seed)
+	}
 	if len(c.Raft) > 0 {
 		start[0] += " raft=" + c.Raft.String()
 	}
 	r, err := c.run(ctx, slices.Concat(start, strings.Split(t.commands, "; ")))
-	if err == nil && r.breach == nil && r.failed != nil && t.longer != "" {
-		if again, err := c.run(ctx, slices.Concat(start, strings.Split(t.longer, "; "))); err != nil || again.failed == nil {
-			return again, err
-		}
+	if err != nil || !t.isOptional() || !r.isOnlyUnmet() {
+		return r, err
 	}
-	return r, err
+	if c.NoSnapshot == nil {
+		longer, err := c.run(ctx, slices.Concat(start, strings.Split(t.longer, "; ")))
+		if err != nil || !longer.isOnlyUnmet() {
+			return longer, err
+		}
+		c.NoSnapshot = r.lines
+	}
+	r.failed = nil
+	return r, nil
 }
 
 // run is a script that has run up to its first error.
@@ -160,6 +206,14 @@ type run struct {
 	// breach is the first one. failed is the error of a command, or that of a node that has stopped.
 	breach *view.Breach
 	failed error
+}
+
+func (r *run) isWrong() bool { return r.breach != nil || r.failed != nil }
+
+// isOnlyUnmet reports whether the cluster has not done its task, although no node has made a mistake or stopped.
+func (r *run) isOnlyUnmet() bool {
+	_, unmet := errors.AsType[*command.Unmet](r.failed)
+	return unmet && r.breach == nil && !slices.ContainsFunc(r.lab.View().Nodes, func(n *view.Node) bool { return n.Failure != nil })
 }
 
 func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {

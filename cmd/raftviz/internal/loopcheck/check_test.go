@@ -37,7 +37,7 @@ func check(t testing.TB, code string, seeds int) (*Check, *Failure, error) {
 		t.Fatal(err)
 	}
 	head, _, _ := strings.Cut(string(template), "func readyLoop")
-	head = strings.Replace(head, "import (", `import ("errors"; "fmt"; "log"; "os"; "slices"`, 1)
+	head = strings.Replace(head, "import (", `import ("errors"; "fmt"; "log"; "os"; "slices"; "sync"`, 1)
 	if err := os.WriteFile(c.File, []byte(head+code), 0o666); err != nil {
 		t.Fatal(err)
 	}
@@ -66,6 +66,8 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 				got = "refused " + err.Error()
 			} else if f != nil {
 				got = fmt.Sprintf("wrong %v %s", f.Breach, f.Harm)
+			} else if c.NoSnapshot != nil {
+				got = "no snapshot"
 			} else if len(missed) > 0 {
 				t.Errorf("the tasks do not reach %q", missed)
 			} else if len(c.Warnings) > 0 {

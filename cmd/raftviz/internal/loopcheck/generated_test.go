@@ -108,13 +108,17 @@ func TestGeneratedLoopsGetTheVerdictOfTheDocumentation(t *testing.T) {
 			t.Parallel()
 			c, f, err := check(t, inLoop(m.code), 1)
 			switch code := strings.ReplaceAll(m.code, "\n", "; "); {
-			case err != nil || (f != nil) != m.wrong:
+			case err != nil || (f != nil || c.NoSnapshot != nil) != m.wrong:
 				t.Errorf("wrong is %v, but the result is %+v, %v: %s", m.wrong, f, err, code)
+			case f == nil && m.wrong:
+				if strings.Contains(code, calls[trigger]) {
+					t.Errorf("no snapshot is taken by %s", code)
+				}
 			case !m.wrong && (len(c.Warnings) > 0) != (strings.Index(code, calls[advance]) < strings.Index(code, calls[publish])):
 				t.Errorf("the warnings are %q, want one only for Advance before Publish: %s", c.Warnings, code)
 			case m.harmful && f.Harm == "":
 				t.Errorf("no run confirms the harm of %s", code)
-			case m.wrong && strings.Contains(code, calls[trigger]) && (f.Breach == nil || f.Breach.Source == nil):
+			case m.wrong && (f.Breach == nil || f.Breach.Source == nil):
 				t.Errorf("%+v names no obligation and line: %s", f, code)
 			}
 		})

@@ -13,9 +13,15 @@ import (
 // task is something that a cluster must be able to do. Its commands are separated by "; ".
 type task struct {
 	what, settings, commands string
-	// longer is a second chance, "" for none.
+	// longer is a second chance for the task that needs snapshots, "" for the others.
 	longer string
 }
+
+// isOptional reports whether raft allows a loop that does not do the task.
+func (t task) isOptional() bool { return t.longer != "" }
+
+// SnapshotEntries is the number of entries within which a loop must take a snapshot. The template states it.
+const SnapshotEntries = 1000
 
 const (
 	elect = "campaign 1; settle; "
@@ -43,7 +49,7 @@ var tasks = []task{
 		commands: elect + "isolate 1; put x 2; put x 3; settle; campaign 2; until leader == 2 within 1; heal; settle; put x 1; " + applied},
 	{what: "nodes take snapshots, so that their logs do not grow for ever", settings: " snapshot=3 catchup=1",
 		commands: elect + "put x 1; put x 2; put x 3; put x 4; " + compacted,
-		longer:   elect + strings.Repeat("put x 1; settle; ", 1010) + compacted},
+		longer:   elect + strings.Repeat("put x 1; settle; ", SnapshotEntries+10) + compacted},
 	{what: "a snapshot helps a node that is far behind", settings: " catchup=0", commands: behind + "settle; isolate 3; put x 1; settle; snapshot 1; heal; " + applied},
 	{what: "a snapshot arrives together with entries", settings: " catchup=0", commands: behind + "isolate 2; put x 1; " + overtake + "heal; " + applied},
 	{what: "a snapshot arrives together with committed entries", settings: " catchup=0", commands: behind + "put x 1; " + overtake + applied},
@@ -58,6 +64,9 @@ var exceptions = []task{
 	{what: "with one voter and a learner", settings: " nodes=2 index=5 voters=1 learners=2", commands: elect + "put x 1; settle"},
 	{what: "with a joint configuration that raft ends by itself", commands: elect + "change +4 +5; run 3"},
 }
+
+// onlyIn35 is the shape that no later version of raft has.
+const onlyIn35 = "a snapshot and committed entries"
 
 // shapes are the kinds of Readies that a loop can get wrong by themselves. was is the node's role in the Ready before.
 var shapes = []struct {
@@ -81,7 +90,7 @@ var shapes = []struct {
 	{"a snapshot", fields("SHM")},
 	{"a snapshot and a SoftState", func(rd *view.Ready, _ raft.StateType) bool { return rd.Snapshot != nil && rd.Soft != nil }},
 	{"a snapshot and entries", fields("SHEM")},
-	{"a snapshot and committed entries", fields("SHECM")},
+	{onlyIn35, fields("SHECM")},
 }
 
 // fields matches a Ready that has exactly these of Snapshot, HardState, Entries, CommittedEntries and Messages.

@@ -1,4 +1,4 @@
 package program
 
 // The page has no interpreter, which would make its download too large.
-func (*Program) interpret(*Process) error { return ErrUnsupported }
+func compile(_, _ string) (*Program, error) { return nil, ErrUnsupported }

@@ -1,0 +1,90 @@
+package interp
+
+import (
+	"fmt"
+	"go/token"
+	"reflect"
+
+	"raftviz/cluster/say"
+)
+
+// deferStack is the name of a built-in function of go/ssa: see isDeferStack.
+const deferStack = "ssa:deferstack"
+
+// builtins has the built-in functions that go/ssa does not turn into instructions. The result is invalid if there is none.
+var builtins = map[string]func(m *Machine, args []reflect.Value) reflect.Value{
+	"len":    func(_ *Machine, args []reflect.Value) reflect.Value { return reflect.ValueOf(args[0].Len()) },
+	"cap":    func(_ *Machine, args []reflect.Value) reflect.Value { return reflect.ValueOf(args[0].Cap()) },
+	"min":    func(_ *Machine, args []reflect.Value) reflect.Value { return extreme(token.LSS, args) },
+	"max":    func(_ *Machine, args []reflect.Value) reflect.Value { return extreme(token.GTR, args) },
+	"append": appendTo,
+	"copy": func(m *Machine, args []reflect.Value) reflect.Value {
+		m.noteElementsRead(args[1])
+		return reflect.ValueOf(reflect.Copy(args[0], sliceOf(args[1], args[0].Type())))
+	},
+	"delete": func(_ *Machine, args []reflect.Value) (none reflect.Value) {
+		args[0].SetMapIndex(as(args[1], args[0].Type().Key()), none)
+		return none
+	},
+	"clear": func(_ *Machine, args []reflect.Value) (none reflect.Value) {
+		args[0].Clear()
+		return none
+	},
+	"close": func(m *Machine, args []reflect.Value) (none reflect.Value) {
+		m.synchronise()
+		args[0].Close()
+		return none
+	},
+	"print": printLine, "println": printLine,
+	"ssa:wrapnilchk": func(m *Machine, args []reflect.Value) reflect.Value {
+		m.pointee(args[0])
+		return args[0]
+	},
+	deferStack: nil,
+}
+
+func builtin(name string) callee {
+	f, ok := builtins[name]
+	if !ok {
+		panic(&Unsupported{name})
+	}
+	return func(m *Machine, args []reflect.Value) []reflect.Value { return []reflect.Value{f(m, args)} }
+}
+
+func appendTo(m *Machine, args []reflect.Value) reflect.Value {
+	if len(args) == 1 {
+		return args[0]
+	}
+	m.noteElementsRead(args[1])
+	return reflect.AppendSlice(args[0], sliceOf(args[1], args[0].Type()))
+}
+
+// sliceOf returns the second argument of append or copy as a slice of type t. It can be a string.
+func sliceOf(v reflect.Value, t reflect.Type) reflect.Value {
+	if v.Kind() == reflect.String {
+		return v.Convert(t)
+	}
+	return as(v, t)
+}
+
+// extreme returns the minimum or the maximum.
+func extreme(op token.Token, args []reflect.Value) reflect.Value {
+	best := args[0]
+	for _, v := range args[1:] {
+		switch {
+		case v.CanFloat() && op == token.LSS: // NaN and -0 have their own rules
+			best = reflect.ValueOf(min(best.Float(), v.Float())).Convert(v.Type())
+		case v.CanFloat():
+			best = reflect.ValueOf(max(best.Float(), v.Float())).Convert(v.Type())
+		case ordered(op, v, best):
+			best = v
+		}
+	}
+	return best
+}
+
+// printLine stands for print and println, whose format Go leaves open.
+func printLine(m *Machine, args []reflect.Value) (none reflect.Value) {
+	m.Print(fmt.Sprintln(say.Each(args, reflect.Value.Interface)...))
+	return none
+}

@@ -1,0 +1,111 @@
+package interp
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// File is a file of Go with its types.
+type File struct {
+	Set     *token.FileSet
+	Syntax  *ast.File
+	Package *types.Package
+	Info    *types.Info
+	// Errors has what Go would not compile, in order. It leaves out what is no obstacle, such as an unused name. The types are
+	// incomplete if it is not empty.
+	Errors []types.Error
+
+	library *Library
+}
+
+// language is the version of Go that a file is written in.
+const language = "go1.26"
+
+// marker is the name of the function that a file calls before each statement. No file can have this name.
+const marker = "line·"
+
+// Check finds the types of a parsed file. It adds a call before each statement, so that errors have a line and endless loops
+// end. So a syntax tree can be checked only once.
+func (l *Library) Check(set *token.FileSet, syntax *ast.File) *File {
+	f := &File{Set: set, Syntax: syntax, Info: newInfo(), library: l}
+	ast.Inspect(syntax, f.mark)
+	parameters := &ast.FieldList{List: []*ast.Field{{Type: &ast.InterfaceType{Methods: &ast.FieldList{}}}}}
+	syntax.Decls = append(syntax.Decls, &ast.FuncDecl{Name: ast.NewIdent(marker), Type: &ast.FuncType{Params: parameters}, Body: &ast.BlockStmt{}})
+	config := types.Config{Importer: l, GoVersion: language, Error: func(err error) {
+		if e := err.(types.Error); !e.Soft {
+			f.Errors = append(f.Errors, e)
+		}
+	}}
+	f.Package, _ = config.Check("main", set, []*ast.File{syntax}, f.Info)
+	return f
+}
+
+// Line returns the line of a position. It ignores //line comments.
+func (f *File) Line(at token.Pos) int { return f.Set.PositionFor(at, false).Line }
+
+func newInfo() *types.Info {
+	return &types.Info{
+		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}, Defs: map[*ast.Ident]types.Object{},
+		Instances: map[*ast.Ident]types.Instance{}, Selections: map[*ast.SelectorExpr]*types.Selection{},
+		Implicits: map[ast.Node]types.Object{}, Scopes: map[ast.Node]*types.Scope{}, FileVersions: map[*ast.File]string{},
+	}
+}
+
+// mark adds the calls of the marker to the statements of n.
+func (f *File) mark(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.BlockStmt:
+		if len(n.List) == 0 {
+			break
+		}
+		if !is[*ast.CaseClause](n.List[0]) && !is[*ast.CommClause](n.List[0]) {
+			n.List = f.marked(n.List)
+		}
+	case *ast.CaseClause:
+		n.Body = f.marked(n.Body)
+	case *ast.CommClause:
+		n.Body = f.marked(n.Body)
+	case *ast.ForStmt:
+		f.markIfEmpty(n.Body)
+	case *ast.RangeStmt:
+		f.markIfEmpty(n.Body)
+	}
+	return true
+}
+
+// markIfEmpty makes each round of an empty loop count as a statement.
+func (f *File) markIfEmpty(body *ast.BlockStmt) {
+	if len(body.List) == 0 {
+		body.List = []ast.Stmt{&ast.EmptyStmt{Semicolon: body.Pos()}}
+	}
+}
+
+func (f *File) marked(list []ast.Stmt) (out []ast.Stmt) {
+	for i, s := range list {
+		isLastEmpty := i > 0 && is[*ast.EmptyStmt](s) // "return;;" still ends a function
+		if !isLastEmpty {
+			line := &ast.BasicLit{ValuePos: s.Pos(), Kind: token.INT, Value: strconv.Itoa(f.Line(s.Pos()))}
+			call := &ast.CallExpr{Fun: &ast.Ident{NamePos: s.Pos(), Name: marker}, Args: []ast.Expr{line}}
+			out = append(out, &ast.ExprStmt{X: call})
+		}
+		out = append(out, s)
+	}
+	return out
+}
+
+// Statements returns a list of a checked file without the calls that Check has added.
+func Statements(list []ast.Stmt) []ast.Stmt {
+	return slices.DeleteFunc(slices.Clone(list), func(s ast.Stmt) bool {
+		e, ok := s.(*ast.ExprStmt)
+		return ok && strings.HasPrefix(types.ExprString(e.X), marker)
+	})
+}
+
+func is[T any](v any) bool {
+	_, ok := v.(T)
+	return ok
+}
