@@ -113,6 +113,9 @@ type File struct {
 	LastOffset int64
 	// LastNumber is the number of that line. It differs from Lines if the file is an export, or has several hosts.
 	LastNumber int
+	// Harmless is the number of warnings that are not kept, because healthy members write them too. FirstHarmless is the
+	// number of the first one's line.
+	Harmless, FirstHarmless int
 }
 
 // Problem says what could not be read, or which evidence is missing.
@@ -178,11 +181,24 @@ type Text struct {
 	// Addresses are the peer URLs of an added member, the host of a refused connection, or the members of the first
 	// configuration: "alpha=http://…,beta=http://…".
 	Addresses string
+	// Advertised has the peer URLs with which a process was started.
+	Advertised string
+	// Port is ClientPort or PeerPort for a refused connection, "" if the line does not say it.
+	Port string
 	// Config is the configuration of a line of kind SwitchedConfig or Created.
 	Config *view.Config
 	// Cluster and OtherCluster are IDs of clusters.
 	Cluster, OtherCluster uint64
 }
+
+// The values of Text.Port.
+const (
+	ClientPort = "client"
+	PeerPort   = "peer"
+)
+
+// InactivePeer is the Text.Reason of a DroppedMessage whose receiver had no connection.
+const InactivePeer = "the peer is not active"
 
 // IsClosed reports whether the error of a connection means that no process was at the other end: the connection was
 // closed or refused. A timeout does not prove this.
@@ -246,12 +262,12 @@ const (
 	WrongCluster       // Peer is a member of the cluster Text.OtherCluster, and the member of Text.Cluster.
 	UnknownPeer        // Peer asked for a stream, but the member does not know it. A member that stops knows no peers either.
 	RemovedPeer        // Peer asked for a stream or a vote, but was removed from the cluster.
-	RejectedConnection // A TLS connection from the host Text.Addresses failed: Text.Reason.
+	RejectedConnection // A TLS connection from the host Text.Addresses failed: Text.Reason, Text.Port.
 	DroppedMessage     // A message to or from Peer was dropped, because the buffer was full.
 
 	// Lines of etcd about the start and the end of a process, and about the members of the cluster.
 
-	Starting      // The process starts: Text.Name, Text.Version, Text.Addresses, Text.Token, Text.PreVote. Took is the election timeout, 0 if unknown.
+	Starting      // The process starts: Text.Name, Text.Version, Text.Addresses, Text.Advertised, Text.Token, Text.PreVote. Took is the election timeout, 0 if unknown.
 	StartedMember // The member starts for the first time: Text.Cluster.
 	Restarted     // The member starts from its files: Text.Cluster, Index is the commit index.
 	ForcedNew     // As Restarted, but the member starts alone as a new cluster (--force-new-cluster).
@@ -285,7 +301,7 @@ const (
 	CutVote                                // The member answered a request for a vote, but the rest of the line is cut off.
 	Promoted                               // The learner Peer became a voter.
 	Compacted                              // The revisions before Index were removed, which needed Took.
-	Defragmented                           // The database was defragmented.
+	Defragmented                           // The database was defragmented, which needed Took if the line says it.
 	AlarmActive                            // A request or a health check failed because of the alarm Text.Reason.
 	AlarmDisarmed                          // The alarm Text.Reason was disarmed.
 	HashDiffers                            // The leader found that its data differs from that of Peer, and raises the alarm CORRUPT.
@@ -293,6 +309,12 @@ const (
 	SlowRead                               // A linearizable read still waits for the leader's answer.
 	ReadTimedOut                           // Such a read got no answer at all.
 	CutConfig                              // The member switched to another configuration, but the rest of the line is cut off.
+	ServerStops                            // The server begins to stop. A program that embeds etcd can lack Signal and Stopping.
+	Advertises                             // The process has the peer URLs Text.Advertised. Since etcd 3.5, Starting has them.
+	StoredMember                           // The files of the member have the peer URLs Text.Addresses for Peer.
+	UpdatedMember                          // The peer URLs of Peer were changed to Text.Addresses.
+	Defragmenting                          // A defragmentation begins.
+	WrongVersion                           // The version of the cluster is too high or too low for the process: Text.Reason is "high" or "low".
 )
 
 // Merged reports whether the lines of this kind that a member writes within one second are merged into one. Such

@@ -98,8 +98,8 @@ func neverStarted(h *history) (all []Incident) {
 	}
 	for _, id := range never {
 		in := Incident{
-			Cause: NeverStarted, Member: id, weight: harmful,
-			Headline:    say.New("%v was added but never started, and now %d of %d members must run", id, quorum, voters),
+			Cause: NeverStarted, Probable: true, Member: id, weight: harmful,
+			Headline:    say.New("probably, %v was added but never started, and now %d of %d members must run", id, quorum, voters),
 			Explanation: say.New("a member counts for the quorum as soon as it is added. %d members have started, and if one of them fails, the cluster has no leader", voters-len(never)),
 			Fix: []*say.Text{
 				say.New("start %v, or remove it with `etcdctl member remove %v`. For both, %d members must run", id, id, quorum),
@@ -150,8 +150,8 @@ func campaignedAlone(h *history) (all []Incident) {
 			continue
 		}
 		all = append(all, Incident{
-			Cause: HigherTerm, Member: m.ID, Term: others, NewTerm: d.Hard.Term, weight: warning,
-			Headline:    say.New("%v has term %d, but the others have term %d: its requests for votes did not reach them", m.ID, d.Hard.Term, others),
+			Cause: HigherTerm, Probable: true, Member: m.ID, Term: others, NewTerm: d.Hard.Term, weight: warning,
+			Headline:    say.New("%v has term %d, but the others have term %d: probably, its requests for votes did not reach them", m.ID, d.Hard.Term, others),
 			Explanation: say.New("%v heard from no leader and started elections. When it reaches the others again, its higher term forces an election", m.ID),
 			LookAt:      []*say.Text{say.New("the network between %v and the others, and the log of %v", m.ID, m.ID)},
 		})

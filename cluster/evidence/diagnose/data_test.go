@@ -29,7 +29,7 @@ func TestDataDirectoriesAlone(t *testing.T) {
 	}{
 		"a member that never started": {
 			"member-that-never-started", []string{"alpha", "beta", "gamma"},
-			"5497fd67858b1d41 was added but never started, and now 3 of 4 members must run",
+			"probably, 5497fd67858b1d41 was added but never started, and now 3 of 4 members must run",
 			[]string{
 				"3 members have started, and", "entry 2/29 added 5497fd67858b1d41",
 				"they can elect a leader: alpha or beta or gamma", "5497fd67858b1d41  the data directory was not opened",
@@ -37,7 +37,7 @@ func TestDataDirectoriesAlone(t *testing.T) {
 		},
 		"two of four members": {
 			"never-started", []string{"alpha", "gamma"},
-			"834b2a9f4092b95f was added but never started, and now 3 of 4 members must run",
+			"probably, 834b2a9f4092b95f was added but never started, and now 3 of 4 members must run",
 			[]string{"only 2 of them can start from these data directories, which is not enough", "\n  beta              the data directory was not opened"},
 		},
 		"an old copy": {
@@ -119,7 +119,7 @@ func TestMemberThatCampaignedAlone(t *testing.T) {
 	e := data(t, "data-lost", "alpha", "beta", "gamma")
 	gamma := ofMember(e, "gamma")
 	gamma.Hard.Term, gamma.Hard.Vote = 7, uint64(gamma.Member)
-	check(t, Of(e), "gamma has term 7, but the others have term 2: its requests for votes did not reach them")
+	check(t, Of(e), "gamma has term 7, but the others have term 2: probably, its requests for votes did not reach them")
 	gamma.Hard.Vote = uint64(ofMember(e, "beta").Member) // somebody else has campaigned
 	if in := Of(e).Incidents; len(in) > 0 {
 		t.Errorf("the report has the incident %q", in[0].Headline)

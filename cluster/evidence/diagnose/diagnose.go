@@ -1,5 +1,6 @@
 // Package diagnose finds out what went wrong in a real cluster, and why. Independent rules read the facts of the logs
-// and the data directories: see rules.go. A statement is certain only if lines prove it.
+// and the data directories: see rules.go. A statement is certain only if a member's own line or file says it, or etcd
+// has measured it. A conclusion from silence, from the complaints of others or by excluding causes is probable.
 package diagnose
 
 import (
@@ -85,6 +86,10 @@ type Incident struct {
 	clause *say.Text
 	// destructive is the sentence of Fix that replaces the data of Member, nil for none.
 	destructive *say.Text
+	// confirmed is set if independent lines support a probable finding. A weaker finding does not explain it.
+	confirmed bool
+	// symptoms has the symptoms that the rule of the incident explains or is.
+	symptoms symptom
 	// untimed is set if Begin is only a time before the incident.
 	untimed bool
 	// recorded is set for a finding in a recording.
@@ -134,8 +139,9 @@ type Report struct {
 	// Problems has the problems of the evidence that are not a part of an incident.
 	Problems []evidence.Problem
 
-	state       state
-	unexplained []unexplained
+	state state
+	// unexplained has unknown errors, and warnings the known ones that no incident explains.
+	unexplained, warnings []unexplained
 }
 
 // Of returns the diagnosis of a cluster.
@@ -150,6 +156,7 @@ func Of(e *evidence.Evidence) *Report {
 		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
 	r := &Report{Evidence: e, Incidents: withProgram(e, all), Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
+	r.warnings = h.unexplainedWarnings(all)
 	r.DataNotes = dataNotes(e, r.Copies)
 	for _, p := range e.Problems {
 		if !slices.ContainsFunc(all, func(in Incident) bool { return in.explains(&p) }) {

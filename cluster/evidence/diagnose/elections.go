@@ -12,7 +12,7 @@ import (
 )
 
 // lostLeaders finds each leader that lost its leadership. The first reason says what happened. The cause is unknown,
-// unless another rule explains it, or the way in which the leader lost makes a stall probable.
+// unless another rule explains it, or the way in which the leader lost makes a stall or a cut probable.
 func lostLeaders(h *history) (all []Incident) {
 	for _, r := range h.Leaders {
 		if r.Lost == facts.None || r.Next == nil && h.LifeOf(r.Lost).EndsAt(r.Lost) {
@@ -31,7 +31,11 @@ func lostLeaders(h *history) (all []Incident) {
 		case h.Is(r.Resigned, evidence.SteppedDown):
 			in.Explanation = say.New("no quorum answered %v for an election timeout: the others did not run, the network was cut, or %v was too slow to send heartbeats", id, id)
 			in.Because = append(in.Because, Reason{say.New("%v stepped down at %v, because no quorum answered it", id, h.at(r.Resigned)), h.source(r.Resigned)})
-		case h.Is(r.Resigned, evidence.HigherTerm) && slices.Contains([]raftpb.MessageType{raftpb.MsgApp, raftpb.MsgHeartbeat}, h.Lines[r.Resigned].Message):
+			if h.wasLeftOut(r) {
+				in.Cause, in.Probable, clause = NetworkCut, true, say.New("%v was cut off from the others", id)
+				in.Explanation = say.New("%v stepped down on time, so it ran. The others elected a leader without it, so they ran too", id)
+			}
+		case h.Is(r.Resigned, evidence.HigherTerm) && slices.Contains([]raftpb.MessageType{raftpb.MsgApp, raftpb.MsgHeartbeat}, h.Lines[r.Resigned].Message) && !h.wroteMeanwhile(r):
 			in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still", id)
 			in.Explanation = say.New("a leader that loses its connections steps down by itself. %v did not. So its process stood still, or it could receive messages but not send any", id)
 		case r.Resigned == facts.None && r.Next != nil && !h.sawTimeout(r):
@@ -56,6 +60,27 @@ func lostLeaders(h *history) (all []Incident) {
 		all = append(all, in)
 	}
 	return all
+}
+
+// wasLeftOut reports whether a leader stepped down without a sign of slowness, and the others elected the next one without it.
+func (h *history) wasLeftOut(r *facts.Leadership) bool {
+	if r.Next == nil || r.Next.Leader == r.Leader {
+		return false
+	}
+	p, at, elected := h.LifeOf(r.Resigned), h.Time(r.Resigned), h.Time(r.Next.Line)
+	before := h.During(p, at-h.ElectionTime(), at+facts.Moment)
+	onTime := at-elected < h.LongestTimeout() && h.First(before, evidence.SlowHeartbeat, evidence.SlowDisk, evidence.MissedTick) == facts.None
+	voted := slices.ContainsFunc(h.During(p, at, h.Latest(r.Next.Line)), func(i int) bool {
+		return h.Is(i, evidence.GrantedVote) && h.Lines[i].Term == r.Next.Term && i < r.Next.Line
+	})
+	allRan := !slices.ContainsFunc(h.everyone(), func(id view.NodeID) bool { return h.excused(id, at-h.LongestTimeout(), at) })
+	return onTime && !voted && allRan
+}
+
+// wroteMeanwhile reports whether a leader wrote lines between the next election and its own end as the leader. It did not
+// stand still then.
+func (h *history) wroteMeanwhile(r *facts.Leadership) bool {
+	return r.Next != nil && h.WroteBetween(r.Leader, h.Latest(r.Next.Line), h.Time(r.Resigned)-facts.Moment) != facts.None
 }
 
 // fellSilent reports whether a leader without a log was lost by two members that reached each other, while the
@@ -148,7 +173,7 @@ func higherTerms(h *history) (all []Incident) {
 		own := h.First(h.During(h.LifeAt(by, at), at-h.betweenCampaigns(), at), evidence.BecameCandidate)
 		in := Incident{
 			Cause: HigherTerm, Probable: own == facts.None || r.Next == nil || l.LogTerm < r.Term+2, Member: by, Begin: at, End: at, weight: harmful, deposes: []view.NodeID{r.Leader},
-			Explanation: say.New("%v had no connection to the others, so it started elections, and each one raised its term. When the connection worked again, the higher term made %v step down", by, r.Leader),
+			Explanation: say.New("%v heard no leader, so it started elections, and each one raised its term. When it reached %v, the higher term made that leader step down", by, r.Leader),
 			Because:     []Reason{{say.New("%v received the higher term %d from %v at %v", r.Leader, l.LogTerm, by, h.at(r.Resigned)), h.source(r.Resigned)}},
 			Fix:         texts(say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5")),
 		}
@@ -217,7 +242,8 @@ func splitVotes(h *history) (all []Incident) {
 func (h *history) isStart(s *facts.Search) bool {
 	const startAll = 30 * facts.Second // an operator needs this time to start the members of a cluster
 	waitedForOthers := s.Found != facts.None && s.Length() < startAll
-	justBegan := s.Length() < h.ElectionTime() && (s.Life.Begun || len(s.Elections) < 2)
+	insists := len(s.Elections) > 1 || len(s.Elections) == 1 && s.Found == facts.None && s.Refusal > s.Elections[0]
+	justBegan := s.Length() < h.ElectionTime() && (s.Life.Begun || !insists)
 	return s.Lost == nil && (waitedForOthers || justBegan)
 }
 

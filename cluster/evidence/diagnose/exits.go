@@ -21,7 +21,7 @@ func failedProcesses(h *history) (all []Incident) {
 		}
 		in := Incident{Cause: Exited, Member: p.Member, Begin: h.Time(line), Because: []Reason{h.quote(line)}}
 		h.untilRunning(&in, p)
-		switch f := failureOf(h.Text(line).Reason); {
+		switch f := h.failureAt(line); {
 		case h.Is(line, evidence.CommitLost):
 			h.describeLostCommit(&in, line)
 		case f != nil:
@@ -36,6 +36,14 @@ func failedProcesses(h *history) (all []Incident) {
 		all = append(all, in)
 	}
 	return all
+}
+
+// failureAt returns the known failure of the process that wrote a line, nil if there is none.
+func (h *history) failureAt(line int) *failure {
+	if i := h.First(h.LifeOf(line).Lines, evidence.WrongVersion); i != facts.None && strings.Contains(h.Text(line).Reason, incompatible) {
+		return wrongVersion(h.Text(i).Reason)
+	}
+	return failureOf(h.Text(line).Reason)
 }
 
 func (h *history) describeLostCommit(in *Incident, line int) {
@@ -151,16 +159,21 @@ func (h *history) untilRunning(in *Incident, p *facts.Life) {
 	if next := cmp.Or(p.Next, p.Successor); next != nil {
 		in.span.To = next.From
 	}
-	switch good := h.nextGood[p]; {
+	switch good, newest := h.nextGood[p], h.LifeAt(p.Member, facts.Forever); {
 	case good != nil && !good.Ran:
 		in.status = unsettled
 	case good != nil:
 		in.weight, in.status, in.End = harmful, over, good.From
 	case h.removal(p.History, p.Member) != facts.None:
 		in.weight, in.status, in.End = harmful, over, h.Time(h.removal(p.History, p.Member))
-	case h.heardLater(h.LifeAt(p.Member, facts.Forever)):
+	case h.heardLater(newest), h.wroteAfterEnd(newest):
 		in.status = unsettled
 	}
+}
+
+// wroteAfterEnd reports whether the log of a process goes on after its end. It then lacks the start of the next one.
+func (h *history) wroteAfterEnd(p *facts.Life) bool {
+	return p.End != facts.None && h.WroteBetween(p.Member, h.Time(p.End)+facts.Shutdown, facts.Forever) != facts.None
 }
 
 // replace adds the advice to replace a member whose data is bad, and reports whether it did. It is the only advice that

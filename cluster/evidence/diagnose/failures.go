@@ -150,7 +150,7 @@ var failures = []failure{
 		lookAt:      texts(say.New("--initial-advertise-peer-urls, and `getent hosts NAME` on this host")),
 	}, {
 		cause:       WrongSettings,
-		parts:       []string{"member count is unequal", "error validating peerURLs", "couldn't find local name", "missing from --initial", "incompatible with current running cluster", "initial cluster unset", "has duplicate url", "--initial-cluster"},
+		parts:       []string{"member count is unequal", "error validating peerURLs", "couldn't find local name", "missing from --initial", "initial cluster unset", "has duplicate url", "--initial-cluster"},
 		clause:      say.New("its flags do not match the members of the cluster"),
 		explanation: say.New("--initial-cluster must have exactly the members that `etcdctl member list` shows, and their peer URLs. This member must be one of them"),
 		lookAt: []*say.Text{
@@ -164,6 +164,13 @@ var failures = []failure{
 		clause:      say.New("its version is older than that of the cluster"),
 		explanation: say.New("etcd does not run with an older minor version than that of the cluster"),
 		fix:         []*say.Text{say.New("start this member with the version of the others. Since etcd 3.6, `etcdctl downgrade enable` prepares a downgrade")},
+	}, {
+		cause:       WrongSettings,
+		probable:    true,
+		parts:       []string{incompatible},
+		clause:      say.New("its version does not fit that of the cluster"),
+		explanation: say.New("a member can join only a cluster of its own minor version, or of the one before it. The error is the same if no member told it the version"),
+		lookAt:      texts(say.New("`etcd --version` on this host, and the path /version of the other members")),
 	}, {
 		cause:       Unreachable,
 		parts:       []string{"cannot fetch cluster info", "could not retrieve cluster information", "failed to resolve", "no such host", "to finish joining etcd cluster"},
@@ -195,6 +202,22 @@ var failures = []failure{
 		clause:      say.New("its files are damaged"),
 		explanation: say.New("this happens if a host loses power, if a disk fails or is full, or if files are copied while the member runs"),
 	},
+}
+
+// incompatible is the error of a new member that does not accept the version of the cluster.
+const incompatible = "incompatible with current running cluster"
+
+// wrongVersion returns the failure of a member that has logged that the version of the cluster is too "high" or too "low".
+func wrongVersion(too string) *failure {
+	f := &failure{
+		cause: WrongSettings, clause: say.New("its version is newer than the cluster allows"),
+		explanation: say.New("a member can join only a cluster of its own minor version, or of the one before it"),
+		fix:         texts(say.New("start this member with the version of the others")),
+	}
+	if too == "high" {
+		f.clause = say.New("its version is older than that of the cluster")
+	}
+	return f
 }
 
 // failureOf returns the known failure that an error names, nil if there is none.

@@ -27,9 +27,14 @@ const (
 	unheard                    // the leader read the request in `line` at once, in `proof`, but the candidate did not hear it
 )
 
-// present reports whether two processes of one history ran without a known fault during a time.
+// present reports whether two processes of one history ran during a time, without a known fault or a wrong setting.
 func (h *history) present(a, b *facts.Life, s facts.Span) bool {
-	return b != nil && a.History == b.History && !h.Absent(a.Member, s.From, s.To) && !h.Absent(b.Member, s.From, s.To)
+	return b != nil && a.History == b.History && !h.excused(a.Member, s.From, s.To) && !h.excused(b.Member, s.From, s.To)
+}
+
+// excused reports whether a known fault explains that a member did not answer between two times.
+func (h *history) excused(id view.NodeID, from, to int64) bool {
+	return h.Absent(id, from, to) || h.Barred(id, from, to)
 }
 
 // requestGaps returns the gaps that requests for votes show.

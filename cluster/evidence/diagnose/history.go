@@ -97,6 +97,9 @@ func (h *history) quote(line int) Reason {
 // broke returns a line about a failed connection as evidence.
 func (h *history) broke(line int) Reason {
 	text := say.New("the connection from %v to %v failed at %v", h.Lines[line].Member, h.Lines[line].Peer, h.at(line))
+	if h.Is(line, evidence.DroppedMessage) {
+		text = say.New("%v dropped messages between it and %v at %v", h.Lines[line].Member, h.Lines[line].Peer, h.at(line))
+	}
 	if reason := h.reason(line); reason != "" && reason != "<nil>" {
 		text = say.New("%s: %s", text, reason)
 	}
@@ -131,8 +134,10 @@ func texts(all ...*say.Text) []*say.Text { return all }
 func last[T any](list []T) T { return list[len(list)-1] }
 
 // hedged returns a clause with "probably" if the incident is not certain.
-func (in *Incident) hedged(clause *say.Text) *say.Text {
-	if in.Probable {
+func (in *Incident) hedged(clause *say.Text) *say.Text { return hedged(in.Probable, clause) }
+
+func hedged(probable bool, clause *say.Text) *say.Text {
+	if probable {
 		return say.New("probably, %s", clause)
 	}
 	return clause

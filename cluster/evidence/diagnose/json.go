@@ -32,6 +32,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 	}
 	out.Lines.Total, out.Lines.Understood = r.lineCounts()
 	out.Lines.Unexplained = append([]unexplained{}, r.unexplained...)
+	out.Lines.Warnings = append([]unexplained{}, r.warnings...)
 	for _, in := range r.Incidents {
 		if in.untimed {
 			in.Begin = 0
@@ -79,6 +80,7 @@ type jsonReport struct {
 		Total       int           `json:"total"`
 		Understood  int           `json:"understood"`
 		Unexplained []unexplained `json:"unexplained"`
+		Warnings    []unexplained `json:"warnings"`
 	} `json:"lines"`
 	Recording *jsonRecording `json:"recording,omitempty"`
 }

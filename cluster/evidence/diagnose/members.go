@@ -10,15 +10,17 @@ import (
 	"raftviz/cluster/view"
 )
 
-// membershipChanges finds the members that were added, promoted or removed. The lines are certain evidence.
+// membershipChanges finds the members that were added, promoted, moved or removed. The lines are certain evidence.
 func membershipChanges(h *history) (all []Incident) {
-	for _, i := range h.Changes {
+	for _, i := range slices.Concat(h.Changes, h.Moves) {
 		l := &h.Lines[i]
 		in := Incident{Cause: MembershipChanged, Member: l.Peer, Begin: h.Time(i), End: h.Time(i), status: over}
 		in.Because = []Reason{{say.New("the log of %v says this", l.Member), h.source(i)}}
 		switch id, at := hexID(l.Peer), h.clock(in.Begin); l.What() {
 		case evidence.AddedMember:
 			in.Headline = say.New("%v (ID %s) was added at %v", l.Peer, id, at)
+		case evidence.UpdatedMember:
+			in.Headline = say.New("%v (ID %s) got the peer URL %s at %v", l.Peer, id, facts.Mask(h.Text(i).Addresses), at)
 		case evidence.Promoted:
 			in.Headline = say.New("%v (ID %s) became a voter at %v", l.Peer, id, at)
 		default:
@@ -29,6 +31,30 @@ func membershipChanges(h *history) (all []Incident) {
 			in.Headline = in.hedged(in.Headline)
 		}
 		in.span = facts.Span{From: in.Begin - facts.Moment, To: in.End + h.LongestTimeout()}
+		all = append(all, in)
+	}
+	return all
+}
+
+// wrongAddresses finds the members that run with another peer URL than the cluster has for them. It is certain: the lines
+// have both URLs.
+func wrongAddresses(h *history) (all []Incident) {
+	for _, w := range h.WrongAddresses {
+		id, own, stored := w.Life.Member, facts.Mask(h.Text(w.Own).Advertised), facts.Mask(h.Text(w.Stored).Addresses)
+		in := Incident{
+			Cause: WrongSettings, Member: id, Begin: w.From, weight: harmful, status: ongoing, span: w.Span,
+			Headline:    say.New("%v has the peer URL %s, but since %v the others look for it at %s", id, own, h.clock(w.From), stored),
+			Explanation: say.New("the cluster stores the peer URL of each member, and a new flag does not change it. The member can still get messages through the connections that it opens itself"),
+			Because: []Reason{
+				{say.New("%v was started with %s", id, own), h.source(w.Own)},
+				{say.New("the cluster has %s for %v", stored, id), h.source(w.Stored)},
+				h.broke(w.Complaint),
+			},
+			Fix: texts(say.New("if %s is right, run `etcdctl member update %s --peer-urls=%[1]s`. Otherwise start %[3]v with the stored URL", own, hexID(id), id)),
+		}
+		if w.To != facts.Forever {
+			in.End, in.status, in.Fix = w.To, over, nil
+		}
 		all = append(all, in)
 	}
 	return all
@@ -102,7 +128,7 @@ func (h *history) startedAsRemoved(p *facts.Life) bool {
 // mixedClusters finds members of different clusters that talk to each other. A refused cluster ID is certain evidence.
 // A member is blamed only if it is alone in its cluster, and several members are in the other one.
 func mixedClusters(h *history) (all []Incident) {
-	for _, lines := range facts.Episodes(h.All(evidence.WrongCluster), sameMistake, func(i int) (bool, facts.Span) { return true, facts.Span{From: h.Time(i), To: h.Time(i)} }) {
+	for _, lines := range facts.Episodes(h.All(evidence.WrongCluster), facts.SameMistake, func(i int) (bool, facts.Span) { return true, facts.Span{From: h.Time(i), To: h.Time(i)} }) {
 		in, _ := h.measured(MixedClusters, lines)
 		l, t := &h.Lines[lines[0]], h.Text(lines[0])
 		in.Member, in.weight, in.affected = 0, lasting, h.everyone()

@@ -11,8 +11,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// cuts finds the times in which messages between running members did not arrive. It is certain if several gaps with
-// members that were awake show it, and their clocks agree. One direction is named only if the other one worked meanwhile.
+// cuts finds the times in which messages between running members did not arrive. That the network is the reason is
+// only probable, because wrong certificates and addresses look the same. One direction is named only if the other one worked meanwhile.
 func cuts(h *history) (all []Incident) {
 	betweenElections := h.LongestTimeout() + h.Timeout/2 // each election of a member that is cut off shows a gap
 	for _, gaps := range facts.Episodes(append(h.requestGaps(), h.connectionGaps()...), betweenElections, func(g gap) (bool, facts.Span) { return true, g.Span }) {
@@ -31,11 +31,11 @@ func (h *history) showsCut(gaps []gap) bool {
 	})
 }
 
-// minProofs is the number of gaps that make a cut certain. A single message can get lost in a healthy network.
+// minProofs is the number of gaps that confirm a cut. A single message can get lost in a healthy network.
 const minProofs = 2
 
 func (h *history) describeCut(gaps []gap) Incident {
-	in := Incident{Cause: NetworkCut, Begin: gaps[0].From, weight: warning, affected: h.everyone()}
+	in := Incident{Cause: NetworkCut, Probable: true, Begin: gaps[0].From, weight: warning, affected: h.everyone()}
 	proofs := 0
 	for _, g := range gaps {
 		in.End = max(in.End, g.To)
@@ -43,7 +43,7 @@ func (h *history) describeCut(gaps []gap) Incident {
 			proofs++
 		}
 	}
-	in.Probable, in.span = proofs < minProofs, facts.Span{From: in.Begin - h.ElectionTime(), To: in.End + h.Timeout}
+	in.confirmed, in.span = proofs >= minProofs, facts.Span{From: in.Begin - h.ElectionTime(), To: in.End + h.Timeout}
 	clause := h.sides(&in, gaps)
 	awake := slices.IndexFunc(gaps, func(g gap) bool { return g.awake })
 	in.Because = h.proofOf(gaps[max(awake, 0)])
@@ -56,7 +56,8 @@ func (h *history) describeCut(gaps []gap) Incident {
 	} else {
 		in.End, in.span.To = 0, in.span.To+aftermath
 	}
-	in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)))
+	in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)),
+		say.New("their peer URLs in `etcdctl member list`, and their peer certificates. A wrong one looks the same"))
 	h.name(&in, clause)
 	return in
 }
@@ -76,7 +77,7 @@ func (h *history) oneWayGaps(gaps []gap) []gap {
 func (h *history) describeOneWay(in *Incident, gaps []gap) *say.Text {
 	g := gaps[0]
 	repeats := last(gaps).From-g.From >= h.LongestTimeout() && h.SameClock(g.Member, g.Peer)
-	in.Cause, in.Probable, in.Because = NetworkOneWay, !repeats, h.proofOf(g)
+	in.Cause, in.confirmed, in.Because = NetworkOneWay, repeats, h.proofOf(g)
 	in.Member, in.involved = g.Peer, nil
 	if !repeats && !h.leads(g.Member, g.From+h.LongestTimeout()) {
 		in.Member = g.Member // the others did not hear the leader either
@@ -207,7 +208,7 @@ func ignoredCandidates(h *history) (all []Incident) {
 		first, end, id := lines[0], last(lines), h.Lines[lines[0]].Peer
 		leader, _ := h.LeaderOf(h.LifeOf(first), h.Time(first))
 		oneElection := h.Time(end)-h.Latest(first) < 2*h.Noticeable()
-		if oneElection || h.Absent(cmp.Or(leader, h.Lines[first].Member), h.Time(first), h.Time(end)) {
+		if oneElection || h.Barred(id, h.Time(first), h.Time(end)) || h.Absent(cmp.Or(leader, h.Lines[first].Member), h.Time(first), h.Time(end)) {
 			continue
 		}
 		in := Incident{
@@ -254,7 +255,7 @@ func unheardFollowers(h *history) (all []Incident) {
 // unreachable finds the members that others could not reach. It claims no cause.
 func unreachable(h *history) (all []Incident) {
 	for _, o := range h.Outages {
-		if o.Length() < facts.Moment && (o.How == facts.Unanswered || h.Absent(o.Member, o.From-facts.Moment, o.From)) {
+		if o.Length() < facts.Moment && (o.How == facts.Unanswered && !o.Inactive || h.Absent(o.Member, o.From-facts.Moment, o.From)) {
 			continue
 		}
 		in := Incident{

@@ -19,8 +19,7 @@ const (
 )
 
 // endedProcesses finds the processes that ended without an error. A stop is certain if the process logged it. A kill is
-// certain if systemd logged it, or if a stream broke in the middle where the log ends. Both are probable if only the
-// connections show them.
+// certain if systemd logged it. Both are probable if only the connections of the others show them.
 func endedProcesses(h *history) (all []Incident) {
 	mayBeRemoved := len(h.All(evidence.CutConfig)) > 0
 	for _, d := range h.Downs {
@@ -75,7 +74,7 @@ func (h *history) howEnded(d *facts.Down) Incident {
 		}
 		return Incident{Cause: Stopped, Because: []Reason{h.quote(p.End)}}
 	case w.How == facts.Aborted:
-		return Incident{Cause: Killed, Probable: !d.Certain, Because: []Reason{h.broke(w.Line)}}
+		return Incident{Cause: Killed, Probable: true, confirmed: d.Confirmed, Because: []Reason{h.broke(w.Line)}}
 	case w.How == facts.Closed:
 		return Incident{Cause: Stopped, Probable: true, Because: []Reason{h.broke(w.Line)}}
 	case p == nil || p.Next == nil:
@@ -101,7 +100,7 @@ func (h *history) endOf(d *facts.Down, mayBeRemoved bool) (end int64, s status) 
 		return d.To, over
 	case gone != facts.None:
 		return max(h.Time(gone), d.From), over
-	case !d.Certain || mayBeRemoved || c != nil && !c.Has(d.Member):
+	case !d.Confirmed || mayBeRemoved || c != nil && !c.Has(d.Member):
 		return 0, unsettled
 	}
 	return 0, ongoing
@@ -150,12 +149,12 @@ func (h *history) describeEnd(in *Incident, sudden bool) {
 	in.Headline = say.New("%s, at %v", in.clause, h.clock(in.Begin))
 }
 
-// stalls finds the processes that stood still. facts.Stall says when this is certain.
+// stalls finds the processes that stood still. This is concluded from silence, so it is probable.
 func stalls(h *history) (all []Incident) {
 	for _, s := range h.Stalls {
 		id := s.Life.Member
 		in := Incident{
-			Cause: StalledProcess, Probable: !s.Certain, Member: id, Begin: s.From, End: s.To, weight: warning, status: over,
+			Cause: StalledProcess, Probable: true, confirmed: s.Confirmed, Member: id, Begin: s.From, End: s.To, weight: warning, status: over,
 			span: facts.Span{From: s.From - h.LongestTimeout(), To: s.To + h.LongestTimeout()}, affected: h.everyone(),
 			Explanation: say.New("a slow disk, a paused machine, or no processor time"),
 			LookAt:      texts(say.New("disk latency and processor time of %v's host at %v", id, h.clock(s.From))),

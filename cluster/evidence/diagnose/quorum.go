@@ -21,10 +21,10 @@ type loss struct {
 
 func (h *history) losses() (all []*loss) {
 	for _, d := range h.Downs {
-		all = append(all, &loss{d.Span, d.Member, d.Line, d.Certain, nil})
+		all = append(all, &loss{d.Span, d.Member, d.Line, d.Stated(), nil})
 	}
 	for _, s := range h.Stalls {
-		all = append(all, &loss{s.Span, s.Life.Member, s.Woke, s.Certain, nil})
+		all = append(all, &loss{s.Span, s.Life.Member, s.Woke, false, nil})
 	}
 	for _, s := range h.Searches {
 		l := &loss{s.Span, s.Life.Member, s.Line, true, s}
@@ -39,7 +39,8 @@ func (h *history) losses() (all []*loss) {
 }
 
 // lostQuorums finds the times in which a member looked for a leader, and the members that could have followed one were
-// no quorum. It is certain if the logs of enough members prove this, and their clocks agree.
+// no quorum. It is certain if enough members say in their own logs that they ended or knew no leader, and their clocks
+// agree.
 func lostQuorums(h *history) (all []Incident) {
 	var byMember facts.Index[view.NodeID, *loss]
 	losses := h.losses()
@@ -51,7 +52,7 @@ func lostQuorums(h *history) (all []Incident) {
 		if l.search == nil || l.search.Found != facts.None && h.Latest(l.search.Found)-l.From < h.Timeout/2 {
 			continue // a leader that stops still votes for its successor
 		}
-		for _, i := range append([]int{l.line}, l.search.Elections...) {
+		for _, i := range leaderlessLines(l.search) {
 			if b := h.blockadeAt(&byMember, i); b != nil {
 				b.search, moments = l.search, append(moments, b)
 			}
@@ -71,6 +72,15 @@ func lostQuorums(h *history) (all []Incident) {
 		}
 	}
 	return all
+}
+
+// leaderlessLines returns the lines of a search at which its member certainly knew no leader.
+func leaderlessLines(s *facts.Search) []int {
+	lines := append([]int{s.Line}, s.Elections...)
+	if s.Refusal > last(lines) {
+		lines = append(lines, s.Refusal)
+	}
+	return lines
 }
 
 // blockade is a time in which no leader can have had a quorum.
@@ -155,19 +165,24 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 			in.Because = append(in.Because, h.campaigned(l.search))
 		} else {
 			in.involved, in.Member = append(in.involved, id), cmp.Or(in.Member, id)
-			in.Because = append(in.Because, Reason{say.New("%v was missing from %v on", id, h.millis(l.From)), h.source(l.line)})
+			in.Because = append(in.Because, Reason{hedged(!l.certain, say.New("%v was missing from %v on", id, h.millis(l.From))), h.source(l.line)})
 		}
 	}
 	what, voters := say.New("the cluster had no quorum from %v on", h.clock(in.Begin)), len(b.config.Voters)
 	if latest.ended() || len(h.Leaders) > 0 && h.Time(last(h.Leaders).Line) > span.To && last(h.Leaders).Term != 0 {
 		in.End, in.status, in.weight = span.To, over, repeated
 		what = say.New("the cluster had no quorum from %v to %v", h.clock(in.Begin), h.clock(in.End))
-	} else if span.To >= h.End && b.certain {
+	} else if span.To >= h.End && (b.certain || b.tooFew) {
 		in.status = ongoing
 	}
-	in.Headline = in.hedged(say.New("%s: the members that ran did not elect a leader", what))
-	if b.tooFew {
+	switch silent := h.silentVoters(b); {
+	case b.tooFew:
 		in.Headline = in.hedged(say.New("%s: only %d of %d voters ran, and %d are needed", what, voters-len(in.involved), voters, voters/2+1))
+	case silent != nil:
+		h.blameSilent(&in, silent)
+		in.Headline = say.New("%s: probably, %s did not run or could not be reached", what, say.Join(in.involved, ", "))
+	default:
+		in.Headline = in.hedged(say.New("%s: the members that ran did not elect a leader", what))
 	}
 	if in.status == over && in.involved != nil {
 		in.LookAt = texts(say.New("why %s did not take part: the logs of etcd and of the host", say.Join(in.involved, ", ")))
@@ -175,6 +190,43 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", say.Join(in.involved, " or ")))
 	}
 	return in
+}
+
+// silentVoters returns a failed connection to each voter that says nothing about a blockade, and did not answer the member
+// that looked for a leader. It returns nil unless the quorum lacks these voters.
+func (h *history) silentVoters(b *blockade) (breaks []*facts.Break) {
+	silent := map[view.NodeID]bool{}
+	for _, id := range b.config.Voters {
+		found := h.BreaksTo(id, b.From-aftermath, b.search.To)
+		if b.losses[id] == nil && found != nil && !h.heardFrom(b.search, id) {
+			silent[id], breaks = true, append(breaks, found[0])
+		}
+	}
+	isDown := func(id view.NodeID) bool { return b.losses[id] != nil && b.losses[id].search == nil }
+	if b.config.Majority(func(id view.NodeID) bool { return !silent[id] && !isDown(id) }) {
+		return nil
+	}
+	return breaks
+}
+
+// heardFrom reports whether a member received a message from another one before the last election of its search.
+func (h *history) heardFrom(s *facts.Search, id view.NodeID) bool {
+	if s.Elections == nil {
+		return true // it has asked nobody
+	}
+	return slices.ContainsFunc(h.During(s.Life, h.Time(s.Elections[0]), h.Time(last(s.Elections))), func(i int) bool {
+		return h.Lines[i].Peer == id && h.Is(i, evidence.ReceivedVote, evidence.ReceivedNoVote, evidence.GrantedVote, evidence.RejectedVote)
+	})
+}
+
+// blameSilent adds the voters that did not answer to a lost quorum. Only the complaints of others show them.
+func (h *history) blameSilent(in *Incident, breaks []*facts.Break) {
+	in.Probable = true
+	for _, b := range breaks {
+		in.involved, in.Member = append(in.involved, b.Peer), cmp.Or(in.Member, b.Peer)
+		in.Because = append(in.Because, h.broke(b.Line))
+	}
+	in.LookAt = texts(say.New("why %s did not take part: the logs of etcd and of the host", say.Join(in.involved, ", ")))
 }
 
 // unpublished finds the members that could not finish their start, which needs a write. A lost quorum is probable.

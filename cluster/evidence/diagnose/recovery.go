@@ -90,8 +90,8 @@ func forcedClusters(h *history) (all []Incident) {
 }
 
 // splitBrains finds old clusters that kept a leader while a forced new cluster had one too. It is certain if the old
-// leader wrote lines for so long that it would have stepped down without a quorum, and the clocks agree. It is
-// probable if the old leader went on without the member until shortly before.
+// cluster elected that leader meanwhile, and the clocks agree. It is probable if the old leader only did not step down, or
+// went on without the member until shortly before.
 func splitBrains(h *history) (all []Incident) {
 	for _, r := range h.Leaders {
 		if r.History.Forced == facts.None || h.LifeOf(r.History.Forced) != h.LifeOf(r.Line) {
@@ -119,9 +119,9 @@ func (h *history) ledOldCluster(id view.NodeID, r *facts.Leadership) (line int, 
 		return facts.None, false
 	}
 	for _, i := range h.During(p, begin+h.LongestTimeout(), facts.Forever) {
-		leader, _ := h.LeaderOf(p, h.Time(i)+h.Timeout)
+		leader, since := h.LeaderOf(p, h.Time(i)+h.Timeout)
 		if leader == id && !p.EndsAt(i) && !h.Absent(r.Leader, h.Time(i), h.Time(i)) {
-			return i, h.SameClock(id, r.Leader)
+			return i, since > r.Line && h.SameClock(id, r.Leader)
 		}
 	}
 	ledRecently := h.leads(id, begin) && !h.Absent(id, begin, begin) && begin-p.To < maxQuiet

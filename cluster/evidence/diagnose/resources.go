@@ -95,6 +95,35 @@ func slowRequests(h *history) (all []Incident) {
 	return all
 }
 
+// defragmentations finds the defragmentations that clients can have noticed. The member has logged their times.
+func defragmentations(h *history) (all []Incident) {
+	const noticeable = facts.Second / 10 // etcd warns of slower requests
+	begun := map[*facts.Life]int{}
+	for _, i := range h.All(evidence.Defragmenting, evidence.Defragmented) {
+		p, end := h.LifeOf(i), h.Time(i)
+		first, ok := begun[p]
+		if h.Is(i, evidence.Defragmenting) {
+			begun[p] = i
+			continue
+		}
+		delete(begun, p)
+		if !ok {
+			first = i
+		}
+		begin := min(h.Time(first), end-h.Lines[i].Took)
+		if end-begin < noticeable {
+			continue
+		}
+		all = append(all, Incident{
+			Cause: SlowRequests, Member: p.Member, Begin: begin, End: end, status: over,
+			Headline:    say.New("%v was defragmented at %v, which blocked its requests for %v", p.Member, h.clock(begin), rounded(end-begin)),
+			Explanation: say.New("a member answers no request while it rewrites its database. Defragment one member at a time, and send its clients to the others"),
+			Because:     []Reason{{say.New("the log of %v says this", p.Member), h.source(first, i)}},
+		})
+	}
+	return all
+}
+
 // waited returns lines about slow reads as evidence.
 func (h *history) waited(lines []int) Reason {
 	first, end := lines[0], last(lines)
@@ -119,7 +148,7 @@ func slowReads(h *history) (all []Incident) {
 
 // clocks finds clocks that differ. A delayed probe looks the same, so it is certain only if it lasts.
 func clocks(h *history) (all []Incident) {
-	for _, lines := range h.episodes(h.All(evidence.ClockDiffers), sameMistake) {
+	for _, lines := range h.episodes(h.All(evidence.ClockDiffers), facts.SameMistake) {
 		in, worst := h.measured(ClockDiffers, lines)
 		l := &h.Lines[worst]
 		in.Member = l.Peer

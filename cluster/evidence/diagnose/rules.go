@@ -47,24 +47,26 @@ var rules = []rule{
 	{find: knownErrors},
 	{find: slowStarts, explains: absence &^ lostLeader},
 	{find: removedMembers, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages | handover},
-	{find: membershipChanges, needs: facts.Configs, explains: lostLeader | unanswered},
+	{find: membershipChanges, needs: facts.Configs | facts.Barriers, explains: lostLeader | unanswered},
 	{find: endedProcesses, needs: facts.Configs | facts.Downs, explains: absence | handover},
 	{find: mixedClusters, explains: leaderless | unanswered | lostMessages},
-	{find: certificates, explains: leaderless | unanswered | lostMessages},
+	{find: certificates, needs: facts.Leaders | facts.Barriers, explains: absence | lostMessages},
+	{find: wrongAddresses, needs: facts.Barriers, explains: absence | lostMessages},
+	{find: defragmentations, explains: delays | slowRead},
 	{find: alarms, needs: facts.Alarms},
 	{find: transfers, needs: facts.Leaders, is: handover, explains: lostLeader},
 	{find: higherTerms, needs: facts.Leaders | facts.Stalls, explains: lostLeader | leaderless},
 	{find: slowDisks, explains: absence | silence},
 	{find: stalls, needs: facts.Leaders | facts.Stalls, is: silence, explains: absence},
 	{find: missingMembers, needs: facts.Configs | facts.Downs, explains: unanswered},
-	{find: lostQuorums, needs: facts.Leaders | facts.Downs | facts.Stalls, explains: lostLeader | leaderless | delays},
+	{find: lostQuorums, needs: facts.Leaders | facts.Breaks | facts.Downs | facts.Stalls, explains: lostLeader | leaderless | delays},
 	{find: splitVotes, needs: facts.Configs | facts.Leaders, explains: leaderless | delays},
 	{find: cuts, needs: facts.Traffic | facts.Breaks | facts.Stalls, is: lostMessages, explains: absence},
 	{find: isolatedMembers, needs: facts.Breaks | facts.Stalls, is: unanswered, explains: absence},
 	{find: ignoredCandidates, needs: facts.Leaders | facts.Stalls, is: unanswered, explains: unanswered},
 	{find: unheardFollowers, needs: facts.Leaders | facts.Stalls, is: lostMessages | unanswered, explains: unanswered | delays},
 	{find: lateHeartbeats, is: delays, explains: lostLeader | delays},
-	{find: lostLeaders, needs: facts.Leaders | facts.Breaks, is: lostLeader, explains: leaderless | delays},
+	{find: lostLeaders, needs: facts.Leaders | facts.Breaks | facts.Stalls, is: lostLeader, explains: leaderless | delays},
 	{find: searches, needs: facts.Leaders | facts.Breaks, is: leaderless, explains: delays},
 	{find: unpublished, needs: facts.Leaders, is: leaderless},
 	{find: unreachable, needs: facts.Breaks | facts.Stalls, is: unanswered},
@@ -82,6 +84,7 @@ func (h *history) applyRules() []Incident {
 	found := make([]facts.Index[view.NodeID, *Incident], len(rules))
 	for n, r := range rules {
 		for _, in := range r.find(h) {
+			in.symptoms = r.explains | r.is
 			if in.span == (facts.Span{}) {
 				in.span = facts.Span{From: in.Begin, To: cmp.Or(in.End, facts.Forever)}
 			}
@@ -149,9 +152,11 @@ func (r *rule) reaches(cause *Incident, id view.NodeID, is symptom) bool {
 // suffices reports whether a finding is long and certain enough to explain a symptom.
 func (in *Incident) suffices(other *Incident, is symptom) bool {
 	covers := other.span.From >= in.span.From-aftermath && other.span.To <= in.span.To+aftermath
-	weaker := in.Probable && !other.Probable && is&(lostMessages|silence) != 0
+	weaker := in.isWeak() && !other.isWeak() && is&(lostMessages|silence) != 0
 	return (covers || is == lostLeader) && !weaker
 }
+
+func (in *Incident) isWeak() bool { return in.Probable && !in.confirmed }
 
 func (in *Incident) isOfNetwork() bool {
 	return in.Cause == NetworkCut || in.Cause == NetworkOneWay || in.Cause == Lease

@@ -79,7 +79,8 @@ var ruleCases = map[string][]struct{ story, want string }{
 	},
 	"forcedClusters": {{led + forced, "forced-new-cluster c1"}},
 	"splitBrains": {
-		{led + forced + "a1 20 compacts 7\n c1 20 compacts 7", "split-brain c1"},
+		{led + forced + "a1 20 compacts 7\n c1 20 compacts 7", "split-brain? c1"},
+		{led + forced + "b1 10 leads 3\n a1 10 follows b1 3\n b1 20 compacts 7\n c1 20 compacts 7", "split-brain c1"},
 		{led + "a1 3 stops\n" + forced, ""},
 	},
 	"failedProcesses": {
@@ -106,12 +107,21 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{led + "b1 5 stops\n b1 6 starts", "restarted b1"},
 		{led + "b1 5 compacts 7\n b1 20 starts", "killed? b1"},
 		{"a1 0 leads 2\n a1 5 loses-stream b1 EOF", "stopped? b1"},
-		{led + "a1 5 loses-stream b1 unexpected EOF\n a1 6 probes b1 connection refused", "killed b1"},
+		{led + "a1 5 loses-stream b1 unexpected EOF\n a1 6 probes b1 connection refused", "killed? b1"},
 	},
 	"mixedClusters": {{"a1 0 request cluster ID mismatch (got dd want cc)", "mixed-clusters"}},
 	"certificates": {
-		{"a1 0 probes b1 x509: certificate signed by unknown authority", "certificates a1"},
+		{"a1 0 probes b1 x509: certificate signed by unknown authority", "certificates b1"},
+		{"a1 0 probes b1 x509: expired\n a1 1 rejected connection on peer endpoint | error=x509: expired\n b1 1 probes a1 remote error: tls: bad certificate", "certificates b1"},
 		{"a1 0 rejected connection | error=EOF", ""},
+	},
+	"wrongAddresses": {{`a1 0 added member | added-peer-id=b1 | added-peer-peer-urls=http://b:1
+		b1 5 starting an etcd server | initial-advertise-peer-urls=http://b:2
+		a1 9 probes b1 connection refused`, "wrong-settings b1"}},
+	"defragmentations": {
+		{"a1 5 finished defragmenting directory | took=4s", "slow-requests a1"},
+		{"a1 1 starting to defragment the storage backend...\n a1 5 finished defragmenting the storage backend", "slow-requests a1"},
+		{"a1 5 finished defragmenting directory | took=4ms", ""},
 	},
 	"alarms":    {{"a1 0 alarm raised | alarm=CORRUPT", "inconsistent-data"}, {"a1 0 alarm raised | alarm=NOSPACE", "no-space"}},
 	"transfers": {{led + "a1 10 a1 [term 2] starts to transfer leadership to b1\n b1 10.1 leads 3", "transferred a1"}, {led + b1Wins, ""}},
@@ -120,11 +130,12 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{led + "a1 9 a1 [term: 2] received a MsgAppResp message with higher term from c1 [term: 3]\n a1 9 loses a1 3\n a1 9 follows b1 3", ""},
 	},
 	"slowDisks":      {{"a1 5 slow fdatasync | took=2s", "slow-disk a1"}},
-	"stalls":         {{led + b1Wins + "a1 15 grants b1 3", "stalled-process a1"}, {led + b1Wins + "a1 10.9 steps-down 2", ""}},
+	"stalls":         {{led + b1Wins + "a1 15 grants b1 3", "stalled-process? a1"}, {led + b1Wins + "a1 10.9 steps-down 2", ""}},
 	"missingMembers": {{led + "a1 5 added member | added-peer-id=d1\n a1 9 compacts 7", "never-started? d1"}, {led + "a1 5 added member | added-peer-id=d1", ""}},
 	"lostQuorums": {
 		{led + "b1 5 stops\n c1 5 stops\n a1 7 steps-down 2\n a1 9 campaigns 2", "quorum-lost b1+c1"},
 		{led + "a1 9 stops\n" + b1Wins, ""},
+		{"a1 0 loses-stream b1 unexpected EOF\n a1 1 steps-down 2\n" + repeat("a1 # campaigns #\n a1 # asks b1 #\n", "3", "5", "7"), "quorum-lost? b1"},
 	},
 	"splitVotes": {
 		{led + repeat("b1 # b1 became candidate at term #\n b1 # rejects c1 #\n", "3", "4", "5"), "split-votes"},
@@ -133,7 +144,7 @@ var ruleCases = map[string][]struct{ story, want string }{
 	"cuts": {
 		{led + repeat("c1 # campaigns 2\n c1 # asks a1 #\n c1 # asks b1 #\n", "10", "12") + "a1 20 compacts 7\n b1 20 compacts 7", "network-cut? c1"},
 		{led + "c1 10 campaigns 2\n c1 10 asks b1 3\n b1 20 compacts 7", ""},
-		{led + repeat("c1 # campaigns 2\n c1 # asks a1 3\n a1 # ignores c1 2\n", "10", "12", "14"), "lease c1"},
+		{led + repeat("c1 # campaigns 2\n c1 # asks a1 3\n a1 # ignores c1 2\n", "10", "12", "14"), "lease? c1"},
 	},
 	"isolatedMembers": {
 		{"a1 5 probes b1 i/o timeout\n a1 5 probes c1 i/o timeout", "network-cut? a1"},
@@ -145,13 +156,21 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{led + repeat("c1 #"+waitingRead+"b1 #"+waitingRead, "5", "7", "9", "11"), ""},
 	},
 	"lateHeartbeats": {{led + "a1 5" + lateBeat + "700ms", "slow-disk? a1"}, {led + "a1 5" + lateBeat + "50ms", ""}},
-	"lostLeaders":    {{led + b1Wins, "unknown a1"}, {led, ""}},
-	"searches":       {{led + repeat("c1 # campaigns 2\n", "5", "7", "9"), "unknown c1"}, {led + b1Wins, ""}},
-	"unpublished":    {{"a1 7" + notPublished, "quorum-lost? a1"}, {"a1 7" + notPublished + "a1 8 follows b1 2", ""}},
-	"unreachable":    {{"a1 5 probes b1 no route to host", "unreachable b1"}},
-	"slowRequests":   {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "200ms", ""}},
-	"slowReads":      {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
-	"clocks":         {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
+	"lostLeaders": {
+		{led + b1Wins, "unknown a1"},
+		{led + b1Wins + "a1 10.9 steps-down 2", "network-cut? a1"},
+		{led + b1Wins + "a1 10.5" + lateBeat + "900ms\n a1 10.9 steps-down 2", "unknown a1"},
+		{led, ""},
+	},
+	"searches":    {{led + repeat("c1 # campaigns 2\n", "5", "7", "9"), "unknown c1"}, {led + b1Wins, ""}},
+	"unpublished": {{"a1 7" + notPublished, "quorum-lost? a1"}, {"a1 7" + notPublished + "a1 8 follows b1 2", ""}},
+	"unreachable": {
+		{"a1 5 probes b1 no route to host", "unreachable b1"},
+		{"a1 5 dropped internal Raft message since sending buffer is full | remote-peer-id=b1 | remote-peer-active=false", "unreachable b1"},
+	},
+	"slowRequests": {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "200ms", ""}},
+	"slowReads":    {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
+	"clocks":       {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
 }
 
 // summary returns incidents in the form of ruleCases.

@@ -94,7 +94,7 @@ func TestPiecesOfLogs(t *testing.T) {
 		{[]string{json + "fatal" + ts + `1Z","msg":"discovery failed","error":"error validating peerURLs {}: member count is unequal"}`}, WrongSettings, false, "its flags do not match"},
 		{[]string{stamp + "1.200000 C | etcdserver: create wal error: no space left on device"}, NoSpace, false, "its disk is full"},
 		{[]string{`Dec 17 16:37:01 host-1 etcd: rejected connection from "10.0.0.7:40124" (error "remote error: tls: bad certificate", ServerName "")`}, Certificates, false, "does not accept the certificate"},
-		{[]string{json + "warn" + ts + `1Z","msg":"rejected connection on peer endpoint","remote-addr":"10.0.0.7:40124","error":"x509: certificate has expired or is not yet valid: current time 2026-12-17T16:37:01Z is after 2026-12-16T00:00:00Z"}`}, Certificates, false, "a certificate has expired"},
+		{[]string{json + "warn" + ts + `1Z","msg":"rejected connection on peer endpoint","remote-addr":"10.0.0.7:40124","error":"x509: certificate has expired or is not yet valid: current time 2026-12-17T16:37:01Z is after 2026-12-16T00:00:00Z"}`}, Certificates, false, "the certificate of 10.0.0.7 has expired"},
 		{[]string{json + "warn" + ts + `1Z","msg":"alarm raised","alarm":"CORRUPT","from":"a1b2c3d4e5f60718"}`}, InconsistentData, false, "the alarm CORRUPT"},
 		{[]string{json + "warn" + ts + `1Z","msg":"failed to publish local member to cluster through raft","local-member-id":"a1b2c3d4e5f60718","error":"etcdserver: request timed out"}`}, QuorumLost, true, "finds no quorum"},
 		{[]string{

@@ -30,7 +30,9 @@ type state struct {
 	quorum  string
 	// probable is about the leader and the quorum.
 	probable bool
-	alarms   []activeAlarm
+	// leaderless has the members that say that they know no leader.
+	leaderless []view.NodeID
+	alarms     []activeAlarm
 }
 
 type memberState struct {
@@ -49,7 +51,7 @@ type activeAlarm struct {
 }
 
 // stateNeeds has the facts that stateAtEnd reads.
-const stateNeeds = facts.Configs | facts.Leaders | facts.Breaks | facts.Downs | facts.Alarms
+const stateNeeds = facts.Configs | facts.Leaders | facts.Breaks | facts.Barriers | facts.Downs | facts.Alarms
 
 // Ended returns the members whose processes had ended at the end of the logs.
 func Ended(e *evidence.Evidence) (ids []view.NodeID) {
@@ -123,7 +125,7 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 	case d != nil:
 		m.state, m.probable = h.stateAfter(d, o)
 	case p != nil && p.Successor != nil:
-	case o != nil && o.Back == facts.None && (p == nil || p.To < o.From): // it has not answered since its last line
+	case o != nil && h.silentSince(p, o):
 	case p == nil || p.Ending() != facts.None || p.Witness != nil: // no log has its last process
 		if h.answers(id) {
 			m.state, m.probable = running, true
@@ -138,19 +140,24 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 	return m
 }
 
+// silentSince reports whether a member has not answered since the last line of its process, which can be nil.
+func (h *history) silentSince(p *facts.Life, o *facts.Outage) bool {
+	return o.Back == facts.None && (p == nil || p.To < o.From && !h.Barred(o.Peer, o.From, o.From))
+}
+
 // stateAfter returns the state of a member whose process has ended. o is its last Outage, or nil.
 func (h *history) stateAfter(d *facts.Down, o *facts.Outage) (state string, probable bool) {
 	complaintsEnded := o != nil && o.Blind && h.End-o.To > aftermath
 	somethingListens := d.Outage != nil && d.Outage.Listens
-	if !d.Certain && complaintsEnded || somethingListens {
+	if !d.Confirmed && complaintsEnded || somethingListens {
 		return unknown, false
 	}
-	p := d.Life
-	if p == nil {
-		return down, !d.Certain
+	if !d.Stated() {
+		return down, true
 	}
+	p := d.Life
 	onlyAskedToStop := p.Stop != facts.None && p.End == facts.None && p.Witness == nil
-	return down, !d.Certain || onlyAskedToStop || h.heardLater(p)
+	return down, onlyAskedToStop || h.heardLater(p)
 }
 
 // stateIn returns the state of a process that has not ended.
@@ -158,7 +165,7 @@ func (h *history) stateIn(p *facts.Life) string {
 	switch {
 	case p.Begun && !p.Ran && p.Verbose, h.failureLine(p) != facts.None:
 		return starting
-	case p.Ran, h.First(p.Lines, evidence.PeerUnreachable, evidence.SlowDisk) != facts.None:
+	case p.Ran, h.First(p.Lines, evidence.PeerUnreachable, evidence.SlowDisk, evidence.NoLeader) != facts.None:
 		return running
 	}
 	return unknown
@@ -186,11 +193,12 @@ func (h *history) pollOf(members []memberState) poll {
 		o.states[m.id] = m
 		p := h.LifeAt(m.id, facts.Forever)
 		takesPart := m.state == running && !m.apart
-		if p == nil || !takesPart || !p.Verbose || p.Ending() != facts.None {
+		if p == nil || !takesPart || p.Ending() != facts.None {
 			continue
 		}
 		leader, line := h.LeaderOf(p, facts.Forever)
-		if line == facts.None {
+		wouldShowChange := p.Verbose || h.Is(line, evidence.NoLeader) && p.To-h.Time(line) < h.ElectionTime()
+		if line == facts.None || !wouldShowChange {
 			continue
 		}
 		o.follows[m.id] = leader
@@ -214,6 +222,10 @@ func (o *poll) mayFollow(id view.NodeID) bool {
 // their ends, and no connection between them is broken.
 func (h *history) findQuorum(s *state, config *view.Config, outages map[view.NodeID]*facts.Outage) {
 	o := h.pollOf(s.members)
+	s.leaderless = h.sorted(func(id view.NodeID) bool {
+		leader, known := o.follows[id]
+		return known && leader == 0
+	})
 	switch {
 	case config != nil && !config.Majority(o.mayFollow):
 		s.quorum = no
@@ -241,13 +253,15 @@ func (r *Report) State() (lines []*say.Text) {
 	if len(s.members) == 0 {
 		return nil
 	}
-	hedged := func(probable bool, t *say.Text) *say.Text { return (&Incident{Probable: probable}).hedged(t) }
 	cluster := map[string]*say.Text{
 		yes:     say.New("%v leads term %d with a quorum", s.leader, s.term),
 		no:      say.New("there is no leader with a quorum"),
 		unknown: say.New("the leader and the quorum are unknown"),
 	}[s.quorum]
-	lines = texts(say.New("at the end of the logs (%v): %s", s.clock(s.time), hedged(s.probable, cluster)))
+	if s.quorum == unknown && s.leaderless != nil {
+		cluster = say.New("no leader is known to %s; the logs do not show whether the others have one", say.Join(s.leaderless, ", "))
+	}
+	lines = texts(say.New("at the end of the logs (%v UTC): %s", s.clock(s.time), hedged(s.probable, cluster)))
 	var groups []*say.Text
 	for _, group := range []struct {
 		state string

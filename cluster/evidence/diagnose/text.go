@@ -185,8 +185,8 @@ func (r *Report) evidenceText(p say.Printer) string {
 	e := r.Evidence
 	var b strings.Builder
 	if n := len(e.Lines); n > 0 && e.Lines[0].Time != 0 {
-		from, to := e.Lines[0].Time, e.Lines[n-1].Time
-		b.WriteString(say.New("read: %s, from %s to %s",
+		from, to := min(e.Lines[0].Time, e.Lines[n-1].Time), max(e.Lines[0].Time, e.Lines[n-1].Time)
+		b.WriteString(say.New("read: %s, from %s to %s; all times are UTC",
 			files(r.FileCount()), time.Unix(0, from).UTC().Format(time.DateTime), time.Unix(0, to).UTC().Format(time.DateTime)).In(p) + "\n")
 	}
 	return b.String() + paragraphs(r.Notes(), p)
@@ -228,7 +228,7 @@ func (r *Report) Notes() (notes []*say.Text) {
 			notes = append(notes, say.New("The clock of %v is %v behind the others. The report corrects this.", m.ID, rounded(-d)))
 		}
 	}
-	return slices.Concat(programNotes(r.Evidence.Program), notes, say.Each(r.Problems, sayProblem), r.lineNotes())
+	return slices.Concat(programNotes(r.Evidence.Program), notes, say.Each(r.Problems, sayProblem), r.warningNotes(), r.lineNotes())
 }
 
 // sayProblem returns a problem with its place in a file.

@@ -16,8 +16,6 @@ const (
 	settling = 3 * facts.Second
 	// longQuiet is the time without a line after which a log says nothing about a process, or about a symptom that repeats.
 	longQuiet = int64(time.Minute)
-	// sameMistake is the longest pause between the lines about one wrong setting. Nothing but a person mends it.
-	sameMistake = int64(time.Hour)
 )
 
 // readRetries is the longest pause between the lines about one waiting read. etcd repeats its request twice a second.

@@ -10,59 +10,138 @@ import (
 	"raftviz/cluster/view"
 )
 
-// certificates finds connections that failed because of TLS. The error is certain evidence.
+// certificates finds connections that failed because of TLS. The error is certain evidence, and says whose certificate
+// was refused. The mistake of a client is a notice.
 func certificates(h *history) (all []Incident) {
-	failed := slices.DeleteFunc(h.All(evidence.RejectedConnection, evidence.PeerUnreachable, evidence.PeerInactive, evidence.UnknownError), func(i int) bool {
-		return !isTLS(h.Text(i).Reason) || h.Is(i, evidence.UnknownError) && h.LifeOf(i).Fatal != facts.None
-	})
-	for _, lines := range h.episodes(failed, sameMistake) {
+	for _, t := range h.TLSFaults {
+		if t.Owner == 0 && h.isEcho(t) {
+			continue
+		}
 		// One side logs the error (x509), and the other side often only "bad certificate".
-		exact := slices.IndexFunc(lines, func(i int) bool { return strings.Contains(h.Text(i).Reason, "x509: ") })
-		line := lines[max(exact, 0)]
-		in, _ := h.measured(Certificates, lines)
-		clause, explanation := tlsFault(h.Text(line).Reason)
-		in.Headline = say.New("TLS connections of %v failed from %v on: %s", in.Member, h.clock(in.Begin), clause)
-		in.Explanation, in.Because, in.weight = explanation, []Reason{h.quote(line)}, harmful
-		in.LookAt = texts(say.New("the certificates of both sides: `openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage -in FILE`. With kubeadm: `kubeadm certs check-expiration`"))
+		line := t.Lines[max(slices.IndexFunc(t.Lines, func(i int) bool { return strings.Contains(h.Text(i).Reason, "x509: ") }), 0)]
+		in, _ := h.measured(Certificates, t.Lines)
+		fault := tlsFaultOf(h.Text(line).Reason, h.refusedSide(t, line))
+		in.Member, in.weight = t.Owner, harmful
+		in.Headline = say.New("TLS connections of %v failed from %v on: %s", h.Lines[line].Member, h.clock(in.Begin), fault.clause)
+		in.Explanation, in.Because, in.LookAt = fault.explanation, []Reason{h.quote(line)}, texts(fault.lookAt)
 		if host := h.Text(line).Addresses; host != "" {
 			in.Because[0].Text = say.New("a connection from %s failed: %s", host, h.reason(line))
 		}
-		if exact >= 0 && in.status != over {
-			in.weight = lasting
-		}
-		in.affected = h.sorted(func(id view.NodeID) bool {
-			return slices.ContainsFunc(lines, func(i int) bool { return h.Lines[i].Peer == id })
-		})
-		if in.affected == nil {
-			in.span = facts.Span{From: -1, To: -1} // the certificate of a client explains nothing between members
+		switch {
+		case t.BetweenPeers && t.Owner != 0:
+			h.describePeerFault(&in, t, fault)
+		case h.isOfClient(t):
+			in.Headline = say.New("a client could not connect to %v at %v: %s", h.Lines[line].Member, h.clock(in.Begin), fault.clause)
+			in.weight = notice
+			if fault.needsRenewal && t.Length() > longQuiet {
+				in.weight = warning // a program that has worked is locked out
+			}
 		}
 		all = append(all, in)
 	}
 	return all
 }
 
-// isTLS reports whether a connection failed because of certificates or TLS.
-func isTLS(reason string) bool {
-	return strings.Contains(reason, "x509: ") || strings.Contains(reason, "tls: ")
+// isEcho reports whether the connections that a member refused are those of a member with a known fault.
+func (h *history) isEcho(t *facts.TLSFault) bool {
+	return h.Text(t.Lines[0]).Port != evidence.ClientPort && slices.ContainsFunc(h.TLSFaults, func(other *facts.TLSFault) bool {
+		reach := other.Reach(h.Facts)
+		return other.BetweenPeers && other.Owner != 0 && reach.From <= t.From && t.To <= reach.To
+	})
 }
 
-// tlsFault returns the end of the headline and the explanation for an error of a TLS connection. The explanation can be
-// nil.
-func tlsFault(reason string) (clause, explanation *say.Text) {
-	has := func(part string) bool { return strings.Contains(reason, part) }
+// isOfClient reports whether the other side of a fault was a client. Old versions do not name the port. Then a leader and
+// the lack of complaints show that the members had their connections.
+func (h *history) isOfClient(t *facts.TLSFault) bool {
+	first := t.Lines[0]
+	if t.BetweenPeers || !h.Is(first, evidence.RejectedConnection) {
+		return false
+	}
+	if h.Text(first).Port == evidence.ClientPort || strings.Contains(h.Text(first).Reason, noCertificate) {
+		return true
+	}
+	leader, _ := h.LeaderOf(h.LifeOf(first), t.To)
+	return leader != 0 && !slices.ContainsFunc(h.everyone(), func(id view.NodeID) bool { return h.BreaksTo(id, t.From, t.To+maxQuiet) != nil })
+}
+
+// refusedSide names the side whose certificate or setting was refused.
+func (h *history) refusedSide(t *facts.TLSFault, line int) *say.Text {
+	if t.Owner != 0 {
+		return say.New("%v", t.Owner)
+	}
+	if host := h.Text(line).Addresses; host != "" {
+		return say.New("%s", host)
+	}
+	return say.New("the other side")
+}
+
+func (h *history) describePeerFault(in *Incident, t *facts.TLSFault, fault tlsFault) {
+	in.Headline = say.New("TLS connections of %v failed from %v on: %s", t.Owner, h.clock(in.Begin), fault.clause)
+	in.span, in.status = t.Reach(h.Facts), unsettled
+	in.affected = h.sorted(func(id view.NodeID) bool {
+		return slices.ContainsFunc(t.Lines, func(i int) bool { return h.Lines[i].Peer == id || h.Lines[i].Member == id })
+	})
+	owner := h.LifeAt(t.Owner, t.To)
+	unpublished := h.First(h.During(owner, t.From, t.To), evidence.NotPublished)
+	if t.Back != facts.None {
+		in.End, in.status = h.Time(t.Back), over
+		if unpublished != facts.None {
+			in.Because = append(in.Because, Reason{say.New("%v found no quorum after its start, and served no clients", t.Owner), h.source(unpublished)})
+		}
+		in.Because = append(in.Because, Reason{say.New("%v had a connection to %v again at %v", h.Lines[t.Back].Member, h.Lines[t.Back].Peer, h.at(t.Back)), h.source(t.Back)})
+		return
+	}
+	in.weight = lasting
+	if h.End-t.To < aftermath {
+		in.End, in.status = 0, ongoing
+	}
+	if unpublished != facts.None && owner.Published == facts.None {
+		in.Because = append(in.Because, Reason{say.New("%v could not finish its start, so it serves no clients", t.Owner), h.source(unpublished)})
+	}
+}
+
+// tlsFault is the meaning of an error of a TLS connection.
+type tlsFault struct {
+	// clause is the end of the headline. explanation can be nil.
+	clause, explanation, lookAt *say.Text
+	// needsRenewal is set if the fault can appear without anybody's mistake.
+	needsRenewal bool
+}
+
+// noCertificate is a part of the error about a client without a certificate.
+const noCertificate = "didn't provide a certificate"
+
+// tlsFaultOf returns the meaning of an error. who is the side that was refused.
+func tlsFaultOf(reason string, who *say.Text) tlsFault {
+	has := func(parts ...string) bool {
+		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(reason, part) })
+	}
+	f := tlsFault{lookAt: say.New("the certificates of both sides: `openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage -in FILE`. With kubeadm: `kubeadm certs check-expiration`")}
 	switch {
 	case has("is before"):
-		return say.New("a certificate is not valid yet"), say.New("the clock of this host is behind, or the clock of the host that made the certificate was ahead")
+		f.clause, f.explanation = say.New("the certificate of %s is not valid yet", who), say.New("the clock of this host is behind, or the clock of the host that made the certificate was ahead")
+	case has("is after"):
+		f.clause, f.explanation = say.New("the certificate of %s has expired", who), say.New("connections are refused until the member or client has a new certificate")
+		f.needsRenewal = true
 	case has("expired"):
-		return say.New("a certificate has expired"), say.New("connections are refused until the member or client has a new certificate")
-	case has("unknown authority"):
-		return say.New("a certificate comes from an unknown authority"), say.New("the two sides have different files for --trusted-ca-file or --peer-trusted-ca-file")
-	case has("certificate is valid for"), has("SANs"), has("any of DNSNames"), has("doesn't contain any IP"):
-		return say.New("a certificate does not have the address of its host"), say.New("the subjectAltName of the certificate must have the name or IP address that is in the URL")
+		f.clause, f.explanation = say.New("the certificate of %s has expired or is not valid yet", who), say.New("the line does not say which. Compare the dates of the certificate with the clocks of both hosts")
+		f.needsRenewal = true
+	case has("unknown authority", "unknown certificate authority"):
+		f.clause, f.explanation = say.New("the certificate of %s comes from an unknown authority", who), say.New("the two sides have different files for --trusted-ca-file or --peer-trusted-ca-file")
+	case has("certificate is valid for", "SANs", "any of DNSNames", "doesn't contain any IP"):
+		f.clause, f.explanation = say.New("the certificate of %s does not have the address of its host", who), say.New("the subjectAltName of the certificate must have the name or IP address that is in the URL")
+	case has("incompatible key usage"):
+		f.clause, f.explanation = say.New("the certificate of %s is not made for this use", who), say.New("a member needs a certificate with both serverAuth and clientAuth")
 	case has("bad certificate"):
-		return say.New("the other side does not accept the certificate"), say.New("the log of the other side says why: the certificate has expired, comes from an unknown authority, or does not have the address")
-	case has("does not look like a TLS"):
-		return say.New("the other side does not use TLS"), say.New("a URL begins with http://, but the port expects https://")
+		f.clause, f.explanation = say.New("the other side does not accept the certificate of %s", who), say.New("the log of the other side says why: the certificate has expired, comes from an unknown authority, or does not have the address")
+		f.needsRenewal = true
+	case has(noCertificate, "certificate required"):
+		f.clause, f.lookAt = say.New("%s sent no certificate", who), say.New("the flags of that side: --cert and --key of etcdctl, or --peer-cert-file and --peer-key-file of a member")
+	case has("does not look like a TLS", "HTTP response to HTTPS client"):
+		f.clause, f.explanation = say.New("%s does not use TLS", who), say.New("one side uses http://, and the other one https://. The certificates are not the reason")
+		f.lookAt = say.New("the URLs of the clients, and the peer URLs in `etcdctl member list`. Members use the stored peer URLs, which only `etcdctl member update` changes")
+	default:
+		f.clause = say.New("a TLS handshake with %s failed", who)
 	}
-	return say.New("a TLS handshake failed"), nil
+	return f
 }

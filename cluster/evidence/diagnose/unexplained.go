@@ -12,13 +12,16 @@ import (
 	"raftviz/cluster/view"
 )
 
-// unexplained is an error that no rule knows. Errors that differ only in numbers count as one.
+// unexplained is an error that no rule knows, or a warning that belongs to no incident. Errors that differ only in
+// numbers count as one.
 type unexplained struct {
 	// Text and Line are those of the last one.
 	Text  string `json:"text"`
 	Count int    `json:"count"`
 	Line  string `json:"line"`
 	last  int
+	// meaning is Text in any language. It is nil for an unknown error.
+	meaning *say.Text
 }
 
 // maxQuoted is the number of the most frequent unknown errors that the report quotes, and also that of the last ones.

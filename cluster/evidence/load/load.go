@@ -167,15 +167,18 @@ func (r *reader) chooseLogs(files [][]*logs.Log, errs []error) {
 		if errs[i] != nil && !(file.optional && errors.Is(errs[i], logs.ErrNoLog)) {
 			r.inputs.skipped = append(r.inputs.skipped, errs[i])
 		}
-		if !file.optional && (len(files[i]) == 1 || !slices.ContainsFunc(files[i], hasRaft)) {
+		if !file.optional && (len(files[i]) == 1 || !slices.ContainsFunc(files[i], isOfEtcd)) {
 			for _, l := range files[i] {
-				named[l] = true
+				named[l] = l.Container == ""
 			}
 		}
 	}
 	setOrigins(r.all)
 	r.logs = r.inputs.ofOneGroup(ofMembers(r.all, named))
 }
+
+// isOfEtcd reports whether the lines or the header of a log show that it is etcd's.
+func isOfEtcd(l *logs.Log) bool { return hasRaft(l) || isEtcdContainer(l.Container) }
 
 // hasRaft reports whether a log comes from etcd or raft. Lines about panics do not prove this, because every program
 // can write them.

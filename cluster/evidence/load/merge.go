@@ -16,7 +16,7 @@ import (
 
 // evidence merges the content of all files.
 func (r *reader) evidence() (*evidence.Evidence, error) {
-	m := merger{e: &evidence.Evidence{}, names: view.Names{}, members: map[view.NodeID]*evidence.Member{}, withoutID: map[string]view.NodeID{}}
+	m := merger{e: &evidence.Evidence{}, names: view.Names{}, members: map[view.NodeID]*evidence.Member{}, withoutID: map[string]view.NodeID{}, siblings: map[string]string{}}
 	m.e.Problems = r.inputs.problems
 	m.addNames(r)
 	m.nameAfterFiles(r.logs)
@@ -37,6 +37,8 @@ type merger struct {
 	members map[view.NodeID]*evidence.Member
 	// withoutID has made-up IDs for the members whose IDs are unknown, by name.
 	withoutID map[string]view.NodeID
+	// siblings has the name of the member that wrote the logs of each origin, "" if there are several.
+	siblings map[string]string
 }
 
 func (m *merger) member(id view.NodeID) *evidence.Member {
@@ -80,6 +82,7 @@ func (m *merger) addData(all []*datadir.Content) error {
 
 // addLogs adds the logs, and finds out who wrote the lines that do not say it.
 func (m *merger) addLogs(all []*logs.Log) {
+	m.findSiblings(all)
 	for _, l := range all {
 		m.e.Files = append(m.e.Files, l.File)
 		m.e.Problems = append(m.e.Problems, l.Problems...)
@@ -118,14 +121,37 @@ func (m *merger) addLogs(all []*logs.Log) {
 	}
 }
 
-// findAuthor returns the member that wrote the lines without a member. Its name is in the log, or in the name of the
-// file.
+// findSiblings notes the member that each origin's logs name, unless they name several.
+func (m *merger) findSiblings(all []*logs.Log) {
+	for _, l := range all {
+		name := cmp.Or(m.names[l.File.Member], ownName(l))
+		if name == "" {
+			continue
+		}
+		if known, ok := m.siblings[l.Origin]; ok && known != name {
+			name = ""
+		}
+		m.siblings[l.Origin] = name
+	}
+}
+
+// ownName returns the last name that the lines of a log give their writer, "" for none.
+func ownName(l *logs.Log) string {
+	for i := range slices.Backward(l.Lines) {
+		if t := l.Lines[i].Text; t != nil && t.Name != "" {
+			return t.Name
+		}
+	}
+	return ""
+}
+
+// findAuthor returns the member that wrote the lines without a member. Its name is in the log, in another log of the
+// same origin, or in the name of the file.
 //
 // Perhaps no file has the ID of this member, because the log is only a part, or because the process ended while it
 // started. Then findAuthor makes up an ID. It returns 0 if it finds no name, and the file also has lines of known
 // members.
 func (m *merger) findAuthor(l *logs.Log) view.NodeID {
-	name := ""
 	last, seen := view.NodeID(0), map[view.NodeID]bool{}
 	for i := range l.Lines {
 		if id := l.Lines[i].Member; id != 0 && id != last {
@@ -134,10 +160,8 @@ func (m *merger) findAuthor(l *logs.Log) view.NodeID {
 			}
 			last, seen[id] = id, true
 		}
-		if t := l.Lines[i].Text; t != nil && t.Name != "" {
-			name = t.Name
-		}
 	}
+	name := cmp.Or(ownName(l), m.siblings[l.Origin])
 	if name == "" {
 		if id := m.memberInFileName(l.Origin); id != 0 {
 			return id

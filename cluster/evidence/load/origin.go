@@ -32,6 +32,14 @@ func podOf(path string) (pod, container string) {
 	return m[1] + m[3] + m[5], m[2] + m[4] + m[6]
 }
 
+// containerOf returns the container that the header or the path of a log names, "" for none.
+func containerOf(l *logs.Log) string {
+	_, container := podOf(l.File.Path)
+	return cmp.Or(l.Container, container)
+}
+
+func isEtcdContainer(name string) bool { return name == "etcd" }
+
 // stem returns the name of a file without the parts in which rotated files differ.
 func stem(name string) string {
 	return cmp.Or(address.FindString(name), name[:fileEnd.FindStringIndex(name)[0]], name)
@@ -84,8 +92,7 @@ func ofMembers(all []*logs.Log, named map[*logs.Log]bool) []*logs.Log {
 	sure, origins := map[*logs.Log]bool{}, map[string]bool{}
 	for _, l := range all {
 		hasID := l.File.Member != 0 || slices.ContainsFunc(l.Lines, func(l evidence.Line) bool { return l.Member != 0 })
-		_, container := podOf(l.File.Path)
-		if sure[l] = hasID || named[l] || l.EtcdFailed || container == "etcd" || !isOtherProgram(l) && hasRaft(l); sure[l] {
+		if sure[l] = hasID || named[l] || l.EtcdFailed || isEtcdContainer(containerOf(l)) || !isOtherProgram(l) && hasRaft(l); sure[l] {
 			origins[l.Origin] = true
 		}
 	}
@@ -96,8 +103,8 @@ func ofMembers(all []*logs.Log, named map[*logs.Log]bool) []*logs.Log {
 var otherProgram = regexp.MustCompile(`kubelet|containerd|crio|apiserver|kube-(scheduler|controller|proxy)|operator|coredns|etcd-(metrics|readyz)|etcdctl`)
 
 func isOtherProgram(l *logs.Log) bool {
-	_, container := podOf(l.File.Path)
-	return container != "" && container != "etcd" || otherProgram.MatchString(l.Host+" "+filepath.Base(l.File.Path))
+	container := containerOf(l)
+	return container != "" && !isEtcdContainer(container) || otherProgram.MatchString(l.Host+" "+filepath.Base(l.File.Path))
 }
 
 // ofOneGroup returns the logs of the Fabric channel with the most lines. Each channel has its own terms and leaders.

@@ -69,6 +69,8 @@ func (s *scanner) sample(start []byte) {
 		s.byHost = false
 	}
 	switch {
+	case hasSections(rows): // tables and traces look like wrapped lines, and each section has its own times
+		s.forward, s.back = 0, 0
 	case begun > 0 && continued+cut >= 2 && continued*10 >= begun:
 		if s.wrapped = width; short*2 >= continued { // the lines are wrapped between words, so no row is full
 			s.wrapped++

@@ -110,7 +110,7 @@ func TestTexts(t *testing.T) {
 		"removed member 8211f1d0f64f3269 from cluster cdf818194e3a8c32":                                                      {Kind: evidence.RemovedMember, Peer: peer, Text: &evidence.Text{Cluster: 0xcdf818194e3a8c32}},
 		"alarm NOSPACE raised by peer 8211f1d0f64f3269":                                                                      {Kind: evidence.AlarmRaised, Peer: peer, Text: reason("NOSPACE")},
 		"etcd.service: Main process exited, code=killed, status=9/KILL":                                                      {Kind: evidence.Exited, Text: reason("9/KILL")},
-		"added member 8211f1d0f64f3269 [http://10.0.0.2:2380] to cluster cdf818194e3a8c32 from store":                        {},
+		"added member 8211f1d0f64f3269 [http://10.0.0.2:2380] to cluster cdf818194e3a8c32 from store":                        {Detail: evidence.StoredMember, Peer: 0x8211f1d0f64f3269, Text: &evidence.Text{Addresses: "http://10.0.0.2:2380"}},
 		"dead became leader": {},
 	} {
 		e := parsedLine{text: []byte(text)}

@@ -67,12 +67,25 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	"request": func(_ *evidence.Line, b []byte) bool {
 		return containsAny(b, "lease not found", "required revision", "key not found")
 	},
-	// addresses is a list of URLs in any notation.
-	"addresses": func(l *evidence.Line, b []byte) bool {
-		urls := strings.FieldsFunc(string(b), func(r rune) bool { return strings.ContainsRune(`[]" ,`, r) })
-		text(l).Addresses = strings.Join(urls, ",")
+	// addresses and advertised are lists of URLs in any notation.
+	"addresses":  func(l *evidence.Line, b []byte) bool { text(l).Addresses = urlList(b); return true },
+	"advertised": func(l *evidence.Line, b []byte) bool { text(l).Advertised = urlList(b); return true },
+	// inner is an error before a closing parenthesis, which a cut line lacks.
+	"inner": func(l *evidence.Line, b []byte) bool {
+		text(l).Reason = string(bytes.TrimSuffix(b, []byte(")")))
 		return true
 	},
+	"port": func(l *evidence.Line, b []byte) bool {
+		text(l).Port = string(b)
+		return l.Text.Port == evidence.ClientPort || l.Text.Port == evidence.PeerPort
+	},
+	"active": func(l *evidence.Line, b []byte) bool {
+		if string(b) == "false" {
+			text(l).Reason = evidence.InactivePeer
+		}
+		return true
+	},
+	"noleader": func(_ *evidence.Line, b []byte) bool { return containsAny(b, "RAFT NO LEADER") },
 	// answer is "vote", which means MsgVoteResp in etcd 3.0 and older.
 	"answer": func(l *evidence.Line, b []byte) bool {
 		l.Message = raftpb.MsgVoteResp
@@ -93,6 +106,11 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 		text(l).Name = string(name)
 		return ok
 	},
+}
+
+// urlList returns URLs with commas between them.
+func urlList(b []byte) string {
+	return strings.Join(strings.FieldsFunc(string(b), func(r rune) bool { return strings.ContainsRune(`[]" ,`, r) }), ",")
 }
 
 func containsAny(b []byte, parts ...string) bool {

@@ -2,6 +2,7 @@ package logs
 
 import (
 	"bytes"
+	"cmp"
 	"strings"
 
 	"raftviz/cluster/evidence"
@@ -48,6 +49,10 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 	case evidence.Starting:
 		// At each start, k3s and RKE2 read a copy of the data with another etcd, which has --force-new-cluster.
 		r.temporary = bytes.HasSuffix(e.field([]byte(`"data-dir":`)), []byte("/etcd-tmp"))
+	case evidence.NoKind:
+		if f := r.log.File; e.level != levelInfo {
+			f.Harmless, f.FirstHarmless = f.Harmless+1, cmp.Or(f.FirstHarmless, f.LastNumber)
+		}
 	case evidence.Launched:
 		r.temporary = false
 	}

@@ -34,7 +34,7 @@ func (r *reader) findMembers() {
 		switch {
 		case l.Member != 0:
 			known[source] = l.Member
-		case facts.StartStage(l) > 0 && (l.Detail != evidence.SimpleTokens || i == 0 || lines[i-1].Kind != evidence.Created && lines[i-1].Kind != evidence.SwitchedConfig):
+		case facts.StartStage(l) > 0 && (l.Detail != evidence.SimpleTokens || i == 0 || !isLateInStart(&lines[i-1])):
 			delete(known, source)
 		case !mixed[source]:
 			l.Member = known[source]
@@ -64,6 +64,11 @@ func (r *reader) findMembers() {
 			lines[i].Member = only
 		}
 	}
+}
+
+// isLateInStart reports whether a starting process writes a line after it has logged its ID.
+func isLateInStart(l *evidence.Line) bool {
+	return l.Kind == evidence.Created || l.Kind == evidence.SwitchedConfig || l.Detail == evidence.StoredMember
 }
 
 // findNames finds the names of the members. When a member starts, it logs its own name, the names and addresses of the

@@ -30,6 +30,8 @@ type Log struct {
 	Origin string
 	// Host is the host, pod or container before the lines, and Group is their channel in Fabric. Only ReadAll sets them.
 	Host, Group string
+	// Container is the container that a header above the lines names, as in `minikube logs`. It is "" for none.
+	Container string
 	// EtcdFailed is set if a fatal line names a package of etcd.
 	EtcdFailed bool
 }

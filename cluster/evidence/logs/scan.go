@@ -74,6 +74,8 @@ type scanner struct {
 	writers []*writer
 	byName  map[string]*writer
 	current *writer
+	// section is the one of the current line.
+	section section
 	// programs says for the programs of a journal whether their lines are read.
 	programs map[string]bool
 	// tried is memory for isForeign.
@@ -86,7 +88,8 @@ type scanner struct {
 
 // writer has the lines of one host.
 type writer struct {
-	name string
+	name    string
+	section section
 	// inside reads the lines that Options.Keep selects, and outside reads the others.
 	inside, outside *reader
 	last            int64
@@ -112,7 +115,7 @@ func (s *scanner) scan(path string) (all []*Log, err error) {
 		return nil, noLog{say.New("%s has no line of etcd or raft", s.Name)}
 	}
 	for _, w := range s.writers {
-		if len(w.inside.log.Lines)+len(w.outside.log.Lines) > 0 {
+		if !w.isEmpty() {
 			all = append(all, s.finish(w, damage))
 		}
 	}
@@ -122,8 +125,10 @@ func (s *scanner) scan(path string) (all []*Log, err error) {
 // read reads the file up to the first error, which is io.EOF for a whole file.
 func (s *scanner) read() error {
 	start, _ := s.in.Peek(s.in.Size())
-	export := s.findExport(start)
-	if export == nil {
+	var export func() error
+	if dumpStart.Match(head(start)) {
+		s.section = betweenLogs
+	} else if export = s.findExport(start); export == nil {
 		s.sample(start)
 	}
 	direct := export == nil && s.wrapped == 0 && !s.unordered()
@@ -215,6 +220,10 @@ func (s *scanner) report(done int64) error {
 
 // take gives a line to the reader of its writer.
 func (s *scanner) take(line []byte, number int, offset int64) {
+	if next, ok := sectionOf(line); ok && s.byHost {
+		s.beginSection(next)
+		return
+	}
 	clipped := s.clipped > 0 && utf8.RuneCount(line) == s.clipped && line[len(line)-1] != '}'
 	if clipped {
 		line = append(line[:len(line):len(line)], ellipsis...)
@@ -283,11 +292,24 @@ func (s *scanner) writerOf(e *parsedLine) *writer {
 	}
 	w := s.byName[string(name)]
 	if w == nil {
-		w = &writer{name: string(name), inside: newReader(s.Name, maxLines), outside: newReader(s.Name, maxLines/100)}
+		w = &writer{name: string(name), section: s.section, inside: newReader(s.Name, maxLines), outside: newReader(s.Name, maxLines/100)}
 		s.writers, s.byName[w.name] = append(s.writers, w), w
 	}
 	return w
 }
+
+// beginSection gives the following lines new writers, because the section of a newer process can come first.
+func (s *scanner) beginSection(next section) {
+	for len(s.writers) > 0 && s.writers[len(s.writers)-1].isEmpty() && len(s.writers) < maxHosts {
+		s.writers = s.writers[:len(s.writers)-1] // a dump has very many containers
+	}
+	if len(s.writers) < maxHosts {
+		s.section, s.current = next, nil
+		clear(s.byName)
+	}
+}
+
+func (w *writer) isEmpty() bool { return len(w.inside.log.Lines)+len(w.outside.log.Lines) == 0 }
 
 func newReader(path string, maxLines int) *reader {
 	r := &reader{log: &Log{File: &evidence.File{Path: path}, Names: view.Names{}}, maxLines: maxLines, sourceIDs: map[string]int32{}}
@@ -300,6 +322,7 @@ func (s *scanner) finish(w *writer, damage error) *Log {
 	r, log := w.inside, w.inside.log
 	log.File.Content, log.File.Bytes = s.in.path, s.bytes
 	log.Host, log.Group, _ = strings.Cut(w.name, channelKey)
+	log.Host, log.Container = cmp.Or(log.Host, w.section.title), w.section.container
 	r.findMembers()
 	w.outside.findMembers()
 	log.assume(w.outside.log.File.Member)

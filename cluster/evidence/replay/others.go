@@ -116,6 +116,8 @@ func describe(l *evidence.Line) (view.EventKind, *say.Text) {
 		return view.Warned, say.New("found that it was removed from the cluster")
 	case evidence.Stopping:
 		return view.Logged, say.New("begins to stop")
+	case evidence.UpdatedMember:
+		return view.Logged, say.New("changed the peer URL of %v", l.Peer)
 	case evidence.Signal:
 		return view.Logged, say.New("received the signal %s", reason)
 	case evidence.SavedSnapshot:

@@ -11,15 +11,16 @@ type Set uint8
 
 // The kinds of facts, and the fields and methods that need them.
 const (
-	Configs Set = 1 << iota // Changes, Votes, and the configurations, Added and Removed of a History
-	Leaders                 // Leaders, Searches, LeaderOf
-	Traffic                 // Messages, SameClock
-	Breaks                  // Breaks, Outages, BreaksTo, Contact
-	Downs                   // Downs, Life.Witness
-	Stalls                  // Stalls, Absent
-	Alarms                  // Alarms
+	Configs  Set = 1 << iota // Changes, Votes, and the configurations, Added and Removed of a History
+	Leaders                  // Leaders, Searches, LeaderOf
+	Traffic                  // Messages, SameClock
+	Breaks                   // Breaks, Outages, BreaksTo, Contact
+	Barriers                 // TLSFaults, WrongAddresses, Moves, Barred
+	Downs                    // Downs, Life.Witness
+	Stalls                   // Stalls, Absent
+	Alarms                   // Alarms
 
-	Everything = Configs | Leaders | Traffic | Breaks | Downs | Stalls | Alarms
+	Everything = Configs | Leaders | Traffic | Breaks | Barriers | Downs | Stalls | Alarms
 )
 
 // detector derives one kind of facts. It reads only the lines and the kinds that it needs.
@@ -46,13 +47,18 @@ var detectors = []detector{
 		}
 		f.Outages = f.findOutages()
 	}},
-	{gives: Downs, needs: Configs | Traffic | Breaks, run: func(f *Facts) {
-		f.Downs = slices.Concat(f.endedLives(), f.unloggedEnds(), f.neverSeen())
+	{gives: Barriers, needs: Breaks, run: func(f *Facts) {
+		f.TLSFaults = f.findTLSFaults()
+		f.WrongAddresses, f.Moves = f.findAddresses()
+		f.addBarriers()
+	}},
+	{gives: Downs, needs: Configs | Traffic | Breaks | Barriers, run: func(f *Facts) {
+		f.Downs = f.checkDowns(slices.Concat(f.endedLives(), f.unloggedEnds(), f.neverSeen()))
 		for _, d := range f.Downs {
 			f.absent.Add(d.Member, d.Span, true)
 		}
 	}},
-	{gives: Stalls, needs: Configs | Leaders | Traffic | Breaks | Downs, run: func(f *Facts) {
+	{gives: Stalls, needs: Configs | Leaders | Traffic | Breaks | Barriers | Downs, run: func(f *Facts) {
 		f.Stalls = f.findStalls()
 		f.addPauses()
 	}},

@@ -107,8 +107,22 @@ func leaders(f *facts.Facts) (all []string) {
 }
 
 func TestLeaders(t *testing.T) {
+	const (
+		// This is how raft in etcd 3.2 and older reads a response with a higher term.
+		mistakes = `a1 0 leads 2
+			a1 5 a1 [term: 2] received a MsgAppResp message with higher term from c1 [term: 6]
+			a1 5 raft.node: a1 changed leader from a1 to c1 at term 6
+		`
+		winsAgain = "a1 7 campaigns 6\n a1 7 loses c1 7\n a1 7 leads 7\n"
+	)
 	table{
-		"two logs name one leader": {"a1 0 leads 2\n b1 0 follows a1 2", "a1 leads 2"},
+		"old raft names a candidate":     {mistakes + winsAgain, "a1 leads 2 until 5; a1 leads 7; a1 searches 5-7"},
+		"old raft names the leader":      {mistakes + "c1 4 leads 6", "a1 leads 2 until 4; c1 leads 6; a1 searches 5-5"},
+		"the named one sends heartbeats": {mistakes + "a1 60 compacts 7", "a1 leads 2 until 5; c1 leads 6; a1 searches 5-5"},
+		"its own log denies it":          {"a1 5 follows c1 6\n c1 1 c1 became candidate at term 6\n c1 3 c1 became candidate at term 7", "a1 searches 5-5"},
+		"its own log ends too early":     {"a1 5 follows c1 6\n c1 1 c1 became candidate at term 6", "c1 leads 6"},
+		"its own log begins too late":    {"a1 5 follows c1 6\n c1 7 c1 became follower at term 6\n c1 9 c1 became follower at term 7", "c1 leads 6"},
+		"two logs name one leader":       {"a1 0 leads 2\n b1 0 follows a1 2", "a1 leads 2"},
 		"the first timeout is the end": {
 			"b1 0 follows a1 2\n b1 5 campaigns 2\n b1 5 loses a1 3\n b1 6 leads 3", "a1 leads 2 until 5; b1 leads 3; b1 searches 5-6"},
 		"a member is alone with its timeout": {
@@ -140,20 +154,23 @@ func TestBreaks(t *testing.T) {
 
 func downs(f *facts.Facts) (all []string) {
 	for _, d := range f.Downs {
-		all = append(all, fmt.Sprintf("%x %s", uint64(d.Member), span(d.Span))+mark(d.Certain, "certain"))
+		all = append(all, fmt.Sprintf("%x %s", uint64(d.Member), span(d.Span))+mark(d.Stated(), "stated"))
 	}
 	return all
 }
 
 func TestDowns(t *testing.T) {
 	table{
-		"its own lines":           {"a1 0 starts\n a1 5 stops\n a1 9 starts", "a1 5-9 certain"},
-		"a log that only ends":    {"a1 0 starts\n b1 9 campaigns 2", ""},
-		"another member sees it":  {"a1 0 starts\n b1 5 loses-stream a1 unexpected EOF", "a1 5-"},
-		"a member without a log":  {"b1 5 probes a1 connection refused", "a1 5-"},
-		"a timeout shows no end":  {"b1 5 probes a1 i/o timeout", ""},
-		"the next log is missing": {"a1 0 starts\n a1 5 stops\n b1 5 loses-stream a1 EOF\n b1 9 connects a1", "a1 5-9 certain"},
-		"added and never seen":    {"a1 0 starts\n a1 5 added member | added-peer-id=d1", "d1 5-"},
+		"its own lines":            {"a1 0 starts\n a1 5 stops\n a1 9 starts", "a1 5-9 stated"},
+		"a log that only ends":     {"a1 0 starts\n b1 9 campaigns 2", ""},
+		"another member sees it":   {"a1 0 starts\n b1 5 loses-stream a1 unexpected EOF", "a1 5-"},
+		"a member without a log":   {"b1 5 probes a1 connection refused", "a1 5-"},
+		"a timeout shows no end":   {"b1 5 probes a1 i/o timeout", ""},
+		"the next log is missing":  {"a1 0 starts\n a1 5 stops\n b1 5 loses-stream a1 EOF\n b1 9 connects a1", "a1 5-9 stated"},
+		"it writes later lines":    {"a1 0 starts\n a1 5 stops\n a1 60 slow fdatasync | took=2s", "a1 5-60 stated"},
+		"its stream stays open":    {"a1 0 starts\n b1 0 connects a1\n b1 9 probes a1 connection refused", ""},
+		"an embedded server stops": {"a1 0 starts\n a1 5 skipped leadership transfer for single voting member cluster", "a1 5- stated"},
+		"added and never seen":     {"a1 0 starts\n a1 5 added member | added-peer-id=d1", "d1 5-"},
 	}.run(t, facts.Downs, downs)
 }
 
@@ -182,6 +199,36 @@ func TestStalls(t *testing.T) {
 	}.run(t, facts.Stalls, stalls)
 }
 
+func barriers(f *facts.Facts) (all []string) {
+	for _, t := range f.TLSFaults {
+		all = append(all, fmt.Sprintf("TLS of %x", uint64(t.Owner))+mark(t.Back != facts.None, "back"))
+	}
+	for _, w := range f.WrongAddresses {
+		all = append(all, fmt.Sprintf("address of %x %s", uint64(w.Life.Member), span(w.Span)))
+	}
+	return all
+}
+
+func TestBarriers(t *testing.T) {
+	const (
+		expired = " x509: certificate has expired\n"
+		moved   = `a1 0 added member | added-peer-id=b1 | added-peer-peer-urls=http://b:1
+			b1 5 starting an etcd server | initial-advertise-peer-urls=http://b:2
+		`
+		refused = "a1 9 probes b1 connection refused\n"
+	)
+	table{
+		"the peer's certificate":     {"a1 0 probes b1" + expired, "TLS of b1"},
+		"its own certificate":        {"a1 0 probes b1 remote error: tls: bad certificate", "TLS of a1"},
+		"an unknown host":            {"a1 0 rejected connection | error=" + expired, "TLS of 0"},
+		"a stale probe after a mend": {"a1 0 probes b1" + expired + "a1 4 connects b1\n a1 5 probes b1" + expired, "TLS of b1 back"},
+		"a new flag":                 {moved + refused, "address of b1 5-"},
+		"a new flag without effect":  {moved, ""},
+		"reached at the stored URL":  {moved + "a1 8 loses-stream b1 i/o timeout\n" + refused, ""},
+		"the cluster learns the URL": {moved + refused + "a1 20 updated member | updated-remote-peer-id=b1 | updated-remote-peer-urls=http://b:2", "address of b1 5-20"},
+	}.run(t, facts.Barriers, barriers)
+}
+
 func alarms(f *facts.Facts) (all []string) {
 	for _, a := range f.Alarms {
 		all = append(all, a.Name+mark(a.Disarmed != facts.None, "disarmed"))
@@ -208,7 +255,7 @@ func TestDetectorsReadOnlyWhatTheyNeed(t *testing.T) {
 		e := read(t, dir)
 		all := facts.Of(e)
 		for kind, describe := range map[facts.Set]func(*facts.Facts) []string{
-			facts.Configs: configs, facts.Leaders: leaders, facts.Breaks: outages, facts.Downs: downs, facts.Stalls: stalls, facts.Alarms: alarms,
+			facts.Configs: configs, facts.Leaders: leaders, facts.Breaks: outages, facts.Barriers: barriers, facts.Downs: downs, facts.Stalls: stalls, facts.Alarms: alarms,
 		} {
 			if got, want := fmt.Sprint(describe(facts.Only(e, kind))), fmt.Sprint(describe(all)); got != want {
 				t.Errorf("%s: got %s, but with all facts %s", dir, got, want)

@@ -17,9 +17,12 @@ type Down struct {
 	// member was added, and nobody ever had a connection to it.
 	Life   *Life
 	Outage *Outage
-	// Certain is set if the member's own log, or its log and another one, prove the end of the process.
-	Certain bool
+	// Confirmed is set if the member's own log shows the end of the process, alone or together with another one.
+	Confirmed bool
 }
+
+// Stated reports whether a line of the process itself, or systemd's, says that it ends.
+func (d *Down) Stated() bool { return d.Life != nil && d.Life.Ending() != None }
 
 // endedLives returns the time after each process whose end the logs show.
 func (f *Facts) endedLives() (all []*Down) {
@@ -33,7 +36,7 @@ func (f *Facts) endedLives() (all []*Down) {
 
 // downAfter returns the time from the end of a process to the next one. It is nil if nothing shows an end.
 func (f *Facts) downAfter(p *Life) *Down {
-	d := &Down{Span: Span{p.To, Forever}, Member: p.Member, Life: p, Line: p.Ending(), Certain: true}
+	d := &Down{Span: Span{p.To, Forever}, Member: p.Member, Life: p, Line: p.Ending(), Confirmed: true}
 	if d.Line != None {
 		d.From = f.Time(d.Line)
 	}
@@ -47,7 +50,7 @@ func (f *Facts) downAfter(p *Life) *Down {
 	case d.Line != None:
 	case w != nil:
 		d.Line, d.From = w.Line, min(f.Time(w.Line), d.To)
-		d.Certain = f.SameClock(w.Member, p.Member) && (next != nil || refused)
+		d.Confirmed = f.SameClock(w.Member, p.Member) && (next != nil || refused)
 	case next != nil:
 		d.Line, d.From = next.Lines[0], d.To // the time of the end is unknown
 	default:
@@ -68,7 +71,7 @@ func (f *Facts) witnessOf(d *Down, restarted bool) (best *Break, refused bool) {
 		if restarted { // a connection that worked again before the next start does not show the end
 			lasts = b.Back == None || b.To >= d.To-Moment
 		}
-		if b.How < Refused || !inTime || !lasts {
+		if !f.showsEnd(b) || !inTime || !lasts {
 			continue
 		}
 		refused = refused || b.WasRefused
@@ -79,13 +82,19 @@ func (f *Facts) witnessOf(d *Down, restarted bool) (best *Break, refused bool) {
 	return best, refused
 }
 
+// showsEnd reports whether a break can mean that the process of its peer has ended. The end of a process breaks its
+// streams. So refused connections mean something else while a stream stays open, or while the peer has a wrong address.
+func (f *Facts) showsEnd(b *Break) bool {
+	return b.How >= Refused && (b.Stream || !b.Open && !f.Barred(b.Peer, b.From, b.From))
+}
+
 // endWithoutLog ends a Down if the others heard from a later process, whose log is missing.
 func (f *Facts) endWithoutLog(d *Down) {
 	p, last := d.Life, f.Contact(d.Member)
 	heardLater := last != None && f.Time(last) > p.To+Shutdown && f.SameClock(f.Lines[last].Member, p.Member)
 	switch {
 	case p.Witness != nil && p.Witness.Back != None:
-		d.To, d.Certain = p.Witness.To, p.Ending() != None
+		d.To, d.Confirmed = p.Witness.To, p.Ending() != None
 	case p.Witness == nil && heardLater:
 		d.To = f.Time(last)
 	}
@@ -95,7 +104,7 @@ func (f *Facts) endWithoutLog(d *Down) {
 func (f *Facts) unloggedEnds() (all []*Down) {
 	for _, o := range f.Outages {
 		p := f.LifeAt(o.Peer, o.From)
-		noProcess := o.How >= Refused && (o.WasRefused || o.How == Closed || f.startsDuring(o))
+		noProcess := f.showsEnd(&o.Break) && (o.WasRefused || o.How == Closed || f.startsDuring(o))
 		if !noProcess || p != nil && !p.replacedBefore(o.From) {
 			continue
 		}
@@ -134,5 +143,5 @@ func (f *Facts) neverSeen() (all []*Down) {
 
 // Absent reports whether a member was down, stood still or waited for its disk at some time between two times.
 func (f *Facts) Absent(id view.NodeID, from, to int64) bool {
-	return f.absent.During(id, from, to) != nil
+	return f.absent.Has(id, from, to)
 }

@@ -43,17 +43,24 @@ type Facts struct {
 	Outages   []*Outage
 	Downs     []*Down
 	Stalls    []*Stall
+	// TLSFaults and WrongAddresses are the settings that kept members apart. Moves has a line for each change of a peer URL.
+	TLSFaults      []*TLSFault
+	WrongAddresses []*WrongAddress
+	Moves          []int
 
 	// timeoutKnown is set unless Timeout is only the default of etcd.
 	timeoutKnown bool
 
-	times   []int64
-	lifeOf  []*Life
-	byKind  [math.MaxUint8][]int
-	lives   map[view.NodeID][]*Life
-	breaks  Index[view.NodeID, *Break] // by Peer
-	absent  Index[view.NodeID, bool]
-	contact map[view.NodeID]int
+	times  []int64
+	lifeOf []*Life
+	byKind [math.MaxUint8][]int
+	lives  map[view.NodeID][]*Life
+	breaks Index[view.NodeID, *Break] // by Peer
+	absent Index[view.NodeID, bool]
+	barred Index[view.NodeID, bool]
+	// withdrawn has the lines that name a member as the leader which did not lead.
+	withdrawn map[int]bool
+	contact   map[view.NodeID]int
 	// clock has the same value for members whose clocks are known to agree.
 	clock map[view.NodeID]view.NodeID
 }

@@ -18,7 +18,7 @@ func TestIndexFindsExactlyTheOverlappingSpans(t *testing.T) {
 		all = append(all, s)
 		at := random.Int64N(320)
 		want := slices.DeleteFunc(slices.Clone(all), func(s Span) bool { return s.To < at || s.From > at+3 })
-		if got := index.During(true, at, at+3); !slices.Equal(got, want) {
+		if got := index.During(true, at, at+3); !slices.Equal(got, want) || index.Has(true, at, at+3) != (len(want) > 0) {
 			t.Fatalf("at %d: got %v, want %v", at, got, want)
 		}
 	}

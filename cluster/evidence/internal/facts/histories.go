@@ -164,6 +164,8 @@ func (f *Facts) asked(election int) *view.Config {
 			c.Voters = append(c.Voters, f.Lines[i].Peer)
 		case len(c.Voters) > 1 && f.Lines[i].Kind <= evidence.SteppedDown && f.Lines[i].Kind != evidence.NoKind:
 			return c
+		case len(c.Voters) > 1 && f.Time(i)-f.Latest(election) > sameStep:
+			return c
 		case f.Is(i, evidence.StartedElection):
 			return nil
 		}

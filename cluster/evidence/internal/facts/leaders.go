@@ -33,6 +33,8 @@ type Search struct {
 	Line, Found int
 	// Elections are the lines with which it started elections.
 	Elections []int
+	// Refusal is the last line about a request that failed for lack of a leader, or None.
+	Refusal int
 }
 
 // LeaderOf returns the leader that a process knew at a time, 0 for none or unknown. line is the line that says it.
@@ -49,6 +51,9 @@ func (f *Facts) LeaderOf(p *Life, t int64) (leader view.NodeID, line int) {
 }
 
 func (f *Facts) newLeader(line int) view.NodeID {
+	if f.withdrawn[line] {
+		return 0
+	}
 	switch l := &f.Lines[line]; l.Kind {
 	case evidence.BecameLeader:
 		return l.Member
@@ -77,6 +82,7 @@ type leaderFinder struct {
 	searches []*Search
 	byTerm   map[termOf]*Leadership
 	beliefs  map[*Life]*belief
+	terms    *terms
 }
 
 type termOf struct {
@@ -92,11 +98,14 @@ type belief struct {
 	search  *Search
 	// doubt is the last line since then that can make it give up the leader, or None.
 	doubt int
+	// mistaken is the member that it takes for the leader by mistake, 0 for none.
+	mistaken view.NodeID
 }
 
 // findLeaders returns the leaderships and the searches in the order of their first lines.
 func (f *Facts) findLeaders() ([]*Leadership, []*Search) {
-	x := leaderFinder{Facts: f, byTerm: map[termOf]*Leadership{}, beliefs: map[*Life]*belief{}}
+	x := leaderFinder{Facts: f, byTerm: map[termOf]*Leadership{}, beliefs: map[*Life]*belief{}, terms: f.readTerms()}
+	f.withdrawn = f.checkLeaders(x.terms)
 	for _, p := range f.Lives {
 		x.beliefs[p] = &belief{doubt: None}
 	}
@@ -125,16 +134,21 @@ func (x *leaderFinder) read(line int) {
 	}
 	leader := x.newLeader(line)
 	if leader == 0 && !p.EndsAt(line) && (b.search == nil || x.Is(line, evidence.SteppedDown)) {
-		b.search = &Search{Span: Span{x.Time(line), x.Time(line)}, Life: p, Lost: b.follows, Line: line, Found: None}
+		b.search = &Search{Span: Span{x.Time(line), x.Time(line)}, Life: p, Lost: b.follows, Line: line, Found: None, Refusal: None}
 		x.searches = append(x.searches, b.search)
 	}
 	if former := x.formerLeader(line); former != 0 {
 		x.lose(b, former, line)
 	}
+	if x.withdrawn[line] {
+		b.mistaken = x.Lines[line].Peer
+	}
 	if s := b.search; s != nil && !p.EndsAt(line) {
 		s.To = x.Time(line)
 		if x.Is(line, evidence.StartedElection) {
 			s.Elections = append(s.Elections, line)
+		} else if x.Is(line, evidence.NoLeader, evidence.DroppedProposal) {
+			s.Refusal = line
 		}
 	}
 	if leader != 0 {
@@ -152,6 +166,10 @@ func (x *leaderFinder) lose(b *belief, former view.NodeID, line int) {
 		why = b.doubt
 	}
 	known := b.follows != nil && b.follows.Leader == former
+	if former == b.mistaken || !known && x.terms.neverLed(termOf{x.LifeOf(line).History, former, x.termLeft(why)}) {
+		b.mistaken = 0
+		return
+	}
 	if !known || x.Is(line, evidence.SteppedDown) && b.follows.Resigned != None { // the log lacks the election
 		b.follows = x.leadership(former, x.termLeft(why), why)
 	}

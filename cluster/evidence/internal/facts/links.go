@@ -34,6 +34,10 @@ type Break struct {
 	WasRefused, Stream bool
 	// Listens is set if something accepted a new connection, such as a proxy or a member of another cluster.
 	Listens bool
+	// Open is set if a stream with the peer was open when the break began.
+	Open bool
+	// Inactive is set if messages were dropped, because the peer had had no connection for long.
+	Inactive bool
 	// Blind is set if the log has only warnings, and so cannot show that the connection works again.
 	Blind bool
 }
@@ -43,7 +47,7 @@ func (b *Break) Lasting() bool {
 	if b.Length() > Moment {
 		return true
 	}
-	harmless := (b.How == Closed || b.How == Unanswered) && !b.WasRefused
+	harmless := (b.How == Closed || b.How == Unanswered) && !b.WasRefused && !b.Inactive
 	mayBeBack := b.Back != None || b.Blind && harmless
 	return !mayBeBack
 }
@@ -113,15 +117,20 @@ type breakFinder struct {
 	// open has the breaks that have not ended, and established the time of the newest stream.
 	open        map[Link]*Break
 	established map[Link]int64
+	// streams has the line of the newest stream, until one is lost.
+	streams map[Link]int
 }
 
 // findBreaks returns the breaks in the order of their first lines.
 func (f *Facts) findBreaks() []*Break {
-	x := breakFinder{Facts: f, open: map[Link]*Break{}, established: map[Link]int64{}}
+	x := breakFinder{Facts: f, open: map[Link]*Break{}, established: map[Link]int64{}, streams: map[Link]int{}}
 	for i := range f.Lines {
 		link := Link{f.Lines[i].Member, f.Lines[i].Peer}
 		if b := x.open[link]; b != nil && f.showsListener(b, i) {
 			b.Listens = true
+		}
+		if f.Is(i, evidence.StreamLost) {
+			delete(x.streams, link)
 		}
 		if f.isContact(i) {
 			x.addContact(link, i)
@@ -145,7 +154,7 @@ func (f *Facts) showsListener(b *Break, line int) bool {
 func (x *breakFinder) addContact(link Link, line int) {
 	isStream := x.Is(line, evidence.StreamEstablished)
 	if isStream {
-		x.established[link] = x.Time(line)
+		x.established[link], x.streams[link] = x.Time(line), line
 	}
 	b := x.open[link]
 	if b == nil || b.Stream && !isStream {
@@ -166,12 +175,15 @@ func (x *breakFinder) addComplaint(link Link, line int) {
 			return
 		}
 		b = &Break{Span: Span{t, t}, Link: link, First: line, Line: line, Back: None, Blind: !x.LifeOf(line).Verbose}
+		stream, ok := x.streams[link]
+		b.Open = ok && x.LifeOf(stream) == x.LifeOf(line)
 		x.open[link], x.found = b, append(x.found, b)
 	}
 	if how := x.how(line); how > b.How && b.How != Closed {
 		b.How, b.Line = how, line
 	}
 	b.To = t
+	b.Inactive = b.Inactive || x.Text(line).Reason == evidence.InactivePeer
 	b.Stream = b.Stream || x.Is(line, evidence.StreamLost)
 	b.WasRefused = b.WasRefused || strings.Contains(x.Text(line).Reason, "refused")
 }

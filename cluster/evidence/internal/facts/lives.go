@@ -197,7 +197,7 @@ func (f *Facts) addToLife(p *Life, i int) {
 		if f.Text(i).Cluster != 0 {
 			once(&p.Published)
 		}
-	case evidence.Signal, evidence.Stopping:
+	case evidence.Signal, evidence.Stopping, evidence.ServerStops:
 		once(&p.Stop)
 	case evidence.SelfRemoved:
 		once(&p.Removed)

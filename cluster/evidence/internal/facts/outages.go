@@ -26,7 +26,7 @@ func (f *Facts) isSerious(b *Break) bool {
 	if b.How == Aborted && b.WasRefused {
 		return true
 	}
-	isHiccup := b.How == Unanswered && !b.Stream && b.Length() <= Moment
+	isHiccup := b.How == Unanswered && !b.Stream && !b.Inactive && b.Length() <= Moment
 	return b.Lasting() && !isHiccup && !f.awaitsStart(b)
 }
 
@@ -47,6 +47,7 @@ func (f *Facts) outageOf(group []*Break) *Outage {
 			o.How, o.Line, o.Member = b.How, b.Line, b.Member
 		}
 		o.Listens, o.WasRefused = o.Listens || b.Listens, o.WasRefused || b.WasRefused
+		o.Open, o.Inactive = o.Open && b.Open && !b.Stream, o.Inactive || b.Inactive
 		o.To, o.Back = max(o.To, b.To), max(o.Back, b.Back)
 	}
 	stillBroken := func(b *Break) bool {

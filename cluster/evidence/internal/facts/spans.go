@@ -34,6 +34,27 @@ func (x *Index[K, V]) Add(key K, s Span, value V) {
 
 // During returns the values of a key whose spans overlap a time, the earliest one first.
 func (x *Index[K, V]) During(key K, from, to int64) []V {
+	return overlapping(nil, x.tree(key), Span{from, to})
+}
+
+// Has reports whether a span of a key overlaps a time.
+func (x *Index[K, V]) Has(key K, from, to int64) bool {
+	for tree := x.tree(key); len(tree) > 0; {
+		mid := len(tree) / 2
+		left := tree[:mid]
+		switch {
+		case tree[mid].From <= to && tree[mid].To >= from:
+			return true
+		case len(left) > 0 && left[len(left)/2].reach >= from: // if none of these overlaps, the others begin too late as well
+			tree = left
+		default:
+			tree = tree[mid+1:]
+		}
+	}
+	return false
+}
+
+func (x *Index[K, V]) tree(key K) []indexed[V] {
 	if !x.sorted {
 		for _, list := range x.lists {
 			slices.SortStableFunc(list, func(a, b indexed[V]) int { return cmp.Compare(a.From, b.From) })
@@ -41,7 +62,7 @@ func (x *Index[K, V]) During(key K, from, to int64) []V {
 		}
 		x.sorted = true
 	}
-	return overlapping(nil, x.lists[key], Span{from, to})
+	return x.lists[key]
 }
 
 func setReach[V any](tree []indexed[V]) int64 {

@@ -14,8 +14,8 @@ type Stall struct {
 	Since, Woke int
 	// Late is a request for a vote that the process read only when it woke, nil for none.
 	Late *Request
-	// Certain is set if Late exists, and the silence was too long for raft's timers.
-	Certain bool
+	// Confirmed is set if Late exists, and the silence was too long for raft's timers.
+	Confirmed bool
 	// lost is the line about the lost leader whose election the process missed, if it missed one.
 	lost int
 }
@@ -25,7 +25,7 @@ func (f *Facts) findStalls() (all []*Stall) {
 	byWake := map[int]*Stall{}
 	for _, s := range f.missedElections() {
 		if first := byWake[s.Woke]; first != nil { // one stall can last for several elections
-			first.From, first.Certain = min(first.From, f.Time(s.lost)), first.Certain || s.Certain
+			first.From, first.Confirmed = min(first.From, f.Time(s.lost)), first.Confirmed || s.Confirmed
 		} else {
 			byWake[s.Woke], all = s, append(all, s)
 		}
@@ -42,7 +42,7 @@ func (f *Facts) findStalls() (all []*Stall) {
 		}
 	}
 	for _, s := range all {
-		s.Certain = s.Certain && s.Late != nil && f.timeoutKnown
+		s.Confirmed = s.Confirmed && s.Late != nil && f.timeoutKnown
 	}
 	return all
 }
@@ -98,7 +98,7 @@ func (f *Facts) missedElection(r *Leadership, p *Life) *Stall {
 	s := f.silence(p, lost, since, max(least, jitter))
 	if s != nil {
 		s.From, s.lost = min(s.From, lost), r.Lost
-		s.Certain = s.To-f.Latest(since) > limit && f.SameClock(p.Member, f.Lines[since].Member)
+		s.Confirmed = s.To-f.Latest(since) > limit && f.SameClock(p.Member, f.Lines[since].Member)
 	}
 	return s
 }
@@ -147,7 +147,7 @@ func (f *Facts) missedComplaints() (all []*Stall) {
 func (f *Facts) looksLikeStall(b *Break) bool {
 	closedAtOnce := b.How > TimedOut && f.Time(b.Line) <= b.From+Moment
 	waited := b.Lasting() && (b.Length() > 0 || b.How == TimedOut)
-	if closedAtOnce || !waited {
+	if closedAtOnce || !waited || f.Barred(b.Peer, b.From, b.To) || f.Barred(b.Member, b.From, b.To) {
 		return false
 	}
 	// The member that complains can be hard to reach itself.
