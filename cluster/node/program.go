@@ -44,8 +44,8 @@ func (n *Node) runProgram() (stages []view.Stage, err error) {
 		}
 		return stages, err
 	}
-	if needed := n.cfg.Code.Raft(); n.cfg.Version < needed {
-		return nil, say.Errorf("%w a loop that imports go.etcd.io/raft/v3 on raft %s; begin with: cluster raft=%s", program.ErrUnsupported, n.cfg.Version.String(), needed.String())
+	if err := n.cfg.Code.RunsOn(n.cfg.Version); err != nil {
+		return nil, err
 	}
 	if n.process == nil {
 		n.process = n.cfg.Code.StartWith(n.cfg.Seed)

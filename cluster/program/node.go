@@ -86,9 +86,12 @@ func (r *Process) saveWAL(hs raftpb.HardState, es []raftpb.Entry) {
 func (r *Process) send(ms []raftpb.Message) {
 	r.enter(view.Send)
 	for _, m := range ms {
+		if m.To == raft.None && m.From != raft.None { // etcd marks a message so that rafthttp drops it
+			continue
+		}
 		at := -1 // of equal messages, the first one that is not sent
 		for i := range r.ready.Messages {
-			if x := &r.ready.Messages[i]; (at < 0 || r.sent[at]) && x.To == m.To && x.Index == m.Index && equal(x, &m) {
+			if x := &r.ready.Messages[i]; (at < 0 || r.sent[at]) && isSameMessage(x, m) {
 				at = i
 			}
 		}
@@ -100,6 +103,13 @@ func (r *Process) send(ms []raftpb.Message) {
 		r.sent[at], c.Messages = true, append(c.Messages, at)
 		slices.Sort(c.Messages) // so that a loop over a map gives the same run each time
 	}
+}
+
+// isSameMessage reports whether a loop's message is one of raft. raftexample puts the current ConfState into a MsgSnap. The
+// node does that itself, so it does not matter here.
+func isSameMessage(ofRaft *raftpb.Message, m raftpb.Message) bool {
+	m.Snapshot.Metadata.ConfState = ofRaft.Snapshot.Metadata.ConfState
+	return ofRaft.To == m.To && ofRaft.Index == m.Index && equal(ofRaft, &m)
 }
 
 // begin is called first in each call of the loop. A node works on one Ready at a time, so only messages may be late.

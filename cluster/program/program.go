@@ -33,6 +33,14 @@ type Program struct {
 // Raft returns the oldest version of raft on which the loop runs: 3.7 if it imports go.etcd.io/raft/v3.
 func (p *Program) Raft() view.RaftVersion { return p.version }
 
+// RunsOn returns an error if the loop cannot run on a version of raft.
+func (p *Program) RunsOn(version view.RaftVersion) error {
+	if version >= p.version {
+		return nil
+	}
+	return say.Errorf("%w a loop that imports go.etcd.io/raft/v3 on raft %s; begin with: cluster raft=%s", ErrUnsupported, version.String(), p.version.String())
+}
+
 // schedules is the number of delays of a goroutine. It runs at once, or before one of the next eight calls of the loop, or
 // when the loop waits for the next Ready.
 const schedules = 10

@@ -306,6 +306,14 @@ func (m *member) checkAppended(index uint64) {
 	}
 }
 
+// mustSend reports whether a message of the Ready is needed. Of several MsgAppResp, only the last one is: etcd drops the
+// others (processMessages in server/etcdserver/raft.go).
+func (w *work) mustSend(x *view.Message) bool {
+	isResponse := func(x *view.Message) bool { return x.Type == raftpb.MsgAppResp }
+	later := w.rd.Messages[slices.Index(w.rd.Messages, x)+1:]
+	return !isResponse(x) || !slices.ContainsFunc(later, isResponse)
+}
+
 // finished checks that a node of raftviz has left nothing undone when it waits for the next Ready.
 func (m *member) finished() {
 	if m.rd == nil {
@@ -314,8 +322,8 @@ func (m *member) finished() {
 	if !m.advanced {
 		m.breach(rule.AdvanceEach, say.New("it did not call Advance"))
 	}
-	if len(m.unsent) > 0 {
-		m.breach(rule.SendAll, say.New("it did not send the %v to %v", m.unsent[0].Type, m.unsent[0].To))
+	if i := slices.IndexFunc(m.unsent, m.mustSend); i >= 0 {
+		m.breach(rule.SendAll, say.New("it did not send the %v to %v", m.unsent[i].Type, m.unsent[i].To))
 	}
 	if es := m.rd.CommittedEntries; len(es) > 0 && es[len(es)-1].Index > m.applied {
 		m.breach(rule.ApplyInOrder, say.New("it did not apply the committed index %d", m.applied+1))
