@@ -19,6 +19,15 @@ type Program struct {
 	// Checked are the obligations that were checked on at least one member. Unchecked says what was not, and why.
 	Checked   []rule.Obligation
 	Unchecked []*say.Text
+	// Groups has all raft groups in the files. The other fields are about one of them: the first with a finding, or else the first.
+	Groups []Group
+}
+
+// Group is a raft group: members that share a log.
+type Group struct {
+	// Files has the name of a file for each member.
+	Files    []string
+	Findings int
 }
 
 // Finding is either a breach of the Ready contract or a violation of a safety property.
@@ -32,4 +41,6 @@ type Finding struct {
 	Sources []view.Source
 	// Detail says more about it, nil for nothing.
 	Detail *say.Text
+	// Cause is the mistake that has led to a Violation, and Fix says what to do. They are nil if it is unknown.
+	Cause, Fix *say.Text
 }

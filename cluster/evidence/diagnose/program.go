@@ -36,6 +36,10 @@ func programIncidents(p *evidence.Program) []Incident {
 		}
 		if v := f.Violation; v != nil {
 			in.Cause, in.involved, in.Headline = Cause(v.Property.String()), v.Nodes, say.New("%s", v)
+			if f.Cause != nil {
+				in.Headline, in.Fix = say.New("%s, so %s", f.Cause, v), texts(f.Fix)
+				in.Explanation = say.New("each member writes one entry for each peer at its first start, and commits them without asking the others. So their logs begin differently, and raft does not notice it")
+			}
 			return in
 		}
 		b := *f.Breach
@@ -59,8 +63,20 @@ func programNotes(p *evidence.Program) []*say.Text {
 		return nil
 	}
 	checked := append(say.Each(p.Checked, func(o contract.Obligation) any { return o }), say.New("the safety of elections and logs"))
-	return slices.Concat(p.Members, texts(say.New("checked: %s", say.Join(checked, ", "))),
+	return slices.Concat(groupNotes(p.Groups), p.Members, texts(say.New("checked: %s", say.Join(checked, ", "))),
 		say.Each(p.Unchecked, func(t *say.Text) *say.Text { return say.New("not checked: %s", t) }))
+}
+
+// groupNotes lists the raft groups, if there are several.
+func groupNotes(groups []evidence.Group) []*say.Text {
+	if len(groups) < 2 {
+		return nil
+	}
+	notes := texts(say.New("The files have %d raft groups, and each was checked alone. The report shows the first one with a finding, or else the first one:", len(groups)))
+	for _, g := range groups {
+		notes = append(notes, say.New("%s: findings: %d", say.Join(g.Files, ", "), g.Findings))
+	}
+	return notes
 }
 
 // Failed reports whether there is an incident that is known not to be planned. With recordings, only findings and panics
@@ -76,6 +92,12 @@ type jsonRecording struct {
 	Findings  []jsonFinding `json:"findings"`
 	Checked   []string      `json:"checked"`
 	Unchecked []string      `json:"unchecked"`
+	Groups    []jsonGroup   `json:"groups"`
+}
+
+type jsonGroup struct {
+	Files    []string `json:"files"`
+	Findings int      `json:"findings"`
 }
 
 type jsonFinding struct {
@@ -93,6 +115,7 @@ func (r *Report) recordingJSON(in say.Printer) *jsonRecording {
 	out := &jsonRecording{
 		p.Readies, make([]jsonFinding, len(p.Findings)), say.Each(p.Checked, contract.Obligation.String),
 		say.Each(p.Unchecked, func(t *say.Text) string { return t.In(in) }),
+		say.Each(p.Groups, func(g evidence.Group) jsonGroup { return jsonGroup(g) }),
 	}
 	for i, f := range p.Findings {
 		if out.Findings[i] = (jsonFinding{Cause: r.Incidents[i].Cause, Step: f.Step}); f.Breach != nil {

@@ -29,11 +29,15 @@ func (t *totals) add(p *process) {
 }
 
 // Check replays the records as Replay does, and returns what they show. lines has the logs of the same run, if any.
-// progress gets the replayed share of the records, up to 1.
+// progress gets the replayed share of the records, up to 1. There must be at least one member.
 func Check(members []Member, lines *evidence.Evidence, progress func(float64)) *evidence.Program {
 	addLastIndexes(members, lines)
+	return checkGroups(byGroup(members, func(m Member) []Record { return m.Records }), progress)
+}
+
+func checkGroup(members []Member, progress func(float64)) *evidence.Program {
 	p := play(members, progress)
-	p.result.Steps = p.recording
+	p.result.Steps, p.result.Findings = p.recording, explainBootstraps(members, p.result.Findings)
 	for _, m := range p.members {
 		text := say.New("%v: Readies: %d, the slowest finished one: %v, restarts: %d", m.now.ID, m.taken, m.longest.Round(time.Microsecond), m.restarts)
 		if m.threads {

@@ -124,3 +124,22 @@ func TestTwoCopiesOfAMemberAreRefused(t *testing.T) {
 		t.Errorf("the error is %v", err)
 	}
 }
+
+func TestEachRaftGroupIsCheckedAlone(t *testing.T) {
+	t.Parallel()
+	check(t, "testdata/3.6/groups", "", "2 raft groups")
+	// The faulty group has the members 1 to 3, and the healthy one 11 to 13.
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, os.DirFS("testdata/3.6/stuck")))
+	for _, name := range []string{"m11.raftrec", "m12.raftrec", "m13.raftrec"} {
+		data, err := os.ReadFile("testdata/3.6/groups/" + name)
+		must(t, err)
+		must(t, os.WriteFile(filepath.Join(dir, name), data, 0o600))
+	}
+	check(t, dir, "n1 advance-each", "m11.raftrec, m12.raftrec, m13.raftrec: findings: 0")
+}
+
+func TestAnotherOrderOfPeersHasItsCause(t *testing.T) {
+	t.Parallel()
+	check(t, "testdata/3.6/order", "n0 state-machine-safety", "m1 began with the peers m1, m2, m3, and m2 with m2, m1, m3 to do sort the peers")
+}

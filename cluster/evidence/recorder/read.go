@@ -213,13 +213,8 @@ func Read(ctx context.Context, paths []string, o Options) ([]Member, []evidence.
 	if err := checkOneCluster(runs); err != nil {
 		return nil, nil, err
 	}
-	newest := newestCluster(runs)
-	if len(newest) < len(runs) {
-		problems = append(problems, evidence.Problem{
-			File: newest[0][0].Source.File, Offset: newest[0][0].Source.Offset,
-			Text: say.New("The program has started a new cluster here. The older ones are not shown."),
-		})
-	}
+	newest, renewed := newestClusters(runs)
+	problems = append(problems, renewed...)
 	if err := hideData(ctx, newest, o); err != nil {
 		return nil, nil, say.Errorf("open: the decoder %q has failed: %w", o.Decoder, err)
 	}

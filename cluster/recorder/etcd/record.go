@@ -47,8 +47,8 @@ func Node(node raft.Node, file string) *NodeRecorder { return Options{}.Node(nod
 func RawNode(node *raft.RawNode, file string) *RawNodeRecorder { return Options{}.RawNode(node, file) }
 
 // Saved records that the program has durably saved the HardState, the Entries and the Snapshot of a Ready. node is the
-// result of Node or RawNode. With any other node, Saved does nothing, so a program can keep the call when it does not
-// record. Any goroutine may call Saved, Sent and Applied.
+// result of Node or RawNode, or a value that embeds it. With any other node, Saved does nothing, so a program can keep
+// the call when it does not record. Any goroutine may call Saved, Sent and Applied.
 func Saved(node any, rd raft.Ready) {
 	if len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.HardState) || !raft.IsEmptySnap(rd.Snapshot) {
 		report(node, record{kind: saved, ready: &rd})
@@ -72,7 +72,37 @@ func Applied(node any, entries ...raftpb.Entry) {
 func report(node any, rec record) {
 	if r, ok := node.(interface{ add(record) }); ok {
 		r.add(rec)
+	} else if r := embedded(reflect.ValueOf(node), maxWrappers); r != nil {
+		r.add(rec)
 	}
+}
+
+// maxWrappers limits the search for an embedded recorder, because a value can embed itself.
+const maxWrappers = 16
+
+// embedded returns the recorder that a value embeds, nil for none. A struct that embeds an interface such as raft.Node
+// has only the methods of that interface, so a type assertion does not find it.
+func embedded(v reflect.Value, depth int) *recorder {
+	if !v.IsValid() || depth == 0 {
+		return nil
+	}
+	switch v.Kind() {
+	case reflect.Pointer, reflect.Interface:
+		if v.Type() == reflect.TypeOf((*recorder)(nil)) {
+			return (*recorder)(v.UnsafePointer()) // the field is not exported, so Interface would panic
+		}
+		return embedded(v.Elem(), depth-1)
+	case reflect.Struct:
+		for i := v.NumField() - 1; i >= 0; i-- { // a recorder has its own field after the node
+			if !v.Type().Field(i).Anonymous {
+				continue
+			}
+			if r := embedded(v.Field(i), depth-1); r != nil {
+				return r
+			}
+		}
+	}
+	return nil
 }
 
 // nextIndex returns the index after the last entry in the storage of a node that was just started. raft has no method
