@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -77,6 +78,10 @@ func (m *Model) run(line string) {
 	before := m.at
 	m.begin(line, func(out outcome) {
 		m.report(out, 0)
+		if strings.TrimSpace(line) == "explore" && out.moved && out.err == nil {
+			m.playFinding(out)
+			return
+		}
 		answered := m.Say(out.output) != "" && !out.moved
 		if m.at != before && !answered && out.err == nil && !m.status.Error {
 			m.tell(before)
@@ -101,6 +106,9 @@ func (m *Model) runScript(lines []string, atStart bool) {
 	m.begin(lines[0], func(out outcome) {
 		m.unsaved = m.unsaved && !atStart
 		left := len(lines) - 1
+		if violated, ok := errors.AsType[*cluster.Violated](out.err); ok && left > 1 && lines[1] == "violated "+violated.Property.String() {
+			out.err = nil // the script expects it, and goes on to its harm
+		}
 		m.report(out, left)
 		if left > 0 && out.err == nil {
 			m.runScript(lines[1:], atStart)

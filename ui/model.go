@@ -38,6 +38,8 @@ type Model struct {
 	// walk is the lesson of the reader, or of the presenter whom they follow. It is nil for none.
 	walk    *walk.Walk
 	history prompt.History
+	// explored is the last run that the command "explore" has found, nil for none.
+	explored *exploredRun
 	// lastPut has the key and the value of the last put of the form, "" before the first.
 	lastPut [2]string
 	// overlay is the open prompt, dialog or menu, nil for none.

@@ -30,6 +30,9 @@ func (m *Model) untilNextStep() time.Duration {
 	if m.midStep() {
 		return m.stayInStep()
 	}
+	if m.showsFinding() {
+		return cmp.Or(m.explored.stay(m), m.play.Interval())
+	}
 	if n, ok := m.mode.(*narrator); ok {
 		if d := n.stay(m); d > 0 {
 			return d

@@ -115,12 +115,16 @@ func (n *narrator) hasOwnCommands(commands []string) bool {
 
 // narrates reports whether the status row tells the story of the cluster.
 func (m *Model) narrates() bool {
-	return m.mode.traits().narrated || m.mode.traits().realTime && m.state.paused
+	return m.showsFinding() || m.mode.traits().narrated || m.mode.traits().realTime && m.state.paused
 }
 
 // tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
 // that was shown before. If the cluster plays, tell pauses it at the end of each part of the story.
 func (m *Model) tell(before int) {
+	if m.showsFinding() {
+		m.explored.tell(m)
+		return
+	}
 	switch mode := m.mode.(type) {
 	case *narrator:
 		mode.tell(m, before)

@@ -1,5 +1,9 @@
-// Package explore searches for schedules that violate a safety property or stop a node. It
-// runs random commands of the command language over many seeds, each on a new cluster.
+// Package explore searches for schedules that violate a safety property, stop a node, or leave a cluster that does not
+// recover. It runs random commands of the command language over many seeds, each on a new cluster.
+//
+// Each seed has a plain run with faults at random moments (schedule.go), and aimed runs, in which a node crashes within
+// the Ready that a chosen input has caused (aimed.go). [Minimise] splits a finding into single actions (action.go), removes
+// those that are not needed (shrink.go), and writes the others as a script with comments (scenes.go).
 //
 // A run depends only on its seed and the options, so the result of a search does not depend on the
 // number of workers. Each worker is a goroutine with its own clusters.

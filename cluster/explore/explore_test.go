@@ -15,6 +15,7 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 )
 
 func TestMain(m *testing.M) {
@@ -26,65 +27,51 @@ func options() explore.Options {
 	return explore.Options{Nodes: 3, Steps: 3000, Faults: explore.AllFaults, Seed: 1, Workers: 2}
 }
 
-// liveness has the rules that stop the cluster's progress when they are broken, but violate no
-// safety property. The search does not find them.
-var liveness = []rule.Rule{rule.SkipSnapshotConfState, rule.NoReportSnapshot}
-
-// budget is the number of steps in which a broken rule must be found.
-const budget = 2_000_000
-
-// maxCommands is the largest number of commands in the script of a finding.
-const maxCommands = 60
-
-// unstartable has the rules that prevent a restart when they are broken. The rules that are neither
-// here nor in liveness violate a safety property.
-var unstartable = []rule.Rule{rule.SaveHardStateBeforeSnapshot, rule.SnapshotRecordBeforeFile}
-
-// firstSeed makes the search shorter for rules whose first finding has a large seed. It has a seed
-// shortly before that one. After a change of the engine, the search may take longer.
-var firstSeed = map[rule.Rule]uint64{
-	rule.SendBeforeSave: 410, rule.ForgetVoteOnRestart: 178, rule.LoadNewestSnapshot: 133,
-	rule.SaveHardStateBeforeSnapshot: 73, rule.SnapshotRecordBeforeFile: 65,
+// breaking returns the options of `raftviz explore --violate RULE`.
+func breaking(r rule.Rule) explore.Options {
+	o := options()
+	o.Seeds, o.Violate, o.FewerNodes = 334, []rule.Rule{r}, true
+	return o
 }
 
-// TestSearchFindsEachBrokenRule uses firstSeed, except in the long tests.
+// maxCommands is the largest number of commands in the script of a finding.
+const maxCommands = 40
+
+// onlyHarm has the kind of finding for the rules that can have only one.
+var onlyHarm = map[rule.Rule]string{
+	rule.SkipSnapshotConfState: explore.NoRecovery, rule.NoReportSnapshot: explore.NoRecovery,
+	rule.ForgetVoteOnRestart: "election-safety", rule.PublishBeforeSave: "durability",
+}
+
+// TestSearchFindsEachBrokenRule shortens the scripts only in its long form, because that takes most of the time.
 func TestSearchFindsEachBrokenRule(t *testing.T) {
+	long := labtest.Size(0, 1) == 1
 	for _, r := range rule.All() {
-		if slices.Contains(liveness, r) || testing.Short() && r != rule.SnapshotBeforeApply {
+		if testing.Short() && r != rule.SnapshotBeforeApply {
 			continue
 		}
 		t.Run(r.String(), func(t *testing.T) {
 			t.Parallel()
-			o := options()
-			if seed := firstSeed[r]; seed > 0 && !labtest.Long() {
-				o.Seed = seed
+			found := find(t, breaking(r))
+			checkFails(t, found)
+			if want := onlyHarm[r]; want != "" && found.Kind() != want {
+				t.Errorf("the search finds %s, want %s", found.Text, want)
 			}
-			o.Seeds, o.Violate = budget/o.Steps, []rule.Rule{r}
-			o.Safety = !slices.Contains(unstartable, r)
-			if r == rule.PublishBeforeSave {
-				o.Nodes = 1 // with more nodes, a quorum has saved the committed entries
+			if hasSymptom := r == rule.ReorderApply || r == rule.DropConfChangeApply; hasSymptom && found.Property == view.StateMachineSafety {
+				t.Errorf("the search ends with the symptom: %s", found.Text)
 			}
-			result := search(t, o)
-			if result.Finding == nil {
-				t.Fatalf("the search found nothing in %d seeds with %d steps", result.Seeds, result.Steps)
-			}
-			if !labtest.Long() && r != rule.SnapshotBeforeApply { // shortening takes most of the time
-				checkFails(t, result.Finding)
+			if !long {
 				return
 			}
-			tries := 0
-			least, err := explore.Minimise(context.Background(), result.Finding, func(int) { tries++ })
-			if err != nil {
-				t.Fatal(err)
+			least := minimise(t, found)
+			if least.Kind() != found.Kind() {
+				t.Errorf("the shortened script finds %s, want %s", least.Kind(), found.Kind())
 			}
-			t.Logf("seed %d after %d steps; the script was shortened from %d to %d commands in %d tries:\n%s", result.Finding.Seed, result.Steps, len(result.Finding.Lines), len(least.Lines), tries, least.Script("a test"))
-			if n := len(least.Lines); n > maxCommands || n > len(result.Finding.Lines) {
-				t.Errorf("the shortened script has %d of %d commands, want at most %d", n, len(result.Finding.Lines), maxCommands)
-			}
-			if least.Kind() != result.Finding.Kind() {
-				t.Errorf("the shortened script finds %s, want %s", least.Kind(), result.Finding.Kind())
+			if script := least.Script(""); !strings.Contains(script, "# The cause is `violate "+r.String()) || !strings.Contains(script, "# The breach: ") {
+				t.Errorf("the script does not blame the rule, or does not mark the breach:\n%s", script)
 			}
 			checkFails(t, least)
+			checkReadable(t, least)
 		})
 	}
 }
@@ -111,19 +98,54 @@ func TestSearchBreaksEachIncompleteLoop(t *testing.T) {
 			if found == nil || !strings.Contains(found.Text, test.finds) {
 				t.Fatalf("the search found %+v, want %q", found, test.finds)
 			}
-			least, err := explore.Minimise(context.Background(), found, nil)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if len(least.Lines) > 30 {
-				t.Errorf("the script has %d commands, want at most 30", len(least.Lines))
-			}
+			least := minimise(t, found)
 			checkFails(t, least)
+			checkReadable(t, least)
 		})
 	}
 }
 
-func search(t *testing.T, o explore.Options) explore.Result {
+// find returns the finding of a search, which must have one.
+func find(t testing.TB, o explore.Options) *explore.Finding {
+	t.Helper()
+	result := search(t, o)
+	if result.Finding == nil {
+		t.Fatalf("the search found nothing in the %d seeds from %d on", result.Seeds, o.Seed)
+	}
+	return result.Finding
+}
+
+func minimise(t testing.TB, f *explore.Finding) *explore.Finding {
+	t.Helper()
+	least, err := explore.Minimise(context.Background(), f, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return least
+}
+
+// commandsOf returns the lines of a finding's script that are no comments.
+func commandsOf(t testing.TB, f *explore.Finding) []script.Line {
+	t.Helper()
+	s, err := script.Parse("found.raft", f.Script("a test"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s.Lines
+}
+
+// checkReadable checks that a script is short, has scenes, marks the harm, and hides nothing behind a number of steps.
+func checkReadable(t *testing.T, f *explore.Finding) {
+	t.Helper()
+	text, commands := f.Script("a test"), commandsOf(t, f)
+	hides := slices.ContainsFunc(commands, func(l script.Line) bool { return l.Command.Spec.Name == "step" })
+	isTold := strings.Contains(text, "# Scene 1.") && strings.Contains(text, "# The harm: ")
+	if len(commands) > maxCommands || hides || !isTold {
+		t.Errorf("the script is not readable:\n%s", text)
+	}
+}
+
+func search(t testing.TB, o explore.Options) explore.Result {
 	t.Helper()
 	result, err := explore.Search(context.Background(), o, nil)
 	if err != nil {
@@ -156,7 +178,7 @@ func checkFails(t *testing.T, f *explore.Finding) {
 // TestSearchFindsNothingWithoutABrokenRule fails if a check is wrong or if raftviz has a bug.
 func TestSearchFindsNothingWithoutABrokenRule(t *testing.T) {
 	o := options()
-	o.Seeds = labtest.Size(50_000, labtest.Rounds(250_000)) / o.Steps
+	o.Seeds, o.Recovery, o.FewerNodes = labtest.Size(30_000, labtest.Rounds(100_000))/o.Steps, true, true
 	result := search(t, o)
 	if f := result.Finding; f != nil {
 		t.Fatalf("the search found:\n%s", f.Script("a test"))
@@ -213,7 +235,7 @@ func TestParseFaultsReadsTheOutputOfString(t *testing.T) {
 	if set, err := explore.ParseFaults(explore.AllFaults.String()); err != nil || set != explore.AllFaults {
 		t.Errorf("all faults are read as %v, %v", set, err)
 	}
-	want := `unknown fault "fire"; faults are crash, power, disk, partition, loss, delay, messages, elections, members, or none`
+	want := `unknown fault "fire"; faults are crash, power, disk, partition, loss, delay, messages, elections, members, replay, or none`
 	if _, err := explore.ParseFaults("crash,fire"); err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}

@@ -13,7 +13,7 @@ const (
 	segmentBytes = 16 << 10
 	// gcPercent is the value of GOGC. With Go's default of 100, the garbage collector would run
 	// very often: each start of a node allocates more than a megabyte for the buffers of its WAL.
-	gcPercent = 1000
+	gcPercent = 300
 )
 
 // UseMemory makes many short runs faster. It changes settings of the whole process: the size of WAL

@@ -1,193 +1,154 @@
 package explore
 
 import (
+	"cmp"
 	"context"
-	"fmt"
-	"slices"
-	"strconv"
-	"strings"
-
-	"raftviz/cluster/view"
 )
 
-// Minimise searches for a shorter schedule with the same finding: fewer commands with smaller
-// numbers. If ctx ends, it returns the shortest schedule that it has found. After each attempt it
-// calls tried with the number of commands in the shortest schedule. tried may be nil.
+// The limits of Minimise count work, and not time, so that a finding always gets the same script: see player.work. On one
+// core, 150,000 take about a second.
+const (
+	// similarWork limits the search for one similar finding.
+	similarWork = 25_000
+	// After usualWork, Minimise takes no further finding if it has a script of at most readableLines. After maxWork it ends.
+	usualWork, maxWork = 50_000, 300_000
+	// maxFindings is the number of findings that Minimise shrinks at most.
+	maxFindings = 4
+	// readableLines is the length of a script that fits on a small screen.
+	readableLines = 22
+	// A script with more than maxLines is worse than a shorter one whose lines are no single actions.
+	maxLines = 38
+)
+
+// Minimise searches for a short script with a finding of the same kind. Each line names one action, and comments divide the
+// script into scenes. If ctx ends, it returns the shortest script that it has found. After each attempt it
+// calls tried with the number of commands in the shortest script. tried may be nil. The work of Minimise is limited, to a
+// few seconds for loops that are not written in Go.
 //
-// It tries to remove half of the commands, then quarters, and so on. This is delta debugging
-// (Zeller and Hildebrandt 2002, "Simplifying and isolating failure-inducing input").
+// A run can depend on a needless detour, such as an election, in a way that no removal finds. So for a finding of Search,
+// Minimise also shrinks similar findings of the same seed.
 func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Finding, error) {
-	m := &minimiser{ctx: ctx, best: f, tried: tried}
-	m.joinSteps()
-	m.replaceWaits()
-	m.removeCommands()
-	m.shrinkNumbers()
-	m.removeSettings()
-	m.removeCommands()
-	m.shrinkNumber(len(m.best.Lines) - 1)
-	return m.best, m.err
+	if ctx.Err() != nil {
+		return f, nil
+	}
+	m := &minimiser{ctx: ctx, finding: f, tried: tried}
+	if f.trial != nil {
+		m.trial = new(*f.trial)
+		m.trial.wanted = m.active
+	}
+	best := m.shrink(f)
+	for count := 1; count < maxFindings && m.wantsMore(best); count++ {
+		if other := m.shrink(m.similar()); other.isBetter(best) {
+			best = other
+		}
+	}
+	if best == nil || m.err != nil {
+		return f, m.err
+	}
+	if len(best.best.lines) > max(maxLines, len(m.shortest.lines)) {
+		return m.describe(m.shortest) // the work has ended too early
+	}
+	return m.describe(best.best)
 }
 
+// minimiser has what the attempts for all findings share.
 type minimiser struct {
-	ctx   context.Context
-	best  *Finding
+	ctx     context.Context
+	finding *Finding
+	// trial makes similar findings. It is nil if that is not possible.
+	trial *trial
 	tried func(commands int)
-	err   error
+	// shortest is the attempt with the fewest lines so far, nil for none. Its lines need not be single actions.
+	shortest *attempt
+	work     int
+	// lastID is the id of the newest action.
+	lastID int
+	err    error
 }
 
-// active reports whether the search continues: ctx has not ended, and there was no error.
-func (m *minimiser) active() bool { return m.err == nil && m.ctx.Err() == nil }
+// active reports whether the search continues: ctx has not ended, there was no error, and work is left.
+func (m *minimiser) active() bool { return m.err == nil && m.ctx.Err() == nil && m.work < maxWork }
 
-// try runs a schedule. If the finding is the same, the schedule becomes the best one, and try
-// returns true.
-func (m *minimiser) try(lines []string) bool {
-	if !m.active() {
+// wantsMore reports whether another finding is worth its work. best can be nil.
+func (m *minimiser) wantsMore(best *shrinker) bool {
+	if m.trial == nil || !m.active() {
 		return false
 	}
-	found, err := (&player{safety: m.best.Property != view.NoProperty, contract: m.best.breached != 0}).play(lines)
-	m.err = err
-	same := err == nil && found != nil && found.like(m.best)
-	if same {
-		found.Seed = m.best.Seed
-		m.best = found
-	}
-	if m.tried != nil {
-		m.tried(len(m.best.Lines))
-	}
-	return same
+	return best == nil || m.work < usualWork || len(best.best.lines) > readableLines
 }
 
-// replace tries the best schedule with `line` as the new line at index `at`. It returns the result of
-// try.
-func (m *minimiser) replace(at int, line string) bool {
-	if at >= len(m.best.Lines) {
-		return false
-	}
-	lines := slices.Clone(m.best.Lines)
-	lines[at] = line
-	if at < len(lines)-1 {
-		waitLonger(lines)
-	}
-	return m.try(lines)
-}
-
-// waitLonger gives the last command more steps, because after a change of the commands before it, the
-// finding can come later.
-func waitLonger(lines []string) {
-	if count, ok := steps(lines[len(lines)-1]); ok {
-		lines[len(lines)-1] = fmt.Sprintf("step %d", max(count, 100))
-	}
-}
-
-// removeCommands removes the commands that are not needed for the finding.
-func (m *minimiser) removeCommands() {
-	for before := -1; before != len(m.best.Lines) && m.active(); {
-		before = len(m.best.Lines)
-		m.joinSteps()
-		for size := len(m.best.Lines) / 2; size >= 1; size /= 2 {
-			m.removeParts(size)
+// similar returns another finding of the same kind, nil if it finds none soon.
+func (m *minimiser) similar() *Finding {
+	t := m.trial
+	before := t.work
+	defer func() { m.work += t.work - before }()
+	for {
+		if t.aimedRuns%2 == 0 && !m.finding.afterSymptom {
+			t.aim = nil // another aim can have a shorter way to the same finding
+		}
+		found, err := t.aimedRunsUntil(m.finding.goal(), before+similarWork)
+		m.err = cmp.Or(m.err, err)
+		if found == nil || found.like(m.finding) {
+			return found
 		}
 	}
 }
 
-// removeParts tries to remove each part of size lines. The first line of the schedule stays,
-// because it starts the cluster.
-func (m *minimiser) removeParts(size int) {
-	for at := 1; at < len(m.best.Lines) && m.active(); {
-		lines := slices.Delete(slices.Clone(m.best.Lines), at, min(at+size, len(m.best.Lines)))
-		waitLonger(lines)
-		if !m.try(lines) {
-			at += size
+// attempt runs actions, and returns the attempt if it has the same problem as the finding, else nil.
+func (m *minimiser) attempt(actions []action, g goal) *attempt {
+	for i := range actions {
+		if actions[i].id == 0 {
+			m.lastID++
+			actions[i].id = m.lastID
 		}
 	}
+	t := perform(actions, g)
+	m.work += t.player.work()
+	m.err = cmp.Or(m.err, t.err)
+	switch {
+	case t.err != nil || t.found == nil || !t.found.like(m.finding):
+		t = nil
+	case g.patience != hastyTimeouts && (m.shortest == nil || len(t.lines) < len(m.shortest.lines)):
+		m.shortest = t
+	}
+	if m.tried != nil && m.shortest != nil {
+		m.tried(len(m.shortest.lines))
+	} else if m.tried != nil {
+		m.tried(len(m.finding.Lines))
+	}
+	return t
 }
 
-// joinSteps replaces consecutive step commands by one.
-func (m *minimiser) joinSteps() {
-	var lines []string
-	last := 0
-	for _, line := range m.best.Lines {
-		count, ok := steps(line)
-		if ok && last > 0 {
-			last += count
-			lines[len(lines)-1] = fmt.Sprintf("step %d", last)
-			continue
-		}
-		lines, last = append(lines, line), count
-	}
-	m.try(lines)
-}
+// hastyTimeouts replaces recoveryTimeouts while a script is shrunk, because the wait takes most of an attempt's time.
+const hastyTimeouts = 4
 
-// replaceWaits replaces `step N` before a crash by `until` and `stage`, so that the node crashes
-// right after save-snapshot, if the finding stays the same. The number N would be wrong as soon as
-// an earlier command is removed.
-func (m *minimiser) replaceWaits() {
-	for at := 2; at < len(m.best.Lines); at++ {
-		words := strings.Fields(m.best.Lines[at])
-		_, isStep := steps(m.best.Lines[at-1])
-		if words[0] != "crash" || slices.Contains(words, "at") || !isStep {
-			continue
-		}
-		wait := fmt.Sprintf("until node(%s).stage == %q within 100", words[1], view.SaveSnapshot)
-		m.try(slices.Replace(slices.Clone(m.best.Lines), at-1, at, wait, "stage "+words[1]))
+// shrink shrinks one finding. It returns nil if f is nil, or if its lines do not have the finding.
+func (m *minimiser) shrink(f *Finding) *shrinker {
+	if f == nil {
+		return nil
 	}
-}
-
-// steps returns the count of a step command. ok is false for other commands.
-func steps(line string) (count int, ok bool) {
-	if line == "step" {
-		return 1, true
+	var actions []action
+	for _, line := range f.faults() {
+		actions = append(actions, action{line: line})
 	}
-	rest, ok := strings.CutPrefix(line, "step ")
-	if !ok {
-		return 0, false
-	}
-	count, err := strconv.Atoi(rest)
-	return count, err == nil
-}
-
-// shrinkNumbers makes the counts of steps and ticks smaller. It also tries to replace the command
-// `first N COMMAND` by `step N` or by COMMAND.
-func (m *minimiser) shrinkNumbers() {
-	for at := 1; at < len(m.best.Lines); at++ {
-		m.shrinkNumber(at)
-	}
-}
-
-// shrinkNumber is shrinkNumbers for one command.
-func (m *minimiser) shrinkNumber(at int) {
-	words := strings.Fields(m.best.Lines[at])
-	last := len(words) - 1
-	switch words[0] {
-	case "first":
-		if m.replace(at, "step "+words[1]) {
-			m.shrinkNumber(at)
-		} else {
-			m.replace(at, strings.Join(words[2:], " "))
-		}
-	case "step", "tick":
-		count, _ := strconv.Atoi(words[last])
-		for less := count / 2; less >= 1; {
-			if m.replace(at, fmt.Sprintf("%s %d", strings.Join(words[:last], " "), count-less)) {
-				count -= less
-				less = count / 2
-			} else {
-				less /= 2
+	g := f.goal()
+	if g.patience > 0 {
+		hasty := g
+		hasty.patience = hastyTimeouts
+		if s := m.shrinkActions(actions, hasty); s != nil {
+			if s.best = m.attempt(s.best.actions(), g); s.best != nil {
+				return s
 			}
 		}
 	}
+	return m.shrinkActions(actions, g)
 }
 
-// removeSettings removes the cluster's settings that are not needed for the finding.
-func (m *minimiser) removeSettings() {
-	for i := 1; ; {
-		words := strings.Fields(m.best.Lines[0])
-		if i >= len(words) {
-			return
-		}
-		needed := strings.HasPrefix(words[i], "seed=") || strings.HasPrefix(words[i], "nodes=")
-		if needed || !m.replace(0, strings.Join(slices.Delete(words, i, i+1), " ")) {
-			i++
-		}
-	}
+// describe returns the finding of an attempt, with its comments and its cause.
+func (m *minimiser) describe(t *attempt) (*Finding, error) {
+	f := t.found
+	f.Seed, f.trial, f.comments = m.finding.Seed, m.finding.trial, commentsOf(t)
+	blame, err := blameOf(f)
+	f.Blame = blame
+	return f, cmp.Or(m.err, err)
 }

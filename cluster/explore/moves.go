@@ -56,6 +56,9 @@ func (s *schedule) crash() {
 // crashAtStage makes a node crash before a stage, and usually restarts it later.
 func (s *schedule) crashAtStage() {
 	id, stages := s.anyNode(isUp), view.Stages()
+	if s.isAsync() {
+		stages = slices.DeleteFunc(view.AllStages(), func(s view.Stage) bool { return s.Lane() == view.NoLane })
+	}
 	s.add("crash %d at %v%s", id, stages[s.chance.Below(len(stages))], s.power())
 	s.steps(5, 40)
 	if !s.chance.OneIn(4) {
@@ -115,6 +118,24 @@ func (s *schedule) stepOrCrash() {
 		return
 	}
 	s.add("step")
+}
+
+// With AsyncStorageWrites, a slow disk or another delay can stall a thread. stallWeight is the weight of this move.
+const (
+	stalls      = Disk | Delay
+	stallWeight = 8
+)
+
+// stallThread stalls a storage thread of a node, often for longer than an election takes.
+func (s *schedule) stallThread() {
+	s.add("stall %d %d lane=%v", s.anyNode(isUp), s.chance.Between(1, 3*s.election), s.anyThread())
+}
+
+func (s *schedule) anyThread() view.Lane {
+	if s.chance.OneIn(2) {
+		return view.AppendLane
+	}
+	return view.ApplyLane
 }
 
 // writing has the stages in which a node writes to its disk.

@@ -14,8 +14,8 @@ import (
 type Options struct {
 	// Nodes is the number of nodes with which each cluster starts, 1..9.
 	Nodes int
-	// Steps is the number of steps after which a run ends, 1..1,000,000. The last command of a run
-	// can make more steps. A finding ends the run earlier.
+	// Steps is the number of steps after which the plain run of a seed ends, 1..1,000,000. Its last command
+	// can make more steps, and a finding ends it earlier. The aimed runs of the seed take about as long again.
 	Steps int
 	// Faults are the kinds of faults in the schedules.
 	Faults Faults
@@ -27,9 +27,9 @@ type Options struct {
 	// Safety makes the search ignore nodes that fail, and find only violated properties. This is
 	// useful with Violate, because raft panics when some rules are broken.
 	Safety bool
-	// Seed is the seed of the first run. The next runs have the next seeds.
+	// Seed is the first seed. The search goes on with the next numbers.
 	Seed uint64
-	// Seeds is the number of runs, 0 for no limit.
+	// Seeds is the number of seeds, 0 for no limit.
 	Seeds int
 	// Workers is the number of clusters that run at the same time, 1..1000.
 	Workers int
@@ -37,7 +37,56 @@ type Options struct {
 	Contract bool
 	// Raft has the versions of raft with which the nodes start. If they differ, a node can restart with any of them.
 	Raft view.Versions
+	// Recovery checks at the end of each run that the cluster recovers from its faults. Without Safety, the search
+	// also does this if Violate or Setup changes the behaviour of the nodes.
+	Recovery bool
+	// FewerNodes allows aimed runs and shortened scripts with fewer than Nodes nodes.
+	FewerNodes bool
+	// Async runs the nodes with AsyncStorageWrites, and with raft 3.7 if Raft is empty. A rule in Violate that needs it implies it.
+	Async bool
 }
+
+// isAsync reports whether the nodes use AsyncStorageWrites.
+func (o *Options) isAsync() bool {
+	return o.Async || slices.ContainsFunc(o.Violate, func(r rule.Rule) bool { return !r.Applies(false) })
+}
+
+// misbehaves reports whether the nodes break a rule, or have a loop of their own.
+func (o *Options) misbehaves() bool {
+	return len(o.Violate) > 0 || slices.ContainsFunc(o.Setup, changesBehaviour)
+}
+
+// Validate returns an error if the rules, the loop and the versions of raft do not go together. It does not check the
+// ranges of the numbers.
+func (o *Options) Validate() error {
+	if !o.isAsync() {
+		return nil
+	}
+	if len(o.Raft) > 0 && slices.Min(o.Raft) < view.Raft37 {
+		return say.Errorf("AsyncStorageWrites needs raft %s on all nodes", view.Raft37.String())
+	}
+	if slices.ContainsFunc(o.Setup, func(line string) bool { return nameOf(line) == "loop" }) {
+		return say.Errorf("with AsyncStorageWrites a node has three lanes, and cannot get a loop")
+	}
+	for _, r := range o.Violate {
+		if !r.Applies(true) {
+			return say.Errorf("%v is a mistake in the usual Ready loop, which AsyncStorageWrites does not have; try %v", r, rule.RespondBeforeSave)
+		}
+	}
+	return nil
+}
+
+// goal returns what counts as a finding.
+func (o *Options) goal() goal {
+	g := goal{safety: o.Safety, contract: o.Contract}
+	if o.Recovery || o.misbehaves() && !o.Safety {
+		g.patience = recoveryTimeouts
+	}
+	return g
+}
+
+// changesBehaviour reports whether a line breaks a rule, or gives nodes a loop.
+func changesBehaviour(line string) bool { return nameOf(line) == "violate" || nameOf(line) == "loop" }
 
 // WithLoop returns the Setup that gives all nodes a Ready loop: the names of its stages, or the path of a Go file. Before the
 // nodes get it, they process the first configuration with the usual loop, because no node can campaign earlier.
@@ -70,12 +119,15 @@ const (
 	Elections
 	// Members adds, promotes and removes nodes.
 	Members
+	// Replay keeps copies of messages, and delivers them to a leader that was cut off and replaced. It is not one of
+	// AllFaults, because raft 3.5 itself answers a stale read then.
+	Replay
 
 	AllFaults = Members<<1 - 1
 )
 
 // faultNames has the name of each kind, in the order of the constants.
-var faultNames = []string{"crash", "power", "disk", "partition", "loss", "delay", "messages", "elections", "members"}
+var faultNames = []string{"crash", "power", "disk", "partition", "loss", "delay", "messages", "elections", "members", "replay"}
 
 // ParseFaults reads names that are separated by commas, or "none".
 func ParseFaults(text string) (set Faults, err error) {

@@ -3,23 +3,40 @@ package explore
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/program"
+	"raftviz/cluster/view"
 )
+
+// goal says what counts as a finding.
+type goal struct {
+	// safety and contract are those of the Options.
+	safety, contract bool
+	// patience is the number of election timeouts in which the cluster must recover at the end, 0 for no such check.
+	patience int
+	// passSymptoms lets a run go on after a symptom: see symptom.go.
+	passSymptoms bool
+}
 
 // player runs commands, one per line, on a new cluster. After each line it looks for a finding.
 type player struct {
+	goal
 	// lab is nil before the first line, which starts the cluster.
 	lab *cluster.Lab
-	// safety and contract are those of the Options.
-	safety, contract bool
 	// lines has the lines that have made steps. If only the first steps of a line count, it begins
-	// with the command `first`.
+	// with the command `first`. ends has the number of steps after each.
 	lines []string
+	ends  []int
+	// starts is the number of times that a node has started.
+	starts int
+	// passed is the number of symptoms so far.
+	passed int
 }
 
 func (p *player) close() error {
@@ -37,23 +54,43 @@ func (p *player) steps() int {
 	return p.lab.Len()
 }
 
+// startWork is the number of steps that take as long as the start of a node, which opens its files.
+const startWork = 200
+
+// work estimates the time of the run so far, in steps.
+func (p *player) work() int { return p.steps() + p.starts*startWork }
+
+// maxSettleSteps ends a command that settles. With a wrong loop, nodes can answer each other for ever.
+const maxSettleSteps = 5000
+
+// errUnsettled is the error of a command that maxSettleSteps has ended.
+var errUnsettled = errors.New("the cluster does not settle")
+
 // run runs a line.
 func (p *player) run(line string) error {
-	parser := command.Parser{}
-	if p.lab != nil {
-		parser.View = p.lab.View()
+	c, err := command.Parse(line)
+	if err != nil && p.lab != nil {
+		c, err = (&command.Parser{View: p.lab.View()}).Parse(line) // it can have the names of members
 	}
-	c, err := parser.Parse(line)
 	switch {
-	case err != nil:
+	case err != nil || c.Spec == nil:
 		return err
 	case c.StartsCluster():
 		if p.lab, err = cluster.New(command.Settings(c.Args), ""); err == nil {
 			p.lab.SkipPastFiles()
+			p.starts += p.lab.Settings().Nodes
 		}
-	default:
-		_, err = c.Do(p.lab)
+		return err
+	case c.Spec.Name == "settle" || line == oneTick:
+		limit := p.steps() + maxSettleSteps
+		if err = c.Replay(p.lab, maxSettleSteps); err == nil && p.steps() == limit {
+			return errUnsettled
+		}
+		return err
+	case c.Spec.Name == "restart":
+		p.starts++
 	}
+	_, err = c.Do(p.lab)
 	return err
 }
 
@@ -70,11 +107,12 @@ func (p *player) do(line string) (*Finding, error) {
 	if made == 0 {
 		return nil, nil
 	}
-	var violated *cluster.Violated
 	found := failure(p.lab)
+	violated, isViolation := errors.AsType[*cluster.Violated](err)
 	switch {
-	case errors.As(err, &violated):
-		found = &Finding{Property: violated.Property, Text: violated.Error()}
+	case isViolation:
+		p.note(line)
+		return p.violation(violated.Violation), nil
 	case found != nil && !p.safety:
 		if until := p.failedAt(found, before) - before + 1; until < made || err != nil {
 			line = first(until, line)
@@ -88,22 +126,99 @@ func (p *player) do(line string) (*Finding, error) {
 			line = first(made, line)
 		}
 	}
-	p.lines = append(p.lines, line)
-	if found != nil {
-		found.Lines = p.lines
+	p.note(line)
+	return p.with(found), nil
+}
+
+// with gives a finding the lines so far, and returns it. f can be nil.
+func (p *player) with(f *Finding) *Finding {
+	if f != nil {
+		f.Lines, f.steps, f.afterSymptom = p.lines, p.steps(), p.passed > 0
 	}
-	return found, nil
+	return f
+}
+
+// violation returns the finding for a violation in the last step. It returns nil if the step has only symptoms, and
+// the run must go on. The script then expects them.
+func (p *player) violation(v *view.Violation) *Finding {
+	now := p.lab.View()
+	if p.passSymptoms {
+		harm := slices.IndexFunc(now.Violations, func(v *view.Violation) bool { return v.Property != view.StateMachineSafety })
+		if harm < 0 {
+			if p.passed++; p.passed == 1 {
+				p.note("violated " + v.Property.String())
+			}
+			return nil
+		}
+		v = now.Violations[harm]
+	}
+	return p.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(now, v), hasKnownCause: v.Cause != nil})
+}
+
+// finish ends a run. It checks whether the clients' requests are linearizable, and whether the cluster recovers.
+func (p *player) finish() (*Finding, error) {
+	found, err := p.do("check")
+	if found != nil || err != nil || p.patience == 0 {
+		return found, err
+	}
+	return p.checkRecovery()
+}
+
+// note adds a line that has run. It joins it with the line before, if one line can do the same.
+func (p *player) note(line string) {
+	if last := len(p.lines) - 1; last >= 0 {
+		if joined := join(p.lines[last], line); joined != "" {
+			p.lines[last], p.ends[last] = joined, p.steps()
+			return
+		}
+	}
+	p.lines, p.ends = append(p.lines, line), append(p.ends, p.steps())
+}
+
+// join returns one line that does the same as a and then b, "" if it knows none: `stage 2 3` and `stage 2` are `stage 2 4`.
+func join(a, b string) string {
+	counted := ""
+	switch name := nameOf(b); {
+	case a == "first 1 "+b && name == "deliver":
+		return b
+	case b == oneTick:
+		counted = name
+	case (name == "stage" || name == "tick") && strings.Count(b, " ") == 1:
+		counted = b
+	default:
+		return ""
+	}
+	if a == counted {
+		return counted + " 2"
+	}
+	rest, same := strings.CutPrefix(a, counted+" ")
+	if count, err := strconv.Atoi(rest); same && err == nil {
+		return fmt.Sprintf("%s %d", counted, count+1)
+	}
+	return ""
 }
 
 // first returns a command that runs `line`, but stops it after a number of steps.
 func first(count int, line string) string {
-	if words := strings.SplitN(line, " ", 3); words[0] == "first" {
-		line = words[2]
-	}
-	if _, ok := steps(line); ok {
+	if nameOf(line) == "step" {
 		return fmt.Sprintf("step %d", count)
 	}
-	return fmt.Sprintf("first %d %s", count, line)
+	return fmt.Sprintf("first %d %s", count, whole(line))
+}
+
+// whole returns a line without `first COUNT`.
+func whole(line string) string {
+	rest, limited := strings.CutPrefix(line, "first ")
+	if limited {
+		_, rest, _ = strings.Cut(rest, " ")
+	}
+	return rest
+}
+
+// nameOf returns the name of the command that acts in a line.
+func nameOf(line string) string {
+	name, _, _ := strings.Cut(whole(line), " ")
+	return name
 }
 
 // failedAt returns the step in which the finding's node failed. It searches from step `from` on.
@@ -126,6 +241,9 @@ func (p *player) play(lines []string) (found *Finding, err error) {
 		if found, err = p.do(line); found != nil || err != nil {
 			return found, err
 		}
+	}
+	if p.patience > 0 {
+		return p.checkRecovery()
 	}
 	return nil, nil
 }

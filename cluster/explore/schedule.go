@@ -2,15 +2,18 @@ package explore
 
 import (
 	"fmt"
+	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/random"
 	"raftviz/cluster/view"
 )
 
-// schedule makes the commands of one run, one line at a time. It alternates between bursts of
+// schedule makes the commands of a plain run, one line at a time. It alternates between bursts of
 // faults and calm rounds, in which the cluster has time to recover. The lines depend on the
 // seed and on the state of the cluster.
+//
+// A seed must keep its lines in later releases. So a new kind of fault draws random numbers only if a new option asks for it.
 type schedule struct {
 	Options
 	chance *random.Stream
@@ -42,6 +45,9 @@ func newSchedule(o Options, seed uint64) *schedule {
 			}
 		}
 	}
+	if o.isAsync() && o.Faults.any(stalls) {
+		s.faults = append(s.faults, slices.Repeat([]func(*schedule){(*schedule).stallThread}, stallWeight)...)
+	}
 	s.setUp(seed)
 	return s
 }
@@ -61,16 +67,27 @@ func (s *schedule) setUp(seed uint64) {
 	if s.Faults.any(Delay) && c.OneIn(4) {
 		line += fmt.Sprintf(" delay=%d", c.Between(1, 2))
 	}
+	s.start(line, 2)
+}
+
+// start adds a line that starts a cluster, with the versions of the Options. Then it adds the Setup, and the lines that
+// break the rules. In one of `odds` cases only one node breaks a rule.
+func (s *schedule) start(line string, odds int) {
 	if len(s.Raft) > 0 {
 		line += " raft=" + s.Raft.String()
+	} else if s.isAsync() {
+		line += " raft=" + view.Raft37.String()
+	}
+	if s.isAsync() {
+		line += " async=true"
 	}
 	s.add("%s", line)
 	s.lines = append(s.lines, s.Setup...)
 	for _, r := range s.Violate {
-		if c.OneIn(2) {
+		if s.chance.Below(odds) < odds-1 {
 			s.add("violate %v", r)
 		} else {
-			s.add("violate %v on %d", r, c.Between(1, s.Nodes))
+			s.add("violate %v on %d", r, s.chance.Between(1, s.Nodes))
 		}
 	}
 }
@@ -128,6 +145,8 @@ func (s *schedule) fewSteps() {
 	c := s.chance
 	id := s.anyNode(hasReady)
 	switch {
+	case id != 0 && s.isAsync() && c.OneIn(3):
+		s.add("stage %d lane=%v", id, view.Lanes()[c.Below(len(view.Lanes()))])
 	case id != 0 && c.OneIn(6):
 		s.add("stage %d", id)
 	case id != 0 && c.OneIn(6):
@@ -210,7 +229,12 @@ func isUp(n *view.Node) bool      { return n.Up }
 func isDown(n *view.Node) bool    { return !n.Up && !n.Removed }
 func isLeader(n *view.Node) bool  { return n.Up && n.Role == view.Leader }
 func isLearner(n *view.Node) bool { return n.Learner }
-func hasReady(n *view.Node) bool  { return n.Stage != view.NoStage || n.ReadyWaiting }
+func hasReady(n *view.Node) bool  { return isBusy(n) || n.ReadyWaiting }
+
+// isBusy reports whether a node can go on with a Ready that it has taken.
+func isBusy(n *view.Node) bool { return n.BusyLane() != view.NoLane || n.HasResponses() }
+
 func hasSnapshot(n *view.Node) bool {
-	return n.Stage != view.NoStage && n.Ready != nil && n.Ready.Snapshot != nil
+	rd, _ := n.Work(n.BusyLane())
+	return isBusy(n) && rd != nil && rd.Snapshot != nil
 }

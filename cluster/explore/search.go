@@ -3,27 +3,28 @@ package explore
 import (
 	"cmp"
 	"context"
-	"errors"
 	"sync"
 	"sync/atomic"
 )
 
 // Result is the result of a search.
 type Result struct {
-	// Seeds is the number of runs and Steps the number of their steps. If there is a finding,
+	// Seeds is the number of seeds, and Steps the number of steps in their plain runs. If there is a finding,
 	// later seeds are not counted.
 	Seeds int
 	Steps int64
 	// Finding is the finding of the lowest seed that has one, or nil.
 	Finding *Finding
+	// MoreSteps is the number of steps in aimed runs and in checks of recovery.
+	MoreSteps int64
 }
 
-// Search makes runs with the seeds o.Seed, o.Seed+1 and so on. Up to o.Workers runs happen at the same
-// time. Search stops at a finding, after o.Seeds runs, or when ctx ends, which is no error. After
-// each run it calls ended with the number of the run's steps. The calls do not overlap. ended may
+// Search tries the seeds o.Seed, o.Seed+1 and so on, up to o.Workers at the same time. Each seed has a plain run and
+// some aimed runs. Search stops at a finding, after o.Seeds seeds, or when ctx ends, which is no error. After
+// each seed it calls ended with the number of steps in its plain run. The calls do not overlap. ended may
 // be nil. The options must be valid.
 func Search(ctx context.Context, o Options, ended func(steps int)) (Result, error) {
-	s := &search{Options: o, ctx: ctx, ended: ended, steps: map[int]int{}}
+	s := &search{Options: o, ctx: ctx, ended: ended, steps: map[int]stepCounts{}}
 	var workers sync.WaitGroup
 	for range o.Workers - 1 {
 		workers.Go(s.work)
@@ -34,13 +35,14 @@ func Search(ctx context.Context, o Options, ended func(steps int)) (Result, erro
 	for run, steps := range s.steps {
 		if s.finding == nil || run <= s.found {
 			r.Seeds++
-			r.Steps += int64(steps)
+			r.Steps += int64(steps.plain)
+			r.MoreSteps += int64(steps.more)
 		}
 	}
 	return r, s.err
 }
 
-// search is the state that the workers share. Runs are numbered from 0.
+// search is the state that the workers share. A run here is all that a seed does, and runs are numbered from 0.
 type search struct {
 	Options
 	ctx   context.Context
@@ -50,7 +52,7 @@ type search struct {
 
 	mu sync.Mutex
 	// steps has the number of steps of each run that has ended.
-	steps map[int]int
+	steps map[int]stepCounts
 	// finding is the finding of the lowest run that has one. found is the number of that run.
 	finding *Finding
 	found   int
@@ -64,8 +66,9 @@ func (s *search) work() {
 		if s.Seeds > 0 && run >= s.Seeds || !s.wanted(run) {
 			return
 		}
-		steps, finding, err := try(s.Options, s.Seed+uint64(run), func() bool { return s.wanted(run) })
-		s.end(run, steps, finding, err)
+		t := trial{Options: s.Options, seed: s.Seed + uint64(run), wanted: func() bool { return s.wanted(run) }}
+		finding, err := t.search()
+		s.end(run, t.steps, finding, err)
 	}
 }
 
@@ -77,7 +80,7 @@ func (s *search) wanted(run int) bool {
 }
 
 // end records the result of a run.
-func (s *search) end(run, steps int, finding *Finding, err error) {
+func (s *search) end(run int, steps stepCounts, finding *Finding, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.steps[run] = steps
@@ -86,23 +89,6 @@ func (s *search) end(run, steps int, finding *Finding, err error) {
 	}
 	s.err = cmp.Or(s.err, err)
 	if s.ended != nil {
-		s.ended(steps)
+		s.ended(steps.plain)
 	}
-}
-
-// try runs one seed until there is a finding, the run has enough steps, or it is no longer wanted.
-func try(o Options, seed uint64, wanted func() bool) (steps int, found *Finding, err error) {
-	p := player{safety: o.Safety, contract: o.Contract}
-	defer func() { err = errors.Join(err, p.close()) }()
-	s := newSchedule(o, seed)
-	for found == nil && err == nil && p.steps() < o.Steps && wanted() {
-		found, err = p.do(s.next(p.lab))
-	}
-	if found == nil && err == nil && wanted() {
-		found, err = p.do("check") // checks whether the clients' requests are linearizable
-	}
-	if found != nil {
-		found.Seed = seed
-	}
-	return p.steps(), found, err
 }

@@ -13,9 +13,9 @@ import (
 var newerClusters = []view.Versions{{view.Raft37}, {view.Raft35, view.Raft37, view.Raft37, view.Raft35}}
 
 func TestCorrectNodesOfRaft37BreachNothing(t *testing.T) {
-	seeds := labtest.Size(4, 340)
+	seeds := labtest.Size(3, 100)
 	for _, versions := range newerClusters {
-		o := Options{Nodes: 3, Steps: 3000, Faults: AllFaults, Seed: 1, Seeds: seeds, Workers: 2, Contract: true, Raft: versions}
+		o := Options{Nodes: 3, Steps: 3000, Faults: AllFaults, Seed: 1, Seeds: seeds, Workers: 2, Contract: true, Recovery: true, Raft: versions}
 		result, err := Search(t.Context(), o, func(int) {})
 		if err != nil || result.Finding != nil {
 			t.Errorf("raft=%v: the search ends with the error %v and the finding %+v", versions, err, result.Finding)

@@ -22,8 +22,8 @@ const (
 	exploredSteps = 1000
 )
 
-// explore runs the command "explore". It searches for a short run in which the nodes violate a safety property or stop. The
-// nodes have the Ready loops and broken rules of the shown step. The run gets a new branch, which shows its last step.
+// explore runs the command "explore". It searches for a short run in which the nodes violate a safety property, stop,
+// or do not recover. The nodes have the Ready loops and broken rules of the shown step. The run gets a new branch, which shows its last step.
 func (s *Session) explore(command.Args) (say.Sayer, error) {
 	name := s.unused("found-%d")
 	if err := s.checkNewBranch("explore", name); err != nil {
@@ -33,6 +33,7 @@ func (s *Session) explore(command.Args) (say.Sayer, error) {
 	o := explore.Options{
 		Nodes: from.lab.Settings().Nodes, Steps: exploredSteps, Seeds: exploredRuns, Seed: 1,
 		Faults: explore.AllFaults, Setup: from.behaviour(), Workers: runtime.NumCPU(),
+		Raft: from.lab.Settings().Raft, Async: from.lab.Settings().Async, FewerNodes: true,
 	}
 	if s.limits != nil {
 		o.Workers = 1 // guests share the processors
@@ -49,7 +50,11 @@ func (s *Session) explore(command.Args) (say.Sayer, error) {
 		return nil, say.Errorf("explore: %w", err)
 	}
 	s.add(b)
-	return say.Line("%s; %s", problem(b.lab.View()), s.position()), nil
+	text := problem(b.lab.View())
+	if found.Kind() == explore.NoRecovery {
+		text = say.New("%v does not recover: all faults have ended, but it has not applied a new put", found.Node)
+	}
+	return say.Line("%s; %s", text, s.position()), nil
 }
 
 // problem returns the last violation of the view, or says which node has stopped by itself.

@@ -44,18 +44,22 @@ type exploration struct {
 // defaultSteps is the number of steps in total if neither --seeds, --total-steps nor --time is given.
 const defaultSteps = 1_000_000
 
+// defaultRunSteps is the default of --steps.
+const defaultRunSteps = 3000
+
 func newExplore(in lang.Language) *cobra.Command {
 	var e exploration
 	c := &cobra.Command{
 		Use:   "explore",
 		Short: in.T("run random commands with random faults until a safety property is violated"),
 		Long: in.T("raftviz explore runs random commands with random faults on many clusters, each with its own seed. After\n" +
-			"every step, it checks every safety property. The search ends when a property is violated, or when a node\n" +
-			"stops by itself. Then raftviz makes this run as short as it can, and writes it as a script. See\n" +
-			"docs/explore.md.\n\n" +
+			"every step, it checks every safety property. The search ends when a property is violated, when a node\n" +
+			"stops by itself, or when a cluster does not recover. Then raftviz makes this run as short as it can, and\n" +
+			"writes it as a script with comments. See docs/explore.md.\n\n" +
 			"The exit status is 0 if nothing was found, 1 if a problem was found, 2 if the flags are wrong."),
 		Args: noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
+			e.FewerNodes = !c.Flags().Changed("nodes")
 			if err := e.check(c.Flags().Changed("time")); err != nil {
 				return err
 			}
@@ -65,11 +69,13 @@ func newExplore(in lang.Language) *cobra.Command {
 	flags := c.Flags()
 	numberFlag(flags, &e.Nodes, "nodes", 3, 1, view.MaxNodes, in.T("start each cluster with `N` nodes"))
 	raftFlag(in, flags, &e.Raft)
-	numberFlag(flags, &e.Steps, "steps", 3000, 1, explore.MaxSteps, in.T("end each run after `N` steps"))
+	flags.BoolVar(&e.Async, "async", false, in.T("run raft 3.7 with AsyncStorageWrites"))
+	numberFlag(flags, &e.Steps, "steps", defaultRunSteps, 1, explore.MaxSteps, in.T("end each run after `N` steps"))
 	flags.StringVar(&e.faults, "faults", explore.AllFaults.String(), in.T("cause these `KINDS` of faults, separated by commas; \"none\" causes no faults"))
 	flags.StringVar(&e.violate, "violate", "", in.T("make one node or all nodes break these `RULES` in every run"))
 	flags.StringVar(&e.loop, "loop", "", in.T("give all nodes a Ready loop with only these `STAGES`, separated by blanks"))
 	flags.BoolVar(&e.Safety, "safety", false, in.T("search only for violated safety properties, and continue when a node stops"))
+	flags.BoolVar(&e.Recovery, "recovery", false, in.T("check that each cluster recovers after its faults (default with --violate or --loop, unless --safety is given)"))
 	numberFlag(flags, &e.Seed, "seed", 1, 0, math.MaxUint64, in.T("use seed `N` for the first run, N+1 for the second, …"))
 	numberFlag(flags, &e.Seeds, "seeds", 0, 1, math.MaxInt32, in.T("try at most `N` seeds"))
 	numberFlag(flags, &e.totalSteps, "total-steps", 0, 1, 1e15, in.F("run about `N` steps in total (default %d if neither --seeds nor --time is given)", defaultSteps))
@@ -98,6 +104,17 @@ func (e *exploration) check(timeGiven bool) (err error) {
 	if _, err := view.ParseLoop(strings.Fields(e.loop)); e.loop != "" && err != nil && !command.IsLoopFile(e.loop) {
 		return fmt.Errorf("explore: --loop %q %w", e.loop, err)
 	}
+	if e.loop != "" {
+		e.Setup = explore.WithLoop(e.loop)
+	}
+	if err := e.Validate(); err != nil {
+		return fmt.Errorf("explore: %w", err)
+	}
+	return e.checkLimits(timeGiven)
+}
+
+// checkLimits checks the flags that end the search and name its output, and sets the number of seeds.
+func (e *exploration) checkLimits(timeGiven bool) error {
 	if timeGiven && e.time <= 0 {
 		return say.Errorf("explore: --time %v is out of range; allowed is more than 0", e.time)
 	}
@@ -138,7 +155,7 @@ func (e *exploration) run(ctx context.Context) error {
 	}
 	s := summary{
 		Seed: e.Seed, Seeds: result.Seeds, Steps: result.Steps,
-		Seconds: time.Since(began).Seconds(), Interrupted: ctx.Err() != nil,
+		Seconds: time.Since(began).Seconds(), Interrupted: ctx.Err() != nil, moreSteps: result.MoreSteps,
 	}
 	s.StepsPerSecond = float64(s.Steps) / max(s.Seconds, 1e-9)
 	if result.Finding != nil {
@@ -166,9 +183,6 @@ func (e *exploration) search(ctx context.Context) (explore.Result, error) {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, e.time)
 		defer cancel()
-	}
-	if e.loop != "" {
-		e.Setup = explore.WithLoop(e.loop)
 	}
 	total := int64(-1)
 	if e.Seeds > 0 {
@@ -233,7 +247,7 @@ func (e *exploration) keep(ctx context.Context, f *explore.Finding) (*finding, e
 	if report.ExitStatus(err) != report.ExitUnmet || !strings.Contains(err.Error(), f.Fails()) {
 		return nil, fmt.Errorf("%s does not fail as the run did: %v", file, err)
 	}
-	return &finding{f.Seed, f.Kind(), int(f.Node), f.Text, len(f.Lines), file, found}, nil
+	return &finding{f.Seed, f.Kind(), int(f.Node), f.Text, len(f.Lines), file, found, f.Blame}, nil
 }
 
 // minimise shortens a finding, with a progress bar.
@@ -260,7 +274,23 @@ func (e *exploration) write(f *explore.Finding) (name string, err error) {
 
 // again returns the command line that finds the same problem again, with only this seed.
 func (e *exploration) again(seed uint64) string {
-	line := fmt.Sprintf("raftviz explore --nodes %d --steps %d --faults %v --seed %d --seeds 1", e.Nodes, e.Steps, e.Faults, seed)
+	line := "raftviz explore"
+	if !e.FewerNodes {
+		line += fmt.Sprintf(" --nodes %d", e.Nodes)
+	}
+	if e.Steps != defaultRunSteps {
+		line += fmt.Sprintf(" --steps %d", e.Steps)
+	}
+	if e.Faults != explore.AllFaults {
+		line += fmt.Sprintf(" --faults %v", e.Faults)
+	}
+	line += fmt.Sprintf(" --seed %d --seeds 1", seed)
+	if len(e.Raft) > 0 {
+		line += " --raft " + e.Raft.String()
+	}
+	if e.Async {
+		line += " --async"
+	}
 	if len(e.Violate) > 0 {
 		line += " --violate " + e.violate
 	}
@@ -269,6 +299,9 @@ func (e *exploration) again(seed uint64) string {
 	}
 	if e.Safety {
 		line += " --safety"
+	}
+	if e.Recovery {
+		line += " --recovery"
 	}
 	return line
 }
@@ -282,6 +315,8 @@ type summary struct {
 	StepsPerSecond float64  `json:"stepsPerSecond"`
 	Interrupted    bool     `json:"interrupted"`
 	Finding        *finding `json:"finding"`
+	// moreSteps is explore.Result.MoreSteps.
+	moreSteps int64
 }
 
 type finding struct {
@@ -293,6 +328,7 @@ type finding struct {
 	Script   string `json:"script"`
 	// found is the number of commands before they were minimised.
 	found int
+	blame string
 }
 
 // text returns the summary as text.
@@ -301,7 +337,10 @@ func (s *summary) text() string {
 	if f != nil {
 		text = fmt.Sprintf("seed %d: %s\n", f.Seed, f.Text)
 	}
-	text += fmt.Sprintf("%d seeds, %d steps in %.1f s: %.0f steps/s\n", s.Seeds, s.Steps, s.Seconds, s.StepsPerSecond)
+	if f != nil && f.blame != "" {
+		text += f.blame + "\n"
+	}
+	text += fmt.Sprintf("%d seeds, %d steps in %.1f s, and %d more steps in aimed runs and checks of recovery\n", s.Seeds, s.Steps, s.Seconds, s.moreSteps)
 	if f != nil {
 		text += fmt.Sprintf("%s: %d commands, shortened from %d; the script fails in the same way\n", f.Script, f.Commands, f.found) +
 			fmt.Sprintf("  raftviz run %s        prints what happened\n", f.Script) +

@@ -1,0 +1,45 @@
+package explore
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// blameOf says whether the broken rules and the loops of a finding are its cause. They are only if the script passes
+// without them.
+func blameOf(f *Finding) (string, error) {
+	var suspects []string
+	for _, line := range f.faults() {
+		if changesBehaviour(line) {
+			suspects = append(suspects, fmt.Sprintf("`%s`", line))
+		}
+	}
+	if len(suspects) == 0 {
+		return blameRaft(f), nil
+	}
+	found, err := withoutMisbehaviour(f)
+	named := strings.Join(suspects, " and ")
+	if found != nil {
+		return fmt.Sprintf("It is not certain that %s is the cause. Without it, the script has this problem: %s.", named, found.Text), err
+	}
+	return fmt.Sprintf("The cause is %s: without it, the same actions do no harm.", named), err
+}
+
+// withoutMisbehaviour plays the lines of a finding with correct nodes, and returns their finding, nil for none.
+func withoutMisbehaviour(f *Finding) (*Finding, error) {
+	p := player{goal: goal{contract: f.breached != 0, patience: f.goal().patience}}
+	return p.play(append(slices.DeleteFunc(slices.Clone(f.faults()), changesBehaviour), "check"))
+}
+
+// blameRaft names the cause of a finding in which each node has the usual loop.
+func blameRaft(f *Finding) string {
+	const correct = "The script needs no broken rule, and each node has the usual Ready loop"
+	switch {
+	case f.hasKnownCause:
+		return correct + ": raft itself is the cause."
+	case slices.ContainsFunc(f.Lines, func(line string) bool { return nameOf(line) == "wipe" }):
+		return correct + ". But a node loses its files, which Raft does not allow."
+	}
+	return correct + ". So the cause is raft itself, or a bug of raftviz."
+}

@@ -1,0 +1,151 @@
+package explore
+
+import (
+	"fmt"
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/view"
+)
+
+// recoveryTimeouts is the number of election timeouts in which a cluster must recover. Correct clusters have needed up
+// to 14, because votes were split, or because removed nodes went on to campaign.
+const recoveryTimeouts = 30
+
+// The lines of a check of recovery. No other command uses the key.
+const (
+	probeKey = "probe"
+	probe    = "put " + probeKey + " 1"
+	oneTick  = "run 1"
+)
+
+// recovery checks that a cluster recovers: after all faults have ended, a put must reach each member.
+type recovery struct {
+	*player
+	found *Finding
+	err   error
+	// waited is the number of ticks since the last fault has ended.
+	waited int
+	// term is that of the last leader that has accepted the put.
+	term uint64
+	// retryAt is the value of waited at which a refused put is repeated. The wait doubles with each refusal.
+	retryAt, refusals int
+}
+
+// checkRecovery ends all faults, and waits for the put. It returns nil if the put has reached each member, or if the
+// quorum is lost for good. It also returns the findings of other kinds that occur meanwhile.
+func (p *player) checkRecovery() (*Finding, error) {
+	r := recovery{player: p}
+	faults := len(p.lines)
+	// The timeouts of a search are short, so they would leave too few ticks for the delays that are still in flight.
+	limit := p.patience * max(p.lab.Settings().Election, cluster.Defaults().Election)
+	r.mendLinks()
+	for ; r.waited < limit; r.waited++ {
+		r.restartNodes()
+		if slices.ContainsFunc(p.lab.View().Nodes, isStalled) {
+			r.waited, r.retryAt = 0, 0 // a stall ends by itself
+		}
+		r.putIfLost()
+		if !r.do(oneTick) || lacking(p.lab.View()) == 0 {
+			return r.found, r.err
+		}
+	}
+	v := p.lab.View()
+	if quorumLost(v) {
+		return nil, nil
+	}
+	f := &Finding{Node: lacking(v), faultLines: faults}
+	f.Text = fmt.Sprintf("the cluster does not recover: %d ticks after the last fault, no node has applied a new put", limit)
+	if slices.ContainsFunc(v.Nodes, hasProbe) {
+		f.Text = fmt.Sprintf("%v does not recover: %d ticks after the last fault, it has not applied a new put that is committed", f.Node, limit)
+	}
+	return p.with(f), nil
+}
+
+// do runs a line, unless the check has ended. It reports whether the check can go on: the line has made steps without
+// a finding, and has ended by itself.
+func (r *recovery) do(line string) bool {
+	before := r.steps()
+	if r.found == nil && r.err == nil {
+		r.found, r.err = r.player.do(line)
+	}
+	made := r.steps() - before
+	return r.found == nil && r.err == nil && made > 0 && made < maxSettleSteps
+}
+
+// mendLinks repairs the network. It also ends the delay of the cluster's settings, which can be too long for an election.
+func (r *recovery) mendLinks() {
+	if l := r.lab.View().Links; l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0 {
+		r.do("heal")
+	}
+	if r.lab.Settings().Delay > 0 {
+		r.do("link all delay=0")
+	}
+}
+
+// restartNodes restarts the nodes that a fault has stopped. A crash that was planned earlier can still occur, so the
+// time begins again then.
+func (r *recovery) restartNodes() {
+	for _, n := range r.lab.View().Nodes {
+		if isDown(n) && !n.Starting() && !hasFailed(n) && r.do(fmt.Sprintf("restart %d", n.ID)) {
+			r.waited, r.retryAt = 0, 0
+		}
+	}
+}
+
+// putIfLost gives the put to each new leader until a node has applied it, because a change of the leader can lose it.
+func (r *recovery) putIfLost() {
+	v := r.lab.View()
+	leader := v.Node(v.Leader())
+	if leader == nil || slices.ContainsFunc(v.Nodes, hasProbe) {
+		return
+	}
+	if leader.Term == r.term || r.waited < r.retryAt || !r.do(probe) {
+		return
+	}
+	if r.lab.Step(r.steps()-1).Refusal() == nil {
+		r.term = leader.Term
+		return
+	}
+	r.retryAt = r.waited + r.lab.Settings().Election<<r.refusals
+	r.refusals++
+}
+
+func isStalled(n *view.Node) bool {
+	return slices.ContainsFunc(view.Lanes(), func(lane view.Lane) bool { return n.StalledIn(lane) > 0 })
+}
+
+func hasProbe(n *view.Node) bool {
+	if !n.Up {
+		return false
+	}
+	_, has := n.KV.Get(probeKey)
+	return has
+}
+
+// lacking returns the first member that has not applied the put, 0 for none. The members are those of the node that has
+// applied most. A node that has applied its removal or has failed is no member.
+func lacking(v *view.View) view.NodeID {
+	newest := v.Nodes[0]
+	for _, n := range v.Nodes {
+		if n.Applied > newest.Applied {
+			newest = n
+		}
+	}
+	for _, n := range v.Nodes {
+		isMember := newest.Config.Has(n.ID) && !n.Removed && !hasFailed(n)
+		if isMember && !hasProbe(n) {
+			return n.ID
+		}
+	}
+	return 0
+}
+
+// quorumLost reports whether a node cannot get a quorum, because too many voters of its configuration have stopped for
+// good. Raft allows this: if the leader of two removes itself and stops, the other node may never learn of the commit.
+func quorumLost(v *view.View) bool {
+	runs := func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Up }
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
+		return n.Up && len(n.Config.Voters) > 0 && !n.Config.Majority(runs)
+	})
+}

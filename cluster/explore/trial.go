@@ -1,0 +1,138 @@
+package explore
+
+import (
+	"cmp"
+	"errors"
+	"math"
+
+	"raftviz/cluster/random"
+	"raftviz/cluster/rule"
+)
+
+// The limits of a trial count work, and not time, so that a seed always has the same result: see player.work.
+const (
+	// plainerFactor limits the search for a plainer finding, as a multiple of Options.Steps.
+	plainerFactor = 10
+	// harmWork limits the search for the harm that follows a symptom, or that a broken rule does. It is about three seconds.
+	harmWork = 500_000
+)
+
+// trial makes the runs of one seed.
+type trial struct {
+	Options
+	seed uint64
+	// wanted reports whether the result is still needed.
+	wanted func() bool
+	// aimedRuns is the number of aimed runs so far, and work is their work.
+	aimedRuns, work int
+	// plainWork is the work of the plain run. The aimed runs get as much to find something.
+	plainWork int
+	// aim is the aim of all further runs. If it is nil, each run chooses one.
+	aim   *aim
+	steps stepCounts
+}
+
+// stepCounts has the steps of a plain run, and the other steps of its seed.
+type stepCounts struct{ plain, more int }
+
+// search returns the finding of the seed, nil for none. If it has one, it looks for a plainer one, and for the harm that
+// follows a symptom.
+func (t *trial) search() (found *Finding, err error) {
+	if found, err = t.plainRun(); err != nil {
+		return nil, err
+	}
+	if found == nil && t.Faults != 0 {
+		if found, err = t.aimedRunsUntil(t.goal(), t.plainWork); err != nil {
+			return nil, err
+		}
+	}
+	if found != nil && t.Faults != 0 {
+		if found, err = t.plainest(found); err != nil {
+			return nil, err
+		}
+	}
+	if found != nil && t.misbehaves() {
+		if found, err = t.dueToNodes(found); err != nil {
+			return nil, err
+		}
+	}
+	if aim := aimAtHarm(found); aim != nil {
+		t.aim = aim
+		harm, err := t.aimedRunsUntil(goal{safety: true, passSymptoms: true}, t.work+harmWork)
+		if err != nil {
+			return nil, err
+		}
+		found = cmp.Or(harm, found)
+	}
+	if found != nil {
+		found.Seed, found.trial = t.seed, t
+	}
+	return found, nil
+}
+
+// plainest makes more aimed runs, and returns the plainest of their findings and f. An aimed run is much shorter than a plain
+// one, and a violated property says more than a node that stops. It ends as soon as it has both.
+func (t *trial) plainest(f *Finding) (*Finding, error) {
+	isAimed := t.aimedRuns > 0
+	for limit := t.work + plainerFactor*t.Steps; f.symptom == rule.None && !(isAimed && f.isAboutSafety()); {
+		t.aim = nil
+		other, err := t.aimedRunsUntil(t.goal(), limit)
+		if other == nil {
+			t.aim = f.aim
+			return f, err
+		}
+		if other.isAboutSafety() || other.like(f) && other.steps < f.steps {
+			f, isAimed = other, true
+		}
+	}
+	return f, nil
+}
+
+// dueToNodes returns f if it needs the broken rules or the loop. Otherwise raft itself is its cause, which the user has not
+// asked about. Then it looks for a finding that needs them, and returns f only if there is none.
+func (t *trial) dueToNodes(f *Finding) (*Finding, error) {
+	limit := t.work + harmWork
+	for next := f; next != nil; {
+		without, err := withoutMisbehaviour(next)
+		if err != nil || without == nil || !without.like(next) {
+			return next, err
+		}
+		t.aim = nil
+		if next, err = t.aimedRunsUntil(t.goal(), limit); err != nil {
+			return nil, err
+		}
+	}
+	return f, nil
+}
+
+// plainRun makes the plain run until there is a finding, the run has enough steps, or it is no longer wanted.
+func (t *trial) plainRun() (found *Finding, err error) {
+	p := player{goal: t.goal()}
+	defer func() { err = errors.Join(err, p.close()) }()
+	s := newSchedule(t.Options, t.seed)
+	for found == nil && err == nil && p.steps() < t.Steps && t.wanted() {
+		found, err = p.do(s.next(p.lab))
+	}
+	t.steps.plain, t.plainWork = p.steps(), p.work()
+	if found == nil && err == nil && t.wanted() {
+		found, err = p.finish()
+	}
+	t.steps.more += p.steps() - t.steps.plain
+	return found, err
+}
+
+// aimedRunsUntil makes aimed runs until there is a finding, or until the work of all aimed runs has reached a limit.
+func (t *trial) aimedRunsUntil(g goal, limit int) (found *Finding, err error) {
+	for found == nil && err == nil && t.work < limit && t.wanted() {
+		t.aimedRuns++
+		seed := random.Below(math.MaxInt32, t.seed, uint64(t.aimedRuns))
+		r := newAimedRun(t.Options, g, uint64(seed), t.aim)
+		found, err = r.play()
+		t.steps.more += r.player.steps()
+		t.work += r.player.work()
+		if found != nil {
+			t.aim, found.aim = r.aim, r.aim
+		}
+	}
+	return found, err
+}
