@@ -65,7 +65,7 @@ func (c *compiler) static(fn *ssa.Function) callee {
 		compiled, ok = compiledMethod(c.of(receiver.Type()), fn.Name())
 	}
 	if !ok {
-		panic(&Unsupported{say.New("%s, which has no body", fn.Name())})
+		panic(&Unsupported{fn.String()})
 	}
 	return func(m *Machine, args []reflect.Value) []reflect.Value { return m.callCompiled(compiled, args) }
 }

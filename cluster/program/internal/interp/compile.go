@@ -141,7 +141,8 @@ func (c *compiler) compile(fn *ssa.Function) {
 	for _, v := range fn.FreeVars {
 		c.register(v)
 	}
-	isOwn := cmp.Or(fn.Origin(), fn).Package() != nil && cmp.Or(fn.Origin(), fn).Package().Pkg == c.file.Package
+	home := cmp.Or(fn.Origin(), fn).Package() // nil for a wrapper of a method
+	isOwn := home != nil && home.Pkg == c.file.Package
 	out := c.functions[fn]
 	for _, b := range fn.Blocks {
 		var block []instruction

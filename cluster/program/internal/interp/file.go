@@ -36,12 +36,19 @@ func (l *Library) Check(set *token.FileSet, syntax *ast.File) *File {
 	parameters := &ast.FieldList{List: []*ast.Field{{Type: &ast.InterfaceType{Methods: &ast.FieldList{}}}}}
 	syntax.Decls = append(syntax.Decls, &ast.FuncDecl{Name: ast.NewIdent(marker), Type: &ast.FuncType{Params: parameters}, Body: &ast.BlockStmt{}})
 	config := types.Config{Importer: l, GoVersion: language, Error: func(err error) {
-		if e := err.(types.Error); !e.Soft {
+		if e := err.(types.Error); !isHarmless(e) {
 			f.Errors = append(f.Errors, e)
 		}
 	}}
 	f.Package, _ = config.Check("main", set, []*ast.File{syntax}, f.Info)
 	return f
+}
+
+// isHarmless reports whether a file has the same meaning with this error. Other soft errors are not harmless: a type that
+// does not satisfy its constraint could turn a number into a pointer.
+func isHarmless(e types.Error) bool {
+	return e.Soft && (strings.HasSuffix(e.Msg, " and not used") || strings.HasPrefix(e.Msg, "declared and not used: ") ||
+		e.Msg == "no new variables on left side of :=")
 }
 
 // Line returns the line of a position. It ignores //line comments.

@@ -14,6 +14,7 @@ import (
 // instruction compiles an instruction. It returns nil if there is nothing to do.
 func (c *compiler) instruction(in ssa.Instruction) instruction {
 	if line, ok := markedLine(in); ok {
+		c.line = line
 		return func(f *frame) { f.at(line) }
 	}
 	if onlyServesTheMarker(in) {

@@ -43,7 +43,7 @@ func (m *Machine) iterateMap(x reflect.Value) iterator {
 		if !equal(key, key) {
 			m.refuse(say.Word("a range over a map with the key NaN"))
 		}
-		all = append(all, entry{key, fmt.Sprintf("%#v", key)})
+		all = append(all, entry{key, keyText(key.Interface())})
 	}
 	slices.SortFunc(all, func(a, b entry) int { return strings.Compare(a.text, b.text) })
 	if len(all) > 1 {
@@ -61,6 +61,14 @@ func (m *Machine) iterateMap(x reflect.Value) iterator {
 		}
 		return key, value
 	}
+}
+
+// keyText returns a text by which keys can be sorted. It calls no method of the file.
+func keyText(key any) string {
+	if b, ok := key.(boxed); ok {
+		return fmt.Sprintf("%s %#v", b.t.name, b.value)
+	}
+	return fmt.Sprintf("%T %#[1]v", key)
 }
 
 func (c *compiler) next(v *ssa.Next) expression {
