@@ -4,12 +4,14 @@ package copies
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
@@ -25,8 +27,13 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 			return nil, say.Errorf("there is no data directory of %v", id)
 		}
 	}
+	started := startedVersions(e, all)
 	for i := range all {
 		c := &all[i]
+		if c.Etcd != nil {
+			files := *c.Etcd
+			files.Started, c.Etcd = started, &files
+		}
 		c.Outdated = slices.Contains(s.Restored, c.ID)
 		c.Ended = c.Dir != "" && !c.Outdated && slices.Contains(s.Ended, c.ID)
 	}
@@ -52,6 +59,23 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 		}
 	}
 	return cluster.Restore(settings, all)
+}
+
+// startedVersions returns the minor version with which each member was started last, as far as the logs say it.
+func startedVersions(e *evidence.Evidence, members []cluster.Copy) (minors []int) {
+	last := map[view.NodeID]string{}
+	for i := range e.Lines {
+		if l := &e.Lines[i]; l.Kind == evidence.Starting && l.Text != nil {
+			last[l.Member] = l.Text.Version
+		}
+	}
+	for _, c := range members {
+		var minor int
+		if _, err := fmt.Sscanf(last[c.ID], "3.%d", &minor); err == nil {
+			minors = append(minors, minor)
+		}
+	}
+	return minors
 }
 
 // of returns the copies of all members, sorted by ID.

@@ -41,7 +41,7 @@ func (r *reader) checkDatabase() {
 		r.problem(path, 0, say.New("The database is missing or empty. There is no snapshot yet, so etcd builds it again from the WAL."))
 	}
 	files := r.etcd
-	files.Cluster = d.Cluster
+	files.Cluster, files.Log = d.Cluster, d.Log
 	files.Keys = cmp.Or(d.Keys, kv.Database{Partial: files.Doubt != nil}.State(nil, nil))
 	for id, m := range files.Members {
 		if m.Name != "" && d.Names[id] == "" {

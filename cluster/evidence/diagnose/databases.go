@@ -52,6 +52,11 @@ func differentDatabases(h *history) []Incident {
 	if len(others) > len(differingFrom(h.Evidence, others[0])) {
 		in.Member, in.Headline = d.Member, say.New("the database of %v differs from those of %s", d.Member, membersOf(others))
 	}
+	if in.Member != 0 && d.Etcd.Restored() && !others[0].Etcd.Restored() {
+		in.Headline = say.New("%s: it was restored from a snapshot, and they were not", in.Headline)
+		in.Explanation = say.New("its database has writes that its log lacks. It would get these entries from the leader and apply them a second time, without an alarm")
+		in.Fix = texts(in.Fix[0], say.New("do not start %v from these files. Replace it by a new member, or restore the same snapshot on all members", d.Member))
+	}
 	for _, x := range append([]*evidence.Data{d}, others...) {
 		db := x.Keys.Database()
 		in.Because = append(in.Because, Reason{Text: say.New("%v has %v keys at revision %d, after index %d", x.Member, atLeast(x.Keys.Len(), db.Partial), db.Revision, db.Applied)})

@@ -6,16 +6,21 @@ import (
 	"slices"
 	"sort"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
-// Files has what a data directory of etcd says besides the raft log. It is immutable.
+// Files has what a data directory of etcd says. It is immutable.
 type Files struct {
 	// Minor is 5 for etcd 3.5, and 0 if the version is unknown. The files have no patch version.
-	Minor   int
+	Minor int
+	// Started has the minor versions with which the members of the cluster were started last, as far as logs say them.
+	Started []int
 	Cluster uint64
+	Log     *view.Log
 	Members map[view.NodeID]Member
 	// Keys is the database from which etcd would start.
 	Keys *kv.State
@@ -55,8 +60,34 @@ func CannotForce(id view.NodeID, config *view.Config, applied, last uint64) *say
 	return nil
 }
 
+// Restored reports whether a database has more revisions than its log explains, as after `etcdutl snapshot restore`. The
+// first revision is 1, an entry adds at most one, and term 1 has no leader that could write.
+func (f *Files) Restored() bool {
+	db := f.Keys.Database()
+	inFirstTerm := f.Log != nil && db.Applied > 0 && f.Log.Term(db.Applied) == 1
+	return db.Revision > int64(db.Applied)+1 || db.Revision > 1 && inFirstTerm
+}
+
+// revisionAfter returns the revision that a database has after the entries of a log up to an index. known is false if
+// the log lacks some of them, or if their results are unknown.
+func revisionAfter(keys *kv.State, log *view.Log, index uint64) (revision int64, known bool) {
+	first := keys.Database().Applied + 1
+	if log == nil || first < log.First() || index > log.Last() {
+		return 0, false
+	}
+	store := kv.NewStore(keys)
+	for i := first; i <= index; i++ {
+		if e := log.Entry(i); e.Type == raftpb.EntryNormal && len(e.Data) > 0 {
+			_, _ = store.Apply(i, e.Data) // an entry that is no request changes nothing
+		}
+	}
+	db := store.State().Database()
+	return db.Revision, !db.Partial
+}
+
 // Differ reports whether two databases cannot come from the same entries. compared is false if the files cannot tell.
-// Like etcd's own check, it compares the checksums at the newest revision that both have.
+// Like etcd's own check, it compares the checksums at the newest revision that both have. A database that was restored
+// alone passes that check, but would apply entries a second time. So it must also reach the revision of the other one.
 func Differ(a, b *Files) (differ, compared bool) {
 	if a == nil || b == nil || len(a.Sums) == 0 || len(b.Sums) == 0 {
 		return false, false
@@ -67,6 +98,12 @@ func Differ(a, b *Files) (differ, compared bool) {
 	}
 	if y.Revision < x.Revision || uint64(y.Revision-x.Revision) > y.Applied-x.Applied {
 		return true, true // an entry adds at most one revision
+	}
+	if a.Restored() && x.Applied < y.Applied {
+		revision, known := revisionAfter(a.Keys, b.Log, y.Applied)
+		if !known || revision != y.Revision {
+			return known, known
+		}
 	}
 	i := sort.Search(len(b.Sums), func(i int) bool { return b.Sums[i].Revision <= x.Revision })
 	if i < len(b.Sums) && a.Compacted == b.Compacted && a.Compacted >= 0 {

@@ -102,6 +102,7 @@ func (r *Rehearsal) Plan(end *view.View, commands []string) *Plan {
 	}
 	p.judgeActions()
 	p.judgeEnd()
+	p.doubt(untested(r.Sources))
 	if leader := end.Node(end.Leader()); leader != nil {
 		p.Loss = new(Lost(r.Sources, append(leaders, leader.Log)...))
 	}

@@ -1,0 +1,56 @@
+package copies
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+)
+
+func TestOnlyATestedKindOfSituationWorks(t *testing.T) {
+	t.Parallel()
+	const healthy, restored = "../testdata/incidents/stalled-leader-with-data", "../testdata/directories/restored-alone.tar.xz"
+	each := func(change func(*evidence.Data)) func(*evidence.Evidence) {
+		return func(e *evidence.Evidence) {
+			e.Lines = nil
+			for _, m := range e.Members {
+				change(m.Data)
+			}
+		}
+	}
+	for want, c := range map[string]struct {
+		path   string
+		change func(*evidence.Evidence)
+	}{
+		"it works":                  {healthy, func(*evidence.Evidence) {}},
+		"mixed versions (3.5, 3.6)": {healthy, upgradeOne},
+		"compared with etcd 3.4":    {healthy, each(func(d *evidence.Data) { d.Etcd.Minor = 4 })},
+		"has authentication": {healthy, each(func(d *evidence.Data) {
+			db := d.Etcd.Keys.Database()
+			db.Auth = true
+			d.Etcd.Keys = db.State(nil, nil)
+		})},
+		"it fails: the databases of":         {restored, func(*evidence.Evidence) {}},
+		"gamma was restored from a snapshot": {restored, each(func(d *evidence.Data) { d.Etcd.Log = view.NewLog(d.Log.Last(), d.Hard.Term) })},
+	} {
+		e := read(t, c.path)
+		c.change(e)
+		l, err := Start(e, 1, State{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := session.Copied(l, nil)
+		text := strings.ReplaceAll(plan(t, s, "run 50"), "\n#", "")
+		if !strings.Contains(text, want) || strings.Contains(text, "repair: it works") != (want == "it works") {
+			t.Errorf("the plan lacks %q:\n%.400s", want, text)
+		}
+		s.Close()
+	}
+}
+
+// upgradeOne lets the log of one member say that it runs etcd 3.6.
+func upgradeOne(e *evidence.Evidence) {
+	e.Lines = append(e.Lines, evidence.Line{Kind: evidence.Starting, Member: e.Members[0].ID, Text: &evidence.Text{Version: "3.6.0"}})
+}
