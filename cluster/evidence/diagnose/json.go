@@ -10,8 +10,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// WriteJSON writes the report as one JSON object. docs/open.md describes its fields. Times are in RFC 3339. A member is
-// written as its name or, if it has none, as its ID in hexadecimal digits. All sentences are in English.
+// WriteJSON writes the report as one JSON object. docs/open-reference.md has its fields. Times are in RFC 3339. A
+// member is written as its name or, if it has none, as its ID in hexadecimal digits. All sentences are in English.
 func (r *Report) WriteJSON(to io.Writer) error {
 	p := say.Printer{NodeName: r.nameOf(nil)}
 	out := jsonReport{Incidents: []jsonIncident{}, Copies: []jsonCopy{}, Notes: say.Each(r.DataNotes, func(t *say.Text) string { return t.In(p) }), Problems: []string{}}
