@@ -172,7 +172,10 @@ func (r *aimedRun) workWhileStalled() {
 	}
 	if first != nil && r.Faults.any(Messages|Loss) && c.OneIn(2) {
 		r.do("drop #%d", first.ID)
-		r.without(first.To, r.interruptPut)
+		r.without(first.To, func() {
+			r.putSome()
+			r.settle()
+		})
 	} else {
 		r.anyAim().episode(r)
 	}
