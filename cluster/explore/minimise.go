@@ -3,6 +3,9 @@ package explore
 import (
 	"cmp"
 	"context"
+	"errors"
+
+	"raftviz/cluster/program"
 )
 
 // The limits of Minimise count work, and not time, so that a finding always gets the same script: see player.work. On one
@@ -104,7 +107,9 @@ func (m *minimiser) attempt(actions []action, g goal) *attempt {
 	}
 	t := perform(actions, g)
 	m.work += t.player.work()
-	m.err = cmp.Or(m.err, t.err)
+	if !errors.Is(t.err, program.ErrUnsupported) { // other actions can lead a loop in Go to a line that cannot run
+		m.err = cmp.Or(m.err, t.err)
+	}
 	switch {
 	case t.err != nil || t.found == nil || !t.found.like(m.finding):
 		t = nil

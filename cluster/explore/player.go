@@ -235,6 +235,11 @@ func (p *player) failedAt(f *Finding, from int) int {
 // It skips lines that are not possible.
 func Play(lines []string) (*Finding, error) { return new(player).play(lines) }
 
+// PlayAndRecover is Play with the check of recovery after the last line.
+func PlayAndRecover(lines []string) (*Finding, error) {
+	return (&player{goal: goal{patience: recoveryTimeouts}}).play(lines)
+}
+
 func (p *player) play(lines []string) (found *Finding, err error) {
 	defer func() { err = errors.Join(err, p.close()) }()
 	for _, line := range lines {
@@ -242,7 +247,7 @@ func (p *player) play(lines []string) (found *Finding, err error) {
 			return found, err
 		}
 	}
-	if p.patience > 0 {
+	if p.patience > 0 && p.lab != nil {
 		return p.checkRecovery()
 	}
 	return nil, nil

@@ -60,7 +60,7 @@ func (s *Session) explore(command.Args) (say.Sayer, error) {
 // problem returns the last violation of the view, or says which node has stopped by itself.
 func problem(v *view.View) *say.Text {
 	if n := len(v.Violations); n > 0 {
-		return v.Violations[n-1].Text
+		return v.Violations[n-1].WithCause(v.Violations[n-1].Text)
 	}
 	for _, n := range v.Nodes {
 		if n.Failure != nil {

@@ -11,6 +11,7 @@ import (
 	"math"
 	"os"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,6 +22,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/program"
 	"raftviz/cluster/report"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -107,10 +109,30 @@ func (e *exploration) check(timeGiven bool) (err error) {
 	if e.loop != "" {
 		e.Setup = explore.WithLoop(e.loop)
 	}
+	if err := e.chooseRaft(); err != nil {
+		return fmt.Errorf("explore: --loop: %w", err)
+	}
 	if err := e.Validate(); err != nil {
 		return fmt.Errorf("explore: %w", err)
 	}
 	return e.checkLimits(timeGiven)
+}
+
+// chooseRaft lets a loop in Go run on the version of raft that it imports, unless the user has chosen one.
+func (e *exploration) chooseRaft() error {
+	if !command.IsLoopFile(e.loop) {
+		return nil
+	}
+	p, err := program.Load(e.loop)
+	switch {
+	case err != nil:
+		return err
+	case len(e.Raft) == 0 && p.Raft() != view.Raft35:
+		e.Raft = view.Versions{p.Raft()}
+	case len(e.Raft) > 0 && slices.Min(e.Raft) < p.Raft():
+		return say.Errorf("%s imports go.etcd.io/raft/v3, so it runs only on raft %s; leave out --raft", e.loop, p.Raft().String())
+	}
+	return nil
 }
 
 // checkLimits checks the flags that end the search and name its output, and sets the number of seeds.
