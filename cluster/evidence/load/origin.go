@@ -104,7 +104,8 @@ var otherProgram = regexp.MustCompile(`kubelet|containerd|crio|apiserver|kube-(s
 
 func isOtherProgram(l *logs.Log) bool {
 	container := containerOf(l)
-	return container != "" && !isEtcdContainer(container) || otherProgram.MatchString(l.Host+" "+filepath.Base(l.File.Path))
+	mayBeEtcd := container == "" || isEtcdContainer(container) || strings.Contains(l.Container, "etcd") // such as etcd-container
+	return !mayBeEtcd || otherProgram.MatchString(l.Host+" "+filepath.Base(l.File.Path))
 }
 
 // ofOneGroup returns the logs of the Fabric channel with the most lines. Each channel has its own terms and leaders.

@@ -27,6 +27,8 @@ func TestOnlyTheSectionsOfEtcdAreRead(t *testing.T) {
 		"cluster-info dump": {
 			"{\n    \"kind\": \"NodeList\",\n    \"message\": \"panic: quoted\"\n}\n" + dump("etcd-wren", "etcd", older) + foreign + dump("shop-1", "shop", foreign),
 			"wren 10-11 14:40:00:6"},
+		"a quoted line":        {"==> Last Start <==\n" + newer + `==> etcd ["2c"] <==` + "\n" + older, "wren 10-11 14:40:00:4"},
+		"another name":         {dump("db", "etcd-container", older) + dump("db", "etcd-backup", foreign), "wren 10-11 14:40:00:2"},
 		"only a panic of etcd": {"==> etcd [1b] <==\n" + fails + "\n==> shop [3d] <==\n" + foreign, "etcd 10-11 14:46:25:2"},
 		"tail of two files":    {"==> a.log <==\n" + leads + "\n\n==> b.log <==\n" + follows + "\n", "a 10-11 14:46:23:2, b 10-11 14:46:24:5"},
 		"no headers":           {newer + strings.Replace(newer, ":50:", ":30:", 1) + older, "wren 10-11 14:30:00:2, wren 10-11 14:40:00:3, wren 10-11 14:50:00:1"},

@@ -15,7 +15,9 @@ type section struct {
 
 var (
 	// titled matches the headers of `minikube logs`, head and tail: "==> etcd [41c09e7d22ab] <==", "==> alpha.log <==".
-	titled = regexp.MustCompile(`^(?:\* )?==> (.+?)( \[[0-9a-f]+\])? <==\s*$`)
+	titled = regexp.MustCompile(`^(?:\* )?==> (.+?)( \["?[0-9a-f]+"?\])? <==\s*$`)
+	// ofMinikube matches the titles of minikube's other sections. They count as containers, because some quote etcd's errors.
+	ofMinikube = regexp.MustCompile(`^(Audit|Last Start|Docker|containerd|CRI-O|container status|describe nodes|dmesg|kernel|kubelet)$`)
 	// dumped matches the lines around a log in `kubectl cluster-info dump`.
 	dumped = regexp.MustCompile(`^==== (START|END) logs for container (\S+) of pod \S*?([^/\s]+) ====`)
 	// dumpStart matches the beginning of such a dump, which is a JSON document but no export.
@@ -32,7 +34,7 @@ func sectionOf(line []byte) (s section, ok bool) {
 	}
 	if m := titled.FindSubmatch(line); m != nil {
 		s.title = string(m[1])
-		if m[2] != nil {
+		if m[2] != nil || ofMinikube.Match(m[1]) {
 			s.container = s.title
 		}
 		return s, true
