@@ -364,6 +364,9 @@ func whyNoRestart(m *Model) string { return unless(m.nodeToRestart() != 0, m.T("
 // whyNoReady returns why the node of the Ready pane has no Ready to process, "" if it has one.
 func whyNoReady(m *Model) string {
 	id := m.readyNode()
+	if n := m.view().Node(id); n != nil && n.Threads != nil && (n.BusyLane() != view.NoLane || n.HasResponses()) {
+		return ""
+	}
 	if why := whyStopped(m, id); why != "" {
 		return why
 	}

@@ -260,6 +260,7 @@ func freshItems(m *Model) []item {
 			o.CheckQuorum = o.PreVote
 		})},
 	}
+	items = append(items, versionItems(m, with)...)
 	for _, n := range []int{1, 3, 5, 7, 9} {
 		if n == s.Nodes || s.Index != 0 { // a snapshot at Index has its own list of members
 			continue
@@ -267,6 +268,23 @@ func freshItems(m *Model) []item {
 		does := m.Plural(n, "with 1 node", "with %d nodes")
 		items = append(items, item{key: fmt.Sprint(n), does: does, line: with(func(o *cluster.Settings) { o.Nodes = n })})
 	}
+	return items
+}
+
+// versionItems returns the new clusters with another version or mode of raft. with is as in freshItems.
+func versionItems(m *Model, with func(change func(*cluster.Settings)) string) (items []item) {
+	s := m.state.settings
+	add := func(key, does string, version view.RaftVersion, async bool) {
+		other := s
+		other.Raft, other.Async = view.Versions{version}, async
+		isCurrent := s.Async == async && s.Raft.Of(1) == version && len(s.Raft) <= 1
+		if !isCurrent && other.Validate() == nil {
+			items = append(items, item{key: key, does: does, line: with(func(o *cluster.Settings) { *o = other })})
+		}
+	}
+	add("e", m.F("with raft %s", view.Raft35.String()), view.Raft35, false)
+	add("r", m.F("with raft %s", view.Raft37.String()), view.Raft37, false)
+	add("y", m.F("with raft %s and AsyncStorageWrites", view.Raft37.String()), view.Raft37, true)
 	return items
 }
 

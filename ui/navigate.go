@@ -148,7 +148,10 @@ func toNext(node func(*Model) view.NodeID, is func(*view.Step) bool, none say.Wo
 
 func runsStage(s *view.Step) bool { return s.Kind == view.KindStage }
 
-func endsReady(s *view.Step) bool { return runsStage(s) && s.Stage == view.Advance }
+// endsReady reports whether a step has told raft that work is done: with Advance, or with the responses of a storage thread.
+func endsReady(s *view.Step) bool {
+	return runsStage(s) && s.Stage == view.Advance || s.Kind == view.KindResponses
+}
 
 func isTick(s *view.Step) bool { return s.Kind == view.KindTick }
 

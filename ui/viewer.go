@@ -107,7 +107,7 @@ func (v *viewer) follow(first int) {
 		return
 	}
 	for i := v.at; i >= max(min(first, v.at), v.trace.oldest, v.at-frame.LookBack+1); i-- {
-		if s := v.trace.step(i); s.Kind == view.KindStage || s.Kind == view.KindTake || s.Kind == view.KindDeliver {
+		if s := v.trace.step(i); s.Kind.IsWork() {
 			v.selected = s.Node
 			return
 		}

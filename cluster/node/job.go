@@ -39,6 +39,13 @@ func (j *job) lastToApply() uint64 {
 	return j.toApply[len(j.toApply)-1].Index
 }
 
+// hasStorageAppend reports whether a Ready with AsyncStorageWrites has a MsgStorageAppend.
+func (j *job) hasStorageAppend() bool {
+	rd := &j.ready
+	saves := len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.HardState) || !raft.IsEmptySnap(rd.Snapshot)
+	return saves || j.responses.ofAppend()
+}
+
 // needsFsync reports whether the save must be fsynced even if MustSync is false.
 //
 // A restart uses a snapshot only up to the commit index in the WAL. So the HardState must be fsynced before the node

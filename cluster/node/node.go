@@ -331,6 +331,9 @@ func (n *Node) Writing() bool { return n.writing }
 func (n *Node) Behave(loop view.Loop, program Program, broken rule.Set) {
 	n.cfg.Loop, n.cfg.Program, n.cfg.Broken, n.loop = loop, program, broken, LoopOf(loop, broken)
 	n.files.SkipFsync(broken.Has(rule.NoFsync))
+	if n.threads != nil {
+		n.threads.stages = StagesOfLanes(broken)
+	}
 }
 
 func (n *Node) breaks(r rule.Rule) bool { return n.cfg.Broken.Has(r) || n.own.Has(r) }

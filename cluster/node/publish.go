@@ -109,7 +109,9 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 	// In a joint configuration, a node that will be removed is still a voter. A
 	// node that joins applies entries from before it was a member, and is not
 	// removed either.
-	n.removed = was && !n.seen.config.Has(n.cfg.ID)
+	// Without raft's validation, a leader can apply a further change together with its removal.
+	staysRemoved := n.removed && n.cfg.Newer.DisableConfChangeValidation
+	n.removed = (was || staysRemoved) && !n.seen.config.Has(n.cfg.ID)
 	n.configured(cc.AsV2())
 }
 

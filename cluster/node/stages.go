@@ -199,7 +199,8 @@ func (n *Node) advance() (err error) {
 	if n.postponesReads {
 		defer n.observeReleased(n.raw.readCounts())
 	}
+	first := len(n.events) // the first event describes the step, and raft can log lines
 	n.raw.Advance(n.ready)
-	n.emit(view.Event{Kind: view.Advanced, Index: uint64(n.readies)})
+	n.events = slices.Insert(n.events, first, view.Event{Kind: view.Advanced, Node: n.cfg.ID, Index: uint64(n.readies)})
 	return nil
 }

@@ -1,9 +1,8 @@
 package node
 
 import (
+	"cmp"
 	"slices"
-
-	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -18,6 +17,8 @@ import (
 type Threads struct {
 	node                *Node
 	appending, applying thread
+	// stages is the result of StagesOfLanes.
+	stages []view.Stage
 	// responses wait for raft, oldest first.
 	responses []ownResponses
 	// plannedSnapshot is the index of the newest snapshot in any Ready so far, received or still to be taken.
@@ -107,28 +108,27 @@ func (t *Threads) thread(lane view.Lane) *thread {
 	return &t.applying
 }
 
-// planLanes returns the stages for a Ready, lane after lane. Within a lane, they have the order of the node's loop.
+// StagesOfLanes returns all stages of a node with storage threads that breaks some rules: lane after lane, and within a
+// lane in the order in which they run.
+func StagesOfLanes(broken rule.Set) []view.Stage {
+	stages := append(LoopOf(view.Loop{}, broken).Stages(), view.SendResponses, view.ReportApplied)
+	if broken.Has(rule.RespondBeforeSave) {
+		stages = moveToEnd(stages, view.SaveSnapshot, view.SaveWAL)
+	}
+	stages = slices.DeleteFunc(stages, func(s view.Stage) bool { return s.Lane() == view.NoLane })
+	slices.SortStableFunc(stages, func(a, b view.Stage) int { return cmp.Compare(a.Lane(), b.Lane()) })
+	return stages
+}
+
+// planLanes returns the stages that have something to do for a Ready.
 func (t *Threads) planLanes(j *job) []view.Stage {
-	n := t.node
-	needed := n.needed()
+	var needed [view.ReportApplied + 1]bool
+	inLoop := t.node.needed()
+	copy(needed[:], inLoop[:])
+	needed[view.SendResponses], needed[view.ReportApplied] = j.responses.ofAppend(), needed[view.Publish]
 	needed[view.TriggerSnapshot] = t.planSnapshot(j)
-	stagesIn := func(lane view.Lane) []view.Stage {
-		return slices.DeleteFunc(n.loop.Stages(), func(s view.Stage) bool { return s.Lane() != lane || !needed[s] })
-	}
-	appending, applying := stagesIn(view.AppendLane), stagesIn(view.ApplyLane)
-	if j.responses.ofAppend() {
-		appending = append(appending, view.SendResponses)
-	}
-	if n.breaks(rule.RespondBeforeSave) {
-		appending = moveToEnd(appending, view.SaveSnapshot, view.SaveWAL)
-	}
-	if len(applying) > 0 {
-		applying = append(applying, view.ReportApplied)
-	}
-	if len(appending)+len(applying) == 0 && !needed[view.Send] {
-		return nil
-	}
-	return slices.Concat([]view.Stage{view.Send}, appending, applying)
+	needed[view.Send] = needed[view.Send] || j.hasStorageAppend() || needed[view.Publish]
+	return slices.DeleteFunc(slices.Clone(t.stages), func(s view.Stage) bool { return !needed[s] })
 }
 
 // moveToEnd moves some of the stages behind all others, and keeps their order.
@@ -241,9 +241,7 @@ func (th *thread) view() view.Thread {
 
 // appendView describes the responses of a Ready's MsgStorageAppend, and numbers them. It returns nil if there is none.
 func (t *Threads) appendView(j *job) *view.StorageAppend {
-	rd := &j.ready
-	saves := len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.HardState) || !raft.IsEmptySnap(rd.Snapshot)
-	if !saves && !j.responses.ofAppend() {
+	if !j.hasStorageAppend() {
 		return nil
 	}
 	a := &view.StorageAppend{Stable: j.responses.stable}

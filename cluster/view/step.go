@@ -29,6 +29,12 @@ var kindNames = [...]string{"start", "tick", "take", "stage", "deliver", "networ
 
 func (k Kind) String() string { return kindNames[k] }
 
+// IsWork reports whether a node works in a step of this kind: it takes a Ready, runs a stage, or gives raft a message or
+// responses.
+func (k Kind) IsWork() bool {
+	return k == KindTake || k == KindStage || k == KindDeliver || k == KindResponses
+}
+
 // Step is one thing that happened, with the view after it. A Step is immutable.
 type Step struct {
 	// View is the cluster after the step. View.Step is the step's number.

@@ -28,7 +28,7 @@ func (f *Frame) ReadyNode() view.NodeID { return cmp.Or(f.Acting, f.Selected) }
 func ActingNode(read func(i int) *view.Step, oldest, at int) view.NodeID {
 	for i := at; i >= oldest && i > at-LookBack; i-- {
 		s := read(i)
-		if n := s.View.Node(s.Node); n != nil && (s.Kind == view.KindTake || s.Kind == view.KindStage || s.Kind == view.KindDeliver || n.ReadyWaiting || n.Unknown.Foreign()) {
+		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting || n.Unknown.Foreign()) {
 			return s.Node
 		}
 	}

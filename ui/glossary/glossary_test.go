@@ -49,7 +49,7 @@ func TestTheNamesAreDocumented(t *testing.T) {
 }
 
 func TestEveryStageAndPropertyIsExplained(t *testing.T) {
-	for _, s := range view.Stages() {
+	for _, s := range view.AllStages() {
 		if _, ok := Of(s.String()); !ok {
 			t.Errorf("the glossary does not explain stage %v", s)
 		}

@@ -67,7 +67,7 @@ var Terms = []Term{
 	{"Ready Entries", "These are new entries of the log. They must be on disk before the messages are sent.", "etcd raft/node.go"},
 	{"Ready Snapshot", "The leader has sent this snapshot. The node must save it, and then its log continues after the snapshot.", "Raft §7; etcd raft/node.go"},
 	{"CommittedEntries", "These entries are committed. The application applies each of them once, in order.", "etcd raft/node.go"},
-	{"Messages", "The application sends these messages after it has saved Entries and HardState.", "etcd raft/node.go"},
+	{"Messages", "The application sends these messages after it has saved Entries and HardState. With AsyncStorageWrites, only the Responses wait for the save.", "etcd raft/node.go"},
 	{"MustSync", "MustSync says whether HardState and Entries must be fsynced. It is true if there are entries, or if the term or the vote has changed.", "etcd raft/node.go"},
 	{"Plan", "These stages have something to do for this Ready. They run in this order.", "raftviz cluster/node"},
 	{"stage", "A stage is one part of the application's Ready loop. A node can crash between two stages.", "raftexample raft.go serveChannels"},
@@ -79,6 +79,14 @@ var Terms = []Term{
 	{"publish", "This stage applies the committed entries: puts go to the store, and configuration changes go to raft.", "raftexample raft.go publishEntries"},
 	{"trigger-snapshot", "When enough entries are applied, this stage saves a snapshot of the store and compacts the log.", "raftexample raft.go maybeTriggerSnapshot"},
 	{"advance", "This stage tells raft that the Ready is done.", "etcd raft/rawnode.go"},
+	// AsyncStorageWrites.
+	{"AsyncStorageWrites", "With this setting of raft, two threads save and apply. The Ready loop only passes messages on, and never waits for the disk.", "raft 3.7 doc.go"},
+	{"lane", "A node with AsyncStorageWrites has three lanes: raft, the append thread and the apply thread. Each works at its own speed.", "raftviz cluster/node"},
+	{"append thread", "This thread gets each MsgStorageAppend, in order. It saves the HardState, the entries and the snapshot, and then delivers the responses.", "raft 3.7 doc.go"},
+	{"apply thread", "This thread gets each MsgStorageApply, in order. It applies the committed entries, and then tells raft.", "raft 3.7 doc.go"},
+	{"Responses", "These messages wait for a storage thread. Votes and acknowledgements are among them, also those of a node to itself. They replace Advance.", "raft 3.7 rawnode.go"},
+	{"send-responses", "In this stage, the append thread delivers the responses of a MsgStorageAppend.", "raft 3.7 doc.go"},
+	{"report-applied", "In this stage, the apply thread tells raft which entries are applied.", "raft 3.7 doc.go"},
 	// The start of a node.
 	{"load-snapshot", "This stage of a start loads the newest snapshot that has a valid record in the WAL. raft starts there.", "raftexample raft.go loadSnapshot"},
 	{"open-wal", "This stage of a start opens the WAL at the position of the snapshot.", "raftexample raft.go openWAL"},

@@ -45,7 +45,8 @@ var eventTerms = map[view.EventKind]string{
 	view.SavedSnapshot: "save-snapshot", view.AppliedSnapshot: "apply-snapshot", view.TriggeredSnapshot: "trigger-snapshot",
 	view.Compacted: "Compacted", view.TransferStarted: "Transferee", view.TimeoutSet: "ElectionTimeout", view.ConfigProposed: "ConfChange",
 	view.Armed: "CrashAt", view.DiskArmed: "FailDiskAt", view.RuleBroken: "Broken", view.RuleObeyed: "Broken", view.Stopped: "Failure",
-	view.Stalled: "StalledTicks",
+	view.Stalled: "StalledTicks", view.Queued: "lane", view.Responded: "Responses", view.GotResponses: "Responses", view.LaneStalled: "lane",
+	view.LaneResumed: "lane", view.Overtaken: "apply thread",
 }
 
 // subject adds the fields of the event's subject.

@@ -61,7 +61,8 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	}
 	for _, g := range readyGroups(rd) {
 		// The title begins with the name of the field. No other field has a name that begins so.
-		if strings.HasPrefix(fmt.Sprint(g.title), item.Name) {
+		// The pane shows the responses for other nodes among the Messages.
+		if strings.HasPrefix(fmt.Sprint(g.title), item.Name) || item.Name == "Messages" && g.title == any("Responses") {
 			d.add(g)
 		}
 	}
@@ -92,11 +93,20 @@ func readyGroups(rd *view.Ready) []group {
 	for _, m := range rd.Messages {
 		messages.add(fmt.Sprintf("#%d", m.ID), m)
 	}
+	responses := group{title: "Responses"}
+	if rd.Append != nil {
+		for _, m := range rd.Append.Responses {
+			responses.add(fmt.Sprintf("#%d", m.ID), m)
+		}
+		if r := rd.Append.Stable; r != nil {
+			responses.add("MsgStorageAppendResp", fmt.Sprintf("Term:%d Log:%d/%d", r.Term, r.LogTerm, r.Index))
+		}
+	}
 	sync := group{title: "MustSync"}
 	sync.add("MustSync", fmt.Sprint(rd.MustSync), "MustSync")
 	var d Description
 	d.add(soft, hard, reads, entriesGroup("Entries", rd.Entries), snapshotGroup(rd.Snapshot),
-		entriesGroup("CommittedEntries", rd.CommittedEntries), messages, sync)
+		entriesGroup("CommittedEntries", rd.CommittedEntries), messages, responses, sync)
 	return d.groups
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/charmbracelet/bubbles/textinput"
 
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -148,7 +147,7 @@ func upcoming(f *frame.Frame, c grid.Canvas, taken int) int {
 	label, text := next(f)
 	room := c.W() - taken - grid.Width(label) - 6
 	if f.Past() && grid.Width(text) > room {
-		if k := f.Step(f.At + 1).Kind; k == view.KindTake || k == view.KindStage || k == view.KindDeliver {
+		if f.Step(f.At + 1).Kind.IsWork() {
 			text = details.ReplaceAllString(text, "")
 		}
 	}

@@ -111,6 +111,8 @@ func readyState(n *view.Node) *say.Text {
 	switch {
 	case n.Ready != nil:
 		return say.New("#%d, next %s", n.Ready.Number, n.NextStage())
+	case n.Threads != nil && len(n.Threads.Append.Queue)+len(n.Threads.Apply.Queue) > 0:
+		return say.New("queues: append %d, apply %d", len(n.Threads.Append.Queue), len(n.Threads.Apply.Queue))
 	case n.ReadyWaiting:
 		return say.New("waiting")
 	}

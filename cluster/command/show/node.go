@@ -63,7 +63,18 @@ func progress(members []record.Progress) say.Sayer {
 }
 
 // Ready returns the fields and the stages of the Ready that the node processes.
+// With AsyncStorageWrites, the queues of the threads follow.
 func Ready(n *view.Node) say.Sayer {
+	if n.Threads == nil {
+		return currentReady(n)
+	}
+	var l say.Lines
+	l.Append(currentReady(n))
+	l.Append(lanes(n))
+	return &l
+}
+
+func currentReady(n *view.Node) say.Sayer {
 	r := n.Ready
 	switch {
 	case !record.Knows(n, "ready"):
@@ -97,6 +108,11 @@ func Ready(n *view.Node) say.Sayer {
 	}
 	for _, m := range r.Messages {
 		t.Row("Messages", say.New("#%d %s", m.ID, m))
+	}
+	if r.Append != nil {
+		for _, m := range r.Append.Responses {
+			t.Row("Responses", say.New("#%d %s", m.ID, m))
+		}
 	}
 	t.Row("MustSync", r.MustSync)
 	var l say.Lines

@@ -181,7 +181,7 @@ func (about Subject) interestOfKind(before, s *view.Step) interest {
 		return beat
 	case s.Kind == view.KindDeliver:
 		return moving
-	case s.Kind == view.KindTake, s.Kind == view.KindStage:
+	case s.Kind.IsWork():
 		return about.interestOfStage(before, s)
 	}
 	return event // a command has caused it
@@ -195,7 +195,7 @@ func timeoutIsNear(n *view.Node) bool {
 // interestOfStage returns the interest of a step in which a node takes a Ready, or runs one of its stages.
 func (about Subject) interestOfStage(before, s *view.Step) interest {
 	rd := readyOf(before, s)
-	sends := s.Kind == view.KindStage && s.Stage == view.Send && rd != nil && len(rd.Messages) > 0
+	sends := slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.Sent && e.Count > 0 })
 	beats := rd != nil && hasOnlyHeartbeats(rd)
 	switch {
 	case beats && sends:
@@ -247,6 +247,9 @@ func interestOfEvent(s *view.Step, e view.Event) interest {
 
 // readyOf returns the Ready that a step has taken or processed, nil if it is not known.
 func readyOf(before, s *view.Step) *view.Ready {
+	if rd := s.AsyncReady(&before.View); rd != nil {
+		return rd
+	}
 	for _, v := range []*view.View{&s.View, &before.View} {
 		if n := v.Node(s.Node); n != nil && n.Ready != nil {
 			return n.Ready
@@ -256,7 +259,7 @@ func readyOf(before, s *view.Step) *view.Ready {
 }
 
 func hasOnlyHeartbeats(rd *view.Ready) bool {
-	changesState := rd.Soft != nil || rd.Hard != (raftpb.HardState{}) || rd.Snapshot != nil
+	changesState := rd.Soft != nil || rd.Hard != (raftpb.HardState{}) || rd.Snapshot != nil || rd.Append != nil
 	hasData := len(rd.Entries)+len(rd.CommittedEntries)+len(rd.ReadStates) > 0
 	sendsMore := slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return !m.IsPlainHeartbeat() })
 	return !rd.IsStart() && !changesState && !hasData && !sendsMore

@@ -25,6 +25,8 @@ var calls = map[view.EventKind][]Call{
 	view.Stopped:           stopCalls,
 
 	view.Campaigned:      {{Function: "node.Campaign", Does: "starts an election at once; raftexample does not do this"}},
+	view.ToldToForget:    {{Function: "node.ForgetLeader", Does: "makes a follower forget its leader; raftexample does not do this"}},
+	view.SentByHand:      {{Function: "transport.Send", Way: "transport.Send", cargo: messageCargo, Does: "sends a snapshot for which raft has not asked; raftexample does not do this"}},
 	view.TransferStarted: {{Function: "node.TransferLeadership", Does: "asks the leader to hand over; raftexample does not do this"}},
 	view.Ticked:          {{Function: "node.Tick", Line: Line{example.EventLoop, example.TickCase}, when: ticksRaft, Does: "advances raft's clock, every 100 ms"}},
 	view.Crashed: {

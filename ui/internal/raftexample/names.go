@@ -340,6 +340,10 @@ var Sections = []NameSection{
 			Does: "starts an election at once. raftexample does not do this.",
 		},
 		{
+			Name: "node.ForgetLeader", Try: ":forget-leader 2",
+			Does: "makes a follower forget its leader. It needs raft 3.7, and raftexample does not do this.",
+		},
+		{
 			Name: "node.TransferLeadership", Try: ":transfer 2",
 			Does: "asks the leader to hand over to another node. raftexample does not do this.",
 		},

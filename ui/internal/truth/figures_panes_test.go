@@ -53,7 +53,12 @@ func cardFigures() []figure {
 	}
 	return []figure{
 		card(`^\S+ (?:▸ )?(n\d) `+roleSigns, func(s *sighting) any { return spaced(s.n.ID, signOf(s.n)) }),
-		card(`Ready #(\d+) ▶ ([a-z-]+) `, func(s *sighting) any { return spaced(s.n.Ready.Number, s.n.Stage) }),
+		card(`Ready #(\d+) ▶ ([a-z-]+) `, func(s *sighting) any {
+			if s.n.Ready != nil && (s.n.StalledTicks == 0 || s.n.Threads == nil) {
+				return spaced(s.n.Ready.Number, s.n.Stage)
+			}
+			return s.nextInLanes()
+		}),
 		card(`→ (n\d) (\w+) match (\d+) `, ofMember(func(p *view.Progress) string { return spaced(p.State, p.Match) })),
 		card(`([■□]) (\d+)/(\d+) `, func(s *sighting) any {
 			index := s.number(2)
@@ -118,8 +123,8 @@ func readyFigures() []figure {
 			hasPut := slices.ContainsFunc(s.entries(), func(e raftpb.Entry) bool { return !isConfChange(e) && len(e.Data) > 0 })
 			return either(slices.ContainsFunc(s.entries(), isConfChange), either(hasPut, "kv,", "ApplyConfChange"), "kv")
 		}),
-		field(`^Messages (Msg\w+) → (n\d) `, func(s *sighting) any { return spaced(s.ready().Messages[0].Type, s.ready().Messages[0].To) }),
-		field(`^Messages .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(view.Send) != nil, "▶", "▷") }),
+		field(`^Messages (Msg\w+) → (n\d) `, func(s *sighting) any { return spaced(s.firstMessage().Type, s.firstMessage().To) }),
+		field(`^Messages .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(s.ready().sendingStage()) != nil, "▶", "▷") }),
 		field(`^MustSync (\w+) `, func(s *sighting) any { return s.ready().MustSync }),
 		{frame.FieldsPane, frame.Entry, `\[(\d+)\] (\d+)/(\d+) `, func(s *sighting) any {
 			e := s.entries()[s.number(0)]
@@ -136,6 +141,9 @@ func (s *sighting) signOfStage(stage view.Stage) string {
 	switch r := s.ready(); {
 	case r.stepOf(stage) != nil:
 		return either(r.failure(stage) == nil, "✓", "✗")
+	case r.Async && s.n.Up:
+		first, next := s.lanesOf(s.n.ID).nextIn(stage.Lane())
+		return either(first == r && next == stage, "▶", "·")
 	case s.n.Stage == view.NoStage:
 		return "✗"
 	}

@@ -29,6 +29,9 @@ func speakOfInside(m *moment) {
 	for _, id := range m.nodesOfPanes() {
 		f := m.frameWithoutFiles(frame.InsidePage, id)
 		m.judgeDrawing(topic{asked: fmt.Sprint("view inside of ", id), id: id}, drawing{}, 101, 100, func(c grid.Canvas) { inside.Draw(f, c) })
+		if m.lab.Settings().Async { // the view has no names to select
+			return
+		}
 		for _, name := range []string{"proposeC", "confChangeC", "commitC", "errorC", "stopc", "snapshotterReady", "kvstore", "mu", "node"} {
 			m.listen(topic{asked: name, id: id}, func() { inspect.Describe(f, frame.Item{Kind: frame.Identifier, Node: id, Name: name}).Text() })
 		}
@@ -367,7 +370,11 @@ func insideCallChecks() checks {
 	}
 	recordFirst := func(s *statement) bool { return s.subject().Broken.Has(rule.SnapshotRecordBeforeFile) }
 	return checks{
-		"starts an election at once; raftexample does not do this":       callsAt("it has no call of node.Campaign", view.Campaigned),
+		"starts an election at once; raftexample does not do this":                    callsAt("it has no call of node.Campaign", view.Campaigned),
+		"makes a follower forget its leader; raftexample does not do this":            callsAt("it has no call of node.ForgetLeader", view.ToldToForget),
+		"sends a snapshot for which raft has not asked; raftexample does not do this": callsAt("it sends only the messages of a Ready", view.SentByHand),
+		"raftexample does not use AsyncStorageWrites. The view \"ready\" shows the lanes of these nodes, and their code.": general(
+			"raftexample: raft.Config in startRaft", func(s *statement) bool { return s.lab.Settings().Async }),
 		"asks the leader to hand over; raftexample does not do this":     callsAt("it has no call of node.TransferLeadership", view.TransferStarted),
 		"returns what raft asks the program to do next":                  callsAt("raftNode.serveChannels", view.Took),
 		"gives HardState and Entries to the WAL":                         callsAt("raftNode.serveChannels", view.SavedWAL),

@@ -100,13 +100,7 @@ func boxValueChecks() checks {
 
 func boxStateChecks() checks {
 	stalled := fact(inBox(func(s *statement, n *view.Node) bool {
-		e, _ := s.lastEvent(func(e *view.Event) bool {
-			return e.Node == n.ID && (e.Kind == view.Stalled || e.Subject == view.StallTimer)
-		})
-		if e.Kind == view.Stalled {
-			return int(e.Count) == s.int(0)
-		}
-		return int(e.Bytes-e.Count) == s.int(0)
+		return s.stallOf(n.ID, view.RaftLane) == s.int(0)
 	}))
 	storeIsGone := fact(inBox(func(_ *statement, n *view.Node) bool { return !n.Up && n.KV.Len() == 0 }))
 	return checks{
@@ -166,7 +160,7 @@ func boxNoticeChecks() checks {
 		"✗ %d faults":      fact(inBox(func(s *statement, n *view.Node) bool { return len(s.rulesBrokenBy(n.ID)) == s.int(0) })),
 		"✗ Ready loop: %s": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) == s.text(0) })),
 		"✗ own Ready loop": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) != "default" })),
-	}
+	}.and(laneBoxChecks())
 }
 
 // isPlanned reports whether the newest plan of a kind for a node is for the stage in argument 0.

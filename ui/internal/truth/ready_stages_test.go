@@ -21,6 +21,9 @@ type finishedReady struct {
 
 func (s *statement) finishedReady() *finishedReady {
 	return remember(s.moment, fmt.Sprint("finished Ready ", s.id), func() *finishedReady {
+		if s.lastReady().Async {
+			return s.finishInLanes()
+		}
 		r, b := &finishedReady{lastReady: *s.lastReady()}, s.branch()
 		r.steps = slices.Clone(r.steps)
 		b.until(int(s.subject().StalledTicks), func(v *view.View) bool { return v.Node(s.id).StalledTicks == 0 })
@@ -281,20 +284,22 @@ func stageSkipChecks() checks {
 
 // stageOfPurpose has the stage that each purpose describes.
 var stageOfPurpose = map[string]view.Stage{
-	"save the leader's snapshot in a file and the WAL":       view.SaveSnapshot,
-	"save HardState and Entries in the WAL, fsync if needed": view.SaveWAL,
-	"load the leader's snapshot into memory and the store":   view.ApplySnapshot,
-	"add HardState and Entries to memory":                    view.AppendStorage,
-	"send the Messages to other nodes":                       view.Send,
-	"apply committed puts and ConfChanges":                   view.Publish,
-	"snapshot the store and compact the log":                 view.TriggerSnapshot,
-	"tell raft that this Ready is done":                      view.Advance,
-	"open the WAL at the position of the snapshot":           view.OpenWAL,
-	"read the HardState and the entries after the snapshot":  view.ReadWAL,
-	"give snapshot, HardState and entries to MemoryStorage":  view.FillStorage,
-	"start raft with the content of MemoryStorage":           view.StartNode,
-	"load the snapshot into the store":                       view.LoadStore,
-	"load the newest snapshot with a record in the WAL":      view.LoadSnapshot,
+	"save the leader's snapshot in a file and the WAL":                view.SaveSnapshot,
+	"save HardState and Entries in the WAL, fsync if needed":          view.SaveWAL,
+	"load the leader's snapshot into memory and the store":            view.ApplySnapshot,
+	"add HardState and Entries to memory":                             view.AppendStorage,
+	"send the Messages to other nodes":                                view.Send,
+	"apply committed puts and ConfChanges":                            view.Publish,
+	"snapshot the store and compact the log":                          view.TriggerSnapshot,
+	"tell raft that this Ready is done":                               view.Advance,
+	"deliver the votes and acknowledgements that waited for the save": view.SendResponses,
+	"tell raft which entries are applied":                             view.ReportApplied,
+	"open the WAL at the position of the snapshot":                    view.OpenWAL,
+	"read the HardState and the entries after the snapshot":           view.ReadWAL,
+	"give snapshot, HardState and entries to MemoryStorage":           view.FillStorage,
+	"start raft with the content of MemoryStorage":                    view.StartNode,
+	"load the snapshot into the store":                                view.LoadStore,
+	"load the newest snapshot with a record in the WAL":               view.LoadSnapshot,
 }
 
 // stagePurposeChecks returns checks that each purpose stands beside the name of its stage.

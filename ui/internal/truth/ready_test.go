@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
 		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(),
-			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks()),
+			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks()),
 	})
 }
 
@@ -34,7 +34,7 @@ func speakReady(m *moment) {
 			f.Page = frame.DiskPage // it still has the stages of the last Ready
 		}
 		stages := []view.Stage{view.NoStage}
-		if rd := f.ShownReady(); rd != nil && rd.IsStart() {
+		if rd := f.ShownReady(); rd != nil && (rd.IsStart() || rd.Async) {
 			stages = append(stages, rd.Plan...)
 		} else if rd != nil {
 			stages = append(stages, view.Stages()...)
@@ -60,6 +60,9 @@ type lastReady struct {
 
 // lastReady returns the last Ready of the subject. The field Ready is nil if there is none since the node's start.
 func (s *statement) lastReady() *lastReady {
+	if s.lab.Settings().Async && s.lanesOf(s.id).last != nil {
+		return s.lanesOf(s.id).last
+	}
 	return remember(s.moment, fmt.Sprint("last Ready ", s.id), func() *lastReady {
 		r := &lastReady{}
 		for r.first = s.at; r.first >= 0; r.first-- {
@@ -135,7 +138,9 @@ func wentDownBy(kind view.EventKind, count int32) check {
 func readyTitleChecks() checks {
 	waits := fact(func(s *statement) bool { return s.subject().ReadyWaiting })
 	return checks{
-		", in progress":      fact(func(s *statement) bool { return s.subject().Stage != view.NoStage && !s.lastReady().complete() }),
+		", in progress": fact(func(s *statement) bool {
+			return (s.subject().Up || s.subject().Starting()) && !s.lastReady().complete()
+		}),
 		", the last one":     fact(func(s *statement) bool { return s.lastReady().complete() }),
 		", not done: %s %s":  fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
 		"✓ done":             fact(func(s *statement) bool { return s.lastReady().complete() }),
@@ -161,6 +166,7 @@ func readyTitleChecks() checks {
 		"%v is down, and cannot start from its files":                                             prediction(func(s *statement) bool { return !s.crashOf(s.id, false).restarted.Up }),
 		"a Ready waits: %s runs one stage, %s runs all":                                           prediction((*statement).takesReady),
 		"%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.": prediction((*statement).takesReady),
+		"its lanes have work: %s runs one stage, %s runs all":                                     prediction(func(s *statement) bool { return s.branch().do("stage %d", s.id) && !s.takesReady() }),
 		"A Ready waits, but %s.":                                                                  waits,
 		"a Ready waits, but %s":                                                                   waits,
 		"no Ready: %s":                                                                            fact(func(s *statement) bool { return s.subject().Ready == nil && !s.subject().ReadyWaiting }),
@@ -177,7 +183,7 @@ func readyTitleChecks() checks {
 		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
 			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),
 	}.and(
-		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "the Ready loop", "file", "network", "no such node"),
+		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "the Ready loop", "the three loops", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
 			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
 			"? not known until it is taken", "? not known", "unknown",
@@ -199,6 +205,11 @@ func (s *statement) hardBefore() (hs raftpb.HardState) {
 				hs = rd.Hard
 			}
 		}
+		if e := eventIn([]*view.Step{step}, s.id, view.Took); e != nil {
+			if rd := e.Subject.(*view.Ready); rd.Async && !raft.IsEmptyHardState(rd.Hard) {
+				hs = rd.Hard
+			}
+		}
 	}
 	return hs
 }
@@ -211,10 +222,10 @@ func hardIsNewIn(term, vote bool) check {
 	})
 }
 
-// savedHardSinceStart reports whether the subject has saved a HardState between its start and its last Ready.
+// savedHardSinceStart reports whether the subject has saved a HardState between its start and the save of its last Ready.
 func (s *statement) savedHardSinceStart() bool {
 	_, started := s.lastEventOn(view.Started)
-	for i := started; i < s.lastReady().first; i++ {
+	for i := started; i <= s.stepBeforeSave().Step; i++ {
 		if e := eventIn([]*view.Step{s.step(i)}, s.id, view.SavedWAL); e != nil && e.Reason != nil {
 			return true
 		}
@@ -224,8 +235,16 @@ func (s *statement) savedHardSinceStart() bool {
 
 // walHadOtherVote reports whether the last HardState before the Ready has another term or vote than that of the Ready.
 func (s *statement) walHadOtherVote() bool {
-	r := s.lastReady()
-	return r.taken.Disk.Term != r.Hard.Term || uint64(r.taken.Disk.Vote) != r.Hard.Vote
+	hs, disk := s.lastReady().Hard, s.stepBeforeSave().View.Node(s.id).Disk
+	return disk.Term != hs.Term || uint64(disk.Vote) != hs.Vote
+}
+
+// stepBeforeSave returns the step before the stage save-wal of the last Ready, or the present one if that has not run.
+func (s *statement) stepBeforeSave() *view.Step {
+	if saved := s.lastReady().stepOf(view.SaveWAL); saved != nil {
+		return s.step(saved.Step - 1)
+	}
+	return s.step(s.at)
 }
 
 // walIsLong reports whether the subject's WAL has more than one segment.
@@ -299,12 +318,20 @@ func (s *statement) survives(part string, power bool) bool {
 func (s *statement) sentBeforeSave() bool {
 	r := s.lastReady()
 	unsaved := len(r.Entries) > 0 && !s.survives("Entries", false) || !raft.IsEmptyHardState(r.Hard) && !s.survives("HardState", false)
-	return r.stepOf(view.Send) != nil && r.MustSync && unsaved
+	return r.stepOf(r.sendingStage()) != nil && r.MustSync && unsaved
 }
 
 // stageOfPart has the stage that takes each part of a Ready to its first destination.
 var stageOfPart = map[string]view.Stage{
 	"HardState": view.SaveWAL, "Entries": view.SaveWAL, "Snapshot": view.SaveSnapshot, "Messages": view.Send, "CommittedEntries": view.Publish,
+}
+
+// stageOf is stageOfPart for a Ready whose messages can be responses.
+func (r *lastReady) stageOf(part string) view.Stage {
+	if part == "Messages" {
+		return r.sendingStage()
+	}
+	return stageOfPart[part]
 }
 
 func readyOutcomeChecks() checks {
@@ -326,21 +353,22 @@ func readyOutcomeChecks() checks {
 		"lost": fact(forParts(func(s *statement, part string) bool {
 			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false))
 		})),
-		"sent":                 fact(func(s *statement) bool { return s.lastReady().stepOf(view.Send) != nil }),
+		"sent":                 fact(func(s *statement) bool { return s.lastReady().stepOf(s.lastReady().sendingStage()) != nil }),
 		"sent before the save": fact((*statement).sentBeforeSave),
 		"waits for the save": fact(func(s *statement) bool {
 			r := s.lastReady()
-			return r.stepOf(view.SaveWAL) == nil && slices.Contains(r.Plan[:slices.Index(r.Plan, view.Send)], view.SaveWAL)
+			return r.stepOf(view.SaveWAL) == nil && slices.Contains(r.Plan[:slices.Index(r.Plan, r.sendingStage())], view.SaveWAL)
 		}),
 		"did not run": fact(forParts(func(s *statement, part string) bool {
-			return !s.subject().Up && (s.lastReady().stepOf(stageOfPart[part]) == nil || part == "Snapshot")
+			return !s.subject().Up && (s.lastReady().stepOf(s.lastReady().stageOf(part)) == nil || part == "Snapshot")
 		})),
 		"failed": fact(forParts(func(s *statement, part string) bool {
 			return s.lastReady().failure(stageOfPart[part]) != nil || part == "Snapshot" && s.lastReady().failure(view.ApplySnapshot) != nil
 		})),
 		"skipped": fact(forParts(func(s *statement, part string) bool {
 			broken := s.lastReady().taken.Broken != 0 || s.subject().Broken != 0
-			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && s.skippedChange()
+			skipsEntries := s.skippedChange() || eventIn(s.lastReady().steps, s.id, view.Overtaken) != nil
+			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && skipsEntries
 		})),
 	}
 }

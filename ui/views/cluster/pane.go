@@ -155,7 +155,7 @@ func (p *pane) draw(c grid.Canvas) {
 	}
 	p.timed = false
 	rows := p.drawRows(inner)
-	if n := p.n; !p.timed && n.Up && n.Ready == nil && !n.ReadyWaiting && !n.Watched && !p.f.Recorded() { // the lower border is free
+	if isBorderFree := !hasWork(p.n) && !p.n.Watched && !p.f.Recorded(); !p.timed && p.n.Up && isBorderFree {
 		edge := c.Sub(grid.Rect{X: 1, Y: c.H() - 1, W: c.W() - 2, H: 1})
 		edge.Clear()
 		p.timer(edge.Sub(grid.Rect{X: p.pad, W: inner.W(), H: 1}))
@@ -214,35 +214,52 @@ const watched say.Word = "watched"
 // foot writes the state of the node's Ready on the lower border.
 func (p *pane) foot(c grid.Canvas, border grid.Style) {
 	room, y, blank := p.room(), c.H()-1, paint.In(border, " "[:p.pad])
-	if hasReady := p.n.Ready != nil || p.n.ReadyWaiting; p.n.Watched && !(hasReady && p.slim()) {
+	if p.n.Watched && !(hasWork(p.n) && p.slim()) {
 		room -= grid.Width(p.f.Say(watched)) + 2
 		paint.WriteRight(c, c.W()-1, y, blank, paint.In(paint.Dim, p.f.Say(watched)), blank)
 	}
-	if p.n.Ready != nil {
-		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.AccentStrong, stage(p.n, room)), blank)
-	} else if p.n.ReadyWaiting {
+	switch rd, next := nextStage(p.n); {
+	case rd != nil:
+		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.AccentStrong, stage(rd, next, room)), blank)
+	case hasResponses(p.n):
+		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ responses wait"), "▷ Resp")), blank)
+	case p.n.ReadyWaiting:
 		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ a Ready waits"), "▷ Ready")), blank)
 	}
 }
 
-// stage returns the next stage of a node's Ready: "Ready #3 ▶ send". If there is no room for
+// nextStage returns the Ready and the stage with which a node goes on, nil for none. A stalled storage thread has a notice
+// instead.
+func nextStage(n *view.Node) (*view.Ready, view.Stage) {
+	return n.Work(cmp.Or(n.BusyLane(), view.RaftLane))
+}
+
+func hasResponses(n *view.Node) bool { return n.Threads != nil && len(n.Threads.Responses) > 0 }
+
+// hasWork reports whether foot writes something about the node's Readies.
+func hasWork(n *view.Node) bool {
+	rd, _ := nextStage(n)
+	return rd != nil || hasResponses(n) || n.ReadyWaiting
+}
+
+// stage returns the next stage of a Ready: "Ready #3 ▶ send". If there is no room for
 // the longest stage name, it leaves out "Ready", and then also the number. So the text has the same
 // form for all stages. A slim box cuts the name.
-func stage(n *view.Node, room int) string {
-	stage := fmt.Sprintf("▶ %v", n.Stage)
-	number := fmt.Sprintf("#%d ", n.Ready.Number)
+func stage(rd *view.Ready, next view.Stage, room int) string {
+	stage := fmt.Sprintf("▶ %v", next)
+	number := fmt.Sprintf("#%d ", rd.Number)
 	longest := len("▶ ") + len(view.TriggerSnapshot.String())
 	switch {
-	case n.Ready.Foreign:
+	case rd.Foreign:
 		stage = "▶ Ready " + strings.TrimSpace(number)
-	case n.Ready.IsStart():
+	case rd.IsStart():
 	case room >= len("Ready ")+len(number)+longest:
 		stage = "Ready " + number + stage
 	case room >= len(number)+longest:
 		stage = number + stage
 	}
-	if grid.Width(stage) <= room || n.Ready.Foreign {
+	if grid.Width(stage) <= room || rd.Foreign {
 		return grid.Clip(stage, room)
 	}
-	return grid.Clip(n.Stage.String(), room)
+	return grid.Clip(next.String(), room)
 }

@@ -98,6 +98,7 @@ func (p *pane) listNotices() {
 	if at := p.n.FailDiskAt; at != view.NoStage {
 		p.notice(0, paint.Bad, p.f.F("✗ its disk will fail in %s", at), p.f.F("✗ disk fails in %s", at), p.f.F("✗ disk: %s", at))
 	}
+	p.listStalledThreads()
 	if p.n.WaitsForNil {
 		p.notice(0, paint.Bad, p.f.T("✗ does not serve clients"), p.f.T("✗ does not serve"))
 	}
@@ -110,6 +111,16 @@ func (p *pane) listNotices() {
 	}
 	if to := p.n.Transferee; to != 0 {
 		p.notice(-1, paint.Warn, p.f.F("→ transferring leadership to %s", to), p.f.F("→ transfer to %s", to), "★ → "+p.f.Node(to))
+	}
+}
+
+// listStalledThreads adds a row for each storage thread that is stalled apart from the rest of the node.
+func (p *pane) listStalledThreads() {
+	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
+		if left := p.n.StalledIn(lane); left > 0 && left != p.n.StalledTicks {
+			queued := len(p.n.Threads.Thread(lane).Queue)
+			p.notice(0, paint.Warn, p.f.F("%v stalled: %d, queue %d", lane, left, queued), p.f.F("%v stalled: %d", lane, left))
+		}
 	}
 }
 

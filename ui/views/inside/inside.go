@@ -33,6 +33,11 @@ const (
 
 // Draw draws the node that acts, or the selected one. A wide pane has its neighbours beside it.
 func Draw(f *frame.Frame, c grid.Canvas) {
+	if f.Settings.Async {
+		body := paint.Heading(c, f.Focus == frame.InsidePane, paint.CellOf(paint.Title, "raftexample"))
+		paint.WriteWrapped(body, 3, 0, paint.Dim, f.T("raftexample does not use AsyncStorageWrites. The view \"ready\" shows the lanes of these nodes, and their code."))
+		return
+	}
 	ids := shownNodes(f, c.W(), c.H())
 	for i, id := range ids {
 		x, end := i*(c.W()+gap)/len(ids), (i+1)*(c.W()+gap)/len(ids)-gap

@@ -19,6 +19,11 @@ func (v *readyView) does(s view.Stage) string {
 	if rd.IsStart() {
 		return v.F("This stage of the start will %s.", purposes[s])
 	}
+	if v.inLanes() {
+		if sentence := v.doesInLane(s); sentence != "" {
+			return sentence
+		}
+	}
 	if publish := slices.Index(rd.Plan, view.Publish); publish >= 0 && publish < slices.Index(rd.Plan, s) && v.willRemoveItself() {
 		return v.F("%v applies its own removal before this stage. The stage runs only if the node does not stop at once.", v.node.ID)
 	}
@@ -146,6 +151,9 @@ func (v *readyView) doesTriggerSnapshot() string {
 	newest := v.node.Disk.Snapshot // a user can have made one since the Ready was taken
 	if s := v.rd.Snapshot; s != nil && !v.runsBefore(view.ApplySnapshot, view.TriggerSnapshot) {
 		index, newest = s.Index, s.Index
+	}
+	if v.inLanes() {
+		newest = max(newest, v.node.Log.Compacted) // a snapshot from the leader can wait in the other queue
 	}
 	if index <= newest {
 		return v.F("This stage makes no snapshot, because the node has one at index %d.", newest)

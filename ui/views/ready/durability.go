@@ -59,6 +59,9 @@ func (v *readyView) durability(part string) (words say.Word, safe bool) {
 // sentTooEarly reports whether the node has sent the messages before it wrote the data that it
 // must fsync first. A crash would lose this data.
 func (v *readyView) sentTooEarly() bool {
+	if v.inLanes() {
+		return v.sendingStage() == view.SendResponses && v.state(view.SendResponses) == done && v.rd.MustSync && v.state(view.SaveWAL) != done
+	}
 	return v.state(view.Send) == done && v.rd.MustSync && (v.level("HardState") == inProcess || v.level("Entries") == inProcess)
 }
 

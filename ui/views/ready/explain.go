@@ -47,6 +47,8 @@ func (v *readyView) paragraphs() []paint.Piece {
 	case s != view.NoStage:
 	case !v.node.ReadyWaiting: // the node's loop had no stage for the Ready
 		return nil
+	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()): // the key runs these first
+		return nil
 	case v.node.StalledTicks > 0:
 		return []paint.Piece{paint.Plain(v.F("A Ready waits, but %s.", v.stall()))}
 	default:

@@ -27,6 +27,9 @@ type field struct {
 // parts is the number of the fields that a node must save, send or apply.
 const parts = 5
 
+// messagesPart is the index of Messages among them.
+const messagesPart = 2
+
 // fields returns the five parts of the Ready, and then its other fields.
 func (v *readyView) fields() []field {
 	rd := v.rd
@@ -36,6 +39,10 @@ func (v *readyView) fields() []field {
 	snapshot.short = snapshot.value[:min(len(snapshot.value), 2)]
 	snapshot.shortest = snapshot.value[:min(len(snapshot.value), 1)]
 	mustSync := []paint.Piece{paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced())}
+	if v.inLanes() {
+		v.addResponses(&all[messagesPart])
+		all = append(all, field{name: "Responses", value: text(v.allResponses())})
+	}
 	return append(all, []field{
 		{name: "SoftState", value: v.softState(rd)},
 		{name: "ReadStates", value: v.readStates()},
@@ -105,7 +112,7 @@ func (v *readyView) hardState(hs raftpb.HardState, before *view.Disk, all bool) 
 // it returns the Ready's own HardState.
 func (v *readyView) before() *view.Disk {
 	if v.taken != nil && !v.rd.Foreign {
-		return v.taken.Disk
+		return hardBefore(v.taken)
 	}
 	if v.taken != nil && v.taken.Ready == v.rd { // the disk of another program is unknown
 		n := v.Step(max(v.Ready[0].Step-1, v.Oldest)).View.Node(v.taken.ID)

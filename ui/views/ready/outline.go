@@ -32,7 +32,7 @@ func (v *readyView) outline() []field {
 	if rd == nil {
 		return v.parts(&view.Ready{}, nil, v.node.Disk)
 	}
-	all := v.parts(rd, w.Messages.Groups(), v.node.Disk)
+	all := v.parts(rd, w.Messages.Groups(), hardBefore(v.node))
 	if s := rd.Snapshot; s != nil {
 		all[parts-1].value = []paint.Piece{snapshotPosition(s)}
 	}

@@ -29,7 +29,10 @@ var routes = map[string][]hop{
 }
 
 // route returns the destinations of a field, nil if it is none of the five parts.
-func (d *field) route() []hop {
+func (v *readyView) route(d *field) []hop {
+	if d.name == "Messages" {
+		return []hop{{v.sendingStage(), routes[d.name][0].to}}
+	}
 	if d.name != "CommittedEntries" {
 		return routes[d.name]
 	}
@@ -47,7 +50,7 @@ func (v *readyView) knownRoute(d *field) []hop {
 	if v.node.Unknown != 0 {
 		return nil
 	}
-	return d.route()
+	return v.route(d)
 }
 
 // countKinds counts the entries for the store, and those for raft. An empty entry is for neither.
@@ -140,7 +143,7 @@ func (v *readyView) noContent(width int) string {
 // drawRoute draws the way of a part from column x to its first destination in column to. A wide pane also has what has
 // become of the part, and its second destination.
 func (v *readyView) drawRoute(c grid.Canvas, x, to int, d *field) {
-	route := d.route()
+	route := v.route(d)
 	first := v.firstState(d.name)
 	x, moving := v.drawHop(c, x, to, route[0], first)
 	if c.W() < minRoutedWidth {
@@ -165,6 +168,10 @@ func (v *readyView) firstState(part string) state {
 		return skipped
 	case part == "CommittedEntries" && v.skippedChange() && !v.publishedAny():
 		return skipped
+	case part == "CommittedEntries" && eventOf(v.ran[view.Publish], view.Overtaken) != nil:
+		return skipped
+	case part == "Messages":
+		return v.partState(part, v.sendingStage())
 	case part == "Snapshot" && v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
 		return v.state(view.ApplySnapshot)
 	}
@@ -230,8 +237,18 @@ func (v *readyView) outcome(part string, s state) paint.Piece {
 		return paint.In(paint.Warn, v.T("incomplete"))
 	case s == toCome && part == "Messages" && v.savesBeforeSend():
 		return paint.Label(v.T("waits for the save"))
-	case s == next || s == toCome:
-		return paint.Piece{}
+	case s != next && s != toCome:
+		return v.outcomeAfterStage(part, s)
+	case v.waitsInQueue(routes[part][0].stage):
+		return paint.Label(v.T("in the queue"))
+	}
+	return paint.Piece{}
+}
+
+// outcomeAfterStage is outcome for a part whose stage has run, or will never run.
+func (v *readyView) outcomeAfterStage(part string, s state) paint.Piece {
+	if s == done && v.isReplaced(part) {
+		return paint.Label(v.T("replaced since"))
 	}
 	words, good := v.result(part)
 	switch {
@@ -263,7 +280,7 @@ func (v *readyView) result(part string) (words say.Word, good bool) {
 
 // savesBeforeSend reports whether the node has yet to run save-wal, and runs it before send.
 func (v *readyView) savesBeforeSend() bool {
-	left := v.node.StagesLeft()
+	left := v.node.StagesLeftOf(v.rd)
 	save := slices.Index(left, view.SaveWAL)
-	return save >= 0 && save < slices.Index(left, view.Send)
+	return save >= 0 && save < slices.Index(left, v.sendingStage())
 }

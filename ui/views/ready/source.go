@@ -89,6 +89,9 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 // the real source.
 func (v *readyView) listing(s view.Stage, rows int) (listing, []paint.Piece) {
 	if !v.RealSource && !s.InStart() {
+		if v.Settings.Async {
+			return v.lanesListing(), []paint.Piece{paint.In(paint.Title, v.T("the three loops"))}
+		}
 		if rd := v.lastTaken(); rd != nil && rd.Code != nil {
 			return v.ownListing(rd), []paint.Piece{paint.In(paint.Title, filepath.Base(rd.Code.File))}
 		}

@@ -16,6 +16,10 @@ import (
 // explains the chosen stage.
 func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	v := newReadyView(f)
+	if v.node != nil && v.node.Threads != nil {
+		v.drawLanes(c)
+		return
+	}
 	if c.H() < frame.LoopRows && c.W() >= minNotesWidth || c.H() == 1 {
 		v.drawRow(c)
 		return
@@ -100,7 +104,7 @@ func (v *readyView) purposes(c grid.Canvas) {
 	for _, s := range v.stages() {
 		c.Text(5, y, paint.Dim, s.String())
 		purpose := v.Say(purposes[s])
-		if !v.loop().Has(s) {
+		if !v.loop().Has(s) && !s.Responds() {
 			purpose = v.F("skipped: %s", v.whySkipped(s))
 		}
 		lines := grid.Wrap(purpose, width)
@@ -148,7 +152,9 @@ func (v *readyView) list(c grid.Canvas) {
 	for _, n := range skips {
 		all = append(all, n.Stage)
 	}
-	v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(all[0]), v.stageItem(all[len(all)-1])}
+	if len(all) > 0 {
+		v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(all[0]), v.stageItem(all[len(all)-1])}
+	}
 }
 
 // listHeight returns the number of rows in which list draws all notes whole, in a pane of that width.
@@ -195,7 +201,7 @@ func height(places []place) int {
 
 // skipped returns the skipped stages, side by side in rows of the given width.
 func (v *readyView) skipped(width int) []place {
-	if v.rd.IsStart() {
+	if v.rd.IsStart() || v.inLanes() {
 		return nil
 	}
 	return flow(slices.DeleteFunc(slices.Clone(view.Stages()), func(s view.Stage) bool { return v.state(s) != skipped }), width, 0)
@@ -222,7 +228,9 @@ func (v *readyView) stageItem(s view.Stage) frame.Item {
 // selected.
 func (v *readyView) chosen() view.Stage {
 	cursor := v.Cursors[frame.StagesPane]
-	if s := view.Stage(cursor.Number); v.rd != nil && cursor == v.stageItem(s) {
+	s := view.Stage(cursor.Number)
+	isShown := v.rd != nil && (!v.inLanes() || slices.Contains(v.rd.Plan, s)) // the lanes have no skipped stages
+	if isShown && cursor == v.stageItem(s) {
 		return s
 	}
 	return v.current()
@@ -231,6 +239,9 @@ func (v *readyView) chosen() view.Stage {
 // stages returns all stages in the order in which the node runs them. Those that its loop does not
 // have come last.
 func (v *readyView) stages() []view.Stage {
+	if v.Settings.Async {
+		return v.stagesOfLanes()
+	}
 	all := v.loop().Stages()
 	for _, s := range view.Stages() {
 		if !slices.Contains(all, s) {
@@ -246,7 +257,7 @@ func (v *readyView) progress() []paint.Piece {
 	case v.rd == nil || v.rd.Foreign:
 		return nil
 	case v.InProgress():
-		at := slices.Index(v.rd.Plan, v.node.Stage) + 1
+		at := len(v.rd.Plan) - len(v.node.StagesLeftOf(v.rd)) + 1
 		return []paint.Piece{paint.Label(v.T("stage ")), paint.In(paint.AccentStrong, fmt.Sprint(at)), paint.Label(v.F(" of %d", len(v.rd.Plan)))}
 	case !v.node.Up && v.node.Removed:
 		return []paint.Piece{paint.Label(v.F("%v was removed", v.node.ID))}

@@ -1,6 +1,8 @@
 package ready
 
 import (
+	"slices"
+
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -24,7 +26,7 @@ func (v *readyView) doesSaveWAL() string {
 		return v.T("This stage saves nothing, because the node leaves out the HardState.")
 	case wal.SegmentFull:
 		return v.F("This stage calls WAL.Save with %s. The WAL's segment is full, so the WAL fsyncs it and begins a new one.", data)
-	case rd.Snapshot == nil && !flushes(wal, hs, rd.Entries):
+	case rd.Snapshot == nil && !v.responsesWait() && !flushes(wal, hs, rd.Entries):
 		if rd.MustSync {
 			return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer, although MustSync is true: the WAL has this term and vote already.", data)
 		}
@@ -35,11 +37,16 @@ func (v *readyView) doesSaveWAL() string {
 		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is true, because %s.", data, v.syncReason())
 	case rd.Snapshot != nil:
 		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is false, but the Ready has a snapshot. A restart uses the snapshot only if the commit index is also on disk.", data)
+	case v.responsesWait():
+		return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. raft requires this of a MsgStorageAppend with responses.", data)
 	case wal.JustOpened:
 		return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. After a start, etcd's WAL does not know the saved HardState, and takes every HardState as new.", data)
 	}
 	return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. The last HardState in the WAL has another term or vote.", data)
 }
+
+// responsesWait reports whether the Ready has a MsgStorageAppend with responses, which is always fsynced.
+func (v *readyView) responsesWait() bool { return slices.Contains(v.rd.Plan, view.SendResponses) }
 
 // flushes reports whether WAL.Save writes its buffer to the file and fsyncs, if the segment is not full.
 func flushes(wal *view.Disk, hs raftpb.HardState, entries []raftpb.Entry) bool {
@@ -52,11 +59,17 @@ func flushes(wal *view.Disk, hs raftpb.HardState, entries []raftpb.Entry) bool {
 
 // whySynced explains the value of MustSync, or why the WAL has fsynced without it.
 func (v *readyView) whySynced() string {
-	switch wal := v.before(); {
+	wal := v.before()
+	if saved := v.ran[view.SaveWAL]; v.inLanes() && saved != nil {
+		wal = v.nodeBefore(saved).Disk
+	}
+	switch {
 	case v.rd.MustSync || !v.walSynced():
 		return v.F("  because %s", v.syncReason())
 	case v.rd.Snapshot != nil:
 		return v.T("  but fsynced, because there is a snapshot")
+	case v.responsesWait():
+		return v.T("  but fsynced, because responses wait for the save")
 	case wal.JustOpened:
 		return v.T("  but fsynced, because the WAL was just opened")
 	case flushes(wal, v.rd.Hard, nil):
@@ -97,7 +110,7 @@ func (v *readyView) syncReason() string {
 // the last Ready for which it has called Advance, or at its start. Only in a correct loop, they are those on its disk.
 func (v *readyView) voteBefore() (term uint64, vote view.NodeID) {
 	if v.taken != nil && !v.rd.Foreign {
-		advanced := false
+		advanced := v.rd.Async // raft then compares with the last Ready
 		for i := v.Ready[0].Step - 1; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
 			s := v.Step(i)
 			if s.Node != v.node.ID {

@@ -32,9 +32,10 @@ func newReadyView(f *frame.Frame) *readyView {
 		v.rd = nil
 	}
 	for _, step := range f.Ready {
-		if step.Kind == view.KindTake {
+		switch step.Kind {
+		case view.KindTake:
 			v.taken = step.View.Node(f.ReadyNode())
-		} else {
+		case view.KindStage:
 			v.ran[step.Stage] = step
 		}
 	}
@@ -61,6 +62,10 @@ func (v *readyView) state(s view.Stage) state {
 		return skipped
 	case v.ran[s] != nil && stopped(v.ran[s]):
 		return failed
+	case v.inLanes() && v.ran[s] != nil:
+		return done
+	case v.inLanes():
+		return v.stateWithoutStep(s)
 	case v.ran[s] != nil && !slices.Contains(v.node.StagesLeft(), s): // a loop in Go can call a stage again
 		return done
 	case !v.InProgress():
@@ -91,6 +96,9 @@ func eventOf(s *view.Step, kind view.EventKind) *view.Event {
 func (v *readyView) current() view.Stage {
 	if v.rd == nil || !v.InProgress() && v.node != nil && v.node.ReadyWaiting {
 		return view.NoStage
+	}
+	if v.InProgress() && v.inLanes() {
+		return v.currentInLanes()
 	}
 	if v.InProgress() {
 		return v.node.Stage

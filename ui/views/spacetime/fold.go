@@ -137,7 +137,7 @@ func (fs *folds) add(s *view.Step) {
 // isIdle reports whether the diagram has nothing to show of a step but heartbeats.
 func isIdle(s *view.Step) bool {
 	switch s.Kind {
-	case view.KindTick, view.KindTake, view.KindStage:
+	case view.KindTick, view.KindTake, view.KindStage, view.KindResponses:
 	case view.KindDeliver:
 		if !s.Message.IsPlainHeartbeat() {
 			return false

@@ -58,7 +58,7 @@ func sentIn(s *view.Step) []*view.Message {
 
 // sentReady returns the Ready whose messages a step gave to the network, nil if it is no send stage.
 func sentReady(s *view.Step) *view.Ready {
-	if s.Kind != view.KindStage || s.Stage != view.Send {
+	if s.Kind != view.KindStage || !s.Stage.Sends() {
 		return nil
 	}
 	for i := range s.Events {

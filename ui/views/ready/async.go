@@ -1,0 +1,241 @@
+package ready
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3"
+
+	"raftviz/cluster/node"
+	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
+)
+
+// This file has what differs for a Ready with AsyncStorageWrites. Its stages run in three lanes, and other Readies can be
+// before it in the queues.
+
+// inLanes reports whether the shown Ready is one of a node with lanes.
+func (v *readyView) inLanes() bool { return v.rd != nil && v.rd.Async && !v.rd.Foreign }
+
+// stateInLane returns the state of a stage of a Ready on a node that is up.
+func stateInLane(n *view.Node, rd *view.Ready, s view.Stage) state {
+	switch first, stage := n.Work(s.Lane()); {
+	case first == rd && stage == s:
+		return next
+	case slices.Contains(n.StagesLeftOf(rd), s):
+		return toCome
+	}
+	return done
+}
+
+// stateWithoutStep returns the state of a stage of the shown Ready that none of the known steps has run.
+func (v *readyView) stateWithoutStep(s view.Stage) state {
+	if v.node.Up {
+		return stateInLane(v.node, v.rd, s)
+	}
+	if v.taken == nil && stateInLane(v.nodeBefore(v.Ready[0]), v.rd, s) == done { // its step is too old
+		return done
+	}
+	return lost
+}
+
+// nodeBefore returns the node before one of the steps of its Ready.
+func (v *readyView) nodeBefore(s *view.Step) *view.Node {
+	return v.Step(max(s.Step-1, v.Oldest)).View.Node(s.Node)
+}
+
+// currentInLanes is current for a Ready in progress. It prefers a stage that can run now.
+func (v *readyView) currentInLanes() view.Stage {
+	left := v.node.StagesLeftOf(v.rd)
+	canRun := func(s view.Stage) bool { return v.state(s) == next && v.node.StalledIn(s.Lane()) == 0 }
+	return left[max(slices.IndexFunc(left, canRun), 0)]
+}
+
+// placeInQueue returns the number of messages before that of the shown Ready in the queue of a stage's thread. It returns
+// -1 if the queue does not have the message.
+func (v *readyView) placeInQueue(s view.Stage) int {
+	if v.node.Threads == nil || s.Lane() == view.RaftLane {
+		return -1
+	}
+	return slices.Index(v.node.Threads.Thread(s.Lane()).Queue, v.rd)
+}
+
+// waitsInQueue reports whether a stage cannot run yet, because its thread is stalled or has earlier work.
+func (v *readyView) waitsInQueue(s view.Stage) bool {
+	at := v.placeInQueue(s)
+	return at > 0 || at == 0 && v.node.StalledIn(s.Lane()) > 0
+}
+
+// doesInLane is does for the sentences that differ with lanes. It returns "" for the others. What a stage will do is known
+// only when its lane can begin with the Ready.
+func (v *readyView) doesInLane(s view.Stage) string {
+	lane, rd := s.Lane(), v.rd
+	switch at := v.placeInQueue(s); {
+	case v.node.StalledIn(lane) > 0:
+		return v.F("This stage waits, because the %s is stalled for %d more ticks.", lane.Title(), v.node.StalledIn(lane))
+	case s == view.Send:
+		return v.doesSendInLane()
+	case at < 0:
+		return v.F("This stage runs in the %s, after the stage send has queued the %s.", lane.Title(), lane.Message())
+	case at > 0:
+		return v.F("This stage waits, because the %s is still busy with Ready #%d.", lane.Title(), v.node.Threads.Thread(lane).Queue[0].Number)
+	case lane == view.ApplyLane && v.state(view.Publish) != done && s != view.ReportApplied && v.isOvertaken():
+		return v.T("The thread skips these entries, because raft has accepted a snapshot of the leader that has them.")
+	case lane == view.ApplyLane && v.willRemoveItself() && v.runsBefore(view.Publish, s):
+		return ""
+	case s == view.SendResponses:
+		return v.F("This stage delivers the responses: %s. A vote or an acknowledgement counts only now, also the node's own.", v.allResponses())
+	case s == view.ReportApplied:
+		return v.F("This stage delivers MsgStorageApplyResp. raft learns from it that index %d is applied.", rd.CommittedEntries[len(rd.CommittedEntries)-1].Index)
+	}
+	return ""
+}
+
+// isOvertaken reports whether a snapshot from the leader has the committed entries of the shown Ready.
+func (v *readyView) isOvertaken() bool {
+	es := v.rd.CommittedEntries
+	return max(v.node.Applied, v.node.Log.Compacted) >= es[len(es)-1].Index
+}
+
+func (v *readyView) doesSendInLane() string {
+	var sentences []string
+	if len(v.rd.Messages) > 0 {
+		sentences = append(sentences, v.F("This stage gives these messages to the network: %s. ", v.messageList(v.rd.MessageGroups()))+
+			v.T("They need not wait for a save."))
+	}
+	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
+		if len(v.rd.StagesIn(lane)) > 0 {
+			sentences = append(sentences, v.F("The %s gets a %s.", lane.Title(), lane.Message()))
+		}
+	}
+	return strings.Join(sentences, " ")
+}
+
+// ownResponses returns the types of the responses that the append thread gives its own node, "" for none.
+func (v *readyView) ownResponses() string {
+	return strings.Join(view.Responses{Lane: view.AppendLane, Ready: v.rd}.Types(), ", ")
+}
+
+// allResponses lists the responses of the MsgStorageAppend with their receivers.
+func (v *readyView) allResponses() string {
+	var parts []string
+	if toPeers := v.rd.PeerResponses(); len(toPeers) > 0 {
+		parts = append(parts, v.messageList(groupsOf(toPeers)))
+	}
+	if own := v.ownResponses(); own != "" {
+		parts = append(parts, own+" → "+v.Node(v.node.ID))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// addResponses adds the responses for other nodes to the field Messages.
+func (v *readyView) addResponses(messages *field) {
+	responses := v.rd.PeerResponses()
+	if len(responses) == 0 {
+		return
+	}
+	long, short := v.F("after the save: %s", v.messageList(groupsOf(responses))), v.messageList(groupsOf(responses))
+	messages.messages = slices.Concat(v.rd.Messages, responses)
+	if len(v.rd.Messages) > 0 {
+		long, short = v.messageList(v.rd.MessageGroups())+v.T("; ")+long, messageTotals(groupsOf(messages.messages))
+	}
+	messages.value, messages.short, messages.shortest = text(long), text(short), text(messageTotals(groupsOf(messages.messages)))
+}
+
+// sendingStage returns the stage that sends the messages which promise something.
+func (v *readyView) sendingStage() view.Stage {
+	if v.inLanes() && len(v.rd.PeerResponses()) > 0 {
+		return view.SendResponses
+	}
+	return view.Send
+}
+
+// hardBefore returns the HardState that a node has got from raft before its current Ready. It is on disk, or in the
+// queue of the append thread.
+func hardBefore(n *view.Node) *view.Disk {
+	if n.Threads == nil {
+		return n.Disk
+	}
+	for _, rd := range slices.Backward(n.Threads.Append.Queue) {
+		if hs := rd.Hard; !raft.IsEmptyHardState(hs) {
+			return &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
+		}
+	}
+	return n.Disk
+}
+
+// isReplaced reports whether the append thread has saved a part of the shown Ready, and then a later Ready has
+// replaced it.
+func (v *readyView) isReplaced(part string) bool {
+	if !v.inLanes() || v.state(view.SaveWAL) != done {
+		return false
+	}
+	n, hs := v.node, v.rd.Hard
+	if n.Down() {
+		n = v.Ready[len(v.Ready)-1].View.Node(n.ID)
+	}
+	switch part {
+	case "HardState":
+		return n.Disk.Term > hs.Term || n.Disk.Term == hs.Term && hs.Vote == 0 && n.Disk.Vote != 0
+	case "Entries":
+		return n.Up && !v.remainsIn(part, n.Remains(false))
+	}
+	return false
+}
+
+// laneCalls has the call for each stage in a lane. m is the storage message.
+var laneCalls = map[view.Stage]string{
+	view.Send:            "n.Send(rd.Messages) // queues too",
+	view.SaveSnapshot:    "n.SaveSnapshot(m.Snapshot)",
+	view.SaveWAL:         "n.SaveWAL(hardState(m), m.Entries)",
+	view.ApplySnapshot:   "n.ApplySnapshot(m.Snapshot)",
+	view.AppendStorage:   "n.AppendStorage(m.Entries)",
+	view.SendResponses:   "n.Send(m.Responses)",
+	view.Publish:         "n.Publish(m.Entries)",
+	view.TriggerSnapshot: "n.TriggerSnapshot()",
+	view.ReportApplied:   "n.Send(m.Responses)",
+}
+
+// laneLoops has the first line of each lane's loop.
+var laneLoops = map[view.Lane]string{
+	view.RaftLane:   "for rd := range n.Ready() {",
+	view.AppendLane: "for m := range toAppend {",
+	view.ApplyLane:  "for m := range toApply {",
+}
+
+// lanesListing returns the three loops as a user of raft writes them, each for a goroutine.
+func (v *readyView) lanesListing() listing {
+	l := listing{node.Source{{First: 1}}, map[int]state{}}
+	var text []string
+	for _, lane := range view.Lanes() {
+		text = append(text, laneLoops[lane])
+		if lane == view.RaftLane {
+			v.mark(&l, view.NoStage, len(text))
+		}
+		for _, s := range v.stagesOfLanes() {
+			if s.Lane() != lane {
+				continue
+			}
+			call := laneCalls[s]
+			if s == view.SaveWAL && v.node != nil && v.breaksIn(s, rule.ForgetHardState) {
+				call = "n.SaveWAL(raftpb.HardState{}, m.Entries)"
+			}
+			text = append(text, "\t"+call)
+			v.mark(&l, s, len(text))
+		}
+		text = append(text, "}")
+	}
+	l.Source[0].Lines = text
+	return l
+}
+
+// stagesOfLanes returns all stages of the lanes, in the order in which the node has planned the shown Ready.
+func (v *readyView) stagesOfLanes() []view.Stage {
+	var broken rule.Set
+	if v.taken != nil {
+		broken = v.taken.Broken
+	} else if v.node != nil {
+		broken = v.node.Broken
+	}
+	return node.StagesOfLanes(broken)
+}
