@@ -179,6 +179,8 @@ func readyTitleChecks() checks {
 			return slices.Contains(s.node(0).Broken.Names(), s.text(1))
 		}),
 		"%v: %s":   fact(func(s *statement) bool { return len(s.node(0).Loop.Stages()) == 0 }),
+		"it never calls Advance: raft 3.7 then counts neither its own vote nor its own entries, and panics at the next Ready if work still waits for Advance": general(
+			"RawNode.acceptReady of 3.7", func(s *statement) bool { return lacksAdvanceOn37(s.subject()) }),
 		"%v: %s. ": fact(func(s *statement) bool { return !slices.Contains(s.node(0).Loop.Stages(), view.Advance) }),
 		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
 			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),

@@ -189,7 +189,7 @@ func (v *readyView) sinceSnapshot() uint64 {
 // loop. It returns "" for none.
 func (v *readyView) brokenRules() string {
 	text := ""
-	if gap := v.node.Loop.Gap(); gap != nil {
+	if gap := v.node.LoopGap(); gap != nil {
 		text = v.F("%v: %s. ", v.node.ID, gap)
 	}
 	for _, r := range v.node.Broken.Rules() {

@@ -123,7 +123,7 @@ func (v *readyView) none() string {
 	case !v.node.Up:
 		return v.F("%v is down: %s starts it again", v.node.ID, v.Key("restart", "R"))
 	case v.node.Loop == view.EmptyLoop:
-		return v.F("%v: %s", v.node.ID, v.node.Loop.Gap())
+		return v.F("%v: %s", v.node.ID, v.node.LoopGap())
 	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()):
 		return v.F("its lanes have work: %s runs one stage, %s runs all", v.Key("stage", "s"), v.Key("ready", "r"))
 	case v.node.StalledTicks > 0 && v.node.ReadyWaiting:

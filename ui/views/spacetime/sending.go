@@ -42,7 +42,7 @@ func (b *builder) send(s *view.Step) {
 
 // maySend reports whether a step is a send stage, or sends a snapshot by hand.
 func maySend(s *view.Step) bool {
-	return s.Kind == view.KindStage && s.Stage == view.Send || s.Kind == view.KindControl && sentIn(s) != nil
+	return s.Kind == view.KindStage && s.Stage.Sends() || s.Kind == view.KindControl && sentIn(s) != nil
 }
 
 // sentIn returns the messages that a step gave to the network, nil for none.
