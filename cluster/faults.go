@@ -314,6 +314,12 @@ func (l *Lab) SetProgram(file string, on view.NodeID) error {
 	if err != nil {
 		return fmt.Errorf("loop: %w", err)
 	}
+	for _, m := range l.members {
+		getsLoop := !m.now.Remote && (on == 0 || m.id == on)
+		if err := p.RunsOn(l.version(m.id)); getsLoop && err != nil {
+			return fmt.Errorf("loop: %w", err)
+		}
+	}
 	e := view.Event{Kind: view.LoopChanged, Node: on, Reason: say.New("%s", file)}
 	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = view.Loop{}, p })
 }

@@ -101,7 +101,7 @@ var listings = []listing{
 	{of: view.ApplySnapshot, path: []passage{{"applySnapshot", "n.storage.ApplySnapshot"}}},
 	{of: view.AppendStorage, when: withEntries, path: []passage{{"appendStorage", "n.storage.Append"}}},
 	{of: view.AppendStorage, path: []passage{{"appendStorage", "n.storage.SetHardState"}}},
-	{of: view.Send, when: withThreads, path: []passage{{"send", "n.threads.enqueue"}, {"enqueue", ""}}},
+	{of: view.Send, when: withThreads, path: []passage{{"sendAndQueue", "n.threads.enqueue"}, {"enqueue", ""}}},
 	{of: view.Send, path: []passage{{"send", "n.cfg.Send"}}},
 	{of: view.Publish, when: withConfChange(true), path: []passage{
 		{"publish", "n.applyConfChange"}, {"applyConfChange", "n.omit"}}},

@@ -120,7 +120,11 @@ func (n *Node) runStage(j *job) error {
 	case view.AppendStorage:
 		return n.appendStorage(j)
 	case view.Send:
-		n.send(j)
+		if n.threads != nil {
+			n.sendAndQueue(j)
+		} else {
+			n.send(j)
+		}
 	case view.Publish:
 		return n.publish(j)
 	case view.TriggerSnapshot:
@@ -182,13 +186,17 @@ func (n *Node) appendStorage(j *job) (err error) {
 }
 
 func (n *Node) send(j *job) {
-	if rd := n.part(j); len(rd.Messages) > 0 || n.threads == nil {
-		n.emit(view.Event{Kind: view.Sent, Count: int32(len(rd.Messages)), Subject: rd})
-		n.cfg.Send(rd.Messages)
+	rd := n.part(j)
+	n.emit(view.Event{Kind: view.Sent, Count: int32(len(rd.Messages)), Subject: rd})
+	n.cfg.Send(rd.Messages)
+}
+
+// sendAndQueue is the stage send with AsyncStorageWrites.
+func (n *Node) sendAndQueue(j *job) {
+	if len(j.ready.Messages) > 0 {
+		n.send(j)
 	}
-	if n.threads != nil {
-		n.threads.enqueue(j)
-	}
+	n.threads.enqueue(j)
 }
 
 func (n *Node) advance() (err error) {
