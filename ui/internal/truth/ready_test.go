@@ -178,7 +178,7 @@ func readyTitleChecks() checks {
 		"%v has the fault %v: it %s. ": fact(func(s *statement) bool {
 			return slices.Contains(s.node(0).Broken.Names(), s.text(1))
 		}),
-		"%v: %s":   fact(func(s *statement) bool { return len(s.node(0).Loop.Stages()) == 0 }),
+		"%v: %s": fact(func(s *statement) bool { return len(s.node(0).Loop.Stages()) == 0 }),
 		"it never calls Advance: raft 3.7 then counts neither its own vote nor its own entries, and panics at the next Ready if work still waits for Advance": general(
 			"RawNode.acceptReady of 3.7", func(s *statement) bool { return lacksAdvanceOn37(s.subject()) }),
 		"%v: %s. ": fact(func(s *statement) bool { return !slices.Contains(s.node(0).Loop.Stages(), view.Advance) }),
