@@ -84,6 +84,21 @@ func TestAnswersThatAreNotLinearizableGetTheirCause(t *testing.T) {
 	}
 }
 
+func TestATermThatWasWonTwiceIsTheCause(t *testing.T) {
+	t.Parallel()
+	const winsUnsaved = "cluster raft=3.7 async=true; settle; stall 1 50 lane=append; campaign 1; until leader == 1; isolate 3; put x 1; settle; crash 1; restart 1; "
+	const winsAgain = "partition 1,3 | 2; settle; campaign 1; settle; put y 2"
+	for commands, want := range map[string]string{
+		winsUnsaved + winsAgain:                        "n1 won term 2 in step",
+		winsUnsaved + "violate no-fsync; " + winsAgain: "",
+	} {
+		found := playLines(t, commands).View().Violations
+		if len(found) == 0 || (found[0].Cause == nil) != (want == "") || !strings.Contains(found[0].String(), want) {
+			t.Errorf("%s:\nthe violations are %v, want one with the cause %q", commands, found, want)
+		}
+	}
+}
+
 // Each run has one of the causes and no broken rule. Random commands come between those that lead to the violation.
 func TestRandomRunsGetTheCauseThatTheyHave(t *testing.T) {
 	t.Parallel()

@@ -74,7 +74,7 @@ func (f *Finder) Kind(step int, e *view.Event) (k Kind, ok bool) {
 		return Faulted, true
 	case view.RuleObeyed:
 		return Mended, true
-	case view.Armed, view.DiskArmed, view.Stalled, view.Wiped, view.RuleBroken:
+	case view.Armed, view.DiskArmed, view.Stalled, view.LaneStalled, view.Wiped, view.RuleBroken:
 		return Faulted, true
 	case view.ConfigChanged:
 		return Configured, grows(&f.config, e.Index)

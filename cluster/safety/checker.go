@@ -35,6 +35,7 @@ type Checker struct {
 	beforeStart  beforeStart
 	clients      linearizability
 	recording    recording
+	unsaved      unsavedTerms
 }
 
 // New returns a Checker that has seen no step. It begins with the first step that it gets,
@@ -92,6 +93,9 @@ func (c *Checker) changed(was, n *view.Node) {
 		c.recording.changed(c, was, n)
 		return
 	}
+	if was.Threads != nil && !n.Up {
+		c.unsaved.wentDown(c, n)
+	}
 	stillLeads := leads(was) && leads(n) && was.Term == n.Term
 	from := n.Log.Last() + 1 // the first index at which the logs differ
 	if n.Log != was.Log {
@@ -133,6 +137,7 @@ func committed(n *view.Node) uint64 {
 func (c *Checker) elected(n *view.Node) {
 	c.configFrom = n
 	c.beforeStart.elected(c, n)
+	c.unsaved.elected(c, n)
 	c.checkOnlyLeader(n)
 	lacks := c.completeness.elected(c, n)
 	c.durability.elected(c, n, lacks)
@@ -225,6 +230,8 @@ func (c *Checker) event(e *view.Event) {
 		}
 		c.durability.replaced(c, e.Node, entry, "%v applied %s in its place")
 		c.machines.applied(c, e, entry)
+	case view.RuleBroken, view.Wiped:
+		c.unsaved.hasOtherCause = true
 	case view.Lost:
 		c.refused(e.Subject.(*view.Message))
 	case view.Acknowledged:
@@ -249,6 +256,7 @@ func (c *Checker) log(id view.NodeID) *view.Log {
 // report adds a violation that was found in the current step.
 func (c *Checker) report(v view.Violation) {
 	v.Steps[1] = c.now.Step
+	v.Cause = c.unsaved.causeOf(&v)
 	c.found = append(c.found, &v)
 }
 

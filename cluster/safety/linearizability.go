@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -151,7 +152,7 @@ func (c *Checker) Linearizable(at int) []*view.Violation {
 	for _, r := range c.clients.registers(at, c.clients.unlistedPuts(c.machines.entries)) {
 		if wrong := r.check(); wrong != nil {
 			v := wrong.violation
-			v.Cause = c.clients.cause(r, wrong)
+			v.Cause = cmp.Or(c.clients.cause(r, wrong), c.unsaved.causeUpTo(at))
 			found = append(found, v)
 		}
 	}

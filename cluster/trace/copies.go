@@ -38,7 +38,9 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 // inReady reports whether the Ready on which a node works in a step has the entry.
 func (t *tracer) inReady(step int, id view.NodeID, entry *Entry) bool {
 	rd := t.node(step, id).Ready
-	if before := t.node(step-1, id); rd == nil && before != nil {
+	if before := t.node(step-1, id); before != nil && before.Threads != nil {
+		rd, _ = before.Work(view.AppendLane)
+	} else if rd == nil && before != nil {
 		rd = before.Ready // the step has run its last stage
 	}
 	return rd != nil && entry.isOneOf(rd.Entries)

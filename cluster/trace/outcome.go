@@ -12,7 +12,7 @@ import (
 
 // outcome says where the put is, and whether a waiting client can still get its answer.
 func (p *put) outcome(v *view.View) *say.Text {
-	state, n := p.state(v), v.Node(p.story.Request.Node)
+	state, n := p.withQueues(v, p.state(v)), v.Node(p.story.Request.Node)
 	if !p.waits() || n == nil || !n.Up {
 		return state
 	}
@@ -24,6 +24,23 @@ func (p *put) outcome(v *view.View) *say.Text {
 		return say.New("%s; %v got it in a snapshot and never applies the entry, so the client gets no answer", state, n.ID)
 	}
 	return say.New("%s; the put will never be acknowledged", state)
+}
+
+// withQueues adds to a state the nodes whose storage threads have yet to save or to apply an entry of the put.
+func (p *put) withQueues(v *view.View, state *say.Text) *say.Text {
+	queuedOn := func(stage view.Stage, entries func(*view.Ready) []raftpb.Entry) []view.NodeID {
+		hasPut := func(rd *view.Ready) bool {
+			return slices.ContainsFunc(p.story.Entries, func(e *Entry) bool { return e.isOneOf(entries(rd)) })
+		}
+		return v.Where(func(n *view.Node) bool { return n.QueuedFor(stage, hasPut) != nil })
+	}
+	if ids := queuedOn(view.SaveWAL, func(rd *view.Ready) []raftpb.Entry { return rd.Entries }); len(ids) > 0 {
+		state = say.New("%s; it is in the append queue of %s", state, say.Join(ids, ", "))
+	}
+	if ids := queuedOn(view.Publish, func(rd *view.Ready) []raftpb.Entry { return rd.CommittedEntries }); len(ids) > 0 {
+		state = say.New("%s; it is in the apply queue of %s", state, say.Join(ids, ", "))
+	}
+	return state
 }
 
 // canApply reports whether node n can still apply an entry without a restart, which would end the request.
@@ -115,5 +132,6 @@ func (e *Entry) message(v *view.View) *view.Message {
 // after a crash, or in a message of its next Ready.
 func (e *Entry) isBeingRemoved(n *view.Node) bool {
 	i := slices.IndexFunc(e.Copies, func(c *Copy) bool { return c.Node == n.ID })
-	return i >= 0 && n.Up && (e.Copies[i].inWAL || e.Copies[i].justRemoved)
+	isQueued := n.QueuedFor(view.SaveWAL, func(rd *view.Ready) bool { return e.isOneOf(rd.Entries) }) != nil
+	return i >= 0 && n.Up && (e.Copies[i].inWAL || e.Copies[i].justRemoved || isQueued)
 }

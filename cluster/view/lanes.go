@@ -225,3 +225,17 @@ func (s *Step) AsyncReady(before *View) *Ready {
 	}
 	return nil
 }
+
+// QueuedFor returns the oldest matching Ready in the queue of a thread for which the thread has yet to run a stage, nil for
+// none. The node need not have Threads.
+func (n *Node) QueuedFor(stage Stage, matches func(*Ready) bool) *Ready {
+	if n.Threads == nil {
+		return nil
+	}
+	for _, rd := range n.Threads.Thread(stage.Lane()).Queue {
+		if matches(rd) && slices.Contains(n.StagesLeftOf(rd), stage) {
+			return rd
+		}
+	}
+	return nil
+}

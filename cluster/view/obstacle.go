@@ -27,6 +27,7 @@ const (
 	NodeMute                      // the sender's Ready loop does not have the stage send
 	TermTooLow                    // the receiver has a higher term, so its raft ignores the message
 	NodeStalled                   // Node is stalled, so the message waits
+	AppendStalled                 // the append thread of Node is stalled, so its votes and acknowledgements wait
 )
 
 // Obstacle returns the reason why a message that node `from` sends now has no effect on node `to`.
@@ -81,6 +82,16 @@ func (v *View) Exchange(from, to NodeID) Obstacle {
 	return request
 }
 
+// Promise is Exchange for a request whose answer is a vote or an acknowledgement. With AsyncStorageWrites, such an answer
+// also needs the append thread, even that of a node to itself. The answer to a heartbeat does not.
+func (v *View) Promise(from, to NodeID) Obstacle {
+	o := v.Exchange(from, to)
+	if !o.Exists() && v.Node(to).StalledIn(AppendLane) > 0 {
+		return Obstacle{Kind: AppendStalled, From: to, To: from, Node: to, v: v}
+	}
+	return o
+}
+
 // Exists reports whether there is an obstacle.
 func (o Obstacle) Exists() bool { return o.Kind != NoObstacle }
 
@@ -112,9 +123,34 @@ func (o Obstacle) Text() *say.Text {
 	case TermTooLow:
 		return say.New("%v is at term %d, and ignores messages of term %d", o.To, o.v.Node(o.To).Term, o.v.Node(o.From).Term)
 	case NodeStalled:
-		return say.New("%v is stalled for %d more ticks", o.Node, o.v.Node(o.Node).StalledTicks)
+		return o.v.Node(o.Node).SayStall(RaftLane)
+	case AppendStalled:
+		return o.v.Node(o.Node).SayStall(AppendLane)
 	}
 	return nil
+}
+
+// StalledLane returns the first lane of the node that is stalled, NoLane for none.
+func (n *Node) StalledLane() Lane {
+	for lane := RaftLane; lane <= ApplyLane; lane++ {
+		if n.StalledIn(lane) > 0 {
+			return lane
+		}
+	}
+	return NoLane
+}
+
+// SayStall says for how long a lane of the node is stalled. It returns nil if the lane is not stalled.
+func (n *Node) SayStall(lane Lane) *say.Text {
+	switch ticks := n.StalledIn(lane); {
+	case ticks == 0:
+		return nil
+	case lane == AppendLane:
+		return say.New("the append thread of %v is stalled for %d more ticks", n.ID, ticks)
+	case lane == ApplyLane:
+		return say.New("the apply thread of %v is stalled for %d more ticks", n.ID, ticks)
+	}
+	return say.New("%v is stalled for %d more ticks", n.ID, n.StalledTicks)
 }
 
 // separates reports whether a link is cut, or leads from one group of a partition to another.

@@ -14,6 +14,9 @@ func advances(n *view.Node) bool { return !n.Loop.Own || n.Loop.Has(view.Advance
 // lastAdvanced returns the last index that raft gets to know as applied, for a node whose loop has no Advance. On raft 3.5,
 // each of its Readies has the committed entries after this index again. Its current Ready can still have the stages of an earlier loop.
 func lastAdvanced(n *view.Node) uint64 {
+	if n.Threads != nil {
+		return lastReported(n)
+	}
 	if n.Waiting != nil {
 		return n.Commit - n.Waiting.Unapplied - n.Waiting.Unadvanced
 	}
@@ -62,12 +65,17 @@ func lastInReady(v *view.View, log *view.Log, first, last uint64) uint64 {
 // refusesPutsForever reports whether a leader has no room for another put. raft counts an entry towards
 // MaxUncommittedEntriesSize until Advance.
 func refusesPutsForever(v *view.View, l *view.Node) bool {
+	return !advances(l) && hasNoRoomAfter(v, l, lastAdvanced(l))
+}
+
+// hasNoRoomAfter reports whether the entries that a leader has appended after an index leave no room for a put.
+func hasNoRoomAfter(v *view.View, l *view.Node, index uint64) bool {
 	limit := timing(v).UncommittedBytes
-	if advances(l) || limit == 0 {
+	if limit == 0 {
 		return false
 	}
 	var counted uint64
-	for i := max(lastAdvanced(l)+1, l.Log.First()); i <= l.Log.Last() && counted <= limit; i++ {
+	for i := max(index+1, l.Log.First()); i <= l.Log.Last() && counted <= limit; i++ {
 		if e := l.Log.Entry(i); e.Term == l.Term {
 			counted += uint64(len(e.Data))
 		}

@@ -93,6 +93,10 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 		return say.New("%v leads, but reaches %s (%s)", l.ID, quorum.sayReached(), v.Exchange(l.ID, quorum.missing()[0]).Text())
 	case l.Transferee != 0:
 		return say.New("%v refuses proposals while it transfers its leadership to %v", l.ID, l.Transferee)
+	case Unsaved(v, l).Exists():
+		return say.New("%v leads, but no quorum can save new entries: %s", l.ID, Unsaved(v, l).Text())
+	case RefusesPutsInStall(v, l) != view.NoLane:
+		return say.New("%v refuses puts, because its unapplied entries fill MaxUncommittedEntriesSize: %s", l.ID, l.SayStall(RefusesPutsInStall(v, l)))
 	case !l.Config.Has(l.ID):
 		return say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID)
 	case refusesPutsForever(v, l):
@@ -187,7 +191,7 @@ func Matters(e view.Event) bool {
 		view.RoleChanged, view.LeaderChanged, view.Watched, view.Unwatched, view.ActivityChanged,
 		view.ConfigSwitched, view.ConnectionLost, view.ConnectionBack, view.LogEnded,
 		view.TermChanged, view.Stalled, view.TransferStarted, view.TransferAborted, view.ConfigProposed, view.Dropped, view.Wiped,
-		view.RuleBroken, view.RuleObeyed, view.Recovered:
+		view.RuleBroken, view.RuleObeyed, view.Recovered, view.LaneStalled, view.LaneResumed:
 		return true
 	case view.Ticked:
 		return e.Subject == view.StallTimer && e.Count == e.Bytes

@@ -26,16 +26,19 @@ func mayCampaignFrom(now, later *view.Node) bool {
 // timesOut reports whether a node asks for votes when its timer ends, also if no further message reaches it.
 func (o *outlook) timesOut(id view.NodeID) bool {
 	alone := *o.now.Node(id)
-	alone.Role = view.Follower
+	if campaignsIn(&alone) >= timeoutIn(&alone) {
+		return false
+	}
+	alone.Role, alone.Threads = view.Follower, nil
 	(&outlook{View: *o.now, now: o.now}).applyChanges(&alone)
 	return o.mayCampaign(&alone) && o.mayCampaign(o.Node(id))
 }
 
 // canWin reports whether n could be elected in a later term: it reaches enough voters whose log is
 // not newer than its own (Raft 5.4.1), and their answers arrive before its longest election timeout. An unobserved node
-// has an empty log here, so it counts as a voter for n. usable leaves out nodes.
+// has an empty log here, so it counts as a voter for n. usable leaves out voters.
 func (o *outlook) canWin(n *view.Node, usable func(view.NodeID) bool) bool {
-	return o.mayCampaign(n) && usable(n.ID) && n.Config.Majority(func(id view.NodeID) bool {
+	return o.mayCampaign(n) && n.Config.Majority(func(id view.NodeID) bool {
 		if o.Exchange(n.ID, id).Lasting() || !usable(id) || id == n.ID && !countsItself(n) {
 			return false
 		}
@@ -86,10 +89,10 @@ func (o *outlook) electableInStalls() []view.NodeID {
 	return o.Where(func(n *view.Node) bool {
 		now := o.now.Node(n.ID)
 		runsInTime := func(id view.NodeID) bool {
-			stall := int(o.now.Node(id).StalledTicks)
-			return stall == 0 || now.Role == view.Follower && id != n.ID && stall < timeoutIn(now)
+			stall := promisesIn(o.now.Node(id))
+			return stall == 0 || now.Role == view.Follower && stall < timeoutIn(now)
 		}
-		return restless[n.ID] && o.canWin(n, runsInTime)
+		return restless[n.ID] && now.StalledTicks == 0 && o.canWin(n, runsInTime)
 	})
 }
 

@@ -145,7 +145,7 @@ func (q *question) notInLog() {
 
 // takesPuts reports whether a leader appends a client's put to its log.
 func (q *question) takesPuts(l *view.Node) bool {
-	isIdle := l.Applied == l.Log.Last() && l.Ready == nil
+	isIdle := l.Applied == l.Log.Last() && l.Ready == nil && threadsRest(l)
 	hasRoom := q.s.Uncommitted == 0 || q.s.Uncommitted >= cluster.Defaults().Uncommitted || isIdle
 	accepts := l.Transferee == 0 && l.Config.Has(l.ID) && hasRoom
 	return accepts && l.StalledTicks == 0 && !l.WaitsForNil
@@ -315,6 +315,8 @@ func (q *question) application() {
 		q.sayReason(reason{say.New("it is not applied: %v is down", n.ID), q.tryRestart(n)})
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
+	case n.Threads != nil:
+		q.queuedApplication()
 	case !n.Loop.Has(view.Publish):
 		q.Linef("it is not applied: the Ready loop of %v does not have the stage %v", n.ID, view.Publish)
 	case r != nil && r.Snapshot != nil && r.Snapshot.Index >= q.index:

@@ -63,7 +63,7 @@ func (q *question) takesChange() bool {
 		return false
 	}
 	hasPendingChange := l.PendingConfIndex > min(l.Applied, l.Commit) || l.Ready != nil || !l.Loop.Has(view.Advance)
-	return !hasPendingChange && AvailabilityOf(q.v).State == Available
+	return !hasPendingChange && threadsRest(l) && AvailabilityOf(q.v).State == Available
 }
 
 // tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the

@@ -74,7 +74,7 @@ func (a *Availability) sayLost(v *view.View, step int) *say.Text {
 func runs(n *view.Node) bool { return n.Up || n.Starting() }
 
 func stalled(v *view.View) []view.NodeID {
-	return v.Where(func(n *view.Node) bool { return n.StalledTicks > 0 })
+	return v.Where(func(n *view.Node) bool { return n.StalledLane() != view.NoLane })
 }
 
 // leads describes the leader: which voters it reaches, what could end its term, and who could
@@ -105,6 +105,7 @@ func (q *question) leads(a *Availability) {
 		q.keepsLead()
 	}
 	q.unheard()
+	q.stalledThreads(hindrance == nil)
 	q.plannedFaults()
 	q.unreliableLinks()
 	if hindrance == nil {

@@ -48,6 +48,7 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 		q.lastIgnored()
 		q.notServing()
 		q.ownWork()
+		q.queues()
 		q.brokenRules()
 	}
 	return &q.Lines
@@ -197,7 +198,7 @@ func (q *question) campaigns() {
 	case q.later().timesOut(n.ID):
 		q.Linef("it hears from no leader; it asks for votes in %d ticks, unless a message resets its timer", timeoutIn(n))
 		q.oldConfigurations([]view.NodeID{n.ID})
-	case !mayCampaign(n) && nextChange(n, n.Commit) == 0:
+	case !mayCampaign(n) && nextChange(n, n.Commit) == 0, campaignsIn(n) > 0:
 		q.Linef("%s", q.cannotCampaign(n))
 	}
 	if l := q.leader; l != nil && l.Config.Has(n.ID) {

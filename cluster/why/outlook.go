@@ -80,9 +80,7 @@ func outlookWithout(v *view.View, n *view.Node) *outlook {
 // resume ends the stall or the start of a node, and lets a follower apply its committed changes. A leader applies them
 // in lead, after it has sent its commit index, unless it does not wait for the commit.
 func (o *outlook) resume(n *view.Node) {
-	if int(n.StalledTicks) <= o.within {
-		n.StalledTicks = 0
-	}
+	n.StalledTicks, n.Threads = o.stallLeft(n.StalledTicks), withThreadStalls(n.Threads, o.stallLeft)
 	if n.Starting() && !n.CrashAt.InStart() {
 		n.Up, n.Stage, n.Applied = true, view.NoStage, n.Log.Compacted
 		if n.Disk.Bootstraps {
@@ -95,6 +93,14 @@ func (o *outlook) resume(n *view.Node) {
 	if n.Role != view.Leader || appliesUncommitted(n) {
 		o.applyChanges(n)
 	}
+}
+
+// stallLeft returns 0 for a stall that ends within the outlook, and else its ticks.
+func (o *outlook) stallLeft(ticks int32) int32 {
+	if int(ticks) <= o.within {
+		return 0
+	}
+	return ticks
 }
 
 // bootstrap gives a node the first configuration. Its log has a committed entry of term 1 for each member.
@@ -126,7 +132,7 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 	if !n.Up || !appliesChanges(n) {
 		return false
 	}
-	last := lastPublished(o.now, o.now.Node(n.ID), n.Log, n.Commit)
+	last := lastPublished(o.now, o.now.Node(n.ID), n.Log, lastAppliedInStalls(n, n.Commit))
 	if n.Broken.Has(rule.ApplyUncommittedEntries) {
 		n.Applied = max(n.Applied, lastTaken(o.now.Node(n.ID)))
 	}
@@ -169,7 +175,8 @@ func (o *outlook) leadWithChange(l *view.Node, index uint64) {
 // lossOfQuorum says why a leader cannot commit after it has applied the change at an index.
 func (o *outlook) lossOfQuorum(l *view.Node, index uint64) *say.Text {
 	answersLater := func(id view.NodeID) bool {
-		return o.acknowledges(l, id) || o.Exchange(l.ID, id).Kind == view.NodeStalled
+		kind := o.Promise(l.ID, id).Kind
+		return o.acknowledges(l, id) || kind == view.NodeStalled || kind == view.AppendStalled
 	}
 	if l.Config.Majority(answersLater) {
 		return say.New("%v needs a stalled voter when it has applied %s", l.ID, entryOf(l, index))

@@ -32,7 +32,7 @@ func arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Mess
 		}
 		for _, m := range unsent(n) {
 			delay, _ := delays(v, n.ID, m.To)
-			if !v.Obstacle(n.ID, m.To).Lasting() && inTime(int(n.StalledTicks)+delay) {
+			if !v.Obstacle(n.ID, m.To).Lasting() && inTime(sendsIn(n, m)+delay) {
 				all = append(all, m)
 			}
 		}
@@ -54,6 +54,7 @@ func unsentMessages(n *view.Node) (all []*view.Message) {
 	if slices.Contains(n.StagesLeft(), view.Send) {
 		all = n.Ready.Messages
 	}
+	all = append(slices.Clip(all), unsentResponses(n)...)
 	if n.Role == view.Candidate && hasUntakenTerm(n) {
 		for _, id := range members(n.Config) {
 			all = append(slices.Clip(all), &view.Message{Type: raftpb.MsgVote, From: n.ID, To: id, Term: n.Term})
@@ -70,7 +71,7 @@ func expectedMessages(n *view.Node) []*view.Message {
 	case !hasReadyAhead(n):
 	case n.Role == view.Leader:
 		all = append(all, collectedAppends(n)...)
-	case n.Role == view.Follower && n.Lead != 0 && n.Saved() < n.Log.Last():
+	case n.Role == view.Follower && n.Lead != 0 && lastTakenEntry(n) < n.Log.Last():
 		all = append(all, acknowledgement(n, n.Log.Last()))
 	}
 	return append(all, collectedRequests(n)...)
@@ -79,7 +80,7 @@ func expectedMessages(n *view.Node) []*view.Message {
 // collectedAppends returns the MsgApps with the unsaved entries of a leader. In the state replicate, raft has collected
 // each entry before Next.
 func collectedAppends(l *view.Node) (all []*view.Message) {
-	saved := l.Saved()
+	saved := lastTakenEntry(l)
 	for _, p := range l.Progress {
 		last := min(p.Next-1, l.Log.Last())
 		if p.State == view.StateReplicate && l.Log.Compacted <= saved && saved < last {
@@ -119,8 +120,9 @@ func acknowledgement(n *view.Node, index uint64) *view.Message {
 
 // hasUntakenTerm reports whether a node's term is only in a Ready that it has not taken yet.
 func hasUntakenTerm(n *view.Node) bool {
-	if n.Ready != nil {
-		return max(n.Ready.Hard.Term, n.Disk.Term) < n.Term
+	if !hasReadyAhead(n) {
+		return false
 	}
-	return n.ReadyWaiting && n.Disk.Term < n.Term
+	hasTerm := func(rd *view.Ready) bool { return rd != nil && rd.Hard.Term == n.Term }
+	return n.Disk.Term < n.Term && !hasTerm(n.Ready) && !slices.ContainsFunc(unreported(n, view.AppendLane), hasTerm)
 }

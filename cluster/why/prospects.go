@@ -45,18 +45,22 @@ func (q *question) nobodyLeads(a *Availability) {
 		q.Linef("a leader can be elected; first there are Readies or messages for %s; try: settle", names(busy, say.Word(" and ")))
 		q.nextTimeout()
 	}
+	q.stalledThreads(false)
 	q.plannedFaults()
 	q.unreliableLinks()
 }
 
 // hasWork reports whether a node has a stage to run or a message to receive, before the next tick.
 func (q *question) hasWork(n *view.Node) bool {
+	if n.BusyLane() != view.NoLane || n.HasResponses() {
+		return true
+	}
 	if !runs(n) || n.StalledTicks > 0 {
 		return false
 	}
 	isDue := func(f view.InFlight) bool { return f.To == n.ID && dueIn(q.v, f) == 0 }
 	hasNewReady := n.ReadyWaiting && (n.Waiting == nil || !n.Waiting.Repeats)
-	return n.Stage != view.NoStage || hasNewReady && n.Loop.Has(view.Advance) || slices.ContainsFunc(q.v.Messages, isDue)
+	return hasNewReady && n.Loop.Has(view.Advance) || slices.ContainsFunc(q.v.Messages, isDue)
 }
 
 // prospects says whether a cluster in which no leader can commit gets over that by itself, and if not, what it needs.
@@ -223,6 +227,8 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 		return say.New("%v does not know the members yet, so it cannot ask for votes", n.ID)
 	case !isVoter(n.Config, n.ID):
 		return say.New("%v is not a voter in the configuration that it has applied, so it cannot ask for votes", n.ID)
+	case hasUnreportedSnapshot(n):
+		return say.New("%v cannot ask for votes, because it has not finished applying a snapshot", n.ID)
 	case hasUnadvancedChange(n, n.Log, n.Commit):
 		return say.New("%v cannot ask for votes, because it has not finished a Ready with a committed configuration change", n.ID)
 	}
@@ -233,10 +239,10 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 // would not vote for it.
 func (q *question) wouldWin(n *view.Node) (won bool, reasons []*say.Text) {
 	r := requestOf(n, timing(q.v))
-	granted := map[view.NodeID]bool{n.ID: countsItself(n)}
-	if !countsItself(n) {
-		reasons = append(reasons, say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", n.ID))
+	if why := withoutOwnVote(n); why != nil {
+		reasons = append(reasons, why)
 	}
+	granted := map[view.NodeID]bool{n.ID: len(reasons) == 0}
 	hasMajority := func() bool { return n.Config.Majority(func(id view.NodeID) bool { return granted[id] }) }
 	if hasMajority() {
 		return true, nil // it asks nobody
@@ -251,8 +257,8 @@ func (q *question) wouldWin(n *view.Node) (won bool, reasons []*say.Text) {
 		switch {
 		case o.Lasting():
 			why = o.Text()
-		case voter.StalledTicks > 0:
-			why = q.v.Obstacle(id, id).Text()
+		case promisesIn(voter) > 0:
+			why = q.v.Promise(id, id).Text()
 		case !voter.Unobserved():
 			why = refusal(voter, r, timing(q.v))
 			deposed = deposed || why != nil && rejectionDeposes(voter, r, hasMajority())
@@ -262,6 +268,14 @@ func (q *question) wouldWin(n *view.Node) (won bool, reasons []*say.Text) {
 		}
 	}
 	return hasMajority() && !deposed, reasons
+}
+
+// withoutOwnVote says why raft would not count the own vote of a node that is not stalled, nil if it would.
+func withoutOwnVote(n *view.Node) *say.Text {
+	if !countsItself(n) {
+		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", n.ID)
+	}
+	return n.SayStall(view.AppendLane)
 }
 
 // rejectionDeposes reports whether a voter's rejection of a pre-vote makes the sender a follower, because it has a higher

@@ -96,6 +96,9 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) reason {
 
 // whyNotItself returns the reason why the leader has not acknowledged an entry of its own log.
 func (q *question) whyNotItself() reason {
+	if q.leader.Threads != nil {
+		return q.untilSaved(q.leader, say.New("raft counts the leader's own copy when the append thread has saved it"))
+	}
 	return q.untilAdvance(q.leader, say.New("raft 3.7 counts the leader's own copy in Advance, after the save"))
 }
 
@@ -179,7 +182,7 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reaso
 		q.cutOff(l.ID, n.ID),
 		q.cutOff(n.ID, l.ID),
 		q.unsent(l, say.New("the MsgApp"), carries),
-		withWindow(cmp.Or(q.unfinishedReady(n), q.unfinishedReady(l))),
+		withWindow(cmp.Or(q.unsentResponse(n, say.New("an earlier answer"), between), q.unfinishedReady(n), q.unfinishedReady(l))),
 	)
 	switch {
 	case r.why != nil:
@@ -254,11 +257,11 @@ func (q *question) cutOff(from, to view.NodeID) reason {
 	return reason{}
 }
 
-// unsent returns a reason if a node has a matching message in its current Ready and has not sent it
+// unsent returns a reason if a node has a matching message in a Ready and has not sent it
 // yet, else the zero reason. name is the message's name in the sentence.
 func (q *question) unsent(n *view.Node, name *say.Text, matches func(*view.Message) bool) reason {
 	if !slices.Contains(n.StagesLeft(), view.Send) || !slices.ContainsFunc(n.Ready.Messages, matches) {
-		return reason{}
+		return q.unsentResponse(n, name, matches)
 	}
 	return reason{say.New("%s is in %v's Ready #%d; the next stage is %v", name, n.ID, n.Ready.Number, n.NextStage()), q.try("ready", n)}
 }

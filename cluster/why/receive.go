@@ -87,14 +87,14 @@ func (o *outlook) receive(m *view.Message) {
 // raft ignores such a message in silence.
 func (o *outlook) answerOldTerm(m *view.Message, n *view.Node) {
 	answers := isFromLeader(m) && (o.Timing.PreVote || o.Timing.CheckQuorum)
-	if answers && !o.Obstacle(n.ID, m.From).Lasting() {
+	if answers && !o.Obstacle(n.ID, m.From).Lasting() && threadStall(n, view.AppendLane) == 0 {
 		o.queue = append(o.queue, &view.Message{Type: raftpb.MsgAppResp, From: n.ID, To: m.From, Term: n.Term})
 	}
 }
 
 // acknowledge lets a follower answer that it has the entries up to an index.
 func (o *outlook) acknowledge(n *view.Node, index uint64) {
-	if o.Obstacle(n.ID, n.Lead).Lasting() || n.StalledTicks > 0 {
+	if o.Obstacle(n.ID, n.Lead).Lasting() || promisesIn(n) > 0 {
 		return
 	}
 	comesTooLate := o.now.Node(n.ID).StalledTicks > 0 && answersAfterStepDown(o.now, o.now.Node(n.Lead))

@@ -60,7 +60,7 @@ func (o *outlook) answersWithHigherTerm(l *view.Node) *view.Node {
 		return nil
 	}
 	for _, n := range o.Nodes {
-		if l.Config.Has(n.ID) && o.Exchange(l.ID, n.ID).Kind == view.TermTooLow {
+		if l.Config.Has(n.ID) && o.Exchange(l.ID, n.ID).Kind == view.TermTooLow && threadStall(n, view.AppendLane) == 0 {
 			return n
 		}
 	}
@@ -120,7 +120,7 @@ func (o *outlook) acknowledges(l *view.Node, id view.NodeID) bool {
 	if id == l.ID && !countsItself(l) {
 		return false
 	}
-	return !o.Exchange(l.ID, id).Exists() && !neverCatchesUp(o.now, o.now.Node(l.ID), o.now.Node(id))
+	return !o.Promise(l.ID, id).Exists() && !neverCatchesUp(o.now, o.now.Node(l.ID), o.now.Node(id))
 }
 
 // commits reports whether a node leads, and a quorum acknowledges its entries.

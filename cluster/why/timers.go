@@ -40,6 +40,7 @@ func afterRound(v *view.View) *view.View {
 
 // afterTick returns a node whose timers have got a tick. An election timer that ends stays at its end.
 func afterTick(v *view.View, n view.Node) *view.Node {
+	n.Threads = withThreadStalls(n.Threads, func(ticks int32) int32 { return max(ticks-1, 0) })
 	if n.StalledTicks > 0 {
 		n.StalledTicks--
 		return &n

@@ -245,6 +245,9 @@ func (q *question) ownVote(n *view.Node, rd *round) reason {
 	if rd.ownCounted || n.Raft == view.Raft35 {
 		return reason{why: say.New("votes for itself")}
 	}
+	if n.Threads != nil {
+		return q.untilSaved(n, say.New("votes for itself, but raft counts this vote only when the append thread has saved it"))
+	}
 	return q.untilAdvance(n, say.New("votes for itself, but raft 3.7 counts this vote only in Advance, after the save"))
 }
 

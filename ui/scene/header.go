@@ -326,8 +326,10 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}
 	case l.StalledTicks > 0:
 		return []string{long, f.F("! %v is stalled", l.ID)}
-	case l.Transferee != 0:
+	case l.Transferee != 0, why.RefusesPutsInStall(v, l) != view.NoLane:
 		return []string{long, f.F("! %v refuses puts", l.ID)}
+	case why.Unsaved(v, l).Exists():
+		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
 	}
 	return []string{long, f.F("! %v soon cannot commit", l.ID)}
 }

@@ -35,7 +35,7 @@ func (t *teller) election(a *why.Availability) Line {
 	case a.State == why.Waiting && leader != nil:
 		text = t.hindered(a, recovery)
 	case a.State == why.Waiting:
-		text = say.New("Nobody leads, and %s. %s", t.Obstacle(t.stalled().ID, t.stalled().ID).Text(), newElection)
+		text = say.New("Nobody leads, and %s. %s", t.stalled().SayStall(t.stalled().StalledLane()), newElection)
 	case candidate != nil:
 		text = t.votes(candidate)
 	case leader != nil && t.isUnheard(leader):

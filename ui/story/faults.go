@@ -97,6 +97,15 @@ func (t *teller) cut() Line {
 	return Line{Text: text, Ended: o.Kind != view.TermTooLow || !why.WillCampaign(t.View, n.ID), began: began}
 }
 
+// stalledThread tells about a storage thread that is stalled while its node runs, nil if there is none.
+func (t *teller) stalledThread() *say.Text {
+	n := t.first(func(n *view.Node) bool { return n.StalledLane() > view.RaftLane })
+	if n == nil {
+		return nil
+	}
+	return say.New("%v still leads, and a majority can save its entries, although %s.", t.lead.ID, n.SayStall(n.StalledLane()))
+}
+
 // connected reports whether the messages between all nodes that are up arrive.
 func (t *teller) connected() bool {
 	return t.all(func(from *view.Node) bool {

@@ -108,7 +108,8 @@ func (t *teller) answers(n *view.Node, index uint64) bool {
 		acceptsEntry := m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
 		return acceptsEntry && m.From == n.ID && m.Term == t.lead.Term
 	}
-	return slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledges) ||
+	isQueued := n.QueuedFor(view.SendResponses, func(rd *view.Ready) bool { return slices.ContainsFunc(rd.PeerResponses(), acknowledges) }) != nil
+	return isQueued || slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledges) ||
 		slices.ContainsFunc(t.Messages, func(f view.InFlight) bool { return acknowledges(f.Message) }) ||
 		t.acknowledged(n, index)
 }
@@ -122,6 +123,10 @@ func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 		return say.New("%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.", what, lead.ID)
 	case lead.Applied >= index:
 		return say.New("%s is committed, and %v has applied it.", what, lead.ID)
+	case usual && lead.Threads != nil && lead.Saved() < index:
+		return say.New("%s is committed: a majority has saved it, although %v has not. The leader applies it after its own save.", what, lead.ID)
+	case lead.StalledIn(view.ApplyLane) > 0:
+		return say.New("%s is committed, but it waits: %s.", what, lead.SayStall(view.ApplyLane))
 	case lead.Commit < index || !usual:
 		return say.New("%s is committed, but %v has not applied it yet.", what, lead.ID)
 	case !t.live && o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:

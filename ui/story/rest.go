@@ -36,6 +36,9 @@ func (t *teller) acknowledged(n *view.Node, index uint64) bool {
 // hasWork reports whether a node has a Ready with more than heartbeats, taken or not. A Ready that waits has the answers
 // to the messages that the node has received meanwhile.
 func (t *teller) hasWork(n *view.Node) bool {
+	if n.Threads != nil && (n.BusyLane() > view.RaftLane || n.HasResponses()) {
+		return true
+	}
 	if rd := n.Ready; rd != nil && (len(rd.Entries)+len(rd.CommittedEntries) > 0 || slices.ContainsFunc(rd.Messages, replicates)) {
 		return true
 	}

@@ -29,7 +29,7 @@ func Taken(s *view.Step) *say.Text {
 // happens, or if the step is something that the user has done.
 func (t *teller) snapshot() *say.Text {
 	s := t.step(t.at)
-	if !slices.Contains([]view.Kind{view.KindTake, view.KindStage, view.KindDeliver, view.KindTick}, s.Kind) {
+	if !slices.Contains([]view.Kind{view.KindTake, view.KindStage, view.KindDeliver, view.KindTick, view.KindResponses}, s.Kind) {
 		return nil
 	}
 	for _, n := range append([]*view.Node{t.Node(s.Node)}, t.Nodes...) { // the node that acts is first
@@ -71,8 +71,12 @@ func installs(n *view.Node) *say.Text {
 		return nil
 	}
 	index := n.Log.Compacted
-	if n.Ready != nil && n.Ready.Snapshot != nil {
-		index = n.Ready.Snapshot.Index
+	rd := n.Ready
+	if n.Threads != nil {
+		rd, _ = n.Work(view.AppendLane)
+	}
+	if rd != nil && rd.Snapshot != nil {
+		index = rd.Snapshot.Index
 	} else if index <= n.Applied || index <= n.Disk.Snapshot { // a node can take a snapshot without applying its entries
 		return nil
 	}

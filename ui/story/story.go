@@ -119,6 +119,9 @@ func (t *teller) course() Line {
 			told = l
 		}
 	}
+	if stall := t.stalledThread(); stall != nil && (told.Text == nil || told.Ended) {
+		return ongoing(t.at, stall)
+	}
 	told.Ended = told.Ended && t.atRest() && t.stalled() == nil // a stall ends by itself
 	return told
 }
@@ -177,9 +180,9 @@ func (t *teller) everywhere(holds func(*view.Node) bool) bool {
 	return t.all(func(n *view.Node) bool { return !t.reached(n) || holds(n) })
 }
 
-// stalled returns a node that is stalled, nil for none.
+// stalled returns a node with a stalled lane, nil for none.
 func (t *teller) stalled() *view.Node {
-	return t.first(func(n *view.Node) bool { return n.Up && n.StalledTicks > 0 })
+	return t.first(func(n *view.Node) bool { return n.Up && n.StalledLane() != view.NoLane })
 }
 
 // caughtUp reports whether a node has applied all entries that were committed after a step.

@@ -33,7 +33,7 @@ func (m *moment) electionTicks() int { return m.lab.Settings().Election }
 // quietAfter returns the ticks after which all stalls have ended, and all messages and their answers have arrived.
 func (m *moment) quietAfter() (ticks int) {
 	for _, n := range m.v.Nodes {
-		ticks = max(ticks, int(n.StalledTicks))
+		ticks = max(ticks, longestStall(n))
 	}
 	for _, f := range m.v.Messages {
 		ticks = max(ticks, int(f.Due)-m.v.Tick)

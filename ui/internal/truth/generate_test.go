@@ -65,6 +65,13 @@ var families = map[string][]string{
 	"rules": {"violate $rule", "violate $rule on $node", "obey $rule", "loop $node $loop", "loop all $loop", "loop all default"},
 }
 
+// inLanes is the family that three of four runs with AsyncStorageWrites use too.
+var inLanes = []string{
+	"stall $node $many lane=$lane", "stall $leader $many lane=$lane", "stall $node $few lane=$lane", "stall $node $many lane=append;put $key $value;settle",
+	"stall $leader $many lane=$lane;put $key $value;settle", "stall $node $many lane=append;campaign $node;step $many",
+	"stage $node lane=$lane", "put $key $value;ready $leader lane=raft;deliver all;ready $node lane=raft",
+}
+
 var placeholder = regexp.MustCompile(`\$[a-z]+`)
 
 // rare has the families that break the assumptions of Raft. Fewer runs use them.
@@ -114,11 +121,14 @@ func (g *generator) cluster(seed int) string {
 
 // versions returns the versions of raft, and settings for them. text has the other settings.
 func (g *generator) versions(text string) string {
-	versions := pick(g, "3.5", "3.5", "3.7", "3.7", "mixed")
+	versions := pick(g, "3.5", "3.5", "3.7", "3.7", "mixed", "async", "async")
 	settings := []string{"noforwarding=true", "committedsize=1"}
 	switch versions {
 	case "mixed":
 		versions = pick(g, "3.5,3.7", "3.7,3.5", "3.5,3.7,3.5,3.7", "3.7,3.7,3.5")
+	case "async":
+		versions = "3.7 async=true"
+		fallthrough
 	case "3.7":
 		settings = append(settings, "stepdown=true", "novalidation=true", "inflightbytes=100")
 	}
@@ -145,6 +155,9 @@ func (g *generator) choices() []string {
 		if name != "usual" && g.IntN(oneIn) == 0 {
 			choices = append(choices, families[name]...)
 		}
+	}
+	if g.lab.Settings().Async && g.IntN(4) > 0 {
+		choices = append(choices, inLanes...)
 	}
 	return choices
 }
@@ -184,13 +197,15 @@ func (g *generator) word(placeholder string) string {
 		}
 		return fmt.Sprint("#", pick(g, v.Messages...).ID)
 	case "$stage":
-		return pick(g, view.Stages()...).String()
+		return g.stage()
+	case "$lane":
+		return pick(g, "raft", "append", "append", "apply", "apply")
 	case "$transition":
 		return pick(g, "auto", "implicit", "explicit")
 	case "$version":
 		return pick(g, view.AllVersions()...).String()
 	case "$rule":
-		return pick(g, rule.All()...).String()
+		return pick(g, slices.DeleteFunc(rule.All(), func(r rule.Rule) bool { return !r.Applies(g.lab.Settings().Async) })...).String()
 	case "$loop":
 		return g.loop()
 	}
@@ -231,6 +246,15 @@ func (g *generator) nodeWord(placeholder string) (word string, ok bool) {
 		return anyOf(nil) + "->" + anyOf(nil), true
 	}
 	return "", false
+}
+
+// stage returns a stage that the nodes run for a Ready.
+func (g *generator) stage() string {
+	stages := view.Stages()
+	if g.lab.Settings().Async {
+		stages = slices.DeleteFunc(view.AllStages(), func(s view.Stage) bool { return s.Lane() == view.NoLane })
+	}
+	return pick(g, stages...).String()
 }
 
 // loop returns a Ready loop in which one stage is moved or missing, or the empty loop.

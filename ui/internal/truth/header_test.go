@@ -117,7 +117,7 @@ func violatedProperties(s *statement) int {
 func headerSafetyChecks() checks {
 	// A green header beside a leader also says that all is well, so some leader must be able to commit.
 	green := prediction(func(s *statement) bool {
-		commits := func(n *view.Node) bool { return s.leadsMajority(n) && s.is(s.commitsAtOnce(n.ID), true) }
+		commits := func(n *view.Node) bool { return leads(n) && s.majoritySaves(n) && s.is(s.commitsAtOnce(n.ID), true) }
 		return violatedProperties(s) == 0 && (!strings.Contains(s.headerRow(), "✓") || s.leader() == nil || slices.ContainsFunc(s.v.Nodes, commits))
 	})
 	breached := func(s *statement) bool {

@@ -29,7 +29,7 @@ func hasComplication(v *view.View) bool {
 	isSnapshot := func(f view.InFlight) bool { return f.Type == raftpb.MsgSnap }
 	return slices.ContainsFunc(v.Messages, isSnapshot) || slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
 		isFaulty := n.Loop.Own || n.Broken != 0
-		isDelayed := n.StalledTicks > 0 || n.Starting()
+		isDelayed := longestStall(n) > 0 || n.Starting()
 		changesMembers := leads(n) && (n.Config.Joint() || firstUnapplied(n) != nil)
 		return isFaulty || isDelayed || changesMembers || n.Transferee != 0
 	})

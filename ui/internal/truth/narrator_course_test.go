@@ -95,7 +95,7 @@ func judgedAtFewSteps(formats ...string) checks {
 
 // obstacleHolds checks the text of a view.Obstacle in argument i.
 func (s *statement) obstacleHolds(i int) bool {
-	return obstacleChecks()[s.part(i).format].holds(s.part(i))
+	return obstacleChecks().and(threadStallChecks())[s.part(i).format].holds(s.part(i))
 }
 
 func noVoterReachesMajority(s *statement) bool {
@@ -127,7 +127,7 @@ func countsVotes(s *statement) bool {
 	c := s.node(0)
 	votes := count(c.Config.Voters, func(id view.NodeID) bool {
 		answer := s.firstVoteAnswer(id, c)
-		return id == c.ID || answer != nil && !answer.Reject
+		return id == c.ID && slices.Contains(s.votesInRaftsLog(id), id) || answer != nil && !answer.Reject
 	})
 	return c.Role == view.Candidate && len(c.Config.Outgoing) == 0 && s.int(1) == votes && s.int(2) == len(c.Config.Voters)/2+1
 }

@@ -36,17 +36,17 @@ func narratorStuckPredictions() checks {
 		"%v wants to hand its leadership over to %v, and refuses puts meanwhile.":                prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
 		"%v leads, but not as usual: %s. %s": prediction(func(s *statement) bool {
 			cause := s.part(1)
-			holds := whyLeaderChecks().and(whyThreatChecks(), obstacleChecks())[cause.format].holds(cause)
+			holds := whyLeaderChecks().and(whyThreatChecks(), obstacleChecks(), whyThreadChecks())[cause.format].holds(cause)
 			s.void = cause.void
 			return holds
 		}),
 	}
 }
 
-// cannotCommit checks that no majority answers a leader, and that it commits no new entry while that is so.
+// cannotCommit checks that no majority acknowledges a leader's entries, and that it commits no new entry while that is so.
 func (s *statement) cannotCommit(l *view.Node) bool {
 	unchanged := func(v *view.View) bool {
-		return v.Node(l.ID).Config == l.Config && !holdsForMajority(l.Config, func(id view.NodeID) bool { return answers(v, l.ID, id) })
+		return v.Node(l.ID).Config == l.Config && !holdsForMajority(l.Config, func(id view.NodeID) bool { return acknowledges(v, l.ID, id) })
 	}
 	t := remember(s.moment, fmt.Sprint("cannot commit ", l.ID), func() trial { return s.commitsWhile(l.ID, unchanged) })
 	return unchanged(s.v) && s.is(t, false)
@@ -119,6 +119,13 @@ func narratorCoursePredictions() checks {
 		"%v has saved %s, and sends it to the others.":                savesAndSends,
 		"%v has received %s. It saves it before it answers.":          prediction(savesBeforeAnswer),
 		"A majority has saved %s, so it is committed. %v applies it.": prediction(applies),
+		"%s is committed: a majority has saved it, although %v has not. The leader applies it after its own save.": prediction(func(s *statement) bool {
+			id, e := s.nodeID(1), s.narratedPut(0)
+			early := heldOn(s.future(), func(v *view.View) bool {
+				return appliedEntry(v.Node(id), e) && !savedEntry(v.Node(id), e) && v.Node(id).Log.Compacted < e.Index
+			})
+			return applies(s) && !early
+		}),
 		"A majority has saved %s, so it is committed. %v applies it, and answers the client.": prediction(func(s *statement) bool {
 			id := s.waitingPut(0).ID
 			answered := s.future().happened(func(e *view.Event) bool { return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == id })

@@ -19,7 +19,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: narrate,
 		checks: narratorElectionChecks().and(narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
-			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks()),
+			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
 }
 
@@ -69,7 +69,7 @@ func (s *statement) highestCommit() uint64 {
 		for step := range s.at + 1 {
 			for _, n := range s.step(step).Nodes {
 				commit := min(n.Commit, n.Log.Last())
-				if n.Role == view.Leader { // it counts its own entry before it has saved it
+				if n.Role == view.Leader && n.Threads == nil { // it counts its own entry before it has saved it
 					commit = min(commit, n.Saved())
 				}
 				index = max(index, commit)
@@ -223,6 +223,7 @@ func narratorPendingPutChecks() checks {
 			n, e := s.node(0), s.narratedPut(1)
 			sent, _ := s.lastEvent(func(event *view.Event) bool { return sendsMessage(event, acknowledgesEntry(n.ID, e)) })
 			next := slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledgesEntry(n.ID, e))
+			next = next || slices.ContainsFunc(queuedResponses(n), acknowledgesEntry(n.ID, e))
 			return savedEntry(n, e) && arrives(s.v, n.ID, s.narratedLeader().ID) && (sent != nil || next)
 		}),
 		"%v has received %s. It saves it before it answers.": fact(func(s *statement) bool {

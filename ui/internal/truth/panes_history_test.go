@@ -159,7 +159,7 @@ func timelineSignChecks() checks {
 		"a safety property is violated":                 kinds("!", view.Violated),
 		"links are mended, or a rule is obeyed again":   kinds("=", view.LinksChanged, view.RuleObeyed, view.LoopChanged),
 		"a fault of a link, a disk or a node, or a broken rule": kinds("≠",
-			view.LinksChanged, view.DiskArmed, view.Wiped, view.Armed, view.Stalled, view.LoopChanged, view.RuleBroken),
+			view.LinksChanged, view.DiskArmed, view.Wiped, view.Armed, view.Stalled, view.LaneStalled, view.LoopChanged, view.RuleBroken),
 		"a node becomes leader": event("★", func(e view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader }),
 		"a node starts again": signStandsFor("↑", func(s *statement, step int) bool {
 			id := s.step(step).Node

@@ -144,7 +144,7 @@ func (m *moment) untouchedRun() *branch {
 		const ticks = 8
 		stall := 0
 		for _, n := range m.v.Nodes {
-			stall = max(stall, int(n.StalledTicks))
+			stall = max(stall, longestStall(n))
 		}
 		b := m.branch()
 		b.until(stall+ticks, func(*view.View) bool { return false })

@@ -47,13 +47,14 @@ func progressOf(leader *view.Node, id view.NodeID) *view.Progress {
 
 // wasCommitted reports whether the commit index of a node has covered the entry term/index in a step up to the moment.
 // A commit of a leader that has crashed before it saved the entry does not count, because no other node has seen it.
+// With storage threads, a leader counts only saved copies.
 func (m *moment) wasCommitted(term, index uint64) bool {
 	for step := m.at; step >= 0; step-- {
 		for _, n := range m.step(step).Nodes {
 			if n.Commit < index || n.Log.Term(index) != term {
 				continue
 			}
-			if n.Role != view.Leader || n.Saved() >= index || m.keepsCommit(n.ID, step, index) {
+			if n.Role != view.Leader || n.Threads != nil || n.Saved() >= index || m.keepsCommit(n.ID, step, index) {
 				return true
 			}
 		}
@@ -107,6 +108,28 @@ func answers(v *view.View, from, to view.NodeID) bool {
 	return asks.StalledTicks == 0 && asked.StalledTicks == 0 && asked.Term <= asks.Term
 }
 
+// stallsOf returns the ticks for which raft, the append thread and the apply thread of a node are stalled.
+func stallsOf(n *view.Node) (raft, appending, applying int) {
+	if t := n.Threads; t != nil {
+		return int(n.StalledTicks), int(t.Append.StalledTicks), int(t.Apply.StalledTicks)
+	}
+	return int(n.StalledTicks), 0, 0
+}
+
+func longestStall(n *view.Node) int {
+	raft, appending, applying := stallsOf(n)
+	return max(raft, appending, applying)
+}
+
+// acknowledges is answers for a vote or an acknowledgement, which also needs the append thread.
+func acknowledges(v *view.View, from, to view.NodeID) bool {
+	if !answers(v, from, to) {
+		return false
+	}
+	_, appending, _ := stallsOf(v.Node(to))
+	return appending == 0
+}
+
 // obstacleChecks returns the checks of the texts of view.Obstacle, which several speakers print.
 func obstacleChecks() checks {
 	return checks{
@@ -129,4 +152,16 @@ func obstacleChecks() checks {
 			return s.int(1) > 0 && int(s.node(0).StalledTicks) == s.int(1)
 		}),
 	}.and(elsewhere("%v does not answer"))
+}
+
+// threadStallChecks has the texts of Node.SayStall about the storage threads.
+func threadStallChecks() checks {
+	return checks{
+		"the append thread of %v is stalled for %d more ticks": fact(func(s *statement) bool {
+			return s.int(1) > 0 && int(s.node(0).Threads.Append.StalledTicks) == s.int(1)
+		}),
+		"the apply thread of %v is stalled for %d more ticks": fact(func(s *statement) bool {
+			return s.int(1) > 0 && int(s.node(0).Threads.Apply.StalledTicks) == s.int(1)
+		}),
+	}
 }

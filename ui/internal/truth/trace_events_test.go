@@ -219,6 +219,10 @@ func refusalChecks() checks {
 			unfinished := n.Applied < n.Commit || n.Ready != nil || !n.Loop.Has(view.Advance)
 			return leads(n) && strings.Contains(s.lines[0].text, "uncommitted=") && unfinished
 		}),
+		"%v has too many committed entries that its apply thread has not reported (MaxUncommittedEntriesSize)": general("raft.Step: MsgStorageApplyResp", func(s *statement) bool {
+			n := s.node(0)
+			return leads(n) && s.lab.Settings().Uncommitted > 0 && (n.Applied < n.Commit || len(n.Threads.Apply.Queue)+len(n.Threads.Responses) > 0)
+		}),
 		"%v is a learner":                                    fact(func(s *statement) bool { return slices.Contains(s.subject().Config.Learners, s.nodeID(0)) }),
 		"%v is not in the configuration":                     fact(func(s *statement) bool { return !isMember(s.subject(), s.nodeID(0)) }),
 		"%v is not in the configuration that it has applied": fact(func(s *statement) bool { return !isMember(s.node(0), s.nodeID(0)) }),

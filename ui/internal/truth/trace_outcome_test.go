@@ -100,7 +100,10 @@ func hasNotSavedRemoval(s *statement) bool {
 			continue
 		}
 		// A Ready from before the removal can still save the entry itself, or the ones before it.
-		_, taken := s.rewound(step).lastEvent(func(took *view.Event) bool { return took.Kind == view.Took && took.Node == e.Node })
+		number := uint64(savingReady(s.rewound(step).former(e.Node)).Number)
+		_, taken := s.rewound(step).lastEvent(func(took *view.Event) bool {
+			return took.Kind == view.Took && took.Node == e.Node && took.Index == number
+		})
 		if e.Subject.(*view.Ready).Entries[0].Index <= index && !s.holds(s.step(taken).View.Node(e.Node), 0) {
 			return false
 		}

@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "trace", source: []string{"cluster/trace/", "cluster/command/show/trace.go"}, steps: 4, speak: speakTrace,
 		checks: traceClientChecks().and(traceRouteChecks(), traceLogChecks(), tracePutOutcomeChecks(), traceTableChecks(),
-			traceReadChecks(), traceReadOutcomeChecks(), obstacleChecks()),
+			traceReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), obstacleChecks()),
 	})
 }
 
@@ -323,7 +323,7 @@ func traceTableChecks() checks {
 		"saved":        column(func(c *trace.Copy) int { return c.Saved }, saves),
 		"%s, no fsync": column(unsynced, func(m *moment, id view.NodeID, _ *trace.Entry) bool { return !m.inStep(view.SavedWAL, id).Synced }),
 		"appended": column(func(c *trace.Copy) int { return c.Appended }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
-			return m.inStep(view.AppendedStorage, id) != nil && hasPosition(m.former(id).Ready.Entries, e.Term, e.Index)
+			return m.inStep(view.AppendedStorage, id) != nil && hasPosition(savingReady(m.former(id)).Entries, e.Term, e.Index)
 		}),
 		"committed": column(func(c *trace.Copy) int { return c.Committed }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
 			n := m.v.Node(id)

@@ -113,6 +113,7 @@ func whyVoteChecks() checks {
 	return checks{
 		asksFormat: needs(view.Candidate, 0), preAsksFormat: needs(view.PreCandidate, 1),
 		"votes for itself": ownVote(true), "votes for itself, but raft 3.7 counts this vote only in Advance, after the save": ownVote(false),
+		"votes for itself, but raft counts this vote only when the append thread has saved it": ownVote(false),
 		"voted for it": granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
 		"did not vote for it: %s": declined,
 		"did not vote for it": fact(func(s *statement) bool {
@@ -175,6 +176,7 @@ func whyRefusalChecks() checks {
 			return !isVoter(s.node(0)) && cannotAsk(s)
 		}),
 		"%v cannot ask for votes, because it has not finished a Ready with a committed configuration change": prediction(cannotAsk),
+		"%v cannot ask for votes, because it has not finished applying a snapshot":                           prediction(cannotAsk),
 	}
 }
 

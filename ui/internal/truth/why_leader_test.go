@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -11,11 +12,13 @@ import (
 
 func whyLeaderChecks() checks {
 	return checks{
-		"%v has led term %d since %s":            fact(ledSince),
-		"%v leads, and entries can be committed": prediction(func(s *statement) bool { return s.is(s.commitsAtOnce(s.nodeID(0)), true) }),
+		"%v has led term %d since %s": fact(ledSince),
+		"%v leads, and entries can be committed": prediction(func(s *statement) bool {
+			return s.majoritySaves(s.node(0)) && s.is(s.commitsAtOnce(s.nodeID(0)), true)
+		}),
 		"it reaches %s, so it can commit entries": prediction(func(s *statement) bool {
 			right, quorum := s.leaderCounts(s.leader(), 0)
-			return right && quorum && s.is(s.commitsAtOnce(s.leader().ID), true)
+			return right && quorum && s.majoritySaves(s.leader()) && s.is(s.commitsAtOnce(s.leader().ID), true)
 		}),
 		"it reaches %s, so it cannot commit entries:": prediction(func(s *statement) bool { return s.lacksQuorum(s.leader(), 0) }),
 		"%v leads, but reaches %s (%s)":               prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
@@ -147,7 +150,7 @@ func (s *statement) losesQuorum(l *view.Node) bool {
 // needsStalledVoter checks that a leader gets a configuration in which it has a quorum only with a voter that is stalled
 // now, unless it loses its lead before.
 func (s *statement) needsStalledVoter(l *view.Node) bool {
-	isRunning := func(id view.NodeID) bool { return answers(s.v, l.ID, id) }
+	isRunning := func(id view.NodeID) bool { return acknowledges(s.v, l.ID, id) }
 	s.void = s.future().overtaken()
 	return s.anyStalls() && heldOn(s.future(), func(v *view.View) bool {
 		n := v.Node(l.ID)
@@ -156,7 +159,7 @@ func (s *statement) needsStalledVoter(l *view.Node) bool {
 }
 
 func (m *moment) anyStalls() bool {
-	return slices.ContainsFunc(m.v.Nodes, func(n *view.Node) bool { return n.StalledTicks > 0 })
+	return slices.ContainsFunc(m.v.Nodes, func(n *view.Node) bool { return longestStall(n) > 0 })
 }
 
 func (s *statement) refusesPut(id view.NodeID) bool {
@@ -370,7 +373,11 @@ func electsAfterLastCommit(s *statement) bool {
 func electsAfterStall(s *statement) bool {
 	shortest := 0
 	for _, id := range s.nodeIDs(0) {
-		ticks := int(s.v.Node(id).StalledTicks)
+		raft, appending, applying := stallsOf(s.v.Node(id))
+		ticks := cmp.Or(raft, appending, applying)
+		if appending > 0 { // an election can need either lane
+			ticks = min(ticks, appending)
+		}
 		if ticks == 0 {
 			return false
 		}

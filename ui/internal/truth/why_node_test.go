@@ -199,6 +199,8 @@ func hasContent(m *view.Message, words string) bool {
 		return len(m.Entries) > 0 || m.Snapshot != nil
 	case strings.HasSuffix(words, "commit index"):
 		return m.Commit > 0
+	case words == "an earlier answer":
+		return true
 	case words == "the request":
 		return m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote
 	case words == "its answer":

@@ -17,7 +17,7 @@ func init() {
 			whyVoteChecks(), whyRefusalChecks(), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(),
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
-			whyTallyChecks(), whyCommonChecks(),
+			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(),
 		),
 	})
 }

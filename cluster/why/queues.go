@@ -1,0 +1,130 @@
+package why
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the sentences about the queues of a node with AsyncStorageWrites.
+
+// threadWork says that a thread is stalled, or which stage it runs next. It is zero for an idle thread.
+func (q *question) threadWork(n *view.Node, lane view.Lane) reason {
+	switch rd, stage := n.Work(lane); {
+	case threadStall(n, lane) > 0:
+		return reason{n.SayStall(lane), fmt.Sprintf("run %d", n.StalledIn(lane))}
+	case rd != nil:
+		return reason{say.New("the next stage of the %s of %v is %v, for Ready #%d", lane.Title(), n.ID, stage, rd.Number), q.try("ready", n)}
+	}
+	return reason{}
+}
+
+// waitingResponses returns a reason if responses of the threads wait for raft, else the zero reason.
+func (q *question) waitingResponses(n *view.Node) reason {
+	if len(n.Threads.Responses) == 0 {
+		return reason{}
+	}
+	return reason{say.New("responses of the %s of %v wait for raft", n.Threads.Responses[0].Lane.Title(), n.ID), q.try("ready", n)}
+}
+
+// untilSaved returns `why` as a reason, and adds how far a node is from the next responses of its append thread.
+func (q *question) untilSaved(n *view.Node, why *say.Text) reason {
+	next := cmp.Or(q.threadWork(n, view.AppendLane), q.waitingResponses(n), q.unfinishedReady(n))
+	if next.why == nil {
+		return reason{why: why}
+	}
+	return reason{say.New("%s; %s", why, next.why), next.help}
+}
+
+// unsentResponse is unsent for a message in the queue of the append thread.
+func (q *question) unsentResponse(n *view.Node, name *say.Text, matches func(*view.Message) bool) reason {
+	rd := n.QueuedFor(view.SendResponses, func(rd *view.Ready) bool { return slices.ContainsFunc(rd.PeerResponses(), matches) })
+	if rd == nil {
+		return reason{}
+	}
+	return q.untilSaved(n, say.New("%s is in the append queue of %v, with Ready #%d", name, n.ID, rd.Number))
+}
+
+// queues says what the threads of the node have to do.
+func (q *question) queues() {
+	n := q.n
+	if n.Threads == nil {
+		return
+	}
+	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
+		work := q.threadWork(n, lane)
+		if length := len(n.Threads.Thread(lane).Queue); length > 0 {
+			work.why = say.New("%ss in its queue: %d; %s", lane.Message(), length, work.why)
+		}
+		if work.why != nil {
+			q.sayReason(work)
+		}
+	}
+	if r := q.waitingResponses(n); r.why != nil {
+		q.sayReason(r)
+	}
+}
+
+// stalledThreads says what the stalled threads of all nodes hold back. commits is set if the leader can commit entries.
+func (q *question) stalledThreads(commits bool) {
+	for _, n := range q.v.Nodes {
+		switch stall := n.SayStall(view.AppendLane); {
+		case stall == nil || n.StalledIn(view.AppendLane) == n.StalledTicks: // the whole node is stalled, or it has no threads
+		case n == q.leader && commits:
+			q.Linef("%s; it still sends new entries, and commits them through the others, but applies them only after its own save", stall)
+		default:
+			q.Linef("%s; its votes and acknowledgements wait until then", stall)
+		}
+		if stall := n.SayStall(view.ApplyLane); stall != nil && n.StalledIn(view.ApplyLane) != n.StalledTicks {
+			q.Linef("%s; it applies no entries until then", stall)
+		}
+	}
+}
+
+// queuedApplication says where a committed entry waits that a node with threads has not applied.
+func (q *question) queuedApplication() {
+	n := q.n
+	where, needed := q.placeInLanes()
+	var longest view.Lane
+	for _, lane := range needed {
+		if n.StalledIn(lane) > 0 && (longest == view.NoLane || n.StalledIn(lane) > n.StalledIn(longest)) {
+			longest = lane
+		}
+	}
+	command := "settle " + q.v.Word(n.ID)
+	if longest != view.NoLane {
+		where, command = say.New("%s; %s", where, n.SayStall(longest)), fmt.Sprintf("run %d", n.StalledIn(longest))
+	}
+	q.Linef("it is not applied: %s; try: %s", where, command)
+}
+
+// placeInLanes returns the place of a committed entry that is not applied, and the lanes that it still needs.
+func (q *question) placeInLanes() (where *say.Text, needed []view.Lane) {
+	n := q.n
+	hasSnapshot := func(rd *view.Ready) bool { return rd.Snapshot != nil && rd.Snapshot.Index >= q.index }
+	if rd := n.QueuedFor(view.ApplySnapshot, hasSnapshot); rd != nil {
+		return say.New("it is in the append queue, in snapshot %d/%d of Ready #%d", rd.Snapshot.Term, rd.Snapshot.Index, rd.Number), []view.Lane{view.AppendLane}
+	}
+	if q.index <= n.Log.Compacted { // the apply thread skips the entries that this snapshot has
+		return say.New("it is in a snapshot that raft has yet to give to the append thread"), []view.Lane{view.RaftLane, view.AppendLane}
+	}
+	if rd := n.QueuedFor(view.Publish, q.isCommittedIn); rd != nil {
+		return say.New("it is in the apply queue, in CommittedEntries of Ready #%d", rd.Number), []view.Lane{view.ApplyLane}
+	}
+	hasEntry := func(rd *view.Ready) bool {
+		return slices.ContainsFunc(rd.Entries, func(e raftpb.Entry) bool { return e.Index == q.index && n.Log.Holds(&e) })
+	}
+	if rd := n.QueuedFor(view.SendResponses, hasEntry); rd != nil {
+		return say.New("it is in the append queue, in Entries of Ready #%d, and raft returns only saved entries as committed", rd.Number), view.Lanes()
+	}
+	needed = []view.Lane{view.RaftLane, view.ApplyLane}
+	if q.index > lastStable(n) || hasUnreportedSnapshot(n) {
+		needed = view.Lanes()
+	}
+	return say.New("raft has yet to give it to the apply thread"), needed
+}
