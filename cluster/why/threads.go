@@ -140,19 +140,21 @@ func sendsIn(n *view.Node, m *view.Message) int {
 	return int(n.StalledTicks)
 }
 
-// Unsaved returns the reason why a leader that reaches a quorum gets too few acknowledgements now: the stall of an append
-// thread that it needs. It returns the zero Obstacle if there is no such reason.
+// Unsaved returns the reason why a leader that reaches a quorum gets too few acknowledgements now: the shortest stall of an
+// append thread that it needs. It returns the zero Obstacle if there is no such reason.
 func Unsaved(v *view.View, leader *view.Node) view.Obstacle {
 	if leader.Threads == nil {
 		return view.Obstacle{}
 	}
 	savers := quorumOf(leader.Config, func(id view.NodeID) bool { return !v.Promise(leader.ID, id).Exists() })
+	var first view.Obstacle
 	for _, id := range savers.missing() {
-		if o := v.Promise(leader.ID, id); o.Kind == view.AppendStalled {
-			return o
+		o := v.Promise(leader.ID, id)
+		if o.Kind == view.AppendStalled && (!first.Exists() || promisesIn(v.Node(id)) < promisesIn(v.Node(first.Node))) {
+			first = o
 		}
 	}
-	return view.Obstacle{}
+	return first
 }
 
 // RefusesPutsInStall returns the stalled thread for which a leader has no room for another put, NoLane for none. raft counts
