@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -116,7 +117,7 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 	c.Flags().DurationVar(&l.time, "time", 5*time.Second, in.T("stop if one cluster takes longer than this `DURATION`"))
 	c.Flags().BoolVar(&l.child, "child", false, "")
 	c.Flags().Lookup("child").Hidden = true
-	numberFlag(c.Flags(), &l.seeds, "seeds", 100, 1, 1_000_000, in.T("run `N` clusters with random faults"))
+	numberFlag(c.Flags(), &l.seeds, "seeds", loopcheck.DefaultSeeds, 1, 1_000_000, in.T("run `N` clusters with random faults"))
 	raftFlag(in, c.Flags(), &l.raft)
 	c.Flags().BoolVar(&l.allowNoSnapshot, "allow-no-snapshot", false, in.T("accept a loop that never calls TriggerSnapshot, so that its log grows for ever"))
 	c.Flags().StringVar(&l.out, "out", "loop.raft", in.T("write the script that shows the problem to `FILE`, and overwrite the file if it exists"))
@@ -142,7 +143,7 @@ func oneLoop(c *cobra.Command, args []string) error {
 
 // runInChild runs the check in a child process, because the interpreter cannot limit time or memory.
 func (l *loopCheck) runInChild(ctx context.Context) error {
-	total := l.time * time.Duration(12+l.seeds/40) // 70 s by default
+	total := l.time * time.Duration(12+l.seeds/25) // 70 s by default
 	args := []string{"loop", "check", "--child", "--time", l.time.String(), "--seeds", strconv.Itoa(l.seeds), "--out", l.out}
 	if len(l.raft) > 0 {
 		args = append(args, "--raft", l.raft.String())
@@ -265,35 +266,37 @@ func (l *loopCheck) broken(ctx context.Context, f *loopcheck.Failure) error {
 			l.print("Ready #%d has: %v", b.Ready, f.Ready)
 		}
 	} else {
-		l.print("%s", firstLine(f.Harm))
+		l.print("%s", cmp.Or(firstLine(f.Harm), "The cluster did not do this, although no call of the loop has breached the contract."))
 	}
 	for _, line := range f.Printed {
 		l.print("printed by %s", line)
 	}
 	if f.Harm == "" {
-		fmt.Fprint(l.to, "\nraftviz found no run in which this does harm. This run shows the breach:\n\n")
+		fmt.Fprint(l.to, "\nraftviz found no run in which this does harm. This run shows the mistake:\n\n")
 	} else {
 		fmt.Fprint(l.to, "\nThis is the shortest run with harm that raftviz found:\n\n")
 	}
-	text := "# raftviz loop check failed at: " + f.What + "\n" + strings.Join(f.Lines, "\n") + "\n"
-	if err := disk.WriteOutput(l.out, []byte(text), l.file); err != nil {
+	for _, line := range f.Story() {
+		fmt.Fprintln(l.to, strings.TrimRight("  "+say.Printable(line), " "))
+	}
+	if err := disk.WriteOutput(l.out, []byte(f.Script), l.file); err != nil {
 		return err
 	}
-	if err := runText(ctx, l.out, text, l.to, readable()); err == nil {
+	if err := runText(ctx, l.out, f.Script); err == nil {
 		return say.Errorf("check: the loop failed, but the script %s does not show the problem again", l.out)
 	}
 	fmt.Fprintf(l.to, "\nraftviz --script %s shows the screen at the step that fails\n", l.out)
 	return &ui.ExitError{Code: report.ExitUnmet}
 }
 
-// runText runs the text of a script, and writes what happens.
-func runText(ctx context.Context, name, text string, to io.Writer, f report.Format) error {
+// runText runs the text of a script.
+func runText(ctx context.Context, name, text string) error {
 	s, err := script.Parse(name, text)
 	if err != nil {
 		return err
 	}
 	defer endedRuns.Add(1)
 	on := session.New("")
-	err = report.Run(ctx, s, on, to, f)
+	err = report.Run(ctx, s, on, io.Discard, report.Quiet)
 	return errors.Join(err, on.Close())
 }

@@ -1,6 +1,6 @@
 // Package loopcheck gives the verdict of "raftviz loop check". It runs a loop in Go on tasks that reach each shape of
-// Ready, and then with random faults. The lab's checker of the Ready contract names the mistake. A search that does not
-// use this checker looks for its harm.
+// Ready, and then with random faults. The lab's checker of the Ready contract names the mistake. The search of package
+// explore, which does not need this checker, looks for its harm.
 package loopcheck
 
 import (
@@ -23,8 +23,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Steps is the number of steps of a cluster with random faults.
+// Steps is the number of steps of a plain run with random faults. The aimed runs of its seed take as long again.
 const Steps = 1000
+
+// DefaultSeeds is the usual value of Check.Seeds. With it, a correct loop passes within a few seconds on one core.
+const DefaultSeeds = 60
 
 // faults leaves out full disks, which are only another crash. It leaves out changes of the members, because they can leave
 // a single voter with followers. There raft 3.5 is unsafe with orders that its documentation allows: see exceptions.
@@ -33,7 +36,7 @@ const faults = explore.AllFaults &^ (explore.Disk | explore.Members)
 // Check is the check of one file.
 type Check struct {
 	File string
-	// Seeds is the number of clusters with random faults.
+	// Seeds is the least number of clusters with random faults.
 	Seeds int
 	// Raft has the versions of raft that the nodes run. If it is empty, Run sets it from the imports of the file.
 	Raft view.Versions
@@ -61,10 +64,10 @@ type Failure struct {
 	// Ready is the Ready of the breach, nil if it is not known. Printed has the last lines that the loop printed up to there.
 	Ready   *view.Ready
 	Printed []string
-	// Harm says what goes wrong in the script, "" if the script shows only the breach.
+	// Harm says what goes wrong in the script, "" if the script shows only the breach, or only that a task is not done.
 	Harm string
-	// Lines is a script that fails.
-	Lines []string
+	// Script is the text of a script that fails, with comments.
+	Script string
 }
 
 // Run returns nil if the loop passes. With an error there is no verdict.
@@ -83,13 +86,14 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 			c.Passed(t.what)
 		}
 	}
+	seeds := (c.Seeds + 1) / 2 // each one has a plain run, and at least one aimed run
 	for _, s := range []struct {
 		what string
 		explore.Options
 	}{
 		{"the nodes run for a long time", explore.Options{Nodes: 3, Seeds: 1, Steps: 100 * min(c.Seeds, 100)}},
-		{"a single node loses nothing, whenever it crashes", explore.Options{Nodes: 1, Seeds: c.Seeds/20 + 1, Faults: explore.Crash | explore.Power}},
-		{"three nodes stay correct with random faults", explore.Options{Nodes: 3, Seeds: c.Seeds, Faults: faults}},
+		{"a single node loses nothing, whenever it crashes", explore.Options{Nodes: 1, Seeds: seeds/20 + 1, Faults: explore.Crash | explore.Power}},
+		{"three nodes stay correct with random faults", explore.Options{Nodes: 3, Seeds: seeds, Faults: faults}},
 	} {
 		s.Contract = true
 		f, err := c.search(ctx, s.Options)
@@ -97,9 +101,8 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 			return nil, err
 		}
 		if f != nil {
-			lines, err := c.shortest(ctx, f)
-			r, failed := c.run(ctx, lines)
-			if err := cmp.Or(err, failed); err != nil {
+			r, err := c.run(ctx, f.Lines)
+			if err != nil {
 				return nil, err
 			}
 			return c.explain(ctx, s.what, r)
@@ -190,7 +193,7 @@ func (c *Check) taskWith(ctx context.Context, t task, seed int) (*run, error) {
 		if err != nil || !longer.isOnlyUnmet() {
 			return longer, err
 		}
-		c.NoSnapshot = r.lines
+		c.NoSnapshot = r.asGiven
 	}
 	r.failed = nil
 	return r, nil
@@ -200,9 +203,10 @@ func (c *Check) taskWith(ctx context.Context, t task, seed int) (*run, error) {
 type run struct {
 	// lab is closed, but has its steps.
 	lab *cluster.Lab
-	// lines are the commands that ran, and ends the number of steps after each.
-	lines []string
-	ends  []int
+	// asGiven are the commands that ran. lines make the same steps without conditions, and ends has the number of steps
+	// after each of them.
+	asGiven, lines []string
+	ends           []int
 	// breach is the first one. failed is the error of a command, or that of a node that has stopped.
 	breach *view.Breach
 	failed error
@@ -240,7 +244,7 @@ func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {
 				r.failed = fmt.Errorf("%v stopped: %v", n.ID, n.Failure)
 			}
 		}
-		if r.lines, r.ends = append(r.lines, line), append(r.ends, r.lab.Len()); r.failed != nil {
+		if r.note(line); r.failed != nil {
 			break
 		}
 	}
@@ -249,6 +253,23 @@ func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {
 	}
 	c.cover(r.lab)
 	return r, nil
+}
+
+// note adds a line that has run.
+func (r *run) note(line string) {
+	r.asGiven = append(r.asGiven, line)
+	if isCheck(line) {
+		made := r.lab.Len() - r.ends[len(r.ends)-1]
+		if made == 0 {
+			return
+		}
+		line = fmt.Sprint("step ", made)
+	}
+	r.lines, r.ends = append(r.lines, line), append(r.ends, r.lab.Len())
+}
+
+func isCheck(line string) bool {
+	return strings.HasPrefix(line, "expect ") || strings.HasPrefix(line, "until ")
 }
 
 // cover notes the shapes of a lab's Readies.

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -73,6 +74,9 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 			} else if len(c.Warnings) > 0 {
 				got = "right but " + strings.Join(c.Warnings, "; ")
 			}
+			if f != nil && slices.ContainsFunc(f.Story(), func(line string) bool { return strings.Contains(line, "node(") }) {
+				t.Errorf("the report has a condition: %q", f.Story())
+			}
 			if want == "right" {
 				want += "$"
 			}
@@ -94,7 +98,10 @@ func BenchmarkVerdict(b *testing.B) {
 	for _, loop := range []struct {
 		name, order string
 		seeds       int
-	}{{"right", "01234567", 100}, {"right-10x", "01234567", 1000}, {"sends-first", "40123567", 100}, {"no-harm", "02371456", 100}} {
+	}{
+		{"right", "01234567", DefaultSeeds}, {"right-10x", "01234567", 10 * DefaultSeeds},
+		{"sends-first", "40123567", DefaultSeeds}, {"no-harm", "02371456", DefaultSeeds},
+	} {
 		b.Run(loop.name, func(b *testing.B) {
 			code := ""
 			for _, digit := range loop.order {

@@ -3,10 +3,13 @@ package loopcheck
 import (
 	"fmt"
 	"math/rand/v2"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"raftviz/cluster/explore"
 	"raftviz/cluster/labtest"
 )
 
@@ -90,21 +93,47 @@ func mutate(r *rand.Rand) (m mutant) {
 	return m
 }
 
+// allMutants is the number of generated loops in the long form.
+const allMutants = 200
+
+// mutants returns the first different loops of one seed.
+func mutants(count int) (all []mutant) {
+	for r := rand.New(rand.NewPCG(1, 2)); len(all) < count; {
+		if m := mutate(r); !slices.Contains(all, m) {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// BenchmarkGenerated checks each generated loop as the program does, with the default flags and a short script.
+func BenchmarkGenerated(b *testing.B) {
+	explore.UseMemory(explore.Options{Steps: Steps, Workers: runtime.NumCPU()})
+	var seconds []float64
+	for b.Loop() {
+		for _, m := range mutants(allMutants) {
+			began := time.Now()
+			if c, f, err := check(b, inLoop(m.code), DefaultSeeds); err != nil || (f != nil || c.NoSnapshot != nil) != m.wrong {
+				b.Fatal(m.code, f, err)
+			}
+			seconds = append(seconds, time.Since(began).Seconds())
+		}
+	}
+	slices.Sort(seconds)
+	b.ReportMetric(seconds[len(seconds)/2], "median-s")
+	b.ReportMetric(slices.Max(seconds), "worst-s")
+}
+
 func TestGeneratedLoopsGetTheVerdictOfTheDocumentation(t *testing.T) {
 	t.Parallel()
-	count := labtest.Size(8, 200)
-	r, seen, right, harmful := rand.New(rand.NewPCG(1, 2)), map[mutant]bool{}, 0, 0
-	for len(seen) < count {
-		m := mutate(r)
-		if seen[m] {
-			continue
-		}
-		if seen[m] = true; !m.wrong {
+	count, right, harmful := labtest.Size(8, allMutants), 0, 0
+	for i, m := range mutants(count) {
+		if !m.wrong {
 			right++
 		} else if m.harmful {
 			harmful++
 		}
-		t.Run(fmt.Sprint(len(seen)), func(t *testing.T) {
+		t.Run(fmt.Sprint(i+1), func(t *testing.T) {
 			t.Parallel()
 			c, f, err := check(t, inLoop(m.code), 1)
 			switch code := strings.ReplaceAll(m.code, "\n", "; "); {

@@ -2,7 +2,6 @@ package loopcheck
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,36 +11,52 @@ import (
 	"raftviz/cluster/view"
 )
 
-// The limits of the search for harm. They count work and not time, so that a file always gives the same result.
 const (
-	maxHarmSeeds = 30
-	// maxShortening is the number of commands in all attempts to shorten a script.
-	maxShortening = 2000
-	maxPrinted    = 10
+	// harmSeeds limits the search for harm. It counts work and not time, so that a file always gives the same result.
+	harmSeeds  = 10
+	maxPrinted = 10
 )
 
-// explain describes a run with a breach or an error, and searches for harm.
+// explain describes a run that is wrong, with the shortest script that shows its harm, or else its breach.
 func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, error) {
-	lines, err := c.harm(ctx, r)
+	found, err := c.harm(ctx, r)
+	isHarm := found != nil
+	if err == nil && !isHarm && r.breach != nil {
+		found, err = c.sameBreach(ctx, r.breach)
+	}
 	if err != nil {
 		return nil, err
 	}
-	f := &Failure{What: what, Breach: r.breach, Lines: lines}
-	switch {
-	case lines != nil:
-		shown, err := c.run(ctx, lines)
-		if err != nil {
-			return nil, err
+	f := &Failure{What: what}
+	if found == nil {
+		lines := r.asGiven
+		if r.breach != nil {
+			lines = append(r.upTo(r.breach.Step), "contract")
 		}
-		f.Harm = fmt.Sprint(shown.failed)
-		if r.breach == nil || shown.breach != nil && shown.breach.Obligation == r.breach.Obligation {
-			r, f.Breach = shown, shown.breach
-		}
-	case r.breach != nil:
-		f.Lines = append(r.upTo(r.breach.Step), "contract")
-	default:
-		return nil, fmt.Errorf("check: cannot find out whether %s: %v", what, r.failed)
+		f.Script = "# raftviz loop check failed at: " + what + "\n" + strings.Join(lines, "\n") + "\n"
+		f.describe(r)
+		return f, nil
 	}
+	if found, err = c.shortest(ctx, found); err != nil {
+		return nil, err
+	}
+	shown, err := c.run(ctx, found.Lines)
+	if err != nil {
+		return nil, err
+	}
+	if r.breach == nil || shown.breach != nil && shown.breach.Obligation == r.breach.Obligation {
+		r = shown
+	}
+	if f.Script = found.Script("raftviz loop check " + command.LoopText(c.File)); isHarm {
+		f.Harm = found.Text
+	}
+	f.describe(r)
+	return f, nil
+}
+
+// describe sets the breach of a run, its Ready, and what the loop has printed up to there.
+func (f *Failure) describe(r *run) {
+	f.Breach = r.breach
 	r.lab.Walk(0, func(step int, events []view.Event) bool {
 		for _, e := range events {
 			switch b := f.Breach; {
@@ -54,75 +69,83 @@ func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, err
 		}
 		return f.Breach == nil || step < f.Breach.Step
 	})
-	return f, nil
 }
 
-// harm returns a script in which a safety property is violated, a node stops, or a task is not done. It returns nil if
-// it finds none. It tries the failed run, then the tasks, then random faults.
-func (c *Check) harm(ctx context.Context, failed *run) ([]string, error) {
-	if lines, err := c.harmOf(ctx, failed); lines != nil || err != nil {
-		return lines, err
+// Story returns the lines of the Script for a reader: without the header, and without conditions, which the comments
+// say in words.
+func (f *Failure) Story() []string {
+	lines := strings.Split(strings.TrimSpace(f.Script), "\n")
+	for strings.HasPrefix(lines[0], "#") || lines[0] == "" {
+		lines = lines[1:]
 	}
+	return slices.DeleteFunc(lines, isCheck)
+}
+
+// harm returns a run in which a safety property is violated, a node stops, or the cluster does not recover. It returns nil
+// if it finds none.
+func (c *Check) harm(ctx context.Context, wrong *run) (*explore.Finding, error) {
+	search := func(onlySafety bool) (*explore.Finding, error) {
+		return c.search(ctx, explore.Options{Nodes: 3, Seeds: harmSeeds, Faults: faults, Safety: onlySafety})
+	}
+	for _, try := range []func() (*explore.Finding, error){
+		func() (*explore.Finding, error) { return c.play(wrong.lines) },
+		func() (*explore.Finding, error) { return search(true) }, // two leaders say more than a node that stops
+		func() (*explore.Finding, error) { return c.harmOfPowerLoss(wrong) },
+		func() (*explore.Finding, error) { return search(false) },
+		func() (*explore.Finding, error) { return c.harmOfTasks(ctx) },
+	} {
+		if f, err := try(); f != nil || err != nil {
+			return f, err
+		}
+	}
+	return nil, nil
+}
+
+// harmOfTasks looks for harm in the tasks, because some of their Readies are too rare for the search.
+func (c *Check) harmOfTasks(ctx context.Context) (*explore.Finding, error) {
 	for _, t := range tasks {
 		r, err := c.task(ctx, t)
 		if err != nil {
 			return nil, err
 		}
-		if lines, err := c.harmOf(ctx, r); lines != nil || err != nil {
-			return lines, err
+		if f, err := c.harmOfPowerLoss(r); f != nil || err != nil {
+			return f, err
 		}
 	}
-	f, err := c.search(ctx, explore.Options{Nodes: 3, Seeds: min(c.Seeds, maxHarmSeeds), Faults: faults})
-	if f == nil || err != nil {
+	return nil, nil
+}
+
+// harmOfPowerLoss lets a node lose power right after its breach, or else at the end of the run.
+func (c *Check) harmOfPowerLoss(r *run) (*explore.Finding, error) {
+	for _, b := range r.lab.Breaches(r.lab.Len()) {
+		loss := []string{fmt.Sprintf("crash %d power", b.Node), "settle"} // the messages that it has sent arrive
+		for _, lines := range [][]string{r.upTo(b.Step), r.lines} {
+			if f, err := c.play(slices.Concat(lines, loss)); f != nil || err != nil {
+				return f, err
+			}
+		}
+	}
+	return nil, nil
+}
+
+// sameBreach searches for a run with a breach of the same obligation, which the search can shorten. It returns nil if it
+// finds none.
+func (c *Check) sameBreach(ctx context.Context, b *view.Breach) (*explore.Finding, error) {
+	f, err := c.search(ctx, explore.Options{Nodes: 3, Seeds: harmSeeds, Faults: faults, Contract: true, Safety: true})
+	if f == nil || f.Kind() != b.Obligation.String() {
 		return nil, err
 	}
-	return c.shortest(ctx, f)
+	return f, err
 }
 
-// harmOf looks for harm in a run. Then it lets a node lose power right after its breach, and at the end of the run.
-func (c *Check) harmOf(ctx context.Context, r *run) ([]string, error) {
-	if _, unmet := errors.AsType[*command.Unmet](r.failed); unmet && r.lines[len(r.lines)-1] != "contract" {
-		return r.lines, nil
-	}
-	var tries [][]string
-	if r.failed != nil {
-		tries = append(tries, r.lines)
-	}
-	for _, b := range r.lab.Breaches(r.lab.Len()) {
-		// The messages that the node has sent arrive. Then the leader relies on them, or another node campaigns.
-		loss := fmt.Sprintf("crash %[1]d power; settle; restart %[1]d; settle; ", b.Node)
-		rival := fmt.Sprintf("isolate 1; campaign %d; settle", b.Node%3+1)
-		tries = append(tries,
-			slices.Concat(r.upTo(b.Step), strings.Split(loss+"run 2", "; ")),
-			slices.Concat(r.upTo(b.Step), strings.Split(strings.Replace(loss, "; ", "; cut 1->3; ", 1)+rival, "; ")),
-			slices.Concat(r.lines, strings.Split(loss+"run 2", "; ")))
-	}
-	for _, lines := range tries {
-		f, err := explore.Play(lines)
-		if c.Ran(); err != nil {
-			return nil, err
-		}
-		if f != nil {
-			return c.shortest(ctx, f)
-		}
-	}
-	return nil, ctx.Err()
+func (c *Check) play(lines []string) (*explore.Finding, error) {
+	defer c.Ran()
+	return explore.PlayAndRecover(lines)
 }
 
-// shortest returns the commands of a short script that fails with the finding.
-func (c *Check) shortest(ctx context.Context, f *explore.Finding) ([]string, error) {
-	ctx, enough := context.WithCancel(ctx)
-	defer enough()
+func (c *Check) shortest(ctx context.Context, f *explore.Finding) (*explore.Finding, error) {
 	if c.unshortened {
-		enough()
+		return f, nil
 	}
-	left := maxShortening
-	f, err := explore.Minimise(ctx, f, func(commands int) {
-		c.Ran()
-		if left -= commands; left < 0 {
-			enough()
-		}
-	})
-	lines := strings.Split(strings.TrimSpace(f.Script("")), "\n")
-	return slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "#") }), err
+	return explore.Minimise(ctx, f, func(int) { c.Ran() })
 }
