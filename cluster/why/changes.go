@@ -38,6 +38,19 @@ func pendingRemoval(l *view.Node, id view.NodeID) uint64 {
 	return index
 }
 
+// removalBefore returns the index of a change before an entry that a node has not applied and that removes it, 0 for none.
+func removalBefore(n *view.Node, index uint64) uint64 {
+	later := *n
+	for change := nextChange(&later, index-1); change != 0; change = nextChange(&later, index-1) {
+		was := later.Config.Has(n.ID)
+		later.Config, later.Applied = changed(later.Config, n.Log.Entry(change)), change
+		if was && !later.Config.Has(n.ID) {
+			return change
+		}
+	}
+	return 0
+}
+
 // appliesChanges reports whether a node calls ApplyConfChange for its committed changes.
 func appliesChanges(n *view.Node) bool {
 	return !n.Broken.Has(rule.DropConfChangeApply) && (!n.Loop.Own || n.Loop.Has(view.Publish))

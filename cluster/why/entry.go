@@ -315,6 +315,8 @@ func (q *question) application() {
 		q.sayReason(reason{say.New("it is not applied: %v is down", n.ID), q.tryRestart(n)})
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
+	case removalBefore(n, q.index) != 0:
+		q.Linef("it is not applied, and comes after %s, which removes %v", entryOf(n, removalBefore(n, q.index)), n.ID)
 	case n.Threads != nil:
 		q.queuedApplication()
 	case !n.Loop.Has(view.Publish):

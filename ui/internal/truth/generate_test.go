@@ -121,7 +121,7 @@ func (g *generator) cluster(seed int) string {
 
 // versions returns the versions of raft, and settings for them. text has the other settings.
 func (g *generator) versions(text string) string {
-	versions := pick(g, "3.5", "3.5", "3.7", "3.7", "mixed")
+	versions := pick(g, "3.5", "3.5", "3.7", "3.7", "mixed", "async", "async")
 	settings := []string{"noforwarding=true", "committedsize=1"}
 	switch versions {
 	case "mixed":

@@ -36,7 +36,7 @@ func (s *statement) headerRow() string { return *s.more.(*string) + " " }
 // labels returns the check of a label. The row must have its value after it, unless there is no room for both.
 func labels(value func(s *statement) any) check {
 	return fact(func(s *statement) bool {
-		row := strings.NewReplacer(" in term ", " in ", " since step ", " since ").Replace(s.headerRow()) // these are no labels
+		row := strings.NewReplacer(" in term ", " in ", " since step ", " since ", " more tick ", " more ").Replace(s.headerRow()) // these are no labels
 		_, rest, shown := strings.Cut(row, s.format)
 		return !shown || strings.HasPrefix(rest, fmt.Sprint(value(s), " ")) || strings.Contains(rest, "…")
 	})

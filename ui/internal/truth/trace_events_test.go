@@ -336,8 +336,15 @@ func abandonChecks() checks {
 			return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
 				ends := e.Kind == view.Lost || e.Kind == view.Dropped || e.Kind == view.Ignored
 				return ends && e.Subject.(*view.Message).ID == s.int(0)
-			})
+			}) || s.refusesStranger() && s.received().ID == s.int(0)
 		}),
-		"%v ignored it": fact(func(s *statement) bool { return s.inStep(view.Ignored, s.nodeID(0)) != nil }),
+		"%v ignored it": fact(func(s *statement) bool { return s.inStep(view.Ignored, s.nodeID(0)) != nil || s.refusesStranger() }),
 	}
+}
+
+// refusesStranger reports whether raft has refused the message of the step, whose sender is not a member. raft 3.7 does that
+// with a MsgReadIndexResp too.
+func (m *moment) refusesStranger() bool {
+	x := m.received()
+	return x != nil && m.inStep(view.Refused, x.To) != nil && !m.former(x.To).Config.Has(x.From)
 }

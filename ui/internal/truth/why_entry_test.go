@@ -203,6 +203,17 @@ func (s *statement) nextTakesOnlySnapshot(n *view.Node) bool {
 	return rd == nil || rd.Snapshot != nil && len(rd.CommittedEntries) == 0
 }
 
+// comesAfterRemoval checks that argument 0 is an earlier entry that a node has not applied, and that it removes the node or ends
+// a joint configuration.
+func comesAfterRemoval(s *statement, n *view.Node) bool {
+	_, index := s.position(0)
+	cc, err := view.DecodeConfChange(n.Log.Entry(index))
+	removes := cc.AsV2().LeaveJoint() || slices.ContainsFunc(cc.AsV2().Changes, func(c raftpb.ConfChangeSingle) bool {
+		return c.Type == raftpb.ConfChangeRemoveNode && view.NodeID(c.NodeID) == n.ID
+	})
+	return err == nil && removes && s.holdsEntry(n, 0) && n.Applied < index && index < s.index
+}
+
 // isInNoReady checks that a node has no current Ready, and that none with the entry waits.
 func isInNoReady(s *statement, n *view.Node) bool {
 	if n.Ready != nil || !n.ReadyWaiting {
@@ -231,6 +242,7 @@ func whyApplicationChecks() checks {
 		"it is applied: %v's applied index is %d":                            fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) && s.index <= s.number(1) }),
 		"it is not applied: %v is down":                                      fact(func(s *statement) bool { return !s.node(0).Up }),
 		"it is not applied: the Ready loop of %v does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool { return lacks(n, s.args[1]) })),
+		"it is not applied, and comes after %s, which removes %v":            fact(unapplied(comesAfterRemoval)),
 		"it is not applied, and no Ready contains it":                        prediction(unapplied(isInNoReady)),
 		"it is not applied: %v applies Entries instead of CommittedEntries, and has saved this entry before": fact(
 			unapplied(func(s *statement, n *view.Node) bool {
