@@ -31,11 +31,11 @@ const minEpisodes, maxEpisodes = 2, 7
 func newAimedRun(o Options, g goal, seed uint64, at *aim) *aimedRun {
 	r := &aimedRun{schedule: &schedule{Options: o, chance: random.NewStream(seed)}, player: player{goal: g}, aim: at}
 	for _, a := range aims {
-		if a.needs == 0 || o.Faults.any(a.needs) {
+		if a.isPossible(o.Faults) {
 			r.possible = append(r.possible, a)
 		}
 	}
-	if o.isAsync() && o.Faults.any(atThreads.needs) {
+	if o.isAsync() && atThreads.isPossible(o.Faults) {
 		r.possible = append(r.possible, &atThreads)
 	}
 	if !slices.Contains(r.possible, at) {

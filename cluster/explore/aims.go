@@ -18,6 +18,8 @@ type aim struct {
 	episode  func(*aimedRun)
 }
 
+func (a *aim) isPossible(allowed Faults) bool { return a.needs == 0 || allowed.any(a.needs) }
+
 var (
 	atPuts    = aim{0, 1, (*aimedRun).interruptPut}
 	atMembers = aim{Members, 3, (*aimedRun).changeMembers}

@@ -13,8 +13,10 @@ import (
 const (
 	// similarWork limits the search for one similar finding.
 	similarWork = 25_000
-	// After usualWork, Minimise takes no further finding if it has a script of at most readableLines. After maxWork it ends.
-	usualWork, maxWork = 50_000, 300_000
+	// After usualWork, Minimise takes a further finding only if its script has more than goodLines. After moreWork it
+	// takes none. maxWork ends it; only a long plain run needs so much.
+	usualWork, moreWork, maxWork = 30_000, 250_000, 1_500_000
+	goodLines                    = 24
 	// maxFindings is the number of findings that Minimise shrinks at most.
 	maxFindings = 4
 	// readableLines is the length of a script that fits on a small screen.
@@ -25,8 +27,8 @@ const (
 
 // Minimise searches for a short script with a finding of the same kind. Each line names one action, and comments divide the
 // script into scenes. If ctx ends, it returns the shortest script that it has found. After each attempt it
-// calls tried with the number of commands in the shortest script. tried may be nil. The work of Minimise is limited, to a
-// few seconds for loops that are not written in Go.
+// calls tried with the number of commands in the shortest script. tried may be nil. The work of Minimise is limited. It
+// usually takes less than a second, and at most ten for loops that are not written in Go.
 //
 // A run can depend on a needless detour, such as an election, in a way that no removal finds. So for a finding of Search,
 // Minimise also shrinks similar findings of the same seed.
@@ -74,10 +76,10 @@ func (m *minimiser) active() bool { return m.err == nil && m.ctx.Err() == nil &&
 
 // wantsMore reports whether another finding is worth its work. best can be nil.
 func (m *minimiser) wantsMore(best *shrinker) bool {
-	if m.trial == nil || !m.active() {
+	if m.trial == nil || !m.active() || m.work >= moreWork {
 		return false
 	}
-	return best == nil || m.work < usualWork || len(best.best.lines) > readableLines
+	return best == nil || m.work < usualWork || len(best.best.lines) > goodLines
 }
 
 // similar returns another finding of the same kind, nil if it finds none soon.

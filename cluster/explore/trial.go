@@ -11,8 +11,10 @@ import (
 
 // The limits of a trial count work, and not time, so that a seed always has the same result: see player.work.
 const (
-	// plainerFactor limits the search for a plainer finding, as a multiple of Options.Steps.
-	plainerFactor = 10
+	// plainerFactor limits the search for a plainer finding, as a multiple of Options.Steps, and maxPlainerWork for long runs.
+	plainerFactor, maxPlainerWork = 5, 15_000
+	// replaceFactor multiplies this limit while the finding is that of a long plain run, whose shrinking takes seconds.
+	replaceFactor, longRunSteps = 10, 500
 	// harmWork limits the search for the harm that follows a symptom, or that a broken rule does. It is about three seconds.
 	harmWork = 500_000
 )
@@ -56,7 +58,7 @@ func (t *trial) search() (found *Finding, err error) {
 			return nil, err
 		}
 	}
-	if aim := aimAtHarm(found); aim != nil {
+	if aim := aimAtHarm(found); aim != nil && aim.isPossible(t.Faults) {
 		t.aim = aim
 		harm, err := t.aimedRunsUntil(goal{safety: true, passSymptoms: true}, t.work+harmWork)
 		if err != nil {
@@ -71,18 +73,23 @@ func (t *trial) search() (found *Finding, err error) {
 }
 
 // plainest makes more aimed runs, and returns the plainest of their findings and f. An aimed run is much shorter than a plain
-// one, and a violated property says more than a node that stops. It ends as soon as it has both.
+// one, and a violated property says more than a node that stops. It ends as soon as it has both. Otherwise the problem stays
+// the same.
 func (t *trial) plainest(f *Finding) (*Finding, error) {
-	isAimed := t.aimedRuns > 0
-	for limit := t.work + plainerFactor*t.Steps; f.symptom == rule.None && !(isAimed && f.isAboutSafety()); {
+	before := t.work
+	for f.symptom == rule.None && (f.aim == nil || !f.isAboutSafety()) {
+		work := min(plainerFactor*t.Steps, maxPlainerWork)
+		if f.aim == nil && t.steps.plain > longRunSteps {
+			work *= replaceFactor
+		}
 		t.aim = nil
-		other, err := t.aimedRunsUntil(t.goal(), limit)
+		other, err := t.aimedRunsUntil(t.goal(), before+work)
 		if other == nil {
 			t.aim = f.aim
 			return f, err
 		}
-		if other.isAboutSafety() || other.like(f) && other.steps < f.steps {
-			f, isAimed = other, true
+		if other.isAboutSafety() || other.like(f) && (f.aim == nil || other.steps < f.steps) {
+			f = other
 		}
 	}
 	return f, nil
