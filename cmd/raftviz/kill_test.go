@@ -19,6 +19,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
@@ -132,9 +133,10 @@ func newProcessCluster(t *testing.T) *processCluster {
 	return c
 }
 
-// start starts a node's process. The node keeps its directory.
+// start starts a node's process. The node keeps its directory, and runs any version of raft.
 func (c *processCluster) start(id int) {
-	p := exec.Command("raftviz", "live", "--headless", "--id", fmt.Sprint(id+1), "--cluster", c.peers,
+	version := view.AllVersions()[rand.IntN(len(view.AllVersions()))]
+	p := exec.Command("raftviz", "live", "--headless", "--raft", version.String(), "--id", fmt.Sprint(id+1), "--cluster", c.peers,
 		"--port", fmt.Sprint(c.ports[id]), "--data-dir", filepath.Join(c.dir, fmt.Sprint(id+1)))
 	p.Stderr = c.stderr
 	if err := p.Start(); err != nil {

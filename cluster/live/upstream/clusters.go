@@ -13,6 +13,8 @@ import (
 // Cluster is a cluster whose nodes are processes on this machine.
 type Cluster struct {
 	Nodes []*Node
+	// Raft is the version of raft with which Start starts the nodes of raftviz, "" for the default.
+	Raft string
 
 	programs Programs
 	dir      string
@@ -60,6 +62,7 @@ func (c *Cluster) Start(nodes ...*Node) error {
 		nodes = c.Nodes
 	}
 	for _, n := range nodes {
+		n.raft = c.Raft
 		if err := n.Start(c.members); err != nil {
 			return err
 		}

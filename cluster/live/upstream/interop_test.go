@@ -34,12 +34,12 @@ const (
 
 func TestOneRaftvizWorksWithTwoRaftexamples(t *testing.T) {
 	t.Parallel()
-	testCluster(t, Raftviz, Upstream, Upstream)
+	testCluster(t, "3.5", Raftviz, Upstream, Upstream)
 }
 
-func TestOneRaftexampleWorksWithTwoRaftviz(t *testing.T) {
+func TestOneRaftexampleWorksWithTwoRaftvizOnRaft37(t *testing.T) {
 	t.Parallel()
-	testCluster(t, Raftviz, Upstream, Raftviz)
+	testCluster(t, "3.7", Raftviz, Upstream, Raftviz)
 }
 
 func TestUpstreamAlone(t *testing.T) { testControl(t, Upstream) }
@@ -50,13 +50,13 @@ func testControl(t *testing.T, k Kind) {
 	if !*control {
 		t.Skip("only with -control")
 	}
-	testCluster(t, k, k, k)
+	testCluster(t, "", k, k, k)
 }
 
 // testCluster tests whether nodes of these kinds are compatible in elections, forwarded proposals,
-// snapshots and changes of members.
-func testCluster(t *testing.T, kinds ...Kind) {
-	s := &scenario{T: t, Cluster: startCluster(t, kinds...)}
+// snapshots and changes of members. raft is as in Cluster.
+func testCluster(t *testing.T, raft string, kinds ...Kind) {
+	s := &scenario{T: t, Cluster: startClusterOn(t, raft, kinds...)}
 	s.putThroughEachNode()
 	for _, k := range different(kinds) {
 		s.makeLeader(k)
@@ -77,7 +77,10 @@ func different(kinds []Kind) []Kind {
 
 // startCluster builds the necessary programs and starts one node for each element of kinds. The nodes stop
 // at the end of the test.
-func startCluster(t *testing.T, kinds ...Kind) *Cluster {
+func startCluster(t *testing.T, kinds ...Kind) *Cluster { return startClusterOn(t, "", kinds...) }
+
+// startClusterOn is startCluster with a version of raft for the nodes of raftviz.
+func startClusterOn(t *testing.T, raft string, kinds ...Kind) *Cluster {
 	t.Helper()
 	dir := t.TempDir()
 	programs := Programs{Raftviz: *builtRaftviz}
@@ -110,6 +113,7 @@ func startCluster(t *testing.T, kinds ...Kind) *Cluster {
 			t.Error(err)
 		}
 	})
+	c.Raft = raft
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}

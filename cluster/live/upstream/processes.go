@@ -59,8 +59,10 @@ type Node struct {
 	DrawnBytes atomic.Int64
 
 	program string
-	join    bool
-	mode    Mode
+	// raft is the value of --raft, "" for none.
+	raft string
+	join bool
+	mode Mode
 
 	cmd *exec.Cmd
 	// ended is closed when the process has ended and all its output was read.
@@ -76,6 +78,9 @@ func (n *Node) Start(members []string) error {
 		args = append([]string{"live", "--data-dir", filepath.Join(n.Dir, "data")}, args...)
 		if n.mode != WithScreen {
 			args = append(args, "--headless")
+		}
+		if n.raft != "" {
+			args = append(args, "--raft", n.raft)
 		}
 	}
 	if n.join {
