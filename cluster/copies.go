@@ -35,6 +35,8 @@ type Copy struct {
 	Outdated bool
 	// Ended is set if the process of the member had ended. The member is down, with its files.
 	Ended bool
+	// Leads is set if the member was the leader of a cluster that kept running.
+	Leads bool
 	// Damage says why the files are Damaged, and Config is the committed configuration. Both can be nil.
 	Damage *say.Text
 	Config *view.Config

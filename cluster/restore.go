@@ -25,7 +25,8 @@ func EtcdSettings() Settings {
 // s.Nodes and s.Names are ignored.
 //
 // In step 0, each member has applied all entries that it knew to be committed. Members whose process had ended are
-// down. If copies are outdated, the other members have a leader, and the outdated members are down.
+// down. A member that led is elected again, if its files allow it. If copies are outdated, the other members have a
+// leader, and the outdated members are down.
 func Restore(s Settings, copies []Copy) (*Lab, error) {
 	d, err := disk.Open("", disk.Contents{Nodes: len(copies)})
 	if err != nil {
@@ -60,6 +61,9 @@ func Restore(s Settings, copies []Copy) (*Lab, error) {
 		if c := &copies[i]; err == nil && c.Ended && l.memberUp(c.ID) != nil {
 			err = l.Crash(c.ID, false)
 		}
+	}
+	if err == nil {
+		err = l.restoreLeader()
 	}
 	if err == nil {
 		err = l.restoreOutdated()
@@ -110,6 +114,23 @@ func (l fromCopies) furthestAhead() (best *Copy) {
 	return best
 }
 
+// restoreLeader elects the member that led. It can lose, if its files were copied earlier than the others.
+func (l fromCopies) restoreLeader() error {
+	for _, c := range l.copies {
+		if c.Leads && !c.Outdated && l.memberUp(c.ID) != nil {
+			return l.elect(c.ID)
+		}
+	}
+	return nil
+}
+
+func (l fromCopies) elect(id view.NodeID) error {
+	if err := l.Campaign(id); err != nil {
+		return err
+	}
+	return l.Settle()
+}
+
 // restoreOutdated lets a leader learn what the outdated members have acknowledged. Then it stops them and
 // gives them their old files.
 func (l fromCopies) restoreOutdated() error {
@@ -120,9 +141,9 @@ func (l fromCopies) restoreOutdated() error {
 	if ahead == nil {
 		return say.Errorf("the other members cannot keep running, because none of them has files")
 	}
-	err := l.Campaign(ahead.ID)
-	if err == nil {
-		err = l.Settle()
+	var err error
+	if l.View().Leader() == 0 {
+		err = l.elect(ahead.ID)
 	}
 	if err == nil && l.View().Leader() == 0 {
 		err = say.Errorf("the other members cannot keep running: they are no quorum of %v", l.Node(ahead.ID).Config)

@@ -35,6 +35,7 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 			files.Started, c.Etcd = started, &files
 		}
 		c.Outdated = slices.Contains(s.Restored, c.ID)
+		c.Leads = c.ID == s.Leader
 		c.Ended = c.Dir != "" && !c.Outdated && slices.Contains(s.Ended, c.ID)
 	}
 	settings := cluster.EtcdSettings()

@@ -16,6 +16,8 @@ type State struct {
 	Restored []view.NodeID
 	// Ended has the members whose processes did not run any more at the end of the evidence.
 	Ended []view.NodeID
+	// Leader is the member that led with a quorum at the end of the evidence, 0 for none.
+	Leader view.NodeID
 	// NoStrictCheck is set if the members run with --strict-reconfig-check=false.
 	NoStrictCheck bool
 }
@@ -25,6 +27,7 @@ type State struct {
 func Logged(e *evidence.Evidence) (s State) {
 	var running []view.NodeID
 	ended := diagnose.Ended(e)
+	s.Leader = diagnose.Leader(e)
 	for _, m := range e.Members {
 		switch {
 		case m.Data == nil:

@@ -2,10 +2,13 @@ package copies
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftviz/cluster/evidence"
 	"raftviz/cluster/say"
+	"raftviz/cluster/session"
 )
 
 func TestTheLogsSayWhichMembersRunAtTheStart(t *testing.T) {
@@ -50,5 +53,25 @@ func TestAMemberThatHadEndedIsDown(t *testing.T) {
 	}
 	if l.View().Leader() != 0 {
 		t.Errorf("there is a leader: %s", say.English(l.View().Leader()))
+	}
+}
+
+func TestTheLabBeginsWithTheLeaderOfTheLogs(t *testing.T) {
+	t.Parallel()
+	dir := backup(t, "stalled-leader-with-data")
+	e := read(t, dir)
+	e.Lines = e.Lines[:slices.IndexFunc(e.Lines, func(l evidence.Line) bool { return l.Kind == evidence.Stopping })] // before all were stopped
+	state := Logged(e)
+	l, err := Start(e, 1, state)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := session.Copied(l, nil)
+	defer s.Close()
+	if name := e.Names()[l.View().Leader()]; name != "beta" || l.View().Step != 0 {
+		t.Fatalf("%q leads in step %d, want beta in step 0", name, l.View().Step)
+	}
+	if text := plan(t, s, "remove gamma; run 30"); !strings.Contains(text, "it works") {
+		t.Errorf("the plan is\n%.300s", text)
 	}
 }

@@ -63,6 +63,9 @@ func Ended(e *evidence.Evidence) (ids []view.NodeID) {
 	return ids
 }
 
+// Leader returns the member that led with a quorum at the end of the logs, 0 if none did or if it is unknown.
+func Leader(e *evidence.Evidence) view.NodeID { return historyOf(e, stateNeeds).stateAtEnd().leader }
+
 func (h *history) stateAtEnd() state {
 	s := state{calendar: h.calendar, time: h.End, quorum: unknown}
 	if len(h.Lines) == 0 {
