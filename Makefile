@@ -128,7 +128,7 @@ bench:
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Flat/all_up -benchtime 1x
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork'
-	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 300x
+	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
 	GOMAXPROCS=1 go test ./ui $(BENCH) 'View$$' -benchtime 500x -count 3
 	go test ./ui $(BENCH) BackInTheDiskView -benchtime 20x
 	go test ./ui $(BENCH) FirstFrame -benchtime 20x

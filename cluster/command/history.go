@@ -133,8 +133,9 @@ var historySpecs = []*Spec{
 		Name:    "explore",
 		Summary: "search for a short run in which the nodes violate a safety property",
 		Help: "raftviz runs clusters with random faults. Their nodes have the Ready loops and the broken rules of this branch. If a " +
-			"property is violated, or if a node stops by itself, raftviz makes the run as short as it can, and shows its last step on a " +
-			`new branch. The same nodes always have the same result. "raftviz explore" has more settings.`,
+			"property is violated, if a node stops by itself, or if the cluster does not recover, raftviz makes the run as short as it " +
+			`can, and puts it on a new branch. The screen plays it from the beginning. The same nodes always have the same result. ` +
+			`"raftviz explore" has more settings.`,
 		Examples: []string{"explore"},
 		harm:     causesNoFault,
 	},

@@ -115,17 +115,25 @@ func votesFor(f *frame.Frame, n, was *view.Node) map[view.NodeID]bool {
 		if s.View.Node(n.ID).ElectionElapsed < before.ElectionElapsed && s.Kind == view.KindTick {
 			return votes // a pre-candidate begins again in the same term
 		}
-		for _, e := range s.Events {
-			if e.Kind == view.Campaigned && s.Refusal() == nil {
-				return votes
-			}
-			if !votes[n.ID] && e.CountsOwnVote() {
-				votes[n.ID] = true
-			}
-			if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered && m.Type == answer && m.Term >= n.Term {
-				votes[m.From] = !m.Reject // raft keeps the first answer, which this loop sees last
-			}
+		if campaigned := addVotes(votes, s, n, answer); campaigned {
+			return votes
 		}
 	}
 	return nil
+}
+
+// addVotes adds the votes that a candidate has counted in a step. It reports whether the step began the election.
+func addVotes(votes map[view.NodeID]bool, s *view.Step, n *view.Node, answer raftpb.MessageType) (campaigned bool) {
+	for _, e := range s.Events {
+		if e.Kind == view.Campaigned && s.Refusal() == nil {
+			return true
+		}
+		if !votes[n.ID] && e.CountsOwnVote() {
+			votes[n.ID] = true
+		}
+		if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered && m.Type == answer && m.Term >= n.Term {
+			votes[m.From] = !m.Reject // raft keeps the first answer, which votesFor sees last
+		}
+	}
+	return false
 }
