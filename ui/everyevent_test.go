@@ -40,6 +40,7 @@ func subjectsOf(subjectType view.Subject) []any {
 		view.SubjectStage:     {view.SaveWAL},
 		view.SubjectTimer:     {view.ElectionTimer, view.HeartbeatTimer, view.StallTimer},
 		view.SubjectRule:      {rule.NoFsync},
+		view.SubjectLane:      {view.AppendLane, view.ApplyLane},
 		view.SubjectText:      {say.New("x")},
 		view.SubjectStart:     {view.StartEmpty, view.StartFromFiles},
 		view.SubjectViolation: {&view.Violation{}, &view.Violation{Nodes: []view.NodeID{1, 2}, Term: 1, Index: 2, Text: say.New("x")}},

@@ -340,7 +340,7 @@ var Sections = []NameSection{
 			Does: "starts an election at once. raftexample does not do this.",
 		},
 		{
-			Name: "node.ForgetLeader", Try: ":forget-leader 2",
+			Name: "node.ForgetLeader", Try: ":stop 2, :restart 2 raft=3.7, :forget-leader 2",
 			Does: "makes a follower forget its leader. It needs raft 3.7, and raftexample does not do this.",
 		},
 		{
