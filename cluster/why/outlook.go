@@ -158,7 +158,11 @@ func (o *outlook) missesRemoval(n *view.Node, last uint64) bool {
 	if now := o.now.Node(n.ID); now.Role == view.Leader {
 		last = min(last, now.Commit)
 	}
-	return nextChange(n, lastInReady(o.now, n.Log, n.Applied, last)) != 0
+	next := nextChange(n, lastInReady(o.now, n.Log, n.Applied, last))
+	if next != 0 && o.Timing.NoValidation { // the node notes its removal then, unless the change adds it again
+		return changed(n.Config, n.Log.Entry(next)).Has(n.ID)
+	}
+	return next != 0
 }
 
 // leadWithChange notes what becomes of a leader that has applied the change at an index.

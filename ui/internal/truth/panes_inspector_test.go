@@ -103,6 +103,9 @@ func (s *statement) inspectedRequest() *view.Request {
 
 // inspectedReady returns the newest Ready of the inspected node.
 func (s *statement) inspectedReady() *view.Ready {
+	if s.lab.Settings().Async && s.lanesOf(s.id).last != nil { // the one on which a lane has worked last
+		return s.lanesOf(s.id).last.Ready
+	}
 	for step := s.at; ; step-- {
 		if rd := s.step(step).View.Node(s.id).Ready; rd != nil {
 			return rd

@@ -93,18 +93,6 @@ func raftEventChecks() checks {
 		"%v is a %v, and only a follower accepts this message": general("raft.stepLeader, raft.stepCandidate", func(s *statement) bool {
 			return s.node(0).Role != view.Follower && s.node(0).Role.String() == s.text(1)
 		}),
-		"%v does not lead term %d": fact(func(s *statement) bool {
-			if s.within("a snapshot for %v: %s") != nil {
-				return !leads(s.node(0)) && s.node(0).Term == s.number(1)
-			}
-			return !leads(s.node(0)) && s.received().Term == s.number(1)
-		}),
-		"a snapshot for %v: %s":              fact(func(s *statement) bool { return s.inStep(view.SentByHand, s.id) == nil }),
-		"%v has applied nothing":             fact(func(s *statement) bool { return s.node(0).Applied == 0 }),
-		"a request to forget the leader: %s": fact(func(s *statement) bool { return s.subject().Lead == s.former(s.id).Lead }),
-		"reads rely on the leader's lease (ReadOnlyLeaseBased)": general("raft.stepFollower: MsgForgetLeader", func(s *statement) bool {
-			return s.lab.Settings().ReadOnly == "lease"
-		}),
 		"%v leads term %d itself": fact(func(s *statement) bool { return leads(s.node(0)) && s.received().Term == s.number(1) }),
 		"its entries follow index %d, which is below %v's commit index %d": general("raft.handleAppendEntries", func(s *statement) bool {
 			return s.received().Index == s.number(0) && s.node(1).Commit == s.number(2) && s.number(0) < s.number(2)
@@ -119,7 +107,25 @@ func raftEventChecks() checks {
 		"%v has the snapshot's last entry %d/%d already, so it only advances its commit index": fact(func(s *statement) bool {
 			return s.raftLogs("fast-forwarded") && s.node(0).Commit == s.number(2) && s.node(0).Log.Term(s.number(2)) == s.number(1)
 		}),
-	}.and(readEventChecks())
+	}.and(readEventChecks(), byHandChecks())
+}
+
+// byHandChecks has the refusals of send-snapshot and forget-leader. The first text is also a reason to ignore a message.
+func byHandChecks() checks {
+	return checks{
+		"%v does not lead term %d": fact(func(s *statement) bool {
+			if s.within("a snapshot for %v: %s") != nil {
+				return !leads(s.node(0)) && s.node(0).Term == s.number(1)
+			}
+			return !leads(s.node(0)) && s.received().Term == s.number(1)
+		}),
+		"a snapshot for %v: %s":              fact(func(s *statement) bool { return s.inStep(view.SentByHand, s.id) == nil }),
+		"%v has applied nothing":             fact(func(s *statement) bool { return s.node(0).Applied == 0 }),
+		"a request to forget the leader: %s": fact(func(s *statement) bool { return s.subject().Lead == s.former(s.id).Lead }),
+		"reads rely on the leader's lease (ReadOnlyLeaseBased)": general("raft.stepFollower: MsgForgetLeader", func(s *statement) bool {
+			return s.lab.Settings().ReadOnly == "lease"
+		}),
+	}
 }
 
 func readEventChecks() checks {

@@ -208,15 +208,6 @@ func traceReadChecks() checks {
 			}
 			return s.int(2) < s.traced().Step && slices.ContainsFunc(s.rewound(s.int(2)).sentInStep(s.nodeID(1)), same)
 		}),
-		"read request %s is behind this one in the queue of %v, so its quorum counts for both": general("raft: readOnly.advance", func(s *statement) bool {
-			own := fmt.Sprint(s.traced().ID)
-			return s.step(s.at).Message.Context == s.text(0) && s.lastQueued(s.nodeID(1), s.text(0)) >= s.lastQueued(s.nodeID(1), own)
-		}),
-		"read request %s is behind this one in the queue of %v, so this answer counts for both": general("raft 3.7: readOnly.recvAck", func(s *statement) bool {
-			m := s.received()
-			own := slices.Index(s.queuedReads(m.To, m.Term), fmt.Sprint(s.traced().ID))
-			return s.readOf(m) == s.text(0) && m.To == s.nodeID(1) && 0 <= own && own < readCount(m)
-		}),
 		"lost: %v stepped down, and raft dropped its unconfirmed reads": general("raft.reset", func(s *statement) bool {
 			was, n := s.former(s.nodeID(0)), s.node(0)
 			return leads(was) && (!leads(n) || n.Term > was.Term) && s.isUnconfirmed(n.ID)
@@ -231,6 +222,21 @@ func traceReadChecks() checks {
 			return s.former(s.id).Applied < s.number(1) && s.node(0).Applied == s.number(1) && s.ofClient(view.Acknowledged) != nil
 		}),
 		"%v took a Ready with read index %d, which it has applied already": takes(func(s *statement, n *view.Node) bool { return n.Applied >= s.number(1) }),
+	}
+}
+
+// traceLaterReadChecks has the checks of the heartbeats of a later read that count for the traced one.
+func traceLaterReadChecks() checks {
+	return checks{
+		"read request %s is behind this one in the queue of %v, so its quorum counts for both": general("raft: readOnly.advance", func(s *statement) bool {
+			own := fmt.Sprint(s.traced().ID)
+			return s.step(s.at).Message.Context == s.text(0) && s.lastQueued(s.nodeID(1), s.text(0)) >= s.lastQueued(s.nodeID(1), own)
+		}),
+		"read request %s is behind this one in the queue of %v, so this answer counts for both": general("raft 3.7: readOnly.recvAck", func(s *statement) bool {
+			m := s.received()
+			own := slices.Index(s.queuedReads(m.To, m.Term), fmt.Sprint(s.traced().ID))
+			return s.readOf(m) == s.text(0) && m.To == s.nodeID(1) && 0 <= own && own < readCount(m)
+		}),
 	}
 }
 

@@ -228,11 +228,12 @@ func staysLeader(s *statement) bool {
 }
 
 // hasSuccessor tries one of the nodes in argument 0. If it cannot win after the messages in flight have arrived, the schedule
-// must elect one of them: election timeouts can end during a stall, or before a slow message.
+// must elect one of them: election timeouts can end during a stall, or before a slow message, and a leader of an old term
+// campaigns only after another node's election has made it step down.
 func hasSuccessor(s *statement) bool {
 	ids, l := s.nodeIDs(0), s.leader()
 	t := s.winsWithout(l.ID, ids[s.at%len(ids)])
-	if !t.happened && (s.anyStalls() || len(s.v.Links.Rules) > 0) {
+	if !t.happened && (s.anyStalls() || len(s.v.Links.Rules) > 0 || len(s.v.Leaders()) > 1) {
 		t = s.possibly("successor", func(b *branch) bool {
 			b.do("crash %d", l.ID)
 			return b.until(s.quietAfter()+patience*s.electionTicks(), func(v *view.View) bool { return slices.Contains(ids, v.Leader()) })
