@@ -82,7 +82,13 @@ func messageMeaningChecks() checks {
 			},
 			func(m *view.Message, n *view.Node) bool {
 				p := progressOf(n, m.To)
-				return ledItsTerm(m, n) && p != nil && p.Next <= n.Log.Compacted+1 && p.State == view.StateSnapshot
+				if !ledItsTerm(m, n) || p == nil || p.State != view.StateSnapshot {
+					return false
+				}
+				if n.Raft == view.Raft37 { // BecomeSnapshot has moved Next behind the snapshot
+					return p.Match < n.Log.Compacted
+				}
+				return p.Next <= n.Log.Compacted+1
 			}),
 	}
 }
