@@ -30,7 +30,7 @@ const (
 	// overtake makes the leader send entries after the MsgSnap, before n3 takes its next Ready.
 	overtake  = "tick 1; settle 1,2; deliver 1->3 MsgHeartbeat; ready 3; deliver MsgSnap; settle 1; deliver 1->3; settle; "
 	applied   = `until all(1..3, node(#).kv["x"] == "1") within 100`
-	compacted = "until all(1..3, node(#).first > 1) within 1000"
+	compacted = "until all(1..3, node(#).first > 1) within "
 )
 
 // tasks are in the order in which a user can build the loop. Together they reach all shapes. "settle N" leaves the
@@ -48,8 +48,8 @@ var tasks = []task{
 	{what: "a new leader replaces the entries of the old one",
 		commands: elect + "isolate 1; put x 2; put x 3; settle; campaign 2; until leader == 2 within 1; heal; settle; put x 1; " + applied},
 	{what: "nodes take snapshots, so that their logs do not grow for ever", settings: " snapshot=3 catchup=1",
-		commands: elect + "put x 1; put x 2; put x 3; put x 4; " + compacted,
-		longer:   elect + strings.Repeat("put x 1; settle; ", SnapshotEntries+10) + compacted},
+		commands: elect + "put x 1; put x 2; put x 3; put x 4; " + compacted + "1000",
+		longer:   elect + strings.Repeat("put x 1; settle; ", SnapshotEntries+10) + compacted + "10"},
 	{what: "a snapshot helps a node that is far behind", settings: " catchup=0", commands: behind + "settle; isolate 3; put x 1; settle; snapshot 1; heal; " + applied},
 	{what: "a snapshot arrives together with entries", settings: " catchup=0", commands: behind + "isolate 2; put x 1; " + overtake + "heal; " + applied},
 	{what: "a snapshot arrives together with committed entries", settings: " catchup=0", commands: behind + "put x 1; " + overtake + applied},
