@@ -132,6 +132,10 @@ func (a *Availability) predict() {
 		}
 		return
 	}
+	if id := o.electedBeforeLeaderRuns(); id != 0 {
+		a.State, a.Node = Leaderless, id
+		return
+	}
 	a.State = QuorumLost
 	for _, n := range o.Nodes {
 		if !needsQuorum(n) {

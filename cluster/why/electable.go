@@ -102,6 +102,24 @@ func (o *outlook) electableAfterStalls() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return restless[n.ID] && o.canWin(n, anyNode) })
 }
 
+// electedBeforeLeaderRuns returns a node that wins a pre-vote and an election while the leader is stalled, 0 for none. The
+// outlook has the entries that the leader sends after its stall, but they come too late then. With CheckQuorum, leases can
+// delay the election.
+func (o *outlook) electedBeforeLeaderRuns() view.NodeID {
+	l, t := o.now.Node(o.now.Leader()), timing(o.now)
+	if l == nil || l.StalledTicks == 0 || !t.PreVote || t.CheckQuorum {
+		return 0
+	}
+	twoRoundTrips := 4 * t.Delay
+	without := outlookWithout(o.now, l)
+	for _, id := range without.electableInStalls() {
+		if timeout, _ := timeoutAfterMessages(o.now, o.now.Node(id)); timeout+twoRoundTrips < int(l.StalledTicks) {
+			return id
+		}
+	}
+	return 0
+}
+
 // outlastsElections reports whether the cluster has a leader after the elections that leader l cannot prevent: one of
 // them can succeed, or the higher terms leave l a quorum.
 func (o *outlook) outlastsElections(l *view.Node) bool {

@@ -29,7 +29,8 @@ func afterRound(v *view.View) *view.View {
 		return v
 	}
 	after := *v
-	after.Nodes = slices.Clone(v.Nodes)
+	after.Nodes, after.Timing = slices.Clone(v.Nodes), new(*v.Timing)
+	after.Timing.Ticked = 0
 	for i, n := range v.Nodes {
 		if n.Up && n.ID > ticked {
 			after.Nodes[i] = afterTick(v, *n)
