@@ -99,6 +99,9 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 		Args: oneLoop,
 		RunE: func(c *cobra.Command, args []string) error {
 			l.file = args[0]
+			if !command.IsLoopFile(l.file) {
+				return say.Errorf("check: %s does not end in .go; raftviz loop new FILE.go writes a loop", l.file)
+			}
 			if l.time <= 0 {
 				return say.Errorf("check: --time %v is out of range; allowed is more than 0", l.time)
 			}
@@ -124,7 +127,7 @@ func newLoopCheck(in lang.Language) *cobra.Command {
 	return c
 }
 
-// oneLoop accepts the name of one Go file. Several files or a folder are probably a whole program.
+// oneLoop accepts the name of one file. Several files or a folder are probably a whole program.
 func oneLoop(c *cobra.Command, args []string) error {
 	isFolder := func(name string) bool {
 		info, err := os.Stat(strings.TrimSuffix(name, "..."))
@@ -135,8 +138,6 @@ func oneLoop(c *cobra.Command, args []string) error {
 		return oneArgument(1, "files", "loop check FILE.go")(c, args)
 	case len(args) > 1 || isFolder(args[0]):
 		return say.Errorf("check: loop check takes one file with a function readyLoop(n Node); raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/recordings.md")
-	case !command.IsLoopFile(args[0]):
-		return say.Errorf("check: %s does not end in .go; raftviz loop new FILE.go writes a loop", args[0])
 	}
 	return nil
 }
