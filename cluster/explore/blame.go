@@ -32,6 +32,15 @@ func withoutMisbehaviour(f *Finding) (*Finding, error) {
 	return p.play(append(slices.DeleteFunc(slices.Clone(f.faults()), changesBehaviour), "check"))
 }
 
+// needsMisbehaviour reports whether a finding has a broken rule or a loop, and does not occur without them.
+func needsMisbehaviour(f *Finding) (bool, error) {
+	if !slices.ContainsFunc(f.Lines, changesBehaviour) {
+		return false, nil
+	}
+	without, err := withoutMisbehaviour(f)
+	return without == nil || !without.like(f), err
+}
+
 // blameRaft names the cause of a finding in which each node has the usual loop.
 func blameRaft(f *Finding) string {
 	const correct = "The script needs no broken rule, and each node has the usual Ready loop"

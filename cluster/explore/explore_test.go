@@ -82,7 +82,7 @@ func TestSearchBreaksEachIncompleteLoop(t *testing.T) {
 	labtest.OnlyLong(t)
 	for _, test := range []struct{ loop, finds string }{
 		{"send", "tocommit"},
-		{"send save-wal", "tocommit"},
+		{"send save-wal", "does not recover"},
 		{"save-wal send publish", "state-machine-safety"},
 		{"save-wal send publish advance", "append-storage has not added"},
 		{"save-wal append-storage send publish advance", "apply-snapshot has not added"},

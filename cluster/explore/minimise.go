@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"raftviz/cluster/program"
 )
@@ -37,6 +38,7 @@ func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Findi
 		return f, nil
 	}
 	m := &minimiser{ctx: ctx, finding: f, tried: tried}
+	m.blamesNodes, m.err = needsMisbehaviour(f)
 	if f.trial != nil {
 		m.trial = new(*f.trial)
 		m.trial.wanted = m.active
@@ -46,6 +48,10 @@ func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Findi
 		if other := m.shrink(m.similar()); other.isBetter(best) {
 			best = other
 		}
+	}
+	if best != nil && m.blamesNodes && !m.needsNodes(best.best.found) {
+		m.isStrict, m.shortest = true, nil
+		best = m.shrink(f)
 	}
 	if best == nil || m.err != nil {
 		return f, m.err
@@ -60,6 +66,10 @@ func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Findi
 type minimiser struct {
 	ctx     context.Context
 	finding *Finding
+	// blamesNodes is set if the finding needs a broken rule or a loop.
+	blamesNodes bool
+	// isStrict is set once a script has lost this need. Then isSame checks it for each attempt, which takes a replay.
+	isStrict bool
 	// trial makes similar findings. It is nil if that is not possible.
 	trial *trial
 	tried func(commands int)
@@ -93,10 +103,27 @@ func (m *minimiser) similar() *Finding {
 		}
 		found, err := t.aimedRunsUntil(m.finding.goal(), before+similarWork)
 		m.err = cmp.Or(m.err, err)
-		if found == nil || found.like(m.finding) {
+		if found == nil || m.isSame(found) {
 			return found
 		}
 	}
+}
+
+// isSame reports whether f shows the problem of the finding. A bug of raft can violate the same property as a broken rule,
+// often in fewer steps, but it is another problem.
+func (m *minimiser) isSame(f *Finding) bool {
+	isDueToRaft := f.hasKnownCause || !slices.ContainsFunc(f.Lines, changesBehaviour)
+	if !f.like(m.finding) || m.blamesNodes && isDueToRaft {
+		return false
+	}
+	return !m.isStrict || m.needsNodes(f)
+}
+
+// needsNodes is needsMisbehaviour, and keeps its error.
+func (m *minimiser) needsNodes(f *Finding) bool {
+	needs, err := needsMisbehaviour(f)
+	m.err = cmp.Or(m.err, err)
+	return needs
 }
 
 // attempt runs actions, and returns the attempt if it has the same problem as the finding, else nil.
@@ -113,7 +140,7 @@ func (m *minimiser) attempt(actions []action, g goal) *attempt {
 		m.err = cmp.Or(m.err, t.err)
 	}
 	switch {
-	case t.err != nil || t.found == nil || !t.found.like(m.finding):
+	case t.err != nil || t.found == nil || !m.isSame(t.found):
 		t = nil
 	case g.patience != hastyTimeouts && (m.shortest == nil || len(t.lines) < len(m.shortest.lines)):
 		m.shortest = t

@@ -3,7 +3,6 @@ package explore
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -138,21 +137,16 @@ func (p *player) with(f *Finding) *Finding {
 	return f
 }
 
-// violation returns the finding for a violation in the last step. It returns nil if the step has only symptoms, and
-// the run must go on. The script then expects them.
+// violation returns the finding for the violation that has ended a line. It returns nil for a symptom after which the run
+// must go on. The script then expects it.
 func (p *player) violation(v *view.Violation) *Finding {
-	now := p.lab.View()
-	if p.passSymptoms {
-		harm := slices.IndexFunc(now.Violations, func(v *view.Violation) bool { return v.Property != view.StateMachineSafety })
-		if harm < 0 {
-			if p.passed++; p.passed == 1 {
-				p.note("violated " + v.Property.String())
-			}
-			return nil
+	if p.passSymptoms && v.Property == view.StateMachineSafety {
+		if p.passed++; p.passed == 1 {
+			p.note("violated " + v.Property.String())
 		}
-		v = now.Violations[harm]
+		return nil
 	}
-	return p.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(now, v), hasKnownCause: v.Cause != nil})
+	return p.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(p.lab.View(), v), hasKnownCause: v.Cause != nil})
 }
 
 // finish ends a run. It checks whether the clients' requests are linearizable, and whether the cluster recovers.

@@ -54,13 +54,17 @@ func (t *trial) search() (found *Finding, err error) {
 		}
 	}
 	if found != nil && t.misbehaves() {
-		if found, err = t.dueToNodes(found); err != nil {
+		if found, err = t.dueToNodes(found, t.goal(), nil, t.work+harmWork); err != nil {
 			return nil, err
 		}
 	}
 	if aim := aimAtHarm(found); aim != nil && aim.isPossible(t.Faults) {
 		t.aim = aim
-		harm, err := t.aimedRunsUntil(goal{safety: true, passSymptoms: true}, t.work+harmWork)
+		g, limit := goal{safety: true, passSymptoms: true}, t.work+harmWork
+		harm, err := t.aimedRunsUntil(g, limit)
+		if harm != nil && err == nil {
+			harm, err = t.dueToNodes(harm, g, aim, limit)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -97,15 +101,15 @@ func (t *trial) plainest(f *Finding) (*Finding, error) {
 
 // dueToNodes returns f if it needs the broken rules or the loop. Otherwise raft itself is its cause, which the user has not
 // asked about. Then it looks for a finding that needs them, and returns f only if there is none.
-func (t *trial) dueToNodes(f *Finding) (*Finding, error) {
-	limit := t.work + harmWork
+// The further runs have a goal, an aim or nil, and a limit of their work.
+func (t *trial) dueToNodes(f *Finding, g goal, at *aim, limit int) (*Finding, error) {
 	for next := f; next != nil; {
-		without, err := withoutMisbehaviour(next)
-		if err != nil || without == nil || !without.like(next) {
+		needs, err := needsMisbehaviour(next)
+		if err != nil || needs {
 			return next, err
 		}
-		t.aim = nil
-		if next, err = t.aimedRunsUntil(t.goal(), limit); err != nil {
+		t.aim = at
+		if next, err = t.aimedRunsUntil(g, limit); err != nil {
 			return nil, err
 		}
 	}
