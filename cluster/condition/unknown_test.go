@@ -55,7 +55,8 @@ func TestEachFactMakesItsFieldsUnknown(t *testing.T) {
 		view.FactTimers:   "electionElapsed electionTimeout heartbeatElapsed",
 		view.FactDisk:     "snapshot",
 		view.FactStore:    "kv",
-		view.FactStages:   "waitsForNil stage readyWaiting crashAt failDiskAt stalledTicks broken loop raft stalled",
+		view.FactStages: "waitsForNil stage readyWaiting crashAt failDiskAt stalledTicks " +
+			"appendQueue appendStage appendStalledTicks applyQueue applyStage applyStalledTicks responses broken loop raft stalled",
 	} {
 		v := exampleView(t)
 		v.Nodes[0].Unknown = fact
