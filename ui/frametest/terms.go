@@ -32,7 +32,7 @@ var terms = strings.Fields(`
 	rawnode snap space tab true via voters wal quorum tick probe replicate peer URL TCP UTC bug nil goroutine pre-cand
 	ElectionTick HeartbeatTick PreVote CheckQuorum MaxSizePerMsg ReadOnlyOption
 	DisableProposalForwarding MaxCommittedSizePerReady MaxInflightBytes StepDownOnRemoval DisableConfChangeValidation ForgetLeader
-	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply
+	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply Config README
 	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve LESSON ctrl-r Step theme dark LC_ALL LC_MESSAGES LANG ALL MESSAGES
 	REST PUT GET POST DELETE Propose Lookup Process Send Handler ServeHTTP Tick Fatal AddPeer RemovePeer
 	raftNode raftStorage transport httpKVAPI appliedIndex snapshotIndex proposeC confChangeC commitC errorC stopc
@@ -48,7 +48,7 @@ var allowed = sync.OnceValue(func() []string {
 	for _, s := range commands.Specs() {
 		all = append(all, s.Name)
 	}
-	for _, s := range slices.Concat(view.Stages(), view.StartStages()) {
+	for _, s := range view.AllStages() {
 		all = append(all, s.String())
 	}
 	return all
