@@ -160,9 +160,13 @@ func (s *sighting) message() *view.Message {
 			}
 			for _, e := range events {
 				if rd, ok := e.Subject.(*view.Ready); ok {
-					for _, m := range rd.Messages {
+					for _, m := range slices.Concat(rd.Messages, rd.PeerResponses()) {
 						all[m.ID] = m
 					}
+				}
+				if e.Kind == view.SentByHand {
+					m := e.Subject.(*view.Message)
+					all[m.ID] = m
 				}
 			}
 			return true
