@@ -2,6 +2,7 @@ package truth
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"raftviz/cluster/labtest"
@@ -54,10 +55,10 @@ func outlinedOf(rd *view.Ready, messages []view.MessageGroup, reads int) outline
 func TestTheOutlineIsTheReadyThatIsTakenNext(t *testing.T) {
 	seen := map[string]bool{}
 	for seed := 1; seed <= labtest.Size(40, 400); seed++ {
-		r := generate(seed)
+		r, lastTaken := generate(seed), map[view.NodeID]*view.Ready{}
 		for at := 1; at < r.lab.Len(); at++ {
 			step := r.lab.Step(at)
-			if n := step.View.Node(step.Node); n != nil && n.ReadyWaiting != (n.Waiting != nil) {
+			if n := step.View.Node(step.Node); n != nil && !waitingFits(n, lastTaken[n.ID]) {
 				t.Fatalf("seed %d, step %d: ReadyWaiting is %v, and Waiting is %v", seed, at, n.ReadyWaiting, n.Waiting)
 			}
 			took := eventIn([]*view.Step{step}, step.Node, view.Took)
@@ -70,6 +71,7 @@ func TestTheOutlineIsTheReadyThatIsTakenNext(t *testing.T) {
 				t.Fatalf("seed %d, step %d: the outline is\n%+v, but the Ready is\n%+v", seed, at, got, want)
 			}
 			noteRareParts(seen, n.Waiting)
+			lastTaken[n.ID] = rd
 		}
 		_ = r.session.Close()
 	}
@@ -78,6 +80,16 @@ func TestTheOutlineIsTheReadyThatIsTakenNext(t *testing.T) {
 			t.Errorf("no run has a Ready with %s", part)
 		}
 	}
+}
+
+// waitingFits reports whether a node has Waiting exactly if a Ready waits. As the field says, a node that lacks a call of
+// Ready, or owes raft 3.7 an Advance for its last Ready, can also have it without one.
+func waitingFits(n *view.Node, last *view.Ready) bool {
+	if n.ReadyWaiting || n.Waiting == nil {
+		return n.ReadyWaiting == (n.Waiting != nil)
+	}
+	owesAdvance := n.Raft == view.Raft37 && last != nil && !last.Async && !slices.Contains(last.Plan, view.Advance)
+	return n.Loop == view.EmptyLoop || owesAdvance
 }
 
 // noteRareParts notes which of the parts that few Readies have are in w.
