@@ -58,7 +58,10 @@ func compile(file, source string) (*Program, error) {
 	if err != nil {
 		return nil, say.Errorf("%s:%d: %w", file, line, ofInterpreter(err))
 	}
-	return &Program{file: file, text: source, line: u.Line(loop.Pos()), version: u.dialect.version, goroutines: u.goroutines, run: u.dialect.runner(code)}, nil
+	return &Program{
+		file: file, text: source, line: u.Line(loop.Pos()), version: u.dialect.version, goroutines: u.goroutines,
+		compiled: &compiled{run: u.dialect.runner(code)},
+	}, nil
 }
 
 // runner returns Program.run.

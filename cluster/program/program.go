@@ -26,6 +26,12 @@ type Program struct {
 	// version is the oldest version of raft that the file's imports fit.
 	version    view.RaftVersion
 	goroutines bool
+	// The function is behind a pointer, so that a Program stays comparable.
+	*compiled
+}
+
+// compiled is the code of a Program.
+type compiled struct {
 	// run runs the loop for a process, from its beginning. It returns nil if readyLoop returns.
 	run func(r *Process, delay int) error
 }
