@@ -4,6 +4,7 @@ package program
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -179,4 +180,20 @@ func equal(a, b interface{ Marshal() ([]byte, error) }) bool {
 	x, _ := a.Marshal()
 	y, _ := b.Marshal()
 	return bytes.Equal(x, y)
+}
+
+// maxPrinted limits the printed text that is kept of one Ready.
+const maxPrinted = 2 << 10
+
+func (r *Process) print(text string) {
+	r.printed = append(r.printed, text[:min(len(text), maxPrinted-len(r.printed))]...)
+}
+
+// receive stands for <-n.Ready().
+func (r *Process) receive() raft.Ready {
+	if r.taken && !r.yield(struct{}{}) {
+		r.machine.Fail(errors.New("stopped"))
+	}
+	r.taken = true
+	return r.ready
 }

@@ -249,3 +249,5 @@ func is[T any](v any) bool {
 	_, ok := v.(T)
 	return ok
 }
+
+func unsupported(what any) error { return say.Errorf("%w %s", ErrUnsupported, what) }

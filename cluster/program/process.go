@@ -1,7 +1,6 @@
 package program
 
 import (
-	"errors"
 	"iter"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -60,9 +59,6 @@ type turn struct {
 	printed []byte
 }
 
-// maxPrinted limits the printed text that is kept of one Ready.
-const maxPrinted = 2 << 10
-
 // Start returns a new process, whose goroutines run at once. The caller must call Stop.
 func (p *Program) Start() *Process { return p.StartWith(1) }
 
@@ -91,7 +87,7 @@ func (r *Process) line() int {
 // Calls gives the loop a Ready, and runs it until it waits for the next one. It returns its calls that have something
 // to do, and the text that it has printed. After an error the process has ended.
 func (r *Process) Calls(rd raft.Ready) (calls []Call, printed string, err error) {
-	r.turn = turn{ready: rd, sent: make([]bool, len(rd.Messages))}
+	r.turn = turn{ready: rd, taken: false, sent: make([]bool, len(rd.Messages))}
 	if !raft.IsEmptyHardState(rd.HardState) {
 		r.hard = rd.HardState
 	}
@@ -113,16 +109,3 @@ func (r *Process) Code(calls []Call) *view.Code {
 
 // Stop ends the process. The caller must not use it afterwards.
 func (r *Process) Stop() { r.stop() }
-
-func (r *Process) print(text string) {
-	r.printed = append(r.printed, text[:min(len(text), maxPrinted-len(r.printed))]...)
-}
-
-// receive stands for <-n.Ready().
-func (r *Process) receive() raft.Ready {
-	if r.taken && !r.yield(struct{}{}) {
-		r.machine.Fail(errors.New("stopped"))
-	}
-	r.taken = true
-	return r.ready
-}

@@ -71,8 +71,6 @@ func delay(seed uint64) int {
 // ErrUnsupported is in the error of a loop that the interpreter cannot run. Such a loop need not be wrong.
 var ErrUnsupported = say.Errorf("raftviz cannot run")
 
-func unsupported(what any) error { return say.Errorf("%w %s", ErrUnsupported, what) }
-
 // Load reads and compiles a file with a function readyLoop: see Template.
 func Load(file string) (*Program, error) { return LoadWith(userfile.Local, file) }
 
