@@ -191,7 +191,8 @@ func (s *shrinker) removeBystanders() {
 	needsNode, needsSender := map[view.NodeID]bool{}, map[int]bool{}
 	var kept []action
 	for at, d := range slices.Backward(s.best.done) {
-		if d.line != "" || at >= s.removable() || needsNode[d.node] || needsSender[d.id] || d.node == 0 {
+		isNeededLater := needsNode[d.node] || needsSender[d.id]
+		if d.line != "" || at >= s.removable() || isNeededLater || d.node == 0 {
 			kept = append(kept, d.action)
 			needsNode[d.node], needsSender[d.sender] = true, true
 		}

@@ -85,7 +85,11 @@ func ofInterpreter(err error) error {
 
 func isReadyLoop(d ast.Decl) bool {
 	f, ok := d.(*ast.FuncDecl)
-	return ok && f.Name.Name == "readyLoop" && f.Recv == nil && f.Type.Params.NumFields() == 1 && f.Type.TypeParams == nil && f.Body != nil
+	if !ok {
+		return false
+	}
+	isPlainFunction := f.Recv == nil && f.Type.TypeParams == nil && f.Body != nil
+	return isPlainFunction && f.Name.Name == "readyLoop" && f.Type.Params.NumFields() == 1
 }
 
 func countStatements(file *ast.File) (count int) {

@@ -133,5 +133,6 @@ func (e *Entry) message(v *view.View) *view.Message {
 func (e *Entry) isBeingRemoved(n *view.Node) bool {
 	i := slices.IndexFunc(e.Copies, func(c *Copy) bool { return c.Node == n.ID })
 	isQueued := n.QueuedFor(view.SaveWAL, func(rd *view.Ready) bool { return e.isOneOf(rd.Entries) }) != nil
-	return i >= 0 && n.Up && (e.Copies[i].inWAL || e.Copies[i].justRemoved || isQueued)
+	hasLeftover := i >= 0 && (e.Copies[i].inWAL || e.Copies[i].justRemoved || isQueued)
+	return n.Up && hasLeftover
 }

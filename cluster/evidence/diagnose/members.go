@@ -65,7 +65,8 @@ func wrongAddresses(h *history) (all []Incident) {
 func missingMembers(h *history) (all []Incident) {
 	for _, d := range h.Downs {
 		c := h.LifeOf(d.Line).History.Config(facts.Forever)
-		if d.Life != nil || d.Outage != nil || h.End-d.From < settling || c != nil && !slices.Contains(c.Voters, d.Member) {
+		isNoVoter := c != nil && !slices.Contains(c.Voters, d.Member)
+		if d.Life != nil || d.Outage != nil || h.End-d.From < settling || isNoVoter {
 			continue
 		}
 		id := d.Member

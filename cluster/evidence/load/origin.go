@@ -92,7 +92,8 @@ func ofMembers(all []*logs.Log, named map[*logs.Log]bool) []*logs.Log {
 	sure, origins := map[*logs.Log]bool{}, map[string]bool{}
 	for _, l := range all {
 		hasID := l.File.Member != 0 || slices.ContainsFunc(l.Lines, func(l evidence.Line) bool { return l.Member != 0 })
-		if sure[l] = hasID || named[l] || l.EtcdFailed || isEtcdContainer(containerOf(l)) || !isOtherProgram(l) && hasRaft(l); sure[l] {
+		isCalledEtcd := named[l] || l.EtcdFailed || isEtcdContainer(containerOf(l))
+		if sure[l] = hasID || isCalledEtcd || !isOtherProgram(l) && hasRaft(l); sure[l] {
 			origins[l.Origin] = true
 		}
 	}
