@@ -27,12 +27,12 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 			return nil, say.Errorf("there is no data directory of %v", id)
 		}
 	}
-	started := startedVersions(e, all)
+	started, fault := startedVersions(e, all), lastingFault(e)
 	for i := range all {
 		c := &all[i]
 		if c.Etcd != nil {
 			files := *c.Etcd
-			files.Started, c.Etcd = started, &files
+			files.Started, files.Fault, c.Etcd = started, fault, &files
 		}
 		c.Outdated = slices.Contains(s.Restored, c.ID)
 		c.Leads = c.ID == s.Leader

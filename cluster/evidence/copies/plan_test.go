@@ -96,7 +96,7 @@ func TestNamesAndURLsAreOnlyDataForTheShell(t *testing.T) {
 		s := session.Copied(l, nil)
 		text := plan(t, s, fmt.Sprintf("stop %d; run 40; remove %[1]d; run 5; add 4 learner; run 20; promote 4; run 5", gamma.ID))
 		s.Close()
-		const stubs = `for p in etcd etcdctl sleep mktemp cp ls grep cut kill; do eval "$p() { printf '<%s>' \"\$@\"; }"; done` + "\n"
+		const stubs = `for p in etcd etcdctl sleep mktemp cp mv ls grep cut flock; do eval "$p() { printf '<%s>' \"\$@\"; }"; done` + "\n"
 		cmd := exec.Command(sh, "-c", stubs+text+"wait")
 		cmd.Dir = t.TempDir()
 		cmd.Env = []string{"PATH=" + cmd.Dir, "DATA_DIR=data", "BACKUP=backup", "STOP=:", "FLAGS=-f"}
@@ -106,5 +106,14 @@ func TestNamesAndURLsAreOnlyDataForTheShell(t *testing.T) {
 		if err != nil || len(made) > 0 || !bytes.Contains(output, []byte(want)) || strings.Contains(text, "\x1b") {
 			t.Errorf("with the name %q, the shell made %v (%v):\n%s", name, made, err, output)
 		}
+	}
+}
+
+func TestAForcedClusterIsRestartedWithoutTheFlag(t *testing.T) {
+	s, _ := lab(t, backup(t, "stalled-leader-with-data"))
+	text := plan(t, s, "stop alpha; stop beta; stop gamma; restart alpha alone; run 30")
+	starts := strings.Split(text, "  etcd ${FLAGS")[1:]
+	if len(starts) != 2 || !strings.Contains(starts[0], "--force-new-cluster &") || strings.Contains(starts[1], "--force-new-cluster") {
+		t.Errorf("want a start with the flag, and then one without it:\n%s", text)
 	}
 }

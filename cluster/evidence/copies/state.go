@@ -50,6 +50,23 @@ func Logged(e *evidence.Evidence) (s State) {
 	return s
 }
 
+// unmodelled has the causes that files do not have, so that a lab from copies runs without them.
+var unmodelled = []diagnose.Cause{diagnose.Certificates, diagnose.WrongSettings, diagnose.NetworkCut, diagnose.NetworkOneWay, diagnose.Lease}
+
+// lastingFault returns the headline of an incident with an unmodelled cause that lasts until the end of the logs. It
+// returns nil if there is none.
+func lastingFault(e *evidence.Evidence) *say.Text {
+	if len(e.Lines) == 0 {
+		return nil
+	}
+	for _, in := range diagnose.Of(e).Incidents {
+		if in.End == 0 && slices.Contains(unmodelled, in.Cause) {
+			return in.Headline
+		}
+	}
+	return nil
+}
+
 // lacksAcknowledged reports whether a member panicked because it lacks entries that it had acknowledged, and whether
 // its data directory still lacks them.
 func lacksAcknowledged(lines []evidence.Line, m *evidence.Member) bool {

@@ -1,6 +1,7 @@
 package copies
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -24,16 +25,12 @@ func TestOnlyATestedKindOfSituationWorks(t *testing.T) {
 		path   string
 		change func(*evidence.Evidence)
 	}{
-		"it works":                  {healthy, func(*evidence.Evidence) {}},
-		"mixed versions (3.5, 3.6)": {healthy, upgradeOne},
-		"compared with etcd 3.4":    {healthy, each(func(d *evidence.Data) { d.Etcd.Minor = 4 })},
-		"has authentication": {healthy, each(func(d *evidence.Data) {
-			db := d.Etcd.Keys.Database()
-			db.Auth = true
-			d.Etcd.Keys = db.State(nil, nil)
-		})},
-		"it fails: the databases of":         {restored, func(*evidence.Evidence) {}},
-		"gamma was restored from a snapshot": {restored, each(func(d *evidence.Data) { d.Etcd.Log = view.NewLog(d.Log.Last(), d.Hard.Term) })},
+		"it works":                            {healthy, func(*evidence.Evidence) {}},
+		"mixed versions (3.5, 3.6)":           {healthy, upgradeOne},
+		"compared with etcd 3.4":              {healthy, each(func(d *evidence.Data) { d.Etcd.Minor = 4 })},
+		"a fault that the lab does not model": {healthy, expireCertificate},
+		"it fails: the databases of":          {restored, func(*evidence.Evidence) {}},
+		"gamma was restored from a snapshot":  {restored, each(func(d *evidence.Data) { d.Etcd.Log = view.NewLog(d.Log.Last(), d.Hard.Term) })},
 	} {
 		e := read(t, c.path)
 		c.change(e)
@@ -48,6 +45,16 @@ func TestOnlyATestedKindOfSituationWorks(t *testing.T) {
 		}
 		s.Close()
 	}
+}
+
+// expireCertificate lets the logs end with a refused certificate.
+func expireCertificate(e *evidence.Evidence) {
+	last := e.Lines[len(e.Lines)-1]
+	peer := e.Members[slices.IndexFunc(e.Members, func(m *evidence.Member) bool { return m.ID != last.Member })]
+	e.Lines = append(e.Lines, evidence.Line{
+		Kind: evidence.PeerInactive, File: last.File, Time: last.Time, Member: last.Member, Peer: peer.ID,
+		Text: &evidence.Text{Reason: "x509: certificate has expired"},
+	})
 }
 
 // upgradeOne lets the log of one member say that it runs etcd 3.6.

@@ -5,6 +5,8 @@ package main
 import (
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -34,11 +36,23 @@ func (r *recording) watch(m *member) {
 	}
 }
 
-// watchMachine writes down when this program got no processor time. The members may then have stood still too.
+// watchMachine writes down when this program got no processor time, or waited for the disk. The members may then have
+// stood still too.
 func (r *recording) watchMachine() {
+	go r.watchDelays(150*time.Millisecond, func() { time.Sleep(50 * time.Millisecond) })
+	probe := must(os.Create(filepath.Join(r.Dir, "disk-probe")))
+	r.watchDelays(700*time.Millisecond, func() {
+		time.Sleep(200 * time.Millisecond)
+		must(probe.WriteString("x"))
+		check(probe.Sync())
+	})
+}
+
+// watchDelays repeats some work, and notes a busy machine whenever it takes longer than a limit.
+func (r *recording) watchDelays(limit time.Duration, work func()) {
 	for {
 		before := time.Now()
-		if time.Sleep(50 * time.Millisecond); time.Since(before) > 150*time.Millisecond {
+		if work(); time.Since(before) > limit {
 			r.mu.Lock()
 			r.truth.Actions = append(r.truth.Actions, accuracy.Action{Kind: "busy-machine", Members: names(r.Members()), Span: accuracy.Span{Begin: before, End: time.Now()}})
 			r.mu.Unlock()

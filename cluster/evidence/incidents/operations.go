@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"errors"
 	"os"
-	"slices"
 	"strings"
 
 	"raftviz/cluster/evidence/internal/etcdtest"
@@ -19,7 +18,10 @@ func (in *injector) nothing() { in.sleep(3, 10) }
 func (in *injector) defragment() {
 	defer in.note("defragment", in.voters)()
 	for _, m := range in.voters {
-		retry(func() error { return m.Call("maintenance/defragment", object{}, nil) })
+		retry(func() error {
+			_, err := m.Ctl("defrag", "--command-timeout=1m")
+			return err
+		})
 		in.sleep(0.2, 1)
 	}
 }
@@ -35,7 +37,7 @@ func (in *injector) upgrade() {
 		end := in.note("stop", []*member{m})
 		m.Stop()
 		in.sleep(0.2, 2)
-		m.Version = etcdtest.Versions[slices.Index(etcdtest.Versions, m.Version)+1]
+		m.Version = etcdtest.NextVersion(m.Version, 1)
 		m.Start()
 		in.await(m)
 		end()
@@ -87,9 +89,7 @@ func (in *injector) restore() {
 	}
 	token := oneOf(in.random, "etcd-cluster", "restored") // With the default token, all IDs stay the same.
 	for _, m := range in.voters {
-		check(os.RemoveAll(m.Path()))
-		must(in.Run("etcdutl", "snapshot", "restore", "backup.db", "--name="+m.Name, "--data-dir="+m.Name,
-			etcdtest.InitialCluster(in.voters...), "--initial-cluster-token="+token, "--initial-advertise-peer-urls="+m.PeerURL()))
+		in.restoreBackup(m, token)
 	}
 	for _, m := range in.voters {
 		m.Start()
@@ -100,6 +100,33 @@ func (in *injector) restore() {
 		in.sleep(3, 5)
 		in.kill()
 	}
+}
+
+// restoreOne restores a single follower, which keeps its ID. The leader remembers its acknowledgements, so it panics.
+func (in *injector) restoreOne() {
+	must(in.leader().Ctl("snapshot", "save", "backup.db"))
+	in.victim = in.follower()
+	in.shutDown()
+	in.restoreBackup(in.victim, "etcd-cluster")
+	in.failToStart("restore-one", nil)
+}
+
+func (in *injector) restoreBackup(m *member, token string) {
+	check(os.RemoveAll(m.Path()))
+	must(in.Run("etcdutl", "snapshot", "restore", "backup.db", "--name="+m.Name, "--data-dir="+m.Name,
+		etcdtest.InitialCluster(in.voters...), "--initial-cluster-token="+token, "--initial-advertise-peer-urls="+m.PeerURL()))
+}
+
+// move gives a member another peer URL, as etcd's manual describes it.
+func (in *injector) move() {
+	m, id := in.victim, in.await(in.victim)
+	defer in.begin("move")()
+	m.Moved = true
+	retry(func() error { return in.leader().MovePeerURL(m, id) })
+	m.Stop()
+	in.sleep(0.2, 2)
+	m.Start()
+	in.await(m)
 }
 
 // forceNewCluster recovers from the loss of all other members.

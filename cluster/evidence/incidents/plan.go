@@ -22,8 +22,12 @@ const (
 	proxies                        // links that can be cut
 	alone                          // no second scenario
 	newerVersion                   // a version to upgrade to
+	olderVersion                   // a version that is too old for the cluster
+	oneVersion                     // no mix of versions
 	smallQuota
 	corruptionCheck
+	peerTLS
+	authentication
 )
 
 // common are the faults that can be added to another scenario.
@@ -42,10 +46,10 @@ var scenarios = slices.Concat(common, common, []scenario{
 	{(*injector).nothing, alone},
 	{(*injector).defragment, alone},
 	{(*injector).moveLeader, peers | alone},
-	{(*injector).upgrade, alone | newerVersion},
-	{(*injector).replace, peers | alone},
+	{(*injector).upgrade, alone | newerVersion | oneVersion},
+	{(*injector).replace, peers | alone | oneVersion},
 	{(*injector).grow, alone},
-	{(*injector).restore, alone},
+	{(*injector).restore, alone | oneVersion},
 	{(*injector).forceNewCluster, peers | alone},
 	{(*injector).splitBrain, peers | proxies | alone},
 	{(*injector).partition, peers | proxies},
@@ -65,7 +69,17 @@ var scenarios = slices.Concat(common, common, []scenario{
 	{(*injector).otherCluster, peers},
 	{(*injector).neverStart, peers | alone},
 	{(*injector).fillDatabase, smallQuota},
-	{(*injector).corrupt, peers | alone | corruptionCheck},
+	{(*injector).corrupt, peers | alone | corruptionCheck | oneVersion},
+	{(*injector).expireCertificate, peers | peerTLS},
+	{(*injector).foreignCertificate, peers | peerTLS},
+	{(*injector).refuseClients, alone | authentication},
+	{(*injector).joinTooOld, peers | alone | olderVersion | oneVersion},
+	{(*injector).restoreOne, peers | alone | oneVersion},
+	{(*injector).moveWithoutUpdate, peers | alone},
+	{(*injector).move, peers | alone},
+	{(*injector).defragmentLarge, alone},
+	{(*injector).loadHeavily, alone},
+	{(*injector).loadHeavily, peers | alone},
 })
 
 // plan is what a seed decides. It does not decide who wins an election, so two recordings of a seed differ.
@@ -75,6 +89,9 @@ type plan struct {
 	flags            []string
 	voters           int
 	learner, proxied bool
+	peerTLS, auth    bool
+	// upgraded is the number of voters that run the next version.
+	upgraded int
 	// lasting is set if the first fault is not repaired.
 	lasting bool
 }
@@ -91,11 +108,28 @@ func planOf(seed int, random *rand.Rand) plan {
 		p.voters = oneOf(random, 3, 5)
 	}
 	p.proxied = n&proxies != 0 || random.IntN(5) == 0
+	p.peerTLS = n&peerTLS != 0 || random.IntN(4) == 0
+	p.auth = n&authentication != 0 || random.IntN(4) == 0
+	p.chooseVersions(n, random)
+	p.chooseFlags(n, random)
+	return p
+}
+
+func (p *plan) chooseVersions(n needs, random *rand.Rand) {
+	if n&oneVersion == 0 && random.IntN(4) == 0 {
+		p.upgraded = random.IntN(p.voters)
+	}
 	versions := etcdtest.Versions
-	if n&newerVersion != 0 {
+	switch {
+	case n&newerVersion != 0, p.upgraded > 0:
 		versions = versions[:len(versions)-1]
+	case n&olderVersion != 0:
+		versions = versions[1:]
 	}
 	p.version = oneOf(random, versions...)
+}
+
+func (p *plan) chooseFlags(n needs, random *rand.Rand) {
 	flag := func(wanted bool, flag string) {
 		if wanted {
 			p.flags = append(p.flags, flag)
@@ -107,7 +141,6 @@ func planOf(seed int, random *rand.Rand) plan {
 	flag(n&smallQuota != 0, "--quota-backend-bytes=1000000")
 	flag(n&corruptionCheck != 0 && p.version < "3.6", "--experimental-corrupt-check-time=3s")
 	flag(n&corruptionCheck != 0 && p.version >= "3.6", "--corrupt-check-time=3s")
-	return p
 }
 
 func oneOf[T any](random *rand.Rand, all ...T) T { return all[random.IntN(len(all))] }

@@ -43,13 +43,16 @@ func record(seed int, programs, into string) {
 	log.SetPrefix(fmt.Sprintf("seed %d (see %s): ", seed, dir))
 	r := &recording{
 		Cluster: etcdtest.New(etcdtest.Config{
-			Programs: programs, Version: p.version, Dir: dir, Number: seed, Flags: p.flags, Proxied: p.proxied, Fatal: log.Fatal,
+			Programs: programs, Version: p.version, Dir: dir, Number: seed, Flags: p.flags, Proxied: p.proxied,
+			PeerTLS: p.peerTLS, Auth: p.auth, Fatal: log.Fatal,
 		}, []string{"alpha", "beta", "gamma", "delta", "epsilon"}[:p.voters]...),
-		truth:   accuracy.Truth{Seed: seed, Version: p.version, Flags: p.flags, Names: map[string]string{}},
+		truth: accuracy.Truth{
+			Seed: seed, Version: p.version, Flags: p.flags, PeerTLS: p.peerTLS, Auth: p.auth, Upgraded: p.upgraded, Names: map[string]string{},
+		},
 		current: map[*member]int{},
 	}
 	go r.watchMachine()
-	r.bootstrap(p.learner)
+	r.bootstrap(p)
 	go r.write()
 	go r.read()
 	time.Sleep(6 * time.Second)
@@ -74,15 +77,23 @@ func record(seed int, programs, into string) {
 	check(os.RemoveAll(dir))
 }
 
-func (r *recording) bootstrap(learner bool) {
+func (r *recording) bootstrap(p plan) {
 	r.voters = r.Members()
+	for _, m := range r.voters[:p.upgraded] {
+		m.Version = etcdtest.NextVersion(p.version, 1)
+	}
 	for _, m := range r.voters {
 		m.Start()
-		go r.watch(m)
 	}
 	r.await(r.voters...)
+	if p.auth {
+		r.voters[0].EnableAuth()
+	}
+	for _, m := range r.voters {
+		go r.watch(m)
+	}
 	r.truth.Ready = time.Now()
-	if learner {
+	if p.learner {
 		r.join(r.newMember("zeta"), true)
 	}
 }

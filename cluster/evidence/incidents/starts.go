@@ -93,6 +93,47 @@ func (in *injector) wrongCertificate() {
 		"--listen-client-urls="+strings.Replace(in.victim.ClientURL(), "http", "https", 1))
 }
 
+func (in *injector) expireCertificate()  { in.startWithCertificate(etcdtest.Expired) }
+func (in *injector) foreignCertificate() { in.startWithCertificate(etcdtest.Foreign) }
+
+// startWithCertificate restarts the victim, because open connections outlast their certificate.
+func (in *injector) startWithCertificate(kind etcdtest.Certificate) {
+	in.shutDown()
+	in.victim.SetCertificate(kind)
+	end := in.begin("peer-certificate")
+	in.victim.Start()
+	if in.sleep(7, 12); !in.lasting {
+		in.victim.SetCertificate(etcdtest.Valid)
+		end()
+	}
+}
+
+// moveWithoutUpdate starts the victim with another peer URL than the cluster has for it.
+func (in *injector) moveWithoutUpdate() {
+	m, id := in.victim, in.await(in.victim)
+	in.shutDown()
+	m.Moved = true
+	end := in.begin("peer-url")
+	m.Start()
+	if in.sleep(7, 12); !in.lasting {
+		retry(func() error { return in.leader().MovePeerURL(m, id) })
+		end()
+	}
+}
+
+// joinTooOld replaces the victim by a member whose version is older than that of the cluster.
+func (in *injector) joinTooOld() {
+	m, id := in.victim, in.await(in.victim)
+	in.shutDown()
+	in.remove(m, id)
+	check(os.RemoveAll(m.Path()))
+	m.Version = etcdtest.NextVersion(m.Version, -1)
+	end := in.begin("add")
+	in.add(m, false)
+	end()
+	in.failToStart("too-old", nil, "--initial-cluster-state=existing")
+}
+
 func (in *injector) damage() {
 	in.shutDown()
 	if in.random.IntN(2) == 0 {

@@ -1,10 +1,8 @@
 package repair
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -22,11 +20,12 @@ func (p *Plan) In(printer say.Printer) string {
 	}
 	w.comment(say.New("The rehearsal of this repair: %s.", p.Verdict()))
 	w.comment(say.New("This holds for the files that were opened. Stop the clients first, because later writes can be lost too. A key with a lease ends unless a client renews the lease."))
-	w.comment(say.New("Run one step at a time, and stop if a command or its check fails. Names and URLs come from the files, so read them first. Give etcdctl its certificates in ETCDCTL_ variables, and set these variables on each host:"))
+	w.comment(say.New("Run one step at a time, and stop if a command or its check fails. Names and URLs come from the files, so read them first. Be root or the owner of the files. Give etcdctl its certificates and its user in ETCDCTL_ variables, and set these variables on each host:"))
 	w.comment(say.New("  DATA_DIR  the data directory; copy and move a --wal-dir with it"))
 	w.comment(say.New("  BACKUP    another directory, with room for the copies"))
 	w.comment(say.New("  STOP      a command that stops etcd if it runs, and waits for that"))
 	w.comment(say.New("  FLAGS     the other flags of etcd: listen URLs, certificates"))
+	w.comment(say.New("A running etcd locks its database, so flock shows whether it runs."))
 	w.prepare()
 	for i, a := range p.r.Actions {
 		w.action(i, a)
@@ -75,17 +74,16 @@ func (w *writer) prepare() {
 		}
 	}
 	for i, id := range w.first {
-		check := `test -z "$!" || kill -0 "$!"`
-		if i == len(w.first)-1 {
-			check = cmp.Or(w.health(w.after(-1), w.first...), check)
+		check := isRunning
+		if i == len(w.first)-1 { // only now can there be a quorum
+			check = w.started(w.after(-1), id, w.first...)
 		}
-		w.step(id, say.New("start etcd, unless it runs"), check, w.etcd(id), waitForEtcd)
+		w.start(id, say.New("start etcd, unless it runs"), check)
 	}
 }
 
 func (w *writer) action(i int, a *Action) {
 	id := a.Member
-	started := cmp.Or(w.health(w.after(i), id), `kill -0 "$!"`)
 	switch a.Kind {
 	case Stop:
 		w.stop(id, say.New("stop etcd"))
@@ -93,19 +91,14 @@ func (w *writer) action(i int, a *Action) {
 		w.wipe(id)
 	case Restore:
 		w.wipe(id)
-		w.step(id, say.New("restore the files; set FROM to the folder member of %s on this host", a.Dir), `diff -r "$FROM" `+memberDir, `cp -a "${FROM:?}" `+memberDir)
+		w.step(id, say.New("restore the files; set FROM to the folder member of %s on this host", a.Dir), `diff -r "${FROM:?}" `+memberDir, `cp -a "${FROM:?}" `+memberDir)
 	case Start:
-		w.step(id, say.New("start etcd"), started, w.etcd(id), waitForEtcd)
+		w.start(id, say.New("start etcd"), w.started(w.after(i), id))
 	case Force:
-		if slices.Contains(w.first, id) {
-			w.copy(id) // the first copy was of a running member
-		}
-		w.step(id, say.New("start a new cluster; use this flag only for this one start"), started, w.etcd(id, "--force-new-cluster"), waitForEtcd)
-		replaced := slices.Collect(maps.Values(w.replaces))
-		w.free = a.Before.Where(func(n *view.Node) bool { return n.ID != id && !slices.Contains(replaced, n.ID) })
+		w.force(a)
 	case Join:
 		w.wipe(id)
-		w.step(id, say.New("start etcd without data"), started, w.etcd(id, "--initial-cluster="+w.initialCluster(a), "--initial-cluster-state=existing"), waitForEtcd)
+		w.start(id, say.New("start etcd without data"), w.started(w.after(i), id), "--initial-cluster="+w.initialCluster(a), "--initial-cluster-state=existing")
 	case Failed:
 	default:
 		w.request(i, a)
@@ -118,49 +111,97 @@ func (w *writer) action(i int, a *Action) {
 	}
 }
 
+// force starts a new cluster, and at once restarts its member without the flag. With the flag, each later start would
+// remove all other members again.
+func (w *writer) force(a *Action) {
+	id := a.Member
+	if slices.Contains(w.first, id) {
+		w.copy(id) // the first copy was of a running member
+	}
+	w.start(id, say.New("start a new cluster"), w.alone(a.After, id), "--force-new-cluster")
+	if a.Refused == nil {
+		w.stop(id, say.New("stop etcd, and remove --force-new-cluster from wherever you have put it"))
+		w.start(id, say.New("start etcd without --force-new-cluster"), w.serves(a.After, id))
+	}
+	replaced := slices.Collect(maps.Values(w.replaces))
+	w.free = a.Before.Where(func(n *view.Node) bool { return n.ID != id && !slices.Contains(replaced, n.ID) })
+}
+
 // request writes an action that etcdctl does.
 func (w *writer) request(i int, a *Action) {
-	id, via, config := a.Member, a.Via, a.Before.Node(a.Via).Config
-	voters := slices.DeleteFunc(slices.Clone(config.Voters), func(id view.NodeID) bool { return !runs(a.Before, id) })
+	id, via := a.Member, a.Via
+	voters := runningVoters(a)
 	if other := slices.IndexFunc(voters, func(v view.NodeID) bool { return v != id }); via == id && other >= 0 {
 		via = voters[other] // a member may stop before it answers its own removal
 	}
-	list, hex := w.ctl(via)+"member list", fmt.Sprintf("%x", uint64(id))
-	listed := func() string { return list + " |\n  grep -F -e ', '" + w.peerURLs(id)[0] + "," }
+	hex := fmt.Sprintf("%x", uint64(id))
 	if id <= view.MaxNodes {
-		hex = `"$(` + listed() + ` | cut -d, -f1)"` // etcd chooses the ID of a new member
+		hex = `"$(` + w.listed(via, id) + ` | cut -d, -f1)"` // etcd chooses the ID of a new member
 	}
 	switch a.Kind {
 	case Add, AddLearner:
-		title := say.New("add %v; set the variables that end in _%d here and in the later steps", id, id)
-		if a.Refused == nil && w.reuseHost(i, id) {
-			title = say.New("add %v, with the name and the host of %v", id, w.host(id))
-		}
-		add, check := w.ctl(via)+"member add \\\n  --peer-urls="+strings.Join(w.peerURLs(id), ","), listed()
-		if a.Kind == AddLearner {
-			add += " --learner"
-		} else if 2*len(voters) <= len(config.Voters)+1 {
-			check = w.ctl(via) + "endpoint status" // there is no quorum until the new member runs
-		}
-		w.step(via, title, check, waitForEtcd, add+" -- "+w.name(id))
+		w.add(i, a, via)
 	case Promote:
-		w.step(via, say.New("promote %v", id), listed()+" | grep 'false$'", waitForEtcd, w.ctl(via)+"member promote \\\n  "+hex)
+		w.step(via, say.New("promote %v", id), w.listed(via, id)+" | grep 'false$'", waitForEtcd, w.ctl(via)+"member promote \\\n  "+hex)
 	case Remove:
-		check := "members=$(" + list + ") &&\n  ! echo \"$members\" | grep -F -e ', '" + w.peerURLs(id)[0] + ","
-		w.step(via, say.New("remove %v", id), check, waitForEtcd, w.ctl(via)+"member remove \\\n  "+hex, waitForEtcd)
+		w.change(a, via, say.New("remove %v", id), w.ctl(via)+"member remove \\\n  "+hex, w.unlisted(via, id))
 		if a.Refused == nil {
 			w.free = append(w.free, id)
 		}
 	case Transfer:
-		w.step(via, say.New("make %v the leader", id), w.ctl(id)+"endpoint status | grep ', true, false,'", w.ctl(voters...)+"move-leader \\\n  "+hex)
+		w.step(via, say.New("make %v the leader", id), w.ctl(id)+"endpoint status |\n  grep ', true, false,'", w.ctl(voters...)+"move-leader \\\n  "+hex)
 	case Disarm:
 		if full(a) {
-			revision := "revision=$(" + w.ctl(via) + "\\\n  endpoint status -w fields | sed -n 's/^\"Revision\" : //p')"
-			w.step(via, say.New("delete all old revisions, and free their space"), w.ctl(voters...)+"endpoint status",
-				revision, w.ctl(via)+`compact --physical "$revision"`, w.ctl(voters...)+"--command-timeout=10m defrag")
+			status := "fields=$(" + w.ctl(via) + "\\\n  endpoint status -w fields)"
+			compact := w.ctl(via) + "compact --physical \\\n  " + `"$(echo "$fields" | sed -n 's/^"Revision" : //p')"`
+			// A second compaction at the same revision is an error, but does no harm.
+			w.step(via, say.New("delete all old revisions, and free their space"), succeeded,
+				both(status, "{ "+compact+" 2>&1 |\n  grep compacted; }", w.ctl(voters...)+"--command-timeout=10m defrag"), keepResult)
 		}
-		w.step(via, say.New("end the alarms"), w.ctl(via)+"endpoint health", w.ctl(via)+"alarm disarm")
+		w.step(via, say.New("end the alarms"), both("alarms=$("+w.ctl(via)+"alarm list)", `test -z "$alarms"`), w.ctl(via)+"alarm disarm")
 	}
+}
+
+func (w *writer) add(i int, a *Action, via view.NodeID) {
+	id := a.Member
+	title := say.New("add %v; set the variables that end in _%d here and in the later steps", id, id)
+	if a.Refused == nil && w.reuseHost(i, id) {
+		title = say.New("add %v, with the name and the host of %v", id, w.host(id))
+	}
+	command := w.ctl(via) + "member add \\\n  --peer-urls=" + strings.Join(w.peerURLs(id), ",")
+	if a.Kind == AddLearner {
+		command += " --learner"
+	}
+	w.change(a, via, title, command+" -- "+w.name(id), w.listed(via, id))
+}
+
+// change writes a step that adds or removes a member. check needs a quorum. Without one, etcdctl's own result counts.
+func (w *writer) change(a *Action, via view.NodeID, title *say.Text, command, check string) {
+	commands := []string{waitForEtcd, command}
+	if !keepsQuorum(a) {
+		commands, check = append(commands, keepResult), succeeded
+	}
+	if a.Kind == Remove {
+		commands = append(commands, waitForEtcd) // the member may have been the leader
+	}
+	w.step(via, title, check, commands...)
+}
+
+// keepsQuorum reports whether a majority of the voters runs after a change, and before a new member starts.
+func keepsQuorum(a *Action) bool {
+	running, voters := runningVoters(a), slices.Clone(a.Before.Node(a.Via).Config.Voters)
+	switch a.Kind {
+	case Add:
+		voters = append(voters, a.Member)
+	case Remove:
+		voters = slices.DeleteFunc(voters, func(id view.NodeID) bool { return id == a.Member })
+	}
+	return (&view.Config{Voters: voters}).Majority(func(id view.NodeID) bool { return slices.Contains(running, id) })
+}
+
+// runningVoters returns the voters that run before a request.
+func runningVoters(a *Action) []view.NodeID {
+	return slices.DeleteFunc(slices.Clone(a.Before.Node(a.Via).Config.Voters), func(id view.NodeID) bool { return !runs(a.Before, id) })
 }
 
 // reuseHost gives a new member the host of a removed one that does not start again after action i, and empties it.
@@ -184,50 +225,36 @@ func (w *writer) host(id view.NodeID) view.NodeID {
 }
 
 func (w *writer) stop(id view.NodeID, title *say.Text) {
-	w.step(id, title, "! "+w.ctl(id)+"endpoint status", "${STOP:?}")
+	w.step(id, title, w.stopped(id), "${STOP:?}")
 }
 
+// copy gives the copy its name only when it is complete.
 func (w *writer) copy(id view.NodeID) {
-	w.step(id, say.New("copy the files"), `ls -l "$copy"/member/*`, newBackup+" &&\n  cp -a "+memberDir+` "$copy"`)
+	w.step(id, say.New("copy the files"), `ls -l "${copy:?}"/member/*`,
+		both(newBackup, "cp -a "+memberDir+` "$copy/partial"`, `mv "$copy/partial" "$copy/member"`))
 }
 
 func (w *writer) wipe(id view.NodeID) {
-	if !w.empty[w.host(id)] {
-		w.empty[w.host(id)] = true
-		w.step(id, say.New("move old files away, if there are any"), "test ! -e "+memberDir,
-			"${STOP:?} && "+newBackup+" &&\n  { test ! -e "+memberDir+` || mv "$DATA_DIR/member" "$copy"; }`)
+	if w.empty[w.host(id)] {
+		return
 	}
+	move := "{ test ! -e " + memberDir + ` || mv "$DATA_DIR/member" "$copy"; }`
+	w.step(id, say.New("move old files away, if there are any"), both(succeeded, "test ! -e "+memberDir),
+		both("${STOP:?}", isStopped, newBackup, move), keepResult)
+	w.empty[w.host(id)] = true
 }
 
-// health returns a check that waits until the members that follow a leader in v serve clients, "" if there are none.
-// A start can take several of etcd's timeouts.
-func (w *writer) health(v *view.View, ids ...view.NodeID) string {
-	serving, check := v.Where(func(n *view.Node) bool { return slices.Contains(ids, n.ID) && n.Up && n.Lead != 0 }), "health"
-	if len(serving) == 0 {
-		return ""
-	}
-	for _, id := range serving {
-		if n := v.Node(id); !slices.Contains(n.Config.Voters, id) || Alarmed(n.KV) != nil {
-			check = "status" // a learner, or a member with an alarm, is never healthy
-		}
-	}
-	return w.ctl(serving...) + "\\\n  --command-timeout=60s endpoint " + check
-}
-
-func (w *writer) ctl(ids ...view.NodeID) string {
-	flags := say.Each(ids, func(id view.NodeID) string { return "--endpoints=" + w.clientURLs(id)[0] })
-	return "etcdctl " + strings.Join(flags, " \\\n  ") + " "
-}
-
-func (w *writer) etcd(id view.NodeID, flags ...string) string {
+// start writes a step that starts etcd. It does nothing on a host where etcd runs.
+func (w *writer) start(id view.NodeID, title *say.Text, check string, flags ...string) {
 	if w.r.NoStrictCheck {
 		flags = append(flags, "--strict-reconfig-check=false")
 	}
-	return strings.Join(append([]string{
-		`etcd ${FLAGS:?} --data-dir="${DATA_DIR:?}" --name=` + w.name(id),
+	etcd := strings.Join(append([]string{
+		`  etcd ${FLAGS:?} --data-dir="${DATA_DIR:?}" --name=` + w.name(id),
 		"--initial-advertise-peer-urls=" + strings.Join(w.peerURLs(id), ","),
 		"--advertise-client-urls=" + strings.Join(w.clientURLs(id), ","),
-	}, flags...), " \\\n  ") + " &"
+	}, flags...), " \\\n    ") + " &"
+	w.step(id, title, check, "if "+isStopped+"; then", etcd, "fi", waitForEtcd)
 }
 
 // initialCluster lists all members, as etcd requires of one that joins.
@@ -240,44 +267,6 @@ func (w *writer) initialCluster(a *Action) string {
 		}
 	}
 	return strings.Join(all, ",")
-}
-
-// name, peerURLs and clientURLs return words for the shell. They are variables if the files do not have the values.
-func (w *writer) name(id view.NodeID) string {
-	if name := w.r.member(w.host(id)).Name; name != "" {
-		return quote(name)
-	}
-	return fmt.Sprintf(`"${NAME_%d:-%v}"`, id, id)
-}
-
-func (w *writer) peerURLs(id view.NodeID) []string {
-	return words(w.r.member(w.host(id)).PeerURLs, "PEER_URL", id)
-}
-
-func (w *writer) clientURLs(id view.NodeID) []string {
-	return words(w.r.member(w.host(id)).ClientURLs, "CLIENT_URL", id)
-}
-
-func words(values []string, variable string, id view.NodeID) []string {
-	if len(values) == 0 {
-		return []string{fmt.Sprintf(`"${%s_%d:?}"`, variable, id)}
-	}
-	return say.Each(values, quote)
-}
-
-var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
-
-// quote returns a word for sh, on one line. Control characters become visible text, because a terminal obeys them even
-// between quotes.
-func quote(s string) string {
-	if plainWord.MatchString(s) {
-		return s
-	}
-	return "'" + strings.ReplaceAll(oneLine(s), "'", `'\''`) + "'"
-}
-
-func oneLine(s string) string {
-	return strings.NewReplacer("\n", `\n`, "\t", `\t`).Replace(say.Printable(strings.ToValidUTF8(s, "?")))
 }
 
 func (w *writer) step(on view.NodeID, title *say.Text, check string, commands ...string) {

@@ -17,8 +17,10 @@ import (
 type Files struct {
 	// Minor is 5 for etcd 3.5, and 0 if the version is unknown. The files have no patch version.
 	Minor int
-	// Started has the minor versions with which the members of the cluster were started last, as far as logs say them.
+	// Started has the minor version of each member's program, if a log has the start of that member.
 	Started []int
+	// Fault is a fault of the network, a certificate or a flag with which the logs end, nil for none.
+	Fault   *say.Text
 	Cluster uint64
 	Log     *view.Log
 	Members map[view.NodeID]Member

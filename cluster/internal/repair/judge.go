@@ -19,8 +19,8 @@ type memory struct {
 
 func running(v *view.View) []view.NodeID { return v.Where(func(n *view.Node) bool { return n.Up }) }
 
-// judgeActions finds the actions that fail, and those whose result depends on chance.
-func (p *Plan) judgeActions() {
+// judgeActions finds the actions that fail, and those whose result depends on chance. It returns the memory at the end.
+func (p *Plan) judgeActions() *memory {
 	m := &memory{files: map[view.NodeID]*Files{}, known: slices.Clone(p.first), replaced: map[view.NodeID]bool{}}
 	for _, s := range p.r.Sources {
 		m.files[s.ID] = s.Files
@@ -47,6 +47,7 @@ func (p *Plan) judgeActions() {
 		}
 	}
 	p.fail(differing(p.end.Where(func(n *view.Node) bool { return n.Up && !n.Removed }), m.files))
+	return m
 }
 
 // judgeProcess examines an action that starts a member.
@@ -59,6 +60,8 @@ func (p *Plan) judgeProcess(a *Action, m *memory) {
 	case a.Kind == Force && len(others) > 0:
 		p.doubt(say.New("other members run while %v starts a new cluster, so there can be two clusters", id))
 		return
+	case a.Kind == Force && p.hasOldAddress(id, m.files[id]):
+		p.doubt(say.New("the files of %v have an old peer URL for it, at which new members would look for it", id))
 	case m.replaced[id]:
 		p.doubt(say.New("%v has lost entries, and panics if the leader of that time still leads", id))
 	}
@@ -72,6 +75,11 @@ func (p *Plan) judgeProcess(a *Action, m *memory) {
 	} else if f := m.files[id]; f != nil {
 		p.doubt(f.Doubt)
 	}
+}
+
+// hasOldAddress reports whether the files of a member lack a later change of its peer URLs. f can be nil.
+func (p *Plan) hasOldAddress(id view.NodeID, f *Files) bool {
+	return f != nil && !slices.Equal(f.Members[id].PeerURLs, p.r.member(id).PeerURLs)
 }
 
 // uncommitted says that the change of the members in action i was not applied before the next action, nil if it was.
@@ -138,7 +146,7 @@ func differing(ids []view.NodeID, files map[view.NodeID]*Files) *say.Text {
 }
 
 // judgeEnd examines the cluster after the repair.
-func (p *Plan) judgeEnd() {
+func (p *Plan) judgeEnd(m *memory) {
 	leader := p.end.Node(p.end.Leader())
 	if leader == nil || leader.Removed {
 		if slices.ContainsFunc(p.end.Nodes, func(n *view.Node) bool {
@@ -162,7 +170,20 @@ func (p *Plan) judgeEnd() {
 		case len(n.KV.Database().Alarms) > 0:
 			p.fail(Alarmed(n.KV))
 		case !n.KV.Equal(leader.KV):
-			p.fail(say.New("the databases of %v and %v differ", leader.ID, n.ID))
+			p.judgeDifference(leader, n, m)
 		}
+	}
+}
+
+// judgeDifference examines two members that have applied the same entries, and have different keys in the lab. Keys that
+// the lab does not know, as with authentication, are equal if the members began with databases that agree.
+func (p *Plan) judgeDifference(a, b *view.Node, m *memory) {
+	if !a.KV.Database().Partial && !b.KV.Database().Partial {
+		p.fail(say.New("the databases of %v and %v differ", a.ID, b.ID))
+		return
+	}
+	haveOwnFiles := m.files[a.ID] != nil && m.files[b.ID] != nil
+	if _, compared := Differ(m.files[a.ID], m.files[b.ID]); haveOwnFiles && !compared {
+		p.doubt(say.New("the databases of %v and %v cannot be compared", a.ID, b.ID))
 	}
 }

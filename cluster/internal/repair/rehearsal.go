@@ -100,8 +100,7 @@ func (r *Rehearsal) Plan(end *view.View, commands []string) *Plan {
 			p.doubt(say.New("the command %q has no step in production", line))
 		}
 	}
-	p.judgeActions()
-	p.judgeEnd()
+	p.judgeEnd(p.judgeActions())
 	p.doubt(untested(r.Sources))
 	if leader := end.Node(end.Leader()); leader != nil {
 		p.Loss = new(Lost(r.Sources, append(leaders, leader.Log)...))

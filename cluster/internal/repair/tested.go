@@ -24,7 +24,7 @@ func untested(sources []Source) *say.Text {
 			files = append(files, s.Files)
 		}
 	}
-	return cmp.Or(untestedVersions(files), unfitDatabase(sources), untestedAuth(files), untestedSize(newestOf(sources)))
+	return cmp.Or(untestedVersions(files), unfitDatabase(sources), unmodelled(files), untestedSize(newestOf(sources)))
 }
 
 func untestedVersions(files []*Files) *say.Text {
@@ -64,11 +64,14 @@ func unfitDatabase(sources []Source) *say.Text {
 	return nil
 }
 
-func untestedAuth(files []*Files) *say.Text {
-	if !slices.ContainsFunc(files, func(f *Files) bool { return f.Keys.Database().Auth }) {
-		return nil
+// unmodelled names a fault that lasts at the end of the logs, and that the lab does not have.
+func unmodelled(files []*Files) *say.Text {
+	for _, f := range files {
+		if f.Fault != nil {
+			return say.New("the logs end with a fault that the lab does not model: %s", f.Fault)
+		}
 	}
-	return say.New("no repair was compared with an etcd that has authentication. etcdctl needs a quorum to log in, so a check of the plan can fail although its step has worked, or pass although etcd still runs")
+	return nil
 }
 
 func untestedSize(newest Source) *say.Text {

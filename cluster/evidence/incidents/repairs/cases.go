@@ -94,12 +94,29 @@ var faults = []struct {
 		must(s.other.Ctl("snapshot", "save", "new.db"))
 		s.Close()
 		for _, m := range s.Members() {
-			check(os.RemoveAll(m.Path()))
-			must(s.Run("etcdutl", "snapshot", "restore", map[bool]string{true: "old.db", false: "new.db"}[m == s.victim],
-				"--name="+m.Name, "--data-dir="+m.Name, "--initial-advertise-peer-urls="+m.PeerURL(), etcdtest.InitialCluster(s.Members()...)))
+			s.restore(m, map[bool]string{true: "old.db", false: "new.db"}[m == s.victim])
 		}
 		s.start()
 		s.put(s.other)
+	}},
+	{"restored-alone", "restart replace force-victim", func(s *site) {
+		must(s.other.Ctl("snapshot", "save", "old.db"))
+		s.write(10)
+		s.Close()
+		s.restore(s.victim, "old.db")
+	}},
+	{"mixed-versions", "force-victim force-grow replace", (*site).upgradeSome},
+	{"peer-url-changed", "restart replace force-victim", (*site).moveVictim},
+	{"defragmented", "restart replace force-victim", func(s *site) {
+		_ = s.other.Call("kv/compaction", object{"revision": 15, "physical": true}, nil)
+		for _, m := range s.Members()[s.random.IntN(2):] {
+			must(m.Ctl("defrag"))
+		}
+		s.killUnderLoad()
+	}},
+	{"heavy-load", "replace replace-learner force-grow", func(s *site) {
+		s.loadHeavily()
+		s.lose(s.victim)
 	}},
 }
 
@@ -183,6 +200,52 @@ func (s *site) killUnderLoad() {
 	time.Sleep(time.Duration(50+s.random.IntN(200)) * time.Millisecond)
 	s.Close()
 	clients.Wait()
+}
+
+// loadHeavily writes enough for several segments of the WAL.
+func (s *site) loadHeavily() {
+	const clients, putsPerClient = 16, 100
+	var running sync.WaitGroup
+	for i := range clients {
+		running.Go(func() {
+			via := s.Members()[i%len(s.Members())]
+			for range putsPerClient {
+				s.put(via)
+			}
+			retry(func() error { return via.Put("large", strings.Repeat("x", 200_000)) })
+		})
+	}
+	running.Wait()
+	retry(func() error { return s.other.Put("large", "x") })
+}
+
+func (s *site) restore(m *member, snapshot string) {
+	check(os.RemoveAll(m.Path()))
+	must(s.Run("etcdutl", "snapshot", "restore", snapshot,
+		"--name="+m.Name, "--data-dir="+m.Name, "--initial-advertise-peer-urls="+m.PeerURL(), etcdtest.InitialCluster(s.Members()...)))
+}
+
+// upgradeSome leaves a rolling upgrade unfinished. Only the logs show this.
+func (s *site) upgradeSome() {
+	s.withLogs = true
+	m := []*member{s.victim, s.other}[s.random.IntN(2)]
+	m.Stop()
+	m.Version = etcdtest.NextVersion(m.Version, 1)
+	m.Start()
+	retry(func() error { return m.Put("ready", "1") })
+	s.write(10)
+}
+
+// moveVictim gives the victim another peer URL. If it is stopped first, its own files keep the old one.
+func (s *site) moveVictim() {
+	id := must(s.victim.Status()).Header.Member
+	if s.random.IntN(2) == 0 {
+		s.lose(s.victim)
+	}
+	s.victim.Moved = true
+	retry(func() error { return s.other.MovePeerURL(s.victim, id) })
+	time.Sleep(time.Second) // until all members know it
+	s.lose(s.victim)
 }
 
 func (s *site) oldDatabase() {

@@ -10,6 +10,7 @@ import (
 	"log"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 )
 
@@ -20,6 +21,7 @@ const usage = `usage:
 // recording is the file outcome.json. The data directories from before the repair are in the folder "opened" beside it.
 type recording struct {
 	Version, Fault, Repair string
+	PeerTLS, Auth          bool
 	// Hosts has the host of each member ID.
 	Hosts         map[string]string
 	Restored      string
@@ -29,7 +31,9 @@ type recording struct {
 	Acknowledged, Unanswered []string
 	// Steps are the commands that ran.
 	Steps []step
-	Real  outcome
+	// WrongChecks has the checks whose result did not fit what the step had done.
+	WrongChecks []string
+	Real        outcome
 	// Works is set if all commands and checks passed, and all members have the same keys and accept writes.
 	Works bool
 }
@@ -62,22 +66,25 @@ func main() {
 
 func score(dirs []string) {
 	const match, unsafe = "match fully", "approve a failure or understate a loss"
-	counts := map[string]int{unsafe: 0}
+	const wrongChecks = "wrong checks"
+	counts := map[string]int{unsafe: 0, wrongChecks: 0}
 	for _, dir := range dirs {
 		r := read(dir)
 		p := r.rehearse(dir)
 		differences, dangers := r.compare(p)
-		for _, text := range append(dangers, differences...) {
+		for _, text := range slices.Concat(dangers, differences, r.WrongChecks) {
 			fmt.Println(dir, r.Version, r.Fault, r.Repair+":", text)
 		}
 		counts["cases"]++
+		counts["steps"] += len(r.Steps)
+		counts[wrongChecks] += len(r.WrongChecks)
 		counts[unsafe] += min(len(dangers), 1)
 		counts[match] += 1 - min(len(dangers)+len(differences), 1)
 		counts["lose acknowledged writes"] += min(len(r.lost()), 1)
 		counts[fmt.Sprintf("lab: %s; works on etcd: %t", p.verdict(), r.Works)]++
 	}
 	fmt.Println(string(must(json.MarshalIndent(counts, "", " "))))
-	if counts[unsafe] > 0 || 100*counts[match] < 95*len(dirs) {
+	if counts[unsafe]+counts[wrongChecks] > 0 || 100*counts[match] < 95*len(dirs) {
 		os.Exit(1)
 	}
 }

@@ -10,13 +10,11 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"raftviz/cluster/evidence/internal/etcdtest"
@@ -35,6 +33,8 @@ type site struct {
 	random        *rand.Rand
 	victim, other *member
 	keys          atomic.Int32
+	// withLogs is set if the lab also gets the logs.
+	withLogs bool
 	// mu guards the lists of keys.
 	mu sync.Mutex
 }
@@ -50,16 +50,26 @@ func record(seed int, programs, into string) *recording {
 	if random.IntN(3) == 0 {
 		choices = slices.Sorted(maps.Keys(repairs))
 	}
+	versions := etcdtest.Versions[1:]
+	if fault.name == "mixed-versions" {
+		versions = versions[:len(versions)-1]
+	}
 	s := &site{into: into, random: random, recording: recording{
-		Version: etcdtest.Versions[1+seed%3], Fault: fault.name, Repair: choices[random.IntN(len(choices))], NoStrictCheck: random.IntN(8) == 0,
+		Version: versions[random.IntN(len(versions))], Fault: fault.name, Repair: choices[random.IntN(len(choices))], NoStrictCheck: random.IntN(8) == 0,
+		PeerTLS: random.IntN(3) == 0, Auth: random.IntN(3) == 0,
 	}}
 	flags := []string{"--unsafe-no-fsync", fmt.Sprint("--snapshot-count=", []int{20, 20, 10_000}[random.IntN(3)])}
-	s.Cluster = etcdtest.New(etcdtest.Config{Programs: programs, Version: s.Version, Dir: dir, Number: 50_000 + seed%12_000, Flags: flags, Fatal: log.Panic},
-		[]string{"alpha", "beta", "gamma", "delta", "epsilon"}[:[]int{3, 3, 3, 5}[random.IntN(4)]]...)
+	s.Cluster = etcdtest.New(etcdtest.Config{
+		Programs: programs, Version: s.recording.Version, Dir: dir, Number: 50_000 + seed%12_000, Flags: flags,
+		PeerTLS: s.recording.PeerTLS, Auth: s.recording.Auth, Fatal: log.Panic,
+	}, []string{"alpha", "beta", "gamma", "delta", "epsilon"}[:[]int{3, 3, 3, 5}[random.IntN(4)]]...)
 	defer s.clean()
 	order := random.Perm(len(s.Members()))
 	s.victim, s.other = s.Members()[order[0]], s.Members()[order[1]]
 	s.start()
+	if s.recording.Auth {
+		s.other.EnableAuth()
+	}
 	s.write(5 + random.IntN(15))
 	time.Sleep(time.Second)
 	copyFiles(s.victim.Path(), filepath.Join(into, "backup"))
@@ -71,6 +81,9 @@ func record(seed int, programs, into string) *recording {
 	time.Sleep(2 * time.Second) // members that still run write nothing after this
 	for _, m := range s.Members() {
 		copyFiles(m.Path(), filepath.Join(into, "opened", m.Name))
+		if s.withLogs {
+			check(os.WriteFile(filepath.Join(into, "opened", m.Name+".log"), must(os.ReadFile(m.Path()+".log")), 0o600))
+		}
 	}
 	s.Script = s.script()
 	p := s.rehearse(into)
@@ -106,85 +119,24 @@ func (s *site) runs(m *member) bool {
 	return m.PID() != 0 || err == nil
 }
 
-// service does for each step what systemd does on a host. PID is a process from before the repair, 0 for none.
-const service = `set -e
-etcd() {
-	"$PROGRAMS/etcd" "$@" >>"$DATA_DIR.log" 2>&1 &
-	echo $! >"$DATA_DIR.pid"
-	wait $! || true
-	rm "$DATA_DIR.pid"
-}
-stop() {
-	if test -e "$DATA_DIR.pid"; then PID=$(cat "$DATA_DIR.pid"); fi
-	if test "$PID" = 0; then return; fi
-	kill "$PID" || true
-	for i in $(seq 60); do kill -0 "$PID" || return 0; sleep 0.5; done
-	kill -9 "$PID"; sleep 1
-}
-`
-
-// runPlan runs all steps, also after one has failed, as the rehearsal did.
-func (s *site) runPlan() {
-	// The guard ends its process group when its input ends, also if this program is killed.
-	guard := exec.Command("sh", "-c", "read _; kill -9 0")
-	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	input := must(guard.StdinPipe())
-	check(guard.Start())
-	defer guard.Wait()
-	defer input.Close()
-
-	programs := filepath.Join(s.Programs, s.Version)
-	env := []string{"PROGRAMS=" + programs, "PATH=" + programs + ":" + os.Getenv("PATH"), "BACKUP=copies", "STOP=stop", "FROM=../backup/member"}
-	hosts := maps.Clone(s.Hosts)
-	hosts["7"], hosts["8"] = s.NewMember("n7").Name, s.NewMember("n8").Name
-	for id, name := range hosts {
-		env = append(env, "PEER_URL_"+id+"="+s.host(name).PeerURL(), "CLIENT_URL_"+id+"="+s.host(name).ClientURL())
-	}
-	output := must(os.Create(filepath.Join(s.Dir, "plan.log")))
-	defer output.Close()
-	s.Works = true
-	for i, step := range s.Steps {
-		m := s.host(step.Host)
-		if step.UnlessRunning && s.runs(m) {
-			step.Commands = ""
-		}
-		const checkFailed = 99
-		cmd := exec.Command("sh", "-c", fmt.Sprintf("%s%stest $? = 0\n{ %s} || exit %d", service, step.Commands, step.Check, checkFailed))
-		cmd.Dir, cmd.Stdout, cmd.Stderr = s.Dir, output, output
-		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: guard.Process.Pid}
-		cmd.Env = append(slices.Clip(env), "DATA_DIR="+m.Name, fmt.Sprint("PID=", m.PID()),
-			"FLAGS=--unsafe-no-fsync --listen-peer-urls="+m.PeerURL()+" --listen-client-urls="+m.ClientURL())
-		err := cmd.Run()
-		fmt.Fprintf(output, "== step %d: %v\n", i+1, err)
-		if s.Works = s.Works && err == nil; err != nil && cmd.ProcessState.ExitCode() != checkFailed && step.isRequest() {
-			s.Real.Refused = append(s.Real.Refused, i+1)
-		}
-	}
-	time.Sleep(8 * time.Second)
-	s.observe()
-}
-
 // observe asks the members that run.
 func (s *site) observe() {
 	real := &s.Real
 	real.Keys = map[string]map[string]string{}
 	var leader *member
 	for _, m := range s.Members() {
-		if !s.runs(m) {
+		if m.RunsElsewhere = s.runs(m); !m.RunsElsewhere {
 			continue
 		}
 		real.Running = append(real.Running, m.Name)
-		status, err := m.Ctl("endpoint", "status", "-w", "fields")
-		if err != nil || strings.Contains(status, "\"Leader\" : 0\n") {
+		status, err := m.Status()
+		if err != nil || status.Leader == 0 {
 			continue
 		}
-		if line, _ := m.Ctl("endpoint", "status"); strings.Contains(line, ", true, false,") {
+		if status.Leader == status.Header.Member {
 			leader = m
 		}
-		real.Keys[m.Name] = map[string]string{}
-		for pair := range slices.Chunk(strings.Fields(must(m.Ctl("get", "", "--prefix", "--consistency=s"))), 2) {
-			real.Keys[m.Name][pair[0]] = pair[1]
-		}
+		real.Keys[m.Name] = keysOf(m)
 	}
 	slices.Sort(real.Running)
 	if real.Leader = leader != nil; !real.Leader {
@@ -195,9 +147,35 @@ func (s *site) observe() {
 	real.Writable = err == nil
 	members, _ := leader.Ctl("member", "list")
 	s.Works = s.Works && real.Writable && strings.Count(members, "\n") == len(real.Running)
+	revision := func(m *member) string { return rangeOf(m, "ready", "").Header.Revision }
 	for _, name := range real.Running {
-		s.Works = s.Works && strings.Contains(members, s.host(name).PeerURL()) && maps.Equal(real.Keys[name], real.Keys[leader.Name])
+		m := s.host(name)
+		hasSameData := maps.Equal(real.Keys[name], real.Keys[leader.Name]) &&
+			etcdtest.Eventually(5*time.Second, func() bool { return revision(m) == revision(leader) })
+		s.Works = s.Works && strings.Contains(members, m.PeerURL()) && hasSameData
 	}
+}
+
+// rangeResponse is etcd's answer to a read.
+type rangeResponse struct {
+	Header struct{ Revision string }
+	KVs    []struct{ Key, Value []byte }
+}
+
+// rangeOf reads from the member's own database. A learner answers this too.
+func rangeOf(m *member, key, end string) (r rangeResponse) {
+	retry(func() error {
+		return m.Call("kv/range", object{"key": []byte(key), "range_end": []byte(end), "serializable": true}, &r)
+	})
+	return r
+}
+
+func keysOf(m *member) map[string]string {
+	keys := map[string]string{}
+	for _, kv := range rangeOf(m, "\x00", "\x00").KVs {
+		keys[string(kv.Key)] = string(kv.Value)
+	}
+	return keys
 }
 
 // tryUnusable starts etcd from the files that the lab refuses, because no plan does that.
@@ -225,7 +203,7 @@ func (s *site) clean() {
 
 // copyFiles copies a data directory without most of the space that etcd has reserved in its files.
 func copyFiles(from, to string) {
-	const reserve, maxBytes = 32 << 10, 4 << 20
+	const reserve, maxBytes = 32 << 10, 32 << 20
 	for _, path := range must(filepath.Glob(filepath.Join(from, "member/*/*"))) {
 		if strings.HasSuffix(path, ".tmp") {
 			continue

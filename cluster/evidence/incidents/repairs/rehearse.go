@@ -20,6 +20,7 @@ import (
 	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
+	"raftviz/kv"
 )
 
 // prediction is the result of a rehearsal.
@@ -30,13 +31,11 @@ type prediction struct {
 }
 
 // step is a step of the printed plan.
-type step struct {
-	Host, Commands, Check string
-	// UnlessRunning is set if the operator has to skip the commands while etcd runs.
-	UnlessRunning bool
-}
+type step struct{ Host, Commands, Check string }
 
 func (s step) isRequest() bool { return strings.Contains(s.Commands, "etcdctl") }
+func (s step) isStart() bool   { return strings.Contains(s.Commands, "etcd ${FLAGS") }
+func (s step) isStop() bool    { return s.Commands == "${STOP:?}\n" }
 
 func (p *prediction) verdict() string {
 	switch {
@@ -102,7 +101,7 @@ func (p *prediction) readSteps(hosts map[string]string) {
 	for i, text := range strings.Split(p.String(), "\n\n")[1:] {
 		m := stepText.FindStringSubmatch(text + "\n")
 		title := strings.ReplaceAll(m[2], "\n#", "")
-		s := step{cmp.Or(hosts[m[1]], m[1]), m[3], m[4], strings.Contains(title, "unless it runs")}
+		s := step{cmp.Or(hosts[m[1]], m[1]), m[3], m[4]}
 		if same := sameHost.FindStringSubmatch(title); same != nil {
 			hosts[same[1]] = same[2]
 		}
@@ -139,7 +138,9 @@ func (r *recording) compare(p *prediction) (differences, dangers []string) {
 	equal("writable", p.Writable, r.Real.Writable)
 	for _, host := range r.Real.Running {
 		only := func(a, b map[string]string) []string {
-			return slices.DeleteFunc(slices.Sorted(maps.Keys(a)), func(k string) bool { return a[k] == b[k] || slices.Contains(r.Unanswered, k) })
+			return slices.DeleteFunc(slices.Sorted(maps.Keys(a)), func(k string) bool {
+				return a[k] == b[k] || p.Keys[host][k] == kv.Unknown || slices.Contains(r.Unanswered, k)
+			})
 		}
 		if lab, real := only(p.Keys[host], r.Real.Keys[host]), only(r.Real.Keys[host], p.Keys[host]); len(lab)+len(real) > 0 {
 			differences = append(differences, fmt.Sprintf("keys of %s: lab %.80s, etcd %.80s", host, fmt.Sprint(lab), fmt.Sprint(real)))

@@ -24,8 +24,8 @@ func TestTheLabPredictsWhatEtcdDid(t *testing.T) {
 			check(os.CopyFS(dir, archive))
 			r := read(dir)
 			p := r.rehearse(dir)
-			if differences, dangers := r.compare(p); len(differences)+len(dangers) > 0 || (p.verdict() == "works") != r.Works {
-				t.Error(p.Verdict(), dangers, differences)
+			if differences, dangers := r.compare(p); len(differences)+len(dangers)+len(r.WrongChecks) > 0 || (p.verdict() == "works") != r.Works {
+				t.Error(p.Verdict(), dangers, differences, r.WrongChecks)
 			}
 		})
 	}

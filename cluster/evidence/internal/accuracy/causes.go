@@ -30,6 +30,10 @@ var kinds = map[string]kind{
 	"no-permission":     {names: "wrong-settings"},
 	"locked":            {names: "wrong-settings"},
 	"wrong-certificate": {names: "certificates wrong-settings"},
+	"peer-certificate":  {names: "certificates"},
+	"peer-url":          {names: "wrong-settings", also: "membership-changed"},
+	"too-old":           {names: "wrong-settings", also: "never-started"},
+	"restore-one":       {names: "data-lost", also: "restored", ruins: true},
 	"damage":            {names: "damaged-files", ruins: true},
 	"lose-data":         {names: "data-lost", ruins: true},
 	"start-removed":     {names: "removed-member", ruins: true},
@@ -44,6 +48,9 @@ var kinds = map[string]kind{
 	"prepare":           {also: "transferred", maintenance: true}, // a stop before another action
 	"move-leader":       {names: "transferred", maintenance: true},
 	"defragment":        {maintenance: true},
+	"load":              {also: "slow-requests", maintenance: true},
+	"wrong-password":    {maintenance: true},
+	"move":              {names: "membership-changed", also: "transferred", maintenance: true},
 	"add":               {also: "membership-changed", maintenance: true},
 	"promote":           {also: "membership-changed", maintenance: true},
 	"remove":            {also: "membership-changed removed-member", maintenance: true},
@@ -70,7 +77,7 @@ func (t *Truth) caused(cause, member string, when Span) bool {
 	case "unknown":
 		return true
 	case "killed", "stopped":
-		return ended(cause) || cause == "stopped" && t.did(when, member, "stop", "prepare", "restore")
+		return ended(cause) || cause == "stopped" && t.did(when, member, "stop", "prepare", "restore", "move")
 	case "panicked", "exited":
 		return ended("exited")
 	case "restarted":
@@ -78,7 +85,7 @@ func (t *Truth) caused(cause, member string, when Span) bool {
 	case "unreachable":
 		return t.impaired(member, recently)
 	case "slow-requests":
-		return t.impaired("", recently) || t.did(recently, "", "defragment", "move-leader", "fill")
+		return t.impaired("", recently) || t.did(recently, "", "defragment", "move-leader", "fill", "load")
 	case "quorum-lost":
 		return t.impaired(member, recently) && t.lacksQuorum(when)
 	case "higher-term":
@@ -106,12 +113,13 @@ func (t *Truth) downAfter(l Life) Span {
 // absent reports whether a member's process could not take part in its cluster at some time of the span.
 func (t *Truth) absent(member string, when Span) bool {
 	return t.lived(member, func(l Life) bool { return l.Ending != "" && t.downAfter(l).widened(0, precision).overlaps(when) }) ||
-		t.did(when, member, "stop", "prepare", "pause", "slow-disk", "busy-machine", "locked", "never-start", "add", "remove", "start-removed", "other-cluster")
+		t.did(when, member, "stop", "prepare", "pause", "slow-disk", "busy-machine", "locked", "never-start", "add", "remove", "start-removed", "other-cluster",
+			"peer-certificate", "too-old", "move")
 }
 
-// impaired reports whether a member was absent, or at either end of a cut link.
+// impaired reports whether a member was absent, at a wrong address, or at either end of a cut link.
 func (t *Truth) impaired(member string, when Span) bool {
-	return t.absent(member, when) || slices.ContainsFunc(t.Actions, func(a Action) bool {
+	return t.absent(member, when) || t.did(when, member, "peer-url") || slices.ContainsFunc(t.Actions, func(a Action) bool {
 		return len(a.Others) > 0 && a.overlaps(when) && is(member, slices.Concat(a.Members, a.Others)...)
 	})
 }

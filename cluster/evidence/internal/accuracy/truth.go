@@ -13,6 +13,9 @@ type Truth struct {
 	Seed    int
 	Version string
 	Flags   []string
+	// Upgraded is the number of voters that began with the version after Version.
+	Upgraded      int  `json:",omitempty"`
+	PeerTLS, Auth bool `json:",omitempty"`
 	// Ready is the time at which all first members served clients. End is the time at which all were ended.
 	Ready, End time.Time
 	// Names has the name for each member ID. A name that was replaced or restored has several IDs.

@@ -26,16 +26,21 @@ type Status struct {
 	Errors []string
 }
 
-var client = &http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 4}}
+var client = &http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 32}}
 
 // Call sends a request to a route such as "kv/put", and waits up to 2 s. response can be nil.
 func (m *Member) Call(route string, request Object, response any) error {
-	if m.PID() == 0 {
+	if m.PID() == 0 && !m.RunsElsewhere {
 		return fmt.Errorf("%s does not run", m.Name)
 	}
 	body, err := json.Marshal(request)
 	m.cluster.check(err)
-	answer, err := client.Post(m.ClientURL()+"/v3/"+route, "application/json", bytes.NewReader(body))
+	post, err := http.NewRequest(http.MethodPost, m.ClientURL()+"/v3/"+route, bytes.NewReader(body))
+	m.cluster.check(err)
+	if token := m.cluster.token.Load(); token != nil {
+		post.Header.Set("Authorization", *token)
+	}
+	answer, err := client.Do(post)
 	if err != nil {
 		return err
 	}
@@ -70,4 +75,9 @@ func (m *Member) Add(other *Member, learner bool) (uint64, error) {
 	}
 	err := m.Call("cluster/member/add", Object{"peerURLs": []string{other.PeerURL()}, "isLearner": learner}, &response)
 	return response.Member.ID, err
+}
+
+// MovePeerURL asks m to store the present peer URL of another member, which has the given ID.
+func (m *Member) MovePeerURL(other *Member, id uint64) error {
+	return m.Call("cluster/member/update", Object{"ID": id, "peerURLs": []string{other.PeerURL()}}, nil)
 }

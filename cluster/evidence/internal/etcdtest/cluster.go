@@ -14,12 +14,18 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
 
 // Versions are the versions that build-etcd provides.
 var Versions = []string{"3.4", "3.5", "3.6", "3.7"}
+
+// NextVersion returns the version that is some places after another one in Versions. places can be negative.
+func NextVersion(version string, places int) string {
+	return Versions[slices.Index(Versions, version)+places]
+}
 
 // Config describes a cluster.
 type Config struct {
@@ -33,6 +39,8 @@ type Config struct {
 	Flags []string
 	// Proxied connects the members through proxies, which SetLink needs.
 	Proxied bool
+	// PeerTLS gives each member a certificate, which the others check. Auth prepares the members for Member.EnableAuth.
+	PeerTLS, Auth bool
 	// Fatal is called if the cluster cannot be controlled. It must not return: use log.Fatal or t.Fatal.
 	Fatal func(...any)
 }
@@ -45,6 +53,9 @@ type Cluster struct {
 	links       map[link]LinkState
 	linkChanged *sync.Cond
 	connections map[net.Conn]link
+	authority   *signer
+	// token is nil until authentication is on.
+	token atomic.Pointer[string]
 }
 
 // Member is a name, an address and a data directory. Its member ID changes if it is replaced or restored.
@@ -53,6 +64,10 @@ type Member struct {
 	// Version and User apply to the next start. A nil User is the current one.
 	Version string
 	User    *syscall.Credential
+	// Moved gives the member another peer URL, from the next start on.
+	Moved bool
+	// RunsElsewhere is set while another program runs the member's process, so that Call sends its requests.
+	RunsElsewhere bool
 
 	cluster *Cluster
 	host    string
@@ -72,6 +87,7 @@ type Life struct {
 func New(config Config, names ...string) *Cluster {
 	c := &Cluster{Config: config, links: map[link]LinkState{}, connections: map[net.Conn]link{}}
 	c.linkChanged = sync.NewCond(&c.mu)
+	c.writeSecrets()
 	for _, name := range names {
 		c.NewMember(name)
 	}
@@ -83,10 +99,13 @@ func (c *Cluster) NewMember(name string) *Member {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	m := &Member{Name: name, Version: c.Version, cluster: c, host: fmt.Sprintf("127.%d.%d.%d", 1+c.Number/250%250, c.Number%250, len(c.members)+1)}
-	for _, url := range []string{m.ClientURL(), m.PeerURL()} { // No request may reach another program.
-		l, err := net.Listen("tcp", strings.TrimPrefix(url, "http://"))
+	for _, port := range []string{clientPort, peerPort, movedPeerPort} { // No request may reach another program.
+		l, err := net.Listen("tcp", m.host+port)
 		c.check(err)
 		l.Close()
+	}
+	if c.PeerTLS {
+		m.SetCertificate(Valid)
 	}
 	c.members = append(c.members, m)
 	return m
@@ -118,6 +137,9 @@ func (c *Cluster) Close() {
 func (c *Cluster) Run(program string, args ...string) (string, error) {
 	cmd := exec.Command(filepath.Join(c.Programs, c.Version, program), args...)
 	cmd.Dir, cmd.Env = c.Dir, []string{}
+	if c.token.Load() != nil {
+		cmd.Env = []string{"ETCDCTL_USER=" + Login}
+	}
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		err = fmt.Errorf("%s %v: %w: %s", program, args, err, out)
@@ -139,11 +161,27 @@ func InitialCluster(members ...*Member) string {
 	return "--initial-cluster=" + strings.Join(all, ",")
 }
 
+const clientPort, peerPort, proxiedPort, movedPeerPort = ":22379", ":22380", ":22381", ":22382"
+
 // PeerURL returns the address that other members connect to.
-func (m *Member) PeerURL() string { return "http://" + m.host + ":22380" }
+func (m *Member) PeerURL() string { return m.peerScheme() + m.peerAddress() }
+
+func (m *Member) peerScheme() string {
+	if m.cluster.PeerTLS {
+		return "https://"
+	}
+	return "http://"
+}
+
+func (m *Member) peerAddress() string {
+	if m.Moved {
+		return m.host + movedPeerPort
+	}
+	return m.host + peerPort
+}
 
 // ClientURL returns the address that clients connect to.
-func (m *Member) ClientURL() string { return "http://" + m.host + ":22379" }
+func (m *Member) ClientURL() string { return "http://" + m.host + clientPort }
 
 // Path returns a path in the data directory. Path() + ".log" is the log.
 func (m *Member) Path(names ...string) string {
@@ -158,7 +196,7 @@ func (m *Member) Start(flags ...string) {
 	}
 	listen, closeProxy := m.PeerURL(), func() {}
 	if c.Proxied {
-		listen, closeProxy = "http://"+m.behindProxy(), m.openProxy()
+		listen, closeProxy = m.peerScheme()+m.behindProxy(), m.openProxy()
 	}
 	output, err := os.OpenFile(m.Path()+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 	c.check(err)
@@ -170,7 +208,7 @@ func (m *Member) Start(flags ...string) {
 			"etcd", "--name=" + m.Name, "--data-dir=" + m.Name, InitialCluster(c.Members()...),
 			"--listen-peer-urls=" + listen, "--initial-advertise-peer-urls=" + m.PeerURL(),
 			"--listen-client-urls=" + m.ClientURL(), "--advertise-client-urls=" + m.ClientURL(),
-		}, c.Flags, flags),
+		}, m.SecurityFlags(), c.Flags, flags),
 		Dir: c.Dir, Env: []string{"TZ=UTC"}, Stdout: output, Stderr: output,
 		SysProcAttr: &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Credential: m.User},
 	}

@@ -4,7 +4,6 @@ package etcdtest
 
 import (
 	"net"
-	"strings"
 
 	"golang.org/x/sys/unix"
 )
@@ -40,12 +39,12 @@ func (c *Cluster) SetLink(from, to *Member, state LinkState) {
 	c.linkChanged.Broadcast()
 }
 
-func (m *Member) behindProxy() string { return m.host + ":22381" }
+func (m *Member) behindProxy() string { return m.host + proxiedPort }
 
 // openProxy listens at the member's peer URL. It must be closed when the process ends, so that the other members
 // get "connection refused", as they do without a proxy.
 func (m *Member) openProxy() (closeProxy func()) {
-	l, err := net.Listen("tcp", strings.TrimPrefix(m.PeerURL(), "http://"))
+	l, err := net.Listen("tcp", m.peerAddress())
 	m.cluster.check(err)
 	go func() {
 		for {

@@ -1,0 +1,48 @@
+package repair
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// name, peerURLs and clientURLs return words for the shell. They are variables if the files do not have the values.
+func (w *writer) name(id view.NodeID) string {
+	if name := w.r.member(w.host(id)).Name; name != "" {
+		return quote(name)
+	}
+	return fmt.Sprintf(`"${NAME_%d:-%v}"`, id, id)
+}
+
+func (w *writer) peerURLs(id view.NodeID) []string {
+	return words(w.r.member(w.host(id)).PeerURLs, "PEER_URL", id)
+}
+
+func (w *writer) clientURLs(id view.NodeID) []string {
+	return words(w.r.member(w.host(id)).ClientURLs, "CLIENT_URL", id)
+}
+
+func words(values []string, variable string, id view.NodeID) []string {
+	if len(values) == 0 {
+		return []string{fmt.Sprintf(`"${%s_%d:?}"`, variable, id)}
+	}
+	return say.Each(values, quote)
+}
+
+var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
+
+// quote returns a word for sh, on one line. Control characters become visible text, because a terminal obeys them even
+// between quotes.
+func quote(s string) string {
+	if plainWord.MatchString(s) {
+		return s
+	}
+	return "'" + strings.ReplaceAll(oneLine(s), "'", `'\''`) + "'"
+}
+
+func oneLine(s string) string {
+	return strings.NewReplacer("\n", `\n`, "\t", `\t`).Replace(say.Printable(strings.ToValidUTF8(s, "?")))
+}
