@@ -53,6 +53,14 @@ func TestWrongSettingsAreNoCutAndNoEnd(t *testing.T) {
 		"a renewed certificate": {
 			led + repeat("a1 # probes c1"+expired+"c1 # probes a1 remote error: tls: expired certificate\n", "10", "15") + "a1 17 connects c1\n c1 17 connects a1",
 			"certificates c1", "has expired state over"},
+		"a certificate in a log of warnings": {
+			repeat("a1 # probes c1"+expired, "10", "15"), "certificates", "the logs do not show whether it is over"},
+		"a new member with the name of a removed one": {
+			led + `c1 3 stops
+			a1 5 removed member | removed-remote-peer-id=c1
+			c1 6 starting an etcd server
+			c1 6 discovery failed | level=fatal | error=incompatible with current running cluster`,
+			"wrong-settings? c1", "the cluster state the logs do not show whether it is over"},
 		"a new peer URL": {
 			led + `a1 2 recovered/added member from store | recovered-remote-peer-id=c1 | recovered-remote-peer-urls=http://c:1
 			c1 5 stops
@@ -93,6 +101,15 @@ func TestADefragmentationExplainsItsSlowRequests(t *testing.T) {
 	r := Of(sketch(t, led+"a1 9 finished defragmenting directory | took=4s\n a1 9"+slowApply+"4s"))
 	if !r.allClear() || !strings.Contains(flat(r), "a1 was defragmented at 12:00:05, which blocked its requests for 4 s state over") {
 		t.Errorf("the report is\n%s", r)
+	}
+}
+
+func TestASlowRequestInALogOfWarningsIsANotice(t *testing.T) {
+	t.Parallel()
+	for story, want := range map[string]weight{"": notice, led: warning} {
+		if r := Of(sketch(t, story+"a1 9"+slowApply+"4s")); len(r.Incidents) != 1 || r.Incidents[0].weight != want {
+			t.Errorf("want the weight %d:\n%s", want, r)
+		}
 	}
 }
 

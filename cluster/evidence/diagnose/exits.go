@@ -159,13 +159,16 @@ func (h *history) untilRunning(in *Incident, p *facts.Life) {
 	if next := cmp.Or(p.Next, p.Successor); next != nil {
 		in.span.To = next.From
 	}
-	switch good, newest := h.nextGood[p], h.LifeAt(p.Member, facts.Forever); {
+	good, newest, removal := h.nextGood[p], h.LifeAt(p.Member, facts.Forever), h.removal(p.History, p.Member)
+	switch {
 	case good != nil && !good.Ran:
 		in.status = unsettled
 	case good != nil:
 		in.weight, in.status, in.End = harmful, over, good.From
-	case h.removal(p.History, p.Member) != facts.None:
-		in.weight, in.status, in.End = harmful, over, h.Time(h.removal(p.History, p.Member))
+	case removal != facts.None && h.Time(removal) < p.From+facts.Moment:
+		in.status = unsettled // a start that fails logs no ID, so this can be a new member with the old name
+	case removal != facts.None:
+		in.weight, in.status, in.End = harmful, over, h.Time(removal)
 	case h.heardLater(newest), h.wroteAfterEnd(newest):
 		in.status = unsettled
 	}

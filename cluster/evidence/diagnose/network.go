@@ -265,7 +265,10 @@ func unreachable(h *history) (all []Incident) {
 			LookAt:      texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer)),
 		}
 		// A member that has stood still itself logs timeouts too, but only at the moment when it goes on.
-		in.Probable = o.How == facts.TimedOut && o.Length() < facts.Moment
+		mayHaveStoodStill := o.How == facts.TimedOut && o.Length() < facts.Moment
+		// A member that stops loses its streams too, and a log with only warnings does not show the stop.
+		mayHaveStopped := o.How == facts.Unanswered && !o.Inactive && !h.LifeOf(o.Line).Verbose
+		in.Probable = mayHaveStoodStill || mayHaveStopped
 		if o.How == facts.Unresolved {
 			in.Explanation = say.New("the host name in its peer URL has no address. In Kubernetes, a pod that does not run or is not ready has none")
 		} else if strings.Contains(h.Text(o.Line).Reason, "no route") {

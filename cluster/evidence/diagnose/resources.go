@@ -85,6 +85,9 @@ func slowRequests(h *history) (all []Incident) {
 		id, took := in.Member, rounded(h.Lines[worst].Took)
 		if len(lines) < many {
 			in.span = facts.Span{From: h.Time(worst) - int64(took), To: h.Time(worst)}
+			if !h.LifeOf(worst).Verbose {
+				in.weight = notice // a log with only warnings lacks the lines of a defragmentation
+			}
 		}
 		in.Headline = say.New("%v executed requests slowly, one in %v at %v", id, took, h.clock(h.Time(worst)))
 		in.Explanation = say.New("the usual reasons are an overloaded disk or processor, a missing leader, and clients that read too much at once")

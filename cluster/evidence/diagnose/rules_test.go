@@ -50,6 +50,14 @@ const (
 		b1 10.1 leads 3
 		c1 10.1 follows b1 3
 	`
+	// movedB1 has another peer URL than the cluster has for it, and opens its own streams.
+	movedB1 = led + `a1 2 recovered/added member from store | recovered-remote-peer-id=b1 | recovered-remote-peer-urls=http://b:1
+		b1 3 stops
+		b1 5 starting an etcd server | initial-advertise-peer-urls=http://b:2
+		b1 5 connects a1
+		a1 5 connects b1
+		a1 7 failed to reach the peer URL | level=warn | remote-member-id=b1 | error=Get http://b:1/version: connection refused
+	`
 	fromSnapshot = " newRaft $0 [peers: [a1,b1], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"
 	forced       = "c1 5 starting an etcd server\n c1 5 forcing restart member | cluster-id=cc\n c1 6 leads 3\n"
 	lateBeat     = " leader failed to send out heartbeat on time | level=warn | exceeded-duration="
@@ -115,9 +123,13 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{"a1 0 probes b1 x509: expired\n a1 1 rejected connection on peer endpoint | error=x509: expired\n b1 1 probes a1 remote error: tls: bad certificate", "certificates b1"},
 		{"a1 0 rejected connection | error=EOF", ""},
 	},
-	"wrongAddresses": {{`a1 0 added member | added-peer-id=b1 | added-peer-peer-urls=http://b:1
+	"wrongAddresses": {
+		{`a1 0 added member | added-peer-id=b1 | added-peer-peer-urls=http://b:1
 		b1 5 starting an etcd server | initial-advertise-peer-urls=http://b:2
-		a1 9 probes b1 connection refused`, "wrong-settings b1"}},
+		a1 9 probes b1 connection refused`, "wrong-settings b1"},
+		{movedB1 + "b1 9 compacts 7", "wrong-settings b1"},
+		{movedB1, ""}, // b1 may have ended
+	},
 	"defragmentations": {
 		{"a1 5 finished defragmenting directory | took=4s", "slow-requests a1"},
 		{"a1 1 starting to defragment the storage backend...\n a1 5 finished defragmenting the storage backend", "slow-requests a1"},
@@ -166,6 +178,7 @@ var ruleCases = map[string][]struct{ story, want string }{
 	"unpublished": {{"a1 7" + notPublished, "quorum-lost? a1"}, {"a1 7" + notPublished + "a1 8 follows b1 2", ""}},
 	"unreachable": {
 		{"a1 5 probes b1 no route to host", "unreachable b1"},
+		{repeat("a1 # lost the TCP streaming connection with peer b1 (stream Message writer) | level=warn\n", "5", "9"), "unreachable? b1"},
 		{"a1 5 dropped internal Raft message since sending buffer is full | remote-peer-id=b1 | remote-peer-active=false", "unreachable b1"},
 	},
 	"slowRequests": {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "200ms", ""}},

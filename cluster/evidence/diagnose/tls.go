@@ -92,12 +92,29 @@ func (h *history) describePeerFault(in *Incident, t *facts.TLSFault, fault tlsFa
 		return
 	}
 	in.weight = lasting
-	if h.End-t.To < aftermath {
+	if h.failsAtEnd(t) {
 		in.End, in.status = 0, ongoing
 	}
-	if unpublished != facts.None && owner.Published == facts.None {
-		in.Because = append(in.Because, Reason{say.New("%v could not finish its start, so it serves no clients", t.Owner), h.source(unpublished)})
+	if unpublished == facts.None || owner.Published != facts.None {
+		return
 	}
+	start := say.New("%v found no quorum after its start, and served no clients", t.Owner)
+	if owner.Verbose || in.status == ongoing {
+		start = say.New("%v could not finish its start, so it serves no clients", t.Owner)
+	}
+	in.Because = append(in.Because, Reason{start, h.source(unpublished)})
+}
+
+// failsAtEnd reports whether a fault without a later stream lasts at the end of the logs. A log with only warnings would
+// not show a new stream, so there a connection must have failed at the very end.
+func (h *history) failsAtEnd(t *facts.TLSFault) bool {
+	return slices.ContainsFunc(t.Lines, func(i int) bool {
+		age := h.End - h.Time(i)
+		if h.LifeOf(i).Verbose {
+			return age < aftermath
+		}
+		return age < facts.Moment && h.IsFresh(i)
+	})
 }
 
 // tlsFault is the meaning of an error of a TLS connection.

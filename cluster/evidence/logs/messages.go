@@ -209,5 +209,6 @@ var messages = []message{
 	{evidence.NoKind, "failed to update storage version", ""},
 	{evidence.NoKind, "Failed to detect schema version", ""},
 	{evidence.NoKind, "check file permission", ""},
+	{evidence.NoKind, "failed to lock file", ""}, // an old segment of the WAL is still needed, so it is not deleted
 	{evidence.NoKind, "forgot to set Type=notify in systemd service file?", ""},
 }

@@ -348,12 +348,14 @@ func merge(members map[view.NodeID][]evidence.Line, ahead map[view.NodeID]int64)
 	}
 	merged := make([]evidence.Line, 0, total)
 	next := map[view.NodeID]int{}
-	// arrived has the messages that were sent and not received yet.
-	arrived := map[messageID]bool{}
+	// arrived has the messages that were sent and not received yet, with the time of sending.
+	arrived := map[messageID]int64{}
 	corrected := func(l *evidence.Line) int64 { return l.Time - ahead[l.Member] }
 	waits := func(l *evidence.Line) bool {
 		m, ok := received(l)
-		if !ok || arrived[m] || len(senders[m]) == 0 {
+		sentAt, isSent := arrived[m]
+		isLost := m.term == 0 && corrected(l)-sentAt > 2*facts.Moment
+		if !ok || isSent && !isLost || len(senders[m]) == 0 {
 			return false
 		}
 		// A message without a term can be a later one of the same kind.
@@ -385,7 +387,7 @@ func merge(members map[view.NodeID][]evidence.Line, ahead map[view.NodeID]int64)
 			delete(arrived, m)
 		}
 		if m, ok := sent(first); ok {
-			arrived[m] = true
+			arrived[m] = corrected(first)
 			senders[m] = senders[m][1:]
 		}
 		next[first.Member]++

@@ -143,6 +143,7 @@ func (f *Facts) storedAddresses() (stored map[memberOf][]int, moves []int) {
 
 func (f *Facts) findAddresses() (wrong []*WrongAddress, moves []int) {
 	stored, moves := f.storedAddresses()
+	refusals := f.refusals()
 	for _, own := range f.All(evidence.Starting, evidence.Advertises) {
 		p, urls := f.LifeOf(own), f.Text(own).Advertised
 		if urls == "" {
@@ -151,10 +152,13 @@ func (f *Facts) findAddresses() (wrong []*WrongAddress, moves []int) {
 		changes := stored[memberOf{p.History, p.Member}]
 		for n, line := range changes {
 			w := &WrongAddress{Span: f.validFor(p, changes, n), Life: p, Own: own, Stored: line}
-			if w.From >= w.To || shareURL(urls, f.Text(line).Addresses) {
+			if w.Length() <= Moment || shareURL(urls, f.Text(line).Addresses) {
 				continue
 			}
-			if w.Complaint = f.failedDial(w); w.Complaint != None {
+			if w.Complaint = f.refusalWhileRunning(w, refusals); w.Complaint == None {
+				w.Complaint = f.failedDial(w)
+			}
+			if w.Complaint != None {
 				wrong = append(wrong, w)
 			}
 		}
@@ -182,6 +186,34 @@ func (f *Facts) validFor(p *Life, changes []int, n int) Span {
 func shareURL(a, b string) bool {
 	others := strings.Split(b, ",")
 	return slices.ContainsFunc(strings.Split(a, ","), func(url string) bool { return slices.Contains(others, url) })
+}
+
+// IsFresh reports whether a line about a failed connection was written at the time of the failure. The prober reports
+// the result of an earlier attempt.
+func (f *Facts) IsFresh(line int) bool {
+	return !f.Is(line, evidence.PeerUnreachable) || strings.Contains(f.Text(line).Reason, "/version")
+}
+
+// refusals returns the fresh lines about refused connections, by the member that was dialled.
+func (f *Facts) refusals() *Index[view.NodeID, int] {
+	var refusals Index[view.NodeID, int]
+	for _, i := range f.All(evidence.PeerInactive, evidence.PeerUnreachable) {
+		if f.IsFresh(i) && strings.Contains(f.Text(i).Reason, "refused") {
+			refusals.Add(f.Lines[i].Peer, Span{f.Time(i), f.Time(i)}, i)
+		}
+	}
+	return &refusals
+}
+
+// refusalWhileRunning returns a line in which the stored address refused a connection while the process ran, or None.
+// This is no Break, because the process has streams with the others, which it opens itself.
+func (f *Facts) refusalWhileRunning(w *WrongAddress, refusals *Index[view.NodeID, int]) int {
+	for _, i := range refusals.During(w.Life.Member, w.From+Moment, min(w.To, w.Life.To)-Moment) {
+		if f.SameClock(f.Lines[i].Member, w.Life.Member) {
+			return i
+		}
+	}
+	return None
 }
 
 // failedDial returns a line in which a member could not connect to a process with other URLs, or None. The flag has no
