@@ -1,5 +1,7 @@
 package view
 
+import "slices"
+
 // Committed says which entries the cluster has committed. A node's Commit says only what this node knows, and the
 // nodes that knew more can crash. The zero value has no entries. A Committed is immutable.
 type Committed struct {
@@ -74,7 +76,9 @@ func (v *View) IsCommitted(n *Node, index uint64) bool {
 		return true
 	}
 	term := n.Log.Term(index)
-	return term != 0 && term == v.CommittedTerm(index)
+	// After a violation of safety, a node can have committed a second entry at the index.
+	hasCommitted := func(other *Node) bool { return other.Commit >= index && other.Log.Term(index) == term }
+	return term != 0 && (term == v.CommittedTerm(index) || slices.ContainsFunc(v.Nodes, hasCommitted))
 }
 
 // IsSuperseded reports whether the entry term/index can never be committed. This is so if another entry is committed at

@@ -193,7 +193,9 @@ func lanePaneChecks() checks {
 	return checks{
 		"stalled for %d more ticks": stalled, "stalled: %d": stalled,
 		"idle": prediction(func(s *statement) bool {
-			return s.eachLaneRow(func(lane view.Lane) bool { return !s.branch().do("stage %d lane=%v", s.id, lane) })
+			// A refused command leaves the branch as it is, so all lanes can try the same one.
+			b := remember(s.moment, "idle lanes", s.branch)
+			return s.eachLaneRow(func(lane view.Lane) bool { return !b.do("stage %d lane=%v", s.id, lane) })
 		}),
 		"no data": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.lanesOf(s.id).queue(view.AppendLane), func(r *lastReady) bool { return !slices.Contains(r.Plan, view.SaveWAL) })

@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 	"raftviz/ui/frame"
@@ -190,7 +191,11 @@ func operationReasonChecks() checks {
 	}
 	const message = "#%d %v->%v %v: %s"
 	return checks{
-		"%d/%d is committed instead": prediction(ofRequest(func(s *statement, r *view.Request) bool { return isReplaced(s, r) && s.getsNoAnswer(r) })),
+		"%d/%d is committed instead": prediction(ofRequest(func(s *statement, r *view.Request) bool {
+			// The row says "acknowledged, but" as soon as such a node answers.
+			answersUncommitted := s.v.Node(r.Node).Broken.Has(rule.ApplyBeforeCommit) && requestIsPending(s, r)
+			return isReplaced(s, r) && (answersUncommitted || s.getsNoAnswer(r))
+		})),
 		"acknowledged, but %d/%d is committed instead": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			e, _ := s.endOfRequest(r, view.Acknowledged)
 			return e != nil && isReplaced(s, r)

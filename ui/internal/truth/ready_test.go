@@ -28,6 +28,9 @@ func speakReady(m *moment) {
 		about := topic{asked: fmt.Sprint("view ready of ", id), id: id}
 		f := m.frameWithoutFiles(frame.ReadyPage, id)
 		m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
+		if n := m.v.Node(id); n.StalledIn(view.AppendLane)+n.StalledIn(view.ApplyLane) > 0 {
+			m.judgeDrawing(about, drawing{}, 80, 2, func(c grid.Canvas) { ready.DrawLoop(f, c) }) // it has shorter texts
+		}
 		if m.v.Node(id).ReadyWaiting {
 			m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
 			m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })

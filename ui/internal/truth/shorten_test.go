@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -20,7 +21,7 @@ func save(sp *speaker, s *statement) {
 	}
 	lines, said := shorten(s.script(s.at), sp, s)
 	text := fmt.Sprintf("# %s: %s\n%s\n", said.asked, said, strings.Join(lines, "\n"))
-	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+	if err := errors.Join(os.MkdirAll(*saveFlag, 0o755), os.WriteFile(path, []byte(text), 0o644)); err != nil {
 		panic(err)
 	}
 }
