@@ -82,6 +82,19 @@ func (o *outlook) winners() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
 }
 
+// successors returns the winners, without those whose removal is in the log of a winner that already asks for votes. That
+// one is elected first, and commits the removal.
+func (o *outlook) successors() []view.NodeID {
+	winners := o.winners()
+	return slices.DeleteFunc(slices.Clone(winners), func(id view.NodeID) bool {
+		return slices.ContainsFunc(winners, func(first view.NodeID) bool {
+			role := o.now.Node(first).Role
+			asks := role == view.Candidate || role == view.PreCandidate
+			return asks && first != id && pendingRemoval(o.Node(first), id) != 0
+		})
+	})
+}
+
 // electableInStalls returns the nodes that can be elected without waiting for a stall: they run, and so do enough voters
 // by the end of their election timeouts.
 func (o *outlook) electableInStalls() []view.NodeID {

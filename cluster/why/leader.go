@@ -232,7 +232,7 @@ func (q *question) unreliableLinks() {
 // successors says who could win an election if the leader stopped now.
 func (q *question) successors() {
 	o := outlookWithout(q.v, q.leader)
-	switch able := o.winners(); {
+	switch able := o.successors(); {
 	case slices.ContainsFunc(o.Nodes, o.commits): // after a violation, a second leader has a quorum too
 	case len(able) > 0:
 		q.Linef("if it stopped now, %s could win an election", names(able, say.Word(" or ")))

@@ -144,12 +144,19 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
 	isAnswer := func(m *view.Message) bool {
 		return acknowledges(m, n.ID, q.leader.ID, index) && m.Term == q.leader.Term
 	}
+	// The member acknowledges the entry again if a MsgApp has it, or follows it.
+	asksAgain := func(m *view.Message) bool {
+		isFromLeader := m.From == q.leader.ID && m.Term == q.leader.Term
+		return isFromLeader && m.To == n.ID && m.Type == raftpb.MsgApp && m.Index+uint64(len(m.Entries)) >= index
+	}
 	return cmp.Or(
 		q.inFlight(isAnswer, say.New(" with its acknowledgement")),
 		q.unsent(n, say.New("its acknowledgement"), isAnswer),
 		q.cutOff(n.ID, q.leader.ID),
 		q.unfinishedReady(n),
+		q.inFlight(asksAgain, nil),
 		q.cutOff(q.leader.ID, n.ID),
+		q.unsent(q.leader, say.New("the MsgApp"), asksAgain),
 		q.untilHeartbeat(n, say.New("no acknowledgement is on its way")),
 	)
 }
