@@ -178,7 +178,7 @@ func higherTerms(h *history) (all []Incident) {
 			Fix:         texts(say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5")),
 		}
 		// The leader may itself have been away, unless it wrote lines as the leader during the member's elections.
-		in.Probable = in.Probable || len(h.During(h.LifeOf(r.Resigned), max(h.Time(r.Line), h.Time(own)-h.LongestTimeout()), at-h.Timeout)) == 0
+		in.Probable = in.Probable || len(h.During(h.LifeOf(r.Resigned), max(h.Time(r.Line), h.Time(own)), at-h.Timeout)) == 0
 		if r.Next != nil {
 			in.status = over
 		}

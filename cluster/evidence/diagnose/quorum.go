@@ -111,13 +111,19 @@ func (b *blockade) ended() bool {
 	return b.search.Found != facts.None
 }
 
-// quorumAnswered reports whether a quorum answered the election that begins a blockade, even if it did not agree.
+// quorumAnswered reports whether a quorum answered an election at the beginning of a blockade, even if it did not agree.
+// The candidate can be another member, because a voter with a higher term does not answer a request.
 func (h *history) quorumAnswered(b *blockade) bool {
-	lines := h.During(b.search.Life, b.From, b.From+h.Timeout)
-	return b.config.Majority(func(id view.NodeID) bool {
-		return slices.ContainsFunc(lines, func(i int) bool {
-			return h.Lines[i].Peer == id && h.Is(i, evidence.ReceivedVote, evidence.ReceivedNoVote)
+	wasAnswered := func(p *facts.Life) bool {
+		lines := h.During(p, b.From, b.From+h.Timeout)
+		return b.config.Majority(func(id view.NodeID) bool {
+			return slices.ContainsFunc(lines, func(i int) bool {
+				return h.Lines[i].Peer == id && h.Is(i, evidence.ReceivedVote, evidence.ReceivedNoVote)
+			})
 		})
+	}
+	return wasAnswered(b.search.Life) || slices.ContainsFunc(b.config.Voters, func(id view.NodeID) bool {
+		return wasAnswered(h.LifeAt(id, b.From))
 	})
 }
 

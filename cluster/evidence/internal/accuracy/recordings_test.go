@@ -19,8 +19,8 @@ import (
 // The rules were written with these recordings, so this test finds regressions and measures no accuracy. The archive
 // has each scenario. To make a new one:
 //
-//	make accuracy SEEDS='1 40'
-//	tar -C .cache/recordings -cJf cluster/evidence/internal/accuracy/testdata/recordings.tar.xz $(seq 40)
+//	make accuracy SEEDS='1 50'
+//	tar -C .cache/recordings -cJf cluster/evidence/internal/accuracy/testdata/recordings.tar.xz $(seq 50)
 func TestReportsAboutRealClustersAreTrue(t *testing.T) {
 	files := unpack(t, "testdata/recordings.tar.xz")
 	dirs, err := fs.ReadDir(files, ".")
@@ -51,6 +51,7 @@ func TestMissingLinesGiveNoCertainty(t *testing.T) {
 	for seed, name := range map[string]string{
 		"17": "cut", "24": "swarm", "124": "cut", "2021": "all", "2088": "warnings", "2095": "pd", "2110": "warnings", "2119": "fabric",
 		"5008": "swarm", "5012": "all", "5019": "all", "5025": "second-half", "7070": "ahead-gamma",
+		"90": "warnings", "143": "all", "146": "ahead-gamma", "234": "warnings", "8091": "cut",
 	} {
 		r, err := Read(files, seed)
 		check(t, err)
@@ -77,6 +78,7 @@ func TestFaultsThatLeaveFewLinesAreNamed(t *testing.T) {
 		"2021": "a split brain whose old side is silent",
 		"5064": "a follower that hears its leader, but is not heard",
 		"6003": "a paused follower that compacts late",
+		"95":   "a changed peer URL of a member that opens its own streams",
 		"6051": "a short cut in logs with whole seconds",
 	} {
 		r, err := Read(files, seed)

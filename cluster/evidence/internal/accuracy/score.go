@@ -262,11 +262,15 @@ func (s *scorer) scoreAllClear() {
 }
 
 // unnoticed reports whether etcd did not notice a pause or a cut: no member warned, and all kept their leader.
-// Warnings by or about a member that was stopped do not count.
+// Warnings by or about a member that was stopped do not count, nor do those about mixed versions. Only the two ends of a
+// link can notice its cut.
 func (s *scorer) unnoticed(a Action) bool {
 	for writer, log := range s.Logs {
+		if a.Kind == "cut" && !is(writer, slices.Concat(a.Members, a.Others)...) {
+			continue
+		}
 		for line := range strings.Lines(string(warnings(since(a.Begin.Add(-precision))(log)))) {
-			explained := false
+			explained := strings.Contains(line, "higher-versioned member") || strings.Contains(line, "has a higher version")
 			for id, name := range s.Names {
 				explained = explained || s.did(s.always(), name, "stop") && (name == writer || strings.Contains(line, id))
 			}
