@@ -118,9 +118,7 @@ func (o *outlook) outrun(l *view.Node) {
 		return
 	}
 	if ticks := failedCheckIn(o.now, l); ticks != never {
-		if later.Role == view.Leader && later.Commit > l.Commit {
-			o.broadcast(later)
-		}
+		o.sendNewCommit(later)
 		later.Role = view.Follower
 		o.setFate(l, say.New("%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)", l.ID, ticks))
 	}

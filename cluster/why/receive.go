@@ -69,6 +69,7 @@ func (o *outlook) receive(m *view.Message) {
 		return
 	}
 	if m.Term > n.Term && raisesTerm(o.now, m, n) {
+		o.sendNewCommit(n)
 		o.depose(n, m.Term, m.From)
 	}
 	switch {
@@ -117,7 +118,10 @@ func (o *outlook) noteAnswer(m *view.Message) {
 		acknowledged = 0
 	}
 	o.answers[link] = max(o.answers[link], acknowledged)
-	hasIt := func(id view.NodeID) bool { return o.matchOf(l, id) >= acknowledged }
+	hasIt := func(id view.NodeID) bool {
+		savesFirst := id == l.ID && o.acknowledges(l, id) // raft 3.7 counts the leader after its save
+		return savesFirst || o.matchOf(l, id) >= acknowledged
+	}
 	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && l.Config.Majority(hasIt) {
 		l.Commit = acknowledged
 	}

@@ -67,6 +67,13 @@ func (o *outlook) answersWithHigherTerm(l *view.Node) *view.Node {
 	return nil
 }
 
+// sendNewCommit lets a leader send what the answers so far have committed, before it steps down.
+func (o *outlook) sendNewCommit(n *view.Node) {
+	if n.Role == view.Leader && n.Commit > o.now.Node(n.ID).Commit {
+		o.broadcast(n)
+	}
+}
+
 // broadcast gives the leader's log to the members that answer it.
 func (o *outlook) broadcast(l *view.Node) {
 	for _, n := range o.Nodes {

@@ -103,7 +103,7 @@ func (b *branch) propose(leader view.NodeID) {
 }
 
 // commitsAtOnce tries whether a leader commits a new entry in its term. It runs the schedule. If a timer or a pre-vote ends
-// first, or a message is lost by chance, it tries again without pre-votes and with only the leader's clock.
+// first, or a message is lost by chance, it tries again without chance and pre-votes, and with only the leader's clock.
 func (m *moment) commitsAtOnce(id view.NodeID) trial {
 	return remember(m, fmt.Sprint("commits ", id), func() trial {
 		l := m.v.Node(id)
@@ -127,7 +127,7 @@ func (m *moment) commitsAtOnce(id view.NodeID) trial {
 		if raced := b.timerEnded() || preVotes || b.lostByChance(); plain.happened || !raced {
 			return plain
 		}
-		b = m.branch()
+		b = m.branchWithoutChance()
 		if preVotes {
 			b.dropPreVotes()
 		}
@@ -194,16 +194,22 @@ func (m *moment) possibly(key string, try func(b *branch) bool) trial {
 		if happened := try(b); happened || !slices.ContainsFunc(m.v.Links.Rules, isRandom) {
 			return trial{happened, b}
 		}
-		b = m.branch()
-		for _, r := range m.v.Links.Rules {
-			link, loss := "all", r.LossPercent/100*100
-			if r.Link != (view.Link{}) {
-				link = fmt.Sprintf("%d->%d", r.From, r.To)
-			}
-			b.do("link %s delay=%d loss=%d%%", link, r.MinDelay, loss)
-		}
+		b = m.branchWithoutChance()
 		return trial{try(b), b}
 	})
+}
+
+// branchWithoutChance returns a branch whose links have no random loss, and their shortest delays.
+func (m *moment) branchWithoutChance() *branch {
+	b := m.branch()
+	for _, r := range m.v.Links.Rules {
+		link, loss := "all", r.LossPercent/100*100
+		if r.Link != (view.Link{}) {
+			link = fmt.Sprintf("%d->%d", r.From, r.To)
+		}
+		b.do("link %s delay=%d loss=%d%%", link, r.MinDelay, loss)
+	}
+	return b
 }
 
 func isRandom(r view.LinkRule) bool { return r.MinDelay < r.MaxDelay || r.LossPercent%100 != 0 }

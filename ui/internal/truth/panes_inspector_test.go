@@ -23,8 +23,8 @@ func init() {
 				"after a crash", "after a power loss", "allocated", "arrives", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event",
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",
 				"operations, newest first", "outcome", "position", "progress", "progress of %v", "quorum", "request", "request %d", "see also",
-				"value", "written by", "read by", "outline", "outline up to etcd %s", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
-			elsewhere("%d to %d", "none", "place", "state", "the line in the log", "time", "unknown")),
+				"value", "written by", "read by", "outline", "outline up to etcd %s", "none", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
+			elsewhere("%d to %d", "place", "state", "the line in the log", "time", "unknown")),
 	})
 }
 

@@ -170,7 +170,9 @@ func (s *statement) appliedAfter(commands ...string) bool {
 		// A violation of safety interrupts the command. Then the user repeats it.
 		for interrupted := true; interrupted; {
 			_, err := b.session.Do(command)
-			interrupted = isViolation(err) && (strings.HasPrefix(command, "settle") || b.view().Node(s.id).Ready != nil)
+			n := b.view().Node(s.id)
+			hasStages := n.Ready != nil || n.BusyLane() != view.NoLane
+			interrupted = isViolation(err) && (strings.HasPrefix(command, "settle") || hasStages)
 		}
 	}
 	applied := heldOn(b, func(v *view.View) bool { return v.Node(s.id).Applied >= s.index })
