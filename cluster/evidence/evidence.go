@@ -116,6 +116,8 @@ type File struct {
 	// Harmless is the number of warnings that are not kept, because healthy members write them too. FirstHarmless is the
 	// number of the first one's line.
 	Harmless, FirstHarmless int
+	// LastWarning is the time of the last line with the level warn, also of one that is not kept.
+	LastWarning int64
 }
 
 // Problem says what could not be read, or which evidence is missing.

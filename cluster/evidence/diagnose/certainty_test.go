@@ -113,6 +113,16 @@ func TestASlowRequestInALogOfWarningsIsANotice(t *testing.T) {
 	}
 }
 
+func TestAWarningAfterAFatalErrorLeavesOpenWhetherItIsOver(t *testing.T) {
+	t.Parallel()
+	const failed = "a1 0 starts\n a1 5 listener failed | level=fatal | error=open server.pem: no such file or directory\n"
+	for story, want := range map[string]status{"": ongoing, "a1 6 Running http and grpc server on single port. | level=warn": unsettled} {
+		if r := Of(sketch(t, failed+story)); len(r.Incidents) != 1 || r.Incidents[0].status != want {
+			t.Errorf("want the status %v:\n%s", want, r)
+		}
+	}
+}
+
 func TestAWarningIsListedUnlessAnIncidentExplainsIt(t *testing.T) {
 	t.Parallel()
 	const missed = " A tick missed to fire. Node blocks too long! | level=warn\n"

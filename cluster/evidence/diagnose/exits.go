@@ -176,7 +176,8 @@ func (h *history) untilRunning(in *Incident, p *facts.Life) {
 
 // wroteAfterEnd reports whether the log of a process goes on after its end. It then lacks the start of the next one.
 func (h *history) wroteAfterEnd(p *facts.Life) bool {
-	return p.End != facts.None && h.WroteBetween(p.Member, h.Time(p.End)+facts.Shutdown, facts.Forever) != facts.None
+	wroteKnownLine := p.End != facts.None && h.WroteBetween(p.Member, h.Time(p.End)+facts.Shutdown, facts.Forever) != facts.None
+	return wroteKnownLine || h.WarnedAfter(p) != facts.Forever
 }
 
 // replace adds the advice to replace a member whose data is bad, and reports whether it did. It is the only advice that

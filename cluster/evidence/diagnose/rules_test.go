@@ -213,6 +213,9 @@ func TestEachRule(t *testing.T) {
 func TestRulesReadOnlyWhatTheyNeed(t *testing.T) {
 	t.Parallel()
 	dirs, _ := filepath.Glob(incidents + "/*")
+	if len(dirs) == 0 {
+		t.Fatal("there are no stored incidents")
+	}
 	for _, dir := range dirs {
 		e := read(t, dir)
 		all := historyOf(e, facts.Everything)

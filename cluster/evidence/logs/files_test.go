@@ -208,10 +208,10 @@ func TestNobodyIsBlamedForLinesOfMixedMembers(t *testing.T) {
 		"two members":           {"raft2026/12/17 16:37:03 INFO: 1 became leader at term 2\n" + slow + "raft2026/12/17 16:37:03 INFO: 2 became follower at term 2\n", 0},
 		"two members with pods": {"[pod/a] raft2026/12/17 16:37:03 INFO: 1 became leader at term 2\n[pod/b] " + slow + "[pod/b] raft2026/12/17 16:37:03 INFO: 2 became follower at term 2\n", 2},
 	} {
-		for _, l := range read(t, test.text).Lines {
-			if l.Kind == evidence.SlowDisk && l.Member != test.want {
-				t.Errorf("%s: the line is of member %d, want %d", name, l.Member, test.want)
-			}
+		lines := read(t, test.text).Lines
+		i := slices.IndexFunc(lines, func(l evidence.Line) bool { return l.Kind == evidence.SlowDisk })
+		if i < 0 || lines[i].Member != test.want {
+			t.Errorf("%s: the lines are %+v, want a slow disk of member %d", name, lines, test.want)
 		}
 	}
 }

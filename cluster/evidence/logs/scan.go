@@ -250,6 +250,9 @@ func (s *scanner) take(line []byte, number int, offset int64) {
 	f, kept := r.log.File, len(r.log.Lines)
 	f.Lines++
 	f.First, f.Last, f.LastNumber, f.LastOffset = cmp.Or(f.First, e.at), e.at, number, offset
+	if e.level == levelWarn {
+		f.LastWarning = e.at
+	}
 	r.line(e)
 	if len(r.log.Lines) != kept {
 		s.known, s.current = true, w

@@ -128,7 +128,7 @@ func (f *Facts) checkDowns(all []*Down) (kept []*Down) {
 	for _, d := range all {
 		switch line := f.wroteWhile(d); {
 		case line == None:
-			kept = append(kept, d)
+			d.To, kept = min(d.To, f.WarnedAfter(d.Life)), append(kept, d)
 		case d.Stated():
 			d.To, kept = f.Time(line), append(kept, d)
 		case d.Life != nil:
@@ -138,15 +138,39 @@ func (f *Facts) checkDowns(all []*Down) (kept []*Down) {
 	return kept
 }
 
+// silentFrom returns the time from which a process that has said that it ends writes no more lines.
+func (f *Facts) silentFrom(p *Life) int64 {
+	if p.End != None {
+		return f.Time(p.End) + Shutdown
+	}
+	return f.Time(p.Ending()) + longestStop
+}
+
 // wroteWhile returns a line that a member wrote while it should have been down, or None.
 func (f *Facts) wroteWhile(d *Down) int {
 	quiet := d.From + Shutdown
-	if p := d.Life; p != nil && p.End != None {
-		quiet = f.Time(p.End) + Shutdown
-	} else if d.Stated() {
-		quiet = d.From + longestStop
+	if d.Stated() {
+		quiet = f.silentFrom(d.Life)
 	}
 	return f.WroteBetween(d.Member, quiet, d.To-Moment)
+}
+
+// WarnedAfter returns the time of a warning after the last process of a member has ended, or Forever. In a log of
+// warnings, this can be the only trace of the next start. p can be nil.
+func (f *Facts) WarnedAfter(p *Life) int64 {
+	if p == nil || p.Ending() == None || p.Next != nil {
+		return Forever
+	}
+	quiet := f.silentFrom(p)
+	if p.Fatal != None {
+		quiet = f.Time(p.Fatal) + exitTime
+	}
+	last := &f.Lines[p.Last()]
+	file := f.Files[last.File]
+	if at := f.Time(p.Last()) + file.LastWarning - last.Time; file.Member == p.Member && at > quiet {
+		return at
+	}
+	return Forever
 }
 
 // WroteBetween returns the first line between two times that only the etcd of a member writes, or None. It looks at

@@ -160,6 +160,7 @@ func downs(f *facts.Facts) (all []string) {
 }
 
 func TestDowns(t *testing.T) {
+	const unknown = " Running http and grpc server on single port. | level=warn"
 	table{
 		"its own lines":            {"a1 0 starts\n a1 5 stops\n a1 9 starts", "a1 5-9 stated"},
 		"a log that only ends":     {"a1 0 starts\n b1 9 campaigns 2", ""},
@@ -168,6 +169,8 @@ func TestDowns(t *testing.T) {
 		"a timeout shows no end":   {"b1 5 probes a1 i/o timeout", ""},
 		"the next log is missing":  {"a1 0 starts\n a1 5 stops\n b1 5 loses-stream a1 EOF\n b1 9 connects a1", "a1 5-9 stated"},
 		"it writes later lines":    {"a1 0 starts\n a1 5 stops\n a1 60 slow fdatasync | took=2s", "a1 5-60 stated"},
+		"a start that only warns":  {"a1 0 starts\n a1 5 listener failed | level=fatal\n a1 6" + unknown, "a1 5-6 stated"},
+		"a warning while it stops": {"a1 0 starts\n a1 5 stops\n a1 6" + unknown, "a1 5- stated"},
 		"its stream stays open":    {"a1 0 starts\n b1 0 connects a1\n b1 9 probes a1 connection refused", ""},
 		"an embedded server stops": {"a1 0 starts\n a1 5 skipped leadership transfer for single voting member cluster", "a1 5- stated"},
 		"added and never seen":     {"a1 0 starts\n a1 5 added member | added-peer-id=d1", "d1 5-"},

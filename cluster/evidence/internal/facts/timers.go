@@ -16,6 +16,8 @@ const (
 	proberDelay = 5 * Second
 	// twoProbes is the time in which the prober complains at least once about a peer that does not answer.
 	twoProbes = 2 * proberDelay
+	// exitTime is the time from a fatal error to the end of the process, which exits at once.
+	exitTime = Second / 10
 	// Shutdown is the time for which the goroutines of a process still write lines after it has begun to end.
 	Shutdown = 2 * Second
 )
