@@ -69,7 +69,7 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 		s := f.Step(max(from-1, f.Oldest))
 		b.tick, b.time, b.previous = s.Tick, s.Time(), &s.View
 		for _, m := range s.Messages {
-			b.launch(m.Message, before, -1)
+			b.launchUnseen(m.Message)
 		}
 	}
 	for i := from; i <= to; i++ {

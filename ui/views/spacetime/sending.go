@@ -28,7 +28,7 @@ func (b *builder) send(s *view.Step) {
 	b.on[lane].sent = true
 	first := len(b.arrows)
 	for _, m := range messages {
-		b.launch(m, b.current(), s.View.Step)
+		b.launch(m, lane, b.current(), s.View.Step)
 	}
 	for i := first; i < first+len(messages); i++ {
 		m := b.arrows[i].Message
@@ -99,11 +99,16 @@ func (b *builder) countRound(rd readyID) {
 	}
 }
 
-// launch adds the arrow of a message that was sent in a row and a step, and returns its index. If
-// the message was sent before the first row, row is the constant before, and step is -1.
-func (b *builder) launch(m *view.Message, row, step int) int {
+// launchUnseen adds the arrow of a message that was sent before the first row, and returns its index.
+func (b *builder) launchUnseen(m *view.Message) int {
+	return b.launch(m, max(b.laneOf(m.From), 0), before, -1)
+}
+
+// launch adds the arrow of a message that left a lane in a row and a step, and returns its index. The lane can differ
+// from that of m.From, because raft keeps From in a message that it forwards.
+func (b *builder) launch(m *view.Message, lane, row, step int) int {
 	i := len(b.arrows)
-	a := arrow{Message: m, from: max(b.laneOf(m.From), 0), to: b.laneOf(m.To), sent: row, end: never, sentStep: step, endStep: -1, bundle: -1, first: i}
+	a := arrow{Message: m, from: lane, to: b.laneOf(m.To), sent: row, end: never, sentStep: step, endStep: -1, bundle: -1, first: i}
 	a.followers = b.folds.followers(m)
 	for k := i - 1; k >= 0 && step >= 0 && b.arrows[k].sentStep == step; k-- {
 		if b.arrows[k].direction() == a.direction() {
@@ -128,7 +133,7 @@ func (b *builder) arrowOf(m *view.Message) int {
 		}
 	}
 	b.early = append(b.early, m.ID)
-	return b.launch(m, before, -1)
+	return b.launchUnseen(m)
 }
 
 // deliver ends the arrow of the message that a step delivers.
@@ -296,6 +301,6 @@ func (b *builder) changeMessage(s *view.Step) {
 		lane := max(b.laneOf(s.Message.From), 0)
 		b.enter(s, !b.on[lane].sent && b.crossed&(1<<lane) == 0)
 		b.on[lane].sent = true
-		b.launch(s.Messages[i].Message, b.current(), s.View.Step)
+		b.launch(s.Messages[i].Message, lane, b.current(), s.View.Step)
 	}
 }
