@@ -126,7 +126,9 @@ func TestALaggingFollowerIsCaughtUpBySnapshot(t *testing.T) {
 				do(t, l.CrashAt(3, stage, true))
 			}
 			do(t, l.Run(30))
-			if !l.View().Node(3).Up {
+			if crashed := !l.View().Node(3).Up; crashed != (stage != view.NoStage) {
+				t.Fatalf("n3 has crashed: %t", crashed)
+			} else if crashed {
 				do(t, l.Restart(3))
 				do(t, l.Run(30))
 			}

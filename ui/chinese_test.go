@@ -104,7 +104,7 @@ func TestHelpIsInChinese(t *testing.T) {
 	}
 	for _, mode := range []mode{labMode{}, &liveMode{Live: &Live{}}} {
 		s.m.mode = mode
-		for _, l := range s.m.helpPage(textWidth(s.m)).lines {
+		for _, l := range frametest.Some(t, s.m.helpPage(textWidth(s.m)).lines) {
 			if len(l) == 0 {
 				continue
 			}

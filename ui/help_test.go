@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -12,7 +13,7 @@ import (
 
 func TestNoTextsOfTheHelpTouch(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
-	for _, line := range s.m.helpPage(74).lines {
+	for _, line := range frametest.Some(t, s.m.helpPage(74).lines) {
 		for i := 1; i < len(line); i++ {
 			if end := line[i-1].At + grid.Width(line[i-1].Text); line[i-1].Text != "" && end >= line[i].At {
 				t.Errorf("%q touches %q", line[i-1].Text, line[i].Text)

@@ -292,9 +292,17 @@ func TestTheStatusRowNamesTheEventAlsoAfterAPauseAndAnArrow(t *testing.T) {
 	s.shows("n1 became leader at term 2")
 }
 
+// startStep runs the shown step of a lesson, which must then play.
+func (s *screen) startStep() {
+	s.t.Helper()
+	if s.press(" "); !s.m.stepPlays() {
+		s.t.Fatalf("the step does not play:\n%s", s.m.View())
+	}
+}
+
 func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 	s := openCourseAt(t, "find-the-bug", 2)
-	for s.press(" "); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
+	for s.startStep(); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
 		if note := s.m.frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
 			t.Errorf("at step %d, the status row has %q", s.m.at, note)
 		}
@@ -303,7 +311,8 @@ func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 
 func TestTheFilesFollowAStepThatPlays(t *testing.T) {
 	s := openCourseAt(t, "crash", 10)
-	for s.press(" "); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
+	s.press(" ") // the question asks for an answer first
+	for s.startStep(); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
 		if got := s.m.shownDisk().Step; got != s.m.at {
 			t.Fatalf("at step %d, the screen has the files of step %d", s.m.at, got)
 		}

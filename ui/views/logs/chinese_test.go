@@ -31,8 +31,11 @@ func TestLogsInChinese(t *testing.T) {
 func TestPlacesInChinese(t *testing.T) {
 	frametest.Speak(t, lang.Chinese)
 	f := frametest.Of(t, frame.LogsPage, frametest.Divided()...)
+	var texts []string
 	for place, text := NextPlace(f, -1); place != (frame.Item{}); place, text = NextPlace(f, -1) {
-		f.Cursors[frame.LogsPane] = place
+		f.Cursors[frame.LogsPane], texts = place, append(texts, text)
+	}
+	for _, text := range frametest.Some(t, texts) {
 		frametest.OnlyTerms(t, text, "match", "next")
 	}
 }

@@ -118,7 +118,7 @@ func TestEveryMessageCanBeReached(t *testing.T) {
 	for h := 2; h < 30; h++ {
 		f.Cursors[frame.MessagesPane] = frame.Item{}
 		g := grid.New(80, h)
-		for i, m := range f.View().Messages {
+		for i, m := range frametest.Some(t, f.View().Messages) {
 			f.HitAreas = f.HitAreas[:0]
 			Draw(f, g.Canvas())
 			next := f.Next(frame.MessagesPane, f.Cursors[frame.MessagesPane], 1)
@@ -134,7 +134,7 @@ func TestInChinese(t *testing.T) {
 	frametest.Speak(t, lang.Chinese)
 	f := disturbedPuts(t)
 	for _, f.Zoom = range []frame.Pane{frame.NoPane, frame.MessagesPane} {
-		for _, m := range f.View().Messages {
+		for _, m := range frametest.Some(t, f.View().Messages) {
 			f.Cursors[frame.MessagesPane] = item(f, m)
 			for _, size := range frametest.Screens {
 				frametest.OnlyTerms(t, drawn(f, size[0], size[1]).Render(grid.Plain()), "name")

@@ -162,7 +162,7 @@ func TestEverythingCanBeInspected(t *testing.T) {
 	for _, lines := range [][]string{script(led, "put x 1", "put y 2", takeReady), script(committing, "ready 1")} {
 		f := frameOf(t, 1, lines...)
 		draw(f, 200, 60)
-		for _, s := range f.HitAreas {
+		for _, s := range frametest.Some(t, f.HitAreas) {
 			if s.Item.Kind == frame.Code {
 				continue
 			}

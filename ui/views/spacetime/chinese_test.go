@@ -44,7 +44,7 @@ func TestSelectedInChinese(t *testing.T) {
 	f.Commands = nil
 	g := grid.New(120, 34)
 	Draw(f, g.Canvas())
-	for _, message := range frametest.Items(f, frame.Message) {
+	for _, message := range frametest.Some(t, frametest.Items(f, frame.Message)) {
 		f.HitAreas, f.Cursors[frame.SpaceTimePane] = nil, message
 		g = grid.New(120, 34)
 		Draw(f, g.Canvas())

@@ -36,13 +36,20 @@ func TestSixPutsAreNoKnot(t *testing.T) {
 
 func TestTheRoundOfTheShownStepHasArrows(t *testing.T) {
 	f := frametest.Of(t, frame.SpaceTimePage, sixPuts...)
+	heartbeats := 0
 	for f.At = 0; f.At <= f.Newest; f.At++ {
 		d := build(f, 0, f.Newest, 80)
 		for _, m := range f.View().Messages {
-			if m.IsPlainHeartbeat() && !slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.ID == m.ID }) {
+			if !m.IsPlainHeartbeat() {
+				continue
+			}
+			if heartbeats++; !slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.ID == m.ID }) {
 				t.Fatalf("#%d is in flight at step %d, but has no arrow", m.ID, f.At)
 			}
 		}
+	}
+	if heartbeats == 0 {
+		t.Error("the run has no heartbeat")
 	}
 }
 
