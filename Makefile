@@ -110,7 +110,7 @@ web-test: web
 		go build -o .cache/scripts.wasm ./$(WEB)/test/scripts && \
 		cd ui && go vet $$(go list -f '{{join .GoFiles " "}}') # its tests do not compile for a browser
 	go build -o .cache/ ./cmd/raftviz
-	cd $(WEB) && npx tsc && npx eslint && node --test --test-reporter spec test/page.test.js
+	cd $(WEB) && npx tsc && npx eslint && node --test --test-concurrency 1 --test-reporter spec test/*.test.js
 bench-web: web
 	node $(WEB)/test/bench.js
 

@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/link"
 	"raftviz/ui/lang"
 )
 
@@ -88,6 +89,17 @@ func (m *Model) paste(k tea.KeyMsg) {
 	default:
 		m.showError(m.T("the pasted text has no command"))
 	}
+}
+
+// pastedLink returns the fragment of a link that the user has pasted, unless it is a part of what they type.
+func (m *Model) pastedLink(k tea.KeyMsg) (fragment string, ok bool) {
+	_, fillsForm := m.overlay.(*form)
+	p, hasPrompt := m.overlay.(*promptLine)
+	types := fillsForm || hasPrompt && p.Input.Value() != ""
+	if !k.Paste || types || m.guest != nil {
+		return "", false
+	}
+	return link.Fragment(string(k.Runes))
 }
 
 // isCut reports whether k is a pasted text that was too long for a keyFilter.

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/player"
 )
 
@@ -89,6 +90,17 @@ func (e *example) script() *script.Script {
 		panic(err)
 	}
 	return s
+}
+
+// link returns the link that plays the example from its beginning.
+func (e *example) link() link.Link { return link.Link{Example: e.name, Step: link.NoStep} }
+
+// example returns the example that the screen plays, nil for none.
+func (m *Model) example() *example {
+	if n, ok := m.mode.(*narrator); ok {
+		return n.example
+	}
+	return nil
 }
 
 func commandsOf(lines []script.Line) []string {

@@ -110,12 +110,17 @@ func ownCluster(m *Model) *Model {
 // returnTo returns the action that shows the cluster of a screen, and closes the screens above it.
 func returnTo(own *Model) action {
 	return func(m *Model) {
-		for ; m != own; m = m.below {
-			m.leave()
-		}
+		leaveUpTo(m, own)
 		if own.home != nil {
 			closeHome(own)
 		}
+	}
+}
+
+// leaveUpTo closes a screen and those below it, down to one that stays.
+func leaveUpTo(m, stays *Model) {
+	for ; m != stays; m = m.below {
+		m.leave()
 	}
 }
 
@@ -171,8 +176,12 @@ func (h *home) show(m *Model, f *frame.Frame) {
 // shown returns the content of the home screen.
 func (h *home) shown(m *Model) *frame.Home {
 	s := m.shownStatus()
+	about := m.T("Three real nodes of etcd's raft run in this terminal. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
+	if inPage {
+		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
+	}
 	shown := &frame.Home{
-		About: m.T("Three real nodes of etcd's raft run in this terminal. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens."),
+		About: about,
 		Last:  m.F("%s or :%s opens this screen again at any time.", m.keyOf("home-screen"), homeWord), Chosen: h.at,
 	}
 	if s.Error || s.Busy || s.Explains {

@@ -146,24 +146,32 @@ func (p *openProgram) playToTheEnd() {
 	p.t.Fatal("the cluster does not pause")
 }
 
-func TestYourFirstElectionWorksAsWritten(t *testing.T) {
+func TestYourFirstReadyWorksAsWritten(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join("..", "README.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(page), "\n## Your first election\n")
+	_, section, _ := strings.Cut(string(page), "\n## Your first Ready\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	keys := typed(section)
-	want := []string{"enter", "space", "←", "+", "p", "enter", "x", "1", "P", "c", "P", "R", "P", "{", "P", "esc", "u", "ctrl-r", "H", "esc", "q", "?"}
+	want := []string{":examples put", "enter", "x=1", "space", "CommittedEntries", "←", "→", "2", "1", "P", "c", "P", "R", "H", "q", "?"}
 	if !slices.Equal(keys, want) {
 		t.Fatalf("the README has the keys %q; this test presses %q", keys, want)
 	}
 	p := openAtHome(t, 200, 60)
-	p.press("enter")
+	p.press(":examples put", "enter", " ")
+	p.shows("paused", "Ready of n3", "2/5 put x=1", "WAL", "network")
+	for range 20 {
+		if p.press(" "); strings.Contains(p.m.View(), "CommittedEntries 2/5 put x=1") {
+			break
+		}
+	}
+	p.shows("CommittedEntries 2/5 put x=1")
+	p.press("left", "right", "2")
+	p.shows("n.Publish(rd.CommittedEntries)")
+	p.press("1", "P")
 	p.playToTheEnd()
-	p.press("p", "enter", "enter", "P")
-	p.playToTheEnd()
-	p.shows("x=1 is committed, and all nodes have applied it", "c to crash n3")
+	p.shows("x=1 is committed, and all nodes have applied it")
 	p.press("c")
 	p.shows("n3 is down", "P to play on")
 	p.press("P")
@@ -171,7 +179,22 @@ func TestYourFirstElectionWorksAsWritten(t *testing.T) {
 	p.shows("n2 leads, and its first entry is committed", "R to restart n3")
 	p.press("R")
 	p.shows("n3 has read its log from its disk")
-	p.press("P")
+	p.press("H")
+	p.shows("Take the course")
+	p.press("q")
+	p.shows("quit without saving?")
+}
+
+func TestAnExampleGoesOnWithTheUsersCommands(t *testing.T) {
+	p := openAtHome(t, 200, 60)
+	p.press("enter")
+	p.playToTheEnd()
+	p.press("p", "enter", "enter", "P")
+	p.playToTheEnd()
+	p.shows("x=1 is committed, and all nodes have applied it", "c to crash n3")
+	p.press("c", "P")
+	p.playToTheEnd()
+	p.press("R", "P")
 	p.playToTheEnd()
 	p.shows("n3 has caught up")
 	newest := p.m.trace.newest()

@@ -292,9 +292,12 @@ func (b *binding) impossible(m *Model) bool {
 // typed handles a key message. If a terminal has put several key presses into one message, typed
 // handles them one by one. It does not split a pasted text.
 func (m *Model) typed(k tea.KeyMsg) {
-	switch {
+	switch fragment, isLink := m.pastedLink(k); {
 	case m.guest != nil && isCut(k):
 		m.refusePaste()
+	case isLink:
+		m.overlay = nil
+		m.inTurn(func(m *Model) { openLink(m, fragment) })
 	case k.Paste && m.trace.len > 0 && (m.overlay == nil || m.commandPrompt() != nil):
 		m.paste(k)
 	case k.Type != tea.KeyRunes || k.Paste:

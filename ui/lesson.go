@@ -13,7 +13,6 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -32,6 +31,8 @@ type Walk struct {
 	Presents *walkthrough.Presentation
 	// linked is the position that a link names, nil for none.
 	linked *walk.Position
+	// untrusted is set if the text of the lesson comes from a link.
+	untrusted bool
 }
 
 func newWalk(w Walk) *walk.Walk { return walk.New(w.Lesson, w.Progress, w.Course, w.Presents) }
@@ -225,9 +226,6 @@ func openCommands(m *Model) {
 // saveProgress saves the reader's position. If this fails several times, it shows only the first
 // error.
 func (l *lessonMode) saveProgress(m *Model) {
-	if linkable(m.walk.Lesson) {
-		setAddress(link.Link{Lesson: m.walk.Lesson.Name, Step: link.NoStep})
-	}
 	if err := m.walk.Save(); err != nil && !l.unsaved {
 		l.unsaved = true
 		m.showFailure(err)

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -8,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/cluster/command"
@@ -41,6 +43,124 @@ func (p *openProgram) shared() string {
 }
 
 func sessionLink(script string) string { return link.Link{Session: script, Step: link.NoStep}.String() }
+
+func lessonLink(text string) string { return link.Link{Markdown: text, Step: link.NoStep}.String() }
+
+// ownLesson returns a teacher's lesson whose second step has a command.
+func ownLesson(command string) string {
+	return "+++\ntitle = \"Our lesson\"\nlang = \"en\"\nminutes = 1\n+++\n## Hello\n\nA text \x1b[2J.\n\n## Then\n\n```raft\n" + command + "\n```\n"
+}
+
+// paste pastes a text.
+func (p *openProgram) paste(text string) {
+	p.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true})
+}
+
+func writeFiles(t *testing.T, files map[string]string) {
+	t.Helper()
+	for name, text := range files {
+		if err := cmp.Or(os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(text), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, map[string]string{"ours.md": ownLesson("step 7")})
+	teacher := openAtHome(t, 120, 40)
+	teacher.enter("walk ours.md")
+	address := teacher.shared()
+	teacher.shows("whole text of the lesson")
+
+	p := openAtHome(t, 120, 40)
+	p.paste(address + ").")
+	p.shows("1 of 2: Hello")
+	if strings.Contains(p.m.View(), "\x1b[2J") {
+		t.Error("the lesson controls the terminal")
+	}
+	p.press(" ")
+	p.shows("2 of 2: Then")
+	p.press("q")
+	p.enter("open " + testPage + "#" + lessonLink(ownLesson("step 7")))
+	p.shows("2 of 2: Then") // the progress belongs to the text
+	p.enter("save mine.raft")
+	if _, err := os.Stat("mine.raft"); err != nil {
+		t.Errorf("the reader cannot save: %s", p.m.status.Note)
+	}
+}
+
+func TestALessonInALinkHasTheLimitsOfASession(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("open " + testPage + "#" + lessonLink(ownLesson("run 100000")) + "&step=2&ran=1")
+	if note := p.m.status.Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
+		t.Errorf("at step %d: %s", p.m.at, note)
+	}
+}
+
+func TestShareRefusesALessonThatIsTooLarge(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, map[string]string{"ours.md": ownLesson("step") + strings.Repeat("\nA text.\n", link.MaxText/9)})
+	p := openAtHome(t, 120, 40)
+	p.m.appearance.PageURL = testPage
+	p.enter("walk ours.md", "share")
+	p.shows("at most 65536 are allowed")
+}
+
+func TestShareInAnExampleGivesTheExample(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("examples put")
+	if got := p.shared(); got != testPage+"#v=1&example=put" {
+		t.Errorf("the link is %s", got)
+	}
+	p.enter("put y 2")
+	if got := p.shared(); !strings.Contains(got, "&session=") {
+		t.Errorf("after a command, the link is %s", got)
+	}
+}
+
+func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
+	const address = testPage + "#v=1&example=put"
+	p := openAtHome(t, 120, 40)
+	p.press(":put x ")
+	p.paste(address)
+	if p.m.example() != nil || !strings.HasSuffix(p.m.commandPrompt().Input.Value(), address) {
+		t.Error("the prompt lacks the pasted text")
+	}
+	p.press("esc")
+	p.paste("<" + address + ">\n")
+	if p.m.example() != exampleNamed("put") {
+		t.Errorf("the example is not open: %s", p.m.status.Note)
+	}
+}
+
+func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.m.appearance.NoMotion = true
+	p.enter("open " + testPage + "#v=1&example=put")
+	if p.m.example() == nil || p.m.play.On() {
+		t.Errorf("the example plays, or is not open: %s", p.m.status.Note)
+	}
+	p.shows("to play on")
+}
+
+func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, map[string]string{
+		"election/1-a.md": ownLesson("step"), "election/2-b.md": ownLesson("step 2"), "s.raft.txt": "step 7", "logs/README.md": "# Logs",
+	})
+	p := openAtHome(t, 120, 40)
+	p.enter("open logs")
+	if p.m.walk != nil || strings.Contains(p.m.status.Note, "front matter") {
+		t.Errorf("a folder with other Markdown counts as lessons: %s", p.m.status.Note)
+	}
+	p.enter("open election")
+	if w := p.m.walk; w == nil || w.Lesson.Name != "a" || w.Next() == nil {
+		t.Errorf("the lessons are not open: %s", p.m.status.Note)
+	}
+	p.enter("open s.raft.txt")
+	p.shows("step 7 of 7")
+}
 
 func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
 	p := openAtHome(t, 120, 40)
@@ -103,8 +223,14 @@ func TestABadLinkGetsOneLine(t *testing.T) {
 	t.Chdir(t.TempDir())
 	p := openAtHome(t, 120, 40)
 	for _, c := range [][2]string{
-		{"top", "must have v=1"},
-		{"v=2&lesson=election", `format "2"`},
+		{"top", "must have v=1 or v=2"},
+		{"v=3&lesson=election", `format "3"`},
+		{"v=1&markdown=AAAA", "needs v=2"},
+		{lessonLink("## no front matter"), "lesson:1"},
+		{lessonLink(ownLesson("save x.raft")), "not allowed in a lesson"},
+		{lessonLink(ownLesson("first 1 loop all x.go")), "not allowed in a lesson"},
+		{lessonLink(ownLesson("put x " + strings.Repeat("a", 1000))), "1000 are allowed"},
+		{lessonLink(ownLesson("step")) + "&step=3", "steps 1 to 2"},
 		{"v=1&lesson=election&example=put", "one of lesson"},
 		{"v=1&lesson=../x.md", "no lesson"},
 		{"v=1&lesson=election&step=99", "steps 1 to"},

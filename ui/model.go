@@ -144,8 +144,10 @@ func (m *Model) View() string {
 	return m.draw().Render(m.palette)
 }
 
-func (m *Model) draw() *grid.Grid {
-	g := scene.Draw(m.frame(), m.width, m.height)
+func (m *Model) draw() *grid.Grid { return m.drawFrame(m.frame()) }
+
+func (m *Model) drawFrame(f *frame.Frame) *grid.Grid {
+	g := scene.Draw(f, m.width, m.height)
 	if m.appearance.ASCII {
 		g.ASCII()
 	}

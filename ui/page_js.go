@@ -53,9 +53,6 @@ func yield() {
 
 func chooseFiles(*Model) { jsPage.Call("show", "choose") }
 
-// setAddress sets the link that a reload opens.
-func setAddress(l link.Link) { jsPage.Call("setAddress", l.String()) }
-
 func systemClipboard() func(text string) error {
 	return func(text string) error {
 		if !await(jsPage.Call("copy", text)).Bool() {
@@ -68,8 +65,14 @@ func systemClipboard() func(text string) error {
 // webPage is the program in a page.
 type webPage struct {
 	*screens
-	// waiting has a link, or paths, to open as soon as no command runs.
-	waiting []string
+	// waiting is done as soon as no command runs. It is nil if nothing waits.
+	waiting action
+	// place and spoken are what the page has got last.
+	place  visiblePlace
+	spoken spoken
+	// visited is set if the browser has gone to an address, which the next place replaces. stayed is set if the screen has
+	// not followed, so that the place needs a new entry in the browser's history.
+	visited, stayed bool
 }
 
 // RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
@@ -81,6 +84,7 @@ func RunPage(a Appearance) error {
 	}
 	input, keys := io.Pipe()
 	p := &webPage{screens: &screens{open: []*Model{m}}}
+	p.place = placeOf(m) // so that the address keeps its link until the page has sent it
 	program := tea.NewProgram(p, tea.WithInput(input), tea.WithoutRenderer(), tea.WithoutSignalHandler())
 	p.quit, m.crash = program.Quit, &crash{engine: m.engine, quit: program.Quit}
 	m.maxWait = time.Minute // the first update starts a cluster, which must run before the user types
@@ -107,17 +111,46 @@ func (p *webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	_, cmd := p.screens.Update(msg)
 	p.open[0].maxWait = maxWait
-	if m := p.top(); p.waiting != nil && m.running == nil {
-		m.overlay = nil
-		_, more := p.screens.Update(func() { openFiles(m, p.waiting) })
-		p.waiting, cmd = nil, tea.Batch(cmd, more)
+	if m, do := p.top(), p.waiting; do != nil && m.running == nil {
+		m.overlay, p.waiting = nil, nil
+		_, more := p.screens.Update(func() { do(m) })
+		cmd = tea.Batch(cmd, more)
 	}
+	p.showPlace()
 	return p, cmd
+}
+
+// showPlace gives the page the address and the title of what is open, if they have changed.
+func (p *webPage) showPlace() {
+	if p.waiting != nil || !isSettled(p.top()) {
+		return
+	}
+	place := placeOf(p.top())
+	if place == p.place && !p.visited {
+		return
+	}
+	fragment := ""
+	if place.link != (link.Link{}) {
+		fragment = place.link.String()
+	}
+	isNew := place.placeID != p.place.placeID && !p.visited || p.stayed
+	jsPage.Call("showPlace", map[string]any{"screen": place.screen, "atHome": place.atHome}, fragment, place.title, isNew)
+	p.place, p.visited, p.stayed = place, false, false
 }
 
 // View gives the frame to the page at once. Bubble Tea's renderer would wait for a timer, and measure each row again.
 func (p *webPage) View() string {
-	jsPage.Call("draw", p.screens.View(), p.top().anyWork())
+	m := p.top()
+	defer m.crash.guard()
+	if m.width == 0 || m.trace.len == 0 {
+		return ""
+	}
+	f := m.frame()
+	jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.anyWork())
+	if s := spokenOf(m, f); s != p.spoken {
+		jsPage.Call("speak", map[string]any{"lesson": s.lesson, "status": s.status, "dialog": s.dialog, "choice": s.choice})
+		p.spoken = s
+	}
 	return ""
 }
 
@@ -127,28 +160,28 @@ func (p *webPage) message(e js.Value) tea.Msg {
 	case "button":
 		return func() { pressButton(p.top(), text) }
 	case "open":
-		return func() { p.waiting = strings.Split(text, "\x00") }
+		return p.whenIdle(func(m *Model) { openFiles(m, strings.Split(text, "\x00")) })
+	case "start": // the address has no link
+		return func() { p.visited = true }
+	case "visit":
+		return p.whenIdle(func(m *Model) { p.visited, p.stayed = true, !visit(m, placeIn(e.Get("place")), text) })
+	case "doubtful-download":
+		return p.whenIdle(func(m *Model) { m.showNote(m.F("this frame may not allow the download of %s", text)) })
 	}
 	lipgloss.SetHasDarkBackground(e.Get("theme").String() == "dark")
 	for _, m := range p.open {
-		m.palette = onTerminal(m.appearance.Theme)
+		m.palette, m.appearance.NoMotion = onTerminal(m.appearance.Theme), !e.Get("motion").Bool()
 	}
 	return tea.WindowSizeMsg{Width: e.Get("cols").Int(), Height: e.Get("rows").Int()}
 }
 
-// pressButton does what a button below the screen says. If the cluster is covered, the button acts as esc.
-func pressButton(m *Model, name string) {
-	switch inLesson := map[string]string{"step": "lesson-next", "back": "lesson-back"}[name]; {
-	case name == "home-screen":
-		m.overlay = nil
-		m.named(name).perform(m)
-	case m.overlay != nil:
-		m.overlay.key(m, tea.KeyMsg{Type: tea.KeyEsc})
-	case name == "share":
-		share(m)
-	case inLesson != "" && m.walk != nil && !m.away():
-		m.named(inLesson).perform(m)
-	default:
-		m.named(name).perform(m)
+// whenIdle returns the message for an action that waits for the end of the running command.
+func (p *webPage) whenIdle(do action) tea.Msg { return func() { p.waiting = do } }
+
+// placeIn returns the place that showPlace has given to the page, nil for undefined.
+func placeIn(v js.Value) *placeID {
+	if !v.Truthy() {
+		return nil
 	}
+	return &placeID{v.Get("screen").Int(), v.Get("atHome").Bool()}
 }

@@ -6,8 +6,6 @@ import (
 	"os"
 	"time"
 
-	"raftviz/ui/internal/link"
-
 	"github.com/atotto/clipboard"
 )
 
@@ -15,8 +13,6 @@ import (
 const inPage = false
 
 func yield() {}
-
-func setAddress(link.Link) {}
 
 func chooseFiles(m *Model) { m.openPrompt("open ") }
 

@@ -62,6 +62,8 @@ type Options struct {
 	Home bool
 	// example is an example, instead of Script, Seed and Nodes; nil for none.
 	example *example
+	// paused is set if the example does not play by itself.
+	paused bool
 	// told is set if the status row says what happens in the cluster: see Model.tell.
 	told bool
 	// Hall has the class to which the user presents the lesson, nil for none.
@@ -153,6 +155,9 @@ func (o Options) session() *session.Session {
 		limits := guestLimits
 		limits.Files = o.guest.files
 		return session.ForGuest(limits)
+	}
+	if o.Walk != nil && o.Walk.untrusted {
+		return session.Limited(linkLimits())
 	}
 	s := session.New(o.DataDir)
 	s.Keep(keptSteps)
@@ -307,7 +312,7 @@ func (o Options) model() (*Model, error) {
 	case o.Walk != nil:
 		o.Walk.teach(m)
 	case o.told || o.example != nil:
-		m.mode = &narrator{example: o.example, script: lines}
+		m.mode = &narrator{example: o.example, script: lines, paused: o.paused}
 	}
 	return m, nil
 }

@@ -24,10 +24,14 @@ type screens struct {
 	pictureWaits bool
 	// known is the position of the presenter's lesson that the user has seen.
 	known walk.Position
+	// opened counts the screens that were opened after the first one.
+	opened int
 }
 
 // stacked is the place of a screen among the screens, and what it asks of them.
 type stacked struct {
+	// number is different for each screen of a program.
+	number int
 	// below is the screen to which the user returns from this one, nil for none.
 	below *Model
 	// home is the home screen while it is open, else nil. Other overlays can cover it.
@@ -120,7 +124,8 @@ func (s *screens) show(o Options) error {
 	if err != nil {
 		return err
 	}
-	m.crash = &crash{engine: m.engine, quit: s.quit}
+	s.opened++
+	m.number, m.crash = s.opened, &crash{engine: m.engine, quit: s.quit}
 	if below.replacedBy(m) {
 		m.below = below.below
 		s.open[len(s.open)-1] = m

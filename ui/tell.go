@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/story"
@@ -23,6 +24,8 @@ type narrator struct {
 	// example is nil if the user steps by hand. script has its lines.
 	example *example
 	script  []string
+	// paused is set if the example waits until the user plays it.
+	paused bool
 	// ends has the last step of each paragraph of the script. lab has these steps.
 	ends []int
 	lab  *cluster.Lab
@@ -58,7 +61,11 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 		m.begin(fmt.Sprintf("goto %d", n.ends[0]), func(outcome) {
 			e := n.example
 			n.lab, m.page, m.unsaved, m.play.Speed = m.trace.lab, e.page, false, e.speed
-			m.startPlaying()
+			if n.paused {
+				m.status = frame.Status{}
+			} else {
+				m.startPlaying()
+			}
 			n.tell(m, m.at)
 			m.scheduleSteps()
 		})

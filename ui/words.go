@@ -1,15 +1,11 @@
 package ui
 
 import (
-	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/evidence/load"
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
@@ -177,55 +173,4 @@ func runExample(m *Model, args []string) {
 	default:
 		showExample(args[0])(m)
 	}
-}
-
-// openFiles opens what the command "raftviz open" would open, a script, or a link. The page also opens a lesson.
-func openFiles(m *Model, args []string) {
-	if len(args) == 0 {
-		m.showError(m.T("open: no files are given; give the log files or data directories of the members"))
-		return
-	}
-	if page, fragment, ok := strings.Cut(args[0], "#"); ok && len(args) == 1 && strings.Contains(page, "://") {
-		openLink(m, fragment)
-		return
-	}
-	paths := say.Each(args, withHome)
-	switch {
-	case slices.ContainsFunc(paths, func(path string) bool { return !isScript(path) && !isDroppedLesson(path) }):
-		m.prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {
-			r, err := readCluster(ctx, paths)
-			return Options{Recording: r}, err
-		})
-	case len(paths) > 1:
-		m.showError(m.F("open: %d scripts or lessons are given; open one at a time", len(paths)))
-	case isScript(paths[0]):
-		m.show(Options{Script: paths[0]})
-	default:
-		runWalk(m, paths)
-	}
-}
-
-func isScript(path string) bool        { return strings.EqualFold(filepath.Ext(path), ".raft") }
-func isDroppedLesson(path string) bool { return inPage && strings.EqualFold(filepath.Ext(path), ".md") }
-
-// withHome returns a path in which a ~ at the beginning is replaced by the home directory, as in a shell.
-func withHome(path string) string {
-	if rest, ok := strings.CutPrefix(path, "~/"); ok {
-		if home, err := os.UserHomeDir(); err == nil {
-			return filepath.Join(home, rest)
-		}
-	}
-	return path
-}
-
-// readCluster reads the log files and data directories of a real cluster, or the recordings of a
-// program.
-func readCluster(ctx context.Context, paths []string) (*Recording, error) {
-	e, err := load.Open(ctx, paths, load.Options{})
-	if err != nil {
-		return nil, err
-	}
-	r := NewRecording(e)
-	r.remove = func() error { return load.Close(e) }
-	return r, nil
 }

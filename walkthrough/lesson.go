@@ -26,9 +26,14 @@ type Lesson struct {
 	Steps []Step
 	// own is set for a lesson of the program's own course.
 	own bool
+	// source is the text that was parsed. linkKey is the Key of a lesson that comes from a link, else "".
+	source, linkKey string
 	// numbered gives Reached.Answers its meaning.
 	numbered numberedOptions
 }
+
+// Source returns the text of the lesson's file.
+func (l *Lesson) Source() string { return l.source }
 
 // Step is one step of a lesson.
 type Step struct {

@@ -1,7 +1,9 @@
 package walkthrough
 
 import (
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strconv"
@@ -39,7 +41,7 @@ func Parse(file, source string) (*Lesson, error) {
 		return nil, say.Errorf("%s: is too large; a lesson has at most 1 MiB", file)
 	}
 	source = strings.ReplaceAll(source, "\r\n", "\n")
-	p := &parser{lesson: &Lesson{Name: nameOf(file), File: file}}
+	p := &parser{lesson: &Lesson{Name: nameOf(file), File: file, source: source}}
 	matter, body, err := split(source)
 	if err != nil {
 		return nil, &script.Error{Name: file, Line: 1, Err: err}
@@ -52,6 +54,15 @@ func Parse(file, source string) (*Lesson, error) {
 	p.lesson.numbered = numberOptions(p.lesson.Steps)
 	p.lesson.shuffle(orderSeed)
 	return p.lesson, nil
+}
+
+// ParseLinked is Parse for a lesson that has no file, because it comes from a link. Its Key depends on its text.
+func ParseLinked(source string) (*Lesson, error) {
+	l, err := Parse("lesson", source)
+	if err == nil {
+		l.linkKey = fmt.Sprintf("link:%.8x", sha256.Sum256([]byte(source)))
+	}
+	return l, err
 }
 
 // parser reads one lesson.

@@ -45,10 +45,13 @@ type Reached struct {
 }
 
 // Key returns the text that identifies the lesson in Progress and Presented. This is the name for a lesson of
-// the program's own course, and the path of the file for all others.
+// the program's own course, a checksum for one from a link, and the path of the file for all others.
 func (l *Lesson) Key() string {
 	if l.own {
 		return l.Name
+	}
+	if l.linkKey != "" {
+		return l.linkKey
 	}
 	if abs, err := filepath.Abs(l.File); err == nil {
 		return abs

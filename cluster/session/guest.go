@@ -3,6 +3,7 @@ package session
 import (
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 )
 
@@ -21,6 +22,14 @@ type Limits struct {
 // ForGuest returns a session for a guest. Its clusters have temporary directories, and no command of it can read or
 // write a file that the guest names.
 func ForGuest(l Limits) *Session { return &Session{limits: &l, keep: l.Kept} }
+
+// Limited returns a session with the limits of a guest, in which the local user can name files. The caller must refuse
+// an untrusted command that names one.
+func Limited(l Limits) *Session {
+	s := ForGuest(l)
+	s.files = userfile.Local
+	return s
+}
 
 // Reading returns a session that only looks at the cluster of another session.
 func Reading(r *cluster.Recording, l Limits) *Session { return ForGuest(l).with("recording", r.Lab) }

@@ -34,7 +34,8 @@ func drawHome(f *frame.Frame, screen grid.Canvas) {
 	if note != "" {
 		notes = grid.Wrap(note, width)
 	}
-	rows := 1 + len(about) + len(h.Menu) + len(notes) + 1
+	last := grid.Wrap(h.Last, width)
+	rows := 1 + len(about) + len(h.Menu) + len(notes) + len(last)
 	if rows >= screen.H() { // the menu must be visible
 		rows -= len(about)
 		about = nil
@@ -72,7 +73,9 @@ func drawHome(f *frame.Frame, screen grid.Canvas) {
 	if len(notes) > 0 {
 		y += gaps[3]
 	}
-	c.Within(0, y, width, paint.Dim, h.Last)
+	for i, line := range last {
+		c.Text(0, y+i, paint.Dim, line)
+	}
 
 	foot := grid.Rect{Y: screen.H() - 1, W: screen.W(), H: 1}
 	keys(f, screen.Sub(foot))

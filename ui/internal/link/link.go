@@ -18,18 +18,18 @@ import (
 )
 
 const (
-	// MaxSession is the maximum unpacked size of a session in bytes.
-	MaxSession = 64 << 10
-	// maxFragment has room for a session that cannot be compressed.
+	// MaxText is the maximum unpacked size of a session or a lesson in bytes.
+	MaxText = 64 << 10
+	// maxFragment has room for a text that cannot be compressed.
 	maxFragment = 100_000
 	// NoStep is the Step of a link that names none.
 	NoStep = -1
 )
 
-// Link says what the screen shows. Exactly one of Lesson, Example and Session is set.
+// Link says what the screen shows. Exactly one of Lesson, Example, Session and Markdown is set.
 type Link struct {
-	// Lesson and Example are names. Session is a script.
-	Lesson, Example, Session string
+	// Lesson and Example are names. Session is a script, and Markdown the text of a lesson.
+	Lesson, Example, Session, Markdown string
 	// Step is a step of the lesson, from 1, or of the session's cluster, from 0.
 	Step int
 	// Ran is set if the commands of the lesson's step have run.
@@ -39,9 +39,13 @@ type Link struct {
 	Node int
 }
 
-// String returns the fragment without "#". The session comes last, so that its checksum detects a link that was cut off.
+// String returns the fragment without "#", in the oldest format that has its fields. A packed text comes last, so that
+// its checksum detects a link that was cut off.
 func (l Link) String() string {
 	text := "v=1"
+	if l.Markdown != "" {
+		text = "v=2"
+	}
 	add := func(present bool, name string, value any) {
 		if present {
 			text += "&" + name + "=" + url.QueryEscape(fmt.Sprint(value))
@@ -53,44 +57,76 @@ func (l Link) String() string {
 	add(l.Ran, "ran", 1)
 	add(l.View != "", "view", l.View)
 	add(l.Node != 0, "node", l.Node)
-	add(l.Session != "", "session", pack(l.Session))
+	if packed := l.Session + l.Markdown; packed != "" {
+		add(l.Session != "", "session", pack(packed))
+		add(l.Markdown != "", "markdown", pack(packed))
+	}
 	return text
 }
 
-// fields has the other fields that each kind of link can have.
-var fields = map[string][]string{"lesson": {"step", "ran"}, "example": nil, "session": {"step", "view", "node"}}
+// kind is the field that says what a link opens.
+type kind struct {
+	name string
+	// since is the first format that has it, and others are the fields that can come with it.
+	since  string
+	others []string
+}
+
+var (
+	formats = []string{"1", "2"}
+	kinds   = []kind{
+		{"lesson", "1", []string{"step", "ran"}},
+		{"example", "1", nil},
+		{"session", "1", []string{"step", "view", "node"}},
+		{"markdown", "2", []string{"step", "ran"}},
+	}
+)
 
 // Parse reads an untrusted fragment without "#". The caller checks the names, the step and the commands.
 func Parse(fragment string) (Link, error) {
-	if len(fragment) > maxFragment {
-		return Link{}, say.Errorf("it has %d bytes; at most %d are allowed", len(fragment), maxFragment)
+	q, err := fieldsOf(fragment)
+	if err != nil {
+		return Link{}, err
 	}
-	q, err := url.ParseQuery(fragment)
-	kinds := slices.DeleteFunc(slices.Collect(maps.Keys(fields)), func(kind string) bool { return q.Get(kind) == "" })
-	switch {
-	case q.Get("v") != "" && q.Get("v") != "1":
-		return Link{}, say.Errorf("it has format %.20q; this raftviz reads only format 1", q.Get("v"))
-	case err != nil:
-		return Link{}, errDamaged
-	case q.Get("v") == "" || len(kinds) != 1:
-		return Link{}, say.Errorf("it must have v=1, and one of lesson, example and session")
+	k, err := kindOf(q)
+	if err != nil {
+		return Link{}, err
 	}
 	l := Link{Lesson: q.Get("lesson"), Example: q.Get("example"), View: q.Get("view"), Ran: q.Has("ran"), Step: NoStep}
 	numbers := map[string]*int{"step": &l.Step, "node": &l.Node}
 	for _, name := range slices.Sorted(maps.Keys(q)) {
-		known := name == "v" || name == kinds[0] || slices.Contains(fields[kinds[0]], name)
+		known := name == "v" || name == k.name || slices.Contains(k.others, name)
 		n, err := strconv.ParseUint(q.Get(name), 10, 31)
-		if !known || len(q[name]) > 1 || numbers[name] != nil && err != nil || name == "ran" && n != 1 {
+		hasWrongValue := numbers[name] != nil && err != nil || name == "ran" && n != 1
+		if !known || len(q[name]) > 1 || hasWrongValue {
 			return Link{}, say.Errorf("%.30q is not allowed here", name+"="+q.Get(name))
 		}
 		if to := numbers[name]; to != nil {
 			*to = int(n)
 		}
 	}
-	if q.Has("session") {
-		l.Session, err = unpack(q.Get("session"))
+	switch k.name {
+	case "session":
+		l.Session, err = unpack(q.Get(k.name))
+	case "markdown":
+		l.Markdown, err = unpack(q.Get(k.name))
 	}
 	return l, err
+}
+
+// kindOf returns the only kind that the fields have, and checks their format.
+func kindOf(q url.Values) (kind, error) {
+	format := q.Get("v")
+	found := slices.DeleteFunc(slices.Clone(kinds), func(k kind) bool { return q.Get(k.name) == "" })
+	switch {
+	case format != "" && !slices.Contains(formats, format):
+		return kind{}, say.Errorf("it has format %.20q; this raftviz reads the formats 1 and 2", format)
+	case format == "" || len(found) != 1:
+		return kind{}, say.Errorf("it must have v=1 or v=2, and one of lesson, example, session and markdown")
+	case format < found[0].since:
+		return kind{}, say.Errorf("%s needs v=%s", found[0].name, found[0].since)
+	}
+	return found[0], nil
 }
 
 var errDamaged = say.Errorf("it is damaged or cut off; copy the whole link")
@@ -108,10 +144,10 @@ func unpack(packed string) (string, error) {
 	if err != nil {
 		return "", errDamaged
 	}
-	text, err := io.ReadAll(io.LimitReader(r, MaxSession+1))
+	text, err := io.ReadAll(io.LimitReader(r, MaxText+1))
 	switch {
-	case len(text) > MaxSession:
-		return "", say.Errorf("its session has more than the allowed %d bytes", MaxSession)
+	case len(text) > MaxText:
+		return "", say.Errorf("its text has more than the allowed %d bytes", MaxText)
 	case err != nil || len(text) == 0:
 		return "", errDamaged
 	}

@@ -61,6 +61,23 @@ func Draw(f *frame.Frame, c grid.Canvas, beside bool) {
 	}
 }
 
+// Spoken returns the title and the text that the reader needs now, with a line for each paragraph.
+func Spoken(in lang.Language, l *frame.Lesson) string {
+	const unwrapped = 1 << 15 // more columns than a paragraph can have
+	rows := titleRows(in, l, unwrapped, false)
+	for _, r := range text(in, l, unwrapped, false).rows {
+		rows = append(rows, r.pieces)
+	}
+	var spoken strings.Builder
+	for _, row := range rows {
+		for _, piece := range row {
+			spoken.WriteString(piece.Text)
+		}
+		spoken.WriteString("\n")
+	}
+	return spoken.String()
+}
+
 // visible returns how many of the rows below the heading are for the text. Beside a view, the last row has
 // the marks for scrolling if the text is longer. Above a view, the heading has them.
 func (p *page) visible(rows int, beside bool) int {

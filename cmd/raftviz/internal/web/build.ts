@@ -57,8 +57,13 @@ const notices = goNotices + "\n\n" + [...packages].sort().map((dir) => {
   return [`======== ${name} ${version} (${license})`, ...files.map((file) => read(`${dir}/${file}`))].join("\n\n");
 }).join("\n\n");
 
+/** picture returns a picture of the documentation as an address for an attribute. */
+function picture(name: string) {
+  return "data:image/svg+xml," + read(`${root}/docs/pictures/${name}`).replace(/[%#'&\n]/g, (c) => "%" + c.charCodeAt(0).toString(16).padStart(2, "0"));
+}
+
 function writePage(file: string, parts: Record<string, string>) {
-  parts = { script, style, hash: sha256(script, "base64"), ...parts };
+  parts = { script, style, hash: sha256(script, "base64"), moving: picture("cluster.svg"), still: picture("ready.svg"), ...parts };
   fs.writeFileSync(`${dist}/${file}`, read("index.html").replace(/{{(\w+)}}/g, (_, name) => parts[name]));
 }
 // The name changes with the content, for caches. Some servers would let the browser unpack a file that ends in .br.

@@ -3,21 +3,23 @@ import initBrotli, { BrotliStreamResultCode, DecompressStream } from "brotli-dec
 import * as brotli from "brotli-dec-wasm/web/bg.wasm";
 import { expose, type Remote, wrap } from "comlink";
 import { type FileWithPath, fromEvent } from "file-selector";
+import { firstVisit, showPlace, visit } from "./address";
+import { connectButtons } from "./buttons";
+import { all, element, isFigure, language, seen, settings } from "./surroundings";
 import { draw, terminal, themes } from "./terminal";
 import type * as worker from "./worker";
 
 /** build.ts defines these. */
 declare const WORKER_SOURCE: string, PROGRAM_BYTES: number;
 
-const element = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
-const all = <T extends HTMLElement>(selector: string) => document.querySelectorAll<T>(selector);
-const settings = new URLSearchParams(location.search);
-const language = (settings.get("lang") ?? navigator.language).startsWith("zh") ? "zh" : "en";
-document.documentElement.lang = language;
-if (language === "zh") for (const e of all("[data-zh]")) e.textContent = e.dataset.zh!;
-
 const dialog = element<HTMLDialogElement>("dialog");
 let program: Remote<typeof worker.program> | undefined, unsaved = false, chosenBytes = 0;
+/** isOpen is set once the program has got the link of the address. Until then, the picture covers the screen. */
+let isOpen = false;
+
+function send(input: worker.Input) {
+  program?.input(input);
+}
 
 /** show opens the dialog with one of its messages, and a text that the user can copy. */
 function show(id: string, text = "") {
@@ -55,7 +57,7 @@ function start(code: WebAssembly.Module) {
   const thread = new Worker(URL.createObjectURL(new Blob([WORKER_SOURCE], { type: "text/javascript" })));
   function end(output: unknown) {
     thread.terminate();
-    [program, unsaved, chosenBytes] = [undefined, false, 0];
+    [program, unsaved, chosenBytes, isOpen] = [undefined, false, 0, false];
     show("ended", String(output));
   }
   thread.onerror = ({ message }) => end(message);
@@ -66,16 +68,26 @@ function start(code: WebAssembly.Module) {
   withStorage((storage) => Object.keys(storage).forEach((key) => sendState(key, storage.getItem(key))));
   program.run(code, language, location.href.replace(/[?#].*/, "")).then(end, end);
   display();
-  sendLink();
-  if (window === top || document.hasFocus()) terminal.focus(); // a figure must not take the keys from the page around it
+  seen.then(() => {
+    send(firstVisit());
+    isOpen = true;
+  });
+  if (!isFigure || document.hasFocus()) terminal.focus();
 }
 
 /** actions is what the worker calls. An error in one of them ends the program. */
 export const actions = {
   show,
+  showPlace,
+  /** speak fills the live regions. A screen reader reads those that change. */
+  speak(texts: Record<string, string>) {
+    for (const [name, text] of Object.entries(texts)) {
+      if (element(`spoken-${name}`).textContent !== text) element(`spoken-${name}`).textContent = text;
+    }
+  },
   draw(frame: string, hasWork: boolean) {
     unsaved = hasWork;
-    element("loading").hidden ||= frame !== "";
+    element("loading").hidden ||= isOpen;
     draw(frame);
   },
   setState(name: string, text: string | null) {
@@ -86,12 +98,13 @@ export const actions = {
     if (!copied) show("copy", text);
     return Boolean(copied);
   },
-  setAddress(fragment: string) { // a figure keeps its link, and browsers refuse frequent changes
-    if (window === top && location.hash !== `#${fragment}`) history.replaceState(null, "", `#${fragment}`);
-  },
   download(name: string, text: string) {
     const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
     Object.assign(document.createElement("a"), { download: name, href }).click();
+    if (!isFigure) return;
+    // A sandbox can forbid downloads, and the page cannot find out whether it does.
+    send({ kind: "doubtful-download", text: name });
+    show("download", text);
   },
 };
 
@@ -109,18 +122,14 @@ function sendState(key: string | null, text: string | null) {
   if (key?.startsWith(statePrefix)) program?.setState(key.slice(statePrefix.length), text);
 }
 
-function sendLink() {
-  if (location.hash) program?.input({ kind: "open", text: location.href });
-}
-
-const prefersDark = matchMedia("(prefers-color-scheme: dark)");
+const prefersDark = matchMedia("(prefers-color-scheme: dark)"), prefersStill = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** display applies the theme, and asks the program for a frame that fits the terminal. */
 function display() {
   const name = (settings.has("theme") ? settings.get("theme") === "dark" : prefersDark.matches) ? "dark" : "light";
   terminal.options.theme = themes[name];
   Object.assign(document.documentElement.style, { colorScheme: name, background: themes[name].background });
-  program?.input({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name });
+  send({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name, motion: !prefersStill.matches });
 }
 
 /** These limits are also in index.html and docs/limits.md. */
@@ -146,39 +155,21 @@ async function openFiles(event: Event) {
 ondragover = (event) => event.preventDefault();
 ondrop = dialog.onchange = openFiles;
 
-// The buttons ctrl and alt apply to the next key.
-terminal.onData((text) => {
-  if (!text.startsWith("\x1b")) {
-    if (element("ctrl").ariaPressed === "true" && /^[a-z]$/i.test(text)) text = String.fromCharCode(text.charCodeAt(0) & 31);
-    if (element("alt").ariaPressed === "true") text = "\x1b" + text;
-    element("ctrl").ariaPressed = element("alt").ariaPressed = "false";
-  }
-  program?.input({ kind: "keys", text });
+connectButtons(send);
+element("open").addEventListener("click", () => show("choose"));
+element("close").onclick = () => dialog.close(); // a sandbox can forbid forms
+
+// The terminal handles a text that is pasted into it. This is for a link that is pasted while it lacks the focus.
+addEventListener("paste", ({ target, clipboardData }) => {
+  if (target !== terminal.textarea && !dialog.open) terminal.paste(clipboardData?.getData("text") ?? "");
 });
-if (matchMedia("(pointer: coarse)").matches) terminal.textarea!.inputMode = "none"; // a tap must not open the keyboard
-for (const button of all("nav button")) {
-  button.onclick = () => {
-    if (button.ariaPressed) button.ariaPressed = String(button.ariaPressed === "false");
-    if (button.id === "keyboard") terminal.textarea!.inputMode = button.ariaPressed === "true" ? "text" : "none";
-    if (button.dataset.action) program?.input({ kind: "button", text: button.dataset.action });
-    terminal.clearSelection();
-    terminal.blur();
-    terminal.focus();
-  };
-}
-element("esc").addEventListener("click", () => program?.input({ kind: "keys", text: "\x1b" }));
-element("open").onclick = () => show("choose");
-element("language").onclick = () => {
-  settings.set("lang", language === "zh" ? "en" : "zh");
-  location.search = settings.toString();
-};
 
 terminal.onResize(display);
-prefersDark.onchange = document.onvisibilitychange = display;
-onhashchange = sendLink;
+prefersDark.onchange = prefersStill.onchange = document.onvisibilitychange = display;
+onpopstate = () => isOpen && send(visit());
 onstorage = ({ key, newValue }) => sendState(key, newValue); // from another tab
 onbeforeunload = (event) => {
-  if (unsaved && window === top) event.preventDefault();
+  if (unsaved && !isFigure) event.preventDefault();
 };
 display();
 const loaded = load().then(start, (error) => show("failed", String(error)));

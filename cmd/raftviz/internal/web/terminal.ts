@@ -3,6 +3,7 @@ import { FitAddon } from "@xterm/addon-fit";
 import { UnicodeGraphemesAddon } from "@xterm/addon-unicode-graphemes";
 import { WebglAddon } from "@xterm/addon-webgl";
 import { Terminal } from "@xterm/xterm";
+import { isFigure, isTouch } from "./surroundings";
 
 /** themes has the paper and the ink of ui/paint. */
 export const themes = {
@@ -14,28 +15,57 @@ const parent = document.getElementById("screen")!;
 export const terminal = new Terminal({
   fontFamily: 'Menlo, "DejaVu Sans Mono", "Cascadia Mono", Consolas, monospace',
   scrollback: 0, macOptionClickForcesSelection: true, allowProposedApi: true,
+  minimumContrastRatio: 4.5, // WCAG 1.4.3, also for faint text
 });
 const fit = new FitAddon();
 terminal.loadAddon(fit);
 terminal.loadAddon(new UnicodeGraphemesAddon());
 terminal.open(parent);
+terminal.textarea!.ariaLabel = "raftviz";
+terminal.textarea!.setAttribute("aria-describedby", "leave");
 // WebGL draws lines and blocks without seams, but is slow without a graphics card.
 if (document.createElement("canvas").getContext("webgl2", { failIfMajorPerformanceCaveat: true })) {
   const webgl = new WebglAddon();
   webgl.onContextLoss(() => webgl.dispose());
   terminal.loadAddon(webgl);
 }
+
+/** A cell is at most so many em wide and high. */
+const cellWidth = 0.62, cellHeight = 1.25;
+/** All panes need these columns and rows: side by side, or one below another. */
+const wideColumns = 80, narrowColumns = 46, rows = 24;
+/** These sizes are in pixels. Below easyFont, the narrow layout is better than smaller letters. */
+const usualFont = 15, easyFont = 12, smallestFont = 11;
+
+/** fontSize returns the size of the letters for a screen. In a window, it must not undo the browser's zoom. */
+function fontSize(width: number, height: number): number {
+  const narrow = width / narrowColumns / cellWidth, wide = width / wideColumns / cellWidth, high = height / rows / cellHeight;
+  const fitting = isFigure || isTouch ? Math.min(wide >= easyFont ? wide : narrow, high) : narrow;
+  return Math.max(smallestFont, Math.floor(Math.min(usualFont, fitting)));
+}
+
 new ResizeObserver(() => {
-  // The font shrinks until 80×24 cells fit. A cell is at most 0.62 em wide and 1.25 em high.
-  terminal.options.fontSize = Math.max(9, Math.floor(Math.min(15, parent.clientWidth / 80 / 0.62, parent.clientHeight / 24 / 1.25)));
+  terminal.options.fontSize = fontSize(parent.clientWidth, parent.clientHeight);
   fit.fit();
   for (const row of parent.querySelectorAll(".xterm-rows > div")) row.replaceChildren = replaceChanged;
 }).observe(parent);
-terminal.attachCustomKeyEventHandler((e) => !(/^F\d/.test(e.key) || (e.ctrlKey && !e.altKey && /^[cv0=+-]$/i.test(e.key))));
+
+let lastKey = "";
+/** belongsToBrowser reports whether the terminal must ignore a key. Tab after Escape moves the focus out of it. */
+function belongsToBrowser(e: KeyboardEvent): boolean {
+  const leaves = e.key === "Tab" && lastKey === "Escape";
+  if (e.type === "keydown" && e.key !== "Shift") lastKey = e.key;
+  const copiesOrZooms = e.ctrlKey && !e.altKey && /^[cv0=+-]$/i.test(e.key);
+  return leaves || copiesOrZooms || /^F\d/.test(e.key);
+}
+terminal.attachCustomKeyEventHandler((e) => !belongsToBrowser(e));
 terminal.write("\x1b[?1049;1002;1006;2004h\x1b[?7;25l"); // alternate screen, mouse and marked pastes; no wrapping and no cursor
 
-// A figure leaves the wheel to the page around it, until it has the focus. A swipe acts as the wheel.
-parent.addEventListener("wheel", (e) => window === top || document.hasFocus() || e.stopPropagation(), { capture: true });
+// The wheel scrolls the page around a figure that lacks the focus, and a page that is zoomed. A swipe acts as the wheel.
+parent.addEventListener("wheel", (e) => {
+  const pageScrolls = isFigure ? !document.hasFocus() : document.documentElement.scrollHeight > innerHeight;
+  if (pageScrolls || e.ctrlKey) e.stopPropagation();
+}, { capture: true });
 let swipeY = 0;
 parent.onpointerdown = ({ clientY }) => (swipeY = clientY);
 parent.onpointermove = ({ pointerType, clientX, clientY }) => {
@@ -50,10 +80,10 @@ terminal.onResize(() => (shown = []));
 /** draw writes the rows of a frame that have changed. A hidden tab gets no frames, because it would only queue them. */
 export function draw(frame: string) {
   if (document.hidden) return;
-  const rows = frame.split("\n", terminal.rows);
+  const lines = frame.split("\n", terminal.rows);
   const clear = shown.length ? "" : "\x1b[2J"; // a narrower terminal keeps the cells beyond its edge
-  terminal.write(clear + rows.map((row, y) => (row === shown[y] ? "" : `\x1b[${y + 1}H\x1b[K${row}`)).join(""));
-  shown = rows;
+  terminal.write(clear + lines.map((row, y) => (row === shown[y] ? "" : `\x1b[${y + 1}H\x1b[K${row}`)).join(""));
+  shown = lines;
 }
 
 /** Without WebGL, xterm.js replaces all rows from the first changed one to the last. Equal spans stay, to save their layout. */

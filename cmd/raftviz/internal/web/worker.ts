@@ -4,8 +4,14 @@ import { fs } from "memfs";
 import { add, call, type Chosen, downloadCrash, env, page, setState } from "./files";
 import "go-runtime"; // after memfs, which must not see its stand-in for process
 
-/** Input goes to Go: see ui/page_js.go. The text of "open" has a link, or paths that are separated by NUL. */
-type Input = { kind: "keys" | "button" | "open"; text: string } | { kind: "display"; cols: number; rows: number; theme: string };
+/** Place identifies a screen of the program, or the home screen that covers it. */
+export type Place = { screen: number; atHome: boolean };
+
+/** Input goes to Go: see ui/page_js.go. The text of "open" has paths that are separated by NUL, and that of "visit" a fragment. */
+export type Input =
+  | { kind: "keys" | "button" | "open" | "start" | "doubtful-download"; text: string }
+  | { kind: "visit"; text: string; place?: Place }
+  | { kind: "display"; cols: number; rows: number; theme: string; motion: boolean };
 
 const queue = new TransformStream<Input, Input>();
 const toGo = queue.writable.getWriter(), inputs = queue.readable.getReader();

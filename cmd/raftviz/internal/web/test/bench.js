@@ -1,4 +1,4 @@
-// Measures the figures of docs/web.md: make bench-web. The arguments choose among load, keys and lessons.
+// Measures the figures of docs/web.md: make bench-web. The arguments choose among load, picture, keys and lessons.
 import fs from "node:fs";
 import { address, browser, open, root, run, shows, text } from "./browser.js";
 
@@ -23,6 +23,23 @@ async function load() {
     report(`navigation to first frame, ${name}`, times);
     if (url === address) report("end of the download to first frame", rest);
   }
+}
+
+async function picture() {
+  const times = [];
+  while (times.length < 5) {
+    const page = await open("about:blank"), devtools = await page.context().newCDPSession(page);
+    await devtools.send("Network.emulateNetworkConditions", { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: -1 });
+    await page.addInitScript(() => {
+      globalThis.painted = new Promise((resolve) => new PerformanceObserver((list) => {
+        for (const e of list.getEntries()) if (e.id === "moving") resolve(e.startTime);
+      }).observe({ type: "largest-contentful-paint", buffered: true }));
+    });
+    await page.goto(address);
+    times.push(await page.evaluate(() => globalThis.painted));
+    await page.close();
+  }
+  report("navigation to the picture at 10 Mbit/s", times);
 }
 
 async function keys() {
@@ -74,5 +91,5 @@ async function lessons() {
   await page.close();
 }
 
-for (const part of [load, keys, lessons]) if (process.argv.length === 2 || process.argv.includes(part.name)) await part();
+for (const part of [load, picture, keys, lessons]) if (process.argv.length === 2 || process.argv.includes(part.name)) await part();
 await browser.close();

@@ -31,6 +31,7 @@ export async function open(url = address, options = {}) {
   const page = await browser.newPage({ viewport: { width: 1100, height: 770 }, locale: "en-US", permissions: ["clipboard-read", "clipboard-write"], ...options });
   page.setDefaultTimeout(60_000);
   page.on("dialog", (dialog) => dialog.accept());
+  page.on("pageerror", (error) => page.close({ reason: `the page has failed: ${error}` }));
   await page.addInitScript(() => {
     globalThis.screenText = () => [...document.querySelectorAll(".xterm-rows > div")].map((row) => row.textContent).join("\n").replaceAll("\u00a0", " ");
   });

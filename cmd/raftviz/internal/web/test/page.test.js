@@ -3,42 +3,15 @@ import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import os from "node:os";
 import { after, afterEach, test } from "node:test";
-import { brotliCompressSync, constants, deflateSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import { address, browser, open, root, run, served, shows, text } from "./browser.js";
+import { atHome, download, drop, electAndPut, home, inNotes, press, sessionLink } from "./user.js";
 
 afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 after(() => browser.close());
 
-const home = /Watch an election/;
 const native = (input, ...args) => execFileSync(`${root}/.cache/raftviz`, args, { input, encoding: "utf8", maxBuffer: Infinity });
-const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
-const sessionLink = (script) => `${address}#v=1&session=${deflateSync(script).toString("base64url")}`;
 const logs = ["alpha", "beta", "gamma"].map((name) => `${root}/cluster/evidence/logs/testdata/json-${name}.log.gz`);
-
-async function atHome(...args) {
-  const page = await open(...args);
-  await shows(page, home);
-  return page;
-}
-
-async function electAndPut(page) {
-  await run(page, "until leader != 0", /› until leader != 0 +next/);
-  await run(page, "put x 值", /› put x .*next/);
-  await run(page, "settle", /(x=.?值.*){3}[^]*› settle .*next/);
-}
-
-async function download(page, command, name) {
-  const [file] = await Promise.all([page.waitForEvent("download"), run(page, `${command} ${name}`, new RegExp(` in ${name}`))]);
-  assert.equal(file.suggestedFilename(), name);
-  return fs.readFileSync(await file.path(), "utf8");
-}
-
-async function drop(page, files) {
-  const devtools = await page.context().newCDPSession(page);
-  for (const type of ["dragEnter", "dragOver", "drop"]) {
-    await devtools.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data: { items: [], files, dragOperationsMask: 1 } });
-  }
-}
 
 test("the download has at most 10 MB, and the lock file names no registry", () => {
   const bytes = fs.readdirSync(`${root}/dist/web`).reduce((sum, name) => sum + fs.statSync(`${root}/dist/web/${name}`).size, 0);
@@ -79,8 +52,7 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
   await press(page, "share");
   await shows(page, /copied \d+ bytes/);
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  const html = `<iframe src="${link}" width="1100" height="770" sandbox="allow-scripts allow-same-origin"></iframe><p style="height: 200vh">`;
-  const notes = await open(`${address.replace("127.0.0.1", "localhost")}notes.html?${new URLSearchParams({ html })}`);
+  const notes = await inNotes(`<iframe src="${link}" width="1100" height="770" sandbox="allow-scripts allow-same-origin"></iframe><p style="height: 200vh">`);
   const figure = notes.frames()[1];
   assert.equal(top(await shows(figure, /ended in the same state/)), before);
   assert.equal(await notes.evaluate(() => document.activeElement.tagName), "BODY");
@@ -91,6 +63,14 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
   await figure.locator("#copy").waitFor();
   assert.equal(await figure.inputValue("#details"), link);
   assert.doesNotMatch(await shows(figure, /not copied: the browser/), /copied \d+ bytes/);
+  await press(figure, "OK");
+  await figure.locator("#copy").waitFor({ state: "hidden" });
+  await figure.locator("textarea.xterm-helper-textarea").focus();
+  await notes.keyboard.press("Escape");
+  await notes.keyboard.insertText(":save a.raft");
+  await notes.keyboard.press("Enter"); // nor may it download
+  await shows(figure, /may not allow the download of a.raft/);
+  assert.match(await figure.inputValue("#details"), /^cluster [^]*put x/);
 });
 
 test("the text of a link stays text", async () => {
@@ -98,7 +78,7 @@ test("the text of a link stays text", async () => {
   await shows(page, /bad link: there is no lesson "<img src=x>\\x1b\[2J"/);
   await page.goto(sessionLink("until leader != 0\nput k '<img src=x>'\nsettle"));
   assert.match(await shows(page, /opened from a link/), /<img src=x>/);
-  assert.equal(await page.locator("img").count(), 0);
+  assert.equal(await page.locator("img:not(#loading img)").count(), 0);
 });
 
 test("dropped and chosen logs open the report, and nothing leaves the page", async () => {

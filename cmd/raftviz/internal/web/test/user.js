@@ -1,0 +1,37 @@
+// What users do in the tests.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { deflateSync } from "node:zlib";
+import { address, open, run, shows } from "./browser.js";
+
+export const home = /Watch an election/;
+export const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+export const sessionLink = (script) => `${address}#v=1&session=${deflateSync(script).toString("base64url")}`;
+
+/** inNotes opens a page of another site. */
+export const inNotes = (html, options) => open(`${address.replace("127.0.0.1", "localhost")}notes.html?${new URLSearchParams({ html })}`, options);
+
+export async function atHome(...args) {
+  const page = await open(...args);
+  await shows(page, home);
+  return page;
+}
+
+export async function electAndPut(page) {
+  await run(page, "until leader != 0", /› until leader != 0 +next/);
+  await run(page, "put x 值", /› put x .*next/);
+  await run(page, "settle", /(x=.?值.*){3}[^]*› settle .*next/);
+}
+
+export async function download(page, command, name) {
+  const [file] = await Promise.all([page.waitForEvent("download"), run(page, `${command} ${name}`, new RegExp(` in ${name}`))]);
+  assert.equal(file.suggestedFilename(), name);
+  return fs.readFileSync(await file.path(), "utf8");
+}
+
+export async function drop(page, files) {
+  const devtools = await page.context().newCDPSession(page);
+  for (const type of ["dragEnter", "dragOver", "drop"]) {
+    await devtools.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data: { items: [], files, dragOperationsMask: 1 } });
+  }
+}

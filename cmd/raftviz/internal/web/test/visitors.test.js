@@ -1,0 +1,176 @@
+// The page for somebody who has got a link: on a phone, in a chat, in a teacher's notes, or with a screen reader.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import os from "node:os";
+import { after, afterEach, test } from "node:test";
+import axe from "axe-core";
+import { address, browser, open, root, run, shows, text } from "./browser.js";
+import { atHome, download, drop, home, inNotes, press } from "./user.js";
+
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+after(() => browser.close());
+
+const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
+const fontSize = (page) => page.locator(".xterm-rows").evaluate((rows) => parseFloat(getComputedStyle(rows).fontSize));
+const focused = (page) => page.evaluate(() => document.activeElement.textContent || document.activeElement.tagName);
+const hears = (page, pattern) => page.locator("[aria-live] p", { hasText: pattern }).waitFor({ state: "attached" });
+const hasAddress = (page, fragment) => page.waitForFunction((hash) => location.hash === hash, fragment);
+
+async function isAccessible(page) {
+  await page.evaluate(axe.source);
+  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 200)} ${nodes[0].failureSummary}`), []);
+}
+
+/** tap taps on the beginning of a text of the screen. */
+async function tap(page, pattern) {
+  const { x, y, height } = await page.locator(".xterm-rows span", { hasText: pattern }).first().boundingBox();
+  await page.touchscreen.tap(x + 10, y + height / 2);
+}
+
+test("the picture and a sentence come before the program, and previews have a description", async () => {
+  const page = await open("about:blank");
+  const download = new Promise((resolve) => page.route("**/*.bin", resolve));
+  await page.goto(address);
+  assert.ok(await page.getByText("what each node of etcd's raft does").isVisible());
+  assert.equal(await page.locator("#loading img:visible").evaluate((img) => img.decode().then(() => img.id)), "moving");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  assert.equal(await page.locator("#loading img:visible").evaluate((img) => img.decode().then(() => img.id)), "still");
+  assert.match(await page.getAttribute("meta[property='og:description']", "content"), /every Ready/);
+  await isAccessible(page);
+  await (await download).continue();
+  await shows(page, /run in this page/);
+  await page.locator("#loading").waitFor({ state: "hidden" });
+});
+
+for (const [lang, step, end] of [["en", "step", /questions answered right/], ["zh", "单步", /答对/]]) {
+  test(`a phone has large letters and one row of buttons, and taps are enough for a lesson (${lang})`, async () => {
+    const page = await open(`${address}?lang=${lang}#v=1&lesson=election`, { ...phone, reducedMotion: "reduce" });
+    await shows(page, /── 1[^]*n1[^]*n2[^]*n3[^]*HardState/);
+    assert.ok((await fontSize(page)) >= 13);
+    const boxes = await page.locator("nav button:visible").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
+    assert.deepEqual([boxes.length, new Set(boxes.map(({ top }) => top)).size], [5, 1]);
+    assert.ok(boxes.every(({ right, height }) => right <= 390 && height >= 44));
+    await isAccessible(page);
+    let answers = 0;
+    for (const spoken = page.locator("#spoken-lesson"); !end.test(await spoken.textContent()); ) {
+      if (/^\? /m.test(await spoken.textContent())) {
+        await shows(page, /^ +2 \S/m);
+        await tap(page, /^ *2 $/);
+        await shows(page, /^ +▸ 2 /m);
+        answers++;
+      }
+      const before = await spoken.textContent();
+      await page.getByRole("button", { name: step, exact: true }).tap();
+      await page.waitForFunction((before) => document.getElementById("spoken-lesson").textContent !== before, before);
+    }
+    assert.ok(answers > 0);
+    await page.tap("#more");
+    await page.tap("#language");
+    await page.waitForURL(new RegExp(`lang=(?!${lang})`));
+  });
+}
+
+test("the figure of the manual starts when it is seen, plays again, shares and saves", async () => {
+  const [iframe] = fs.readFileSync(`${root}/docs/web.md`, "utf8").match(/<iframe[^]*?<\/iframe>/);
+  const notes = await inNotes(`<p style="height: 900px"></p>${iframe.replace("https://example.org/raftviz/", address)}<a href="#">after</a>`);
+  const figure = await (await notes.locator("iframe").elementHandle()).contentFrame();
+  await hears(figure, home); // the program runs, and has not opened the link
+  assert.ok(await figure.locator("#loading").isVisible());
+  await notes.locator("iframe").scrollIntoViewIfNeeded();
+  const stepOf = (screen) => Number(screen.match(/step (\d+)/)[1]);
+  const first = stepOf(await shows(figure, /step \d+.*▶/));
+  await press(figure, "play / pause");
+  await notes.keyboard.press("S");
+  const last = stepOf(await shows(figure, /› settle/));
+  await press(figure, "replay");
+  const again = stepOf(await shows(figure, /step \d+.*▶/));
+  assert.ok(first < last && again < last, `steps ${first}, ${last} and ${again}`);
+  await press(figure, "share");
+  await shows(figure, /copied \d+ bytes/);
+  assert.equal(await figure.evaluate(() => location.hash), "#v=1&example=put");
+  await notes.keyboard.press("Escape");
+  await shows(figure, /^(?![^]*a link to this screen)/);
+  await notes.keyboard.insertText(":save a.raft");
+  const [file] = await Promise.all([notes.waitForEvent("download"), notes.keyboard.press("Enter")]);
+  assert.match(fs.readFileSync(await file.path(), "utf8"), /^cluster /);
+  await press(figure, "OK");
+  await figure.waitForFunction(() => document.activeElement.tagName === "TEXTAREA");
+  await notes.keyboard.press("Escape");
+  for (let n = await figure.locator("nav button:visible").count(); n >= 0; n--) await notes.keyboard.press("Tab");
+  await notes.waitForFunction(() => document.activeElement.textContent === "after");
+});
+
+test("the address and the title follow the screen, and Back returns to the one before", async () => {
+  const page = await atHome();
+  await run(page, "walk election", /── 1 of/);
+  await hasAddress(page, "#v=1&lesson=election&step=1");
+  assert.match(await page.title(), /^Ticks, timeouts.* · raftviz$/);
+  await page.evaluate((link) => navigator.clipboard.writeText(link), `${address}#v=1&amp;example=put&utm_source=chat).`);
+  await page.focus("#esc");
+  await page.keyboard.press("Control+v");
+  await hasAddress(page, "#v=1&example=put");
+  await page.goBack();
+  await shows(page, /── 1 of/);
+  await page.goBack();
+  await shows(page, home);
+  await page.waitForFunction(() => document.title.startsWith("raftviz") && location.hash === "");
+  await page.goForward();
+  await shows(page, /── 1 of/);
+  await page.goto(`${address}#v%3D1%26example%3Dcrash。`);
+  await hasAddress(page, "#v=1&example=crash");
+  await page.goBack();
+  await shows(page, /── 1 of/);
+});
+
+test("a teacher drops their lessons, and links one", async (t) => {
+  const folder = fs.mkdtempSync(`${os.tmpdir()}/lessons-`);
+  t.after(() => fs.rmSync(folder, { recursive: true }));
+  fs.copyFileSync(`${root}/walkthrough/template.md`, `${folder}/1-ours.md`);
+  fs.writeFileSync(`${folder}/s.raft.txt`, "step 7");
+  const page = await atHome();
+  await drop(page, [`${folder}/s.raft.txt`]);
+  await shows(page, /step 7 of 7/);
+  await drop(page, [folder]);
+  const [heading] = (await shows(page, /── 1 of \d+: \w+/)).match(/── 1 of \d+: \w+/);
+  await press(page, "share");
+  await shows(page, /copied [\d,]+ bytes/);
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  assert.equal(page.url(), link);
+  await page.goto("about:blank"); // the program starts again, without the files
+  await page.goto(link);
+  await shows(page, new RegExp(heading));
+  assert.match(await download(page, "save", "mine.raft"), /^cluster /);
+});
+
+test("the keyboard reaches the buttons, and a screen reader gets the texts", async () => {
+  const page = await atHome();
+  await hears(page, /Watch an election/);
+  await isAccessible(page);
+  await page.keyboard.press("Enter");
+  await hears(page, /asks for votes/);
+  await page.keyboard.press("Tab");
+  assert.equal(await focused(page), "TEXTAREA");
+  assert.ok(await page.getByText("Esc, then Tab").isVisible());
+  for (const key of ["Escape", "Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  await shows(page, /paused/);
+  assert.equal(await focused(page), "step");
+  await page.locator(".xterm-helper-textarea").focus();
+  await page.keyboard.type(":why leader\n");
+  await hears(page, /has led/);
+  await page.goto(`${address}#v=1&lesson=election&step=3`);
+  await hears(page, /^3 of \d+: [^]*\n\? .*\n +1 /);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await press(page, "open");
+  await isAccessible(page);
+});
+
+test("a zoomed window keeps the size of the letters, and a link waits if motion is off", async () => {
+  const page = await open(`${address}#v=1&example=put`, { viewport: { width: 550, height: 385 }, deviceScaleFactor: 2, reducedMotion: "reduce" });
+  await shows(page, /to play on/);
+  assert.equal(await fontSize(page), 15);
+  assert.match(await text(page), /n1[^]*n2[^]*n3/);
+  await page.mouse.move(200, 200);
+  await page.mouse.wheel(0, 200);
+  await page.waitForFunction(() => scrollY > 0);
+});
