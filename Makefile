@@ -45,7 +45,7 @@ example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
 
 # Judges the statements about 5,000 runs. docs/explanations.md has the result. Mend with lower seeds than these.
-TRUTH ?= 140000-144999
+TRUTH ?= 160000-164999
 truth:
 	go test ./ui/internal/truth -count 1 -timeout 2h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
 
@@ -174,15 +174,15 @@ etcd:
 
 # Records the seeds from the first to the last of SEEDS, unless they are in RECORDINGS, and scores `raftviz open` on
 # them. SCORE=-list lists the wrong statements. docs/open.md has the results.
-SEEDS ?= 7105 7208
+SEEDS ?= 10001 10110
 RECORDINGS ?= .cache/recordings
 accuracy: etcd
 	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
-	seq $(SEEDS) | xargs -n 1 -P 8 .cache/incidents record $(ETCD) $(RECORDINGS)
+	seq $(SEEDS) | xargs -n 1 -P 6 .cache/incidents record $(ETCD) $(RECORDINGS)
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/%.0f' $(SEEDS))
 
 # Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
-REPAIRS ?= 4001 4078
+REPAIRS ?= 5001 5072
 repairs: etcd
 	go build -o .cache/ ./cluster/evidence/incidents/repairs
 	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired
