@@ -55,6 +55,8 @@ func TestWrongSettingsAreNoCutAndNoEnd(t *testing.T) {
 			"certificates c1", "has expired state over"},
 		"a certificate in a log of warnings": {
 			repeat("a1 # probes c1"+expired, "10", "15"), "certificates", "the logs do not show whether it is over"},
+		"a probe that can be older than the log": {
+			"a1 10 follows b1 2\n a1 11 probes c1" + expired + "a1 15 saved snapshot to disk", "certificates", "the logs do not show whether it is over"},
 		"a new member with the name of a removed one": {
 			led + `c1 3 stops
 			a1 5 removed member | removed-remote-peer-id=c1

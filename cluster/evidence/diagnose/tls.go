@@ -105,12 +105,12 @@ func (h *history) describePeerFault(in *Incident, t *facts.TLSFault, fault tlsFa
 	in.Because = append(in.Because, Reason{start, h.source(unpublished)})
 }
 
-// failsAtEnd reports whether a fault without a later stream lasts at the end of the logs. A log with only warnings would
-// not show a new stream, so there a connection must have failed at the very end.
+// failsAtEnd reports whether a fault without a later stream lasts at the end of the logs. If a log would not show a
+// new stream, a connection must have failed at the very end.
 func (h *history) failsAtEnd(t *facts.TLSFault) bool {
 	return slices.ContainsFunc(t.Lines, func(i int) bool {
 		age := h.End - h.Time(i)
-		if h.LifeOf(i).Verbose {
+		if h.WouldShowStream(i) {
 			return age < aftermath
 		}
 		return age < facts.Moment && h.IsFresh(i)

@@ -194,6 +194,14 @@ func (f *Facts) IsFresh(line int) bool {
 	return !f.Is(line, evidence.PeerUnreachable) || strings.Contains(f.Text(line).Reason, "/version")
 }
 
+// WouldShowStream reports whether a log would have a stream that outdates a line about a failed connection. A log of
+// warnings has no streams, and the stream that outdates a probe can be older than the first line.
+func (f *Facts) WouldShowStream(line int) bool {
+	p := f.LifeOf(line)
+	coversProbe := p.Begun || f.Time(line)-p.From >= proberDelay
+	return p.Verbose && (f.IsFresh(line) || coversProbe)
+}
+
 // refusals returns the fresh lines about refused connections, by the member that was dialled.
 func (f *Facts) refusals() *Index[view.NodeID, int] {
 	var refusals Index[view.NodeID, int]

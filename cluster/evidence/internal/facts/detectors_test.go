@@ -66,6 +66,7 @@ func lives(f *facts.Facts) (all []string) {
 func TestLives(t *testing.T) {
 	table{
 		"a second start is a new process": {"a1 0 starts\n a1 1 leads 2\n a1 5 starts", "a1 0-1 begun; a1 5-5 begun"},
+		"a start after older complaints":  {"a1 0 probes b1 i/o timeout\n a1 5 starts", "a1 0-0; a1 5-5 begun"},
 		"lines during the shutdown":       {"a1 0 leads 2\n a1 3 stops\n a1 4 loses-stream b1 EOF", "a1 0-4 ended"},
 		"lines long after the end":        {"a1 0 leads 2\n a1 3 stops\n a1 9 campaigns 2", "a1 0-3 ended; a1 9-9"},
 		"each fatal error ends a process": {"a1 0 odd | level=fatal\n a1 5 odd | level=fatal", "a1 0-0 ended; a1 5-5 ended"},

@@ -163,7 +163,9 @@ func (f *Facts) isAfter(p *Life, line, stage int) bool {
 	case stage > 0:
 		repeats := p.stages&(1<<stage) != 0
 		goesBack := p.stages > 1<<stage && f.Time(line)-p.To > Moment // an export can change the order within a second
-		return repeats || goesBack || p.Ran || p.Ending() != None
+		followsOlderLines := !p.Begun && f.Is(line, evidence.Launched, evidence.Starting) && f.Time(line)-p.From > Shutdown
+		seemsNew := repeats || goesBack || followsOlderLines
+		return seemsNew || p.Ran || p.Ending() != None
 	case f.Is(line, evidence.Panicked, evidence.CommitLost):
 		// A start that fails closes the server first. A start with a wrong flag writes only its error.
 		hasEnded := p.Fatal != None || f.Is(p.End, evidence.Exited) || f.Is(p.Stop, evidence.Signal) && p.End != None
