@@ -52,7 +52,8 @@ test("a link opens the same step and view for somebody else, in a frame of anoth
   await press(page, "share");
   await shows(page, /copied \d+ bytes/);
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  const notes = await inNotes(`<iframe src="${link}" width="1100" height="770" sandbox="allow-scripts allow-same-origin"></iframe><p style="height: 200vh">`);
+  const sameRows = 782; // pixels
+  const notes = await inNotes(`<iframe src="${link}" width="1100" height="${sameRows}" sandbox="allow-scripts allow-same-origin"></iframe><p style="height: 200vh">`);
   const figure = notes.frames()[1];
   assert.equal(top(await shows(figure, /ended in the same state/)), before);
   assert.equal(await notes.evaluate(() => document.activeElement.tagName), "BODY");
