@@ -144,7 +144,7 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
 	isAnswer := func(m *view.Message) bool {
 		return acknowledges(m, n.ID, q.leader.ID, index) && m.Term == q.leader.Term
 	}
-	// The member acknowledges the entry again if a MsgApp has it, or follows it.
+	// The member acknowledges the entry again when it gets a MsgApp that reaches up to the entry or beyond.
 	asksAgain := func(m *view.Message) bool {
 		isFromLeader := m.From == q.leader.ID && m.Term == q.leader.Term
 		return isFromLeader && m.To == n.ID && m.Type == raftpb.MsgApp && m.Index+uint64(len(m.Entries)) >= index

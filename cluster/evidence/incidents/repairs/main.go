@@ -31,7 +31,7 @@ type recording struct {
 	Acknowledged, Unanswered []string
 	// Steps are the commands that ran.
 	Steps []step
-	// WrongChecks has the checks whose result did not fit what the step had done.
+	// WrongChecks has the checks that passed after a failed step, or failed after a successful one.
 	WrongChecks []string
 	Real        outcome
 	// Works is set if all commands and checks passed, and all members have the same keys and accept writes.

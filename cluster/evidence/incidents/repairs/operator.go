@@ -51,7 +51,7 @@ const etcdctl = `#!/bin/sh
 
 // runPlan runs all steps, also after one has failed, as the rehearsal did.
 func (s *site) runPlan() {
-	// The guard ends its process group when its input ends, also if this program is killed.
+	// guard kills its process group when its stdin closes. So the plan leaves no process behind, even if this program is killed.
 	guard := exec.Command("sh", "-c", "read _; kill -9 0")
 	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	input := must(guard.StdinPipe())

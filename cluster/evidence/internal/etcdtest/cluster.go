@@ -66,7 +66,7 @@ type Member struct {
 	User    *syscall.Credential
 	// Moved gives the member another peer URL, from the next start on.
 	Moved bool
-	// RunsElsewhere is set while another program runs the member's process, so that Call sends its requests.
+	// RunsElsewhere is set if another program has started the member. Call then treats it as running.
 	RunsElsewhere bool
 
 	cluster *Cluster

@@ -21,7 +21,7 @@ type Certificate int
 const (
 	// Valid is accepted by the other members.
 	Valid Certificate = iota
-	// Expired has ended an hour ago.
+	// Expired was valid until an hour ago.
 	Expired
 	// Foreign is signed by an authority that the other members do not know.
 	Foreign

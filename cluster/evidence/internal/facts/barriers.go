@@ -214,7 +214,7 @@ func (f *Facts) refusals() *Index[view.NodeID, int] {
 }
 
 // refusalWhileRunning returns a line in which the stored address refused a connection while the process ran, or None.
-// This is no Break, because the process has streams with the others, which it opens itself.
+// Such a refusal does not count as a Break: the process still dials the others, so its streams stay open.
 func (f *Facts) refusalWhileRunning(w *WrongAddress, refusals *Index[view.NodeID, int]) int {
 	for _, i := range refusals.During(w.Life.Member, w.From+Moment, min(w.To, w.Life.To)-Moment) {
 		if f.SameClock(f.Lines[i].Member, w.Life.Member) {
