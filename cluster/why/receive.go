@@ -119,7 +119,8 @@ func (o *outlook) noteAnswer(m *view.Message) {
 	}
 	o.answers[link] = max(o.answers[link], acknowledged)
 	hasIt := func(id view.NodeID) bool {
-		savesFirst := id == l.ID && o.acknowledges(l, id) // raft 3.7 counts the leader after its save
+		// raft 3.7 counts the leader after its save, which comes before the answer unless its append thread is stalled.
+		savesFirst := id == l.ID && o.acknowledges(l, id) && threadStall(o.now.Node(id), view.AppendLane) == 0
 		return savesFirst || o.matchOf(l, id) >= acknowledged
 	}
 	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && l.Config.Majority(hasIt) {
