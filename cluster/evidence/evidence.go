@@ -269,14 +269,14 @@ const (
 
 	// Lines of etcd about the start and the end of a process, and about the members of the cluster.
 
-	Starting      // The process starts: Text.Name, Text.Version, Text.Addresses, Text.Advertised, Text.Token, Text.PreVote. Took is the election timeout, 0 if unknown.
+	Starting      // The process starts: Text.Name, Text.Version, Text.Addresses, Text.Advertised, Text.Token, Text.PreVote. Took is the election timeout, and Count the quota of the database in bytes; 0 is unknown.
 	StartedMember // The member starts for the first time: Text.Cluster.
 	Restarted     // The member starts from its files: Text.Cluster, Index is the commit index.
 	ForcedNew     // As Restarted, but the member starts alone as a new cluster (--force-new-cluster).
 	Stopping      // The process was asked to stop.
 	Stopped       // The process has stopped after it was asked to.
 	Signal        // The process received the signal Text.Reason.
-	Panicked      // The process panicked or ended with a fatal error: Text.Reason.
+	Panicked      // The process panicked or ended with a fatal error: Text.Reason. Count is 1 if Time is that of an earlier line.
 	Exited        // systemd says that the process has ended: Text.Reason is its status, such as 9/KILL.
 	SelfRemoved   // The member found out that it was removed from the cluster.
 	AddedMember   // Peer was added to the cluster: Text.Addresses. Count is 1 for a learner.
@@ -296,13 +296,13 @@ const Kinds = int(endOfKinds)
 const (
 	Launched      Kind = endOfKinds + iota // The process opens its ports. This comes before Starting.
 	SimpleTokens                           // The only warning that nearly each start writes exactly once.
-	BadFlags                               // With Kind Panicked: the process ended while it read its flags. Count is 1 if Time is that of an earlier line.
+	BadFlags                               // With Kind Panicked: the process ended while it read its flags.
 	Blocked                                // The start does not go on: Text.Reason.
 	Revision                               // The database has the revision Index when it is opened.
 	NoLeader                               // A read failed, because there is no leader at Term.
 	CutVote                                // The member answered a request for a vote, but the rest of the line is cut off.
 	Promoted                               // The learner Peer became a voter.
-	Compacted                              // The revisions before Index were removed, which needed Took.
+	Compacted                              // The revisions before Index were removed, which needed Took. Count is the size of the database in bytes, 0 if unknown.
 	Defragmented                           // The database was defragmented, which needed Took if the line says it.
 	AlarmActive                            // A request or a health check failed because of the alarm Text.Reason.
 	AlarmDisarmed                          // The alarm Text.Reason was disarmed.

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/evidence/internal/logforms"
+
 	"raftviz/cluster/evidence/internal/facts"
 )
 
@@ -121,6 +123,26 @@ func TestAWarningAfterAFatalErrorLeavesOpenWhetherItIsOver(t *testing.T) {
 	for story, want := range map[string]status{"": ongoing, "a1 6 Running http and grpc server on single port. | level=warn": unsettled} {
 		if r := Of(sketch(t, failed+story)); len(r.Incidents) != 1 || r.Incidents[0].status != want {
 			t.Errorf("want the status %v:\n%s", want, r)
+		}
+	}
+}
+
+func TestAPanicOfTheRuntimeHasNoTimeOfItsOwn(t *testing.T) {
+	t.Parallel()
+	const damaged, unknown = "panic: freepages: failed to get all reachable pages\n", "panic: runtime error: index out of range\n"
+	for _, c := range []struct{ story, panic, want string }{
+		{"a1 0 starts\n a1 1 leads 2", damaged, "a1 ended after 12:00:01: its files are damaged"},
+		{"a1 0 starts\n a1 1 leads 2", unknown, "a1 ended after 12:00:01 with an error"},
+		{"a1 1" + slowApply + "200ms", damaged, "a1 ended after 12:00:01: its files are damaged"},
+		{"a1 0 starting an etcd server\n a1 1 kvstore restored | current-rev=9", damaged, "a1 ended at 12:00:01: its files are damaged"},
+	} {
+		dir, files := t.TempDir(), logforms.Sketch(c.story)
+		files["a1.log"] = append(files["a1.log"], c.panic...)
+		if err := logforms.Save(dir, files); err != nil {
+			t.Fatal(err)
+		}
+		if r := Of(read(t, dir)); !strings.Contains(flat(r), c.want) {
+			t.Errorf("want %q in\n%s", c.want, r)
 		}
 	}
 }

@@ -20,6 +20,7 @@ func failedProcesses(h *history) (all []Incident) {
 			continue
 		}
 		in := Incident{Cause: Exited, Member: p.Member, Begin: h.Time(line), Because: []Reason{h.quote(line)}}
+		in.untimed = h.isUntimed(line)
 		h.untilRunning(&in, p)
 		switch f := h.failureAt(line); {
 		case h.Is(line, evidence.CommitLost):
@@ -27,15 +28,32 @@ func failedProcesses(h *history) (all []Incident) {
 		case f != nil:
 			h.describeFailure(&in, line, f)
 		default:
-			in.Headline = say.New("%v ended at %v with an error that raftviz does not know: %s", p.Member, h.clock(in.Begin), h.reason(line))
-			in.LookAt = texts(say.New("the lines before this one, and etcd's issues with the same text"))
-			if h.Is(line, evidence.Panicked) && (p.Ran || !p.Begun) {
-				in.Cause = Panicked
-			}
+			h.describeUnknownFailure(&in, line)
 		}
 		all = append(all, in)
 	}
 	return all
+}
+
+// isUntimed reports whether a fatal line can be much later than its Time. Go's runtime writes no times, so its lines have
+// that of the line before. That is close only in the full log of a start.
+func (h *history) isUntimed(line int) bool {
+	l, p := &h.Lines[line], h.LifeOf(line)
+	hasEarlierTime := l.Kind == evidence.Panicked && l.Count == 1 && l.Time != 0
+	isInStart := p.Begun && !p.Ran && p.Verbose && l.Detail != evidence.BadFlags
+	return hasEarlierTime && !isInStart
+}
+
+func (h *history) describeUnknownFailure(in *Incident, line int) {
+	p := h.LifeOf(line)
+	in.Headline = say.New("%v ended at %v with an error that raftviz does not know: %s", p.Member, h.clock(in.Begin), h.reason(line))
+	if in.untimed {
+		in.Headline = say.New("%v ended after %v with an error that raftviz does not know: %s", p.Member, h.clock(in.Begin), h.reason(line))
+	}
+	in.LookAt = texts(say.New("the lines before this one, and etcd's issues with the same text"))
+	if h.Is(line, evidence.Panicked) && (p.Ran || !p.Begun) {
+		in.Cause = Panicked
+	}
 }
 
 // failureAt returns the known failure of the process that wrote a line, nil if there is none.
@@ -62,10 +80,11 @@ func (h *history) describeFailure(in *Incident, line int, f *failure) {
 	exitFollows := p.End != facts.None && h.Lines[p.End].Number-l.Number <= 1
 	in.Probable = f.probable || l.Detail == evidence.UnknownError && !exitFollows
 	in.Cause, in.Explanation, in.LookAt, in.Fix = f.cause, f.explanation, f.lookAt, f.fix
-	in.untimed = l.Detail == evidence.BadFlags && l.Count == 1 && in.Begin != 0
 	switch {
-	case in.untimed:
+	case in.untimed && l.Detail == evidence.BadFlags:
 		in.Headline = say.New("%v did not start after %v: %s", id, at, f.clause)
+	case in.untimed:
+		in.Headline = say.New("%v ended after %v: %s", id, at, in.hedged(f.clause))
 	case p.End == facts.None:
 		in.Headline = say.New("%v did not finish its start at %v: %s", id, at, in.hedged(f.clause))
 	default:

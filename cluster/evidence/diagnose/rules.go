@@ -54,6 +54,7 @@ var rules = []rule{
 	{find: wrongAddresses, needs: facts.Barriers, explains: absence | lostMessages},
 	{find: defragmentations, explains: delays | slowRead},
 	{find: alarms, needs: facts.Alarms},
+	{find: fullDatabases, needs: facts.Alarms},
 	{find: transfers, needs: facts.Leaders, is: handover, explains: lostLeader},
 	{find: higherTerms, needs: facts.Leaders | facts.Stalls, explains: lostLeader | leaderless},
 	{find: slowDisks, explains: absence | silence},

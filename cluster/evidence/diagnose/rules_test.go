@@ -41,6 +41,18 @@ const (
 		b1 1 follows a1 2
 		c1 1 follows a1 2
 	`
+	// ledAhead is the same, but the clock of a1 is 5 s ahead.
+	ledAhead = `a1 5 starts
+		b1 0 starts
+		c1 0 starts
+		a1 5 connects b1
+		b1 0 connects a1
+		a1 5 connects c1
+		c1 0 connects a1
+		a1 6 leads 2
+		b1 1 follows a1 2
+		c1 1 follows a1 2
+	`
 	// b1Wins is an election at second 10, which a1 does not take part in.
 	b1Wins = `b1 10 campaigns 2
 		b1 10 loses a1 3
@@ -64,6 +76,8 @@ const (
 	slowApply    = " apply request took too long | level=warn | took="
 	waitingRead  = " waiting for ReadIndex response took too long | level=warn\n"
 	drift        = " prober found high clock drift | level=warn | remote-peer-id=b1 | clock-drift=5s\n"
+	smallQuota   = "a1 0 starting an etcd server | quota-backend-bytes=1000\n"
+	compactedTo  = " finished scheduled compaction | compact-revision=7 | took=1ms | current-db-size-bytes="
 	notPublished = " failed to publish local member to cluster through raft | level=warn | error=timed out\n"
 )
 
@@ -135,14 +149,25 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{"a1 1 starting to defragment the storage backend...\n a1 5 finished defragmenting the storage backend", "slow-requests a1"},
 		{"a1 5 finished defragmenting directory | took=4ms", ""},
 	},
-	"alarms":    {{"a1 0 alarm raised | alarm=CORRUPT", "inconsistent-data"}, {"a1 0 alarm raised | alarm=NOSPACE", "no-space"}},
+	"alarms": {{"a1 0 alarm raised | alarm=CORRUPT", "inconsistent-data"}, {"a1 0 alarm raised | alarm=NOSPACE", "no-space"}},
+	"fullDatabases": {
+		{smallQuota + "a1 5" + compactedTo + "1200", "no-space? a1"},
+		{smallQuota + "a1 5" + compactedTo + "900", ""},
+		{"a1 5" + compactedTo + "1200", ""},
+		{smallQuota + "a1 4 alarm raised | alarm=NOSPACE\n a1 5" + compactedTo + "1200", ""},
+	},
 	"transfers": {{led + "a1 10 a1 [term 2] starts to transfer leadership to b1\n b1 10.1 leads 3", "transferred a1"}, {led + b1Wins, ""}},
 	"higherTerms": {
 		{led + "a1 9 a1 [term: 2] received a MsgAppResp message with higher term from c1 [term: 6]\n a1 9 loses a1 6\n a1 11 leads 7", "higher-term? c1"},
 		{led + "a1 9 a1 [term: 2] received a MsgAppResp message with higher term from c1 [term: 3]\n a1 9 loses a1 3\n a1 9 follows b1 3", ""},
 	},
-	"slowDisks":      {{"a1 5 slow fdatasync | took=2s", "slow-disk a1"}},
-	"stalls":         {{led + b1Wins + "a1 15 grants b1 3", "stalled-process? a1"}, {led + b1Wins + "a1 10.9 steps-down 2", ""}},
+	"slowDisks": {{"a1 5 slow fdatasync | took=2s", "slow-disk a1"}},
+	"stalls": {
+		{led + b1Wins + "a1 15 grants b1 3", "stalled-process? a1"},
+		{led + b1Wins + "a1 10.9 steps-down 2", ""},
+		{ledAhead + b1Wins + "a1 15 grants b1 3", ""},
+		{ledAhead + b1Wins + "a1 20 grants b1 3", "stalled-process? a1"},
+	},
 	"missingMembers": {{led + "a1 5 added member | added-peer-id=d1\n a1 9 compacts 7", "never-started? d1"}, {led + "a1 5 added member | added-peer-id=d1", ""}},
 	"lostQuorums": {
 		{led + "b1 5 stops\n c1 5 stops\n a1 7 steps-down 2\n a1 9 campaigns 2", "quorum-lost b1+c1"},

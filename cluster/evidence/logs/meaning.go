@@ -28,12 +28,13 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 		r.log.File.Understood++
 	}
 	switch l.What() {
-	case evidence.BadFlags:
-		if l.Kind = evidence.Panicked; e.untimed {
+	case evidence.BadFlags, evidence.Panicked:
+		l.Kind = evidence.Panicked
+		if e.untimed {
 			l.Count = 1
 		}
 		fallthrough
-	case evidence.Panicked, evidence.UnknownError, evidence.Blocked:
+	case evidence.UnknownError, evidence.Blocked:
 		message := e.text
 		if e.json != nil {
 			message = plain(message)

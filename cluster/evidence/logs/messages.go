@@ -111,7 +111,7 @@ var messages = []message{
 	{evidence.DroppedMessage, "dropped internal raft message from {peer} since", ""},
 
 	// Processes and members: embed/etcd.go, etcdserver and pkg/osutil.
-	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised"},
+	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised quota-backend-bytes=count"},
 	{evidence.Advertises, "initial advertise peer URLs = {advertised}", ""},
 	{evidence.Starting, "etcd Version: {version}", ""},
 	{evidence.StartedMember, "starting local member", "cluster-id=cluster"},
@@ -164,7 +164,7 @@ var messages = []message{
 	{evidence.HashDiffers, "revision from follower must be less than or equal to leader's", "follower-peer-id=peer"},
 	{evidence.HashDiffers, "compact revision from follower must be less than or equal to leader's", "follower-peer-id=peer"},
 	{evidence.Compacted, "finished scheduled compaction at {index} (took {took})", ""},
-	{evidence.Compacted, "finished scheduled compaction", "compact-revision=index took=took"},
+	{evidence.Compacted, "finished scheduled compaction", "compact-revision=index took=took current-db-size-bytes=count"},
 	{evidence.Defragmenting, "starting to defragment", ""},
 	{evidence.Defragmenting, "defragmenting", ""},
 	{evidence.Defragmented, "finished defragmenting", "took=took"},

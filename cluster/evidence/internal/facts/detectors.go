@@ -39,6 +39,7 @@ var detectors = []detector{
 	{gives: Traffic, run: func(f *Facts) {
 		f.Messages = f.findMessages()
 		f.clock = f.compareClocks()
+		f.lead = f.findLeads()
 	}},
 	{gives: Breaks, needs: Configs | Traffic, run: func(f *Facts) {
 		f.contact, f.Breaks = f.findContacts(), f.findBreaks()

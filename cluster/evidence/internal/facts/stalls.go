@@ -58,6 +58,7 @@ func (f *Facts) nextLine(p *Life, from int64) int {
 // silence returns a stall if a process wrote nothing from a time until `least` after the line `since`, and else nil.
 func (f *Facts) silence(p *Life, from int64, since int, least int64) *Stall {
 	woke := f.nextLine(p, from)
+	least += f.seemsAhead(p.Member, f.Lines[since].Member)
 	if woke == None || f.Time(woke)-f.Latest(since) < least || p.EndsAt(woke) {
 		return nil
 	}

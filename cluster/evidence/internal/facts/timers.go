@@ -78,15 +78,42 @@ func (f *Facts) compareClocks() map[view.NodeID]view.NodeID {
 			compare(r.Sent, r.Read)
 		}
 	}
+	f.eachConnection(compare)
+	return clock
+}
+
+// eachConnection calls visit for each line about a new connection, with the last such line of the peer before it.
+func (f *Facts) eachConnection(visit func(first, second int)) {
 	opened := map[Link]int{}
 	for _, i := range f.All(evidence.StreamEstablished) {
 		l := &f.Lines[i]
 		if other, ok := opened[Link{l.Peer, l.Member}]; ok {
-			compare(other, i)
+			visit(other, i)
 		}
 		opened[Link{l.Member, l.Peer}] = i
 	}
-	return clock
+}
+
+// findLeads returns for two different clocks by how much the first one seems to be ahead. Both ends log a new connection
+// at the same moment, so this is the shortest time between such lines.
+func (f *Facts) findLeads() map[Link]int64 {
+	lead := map[Link]int64{}
+	f.eachConnection(func(first, second int) {
+		clocks := Link{f.clock[f.Lines[second].Member], f.clock[f.Lines[first].Member]}
+		gap := f.Time(second) - f.Time(first)
+		if least, ok := lead[clocks]; !ok || gap < least {
+			lead[clocks] = gap
+		}
+	})
+	return lead
+}
+
+// seemsAhead returns by how much the clock of member a seems to be ahead of that of b, 0 if nothing shows that it is.
+func (f *Facts) seemsAhead(a, b view.NodeID) int64 {
+	if f.SameClock(a, b) {
+		return 0
+	}
+	return f.lead[Link{f.clock[a], f.clock[b]}]
 }
 
 // SameClock reports whether the logs prove that the times of two members can be compared.
