@@ -74,8 +74,8 @@ func lateHeartbeats(h *history) (all []Incident) {
 // slowRequests finds requests that took very long, or long in many seconds. Healthy members have some slow ones too.
 func slowRequests(h *history) (all []Incident) {
 	const (
-		many     = 10           // seconds with a slow request; a compaction or a large read causes fewer
-		veryLong = facts.Second // ten times etcd's limit for a warning
+		many     = 10               // seconds with a slow request; a compaction or a large read causes fewer
+		veryLong = 2 * facts.Second // Kubernetes' readiness check fails then; a heavy load can cause one second
 	)
 	for _, lines := range h.episodes(h.All(evidence.SlowApply), longQuiet) {
 		in, worst := h.measured(SlowRequests, lines)

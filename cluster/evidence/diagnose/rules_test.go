@@ -206,7 +206,7 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{repeat("a1 # lost the TCP streaming connection with peer b1 (stream Message writer) | level=warn\n", "5", "9"), "unreachable? b1"},
 		{"a1 5 dropped internal Raft message since sending buffer is full | remote-peer-id=b1 | remote-peer-active=false", "unreachable b1"},
 	},
-	"slowRequests": {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "200ms", ""}},
+	"slowRequests": {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "1.2s", ""}},
 	"slowReads":    {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
 	"clocks":       {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
 }
