@@ -1,0 +1,135 @@
+package scene
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/view"
+	"raftviz/cluster/why"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// This file has the header's words for a cluster that cannot commit.
+
+// trouble says why the cluster cannot commit entries. It returns several forms of the text, the longest first. The style
+// is Bad if that needs a repair. There are no texts if entries can be committed, or during a usual election.
+func trouble(f *frame.Frame) (grid.Style, []string) {
+	v := f.View()
+	switch a := why.AvailabilityOf(v); {
+	case f.Unknown().Foreign(): // a node of another program is down only if that program has stopped it
+	case a.State.Lost(), a.State == why.Unknown && !rolesUnknown(v):
+		return paint.Bad, lost(f, &a)
+	case a.Cause != nil && !f.Recorded(): // a recording does not say which messages arrive
+		return paint.Warn, hindered(f, &a)
+	}
+	return paint.Good, nil
+}
+
+// hindered says why the leader cannot commit entries. It returns a long and a short form.
+func hindered(f *frame.Frame, a *why.Availability) []string {
+	v := f.View()
+	l := v.Node(v.Leader())
+	long := "! " + f.Say(a.Cause)
+	switch o := why.Unanswered(v, l); {
+	case o.Exists():
+		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}
+	case l.StalledTicks > 0:
+		return []string{long, f.F("! %v is stalled", l.ID)}
+	case l.Transferee != 0, why.RefusesPutsInStall(v, l) != view.NoLane:
+		return []string{long, f.F("! %v refuses puts", l.ID)}
+	case why.Unsaved(v, l).Exists():
+		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
+	}
+	return []string{long, f.F("! %v soon cannot commit", l.ID)}
+}
+
+// lost says that the cluster cannot commit entries, or that this is unknown. It returns several
+// forms of the text, the longest first. The longest form also names the missing voters, and the
+// step or tick at which this state began.
+func lost(f *frame.Frame, a *why.Availability) []string {
+	what, since := f.T("✗ quorum lost"), ""
+	switch {
+	case a.State == why.Unknown:
+		what = f.T("? leader unknown")
+	case a.Held():
+		what = f.F("✗ %v keeps its lead but cannot commit", f.View().Leader())
+	case a.State == why.Deadlocked:
+		what = f.T("✗ no node can be elected")
+	}
+	if s := f.Summary.Since(f.At); s.State == a.State {
+		since = f.F(" since step %d", s.Step)
+		switch {
+		case f.Live:
+			since = f.F(" since tick %d", s.Tick)
+		case f.Recorded() && s.Step >= f.Oldest && f.Clock(s.Step) != "":
+			since = f.F(" since %s", f.Clock(s.Step))
+		}
+	}
+	if a.Held() {
+		return []string{what + since, what, f.F("✗ %v cannot commit", f.View().Leader())}
+	}
+	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, isUp) {
+		return []string{what + since + f.T(": no node is up"), f.T("✗ no node is up")}
+	}
+	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, sends) {
+		return []string{f.T("✗ no Ready loop sends messages"), f.T("✗ no node sends")}
+	}
+	return withMissing(f, a, what, since)
+}
+
+func isUp(n *view.Node) bool { return n.Up }
+
+func sends(n *view.Node) bool { return !n.Down() && n.Loop.Has(view.Send) }
+
+// withMissing returns the forms of lost that name the missing voters.
+func withMissing(f *frame.Frame, a *why.Availability, what, since string) []string {
+	v, missing := f.View(), a.Missing()
+	if len(missing) == 0 {
+		return []string{what + since, what}
+	}
+	mute := v.Where(func(n *view.Node) bool {
+		return n.Up && !sends(n) && (n.ID == a.Node || slices.Contains(missing, n.ID))
+	})
+	if len(mute) == 0 {
+		names := " " + f.NodeList(missing, " ")
+		return []string{what + since + f.F(":%s missing", names), what + since + f.T(":") + names, what + f.T(":") + names, what}
+	}
+	noSend := f.F("no stage send on %s", f.NodeList(mute, " "))
+	long := f.F("%s: %s", what+since, noSend)
+	if down := slices.DeleteFunc(missing, func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Up }); len(down) > 0 {
+		long = what + since + f.F(":%s missing", " "+f.NodeList(down, " ")) + f.T(", ") + noSend
+	}
+	return []string{long, f.F("%s: %s", what, noSend), what}
+}
+
+// withTrouble joins the results of the functions safety and trouble. It keeps the text of safety only if that is at least
+// as serious, because a green "safe" would look as if the cluster was healthy.
+func withTrouble(safe [][]paint.Piece, style grid.Style, texts []string) [][]paint.Piece {
+	choices := make([][]paint.Piece, len(texts))
+	for i, text := range texts {
+		choices[i] = []paint.Piece{paint.In(style, text)}
+		if safe[0][0].Style == paint.Bad || safe[0][0].Style == style {
+			choices[i] = slices.Concat(safe[min(i, len(safe)-1)], []paint.Piece{paint.Plain("  ")}, choices[i])
+		}
+	}
+	return choices
+}
+
+// playingWithoutQuorum changes the text of the function playing for a cluster that cannot commit
+// entries. The text is not green then, and a narrow screen shows only its symbol.
+func playingWithoutQuorum(play []paint.Piece, columns int) []paint.Piece {
+	if len(play) == 0 {
+		return nil
+	}
+	sign := play[0]
+	if sign.Style == paint.Good {
+		sign.Style = paint.Warn
+	}
+	if columns >= wideHeader {
+		return append([]paint.Piece{sign}, play[1:]...)
+	}
+	sign.Text, _, _ = strings.Cut(sign.Text, " ")
+	return []paint.Piece{sign}
+}
