@@ -21,9 +21,14 @@ func (a *Availability) NeedsLastCommit() bool {
 	if a.State != Leaderless || a.Cause == nil {
 		return false
 	}
-	v := a.outlook.now
+	o, v := a.outlook, a.outlook.now
 	leader := v.Node(v.Leader())
-	return !a.outlook.Node(leader.ID).Up && len(outlookWithout(v, leader).winners()) == 0
+	if o.Node(leader.ID).Up {
+		return false
+	}
+	// An overlapping change can remove a further voter.
+	keepsQuorum := func(id view.NodeID) bool { return o.Node(id).Up && !candidateQuorum(&o.View, v.Node(id)).lost() }
+	return !slices.ContainsFunc(outlookWithout(v, leader).winners(), keepsQuorum)
 }
 
 // Unanswered returns the reason why a leader reaches no quorum now: the obstacle between it and a voter that it needs. It

@@ -21,6 +21,8 @@ type outlook struct {
 	fates map[view.NodeID]*say.Text
 	// answers has the links on which an answer to a leader is under way, with the highest index that is acknowledged.
 	answers map[view.Link]uint64
+	// preVotes has the links on which a pre-vote has been granted.
+	preVotes []view.Link
 	// within is the argument of outlookOf.
 	within int
 	// ownLogs has the leaders whose logs are copies.
@@ -153,7 +155,7 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 // missesRemoval reports whether a node runs on that has just applied its removal, because the same Ready has a further
 // change. last is the last index that it applies. A leader takes a Ready after each commit.
 func (o *outlook) missesRemoval(n *view.Node, last uint64) bool {
-	if now := o.now.Node(n.ID); now.Role == view.Leader {
+	if now := o.now.Node(n.ID); now.Role == view.Leader && !o.commitsBacklogAtOnce(now, n.Applied) {
 		last = min(last, now.Commit)
 	}
 	next := nextChange(n, lastInReady(o.now, n.Log, n.Applied, last))

@@ -81,19 +81,34 @@ func expectedMessages(n *view.Node) []*view.Message {
 // each entry before Next.
 func collectedAppends(l *view.Node) (all []*view.Message) {
 	saved := lastTakenEntry(l)
-	for _, p := range l.Progress {
-		last := min(p.Next-1, l.Log.Last())
-		if p.State == view.StateReplicate && l.Log.Compacted <= saved && saved < last {
-			all = append(all, &view.Message{
-				Type: raftpb.MsgApp, From: l.ID, To: p.ID, Term: l.Term, Commit: l.Commit,
-				Index: saved, LogTerm: l.Log.Term(saved), Entries: l.Log.Slice(saved+1, int(last-saved)),
-			})
+	if saved < l.Log.Compacted {
+		return nil
+	}
+	for from := saved; from < l.Log.Last(); {
+		upTo := lastOfAppend(l.Log, from)
+		for _, p := range l.Progress {
+			if last := min(p.Next-1, upTo); p.State == view.StateReplicate && from < last {
+				all = append(all, &view.Message{
+					Type: raftpb.MsgApp, From: l.ID, To: p.ID, Term: l.Term, Commit: l.Commit,
+					Index: from, LogTerm: l.Log.Term(from), Entries: l.Log.Slice(from+1, int(last-from)),
+				})
+			}
 		}
+		from = upTo
 	}
 	return all
 }
 
-// collectedRequests returns the MsgProps and MsgTimeoutNows of a waiting Ready. A MsgProp gets an empty entry, because its
+// lastOfAppend returns the last index of the MsgApp with the entries after an index. raft has one for each proposal, but
+// that only matters between two changes of the configuration: the first one decides who counts for the second.
+func lastOfAppend(log *view.Log, after uint64) uint64 {
+	if first := log.NextConfChange(after + 1); first != 0 && log.NextConfChange(first+1) != 0 {
+		return first
+	}
+	return log.Last()
+}
+
+// collectedRequests returns the MsgProps, MsgPreVotes and MsgTimeoutNows of a waiting Ready. A MsgProp gets an empty entry, because its
 // content is not known.
 func collectedRequests(n *view.Node) (all []*view.Message) {
 	if n.Waiting == nil {
@@ -103,6 +118,10 @@ func collectedRequests(n *view.Node) (all []*view.Message) {
 		switch c.Type {
 		case raftpb.MsgProp:
 			all = append(all, &view.Message{Type: c.Type, From: n.ID, To: c.To, Entries: make([]raftpb.Entry, 1)})
+		case raftpb.MsgPreVote:
+			request := requestOf(n, view.Timing{PreVote: true})
+			request.To = c.To
+			all = append(all, request)
 		case raftpb.MsgTimeoutNow:
 			all = append(all, &view.Message{Type: c.Type, From: n.ID, To: c.To, Term: n.Term})
 		}

@@ -81,6 +81,33 @@ func (o *outlook) receive(m *view.Message) {
 		o.applyChanges(n)
 	case isAnswerToLeader(m):
 		o.noteAnswer(m)
+	case m.Type == raftpb.MsgPreVote:
+		o.answerPreVote(m, n)
+	case m.Type == raftpb.MsgPreVoteResp && !m.Reject:
+		o.countPreVote(m, n)
+	}
+}
+
+// answerPreVote lets a node grant a pre-vote, if raft does.
+func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
+	if refusal(n, m, *o.Timing) == nil && !o.Obstacle(n.ID, m.From).Lasting() && promisesIn(n) == 0 {
+		o.queue = append(o.queue, &view.Message{Type: raftpb.MsgPreVoteResp, From: n.ID, To: m.From, Term: m.Term})
+	}
+}
+
+// countPreVote lets a pre-candidate ask for votes when the pre-votes under way are a quorum. That deposes a leader, even if
+// the voters have a newer log by then. A leader with a quorum can still win this race, so it does not count.
+func (o *outlook) countPreVote(m *view.Message, n *view.Node) {
+	l := o.now.Node(o.now.Leader())
+	if n.Role != view.PreCandidate || m.Term != n.Term+1 || l == nil || !leaderQuorum(o.now, l).lost() {
+		return
+	}
+	o.preVotes = append(o.preVotes, view.Link{From: m.From, To: n.ID})
+	hasGranted := func(id view.NodeID) bool {
+		return id == n.ID && countsItself(n) || slices.Contains(o.preVotes, view.Link{From: id, To: n.ID})
+	}
+	if n.Config.Majority(hasGranted) {
+		o.campaign(n, "")
 	}
 }
 
@@ -123,9 +150,18 @@ func (o *outlook) noteAnswer(m *view.Message) {
 		savesFirst := id == l.ID && o.acknowledges(l, id) && threadStall(o.now.Node(id), view.AppendLane) == 0
 		return savesFirst || o.matchOf(l, id) >= acknowledged
 	}
-	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && l.Config.Majority(hasIt) {
+	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && o.countingConfig(l).Majority(hasIt) {
 		l.Commit = acknowledged
 	}
+}
+
+// countingConfig returns the configuration in which a leader counts its next answer. It applies a committed change between
+// two answers, unless it is stalled.
+func (o *outlook) countingConfig(l *view.Node) *view.Config {
+	if o.now.Node(l.ID).StalledLane() != view.NoLane {
+		return l.Config
+	}
+	return membersAfterCommitted(l)
 }
 
 // propose lets a leader append the entries of a forwarded proposal.

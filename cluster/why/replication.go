@@ -25,6 +25,9 @@ func (o *outlook) lead(l *view.Node) bool {
 	// A leader that does not wait for the commit has applied its change already.
 	if next := cmp.Or(change, l.PendingConfIndex); next > l.Commit && next <= l.Log.Last() && o.commitsUpTo(l, next) {
 		l.Commit = next
+		if o.commitsBacklogAtOnce(l, next) {
+			l.Commit = l.Log.Last()
+		}
 	}
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
@@ -44,6 +47,13 @@ func (o *outlook) lead(l *view.Node) bool {
 		return true
 	}
 	return false
+}
+
+// commitsBacklogAtOnce reports whether a leader commits a change together with the changes after it. It does if it has not
+// sent the change to a quorum yet, because then one message has all of them. Only without validation do changes overlap.
+func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
+	hasGotIt := func(id view.NodeID) bool { return id == l.ID || progressOf(l, id).Next > change }
+	return o.Timing.NoValidation && !l.Config.Majority(hasGotIt)
 }
 
 // leavesJoint reports whether raft is going to propose the end of a leader's joint configuration. A short outlook has only
