@@ -3,7 +3,6 @@ package node
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
@@ -26,7 +25,7 @@ func (n *Node) Ignores(m *view.Message) *say.Text {
 	default:
 		why = n.ignoresAs(s.role, m)
 	}
-	if why != nil && raft.IsResponseMsg(m.Type) && !s.config.Has(m.From) {
+	if why != nil && n.raw.isResponse(m.Type) && !s.config.Has(m.From) {
 		return nil // RawNode.Step returns an error before raft sees the message
 	}
 	return why

@@ -118,6 +118,8 @@ func (r *raft35) entrySize(e *raftpb.Entry) uint64 { return uint64(e.Size()) }
 
 func (r *raft35) repeatsReady() bool { return true }
 
+func (r *raft35) isResponse(t raftpb.MessageType) bool { return raft.IsResponseMsg(t) }
+
 func (r *raft35) readCounts() readCounts {
 	return readCounts{postponed: len(*r.postponed), queued: r.readQueue().Len(), messages: len(*r.messages), states: len(*r.states)}
 }

@@ -246,6 +246,10 @@ func (r *raft37) entrySize(e *raftpb.Entry) uint64 { return entrySize37(e) }
 
 func (r *raft37) repeatsReady() bool { return false }
 
+func (r *raft37) isResponse(t raftpb.MessageType) bool {
+	return etcdraft.IsResponseMsg(pb.MessageType(t))
+}
+
 func (r *raft37) readCounts() readCounts {
 	return readCounts{postponed: len(*r.postponed), queued: r.readQueue().Len(), messages: len(*r.messages), states: len(*r.states)}
 }

@@ -68,6 +68,8 @@ type rawState interface {
 	entrySize(e *raftpb.Entry) uint64
 	// repeatsReady reports whether raft returns the entries of a Ready again until Advance is called.
 	repeatsReady() bool
+	// isResponse reports whether Step refuses a message of this type from a node that is no member.
+	isResponse(t raftpb.MessageType) bool
 }
 
 // rawReads reads the queues in which a RawNode keeps linearizable reads.

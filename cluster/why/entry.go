@@ -145,7 +145,8 @@ func (q *question) notInLog() {
 
 // takesPuts reports whether a leader appends a client's put to its log.
 func (q *question) takesPuts(l *view.Node) bool {
-	isIdle := l.Applied == l.Log.Last() && l.Ready == nil && threadsRest(l)
+	hasAppliedAll := l.Commit == l.Log.Last() && l.Applied == l.Commit
+	isIdle := hasAppliedAll && l.Ready == nil && l.Waiting == nil && threadsRest(l)
 	hasRoom := q.s.Uncommitted == 0 || q.s.Uncommitted >= cluster.Defaults().Uncommitted || isIdle
 	accepts := l.Transferee == 0 && l.Config.Has(l.ID) && hasRoom
 	return accepts && l.StalledTicks == 0 && !l.WaitsForNil

@@ -141,7 +141,11 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	startsProbe := func(f view.InFlight) bool {
 		return f.Type == raftpb.MsgApp && f.From == l.ID && f.To == n.ID && f.Index > p.Match
 	}
-	probes := p.State != view.StateReplicate && (!p.Paused || hasReadyAhead(l))
+	isBetweenThem := func(f view.InFlight) bool {
+		return f.Type == raftpb.MsgApp && f.From == l.ID && f.To == n.ID || f.Type == raftpb.MsgAppResp && f.From == n.ID && f.To == l.ID
+	}
+	isUnderWay := hasReadyAhead(l) || hasReadyAhead(n) || slices.ContainsFunc(v.Messages, isBetweenThem)
+	probes := p.State != view.StateReplicate && (!p.Paused || isUnderWay)
 	mayBeRepaired := probes || slices.ContainsFunc(v.Messages, startsProbe)
 	return lostAcknowledged(l, n) && !mayBeRepaired || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
 }

@@ -92,16 +92,21 @@ func (o *outlook) broadcast(l *view.Node) {
 			continue
 		}
 		n.Term, n.Role, n.Lead = l.Term, view.Follower, l.ID
-		if !o.acknowledges(l, n.ID) {
-			o.sendWithoutAnswers(l, n)
+		if o.acknowledges(l, n.ID) {
+			catchUp(l, n)
 		} else {
-			if n.Applied < l.Log.Compacted {
-				n.Config, n.Applied = l.Config, l.Applied
-			}
-			n.Log, n.Commit = l.Log, max(n.Commit, l.Commit)
+			o.sendWithoutAnswers(l, n)
 		}
 		o.applyChanges(n)
 	}
+}
+
+// catchUp gives a member the leader's log, and the configuration of the entries that the leader has compacted.
+func catchUp(l, n *view.Node) {
+	if n.Applied < l.Log.Compacted {
+		n.Config, n.Applied = l.Config, l.Applied
+	}
+	n.Log, n.Commit = l.Log, max(n.Commit, l.Commit)
 }
 
 // sendWithoutAnswers is broadcast for a member whose further answers do not arrive. It gets the log after its last answer.
@@ -118,7 +123,7 @@ func (o *outlook) sendWithoutAnswers(l, n *view.Node) {
 	now := o.now.Node(l.ID)
 	hasNews := l.Commit > now.Commit || l.Log.Last() > now.Log.Last()
 	if isAnswered || isUpToDate && hasNews {
-		n.Log, n.Commit = l.Log, max(n.Commit, l.Commit)
+		catchUp(l, n)
 	}
 }
 

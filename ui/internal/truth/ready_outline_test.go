@@ -13,6 +13,8 @@ import (
 func (s *statement) takenNext() *view.Ready {
 	return remember(s.moment, fmt.Sprint("taken next ", s.id), func() *view.Ready {
 		b := s.branch()
+		for b.view().Node(s.id).HasResponses() && b.do("first 1 stage %d", s.id) { // raft gets them first
+		}
 		b.do("first 1 stage %d", s.id)
 		if e := b.happened(func(e *view.Event) bool { return e.Kind == view.Took }); e != nil {
 			return e.Subject.(*view.Ready)

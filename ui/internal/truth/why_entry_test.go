@@ -167,9 +167,15 @@ func (s *statement) inReady(i int) bool {
 func (s *statement) appliedAfter(commands ...string) bool {
 	b := s.branch()
 	for _, command := range commands {
-		// A violation of safety interrupts the command. Then the user repeats it.
-		for interrupted := true; interrupted; {
+		// A violation of safety interrupts the command. Then the user repeats it, or runs the remaining ticks.
+		for interrupted, start := true, b.view().Tick; interrupted; {
 			_, err := b.session.Do(command)
+			var ticks int
+			if n, _ := fmt.Sscanf(command, "run %d", &ticks); n == 1 && isViolation(err) {
+				b.run(start + ticks - b.view().Tick)
+				b.settle()
+				break
+			}
 			n := b.view().Node(s.id)
 			hasStages := n.Ready != nil || n.BusyLane() != view.NoLane
 			interrupted = isViolation(err) && (strings.HasPrefix(command, "settle") || hasStages)
