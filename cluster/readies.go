@@ -129,8 +129,11 @@ func (l *Lab) runStageIn(m *member, lane view.Lane) error {
 	} else {
 		failure = l.runThread(m, lane)
 	}
-	if m.node.Removed() && !m.retiring {
+	switch removed := m.node.Removed(); {
+	case removed && !m.retiring:
 		m.retiring, m.stopAt = true, l.tick+l.settings.Linger
+	case !removed && m.retiring && l.settings.NoValidation: // an overlapping change has added it again
+		m.retiring, m.removed = false, false
 	}
 	if err := l.done(m, failure, view.Step{Kind: view.KindStage, Stage: stage}); err != nil {
 		return err // a retired node stops at the next tick

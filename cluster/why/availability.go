@@ -69,10 +69,12 @@ func AvailabilityOf(v *view.View) Availability {
 	a.outlook = outlookOf(v, never)
 	a.predict()
 	a.considerRemote(v)
-	a.Candidates = v.Where(func(n *view.Node) bool {
-		return n.Up && (n.Role == view.Candidate || n.Role == view.PreCandidate)
-	})
+	a.Candidates = v.Where(asksForVotes)
 	return a
+}
+
+func asksForVotes(n *view.Node) bool {
+	return n.Up && (n.Role == view.Candidate || n.Role == view.PreCandidate)
 }
 
 // commitTime returns the ticks in which a leader usually commits a new entry: a follower answers a heartbeat, and then the

@@ -88,9 +88,7 @@ func (o *outlook) successors() []view.NodeID {
 	winners := o.winners()
 	return slices.DeleteFunc(slices.Clone(winners), func(id view.NodeID) bool {
 		return slices.ContainsFunc(winners, func(first view.NodeID) bool {
-			role := o.now.Node(first).Role
-			asks := role == view.Candidate || role == view.PreCandidate
-			return asks && first != id && pendingRemoval(o.Node(first), id) != 0
+			return asksForVotes(o.now.Node(first)) && first != id && pendingRemoval(o.Node(first), id) != 0
 		})
 	})
 }

@@ -63,7 +63,8 @@ func (q *question) takesChange() bool {
 		return false
 	}
 	hasPendingChange := l.PendingConfIndex > min(l.Applied, l.Commit) || l.Ready != nil || !l.Loop.Has(view.Advance)
-	return !hasPendingChange && threadsRest(l) && AvailabilityOf(q.v).State == Available
+	isChallenged := slices.ContainsFunc(q.v.Nodes, asksForVotes)
+	return !hasPendingChange && !isChallenged && threadsRest(l) && AvailabilityOf(q.v).State == Available
 }
 
 // tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the

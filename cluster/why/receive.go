@@ -99,7 +99,7 @@ func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
 // the voters have a newer log by then. A leader with a quorum can still win this race, so it does not count.
 func (o *outlook) countPreVote(m *view.Message, n *view.Node) {
 	l := o.now.Node(o.now.Leader())
-	if n.Role != view.PreCandidate || m.Term != n.Term+1 || l == nil || !leaderQuorum(o.now, l).lost() {
+	if n.Role != view.PreCandidate || m.Term != n.Term+1 || l == nil || !candidateQuorum(o.now, l).lost() {
 		return
 	}
 	o.preVotes = append(o.preVotes, view.Link{From: m.From, To: n.ID})

@@ -160,10 +160,13 @@ func headerTroubleChecks() checks {
 			}
 			return stuck(s) && slices.ContainsFunc(then.Nodes, missesAll)
 		}),
-		"! %v cannot commit: %s":  prediction(func(s *statement) bool { return s.obstacleHolds(1) && s.cannotCommit(s.node(0)) }),
-		"! %v cannot commit":      prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
-		"! %v is stalled":         fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
-		"! %v refuses puts":       prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
-		"! %v soon cannot commit": prediction(func(s *statement) bool { return s.needsStalledVoter(s.node(0)) || s.losesQuorum(s.node(0)) }),
+		"! %v cannot commit: %s": prediction(func(s *statement) bool { return s.obstacleHolds(1) && s.cannotCommit(s.node(0)) }),
+		"! %v cannot commit":     prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
+		"! %v is stalled":        fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
+		"! %v refuses puts":      prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
+		"! %v soon cannot commit": prediction(func(s *statement) bool {
+			l := s.node(0)
+			return s.needsStalledVoter(l) || s.losesQuorum(l) || s.needsRemovedVoter(l)
+		}),
 	}
 }

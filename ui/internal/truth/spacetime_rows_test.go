@@ -90,7 +90,8 @@ func (r diagramRow) lanesBeside(words string) (places [][]view.NodeID) {
 	pattern := regexp.MustCompile(`(?:` + edge + `) ?(` + regexp.QuoteMeta(words) + `)(?: ?$| ?(?:` + edge + `))`)
 	for _, at := range pattern.FindAllStringSubmatchIndex(r.text, -1) {
 		column := grid.Width(r.text[:at[2]])
-		if column == r.commandColumn {
+		isInCommand := column == r.commandColumn || strings.HasSuffix(r.text[:at[2]], "-") // as in send-snapshot
+		if isInCommand {
 			continue
 		}
 		right, _ := slices.BinarySearchFunc(r.lanes, column, func(l diagramLane, column int) int { return l.column - column })

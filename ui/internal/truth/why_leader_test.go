@@ -85,7 +85,7 @@ func whyThreatChecks() checks {
 		}),
 		"%v was removed, and is about to stop": prediction(func(s *statement) bool { return s.node(0).Removed && s.retires(s.nodeID(0)) }),
 		"too many of the voters that %v reaches can never catch up with it, or are about to stop": prediction(func(s *statement) bool {
-			return s.losesQuorum(s.node(0))
+			return s.losesQuorum(s.node(0)) || s.needsRemovedVoter(s.node(0))
 		}),
 	}
 }
@@ -155,6 +155,15 @@ func (s *statement) needsStalledVoter(l *view.Node) bool {
 	return s.anyStalls() && heldOn(s.future(), func(v *view.View) bool {
 		n := v.Node(l.ID)
 		return !leads(n) || !holdsForMajority(n.Config, isRunning)
+	})
+}
+
+// needsRemovedVoter checks that a voter stops which a leader needs, while a stall keeps the leader from applying its removal.
+func (s *statement) needsRemovedVoter(l *view.Node) bool {
+	return heldOn(s.future(), func(v *view.View) bool {
+		n := v.Node(l.ID)
+		runs := func(id view.NodeID) bool { return isUp(v.Node(id)) }
+		return leads(n) && longestStall(n) > 0 && !holdsForMajority(n.Config, runs)
 	})
 }
 

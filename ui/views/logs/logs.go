@@ -104,6 +104,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	s.findArriving(from, to)
 	paint.Heading(c, f.Focus == frame.LogsPane, title, paint.Beside(c.W(), title, s.legend(from, to, c.W()-paint.Width(title)-9)...)...)
 	if count == 0 {
+		s.drawWalls(body.Sub(grid.Rect{W: body.W(), H: headingRows}))
 		body.Text(s.gutter, headingRows, paint.Faint, f.T("all logs are empty"))
 		return
 	}
