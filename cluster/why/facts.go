@@ -26,9 +26,11 @@ func (a *Availability) NeedsLastCommit() bool {
 	if o.Node(leader.ID).Up {
 		return false
 	}
-	// An overlapping change can remove a further voter.
-	keepsQuorum := func(id view.NodeID) bool { return o.Node(id).Up && !candidateQuorum(&o.View, v.Node(id)).lost() }
-	return !slices.ContainsFunc(outlookWithout(v, leader).winners(), keepsQuorum)
+	uninformed := outlookWithout(v, leader)
+	keepsQuorum := func(id view.NodeID) bool { // an overlapping change can remove a further voter
+		return o.Node(id).Up && !candidateQuorum(&o.View, uninformed.Node(id)).lost()
+	}
+	return !slices.ContainsFunc(uninformed.winners(), keepsQuorum)
 }
 
 // Unanswered returns the reason why a leader reaches no quorum now: the obstacle between it and a voter that it needs. It
