@@ -130,8 +130,7 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 	lesson.Highlight(f, c)
 	status(f, c.Sub(l.Status))
 	if !l.Next.Empty() {
-		label, text := next(f)
-		paint.Write(c.Sub(l.Next), 1, 0, w-1, paint.Label(label), paint.In(paint.Accent, text))
+		upcomingRow(f, c.Sub(l.Next))
 	}
 	keys(f, c.Sub(l.Keys))
 	overlay(f, c, l.Status)

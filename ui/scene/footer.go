@@ -157,6 +157,13 @@ func upcoming(f *frame.Frame, c grid.Canvas, taken int) int {
 	return paint.WriteRight(c, c.W()-1, 0, paint.Label(label), paint.In(paint.Accent, grid.Clip(text, room)))
 }
 
+// upcomingRow draws the next step in the row that a narrow screen has for it.
+func upcomingRow(f *frame.Frame, c grid.Canvas) {
+	if label, text := next(f); text != "" {
+		paint.Write(c, 1, 0, c.W()-1, paint.Label(label), paint.In(paint.Accent, text))
+	}
+}
+
 // keys draws the keys that are valid now, as many as fit. The user can click them.
 func keys(f *frame.Frame, c grid.Canvas) {
 	end := c.W() + 1

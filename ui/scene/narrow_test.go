@@ -56,6 +56,15 @@ func TestANarrowWindowHasTheWholeExplanation(t *testing.T) {
 	}
 }
 
+func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
+	f := sending(t, 3)
+	column(t, Draw(f, 44, 60).Render(grid.Plain()), `\n next \w`)
+	f.Upcoming = ""
+	if screen := Draw(f, 44, 60).Render(grid.Plain()); strings.Contains(screen, "\n next") {
+		t.Errorf("the screen has a label without a step:\n%s", screen)
+	}
+}
+
 func TestATallNarrowWindowListsTheStages(t *testing.T) {
 	f := sending(t, 3)
 	f.Page = frame.ReadyPage

@@ -114,7 +114,10 @@ func narratorCoursePredictions() checks {
 			}
 			return len(l.Log.Entry(first).Data) == 0 && s.othersGet(l.Log.Entry(first))
 		}),
-		"%s waits at %v. Watch how it is saved, sent and committed.":  prediction(func(s *statement) bool { return s.othersGet(s.narratedPut(0)) && applies(s) }),
+		"%s waits at %v. Watch how it is saved, sent and committed.": prediction(func(s *statement) bool {
+			e := s.narratedPut(0)
+			return s.othersGet(e) && s.leaderGetsTo(func(v *view.View) bool { return v.Node(s.nodeID(1)).Commit >= e.Index })
+		}),
 		"%v saves %s, and sends it to the others.":                    savesAndSends,
 		"%v has saved %s, and sends it to the others.":                savesAndSends,
 		"%v has received %s. It saves it before it answers.":          prediction(savesBeforeAnswer),
