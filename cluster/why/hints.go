@@ -12,11 +12,15 @@ import (
 // hints are commands that would help, without duplicates. They can be run in their order.
 type hints []string
 
+// add adds a command. It leaves out a second removal, because raft takes one change of the members at a time.
 func (h *hints) add(command string) {
-	if command != "" && !slices.Contains(*h, command) {
+	isSecondRemoval := isRemoval(command) && slices.ContainsFunc(*h, isRemoval)
+	if command != "" && !slices.Contains(*h, command) && !isSecondRemoval {
 		*h = append(*h, command)
 	}
 }
+
+func isRemoval(command string) bool { return strings.HasPrefix(command, "remove ") }
 
 // lateCommands come after all others, in this order. A Ready can stop its node, and the clock also delivers messages and
 // finishes Readies. The replacement of a member begins with "remove", and runs the clock too.

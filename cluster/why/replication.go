@@ -52,8 +52,14 @@ func (o *outlook) lead(l *view.Node) bool {
 // commitsBacklogAtOnce reports whether a leader commits a change together with the changes after it. It does if it has not
 // sent the change to a quorum yet, because then one message has all of them. Only without validation do changes overlap.
 func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
-	hasGotIt := func(id view.NodeID) bool { return id == l.ID || progressOf(l, id).Next > change }
-	return o.Timing.NoValidation && !l.Config.Majority(hasGotIt)
+	isLeader := func(id view.NodeID) bool { return id == l.ID }
+	switch {
+	case !o.Timing.NoValidation:
+		return false
+	case l.Config.Majority(isLeader): // one Ready saves all of them
+		return lastTakenEntry(o.now.Node(l.ID)) < change
+	}
+	return !l.Config.Majority(func(id view.NodeID) bool { return isLeader(id) || progressOf(l, id).Next > change })
 }
 
 // leavesJoint reports whether raft is going to propose the end of a leader's joint configuration. A short outlook has only

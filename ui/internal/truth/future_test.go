@@ -226,6 +226,14 @@ func (m *moment) elects() trial {
 
 // recovers tries whether the schedule alone can lead to a commit of a new entry, or to an election.
 func (m *moment) recovers() trial {
+	if t := m.commitsLater(); t.happened || t.on.overtaken() {
+		return t
+	}
+	return m.elects() // the judge's own entry can make the log of the only candidate too old
+}
+
+// commitsLater is recovers with a new entry for each leader.
+func (m *moment) commitsLater() trial {
 	return m.possibly("recovers", func(b *branch) bool {
 		b.run(m.quietAfter())
 		for range patience {

@@ -162,8 +162,12 @@ func (s *statement) needsStalledVoter(l *view.Node) bool {
 func (s *statement) needsRemovedVoter(l *view.Node) bool {
 	return heldOn(s.future(), func(v *view.View) bool {
 		n := v.Node(l.ID)
-		runs := func(id view.NodeID) bool { return isUp(v.Node(id)) }
-		return leads(n) && longestStall(n) > 0 && !holdsForMajority(n.Config, runs)
+		if !leads(n) || longestStall(n) == 0 {
+			return false
+		}
+		hasLeft := func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Removed }
+		counts := func(id view.NodeID) bool { return acknowledges(v, l.ID, id) }
+		return slices.ContainsFunc(votersOf(n.Config), hasLeft) && !holdsForMajority(n.Config, counts)
 	})
 }
 
