@@ -174,7 +174,7 @@ etcd:
 
 # Records the seeds from the first to the last of SEEDS, unless they are in RECORDINGS, and scores `raftviz open` on
 # them. SCORE=-list lists the wrong statements. docs/open.md has the results.
-SEEDS ?= 11001 11110
+SEEDS ?= 13001 13110
 RECORDINGS ?= .cache/recordings
 accuracy: etcd
 	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
