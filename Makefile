@@ -45,7 +45,7 @@ example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
 
 # Judges the statements about 5,000 runs. docs/explanations.md has the result. Mend with lower seeds than these.
-TRUTH ?= 160000-164999
+TRUTH ?= 170000-174999
 truth:
 	go test ./ui/internal/truth -count 1 -timeout 2h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
 
@@ -129,7 +129,7 @@ bench:
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork'
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
-	GOMAXPROCS=1 go test ./ui $(BENCH) 'View$$' -benchtime 500x -count 3
+	GOMAXPROCS=1 go test ./ui $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 3
 	go test ./ui $(BENCH) BackInTheDiskView -benchtime 20x
 	go test ./ui $(BENCH) FirstFrame -benchtime 20x
 	go test ./ui $(BENCH) KeyToFrame/pty -benchtime 200x
