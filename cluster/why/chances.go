@@ -16,7 +16,7 @@ import (
 func (q *question) chances() {
 	var sure []view.NodeID
 	for _, n := range q.v.Nodes {
-		if !n.Up || n.Role == view.Candidate || n.Role == view.PreCandidate {
+		if !n.Up || asksForVotes(n) {
 			continue
 		}
 		if why := q.cannotCampaign(n); why != nil {
@@ -103,7 +103,8 @@ func (q *question) chanceOf(n *view.Node) (c chance) {
 
 // hasUnequalDelays reports whether a message can overtake another one.
 func hasUnequalDelays(v *view.View) bool {
-	return slices.ContainsFunc(v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay != timing(v).Delay || r.MinDelay != r.MaxDelay })
+	differs := func(r view.LinkRule) bool { return r.MinDelay != r.MaxDelay || r.MaxDelay != timing(v).Delay }
+	return v.Links != nil && slices.ContainsFunc(v.Links.Rules, differs)
 }
 
 // withoutOwnVote says why raft would not count the own vote of a node that is not stalled, nil if it would.

@@ -108,8 +108,8 @@ func lastOfAppend(log *view.Log, after uint64) uint64 {
 	return log.Last()
 }
 
-// collectedRequests returns the MsgProps, MsgPreVotes and MsgTimeoutNows of a waiting Ready. A MsgProp gets an empty entry, because its
-// content is not known.
+// collectedRequests returns the MsgProps, MsgPreVotes and MsgTimeoutNows of a waiting Ready. A MsgProp gets an empty entry,
+// because its content is not known.
 func collectedRequests(n *view.Node) (all []*view.Message) {
 	if n.Waiting == nil {
 		return nil
