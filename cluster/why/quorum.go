@@ -137,17 +137,19 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	}
 	p := progressOf(l, n.ID)
 	unreported := p.State == view.StateSnapshot && l.Broken.Has(rule.NoReportSnapshot)
-	// A probe or a snapshot can repair the log before a heartbeat makes the member panic.
-	startsProbe := func(f view.InFlight) bool {
-		return f.Type == raftpb.MsgApp && f.From == l.ID && f.To == n.ID && f.Index > p.Match
+	return lostAcknowledged(l, n) && !mayBeRepaired(v, l, n) || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
+}
+
+// mayBeRepaired reports whether a probe or a snapshot can repair a member's log before a heartbeat makes it panic.
+func mayBeRepaired(v *view.View, l, n *view.Node) bool {
+	p := progressOf(l, n.ID)
+	isAppend := func(f view.InFlight) bool { return f.Type == raftpb.MsgApp && f.From == l.ID && f.To == n.ID }
+	isAnswer := func(f view.InFlight) bool { return f.Type == raftpb.MsgAppResp && f.From == n.ID && f.To == l.ID }
+	if p.State == view.StateReplicate { // the rejection of a new entry starts a probe
+		return slices.ContainsFunc(v.Messages, func(f view.InFlight) bool { return isAppend(f) && f.Index > p.Match })
 	}
-	isBetweenThem := func(f view.InFlight) bool {
-		return f.Type == raftpb.MsgApp && f.From == l.ID && f.To == n.ID || f.Type == raftpb.MsgAppResp && f.From == n.ID && f.To == l.ID
-	}
-	isUnderWay := hasReadyAhead(l) || hasReadyAhead(n) || slices.ContainsFunc(v.Messages, isBetweenThem)
-	probes := p.State != view.StateReplicate && (!p.Paused || isUnderWay)
-	mayBeRepaired := probes || slices.ContainsFunc(v.Messages, startsProbe)
-	return lostAcknowledged(l, n) && !mayBeRepaired || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
+	isInFlight := slices.ContainsFunc(v.Messages, isAppend) || slices.ContainsFunc(v.Messages, isAnswer)
+	return !p.Paused || hasReadyAhead(l) || hasReadyAhead(n) || isInFlight
 }
 
 // ignoresSnapshot reports whether a new member needs the leader's snapshot, whose ConfState lacks it because it was added

@@ -23,12 +23,7 @@ func (o *outlook) lead(l *view.Node) bool {
 		return true
 	}
 	// A leader that does not wait for the commit has applied its change already.
-	if next := cmp.Or(change, l.PendingConfIndex); next > l.Commit && next <= l.Log.Last() && o.commitsUpTo(l, next) {
-		l.Commit = next
-		if o.commitsBacklogAtOnce(l, next) {
-			l.Commit = l.Log.Last()
-		}
-	}
+	o.commitChange(l, cmp.Or(change, l.PendingConfIndex))
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
 		if o.within == never && answersTooSlowly(o.now, o.now.Node(l.ID), l.Config) {
@@ -47,6 +42,17 @@ func (o *outlook) lead(l *view.Node) bool {
 		return true
 	}
 	return false
+}
+
+// commitChange lets a leader commit the change at an index, if it can.
+func (o *outlook) commitChange(l *view.Node, index uint64) {
+	switch {
+	case index <= l.Commit || index > l.Log.Last() || !o.commitsUpTo(l, index):
+	case o.commitsBacklogAtOnce(l, index):
+		l.Commit = l.Log.Last()
+	default:
+		l.Commit = index
+	}
 }
 
 // commitsBacklogAtOnce reports whether a leader commits a change together with the changes after it. It does if it has not
