@@ -9,10 +9,10 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file says who would win an election that began now.
+// This file predicts which nodes would win if they started an election now.
 
 // chances says for each node whether it would win if it asked for votes now, and who would refuse.
-// It leaves out the nodes that are already asking.
+// It skips candidates and pre-candidates, because their elections have already started.
 func (q *question) chances() {
 	var sure []view.NodeID
 	for _, n := range q.v.Nodes {
@@ -62,9 +62,10 @@ type chance struct {
 	// reasons says why some voters would not vote for it, and hasQuorum whether the others are a quorum.
 	reasons   []*say.Text
 	hasQuorum bool
-	// meetsHigherTerm is set if a voter rejects it with a higher term, which makes it a follower. deposed is set if that
-	// prevents its victory when the answers arrive in the order of the IDs.
-	meetsHigherTerm, deposed bool
+	// meetsHigherTerm is set if a voter rejects the pre-vote with a higher term. That makes the node a follower.
+	meetsHigherTerm bool
+	// deposed is set if such a rejection arrives before the node has won. Answers arrive in the order of the voters' IDs.
+	deposed bool
 }
 
 func (q *question) chanceOf(n *view.Node) (c chance) {

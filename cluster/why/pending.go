@@ -99,8 +99,9 @@ func collectedAppends(l *view.Node) (all []*view.Message) {
 	return all
 }
 
-// lastOfAppend returns the last index of the MsgApp with the entries after an index. raft has one for each proposal, but
-// that only matters between two changes of the configuration: the first one decides who counts for the second.
+// lastOfAppend returns the last index of the MsgApp with the entries after an index. raft sends a MsgApp for each
+// proposal. The outlook joins them, except for two changes of the configuration: the first one changes the quorum that
+// must acknowledge the second.
 func lastOfAppend(log *view.Log, after uint64) uint64 {
 	if first := log.NextConfChange(after + 1); first != 0 && log.NextConfChange(first+1) != 0 {
 		return first

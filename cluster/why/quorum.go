@@ -137,7 +137,9 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	}
 	p := progressOf(l, n.ID)
 	unreported := p.State == view.StateSnapshot && l.Broken.Has(rule.NoReportSnapshot)
-	return lostAcknowledged(l, n) && !mayBeRepaired(v, l, n) || ignoresSnapshot(l, n) || unreported && !snapshotUnderWay(v, l, n)
+	willPanic := lostAcknowledged(l, n) && !mayBeRepaired(v, l, n)
+	isStuckInSnapshot := unreported && !snapshotUnderWay(v, l, n)
+	return willPanic || ignoresSnapshot(l, n) || isStuckInSnapshot
 }
 
 // mayBeRepaired reports whether a probe or a snapshot can repair a member's log before a heartbeat makes it panic.

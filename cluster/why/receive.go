@@ -95,8 +95,8 @@ func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
 	}
 }
 
-// countPreVote lets a pre-candidate ask for votes when the pre-votes under way are a quorum. That deposes a leader, even if
-// the voters have a newer log by then. A leader with a quorum can still win this race, so it does not count.
+// countPreVote counts a granted pre-vote, and starts the election when a quorum has granted it. It does this only while a
+// leader lacks a quorum. A leader with a quorum can commit its next entry before the pre-vote ends.
 func (o *outlook) countPreVote(m *view.Message, n *view.Node) {
 	l := o.now.Node(o.now.Leader())
 	if n.Role != view.PreCandidate || m.Term != n.Term+1 || l == nil || !candidateQuorum(o.now, l).lost() {
@@ -155,8 +155,8 @@ func (o *outlook) noteAnswer(m *view.Message) {
 	}
 }
 
-// countingConfig returns the configuration in which a leader counts its next answer. It applies a committed change between
-// two answers, unless it is stalled.
+// countingConfig returns the configuration in which a leader counts its next answer. A leader that is not stalled
+// applies a committed change before it reads the next answer.
 func (o *outlook) countingConfig(l *view.Node) *view.Config {
 	if o.now.Node(l.ID).StalledLane() != view.NoLane {
 		return l.Config

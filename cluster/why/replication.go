@@ -55,8 +55,8 @@ func (o *outlook) commitChange(l *view.Node, index uint64) {
 	}
 }
 
-// commitsBacklogAtOnce reports whether a leader commits a change together with the changes after it. It does if it has not
-// sent the change to a quorum yet, because then one message has all of them. Only without validation do changes overlap.
+// commitsBacklogAtOnce reports whether a leader commits a change together with the changes after it. This happens if it has
+// not sent the change to a quorum yet, because one MsgApp then has all of them. It needs DisableConfChangeValidation.
 func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
 	isLeader := func(id view.NodeID) bool { return id == l.ID }
 	switch {

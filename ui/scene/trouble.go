@@ -11,7 +11,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file has the header's words for a cluster that cannot commit.
+// This file has the warnings that the header shows when the cluster cannot commit entries.
 
 // trouble says why the cluster cannot commit entries. It returns several forms of the text, the longest first. The style
 // is Bad if that needs a repair. There are no texts if entries can be committed, or during a usual election.

@@ -68,7 +68,7 @@ func (h *history) alarmStatus(a *facts.Alarm) status {
 }
 
 // fullDatabases finds a database that is larger than its quota, if no line shows the alarm. etcd 3.6 and later can raise
-// it in silence. It is probable, because only the next write raises it.
+// the alarm without logging it. The finding is probable, because etcd raises the alarm only at the next write.
 func fullDatabases(h *history) []Incident {
 	if slices.ContainsFunc(h.Alarms, func(a *facts.Alarm) bool { return a.Name == "NOSPACE" }) {
 		return nil

@@ -35,8 +35,8 @@ func failedProcesses(h *history) (all []Incident) {
 	return all
 }
 
-// isUntimed reports whether a fatal line can be much later than its Time. Go's runtime writes no times, so its lines have
-// that of the line before. That is close only in the full log of a start.
+// isUntimed reports whether the time of a fatal line is unknown. A line of Go's runtime has no timestamp, so it gets the
+// time of the line before it. That time is good enough during a start, if the log also has the lines of level info.
 func (h *history) isUntimed(line int) bool {
 	l, p := &h.Lines[line], h.LifeOf(line)
 	hasEarlierTime := l.Kind == evidence.Panicked && l.Count == 1 && l.Time != 0

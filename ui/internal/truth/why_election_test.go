@@ -188,7 +188,8 @@ func winsUnlessRejectedFirst(s *statement) bool {
 	campaign := func(hearsHigherTerms bool) *branch {
 		b := s.branchWithoutChance()
 		for _, other := range s.v.Nodes {
-			if other != n && other.Term > n.Term != hearsHigherTerms {
+			hasHigherTerm := other.Term > n.Term
+			if other != n && hasHigherTerm != hearsHigherTerms {
 				b.do("cut %d->%d", other.ID, n.ID)
 			}
 		}

@@ -158,7 +158,7 @@ func (s *statement) needsStalledVoter(l *view.Node) bool {
 	})
 }
 
-// needsRemovedVoter checks that a voter stops which a leader needs, while a stall keeps the leader from applying its removal.
+// needsRemovedVoter checks that a removed voter stops while the leader is stalled, and still needs that voter for a quorum.
 func (s *statement) needsRemovedVoter(l *view.Node) bool {
 	return heldOn(s.future(), func(v *view.View) bool {
 		n := v.Node(l.ID)

@@ -39,7 +39,7 @@ var detectors = []detector{
 	{gives: Traffic, run: func(f *Facts) {
 		f.Messages = f.findMessages()
 		f.clock = f.compareClocks()
-		f.lead = f.findLeads()
+		f.skew = f.estimateSkews()
 	}},
 	{gives: Breaks, needs: Configs | Traffic, run: func(f *Facts) {
 		f.contact, f.Breaks = f.findContacts(), f.findBreaks()

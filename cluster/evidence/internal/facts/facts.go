@@ -63,8 +63,8 @@ type Facts struct {
 	contact   map[view.NodeID]int
 	// clock has the same value for members whose clocks are known to agree.
 	clock map[view.NodeID]view.NodeID
-	// lead says by how much one such clock seems to be ahead of another.
-	lead map[Link]int64
+	// skew has the estimated time by which the first clock of a Link is ahead of the second. The keys are values of clock.
+	skew map[Link]int64
 }
 
 func (f *Facts) index() {

@@ -94,18 +94,18 @@ func (f *Facts) eachConnection(visit func(first, second int)) {
 	}
 }
 
-// findLeads returns for two different clocks by how much the first one seems to be ahead. Both ends log a new connection
-// at the same moment, so this is the shortest time between such lines.
-func (f *Facts) findLeads() map[Link]int64 {
-	lead := map[Link]int64{}
+// estimateSkews estimates the skew between each two clocks. Both ends log a new connection at the same moment, so the
+// estimate is the shortest time between two such lines.
+func (f *Facts) estimateSkews() map[Link]int64 {
+	skew := map[Link]int64{}
 	f.eachConnection(func(first, second int) {
 		clocks := Link{f.clock[f.Lines[second].Member], f.clock[f.Lines[first].Member]}
 		gap := f.Time(second) - f.Time(first)
-		if least, ok := lead[clocks]; !ok || gap < least {
-			lead[clocks] = gap
+		if least, ok := skew[clocks]; !ok || gap < least {
+			skew[clocks] = gap
 		}
 	})
-	return lead
+	return skew
 }
 
 // seemsAhead returns by how much the clock of member a seems to be ahead of that of b, 0 if nothing shows that it is.
@@ -113,7 +113,7 @@ func (f *Facts) seemsAhead(a, b view.NodeID) int64 {
 	if f.SameClock(a, b) {
 		return 0
 	}
-	return f.lead[Link{f.clock[a], f.clock[b]}]
+	return f.skew[Link{f.clock[a], f.clock[b]}]
 }
 
 // SameClock reports whether the logs prove that the times of two members can be compared.
