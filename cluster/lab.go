@@ -111,6 +111,8 @@ type member struct {
 	// traffic has the statistics of the node, without Waiting.
 	traffic Counts
 	resends resends
+	// rest is never active in virtual time.
+	rest rest
 	// responsesAfter has an element for each of now.Threads.Responses: the number of the newest message that was in flight
 	// to the node when they arrived, 0 for none.
 	responsesAfter []int

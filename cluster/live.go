@@ -92,9 +92,7 @@ type Outside struct {
 	Address func(id view.NodeID) (context []byte, err error)
 	// WaitForWire waits for some milliseconds, in which messages can arrive. The Lab is unlocked.
 	WaitForWire func()
-	// Later is never called.
-	//
-	// Deprecated: No put waits for a timer.
+	// Later calls f in another goroutine after some milliseconds. If it is nil, nodes do not rest between Readies.
 	Later func(millis int, f func())
 }
 
@@ -164,7 +162,7 @@ func (l *Live) disconnect(id view.NodeID) {
 }
 
 // Turn processes the next Ready of a node. It returns early if a command waits. It does nothing
-// while the cluster is paused. did reports whether it has made a step.
+// while the cluster is paused or the node rests. did reports whether it has made a step.
 func (l *Live) Turn(id view.NodeID) (did bool) {
 	l.stages.RLock()
 	defer l.stages.RUnlock()
@@ -172,12 +170,16 @@ func (l *Live) Turn(id view.NodeID) (did bool) {
 	defer l.mu.Unlock()
 	m := l.members.get(id)
 	for {
-		if l.paused || m == nil || !hasNews(m) {
+		if l.paused || m == nil || !l.hasTurn(m) {
 			return did
 		}
 		_ = l.work(m)
 		did = true
-		if m.now.Stage == view.NoStage || l.queued.Load() > 0 {
+		if m.now.Stage == view.NoStage {
+			l.beginRest(m)
+			return did
+		}
+		if l.queued.Load() > 0 {
 			return did
 		}
 	}
@@ -189,6 +191,9 @@ func (l *Live) Clock() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.ageWire()
+	for _, m := range l.members {
+		l.endRest(m) // heartbeats and elections keep their times, however short a tick is
+	}
 	if l.paused || l.nextUp(0) == nil {
 		return
 	}
@@ -235,7 +240,7 @@ func (l *Live) release() {
 	clear(l.outbox)
 	l.outbox = l.outbox[:0]
 	for _, m := range l.members {
-		if hasNews(m) {
+		if l.hasTurn(m) {
 			l.outside.Wake(m.id)
 		}
 	}

@@ -156,6 +156,7 @@ func (c *Cluster) outside() *cluster.Outside {
 		Configured:   c.configured,
 		Address:      c.address,
 		WaitForWire:  c.waitForWire,
+		Later:        func(millis int, f func()) { time.AfterFunc(time.Duration(millis)*time.Millisecond, f) },
 	}
 }
 

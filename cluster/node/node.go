@@ -136,6 +136,7 @@ type Node struct {
 	userTimeout timeout
 	seen        observed
 	outlines    outlines
+	fitting     fitting
 	events      []view.Event
 }
 

@@ -61,15 +61,28 @@ func (n *Node) waiting() *view.Waiting {
 	return n.outlines.share(&w)
 }
 
-// committedThatFit returns how many of the entries from first to last one Ready has: see limitSize in raft's util.go. bytes
-// is the part of the limit that earlier Readies still use.
-func (n *Node) committedThatFit(first, last, bytes uint64) (count uint64) {
-	log := n.seen.log
-	for i := first; i <= min(last, log.Last()); i++ {
-		if bytes += n.raw.entrySize(log.Entry(i)); count > 0 && bytes > *n.raft.maxCommittedBytes {
+// fitting counts the committed entries that fit into one Ready. raft never replaces them, so the count of one step goes on
+// in the next.
+type fitting struct {
+	// first and usedBytes are the arguments of committedThatFit.
+	first, usedBytes uint64
+	count, bytes     uint64
+}
+
+// committedThatFit returns how many of the entries from first to last one Ready has: see limitSize in raft's util.go.
+// usedBytes is the part of the limit that earlier Readies still use.
+func (n *Node) committedThatFit(first, last, usedBytes uint64) uint64 {
+	log, f := n.seen.log, &n.fitting
+	last = min(last, log.Last())
+	if f.first != first || f.usedBytes != usedBytes || first+f.count > last+1 {
+		*f = fitting{first: first, usedBytes: usedBytes, bytes: usedBytes}
+	}
+	for i := first + f.count; i <= last; i++ {
+		bytes := f.bytes + n.raw.entrySize(log.Entry(i))
+		if f.count > 0 && bytes > *n.raft.maxCommittedBytes {
 			break
 		}
-		count++
+		f.count, f.bytes = f.count+1, bytes
 	}
-	return count
+	return f.count
 }

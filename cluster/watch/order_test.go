@@ -38,7 +38,6 @@ func startManual(t *testing.T, leader view.NodeID) *manual {
 			Send:         func(_ view.NodeID, m raftpb.Message) { c.wire = append(c.wire, m) },
 			Wake:         func(view.NodeID) {},
 			Configured:   func(view.NodeID, raftpb.ConfChangeV2, *view.Config) {},
-			Later:        func(int, func()) {}, // the next tick proposes the batch
 		})
 		c.must(err)
 		t.Cleanup(func() { c.must(l.Close()) })
