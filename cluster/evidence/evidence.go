@@ -155,6 +155,8 @@ type Line struct {
 	Kind Kind
 	// Detail is one of the further kinds, or NoKind. See What.
 	Detail Kind
+	// Untimed is set if the line has no timestamp. Time is that of an earlier line then.
+	Untimed bool
 	// Message is the type of the message, for the kinds that have one.
 	Message raftpb.MessageType
 	// Text has details that the other fields cannot hold. It is nil for most lines.
@@ -276,7 +278,7 @@ const (
 	Stopping      // The process was asked to stop.
 	Stopped       // The process has stopped after it was asked to.
 	Signal        // The process received the signal Text.Reason.
-	Panicked      // The process panicked or ended with a fatal error: Text.Reason. Count is 1 if Time is that of an earlier line.
+	Panicked      // The process panicked or ended with a fatal error: Text.Reason.
 	Exited        // systemd says that the process has ended: Text.Reason is its status, such as 9/KILL.
 	SelfRemoved   // The member found out that it was removed from the cluster.
 	AddedMember   // Peer was added to the cluster: Text.Addresses. Count is 1 for a learner.

@@ -39,7 +39,7 @@ func failedProcesses(h *history) (all []Incident) {
 // time of the line before it. That time is good enough during a start, if the log also has the lines of level info.
 func (h *history) isUntimed(line int) bool {
 	l, p := &h.Lines[line], h.LifeOf(line)
-	hasEarlierTime := l.Kind == evidence.Panicked && l.Count == 1 && l.Time != 0
+	hasEarlierTime := l.Untimed && l.Time != 0
 	isInStart := p.Begun && !p.Ran && p.Verbose && l.Detail != evidence.BadFlags
 	return hasEarlierTime && !isInStart
 }
@@ -68,6 +68,9 @@ func (h *history) describeLostCommit(in *Incident, line int) {
 	id, l := in.Member, &h.Lines[line]
 	in.Cause = DataLost
 	in.Headline = say.New("%v panicked at %v: it has lost data that it had acknowledged, or was restored from an old copy", id, h.clock(in.Begin))
+	if in.untimed {
+		in.Headline = say.New("%v panicked after %v: it has lost data that it had acknowledged, or was restored from an old copy", id, h.clock(in.Begin))
+	}
 	in.Explanation = say.New("%v had acknowledged entries up to index %d or more, but now its log ends at index %d. A member must never lose entries that it has acknowledged", id, l.Index, l.Count)
 	in.Because[0].Text = say.New("the leader says that index %d is committed, but the last index of %v is %d", l.Index, id, l.Count)
 	if h.replace(in, id) {

@@ -27,12 +27,10 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 	if l.Detail != evidence.UnknownError {
 		r.log.File.Understood++
 	}
+	l.Untimed = e.untimed
 	switch l.What() {
 	case evidence.BadFlags, evidence.Panicked:
 		l.Kind = evidence.Panicked
-		if e.untimed {
-			l.Count = 1
-		}
 		fallthrough
 	case evidence.UnknownError, evidence.Blocked:
 		message := e.text

@@ -41,7 +41,10 @@ func (l Loss) AtLeast() bool { return l.Perhaps.Count > 0 || l.Unknown != nil }
 // Text describes the loss.
 func (l Loss) Text() *say.Text {
 	text := say.New("lost writes: %d", l.Writes.Count)
-	if l.AtLeast() {
+	switch {
+	case l.AtLeast() && l.Writes.Count == 0:
+		text = say.New("lost writes: none for certain")
+	case l.AtLeast():
 		text = say.New("lost writes: at least %d", l.Writes.Count)
 	}
 	if l.Writes.Count > 0 {

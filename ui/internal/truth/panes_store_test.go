@@ -79,12 +79,15 @@ func (m *moment) entriesOfPut(r *view.Request) (all []*raftpb.Entry) {
 	return all
 }
 
-// isPutCommitted reports whether a node has committed an entry with a put, and had saved it.
+// isPutCommitted reports whether a node has committed an entry with a put. A leader's commit counts once some node has
+// saved the entry: the only voter of raft 3.5 commits before it saves.
 func (m *moment) isPutCommitted(r *view.Request) bool {
 	for _, e := range m.entriesOfPut(r) {
+		hasSaved := func(n *view.Node) bool { return n.Saved() >= e.Index && carriesPut(n.Log.Entry(e.Index), r) }
 		for step := m.at; step >= r.Step; step-- {
-			if slices.ContainsFunc(m.step(step).Nodes, func(n *view.Node) bool {
-				return n.Commit >= e.Index && carriesPut(n.Log.Entry(e.Index), r) && (n.Role != view.Leader || n.Saved() >= e.Index)
+			nodes := m.step(step).Nodes
+			if slices.ContainsFunc(nodes, func(n *view.Node) bool {
+				return n.Commit >= e.Index && carriesPut(n.Log.Entry(e.Index), r) && (n.Role != view.Leader || slices.ContainsFunc(nodes, hasSaved))
 			}) {
 				return true
 			}

@@ -51,13 +51,13 @@ func TestMessagesInFlightAreCounted(t *testing.T) {
 
 func TestAForwardedMessageLeavesTheNodeThatForwardsIt(t *testing.T) {
 	f := frametest.Of(t, frame.SpaceTimePage, "cluster seed=1", "settle", "campaign 2", "settle", "isolate 3", "transfer 1", "settle", "heal",
-		"put a 1 via 3", "ready 3", "deliver 3->2", "ready 2")
+		"put a 1 via 3", "ready 3", "deliver 3->2", "ready 2", "duplicate MsgProp")
 	arrows := slices.DeleteFunc(build(f, 0, f.At, 80).arrows, func(a arrow) bool { return a.Type != raftpb.MsgProp })
 	var lanes [][2]int
 	for _, a := range arrows {
 		lanes = append(lanes, [2]int{a.from, a.to})
 	}
-	if want := [][2]int{{2, 1}, {1, 0}}; !slices.Equal(lanes, want) {
+	if want := [][2]int{{2, 1}, {1, 0}, {1, 0}}; !slices.Equal(lanes, want) {
 		t.Errorf("the arrows of the MsgProp connect the lanes %v, want %v", lanes, want)
 	}
 }

@@ -127,13 +127,21 @@ func (b *builder) launch(m *view.Message, lane, row, step int) int {
 // arrowOf returns the index of the arrow of a message in flight. It adds an arrow if the builder
 // has not seen the step that sent the message.
 func (b *builder) arrowOf(m *view.Message) int {
-	for _, i := range b.inFlight {
-		if b.arrows[i].ID == m.ID {
-			return i
-		}
+	if i, ok := b.flyingArrow(m); ok {
+		return i
 	}
 	b.early = append(b.early, m.ID)
 	return b.launchUnseen(m)
+}
+
+// flyingArrow is like arrowOf, but adds no arrow.
+func (b *builder) flyingArrow(m *view.Message) (index int, ok bool) {
+	for _, i := range b.inFlight {
+		if b.arrows[i].ID == m.ID {
+			return i, true
+		}
+	}
+	return 0, false
 }
 
 // deliver ends the arrow of the message that a step delivers.
@@ -299,6 +307,9 @@ func (b *builder) changeMessage(s *view.Step) {
 			return
 		}
 		lane := max(b.laneOf(s.Message.From), 0)
+		if original, ok := b.flyingArrow(s.Message); ok {
+			lane = b.arrows[original].from
+		}
 		b.enter(s, !b.on[lane].sent && b.crossed&(1<<lane) == 0)
 		b.on[lane].sent = true
 		b.launch(s.Messages[i].Message, lane, b.current(), s.View.Step)
