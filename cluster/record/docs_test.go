@@ -75,7 +75,7 @@ func kindOf(t reflect.Type) (kind string, element reflect.Type) {
 	switch t.Kind() {
 	case reflect.Pointer:
 		return kindOf(t.Elem())
-	case reflect.Slice:
+	case reflect.Slice, reflect.Array:
 		kind, element = kindOf(t.Elem())
 		return "list of " + kind, element
 	case reflect.Map:

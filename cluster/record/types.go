@@ -194,7 +194,7 @@ type Violation struct {
 type Links struct {
 	Cut    []Link     `json:"cut" doc:"the links that were cut one by one"`
 	Groups [][]ID     `json:"groups" doc:"the groups of the partition; empty if there is no partition"`
-	Rules  []LinkRule `json:"rules" doc:"the links with their own delay or loss"`
+	Rules  []LinkRule `json:"rules" doc:"the links with their own delay or loss; from and to are 0 in the rule for all links"`
 }
 
 // Link is one direction between two nodes.
