@@ -75,3 +75,17 @@ func Votes(v *view.View, candidate *view.Node) (votes int, ok bool) {
 
 // CanApply reports whether the change in an entry is possible in a configuration. A node skips one that is not.
 func CanApply(c *view.Config, e *raftpb.Entry) bool { return changed(c, e) != c }
+
+// MissedAutoLeave reports whether a leader in a joint configuration is past the moment to propose its end, as after an Advance
+// before the change was applied. raft 3.5 proposes it in the Advance that reaches or leaves PendingConfIndex, and raises that
+// index. raft 3.7 also does it for each later entry.
+func MissedAutoLeave(leader *view.Node) bool {
+	if leader.Ready != nil || leader.Unknown != 0 {
+		return false
+	}
+	if !advances(leader) || owesAdvance(leader) {
+		return leader.Applied >= leader.PendingConfIndex
+	}
+	advanced := min(lastAdvanced(leader), leader.Commit) // a faulty node applies entries before their commit
+	return advanced == leader.Log.Last() || leader.Raft == view.Raft35 && advanced > leader.PendingConfIndex
+}

@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/cluster/why"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
@@ -125,23 +126,12 @@ func jointPieces(in lang.Language, cfg *view.Config, lead *view.Node) []paint.Pi
 		return nil
 	case !cfg.AutoLeave:
 		end = in.T(`, until it applies a "leave-joint"`)
-	case lead != nil && hasMissedAutoLeave(lead):
+	case lead != nil && why.MissedAutoLeave(lead):
 		end = in.F(`, auto-leave, but leader %v has missed it; "leave-joint" leaves it`, lead.ID)
 	default:
 		end = in.T(", auto-leave: raft itself proposes to leave it")
 	}
 	return []paint.Piece{paint.In(paint.Warn, in.T("  joint")), paint.Label(end)}
-}
-
-// hasMissedAutoLeave reports whether a leader in a joint configuration is past the moment to propose its end. raft
-// proposes it in the Advance that reaches or leaves PendingConfIndex, and raises that index. It misses the moment if the
-// node calls Advance before it applies the change.
-func hasMissedAutoLeave(lead *view.Node) bool {
-	if lead.Ready != nil || lead.Unknown != 0 {
-		return false
-	}
-	hasNoNextEntry := lead.Applied == lead.Log.Last()
-	return lead.Applied > lead.PendingConfIndex || lead.Applied == lead.PendingConfIndex && hasNoNextEntry
 }
 
 // configPieces describes a configuration in raft's words.
