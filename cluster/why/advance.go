@@ -7,12 +7,13 @@ import (
 	"raftviz/kv"
 )
 
-// This file has what follows if a node never calls Advance.
+// This file has what raft learns from Advance, and what follows if a node never calls it.
 
 func advances(n *view.Node) bool { return !n.Loop.Own || n.Loop.Has(view.Advance) }
 
-// lastAdvanced returns the last index that raft gets to know as applied, for a node whose loop has no Advance. On raft 3.5,
-// each of its Readies has the committed entries after this index again. Its current Ready can still have the stages of an earlier loop.
+// lastAdvanced returns the last index that raft gets to know as applied, without a further Ready. If the loop has no
+// Advance, each Ready of raft 3.5 has the committed entries after this index again. The current Ready can still have the
+// stages of an earlier loop.
 func lastAdvanced(n *view.Node) uint64 {
 	if n.Threads != nil {
 		return lastReported(n)
@@ -20,7 +21,13 @@ func lastAdvanced(n *view.Node) uint64 {
 	if n.Waiting != nil {
 		return n.Commit - n.Waiting.Unapplied - n.Waiting.Unadvanced
 	}
+	if isIdle := n.Up && n.Unknown == 0 && !hasReadyAhead(n) && advances(n); isIdle {
+		return n.Commit // a faulty node can have applied more or less
+	}
 	if n.Ready == nil || len(n.Ready.CommittedEntries) == 0 {
+		if n.Up && appliesUncommitted(n) {
+			return n.Commit
+		}
 		return n.Applied
 	}
 	entries := n.Ready.CommittedEntries

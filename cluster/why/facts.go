@@ -86,6 +86,6 @@ func MissedAutoLeave(leader *view.Node) bool {
 	if !advances(leader) || owesAdvance(leader) {
 		return leader.Applied >= leader.PendingConfIndex
 	}
-	advanced := min(lastAdvanced(leader), leader.Commit) // a faulty node applies entries before their commit
+	advanced := lastAdvanced(leader)
 	return advanced == leader.Log.Last() || leader.Raft == view.Raft35 && advanced > leader.PendingConfIndex
 }

@@ -125,7 +125,7 @@ func (o *outlook) acknowledge(n *view.Node, index uint64) {
 	if o.Obstacle(n.ID, n.Lead).Lasting() || promisesIn(n) > 0 {
 		return
 	}
-	comesTooLate := o.now.Node(n.ID).StalledTicks > 0 && answersAfterStepDown(o.now, o.now.Node(n.Lead))
+	comesTooLate := o.now.Node(n.ID).StalledTicks > 0 && unansweredCheckIn(o.now, o.now.Node(n.Lead)) != never
 	if !comesTooLate {
 		o.queue = append(o.queue, acknowledgement(n, index))
 	}

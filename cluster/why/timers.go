@@ -124,10 +124,8 @@ func failedCheckIn(v *view.View, l *view.Node) int {
 		return never
 	case hearsTooLate(v, l):
 		return quorumCheckIn(v, l)
-	case answersAfterStepDown(v, l):
-		return stepDownIn(v, l)
 	}
-	return never
+	return unansweredCheckIn(v, l)
 }
 
 // hearsTooLate reports whether a leader reaches a quorum again, but gets no answers before its next check of the quorum.
@@ -153,16 +151,23 @@ func hearsTooLate(v *view.View, l *view.Node) bool {
 	})
 }
 
-// answersAfterStepDown reports whether a leader needs voters whose stalls or slow links make them answer only after
-// CheckQuorum has made it step down.
-func answersAfterStepDown(v *view.View, l *view.Node) bool {
-	if !timing(v).CheckQuorum || l.Role != view.Leader {
-		return false
+// unansweredCheckIn returns when CheckQuorum makes a leader step down because of stalls or slow links, or else never. The
+// answers to the messages in flight can pass some checks, until those to the leader's next messages are needed.
+func unansweredCheckIn(v *view.View, l *view.Node) int {
+	if !timing(v).CheckQuorum || l.Role != view.Leader || candidateQuorum(v, l).lost() {
+		return never
 	}
-	stepDown := stepDownIn(v, l)
-	checkBefore := stepDown - timing(v).Election // it forgets all answers then
-	inTime := func(id view.NodeID) bool { return id == l.ID || nextAnswerIn(v, l, id, checkBefore) < stepDown }
-	return !candidateQuorum(v, l).lost() && !l.Config.Majority(inTime)
+	for check := stepDownIn(v, l); ; check += timing(v).Election {
+		quorumAnswers := func(from int) bool {
+			return l.Config.Majority(func(id view.NodeID) bool { return id == l.ID || nextAnswerIn(v, l, id, from) < check })
+		}
+		if quorumAnswers(never) { // the answers to its next messages come in time
+			return never
+		}
+		if checkBefore := check - timing(v).Election; !quorumAnswers(checkBefore) { // it forgets all answers then
+			return check
+		}
+	}
 }
 
 // answersTooSlowly reports whether CheckQuorum makes a leader step down after it has applied a configuration, because the
