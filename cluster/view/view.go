@@ -63,6 +63,8 @@ type Timing struct {
 	// Ticked is the node that got the last tick of an unfinished round, 0 between rounds. The nodes after it get their
 	// ticks before anything else happens.
 	Ticked NodeID
+	// MessageBytes is raft's MaxSizePerMsg. The first entry always fits.
+	MessageBytes uint64
 }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no

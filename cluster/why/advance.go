@@ -60,9 +60,14 @@ func lastPublished(v *view.View, now *view.Node, log *view.Log, last uint64) uin
 
 // lastInReady returns the index of the last of some committed entries that fits into a Ready with the first one.
 func lastInReady(v *view.View, log *view.Log, first, last uint64) uint64 {
+	return lastThatFits(log, first, last, timing(v).CommittedBytes)
+}
+
+// lastThatFits returns the index of the last of some entries that stay within a size. The first one always does.
+func lastThatFits(log *view.Log, first, last, limit uint64) uint64 {
 	var bytes uint64
 	for i := first; i <= min(last, log.Last()); i++ {
-		if bytes += uint64(log.Entry(i).Size()); i > first && bytes > timing(v).CommittedBytes {
+		if bytes += uint64(log.Entry(i).Size()); i > first && bytes > limit {
 			return i - 1
 		}
 	}

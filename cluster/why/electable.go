@@ -82,13 +82,13 @@ func (o *outlook) winners() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
 }
 
-// successors returns the winners, without those whose removal is in the log of a winner that already asks for votes. That
-// one is elected first, and commits the removal.
+// successors returns the winners, without those whose removal or demotion is in the log of a winner that already asks for
+// votes. That one is elected first, and commits the change.
 func (o *outlook) successors() []view.NodeID {
 	winners := o.winners()
 	return slices.DeleteFunc(slices.Clone(winners), func(id view.NodeID) bool {
 		return slices.ContainsFunc(winners, func(first view.NodeID) bool {
-			return asksForVotes(o.now.Node(first)) && first != id && pendingRemoval(o.Node(first), id) != 0
+			return asksForVotes(o.now.Node(first)) && first != id && takesVote(o.Node(first), id)
 		})
 	})
 }

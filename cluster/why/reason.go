@@ -156,7 +156,7 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
 		q.unfinishedReady(n),
 		q.inFlight(asksAgain, nil),
 		q.cutOff(q.leader.ID, n.ID),
-		q.unsent(q.leader, say.New("the MsgApp"), asksAgain),
+		q.unsent(q.leader, say.New("a MsgApp that asks again"), asksAgain),
 		q.untilHeartbeat(n, say.New("no acknowledgement is on its way")),
 	)
 }

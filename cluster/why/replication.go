@@ -56,21 +56,26 @@ func (o *outlook) commitChange(l *view.Node, index uint64) {
 }
 
 // commitsBacklogAtOnce reports whether a leader commits a change together with the changes after it. This happens if it has
-// not sent the change to a quorum yet, because one MsgApp then has all of them. It needs DisableConfChangeValidation.
+// not sent the change to a quorum yet, and one MsgApp has room for all of them. It needs DisableConfChangeValidation.
 func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
 	isLeader := func(id view.NodeID) bool { return id == l.ID }
-	switch {
+	switch last := l.Log.Last(); {
 	case !o.Timing.NoValidation:
 		return false
 	case l.Config.Majority(isLeader): // one Ready saves all of them
 		return lastTakenEntry(o.now.Node(l.ID)) < change
+	case lastThatFits(l.Log, max(change, l.Log.First()), last, o.Timing.MessageBytes) < last:
+		return false
 	}
 	return !l.Config.Majority(func(id view.NodeID) bool { return isLeader(id) || progressOf(l, id).Next > change })
 }
 
 // leavesJoint reports whether raft is going to propose the end of a leader's joint configuration. A short outlook has only
-// the entries that exist. A node with its own Ready loop can miss the moment.
+// the entries that exist. A node with its own Ready loop can miss the moment. A transfer of the leadership comes first.
 func (o *outlook) leavesJoint(l *view.Node) bool {
+	if n := o.Node(l.Transferee); n != nil && o.getsTimeoutNow(l, n) && o.mayCampaign(n) {
+		return false
+	}
 	isUsual := !l.Loop.Own && appliesChanges(l)
 	return o.within == never && l.Config.AutoLeave && isUsual && l.PendingConfIndex <= l.Applied
 }

@@ -246,7 +246,7 @@ func staysLeader(s *statement) bool {
 func hasSuccessor(s *statement) bool {
 	ids, l := s.nodeIDs(0), s.leader()
 	t := s.winsWithout(l.ID, ids[s.at%len(ids)])
-	if !t.happened && (s.anyStalls() || len(s.v.Links.Rules) > 0 || len(s.v.Leaders()) > 1) {
+	if !t.happened && (s.anyStalls() || s.hasSlowMessages() || len(s.v.Leaders()) > 1) {
 		t = s.possibly("successor", func(b *branch) bool {
 			b.do("crash %d", l.ID)
 			return b.until(s.quietAfter()+patience*s.electionTicks(), func(v *view.View) bool { return slices.Contains(ids, v.Leader()) })
@@ -254,6 +254,12 @@ func hasSuccessor(s *statement) bool {
 	}
 	s.void = t.on.overtakenAfter(1)
 	return t.happened
+}
+
+// hasSlowMessages reports whether a link has its own delay or loss, or a message is still on its way from such a link.
+func (m *moment) hasSlowMessages() bool {
+	isSlow := func(f view.InFlight) bool { return int(f.Due)-m.v.Tick > m.lab.Settings().Delay }
+	return len(m.v.Links.Rules) > 0 || slices.ContainsFunc(m.v.Messages, isSlow)
 }
 
 func hasNoSuccessor(s *statement) bool {

@@ -162,7 +162,7 @@ func whyReplicationChecks() checks {
 // The leader's log of an earlier step has those that it has compacted since.
 func (s *statement) fillsBytes(l *view.Node, p *view.Progress, i int) bool {
 	var bytes uint64
-	for index := p.Match + 1; index < p.Next; index++ {
+	for index := s.firstInWindow(l.ID, p); index < p.Next; index++ {
 		step := s.at
 		for s.step(step).View.Node(l.ID).Log.Entry(index) == nil {
 			step--
@@ -170,6 +170,24 @@ func (s *statement) fillsBytes(l *view.Node, p *view.Progress, i int) bool {
 		bytes += uint64(len(s.step(step).View.Node(l.ID).Log.Entry(index).Data))
 	}
 	return p.Paused && s.number(i) == s.lab.Settings().InflightBytes && bytes >= s.number(i)
+}
+
+// firstInWindow returns the first index that a member's window can count. raft frees only whole MsgApps, and one that was
+// sent after a probe can begin with entries that an older MsgApp has delivered.
+func (m *moment) firstInWindow(leader view.NodeID, p *view.Progress) uint64 {
+	first := p.Match + 1
+	for step := m.at; step >= 0; step-- {
+		all := m.step(step).View.Node(leader).Progress
+		i := slices.IndexFunc(all, func(then view.Progress) bool { return then.ID == p.ID })
+		if i < 0 || all[i].State != view.StateReplicate {
+			break
+		}
+		if all[i].Next <= p.Match+1 { // a MsgApp has begun here
+			return all[i].Next
+		}
+		first = all[i].Match + 1
+	}
+	return first
 }
 
 // member returns the node for which a reason says why it has not acknowledged an entry.
@@ -197,6 +215,8 @@ func hasContent(m *view.Message, words string) bool {
 		return m.Type == raftpb.MsgAppResp && !m.Reject
 	case strings.HasSuffix(words, "the entry"), words == "the MsgApp":
 		return len(m.Entries) > 0 || m.Snapshot != nil
+	case words == "a MsgApp that asks again":
+		return m.Type == raftpb.MsgApp
 	case strings.HasSuffix(words, "commit index"):
 		return m.Commit > 0
 	case words == "an earlier answer":

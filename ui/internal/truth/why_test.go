@@ -168,6 +168,7 @@ func whyCommonChecks() checks {
 		wording("%s", "%s; %s", "%s, and %s", "  %v  %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
 			"entry %d, compacted", "it was dropped", " of the incoming configuration", " of the outgoing configuration",
 			" with its acknowledgement", " with the commit index", " with the entry", "its acknowledgement", "its answer", "the MsgApp",
+			"a MsgApp that asks again",
 			"the request", "the message with the commit index", "in CommittedEntries of Ready #%d", "in snapshot %d/%d of Ready #%d",
 			"the next stage is %v", "this stage is next"),
 		// The runs of the judge keep all their steps.
