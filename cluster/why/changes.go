@@ -29,6 +29,15 @@ func membersAfterCommitted(n *view.Node) *view.Config {
 	return n.Config
 }
 
+// configAfter returns the configuration of a node after it has applied its log up to an index.
+func configAfter(n *view.Node, last uint64) *view.Config {
+	later := *n
+	for index := nextChange(&later, last); index != 0; index = nextChange(&later, last) {
+		later.Config, later.Applied = changed(later.Config, n.Log.Entry(index)), index
+	}
+	return later.Config
+}
+
 // pendingRemoval returns the index of the change in a leader's log that is not applied and removes a member, 0 for none.
 func pendingRemoval(l *view.Node, id view.NodeID) uint64 {
 	index := nextChange(l, l.Log.Last())

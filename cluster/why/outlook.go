@@ -158,11 +158,11 @@ func (o *outlook) missesRemoval(n *view.Node, last uint64) bool {
 	if now := o.now.Node(n.ID); now.Role == view.Leader && !o.commitsBacklogAtOnce(now, n.Applied) {
 		last = min(last, now.Commit)
 	}
-	next := nextChange(n, lastInReady(o.now, n.Log, n.Applied, last))
-	if next != 0 && o.Timing.NoValidation { // the node notes its removal then, unless the change adds it again
-		return changed(n.Config, n.Log.Entry(next)).Has(n.ID)
+	last = lastInReady(o.now, n.Log, n.Applied, last)
+	if o.Timing.NoValidation { // the node notes its removal then, unless the changes add it again
+		return configAfter(n, last).Has(n.ID)
 	}
-	return next != 0
+	return nextChange(n, last) != 0
 }
 
 // leadWithChange notes what becomes of a leader that has applied the change at an index.

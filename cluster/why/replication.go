@@ -71,13 +71,20 @@ func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
 }
 
 // leavesJoint reports whether raft is going to propose the end of a leader's joint configuration. A short outlook has only
-// the entries that exist. A node with its own Ready loop can miss the moment. A transfer of the leadership comes first.
+// the entries that exist. A node with its own Ready loop can miss the moment.
 func (o *outlook) leavesJoint(l *view.Node) bool {
-	if n := o.Node(l.Transferee); n != nil && o.getsTimeoutNow(l, n) && o.mayCampaign(n) {
+	isUsual := !l.Loop.Own && appliesChanges(l)
+	return o.within == never && l.Config.AutoLeave && isUsual && l.PendingConfIndex <= l.Applied && !o.transfersFirst(l)
+}
+
+// transfersFirst reports whether a transfer ends the lead before raft proposes to leave a joint configuration. raft 3.7 drops
+// that proposal during a transfer. On 3.5, the acknowledgement that commits the change must also end the transfer.
+func (o *outlook) transfersFirst(l *view.Node) bool {
+	n, now := o.Node(l.Transferee), o.now.Node(l.ID)
+	if n == nil || !o.getsTimeoutNow(l, n) || !o.mayCampaign(n) {
 		return false
 	}
-	isUsual := !l.Loop.Own && appliesChanges(l)
-	return o.within == never && l.Config.AutoLeave && isUsual && l.PendingConfIndex <= l.Applied
+	return l.Raft != view.Raft35 || now.Commit < now.PendingConfIndex
 }
 
 // answersWithHigherTerm returns a member that answers the leader's next message with a higher term, nil for none. Without
