@@ -47,12 +47,6 @@ func pendingRemoval(l *view.Node, id view.NodeID) uint64 {
 	return index
 }
 
-// takesVote reports whether a member is no voter after the next change in a node's log.
-func takesVote(n *view.Node, id view.NodeID) bool {
-	index := nextChange(n, n.Log.Last())
-	return index != 0 && !isVoter(changed(n.Config, n.Log.Entry(index)), id)
-}
-
 // removalBefore returns the index of a change before an entry that a node has not applied and that removes it, 0 for none.
 func removalBefore(n *view.Node, index uint64) uint64 {
 	later := *n

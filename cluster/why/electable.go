@@ -82,15 +82,29 @@ func (o *outlook) winners() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
 }
 
-// successors returns the winners, without those whose removal or demotion is in the log of a winner that already asks for
-// votes. That one is elected first, and commits the change.
+// successors returns the winners that can still win after the first election. A winner that already asks for votes is
+// elected first, and commits the next change in its log.
 func (o *outlook) successors() []view.NodeID {
 	winners := o.winners()
-	return slices.DeleteFunc(slices.Clone(winners), func(id view.NodeID) bool {
-		return slices.ContainsFunc(winners, func(first view.NodeID) bool {
-			return asksForVotes(o.now.Node(first)) && first != id && takesVote(o.Node(first), id)
-		})
+	asking := slices.DeleteFunc(slices.Clone(winners), func(id view.NodeID) bool { return !asksForVotes(o.now.Node(id)) })
+	able := slices.DeleteFunc(winners, func(id view.NodeID) bool {
+		return slices.ContainsFunc(asking, func(first view.NodeID) bool { return first != id && !o.canWinAfter(o.Node(first), id) })
 	})
+	if len(able) == 0 {
+		return asking
+	}
+	return able
+}
+
+// canWinAfter reports whether a winner can also win after the next change in the log of another node.
+func (o *outlook) canWinAfter(first *view.Node, id view.NodeID) bool {
+	index := nextChange(first, first.Log.Last())
+	if index == 0 {
+		return true
+	}
+	later := *o.Node(id)
+	later.Config = changed(first.Config, first.Log.Entry(index))
+	return o.canWin(&later, anyNode)
 }
 
 // electableInStalls returns the nodes that can be elected without waiting for a stall: they run, and so do enough voters

@@ -169,9 +169,13 @@ func (q *question) transfers() {
 
 // keepsLead says how long a leader without a quorum stays leader.
 func (q *question) keepsLead() {
-	if q.s.CheckQuorum {
-		q.Linef("CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before", stepDownIn(q.v, q.leader))
-	} else {
+	l, later := q.leader, q.later().Node(q.leader.ID)
+	switch {
+	case q.s.StepDown && !isVoter(later.Config, l.ID) && l.Log.Entry(later.Applied) != nil:
+		q.Linef("%v steps down when it has applied %s (StepDownOnRemoval)", l.ID, entryOf(l, later.Applied))
+	case q.s.CheckQuorum:
+		q.Linef("CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before", stepDownIn(q.v, l))
+	default:
 		q.Linef("CheckQuorum is off, so it stays leader until it hears of a higher term")
 	}
 }
