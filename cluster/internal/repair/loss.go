@@ -43,7 +43,7 @@ func (l Loss) Text() *say.Text {
 	text := say.New("lost writes: %d", l.Writes.Count)
 	switch {
 	case l.AtLeast() && l.Writes.Count == 0:
-		text = say.New("lost writes: none for certain")
+		text = say.New("lost writes: none known")
 	case l.AtLeast():
 		text = say.New("lost writes: at least %d", l.Writes.Count)
 	}
