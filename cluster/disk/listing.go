@@ -64,6 +64,8 @@ type Taken struct {
 	segments []string
 	last     []byte
 	durable  int
+	// flushed is the number of records in the last segment at the last flush. buffered was saved after it.
+	flushed  int
 	buffered []raftpb.HardState
 	// snapshots are the snapshot files in the folder snapDir, not yet read.
 	snapDir   string
@@ -84,7 +86,7 @@ func (f *Files) Take() (*Taken, error) {
 	if t.last, err = t.readSegment(t.segments[len(t.segments)-1]); err != nil {
 		return nil, reason(err)
 	}
-	t.buffered = slices.Clone(f.buffered)
+	t.flushed, t.buffered = f.tail.records, slices.Clone(f.buffered)
 	t.setDurable(f.tail.durable)
 	return t, nil
 }
@@ -151,10 +153,7 @@ func (t *Taken) List() (*Listing, error) {
 			left.Err = say.Errorf("raft refuses commit index %d, because the log ends at %d", left.Hard.Commit, last)
 		}
 	}
-	// Add the HardStates that are only in the WAL's buffer. If the buffer was full, the WAL has
-	// written the first of them to the file, up to l.Killed.Hard. If l.Killed.Hard is not one of
-	// them, Index returns -1, and all are added. No two of them are equal.
-	for _, hs := range t.buffered[slices.Index(t.buffered, l.Killed.Hard)+1:] {
+	for _, hs := range t.onlyBuffered(w) {
 		l.Records = append(l.Records, Record{Kind: "HardState", Text: describeHardState(hs), Hard: hs, Bytes: hs.Size(), Where: Buffered})
 	}
 	l.markUsed()
@@ -162,6 +161,17 @@ func (t *Taken) List() (*Listing, error) {
 		l.explain(&l.Snapshots[i])
 	}
 	return l, nil
+}
+
+// onlyBuffered returns the HardStates that are only in the WAL's buffer. If the buffer was full, the WAL has written the
+// first of them to the file.
+func (t *Taken) onlyBuffered(w *walContent) []raftpb.HardState {
+	if len(w.segments) == 0 {
+		return t.buffered
+	}
+	inLastSegment := len(w.records) - w.segments[len(w.segments)-1].First
+	written := max(inLastSegment-t.flushed, 0)
+	return t.buffered[min(written, len(t.buffered)):]
 }
 
 func (l *Listing) addSnapshots(t *Taken) {

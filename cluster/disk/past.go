@@ -110,7 +110,7 @@ func (p *Past) Take(step int) (*Taken, error) {
 		return nil, m.err
 	}
 	t := *m.names
-	t.buffered, t.restore = m.buffered, m.removed.restorer()
+	t.flushed, t.buffered, t.restore = int(m.records), m.buffered, m.removed.restorer()
 	if len(t.segments) == 0 {
 		return &t, nil
 	}
