@@ -65,6 +65,8 @@ type Timing struct {
 	Ticked NodeID
 	// MessageBytes is raft's MaxSizePerMsg. The first entry always fits.
 	MessageBytes uint64
+	// Linger is the number of ticks for which a removed node still runs.
+	Linger int
 }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no

@@ -38,6 +38,21 @@ func configAfter(n *view.Node, last uint64) *view.Config {
 	return later.Config
 }
 
+// appliesOwnRemovalNext reports whether a node has taken a Ready with its removal, and applies that before its next Ready.
+func appliesOwnRemovalNext(n *view.Node) bool {
+	taken := unreported(n, view.ApplyLane)
+	if n.Threads == nil && n.Ready != nil {
+		taken = []*view.Ready{n.Ready}
+	}
+	if !appliesChanges(n) || threadStall(n, view.ApplyLane) > 0 {
+		return false
+	}
+	return slices.ContainsFunc(taken, func(rd *view.Ready) bool {
+		k := len(rd.CommittedEntries)
+		return k > 0 && n.Config.Has(n.ID) && !configAfter(n, rd.CommittedEntries[k-1].Index).Has(n.ID)
+	})
+}
+
 // pendingRemoval returns the index of the change in a leader's log that is not applied and removes a member, 0 for none.
 func pendingRemoval(l *view.Node, id view.NodeID) uint64 {
 	index := nextChange(l, l.Log.Last())

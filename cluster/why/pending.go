@@ -65,8 +65,11 @@ func unsentMessages(n *view.Node) (all []*view.Message) {
 
 // expectedMessages returns unsentMessages, and the messages of the next Ready that matter to an outlook. A view has at most
 // their types and receivers, so their fields follow from the state of the node.
-func expectedMessages(n *view.Node) []*view.Message {
+func (o *outlook) expectedMessages(n *view.Node) []*view.Message {
 	all := slices.Clip(unsentMessages(n))
+	if o.Timing.Linger == 0 && appliesOwnRemovalNext(n) {
+		return all // it stops before it takes another Ready
+	}
 	switch {
 	case !hasReadyAhead(n):
 	case n.Role == view.Leader:

@@ -16,7 +16,7 @@ import (
 func (o *outlook) receiveAll() {
 	candidates, firstTimeout := o.earlyCandidates()
 	early := min(o.within, firstTimeout-1)
-	o.queue = arrivals(o.now, 0, early, expectedMessages)
+	o.queue = arrivals(o.now, 0, early, o.expectedMessages)
 	o.deliver()
 	if len(candidates) == 0 {
 		return
@@ -24,7 +24,7 @@ func (o *outlook) receiveAll() {
 	for _, n := range candidates {
 		o.campaign(n, "")
 	}
-	o.queue = append(o.queue, arrivals(o.now, early+1, never, expectedMessages)...)
+	o.queue = append(o.queue, arrivals(o.now, early+1, never, o.expectedMessages)...)
 	o.deliver()
 }
 
