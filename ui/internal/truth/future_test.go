@@ -302,7 +302,8 @@ func (m *moment) campaignOf(id view.NodeID) (after int, reset bool) {
 			return true
 		}
 		before, n := b.lab.Step(s.View.Step-1).View.Node(id), s.View.Node(id)
-		changed := n.ElectionElapsed < before.ElectionElapsed || n.Term != before.Term || n.Role != before.Role
+		hearsNewLeader := n.Lead != 0 && n.Lead != before.Lead // the timer can be at 0 already
+		changed := n.ElectionElapsed < before.ElectionElapsed || n.Term != before.Term || n.Role != before.Role || hearsNewLeader
 		// raft 3.7 gets its own vote as a message too.
 		getsMessage := s.Kind == view.KindDeliver || s.Kind != view.KindTick && hasEvent(s, isVoteLine)
 		if reset = getsMessage && changed; reset {

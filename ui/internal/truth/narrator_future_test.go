@@ -68,12 +68,18 @@ func (s *statement) leaderGetsTo(state func(v *view.View) bool) bool {
 	return s.is(trial{reached, b}, true)
 }
 
-// othersGet tries whether an entry gets to the members that answer the leader, unless they are removed first.
+// othersGet tries whether an entry gets to the members that answer the leader, unless they are removed first. Flow
+// control can hold it back from a member while one of its threads is stalled.
 func (s *statement) othersGet(e *raftpb.Entry) bool {
 	l := s.narratedLeader()
 	others := s.answerersOf(l)
 	return len(others) > 0 && s.leaderGetsTo(func(v *view.View) bool {
-		return every(others, func(n *view.Node) bool { return keepsEntry(v.Node(n.ID), e) || !v.Node(l.ID).Config.Has(n.ID) })
+		waitsForStall := func(id view.NodeID) bool {
+			p := progressOf(v.Node(l.ID), id)
+			return longestStall(v.Node(id)) > 0 && p != nil && p.Paused
+		}
+		has := func(n *view.Node) bool { return keepsEntry(v.Node(n.ID), e) || !v.Node(l.ID).Config.Has(n.ID) }
+		return slices.ContainsFunc(others, has) && every(others, func(n *view.Node) bool { return has(n) || waitsForStall(n.ID) })
 	})
 }
 
