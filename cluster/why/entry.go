@@ -169,6 +169,16 @@ func (q *question) committed() {
 	q.application()
 }
 
+// superseded says that an entry has lost its place. After lost files or a breach, raft can commit it all the same.
+func (q *question) superseded() {
+	_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind == view.Wiped || e.Kind == view.Breached })
+	if fault != nil {
+		q.Linef("the committed entries of another term have taken its place, so its commit would violate safety")
+		return
+	}
+	q.Linef("it can never be committed, because the committed entries of another term have taken its place")
+}
+
 // beyondCommit answers for an entry after the node's commit index.
 func (q *question) beyondCommit() {
 	n, l := q.n, q.leader
@@ -181,7 +191,7 @@ func (q *question) beyondCommit() {
 		q.Linef("%v's entry %s is not committed", n.ID, entry)
 	}
 	if q.v.IsSuperseded(n.Log.Term(q.index), q.index) && len(q.v.Violations) == 0 {
-		q.Linef("it can never be committed, because the committed entries of another term have taken its place")
+		q.superseded()
 	}
 	if !n.Up {
 		q.Linef("%v is down; its disk has the entry and commit index %d", n.ID, n.Commit)

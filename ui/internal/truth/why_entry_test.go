@@ -68,7 +68,8 @@ func whyVerdictChecks() checks {
 		"%v has applied its entry %s, although it is not committed": fact(func(s *statement) bool {
 			return s.isAsked(1) && s.node(0).Applied >= s.index && !s.committedIn(s.node(0), s.index)
 		}),
-		"it can never be committed, because the committed entries of another term have taken its place": prediction(neverCommits),
+		"it can never be committed, because the committed entries of another term have taken its place":  prediction(neverCommits),
+		"the committed entries of another term have taken its place, so its commit would violate safety": general("Raft 5.4.3", isSuperseded),
 		"%v's commit index is %d":       fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Commit == s.number(1) }),
 		"%v's disk has commit index %d": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Disk.Commit == s.number(1) }),
 		"%v's commit index is %d, but it has counted itself before it has saved the entry": general("raft.appendEntry", func(s *statement) bool {
@@ -152,6 +153,18 @@ func neverCommits(s *statement) bool {
 	}
 	s.void = len(b.view().Violations) > 0 && len(b.lab.Breaches(b.view().Step)) > 0
 	return !s.committedIn(s.subject(), s.index) && !heldOn(b, committed)
+}
+
+// isSuperseded reports whether a node has committed another entry at the index, or one of a later term before it.
+func isSuperseded(s *statement) bool {
+	term := s.subject().Log.Term(s.index)
+	contradicts := func(n *view.Node) bool {
+		if n.Commit < s.index {
+			return n.Log.Term(n.Commit) > term
+		}
+		return n.Log.Term(s.index) != 0 && n.Log.Term(s.index) != term
+	}
+	return s.anyStep(0, s.at, func(step *view.Step) bool { return slices.ContainsFunc(step.Nodes, contradicts) })
 }
 
 // inReady reports whether the current Ready has the entry in the part that argument i names.
