@@ -142,7 +142,7 @@ var nodeSpecs = []*Spec{
 	},
 	{
 		Name:    "fail-disk",
-		Params:  []Param{{Name: "N", Type: upNode}, {Word: "at", Name: "STAGE", Type: oneOf(view.SaveSnapshot, view.SaveWAL, view.TriggerSnapshot)}},
+		Params:  []Param{{Name: "N", Type: upNode}, {Word: "at", Name: "STAGE", Type: aStage}},
 		Summary: "make a node's next write in a stage fail, as on a full disk",
 		Help: "The stages that write are save-snapshot, save-wal and trigger-snapshot. In the two snapshot " +
 			"stages only the snapshot file fails, because the WAL has allocated its space before. The node stops " +
