@@ -68,6 +68,11 @@ func (f *fixture) sendRequests(stop <-chan struct{}) (sent int) {
 		// While there is no leader, no node accepts requests. They are sent later.
 		for due := int(time.Since(began) * requestsPerSecond / time.Second); sent < due && f.sendRequest(sent); {
 			sent++
+			select {
+			case <-stop: // a slow machine never catches up
+				return sent
+			default:
+			}
 		}
 	}
 }
