@@ -190,6 +190,7 @@ func (l *Live) Reconfigure(via view.NodeID, cc raftpb.ConfChange, done func(erro
 		return ErrPending
 	}
 	l.changes = append(l.changes, proposedChange{cc.ID, via, from, l.tick + changeTicks, done})
+	l.endRest(m)
 	l.followChanges()
 	return nil
 }

@@ -92,7 +92,8 @@ type Outside struct {
 	Address func(id view.NodeID) (context []byte, err error)
 	// WaitForWire waits for some milliseconds, in which messages can arrive. The Lab is unlocked.
 	WaitForWire func()
-	// Later calls f in another goroutine after some milliseconds. If it is nil, nodes do not rest between Readies.
+	// Later calls f in another goroutine after millis milliseconds. A node that gets many puts uses it to delay its next
+	// Ready. If it is nil, there is no such delay.
 	Later func(millis int, f func())
 }
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 )
 
@@ -102,5 +104,19 @@ func TestRestsGiveTheSameResultsWithFewerReadies(t *testing.T) {
 	}
 	if readies >= plainReadies {
 		t.Errorf("there are %d Readies with rests and %d without, want fewer", readies, plainReadies)
+	}
+}
+
+func TestAChangeOfTheMembersEndsARest(t *testing.T) {
+	w := startResting(t)
+	w.offer(1, batchKeys...)
+	w.exchange()
+	var woken []view.NodeID
+	w.outside.Wake = func(id view.NodeID) { woken = append(woken, id) }
+	if err := w.Reconfigure(1, raftpb.ConfChange{Type: raftpb.ConfChangeRemoveNode, NodeID: 3}, func(error) {}); err != nil {
+		t.Fatal(err)
+	}
+	if !slices.Contains(woken, 1) || !w.Turn(1) {
+		t.Errorf("n1 still rests; %v were woken", woken)
 	}
 }

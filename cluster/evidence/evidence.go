@@ -155,7 +155,7 @@ type Line struct {
 	Kind Kind
 	// Detail is one of the further kinds, or NoKind. See What.
 	Detail Kind
-	// Untimed is set if the line has no timestamp. Time is that of an earlier line then.
+	// Untimed is set if the line has no timestamp. Time then comes from an earlier line.
 	Untimed bool
 	// Message is the type of the message, for the kinds that have one.
 	Message raftpb.MessageType

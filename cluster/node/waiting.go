@@ -61,8 +61,7 @@ func (n *Node) waiting() *view.Waiting {
 	return n.outlines.share(&w)
 }
 
-// fitting counts the committed entries that fit into one Ready. raft never replaces them, so the count of one step goes on
-// in the next.
+// fitting caches the result of committedThatFit. Committed entries never change, so the next call adds only the new ones.
 type fitting struct {
 	// first and usedBytes are the arguments of committedThatFit.
 	first, usedBytes uint64

@@ -115,16 +115,13 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 	return s, nil
 }
 
-// voidsGuarantees has the events after which Raft's guarantees need not hold.
-var voidsGuarantees = []view.EventKind{view.RuleBroken, view.LoopChanged, view.Wiped, view.Breached, view.Violated}
-
 // requestsFor returns the puts and linearizable reads of a key up to a step, oldest first. unsafe is the field of
 // the type put.
 func requestsFor(h *history.Kept, key string, last int) (puts, reads []*view.Request, unsafe bool) {
 	h.Walk(0, func(step int, events []view.Event) bool {
 		for i := range events {
 			kind := events[i].Kind
-			unsafe = unsafe || slices.Contains(voidsGuarantees, kind)
+			unsafe = unsafe || kind.VoidsGuarantees()
 			if kind != view.Proposed {
 				continue
 			}

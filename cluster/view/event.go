@@ -232,3 +232,12 @@ const (
 
 // NumEventKinds returns the number of kinds of events. They are numbered from 0.
 func NumEventKinds() int { return int(endOfKinds) }
+
+// VoidsGuarantees reports whether Raft's guarantees need not hold after such an event.
+func (k EventKind) VoidsGuarantees() bool {
+	switch k {
+	case RuleBroken, LoopChanged, Wiped, Breached, Violated:
+		return true
+	}
+	return false
+}

@@ -7,13 +7,12 @@ import (
 	"raftviz/kv"
 )
 
-// This file has what raft learns from Advance, and what follows if a node never calls it.
+// This file derives raft's applied index, which moves only in Advance, and the effects of a Ready loop without Advance.
 
 func advances(n *view.Node) bool { return !n.Loop.Own || n.Loop.Has(view.Advance) }
 
-// lastAdvanced returns the last index that raft gets to know as applied, without a further Ready. If the loop has no
-// Advance, each Ready of raft 3.5 has the committed entries after this index again. The current Ready can still have the
-// stages of an earlier loop.
+// lastAdvanced returns raft's applied index after the node's current Ready. If the loop has no Advance, raft 3.5 returns
+// the committed entries after this index in each Ready. The current Ready can still have the stages of an earlier loop.
 func lastAdvanced(n *view.Node) uint64 {
 	if n.Threads != nil {
 		return lastReported(n)
@@ -22,7 +21,7 @@ func lastAdvanced(n *view.Node) uint64 {
 		return n.Commit - n.Waiting.Unapplied - n.Waiting.Unadvanced
 	}
 	if isIdle := n.Up && n.Unknown == 0 && !hasReadyAhead(n) && advances(n); isIdle {
-		return n.Commit // a faulty node can have applied more or less
+		return n.Commit // n.Applied can differ from it if the node breaks a rule
 	}
 	if n.Ready == nil || len(n.Ready.CommittedEntries) == 0 {
 		if n.Up && appliesUncommitted(n) {

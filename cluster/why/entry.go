@@ -169,9 +169,9 @@ func (q *question) committed() {
 	q.application()
 }
 
-// superseded says that an entry has lost its place. After lost files or a breach, raft can commit it all the same.
+// superseded explains an entry that conflicts with committed entries. It says "never" only while Raft's guarantees hold.
 func (q *question) superseded() {
-	_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind == view.Wiped || e.Kind == view.Breached })
+	_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
 	if fault != nil {
 		q.Linef("the committed entries of another term have taken its place, so its commit would violate safety")
 		return

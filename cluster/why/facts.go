@@ -76,9 +76,9 @@ func Votes(v *view.View, candidate *view.Node) (votes int, ok bool) {
 // CanApply reports whether the change in an entry is possible in a configuration. A node skips one that is not.
 func CanApply(c *view.Config, e *raftpb.Entry) bool { return changed(c, e) != c }
 
-// MissedAutoLeave reports whether a leader in a joint configuration is past the moment to propose its end, as after an Advance
-// before the change was applied. raft 3.5 proposes it in the Advance that reaches or leaves PendingConfIndex, and raises that
-// index. raft 3.7 also does it for each later entry.
+// MissedAutoLeave reports whether raft has missed the moment to propose leaving a leader's joint configuration. This happens
+// if the node calls Advance before it applies the change. raft 3.5 proposes it only in an Advance whose applied index moves
+// to, past or on from PendingConfIndex. raft 3.7 tries again for each later entry.
 func MissedAutoLeave(leader *view.Node) bool {
 	if leader.Ready != nil || leader.Unknown != 0 {
 		return false

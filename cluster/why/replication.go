@@ -74,11 +74,13 @@ func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
 // the entries that exist. A node with its own Ready loop can miss the moment.
 func (o *outlook) leavesJoint(l *view.Node) bool {
 	isUsual := !l.Loop.Own && appliesChanges(l)
-	return o.within == never && l.Config.AutoLeave && isUsual && l.PendingConfIndex <= l.Applied && !o.transfersFirst(l)
+	autoLeaveIsDue := l.Config.AutoLeave && l.PendingConfIndex <= l.Applied
+	return o.within == never && isUsual && autoLeaveIsDue && !o.transfersFirst(l)
 }
 
-// transfersFirst reports whether a transfer ends the lead before raft proposes to leave a joint configuration. raft 3.7 drops
-// that proposal during a transfer. On 3.5, the acknowledgement that commits the change must also end the transfer.
+// transfersFirst reports whether a leader transfers its leadership before raft can propose to leave a joint configuration.
+// raft 3.7 drops that proposal during a transfer. raft 3.5 appends it, so the transfer comes first only if the joint
+// configuration is not committed yet.
 func (o *outlook) transfersFirst(l *view.Node) bool {
 	n, now := o.Node(l.Transferee), o.now.Node(l.ID)
 	if n == nil || !o.getsTimeoutNow(l, n) || !o.mayCampaign(n) {

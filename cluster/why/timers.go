@@ -151,8 +151,8 @@ func hearsTooLate(v *view.View, l *view.Node) bool {
 	})
 }
 
-// unansweredCheckIn returns when CheckQuorum makes a leader step down because of stalls or slow links, or else never. The
-// answers to the messages in flight can pass some checks, until those to the leader's next messages are needed.
+// unansweredCheckIn returns when CheckQuorum makes a leader step down because of stalls or slow links, or else never. This need
+// not be the next check: answers to the messages in flight can satisfy the first ones.
 func unansweredCheckIn(v *view.View, l *view.Node) int {
 	if !timing(v).CheckQuorum || l.Role != view.Leader || candidateQuorum(v, l).lost() {
 		return never
@@ -164,7 +164,7 @@ func unansweredCheckIn(v *view.View, l *view.Node) int {
 		if quorumAnswers(never) { // the answers to its next messages come in time
 			return never
 		}
-		if checkBefore := check - timing(v).Election; !quorumAnswers(checkBefore) { // it forgets all answers then
+		if checkBefore := check - timing(v).Election; !quorumAnswers(checkBefore) { // each check resets RecentActive
 			return check
 		}
 	}

@@ -53,7 +53,8 @@ func (s *statement) cannotCommit(l *view.Node) bool {
 }
 
 // leaderGetsTo tries whether the work of a leader with a quorum leads to a state. Like commitsAtOnce, it runs the schedule.
-// If an election timeout ends first, or a message is lost by chance, it tries again with only the leader's clock.
+// If an election timeout ends first, or a message is lost by chance, it tries again. Then only the leader gets
+// ticks, and the nodes that need them to end the stall of a thread.
 func (s *statement) leaderGetsTo(state func(v *view.View) bool) bool {
 	b, l := s.branch(), s.narratedLeader()
 	reached := b.until(s.quietAfter()+4*s.electionTicks(), state)
@@ -61,25 +62,26 @@ func (s *statement) leaderGetsTo(state func(v *view.View) bool) bool {
 		b = s.branch()
 		for round := 0; round < 40 && !reached; round++ {
 			b.hurry(func(m *view.Message) bool { return m.Term == l.Term && m.Type != raftpb.MsgTimeoutNow })
-			b.do("tick %d", l.ID)
+			for _, id := range b.view().Where(func(n *view.Node) bool { return n.ID == l.ID || hasStalledThread(n) }) {
+				b.do("tick %d", id)
+			}
 			reached = heldOn(b, state)
 		}
 	}
 	return s.is(trial{reached, b}, true)
 }
 
-// othersGet tries whether an entry gets to the members that answer the leader, unless they are removed first. Flow
-// control can hold it back from a member while one of its threads is stalled.
+func hasStalledThread(n *view.Node) bool {
+	_, appending, applying := stallsOf(n)
+	return appending > 0 || applying > 0
+}
+
+// othersGet tries whether an entry gets to the members that answer the leader, unless they are removed first.
 func (s *statement) othersGet(e *raftpb.Entry) bool {
 	l := s.narratedLeader()
 	others := s.answerersOf(l)
 	return len(others) > 0 && s.leaderGetsTo(func(v *view.View) bool {
-		waitsForStall := func(id view.NodeID) bool {
-			p := progressOf(v.Node(l.ID), id)
-			return longestStall(v.Node(id)) > 0 && p != nil && p.Paused
-		}
-		has := func(n *view.Node) bool { return keepsEntry(v.Node(n.ID), e) || !v.Node(l.ID).Config.Has(n.ID) }
-		return slices.ContainsFunc(others, has) && every(others, func(n *view.Node) bool { return has(n) || waitsForStall(n.ID) })
+		return every(others, func(n *view.Node) bool { return keepsEntry(v.Node(n.ID), e) || !v.Node(l.ID).Config.Has(n.ID) })
 	})
 }
 
