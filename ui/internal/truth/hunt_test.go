@@ -10,27 +10,46 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Most false statements are about clusters with a complication, and most steps have none. A hunt looks at few other steps,
-// and so finds false statements several times as fast. It is for mending, and `make truth` does not use it.
-var huntFlag = flag.Bool("hunt", false, "judge mostly the steps in which the cluster has a complication")
+// Most false statements are about clusters in which several complications meet, and few steps have that. A hunt judges only
+// such steps. It is for mending, and `make truth` does not use it.
+var huntFlag = flag.Int("hunt", 0, "judge only steps in which the cluster has at least this many complications")
 
-// hunt judges some steps of a seeded run, and asks each speaker about all of them.
+// hunt asks each speaker about one step of a seeded run, if it finds one with enough complications.
 func (j judge) hunt(seed int) {
-	const draws, oneCalmStepIn = 4, 10
+	const draws = 20
 	r := generate(seed)
-	random := rand.New(rand.NewPCG(uint64(seed), 0))
-	steps := slices.DeleteFunc(r.someSteps(random, draws), func(step int) bool {
-		return !hasComplication(&r.lab.Step(step).View) && random.IntN(oneCalmStepIn) > 0
+	steps := slices.DeleteFunc(r.someSteps(rand.New(rand.NewPCG(uint64(seed), 0)), draws), func(step int) bool {
+		return complications(&r.lab.Step(step).View) < *huntFlag
 	})
-	j.run(r, steps, func(*speaker) int { return len(steps) })
+	j.run(r, steps[:min(len(steps), 1)], func(*speaker) int { return 1 })
 }
 
-func hasComplication(v *view.View) bool {
+// nodeComplications has the conditions that count as a complication if any node meets them.
+var nodeComplications = []func(n *view.Node) bool{
+	func(n *view.Node) bool { return n.Loop.Own || n.Broken != 0 },
+	func(n *view.Node) bool { return leads(n) && longestStall(n) > 0 },
+	func(n *view.Node) bool { return !leads(n) && longestStall(n) > 0 },
+	func(n *view.Node) bool { return n.Transferee != 0 },
+	func(n *view.Node) bool { return n.Up && n.Removed },
+	func(n *view.Node) bool { return n.Up && n.Config.Joint() },
+	func(n *view.Node) bool { return n.Up && n.Term > 1 && firstUnapplied(n) != nil },
+	func(n *view.Node) bool { return leads(n) && firstUnapplied(n) != nil },
+	func(n *view.Node) bool {
+		return leads(n) && firstUnapplied(n) != nil && firstUnapplied(n).Index < n.PendingConfIndex
+	},
+	(*view.Node).Starting, (*view.Node).Down, isCandidate,
+}
+
+// complications counts the kinds of unusual things in a cluster.
+func complications(v *view.View) int {
 	isSnapshot := func(f view.InFlight) bool { return f.Type == raftpb.MsgSnap }
-	return slices.ContainsFunc(v.Messages, isSnapshot) || slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-		isFaulty := n.Loop.Own || n.Broken != 0
-		isDelayed := longestStall(n) > 0 || n.Starting()
-		changesMembers := leads(n) && (n.Config.Joint() || firstUnapplied(n) != nil)
-		return isFaulty || isDelayed || changesMembers || n.Transferee != 0
-	})
+	ofCluster := []bool{
+		slices.ContainsFunc(v.Messages, isSnapshot),
+		len(v.Links.Rules) > 0,
+		len(v.Links.Cut) > 0 || len(v.Links.Groups) > 0,
+		len(v.Leaders()) > 1,
+		len(v.Violations) > 0,
+	}
+	anyNode := func(has func(*view.Node) bool) bool { return slices.ContainsFunc(v.Nodes, has) }
+	return count(ofCluster, func(has bool) bool { return has }) + count(nodeComplications, anyNode)
 }

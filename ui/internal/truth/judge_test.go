@@ -135,7 +135,7 @@ func (j judge) seeds(first, last int) {
 	for seed := first; seed <= last; seed++ {
 		switch {
 		case !strings.Contains(newGenerator(seed).cluster(seed), *clusterFlag):
-		case *huntFlag:
+		case *huntFlag > 0:
 			j.hunt(seed)
 		default:
 			j.seed(seed)
