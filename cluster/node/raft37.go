@@ -58,6 +58,8 @@ type raft37 struct {
 	counts view.MessageCounts
 	// lastKnown is the last unstable entry that newEntries has seen.
 	lastKnown *pb.Entry
+	// onAdvance has the messages that the node gets from itself in the next Advance.
+	onAdvance *[]*pb.Message
 }
 
 // config37 returns the configuration of 3.7 with the same settings.
@@ -105,6 +107,7 @@ func newRaft37(c *etcdraft.Config, log func() *view.Log) (rawNode, error) {
 		applyingBytes:    pointer[uint64](s.log, "applyingEntsSize"),
 		messages:         pointer[[]*pb.Message](s.raft, "msgs"),
 		responses:        pointer[[]*pb.Message](s.raft, "msgsAfterAppend"),
+		onAdvance:        pointer[[]*pb.Message](s.rawNode, "stepsOnAdvance"),
 		postponed:        pointer[[]*pb.Message](s.raft, "pendingReadIndexMessages"),
 		readOnly:         field(s.raft, "readOnly"),
 	}, nil
@@ -228,7 +231,7 @@ func (r *raft37) nextReady() nextReady {
 		lastSoft: softStateFrom37(*r.lastSoft), lastHard: hardStateFrom37(*r.lastHard),
 		snapshot: hasSnapshot && !*r.snapshotReturned, entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
 		returned: *r.applying, holdsCommitted: hasSnapshot || *r.applyingPaused, reads: len(*r.states), messages: r.counts,
-		withheld: withheld, applyingBytes: *r.applyingBytes,
+		withheld: withheld, applyingBytes: *r.applyingBytes, awaitsAdvance: len(*r.onAdvance) > 0,
 	}
 }
 

@@ -34,7 +34,7 @@ func (o *outlines) share(w *view.Waiting) *view.Waiting {
 func sameOutline(a, b *view.Waiting) bool {
 	states := a.Soft == b.Soft && a.Hard == b.Hard && a.Snapshot == b.Snapshot && a.Repeats == b.Repeats
 	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed && a.Unadvanced == b.Unadvanced
-	return states && entries && a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages)
+	return states && entries && a.Panics == b.Panics && a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages)
 }
 
 // waiting returns what RawNode.Ready would return now.
@@ -54,6 +54,7 @@ func (n *Node) waiting() *view.Waiting {
 	}
 	if n.owesAdvance {
 		w.Unadvanced = next.returned - min(n.raftApplied(), next.returned)
+		w.Panics = next.awaitsAdvance && n.readyView == nil
 	}
 	if !next.holdsCommitted {
 		w.Committed = n.committedThatFit(first, s.commit-next.withheld, next.applyingBytes)

@@ -18,7 +18,7 @@ type Waiting struct {
 	// are the CommittedEntries, because raft limits their size.
 	Unapplied, Committed uint64
 	// Unadvanced is the number of committed entries before these that raft 3.7 has returned, in a Ready that ended without
-	// Advance. If no Ready waits, only this field is set.
+	// Advance. If no Ready waits, only this field and Panics are set.
 	Unadvanced uint64
 	// Reads is the number of its ReadStates.
 	Reads int
@@ -27,6 +27,8 @@ type Waiting struct {
 	// Repeats is set if raft only repeats the last Ready, because the node has not called Advance. The schedule does not
 	// take such a Ready.
 	Repeats bool
+	// Panics is set if raft 3.7 panics instead of returning the Ready, because work waits for the Advance of the last one.
+	Panics bool
 }
 
 // Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The

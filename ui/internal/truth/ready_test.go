@@ -124,6 +124,13 @@ func (s *statement) takesReady() bool {
 	})
 }
 
+func panicsAtReady(s *statement) bool {
+	b := s.branch()
+	b.do("stage %d", s.id)
+	failure := b.view().Node(s.id).Failure
+	return failure != nil && strings.Contains(failure.String(), "without call to Advance")
+}
+
 // wentDownBy returns the check of a text that says how the subject went down.
 func wentDownBy(kind view.EventKind, count int32) check {
 	return fact(func(s *statement) bool {
@@ -166,13 +173,15 @@ func readyTitleChecks() checks {
 			s.void = t.crashedAgain
 			return !s.subject().Up && t.restarted.Up
 		}),
-		"%v is down, and cannot start from its files":                                             prediction(func(s *statement) bool { return !s.crashOf(s.id, false).restarted.Up }),
-		"a Ready waits: %s runs one stage, %s runs all":                                           prediction((*statement).takesReady),
-		"%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.": prediction((*statement).takesReady),
-		"its lanes have work: %s runs one stage, %s runs all":                                     prediction(func(s *statement) bool { return s.branch().do("stage %d", s.id) && !s.takesReady() }),
-		"A Ready waits, but %s.":                                                                  waits,
-		"a Ready waits, but %s":                                                                   waits,
-		"no Ready: %s":                                                                            fact(func(s *statement) bool { return s.subject().Ready == nil && !s.subject().ReadyWaiting }),
+		"%v is down, and cannot start from its files":                                              prediction(func(s *statement) bool { return !s.crashOf(s.id, false).restarted.Up }),
+		"a Ready waits: %s runs one stage, %s runs all":                                            prediction((*statement).takesReady),
+		"%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.":  prediction((*statement).takesReady),
+		"a Ready waits, but raft 3.7 panics when it is taken: an Advance is missing":               prediction(panicsAtReady),
+		"%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.": prediction(panicsAtReady),
+		"its lanes have work: %s runs one stage, %s runs all":                                      prediction(func(s *statement) bool { return s.branch().do("stage %d", s.id) && !s.takesReady() }),
+		"A Ready waits, but %s.": waits,
+		"a Ready waits, but %s":  waits,
+		"no Ready: %s":           fact(func(s *statement) bool { return s.subject().Ready == nil && !s.subject().ReadyWaiting }),
 		"no Ready: raft has nothing to do. %s ticks %v, %s proposes a put": prediction(func(s *statement) bool {
 			b := s.branch()
 			return !b.do("stage %d", s.id) && b.do("tick %d", s.nodeID(1))

@@ -51,6 +51,8 @@ func (v *readyView) paragraphs() []paint.Piece {
 		return nil
 	case v.node.StalledTicks > 0:
 		return []paint.Piece{paint.Plain(v.F("A Ready waits, but %s.", v.stall()))}
+	case v.panicsAtReady():
+		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.", v.Key("stage", "s")))}
 	default:
 		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.", v.Key("stage", "s")))}
 	}

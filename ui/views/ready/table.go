@@ -130,10 +130,17 @@ func (v *readyView) none() string {
 		return v.F("a Ready waits, but %s", v.stall())
 	case v.node.StalledTicks > 0:
 		return v.F("no Ready: %s", v.stall())
+	case v.panicsAtReady():
+		return v.T("a Ready waits, but raft 3.7 panics when it is taken: an Advance is missing")
 	case v.node.ReadyWaiting:
 		return v.F("a Ready waits: %s runs one stage, %s runs all", v.Key("stage", "s"), v.Key("ready", "r"))
 	}
 	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", v.Key("tick", "t"), v.Selected, v.Key("put", "p"))
+}
+
+// panicsAtReady reports whether a Ready waits that raft does not return, because it panics.
+func (v *readyView) panicsAtReady() bool {
+	return v.node.ReadyWaiting && v.node.Waiting != nil && v.node.Waiting.Panics
 }
 
 // noneElsewhere is none for a node of another process, on which no key acts.
