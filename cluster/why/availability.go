@@ -68,6 +68,7 @@ func AvailabilityOf(v *view.View) Availability {
 	}
 	a.outlook = outlookOf(v, never)
 	a.predict()
+	a.considerMissedRemoval(v)
 	a.considerRemote(v)
 	a.Candidates = v.Where(asksForVotes)
 	return a
@@ -151,6 +152,33 @@ func (a *Availability) predict() {
 	if a.Node != 0 && !a.quorum.lost() {
 		a.State = Deadlocked
 	}
+}
+
+// considerMissedRemoval corrects a State that is lost only if a member learns of its removal, and stops. The leader sends it
+// nothing after it has applied the removal, so a member that misses one message keeps voting.
+func (a *Availability) considerMissedRemoval(v *view.View) {
+	l := v.Node(v.Leader())
+	if !a.State.Lost() || l == nil {
+		return
+	}
+	for _, n := range v.Nodes {
+		stops := n.Up && !a.outlook.Node(n.ID).Up
+		if n == l || !stops || pendingRemoval(l, n.ID) == 0 || !mayMissCommit(v, l, n.ID) {
+			continue
+		}
+		other := Availability{Cause: a.Cause, outlook: outlookWithUninformed(v, never, n.ID)}
+		if other.predict(); other.State == Leaderless {
+			*a = other
+			return
+		}
+	}
+}
+
+// mayMissCommit reports whether a member that a leader reaches can miss the MsgApp with the next commit index: its window
+// can be full, or it can reject a message that overtakes another one.
+func mayMissCommit(v *view.View, l *view.Node, id view.NodeID) bool {
+	unacknowledged := l.Log.Last() - progressOf(l, id).Match
+	return uint64(timing(v).Inflight) <= unacknowledged || timing(v).InflightBytes > 0 || hasRandomDelay(v, l.ID, id)
 }
 
 // needsQuorum reports whether a node is up, and is a voter or a leader in a known configuration.

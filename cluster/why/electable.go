@@ -82,6 +82,21 @@ func (o *outlook) winners() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
 }
 
+// isElectedBeforeNews reports whether another node can be elected before the last message in flight to a node arrives. The
+// node can ignore that message then.
+func (o *outlook) isElectedBeforeNews(id view.NodeID) bool {
+	last := 0
+	for _, f := range o.now.Messages {
+		if f.To == id {
+			last = max(last, dueIn(o.now, f))
+		}
+	}
+	return slices.ContainsFunc(o.winners(), func(winner view.NodeID) bool {
+		now := o.now.Node(winner)
+		return winner != id && now.Up && heardLeader(o.now, now) == nil && timeoutIn(now) < last
+	})
+}
+
 // successors returns the winners that can still win after the first election. A winner that already asks for votes is
 // elected first, and commits the next change in its log.
 func (o *outlook) successors() []view.NodeID {
@@ -179,7 +194,7 @@ func (o *outlook) getsTimeoutNow(l, n *view.Node) bool {
 // but the candidate answers a leader's heartbeat with its term.
 func (o *outlook) disturbs(candidate, id view.NodeID) bool {
 	if timing(o.now).CheckQuorum && candidate != id {
-		return o.Node(id).Role == view.Leader && !o.Exchange(id, candidate).Lasting()
+		return !o.Exchange(id, candidate).Lasting() && o.Node(id).Role == view.Leader
 	}
 	return !o.Obstacle(candidate, id).Lasting()
 }
@@ -199,7 +214,7 @@ func (o *outlook) restless(afterStalls bool) map[view.NodeID]bool {
 			}
 			restless[n.ID], changed = true, true
 			for _, id := range members(n.Config) {
-				if !timing(o.now).PreVote && !o.Obstacle(n.ID, id).Lasting() {
+				if !timing(o.now).PreVote && o.disturbs(n.ID, id) {
 					disturbed[id] = true
 				}
 			}

@@ -33,6 +33,12 @@ func (a *Availability) NeedsLastCommit() bool {
 	return !slices.ContainsFunc(uninformed.winners(), keepsQuorum)
 }
 
+// NeedsMissedRemoval reports whether the State is Leaderless only if a member misses the commit of its own removal, and so
+// keeps voting.
+func (a *Availability) NeedsMissedRemoval() bool {
+	return a.outlook != nil && a.outlook.uninformed != 0
+}
+
 // Unanswered returns the reason why a leader reaches no quorum now: the obstacle between it and a voter that it needs. It
 // returns the zero Obstacle if the leader reaches a quorum, or if it is itself stalled or about to stop.
 func Unanswered(v *view.View, leader *view.Node) view.Obstacle {

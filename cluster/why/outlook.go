@@ -27,15 +27,20 @@ type outlook struct {
 	within int
 	// ownLogs has the leaders whose logs are copies.
 	ownLogs []view.NodeID
+	// uninformed is a member that the leader's next commits do not reach, 0 for none.
+	uninformed view.NodeID
 }
 
 // outlookOf returns the outlook of a cluster. It leaves out the messages and the ends of stalls that come later than
 // `within` ticks. A recording does not show what is under way, so its outlook is the cluster as it is.
-func outlookOf(v *view.View, within int) *outlook {
+func outlookOf(v *view.View, within int) *outlook { return outlookWithUninformed(v, within, 0) }
+
+// outlookWithUninformed is outlookOf for the case that a member misses the leader's next commits.
+func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *outlook {
 	if within == never {
 		v = afterRound(v)
 	}
-	o := &outlook{View: *v, now: v, within: within}
+	o := &outlook{View: *v, now: v, within: within, uninformed: uninformed}
 	nodes := make([]view.Node, len(v.Nodes))
 	o.Nodes = make([]*view.Node, len(nodes))
 	for i, n := range v.Nodes {
@@ -89,7 +94,7 @@ func (o *outlook) resume(n *view.Node) {
 			o.bootstrap(n)
 		}
 	}
-	if n.Up && n.Removed {
+	if n.Up && n.Removed && !o.lingers(n) {
 		o.stop(n, say.New("%v was removed, and is about to stop", n.ID))
 	}
 	if n.Role != view.Leader || appliesUncommitted(n) {
@@ -145,11 +150,16 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 		if n.Role == view.Leader {
 			o.leadWithChange(n, index)
 		}
-		if was && !n.Config.Has(n.ID) && !o.missesRemoval(n, last) {
+		if was && !n.Config.Has(n.ID) && !o.missesRemoval(n, last) && !o.lingers(n) {
 			o.stop(n, say.New("%v stops when it has applied %s", n.ID, entryOf(n, index)))
 		}
 	}
 	return applied
+}
+
+// lingers reports whether a removed follower runs on beyond the end of the outlook.
+func (o *outlook) lingers(n *view.Node) bool {
+	return n.Role != view.Leader && o.within < timing(o.now).Linger
 }
 
 // missesRemoval reports whether a node runs on that has just applied its removal, because the same Ready has a further

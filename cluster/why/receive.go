@@ -30,10 +30,11 @@ func (o *outlook) receiveAll() {
 
 // deliver lets the nodes receive the messages of the queue, and those that these cause.
 func (o *outlook) deliver() {
-	for i := 0; i < len(o.queue); i++ {
-		o.receive(o.queue[i])
+	for len(o.queue) > 0 {
+		next := o.queue[0]
+		o.queue = o.queue[1:]
+		o.receive(next)
 	}
-	o.queue = nil
 }
 
 // earlyCandidates returns the voters whose election timeouts end before the next message of a stalled or distant leader
@@ -95,11 +96,12 @@ func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
 	}
 }
 
-// countPreVote counts a granted pre-vote, and starts the election when a quorum has granted it. It does this only while a
-// leader lacks a quorum. A leader with a quorum can commit its next entry before the pre-vote ends.
+// countPreVote counts a granted pre-vote, and starts the election when a quorum has granted it. It does not while a
+// leader has a quorum, because that one can commit its next entry before the pre-vote ends.
 func (o *outlook) countPreVote(m *view.Message, n *view.Node) {
 	l := o.now.Node(o.now.Leader())
-	if n.Role != view.PreCandidate || m.Term != n.Term+1 || l == nil || !candidateQuorum(o.now, l).lost() {
+	leaderHasQuorum := l != nil && !candidateQuorum(o.now, l).lost()
+	if n.Role != view.PreCandidate || m.Term != n.Term+1 || leaderHasQuorum {
 		return
 	}
 	o.preVotes = append(o.preVotes, view.Link{From: m.From, To: n.ID})
@@ -188,6 +190,12 @@ func (o *outlook) appendEntries(l *view.Node, entries []raftpb.Entry) {
 		}
 		l.Log = l.Log.Append(e)
 	}
+}
+
+// isAboutToLeaveTerm reports whether a message in the queue raises a node's term above a leader's. It arrives before any that
+// the leader sends now.
+func (o *outlook) isAboutToLeaveTerm(n, l *view.Node) bool {
+	return slices.ContainsFunc(o.queue, func(m *view.Message) bool { return m.To == n.ID && m.Term > l.Term && raisesTerm(o.now, m, n) })
 }
 
 // raisesTerm reports whether a node takes the higher term of a message.

@@ -17,8 +17,7 @@ func (o *outlook) lead(l *view.Node) bool {
 	if l.PendingConfIndex > l.Applied {
 		change = nextChange(l, l.Log.Last())
 	}
-	appliesFirst := change != 0 && change <= l.Commit && appliesChanges(l) // the change can remove the node that answers
-	if by := o.answersWithHigherTerm(l); by != nil && !appliesFirst {
+	if by := o.answersWithHigherTerm(l); by != nil && !o.appliesBeforeAnswer(l, change, by.ID) { // the change can remove it
 		o.depose(l, by.Term, by.ID)
 		return true
 	}
@@ -103,6 +102,18 @@ func (o *outlook) answersWithHigherTerm(l *view.Node) *view.Node {
 	return nil
 }
 
+// appliesBeforeAnswer reports whether a leader applies a change before a member answers its next message. The change is
+// committed, or it is committed before the next tick, while the member is paused and waits for a heartbeat.
+func (o *outlook) appliesBeforeAnswer(l *view.Node, change uint64, id view.NodeID) bool {
+	if change == 0 || !appliesChanges(l) {
+		return false
+	}
+	needsNoTick := o.Timing.Delay == 0 && !hasUnequalDelays(o.now) && len(stalled(o.now)) == 0
+	now := o.now.Node(l.ID)
+	waitsForHeartbeat := progressOf(now, id).Paused && !now.ReadyWaiting
+	return change <= l.Commit || needsNoTick && waitsForHeartbeat && o.commitsUpTo(l, change)
+}
+
 // sendNewCommit lets a leader send what the answers so far have committed, before it steps down.
 func (o *outlook) sendNewCommit(n *view.Node) {
 	if n.Role == view.Leader && n.Commit > o.now.Node(n.ID).Commit {
@@ -114,17 +125,52 @@ func (o *outlook) sendNewCommit(n *view.Node) {
 func (o *outlook) broadcast(l *view.Node) {
 	for _, n := range o.Nodes {
 		isRival := n.Role == view.Leader && n.Term == l.Term
-		if !n.Up || isRival || !hearsHeartbeats(&o.View, l, n) {
+		if !n.Up || isRival || !hearsHeartbeats(&o.View, l, n) || o.isAboutToLeaveTerm(n, l) {
 			continue
 		}
 		n.Term, n.Role, n.Lead = l.Term, view.Follower, l.ID
-		if o.acknowledges(l, n.ID) {
-			catchUp(l, n)
-		} else {
+		known := n.Commit
+		switch {
+		case !o.acknowledges(l, n.ID):
 			o.sendWithoutAnswers(l, n)
+		case o.getsOnlyProbes(l, n):
+			n.Log = l.Log.UpTo(lastThatFits(l.Log, progressOf(l, n.ID).Next, l.Log.Last(), o.Timing.MessageBytes))
+		default:
+			catchUp(l, n)
+		}
+		if n.ID == o.uninformed {
+			n.Commit = known
 		}
 		o.applyChanges(n)
 	}
+}
+
+// getsOnlyProbes reports whether a leader probes a member until it is deposed, because the member's append thread is stalled
+// for longer. Each probe has the same entries.
+func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
+	now, p := o.now.Node(n.ID), progressOf(l, n.ID)
+	stall := threadStall(now, view.AppendLane)
+	if stall == 0 || p.State != view.StateProbe {
+		return false
+	}
+	acceptsProbe := p.Next == now.Log.Last()+1 && p.Next >= l.Log.First() && isPrefix(now.Log, l.Log)
+	return acceptsProbe && o.deposedIn(l) < stall
+}
+
+// deposedIn returns when the first voter that gets no heartbeats deposes a leader with its request for votes, or else never.
+// PreVote and CheckQuorum protect a leader from that.
+func (o *outlook) deposedIn(l *view.Node) int {
+	first := never
+	if o.Timing.PreVote || o.Timing.CheckQuorum {
+		return first
+	}
+	for _, n := range o.now.Nodes {
+		isUnheard := n.Up && n.Role != view.Leader && heardLeader(o.now, n) == nil
+		if isUnheard && o.timesOut(n.ID) && o.disturbs(n.ID, l.ID) {
+			first = min(first, timeoutIn(n))
+		}
+	}
+	return first
 }
 
 // catchUp gives a member the leader's log, and the configuration of the entries that the leader has compacted.

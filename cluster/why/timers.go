@@ -65,6 +65,12 @@ func delays(v *view.View, from, to view.NodeID) (shortest, longest int) {
 	return timing(v).Delay, timing(v).Delay
 }
 
+// hasRandomDelay reports whether the messages on a link can change their order.
+func hasRandomDelay(v *view.View, from, to view.NodeID) bool {
+	shortest, longest := delays(v, from, to)
+	return shortest < longest
+}
+
 // roundTrip returns the shortest time for a request and its answer.
 func roundTrip(v *view.View, from, to view.NodeID) int {
 	there, _ := delays(v, from, to)

@@ -18,6 +18,7 @@ const (
 	newElection  say.Word = "A new leader can be elected."
 	lastCommit   say.Word = "A new leader can be elected if the others learn of the last commit before the leader stops."
 	recovery     say.Word = "The cluster gets over this without a repair."
+	missedCommit say.Word = "A new leader can be elected if a member misses the commit of its own removal."
 	held         say.Word = "Its heartbeats still arrive, so no other leader is elected."
 	noWinner     say.Word = "No node can win an election."
 )
@@ -38,6 +39,8 @@ func (t *teller) election(a *why.Availability) Line {
 		text = say.New("Nobody leads, and %s. %s", t.stalled().SayStall(t.stalled().StalledLane()), newElection)
 	case candidate != nil:
 		text = t.votes(candidate)
+	case a.NeedsMissedRemoval():
+		text = t.hindered(a, missedCommit)
 	case leader != nil && t.isUnheard(leader):
 		text = t.unheard(leader)
 	case a.NeedsLastCommit():
@@ -186,10 +189,23 @@ func (t *teller) blockedPut() *summary.Operation {
 	if o == nil || o.FateAt(t.at) != summary.Pending || o.Asked < t.past.Since(t.at).Step {
 		return nil
 	}
-	if isCommitted := o.Committed > 0 && o.Committed <= t.at; isCommitted {
+	if isCommitted := o.Committed > 0 && o.Committed <= t.at; isCommitted || t.isWithMajority(o) {
 		return nil
 	}
 	return o
+}
+
+// isWithMajority reports whether a majority of a leader's voters has a put, or gets it with a message in flight.
+func (t *teller) isWithMajority(o *summary.Operation) bool {
+	return slices.ContainsFunc(t.Leaders(), func(leader view.NodeID) bool {
+		index := t.index(t.Node(leader), o)
+		return index > 0 && t.Node(leader).Config.Majority(func(id view.NodeID) bool {
+			bringsPut := func(f view.InFlight) bool {
+				return f.To == id && f.Index < index && index <= f.Index+uint64(len(f.Entries))
+			}
+			return t.Node(id) != nil && t.index(t.Node(id), o) > 0 || slices.ContainsFunc(t.Messages, bringsPut)
+		})
+	})
 }
 
 // newLeader tells about the leader until its first entry is committed.

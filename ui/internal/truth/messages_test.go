@@ -151,13 +151,8 @@ func messageListChecks() checks {
 // sendingStep returns the step that has sent a message, or has made it as a duplicate.
 func (m *moment) sendingStep(id int) int {
 	_, step := m.lastEvent(func(e *view.Event) bool {
-		if e.Kind == view.Sent {
-			return slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool { return m.ID == id })
-		}
-		if e.Kind == view.SentByHand {
-			return e.Subject.(*view.Message).ID == id
-		}
-		return e.Kind == view.Duplicated && int(e.Count) == id
+		isSent := slices.ContainsFunc(sentIn(e), func(m *view.Message) bool { return m.ID == id })
+		return isSent || e.Kind == view.Duplicated && int(e.Count) == id
 	})
 	return step
 }

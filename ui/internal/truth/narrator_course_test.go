@@ -76,10 +76,9 @@ func narratorVoteChecks() checks {
 		"The voter whose election timeout ends first asks for votes.": general("raft.tickElection", func(s *statement) bool {
 			return !slices.ContainsFunc(s.v.Nodes, s.leadsMajority) || s.leader() != nil && !s.leadsMajority(s.leader())
 		}),
-		"Its heartbeats still arrive, so no other leader is elected.": fact(func(s *statement) bool {
-			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n != s.leader() && arrives(s.v, s.leader().ID, n.ID) })
-		}),
+		"Its heartbeats still arrive, so no other leader is elected.": fact(heartbeatsArrive),
 	}.and(judgedAtFewSteps("A new leader can be elected.", "The cluster gets over this without a repair.", "No node can win an election.",
+		"A new leader can be elected if a member misses the commit of its own removal.",
 		"A new leader can be elected if the others learn of the last commit before the leader stops."))
 }
 

@@ -152,7 +152,7 @@ func (s *statement) hasSentIndex(p *view.Progress, index uint64) bool {
 		return m.To == p.ID && m.Term == s.subject().Term && reaches
 	}
 	e, _ := s.lastEvent(func(e *view.Event) bool {
-		return e.Kind == view.Sent && e.Node == s.id && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, covers)
+		return e.Node == s.id && slices.ContainsFunc(sentIn(e), covers)
 	})
 	return e != nil
 }

@@ -164,9 +164,7 @@ func spaceTimePanelChecks() checks {
 			var sent []*view.Message
 			for at := s.sendingStep(id); at <= s.at; at++ {
 				for _, e := range s.step(at).Events {
-					if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Sent {
-						sent = append(sent, rd.Messages...)
-					}
+					sent = append(sent, sentIn(&e)...)
 				}
 			}
 			i := slices.IndexFunc(sent, func(m *view.Message) bool { return m.ID == id })

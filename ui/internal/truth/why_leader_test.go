@@ -285,6 +285,8 @@ func whyProspectChecks() checks {
 			return leads(s.before(step, s.nodeID(1))) && !s.anyStep(step.View.Step, s.at, func(x *view.Step) bool { return len(x.Leaders()) > 0 })
 		}),
 		"a new leader can be elected": elects, "%s; a new leader can be elected": elects,
+		"a new leader can be elected if a member misses the commit of its own removal":                   prediction(electsAfterMissedRemoval),
+		"%s; a new leader can be elected if a member misses the commit of its own removal":               prediction(electsAfterMissedRemoval),
 		"a new leader can be elected if the others learn of the last commit before the leader stops":     prediction(electsAfterLastCommit),
 		"%s; a new leader can be elected if the others learn of the last commit before the leader stops": prediction(electsAfterLastCommit),
 		"no node leads, but a leader can be elected":                                                     electsFirst, "a leader can be elected; try: why leader": electsFirst,
@@ -301,10 +303,8 @@ func whyProspectChecks() checks {
 		"no node leads, and a leader can be elected only after the stall of %s": prediction(electsAfterStall),
 		"this began in %s": prediction(func(s *statement) bool { return s.stuckSince(s.stepAt(0).View.Step) }),
 		"%s; its heartbeats keep the others from electing a new leader; this began in step %d": stuck(func(s *statement) bool { return s.stuckSince(s.int(1)) }),
-		"the leader's heartbeats still arrive, so no node that could win asks for votes": stuck(func(s *statement) bool {
-			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n != s.leader() && arrives(s.v, s.leader().ID, n.ID) })
-		}),
-		"no leader can be elected; this began in step %d": stuck(func(s *statement) bool { return s.stuckSince(s.int(0)) }),
+		"the leader's heartbeats still arrive, so no node that could win asks for votes":       stuck(heartbeatsArrive),
+		"no leader can be elected; this began in step %d":                                      stuck(func(s *statement) bool { return s.stuckSince(s.int(0)) }),
 		"no node can win an election: those that reach a quorum have too old a log, get their answers too late, or cannot ask for votes%v": stuck(func(s *statement) bool {
 			if s.text(0) == "" {
 				return true
@@ -356,6 +356,20 @@ func whyProspectChecks() checks {
 	}
 }
 
+// heartbeatsArrive reports whether the leader's next heartbeat gets to another node. The schedule finishes the start of a
+// node before it delivers a message.
+func heartbeatsArrive(s *statement) bool {
+	v, l := s.v, s.leader().ID
+	if starting := v.Where((*view.Node).Starting); len(starting) > 0 {
+		b := s.branch()
+		for _, id := range starting {
+			b.do("ready %d", id)
+		}
+		v = b.view()
+	}
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.ID != l && arrives(v, l, n.ID) })
+}
+
 func isCandidate(n *view.Node) bool {
 	return isUp(n) && (n.Role == view.Candidate || n.Role == view.PreCandidate)
 }
@@ -388,6 +402,13 @@ func electsAfterLastCommit(s *statement) bool {
 	end := t.on.view()
 	missedCommit := slices.ContainsFunc(end.Nodes, func(n *view.Node) bool { return n.Up && n.Commit < end.Committed.Index })
 	return s.is(t, true) || missedCommit && end.Node(s.leader().ID).Removed
+}
+
+// electsAfterMissedRemoval checks that a leader is elected, unless a member has learned of its removal.
+func electsAfterMissedRemoval(s *statement) bool {
+	t := s.elects()
+	hasLearned := func(n *view.Node) bool { return n.Up && !n.Removed && t.on.view().Node(n.ID).Removed }
+	return s.is(t, true) || slices.ContainsFunc(s.v.Nodes, hasLearned)
 }
 
 func electsAfterStall(s *statement) bool {
