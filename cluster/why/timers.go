@@ -118,7 +118,7 @@ func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	check := quorumCheckIn(v, l)
 	return l.Config.Majority(func(id view.NodeID) bool {
 		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+roundTrip(v, l.ID, id) < check
-		return id == l.ID || progressOf(l, id).RecentActive || answersInTime || answerInFlight(v, l, id, 0) < check
+		return id == l.ID || progressOf(l, id).RecentActive || answersInTime || answerUnderWay(v, l, id, 0) < check
 	})
 }
 
@@ -187,7 +187,7 @@ func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
 
 // nextAnswerIn returns the earliest time, from a time on, at which a leader can get an answer of a member.
 func nextAnswerIn(v *view.View, l *view.Node, id view.NodeID, from int) int {
-	next := answerInFlight(v, l, id, from)
+	next := answerUnderWay(v, l, id, from)
 	if v.Exchange(l.ID, id).Lasting() {
 		return next
 	}
@@ -196,27 +196,44 @@ func nextAnswerIn(v *view.View, l *view.Node, id view.NodeID, from int) int {
 	back, _ := delays(v, id, l.ID)
 	answerTo := func(request int) int { return max(request, int(n.StalledTicks)) + back }
 	next = min(next, answerTo(int(l.StalledTicks)+there)) // from then on, each heartbeat gets one
-	for _, f := range v.Messages {
-		if answer := answerTo(dueIn(v, f)); f.From == l.ID && f.To == id && answer >= from {
-			next = min(next, answer)
-		}
-	}
 	if hasReadyAhead(n) && answerTo(0) >= from {
 		next = min(next, answerTo(0))
 	}
 	return next
 }
 
-// answerInFlight returns the first time, from a time on, at which a leader gets an answer of a member that is in flight.
-func answerInFlight(v *view.View, l *view.Node, id view.NodeID, from int) int {
+// answerUnderWay returns the first time, from a time on, at which a leader gets an answer of a member because of a message
+// in flight. That message also arrives if its link has been cut since.
+func answerUnderWay(v *view.View, l *view.Node, id view.NodeID, from int) int {
 	first := never
 	for _, f := range v.Messages {
-		isAnswer := f.From == id && f.To == l.ID && f.Term == l.Term && isAnswerToLeader(f.Message)
-		if arrival := max(dueIn(v, f), int(l.StalledTicks)); isAnswer && arrival >= from {
+		arrival := never
+		switch {
+		case f.Term != l.Term:
+		case f.From == id && f.To == l.ID && isAnswerToLeader(f.Message):
+			arrival = dueIn(v, f)
+		case f.From == l.ID && f.To == id && isFromLeader(f.Message):
+			arrival = answerArrivesIn(v, f)
+		}
+		if arrival = max(arrival, int(l.StalledTicks)); arrival >= from {
 			first = min(first, arrival)
 		}
 	}
 	return first
+}
+
+// answerArrivesIn returns when the answer to a leader's message in flight arrives, never for no answer in its term.
+func answerArrivesIn(v *view.View, f view.InFlight) int {
+	n := v.Node(f.To)
+	if v.Obstacle(f.To, f.From).Lasting() || n.Term > f.Term {
+		return never
+	}
+	stall := promisesIn(n)
+	if f.Type == raftpb.MsgHeartbeat {
+		stall = int(n.StalledTicks)
+	}
+	back, _ := delays(v, f.To, f.From)
+	return max(dueIn(v, f), stall) + back
 }
 
 // isReplacedInStall reports whether a leader is stalled for so long that a pre-vote succeeds, if one can. A failed pre-vote

@@ -196,8 +196,23 @@ func progressPauseChecks() checks {
 	}
 }
 
+// sendsAppendAfter reports whether a leader sends a member a MsgApp after a step, and before the member's next answer.
+func (b *branch) sendsAppendAfter(step int, leader, member view.NodeID) bool {
+	isAppend := func(m *view.Message) bool { return m.Type == raftpb.MsgApp && m.From == leader && m.To == member }
+	for i := step + 1; i < b.lab.Len(); i++ {
+		s := b.lab.Step(i)
+		if s.Kind == view.KindDeliver && isAnswerTo(s.Message, s.View.Node(leader), member) {
+			break
+		}
+		if hasEvent(s, func(e *view.Event) bool { return sendsMessage(e, isAppend) }) {
+			return true
+		}
+	}
+	return false
+}
+
 // staysPaused reports whether a leader's progress for a member is paused until an answer arrives. If that answer is the
-// message with the ID `ending`, it must change the progress.
+// message with the ID `ending`, it must change the progress, or cause the next probe.
 func (s *statement) staysPaused(member view.NodeID, ending int) bool {
 	leader, b := s.tableLeader(), s.untouchedRun()
 	paused := *progressOf(leader, member)
@@ -209,7 +224,7 @@ func (s *statement) staysPaused(member view.NodeID, ending int) bool {
 		}
 		if step.Kind == view.KindDeliver && step.Message.ID == ending {
 			paused.RecentActive = true
-			return *now != paused
+			return *now != paused || b.sendsAppendAfter(i, leader.ID, member)
 		}
 		if step.Kind == view.KindDeliver && isAnswerTo(step.Message, leader, member) {
 			break
