@@ -72,14 +72,22 @@ func (q *question) takesChange() bool {
 }
 
 // tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the
-// first is applied, and the time for that is known only for links without rules.
+// first is applied, and the time for that is known only for links without rules, and if no election comes between.
 func (q *question) tryReplacement(n *view.Node) string {
 	remove := "remove " + q.v.Word(n.ID)
 	unused := slices.DeleteFunc(q.v.Unused(), q.leader.Config.Has)
-	if len(unused) == 0 || q.v.Links != nil && len(q.v.Links.Rules) > 0 {
+	hasLinkRules := q.v.Links != nil && len(q.v.Links.Rules) > 0
+	if len(unused) == 0 || hasLinkRules || slices.ContainsFunc(q.v.Nodes, q.timesOutInCommit) {
 		return remove
 	}
 	return fmt.Sprintf("%s, run %d, add %d", remove, commitTime(q.v), unused[0])
+}
+
+// timesOutInCommit reports whether a node has missed a heartbeat, and its election timeout can end while the leader commits
+// an entry. The command run first finishes the current round of ticks, so there can be one tick more.
+func (q *question) timesOutInCommit(n *view.Node) bool {
+	hasMissedHeartbeat := n.Up && n.Role != view.Leader && int(n.ElectionElapsed) > timing(q.v).Heartbeat
+	return hasMissedHeartbeat && timeoutIn(n) <= commitTime(q.v)+1
 }
 
 // remedy returns the command that removes an obstacle, "" for none.
