@@ -133,6 +133,7 @@ func (o *outlook) broadcast(l *view.Node) {
 		switch {
 		case !o.acknowledges(l, n.ID):
 			o.sendWithoutAnswers(l, n)
+		case o.answersAfterLead(l, n):
 		case o.getsOnlyProbes(l, n):
 			n.Log = l.Log.UpTo(lastThatFits(l.Log, progressOf(l, n.ID).Next, l.Log.Last(), o.Timing.MessageBytes))
 		default:
@@ -143,34 +144,6 @@ func (o *outlook) broadcast(l *view.Node) {
 		}
 		o.applyChanges(n)
 	}
-}
-
-// getsOnlyProbes reports whether a leader probes a member until it is deposed, because the member's append thread is stalled
-// for longer. Each probe has the same entries.
-func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
-	now, p := o.now.Node(n.ID), progressOf(l, n.ID)
-	stall := threadStall(now, view.AppendLane)
-	if stall == 0 || p.State != view.StateProbe {
-		return false
-	}
-	acceptsProbe := p.Next == now.Log.Last()+1 && p.Next >= l.Log.First() && isPrefix(now.Log, l.Log)
-	return acceptsProbe && o.deposedIn(l) < stall
-}
-
-// deposedIn returns when the first voter that gets no heartbeats deposes a leader with its request for votes, or else never.
-// PreVote and CheckQuorum protect a leader from that.
-func (o *outlook) deposedIn(l *view.Node) int {
-	first := never
-	if o.Timing.PreVote || o.Timing.CheckQuorum {
-		return first
-	}
-	for _, n := range o.now.Nodes {
-		isUnheard := n.Up && n.Role != view.Leader && heardLeader(o.now, n) == nil
-		if isUnheard && o.timesOut(n.ID) && o.disturbs(n.ID, l.ID) {
-			first = min(first, timeoutIn(n))
-		}
-	}
-	return first
 }
 
 // catchUp gives a member the leader's log, and the configuration of the entries that the leader has compacted.

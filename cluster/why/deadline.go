@@ -1,0 +1,54 @@
+package why
+
+import "raftviz/cluster/view"
+
+// This file finds the members that a leader cannot give its whole log before its lead ends.
+
+// leadEndsIn returns when a leader is deposed by a voter that gets no heartbeats, or when it steps down without a quorum. It
+// returns never otherwise. PreVote and CheckQuorum protect a leader from such a voter.
+func (o *outlook) leadEndsIn(id view.NodeID) int {
+	v, l := o.now, o.now.Node(id)
+	switch {
+	case o.within != never:
+		return never
+	case o.Timing.CheckQuorum && candidateQuorum(v, l).lost():
+		return stepDownIn(v, l)
+	case o.Timing.PreVote || o.Timing.CheckQuorum:
+		return never
+	}
+	first := never
+	for _, n := range v.Nodes {
+		isUnheard := n.Up && n.Role != view.Leader && heardLeader(v, n) == nil
+		if isUnheard && o.timesOut(n.ID) && o.disturbs(n.ID, id) {
+			delay, _ := delays(v, n.ID, id)
+			first = min(first, timeoutIn(n)+delay)
+		}
+	}
+	return first
+}
+
+// answersAfterLead reports whether a member lacks entries, and answers only after the end of the lead. The leader waits for
+// an answer before it sends these entries again.
+func (o *outlook) answersAfterLead(l, n *view.Node) bool {
+	v, leader, member := o.now, o.now.Node(l.ID), o.now.Node(n.ID)
+	isAboutToSend := hasReadyAhead(leader) || hasReadyAhead(member) || !threadsRest(member)
+	if isAboutToSend || isPrefix(leader.Log, n.Log) {
+		return false
+	}
+	there, _ := delays(v, l.ID, n.ID)
+	back, _ := delays(v, n.ID, l.ID)
+	answerToHeartbeat := max(heartbeatIn(v, leader)+there, int(member.StalledTicks)) + back
+	return min(answerToHeartbeat, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
+}
+
+// getsOnlyProbes reports whether a leader probes a member until the end of its lead, because the member's append thread is
+// stalled for longer. Each probe has the same entries.
+func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
+	now, p := o.now.Node(n.ID), progressOf(l, n.ID)
+	stall := threadStall(now, view.AppendLane)
+	if stall == 0 || p.State != view.StateProbe {
+		return false
+	}
+	acceptsProbe := p.Next == now.Log.Last()+1 && p.Next >= l.Log.First() && isPrefix(now.Log, l.Log)
+	return acceptsProbe && o.leadEndsIn(l.ID) < stall
+}
