@@ -181,7 +181,7 @@ func (o *outlook) outlastsElections(l *view.Node) bool {
 // heartbeat. Unlike a candidate, it also counts answers that arrive after its election timeout.
 func (o *outlook) winsLatePreVote(l, n *view.Node) bool {
 	grants := func(id view.NodeID) bool { return !o.Exchange(n.ID, id).Lasting() && !newer(o.Node(id).Log, n.Log) }
-	return !endsPreVotes(o.now, o.now.Node(l.ID)) && n.Config.Majority(grants)
+	return !o.endsPreVotes(l) && n.Config.Majority(grants)
 }
 
 // getsTimeoutNow reports whether a leader is going to send MsgTimeoutNow to a node. It does that when the transferee has
@@ -232,7 +232,7 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 		if !l.Up || l.Role != view.Leader || disturbed[l.ID] || o.Timing.CheckQuorum && leaderQuorum(&o.View, l).lost() {
 			continue
 		}
-		inTime := afterStalls && endsPreVotes(o.now, o.now.Node(l.ID)) || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
+		inTime := afterStalls && o.endsPreVotes(l) || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
 		if l == n || hearsHeartbeats(&o.View, l, n) && inTime {
 			return true
 		}
@@ -241,7 +241,9 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 }
 
 // endsPreVotes reports whether a leader grants no pre-vote in time that has waited for the end of its stall. Its lease
-// makes it ignore them, or the messages of its unfinished Ready arrive before its answers.
-func endsPreVotes(v *view.View, l *view.Node) bool {
-	return timing(v).PreVote && (timing(v).CheckQuorum || l.StalledTicks == 0 || hasReadyAhead(l))
+// makes it ignore them, or its other messages arrive first: those of its unfinished Ready, or those with a new commit index.
+func (o *outlook) endsPreVotes(l *view.Node) bool {
+	t, now := timing(o.now), o.now.Node(l.ID)
+	sendsFirst := hasReadyAhead(now) || l.Commit > now.Commit
+	return t.PreVote && (t.CheckQuorum || now.StalledTicks == 0 || sendsFirst)
 }
