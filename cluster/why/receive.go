@@ -96,8 +96,8 @@ func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
 	}
 }
 
-// countPreVote counts a granted pre-vote, and starts the election when a quorum has granted it. It does not while a
-// leader has a quorum, because that one can commit its next entry before the pre-vote ends.
+// countPreVote counts a granted pre-vote, and starts the election when a quorum has granted it. It counts none while a
+// leader has a quorum, because that leader can commit its next entry before the pre-vote ends.
 func (o *outlook) countPreVote(m *view.Message, n *view.Node) {
 	l := o.now.Node(o.now.Leader())
 	leaderHasQuorum := l != nil && !candidateQuorum(o.now, l).lost()
