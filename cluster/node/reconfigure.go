@@ -14,8 +14,10 @@ import (
 // Reconfigure returns the configuration after a committed change, as raft applies it. It returns an error if
 // the change is not possible.
 func Reconfigure(c *view.Config, change raftpb.ConfChangeI) (*view.Config, error) {
-	now := trackerOf(c)
-	var err error
+	now, err := trackerOf(c)
+	if err != nil {
+		return nil, err
+	}
 	changer, v2 := confchange.Changer{Tracker: now}, change.AsV2()
 	if v2.LeaveJoint() {
 		now.Config, now.Progress, err = changer.LeaveJoint()
@@ -32,12 +34,16 @@ func Reconfigure(c *view.Config, change raftpb.ConfChangeI) (*view.Config, error
 	return &next, nil
 }
 
-// trackerOf returns raft's tracker for a configuration. confchange.Restore has the same result, but copies and checks the
-// whole tracker for each member.
-func trackerOf(c *view.Config) tracker.ProgressTracker {
-	t := tracker.MakeProgressTracker(1)
+// trackerOf returns the tracker that confchange.Restore builds for a configuration. Restore copies the whole tracker for
+// each member, so trackerOf calls it only for an invalid configuration, which a file can have.
+func trackerOf(c *view.Config) (t tracker.ProgressTracker, err error) {
+	t = tracker.MakeProgressTracker(1)
 	if len(c.Voters) == 0 {
-		return t
+		return t, nil
+	}
+	if !isValid(c) {
+		t.Config, t.Progress, err = confchange.Restore(confchange.Changer{Tracker: t}, ToConfState(c))
+		return t, err
 	}
 	t.Voters = quorum.JointConfig{idSet(c.Voters), idSet(c.Outgoing)}
 	t.Learners, t.LearnersNext = idSet(c.Learners), idSet(c.LearnersNext)
@@ -45,7 +51,15 @@ func trackerOf(c *view.Config) tracker.ProgressTracker {
 	for _, id := range slices.Concat(c.Voters, c.Outgoing, c.Learners) {
 		t.Progress[uint64(id)] = &tracker.Progress{IsLearner: slices.Contains(c.Learners, id)}
 	}
-	return t
+	return t, nil
+}
+
+// isValid reports whether a configuration has raft's invariants (checkInvariants in confchange.go), and lacks the ID 0.
+func isValid(c *view.Config) bool {
+	isVoter := func(id view.NodeID) bool { return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id) }
+	isNotLeaving := func(id view.NodeID) bool { return slices.Contains(c.Voters, id) || !slices.Contains(c.Outgoing, id) }
+	hasZero := isVoter(0) || slices.Contains(c.Learners, 0)
+	return !hasZero && !slices.ContainsFunc(c.Learners, isVoter) && !slices.ContainsFunc(c.LearnersNext, isNotLeaving)
 }
 
 // idSet returns nil for no IDs, as raft's invariants demand.

@@ -13,14 +13,22 @@ import (
 	"raftviz/cluster/view"
 )
 
-func restoredByRaft(t testing.TB, c *view.Config) tracker.ProgressTracker {
-	restored := tracker.MakeProgressTracker(1)
-	var err error
+func restoredByRaft(c *view.Config) (restored tracker.ProgressTracker, err error) {
+	restored = tracker.MakeProgressTracker(1)
 	restored.Config, restored.Progress, err = confchange.Restore(confchange.Changer{Tracker: restored}, ToConfState(c))
-	if err != nil {
-		t.Fatal(err)
+	return restored, err
+}
+
+func compareWithRaft(t *testing.T, c *view.Config) {
+	t.Helper()
+	got, err := trackerOf(c)
+	want, wantErr := restoredByRaft(c)
+	if (err == nil) != (wantErr == nil) || isValid(c) && err != nil {
+		t.Fatalf("%+v: got the error %v, and raft has %v", c, err, wantErr)
 	}
-	return restored
+	if !reflect.DeepEqual(got.Config, want.Config) || !reflect.DeepEqual(learnerFlags(got), learnerFlags(want)) {
+		t.Fatalf("%+v: got %v with %v, want %v with %v", c, got.Config, learnerFlags(got), want.Config, learnerFlags(want))
+	}
 }
 
 func learnerFlags(t tracker.ProgressTracker) map[uint64]bool {
@@ -53,13 +61,30 @@ func TestTheTrackerOfAConfigurationIsTheOneThatRaftRestores(t *testing.T) {
 		if len(c.LearnersNext) > 0 {
 			withLearnersNext++
 		}
-		got, want := trackerOf(c), restoredByRaft(t, c)
-		if !reflect.DeepEqual(got.Config, want.Config) || !reflect.DeepEqual(learnerFlags(got), learnerFlags(want)) {
-			t.Fatalf("got %v with %v, want %v with %v", got.Config, learnerFlags(got), want.Config, learnerFlags(want))
+		if !isValid(c) {
+			t.Fatalf("raft has made %+v, which counts as invalid", c)
 		}
+		compareWithRaft(t, c)
 	}
 	if withLearnersNext == 0 {
 		t.Error("no change has demoted a voter in a joint configuration")
+	}
+}
+
+// A damaged file can have any IDs in any list.
+func TestTheTrackerOfAnInvalidConfigurationIsTheOneThatRaftRestores(t *testing.T) {
+	random := rand.New(rand.NewPCG(2, 2))
+	ids := func(count int) (all []view.NodeID) {
+		for range count {
+			all = append(all, view.NodeID(random.IntN(7)))
+		}
+		return all
+	}
+	for range 5000 {
+		compareWithRaft(t, &view.Config{
+			Voters: ids(1 + random.IntN(3)), Outgoing: ids(random.IntN(3)),
+			Learners: ids(random.IntN(3)), LearnersNext: ids(random.IntN(2)), AutoLeave: random.IntN(2) == 0,
+		})
 	}
 }
 
@@ -71,12 +96,12 @@ func BenchmarkTracker(b *testing.B) {
 		}
 		b.Run(fmt.Sprint(voters, "/trackerOf"), func(b *testing.B) {
 			for b.Loop() {
-				trackerOf(c)
+				_, _ = trackerOf(c)
 			}
 		})
 		b.Run(fmt.Sprint(voters, "/Restore"), func(b *testing.B) {
 			for b.Loop() {
-				restoredByRaft(b, c)
+				_, _ = restoredByRaft(c)
 			}
 		})
 	}
