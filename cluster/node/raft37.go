@@ -58,7 +58,7 @@ type raft37 struct {
 	counts view.MessageCounts
 	// lastKnown is the last unstable entry that newEntries has seen.
 	lastKnown *pb.Entry
-	// onAdvance has the messages that the node gets from itself in the next Advance.
+	// onAdvance has the messages to the node itself that the next Advance steps.
 	onAdvance *[]*pb.Message
 }
 

@@ -102,7 +102,7 @@ type nextReady struct {
 	withheld uint64
 	// applyingBytes is the size of the entries that raft has returned, and does not know to be applied.
 	applyingBytes uint64
-	// awaitsAdvance is set if raft has work for the Advance of the last Ready. It panics if it gets no Advance before the next.
+	// awaitsAdvance is set if the previous Ready still needs its Advance. Until then, a call of Ready panics.
 	awaitsAdvance bool
 	// messages is valid until the next call into raft.
 	messages view.MessageCounts

@@ -32,9 +32,11 @@ func (o *outlines) share(w *view.Waiting) *view.Waiting {
 }
 
 func sameOutline(a, b *view.Waiting) bool {
-	states := a.Soft == b.Soft && a.Hard == b.Hard && a.Snapshot == b.Snapshot && a.Repeats == b.Repeats
-	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed && a.Unadvanced == b.Unadvanced
-	return states && entries && a.Panics == b.Panics && a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages)
+	states := a.Soft == b.Soft && a.Hard == b.Hard && a.Snapshot == b.Snapshot
+	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed
+	readsAndMessages := a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages)
+	missingAdvance := a.Repeats == b.Repeats && a.Unadvanced == b.Unadvanced && a.Panics == b.Panics
+	return states && entries && readsAndMessages && missingAdvance
 }
 
 // waiting returns what RawNode.Ready would return now.

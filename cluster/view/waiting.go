@@ -27,7 +27,7 @@ type Waiting struct {
 	// Repeats is set if raft only repeats the last Ready, because the node has not called Advance. The schedule does not
 	// take such a Ready.
 	Repeats bool
-	// Panics is set if raft 3.7 panics instead of returning the Ready, because work waits for the Advance of the last one.
+	// Panics is set if the next call of Ready panics. raft 3.7 does that if the previous Ready still needs its Advance.
 	Panics bool
 }
 

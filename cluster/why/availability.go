@@ -68,7 +68,7 @@ func AvailabilityOf(v *view.View) Availability {
 	}
 	a.outlook = outlookOf(v, never)
 	a.predict()
-	a.considerMissedRemoval(v)
+	a.considerRemovedFollower(v)
 	a.considerRemote(v)
 	a.Candidates = v.Where(asksForVotes)
 	return a
@@ -154,9 +154,9 @@ func (a *Availability) predict() {
 	}
 }
 
-// considerMissedRemoval corrects a State that is lost only if a member learns of its removal, and stops. The leader sends it
-// nothing after it has applied the removal, so a member that misses one message keeps voting.
-func (a *Availability) considerMissedRemoval(v *view.View) {
+// considerRemovedFollower changes a lost State to Leaderless if a removed follower can keep running, and an election is
+// possible with it. The leader sends that follower the commit index only once. If it misses this MsgApp, it does not stop.
+func (a *Availability) considerRemovedFollower(v *view.View) {
 	l := v.Node(v.Leader())
 	if !a.State.Lost() || l == nil {
 		return
@@ -174,11 +174,12 @@ func (a *Availability) considerMissedRemoval(v *view.View) {
 	}
 }
 
-// mayMissCommit reports whether a member that a leader reaches can miss the MsgApp with the next commit index: its window
-// can be full, or it can reject a message that overtakes another one.
+// mayMissCommit reports whether a follower can miss the MsgApp with the next commit index, although its link works. The
+// leader does not send it if the inflight window is full, and the follower rejects it if it arrives out of order.
 func mayMissCommit(v *view.View, l *view.Node, id view.NodeID) bool {
 	unacknowledged := l.Log.Last() - progressOf(l, id).Match
-	return uint64(timing(v).Inflight) <= unacknowledged || timing(v).InflightBytes > 0 || hasRandomDelay(v, l.ID, id)
+	windowCanFill := uint64(timing(v).Inflight) <= unacknowledged || timing(v).InflightBytes > 0
+	return windowCanFill || hasRandomDelay(v, l.ID, id)
 }
 
 // needsQuorum reports whether a node is up, and is a voter or a leader in a known configuration.

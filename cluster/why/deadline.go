@@ -2,10 +2,10 @@ package why
 
 import "raftviz/cluster/view"
 
-// This file finds the members that a leader cannot give its whole log before its lead ends.
+// This file finds the followers that do not catch up, because the leader steps down first.
 
-// leadEndsIn returns when a leader is deposed by a voter that gets no heartbeats, or when it steps down without a quorum. It
-// returns never otherwise. PreVote and CheckQuorum protect a leader from such a voter.
+// leadEndsIn returns the ticks until a leader steps down, or never. With CheckQuorum, it steps down if it lacks a quorum.
+// Without CheckQuorum and PreVote, it steps down when it gets the MsgVote of a voter that has timed out.
 func (o *outlook) leadEndsIn(id view.NodeID) int {
 	v, l := o.now, o.now.Node(id)
 	switch {
@@ -27,8 +27,8 @@ func (o *outlook) leadEndsIn(id view.NodeID) int {
 	return first
 }
 
-// answersAfterLead reports whether a member lacks entries, and answers only after the end of the lead. The leader waits for
-// an answer before it sends these entries again.
+// answersAfterLead reports whether a follower lacks entries, and its next answer arrives after the leader has stepped down.
+// The leader needs that answer before it sends the entries again.
 func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	v, leader, member := o.now, o.now.Node(l.ID), o.now.Node(n.ID)
 	isAboutToSend := hasReadyAhead(leader) || hasReadyAhead(member) || !threadsRest(member)
@@ -41,8 +41,8 @@ func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	return min(answerToHeartbeat, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
 }
 
-// getsOnlyProbes reports whether a leader probes a member until the end of its lead, because the member's append thread is
-// stalled for longer. Each probe has the same entries.
+// getsOnlyProbes reports whether a follower stays in the state probe until the leader steps down, because its append thread
+// is stalled. It then gets only the entries of one MsgApp.
 func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
 	now, p := o.now.Node(n.ID), progressOf(l, n.ID)
 	stall := threadStall(now, view.AppendLane)

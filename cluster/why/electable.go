@@ -82,9 +82,9 @@ func (o *outlook) winners() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
 }
 
-// isElectedBeforeNews reports whether another node can be elected before the last message in flight to a node arrives. The
-// node can ignore that message then.
-func (o *outlook) isElectedBeforeNews(id view.NodeID) bool {
+// electionOvertakesMessages reports whether another node can be elected before all messages in flight to node id have
+// arrived. The late messages can have an old term then.
+func (o *outlook) electionOvertakesMessages(id view.NodeID) bool {
 	last := 0
 	for _, f := range o.now.Messages {
 		if f.To == id {
@@ -240,8 +240,8 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 	return false
 }
 
-// endsPreVotes reports whether a leader grants no pre-vote in time that has waited for the end of its stall. Its lease
-// makes it ignore them, or its other messages arrive first: those of its unfinished Ready, or those with a new commit index.
+// endsPreVotes reports whether the pre-votes that wait for a stalled leader fail after the stall. With CheckQuorum, the leader
+// ignores them. Otherwise they fail if it first sends other messages, which make the pre-candidates followers again.
 func (o *outlook) endsPreVotes(l *view.Node) bool {
 	t, now := timing(o.now), o.now.Node(l.ID)
 	sendsFirst := hasReadyAhead(now) || l.Commit > now.Commit

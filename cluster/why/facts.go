@@ -33,9 +33,9 @@ func (a *Availability) NeedsLastCommit() bool {
 	return !slices.ContainsFunc(uninformed.winners(), keepsQuorum)
 }
 
-// NeedsMissedRemoval reports whether the State is Leaderless only if a member misses the commit of its own removal, and so
-// keeps voting.
-func (a *Availability) NeedsMissedRemoval() bool {
+// NeedsRemovedFollower reports whether an election needs a follower that is being removed. The follower takes part only if it
+// does not learn that its removal is committed.
+func (a *Availability) NeedsRemovedFollower() bool {
 	return a.outlook != nil && a.outlook.uninformed != 0
 }
 

@@ -72,7 +72,7 @@ func (q *question) takesChange() bool {
 }
 
 // tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the
-// first is applied, and the time for that is known only for links without rules, and if no election comes between.
+// first is applied. If link rules or an election make that time unknown, the result has only the removal.
 func (q *question) tryReplacement(n *view.Node) string {
 	remove := "remove " + q.v.Word(n.ID)
 	unused := slices.DeleteFunc(q.v.Unused(), q.leader.Config.Has)
@@ -84,7 +84,7 @@ func (q *question) tryReplacement(n *view.Node) string {
 }
 
 // timesOutInCommit reports whether a node has missed a heartbeat, and its election timeout can end while the leader commits
-// an entry. The command run first finishes the current round of ticks, so there can be one tick more.
+// an entry. It allows one more tick, because the command `run` first finishes the current round.
 func (q *question) timesOutInCommit(n *view.Node) bool {
 	hasMissedHeartbeat := n.Up && n.Role != view.Leader && int(n.ElectionElapsed) > timing(q.v).Heartbeat
 	return hasMissedHeartbeat && timeoutIn(n) <= commitTime(q.v)+1

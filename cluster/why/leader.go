@@ -45,7 +45,7 @@ func Progress(h *history.Kept, at int) say.Sayer {
 		return say.New("%s; new entries can be committed later, without a repair", a.Cause)
 	case a.State == Waiting:
 		return say.New("no node leads, and a leader can be elected only after the stall of %s", names(stalled(v), say.Word(" and ")))
-	case a.NeedsMissedRemoval():
+	case a.NeedsRemovedFollower():
 		return say.New("%s; a new leader can be elected if a member misses the commit of its own removal", a.Cause)
 	case a.NeedsLastCommit():
 		return say.New("%s; a new leader can be elected if the others learn of the last commit before the leader stops", a.Cause)

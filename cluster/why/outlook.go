@@ -27,7 +27,7 @@ type outlook struct {
 	within int
 	// ownLogs has the leaders whose logs are copies.
 	ownLogs []view.NodeID
-	// uninformed is a member that the leader's next commits do not reach, 0 for none.
+	// uninformed is a follower that does not learn the leader's new commit index, 0 for none.
 	uninformed view.NodeID
 }
 
@@ -35,7 +35,7 @@ type outlook struct {
 // `within` ticks. A recording does not show what is under way, so its outlook is the cluster as it is.
 func outlookOf(v *view.View, within int) *outlook { return outlookWithUninformed(v, within, 0) }
 
-// outlookWithUninformed is outlookOf for the case that a member misses the leader's next commits.
+// outlookWithUninformed is like outlookOf, but one follower does not learn the leader's new commit index.
 func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *outlook {
 	if within == never {
 		v = afterRound(v)
@@ -157,7 +157,8 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 	return applied
 }
 
-// lingers reports whether a removed follower runs on beyond the end of the outlook.
+// lingers reports whether a removed follower still runs at the end of the outlook. It assumes that the whole time of the
+// setting linger is left, because a view does not say when the node was removed.
 func (o *outlook) lingers(n *view.Node) bool {
 	return n.Role != view.Leader && o.within < timing(o.now).Linger
 }

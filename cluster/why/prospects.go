@@ -74,7 +74,7 @@ func (q *question) prospects(a *Availability) {
 		q.Linef("new entries can be committed later, without a repair")
 	case a.State == Waiting:
 		q.Linef("no node leads, and a leader can be elected only after the stall of %s", names(stalled(q.v), say.Word(" and ")))
-	case a.NeedsMissedRemoval():
+	case a.NeedsRemovedFollower():
 		q.Linef("a new leader can be elected if a member misses the commit of its own removal")
 	case a.NeedsLastCommit():
 		q.Linef("a new leader can be elected if the others learn of the last commit before the leader stops")
@@ -94,7 +94,7 @@ func (q *question) prospects(a *Availability) {
 func (q *question) changesUnderWay(o *outlook) {
 	for _, n := range q.v.Nodes {
 		then := o.Node(n.ID)
-		if !n.Up || len(n.Config.Voters) == 0 || sameVoters(n.Config, then.Config) || o.isElectedBeforeNews(n.ID) {
+		if !n.Up || len(n.Config.Voters) == 0 || sameVoters(n.Config, then.Config) || o.electionOvertakesMessages(n.ID) {
 			continue
 		}
 		if e := then.Log.Entry(then.Applied); e != nil && candidateQuorum(&o.View, n).lost() && o.canWin(then, anyNode) {

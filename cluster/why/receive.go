@@ -192,7 +192,7 @@ func (o *outlook) appendEntries(l *view.Node, entries []raftpb.Entry) {
 	}
 }
 
-// isAboutToLeaveTerm reports whether a message in the queue raises a node's term above a leader's. It arrives before any that
+// isAboutToLeaveTerm reports whether a queued message raises a node's term above the leader's. The node then ignores what
 // the leader sends now.
 func (o *outlook) isAboutToLeaveTerm(n, l *view.Node) bool {
 	return slices.ContainsFunc(o.queue, func(m *view.Message) bool { return m.To == n.ID && m.Term > l.Term && raisesTerm(o.now, m, n) })

@@ -17,7 +17,7 @@ func (o *outlook) lead(l *view.Node) bool {
 	if l.PendingConfIndex > l.Applied {
 		change = nextChange(l, l.Log.Last())
 	}
-	if by := o.answersWithHigherTerm(l); by != nil && !o.appliesBeforeAnswer(l, change, by.ID) { // the change can remove it
+	if by := o.answersWithHigherTerm(l); by != nil && !o.appliesBeforeAnswer(l, change, by.ID) {
 		o.depose(l, by.Term, by.ID)
 		return true
 	}
@@ -102,8 +102,8 @@ func (o *outlook) answersWithHigherTerm(l *view.Node) *view.Node {
 	return nil
 }
 
-// appliesBeforeAnswer reports whether a leader applies a change before a member answers its next message. The change is
-// committed, or it is committed before the next tick, while the member is paused and waits for a heartbeat.
+// appliesBeforeAnswer reports whether a leader applies a change before it gets a member's next answer. If the change removes
+// the member, raft ignores that answer. A paused member answers only after the next heartbeat.
 func (o *outlook) appliesBeforeAnswer(l *view.Node, change uint64, id view.NodeID) bool {
 	if change == 0 || !appliesChanges(l) {
 		return false
@@ -133,7 +133,7 @@ func (o *outlook) broadcast(l *view.Node) {
 		switch {
 		case !o.acknowledges(l, n.ID):
 			o.sendWithoutAnswers(l, n)
-		case o.answersAfterLead(l, n):
+		case o.answersAfterLead(l, n): // it gets nothing more
 		case o.getsOnlyProbes(l, n):
 			n.Log = l.Log.UpTo(lastThatFits(l.Log, progressOf(l, n.ID).Next, l.Log.Last(), o.Timing.MessageBytes))
 		default:

@@ -202,8 +202,8 @@ func nextAnswerIn(v *view.View, l *view.Node, id view.NodeID, from int) int {
 	return next
 }
 
-// answerUnderWay returns the first time, from a time on, at which a leader gets an answer of a member because of a message
-// in flight. That message also arrives if its link has been cut since.
+// answerUnderWay returns when a leader next gets an answer of a member, at the time `from` or later. It considers only the
+// answers and the requests in flight. These arrive even if their link has been cut since.
 func answerUnderWay(v *view.View, l *view.Node, id view.NodeID, from int) int {
 	first := never
 	for _, f := range v.Messages {
@@ -222,7 +222,7 @@ func answerUnderWay(v *view.View, l *view.Node, id view.NodeID, from int) int {
 	return first
 }
 
-// answerArrivesIn returns when the answer to a leader's message in flight arrives, never for no answer in its term.
+// answerArrivesIn returns when a leader gets the answer to a message in flight, or never if it gets none in its term.
 func answerArrivesIn(v *view.View, f view.InFlight) int {
 	n := v.Node(f.To)
 	if v.Obstacle(f.To, f.From).Lasting() || n.Term > f.Term {

@@ -39,7 +39,7 @@ func (t *teller) election(a *why.Availability) Line {
 		text = say.New("Nobody leads, and %s. %s", t.stalled().SayStall(t.stalled().StalledLane()), newElection)
 	case candidate != nil:
 		text = t.votes(candidate)
-	case a.NeedsMissedRemoval():
+	case a.NeedsRemovedFollower():
 		text = t.hindered(a, missedCommit)
 	case leader != nil && t.isUnheard(leader):
 		text = t.unheard(leader)
@@ -195,7 +195,7 @@ func (t *teller) blockedPut() *summary.Operation {
 	return o
 }
 
-// isWithMajority reports whether a majority of a leader's voters has a put, or gets it with a message in flight.
+// isWithMajority reports whether a majority of some leader's voters has a put in the log, or in a MsgApp in flight.
 func (t *teller) isWithMajority(o *summary.Operation) bool {
 	return slices.ContainsFunc(t.Leaders(), func(leader view.NodeID) bool {
 		index := t.index(t.Node(leader), o)

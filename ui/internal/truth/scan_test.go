@@ -72,7 +72,6 @@ func (m *moment) keepsCommit(id view.NodeID, step int, index uint64) bool {
 	return true
 }
 
-// isCut reports whether a link is cut, or leads from one group of a partition to another.
 // sentIn returns the messages that an event gives to the network: those of a Ready, or one that the user sends.
 func sentIn(e *view.Event) []*view.Message {
 	switch e.Kind {
@@ -84,6 +83,7 @@ func sentIn(e *view.Event) []*view.Message {
 	return nil
 }
 
+// isCut reports whether a link is cut, or leads from one group of a partition to another.
 func isCut(v *view.View, from, to view.NodeID) bool {
 	apart := func(group []view.NodeID) bool { return slices.Contains(group, from) != slices.Contains(group, to) }
 	return slices.Contains(v.Links.Cut, view.Link{From: from, To: to}) || slices.ContainsFunc(v.Links.Groups, apart)

@@ -138,7 +138,7 @@ func (v *readyView) none() string {
 	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", v.Key("tick", "t"), v.Selected, v.Key("put", "p"))
 }
 
-// panicsAtReady reports whether a Ready waits that raft does not return, because it panics.
+// panicsAtReady reports whether a Ready waits, and raft panics when the node takes it.
 func (v *readyView) panicsAtReady() bool {
 	return v.node.ReadyWaiting && v.node.Waiting != nil && v.node.Waiting.Panics
 }

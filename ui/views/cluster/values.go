@@ -1,0 +1,299 @@
+package cluster
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// This file draws the labels and the values in the rows of a node's box.
+
+// valueColumn returns the column in which the value after a label begins.
+func (p *pane) valueColumn(label string) int {
+	if p.slim() {
+		return grid.Width(label) + 1
+	}
+	return max(p.label, grid.Width(label)+1, 5)
+}
+
+// minLabelWidth is the least width in which a shortened label can be recognized.
+const minLabelWidth = 4
+
+// labelled draws a label and a value. A slim box shortens the label before it cuts a number.
+func (p *pane) labelled(c grid.Canvas, label string, value ...paint.Piece) {
+	if room := c.W() - paint.Width(value) - 1; p.slim() && room >= minLabelWidth {
+		label = grid.Clip(label, room)
+	}
+	c.Text(0, 0, paint.Dim, label)
+	paint.Write(c, p.valueColumn(label), 0, c.W(), value...)
+}
+
+// pair draws two labelled values side by side. A slim box can have only the first one.
+func (p *pane) pair(c grid.Canvas, a string, av paint.Piece, b string, bv paint.Piece) {
+	p.labelled(c, a, av)
+	x := max(c.W()/2, p.valueColumn(a)+grid.Width(av.Text)+2)
+	if p.slim() {
+		x = p.valueColumn(a) + grid.Width(av.Text) + 1
+	}
+	if !p.slim() || x+grid.Width(b)+1+grid.Width(bv.Text) <= p.room() {
+		paint.Write(c, x, 0, c.W(), paint.Label(b+" "), bv)
+	}
+}
+
+// value returns a value of a node. It is highlighted if the shown step has changed it.
+func value(text string, changed bool) paint.Piece {
+	if changed {
+		return paint.In(paint.Changed, text)
+	}
+	return paint.In(paint.Strong, text)
+}
+
+// votes draws the node's vote and its leader. For a leader, both are the node itself, so votes
+// draws the match indexes of its followers instead. A node that waits for a quorum shows that.
+func (p *pane) votes(c grid.Canvas) {
+	if p.quorum(c) {
+		return
+	}
+	if len(p.n.Progress) > 1 {
+		p.matches(c)
+		return
+	}
+	leader := p.f.T("leader")
+	if p.narrowest < minTermWidth {
+		leader = "★"
+	}
+	p.pair(c, p.f.T("vote"), value(p.f.Node(p.n.Vote), p.n.Vote != p.was.Vote), leader, value(p.f.Node(p.n.Lead), p.n.Lead != p.was.Lead))
+}
+
+// commit draws the commit index, and how far the node has applied the log. In a box that has no row for
+// the store, the content of the store says that.
+func (p *pane) commit(c grid.Canvas) {
+	if p.noVotes && p.n.Role != view.Leader && p.quorum(c) {
+		return
+	}
+	commit := value(p.known(view.FactCommit, p.n.Commit), p.n.Commit != p.was.Commit)
+	if p.noStore {
+		p.labelled(c, p.f.T("commit"), commit)
+		x := p.valueColumn(p.f.T("commit")) + grid.Width(commit.Text) + 2
+		if p.narrowest >= minTermWidth {
+			x = c.Text(x, 0, paint.Dim, "kv ")
+			paint.Write(c, x, 0, c.W(), p.keys(c.W()-x)...)
+		} else if keys := p.keys(c.W()); p.n.KV.Len() > 0 && (!p.slim() || x+paint.Width(keys) <= c.W()) {
+			paint.Write(c, x, 0, c.W(), keys...)
+		}
+		return
+	}
+	if p.narrowest < minTermWidth { // applied has its own row
+		p.labelled(c, p.f.T("commit"), commit)
+		return
+	}
+	p.pair(c, p.f.T("commit"), commit, p.f.T("applied"), p.applied())
+}
+
+func (p *pane) applied() paint.Piece {
+	return value(p.known(view.FactApplied, p.n.Applied), p.n.Applied != p.was.Applied)
+}
+
+// minBarWidth is the least width of a timer's bar, with the gap after it.
+const minBarWidth = 3
+
+// timer draws the timer of the node's next election or heartbeat. If the node is down or stalled,
+// it draws that instead.
+func (p *pane) timer(c grid.Canvas) {
+	n := p.n
+	p.timed = true
+	if !n.Up {
+		c.Text(0, 0, paint.Bad, grid.Fit(c.W(), p.whyDown(), paint.StateOf(n).Words(p.f.Language)[0]))
+		return
+	}
+	if left := n.StalledTicks; left > 0 {
+		c.Text(0, 0, paint.Warn, grid.Fit(c.W(), p.f.F("stalled for %d more ticks", left), p.f.F("stalled: %d", left)))
+		return
+	}
+	if p.noVotes && (n.Role == view.Leader || p.flat) && p.quorum(c) {
+		return
+	}
+	label, now, limit := p.f.T("election"), int(n.ElectionElapsed), int(n.ElectionTimeout)
+	if n.Role == view.Leader {
+		label, now, limit = p.f.T("heartbeat"), int(n.HeartbeatElapsed), p.f.Settings.Heartbeat
+	}
+	style := paint.Accent
+	switch {
+	case n.Learner:
+		style = paint.Dim // it never campaigns
+	case n.Role != view.Leader && limit-now <= 2:
+		style = paint.Warn
+	}
+	count := paint.Text
+	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
+		count = paint.Changed
+	}
+	end := c.W()
+	if text := paint.OutOf(p.f.Language, now, limit); grid.Width(text) <= end {
+		end = c.Right(end, 0, count, text) - 1
+	}
+	// The label gives way to the bar. Its room does not depend on the count, so that it stays while the timer runs.
+	x, widest := p.valueColumn(label), len(" of ")+2*len(strconv.Itoa(limit))
+	if x+minBarWidth+widest > c.W() {
+		label, x = "", 0
+	}
+	c.Text(0, 0, paint.Dim, label)
+	paint.Bar(c, x, end, now, limit, style)
+}
+
+// whyDown returns why the node is down, or how to restart it.
+func (p *pane) whyDown() string {
+	switch {
+	case p.n.Removed:
+		return p.f.T("removed from the cluster")
+	case p.n.Starting():
+		return p.f.F("starting; %s runs the next stage", p.f.Key("stage", "s"))
+	case p.n.Failure != nil:
+		return p.f.Say(p.n.Failure)
+	case p.n.Remote:
+		return p.f.T("down, in another process")
+	case p.n.Unknown != 0:
+		return p.f.T("its process does not run")
+	}
+	return p.f.F("down; %s restarts it", p.f.Key("restart", "R"))
+}
+
+// failure returns rows with the error that has stopped the node. They need at most half of the box.
+func (p *pane) failure(c grid.Canvas) (rows []row) {
+	lines, most := grid.Wrap(p.f.Say(p.n.Failure), c.W()), max(c.H()/2, 1)
+	if len(lines) > most {
+		lines = append(lines[:most-1], strings.Join(lines[most-1:], " "))
+	}
+	for _, line := range lines {
+		rows = append(rows, row{0, func(_ *pane, c grid.Canvas) { c.Text(0, 0, paint.Bad, grid.Clip(line, c.W())) }})
+	}
+	return rows
+}
+
+// log draws the log as a row of tiles.
+func (p *pane) log(c grid.Canvas) {
+	if last := p.n.Log.Last(); p.n.Unknown.Has(view.FactLog) {
+		text := "—"
+		if last > 0 {
+			text = p.f.F("at least %d/%d", p.n.Log.Term(last), last)
+		}
+		p.labelled(c, p.f.T("log"), paint.Plain(text))
+		return
+	}
+	if p.n.Log.Last() == 0 {
+		p.labelled(c, p.f.T("log"), paint.In(paint.Faint, p.f.T("empty")))
+		return
+	}
+	first, label := p.strip.Scale, p.strip.Scale
+	if long := p.f.T("log") + " " + first; first != p.f.T("log") && grid.Width(long) < p.stripColumn {
+		label = long
+	}
+	if p.stripColumn > 0 {
+		c.Text(0, 0, paint.Dim, label)
+	}
+	p.strip.Draw(c, p.stripColumn, 0, p.n)
+	p.strip.MarkChanges(c, p.stripColumn, 0, p.was, p.n)
+}
+
+// kv draws the keys and values of the store for which there is room.
+func (p *pane) kv(c grid.Canvas) { p.labelled(c, "kv", p.keys(c.W()-p.valueColumn("kv"))...) }
+
+// keys returns enough keys and values of the store to fill width columns.
+func (p *pane) keys(width int) []paint.Piece {
+	switch {
+	case p.n.Unknown.Has(view.FactStore):
+		return []paint.Piece{paint.Plain("—")}
+	case p.n.Down() && p.n.KV.Len() == 0:
+		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, p.f.T("was in memory"), p.f.T("lost"), "—"))}
+	case p.n.KV.Len() == 0:
+		return []paint.Piece{paint.In(paint.Faint, p.f.T("empty"))}
+	}
+	ps := make([]paint.Piece, 0, 16)
+	for k, v := range p.n.KV.All {
+		if paint.Width(ps) > width+1 {
+			break
+		}
+		key, text := paint.Dim, paint.Text
+		if old, had := p.was.KV.Get(k); !had || old != v {
+			key, text = paint.Changed, paint.Changed
+		}
+		ps = append(ps, paint.In(key, k), paint.In(key, "="), paint.In(text, v), paint.Plain(" "))
+	}
+	return ps[:max(len(ps)-1, 0)]
+}
+
+// disk draws the last index, the HardState and the snapshot that are in the node's files. A HardState in the WAL's buffer
+// is not in them yet.
+func (p *pane) disk(c grid.Canvas) {
+	d := p.n.Disk
+	if d == nil {
+		return
+	}
+	c = c.Sub(grid.Rect{W: p.room(), H: 1}) // if only the wider boxes had the buffer, the others would seem to have none
+	number := func(label string, n uint64) []paint.Piece {
+		return []paint.Piece{paint.Label(label), paint.Plain(strconv.FormatUint(n, 10))}
+	}
+	plus, commit := "  +", p.f.T("  commit ")
+	if c.W() < minWideWidth {
+		plus, commit = plus[1:], commit[1:]
+	}
+	var buffered, snapshot []paint.Piece
+	if d.BufferedBytes > 0 {
+		bytes := fmt.Sprintf("%d B", d.BufferedBytes)
+		if c.W() >= minWideWidth+14 {
+			bytes = p.f.F("%d B buffered", d.BufferedBytes)
+		}
+		buffered = []paint.Piece{paint.In(paint.Warn, plus+bytes)}
+	}
+	if d.Snapshot > 0 {
+		snapshot = number(p.f.T("  snapshot "), d.Snapshot)
+	}
+	label := p.f.T("disk")
+	if p.slim() {
+		p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number("", d.Last), buffered)...)
+		return
+	}
+	var committed, votes []paint.Piece
+	if d.Killed != nil || d.BufferedBytes == 0 { // otherwise only the buffered HardState is known
+		kept := p.n.Remains(false)
+		committed = number(commit, kept.Commit)
+		votes = append(number(p.f.T("  term "), kept.Term), paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(kept.Vote)))
+	}
+	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number(p.f.T("last "), d.Last), committed, buffered, snapshot, votes)...)
+}
+
+// config draws the voters and learners. "&" separates the two halves of a joint configuration.
+func (p *pane) config(c grid.Canvas) {
+	cfg := p.n.Config
+	if cfg == nil {
+		return
+	}
+	if p.n.Unknown.Has(view.FactConfig) {
+		p.labelled(c, p.f.T("voters"), paint.Plain("—"))
+		return
+	}
+	voters := []paint.Piece{paint.Plain(p.f.NodeList(cfg.Voters, " "))}
+	var learners, joint []paint.Piece
+	if cfg.Joint() {
+		voters = append(voters, paint.In(paint.Warn, " & "), paint.Plain(p.f.NodeList(cfg.Outgoing, " ")))
+		joint = []paint.Piece{paint.In(paint.Warn, p.f.T("  joint"))}
+	}
+	if len(cfg.Learners) > 0 {
+		word := p.f.T("  learner ")
+		if c.W() <= minWideWidth {
+			word = " ~"
+		}
+		learners = []paint.Piece{paint.Label(word), paint.Plain(p.f.NodeList(cfg.Learners, " "))}
+	}
+	label := p.f.T("voters")
+	room := c.W() - p.valueColumn(label)
+	if joint != nil && paint.Width(voters) > room { // a part of the voters would mislead
+		c.Text(0, 0, paint.Warn, strings.TrimSpace(joint[0].Text))
+		return
+	}
+	p.labelled(c, label, paint.Fitting(room, voters, learners, joint)...)
+}
