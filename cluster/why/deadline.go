@@ -31,21 +31,28 @@ func (o *outlook) leadEndsIn(id view.NodeID) int {
 // The leader needs that answer before it sends the entries again.
 func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	v, leader, member := o.now, o.now.Node(l.ID), o.now.Node(n.ID)
-	isAboutToSend := hasReadyAhead(leader) || hasReadyAhead(member) || !threadsRest(member)
-	if isAboutToSend || isPrefix(leader.Log, n.Log) {
+	p := progressOf(leader, n.ID)
+	hasFullWindow := p.State == view.StateReplicate && p.Paused
+	sendsEntries := hasReadyAhead(leader) && !hasFullWindow
+	isAboutToAnswer := hasReadyAhead(member) || !threadsRest(member)
+	if sendsEntries || isAboutToAnswer || isPrefix(leader.Log, n.Log) {
 		return false
+	}
+	nextMessage := heartbeatIn(v, leader)
+	if hasReadyAhead(leader) {
+		nextMessage = int(leader.StalledTicks)
 	}
 	there, _ := delays(v, l.ID, n.ID)
 	back, _ := delays(v, n.ID, l.ID)
-	answerToHeartbeat := max(heartbeatIn(v, leader)+there, int(member.StalledTicks)) + back
-	return min(answerToHeartbeat, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
+	nextAnswer := max(nextMessage+there, int(member.StalledTicks)) + back
+	return min(nextAnswer, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
 }
 
-// getsOnlyProbes reports whether a follower stays in the state probe until the leader steps down, because its append thread
-// is stalled. It then gets only the entries of one MsgApp.
+// getsOnlyProbes reports whether a follower stays in the state probe until the leader steps down, because it or its append
+// thread is stalled. It then gets only the entries of one MsgApp.
 func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
 	now, p := o.now.Node(n.ID), progressOf(l, n.ID)
-	stall := threadStall(now, view.AppendLane)
+	stall := promisesIn(now)
 	if stall == 0 || p.State != view.StateProbe {
 		return false
 	}

@@ -181,7 +181,7 @@ func (o *outlook) outlastsElections(l *view.Node) bool {
 // heartbeat. Unlike a candidate, it also counts answers that arrive after its election timeout.
 func (o *outlook) winsLatePreVote(l, n *view.Node) bool {
 	grants := func(id view.NodeID) bool { return !o.Exchange(n.ID, id).Lasting() && !newer(o.Node(id).Log, n.Log) }
-	return !o.endsPreVotes(l) && n.Config.Majority(grants)
+	return !o.endsPreVotes(l, n) && n.Config.Majority(grants)
 }
 
 // getsTimeoutNow reports whether a leader is going to send MsgTimeoutNow to a node. It does that when the transferee has
@@ -232,7 +232,7 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 		if !l.Up || l.Role != view.Leader || disturbed[l.ID] || o.Timing.CheckQuorum && leaderQuorum(&o.View, l).lost() {
 			continue
 		}
-		inTime := afterStalls && o.endsPreVotes(l) || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
+		inTime := afterStalls && o.endsPreVotes(l, n) || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
 		if l == n || hearsHeartbeats(&o.View, l, n) && inTime {
 			return true
 		}
@@ -240,10 +240,12 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 	return false
 }
 
-// endsPreVotes reports whether the pre-votes that wait for a stalled leader fail after the stall. With CheckQuorum, the leader
-// ignores them. Otherwise they fail if it first sends other messages, which make the pre-candidates followers again.
-func (o *outlook) endsPreVotes(l *view.Node) bool {
+// endsPreVotes reports whether the pre-votes of node n that wait for a stalled leader fail after the stall. With CheckQuorum,
+// the leader ignores them. Otherwise it rejects them if its log is newer, and they also fail if it first sends other messages,
+// which make n a follower again.
+func (o *outlook) endsPreVotes(l, n *view.Node) bool {
 	t, now := timing(o.now), o.now.Node(l.ID)
 	sendsFirst := hasReadyAhead(now) || l.Commit > now.Commit
-	return t.PreVote && (t.CheckQuorum || now.StalledTicks == 0 || sendsFirst)
+	refuses := t.CheckQuorum || newer(o.received[l.ID], o.received[n.ID])
+	return t.PreVote && (refuses || now.StalledTicks == 0 || sendsFirst)
 }

@@ -27,6 +27,9 @@ type outlook struct {
 	within int
 	// ownLogs has the leaders whose logs are copies.
 	ownLogs []view.NodeID
+	// received has the log of each node after the messages that are under way, and before the leaders send more. Only a
+	// long outlook has it.
+	received map[view.NodeID]*view.Log
 	// uninformed is a follower that does not learn the leader's new commit index, 0 for none.
 	uninformed view.NodeID
 }
@@ -53,6 +56,9 @@ func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *ou
 		o.resume(n)
 	}
 	o.receiveAll()
+	if within == never {
+		o.received = logsOf(o.Nodes)
+	}
 	for _, n := range v.Nodes {
 		if n.Up && n.Role == view.Leader {
 			o.outrun(n)
@@ -61,6 +67,14 @@ func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *ou
 	for o.work() {
 	}
 	return o
+}
+
+func logsOf(nodes []*view.Node) map[view.NodeID]*view.Log {
+	logs := make(map[view.NodeID]*view.Log, len(nodes))
+	for _, n := range nodes {
+		logs[n.ID] = n.Log
+	}
+	return logs
 }
 
 // work lets each node do its next work, and reports whether that has changed a leader.

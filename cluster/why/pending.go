@@ -70,6 +70,8 @@ func (o *outlook) expectedMessages(n *view.Node) []*view.Message {
 	if o.Timing.Linger == 0 && appliesOwnRemovalNext(n) {
 		return all // it stops before it takes another Ready
 	}
+	// A transferee has acknowledged the whole log before its MsgTimeoutNow, so a MsgApp with entries comes after that.
+	all = append(all, collectedRequests(n)...)
 	switch {
 	case !hasReadyAhead(n):
 	case n.Role == view.Leader:
@@ -77,7 +79,7 @@ func (o *outlook) expectedMessages(n *view.Node) []*view.Message {
 	case n.Role == view.Follower && n.Lead != 0 && lastTakenEntry(n) < n.Log.Last():
 		all = append(all, acknowledgement(n, n.Log.Last()))
 	}
-	return append(all, collectedRequests(n)...)
+	return all
 }
 
 // collectedAppends returns the MsgApps with the unsaved entries of a leader. In the state replicate, raft has collected

@@ -190,7 +190,9 @@ func inspectedEntryChecks() checks {
 			return s.node(0).Log.Last() == s.number(1) && s.index > s.number(1)
 		}),
 		"compacted: the snapshot replaces it": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
-			return n.Log.Compacted >= e.Index && s.wasCommitted(e.Term, e.Index)
+			// Log Matching (Raft 5.3): a log with the last entry of the snapshot has all the others too.
+			isInSnapshot := s.subject().Log.Term(n.Log.Compacted) == n.Log.CompactedTerm
+			return n.Log.Compacted >= e.Index && (isInSnapshot || s.wasCommitted(e.Term, e.Index))
 		})),
 		"no: its snapshot has %d/%d instead": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
 			return n.Log.Compacted >= s.number(1) && s.replacesEntry(s.number(0), s.number(1), e.Term, e.Index)
