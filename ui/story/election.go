@@ -195,11 +195,16 @@ func (t *teller) blockedPut() *summary.Operation {
 	return o
 }
 
-// isWithMajority reports whether a majority of some leader's voters has a put in the log, or in a MsgApp in flight.
+// isWithMajority reports whether a majority of some leader's voters has a put in the log, or in a MsgApp in flight. The
+// leader can also have committed it with the voters of an earlier configuration.
 func (t *teller) isWithMajority(o *summary.Operation) bool {
 	return slices.ContainsFunc(t.Leaders(), func(leader view.NodeID) bool {
-		index := t.index(t.Node(leader), o)
-		return index > 0 && t.Node(leader).Config.Majority(func(id view.NodeID) bool {
+		l := t.Node(leader)
+		index := t.index(l, o)
+		if index <= l.Commit {
+			return index > 0
+		}
+		return l.Config.Majority(func(id view.NodeID) bool {
 			bringsPut := func(f view.InFlight) bool {
 				return f.To == id && f.Index < index && index <= f.Index+uint64(len(f.Entries))
 			}
