@@ -60,10 +60,10 @@ func (q *question) tryHeartbeat(l *view.Node) string {
 	return q.try("tick", l)
 }
 
-// takesChange reports whether the leader accepts a change of the members now, and can commit it.
+// takesChange reports whether the leader accepts a change of the members now, and can commit and apply it.
 func (q *question) takesChange() bool {
 	l := q.leader
-	if l == nil || !q.takesPuts(l) || l.Config.Joint() {
+	if l == nil || !q.takesPuts(l) || l.Config.Joint() || !appliesChanges(l) {
 		return false
 	}
 	hasPendingChange := l.PendingConfIndex > min(l.Applied, l.Commit) || l.Ready != nil || !l.Loop.Has(view.Advance)
@@ -72,12 +72,14 @@ func (q *question) takesChange() bool {
 }
 
 // tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the
-// first is applied. If link rules or an election make that time unknown, the result has only the removal.
+// first is applied. If link rules or an election make that time unknown, the result has only the removal. The same holds
+// if a node breaks a rule, because a violation of safety interrupts the command run.
 func (q *question) tryReplacement(n *view.Node) string {
 	remove := "remove " + q.v.Word(n.ID)
 	unused := slices.DeleteFunc(q.v.Unused(), q.leader.Config.Has)
 	hasLinkRules := q.v.Links != nil && len(q.v.Links.Rules) > 0
-	if len(unused) == 0 || hasLinkRules || slices.ContainsFunc(q.v.Nodes, q.timesOutInCommit) {
+	interferes := func(n *view.Node) bool { return n.Broken != 0 || q.timesOutInCommit(n) }
+	if len(unused) == 0 || hasLinkRules || slices.ContainsFunc(q.v.Nodes, interferes) {
 		return remove
 	}
 	return fmt.Sprintf("%s, run %d, add %d", remove, commitTime(q.v), unused[0])
