@@ -123,8 +123,16 @@ func (q *question) placeInLanes() (where *say.Text, needed []view.Lane) {
 		return say.New("it is in the append queue, in Entries of Ready #%d, and raft returns only saved entries as committed", rd.Number), view.Lanes()
 	}
 	needed = []view.Lane{view.RaftLane, view.ApplyLane}
-	if q.index > lastStable(n) || hasUnreportedSnapshot(n) {
+	if q.needsAppendThread() {
 		needed = view.Lanes()
 	}
 	return say.New("raft has yet to give it to the apply thread"), needed
+}
+
+// needsAppendThread reports whether raft holds back a committed entry until the append thread answers. This can also be so
+// for a saved entry, because raft ignores a MsgStorageAppendResp of an earlier term.
+func (q *question) needsAppendThread() bool {
+	_, isLimited := q.committedLimit()
+	isHeldBack := !q.n.ReadyWaiting || !q.isInWaitingReady()
+	return q.index > lastStable(q.n) || hasUnreportedSnapshot(q.n) || isHeldBack && !isLimited
 }
