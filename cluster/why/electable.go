@@ -142,19 +142,25 @@ func (o *outlook) electableAfterStalls() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return restless[n.ID] && o.canWin(n, anyNode) })
 }
 
-// electedBeforeLeaderRuns returns a node that wins a pre-vote and an election while the leader is stalled, 0 for none. The
-// outlook has the entries that the leader sends after its stall, but they come too late then. With CheckQuorum, leases can
-// delay the election.
+// electedBeforeLeaderRuns returns a node that can be elected because a pre-vote succeeds while the leader is stalled, 0 for
+// none. The outlook has the entries that the leader sends after its stall, but they come too late then. With CheckQuorum,
+// leases can delay the election.
 func (o *outlook) electedBeforeLeaderRuns() view.NodeID {
 	l, t := o.now.Node(o.now.Leader()), timing(o.now)
 	if l == nil || l.StalledTicks == 0 || !t.PreVote || t.CheckQuorum {
 		return 0
 	}
 	twoRoundTrips := 4 * t.Delay
-	without := outlookWithout(o.now, l)
-	for _, id := range without.electableInStalls() {
-		if timeout, _ := timeoutAfterMessages(o.now, o.now.Node(id)); timeout+twoRoundTrips < int(l.StalledTicks) {
+	stall, winners := int(l.StalledTicks), o.winners()
+	for _, id := range outlookWithout(o.now, l).electableInStalls() {
+		n := o.now.Node(id)
+		timeout, _ := timeoutAfterMessages(o.now, n)
+		asksBeforeLeaderSends := timeout < stall || timeout == stall && !hasReadyAhead(l)
+		switch {
+		case timeout+twoRoundTrips < stall:
 			return id
+		case asksBeforeLeaderSends && !hearsHeartbeats(o.now, l, n) && len(winners) > 0: // its new term deposes the leader
+			return winners[0]
 		}
 	}
 	return 0
