@@ -143,21 +143,23 @@ func (o *outlook) electableAfterStalls() []view.NodeID {
 }
 
 // electedBeforeLeaderRuns returns a node that can be elected because a pre-vote succeeds while the leader is stalled, 0 for
-// none. The outlook has the entries that the leader sends after its stall, but they come too late then. With CheckQuorum,
-// leases can delay the election.
+// none. The outlook has the entries that the leader sends after its stall, but they come too late then.
 func (o *outlook) electedBeforeLeaderRuns() view.NodeID {
 	l, t := o.now.Node(o.now.Leader()), timing(o.now)
-	if l == nil || l.StalledTicks == 0 || !t.PreVote || t.CheckQuorum {
+	if l == nil || l.StalledTicks == 0 || !t.PreVote {
 		return 0
 	}
-	twoRoundTrips := 4 * t.Delay
-	stall, winners := int(l.StalledTicks), o.winners()
-	for _, id := range outlookWithout(o.now, l).electableInStalls() {
+	stall, winners, without := int(l.StalledTicks), o.winners(), outlookWithout(o.now, l)
+	for _, id := range without.electableInStalls() {
 		n := o.now.Node(id)
 		timeout, _ := timeoutAfterMessages(o.now, n)
+		hasNoLease := func(voter view.NodeID) bool {
+			return voter == id || leaseEndsIn(o.now, o.now.Node(voter)) <= timeout+t.Delay
+		}
 		asksBeforeLeaderSends := timeout < stall || timeout == stall && !hasReadyAhead(l)
 		switch {
-		case timeout+twoRoundTrips < stall:
+		case !without.canWin(without.Node(id), hasNoLease):
+		case timeout+2*t.Delay < stall: // its MsgVotes arrive before the leader's messages
 			return id
 		case asksBeforeLeaderSends && !hearsHeartbeats(o.now, l, n) && len(winners) > 0: // its new term deposes the leader
 			return winners[0]

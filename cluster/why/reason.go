@@ -51,7 +51,9 @@ func (q *question) absent(o view.Obstacle) reason {
 		r.why = say.New("is at term %d, and ignores the messages of a lower term", n.Term)
 	case o.Kind == view.NodeStalled:
 		r.why = say.New("is stalled for %d more ticks", n.StalledTicks)
-	case o.Kind != view.NodeDown || n.Starting():
+	case o.Kind != view.NodeDown:
+	case n.Starting():
+		r.why = say.New("is still starting")
 	case n.Up:
 		r.why = say.New("stops when it has applied its removal")
 	case n.Removed:

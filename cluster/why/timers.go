@@ -267,21 +267,37 @@ func timeoutAfterMessages(v *view.View, n *view.Node) (timeout int, missed bool)
 	if n.Starting() { // it has no timer yet
 		return timing(v).Election, false
 	}
-	var arrivals []int
-	for _, f := range v.Messages {
-		if f.To == n.ID && f.Term >= n.Term && isFromLeader(f.Message) {
-			arrivals = append(arrivals, max(dueIn(v, f), int(n.StalledTicks)))
-		}
-	}
-	slices.Sort(arrivals)
 	timeout = timeoutIn(n)
-	for _, arrival := range arrivals {
+	for _, arrival := range timerResets(v, n) {
 		if arrival >= timeout {
 			return timeout, true
 		}
 		timeout = arrival + timeoutAsFollower(v, n)
 	}
 	return timeout, false
+}
+
+// timerResets returns when a node gets the leaders' messages that are in flight, in ascending order.
+func timerResets(v *view.View, n *view.Node) (times []int) {
+	for _, f := range v.Messages {
+		if f.To == n.ID && f.Term >= n.Term && isFromLeader(f.Message) {
+			times = append(times, max(dueIn(v, f), int(n.StalledTicks)))
+		}
+	}
+	slices.Sort(times)
+	return times
+}
+
+// leaseEndsIn returns from when a follower answers requests for votes, if only the messages in flight renew its lease.
+func leaseEndsIn(v *view.View, n *view.Node) int {
+	if !timing(v).CheckQuorum {
+		return 0
+	}
+	end := int(n.StalledTicks) + leaseLeft(timing(v), n)
+	for _, reset := range timerResets(v, n) {
+		end = max(end, reset+timing(v).Election)
+	}
+	return end
 }
 
 // timeoutAsFollower returns the election timeout of a node after a leader's message. A candidate draws a new one then, so

@@ -137,6 +137,7 @@ func whyVoteChecks() checks {
 		}),
 		"is stalled for %d more ticks":          fact(func(s *statement) bool { return int(s.v.Node(s.rowNode()).StalledTicks) == s.int(0) && s.int(0) > 0 }),
 		"was never started":                     fact(func(s *statement) bool { return s.v.Node(s.rowNode()) == nil }),
+		"is still starting":                     fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return !n.Up && n.Stage != view.NoStage }),
 		"is down":                               fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
 		"is down: %s":                           fact(func(s *statement) bool { return s.v.Node(s.rowNode()).Failure.String() == s.text(0) }),
 		"was removed, and has stopped":          fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
