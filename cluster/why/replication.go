@@ -21,8 +21,11 @@ func (o *outlook) lead(l *view.Node) bool {
 		o.depose(l, by.Term, by.ID)
 		return true
 	}
-	// A leader that does not wait for the commit has applied its change already.
-	o.commitChange(l, cmp.Or(change, l.PendingConfIndex))
+	isOvertaken := o.transferOvertakes(l, change)
+	if !isOvertaken {
+		// A leader that does not wait for the commit has applied its change already.
+		o.commitChange(l, cmp.Or(change, l.PendingConfIndex))
+	}
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
 		if o.within == never && answersTooSlowly(o.now, o.now.Node(l.ID), l.Config) {
@@ -35,12 +38,31 @@ func (o *outlook) lead(l *view.Node) bool {
 		o.appendEntries(l, []raftpb.Entry{leave})
 		return true
 	}
-	if n := o.Node(l.Transferee); n != nil && !o.commits(l) && o.getsTimeoutNow(l, n) && o.mayCampaign(n) {
-		o.campaign(n, campaignTransfer)
+	if (isOvertaken || !o.commits(l)) && o.completesTransfer(l) {
+		o.campaign(o.Node(l.Transferee), campaignTransfer)
 		o.deliver()
 		return true
 	}
 	return false
+}
+
+// completesTransfer reports whether a leader's transferee is going to start an election.
+func (o *outlook) completesTransfer(l *view.Node) bool {
+	n := o.Node(l.Transferee)
+	return n != nil && o.getsTimeoutNow(l, n) && o.mayCampaign(n)
+}
+
+// transferOvertakes reports whether a transferee deposes a leader while the commit of a change waits for a stalled voter.
+func (o *outlook) transferOvertakes(l *view.Node, change uint64) bool {
+	if change <= l.Commit || !o.completesTransfer(l) {
+		return false
+	}
+	// The transferee catches up, gets the MsgTimeoutNow, and sends its MsgVote.
+	stall := max(int(o.now.Node(l.ID).StalledTicks), promisesIn(o.now.Node(l.Transferee)))
+	deposedIn := stall + commitTime(o.now) + roundTrip(o.now, l.ID, l.Transferee)
+	return !l.Config.Majority(func(id view.NodeID) bool {
+		return o.matchOf(l, id) >= change || o.acknowledges(l, id) && promisesIn(o.now.Node(id)) <= deposedIn
+	})
 }
 
 // commitChange lets a leader commit the change at an index, if it can.
@@ -81,11 +103,8 @@ func (o *outlook) leavesJoint(l *view.Node) bool {
 // raft 3.7 drops that proposal during a transfer. raft 3.5 appends it, so the transfer comes first only if the joint
 // configuration is not committed yet.
 func (o *outlook) transfersFirst(l *view.Node) bool {
-	n, now := o.Node(l.Transferee), o.now.Node(l.ID)
-	if n == nil || !o.getsTimeoutNow(l, n) || !o.mayCampaign(n) {
-		return false
-	}
-	return l.Raft != view.Raft35 || now.Commit < now.PendingConfIndex
+	now := o.now.Node(l.ID)
+	return o.completesTransfer(l) && (l.Raft != view.Raft35 || now.Commit < now.PendingConfIndex)
 }
 
 // answersWithHigherTerm returns a member that answers the leader's next message with a higher term, nil for none. Without
