@@ -164,7 +164,8 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 		if n.Role == view.Leader {
 			o.leadWithChange(n, index)
 		}
-		if was && !n.Config.Has(n.ID) && !o.missesRemoval(n, last) && !o.lingers(n) {
+		isRemoved := was && !n.Config.Has(n.ID)
+		if isRemoved && !o.missesRemoval(n, last) && !o.lingers(n) && !o.isAddedAgain(n) {
 			o.stop(n, say.New("%v stops when it has applied %s", n.ID, entryOf(n, index)))
 		}
 	}
@@ -175,6 +176,16 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 // setting linger is left, because a view does not say when the node was removed.
 func (o *outlook) lingers(n *view.Node) bool {
 	return n.Role != view.Leader && o.within < timing(o.now).Linger
+}
+
+// isAddedAgain reports whether a further change in the log of a removed node adds it again while it lingers. Such a change
+// needs DisableConfChangeValidation.
+func (o *outlook) isAddedAgain(n *view.Node) bool {
+	if !o.Timing.NoValidation || o.Timing.Linger < commitTime(o.now) {
+		return false
+	}
+	l := o.Node(n.Lead)
+	return l != nil && o.commits(l) && configAfter(n, n.Log.Last()).Has(n.ID)
 }
 
 // missesRemoval reports whether a node runs on that has just applied its removal, because the same Ready has a further
