@@ -138,11 +138,22 @@ func (o *outlook) outrun(l *view.Node) {
 		later.Role = view.Follower
 		return
 	}
-	if ticks := failedCheckIn(o.now, l); ticks != never {
+	ticks := failedCheckIn(o.now, l)
+	if ticks != never && ticks != checkPassedByNewMembers(o.now, l, o.membersAfterAnswers(later)) {
 		o.sendNewCommit(later)
 		later.Role = view.Follower
 		o.setFate(l, say.New("%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)", l.ID, ticks))
 	}
+}
+
+// membersAfterAnswers returns the configuration of a leader after its next change, if the answers under way commit that.
+func (o *outlook) membersAfterAnswers(l *view.Node) *view.Config {
+	change := nextChange(l, l.Log.Last())
+	hasIt := func(id view.NodeID) bool { return id == l.ID || o.matchOf(l, id) >= change }
+	if change == 0 || !appliesChanges(l) || !l.Config.Majority(hasIt) {
+		return l.Config
+	}
+	return changed(l.Config, l.Log.Entry(change))
 }
 
 // applyChanges lets a node apply its committed changes of the configuration, and reports whether there were any. A node

@@ -177,12 +177,28 @@ func unansweredCheckIn(v *view.View, l *view.Node) int {
 }
 
 // answersTooSlowly reports whether CheckQuorum makes a leader step down after it has applied a configuration, because the
-// voters that it reaches do not answer by the check after the next one.
+// voters that it reaches do not answer by the check after the next one. New members can give it one check more.
 func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
 	reaches := func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Lasting() }
-	secondCheck := quorumCheckIn(v, l) + timing(v).Election
-	inTime := func(id view.NodeID) bool { return id == l.ID || nextAnswerIn(v, l, id, 0) < secondCheck }
+	deadline := max(quorumCheckIn(v, l), checkPassedByNewMembers(v, l, c)) + timing(v).Election
+	inTime := func(id view.NodeID) bool { return id == l.ID || nextAnswerIn(v, l, id, 0) < deadline }
 	return timing(v).CheckQuorum && c.Majority(reaches) && !c.Majority(inTime)
+}
+
+// checkPassedByNewMembers returns the time of a leader's first check of the quorum in a new configuration, if it passes that
+// check, or else 0. raft counts a new member as active until then (initProgress in confchange).
+func checkPassedByNewMembers(v *view.View, l *view.Node, c *view.Config) int {
+	check, isNew := quorumCheckIn(v, l), func(id view.NodeID) bool { return !l.Config.Has(id) }
+	for check <= max(threadStall(l, view.AppendLane), threadStall(l, view.ApplyLane)) {
+		check += timing(v).Election
+	}
+	isActive := func(id view.NodeID) bool {
+		return id == l.ID || isNew(id) || nextAnswerIn(v, l, id, check-timing(v).Election) < check
+	}
+	if slices.ContainsFunc(c.Voters, isNew) && c.Majority(isActive) {
+		return check
+	}
+	return 0
 }
 
 // nextAnswerIn returns the earliest time, from a time on, at which a leader can get an answer of a member.
