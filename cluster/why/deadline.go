@@ -33,13 +33,13 @@ func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	v, leader, member := o.now, o.now.Node(l.ID), o.now.Node(n.ID)
 	p := progressOf(leader, n.ID)
 	hasFullWindow := p.State == view.StateReplicate && p.Paused
-	sendsEntries := hasReadyAhead(leader) && !hasFullWindow
+	sendsEntries := hasReadyAhead(leader) && !p.Paused || isAboutToSend(leader, n.ID) && !hasFullWindow
 	isAboutToAnswer := hasReadyAhead(member) || !threadsRest(member)
 	if sendsEntries || isAboutToAnswer || isPrefix(leader.Log, n.Log) {
 		return false
 	}
 	nextMessage := heartbeatIn(v, leader)
-	if hasReadyAhead(leader) {
+	if isAboutToSend(leader, n.ID) {
 		nextMessage = int(leader.StalledTicks)
 	}
 	there, _ := delays(v, l.ID, n.ID)

@@ -138,6 +138,15 @@ func collectedRequests(n *view.Node) (all []*view.Message) {
 // hasReadyAhead reports whether raft can have collected messages that the node has not taken yet.
 func hasReadyAhead(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil }
 
+// isAboutToSend reports whether a leader can have an unsent message for a member. A view does not say what raft has
+// collected behind the current Ready.
+func isAboutToSend(l *view.Node, id view.NodeID) bool {
+	if l.Ready != nil || l.Waiting == nil {
+		return hasReadyAhead(l)
+	}
+	return slices.ContainsFunc(l.Waiting.Messages, func(c view.MessageCount) bool { return c.To == id })
+}
+
 // acknowledgement returns the MsgAppResp with which a follower accepts the entries up to an index.
 func acknowledgement(n *view.Node, index uint64) *view.Message {
 	return &view.Message{Type: raftpb.MsgAppResp, From: n.ID, To: n.Lead, Term: n.Term, Index: index}

@@ -151,7 +151,7 @@ func mayBeRepaired(v *view.View, l, n *view.Node) bool {
 		return slices.ContainsFunc(v.Messages, func(f view.InFlight) bool { return isAppend(f) && f.Index > p.Match })
 	}
 	isInFlight := slices.ContainsFunc(v.Messages, isAppend) || slices.ContainsFunc(v.Messages, isAnswer)
-	return !p.Paused || hasReadyAhead(l) || hasReadyAhead(n) || isInFlight
+	return !p.Paused || isAboutToSend(l, n.ID) || hasReadyAhead(n) || isInFlight
 }
 
 // ignoresSnapshot reports whether a new member needs the leader's snapshot, whose ConfState lacks it because it was added

@@ -49,9 +49,26 @@ func afterTick(v *view.View, n view.Node) *view.Node {
 	n.ElectionElapsed++
 	if n.Role == view.Leader {
 		n.HeartbeatElapsed = (n.HeartbeatElapsed + 1) % int32(timing(v).Heartbeat)
-		n.ReadyWaiting = n.ReadyWaiting || n.HeartbeatElapsed == 0 && n.Ready == nil
+		if n.HeartbeatElapsed == 0 && n.Ready == nil {
+			n.ReadyWaiting, n.Waiting = true, withHeartbeats(&n)
+		}
 	}
 	return &n
+}
+
+// withHeartbeats returns the waiting Ready of a leader with a heartbeat for each other voter.
+func withHeartbeats(l *view.Node) *view.Waiting {
+	var w view.Waiting
+	if l.Waiting != nil {
+		w = *l.Waiting
+		w.Messages = slices.Clone(w.Messages)
+	}
+	for _, id := range members(l.Config) {
+		if id != l.ID {
+			w.Messages = w.Messages.Add(raftpb.MsgHeartbeat, id)
+		}
+	}
+	return &w
 }
 
 // delays returns the shortest and the longest time that a message needs on a link.
@@ -146,11 +163,11 @@ func hearsTooLate(v *view.View, l *view.Node) bool {
 			return id == l.ID || p.RecentActive
 		}
 		between := func(f view.InFlight) bool { return f.From == l.ID && f.To == id || f.From == id && f.To == l.ID }
-		if n.Ready != nil || n.ReadyWaiting || slices.ContainsFunc(v.Messages, between) {
+		if hasReadyAhead(n) || slices.ContainsFunc(v.Messages, between) {
 			return true
 		}
 		next := heartbeatIn(v, l)
-		if !p.Paused || l.Ready != nil || l.ReadyWaiting { // a new entry, or a Ready, can go to the voter at once
+		if !p.Paused || isAboutToSend(l, id) { // a new entry, or a Ready, can go to the voter at once
 			next = 0
 		}
 		return next+roundTrip(v, l.ID, id) < check
