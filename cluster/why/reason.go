@@ -148,9 +148,9 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
 	}
 	// The member acknowledges the entry again when it gets a MsgApp that reaches up to the entry or beyond.
 	asksAgain := func(m *view.Message) bool {
-		isFromLeader := m.From == q.leader.ID && m.Term == q.leader.Term
-		return isFromLeader && m.To == n.ID && m.Type == raftpb.MsgApp && m.Index+uint64(len(m.Entries)) >= index
+		return m.From == q.leader.ID && m.Term == q.leader.Term && m.To == n.ID && indexOfAnswer(n, m) >= index
 	}
+	appendAsksAgain := func(m *view.Message) bool { return m.Type == raftpb.MsgApp && asksAgain(m) }
 	return cmp.Or(
 		q.inFlight(isAnswer, say.New(" with its acknowledgement")),
 		q.unsent(n, say.New("its acknowledgement"), isAnswer),
@@ -158,9 +158,23 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
 		q.unfinishedReady(n),
 		q.inFlight(asksAgain, nil),
 		q.cutOff(q.leader.ID, n.ID),
-		q.unsent(q.leader, say.New("a MsgApp that asks again"), asksAgain),
+		q.unsent(q.leader, say.New("a MsgApp that asks again"), appendAsksAgain),
 		q.untilHeartbeat(n, say.New("no acknowledgement is on its way")),
 	)
+}
+
+// indexOfAnswer returns the index that a follower acknowledges if it accepts a leader's message, 0 for none. It answers
+// an outdated message with its commit index (handleAppendEntries and handleSnapshot in raft.go).
+func indexOfAnswer(n *view.Node, m *view.Message) uint64 {
+	switch {
+	case m.Type == raftpb.MsgSnap:
+		return max(m.Snapshot.Index, n.Commit)
+	case m.Type != raftpb.MsgApp:
+		return 0
+	case m.Index < n.Commit:
+		return n.Commit
+	}
+	return m.Index + uint64(len(m.Entries))
 }
 
 // acknowledges reports whether a message from a member to a leader acknowledges an index.
