@@ -67,6 +67,8 @@ type Timing struct {
 	MessageBytes uint64
 	// Linger is the number of ticks for which a removed node still runs.
 	Linger int
+	// Snapshot is the number of applied entries that a node must exceed before it takes its next snapshot.
+	Snapshot uint64
 }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no

@@ -139,7 +139,7 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	unreported := p.State == view.StateSnapshot && l.Broken.Has(rule.NoReportSnapshot)
 	willPanic := lostAcknowledged(l, n) && !mayBeRepaired(v, l, n)
 	isStuckInSnapshot := unreported && !snapshotUnderWay(v, l, n)
-	return willPanic || ignoresSnapshot(l, n) || isStuckInSnapshot
+	return willPanic || ignoresSnapshot(v, l, n) || isStuckInSnapshot
 }
 
 // mayBeRepaired reports whether a probe or a snapshot can repair a member's log before a heartbeat makes it panic.
@@ -155,16 +155,18 @@ func mayBeRepaired(v *view.View, l, n *view.Node) bool {
 }
 
 // ignoresSnapshot reports whether a new member needs the leader's snapshot, whose ConfState lacks it because it was added
-// later (restore in raft.go).
-func ignoresSnapshot(l, n *view.Node) bool {
+// later (restore in raft.go). It is false if the leader is about to take a snapshot that has the member.
+func ignoresSnapshot(v *view.View, l, n *view.Node) bool {
 	if !l.Broken.Has(rule.SkipSnapshotConfState) || n.Log.Last() > 0 || l.Log.Compacted == 0 {
 		return false
 	}
+	nextSnapshot := l.Disk.Snapshot + timing(v).Snapshot + 1
+	isDue := nextSnapshot <= max(l.Commit, l.PendingConfIndex) && l.Loop.Has(view.TriggerSnapshot)
 	for i := l.Log.NextConfChange(l.Disk.Snapshot + 1); i != 0; i = l.Log.NextConfChange(i + 1) {
 		cc, err := view.DecodeConfChange(l.Log.Entry(i))
 		isAbout := func(c raftpb.ConfChangeSingle) bool { return view.NodeID(c.NodeID) == n.ID }
 		if err == nil && slices.ContainsFunc(cc.AsV2().Changes, isAbout) {
-			return true
+			return !isDue || nextSnapshot < i
 		}
 	}
 	return false
