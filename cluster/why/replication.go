@@ -129,8 +129,8 @@ func (o *outlook) appliesBeforeAnswer(l *view.Node, change uint64, id view.NodeI
 	}
 	needsNoTick := o.Timing.Delay == 0 && !hasUnequalDelays(o.now) && len(stalled(o.now)) == 0
 	now := o.now.Node(l.ID)
-	waitsForHeartbeat := progressOf(now, id).Paused && !now.ReadyWaiting
-	return change <= l.Commit || needsNoTick && waitsForHeartbeat && o.commitsUpTo(l, change)
+	isPaused := progressOf(now, id).Paused && !now.ReadyWaiting
+	return change <= l.Commit || needsNoTick && isPaused && o.commitsUpTo(l, change)
 }
 
 // sendNewCommit lets a leader send what the answers so far have committed, before it steps down.
