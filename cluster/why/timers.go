@@ -216,6 +216,9 @@ func heardLeader(v *view.View, n *view.Node) *view.Node {
 
 // heardInTime reports whether the next message that leader l sends reaches a node before it starts an election.
 func heardInTime(v *view.View, l, n *view.Node) bool {
+	if staysNonVoter(v, n) {
+		return true
+	}
 	delay, _ := delays(v, l.ID, n.ID)
 	next := heartbeatIn(v, l) + delay
 	if l.Ready != nil || l.ReadyWaiting && l.HeartbeatElapsed == 0 {
@@ -226,6 +229,14 @@ func heardInTime(v *view.View, l, n *view.Node) bool {
 		return next <= timeout+2*timing(v).Delay
 	}
 	return next < timeout
+}
+
+// staysNonVoter reports whether a node is no voter, and neither its log nor a message in flight is going to change that.
+func staysNonVoter(v *view.View, n *view.Node) bool {
+	if !n.Up || n.Config == nil || isVoter(n.Config, n.ID) {
+		return false
+	}
+	return nextChange(n, n.Commit) == 0 && !hasReadyAhead(n) && threadsRest(n) && len(timerResets(v, n)) == 0
 }
 
 // isFromLeader reports whether only a leader sends such a message. It resets the election timer of a node that accepts it.
