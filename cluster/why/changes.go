@@ -21,10 +21,10 @@ func nextChange(n *view.Node, last uint64) uint64 {
 	return 0
 }
 
-// membersAfterCommitted returns the configuration of a node after it has applied the next change, if that is committed.
+// membersAfterCommitted returns the configuration of a node after it has applied its committed changes.
 func membersAfterCommitted(n *view.Node) *view.Config {
-	if index := nextChange(n, n.Commit); index != 0 && appliesChanges(n) {
-		return changed(n.Config, n.Log.Entry(index))
+	if nextChange(n, n.Commit) != 0 && appliesChanges(n) {
+		return configAfter(n, n.Commit)
 	}
 	return n.Config
 }

@@ -139,6 +139,10 @@ func (o *outlook) noteAnswer(m *view.Message) {
 	if l.Role != view.Leader || l.Term != m.Term {
 		return
 	}
+	counting := o.countingConfig(l)
+	if hasStopped := l.Config.Has(l.ID) && !counting.Has(l.ID) && o.Timing.Linger == 0; hasStopped {
+		return
+	}
 	if o.answers == nil {
 		o.answers = map[view.Link]uint64{}
 	}
@@ -152,7 +156,7 @@ func (o *outlook) noteAnswer(m *view.Message) {
 		savesFirst := id == l.ID && o.acknowledges(l, id) && threadStall(o.now.Node(id), view.AppendLane) == 0
 		return savesFirst || o.matchOf(l, id) >= acknowledged
 	}
-	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && o.countingConfig(l).Majority(hasIt) {
+	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && counting.Majority(hasIt) {
 		l.Commit = acknowledged
 	}
 }
