@@ -101,14 +101,18 @@ func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
 // checkPassedByNewMembers returns the time of a leader's first check of the quorum in a new configuration, if it passes that
 // check, or else 0. raft counts a new member as active until then (initProgress in confchange).
 func checkPassedByNewMembers(v *view.View, l *view.Node, c *view.Config) int {
-	check, isNew := quorumCheckIn(v, l), func(id view.NodeID) bool { return !l.Config.Has(id) }
+	isNew := func(id view.NodeID) bool { return !l.Config.Has(id) }
+	if !timing(v).CheckQuorum || !slices.ContainsFunc(c.Voters, isNew) {
+		return 0
+	}
+	check := quorumCheckIn(v, l)
 	for check <= max(threadStall(l, view.AppendLane), threadStall(l, view.ApplyLane)) {
 		check += timing(v).Election
 	}
 	isActive := func(id view.NodeID) bool {
 		return id == l.ID || isNew(id) || nextAnswerIn(v, l, id, check-timing(v).Election) < check
 	}
-	if slices.ContainsFunc(c.Voters, isNew) && c.Majority(isActive) {
+	if c.Majority(isActive) {
 		return check
 	}
 	return 0

@@ -73,12 +73,12 @@ func (q *question) takesChange() bool {
 
 // tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the
 // first is applied. If link rules or an election make that time unknown, the result has only the removal. The same holds
-// if a node breaks a rule, because a violation of safety interrupts the command run.
+// if a node skips the change, because that violation of safety interrupts the command run.
 func (q *question) tryReplacement(n *view.Node) string {
 	remove := "remove " + q.v.Word(n.ID)
 	unused := slices.DeleteFunc(q.v.Unused(), q.leader.Config.Has)
 	hasLinkRules := q.v.Links != nil && len(q.v.Links.Rules) > 0
-	interferes := func(n *view.Node) bool { return n.Broken != 0 || q.timesOutInCommit(n) }
+	interferes := func(n *view.Node) bool { return n.Up && !appliesChanges(n) || q.timesOutInCommit(n) }
 	if len(unused) == 0 || hasLinkRules || slices.ContainsFunc(q.v.Nodes, interferes) {
 		return remove
 	}

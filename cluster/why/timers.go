@@ -224,11 +224,25 @@ func heardInTime(v *view.View, l, n *view.Node) bool {
 	if l.Ready != nil || l.ReadyWaiting && l.HeartbeatElapsed == 0 {
 		next = int(l.StalledTicks) + delay
 	}
+	if arrival := proposalIn(v, l); arrival != never && !progressOf(l, n.ID).Paused {
+		next = min(next, arrival+delay)
+	}
 	timeout, _ := timeoutAfterMessages(v, n)
 	if timing(v).PreVote { // the message can also end the pre-vote
 		return next <= timeout+2*timing(v).Delay
 	}
 	return next < timeout
+}
+
+// proposalIn returns when a leader appends the first forwarded proposal that is in flight, or never.
+func proposalIn(v *view.View, l *view.Node) int {
+	first := never
+	for _, f := range v.Messages {
+		if f.Type == raftpb.MsgProp && f.To == l.ID && l.Transferee == 0 {
+			first = min(first, max(dueIn(v, f), int(l.StalledTicks)))
+		}
+	}
+	return first
 }
 
 // staysNonVoter reports whether a node is no voter, and neither its log nor a message in flight is going to change that.
