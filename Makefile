@@ -45,7 +45,7 @@ example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
 
 # Judges the statements about 5,000 runs. docs/explanations.md has the result. Mend with lower seeds than these.
-TRUTH ?= 290000-294999
+TRUTH ?= 295000-299999
 truth:
 	go test ./ui/internal/truth -count 1 -timeout 2h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
 

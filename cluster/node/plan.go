@@ -54,22 +54,21 @@ func (n *Node) entriesToApply() []raftpb.Entry {
 	case n.breaks(rule.ApplyUncommittedEntries):
 		return n.ready.Entries
 	case n.breaks(rule.ApplyBeforeCommit):
-		return n.unapplied()
+		return Unapplied(n.seen.log, n.seen.role, n.applied, n.ready.CommittedEntries)
 	}
 	return n.ready.CommittedEntries
 }
 
-// unapplied returns the entries after the last applied one: on a leader all that
-// are in the log, on other nodes only the committed ones.
-func (n *Node) unapplied() []raftpb.Entry {
-	log, es := n.seen.log, n.ready.CommittedEntries
-	if first := max(n.applied+1, log.First()); n.seen.role == view.Leader && first <= log.Last() {
+// Unapplied returns the entries that a node applies if it breaks rule.ApplyBeforeCommit. A leader applies its whole log
+// after the applied index. Any other node applies the committed entries after that index.
+func Unapplied(log *view.Log, role view.Role, applied uint64, committed []raftpb.Entry) []raftpb.Entry {
+	if first := max(applied+1, log.First()); role == view.Leader && first <= log.Last() {
 		return log.Slice(first, int(log.Last()+1-first))
 	}
-	for len(es) > 0 && es[0].Index <= n.applied {
-		es = es[1:]
+	for len(committed) > 0 && committed[0].Index <= applied {
+		committed = committed[1:]
 	}
-	return es
+	return committed
 }
 
 // willSnapshot reports whether the node must take a snapshot after it has published

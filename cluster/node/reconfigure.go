@@ -54,7 +54,7 @@ func trackerOf(c *view.Config) (t tracker.ProgressTracker, err error) {
 	return t, nil
 }
 
-// isValid reports whether a configuration has raft's invariants (checkInvariants in confchange.go), and lacks the ID 0.
+// isValid reports whether a configuration satisfies raft's invariants (checkInvariants in confchange.go), and no ID is 0.
 func isValid(c *view.Config) bool {
 	isVoter := func(id view.NodeID) bool { return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id) }
 	isNotLeaving := func(id view.NodeID) bool { return slices.Contains(c.Voters, id) || !slices.Contains(c.Outgoing, id) }

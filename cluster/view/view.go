@@ -67,7 +67,7 @@ type Timing struct {
 	MessageBytes uint64
 	// Linger is the number of ticks for which a removed node still runs.
 	Linger int
-	// Snapshot is the number of applied entries that a node must exceed before it takes its next snapshot.
+	// Snapshot is the snapshot threshold. A node takes a snapshot when it has applied more entries than this since the last one.
 	Snapshot uint64
 }
 

@@ -23,7 +23,7 @@ func nextChange(n *view.Node, last uint64) uint64 {
 
 // membersAfterCommitted returns the configuration of a node after it has applied its committed changes.
 func membersAfterCommitted(n *view.Node) *view.Config {
-	if nextChange(n, n.Commit) != 0 && appliesChanges(n) {
+	if appliesChanges(n) {
 		return configAfter(n, n.Commit)
 	}
 	return n.Config

@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file predicts a leader's checks of its quorum, and the answers that they count. All times are ticks from now.
+// This file predicts when CheckQuorum makes a leader step down. All times are ticks from now.
 
 // quorumCheckIn returns when a leader's own election timer ends. Then raft checks the quorum and ends a transfer
 // (tickHeartbeat in raft.go).
@@ -90,7 +90,8 @@ func unansweredCheckIn(v *view.View, l *view.Node) int {
 }
 
 // answersTooSlowly reports whether CheckQuorum makes a leader step down after it has applied a configuration, because the
-// voters that it reaches do not answer by the check after the next one. New members can give it one check more.
+// voters that it reaches answer too late. It has time until the second check from now, or until the check after
+// checkPassedByNewMembers.
 func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
 	reaches := func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Lasting() }
 	deadline := max(quorumCheckIn(v, l), checkPassedByNewMembers(v, l, c)) + timing(v).Election
@@ -98,8 +99,9 @@ func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
 	return timing(v).CheckQuorum && c.Majority(reaches) && !c.Majority(inTime)
 }
 
-// checkPassedByNewMembers returns the time of a leader's first check of the quorum in a new configuration, if it passes that
-// check, or else 0. raft counts a new member as active until then (initProgress in confchange).
+// checkPassedByNewMembers returns when a leader first checks its quorum after it has added voters. It returns 0 if c adds
+// none, or if that check fails. raft sets RecentActive for a new member (initProgress in confchange), so this check counts
+// the member even if it has never answered.
 func checkPassedByNewMembers(v *view.View, l *view.Node, c *view.Config) int {
 	isNew := func(id view.NodeID) bool { return !l.Config.Has(id) }
 	if !timing(v).CheckQuorum || !slices.ContainsFunc(c.Voters, isNew) {

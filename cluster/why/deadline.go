@@ -2,10 +2,11 @@ package why
 
 import "raftviz/cluster/view"
 
-// This file finds the followers that do not catch up, because the leader steps down first.
+// This file predicts whether a leader steps down before a follower has caught up.
 
-// leadEndsIn returns the ticks until a leader steps down, or never. With CheckQuorum, it steps down if it lacks a quorum.
-// Without CheckQuorum and PreVote, it steps down when it gets the MsgVote of a voter that has timed out.
+// leadEndsIn returns the ticks until a leader steps down, or never. With CheckQuorum, a leader without a quorum steps down.
+// If CheckQuorum and PreVote are both off, a voter that gets no heartbeats starts an election, and its higher term makes the
+// leader step down.
 func (o *outlook) leadEndsIn(id view.NodeID) int {
 	v, l := o.now, o.now.Node(id)
 	switch {
@@ -28,7 +29,7 @@ func (o *outlook) leadEndsIn(id view.NodeID) int {
 }
 
 // answersAfterLead reports whether a follower lacks entries, and its next answer arrives after the leader has stepped down.
-// The leader needs that answer before it sends the entries again.
+// The leader resends entries only after an answer, so the follower does not get them.
 func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	v, leader, member := o.now, o.now.Node(l.ID), o.now.Node(n.ID)
 	p := progressOf(leader, n.ID)
@@ -48,8 +49,8 @@ func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	return min(nextAnswer, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
 }
 
-// getsOnlyProbes reports whether a follower stays in the state probe until the leader steps down, because it or its append
-// thread is stalled. It then gets only the entries of one MsgApp.
+// getsOnlyProbes reports whether a follower stays in StateProbe until the leader steps down, because the follower or its
+// append thread is stalled. Such a follower gets only the entries of one MsgApp.
 func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
 	now, p := o.now.Node(n.ID), progressOf(l, n.ID)
 	stall := promisesIn(now)

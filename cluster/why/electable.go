@@ -143,7 +143,7 @@ func (o *outlook) electableAfterStalls() []view.NodeID {
 }
 
 // electedBeforeLeaderRuns returns a node that can be elected because a pre-vote succeeds while the leader is stalled, 0 for
-// none. The outlook has the entries that the leader sends after its stall, but they come too late then.
+// none. It uses an outlook without the leader, because the entries that the leader sends after its stall arrive too late.
 func (o *outlook) electedBeforeLeaderRuns() view.NodeID {
 	l, t := o.now.Node(o.now.Leader()), timing(o.now)
 	if l == nil || l.StalledTicks == 0 || !t.PreVote {
@@ -248,9 +248,10 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 	return false
 }
 
-// endsPreVotes reports whether the pre-votes of node n that wait for a stalled leader fail after the stall. With CheckQuorum,
-// the leader ignores them. Otherwise it rejects them if its log is newer, and they also fail if it first sends other messages,
-// which make n a follower again.
+// endsPreVotes reports whether a pre-vote fails that node n starts while leader l is stalled. After the stall:
+//   - with CheckQuorum, the leader ignores the MsgPreVote;
+//   - if its log is newer, it rejects the MsgPreVote;
+//   - if it sends another message first, n becomes a follower again.
 func (o *outlook) endsPreVotes(l, n *view.Node) bool {
 	t, now := timing(o.now), o.now.Node(l.ID)
 	sendsFirst := hasReadyAhead(now) || l.Commit > now.Commit

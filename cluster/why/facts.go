@@ -33,8 +33,8 @@ func (a *Availability) NeedsLastCommit() bool {
 	return !slices.ContainsFunc(uninformed.winners(), keepsQuorum)
 }
 
-// NeedsRemovedFollower reports whether an election needs a follower that is being removed. The follower takes part only if it
-// does not learn that its removal is committed.
+// NeedsRemovedFollower reports whether a new leader can only be elected with the vote of a follower that is being removed.
+// That follower stops when it applies its removal, so it can vote only if it misses the commit.
 func (a *Availability) NeedsRemovedFollower() bool {
 	return a.outlook != nil && a.outlook.uninformed != 0
 }

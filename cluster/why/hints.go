@@ -71,9 +71,9 @@ func (q *question) takesChange() bool {
 	return !hasPendingChange && !isChallenged && threadsRest(l) && AvailabilityOf(q.v).State == Available
 }
 
-// tryReplacement returns the commands that remove a member and add a new one. raft takes the second change only when the
-// first is applied. If link rules or an election make that time unknown, the result has only the removal. The same holds
-// if a node skips the change, because that violation of safety interrupts the command run.
+// tryReplacement returns the commands that remove a member and add a new one. raft accepts the second change only after the
+// first is applied, so a `run` comes between them. The result is only the removal if link rules or an election can delay
+// the commit, or if a node skips the change: that violates safety, which interrupts `run`.
 func (q *question) tryReplacement(n *view.Node) string {
 	remove := "remove " + q.v.Word(n.ID)
 	unused := slices.DeleteFunc(q.v.Unused(), q.leader.Config.Has)

@@ -27,8 +27,7 @@ type outlook struct {
 	within int
 	// ownLogs has the leaders whose logs are copies.
 	ownLogs []view.NodeID
-	// received has the log of each node after the messages that are under way, and before the leaders send more. Only a
-	// long outlook has it.
+	// received has each node's log after receiveAll, before the leaders send more entries. It is set only if within is never.
 	received map[view.NodeID]*view.Log
 	// uninformed is a follower that does not learn the leader's new commit index, 0 for none.
 	uninformed view.NodeID
@@ -183,14 +182,14 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 	return applied
 }
 
-// lingers reports whether a removed follower still runs at the end of the outlook. It assumes that the whole time of the
-// setting linger is left, because a view does not say when the node was removed.
+// lingers reports whether a removed follower still runs at the end of the outlook. A view does not say when the node was
+// removed, so lingers assumes that it runs for another Timing.Linger ticks.
 func (o *outlook) lingers(n *view.Node) bool {
 	return n.Role != view.Leader && o.within < timing(o.now).Linger
 }
 
-// isAddedAgain reports whether a further change in the log of a removed node adds it again while it lingers. Such a change
-// needs DisableConfChangeValidation.
+// isAddedAgain reports whether a later ConfChange in the log adds a removed node again before it stops. The log can have
+// two such pending changes only with DisableConfChangeValidation.
 func (o *outlook) isAddedAgain(n *view.Node) bool {
 	if !o.Timing.NoValidation || o.Timing.Linger < commitTime(o.now) {
 		return false

@@ -70,7 +70,7 @@ func (o *outlook) expectedMessages(n *view.Node) []*view.Message {
 	if o.Timing.Linger == 0 && appliesOwnRemovalNext(n) {
 		return all // it stops before it takes another Ready
 	}
-	// A transferee has acknowledged the whole log before its MsgTimeoutNow, so a MsgApp with entries comes after that.
+	// MsgTimeoutNow comes first: raft sends it when the transferee has the whole log, so any MsgApp with entries is newer.
 	all = append(all, collectedRequests(n)...)
 	switch {
 	case !hasReadyAhead(n):
@@ -138,8 +138,8 @@ func collectedRequests(n *view.Node) (all []*view.Message) {
 // hasReadyAhead reports whether raft can have collected messages that the node has not taken yet.
 func hasReadyAhead(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil }
 
-// isAboutToSend reports whether a leader can have an unsent message for a member. A view does not say what raft has
-// collected behind the current Ready.
+// isAboutToSend reports whether a leader may have an unsent message for a member. It is always true while the leader
+// processes a Ready, because a view does not show the messages of the next one then.
 func isAboutToSend(l *view.Node, id view.NodeID) bool {
 	if l.Ready != nil || l.Waiting == nil {
 		return hasReadyAhead(l)

@@ -129,8 +129,8 @@ func (q *question) placeInLanes() (where *say.Text, needed []view.Lane) {
 	return say.New("raft has yet to give it to the apply thread"), needed
 }
 
-// needsAppendThread reports whether raft holds back a committed entry until the append thread answers. This can also be so
-// for a saved entry, because raft ignores a MsgStorageAppendResp of an earlier term.
+// needsAppendThread reports whether raft holds back a committed entry until the append thread answers. The entry can be on
+// disk already, because raft ignores a MsgStorageAppendResp of an earlier term.
 func (q *question) needsAppendThread() bool {
 	_, isLimited := q.committedLimit()
 	isHeldBack := !q.n.ReadyWaiting || !q.isInWaitingReady()

@@ -166,7 +166,8 @@ func ignoresSnapshot(v *view.View, l, n *view.Node) bool {
 		cc, err := view.DecodeConfChange(l.Log.Entry(i))
 		isAbout := func(c raftpb.ConfChangeSingle) bool { return view.NodeID(c.NodeID) == n.ID }
 		if err == nil && slices.ContainsFunc(cc.AsV2().Changes, isAbout) {
-			return !isDue || nextSnapshot < i
+			nextSnapshotHasMember := isDue && i <= nextSnapshot
+			return !nextSnapshotHasMember
 		}
 	}
 	return false

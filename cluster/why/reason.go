@@ -146,7 +146,7 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
 	isAnswer := func(m *view.Message) bool {
 		return acknowledges(m, n.ID, q.leader.ID, index) && m.Term == q.leader.Term
 	}
-	// The member acknowledges the entry again when it gets a MsgApp or a MsgSnap that reaches up to the entry or beyond.
+	// asksAgain matches a MsgApp or a MsgSnap whose response acknowledges the entry.
 	asksAgain := func(m *view.Message) bool {
 		return m.From == q.leader.ID && m.Term == q.leader.Term && m.To == n.ID && indexOfAnswer(n, m) >= index
 	}

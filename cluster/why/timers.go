@@ -56,13 +56,13 @@ func afterTick(v *view.View, n view.Node) *view.Node {
 	return &n
 }
 
-// withHeartbeats returns the waiting Ready of a leader with a heartbeat for each other voter.
+// withHeartbeats returns a copy of l.Waiting that also has a MsgHeartbeat for each other voter. It returns nil if l.Waiting is nil.
 func withHeartbeats(l *view.Node) *view.Waiting {
-	var w view.Waiting
-	if l.Waiting != nil {
-		w = *l.Waiting
-		w.Messages = slices.Clone(w.Messages)
+	if l.Waiting == nil {
+		return nil
 	}
+	w := *l.Waiting
+	w.Messages = slices.Clone(w.Messages)
 	for _, id := range members(l.Config) {
 		if id != l.ID {
 			w.Messages = w.Messages.Add(raftpb.MsgHeartbeat, id)
@@ -140,7 +140,7 @@ func earlyTimeout(v *view.View, n *view.Node) int {
 	return timeout
 }
 
-// waitsForHeartbeat reports whether nothing makes a leader send a message before its next heartbeats.
+// waitsForHeartbeat reports whether the cluster is idle, so that the next message of a leader is a heartbeat.
 func waitsForHeartbeat(v *view.View, l *view.Node) bool {
 	hasWork := func(n *view.Node) bool { return n.Up && (hasReadyAhead(n) || !threadsRest(n)) }
 	involvesLeader := func(f view.InFlight) bool { return f.From == l.ID || f.To == l.ID }
@@ -163,7 +163,7 @@ func timeoutAfterMessages(v *view.View, n *view.Node) (timeout int, missed bool)
 	return timeout, false
 }
 
-// timerResets returns when a node gets the leaders' messages that are in flight, in ascending order.
+// timerResets returns the times at which messages in flight reset a node's election timer, in ascending order.
 func timerResets(v *view.View, n *view.Node) (times []int) {
 	for _, f := range v.Messages {
 		if f.To == n.ID && f.Term >= n.Term && isFromLeader(f.Message) {
@@ -174,7 +174,8 @@ func timerResets(v *view.View, n *view.Node) (times []int) {
 	return times
 }
 
-// leaseEndsIn returns from when a follower answers requests for votes, if only the messages in flight renew its lease.
+// leaseEndsIn returns when the leader's lease ends on a follower. Until then, the follower ignores requests for votes. Only
+// the messages in flight renew the lease.
 func leaseEndsIn(v *view.View, n *view.Node) int {
 	if !timing(v).CheckQuorum {
 		return 0
@@ -234,7 +235,7 @@ func heardInTime(v *view.View, l, n *view.Node) bool {
 	return next < timeout
 }
 
-// proposalIn returns when a leader appends the first forwarded proposal that is in flight, or never.
+// proposalIn returns when a leader gets the first MsgProp in flight. It returns never if there is none, or during a transfer.
 func proposalIn(v *view.View, l *view.Node) int {
 	first := never
 	for _, f := range v.Messages {
@@ -245,7 +246,7 @@ func proposalIn(v *view.View, l *view.Node) int {
 	return first
 }
 
-// staysNonVoter reports whether a node is no voter, and neither its log nor a message in flight is going to change that.
+// staysNonVoter reports whether a node is not a voter, and cannot become one before the leader sends it another message.
 func staysNonVoter(v *view.View, n *view.Node) bool {
 	if !n.Up || n.Config == nil || isVoter(n.Config, n.ID) {
 		return false

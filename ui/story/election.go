@@ -195,8 +195,8 @@ func (t *teller) blockedPut() *summary.Operation {
 	return o
 }
 
-// isWithMajority reports whether a majority of some leader's voters has a put in the log, or in a MsgApp in flight. The
-// leader can also have committed it with the voters of an earlier configuration.
+// isWithMajority reports whether a majority of some leader's voters has a put in the log, or in a MsgApp in flight. It is
+// also true if the leader has committed the put, because the voters can have changed since.
 func (t *teller) isWithMajority(o *summary.Operation) bool {
 	return slices.ContainsFunc(t.Leaders(), func(leader view.NodeID) bool {
 		l := t.Node(leader)

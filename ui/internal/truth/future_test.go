@@ -220,31 +220,8 @@ func (m *moment) elects() trial {
 		elected := func(v *view.View) bool {
 			return v.Step > b.from && slices.ContainsFunc(b.lab.Step(v.Step).Events, func(e view.Event) bool { return isElected(&e) })
 		}
-		if b.until(m.quietAfter()+patience*m.electionTicks(), elected) {
-			return true
-		}
-		return b.winsRaceOfTerms() && b.until(m.quietAfter()+m.electionTicks(), elected)
+		return b.until(m.quietAfter()+patience*m.electionTicks(), elected)
 	})
-}
-
-// winsRaceOfTerms gives a candidate the highest term if it needs the vote of another candidate that does not know it, and
-// reports whether there is one. Neither learns the other's term, so the difference of their terms is a random walk, and only
-// luck with the election timeouts ends it.
-func (b *branch) winsRaceOfTerms() bool {
-	v := b.view()
-	isCandidate := func(n *view.Node) bool { return n.Up && n.Role == view.Candidate }
-	for _, n := range v.Nodes {
-		for _, voter := range v.Nodes {
-			if !isCandidate(n) || !isCandidate(voter) || !n.Config.Has(voter.ID) || voter.Config.Has(n.ID) {
-				continue
-			}
-			for term := n.Term; term <= voter.Term+1; term++ {
-				b.do("campaign %d", n.ID)
-			}
-			return true
-		}
-	}
-	return false
 }
 
 // recovers tries whether the schedule alone can lead to a commit of a new entry, or to an election.

@@ -282,7 +282,7 @@ func whyApplicationChecks() checks {
 		"it is not applied: %s limits the committed entries that raft returns before Advance, and %v never calls Advance": general(
 			"raftLog.nextEnts", unapplied(func(s *statement, n *view.Node) bool { return s.isCommittedLimit(0) && lacks(n, view.Advance) })),
 		"it is not applied: it comes in a Ready after the current Ready #%d; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
-			// settle does not take a Ready after one without Advance, unless a tick or a message has come.
+			// After a Ready without Advance, `settle` waits for a tick or a message. `ready` takes the next Ready at once.
 			appliedWith := func(command string) bool { return s.appliedAfter(s.text(1), fmt.Sprint(command, " ", uint64(n.ID))) }
 			return n.Ready.Number == s.int(0) && s.helps(s.text(1)) && (appliedWith("settle") || appliedWith("ready"))
 		})),

@@ -53,7 +53,7 @@ func value(text string, changed bool) paint.Piece {
 }
 
 // votes draws the node's vote and its leader. For a leader, both are the node itself, so votes
-// draws the match indexes of its followers instead. A node that waits for a quorum shows that.
+// draws the match indexes of its followers instead. If the node waits for a quorum, votes draws that quorum.
 func (p *pane) votes(c grid.Canvas) {
 	if p.quorum(c) {
 		return
@@ -69,8 +69,8 @@ func (p *pane) votes(c grid.Canvas) {
 	p.pair(c, p.f.T("vote"), value(p.f.Node(p.n.Vote), p.n.Vote != p.was.Vote), leader, value(p.f.Node(p.n.Lead), p.n.Lead != p.was.Lead))
 }
 
-// commit draws the commit index, and how far the node has applied the log. In a box that has no row for
-// the store, the content of the store says that.
+// commit draws the commit index and the applied index. If the box has no row for the store, it draws the
+// store's keys in place of the applied index.
 func (p *pane) commit(c grid.Canvas) {
 	if p.noVotes && p.n.Role != view.Leader && p.quorum(c) {
 		return
@@ -136,7 +136,7 @@ func (p *pane) timer(c grid.Canvas) {
 	if text := paint.OutOf(p.f.Language, now, limit); grid.Width(text) <= end {
 		end = c.Right(end, 0, count, text) - 1
 	}
-	// The label gives way to the bar. Its room does not depend on the count, so that it stays while the timer runs.
+	// Hide the label if the bar would be too short. Assume the widest count, so that the label does not flicker as the timer runs.
 	x, widest := p.valueColumn(label), len(" of ")+2*len(strconv.Itoa(limit))
 	if x+minBarWidth+widest > c.W() {
 		label, x = "", 0
@@ -233,7 +233,7 @@ func (p *pane) disk(c grid.Canvas) {
 	if d == nil {
 		return
 	}
-	c = c.Sub(grid.Rect{W: p.room(), H: 1}) // if only the wider boxes had the buffer, the others would seem to have none
+	c = c.Sub(grid.Rect{W: p.room(), H: 1}) // the same width in all boxes, so that all or none show the buffer
 	number := func(label string, n uint64) []paint.Piece {
 		return []paint.Piece{paint.Label(label), paint.Plain(strconv.FormatUint(n, 10))}
 	}

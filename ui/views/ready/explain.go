@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/node"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -166,20 +167,9 @@ func (v *readyView) publishes() []raftpb.Entry {
 	case v.breaks(rule.ApplyUncommittedEntries):
 		return v.rd.Entries
 	case v.breaks(rule.ApplyBeforeCommit) && v.taken != nil:
-		return unapplied(v.taken, v.rd.CommittedEntries)
+		return node.Unapplied(v.taken.Log, v.taken.Role, v.taken.Applied, v.rd.CommittedEntries)
 	}
 	return v.rd.CommittedEntries
-}
-
-// unapplied returns the entries after a node's applied index: all of a leader's log, or else the committed ones.
-func unapplied(n *view.Node, committed []raftpb.Entry) []raftpb.Entry {
-	if first := max(n.Applied+1, n.Log.First()); n.Role == view.Leader && first <= n.Log.Last() {
-		return n.Log.Slice(first, int(n.Log.Last()+1-first))
-	}
-	for len(committed) > 0 && committed[0].Index <= n.Applied {
-		committed = committed[1:]
-	}
-	return committed
 }
 
 // sinceSnapshot returns the number of entries that the node has applied since its last snapshot,
