@@ -169,15 +169,27 @@ func (p *processes) awaitSameNodes(watcher int) {
 		if m == nil || i+1 == watcher {
 			continue
 		}
-		id := view.NodeID(i + 1)
-		p.await(fmt.Sprintf("n%d shows %v as it is", watcher, id), func() bool {
-			return difference(p.lab(watcher).View().Node(id), m.Lab().View().Node(id)) == ""
-		})
+		p.awaitSameNode(watcher, view.NodeID(i+1))
 	}
 	for i, m := range p.members {
 		if m != nil && i+1 != watcher {
 			p.resume(i + 1)
 		}
+	}
+}
+
+// awaitSameNode waits until the watcher shows a paused member as it is. On a busy machine the stream can be thousands
+// of steps behind, so the time limit is for each step, and not for all of them.
+func (p *processes) awaitSameNode(watcher int, id view.NodeID) {
+	p.Helper()
+	shown := func() *view.Node { return p.lab(watcher).View().Node(id) }
+	isSame := func() bool { return difference(shown(), p.lab(int(id)).View().Node(id)) == "" }
+	for !isSame() {
+		before := shown()
+		p.await(fmt.Sprintf("n%d shows %v as it is", watcher, id), func() bool {
+			hasReadAStep := before.Watched && shown().Watched && shown() != before
+			return hasReadAStep || isSame()
+		})
 	}
 }
 
