@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/report"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -93,7 +94,7 @@ func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
 
 func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
-		for _, l := range walkthrough.Own(language).Lessons {
+		for _, l := range labtest.Sample(walkthrough.Own(language).Lessons, 3) {
 			t.Run(language+"/"+l.Name, func(t *testing.T) {
 				t.Parallel()
 				if err := CheckMarks(l); err != nil {

@@ -155,7 +155,7 @@ func TestAStepPlaysAfterSlowCommands(t *testing.T) {
 
 // TestPlayingChangesNothing takes lessons of the course twice, with and without motion.
 func TestPlayingChangesNothing(t *testing.T) {
-	for _, l := range labtest.Sample(walkthrough.Own("en").Lessons, 2) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").Lessons, 4) {
 		t.Run(l.Name, func(t *testing.T) {
 			open := func() *lessonScreen {
 				p, _ := walkthrough.OpenProgress("")

@@ -45,7 +45,7 @@ const asProgram = "RAFTVIZ_UI_TEST_PROGRAM"
 func TestMain(m *testing.M) {
 	run, ok := programs[os.Getenv(asProgram)]
 	if !ok {
-		labtest.Main(m)
+		labtest.MainWithSmallWAL(m)
 		return
 	}
 	if err := run(); err != nil {

@@ -7,7 +7,9 @@ import (
 
 	"github.com/charmbracelet/x/exp/golden"
 	"github.com/muesli/termenv"
+	"go.etcd.io/etcd/server/v3/wal"
 
+	"raftviz/cluster/disk"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -36,6 +38,8 @@ var looks = []struct {
 
 // TestViews draws each view at three sizes, as text and in two themes.
 func TestViews(t *testing.T) {
+	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
+	disk.SetSegmentBytes(1 << 20) // the default, which the disk view shows
 	s := open(t, 80, 24, richSession...)
 	if s.m.status.Error {
 		t.Fatalf("a command of the session fails: %+v", s.m.status)
