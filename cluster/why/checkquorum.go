@@ -62,9 +62,9 @@ func hearsTooLate(v *view.View, l *view.Node) bool {
 		if hasReadyAhead(n) || slices.ContainsFunc(v.Messages, between) {
 			return true
 		}
-		next := heartbeatIn(v, l)
-		if !p.Paused || isAboutToSend(l, id) { // a new entry, or a Ready, can go to the voter at once
-			next = 0
+		next := 0 // a new entry goes to the voter at once
+		if p.Paused {
+			next = nextSendIn(v, l, id)
 		}
 		return next+roundTrip(v, l.ID, id) < check
 	})

@@ -39,13 +39,9 @@ func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	if sendsEntries || isAboutToAnswer || isPrefix(leader.Log, n.Log) {
 		return false
 	}
-	nextMessage := heartbeatIn(v, leader)
-	if isAboutToSend(leader, n.ID) {
-		nextMessage = int(leader.StalledTicks)
-	}
 	there, _ := delays(v, l.ID, n.ID)
 	back, _ := delays(v, n.ID, l.ID)
-	nextAnswer := max(nextMessage+there, int(member.StalledTicks)) + back
+	nextAnswer := max(nextSendIn(v, leader, n.ID)+there, int(member.StalledTicks)) + back
 	return min(nextAnswer, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
 }
 

@@ -131,20 +131,12 @@ func earlyTimeout(v *view.View, n *view.Node) int {
 	if l := heardLeader(v, n); l != nil {
 		delay, _ := delays(v, l.ID, n.ID)
 		isDelayed := l.StalledTicks > 0 || delay > timing(v).Delay
-		isLate := timeout < int(l.StalledTicks)+delay || waitsForHeartbeat(v, l) && timeout <= heartbeatIn(v, l)+delay
-		isOverdue = isDelayed && isLate
+		isOverdue = isDelayed && timeout <= nextSendIn(v, l, n.ID)+delay
 	}
 	if !isOverdue {
 		return never
 	}
 	return timeout
-}
-
-// waitsForHeartbeat reports whether the cluster is idle, so that the next message of a leader is a heartbeat.
-func waitsForHeartbeat(v *view.View, l *view.Node) bool {
-	hasWork := func(n *view.Node) bool { return n.Up && (hasReadyAhead(n) || !threadsRest(n)) }
-	involvesLeader := func(f view.InFlight) bool { return f.From == l.ID || f.To == l.ID }
-	return !slices.ContainsFunc(v.Nodes, hasWork) && !slices.ContainsFunc(v.Messages, involvesLeader)
 }
 
 // timeoutAfterMessages returns when a node's election timeout ends, if only the messages in flight reset its timer. missed
@@ -221,29 +213,12 @@ func heardInTime(v *view.View, l, n *view.Node) bool {
 		return true
 	}
 	delay, _ := delays(v, l.ID, n.ID)
-	next := heartbeatIn(v, l) + delay
-	if l.Ready != nil || l.ReadyWaiting && l.HeartbeatElapsed == 0 {
-		next = int(l.StalledTicks) + delay
-	}
-	if arrival := proposalIn(v, l); arrival != never && !progressOf(l, n.ID).Paused {
-		next = min(next, arrival+delay)
-	}
+	next := nextSendIn(v, l, n.ID) + delay
 	timeout, _ := timeoutAfterMessages(v, n)
 	if timing(v).PreVote { // the message can also end the pre-vote
 		return next <= timeout+2*timing(v).Delay
 	}
 	return next < timeout
-}
-
-// proposalIn returns when a leader gets the first MsgProp in flight. It returns never if there is none, or during a transfer.
-func proposalIn(v *view.View, l *view.Node) int {
-	first := never
-	for _, f := range v.Messages {
-		if f.Type == raftpb.MsgProp && f.To == l.ID && l.Transferee == 0 {
-			first = min(first, max(dueIn(v, f), int(l.StalledTicks)))
-		}
-	}
-	return first
 }
 
 // staysNonVoter reports whether a node is not a voter, and cannot become one before the leader sends it another message.
