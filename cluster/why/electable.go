@@ -38,12 +38,15 @@ func (o *outlook) timesOut(id view.NodeID) bool {
 // not newer than its own (Raft 5.4.1), and their answers arrive before its longest election timeout. An unobserved node
 // has an empty log here, so it counts as a voter for n. usable leaves out voters.
 func (o *outlook) canWin(n *view.Node, usable func(view.NodeID) bool) bool {
-	return o.mayCampaign(n) && n.Config.Majority(func(id view.NodeID) bool {
-		if o.Exchange(n.ID, id).Lasting() || !usable(id) || id == n.ID && !countsItself(n) {
-			return false
-		}
-		return !newer(o.Node(id).Log, n.Log) && !tooSlow(&o.View, n.ID, id)
-	})
+	return o.mayCampaign(n) && n.Config.Majority(func(id view.NodeID) bool { return o.canGrant(id, n) && usable(id) })
+}
+
+// canGrant reports whether a candidate can get the vote of a voter in time.
+func (o *outlook) canGrant(voter view.NodeID, candidate *view.Node) bool {
+	if o.Exchange(candidate.ID, voter).Lasting() || voter == candidate.ID && !countsItself(candidate) {
+		return false
+	}
+	return !newer(o.Node(voter).Log, candidate.Log) && !tooSlow(&o.View, candidate.ID, voter)
 }
 
 // anyNode is the argument of canWin that leaves out no node.

@@ -254,7 +254,7 @@ func (q *question) leaderless() {
 	if len(have) > 0 {
 		q.Linef("it is in the logs of %s", say.Join(have, ", "))
 	}
-	if a := AvailabilityOf(q.v); a.State == Leaderless {
+	if a := AvailabilityOf(q.v); a.State == Leaderless && a.race() == nil {
 		q.Linef("a leader can be elected; try: why leader")
 	} else {
 		q.prospects(&a)
@@ -328,6 +328,8 @@ func (q *question) application() {
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
 	case removalBefore(n, q.index) != 0:
 		q.Linef("it is not applied, and comes after %s, which removes %v", entryOf(n, removalBefore(n, q.index)), n.ID)
+	case n.Removed && n.StalledLane() != view.NoLane:
+		q.Linef("it is not applied; %v is stalled, and is about to stop, because it was removed", n.ID)
 	case n.Threads != nil:
 		q.queuedApplication()
 	case !n.Loop.Has(view.Publish):

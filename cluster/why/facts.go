@@ -39,6 +39,28 @@ func (a *Availability) NeedsRemovedFollower() bool {
 	return a.outlook != nil && a.outlook.uninformed != 0
 }
 
+// Rivals returns a candidate and a voter that it needs, if each possible winner depends on a race of terms. Such a voter
+// campaigns too, but does not have the candidate as a voter, so it never tells the candidate its term. Both results are 0
+// if there is no such race. PreVote prevents it.
+func (a *Availability) Rivals() (candidate, voter view.NodeID) {
+	o := a.outlook
+	if a.State != Leaderless || o.Timing == nil || o.Timing.PreVote {
+		return 0, 0
+	}
+	restless := o.restless(false)
+	for _, id := range o.electableInStalls() {
+		n := o.Node(id)
+		isRival := func(other view.NodeID) bool { return restless[other] && !isVoter(o.Node(other).Config, id) }
+		if o.canWin(n, func(other view.NodeID) bool { return !isRival(other) }) {
+			return 0, 0
+		}
+		voters := members(n.Config)
+		grants := func(other view.NodeID) bool { return isRival(other) && o.canGrant(other, n) }
+		candidate, voter = id, voters[slices.IndexFunc(voters, grants)]
+	}
+	return candidate, voter
+}
+
 // Unanswered returns the reason why a leader reaches no quorum now: the obstacle between it and a voter that it needs. It
 // returns the zero Obstacle if the leader reaches a quorum, or if it is itself stalled or about to stop.
 func Unanswered(v *view.View, leader *view.Node) view.Obstacle {

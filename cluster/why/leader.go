@@ -49,12 +49,25 @@ func Progress(h *history.Kept, at int) say.Sayer {
 		return say.New("%s; a new leader can be elected if a member misses the commit of its own removal", a.Cause)
 	case a.NeedsLastCommit():
 		return say.New("%s; a new leader can be elected if the others learn of the last commit before the leader stops", a.Cause)
+	case a.race() != nil && a.Cause != nil:
+		return say.New("%s; %s", a.Cause, a.race())
+	case a.race() != nil:
+		return a.race()
 	case a.Cause != nil:
 		return say.New("%s; a new leader can be elected", a.Cause)
 	case len(a.Candidates) > 0:
 		return say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
 	}
 	return say.New("no node leads, but a leader can be elected")
+}
+
+// race says that the next leader depends on a race of terms. It returns nil if that is not so.
+func (a *Availability) race() *say.Text {
+	candidate, voter := a.Rivals()
+	if candidate == 0 {
+		return nil
+	}
+	return say.New("a leader can be elected if %v asks for votes with a higher term than %v has", candidate, voter)
 }
 
 // sayLost is the result of Progress for a State that is lost since a step.

@@ -20,7 +20,8 @@ func (q *question) nobodyLeads(a *Availability) {
 	default:
 		q.Linef("no node has led yet")
 	}
-	if a.State != Leaderless {
+	justNeedsElection := a.State == Leaderless && a.race() == nil
+	if !justNeedsElection {
 		q.prospects(a)
 	}
 	if a.State == QuorumLost && a.Node != 0 {
@@ -41,7 +42,7 @@ func (q *question) nobodyLeads(a *Availability) {
 		if a.State == Leaderless {
 			q.nextTimeout()
 		}
-	case len(a.Candidates) == 0 && a.State == Leaderless:
+	case len(a.Candidates) == 0 && justNeedsElection:
 		q.Linef("a leader can be elected; first there are Readies or messages for %s; try: settle", names(busy, say.Word(" and ")))
 		q.nextTimeout()
 	}
@@ -78,6 +79,8 @@ func (q *question) prospects(a *Availability) {
 		q.Linef("a new leader can be elected if a member misses the commit of its own removal")
 	case a.NeedsLastCommit():
 		q.Linef("a new leader can be elected if the others learn of the last commit before the leader stops")
+	case a.race() != nil:
+		q.Linef("%s", a.race())
 	case a.State == Leaderless:
 		q.changesUnderWay(a.outlook)
 		q.Linef("a new leader can be elected")

@@ -46,11 +46,19 @@ func (t *teller) election(a *why.Availability) Line {
 	case a.NeedsLastCommit():
 		text = t.hindered(a, lastCommit)
 	case leader != nil:
-		text = t.hindered(a, newElection)
+		text = t.hindered(a, successor(a))
 	default:
 		text = t.nobodyLeads()
 	}
 	return ongoing(t.at, text)
+}
+
+// successor says that a new leader can be elected, and names a race of terms on which that depends.
+func successor(a *why.Availability) any {
+	if candidate, voter := a.Rivals(); candidate != 0 {
+		return say.New("A new leader can be elected if %v asks for votes with a higher term than %v has.", candidate, voter)
+	}
+	return newElection
 }
 
 // handsOver reports whether a leader transfers its leadership, and has no worse problem.
@@ -144,7 +152,7 @@ func (t *teller) unheard(leader *view.Node) *say.Text {
 }
 
 // hindered says why the leader cannot commit entries. then says how it goes on.
-func (t *teller) hindered(a *why.Availability, then say.Word) *say.Text {
+func (t *teller) hindered(a *why.Availability, then any) *say.Text {
 	leader := t.Node(t.Leader())
 	if o := why.Unanswered(t.View, leader); o.Exists() {
 		return say.New("%v leads, but cannot commit, because no majority answers it: %s. %s", leader.ID, o.Text(), then)

@@ -79,6 +79,7 @@ func narratorVoteChecks() checks {
 		"Its heartbeats still arrive, so no other leader is elected.": fact(heartbeatsArrive),
 	}.and(judgedAtFewSteps("A new leader can be elected.", "The cluster gets over this without a repair.", "No node can win an election.",
 		"A new leader can be elected if a member misses the commit of its own removal.",
+		"A new leader can be elected if %v asks for votes with a higher term than %v has.",
 		"A new leader can be elected if the others learn of the last commit before the leader stops."))
 }
 

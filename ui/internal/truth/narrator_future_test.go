@@ -21,6 +21,7 @@ func narratorStuckPredictions() checks {
 		"A new leader can be elected.": prediction(func(s *statement) bool { return s.is(s.elects(), true) }),
 		"A new leader can be elected if the others learn of the last commit before the leader stops.": prediction(electsAfterLastCommit),
 		"A new leader can be elected if a member misses the commit of its own removal.":               prediction(electsAfterMissedRemoval),
+		"A new leader can be elected if %v asks for votes with a higher term than %v has.":            prediction(electsWithHigherTerm),
 		"The cluster gets over this without a repair.":                                                prediction(func(s *statement) bool { return s.is(s.recovers(), true) }),
 		"No node can win an election.":                                                                stuck,
 		"Its heartbeats still arrive, so no other leader is elected.":                                 stuck,

@@ -264,7 +264,10 @@ func whyApplicationChecks() checks {
 		"it is not applied: %v is down":                                      fact(func(s *statement) bool { return !s.node(0).Up }),
 		"it is not applied: the Ready loop of %v does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool { return lacks(n, s.args[1]) })),
 		"it is not applied, and comes after %s, which removes %v":            fact(unapplied(comesAfterRemoval)),
-		"it is not applied, and no Ready contains it":                        prediction(unapplied(isInNoReady)),
+		"it is not applied; %v is stalled, and is about to stop, because it was removed": prediction(unapplied(func(s *statement, n *view.Node) bool {
+			return longestStall(n) > 0 && n.Removed && s.retires(n.ID)
+		})),
+		"it is not applied, and no Ready contains it": prediction(unapplied(isInNoReady)),
 		"it is not applied: %v applies Entries instead of CommittedEntries, and has saved this entry before": fact(
 			unapplied(func(s *statement, n *view.Node) bool {
 				return n.Broken.Has(rule.ApplyUncommittedEntries) && n.Disk.Last >= s.index

@@ -289,6 +289,7 @@ func whyProspectChecks() checks {
 		"%s; a new leader can be elected if a member misses the commit of its own removal":               prediction(electsAfterMissedRemoval),
 		"a new leader can be elected if the others learn of the last commit before the leader stops":     prediction(electsAfterLastCommit),
 		"%s; a new leader can be elected if the others learn of the last commit before the leader stops": prediction(electsAfterLastCommit),
+		"a leader can be elected if %v asks for votes with a higher term than %v has":                    prediction(electsWithHigherTerm),
 		"no node leads, but a leader can be elected":                                                     electsFirst, "a leader can be elected; try: why leader": electsFirst,
 		"a leader can be elected; first there are Readies or messages for %s; try: settle": prediction(func(s *statement) bool {
 			b := s.branch()
@@ -409,6 +410,26 @@ func electsAfterMissedRemoval(s *statement) bool {
 	t := s.elects()
 	hasLearned := func(n *view.Node) bool { return n.Up && !n.Removed && t.on.view().Node(n.ID).Removed }
 	return s.is(t, true) || slices.ContainsFunc(s.v.Nodes, hasLearned)
+}
+
+// electsWithHigherTerm checks that a leader is elected, unless the voter in argument 1 gets requests from the candidate in
+// argument 0, but none with a higher term than its own.
+func electsWithHigherTerm(s *statement) bool {
+	t := s.elects()
+	requests, higher := 0, 0
+	for step := t.on.from + 1; step < t.on.lab.Len(); step++ {
+		x := t.on.lab.Step(step)
+		if x.Kind != view.KindDeliver || x.Message.Type != raftpb.MsgVote {
+			continue
+		}
+		if x.Message.From == s.nodeID(0) && x.Message.To == s.nodeID(1) {
+			requests++
+			if x.Message.Term > t.on.lab.Step(step-1).View.Node(x.Message.To).Term {
+				higher++
+			}
+		}
+	}
+	return s.is(t, true) || requests > 0 && higher == 0
 }
 
 func electsAfterStall(s *statement) bool {
