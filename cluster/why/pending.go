@@ -147,45 +147,6 @@ func isAboutToSend(l *view.Node, id view.NodeID) bool {
 	return slices.ContainsFunc(l.Waiting.Messages, func(c view.MessageCount) bool { return c.To == id })
 }
 
-// nextSendIn returns when a leader sends a member its next message, if no client makes a new request.
-func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
-	switch {
-	case isAboutToSend(l, id):
-		return int(l.StalledTicks)
-	case progressOf(l, id).Paused:
-		return heartbeatIn(v, l)
-	}
-	return min(heartbeatIn(v, l), broadcastIn(v, l))
-}
-
-// broadcastIn returns when a message that is under way makes a leader send MsgApps, or never. A proposal does that, and so
-// can the acknowledgement of an entry that is not committed.
-func broadcastIn(v *view.View, l *view.Node) int {
-	causesBroadcast := func(m *view.Message) bool {
-		isProposal := m.Type == raftpb.MsgProp && l.Transferee == 0
-		canCommit := m.Type == raftpb.MsgAppResp && !m.Reject && m.Index > l.Commit
-		return m.To == l.ID && (isProposal || canCommit)
-	}
-	first := never
-	for _, f := range v.Messages {
-		if causesBroadcast(f.Message) {
-			first = min(first, dueIn(v, f))
-		}
-	}
-	for _, n := range v.Nodes {
-		if !n.Up || v.Obstacle(n.ID, l.ID).Lasting() {
-			continue
-		}
-		delay, _ := delays(v, n.ID, l.ID)
-		for _, m := range slices.Concat(unsentMessages(n), collectedRequests(n)) {
-			if causesBroadcast(m) {
-				first = min(first, sendsIn(n, m)+delay)
-			}
-		}
-	}
-	return max(first, int(l.StalledTicks))
-}
-
 // acknowledgement returns the MsgAppResp with which a follower accepts the entries up to an index.
 func acknowledgement(n *view.Node, index uint64) *view.Message {
 	return &view.Message{Type: raftpb.MsgAppResp, From: n.ID, To: n.Lead, Term: n.Term, Index: index}

@@ -1,0 +1,69 @@
+package why
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+// This file predicts when a leader next sends a message. All times are ticks from now.
+
+// nextSendIn returns when a leader sends a member its next message, if no client makes a new request.
+func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
+	if isAboutToSend(l, id) {
+		return int(l.StalledTicks)
+	}
+	next, p := heartbeatIn(v, l), progressOf(l, id)
+	if p.Match < l.Log.Last() { // its answer ends a pause, and brings it more entries or the commit index
+		next = min(next, answerAheadIn(v, l, id))
+	}
+	if !p.Paused {
+		next = min(next, proposalIn(v, l), commitIn(v, l))
+	}
+	return max(next, int(l.StalledTicks))
+}
+
+// answerAheadIn is answerUnderWay, but it also considers an answer that the member has yet to send.
+func answerAheadIn(v *view.View, l *view.Node, id view.NodeID) int {
+	next := answerUnderWay(v, l, id, 0)
+	if n := v.Node(id); !v.Obstacle(id, l.ID).Lasting() && hasReadyAhead(n) {
+		back, _ := delays(v, id, l.ID)
+		next = min(next, int(n.StalledTicks)+back)
+	}
+	return next
+}
+
+// commitIn returns when a leader gets the first answer that can commit an entry, or never.
+func commitIn(v *view.View, l *view.Node) int {
+	first := never
+	for _, p := range l.Progress {
+		if p.ID != l.ID && max(p.Match, l.Commit) < l.Log.Last() {
+			first = min(first, answerAheadIn(v, l, p.ID))
+		}
+	}
+	return first
+}
+
+// proposalIn returns when a leader gets the first MsgProp that is under way. It returns never if there is none, or during a
+// transfer.
+func proposalIn(v *view.View, l *view.Node) int {
+	isProposal := func(m *view.Message) bool { return m.Type == raftpb.MsgProp && m.To == l.ID && l.Transferee == 0 }
+	first := never
+	for _, f := range v.Messages {
+		if isProposal(f.Message) {
+			first = min(first, dueIn(v, f))
+		}
+	}
+	for _, n := range v.Nodes {
+		if n.Unknown != 0 || v.Obstacle(n.ID, l.ID).Lasting() {
+			continue
+		}
+		if slices.ContainsFunc(slices.Concat(unsentMessages(n), collectedRequests(n)), isProposal) {
+			delay, _ := delays(v, n.ID, l.ID)
+			first = min(first, int(n.StalledTicks)+delay)
+		}
+	}
+	return first
+}
