@@ -108,7 +108,7 @@ func (s *statement) finishInLanes() *finishedReady {
 			continue
 		}
 		b := s.branch()
-		b.do("ready %d lane=%v", s.id, lane)
+		b.finishLane(s.id, lane)
 		for i := s.at + 1; i < b.lab.Len(); i++ {
 			if step := b.lab.Step(i); step.Kind == view.KindStage {
 				r.steps = append(r.steps, step)
@@ -117,6 +117,20 @@ func (s *statement) finishInLanes() *finishedReady {
 		r.overtaken = r.overtaken || b.overtaken()
 	}
 	return r
+}
+
+// finishLane runs the stages that a lane has left of its present Ready. Each violation of safety interrupts the command.
+func (b *branch) finishLane(id view.NodeID, lane view.Lane) {
+	present := func() *view.Ready {
+		rd, _ := b.view().Node(id).Work(lane)
+		return rd
+	}
+	for first := present(); ; {
+		_, err := b.session.Do(fmt.Sprintf("ready %d lane=%v", id, lane))
+		if !isViolation(err) || present() != first {
+			return
+		}
+	}
 }
 
 // sendingStage returns the stage that sends the votes and acknowledgements of a Ready.
