@@ -40,6 +40,15 @@ func arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Mess
 	return all
 }
 
+// arrivalIn returns when a message arrives that is in flight, or that its sender has yet to send.
+func arrivalIn(v *view.View, m *view.Message) int {
+	if i := slices.IndexFunc(v.Messages, func(f view.InFlight) bool { return f.Message == m }); i >= 0 {
+		return dueIn(v, v.Messages[i])
+	}
+	delay, _ := delays(v, m.From, m.To)
+	return sendsIn(v.Node(m.From), m) + delay
+}
+
 // isLateAnswer reports whether an answer on a slow link arrives only after its leader has stepped down.
 func isLateAnswer(v *view.View, f view.InFlight) bool {
 	l, arrival := v.Node(f.To), dueIn(v, f)

@@ -122,13 +122,17 @@ func (o *outlook) answerOldTerm(m *view.Message, n *view.Node) {
 	}
 }
 
-// acknowledge lets a follower answer that it has the entries up to an index.
-func (o *outlook) acknowledge(n *view.Node, index uint64) {
+// acknowledge lets a follower answer a MsgApp: it has the entries up to an index.
+func (o *outlook) acknowledge(m *view.Message, n *view.Node, index uint64) {
 	if o.Obstacle(n.ID, n.Lead).Lasting() || promisesIn(n) > 0 {
 		return
 	}
-	comesTooLate := o.now.Node(n.ID).StalledTicks > 0 && unansweredCheckIn(o.now, o.now.Node(n.Lead)) != never
-	if !comesTooLate {
+	l := o.now.Node(m.From)
+	stallIsTooLong := o.now.Node(n.ID).StalledTicks > 0 && unansweredCheckIn(o.now, l) != never
+	back, _ := delays(o.now, n.ID, l.ID)
+	arrival := arrivalIn(o.now, m) + back
+	linkIsTooSlow := arrival > 2*o.Timing.Delay && arrival >= failedCheckIn(o.now, l)
+	if !stallIsTooLong && !linkIsTooSlow {
 		o.queue = append(o.queue, acknowledgement(n, index))
 	}
 }
@@ -251,7 +255,7 @@ func (o *outlook) replicate(m *view.Message, n *view.Node) {
 			n.Log = o.appended(n, m)
 		}
 		n.Commit = max(n.Commit, min(m.Commit, last))
-		o.acknowledge(n, last)
+		o.acknowledge(m, n, last)
 	}
 }
 
