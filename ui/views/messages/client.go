@@ -48,8 +48,9 @@ func clientAt(f *frame.Frame) client {
 	if rs := f.View().Requests; len(rs) > 0 {
 		return client{Request: rs[0]}
 	}
-	for i := f.At - 1; i >= f.Oldest && i > f.At-frame.RecentSteps; i-- {
-		if c := clientIn(f.Step(i)); c.Request != nil && c.state != waits {
+	for i := f.At; i >= f.Oldest && i > f.At-frame.RecentSteps; i-- {
+		// A refusal can come before there is a request. It hides the older clients, whose answers would pass for its own.
+		if c := clientIn(f.Step(i)); c.state != waits {
 			return c
 		}
 	}
