@@ -199,11 +199,14 @@ func (q *question) listMissing(ids []view.NodeID, why func(view.NodeID) reason) 
 // nextTimeout says which node's election timeout ends first.
 func (q *question) nextTimeout() {
 	o := q.later()
+	timesOut := func(n *view.Node) bool { // a change that is under way can reach the node only after its timeout
+		return o.timesOut(n.ID) || outlookOf(q.v, timeoutIn(n)-1).timesOut(n.ID)
+	}
 	timers := slices.DeleteFunc(slices.Clone(q.v.Nodes), func(n *view.Node) bool {
-		return !n.Up || n.Role == view.Leader || !o.mayCampaign(o.Node(n.ID))
+		return !n.Up || n.Role == view.Leader || !o.mayCampaign(o.Node(n.ID)) && !timesOut(n)
 	})
 	slices.SortStableFunc(timers, func(a, b *view.Node) int { return timeoutIn(a) - timeoutIn(b) })
-	if len(timers) == 0 || !o.timesOut(timers[0].ID) || slices.ContainsFunc(q.v.Nodes, (*view.Node).Starting) {
+	if len(timers) == 0 || !timesOut(timers[0]) || slices.ContainsFunc(q.v.Nodes, (*view.Node).Starting) {
 		return
 	}
 	first := timers[0]
