@@ -81,7 +81,7 @@ func (v *readyView) doesInLane(s view.Stage) string {
 		return v.F("This stage waits, because the %s is still busy with Ready #%d.", lane.Title(), v.node.Threads.Thread(lane).Queue[0].Number)
 	case lane == view.ApplyLane && v.state(view.Publish) != done && s != view.ReportApplied && v.isOvertaken():
 		return v.T("The thread skips these entries, because raft has accepted a snapshot of the leader that has them.")
-	case lane == view.ApplyLane && v.willRemoveItself() && v.runsBefore(view.Publish, s):
+	case lane == view.ApplyLane && v.removesItself() && v.runsBefore(view.Publish, s):
 		return ""
 	case s == view.SendResponses:
 		return v.F("This stage delivers the responses: %s. A vote or an acknowledgement counts only now, also the node's own.", v.allResponses())

@@ -24,7 +24,7 @@ func (v *readyView) does(s view.Stage) string {
 			return sentence
 		}
 	}
-	if publish := slices.Index(rd.Plan, view.Publish); publish >= 0 && publish < slices.Index(rd.Plan, s) && v.willRemoveItself() {
+	if publish := slices.Index(rd.Plan, view.Publish); publish >= 0 && publish < slices.Index(rd.Plan, s) && v.removesItself() {
 		return v.F("%v applies its own removal before this stage. The stage runs only if the node does not stop at once.", v.node.ID)
 	}
 	switch s {
@@ -46,9 +46,12 @@ func (v *readyView) does(s view.Stage) string {
 	return v.F("This stage calls RawNode.Advance. Now raft knows that Ready #%d is done, and can return the next one.", rd.Number)
 }
 
-// willRemoveItself reports whether the stage publish is still to come, and removes the node from its configuration.
-func (v *readyView) willRemoveItself() bool {
-	if v.state(view.Publish) == done || v.breaksIn(view.Publish, rule.DropConfChangeApply) {
+// removesItself reports whether the stage publish removes the node from its configuration, or has done that.
+func (v *readyView) removesItself() bool {
+	if v.state(view.Publish) == done {
+		return v.node.Removed && v.taken != nil && !v.taken.Removed
+	}
+	if v.breaksIn(view.Publish, rule.DropConfChangeApply) {
 		return false
 	}
 	config := v.node.Config
