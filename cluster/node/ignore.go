@@ -132,6 +132,8 @@ func (n *Node) cannotCampaign() *say.Text {
 	change := s.log.NextConfChange(n.raftApplied() + 1)
 	snapshot, _ := n.raw.unstableSnapshot()
 	switch {
+	case snapshot != 0 && n.threads != nil && n.applied >= snapshot:
+		return say.New("%v has applied a snapshot, but its append thread has not told raft yet", n.cfg.ID)
 	case snapshot != 0:
 		return say.New("%v must apply a snapshot first", n.cfg.ID)
 	case slices.Contains(s.config.Learners, n.cfg.ID):

@@ -236,6 +236,11 @@ func refusalChecks() checks {
 			n := s.node(0)
 			return s.raftLogs("unpromotable") && (n.Log.Compacted > n.Applied || n.Ready != nil && n.Ready.Snapshot != nil || n.Loop.Own)
 		}),
+		"%v has applied a snapshot, but its append thread has not told raft yet": general("raft.promotable", func(s *statement) bool {
+			n := s.node(0)
+			isUnreported := len(n.Threads.Append.Queue)+len(n.Threads.Responses) > 0
+			return s.raftLogs("unpromotable") && n.Applied >= n.Log.Compacted && isUnreported
+		}),
 		"%v must apply configuration changes first": general("raft.hup", func(s *statement) bool {
 			return s.raftLogs("pending configuration changes") || s.raftLogs("unpromotable") && firstUnapplied(s.node(0)) != nil
 		}),
