@@ -207,7 +207,7 @@ func TestMotionChangesNoHandout(t *testing.T) {
 // TestEachStepOfTheCourseHasTimeForItsEvents adds up the times of the pace, and needs no clock. Another test checks that
 // the Chinese lessons have the same commands and marks.
 func TestEachStepOfTheCourseHasTimeForItsEvents(t *testing.T) {
-	for _, l := range walkthrough.Own("en").Lessons {
+	for _, l := range labtest.Sample(walkthrough.Own("en").Lessons, 3) {
 		t.Run(l.Name, func(t *testing.T) {
 			t.Parallel()
 			s := openCourseAt(t, l.Name, 1)

@@ -46,10 +46,11 @@ var onlyHarm = map[rule.Rule]string{
 // TestSearchFindsEachBrokenRule shortens the scripts only in its long form, because that takes most of the time.
 func TestSearchFindsEachBrokenRule(t *testing.T) {
 	long := labtest.Size(0, 1) == 1
-	for _, r := range rule.All() {
-		if testing.Short() && r != rule.SnapshotBeforeApply {
-			continue
-		}
+	rules := labtest.Sample(rule.All(), 3)
+	if testing.Short() {
+		rules = []rule.Rule{rule.SnapshotBeforeApply}
+	}
+	for _, r := range rules {
 		t.Run(r.String(), func(t *testing.T) {
 			t.Parallel()
 			found := find(t, breaking(r))

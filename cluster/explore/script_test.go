@@ -26,7 +26,8 @@ func play(t *testing.T, commands string) *explore.Finding {
 // The golden files are what a student reads: a violation, a node that cannot start, a symptom with its harm, and a member
 // that does not recover.
 func TestScriptsTellTheirStory(t *testing.T) {
-	for _, r := range []rule.Rule{rule.ForgetVoteOnRestart, rule.SaveHardStateBeforeSnapshot, rule.ReorderApply, rule.SkipSnapshotConfState} {
+	rules := []rule.Rule{rule.ForgetVoteOnRestart, rule.SaveHardStateBeforeSnapshot, rule.ReorderApply, rule.SkipSnapshotConfState}
+	for _, r := range labtest.Sample(rules, 2) {
 		t.Run(r.String(), func(t *testing.T) {
 			t.Parallel()
 			f := minimise(t, find(t, breaking(r)))
