@@ -54,7 +54,7 @@ RELEASED = ./cmd/raftviz/testdata/released
 compat:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
-	go test ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch ./ui -run TestReleased
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch ./ui -run TestReleased
 	for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 	done

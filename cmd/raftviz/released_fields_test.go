@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // correctedFields are the fields that are empty on purpose, because the value in f015e866 was wrong. The key is the
@@ -34,6 +36,7 @@ func TestReleasedFieldsStayFilled(t *testing.T) {
 		}
 		return
 	}
+	labtest.OnlyLong(t)
 	now := filledFieldsOf(t, "raftviz")
 	for _, dir := range releases(t) {
 		if filepath.Base(dir) == "d5b0543" {

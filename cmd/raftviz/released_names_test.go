@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 var release = flag.String("release", "", "COMMIT=DIR: write the names of the release whose source and program are in DIR")
@@ -27,6 +29,7 @@ func TestReleasedNamesStay(t *testing.T) {
 		}
 		return
 	}
+	labtest.OnlyLong(t)
 	now := namesOf(t, "raftviz", "../..")
 	for _, dir := range releases(t) {
 		for name := range strings.Lines(releasedText(t, dir, "names.txt")) {

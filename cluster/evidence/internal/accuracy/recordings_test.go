@@ -14,6 +14,7 @@ import (
 
 	"raftviz/cluster/evidence/diagnose"
 	"raftviz/cluster/evidence/load"
+	"raftviz/cluster/labtest"
 )
 
 // The rules were written with these recordings, so this test finds regressions and measures no accuracy. The archive
@@ -22,6 +23,7 @@ import (
 //	make accuracy SEEDS='1 50'
 //	tar -C .cache/recordings -cJf cluster/evidence/internal/accuracy/testdata/recordings.tar.xz $(seq 50)
 func TestReportsAboutRealClustersAreTrue(t *testing.T) {
+	labtest.OnlyLong(t)
 	files := unpack(t, "testdata/recordings.tar.xz")
 	dirs, err := fs.ReadDir(files, ".")
 	check(t, err)
