@@ -431,6 +431,9 @@ func TestAWatcherDropsOldSteps(t *testing.T) {
 	for id := 1; id <= 3; id++ {
 		p.putMany(id, labtest.Size(15, 40))
 	}
+	for p.lab(2).Len() <= 500 { // how many steps a put has depends on the speed of the machine
+		p.putMany(2, 5)
+	}
 	p.awaitSameNodes(2)
 	p.checkNoViolation()
 	if l := p.lab(2); l.Len()-l.Oldest() > 500 || l.Oldest() == 0 {
