@@ -236,11 +236,7 @@ func refusalChecks() checks {
 			n := s.node(0)
 			return s.raftLogs("unpromotable") && (n.Log.Compacted > n.Applied || n.Ready != nil && n.Ready.Snapshot != nil || n.Loop.Own)
 		}),
-		"%v has applied a snapshot, but its append thread has not told raft yet": general("raft.promotable", func(s *statement) bool {
-			n := s.node(0)
-			isUnreported := len(n.Threads.Append.Queue)+len(n.Threads.Responses) > 0
-			return s.raftLogs("unpromotable") && n.Applied >= n.Log.Compacted && isUnreported
-		}),
+		"%v has applied a snapshot, but its append thread has not told raft yet": general("raft.promotable", waitsForReportOfSnapshot),
 		"%v must apply configuration changes first": general("raft.hup", func(s *statement) bool {
 			return s.raftLogs("pending configuration changes") || s.raftLogs("unpromotable") && firstUnapplied(s.node(0)) != nil
 		}),
@@ -358,4 +354,12 @@ func abandonChecks() checks {
 func (m *moment) refusesStranger() bool {
 	x := m.received()
 	return x != nil && m.inStep(view.Refused, x.To) != nil && !m.former(x.To).Config.Has(x.From)
+}
+
+// waitsForReportOfSnapshot checks that raft refuses an election of the node in argument 0, which has applied its snapshot,
+// while its append thread still has work or responses.
+func waitsForReportOfSnapshot(s *statement) bool {
+	n := s.node(0)
+	isUnreported := len(n.Threads.Append.Queue)+len(n.Threads.Responses) > 0
+	return s.raftLogs("unpromotable") && n.Applied >= n.Log.Compacted && isUnreported
 }
