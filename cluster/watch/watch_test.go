@@ -178,8 +178,8 @@ func (p *processes) awaitSameNodes(watcher int) {
 	}
 }
 
-// awaitSameNode waits until the watcher shows a paused member as it is. On a busy machine the stream can be thousands
-// of steps behind, so the time limit is for each step, and not for all of them.
+// awaitSameNode waits until the watcher shows a paused member as it is. On a busy machine the watcher can be far
+// behind, so the time limit starts again whenever it reads a step.
 func (p *processes) awaitSameNode(watcher int, id view.NodeID) {
 	p.Helper()
 	shown := func() *view.Node { return p.lab(watcher).View().Node(id) }

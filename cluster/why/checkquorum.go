@@ -90,8 +90,8 @@ func unansweredCheckIn(v *view.View, l *view.Node) int {
 }
 
 // answersTooSlowly reports whether CheckQuorum makes a leader step down after it has applied a configuration, because the
-// voters that it reaches answer too late. It has time until the second check from now, or until the check after
-// checkPassedByNewMembers.
+// voters that it reaches answer too late. The answers must arrive before the second quorum check from now. If the
+// configuration adds voters, the deadline can be later: see checkPassedByNewMembers.
 func answersTooSlowly(v *view.View, l *view.Node, c *view.Config) bool {
 	reaches := func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Lasting() }
 	deadline := max(quorumCheckIn(v, l), checkPassedByNewMembers(v, l, c)) + timing(v).Election

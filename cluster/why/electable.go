@@ -251,7 +251,7 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 	return false
 }
 
-// endsPreVotes reports whether a pre-vote fails that node n starts while leader l is stalled. After the stall:
+// endsPreVotes reports whether node n loses a pre-vote that it starts while leader l is stalled. After the stall:
 //   - with CheckQuorum, the leader ignores the MsgPreVote;
 //   - if its log is newer, it rejects the MsgPreVote;
 //   - if it sends another message first, n becomes a follower again.

@@ -39,9 +39,12 @@ func (a *Availability) NeedsRemovedFollower() bool {
 	return a.outlook != nil && a.outlook.uninformed != 0
 }
 
-// Rivals returns a candidate and a voter that it needs, if each possible winner depends on a race of terms. Such a voter
-// campaigns too, but does not have the candidate as a voter, so it never tells the candidate its term. Both results are 0
-// if there is no such race. PreVote prevents it.
+// Rivals returns two nodes that keep starting elections, where the candidate needs the vote of the other. That voter does
+// not have the candidate among its own voters, so it sends it no MsgVote with its term. The candidate wins only if its own
+// term happens to be higher.
+//
+// Both results are 0 if some node can win without such a voter. They are also 0 with PreVote, because a failed pre-vote
+// raises no term.
 func (a *Availability) Rivals() (candidate, voter view.NodeID) {
 	o := a.outlook
 	if a.State != Leaderless || o.Timing == nil || o.Timing.PreVote {

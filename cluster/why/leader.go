@@ -61,7 +61,7 @@ func Progress(h *history.Kept, at int) say.Sayer {
 	return say.New("no node leads, but a leader can be elected")
 }
 
-// race says that the next leader depends on a race of terms. It returns nil if that is not so.
+// race returns the sentence about the two nodes of Rivals, nil if there are none.
 func (a *Availability) race() *say.Text {
 	candidate, voter := a.Rivals()
 	if candidate == 0 {

@@ -79,7 +79,8 @@ func (o *outlook) expectedMessages(n *view.Node) []*view.Message {
 	if o.Timing.Linger == 0 && appliesOwnRemovalNext(n) {
 		return all // it stops before it takes another Ready
 	}
-	// MsgTimeoutNow comes first: raft sends it when the transferee has the whole log, so any MsgApp with entries is newer.
+	// Put MsgTimeoutNow before the MsgApps. raft sends it only when the transferee has the whole log, so a MsgApp with
+	// further entries was created after it.
 	all = append(all, collectedRequests(n)...)
 	switch {
 	case !hasReadyAhead(n):

@@ -199,7 +199,7 @@ func (q *question) listMissing(ids []view.NodeID, why func(view.NodeID) reason) 
 // nextTimeout says which node's election timeout ends first.
 func (q *question) nextTimeout() {
 	o := q.later()
-	timesOut := func(n *view.Node) bool { // a change that is under way can reach the node only after its timeout
+	timesOut := func(n *view.Node) bool { // a removed node still campaigns if it learns of its removal too late
 		return o.timesOut(n.ID) || outlookOf(q.v, timeoutIn(n)-1).timesOut(n.ID)
 	}
 	timers := slices.DeleteFunc(slices.Clone(q.v.Nodes), func(n *view.Node) bool {

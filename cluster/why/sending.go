@@ -16,7 +16,7 @@ func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
 		return int(l.StalledTicks)
 	}
 	next, p := heartbeatIn(v, l), progressOf(l, id)
-	if p.Match < l.Log.Last() { // its answer ends a pause, and brings it more entries or the commit index
+	if p.Match < l.Log.Last() { // the leader replies to the member's answer with more entries or a new commit index
 		next = min(next, answerAheadIn(v, l, id))
 	}
 	if !p.Paused {
@@ -25,7 +25,8 @@ func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
 	return max(next, int(l.StalledTicks))
 }
 
-// answerAheadIn is answerUnderWay, but it also considers an answer that the member has yet to send.
+// answerAheadIn returns when a leader gets a member's next answer, or never. Unlike answerUnderWay, it also counts an answer
+// that is still in a Ready of the member.
 func answerAheadIn(v *view.View, l *view.Node, id view.NodeID) int {
 	next := answerUnderWay(v, l, id, 0)
 	if n := v.Node(id); !v.Obstacle(id, l.ID).Lasting() && hasReadyAhead(n) {

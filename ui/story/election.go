@@ -46,15 +46,15 @@ func (t *teller) election(a *why.Availability) Line {
 	case a.NeedsLastCommit():
 		text = t.hindered(a, lastCommit)
 	case leader != nil:
-		text = t.hindered(a, successor(a))
+		text = t.hindered(a, sayElectable(a))
 	default:
 		text = t.nobodyLeads()
 	}
 	return ongoing(t.at, text)
 }
 
-// successor says that a new leader can be elected, and names a race of terms on which that depends.
-func successor(a *why.Availability) any {
+// sayElectable says that a new leader can be elected. It adds a condition if the candidate needs a higher term than a voter.
+func sayElectable(a *why.Availability) any {
 	if candidate, voter := a.Rivals(); candidate != 0 {
 		return say.New("A new leader can be elected if %v asks for votes with a higher term than %v has.", candidate, voter)
 	}

@@ -119,7 +119,8 @@ func (s *statement) finishInLanes() *finishedReady {
 	return r
 }
 
-// finishLane runs the stages that a lane has left of its present Ready. Each violation of safety interrupts the command.
+// finishLane runs the remaining stages of a lane's current Ready. A safety violation interrupts `ready`, so it repeats the
+// command until that Ready is done.
 func (b *branch) finishLane(id view.NodeID, lane view.Lane) {
 	present := func() *view.Ready {
 		rd, _ := b.view().Node(id).Work(lane)

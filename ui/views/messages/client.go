@@ -49,7 +49,8 @@ func clientAt(f *frame.Frame) client {
 		return client{Request: rs[0]}
 	}
 	for i := f.At; i >= f.Oldest && i > f.At-frame.RecentSteps; i-- {
-		// A refusal can come before there is a request. It hides the older clients, whose answers would pass for its own.
+		// A node that serves no clients refuses without recording a request. Show no client then: the answer to an older
+		// request would look like the answer to this one.
 		if c := clientIn(f.Step(i)); c.state != waits {
 			return c
 		}
