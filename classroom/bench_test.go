@@ -177,7 +177,7 @@ func presentWhileOthersPlay(b *testing.B, students int) {
 		begin := time.Now()
 		p.press(viewKeys[i%2])
 		times = append(times, (<-w.shown).Sub(begin))
-		time.Sleep(20 * time.Millisecond)
+		time.Sleep(time.Duration(150+i%10*5) * time.Millisecond) // the students' commands run again after 100 ms
 	}
 	b.StopTimer()
 	stop.Store(true)

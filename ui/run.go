@@ -363,6 +363,9 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 	if !m.appearance.NoMouse {
 		options = append(options, tea.WithMouseCellMotion())
 	}
+	if m.hall != nil {
+		options = append(options, tea.WithInput(hushingTerminal{os.Stdin, m.hall.turns}))
+	}
 	s := &screens{open: []*Model{m}}
 	p := tea.NewProgram(s, options...)
 	s.quit = p.Quit

@@ -59,7 +59,7 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	}
 	m := s.top()
 	if _, isKey := msg.(tea.KeyMsg); isKey && m.hall != nil {
-		m.hall.turns.hush()
+		m.hall.turns.hush() // on Windows, Bubble Tea reads the console without hushingTerminal
 	}
 	_, cmd = m.Update(msg)
 	defer m.crash.guard()

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"os"
 	"sync/atomic"
 	"time"
 )
@@ -33,6 +34,18 @@ func newTurns(n int) *turns {
 
 // hush lets the guests' commands wait for quietTime.
 func (t *turns) hush() { t.quiet.Store(time.Now().Add(quietTime).UnixNano()) }
+
+// hushingTerminal is the terminal of a presenter. It hushes the guests' commands as soon as it has read a key. The next
+// read blocks and keeps its processor for up to 20 ms. Meanwhile only an idle processor of Go's scheduler handles the key.
+type hushingTerminal struct {
+	*os.File
+	turns *turns
+}
+
+func (t hushingTerminal) Read(keys []byte) (int, error) {
+	defer t.turns.hush()
+	return t.File.Read(keys)
+}
 
 // turn is the turn of one engine. A nil turn never waits.
 type turn struct {

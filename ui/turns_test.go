@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"os"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -43,6 +44,31 @@ func TestLongCommandsDoNotHoldUpShortOnes(t *testing.T) {
 		}
 		if turns := taken.Load() - before; turns > 5*10 {
 			t.Errorf("10 short commands waited for %d turns of long ones", turns)
+		}
+	})
+}
+
+func TestCommandsWaitAsSoonAsAKeyOfThePresenterIsRead(t *testing.T) {
+	terminal, keyboard, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer terminal.Close()
+	defer keyboard.Close()
+	if _, err := keyboard.WriteString("2"); err != nil {
+		t.Fatal(err)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		all := newTurns(1)
+		command := turn{turns: all}
+		command.begin()
+		defer command.end()
+		began, key := time.Now(), make([]byte, 8)
+		if n, err := (hushingTerminal{terminal, all}).Read(key); err != nil || string(key[:n]) != "2" {
+			t.Fatalf("read %q, %v", key[:n], err)
+		}
+		if command.next(); time.Since(began) != quietTime {
+			t.Errorf("the command waited for %v, want %v", time.Since(began), quietTime)
 		}
 	})
 }
