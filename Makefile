@@ -124,7 +124,7 @@ kill:
 BENCH = -run '^$$' -bench
 bench:
 	@go version
-	for round in 1 2 3 4 5; do GOMAXPROCS=1 go test ./cluster $(BENCH) Puts -benchtime 1x || exit 1; done
+	for round in $$(seq 11); do GOMAXPROCS=1 go test ./cluster $(BENCH) Puts -benchtime 1x || exit 1; done
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Flat/all_up -benchtime 1x
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork'
@@ -135,7 +135,8 @@ bench:
 	go test ./ui $(BENCH) KeyToFrame/pty -benchtime 200x
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x
 	go test ./cmd/raftviz/internal/loopcheck $(BENCH) Verdict -benchtime 1x
-	go test ./classroom $(BENCH) . -benchtime 40x
+	go test ./classroom $(BENCH) Followers -benchtime 40x
+	go test ./classroom $(BENCH) Presenter -benchtime 400x
 	go test ./cluster/evidence/logs $(BENCH) Read -benchtime 2x
 	go test ./cluster/evidence/diagnose $(BENCH) Elections -benchtime 2x
 	go test ./cluster/evidence/datadir $(BENCH) MillionEntries/values=false -benchtime 1x

@@ -22,6 +22,7 @@ import (
 	"go.uber.org/goleak"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
 	"raftviz/ui"
 	"raftviz/walkthrough"
 )
@@ -33,7 +34,7 @@ const asPresenter = "RAFTVIZ_CLASSROOM_TEST_DIR"
 func TestMain(m *testing.M) {
 	dir := os.Getenv(asPresenter)
 	if dir == "" {
-		os.Exit(m.Run())
+		os.Exit(labtest.Main(m))
 	}
 	if err := present(dir); err != nil {
 		fmt.Println(err)
@@ -86,7 +87,7 @@ func newPresenter(t testing.TB) *presenter {
 	t.Helper()
 	dir := t.TempDir()
 	p := &presenter{t: t, cmd: exec.Command(os.Args[0]), read: make(chan struct{})}
-	p.cmd.Env = append(os.Environ(), asPresenter+"="+dir, "TERM=tmux-256color", "XDG_STATE_HOME="+dir, "HOME="+dir)
+	p.cmd.Env = append(os.Environ(), asPresenter+"="+dir, "TERM=tmux-256color", "XDG_STATE_HOME="+dir, "HOME="+dir, "TMPDIR="+dir)
 	var err error
 	if p.tty, err = pty.StartWithSize(p.cmd, &pty.Winsize{Rows: 40, Cols: 120}); err != nil {
 		t.Fatal(err)
@@ -105,7 +106,7 @@ func newPresenter(t testing.TB) *presenter {
 			}
 		}
 	}()
-	t.Cleanup(func() { _ = p.cmd.Process.Kill(); p.tty.Close() })
+	t.Cleanup(func() { _ = p.cmd.Process.Kill(); <-p.read; p.tty.Close() })
 	for begin := time.Now(); p.address == ""; time.Sleep(time.Millisecond) {
 		text, _ := os.ReadFile(filepath.Join(dir, "address"))
 		if p.address = string(text); time.Since(begin) > waitLimit {
@@ -240,7 +241,11 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	c.wait("✓ 1 command")
 	c.press("\x03")
 	p.quit()
-	if out := ansi.Strip(string(p.output)); strings.Contains(out, "of 2 have") {
+	out := ansi.Strip(string(p.output))
+	if !strings.Contains(out, "of 1 have answered") {
+		t.Error("the presenter does not see how many have answered")
+	}
+	if strings.Contains(out, "of 2 have") {
 		t.Error("a student who has left is counted")
 	}
 }
