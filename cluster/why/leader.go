@@ -45,20 +45,31 @@ func Progress(h *history.Kept, at int) say.Sayer {
 		return say.New("%s; new entries can be committed later, without a repair", a.Cause)
 	case a.State == Waiting:
 		return say.New("no node leads, and a leader can be elected only after the stall of %s", names(stalled(v), say.Word(" and ")))
-	case a.NeedsRemovedFollower():
-		return say.New("%s; a new leader can be elected if a member misses the commit of its own removal", a.Cause)
-	case a.NeedsLastCommit():
-		return say.New("%s; a new leader can be elected if the others learn of the last commit before the leader stops", a.Cause)
-	case a.race() != nil && a.Cause != nil:
-		return say.New("%s; %s", a.Cause, a.race())
-	case a.race() != nil:
-		return a.race()
+	}
+	switch proviso := a.proviso(); {
+	case proviso != nil && a.Cause != nil:
+		return say.New("%s; %s", a.Cause, proviso)
+	case proviso != nil:
+		return proviso
 	case a.Cause != nil:
 		return say.New("%s; a new leader can be elected", a.Cause)
 	case len(a.Candidates) > 0:
 		return say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
 	}
 	return say.New("no node leads, but a leader can be elected")
+}
+
+// proviso returns the sentence that a leader can be elected only on a condition, nil if there is no condition.
+func (a *Availability) proviso() *say.Text {
+	switch {
+	case a.State != Leaderless:
+		return nil
+	case a.NeedsRemovedFollower():
+		return say.New("a new leader can be elected if a member misses the commit of its own removal")
+	case a.NeedsLastCommit():
+		return say.New("a new leader can be elected if the others learn of the last commit before the leader stops")
+	}
+	return a.race()
 }
 
 // race returns the sentence about the two nodes of Rivals, nil if there are none.

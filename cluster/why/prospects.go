@@ -66,7 +66,7 @@ func (q *question) hasWork(n *view.Node) bool {
 
 // prospects says whether a cluster in which no leader can commit gets over that by itself, and if not, what it needs.
 func (q *question) prospects(a *Availability) {
-	switch {
+	switch proviso := a.proviso(); {
 	case a.State == Available:
 		q.Linef("%v leads, and entries can be committed", a.Node)
 	case a.State == Unknown:
@@ -75,12 +75,8 @@ func (q *question) prospects(a *Availability) {
 		q.Linef("new entries can be committed later, without a repair")
 	case a.State == Waiting:
 		q.Linef("no node leads, and a leader can be elected only after the stall of %s", names(stalled(q.v), say.Word(" and ")))
-	case a.NeedsRemovedFollower():
-		q.Linef("a new leader can be elected if a member misses the commit of its own removal")
-	case a.NeedsLastCommit():
-		q.Linef("a new leader can be elected if the others learn of the last commit before the leader stops")
-	case a.race() != nil:
-		q.Linef("%s", a.race())
+	case proviso != nil:
+		q.Linef("%s", proviso)
 	case a.State == Leaderless:
 		q.changesUnderWay(a.outlook)
 		q.Linef("a new leader can be elected")

@@ -285,12 +285,10 @@ func whyProspectChecks() checks {
 			return leads(s.before(step, s.nodeID(1))) && !s.anyStep(step.View.Step, s.at, func(x *view.Step) bool { return len(x.Leaders()) > 0 })
 		}),
 		"a new leader can be elected": elects, "%s; a new leader can be elected": elects,
-		"a new leader can be elected if a member misses the commit of its own removal":                   prediction(electsAfterMissedRemoval),
-		"%s; a new leader can be elected if a member misses the commit of its own removal":               prediction(electsAfterMissedRemoval),
-		"a new leader can be elected if the others learn of the last commit before the leader stops":     prediction(electsAfterLastCommit),
-		"%s; a new leader can be elected if the others learn of the last commit before the leader stops": prediction(electsAfterLastCommit),
-		"a leader can be elected if %v asks for votes with a higher term than %v has":                    prediction(electsWithHigherTerm),
-		"no node leads, but a leader can be elected":                                                     electsFirst, "a leader can be elected; try: why leader": electsFirst,
+		"a new leader can be elected if a member misses the commit of its own removal":               prediction(electsAfterMissedRemoval),
+		"a new leader can be elected if the others learn of the last commit before the leader stops": prediction(electsAfterLastCommit),
+		"a leader can be elected if %v asks for votes with a higher term than %v has":                prediction(electsWithHigherTerm),
+		"no node leads, but a leader can be elected":                                                 electsFirst, "a leader can be elected; try: why leader": electsFirst,
 		"a leader can be elected; first there are Readies or messages for %s; try: settle": prediction(func(s *statement) bool {
 			b := s.branch()
 			b.settle()
