@@ -73,6 +73,8 @@ type webPage struct {
 	// visited is set if the browser has gone to an address, which the next place replaces. stayed is set if the screen has
 	// not followed, so that the place needs a new entry in the browser's history.
 	visited, stayed bool
+	// hasAddress is set once the page has sent its address. Until then it gets no frames, and shows its picture.
+	hasAddress bool
 }
 
 // RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
@@ -146,7 +148,9 @@ func (p *webPage) View() string {
 		return ""
 	}
 	f := m.frame()
-	jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.anyWork())
+	if p.hasAddress {
+		jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.anyWork())
+	}
 	if s := spokenOf(m, f); s != p.spoken {
 		jsPage.Call("speak", map[string]any{"lesson": s.lesson, "status": s.status, "dialog": s.dialog, "choice": s.choice})
 		p.spoken = s
@@ -162,8 +166,9 @@ func (p *webPage) message(e js.Value) tea.Msg {
 	case "open":
 		return p.whenIdle(func(m *Model) { openFiles(m, strings.Split(text, "\x00")) })
 	case "start": // the address has no link
-		return func() { p.visited = true }
+		return func() { p.visited, p.hasAddress = true, true }
 	case "visit":
+		p.hasAddress = true
 		return p.whenIdle(func(m *Model) { p.visited, p.stayed = true, !visit(m, placeIn(e.Get("place")), text) })
 	case "doubtful-download":
 		return p.whenIdle(func(m *Model) { m.showNote(m.F("this frame may not allow the download of %s", text)) })

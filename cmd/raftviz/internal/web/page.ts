@@ -14,7 +14,7 @@ declare const WORKER_SOURCE: string, PROGRAM_BYTES: number;
 
 const dialog = element<HTMLDialogElement>("dialog");
 let program: Remote<typeof worker.program> | undefined, unsaved = false, chosenBytes = 0;
-/** isOpen is set once the program has got the link of the address. Until then, the picture covers the screen. */
+/** isOpen is set once the program has got the link of the address. */
 let isOpen = false;
 
 function send(input: worker.Input) {
@@ -87,7 +87,7 @@ export const actions = {
   },
   draw(frame: string, hasWork: boolean) {
     unsaved = hasWork;
-    element("loading").hidden ||= isOpen;
+    element("loading").hidden = true;
     draw(frame);
   },
   setState(name: string, text: string | null) {

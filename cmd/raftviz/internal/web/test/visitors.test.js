@@ -43,6 +43,23 @@ test("the picture and a sentence come before the program, and previews have a de
   await page.locator("#loading").waitFor({ state: "hidden" });
 });
 
+test("the picture stays until a linked lesson is open, and no menu comes between", async () => {
+  const page = await open("about:blank");
+  const download = new Promise((resolve) => page.route("**/*.bin", resolve));
+  await page.goto(`${address}#v=1&lesson=election&step=3`);
+  const screens = await page.evaluateHandle(() => {
+    const all = [];
+    new MutationObserver(() => all.push(globalThis.screenText())).observe(document.body, { childList: true, subtree: true });
+    return all;
+  });
+  await (await download).continue();
+  await shows(page, /── 3 of/);
+  assert.ok(await page.locator("#loading").isHidden());
+  const shown = await screens.jsonValue();
+  assert.match(shown.at(-1), /── 3 of/);
+  assert.deepEqual(shown.filter((screen) => home.test(screen)), []);
+});
+
 for (const [lang, step, end] of [["en", "step", /questions answered right/], ["zh", "单步", /答对/]]) {
   test(`a phone has large letters and one row of buttons, and taps are enough for a lesson (${lang})`, async () => {
     const page = await open(`${address}?lang=${lang}#v=1&lesson=election`, { ...phone, reducedMotion: "reduce" });
