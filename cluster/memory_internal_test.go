@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"pgregory.net/rapid"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -27,6 +28,7 @@ func (w *testLive) keptPutBytes() (bytes int) {
 }
 
 func TestLargeValuesAreLimitedInStepsAndLogs(t *testing.T) {
+	labtest.OnlyLong(t)
 	w := startBatching(t)
 	w.settings.Snapshot, w.settings.CatchUp = 10_000, 10_000
 	for id := view.NodeID(1); id <= 3; id++ {

@@ -58,9 +58,10 @@ func TestARuleThatTheScriptDoesNotNeedIsNotBlamed(t *testing.T) {
 }
 
 func TestReplayFindsTheStaleReadOnlyInRaft35(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	o := options()
-	o.Faults, o.Seeds = explore.Replay, labtest.Size(3, 30)
+	o.Faults, o.Seeds = explore.Replay, 30
 	f := minimise(t, find(t, o))
 	if !strings.Contains(f.Text, "a duplicated MsgReadIndex") || !strings.Contains(f.Blame, "raft itself is the cause") {
 		t.Errorf("the script is\n%s", f.Script(""))

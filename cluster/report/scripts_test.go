@@ -54,7 +54,7 @@ func output(t *testing.T, path string, f Format) []byte {
 
 // TestRunsOfAScriptWriteTheSameBytes runs each script several times, while other scripts run.
 func TestRunsOfAScriptWriteTheSameBytes(t *testing.T) {
-	for _, path := range scripts(t) {
+	for _, path := range labtest.Sample(scripts(t), 4) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			t.Parallel()
 			want := output(t, path, JSON)

@@ -94,7 +94,7 @@ func TestALineAtAnOlderStepHasItsOwnEffect(t *testing.T) {
 			}
 		}
 	}
-	pairs := labtest.Sample(similar, 10)
+	pairs := labtest.Sample(similar, 25)
 	for i := 0; i < len(different); i += labtest.Size(300, 13) { // all of them need minutes
 		pairs = append(pairs, different[i])
 	}

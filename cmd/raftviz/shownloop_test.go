@@ -6,12 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/program"
 	"raftviz/ui"
 )
 
 // TestTheLoopOnTheScreenPassesLoopCheck copies the short and the long form of the loop from the code pane.
 func TestTheLoopOnTheScreenPassesLoopCheck(t *testing.T) {
+	labtest.OnlyLong(t)
 	script := filepath.Join(t.TempDir(), "start.raft")
 	if err := os.WriteFile(script, []byte("cluster\n"), 0o666); err != nil {
 		t.Fatal(err)

@@ -117,15 +117,13 @@ func TestLinksNeitherLoopNorLeaveAnArchive(t *testing.T) {
 }
 
 func TestPackedShortLinesAndValuesAreRefused(t *testing.T) {
+	labtest.OnlyLong(t)
 	expectNoTemporaryFiles(t)
 	type input struct{ name, start, repeated string }
-	inputs := []input{{"blank.log", leads + "\n", "\n"}}
-	if labtest.Long() {
-		inputs = append(inputs, []input{
-			{"returns.log", "", "\r"}, {"utf16.log", "\xff\xfe", "\n\x00"},
-			{"rows.csv", "time,message\n", "1,\n"}, {"cells.csv", "time;message\n", strings.Repeat(";", 1000) + "\n"},
-			{"elements.json", "[[0],", "0,"}, {"fields.json", "{\n", `"a":0,`}, {"records.yaml", "---\ninsertId: a\n", "---\n"},
-		}...)
+	inputs := []input{
+		{"blank.log", leads + "\n", "\n"}, {"returns.log", "", "\r"}, {"utf16.log", "\xff\xfe", "\n\x00"},
+		{"rows.csv", "time,message\n", "1,\n"}, {"cells.csv", "time;message\n", strings.Repeat(";", 1000) + "\n"},
+		{"elements.json", "[[0],", "0,"}, {"fields.json", "{\n", `"a":0,`}, {"records.yaml", "---\ninsertId: a\n", "---\n"},
 	}
 	for _, in := range inputs {
 		t.Run(in.name, func(t *testing.T) {

@@ -50,12 +50,13 @@ func (s *sighting) number(i int) (n uint64) {
 func spaced(values ...any) string { return strings.TrimSpace(fmt.Sprintln(values...)) }
 
 func TestEachFigureIsTrue(t *testing.T) {
+	labtest.OnlyLong(t)
 	figures := slices.Concat(cardFigures(), logFigures(), readyFigures(), messageFigures(), tableFigures(), fileFigures())
 	j := figureJudge{t: t, figures: figures, judged: make([]int, len(figures)), wrong: make([]bool, len(figures))}
 	for _, f := range figures {
 		j.patterns = append(j.patterns, regexp.MustCompile(f.pattern))
 	}
-	for seed := 1; seed <= labtest.Size(16, 100); seed++ {
+	for seed := 1; seed <= 100; seed++ {
 		r, random := generate(seed), rand.New(rand.NewPCG(uint64(seed), 0))
 		for _, size := range [][2]int{{50, 60}, {80, 24}, {120, 40}, {200, 60}} {
 			at := random.IntN(r.lab.Len())

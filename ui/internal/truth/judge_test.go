@@ -54,7 +54,7 @@ func TestEachTextHasACheck(t *testing.T) {
 }
 
 func TestEachStatementIsTrue(t *testing.T) {
-	first, last := 1, labtest.Size(6, 120)
+	first, last := 1, labtest.Size(3, 120)
 	if *seedsFlag != "" {
 		if _, err := fmt.Sscanf(*seedsFlag, "%d-%d", &first, &last); err != nil {
 			t.Fatalf("-seeds: %v", err)
@@ -74,7 +74,7 @@ func TestEachStatementIsTrue(t *testing.T) {
 	case *seedsFlag != "":
 		scripts = nil
 	default:
-		scripts = labtest.Sample(scripts, 16)
+		scripts = labtest.Sample(scripts, 32)
 	}
 	workers, own := startWorkers(t, first, last)
 	for _, path := range scripts {

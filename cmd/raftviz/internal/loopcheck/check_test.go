@@ -53,7 +53,7 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 		t.Fatal(err)
 	}
 	parts := strings.NewReplacer("SAVE", strings.Join(calls[:send], "\n"), "SEND", calls[send], "REST", strings.Join(calls[publish:], "\n"))
-	for _, file := range labtest.Sample(all.Files, 7) {
+	for _, file := range labtest.Sample(all.Files, 14) {
 		name, want, _ := strings.Cut(file.Name, ": ")
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
