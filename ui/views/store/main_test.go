@@ -1,0 +1,9 @@
+package store_test
+
+import (
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+func TestMain(m *testing.M) { labtest.Main(m) }

@@ -1,0 +1,9 @@
+package timeline
+
+import (
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+func TestMain(m *testing.M) { labtest.Main(m) }
