@@ -136,7 +136,7 @@ bench:
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x
 	go test ./cmd/raftviz/internal/loopcheck $(BENCH) Verdict -benchtime 1x
 	go test ./classroom $(BENCH) Followers -benchtime 40x
-	go test ./classroom $(BENCH) Presenter -benchtime 400x
+	go test ./classroom $(BENCH) Presenter -benchtime 400x -count 3
 	go test ./cluster/evidence/logs $(BENCH) Read -benchtime 2x
 	go test ./cluster/evidence/diagnose $(BENCH) Elections -benchtime 2x
 	go test ./cluster/evidence/datadir $(BENCH) MillionEntries/values=false -benchtime 1x
@@ -144,7 +144,9 @@ bench:
 	go test -C $(RECORDER)/raft $(BENCH) Recording -benchtime 5x
 	go test ./cluster/live $(BENCH) 'Put$$' -benchtime 30000x
 	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x
-	@began=$$(date +%s) && go test -count 1 ./... && echo "BenchmarkTests 1 $$(($$(date +%s) - began)) s"
+	@for round in $$(seq 5); do \
+		began=$$(date +%s) && go test -count 1 ./... && echo "BenchmarkTests 1 $$(($$(date +%s) - began)) s" || exit 1; \
+	done
 
 # Runs each fuzz test for FUZZTIME. `make test` runs only their seeds.
 FUZZTIME ?= 30s
