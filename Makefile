@@ -141,7 +141,7 @@ bench:
 	go test ./cluster/evidence/diagnose $(BENCH) Elections -benchtime 2x
 	go test ./cluster/evidence/datadir $(BENCH) MillionEntries/values=false -benchtime 1x
 	go test ./cluster/evidence/datadir $(BENCH) LargeDatabases -benchtime 1x
-	go test -C $(RECORDER)/raft $(BENCH) Recording -benchtime 5x
+	go test -C $(RECORDER)/raft $(BENCH) Recording/memory -benchtime 100x -count 5
 	go test ./cluster/live $(BENCH) 'Put$$' -benchtime 30000x
 	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x
 	@for round in $$(seq 5); do \
