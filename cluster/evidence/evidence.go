@@ -187,6 +187,8 @@ type Text struct {
 	Addresses string
 	// Advertised has the peer URLs with which a process was started.
 	Advertised string
+	// ClientURLs has the client URLs that a process advertises, with commas between them.
+	ClientURLs string
 	// Port is ClientPort or PeerPort for a refused connection, "" if the line does not say it.
 	Port string
 	// Config is the configuration of a line of kind SwitchedConfig or Created.

@@ -105,7 +105,7 @@ func TestTexts(t *testing.T) {
 		"restarting member 4fa144323b14869d in cluster cdf818194e3a8c32 at commit index 11":                                  {Kind: evidence.Restarted, Member: gamma, Index: 11, Text: &evidence.Text{Cluster: 0xcdf818194e3a8c32}},
 		"forcing restart of member 4fa144323b14869d in cluster cdf818194e3a8c32 at commit index 11":                          {Kind: evidence.ForcedNew, Member: gamma, Index: 11, Text: &evidence.Text{Cluster: 0xcdf818194e3a8c32}},
 		"received terminated signal, shutting down...":                                                                       {Kind: evidence.Signal, Text: reason("terminated")},
-		"published {Name:gamma ClientURLs:[http://10.0.0.3:2379]} to cluster cdf818194e3a8c32":                               {Kind: evidence.Named, Text: &evidence.Text{Name: "gamma", Cluster: 0xcdf818194e3a8c32}},
+		"published {Name:gamma ClientURLs:[http://10.0.0.3:2379]} to cluster cdf818194e3a8c32":                               {Kind: evidence.Named, Text: &evidence.Text{Name: "gamma", ClientURLs: "http://10.0.0.3:2379", Cluster: 0xcdf818194e3a8c32}},
 		"added member 8211f1d0f64f3269 [http://10.0.0.2:2380] to cluster cdf818194e3a8c32":                                   {Kind: evidence.AddedMember, Peer: peer, Text: &evidence.Text{Addresses: "http://10.0.0.2:2380", Cluster: 0xcdf818194e3a8c32}},
 		"removed member 8211f1d0f64f3269 from cluster cdf818194e3a8c32":                                                      {Kind: evidence.RemovedMember, Peer: peer, Text: &evidence.Text{Cluster: 0xcdf818194e3a8c32}},
 		"alarm NOSPACE raised by peer 8211f1d0f64f3269":                                                                      {Kind: evidence.AlarmRaised, Peer: peer, Text: reason("NOSPACE")},

@@ -70,6 +70,8 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	// addresses and advertised are lists of URLs in any notation.
 	"addresses":  func(l *evidence.Line, b []byte) bool { text(l).Addresses = urlList(b); return true },
 	"advertised": func(l *evidence.Line, b []byte) bool { text(l).Advertised = urlList(b); return true },
+	// clients is a list of URLs in brackets. A list that is cut off is left out.
+	"clients": setClientURLs,
 	// inner is an error before a closing parenthesis, which a cut line lacks.
 	"inner": func(l *evidence.Line, b []byte) bool {
 		text(l).Reason = string(bytes.TrimSuffix(b, []byte(")")))
@@ -102,10 +104,17 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	// attributes is "{Name:gamma ClientURLs:[…]}".
 	"attributes": func(l *evidence.Line, b []byte) bool {
 		b, ok := bytes.CutPrefix(b, []byte("{Name:"))
-		name, _, _ := bytes.Cut(b, []byte(" ClientURLs:"))
+		name, urls, _ := bytes.Cut(b, []byte(" ClientURLs:"))
 		text(l).Name = string(name)
-		return ok
+		return ok && setClientURLs(l, urls)
 	},
+}
+
+func setClientURLs(l *evidence.Line, b []byte) bool {
+	if list, whole := bytes.CutSuffix(bytes.TrimSuffix(b, []byte("}")), []byte("]")); whole {
+		text(l).ClientURLs = urlList(list)
+	}
+	return true
 }
 
 // urlList returns URLs with commas between them.

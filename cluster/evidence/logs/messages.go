@@ -111,7 +111,7 @@ var messages = []message{
 	{evidence.DroppedMessage, "dropped internal raft message from {peer} since", ""},
 
 	// Processes and members: embed/etcd.go, etcdserver and pkg/osutil.
-	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised quota-backend-bytes=count"},
+	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised advertise-client-urls=clients quota-backend-bytes=count"},
 	{evidence.Advertises, "initial advertise peer URLs = {advertised}", ""},
 	{evidence.Starting, "etcd Version: {version}", ""},
 	{evidence.StartedMember, "starting local member", "cluster-id=cluster"},
@@ -139,7 +139,7 @@ var messages = []message{
 	{evidence.RemovedMember, "removed member", "removed-remote-peer-id=peer cluster-id=cluster"},
 	{evidence.Named, "name = {name}", ""},
 	{evidence.Named, "initial cluster = {addresses}", ""},
-	{evidence.Named, "published {Name:{name} ClientURLs:{_}} to cluster {cluster}", ""},
+	{evidence.Named, "published {Name:{name} ClientURLs:{clients}} to cluster {cluster}", ""},
 	{evidence.Named, "published local member to cluster through raft", "local-member-attributes=attributes cluster-id=cluster"},
 	{evidence.NotPublished, "failed to publish local member to cluster through raft", "local-member-attributes=attributes error=reason"},
 	{evidence.NotPublished, "publish error: {reason}", ""},
