@@ -203,8 +203,11 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 		w.block("checks", view.Usual, fmt.Sprintf("%d held", w.held))
 	}
 	w.leader(lab)
+	plan, _ := lab.Plan(v.Step)
 	if violated := v.Violated(); len(violated) > 0 {
 		w.block("safety", view.Bad, w.p.Say(say.New("violated: %s", say.Join(violated, ", "))))
+	} else if plan != nil && plan.Loss.Discards() != nil {
+		w.block("safety", view.Warning, w.p.Say(say.New("the steps show no violation, but see the loss of the repair")))
 	} else {
 		w.block("safety", view.Usual, w.p.Say(say.New("no property is violated")))
 	}
@@ -213,9 +216,9 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 			w.block("breach", view.Warning, say.WrapHanging(w.p.Sprintf("step %d: %s", b.Step, b), columns-indent, 2))
 		}
 	}
-	if plan, _ := lab.Plan(v.Step); plan != nil && ExitStatus(err) <= ExitUnmet {
+	if plan != nil && ExitStatus(err) <= ExitUnmet {
 		weight := view.Usual
-		if plan.Fails != nil || plan.Doubt != nil {
+		if plan.Fails != nil || plan.Doubt != nil || plan.Loss.Discards() != nil {
 			weight = view.Warning
 		}
 		w.block("repair", weight, say.WrapHanging(w.p.Say(plan.Verdict()), columns-indent, 0))

@@ -6,10 +6,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -27,11 +29,12 @@ func Start(e *evidence.Evidence, seed uint64, s State) (*cluster.Lab, error) {
 			return nil, say.Errorf("there is no data directory of %v", id)
 		}
 	}
-	started, fault := startedVersions(e, all), lastingFault(e)
+	started, fault, logged := startedVersions(e, all), lastingFault(e), loggedMembers(e)
 	for i := range all {
 		c := &all[i]
 		if c.Etcd != nil {
 			files := *c.Etcd
+			files.Members = completed(files.Members, logged)
 			files.Started, files.Fault, c.Etcd = started, fault, &files
 		}
 		c.Outdated = slices.Contains(s.Restored, c.ID)
@@ -79,6 +82,26 @@ func startedVersions(e *evidence.Evidence, members []cluster.Copy) (minors []int
 	return minors
 }
 
+// loggedMembers returns the client URLs that each member has logged last.
+func loggedMembers(e *evidence.Evidence) map[view.NodeID]repair.Member {
+	members := map[view.NodeID]repair.Member{}
+	for i := range e.Lines {
+		if l := &e.Lines[i]; l.Text != nil && l.Text.ClientURLs != "" {
+			members[l.Member] = repair.Member{ClientURLs: strings.Split(l.Text.ClientURLs, ",")}
+		}
+	}
+	return members
+}
+
+// completed returns a copy of members, with the client URLs of others where they have none.
+func completed(members, others map[view.NodeID]repair.Member) map[view.NodeID]repair.Member {
+	all := map[view.NodeID]repair.Member{}
+	for id, m := range members {
+		all[id] = m.Completed(others[id])
+	}
+	return all
+}
+
 // of returns the copies of all members, sorted by ID.
 func of(e *evidence.Evidence) ([]cluster.Copy, error) {
 	newest := e.Newest()
@@ -107,6 +130,9 @@ func of(e *evidence.Evidence) ([]cluster.Copy, error) {
 // Of returns the copy of one member's data, without the name of the member.
 func Of(d *evidence.Data) (c cluster.Copy, err error) {
 	c = cluster.Copy{ID: d.Member, Dir: d.Dir, Hard: d.Hard, Log: d.Log, Damage: d.CannotStart(), Config: d.Config, Etcd: d.Etcd}
+	if c.Damage == nil && d.Etcd.LacksWAL() {
+		c.Damage = say.New("no record of its WAL was read")
+	}
 	c.Damaged = c.Damage != nil
 	if d.Member == 0 {
 		return c, say.Errorf("%s does not say to which member it belongs; the name of a directory of raftexample ends in the member's number", d.Dir)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -40,7 +41,9 @@ func (r *reader) checkDatabase() {
 	case r.place.WAL != r.place.Dir:
 		r.problem(path, 0, say.New("The database is missing or empty. There is no snapshot yet, so etcd builds it again from the WAL."))
 	}
+	r.completeMembers()
 	files := r.etcd
+	files.UnreadWAL = r.unreadWAL || r.metadata == nil
 	files.Cluster, files.Log = d.Cluster, d.Log
 	files.Keys = cmp.Or(d.Keys, kv.Database{Partial: files.Doubt != nil}.State(nil, nil))
 	for id, m := range files.Members {
@@ -91,6 +94,40 @@ func (r *reader) readAnnouncements() {
 			}
 		}
 	}
+}
+
+// completeMembers adds the names and client URLs that the database lacks, as that of etcd 3.5.16 does. They come from the
+// log, or else from the newest snapshot file that is intact, even if the WAL has lost its record.
+func (r *reader) completeMembers() {
+	members, log := r.etcd.Members, r.Data.Log
+	if !slices.ContainsFunc(slices.Collect(maps.Values(members)), func(m repair.Member) bool { return len(m.ClientURLs) == 0 }) {
+		return
+	}
+	described, index := r.newestOldMembers()
+	for i := max(index+1, log.First()); i <= min(r.Data.Committed(), log.Last()); i++ {
+		if a := kv.Announced(log.Entry(i).Data); a.Name != "" {
+			described[view.NodeID(a.ID)] = repair.Member{Name: a.Name, ClientURLs: a.ClientURLs}
+		}
+	}
+	for id, m := range members {
+		members[id] = m.Completed(described[id])
+	}
+}
+
+// storedConfiguration returns the members in the database if it has applied entries that cannot be read, otherwise nil.
+func (r *reader) storedConfiguration() *view.Config {
+	d, c := r.Data, &view.Config{}
+	if d.Etcd.Revision() == 0 || !d.Etcd.UnreadWAL || d.Applied <= d.Log.Last() || len(r.stored) == 0 {
+		return nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(r.stored)) {
+		if r.stored[id].IsLearner {
+			c.Learners = append(c.Learners, id)
+		} else {
+			c.Voters = append(c.Voters, id)
+		}
+	}
+	return c
 }
 
 // addMember adds a member from etcd's JSON. A later description changes only the peer URLs.

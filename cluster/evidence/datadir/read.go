@@ -75,7 +75,7 @@ func (p Place) Read(ctx context.Context, o Options) (*Content, error) {
 	if r.Data.Program == etcd {
 		r.checkDatabase()
 	}
-	r.Data.Config = r.configuration(r.Data.Committed())
+	r.Data.Config = cmp.Or(r.storedConfiguration(), r.configuration(r.Data.Committed()))
 	for i := range r.Files {
 		r.Files[i].Member = r.Data.Member
 	}
@@ -93,6 +93,8 @@ type reader struct {
 	options Options
 	// metadata is the first record of the WAL, nil if there is none.
 	metadata []byte
+	// unreadWAL is set if the WAL was not read to its end.
+	unreadWAL bool
 	// snapshots are the WAL's snapshot records.
 	snapshots []snapshotRecord
 	// etcd becomes Data.Etcd. database is the file that was read for it, and stored has the members in that file.

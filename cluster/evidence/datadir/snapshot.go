@@ -17,6 +17,7 @@ import (
 	"go.etcd.io/etcd/server/v3/etcdserver/api/snap/snappb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
@@ -111,7 +112,9 @@ func readSnapshotFile(path string) (s raftpb.Snapshot, size int64, err error) {
 // the store of the old API, in which only the names of the members matter.
 func (r *reader) readStore(s raftpb.Snapshot) {
 	if r.Data.Program == etcd {
-		r.readOldNames(s.Data)
+		for id, m := range oldMembers(s.Data) {
+			r.Data.Names[id] = m.Name
+		}
 		return
 	}
 	content := map[string]string{}
@@ -132,22 +135,32 @@ type oldNode struct {
 	Children map[string]oldNode
 }
 
-// readOldNames reads the names of the members in the store of etcd's old API.
-func (r *reader) readOldNames(data []byte) {
+// oldMembers returns the names and client URLs of the members in the store of etcd's old API.
+func oldMembers(data []byte) map[view.NodeID]repair.Member {
+	members := map[view.NodeID]repair.Member{}
 	var store struct{ Root oldNode }
 	if json.Unmarshal(data, &store) != nil {
-		return
+		return members
 	}
 	for hex, m := range store.Root.Children["0"].Children["members"].Children {
-		var attributes struct {
-			Name string `json:"name"`
-		}
+		var attributes repair.Member
 		id, err := strconv.ParseUint(hex, 16, 64)
 		about := m.Children["attributes"]
 		if err == nil && json.Unmarshal([]byte(about.Value), &attributes) == nil && attributes.Name != "" {
-			r.Data.Names[view.NodeID(id)] = attributes.Name
+			members[view.NodeID(id)] = attributes
 		}
 	}
+	return members
+}
+
+// newestOldMembers returns the members in the newest intact snapshot file, and its index.
+func (r *reader) newestOldMembers() (members map[view.NodeID]repair.Member, index uint64) {
+	for _, f := range slices.Backward(r.snapshotFiles()) {
+		if s, _, err := readSnapshotFile(r.snapshotPath(f)); err == nil {
+			return oldMembers(s.Data), f.index
+		}
+	}
+	return map[view.NodeID]repair.Member{}, 0
 }
 
 // configuration returns the configuration after the entry at an index, nil if it is unknown. If there is no snapshot,

@@ -74,12 +74,14 @@ func (r *reader) readWAL() error {
 	for i, s := range segments {
 		if i > 0 && s.sequence != segments[i-1].sequence+1 {
 			r.unusable(s.path, 0, say.New("The WAL file before this one is missing. The member cannot start from these files. The entries from here on are not shown."))
+			r.unreadWAL = true
 			break
 		}
 		if err := r.ctx.Err(); err != nil {
 			return err
 		}
 		if !w.segment(s, i == len(segments)-1) {
+			r.unreadWAL = true
 			break
 		}
 		r.advance(s.bytes)

@@ -25,7 +25,8 @@ type Copy struct {
 	// Damaged is set if the member cannot start from its files.
 	Damaged bool
 	// Lost is the number of committed entries that a new cluster from this copy (--force-new-cluster) lacks. Writes
-	// has those of them that write keys.
+	// has those of them that write keys, as far as a log or a database shows them. If the database of the copy is
+	// newer than its log, both are for a restore of that database.
 	Lost   int
 	Writes view.Writes
 
@@ -34,15 +35,15 @@ type Copy struct {
 	cannotForce *say.Text
 	// differing is the number of databases from which that of the member differs.
 	differing int
+	// revision is that of the database, 0 if it is unknown.
+	revision int64
 }
 
 // canStart reports whether a member can start from its files.
 func canStart(d *evidence.Data) bool { return d.CannotStart() == nil }
 
-// compareCopies compares the data directories. The best one to keep is first: one from which a new cluster can start,
-// whose database agrees with the most others, which loses the fewest entries, and which has the newest last entry.
-func compareCopies(e *evidence.Evidence) (copies []Copy) {
-	var sources []repair.Source
+// sourcesOf returns the data of all members, also of those whose directories were not opened.
+func sourcesOf(e *evidence.Evidence) (sources []repair.Source) {
 	best := e.Newest()
 	for _, m := range e.Members {
 		if d := m.Data; d != nil {
@@ -51,14 +52,25 @@ func compareCopies(e *evidence.Evidence) (copies []Copy) {
 			sources = append(sources, repair.Source{ID: m.ID})
 		}
 	}
+	return sources
+}
+
+// compareCopies compares the data directories. The best one to keep is first: one from which a new cluster can start,
+// whose database agrees with the most others, which loses the fewest entries, and which has the newest last entry. Only
+// databases that have more than this copy come before it.
+func compareCopies(e *evidence.Evidence) (copies []Copy) {
+	sources := sourcesOf(e)
 	for _, s := range sources {
 		if d := e.Member(s.ID).Data; d != nil {
-			loss := repair.Lost(sources, s.Forced())
+			loss := repair.Kept{Files: s.Files, Log: s.Forced()}.Lacks(sources)
 			c := Copy{
 				Member: s.ID, Last: d.Log.Last(), Term: d.Log.Term(d.Log.Last()), Committed: d.Committed(), Applied: d.Applied,
 				SavedTerm: d.Hard.Term, Damaged: s.Damaged, Lost: loss.Entries, Writes: loss.Writes, loss: loss, differing: len(differingFrom(e, d)),
+				revision: d.Etcd.Revision(),
 			}
-			if d.Etcd != nil && !s.Damaged {
+			if d.Etcd.LacksWAL() && !s.Damaged {
+				c.cannotForce = say.New("no record of its WAL was read")
+			} else if d.Etcd != nil && !s.Damaged {
 				c.cannotForce = repair.CannotForce(s.ID, d.Config, d.Applied, c.Last)
 			}
 			copies = append(copies, c)
@@ -67,7 +79,24 @@ func compareCopies(e *evidence.Evidence) (copies []Copy) {
 	slices.SortStableFunc(copies, func(a, b Copy) int {
 		return cmp.Or(a.flaw()-b.flaw(), a.differing-b.differing, cmp.Compare(a.Lost, b.Lost), cmp.Compare(b.Term, a.Term), cmp.Compare(b.Last, a.Last))
 	})
+	if len(copies) > 0 {
+		forced := copies[0]
+		slices.SortStableFunc(copies, func(a, b Copy) int { return cmp.Compare(b.gainOver(forced), a.gainOver(forced)) })
+	}
 	return copies
+}
+
+// gainOver returns the number of revisions that a restore of the database keeps, and --force-new-cluster on another copy
+// does not.
+func (c Copy) gainOver(forced Copy) int64 {
+	switch newer := forced.loss.Newer; {
+	case c.differing > 0:
+	case forced.flaw() > 0:
+		return c.revision
+	case newer != nil && newer.Continues:
+		return max(c.revision-newer.Kept, 0)
+	}
+	return 0
 }
 
 // flaw is 0 if a new cluster can start from the copy, and higher for worse copies.
@@ -89,10 +118,9 @@ func atLeast(n int, higher bool) any {
 	return n
 }
 
-// lacks returns the committed entries of best that are not in the log of d.
-func lacks(d, best *evidence.Data) (entries int, writes view.Writes) {
-	loss := repair.Lost([]repair.Source{{Log: best.Log, Committed: best.Committed()}}, d.Log)
-	return loss.Entries, loss.Writes
+// lacks returns the committed data of all members that is neither in the log nor in the database of d.
+func lacks(e *evidence.Evidence, d *evidence.Data) repair.Loss {
+	return repair.Kept{Files: d.Etcd, Log: d.Log}.Lacks(sourcesOf(e))
 }
 
 // differsAt returns the first index at which two logs have different entries. It returns 0 if one log is the beginning
@@ -128,10 +156,15 @@ func (r *Report) Table() *say.Table {
 	}
 	for _, c := range r.Copies {
 		row := []any{c.Member, position(c.Term, c.Last), c.Committed, c.Applied, c.SavedTerm}
+		if d := r.Evidence.Member(c.Member).Data; d.Etcd.LacksWAL() {
+			row[1], row[4] = "—", "—"
+		} else if hasUnreadWAL(d) {
+			row[4] = "—"
+		}
 		if c.Applied == 0 {
 			row[3] = "—"
 		}
-		switch lost := atLeast(c.Writes.Count, c.loss.AtLeast()); {
+		switch lost := c.loss.Count(); {
 		case len(r.Copies) == 1: // only other copies can show what it lacks
 		case c.Damaged:
 			row = append(row, say.New("%v; the member cannot start from these files", lost))

@@ -6,11 +6,15 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // The incidents and notes in this file come from data directories. They have no times.
+
+// hasUnreadWAL reports whether the last entries and the last term of a member are unknown.
+func hasUnreadWAL(d *evidence.Data) bool { return d.Etcd != nil && d.Etcd.UnreadWAL }
 
 // damagedData returns an incident for each member that cannot start from its files.
 func damagedData(h *history) (all []Incident) {
@@ -85,7 +89,7 @@ func (h *history) saved(d *evidence.Data, index uint64) []view.Source {
 // does this when it starts for the first time.
 func neverStarted(h *history) (all []Incident) {
 	d := h.Newest()
-	if d == nil || d.Config == nil || d.Names[d.Member] == "" {
+	if d == nil || d.Config == nil || d.Names[d.Member] == "" || hasUnreadWAL(d) && d.Applied > d.Log.Last() {
 		return nil // the names are not known
 	}
 	voters := len(d.Config.Voters)
@@ -137,12 +141,12 @@ func addedAt(d *evidence.Data, id view.NodeID) (found uint64) {
 func campaignedAlone(h *history) (all []Incident) {
 	for _, m := range h.Members {
 		d := m.Data
-		if d == nil || view.NodeID(d.Hard.Vote) != m.ID || d.Log.Term(d.Log.Last()) == d.Hard.Term {
+		if d == nil || hasUnreadWAL(d) || view.NodeID(d.Hard.Vote) != m.ID || d.Log.Term(d.Log.Last()) == d.Hard.Term {
 			continue // it did not start an election in this term, or it won the election
 		}
 		others := uint64(0)
 		for _, other := range h.Members {
-			if other != m && other.Data != nil {
+			if other != m && other.Data != nil && !hasUnreadWAL(other.Data) {
 				others = max(others, other.Data.Hard.Term)
 			}
 		}
@@ -169,17 +173,19 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 	if len(e.Lines) == 0 {
 		all = overview(e, len(copies) == 1)
 	}
-	for _, c := range copies {
-		if note := compareWithNewest(e, c); note != nil {
+	all = append(all, revisionNotes(copies)...)
+	lacking := say.Each(copies, func(c Copy) repair.Loss { return lacks(e, e.Member(c.Member).Data) })
+	for i, c := range copies {
+		if note := compareWithNewest(e, c, lacking[i]); note != nil {
 			all = append(all, note)
 		}
 	}
-	all = append(all, whichToKeep(copies)...)
-	for _, c := range copies {
+	all = append(all, whichToKeep(e, copies)...)
+	for i, c := range copies {
 		if c.cannotForce != nil {
 			all = append(all, say.New("%v: %s", c.Member, c.cannotForce))
 		}
-		if _, writes := lacks(e.Member(c.Member).Data, best); writes.Count > 0 {
+		if writes := lacking[i].Writes; len(writes.Keys) > 0 && c.Member != best.Member && !hasUnreadWAL(e.Member(c.Member).Data) {
 			all = append(all, say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, writes, c.Member))
 		}
 	}
@@ -203,10 +209,13 @@ func overview(e *evidence.Evidence, single bool) (all []*say.Text) {
 }
 
 // compareWithNewest says how the log of a copy differs from the newest one, nil if there is nothing to say.
-func compareWithNewest(e *evidence.Evidence, c Copy) *say.Text {
+func compareWithNewest(e *evidence.Evidence, c Copy, lacking repair.Loss) *say.Text {
 	d, best := e.Member(c.Member).Data, e.Newest()
 	at := differsAt(d.Log, best.Log)
-	behind, writes := lacks(d, best)
+	writes := atLeast(lacking.Writes.Count, lacking.Unread > 0)
+	if lacking.Unread > 0 && lacking.Writes.Count == 0 {
+		writes = say.New("an unknown number")
+	}
 	switch {
 	case at > best.Committed():
 		return say.New("the logs of %v and %v differ from index %d on: %s and %s. These entries were not committed. All members will get those of the next leader",
@@ -214,15 +223,21 @@ func compareWithNewest(e *evidence.Evidence, c Copy) *say.Text {
 	case at > d.Committed():
 		return say.New("the logs of %v and %v differ from index %d on: %s and %s. %v will replace its entries by those of the next leader",
 			best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at), c.Member)
-	case at == 0 && behind > 0 && !c.Damaged && len(e.Lines) == 0:
-		return say.New("%v lacks the last %d committed entries, of which %d are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, behind, writes.Count)
+	case at == 0 && lacking.Entries > 0 && c.Last < best.Committed() && isIntact(d) && len(e.Lines) == 0:
+		return say.New("%v lacks the last %d committed entries, of which %v are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, lacking.Entries, writes)
 	}
 	return nil
 }
 
 // whichToKeep names the best copy, if it is good and the copies are not all alike.
-func whichToKeep(copies []Copy) (all []*say.Text) {
+func whichToKeep(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 	keep := copies[0]
+	switch s := findStranded(e); {
+	case s != nil && !s.restorable:
+		return texts(say.New("keep all data directories: none of them can restore all the data alone"))
+	case keep.flaw() > 0 && keep.revision > 0 && keep.differing == 0:
+		return databaseToKeep(e, copies, s)
+	}
 	isWorse := func(c Copy) bool { return c.flaw() > 0 || c.Lost > 0 || c.Last != keep.Last || c.Term != keep.Term }
 	if keep.flaw() > 0 || keep.differing > 0 || !slices.ContainsFunc(copies, isWorse) {
 		return nil
@@ -234,11 +249,31 @@ func whichToKeep(copies []Copy) (all []*say.Text) {
 	return all
 }
 
+// databaseToKeep names the best copy if only its database can be used. s can be nil.
+func databaseToKeep(e *evidence.Evidence, copies []Copy, s *stranded) (all []*say.Text) {
+	d := e.Member(copies[0].Member).Data
+	if s != nil {
+		d = s.holder
+	}
+	switch {
+	case len(copies) > 1:
+		all = texts(say.New("if you can keep only one data directory, keep that of %v, and restore its database", d.Member))
+	case canStart(d):
+		return nil
+	default:
+		all = texts(say.New("the database of %v is intact, at revision %d. Restore it only if no other member has this revision", d.Member, d.Etcd.Revision()))
+	}
+	if s != nil && (!canStart(d) || len(e.Lines) == 0) {
+		return all // the first incident says how
+	}
+	return append(all, howToRestore(e, d)...)
+}
+
 // election says how many members the cluster needs, and whether the members can elect a leader if they start from their
 // data directories.
 func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 	starts := func(id view.NodeID) *evidence.Data {
-		if m := e.Member(id); m != nil && m.Data != nil && canStart(m.Data) {
+		if m := e.Member(id); m != nil && m.Data != nil && canStart(m.Data) && !m.Data.Etcd.LacksWAL() {
 			return m.Data
 		}
 		return nil

@@ -95,7 +95,7 @@ func TestDamagedDataDirectory(t *testing.T) {
 	gamma := filepath.Join(incidents, "data-lost", "gamma")
 	report := Of(read(t, dir, gamma))
 	check(t, report, "beta cannot start from its data directory: the files are damaged or incomplete",
-		"the entries up to 2/25", "A record is damaged.", "at byte 2952)", "only 1 of them can start", "keep that of gamma", "29; the member cannot start from these files")
+		"the entries up to 2/25", "A record is damaged.", "at byte 2952)", "only 1 of them can start", "keep that of gamma", "at least 2; the member cannot start from these files")
 	if n := strings.Count(report.String(), "A record is damaged."); n != 1 {
 		t.Errorf("the report says %d times that a record is damaged", n)
 	}

@@ -209,6 +209,10 @@ func (h *history) replace(in *Incident, id view.NodeID) bool {
 		return false
 	}
 	in.Fix = append(slices.Clip(in.Fix), say.New("first keep a copy of the data directory of %v", id))
+	if h.holdsStranded(id) {
+		in.Fix = append(in.Fix, say.New("do not replace %v yet: it has data that no intact data directory here has", id))
+		return false
+	}
 	if in.Probable || in.Begin != 0 && in.status != ongoing || h.twoHistoriesRun {
 		in.Fix = append(in.Fix, say.New("examine the copy with `raftviz open DIR` before you change anything"))
 		return false

@@ -57,7 +57,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 	for _, c := range r.Copies {
 		out.Copies = append(out.Copies, jsonCopy{
 			name(c.Member), c.Term, c.Last, c.Committed, c.Applied, c.SavedTerm, c.Damaged, c.Lost, c.Writes.Count, append([]string{}, c.Writes.Keys...),
-			c.loss.AtLeast(), !c.Damaged && c.cannotForce == nil,
+			c.loss.AtLeast(), !c.Damaged && c.cannotForce == nil, c.loss.Unread, c.revision,
 		})
 	}
 	for _, problem := range r.Evidence.Problems {
@@ -156,6 +156,8 @@ type jsonCopy struct {
 	LostKeys   []string `json:"lostKeys"`
 	AtLeast    bool     `json:"atLeast"`
 	CanForce   bool     `json:"canForce"`
+	Unread     int      `json:"unread"`
+	Revision   int64    `json:"revision,omitempty"`
 }
 
 // jsonTime returns a time in RFC 3339, "" for 0.

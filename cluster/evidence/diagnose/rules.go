@@ -77,7 +77,7 @@ var rules = []rule{
 }
 
 // dataRules read the data directories. Their findings have no times.
-var dataRules = []func(*history) []Incident{damagedData, differentData, differentDatabases, storedAlarms, neverStarted, campaignedAlone}
+var dataRules = []func(*history) []Incident{strandedData, damagedData, differentData, differentDatabases, storedAlarms, neverStarted, campaignedAlone}
 
 // applyRules returns the findings of all rules, without those that others explain.
 func (h *history) applyRules() []Incident {

@@ -82,7 +82,9 @@ func (f *inputs) find(paths []string) (err error) {
 	f.places = unique(f.places, func(p datadir.Place) string { return p.WAL + "\n" + p.Snap })
 	wal := func(p datadir.Place) string { return filepath.Clean(p.WAL) }
 	named := say.Each(f.places, wal)
+	databases := f.foundWithoutWAL()
 	f.found = slices.DeleteFunc(unique(f.found, wal), func(p datadir.Place) bool { return p.WAL == "" || slices.Contains(named, wal(p)) })
+	f.found = append(f.found, databases...)
 	return nil
 }
 

@@ -152,7 +152,7 @@ func (r *reader) chooseData(all []*datadir.Content) {
 	for i, c := range all {
 		r.inputs.showData(c)
 		same := slices.IndexFunc(r.members, func(m *datadir.Content) bool { return m.Data.Member == c.Data.Member })
-		if same >= 0 && i >= len(r.inputs.places) {
+		if same >= 0 && !lacksID(c.Data) && i >= len(r.inputs.places) {
 			r.inputs.skipped = append(r.inputs.skipped, say.Errorf("%s is a data directory of the same member as %s", c.Data.Dir, r.members[same].Data.Dir))
 		} else {
 			r.members = append(r.members, c)

@@ -14,23 +14,35 @@ import (
 
 // In returns the plan as text for sh. Each line is a comment, or a part of a command.
 func (p *Plan) In(printer say.Printer) string {
-	w := &writer{Plan: p, printer: printer, replaces: map[view.NodeID]view.NodeID{}, empty: map[view.NodeID]bool{}}
-	if p.Fails != nil {
-		w.comment(say.New("DO NOT RUN THIS PLAN."))
-	}
-	w.comment(say.New("The rehearsal of this repair: %s.", p.Verdict()))
-	w.comment(say.New("This holds for the files that were opened. Stop the clients first, because later writes can be lost too. A key with a lease ends unless a client renews the lease."))
-	w.comment(say.New("Run one step at a time, and stop if a command or its check fails. Names and URLs come from the files, so read them first. Be root or the owner of the files. Give etcdctl its certificates and its user in ETCDCTL_ variables, and set these variables on each host:"))
-	w.comment(say.New("  DATA_DIR  the data directory; copy and move a --wal-dir with it"))
-	w.comment(say.New("  BACKUP    another directory, with room for the copies"))
-	w.comment(say.New("  STOP      a command that stops etcd if it runs, and waits for that"))
-	w.comment(say.New("  FLAGS     the other flags of etcd: listen URLs, certificates"))
-	w.comment(say.New("A running etcd locks its database, so flock shows whether it runs."))
+	w := &writer{Plan: p, printer: printer, replaces: map[view.NodeID]view.NodeID{}, empty: map[view.NodeID]bool{}, variables: hostVariables()}
 	w.prepare()
 	for i, a := range p.r.Actions {
 		w.action(i, a)
 	}
-	return w.text.String()
+	steps := w.text.String() // the header needs their variables
+	w.text.Reset()
+	w.header(steps)
+	return w.text.String() + steps
+}
+
+// header writes the result, and what the operator needs before the first step.
+func (w *writer) header(steps string) {
+	switch {
+	case w.Fails != nil && w.Loss.Discards() != nil:
+		w.comment(say.New("DO NOT RUN THIS PLAN: %s.", w.Verdict()))
+	case w.Fails != nil:
+		w.comment(say.New("DO NOT RUN THIS PLAN."))
+		fallthrough
+	default:
+		w.comment(say.New("The rehearsal of this repair: %s.", w.Verdict()))
+	}
+	if w.Loss.Discards() != nil {
+		w.comment(say.New("`raftviz open --report DIR...` says which data is the newest, and how to keep it."))
+	}
+	w.comment(say.New("This holds for the files that were opened. Stop the clients first, because later writes can be lost too. A key with a lease ends unless a client renews the lease."))
+	w.comment(say.New("Run one step at a time, and stop if a command or its check fails. Names and URLs come from the files, so read them first. Be root or the owner of the files. Give etcdctl its certificates and its user in ETCDCTL_ variables, and set these variables on each host:"))
+	w.declare(steps)
+	w.comment(say.New("A running etcd locks its database, so flock shows whether it runs."))
 }
 
 func (p *Plan) String() string { return p.In(p.end.Names.Printer()) }
@@ -46,6 +58,9 @@ type writer struct {
 	replaces map[view.NodeID]view.NodeID
 	// empty has the hosts whose files were moved away.
 	empty map[view.NodeID]bool
+	// variables has those that the steps so far can use, and restores is the number of restored folders.
+	variables []variable
+	restores  int
 }
 
 const (
@@ -91,7 +106,8 @@ func (w *writer) action(i int, a *Action) {
 		w.wipe(id)
 	case Restore:
 		w.wipe(id)
-		w.step(id, say.New("restore the files; set FROM to the folder member of %s on this host", a.Dir), `diff -r "${FROM:?}" `+memberDir, `cp -a "${FROM:?}" `+memberDir)
+		from := w.backup(a)
+		w.step(id, say.New("restore the files of %s", a.Dir), "diff -r "+from+" "+memberDir, "cp -a "+from+" "+memberDir)
 	case Start:
 		w.start(id, say.New("start etcd"), w.started(w.after(i), id))
 	case Force:
@@ -164,7 +180,7 @@ func (w *writer) request(i int, a *Action) {
 
 func (w *writer) add(i int, a *Action, via view.NodeID) {
 	id := a.Member
-	title := say.New("add %v; set the variables that end in _%d here and in the later steps", id, id)
+	title := say.New("add %v on a new host", id)
 	if a.Refused == nil && w.reuseHost(i, id) {
 		title = say.New("add %v, with the name and the host of %v", id, w.host(id))
 	}

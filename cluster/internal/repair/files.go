@@ -3,10 +3,9 @@
 package repair
 
 import (
+	"cmp"
 	"slices"
 	"sort"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -32,7 +31,12 @@ type Files struct {
 	Sums []Sum
 	// Doubt says why it is unknown how etcd starts from the files, nil if it is known.
 	Doubt *say.Text
+	// UnreadWAL is set if the WAL is missing, or was not read to its end.
+	UnreadWAL bool
 }
+
+// LacksWAL reports whether not even the first record of the WAL was read, which has the cluster's ID. f can be nil.
+func (f *Files) LacksWAL() bool { return f != nil && f.UnreadWAL && f.Cluster == 0 }
 
 // Member is etcd's description of a member. Name is "" until the member has started.
 type Member struct {
@@ -40,6 +44,15 @@ type Member struct {
 	Name                 string
 	PeerURLs, ClientURLs []string
 	IsLearner            bool
+}
+
+// Completed returns m with the name and the client URLs of another description, where m has none.
+func (m Member) Completed(other Member) Member {
+	m.Name = cmp.Or(m.Name, other.Name)
+	if len(m.ClientURLs) == 0 {
+		m.ClientURLs = other.ClientURLs
+	}
+	return m
 }
 
 // Sum is the checksum of all records of keys up to a revision.
@@ -70,21 +83,20 @@ func (f *Files) Restored() bool {
 	return db.Revision > int64(db.Applied)+1 || db.Revision > 1 && inFirstTerm
 }
 
-// revisionAfter returns the revision that a database has after the entries of a log up to an index. known is false if
+// stateAfter returns the content that a database has after the entries of a log up to an index. known is false if
 // the log lacks some of them, or if their results are unknown.
-func revisionAfter(keys *kv.State, log *view.Log, index uint64) (revision int64, known bool) {
+func stateAfter(keys *kv.State, log *view.Log, index uint64) (after *kv.State, known bool) {
 	first := keys.Database().Applied + 1
 	if log == nil || first < log.First() || index > log.Last() {
-		return 0, false
+		return nil, false
 	}
 	store := kv.NewStore(keys)
 	for i := first; i <= index; i++ {
-		if e := log.Entry(i); e.Type == raftpb.EntryNormal && len(e.Data) > 0 {
+		if e := log.Entry(i); isRequest(e) {
 			_, _ = store.Apply(i, e.Data) // an entry that is no request changes nothing
 		}
 	}
-	db := store.State().Database()
-	return db.Revision, !db.Partial
+	return store.State(), !store.State().Database().Partial
 }
 
 // Differ reports whether two databases cannot come from the same entries. compared is false if the files cannot tell.
@@ -102,8 +114,8 @@ func Differ(a, b *Files) (differ, compared bool) {
 		return true, true // an entry adds at most one revision
 	}
 	if a.Restored() && x.Applied < y.Applied {
-		revision, known := revisionAfter(a.Keys, b.Log, y.Applied)
-		if !known || revision != y.Revision {
+		after, known := stateAfter(a.Keys, b.Log, y.Applied)
+		if !known || after.Database().Revision != y.Revision {
 			return known, known
 		}
 	}

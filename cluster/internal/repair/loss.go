@@ -2,6 +2,8 @@ package repair
 
 import (
 	"bytes"
+	"cmp"
+	"math"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -29,25 +31,56 @@ type Loss struct {
 	// Entries is the number of lost entries that the files show as committed. Writes has those that write keys.
 	Entries int
 	Writes  view.Writes
+	// Unread is the number of Entries that no log has. Writes includes them only as far as a database shows them.
+	Unread int
+	// Newer is the newest database that is discarded, nil if none is known to be newer than the kept data.
+	Newer *Newer
 	// Perhaps has further lost writes. Clients may have got an answer for them, because etcd saves the commit index late.
 	Perhaps view.Writes
 	// Unknown says why even more can be lost, nil if the files rule this out.
 	Unknown *say.Text
+
+	// maybeRestored is set if the kept database comes from a snapshot that can have the Writes.
+	maybeRestored bool
 }
 
 // AtLeast reports whether more than Writes can be lost.
 func (l Loss) AtLeast() bool { return l.Perhaps.Count > 0 || l.Unknown != nil }
 
+// Count returns the number of lost writes. It is 0 only if the files rule out a loss.
+func (l Loss) Count() any {
+	switch {
+	case !l.AtLeast():
+		return l.Writes.Count
+	case l.Writes.Count > 0:
+		return say.New("at least %v", l.Writes.Count)
+	case l.Unread > 0 || l.Newer != nil:
+		return say.New("unknown")
+	}
+	return say.New("none known")
+}
+
+// Discards says that a repair discards newer data, nil if the files show none. l can be nil.
+func (l *Loss) Discards() *say.Text {
+	var text *say.Text
+	switch {
+	case l == nil:
+		return nil
+	case l.Writes.Count > 0 && !l.maybeRestored, l.Newer != nil && l.Newer.Continues:
+		text = say.New("it discards newer data")
+	case l.Writes.Count > 0, l.Unread > 0, l.Newer != nil:
+		text = say.New("it may discard newer data")
+	}
+	if n := l.Newer; n != nil {
+		return say.New("%s: the database of %v has revision %d, and the repair keeps at most revision %d", text, n.ID, n.Revision, n.Kept)
+	}
+	return text
+}
+
 // Text describes the loss.
 func (l Loss) Text() *say.Text {
-	text := say.New("lost writes: %d", l.Writes.Count)
-	switch {
-	case l.AtLeast() && l.Writes.Count == 0:
-		text = say.New("lost writes: none known")
-	case l.AtLeast():
-		text = say.New("lost writes: at least %d", l.Writes.Count)
-	}
-	if l.Writes.Count > 0 {
+	text := say.New("lost writes: %v", l.Count())
+	if len(l.Writes.Keys) > 0 {
 		text = say.New("%s (%s)", text, l.Writes)
 	}
 	if l.Perhaps.Count > 0 {
@@ -66,11 +99,16 @@ func (s Source) Forced() *view.Log {
 
 // Lost returns what the sources have and the last log in kept lacks. For entries that this log has compacted, the log
 // before it counts.
-func Lost(sources []Source, kept ...*view.Log) (l Loss) {
+func Lost(sources []Source, kept ...*view.Log) Loss {
+	return lostEntries(sources, kept[0].Last(), kept...)
+}
+
+// lostEntries is Lost for logs whose entries after the index lastOld are not from before the repair.
+func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 	newest := newestOf(sources)
 	committed, perhaps := writes{&l.Writes, map[kv.Range]bool{}}, writes{&l.Perhaps, map[kv.Range]bool{}}
 	for i, s := range sources {
-		if started := newest.Files == nil || newest.Files.Members[s.ID].Name != ""; s.Log == nil && started || s.Damaged {
+		if started := newest.Files == nil || newest.Files.Members[s.ID].Name != ""; s.Log == nil && started || s.incomplete() {
 			l.Unknown = say.New("the files of %v are damaged or were not opened", s.ID)
 		}
 		for _, other := range sources[:i] {
@@ -91,19 +129,47 @@ func Lost(sources []Source, kept ...*view.Log) (l Loss) {
 			}
 		}
 	}
-	// Committed entries that no log has any more are lost too, unless a later entry is kept.
-	for index := newest.Committed; index >= kept[0].First(); index-- {
-		i := slices.IndexFunc(sources, func(s Source) bool { return index <= s.Committed && s.Log.Entry(index) != nil })
-		if i >= 0 && Keeps(sources[i].Log.Entry(index), kept...) {
-			break
+	l.Unread = unread(sources, lastOld, newest.Committed)
+	l.Entries += l.Unread
+	if l.Unread > 0 {
+		l.Unknown = say.New("%d committed entries cannot be read in any log", l.Unread)
+	} else if index := unconfirmed(sources, newest.Committed, kept); index > 0 {
+		l.Unknown = say.New("no log has the committed entry %d any more", index)
+	}
+	return l
+}
+
+// incomplete reports whether the log can have had more entries.
+func (s Source) incomplete() bool {
+	return s.Damaged || s.Committed > s.Log.Last() || s.Files != nil && s.Files.UnreadWAL
+}
+
+// unread counts the indexes after one and up to another that are not in the committed part of any log.
+func unread(sources []Source, after, upTo uint64) int {
+	missing := upTo - min(after, upTo)
+	for _, s := range slices.SortedFunc(slices.Values(sources), func(a, b Source) int { return cmp.Compare(a.Log.First(), b.Log.First()) }) {
+		from, to := max(after, s.Log.First()-1), min(s.Committed, s.Log.Last())
+		if from < to {
+			missing -= to - from
+			after = to
 		}
+	}
+	return int(min(missing, math.MaxInt32)) // a damaged database can have any index
+}
+
+// unconfirmed returns a committed index at which the kept entry cannot be compared, 0 if there is none. A later entry
+// that is kept confirms all entries before it.
+func unconfirmed(sources []Source, committed uint64, kept []*view.Log) uint64 {
+	for index := committed; index >= max(kept[0].First(), 1); index-- {
+		i := slices.IndexFunc(sources, func(s Source) bool { return index <= s.Committed && s.Log.Entry(index) != nil })
 		if i < 0 {
-			l.Entries += int(index - min(index, kept[0].Last()))
-			l.Unknown = say.New("no log has the committed entry %d any more", index)
+			return index
+		}
+		if Keeps(sources[i].Log.Entry(index), kept...) {
 			break
 		}
 	}
-	return l
+	return 0
 }
 
 // newestOf returns the opened source with the highest committed index.
@@ -121,7 +187,7 @@ func newestOf(sources []Source) (newest Source) {
 func (s Source) mayHaveCommitted(e *raftpb.Entry, sources []Source, newest Source) bool {
 	return s.Config == nil || s.Config.Majority(func(id view.NodeID) bool {
 		return !slices.ContainsFunc(sources, func(o Source) bool {
-			return o.ID == id && !o.Damaged && o.Log.Last() >= newest.Committed && !Keeps(e, o.Log)
+			return o.ID == id && !o.incomplete() && o.Log.Last() >= newest.Committed && !Keeps(e, o.Log)
 		})
 	})
 }

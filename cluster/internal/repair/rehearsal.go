@@ -59,7 +59,7 @@ type Action struct {
 type Plan struct {
 	// Fails says why the repair fails, and Doubt why its result is unknown. If both are nil, the repair works.
 	Fails, Doubt *say.Text
-	// Loss is nil if there is no leader.
+	// Loss is nil if there is no leader, unless the repair has discarded newer data already.
 	Loss *Loss
 
 	r   Rehearsal
@@ -77,14 +77,11 @@ var modelled = strings.Fields("run until step settle tick ready stage deliver pu
 func (r *Rehearsal) Plan(end *view.View, commands []string) *Plan {
 	p := &Plan{r: *r, end: end, first: running(r.Begin), restartAll: r.NoStrictCheck}
 	p.r.Actions = nil
-	var leaders []*view.Log
 	begins := true
 	for _, a := range r.Actions {
 		begins = begins && a.Before.Tick == 0 && a.Kind <= Wipe
 		switch {
-		case a.Before.Step >= end.Step:
-		case a.Kind == Elected:
-			leaders = append(leaders, a.Before.Node(a.Member).Log)
+		case a.Before.Step >= end.Step, a.Kind == Elected:
 		case a.Kind == Stop && begins: // production need not start this member first
 			p.first = slices.DeleteFunc(p.first, func(id view.NodeID) bool { return id == a.Member })
 		default:
@@ -102,19 +99,20 @@ func (r *Rehearsal) Plan(end *view.View, commands []string) *Plan {
 	}
 	p.judgeEnd(p.judgeActions())
 	p.doubt(untested(r.Sources))
-	if leader := end.Node(end.Leader()); leader != nil {
-		p.Loss = new(Lost(r.Sources, append(leaders, leader.Log)...))
-	}
+	p.Loss = r.lossAt(end)
 	return p
 }
 
-// Verdict says whether the repair works, and what it loses.
+// Verdict says whether the repair works, and what it loses. If it discards newer data, that comes first.
 func (p *Plan) Verdict() *say.Text {
 	text := say.New("it works: all members run, follow one leader and accept writes")
 	if p.Fails != nil {
 		text = say.New("it fails: %s", p.Fails)
 	} else if p.Doubt != nil {
 		text = say.New("the lab does not know whether it works: %s", p.Doubt)
+	}
+	if discards := p.Loss.Discards(); discards != nil {
+		return say.New("%s; %s. Apart from that, %s", discards, p.Loss.Text(), text)
 	}
 	if p.Loss != nil {
 		text = say.New("%s; %s", text, p.Loss.Text())
@@ -146,12 +144,17 @@ func full(a *Action) bool {
 	return slices.ContainsFunc(a.Before.Node(a.Via).KV.Database().Alarms, func(a kv.Alarm) bool { return a.Type == kv.NoSpace })
 }
 
-// member returns the newest description of a member in the files, the zero value if there is none.
-func (r *Rehearsal) member(id view.NodeID) Member {
+// member returns the newest description of a member in the files, the zero value if there is none. Other files
+// complete it.
+func (r *Rehearsal) member(id view.NodeID) (m Member) {
 	for _, s := range append([]Source{newestOf(r.Sources)}, r.Sources...) {
-		if s.Files != nil && len(s.Files.Members[id].PeerURLs) > 0 {
-			return s.Files.Members[id]
+		switch {
+		case s.Files == nil || len(s.Files.Members[id].PeerURLs) == 0:
+		case len(m.PeerURLs) == 0:
+			m = s.Files.Members[id]
+		default:
+			m = m.Completed(s.Files.Members[id])
 		}
 	}
-	return Member{}
+	return m
 }

@@ -14,20 +14,20 @@ func (w *writer) name(id view.NodeID) string {
 	if name := w.r.member(w.host(id)).Name; name != "" {
 		return quote(name)
 	}
-	return fmt.Sprintf(`"${NAME_%d:-%v}"`, id, id)
+	return w.use(variable{name: fmt.Sprintf("NAME_%d", id), meaning: say.New("optional: the name of %v", id), fallback: id.String()})
 }
 
 func (w *writer) peerURLs(id view.NodeID) []string {
-	return words(w.r.member(w.host(id)).PeerURLs, "PEER_URL", id)
+	return w.words(w.r.member(w.host(id)).PeerURLs, variable{name: fmt.Sprintf("PEER_URL_%d", id), meaning: say.New("the peer URL of %v", id)})
 }
 
 func (w *writer) clientURLs(id view.NodeID) []string {
-	return words(w.r.member(w.host(id)).ClientURLs, "CLIENT_URL", id)
+	return w.words(w.r.member(w.host(id)).ClientURLs, variable{name: fmt.Sprintf("CLIENT_URL_%d", id), meaning: say.New("the client URL of %v", id)})
 }
 
-func words(values []string, variable string, id view.NodeID) []string {
+func (w *writer) words(values []string, otherwise variable) []string {
 	if len(values) == 0 {
-		return []string{fmt.Sprintf(`"${%s_%d:?}"`, variable, id)}
+		return []string{w.use(otherwise)}
 	}
 	return say.Each(values, quote)
 }
