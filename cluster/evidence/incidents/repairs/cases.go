@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -118,6 +119,7 @@ var faults = []struct {
 		s.loadHeavily()
 		s.lose(s.victim)
 	}},
+	{damagedWALs, "force-victim", (*site).damageOtherWALs},
 }
 
 // script returns the lines of the repair.
@@ -268,6 +270,20 @@ func (s *site) damageDatabase() {
 		clear(db[s.random.IntN(7)*page:][:page])
 	}
 	check(os.WriteFile(path, db, 0o600))
+}
+
+// damageOtherWALs leaves the last writes only in the databases of members that cannot start.
+func (s *site) damageOtherWALs() {
+	s.lose(s.victim)
+	time.Sleep(time.Second) // until the databases have all writes
+	s.Close()
+	for _, m := range s.others() {
+		path := must(filepath.Glob(m.Path("member/wal/*.wal")))[0]
+		wal := must(os.ReadFile(path))
+		// The checksum covers a value. The last one is left out, because damage there can look like a torn write.
+		wal[bytes.Index(wal, []byte("v"+s.Acknowledged[s.random.IntN(len(s.Acknowledged)-1)]))]++
+		check(os.WriteFile(path, wal, 0o600))
+	}
 }
 
 // preferFollower makes sure that the victim does not lead, so that the leader remembers its log.

@@ -36,6 +36,9 @@ type recording struct {
 	Real        outcome
 	// Works is set if all commands and checks passed, and all members have the same keys and accept writes.
 	Works bool
+	// Restore is the restore that the report advised. RestoreLost has the acknowledged keys that a member lacked after it.
+	Restore     advice
+	RestoreLost []string
 }
 
 // outcome is what is compared.
@@ -81,6 +84,11 @@ func score(dirs []string) {
 		counts[unsafe] += min(len(dangers), 1)
 		counts[match] += 1 - min(len(dangers)+len(differences), 1)
 		counts["lose acknowledged writes"] += min(len(r.lost()), 1)
+		counts["advised restores"] += min(len(r.Restore.File), 1)
+		counts["advised restores that lose acknowledged writes"] += min(len(r.RestoreLost), 1)
+		if p.Loss.Discards() != nil {
+			counts[fmt.Sprintf("lab: discards newer data; loses acknowledged writes: %t", len(r.lost()) > 0)]++
+		}
 		counts[fmt.Sprintf("lab: %s; works on etcd: %t", p.verdict(), r.Works)]++
 	}
 	fmt.Println(string(must(json.MarshalIndent(counts, "", " "))))

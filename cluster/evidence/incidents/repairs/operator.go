@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -49,8 +50,8 @@ const etcdctl = `#!/bin/sh
 "$PROGRAMS/etcdctl" "$@" || { status=$?; : >etcdctl-failed; exit $status; }
 `
 
-// runPlan runs all steps, also after one has failed, as the rehearsal did.
-func (s *site) runPlan() {
+// runPlan checks the variables with the header, and runs all steps, also after one has failed, as the rehearsal did.
+func (s *site) runPlan(header string) {
 	// guard kills its process group when its stdin closes. So the plan leaves no process behind, even if this program is killed.
 	guard := exec.Command("sh", "-c", "read _; kill -9 0")
 	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -62,6 +63,11 @@ func (s *site) runPlan() {
 	defer output.Close()
 
 	o := &operator{site: s, env: s.variables(), output: output, group: guard.Process.Pid}
+	for _, m := range s.Members() {
+		if o.shell(m, "sh", "-c", header) != nil {
+			s.WrongChecks = append(s.WrongChecks, "the header needs an unknown variable on "+m.Name)
+		}
+	}
 	s.Works = true
 	for i, step := range s.Steps {
 		o.run(i+1, step)
@@ -81,7 +87,8 @@ func (s *site) variables() []string {
 	}
 	hosts := maps.Clone(s.Hosts)
 	hosts["7"], hosts["8"] = s.NewMember("n7").Name, s.NewMember("n8").Name
-	for id, name := range hosts {
+	for hex, name := range hosts {
+		id := fmt.Sprint(must(strconv.ParseUint(hex, 16, 64)))
 		env = append(env, "PEER_URL_"+id+"="+s.host(name).PeerURL(), "CLIENT_URL_"+id+"="+s.host(name).ClientURL())
 	}
 	return env

@@ -89,8 +89,10 @@ func record(seed int, programs, into string) *recording {
 	p := s.rehearse(into)
 	check(os.WriteFile(filepath.Join(into, "plan.sh"), []byte(p.String()), 0o644))
 	s.Steps = p.steps
-	s.runPlan()
+	members := s.Members()
+	s.runPlan(p.header)
 	s.tryUnusable(p.Unusable)
+	s.tryRestore(p.restore, members)
 	return &s.recording
 }
 

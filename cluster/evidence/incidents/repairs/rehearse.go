@@ -27,7 +27,10 @@ import (
 type prediction struct {
 	outcome
 	*repair.Plan
-	steps []step
+	// header is the text before the steps.
+	header  string
+	steps   []step
+	restore advice
 }
 
 // step is a step of the printed plan.
@@ -51,7 +54,7 @@ func (p *prediction) verdict() string {
 // down, and after a violation.
 func (r *recording) rehearse(dir string) *prediction {
 	e := must(load.Open(context.Background(), []string{filepath.Join(dir, "opened")}, load.Options{Values: true}))
-	p, state := &prediction{}, copies.State{NoStrictCheck: r.NoStrictCheck}
+	p, state := &prediction{restore: advisedRestore(e, dir)}, copies.State{NoStrictCheck: r.NoStrictCheck}
 	for _, m := range e.Members {
 		if r.Restored != "" && m.Name == r.Restored {
 			state.Restored = []view.NodeID{m.ID}
@@ -98,7 +101,9 @@ var (
 
 // readSteps reads the text of the plan as an operator does. It adds the hosts of new members.
 func (p *prediction) readSteps(hosts map[string]string) {
-	for i, text := range strings.Split(p.String(), "\n\n")[1:] {
+	parts := strings.Split(p.String(), "\n\n")
+	p.header = parts[0]
+	for i, text := range parts[1:] {
 		m := stepText.FindStringSubmatch(text + "\n")
 		title := strings.ReplaceAll(m[2], "\n#", "")
 		s := step{cmp.Or(hosts[m[1]], m[1]), m[3], m[4]}
@@ -158,5 +163,6 @@ func (r *recording) compare(p *prediction) (differences, dangers []string) {
 			dangers = append(dangers, fmt.Sprint("UNDERSTATED: also lost are ", more))
 		}
 	}
-	return differences, dangers
+	equal("restore", p.restore, r.Restore)
+	return differences, append(dangers, r.hiddenLosses(p)...)
 }

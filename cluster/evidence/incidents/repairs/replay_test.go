@@ -13,8 +13,8 @@ import (
 
 func TestMain(m *testing.M) { labtest.Main(m) }
 
-// Each file has outcome.json and the folder "opened" of a seed. If the commands of the plan change, record the seeds
-// again: only real etcd can show that the new commands work.
+// Each file has outcome.json and the folder "opened" of a seed. If the commands of the plan change, record these faults
+// and repairs again: only real etcd can show that the new commands work.
 func TestTheLabPredictsWhatEtcdDid(t *testing.T) {
 	for _, file := range must(os.ReadDir("testdata")) {
 		t.Run(file.Name(), func(t *testing.T) {
