@@ -118,6 +118,9 @@ type File struct {
 	Harmless, FirstHarmless int
 	// LastWarning is the time of the last line with the level warn, also of one that is not kept.
 	LastWarning int64
+	// UnassignedEnd is the time of the last line about the end of a process that was left out, because several members
+	// can have written it. It is 0 for none.
+	UnassignedEnd int64
 }
 
 // Problem says what could not be read, or which evidence is missing.
@@ -189,6 +192,10 @@ type Text struct {
 	Advertised string
 	// ClientURLs has the client URLs that a process advertises, with commas between them.
 	ClientURLs string
+	// DataDir is the data directory with which a process was started.
+	DataDir string
+	// Initialized is set if the process found files of a member there.
+	Initialized bool
 	// Port is ClientPort or PeerPort for a refused connection, "" if the line does not say it.
 	Port string
 	// Config is the configuration of a line of kind SwitchedConfig or Created.
@@ -273,7 +280,7 @@ const (
 
 	// Lines of etcd about the start and the end of a process, and about the members of the cluster.
 
-	Starting      // The process starts: Text.Name, Text.Version, Text.Addresses, Text.Advertised, Text.Token, Text.PreVote. Took is the election timeout, and Count the quota of the database in bytes; 0 is unknown.
+	Starting      // The process starts: Text.Name, Text.Version, Text.Addresses, Text.Advertised, Text.Token, Text.PreVote, Text.DataDir, Text.Initialized. Took is the election timeout, and Count the quota of the database in bytes; 0 is unknown.
 	StartedMember // The member starts for the first time: Text.Cluster.
 	Restarted     // The member starts from its files: Text.Cluster, Index is the commit index.
 	ForcedNew     // As Restarted, but the member starts alone as a new cluster (--force-new-cluster).

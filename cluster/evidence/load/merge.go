@@ -95,8 +95,9 @@ func (m *merger) addLogs(all []*logs.Log) {
 		}
 		id := m.findAuthor(l)
 		if id == 0 {
-			m.problem(l.File.Path, say.New("The file has lines of several members, and some lines do not say which member wrote them. These lines are not shown."))
-			l.Lines = slices.DeleteFunc(l.Lines, func(l evidence.Line) bool { return l.Member == 0 })
+			m.assignByName(l.Lines)
+			assignFailedStarts(l.Lines)
+			m.dropUnassigned(l)
 			continue
 		}
 		for i := range l.Lines {
@@ -163,6 +164,9 @@ func (m *merger) findAuthor(l *logs.Log) view.NodeID {
 			}
 			last, seen[id] = id, true
 		}
+	}
+	if len(seen) > 1 && len(m.writersByName(l.Lines)) > 1 {
+		return 0
 	}
 	name := cmp.Or(ownName(l), m.siblings[l.Origin])
 	if name == "" {

@@ -47,7 +47,7 @@ func (p *parser) readEnvelope(e *parsedLine) {
 		}
 		if s, n := p.parseTime(rest); n > 0 {
 			if e.time.yearless && !s.yearless { // the journal's own lines need the year and the zone of this one
-				p.zone, p.zoneOf = zoneOffset(s.nanos, e.time.nanos), e.envelope
+				p.zone, p.zoneOf = zoneOffset(p.zones.inUTC(host, s), e.time.nanos), e.envelope
 			}
 			e.addTime(s)
 			e.host, rest = host, rest[n:]

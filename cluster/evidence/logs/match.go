@@ -39,6 +39,11 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	"version": func(l *evidence.Line, b []byte) bool { text(l).Version = string(b); return true },
 	"token":   func(l *evidence.Line, b []byte) bool { text(l).Token = string(b); return true },
 	"prevote": func(l *evidence.Line, b []byte) bool { text(l).PreVote = string(b); return true },
+	"dir": func(l *evidence.Line, b []byte) bool {
+		text(l).DataDir = string(b)
+		return !bytes.HasSuffix(b, []byte(ellipsis))
+	},
+	"files":   func(l *evidence.Line, b []byte) bool { text(l).Initialized = string(b) == "true"; return true },
 	"cluster": func(l *evidence.Line, b []byte) bool { return setHex(&text(l).Cluster, b) },
 	"other":   func(l *evidence.Line, b []byte) bool { return setHex(&text(l).OtherCluster, b) },
 	"former":  func(l *evidence.Line, b []byte) bool { return setHex(&l.Index, b) },

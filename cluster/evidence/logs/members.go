@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"strings"
 
 	"raftviz/cluster/evidence"
@@ -40,6 +41,7 @@ func (r *reader) findMembers() {
 			l.Member = known[source]
 		}
 	}
+	r.assignFailedRestarts(mixed)
 	clear(known)
 	for i := len(lines) - 1; i >= 0; i-- {
 		l, source := &lines[i], r.sources[i]
@@ -62,6 +64,26 @@ func (r *reader) findMembers() {
 		r.log.File.Member = only
 		for i := range lines {
 			lines[i].Member = only
+		}
+	}
+}
+
+// assignFailedRestarts gives a start that found files, and failed before it logged an ID, to the member that ran before
+// it. The next start can be that of a new member. mixed has the sources with lines of several members.
+func (r *reader) assignFailedRestarts(mixed map[int32]bool) {
+	lines := r.log.Lines
+	begin, foundFiles := 0, false // begin is the first line after the last one with a member
+	for i := range lines {
+		l := &lines[i]
+		foundFiles = foundFiles || l.Kind == evidence.Starting && l.Text != nil && l.Text.Initialized
+		failed := foundFiles && l.Kind == evidence.Panicked
+		if failed && begin > 0 && r.sources[begin-1] == r.sources[i] && !mixed[r.sources[i]] {
+			for k := begin; k <= i; k++ {
+				lines[k].Member = cmp.Or(l.Member, lines[begin-1].Member)
+			}
+		}
+		if l.Member != 0 {
+			begin, foundFiles = i+1, false
 		}
 	}
 }

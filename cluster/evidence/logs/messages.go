@@ -92,6 +92,7 @@ var messages = []message{
 	{evidence.PeerUnreachable, "failed to {_} {peer} on {_} ({inner}", ""},
 	{evidence.RejectedConnection, "rejected connection from \"{host}\" (error \"{reason}\", ServerName", ""},
 	{evidence.RejectedConnection, "rejected connection from \"{host}\" (error \"{reason}", ""}, // the line is cut off
+	{evidence.RejectedConnection, "rejected connection from \"{host}\" ({inner}", ""},          // etcd 3.2
 	{evidence.RejectedConnection, "rejected connection on {port} endpoint", "remote-addr=host error=reason"},
 	{evidence.RejectedConnection, "rejected connection", "remote-addr=host error=reason"},
 	{evidence.WrongCluster, "request cluster ID mismatch (got {other} want {cluster})", ""},
@@ -111,7 +112,7 @@ var messages = []message{
 	{evidence.DroppedMessage, "dropped internal raft message from {peer} since", ""},
 
 	// Processes and members: embed/etcd.go, etcdserver and pkg/osutil.
-	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised advertise-client-urls=clients quota-backend-bytes=count"},
+	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised advertise-client-urls=clients quota-backend-bytes=count data-dir=dir member-initialized=files"},
 	{evidence.Advertises, "initial advertise peer URLs = {advertised}", ""},
 	{evidence.Starting, "etcd Version: {version}", ""},
 	{evidence.StartedMember, "starting local member", "cluster-id=cluster"},
@@ -138,6 +139,7 @@ var messages = []message{
 	{evidence.RemovedMember, "removed member {peer} from cluster {cluster}", ""},
 	{evidence.RemovedMember, "removed member", "removed-remote-peer-id=peer cluster-id=cluster"},
 	{evidence.Named, "name = {name}", ""},
+	{evidence.Named, "data dir = {dir}", ""},
 	{evidence.Named, "initial cluster = {addresses}", ""},
 	{evidence.Named, "published {Name:{name} ClientURLs:{clients}} to cluster {cluster}", ""},
 	{evidence.Named, "published local member to cluster through raft", "local-member-attributes=attributes cluster-id=cluster"},

@@ -46,7 +46,7 @@ func parts(logs []*Log) (all [][]evidence.Line) {
 			count[log.Lines[i].Member]++
 		}
 		if len(count) == 1 {
-			all = append(all, olderFirst(log.Lines)...)
+			all = append(all, log.splitJoined(log.Lines)...)
 			continue
 		}
 		byMember := map[view.NodeID][]evidence.Line{}
@@ -57,34 +57,13 @@ func parts(logs []*Log) (all [][]evidence.Line) {
 			byMember[l.Member] = append(byMember[l.Member], l)
 		}
 		for _, lines := range byMember {
-			all = append(all, olderFirst(lines)...)
+			all = append(all, log.splitJoined(lines)...)
 		}
 	}
 	slices.SortFunc(all, func(a, b []evidence.Line) int {
 		return cmp.Or(cmp.Compare(a[0].Time, b[0].Time), cmp.Compare(a[0].File, b[0].File), cmp.Compare(a[0].Number, b[0].Number))
 	})
 	return all
-}
-
-// olderFirst splits the lines of a member where an older process follows a newer one, as after
-// `kubectl logs POD; kubectl logs --previous POD`. A host that starts with a wrong clock looks alike, but its terms go on.
-func olderFirst(lines []evidence.Line) [][]evidence.Line {
-	first, end := lines[0].Time, lines[len(lines)-1].Time
-	if end == 0 || end >= first {
-		return [][]evidence.Line{lines}
-	}
-	at := slices.IndexFunc(lines, func(l evidence.Line) bool { return l.Time != 0 && l.Time < first-facts.Moment })
-	if at < 0 || facts.StartStage(&lines[at]) == 0 || highestTerm(lines[at:]) > highestTerm(lines[:at]) {
-		return [][]evidence.Line{lines}
-	}
-	return [][]evidence.Line{lines[:at:at], lines[at:]}
-}
-
-func highestTerm(lines []evidence.Line) (term uint64) {
-	for i := range lines {
-		term = max(term, lines[i].Term)
-	}
-	return term
 }
 
 // appendPart appends the lines of another file of the same member. If both files have the same lines, it appends them

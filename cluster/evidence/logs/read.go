@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -34,6 +35,9 @@ type Log struct {
 	Container string
 	// EtcdFailed is set if a fatal line names a package of etcd.
 	EtcdFailed bool
+
+	// period has the earliest and the latest time of all lines, also of those that are not kept.
+	period facts.Span
 }
 
 const (

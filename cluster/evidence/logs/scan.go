@@ -125,6 +125,7 @@ func (s *scanner) scan(path string) (all []*Log, err error) {
 // read reads the file up to the first error, which is io.EOF for a whole file.
 func (s *scanner) read() error {
 	start, _ := s.in.Peek(s.in.Size())
+	s.pasted = bytes.Contains(start, nonBreakingSpace)
 	var export func() error
 	if dumpStart.Match(head(start)) {
 		s.section = betweenLogs
@@ -250,6 +251,8 @@ func (s *scanner) take(line []byte, number int, offset int64) {
 	f, kept := r.log.File, len(r.log.Lines)
 	f.Lines++
 	f.First, f.Last, f.LastNumber, f.LastOffset = cmp.Or(f.First, e.at), e.at, number, offset
+	period := &r.log.period
+	period.From, period.To = min(cmp.Or(period.From, e.at), e.at), max(period.To, e.at)
 	if e.level == levelWarn {
 		f.LastWarning = e.at
 	}

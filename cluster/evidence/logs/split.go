@@ -70,9 +70,10 @@ const (
 )
 
 var (
-	messageKey = []byte(`"msg":`)
-	timeKeys   = [][]byte{[]byte(`"ts":`), []byte(`"time":`), []byte(`"timestamp":`)}
-	colour     = regexp.MustCompile("\x1b\\[[0-9;?]*[A-Za-z]")
+	nonBreakingSpace = []byte("\u00a0")
+	messageKey       = []byte(`"msg":`)
+	timeKeys         = [][]byte{[]byte(`"ts":`), []byte(`"time":`), []byte(`"timestamp":`)}
+	colour           = regexp.MustCompile("\x1b\\[[0-9;?]*[A-Za-z]")
 )
 
 // parser splits the lines of one file. A file can have lines in several formats.
@@ -86,6 +87,9 @@ type parser struct {
 	// zoneOf is the envelope of that line.
 	zone   int64
 	zoneOf envelope
+	zones  hostZones
+	// pasted is set if the beginning of the file has non-breaking spaces, as a copy from a web page does.
+	pasted bool
 	// badTime is the first time that could not be read.
 	badTime string
 	// line, buffer and host are memory for the current line.
@@ -98,6 +102,9 @@ type parser struct {
 func (p *parser) parse(line []byte) *parsedLine {
 	e := &p.line
 	*e, p.buffer = parsedLine{}, p.buffer[:0]
+	if p.pasted {
+		line = bytes.ReplaceAll(line, nonBreakingSpace, []byte(" "))
+	}
 	p.split(e, line, 0)
 	p.readEnvelope(e)
 	if e.logged && len(e.host) > 0 && e.process == nil && !p.hosts[string(e.host)] && len(p.hosts) < maxHosts {

@@ -13,6 +13,8 @@ type stamp struct {
 	nanos int64
 	// zoned is set if the time has a time zone. A time without one is read as UTC.
 	zoned bool
+	// east is the distance of that zone from UTC in minutes.
+	east int16
 	// yearless is set for the times of systemd and syslog.
 	yearless bool
 }
@@ -26,12 +28,12 @@ func (p *parser) timeOf(e *parsedLine) int64 {
 			p.zone, p.zoneOf = zoneOffset(own.nanos, e.time.nanos), e.envelope
 		}
 		e.coarse = own.nanos%1e9 == 0
-		return own.nanos
+		return p.zones.inUTC(e.host, own)
 	}
 	if local && e.times == p.zoneOf.times && e.time.yearless == p.zoneOf.time.yearless {
 		return e.time.nanos + p.zone
 	}
-	return e.time.nanos
+	return p.zones.inUTC(e.host, e.time)
 }
 
 // jsonTime returns the time in a JSON object, the zero value if it has none.
@@ -117,7 +119,7 @@ func parseDateTime(b []byte) (stamp, int) {
 		if b[n] == '+' {
 			offset = -offset
 		}
-		return stamp{nanos: t.nanos + offset, zoned: true}, n + 5 + bytes.Count(b[n:n+4], []byte(":"))
+		return stamp{nanos: t.nanos + offset, zoned: true, east: int16(-offset / int64(time.Minute))}, n + 5 + bytes.Count(b[n:n+4], []byte(":"))
 	}
 	return t, n
 }
