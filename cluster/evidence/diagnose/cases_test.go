@@ -76,6 +76,14 @@ func TestHardCases(t *testing.T) {
 		"terminal-copy-2":             {"stalled-process? gamma", stall},
 		"unknown-wording":             {"removed-member kv-0", "kv-0 was removed"},
 		"upgrade-removed-flag":        {strings.Repeat("wrong-settings beta, ", 3) + "wrong-settings beta", "repeats 4 times"},
+
+		"closed-but-running":     {"", "down: carp, perch, pike"},
+		"joined-newest-first":    {"", "pike leads term 4 with a quorum running: pike the logs show no fault"},
+		"local-time-as-utc":      {"", "at the end of the logs (10:30:00 UTC)"},
+		"other-data-dir":         {"wrong-settings perch", "start perch with --data-dir=/var/lib/etcd"},
+		"restored-alone-follows": {"restored perch", "running: carp, perch, pike a snapshot was restored on perch"},
+		"second-process":         {"wrong-settings pike", "running: pike (probably)"},
+		"tls-reason-dropped":     {"certificates", "the certificate of 203.0.113.14 does not have the address"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -130,7 +130,7 @@ const (
 type Report struct {
 	Evidence *evidence.Evidence
 	// Incidents are sorted by importance, the most important one first, and then by time. The findings of
-	// Evidence.Program come before all others.
+	// Evidence.Program come before all others, and elections without a known cause come last.
 	Incidents []Incident
 	// Copies compares the data directories. The best one to keep is first.
 	Copies []Copy
@@ -153,7 +153,7 @@ func Of(e *evidence.Evidence) *Report {
 	h := historyOf(e, needs)
 	all := h.applyRules()
 	slices.SortStableFunc(all, func(a, b Incident) int {
-		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
+		return cmp.Or(cmp.Compare(a.group(), b.group()), cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
 	r := &Report{Evidence: e, Incidents: withProgram(e, all), Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
 	r.warnings = h.unexplainedWarnings(all)
@@ -164,6 +164,28 @@ func Of(e *evidence.Evidence) *Report {
 		}
 	}
 	return r
+}
+
+// The groups of incidents, in the order of the report. The weight decides within a group.
+const (
+	knownFaults = iota
+	unexplainedWithoutLeader
+	knownEvents
+	unexplainedElections
+)
+
+// group puts an incident with a known cause before an election without one. If the logs show no new leader, only faults
+// come first.
+func (in *Incident) group() int {
+	switch {
+	case in.Cause == Unknown && in.status == over:
+		return unexplainedElections
+	case in.Cause == Unknown:
+		return unexplainedWithoutLeader
+	case in.weight >= warning:
+		return knownFaults
+	}
+	return knownEvents
 }
 
 // explains reports whether the incident has a problem as its evidence.

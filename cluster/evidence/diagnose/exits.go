@@ -15,24 +15,33 @@ import (
 // Another error just before the exit is probable evidence, unless it is the last line.
 func failedProcesses(h *history) (all []Incident) {
 	for _, p := range h.Lives {
-		line := h.failureLine(p)
-		if line == facts.None {
-			continue
+		if line := h.failureLine(p); line != facts.None {
+			all = append(all, h.failedProcess(p, line))
 		}
-		in := Incident{Cause: Exited, Member: p.Member, Begin: h.Time(line), Because: []Reason{h.quote(line)}}
-		in.untimed = h.isUntimed(line)
-		h.untilRunning(&in, p)
-		switch f := h.failureAt(line); {
-		case h.Is(line, evidence.CommitLost):
-			h.describeLostCommit(&in, line)
-		case f != nil:
-			h.describeFailure(&in, line, f)
-		default:
-			h.describeUnknownFailure(&in, line)
-		}
-		all = append(all, in)
 	}
 	return all
+}
+
+// failedProcess returns the incident of a process that ended with the error in a line.
+func (h *history) failedProcess(p *facts.Life, line int) Incident {
+	in := Incident{Cause: Exited, Member: p.Member, Begin: h.Time(line), Because: []Reason{h.quote(line)}}
+	in.untimed = h.isUntimed(line)
+	h.untilRunning(&in, cmp.Or(p.Beside, p))
+	dir, hasOtherDir := h.otherDirs[p]
+	switch f := h.failureAt(line); {
+	case h.Is(line, evidence.CommitLost) && hasOtherDir:
+		in.Because[0].Text = h.lostCommit(line)
+		h.describeOtherDir(&in, dir)
+	case h.Is(line, evidence.CommitLost):
+		h.describeLostCommit(&in, line)
+	case f != nil && f.ofEmptyDir && hasOtherDir:
+		h.describeOtherDir(&in, dir)
+	case f != nil:
+		h.describeFailure(&in, line, f)
+	default:
+		h.describeUnknownFailure(&in, line)
+	}
+	return in
 }
 
 // isUntimed reports whether the time of a fatal line is unknown. A line of Go's runtime has no timestamp, so it gets the
@@ -72,10 +81,16 @@ func (h *history) describeLostCommit(in *Incident, line int) {
 		in.Headline = say.New("%v panicked after %v: it has lost data that it had acknowledged, or was restored from an old copy", id, h.clock(in.Begin))
 	}
 	in.Explanation = say.New("%v had acknowledged entries up to index %d or more, but now its log ends at index %d. A member must never lose entries that it has acknowledged", id, l.Index, l.Count)
-	in.Because[0].Text = say.New("the leader says that index %d is committed, but the last index of %v is %d", l.Index, id, l.Count)
+	in.Because[0].Text = h.lostCommit(line)
 	if h.replace(in, id) {
 		in.Fix = append(in.Fix, say.New("do not restart the other members before that. The panic would stop, but the data would still be lost"))
 	}
+}
+
+// lostCommit returns what a line of kind CommitLost says.
+func (h *history) lostCommit(line int) *say.Text {
+	l := &h.Lines[line]
+	return say.New("the leader says that index %d is committed, but the last index of %v is %d", l.Index, l.Member, l.Count)
 }
 
 func (h *history) describeFailure(in *Incident, line int, f *failure) {
@@ -213,7 +228,8 @@ func (h *history) replace(in *Incident, id view.NodeID) bool {
 		in.Fix = append(in.Fix, say.New("do not replace %v yet: it has data that no intact data directory here has", id))
 		return false
 	}
-	if in.Probable || in.Begin != 0 && in.status != ongoing || h.twoHistoriesRun {
+	_, filesAreElsewhere := h.otherDirs[h.LifeAt(id, facts.Forever)]
+	if in.Probable || in.Begin != 0 && in.status != ongoing || h.twoHistoriesRun || filesAreElsewhere {
 		in.Fix = append(in.Fix, say.New("examine the copy with `raftviz open DIR` before you change anything"))
 		return false
 	}

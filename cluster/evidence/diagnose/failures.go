@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 )
 
@@ -18,6 +19,8 @@ type failure struct {
 	lookAt, fix []*say.Text
 	// probable is set if the error has other causes too. replace is set if the member needs new data.
 	probable, replace bool
+	// ofEmptyDir is set if a member with its files does not get the error.
+	ofEmptyDir bool
 }
 
 // failures are the known failures. An error names the operation that failed, and then the reason. So reasons come first
@@ -49,7 +52,7 @@ var failures = []failure{
 		lookAt:      texts(say.New("the limits of the service or the container")),
 	}, {
 		cause:       WrongSettings,
-		parts:       []string{"file already locked", "cannot lock data directory"},
+		parts:       facts.FilesInUse,
 		clause:      say.New("another process holds the lock on its files"),
 		explanation: say.New("another etcd uses the same data directory, or a network file system has kept an old lock. This does not damage the data"),
 		lookAt:      texts(say.New("which process has the files open: `lsof +D DIR`")),
@@ -62,7 +65,7 @@ var failures = []failure{
 		lookAt:      texts(say.New("which process has the files open: `lsof +D DIR`")),
 	}, {
 		cause:       WrongSettings,
-		parts:       []string{"address already in use", "Only one usage of each socket"},
+		parts:       facts.PortInUse,
 		clause:      say.New("another process uses its port"),
 		explanation: say.New("often, an older process of etcd still runs"),
 		lookAt:      texts(say.New("other processes of etcd on this host. `ss -ltnp` shows which process listens at an address")),
@@ -111,8 +114,9 @@ var failures = []failure{
 	}, {
 		cause:       DataLost,
 		parts:       []string{"has already been bootstrapped"},
+		ofEmptyDir:  true,
 		clause:      say.New("its data directory is empty, but the cluster knows it already"),
-		explanation: say.New("the member has run before, and has lost its files since then: the directory was deleted, or a container has no volume"),
+		explanation: say.New("the member has run before, and does not find its files now: the directory was deleted, a container has no volume, or --data-dir is wrong"),
 		lookAt:      texts(say.New("whether --data-dir is right and its volume is mounted. A member that was just added needs --initial-cluster-state=existing")),
 		replace:     true,
 	}, {
@@ -151,6 +155,7 @@ var failures = []failure{
 	}, {
 		cause:       WrongSettings,
 		parts:       []string{"member count is unequal", "error validating peerURLs", "couldn't find local name", "missing from --initial", "initial cluster unset", "has duplicate url", "--initial-cluster"},
+		ofEmptyDir:  true,
 		clause:      say.New("its flags do not match the members of the cluster"),
 		explanation: say.New("--initial-cluster must have exactly the members that `etcdctl member list` shows, and their peer URLs. This member must be one of them"),
 		lookAt: []*say.Text{
@@ -174,6 +179,7 @@ var failures = []failure{
 	}, {
 		cause:       Unreachable,
 		parts:       []string{"cannot fetch cluster info", "could not retrieve cluster information", "failed to resolve", "no such host", "to finish joining etcd cluster"},
+		ofEmptyDir:  true,
 		clause:      say.New("it cannot join the other members"),
 		explanation: say.New("a new member needs an answer of the others. They do not run, have no quorum, or their addresses are wrong"),
 		lookAt:      texts(say.New("the names and peer URLs in `etcdctl member list`")),

@@ -17,6 +17,8 @@ type history struct {
 	calendar
 	// nextGood has, for each process, the next one in its place that did not fail.
 	nextGood map[*facts.Life]*facts.Life
+	// otherDirs has the processes that lack their data, because they have another data directory.
+	otherDirs map[*facts.Life]otherDir
 	// main is the history with the most members at the end. twoHistoriesRun is set if some members are in another one.
 	main            *facts.History
 	twoHistoriesRun bool
@@ -33,6 +35,7 @@ func historyOf(e *evidence.Evidence, needs facts.Set) *history {
 		}
 		h.nextGood[p] = next
 	}
+	h.otherDirs = h.findOtherDirs()
 	h.findMain()
 	return h
 }

@@ -88,7 +88,9 @@ func (h *history) howEnded(d *facts.Down) Incident {
 
 // wouldShowStop reports whether one file has all lines from a process to the start of the next one.
 func (h *history) wouldShowStop(p *facts.Life) bool {
-	return p.Verbose && p.Ran && p.Next.Begun && h.Lines[p.Last()].File == h.Lines[p.Next.Lines[0]].File
+	file := h.Lines[p.Last()].File
+	isComplete := p.Verbose && h.Files[file].UnassignedEnd == 0
+	return isComplete && p.Ran && p.Next.Begun && file == h.Lines[p.Next.Lines[0]].File
 }
 
 // endOf returns when a member was no longer missed, 0 for never, and whether that is known. mayBeRemoved is set if the

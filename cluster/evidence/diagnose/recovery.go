@@ -17,18 +17,26 @@ func restores(h *history) (all []Incident) {
 		if history.Restored == nil {
 			continue
 		}
-		in := Incident{Cause: Restored, Probable: true, Begin: history.Restored[0].From, End: last(history.Restored).From, status: over}
-		for _, p := range history.Restored {
-			revision := h.First(p.Lines, evidence.Revision)
-			in.Probable = in.Probable && p.Previous == nil && (revision == facts.None || h.Lines[revision].Index <= 1)
-			in.involved = append(in.involved, p.Member)
-			in.Because = append(in.Because, Reason{say.New("%v started from a snapshot of term 1", p.Member), h.source(h.First(p.Lines, evidence.Created))})
+		in := h.describeRestore(history.Restored)
+		if others := h.notRestored(history); others != nil {
+			warnOfPartialRestore(&in, others)
 		}
-		in.Explanation = say.New("terms and indexes begin again. Writes after the snapshot are lost")
-		h.name(&in, say.New("a snapshot was restored on %s", say.Join(in.involved, ", ")))
 		all = append(all, in)
 	}
 	return all
+}
+
+func (h *history) describeRestore(restored []*facts.Life) Incident {
+	in := Incident{Cause: Restored, Probable: true, Begin: restored[0].From, End: last(restored).From, status: over}
+	for _, p := range restored {
+		revision := h.First(p.Lines, evidence.Revision)
+		in.Probable = in.Probable && p.Previous == nil && (revision == facts.None || h.Lines[revision].Index <= 1)
+		in.involved = append(in.involved, p.Member)
+		in.Because = append(in.Because, Reason{say.New("%v started from a snapshot of term 1", p.Member), h.source(h.First(p.Lines, evidence.Created))})
+	}
+	in.Explanation = say.New("terms and indexes begin again. Writes after the snapshot are lost")
+	h.name(&in, say.New("a snapshot was restored on %s", say.Join(in.involved, ", ")))
+	return in
 }
 
 // differentSnapshots finds members that were restored from different snapshots. It is certain: they began the same log
@@ -72,7 +80,7 @@ func forcedClusters(h *history) (all []Incident) {
 		}
 		mayRun := h.sorted(func(id view.NodeID) bool {
 			old := h.LifeAt(id, h.End)
-			return old != nil && old.History == history.Parent && !h.Absent(id, h.End, h.End)
+			return old != nil && old.Successor == nil && old.History == history.Parent && !h.Absent(id, h.End, h.End)
 		})
 		if len(mayRun) > 0 {
 			in.LookAt = texts(say.New("whether %s still run in the old cluster. If they have a quorum, two clusters accept writes", say.Join(mayRun, ", ")))

@@ -40,10 +40,13 @@ type rule struct {
 // rules are all rules. If several findings explain a symptom, it is folded into the one whose rule comes first.
 var rules = []rule{
 	{find: restores, explains: absence},
+	{find: loneRestores, needs: facts.Configs},
 	{find: differentSnapshots},
 	{find: forcedClusters, needs: facts.Stalls, explains: absence | lostMessages},
 	{find: splitBrains, needs: facts.Leaders | facts.Breaks | facts.Stalls},
 	{find: failedProcesses, needs: facts.Configs | facts.Breaks, explains: absence},
+	{find: duplicateStarts, needs: facts.Configs | facts.Downs},
+	{find: emptyStarts},
 	{find: knownErrors},
 	{find: slowStarts, explains: absence &^ lostLeader},
 	{find: removedMembers, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages | handover},

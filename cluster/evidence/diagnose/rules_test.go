@@ -99,7 +99,10 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{"a1 0 kvstore restored | current-rev=9\n a1 0" + fromSnapshot + "b1 0 kvstore restored | current-rev=7\n b1 0" + fromSnapshot, "inconsistent-data"},
 		{repeat("# 0 kvstore restored | current-rev=9\n # 0"+fromSnapshot, "a1", "b1"), ""},
 	},
-	"forcedClusters": {{led + forced, "forced-new-cluster c1"}},
+	"loneRestores":    {{ledWithoutC1 + repeat(restoredAt20, "c1") + "c1 22 follows b1 3", "restored c1"}},
+	"duplicateStarts": {{led + repeat(portInUse, "9"), "wrong-settings b1"}},
+	"emptyStarts":     {{ranInData + repeat(startsInTypo, "9") + startsEmpty, "wrong-settings b1"}},
+	"forcedClusters":  {{led + forced, "forced-new-cluster c1"}},
 	"splitBrains": {
 		{led + forced + "a1 20 compacts 7\n c1 20 compacts 7", "split-brain? c1"},
 		{led + forced + "b1 10 leads 3\n a1 10 follows b1 3\n b1 20 compacts 7\n c1 20 compacts 7", "split-brain c1"},

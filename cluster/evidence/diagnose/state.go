@@ -137,10 +137,18 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 	default:
 		m.state = h.stateIn(p)
 		if m.state == running {
-			m.probable, m.apart = h.End-p.To > longQuiet, history != h.main
+			m.probable, m.apart = h.End-p.To > longQuiet || p.SilentSinceDuplicate(), h.isApart(p)
 		}
 	}
 	return m
+}
+
+// isApart reports whether a process is known to be in another cluster than most members. A restore alone does not show
+// this, because it can keep all IDs.
+func (h *history) isApart(p *facts.Life) bool {
+	config := h.main.Config(facts.Forever)
+	isNoMember := config != nil && !config.Has(p.Member)
+	return p.History != h.main && (h.main.Excludes(p.History.Cluster) || p.History.Forced != facts.None || isNoMember)
 }
 
 // silentSince reports whether a member has not answered since the last line of its process, which can be nil.
@@ -160,12 +168,23 @@ func (h *history) stateAfter(d *facts.Down, o *facts.Outage) (state string, prob
 	}
 	p := d.Life
 	onlyAskedToStop := p.Stop != facts.None && p.End == facts.None && p.Witness == nil
-	return down, onlyAskedToStop || h.heardLater(p)
+	return down, onlyAskedToStop || h.heardLater(p) || h.mayBeDuplicate(p)
+}
+
+// mayBeDuplicate reports whether a process found its port or its files in use, and no line says that the one before it ended.
+func (h *history) mayBeDuplicate(p *facts.Life) bool {
+	before := p
+	for before != nil && !before.Ran && h.FoundInUse(h.failureLine(before)) {
+		before = before.Previous
+	}
+	return before != p && (before == nil || before.Ending() == facts.None)
 }
 
 // stateIn returns the state of a process that has not ended.
 func (h *history) stateIn(p *facts.Life) string {
 	switch {
+	case h.MayHaveEnded(p), p.SilentSinceDuplicate() && !p.Verbose:
+		return unknown
 	case p.Begun && !p.Ran && p.Verbose, h.failureLine(p) != facts.None:
 		return starting
 	case p.Ran, h.First(p.Lines, evidence.PeerUnreachable, evidence.SlowDisk, evidence.NoLeader) != facts.None:
@@ -195,8 +214,8 @@ func (h *history) pollOf(members []memberState) poll {
 	for _, m := range members {
 		o.states[m.id] = m
 		p := h.LifeAt(m.id, facts.Forever)
-		takesPart := m.state == running && !m.apart
-		if p == nil || !takesPart || p.Ending() != facts.None {
+		takesPart := p != nil && m.state == running && p.History == h.main
+		if !takesPart || p.Ending() != facts.None {
 			continue
 		}
 		leader, line := h.LeaderOf(p, facts.Forever)
@@ -308,6 +327,7 @@ func (r *Report) describeMember(m memberState) *say.Text {
 // allClear reports whether the logs show a working cluster, in which only planned things happened.
 func (r *Report) allClear() bool {
 	return r.state.quorum == yes && len(r.unexplained) == 0 &&
-		!slices.ContainsFunc(r.state.members, func(m memberState) bool { return m.state != running && m.state != removed }) &&
+		!slices.ContainsFunc(r.state.members, func(m memberState) bool { return m.apart || m.state != running && m.state != removed }) &&
+		!slices.ContainsFunc(r.Evidence.Files, func(f *evidence.File) bool { return f.UnassignedEnd != 0 }) &&
 		!slices.ContainsFunc(r.Incidents, func(in Incident) bool { return in.weight != planned || in.status != over })
 }

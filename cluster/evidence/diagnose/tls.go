@@ -60,6 +60,9 @@ func (h *history) isOfClient(t *facts.TLSFault) bool {
 	if h.Text(first).Port == evidence.ClientPort || strings.Contains(h.Text(first).Reason, noCertificate) {
 		return true
 	}
+	if strings.Contains(h.Text(first).Reason, "any of DNSNames") { // only the peer port checks the address of the other side
+		return false
+	}
 	leader, _ := h.LeaderOf(h.LifeOf(first), t.To)
 	return leader != 0 && !slices.ContainsFunc(h.everyone(), func(id view.NodeID) bool { return h.BreaksTo(id, t.From, t.To+maxQuiet) != nil })
 }

@@ -19,7 +19,7 @@ const maxStepTime = 10 * time.Millisecond
 // for the same reason. first is the first line of the step.
 func (p *player) inSameStep(first, i int) bool {
 	l, f := &p.evidence.Lines[i], &p.evidence.Lines[first]
-	if l.Member != f.Member || f.Kind == evidence.NoKind || l.Time-f.Time > int64(maxStepTime) || p.facts.Messages.Received[i] != nil {
+	if l.Member != f.Member || p.facts.LifeOf(first).Beside != nil || f.Kind == evidence.NoKind || l.Time-f.Time > int64(maxStepTime) || p.facts.Messages.Received[i] != nil {
 		return false
 	}
 	switch l.What() {
@@ -37,8 +37,13 @@ func (p *player) inSameStep(first, i int) bool {
 func (p *player) addLines(first, end int) {
 	lines := p.evidence.Lines[first:end]
 	m, l := p.member(lines[0].Member), &lines[0]
-	p.setUp(m, first)
 	s := view.Step{View: view.View{Origin: &view.Origin{Time: l.Time, Source: new(p.evidence.Source(l))}}, Kind: view.KindNote, Node: l.Member}
+	if p.facts.LifeOf(first).Beside != nil {
+		p.duplicateLine(l)
+		p.step(s)
+		return
+	}
+	p.setUp(m, first)
 	if received := p.facts.Messages.Received[first]; received != nil {
 		s.Kind, s.Message = view.KindDeliver, received
 		p.emit(view.Event{Kind: view.Delivered, Node: l.Member, Subject: received})

@@ -36,6 +36,14 @@ func (p *player) startProcess(m *member, l *evidence.Line) {
 	m.starts = &how
 }
 
+// duplicateLine handles a line of a process that was started beside the running one. It does not change the member.
+func (p *player) duplicateLine(l *evidence.Line) {
+	switch l.What() {
+	case evidence.Panicked, evidence.Blocked, evidence.UnknownError:
+		p.emit(view.Event{Kind: view.Warned, Node: l.Member, Reason: say.New("has a second process that cannot start: %s", facts.Mask(l.Text.Reason))})
+	}
+}
+
 // reset removes what a member loses when its process ends: everything that is not in its files.
 func (p *player) reset(m *member) {
 	n := &m.now

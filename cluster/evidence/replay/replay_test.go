@@ -257,3 +257,16 @@ func FuzzOf(f *testing.F) {
 		}
 	})
 }
+
+func TestLastStepHasTheProcessesThatRun(t *testing.T) {
+	t.Parallel()
+	for name, leads := range map[string]bool{"second-process": true, "joined-newest-first": true, "closed-but-running": false} {
+		e := incident(t, "../../diagnose/testdata/"+name+".tar.gz")
+		if n := newest(t, Of(e), "pike"); n.Up != leads || (n.Role == view.Leader) != leads {
+			t.Errorf("%s: pike is a %v, and up is %v:\n%s", name, n.Role, n.Up, story(e))
+		}
+		if err := load.Close(e); err != nil {
+			t.Error(err)
+		}
+	}
+}

@@ -146,7 +146,7 @@ func (f *Facts) findAddresses() (wrong []*WrongAddress, moves []int) {
 	refusals := f.refusals()
 	for _, own := range f.All(evidence.Starting, evidence.Advertises) {
 		p, urls := f.LifeOf(own), f.Text(own).Advertised
-		if urls == "" {
+		if urls == "" || p.Beside != nil {
 			continue
 		}
 		changes := stored[memberOf{p.History, p.Member}]

@@ -122,6 +122,13 @@ func (f *Facts) keptLeader(line int) bool {
 // its leadership, each for at most etcd's timeout of a request.
 const longestStop = 30 * Second
 
+// MayHaveEnded reports whether a line about the end of an unknown process can be about p.
+func (f *Facts) MayHaveEnded(p *Life) bool {
+	first, last := &f.Lines[p.Lines[0]], &f.Lines[p.Last()]
+	end := f.Files[last.File].UnassignedEnd
+	return end != 0 && first.Time <= end && last.Time <= end+longestStop
+}
+
 // checkDowns ends each Down at the next line that the member wrote. Unless the member said that it ends, such a line
 // withdraws the Down.
 func (f *Facts) checkDowns(all []*Down) (kept []*Down) {

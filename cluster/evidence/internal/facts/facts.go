@@ -47,6 +47,8 @@ type Facts struct {
 	TLSFaults      []*TLSFault
 	WrongAddresses []*WrongAddress
 	Moves          []int
+	// LoneRestores are not in History.Restored, because they began no history.
+	LoneRestores []LoneRestore
 
 	// timeoutKnown is set unless Timeout is only the default of etcd.
 	timeoutKnown bool

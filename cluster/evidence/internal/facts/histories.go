@@ -44,12 +44,21 @@ func (f *Facts) newHistory() *History {
 	return h
 }
 
+// Excludes reports whether the history is known to have another cluster ID. The ID 0 is unknown.
+func (h *History) Excludes(cluster uint64) bool {
+	return cluster != 0 && h.Cluster != 0 && h.Cluster != cluster
+}
+
 func (f *Facts) findHistories() {
 	newest := map[uint64]*History{0: f.newHistory()} // by cluster
+	// withRaft has the last process of each member that got far enough to be in a history.
+	withRaft, added := map[view.NodeID]*Life{}, f.additions()
 	for _, p := range f.Lives {
 		start, cluster := f.First(p.Lines, evidence.StartedMember, evidence.Restarted, evidence.ForcedNew), p.Cluster
-		h := cmp.Or(newest[cluster], newest[0])
-		if before := p.Previous; before != nil && (cluster == 0 || cmp.Or(before.History.Cluster, cluster) == cluster) {
+		h, before := cmp.Or(newest[cluster], newest[0]), withRaft[p.Member]
+		if before == nil {
+			h = cmp.Or(f.joinedHistory(p, added), h)
+		} else if !before.History.Excludes(cluster) {
 			h = before.History
 		}
 		switch {
@@ -59,15 +68,33 @@ func (f *Facts) findHistories() {
 			h.Forced, h.Parent, newest[cluster] = start, parent, h
 			h.configs = []configFrom{{0, &view.Config{Voters: []view.NodeID{p.Member}}}}
 		case f.isRestored(p):
-			if h = newest[cluster]; h == nil || h.Restored == nil || p.Previous != nil && p.Previous.History == h {
-				h = f.newHistory()
+			if line := f.followsOldLeader(p, before); line != None && !h.Excludes(cluster) {
+				f.LoneRestores = append(f.LoneRestores, LoneRestore{p, line})
+				break
 			}
-			h.Restored, newest[cluster] = append(h.Restored, p), h
-		case cluster != 0 && h.Cluster != 0 && h.Cluster != cluster:
+			h = f.addRestored(p, before, newest[cluster])
+			newest[cluster] = h
+		case h.Excludes(cluster):
 			h = f.newHistory()
 		}
 		p.History, h.Cluster, newest[cluster] = h, cmp.Or(h.Cluster, cluster), cmp.Or(newest[cluster], h)
+		for _, duplicate := range p.Duplicates {
+			duplicate.History = h
+		}
+		if p.Ran || cluster != 0 || f.highestTerm(p) > 0 {
+			withRaft[p.Member] = p
+		}
 	}
+}
+
+// addRestored adds a restored process to h, the newest history of its cluster, if that began with the same restore.
+// Otherwise it begins a history. It returns the history. h and before, the member's earlier process, can be nil.
+func (f *Facts) addRestored(p, before *Life, h *History) *History {
+	if h == nil || h.Restored == nil || before != nil && before.History == h {
+		h = f.newHistory()
+	}
+	h.Restored = append(h.Restored, p)
+	return h
 }
 
 // isRestored reports whether a process is the first one after `etcdutl snapshot restore`. That command writes a log of

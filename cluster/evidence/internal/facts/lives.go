@@ -21,6 +21,10 @@ type Life struct {
 	Previous, Next *Life
 	// Successor is a process with another ID that took the place of this one, nil for none.
 	Successor *Life
+	// Duplicates are the processes that failed to start while no line had shown the end of this one. Their Beside is this
+	// one. They are not in Facts.Lives.
+	Duplicates []*Life
+	Beside     *Life
 	// Begun is set if the log has the start of the process, and Ran if its raft node did something.
 	Begun, Ran bool
 	// RanFrom is the time of the first line in which the raft node does something. This can be long after the start,
@@ -68,6 +72,11 @@ func (p *Life) Ending() int {
 // EndsAt reports whether the process had begun to end at a line.
 func (p *Life) EndsAt(line int) bool { return p.Ending() != None && p.Ending() <= line }
 
+// SilentSinceDuplicate reports whether the process wrote no line since the start of its last duplicate.
+func (p *Life) SilentSinceDuplicate() bool {
+	return len(p.Duplicates) > 0 && p.Last() < p.Duplicates[len(p.Duplicates)-1].Lines[0]
+}
+
 // LifeOf returns the process that wrote a line.
 func (f *Facts) LifeOf(line int) *Life { return f.lifeOf[line] }
 
@@ -103,17 +112,23 @@ func (f *Facts) findLives() {
 	f.lives, f.lifeOf = map[view.NodeID][]*Life{}, make([]*Life, len(f.Lines))
 	current := map[view.NodeID]*Life{}
 	for i := range f.Lines {
+		if f.lifeOf[i] != nil { // a duplicate has the line
+			continue
+		}
 		l := &f.Lines[i]
 		p, stage := current[l.Member], StartStage(l)
+		if lines := f.duplicateAt(p, i); lines != nil {
+			f.addDuplicate(p, lines)
+			continue
+		}
 		if p == nil || f.isAfter(p, i, stage) {
-			p = &Life{Member: l.Member, Previous: p, Published: None, Stop: None, Removed: None, Fatal: None, End: None}
-			if p.Previous != nil {
-				p.Previous.Next = p
+			next := f.newLife(i)
+			if p != nil {
+				p.Next, next.Previous = next, p
 			}
-			p.From, current[l.Member] = f.Time(i), p
+			p, current[l.Member] = next, next
 			f.Lives, f.lives[l.Member] = append(f.Lives, p), append(f.lives[l.Member], p)
 		}
-		p.Lines, p.To, f.lifeOf[i] = append(p.Lines, i), f.Time(i), p
 		p.stages, p.Begun = p.stages|1<<stage, p.Begun || stage > 0
 		f.addToLife(p, i)
 	}
@@ -123,13 +138,18 @@ func (f *Facts) findLives() {
 	f.findSuccessors()
 }
 
+// newLife returns a process that begins at a line. It has no lines yet.
+func (f *Facts) newLife(line int) *Life {
+	return &Life{Span: Span{From: f.Time(line)}, Member: f.Lines[line].Member, Published: None, Stop: None, Removed: None, Fatal: None, End: None}
+}
+
 // extendToFile adds the time of the lines that were not kept to the first and the last process of a member.
 func (f *Facts) extendToFile(p *Life) {
 	first, last := &f.Lines[p.Lines[0]], &f.Lines[p.Last()]
 	if file := f.Files[first.File]; p.Previous == nil && !p.Begun && file.Member == p.Member && file.First != 0 {
 		p.From -= max(first.Time-file.First, 0)
 	}
-	if file := f.Files[last.File]; p.Next == nil && p.End == None && file.Member == p.Member {
+	if file := f.Files[last.File]; p.Next == nil && p.End == None && file.Member == p.Member && !p.SilentSinceDuplicate() {
 		p.To += max(file.Last-last.Time, 0)
 	}
 }
@@ -188,6 +208,7 @@ func (f *Facts) addToLife(p *Life, i int) {
 			*line = i
 		}
 	}
+	p.Lines, p.To, f.lifeOf[i] = append(p.Lines, i), f.Time(i), p
 	p.Cluster = cmp.Or(p.Cluster, f.Text(i).Cluster)
 	if !p.Ran && f.showsRunning(i) {
 		p.Ran, p.RanFrom = true, f.Time(i)
