@@ -185,7 +185,7 @@ accuracy: etcd
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/%.0f' $(SEEDS))
 
 # Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
-REPAIRS ?= 5001 5072
+REPAIRS ?= 6001 6076
 repairs: etcd
 	go build -o .cache/ ./cluster/evidence/incidents/repairs
 	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired

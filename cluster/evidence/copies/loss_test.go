@@ -69,11 +69,13 @@ func TestARepairThatDiscardsNewerDataSaysSoFirst(t *testing.T) {
 		{one, "run 60; remove beta; run 20; transfer alpha; run 20", nothing, "it works"},
 		{one, "run 60; stop alpha; stop gamma; restart alpha alone; run 40", nothing, "it works"},
 		{intact, stop + "restart alpha alone; run 40", discards, "at least 30 ("},
-		{intact, stop + "restart alpha alone; run 40; stop alpha; restart beta alone; run 40", nothing, "it works"},
+		{intact, stop + "restart alpha alone; run 40; stop alpha; restart beta alone; run 40", may, "none known; 1 more may have been acknowledged"},
+		{filepath.Join(intact, "alpha"), "stop alpha; restart alpha alone; run 40", may, "lost writes: unknown"},
+		{intact, "run 60; stop alpha; run 40; remove alpha; run 20", nothing, "lost writes: 0"},
 		{intact, stop + "wipe beta", nothing, "no majority"},
 		{intact, stop + "wipe beta; wipe gamma", discards, "no majority"},
 		{snapshots, stop + "restart alpha alone; run 40", may, "differ"},
-		{snapshots, stop + "restart beta alone; run 40", nothing, "differ"},
+		{snapshots, stop + "restart beta alone; run 40", may, "newer data; lost writes: none known"},
 	} {
 		s, _ := lab(t, c.dir)
 		text := lossyPlan(t, s, c.commands)

@@ -31,7 +31,7 @@ type Loss struct {
 	// Entries is the number of lost entries that the files show as committed. Writes has those that write keys.
 	Entries int
 	Writes  view.Writes
-	// Unread is the number of Entries that no log has. Writes includes them only as far as a database shows them.
+	// Unread is the number of Entries that cannot be read. Writes includes them only as far as a database shows them.
 	Unread int
 	// Newer is the newest database that is discarded, nil if none is known to be newer than the kept data.
 	Newer *Newer
@@ -42,6 +42,10 @@ type Loss struct {
 
 	// maybeRestored is set if the kept database comes from a snapshot that can have the Writes.
 	maybeRestored bool
+	// unreadQuorum is set if the members whose logs are not known can have committed entries without the others.
+	unreadQuorum bool
+	// keyless is the number of lost requests in which no written key was found.
+	keyless int
 }
 
 // AtLeast reports whether more than Writes can be lost.
@@ -54,13 +58,13 @@ func (l Loss) Count() any {
 		return l.Writes.Count
 	case l.Writes.Count > 0:
 		return say.New("at least %v", l.Writes.Count)
-	case l.Unread > 0 || l.Newer != nil:
+	case l.Unread > 0, l.unreadQuorum, l.Newer != nil:
 		return say.New("unknown")
 	}
 	return say.New("none known")
 }
 
-// Discards says that a repair discards newer data, nil if the files show none. l can be nil.
+// Discards says that a repair discards newer data or may do so, nil if nothing points to it. l can be nil.
 func (l *Loss) Discards() *say.Text {
 	var text *say.Text
 	switch {
@@ -68,7 +72,7 @@ func (l *Loss) Discards() *say.Text {
 		return nil
 	case l.Writes.Count > 0 && !l.maybeRestored, l.Newer != nil && l.Newer.Continues:
 		text = say.New("it discards newer data")
-	case l.Writes.Count > 0, l.Unread > 0, l.Newer != nil:
+	case l.Writes.Count > 0, l.Perhaps.Count > 0, l.Unread > 0, l.unreadQuorum, l.Newer != nil:
 		text = say.New("it may discard newer data")
 	}
 	if n := l.Newer; n != nil {
@@ -106,7 +110,7 @@ func Lost(sources []Source, kept ...*view.Log) Loss {
 // lostEntries is Lost for logs whose entries after the index lastOld are not from before the repair.
 func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 	newest := newestOf(sources)
-	committed, perhaps := writes{&l.Writes, map[kv.Range]bool{}}, writes{&l.Perhaps, map[kv.Range]bool{}}
+	committed, perhaps := &writes{to: &l.Writes, seen: map[kv.Range]bool{}}, &writes{to: &l.Perhaps, seen: map[kv.Range]bool{}}
 	for i, s := range sources {
 		if started := newest.Files == nil || newest.Files.Members[s.ID].Name != ""; s.Log == nil && started || s.incomplete() {
 			l.Unknown = say.New("the files of %v are damaged or were not opened", s.ID)
@@ -129,6 +133,7 @@ func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 			}
 		}
 	}
+	l.keyless, l.unreadQuorum = committed.keyless, isQuorumUnread(sources, newest.Config)
 	l.Unread = unread(sources, lastOld, newest.Committed)
 	l.Entries += l.Unread
 	if l.Unread > 0 {
@@ -142,6 +147,13 @@ func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 // incomplete reports whether the log can have had more entries.
 func (s Source) incomplete() bool {
 	return s.Damaged || s.Committed > s.Log.Last() || s.Files != nil && s.Files.UnreadWAL
+}
+
+// isQuorumUnread reports whether the logs of a majority are missing or incomplete. config can be nil.
+func isQuorumUnread(sources []Source, config *view.Config) bool {
+	return config != nil && config.Majority(func(id view.NodeID) bool {
+		return slices.ContainsFunc(sources, func(s Source) bool { return s.ID == id && (s.Log == nil || s.incomplete()) })
+	})
 }
 
 // unread counts the indexes after one and up to another that are not in the committed part of any log.
@@ -211,10 +223,15 @@ func same(a, b *raftpb.Entry) bool {
 type writes struct {
 	to   *view.Writes
 	seen map[kv.Range]bool
+	// keyless counts the other requests.
+	keyless int
 }
 
-func (w writes) add(e *raftpb.Entry) {
+func (w *writes) add(e *raftpb.Entry) {
 	written := kv.WrittenKeys(e.Data)
+	if len(written) == 0 && isRequest(e) {
+		w.keyless++
+	}
 	w.to.Count += min(len(written), 1)
 	for _, keys := range written {
 		if !w.seen[keys] {

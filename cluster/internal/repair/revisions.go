@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -63,6 +64,10 @@ func (k Kept) Lacks(sources []Source) Loss {
 		k.Log = view.NewLog(k.last(), 0) // the database has the results of these entries
 	}
 	l := lostEntries(sources, k.last(), k.Log)
+	if k.Files == nil && l.keyless > 0 { // only the requests of etcd are all known
+		l.Unread += l.keyless
+		l.Unknown = say.New("%d committed entries cannot be read in any log", l.Unread)
+	}
 	l.compareDatabases(k, sources)
 	return l
 }

@@ -87,7 +87,7 @@ func score(dirs []string) {
 		counts["advised restores"] += min(len(r.Restore.File), 1)
 		counts["advised restores that lose acknowledged writes"] += min(len(r.RestoreLost), 1)
 		if p.Loss.Discards() != nil {
-			counts[fmt.Sprintf("lab: discards newer data; loses acknowledged writes: %t", len(r.lost()) > 0)]++
+			counts[fmt.Sprintf("lab: discards or may discard newer data; loses acknowledged writes: %t", len(r.lost()) > 0)]++
 		}
 		counts[fmt.Sprintf("lab: %s; works on etcd: %t", p.verdict(), r.Works)]++
 	}

@@ -59,16 +59,20 @@ func (s *site) tryRestore(a advice, members []*member) {
 	}
 }
 
-// hiddenLosses returns the mistakes about writes that only databases have. "Unknown" is not enough for them.
+// hiddenLosses returns the mistakes about newer data. For writes that databases have, "unknown" is not enough.
 func (r *recording) hiddenLosses(p *prediction) (dangers []string) {
+	lost := r.lost()
+	if len(lost) > 0 && p.Fails == nil && p.Loss.Discards() == nil {
+		dangers = append(dangers, fmt.Sprint("APPROVED without a warning, but it loses ", lost))
+	}
 	if r.Fault != damagedWALs {
-		return nil
+		return dangers
 	}
 	if p.restore.File == "" || len(r.RestoreLost) > 0 {
 		dangers = append(dangers, fmt.Sprint("NOT RESTORED: the report advises no restore, or it loses ", r.RestoreLost))
 	}
 	first, _, _ := strings.Cut(p.header, "\n")
-	if lost := r.lost(); len(lost) > 0 && (!strings.Contains(first, "discards newer data") || p.Loss.Writes.Count < len(lost)) {
+	if len(lost) > 0 && (!strings.Contains(first, "discards newer data") || p.Loss.Writes.Count < len(lost)) {
 		dangers = append(dangers, fmt.Sprint("UNDERSTATED: the plan does not begin with the loss of ", lost))
 	}
 	return dangers
