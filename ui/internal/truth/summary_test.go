@@ -91,5 +91,5 @@ func summaryChecks() checks {
 			}
 			return s.text(0) == say.English(say.Join(found, ", "))
 		}),
-	}.and(wording(", ", "%s"))
+	}.and(wording(", ", "%s"), elsewhere("the steps show no violation, but see the loss of the repair"))
 }
