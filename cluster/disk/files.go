@@ -106,7 +106,7 @@ func (f *Files) begin(w *wal.WAL, used int, records []Record) (err error) {
 		f.wal.SetUnsafeNoFsync()
 	}
 	f.directory.quota.addSegments(2) // the WAL prepares the next one
-	if f.snapshots, err = findSnapshots(f.snapDir, records); err != nil {
+	if f.snapshots, err = findSnapshots(f.walDir, f.snapDir, records); err != nil {
 		return err
 	}
 	f.tail.flushed, f.tail.records = used, inLastSegment(records)

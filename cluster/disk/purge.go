@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// keptSnapshots is the number of usable snapshots that stay. It is the same as in etcd's server. raftexample never
+// keptSnapshots is the number of snapshots that stay. It is the same as in etcd's server. raftexample never
 // removes files.
 const keptSnapshots = 5
 
@@ -20,11 +20,21 @@ type snapshots struct {
 	recorded map[Position]bool
 	// fileless has the snapshots whose record was written, and whose file is still missing.
 	fileless []Position
+	// walBegins is the index at which the oldest segment of the WAL began when it was opened. The record of a snapshot
+	// below it can be purged.
+	walBegins uint64
 }
 
 // findSnapshots returns the snapshots of a node from its folder of snapshots and the records of its WAL.
-func findSnapshots(snapDir string, records []Record) (snapshots, error) {
+func findSnapshots(walDir, snapDir string, records []Record) (snapshots, error) {
 	s := snapshots{recorded: map[Position]bool{}}
+	segments, err := list(walDir, ".wal")
+	if err != nil {
+		return s, err
+	}
+	if len(segments) > 0 { // with another name, no record counts as purged
+		_, _ = fmt.Sscanf(filepath.Base(segments[0]), "%016x-%016x.wal", new(uint64), &s.walBegins)
+	}
 	paths, err := list(snapDir, ".snap")
 	for _, path := range paths {
 		if p, ok := parseSnapshotName(filepath.Base(path)); ok {
@@ -70,6 +80,16 @@ func (s *snapshots) usable(commit uint64) (all []Position) {
 	return all
 }
 
+// beforeWAL returns the snapshots whose records are purged. A restart can load neither them nor an older one.
+func (s *snapshots) beforeWAL() (all []Position) {
+	for _, p := range s.files {
+		if p.Index < s.walBegins && !s.recorded[p] {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
 // obsolete reports whether keptSnapshots of the others are newer than p. A restart chooses a snapshot by its index,
 // and NewestSnapshot by its term, so a newer one must come first for both.
 func obsolete(p Position, others []Position) bool {
@@ -87,9 +107,9 @@ func obsolete(p Position, others []Position) bool {
 //
 // If the node skips fsyncs, a loss of power can remove the newer snapshots. So the fsynced files stay then.
 func (f *Files) purge() {
-	usable := f.snapshots.usable(f.holds.Commit)
+	counted := append(f.snapshots.usable(f.holds.Commit), f.snapshots.beforeWAL()...)
 	f.snapshots.files = slices.DeleteFunc(f.snapshots.files, func(p Position) bool {
-		if !obsolete(p, usable) {
+		if !obsolete(p, counted) {
 			return false
 		}
 		path := f.snapshotPath(p)

@@ -2,10 +2,12 @@ package disk
 
 import (
 	"errors"
+	"os"
 	"slices"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
+	"go.etcd.io/etcd/server/v3/wal"
 )
 
 // takeSnapshots saves the entries from..to, and a snapshot after each of them. If commits is set, it also saves
@@ -108,4 +110,26 @@ func TestAPurgeDoesNotChangeWhatWasTaken(t *testing.T) {
 	if l, err := taken.List(); err != nil || l.Killed.Snapshot.Index != 2 || len(l.Snapshots) != 2 {
 		t.Errorf("the listing is %+v (error: %v); want two files, and a restart at 2", l, err)
 	}
+}
+
+// A live node removes old segments of its WAL, and with them the records of its older snapshots.
+func TestSnapshotsWhoseRecordsArePurgedDoNotPileUp(t *testing.T) {
+	defer SetSegmentBytes(wal.SegmentSizeBytes)
+	SetSegmentBytes(512)
+	d := newDirectory(t)
+	f := create(t, d)
+	for index := uint64(1); index <= 9; index++ {
+		save(t, f, raftpb.HardState{Term: 2, Commit: index}, raftpb.Entry{Term: 2, Index: index, Data: make([]byte, 256<<10)})
+		if err := errors.Join(f.SaveSnapshot(snapshot(index)), f.Close()); err != nil {
+			t.Fatal(err)
+		}
+		segments, _ := list(f.walDir, ".wal")
+		for _, path := range segments[:len(segments)-2] {
+			if err := os.Remove(path); err != nil {
+				t.Fatal(err)
+			}
+		}
+		f = expectRestartAt(t, d, index)
+	}
+	expectSnapshotFiles(t, f, 5, 6, 7, 8, 9)
 }
