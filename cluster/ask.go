@@ -180,6 +180,10 @@ func (l *Live) Reconfigure(via view.NodeID, cc raftpb.ConfChange, done func(erro
 	if why := l.spent([]raftpb.ConfChangeSingle{{Type: cc.Type, NodeID: cc.NodeID}}); why != nil {
 		return &Spent{why}
 	}
+	// A node that was down at its removal does not know of it, so spent does not find it.
+	if id := view.NodeID(cc.NodeID); cc.Type != raftpb.ConfChangeRemoveNode && l.isRemoved(id, m.now.Config) {
+		return &Spent{l.saySpent(id)}
+	}
 	cc.ID = l.requests.nextID()
 	from := m.now.Log.Last()
 	dropped, refused, _ := l.proposeChange(m, cc)

@@ -95,6 +95,8 @@ type Outside struct {
 	// Later calls f in another goroutine after millis milliseconds. A node that gets many puts uses it to delay its next
 	// Ready. If it is nil, there is no such delay.
 	Later func(millis int, f func())
+	// WasRemoved reports whether a member has ever left the configuration, also in an earlier run. It can be nil.
+	WasRemoved func(view.NodeID) bool
 }
 
 // NewLive starts the local nodes of a cluster. The cluster is paused until Resume. The Live owns d,
@@ -209,6 +211,7 @@ func (l *Live) beginTick() {
 	l.matcher.tick(l.late)
 	l.expireRequests()
 	l.followChanges()
+	l.addRemoved()
 	l.noteSilence()
 }
 

@@ -162,10 +162,15 @@ func (l *Lab) spent(changes []raftpb.ConfChangeSingle) *say.Text {
 	for _, c := range changes {
 		m := l.members.get(view.NodeID(c.NodeID))
 		if m != nil && m.removed && c.Type != raftpb.ConfChangeRemoveNode {
-			return say.New("%v was removed, and a raft ID is never used twice; unused IDs: %s", m.id, listOf(l.View().Unused()))
+			return l.saySpent(m.id)
 		}
 	}
 	return nil
+}
+
+func (l *Lab) saySpent(id view.NodeID) *say.Text {
+	unused := slices.DeleteFunc(l.View().Unused(), func(other view.NodeID) bool { return other == id })
+	return say.New("%v was removed, and a raft ID is never used twice; unused IDs: %s", id, listOf(unused))
 }
 
 // startNew starts the new nodes that a change adds.

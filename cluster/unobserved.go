@@ -44,6 +44,21 @@ func (l *Live) inferMembers() {
 			l.infer(m)
 		}
 	}
+	l.addRemoved()
+}
+
+// addRemoved adds the remote members whose removal no step of this run has shown.
+func (l *Live) addRemoved() {
+	for id := view.NodeID(1); id <= view.MaxNodes; id++ {
+		if l.members.get(id) == nil && l.isRemoved(id, l.seen.config) && !l.local(id) {
+			l.infer(l.addRemote(id))
+		}
+	}
+}
+
+// isRemoved reports whether a member has left, and is not in a configuration. It is false for no configuration.
+func (l *Live) isRemoved(id view.NodeID, config *view.Config) bool {
+	return config != nil && !config.Has(id) && l.outside.WasRemoved != nil && l.outside.WasRemoved(id)
 }
 
 // addRemote adds a member that runs in another process.

@@ -136,10 +136,16 @@ func (c *Cluster) begin() error {
 		p.serve()
 	}
 	c.lab, err = cluster.NewLive(c.config.Settings, d, c.outside())
-	if err == nil {
-		c.lab.Keep(c.config.Keep)
+	if err != nil {
+		return err
 	}
-	return err
+	c.lab.Keep(c.config.Keep)
+	for _, n := range c.lab.View().Nodes {
+		if n.Up {
+			c.members.inferRemovals(n)
+		}
+	}
+	return nil
 }
 
 // outside returns what the Lab needs from this package.
@@ -154,6 +160,7 @@ func (c *Cluster) outside() *cluster.Outside {
 		Send:         c.send,
 		Wake:         func(id view.NodeID) { c.ports[id].wake() },
 		Configured:   c.configured,
+		WasRemoved:   c.members.wasRemoved,
 		Address:      c.address,
 		WaitForWire:  c.waitForWire,
 		Later:        func(millis int, f func()) { time.AfterFunc(time.Duration(millis)*time.Millisecond, f) },

@@ -85,6 +85,7 @@ func (c *Cluster) up(id view.NodeID, empty bool) error {
 	}
 	walDir, _ := c.files.Folders(id)
 	p.stopPurge = purgeWAL(walDir)
+	p.config = nil // the node begins with an earlier one
 	for i := range c.config.Peers {
 		peer := view.NodeID(i + 1)
 		p.add(peer, c.members.url(peer))
@@ -106,7 +107,7 @@ func (c *Cluster) send(from view.NodeID, m raftpb.Message) {
 		return
 	}
 	// A node that was down while a member joined must answer that member before it can apply the change.
-	if to := view.NodeID(m.To); p.transport.Get(types.ID(to)) == nil && !c.members.get(to).removed {
+	if to := view.NodeID(m.To); p.transport.Get(types.ID(to)) == nil && !c.members.get(to).refused {
 		c.connect(p, to)
 	}
 	p.transport.Send([]raftpb.Message{m})
@@ -130,6 +131,10 @@ func (c *Cluster) configured(id view.NodeID, cc raftpb.ConfChangeV2, now *view.C
 	if p == nil || p.transport == nil {
 		return
 	}
+	c.noteRemovals(p, now)
+	if len(cc.Changes) == 0 { // the configuration can be that of a snapshot
+		c.askForRemovals(now)
+	}
 	for _, change := range cc.Changes {
 		if peer := view.NodeID(change.NodeID); change.Type == raftpb.ConfChangeRemoveNode && !now.Has(peer) {
 			time.AfterFunc(lingerTicks*c.config.Tick, func() { c.forget(p, peer) })
@@ -139,7 +144,7 @@ func (c *Cluster) configured(id view.NodeID, cc raftpb.ConfChangeV2, now *view.C
 		if !now.Has(peer) {
 			continue
 		}
-		c.members.change(peer, func(m *member) { m.removed = false })
+		c.members.change(peer, func(m *member) { m.refused = false })
 		c.connect(p, peer)
 	}
 }
@@ -184,6 +189,6 @@ func (c *Cluster) forget(p *port, peer view.NodeID) {
 	if n := c.lab.Node(p.id); n == nil || n.Config == nil || n.Config.Has(peer) {
 		return
 	}
-	c.members.change(peer, func(m *member) { m.removed = true })
+	c.members.change(peer, func(m *member) { m.refused = true })
 	p.remove(peer)
 }

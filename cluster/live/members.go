@@ -35,6 +35,8 @@ type members struct {
 	byID map[view.NodeID]member
 	// path is the path of the file, "" before load or if there is no file.
 	path string
+	// lacksRemovals is set if an older release has written the file. Only load changes it.
+	lacksRemovals bool
 }
 
 // fileName is the name of the file in the data directory.
@@ -43,8 +45,8 @@ const fileName = "members.json"
 // member is what this process knows about a member.
 type member struct {
 	known
-	// removed is set while the member is removed from the configuration. Its requests are refused.
-	removed bool
+	// refused is set while the member is removed from the configuration. Its requests are refused.
+	refused bool
 	// sought is set while a goroutine asks other members for the URL.
 	sought bool
 }
@@ -59,6 +61,8 @@ type known struct {
 	// entries or voted. These are its promises, and only its own files have them. If it loses
 	// the files, it must not start again.
 	Promised bool `json:"promised,omitempty"`
+	// Removed is set once the member has left the configuration. It stays set if the member is added again.
+	Removed bool `json:"removed"`
 }
 
 // get returns a copy of what is known about a member.
@@ -176,12 +180,13 @@ func (m *members) load(dir string) error {
 	if err != nil {
 		return say.Errorf("data directory %q: %s cannot be read: %v; restore or remove the file", dir, fileName, err)
 	}
+	m.lacksRemovals = !strings.Contains(string(data), `"removed"`)
 	for id, k := range file {
 		if err := CheckURL(k.URL); err != nil || id < 1 || id > view.MaxNodes {
 			return say.Errorf("data directory %q: %s is damaged: it has member %d with the URL %q; restore or remove the file", dir, fileName, id, k.URL)
 		}
 		if one, given := m.byID[id]; given {
-			k = known{URL: one.URL, Promised: k.Promised} // the command line has the current URL
+			k = known{URL: one.URL, Promised: k.Promised, Removed: k.Removed} // the command line has the current URL
 		}
 		m.byID[id] = member{known: k}
 	}

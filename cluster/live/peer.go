@@ -36,7 +36,7 @@ func (p *peer) Process(_ context.Context, m raftpb.Message) error {
 }
 
 // IsIDRemoved implements rafthttp.Raft.
-func (p *peer) IsIDRemoved(id uint64) bool { return p.cluster.members.get(view.NodeID(id)).removed }
+func (p *peer) IsIDRemoved(id uint64) bool { return p.cluster.members.get(view.NodeID(id)).refused }
 
 // ReportUnreachable implements rafthttp.Raft.
 func (p *peer) ReportUnreachable(id uint64) {

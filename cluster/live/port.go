@@ -61,6 +61,8 @@ type port struct {
 	server *http.Server
 	// raft is the transport's handler, nil while the node is down.
 	raft atomic.Pointer[http.Handler]
+	// config is the last configuration that the node has applied since its start, nil for none.
+	config *view.Config
 	// stopPurge ends the removal of old files.
 	stopPurge func()
 	// gone is closed when the node goes down.

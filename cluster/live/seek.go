@@ -35,7 +35,9 @@ func (m *members) serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var answer any
-	if one, ok := strings.CutPrefix(r.URL.Path, membersPath+"/"); ok {
+	if r.URL.Path == removedPath {
+		answer = m.allRemoved()
+	} else if one, ok := strings.CutPrefix(r.URL.Path, membersPath+"/"); ok {
 		id, err := strconv.Atoi(one)
 		if err != nil || id < 1 || id > view.MaxNodes {
 			http.NotFound(w, r)
