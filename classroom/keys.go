@@ -3,13 +3,9 @@ package classroom
 import (
 	"encoding/base64"
 	"errors"
-	"io/fs"
-	"os"
 	"slices"
 	"strings"
-	"sync"
 
-	"github.com/charmbracelet/ssh"
 	gossh "golang.org/x/crypto/ssh"
 
 	"raftviz/cluster/say"
@@ -23,67 +19,15 @@ const (
 	maxKeyErrors = 10
 )
 
-// keyFile is the file with the public keys of the users. It is safe for concurrent use.
-type keyFile struct {
-	path string
-
-	mu sync.Mutex
-	// read describes the file at the time when keys were read, nil if that is unknown.
-	read fs.FileInfo
-	keys []gossh.PublicKey
-}
-
-// openKeys reads a file of keys. The error has a line FILE:LINE: MESSAGE for each bad line.
-func openKeys(path string) (*keyFile, error) {
-	f := &keyFile{path: path}
-	if err := f.load(); err != nil {
-		return nil, err
-	}
-	if len(f.keys) == 0 {
-		return nil, say.Errorf("%s: has no key; write the public key of each user on a line of its own", path)
-	}
-	return f, nil
-}
-
-// load reads the file. If it has bad lines, the keys of the others count. If it cannot be read, the keys stay.
-func (f *keyFile) load() (err error) {
-	info, _ := os.Stat(f.path) // reading it says what is wrong
-	_, text, err := script.ReadAs(f.path, nil, say.Word("a file of keys"), maxKeyFileBytes)
-	if err != nil {
-		return err
-	}
-	f.read = info
-	f.keys, err = parseKeys(f.path, text)
-	return err
-}
-
-// allows implements ssh.PublicKeyHandler. It reads the file again after a change, so that a student who comes late
-// needs no restart of the server.
-func (f *keyFile) allows(_ ssh.Context, key ssh.PublicKey) bool {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.changed() {
-		_ = f.load() // a bad line must not lock the others out
-	}
-	return slices.ContainsFunc(f.keys, func(k gossh.PublicKey) bool { return ssh.KeysEqual(k, key) })
-}
-
-func (f *keyFile) changed() bool {
-	now, err := os.Stat(f.path)
-	if err != nil || !now.Mode().IsRegular() { // a pipe can be read only once
-		return false
-	}
-	return f.read == nil || now.Size() != f.read.Size() || !now.ModTime().Equal(f.read.ModTime())
-}
-
 // The first and the last line of a key in the format of RFC 4716, which PuTTYgen and "ssh-keygen -e" write.
 const (
 	exportBegin = "---- BEGIN SSH2 PUBLIC KEY ----"
 	exportEnd   = "---- END SSH2 PUBLIC KEY ----"
 )
 
-// invisible removes the characters that come with text from other files and from web pages.
-var invisible = strings.NewReplacer("\ufeff", "", "\u200b", "")
+// invisible removes the characters that come with text from other files and from web pages. A line of UTF-16 ends
+// with a zero after its line feed.
+var invisible = strings.NewReplacer("\ufeff", "", "\u200b", "", "\n\x00", "\n")
 
 // parseKeys returns the keys in the text of a file, and an error that names the bad lines.
 func parseKeys(path, text string) (keys []gossh.PublicKey, _ error) {
@@ -111,6 +55,8 @@ func parseKeys(path, text string) (keys []gossh.PublicKey, _ error) {
 // parseEntry reads the first entry of some lines, and returns the number of its lines. A comment has no key.
 func parseEntry(lines []string) (key gossh.PublicKey, length int, err error) {
 	switch line := lines[0]; {
+	case strings.Contains(line, "\x00"):
+		return nil, 1, say.Errorf("the line is UTF-16 in a file that is not, as after >> in PowerShell; add the key with an editor")
 	case line == "", strings.HasPrefix(line, "#"):
 		return nil, 1, nil
 	case line == exportBegin:

@@ -1,6 +1,7 @@
 package classroom
 
 import (
+	"context"
 	"encoding/base64"
 	"fmt"
 	"os"
@@ -83,7 +84,7 @@ func TestABadLineOfKeysIsNamedAtTheStart(t *testing.T) {
 			t.Errorf("%q: the error is %q, want one line with %q", bad, got, want)
 		}
 	}
-	if _, err := openKeys(writeKeys(t, filepath.Join(t.TempDir(), "keys"), "# nobody\n")); !strings.Contains(fmt.Sprint(err), "has no key") {
+	if _, err := openKeys(writeKeys(t, filepath.Join(t.TempDir(), "keys"), "# nobody\n"), nil); !strings.Contains(fmt.Sprint(err), "has no key") {
 		t.Errorf("a file without a key has the error %v", err)
 	}
 }
@@ -96,5 +97,60 @@ func TestKeysCanChangeDuringTheClass(t *testing.T) {
 	writeKeys(t, path, `from="10.0.0.1" `+keyLine(ben)+"\nLate Comer\n"+keyLine(late))
 	if got := [3]bool{logsIn(s, anna), logsIn(s, ben), logsIn(s, late)}; got != [3]bool{false, false, true} {
 		t.Errorf("a removed key, one with from= and a new one log in: %v", got)
+	}
+}
+
+func TestARemovedKeyDoesNotLogInIfTheFileIsDamaged(t *testing.T) {
+	t.Parallel()
+	removed, kept := newKey(t), newKey(t)
+	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(keyLine(newKey(t)) + "\r\n")
+	for name, test := range map[string]struct {
+		text, warning string
+		keptLogsIn    bool
+	}{
+		"a line in UTF-16":     {keyLine(kept) + "\n" + wide, "keys:2: the line is UTF-16", true},
+		"a key after UTF-16":   {"# class\n" + wide + keyLine(kept), "keys:2: the line is UTF-16", true},
+		"a bad line":           {"Anna\n" + keyLine(kept), "keys:1: the line is no public key", true},
+		"a formatted document": {`{\rtf1 keys}`, "save it as plain text; nobody can log in", false},
+		"no key":               {"\n", "has no key", false},
+		"no file":              {"", "nobody can log in", false},
+	} {
+		both := keyLine(removed) + "\n" + keyLine(kept)
+		path := writeKeys(t, filepath.Join(t.TempDir(), "keys"), both)
+		s := serve(t, Options{AuthorizedKeys: path})
+		if writeKeys(t, path, test.text); test.text == "" {
+			_ = os.Remove(path)
+		}
+		if got := [2]bool{logsIn(s, removed), logsIn(s, kept)}; got != [2]bool{false, test.keptLogsIn} {
+			t.Errorf("%s: the removed and the kept key log in: %v", name, got)
+		}
+		expectWarning(t, s, test.warning)
+		if writeKeys(t, path, both); !logsIn(s, removed) {
+			t.Errorf("%s: the key does not log in after the file is corrected", name)
+		}
+	}
+}
+
+func TestTheTeacherIsWarnedBeforeAnybodyLogsIn(t *testing.T) {
+	t.Parallel()
+	path := writeKeys(t, filepath.Join(t.TempDir(), "keys"), keyLine(newKey(t)))
+	s := serve(t, Options{AuthorizedKeys: path})
+	if err := os.Remove(path); err != nil {
+		t.Fatal(err)
+	}
+	expectWarning(t, s, "nobody can log in")
+}
+
+func expectWarning(t *testing.T, s *Server, want string) {
+	t.Helper()
+	ctx, stop := context.WithTimeout(t.Context(), waitLimit)
+	defer stop()
+	got := ""
+	for warning := range s.Hall.Warnings(ctx) {
+		got = warning.String()
+		break
+	}
+	if !strings.Contains(got, want) {
+		t.Errorf("the warning is %q, want %q", got, want)
 	}
 }

@@ -69,6 +69,8 @@ type Server struct {
 	listener net.Listener
 	ssh      *ssh.Server
 	lobby    *lobby
+	// keys is nil if users need none.
+	keys *keyFile
 
 	// sessions are the terminals that show a screen.
 	sessions sync.WaitGroup
@@ -97,10 +99,11 @@ func New(o Options) (*Server, error) {
 		wish.WithMiddleware(func(ssh.Handler) ssh.Handler { return s.session }),
 	}
 	if o.AuthorizedKeys != "" {
-		keys, err := openKeys(o.AuthorizedKeys)
+		keys, err := openKeys(o.AuthorizedKeys, s.Hall.Warn)
 		if err != nil {
 			return nil, err
 		}
+		s.keys = keys
 		options = append(options, wish.WithPublicKeyAuth(keys.allows))
 	} else if o.AsksCode || !isLoopback(o.Address) {
 		s.Code = newCode(classCodeLen)
@@ -142,6 +145,11 @@ func (s *Server) Addr() net.Addr { return s.listener.Addr() }
 func (s *Server) Serve(ctx context.Context) error {
 	stop := context.AfterFunc(ctx, func() { _ = s.listener.Close() })
 	defer stop()
+	if s.keys != nil {
+		serving, stopWatching := context.WithCancel(ctx)
+		defer stopWatching()
+		go s.keys.watch(serving)
+	}
 	err := s.ssh.Serve(s.listener)
 	s.mu.Lock()
 	s.closed = true

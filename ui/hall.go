@@ -1,13 +1,16 @@
 package ui
 
 import (
+	"cmp"
 	"context"
+	"iter"
 	"slices"
 	"sync"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/lang"
 )
 
@@ -22,6 +25,8 @@ type Hall struct {
 	stage published[*stage]
 	// changes is the number of votes, arrivals and departures so far.
 	changes published[int]
+	// warning is a problem of the server that the teacher must solve, nil for none.
+	warning published[*say.Text]
 
 	mu    sync.Mutex
 	seats []*Seat
@@ -43,6 +48,31 @@ func NewHall(n int) *Hall { return &Hall{turns: newTurns(n), votes: map[asked]ma
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
 // the home screen.
 func (h *Hall) AwaitPresenter(ctx context.Context) { h.stage.next(ctx, nil) }
+
+// Warn tells the teacher about a problem of the server. nil says that it is solved.
+func (h *Hall) Warn(problem *say.Text) { h.warning.set(problem) }
+
+// Warnings returns the current problem and each later one, until ctx ends. It also says when a problem is solved.
+func (h *Hall) Warnings(ctx context.Context) iter.Seq[*say.Text] {
+	return func(yield func(*say.Text) bool) {
+		for seen, ok := h.warning.next(ctx, nil); ok; seen, ok = h.warning.next(ctx, seen) {
+			if !yield(cmp.Or(seen, say.New("the problem of the server is solved"))) {
+				return
+			}
+		}
+	}
+}
+
+// showWarnings shows each warning on the presenter's visible screen, until ctx ends.
+func (h *Hall) showWarnings(ctx context.Context, s *screens, send func(tea.Msg)) {
+	for warning := range h.Warnings(ctx) {
+		send(func() {
+			m := s.top()
+			m.showNote(oneLine(m.Say(warning)))
+			m.status.Error = h.warning.get() != nil
+		})
+	}
+}
 
 func (h *Hall) enter(s *Seat) {
 	h.mu.Lock()
@@ -126,6 +156,9 @@ func openClass(m *Model) {
 }
 
 func classItems(m *Model) (items []item) {
+	if warning := m.hall.warning.get(); warning != nil {
+		items = append(items, item{does: m.T("show the problem of the server"), act: func(m *Model) { m.showError(oneLine(m.Say(warning))) }})
+	}
 	if f, ok := m.mode.(*follows); ok {
 		does := m.T("show this cluster to the class")
 		if f.toClass {
@@ -160,6 +193,8 @@ func (u *user) whose(in lang.Language, f *follows) string {
 		return in.F("student %d, shown to the class", f.student)
 	case u.hall != nil && f != nil:
 		return in.F("student %d", f.student)
+	case u.hall != nil && u.hall.warning.get() != nil:
+		return "! " + u.hall.Join
 	case u.hall != nil:
 		return u.hall.Join
 	case u.guest == nil || !u.guest.hall.Presented():

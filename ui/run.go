@@ -375,6 +375,7 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 		voting, stop := context.WithCancel(ctx)
 		defer stop()
 		go m.hall.showVotes(voting, p.Send)
+		go m.hall.showWarnings(voting, s, p.Send)
 	}
 	closePorts := m.serve(p.Send)
 	err := runProgram(p)

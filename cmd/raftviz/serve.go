@@ -53,6 +53,7 @@ func newServe(in lang.Language) *cobra.Command {
 			server.Hall.Join = s.join(server)
 			if len(args) == 0 {
 				fmt.Println(server.Hall.Join)
+				go s.printWarnings(ctx, server.Hall)
 				return server.Serve(ctx)
 			}
 			return s.present(ctx, server, args[0])
@@ -65,6 +66,13 @@ func newServe(in lang.Language) *cobra.Command {
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	s.screenFlags(in, c)
 	return c
+}
+
+// printWarnings prints the problems of a server without a presenter, until ctx ends.
+func (s *serve) printWarnings(ctx context.Context, hall *ui.Hall) {
+	for warning := range hall.Warnings(ctx) {
+		fmt.Fprintln(os.Stderr, s.Say(warning))
+	}
 }
 
 // join says how others connect.
