@@ -97,6 +97,7 @@ func (b *batch) take() []*clientPut {
 // proposeBatch proposes puts in their order, in as few steps as possible.
 func (l *Live) proposeBatch(via view.NodeID, puts []*clientPut) {
 	for len(puts) > 0 {
+		l.awaitBacklog()
 		count := 1
 		if m, err := l.takingPuts(via); err != nil {
 			puts[0].refused = err
@@ -139,6 +140,7 @@ func (l *Live) proposePuts(m *member, puts []*clientPut) {
 	asked := make([]*view.Request, len(puts))
 	for i, p := range puts {
 		asked[i] = l.newRequest(view.PutRequest, m, p.key, p.value)
+		l.uncheckedBytes += requestBytes(asked[i])
 		if p.done != nil {
 			l.clients[asked[i].ID] = p.done
 		}

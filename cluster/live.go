@@ -44,6 +44,8 @@ type Live struct {
 
 	// batches has for each member the puts that raft has not got yet.
 	batches [view.MaxNodes]batch
+	// uncheckedBytes is the size of the puts since the last check of the backlog.
+	uncheckedBytes int
 	// clients has the functions that receive the answers to requests, by request ID.
 	clients map[uint64]func(Answer)
 	// answers are calls of these functions. They are made after the current step is recorded.

@@ -50,7 +50,7 @@ func (s *Store) Snapshot() ([]byte, error) {
 	if s.hasDatabase() {
 		return s.state.db.snapshot()
 	}
-	return json.Marshal(s.state.Map())
+	return s.state.marshal()
 }
 
 func (s *Store) hasDatabase() bool { return s.state != nil && s.state.db != nil }

@@ -1,6 +1,12 @@
 package node
 
-import "go.etcd.io/etcd/raft/v3/raftpb"
+import (
+	"sync"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/rule"
+)
 
 // logSize has what Config.LogBytes needs to know.
 type logSize struct {
@@ -40,4 +46,29 @@ func (n *Node) compactionIndex(index uint64) uint64 {
 		}
 	}
 	return byCount
+}
+
+// largeSnapshots lets the nodes of a process take their large snapshots one after another. etcd copies a snapshot twice
+// while it saves it, and all nodes take theirs at about the same index.
+var largeSnapshots sync.Mutex
+
+// writeSnapshot is write for a function that takes a snapshot.
+func (n *Node) writeSnapshot(take func() error) error {
+	canBeLarge := n.cfg.LogBytes > 0 && n.size.snapshotBytes+n.size.appliedBytes > n.cfg.LogBytes
+	return n.write(func() error {
+		if canBeLarge {
+			largeSnapshots.Lock()
+			defer largeSnapshots.Unlock()
+		}
+		return take()
+	})
+}
+
+// keptData returns the data of a snapshot that raft's Storage keeps: none of a large one. Only a node that breaks a rule
+// sends this data: see currentSnapshot.
+func (n *Node) keptData(data []byte) []byte {
+	if n.cfg.LogBytes > 0 && len(data) > n.cfg.LogBytes && !n.breaks(rule.SkipSnapshotConfState) {
+		return nil
+	}
+	return data
 }

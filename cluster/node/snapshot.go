@@ -63,7 +63,7 @@ func (n *Node) applySnapshot(j *job) error {
 			return err
 		}
 	}
-	if err := n.storage.ApplySnapshot(s); err != nil {
+	if err := n.storage.ApplySnapshot(raftpb.Snapshot{Metadata: s.Metadata, Data: n.keptData(s.Data)}); err != nil {
 		return fmt.Errorf("snapshot %d/%d: %w", s.Metadata.Term, s.Metadata.Index, err)
 	}
 	if err := n.store.Recover(s.Data); err != nil {
@@ -114,14 +114,15 @@ func (n *Node) snapshotAt(index uint64) (err error) {
 // compacts the log, but keeps the last CatchUpEntries entries before the snapshot.
 func (n *Node) snapshot(index uint64) error {
 	var s raftpb.Snapshot
-	err := n.write(func() error {
+	err := n.writeSnapshot(func() error {
 		data, err := n.store.Snapshot()
 		if err != nil {
 			return err
 		}
-		if s, err = n.storage.CreateSnapshot(index, &n.confState, data); err != nil {
+		if s, err = n.storage.CreateSnapshot(index, &n.confState, n.keptData(data)); err != nil {
 			return fmt.Errorf("snapshot at %d: %w", index, err)
 		}
+		s.Data = data
 		return n.saveOwn(s)
 	})
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/kv"
 )
 
 // durability checks that no acknowledged write is lost. A client gets its answer when its entry
@@ -34,11 +35,33 @@ type durability struct {
 
 // ack is a write that was acknowledged.
 type ack struct {
-	entry   *raftpb.Entry
+	entry *raftpb.Entry
+	// request lacks a large value, which the entry has too.
 	request *view.Request
 	// term is the term of the node that acknowledged it, and step the step of the answer.
 	term uint64
 	step int
+}
+
+// largeValueBytes is the size from which an ack keeps no second copy of its value.
+const largeValueBytes = 1 << 10
+
+func withoutLargeValue(r *view.Request) *view.Request {
+	if len(r.Value) < largeValueBytes {
+		return r
+	}
+	short := *r
+	short.Value = ""
+	return &short
+}
+
+// wholeRequest returns the request with its value.
+func (a ack) wholeRequest() *view.Request {
+	whole := *a.request
+	if put, err := kv.Decode(a.entry.Data); err == nil && whole.Value == "" && put.ID == whole.ID {
+		whole.Value = put.Val
+	}
+	return &whole
 }
 
 // acknowledged checks a put that was applied and acknowledged.
@@ -47,7 +70,7 @@ func (p *durability) acknowledged(c *Checker, e *view.Event, r *view.Request) {
 	if entry == nil {
 		return // it was never in the node's log, so another property was violated before
 	}
-	a := ack{entry, r, c.now.Node(e.Node).Term, c.now.Step}
+	a := ack{entry, withoutLargeValue(r), c.now.Node(e.Node).Term, c.now.Step}
 	p.acks.set(e.Index, a)
 	p.last = max(p.last, e.Index)
 	k, committed := c.completeness.commits.get(e.Index)
@@ -130,6 +153,6 @@ func (p *durability) lost(c *Checker, a ack, id view.NodeID, term uint64, step i
 	p.acks.delete(a.entry.Index)
 	c.report(view.Violation{
 		Property: view.Durability, Nodes: nodesOf(a.request.Node, id), Term: term, Index: a.entry.Index, Steps: [2]int{min(a.step, step)},
-		Text: say.New("%v was acknowledged at %d/%d, and %s", a.request, a.entry.Term, a.entry.Index, how),
+		Text: say.New("%v was acknowledged at %d/%d, and %s", a.wholeRequest(), a.entry.Term, a.entry.Index, how),
 	})
 }

@@ -21,15 +21,22 @@ const (
 	paceTime = 100 * time.Millisecond
 )
 
-// paceGC adapts GOGC to the size of the heap until ctx ends.
+// paceGC adapts GOGC and the soft memory limit to the size of the heap until ctx ends.
 func paceGC(ctx context.Context) {
 	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	last := 0
+	given := debug.SetMemoryLimit(-1) // by GOMEMLIMIT
+	defer debug.SetMemoryLimit(given)
+	lastLimit := given
 	for range live.Every(ctx, paceTime) {
 		metrics.Read(heap)
 		if percent := gcPercent(heap[0].Value.Uint64()); percent != last {
 			debug.SetGCPercent(percent)
 			last = percent
+		}
+		if limit := min(given, softLimit(heap[0].Value.Uint64())); limit != lastLimit {
+			debug.SetMemoryLimit(limit)
+			lastLimit = limit
 		}
 	}
 }
@@ -37,4 +44,10 @@ func paceGC(ctx context.Context) {
 // gcPercent returns GOGC for a heap whose live objects have this size.
 func gcPercent(liveBytes uint64) int {
 	return int(min(max(100*garbageBytes/max(liveBytes, 1), minGCPercent), maxGCPercent))
+}
+
+// softLimit returns the memory above which Go collects garbage at once, and returns free pages to the system. Without it,
+// the large buffers of snapshots leave gaps that the process keeps.
+func softLimit(liveBytes uint64) int64 {
+	return max(maxMemory, int64(liveBytes+liveBytes*minGCPercent/100))
 }

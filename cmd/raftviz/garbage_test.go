@@ -26,6 +26,14 @@ func TestGarbageIsLimitedInBytes(t *testing.T) {
 	}
 }
 
+func TestTheMemoryLimitGrowsWithALargeHeap(t *testing.T) {
+	for liveBytes, want := range map[uint64]int64{0: 800 << 20, 500 << 20: 800 << 20, 2 << 30: 3 << 30} {
+		if got := softLimit(liveBytes); got != want {
+			t.Errorf("the limit is %d for %d bytes, want %d", got, liveBytes, want)
+		}
+	}
+}
+
 // BenchmarkLiveMemory reports the most memory that Go holds for three live nodes with the defaults of raftviz live. It
 // must stay below 1,000 MB.
 func BenchmarkLiveMemory(b *testing.B) {
@@ -40,6 +48,10 @@ func BenchmarkLiveMemory(b *testing.B) {
 				})
 			})
 		})
+	}
+	for _, puts := range []int{700, 7_000} {
+		b.Run(fmt.Sprintf("puts=%dx1MB", puts), func(b *testing.B) { putLargeValues(b, puts, "x") })
+		b.Run(fmt.Sprintf("zeros=%dx1MB", puts), func(b *testing.B) { putLargeValues(b, puts, "\x00") }) // six bytes each in a snapshot
 	}
 	for _, c := range []struct{ waiting, commits int }{{40_000, 1_500}, {400_000, 15_000}} {
 		b.Run(fmt.Sprintf("waiting=%d", c.waiting), func(b *testing.B) {
@@ -57,6 +69,15 @@ func BenchmarkLiveMemory(b *testing.B) {
 			})
 		})
 	}
+}
+
+// putLargeValues measures puts of 1 MiB to 12 keys. The clients use all nodes, and do not wait for commits.
+func putLargeValues(b *testing.B, puts int, filler string) {
+	measureMemory(b, 0, func(lab *cluster.Live) {
+		putConcurrently(b, puts, 8, func(i int, _, number string) error {
+			return lab.Offer(view.NodeID(1+i%3), fmt.Sprint("/key", i%12), number+strings.Repeat(filler, 1<<20-len(number)))
+		})
+	})
 }
 
 // measureMemory starts a cluster that n1 leads, gives it to load, and reports the peak of the memory.
