@@ -213,3 +213,24 @@ func TestALoopIsFoundBesideTheScriptThatNamesIt(t *testing.T) {
 		}
 	}
 }
+
+func TestARefusedLoopGetsNoPoints(t *testing.T) {
+	goal, err := Open(write(t, "cluster nodes=1\nstudent allow=loop\nexpect true\nsettle\nexpect true"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, test := range map[string]struct{ code, commands, why string }{
+		"it does not compile":       {"x = 1", "", "Go does not compile"},
+		"refused in the script":     {"_ = make([]byte, 1<<40)", "settle", "cannot run"},
+		"refused during the checks": {"_ = make([]byte, 1<<40)", "", "cannot run"},
+	} {
+		script := write(t, "loop all loop.go\n"+test.commands)
+		source := "package main\ntype Node interface{}\nfunc readyLoop(n Node) {" + test.code + "}"
+		if err := os.WriteFile(filepath.Join(filepath.Dir(script), "loop.go"), []byte(source), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if r := goal.Run(script, t.TempDir(), 100); r.Reached || r.Points != 0 || !strings.Contains(r.Error, test.why) {
+			t.Errorf("%s: the result is %+v, want no points and %q", name, r, test.why)
+		}
+	}
+}

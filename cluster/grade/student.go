@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -84,6 +85,8 @@ func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
 	switch err := runStudent(on, path, lines, steps); {
 	case disk.IsMachineError(err):
 		return r, describe(err)
+	case isRefusal(err):
+		return g.Failed(path, describe(err)), nil
 	case err != nil:
 		r.Error = describe(err).Error()
 	}
@@ -92,6 +95,8 @@ func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
 		switch err := run(on, t.Command); {
 		case disk.IsMachineError(err):
 			return r, err
+		case isRefusal(err):
+			return g.Failed(path, err), nil
 		case err != nil:
 			r.Missing = append(r.Missing, Missing{t.Number, t.Command.String(), t.points, t.text, err.Error()})
 		case len(r.Missing) > 0 && t.points > 0 && g.limits.Bool("ordered"):
@@ -249,10 +254,26 @@ func run(on *session.Session, c command.Command) error {
 	for {
 		_, err := on.Run(c)
 		if !errors.As(err, new(*cluster.Violated)) {
-			return err
+			return markRefusal(c, err)
 		}
 		if c.Spec.Name != "until" {
 			return nil
 		}
 	}
+}
+
+// refusal is the error for a loop in Go that raftviz does not load, or does not run to its end. The checks would judge
+// another loop, so the student gets no points.
+type refusal struct{ error }
+
+func (r refusal) Unwrap() error { return r.error }
+
+func isRefusal(err error) bool { return errors.As(err, new(refusal)) }
+
+// markRefusal returns the error of a command, as a refusal if it is one.
+func markRefusal(c command.Command, err error) error {
+	if err != nil && command.IsLoopFile(c.File()) || errors.Is(err, program.ErrUnsupported) {
+		return refusal{err}
+	}
+	return err
 }
