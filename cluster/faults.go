@@ -307,6 +307,11 @@ func (l *Lab) UseFiles(a userfile.Access) { l.files = a }
 
 // SetProgram is SetLoop for a loop that a user has written in Go. It reads the file.
 func (l *Lab) SetProgram(file string, on view.NodeID) error {
+	return l.SetProgramWith(file, on, program.Options{})
+}
+
+// SetProgramWith is SetProgram with options.
+func (l *Lab) SetProgramWith(file string, on view.NodeID, o program.Options) error {
 	if err := l.settings.checkOwnLoop(); err != nil {
 		return err
 	}
@@ -320,6 +325,7 @@ func (l *Lab) SetProgram(file string, on view.NodeID) error {
 			return fmt.Errorf("loop: %w", err)
 		}
 	}
+	p = p.With(o)
 	e := view.Event{Kind: view.LoopChanged, Node: on, Reason: say.New("%s", file)}
 	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = view.Loop{}, p })
 }

@@ -36,8 +36,8 @@ func TestCoreDependsOnNoFrontend(t *testing.T) {
 // wallClockPackages may use the wall clock. The lab does not import them.
 var wallClockPackages = []string{"live", "api", "watch", "evidence", "recorder"}
 
-// timeFormats is the only package of the lab that may import time. It must not read the clock or wait.
-const timeFormats = "walltime"
+// timeFormats are the only files of the lab that may import time. They must not read the clock or wait.
+var timeFormats = []string{"walltime/walltime.go", "program/internal/interp/timers.go"}
 
 // The lab depends only on its settings and commands. Its packages read no clock and no global
 // random source, and start no goroutine.
@@ -60,7 +60,7 @@ func TestLabImportsNoClockAndNoRandomSource(t *testing.T) {
 			}
 			switch name {
 			case "time":
-				if filepath.Dir(path) == timeFormats {
+				if slices.Contains(timeFormats, filepath.ToSlash(path)) {
 					continue
 				}
 				fallthrough
@@ -88,11 +88,13 @@ func TestLabImportsNoPackageThatUsesTheClock(t *testing.T) {
 }
 
 func TestTimesAreFormattedWithoutAClock(t *testing.T) {
-	source, err := os.ReadFile(filepath.Join(timeFormats, timeFormats+".go"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, match := range regexp.MustCompile(`time\.(Now|Since|Until|Sleep|After|AfterFunc|Tick|NewTicker|NewTimer|Local)\b`).FindAll(source, -1) {
-		t.Errorf("%s calls %s", timeFormats, match)
+	for _, file := range timeFormats {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range regexp.MustCompile(`time\.(Now|Since|Until|Sleep|After|AfterFunc|Tick|NewTicker|NewTimer|Local)\b`).FindAll(source, -1) {
+			t.Errorf("%s calls %s", file, match)
+		}
 	}
 }

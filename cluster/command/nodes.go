@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -169,8 +170,12 @@ var nodeSpecs = []*Spec{
 		Run:      func(l *cluster.Lab, a Args) error { return l.Obey(a["RULE"].(rule.Rule), a.Node("on")) },
 	},
 	{
-		Name:    "loop",
-		Params:  []Param{{Name: "N|all", Type: orAll(aNode)}, {Name: "STAGE...", Type: aLoop, Optional: true, Default: view.EmptyLoop}},
+		Name: "loop",
+		Params: []Param{
+			{Name: "N|all", Type: orAll(aNode)}, {Name: "STAGE...", Type: aLoop, Optional: true, Default: view.EmptyLoop},
+			{Key: "schedule", Name: "NUMBER", Type: number(0, maxSchedule), Optional: true, Doc: "runs the goroutines of a Go file in one of the orders of loop check; 0 is the usual one"},
+			{Word: "strict", Type: yesOrNo, Optional: true, Doc: "refuses a Go file where loop check cannot decide"},
+		},
 		Summary: "choose which stages a node runs for each Ready, and in which order",
 		Help: "The node never runs a stage that you leave out. Without advance, raft 3.5's RawNode returns the same Ready again, and the " +
 			"node processes it again at each tick. raftexample uses raft.Node, which would return no further Ready. With an " +
@@ -179,13 +184,23 @@ var nodeSpecs = []*Spec{
 			`see "raftviz loop". The command reads the file each time it runs.`,
 		Examples: []string{"loop 1 send save-wal advance", "loop all", "loop all default"},
 		harm:     causesNoFault,
-		Run: func(l *cluster.Lab, a Args) error {
-			if file, ok := a["STAGE..."].(goFile); ok {
-				return l.SetProgram(string(file), a.Node("N|all"))
-			}
-			return l.SetLoop(a["STAGE..."].(view.Loop), a.Node("N|all"))
-		},
+		Run:      runLoop,
 	},
+}
+
+const maxSchedule = 1_000_000
+
+func runLoop(l *cluster.Lab, a Args) error {
+	var o program.Options
+	o.Schedule, _ = a["schedule"].(int) // Args that a program has made can lack both
+	o.Strict, _ = a["strict"].(bool)
+	if file, ok := a["STAGE..."].(goFile); ok {
+		return l.SetProgramWith(string(file), a.Node("N|all"), o)
+	}
+	if o != (program.Options{}) {
+		return say.Errorf("loop: schedule= and \"strict\" need a Go file")
+	}
+	return l.SetLoop(a["STAGE..."].(view.Loop), a.Node("N|all"))
 }
 
 // goFile is the path of a Go file that has a Ready loop.
@@ -207,7 +222,7 @@ var aLoop = &Type{
 	allowed: say.New("%s; or default, or empty, or a Go file", say.Join(view.Stages(), ", ")),
 	zero:    view.EmptyLoop,
 	read: func(words []string) (any, int, error) {
-		if len(words) == 1 && IsLoopFile(words[0]) {
+		if IsLoopFile(words[0]) {
 			return goFile(words[0]), 1, nil
 		}
 		loop, err := view.ParseLoop(words)

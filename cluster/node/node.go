@@ -152,6 +152,9 @@ func (n *Node) Tick() (err error) {
 	defer n.observe(&err)
 	transferee := n.transferee()
 	n.raw.Tick()
+	if n.process != nil {
+		n.process.Tick()
+	}
 	if n.aborted(transferee) {
 		n.emitAborted(transferee, n.transferTimedOut(transferee))
 	}

@@ -49,8 +49,6 @@ func notGo(source string, line int, reason string) error {
 
 func (u *unit) explainImport(path string) error {
 	switch {
-	case path == "time":
-		return say.Errorf("the import %q is not allowed, because the lab has virtual time and calls Tick itself; remove the ticker", path)
 	case strings.HasPrefix(path, oldPath) && u.dialect != dialect35:
 		return say.Errorf("the file imports both %s and %s; keep one", oldPath, newPath)
 	case strings.Contains(path, "/etcd/raft") && !strings.HasPrefix(path, oldPath):

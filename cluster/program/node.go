@@ -4,7 +4,6 @@ package program
 
 import (
 	"bytes"
-	"errors"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -62,7 +61,7 @@ func (n *node[R, H, S, E, M]) Send(ms []M) {
 // TriggerSnapshot replaces an earlier call, because a Ready has at most one new snapshot.
 func (n *node[R, H, S, E, M]) TriggerSnapshot() {
 	if n.r.begin(view.TriggerSnapshot); n.r.taken {
-		n.r.calls = slices.DeleteFunc(n.r.calls, func(c Call) bool { return c.Stage == view.TriggerSnapshot })
+		n.r.calls = slices.DeleteFunc(n.r.calls, func(c madeCall) bool { return c.Stage == view.TriggerSnapshot })
 		n.r.add(Call{Stage: view.TriggerSnapshot})
 	}
 }
@@ -70,6 +69,7 @@ func (n *node[R, H, S, E, M]) TriggerSnapshot() {
 func (n *node[R, H, S, E, M]) Advance() {
 	n.r.begin(view.Advance)
 	n.r.add(Call{Stage: view.Advance})
+	n.r.advanced = n.r.machine.Release()
 }
 
 func (r *Process) saveWAL(hs raftpb.HardState, es []raftpb.Entry) {
@@ -88,6 +88,7 @@ func (r *Process) send(ms []raftpb.Message) {
 	r.enter(view.Send)
 	for _, m := range ms {
 		if m.To == raft.None && m.From != raft.None { // etcd marks a message so that rafthttp drops it
+			r.dropped++
 			continue
 		}
 		at := -1 // of equal messages, the first one that is not sent
@@ -115,8 +116,8 @@ func isSameMessage(ofRaft *raftpb.Message, m raftpb.Message) bool {
 
 // begin is called first in each call of the loop. A node works on one Ready at a time, so only messages may be late.
 func (r *Process) begin(s view.Stage) {
-	if s != view.Send && r.machine.Unawaited() {
-		r.machine.Fail(unsupported(say.New("%v in a goroutine that can outlast its Ready; only Send may be that late", s)))
+	if s != view.Send && r.program.options.Schedule == 0 && r.machine.Unawaited() {
+		r.machine.Fail(outlasts(s))
 	}
 	r.machine.Pass()
 }
@@ -133,13 +134,14 @@ func (r *Process) add(c Call) {
 	}
 	r.enter(c.Stage)
 	c.Line = r.line()
-	r.calls = append(r.calls, c)
+	r.calls = append(r.calls, madeCall{c, r.machine.Now()})
 }
 
-// continues reports whether the last call was the same statement. Such calls can be one stage.
+// continues reports whether the last call was the same statement, without a synchronisation since.
+// Such calls can be one stage.
 func (r *Process) continues(s view.Stage) bool {
 	k := len(r.calls) - 1
-	return k >= 0 && r.calls[k].Stage == s && r.calls[k].Line == r.line()
+	return k >= 0 && r.calls[k].Stage == s && r.calls[k].Line == r.line() && r.calls[k].at.Epoch == r.machine.Now().Epoch
 }
 
 // require ends the loop unless an argument is a part of the Ready. No node runs with data that raft has not made.
@@ -187,13 +189,4 @@ const maxPrinted = 2 << 10
 
 func (r *Process) print(text string) {
 	r.printed = append(r.printed, text[:min(len(text), maxPrinted-len(r.printed))]...)
-}
-
-// receive stands for <-n.Ready().
-func (r *Process) receive() raft.Ready {
-	if r.taken && !r.yield(struct{}{}) {
-		r.machine.Fail(errors.New("stopped"))
-	}
-	r.taken = true
-	return r.ready
 }

@@ -14,15 +14,16 @@ import (
 	"strings"
 
 	"raftviz/cluster/program/internal/interp"
+	"raftviz/cluster/random"
 	"raftviz/cluster/say"
 )
 
 // unit is a file with its types.
 type unit struct {
 	*interp.File
-	name, source string
-	dialect      *dialect
-	goroutines   bool
+	name, source         string
+	dialect              *dialect
+	goroutines, channels bool
 	// err is the first reason to refuse the file.
 	err error
 }
@@ -59,16 +60,21 @@ func compile(file, source string) (*Program, error) {
 		return nil, say.Errorf("%s:%d: %w", file, line, ofInterpreter(err))
 	}
 	return &Program{
-		file: file, text: source, line: u.Line(loop.Pos()), version: u.dialect.version, goroutines: u.goroutines,
+		file: file, text: source, line: u.Line(loop.Pos()), version: u.dialect.version, goroutines: u.goroutines, channels: u.channels,
 		compiled: &compiled{run: u.dialect.runner(code)},
 	}, nil
 }
 
 // runner returns Program.run.
-func (d *dialect) runner(code *interp.Code) func(*Process, int) error {
-	return func(r *Process, delay int) error {
+func (d *dialect) runner(code *interp.Code) func(*Process, uint64) error {
+	return func(r *Process, seed uint64) error {
 		node, host := d.connect(r)
-		host.Delay = delay
+		host.Waits, host.Served, host.Ticks = r.offer, r.served, func() int { return r.ticks }
+		o := r.program.options
+		host.Delay, host.Strict = delay(seed), o.Strict
+		if o.Schedule > 0 {
+			host.Shuffle = random.NewStream(seed ^ uint64(o.Schedule)<<32)
+		}
 		m := interp.NewMachine(host)
 		r.machine = m
 		return ofInterpreter(m.Run(code, node))
@@ -165,13 +171,16 @@ func (u *unit) check(n ast.Node) bool {
 		if u.packageOf(n) != nil && u.Info.Uses[n.Sel] == nil {
 			u.refuse(n.Pos(), unsupported(types.ExprString(n)))
 		}
-		if f, ok := u.Info.Uses[n.Sel].(*types.Func); ok && f.FullName() == "(*sync.WaitGroup).Go" {
+		if u.isOneOf(n, "(*sync.WaitGroup).Go", "time.AfterFunc") {
 			u.goroutines = true
 		}
 	case *ast.GoStmt:
 		u.goroutines = true
 	case *ast.SelectStmt:
+		u.channels = u.channels || len(n.Body.List) > 1
 		u.checkDefault(n)
+	case *ast.SendStmt:
+		u.channels = true
 	case *ast.BranchStmt:
 		if n.Tok == token.GOTO {
 			u.refuse(n.Pos(), say.Errorf("goto is not allowed; use for"))
@@ -198,9 +207,29 @@ func (u *unit) checkDefault(s *ast.SelectStmt) {
 	if otherwise == nil || !waitsForReady {
 		return
 	}
-	if body := interp.Statements(otherwise.Body); len(body) > 0 && !isContinue(body[0]) {
+	if body := slices.DeleteFunc(interp.Statements(otherwise.Body), u.onlyWaits); len(body) > 0 && !isContinue(body[0]) {
 		u.refuse(otherwise.Pos(), unsupported(say.Word("a default beside n.Ready() that does something")))
 	}
+}
+
+// onlyWaits reports whether a statement only lets time pass.
+func (u *unit) onlyWaits(s ast.Stmt) bool {
+	e, ok := s.(*ast.ExprStmt)
+	if !ok {
+		return false
+	}
+	call, ok := e.X.(*ast.CallExpr)
+	return ok && u.isOneOf(call.Fun, "time.Sleep", "runtime.Gosched")
+}
+
+// isOneOf reports whether an expression names one of these functions of the library.
+func (u *unit) isOneOf(e ast.Expr, names ...string) bool {
+	s, ok := e.(*ast.SelectorExpr)
+	if !ok {
+		return false
+	}
+	f, ok := u.Info.Uses[s.Sel].(*types.Func)
+	return ok && slices.Contains(names, f.FullName())
 }
 
 func (u *unit) receivesReady(s ast.Stmt) bool {

@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/program/internal/vclock"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -32,7 +33,9 @@ type Process struct {
 	machine machine
 	// hard is the last HardState that was not empty.
 	hard raftpb.HardState
-	err  error
+	// ticks counts the calls of Tick.
+	ticks int
+	err   error
 	turn
 }
 
@@ -40,11 +43,16 @@ type Process struct {
 type machine interface {
 	// Line returns the line of the current statement.
 	Line() int
-	// Fail ends the loop with an error in this line.
+	// Fail ends the loop with an error in this line, and FailIn in another one.
 	Fail(error)
+	FailIn(line int, err error)
 	// Pass lets the goroutines run that are due. Unawaited reports whether one runs that the loop does not wait for.
 	Pass()
 	Unawaited() bool
+	// Now, Release and Acquire follow "happens before" for the current goroutine, if the loop has a schedule.
+	Now() vclock.Moment
+	Release() vclock.Clock
+	Acquire(vclock.Clock)
 }
 
 // turn is the state of a Process for one Ready.
@@ -52,11 +60,18 @@ type turn struct {
 	ready raft.Ready
 	// taken is set after the loop has received the Ready.
 	taken bool
-	calls []Call
+	calls []madeCall
 	// called has each called stage once, also if it had nothing to do.
 	called  []view.Stage
 	sent    []bool
 	printed []byte
+	// dropped counts the messages that Send has skipped.
+	dropped int
+	// advanced happens before the next Ready.
+	advanced vclock.Clock
+	// offered is the first moment at which the loop could have received the next Ready.
+	offered             vclock.Moment
+	offeredAfterAdvance bool
 }
 
 // Start returns a new process, whose goroutines run at once. The caller must call Stop.
@@ -67,7 +82,7 @@ func (p *Program) StartWith(seed uint64) *Process {
 	r := &Process{program: p}
 	r.next, r.stop = iter.Pull(func(yield func(struct{}) bool) {
 		r.yield = yield
-		err := p.run(r, delay(seed))
+		err := p.run(r, seed)
 		if err == nil {
 			err = say.Errorf("readyLoop has returned; it must run for ever: for rd := range n.Ready() { … }")
 		}
@@ -92,8 +107,18 @@ func (r *Process) Calls(rd raft.Ready) (calls []Call, printed string, err error)
 		r.hard = rd.HardState
 	}
 	r.next()
-	return r.calls, string(r.printed), r.err
+	made := r.calls
+	if schedule := r.program.options.Schedule; schedule > 0 {
+		made = postpone(made, lateStage(schedule))
+	}
+	for _, c := range made {
+		calls = append(calls, c.Call)
+	}
+	return calls, string(r.printed), r.err
 }
+
+// Tick advances the clock of the loop by a tick. The loop notices that with its next Ready.
+func (r *Process) Tick() { r.ticks++ }
 
 // Waits returns the line in which the loop waits for the next Ready.
 func (r *Process) Waits() view.Source { return view.Source{File: r.program.file, Line: r.line()} }

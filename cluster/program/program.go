@@ -26,6 +26,9 @@ type Program struct {
 	// version is the oldest version of raft that the file's imports fit.
 	version    view.RaftVersion
 	goroutines bool
+	// channels is set if the loop sends to a channel, or has a select with several cases.
+	channels bool
+	options  Options
 	// The function is behind a pointer, so that a Program stays comparable.
 	*compiled
 }
@@ -33,7 +36,7 @@ type Program struct {
 // compiled is the code of a Program.
 type compiled struct {
 	// run runs the loop for a process, from its beginning. It returns nil if readyLoop returns.
-	run func(r *Process, delay int) error
+	run func(r *Process, seed uint64) error
 }
 
 // Raft returns the oldest version of raft on which the loop runs: 3.7 if it imports go.etcd.io/raft/v3.

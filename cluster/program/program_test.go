@@ -77,7 +77,6 @@ func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 		"go func() { <-n.Ready() }()":                "n.Ready() in a goroutine",
 		"<-make(chan int)":                           "waits for ever",
 		"select {}":                                  "waits for ever",
-		"c := 1i; println(c)":                        "raftviz cannot run the type complex128",
 		"recover()":                                  "raftviz cannot run recover",
 		"for { }":                                    "does not come back to n.Ready()",
 		"for { <-n.Ready() }":                        "",
@@ -252,12 +251,54 @@ func TestAnotherKindOfFileGetsOneLine(t *testing.T) {
 		"module example": recorder,
 		"package main\nfunc readyLoop(n Node) {}":                            "the type Node is missing",
 		"package main\nfunc readyLoop(n Node) {":                             "a closing bracket is missing",
-		strings.Replace(template, "import (", `import ("time"`, 1):           "remove the ticker",
+		strings.Replace(template, "import (", `import ("net"`, 1):            "is not allowed; allowed are bytes",
 		strings.Replace(template, "Advance()\n", "Advance()\nTick()\n", 1):   "the lab calls Tick itself",
 		strings.ReplaceAll(template, oldPath, "github.com/coreos/etcd/raft"): "an older raft",
 	} {
 		if got := plan(t, source, 1, full); !strings.Contains(got, want) || strings.Contains(got, "\n") {
 			t.Errorf("%.60q gives %q, want %q", source, got, want)
+		}
+	}
+}
+
+func TestALoopThatPollsRunsWithEachSeed(t *testing.T) {
+	const code = "done := make(chan bool, 1); go func() { n.Send(rd.Messages); done <- true }(); for len(done) == 0 {}; n.Advance()"
+	for seed := range uint64(schedules) {
+		if got := plan(t, with(code), seed, full); got != "[send advance]" {
+			t.Errorf("seed %d gives %s", seed, got)
+		}
+	}
+}
+
+func TestTheClockOfALoopFollowsTheTicks(t *testing.T) {
+	p, err := compile("loop.go", strings.Replace(with("print(time.Now().Format(time.TimeOnly))"), "import (", `import ("time"`, 1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := p.Start()
+	defer r.Stop()
+	for _, want := range []string{"00:00:00\n", "00:00:03\n"} {
+		if _, got, err := r.Calls(full); got != want {
+			t.Errorf("the loop prints %q with the error %v, want %q", got, err, want)
+		}
+		for range 30 {
+			r.Tick()
+		}
+	}
+}
+
+// The results are those of 1b4c0dad. Go leaves them open, or does not compile the form.
+func TestFormsOfSavedSessionsKeepTheirResults(t *testing.T) {
+	const head = "x, s := 0, []int{5, 5}; next := func() int { x++; return x }; "
+	for code, want := range map[string]string{
+		"print(x, x+0, next())":                       "1 0 1",
+		"a, b := x, next(); print(a, b)":              "1 1",
+		"var a, b int; a, b = x, next(); print(a, b)": "0 1",
+		"s[x] = next(); print(s)":                     "[1 5]",
+		"print(raftpb.HardState{Term: 1}.Size())":     "6",
+	} {
+		if got := plan(t, with(head+code)+"func main() int { return 0 }", 1, full); got != "[]"+want+"\n" {
+			t.Errorf("%s gives %q, want %q", code, got, want)
 		}
 	}
 }

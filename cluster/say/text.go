@@ -4,6 +4,7 @@
 package say
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -49,6 +50,9 @@ type Func func(p Printer) string
 
 func (s Func) In(p Printer) string { return s(p) }
 func (s Func) String() string      { return s(Printer{}) }
+
+// MarshalJSON returns the English text, so that JSON can represent each Text.
+func (s Func) MarshalJSON() ([]byte, error) { return json.Marshal(s.String()) }
 
 // Cut returns the text of a value, shortened to at most this number of columns. A shortened text ends in "…".
 func Cut(value any, columns int) Sayer {

@@ -199,6 +199,8 @@ func (l *loopCheck) run(ctx context.Context) error {
 	switch {
 	case disk.IsMachineError(err):
 		return say.Errorf("check: %w", err)
+	case errors.Is(err, program.ErrUnsupported):
+		return say.Errorf("%w; the check cannot decide this loop", err)
 	case err != nil:
 		return err
 	case f != nil:
@@ -215,7 +217,8 @@ func (l *loopCheck) passed(c *loopcheck.Check) error {
 		l.print("not covered: %s", strings.Join(missed, "; "))
 	}
 	if c.Goroutines() > 1 {
-		l.print("each goroutine ran at once, before each later call, and at the end of its Ready")
+		l.print("the tasks ran with %d schedules: each call came as late as the synchronisation allows, goroutines and the cases of a "+
+			"select were chosen at random, and there was no data race", c.Goroutines())
 	}
 	for _, warning := range c.Warnings {
 		l.print("warning: %s", warning)
@@ -259,6 +262,9 @@ func (l *loopCheck) broken(ctx context.Context, f *loopcheck.Failure) error {
 	fmt.Fprintf(l.to, "✗ %s\n\n", f.What)
 	if b := f.Breach; b != nil {
 		l.print("%v", b)
+		if f.Unordered != "" {
+			l.print("%s", f.Unordered)
+		}
 		l.print("raft requires: %s (%s)", b.Obligation.Summary(), b.Obligation.Source())
 		if caveat := f.Caveat(); caveat != "" {
 			l.print("note: %s", caveat)

@@ -13,25 +13,34 @@ const deferStack = "ssa:deferstack"
 
 // builtins has the built-in functions that go/ssa does not turn into instructions. The result is invalid if there is none.
 var builtins = map[string]func(m *Machine, args []reflect.Value) reflect.Value{
-	"len":    func(_ *Machine, args []reflect.Value) reflect.Value { return reflect.ValueOf(args[0].Len()) },
-	"cap":    func(_ *Machine, args []reflect.Value) reflect.Value { return reflect.ValueOf(args[0].Cap()) },
-	"min":    func(_ *Machine, args []reflect.Value) reflect.Value { return extreme(token.LSS, args) },
-	"max":    func(_ *Machine, args []reflect.Value) reflect.Value { return extreme(token.GTR, args) },
-	"append": appendTo,
+	"len":     length,
+	"cap":     func(_ *Machine, args []reflect.Value) reflect.Value { return reflect.ValueOf(args[0].Cap()) },
+	"min":     func(_ *Machine, args []reflect.Value) reflect.Value { return extreme(token.LSS, args) },
+	"max":     func(_ *Machine, args []reflect.Value) reflect.Value { return extreme(token.GTR, args) },
+	"append":  appendTo,
+	"complex": makeComplex,
+	"real":    func(_ *Machine, args []reflect.Value) reflect.Value { return partOf(args[0], real(args[0].Complex())) },
+	"imag":    func(_ *Machine, args []reflect.Value) reflect.Value { return partOf(args[0], imag(args[0].Complex())) },
 	"copy": func(m *Machine, args []reflect.Value) reflect.Value {
 		m.noteElementsRead(args[1])
-		return reflect.ValueOf(reflect.Copy(args[0], sliceOf(args[1], args[0].Type())))
+		copied := reflect.Copy(args[0], sliceOf(args[1], args[0].Type()))
+		m.accessContent(args[0].Slice(0, copied), writing)
+		return reflect.ValueOf(copied)
 	},
-	"delete": func(_ *Machine, args []reflect.Value) (none reflect.Value) {
+	"delete": func(m *Machine, args []reflect.Value) (none reflect.Value) {
+		m.accessContent(args[0], writing)
 		args[0].SetMapIndex(as(args[1], args[0].Type().Key()), none)
 		return none
 	},
-	"clear": func(_ *Machine, args []reflect.Value) (none reflect.Value) {
+	"clear": func(m *Machine, args []reflect.Value) (none reflect.Value) {
+		m.accessContent(args[0], writing)
 		args[0].Clear()
 		return none
 	},
 	"close": func(m *Machine, args []reflect.Value) (none reflect.Value) {
+		m.scheduler.beforeSync()
 		m.synchronise()
+		m.releaseTo(args[0])
 		args[0].Close()
 		return none
 	},
@@ -56,7 +65,35 @@ func appendTo(m *Machine, args []reflect.Value) reflect.Value {
 		return args[0]
 	}
 	m.noteElementsRead(args[1])
-	return reflect.AppendSlice(args[0], sliceOf(args[1], args[0].Type()))
+	longer := reflect.AppendSlice(args[0], sliceOf(args[1], args[0].Type()))
+	m.accessContent(longer.Slice(args[0].Len(), longer.Len()), writing)
+	return longer
+}
+
+// length is len. The length of a channel tells a goroutine what others have done.
+func length(m *Machine, args []reflect.Value) reflect.Value {
+	if args[0].Kind() == reflect.Chan {
+		m.scheduler.beforeSync()
+		m.acquireFrom(args[0])
+	}
+	return reflect.ValueOf(args[0].Len())
+}
+
+// makeComplex is the function complex.
+func makeComplex(_ *Machine, args []reflect.Value) reflect.Value {
+	number := complex(args[0].Float(), args[1].Float())
+	if args[0].Kind() == reflect.Float32 {
+		return reflect.ValueOf(complex64(number))
+	}
+	return reflect.ValueOf(number)
+}
+
+// partOf returns the real or imaginary part of a complex number in the type that fits the number.
+func partOf(number reflect.Value, part float64) reflect.Value {
+	if number.Kind() == reflect.Complex64 {
+		return reflect.ValueOf(float32(part))
+	}
+	return reflect.ValueOf(part)
 }
 
 // sliceOf returns the second argument of append or copy as a slice of type t. It can be a string.

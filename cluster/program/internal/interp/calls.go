@@ -57,9 +57,6 @@ func (c *compiler) static(fn *ssa.Function) callee {
 	if fn.Blocks != nil {
 		return c.function(fn).call
 	}
-	if own := intrinsics[fn.String()]; own != nil {
-		return func(m *Machine, _ []reflect.Value) []reflect.Value { own(m); return nil }
-	}
 	compiled, ok := c.library.values[fn.String()]
 	if receiver := fn.Signature.Recv(); receiver != nil {
 		compiled, ok = compiledMethod(c.of(receiver.Type()), fn.Name())

@@ -11,11 +11,12 @@ import (
 )
 
 // A channel of the file is a channel of Go, but no operation on it blocks. Two operations on a channel without a buffer meet
-// in scheduler.blocked.
+// in threads.blocked.
 
 // selection is a select statement, or a single operation on a channel.
 type selection struct {
 	cases []channelCase
+	owner *goroutine
 	// done is set when the case at index chosen has happened. received and open are the results of a receive.
 	done     bool
 	chosen   int
@@ -31,7 +32,32 @@ type channelCase struct {
 	line int
 }
 
+// maxUnread is the number of values from which Host.Strict takes a channel for one that only fills.
+const maxUnread = 1000
+
+// send compiles a send statement. A buffer that only fills blocks it some day, which a run need not reach.
+func (c *compiler) send(in *ssa.Send) instruction {
+	channel, value, isReceived := c.operand(in.Chan), c.operand(in.X), c.isReceived(in.Chan)
+	return func(f *frame) {
+		unread := channel(f).Len()
+		if f.Strict && (unread >= maxUnread || unread > 0 && !*isReceived) {
+			f.refuse(say.Word("a send to a channel that only fills, and blocks when it is full; receive from it"))
+		}
+		f.choose(&selection{cases: []channelCase{{channel: channel(f), sent: value(f)}}}, true)
+	}
+}
+
+// isReceived returns a flag that says at the end of Compile whether the file receives from any channel of this type.
+func (c *compiler) isReceived(channel ssa.Value) *bool {
+	t := c.of(channel.Type())
+	if c.received[t] == nil {
+		c.received[t] = new(false)
+	}
+	return c.received[t]
+}
+
 func (c *compiler) receive(v *ssa.UnOp) expression {
+	*c.isReceived(v.X) = true
 	channel, t, line := c.operand(v.X), c.of(v.X.Type().Underlying().(*types.Chan).Elem()), c.line
 	return func(f *frame) reflect.Value {
 		s := &selection{cases: []channelCase{{channel: channel(f), line: line}}}
@@ -47,6 +73,9 @@ func (c *compiler) selectCase(v *ssa.Select) expression {
 	var channels, sent []expression
 	var lines []int
 	for _, state := range v.States {
+		if state.Send == nil {
+			*c.isReceived(state.Chan) = true
+		}
 		channels, sent, lines = append(channels, c.operand(state.Chan)), append(sent, c.operand(state.Send)), append(lines, c.file.Line(state.Pos))
 	}
 	results := say.Each(typesOf(v.Type().(*types.Tuple)), c.of)
@@ -73,15 +102,16 @@ func (c *compiler) selectCase(v *ssa.Select) expression {
 	}
 }
 
-// choose runs the first case that can happen. The Input comes last, when no goroutine can go on. A selection with the Input
+// choose runs a case that can happen. The Input comes last, when no goroutine can go on. A selection with the Input
 // always waits.
 func (m *Machine) choose(s *selection, waits bool) {
-	m.blocked = append(m.blocked, s)
-	input := slices.IndexFunc(s.cases, func(c channelCase) bool { return c.channel.UnsafePointer() == m.Input.UnsafePointer() })
+	m.scheduler.beforeSync()
+	s.owner, m.blocked = m.current, append(m.blocked, s)
+	input := s.indexOf(m.Input)
 	switch {
 	case input >= 0:
 		m.waitForInput(s, input)
-	case waits && len(s.cases) == 1 && s.cases[0].channel.IsNil() && m.current == nil:
+	case waits && len(s.cases) == 1 && s.cases[0].channel.IsNil() && m.inMain():
 		m.Fail(say.Errorf("the loop waits for ever, because the channel is nil"))
 	default:
 		for !m.try(s) && waits {
@@ -89,34 +119,60 @@ func (m *Machine) choose(s *selection, waits bool) {
 		}
 	}
 	m.blocked = slices.DeleteFunc(m.blocked, func(x *selection) bool { return x == s })
+	if !s.done { // the default tells the goroutine what others have done
+		for _, c := range s.cases {
+			m.acquireFrom(c.channel)
+		}
+	}
 }
 
 func (m *Machine) waitForInput(s *selection, input int) {
-	if m.current != nil {
+	if !m.inMain() {
 		m.refuse(say.Word("n.Ready() in a goroutine; receive from it in readyLoop"))
 	}
+	m.Waits()
 	if m.try(s) {
 		return
 	}
-	if m.endTurn(); m.try(s) {
-		return
+	for more := true; more; more = m.awaitsTimer() {
+		if m.finishTurn(); m.try(s) {
+			return
+		}
 	}
 	m.line = s.cases[input].line
 	s.finish(input, m.Next(), true)
-	m.statements, m.allocated = 0, 0
+	m.beginTurn()
+}
+
+// awaitsTimer lets the next timer fire if the work of the turn is not done, and reports whether it has.
+func (m *Machine) awaitsTimer() bool {
+	if len(m.timers) == 0 || m.Served() {
+		return false
+	}
+	m.lateSkips++
+	return m.lateSkips <= maxLateSkips && m.skipToTimer(anyTimer)
+}
+
+// indexOf returns the index of the first case with a channel, -1 for none.
+func (s *selection) indexOf(channel reflect.Value) int {
+	return slices.IndexFunc(s.cases, func(c channelCase) bool { return c.channel.UnsafePointer() == channel.UnsafePointer() })
 }
 
 // try runs a case if one can happen now, and reports whether the selection is done.
 func (m *Machine) try(s *selection) bool {
-	for i := 0; i < len(s.cases) && !s.done; i++ {
+	first := m.scheduler.firstCase(max(len(s.cases), 1))
+	for tried := 0; tried < len(s.cases) && !s.done; tried++ {
+		i := (first + tried) % len(s.cases)
 		switch c := s.cases[i]; {
 		case c.channel.IsNil():
 		case !c.sent.IsValid():
 			if value, open := c.channel.TryRecv(); value.IsValid() {
 				s.finish(i, value, open)
+				m.receivedFrom(c.channel, open)
 			}
 		case c.channel.TrySend(as(c.sent, c.channel.Type().Elem())):
 			s.finish(i, reflect.Value{}, false)
+			m.sentTo(c.channel)
 		}
 		if !s.done {
 			m.meet(s, i)
@@ -141,6 +197,7 @@ func (m *Machine) meet(s *selection, i int) {
 		if other != s && !other.done && k >= 0 {
 			s.finish(i, other.cases[k].sent, true)
 			other.finish(k, own.sent, true)
+			m.met(other.owner)
 			return
 		}
 	}

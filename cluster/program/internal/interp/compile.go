@@ -15,7 +15,9 @@ import (
 
 // Code is a compiled file. It is immutable, so several machines can run it at once.
 type Code struct {
-	init, entry *function
+	// inits initialise the package variables, those of the library first.
+	inits []*function
+	entry *function
 	// parameter is the type of the entry's parameter.
 	parameter reflect.Type
 }
@@ -77,6 +79,8 @@ type compiler struct {
 	globals   map[*ssa.Global]*global
 	// boxes has the *boxType of each type that needs one.
 	boxes typeutil.Map
+	// received has the results of isReceived.
+	received map[reflect.Type]*bool
 	// registers belongs to the current function, and line is that of the current statement.
 	registers map[ssa.Value]int
 	line      int
@@ -86,6 +90,7 @@ type compiler struct {
 // *Unsupported in the returned line.
 func (f *File) Compile(entry *types.Func) (code *Code, line int, err error) {
 	c := &compiler{layouts: layouts{library: f.library}, file: f, functions: map[*ssa.Function]*function{}, globals: map[*ssa.Global]*global{}}
+	c.received = map[reflect.Type]*bool{}
 	defer func() {
 		switch value := recover().(type) {
 		case nil:
@@ -96,8 +101,11 @@ func (f *File) Compile(entry *types.Func) (code *Code, line int, err error) {
 		}
 	}()
 	c.line = f.Line(entry.Pos())
-	main := c.build()
-	code = &Code{init: c.function(main.Func("init")), entry: c.function(c.program.FuncValue(entry))}
+	code = &Code{}
+	for _, p := range c.build() {
+		code.inits = append(code.inits, c.function(p.Func("init")))
+	}
+	code.entry = c.function(c.program.FuncValue(entry))
 	code.parameter = c.of(entry.Signature().Params().At(0).Type())
 	for i := 0; i < len(c.open); i++ {
 		c.compile(c.open[i])
@@ -107,22 +115,24 @@ func (f *File) Compile(entry *types.Func) (code *Code, line int, err error) {
 
 // build makes the instructions of the file and the library. In the naive form, each variable is in memory, so that no
 // register outlives its statement: see order.go.
-func (c *compiler) build() *ssa.Package {
+func (c *compiler) build() []*ssa.Package {
 	c.program = ssa.NewProgram(c.file.Set, ssa.NaiveForm|ssa.BareInits|ssa.InstantiateGenerics)
 	var built []*ssa.Package
 	for _, s := range c.library.sources {
 		built = append(built, c.program.CreatePackage(s.pkg, []*ast.File{s.file}, s.info, true))
 	}
+	for _, p := range c.library.compiledParts {
+		c.program.CreatePackage(p, nil, nil, true)
+	}
 	for _, p := range c.library.packages {
-		if c.program.Package(p) == nil {
-			c.program.CreatePackage(p, nil, nil, true)
-		}
+		c.program.CreatePackage(p, nil, nil, true)
 	}
 	main := c.program.CreatePackage(c.file.Package, []*ast.File{c.file.Syntax}, c.file.Info, false)
-	for _, p := range append(built, main) {
+	built = append(built, main)
+	for _, p := range built {
 		p.Build()
 	}
-	return main
+	return built
 }
 
 // function returns a function that is complete at the end of Compile.
@@ -208,6 +218,8 @@ func (c *compiler) constant(k *ssa.Const) reflect.Value {
 		v.SetUint(k.Uint64())
 	case v.CanFloat():
 		v.SetFloat(k.Float64())
+	case v.CanComplex():
+		v.SetComplex(k.Complex128())
 	case v.Kind() == reflect.Bool:
 		v.SetBool(constant.BoolVal(k.Value))
 	case k.Value.Kind() == constant.String:

@@ -36,7 +36,7 @@ func interpret(t *testing.T, source string) (printed string, err error) {
 	if err != nil {
 		return "", err
 	}
-	err = NewMachine(Host{Print: func(s string) { printed += s }, Input: reflect.ValueOf(make(chan int))}).Run(code, 0)
+	err = NewMachine(Host{Strict: true, Print: func(s string) { printed += s }, Input: reflect.ValueOf(make(chan int))}).Run(code, 0)
 	return printed, err
 }
 
@@ -179,11 +179,6 @@ func TestDoubtfulFormsAreRefusedByName(t *testing.T) {
 	for body, want := range map[string]string{
 		"p := pair{}; fmt.Print(p.x, p.add(1))":                            "Go leaves their order open",
 		"m := map[int]int{}; _ = m[0] + func() int { m[0]++; return 1 }()": "Go leaves their order open",
-		`fmt.Printf("%T", count(1))`:                                       "%T for the type main.count",
-		`fmt.Printf("%#v", pair{})`:                                        "%#v for the type main.pair",
-		"fmt.Print([]count{1})":                                            "printing a value of the type []main.count",
-		"fmt.Print(list{})":                                                "printing a value of the type main.list",
-		"c := 1i; fmt.Print(c)":                                            "the type complex128",
 		"var a [1 << 40]int; a[0]++":                                       "more than 64 MiB",
 		"for { go func() { select {} }() }":                                "goroutines",
 	} {

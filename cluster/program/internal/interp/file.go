@@ -31,24 +31,48 @@ const marker = "line·"
 // Check finds the types of a parsed file. It adds a call before each statement, so that errors have a line and endless loops
 // end. So a syntax tree can be checked only once.
 func (l *Library) Check(set *token.FileSet, syntax *ast.File) *File {
-	f := &File{Set: set, Syntax: syntax, Info: newInfo(), library: l}
+	f := &File{Set: set, Syntax: syntax, library: l}
 	ast.Inspect(syntax, f.mark)
 	parameters := &ast.FieldList{List: []*ast.Field{{Type: &ast.InterfaceType{Methods: &ast.FieldList{}}}}}
 	syntax.Decls = append(syntax.Decls, &ast.FuncDecl{Name: ast.NewIdent(marker), Type: &ast.FuncType{Params: parameters}, Body: &ast.BlockStmt{}})
-	config := types.Config{Importer: l, GoVersion: language, Error: func(err error) {
+	f.findTypes()
+	if f.addressReceivers() {
+		f.findTypes()
+	}
+	return f
+}
+
+func (f *File) findTypes() {
+	f.Info, f.Errors = newInfo(), nil
+	config := types.Config{Importer: f.library, GoVersion: language, Error: func(err error) {
 		if e := err.(types.Error); !isHarmless(e) {
 			f.Errors = append(f.Errors, e)
 		}
 	}}
-	f.Package, _ = config.Check("main", set, []*ast.File{syntax}, f.Info)
-	return f
+	f.Package, _ = config.Check("main", f.Set, []*ast.File{f.Syntax}, f.Info)
+}
+
+// addressReceivers turns f().Size() into new(f()).Size() for a type of the library, and reports whether it has. Go needs a
+// variable for a pointer method, but the loops of saved sessions do not always have one.
+func (f *File) addressReceivers() (changed bool) {
+	for n := range ast.Preorder(f.Syntax) {
+		s, ok := n.(*ast.SelectorExpr)
+		if !ok || f.library.compiled[f.Info.TypeOf(s.X)] == nil {
+			continue
+		}
+		if slices.ContainsFunc(f.Errors, func(e types.Error) bool { return e.Pos == s.Sel.Pos() && strings.Contains(e.Msg, "pointer method") }) {
+			s.X = &ast.CallExpr{Fun: &ast.Ident{NamePos: s.Pos(), Name: "new"}, Args: []ast.Expr{s.X}}
+			changed = true
+		}
+	}
+	return changed
 }
 
 // isHarmless reports whether a file has the same meaning with this error. Other soft errors are not harmless: a type that
 // does not satisfy its constraint could turn a number into a pointer.
 func isHarmless(e types.Error) bool {
 	return e.Soft && (strings.HasSuffix(e.Msg, " and not used") || strings.HasPrefix(e.Msg, "declared and not used: ") ||
-		e.Msg == "no new variables on left side of :=")
+		e.Msg == "no new variables on left side of :=" || strings.HasPrefix(e.Msg, "func main must have"))
 }
 
 // Line returns the line of a position. It ignores //line comments.

@@ -1,11 +1,12 @@
 package interp
 
 import (
+	"errors"
 	"fmt"
-	"go/types"
 	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -36,20 +37,39 @@ func (b boxed) Unwrap() error {
 
 func (b boxed) Is(target error) bool {
 	result, _ := b.callIfItHas("Is", "[error] [bool]", target)
-	return result == true
+	return result == true || slices.ContainsFunc(b.joined(), func(cause any) bool {
+		err, _ := cause.(error)
+		return errors.Is(err, target)
+	})
+}
+
+// joined returns the result of the method Unwrap() []error.
+func (b boxed) joined() []any {
+	result, _ := b.callIfItHas("Unwrap", "[] [[]error]")
+	all, _ := result.([]any)
+	return all
+}
+
+// causes returns the errors that err wraps. Some can be nil.
+func causes(err error) []any {
+	switch err := err.(type) {
+	case boxed:
+		return append([]any{err.Unwrap()}, err.joined()...)
+	case interface{ Unwrap() []error }:
+		return say.Each(err.Unwrap(), func(cause error) any { return cause })
+	}
+	return []any{errors.Unwrap(err)}
 }
 
 func (b boxed) Format(s fmt.State, verb rune) {
-	if verb == 'v' && s.Flag('#') {
-		b.m.refuse(say.New("%s for the type %s", "%#v", b.t.name))
+	switch verb {
+	case typeVerb:
+		fmt.Fprintf(s, fmt.FormatString(s, 's'), b.t.name)
+	case pointerVerb:
+		fmt.Fprintf(s, fmt.FormatString(s, 'p'), b.value)
+	default:
+		printer{m: b.m, State: s, verb: verb}.print(b.t, reflect.ValueOf(b.value))
 	}
-	var value any
-	if text, ok := b.textFor(verb); ok {
-		value = text
-	} else if value = b.value; !b.t.prints {
-		b.m.refuse(say.New("printing a value of the type %s; print its parts", b.t.name))
-	}
-	fmt.Fprintf(s, fmt.FormatString(s, verb), value)
 }
 
 // textFor returns the text of the value if fmt uses that for a verb.
@@ -63,49 +83,45 @@ func (b boxed) textFor(verb rune) (text string, ok bool) {
 	return b.text()
 }
 
-// printsWithoutNames reports whether fmt prints the layout of t as it would print t, apart from the methods of t itself.
-func (c *compiler) printsWithoutNames(t types.Type) bool {
-	if p, ok := t.Underlying().(*types.Pointer); ok {
-		t = p.Elem()
+// fmt does not ask a value for %T and %p. So a boxed value gets these verbs in their place.
+const typeVerb, pointerVerb = '\ue000', '\ue001'
+
+var (
+	// directive matches a verb of fmt with its flags, and operand the parts of it that choose or use an argument.
+	directive = regexp.MustCompile(`%[-+# 0-9.*\[\]]*.`)
+	operand   = regexp.MustCompile(`\[\d+\]|\*`)
+	ownVerbs  = strings.NewReplacer("T", string(typeVerb), "p", string(pointerVerb))
+)
+
+// withOwnVerbs returns a format with typeVerb and pointerVerb for the boxed arguments.
+func withOwnVerbs(format string, args []any) string {
+	if !slices.ContainsFunc(args, is[boxed]) {
+		return format
 	}
-	return !c.hidesInterface(t) && !c.contains(t, func(part types.Type) bool {
-		if c.isExact(part) || types.IsInterface(part) {
-			return false
+	used := 0
+	return directive.ReplaceAllStringFunc(format, func(text string) string {
+		for _, part := range operand.FindAllString(text, -1) {
+			used++
+			if number, err := strconv.Atoi(strings.Trim(part, "[]")); err == nil {
+				used = number - 1
+			}
 		}
-		methods := c.program.MethodSets.MethodSet(part)
-		hasText := methods.Lookup(nil, "String") != nil || methods.Lookup(nil, "Error") != nil
-		return hasText || c.isRecursive(part) || c.hidesInterface(part)
+		if strings.HasSuffix(text, "%") {
+			return text
+		}
+		used++
+		if used >= 1 && used <= len(args) && is[boxed](args[used-1]) {
+			return ownVerbs.Replace(text)
+		}
+		return text
 	})
 }
 
-// hidesInterface reports whether t has an interface in a private field. fmt would not call the methods of a boxed there.
-func (c *compiler) hidesInterface(t types.Type) bool {
-	s, ok := t.Underlying().(*types.Struct)
-	return ok && slices.ContainsFunc(slices.Collect(s.Fields()), func(f *types.Var) bool {
-		return !f.Exported() && (types.IsInterface(f.Type()) || c.contains(f.Type(), types.IsInterface))
-	})
+func sprintf(format string, args ...any) string {
+	return fmt.Sprintf(withOwnVerbs(format, args), args...)
 }
 
-// asksForType matches the verbs for which fmt does not ask the value.
-var asksForType = regexp.MustCompile(`%[-+# 0-9.\[\]]*[Tp]`)
-
-// checkFormat refuses a format whose result would show a boxed.
-func (m *Machine) checkFormat(format string, args []any) {
-	verb := asksForType.FindString(strings.ReplaceAll(format, "%%", ""))
-	if i := slices.IndexFunc(args, is[boxed]); verb != "" && i >= 0 {
-		m.refuse(say.New("%s for the type %s", verb, args[i].(boxed).t.name))
-	}
-}
-
-func (m *Machine) sprintf(format string, args ...any) string {
-	m.checkFormat(format, args)
-	return fmt.Sprintf(format, args...)
-}
-
-func (m *Machine) errorf(format string, args ...any) error {
-	m.checkFormat(format, args)
-	return fmt.Errorf(format, args...)
-}
+func errorf(format string, args ...any) error { return fmt.Errorf(withOwnVerbs(format, args), args...) }
 
 // sprint is fmt.Sprint, which puts a space between two operands if neither is a string.
 func sprint(args ...any) string {

@@ -5,23 +5,49 @@ import (
 	"reflect"
 	"slices"
 
+	"raftviz/cluster/program/internal/vclock"
 	"raftviz/cluster/say"
 )
 
-// scheduler has the goroutines of a machine. They are coroutines: only the main goroutine lets one run, and it then runs
-// until it ends or waits.
-type scheduler struct {
-	goroutines []*goroutine
-	// current is nil while the main goroutine runs.
-	current *goroutine
+// threads has the goroutines of a machine. They are coroutines: only the main goroutine lets one run, and it then runs
+// until it ends or pauses.
+type threads struct {
+	scheduler scheduler
+	// goroutines does not have the main one.
+	goroutines    []*goroutine
+	main, current *goroutine
+	// started is the number of go statements so far.
+	started int
 	// turnEnds is set while the main goroutine waits for the Input.
 	turnEnds bool
-	// progress grows whenever a goroutine does something.
-	progress int
+	// progress grows whenever a goroutine does something, and changes only if that can end the wait of another one.
+	progress, changes int
 	// blocked has the operations on channels that wait.
 	blocked []*selection
-	// unguarded has what goroutines have read at the end of the last turn, without any synchronisation.
-	unguarded []read
+	// preempts is set if a goroutine that runs for long is interrupted. interruptions counts that for the other goroutines
+	// than the main one, in this turn.
+	preempts      bool
+	interruptions int
+}
+
+// scheduler decides which goroutine runs.
+type scheduler interface {
+	// beginTurn is called with each value of the Input, and endTurn before the goroutines finish their work on it.
+	beginTurn()
+	endTurn()
+	// started is called with a new goroutine.
+	started(*goroutine)
+	// beforeCall is called before a call of the host, and beforeSync before a synchronisation. Others can run meanwhile.
+	beforeCall()
+	beforeSync()
+	// runOthers is called while the main goroutine waits. It reports whether anything has happened.
+	runOthers() bool
+	// interrupts reports whether the current goroutine must let the others run, at the end of its time slice.
+	interrupts() bool
+	// firstCase returns the case with which a select of n cases begins.
+	firstCase(n int) int
+	// read is called for each read of memory.
+	read(memory reflect.Value)
 }
 
 type goroutine struct {
@@ -31,52 +57,48 @@ type goroutine struct {
 	stop func()
 	// yield returns to the main goroutine. It reports whether the run goes on.
 	yield func(struct{}) bool
-	// line and depth are those of the machine when it goes on, and left is the rest of its Delay.
-	line, depth, left int
-	reads             []read
-	synchronises      bool
+	ended bool
+	// line and depth are those of the machine when it goes on.
+	line, depth int
+	// slice is the number of statements since it has waited or was interrupted.
+	slice int
+	// waitsFor is the value of threads.changes from which it may be able to go on.
+	waitsFor int
+	now      vclock.Moment
+	delayState
 }
 
-// read is memory that a goroutine has read in a line, and its content when the goroutine stopped.
-type read struct {
-	memory, content reflect.Value
-	line            int
-}
+const (
+	// maxGoroutines limits the goroutines that wait. A Ready has far fewer messages.
+	maxGoroutines = 10_000
+	// sliceStatements is the length of a time slice. A goroutine that polls wastes it, so it is short.
+	sliceStatements = 30
+)
 
-// maxGoroutines limits the goroutines that wait. A Ready has far fewer messages.
-const maxGoroutines = 10_000
+func (m *Machine) inMain() bool { return m.current == m.main }
 
-// intrinsics are the functions without a body in standardSources.
-var intrinsics = map[string]func(*Machine){"sync.wait": (*Machine).wait, "sync.synchronise": (*Machine).synchronise}
-
-// start runs a go statement.
-func (m *Machine) start(run func()) {
+// start starts a goroutine, before which `past` happens.
+func (m *Machine) start(run func(), past vclock.Clock) {
 	if len(m.goroutines) == maxGoroutines {
 		m.refuse(say.New("more than %d goroutines", maxGoroutines))
 	}
-	m.goroutines = append(m.goroutines, &goroutine{run: run, line: m.line, depth: 1, left: m.Delay})
-	if m.Delay == 0 && m.current == nil {
-		m.resume(m.goroutines[len(m.goroutines)-1])
+	m.started++
+	g := &goroutine{run: run, line: m.line, depth: 1}
+	if m.races != nil {
+		g.now = vclock.Moment{Epoch: m.races.nextEpoch(m.started), Past: past}
 	}
+	m.goroutines = append(m.goroutines, g)
+	m.scheduler.started(g)
 }
 
-// Pass lets those goroutines run that have waited for their Delay. It does nothing in one of them.
-func (m *Machine) Pass() {
-	if m.current != nil {
-		return
-	}
-	for _, g := range slices.Clone(m.goroutines) {
-		if g.left--; g.left <= 0 {
-			m.resume(g)
-		}
-	}
-}
+// Pass lets other goroutines run before a call of the host.
+func (m *Machine) Pass() { m.scheduler.beforeCall() }
 
 // Unawaited reports whether a goroutine runs while the main goroutine waits for the Input. So in compiled Go, it could also
 // run in a later turn.
-func (m *Machine) Unawaited() bool { return m.current != nil && m.turnEnds }
+func (m *Machine) Unawaited() bool { return !m.inMain() && m.turnEnds }
 
-// resume runs a goroutine until it ends or waits.
+// resume runs a goroutine until it ends or pauses.
 func (m *Machine) resume(g *goroutine) {
 	if g.next == nil {
 		g.next, g.stop = iter.Pull(func(yield func(struct{}) bool) {
@@ -86,35 +108,59 @@ func (m *Machine) resume(g *goroutine) {
 	}
 	line, depth, inLibrary := m.line, m.depth, m.inLibrary
 	m.current, m.line, m.depth, m.inLibrary = g, g.line, g.depth, false
-	if _, waits := g.next(); !waits {
+	if _, pauses := g.next(); !pauses {
 		m.goroutines = slices.DeleteFunc(m.goroutines, func(x *goroutine) bool { return x == g })
+		g.ended = true
 		m.progress++
 	}
-	for _, r := range g.reads {
-		if !g.synchronises {
-			m.unguarded = append(m.unguarded, read{r.memory, clone(r.memory), r.line})
-		}
-	}
-	g.line, g.depth, g.left, g.reads = m.line, m.depth, m.Delay, nil
-	m.current, m.line, m.depth, m.inLibrary = nil, line, depth, inLibrary
+	g.line, g.depth = m.line, m.depth
+	m.current, m.line, m.depth, m.inLibrary = m.main, line, depth, inLibrary
 }
 
-// resumeAll lets each goroutine run, and reports whether one of them has done something.
-func (m *Machine) resumeAll() bool {
-	before := m.progress
-	for _, g := range slices.Clone(m.goroutines) {
-		m.resume(g)
+// pause returns from another goroutine to the main one.
+func (m *Machine) pause() {
+	if !m.current.yield(struct{}{}) {
+		panic("stopped")
 	}
-	return m.progress != before
 }
 
 // wait lets other goroutines run, because the current one cannot go on. The caller must then try again.
 func (m *Machine) wait() {
-	switch {
-	case m.current == nil && !m.resumeAll():
+	m.current.slice, m.current.waitsFor = 0, m.changes+1
+	if !m.inMain() {
+		m.pause()
+	} else if !m.scheduler.runOthers() && !m.skipToTimer(anyTimer) {
 		m.Fail(say.Errorf("the loop waits for ever in this line, and does not come back to n.Ready()"))
-	case m.current != nil && !m.current.yield(struct{}{}):
-		panic("stopped")
+	}
+	m.current.waitsFor = 0
+}
+
+// endSlice interrupts a goroutine that has run for long. It may poll for the work of another one, or for the time.
+func (m *Machine) endSlice() {
+	m.current.slice = 0
+	if !m.scheduler.interrupts() {
+		return
+	}
+	if m.inMain() {
+		m.scheduler.runOthers()
+	} else {
+		m.interruptions++
+		m.pause()
+	}
+	m.advance(sliceTime)
+}
+
+// exceedStatements is called at the limit of statements. The delayed scheduler interrupts goroutines only from here on,
+// so that all runs within the limit keep their order.
+func (m *Machine) exceedStatements() {
+	canPoll := len(m.goroutines) > 0 || m.usesTime
+	switch {
+	case canPoll && !m.preempts:
+		m.preempts, m.statements = true, 0
+	case m.Shuffle != nil && (m.interruptions > 0 || !m.inMain()):
+		m.refuse(say.New("goroutines that are still busy after %d statements for one Ready", maxStatements))
+	default:
+		m.Fail(say.Errorf("the loop does not come back to n.Ready(): it has run %d statements for one Ready", maxStatements))
 	}
 }
 
@@ -124,7 +170,7 @@ func (m *Machine) stopGoroutines() {
 	for _, g := range m.goroutines {
 		if g.stop != nil {
 			func() {
-				defer func() { _ = recover() }() // the panic of wait
+				defer func() { _ = recover() }() // the panic of pause
 				g.stop()
 			}()
 		}
@@ -135,35 +181,19 @@ func (m *Machine) stopGoroutines() {
 // synchronise is called for each use of a channel or of package sync.
 func (m *Machine) synchronise() {
 	m.progress++
-	if m.current != nil {
-		m.current.synchronises = true
-	}
+	m.changes++
+	m.current.synchronises = true
 }
 
-// endTurn lets all goroutines run as far as they can. A real one could run later, so the next turn must not change what it
-// reads.
-func (m *Machine) endTurn() {
-	for _, r := range m.unguarded {
-		if !identical(r.memory, r.content) {
-			m.line = r.line
-			m.Fail(say.Errorf("data race: a goroutine can still read here what the loop changes for the next Ready; give it a copy"))
+// finishTurn lets all goroutines run as far as they can. One that polls never waits, so it runs only until the host
+// has all that it expects.
+func (m *Machine) finishTurn() {
+	m.scheduler.endTurn()
+	m.turnEnds = true
+	for before := m.interruptions; m.scheduler.runOthers(); {
+		if m.interruptions > before+len(m.goroutines) && m.Served() {
+			break
 		}
 	}
-	m.unguarded, m.turnEnds = nil, true
-	for m.resumeAll() {
-	}
 	m.turnEnds = false
-}
-
-func (m *Machine) noteRead(memory reflect.Value) {
-	if m.Unawaited() && !m.current.synchronises {
-		m.current.reads = append(m.current.reads, read{memory: memory, line: m.line})
-	}
-}
-
-// noteElementsRead is noteRead for the elements of v, if it is a slice.
-func (m *Machine) noteElementsRead(v reflect.Value) {
-	if m.Unawaited() && v.Kind() == reflect.Slice && v.Len() > 0 {
-		m.noteRead(reflect.NewAt(reflect.ArrayOf(v.Len(), v.Type().Elem()), v.UnsafePointer()).Elem())
-	}
 }

@@ -49,15 +49,19 @@ func onlyServesTheMarker(in ssa.Instruction) bool {
 func (c *compiler) statement(in ssa.Instruction) instruction {
 	switch in := in.(type) {
 	case *ssa.Store:
-		address, value := c.operand(in.Addr), c.operand(in.Val)
+		address, value, shared := c.operand(in.Addr), c.operand(in.Val), canRace(in, in.Addr)
 		return func(f *frame) {
 			to := f.pointee(address(f))
+			if shared {
+				f.access(address(f).UnsafePointer(), to.Type().Size(), writing)
+			}
 			to.Set(as(value(f), to.Type()))
 		}
 	case *ssa.MapUpdate:
 		table, key, value := c.operand(in.Map), c.operand(in.Key), c.operand(in.Value)
 		return func(f *frame) {
 			m := table(f)
+			f.accessContent(m, writing)
 			m.SetMapIndex(as(key(f), m.Type().Key()), as(value(f), m.Type().Elem()))
 		}
 	case *ssa.Jump:
@@ -70,19 +74,19 @@ func (c *compiler) statement(in ssa.Instruction) instruction {
 		return func(f *frame) { f.results, f.returned = results(f), true }
 	case *ssa.Panic:
 		value := c.operand(in.X)
-		return func(f *frame) { f.panics(value(f).Interface()) }
+		return func(f *frame) {
+			f.beforeExit()
+			f.panics(value(f).Interface())
+		}
 	case *ssa.Defer:
 		return c.deferCall(in)
 	case *ssa.RunDefers:
 		return (*frame).runDeferred
 	case *ssa.Go:
 		bind := c.boundCall(&in.Call)
-		return func(f *frame) { f.start(bind(f)) }
+		return func(f *frame) { f.start(bind(f), f.Release()) }
 	case *ssa.Send:
-		channel, value := c.operand(in.Chan), c.operand(in.X)
-		return func(f *frame) {
-			f.choose(&selection{cases: []channelCase{{channel: channel(f), sent: value(f)}}}, true)
-		}
+		return c.send(in)
 	}
 	panic(&Unsupported{say.Word("this statement")})
 }
@@ -217,14 +221,17 @@ func (c *compiler) makeSlice(v *ssa.MakeSlice) expression {
 
 // load compiles a read of memory.
 func (c *compiler) load(v *ssa.UnOp) expression {
-	address, t := c.operand(v.X), c.of(v.Type())
+	address, t, shared := c.operand(v.X), c.of(v.Type()), canRace(v, v.X)
 	onlyLength := t.Kind() == reflect.Array && len(*v.Referrers()) == 0 // in "for i := range *p", Go does not read *p
 	return func(f *frame) reflect.Value {
 		if onlyLength && address(f).IsNil() {
 			f.refuse(say.Word("this statement"))
 		}
 		memory := f.pointee(address(f))
-		f.noteRead(memory)
+		f.scheduler.read(memory)
+		if shared && !onlyLength {
+			f.access(address(f).UnsafePointer(), t.Size(), reading)
+		}
 		return clone(as(memory, t))
 	}
 }
@@ -233,6 +240,7 @@ func (c *compiler) lookup(v *ssa.Lookup) expression {
 	table, key, t := c.operand(v.X), c.operand(v.Index), c.of(v.X.Type().Underlying().(*types.Map).Elem())
 	return func(f *frame) reflect.Value {
 		m, value := table(f), reflect.Zero(t)
+		f.accessContent(m, reading)
 		found := m.MapIndex(as(key(f), m.Type().Key()))
 		if found.IsValid() {
 			value = as(found, t)
@@ -255,7 +263,7 @@ func (c *compiler) slice(v *ssa.Slice) expression {
 		}
 		low, high, limit := lowBound.or(f, 0), highBound.or(f, s.Len()), maxBound.or(f, room)
 		if inOrder := 0 <= low && low <= high && high <= limit; !inOrder || limit > room {
-			f.panics(outOfRange)
+			f.Fail(errOutOfRange)
 		}
 		if s.Kind() == reflect.String {
 			return as(s.Slice(low, high), t)
@@ -276,7 +284,7 @@ func (c *compiler) sliceToArray(v *ssa.SliceToArrayPointer) expression {
 	x, t := c.operand(v.X), c.of(v.Type())
 	return func(f *frame) reflect.Value {
 		if x(f).Len() < t.Elem().Len() {
-			f.panics(outOfRange)
+			f.Fail(errOutOfRange)
 		}
 		return reflect.NewAt(t.Elem(), x(f).UnsafePointer())
 	}

@@ -23,8 +23,7 @@ type boxType struct {
 	name string
 	// methods has the methods by their Id.
 	methods map[string]method
-	// prints says whether fmt can print the value without its methods: see format.go.
-	prints bool
+	shape
 }
 
 type method struct {
@@ -36,8 +35,12 @@ func (c *compiler) boxType(t types.Type) *boxType {
 	if known, ok := c.boxes.At(t).(*boxType); ok {
 		return known
 	}
-	b := &boxType{name: types.TypeString(t, (*types.Package).Name), methods: map[string]method{}, prints: c.printsWithoutNames(t)}
+	b := &boxType{name: typeName(t), methods: map[string]method{}}
 	c.boxes.Set(t, b)
+	b.shape = c.shape(t)
+	if c.isExact(t) || types.IsInterface(t) { // it is only a part of a boxed value
+		return b
+	}
 	for s := range c.program.MethodSets.MethodSet(t).Methods() {
 		b.methods[s.Obj().Id()] = method{s.Type().(*types.Signature), c.static(c.program.MethodValue(s))}
 	}

@@ -27,6 +27,7 @@ var basicTypes = func() map[types.BasicKind]reflect.Type {
 	all := map[types.BasicKind]reflect.Type{types.UnsafePointer: pointerType}
 	for _, zero := range []any{
 		false, "", 0, int8(0), int16(0), int32(0), int64(0), uint(0), uint8(0), uint16(0), uint32(0), uint64(0), uintptr(0), float32(0), 0.0,
+		complex64(0), 0i,
 	} {
 		t := reflect.TypeOf(zero)
 		all[types.Universe.Lookup(t.Name()).Type().(*types.Basic).Kind()] = t

@@ -23,7 +23,9 @@ type Package map[string]any
 // Library has the packages that a file can import. It describes them to go/types, which cannot read their source without a
 // Go installation. It is immutable.
 type Library struct {
-	packages map[string]*types.Package
+	// packages has all names of each package: those of its compiled part, and those of its source.
+	packages      map[string]*types.Package
+	compiledParts map[string]*types.Package
 	// sources are the packages that are interpreted too, because they are generic, or wait.
 	sources []source
 	// values has the functions and the variables by path and name: "fmt.Println".
@@ -49,7 +51,8 @@ var (
 func NewLibrary(packages map[string]Package) *Library {
 	l := &Library{
 		packages: map[string]*types.Package{}, values: map[string]reflect.Value{}, compiled: map[types.Type]reflect.Type{},
-		named: map[reflect.Type]types.Type{errorType: types.Universe.Lookup("error").Type()},
+		compiledParts: map[string]*types.Package{},
+		named:         map[reflect.Type]types.Type{errorType: types.Universe.Lookup("error").Type()},
 	}
 	all := standard()
 	maps.Copy(all, packages)
@@ -62,12 +65,29 @@ func NewLibrary(packages map[string]Package) *Library {
 		}
 	}
 	for at, names := range all {
-		l.complete(l.packages[at], names)
+		l.complete(l.compiledParts[at], names)
+		l.export(l.compiledParts[at])
 	}
-	for _, text := range standardSources {
-		l.addSource(text)
+	for _, at := range standardSources {
+		l.addSource(at)
 	}
+	delete(l.packages, machinePath)
 	return l
+}
+
+// export adds the names of a part of a package to those that a file can import.
+func (l *Library) export(part *types.Package) {
+	p := l.packages[part.Path()]
+	if p == nil {
+		p = types.NewPackage(part.Path(), part.Name())
+		p.MarkComplete()
+		l.packages[part.Path()] = p
+	}
+	for _, name := range part.Scope().Names() {
+		if token.IsExported(name) {
+			p.Scope().Insert(part.Scope().Lookup(name))
+		}
+	}
 }
 
 // Paths returns the import paths of the packages, in order.
@@ -97,7 +117,7 @@ func (l *Library) Methods(t reflect.Type) (all []*types.Func) {
 // declare adds a package with the names of its types.
 func (l *Library) declare(at string, names Package) {
 	p := types.NewPackage(at, path.Base(strings.TrimSuffix(at, "/v3")))
-	l.packages[at] = p
+	l.compiledParts[at] = p
 	for name, value := range names {
 		if v := reflect.ValueOf(value); v.Kind() == reflect.Pointer && v.IsNil() {
 			named := types.NewNamed(types.NewTypeName(0, p, name, nil), nil, nil)
@@ -166,18 +186,23 @@ func (l *Library) complete(p *types.Package, names Package) {
 
 func takesMachine(f reflect.Type) bool { return f.NumIn() > 0 && f.In(0) == machineType }
 
-// addSource adds a package of the interpreter's own.
-func (l *Library) addSource(text string) {
+// addSource adds the interpreted part of a package.
+func (l *Library) addSource(at string) {
+	text, err := sourceFiles.ReadFile("sources/" + path.Base(at) + ".txt")
+	if err != nil {
+		panic(err)
+	}
 	set := token.NewFileSet()
 	file, err := parser.ParseFile(set, "", text, 0)
 	if err != nil {
 		panic(err)
 	}
 	s := source{file: file, info: newInfo()}
-	if s.pkg, err = (&types.Config{Importer: l}).Check(file.Name.Name, set, []*ast.File{file}, s.info); err != nil {
+	if s.pkg, err = (&types.Config{Importer: l}).Check(at, set, []*ast.File{file}, s.info); err != nil {
 		panic(err)
 	}
-	l.packages[s.pkg.Path()], l.sources = s.pkg, append(l.sources, s)
+	l.sources = append(l.sources, s)
+	l.export(s.pkg)
 }
 
 // of converts a type. It returns nil if the library lacks a part of it.

@@ -1,5 +1,5 @@
 // Package interp runs one file of Go without a compiler. go/types checks the file, and go/ssa turns it into simple
-// instructions. So these two packages decide the scopes and the order of evaluation, and no source is rewritten.
+// instructions. So these two packages decide the scopes and the order of evaluation.
 //
 // Values are those of package reflect, so the file can call compiled functions: see Library. A run is deterministic, and has
 // limits. If the package cannot run a form as Go defines it, it says so with an *Unsupported.
@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 
+	"raftviz/cluster/random"
 	"raftviz/cluster/say"
 )
 
@@ -32,6 +33,16 @@ type Host struct {
 	Next  func() reflect.Value
 	// Delay is the number of calls of Pass for which a goroutine waits. It runs earlier if the main goroutine waits.
 	Delay int
+	// Shuffle replaces Delay by random choices of goroutines and of cases, unless it is nil. Data races are errors then.
+	Shuffle *random.Stream
+	// Strict refuses the forms for which one run does not show what compiled Go does.
+	Strict bool
+	// Waits is called whenever the main goroutine offers to receive from the Input.
+	Waits func()
+	// Served reports whether the file has made all calls that the host expects in this turn.
+	Served func() bool
+	// Ticks returns the number of ticks since the start.
+	Ticks func() int
 }
 
 // Machine is one run of a Code, with its variables and goroutines.
@@ -49,7 +60,12 @@ type Machine struct {
 	inLibrary bool
 	// mapRanges is the number of ranges over a map so far.
 	mapRanges int
-	scheduler
+	// turn is the number of values from the Input so far.
+	turn int
+	// races is nil without Shuffle.
+	races *races
+	threads
+	clock
 }
 
 // The limits for one turn.
@@ -60,7 +76,27 @@ const (
 )
 
 // NewMachine returns a machine that has run nothing.
-func NewMachine(h Host) *Machine { return &Machine{Host: h, globals: map[*global]reflect.Value{}} }
+func NewMachine(h Host) *Machine {
+	m := &Machine{Host: h, globals: map[*global]reflect.Value{}}
+	m.main = &goroutine{}
+	m.current, m.scheduler = m.main, &delayed{m: m}
+	if h.Shuffle != nil {
+		m.scheduler = &shuffled{m: m, chance: h.Shuffle, order: []*goroutine{m.main}}
+		m.races, m.preempts = newRaces(), true
+	}
+	return m
+}
+
+// beginTurn is called after each value of the Input.
+func (m *Machine) beginTurn() {
+	m.turn++
+	m.statements, m.allocated, m.interruptions, m.lateSkips, m.main.slice = 0, 0, 0, 0, 0
+	if m.races != nil && m.turn%periodTurns == 0 {
+		m.races.beginPeriod()
+	}
+	m.scheduler.beginTurn()
+	m.followTicks()
+}
 
 // Run initialises the package variables, and calls the entry of the code. It returns nil if the entry returns. After a panic
 // it runs no deferred calls.
@@ -72,8 +108,11 @@ func (m *Machine) Run(c *Code, argument any) (err error) {
 			err = m.err
 		}
 	}()
-	c.init.call(m, nil)
+	for _, initialise := range c.inits {
+		initialise.call(m, nil)
+	}
 	c.entry.call(m, []reflect.Value{as(reflect.ValueOf(argument), c.parameter)})
+	m.beforeExit()
 	return nil
 }
 
@@ -84,6 +123,12 @@ func (m *Machine) Line() int { return m.line }
 func (m *Machine) Fail(err error) {
 	m.note(err)
 	panic(m.err)
+}
+
+// FailIn is Fail for another line than the current one.
+func (m *Machine) FailIn(line int, err error) {
+	m.line = line
+	m.Fail(err)
 }
 
 func (m *Machine) note(err error) {
@@ -103,11 +148,19 @@ func (m *Machine) panics(value any) {
 	m.Fail(say.Errorf("panic: %v", say.Cut(say.Printable(strings.TrimSpace(fmt.Sprint(value))), maxPanicColumns)))
 }
 
-// The texts of panics are parts of released states.
-const (
-	nilPointer = "nil pointer dereference"
-	outOfRange = "index out of range"
-)
+// nilPointer is the text of a panic.
+const nilPointer = "nil pointer dereference"
+
+// errOutOfRange has no arguments, because the checksums of older sessions cover this form.
+var errOutOfRange = say.Errorf("panic: index out of range")
+
+// beforeExit is called before the file ends its run on purpose. That is no mistake if it reacts to a timeout that the
+// scheduler has caused.
+func (m *Machine) beforeExit() {
+	if m.hurried {
+		m.refuse(say.Word("a loop that stops after a timeout, because the check lets each call take any time; remove the timeout"))
+	}
+}
 
 // sharedPanics are parts of the panics that the interpreter leaves to Go's runtime.
 var sharedPanics = []string{"divide by zero", "entry in nil map", "unhashable", "uncomparable", "closed channel", "nil channel"}
@@ -135,14 +188,17 @@ func (m *Machine) at(line int) {
 	m.line = line
 	m.progress++
 	if m.statements++; m.statements > maxStatements {
-		m.Fail(say.Errorf("the loop does not come back to n.Ready(): it has run %d statements for one Ready", maxStatements))
+		m.exceedStatements()
+	}
+	if m.current.slice++; m.preempts && m.current.slice > sliceStatements {
+		m.endSlice()
 	}
 }
 
 // allocate is called before the file gets memory for count values of a size.
 func (m *Machine) allocate(count, size int) {
 	if count < 0 {
-		m.panics("make with a negative size")
+		m.Fail(say.Errorf("panic: %s", "make with a negative size"))
 	}
 	if m.allocated += min(count, maxAllocated+1) * size; m.allocated > maxAllocated {
 		m.refuse(tooMuchMemory())

@@ -69,6 +69,8 @@ func (m *Machine) compute(op token.Token, x, y reflect.Value, t reflect.Type) re
 		out.SetUint(integerResult(op, x.Uint(), y.Uint()))
 	case x.CanFloat():
 		out.SetFloat(numberResult(op, x.Float(), y.Float()))
+	case x.CanComplex():
+		out.SetComplex(numberResult(op, x.Complex(), y.Complex()))
 	default:
 		if m.allocate(y.Len(), 1); x.Len() > maxAllocated { // x is often the result so far
 			m.refuse(tooMuchMemory())
@@ -94,7 +96,7 @@ func integerResult[T int64 | uint64](op token.Token, x, y T) T {
 	return numberResult(op, x, y)
 }
 
-func numberResult[T int64 | uint64 | float64](op token.Token, x, y T) T {
+func numberResult[T int64 | uint64 | float64 | complex128](op token.Token, x, y T) T {
 	switch op {
 	case token.ADD:
 		return x + y
@@ -132,6 +134,8 @@ func negate(op token.Token, x reflect.Value, t reflect.Type) reflect.Value {
 		out.SetBool(!x.Bool())
 	case x.CanFloat():
 		out.SetFloat(-x.Float())
+	case x.CanComplex():
+		out.SetComplex(-x.Complex())
 	case x.CanInt() && op == token.SUB:
 		out.SetInt(-x.Int())
 	case x.CanInt():

@@ -10,7 +10,9 @@ import (
 )
 
 // In f(x, g()), Go does not define whether x is read before or after the call of g. go/ssa reads it before, and Go's compiler
-// mostly after. So a statement is refused at the moment when the order makes a difference.
+// mostly after. Saved sessions depend on this choice: a variable that is used as it is gets read after the call, and a value
+// that is computed from it, or that an assignment needs, before.
+// Host.Strict refuses a statement at the moment when the order makes a difference.
 
 // orderCheck returns the check that follows the instruction at index `at` of a block, nil for none.
 func (c *compiler) orderCheck(block []ssa.Instruction, at int) instruction {
@@ -18,14 +20,17 @@ func (c *compiler) orderCheck(block []ssa.Instruction, at int) instruction {
 	if _, isMarker := markedLine(block[at]); !ok || isMarker || !canWrite(call) {
 		return nil
 	}
-	type read struct{ then, now expression }
+	type read struct {
+		then, now expression
+		again     []instruction
+	}
 	var reads []read
 	for _, in := range slices.Backward(block[:at]) {
 		if _, isMarker := markedLine(in); isMarker {
 			break
 		}
 		if v, ok := in.(ssa.Value); ok && readsMemory(v) && isUsedIn(v, block[at+1:]) {
-			reads = append(reads, read{c.operand(v), c.expression(v)})
+			reads = append(reads, read{c.operand(v), c.expression(v), c.readAgain(in, block[:at])})
 		}
 	}
 	if reads == nil {
@@ -33,11 +38,57 @@ func (c *compiler) orderCheck(block []ssa.Instruction, at int) instruction {
 	}
 	return func(f *frame) {
 		for _, r := range reads {
-			if !identical(r.then(f), r.now(f)) {
+			if identical(r.then(f), r.now(f)) {
+				continue
+			}
+			if f.Strict {
 				f.refuse(say.Word("a statement that reads a variable and calls a function that changes it, because Go leaves their order open; write two statements"))
+			}
+			for _, do := range r.again {
+				do(f)
 			}
 		}
 	}
+}
+
+// readAgain returns the instructions that repeat a read of a variable, and those of `done` that have only copied its value.
+func (c *compiler) readAgain(in ssa.Instruction, done []ssa.Instruction) (again []instruction) {
+	if !slices.Contains(done, in) || !onlyCopies(in) || isAssigned(in) {
+		return nil
+	}
+	again = append(again, c.instruction(in))
+	if v, ok := in.(ssa.Value); ok {
+		for _, user := range *v.Referrers() {
+			again = append(again, c.readAgain(user, done)...)
+		}
+	}
+	return again
+}
+
+// isAssigned reports whether an assignment uses a value as an index on its left, or stores it in an older variable.
+func isAssigned(in ssa.Instruction) bool {
+	v, ok := in.(ssa.Value)
+	return ok && slices.ContainsFunc(*v.Referrers(), func(user ssa.Instruction) bool {
+		switch user := user.(type) {
+		case *ssa.IndexAddr:
+			return user.Index == v
+		case *ssa.Store:
+			declares := is[*ssa.Alloc](user.Addr) && user.Addr.Pos() == user.Pos()
+			returns := !user.Addr.Pos().IsValid()
+			return temporaryOf(user.Addr) == nil && !declares && !returns
+		}
+		return false
+	})
+}
+
+func onlyCopies(in ssa.Instruction) bool {
+	switch in := in.(type) {
+	case *ssa.UnOp:
+		return in.Op == token.MUL
+	case *ssa.Store:
+		return temporaryOf(in.Addr) != nil
+	}
+	return is[*ssa.MakeInterface](in) || is[*ssa.ChangeInterface](in)
 }
 
 func canWrite(call *ssa.Call) bool {

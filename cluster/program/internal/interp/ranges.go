@@ -38,6 +38,7 @@ func (m *Machine) iterateMap(x reflect.Value) iterator {
 		key  reflect.Value
 		text string
 	}
+	m.accessContent(x, reading)
 	var all []entry
 	for _, key := range x.MapKeys() {
 		if !equal(key, key) {

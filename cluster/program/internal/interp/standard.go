@@ -2,9 +2,13 @@ package interp
 
 import (
 	"bytes"
-	_ "embed"
+	"context"
+	"embed"
 	"errors"
 	"fmt"
+	"io"
+	"math"
+	"reflect"
 	"sort"
 	"strconv"
 	"strings"
@@ -12,70 +16,102 @@ import (
 	"raftviz/cluster/say"
 )
 
+//go:embed sources
+var sourceFiles embed.FS
+
+// standardSources are the packages of Go's library with an interpreted part. It can import the compiled parts, and the
+// packages before it.
+var standardSources = strings.Fields("cmp iter io math errors sort slices maps sync sync/atomic os fmt log time context")
+
 // standard returns the compiled part of Go's library. Nothing in it reads a clock, a file or the network.
 func standard() map[string]Package {
 	return map[string]Package{
-		"fmt": {
-			"Sprint": sprint, "Sprintln": fmt.Sprintln, "Sprintf": (*Machine).sprintf, "Errorf": (*Machine).errorf,
-			"Print":    func(m *Machine, a ...any) (int, error) { return m.write(stream{}, sprint(a...)) },
-			"Println":  func(m *Machine, a ...any) (int, error) { return m.write(stream{}, fmt.Sprintln(a...)) },
-			"Printf":   func(m *Machine, f string, a ...any) (int, error) { return m.write(stream{}, m.sprintf(f, a...)) },
-			"Fprint":   func(m *Machine, w any, a ...any) (int, error) { return m.write(w, sprint(a...)) },
-			"Fprintln": func(m *Machine, w any, a ...any) (int, error) { return m.write(w, fmt.Sprintln(a...)) },
-			"Fprintf":  func(m *Machine, w any, f string, a ...any) (int, error) { return m.write(w, m.sprintf(f, a...)) },
+		machinePath: machinePackage(),
+		"time":      timePackage(),
+		"fmt":       {"Sprint": sprint, "Sprintln": fmt.Sprintln, "Sprintf": sprintf, "Errorf": errorf},
+		"os":        {"Exit": (*Machine).exit},
+		"io":        {"EOF": &io.EOF},
+		"context":   {"Canceled": &context.Canceled, "DeadlineExceeded": &context.DeadlineExceeded},
+		"runtime":   {"Gosched": (*Machine).endSlice},
+		"errors":    {"New": errors.New, "Is": errors.Is, "Unwrap": errors.Unwrap},
+		"math": {
+			"Abs": math.Abs, "Ceil": math.Ceil, "Floor": math.Floor, "Max": math.Max,
+			"Min": math.Min, "Round": math.Round, "Sqrt": math.Sqrt,
 		},
-		"log": logPackage(),
-		"os": {
-			"Stdout": new(any(stream{})), "Stderr": new(any(stream{})),
-			"Exit": func(m *Machine, status int) { m.Fail(say.Errorf("the loop has called os.Exit(%d)", status)) },
+		"bytes": {
+			"Equal": bytes.Equal, "Clone": bytes.Clone, "Compare": bytes.Compare, "Contains": bytes.Contains,
+			"HasPrefix": bytes.HasPrefix, "HasSuffix": bytes.HasSuffix, "TrimSpace": bytes.TrimSpace, "NewBuffer": bytes.NewBuffer,
+			"NewBufferString": bytes.NewBufferString,
+			"Buffer":          (*bytes.Buffer)(nil),
 		},
-		"errors":  {"New": errors.New, "Is": errors.Is, "Unwrap": errors.Unwrap},
-		"bytes":   {"Equal": bytes.Equal, "Clone": bytes.Clone, "HasPrefix": bytes.HasPrefix},
-		"strconv": {"Itoa": strconv.Itoa, "Quote": strconv.Quote},
+		"strconv": {
+			"Itoa": strconv.Itoa, "Atoi": strconv.Atoi, "Quote": strconv.Quote, "FormatBool": strconv.FormatBool,
+			"FormatInt": strconv.FormatInt, "FormatUint": strconv.FormatUint, "ParseInt": strconv.ParseInt, "ParseUint": strconv.ParseUint,
+		},
 		"strings": {
 			"Join": strings.Join, "Contains": strings.Contains, "HasPrefix": strings.HasPrefix, "HasSuffix": strings.HasSuffix,
-			"TrimSpace": strings.TrimSpace,
+			"Compare": strings.Compare, "Count": strings.Count, "Cut": strings.Cut, "EqualFold": strings.EqualFold,
+			"Fields": strings.Fields, "Index": strings.Index, "ReplaceAll": strings.ReplaceAll, "Split": strings.Split,
+			"ToLower": strings.ToLower, "ToUpper": strings.ToUpper, "Trim": strings.Trim, "TrimLeft": strings.TrimLeft,
+			"TrimRight": strings.TrimRight, "TrimPrefix": strings.TrimPrefix, "TrimSuffix": strings.TrimSuffix, "TrimSpace": strings.TrimSpace,
+			"Builder": (*strings.Builder)(nil), "Repeat": (*Machine).repeat,
 		},
-		"sort": {
-			"Slice":       func(x any, less func(i, j int) bool) { sort.Slice(Unboxed(x), less) },
-			"SliceStable": func(x any, less func(i, j int) bool) { sort.SliceStable(Unboxed(x), less) },
-			"Search":      sort.Search,
+		"sort": {"Slice": sorting(sort.Slice), "SliceStable": sorting(sort.SliceStable), "Search": sort.Search},
+	}
+}
+
+// machinePath is the package that only standardSources can import.
+const machinePath = "machine"
+
+func machinePackage() Package {
+	return Package{
+		"Print": func(m *Machine, text string) { m.Print(text) },
+		// Yield lets other goroutines run before a synchronisation, and Wait does so until something has changed.
+		"Yield": func(m *Machine) { m.scheduler.beforeSync() },
+		"Wait":  (*Machine).wait,
+		// All that a goroutine does before Release happens before a later Acquire of the same pointer.
+		"Release": func(m *Machine, pointer any) {
+			m.synchronise()
+			m.releaseTo(reflect.ValueOf(Unboxed(pointer)))
 		},
+		"Acquire": func(m *Machine, pointer any) {
+			m.synchronise()
+			m.acquireFrom(reflect.ValueOf(Unboxed(pointer)))
+		},
+		"StartTimer": (*Machine).startTimer, "StopTimer": (*Machine).stopTimer, "Causes": causes,
+		"Sort":   func(n int, less func(i, j int) bool, swap func(i, j int)) { sort.Sort(sortable{n, less, swap}) },
+		"Stable": func(n int, less func(i, j int) bool, swap func(i, j int)) { sort.Stable(sortable{n, less, swap}) },
 	}
 }
 
-func logPackage() Package {
-	p := Package{}
-	print := func(m *Machine, text string) { m.Print(strings.TrimSuffix(text, "\n") + "\n") }
-	stop := func(m *Machine, text string) { m.panics(text) }
-	for name, do := range map[string]func(*Machine, string){"Print": print, "Fatal": stop, "Panic": stop} {
-		p[name] = func(m *Machine, a ...any) { do(m, sprint(a...)) }
-		p[name+"ln"] = func(m *Machine, a ...any) { do(m, fmt.Sprintln(a...)) }
-		p[name+"f"] = func(m *Machine, format string, a ...any) { do(m, m.sprintf(format, a...)) }
-	}
-	return p
+func (m *Machine) exit(status int) {
+	m.beforeExit()
+	m.Fail(say.Errorf("the loop has called os.Exit(%d)", status))
 }
 
-// stream stands for os.Stdout and os.Stderr.
-type stream struct{}
-
-func (m *Machine) write(to any, text string) (int, error) {
-	if to == (stream{}) {
-		m.Print(text)
-		return len(text), nil
+func (m *Machine) repeat(s string, count int) string {
+	if count < 0 {
+		m.panics("strings: negative Repeat count")
 	}
-	m.refuse(say.Word("printing to anything but os.Stdout or os.Stderr"))
-	return 0, nil
+	m.allocate(count, len(s))
+	return strings.Repeat(s, count)
 }
 
-var (
-	//go:embed sources/cmp.txt
-	cmpSource string
-	//go:embed sources/slices.txt
-	slicesSource string
-	//go:embed sources/sync.txt
-	syncSource string
-)
+// sorting adapts sort.Slice or sort.SliceStable.
+func sorting(do func(any, func(i, j int) bool)) any {
+	return func(m *Machine, x any, less func(i, j int) bool) {
+		m.accessContent(reflect.ValueOf(Unboxed(x)), writing)
+		do(Unboxed(x), less)
+	}
+}
 
-// standardSources is the interpreted part of Go's library. A package can import those before it.
-var standardSources = []string{cmpSource, slicesSource, syncSource}
+// sortable is a sort.Interface of the file.
+type sortable struct {
+	length int
+	less   func(i, j int) bool
+	swap   func(i, j int)
+}
+
+func (s sortable) Len() int           { return s.length }
+func (s sortable) Less(i, j int) bool { return s.less(i, j) }
+func (s sortable) Swap(i, j int)      { s.swap(i, j) }

@@ -72,7 +72,7 @@ func (m *Machine) pointee(pointer reflect.Value) reflect.Value {
 func (m *Machine) element(of, index reflect.Value) reflect.Value {
 	i := integer(index)
 	if i < 0 || i >= of.Len() {
-		m.panics(outOfRange)
+		m.Fail(errOutOfRange)
 	}
 	return of.Index(i)
 }

@@ -51,8 +51,8 @@ type Check struct {
 	// unshortened saves tests the time for shortening scripts.
 	unshortened bool
 	covered     map[string]bool
-	// schedules is the number of seeds with which each task runs.
-	schedules int
+	// concurrent is set if the loop can run in several orders.
+	concurrent bool
 }
 
 // Failure says why a loop is wrong.
@@ -64,6 +64,8 @@ type Failure struct {
 	// Ready is the Ready of the breach, nil if it is not known. Printed has the last lines that the loop printed up to there.
 	Ready   *view.Ready
 	Printed []string
+	// Unordered names the two calls of a concurrent loop whose order has caused the Breach, "" for none.
+	Unordered string
 	// Harm says what goes wrong in the script, "" if the script shows only the breach, or only that a task is not done.
 	Harm string
 	// Script is the text of a script that fails, with comments.
@@ -75,8 +77,8 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 	if err := c.load(); err != nil {
 		return nil, err
 	}
-	for _, t := range tasks {
-		r, err := c.task(ctx, t)
+	for _, t := range c.tasks() {
+		r, err := c.task(ctx, t, c.schedules(t))
 		switch {
 		case err != nil:
 			return nil, err
@@ -96,7 +98,7 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 		{"three nodes stay correct with random faults", explore.Options{Nodes: 3, Seeds: seeds, Faults: faults}},
 	} {
 		s.Contract = true
-		f, err := c.search(ctx, s.Options)
+		f, err := c.search(ctx, c.lateSave(), s.Options)
 		if err != nil {
 			return nil, err
 		}
@@ -105,9 +107,13 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 			if err != nil {
 				return nil, err
 			}
+			r.how = c.lateSave()
 			return c.explain(ctx, s.what, r)
 		}
 		c.Passed(s.what)
+	}
+	if err := c.decide(ctx); err != nil {
+		return nil, err
 	}
 	return nil, c.warn(ctx)
 }
@@ -118,7 +124,7 @@ func (c *Check) load() error {
 	if err != nil {
 		return err
 	}
-	c.covered, c.schedules = map[string]bool{}, p.Schedules()
+	c.covered, c.concurrent = map[string]bool{}, p.Concurrent()
 	switch {
 	case len(c.Raft) == 0 && p.Raft() != view.Raft35:
 		c.Raft = view.Versions{p.Raft()}
@@ -129,12 +135,12 @@ func (c *Check) load() error {
 }
 
 // Goroutines returns the number of orders of the loop's goroutines that Run has checked, 1 if it has none.
-func (c *Check) Goroutines() int { return c.schedules }
+func (c *Check) Goroutines() int { return len(c.schedules(task{})) }
 
 // warn sets the Warnings.
 func (c *Check) warn(ctx context.Context) error {
 	for _, t := range exceptions {
-		r, err := c.task(ctx, t)
+		r, err := c.task(ctx, t, c.schedules(t))
 		if err != nil {
 			return err
 		}
@@ -157,30 +163,29 @@ func (c *Check) Shapes() (covered, missed []string) {
 	return covered, missed
 }
 
-func (c *Check) setup() []string { return []string{"loop all " + command.LoopText(c.File), "settle"} }
-
-func (c *Check) search(ctx context.Context, o explore.Options) (*explore.Finding, error) {
-	o.Setup, o.Steps, o.Seed, o.Workers = c.setup(), cmp.Or(o.Steps, Steps), 1, runtime.NumCPU()
+func (c *Check) search(ctx context.Context, how program.Options, o explore.Options) (*explore.Finding, error) {
+	o.Setup, o.Steps, o.Seed, o.Workers = c.setup(how), cmp.Or(o.Steps, Steps), 1, runtime.NumCPU()
 	o.Raft = c.Raft
 	result, err := explore.Search(ctx, o, func(int) { c.Ran() })
 	return result.Finding, cmp.Or(ctx.Err(), err)
 }
 
-// task runs a task with each order of the loop's goroutines. It returns the first run that is wrong, or else the last one.
-func (c *Check) task(ctx context.Context, t task) (r *run, err error) {
-	for seed := 1; seed <= c.schedules; seed++ {
-		if r, err = c.taskWith(ctx, t, seed); err != nil || r.isWrong() {
+// task runs a task in each way. It returns the first run that is wrong, or else the last one.
+func (c *Check) task(ctx context.Context, t task, ways []program.Options) (r *run, err error) {
+	for _, how := range ways {
+		if r, err = c.taskWith(ctx, t, how); err != nil {
+			return nil, err
+		}
+		r.how = how
+		if r.isWrong() {
 			break
 		}
 	}
-	return r, err
+	return r, nil
 }
 
-func (c *Check) taskWith(ctx context.Context, t task, seed int) (*run, error) {
-	start := append([]string{"cluster" + t.settings}, c.setup()...)
-	if seed > 1 {
-		start[0] += fmt.Sprint(" seed=", seed)
-	}
+func (c *Check) taskWith(ctx context.Context, t task, how program.Options) (*run, error) {
+	start := append([]string{"cluster" + t.settings}, c.setup(how)...)
 	if len(c.Raft) > 0 {
 		start[0] += " raft=" + c.Raft.String()
 	}
@@ -203,6 +208,8 @@ func (c *Check) taskWith(ctx context.Context, t task, seed int) (*run, error) {
 type run struct {
 	// lab is closed, but has its steps.
 	lab *cluster.Lab
+	// how has the options of its loop.
+	how program.Options
 	// asGiven are the commands that ran. lines make the same steps without conditions, and ends has the number of steps
 	// after each of them.
 	asGiven, lines []string

@@ -38,7 +38,7 @@ func check(t testing.TB, code string, seeds int) (*Check, *Failure, error) {
 		t.Fatal(err)
 	}
 	head, _, _ := strings.Cut(string(template), "func readyLoop")
-	head = strings.Replace(head, "import (", `import ("errors"; "fmt"; "log"; "os"; "slices"; "sync"`, 1)
+	head = strings.Replace(head, "import (", `import ("context"; "errors"; "fmt"; "log"; "os"; "runtime"; "slices"; "sync"; "sync/atomic"; "time"`, 1)
 	if err := os.WriteFile(c.File, []byte(head+code), 0o666); err != nil {
 		t.Fatal(err)
 	}
@@ -66,7 +66,7 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 			if _, missed := c.Shapes(); err != nil {
 				got = "refused " + err.Error()
 			} else if f != nil {
-				got = fmt.Sprintf("wrong %v %s", f.Breach, f.Harm)
+				got = fmt.Sprintf("wrong %v %s %s", f.Breach, f.Unordered, f.Harm)
 			} else if c.NoSnapshot != nil {
 				got = "no snapshot"
 			} else if len(missed) > 0 {

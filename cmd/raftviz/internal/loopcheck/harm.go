@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/program"
 	"raftviz/cluster/view"
 )
 
@@ -22,7 +23,7 @@ func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, err
 	found, err := c.harm(ctx, r)
 	isHarm := found != nil
 	if err == nil && !isHarm && r.breach != nil {
-		found, err = c.sameBreach(ctx, r.breach)
+		found, err = c.sameBreach(ctx, r.how, r.breach)
 	}
 	if err != nil {
 		return nil, err
@@ -35,6 +36,7 @@ func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, err
 		}
 		f.Script = "# raftviz loop check failed at: " + what + "\n" + strings.Join(lines, "\n") + "\n"
 		f.describe(r)
+		f.Unordered = c.unordered(f, r)
 		return f, nil
 	}
 	if found, err = c.shortest(ctx, found); err != nil {
@@ -51,6 +53,7 @@ func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, err
 		f.Harm = found.Text
 	}
 	f.describe(r)
+	f.Unordered = c.unordered(f, r)
 	return f, nil
 }
 
@@ -85,14 +88,14 @@ func (f *Failure) Story() []string {
 // if it finds none.
 func (c *Check) harm(ctx context.Context, wrong *run) (*explore.Finding, error) {
 	search := func(onlySafety bool) (*explore.Finding, error) {
-		return c.search(ctx, explore.Options{Nodes: 3, Seeds: harmSeeds, Faults: faults, Safety: onlySafety})
+		return c.search(ctx, wrong.how, explore.Options{Nodes: 3, Seeds: harmSeeds, Faults: faults, Safety: onlySafety})
 	}
 	for _, try := range []func() (*explore.Finding, error){
 		func() (*explore.Finding, error) { return c.play(wrong.lines) },
 		func() (*explore.Finding, error) { return search(true) }, // two leaders say more than a node that stops
 		func() (*explore.Finding, error) { return c.harmOfPowerLoss(wrong) },
 		func() (*explore.Finding, error) { return search(false) },
-		func() (*explore.Finding, error) { return c.harmOfTasks(ctx) },
+		func() (*explore.Finding, error) { return c.harmOfTasks(ctx, wrong.how) },
 	} {
 		if f, err := try(); f != nil || err != nil {
 			return f, err
@@ -102,9 +105,9 @@ func (c *Check) harm(ctx context.Context, wrong *run) (*explore.Finding, error) 
 }
 
 // harmOfTasks looks for harm in the tasks, because some of their Readies are too rare for the search.
-func (c *Check) harmOfTasks(ctx context.Context) (*explore.Finding, error) {
+func (c *Check) harmOfTasks(ctx context.Context, how program.Options) (*explore.Finding, error) {
 	for _, t := range tasks {
-		r, err := c.task(ctx, t)
+		r, err := c.taskWith(ctx, t, how)
 		if err != nil {
 			return nil, err
 		}
@@ -130,8 +133,8 @@ func (c *Check) harmOfPowerLoss(r *run) (*explore.Finding, error) {
 
 // sameBreach searches for a run with a breach of the same obligation, which the search can shorten. It returns nil if it
 // finds none.
-func (c *Check) sameBreach(ctx context.Context, b *view.Breach) (*explore.Finding, error) {
-	f, err := c.search(ctx, explore.Options{Nodes: 3, Seeds: harmSeeds, Faults: faults, Contract: true, Safety: true})
+func (c *Check) sameBreach(ctx context.Context, how program.Options, b *view.Breach) (*explore.Finding, error) {
+	f, err := c.search(ctx, how, explore.Options{Nodes: 3, Seeds: harmSeeds, Faults: faults, Contract: true, Safety: true})
 	if f == nil || f.Kind() != b.Obligation.String() {
 		return nil, err
 	}

@@ -15,6 +15,8 @@ type task struct {
 	what, settings, commands string
 	// longer is a second chance for the task that needs snapshots, "" for the others.
 	longer string
+	// slow is set if the task runs with only one schedule.
+	slow bool
 }
 
 // isOptional reports whether raft allows a loop that does not do the task.
@@ -57,6 +59,12 @@ var tasks = []task{
 		commands: elect + "isolate 1; campaign 2; settle; put x 1; settle; snapshot 2; heal; tick 2; settle 2,3; settle 1; settle 2; crash 1; restart 1; deliver 2->1; " + applied},
 	{what: "members join and leave", settings: " prevote=true",
 		commands: elect + "add 4; until 4 in node(4).voters within 100; settle; change +5 -2 explicit; run 3; leave-joint; until 5 in node(5).voters within 100; settle"},
+}
+
+// filling is a task for a concurrent loop, whose channels can fill up.
+var filling = task{
+	what: "the loop still works after a thousand puts", settings: " nodes=1", slow: true,
+	commands: elect + strings.Repeat("put y 1; settle; ", 1010) + `put x 1; settle; expect node(1).kv["x"] == "1"`,
 }
 
 // exceptions are clusters in which raft 3.5 needs more than its documentation says. A breach there is only a warning.
