@@ -1,7 +1,7 @@
 # CI runs `make ci` (see .ci/run). The other targets are for developers.
 
 # RELEASE is the newest release.
-RELEASE = 1b4c0dad
+RELEASE = fa2f59df
 
 .PHONY: ci fmt vet lint complexity test test-long race example truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
@@ -49,7 +49,7 @@ TRUTH ?= 295000-299999
 truth:
 	go test ./ui/internal/truth -count 1 -timeout 2h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
 
-# Checks that what was released keeps working. The API of RELEASE includes that of f015e866.
+# Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
 RELEASED = ./cmd/raftviz/testdata/released
 compat:
 	bash .ci/apidiff $(RELEASE)

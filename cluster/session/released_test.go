@@ -44,7 +44,7 @@ func releasedStates(t *testing.T) map[string]map[string][]endLine {
 			}
 			for _, state := range words[2:] {
 				var e endLine
-				if _, err := fmt.Sscanf(words[1]+" "+state, "%x %d:%x", &e.fields, &e.steps, &e.state); err != nil {
+				if _, err := fmt.Sscanf(state+":"+words[1], "%d:%x:%x", &e.steps, &e.state, &e.fields); err != nil { // its own fields come first
 					t.Fatalf("%s: %s: %v", file, script, err)
 				}
 				states[script][release] = append(states[script][release], e)
@@ -80,6 +80,31 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestReleasedSessionsWithLoopsAndVersionsLoad(t *testing.T) {
+	t.Parallel()
+	for _, release := range []string{"1b4c0dad", "fa2f59df"} {
+		archive, err := txtar.ParseFile("testdata/released/" + release + ".sessions")
+		if err != nil || len(archive.Files) == 0 {
+			t.Fatalf("%s has no sessions: %v", release, err)
+		}
+		for _, saved := range archive.Files {
+			if output, err := loadText(t, newSession(t), string(saved.Data)); err != nil || !strings.Contains(fmt.Sprint(output), sameState) {
+				t.Errorf("%s of %s: load says %q, %v", saved.Name, release, output, err)
+			}
+		}
+	}
+}
+
+// The text of a panic is cut when it is shown, so it is a function.
+func TestEachChecksumCoversAFailureThatIsAFunction(t *testing.T) {
+	a, b := failedView(t, "", ""), failedView(t, "", "")
+	a.Nodes[0].Failure = say.New("%w", say.Errorf("panic: %v", say.Cut("a", 9)))
+	b.Nodes[0].Failure = say.New("%w", say.Errorf("panic: %v", say.Cut("b", 9)))
+	if stateSum(a) == stateSum(b) || layout1b4c0dad.sum(a) == layout1b4c0dad.sum(b) {
+		t.Error("two failures have one checksum")
 	}
 }
 

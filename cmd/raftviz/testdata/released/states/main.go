@@ -2,7 +2,10 @@
 // it in the source of a release, and runs it in the folder cluster/session.
 //
 // Each script gets one line: its name, the checksum of the fields, and STEP:CHECKSUM for the state after each command
-// that made a step. The checksums are those that the command save writes.
+// that made a step. The checksums are those that the command save writes. A state with other fields than the last one
+// is STEP:CHECKSUM:FIELDS.
+//
+// The file that the argument names gets the saved sessions of the scripts with a loop in Go or with raft 3.7.
 package main
 
 import (
@@ -21,17 +24,24 @@ import (
 
 var endLine = regexp.MustCompile(`# end: (\d+) steps, commands \w+, fields (\w+), state (\w+)`)
 
+var keptWhole = regexp.MustCompile(`\.go\b|raft=|async=`)
+
 func main() {
 	scripts, err := txtar.ParseFile("testdata/released/scripts.txtar")
 	check(err)
+	var sessions txtar.Archive
 	for _, script := range scripts.Files {
 		if err := load(script.Data); err != nil {
 			log.Printf("%s is left out: %v", script.Name, err)
 			continue
 		}
-		fields, states := run(string(script.Data))
+		fields, states, saved := run(string(script.Data))
 		fmt.Println(script.Name, fields, strings.Join(states, " "))
+		if keptWhole.Match(script.Data) {
+			sessions.Files = append(sessions.Files, txtar.File{Name: script.Name, Data: []byte(saved)})
+		}
 	}
+	check(os.WriteFile(os.Args[1], txtar.Format(&sessions), 0o644))
 }
 
 // load returns an error if the release cannot run a script.
@@ -47,17 +57,21 @@ func load(script []byte) error {
 	return err
 }
 
-func run(script string) (fields string, states []string) {
+func run(script string) (fields string, states []string, saved string) {
 	s := session.New("")
 	defer s.Close()
 	for line := range strings.Lines(script) {
 		_, _ = s.Do(strings.TrimSpace(line)) // load has run the script, so an error is a violation
-		saved, err := s.Saved()
+		var err error
+		saved, err = s.Saved()
 		check(err)
 		end := endLine.FindStringSubmatch(saved)
-		fields, states = end[2], append(states, end[1]+":"+end[3])
+		fields, states = end[2], append(states, end[1]+":"+end[3]+":"+end[2])
 	}
-	return fields, slices.Compact(states)
+	for i, state := range states {
+		states[i] = strings.TrimSuffix(state, ":"+fields)
+	}
+	return fields, slices.Compact(states), saved
 }
 
 func check(err error) {
