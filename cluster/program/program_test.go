@@ -291,11 +291,12 @@ func TestTheClockOfALoopFollowsTheTicks(t *testing.T) {
 func TestFormsOfSavedSessionsKeepTheirResults(t *testing.T) {
 	const head = "x, s := 0, []int{5, 5}; next := func() int { x++; return x }; "
 	for code, want := range map[string]string{
-		"print(x, x+0, next())":                       "1 0 1",
-		"a, b := x, next(); print(a, b)":              "1 1",
-		"var a, b int; a, b = x, next(); print(a, b)": "0 1",
-		"s[x] = next(); print(s)":                     "[1 5]",
-		"print(raftpb.HardState{Term: 1}.Size())":     "6",
+		"print(x, x+0, next())":                           "1 0 1",
+		"a, b := x, next(); print(a, b)":                  "1 1",
+		"var a, b int; a, b = x, next(); print(a, b)":     "0 1",
+		"print(func() (int, int) { return x, next() }())": "1 1",
+		"s[x] = next(); print(s)":                         "[1 5]",
+		"print(raftpb.HardState{Term: 1}.Size())":         "6",
 	} {
 		if got := plan(t, with(head+code)+"func main() int { return 0 }", 1, full); got != "[]"+want+"\n" {
 			t.Errorf("%s gives %q, want %q", code, got, want)

@@ -73,9 +73,9 @@ func isAssigned(in ssa.Instruction) bool {
 		case *ssa.IndexAddr:
 			return user.Index == v
 		case *ssa.Store:
-			declares := is[*ssa.Alloc](user.Addr) && user.Addr.Pos() == user.Pos()
-			returns := !user.Addr.Pos().IsValid()
-			return temporaryOf(user.Addr) == nil && !declares && !returns
+			variable, isLocal := user.Addr.(*ssa.Alloc)
+			isNewOrResult := isLocal && (variable.Pos() == user.Pos() || variable.Comment == "")
+			return temporaryOf(user.Addr) == nil && !isNewOrResult
 		}
 		return false
 	})
