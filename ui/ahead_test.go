@@ -55,7 +55,7 @@ func (s *screen) pressAhead(keys ...string) {
 // ranCommands fails unless these commands have made the steps of the cluster.
 func (s *screen) ranCommands(want ...string) {
 	s.t.Helper()
-	if got := s.m.state.commands; !slices.Equal(got, want) {
+	if got := s.m.state.Commands; !slices.Equal(got, want) {
 		s.t.Errorf("the commands are %q, want %q", got, want)
 	}
 }
@@ -129,7 +129,7 @@ func TestWaitingLinesRunOnTheScreenThatALineOpens(t *testing.T) {
 	t.Cleanup(func() { _ = top.m.close() })
 	top.wait(cmd)
 	s.ranCommands("settle")
-	if commands := top.m.state.commands; !slices.Contains(commands, "note there") || top.inputValue() != "note hal" {
+	if commands := top.m.state.Commands; !slices.Contains(commands, "note there") || top.inputValue() != "note hal" {
 		t.Errorf("the new screen has the commands %q, and %q at its prompt", commands, top.inputValue())
 	}
 }

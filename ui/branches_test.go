@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
 
@@ -121,7 +122,7 @@ func TestPlayingInThePastShowsTheRecordedSteps(t *testing.T) {
 		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	s.status("", "this is the newest step; P runs new steps")
-	if s.m.past() || s.m.play.On() || s.m.trace.newest() != newest || len(s.m.state.branches) != 1 {
+	if s.m.past() || s.m.play.On() || s.m.trace.newest() != newest || len(s.m.state.Branches) != 1 {
 		t.Errorf("step %d of %d is shown, want the newest, %d", s.m.at, s.m.trace.newest(), newest)
 	}
 }
@@ -141,7 +142,7 @@ func TestTheKeysForStepsShowRecordedStepsInThePast(t *testing.T) {
 			t.Errorf("%q shows step %d of n%d, which is a %v", tt.key, s.m.at, step.Node, step.Kind)
 		}
 	}
-	if s.m.trace.newest() != newest || len(s.m.state.branches) != 1 {
+	if s.m.trace.newest() != newest || len(s.m.state.Branches) != 1 {
 		t.Errorf("the cluster has changed: there are %d steps, not %d", s.m.trace.newest(), newest)
 	}
 }
@@ -180,17 +181,26 @@ func TestABreakpointPauses(t *testing.T) {
 	s.shows("breakpoint 1: leader != 0", "breakpoint 2: term > 2", "esc close")
 }
 
+// observed is a session that keeps the engine's function for the progress, so that a test can call it.
+type observed struct {
+	*session.Session
+	progress func(done, total int) error
+}
+
+func (o *observed) Progress(f func(done, total int) error) { o.progress = f }
+
 // TestALongReplayShowsProgressAndCanBeCancelled blocks a replay in the middle until the test has
 // read the screen.
 func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
-	s := elected(t, 80, 24)
+	d := &observed{Session: session.New("")}
+	s := newScreen(t, d, "cluster seed=1", "until leader != 0", "settle")
+	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	s.do("step 200000", "goto 150000")
 	newest, lab := s.m.trace.newest(), s.m.trace.lab
 	msgs := make(chan tea.Msg, 100)
 	inTheMiddle, resume := make(chan struct{}), make(chan struct{})
-	e := s.m.engine
-	e.driver.Progress(func(done, total int) error {
-		err := e.progress(done, total)
+	d.Session.Progress(func(done, total int) error {
+		err := d.progress(done, total)
 		if done == 65536 {
 			close(inTheMiddle)
 			<-resume
@@ -208,9 +218,9 @@ func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
 	close(resume)
 	s.waitUntilIdle(msgs)
 	s.status("tick all", "stopped; nothing has changed")
-	if s.m.trace.lab != lab || s.m.at != 150000 || s.m.trace.newest() != newest || len(e.driver.Branches()) != 1 {
+	if s.m.trace.lab != lab || s.m.at != 150000 || s.m.trace.newest() != newest || len(d.Branches()) != 1 {
 		t.Errorf("step %d of %d is shown, want step 150000 of %d; branches are %+v, want only main",
-			s.m.at, s.m.trace.newest(), newest, e.driver.Branches())
+			s.m.at, s.m.trace.newest(), newest, d.Branches())
 	}
 }
 
@@ -240,8 +250,8 @@ func TestANewClusterStartsABranch(t *testing.T) {
 	s.status("cluster seed=2", "space runs the next step")
 	s.shows("seed 2", "seed-2", "step 0 of 0")
 	s.press("C", "5")
-	if got := len(s.m.view().Nodes); got != 5 || s.m.state.settings.Seed != 2 {
-		t.Errorf("the cluster has %d nodes and seed %d, want 5 nodes and seed 2", got, s.m.state.settings.Seed)
+	if got := len(s.m.view().Nodes); got != 5 || s.m.state.Settings.Seed != 2 {
+		t.Errorf("the cluster has %d nodes and seed %d, want 5 nodes and seed 2", got, s.m.state.Settings.Seed)
 	}
 	s.press("C", "o", "41", "enter")
 	s.status("cluster nodes=5 seed=41", "")

@@ -34,7 +34,7 @@ func playFromBeginning(m *Model) {
 		first = max(first, n.ends[0])
 	}
 	m.begin(fmt.Sprintf("goto %d", first), func(out outcome) {
-		if out.err != nil {
+		if out.Err != nil {
 			m.fail(out, 0)
 			return
 		}

@@ -82,7 +82,7 @@ func TestOneChangedValueCostsFewBytes(t *testing.T) {
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
-	if err := m.engine.close(); err != nil {
+	if err := m.engine.Close(); err != nil {
 		t.Error(err)
 	}
 }

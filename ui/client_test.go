@@ -38,7 +38,7 @@ func startHTTPFlow(t *testing.T) *httpFlow {
 		if err := stop(); err != nil {
 			t.Error(err)
 		}
-		_ = m.engine.close()
+		_ = m.engine.Close()
 	})
 	fl.waitFor("› settle  45 steps")
 	return &httpFlow{fl, ports}
@@ -104,7 +104,7 @@ func TestFlowHTTPRequestsRunAsCommands(t *testing.T) {
 	s.checkAnswer(s.request(1, "GET", "/x", ""), "200 1")
 	s.checkAnswer(s.request(1, "GET", "/colour", ""), `200 it's blue # \`)
 	m := s.quit()
-	file, err := m.engine.saved()
+	file, err := m.engine.Saved()
 	if err != nil || !strings.Contains(file, "\nput /x 1 via 2\n") {
 		t.Errorf("the saved session does not have the client's put (%v):\n%s", err, file)
 	}
@@ -133,9 +133,9 @@ func TestFlowFailedHTTPRequestsSayWhy(t *testing.T) {
 	}
 	s.press("}")
 	m := s.quit("n4")
-	if m.past() || len(m.state.branches) != 1 {
+	if m.past() || len(m.state.Branches) != 1 {
 		t.Errorf("step %d of %d is shown and the branches are %+v, want the newest step and only main",
-			m.at, m.trace.newest(), m.state.branches)
+			m.at, m.trace.newest(), m.state.Branches)
 	}
 }
 

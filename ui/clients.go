@@ -21,6 +21,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
 )
 
 // This file serves the nodes of the lab over HTTP. The requests of clients are command lines, as
@@ -66,7 +67,7 @@ func (m *Model) serve(send func(tea.Msg)) (stop func() error) {
 	if m.ports == nil {
 		return func() error { return nil }
 	}
-	ran := func(out outcome) { send(func() { m.clientRan(out) }) }
+	ran := func(out engine.Outcome) { send(func() { m.clientRan(out) }) }
 	m.ports.Serve(m.labMembers(ran), log.New(serverLog(func(line string) { send(func() { m.showError(line) }) }), "", 0))
 	return m.ports.Close
 }
@@ -86,17 +87,16 @@ func firstLine(text string) string {
 
 // clientRan shows the outcome of a client's command. While another command runs it does nothing,
 // because the outcome of that command includes the new steps.
-func (m *Model) clientRan(out outcome) {
+func (m *Model) clientRan(out engine.Outcome) {
 	if m.running != nil {
 		return
 	}
-	last := *m.engine.last.Load()
-	m.applyOutcome(&last)
-	m.unsaved = m.unsaved || out.made() > 0
-	if out.err != nil && out.made() == 0 { // the client gets the whole error
-		m.status = frame.Status{Line: out.line, Note: oneLine(firstLine(m.Say(out.err))), Error: true}
+	m.applyOutcome(*m.engine.Last())
+	m.unsaved = m.unsaved || out.Made() > 0
+	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
+		m.status = frame.Status{Line: out.Line, Note: oneLine(firstLine(m.Say(out.Err))), Error: true}
 	} else {
-		m.report(out, 0)
+		m.report(outcome{Outcome: out}, 0)
 	}
 }
 
@@ -112,23 +112,23 @@ const (
 // its commit.
 type labMember struct {
 	id     view.NodeID
-	engine *engine
-	crash  *crash
+	engine *engine.Engine
+	crash  *engine.Crash
 	// ran shows the outcome of a command on the screen.
-	ran func(outcome)
+	ran func(engine.Outcome)
 }
 
 // labMembers returns the function that lists the nodes, for api.Ports.Serve. It leaves out those whose HTTP
 // server has not started.
-func (r *runner) labMembers(ran func(outcome)) func() []api.Member {
+func (r *runner) labMembers(ran func(engine.Outcome)) func() []api.Member {
 	e, c := r.engine, r.crash
 	return func() []api.Member {
-		last := e.last.Load()
+		last := e.Last()
 		if last == nil {
 			return nil
 		}
 		var members []api.Member
-		for _, n := range last.lab.Step(last.steps - 1).Nodes {
+		for _, n := range last.Lab.Step(last.Steps - 1).Nodes {
 			if !n.WaitsForNil {
 				members = append(members, &labMember{n.ID, e, c, ran})
 			}
@@ -141,8 +141,8 @@ func (m *labMember) ID() view.NodeID { return m.id }
 
 // Record returns the steps of the commands that have ended.
 func (m *labMember) Record() api.Record {
-	last := m.engine.last.Load()
-	return api.Record{Lab: last.lab, Len: last.steps, Command: last.state.command}
+	last := m.engine.Last()
+	return api.Record{Lab: last.Lab, Len: last.Steps, Command: last.State.Command}
 }
 
 func (m *labMember) Put(ctx context.Context, key, value string, commit bool) error {
@@ -166,8 +166,8 @@ func (m *labMember) Get(ctx context.Context, key string, linearizable bool) (val
 // an *api.Invalid if node id was removed, because such a node cannot be added again.
 func (m *labMember) Add(ctx context.Context, id view.NodeID, _ string) error {
 	out, err := m.run(ctx, "add", command.Args{"N": id, "learner": false, "again": false})
-	if out.lab != nil && err != nil {
-		if n := out.lab.Step(out.first).View.Node(id); n != nil && n.Removed {
+	if out.Lab != nil && err != nil {
+		if n := out.Lab.Step(out.First).View.Node(id); n != nil && n.Removed {
 			return &api.Invalid{Reason: err.Error()}
 		}
 	}
@@ -187,7 +187,7 @@ func (m *labMember) request(ctx context.Context, name string, args command.Args,
 	if err != nil {
 		return nil, err
 	}
-	for _, e := range out.lab.Step(out.first).Events {
+	for _, e := range out.Lab.Step(out.First).Events {
 		if r, ok := e.Subject.(*view.Request); ok && (e.Kind == view.Proposed || e.Kind == view.Got) {
 			if wait {
 				return m.await(ctx, out, r.ID, unanswered)
@@ -195,29 +195,32 @@ func (m *labMember) request(ctx context.Context, name string, args command.Args,
 			return r, nil
 		}
 	}
-	return nil, fmt.Errorf("step %d has no request", out.first)
+	return nil, fmt.Errorf("step %d has no request", out.First)
 }
 
 // run runs a command, and shows its outcome on the screen. It returns an error if the command
 // fails without a step, or if its first step has a refusal. After a refusal, the outcome is also
 // returned.
-func (m *labMember) run(ctx context.Context, name string, args command.Args) (outcome, error) {
+func (m *labMember) run(ctx context.Context, name string, args command.Args) (engine.Outcome, error) {
 	line := command.Command{Spec: command.Find(name), Args: args}.String()
 	if _, err := command.Parse(line); err != nil {
-		return outcome{}, &api.Invalid{Reason: "the lab runs a request as a command: " + err.Error()}
+		return engine.Outcome{}, &api.Invalid{Reason: "the lab runs a request as a command: " + err.Error()}
 	}
 	ctx, cancel := context.WithTimeout(ctx, clientTimeout)
 	defer cancel()
-	defer m.crash.guard()
-	out, err := m.engine.runForClient(ctx, line)
+	defer m.crash.Guard()
+	out, err := m.engine.RunAtNewest(ctx, line)
+	if errors.Is(err, engine.ErrBusy) {
+		err = noAnswer(ctx, err.Error())
+	}
 	if err != nil {
-		return outcome{}, err
+		return engine.Outcome{}, err
 	}
 	m.ran(out)
-	if out.err != nil && out.made() == 0 {
-		return outcome{}, errors.New(firstLine(out.err.Error()))
+	if out.Err != nil && out.Made() == 0 {
+		return engine.Outcome{}, errors.New(firstLine(out.Err.Error()))
 	}
-	refused := out.lab.Step(out.first).Refusal()
+	refused := out.Lab.Step(out.First).Refusal()
 	switch {
 	case refused == nil:
 		return out, nil
@@ -227,31 +230,18 @@ func (m *labMember) run(ctx context.Context, name string, args command.Args) (ou
 	return out, errors.New(refused.Reason.String())
 }
 
-// runForClient runs a command line. If the screen shows an older step, it returns an error instead,
-// because the command would start a branch.
-func (e *engine) runForClient(ctx context.Context, line string) (outcome, error) {
-	if e.lock(ctx) != nil {
-		return outcome{}, noAnswer(ctx, "another command is running")
-	}
-	defer e.using.Unlock()
-	if b := e.outcome().state.branch; b.At < b.Newest {
-		return outcome{}, fmt.Errorf("the screen shows step %d of %d; a request needs the newest step", b.At, b.Newest)
-	}
-	return e.do(line), nil
-}
-
 // await waits for the end of a request, and returns it with its answer.
-func (m *labMember) await(ctx context.Context, out outcome, id uint64, unanswered string) (*view.Request, error) {
+func (m *labMember) await(ctx context.Context, out engine.Outcome, id uint64, unanswered string) (*view.Request, error) {
 	ctx, cancel := context.WithTimeout(ctx, clientTimeout)
 	defer cancel()
-	seen := out.first
+	seen := out.First
 	for range live.Every(ctx, clientPoll) {
-		steps := out.lab.Len()
-		if r, err := findAnswer(out.lab, seen, id); r != nil || err != nil {
+		steps := out.Lab.Len()
+		if r, err := findAnswer(out.Lab, seen, id); r != nil || err != nil {
 			return r, err
 		}
 		seen = steps
-		if m.engine.last.Load().lab != out.lab {
+		if m.engine.Last().Lab != out.Lab {
 			return nil, errors.New("the screen shows another branch now" + unanswered)
 		}
 	}

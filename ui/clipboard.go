@@ -31,7 +31,7 @@ func (m *Model) copy(text string) {
 	}
 	written := make(chan error, 1)
 	go func() {
-		defer m.crash.guard()
+		defer m.crash.Guard()
 		written <- write(text)
 	}()
 	m.async(func() tea.Msg {

@@ -54,7 +54,7 @@ func TestPastedLinesRunOneAfterAnother(t *testing.T) {
 			t.Fatalf("the cluster has made %d steps before the user has agreed", n-1)
 		}
 		s.press("enter")
-		if got := strings.Join(s.m.state.commands, ", "); !strings.HasSuffix(got, "tick 1, tick 2, tick 3") {
+		if got := strings.Join(s.m.state.Commands, ", "); !strings.HasSuffix(got, "tick 1, tick 2, tick 3") {
 			t.Errorf("the commands are %s", got)
 		}
 		if !s.m.unsaved {
@@ -69,7 +69,7 @@ func TestPastedLinesStopAtAnError(t *testing.T) {
 	s.send(pasted("1\ntick nine\ntick 2\ntick 3"))
 	s.press("enter")
 	s.status("tick nine", "2 lines of the script did not run")
-	if got := s.m.state.command(len(s.m.state.commands)); got != "tick 1" {
+	if got := s.m.state.Command(len(s.m.state.Commands)); got != "tick 1" {
 		t.Errorf("the last command is %q, want the one before the error", got)
 	}
 }

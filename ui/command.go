@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/scene"
 )
 
@@ -24,7 +25,7 @@ import (
 
 // runner has the work of a screen: the commands of the session, and those of Bubble Tea.
 type runner struct {
-	engine *engine
+	engine *engine.Engine
 	// script has the lines that run at the start.
 	script []string
 	// running is the running command, nil for none.
@@ -42,7 +43,7 @@ type runner struct {
 	// cmds are the commands that Bubble Tea runs after this update.
 	cmds []tea.Cmd
 	// crash handles panics. It is nil without a terminal.
-	crash *crash
+	crash *engine.Crash
 }
 
 // async runs a command of Bubble Tea in the background, after this update.
@@ -52,7 +53,15 @@ func (r *runner) async(cmd tea.Cmd) { r.cmds = append(r.cmds, cmd) }
 func (r *runner) commands() tea.Cmd {
 	cmds := r.cmds
 	r.cmds = nil
-	return r.crash.wrap(tea.Batch(cmds...))
+	return r.crash.Wrap(tea.Batch(cmds...))
+}
+
+// outcome is the result of a command, and what it has changed on the screen.
+type outcome struct {
+	engine.Outcome
+	// forked is set if the command has started a branch. moved is set if it has made no steps, but the session looks at
+	// another one.
+	forked, moved bool
 }
 
 // running is the command that runs now.
@@ -78,12 +87,12 @@ func (m *Model) run(line string) {
 	before := m.at
 	m.begin(line, func(out outcome) {
 		m.report(out, 0)
-		if strings.TrimSpace(line) == "explore" && out.moved && out.err == nil {
+		if strings.TrimSpace(line) == "explore" && out.moved && out.Err == nil {
 			m.playFinding(out)
 			return
 		}
-		answered := m.Say(out.output) != "" && !out.moved
-		if m.at != before && !answered && out.err == nil && !m.status.Error {
+		answered := m.Say(out.Output) != "" && !out.moved
+		if m.at != before && !answered && out.Err == nil && !m.status.Error {
 			m.tell(before)
 		}
 	})
@@ -106,11 +115,11 @@ func (m *Model) runScript(lines []string, atStart bool) {
 	m.begin(lines[0], func(out outcome) {
 		m.unsaved = m.unsaved && !atStart
 		left := len(lines) - 1
-		if violated, ok := errors.AsType[*cluster.Violated](out.err); ok && left > 1 && lines[1] == "violated "+violated.Property.String() {
-			out.err = nil // the script expects it, and goes on to its harm
+		if violated, ok := errors.AsType[*cluster.Violated](out.Err); ok && left > 1 && lines[1] == "violated "+violated.Property.String() {
+			out.Err = nil // the script expects it, and goes on to its harm
 		}
 		m.report(out, left)
-		if left > 0 && out.err == nil {
+		if left > 0 && out.Err == nil {
 			m.runScript(lines[1:], atStart)
 		}
 	})
@@ -121,10 +130,10 @@ func (m *Model) runScript(lines []string, atStart bool) {
 func (m *Model) begin(line string, then func(outcome), options ...session.Option) {
 	run := &running{line: line, then: then}
 	m.running, m.status = run, frame.Status{Line: line}
-	ended := make(chan outcome, 1)
+	ended := make(chan engine.Outcome, 1)
 	go func() {
-		defer m.crash.guard()
-		ended <- m.engine.run(line, options...)
+		defer m.crash.Guard()
+		ended <- m.engine.Run(line, options...)
 	}()
 	select {
 	case out := <-ended:
@@ -145,7 +154,7 @@ func (r *runner) stop() {
 	if r.running.cancel != nil {
 		r.running.cancel()
 	}
-	r.engine.cancel()
+	r.engine.Cancel()
 }
 
 // stillRunning shows the progress of a command, again after each maxWait until the command ends.
@@ -153,7 +162,7 @@ func (m *Model) stillRunning(run *running) {
 	if m.running != run {
 		return // it has ended
 	}
-	if lab := m.engine.runningLab.Load(); lab != nil && run.cancel == nil {
+	if lab := m.engine.RunningLab(); lab != nil && run.cancel == nil {
 		m.grow(lab, lab.Len())
 		m.at = m.trace.newest()
 		m.adapt(m.view())
@@ -163,64 +172,65 @@ func (m *Model) stillRunning(run *running) {
 }
 
 // ran handles the end of the running command. If no cluster could be started, the program ends.
-func (m *Model) ran(out outcome) {
+func (m *Model) ran(out engine.Outcome) {
 	run := m.running
 	m.running = nil
-	if out.lab == nil && out.err != nil {
-		m.failure = out.err
+	if out.Lab == nil && out.Err != nil {
+		m.failure = out.Err
 		m.leave()
 		return
 	}
-	if run.stopping && out.err == nil {
-		out.err = errStopped // it ended by itself, but the commands after it must not run
+	if run.stopping && out.Err == nil {
+		out.Err = engine.ErrStopped // it ended by itself, but the commands after it must not run
 	}
-	m.applyOutcome(&out)
+	applied := m.applyOutcome(out)
 	switch {
-	case strings.HasPrefix(out.line, "save") && out.err == nil:
+	case strings.HasPrefix(out.Line, "save") && out.Err == nil:
 		m.unsaved = false
-	case out.made() > 0:
+	case out.Made() > 0:
 		n, narrated := m.mode.(*narrator)
-		m.unsaved = m.unsaved || !narrated || n.hasOwnCommands(m.state.commands)
+		m.unsaved = m.unsaved || !narrated || n.hasOwnCommands(m.state.Commands)
 	}
-	run.then(out)
+	run.then(applied)
 }
 
-// applyOutcome takes over the steps and the state after a command. It sets out.forked and
-// out.moved.
-func (m *Model) applyOutcome(out *outcome) {
-	before, shown, past := m.state, m.state.branch.At, m.past()
+// applyOutcome takes over the steps and the state after a command.
+func (m *Model) applyOutcome(result engine.Outcome) outcome {
+	out := outcome{Outcome: result}
+	before, shown, past := m.state, m.state.Branch.At, m.past()
 	if m.mode.traits().realTime {
 		shown = m.at // the cluster may have made steps since
 	}
-	out.forked = out.made() > 0 && len(before.branches) > 0 && len(before.branches) < len(out.state.branches)
-	out.moved = out.made() == 0 && (before.branch.Name != out.state.branch.Name || before.branch.At != out.state.branch.At)
-	m.grow(out.lab, out.steps)
-	m.state = out.state
-	m.at = m.state.at(m.trace.oldest, m.trace.newest())
+	out.forked = out.Made() > 0 && len(before.Branches) > 0 && len(before.Branches) < len(out.State.Branches)
+	out.moved = out.Made() == 0 && (before.Branch.Name != out.State.Branch.Name || before.Branch.At != out.State.Branch.At)
+	m.grow(out.Lab, out.Steps)
+	m.state = out.State
+	m.at = m.state.At(m.trace.oldest, m.trace.newest())
 	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
-	stepped := (out.line == "step" || out.line == "forward") && !m.play.On()
+	stepped := (out.Line == "step" || out.Line == "forward") && !m.play.On()
 	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
-		m.follow(out.first)
+		m.follow(out.First)
 	}
 	m.adapt(m.view())
 	if m.at != shown || out.forked {
 		m.deselectSpaceTime()
 	}
+	return out
 }
 
 // report shows the outcome of a command. left is the number of lines that follow in a script.
 // Output with several lines opens a dialog, but only after the last line.
 func (m *Model) report(out outcome, left int) {
-	if out.err != nil {
+	if out.Err != nil {
 		m.fail(out, left)
 		return
 	}
-	if out.line == "check" {
+	if out.Line == "check" {
 		m.known.checked = m.at
 	}
-	fork, output := "", strings.TrimRight(m.Say(out.output), "\n")
+	fork, output := "", strings.TrimRight(m.Say(out.Output), "\n")
 	if out.forked { // the first line describes the new branch
 		fork, output, _ = strings.Cut(output, "\n")
 		if m.walk == nil {
@@ -228,17 +238,17 @@ func (m *Model) report(out outcome, left int) {
 		}
 	}
 	switch {
-	case out.first == 0:
-		m.status = frame.Status{Line: out.line, Note: m.F("%s runs the next step", m.keyOf("step"))}
+	case out.First == 0:
+		m.status = frame.Status{Line: out.Line, Note: m.F("%s runs the next step", m.keyOf("step"))}
 	case strings.Contains(output, "\n"):
-		m.status = frame.Status{Line: out.line, Note: fork}
+		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
-			m.overlay = &pager{Dialog: frame.Dialog{Title: out.line}, lines: textLines(output), text: say.Printable(output) + "\n"}
+			m.overlay = &pager{Dialog: frame.Dialog{Title: out.Line}, lines: textLines(output), text: say.Printable(output) + "\n"}
 		}
 	default:
-		m.status = frame.Status{Line: out.line, Note: output}
+		m.status = frame.Status{Line: out.Line, Note: output}
 		if refused := m.refusal(out); refused != nil {
-			m.status.Note, m.status.Error = m.joined(m.Say(*refused), m.Say(command.Remedy(m.trace.step(out.first)))), true
+			m.status.Note, m.status.Error = m.joined(m.Say(*refused), m.Say(command.Remedy(m.trace.step(out.First)))), true
 		} else {
 			m.mode.describe(m, out, &m.status)
 		}
@@ -250,25 +260,25 @@ func (m *Model) report(out outcome, left int) {
 // script that do not run. If the error is too long for the status row, a dialog shows it.
 func (m *Model) fail(out outcome, left int) {
 	m.play.Pause()
-	text := strings.TrimSpace(m.Say(out.err))
+	text := strings.TrimSpace(m.Say(out.Err))
 	first, more, _ := strings.Cut(text, "\n")
-	s := frame.Status{Line: out.line, Note: oneLine(first), Error: true}
+	s := frame.Status{Line: out.Line, Note: oneLine(first), Error: true}
 	switch {
-	case errors.Is(out.err, errStopped) && out.made() == 0:
+	case errors.Is(out.Err, engine.ErrStopped) && out.Made() == 0:
 		s.Note, s.Error = m.T("stopped; nothing has changed"), false
-	case errors.Is(out.err, errStopped):
-		s.Note, s.Error = m.F("stopped after %s", m.steps(out.made())), false
-		if m.mode.traits().realTime && out.state.paused {
+	case errors.Is(out.Err, engine.ErrStopped):
+		s.Note, s.Error = m.F("stopped after %s", m.steps(out.Made())), false
+		if m.mode.traits().realTime && out.State.Paused {
 			s.Note = m.joined(s.Note, m.pausedNote())
 		}
-	case errors.As(out.err, new(*session.Break)):
+	case errors.As(out.Err, new(*session.Break)):
 		s.Error, s.Paused = false, true
 	case left > 0:
 		s.Note = m.joined(s.Note, m.Plural(left, "1 line of the script did not run", "%d lines of the script did not run"))
 	}
 	m.status = s
 	if more != "" || m.width > 0 && scene.Clipped(m.frame(), m.width, m.height) {
-		m.overlay = textPager(out.line, text)
+		m.overlay = textPager(out.Line, text)
 	}
 }
 
@@ -281,20 +291,20 @@ func (m *Model) shownStatus() frame.Status {
 	if m.mode.traits().realTime { // the cluster has its own state
 		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf("leave"))
 	}
-	replay := m.engine.replay.Load()
+	replay := m.engine.Replay()
 	switch {
 	case m.running.stopping:
 		note = m.T("stopping…")
 	case m.running.cancel != nil && replay == nil:
 		note = m.F("reading the files… %s stops it", m.keyOf("leave"))
-	case replay != nil && m.running.line == "explore" && replay.total > 0:
-		note = m.F("searching: %d of %d runs, %s cancels", replay.done, replay.total, m.keyOf("leave"))
+	case replay != nil && m.running.line == "explore" && replay.Total > 0:
+		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.keyOf("leave"))
 	case replay != nil && m.running.line == "explore":
-		note = m.F("making the run shorter: attempt %d, %s cancels", replay.done, m.keyOf("leave"))
-	case replay != nil && replay.total > 0:
-		note = m.F("replaying %s of %s, %s cancels", thousands(replay.done), m.steps(replay.total), m.keyOf("leave"))
+		note = m.F("making the run shorter: attempt %d, %s cancels", replay.Done, m.keyOf("leave"))
+	case replay != nil && replay.Total > 0:
+		note = m.F("replaying %s of %s, %s cancels", thousands(replay.Done), m.steps(replay.Total), m.keyOf("leave"))
 	case replay != nil:
-		note = m.F("replaying step %s, %s cancels", thousands(replay.done), m.keyOf("leave"))
+		note = m.F("replaying step %s, %s cancels", thousands(replay.Done), m.keyOf("leave"))
 	case m.status.Error:
 		note += " ✗ " + m.status.Note
 	}

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 )
 
 // runModel runs a model as Run does, but without a terminal. It types the keys, and returns when
@@ -34,9 +35,9 @@ func runModel(t *testing.T, m *Model, keys string) error {
 
 // useCrashDir makes crashes leave their files in a directory of the test, which must not be parallel.
 func useCrashDir(t *testing.T) {
-	before := crashDir
-	crashDir = t.TempDir()
-	t.Cleanup(func() { crashDir = before })
+	before := engine.CrashDir
+	engine.CrashDir = t.TempDir()
+	t.Cleanup(func() { engine.CrashDir = before })
 }
 
 // faulty is an overlay that panics: in Update if inKey is set, in View if inShow is set.
@@ -59,13 +60,13 @@ func (f faulty) show(*Model, *frame.Frame) {
 
 func TestAPanicLeavesAStackTraceAndStatus70(t *testing.T) {
 	for name, prepare := range map[string]func(*Model){
-		"a bug in a command": func(m *Model) { m.engine = newEngine(broken{Session: session.New("")}) },
+		"a bug in a command": func(m *Model) { m.engine = engine.New(broken{Session: session.New("")}, yield) },
 		"a bug in Update":    func(m *Model) { m.overlay = faulty{inKey: true} },
 		"a bug in View":      func(m *Model) { m.overlay = faulty{inShow: true} },
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := newModel(session.New(""), grid.Plain(), "cluster")
-			defer func() { _ = m.engine.close() }()
+			defer func() { _ = m.engine.Close() }()
 			prepare(m)
 			err := runModel(t, m, "x")
 			var exit *ExitError

@@ -130,7 +130,7 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 			m.Language = l
 			m.mode = &liveMode{Live: &Live{About: "n2 of 2"}}
 			m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-			m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.snapshot()) })
+			m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.Snapshot()) })
 			for _, text := range []string{"x", "kind:MsgApp", "#1", "key:x", "term:1", "kind:message n1"} {
 				f, err := filter.Parse(text)
 				if err != nil {

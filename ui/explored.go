@@ -26,9 +26,9 @@ type exploredRun struct {
 
 // playFinding plays the run that "explore" has just found, from its beginning.
 func (m *Model) playFinding(out outcome) {
-	found := &exploredRun{lab: out.lab, end: m.at, problem: strings.TrimSpace(m.Say(out.output))}
+	found := &exploredRun{lab: out.Lab, end: m.at, problem: strings.TrimSpace(m.Say(out.Output))}
 	m.begin("goto 0", func(out outcome) {
-		if out.err != nil {
+		if out.Err != nil {
 			m.fail(out, 0)
 			return
 		}
@@ -85,7 +85,7 @@ const waitTicks = 2
 // waitsInVain reports whether the rest of the run only waits for a recovery that does not come.
 func (f *exploredRun) waitsInVain(m *Model) bool {
 	now, end := m.trace.step(m.at), m.trace.step(f.end)
-	if now.Command != end.Command || m.at == f.end || !strings.HasPrefix(m.state.command(int(now.Command)), "run ") {
+	if now.Command != end.Command || m.at == f.end || !strings.HasPrefix(m.state.Command(int(now.Command)), "run ") {
 		return false
 	}
 	begin := m.at

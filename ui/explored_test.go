@@ -25,7 +25,7 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 		t.Run(rule, func(t *testing.T) {
 			s := open(t, 120, 40, "cluster", "violate "+rule)
 			s.do("explore")
-			if b := s.m.state.branch; b.Name != "found-1" || b.At != 0 || !s.m.play.On() {
+			if b := s.m.state.Branch; b.Name != "found-1" || b.At != 0 || !s.m.play.On() {
 				t.Fatalf("the screen shows %+v, and plays: %v", b, s.m.play.On())
 			}
 			notes, frames := playToTheEnd(s.m)

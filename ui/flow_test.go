@@ -27,7 +27,7 @@ type flow struct {
 func startFlow(t *testing.T) *flow {
 	t.Helper()
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
-	t.Cleanup(func() { _ = m.engine.close() })
+	t.Cleanup(func() { _ = m.engine.Close() })
 	m.maxWait = waitLimit // the next key must not meet a command that still runs
 	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
 	fl.waitFor("› settle  45 steps")
@@ -148,7 +148,7 @@ func TestFlowMainStaysTheSameAfterAFork(t *testing.T) {
 	fl.waitFor("› branch main")
 	fl.press("}")
 	m := fl.quit("main")
-	b := m.state.branches
+	b := m.state.Branches
 	newest := b[0].Newest
 	if len(b) != 2 || !b[0].Current || newest != m.trace.newest() || b[1].Fork != newest-20 || b[1].Newest != newest-17 {
 		t.Errorf("the branches are %+v; want main, and a branch with 3 steps that starts 20 steps before the end of main", b)

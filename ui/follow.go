@@ -134,7 +134,7 @@ func (s *screens) publish(msg tea.Msg) tea.Cmd {
 	if before != nil && before.scenery == now {
 		return nil
 	}
-	next := &stage{scenery: now, commands: m.state.commands, since: time.Now()}
+	next := &stage{scenery: now, commands: m.state.Commands, since: time.Now()}
 	if m.walk != nil {
 		next.done = m.walk.Done
 	}
@@ -148,6 +148,8 @@ type follows struct {
 	stage *published[*stage]
 	// seen is the stage that was shown last.
 	seen *stage
+	// reading has the steps that the session of the screen reads.
+	reading *cluster.Recording
 	// away is set while the user looks around, and the screen does not follow.
 	away bool
 	// ctx ends when the screen closes.
@@ -166,7 +168,8 @@ const followInterval = 50 * time.Millisecond
 func (o Options) followModel() *Model {
 	f := &follows{stage: o.follow, student: o.student, seen: o.follow.get()}
 	f.ctx, f.cancel = context.WithCancel(context.Background())
-	m := newModel(session.Reading(f.seen.reader, guestLimits), o.palette(), "")
+	f.reading = f.seen.reader
+	m := newModel(session.Reading(f.reading, guestLimits), o.palette(), "")
 	m.mode = f
 	return m
 }
@@ -238,15 +241,16 @@ func (f *follows) take(m *Model, next *stage) {
 		}
 		return
 	}
-	if m.engine.driver.Lab() != next.reader.Lab {
-		m.engine.driver = session.Reading(next.reader, guestLimits)
+	if f.reading != next.reader {
+		f.reading = next.reader
+		m.engine.Use(session.Reading(f.reading, guestLimits))
 	}
-	out := m.engine.run(fmt.Sprintf("goto %d", next.at))
-	out.steps = next.steps
-	m.applyOutcome(&out)
+	out := m.engine.Run(fmt.Sprintf("goto %d", next.at))
+	out.Steps = next.steps
+	m.applyOutcome(out)
 	tops := m.tops
 	m.at, m.selection, m.raftLog = next.at, next.selection, next.raftLog
-	m.tops, m.state.commands = tops, next.commands
+	m.tops, m.state.Commands = tops, next.commands
 }
 
 // takeLesson shows the presenter's lesson in the user's language.

@@ -18,6 +18,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/session"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
 )
@@ -115,7 +116,7 @@ func (r Return) note(km *keymap) string {
 
 // whyNoFiles returns why the user can name no files, "" if they can.
 func whyNoFiles(m *Model) string {
-	return unless(m.guest == nil && m.engine.driver.UsesFiles(), m.T("files cannot be used over the network"))
+	return unless(m.guest == nil && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
 }
 
 // offers reports whether the user can run a command.
@@ -170,7 +171,7 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) 
 	h.enter(s)
 	s.program = tea.NewProgram(all, tea.WithInput(keys), tea.WithOutput(g), tea.WithFPS(guestFrames), tea.WithoutSignalHandler())
 	all.quit = s.program.Quit
-	m.crash = &crash{engine: m.engine, quit: s.program.Quit}
+	m.crash = engine.NewCrash(m.engine, s.program.Quit)
 	go func() {
 		defer close(s.ended)
 		_, s.err = s.program.Run()

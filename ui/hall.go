@@ -11,6 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/lang"
 )
 
@@ -18,7 +19,7 @@ import (
 type Hall struct {
 	// Join says how others connect. The presenter's screen shows it.
 	Join  string
-	turns *turns
+	turns *engine.Turns
 	// inbox is nil if guests cannot hand in their sessions.
 	inbox *inbox
 	// stage is what the presenter shows, nil without a presenter.
@@ -43,7 +44,7 @@ type asked struct {
 }
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
-func NewHall(n int) *Hall { return &Hall{turns: newTurns(n), votes: map[asked]map[*guest]int{}} }
+func NewHall(n int) *Hall { return &Hall{turns: engine.NewTurns(n), votes: map[asked]map[*guest]int{}} }
 
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
 // the home screen.

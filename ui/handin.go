@@ -81,7 +81,7 @@ func handIn(m *Model, words []string) {
 	}
 	m.play.Pause()
 	name := strings.Join(words, "-")
-	session, err := m.engine.saved()
+	session, err := m.engine.Saved()
 	if err == nil {
 		err = m.guest.hall.inbox.put(m.guest.number, name, session)
 	}

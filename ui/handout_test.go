@@ -94,10 +94,10 @@ func TestPicturesForPaperNameNoKeys(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer h.engine.close()
+		defer h.engine.Close()
 		h.noKeys = true
 		for _, line := range []string{"cluster", "settle", "crash 1", "tick all 5"} {
-			h.showOutcome(h.engine.run(line))
+			h.showOutcome(h.engine.Run(line))
 			for _, view := range walkthrough.Views {
 				h.page, _ = frame.ParsePage(view)
 				layout := h.layout()

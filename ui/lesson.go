@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -119,13 +120,13 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 	w.Running, w.Pending = true, false
 	where, reached := w.Place(p)
 	line := fmt.Sprintf("goto %d", where.At)
-	if where.Branch != m.state.branch.Name {
+	if where.Branch != m.state.Branch.Name {
 		line = "branch " + where.Branch
 	}
 	switch {
 	case where != m.here():
 		m.begin(line, func(out outcome) {
-			if out.err != nil {
+			if out.Err != nil {
 				l.stopLesson(m, out, 0)
 				return
 			}
@@ -162,13 +163,13 @@ func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, t
 	}
 	m.begin(lines[0].Command.String(), func(out outcome) {
 		var violated *cluster.Violated
-		if out.err != nil && !(errors.As(out.err, &violated) && w.Lesson.Violates(violated.Property)) {
-			out.err = &script.Error{Name: w.Lesson.File, Line: lines[0].Number, Err: out.err}
+		if out.Err != nil && !(errors.As(out.Err, &violated) && w.Lesson.Violates(violated.Property)) {
+			out.Err = &script.Error{Name: w.Lesson.File, Line: lines[0].Number, Err: out.Err}
 			l.stopLesson(m, out, len(lines)-1)
 			return
 		}
-		if out.output != nil && !lines[0].Command.StartsCluster() {
-			printed = append(printed, m.Say(out.output))
+		if out.Output != nil && !lines[0].Command.StartsCluster() {
+			printed = append(printed, m.Say(out.Output))
 		}
 		l.runLines(m, lines[1:], printed, then)
 	}, session.OfLesson)
@@ -179,7 +180,7 @@ func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, t
 func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
 	m.walk.Running = false
 	switch {
-	case !errors.Is(out.err, errStopped):
+	case !errors.Is(out.Err, engine.ErrStopped):
 		m.fail(out, left)
 	case m.away():
 		m.showNote(m.F("stopped; %s returns to the lesson", m.keyOf("lesson-steps")))

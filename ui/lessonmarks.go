@@ -25,7 +25,7 @@ func CheckMarks(l *walkthrough.Lesson) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, h.engine.close()) }()
+	defer func() { err = errors.Join(err, h.engine.Close()) }()
 	for at := h.walk.Beginning(0); at.Step < len(l.Steps); at = h.walk.After(at) {
 		if err := h.checkMarksAt(at); err != nil {
 			return &script.Error{Name: l.File, Line: l.Steps[at.Step].Line, Err: err}

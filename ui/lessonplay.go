@@ -137,7 +137,7 @@ func (m *Model) playInStep() {
 func (m *Model) showInStep(step int) {
 	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
 		m.status = frame.Status{}
-		if out.err != nil {
+		if out.Err != nil {
 			m.fail(out, 0)
 		} else if !m.midStep() {
 			m.endStep()
@@ -177,7 +177,7 @@ func (m *Model) rewindStep(step int, plays bool) {
 	m.walk.Running = true // followers must not see the end first
 	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
 		m.walk.Running, m.status = false, frame.Status{}
-		if out.err != nil {
+		if out.Err != nil {
 			m.fail(out, 0)
 		} else if plays {
 			m.play.Start(true)

@@ -182,7 +182,7 @@ func TestPlayingChangesNothing(t *testing.T) {
 // state returns what must not depend on motion.
 func (s *lessonScreen) state() []any {
 	m := s.m
-	return []any{m.walk.Position, m.walk.Done, m.here(), m.trace.len, m.state.commands, len(m.state.branches),
+	return []any{m.walk.Position, m.walk.Done, m.here(), m.trace.len, m.state.Commands, len(m.state.Branches),
 		m.page, m.selected, s.progress.Of(m.walk.Lesson)}
 }
 

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
@@ -30,7 +31,7 @@ func openLink(m *Model, fragment string) {
 	case l.Session != "":
 		m.prepare("", func(ctx context.Context) (Options, error) {
 			o, err := replayLink(l, func(done, total int) error {
-				m.engine.replay.Store(&replayed{done, total})
+				m.engine.SetReplay(&engine.Replay{Done: done, Total: total})
 				yield()
 				return ctx.Err()
 			})

@@ -166,7 +166,7 @@ func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("until leader != 0", "put x 值", "step 5000", "goto 40") // a guest keeps fewer steps
 	p.m.page, p.m.selected = frame.LogsPage, 2
-	want, _ := p.m.engine.saved()
+	want, _ := p.m.engine.Saved()
 	other := openAtHome(t, 120, 40)
 	other.enter("open " + p.shared())
 	other.shows("opened from a link; the replay ended in the same state")
@@ -286,7 +286,7 @@ func TestALinkLeavesNoCommandWithAFile(t *testing.T) {
 func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("open "+testPage+"#"+sessionLink("first 20 run 100000"), "undo", "redo", "fork again")
-	if b := p.m.state.branch; b.Name != "again" || b.Newest != 20 {
+	if b := p.m.state.Branch; b.Name != "again" || b.Newest != 20 {
 		t.Errorf("%+v", b)
 	}
 }
@@ -295,7 +295,7 @@ func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
 func TestTheSearchOfTheLessonLoop(t *testing.T) {
 	s := open(t, 120, 40, "cluster nodes=2 seed=1", "settle", "loop all append-storage send save-wal publish advance")
 	s.do("explore")
-	saved, _ := s.m.engine.saved()
+	saved, _ := s.m.engine.Saved()
 	commands, _, _ := strings.Cut(saved, "# end")
 	golden.RequireEqual(t, commands)
 }

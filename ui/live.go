@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/story"
 )
@@ -60,14 +61,14 @@ func (l *liveMode) show(m *Model, f *frame.Frame) {
 
 func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
 	switch back := out.moved && m.past(); {
-	case out.line == toNewest:
+	case out.Line == toNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
-	case back && out.state.paused:
+	case back && out.State.Paused:
 		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.keyOf("play"))
 	case back:
 		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.keyOf("play"))
 	case s.Note != "":
-	case out.state.paused:
+	case out.State.Paused:
 		s.Note = m.pausedNote()
 		l.tell(m)
 	default:
@@ -94,11 +95,11 @@ func (*liveMode) tell(m *Model) {
 // poll reads the state of the live cluster when the next frame is due.
 func (l *liveMode) poll(m *Model) {
 	m.async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
-		command := m.engine.last.Load()
-		now := m.engine.snapshot()
+		command := m.engine.Last()
+		now := m.engine.Snapshot()
 		return timer(func() {
 			l.poll(m)
-			if m.engine.last.Load() == command { // else a command has ended meanwhile, and the state is stale
+			if m.engine.Last() == command { // else a command has ended meanwhile, and the state is stale
 				l.polled(m, now)
 			}
 		})
@@ -107,14 +108,14 @@ func (l *liveMode) poll(m *Model) {
 
 // polled shows the newest step of a live cluster. If the user looks at an older step, the screen
 // stays at that step.
-func (l *liveMode) polled(m *Model, now outcome) {
-	if now.lab == nil || m.running != nil {
+func (l *liveMode) polled(m *Model, now engine.Outcome) {
+	if now.Lab == nil || m.running != nil {
 		return
 	}
 	before := m.at
-	m.grow(now.lab, now.steps)
-	m.state = now.state
-	at := m.state.at(m.trace.oldest, m.trace.newest())
+	m.grow(now.Lab, now.Steps)
+	m.state = now.State
+	at := m.state.At(m.trace.oldest, m.trace.newest())
 	if at != before && l.staysAtStep(m) {
 		m.run(fmt.Sprintf("goto %d", before))
 		return
@@ -124,16 +125,16 @@ func (l *liveMode) polled(m *Model, now outcome) {
 		m.adapt(m.view())
 		m.deselectSpaceTime()
 	}
-	if m.status.Explains && (at != before || !m.state.paused) { // a client can send a request, or resume the cluster
+	if m.status.Explains && (at != before || !m.state.Paused) { // a client can send a request, or resume the cluster
 		l.tell(m)
 	}
 	if len(l.Warnings) > 0 {
 		m.showError(m.Say(<-l.Warnings))
 	}
-	if halt := m.state.halt; halt != nil && halt != l.halt {
+	if halt := m.state.Halt; halt != nil && halt != l.halt {
 		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: true}
 	}
-	l.halt = m.state.halt
+	l.halt = m.state.Halt
 }
 
 // staysAtStep reports whether the screen must stay at its step while a live cluster makes steps.

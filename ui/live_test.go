@@ -212,8 +212,8 @@ func TestABreakpointPausesALiveCluster(t *testing.T) {
 	fl.press(`:breakpoint node(1).kv["x"] == "1"`, "enter", ":put x 1", "enter")
 	fl.waitFor("▮▮ paused")
 	m := fl.quitLive()
-	if v, _ := m.view().Node(1).KV.Get("x"); v != "1" || !m.state.paused {
-		t.Errorf("n1 has x=%q and the cluster is paused: %v; want x=1 and a paused cluster", v, m.state.paused)
+	if v, _ := m.view().Node(1).KV.Get("x"); v != "1" || !m.state.Paused {
+		t.Errorf("n1 has x=%q and the cluster is paused: %v; want x=1 and a paused cluster", v, m.state.Paused)
 	}
 }
 

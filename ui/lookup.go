@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/summary"
 )
 
@@ -67,9 +68,9 @@ func (l *lookups) lookUp(m *Model) {
 		if !m.past() {
 			at = newestFiles
 		}
-		l.find(m, func() finding { return e.files(lab, id, at) })
+		l.find(m, func() finding { return findFiles(e, lab, id, at) })
 	case m.page == frame.KeyValuePage && m.wantsVerdict():
-		l.find(m, func() finding { return e.verdict(lab, at) })
+		l.find(m, func() finding { return findVerdict(e, lab, at) })
 	}
 }
 
@@ -153,12 +154,12 @@ func (v *viewer) wantsVerdict() bool {
 	})
 }
 
-// files lists the files that a node had after a step. The result is empty if the engine is busy or has another lab.
+// findFiles lists the files that a node had after a step. The result is empty if the engine is busy or has another lab.
 // It locks the lab only while it reads the parts that can change. Listing a long WAL can take as
 // long as an election timeout, and must not stop the lab for that time.
-func (e *engine) files(lab *cluster.Lab, id view.NodeID, at int) (f finding) {
+func findFiles(e *engine.Engine, lab *cluster.Lab, id view.NodeID, at int) (f finding) {
 	var taken *disk.Taken
-	e.withLab(lab, func() {
+	e.WithLab(lab, func() {
 		f = finding{lab: lab, disk: &frame.Disk{Node: id, Step: min(at, lab.Len()-1)}}
 		taken, f.disk.Err = lab.TakeDiskAt(id, at)
 	})
@@ -168,25 +169,11 @@ func (e *engine) files(lab *cluster.Lab, id view.NodeID, at int) (f finding) {
 	return f
 }
 
-// verdict checks the operations of the clients up to a step. The result is empty if the engine is
+// findVerdict checks the operations of the clients up to a step. The result is empty if the engine is
 // busy or has another lab.
-func (e *engine) verdict(lab *cluster.Lab, at int) (f finding) {
-	e.withLab(lab, func() {
+func findVerdict(e *engine.Engine, lab *cluster.Lab, at int) (f finding) {
+	e.WithLab(lab, func() {
 		f = finding{lab: lab, verdict: &frame.Verdict{Step: at, Operations: lab.Operations(at), Violations: lab.Linearizable(at)}}
 	})
 	return f
-}
-
-// withLab locks the lab and calls look. It does nothing if a command runs, or if the session has
-// another lab now.
-func (e *engine) withLab(lab *cluster.Lab, look func()) {
-	if !e.using.TryLock() {
-		return
-	}
-	defer e.using.Unlock()
-	if e.driver.Lab() == lab {
-		lab.Lock()
-		defer lab.Unlock()
-		look()
-	}
 }

@@ -121,13 +121,12 @@ func TestKeysWorkDuringALongCommand(t *testing.T) {
 // empty result at once.
 func TestALookupDoesNotWaitForACommand(t *testing.T) {
 	s := openWithLeader1(t)
-	s.m.engine.using.Lock()
-	f := s.m.engine.files(s.m.trace.lab, 1, 0)
-	s.m.engine.using.Unlock()
+	var f finding
+	s.m.engine.WithLab(s.m.trace.lab, func() { f = findFiles(s.m.engine, s.m.trace.lab, 1, 0) })
 	if f.disk != nil || f.verdict != nil {
 		t.Errorf("the lookup has found %+v, want nothing", f)
 	}
-	if f := s.m.engine.files(nil, 1, 0); f.disk != nil {
+	if f := findFiles(s.m.engine, nil, 1, 0); f.disk != nil {
 		t.Error("the lookup has found files of a lab that the session does not have")
 	}
 }

@@ -177,7 +177,7 @@ const ruleKeys = "abcdefghilmnoprstuvwxyz"
 func ruleItems(m *Model, id view.NodeID) []item {
 	var items []item
 	for i, r := range rule.All() {
-		if !r.Applies(m.state.settings.Async) {
+		if !r.Applies(m.state.Settings.Async) {
 			continue
 		}
 		obeys := func(n *view.Node) bool { return (id == 0 || n.ID == id) && !n.Broken.Has(r) }
@@ -196,7 +196,7 @@ func ruleItems(m *Model, id view.NodeID) []item {
 // openBranches opens the menu of the branches. The one that was forked last, but not the current one, is selected.
 func openBranches(m *Model) {
 	other := 0
-	for i, b := range m.state.branches {
+	for i, b := range m.state.Branches {
 		if !b.Current {
 			other = i
 		}
@@ -206,7 +206,7 @@ func openBranches(m *Model) {
 
 func branchItems(m *Model) []item {
 	var items []item
-	for i, b := range m.state.branches {
+	for i, b := range m.state.Branches {
 		it := item{does: m.F("%s, newest step %d", b.Name, b.Newest), line: "branch " + b.Name}
 		if i < 9 {
 			it.key = fmt.Sprint(i + 1)
@@ -240,7 +240,7 @@ func breakpointItems(m *Model) []item {
 // freshItems returns the menu of new clusters. They have the settings of the current cluster, with
 // at most one change. Each starts on a new branch, so that the current cluster stays.
 func freshItems(m *Model) []item {
-	s := m.state.settings
+	s := m.state.Settings
 	with := func(change func(*cluster.Settings)) string {
 		other := s
 		change(&other)
@@ -273,7 +273,7 @@ func freshItems(m *Model) []item {
 
 // versionItems returns the new clusters with another version or mode of raft. with is as in freshItems.
 func versionItems(m *Model, with func(change func(*cluster.Settings)) string) (items []item) {
-	s := m.state.settings
+	s := m.state.Settings
 	add := func(key, does string, version view.RaftVersion, async bool) {
 		other := s
 		other.Raft, other.Async = view.Versions{version}, async

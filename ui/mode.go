@@ -59,7 +59,7 @@ func (l labMode) traits() traits {
 }
 
 func (labMode) start(m *Model, lines []string) {
-	if !m.engine.copied() {
+	if !m.engine.Copied() {
 		m.runScript(lines, true)
 		return
 	}
@@ -77,14 +77,14 @@ func (labMode) describe(m *Model, out outcome, s *frame.Status) {
 	case out.moved && m.past() && !m.mode.traits().readOnly:
 		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.keyOf("play"))
 	case s.Note != "":
-	case out.made() == 1 && strings.HasPrefix(out.line, "snapshot"):
-		s.Note = m.Say(story.Taken(m.trace.step(out.first)))
-	case out.made() == 0 && strings.HasPrefix(out.line, "until"):
+	case out.Made() == 1 && strings.HasPrefix(out.Line, "snapshot"):
+		s.Note = m.Say(story.Taken(m.trace.step(out.First)))
+	case out.Made() == 0 && strings.HasPrefix(out.Line, "until"):
 		s.Note = m.T("the condition holds already")
-	case out.made() == 0:
+	case out.Made() == 0:
 		s.Note = m.T("nothing to do")
-	case out.made() > 1:
-		s.Note = m.steps(out.made())
+	case out.Made() > 1:
+		s.Note = m.steps(out.Made())
 	}
 }
 

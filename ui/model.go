@@ -17,6 +17,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/prompt"
 	"raftviz/ui/internal/walk"
@@ -60,8 +61,8 @@ type overlay interface {
 
 // newModel returns a screen for a session. It runs the lines once the size of the terminal is
 // known.
-func newModel(d driver, palette *grid.Palette, lines ...string) *Model {
-	m := &Model{user: user{palette: palette, terminal: io.Discard}, runner: runner{engine: newEngine(d), script: lines, maxWait: maxWait}}
+func newModel(d engine.Driver, palette *grid.Palette, lines ...string) *Model {
+	m := &Model{user: user{palette: palette, terminal: io.Discard}, runner: runner{engine: engine.New(d, yield), script: lines, maxWait: maxWait}}
 	in := &m.Language
 	m.keymap, m.statusRow, m.viewer = newKeymap(in), statusRow{language: in}, viewer{language: in, texts: frame.Texts{}}
 	m.mode, m.selected, m.play.Speed = labMode{}, 1, player.Normal
@@ -78,7 +79,7 @@ func (m *Model) Init() tea.Cmd {
 // filter.
 func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	model = m // also after a panic
-	defer m.crash.guard()
+	defer m.crash.Guard()
 	m.deadline = time.Now().Add(m.maxWait)
 	before, typing := m.at, m.commandPrompt()
 	m.route(msg)
@@ -137,7 +138,7 @@ func clampSize(w, h int) (int, int) {
 
 // View returns the screen for the terminal, "" before the first step.
 func (m *Model) View() string {
-	defer m.crash.guard()
+	defer m.crash.Guard()
 	if m.width == 0 || m.trace.len == 0 {
 		return ""
 	}
@@ -172,7 +173,7 @@ func (m *Model) frame() *frame.Frame {
 		f.About, f.InClass = whose, true
 	}
 	if !m.past() && m.running == nil {
-		f.Upcoming = m.Say(m.state.upcoming)
+		f.Upcoming = m.Say(m.state.Upcoming)
 	}
 	m.mode.show(m, f)
 	if m.home != nil {

@@ -124,7 +124,7 @@ func TestKeysRunCommands(t *testing.T) {
 			s := open(t, 80, 24)
 			s.do(tt.before...)
 			s.press(tt.keys...)
-			if got := s.m.state.commands; len(got) == 0 || got[len(got)-1] != tt.want {
+			if got := s.m.state.Commands; len(got) == 0 || got[len(got)-1] != tt.want {
 				t.Errorf("the last command is %q, want %q; status %+v", got, tt.want, s.m.status)
 			}
 		})
@@ -304,7 +304,7 @@ func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 	s.status("goto 0", "P plays the recorded steps; a new command here starts a branch")
 	s.press("}")
 	s.status("goto newest", "")
-	if s.m.past() || s.m.trace.newest() != newest || len(s.m.engine.driver.Branches()) != 1 {
+	if s.m.past() || s.m.trace.newest() != newest || len(s.m.engine.Snapshot().State.Branches) != 1 {
 		t.Error("the session has other steps or branches than before")
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/paint"
 )
 
@@ -82,7 +83,7 @@ func runMonkey(t *testing.T, seed uint64, events int, seen *coverage) {
 			t.Fatalf("seed %d: panic: %v\n%s\nthe latest messages:\n%s", seed, r, debug.Stack(), strings.Join(mo.latest, "\n"))
 		}
 	}()
-	defer func() { _ = mo.m.engine.close() }()
+	defer func() { _ = mo.m.engine.Close() }()
 	perform(mo.m.Init(), mo.msgs)
 	mo.waitUntilIdle()
 	mo.send(tea.WindowSizeMsg{Width: 80, Height: 24})
@@ -140,7 +141,7 @@ func (c *coverage) add(m *Model) {
 	c.count["view "+m.page.String()]++
 	c.count[fmt.Sprintf("overlay %T", m.overlay)]++
 	for state, reached := range map[string]bool{
-		"an older step": m.past(), "a branch": len(m.state.branches) > 1, "a zoomed pane": m.zoom, "playing": m.play.On(),
+		"an older step": m.past(), "a branch": len(m.state.Branches) > 1, "a zoomed pane": m.zoom, "playing": m.play.On(),
 		"a running command": m.running != nil, "a violation": m.violation() != nil, "an error": m.status.Error,
 		"the largest size": m.width == maxWidth && m.height == maxHeight, "the smallest size": m.width == 1 && m.height == 1,
 	} {
@@ -198,7 +199,7 @@ func (b *budgeted) Watch(f func(step int) error) {
 		b.made++
 		b.left--
 		if b.made > maxStepsPerCommand || b.left < 0 && step > 0 {
-			return errStopped
+			return engine.ErrStopped
 		}
 		return err
 	})

@@ -35,10 +35,10 @@ func undo(m *Model) {
 	m.play.Pause()
 	m.begin("undo", func(out outcome) {
 		m.report(out, 0)
-		if out.err != nil {
+		if out.Err != nil {
 			return
 		}
-		m.status = frame.Status{Line: out.line, Note: m.joined(strings.TrimSpace(m.Say(out.output)), m.F("%s runs it again", m.keyOf("redo")))}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.keyOf("redo")))}
 		if m.mode.traits().narrated {
 			m.selectForPlaying(m.view())
 		}
@@ -50,7 +50,7 @@ func redo(m *Model) {
 	before := m.at
 	m.begin("redo", func(out outcome) {
 		m.report(out, 0)
-		if m.mode.traits().narrated && out.err == nil {
+		if m.mode.traits().narrated && out.Err == nil {
 			m.selectForPlaying(m.view())
 			m.tell(before)
 		}
@@ -70,7 +70,7 @@ func lookAtConflict(m *Model) {
 	m.play.Pause()
 	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
 		m.report(out, 0)
-		if out.err == nil {
+		if out.Err == nil {
 			m.status.Note = m.Say(v)
 		}
 	})

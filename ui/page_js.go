@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/link"
 )
 
@@ -88,7 +89,7 @@ func RunPage(a Appearance) error {
 	p := &webPage{screens: &screens{open: []*Model{m}}}
 	p.place = placeOf(m) // so that the address keeps its link until the page has sent it
 	program := tea.NewProgram(p, tea.WithInput(input), tea.WithoutRenderer(), tea.WithoutSignalHandler())
-	p.quit, m.crash = program.Quit, &crash{engine: m.engine, quit: program.Quit}
+	p.quit, m.crash = program.Quit, engine.NewCrash(m.engine, program.Quit)
 	m.maxWait = time.Minute // the first update starts a cluster, which must run before the user types
 	go func() {
 		for {
@@ -143,7 +144,7 @@ func (p *webPage) showPlace() {
 // View gives the frame to the page at once. Bubble Tea's renderer would wait for a timer, and measure each row again.
 func (p *webPage) View() string {
 	m := p.top()
-	defer m.crash.guard()
+	defer m.crash.Guard()
 	if m.width == 0 || m.trace.len == 0 {
 		return ""
 	}

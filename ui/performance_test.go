@@ -170,9 +170,9 @@ func BenchmarkKeyToFrame(b *testing.B) {
 // from a key to its screen while files are read in the background, and from the last key until its files are known.
 func BenchmarkBackInTheDiskView(b *testing.B) {
 	s := open(b, 200, 60, "cluster seed=1", "until leader != 0", "settle")
-	for i := 0; s.m.engine.driver.Lab().Len() < 100_000; i++ {
-		s.m.engine.run(fmt.Sprintf("put key%d value", i%40))
-		s.m.engine.run("settle")
+	for i := 0; s.m.engine.Snapshot().Lab.Len() < 100_000; i++ {
+		s.m.engine.Run(fmt.Sprintf("put key%d value", i%40))
+		s.m.engine.Run("settle")
 	}
 	s.do("put x 1")
 	s.press("alt+1", "7")

@@ -22,6 +22,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
@@ -61,7 +62,7 @@ func (p Picture) Screenshot(at int, file string) (picture string, err error) {
 	if err != nil {
 		return "", err
 	}
-	defer func() { err = errors.Join(err, h.engine.close()) }()
+	defer func() { err = errors.Join(err, h.engine.Close()) }()
 	if err := h.runLines(h.showOutcome); err != nil {
 		return "", err
 	}
@@ -71,9 +72,9 @@ func (p Picture) Screenshot(at int, file string) (picture string, err error) {
 		}
 	}
 	if at != Newest {
-		out := h.engine.run(fmt.Sprintf("goto %d", at))
-		if out.err != nil {
-			return "", out.err
+		out := h.engine.Run(fmt.Sprintf("goto %d", at))
+		if out.Err != nil {
+			return "", out.Err
 		}
 		h.showOutcome(out)
 	}
@@ -88,7 +89,7 @@ func (p Picture) Screenshot(at int, file string) (picture string, err error) {
 
 // runAgain replaces the screen by one that has run the script only up to a step, which the cluster had dropped.
 func (h *headless) runAgain(p Picture, last int) error {
-	if err := h.engine.close(); err != nil {
+	if err := h.engine.Close(); err != nil {
 		return err
 	}
 	again, err := p.screen(h.script)
@@ -96,16 +97,11 @@ func (h *headless) runAgain(p Picture, last int) error {
 		return err
 	}
 	*h = *again
-	h.engine.driver.Watch(func(step int) error {
-		if step >= last {
-			h.engine.cancel()
-		}
-		return h.engine.watch(step)
-	})
-	if err := h.runLines(h.showOutcome); !errors.Is(err, errStopped) {
+	h.engine.StopAt(last)
+	if err := h.runLines(h.showOutcome); !errors.Is(err, engine.ErrStopped) {
 		return err
 	}
-	h.showOutcome(h.engine.run(""))
+	h.showOutcome(h.engine.Run(""))
 	return nil
 }
 
@@ -169,7 +165,7 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []st
 	if err != nil {
 		return nil, nil, err
 	}
-	defer func() { err = errors.Join(err, h.engine.close()) }()
+	defer func() { err = errors.Join(err, h.engine.Close()) }()
 	mode := h.lesson()
 	h.noKeys = true
 	for i := range l.Steps {
@@ -230,7 +226,7 @@ func (p Picture) open() (*headless, error) {
 		return nil, err
 	}
 	if len(s.Lines) == 0 || s.Lines[0].Command.Spec.Name != "cluster" {
-		h.showOutcome(h.engine.run("cluster"))
+		h.showOutcome(h.engine.Run("cluster"))
 		_ = h.selectNode(p.Node) // a line can still add it
 	}
 	return h, nil
@@ -258,12 +254,12 @@ func (p Picture) screen(s *script.Script) (*headless, error) {
 
 // runLines runs the lines of the script, and calls done with the outcome of each. A violated
 // property does not end the script.
-func (h *headless) runLines(done func(outcome)) error {
+func (h *headless) runLines(done func(engine.Outcome)) error {
 	for _, l := range h.script.Lines {
 		h.overlay = nil
-		out := h.engine.run(l.Command.String())
-		if out.err != nil && !errors.As(out.err, new(*cluster.Violated)) {
-			return &script.Error{Name: h.script.Name, Line: l.Number, Err: out.err}
+		out := h.engine.Run(l.Command.String())
+		if out.Err != nil && !errors.As(out.Err, new(*cluster.Violated)) {
+			return &script.Error{Name: h.script.Name, Line: l.Number, Err: out.Err}
 		}
 		done(out)
 	}
@@ -280,10 +276,7 @@ func (h *headless) draw() *grid.Grid {
 	return h.Model.draw()
 }
 
-func (h *headless) showOutcome(out outcome) {
-	h.applyOutcome(&out)
-	h.report(out, 0)
-}
+func (h *headless) showOutcome(out engine.Outcome) { h.report(h.applyOutcome(out), 0) }
 
 // selectNode selects a node. It does nothing if node is 0, and returns an error if the shown step
 // has no such node.
@@ -346,7 +339,7 @@ func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), b
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, h.engine.close()) }()
+	defer func() { err = errors.Join(err, h.engine.Close()) }()
 	begin(h.script.Name)
 	before, empty := 0, true
 	show := func(shownFor time.Duration) {
@@ -364,7 +357,7 @@ func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), b
 		add(h.draw(), shownFor)
 		before, empty = h.at, false
 	}
-	err = h.runLines(func(out outcome) {
+	err = h.runLines(func(out engine.Outcome) {
 		h.drawSteps(out, p.From, func() { show(pace / stepsPerPace) })
 		h.showOutcome(out)
 		_ = h.selectNode(p.Node) // a later line can still add it
@@ -384,14 +377,14 @@ func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), b
 
 // drawSteps calls show for the steps of a command from step `from` on, except the last one. If there
 // are more than maxFrames, it skips some.
-func (h *headless) drawSteps(out outcome, from int, show func()) {
-	first, last := max(out.first, from, 1), out.steps-1
+func (h *headless) drawSteps(out engine.Outcome, from int, show func()) {
+	first, last := max(out.First, from, 1), out.Steps-1
 	if first >= last {
 		return
 	}
-	h.status.Line, h.status.Note, h.state.upcoming = out.line, "", nil
+	h.status.Line, h.status.Note, h.state.Upcoming = out.Line, "", nil
 	for at := first; at < last; at += max((last-first+maxFrames-1)/maxFrames, 1) {
-		h.grow(out.lab, at+1)
+		h.grow(out.Lab, at+1)
 		h.at = at
 		h.follow(at)
 		h.adapt(h.view())

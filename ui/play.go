@@ -96,7 +96,7 @@ func (m *Model) playSteps() {
 	before := m.at
 	m.begin(m.nextStep(m.play.Steps()), func(out outcome) {
 		switch {
-		case out.err != nil:
+		case out.Err != nil:
 			m.report(out, 0)
 		case m.play.Replays() && !m.past():
 			m.play.Pause()

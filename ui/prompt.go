@@ -97,7 +97,7 @@ func (s shell) run(line string) {
 
 func (s shell) complete(line, last string) (choices []frame.Choice) {
 	m := s.m
-	words := append(command.Complete(line, m.view()), branchWords(line, last, m.state.branches)...)
+	words := append(command.Complete(line, m.view()), branchWords(line, last, m.state.Branches)...)
 	words = slices.Concat(words, s.completeWord(line, last), helpWords(line, last))
 	if whyNoFiles(m) == "" {
 		words = append(words, fileWords(line)...)

@@ -265,6 +265,6 @@ func runBuggy() error {
 	m := newModel(d, grid.Plain(), "cluster seed=42")
 	m.keys = append(m.keys, bugKeys(d)...)
 	err := m.loop(context.Background())
-	_ = m.engine.close()
+	_ = m.engine.Close()
 	return err
 }

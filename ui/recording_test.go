@@ -46,7 +46,7 @@ func openIncident(t *testing.T, w, h int, paths ...string) *screen {
 	}
 	s := &screen{t, r.model(grid.Plain())}
 	s.m.Language = frametest.Language
-	t.Cleanup(func() { _ = s.m.engine.close() })
+	t.Cleanup(func() { _ = s.m.engine.Close() })
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.wait(s.m.Init())
 	return s

@@ -26,6 +26,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -258,7 +259,8 @@ func (o Options) open() (*Model, error) {
 	}
 	m.hall = o.Hall
 	if m.guest = o.guest; m.guest != nil {
-		m.terminal, m.engine.turn = m.guest, &turn{turns: m.guest.hall.turns}
+		m.terminal = m.guest
+		m.engine.TakeTurns(m.guest.hall.turns)
 	} else {
 		m.clipboard, m.terminal = systemClipboard(), os.Stdout
 		m.checkHistory(m.history.Load(HistoryFile()))
@@ -364,12 +366,12 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 		options = append(options, tea.WithMouseCellMotion())
 	}
 	if m.hall != nil {
-		options = append(options, tea.WithInput(hushingTerminal{os.Stdin, m.hall.turns}))
+		options = append(options, tea.WithInput(m.hall.turns.Hushing(os.Stdin)))
 	}
 	s := &screens{open: []*Model{m}}
 	p := tea.NewProgram(s, options...)
 	s.quit = p.Quit
-	m.crash = &crash{engine: m.engine, quit: p.Quit}
+	m.crash = engine.NewCrash(m.engine, p.Quit)
 	if m.hall != nil {
 		s.stage = &m.hall.stage
 		voting, stop := context.WithCancel(ctx)
@@ -418,3 +420,6 @@ func runProgram(p *tea.Program) error {
 	}
 	return err
 }
+
+// CrashDir returns the directory for the files that a crash leaves.
+func CrashDir() string { return engine.CrashDir }

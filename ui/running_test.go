@@ -83,14 +83,14 @@ func TestEscStopsALongCommand(t *testing.T) {
 	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.waitUntilIdle(msgs)
 	s.status("wait", "stopped after")
-	if got, want := s.m.trace.step(s.m.trace.newest()).View.Step, s.m.engine.driver.Lab().Len()-1; got != want {
+	if got, want := s.m.trace.step(s.m.trace.newest()).View.Step, s.m.engine.Snapshot().Lab.Len()-1; got != want {
 		t.Errorf("the newest step on the screen is %d, want %d", got, want)
 	}
 }
 
 func TestClosingTheEngineStopsALongCommand(t *testing.T) {
 	s, _ := waiting(t)
-	if err := s.m.engine.close(); err != nil {
+	if err := s.m.engine.Close(); err != nil {
 		t.Error(err)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/scene"
 )
 
@@ -25,10 +26,10 @@ type screen struct {
 }
 
 // newScreen returns a screen whose updates wait for the end of every command.
-func newScreen(t testing.TB, d driver, lines ...string) *screen {
+func newScreen(t testing.TB, d engine.Driver, lines ...string) *screen {
 	s := &screen{t, newModel(d, grid.Plain(), lines...)}
 	s.m.Language, s.m.maxWait = frametest.Language, time.Minute
-	t.Cleanup(func() { _ = s.m.engine.close() })
+	t.Cleanup(func() { _ = s.m.engine.Close() })
 	return s
 }
 

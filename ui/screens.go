@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/walk"
 )
 
@@ -59,10 +60,10 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	}
 	m := s.top()
 	if _, isKey := msg.(tea.KeyMsg); isKey && m.hall != nil {
-		m.hall.turns.hush() // on Windows, Bubble Tea reads the console without hushingTerminal
+		m.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
 	}
 	_, cmd = m.Update(msg)
-	defer m.crash.guard()
+	defer m.crash.Guard()
 	defer func() { cmd = tea.Batch(cmd, s.publish(msg)) }()
 	if s.announceQuestion(); s.open[0] != m && s.open[0].following() { // it still follows
 		cmd = tea.Batch(cmd, s.open[0].commands())
@@ -125,7 +126,7 @@ func (s *screens) show(o Options) error {
 		return err
 	}
 	s.opened++
-	m.number, m.crash = s.opened, &crash{engine: m.engine, quit: s.quit}
+	m.number, m.crash = s.opened, engine.NewCrash(m.engine, s.quit)
 	if below.replacedBy(m) {
 		m.below = below.below
 		s.open[len(s.open)-1] = m
@@ -154,8 +155,8 @@ func (m *Model) replacedBy(other *Model) bool {
 // crashed returns the error of a screen that has panicked, nil if none has.
 func (s *screens) crashed() error {
 	for _, m := range s.open {
-		if err := m.crash.err.Load(); err != nil {
-			return err
+		if err := m.crash.Err(); err != nil {
+			return &ExitError{Code: exitCrash, Err: err}
 		}
 	}
 	return nil
@@ -183,7 +184,7 @@ func (m *Model) end() {
 }
 
 // close ends the cluster of the screen, and removes its temporary files.
-func (m *Model) close() error { return cmp.Or(m.engine.close(), m.mode.close()) }
+func (m *Model) close() error { return cmp.Or(m.engine.Close(), m.mode.close()) }
 
 // prepare reads in the background what a screen needs, and then opens that screen. If the user stops
 // it, or if there is an error, the user stays where they are. line is shown meanwhile.
@@ -195,22 +196,22 @@ func (m *Model) prepare(line string, read func(context.Context) (Options, error)
 	ctx, cancel := context.WithCancel(context.Background())
 	run := &running{line: line, cancel: cancel}
 	m.running = run
-	m.engine.replay.Store(nil)
+	m.engine.SetReplay(nil)
 	m.stillRunning(run)
 	m.async(func() tea.Msg {
 		defer cancel()
 		o, err := read(ctx)
 		return func() {
 			m.running = nil
-			switch {
-			case run.stopping:
-				m.fail(outcome{line: line, err: errStopped}, 0)
-			case err != nil:
-				m.fail(outcome{line: line, err: err}, 0)
-			default:
-				m.status.Line, m.status.Note = "", ""
-				m.show(o)
+			if run.stopping {
+				err = engine.ErrStopped
 			}
+			if err != nil {
+				m.fail(outcome{Outcome: engine.Outcome{Line: line, Err: err}}, 0)
+				return
+			}
+			m.status.Line, m.status.Note = "", ""
+			m.show(o)
 		}
 	})
 }

@@ -1,15 +1,17 @@
 package ui
 
 import (
+	"fmt"
 	"io"
 	"strings"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
+
+	"raftviz/cluster/session"
 )
 
 // writerFunc is a function that gets the output for a terminal.
@@ -68,6 +70,20 @@ func TestAFrozenTerminalBlocksNobody(t *testing.T) {
 	}
 }
 
+// newSession gives a screen another session with a cluster, and returns it.
+func newSession(m *Model) *session.Session {
+	_ = m.engine.Close()
+	s := session.ForGuest(guestLimits)
+	m.engine.Use(s)
+	m.engine.Run("cluster")
+	return s
+}
+
+// unclosable is a session that panics when it is closed.
+type unclosable struct{ *session.Session }
+
+func (u unclosable) Close() error { panic(fmt.Sprint("a bug in Close: ", u.Session.Close())) }
+
 func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
 	useCrashDir(t)
 	h := NewHall(1)
@@ -77,14 +93,14 @@ func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
 		"in View":   func(m *Model) { m.overlay = faulty{inShow: true} },
 		"in a Cmd":  func(m *Model) { m.async(func() tea.Msg { panic("a bug") }) },
 		"in a step": func(m *Model) {
-			m.engine.driver.Watch(func(int) error { panic("a bug") })
+			newSession(m).Watch(func(int) error { panic("a bug") })
 			m.run("step")
 		},
 		"in a search": func(m *Model) {
-			m.engine.driver.Progress(func(int, int) error { panic("a bug") })
+			newSession(m).Progress(func(int, int) error { panic("a bug") })
 			m.run("explore")
 		},
-		"while it closes": func(m *Model) { m.engine.driver = nil; panic("a bug") },
+		"while it closes": func(m *Model) { m.engine.Use(unclosable{newSession(m)}); panic("a bug") },
 	} {
 		s := newTestSeat(t, h)
 		ended := showSeat(t, s, func() {})
@@ -94,17 +110,4 @@ func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
 		}
 		showSeat(t, other, func() {})
 	}
-}
-
-func TestASlowStepHoldsUpNoOtherGuest(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		all, begin := newTurns(1), time.Now()
-		slow, other := &turn{turns: all}, &turn{turns: all}
-		slow.begin()
-		other.begin()
-		slow.end()
-		if waited := time.Since(begin); waited != maxTurn || len(all.running) != 1 {
-			t.Errorf("the other guest has waited %v, and %d turns are taken", waited, len(all.running))
-		}
-	})
 }

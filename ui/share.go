@@ -61,7 +61,7 @@ func linkTo(m *Model) (link.Link, error) {
 		return link.Link{}, say.Errorf("a link can repeat only a lab or a lesson")
 	}
 	m.play.Pause()
-	text, err := m.engine.saved()
+	text, err := m.engine.Saved()
 	if len(text) > link.MaxText {
 		err = say.Errorf("the session has %d bytes; at most %d are allowed", len(text), link.MaxText)
 	}

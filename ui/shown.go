@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/story"
@@ -19,7 +20,7 @@ type shown struct {
 	play    player.Player
 	trace   trace
 	summary summary.Summary
-	state   state
+	state   engine.State
 	// at is the number of the shown step. It is the step that the session looks at, or the newest
 	// one while a command runs.
 	at int
@@ -32,7 +33,7 @@ func (s *shown) past() bool { return s.at < s.trace.newest() }
 func (s *shown) replays() bool { return s.mode.traits().readOnly || s.past() }
 
 // clusterRuns reports whether a live cluster makes steps by itself.
-func (s *shown) clusterRuns() bool { return s.mode.traits().realTime && !s.state.paused }
+func (s *shown) clusterRuns() bool { return s.mode.traits().realTime && !s.state.Paused }
 
 // playing reports whether the shown step changes without a key press.
 func (s *shown) playing() bool { return s.play.On() || s.clusterRuns() && !s.past() }
@@ -66,16 +67,16 @@ func (s *shown) violation() *view.Violation {
 }
 
 // here returns the shown place in the history of the cluster.
-func (s *shown) here() walk.Location { return walk.Location{Branch: s.state.branch.Name, At: s.at} }
+func (s *shown) here() walk.Location { return walk.Location{Branch: s.state.Branch.Name, At: s.at} }
 
 func (s *shown) storyAt(step int) story.Line { return story.At(s.trace.step, &s.summary, step) }
 
 // refusal returns the event with which raft has refused the request of a command, nil for none.
 func (s *shown) refusal(out outcome) *view.Event {
-	if out.made() == 0 {
+	if out.Made() == 0 {
 		return nil
 	}
-	return s.trace.step(out.first).Refusal()
+	return s.trace.step(out.First).Refusal()
 }
 
 // trace has the steps that the screen knows: those with the numbers oldest..len-1.

@@ -72,7 +72,7 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 		return
 	}
 	m.begin(lines[0].Command.String(), func(out outcome) {
-		if out.err != nil && !errors.As(out.err, new(*cluster.Violated)) { // the script expects a violation
+		if out.Err != nil && !errors.As(out.Err, new(*cluster.Violated)) { // the script expects a violation
 			m.fail(out, len(lines)-1)
 			return
 		}
@@ -122,7 +122,7 @@ func (n *narrator) hasOwnCommands(commands []string) bool {
 
 // narrates reports whether the status row tells the story of the cluster.
 func (m *Model) narrates() bool {
-	return m.showsFinding() || m.mode.traits().narrated || m.mode.traits().realTime && m.state.paused
+	return m.showsFinding() || m.mode.traits().narrated || m.mode.traits().realTime && m.state.Paused
 }
 
 // tell shows in the status row what happens at the shown step, and what the user can do next. before is the step

@@ -30,20 +30,20 @@ func (v *viewer) content() *frame.Frame {
 	f := &frame.Frame{
 		Language:   *v.language,
 		Title:      v.language.T("lab"),
-		About:      v.language.F("seed %d", v.state.settings.Seed),
+		About:      v.language.F("seed %d", v.state.Settings.Seed),
 		Copied:     v.trace.lab != nil && v.trace.lab.Copied(),
 		Step:       step,
 		At:         v.at,
 		Oldest:     v.trace.oldest,
 		Newest:     v.trace.newest(),
 		Ready:      frame.ReadySteps(step, acting, v.trace.oldest, v.at),
-		Settings:   v.state.settings,
+		Settings:   v.state.Settings,
 		Summary:    &v.summary,
 		Texts:      v.texts,
 		Disk:       v.shownDisk(),
 		Verdict:    v.shownVerdict(),
 		Checks:     v.fewOperations(),
-		Branches:   v.state.branches,
+		Branches:   v.state.Branches,
 		Playing:    v.play.On() || v.clusterRuns(),
 		Speed:      v.play.Speed.String(),
 		Selected:   v.selected,
@@ -58,7 +58,7 @@ func (v *viewer) content() *frame.Frame {
 		Found:      v.found,
 		RealSource: v.realSource,
 		Unfolded:   v.unfolded,
-		Commands:   v.state.command,
+		Commands:   v.state.Command,
 	}
 	if v.trace.lab != nil {
 		f.Breaches = v.trace.lab.Breaches(v.at)
@@ -66,8 +66,8 @@ func (v *viewer) content() *frame.Frame {
 	if v.zoom {
 		f.Zoom = f.Focus
 	}
-	if len(v.state.branches) > 1 {
-		f.Branch = v.state.branch.Name
+	if len(v.state.Branches) > 1 {
+		f.Branch = v.state.Branch.Name
 	}
 	return f
 }

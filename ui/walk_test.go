@@ -142,8 +142,8 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	s.at(3, true)
 	s.press(" ", " ")
 	s.at(4, true)
-	if len(s.m.state.branches) != 2 || s.m.state.settings.Seed != 2 {
-		t.Errorf("the step has not started its own cluster with seed 2: seed %d, branches %+v", s.m.state.settings.Seed, s.m.state.branches)
+	if len(s.m.state.Branches) != 2 || s.m.state.Settings.Seed != 2 {
+		t.Errorf("the step has not started its own cluster with seed 2: seed %d, branches %+v", s.m.state.Settings.Seed, s.m.state.Branches)
 	}
 	s.press(" ")
 	s.at(5, false)
@@ -227,13 +227,13 @@ func TestANewClusterStartsBeforeItsStepRuns(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.press("L", "down", "down", "down", "enter")
 	s.at(4, false)
-	if s.m.state.settings.Seed != 2 || s.m.at != 0 {
-		t.Errorf("the screen shows step %d of the cluster with seed %d, want step 0 with seed 2", s.m.at, s.m.state.settings.Seed)
+	if s.m.state.Settings.Seed != 2 || s.m.at != 0 {
+		t.Errorf("the screen shows step %d of the cluster with seed %d, want step 0 with seed 2", s.m.at, s.m.state.Settings.Seed)
 	}
 	s.shows("lesson · seed 2") // and not the name of the lesson's branch
 	s.press("backspace")
 	s.at(3, true)
-	if s.m.state.settings.Seed != 1 {
+	if s.m.state.Settings.Seed != 1 {
 		t.Error("the step before it does not show its own cluster")
 	}
 }
@@ -273,8 +273,8 @@ func TestALessonRunsEachStepOnlyOnce(t *testing.T) {
 	s.status("", "this is the first step")
 	s.press(" ", " ", " ", " ")
 	s.at(3, true)
-	if s.m.trace.newest() != newest || s.m.at != newest || len(s.m.state.branches) != 1 {
-		t.Errorf("the screen shows step %d of %d, want %d as before; there are %d branches, want 1", s.m.at, s.m.trace.newest(), newest, len(s.m.state.branches))
+	if s.m.trace.newest() != newest || s.m.at != newest || len(s.m.state.Branches) != 1 {
+		t.Errorf("the screen shows step %d of %d, want %d as before; there are %d branches, want 1", s.m.at, s.m.trace.newest(), newest, len(s.m.state.Branches))
 	}
 }
 
@@ -283,7 +283,7 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	s.press(" ")
 	at := s.m.here()
 	s.press("T")
-	if !s.m.away() || s.m.state.branch.Name == at.Branch {
+	if !s.m.away() || s.m.state.Branch.Name == at.Branch {
 		t.Errorf("the reader's command runs on the branch of the lesson: %+v", s.m.here())
 	}
 	s.shows("free play", "L returns", "L return")
@@ -453,7 +453,7 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	m.palette, m.appearance.NoMotion = grid.Plain(), true
-	t.Cleanup(func() { _ = m.engine.close() })
+	t.Cleanup(func() { _ = m.engine.Close() })
 	m.maxWait = waitLimit // the next key must not meet a command that still runs
 	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
 	for i, s := range lesson.Steps {

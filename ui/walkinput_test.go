@@ -16,7 +16,7 @@ import (
 func TestKeysWaitForTheEndOfAStep(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.send(runes(" T"))
-	if got := strings.Join(s.m.state.commands, "; "); got != "settle; until leader != 0; tick all" || !s.m.away() {
+	if got := strings.Join(s.m.state.Commands, "; "); got != "settle; until leader != 0; tick all" || !s.m.away() {
 		t.Errorf("the commands are %q, free play %v; want the two of the step and then tick all in free play", got, s.m.away())
 	}
 	s.send(runes("L "))
@@ -42,16 +42,16 @@ func TestEscStopsAStepOfALesson(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.m.maxWait = 0
 	msgs := make(chan tea.Msg, 100)
-	s.m.engine.using.Lock()
-	for _, k := range []tea.KeyMsg{runes(" "), runes("T"), {Type: tea.KeyEsc}} {
-		_, cmd := s.m.Update(k)
-		perform(cmd, msgs)
-	}
-	s.m.engine.using.Unlock()
+	s.m.engine.WithLab(s.m.trace.lab, func() {
+		for _, k := range []tea.KeyMsg{runes(" "), runes("T"), {Type: tea.KeyEsc}} {
+			_, cmd := s.m.Update(k)
+			perform(cmd, msgs)
+		}
+	})
 	s.waitUntilIdle(msgs)
 	s.m.maxWait = time.Minute
 	s.status("", "stopped; ")
-	if got := s.m.state.commands; len(got) > 1 || len(s.m.walk.Done) > 0 {
+	if got := s.m.state.Commands; len(got) > 1 || len(s.m.walk.Done) > 0 {
 		t.Errorf("the commands %q have run and %d steps are done, want at most one command and no step", got, len(s.m.walk.Done))
 	}
 	s.press("L")
@@ -68,7 +68,7 @@ func TestACommandWithoutStepsDoesNotStartFreePlay(t *testing.T) {
 		s.press(":", line, "enter", "esc")
 		s.at(1, true)
 	}
-	if n := len(s.m.state.branches); n != 1 {
+	if n := len(s.m.state.Branches); n != 1 {
 		t.Errorf("there are %d branches, want 1", n)
 	}
 	s.do("put x 1")
@@ -87,8 +87,8 @@ func TestAnotherClusterOrFileStartsFreePlay(t *testing.T) {
 	s.shows("free play")
 	s.press("L", " ", " ", " ")
 	s.at(3, true)
-	if s.m.state.branch.Name != "main" {
-		t.Errorf("the lesson goes on in the branch %s, want main", s.m.state.branch.Name)
+	if s.m.state.Branch.Name != "main" {
+		t.Errorf("the lesson goes on in the branch %s, want main", s.m.state.Branch.Name)
 	}
 }
 

@@ -79,7 +79,7 @@ func TestEveryViewShowsWatchedNodes(t *testing.T) {
 	m := newModel(session.Live(lab), grid.Plain())
 	m.mode = &liveMode{Live: &Live{About: "n2 of 3", Address: c.Address}}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.snapshot()) })
+	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.Snapshot()) })
 	for id := view.NodeID(1); id <= 3; id++ {
 		m.chooseNode(id)
 		for p := range frame.Pages {
@@ -100,7 +100,7 @@ func TestTheStatusRowSaysWhyAProcessIsNotWatched(t *testing.T) {
 	m.mode = &liveMode{Live: &Live{Warnings: warnings}}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	warnings <- say.New("%s cannot be watched: %s", "URL", "why")
-	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.snapshot()) })
+	m.Update(func() { m.mode.(*liveMode).polled(m, m.engine.Snapshot()) })
 	if !strings.Contains(m.View(), "URL cannot be watched: why") {
 		t.Errorf("the screen does not have the warning:\n%s", m.View())
 	}

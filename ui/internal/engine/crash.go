@@ -1,4 +1,4 @@
-package ui
+package engine
 
 import (
 	"context"
@@ -16,60 +16,68 @@ import (
 	"raftviz/cluster/command"
 )
 
-// crash handles panics. At the first one it writes the stack trace and the session into two files,
-// and ends the program so that the terminal is restored. A nil crash does not recover panics.
-type crash struct {
+// Crash handles panics. At the first one it writes the stack trace and the session into two files,
+// and ends the program so that the terminal is restored. A nil Crash does not recover panics.
+type Crash struct {
 	once   sync.Once
-	engine *engine
-	// quit ends the program. Any goroutine may call it.
-	quit func()
-	// err names the files. It is nil before a panic.
-	err atomic.Pointer[ExitError]
+	engine *Engine
+	quit   func()
+	err    atomic.Pointer[error]
 }
 
-// guard handles a panic of the function that defers it.
-func (c *crash) guard() {
+// NewCrash returns a Crash that saves the session of e. quit ends the program, and any goroutine may call it.
+func NewCrash(e *Engine, quit func()) *Crash { return &Crash{engine: e, quit: quit} }
+
+// Err returns the error that names the files, nil before a panic.
+func (c *Crash) Err() error {
+	if err := c.err.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
+
+// Guard handles a panic of the function that defers it.
+func (c *Crash) Guard() {
 	if c == nil {
 		return
 	}
 	if r := recover(); r != nil {
 		stack := debug.Stack()
 		c.once.Do(func() {
-			c.err.Store(&ExitError{Code: exitCrash, Err: c.engine.saveCrash(r, stack)})
+			err := c.engine.saveCrash(r, stack)
+			c.err.Store(&err)
 			go c.quit()
 		})
 	}
 }
 
-// wrap guards a command of Bubble Tea, and the commands of the batch that it returns.
-func (c *crash) wrap(cmd tea.Cmd) tea.Cmd {
+// Wrap guards a command of Bubble Tea, and the commands of the batch that it returns.
+func (c *Crash) Wrap(cmd tea.Cmd) tea.Cmd {
 	if c == nil || cmd == nil {
 		return cmd
 	}
 	return func() tea.Msg {
-		defer c.guard()
+		defer c.Guard()
 		msg := cmd()
 		if batch, ok := msg.(tea.BatchMsg); ok {
 			for i := range batch {
-				batch[i] = c.wrap(batch[i])
+				batch[i] = c.Wrap(batch[i])
 			}
 		}
 		return msg
 	}
 }
 
-// CrashDir returns the directory for the files that a crash leaves.
-func CrashDir() string { return crashDir }
-
-// crashDir is the temporary directory at the start. The program then uses one of its own, which it removes at its end.
-var crashDir = os.TempDir()
+// CrashDir gets the files of a crash. It is the temporary directory at the start.
+// The program then uses one of its own, which it removes at its end.
+var CrashDir = os.TempDir()
 
 // saveCrash writes the stack trace and the session into two files, and returns the error that
 // names them. It does not read the model, which may be in use.
-func (e *engine) saveCrash(r any, stack []byte) error {
+func (e *Engine) saveCrash(r any, stack []byte) error {
 	bug := fmt.Sprintf("a bug: %v", r)
 	about, session := e.describeSession()
-	f, err := os.CreateTemp(CrashDir(), "raftviz-crash-*.txt")
+	f, err := os.CreateTemp(CrashDir, "raftviz-crash-*.txt")
 	files := ""
 	if err == nil {
 		files = strings.TrimSuffix(f.Name(), ".txt")
@@ -79,7 +87,7 @@ func (e *engine) saveCrash(r any, stack []byte) error {
 	if err != nil {
 		return fmt.Errorf("%s (the stack trace could not be saved: %w)\n%s", bug, err, stack)
 	}
-	if last := e.last.Load(); last != nil && last.lab.Recorded() {
+	if last := e.last.Load(); last != nil && last.Lab.Recorded() {
 		return fmt.Errorf("%s; the stack trace is in %s.txt", bug, files)
 	}
 	return fmt.Errorf("%s; the stack trace is in %s.txt, and `raftviz run %[2]s.raft` repeats the session", bug, files)
@@ -87,18 +95,18 @@ func (e *engine) saveCrash(r any, stack []byte) error {
 
 // describeSession returns a few lines about the session, and the content of a file that replays
 // it. If the session cannot be saved, the file has only its commands.
-func (e *engine) describeSession() (about, file string) {
+func (e *Engine) describeSession() (about, file string) {
 	var commands []string
 	if last := e.last.Load(); last != nil {
-		s := &last.state
-		about = fmt.Sprintf("seed %d, step %d of %d in %s\n", s.settings.Seed, s.branch.At, s.branch.Newest, s.branch.Name)
-		commands = append([]string{command.Setup(s.settings).Full()}, s.commands...)
+		s := &last.State
+		about = fmt.Sprintf("seed %d, step %d of %d in %s\n", s.Settings.Seed, s.Branch.At, s.Branch.Newest, s.Branch.Name)
+		commands = append([]string{command.Setup(s.Settings).Full()}, s.Commands...)
 	}
 	if line := e.line.Load(); line != nil {
 		about += "running: " + *line + "\n"
 		commands = append(commands, *line)
 	}
-	file, err := e.saved()
+	file, err := e.Saved()
 	if err != nil {
 		about += "the session's file has only the commands: " + err.Error() + "\n"
 		file = strings.Join(commands, "\n") + "\n"
@@ -109,14 +117,14 @@ func (e *engine) describeSession() (about, file string) {
 // saveTimeout is how long a crash report waits for the end of the running command.
 const saveTimeout = 5 * time.Second
 
-// saved stops the running command, and returns the session in the format of the command "save".
-func (e *engine) saved() (text string, err error) {
+// Saved stops the running command, and returns the session in the format of the command "save".
+func (e *Engine) Saved() (text string, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("saving it panics: %v", r)
 		}
 	}()
-	e.cancel()
+	e.Cancel()
 	ctx, cancel := context.WithTimeout(context.Background(), saveTimeout)
 	defer cancel()
 	if e.lock(ctx) != nil {

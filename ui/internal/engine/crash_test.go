@@ -1,4 +1,4 @@
-package ui
+package engine
 
 import (
 	"strings"
@@ -8,10 +8,9 @@ import (
 
 // The file of a crash report has the steps that the running command has made up to then.
 func TestACrashReportStopsTheRunningCommand(t *testing.T) {
-	s := open(t, 80, 24)
-	s.runAsync("run 100000")
-	e := s.m.engine
-	for deadline := time.Now().Add(waitLimit); e.line.Load() == nil || e.runningLab.Load() == nil; time.Sleep(time.Millisecond) {
+	e := started(t)
+	go e.Run("run 100000")
+	for deadline := time.Now().Add(20 * time.Second); e.line.Load() == nil || e.RunningLab() == nil; time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("the command has not made a step")
 		}
@@ -26,12 +25,11 @@ func TestACrashReportStopsTheRunningCommand(t *testing.T) {
 }
 
 func TestACrashReportHasOnlyTheCommandsIfSavingPanics(t *testing.T) {
-	s := open(t, 80, 24)
-	s.do("tick all", "settle", "campaign 1")
-	working := s.m.engine.driver
-	s.m.engine.driver = broken{}
-	about, file := s.m.engine.describeSession()
-	s.m.engine.driver = working // the cleanup closes it
+	e := started(t, "tick all", "settle", "campaign 1")
+	working := e.driver
+	e.driver = nil
+	about, file := e.describeSession()
+	e.driver = working // the cleanup closes it
 	if !strings.Contains(about, "only the commands: saving it panics") {
 		t.Errorf("the description is %q, want the panic", about)
 	}

@@ -1,15 +1,16 @@
-package ui
+package engine
 
 import (
+	"io"
 	"os"
 	"sync/atomic"
 	"time"
 )
 
-// turns lets the commands of many guests share the processor. Only a few of them run at the same time. A command that
+// Turns lets the commands of many guests share the processor. Only a few of them run at the same time. A command that
 // lasts longer than its turn waits in a queue of long commands. So the long commands of some guests do not hold up the
 // short ones of others.
-type turns struct {
+type Turns struct {
 	running chan struct{}
 	// again is held by the long command that is next.
 	again chan struct{}
@@ -27,29 +28,32 @@ const (
 	maxTurn = quietTime + 50*time.Millisecond
 )
 
-// newTurns returns turns for n commands that run at the same time.
-func newTurns(n int) *turns {
-	return &turns{running: make(chan struct{}, n), again: make(chan struct{}, 1)}
+// NewTurns returns turns for n commands that run at the same time.
+func NewTurns(n int) *Turns {
+	return &Turns{running: make(chan struct{}, n), again: make(chan struct{}, 1)}
 }
 
-// hush lets the guests' commands wait for quietTime.
-func (t *turns) hush() { t.quiet.Store(time.Now().Add(quietTime).UnixNano()) }
+// Hush lets the guests' commands wait for quietTime.
+func (t *Turns) Hush() { t.quiet.Store(time.Now().Add(quietTime).UnixNano()) }
+
+// Hushing returns the input of a presenter. Each key that is read from it calls Hush.
+func (t *Turns) Hushing(terminal *os.File) io.Reader { return hushingTerminal{terminal, t} }
 
 // hushingTerminal is the terminal of a presenter. It hushes the guests' commands as soon as it has read a key. The next
 // read blocks and keeps its processor for up to 20 ms. Meanwhile only an idle processor of Go's scheduler handles the key.
 type hushingTerminal struct {
 	*os.File
-	turns *turns
+	turns *Turns
 }
 
 func (t hushingTerminal) Read(keys []byte) (int, error) {
-	defer t.turns.hush()
+	defer t.turns.Hush()
 	return t.File.Read(keys)
 }
 
 // turn is the turn of one engine. A nil turn never waits.
 type turn struct {
-	*turns
+	*Turns
 	// ends is when another command may run.
 	ends time.Time
 	// overdue ends the turn of a command that does not call next in time.

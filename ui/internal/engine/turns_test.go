@@ -1,4 +1,4 @@
-package ui
+package engine
 
 import (
 	"os"
@@ -12,13 +12,13 @@ import (
 func TestLongCommandsDoNotHoldUpShortOnes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const long = 30
-		all := newTurns(1)
+		all := NewTurns(1)
 		var taken, stop atomic.Int32
 		var running sync.WaitGroup
 		defer running.Wait()
 		for range long {
 			running.Go(func() {
-				one := turn{turns: all}
+				one := turn{Turns: all}
 				one.begin()
 				defer one.end()
 				for stop.Load() == 0 {
@@ -32,13 +32,13 @@ func TestLongCommandsDoNotHoldUpShortOnes(t *testing.T) {
 		}
 		defer stop.Store(1)
 		for taken.Load() < 2*long { // until all of them are long commands
-			one := turn{turns: all}
+			one := turn{Turns: all}
 			one.begin()
 			one.end()
 		}
 		before := taken.Load()
 		for range 10 {
-			short := turn{turns: all}
+			short := turn{Turns: all}
 			short.begin()
 			short.end()
 		}
@@ -59,16 +59,29 @@ func TestCommandsWaitAsSoonAsAKeyOfThePresenterIsRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	synctest.Test(t, func(t *testing.T) {
-		all := newTurns(1)
-		command := turn{turns: all}
+		all := NewTurns(1)
+		command := turn{Turns: all}
 		command.begin()
 		defer command.end()
 		began, key := time.Now(), make([]byte, 8)
-		if n, err := (hushingTerminal{terminal, all}).Read(key); err != nil || string(key[:n]) != "2" {
+		if n, err := all.Hushing(terminal).Read(key); err != nil || string(key[:n]) != "2" {
 			t.Fatalf("read %q, %v", key[:n], err)
 		}
 		if command.next(); time.Since(began) != quietTime {
 			t.Errorf("the command waited for %v, want %v", time.Since(began), quietTime)
+		}
+	})
+}
+
+func TestASlowStepHoldsUpNoOtherGuest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		all, begin := NewTurns(1), time.Now()
+		slow, other := &turn{Turns: all}, &turn{Turns: all}
+		slow.begin()
+		other.begin()
+		slow.end()
+		if waited := time.Since(begin); waited != maxTurn || len(all.running) != 1 {
+			t.Errorf("the other guest has waited %v, and %d turns are taken", waited, len(all.running))
 		}
 	})
 }
