@@ -2,11 +2,14 @@ package ui
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster"
 	"raftviz/cluster/script"
@@ -14,6 +17,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/notes"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -410,4 +414,14 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 		hints = append(hints, frame.Hint{Key: m.keyOf("previous-view") + " " + m.keyOf("next-view"), Does: m.Within("key", "views"), Action: "next-view"})
 	}
 	return hints, taken
+}
+
+// RunNotes shows the speaker's notes until the user quits. path is the file to which the
+// presentation writes its position. The error can be an *ExitError: see Run.
+func RunNotes(ctx context.Context, path string, a Appearance) error {
+	if err := CheckTerminal(InsteadOfLab); err != nil {
+		return err
+	}
+	n := notes.New(path, a.Language, onTerminal(a.Theme), clampSize)
+	return runProgram(tea.NewProgram(n, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx)))
 }

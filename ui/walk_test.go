@@ -606,3 +606,21 @@ func TestAKeyOrAClickShowsFoldedCommands(t *testing.T) {
 		s.shows("put x 1")
 	}
 }
+
+func TestAPresentationHidesKeysAndSavesItsPosition(t *testing.T) {
+	l, p := smallLesson(t)
+	file := filepath.Join(t.TempDir(), "presented.toml")
+	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p, Presents: walkthrough.Present(file)})
+	if strings.Contains(s.m.View(), "P play") {
+		t.Error("the bottom line shows P, which a presentation does not need")
+	}
+	s.press("pgdown")
+	s.at(1, true)
+	s.press("pgup")
+	s.at(1, false)
+	s.press("pgdown")
+	got, ok, err := walkthrough.ReadPresented(file)
+	if !ok || err != nil || got.Step != 0 || !got.Ran {
+		t.Errorf("the saved position is %+v, %v, %v; want step 0 after its commands", got, ok, err)
+	}
+}

@@ -1,4 +1,4 @@
-package ui
+package notes
 
 import (
 	"os"
@@ -11,31 +11,38 @@ import (
 
 	"raftviz/ui/config"
 	"raftviz/ui/grid"
+	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
 
-func TestAPresentationHidesKeysAndSavesItsPosition(t *testing.T) {
-	l, p := smallLesson(t)
-	file := filepath.Join(t.TempDir(), "presented.toml")
-	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p, Presents: walkthrough.Present(file)})
-	if strings.Contains(s.m.View(), "P play") {
-		t.Error("the bottom line shows P, which a presentation does not need")
-	}
-	s.press("pgdown")
-	s.at(1, true)
-	s.press("pgup")
-	s.at(1, false)
-	s.press("pgdown")
-	got, ok, err := walkthrough.ReadPresented(file)
-	if !ok || err != nil || got.Step != 0 || !got.Ran {
-		t.Errorf("the saved position is %+v, %v, %v; want step 0 after its commands", got, ok, err)
-	}
-}
+const source = `+++
+title = "Small"
+lang = "en"
+minutes = 1
+cluster = "nodes=3 seed=1"
++++
+
+## Who leads
+
+The one whose timeout is shortest.
+
+` + "```question\nWho wins?\n- n1 :: leader == 1\n  Its timeout is longer.\n- n3 :: leader == 3\n> It was the first.\n```" + `
+
+` + "```raft\nsettle\nuntil leader != 0\n```" + `
+
+It leads term 2.
+
+<!-- Ask the class
+why. -->
+
+## In between
+
+Nothing runs here.
+`
 
 func TestNotesFollowThePresentation(t *testing.T) {
 	dir := t.TempDir()
 	file, lesson := filepath.Join(dir, "presented.toml"), filepath.Join(dir, "small.md")
-	source := strings.Replace(small, "It leads term 2.", "It leads term 2.\n\n<!-- Ask the class\nwhy. -->", 1)
 	if err := os.WriteFile(lesson, []byte(source), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +50,7 @@ func TestNotesFollowThePresentation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := &notes{file: file, palette: grid.Plain()}
+	n := New(file, lang.English, grid.Plain(), func(w, h int) (int, int) { return w, h }).(*notes)
 	n.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	shows := func(texts ...string) {
 		t.Helper()
@@ -65,20 +72,20 @@ func TestNotesFollowThePresentation(t *testing.T) {
 		}
 	}
 	present()
-	shows("Small · 1 of 4 · its commands have not run yet", "Ask the class why.", "? Who wins?", "2 n3 (leader == 3)", "It was the first.", "next: In between")
+	shows("Small · 1 of 2 · its commands have not run yet", "Ask the class why.", "? Who wins?", "2 n3 (leader == 3)", "It was the first.", "next: In between")
 	n.Update(findAnswers(n.lesson)())
 	shows("its commands have not run yet", "✓ 2 n3")
 	position.Ran = true
 	present()
 	shows("its commands have run", "✓ 2 n3")
 	n.Update(tea.WindowSizeMsg{Width: 80, Height: 8})
-	shows("Small · 1 of 4", "↑ ↓ scroll")
+	shows("Small · 1 of 2", "↑ ↓ scroll")
 	for range 20 {
 		n.Update(config.Press("down"))
 	}
 	shows("next: In between", "It was the first.")
 	n.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
-	position.Step = 4 // the end
+	position.Step = 2 // the end
 	present()
 	shows("Small: the end, after 0:0")
 	if err := p.End(); err != nil {

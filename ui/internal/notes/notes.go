@@ -1,4 +1,5 @@
-package ui
+// Package notes shows the speaker's notes on a second terminal, while a lesson is presented on another one.
+package notes
 
 import (
 	"context"
@@ -15,12 +16,12 @@ import (
 	"raftviz/walkthrough"
 )
 
-// notes shows the speaker's notes on a second terminal, while a lesson is presented on another
-// one.
+// notes is the model of the program.
 type notes struct {
 	lang.Language
 	palette       *grid.Palette
 	width, height int
+	limit         func(width, height int) (int, int)
 	// file has the position of the presentation. now is the position that was read last.
 	file string
 	now  walkthrough.Presented
@@ -39,14 +40,10 @@ type notes struct {
 // notesEvery is the interval at which the file is read.
 const notesEvery = 250 * time.Millisecond
 
-// RunNotes shows the speaker's notes until the user quits. path is the file to which the
-// presentation writes its position. The error can be an *ExitError: see Run.
-func RunNotes(ctx context.Context, path string, a Appearance) error {
-	if err := CheckTerminal(InsteadOfLab); err != nil {
-		return err
-	}
-	n := &notes{Language: a.Language, file: path, palette: onTerminal(a.Theme)}
-	return runProgram(tea.NewProgram(n, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx)))
+// New returns the notes for the presentation that writes its position to file. limit returns the size to draw for the
+// size of a terminal.
+func New(file string, in lang.Language, palette *grid.Palette, limit func(width, height int) (int, int)) tea.Model {
+	return &notes{Language: in, file: file, palette: palette, limit: limit}
 }
 
 func (n *notes) Init() tea.Cmd { return func() tea.Msg { return time.Now() } }
@@ -55,7 +52,7 @@ func (n *notes) Init() tea.Cmd { return func() tea.Msg { return time.Now() } }
 func (n *notes) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
-		n.width, n.height = clampSize(msg.Width, msg.Height)
+		n.width, n.height = n.limit(msg.Width, msg.Height)
 	case tea.KeyMsg:
 		switch msg.String() {
 		case "q", "ctrl+c", "esc":
