@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/dialog"
 	"raftviz/ui/views/events"
 	"raftviz/ui/views/logs"
 )
@@ -274,7 +275,7 @@ func openInspector(m *Model) {
 }
 
 func (m *Model) showDescription(about *inspect.Description) {
-	m.overlay = &pager{Dialog: frame.Dialog{Title: m.Say(about.Title)}, lines: about.Lines, text: about.Text()}
+	m.overlay = &pager{dialog.Pager{Title: m.Say(about.Title), Lines: about.Lines, Text: about.Text()}}
 }
 
 func copySelected(m *Model) {

@@ -142,7 +142,7 @@ func TestDialogsInChinese(t *testing.T) {
 		s.m.overlay = nil
 		s.press(tt.key)
 		t.Run(tt.name, func(t *testing.T) {
-			golden.RequireEqual(t, dialog(s.m))
+			golden.RequireEqual(t, dialogText(s.m))
 		})
 	}
 }
@@ -170,8 +170,8 @@ func bottomLine(m *Model) string {
 	return lines[len(lines)-1] + "\n"
 }
 
-// dialog returns the part of the screen that the overlay covers.
-func dialog(m *Model) string {
+// dialogText returns the part of the screen that the overlay covers.
+func dialogText(m *Model) string {
 	f := m.frame()
 	lines := strings.Split(scene.Draw(f, m.width, m.height).Render(grid.Plain()), "\n")
 	var b strings.Builder

@@ -22,7 +22,7 @@ func (m *Model) copy(text string) {
 	report := func(note string, failed bool) {
 		m.status = frame.Status{Note: note, Error: failed}
 		if p, ok := m.overlay.(*pager); ok && !failed {
-			p.copied = note
+			p.Copied = note
 		}
 	}
 	if write == nil {

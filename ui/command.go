@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/scene"
 )
@@ -243,7 +244,7 @@ func (m *Model) report(out outcome, left int) {
 	case strings.Contains(output, "\n"):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
-			m.overlay = &pager{Dialog: frame.Dialog{Title: out.Line}, lines: textLines(output), text: say.Printable(output) + "\n"}
+			m.overlay = &pager{dialog.Pager{Title: out.Line, Lines: dialog.TextLines(output), Text: say.Printable(output) + "\n"}}
 		}
 	default:
 		m.status = frame.Status{Line: out.Line, Note: output}

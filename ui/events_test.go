@@ -211,7 +211,7 @@ func TestEventIsInspectedAndCopied(t *testing.T) {
 	s.press("enter")
 	s.shows("═ ", "esc close", "y copy")
 	s.press("y")
-	text := s.m.overlay.(*pager).plain()
+	text := s.m.overlay.(*pager).Plain()
 	if want := ansi.SetSystemClipboard(text); !strings.HasSuffix(out.String(), want) || !strings.HasPrefix(want, "\x1b]52;c;") {
 		t.Errorf("the terminal gets %q, want %q at the end", out.String(), want)
 	}

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/dialog"
 	"raftviz/ui/paint"
 	"raftviz/ui/scene"
 	"raftviz/ui/views/timeline"
@@ -21,9 +22,8 @@ import (
 func openHelp(m *Model) {
 	width, rows := scene.DialogText(m.width, m.height)
 	first, h := m.basics(width, rows), m.helpPage(width) // before the overlay is open: some reasons need the frame below it
-	dialog := frame.Dialog{Title: m.T("help")}
-	rest := &pager{Dialog: dialog, lines: func(int) []frame.Line { return h.lines }, words: h.words}
-	m.overlay = &pager{Dialog: dialog, lines: func(int) []frame.Line { return first }, rest: rest}
+	rest := &dialog.Pager{Title: m.T("help"), Lines: func(int) []frame.Line { return h.lines }, Words: h.words}
+	m.overlay = &pager{dialog.Pager{Title: rest.Title, Lines: func(int) []frame.Line { return first }, Rest: rest}}
 }
 
 // helpPage is the text of the help.

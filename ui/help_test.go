@@ -34,7 +34,7 @@ func TestHelpExplainsTermsAndCommands(t *testing.T) {
 func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
 	s.press("?", " ")
-	text := s.m.overlay.(*pager).plain()
+	text := s.m.overlay.(*pager).Plain()
 	for _, mark := range []string{"\ncommit etc. ", "\nmatch, next "} {
 		if !strings.Contains(text, mark) {
 			t.Errorf("the help does not explain %q", mark)
@@ -63,7 +63,7 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("?", " ")
-	signs, more, _ := strings.Cut(s.m.overlay.(*pager).plain(), "\nall keys\n")
+	signs, more, _ := strings.Cut(s.m.overlay.(*pager).Plain(), "\nall keys\n")
 	if !strings.Contains(signs, "▕2▏") || !strings.Contains(signs, "★") || !strings.Contains(more, "match, next") {
 		t.Errorf("before all keys, the help has\n%s", signs)
 	}

@@ -39,7 +39,7 @@ func (p *openProgram) shared() string {
 	if !ok {
 		p.t.Fatalf("no link: %s", p.m.status.Note)
 	}
-	return dialog.text
+	return dialog.Text
 }
 
 func sessionLink(script string) string { return link.Link{Session: script, Step: link.NoStep}.String() }

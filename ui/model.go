@@ -17,6 +17,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/prompt"
@@ -41,8 +42,8 @@ type Model struct {
 	history prompt.History
 	// explored is the last run that the command "explore" has found, nil for none.
 	explored *exploredRun
-	// lastPut has the key and the value of the last put of the form, "" before the first.
-	lastPut [2]string
+	// lastPut is the last put of the form, zero before the first.
+	lastPut dialog.Put
 	// overlay is the open prompt, dialog or menu, nil for none.
 	overlay overlay
 	// dragging is set while the mouse drags on the timeline.

@@ -143,11 +143,11 @@ func TestTheWheelScrollsADialog(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("?", " ")
 	s.wheel(tea.MouseButtonWheelDown, 2)
-	if p := s.m.overlay.(*pager); p.Scroll != 2*wheelRows {
+	if p := s.m.frame().Dialog; p.Scroll != 2*wheelRows {
 		t.Errorf("the first visible line is %d, want %d", p.Scroll, 2*wheelRows)
 	}
 	s.wheel(tea.MouseButtonWheelUp, 9)
-	if p := s.m.overlay.(*pager); p.Scroll != 0 {
+	if p := s.m.frame().Dialog; p.Scroll != 0 {
 		t.Errorf("the first visible line is %d, want 0", p.Scroll)
 	}
 }

@@ -120,7 +120,7 @@ func TestThePlanIsShownAndCopiedWithWholeLines(t *testing.T) {
 	s := openLab(t, 80, 24, "data-lost")
 	s.do("remove alpha", "run 5", "add 4", "run 5", "plan")
 	s.shows("# The rehearsal of this repair: it works")
-	_, line, _ := strings.Cut(s.m.overlay.(*pager).plain(), "--initial-cluster=")
+	_, line, _ := strings.Cut(s.m.overlay.(*pager).Plain(), "--initial-cluster=")
 	if line, _, _ = strings.Cut(line, "\n"); strings.Count(line, "=http") != 3 || !strings.HasSuffix(line, ` \`) {
 		t.Errorf("the copied flag is %q", line)
 	}

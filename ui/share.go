@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
-	"raftviz/ui/frame"
+	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
@@ -43,7 +43,7 @@ func share(m *Model) {
 	if strings.HasPrefix(page, "file:") {
 		paragraphs = append(paragraphs, m.T("This link names a file on your computer. Others paste it into their raftviz."))
 	}
-	m.overlay = &pager{Dialog: frame.Dialog{Title: m.T("a link to this screen")}, lines: textLines(strings.Join(paragraphs, "\n\n")), text: address}
+	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(strings.Join(paragraphs, "\n\n")), Text: address}}
 	m.copy(address)
 }
 

@@ -1,0 +1,91 @@
+package dialog
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/command"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/prompt"
+	"raftviz/ui/lang"
+)
+
+// Put is the content of a form. Via is "" if the user has named no node.
+type Put struct{ Key, Value, Via string }
+
+// Line returns the command.
+func (p Put) Line() string {
+	line := fmt.Sprintf("put %s %s", command.Quote(p.Key), command.Quote(p.Value))
+	if p.Via != "" {
+		line += " via " + command.Quote(p.Via)
+	}
+	return line
+}
+
+// Form is a dialog for a put.
+type Form struct {
+	frame.Dialog
+	in lang.Language
+}
+
+const (
+	putKey = iota
+	putValue
+	putVia
+)
+
+// NewForm returns a form. It proposes the key of the last put and a new value, so that pressing
+// enter twice is a put. last is zero before the first put.
+func NewForm(in lang.Language, last Put) *Form {
+	key, value := "x", "1"
+	if last.Key != "" {
+		key, value = last.Key, last.Value
+		if n, err := strconv.Atoi(value); err == nil {
+			value = strconv.Itoa(n + 1)
+		}
+	}
+	return &Form{in: in, Dialog: frame.Dialog{Title: in.Within("key", "put"), Fields: []frame.Field{
+		putKey:   {Name: in.T("key"), Input: prompt.NewInput(key), Given: true},
+		putValue: {Name: in.T("value"), Input: prompt.NewInput(value), Given: true},
+		putVia:   {Name: in.T("via"), About: in.T("the leader; if none, the first node that is up"), Input: prompt.NewInput("")},
+	}}}
+}
+
+// Key handles a key press.
+func (fo *Form) Key(action string, k tea.KeyMsg) Result {
+	switch action {
+	case "enter":
+		switch {
+		case fo.Field == putKey:
+			fo.Field++
+		case fo.Put().Key == "":
+			fo.Field, fo.Note = putKey, fo.in.T("the key is empty")
+		default:
+			return Submitted
+		}
+	case "next-field":
+		fo.Field = (fo.Field + 1) % len(fo.Fields)
+	case "previous-field":
+		fo.Field = (fo.Field + len(fo.Fields) - 1) % len(fo.Fields)
+	case "close":
+		return Closed
+	default:
+		fd := &fo.Fields[fo.Field]
+		if fd.Given && k.Type == tea.KeyRunes {
+			fd.Input.SetValue("")
+		}
+		fd.Given = false
+		fd.Input = prompt.Edited(fd.Input, k)
+		fo.Note = ""
+	}
+	return Handled
+}
+
+// Put returns what the user has typed.
+func (fo *Form) Put() Put {
+	text := func(i int) string { return fo.Fields[i].Input.Value() }
+	return Put{text(putKey), text(putValue), strings.TrimSpace(text(putVia))}
+}

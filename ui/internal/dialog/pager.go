@@ -1,0 +1,184 @@
+package dialog
+
+import (
+	"regexp"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/prompt"
+	"raftviz/ui/paint"
+)
+
+// Pager shows a text that may be longer than the screen.
+type Pager struct {
+	Title string
+	// Lines returns the text for a width in columns.
+	Lines func(width int) []frame.Line
+	// Words has more words that the search finds in a line, by the number of the line. It may be nil.
+	Words map[int]string
+	// Text is the text for the clipboard. "" stands for the lines.
+	Text string
+	// Rest is the text that follows this one, nil for none. It replaces this one when the user scrolls beyond the end,
+	// or searches.
+	Rest *Pager
+	// Copied is the note that the text was copied, "" before.
+	Copied string
+
+	// shown has the position in the text, and the search. Its Found is -1 if no line has the searched text.
+	shown frame.Dialog
+	// from is the first line that was visible before the search.
+	from int
+}
+
+// TextLines returns the lines of a plain text, for a pager. It wraps long lines, but not the rows
+// of a table, which it recognizes by two blanks between the columns.
+func TextLines(text string) func(int) []frame.Line {
+	text = strings.ReplaceAll(text, "\t", "    ")
+	return func(width int) []frame.Line {
+		var lines []frame.Line
+		for line := range strings.SplitSeq(text, "\n") {
+			parts := []string{line}
+			if grid.Width(line) > width && !strings.Contains(strings.TrimSpace(line), "  ") {
+				parts = grid.Wrap(line, width)
+			}
+			for _, part := range parts {
+				lines = append(lines, frame.Words(paint.Text, part))
+			}
+		}
+		return lines
+	}
+}
+
+// sideways is the number of columns that a key scrolls the text.
+const sideways = 8
+
+// Searching reports whether the user types a text to search for. Key then takes the actions of a search.
+func (p *Pager) Searching() bool { return p.shown.Search != nil }
+
+// Shown returns the dialog to draw, without its keys.
+func (p *Pager) Shown(size Size) *frame.Dialog {
+	d := p.shown
+	d.Title, d.Lines, d.Scroll = p.Title, p.Lines(size.Width), p.clamp(size)
+	return &d
+}
+
+// Key handles a key press.
+func (p *Pager) Key(size Size, action string, k tea.KeyMsg) Result {
+	if p.shown.Search != nil {
+		p.typed(size, action, k)
+		return Handled
+	}
+	if p.Rest != nil && (action == "search" || action == "to-the-end") {
+		*p = *p.Rest
+	}
+	switch action {
+	case "close":
+		return Closed
+	case "copy":
+		return Copy
+	case "search":
+		input := prompt.NewInput("")
+		p.shown.Search, p.shown.Match, p.from = &input, nil, p.clamp(size)
+	case "next-place":
+		p.next(size, 1)
+	case "place-before":
+		p.next(size, -1)
+	case "down":
+		p.Move(size, 1)
+	case "up":
+		p.Move(size, -1)
+	case "page-down":
+		p.Move(size, size.Rows-1)
+	case "page-up":
+		p.Move(size, 1-size.Rows)
+	case "right":
+		p.shown.Left = max(min(p.shown.Left+sideways, frame.Widest(p.Lines(size.Width))-size.Width), 0)
+	case "left":
+		p.shown.Left = max(p.shown.Left-sideways, 0)
+	case "to-the-top":
+		p.shown.Scroll = 0
+	case "to-the-end":
+		p.shown.Scroll = len(p.Lines(size.Width))
+	default:
+		return Ignored
+	}
+	return Handled
+}
+
+// Move scrolls down by so many rows, or up if by is negative.
+func (p *Pager) Move(size Size, by int) {
+	before := p.clamp(size)
+	p.shown.Scroll = before + by
+	p.shown.Scroll = p.clamp(size)
+	if p.Rest != nil && by > 0 && p.shown.Scroll == before {
+		*p = *p.Rest
+	}
+}
+
+// clamp returns Scroll, limited to the text and the size of the screen.
+func (p *Pager) clamp(size Size) int {
+	return max(min(p.shown.Scroll, len(p.Lines(size.Width))-size.Rows), 0)
+}
+
+// typed handles a key while the user types the text to search for. After each key it shows the
+// first match.
+func (p *Pager) typed(size Size, action string, k tea.KeyMsg) {
+	switch action {
+	case "keep":
+		p.shown.Search = nil
+	case "cancel":
+		p.shown.Scroll, p.shown.Search, p.shown.Match = p.from, nil, nil
+	default:
+		*p.shown.Search = prompt.Edited(*p.shown.Search, k)
+		p.shown.Match = nil
+		if text := p.shown.Search.Value(); text != "" {
+			p.shown.Match = regexp.MustCompile("(?i)" + regexp.QuoteMeta(text))
+		}
+		p.shown.Scroll, p.shown.Found = p.from, p.from-1
+		p.next(size, 1)
+	}
+}
+
+// next shows the next line that has the searched text, or the previous one if by is -1. After the
+// last line it continues at the first.
+func (p *Pager) next(size Size, by int) {
+	if p.shown.Match == nil {
+		return
+	}
+	lines := p.Lines(size.Width)
+	for range lines {
+		p.shown.Found = (p.shown.Found + by + len(lines)) % len(lines)
+		if lines[p.shown.Found].Has(p.shown.Match) || p.shown.Match.MatchString(p.Words[p.shown.Found]) {
+			if top := p.clamp(size); p.shown.Found < top || p.shown.Found >= top+size.Rows {
+				p.shown.Scroll = p.shown.Found - size.Rows/3
+				p.shown.Scroll = p.clamp(size)
+			}
+			return
+		}
+	}
+	p.shown.Found = -1
+}
+
+// copiedWidth is the width of the lines in the clipboard, in columns.
+const copiedWidth = 100
+
+// Plain returns the text for the clipboard.
+func (p *Pager) Plain() string {
+	if p.Text != "" {
+		return p.Text
+	}
+	var b strings.Builder
+	for _, l := range p.Lines(copiedWidth) {
+		column := 0
+		for _, part := range l {
+			b.WriteString(strings.Repeat(" ", max(part.At-column, 0)))
+			b.WriteString(part.Text)
+			column = part.At + grid.Width(part.Text)
+		}
+		b.WriteByte('\n')
+	}
+	return b.String()
+}
