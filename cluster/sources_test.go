@@ -33,6 +33,18 @@ func TestCoreDependsOnNoFrontend(t *testing.T) {
 	}
 }
 
+func TestNodeLeavesPrivateFieldsAndNewerVersionsToPackageRaw(t *testing.T) {
+	out, err := exec.Command("go", "list", "-f", `{{join .Imports " "}}`, "raftviz/cluster/node").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, pkg := range strings.Fields(string(out)) {
+		if pkg == "unsafe" || strings.HasPrefix(pkg, "go.etcd.io/raft/") {
+			t.Errorf("cluster/node imports %s", pkg)
+		}
+	}
+}
+
 // wallClockPackages may use the wall clock. The lab does not import them.
 var wallClockPackages = []string{"live", "api", "watch", "evidence", "recorder"}
 

@@ -108,7 +108,7 @@ func (n *Node) admitContent(m *raftpb.Message) error {
 			return contradicts("%v acknowledges index %d, but the log of %v ends at %d", view.NodeID(m.From), m.Index, n.cfg.ID, last)
 		}
 	case raftpb.MsgHeartbeatResp:
-		if m.Term == n.seen.term && n.concernsReads(m) && !n.raw.acceptsContext(m.Context) {
+		if m.Term == n.seen.term && n.concernsReads(m) && !n.raw.AcceptsContext(m.Context) {
 			return fmt.Errorf("MsgHeartbeatResp has a context that %v has not sent", n.cfg.ID)
 		}
 	case raftpb.MsgProp:

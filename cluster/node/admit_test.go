@@ -329,3 +329,17 @@ func TestSnapshotAfterAHugeIndexIsAdmitted(t *testing.T) {
 		t.Error("a snapshot with an index near the highest uint64 is admitted")
 	}
 }
+
+// raft 3.7 reads 8 bytes of the context, and uses the number as a position in its queue of reads.
+func TestALeaderOfRaft37AdmitsOnlyContextsThatItHasSent(t *testing.T) {
+	n := startMemberWith(t, view.Raft37, true)
+	if err := n.ReadIndex("7"); err != nil {
+		t.Fatal(err)
+	}
+	for context, want := range map[string]bool{"": true, "\x01\x00\x00\x00\x00\x00\x00\x00": true, "\x02\x00\x00\x00\x00\x00\x00\x00": false, "7": false} {
+		err := n.Admits(&raftpb.Message{Type: raftpb.MsgHeartbeatResp, From: 2, To: 1, Term: 2, Context: []byte(context)})
+		if (err == nil) != want {
+			t.Errorf("the error for the context %q is %v", context, err)
+		}
+	}
+}

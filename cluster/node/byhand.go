@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -12,7 +13,7 @@ import (
 
 // CanForgetLeader reports whether the node's version of raft has ForgetLeader.
 func (n *Node) CanForgetLeader() bool {
-	_, can := n.raw.(leaderForgetter)
+	_, can := n.raw.(raw.LeaderForgetter)
 	return can
 }
 
@@ -23,7 +24,7 @@ func (n *Node) ForgetLeader() (err error) {
 	if why := n.cannotForgetLeader(); why != nil {
 		n.refuse("a request to forget the leader: %s", why)
 	}
-	return n.raw.(leaderForgetter).ForgetLeader()
+	return n.raw.(raw.LeaderForgetter).ForgetLeader()
 }
 
 // cannotForgetLeader returns the reason why raft will ignore MsgForgetLeader (stepFollower in raft.go), nil if it will not.

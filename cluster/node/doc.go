@@ -7,5 +7,5 @@
 // sends.
 //
 // A node runs raft 3.5 or 3.7. It is written once, in the types of 3.5, and reaches raft through the
-// interface in raw.go.
+// interface in internal/raw.
 package node

@@ -25,7 +25,7 @@ func (n *Node) Ignores(m *view.Message) *say.Text {
 	default:
 		why = n.ignoresAs(s.role, m)
 	}
-	if why != nil && n.raw.isResponse(m.Type) && !s.config.Has(m.From) {
+	if why != nil && n.raw.IsResponse(m.Type) && !s.config.Has(m.From) {
 		return nil // RawNode.Step returns an error before raft sees the message
 	}
 	return why
@@ -120,7 +120,7 @@ func (n *Node) ignoresTransfer(to view.NodeID, term uint64) *say.Text {
 		return say.New("%v is not in the configuration", to)
 	case slices.Contains(s.config.Learners, to):
 		return say.New("%v is a learner", to)
-	case to == view.NodeID(*n.raft.transferee):
+	case to == view.NodeID(*n.raft.Transferee):
 		return say.New("the transfer to %v has not ended yet", to)
 	}
 	return nil
@@ -130,7 +130,7 @@ func (n *Node) ignoresTransfer(to view.NodeID, term uint64) *say.Text {
 func (n *Node) cannotCampaign() *say.Text {
 	s := &n.seen
 	change := s.log.NextConfChange(n.raftApplied() + 1)
-	snapshot, _ := n.raw.unstableSnapshot()
+	snapshot, _ := n.raw.UnstableSnapshot()
 	switch {
 	case snapshot != 0 && n.threads != nil && n.applied >= snapshot:
 		return say.New("%v has applied a snapshot, but its append thread has not told raft yet", n.cfg.ID)

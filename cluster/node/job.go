@@ -4,6 +4,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/view"
 )
 
@@ -20,7 +21,7 @@ type job struct {
 	// snapshot file does not exist yet (rule.SnapshotRecordBeforeFile).
 	snapshotFileMissing bool
 	// responses is zero without AsyncStorageWrites.
-	responses storageResponses
+	responses raw.StorageResponses
 }
 
 // stage returns the next stage, NoStage if there is no Ready or all its stages have run.
@@ -43,7 +44,7 @@ func (j *job) lastToApply() uint64 {
 func (j *job) hasStorageAppend() bool {
 	rd := &j.ready
 	saves := len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.HardState) || !raft.IsEmptySnap(rd.Snapshot)
-	return saves || j.responses.ofAppend()
+	return saves || j.responses.OfAppend()
 }
 
 // needsFsync reports whether the save must be fsynced even if MustSync is false.
@@ -53,5 +54,5 @@ func (j *job) hasStorageAppend() bool {
 //
 // raft also requires it of each MsgStorageAppend with responses (Config.AsyncStorageWrites in raft.go).
 func (j *job) needsFsync() bool {
-	return !raft.IsEmptySnap(j.ready.Snapshot) || j.responses.ofAppend()
+	return !raft.IsEmptySnap(j.ready.Snapshot) || j.responses.OfAppend()
 }

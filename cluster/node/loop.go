@@ -60,8 +60,8 @@ func (n *Node) endReady() {
 	advanced := slices.Contains(n.readyView.Plan, view.Advance)
 	n.readyView = nil
 	n.seen.waiting = n.raw.HasReady()
-	n.repeats = n.seen.waiting && !advanced && n.raw.repeatsReady()
-	n.owesAdvance = !advanced && n.threads == nil && !n.raw.repeatsReady()
+	n.repeats = n.seen.waiting && !advanced && n.raw.RepeatsReady()
+	n.owesAdvance = !advanced && n.threads == nil && !n.raw.RepeatsReady()
 }
 
 // Repeats reports whether the next Ready has nothing new, because the node has not called Advance for the last one.

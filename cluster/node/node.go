@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -62,14 +63,9 @@ type Config struct {
 	Unlocked func(write func() error) error
 }
 
-// NewerConfig has the fields that raft.Config has only after 3.5.
-type NewerConfig struct {
-	MaxInflightBytes            uint64
-	DisableConfChangeValidation bool
-	StepDownOnRemoval           bool
-	// AsyncStorageWrites gives the node Threads. Config.Loop, Program, Code and Unlocked must then be zero.
-	AsyncStorageWrites bool
-}
+// NewerConfig has the fields that raft.Config has only after 3.5, with the same names. AsyncStorageWrites gives the node
+// Threads. Config.Loop, Program, Code and Unlocked must then be zero.
+type NewerConfig = raw.NewerConfig
 
 // Node is one running node. It is not safe for concurrent use.
 //
@@ -77,8 +73,8 @@ type NewerConfig struct {
 // driver must then crash the node. Otherwise the node could acknowledge data that is not saved.
 type Node struct {
 	cfg     Config
-	raw     rawNode
-	raft    internals
+	raw     raw.Node
+	raft    raw.Internals
 	storage *raft.MemoryStorage
 	files   *disk.Files
 	store   *kv.Store
@@ -202,7 +198,7 @@ func (n *Node) leaseLeft(m *raftpb.Message) int {
 	if !asksForVote || !n.cfg.Raft.CheckQuorum || n.seen.lead == 0 || m.Term <= n.seen.term || string(m.Context) == campaignTransfer {
 		return 0
 	}
-	return max(n.cfg.Raft.ElectionTick-*n.raft.electionElapsed, 0)
+	return max(n.cfg.Raft.ElectionTick-*n.raft.ElectionElapsed, 0)
 }
 
 // campaignTransfer is the Context of the vote requests of a leadership transfer.
@@ -313,8 +309,8 @@ func (n *Node) Confirmed() []string {
 // returned the context yet.
 func (n *Node) Waits(context string) bool {
 	inReady := func(r raft.ReadState) bool { return string(r.RequestCtx) == context }
-	inRaft := func(r read) bool { return r.from == 0 && r.context == context }
-	return slices.ContainsFunc(n.reads, inReady) || slices.ContainsFunc(n.raw.confirmedReads(readCounts{}), inRaft)
+	inRaft := func(r raw.Read) bool { return r.From == 0 && r.Context == context }
+	return slices.ContainsFunc(n.reads, inReady) || slices.ContainsFunc(n.raw.ConfirmedReads(raw.ReadCounts{}), inRaft)
 }
 
 // write calls f, which waits for the disk: see Config.Unlocked.

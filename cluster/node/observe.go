@@ -64,7 +64,7 @@ func (n *Node) replaceTimeout() {
 		n.userTimeout = timeout{}
 		ticks = n.cfg.Timeout(n.seen.term, n.seen.role)
 	}
-	*n.raft.randomizedElectionTimeout = ticks
+	*n.raft.RandomizedElectionTimeout = ticks
 }
 
 func (n *Node) observeState() {
@@ -76,7 +76,7 @@ func (n *Node) observeState() {
 	}
 	if role != s.role {
 		n.emit(view.Event{Kind: view.RoleChanged, Term: st.HardState.Term, Subject: role})
-		s.inherited = *n.raft.pendingConfIndex
+		s.inherited = *n.raft.PendingConfIndex
 	}
 	inLaterTerm := s.term != 0 && st.HardState.Term != s.term // a node that has just started has seen no term
 	if isNew := vote != s.vote || inLaterTerm; isNew && vote != 0 && vote != n.cfg.ID {
@@ -96,11 +96,11 @@ func (n *Node) observeState() {
 // they were unstable before, or were loaded at the start.
 func (n *Node) observeLog() {
 	s := &n.seen
-	if index, term := n.raw.unstableSnapshot(); index > s.log.Compacted {
+	if index, term := n.raw.UnstableSnapshot(); index > s.log.Compacted {
 		s.log = view.NewLog(index, term)
 		s.saved = min(s.saved, index)
 	}
-	if entries := n.raw.newEntries(s.log); len(entries) > 0 {
+	if entries := n.raw.NewEntries(s.log); len(entries) > 0 {
 		s.log = s.log.AppendAll(entries)
 		s.saved = min(s.saved, entries[0].Index-1)
 	}
@@ -123,7 +123,7 @@ func (n *Node) observeSaved(entries []raftpb.Entry) {
 }
 
 func (n *Node) observeConfig() {
-	cs := n.raw.confState()
+	cs := n.raw.ConfState()
 	c := FromConfState(&cs)
 	members := slices.Concat(c.Voters, c.Outgoing, c.Learners)
 	slices.Sort(members)
@@ -133,7 +133,7 @@ func (n *Node) observeConfig() {
 func (n *Node) observeProgress() {
 	n.seen.progress = n.seen.progress[:0]
 	for _, id := range n.seen.members {
-		n.seen.progress = append(n.seen.progress, n.raw.progress(id))
+		n.seen.progress = append(n.seen.progress, n.raw.Progress(id))
 	}
 }
 
@@ -152,12 +152,12 @@ func (n *Node) View(v *view.Node) {
 		ID: n.cfg.ID, Raft: n.cfg.Version, Up: true, Removed: n.removed, Role: s.role, Vote: s.vote, Lead: s.lead,
 		Learner:      slices.Contains(s.config.Learners, n.cfg.ID),
 		ReadyWaiting: s.waiting && n.loop != view.EmptyLoop, Stage: n.Stage(), Loop: n.loop, WaitsForNil: n.waitsForNil,
-		ElectionElapsed:  int32(*n.raft.electionElapsed),
-		ElectionTimeout:  int32(*n.raft.randomizedElectionTimeout),
-		HeartbeatElapsed: int32(*n.raft.heartbeatElapsed),
+		ElectionElapsed:  int32(*n.raft.ElectionElapsed),
+		ElectionTimeout:  int32(*n.raft.RandomizedElectionTimeout),
+		HeartbeatElapsed: int32(*n.raft.HeartbeatElapsed),
 		Term:             s.term, Commit: s.commit, Applied: n.applied,
 		Log: s.log, KV: n.store.State(), Config: s.config, Progress: s.progress,
-		Transferee: view.NodeID(*n.raft.transferee), PendingConfIndex: *n.raft.pendingConfIndex, Ready: n.shownReady(), Disk: &s.disk,
+		Transferee: view.NodeID(*n.raft.Transferee), PendingConfIndex: *n.raft.PendingConfIndex, Ready: n.shownReady(), Disk: &s.disk,
 		Overwritten: uint32(s.disk.Last - min(s.saved, s.disk.Last)),
 	}
 	if s.waiting || n.owesAdvance && n.readyView == nil {

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -31,10 +32,10 @@ func (n *Node) concernsReads(m *raftpb.Message) bool {
 
 // stepRead gives raft a message that concerns reads, and emits events for what raft has done with them.
 func (n *Node) stepRead(m raftpb.Message) error {
-	before := n.raw.readCounts()
-	var round func() quorumOfRead
+	before := n.raw.ReadCounts()
+	var round func() raw.QuorumOfRead
 	if m.Type == raftpb.MsgHeartbeatResp {
-		round = n.raw.round(m.Context)
+		round = n.raw.Round(m.Context)
 	}
 	err := n.raw.Step(m)
 	n.observeReads(before, &m, round)
@@ -43,45 +44,45 @@ func (n *Node) stepRead(m raftpb.Message) error {
 
 // observeReads emits events for what raft has done with reads when it received m. raft logs nothing about reads, so
 // observeReads compares its queues with those before the message. round is nil unless m is a MsgHeartbeatResp.
-func (n *Node) observeReads(before readCounts, m *raftpb.Message, round func() quorumOfRead) {
-	now := n.raw.readCounts()
-	n.postponesReads = now.postponed > 0
-	if now.postponed > before.postponed {
-		n.emitRead(view.Event{Kind: view.ReadPostponed}, read{from: m.From, context: string(m.Entries[0].Data)})
+func (n *Node) observeReads(before raw.ReadCounts, m *raftpb.Message, round func() raw.QuorumOfRead) {
+	now := n.raw.ReadCounts()
+	n.postponesReads = now.Postponed > 0
+	if now.Postponed > before.Postponed {
+		n.emitRead(view.Event{Kind: view.ReadPostponed}, raw.Read{From: m.From, Context: string(m.Entries[0].Data)})
 	}
-	for i := before.queued; i < now.queued; i++ {
-		n.emitRead(view.Event{Kind: view.ReadIndexed}, n.raw.queuedRead(i))
+	for i := before.Queued; i < now.Queued; i++ {
+		n.emitRead(view.Event{Kind: view.ReadIndexed}, n.raw.QueuedRead(i))
 	}
-	for _, r := range n.raw.confirmedReads(before) {
+	for _, r := range n.raw.ConfirmedReads(before) {
 		n.emitRead(view.Event{Kind: view.ReadConfirmed, Reason: n.confirmation(m.Type, round)}, r)
 	}
 }
 
 // observeReleased emits the events for the postponed reads that Advance has released. From raft 3.6 on, the leader gets its
 // own MsgAppResp there, which can commit its first entry.
-func (n *Node) observeReleased(before readCounts) {
+func (n *Node) observeReleased(before raw.ReadCounts) {
 	n.observeReads(before, &raftpb.Message{Type: raftpb.MsgAppResp}, nil)
 }
 
 // emitRead emits an event about a read.
-func (n *Node) emitRead(e view.Event, r read) {
-	e.Peer, e.Term, e.Index = cmp.Or(view.NodeID(r.from), n.cfg.ID), n.seen.term, r.index
-	e.Subject, e.Count = say.New("%s", r.context), int32(r.number)
+func (n *Node) emitRead(e view.Event, r raw.Read) {
+	e.Peer, e.Term, e.Index = cmp.Or(view.NodeID(r.From), n.cfg.ID), n.seen.term, r.Index
+	e.Subject, e.Count = say.New("%s", r.Context), int32(r.Number)
 	n.emit(e)
 }
 
 // confirmation says why the leader has confirmed a read when it received a message of type t.
-func (n *Node) confirmation(t raftpb.MessageType, round func() quorumOfRead) *say.Text {
+func (n *Node) confirmation(t raftpb.MessageType, round func() raw.QuorumOfRead) *say.Text {
 	c := n.seen.config
 	oneVoter := t == raftpb.MsgReadIndex && len(c.Voters) == 1 && !c.Joint()
 	switch {
 	case round != nil:
 		q := round()
-		voters := slices.DeleteFunc(q.acks, func(id view.NodeID) bool {
+		voters := slices.DeleteFunc(q.Acks, func(id view.NodeID) bool {
 			return !slices.Contains(c.Voters, id) && !slices.Contains(c.Outgoing, id)
 		})
 		slices.Sort(voters)
-		return say.New("the voters %s are a quorum, and have acknowledged read request %s", say.Join(voters, ", "), q.context)
+		return say.New("the voters %s are a quorum, and have acknowledged read request %s", say.Join(voters, ", "), q.Context)
 	case oneVoter && n.isVoter():
 		return say.New("it is the only voter, so it asks no other node")
 	case oneVoter && n.cfg.Raft.ReadOnlyOption == raft.ReadOnlySafe:

@@ -16,7 +16,7 @@ import (
 // It returns nil for nil.
 func (n *Node) dropped(err error) error {
 	s := &n.seen
-	transferee := view.NodeID(*n.raft.transferee)
+	transferee := view.NodeID(*n.raft.Transferee)
 	switch {
 	case errors.Is(err, raft.ErrStepPeerNotFound):
 		return say.Errorf("raft ignored a response from a node that is not in its configuration")
@@ -42,14 +42,14 @@ func (n *Node) dropped(err error) error {
 // processed its Readies.
 func (n *Node) Accepts(bytes int) bool {
 	s := &n.seen
-	if limit := n.cfg.Raft.MaxUncommittedEntriesSize; limit > 0 && *n.raft.uncommittedSize+uint64(bytes) > limit {
+	if limit := n.cfg.Raft.MaxUncommittedEntriesSize; limit > 0 && *n.raft.UncommittedSize+uint64(bytes) > limit {
 		return false
 	}
 	if s.role != view.Leader {
 		return s.lead != 0 && !n.cfg.Raft.DisableProposalForwarding
 	}
 	// A pending change can remove the leader.
-	return s.config.Has(n.cfg.ID) && *n.raft.transferee == 0 && *n.raft.pendingConfIndex <= n.applied && len(s.config.Outgoing) == 0
+	return s.config.Has(n.cfg.ID) && *n.raft.Transferee == 0 && *n.raft.PendingConfIndex <= n.applied && len(s.config.Outgoing) == 0
 }
 
 func (n *Node) leaderless() error {
@@ -74,7 +74,7 @@ func (n *Node) refuseChange() {
 	cc, _ := view.DecodeConfChange(&n.proposal[at]) // raft has decoded it too
 	change := view.SayConfChange(cc)
 	n.proposal[at] = raftpb.Entry{}
-	pending, applied := *n.raft.pendingConfIndex, n.raftApplied()
+	pending, applied := *n.raft.PendingConfIndex, n.raftApplied()
 	var why *say.Text
 	switch {
 	case pending > applied && pending == s.inherited:
@@ -95,7 +95,7 @@ func (n *Node) refusedChange() int {
 	isChange := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
 	first := n.seen.log.Last() + 1
 	for i, e := range n.proposal {
-		if isChange(e) && first+uint64(i) > *n.raft.pendingConfIndex {
+		if isChange(e) && first+uint64(i) > *n.raft.PendingConfIndex {
 			return i
 		}
 	}

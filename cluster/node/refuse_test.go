@@ -35,7 +35,7 @@ func TestAProposalIsDroppedWhileTheUncommittedLogIsFull(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	n.raft = n.raw.fields()
+	n.raft = n.raw.Fields()
 	n.seen.role, n.seen.config = view.Leader, &view.Config{Voters: []view.NodeID{1}}
 	if err := n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: []raftpb.Entry{{Data: make([]byte, 20)}}})); err != nil {
 		t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -22,7 +23,7 @@ func (n *Node) Take() (err error) {
 	if n.threads == nil {
 		n.ready = n.raw.Ready()
 	} else {
-		n.ready, n.responses = n.raw.(asyncNode).AsyncReady()
+		n.ready, n.responses = n.raw.(raw.AsyncNode).AsyncReady()
 	}
 	n.ready.CommittedEntries = n.fromLog(n.ready.CommittedEntries)
 	n.seen.waiting = false
@@ -205,7 +206,7 @@ func (n *Node) advance() (err error) {
 		return err
 	}
 	if n.postponesReads {
-		defer n.observeReleased(n.raw.readCounts())
+		defer n.observeReleased(n.raw.ReadCounts())
 	}
 	first := len(n.events) // the first event describes the step, and raft can log lines
 	n.raw.Advance(n.ready)

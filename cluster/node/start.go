@@ -141,10 +141,7 @@ func (n *Node) startNode() (err error) {
 	if n.raw, err = n.newRawNode(c); err != nil {
 		return err
 	}
-	if _, can := n.raw.(asyncNode); n.threads != nil && !can {
-		return say.Errorf("raft %s has no AsyncStorageWrites", n.cfg.Version.String())
-	}
-	n.raft = n.raw.fields()
+	n.raft = n.raw.Fields()
 	var peers []raft.Peer
 	for _, id := range n.start.peers {
 		peers = append(peers, raft.Peer{ID: uint64(id)})

@@ -69,7 +69,7 @@ func (t *Threads) StepResponses() (err error) {
 	types := view.Responses{Lane: r.lane, Ready: rd}.Types()
 	n.emit(view.Event{Kind: view.GotResponses, Index: uint64(rd.Number), Subject: r.lane, Reason: say.New("%s", say.Join(types, ", "))})
 	if r.lane == view.ApplyLane {
-		return r.job.responses.applied()
+		return r.job.responses.Applied()
 	}
 	for _, m := range rd.OwnResponses() {
 		// raft drops the response of a node that is not a member any more, as in Advance.
@@ -77,7 +77,7 @@ func (t *Threads) StepResponses() (err error) {
 			return err
 		}
 	}
-	return r.job.responses.appended()
+	return r.job.responses.Appended()
 }
 
 // Stall stops a thread for a number of ticks. The driver must not run it meanwhile.
@@ -125,7 +125,7 @@ func (t *Threads) planLanes(j *job) []view.Stage {
 	var needed [view.ReportApplied + 1]bool
 	inLoop := t.node.needed()
 	copy(needed[:], inLoop[:])
-	needed[view.SendResponses], needed[view.ReportApplied] = j.responses.ofAppend(), needed[view.Publish]
+	needed[view.SendResponses], needed[view.ReportApplied] = j.responses.OfAppend(), needed[view.Publish]
 	needed[view.TriggerSnapshot] = t.planSnapshot(j)
 	needed[view.Send] = needed[view.Send] || j.hasStorageAppend() || needed[view.Publish]
 	return slices.DeleteFunc(slices.Clone(t.stages), func(s view.Stage) bool { return !needed[s] })
@@ -217,7 +217,7 @@ func (t *Threads) overtaken(j *job) bool {
 
 // pendingSnapshot returns the index of a snapshot from the leader that raft does not know to be applied, 0 for none.
 func (t *Threads) pendingSnapshot() uint64 {
-	index, _ := t.node.raw.unstableSnapshot()
+	index, _ := t.node.raw.UnstableSnapshot()
 	return index
 }
 
@@ -244,9 +244,9 @@ func (t *Threads) appendView(j *job) *view.StorageAppend {
 	if !j.hasStorageAppend() {
 		return nil
 	}
-	a := &view.StorageAppend{Stable: j.responses.stable}
-	for i := range j.responses.messages {
-		a.Responses = append(a.Responses, FromMessage(t.node.cfg.Number(), &j.responses.messages[i]))
+	a := &view.StorageAppend{Stable: j.responses.Stable}
+	for i := range j.responses.Messages {
+		a.Responses = append(a.Responses, FromMessage(t.node.cfg.Number(), &j.responses.Messages[i]))
 	}
 	return a
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // transferee returns the node to which this one transfers its leadership, 0 for none.
-func (n *Node) transferee() view.NodeID { return view.NodeID(*n.raft.transferee) }
+func (n *Node) transferee() view.NodeID { return view.NodeID(*n.raft.Transferee) }
 
 // aborted reports whether the last call into raft has aborted a transfer, and the node still leads. before is the
 // transferee before the call.
@@ -29,7 +29,7 @@ func (n *Node) emitAborted(to view.NodeID, why *say.Text) {
 func (n *Node) transferTimedOut(to view.NodeID) *say.Text {
 	ticks, last := n.cfg.Raft.ElectionTick, n.seen.log.Last()
 	if n.seen.config.Has(to) {
-		if match := n.raw.progress(to).Match; match < last {
+		if match := n.raw.Progress(to).Match; match < last {
 			return say.New("after %d ticks, %v has acknowledged the log only up to index %d of %d", ticks, to, match, last)
 		}
 	}

@@ -41,25 +41,25 @@ func sameOutline(a, b *view.Waiting) bool {
 
 // waiting returns what RawNode.Ready would return now.
 func (n *Node) waiting() *view.Waiting {
-	s, next := &n.seen, n.raw.nextReady()
-	soft, hard := &next.lastSoft, &next.lastHard
-	first := max(next.returned+1, s.log.First())
+	s, next := &n.seen, n.raw.NextReady()
+	soft, hard := &next.LastSoft, &next.LastHard
+	first := max(next.Returned+1, s.log.First())
 	w := view.Waiting{
 		Soft:      view.NodeID(soft.Lead) != s.lead || view.Role(soft.RaftState) != s.role,
 		Hard:      hard.Term != s.term || view.NodeID(hard.Vote) != s.vote || hard.Commit != s.commit,
-		Snapshot:  next.snapshot,
-		Entries:   uint64(next.entries),
+		Snapshot:  next.Snapshot,
+		Entries:   uint64(next.Entries),
 		Unapplied: s.commit + 1 - min(first, s.commit+1),
-		Reads:     next.reads,
-		Messages:  next.messages,
+		Reads:     next.Reads,
+		Messages:  next.Messages,
 		Repeats:   n.repeats,
 	}
 	if n.owesAdvance {
-		w.Unadvanced = next.returned - min(n.raftApplied(), next.returned)
-		w.Panics = next.awaitsAdvance && n.readyView == nil
+		w.Unadvanced = next.Returned - min(n.raftApplied(), next.Returned)
+		w.Panics = next.AwaitsAdvance && n.readyView == nil
 	}
-	if !next.holdsCommitted {
-		w.Committed = n.committedThatFit(first, s.commit-next.withheld, next.applyingBytes)
+	if !next.HoldsCommitted {
+		w.Committed = n.committedThatFit(first, s.commit-next.Withheld, next.ApplyingBytes)
 	}
 	return n.outlines.share(&w)
 }
@@ -80,8 +80,8 @@ func (n *Node) committedThatFit(first, last, usedBytes uint64) uint64 {
 		*f = fitting{first: first, usedBytes: usedBytes, bytes: usedBytes}
 	}
 	for i := first + f.count; i <= last; i++ {
-		bytes := f.bytes + n.raw.entrySize(log.Entry(i))
-		if f.count > 0 && bytes > *n.raft.maxCommittedBytes {
+		bytes := f.bytes + n.raw.EntrySize(log.Entry(i))
+		if f.count > 0 && bytes > *n.raft.MaxCommittedBytes {
 			break
 		}
 		f.count, f.bytes = f.count+1, bytes

@@ -1,4 +1,4 @@
-package node
+package raw
 
 import (
 	"go.etcd.io/etcd/raft/v3"
@@ -10,17 +10,17 @@ import (
 
 // AsyncReady takes MsgStorageAppend and MsgStorageApply out of the Messages, because 3.5 has no such types. They have the
 // same data as the other fields of the Ready (newStorageAppendMsg and newStorageApplyMsg in raft's rawnode.go).
-func (r *raft37) AsyncReady() (raft.Ready, storageResponses) {
+func (r *raft37) AsyncReady() (raft.Ready, StorageResponses) {
 	rd := r.ready()
 	all := rd.Messages
 	rd.Messages = nil
-	responses := storageResponses{appended: func() error { return nil }}
+	responses := StorageResponses{Appended: func() error { return nil }}
 	for _, m := range all {
 		switch m.GetType() {
 		case pb.MsgStorageAppend:
 			r.convertResponses(&responses, m.Responses)
 		case pb.MsgStorageApply:
-			responses.applied = func() error { return r.rn.Step(m.Responses[0]) }
+			responses.Applied = func() error { return r.rn.Step(m.Responses[0]) }
 		default:
 			rd.Messages = append(rd.Messages, m)
 		}
@@ -29,15 +29,15 @@ func (r *raft37) AsyncReady() (raft.Ready, storageResponses) {
 }
 
 // convertResponses adds the responses of a MsgStorageAppend to out.
-func (r *raft37) convertResponses(out *storageResponses, responses []*pb.Message) {
+func (r *raft37) convertResponses(out *StorageResponses, responses []*pb.Message) {
 	for _, m := range responses {
 		if m.GetType() == pb.MsgStorageAppendResp {
-			out.stable = &view.StorageAppendResp{Term: m.GetTerm(), LogTerm: m.GetLogTerm(), Index: m.GetIndex()}
-			out.appended = func() error { return r.rn.Step(m) }
+			out.Stable = &view.StorageAppendResp{Term: m.GetTerm(), LogTerm: m.GetLogTerm(), Index: m.GetIndex()}
+			out.Appended = func() error { return r.rn.Step(m) }
 			continue
 		}
 		var converted raftpb.Message
 		messageFrom37(&converted, m, nil)
-		out.messages = append(out.messages, converted)
+		out.Messages = append(out.Messages, converted)
 	}
 }

@@ -1,4 +1,4 @@
-package node
+package raw
 
 import (
 	"reflect"
@@ -8,8 +8,6 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
-
-	"raftviz/cluster/view"
 )
 
 // fillFields gives each number and each bool of a struct a value that is not zero. The numbers differ.
@@ -53,8 +51,8 @@ func TestAMessageKeepsEveryFieldInRaft37(t *testing.T) {
 	fillFields(&want)
 	want.Type, want.Context = raftpb.MsgSnap, []byte("context")
 	want.Entries = []raftpb.Entry{{Term: 1, Index: 2}, {Term: 3, Index: 4, Type: raftpb.EntryConfChangeV2, Data: []byte("change")}}
-	config := view.Config{Voters: []view.NodeID{1}, Outgoing: []view.NodeID{2}, Learners: []view.NodeID{3}, LearnersNext: []view.NodeID{2}, AutoLeave: true}
-	want.Snapshot = ToSnapshot(&view.Snapshot{Index: 5, Term: 6, Config: config, Data: []byte("{}")})
+	config := raftpb.ConfState{Voters: []uint64{1}, VotersOutgoing: []uint64{2}, Learners: []uint64{3}, LearnersNext: []uint64{2}, AutoLeave: true}
+	want.Snapshot = raftpb.Snapshot{Data: []byte("{}"), Metadata: raftpb.SnapshotMetadata{Index: 5, Term: 6, ConfState: config}}
 	converted := messageTo37(&want)
 	if messageFrom37(&got, converted, nil); !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
@@ -62,20 +60,6 @@ func TestAMessageKeepsEveryFieldInRaft37(t *testing.T) {
 	for i, e := range converted.Entries {
 		if got, want := entrySize37(&want.Entries[i]), proto.Size(e); int(got) != want {
 			t.Errorf("entry %d has %d bytes, but raft counts %d", i, got, want)
-		}
-	}
-}
-
-// raft 3.7 reads 8 bytes of the context, and uses the number as a position in its queue of reads.
-func TestALeaderOfRaft37AdmitsOnlyContextsThatItHasSent(t *testing.T) {
-	n := startMemberWith(t, view.Raft37, true)
-	if err := n.ReadIndex("7"); err != nil {
-		t.Fatal(err)
-	}
-	for context, want := range map[string]bool{"": true, "\x01\x00\x00\x00\x00\x00\x00\x00": true, "\x02\x00\x00\x00\x00\x00\x00\x00": false, "7": false} {
-		err := n.Admits(&raftpb.Message{Type: raftpb.MsgHeartbeatResp, From: 2, To: 1, Term: 2, Context: []byte(context)})
-		if (err == nil) != want {
-			t.Errorf("the error for the context %q is %v", context, err)
 		}
 	}
 }

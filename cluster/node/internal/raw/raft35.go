@@ -1,4 +1,4 @@
-package node
+package raw
 
 import (
 	"reflect"
@@ -10,11 +10,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-// raft35 is the rawNode of go.etcd.io/etcd/raft/v3 3.5.
+// raft35 is the Node of go.etcd.io/etcd/raft/v3 3.5.
 type raft35 struct {
 	*raft.RawNode
-	// The following fields point to private fields of raft: see internals.
-	common   internals
+	// The following fields point to private fields of raft: see Internals.
+	common   Internals
 	tracker  *tracker.ProgressTracker
 	snapshot **raftpb.Snapshot
 	entries  *[]raftpb.Entry
@@ -28,7 +28,7 @@ type raft35 struct {
 	readOnly reflect.Value
 
 	counter messageCounter
-	// known identifies the unstable entries that newEntries has seen: their first index, their number and the address of
+	// known identifies the unstable entries that NewEntries has seen: their first index, their number and the address of
 	// the first one.
 	known struct {
 		offset uint64
@@ -37,8 +37,8 @@ type raft35 struct {
 	}
 }
 
-func newRaft35(c raft.Config) (rawNode, error) {
-	rn, err := raft.NewRawNode(&c)
+func newRaft35(c Config) (Node, error) {
+	rn, err := raft.NewRawNode(&c.Raft)
 	if err != nil {
 		return nil, err
 	}
@@ -64,11 +64,11 @@ func (r *raft35) Ready() raft.Ready {
 	return r.RawNode.Ready()
 }
 
-func (r *raft35) fields() internals { return r.common }
+func (r *raft35) Fields() Internals { return r.common }
 
-func (r *raft35) confState() raftpb.ConfState { return r.tracker.ConfState() }
+func (r *raft35) ConfState() raftpb.ConfState { return r.tracker.ConfState() }
 
-func (r *raft35) progress(id view.NodeID) view.Progress {
+func (r *raft35) Progress(id view.NodeID) view.Progress {
 	pr := r.tracker.Progress[uint64(id)]
 	return view.Progress{
 		ID: id, State: view.ProgressState(pr.State), Match: pr.Match, Next: pr.Next,
@@ -77,14 +77,14 @@ func (r *raft35) progress(id view.NodeID) view.Progress {
 	}
 }
 
-func (r *raft35) unstableSnapshot() (index, term uint64) {
+func (r *raft35) UnstableSnapshot() (index, term uint64) {
 	if s := *r.snapshot; s != nil {
 		return s.Metadata.Index, s.Metadata.Term
 	}
 	return 0, 0
 }
 
-func (r *raft35) newEntries(log *view.Log) []raftpb.Entry {
+func (r *raft35) NewEntries(log *view.Log) []raftpb.Entry {
 	entries, known := *r.entries, &r.known
 	if len(entries) == 0 {
 		known.first = nil
@@ -101,27 +101,27 @@ func (r *raft35) newEntries(log *view.Log) []raftpb.Entry {
 	return entries[i:]
 }
 
-// nextReady follows newReady in raft's node.go.
-func (r *raft35) nextReady() nextReady {
+// NextReady follows newReady in raft's node.go.
+func (r *raft35) NextReady() NextReady {
 	c := &r.counter
 	for ; c.counted < len(*r.messages); c.counted++ {
 		m := &(*r.messages)[c.counted]
 		c.counts = c.counts.Add(m.Type, view.NodeID(m.To))
 	}
-	return nextReady{
-		lastSoft: **r.lastSoft, lastHard: *r.lastHard, snapshot: *r.snapshot != nil,
-		entries: len(*r.entries), reads: len(*r.states), returned: *r.common.applied, messages: c.counts,
+	return NextReady{
+		LastSoft: **r.lastSoft, LastHard: *r.lastHard, Snapshot: *r.snapshot != nil,
+		Entries: len(*r.entries), Reads: len(*r.states), Returned: *r.common.Applied, Messages: c.counts,
 	}
 }
 
-func (r *raft35) entrySize(e *raftpb.Entry) uint64 { return uint64(e.Size()) }
+func (r *raft35) EntrySize(e *raftpb.Entry) uint64 { return uint64(e.Size()) }
 
-func (r *raft35) repeatsReady() bool { return true }
+func (r *raft35) RepeatsReady() bool { return true }
 
-func (r *raft35) isResponse(t raftpb.MessageType) bool { return raft.IsResponseMsg(t) }
+func (r *raft35) IsResponse(t raftpb.MessageType) bool { return raft.IsResponseMsg(t) }
 
-func (r *raft35) readCounts() readCounts {
-	return readCounts{postponed: len(*r.postponed), queued: r.readQueue().Len(), messages: len(*r.messages), states: len(*r.states)}
+func (r *raft35) ReadCounts() ReadCounts {
+	return ReadCounts{Postponed: len(*r.postponed), Queued: r.readQueue().Len(), Messages: len(*r.messages), States: len(*r.states)}
 }
 
 // readQueue returns the contexts of the reads that wait for a quorum.
@@ -132,34 +132,34 @@ func (r *raft35) readStatus(context string) reflect.Value {
 	return field(r.readOnly.Elem(), "pendingReadIndex").MapIndex(reflect.ValueOf(context))
 }
 
-func (r *raft35) queuedRead(i int) read {
+func (r *raft35) QueuedRead(i int) Read {
 	context := r.readQueue().Index(i).String()
 	status := r.readStatus(context).Elem()
-	return read{index: field(status, "index").Uint(), from: field(field(status, "req"), "From").Uint(), context: context}
+	return Read{Index: field(status, "index").Uint(), From: field(field(status, "req"), "From").Uint(), Context: context}
 }
 
-func (r *raft35) confirmedReads(since readCounts) (reads []read) {
-	for _, state := range (*r.states)[since.states:] {
-		reads = append(reads, read{index: state.Index, context: string(state.RequestCtx)})
+func (r *raft35) ConfirmedReads(since ReadCounts) (reads []Read) {
+	for _, state := range (*r.states)[since.States:] {
+		reads = append(reads, Read{Index: state.Index, Context: string(state.RequestCtx)})
 	}
-	for _, m := range (*r.messages)[since.messages:] {
+	for _, m := range (*r.messages)[since.Messages:] {
 		if m.Type == raftpb.MsgReadIndexResp {
-			reads = append(reads, read{index: m.Index, from: m.To, context: string(m.Entries[0].Data)})
+			reads = append(reads, Read{Index: m.Index, From: m.To, Context: string(m.Entries[0].Data)})
 		}
 	}
 	return reads
 }
 
-// round uses that a heartbeat has the context of a read.
-func (r *raft35) round(context []byte) func() quorumOfRead {
+// Round uses that a heartbeat has the context of a read.
+func (r *raft35) Round(context []byte) func() QuorumOfRead {
 	status := r.readStatus(string(context)) // raft removes it when it is confirmed
-	return func() quorumOfRead {
-		q := quorumOfRead{context: string(context)}
+	return func() QuorumOfRead {
+		q := QuorumOfRead{Context: string(context)}
 		for _, id := range field(status.Elem(), "acks").MapKeys() {
-			q.acks = append(q.acks, view.NodeID(id.Uint()))
+			q.Acks = append(q.Acks, view.NodeID(id.Uint()))
 		}
 		return q
 	}
 }
 
-func (r *raft35) acceptsContext([]byte) bool { return true }
+func (r *raft35) AcceptsContext([]byte) bool { return true }

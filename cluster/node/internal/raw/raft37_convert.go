@@ -1,4 +1,4 @@
-package node
+package raw
 
 import (
 	"math"

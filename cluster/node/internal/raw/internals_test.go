@@ -1,7 +1,8 @@
-package node
+package raw
 
 import (
 	"fmt"
+	"log"
 	"slices"
 	"testing"
 
@@ -14,16 +15,21 @@ import (
 // These tests fail if a new release of raft lacks a private field that the node reads, or uses it differently.
 
 // eachVersion runs a test with a RawNode of each version, as node 1, on a storage that fill has filled.
-func eachVersion(t *testing.T, fill func(*raft.MemoryStorage) error, test func(t *testing.T, rn rawNode, process func())) {
+func eachVersion(t *testing.T, fill func(*raft.MemoryStorage) error, test func(t *testing.T, rn Node, process func())) {
 	for _, version := range view.AllVersions() {
 		t.Run(version.String(), func(t *testing.T) {
-			storage, n := raft.NewMemoryStorage(), &Node{cfg: Config{Version: version}}
+			if int(version) >= len(versions) {
+				t.Fatal("versions in config.go has no constructor for this version")
+			}
+			storage := raft.NewMemoryStorage()
 			if err := fill(storage); err != nil {
 				t.Fatal(err)
 			}
-			rn, err := n.newRawNode(raft.Config{
-				ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, Logger: (*logger)(n),
-			})
+			c := raft.Config{
+				ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
+				Logger: &raft.DefaultLogger{Logger: log.New(t.Output(), "", 0)},
+			}
+			rn, err := New(Config{Version: version, Raft: c, SentStorage: storage, Log: func() *view.Log { return nil }})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -39,29 +45,29 @@ func eachVersion(t *testing.T, fill func(*raft.MemoryStorage) error, test func(t
 }
 
 func TestInternals(t *testing.T) {
-	eachVersion(t, func(*raft.MemoryStorage) error { return nil }, func(t *testing.T, rn rawNode, process func()) {
+	eachVersion(t, func(*raft.MemoryStorage) error { return nil }, func(t *testing.T, rn Node, process func()) {
 		if err := rn.Bootstrap([]raft.Peer{{ID: 1}, {ID: 2}}); err != nil {
 			t.Fatal(err)
 		}
-		in, entries := rn.fields(), rn.newEntries(view.NewLog(0, 0))
-		if snapshot, _ := rn.unstableSnapshot(); len(entries) != 2 || entries[0].Index != 1 || snapshot != 0 {
+		in, entries := rn.Fields(), rn.NewEntries(view.NewLog(0, 0))
+		if snapshot, _ := rn.UnstableSnapshot(); len(entries) != 2 || entries[0].Index != 1 || snapshot != 0 {
 			t.Errorf("unstable are the entries %v and snapshot %d, want two entries from 1 and no snapshot", entries, snapshot)
 		}
-		if got := rn.confState().Voters; !slices.Equal(got, []uint64{1, 2}) {
+		if got := rn.ConfState().Voters; !slices.Equal(got, []uint64{1, 2}) {
 			t.Errorf("the voters are %v, want 1 and 2", got)
 		}
-		if *in.transferee != raft.None {
-			t.Errorf("transferee is %d, want none", *in.transferee)
+		if *in.Transferee != raft.None {
+			t.Errorf("transferee is %d, want none", *in.Transferee)
 		}
 
 		process()
 		for _, timeout := range []int{10, 19} {
 			ticks := 0
-			*in.electionElapsed = 0
-			*in.randomizedElectionTimeout = timeout
+			*in.ElectionElapsed = 0
+			*in.RandomizedElectionTimeout = timeout
 			for before := rn.BasicStatus().Term; rn.BasicStatus().Term == before; ticks++ {
-				if *in.electionElapsed != ticks {
-					t.Fatalf("after %d ticks electionElapsed is %d", ticks, *in.electionElapsed)
+				if *in.ElectionElapsed != ticks {
+					t.Fatalf("after %d ticks electionElapsed is %d", ticks, *in.ElectionElapsed)
 				}
 				rn.Tick()
 			}
@@ -69,8 +75,8 @@ func TestInternals(t *testing.T) {
 				t.Errorf("the term changed after %d ticks, want %d", ticks, timeout)
 			}
 		}
-		if *in.heartbeatElapsed != 0 {
-			t.Errorf("heartbeatElapsed of a candidate is %d, want 0", *in.heartbeatElapsed)
+		if *in.HeartbeatElapsed != 0 {
+			t.Errorf("heartbeatElapsed of a candidate is %d, want 0", *in.HeartbeatElapsed)
 		}
 	})
 }
@@ -83,7 +89,7 @@ func TestInternalsOfReads(t *testing.T) {
 		}
 		return storage.SetHardState(raftpb.HardState{Term: 1, Commit: 1})
 	}
-	eachVersion(t, fill, func(t *testing.T, rn rawNode, process func()) {
+	eachVersion(t, fill, func(t *testing.T, rn Node, process func()) {
 		step := func(m raftpb.Message) {
 			t.Helper()
 			if err := rn.Step(m); err != nil {
@@ -97,30 +103,30 @@ func TestInternalsOfReads(t *testing.T) {
 		step(raftpb.Message{Type: raftpb.MsgVoteResp, From: 2, Term: 2})
 		process()
 		step(raftpb.Message{Type: raftpb.MsgReadIndex, From: 2, Entries: []raftpb.Entry{{Data: []byte("7")}}})
-		if got := rn.readCounts().postponed; got != 1 {
+		if got := rn.ReadCounts().Postponed; got != 1 {
 			t.Errorf("%d reads are postponed before the first commit, want 1", got)
 		}
 		step(raftpb.Message{Type: raftpb.MsgAppResp, From: 2, Term: 2, Index: 2})
-		want := read{index: 2, from: 2, context: "7"}
-		if got := rn.readCounts(); got.queued != 1 || got.postponed != 0 {
+		want := Read{Index: 2, From: 2, Context: "7"}
+		if got := rn.ReadCounts(); got.Queued != 1 || got.Postponed != 0 {
 			t.Fatalf("the queues have %+v, want only one read in the queue", got)
 		}
 
 		sent := rn.Ready().Messages
 		heartbeat := sent[slices.IndexFunc(sent, func(m raftpb.Message) bool { return m.Type == raftpb.MsgHeartbeat })]
 		queued := want
-		queued.number = FromMessage(1, &heartbeat).ReadNumber()
-		if got := rn.queuedRead(0); got != queued {
+		queued.Number = (&view.Message{Type: heartbeat.Type, Context: string(heartbeat.Context)}).ReadNumber()
+		if got := rn.QueuedRead(0); got != queued {
 			t.Errorf("the queue has %+v, want %+v", got, queued)
 		}
-		before, round := rn.readCounts(), rn.round(heartbeat.Context)
+		before, round := rn.ReadCounts(), rn.Round(heartbeat.Context)
 		step(raftpb.Message{Type: raftpb.MsgHeartbeatResp, From: 2, Term: 2, Context: heartbeat.Context})
 		quorum := round()
-		slices.Sort(quorum.acks)
-		if got := fmt.Sprint(quorum.context, quorum.acks); got != "7[n1 n2]" {
+		slices.Sort(quorum.Acks)
+		if got := fmt.Sprint(quorum.Context, quorum.Acks); got != "7[n1 n2]" {
 			t.Errorf("the read and its acknowledgements are %s, want 7[n1 n2]", got)
 		}
-		if got := rn.confirmedReads(before); !slices.Equal(got, []read{want}) {
+		if got := rn.ConfirmedReads(before); !slices.Equal(got, []Read{want}) {
 			t.Errorf("the confirmed reads are %+v, want %+v", got, want)
 		}
 	})

@@ -1,4 +1,4 @@
-package node
+package raw
 
 import (
 	"fmt"
@@ -6,20 +6,20 @@ import (
 	"unsafe"
 )
 
-// internals points to private fields of raft that have no accessor, and that all versions have. Only this file and the
+// Internals points to private fields of raft that have no accessor, and that all versions have. Only this file and the
 // file of each version know raft's private state.
 //
-// The node only reads the fields, except for randomizedElectionTimeout. raft chooses that value with
+// The node only reads the fields, except for RandomizedElectionTimeout. raft chooses that value with
 // a random number that does not depend on the seed, but the lab must be deterministic. The pointers stay
 // valid as long as the RawNode, because raft never replaces the structs that contain the fields.
-type internals struct {
-	electionElapsed, heartbeatElapsed, randomizedElectionTimeout *int
+type Internals struct {
+	ElectionElapsed, HeartbeatElapsed, RandomizedElectionTimeout *int
 
-	transferee       *uint64
-	pendingConfIndex *uint64
-	uncommittedSize  *uint64
-	// applied is the last index that Advance has reported as applied. maxCommittedBytes limits CommittedEntries.
-	applied, maxCommittedBytes *uint64
+	Transferee       *uint64
+	PendingConfIndex *uint64
+	UncommittedSize  *uint64
+	// Applied is the last index that Advance has reported as applied. MaxCommittedBytes limits CommittedEntries.
+	Applied, MaxCommittedBytes *uint64
 }
 
 // structs are the private structs of a RawNode.
@@ -36,16 +36,16 @@ func structsOf(rn any) (s structs) {
 
 // reveal returns the private fields. It panics if this version of raft does not have one of them. maxCommitted is the
 // name of the log's field for MaxCommittedSizePerReady.
-func (s structs) reveal(maxCommitted string) internals {
-	return internals{
-		electionElapsed:           pointer[int](s.raft, "electionElapsed"),
-		heartbeatElapsed:          pointer[int](s.raft, "heartbeatElapsed"),
-		randomizedElectionTimeout: pointer[int](s.raft, "randomizedElectionTimeout"),
-		transferee:                pointer[uint64](s.raft, "leadTransferee"),
-		pendingConfIndex:          pointer[uint64](s.raft, "pendingConfIndex"),
-		uncommittedSize:           pointer[uint64](s.raft, "uncommittedSize"),
-		applied:                   pointer[uint64](s.log, "applied"),
-		maxCommittedBytes:         pointer[uint64](s.log, maxCommitted),
+func (s structs) reveal(maxCommitted string) Internals {
+	return Internals{
+		ElectionElapsed:           pointer[int](s.raft, "electionElapsed"),
+		HeartbeatElapsed:          pointer[int](s.raft, "heartbeatElapsed"),
+		RandomizedElectionTimeout: pointer[int](s.raft, "randomizedElectionTimeout"),
+		Transferee:                pointer[uint64](s.raft, "leadTransferee"),
+		PendingConfIndex:          pointer[uint64](s.raft, "pendingConfIndex"),
+		UncommittedSize:           pointer[uint64](s.raft, "uncommittedSize"),
+		Applied:                   pointer[uint64](s.log, "applied"),
+		MaxCommittedBytes:         pointer[uint64](s.log, maxCommitted),
 	}
 }
 

@@ -1,4 +1,4 @@
-package node
+package raw
 
 import (
 	"encoding/binary"
@@ -12,13 +12,12 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"raftviz/cluster/internal/protoconflict"
-	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
 
 func init() { protoconflict.Restore() }
 
-// raft37 is the rawNode of go.etcd.io/raft/v3 3.7. raft37_convert.go converts its types.
+// raft37 is the Node of go.etcd.io/raft/v3 3.7. raft37_convert.go converts its types.
 type raft37 struct {
 	rn *etcdraft.RawNode
 	id uint64
@@ -27,8 +26,8 @@ type raft37 struct {
 	// log returns the node's log, whose entries the Readies share.
 	log func() *view.Log
 
-	// The following fields point to private fields of raft: see internals.
-	common                   internals
+	// The following fields point to private fields of raft: see Internals.
+	common                   Internals
 	term, vote, lead, commit *uint64
 	role                     *etcdraft.StateType
 	tracker                  *tracker.ProgressTracker
@@ -56,7 +55,7 @@ type raft37 struct {
 	messageCounter, responseCounter messageCounter
 	// counts has the counts of both counters.
 	counts view.MessageCounts
-	// lastKnown is the last unstable entry that newEntries has seen.
+	// lastKnown is the last unstable entry that NewEntries has seen.
 	lastKnown *pb.Entry
 	// onAdvance has the messages to the node itself that the next Advance steps.
 	onAdvance *[]*pb.Message
@@ -79,14 +78,15 @@ func config37(c raft.Config, newer NewerConfig) *etcdraft.Config {
 	}
 }
 
-func newRaft37(c *etcdraft.Config, log func() *view.Log) (rawNode, error) {
-	rn, err := etcdraft.NewRawNode(c)
+func newRaft37(c Config) (Node, error) {
+	c.Raft.Storage = c.SentStorage
+	rn, err := etcdraft.NewRawNode(config37(c.Raft, c.Newer))
 	if err != nil {
 		return nil, err
 	}
 	s := structsOf(rn)
 	return &raft37{
-		rn: rn, id: c.ID, async: c.AsyncStorageWrites, log: log,
+		rn: rn, id: c.Raft.ID, async: c.Newer.AsyncStorageWrites, log: c.Log,
 		common:           s.reveal("maxApplyingEntsSize"),
 		term:             pointer[uint64](s.raft, "Term"),
 		vote:             pointer[uint64](s.raft, "Vote"),
@@ -163,7 +163,7 @@ func (r *raft37) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
 // BasicStatus reads the fields itself, because raft's method allocates memory, and the node calls it in each step.
 func (r *raft37) BasicStatus() raft.BasicStatus {
 	return raft.BasicStatus{
-		ID: r.id, Applied: *r.common.applied, LeadTransferee: *r.common.transferee,
+		ID: r.id, Applied: *r.common.Applied, LeadTransferee: *r.common.Transferee,
 		HardState: raftpb.HardState{Term: *r.term, Vote: *r.vote, Commit: *r.commit},
 		SoftState: raft.SoftState{Lead: *r.lead, RaftState: raft.StateType(*r.role)},
 	}
@@ -180,11 +180,11 @@ func (r *raft37) ready() etcdraft.Ready {
 // Advance passes no Ready on, because 3.7 remembers what it has returned, and ignores the argument.
 func (r *raft37) Advance(raft.Ready) { r.rn.Advance(etcdraft.Ready{}) }
 
-func (r *raft37) fields() internals { return r.common }
+func (r *raft37) Fields() Internals { return r.common }
 
-func (r *raft37) confState() raftpb.ConfState { return confStateFrom37(r.tracker.ConfState()) }
+func (r *raft37) ConfState() raftpb.ConfState { return confStateFrom37(r.tracker.ConfState()) }
 
-func (r *raft37) progress(id view.NodeID) view.Progress {
+func (r *raft37) Progress(id view.NodeID) view.Progress {
 	pr := r.tracker.Progress[uint64(id)]
 	return view.Progress{
 		ID: id, State: view.ProgressState(pr.State), Match: pr.Match, Next: pr.Next,
@@ -193,12 +193,12 @@ func (r *raft37) progress(id view.NodeID) view.Progress {
 	}
 }
 
-func (r *raft37) unstableSnapshot() (index, term uint64) {
+func (r *raft37) UnstableSnapshot() (index, term uint64) {
 	m := (*r.snapshot).GetMetadata()
 	return m.GetIndex(), m.GetTerm()
 }
 
-func (r *raft37) newEntries(log *view.Log) []raftpb.Entry {
+func (r *raft37) NewEntries(log *view.Log) []raftpb.Entry {
 	entries := *r.entries
 	if len(entries) == 0 {
 		return nil
@@ -215,8 +215,8 @@ func (r *raft37) newEntries(log *view.Log) []raftpb.Entry {
 	return entriesFrom37(entries[first:], nil)
 }
 
-// nextReady follows readyWithoutAccept in raft's rawnode.go.
-func (r *raft37) nextReady() nextReady {
+// NextReady follows readyWithoutAccept in raft's rawnode.go.
+func (r *raft37) NextReady() NextReady {
 	r.count(&r.messageCounter, *r.messages)
 	var withheld uint64
 	if r.async { // the responses are in the MsgStorageAppend
@@ -227,11 +227,11 @@ func (r *raft37) nextReady() nextReady {
 	// No type of message is in both queues.
 	r.counts = append(append(r.counts[:0], r.messageCounter.counts...), r.responseCounter.counts...)
 	hasSnapshot := *r.snapshot != nil
-	return nextReady{
-		lastSoft: softStateFrom37(*r.lastSoft), lastHard: hardStateFrom37(*r.lastHard),
-		snapshot: hasSnapshot && !*r.snapshotReturned, entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
-		returned: *r.applying, holdsCommitted: hasSnapshot || *r.applyingPaused, reads: len(*r.states), messages: r.counts,
-		withheld: withheld, applyingBytes: *r.applyingBytes, awaitsAdvance: len(*r.onAdvance) > 0,
+	return NextReady{
+		LastSoft: softStateFrom37(*r.lastSoft), LastHard: hardStateFrom37(*r.lastHard),
+		Snapshot: hasSnapshot && !*r.snapshotReturned, Entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
+		Returned: *r.applying, HoldsCommitted: hasSnapshot || *r.applyingPaused, Reads: len(*r.states), Messages: r.counts,
+		Withheld: withheld, ApplyingBytes: *r.applyingBytes, AwaitsAdvance: len(*r.onAdvance) > 0,
 	}
 }
 
@@ -245,16 +245,16 @@ func (r *raft37) count(c *messageCounter, queue []*pb.Message) {
 	c.counted = len(queue)
 }
 
-func (r *raft37) entrySize(e *raftpb.Entry) uint64 { return entrySize37(e) }
+func (r *raft37) EntrySize(e *raftpb.Entry) uint64 { return entrySize37(e) }
 
-func (r *raft37) repeatsReady() bool { return false }
+func (r *raft37) RepeatsReady() bool { return false }
 
-func (r *raft37) isResponse(t raftpb.MessageType) bool {
+func (r *raft37) IsResponse(t raftpb.MessageType) bool {
 	return etcdraft.IsResponseMsg(pb.MessageType(t))
 }
 
-func (r *raft37) readCounts() readCounts {
-	return readCounts{postponed: len(*r.postponed), queued: r.readQueue().Len(), messages: len(*r.messages), states: len(*r.states)}
+func (r *raft37) ReadCounts() ReadCounts {
+	return ReadCounts{Postponed: len(*r.postponed), Queued: r.readQueue().Len(), Messages: len(*r.messages), States: len(*r.states)}
 }
 
 // readQueue returns the reads that wait for a quorum, as pointers to readIndexRequests.
@@ -263,67 +263,51 @@ func (r *raft37) readQueue() reflect.Value { return field(r.readOnly.Elem(), "un
 // confirmedCount returns the number of reads that the leader has confirmed in its term.
 func (r *raft37) confirmedCount() uint64 { return field(r.readOnly.Elem(), "confirmedReads").Uint() }
 
-func (r *raft37) queuedRead(i int) read {
+func (r *raft37) QueuedRead(i int) Read {
 	queued := readOf37(r.readQueue().Index(i))
-	queued.number = r.confirmedCount() + uint64(i) + 1
+	queued.Number = r.confirmedCount() + uint64(i) + 1
 	return queued
 }
 
 // readOf37 converts a pointer to a readIndexRequest.
-func readOf37(request reflect.Value) read {
+func readOf37(request reflect.Value) Read {
 	m := *pointer[*pb.Message](request.Elem(), "req")
-	return read{index: field(request.Elem(), "index").Uint(), from: m.GetFrom(), context: string(m.Entries[0].Data)}
+	return Read{Index: field(request.Elem(), "index").Uint(), From: m.GetFrom(), Context: string(m.Entries[0].Data)}
 }
 
-func (r *raft37) confirmedReads(since readCounts) (reads []read) {
-	for _, state := range (*r.states)[since.states:] {
-		reads = append(reads, read{index: state.Index, context: string(state.RequestCtx)})
+func (r *raft37) ConfirmedReads(since ReadCounts) (reads []Read) {
+	for _, state := range (*r.states)[since.States:] {
+		reads = append(reads, Read{Index: state.Index, Context: string(state.RequestCtx)})
 	}
-	for _, m := range (*r.messages)[since.messages:] {
+	for _, m := range (*r.messages)[since.Messages:] {
 		if m.GetType() == pb.MsgReadIndexResp {
-			reads = append(reads, read{index: m.GetIndex(), from: m.GetTo(), context: string(m.Entries[0].Data)})
+			reads = append(reads, Read{Index: m.GetIndex(), From: m.GetTo(), Context: string(m.Entries[0].Data)})
 		}
 	}
 	return reads
 }
 
-// round uses that the context of a heartbeat is the number of the leader's reads so far. raft keeps the highest number
+// Round uses that the context of a heartbeat is the number of the leader's reads so far. raft keeps the highest number
 // that each node has acknowledged.
-func (r *raft37) round([]byte) func() quorumOfRead {
+func (r *raft37) Round([]byte) func() QuorumOfRead {
 	queue, before := r.readQueue(), r.confirmedCount()
 	queue = queue.Slice(0, queue.Len()) // a copy, because raft removes the confirmed reads from its own slice
-	return func() quorumOfRead {
+	return func() QuorumOfRead {
 		confirmed := r.confirmedCount()
-		q := quorumOfRead{context: readOf37(queue.Index(int(confirmed-before) - 1)).context}
+		q := QuorumOfRead{Context: readOf37(queue.Index(int(confirmed-before) - 1)).Context}
 		for id, acknowledged := range *pointer[map[uint64]uint64](r.readOnly.Elem(), "acks") {
 			if acknowledged >= confirmed {
-				q.acks = append(q.acks, view.NodeID(id))
+				q.Acks = append(q.Acks, view.NodeID(id))
 			}
 		}
 		return q
 	}
 }
 
-func (r *raft37) acceptsContext(context []byte) bool {
+func (r *raft37) AcceptsContext(context []byte) bool {
 	const counterBytes = 8
 	reads := r.confirmedCount() + uint64(r.readQueue().Len())
 	return len(context) == counterBytes && binary.LittleEndian.Uint64(context) <= reads
-}
-
-// appliedStorage tells raft the position of the snapshot that the node really sends: see currentSnapshot. 3.7 derives from
-// it which commit index the follower knows, and would send a needless MsgApp after an older position.
-type appliedStorage struct {
-	raft.Storage
-	node *Node
-}
-
-// Snapshot leaves the data out, because Take adds it.
-func (s appliedStorage) Snapshot() (raftpb.Snapshot, error) {
-	saved, err := s.Storage.Snapshot()
-	if n := s.node; n.applied > saved.Metadata.Index && !n.breaks(rule.SkipSnapshotConfState) {
-		return raftpb.Snapshot{Metadata: n.appliedMetadata()}, err
-	}
-	return saved, err
 }
 
 // logger37 is the logger for 3.7. It prints a ConfState as 3.5 does, because protobuf's own text differs between builds.
