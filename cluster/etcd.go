@@ -105,13 +105,13 @@ func (l *rehearsal) beforeStep() {
 			current = all[len(all)-1]
 		}
 		a := repair.Action{Member: e.Node}
-		switch failed := e.Kind == view.Stopped && e.Count == 0; {
+		switch failed := e.StopCause() == view.StoppedByFailure; {
 		case (failed || e.Kind == view.Refused) && current != nil:
 			current.Refused = e.Reason
 			continue
 		case failed:
 			a.Kind, a.Refused = repair.Failed, e.Reason
-		case e.Kind == view.Crashed, e.Kind == view.Stopped && e.Count == 2:
+		case e.Kind == view.Crashed, e.StopCause() == view.StoppedByUser:
 			a.Kind = repair.Stop
 		case e.Kind == view.Wiped:
 			a.Kind = repair.Wipe

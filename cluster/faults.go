@@ -66,15 +66,11 @@ func (l *Lab) FailDisk(id view.NodeID, at view.Stage) error {
 }
 
 func (l *Lab) crash(m *member, power bool) error {
-	how := say.New("crashed")
-	if power {
-		how = say.New("lost power")
-	}
 	lost := m.now.Disk.BufferedBytes
 	if power {
 		lost += m.now.Disk.UnsyncedBytes
 	}
-	return l.end(m, m.process().Files().Crash(power), view.Event{Kind: view.Crashed, Node: m.id, Bytes: int32(lost), Reason: how})
+	return l.end(m, m.process().Files().Crash(power), view.CrashedEvent(m.id, power, int32(lost)))
 }
 
 // Stop ends the process of node id in the orderly way: it closes the files first, so no data is lost.
@@ -86,13 +82,13 @@ func (l *Lab) Stop(id view.NodeID) error {
 	if err != nil {
 		return err
 	}
-	return l.end(m, m.process().Files().Close(), view.Event{Kind: view.Stopped, Node: m.id, Count: 2, Reason: say.New("a user has stopped it")})
+	return l.end(m, m.process().Files().Close(), view.StoppedEvent(m.id, view.StoppedByUser, say.New("a user has stopped it")))
 }
 
 // stop stops a node that was removed from the cluster.
 func (l *Lab) stop(m *member) error {
 	removed := say.New("it was removed from the cluster")
-	return l.end(m, m.node.Files().Close(), view.Event{Kind: view.Stopped, Node: m.id, Count: 1, Reason: removed})
+	return l.end(m, m.node.Files().Close(), view.StoppedEvent(m.id, view.StoppedByRemoval, removed))
 }
 
 // end marks m as down and records a step. e is the event that says why. closing is the error of
@@ -193,7 +189,7 @@ func (l *Lab) startable(id view.NodeID) (*member, error) {
 
 // foundDamage records that a node cannot start from its damaged files, and marks it as down.
 func (l *Lab) foundDamage(m *member, damaged *disk.Damaged) {
-	l.recorder.emit(view.Event{Kind: view.Stopped, Node: m.id, Reason: say.New("its files are damaged: %s", damaged.Cause)})
+	l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.New("its files are damaged: %s", damaged.Cause)))
 	l.down(m, nil)
 }
 
@@ -226,7 +222,7 @@ func (l *Lab) runStartStage(m *member) error {
 	case err == nil && n.Stage() == view.NoStage:
 		m.starting = nil
 		if err = l.started(m.id, n, m.begins); err != nil { // it has closed the files
-			l.recorder.emit(view.Event{Kind: view.Stopped, Node: m.id, Reason: say.OfError(err)})
+			l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.OfError(err)))
 			l.down(m, say.OfError(err))
 		}
 	case err != nil:
@@ -295,10 +291,7 @@ func (l *Lab) SetLoop(loop view.Loop, on view.NodeID) error {
 	if err := l.settings.checkOwnLoop(); err != nil {
 		return err
 	}
-	e := view.Event{Kind: view.LoopChanged, Node: on, Reason: say.New("%s", loop.String())}
-	if loop == (view.Loop{}) {
-		e.Count = 1
-	}
+	e := view.LoopChangedEvent(on, loop == view.Loop{}, say.New("%s", loop.String()))
 	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = loop, nil })
 }
 
@@ -326,7 +319,7 @@ func (l *Lab) SetProgramWith(file string, on view.NodeID, o program.Options) err
 		}
 	}
 	p = p.With(o)
-	e := view.Event{Kind: view.LoopChanged, Node: on, Reason: say.New("%s", file)}
+	e := view.LoopChangedEvent(on, false, say.New("%s", file))
 	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = view.Loop{}, p })
 }
 

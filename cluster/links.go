@@ -26,7 +26,7 @@ func (l *Lab) SetLink(rule view.LinkRule) error {
 	if rule.Link != (view.Link{}) {
 		name = say.New("link %v->%v", rule.Link.From, rule.Link.To)
 	}
-	return l.linksChanged(0, say.New("%s delays messages by %d..%d ticks and loses %d%% of them", name, rule.MinDelay, rule.MaxDelay, rule.LossPercent))
+	return l.linksChanged(false, say.New("%s delays messages by %d..%d ticks and loses %d%% of them", name, rule.MinDelay, rule.MaxDelay, rule.LossPercent))
 }
 
 // Cut makes a link lose all messages, in this direction only.
@@ -35,7 +35,7 @@ func (l *Lab) Cut(link view.Link) error {
 		return err
 	}
 	l.net.Cut(link)
-	return l.linksChanged(0, say.New("link %v->%v is cut", link.From, link.To))
+	return l.linksChanged(false, say.New("link %v->%v is cut", link.From, link.To))
 }
 
 // Mend undoes Cut.
@@ -44,7 +44,7 @@ func (l *Lab) Mend(link view.Link) error {
 		return err
 	}
 	l.net.Mend(link)
-	return l.linksChanged(1, say.New("link %v->%v is mended", link.From, link.To))
+	return l.linksChanged(true, say.New("link %v->%v is mended", link.From, link.To))
 }
 
 // Partition divides the nodes into groups that cannot reach one another, and replaces the partition
@@ -61,7 +61,7 @@ func (l *Lab) Partition(groups [][]view.NodeID) error {
 		seen[id] = true
 	}
 	l.net.Partition(groups)
-	return l.linksChanged(0, say.New("the network is partitioned into %s", say.Join(groups, " and ")))
+	return l.linksChanged(false, say.New("the network is partitioned into %s", say.Join(groups, " and ")))
 }
 
 // Isolate moves a node into a group of its own. The other groups stay as they are.
@@ -70,18 +70,18 @@ func (l *Lab) Isolate(id view.NodeID) error {
 		return err
 	}
 	l.net.Isolate(id)
-	return l.linksChanged(0, say.New("%v is isolated", id))
+	return l.linksChanged(false, say.New("%v is isolated", id))
 }
 
 // Heal mends all links, ends the partition, and removes all delay and loss.
 func (l *Lab) Heal() error {
 	l.net.Heal()
-	return l.linksChanged(1, say.New("every link is mended"))
+	return l.linksChanged(true, say.New("every link is mended"))
 }
 
-// linksChanged records a change of the network. mended is 1 if it was a repair, else 0.
-func (l *Lab) linksChanged(mended int32, what *say.Text) error {
-	l.recorder.emit(view.Event{Kind: view.LinksChanged, Count: mended, Reason: what})
+// linksChanged records a change of the network.
+func (l *Lab) linksChanged(isRepair bool, what *say.Text) error {
+	l.recorder.emit(view.LinksChangedEvent(isRepair, what))
 	return l.record(view.Step{Kind: view.KindNetwork})
 }
 

@@ -156,9 +156,9 @@ func (l *Lab) updateMember(m *member, failure error) {
 func (l *Lab) fail(m *member, failure error) {
 	l.noteMachineError(failure)
 	before, at := m.now, len(l.recorder.events)
-	l.recorder.emit(view.Event{Kind: view.Stopped, Node: m.id, Reason: say.OfError(failure)})
+	l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.OfError(failure)))
 	if err := m.process().Files().Crash(false); err != nil {
-		l.recorder.emit(view.Event{Kind: view.Stopped, Node: m.id, Reason: say.OfError(err)})
+		l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.OfError(err)))
 	}
 	damaged := l.down(m, say.OfError(failure))
 	if damaged || view.Loss(&before, &m.now) != nil {
@@ -221,7 +221,7 @@ func (l *Lab) failedToStart(id view.NodeID, files *disk.Files, failure error) er
 	}
 	l.noteMachineError(failure)
 	m := l.ensureMember(id)
-	l.recorder.emit(view.Event{Kind: view.Stopped, Node: id, Reason: say.OfError(failure)})
+	l.recorder.emit(view.StoppedEvent(id, view.StoppedByFailure, say.OfError(failure)))
 	l.down(m, say.OfError(failure))
 	return nil
 }

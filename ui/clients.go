@@ -224,7 +224,7 @@ func (m *labMember) run(ctx context.Context, name string, args command.Args) (en
 	switch {
 	case refused == nil:
 		return out, nil
-	case refused.Count == 1: // raft has replaced a configuration change with an empty entry
+	case refused.ReplacedChange():
 		return out, cluster.ErrPending
 	}
 	return out, errors.New(refused.Reason.String())

@@ -98,7 +98,7 @@ func tellRole(h happening) string {
 // tellCrash says at which place of its Ready a node crashes, and what it loses.
 func tellCrash(h happening) string {
 	text := fmt.Sprintf("%v crashes", h.Node)
-	if h.Reason.String() == "lost power" {
+	if h.LostPower() {
 		text = fmt.Sprintf("%v loses power", h.Node)
 	}
 	n := h.before.View.Node(h.Node)

@@ -68,7 +68,7 @@ func (f *Finder) Kind(step int, e *view.Event) (k Kind, ok bool) {
 	case view.TriggeredSnapshot, view.AppliedSnapshot:
 		return Snapshotted, true
 	case view.LinksChanged, view.LoopChanged:
-		if e.Count == 1 { // links were repaired, or a node has the usual loop again
+		if e.IsRepair() {
 			return Mended, true
 		}
 		return Faulted, true
@@ -88,7 +88,7 @@ func (f *Finder) Kind(step int, e *view.Event) (k Kind, ok bool) {
 	case view.Crashed:
 		return Crashed, true
 	case view.Stopped:
-		return Crashed, e.Count != 1 // Count is 1 if the node was removed
+		return Crashed, e.StopCause() != view.StoppedByRemoval
 	case view.Violated:
 		return Violated, true
 	}

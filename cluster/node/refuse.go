@@ -86,7 +86,7 @@ func (n *Node) refuseChange() {
 	default:
 		why = say.New("%s is allowed only in a joint configuration", change)
 	}
-	n.emit(view.Event{Kind: view.Refused, Count: 1, Term: s.term, Index: s.log.Last() + 1 + uint64(at), Reason: why})
+	n.emit(view.ReplacedChangeEvent(n.cfg.ID, s.term, s.log.Last()+1+uint64(at), why))
 }
 
 // refusedChange returns the position in n.proposal of the entry that raft is about to replace. The MsgProp of another

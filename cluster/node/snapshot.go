@@ -34,23 +34,25 @@ func (n *Node) saveSnapshot(j *job) error {
 	if n.breaks(rule.SnapshotRecordBeforeFile) {
 		j.snapshotFileMissing = true
 		err := n.write(func() error { return n.files.SaveSnapshotRecord(j.ready.Snapshot) })
-		return n.saved(0, "the WAL's record, and no file yet", j, err)
+		return n.saved(false, "the WAL's record, and no file yet", j, err)
 	}
 	err := n.write(func() error { return n.files.SaveSnapshot(j.ready.Snapshot) })
-	return n.saved(1, "the file, then the WAL's record", j, err)
+	return n.saved(true, "the file, then the WAL's record", j, err)
 }
 
 // saved emits an event after a part of the Ready's snapshot was written. part names
-// it. files is 0 if the snapshot file does not exist yet. If the write has failed
+// it. hasFile is false if the snapshot file does not exist yet. If the write has failed
 // with err, saved only returns err.
-func (n *Node) saved(files int32, part string, j *job, err error) error {
+func (n *Node) saved(hasFile bool, part string, j *job, err error) error {
 	if err == nil {
 		m := j.ready.Snapshot.Metadata
 		n.seen.saved = max(n.seen.saved, m.Index)
-		n.emit(view.Event{
+		e := view.Event{
 			Kind: view.SavedSnapshot, Term: m.Term, Index: m.Index, Bytes: int32(len(j.ready.Snapshot.Data)),
-			Synced: !n.breaks(rule.NoFsync), Count: files, Reason: say.New(part),
-		})
+			Synced: !n.breaks(rule.NoFsync), Reason: say.New(part),
+		}
+		e.SetWroteSnapshotFile(hasFile)
+		n.emit(e)
 	}
 	return err
 }
@@ -59,7 +61,7 @@ func (n *Node) applySnapshot(j *job) error {
 	s := j.ready.Snapshot
 	if j.snapshotFileMissing {
 		err := n.write(func() error { return n.files.SaveSnapshotFile(s) })
-		if err := n.saved(1, "the file", j, err); err != nil {
+		if err := n.saved(true, "the file", j, err); err != nil {
 			return err
 		}
 	}

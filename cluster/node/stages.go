@@ -210,6 +210,6 @@ func (n *Node) advance() (err error) {
 	}
 	first := len(n.events) // the first event describes the step, and raft can log lines
 	n.raw.Advance(n.ready)
-	n.events = slices.Insert(n.events, first, view.Event{Kind: view.Advanced, Node: n.cfg.ID, Index: uint64(n.readies)})
+	n.events = slices.Insert(n.events, first, view.AdvancedEvent(n.cfg.ID, n.readies, false))
 	return nil
 }

@@ -108,7 +108,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 		case e.Kind == view.Acknowledged:
 			w.running.answered++
 			w.running.answer = e
-		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.Kind == view.Started && e.Reason != nil: // Reason has the repaired files
+		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.RepairedFiles():
 			w.running.show(e)
 		case !ok, kind == moment.Snapshotted, kind == moment.Mended, kind == moment.Faulted: // the command says what it breaks and mends
 		case kind == moment.Committed:

@@ -126,7 +126,7 @@ func (t *tracer) receive(step int, id view.NodeID, m *view.Message, events []vie
 		case e.Kind == view.Ignored:
 			t.tell(step, "%s", e)
 			return false
-		case e.Kind == view.Refused && e.Count == 0: // else it is about a configuration change in the same message
+		case e.Kind == view.Refused && !e.ReplacedChange(): // a configuration change can be in the same message
 			t.tell(step, "lost: %s", e.Reason)
 			return false
 		case e.Kind == view.Stopped:

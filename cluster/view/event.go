@@ -16,7 +16,7 @@ type Event struct {
 	Kind EventKind
 	// Synced says whether the written data was fsynced.
 	Synced bool
-	// Count is a number, such as the number of entries. Its meaning depends on the Kind.
+	// Count is a number, such as the number of entries. Its meaning depends on the Kind. Where it is a code, a method reads it.
 	Count int32
 	// Bytes is a size in bytes, except in a Ticked event.
 	Bytes int32
@@ -101,13 +101,12 @@ const (
 // The kinds of events. The comments say which fields an event has besides Node.
 const (
 	// Started: Subject says how the node started, Index is the index of its last entry. Reason says
-	// which files the start repaired, nil for none. Count is 1 if a recording does not have the index.
+	// which files the start repaired, nil for none. See Event.KnowsLastIndex.
 	Started EventKind = iota
 
 	Ticked // Subject is the timer, Count its ticks, Bytes its timeout.
 	Took   // Subject is the Ready, Index its number.
-	// SavedSnapshot: Term, Index, Bytes, Synced. Reason says which part was saved. Count is 0
-	// if the file is not written yet.
+	// SavedSnapshot: Term, Index, Bytes, Synced. Reason says which part was saved. See Event.WroteSnapshotFile.
 	SavedSnapshot
 	// SavedWAL: Subject is the Ready, Count the number of its entries, Bytes, Synced. Reason is
 	// nil if the HardState was not saved.
@@ -122,7 +121,7 @@ const (
 	Undecodable       // Subject is a committed entry that the store cannot read, Reason says why.
 	TriggeredSnapshot // Term, Index and Bytes of the snapshot.
 	Compacted         // The log now begins after Index.
-	Advanced          // Index is the number of the Ready that is done. Count is 1 with AsyncStorageWrites.
+	Advanced          // Index is the number of the Ready that is done. See AdvancedEvent.
 	Delivered         // Subject is the message.
 	Dropped           // Subject is the message that a user dropped.
 	Lost              // Subject is the message, Reason says why.
@@ -131,15 +130,14 @@ const (
 	Unreachable       // Node's raft was told that Peer cannot be reached.
 	SnapshotReported  // Node's raft was told how the MsgSnap to Peer ended: Reason.
 	Arrived           // Subject is a message that came over TCP and is not delivered yet.
-	LinksChanged      // Reason says how. Count is 1 if links were repaired.
+	LinksChanged      // Reason says how. See Event.IsRepair.
 	RoleChanged       // Subject is the new role, Term the term.
 	TermChanged       // Term is the new one.
 	Voted             // Node voted for Peer in Term.
 	LeaderChanged     // Node follows Peer in Term. Peer is 0 if Node knows no leader.
 	CommitAdvanced    // Index is the new commit index.
 	Proposed          // Subject is the client's request.
-	// Refused: Node did not accept a request, Reason says why. Count is 1 if raft replaced a
-	// configuration change with an empty entry. Term and Index are that entry then.
+	// Refused: Node did not accept a request, Reason says why. See also ReplacedChangeEvent.
 	Refused
 	// Acknowledged: Subject is the client's request, with the answer of a read. A put was
 	// applied at Term, Index.
@@ -154,12 +152,11 @@ const (
 	DiskArmed       // Node's next write in the stage that is the Subject will fail.
 	Stalled         // Node is stalled for Count ticks. A Ticked event follows for each of them.
 	Wiped           // Node, which is down, has lost its files. Its log ended with Index.
-	Crashed         // Reason says how: "crashed" or "lost power". Subject names the lost data, Bytes is its size on disk.
-	Stopped         // Reason says why. Count is 1 if the node was removed from the cluster, 2 if a user has stopped it.
+	Crashed         // Reason says how: see Event.LostPower. Subject names the lost data, Bytes is its size on disk.
+	Stopped         // Reason says why. See Event.StopCause.
 	RuleBroken      // Node, or each node if it is 0, breaks the rule that is the Subject from now on.
 	RuleObeyed      // Node, or each node if it is 0, keeps the rule that is the Subject again.
-	// LoopChanged: Reason is the new Ready loop of Node, or of each node if it is 0. Count is 1 if it is the
-	// usual one.
+	// LoopChanged: Reason is the new Ready loop of Node, or of each node if it is 0. See Event.IsRepair.
 	LoopChanged
 	Omitted   // Node did not do what Reason says, because it breaks the rule that is the Subject.
 	Violated  // Subject is a violation of a safety property.

@@ -3,7 +3,123 @@ package view
 import (
 	"fmt"
 	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
 )
+
+// Some kinds of events keep a code in Count or Reason. Other packages use the functions of this file for them. The codes
+// must not change, because JSON and the stream of steps have them.
+
+// StopCause says why a node has stopped.
+type StopCause int32
+
+// The causes of a stop.
+const (
+	NotStopped       StopCause = -1 // the event is of another kind
+	StoppedByFailure StopCause = 0  // also any stop in a recording
+	StoppedByRemoval StopCause = 1
+	StoppedByUser    StopCause = 2
+)
+
+// StoppedEvent returns the event of a node that has stopped.
+func StoppedEvent(id NodeID, cause StopCause, why *say.Text) Event {
+	return Event{Kind: Stopped, Node: id, Count: int32(cause), Reason: why}
+}
+
+// StopCause returns why the event's node has stopped.
+func (e *Event) StopCause() StopCause {
+	if e.Kind != Stopped {
+		return NotStopped
+	}
+	return StopCause(e.Count)
+}
+
+var powerLoss = say.New("lost power")
+
+// CrashedEvent returns the event of a crash or a power loss. The caller adds the Subject.
+func CrashedEvent(id NodeID, lostPower bool, lostBytes int32) Event {
+	how := say.New("crashed")
+	if lostPower {
+		how = powerLoss
+	}
+	return Event{Kind: Crashed, Node: id, Bytes: lostBytes, Reason: how}
+}
+
+// LostPower reports whether the event is a power loss.
+func (e *Event) LostPower() bool {
+	return e.Kind == Crashed && e.Reason != nil && e.Reason.Format == powerLoss.Format
+}
+
+// LinksChangedEvent returns the event of a change of the network.
+func LinksChangedEvent(isRepair bool, how *say.Text) Event {
+	return Event{Kind: LinksChanged, Count: codeOf(isRepair), Reason: how}
+}
+
+// LoopChangedEvent returns the event of a node that gets another Ready loop. The ID 0 stands for all nodes.
+func LoopChangedEvent(id NodeID, isUsual bool, loop *say.Text) Event {
+	return Event{Kind: LoopChanged, Node: id, Count: codeOf(isUsual), Reason: loop}
+}
+
+// IsRepair reports whether the event mends links, or gives a node the usual Ready loop again.
+func (e *Event) IsRepair() bool { return e.isFlagged(LinksChanged) || e.isFlagged(LoopChanged) }
+
+// ReplacedChangeEvent returns the refusal in which raft replaces a configuration change with the empty entry term/index.
+func ReplacedChangeEvent(id NodeID, term, index uint64, why *say.Text) Event {
+	return Event{Kind: Refused, Node: id, Count: codeOf(true), Term: term, Index: index, Reason: why}
+}
+
+// ReplacedChange reports whether raft has replaced a configuration change with an empty entry.
+func (e *Event) ReplacedChange() bool { return e.isFlagged(Refused) }
+
+// AdvancedEvent returns the event of a Ready that is done. isAsync is set with AsyncStorageWrites.
+func AdvancedEvent(id NodeID, ready int, isAsync bool) Event {
+	return Event{Kind: Advanced, Node: id, Index: uint64(ready), Count: codeOf(isAsync)}
+}
+
+// SetLastIndex sets the Index of a Started event. isKnown is false if a recording does not have it.
+func (e *Event) SetLastIndex(index uint64, isKnown bool) { e.Index, e.Count = index, codeOf(!isKnown) }
+
+// KnowsLastIndex reports whether the event is a start whose Index is certain.
+func (e *Event) KnowsLastIndex() bool { return e.Kind == Started && !e.isFlagged(Started) }
+
+// SetWroteSnapshotFile says whether the file of a SavedSnapshot event is written.
+func (e *Event) SetWroteSnapshotFile(wrote bool) { e.Count = codeOf(wrote) }
+
+// WroteSnapshotFile reports whether the event has saved the file of a snapshot, and not only its record in the WAL.
+func (e *Event) WroteSnapshotFile() bool { return e.isFlagged(SavedSnapshot) }
+
+func (e *Event) isFlagged(kind EventKind) bool { return e.Kind == kind && e.Count == codeOf(true) }
+
+func codeOf(flag bool) int32 {
+	if flag {
+		return 1
+	}
+	return 0
+}
+
+// SavedHardState reports whether the event has written a HardState to the WAL.
+func (e *Event) SavedHardState() bool { return e.Kind == SavedWAL && e.Reason != nil }
+
+// IsInferred reports whether the event sends messages that are known only from their arrival.
+func (e *Event) IsInferred() bool { return e.Kind == Sent && e.Reason != nil }
+
+// RepairedFiles reports whether the event is a start that has repaired files.
+func (e *Event) RepairedFiles() bool { return e.Kind == Started && e.Reason != nil }
+
+// EndsStall reports whether the event is the last tick of a node's stall.
+func (e *Event) EndsStall() bool { return e.Subject == StallTimer && e.Count == e.Bytes }
+
+// EndsTimeout reports whether the event is a tick after which the election timer or the heartbeat timer begins again.
+func (e *Event) EndsTimeout() bool {
+	return e.Kind == Ticked && e.Subject != StallTimer && e.Count == 0
+}
+
+// ProposesChange reports whether the event proposes a ConfChange of a type. It is false for a ConfChangeV2.
+func (e *Event) ProposesChange(t raftpb.ConfChangeType) bool {
+	return e.Kind == ConfigProposed && e.Reason != nil && len(e.Reason.Args) > 0 && e.Reason.Args[0] == changeWords[t].verb
+}
 
 // SentMessages returns the messages that an event gives to the network, nil for none.
 func (e *Event) SentMessages() []*Message {

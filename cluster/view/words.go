@@ -27,7 +27,7 @@ var eventKinds = [endOfKinds]eventKind{
 		started)},
 	Ticked: {"ticked", SubjectTimer, Minor, "", func(e *Event) *say.Text {
 		switch {
-		case e.Subject == StallTimer && e.Count == e.Bytes:
+		case e.EndsStall():
 			return say.New("%v continues after it was stalled for %d ticks", e.Node, e.Count)
 		case e.Subject == ElectionTimer && e.Bytes == 0: // a recording does not have the number of ticks
 			return say.New("%v's election timeout ended", e.Node)
@@ -193,7 +193,7 @@ func either(field func(*Event) any, with, without func(*Event) *say.Text) func(*
 
 // started is the text of a Started event without a reason.
 func started(e *Event) *say.Text {
-	if e.Count == 1 {
+	if !e.KnowsLastIndex() {
 		return say.New("%v started; its last index is not recorded", e.Node)
 	}
 	if e.Subject == StartEmpty && e.Index > 0 {

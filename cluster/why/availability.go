@@ -229,7 +229,7 @@ func Matters(e view.Event) bool {
 		view.RuleBroken, view.RuleObeyed, view.Recovered, view.LaneStalled, view.LaneResumed:
 		return true
 	case view.Ticked:
-		return e.Subject == view.StallTimer && e.Count == e.Bytes
+		return e.EndsStall()
 	}
 	return false
 }

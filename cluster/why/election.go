@@ -100,7 +100,7 @@ func canStartElection(s *view.Step, e *view.Event) bool {
 	case view.Campaigned:
 		return true
 	case view.Ticked:
-		return e.Count == 0 && e.Subject != view.StallTimer
+		return e.EndsTimeout()
 	case view.RoleChanged:
 		return e.Subject != view.Follower && s.Message != nil && s.Message.Type == raftpb.MsgTimeoutNow
 	}

@@ -279,7 +279,7 @@ func (o *liveOptions) wait(ctx context.Context, c *live.Cluster, warning string)
 		fmt.Fprintln(os.Stderr, "raftviz: "+warning)
 	}
 	for _, e := range c.Lab().Step(0).Events {
-		if e.Kind == view.Started && e.Reason != nil { // the node's files were repaired
+		if e.RepairedFiles() {
 			fmt.Fprintln(os.Stderr, "raftviz: "+e.String())
 		}
 	}
@@ -314,9 +314,9 @@ func (o *liveOptions) wait(ctx context.Context, c *live.Cluster, warning string)
 func printFailures(events []view.Event) {
 	for _, e := range events {
 		switch {
-		case e.Kind == view.Stopped && e.Count == 1:
+		case e.StopCause() == view.StoppedByRemoval:
 			fmt.Printf("%v has stopped, because it was removed from the cluster\n", e.Node)
-		case e.Kind == view.Stopped && e.Count == 2: // the user knows that
+		case e.StopCause() == view.StoppedByUser: // the user knows that
 		case e.Kind == view.Stopped, e.Kind == view.Violated:
 			fmt.Fprintln(os.Stderr, "raftviz: "+say.Printable(strings.Join(strings.Fields(e.String()), " ")))
 		}

@@ -218,8 +218,7 @@ func (s *Summary) addRefusal(kept *history.Kept, step int, e *view.Event) {
 		if i := slices.IndexFunc(events, func(e view.Event) bool { return e.Kind == view.ConfigProposed }); i >= 0 {
 			r.Change = events[i].Reason
 		}
-		// Count is 1 if raft replaced a configuration change with an empty entry.
-		if r.Change == nil && e.Count == 0 {
+		if r.Change == nil && !e.ReplacedChange() {
 			return // not a configuration change
 		}
 	default:

@@ -71,7 +71,7 @@ func (p *player) start(m *member, r *Record) {
 	again := n.Unknown.Foreign() && !r.Gap
 	if again && n.Up {
 		m.killed = true
-		p.emit(view.Event{Kind: view.Stopped, Node: n.ID, Reason: say.New("the program ended without stopping the node")})
+		p.emit(view.StoppedEvent(n.ID, view.StoppedByFailure, say.New("the program ended without stopping the node")))
 	}
 	e := view.Event{Kind: view.Started, Node: n.ID, Subject: view.StartRecorded}
 	last, exact := m.lastIndex()
@@ -84,9 +84,8 @@ func (p *player) start(m *member, r *Record) {
 		n.Log = n.Log.UpTo(min(last, n.Log.Last()))
 	}
 	n.Log = m.withStored(n.Log, last)
-	if e.Index = last; !exact {
-		e.Count = 1
-	} else if last == 0 {
+	e.SetLastIndex(last, exact)
+	if exact && last == 0 {
 		e.Subject = view.StartWiped
 	}
 	if again && r.Kind == Started {

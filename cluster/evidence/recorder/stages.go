@@ -89,11 +89,7 @@ func (p *player) finish(m *member, r *Record, rd *Ready) {
 		n.Ready = &m.open[0].Ready
 	}
 	m.longest = max(m.longest, time.Duration(r.Time-rd.took))
-	e := view.Event{Kind: view.Advanced, Node: n.ID, Index: uint64(rd.Number)}
-	if m.async {
-		e.Count = 1
-	}
-	p.emit(e)
+	p.emit(view.AdvancedEvent(n.ID, rd.Number, m.async))
 	p.addStage(m, r, view.Advance)
 }
 

@@ -79,7 +79,7 @@ func (p *player) stopProcess(m *member, why *say.Text) {
 	p.reset(m)
 	m.now.Up = false
 	m.setKnown(view.FactUp)
-	p.emit(view.Event{Kind: view.Stopped, Node: m.now.ID, Reason: why})
+	p.emit(view.StoppedEvent(m.now.ID, view.StoppedByFailure, why))
 }
 
 // checkEnd is called when m logs that its connection to another member broke. If the log of the other member ends

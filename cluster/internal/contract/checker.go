@@ -118,7 +118,7 @@ func (m *member) event(s *view.Step, e *view.Event) {
 func (m *member) eventInReady(s *view.Step, e *view.Event) {
 	switch e.Kind {
 	case view.SavedSnapshot:
-		m.snapshotUnsaved = m.snapshotUnsaved && e.Count == 0
+		m.snapshotUnsaved = m.snapshotUnsaved && !e.WroteSnapshotFile()
 	case view.SavedWAL:
 		m.savedWAL(e)
 	case view.AppliedSnapshot:
@@ -146,7 +146,7 @@ func (m *member) eventInReady(s *view.Step, e *view.Event) {
 	case view.Ended:
 		m.ended = true
 	case view.Stopped:
-		if s.Kind == view.KindControl && e.Count == 0 {
+		if s.Kind == view.KindControl && e.StopCause() == view.StoppedByFailure {
 			m.checkAppended(m.applied) // of a user's commands, only a snapshot needs the Storage
 		}
 		m.stoppedIn(s.Stage)

@@ -69,7 +69,7 @@ func (m *member) started(e *view.Event) {
 	switch v := p.vote; {
 	case e.Subject == view.StartAlone, e.Subject == view.StartToJoin: // it is a new member
 		m.promised = promises{}
-	case e.Index < p.index && e.Count == 0 && !n.Unknown.Has(view.FactLog):
+	case e.Index < p.index && e.KnowsLastIndex() && !n.Unknown.Has(view.FactLog):
 		m.breachIn(p.indexReady, rule.KeepPromises, say.New("it acknowledged index %d, and restarted with a log that ends at %d", p.index, e.Index))
 	case v != nil && (n.Term < v.Term || n.Term == v.Term && n.Vote != v.To) && !n.Unknown.Has(view.FactTerm):
 		m.breachIn(p.voteReady, rule.KeepPromises, say.New("it voted for %v in term %d, and restarted without this vote", v.To, v.Term))
@@ -144,7 +144,7 @@ func (m *member) written(o rule.Obligation, had, count int, last uint64) int {
 }
 
 func (m *member) savedWAL(e *view.Event) {
-	part, hard := e.Subject.(*view.Ready), e.Reason != nil
+	part, hard := e.Subject.(*view.Ready), e.SavedHardState()
 	if m.recorded() {
 		m.queued = slices.DeleteFunc(m.queued, func(w work) bool { return w.rd.Number <= part.Number })
 		if m.showsSaves = true; part.Number == m.rd.Number {
@@ -183,8 +183,7 @@ func (m *member) needSnapshot(s view.Stage) {
 	}
 }
 
-// sent checks the messages that promise something. An event with a Reason is inferred from the receiver, and proves no
-// order.
+// sent checks the messages that promise something. An inferred event proves no order.
 func (m *member) sent(e *view.Event) {
 	part := e.Subject.(*view.Ready)
 	if part == m.rd {
@@ -192,7 +191,7 @@ func (m *member) sent(e *view.Event) {
 	} else {
 		m.unsent = slices.DeleteFunc(slices.Clone(m.unsent), func(x *view.Message) bool { return slices.Contains(part.Messages, x) })
 	}
-	ordered := m.showsSaves && e.Reason == nil
+	ordered := m.showsSaves && !e.IsInferred()
 	for _, x := range part.Messages {
 		switch {
 		case x.Reject:

@@ -215,12 +215,12 @@ func stagesOfStart() []Call {
 
 // stopCalls end the process. A closed proposeC and the node's own removal both lead to raftNode.stop.
 var stopCalls = slices.Concat(
-	only(stoppedBy(failure), Call{Function: "log.Fatal", Does: "ends the process at once; nothing is closed"}),
-	only(stoppedBy(removal), Call{Function: example.PublishEntries, Line: Line{example.PublishEntries, "removed"}, Does: "finds the removal of this node, and ends the loop"}),
-	only(stoppedBy(user),
+	only(stoppedBy(view.StoppedByFailure), Call{Function: "log.Fatal", Does: "ends the process at once; nothing is closed"}),
+	only(stoppedBy(view.StoppedByRemoval), Call{Function: example.PublishEntries, Line: Line{example.PublishEntries, "removed"}, Does: "finds the removal of this node, and ends the loop"}),
+	only(stoppedBy(view.StoppedByUser),
 		Call{Function: "raftNode.serveChannels", Line: Line{example.Proposals, "closed"}, Way: "proposeC", cargo: closing, Does: "finds that proposeC is closed"},
 		Call{Function: "raftNode.serveChannels", Line: Line{example.EventLoop, example.StopCase}, Way: "stopc", cargo: closing, Does: "closes stopc, which ends the event loop"}),
-	only(not(stoppedBy(failure)),
+	only(not(stoppedBy(view.StoppedByFailure)),
 		Call{Function: "raftNode.stopHTTP", Line: Line{example.Stop, "httpstopc"}, Way: "httpstopc", cargo: closing, Does: "closes httpstopc, which ends serveRaft"},
 		Call{Function: example.ServeRaft, Line: Line{example.ServeRaft, "end"}, Way: "httpdonec", cargo: closing, Does: "closes httpdonec, for which stopHTTP waits"},
 		Call{Function: example.Stop, Line: Line{example.Stop, "commitC"}, Way: "commitC", cargo: closing, Does: "closes commitC, which ends readCommits"},

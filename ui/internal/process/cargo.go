@@ -145,7 +145,7 @@ func savedCargo(f *frame.Frame, o occasion) string {
 	if rd := subject[view.Ready](o); len(rd.Entries) > 0 {
 		return entriesText(f, rd.Entries)
 	}
-	if o.event.Reason != nil {
+	if o.event.SavedHardState() {
 		return "HardState"
 	}
 	return ""

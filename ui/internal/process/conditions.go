@@ -39,11 +39,7 @@ func waitsForNil(o occasion) bool     { return o.node.WaitsForNil }
 func findsPortClosed(o occasion) bool { return o.node.WaitsForNil && o.step.Kind == view.KindRequest }
 func ticksRaft(o occasion) bool       { return o.event.Subject != view.StallTimer }
 func startsAtOnce(o occasion) bool    { return o.step.Stage == view.NoStage }
-
-// losesPower reports whether an event Crashed is a power loss. Only its Reason says so.
-func losesPower(o occasion) bool {
-	return o.event.Reason != nil && o.event.Reason.Format == "lost power"
-}
+func losesPower(o occasion) bool      { return o.event.LostPower() }
 
 // hasEntriesToReplay reports whether the WAL of a node that starts has entries after the snapshot.
 func hasEntriesToReplay(n *view.Node) bool { return n.Disk.Last > n.Log.Compacted }
@@ -58,13 +54,10 @@ func endsReplay(o occasion) bool {
 // method returns the method of the HTTP request that proposes the event's change. It returns "" for the changes that
 // raftexample's API does not have: those with a learner, and joint ones.
 func method(e *view.Event) string {
-	if e.Reason == nil || len(e.Reason.Args) == 0 {
-		return ""
-	}
-	switch command := e.Reason.Args[0]; command { // see view.SayConfChange
-	case "add":
+	switch {
+	case e.ProposesChange(raftpb.ConfChangeAddNode):
 		return "POST"
-	case "remove":
+	case e.ProposesChange(raftpb.ConfChangeRemoveNode):
 		return "DELETE"
 	}
 	return ""
@@ -82,24 +75,19 @@ func renewsConfState(o occasion) bool {
 
 func writesRecordFirst(o occasion) bool {
 	if o.event.Kind == view.SavedSnapshot {
-		return o.event.Count == 0
+		return !o.event.WroteSnapshotFile()
 	}
 	return o.node.Broken.Has(rule.SnapshotRecordBeforeFile)
 }
 
-func writesFile(o occasion) bool { return o.event.Kind != view.SavedSnapshot || o.event.Count > 0 }
+func writesFile(o occasion) bool {
+	return o.event.Kind != view.SavedSnapshot || o.event.WroteSnapshotFile()
+}
 
 func writesRecordLast(o occasion) bool {
 	return !writesRecordFirst(o) && o.step.Stage != view.ApplySnapshot
 }
 
-// The causes of a stop, as the Count of the event Stopped.
-const (
-	failure = iota
-	removal
-	user
-)
-
-func stoppedBy(cause int32) func(occasion) bool {
-	return func(o occasion) bool { return o.event.Count == cause }
+func stoppedBy(cause view.StopCause) func(occasion) bool {
+	return func(o occasion) bool { return o.event.StopCause() == cause }
 }

@@ -257,18 +257,18 @@ func (s *statement) usesChannel() (sends, closes bool) {
 	switch s.asked {
 	case "proposeC":
 		put := eventIn([]*view.Step{step}, s.id, view.Proposed)
-		return put != nil && put.Subject.(*view.Request).Kind == view.PutRequest && !n.WaitsForNil, stop != nil && stop.Count == 2
+		return put != nil && put.Subject.(*view.Request).Kind == view.PutRequest && !n.WaitsForNil, stop != nil && stop.StopCause() == view.StoppedByUser
 	case "confChangeC":
 		return s.hasEvents(s.id, view.ConfigProposed), false
 	case "commitC":
-		return s.hasEvents(s.id, view.Applied, view.AppliedSnapshot) || s.getsNilAtStart() || s.getsNilAfterReplay(), stop != nil && stop.Count > 0
+		return s.hasEvents(s.id, view.Applied, view.AppliedSnapshot) || s.getsNilAtStart() || s.getsNilAfterReplay(), stop != nil && stop.StopCause() != view.StoppedByFailure
 	case "snapshotterReady":
 		isOld := n.WaitsForNil || n.Broken.Has(rule.WaitForNil)
 		return s.startsIn(view.LoadSnapshot) && isOld || s.startsIn(view.LoadStore) && !isOld, false
 	case "stopc":
-		return false, stop != nil && stop.Count == 2
+		return false, stop != nil && stop.StopCause() == view.StoppedByUser
 	}
-	return false, stop != nil && stop.Count > 0
+	return false, stop != nil && stop.StopCause() != view.StoppedByFailure
 }
 
 // insideValueChecks are about the values in the inspector. The topic is the inspected name.
@@ -349,9 +349,9 @@ func insideClientChecks() checks {
 }
 
 func insideCallChecks() checks {
-	stops := func(function string, counts ...int32) check {
+	stops := func(function string, causes ...view.StopCause) check {
 		return callsOn(function, func(_ *statement, e *view.Event) bool {
-			return e.Kind == view.Stopped && slices.Contains(counts, e.Count)
+			return slices.Contains(causes, e.StopCause())
 		})
 	}
 	crashes := func(how string) check {
@@ -396,15 +396,15 @@ func insideCallChecks() checks {
 		"tells raft whether the snapshot has arrived":                    callsAt("raftNode.ReportSnapshot", view.SnapshotReported),
 		"ends the process at once; only the files are left":              crashes("crashed"),
 		"ends the process at once; only the fsynced data is left":        crashes("lost power"),
-		"ends the process at once; nothing is closed":                    stops("log.Fatal", 0),
-		"finds the removal of this node, and ends the loop":              stops("raftNode.publishEntries", 1),
+		"ends the process at once; nothing is closed":                    stops("log.Fatal", view.StoppedByFailure),
+		"finds the removal of this node, and ends the loop":              stops("raftNode.publishEntries", view.StoppedByRemoval),
 
-		"finds that proposeC is closed":                         stops("raftNode.serveChannels", 2),
-		"closes stopc, which ends the event loop":               stops("raftNode.serveChannels", 2),
-		"closes httpstopc, which ends serveRaft":                stops("raftNode.stopHTTP", 1, 2),
-		"closes httpdonec, for which stopHTTP waits":            stops("raftNode.serveRaft", 1, 2),
-		"closes commitC, which ends readCommits":                stops("raftNode.stop", 1, 2),
-		"closes errorC, which ends main":                        stops("raftNode.stop", 1, 2),
+		"finds that proposeC is closed":                         stops("raftNode.serveChannels", view.StoppedByUser),
+		"closes stopc, which ends the event loop":               stops("raftNode.serveChannels", view.StoppedByUser),
+		"closes httpstopc, which ends serveRaft":                stops("raftNode.stopHTTP", view.StoppedByRemoval, view.StoppedByUser),
+		"closes httpdonec, for which stopHTTP waits":            stops("raftNode.serveRaft", view.StoppedByRemoval, view.StoppedByUser),
+		"closes commitC, which ends readCommits":                stops("raftNode.stop", view.StoppedByRemoval, view.StoppedByUser),
+		"closes errorC, which ends main":                        stops("raftNode.stop", view.StoppedByRemoval, view.StoppedByUser),
 		"closes applyDoneC, because the map has the puts":       callsAt("kvstore.readCommits", view.Applied),
 		"writes the snapshot file":                              savesSnapshot("the file", func(*statement) bool { return true }),
 		"writes the snapshot's record in the WAL":               savesSnapshot("the file, then", func(s *statement) bool { return !recordFirst(s) }),

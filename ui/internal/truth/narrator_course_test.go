@@ -206,8 +206,7 @@ func (s *statement) lastRestart(id view.NodeID) *view.Step {
 
 // healed reports whether links were repaired, and all nodes that are up reach each other.
 func healed(s *statement) bool {
-	const repaired = 1 // the Count of a LinksChanged event
-	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.LinksChanged && e.Count == repaired })
+	e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.LinksChanged && e.IsRepair() })
 	return e != nil && every(s.v.Nodes, func(from *view.Node) bool {
 		return every(s.v.Nodes, func(to *view.Node) bool { return !from.Up || !to.Up || arrives(s.v, from.ID, to.ID) })
 	})

@@ -85,9 +85,9 @@ func (s *statement) beginsSegment() bool {
 }
 
 func stageSaveChecks() checks {
-	savesSnapshot := func(files int32, synced bool) check {
+	savesSnapshot := func(hasFile, synced bool) check {
 		return stageDoes(view.SaveSnapshot, view.SavedSnapshot, func(s *statement, step *view.Step, e *view.Event) bool {
-			return atArguments(s, step, e) && e.Count == files && (files == 0 || e.Synced == synced)
+			return atArguments(s, step, e) && e.WroteSnapshotFile() == hasFile && (!hasFile || e.Synced == synced)
 		})
 	}
 	return checks{
@@ -114,9 +114,9 @@ func stageSaveChecks() checks {
 		"This stage saves nothing, because the node leaves out the HardState.": stageDoes(view.SaveWAL, view.SavedWAL,
 			func(_ *statement, _ *view.Step, e *view.Event) bool { return e.Bytes == 0 }),
 
-		"This stage calls Snapshotter.SaveSnap, which writes snapshot %d/%d to a file. Then it calls WAL.SaveSnapshot, which adds a record to the WAL, and fsyncs. The file comes first, so that every record has its file.": savesSnapshot(1, true),
-		"This stage writes snapshot %d/%d to a file, and adds its record to the WAL. It skips the fsync, so both stay in the OS cache.":                                                                                      savesSnapshot(1, false),
-		"This stage adds the record of snapshot %d/%d to the WAL, but does not write its file.":                                                                                                                              savesSnapshot(0, false),
+		"This stage calls Snapshotter.SaveSnap, which writes snapshot %d/%d to a file. Then it calls WAL.SaveSnapshot, which adds a record to the WAL, and fsyncs. The file comes first, so that every record has its file.": savesSnapshot(true, true),
+		"This stage writes snapshot %d/%d to a file, and adds its record to the WAL. It skips the fsync, so both stay in the OS cache.":                                                                                      savesSnapshot(true, false),
+		"This stage adds the record of snapshot %d/%d to the WAL, but does not write its file.":                                                                                                                              savesSnapshot(false, false),
 	}
 }
 

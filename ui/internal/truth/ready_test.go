@@ -103,7 +103,7 @@ func (r *lastReady) stepOf(stage view.Stage) *view.Step {
 // failure returns the event of the error that has ended a stage, nil for none.
 func (r *lastReady) failure(stage view.Stage) *view.Event {
 	if step := r.stepOf(stage); step != nil {
-		if e := eventIn([]*view.Step{step}, step.Node, view.Stopped); e != nil && e.Count == 0 {
+		if e := eventIn([]*view.Step{step}, step.Node, view.Stopped); e != nil && e.StopCause() == view.StoppedByFailure {
 			return e
 		}
 	}
@@ -132,12 +132,12 @@ func panicsAtReady(s *statement) bool {
 }
 
 // wentDownBy returns the check of a text that says how the subject went down.
-func wentDownBy(kind view.EventKind, count int32) check {
+func wentDownBy(kind view.EventKind, cause view.StopCause) check {
 	return fact(func(s *statement) bool {
 		for i := s.lastReady().first; i <= s.at; i++ {
 			for _, e := range s.step(i).Events {
 				if e.Node == s.id && (e.Kind == view.Crashed || e.Kind == view.Stopped) {
-					return e.Kind == kind && e.Count == count
+					return e.Kind == kind && e.StopCause() == cause
 				}
 			}
 		}
@@ -163,10 +163,10 @@ func readyTitleChecks() checks {
 		}),
 		"a start has stages, but no fields": fact(func(s *statement) bool { return s.lastReady().IsStart() }),
 
-		"crashed":                 wentDownBy(view.Crashed, 0),
-		"was stopped by an error": wentDownBy(view.Stopped, 0),
-		"was stopped by a user":   wentDownBy(view.Stopped, 2),
-		"was removed and stopped": wentDownBy(view.Stopped, 1),
+		"crashed":                 wentDownBy(view.Crashed, view.NotStopped),
+		"was stopped by an error": wentDownBy(view.Stopped, view.StoppedByFailure),
+		"was stopped by a user":   wentDownBy(view.Stopped, view.StoppedByUser),
+		"was removed and stopped": wentDownBy(view.Stopped, view.StoppedByRemoval),
 
 		"%v is down: %s starts it again": prediction(func(s *statement) bool {
 			t := s.crashOf(s.id, false)

@@ -225,7 +225,6 @@ func (b *branch) overtaken() bool { return b.overtakenAfter(0) }
 func (b *branch) overtakenAfter(steps int) bool {
 	later := branch{lab: b.lab, from: b.from + steps}
 	return later.happened(func(e *view.Event) bool {
-		const failed = 0 // the Count of a Stopped event
-		return e.Kind == view.Crashed || e.Kind == view.Stopped && e.Count == failed
+		return e.Kind == view.Crashed || e.StopCause() == view.StoppedByFailure
 	}) != nil
 }

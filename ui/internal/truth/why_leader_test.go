@@ -182,9 +182,8 @@ func (s *statement) refusesPut(id view.NodeID) bool {
 
 // retires reports whether a node stops in the future because it was removed.
 func (s *statement) retires(id view.NodeID) bool {
-	const removed = 1 // the Count of a Stopped event
 	s.void = s.future().overtaken()
-	return s.future().happened(func(e *view.Event) bool { return e.Kind == view.Stopped && e.Node == id && e.Count == removed }) != nil
+	return s.future().happened(func(e *view.Event) bool { return e.Node == id && e.StopCause() == view.StoppedByRemoval }) != nil
 }
 
 // stopsOnApplying reports whether the node in one argument stops if it applies the entry in another one.

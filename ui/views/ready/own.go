@@ -73,7 +73,7 @@ func (v *readyView) leftOut(part string, s view.Stage) bool {
 			switch {
 			case step.Stage != s:
 			case part == "HardState":
-				if e.Kind == view.SavedWAL && e.Reason != nil {
+				if e.SavedHardState() {
 					left--
 				}
 			case e.Kind == view.SavedWAL, e.Kind == view.AppendedStorage, e.Kind == view.Sent, e.Kind == view.Published:

@@ -32,7 +32,7 @@ func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 	var before int64
 	for _, s := range recordedSteps(f, rd) {
 		e, took := &s.Events[0], ""
-		if s.Stage != view.Send || e.Kind == view.Sent && e.Reason == nil { // an inferred step has no time of its own
+		if s.Stage != view.Send || e.Kind == view.Sent && !e.IsInferred() { // an inferred step has no time of its own
 			if before != 0 {
 				took = "+" + time.Duration(s.Time()-before).Round(time.Microsecond).String()
 			}

@@ -123,13 +123,12 @@ func (v *readyView) stoppedAt() view.Stage {
 
 // whyDown returns why the node went down, as the end of a sentence: "crashed".
 func (v *readyView) whyDown() string {
-	const removed, byUser = 1, 2 // the Count of a Stopped event
 	switch e := v.end(); {
 	case e == nil || e.Kind == view.Crashed:
 		return v.T("crashed")
-	case e.Count == removed:
+	case e.StopCause() == view.StoppedByRemoval:
 		return v.T("was removed and stopped")
-	case e.Count == byUser:
+	case e.StopCause() == view.StoppedByUser:
 		return v.T("was stopped by a user")
 	}
 	return v.T("was stopped by an error")
