@@ -102,20 +102,6 @@ func (m *Model) pastedLink(k tea.KeyMsg) (fragment string, ok bool) {
 	return link.Fragment(string(k.Runes))
 }
 
-// isCut reports whether k is a pasted text that was too long for a keyFilter.
-func isCut(k tea.KeyMsg) bool {
-	return k.Paste && len(k.Runes) > 0 && k.Runes[len(k.Runes)-1] == cutMark
-}
-
-// refusePaste says that a pasted text was too long. A prompt stays open, with the text that it has.
-func (m *Model) refusePaste() {
-	problem := m.F("the pasted text is too long; at most %d KiB are allowed", maxPasted>>10)
-	if p, ok := m.overlay.(*promptLine); ok {
-		p.Hint = problem
-	}
-	m.showError(problem)
-}
-
 // commandLines returns the lines of a script without blank lines and comments.
 func commandLines(text string) (lines []string) {
 	for _, line := range strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' }) {

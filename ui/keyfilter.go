@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"io"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"raftviz/cluster/grade"
 )
 
@@ -92,4 +94,18 @@ func answerLen(text []byte) int {
 		}
 	}
 	return 0
+}
+
+// isCut reports whether k is a pasted text that was too long for a keyFilter.
+func isCut(k tea.KeyMsg) bool {
+	return k.Paste && len(k.Runes) > 0 && k.Runes[len(k.Runes)-1] == cutMark
+}
+
+// refusePaste says that a pasted text was too long. A prompt stays open, with the text that it has.
+func (m *Model) refusePaste() {
+	problem := m.F("the pasted text is too long; at most %d KiB are allowed", maxPasted>>10)
+	if p, ok := m.overlay.(*promptLine); ok {
+		p.Hint = problem
+	}
+	m.showError(problem)
 }

@@ -2,14 +2,11 @@ package ui
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
-
-	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster"
 	"raftviz/cluster/script"
@@ -17,7 +14,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/notes"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -73,9 +69,6 @@ func (*lessonMode) show(m *Model, f *frame.Frame) {
 func (*lessonMode) wayBack(m *Model) action {
 	return when(m.walk.Away(m.here()) && !m.midStep(), returnToLesson)
 }
-
-// away reports whether the screen shows another state of the cluster than its mode is about.
-func (m *Model) away() bool { return m.mode.wayBack(m) != nil }
 
 // showLesson adds the lesson to a frame, with the votes of a class unless that is nil. While the reader can answer a
 // question or the step plays for the first time, the frame does not show what happens next, even if the later steps have
@@ -416,12 +409,5 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 	return hints, taken
 }
 
-// RunNotes shows the speaker's notes until the user quits. path is the file to which the
-// presentation writes its position. The error can be an *ExitError: see Run.
-func RunNotes(ctx context.Context, path string, a Appearance) error {
-	if err := CheckTerminal(InsteadOfLab); err != nil {
-		return err
-	}
-	n := notes.New(path, a.Language, onTerminal(a.Theme), clampSize)
-	return runProgram(tea.NewProgram(n, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx)))
-}
+// here returns the shown place in the history of the cluster.
+func (s *shown) here() walk.Location { return walk.Location{Branch: s.state.Branch.Name, At: s.at} }

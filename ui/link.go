@@ -7,14 +7,11 @@ import (
 	"strings"
 
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/link"
-	"raftviz/ui/internal/walk"
-	"raftviz/walkthrough"
 )
 
 // This file opens links.
@@ -56,58 +53,12 @@ func badLink(m *Model, err error) error {
 	return say.Errorf("bad link: %.200s", say.Printable(first))
 }
 
-func openLinkedLesson(m *Model, l link.Link) error {
-	course, progress := m.course()
-	w := Walk{Lesson: course.Find(l.Lesson), Course: course, Progress: progress}
-	if w.Lesson == nil {
-		return say.Errorf("there is no lesson %.30q", l.Lesson)
-	}
-	return showLinkedStep(m, w, l)
-}
-
-// openLinkedMarkdown opens a lesson whose text is in a link. No lesson can name a file: see walkthrough.Parse.
-func openLinkedMarkdown(m *Model, l link.Link) error {
-	lesson, err := walkthrough.ParseLinked(l.Markdown)
-	if err != nil {
-		return err
-	}
-	if err := checkLinkedLines(lesson); err != nil {
-		return err
-	}
-	_, progress := m.course()
-	return showLinkedStep(m, Walk{Lesson: lesson, Progress: progress, untrusted: true}, l)
-}
-
-// checkLinkedLines returns an error if a command of a lesson is too long for a link.
-func checkLinkedLines(l *walkthrough.Lesson) error {
-	for _, step := range l.Steps {
-		for _, line := range step.Lines {
-			if n, limit := len(line.Command.String()), linkLimits().Line; n > limit {
-				return &script.Error{Name: l.File, Line: line.Number, Err: say.Errorf("the line has %d bytes; %d are allowed here", n, limit)}
-			}
-		}
-	}
-	return nil
-}
-
 // linkLimits returns the limits for the commands of a link.
 func linkLimits() session.Limits {
 	limits := guestLimits
 	limits.Kept = 2 * limits.Steps // a link can show any of its steps
 	limits.Branches = 50           // each step of a lesson can start a cluster
 	return limits
-}
-
-// showLinkedStep opens a lesson at the step that a link names.
-func showLinkedStep(m *Model, w Walk, l link.Link) error {
-	switch {
-	case l.Step == 0 || l.Step > len(w.Lesson.Steps):
-		return say.Errorf("the lesson has the steps 1 to %d", len(w.Lesson.Steps))
-	case l.Step != link.NoStep:
-		w.linked = &walk.Position{Step: l.Step - 1, Ran: l.Ran || len(w.Lesson.Steps[l.Step-1].Lines) == 0}
-	}
-	m.show(Options{Walk: &w})
-	return nil
 }
 
 // replayLink runs the session of a link, and returns the options for its screen.

@@ -103,3 +103,6 @@ func when(holds bool, do action) action {
 }
 
 func whyFixed(m *Model) string { return m.mode.whyFixed(m) }
+
+// away reports whether the screen shows another state of the cluster than its mode is about.
+func (m *Model) away() bool { return m.mode.wayBack(m) != nil }

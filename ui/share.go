@@ -11,8 +11,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/link"
-	"raftviz/ui/internal/walk"
-	"raftviz/walkthrough"
 )
 
 // This file gives a screen to other people, as a link or as a picture.
@@ -70,28 +68,6 @@ func linkTo(m *Model) (link.Link, error) {
 		l.Node = int(m.selected)
 	}
 	return l, cmp.Or(err, linkLimits().CheckScript(text))
-}
-
-// mayLinkLesson reports whether the screen has a lesson that the user can pass on. A guest must not get the teacher's file.
-func mayLinkLesson(m *Model) bool {
-	return m.walk != nil && (isOfCourse(m.walk.Lesson) || m.guest == nil)
-}
-
-// isOfCourse reports whether a lesson is one of raftviz's own course, which the page has too.
-func isOfCourse(l *walkthrough.Lesson) bool { return l.Key() == l.Name }
-
-// linkToLesson returns the link to the reader's position.
-func linkToLesson(w *walk.Walk) (link.Link, error) {
-	l := link.Link{Step: min(w.Step+1, len(w.Lesson.Steps)), Ran: w.Ran || w.Current() == nil}
-	if isOfCourse(w.Lesson) {
-		l.Lesson = w.Lesson.Name
-		return l, nil
-	}
-	l.Markdown = w.Lesson.Source()
-	if len(l.Markdown) > link.MaxText {
-		return l, say.Errorf("the lesson has %d bytes; at most %d are allowed", len(l.Markdown), link.MaxText)
-	}
-	return l, checkLinkedLines(w.Lesson)
 }
 
 // saveScreenshot writes the screen into a new file.

@@ -8,7 +8,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
-	"raftviz/ui/internal/walk"
 	"raftviz/ui/story"
 	"raftviz/ui/summary"
 )
@@ -65,9 +64,6 @@ func (s *shown) violation() *view.Violation {
 	}
 	return all[len(all)-1]
 }
-
-// here returns the shown place in the history of the cluster.
-func (s *shown) here() walk.Location { return walk.Location{Branch: s.state.Branch.Name, At: s.at} }
 
 func (s *shown) storyAt(step int) story.Line { return story.At(s.trace.step, &s.summary, step) }
 

@@ -3,6 +3,9 @@ package ui
 import (
 	"io"
 
+	"raftviz/cluster/command"
+	"raftviz/cluster/session"
+	"raftviz/ui/config"
 	"raftviz/ui/grid"
 )
 
@@ -38,3 +41,20 @@ func (u *user) maxScreens() int {
 	}
 	return 50
 }
+
+// guestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
+var guestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1000}
+
+// whyNoFiles returns why the user can name no files, "" if they can.
+func whyNoFiles(m *Model) string {
+	return unless(m.guest == nil && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
+}
+
+// offers reports whether the user can run a command.
+func (m *Model) offers(s *command.Spec) bool {
+	return (!s.NamesFiles() || whyNoFiles(m) == "") && !(inPage && s.OnlyPauses)
+}
+
+// ProgressFile returns the file with the reader's progress in the lessons, "" if the user has no
+// directory for it.
+func ProgressFile() string { return config.StateFile("progress.toml") }

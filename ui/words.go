@@ -1,15 +1,11 @@
 package ui
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
-	"raftviz/ui/config"
-	"raftviz/ui/lang"
-	"raftviz/walkthrough"
 )
 
 // word is a line of the prompt that the screen runs itself, because it is not about the cluster: it
@@ -90,79 +86,6 @@ func (s shell) completeWord(line, last string) (fitting []string) {
 }
 
 func withoutArguments(do action) func(*Model, []string) { return func(m *Model, _ []string) { do(m) } }
-
-// ProgressFile returns the file with the reader's progress in the lessons, "" if the user has no
-// directory for it.
-func ProgressFile() string { return config.StateFile("progress.toml") }
-
-// course returns the program's own course, and the reader's progress.
-func (m *Model) course() (*walkthrough.Course, *walkthrough.Progress) {
-	progress, err := m.guest.openProgress()
-	if err != nil {
-		m.showFailure(err)
-	}
-	return walkthrough.Own(m.Code()), progress
-}
-
-func lessonNames(m *Model) []string {
-	return say.Each(walkthrough.Own(m.Code()).Lessons, func(l *walkthrough.Lesson) string { return l.Name })
-}
-
-// openCourse opens the menu of the lessons. The lesson with which the reader goes on is selected.
-func openCourse(m *Model) {
-	course, progress := m.course()
-	current, _ := progress.Current(course)
-	var items []item
-	for i, l := range course.Lessons {
-		about := m.F("%d minutes", l.Minutes)
-		if text := ProgressText(l, progress); text != "" {
-			about += " · " + text
-		}
-		items = append(items, item{does: fmt.Sprintf("%2d  %s", i+1, l.Title), about: about, act: func(m *Model) { m.openLesson(course, l, progress) }})
-	}
-	m.overlay = &menu{title: m.T("the course"), items: func(*Model) []item { return items }, at: course.Number(current) - 1}
-}
-
-// ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
-func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
-	r := p.Of(l)
-	switch {
-	case r.Finished && l.Questions() > 0:
-		return lang.Of(l.Language).F("✓ %d of %d questions right", r.Right, l.Questions())
-	case r.Finished:
-		return "✓"
-	case r.Step > 0 || r.Done:
-		return lang.Of(l.Language).F("step %d of %d", r.Step+1, len(l.Steps))
-	}
-	return ""
-}
-
-// openLesson opens a lesson where the reader has left it. A presentation goes on with that lesson.
-func (m *Model) openLesson(c *walkthrough.Course, l *walkthrough.Lesson, p *walkthrough.Progress) {
-	w := Walk{Lesson: l, Course: c, Progress: p}
-	if m.walk != nil {
-		w.Progress, w.Presents = m.walk.Progress, m.walk.Presents
-	}
-	m.show(Options{Walk: &w})
-}
-
-func runWalk(m *Model, args []string) {
-	if len(args) == 0 {
-		openCourse(m)
-		return
-	}
-	_, progress := m.course()
-	find := walkthrough.Find
-	if whyNoFiles(m) != "" {
-		find = walkthrough.FindOwn
-	}
-	course, lesson, err := find(m.Code(), withHome(args[0]), progress)
-	if err != nil {
-		m.showFailure(err)
-		return
-	}
-	m.openLesson(course, lesson, progress)
-}
 
 func runExample(m *Model, args []string) {
 	switch {
