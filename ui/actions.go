@@ -234,18 +234,23 @@ func back(m *Model) {
 		m.clearFilter()
 	case m.focus[m.page] == frame.NoPane && whyNoReport(m) == "":
 		showReport(m)
-	case m.walk != nil && m.below != nil:
-		quit(m)
-	case m.page != frame.ClusterPage && m.walk == nil && !m.mode.traits().recorded && m.focus[m.page] == frame.NoPane:
+	default:
+		m.mode.escape(m)
+	}
+}
+
+func (labMode) escape(m *Model) {
+	if !m.mode.traits().recorded && m.focus[m.page] == frame.NoPane {
 		m.page, m.status = frame.ClusterPage, frame.Status{}
 		m.tell(m.at)
-	default:
-		m.focus[m.page], m.status = frame.NoPane, frame.Status{}
-		m.tell(m.at)
-		if m.walk != nil {
-			m.showNote(m.F("%s leaves the lesson; your progress is saved", m.keyOf("quit")))
-		}
+		return
 	}
+	focusMainPane(m)
+}
+
+func focusMainPane(m *Model) {
+	m.focus[m.page], m.status = frame.NoPane, frame.Status{}
+	m.tell(m.at)
 }
 
 // describe returns the description of the selected item. If nothing is selected, it shows an error

@@ -56,7 +56,7 @@ const (
 // basics returns the first page of the help, for a dialog of that size.
 func (m *Model) basics(width, rows int) []frame.Line {
 	h := &helpPage{width: width}
-	h.addWayBack(m)
+	m.role.addHelp(m, h)
 	h.title(m.T("keys to begin with"))
 	h.addBasicKeys(m)
 	h.title(m.T("how to read the picture"))
@@ -95,15 +95,9 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	h.lines = append(h.lines, lines...)
 }
 
-// isOffered reports whether the user can use a binding in this session. In a lesson, a key of the lesson hides the action
-// of the main screen that has the same key.
+// isOffered reports whether the user can use a binding in this session.
 func (m *Model) isOffered(b *binding) bool {
-	switch {
-	case len(b.keys) == 0 || b.impossible(m):
-		return false
-	case m.walk == nil:
-		return b.place == onMain
-	}
-	next := m.named("lesson-next")
-	return b.place == onLesson || !slices.Contains(next.keys, b.keys[0])
+	return len(b.keys) > 0 && !b.impossible(m) && m.mode.reaches(m, b)
 }
+
+func (labMode) reaches(_ *Model, b *binding) bool { return b.place == onMain }

@@ -8,7 +8,6 @@ import (
 
 // pressButton does what a button below the page's screen says. If the cluster is covered, the button acts as esc.
 func pressButton(m *Model, name string) {
-	ofLesson := map[string]string{"step": "lesson-next", "back": "lesson-back", "replay": "lesson-replay"}[name]
 	switch {
 	case name == "home-screen":
 		m.overlay = nil
@@ -17,22 +16,23 @@ func pressButton(m *Model, name string) {
 		m.overlay.key(m, tea.KeyMsg{Type: tea.KeyEsc})
 	case name == "share":
 		share(m)
-	case ofLesson != "" && m.walk != nil && !m.away():
-		m.named(ofLesson).perform(m)
-	case name == "replay":
-		m.play.Pause()
-		m.inTurn(playFromBeginning)
 	default:
-		m.named(name).perform(m)
+		m.mode.press(m, name)
 	}
 }
 
-// playFromBeginning plays the recorded steps again. An example begins after the steps that set its scene.
-func playFromBeginning(m *Model) {
-	first := m.trace.oldest
-	if n, ok := m.mode.(*narrator); ok && n.lab == m.trace.lab {
-		first = max(first, n.ends[0])
+func (labMode) press(m *Model, button string) {
+	if button != "replay" {
+		m.named(button).perform(m)
+		return
 	}
+	m.play.Pause()
+	m.inTurn(playFromBeginning)
+}
+
+// playFromBeginning plays the recorded steps again.
+func playFromBeginning(m *Model) {
+	first := max(m.trace.oldest, m.mode.beginning(m))
 	m.begin(fmt.Sprintf("goto %d", first), func(out outcome) {
 		if out.Err != nil {
 			m.fail(out, 0)

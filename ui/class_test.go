@@ -10,14 +10,14 @@ import (
 	"raftviz/walkthrough"
 )
 
-// openOnStage returns a program of 80 by 24 cells that others can follow on a stage.
-func openOnStage(t *testing.T, o Options, on *published[*stage]) *openProgram {
+// openOnStage returns a program of 80 by 24 cells for a member of a class.
+func openOnStage(t *testing.T, o Options) *openProgram {
 	t.Helper()
 	m, err := o.open()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &screens{open: []*Model{m}, quit: func() {}, stage: on}
+	s := &screens{open: []*Model{m}, quit: func() {}}
 	t.Cleanup(func() {
 		for _, m := range s.open {
 			_ = m.close()
@@ -41,11 +41,11 @@ func openClassOfOne(t *testing.T, lesson string) (presenter, student *openProgra
 		progress, _ := walkthrough.OpenProgress("")
 		o.Walk = &Walk{Lesson: course.Find(lesson), Course: course, Progress: progress}
 	}
-	presenter = openOnStage(t, o, &h.stage)
+	presenter = openOnStage(t, o)
 	seat := &Seat{guest: &guest{hall: h}}
 	seat.guest.line.Store(&line{})
 	h.enter(seat)
-	return presenter, openOnStage(t, Options{guest: seat.guest, follow: &h.stage}, &seat.stage)
+	return presenter, openOnStage(t, Options{role: seat.guest, follow: seat.guest.followPresenter()})
 }
 
 // header returns the first row of the screen in a terminal of this width.
@@ -92,6 +92,35 @@ func TestAFollowedScreenSaysWhoRunsTheNextStep(t *testing.T) {
 	presenter.press("A", "enter")
 	says(presenter, "student 12 runs the next one")
 	presenter.press("A", "enter")
-	h := presenter.m.hall
-	says(openOnStage(t, Options{guest: &guest{hall: h}, follow: &h.stage}, nil), "student 12 runs the next one")
+	g := &guest{hall: presenter.role().hall}
+	says(openOnStage(t, Options{role: g, follow: g.followPresenter()}), "student 12 runs the next one")
+}
+
+// role returns the role of a presenter's program.
+func (p *openProgram) role() *presenter { return p.m.role.(*presenter) }
+
+func TestEveryKeyOfALessonHasAnActionOrARefusal(t *testing.T) {
+	presenter, student := openClassOfOne(t, "election")
+	for who, m := range map[string]*Model{"reader": presenter.m, "follower": student.m} {
+		for _, b := range m.keys {
+			if b.place == onLesson && b.do == nil && b.whyNot(m) == "" {
+				t.Errorf("the %s has no action for %s; add it in supplyKeys", who, b.name())
+			}
+		}
+	}
+}
+
+func TestAFollowerHasTheKeysOfALessonOnlyWhileItIsShown(t *testing.T) {
+	presenter, student := openClassOfOne(t, "election")
+	follow := func() {
+		student.send(func() { followedBy(student.m).take(student.m, presenter.role().hall.stage.get()) })
+	}
+	presenter.enter("examples put")
+	follow()
+	student.press("backspace")
+	student.status("", "does nothing here")
+	presenter.press("q")
+	follow()
+	student.press("backspace")
+	student.status("", "this is not your cluster")
 }

@@ -96,7 +96,7 @@ func (m *Model) pastedLink(k tea.KeyMsg) (fragment string, ok bool) {
 	_, fillsForm := m.overlay.(*form)
 	p, hasPrompt := m.overlay.(*promptLine)
 	types := fillsForm || hasPrompt && p.Input.Value() != ""
-	if !k.Paste || types || m.guest != nil {
+	if !k.Paste || types || !m.role.rights().links {
 		return "", false
 	}
 	return link.Fragment(string(k.Runes))

@@ -189,8 +189,7 @@ func (m *Model) ran(out engine.Outcome) {
 	case strings.HasPrefix(out.Line, "save") && out.Err == nil:
 		m.unsaved = false
 	case out.Made() > 0:
-		n, narrated := m.mode.(*narrator)
-		m.unsaved = m.unsaved || !narrated || n.hasOwnCommands(m.state.Commands)
+		m.unsaved = m.unsaved || m.mode.isWork(m.state.Commands)
 	}
 	run.then(applied)
 }
@@ -234,7 +233,7 @@ func (m *Model) report(out outcome, left int) {
 	fork, output := "", strings.TrimRight(m.Say(out.Output), "\n")
 	if out.forked { // the first line describes the new branch
 		fork, output, _ = strings.Cut(output, "\n")
-		if m.walk == nil {
+		if !m.mode.traits().hidesBranches {
 			fork = m.joined(fork, m.F("%s shows all branches", m.keyOf("branches")))
 		}
 	}

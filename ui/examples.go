@@ -95,12 +95,25 @@ func (e *example) script() *script.Script {
 // link returns the link that plays the example from its beginning.
 func (e *example) link() link.Link { return link.Link{Example: e.name, Step: link.NoStep} }
 
-// example returns the example that the screen plays, nil for none.
-func (m *Model) example() *example {
-	if n, ok := m.mode.(*narrator); ok {
-		return n.example
+func (n *narrator) place(m *Model) (string, link.Link) {
+	if n.example == nil {
+		return n.labMode.place(m)
 	}
-	return nil
+	return m.Say(n.example.title), n.example.link()
+}
+
+// share copies the link to the example, unless the user has given commands of their own.
+func (n *narrator) share(m *Model) (sharedLink, error) {
+	s, err := n.labMode.share(m)
+	if err != nil || n.example == nil {
+		return s, err
+	}
+	whole := m.addressOf(n.example.link())
+	if m.hasWork() {
+		s.after = m.T("This link plays the example from its beginning:") + "\n" + whole
+		return s, nil
+	}
+	return sharedLink{address: whole, after: m.T("This link shows the present step instead:") + "\n" + s.address}, nil
 }
 
 func commandsOf(lines []script.Line) []string {

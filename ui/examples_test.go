@@ -45,11 +45,12 @@ func TestASnapshotSaysWhichEntriesAreKept(t *testing.T) {
 func TestThePresentersHeaderHasTheAddressAndTheLeader(t *testing.T) {
 	for _, width := range []int{80, 110} {
 		s := open(t, width, 24, "cluster seed=1", "until leader != 0", "settle")
-		s.m.hall = NewHall(1)
-		s.m.hall.Join = "ssh -p 2222 192.168.100.100 · code 123456"
-		s.shows(s.m.hall.Join, "leader ★ n3")
+		h := NewHall(1)
+		s.m.role = &presenter{hall: h}
+		h.Join = "ssh -p 2222 192.168.100.100 · code 123456"
+		s.shows(h.Join, "leader ★ n3")
 		s.press("{")
-		s.shows(s.m.hall.Join, "◀ step 0", "no leader")
+		s.shows(h.Join, "◀ step 0", "no leader")
 	}
 }
 

@@ -13,6 +13,8 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
 
@@ -33,38 +35,49 @@ type follows struct {
 	student int
 	// toClass is set if the presenter shows the followed screen to the class.
 	toClass bool
+	// walk is the lesson of the followed screen, nil for none. answered gets the user's answers to its questions.
+	walk     *walk.Walk
+	answered func(m *Model, q asked, option int)
 }
 
 // followInterval is the shortest time between two changes of a screen that follows.
 const followInterval = 50 * time.Millisecond
 
-// followModel returns a screen that follows a stage, which must have been set.
-func (o Options) followModel() *Model {
-	f := &follows{stage: o.follow, student: o.student, seen: o.follow.get()}
+// model returns the screen that follows the stage, which must have been set.
+func (f *follows) model(palette *grid.Palette) *Model {
 	f.ctx, f.cancel = context.WithCancel(context.Background())
+	f.seen = f.stage.get()
 	f.reading = f.seen.reader
-	m := newModel(session.Reading(f.reading, guestLimits), o.palette(), "")
+	m := newModel(session.Reading(f.reading, guestLimits), palette, "")
 	m.mode = f
+	m.supply("step", step, whyNoStep, f.whyOwnerSteps)
+	m.supply("play", togglePlay, whyBusy, f.whyOwnerSteps)
+	m.supply("try", f.tryIt)
 	return m
 }
 
+// followedBy returns what a screen follows, nil if it has a cluster of its own.
+func followedBy(m *Model) *follows {
+	switch mode := m.mode.(type) {
+	case *follows:
+		return mode
+	case *followedLesson:
+		return mode.follows
+	}
+	return nil
+}
+
 func (f *follows) traits() traits {
-	return traits{readOnly: true, reopens: f.seen.lesson != nil, back: "Back to the class", past: f.labMode.traits().past, newest: "this is the newest step"}
+	return traits{readOnly: true, copiesSelection: true, reopens: f.seen.lesson != nil, back: "Back to the class", past: f.labMode.traits().past, newest: "this is the newest step"}
 }
 
 func (fs *follows) show(m *Model, f *frame.Frame) {
-	if m.walk != nil {
-		showLesson(m, f, m.class())
-	}
 	if m.at == fs.seen.at && !fs.away {
 		f.Playing = f.Playing || fs.seen.plays
 		showNews(m, f, fs.seen.news)
 		if !m.appearance.NoMotion {
 			f.Motion = max(f.Motion, fs.seen.motion)
 		}
-	}
-	if m.guest != nil && f.Status == (frame.Status{}) {
-		f.Status = frame.Status{Explains: true, Note: m.guest.back.note(&m.keymap)}
 	}
 }
 
@@ -127,19 +140,41 @@ func (f *follows) take(m *Model, next *stage) {
 	m.tops, m.state.Commands = tops, next.commands
 }
 
-// takeLesson shows the presenter's lesson in the user's language.
+// takeLesson shows the lesson of the followed screen in the user's language.
 func (f *follows) takeLesson(m *Model) {
 	lesson := f.seen.lesson
 	switch {
 	case lesson == nil:
-		m.walk = nil
+		m.mode, f.walk = f, nil
 		return
-	case m.walk == nil || m.walk.Lesson.Key() != lesson.Key():
-		progress, _ := walkthrough.OpenProgress("")
-		own := lesson.In(m.Code())
-		m.walk = newWalk(Walk{Lesson: own, Course: walkthrough.Own(own.Language), Progress: progress})
+	case f.walk == nil || f.walk.Lesson.Key() != lesson.Key():
+		f.beginLesson(m, lesson.In(m.Code()))
 	}
-	m.walk.Follow(f.seen.Position, f.seen.pending, f.seen.done)
+	f.walk.Follow(f.seen.Position, f.seen.pending, f.seen.done)
+}
+
+// followedLesson is the mode of a follower while the other screen has a lesson.
+type followedLesson struct {
+	reader
+	follows *follows
+}
+
+func (f *follows) beginLesson(m *Model, lesson *walkthrough.Lesson) {
+	progress, _ := walkthrough.OpenProgress("")
+	f.walk = walk.New(lesson, progress, walkthrough.Own(lesson.Language), nil)
+	l := &followedLesson{reader{mode: f, walk: f.walk, comeBack: f.comeBack}, f}
+	l.supplyKeys(&m.keymap, func(m *Model, option int) { f.answered(m, askedIn(l.walk), option) }, whyBusy)
+	m.supply("lesson-steps", f.comeBack, f.whyNotAway, whyBusy)
+	m.mode = l
+}
+
+func (l *followedLesson) usefulKeys(m *Model) (keys, end []frame.Hint) {
+	keys, taken := l.hints(m)
+	return m.withMainKeys(append(keys, l.viewsHint(m)...), taken)
+}
+
+func (f *follows) whyNotAway(m *Model) string {
+	return unless(f.away, m.T("you are where the presenter is"))
 }
 
 // files returns the files of a node if the followed screen shows them.
@@ -169,16 +204,9 @@ func (f *follows) comeBack(m *Model) {
 	m.status.Note, m.status.Error = "", false
 }
 
-// following reports whether the screen follows another one.
-func (s *shown) following() bool {
-	_, ok := s.mode.(*follows)
-	return ok
-}
-
 // whyOwnerSteps returns why a user who follows another screen cannot go on, "" if there are later steps.
-func whyOwnerSteps(m *Model) string {
-	f, following := m.mode.(*follows)
-	if !following || m.past() {
+func (f *follows) whyOwnerSteps(m *Model) string {
+	if m.past() {
 		return ""
 	}
 	if student := cmp.Or(f.student, f.seen.student); student != 0 {
@@ -187,20 +215,16 @@ func whyOwnerSteps(m *Model) string {
 	return m.T("this is the newest step; the presenter runs the next one")
 }
 
-func whyNotFollowing(m *Model) string {
-	return unless(m.following(), m.T("you follow no presenter"))
-}
-
 // tryIt starts a cluster of the user's own. It begins where the lesson is, or else with the commands that the followed
 // cluster has run.
-func tryIt(m *Model) {
-	seen := m.mode.(*follows).seen
+func (f *follows) tryIt(m *Model) {
+	seen := f.seen
 	if seen.lesson == nil {
 		m.show(Options{commands: append([]string{command.Setup(seen.reader.Settings()).Full()}, seen.commands...)})
 		return
 	}
 	progress, _ := walkthrough.OpenProgress("")
-	lesson := m.walk.Lesson
+	lesson := f.walk.Lesson
 	progress.Set(lesson, walkthrough.Reached{Step: min(seen.Step, len(lesson.Steps)-1), Done: seen.Ran})
 	m.show(Options{Walk: &Walk{Lesson: lesson, Progress: progress}})
 }

@@ -8,8 +8,15 @@ import (
 	"github.com/muesli/termenv"
 	"go.etcd.io/etcd/server/v3/wal"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"raftviz/cluster/disk"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/walk"
+	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
 )
@@ -26,8 +33,8 @@ const (
 	maxGuestHeight = 150
 )
 
-// guest has what the screens of one guest share. It is also their terminal, and drops the output while there is no
-// connection.
+// guest is the role of a user at another terminal. It does not embed localUser, so that it gets no right by default. It is
+// also the terminal of the user's screens, and drops the output while there is no connection.
 type guest struct {
 	hall *Hall
 	// number counts the guests of a hall. The presenter and the guest see it instead of a name.
@@ -41,6 +48,10 @@ type guest struct {
 	// colours and light describe the terminal. Only updates of the screen use them.
 	colours termenv.Profile
 	light   bool
+	// stage shows the guest's own cluster to the presenter. It is nil until the guest has one.
+	stage published[*stage]
+	// known is the position of the presenter's lesson that the guest has seen.
+	known walk.Position
 	// line is the connection, nil while there is none.
 	line atomic.Pointer[line]
 }
@@ -74,18 +85,120 @@ func (g *guest) palette(theme string) *grid.Palette {
 	return grid.NewPalette(lookOf(theme, !g.light), g.colours)
 }
 
-// openProgress returns the positions in the lessons. A nil guest is the user of this process, who has a file for them.
-func (g *guest) openProgress() (*walkthrough.Progress, error) {
-	if g != nil {
-		return g.progress, nil
-	}
-	return walkthrough.OpenProgress(ProgressFile())
+// rights gives a guest few and still pictures, because one server draws the screens of all guests.
+func (*guest) rights() rights { return rights{shortestPicture: 4 * player.Frame, screens: 6} }
+
+func (g *guest) newSession(Options) *session.Session {
+	limits := guestLimits
+	limits.Files = g.files
+	return session.ForGuest(limits)
 }
 
-// note says how a guest comes back.
-func (r Return) note(km *keymap) string {
-	if r.Older {
-		return km.language.F("There is an older place from your address. If it is yours: %s, then use its ssh command", km.keyOf("quit-anywhere"))
-	}
-	return km.language.F("if the connection breaks: %s", r.Command)
+func (g *guest) openProgress() (*walkthrough.Progress, error) { return g.progress, nil }
+
+func (g *guest) program(_ context.Context, s *screens, options ...tea.ProgramOption) *tea.Program {
+	return tea.NewProgram(s, append(options, tea.WithOutput(g), tea.WithFPS(guestFrames))...)
 }
+
+func (g *guest) equip(m *Model) {
+	m.terminal = g
+	m.engine.TakeTurns(g.hall.turns)
+	m.supply("class", nil, unsupplied("only a presenter can look at the clusters of others"))
+}
+
+func (g *guest) accept(m *Model, k tea.KeyMsg) bool {
+	g.back.Older = false
+	if isCut(k) {
+		m.refusePaste()
+		return false
+	}
+	return true
+}
+
+func (g *guest) updated(s *screens, msg tea.Msg) tea.Cmd {
+	if c, ok := msg.(connected); ok {
+		g.colours, g.light = c.colours, c.light
+		for _, m := range s.open {
+			m.palette = g.palette(m.appearance.Theme)
+		}
+	}
+	if now, ok := stageOf(s.top()); ok {
+		now.publish(&g.stage)
+	}
+	class := s.open[0]
+	if followedBy(class) == nil {
+		return nil
+	}
+	g.announceQuestion(class, s.top())
+	return class.commands() // it also follows while another screen covers it
+}
+
+// announceQuestion says on the visible screen m that the presenter has asked a new question on the screen of the class.
+func (g *guest) announceQuestion(class, m *Model) {
+	switch w := walkOf(class); {
+	case w == nil || w.Position == g.known:
+	case m == class:
+		g.known = w.Position
+	case m.running == nil && m.home == nil && w.OpenQuestion() != nil:
+		g.known = w.Position
+		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf("quit")))
+	}
+}
+
+// followPresenter returns the mode that shows the presenter's screen. The guest's answers there are votes.
+func (g *guest) followPresenter() *follows {
+	return &follows{stage: &g.hall.stage, answered: func(m *Model, q asked, option int) {
+		g.hall.vote(q, g, option)
+		m.showNote(m.F("you chose answer %d", option))
+	}}
+}
+
+func (g *guest) show(m *Model, f *frame.Frame) {
+	m.mode.show(m, f)
+	if !g.hall.Presented() {
+		return
+	}
+	following := followedBy(m) != nil
+	f.About, f.InClass = g.whose(m.Language, following), true
+	if !following {
+		return
+	}
+	if w := walkOf(m); w != nil && w.ShowsResult() {
+		g.hall.addVotes(f.Lesson, w)
+	}
+	if f.Status == (frame.Status{}) {
+		f.Status = frame.Status{Explains: true, Note: g.note(m)}
+	}
+}
+
+// whose says whose cluster a screen of the guest shows.
+func (g *guest) whose(in lang.Language, following bool) string {
+	switch shown := g.hall.stage.get().student; {
+	case shown == g.number:
+		return in.T("the class sees your cluster")
+	case !following:
+		return in.F("yours, student %d", g.number)
+	case shown != 0:
+		return in.F("cluster of student %d", shown)
+	}
+	return in.F("presenter · you: student %d", g.number)
+}
+
+// note says how the guest comes back.
+func (g *guest) note(m *Model) string {
+	if g.back.Older {
+		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.keyOf("quit-anywhere"))
+	}
+	return m.F("if the connection breaks: %s", g.back.Command)
+}
+
+func (g *guest) addHelp(m *Model, h *helpPage) {
+	h.title(m.T("if the connection breaks"))
+	h.text(m.T("This command brings you back to your place:"))
+	h.lines = append(h.lines, frame.Words(paint.Command, g.back.Command))
+}
+
+// quit does not ask, because the guest's screens stay.
+func (*guest) quit(m *Model) { m.end() }
+
+func (g *guest) end(*Model) { g.hangUp() }

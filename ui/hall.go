@@ -11,8 +11,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
-	"raftviz/ui/lang"
+	"raftviz/ui/internal/walk"
 )
 
 // Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one.
@@ -42,6 +43,8 @@ type asked struct {
 	lesson string
 	step   int
 }
+
+func askedIn(w *walk.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
 func NewHall(n int) *Hall { return &Hall{turns: engine.NewTurns(n), votes: map[asked]map[*guest]int{}} }
@@ -130,6 +133,13 @@ func (h *Hall) count(q asked, options int) (votes []int, guests int) {
 	return votes, guests
 }
 
+// addVotes adds the votes for the question of a lesson's step, if it has one.
+func (h *Hall) addVotes(shown *frame.Lesson, w *walk.Walk) {
+	if q := w.Question(); q != nil {
+		shown.Votes, shown.Voters = h.count(askedIn(w), len(q.Options))
+	}
+}
+
 // changed makes the presenter's screen show who is connected.
 func (h *Hall) changed() {
 	h.mu.Lock()
@@ -149,78 +159,4 @@ func (h *Hall) showVotes(ctx context.Context, send func(tea.Msg)) {
 		case <-ctx.Done():
 		}
 	}
-}
-
-// openClass opens the presenter's menu of the class: what the students do.
-func openClass(m *Model) {
-	m.overlay = &menu{title: m.hall.Join, items: classItems}
-}
-
-func classItems(m *Model) (items []item) {
-	if warning := m.hall.warning.get(); warning != nil {
-		items = append(items, item{does: m.T("show the problem of the server"), act: func(m *Model) { m.showError(oneLine(m.Say(warning))) }})
-	}
-	if f, ok := m.mode.(*follows); ok {
-		does := m.T("show this cluster to the class")
-		if f.toClass {
-			does = m.T("stop showing it to the class")
-		}
-		items = append(items, item{does: does, act: func(*Model) { f.toClass = !f.toClass }})
-	}
-	connected := m.hall.students()
-	m.hall.mu.Lock()
-	defer m.hall.mu.Unlock()
-	for _, s := range m.hall.seats {
-		now := s.stage.get()
-		if now == nil || !s.Connected() {
-			continue // the student follows the lesson, or has left
-		}
-		items = append(items, item{
-			does: m.F("look at the cluster of student %d", s.guest.number), about: m.F("step %d", now.at),
-			act: func(m *Model) { m.show(Options{follow: &s.stage, student: s.guest.number}) },
-		})
-	}
-	if len(items) == 0 {
-		items = append(items, item{does: m.F("%d students are here; none has a cluster of their own", connected), act: func(*Model) {}})
-	}
-	return items
-}
-
-// whose says whose cluster the screen of a class shows. It returns "" for a screen that belongs to no class. f is nil
-// unless the screen follows another one.
-func (u *user) whose(in lang.Language, f *follows) string {
-	switch {
-	case u.hall != nil && f != nil && f.toClass:
-		return in.F("student %d, shown to the class", f.student)
-	case u.hall != nil && f != nil:
-		return in.F("student %d", f.student)
-	case u.hall != nil && u.hall.warning.get() != nil:
-		return "! " + u.hall.Join
-	case u.hall != nil:
-		return u.hall.Join
-	case u.guest == nil || !u.guest.hall.Presented():
-		return ""
-	}
-	own, shown := u.guest.number, u.guest.hall.stage.get().student
-	switch {
-	case shown == own:
-		return in.T("the class sees your cluster")
-	case f == nil:
-		return in.F("yours, student %d", own)
-	case shown != 0:
-		return in.F("cluster of student %d", shown)
-	}
-	return in.F("presenter · you: student %d", own)
-}
-
-// studentCount returns the number of connected students with its noun.
-func (h *Hall) studentCount(in lang.Language) string {
-	return in.Plural(h.students(), "1 student", "%d students")
-}
-
-func whyNoClass(m *Model) string {
-	if m.guest != nil {
-		return m.T("only a presenter can look at the clusters of others")
-	}
-	return unless(m.hall != nil, m.T("no class is connected: raftviz serve LESSON"))
 }

@@ -74,16 +74,23 @@ func (b *inbox) put(guest int, name, session string) error {
 	return nil
 }
 
+func (g *guest) words() []word {
+	if g.hall.inbox == nil {
+		return nil
+	}
+	return []word{{name: "hand-in", usage: "NAME", about: "give your session to the teacher, under your name", run: g.handIn}}
+}
+
 // handIn hands in the session of a guest under a name, which can have several words.
-func handIn(m *Model, words []string) {
-	if m.refuse(cmp.Or(unless(!m.following(), whyFixed(m)), whyBusy(m))) {
+func (g *guest) handIn(m *Model, words []string) {
+	if m.refuse(cmp.Or(whyFixed(m), whyBusy(m))) {
 		return
 	}
 	m.play.Pause()
 	name := strings.Join(words, "-")
 	session, err := m.engine.Saved()
 	if err == nil {
-		err = m.guest.hall.inbox.put(m.guest.number, name, session)
+		err = g.hall.inbox.put(g.number, name, session)
 	}
 	if err != nil {
 		m.showError(m.F("%s: %v", "hand-in", err))

@@ -102,19 +102,10 @@ func (m *Model) helpPage(width int) *helpPage {
 	return h
 }
 
-// addWayBack adds the command with which a guest returns to their place.
-func (h *helpPage) addWayBack(m *Model) {
-	if m.guest != nil {
-		h.title(m.T("if the connection breaks"))
-		h.text(m.T("This command brings you back to your place:"))
-		h.lines = append(h.lines, frame.Words(paint.Command, m.guest.back.Command))
-	}
-}
-
 // addNow adds what is selected, and the keys that are useful now. The bottom line has the first of them.
 func (h *helpPage) addNow(m *Model) {
 	f := m.drawn()
-	hints, _ := m.usefulKeys()
+	hints, _ := m.mode.usefulKeys(m)
 	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
 		h.text(d.About())

@@ -41,11 +41,11 @@ func openHome(m *Model) {
 // refresh reads the files on which the content depends. The reader's progress changes while a lesson
 // covers the home screen. Reading the course takes longer than a frame, so it runs in the background.
 func (h *home) refresh(m *Model) {
-	h.hidden = m.guest == nil && homeIsHidden()
-	in, guest := m.Language, m.guest
+	h.hidden = m.hidesHome()
+	in, role := m.Language, m.role
 	m.async(func() tea.Msg {
 		course := walkthrough.Own(in.Code())
-		progress, _ := guest.openProgress() // the menu of the lessons shows an error
+		progress, _ := role.openProgress() // the menu of the lessons shows an error
 		minutes := 0
 		for _, l := range course.Lessons {
 			minutes += l.Minutes
@@ -97,7 +97,7 @@ func homeItems(m *Model) []item {
 // if the user would lose something with the screens above it.
 func ownCluster(m *Model) *Model {
 	for ; m != nil; m = m.below {
-		if n, ok := m.mode.(*narrator); ok && n.example == nil || m.home != nil && m.home.atStart {
+		if m.mode.traits().byHand || m.home != nil && m.home.atStart {
 			return m
 		}
 		if !m.mode.traits().reopens || m.hasWork() {
@@ -148,7 +148,7 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 			closeHome(m)
 		}
 	default:
-		if k.String() == "x" && m.guest == nil {
+		if k.String() == "x" && m.role.rights().files {
 			h.toggle(m)
 			return
 		}
@@ -167,7 +167,7 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if !h.atStart {
 		f.Keys = append(f.Keys, frame.Hint{Key: m.keyOf("leave"), Does: m.Within("screen", "back")})
 	}
-	if m.guest == nil {
+	if m.role.rights().files {
 		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
 	}
 	f.Last = []frame.Hint{{Key: m.keyOf("help"), Does: m.keyText("help")}, {Key: m.keyOf("quit"), Does: m.quitHint()}}
@@ -186,8 +186,8 @@ func (h *home) shown(m *Model) *frame.Home {
 	}
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error
-	} else if m.guest != nil {
-		shown.Note = m.guest.back.note(&m.keymap)
+	} else {
+		shown.Note = m.role.note(m)
 	}
 	for _, it := range h.items(m) {
 		shown.Menu = append(shown.Menu, frame.MenuItem{Does: it.does, Line: it.line})
@@ -199,7 +199,11 @@ func (h *home) shown(m *Model) *frame.Home {
 // no directory for it.
 func hiddenFile() string { return config.StateFile("home-hidden") }
 
-func homeIsHidden() bool {
+// hidesHome reports whether the user has hidden the home screen at the start.
+func (u *user) hidesHome() bool {
+	if !u.role.rights().files {
+		return false
+	}
 	_, err := os.Stat(hiddenFile())
 	return err == nil
 }

@@ -105,7 +105,7 @@ func TestHomeScreenCanBeHidden(t *testing.T) {
 	p.press("esc", "H")
 	p.shows("Watch an election")
 	p.press("x")
-	if homeIsHidden() {
+	if p.m.hidesHome() {
 		t.Error("x does not show the home screen again")
 	}
 }
@@ -470,7 +470,7 @@ func TestEscLeavesALesson(t *testing.T) {
 	p.press(":walk election", "enter")
 	p.shows("q leave")
 	p.press(" ", " ", "T", "esc") // from free play to the lesson
-	if p.m.walk == nil || p.m.away() {
+	if walkOf(p.m) == nil || p.m.away() {
 		t.Fatal("esc does not return to the lesson")
 	}
 	p.press("H")

@@ -30,6 +30,13 @@ func (km *keymap) named(name string) *binding {
 	return km.binding(func(b *binding) bool { return name == b.name() })
 }
 
+// supply gives a row of the table the action of a mode or a role, and replaces the reasons for which it may do nothing.
+// It panics if there is no such row.
+func (km *keymap) supply(name string, do action, why ...reason) {
+	b := km.named(name)
+	b.do, b.why = do, why
+}
+
 // binding returns the first binding that matches, nil for none.
 func (km *keymap) binding(matches func(b *binding) bool) *binding {
 	for i := range km.keys {

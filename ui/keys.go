@@ -36,6 +36,8 @@ type binding struct {
 	recorded help
 	replay   action
 	hint     hint
+	// caption returns the words in the bottom line, if they change. It is nil for most keys.
+	caption func(m *Model) string
 	// synonyms are other words for the action. The help does not show them, but its search finds them.
 	synonyms say.Word
 	// do is the action. If it is nil, the key runs the command in help.line, or an overlay handles
@@ -160,10 +162,10 @@ func on(h hint, keys, does, more, line string, do action, why ...reason) binding
 }
 
 // inLesson returns a binding of a lesson. While its action is impossible, its keys do the same as
-// without a lesson.
-func inLesson(h hint, keys, does string, do action, why ...reason) binding {
+// without a lesson. The mode supplies the action. why is for a mode that does not.
+func inLesson(h hint, keys, does string, why ...reason) binding {
 	b := in(onLesson, h, keys, does)
-	b.do, b.why = do, why
+	b.why = why
 	return b
 }
 
@@ -220,7 +222,9 @@ func hyphenated(text string) string {
 
 // fixed reports whether the action has the same keys for all users. These are the keys that quit
 // or suspend the program anywhere.
-func (b *binding) fixed() bool { return b.place == onMain && b.do == nil && b.line == "" }
+func (b *binding) fixed() bool {
+	return b.place == onMain && b.do == nil && b.line == "" && b.why == nil
+}
 
 // Actions returns the actions of all keys, for the configuration file.
 func Actions() []config.Action { return ActionsWith(nil) }
@@ -242,11 +246,6 @@ func ActionsWith(keys map[string][]string) []config.Action {
 		})
 	}
 	return actions
-}
-
-// forLesson reports whether a binding is one of the lesson and can do something now.
-func (b *binding) forLesson(m *Model) bool {
-	return m.walk != nil && b.place == onLesson && b.whyNot(m) == ""
 }
 
 // texts returns the texts about a key, in English.
@@ -293,8 +292,6 @@ func (b *binding) impossible(m *Model) bool {
 // handles them one by one. It does not split a pasted text.
 func (m *Model) typed(k tea.KeyMsg) {
 	switch fragment, isLink := m.pastedLink(k); {
-	case m.guest != nil && isCut(k):
-		m.refusePaste()
 	case isLink:
 		m.overlay = nil
 		m.inTurn(func(m *Model) { openLink(m, fragment) })
@@ -313,7 +310,7 @@ func (m *Model) key(k tea.KeyMsg) {
 	switch {
 	case k.Type == tea.KeyCtrlC:
 		m.end()
-	case k.Type == tea.KeyCtrlZ && m.guest != nil: // it would suspend the process of all users
+	case k.Type == tea.KeyCtrlZ && !m.role.rights().suspend:
 	case k.Type == tea.KeyCtrlZ:
 		m.async(tea.Suspend)
 	case m.trace.len == 0: // the cluster has not started
@@ -324,20 +321,16 @@ func (m *Model) key(k tea.KeyMsg) {
 	}
 }
 
-// mainKey handles a key press on the main screen. A key can have one action in the lesson and
-// another one without it. The lesson's action runs if it can, or if there is no other one.
+// mainKey handles a key press on the main screen.
 func (m *Model) mainKey(k tea.KeyMsg) {
-	b := m.boundIn(onMain, k)
-	if l := m.boundIn(onLesson, k); l != nil && (l.forLesson(m) || b == nil && m.walk != nil) {
-		b = l
-	}
-	switch {
-	case b != nil:
+	if b := m.mode.bindingOf(m, k); b != nil {
 		b.perform(m)
-	default:
+	} else {
 		m.showError(m.F("%v does nothing here; %s shows the keys", k, m.keyOf("help")))
 	}
 }
+
+func (labMode) bindingOf(m *Model, k tea.KeyMsg) *binding { return m.boundIn(onMain, k) }
 
 // perform does the action of a key of the main screen, or says why it cannot.
 func (b *binding) perform(m *Model) {
@@ -394,7 +387,7 @@ const maxHints = 7
 // hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
 // name a node or a message name the same one.
 func (m *Model) hints() (keys, end []frame.Hint) {
-	useful, end := m.usefulKeys()
+	useful, end := m.mode.usefulKeys(m)
 	target := ""
 	for _, h := range useful {
 		target = cmp.Or(target, h.Target)
@@ -405,26 +398,24 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 	return keys, end
 }
 
-// usefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
-// bottom line. While a lesson is presented, the first part has only the lesson's keys.
-func (m *Model) usefulKeys() (keys, end []frame.Hint) {
-	keys, taken := m.lessonHints()
+func (labMode) usefulKeys(m *Model) (keys, end []frame.Hint) { return m.withMainKeys(nil, nil) }
+
+// withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.
+func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
 	keys = slices.Grow(keys, 24)
 	if m.pane() == frame.ReportPane && m.hasSelected() {
 		b := m.named("inspect")
 		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.name()}), append(taken, b.firstKey()...)
 	}
-	if m.walk == nil || m.walk.Presents == nil {
-		for r := urgent; r < atEnd; r++ {
-			keys = m.appendHints(keys, r, taken)
-		}
+	for r := urgent; r < atEnd; r++ {
+		keys = m.appendHints(keys, r, taken)
 	}
 	n := len(keys)
 	keys = m.appendHints(keys, atEnd, taken)
 	return keys[:n:n], keys[n:]
 }
 
-// appendHints appends the hints of a rank. It leaves out the keys that the lesson has taken.
+// appendHints appends the hints of a rank. It leaves out the keys that the mode has taken.
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
 	for i := range m.keys {
 		b, h := &m.keys[i], m.keys[i].hint
@@ -439,8 +430,8 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 			does = m.Within("key", "pause")
 		case b.id == "quit":
 			does = m.quitHint()
-		case b.id == "class":
-			does = m.hall.studentCount(m.Language)
+		case b.caption != nil:
+			does = b.caption(m)
 		}
 		hints = append(hints, frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.name()})
 	}

@@ -15,14 +15,15 @@ import (
 
 // keyTable returns the bindings of all keys, in the order of the help. A row has the hint, the keys,
 // the words in the bottom line, the sentence in the help, the command line, the action, and the
-// reasons why the key may do nothing.
+// reasons why the key may do nothing. The help and the configuration list all keys on every screen, so the table also has
+// those whose action a mode or a role supplies.
 func keyTable() []binding {
 	return slices.Concat(
 		group("time",
-			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep, whyOwnerSteps).
+			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep).
 				inLive("step", "pause, then run the next step", "pause, step").
 				replaying("next step", "look at the next step", "forward", nil),
-			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", playOrPause, whyBusy, whyOwnerSteps).
+			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy).
 				inLive("resume", "pause or resume the cluster", "pause, resume").
 				replaying("play", "show steps one after another, or pause", "forward …", nil),
 			on(whilePlaying, "+ =", "faster", "play faster, up to 64×", "", changeSpeed(1), whyRealTime).shown("+").also("speed"),
@@ -88,8 +89,8 @@ func keyTable() []binding {
 			on(never, "v", "show or hide raft's log messages", "", "", toggleRaftLog).as("raft-log"),
 		),
 		group("going back",
-			on(inThePast, "left", "back", "look at the previous step", "back", lookBack, whyBusy, whyNoOlder).also("rewind"),
-			on(inThePast, "right", "forward", "look at the next step", "forward", lookForward, whyBusy, whyNoForward),
+			on(inThePast, "left", "back", "look at the previous step", "back", look("back"), whyBusy, whyNoOlder).also("rewind"),
+			on(inThePast, "right", "forward", "look at the next step", "forward", look("forward"), whyBusy, whyNoNewer),
 			on(never, "[", "10 back", "ten steps back", "back 10", look("back 10"), whyBusy, whyNoOlder).as("back-10"),
 			on(never, "]", "10 forward", "ten steps forward", "forward 10", look("forward 10"), whyBusy, whyNoNewer).as("forward-10"),
 			on(inLabPast, "{", "first", "look at the first step", "goto 0", lookAtOldest, whyBusy, whyNoOlder).as("first-step").also("rewind start beginning"),
@@ -111,8 +112,8 @@ func keyTable() []binding {
 			on(never, "b", "breakpoints", "pause at elections, commits, answers …", "breakpoint COND", openMenu("breakpoints", breakpointItems), whyBusy).as("breakpoint"),
 		),
 		group("the program",
-			on(whenPossible, "a", "try it", "start a cluster of your own from here", "", tryIt, whyNotFollowing).as("try"),
-			on(last, "A", "class", "look at the clusters of your students", "", openClass, whyNoClass),
+			on(whenPossible, "a", "try it", "start a cluster of your own from here", "", nil, unsupplied("you follow no presenter")).as("try"),
+			on(last, "A", "class", "look at the clusters of your students", "", nil, unsupplied("no class is connected: raftviz serve LESSON")),
 			on(always, ":", "command", "type a command", "", promptWith("")),
 			on(never, "H", "home screen", "what to do first: the course, examples …", "", openHome, whyBusy),
 			on(last, "?", "help", "show this help", "", openHelp),
@@ -126,6 +127,9 @@ func keyTable() []binding {
 		overlayKeys(),
 	)
 }
+
+// unsupplied returns the reason of a key that does nothing until a mode or a role supplies its action.
+func unsupplied(why say.Word) reason { return func(m *Model) string { return m.Say(why) } }
 
 // group sets the heading of rows in the help.
 func group(heading say.Word, rows ...binding) []binding {
@@ -159,20 +163,21 @@ func nodeKeys() (rows []binding) {
 func nodeKey(number int) string { return fmt.Sprintf("node-%d", number) }
 
 func lessonKeys() []binding {
+	whyNotPresented := unsupplied("the lesson is not being presented")
 	rows := []binding{
-		inLesson(always, "space enter", "next", lessonNext, whyFixed, whyNotInLesson, whyBusy),
-		inLesson(always, "backspace", "back", lessonBack, whyFixed, whyNotInLesson, whyBusy),
-		inLesson(never, "pgdown", "next, from a remote control", lessonNext, whyNotPresented, whyNotInLesson, whyBusy).as("present-next"),
-		inLesson(never, "pgup", "back, from a remote control", lessonBack, whyNotPresented, whyNotInLesson, whyBusy).as("present-back"),
-		inLesson(always, "i", "replay", replayStep, whyFixed, whyNotInLesson, whyBusy, whyNoReplay).yielding(),
-		inLesson(always, "L", "steps", openSteps, whyNoSteps, whyBusy),
-		inLesson(never, "E", "show the step's commands and checks", openCommands, whyNoCommands).as("checks").yielding(),
-		inLesson(never, "J", "scroll the text down", func(m *Model) { m.scrollLesson(1) }).as("read-on").yielding(),
-		inLesson(never, "K", "scroll the text up", func(m *Model) { m.scrollLesson(-1) }).as("read-back").yielding(),
+		inLesson(always, "space enter", "next", whyFixed),
+		inLesson(always, "backspace", "back", whyFixed),
+		inLesson(never, "pgdown", "next, from a remote control", whyNotPresented).as("present-next"),
+		inLesson(never, "pgup", "back, from a remote control", whyNotPresented).as("present-back"),
+		inLesson(always, "i", "replay", whyFixed).yielding(),
+		inLesson(always, "L", "steps"),
+		inLesson(never, "E", "show the step's commands and checks").as("checks").yielding(),
+		inLesson(never, "J", "scroll the text down").as("read-on").yielding(),
+		inLesson(never, "K", "scroll the text up").as("read-back").yielding(),
 	}
 	hint := always // there is one hint for all answers
 	for i := 1; i <= walkthrough.MaxOptions; i++ {
-		rows = append(rows, inLesson(hint, fmt.Sprint(i), "answer", chooseAnswer(i), whyNoQuestion, whyNotInLesson, whyBusy).
+		rows = append(rows, inLesson(hint, fmt.Sprint(i), "answer").
 			as(fmt.Sprintf("answer-%d", i)).shown("1 … 9"))
 		hint = never
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"raftviz/cluster"
@@ -15,7 +14,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/walk"
-	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
 )
 
@@ -36,11 +34,9 @@ type Walk struct {
 	untrusted bool
 }
 
-func newWalk(w Walk) *walk.Walk { return walk.New(w.Lesson, w.Progress, w.Course, w.Presents) }
-
 // lessonMode is a lab in which a lesson runs the commands.
 type lessonMode struct {
-	labMode
+	reader
 	stepPlayer
 	again bool
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
@@ -49,54 +45,78 @@ type lessonMode struct {
 	unsaved bool
 }
 
-// teach makes the screen show a lesson.
-func (w Walk) teach(m *Model) {
-	m.mode, m.walk = &lessonMode{again: w.Again, linked: w.linked}, newWalk(w)
+// model returns the screen for the lesson.
+func (w Walk) model(o Options) (*Model, error) {
+	o.commands, o.untrusted = []string{w.Lesson.Cluster.Command.String()}, w.untrusted
+	m, err := o.lab()
+	if err == nil {
+		w.teach(m)
+	}
+	return m, err
 }
 
-// lesson returns the mode of a screen that runs a lesson. It panics for other screens.
-func (m *Model) lesson() *lessonMode { return m.mode.(*lessonMode) }
+// teach makes the screen show a lesson.
+func (w Walk) teach(m *Model) *lessonMode {
+	l := &lessonMode{again: w.Again, linked: w.linked}
+	l.reader = reader{
+		mode: labMode{}, walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
+		comeBack: func(m *Model) { l.walkTo(m, l.walk.Position) },
+	}
+	l.supplyKeys(&m.keymap)
+	m.mode = l
+	return l
+}
+
+func (l *lessonMode) supplyKeys(km *keymap) {
+	l.reader.supplyKeys(km, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, whyBusy)
+	km.supply("lesson-next", l.next, whyNotInLesson, whyBusy)
+	km.named("lesson-next").caption = l.nextHint
+	km.supply("lesson-back", l.back, whyNotInLesson, whyBusy)
+	km.supply("lesson-replay", l.replayStep, whyNotInLesson, whyBusy, l.whyNoReplay)
+	km.supply("lesson-steps", l.openSteps, whyBusy)
+	km.supply("play", l.playOrPause, whyBusy)
+	km.supply("back", l.lookBack, whyBusy, whyNoOlder)
+	km.supply("forward", l.lookForward, whyBusy, l.whyNoForward)
+	if l.walk.Presents != nil {
+		km.supply("lesson-present-next", l.next, whyNotInLesson, whyBusy)
+		km.supply("lesson-present-back", l.back, whyNotInLesson, whyBusy)
+	}
+}
+
+// usefulKeys puts the lesson's keys first. A presentation has no others.
+func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
+	keys, taken := l.hints(m)
+	if l.stepPlays(m) {
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "pause"), Action: "play"})
+	}
+	if !m.away() {
+		keys = append(keys, l.viewsHint(m)...)
+	}
+	if l.walk.Presents != nil {
+		return keys, m.appendHints(nil, atEnd, taken)
+	}
+	return m.withMainKeys(keys, taken)
+}
 
 func (l *lessonMode) traits() traits {
-	return traits{reopens: true, back: "Back to the lesson", past: l.labMode.traits().past}
+	return traits{reopens: true, resumes: true, lingers: true, hidesBranches: true, back: "Back to the lesson", past: labMode{}.traits().past}
 }
 
-func (*lessonMode) show(m *Model, f *frame.Frame) {
-	showLesson(m, f, m.hall)
-	showNews(m, f, m.newsInStep())
+func (l *lessonMode) show(m *Model, f *frame.Frame) {
+	l.reader.show(m, f)
+	showNews(m, f, l.newsInStep(m))
 }
 
-func (*lessonMode) wayBack(m *Model) action {
-	return when(m.walk.Away(m.here()) && !m.midStep(), returnToLesson)
-}
-
-// showLesson adds the lesson to a frame, with the votes of a class unless that is nil. While the reader can answer a
-// question or the step plays for the first time, the frame does not show what happens next, even if the later steps have
-// run already.
-func showLesson(m *Model, f *frame.Frame, class *Hall) {
-	w, away := m.walk, m.away()
-	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
-	f.Lesson.CommandsKey = m.keyOf("lesson-checks")
-	if q := w.Question(); class != nil && q != nil && (m.hall != nil || w.ShowsResult()) {
-		f.Lesson.Votes, f.Lesson.Voters = class.count(asked{w.Lesson.Key(), w.Step}, len(q.Options))
-	}
-	if w.OpenQuestion() != nil && !away {
-		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
-	}
-	if w.Pending && !away {
-		f.Newest = f.At
-	}
-	if where, _ := w.Place(w.Position); !away || where.Branch == f.Branch {
-		f.Branch = "" // the lesson has made it, and not the reader
-	}
+func (l *lessonMode) wayBack(m *Model) action {
+	return when(l.walk.Away(m.here()) && !l.midStep(m), l.comeBack)
 }
 
 // start starts the cluster of a lesson, and goes to the position at which the reader has
 // left it.
 func (l *lessonMode) start(m *Model, lines []string) {
 	m.begin(lines[0], func(outcome) {
-		m.walk.Begin(m.here())
-		saved := m.walk.Resume(l.again)
+		l.walk.Begin(m.here())
+		saved := l.walk.Resume(l.again)
 		l.walkTo(m, *cmp.Or(l.linked, &saved))
 	}, session.OfLesson)
 }
@@ -113,7 +133,7 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 	}
 	m.play.Pause()
 	m.deadline = time.Now().Add(8 * m.maxWait) // keys that are typed ahead must not be lost
-	w := m.walk
+	w := l.walk
 	w.Running, w.Pending = true, false
 	where, reached := w.Place(p)
 	line := fmt.Sprintf("goto %d", where.At)
@@ -150,7 +170,7 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 // printed has the outputs of the lines before. The violation of a property is no error if
 // the lesson expects it.
 func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, then func()) {
-	w := m.walk
+	w := l.walk
 	if len(lines) == 0 {
 		if err := w.Reached(m.here(), m.view(), printed); err != nil {
 			m.showError(m.Say(err))
@@ -175,7 +195,7 @@ func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, t
 // stopLesson shows why the lesson has not reached a position. left is the number of lines that
 // did not run.
 func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
-	m.walk.Running = false
+	l.walk.Running = false
 	switch {
 	case !errors.Is(out.Err, engine.ErrStopped):
 		m.fail(out, left)
@@ -189,12 +209,12 @@ func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
 // showStepView shows the view and selects the node that the text of the step or its open question asks
 // for.
 func (l *lessonMode) showStepView(m *Model) {
-	s := m.walk.Current()
+	s := l.walk.Current()
 	if s == nil {
 		return
 	}
 	looks := s.Looks
-	if q := m.walk.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
+	if q := l.walk.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
 		looks = q.Looks
 	}
 	if p, ok := frame.ParsePage(looks.View); ok {
@@ -205,26 +225,10 @@ func (l *lessonMode) showStepView(m *Model) {
 	}
 }
 
-// whyNoCommands returns why there are no commands to show, "" if there are some.
-func whyNoCommands(m *Model) string {
-	return unless(m.walk.Current() != nil && len(m.walk.Current().Lines) > 0, m.T("this step has no commands"))
-}
-
-// openCommands shows the commands of the step. It shows those that only check the cluster after the step
-// has run, because they would tell the answer to the question.
-func openCommands(m *Model) {
-	s := m.walk.Current()
-	lines := s.Acts()
-	if m.walk.ShowsResult() {
-		lines = commandsOf(s.Lines)
-	}
-	m.overlay = textPager(s.Title, strings.Join(lines, "\n"))
-}
-
 // saveProgress saves the reader's position. If this fails several times, it shows only the first
 // error.
 func (l *lessonMode) saveProgress(m *Model) {
-	if err := m.walk.Save(); err != nil && !l.unsaved {
+	if err := l.walk.Save(); err != nil && !l.unsaved {
 		l.unsaved = true
 		m.showFailure(err)
 	}
@@ -232,47 +236,38 @@ func (l *lessonMode) saveProgress(m *Model) {
 
 // whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
 func whyNotInLesson(m *Model) string {
-	if m.away() && !m.following() {
+	if m.away() {
 		return m.F("you have left the lesson; %s returns to it", m.keyOf("lesson-steps"))
 	}
 	return ""
 }
 
-func whyNotPresented(m *Model) string {
-	return unless(m.walk.Presents != nil, m.T("the lesson is not being presented"))
-}
-
-// whyNoQuestion returns why the reader can answer no question now, "" if they can.
-func whyNoQuestion(m *Model) string {
-	return unless(m.walk.OpenQuestion() != nil, m.T("there is no open question"))
-}
-
 // urgeAnswer asks for an answer if the reader has not answered the question, once for each question. It reports whether
 // it has asked.
-func urgeAnswer(m *Model) bool {
-	if !m.walk.Urge() {
+func (l *lessonMode) urgeAnswer(m *Model) bool {
+	if !l.walk.Urge() {
 		return false
 	}
-	last := fmt.Sprintf("lesson-answer-%d", len(m.walk.Question().Options))
+	last := fmt.Sprintf("lesson-answer-%d", len(l.walk.Question().Options))
 	m.showNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
 		m.keyOf("lesson-answer-1"), m.keyOf(last), m.keyOf("lesson-next")))
 	return true
 }
 
-// lessonNext goes to the next position, or at the end to the next lesson. While a step plays, it goes to the end of
+// next goes to the next position, or at the end to the next lesson. While a step plays, it goes to the end of
 // that step.
-func lessonNext(m *Model) {
-	w := m.walk
+func (l *lessonMode) next(m *Model) {
+	w := l.walk
 	switch {
-	case urgeAnswer(m):
-	case m.midStep():
-		m.showInStep(w.Passage().To)
-	case m.beforeStep():
+	case l.urgeAnswer(m):
+	case l.midStep(m):
+		l.showInStep(m, w.Passage().To)
+	case l.beforeStep(m):
 		m.status = frame.Status{}
-		m.runStep(true)
+		l.runStep(m, true)
 	case w.Current() != nil:
 		m.status = frame.Status{}
-		m.lesson().walkTo(m, w.After(w.Position))
+		l.walkTo(m, w.After(w.Position))
 	case w.Next() == nil:
 		m.showNote(m.F("this was the last lesson; %s quits", m.keyOf("quit")))
 	default:
@@ -280,72 +275,29 @@ func lessonNext(m *Model) {
 	}
 }
 
-func lessonBack(m *Model) {
-	p, ok := m.walk.Before()
+func (l *lessonMode) back(m *Model) {
+	p, ok := l.walk.Before()
 	if !ok {
 		m.showNote(m.T("this is the first step"))
 		return
 	}
 	m.status = frame.Status{}
-	m.lesson().walkTo(m, p)
-}
-
-// chooseAnswer returns the action that answers the open question. Options count from 1.
-func chooseAnswer(option int) action {
-	return func(m *Model) {
-		w := m.walk
-		if n := len(w.OpenQuestion().Options); option > n {
-			m.showError(m.joined(m.F("there is no answer %d; answers are 1 to %d", option, n),
-				m.F("%s and %s show other views", m.keyOf("previous-view"), m.keyOf("next-view"))))
-			return
-		}
-		w.Answers[w.Step] = option
-		if m.following() && m.guest != nil {
-			m.guest.hall.vote(asked{w.Lesson.Key(), w.Step}, m.guest, option)
-			m.showNote(m.F("you chose answer %d", option))
-			return
-		}
-		m.showNote(m.F("you chose answer %d; %s shows what happens", option, m.keyOf("lesson-next")))
-		if l, ok := m.mode.(*lessonMode); ok {
-			l.saveProgress(m)
-		}
-	}
-}
-
-// scrollLesson scrolls the text of the lesson by this number of rows, up if by is negative.
-func (m *Model) scrollLesson(by int) {
-	f, l := m.frame(), m.layout()
-	m.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < m.width, by)
+	l.walkTo(m, p)
 }
 
 // openSteps opens the menu of the steps. If the reader has left the lesson, it returns to the
 // lesson instead.
-func openSteps(m *Model) {
-	w := m.walk
+func (l *lessonMode) openSteps(m *Model) {
+	w := l.walk
 	if m.away() {
-		returnToLesson(m)
+		l.comeBack(m)
 		return
 	}
-	m.overlay = &menu{title: w.Lesson.Title, items: stepItems, at: min(w.Step, len(w.Lesson.Steps)-1), openedBy: "steps"}
+	m.overlay = &menu{title: w.Lesson.Title, items: l.stepItems, at: min(w.Step, len(w.Lesson.Steps)-1), openedBy: "steps"}
 }
 
-// returnToLesson shows the state of the cluster that the lesson explains.
-func returnToLesson(m *Model) {
-	if f, ok := m.mode.(*follows); ok {
-		f.comeBack(m)
-	} else {
-		m.lesson().walkTo(m, m.walk.Position)
-	}
-}
-
-// whyNoSteps returns why there is no menu of the steps, "" if there is one. A user who follows the lesson can only
-// return to it.
-func whyNoSteps(m *Model) string {
-	return unless(!m.following() || m.away(), m.T("you are where the presenter is"))
-}
-
-func stepItems(m *Model) []item {
-	w := m.walk
+func (l *lessonMode) stepItems(m *Model) []item {
+	w := l.walk
 	items := make([]item, len(w.Lesson.Steps))
 	for i, s := range w.Lesson.Steps {
 		sign := "  "
@@ -354,59 +306,23 @@ func stepItems(m *Model) []item {
 		}
 		items[i] = item{
 			does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title),
-			act:  func(m *Model) { m.lesson().walkTo(m, w.Beginning(i)) },
+			act:  func(m *Model) { l.walkTo(m, w.Beginning(i)) },
 		}
 	}
 	return items
 }
 
-// nextHint returns what lessonNext does now, "" if it goes to the next step.
-func (m *Model) nextHint() string {
+// nextHint returns what next does now, "" if it goes to the next step.
+func (l *lessonMode) nextHint(m *Model) string {
 	switch {
-	case m.walk.Current() == nil:
+	case l.walk.Current() == nil:
 		return m.Within("key", "next lesson")
-	case !m.walk.Ran:
+	case !l.walk.Ran:
 		return m.Within("key", "run")
-	case m.midStep():
+	case l.midStep(m):
 		return m.Within("key", "skip")
 	}
 	return ""
-}
-
-// lessonHints returns the hints of the lesson's keys that can do something now. taken has all
-// these keys, also those without a hint.
-func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
-	w := m.walk
-	if w == nil {
-		return nil, nil
-	}
-	for i := range m.keys {
-		b := &m.keys[i]
-		if !b.forLesson(m) {
-			continue
-		}
-		taken = append(taken, b.keys...)
-		h := frame.Hint{Key: b.label, Does: m.keyText(b.does), Action: b.name()}
-		switch {
-		case b.hint.rank == unranked || b.id == "next" && w.Current() == nil && w.Next() == nil:
-			continue
-		case b.id == "answer-1":
-			h.Action = "" // a click cannot say which answer
-			h.Key = fmt.Sprintf("%s … %s", m.keyOf("lesson-answer-1"), m.keyOf(fmt.Sprintf("lesson-answer-%d", len(w.OpenQuestion().Options))))
-		case b.id == "steps" && m.away():
-			h.Does = m.Within("key", "return")
-		case b.id == "next":
-			h.Does = cmp.Or(m.nextHint(), h.Does)
-		}
-		hints = append(hints, h)
-	}
-	if m.stepPlays() {
-		hints = slices.Insert(hints, min(1, len(hints)), frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "pause"), Action: "play"})
-	}
-	if w.OpenQuestion() != nil && whyNotInLesson(m) == "" { // the digits answer
-		hints = append(hints, frame.Hint{Key: m.keyOf("previous-view") + " " + m.keyOf("next-view"), Does: m.Within("key", "views"), Action: "next-view"})
-	}
-	return hints, taken
 }
 
 // here returns the shown place in the history of the cluster.

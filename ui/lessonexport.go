@@ -69,11 +69,10 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []st
 		return nil, nil, err
 	}
 	defer func() { err = errors.Join(err, h.engine.Close()) }()
-	mode := h.lesson()
 	h.noKeys = true
 	for i := range l.Steps {
-		mode.walkTo(h.Model, walk.Position{Step: i, Ran: true})
-		if len(h.walk.Done) <= i {
+		h.lesson.walkTo(h.Model, walk.Position{Step: i, Ran: true})
+		if len(h.lesson.walk.Done) <= i {
 			return nil, nil, errors.New(h.status.Note)
 		}
 		if !withText {
@@ -82,14 +81,20 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []st
 		screen := h.draw()
 		layout := h.layout() // the rows around the panes have keys
 		pictures = append(pictures, screen.Rows(layout.Tabs.Bottom(), layout.Status.Y).SVG(h.look))
-		h.mode = mode
-		right = append(right, h.walk.Done[i].Right)
+		h.mode = h.lesson
+		right = append(right, h.lesson.walk.Done[i].Right)
 	}
 	return pictures, right, nil
 }
 
+// headlessLesson is a screen without a terminal that shows a lesson.
+type headlessLesson struct {
+	*headless
+	lesson *lessonMode
+}
+
 // startLesson returns a screen at the first step of a lesson. The caller closes its engine.
-func (p Picture) startLesson(l *walkthrough.Lesson) (*headless, error) {
+func (p Picture) startLesson(l *walkthrough.Lesson) (*headlessLesson, error) {
 	progress, err := walkthrough.OpenProgress("")
 	if err != nil {
 		return nil, err
@@ -98,7 +103,7 @@ func (p Picture) startLesson(l *walkthrough.Lesson) (*headless, error) {
 	if err != nil {
 		return nil, err
 	}
-	Walk{Lesson: l, Progress: progress}.teach(h.Model)
-	h.lesson().start(h.Model, []string{l.Cluster.Command.String()})
-	return h, nil
+	mode := Walk{Lesson: l, Progress: progress}.teach(h.Model)
+	mode.start(h.Model, []string{l.Cluster.Command.String()})
+	return &headlessLesson{h, mode}, nil
 }

@@ -10,10 +10,31 @@ import (
 
 // This file makes and opens links to lessons.
 
-// mayLinkLesson reports whether the screen has a lesson that the user can pass on. A guest must not get the teacher's file.
-func mayLinkLesson(m *Model) bool {
-	return m.walk != nil && (isOfCourse(m.walk.Lesson) || m.guest == nil)
+// share returns the link to the lesson. A user without files must not get the teacher's file, and gets only the cluster.
+func (r *reader) share(m *Model) (sharedLink, error) {
+	mayPassOn := isOfCourse(r.walk.Lesson) || m.role.rights().files
+	if !mayPassOn || m.away() {
+		s, err := r.mode.share(m)
+		s.after = m.T("This link has the cluster, but not the text of the lesson.")
+		return s, err
+	}
+	l, err := linkToLesson(r.walk)
+	s := sharedLink{address: m.addressOf(l)}
+	if l.Markdown != "" {
+		s.before = m.T("This link has the whole text of the lesson, also its answers and your notes.")
+	}
+	return s, err
 }
+
+func (r *reader) place(*Model) (string, link.Link) {
+	l, err := linkToLesson(r.walk)
+	if err != nil {
+		l = link.Link{}
+	}
+	return r.walk.Lesson.Title, l
+}
+
+func (r *reader) arrived() bool { return !r.walk.Running }
 
 // isOfCourse reports whether a lesson is one of raftviz's own course, which the page has too.
 func isOfCourse(l *walkthrough.Lesson) bool { return l.Key() == l.Name }

@@ -26,7 +26,7 @@ func CheckMarks(l *walkthrough.Lesson) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, h.engine.Close()) }()
-	for at := h.walk.Beginning(0); at.Step < len(l.Steps); at = h.walk.After(at) {
+	for at := h.lesson.walk.Beginning(0); at.Step < len(l.Steps); at = h.lesson.walk.After(at) {
 		if err := h.checkMarksAt(at); err != nil {
 			return &script.Error{Name: l.File, Line: l.Steps[at.Step].Line, Err: err}
 		}
@@ -36,9 +36,9 @@ func CheckMarks(l *walkthrough.Lesson) (err error) {
 
 // checkMarksAt checks the marks at a position of the lesson. It tries each answer, because the explanation of a wrong one
 // takes rows from the view.
-func (h *headless) checkMarksAt(at walk.Position) error {
-	h.lesson().walkTo(h.Model, at)
-	w := h.walk
+func (h *headlessLesson) checkMarksAt(at walk.Position) error {
+	h.lesson.walkTo(h.Model, at)
+	w := h.lesson.walk
 	if w.Position != at {
 		return errors.New(h.status.Note)
 	}

@@ -58,7 +58,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 					t.Errorf("the mark does not highlight %q; highlighted is %q, and without it %q", text, with, without)
 				}
 			}
-			if err := CheckMarks(s.m.walk.Lesson); err != nil {
+			if err := CheckMarks(walkOf(s.m).Lesson); err != nil {
 				t.Error(err)
 			}
 			if s.press("T"); len(s.m.frame().Lesson.Marks) > 0 {

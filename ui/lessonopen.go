@@ -16,7 +16,7 @@ import (
 
 // course returns the program's own course, and the reader's progress.
 func (m *Model) course() (*walkthrough.Course, *walkthrough.Progress) {
-	progress, err := m.guest.openProgress()
+	progress, err := m.role.openProgress()
 	if err != nil {
 		m.showFailure(err)
 	}
@@ -59,8 +59,8 @@ func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
 // openLesson opens a lesson where the reader has left it. A presentation goes on with that lesson.
 func (m *Model) openLesson(c *walkthrough.Course, l *walkthrough.Lesson, p *walkthrough.Progress) {
 	w := Walk{Lesson: l, Course: c, Progress: p}
-	if m.walk != nil {
-		w.Progress, w.Presents = m.walk.Progress, m.walk.Presents
+	if now := walkOf(m); now != nil {
+		w.Progress, w.Presents = now.Progress, now.Presents
 	}
 	m.show(Options{Walk: &w})
 }

@@ -20,33 +20,27 @@ import (
 
 // passage returns the steps of the cluster that the shown step of the lesson plays. ok is false if it plays none, or if
 // the screen shows none of them.
-func (m *Model) passage() (p walk.Passage, ok bool) {
-	if !m.playsLesson() {
+func (l *lessonMode) passage(m *Model) (p walk.Passage, ok bool) {
+	if m.appearance.NoMotion {
 		return p, false
 	}
-	p = m.walk.Passage()
+	p = l.walk.Passage()
 	p.From = max(p.From, m.trace.oldest)
 	return p, p.From < p.To && p.Has(m.here())
 }
 
-// playsLesson reports whether the screen runs a lesson whose steps play.
-func (m *Model) playsLesson() bool {
-	_, inLesson := m.mode.(*lessonMode)
-	return inLesson && !m.appearance.NoMotion
-}
-
 // midStep reports whether the screen shows the passage of a lesson's step, but not its end.
-func (m *Model) midStep() bool {
-	p, ok := m.passage()
+func (l *lessonMode) midStep(m *Model) bool {
+	p, ok := l.passage(m)
 	return ok && m.at < p.To
 }
 
 // stepPlays reports whether a step of a lesson plays now.
-func (m *Model) stepPlays() bool { return m.play.On() && m.midStep() }
+func (l *lessonMode) stepPlays(m *Model) bool { return m.play.On() && l.midStep(m) }
 
 // beforeStep reports whether the screen shows a step of a lesson that waits to be played.
-func (m *Model) beforeStep() bool {
-	return m.playsLesson() && m.walk.Current() != nil && !m.walk.Ran && !m.away()
+func (l *lessonMode) beforeStep(m *Model) bool {
+	return !m.appearance.NoMotion && l.walk.Current() != nil && !l.walk.Ran && !m.away()
 }
 
 // stepPlayer has what a lesson needs to play its steps.
@@ -58,30 +52,22 @@ type stepPlayer struct {
 	selectedAtEnd, displacedAtEnd view.NodeID
 }
 
-// guestFrame is the shortest time for which a guest's lesson shows a step, because one server draws the screens of all
-// guests.
-const guestFrame = 4 * player.Frame
-
 // lessonPace returns the pace of the shown passage, and the shortest time for a picture.
-func (m *Model) lessonPace() (*player.Pace, time.Duration) {
-	l := m.lesson()
-	if p, _ := m.passage(); l.pace == nil || l.paced != p {
-		l.pace, l.paced = player.NewPace(m.trace.step, p.From, p.To, m.subjectOfStep()), p
+func (l *lessonMode) lessonPace(m *Model) (*player.Pace, time.Duration) {
+	if p, _ := l.passage(m); l.pace == nil || l.paced != p {
+		l.pace, l.paced = player.NewPace(m.trace.step, p.From, p.To, l.subjectOfStep(m)), p
 	}
-	if m.guest != nil {
-		return l.pace, guestFrame
-	}
-	return l.pace, player.Frame
+	return l.pace, m.role.rights().shortestPicture
 }
 
 // subjectOfStep returns what the shown step of the lesson is about: the stages that its view shows, and the items that its
 // text marks.
-func (m *Model) subjectOfStep() player.Subject {
+func (l *lessonMode) subjectOfStep(m *Model) player.Subject {
 	about := player.Subject{Stages: m.showsOneNode()}
 	if m.pinned {
 		about.Node = m.selected
 	}
-	step := m.walk.Current()
+	step := l.walk.Current()
 	for _, mark := range slices.Concat(step.Marks(false), step.Marks(true)) {
 		switch mark.Kind {
 		case "message":
@@ -93,19 +79,28 @@ func (m *Model) subjectOfStep() player.Subject {
 	return about
 }
 
-// stayInStep returns how long the shown step of the passage stays.
-func (m *Model) stayInStep() time.Duration {
-	pace, shortest := m.lessonPace()
+func (l *lessonMode) motionTime(m *Model) time.Duration {
+	if !l.midStep(m) {
+		return l.reader.motionTime(m)
+	}
+	return l.stay(m)
+}
+
+func (l *lessonMode) stay(m *Model) time.Duration {
+	if !l.midStep(m) {
+		return l.reader.stay(m)
+	}
+	pace, shortest := l.lessonPace(m)
 	return pace.Stay(m.at, m.play.Speed, shortest)
 }
 
 // newsInStep returns the step of the cluster whose events the status row names, 0 for none. In the middle of a
 // passage, it is the latest one with an event. At the end, only the last step counts.
-func (m *Model) newsInStep() int {
-	_, inPassage := m.passage()
+func (l *lessonMode) newsInStep(m *Model) int {
+	_, inPassage := l.passage(m)
 	switch {
-	case m.midStep():
-		pace, _ := m.lessonPace()
+	case l.midStep(m):
+		pace, _ := l.lessonPace(m)
 		return pace.LastEvent(m.at)
 	case inPassage && player.HasNews(m.trace.step(m.at)):
 		return m.at
@@ -127,56 +122,68 @@ func showNews(m *Model, f *frame.Frame, step int) {
 	f.Status = frame.Status{Explains: true, Note: grid.Clip(oneLine(text), m.width-margins)}
 }
 
-// playInStep shows the next picture of the passage.
-func (m *Model) playInStep() {
-	pace, shortest := m.lessonPace()
-	m.showInStep(pace.Next(m.at, m.play.Speed, shortest))
+// speak leaves out the news of a step that plays, because they change faster than they can be read.
+func (l *lessonMode) speak(m *Model, f *frame.Frame) spoken {
+	s := l.reader.speak(m, f)
+	if l.stepPlays(m) {
+		s.status = ""
+	}
+	return s
+}
+
+// playNext shows the next picture of the passage. Outside of it, the lab plays.
+func (l *lessonMode) playNext(m *Model) {
+	if !l.midStep(m) {
+		l.reader.playNext(m)
+		return
+	}
+	pace, shortest := l.lessonPace(m)
+	l.showInStep(m, pace.Next(m.at, m.play.Speed, shortest))
 }
 
 // showInStep goes to a step of the passage. The status row has no command then, because the reader has given none.
-func (m *Model) showInStep(step int) {
+func (l *lessonMode) showInStep(m *Model, step int) {
 	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
 		m.status = frame.Status{}
 		if out.Err != nil {
 			m.fail(out, 0)
-		} else if !m.midStep() {
-			m.endStep()
+		} else if !l.midStep(m) {
+			l.endStep(m)
 		}
 	}, session.OfLesson)
 }
 
 // endStep stops at the end of the passage, and shows the text about the result.
-func (m *Model) endStep() {
+func (l *lessonMode) endStep(m *Model) {
 	m.play.Pause()
-	if w := m.walk; w.Pending {
+	if w := l.walk; w.Pending {
 		w.Pending, w.Scroll = false, 0
 		if !m.pinned {
-			m.selected, m.displaced = m.lesson().selectedAtEnd, m.lesson().displacedAtEnd
+			m.selected, m.displaced = l.selectedAtEnd, l.displacedAtEnd
 		}
 	}
 }
 
 // runStep runs the commands of the step, and shows the first step of the cluster that they have made. If plays is set,
 // the others follow by themselves.
-func (m *Model) runStep(plays bool) {
-	l := m.lesson()
-	l.reach(m, m.walk.After(m.walk.Position), func() {
-		p, ok := m.passage()
+func (l *lessonMode) runStep(m *Model, plays bool) {
+	l.reach(m, l.walk.After(l.walk.Position), func() {
+		p, ok := l.passage(m)
 		if !ok || p.From+1 == p.To || m.status.Error {
 			return
 		}
-		m.walk.Pending = true
+		l.walk.Pending = true
 		l.selectedAtEnd, l.displacedAtEnd = m.selected, m.displaced
-		m.rewindStep(p.From+1, plays)
+		l.rewindStep(m, p.From+1, plays)
 	})
 }
 
 // rewindStep goes back to a step of the passage, and plays from there if plays is set.
-func (m *Model) rewindStep(step int, plays bool) {
+func (l *lessonMode) rewindStep(m *Model, step int, plays bool) {
 	m.play.Pause()
-	m.walk.Running = true // followers must not see the end first
+	l.walk.Running = true // followers must not see the end first
 	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
-		m.walk.Running, m.status = false, frame.Status{}
+		l.walk.Running, m.status = false, frame.Status{}
 		if out.Err != nil {
 			m.fail(out, 0)
 		} else if plays {
@@ -188,41 +195,41 @@ func (m *Model) rewindStep(step int, plays bool) {
 
 // update notices that the reader has reached the end of the passage with any key, or has left it with a command.
 func (l *lessonMode) update(m *Model, msg tea.Msg) {
-	_, inPassage := m.passage()
+	_, inPassage := l.passage(m)
 	switch {
 	case m.running != nil:
-	case inPassage && m.walk.Pending && !m.midStep():
-		m.endStep()
+	case inPassage && l.walk.Pending && !l.midStep(m):
+		l.endStep(m)
 	case m.play.On() && m.play.Replays() && !m.past(): // the command has started a branch
 		m.play.Pause()
 	}
-	l.labMode.update(m, msg)
+	l.reader.update(m, msg)
 }
 
 // describe leaves the status row to showNews in a passage. An advice would also take a row from the picture.
 func (l *lessonMode) describe(m *Model, out outcome, s *frame.Status) {
-	if out.moved && m.midStep() {
+	if out.moved && l.midStep(m) {
 		*s = frame.Status{}
 		return
 	}
-	l.labMode.describe(m, out, s)
+	l.reader.describe(m, out, s)
 }
 
-// playOrPause is the action of the key that plays. In a lesson it plays the step, and plays on freely only after its end.
-func playOrPause(m *Model) {
+// playOrPause is the action of the key that plays. It plays the step, and plays on freely only after its end.
+func (l *lessonMode) playOrPause(m *Model) {
 	switch {
-	case m.stepPlays():
+	case l.stepPlays(m):
 		m.play.Pause() // the status row keeps the latest event
-	case !m.beforeStep() || m.play.On():
+	case !l.beforeStep(m) || m.play.On():
 		togglePlay(m)
-	case !urgeAnswer(m):
-		m.runStep(true)
+	case !l.urgeAnswer(m):
+		l.runStep(m, true)
 	}
 }
 
 // lookBack shows the previous step of the cluster. In a passage, it stops at the beginning.
-func lookBack(m *Model) {
-	if p, ok := m.passage(); ok && m.at == p.From {
+func (l *lessonMode) lookBack(m *Model) {
+	if p, ok := l.passage(m); ok && m.at == p.From {
 		m.play.Pause()
 		m.showNote(m.F("the step begins here; %s looks further back", m.keyOf("back-10")))
 		return
@@ -230,36 +237,36 @@ func lookBack(m *Model) {
 	look("back")(m)
 }
 
-// lookForward shows the next step of the cluster. In a lesson it runs the step's commands if needed, and stops at the end
+// lookForward shows the next step of the cluster. It runs the step's commands if needed, and stops at the end
 // of the passage.
-func lookForward(m *Model) {
-	p, ok := m.passage()
+func (l *lessonMode) lookForward(m *Model) {
+	p, ok := l.passage(m)
 	switch {
 	case ok && m.at == p.To:
 		m.showNote(m.F("the step ends here; %s goes on", m.keyOf("lesson-next")))
-	case !m.beforeStep():
+	case !l.beforeStep(m):
 		look("forward")(m)
-	case !urgeAnswer(m):
-		m.runStep(false)
+	case !l.urgeAnswer(m):
+		l.runStep(m, false)
 	}
 }
 
 // whyNoForward returns why lookForward can do nothing, "" if it can.
-func whyNoForward(m *Model) string {
-	if _, ok := m.passage(); ok || m.beforeStep() {
+func (l *lessonMode) whyNoForward(m *Model) string {
+	if _, ok := l.passage(m); ok || l.beforeStep(m) {
 		return ""
 	}
 	return whyNoNewer(m)
 }
 
-func replayStep(m *Model) {
-	p, _ := m.passage()
-	m.rewindStep(p.From, true)
+func (l *lessonMode) replayStep(m *Model) {
+	p, _ := l.passage(m)
+	l.rewindStep(m, p.From, true)
 }
 
 // whyNoReplay returns why the step cannot play again, "" if it can.
-func whyNoReplay(m *Model) string {
-	_, ok := m.passage()
+func (l *lessonMode) whyNoReplay(m *Model) string {
+	_, ok := l.passage(m)
 	if m.appearance.NoMotion {
 		return m.T("steps do not play, because the configuration has motion = false")
 	}

@@ -31,13 +31,13 @@ func openCourseAt(t *testing.T, lesson string, step int) *lessonScreen {
 	p, _ := walkthrough.OpenProgress("")
 	s := openWalk(t, 80, 24, Walk{Lesson: walkthrough.Own("en").Find(lesson), Progress: p})
 	s.m.appearance.NoMotion = false
-	s.send(func() { s.m.lesson().walkTo(s.m, s.m.walk.Beginning(step-1)) })
+	s.send(func() { s.m.lesson().walkTo(s.m, walkOf(s.m).Beginning(step-1)) })
 	return s
 }
 
 // watch lets the timers of a step fire until it has played. It returns the shown steps of the cluster, and their time.
 func (s *screen) watch() (shown []int, took time.Duration) {
-	for s.m.stepPlays() {
+	for s.m.lesson().stepPlays(s.m) {
 		shown, took = append(shown, s.m.at), took+s.m.untilNextStep()
 		s.send(s.m.play.Due(s.m.playSteps))
 	}
@@ -103,7 +103,7 @@ func TestTheArrowsStayInTheStep(t *testing.T) {
 	s.press("left", "left")
 	s.at(1, true)
 	s.hides("It leads term 2.")
-	for s.m.midStep() {
+	for s.m.lesson().midStep(s.m) {
 		s.press("right")
 	}
 	s.shows("It leads term 2.")
@@ -122,7 +122,7 @@ func TestTheArrowsStayInTheStep(t *testing.T) {
 func TestPPlaysFreelyOnlyAfterTheEndOfTheStep(t *testing.T) {
 	s := openPlaying(t, small)
 	s.press("P", "P")
-	if !s.m.midStep() || s.m.play.On() {
+	if !s.m.lesson().midStep(s.m) || s.m.play.On() {
 		t.Fatalf("P and P do not pause in the step:\n%s", s.m.View())
 	}
 	s.press("P")
@@ -163,8 +163,8 @@ func TestPlayingChangesNothing(t *testing.T) {
 			}
 			still, played := open(), open()
 			played.m.appearance.NoMotion = false
-			for still.m.walk.Current() != nil {
-				if still.m.walk.OpenQuestion() != nil {
+			for walkOf(still.m).Current() != nil {
+				if walkOf(still.m).OpenQuestion() != nil {
 					still.press("1")
 					played.press("1")
 				}
@@ -182,8 +182,8 @@ func TestPlayingChangesNothing(t *testing.T) {
 // state returns what must not depend on motion.
 func (s *lessonScreen) state() []any {
 	m := s.m
-	return []any{m.walk.Position, m.walk.Done, m.here(), m.trace.len, m.state.Commands, len(m.state.Branches),
-		m.page, m.selected, s.progress.Of(m.walk.Lesson)}
+	return []any{walkOf(m).Position, walkOf(m).Done, m.here(), m.trace.len, m.state.Commands, len(m.state.Branches),
+		m.page, m.selected, s.progress.Of(walkOf(m).Lesson)}
 }
 
 func TestMotionChangesNoHandout(t *testing.T) {
@@ -228,24 +228,24 @@ func (s *lessonScreen) checkPace() {
 		// fewSteps is the length of a passage that would only stand still if it took longer.
 		fewSteps = 2
 	)
-	p, plays := s.m.passage()
+	p, plays := s.m.lesson().passage(s.m)
 	if !plays || p.To-p.From <= fewSteps {
 		return
 	}
-	pace, shortest := s.m.lessonPace()
+	pace, shortest := s.m.lesson().lessonPace(s.m)
 	stays, total := map[int]time.Duration{}, time.Duration(0)
 	for at := p.From + 1; at < p.To; at = pace.Next(at, player.Normal, shortest) {
 		stays[at] = pace.Stay(at, player.Normal, shortest)
 		total += stays[at]
 	}
 	if total < least || total > most {
-		s.t.Errorf("step %d plays for %v", s.m.walk.Step+1, total)
+		s.t.Errorf("step %d plays for %v", walkOf(s.m).Step+1, total)
 	}
 	mustBeSeen := []view.EventKind{view.RoleChanged, view.Voted, view.Refused, view.Dropped, view.Crashed, view.Stopped, view.Violated}
 	for at := p.From + 1; at < p.To; at++ {
 		for _, e := range s.m.trace.step(at).Events {
 			if slices.Contains(mustBeSeen, e.Kind) && stays[at] < noticeable {
-				s.t.Errorf("step %d shows %q for %v", s.m.walk.Step+1, e, stays[at])
+				s.t.Errorf("step %d shows %q for %v", walkOf(s.m).Step+1, e, stays[at])
 			}
 		}
 	}
@@ -255,7 +255,7 @@ func TestTheVotesAreSeenToSplit(t *testing.T) {
 	s := openCourseAt(t, "election", 13)
 	s.press(" ")
 	var refusals time.Duration
-	for s.m.stepPlays() {
+	for s.m.lesson().stepPlays(s.m) {
 		if screen := s.m.View(); strings.Contains(screen, "MsgVoteResp no") && strings.Count(screen, "◆ candidate") == 2 {
 			refusals += s.m.untilNextStep()
 		}
@@ -270,7 +270,7 @@ func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=kv\nsettle\n---\n", 1))
 	s.press(" ")
 	var named []string
-	for s.m.stepPlays() {
+	for s.m.lesson().stepPlays(s.m) {
 		named = append(named, s.m.frame().Status.Note)
 		if rows := s.m.layout().Status.H; rows != 1 {
 			t.Errorf("at step %d, the status has %d rows", s.m.at, rows)
@@ -295,14 +295,14 @@ func TestTheStatusRowNamesTheEventAlsoAfterAPauseAndAnArrow(t *testing.T) {
 // startStep runs the shown step of a lesson, which must then play.
 func (s *screen) startStep() {
 	s.t.Helper()
-	if s.press(" "); !s.m.stepPlays() {
+	if s.press(" "); !s.m.lesson().stepPlays(s.m) {
 		s.t.Fatalf("the step does not play:\n%s", s.m.View())
 	}
 }
 
 func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 	s := openCourseAt(t, "find-the-bug", 2)
-	for s.startStep(); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
+	for s.startStep(); s.m.lesson().stepPlays(s.m); s.send(s.m.play.Due(s.m.playSteps)) {
 		if note := s.m.frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
 			t.Errorf("at step %d, the status row has %q", s.m.at, note)
 		}
@@ -312,7 +312,7 @@ func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 func TestTheFilesFollowAStepThatPlays(t *testing.T) {
 	s := openCourseAt(t, "crash", 10)
 	s.press(" ") // the question asks for an answer first
-	for s.startStep(); s.m.stepPlays(); s.send(s.m.play.Due(s.m.playSteps)) {
+	for s.startStep(); s.m.lesson().stepPlays(s.m); s.send(s.m.play.Due(s.m.playSteps)) {
 		if got := s.m.shownDisk().Step; got != s.m.at {
 			t.Fatalf("at step %d, the screen has the files of step %d", s.m.at, got)
 		}
@@ -323,7 +323,7 @@ func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "show messages", "run 40", 1))
 	s.press(" ")
 	var total, elected, idle time.Duration
-	for s.m.stepPlays() {
+	for s.m.lesson().stepPlays(s.m) {
 		stay, step := s.m.untilNextStep(), s.m.trace.step(s.m.at)
 		total += stay
 		if step.Leader() != 0 && s.m.trace.step(s.m.at-1).Leader() == 0 {
@@ -343,7 +343,7 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=cluster\nsettle\n---\n", 1))
 	s.press(" ")
 	deliveries := 0
-	for s.m.stepPlays() {
+	for s.m.lesson().stepPlays(s.m) {
 		s.m.Update(s.m.play.Due(s.m.playSteps))
 		if s.m.trace.step(s.m.at).Kind != view.KindDeliver {
 			continue
@@ -360,16 +360,16 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 func TestAClassSeesAStepPlay(t *testing.T) {
 	presenter, student := openClassOfOne(t, "election")
 	follow := func() {
-		f := student.m.mode.(*follows)
+		f := followedBy(student.m)
 		student.send(func() { f.take(student.m, f.stage.get()) })
 	}
 	presenter.press(" ")
-	for presenter.m.stepPlays() {
+	for presenter.m.lesson().stepPlays(presenter.m) {
 		follow()
 		if f := student.m.frame(); f.At != presenter.m.at || f.Lesson.Ran || !f.Playing {
 			t.Fatalf("the presenter plays step %d, and the student sees:\n%s", presenter.m.at, student.m.View())
 		}
-		presenter.m.hall.stage.get().since = time.Time{} // the next picture is due
+		presenter.role().hall.stage.get().since = time.Time{} // the next picture is due
 		presenter.send(presenter.m.play.Due(presenter.m.playSteps))
 	}
 	follow()
@@ -381,7 +381,7 @@ func TestAClassSeesAStepPlay(t *testing.T) {
 func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
 	for students, wantMotion := range map[int]bool{30: true, 200: false} {
 		presenter, student := openClassOfOne(t, "tour")
-		h := presenter.m.hall
+		h := presenter.role().hall
 		for len(h.seats) < students {
 			h.seats = append(h.seats, h.seats[0])
 		}
@@ -390,7 +390,7 @@ func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
 			h.stage.get().since = time.Time{} // the next picture is due
 			presenter.screens.Update(presenter.m.play.Due(presenter.m.playSteps))
 		}
-		follows := student.m.mode.(*follows)
+		follows := followedBy(student.m)
 		student.send(func() { follows.take(student.m, h.stage.get()) })
 		got, want := student.m.frame(), presenter.m.frame()
 		if got.At != want.At || got.Status != want.Status || (got.Motion > 0) != wantMotion {
@@ -401,11 +401,11 @@ func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
 
 func TestAClassGetsAPictureThatCameTooEarly(t *testing.T) {
 	presenter, _ := openClassOfOne(t, "election")
-	stage := &presenter.m.hall.stage
+	stage := &presenter.role().hall.stage
 	presenter.press(" ")
 	stage.get().since = time.Now().Add(time.Hour)
 	presenter.send(presenter.m.play.Due(presenter.m.playSteps))
-	if stage.get().at == presenter.m.at || !presenter.screens.pictureWaits {
+	if stage.get().at == presenter.m.at || !presenter.role().pictureWaits {
 		t.Fatal("the picture does not wait for a timer")
 	}
 	stage.get().since = time.Time{}
@@ -417,7 +417,7 @@ func TestAClassGetsAPictureThatCameTooEarly(t *testing.T) {
 
 func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
 	presenter, _ := openClassOfOne(t, "election")
-	h := presenter.m.hall
+	h := presenter.role().hall
 	presenter.press(" ")
 	h.stage.get().since = time.Now().Add(time.Hour) // the next picture is not due in this test
 	first := presenter.m.at
@@ -427,7 +427,7 @@ func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
 	seen = append(seen, h.stage.get().at)
 	want := []int{first, presenter.m.at}
 	h.stage.get().since = time.Now().Add(time.Hour)
-	for presenter.m.stepPlays() {
+	for presenter.m.lesson().stepPlays(presenter.m) {
 		presenter.send(presenter.m.play.Due(presenter.m.playSteps))
 	}
 	if got, want := fmt.Sprint(append(seen, h.stage.get().at)), fmt.Sprint(append(want, presenter.m.at)); got != want {
@@ -449,11 +449,11 @@ func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
 			s.m.View()
 			if s.m.overlay = nil; s.m.away() && random.IntN(3) == 0 {
 				s.press("L")
-				if s.m.away() || s.m.walk.Pending {
+				if s.m.away() || walkOf(s.m).Pending {
 					t.Fatalf("with seed %d, L does not return:\n%s", seed, s.m.View())
 				}
 			}
-			if w := s.m.walk; w.Pending && !s.m.midStep() && !s.m.away() {
+			if w := walkOf(s.m); w.Pending && !s.m.lesson().midStep(s.m) && !s.m.away() {
 				t.Fatalf("with seed %d, the result is hidden at the end of the step:\n%s", seed, s.m.View())
 			}
 		}

@@ -100,3 +100,5 @@ func (l *linkedMode) start(m *Model, lines []string) {
 		m.showNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
 	})
 }
+
+func (l *linkedMode) place(m *Model) (string, link.Link) { return m.T("a session from a link"), l.link }

@@ -151,11 +151,11 @@ func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
 	})
 	p := openAtHome(t, 120, 40)
 	p.enter("open logs")
-	if p.m.walk != nil || strings.Contains(p.m.status.Note, "front matter") {
+	if walkOf(p.m) != nil || strings.Contains(p.m.status.Note, "front matter") {
 		t.Errorf("a folder with other Markdown counts as lessons: %s", p.m.status.Note)
 	}
 	p.enter("open election")
-	if w := p.m.walk; w == nil || w.Lesson.Name != "a" || w.Next() == nil {
+	if w := walkOf(p.m); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
 		t.Errorf("the lessons are not open: %s", p.m.status.Note)
 	}
 	p.enter("open s.raft.txt")
@@ -184,8 +184,8 @@ func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
 	const address = testPage + "#v=1&lesson=election&step=3&ran=1"
 	p := openAtHome(t, 120, 40)
 	p.enter("open " + address)
-	if got := p.shared(); got != address || p.m.walk.Step != 2 {
-		t.Errorf("%s at %+v", got, p.m.walk.Position)
+	if got := p.shared(); got != address || walkOf(p.m).Step != 2 {
+		t.Errorf("%s at %+v", got, walkOf(p.m).Position)
 	}
 	if _, err := os.Stat(ProgressFile()); err == nil {
 		t.Error("the link has saved progress")
@@ -325,4 +325,12 @@ func TestScreenshotAtThePromptReplacesNoFile(t *testing.T) {
 	if svg, err := os.ReadFile("a.svg"); !strings.Contains(string(svg), "★") {
 		t.Errorf("the picture has no leader: %v", err)
 	}
+}
+
+// example returns the example that the screen plays, nil for none.
+func (m *Model) example() *example {
+	if n, ok := m.mode.(*narrator); ok {
+		return n.example
+	}
+	return nil
 }

@@ -70,14 +70,14 @@ func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
 	case s.Note != "":
 	case out.State.Paused:
 		s.Note = m.pausedNote()
-		l.tell(m)
+		l.tell(m, m.at)
 	default:
 		s.Note = m.T("the cluster is running")
 	}
 }
 
 // tell says what happens at the shown step while the cluster is paused.
-func (*liveMode) tell(m *Model) {
+func (*liveMode) tell(m *Model, _ int) {
 	text := ""
 	if m.narrates() {
 		text = m.Say(story.Live(m.trace.step, &m.summary, m.at))
@@ -126,7 +126,7 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 		m.deselectSpaceTime()
 	}
 	if m.status.Explains && (at != before || !m.state.Paused) { // a client can send a request, or resume the cluster
-		l.tell(m)
+		l.tell(m, m.at)
 	}
 	if len(l.Warnings) > 0 {
 		m.showError(m.Say(<-l.Warnings))

@@ -54,7 +54,7 @@ func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
 			t.Error(err)
 		}
 	})
-	m, err := Options{Live: &Live{Session: session.Live(c.Lab()), About: "here", Hint: "say hello"}}.model()
+	m, err := Options{role: localUser{}, Live: &Live{Session: session.Live(c.Lab()), About: "here", Hint: "say hello"}}.model()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -224,7 +224,7 @@ func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	m, err := Options{Live: &Live{Session: session.Live(c.Lab())}}.model()
+	m, err := Options{role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
 	if err != nil {
 		t.Fatal(err)
 	}

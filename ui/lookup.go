@@ -116,10 +116,9 @@ func (v *viewer) wantsFiles() bool {
 	return d == nil || d.Step < v.at && !v.justLooked()
 }
 
-// justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended. A
-// lesson never waits, because it stays at an event and then needs the files of that step.
+// justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended.
 func (v *viewer) justLooked() bool {
-	if _, inLesson := v.mode.(*lessonMode); inLesson && v.past() {
+	if v.mode.traits().lingers && v.past() {
 		return false
 	}
 	return (v.play.On() || v.clusterRuns()) && time.Since(v.known.looked) < lookupInterval

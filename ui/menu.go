@@ -288,17 +288,18 @@ func versionItems(m *Model, with func(change func(*cluster.Settings)) string) (i
 	return items
 }
 
-// quit leaves the screen, or ends the program: see quits. If the user would lose their work, it asks first.
+// quit leaves the screen, or ends the program: see quits.
 func quit(m *Model) {
+	if m.quits() {
+		m.role.quit(m)
+	} else {
+		leaveOrAsk(m)
+	}
+}
+
+// leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
+func leaveOrAsk(m *Model) {
 	switch {
-	case m.quits() && m.hall != nil && m.hall.students() > 0:
-		m.overlay = &menu{title: m.F("end the class? students connected: %d", m.hall.students()), items: func(m *Model) []item {
-			return []item{{key: "y", does: m.T("end the class for everybody"), act: (*Model).end}}
-		}}
-		return
-	case m.quits() && m.guest != nil:
-		m.end() // the guest's screens stay
-		return
 	case m.home != nil && !m.anyWork():
 		m.end()
 		return

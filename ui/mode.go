@@ -2,17 +2,23 @@ package ui
 
 import (
 	"strings"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/link"
 	"raftviz/ui/story"
 )
 
 // mode is what a screen shows: a lab, a lab with a narrator, a lesson, a live cluster, a recording, or the screen of
-// somebody else in a class. Each mode embeds labMode, and replaces what differs.
+// somebody else in a class. Each mode embeds another one, and replaces what differs. It has its own state, which no other
+// code reads. It gives actions to keys when its screen opens: see keymap.supply.
 type mode interface {
+	modeInput
+	modePlaying
+	modeSharing
 	traits() traits
 	// start runs the first lines. There is at least one.
 	start(m *Model, lines []string)
@@ -26,7 +32,53 @@ type mode interface {
 	wayBack(m *Model) action
 	// whyFixed returns why no command can ever change the cluster, "" if one can.
 	whyFixed(m *Model) string
+	// isWork reports whether the user has made these commands of the cluster, and so may want to save them.
+	isWork(commands []string) bool
 	close() error
+}
+
+// modeInput is how a mode takes keys, clicks and lines.
+type modeInput interface {
+	// bindingOf returns the binding of a key press on the main screen, nil for none.
+	bindingOf(m *Model, k tea.KeyMsg) *binding
+	// usefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
+	// bottom line.
+	usefulKeys(m *Model) (keys, end []frame.Hint)
+	// reaches reports whether the first key of a binding usually runs its action.
+	reaches(m *Model, b *binding) bool
+	// words returns the lines of the prompt that only this mode has.
+	words() []word
+	// escape handles esc when there is nothing to stop, to close or to return to.
+	escape(m *Model)
+	// scroll scrolls the text beside the panes by this number of rows, up if by is negative.
+	scroll(m *Model, by int)
+	// press handles a button below the page's screen.
+	press(m *Model, button string)
+}
+
+// modePlaying is how a mode shows steps one after another.
+type modePlaying interface {
+	// beginning returns the step from which the cluster plays again.
+	beginning(m *Model) int
+	// playNext makes or shows the steps for one frame.
+	playNext(m *Model)
+	// stay returns how long the player shows the present step, and motionTime how long things move in it.
+	stay(m *Model) time.Duration
+	motionTime(m *Model) time.Duration
+	// tell says what happens at the shown step: see Model.tell.
+	tell(m *Model, before int)
+}
+
+// modeSharing is how a mode appears outside its screen.
+type modeSharing interface {
+	// share returns a link for other people. No command runs meanwhile.
+	share(m *Model) (sharedLink, error)
+	// place returns the title for a browser, and the link that opens the screen again. The link is zero if none can.
+	place(m *Model) (title string, l link.Link)
+	// arrived reports whether the mode has run the commands that lead to its place.
+	arrived() bool
+	// speak returns the texts of a frame for a screen reader, without those of overlays.
+	speak(m *Model, f *frame.Frame) spoken
 }
 
 // traits are the facts about a mode that never change.
@@ -41,6 +93,16 @@ type traits struct {
 	saves bool
 	// reopens is set if the user can open the same screen again from the home screen.
 	reopens bool
+	// resumes is set if the user's position is saved, so that another such screen can replace this one.
+	resumes bool
+	// byHand is set for the cluster that the home screen offers for stepping by hand.
+	byHand bool
+	// copiesSelection is set if another screen decides which node is selected.
+	copiesSelection bool
+	// hidesBranches is set if the mode makes branches that the user need not know.
+	hidesBranches bool
+	// lingers is set if the player stays at older steps, so that each one needs its lookups at once.
+	lingers bool
 	// back is the item of the home screen that returns to the screen.
 	back say.Word
 	// past says what a user can do at an older step. newest is the note when the player has reached the last
@@ -91,6 +153,16 @@ func (labMode) describe(m *Model, out outcome, s *frame.Status) {
 func (labMode) wayBack(m *Model) action { return when(m.past(), lookAtNewest) }
 
 func (labMode) whyFixed(*Model) string { return "" }
+
+func (labMode) isWork([]string) bool { return true }
+
+func (labMode) words() []word { return nil }
+
+func (labMode) scroll(*Model, int) {}
+
+func (labMode) beginning(*Model) int { return 0 }
+
+func (labMode) tell(*Model, int) {}
 
 func (labMode) close() error { return nil }
 

@@ -5,7 +5,8 @@
 // everything that a key does can also be typed, written in a script, and saved.
 //
 // Model connects the components that hold the state: the runner has the commands, the viewer the steps and the
-// selection. The prompt, the player and the lesson are packages below internal. Model.frame puts together
+// selection. The mode has what differs between kinds of screens, and the role what differs between users.
+// The engine, the dialogs, the prompt and the player are packages below internal. Model.frame puts together
 // everything that is visible, and package scene draws it.
 package ui
 
@@ -21,7 +22,6 @@ import (
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/prompt"
-	"raftviz/ui/internal/walk"
 	"raftviz/ui/lang"
 	"raftviz/ui/scene"
 )
@@ -37,8 +37,6 @@ type Model struct {
 	statusRow
 	stacked
 
-	// walk is the lesson of the reader, or of the presenter whom they follow. It is nil for none.
-	walk    *walk.Walk
 	history prompt.History
 	// explored is the last run that the command "explore" has found, nil for none.
 	explored *exploredRun
@@ -63,7 +61,7 @@ type overlay interface {
 // newModel returns a screen for a session. It runs the lines once the size of the terminal is
 // known.
 func newModel(d engine.Driver, palette *grid.Palette, lines ...string) *Model {
-	m := &Model{user: user{palette: palette, terminal: io.Discard}, runner: runner{engine: engine.New(d, yield), script: lines, maxWait: maxWait}}
+	m := &Model{user: user{role: localUser{}, palette: palette, terminal: io.Discard}, runner: runner{engine: engine.New(d, yield), script: lines, maxWait: maxWait}}
 	in := &m.Language
 	m.keymap, m.statusRow, m.viewer = newKeymap(in), statusRow{language: in}, viewer{language: in, texts: frame.Texts{}}
 	m.mode, m.selected, m.play.Speed = labMode{}, 1, player.Normal
@@ -108,10 +106,9 @@ func (m *Model) route(msg tea.Msg) {
 		m.width, m.height = clampSize(msg.Width, msg.Height)
 	case tea.KeyMsg:
 		m.awaited = nil
-		if m.guest != nil {
-			m.guest.back.Older = false
+		if m.role.accept(m, msg) {
+			m.typed(msg)
 		}
-		m.typed(msg)
 	case tea.MouseMsg:
 		m.awaited = nil
 		m.mouse(msg)
@@ -169,14 +166,10 @@ func (m *Model) layout() frame.Layout { return scene.Layout(m.frame(), m.width, 
 func (m *Model) frame() *frame.Frame {
 	f := m.content()
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
-	followed, _ := m.mode.(*follows)
-	if whose := m.whose(m.Language, followed); whose != "" {
-		f.About, f.InClass = whose, true
-	}
 	if !m.past() && m.running == nil {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}
-	m.mode.show(m, f)
+	m.role.show(m, f)
 	if m.home != nil {
 		f.Home = m.home.shown(m)
 	}

@@ -22,10 +22,8 @@ func animate(m *Model, before int) {
 		motion.Stop()
 	case m.page == frame.InsidePage:
 		animateCalls(m)
-	case m.stepPlays():
-		motion.Start(m.stayInStep())
 	case m.play.On():
-		motion.Start(min(m.untilNextStep(), m.play.Interval()))
+		motion.Start(m.mode.motionTime(m))
 	default:
 		motion.Start(time.Second)
 	}
@@ -44,10 +42,9 @@ func animateCalls(m *Model) {
 	m.play.Motion.StartSeries(shownFor, calls)
 }
 
-// moves reports whether the shown step can move something on the screen. A guest's own screen has still pictures,
-// because one server draws the screens of all guests.
+// moves reports whether the shown step can move something on the screen.
 func moves(m *Model) bool {
-	if m.appearance.NoMotion || m.guest != nil || m.running != nil || m.clusterRuns() && !m.past() {
+	if m.appearance.NoMotion || !m.role.rights().motion || m.running != nil || m.clusterRuns() && !m.past() {
 		return false
 	}
 	shows := func(p frame.Pane) bool { return !m.layout().Panes[p].Empty() }

@@ -41,7 +41,7 @@ func (m *Model) wheel(e tea.MouseMsg, by int) {
 	switch p := l.At(e.X, e.Y); p {
 	case frame.NoPane, frame.TimelinePane:
 		if l.Lesson.Contains(e.X, e.Y) {
-			m.scrollLesson(by)
+			m.mode.scroll(m, by)
 		}
 	case frame.EventsPane:
 		m.scrollEvents(by)

@@ -24,30 +24,20 @@ type visiblePlace struct {
 // placeOf returns the place that a screen shows.
 func placeOf(m *Model) visiblePlace {
 	p := visiblePlace{placeID: placeID{m.number, m.home != nil}}
-	linked, isLinked := m.mode.(*linkedMode)
-	switch e := m.example(); {
-	case p.atHome:
-	case m.walk != nil:
-		p.title = m.walk.Lesson.Title
-		if l, err := linkToLesson(m.walk); err == nil {
-			p.link = l
-		}
-	case e != nil:
-		p.title, p.link = m.Say(e.title), e.link()
-	case isLinked:
-		p.title, p.link = m.T("a session from a link"), linked.link
-	case m.mode.traits().recorded:
-		p.title = m.T("your own cluster")
-	default:
-		p.title = m.T("lab")
+	if !p.atHome {
+		p.title, p.link = m.mode.place(m)
 	}
 	return p
 }
 
+func (labMode) place(m *Model) (string, link.Link) { return m.T("lab"), link.Link{} }
+
+func (labMode) arrived() bool { return true }
+
 // isSettled reports whether a screen has arrived at its place.
 func isSettled(m *Model) bool {
 	opensScreen := m.running != nil && m.running.cancel != nil
-	return m.trace.len > 0 && !opensScreen && (m.walk == nil || !m.walk.Running)
+	return m.trace.len > 0 && !opensScreen && m.mode.arrived()
 }
 
 // visit goes to a place that the user has seen. If its screen is closed, or if to is nil, it opens the fragment of the

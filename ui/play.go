@@ -23,26 +23,23 @@ func (m *Model) scheduleSteps() {
 	m.async(tea.Tick(m.untilNextStep(), func(time.Time) tea.Msg { return timer(due) }))
 }
 
-// untilNextStep returns how long the player shows the present step. A tick that has no effect is shown for one frame
-// only, so that nobody has to watch how the nodes wait. In the story, this is also so for all steps before the first
-// node asks for votes.
+// untilNextStep returns how long the player shows the present step.
 func (m *Model) untilNextStep() time.Duration {
-	if m.midStep() {
-		return m.stayInStep()
-	}
 	if m.showsFinding() {
 		return cmp.Or(m.explored.stay(m), m.play.Interval())
 	}
-	if n, ok := m.mode.(*narrator); ok {
-		if d := n.stay(m); d > 0 {
-			return d
-		}
-	}
-	if s := m.trace.step(m.at); s.Kind == view.KindTick && len(s.Events) == 1 || m.mode.traits().narrated && s.Term() <= 1 {
+	return m.mode.stay(m)
+}
+
+// stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait.
+func (labMode) stay(m *Model) time.Duration {
+	if s := m.trace.step(m.at); s.Kind == view.KindTick && len(s.Events) == 1 {
 		return player.Frame
 	}
 	return m.play.Interval()
 }
+
+func (labMode) motionTime(m *Model) time.Duration { return min(m.untilNextStep(), m.play.Interval()) }
 
 // step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.
 func step(m *Model) {
@@ -85,14 +82,13 @@ func (m *Model) pauseLab() {
 
 // playSteps makes or shows the steps for one frame, unless a command runs. It schedules the next ones.
 func (m *Model) playSteps() {
-	defer m.scheduleSteps()
-	if m.running != nil {
-		return
+	if m.running == nil {
+		m.mode.playNext(m)
 	}
-	if m.midStep() {
-		m.playInStep()
-		return
-	}
+	m.scheduleSteps()
+}
+
+func (labMode) playNext(m *Model) {
 	before := m.at
 	m.begin(m.nextStep(m.play.Steps()), func(out outcome) {
 		switch {

@@ -22,6 +22,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/link"
 )
 
 // Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
@@ -118,6 +119,8 @@ func (r *Recording) update(m *Model, _ tea.Msg) {
 func (r *Recording) show(m *Model, f *frame.Frame) {
 	f.Title, f.About, f.Report = m.T("recording"), "", r.report
 }
+
+func (*Recording) place(m *Model) (string, link.Link) { return m.T("your own cluster"), link.Link{} }
 
 func (*Recording) wayBack(*Model) action { return nil }
 

@@ -71,12 +71,12 @@ type Options struct {
 	Hall *Hall
 	// commands are the lines that run first, instead of Script, Seed and Nodes. The first one is a cluster command.
 	commands []string
-	// follow is the stage of another screen, which the screen follows; nil for none.
-	follow *published[*stage]
-	// student is the number of the student whose stage it is, 0 for the presenter's.
-	student int
-	// guest is the user at another terminal, nil for the user of this process's terminal.
-	guest *guest
+	// untrusted is set if the commands come from a link.
+	untrusted bool
+	// follow is the mode of a screen that follows another one, else nil.
+	follow *follows
+	// role is the user's role. It is nil for the first screen of the user who has started the process.
+	role role
 	Appearance
 }
 
@@ -140,29 +140,6 @@ func onTerminal(theme string) *grid.Palette {
 		theme = paint.NoColor
 	}
 	return grid.NewPalette(lookOf(theme, lipgloss.HasDarkBackground()), lipgloss.ColorProfile())
-}
-
-// palette returns the colours for the user's terminal.
-func (o Options) palette() *grid.Palette {
-	if o.guest != nil {
-		return o.guest.palette(o.Theme)
-	}
-	return onTerminal(o.Theme)
-}
-
-// session returns the session for a new lab.
-func (o Options) session() *session.Session {
-	if o.guest != nil {
-		limits := guestLimits
-		limits.Files = o.guest.files
-		return session.ForGuest(limits)
-	}
-	if o.Walk != nil && o.Walk.untrusted {
-		return session.Limited(linkLimits())
-	}
-	s := session.New(o.DataDir)
-	s.Keep(keptSteps)
-	return s
 }
 
 // keptSteps is the number of steps that a branch of the screen keeps in memory.
@@ -253,22 +230,17 @@ func Run(ctx context.Context, o Options) error {
 
 // open returns the screen for the options. The caller must close it.
 func (o Options) open() (*Model, error) {
+	o.role = o.chooseRole()
 	m, err := o.model()
 	if err != nil {
 		return nil, err
 	}
-	m.hall = o.Hall
-	if m.guest = o.guest; m.guest != nil {
-		m.terminal = m.guest
-		m.engine.TakeTurns(m.guest.hall.turns)
-	} else {
-		m.clipboard, m.terminal = systemClipboard(), os.Stdout
-		m.checkHistory(m.history.Load(HistoryFile()))
-	}
+	m.role = o.role
+	m.role.equip(m)
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return nil, cmp.Or(err, m.close())
 	}
-	if o.Home && (m.guest != nil || !homeIsHidden()) {
+	if o.Home && !m.hidesHome() {
 		if lab, ok := m.mode.(labMode); ok {
 			m.mode = &narrator{labMode: lab}
 		}
@@ -278,10 +250,22 @@ func (o Options) open() (*Model, error) {
 	return m, nil
 }
 
+func (o Options) chooseRole() role {
+	switch {
+	case o.role != nil:
+		return o.role
+	case o.Hall != nil:
+		return &presenter{hall: o.Hall}
+	}
+	return localUser{}
+}
+
+func (o Options) palette() *grid.Palette { return o.role.palette(o.Theme) }
+
 // model returns the screen for the options.
 func (o Options) model() (*Model, error) {
 	if o.follow != nil {
-		return o.followModel(), nil
+		return o.follow.model(o.palette()), nil
 	}
 	if o.Recording != nil {
 		return o.Recording.model(o.palette()), nil
@@ -300,6 +284,14 @@ func (o Options) model() (*Model, error) {
 		}
 		return m, nil
 	}
+	if o.Walk != nil {
+		return o.Walk.model(o)
+	}
+	return o.lab()
+}
+
+// lab returns a screen with a new lab.
+func (o Options) lab() (*Model, error) {
 	lines, err := o.lines()
 	if err != nil {
 		return nil, usageError(err)
@@ -308,12 +300,9 @@ func (o Options) model() (*Model, error) {
 	if err != nil {
 		return nil, usageError(err)
 	}
-	m := newModel(o.session(), o.palette(), lines...)
+	m := newModel(o.role.newSession(o), o.palette(), lines...)
 	m.ports, m.mode = ports, labMode{keepsFiles: o.DataDir != ""}
-	switch {
-	case o.Walk != nil:
-		o.Walk.teach(m)
-	case o.told || o.example != nil:
+	if o.told || o.example != nil {
 		m.mode = &narrator{example: o.example, script: lines, paused: o.paused}
 	}
 	return m, nil
@@ -321,9 +310,6 @@ func (o Options) model() (*Model, error) {
 
 // lines returns the lines that run at the start. The first one is a cluster command.
 func (o Options) lines() ([]string, error) {
-	if o.Walk != nil {
-		return []string{o.Walk.Lesson.Cluster.Command.String()}, nil
-	}
 	if o.commands != nil {
 		return o.commands, nil
 	}
@@ -365,20 +351,12 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 	if !m.appearance.NoMouse {
 		options = append(options, tea.WithMouseCellMotion())
 	}
-	if m.hall != nil {
-		options = append(options, tea.WithInput(m.hall.turns.Hushing(os.Stdin)))
-	}
 	s := &screens{open: []*Model{m}}
-	p := tea.NewProgram(s, options...)
+	background, stop := context.WithCancel(ctx)
+	defer stop()
+	p := m.role.program(background, s, options...)
 	s.quit = p.Quit
 	m.crash = engine.NewCrash(m.engine, p.Quit)
-	if m.hall != nil {
-		s.stage = &m.hall.stage
-		voting, stop := context.WithCancel(ctx)
-		defer stop()
-		go m.hall.showVotes(voting, p.Send)
-		go m.hall.showWarnings(voting, s, p.Send)
-	}
 	closePorts := m.serve(p.Send)
 	err := runProgram(p)
 	if closing := closePorts(); err == nil {

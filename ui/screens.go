@@ -8,7 +8,6 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/walk"
 )
 
 // screens is the program that Run starts. It has all screens that are open. The last one is visible.
@@ -19,12 +18,6 @@ type screens struct {
 	size tea.Msg
 	// quit ends the program. Any goroutine may call it.
 	quit func()
-	// stage shows the visible screen to others. It is nil if there are none.
-	stage *published[*stage]
-	// pictureWaits is set while a timer runs after which the stage gets the next picture.
-	pictureWaits bool
-	// known is the position of the presenter's lesson that the user has seen.
-	known walk.Position
 	// opened counts the screens that were opened after the first one.
 	opened int
 }
@@ -59,18 +52,9 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 		s.size = size
 	}
 	m := s.top()
-	if _, isKey := msg.(tea.KeyMsg); isKey && m.hall != nil {
-		m.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
-	}
 	_, cmd = m.Update(msg)
 	defer m.crash.Guard()
-	defer func() { cmd = tea.Batch(cmd, s.publish(msg)) }()
-	if s.announceQuestion(); s.open[0] != m && s.open[0].following() { // it still follows
-		cmd = tea.Batch(cmd, s.open[0].commands())
-	}
-	if c, ok := msg.(connected); ok {
-		s.connect(c)
-	}
+	defer func() { cmd = tea.Batch(cmd, m.role.updated(s, msg)) }()
 	switch {
 	case m.left:
 		err := cmp.Or(m.failure, m.close())
@@ -103,23 +87,10 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	return s, tea.Batch(cmd, resized)
 }
 
-// announceQuestion says on a student's own cluster that the presenter has asked a new question.
-func (s *screens) announceQuestion() {
-	class, m := s.open[0], s.top()
-	switch {
-	case !class.following() || class.walk == nil || class.walk.Position == s.known:
-	case m == class:
-		s.known = class.walk.Position
-	case m.running == nil && m.home == nil && class.walk.OpenQuestion() != nil:
-		s.known = class.walk.Position
-		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf("quit")))
-	}
-}
-
 // show opens a screen above the visible one, or in its place: see replacedBy.
 func (s *screens) show(o Options) error {
 	below := s.top()
-	o.Appearance, o.guest, o.Hall = below.appearance, below.guest, below.hall
+	o.Appearance, o.role = below.appearance, below.role
 	o.View = ""
 	m, err := o.open()
 	if err != nil {
@@ -132,7 +103,7 @@ func (s *screens) show(o Options) error {
 		s.open[len(s.open)-1] = m
 		return below.close()
 	}
-	if limit := below.maxScreens(); len(s.open) >= limit {
+	if limit := below.role.rights().screens; len(s.open) >= limit {
 		return cmp.Or(m.close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.keyOf("quit")))
 	}
 	below.play.Pause()
@@ -146,7 +117,7 @@ func (s *screens) show(o Options) error {
 // the presenter's lesson, to which the user returns. A screen that the user opens on the home screen replaces
 // an example that they have only watched.
 func (m *Model) replacedBy(other *Model) bool {
-	if m.walk != nil && !m.following() && other.walk != nil {
+	if m.mode.traits().resumes && other.mode.traits().resumes {
 		return true
 	}
 	return m.home != nil && m.below != nil && m.mode.traits().reopens && !m.hasWork()
@@ -176,8 +147,8 @@ func (m *Model) leave() {
 
 // end ends the program. The program of a guest goes on, and only the connection ends, unless it has no cluster.
 func (m *Model) end() {
-	if m.guest != nil && m.failure == nil {
-		m.guest.hangUp()
+	if m.failure == nil {
+		m.role.end(m)
 	} else {
 		m.async(tea.Quit)
 	}

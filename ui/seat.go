@@ -37,9 +37,7 @@ type Seat struct {
 	program *tea.Program
 	// screens is the model of the program. Only its updates use it.
 	screens *screens
-	// stage shows the guest's own cluster to the presenter. It is nil until the guest has one.
-	stage published[*stage]
-	keys  *io.PipeWriter
+	keys    *io.PipeWriter
 	// ended is closed when the program has ended. err is then why, nil after Close.
 	ended chan struct{}
 	err   error
@@ -63,9 +61,9 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) 
 	defer recoverAs(&err)
 	progress, _ := walkthrough.OpenProgress("")
 	g := &guest{hall: h, back: r, progress: progress, files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light}
-	o := Options{Home: true, guest: g, Appearance: a}
+	o := Options{Home: true, role: g, Appearance: a}
 	if h.stage.get() != nil {
-		o.Home, o.follow = false, &h.stage
+		o.Home, o.follow = false, g.followPresenter()
 	}
 	m, err := o.open()
 	if err != nil {
@@ -73,10 +71,10 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) 
 	}
 	keys, typed := io.Pipe()
 	s := &Seat{guest: g, keys: typed, ended: make(chan struct{})}
-	s.screens = &screens{open: []*Model{m}, stage: &s.stage}
+	s.screens = &screens{open: []*Model{m}}
 	all := s.screens
 	h.enter(s)
-	s.program = tea.NewProgram(all, tea.WithInput(keys), tea.WithOutput(g), tea.WithFPS(guestFrames), tea.WithoutSignalHandler())
+	s.program = g.program(context.Background(), all, tea.WithInput(keys), tea.WithoutSignalHandler())
 	all.quit = s.program.Quit
 	m.crash = engine.NewCrash(m.engine, s.program.Quit)
 	go func() {
@@ -187,12 +185,4 @@ func (s *Seat) Close() {
 	s.guest.hangUp()
 	s.program.Quit()
 	<-s.ended
-}
-
-// connect prepares all screens for the guest's terminal.
-func (s *screens) connect(c connected) {
-	for _, m := range s.open {
-		m.guest.colours, m.guest.light = c.colours, c.light
-		m.palette = m.guest.palette(m.appearance.Theme)
-	}
 }

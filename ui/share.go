@@ -15,48 +15,41 @@ import (
 
 // This file gives a screen to other people, as a link or as a picture.
 
-// share shows a link to the screen, and copies it. In an example, it copies the link to the example, unless the user has
-// given commands of their own.
+// sharedLink is the address of a screen, with the paragraphs around it in the dialog. They can be "".
+type sharedLink struct{ before, address, after string }
+
+func (u *user) addressOf(l link.Link) string { return u.appearance.PageURL + "#" + l.String() }
+
+// share shows a link to the screen, and copies it.
 func share(m *Model) {
-	l, err := linkTo(m)
+	s, err := linkTo(m)
 	if err != nil {
 		m.showError(m.F("%s: %v", "share", err))
 		return
 	}
-	page := m.appearance.PageURL + "#"
-	address := page + l.String()
-	paragraphs := []string{address}
-	switch e := m.example(); {
-	case e != nil && m.hasWork():
-		paragraphs = append(paragraphs, m.T("This link plays the example from its beginning:")+"\n"+page+e.link().String())
-	case e != nil:
-		toStep := m.T("This link shows the present step instead:") + "\n" + address
-		address = page + e.link().String()
-		paragraphs = []string{address, toStep}
-	case l.Markdown != "":
-		paragraphs = []string{m.T("This link has the whole text of the lesson, also its answers and your notes."), address}
-	case m.walk != nil && l.Lesson == "":
-		paragraphs = append(paragraphs, m.T("This link has the cluster, but not the text of the lesson."))
+	text := strings.TrimSpace(s.before + "\n\n" + s.address + "\n\n" + s.after)
+	if strings.HasPrefix(s.address, "file:") {
+		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
 	}
-	if strings.HasPrefix(page, "file:") {
-		paragraphs = append(paragraphs, m.T("This link names a file on your computer. Others paste it into their raftviz."))
-	}
-	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(strings.Join(paragraphs, "\n\n")), Text: address}}
-	m.copy(address)
+	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: s.address}}
+	m.copy(s.address)
 }
 
-// linkTo pauses the screen, and returns the link to it.
-func linkTo(m *Model) (link.Link, error) {
-	traits := m.mode.traits()
+// linkTo returns the link to the screen.
+func linkTo(m *Model) (sharedLink, error) {
 	switch {
 	case m.appearance.PageURL == "":
-		return link.Link{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
+		return sharedLink{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
 	case m.running != nil:
-		return link.Link{}, say.Errorf("%s", whyBusy(m))
-	case mayLinkLesson(m) && !m.away():
-		return linkToLesson(m.walk)
-	case traits.readOnly || traits.realTime:
-		return link.Link{}, say.Errorf("a link can repeat only a lab or a lesson")
+		return sharedLink{}, say.Errorf("%s", whyBusy(m))
+	}
+	return m.mode.share(m)
+}
+
+// share pauses the screen, and returns a link with its session.
+func (labMode) share(m *Model) (sharedLink, error) {
+	if t := m.mode.traits(); t.readOnly || t.realTime {
+		return sharedLink{}, say.Errorf("a link can repeat only a lab or a lesson")
 	}
 	m.play.Pause()
 	text, err := m.engine.Saved()
@@ -67,7 +60,7 @@ func linkTo(m *Model) (link.Link, error) {
 	if m.node() != nil {
 		l.Node = int(m.selected)
 	}
-	return l, cmp.Or(err, linkLimits().CheckScript(text))
+	return sharedLink{address: m.addressOf(l)}, cmp.Or(err, linkLimits().CheckScript(text))
 }
 
 // saveScreenshot writes the screen into a new file.

@@ -5,7 +5,6 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
-	"raftviz/ui/views/lesson"
 )
 
 // spoken has the texts of a screen for a screen reader, which reads each one when it changes. Any of them can be "".
@@ -20,14 +19,10 @@ type spoken struct {
 
 // spokenOf returns the texts of a frame of the screen.
 func spokenOf(m *Model, f *frame.Frame) (s spoken) {
-	switch {
-	case f.Home != nil:
+	if f.Home != nil {
 		s.dialog, s.choice, s.status = f.Home.About, spokenItem(f.Home.Menu[f.Home.Chosen]), f.Home.Note
-	case f.Lesson != nil:
-		s.lesson = lesson.Spoken(m.Language, f.Lesson)
-		fallthrough
-	default:
-		s.status = spokenStatus(m, f)
+	} else {
+		s = m.mode.speak(m, f)
 	}
 	if d := f.Dialog; d != nil {
 		s.dialog, s.choice = spokenDialog(d)
@@ -35,10 +30,12 @@ func spokenOf(m *Model, f *frame.Frame) (s spoken) {
 	return s
 }
 
+func (labMode) speak(m *Model, f *frame.Frame) spoken { return spoken{status: spokenStatus(m, f)} }
+
 // spokenStatus leaves out what changes faster than it can be read.
 func spokenStatus(m *Model, f *frame.Frame) string {
 	switch events := f.Step(f.At).Events; {
-	case f.Status.Busy, m.stepPlays():
+	case f.Status.Busy:
 		return ""
 	case f.Status.Note != "":
 		return f.Status.Note

@@ -3,8 +3,6 @@ package ui
 import (
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"raftviz/cluster"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/walk"
@@ -46,92 +44,38 @@ type scenery struct {
 	motion float64
 }
 
-// smallClass is the number of students up to which a class gets enough pictures to see things move.
-const smallClass = 50
-
-// pictureInterval returns the least time between two pictures that the class gets of a step that plays. The server needs
-// about half a millisecond for a screen. A large class gets far fewer pictures than that allows, because a key of the
-// presenter must seldom wait until all screens are drawn.
-func (h *Hall) pictureInterval() time.Duration {
-	students, each := h.students(), 2*time.Millisecond
-	if students > smallClass {
-		each = 5 * time.Millisecond
+// stageOf returns what a screen shows to others. ok is false if they keep what they have.
+func stageOf(m *Model) (now stage, ok bool) {
+	if m.trace.lab == nil || !m.mode.arrived() {
+		return now, false
 	}
-	return time.Duration(students) * each
-}
-
-// classMotion returns the motion that the followers of a screen see. A large class gets still pictures.
-func classMotion(m *Model) float64 {
-	if m.hall == nil || !m.stepPlays() || m.hall.students() > smallClass {
-		return 0
-	}
-	return m.play.Motion.Left()
-}
-
-// untilNextPicture returns how long the class must wait for the picture after a message, because a step plays and the last
-// picture is too recent. The class gets the result of a key or a click, and the end of the step, at once.
-func untilNextPicture(m *Model, msg tea.Msg, last *stage) time.Duration {
-	switch msg.(type) {
-	case tea.KeyMsg, tea.MouseMsg:
-		return 0
-	}
-	if m.hall == nil || last == nil || !last.plays || !m.stepPlays() {
-		return 0
-	}
-	return max(m.hall.pictureInterval()-time.Since(last.since), 0)
-}
-
-// publishLater returns a command after which the screen is published again, nil if there is one already. Without it, the
-// class would miss a picture that stays long.
-func (s *screens) publishLater(wait time.Duration) tea.Cmd {
-	if s.pictureWaits {
-		return nil
-	}
-	s.pictureWaits = true
-	return tea.Tick(wait, func(time.Time) tea.Msg { return timer(func() { s.pictureWaits = false }) })
-}
-
-// publish shows the visible screen to those that follow it, after it has handled a message. It returns a command if
-// they must wait for it, else nil.
-func (s *screens) publish(msg tea.Msg) tea.Cmd {
-	m := s.top()
-	f, following := m.mode.(*follows)
-	if s.stage == nil || m.trace.lab == nil || following && !f.toClass {
-		return nil
-	}
-	before := s.stage.get()
-	now := scenery{lab: m.trace.lab, steps: m.trace.len, at: m.at, selection: m.selection, raftLog: m.raftLog,
+	now.commands = m.state.Commands
+	now.scenery = scenery{lab: m.trace.lab, steps: m.trace.len, at: m.at, selection: m.selection, raftLog: m.raftLog,
 		disk: m.shownDisk(), verdict: m.shownVerdict()}
 	now.tops = [len(now.tops)]int{} // they depend on the size of the terminal
-	if following {
-		now.disk, now.student = f.seen.disk, f.student
+	if w := walkOf(m); w != nil {
+		now.lesson, now.Position, now.pending, now.done = w.Lesson, w.Position, w.Pending, w.Done
 	}
-	if m.walk != nil {
-		if m.walk.Running {
-			return nil // it shows the next position when it has reached it
-		}
-		if wait := untilNextPicture(m, msg, before); wait > 0 {
-			return s.publishLater(wait)
-		}
-		now.lesson, now.Position = m.walk.Lesson, m.walk.Position
-		now.pending, now.plays = m.walk.Pending, m.stepPlays()
-		now.news, now.motion = m.newsInStep(), classMotion(m)
+	if l, runsLesson := m.mode.(*lessonMode); runsLesson {
+		now.plays, now.news = l.stepPlays(m), l.newsInStep(m)
 	}
+	if f := followedBy(m); f != nil {
+		now.reader, now.disk, now.student = f.seen.reader, f.seen.disk, f.student
+		return now, f.toClass
+	}
+	return now, true
+}
+
+// publish gives a copy of the stage to the screens that follow, unless they have the same one.
+func (s stage) publish(to *published[*stage]) {
+	before := to.get()
 	switch {
-	case before != nil && before.lab == now.lab:
-		now.reader = before.reader
-	case following:
-		now.reader = f.seen.reader
-	default:
-		now.reader = now.lab.Reader()
+	case before != nil && before.lab == s.lab:
+		s.reader = before.reader
+	case s.reader == nil:
+		s.reader = s.lab.Reader()
 	}
-	if before != nil && before.scenery == now {
-		return nil
+	if before == nil || before.scenery != s.scenery {
+		to.set(&stage{scenery: s.scenery, commands: s.commands, done: s.done, since: time.Now()})
 	}
-	next := &stage{scenery: now, commands: m.state.Commands, since: time.Now()}
-	if m.walk != nil {
-		next.done = m.walk.Done
-	}
-	s.stage.set(next)
-	return nil
 }

@@ -40,7 +40,7 @@ type narrator struct {
 
 func (n *narrator) traits() traits {
 	t := n.labMode.traits()
-	t.narrated, t.reopens = true, n.example != nil
+	t.narrated, t.reopens, t.byHand = true, n.example != nil, n.example == nil
 	if n.example != nil && n.example != &examples[0] { // after the election, users go on with its cluster
 		t.back = say.Word("Back to the example")
 	}
@@ -101,20 +101,30 @@ func (n *narrator) caption(lab *cluster.Lab, at int) say.Word {
 // columnTime is the time for reading one column of text, at the speed with which an example begins.
 const columnTime = 30 * time.Millisecond
 
-// stay returns how long an example shows a step, 0 for the usual time. It hurries through the steps that set the
-// scene, and gives time to read each new sentence.
+// stay gives time to read each new sentence of an example. It hurries through the steps that set the scene, and through
+// those before the first node asks for votes.
 func (n *narrator) stay(m *Model) time.Duration {
 	switch {
-	case m.trace.lab == n.lab && m.at < n.ends[0]:
+	case m.at < n.beginning(m):
 		return player.Frame
-	case n.example == nil || m.at != n.saidAt:
-		return 0
+	case n.example != nil && m.at == n.saidAt:
+		return max(columnTime*time.Duration(grid.Width(n.said)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
+	case m.trace.step(m.at).Term() <= 1:
+		return player.Frame
 	}
-	return max(columnTime*time.Duration(grid.Width(n.said)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
+	return n.labMode.stay(m)
 }
 
-// hasOwnCommands reports whether there are other commands than the script of an example and the steps of the player.
-func (n *narrator) hasOwnCommands(commands []string) bool {
+// beginning leaves out the steps that set the scene of an example.
+func (n *narrator) beginning(m *Model) int {
+	if m.trace.lab != n.lab {
+		return 0
+	}
+	return n.ends[0]
+}
+
+// isWork reports whether there are other commands than the script of an example and the steps of the player.
+func (n *narrator) isWork(commands []string) bool {
 	return n.example == nil || slices.ContainsFunc(commands, func(line string) bool {
 		return !slices.Contains(n.script, line) && !strings.HasPrefix(line, "step")
 	})
@@ -132,12 +142,7 @@ func (m *Model) tell(before int) {
 		m.explored.tell(m)
 		return
 	}
-	switch mode := m.mode.(type) {
-	case *narrator:
-		mode.tell(m, before)
-	case *liveMode:
-		mode.tell(m)
-	}
+	m.mode.tell(m, before)
 }
 
 // sentence returns the text of a line of the story at the shown step. The user first gets the news, also if a command has run

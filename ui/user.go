@@ -21,25 +21,7 @@ type user struct {
 	// copied texts.
 	clipboard func(text string) error
 	terminal  io.Writer
-	// guest is set for a user at another terminal, and hall for a presenter.
-	guest *guest
-	hall  *Hall
-}
-
-// class returns the hall of a presenter or a guest, nil for other users.
-func (u *user) class() *Hall {
-	if u.guest != nil {
-		return u.guest.hall
-	}
-	return u.hall
-}
-
-// maxScreens returns how many screens the user can have open. The nodes of each keep files open.
-func (u *user) maxScreens() int {
-	if u.guest != nil {
-		return 6
-	}
-	return 50
+	role      role
 }
 
 // guestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
@@ -47,7 +29,7 @@ var guestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1
 
 // whyNoFiles returns why the user can name no files, "" if they can.
 func whyNoFiles(m *Model) string {
-	return unless(m.guest == nil && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
+	return unless(m.role.rights().files && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
 }
 
 // offers reports whether the user can run a command.

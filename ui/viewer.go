@@ -97,7 +97,7 @@ func (v *viewer) grow(lab *cluster.Lab, steps int) {
 // follow selects the node that acted last in the steps from `first` to the shown one. While the cluster
 // plays, the selected node stays until it is down. If the user has selected a node, it always stays.
 func (v *viewer) follow(first int) {
-	if v.pinned || v.following() {
+	if v.pinned || v.mode.traits().copiesSelection {
 		return
 	}
 	if v.play.On() || v.clusterRuns() {

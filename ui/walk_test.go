@@ -95,7 +95,7 @@ func openWalk(t *testing.T, w, h int, walk Walk) *lessonScreen {
 	s := newScreen(t, session.New(""), walk.Lesson.Cluster.Command.String())
 	walk.teach(s.m)
 	s.m.appearance.NoMotion = true
-	s.m.walk.Urged = 1 // most tests are not about this
+	walkOf(s.m).Urged = 1 // most tests are not about this
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.wait(s.m.Init())
 	return &lessonScreen{s, walk.Progress}
@@ -105,7 +105,7 @@ func openWalk(t *testing.T, w, h int, walk Walk) *lessonScreen {
 // commands of the step must have run.
 func (s *lessonScreen) at(step int, ran bool) {
 	s.t.Helper()
-	if w := s.m.walk; w.Step != step-1 || w.Ran != ran || s.m.away() {
+	if w := walkOf(s.m); w.Step != step-1 || w.Ran != ran || s.m.away() {
 		s.t.Errorf("the lesson is at step %d, ran %v, free play %v; want step %d, ran %v, no free play", w.Step+1, w.Ran, s.m.away(), step, ran)
 	}
 }
@@ -171,7 +171,7 @@ func TestOpenQuestionsDoNotShowTheirAnswers(t *testing.T) {
 				if l.Steps[i].Question == nil {
 					continue
 				}
-				s.send(func() { s.m.lesson().walkTo(s.m, s.m.walk.Beginning(i)) })
+				s.send(func() { s.m.lesson().walkTo(s.m, walkOf(s.m).Beginning(i)) })
 				s.at(i+1, false)
 				if s.m.at == 0 {
 					t.Errorf("step %d asks above a cluster in which nothing has happened", i+1)
@@ -244,7 +244,7 @@ func TestAWrongAnswerIsExplained(t *testing.T) {
 	s.status("", "there is no answer 3; answers are 1 to 2")
 	s.press("1", " ")
 	s.shows("✗ n1 · Its timeout is longer.", "→ n3", "It was the first.")
-	if right, asked := s.m.walk.Score(); right != 0 || asked != 1 {
+	if right, asked := walkOf(s.m).Score(); right != 0 || asked != 1 {
 		t.Errorf("%d of %d answers are right, want 0 of 1", right, asked)
 	}
 	s.press("1") // the question is no longer open, so 1 shows the first view
@@ -343,15 +343,15 @@ func TestALessonOpensWhereTheReaderHasLeftIt(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.press("2", " ", " ", " ")
 	s.at(3, false)
-	second := openWalk(t, 80, 24, Walk{Lesson: s.m.walk.Lesson, Progress: s.progress})
+	second := openWalk(t, 80, 24, Walk{Lesson: walkOf(s.m).Lesson, Progress: s.progress})
 	second.at(3, false)
-	if right, asked := second.m.walk.Score(); right != 1 || asked != 1 {
+	if right, asked := walkOf(second.m).Score(); right != 1 || asked != 1 {
 		t.Errorf("%d of %d answers are right, want 1 of 1", right, asked)
 	}
 	second.press(" ")
-	third := openWalk(t, 80, 24, Walk{Lesson: s.m.walk.Lesson, Progress: s.progress})
+	third := openWalk(t, 80, 24, Walk{Lesson: walkOf(s.m).Lesson, Progress: s.progress})
 	third.at(3, true)
-	restarted := openWalk(t, 80, 24, Walk{Lesson: s.m.walk.Lesson, Progress: s.progress, Again: true})
+	restarted := openWalk(t, 80, 24, Walk{Lesson: walkOf(s.m).Lesson, Progress: s.progress, Again: true})
 	restarted.at(1, false)
 }
 
@@ -448,6 +448,7 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	o := Options{Walk: &Walk{Lesson: lesson, Course: course, Progress: p}}
+	o.role = localUser{}
 	m, err := o.model()
 	if err != nil {
 		t.Fatal(err)
@@ -534,8 +535,8 @@ func TestAnswersToRemovedQuestionsAreDropped(t *testing.T) {
 	p.Set(l, walkthrough.Reached{Step: 9, Done: true, Chosen: map[string]string{"0": "leader == 9", "1": "leader == 1", "77": "", "x": ""}})
 	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p})
 	s.at(4, true)
-	if len(s.m.walk.Answers) > 0 {
-		t.Errorf("the lesson has the answers %v, want none", s.m.walk.Answers)
+	if len(walkOf(s.m).Answers) > 0 {
+		t.Errorf("the lesson has the answers %v, want none", walkOf(s.m).Answers)
 	}
 }
 
@@ -555,14 +556,14 @@ func TestALessonGoesOnAfterSlowCommands(t *testing.T) {
 	s.at(1, true)
 	s.press(" ", " ", " ")
 	s.at(3, true)
-	if s.m.away() || s.m.walk.Running {
-		t.Errorf("free play %v, running %v; want neither", s.m.away(), s.m.walk.Running)
+	if s.m.away() || walkOf(s.m).Running {
+		t.Errorf("free play %v, running %v; want neither", s.m.away(), walkOf(s.m).Running)
 	}
 }
 
 func TestALessonAsksForAnAnswerOnce(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
-	s.m.walk.Urged = 0
+	walkOf(s.m).Urged = 0
 	s.press("esc")
 	s.shows("q leaves the lesson")
 	s.press(" ")
@@ -624,3 +625,6 @@ func TestAPresentationHidesKeysAndSavesItsPosition(t *testing.T) {
 		t.Errorf("the saved position is %+v, %v, %v; want step 0 after its commands", got, ok, err)
 	}
 }
+
+// lesson returns the mode of a screen that runs a lesson.
+func (m *Model) lesson() *lessonMode { return m.mode.(*lessonMode) }

@@ -51,8 +51,8 @@ func TestEscStopsAStepOfALesson(t *testing.T) {
 	s.waitUntilIdle(msgs)
 	s.m.maxWait = time.Minute
 	s.status("", "stopped; ")
-	if got := s.m.state.Commands; len(got) > 1 || len(s.m.walk.Done) > 0 {
-		t.Errorf("the commands %q have run and %d steps are done, want at most one command and no step", got, len(s.m.walk.Done))
+	if got := s.m.state.Commands; len(got) > 1 || len(walkOf(s.m).Done) > 0 {
+		t.Errorf("the commands %q have run and %d steps are done, want at most one command and no step", got, len(walkOf(s.m).Done))
 	}
 	s.press("L")
 	s.at(1, false)
@@ -142,7 +142,7 @@ var twoQuestions = strings.Replace(small, "```raft view=logs", "```question\nWho
 
 func TestEachOpenQuestionAsksOnceForAnAnswer(t *testing.T) {
 	s := openLesson(t, 80, 24, twoQuestions)
-	s.m.walk.Urged = 0
+	walkOf(s.m).Urged = 0
 	for _, step := range []int{1, 3} {
 		s.press(" ")
 		s.at(step, false)

@@ -40,12 +40,7 @@ func newShell(m *Model) shell {
 		{name: "screenshot", usage: "FILE.svg", about: "save a picture of this screen", files: true, run: saveScreenshot},
 		{name: "quit", about: "end the program", run: withoutArguments(quit)},
 	}
-	if m.guest != nil && m.guest.hall.inbox != nil {
-		all = append(all, word{name: "hand-in", usage: "NAME", about: "give your session to the teacher, under your name", run: handIn})
-	}
-	if m.walk != nil {
-		all = append(all, word{name: "return", about: "return to the lesson", run: withoutArguments(returnToLesson)})
-	}
+	all = slices.Concat(all, m.role.words(), m.mode.words())
 	return shell{m, slices.DeleteFunc(all, func(w word) bool { return w.files && whyNoFiles(m) != "" })}
 }
 

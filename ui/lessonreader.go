@@ -1,0 +1,180 @@
+package ui
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/walk"
+	"raftviz/ui/views/lesson"
+	"raftviz/walkthrough"
+)
+
+// reader adds the text and the keys of a lesson to another mode. It runs no commands. The modes lessonMode and
+// followedLesson embed it.
+type reader struct {
+	mode
+	walk *walk.Walk
+	// comeBack shows the state of the cluster that the lesson explains.
+	comeBack action
+}
+
+// walkOf returns the lesson on a screen, nil for none.
+func walkOf(m *Model) *walk.Walk {
+	if r, ok := m.mode.(interface{ shownWalk() *walk.Walk }); ok {
+		return r.shownWalk()
+	}
+	return nil
+}
+
+func (r *reader) shownWalk() *walk.Walk { return r.walk }
+
+// supplyKeys supplies the keys for reading and answering. answered is called after an answer, and whyNoAnswer has further
+// reasons against one.
+func (r *reader) supplyKeys(km *keymap, answered func(m *Model, option int), whyNoAnswer ...reason) {
+	km.supply("lesson-checks", r.openCommands, r.whyNoCommands)
+	km.supply("lesson-read-on", func(m *Model) { r.scroll(m, 1) })
+	km.supply("lesson-read-back", func(m *Model) { r.scroll(m, -1) })
+	why := append([]reason{r.whyNoQuestion}, whyNoAnswer...)
+	for option := 1; option <= walkthrough.MaxOptions; option++ {
+		km.supply(fmt.Sprintf("lesson-answer-%d", option), r.answer(option, answered), why...)
+	}
+}
+
+// show adds the lesson to a frame. While the reader can answer a question or the step plays for the first time, the frame
+// does not show what happens next, even if the later steps have run already.
+func (r *reader) show(m *Model, f *frame.Frame) {
+	w, away := r.walk, m.away()
+	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
+	f.Lesson.CommandsKey = m.keyOf("lesson-checks")
+	if w.OpenQuestion() != nil && !away {
+		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
+	}
+	if w.Pending && !away {
+		f.Newest = f.At
+	}
+	if where, _ := w.Place(w.Position); !away || where.Branch == f.Branch {
+		f.Branch = "" // the lesson has made it, and not the reader
+	}
+	r.mode.show(m, f)
+}
+
+func (r *reader) speak(m *Model, f *frame.Frame) spoken {
+	s := r.mode.speak(m, f)
+	s.lesson = lesson.Spoken(m.Language, f.Lesson)
+	return s
+}
+
+// bindingOf prefers the lesson's action if it can run, or if the key has no other one.
+func (r *reader) bindingOf(m *Model, k tea.KeyMsg) *binding {
+	other := r.mode.bindingOf(m, k)
+	if own := m.boundIn(onLesson, k); own != nil && (other == nil || own.whyNot(m) == "") {
+		return own
+	}
+	return other
+}
+
+func (*reader) reaches(m *Model, b *binding) bool {
+	return b.place == onLesson || !slices.Contains(m.named("lesson-next").keys, b.keys[0])
+}
+
+func (r *reader) words() []word {
+	return []word{{name: "return", about: "return to the lesson", run: withoutArguments(r.comeBack)}}
+}
+
+func (*reader) escape(m *Model) {
+	if m.below != nil {
+		quit(m)
+		return
+	}
+	focusMainPane(m)
+	m.showNote(m.F("%s leaves the lesson; your progress is saved", m.keyOf("quit")))
+}
+
+func (r *reader) press(m *Model, button string) {
+	own := map[string]string{"step": "lesson-next", "back": "lesson-back", "replay": "lesson-replay"}[button]
+	if own == "" || m.away() {
+		r.mode.press(m, button)
+	} else {
+		m.named(own).perform(m)
+	}
+}
+
+// answer returns the action that answers the open question. Options count from 1.
+func (r *reader) answer(option int, then func(m *Model, option int)) action {
+	return func(m *Model) {
+		if n := len(r.walk.OpenQuestion().Options); option > n {
+			m.showError(m.joined(m.F("there is no answer %d; answers are 1 to %d", option, n),
+				m.F("%s and %s show other views", m.keyOf("previous-view"), m.keyOf("next-view"))))
+			return
+		}
+		r.walk.Answers[r.walk.Step] = option
+		m.showNote(m.F("you chose answer %d; %s shows what happens", option, m.keyOf("lesson-next")))
+		then(m, option)
+	}
+}
+
+// whyNoCommands returns why there are no commands to show, "" if there are some.
+func (r *reader) whyNoCommands(m *Model) string {
+	return unless(r.walk.Current() != nil && len(r.walk.Current().Lines) > 0, m.T("this step has no commands"))
+}
+
+// openCommands shows the commands of the step. It shows those that only check the cluster after the step
+// has run, because they would tell the answer to the question.
+func (r *reader) openCommands(m *Model) {
+	s := r.walk.Current()
+	lines := s.Acts()
+	if r.walk.ShowsResult() {
+		lines = commandsOf(s.Lines)
+	}
+	m.overlay = textPager(s.Title, strings.Join(lines, "\n"))
+}
+
+// whyNoQuestion returns why the reader can answer no question now, "" if they can.
+func (r *reader) whyNoQuestion(m *Model) string {
+	return unless(r.walk.OpenQuestion() != nil, m.T("there is no open question"))
+}
+
+func (r *reader) scroll(m *Model, by int) {
+	f, l := m.frame(), m.layout()
+	r.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < m.width, by)
+}
+
+// hints returns the hints of the lesson's keys that can do something now. taken has all
+// these keys, also those without a hint.
+func (r *reader) hints(m *Model) (hints []frame.Hint, taken []string) {
+	w := r.walk
+	for i := range m.keys {
+		b := &m.keys[i]
+		if b.place != onLesson || b.whyNot(m) != "" {
+			continue
+		}
+		taken = append(taken, b.keys...)
+		h := frame.Hint{Key: b.label, Does: m.keyText(b.does), Action: b.name()}
+		switch {
+		case b.hint.rank == unranked || b.id == "next" && w.Current() == nil && w.Next() == nil:
+			continue
+		case b.id == "answer-1":
+			h.Action = "" // a click cannot say which answer
+			h.Key = fmt.Sprintf("%s … %s", m.keyOf("lesson-answer-1"), m.keyOf(fmt.Sprintf("lesson-answer-%d", len(w.OpenQuestion().Options))))
+		case b.id == "steps" && m.away():
+			h.Does = m.Within("key", "return")
+		case b.caption != nil:
+			h.Does = cmp.Or(b.caption(m), h.Does)
+		}
+		hints = append(hints, h)
+	}
+	return hints, taken
+}
+
+// viewsHint returns the hint for other views while the digits answer a question, else nil.
+func (r *reader) viewsHint(m *Model) []frame.Hint {
+	if r.walk.OpenQuestion() == nil {
+		return nil
+	}
+	return []frame.Hint{{Key: m.keyOf("previous-view") + " " + m.keyOf("next-view"), Does: m.Within("key", "views"), Action: "next-view"}}
+}
