@@ -5,27 +5,53 @@ import (
 	"slices"
 	"testing"
 
-	"raftviz/cluster/view"
+	"raftviz/cluster/internal/setting"
 )
 
-// With the test of package node, this shows that each field of raft.Config has a setting.
+// With the test of package raw, this shows that each field of raft.Config has a setting.
 func TestSettingsReachEveryFieldOfRaftsConfig(t *testing.T) {
-	s := Defaults()
-	s.Raft, s.ReadOnly, s.CommittedSize, s.InflightBytes = view.Versions{view.Raft37}, "lease", 1, s.MessageSize
-	s.PreVote, s.CheckQuorum, s.NoForwarding, s.StepDown, s.NoValidation, s.Async = true, true, true, true, true, true
-	l, err := New(s, "")
+	l, err := New(Defaults(), "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer l.Close()
 	// The node sets the first three. Applied must be the index of the snapshot that the store has loaded, which is the default.
-	notSettings := []string{"ID", "Storage", "Logger", "Applied"}
+	known := []string{"ID", "Storage", "Logger", "Applied"}
+	for _, r := range setting.Rows {
+		if r.Raft == "" {
+			continue
+		}
+		known, l.settings = append(known, r.Raft), Settings{}
+		switch {
+		case r.Max > 0:
+			r.Set(&l.settings, r.Max)
+		case r.Choices != nil:
+			r.Set(&l.settings, r.Choices[1])
+		default:
+			r.Set(&l.settings, true)
+		}
+		if _, set := raftFields(l); !slices.Equal(set, []string{r.Raft}) {
+			t.Errorf("for the setting %s, Lab.config sets the fields %v, want %s", r.Key, set, r.Raft)
+		}
+	}
+	all, _ := raftFields(l)
+	for _, name := range all {
+		if !slices.Contains(known, name) {
+			t.Errorf("no setting sets %s", name)
+		}
+	}
+}
+
+// raftFields returns the names of all fields in raft's configuration for a node, and of those that are not zero.
+func raftFields(l *Lab) (all, set []string) {
 	c := l.config(1)
 	for _, config := range []any{c.Raft, c.Newer} {
 		for field, value := range reflect.ValueOf(config).Fields() {
-			if value.IsZero() && !slices.Contains(notSettings, field.Name) {
-				t.Errorf("no setting sets %s", field.Name)
+			all = append(all, field.Name)
+			if !value.IsZero() {
+				set = append(set, field.Name)
 			}
 		}
 	}
+	return all, set
 }

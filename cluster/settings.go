@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strings"
 
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -71,25 +71,32 @@ type Settings struct {
 
 // The highest values of settings and of arguments of commands.
 const (
-	MaxTicks    = 1000          // an election timeout, or the delay of a message
-	MaxEntries  = 1_000_000_000 // log entries, and the index of an entry
-	MaxBytes    = 1 << 30
-	MaxInflight = 100_000 // MsgApps in flight to one follower
+	MaxTicks    = setting.MaxTicks   // an election timeout, or the delay of a message
+	MaxEntries  = setting.MaxEntries // log entries, and the index of an entry
+	MaxBytes    = setting.MaxBytes
+	MaxInflight = setting.MaxInflight // MsgApps in flight to one follower
 
 	maxNameBytes = 24
 )
 
 // ReadOnlyOptions has the allowed values of Settings.ReadOnly.
-var ReadOnlyOptions = []string{"safe", "lease"}
+var ReadOnlyOptions = setting.Find("readonly").Choices
 
 // Defaults returns the settings for a script without a cluster command. Inflight and Uncommitted
 // are those of raftexample.
-func Defaults() Settings {
-	return Settings{
-		Nodes: 3, Seed: 1, Election: 10, Heartbeat: 1, Snapshot: 20, CatchUp: 5,
-		MessageSize: 1 << 20, Inflight: 256, Uncommitted: 1 << 30, ReadOnly: "safe",
+func Defaults() Settings { return defaults }
+
+var defaults = func() (s Settings) {
+	for _, r := range setting.Rows {
+		if r.Default != nil {
+			r.Set(&s, r.Default)
+		}
 	}
-}
+	return s
+}()
+
+// SettingRange returns the range of a number in the command "cluster", such as "inflight". It panics for an unknown key.
+func SettingRange(key string) (low, high int) { return setting.Find(key).Min, setting.Find(key).Max }
 
 func (s Settings) timing() *view.Timing {
 	return &view.Timing{
@@ -102,33 +109,12 @@ func (s Settings) timing() *view.Timing {
 
 // Validate returns an error for the first wrong setting. It says which values are allowed.
 func (s Settings) Validate() error {
-	ranges := []struct {
-		name            string
-		value, min, max uint64
-	}{
-		{"nodes", uint64(s.Nodes), 1, view.MaxNodes},
-		{"election", uint64(s.Election), 2, MaxTicks},
-		{"heartbeat", uint64(s.Heartbeat), 1, uint64(s.Election) - 1},
-		{"snapshot", s.Snapshot, 1, MaxEntries},
-		{"catchup", s.CatchUp, 0, MaxEntries},
-		{"delay", uint64(s.Delay), 0, MaxTicks},
-		{"msgsize", s.MessageSize, 0, MaxBytes},
-		{"inflight", uint64(s.Inflight), 1, MaxInflight},
-		{"uncommitted", s.Uncommitted, 0, MaxBytes},
-		{"committedsize", s.CommittedSize, 0, MaxBytes},
-		{"inflightbytes", s.InflightBytes, 0, MaxBytes},
-		{"linger", uint64(s.Linger), 0, MaxTicks},
-		{"index", s.Index, 0, MaxEntries},
-	}
-	for _, r := range ranges {
-		if r.value < r.min || r.value > r.max {
-			return say.Errorf("cluster: %s=%d is out of range; allowed is %d..%d", r.name, int64(r.value), r.min, r.max)
+	for _, r := range setting.Rows {
+		if err := r.Check(&s); err != nil {
+			return err
 		}
 	}
-	switch {
-	case !slices.Contains(ReadOnlyOptions, s.ReadOnly):
-		return say.Errorf("cluster: readonly=%s is unknown; allowed is %s", s.ReadOnly, strings.Join(ReadOnlyOptions, ", "))
-	case s.ReadOnly == "lease" && !s.CheckQuorum:
+	if s.ReadOnly == "lease" && !s.CheckQuorum {
 		return say.Errorf("cluster: readonly=lease needs checkquorum=true: without it a leader that is cut off keeps its lease for ever")
 	}
 	return cmp.Or(s.validateVersions(), s.validateMembers())

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -47,19 +48,10 @@ func (s Settings) validateVersions() error {
 }
 
 // supportedBy returns an error if a version of raft lacks one of the settings.
-func (s Settings) supportedBy(version view.RaftVersion) error {
-	for _, setting := range []struct {
-		field string
-		isSet bool
-		since view.RaftVersion
-	}{
-		{"MaxInflightBytes", s.InflightBytes > 0, view.Raft37},
-		{"StepDownOnRemoval", s.StepDown, view.Raft37},
-		{"DisableConfChangeValidation", s.NoValidation, view.Raft37},
-		{"AsyncStorageWrites", s.Async, view.Raft37},
-	} {
-		if setting.isSet && version < setting.since {
-			return say.Errorf("raft %s has no %s; all nodes need raft=%s", version.String(), setting.field, setting.since.String())
+func (s *Settings) supportedBy(version view.RaftVersion) error {
+	for _, r := range setting.Rows {
+		if version < r.Since && !r.In(s).IsZero() {
+			return say.Errorf("raft %s has no %s; all nodes need raft=%s", version.String(), r.Raft, r.Since.String())
 		}
 	}
 	return nil

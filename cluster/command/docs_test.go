@@ -16,7 +16,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-var update = flag.Bool("update", false, "rewrite docs/commands.md")
+var update = flag.Bool("update", false, "rewrite docs/commands.md, and the settings in docs/versions.md")
 
 const (
 	docs  = "../../docs/commands.md"

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -19,8 +20,7 @@ var permissions = oneWord(say.Word("settings of cluster, and violate, obey, loop
 	func(word string) ([]string, error) {
 		names := strings.Split(word, ",")
 		for _, name := range names {
-			isSetting := slices.ContainsFunc(setupSpecs[0].Params, func(p Param) bool { return p.Key == name })
-			if !isSetting && !slices.Contains(RuleBreakers, name) {
+			if setting.Find(name) == nil && !slices.Contains(RuleBreakers, name) {
 				return nil, say.Errorf("has an unknown name, %q; allowed are the settings of cluster, and %s", name, strings.Join(RuleBreakers, ", "))
 			}
 		}

@@ -14,6 +14,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // Spec is one row of the table: one command.
@@ -98,6 +99,8 @@ type Param struct {
 	Default  any
 	// fault is set for a flag that makes a fault of a command that otherwise is none.
 	fault bool
+	// since is the first version of raft that has a setting.
+	since view.RaftVersion
 }
 
 // key returns the argument's name in Args.
@@ -161,6 +164,9 @@ func (p Param) Allowed() say.Sayer {
 	}
 	if p.Default != nil {
 		text = say.New("%s; default %s", text, p.Type.write(p.Default))
+	}
+	if p.since > view.Raft35 {
+		return say.New("%s; needs raft=%s (%s)", p.Doc, p.since.String(), text)
 	}
 	if p.Doc != "" {
 		text = say.New("%s (%s)", p.Doc, text)

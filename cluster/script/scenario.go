@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -219,9 +220,7 @@ func (t *translator) addLaterNodes(first int, options []string) (lines []string,
 
 // isClusterOption reports whether the command "cluster" also has this option of add-nodes. Options with
 // the same name have the same meaning.
-func isClusterOption(key string) bool {
-	return slices.ContainsFunc(command.Find("cluster").Params, func(p command.Param) bool { return p.Key == key })
-}
+func isClusterOption(key string) bool { return setting.Find(key) != nil }
 
 // messages returns the lines for deliver-msgs. It delivers the messages to some nodes, and drops those to
 // others. With type=, it does this only for one type of messages.

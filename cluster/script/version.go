@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/view"
 )
 
@@ -53,6 +54,9 @@ var (
 
 // usesNewerFeature reports whether raft 3.5 cannot run a directive.
 func usesNewerFeature(d directive) bool {
-	newerOptions := []string{"async-storage-writes", "disable-conf-change-validation", "step-down-on-removal"}
-	return d.name == "forget-leader" || slices.ContainsFunc(newerOptions, func(key string) bool { return d.values[key] == "true" })
+	isNewer := func(option string) bool {
+		r := setting.Find(renamedOptions[option])
+		return r != nil && r.Since > view.Raft35 && d.values[option] == "true"
+	}
+	return d.name == "forget-leader" || slices.ContainsFunc(d.options, isNewer)
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"raftviz/cluster"
 	"raftviz/cluster/api"
@@ -85,11 +86,17 @@ func newLive(in lang.Language) *cobra.Command {
 	raftFlag(in, flags, &o.settings.Raft)
 	flags.BoolVar(&o.settings.PreVote, "prevote", false, in.T("let a node start an election only if a quorum would vote for it (raft's PreVote)"))
 	flags.BoolVar(&o.settings.CheckQuorum, "checkquorum", false, in.T("make a leader step down if it does not hear from a quorum (raft's CheckQuorum)"))
-	numberFlag(flags, &o.settings.Inflight, "inflight", o.settings.Inflight, 1, cluster.MaxInflight, in.T("send at most `N` MsgApps to a member before it answers (raft's MaxInflightMsgs)"))
-	numberFlag(flags, &o.settings.Uncommitted, "uncommitted", o.settings.Uncommitted, 0, cluster.MaxBytes, in.T("refuse a proposal if the uncommitted entries would then have more than `BYTES`; 0 is no limit (raft's MaxUncommittedEntriesSize)"))
+	settingFlag(flags, &o.settings.Inflight, "inflight", in.T("send at most `N` MsgApps to a member before it answers (raft's MaxInflightMsgs)"))
+	settingFlag(flags, &o.settings.Uncommitted, "uncommitted", in.T("refuse a proposal if the uncommitted entries would then have more than `BYTES`; 0 is no limit (raft's MaxUncommittedEntriesSize)"))
 	flags.StringVar(&o.settings.ReadOnly, "readonly", o.settings.ReadOnly, in.T("answer linearizable reads in this `MODE`: \"safe\" asks a quorum; \"lease\" trusts the leader's clock, and needs --checkquorum (raft's ReadOnlyOption)"))
 	o.screenFlags(in, c)
 	return c
+}
+
+// settingFlag adds a flag with the name and the range of a setting.
+func settingFlag[T int | uint64](flags *pflag.FlagSet, value *T, key, usage string) {
+	low, high := cluster.SettingRange(key)
+	numberFlag(flags, value, key, *value, T(low), T(high), usage)
 }
 
 // config returns the configuration of the cluster.
