@@ -239,7 +239,7 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 // refuse returns an error if a lesson cannot have this command, else nil.
 func (p *parser) refuse(c command.Command) error {
 	switch {
-	case c.Spec.OfSession() && c.Spec.Name != "explore" || c.File() != "":
+	case c.Spec.OfSession() && !c.Spec.StartsLab() || c.File() != "":
 		return say.Errorf("%s: this command is not allowed in a lesson; allowed are commands that change or show the cluster, but not files, branches or older steps", c.Spec.Name)
 	case c.Spec.OnlyPauses:
 		return say.Errorf("%s: this command is not allowed in a lesson; the cluster of a lesson runs only while a command runs", c.Spec.Name)

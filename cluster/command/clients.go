@@ -18,7 +18,7 @@ var clientSpecs = []*Spec{
 		Summary:  "write a key; the client gets its answer when the asked node has applied the entry",
 		Help:     viaHelp,
 		Examples: []string{"put x 1", "put x 1 via 2", "put greeting 'hello world'"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Put(a.Text("KEY"), a.Text("VALUE"), a.Node("via")) },
 	},
 	{
@@ -27,7 +27,7 @@ var clientSpecs = []*Spec{
 		Summary:  "read a key from the store of one node; the value can be stale",
 		Help:     viaHelp,
 		Examples: []string{"get x", "get x via 3"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Get(a.Text("KEY"), a.Node("via")) },
 	},
 	{
@@ -36,7 +36,7 @@ var clientSpecs = []*Spec{
 		Summary:  "read a key with a linearizable read (ReadIndex)",
 		Help:     viaHelp,
 		Examples: []string{"read x", "read x via 3"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Read(a.Text("KEY"), a.Node("via")) },
 	},
 }

@@ -5,7 +5,7 @@ import "testing"
 func TestEveryCommandDeclaresWhetherItIsAFault(t *testing.T) {
 	for _, s := range Specs() {
 		if s.harm != causesFault && s.harm != causesNoFault {
-			t.Errorf("the row of %s needs the field harm: causesFault or causesNoFault", s.Name)
+			t.Errorf("the row of %s needs traits with causesFault or causesNoFault", s.Name)
 		}
 		if s.Fault != (s.harm == causesFault) {
 			t.Errorf("Fault is %v for %s, which differs from its field harm", s.Fault, s.Name)

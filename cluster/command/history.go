@@ -22,7 +22,7 @@ var historySpecs = []*Spec{
 		Help: "The steps are in memory, so nothing runs again. If a command acts on the cluster while an older step is " +
 			"shown, a new branch starts at that step. No branch starts if the command only repeats what a branch has.",
 		Examples: []string{"back", "back 10"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "forward",
@@ -30,7 +30,7 @@ var historySpecs = []*Spec{
 		Summary:  "look at a later step",
 		Help:     "It stops at breakpoints.",
 		Examples: []string{"forward", "forward 10"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, GoesForward, keepsClock, causesNoFault},
 	},
 	{
 		Name:    "goto",
@@ -40,7 +40,7 @@ var historySpecs = []*Spec{
 			"With \"newest\", the screen always shows the newest step. The steps of a recording also have wall-clock times " +
 			"in UTC. If you give a time, the first step at or after it is shown. A time without a date is on the day of the shown step.",
 		Examples: []string{"goto 0", "goto 24", "goto newest", "goto 14:46:23", "goto 2021-09-11 14:46:23.6"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:    "undo",
@@ -49,14 +49,14 @@ var historySpecs = []*Spec{
 			"branch at an older step, raftviz removes that branch instead. If the cluster played after the command, undo takes " +
 			"back these steps too. On a live cluster, no command can be undone.",
 		Examples: []string{"undo"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "redo",
 		Summary:  "run the undone command again",
 		Help:     "You can redo a command until another one acts on the cluster.",
 		Examples: []string{"redo"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:    "fork",
@@ -65,34 +65,34 @@ var historySpecs = []*Spec{
 		Help: "raftviz repeats the commands up to that step on a new cluster, whose files are in a temporary directory. " +
 			"The old branch does not change. Without NAME, the branch is called branch-1, branch-2 and so on.",
 		Examples: []string{"fork", "fork no-crash"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "branches",
 		Summary:  "list the branches",
 		Examples: []string{"branches"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}},
 		Summary:  "go to another branch, at the step that was shown there last",
 		Examples: []string{"branch main"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "rename-branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}, {Name: "NEW", Type: aBranch}},
 		Summary:  "give a branch another name",
 		Examples: []string{"rename-branch branch-1 two-leaders"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "delete-branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}},
 		Summary:  "delete a branch that is not shown",
 		Examples: []string{"delete-branch branch-1"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "diff",
@@ -100,7 +100,7 @@ var historySpecs = []*Spec{
 		Summary:  "compare two steps or branches, node by node",
 		Help:     "The name of a branch means its newest step. Without B, A is compared with the shown step.",
 		Examples: []string{"diff 0", "diff 3 24", "diff main", "diff main@24 branch-1@24"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:    "save",
@@ -110,14 +110,14 @@ var historySpecs = []*Spec{
 			`the checks that held. Its last line is a comment with checksums. "load" uses them to check the ` +
 			"replay.",
 		Examples: []string{"save election.raft"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, Saves, keepsClock, causesNoFault},
 	},
 	{
 		Name:     "save!",
 		Params:   []Param{{Name: "FILE", Type: aFile}},
 		Summary:  "write the branch to a file, and overwrite the file if it exists",
 		Examples: []string{"save! election.raft"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, Saves, keepsClock, causesNoFault},
 	},
 	{
 		Name:    "load",
@@ -126,7 +126,7 @@ var historySpecs = []*Spec{
 		Help: `The branch gets the name of the file. "load" says whether the replay of a saved session ended in ` +
 			`the same state. If a command fails, "load" reports the error, and the session does not change.`,
 		Examples:       []string{"load election.raft"},
-		harm:           causesNoFault,
+		traits:         traits{onNewLab, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
 	},
 	{
@@ -137,7 +137,7 @@ var historySpecs = []*Spec{
 			`can, and puts it on a new branch. The screen plays it from the beginning. The same nodes always have the same result. ` +
 			`"raftviz explore" has more settings.`,
 		Examples: []string{"explore"},
-		harm:     causesNoFault,
+		traits:   traits{onNewLab, Explores, keepsClock, causesNoFault},
 	},
 	{
 		Name:    "breakpoint",
@@ -148,14 +148,14 @@ var historySpecs = []*Spec{
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
 			"gets its answer. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
-		harm:           causesNoFault,
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
 	},
 	{
 		Name:           "breakpoints",
 		Summary:        "list the breakpoints",
 		Examples:       []string{"breakpoints"},
-		harm:           causesNoFault,
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
 	},
 	{
@@ -163,7 +163,7 @@ var historySpecs = []*Spec{
 		Params:         []Param{{Name: "NUMBER", Type: number(1, maxPlace), Optional: true}},
 		Summary:        "remove one breakpoint, or all",
 		Examples:       []string{"clear", "clear 1"},
-		harm:           causesNoFault,
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
 	},
 }

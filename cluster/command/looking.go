@@ -17,7 +17,7 @@ var lookingSpecs = []*Spec{
 			`so it can be stale, and does not count. The other properties are checked after each step. "check" ` +
 			"also says whether entries can be committed. At the end of a script, linearizability is checked too.",
 		Examples: []string{"check"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ChecksSafety, keepsClock, causesNoFault},
 		Run:      func(l *cluster.Lab, _ Args) error { return l.Check() },
 		Look:     func(l *cluster.Lab, at int, _ Args) (say.Sayer, error) { return properties(l, at), nil },
 	},
@@ -26,7 +26,7 @@ var lookingSpecs = []*Spec{
 		Params:   []Param{{Name: "PROPERTY", Type: aProperty}},
 		Summary:  "fail the script unless a safety property was violated",
 		Examples: []string{"violated election-safety"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ExpectsViolation, keepsClock, causesNoFault},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return nil, violated(l, at, a["PROPERTY"].(view.Property))
@@ -36,7 +36,7 @@ var lookingSpecs = []*Spec{
 		Name:     "contract",
 		Summary:  "fail the script if a node has breached the Ready contract",
 		Examples: []string{"contract"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Checks:   true,
 		Look:     unbreached,
 	},
@@ -45,7 +45,7 @@ var lookingSpecs = []*Spec{
 		Params:         []Param{{Name: "RULE", Type: aRule, Optional: true}},
 		Summary:        `list the rules that "violate" can break, or explain one`,
 		Examples:       []string{"rules", "rules no-fsync"},
-		harm:           causesNoFault,
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
 		Look:           func(_ *cluster.Lab, _ int, a Args) (say.Sayer, error) { return rules(a["RULE"].(rule.Rule)), nil },
 	},
@@ -54,7 +54,7 @@ var lookingSpecs = []*Spec{
 		Params:   []Param{{Name: "COND", Type: aCondition}},
 		Summary:  "fail the script unless a condition holds",
 		Examples: []string{"expect leader == 2", `expect node(3).kv["x"] == "1"`, "expect all(leaders, # != 1)"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return nil, expect(&l.Step(at).View, a["COND"].(*condition.Condition).Fresh())
@@ -67,7 +67,7 @@ var lookingSpecs = []*Spec{
 		Help: `"expect" looks at the newest step, and "happened" at all steps from the start of the cluster. If the ` +
 			"condition cannot be evaluated after a step, it does not hold there.",
 		Examples: []string{"happened leader != 0", "happened len(leaders) == 0"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, SearchesSteps, keepsClock, causesNoFault},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return nil, happened(l, at, a["COND"].(*condition.Condition).Fresh())
@@ -85,7 +85,7 @@ var lookingSpecs = []*Spec{
 			"harms a disk, or disturbs the network counts as one fault. Students can change a setting of the cluster or " +
 			`break a rule only if "allow" names it. Other commands of raftviz ignore this line.`,
 		Examples: []string{"student", "student faults=3", "student faults=0 allow=seed,election"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, MarksStudent, keepsClock, causesNoFault},
 		Look:     func(*cluster.Lab, int, Args) (say.Sayer, error) { return nil, nil },
 	},
 	{
@@ -96,7 +96,7 @@ var lookingSpecs = []*Spec{
 			"says whether each is still in the WAL's buffer, not fsynced, or fsynced. It also lists the snapshot " +
 			"files, and says what the node would recover from its files now.",
 		Examples: []string{"show cluster", "show node 1", "show ready 1", "show messages", "show log", "show kv", "show disk 1"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return showTopic(l, at, a.Text("TOPIC"), a.Node("N"))
 		},
@@ -106,7 +106,7 @@ var lookingSpecs = []*Spec{
 		Params:   []Param{{Name: "TEXT", Type: anyText}},
 		Summary:  "add a step that has only a text",
 		Examples: []string{"note the leader is gone now"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, AddsNote, keepsClock, causesNoFault},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Note(a.Text("TEXT")) },
 	},
 	{
@@ -114,7 +114,7 @@ var lookingSpecs = []*Spec{
 		Params:         []Param{{Name: "COMMAND", Type: aCommand, Optional: true}},
 		Summary:        "list the commands, or explain one",
 		Examples:       []string{"help", "help crash"},
-		harm:           causesNoFault,
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
 		Look: func(l *cluster.Lab, _ int, a Args) (say.Sayer, error) {
 			return help(a.Text("COMMAND"), l != nil && l.Recorded()), nil
@@ -130,7 +130,7 @@ var lookingSpecs = []*Spec{
 			"committed and applied, or not. It lists which voters have the entry, and what delays the others, " +
 			"such as a cut link.",
 		Examples: []string{"why leader", "why election", "why 3", "why 1 5"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return explain(l, at, a.Text("leader|election|N"), a.Int("I"))
 		},
@@ -144,7 +144,7 @@ var lookingSpecs = []*Spec{
 			`lost, "trace" says where. If the key was never put, "trace" follows the last linearizable read. ` +
 			"For a read it shows the read index, the heartbeats and answers that confirmed it, and the wait for the applied index.",
 		Examples: []string{"trace x", "trace x 1"},
-		harm:     causesNoFault,
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			story, err := l.Trace(a.Text("KEY"), uint64(a.Int("REQUEST")), at)
 			if err != nil {

@@ -252,4 +252,4 @@ func (c Command) text(defaults bool) string {
 }
 
 // StartsCluster reports whether this is the command "cluster".
-func (c Command) StartsCluster() bool { return c.Spec != nil && c.Spec.Name == "cluster" }
+func (c Command) StartsCluster() bool { return c.Spec.Does(startsCluster) }

@@ -13,7 +13,7 @@ import (
 const maxFaults = 1000
 
 // RuleBreakers are the commands that change how a node follows the Ready contract. Students need a permission for them.
-var RuleBreakers = []string{"violate", "obey", "loop"}
+var RuleBreakers []string
 
 // permissions is a list of what a student may choose: settings of the cluster, and RuleBreakers.
 var permissions = oneWord(say.Word("settings of cluster, and violate, obey, loop, separated by commas"), []string(nil),

@@ -26,8 +26,8 @@ var setupSpecs = []*Spec{{
 		"cluster raft=3.7 stepdown=true",
 		"cluster raft=3.5,3.7,3.7",
 	},
-	harm: causesNoFault,
-	Run:  func(*cluster.Lab, Args) error { return ErrSecondCluster },
+	traits: traits{onNewLab, startsCluster, keepsClock, causesNoFault},
+	Run:    func(*cluster.Lab, Args) error { return ErrSecondCluster },
 }}
 
 // settingParams returns one argument for each setting.

@@ -41,8 +41,8 @@ type Spec struct {
 	Look func(l *cluster.Lab, at int, a Args) (output say.Sayer, err error)
 	// Checks is set if the command fails unless something is true of the cluster.
 	Checks bool
-	// harm says whether the command is a fault. Each row must set it.
-	harm harm
+	// Each row must set its traits.
+	traits
 	// Fault is set if the command causes a fault, such as a crash or a lost message. Rows do not set it: it follows from
 	// harm. For one line with its arguments, see Command.IsFault.
 	Fault bool
@@ -62,17 +62,6 @@ func (s *Spec) OfSession() bool { return s.Run == nil && s.Look == nil }
 // users without access to files. For the file of one line, see Command.File.
 func (s *Spec) NamesFiles() bool {
 	return slices.ContainsFunc(s.Params, func(p Param) bool { return p.Type == aFile || p.Type == aDirectory })
-}
-
-// InRecordings reports whether the command works in a recording. These are the commands that only look.
-func (s *Spec) InRecordings() bool {
-	switch {
-	case s.OfSession():
-		return !slices.Contains([]string{"cluster", "undo", "redo", "fork", "branches", "branch", "rename-branch", "delete-branch", "save", "save!", "load", "explore"}, s.Name)
-	case s.Name == "first" || s.Name == "plan" || s.OnlyPauses:
-		return false
-	}
-	return s.Look != nil
 }
 
 // Usage returns the command with its arguments: "put KEY VALUE [via N]".
@@ -204,6 +193,9 @@ func init() {
 	}
 	for _, s := range specs {
 		s.Fault = s.harm != causesNoFault
+		if s.SetsBehaviour() {
+			RuleBreakers = append(RuleBreakers, s.Name)
+		}
 	}
 }
 

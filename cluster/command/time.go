@@ -21,7 +21,7 @@ var timeSpecs = []*Spec{
 		Summary:  "tick a node's RawNode, and do nothing else",
 		Help:     `If a tick causes a Ready, the Ready waits. "tick all" ticks every node that is up, and advances the virtual clock.`,
 		Examples: []string{"tick 2", "tick all 12"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, TicksNodes, movesClock, causesNoFault},
 		Run:      runTick,
 	},
 	{
@@ -31,7 +31,7 @@ var timeSpecs = []*Spec{
 		Help: `With async=true, the node goes on in the first lane that has work: raft, append, apply. Then raft gets the responses ` +
 			`of the threads, and then the node takes the next Ready. With lane=raft, the Ready comes before the responses.`,
 		Examples: []string{"stage 1", "stage 1 2", "stage 1 lane=append"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, RunsStages, keepsClock, causesNoFault},
 		Run:      runStage,
 	},
 	{
@@ -40,7 +40,7 @@ var timeSpecs = []*Spec{
 		Summary:  "run all remaining stages of a node's Ready",
 		Help:     `With async=true, all lanes run until they are idle or stalled. With a lane, only this lane runs, and only for one Ready.`,
 		Examples: []string{"ready 1", "ready 1 lane=apply"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, RunsReady, keepsClock, causesNoFault},
 		Run:      runReady,
 	},
 	{
@@ -51,7 +51,7 @@ var timeSpecs = []*Spec{
 			`With "rounds", it uses the order of etcd raft's own tests: every node processes one Ready, then ` +
 			"every node receives its messages, then the storage threads of async=true empty their queues, and so on.",
 		Examples: []string{"settle", "settle 1,2", "settle 1,2 rounds"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, Settles, keepsClock, causesNoFault},
 		Run:      runSettle,
 	},
 	{
@@ -59,7 +59,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "COUNT", Type: number(1, maxSteps), Optional: true, Default: 1}},
 		Summary:  "run the next action of the schedule",
 		Examples: []string{"step", "step 10"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, RunsSteps, stepsClock, causesNoFault},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Next(a.Int("COUNT")) },
 	},
 	{
@@ -67,7 +67,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "TICKS", Type: number(1, maxTicks)}},
 		Summary:  "run the schedule for a number of ticks",
 		Examples: []string{"run 20"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, RunsTicks, movesClock, causesNoFault},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Run(a.Int("TICKS")) },
 	},
 	{
@@ -81,7 +81,7 @@ var timeSpecs = []*Spec{
 			`true, "until" does nothing. If the condition is still false after TICKS ticks, "until" reports an ` +
 			"error.",
 		Examples: []string{"until leader != 0", "until node(3).commit >= 5 within 50"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, RunsUntil, movesClock, causesNoFault},
 		Checks:   true,
 		Run: func(l *cluster.Lab, a Args) error {
 			return until(l, a["COND"].(*condition.Condition).Fresh(), a.Int("within"))
@@ -94,7 +94,7 @@ var timeSpecs = []*Spec{
 			`"stage", "ready", "deliver", "step" and "settle" work on a paused cluster. In the lab, "pause" does ` +
 			"nothing, because the lab runs only while a command runs.",
 		Examples:   []string{"pause"},
-		harm:       causesNoFault,
+		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault},
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Pause),
 		Look:       explainLabClock,
@@ -103,7 +103,7 @@ var timeSpecs = []*Spec{
 		Name:       "resume",
 		Summary:    "let a paused live cluster run again",
 		Examples:   []string{"resume"},
-		harm:       causesNoFault,
+		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault},
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Resume),
 		Look:       explainLabClock,
@@ -115,7 +115,7 @@ var timeSpecs = []*Spec{
 		Help: "COMMAND must be a command that acts on the cluster. It stops after COUNT steps. If a command was " +
 			`stopped early, "save" writes it in this form.`,
 		Examples: []string{"first 3 settle", "first 17 run 20"},
-		harm:     causesNoFault,
+		traits:   traits{onNodes, limitsCommand, movesClock, causesNoFault},
 		Run: func(l *cluster.Lab, a Args) error {
 			p := a[partUsage].(part)
 			return p.command.Replay(l, p.steps)
@@ -197,7 +197,7 @@ func (c Command) Whole() Command {
 // Join joins two step commands: "step 2" and "step 3" become "step 5". ok is false for other
 // commands, and if the result would have too many steps.
 func Join(a, b Command) (joined Command, ok bool) {
-	if a.Spec.Name != "step" || b.Spec.Name != "step" || a.Args.Int("COUNT")+b.Args.Int("COUNT") > maxSteps {
+	if !a.Spec.Does(RunsSteps) || !b.Spec.Does(RunsSteps) || a.Args.Int("COUNT")+b.Args.Int("COUNT") > maxSteps {
 		return Command{}, false
 	}
 	return Command{a.Spec, Args{"COUNT": a.Args.Int("COUNT") + b.Args.Int("COUNT")}}, true

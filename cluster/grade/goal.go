@@ -79,7 +79,7 @@ func Open(path string) (*Goal, error) {
 	return g, nil
 }
 
-func isStudent(l script.Line) bool { return l.Command.Spec.Name == "student" }
+func isStudent(l script.Line) bool { return l.Command.Spec.Does(command.MarksStudent) }
 
 // pointsMark matches the points at the beginning of a comment: "2 points: two nodes lead".
 var pointsMark = regexp.MustCompile(`^(\d{1,4}) ?(?:points?|分) ?[:：] ?`)

@@ -200,7 +200,7 @@ func (g *Goal) check(path string, lines []script.Line) error {
 		}
 		var err error
 		switch {
-		case slices.Contains(command.RuleBreakers, spec.Name) && !g.allows(spec.Name):
+		case spec.SetsBehaviour() && !g.allows(spec.Name):
 			err = say.Errorf("%s: the goal does not allow this command", spec.Name)
 		case l.Command.File() != "" && !isBeside(l.Command.File(), path):
 			err = say.Errorf("%s: a student can only use a regular file in the folder of their script", spec.Name)
@@ -256,7 +256,7 @@ func run(on *session.Session, c command.Command) error {
 		if !errors.As(err, new(*cluster.Violated)) {
 			return markRefusal(c, err)
 		}
-		if c.Spec.Name != "until" {
+		if !c.Spec.Does(command.RunsUntil) {
 			return nil
 		}
 	}

@@ -40,7 +40,7 @@ type Script struct {
 // Expects reports whether the script expects a violation of the property, with the command "violated".
 func (s *Script) Expects(p view.Property) bool {
 	return slices.ContainsFunc(s.Lines, func(l Line) bool {
-		return l.Command.Spec.Name == "violated" && l.Command.Args["PROPERTY"] == p
+		return l.Command.Spec.Does(command.ExpectsViolation) && l.Command.Args["PROPERTY"] == p
 	})
 }
 

@@ -109,7 +109,7 @@ func (s *Session) search(o explore.Options) (found *explore.Finding, runs int, e
 func (b *branch) behaviour() []string {
 	var lines []string
 	for _, d := range b.done {
-		if d.end-1 <= b.at() && slices.Contains([]string{"loop", "violate", "obey"}, d.command.Spec.Name) {
+		if d.end-1 <= b.at() && d.command.Spec.SetsBehaviour() {
 			lines = append(lines, d.text)
 		}
 	}

@@ -103,24 +103,21 @@ func sameEffect(c, d command.Command, step *view.Step) bool {
 		return false
 	case ticksOneNode(c) || ticksOneNode(d):
 		return ticksOneNode(c) && ticksOneNode(d) // only a tick of the schedule continues the round of ticks
-	case slices.Contains(scheduling, c.Spec.Name) && slices.Contains(scheduling, d.Spec.Name):
-		return true
+	case c.Spec.OnlyRunsSchedule() && d.Spec.OnlyRunsSchedule():
+		return true // a step shows all of their effect
 	}
 	return c.String() == d.String()
 }
 
-// scheduling has the commands that only choose which pending action comes next. A step shows all of their effect. A
-// command that is not listed equals only itself, with the same arguments.
-var scheduling = []string{"tick", "stage", "ready", "deliver", "settle", "step", "run", "until"}
-
 // ticksOneNode reports whether c is "tick N", and not "tick all".
-func ticksOneNode(c command.Command) bool { return c.Spec.Name == "tick" && c.Args.Node("N|all") != 0 }
+func ticksOneNode(c command.Command) bool {
+	return c.Spec.Does(command.TicksNodes) && c.Args.Node("N|all") != 0
+}
 
 // movesClockUnseen reports whether c can move the clock after this step without making another step. This happens if
 // no node is up.
 func movesClockUnseen(c command.Command, step *view.Step) bool {
-	movesClock := slices.Contains([]string{"tick", "run", "until"}, c.Spec.Name)
-	return movesClock && !slices.ContainsFunc(step.Nodes, func(n *view.Node) bool { return n.Up })
+	return c.Spec.MovesClock() && !slices.ContainsFunc(step.Nodes, func(n *view.Node) bool { return n.Up })
 }
 
 // merge removes b, which has the same steps as another branch, and shows the other one at the step that b

@@ -143,7 +143,7 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
 	case s.recorded():
 		return s.readRecording(c)
-	case s.live() && (c.StartsCluster() || c.Spec.Name == "load" || c.Spec.Name == "explore"):
+	case s.live() && c.Spec.StartsLab():
 		return nil, say.Errorf(`%s: a live session has only one cluster; to start others, run raftviz without "live"`, c.Spec.Name)
 	case c.StartsCluster():
 		output, err = s.start(command.Settings(c.Args))
@@ -270,7 +270,7 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 	if b == nil {
 		return c.Spec.Look(nil, 0, c.Args)
 	}
-	if c.Spec.Name == "happened" {
+	if c.Spec.Does(command.SearchesSteps) {
 		err = s.happened(b, c)
 	} else {
 		output, err = c.Spec.Look(b.lab, b.at(), c.Args)

@@ -65,9 +65,9 @@ func tookBack(commands []doneCommand, before int, now *say.Text) say.Sayer {
 	all := commands[len(commands)-1].end - 1 - before
 	played := all - (first.end - 1 - before)
 	switch {
-	case first.command.Spec.Name == "step" && all == 1:
+	case first.command.Spec.Does(command.RunsSteps) && all == 1:
 		return say.Line("took back 1 step; %s", now)
-	case first.command.Spec.Name == "step":
+	case first.command.Spec.Does(command.RunsSteps):
 		return say.Line("took back %d steps; %s", all, now)
 	case played == 0:
 		return say.Line(`took back "%s"; %s`, first.text, now)

@@ -243,7 +243,7 @@ func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {
 		default:
 			_, r.failed = do.Do(r.lab)
 		}
-		if disk.IsMachineError(r.failed) || errors.Is(r.failed, program.ErrUnsupported) || r.failed != nil && do.Spec.Name == "loop" {
+		if disk.IsMachineError(r.failed) || errors.Is(r.failed, program.ErrUnsupported) || r.failed != nil && do.Spec.Does(command.SetsLoop) {
 			return nil, r.failed
 		}
 		for _, n := range r.lab.View().Nodes {
@@ -275,8 +275,10 @@ func (r *run) note(line string) {
 	r.lines, r.ends = append(r.lines, line), append(r.ends, r.lab.Len())
 }
 
+// isCheck reports whether a line expects a condition, or waits for one.
 func isCheck(line string) bool {
-	return strings.HasPrefix(line, "expect ") || strings.HasPrefix(line, "until ")
+	c, _ := command.Parse(line)
+	return c.Args["COND"] != nil
 }
 
 // cover notes the shapes of a lab's Readies.
@@ -305,10 +307,8 @@ func (r *run) upTo(step int) []string {
 	i, _ := slices.BinarySearch(r.ends, step+1)
 	lines := slices.Clone(r.lines[:i+1])
 	if r.ends[i] > step+1 {
-		if words := strings.SplitN(lines[i], " ", 3); words[0] == "first" {
-			lines[i] = words[2]
-		}
-		lines[i] = fmt.Sprintf("first %d %s", step+1-r.ends[i-1], lines[i])
+		c, _ := command.Parse(lines[i]) // it has run
+		lines[i] = c.First(step + 1 - r.ends[i-1]).String()
 	}
 	return lines
 }
