@@ -1,9 +1,9 @@
 package explore
 
 import (
-	"fmt"
 	"slices"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 )
 
@@ -15,8 +15,8 @@ type action struct {
 	// node is the node on which the action has happened, 0 for the network.
 	node view.NodeID
 
-	// line is the command, "" for work and for messages.
-	line string
+	// line is the command. It is zero for work and for messages.
+	line line
 	// campaigns is set for a tick at which the election timeout has ended.
 	campaigns bool
 
@@ -26,24 +26,24 @@ type action struct {
 	times    int
 	takeOnly bool
 
-	// verb is deliver, drop, duplicate or delay, and ticks is the time of a delay. message is the message in the last attempt,
+	// verb is deliver, drop, duplicate or delay, and ticks is 0 except for a delay. message is the message in the last attempt,
 	// and sender is the id of the action that has sent it.
-	verb    string
+	verb    *command.Spec
 	ticks   int
 	message *view.Message
 	sender  int
 }
 
-func lineAction(format string, args ...any) action { return action{line: fmt.Sprintf(format, args...)} }
+func lineAction(format string, args ...any) action { return action{line: parsef(format, args...)} }
 
-func (a action) isWork() bool { return a.line == "" && a.message == nil }
+func (a action) isWork() bool { return a.line.text == "" && a.message == nil }
 
-func (a action) isSettle() bool { return nameOf(a.line) == "settle" }
+func (a action) isSettle() bool { return a.line.does(command.Settles) }
 
 // isRoutine reports whether the cluster would do the action by itself, without a tick.
 func (a action) isRoutine() bool {
 	isWholeReady := a.isWork() && a.through == view.NoStage && !a.takeOnly
-	return isWholeReady || a.verb == "deliver" || nameOf(a.line) == "deliver" || a.isSettle()
+	return isWholeReady || a.verb.Does(command.Delivers) || a.line.does(command.Delivers) || a.isSettle()
 }
 
 // similarity rates a message of the action's link and type as a replacement for its message. sender is the id of the action
@@ -65,13 +65,15 @@ func (a action) similarity(m *view.Message, sender int) (score int) {
 	return score
 }
 
-// runsSchedule has the commands that single actions always replace. `settle` and `run` can stay, because they adapt to what is left.
-var runsSchedule = []string{"step", "until", "tick", "stage", "ready", "deliver", "drop", "duplicate", "delay"}
+// canSplit reports whether single actions can replace a line. They run the lanes in the usual order.
+func canSplit(l line) bool {
+	return l.Whole().Spec.OnlyRunsSchedule() && !l.choosesLane() || l.does(command.DropsMessages, command.DefersMessages)
+}
 
 // isPlan reports whether a step only decides which steps the schedule makes later. Single actions need no such step.
 // The stall of a thread is none, because it also decides what a node does with a Ready.
-func isPlan(line string, s *view.Step) bool {
-	return nameOf(line) == "link" || s.Events[0].Kind == view.Armed || s.Events[0].Kind == view.Stalled
+func isPlan(l line, s *view.Step) bool {
+	return l.does(command.SetsLink) || s.Events[0].Kind == view.Armed || s.Events[0].Kind == view.Stalled
 }
 
 // split returns the single actions of some steps. power has the nodes whose planned crash is a loss of power.
@@ -120,9 +122,13 @@ func actionOf(steps []*view.Step, power map[view.NodeID]bool) (a action, ok bool
 	case isWork(s):
 		return workOf(steps), true
 	case s.Kind == view.KindDeliver:
-		return action{verb: "deliver", message: s.Message}, true
+		return action{verb: command.Find("deliver"), message: s.Message}, true
 	case s.Kind == view.KindNetwork:
-		return action{verb: verbs[e.Kind], message: s.Message, ticks: max(1, int(e.Count)-s.Tick)}, verbs[e.Kind] != ""
+		a = action{verb: command.Find(verbs[e.Kind]), message: s.Message}
+		if e.Kind == view.Delayed {
+			a.ticks = max(1, int(e.Count)-s.Tick)
+		}
+		return a, a.verb != nil
 	case s.Kind == view.KindTick:
 		a = lineAction("tick %d", s.Node)
 		n := s.View.Node(s.Node)
@@ -163,7 +169,7 @@ func losses(s *view.Step) (drops []action) {
 		}
 		m := e.Subject.(*view.Message)
 		if to := s.View.Node(m.To); to != nil && to.Up && s.Links.Between(e.Node, m.To) == nil {
-			drops = append(drops, action{verb: "drop", message: m})
+			drops = append(drops, action{verb: command.Find("drop"), message: m})
 		}
 	}
 	return drops
@@ -171,7 +177,7 @@ func losses(s *view.Step) (drops []action) {
 
 // setupOf returns the number of actions at the beginning that start the cluster and change its behaviour.
 func setupOf(actions []action) int {
-	isSetup := func(a action) bool { return a.isSettle() || changesBehaviour(a.line) || nameOf(a.line) == "obey" }
+	isSetup := func(a action) bool { return a.isSettle() || a.line.Whole().Spec.SetsBehaviour() }
 	if i := slices.IndexFunc(actions[1:], func(a action) bool { return !isSetup(a) }); i >= 0 {
 		return i + 1
 	}

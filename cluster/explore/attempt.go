@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 )
 
@@ -44,9 +44,9 @@ func perform(actions []action, g goal) *attempt {
 func (t *attempt) goesOn() bool { return t.found == nil && t.err == nil }
 
 // do runs a line, and reports whether it has made a step.
-func (t *attempt) do(line string) bool {
+func (t *attempt) do(l line) bool {
 	before := t.steps()
-	t.found, t.err = t.player.do(line)
+	t.found, t.err = t.doLine(l)
 	return t.steps() > before
 }
 
@@ -73,15 +73,15 @@ func (t *attempt) perform(a action) {
 }
 
 // resume runs a line. If a symptom ends it early, it runs the line again for the rest.
-func (t *attempt) resume(line string) {
+func (t *attempt) resume(l line) {
 	for {
 		passed := t.passed
-		if t.do(line); !t.goesOn() || t.passed == passed {
+		if t.do(l); !t.goesOn() || t.passed == passed {
 			return
 		}
 		last := t.lab.Step(t.steps() - 1)
-		isInReady := nameOf(line) == "ready" && !endsWork(last)
-		if !isInReady && nameOf(line) != "settle" {
+		isInReady := l.does(command.RunsReady) && !endsWork(last)
+		if !isInReady && !l.does(command.Settles) {
 			return
 		}
 	}
@@ -91,13 +91,13 @@ func (t *attempt) resume(line string) {
 func (t *attempt) work(a action) {
 	switch {
 	case a.takeOnly:
-		t.do(fmt.Sprintf("first 1 ready %d", a.node))
+		t.do(parsef("first 1 ready %d", a.node))
 		return
 	case a.through == view.NoStage:
-		t.resume(fmt.Sprintf("ready %d", a.node))
+		t.resume(parsef("ready %d", a.node))
 		return
 	}
-	for left := a.times; left > 0 && t.goesOn() && t.do(fmt.Sprintf("stage %d", a.node)); {
+	for left := a.times; left > 0 && t.goesOn() && t.do(parsef("stage %d", a.node)); {
 		last := t.lab.Step(t.steps() - 1)
 		if endsWork(last) {
 			return
@@ -124,17 +124,17 @@ func (t *attempt) carry(a *action) {
 		return a.similarity(x, t.senders[x.ID]) - a.similarity(y, t.senders[y.ID])
 	})
 	a.message, a.sender = m, t.senders[m.ID]
-	line := a.verb + " " + linkAndType(m)
+	line := a.verb.Name + " " + linkAndType(m)
 	switch {
 	case m != alike[0] || m.From == m.To: // a proposal can come back to its sender, but no link leads there
-		line = fmt.Sprintf("%s #%d", a.verb, m.ID)
+		line = fmt.Sprintf("%s #%d", a.verb.Name, m.ID)
 	case len(alike) > 1:
 		line = "first 1 " + line
 	}
-	if a.verb == "delay" {
+	if a.ticks > 0 {
 		line += fmt.Sprintf(" %d", a.ticks)
 	}
-	t.do(line)
+	t.do(parse(line))
 }
 
 func linkAndType(m *view.Message) string { return fmt.Sprintf("%d->%d %v", m.From, m.To, m.Type) }
@@ -161,9 +161,9 @@ func (t *attempt) singleActions(all bool) (actions []action) {
 	// pending has the steps of the last commands that run the schedule. The work on one Ready can span several of them.
 	var pending []*view.Step
 	for i, d := range t.done {
-		adapts := d.isSettle() && i >= setup || nameOf(d.line) == "run"
-		hasUsualOrder := !strings.Contains(d.line, " lane=")
-		if slices.Contains(runsSchedule, nameOf(d.line)) && hasUsualOrder || adapts && all {
+		adapts := d.line.does(command.Settles, command.RunsTicks) // to the actions that are left
+		stays := i < setup || adapts && !all
+		if canSplit(d.line) && !stays {
 			for step := d.begin; step < d.end; step++ {
 				pending = append(pending, t.lab.Step(step))
 			}
@@ -172,7 +172,7 @@ func (t *attempt) singleActions(all bool) (actions []action) {
 		actions, pending = append(actions, split(pending, power)...), nil
 		switch s := t.lab.Step(d.begin); {
 		case s.Events[0].Kind == view.Armed && !s.Events[0].Subject.(view.Stage).InStart():
-			power[s.Node] = strings.HasSuffix(d.line, " power")
+			power[s.Node] = arg[bool](d.line, "power")
 		case !isPlan(d.line, s):
 			actions = append(actions, d.action)
 		}

@@ -4,15 +4,18 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 )
 
 // blameOf says whether the broken rules and the loops of a finding are its cause. They are only if the script passes
 // without them.
 func blameOf(f *Finding) (string, error) {
 	var suspects []string
-	for _, line := range f.faults() {
-		if changesBehaviour(line) {
-			suspects = append(suspects, fmt.Sprintf("`%s`", line))
+	for _, l := range parseAll(f.faults()) {
+		if l.does(misbehaviour...) {
+			suspects = append(suspects, fmt.Sprintf("`%s`", l.text))
 		}
 	}
 	if len(suspects) == 0 {
@@ -29,12 +32,13 @@ func blameOf(f *Finding) (string, error) {
 // withoutMisbehaviour plays the lines of a finding with correct nodes, and returns their finding, nil for none.
 func withoutMisbehaviour(f *Finding) (*Finding, error) {
 	p := player{goal: goal{contract: f.breached != 0, patience: f.goal().patience}}
-	return p.play(append(slices.DeleteFunc(slices.Clone(f.faults()), changesBehaviour), "check"))
+	correct := slices.DeleteFunc(parseAll(f.faults()), func(l line) bool { return l.does(misbehaviour...) })
+	return p.play(append(say.Each(correct, func(l line) string { return l.text }), "check"))
 }
 
 // needsMisbehaviour reports whether a finding has a broken rule or a loop, and does not occur without them.
 func needsMisbehaviour(f *Finding) (bool, error) {
-	if !slices.ContainsFunc(f.Lines, changesBehaviour) {
+	if !anyDoes(f.Lines, misbehaviour...) {
 		return false, nil
 	}
 	without, err := withoutMisbehaviour(f)
@@ -47,7 +51,7 @@ func blameRaft(f *Finding) string {
 	switch {
 	case f.hasKnownCause:
 		return correct + ": raft itself is the cause."
-	case slices.ContainsFunc(f.Lines, func(line string) bool { return nameOf(line) == "wipe" }):
+	case anyDoes(f.Lines, command.LosesFiles):
 		return correct + ". But a node loses its files, which Raft does not allow."
 	}
 	return correct + ". So the cause is raft itself, or a bug of raftviz."

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"raftviz/cluster/program"
 )
@@ -112,7 +111,7 @@ func (m *minimiser) similar() *Finding {
 // isSame reports whether f shows the problem of the finding. A bug of raft can violate the same property as a broken rule,
 // often in fewer steps, but it is another problem.
 func (m *minimiser) isSame(f *Finding) bool {
-	isDueToRaft := f.hasKnownCause || !slices.ContainsFunc(f.Lines, changesBehaviour)
+	isDueToRaft := f.hasKnownCause || !anyDoes(f.Lines, misbehaviour...)
 	if !f.like(m.finding) || m.blamesNodes && isDueToRaft {
 		return false
 	}
@@ -162,8 +161,8 @@ func (m *minimiser) shrink(f *Finding) *shrinker {
 		return nil
 	}
 	var actions []action
-	for _, line := range f.faults() {
-		actions = append(actions, action{line: line})
+	for _, l := range parseAll(f.faults()) {
+		actions = append(actions, action{line: l})
 	}
 	g := f.goal()
 	if g.patience > 0 {

@@ -53,7 +53,7 @@ func (o *Options) isAsync() bool {
 
 // misbehaves reports whether the nodes break a rule, or have a loop of their own.
 func (o *Options) misbehaves() bool {
-	return len(o.Violate) > 0 || slices.ContainsFunc(o.Setup, changesBehaviour)
+	return len(o.Violate) > 0 || anyDoes(o.Setup, misbehaviour...)
 }
 
 // Validate returns an error if the rules, the loop and the versions of raft do not go together. It does not check the
@@ -65,7 +65,7 @@ func (o *Options) Validate() error {
 	if len(o.Raft) > 0 && slices.Min(o.Raft) < view.Raft37 {
 		return say.Errorf("AsyncStorageWrites needs raft %s on all nodes", view.Raft37.String())
 	}
-	if slices.ContainsFunc(o.Setup, func(line string) bool { return nameOf(line) == "loop" }) {
+	if anyDoes(o.Setup, command.SetsLoop) {
 		return say.Errorf("with AsyncStorageWrites a node has three lanes, and cannot get a loop")
 	}
 	for _, r := range o.Violate {
@@ -84,9 +84,6 @@ func (o *Options) goal() goal {
 	}
 	return g
 }
-
-// changesBehaviour reports whether a line breaks a rule, or gives nodes a loop.
-func changesBehaviour(line string) bool { return nameOf(line) == "violate" || nameOf(line) == "loop" }
 
 // WithLoop returns the Setup that gives all nodes a Ready loop: the names of its stages, or the path of a Go file. Before the
 // nodes get it, they process the first configuration with the usual loop, because no node can campaign earlier.

@@ -2,9 +2,6 @@ package explore
 
 import (
 	"errors"
-	"fmt"
-	"strconv"
-	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
@@ -32,6 +29,8 @@ type player struct {
 	// with the command `first`. ends has the number of steps after each.
 	lines []string
 	ends  []int
+	// last is the last of the lines.
+	last line
 	// starts is the number of times that a node has started.
 	starts int
 	// passed is the number of symptoms so far.
@@ -66,13 +65,10 @@ const maxSettleSteps = 5000
 var errUnsettled = errors.New("the cluster does not settle")
 
 // run runs a line.
-func (p *player) run(line string) error {
-	c, err := command.Parse(line)
-	if err != nil && p.lab != nil {
-		c, err = (&command.Parser{View: p.lab.View()}).Parse(line) // it can have the names of members
-	}
+func (p *player) run(c line) (err error) {
 	switch {
-	case err != nil || c.Spec == nil:
+	case c.Spec == nil:
+		_, err = command.Parse(c.text)
 		return err
 	case c.StartsCluster():
 		if p.lab, err = cluster.New(command.Settings(c.Args), ""); err == nil {
@@ -80,25 +76,34 @@ func (p *player) run(line string) error {
 			p.starts += p.lab.Settings().Nodes
 		}
 		return err
-	case c.Spec.Name == "settle" || line == oneTick:
+	case c.Spec.Does(command.Settles) || c.isOneTick():
 		limit := p.steps() + maxSettleSteps
 		if err = c.Replay(p.lab, maxSettleSteps); err == nil && p.steps() == limit {
 			return errUnsettled
 		}
 		return err
-	case c.Spec.Name == "restart":
+	case c.Spec.Does(command.Restarts):
 		p.starts++
 	}
 	_, err = c.Do(p.lab)
 	return err
 }
 
-// do runs a line and returns its finding, nil for none. It ignores a line that makes no step, even
+// do is doLine for a text.
+func (p *player) do(text string) (*Finding, error) {
+	l := parse(text)
+	if l.Spec == nil && p.lab != nil {
+		l.Command, _ = (&command.Parser{View: p.lab.View()}).Parse(text) // it can have the names of members
+	}
+	return p.doLine(l)
+}
+
+// doLine runs a line and returns its finding, nil for none. It ignores a line that makes no step, even
 // if the line fails, because random commands are not always possible. If a line fails after some
 // steps, only these steps count.
-func (p *player) do(line string) (*Finding, error) {
+func (p *player) doLine(l line) (*Finding, error) {
 	before := p.steps()
-	err := p.run(line)
+	err := p.run(l)
 	if p.lab == nil || disk.IsMachineError(err) || errors.Is(err, program.ErrUnsupported) {
 		return nil, err
 	}
@@ -110,11 +115,11 @@ func (p *player) do(line string) (*Finding, error) {
 	violated, isViolation := errors.AsType[*cluster.Violated](err)
 	switch {
 	case isViolation:
-		p.note(line)
+		p.note(l)
 		return p.violation(violated.Violation), nil
 	case found != nil && !p.safety:
 		if until := p.failedAt(found, before) - before + 1; until < made || err != nil {
-			line = first(until, line)
+			l = l.first(until)
 		}
 	default:
 		found = nil
@@ -122,10 +127,10 @@ func (p *player) do(line string) (*Finding, error) {
 			found = &Finding{Text: b[0].String(), breached: b[0].Obligation}
 		}
 		if err != nil {
-			line = first(made, line)
+			l = l.first(made)
 		}
 	}
-	p.note(line)
+	p.note(l)
 	return p.with(found), nil
 }
 
@@ -142,7 +147,7 @@ func (p *player) with(f *Finding) *Finding {
 func (p *player) violation(v *view.Violation) *Finding {
 	if p.passSymptoms && v.Property == view.StateMachineSafety {
 		if p.passed++; p.passed == 1 {
-			p.note("violated " + v.Property.String())
+			p.note(parsef("violated %v", v.Property))
 		}
 		return nil
 	}
@@ -159,60 +164,11 @@ func (p *player) finish() (*Finding, error) {
 }
 
 // note adds a line that has run. It joins it with the line before, if one line can do the same.
-func (p *player) note(line string) {
-	if last := len(p.lines) - 1; last >= 0 {
-		if joined := join(p.lines[last], line); joined != "" {
-			p.lines[last], p.ends[last] = joined, p.steps()
-			return
-		}
+func (p *player) note(l line) {
+	if joined, ok := join(p.last, l); ok {
+		l, p.lines, p.ends = joined, p.lines[:len(p.lines)-1], p.ends[:len(p.ends)-1]
 	}
-	p.lines, p.ends = append(p.lines, line), append(p.ends, p.steps())
-}
-
-// join returns one line that does the same as a and then b, "" if it knows none: `stage 2 3` and `stage 2` are `stage 2 4`.
-func join(a, b string) string {
-	counted := ""
-	switch name := nameOf(b); {
-	case a == "first 1 "+b && name == "deliver":
-		return b
-	case b == oneTick:
-		counted = name
-	case (name == "stage" || name == "tick") && strings.Count(b, " ") == 1:
-		counted = b
-	default:
-		return ""
-	}
-	if a == counted {
-		return counted + " 2"
-	}
-	rest, same := strings.CutPrefix(a, counted+" ")
-	if count, err := strconv.Atoi(rest); same && err == nil {
-		return fmt.Sprintf("%s %d", counted, count+1)
-	}
-	return ""
-}
-
-// first returns a command that runs `line`, but stops it after a number of steps.
-func first(count int, line string) string {
-	if nameOf(line) == "step" {
-		return fmt.Sprintf("step %d", count)
-	}
-	return fmt.Sprintf("first %d %s", count, whole(line))
-}
-
-// whole returns a line without `first COUNT`.
-func whole(line string) string {
-	rest, limited := strings.CutPrefix(line, "first ")
-	if limited {
-		_, rest, _ = strings.Cut(rest, " ")
-	}
-	return rest
-}
-
-// nameOf returns the name of the command that acts in a line.
-func nameOf(line string) string {
-	name, _, _ := strings.Cut(whole(line), " ")
-	return name
+	p.last, p.lines, p.ends = l, append(p.lines, l.text), append(p.ends, p.steps())
 }
 
 // failedAt returns the step in which the finding's node failed. It searches from step `from` on.

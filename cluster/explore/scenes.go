@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
@@ -52,8 +54,8 @@ func commentsOf(t *attempt) [][]string {
 // the setup.
 func scenesOf(t *attempt) (begins []int) {
 	lines := make([]action, len(t.lines))
-	for i, line := range t.lines {
-		lines[i].line = line
+	for i, l := range parseAll(t.lines) {
+		lines[i].line = l
 	}
 	setup := min(setupOf(lines), len(lines)-1)
 	size := max(minSceneLines, (len(lines)-setup)/maxScenes)
@@ -61,7 +63,7 @@ func scenesOf(t *attempt) (begins []int) {
 	for i := setup + 1; i < len(lines); i++ {
 		isLongEnough := i-begins[len(begins)-1] >= size
 		beginsRecovery := i == t.found.faultLines
-		isTurn := opensScene(t.lines[i]) && !opensScene(t.lines[i-1]) && !t.isInRecovery(i)
+		isTurn := opensScene(lines[i].line) && !opensScene(lines[i-1].line) && !t.isInRecovery(i)
 		if isLongEnough && isTurn || beginsRecovery {
 			begins = append(begins, i)
 		}
@@ -74,9 +76,9 @@ func (t *attempt) isInRecovery(line int) bool {
 }
 
 // opensScene reports whether a line is a decision of somebody outside the cluster.
-func opensScene(line string) bool {
-	continues := []string{"ready", "stage", "deliver", "settle", "restart", "check", "violated", "delay", "duplicate"}
-	return !slices.Contains(continues, nameOf(line))
+func opensScene(l line) bool {
+	continues := l.does(command.RunsReady, command.RunsStages, command.Delivers, command.Settles, command.Restarts, command.DefersMessages)
+	return !continues && !l.does(command.ChecksSafety, command.ExpectsViolation)
 }
 
 // eachEvent calls f for the events of the lines from index `from` up to, but not including, `to`.
@@ -143,6 +145,7 @@ func (t *attempt) remarks(line int, told map[string]bool) (remarks []string) {
 			remarks = append(remarks, text)
 		}
 	}
+	hasNumber := arg[cluster.Which](parse(t.lines[line]), "WHICH").ID != 0
 	t.eachEvent(line, line+1, func(s *view.Step, e *view.Event) {
 		switch {
 		case e.Kind == view.RuleBroken && e.Node == 0:
@@ -157,7 +160,7 @@ func (t *attempt) remarks(line int, told map[string]bool) (remarks []string) {
 			once(e.Node, fmt.Sprintf("The breach: %v %s.", e.Node, rule.SkipSnapshotConfState.Summary()))
 		case e.Kind == view.Violated && t.found.afterSymptom && e.Subject.(*view.Violation).Property == view.StateMachineSafety:
 			once("symptom", fmt.Sprintf("The mistake shows at once, and the script expects that: %v. The harm comes later.", e.Subject.(*view.Violation).Text))
-		case s.Message != nil && strings.Contains(t.lines[line], "#"):
+		case s.Message != nil && hasNumber:
 			once(s.Step, fmt.Sprintf("#%d is %v.", s.Message.ID, s.Message))
 		}
 	})

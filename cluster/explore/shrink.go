@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 )
 
@@ -30,7 +31,7 @@ func (m *minimiser) shrinkActions(actions []action, g goal) *shrinker {
 	if s.best == nil {
 		return nil
 	}
-	if slices.ContainsFunc(actions, func(a action) bool { return nameOf(a.line) == "step" }) {
+	if slices.ContainsFunc(actions, func(a action) bool { return a.line.does(command.RunsSteps) }) {
 		s.removeSettings()
 		s.removeParts(func(action) bool { return true }, plainParts)
 	}
@@ -103,7 +104,7 @@ func (s *shrinker) try(actions []action) bool { return s.active() && s.adopt(act
 func (s *shrinker) adopt(actions []action) bool {
 	var key strings.Builder
 	for _, a := range actions {
-		fmt.Fprintln(&key, a.id, a.node, a.line, a.through, a.takeOnly)
+		fmt.Fprintln(&key, a.id, a.node, a.line.text, a.through, a.takeOnly)
 	}
 	if s.failed[key.String()] {
 		return false
@@ -132,8 +133,7 @@ func (s *shrinker) untilStable(pass func()) {
 
 // beginsScene reports whether an action begins a part of the run that has a purpose of its own.
 func beginsScene(a action) bool {
-	name := nameOf(a.line)
-	return a.line != "" && name != "settle" && name != "restart"
+	return a.line.text != "" && !a.line.does(command.Settles, command.Restarts)
 }
 
 // parts returns the index of each action after the setup that begins a part, and the end of the last part.
@@ -192,7 +192,7 @@ func (s *shrinker) removeBystanders() {
 	var kept []action
 	for at, d := range slices.Backward(s.best.done) {
 		isNeededLater := needsNode[d.node] || needsSender[d.id]
-		if d.line != "" || at >= s.removable() || isNeededLater || d.node == 0 {
+		if d.line.text != "" || at >= s.removable() || isNeededLater || d.node == 0 {
 			kept = append(kept, d.action)
 			needsNode[d.node], needsSender[d.sender] = true, true
 		}
@@ -211,7 +211,7 @@ func (s *shrinker) replaceTimeouts() {
 		case d.campaigns:
 			d.action = lineAction("campaign %d", d.node)
 			fallthrough
-		case nameOf(d.line) != "tick":
+		case !d.line.does(command.TicksNodes):
 			withHeartbeats, without = append(withHeartbeats, d.action), append(without, d.action)
 		case isLeader(s.best.lab.Step(d.begin).View.Node(d.node)):
 			withHeartbeats = append(withHeartbeats, d.action)
@@ -246,7 +246,7 @@ const minJoined = 3
 // joinRoutine replaces consecutive routine actions by one command, until the script has at most a number of lines. It never
 // includes the action of the finding. It first tries to include ticks.
 func (s *shrinker) joinRoutine(lines int) {
-	isRoutineOrTick := func(a action) bool { return a.isRoutine() || nameOf(a.line) == "tick" }
+	isRoutineOrTick := func(a action) bool { return a.isRoutine() || a.line.does(command.TicksNodes) }
 	for _, joins := range []func(action) bool{isRoutineOrTick, action.isRoutine} {
 		for from := setupOf(s.best.actions()); from < s.removable() && len(s.best.lines) > lines; from++ {
 			to := from
@@ -267,7 +267,7 @@ func (s *shrinker) summaries(from, to int) [][]action {
 	ticks, mostTicks := map[view.NodeID]int{}, 0
 	for _, d := range s.best.done[from:to] {
 		nodes = append(nodes, d.node)
-		if nameOf(d.line) == "tick" {
+		if d.line.does(command.TicksNodes) {
 			ticks[d.node]++
 			mostTicks = max(mostTicks, ticks[d.node])
 		}

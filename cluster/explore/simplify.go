@@ -18,7 +18,7 @@ func (s *shrinker) simplify() {
 		s.makePlainer(at)
 	}
 	s.startFromSnapshot()
-	s.removeEach(func(at int) bool { return nameOf(s.best.done[at].line) == "snapshot" })
+	s.removeEach(func(at int) bool { return s.best.done[at].line.does(command.TakesSnapshot) })
 	s.numberNodesInOrder()
 	s.numberValuesInOrder()
 	s.deliverTogether()
@@ -31,8 +31,8 @@ func (s *shrinker) deliverTogether() {
 		isAlike := func(m view.InFlight) bool {
 			return m.ID != d.message.ID && linkAndType(m.Message) == linkAndType(d.message)
 		}
-		if d.verb == "deliver" && slices.ContainsFunc(s.best.lab.Step(d.begin-1).Messages, isAlike) {
-			s.replace(at, at+1, action{id: d.id, line: "deliver " + linkAndType(d.message)})
+		if d.verb.Does(command.Delivers) && slices.ContainsFunc(s.best.lab.Step(d.begin-1).Messages, isAlike) {
+			s.replace(at, at+1, action{id: d.id, line: parse("deliver " + linkAndType(d.message))})
 		}
 	}
 }
@@ -48,36 +48,36 @@ func (s *shrinker) makePlainer(at int) {
 
 // plainer returns the actions that a reader would prefer to d.
 func (s *shrinker) plainer(d doneAction) (others []action) {
-	with := func(line string) { others = append(others, action{id: d.id, line: line}) }
-	switch name := nameOf(d.line); {
+	with := func(l line) { others = append(others, action{id: d.id, line: l}) }
+	switch {
 	case d.isWork() && !d.isRoutine():
 		others = append(others, action{id: d.id, node: d.node})
-	case name == "violate" && !strings.Contains(d.line, " on ") && s.best.lab.Settings().Nodes > 1:
+	case d.line.does(command.BreaksRule) && arg[view.NodeID](d.line, "on") == 0 && s.best.lab.Settings().Nodes > 1:
 		for _, n := range s.best.lab.Step(d.begin).Nodes {
-			with(fmt.Sprintf("%s on %d", d.line, n.ID))
+			with(d.line.with("on", n.ID))
 		}
-	case name == "crash" && strings.HasSuffix(d.line, " power"):
-		with(strings.TrimSuffix(d.line, " power"))
-	case name == "settle" && d.end == s.best.steps() && s.best.found.Kind() == nodeFailure:
-		with(fmt.Sprintf(`until node(%d).failure != ""`, s.best.found.Node)) // in place of `first COUNT settle`
-	case name == "restart" && strings.Contains(d.line, " raft="):
-		with(fmt.Sprintf("restart %d", d.node))
+	case arg[bool](d.line, "power"):
+		with(d.line.with("power", false))
+	case d.isSettle() && d.end == s.best.steps() && s.best.found.Kind() == nodeFailure:
+		with(parsef(`until node(%d).failure != ""`, s.best.found.Node)) // in place of `first COUNT settle`
+	case d.line.does(command.Restarts) && arg[string](d.line, "raft") != "":
+		with(d.line.with("raft", ""))
 	}
 	return others
 }
 
 // removeSettings removes the cluster's settings that the finding does not need. The user has chosen the number of nodes
-// and the version of raft.
+// and the version of raft. It edits the text, so that the other settings keep their order.
 func (s *shrinker) removeSettings() {
 	isChosen := func(word string) bool {
 		key, _, _ := strings.Cut(word, "=")
 		return slices.Contains([]string{"cluster", "nodes", "raft", "async"}, key)
 	}
 	without := func(removed func(string) bool) bool {
-		words := slices.DeleteFunc(strings.Fields(s.best.done[0].line), removed)
-		return s.replace(0, 1, action{id: s.best.done[0].id, line: strings.Join(words, " ")})
+		words := slices.DeleteFunc(strings.Fields(s.best.done[0].line.text), removed)
+		return s.replace(0, 1, action{id: s.best.done[0].id, line: parse(strings.Join(words, " "))})
 	}
-	optional := slices.DeleteFunc(strings.Fields(s.best.done[0].line), isChosen)
+	optional := slices.DeleteFunc(strings.Fields(s.best.done[0].line.text), isChosen)
 	if len(optional) == 0 || without(func(word string) bool { return !isChosen(word) }) {
 		return
 	}
@@ -90,7 +90,7 @@ func (s *shrinker) removeSettings() {
 func (s *shrinker) startFromSnapshot() {
 	settings, actions := s.best.lab.Settings(), s.best.actions()
 	if settings.Index == 0 {
-		actions[0].line += fmt.Sprintf(" index=%d", settings.Nodes) // the entries keep their indexes
+		actions[0].line = parsef("%s index=%d", actions[0].line.text, settings.Nodes) // the entries keep their indexes
 		s.try(actions)
 	}
 }
@@ -114,7 +114,7 @@ func (s *shrinker) removeNodes() {
 			return old
 		})
 		if isFirst {
-			actions[0].line = strings.Replace(actions[0].line, fmt.Sprintf("nodes=%d", nodes), fmt.Sprintf("nodes=%d", nodes-1), 1)
+			actions[0].line = parse(strings.Replace(actions[0].line.text, fmt.Sprintf("nodes=%d", nodes), fmt.Sprintf("nodes=%d", nodes-1), 1))
 		}
 		s.try(actions)
 	}
@@ -150,13 +150,12 @@ func (s *shrinker) numberNodesInOrder() {
 func (s *shrinker) numberValuesInOrder() {
 	actions, puts := s.best.actions(), 0
 	for i, a := range actions {
-		if words := strings.Fields(a.line); len(words) > 2 && words[0] == "put" {
+		if _, writes := a.line.Args["VALUE"]; writes {
 			puts++
-			words[2] = fmt.Sprint(puts)
-			actions[i].line = strings.Join(words, " ")
+			actions[i].line = a.line.with("VALUE", fmt.Sprint(puts))
 		}
 	}
-	if !slices.Equal(actions, s.best.actions()) {
+	if !slices.EqualFunc(actions, s.best.actions(), func(a, b action) bool { return a.line.text == b.line.text }) {
 		s.try(actions)
 	}
 }
@@ -188,16 +187,13 @@ func renumbered(actions []action, number numbering) []action {
 }
 
 // line returns a command with other numbers. ok is false if it needs a node that does not exist any more.
-func (number numbering) line(line string) (changed string, ok bool) {
-	c, err := command.Parse(line)
-	if err != nil || c.Spec == nil {
-		return line, true
-	}
+func (number numbering) line(l line) (changed line, ok bool) {
+	c := l.editable()
 	for key, arg := range c.Args {
 		switch arg := arg.(type) {
 		case view.NodeID:
 			if arg != 0 && number(arg) == 0 {
-				return "", false
+				return line{}, false
 			}
 			c.Args[key] = number(arg)
 		case view.Link:
@@ -215,7 +211,7 @@ func (number numbering) line(line string) (changed string, ok bool) {
 			c.Args[key] = slices.DeleteFunc(arg, func(c raftpb.ConfChangeSingle) bool { return c.NodeID == 0 })
 		}
 	}
-	return c.String(), true
+	return parse(c.String()), true // the parser refuses a link or a group that has lost its nodes
 }
 
 func (number numbering) list(nodes []view.NodeID) (kept []view.NodeID) {
