@@ -88,7 +88,7 @@ func (m *Model) run(line string) {
 	before := m.at
 	m.begin(line, func(out outcome) {
 		m.report(out, 0)
-		if strings.TrimSpace(line) == "explore" && out.moved && out.Err == nil {
+		if out.Spec.Does(command.Explores) && out.moved && out.Err == nil {
 			m.playFinding(out)
 			return
 		}
@@ -116,7 +116,7 @@ func (m *Model) runScript(lines []string, atStart bool) {
 	m.begin(lines[0], func(out outcome) {
 		m.unsaved = m.unsaved && !atStart
 		left := len(lines) - 1
-		if violated, ok := errors.AsType[*cluster.Violated](out.Err); ok && left > 1 && lines[1] == "violated "+violated.Property.String() {
+		if violated, ok := errors.AsType[*cluster.Violated](out.Err); ok && left > 1 && expects(lines[1], violated) {
 			out.Err = nil // the script expects it, and goes on to its harm
 		}
 		m.report(out, left)
@@ -124,6 +124,12 @@ func (m *Model) runScript(lines []string, atStart bool) {
 			m.runScript(lines[1:], atStart)
 		}
 	})
+}
+
+// expects reports whether a line of a script expects a violation.
+func expects(line string, v *cluster.Violated) bool {
+	c, _ := command.Parse(line)
+	return c.Spec.Does(command.ExpectsViolation) && c.Args["PROPERTY"] == v.Property
 }
 
 // begin starts a command, and waits for its end until the deadline of the update. After the end, in
@@ -186,7 +192,7 @@ func (m *Model) ran(out engine.Outcome) {
 	}
 	applied := m.applyOutcome(out)
 	switch {
-	case strings.HasPrefix(out.Line, "save") && out.Err == nil:
+	case out.Spec.Does(command.Saves) && out.Err == nil:
 		m.unsaved = false
 	case out.Made() > 0:
 		m.unsaved = m.unsaved || m.mode.isWork(m.state.Commands)
@@ -209,7 +215,8 @@ func (m *Model) applyOutcome(result engine.Outcome) outcome {
 	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
-	stepped := (out.Line == "step" || out.Line == "forward") && !m.play.On()
+	isOneStep := out.Spec.Does(command.RunsSteps, command.GoesForward) && out.Line == out.Spec.Name // without a count
+	stepped := isOneStep && !m.play.On()
 	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
 		m.follow(out.First)
 	}
@@ -227,7 +234,7 @@ func (m *Model) report(out outcome, left int) {
 		m.fail(out, left)
 		return
 	}
-	if out.Line == "check" {
+	if out.Spec.Does(command.ChecksSafety) {
 		m.known.checked = m.at
 	}
 	fork, output := "", strings.TrimRight(m.Say(out.Output), "\n")
@@ -292,14 +299,15 @@ func (m *Model) shownStatus() frame.Status {
 		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf("leave"))
 	}
 	replay := m.engine.Replay()
+	explores := replay != nil && command.SpecOf(m.running.line).Does(command.Explores)
 	switch {
 	case m.running.stopping:
 		note = m.T("stopping…")
 	case m.running.cancel != nil && replay == nil:
 		note = m.F("reading the files… %s stops it", m.keyOf("leave"))
-	case replay != nil && m.running.line == "explore" && replay.Total > 0:
+	case explores && replay.Total > 0:
 		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.keyOf("leave"))
-	case replay != nil && m.running.line == "explore":
+	case explores:
 		note = m.F("making the run shorter: attempt %d, %s cancels", replay.Done, m.keyOf("leave"))
 	case replay != nil && replay.Total > 0:
 		note = m.F("replaying %s of %s, %s cancels", thousands(replay.Done), m.steps(replay.Total), m.keyOf("leave"))

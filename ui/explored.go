@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
@@ -85,7 +86,7 @@ const waitTicks = 2
 // waitsInVain reports whether the rest of the run only waits for a recovery that does not come.
 func (f *exploredRun) waitsInVain(m *Model) bool {
 	now, end := m.trace.step(m.at), m.trace.step(f.end)
-	if now.Command != end.Command || m.at == f.end || !strings.HasPrefix(m.state.Command(int(now.Command)), "run ") {
+	if now.Command != end.Command || m.at == f.end || !command.SpecOf(m.state.Command(int(now.Command))).Does(command.RunsTicks) {
 		return false
 	}
 	begin := m.at

@@ -9,6 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
@@ -360,10 +361,10 @@ func (v *viewer) lineFor(line string) string {
 // nodeFor returns the node on which a command line of the table of keys acts. This is the selected one, but a restart
 // needs a node that is down, and stages belong to the Ready that is shown.
 func (v *viewer) nodeFor(line string) view.NodeID {
-	switch line {
-	case "restart" + nodeTarget:
+	switch spec := command.SpecOf(line); {
+	case spec.Does(command.Restarts):
 		return v.nodeToRestart()
-	case "stage" + nodeTarget, "ready" + nodeTarget:
+	case spec.Does(command.RunsStages, command.RunsReady):
 		return v.readyNode()
 	}
 	return v.selected

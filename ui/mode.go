@@ -1,11 +1,11 @@
 package ui
 
 import (
-	"strings"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/link"
@@ -139,9 +139,9 @@ func (labMode) describe(m *Model, out outcome, s *frame.Status) {
 	case out.moved && m.past() && !m.mode.traits().readOnly:
 		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.keyOf("play"))
 	case s.Note != "":
-	case out.Made() == 1 && strings.HasPrefix(out.Line, "snapshot"):
+	case out.Made() == 1 && out.Spec.Does(command.TakesSnapshot):
 		s.Note = m.Say(story.Taken(m.trace.step(out.First)))
-	case out.Made() == 0 && strings.HasPrefix(out.Line, "until"):
+	case out.Made() == 0 && out.Spec.Does(command.RunsUntil):
 		s.Note = m.T("the condition holds already")
 	case out.Made() == 0:
 		s.Note = m.T("nothing to do")

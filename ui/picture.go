@@ -134,7 +134,7 @@ func (p Picture) open() (*headless, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(s.Lines) == 0 || s.Lines[0].Command.Spec.Name != "cluster" {
+	if len(s.Lines) == 0 || !s.Lines[0].Command.StartsCluster() {
 		h.showOutcome(h.engine.Run("cluster"))
 		_ = h.selectNode(p.Node) // a line can still add it
 	}

@@ -123,8 +123,7 @@ func (s shell) usage(line string) string {
 	if w := s.wordOf(line); w != nil {
 		return strings.TrimSpace(w.name + " " + w.usage)
 	}
-	name, _, _ := strings.Cut(strings.TrimSpace(line), " ")
-	if spec := command.Find(name); spec != nil {
+	if spec := command.SpecOf(line); spec != nil {
 		return spec.Usage()
 	}
 	return ""
@@ -133,7 +132,7 @@ func (s shell) usage(line string) string {
 // branchWords returns the names of branches that complete the last word of a line.
 func branchWords(line, last string, branches []session.Branch) (words []string) {
 	name, _, typed := strings.Cut(strings.TrimLeft(line, " "), " ")
-	if !typed || !slices.Contains([]string{"branch", "diff", "rename-branch", "delete-branch"}, name) {
+	if spec := command.Find(name); !typed || spec == nil || !spec.NamesBranches() {
 		return nil
 	}
 	for _, b := range branches {
@@ -155,7 +154,9 @@ func fileWords(line string) (words []string) {
 	if name == "open" {
 		_, rest = prompt.LastWord(rest) // it can have several files
 	}
-	if !typed || !slices.Contains([]string{"load", "save", "save!", "open", "walk"}, name) || strings.ContainsAny(rest, " '\"\\") {
+	spec := command.Find(name)
+	namesFile := name == "open" || name == "walk" || spec != nil && spec.OfSession() && spec.NamesFiles()
+	if !typed || !namesFile || strings.ContainsAny(rest, " '\"\\") {
 		return nil
 	}
 	folder, begin := filepath.Split(rest)

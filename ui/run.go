@@ -326,9 +326,9 @@ func (o Options) lines() ([]string, error) {
 			s.UseRaft(o.Raft)
 		}
 		lines = commandsOf(s.Lines)
-	}
-	if len(lines) > 0 && strings.HasPrefix(lines[0], "cluster") {
-		return lines, nil
+		if len(lines) > 0 && s.Lines[0].Command.StartsCluster() {
+			return lines, nil
+		}
 	}
 	first := "cluster"
 	if o.Nodes != 0 {

@@ -64,6 +64,11 @@ func (s *Spec) NamesFiles() bool {
 	return slices.ContainsFunc(s.Params, func(p Param) bool { return p.Type == aFile || p.Type == aDirectory })
 }
 
+// NamesBranches reports whether the command needs a branch, or a step of one.
+func (s *Spec) NamesBranches() bool {
+	return slices.ContainsFunc(s.Params, func(p Param) bool { return !p.Optional && (p.Type == aBranch || p.Type == aPlace) })
+}
+
 // Usage returns the command with its arguments: "put KEY VALUE [via N]".
 func (s *Spec) Usage() string {
 	return strings.Join(append([]string{s.Name}, say.Each(s.Params, Param.Written)...), " ")
@@ -209,6 +214,12 @@ func Find(name string) *Spec {
 		return specs[i]
 	}
 	return nil
+}
+
+// SpecOf returns the command with which a line begins, nil for none. The rest of the line can be wrong or incomplete.
+func SpecOf(line string) *Spec {
+	name, _ := cutName(strings.TrimSpace(line))
+	return Find(name)
 }
 
 // suggestion returns a hint for an unknown command: a command with a similar name, or help.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
@@ -128,7 +129,8 @@ func (e *Engine) do(line string, options ...session.Option) Outcome {
 	e.line.Store(&line)
 	output, err := e.drive(line, options...)
 	out := e.outcome()
-	out.Line, out.Output, out.Err, out.First = line, output, err, e.first
+	out.Line, out.Spec = line, command.SpecOf(line)
+	out.Output, out.Err, out.First = output, err, e.first
 	if e.first < 0 || out.Lab != e.runningLab.Load() {
 		out.First = out.Steps // it made no steps, or another branch had them already
 	}

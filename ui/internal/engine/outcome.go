@@ -2,13 +2,16 @@ package engine
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
 
 // Outcome is the result of a command.
 type Outcome struct {
-	Line   string
+	Line string
+	// Spec is the command of the Line, nil for none.
+	Spec   *command.Spec
 	Output say.Sayer
 	Err    error
 	// Lab has the steps 0..Steps-1. The command has made those from First on. Lab is nil if the
