@@ -26,7 +26,7 @@ type clockUse uint8
 const (
 	keepsClock clockUse = iota + 1
 	stepsClock          // It moves the clock only with a step that shows this.
-	movesClock          // It also moves the clock if no node is up, and then makes no step.
+	movesClock          // It counts ticks, which can pass without a step after the last node has stopped.
 )
 
 // Effect says what a command does, as far as other code depends on it. A row needs the arguments that its effect names.

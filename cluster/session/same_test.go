@@ -153,3 +153,18 @@ func TestALongerBranchDoesNotReplaceWhatAnotherMustKeep(t *testing.T) {
 		}
 	}
 }
+
+func TestACopyOfRunUnderAnotherNameStartsNoBranch(t *testing.T) {
+	wait := *command.Find("run")
+	wait.Name = "wait"
+	s := newWithLeader(t)
+	fork := s.At()
+	mustDo(t, s, "run 3")
+	mustDo(t, s, fmt.Sprint("goto ", fork))
+	if _, err := s.Run(command.Command{Spec: &wait, Args: command.Args{"TICKS": 2}}); err != nil {
+		t.Fatal(err)
+	}
+	if len(s.Branches()) != 1 || s.At() == fork {
+		t.Errorf("step %d of the branches %v is shown, want a step after %d of one branch", s.At(), s.Branches(), fork)
+	}
+}
