@@ -1,7 +1,6 @@
 package inspect
 
 import (
-	"cmp"
 	"fmt"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -12,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/cluster/walltime"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/eventlook"
 	"raftviz/ui/summary"
 )
 
@@ -21,7 +21,7 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 		return nil
 	}
 	e := &s.Events[item.Number]
-	d := &Description{Title: say.New("%s, step %d", e.Kind, item.Step), Term: cmp.Or(eventTerms[e.Kind], "event")}
+	d := &Description{Title: say.New("%s, step %d", e.Kind, item.Step), Term: eventlook.TermOf(e.Kind)}
 	d.sentences = []any{say.New("%s.", f.EventText(s, int(item.Number)))}
 	fields := record.EventOf(*e)
 	fields.Text = "" // it is one of the sentences
@@ -36,17 +36,6 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 	d.quote(f, s)
 	d.see = append(d.see, fmt.Sprintf("goto %d", item.Step))
 	return d
-}
-
-// eventTerms has the glossary's terms for kinds of events that have no Subject.
-var eventTerms = map[view.EventKind]string{
-	view.Ticked: "tick", view.RoleChanged: "RaftState", view.TermChanged: "Term", view.Voted: "Vote", view.VoteIgnored: "Vote", view.LeaderChanged: "Lead",
-	view.CommitAdvanced: "Commit", view.Published: "Applied", view.AppendedStorage: "append-storage", view.Advanced: "advance",
-	view.SavedSnapshot: "save-snapshot", view.AppliedSnapshot: "apply-snapshot", view.TriggeredSnapshot: "trigger-snapshot",
-	view.Compacted: "Compacted", view.TransferStarted: "Transferee", view.TimeoutSet: "ElectionTimeout", view.ConfigProposed: "ConfChange",
-	view.Armed: "CrashAt", view.DiskArmed: "FailDiskAt", view.RuleBroken: "Broken", view.RuleObeyed: "Broken", view.Stopped: "Failure",
-	view.Stalled: "StalledTicks", view.Queued: "lane", view.Responded: "Responses", view.GotResponses: "Responses", view.LaneStalled: "lane",
-	view.LaneResumed: "lane", view.Overtaken: "apply thread",
 }
 
 // subject adds the fields of the event's subject.

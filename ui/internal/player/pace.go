@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/eventlook"
 )
 
 // Pace says how long each step of a recorded passage is shown. Events pass slowly, and idle ticks and heartbeats
@@ -43,6 +44,9 @@ const (
 	decisive                 // a vote, a refusal, a fault, or a message that the text is about
 	interests
 )
+
+// interestOfPace has the interest that an event gives to its step.
+var interestOfPace = [...]interest{eventlook.Idle: idle, eventlook.Brief: moving, eventlook.Notable: event, eventlook.Decisive: decisive}
 
 // A passage takes between shortest and longest, unless it has so few steps that each one would need more than
 // maxStretch in addition. leadIn is the time for the picture before it.
@@ -141,15 +145,21 @@ func (p *Pace) time(step int, speed Speed) time.Duration {
 }
 
 // HasNews reports whether a step has an event that a reader must not miss.
-func HasNews(s *view.Step) bool {
-	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return interestOfEvent(s, e) >= event })
+func HasNews(s *view.Step) bool { return interestOfEvents(s) >= event }
+
+// interestOfEvents returns the highest interest of the events of a step.
+func interestOfEvents(s *view.Step) (most interest) {
+	for i := range s.Events {
+		most = max(most, interestOfPace[eventlook.PaceOf(s, &s.Events[i])])
+	}
+	return most
 }
 
 // News returns the events that say best what has happened in a step.
 func News(s *view.Step) (news []view.Event) {
 	most := idle
-	for _, e := range s.Events {
-		switch in := interestOfEvent(s, e); {
+	for i, e := range s.Events {
+		switch in := interestOfPace[eventlook.PaceOf(s, &s.Events[i])]; {
 		case in > most, news == nil:
 			most, news = in, []view.Event{e}
 		case in == most && in > idle:
@@ -161,11 +171,7 @@ func News(s *view.Step) (news []view.Event) {
 
 // interestOf returns the interest of the step s, which follows the step before.
 func (about Subject) interestOf(before, s *view.Step) interest {
-	most := about.interestOfKind(before, s)
-	for _, e := range s.Events {
-		most = max(most, interestOfEvent(s, e))
-	}
-	return most
+	return max(about.interestOfKind(before, s), interestOfEvents(s))
 }
 
 // interestOfKind returns the interest of a step without its events.
@@ -212,37 +218,6 @@ func (about Subject) interestOfStage(before, s *view.Step) interest {
 func (about Subject) names(m *view.Message) bool {
 	isNamed := func(e raftpb.Entry) bool { return slices.Contains(about.Entries, e.Index) }
 	return m != nil && (slices.Contains(about.Messages, m.Type.String()) || slices.ContainsFunc(m.Entries, isNamed))
-}
-
-// interestOfEvent returns the interest of an event of the step s. It is idle for an event that adds nothing to its step.
-func interestOfEvent(s *view.Step, e view.Event) interest {
-	switch e.Kind {
-	case view.RoleChanged, view.Voted, view.Refused, view.Dropped, view.LinksChanged, view.AppliedSnapshot,
-		view.Crashed, view.Stopped, view.Violated:
-		return decisive
-	case view.TermChanged:
-		if s.Kind == view.KindTick { // a candidate campaigns again
-			return decisive
-		}
-	case view.Delivered:
-		if m := s.Message; m != nil && (m.Reject || m.Type == raftpb.MsgSnap) {
-			return decisive
-		}
-	case view.CommitAdvanced, view.ConfigChanged, view.ConfigSwitched:
-		if n := s.View.Node(e.Node); n != nil && n.Role != view.Leader {
-			return moving // each follower repeats the leader's event
-		}
-	case view.Started, view.SavedSnapshot, view.Compacted, view.ReadConfirmed:
-		return event
-	case view.Lost, view.Unreachable: // behind a broken link, they come with each heartbeat
-		return idle
-	case view.Omitted, view.Breached: // they name a node's fault, which a later question can ask for
-		return idle
-	}
-	if e.Kind.Weight() >= view.Notable {
-		return event
-	}
-	return idle
 }
 
 // readyOf returns the Ready that a step has taken or processed, nil if it is not known.

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/eventlook"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -101,7 +102,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 	if f.Found != nil {
 		words = highlight(text, style, f.Found.Filter.Words())
 	}
-	t.Row(c, step, paint.Cell{name, paint.In(style, sign(e))}, words, command)
+	t.Row(c, step, paint.Cell{name, paint.In(style, eventlook.SignOf(e))}, words, command)
 }
 
 // ticked lists the nodes that ticked, with their timers: "ticked: n1 3 of 10, n2 1 of 2".
@@ -125,33 +126,4 @@ func ticked(in lang.Language, steps []*view.Step) string {
 // styles has the style of an event's text for each weight.
 var styles = [...]grid.Style{
 	view.Minor: paint.Dim, view.Usual: paint.Text, view.Notable: paint.Strong, view.Warning: paint.Warn, view.Bad: paint.Bad,
-}
-
-// sign returns the symbol before an event, "" if it has none.
-func sign(e *view.Event) string {
-	switch e.Kind {
-	case view.RoleChanged:
-		return paint.StateOf(&view.Node{Up: true, Role: e.Subject.(view.Role)}).Glyph
-	case view.CommitAdvanced, view.Acknowledged:
-		return "✓"
-	case view.Refused, view.VoteIgnored, view.Ignored, view.TransferAborted, view.Abandoned:
-		return "✗"
-	case view.Sent:
-		return "→"
-	case view.Delivered:
-		return "←"
-	case view.Took:
-		return "▷"
-	case view.SavedWAL, view.SavedSnapshot:
-		if e.Synced {
-			return "■"
-		}
-		return "□"
-	case view.Ticked:
-		return "·"
-	}
-	if e.Kind.Weight() == view.Bad {
-		return "✗"
-	}
-	return ""
 }

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/eventlook"
 )
 
 // builder adds steps to a diagram. It adds a step to the last row if there is room for it, so that
@@ -213,7 +214,7 @@ func (b *builder) markChanges(s *view.Step) {
 		return
 	}
 	for lane, id := range b.lanes {
-		if g := glyphAt(s, id); g.rank > 0 {
+		if g := glyphAt(s, id); g.Rank > 0 {
 			b.markChange(s, lane, g)
 		}
 	}
@@ -221,7 +222,7 @@ func (b *builder) markChanges(s *view.Step) {
 
 // markChange adds a mark for a step that changed a lane's node. The stages of a Ready share the
 // mark of the message that caused them.
-func (b *builder) markChange(s *view.Step, lane int, g glyph) {
+func (b *builder) markChange(s *view.Step, lane int, g eventlook.Glyph) {
 	p, stage := b.on[lane], s.Kind == view.KindStage
 	free := b.crossed&(1<<lane) == 0
 	if free && stage && p.mark > 0 && b.open(s) && b.marks[p.mark-1].add(s, g) {
@@ -241,7 +242,7 @@ func (b *builder) markChange(s *view.Step, lane int, g glyph) {
 }
 
 // mark adds a mark to the last row, and reserves the gap on one side for its words.
-func (b *builder) mark(s *view.Step, lane int, g glyph, side int) {
+func (b *builder) mark(s *view.Step, lane int, g eventlook.Glyph, side int) {
 	if b.wordy && side != 0 {
 		b.gaps |= gapBeside(lane, side)
 	}
@@ -250,13 +251,13 @@ func (b *builder) mark(s *view.Step, lane int, g glyph, side int) {
 }
 
 // add adds a later step to a mark. It reports false if the mark already has three steps.
-func (m *mark) add(s *view.Step, g glyph) bool {
+func (m *mark) add(s *view.Step, g eventlook.Glyph) bool {
 	i := slices.Index(m.steps[:], nil)
 	if i < 0 {
 		return false
 	}
 	m.steps[i] = s
-	if g.rank > m.glyph.rank {
+	if g.Rank > m.glyph.Rank {
 		m.glyph = g
 	}
 	return true

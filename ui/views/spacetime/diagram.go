@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/eventlook"
 )
 
 // diagram has the steps of a range as rows, oldest first, and the messages as arrows between them.
@@ -65,7 +66,7 @@ type row struct {
 type mark struct {
 	row, lane int
 	steps     [3]*view.Step
-	glyph     glyph
+	glyph     eventlook.Glyph
 	// side says on which side of the lane there is room for words: 1 is right, -1 is left, and 0
 	// means that there is none.
 	side int

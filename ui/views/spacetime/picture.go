@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/eventlook"
 	"raftviz/ui/paint"
 )
 
@@ -109,8 +110,8 @@ func (p *picture) drawMarks() {
 		if !p.visible(m.row) {
 			continue
 		}
-		if c := p.at(p.x[m.lane], p.y(m.row)); m.glyph.rank > weak || c.r != '●' {
-			c.r, c.style = m.glyph.r, m.glyph.style
+		if c := p.at(p.x[m.lane], p.y(m.row)); m.glyph.Rank > eventlook.Weak || c.r != '●' {
+			c.r, c.style = m.glyph.Rune, m.glyph.Style
 		}
 	}
 }

@@ -156,17 +156,17 @@ func (b *builder) deliver(s *view.Step) {
 		return
 	}
 	g, words := glyphAt(s, s.Node), uint64(0)
-	if g.rank > 0 && b.wordy {
+	if g.Rank > 0 && b.wordy {
 		words = gapBeside(a.to, a.direction())
 	}
 	p := b.on[a.to]
 	// An arrow that points to the mark of another step would seem to be its cause.
-	misleads := p.mark > 0 || g.rank > 0 && p.arrived
+	misleads := p.mark > 0 || g.Rank > 0 && p.arrived
 	free := b.gaps&words == 0 && b.crossed&(1<<a.to) == 0 && !p.sent && !misleads
 	gaps, lanes := between(a.from, a.to)
 	b.reserve(s, a, gaps, lanes, free)
 	b.on[a.to].arrived = true
-	if g.rank > 0 {
+	if g.Rank > 0 {
 		b.mark(s, a.to, g, a.direction())
 	}
 	b.end(s, i, delivered)

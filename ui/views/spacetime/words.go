@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/eventlook"
 	"raftviz/ui/paint"
 )
 
@@ -86,13 +87,13 @@ func (p *picture) describeMark(m *mark) [2]string {
 	for _, s := range m.steps {
 		for i := 0; s != nil && i < len(s.Events); i++ {
 			e := &s.Events[i]
-			g := glyphOf(e)
-			if e.Node != id || g.rank == 0 || implied(s, e) {
+			g := eventlook.GlyphOf(e)
+			if e.Node != id || g.Rank == 0 || implied(s, e) {
 				continue
 			}
 			words := p.shortText(e)
-			if g.rank >= rank {
-				main, rank = words, g.rank
+			if g.Rank >= rank {
+				main, rank = words, g.Rank
 			}
 			if e.Kind == view.Published && e.Index == committed {
 				words = p.f.T("applied")
