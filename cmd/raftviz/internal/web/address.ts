@@ -1,6 +1,6 @@
 // The browser's address, title and history follow what is open: see ui/places.go.
 import { isFigure } from "./surroundings";
-import type { Input, Place } from "./worker";
+import type { Input, Place } from "./protocol";
 
 /** Entry is the state of an entry in the history. Its place means something only to the run of the program that made it. */
 type Entry = { run: number; place: Place };

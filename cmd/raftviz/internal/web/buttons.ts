@@ -1,7 +1,7 @@
 // The buttons below the terminal, and the keys that they change.
 import { all, element, isTouch, language, settings } from "./surroundings";
 import { terminal } from "./terminal";
-import type { Input } from "./worker";
+import type { Input } from "./protocol";
 
 const isPressed = (id: string) => element(id).ariaPressed === "true";
 

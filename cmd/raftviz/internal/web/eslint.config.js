@@ -2,4 +2,9 @@ import js from "@eslint/js";
 import globals from "globals";
 import ts from "typescript-eslint";
 
-export default [js.configs.recommended, ...ts.configs.recommended, { languageOptions: { globals: { ...globals.browser, ...globals.node } } }];
+export default [
+  js.configs.recommended,
+  ...ts.configs.recommended,
+  { languageOptions: { globals: { ...globals.browser, ...globals.node } } },
+  { rules: { "no-restricted-imports": ["error", "./page", "./worker"] } }, // they share only protocol.ts
+];

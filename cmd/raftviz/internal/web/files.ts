@@ -1,13 +1,13 @@
 // The files of the program. They exist only in the worker's memory.
 import { wrap } from "comlink";
 import { fs } from "memfs";
-import type { actions } from "./page";
+import type { Actions, Chosen } from "./protocol";
 
 export const env = { HOME: "/", TMPDIR: "/.temp", XDG_STATE_HOME: "/.state" };
 const stateDir = "/.state/raftviz/";
 for (const dir of [env.TMPDIR, stateDir]) fs.mkdirSync(dir, { recursive: true });
 
-export const page = wrap<typeof actions>(self as unknown as Worker);
+export const page = wrap<Actions>(self as unknown as Worker);
 const read = (path: string) => String(fs.readFileSync(path, "utf8"));
 const list = (dir: string) => fs.readdirSync(dir) as string[];
 const download = (path: string) => page.download(path.replace(/.*\//, ""), read(path));
@@ -26,8 +26,6 @@ fs.watch(stateDir, {}, (_, file) => queueMicrotask(() => {
   if (!name.startsWith(".") && text !== stored.get(name)) page.setState(name, text);
   stored.set(name, text);
 }));
-
-export type Chosen = { path: string; file: File };
 
 /** add copies the user's files, and returns the paths to open. It replaces none, because a report may still use them. */
 export async function add(files: Chosen[]): Promise<string[]> {

@@ -7,17 +7,17 @@ import { firstVisit, showPlace, visit } from "./address";
 import { connectButtons } from "./buttons";
 import { all, element, isFigure, language, seen, settings } from "./surroundings";
 import { draw, terminal, themes } from "./terminal";
-import type * as worker from "./worker";
+import type { Actions, Input, Program } from "./protocol";
 
 /** build.ts defines these. */
 declare const WORKER_SOURCE: string, PROGRAM_BYTES: number;
 
 const dialog = element<HTMLDialogElement>("dialog");
-let program: Remote<typeof worker.program> | undefined, unsaved = false, chosenBytes = 0;
+let program: Remote<Program> | undefined, unsaved = false, chosenBytes = 0;
 /** isOpen is set once the program has got the link of the address. */
 let isOpen = false;
 
-function send(input: worker.Input) {
+function send(input: Input) {
   program?.input(input);
 }
 
@@ -62,7 +62,7 @@ function start(code: WebAssembly.Module) {
   }
   thread.onerror = ({ message }) => end(message);
   expose(actions, thread);
-  program = wrap<typeof worker.program>(thread);
+  program = wrap<Program>(thread);
   dialog.onclose = () => (program ? terminal.focus() : start(code));
   element("loading").hidden = false;
   withStorage((storage) => Object.keys(storage).forEach((key) => sendState(key, storage.getItem(key))));
@@ -75,8 +75,7 @@ function start(code: WebAssembly.Module) {
   if (!isFigure || document.hasFocus()) terminal.focus();
 }
 
-/** actions is what the worker calls. An error in one of them ends the program. */
-export const actions = {
+const actions: Actions = {
   show,
   showPlace,
   /** speak fills the live regions. A screen reader reads those that change. */

@@ -1,17 +1,9 @@
 // The worker runs the Go program, so that the page never waits for it.
 import { expose } from "comlink";
 import { fs } from "memfs";
-import { add, call, type Chosen, downloadCrash, env, page, setState } from "./files";
+import { add, call, downloadCrash, env, page, setState } from "./files";
+import type { Chosen, Input, Program } from "./protocol";
 import "go-runtime"; // after memfs, which must not see its stand-in for process
-
-/** Place identifies a screen of the program, or the home screen that covers it. */
-export type Place = { screen: number; atHome: boolean };
-
-/** Input goes to Go: see ui/page_js.go. The text of "open" has paths that are separated by NUL, and that of "visit" a fragment. */
-export type Input =
-  | { kind: "keys" | "button" | "open" | "start" | "doubtful-download"; text: string }
-  | { kind: "visit"; text: string; place?: Place }
-  | { kind: "display"; cols: number; rows: number; theme: string; motion: boolean };
 
 const queue = new TransformStream<Input, Input>();
 const toGo = queue.writable.getWriter(), inputs = queue.readable.getReader();
@@ -57,12 +49,10 @@ Object.assign(globalThis, { page, pause, inputs }); // for ui/page_js.go
 Error.stackTraceLimit = 0; // Go ignores the stacks of file errors, which are slow to record
 onunhandledrejection = (event) => reportError(event.reason);
 
-/** program is what the page calls. */
-export const program = {
+const program: Program = {
   setState,
   input: (input: Input) => toGo.write(input),
   open: async (files: Chosen[]) => toGo.write({ kind: "open", text: (await add(files)).join("\0") }),
-  /** run returns the output when the program has ended. */
   async run(code: WebAssembly.Module, ...args: string[]): Promise<string> {
     const go = Object.assign(new Go(), { argv: ["raftviz", ...args], env: { ...env, GOGC: "off" } });
     await go.run(await WebAssembly.instantiate(code, go.importObject));
