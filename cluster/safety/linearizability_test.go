@@ -204,22 +204,28 @@ func porcupineOperations(operations []testOperation) []porcupine.Operation {
 	return list
 }
 
-// A search for an order of 40 overlapping puts and their reads would take too long. The order of the log explains all
-// answers, so the check needs no search.
+// All puts and reads overlap, and each value is put twice, so zones cannot decide. The order of the log explains all answers,
+// so the check needs no search. The test sees a search by its allocations, of which porcupine makes several for each call.
 func TestLogOrderExplainsOverlappingPuts(t *testing.T) {
 	c := New()
 	c.Check(stepWith(0))
-	const puts = 40
+	const puts = 8 // so few that a search would end
 	for i := 1; i <= 2*puts; i++ {
-		r := view.Request{ID: uint64(i), Node: 1, Key: "x", Value: fmt.Sprint(i), Step: i}
+		r := view.Request{ID: uint64(i), Node: 1, Key: "x", Value: fmt.Sprint(i % (puts / 2)), Step: i}
 		if i > puts {
-			r.Kind, r.Value, r.Found = view.ReadRequest, fmt.Sprint(i-puts), true
+			r.Kind, r.Found = view.ReadRequest, true
 		}
 		c.Check(stepWith(i, view.Event{Kind: view.Proposed, Subject: &r}))
 		c.clients.answered(2*puts+i, uint64((i-1)%puts+1), &r)
 	}
-	if found := c.Linearizable(4 * puts); found != nil {
-		t.Errorf("the checker found violations: %v", found)
+	r := c.clients.registers(4*puts, nil)[0]
+	allocations := testing.AllocsPerRun(1, func() {
+		if wrong := r.check(); wrong != nil {
+			t.Errorf("the checker found a violation: %v", wrong.violation)
+		}
+	})
+	if int(allocations) >= len(r.calls) {
+		t.Errorf("the check of %d calls made %v allocations, so it has searched", len(r.calls), allocations)
 	}
 }
 
