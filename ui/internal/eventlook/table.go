@@ -98,7 +98,7 @@ var looks = [...]struct {
 	view.Responded:         {noGlyph, noSign, idle, "Responses"},
 	view.GotResponses:      {noGlyph, noSign, idle, "Responses"},
 	view.Overtaken:         {noGlyph, noSign, idle, "apply thread"},
-	view.LaneStalled:       {noGlyph, noSign, notable, "lane"},
+	view.LaneStalled:       {commandGlyph, noSign, notable, "lane"},
 	view.LaneResumed:       {noGlyph, noSign, notable, "lane"},
 }
 

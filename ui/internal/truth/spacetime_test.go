@@ -55,6 +55,7 @@ func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.Ev
 func spaceTimeMarkChecks() checks {
 	term := func(s *statement, e *view.Event) bool { return e.Term == s.number(0) }
 	index := func(s *statement, e *view.Event) bool { return e.Index == s.number(0) }
+	lane := func(s *statement, e *view.Event) bool { return fmt.Sprint(e.Subject.(view.Lane).Title()) == s.text(0) }
 	peer := func(s *statement, e *view.Event) bool { return e.Peer == s.nodeID(0) }
 	return checks{
 		"leads term %d": marksEvent(func(s *statement, e *view.Event) bool { return e.Subject == view.Leader && term(s, e) }, view.RoleChanged),
@@ -63,6 +64,7 @@ func spaceTimeMarkChecks() checks {
 		}),
 		"votes %v":    marksEvent(peer, view.Voted),
 		"ignores %v":  marksEvent(peer, view.VoteIgnored),
+		"%s stalls":   marksEvent(lane, view.LaneStalled),
 		"commit %d":   marksEvent(index, view.CommitAdvanced),
 		"applied %d":  marksEvent(index, view.Published),
 		"snapshot %d": marksEvent(index, view.TriggeredSnapshot, view.AppliedSnapshot),

@@ -123,3 +123,18 @@ func TestArrowKeysReachTheFirstStep(t *testing.T) {
 		t.Errorf("the up key stops at %+v, want step 0", *selected)
 	}
 }
+
+func TestTheStallOfALaneIsMarkedLikeThatOfANode(t *testing.T) {
+	for stall, mark := range map[string]string{
+		"stall 1 30":             "▷ is stalled for 30 ticks",
+		"stall 1 30 lane=append": "▷ append thread stalls",
+		"stall 1 30 lane=apply":  "▷ apply thread stalls",
+	} {
+		f := frametest.Of(t, frame.SpaceTimePage, "cluster seed=1 raft=3.7 async=true", "until leader != 0", "settle", stall, "put x 1")
+		g := grid.New(200, 54)
+		Draw(f, g.Canvas())
+		if text := g.Render(grid.Plain()); !strings.Contains(text, mark) {
+			t.Errorf("%s has no mark:\n%s", stall, text)
+		}
+	}
+}

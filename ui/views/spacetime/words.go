@@ -155,6 +155,8 @@ func (p *picture) shortText(e *view.Event) string {
 		return p.request(e) + " ✓"
 	case view.Abandoned:
 		return p.request(e) + " ✗"
+	case view.LaneStalled:
+		return p.f.F("%s stalls", e.Subject.(view.Lane).Title())
 	case view.Refused:
 		return p.f.T("refused")
 	}
