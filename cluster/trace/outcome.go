@@ -70,18 +70,18 @@ func (p *put) state(v *view.View) *say.Text {
 	case len(committed) > 1:
 		return say.New("it is committed %d times, as %s; the application must skip repeated proposals itself", len(committed), say.Join(committed, ", "))
 	}
+	var entries []raftpb.Entry
 	for _, entry := range p.story.Entries {
 		if where := p.pending(v, entry); where != nil {
 			return where
 		}
+		entries = append(entries, entry.raw())
+	}
+	if fate, term, index := FateOf(v, entries, p.route.open()); fate == Impossible {
+		return say.New("%v can never be committed, because %d/%d is committed", p.story.Entries[0], term, index)
 	}
 	if p.route.open() {
 		return say.New("it is on its way to a leader")
-	}
-	for _, entry := range p.story.Entries {
-		if term, index := v.SupersededBy(entry.Term, entry.Index); index != 0 {
-			return say.New("%v can never be committed, because %d/%d is committed", entry, term, index)
-		}
 	}
 	if len(p.story.Entries) > 0 {
 		return say.New("no log has it any more")
@@ -91,7 +91,7 @@ func (p *put) state(v *view.View) *say.Text {
 
 // pending says where an entry is that is not committed. It returns nil if the entry can never be committed.
 func (p *put) pending(v *view.View, entry *Entry) *say.Text {
-	if v.IsSuperseded(entry.Term, entry.Index) && !p.unsafe {
+	if entry.fate(v) == Impossible && !p.unsafe {
 		return nil
 	}
 	if holders := v.Where(entry.inLogOf); len(holders) > 0 {

@@ -56,7 +56,7 @@ func (p *put) received(step int, n *view.Node, m *view.Message, events []view.Ev
 // addEntry adds an entry with the put to the story, unless it is there already.
 func (p *put) addEntry(e *raftpb.Entry) {
 	if !slices.ContainsFunc(p.story.Entries, func(known *Entry) bool { return known.is(e) }) {
-		p.story.Entries = append(p.story.Entries, &Entry{Term: e.Term, Index: e.Index})
+		p.story.Entries = append(p.story.Entries, &Entry{Term: e.Term, Index: e.Index, data: e.Data})
 	}
 }
 

@@ -49,6 +49,8 @@ type Entry struct {
 	// Copies are the copies on the nodes, sorted by the nodes' IDs. There can be copies that do not
 	// exist: see Copy.Exists.
 	Copies []*Copy
+	// data is nil in a recording, whose files can hide it.
+	data []byte
 }
 
 // Copy says what one node has done with the entry. It is zero while the node does not have the
@@ -158,20 +160,32 @@ func contains(e *raftpb.Entry, r *view.Request) bool {
 }
 
 // inLogOf reports whether a node's log has the entry. n may be nil.
-func (e *Entry) inLogOf(n *view.Node) bool { return n != nil && n.Log.Term(e.Index) == e.Term }
+func (e *Entry) inLogOf(n *view.Node) bool {
+	return n != nil && n.Log.Term(e.Index) == e.Term && !isTwin(n.Log.Entry(e.Index), e.data)
+}
 
 // isOneOf reports whether the entry is in a list.
 func (e *Entry) isOneOf(entries []raftpb.Entry) bool {
 	return slices.ContainsFunc(entries, func(other raftpb.Entry) bool { return e.is(&other) })
 }
 
-// is reports whether a log entry has the position of e.
-func (e *Entry) is(other *raftpb.Entry) bool { return other.Index == e.Index && other.Term == e.Term }
+// is reports whether a log entry is e.
+func (e *Entry) is(other *raftpb.Entry) bool {
+	return other.Index == e.Index && other.Term == e.Term && !isTwin(other, e.data)
+}
+
+func (e *Entry) raw() raftpb.Entry { return raftpb.Entry{Term: e.Term, Index: e.Index, Data: e.data} }
+
+// fate returns the fate of this entry alone.
+func (e *Entry) fate(v *view.View) Fate {
+	fate, _, _ := FateOf(v, []raftpb.Entry{e.raw()}, false)
+	return fate
+}
 
 // committed reports whether the entry is committed in the cluster. After a violation of safety, nodes can have committed
 // different entries at its index.
 func (e *Entry) committed(v *view.View) bool {
-	return v.CommittedTerm(e.Index) == e.Term || slices.ContainsFunc(e.Copies, func(c *Copy) bool { return c.Committed > 0 })
+	return e.fate(v) == Committed || slices.ContainsFunc(e.Copies, func(c *Copy) bool { return c.Committed > 0 })
 }
 
 // on returns the copy on a node.

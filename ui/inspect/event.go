@@ -120,7 +120,7 @@ func describeOperation(f *frame.Frame, item frame.Item) *Description {
 	d := &Description{Title: o.Request, Term: "operation", see: []string{fmt.Sprintf("goto %d", o.Asked)}}
 	g := fieldsOf("request", record.RequestOf(o.Request))
 	fate := o.FateAt(f.At)
-	g.add(say.Word("outcome"), o.Outcome(f.At), "Fate")
+	g.add(say.Word("outcome"), o.OutcomeIn(f.View()), "Fate")
 	switch fate {
 	case summary.Pending:
 	case summary.Overwritten:

@@ -21,15 +21,15 @@ type Operation struct {
 	// operation ended, 0 while Fate is Pending.
 	Asked, End int
 	Fate       Fate
-	// Overwritten is the step in which another entry was committed in the place of a put, 0 for none. The
-	// put can never take effect after that.
+	// Overwritten is the step from which a put is trace.Impossible, 0 for none: another entry is committed in its place,
+	// or an entry of a later term before it.
 	Overwritten int
 	// Committed is the step in which the cluster has committed a put, 0 for none.
 	Committed int
 	// Term and Index are the log position of a committed put, or of the entry that has overwritten it.
 	Term, Index uint64
-	// AcknowledgedTerm is the term of the entry with which a put was acknowledged. It stays if the entry is overwritten.
-	AcknowledgedTerm uint64
+	// AcknowledgedTerm and AcknowledgedIndex are the entry with which a put was acknowledged. They stay if it is overwritten.
+	AcknowledgedTerm, AcknowledgedIndex uint64
 	// Why says why the client got no answer. It is nil if they got one.
 	Why *say.Text
 	// Stale is set for a get that returned an old value. It has the newest value, and a node that had
@@ -38,6 +38,8 @@ type Operation struct {
 
 	// forwarded is the number of MsgProps with a put that are on their way to a leader. A user can duplicate them.
 	forwarded int
+	// ownTerm and ownIndex are the first entry that a leader has appended for a put, 0/0 for none.
+	ownTerm, ownIndex uint64
 }
 
 // Fate says how an operation has ended.
@@ -51,7 +53,7 @@ const (
 	Lost
 	// Refused means that raft dropped the proposal. It never takes effect.
 	Refused
-	// Overwritten means that another entry was committed in the place of a put. It never takes effect.
+	// Overwritten means that a put conflicts with a committed entry. It never takes effect.
 	Overwritten
 )
 
@@ -85,6 +87,15 @@ func (o *Operation) Outcome(step int) say.Sayer {
 	return say.New("%d/%d is committed instead", o.Term, o.Index)
 }
 
+// OutcomeIn is Outcome for the step of a view. Of the committed entries that conflict with a put, Outcome names the first,
+// and OutcomeIn the closest, as the logs and trace do.
+func (o Operation) OutcomeIn(v *view.View) say.Sayer {
+	if term, index := v.SupersededBy(o.ownTerm, o.ownIndex); index != 0 {
+		o.Term, o.Index = term, index
+	}
+	return o.Outcome(v.Step)
+}
+
 // Reason says why the client has got no answer up to a step. It is nil if they have got one.
 func (o *Operation) Reason(step int) *say.Text {
 	if o.Fate == Lost && o.Committed > 0 && step >= o.Committed {
@@ -101,22 +112,22 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 	case view.Proposed:
 		s.Operations = append(s.Operations, Operation{Request: r, Asked: step})
 		if r.Kind == view.PutRequest {
-			s.addPut(r, step, appended(kept, step, e.Node))
+			s.addPut(r, kept.Step(step), appended(kept, step, e.Node))
 		}
 	case view.Delivered:
 		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgProp {
-			s.addForwarded(appended(kept, step, m.To))
+			s.addForwarded(kept.Step(step), appended(kept, step, m.To))
 		}
 	case view.Duplicated:
 		for _, o := range s.putsIn(e.Subject.(*view.Message)) {
 			o.forwarded++
 		}
 	case view.CommitAdvanced:
-		s.decide(kept.Step(step))
+		s.decideAll(kept.Step(step))
 	case view.SavedWAL:
 		// The commit of a sole voter counts only when the entry is saved.
 		if now := kept.Step(step); now.Committed.Index > kept.Step(step-1).Committed.Index {
-			s.decide(now)
+			s.decideAll(now)
 		}
 	case view.Lost:
 		s.loseProposal(kept.Step(step), e.Subject.(*view.Message), e.Reason)
@@ -153,7 +164,7 @@ func (s *Summary) end(step int, r *view.Request, e *view.Event, fate Fate) {
 	o := &s.Operations[i]
 	o.Request, o.End, o.Fate = r, step, fate
 	if fate == Acknowledged {
-		o.Term, o.Index, o.AcknowledgedTerm = e.Term, e.Index, e.Term
+		o.Term, o.Index, o.AcknowledgedTerm, o.AcknowledgedIndex = e.Term, e.Index, e.Term, e.Index
 		o.Overwritten, o.Why = 0, nil
 	} else {
 		o.Why = e.Reason

@@ -1,21 +1,27 @@
 package summary
 
 import (
-	"bytes"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
+	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
-// proposal is a log entry with a put. id is the ID of the request.
+// proposal has the log entries of a put whose fate is open. id is the ID of the request.
 type proposal struct {
-	id uint64
-	*raftpb.Entry
+	id      uint64
+	entries []raftpb.Entry
+}
+
+// isAhead reports whether all entries follow the committed ones, in index and term. Most proposals are such, and need no
+// decision yet.
+func (p proposal) isAhead(c view.Committed) bool {
+	return !slices.ContainsFunc(p.entries, func(e raftpb.Entry) bool { return e.Index <= c.Index || e.Term < c.Term(c.Index) })
 }
 
 // appended returns the entries that node id has appended to its log in a step, if it leads.
@@ -28,25 +34,25 @@ func appended(kept *history.Kept, step int, id view.NodeID) []raftpb.Entry {
 }
 
 // addPut notes the newest operation, which is the put r. entries are those of all puts of its step, or none.
-func (s *Summary) addPut(r *view.Request, step int, entries []raftpb.Entry) {
+func (s *Summary) addPut(r *view.Request, step *view.Step, entries []raftpb.Entry) {
 	if s.putSteps == nil {
 		s.putSteps = map[uint64]int{}
 	}
-	s.putSteps[r.ID] = step
-	first, _ := s.AskedIn(step)
+	s.putSteps[r.ID] = step.View.Step
+	first, _ := s.AskedIn(step.View.Step)
 	if i := len(s.Operations) - 1 - first; i < len(entries) {
-		s.proposals = append(s.proposals, proposal{r.ID, &entries[i]})
+		s.addEntry(step, &s.Operations[first+i], entries[i:i+1])
 	} else {
 		s.Operations[len(s.Operations)-1].forwarded = 1
 	}
 }
 
 // addForwarded notes the entries that a leader has appended for a MsgProp.
-func (s *Summary) addForwarded(entries []raftpb.Entry) {
+func (s *Summary) addForwarded(step *view.Step, entries []raftpb.Entry) {
 	for i := range entries {
 		if o := s.putIn(&entries[i]); o != nil {
 			o.forwarded--
-			s.proposals = append(s.proposals, proposal{o.ID, &entries[i]})
+			s.addEntry(step, o, entries[i:i+1])
 		}
 	}
 }
@@ -83,55 +89,46 @@ func (s *Summary) putsIn(m *view.Message) (puts []*Operation) {
 	return puts
 }
 
-// undecided reports whether a put can still commit: it has an entry at an index that is not committed, or it is on its
-// way to a leader.
-func (s *Summary) undecided(o *Operation) bool {
-	return o.forwarded > 0 || slices.ContainsFunc(s.proposals, func(p proposal) bool { return p.id == o.ID })
+// addEntry notes the entry that a leader has appended for a put. A leader of an old term can append one that is
+// impossible at once.
+func (s *Summary) addEntry(step *view.Step, o *Operation, entry []raftpb.Entry) {
+	p := proposal{o.ID, entry}
+	if o.ownIndex == 0 {
+		o.ownTerm, o.ownIndex = entry[0].Term, entry[0].Index
+	} else if i := slices.IndexFunc(s.proposals, func(p proposal) bool { return p.id == o.ID }); i >= 0 {
+		p.entries = slices.Concat(s.proposals[i].entries, entry) // its MsgProp was duplicated
+		s.proposals = slices.Delete(s.proposals, i, i+1)
+	}
+	if !s.decide(step, p) {
+		s.proposals = append(s.proposals, p)
+	}
 }
 
-// decide is called when the cluster may have committed entries. It finds the puts that are committed, and those that can
-// no longer commit, because other entries were committed in their places.
-func (s *Summary) decide(step *view.Step) {
-	var replaced []proposal
-	open := s.proposals[:0]
-	for _, p := range s.proposals {
-		if p.Index > step.Committed.Index || hasTwinCommitted(&step.View, p.Entry) {
-			open = append(open, p)
-			continue
-		}
-		switch o, term := s.put(p.id), step.CommittedTerm(p.Index); {
-		case o == nil || o.Committed > 0 || term == 0:
-		case term == p.Term:
-			o.Committed, o.Term, o.Index = step.View.Step, p.Term, p.Index
-		default:
-			replaced = append(replaced, p)
-		}
+// decideAll removes the proposals whose fate is not open any more.
+func (s *Summary) decideAll(step *view.Step) {
+	s.proposals = slices.DeleteFunc(s.proposals, func(p proposal) bool { return s.decide(step, p) })
+}
+
+// decide notes the fate of a put in its operation. It returns false while the fate is open.
+func (s *Summary) decide(step *view.Step, p proposal) bool {
+	if p.isAhead(step.Committed) {
+		return false
 	}
-	s.proposals = open
-	for _, p := range replaced {
-		o := s.put(p.id)
-		if o.Committed > 0 || s.undecided(o) {
-			continue // a duplicate of it is committed, or can still commit
-		}
-		o.Overwritten, o.Term, o.Index = step.View.Step, step.CommittedTerm(p.Index), p.Index
+	o := s.put(p.id)
+	if o == nil || o.Committed > 0 {
+		return true
+	}
+	fate, term, index := trace.FateOf(&step.View, p.entries, o.forwarded > 0)
+	switch fate {
+	case trace.Committed:
+		o.Committed, o.Term, o.Index = step.View.Step, term, index
+	case trace.Impossible:
+		o.Overwritten, o.Term, o.Index = step.View.Step, term, index
 		if o.Fate == Pending {
 			o.End, o.Fate = step.View.Step, Overwritten
 		}
 	}
-}
-
-// hasTwinCommitted reports whether nodes have committed an entry with the term and the index of e, but only with other
-// data. This is possible after a broken rule or a lost disk, and e can then still commit too.
-func hasTwinCommitted(v *view.View, e *raftpb.Entry) (twin bool) {
-	for _, n := range v.Nodes {
-		if own := n.Log.Entry(e.Index); own != nil && own.Term == e.Term && n.Commit >= e.Index {
-			if bytes.Equal(own.Data, e.Data) {
-				return false
-			}
-			twin = true
-		}
-	}
-	return twin
+	return fate != trace.Open
 }
 
 // loseProposal is called when a message was lost. If a node has forwarded puts with it, they are lost too,
@@ -139,7 +136,9 @@ func hasTwinCommitted(v *view.View, e *raftpb.Entry) (twin bool) {
 func (s *Summary) loseProposal(step *view.Step, m *view.Message, why *say.Text) {
 	for _, o := range s.putsIn(m) {
 		o.forwarded--
-		if o.Fate == Pending && o.Committed == 0 && !s.undecided(o) {
+		if o.ownIndex > 0 {
+			s.decideAll(step)
+		} else if o.Fate == Pending && o.forwarded <= 0 {
 			o.End, o.Fate, o.Why = step.View.Step, Lost, say.New("#%d %v->%v %v: %s", m.ID, m.From, m.To, m.Type, why)
 		}
 	}

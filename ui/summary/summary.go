@@ -20,7 +20,7 @@ type Summary struct {
 	// Refusals are the configuration changes that failed, ordered by step.
 	Refusals []Refusal
 
-	// proposals are the log entries with puts that are not committed yet.
+	// proposals are the puts that a leader has appended, and whose fate is open.
 	proposals []proposal
 	// putSteps has for the ID of each put the step in which the client made the request.
 	putSteps map[uint64]int

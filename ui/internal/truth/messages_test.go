@@ -70,7 +70,7 @@ func (s *statement) namesOldestRequest(others int) bool {
 	return r != nil && s.text(0) == grid.Clip(fmt.Sprintf("%s via %v", r.Asks(), r.Node), 32) && len(s.v.Requests) == others+1
 }
 
-// isOverwritten reports whether a put was in a log, and another entry is committed in each place that it had.
+// isOverwritten reports whether a put was in a log, and a committed entry excludes it from each place that it had.
 func (s *statement) isOverwritten(r *view.Request) bool {
 	places := map[[2]uint64]bool{}
 	for i := r.Step; i <= s.at; i++ {
@@ -85,13 +85,23 @@ func (s *statement) isOverwritten(r *view.Request) bool {
 	for place := range places {
 		replaced := false
 		for term := range s.highestTerm() + 1 {
-			replaced = replaced || term != place[0] && term > 0 && s.wasCommitted(term, place[1])
+			replaced = replaced || term > 0 && s.termReplacesEntry(term, place[0], place[1])
 		}
 		if !replaced {
 			return false
 		}
 	}
 	return len(places) > 0
+}
+
+// termReplacesEntry reports whether a committed entry of the term by excludes the entry term/index.
+func (m *moment) termReplacesEntry(by, term, index uint64) bool {
+	for i := index; i > 0; i-- {
+		if m.replacesEntry(by, i, term, index) {
+			return true
+		}
+	}
+	return false
 }
 
 // highestTerm returns the highest term of all nodes, also of those that are down.

@@ -183,8 +183,8 @@ func operationRowChecks() checks {
 // operationReasonChecks returns the checks of the texts of package summary that the pane prints.
 func operationReasonChecks() checks {
 	isReplaced := func(s *statement, r *view.Request) bool {
-		wasThere := slices.ContainsFunc(s.entriesOfPut(r), func(e *raftpb.Entry) bool { return e.Index == s.number(1) })
-		return wasThere && s.wasCommitted(s.number(0), s.number(1)) && !s.isPutCommitted(r)
+		isExcluded := func(e *raftpb.Entry) bool { return s.replacesEntry(s.number(0), s.number(1), e.Term, e.Index) }
+		return slices.ContainsFunc(s.entriesOfPut(r), isExcluded) && !s.isPutCommitted(r)
 	}
 	endsMessage := func(s *statement, holds func(e *view.Event) bool) bool {
 		return slices.ContainsFunc([]view.EventKind{view.Lost, view.Dropped, view.Delivered}, func(kind view.EventKind) bool {

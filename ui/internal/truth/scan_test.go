@@ -49,9 +49,14 @@ func progressOf(leader *view.Node, id view.NodeID) *view.Progress {
 // A commit of a leader that has crashed before it saved the entry does not count, because no other node has seen it.
 // With storage threads, a leader counts only saved copies.
 func (m *moment) wasCommitted(term, index uint64) bool {
+	return m.wasCommittedBy(func(*view.Node) bool { return true }, term, index)
+}
+
+// wasCommittedBy is wasCommitted for the nodes that count.
+func (m *moment) wasCommittedBy(counts func(*view.Node) bool, term, index uint64) bool {
 	for step := m.at; step >= 0; step-- {
 		for _, n := range m.step(step).Nodes {
-			if n.Commit < index || n.Log.Term(index) != term {
+			if n.Commit < index || n.Log.Term(index) != term || !counts(n) {
 				continue
 			}
 			if n.Role != view.Leader || n.Threads != nil || n.Saved() >= index || m.keepsCommit(n.ID, step, index) {

@@ -39,7 +39,7 @@ func tracePutOutcomeChecks() checks {
 					return e.Kind == view.Applied && entry.Term == term && entry.Index == index && e.Index <= b.view().Node(e.Node).Commit
 				}) != nil
 			}
-			return s.wasCommitted(s.number(1), s.number(2)) && !s.wasCommitted(term, index) && !slices.ContainsFunc(s.futures(), commits)
+			return s.wasCommitted(s.number(1), s.number(2)) && !s.tracedWasCommitted(term, index) && !slices.ContainsFunc(s.futures(), commits)
 		}),
 		"no log has it any more": fact(func(s *statement) bool {
 			return len(s.tracedEntries()) > 0 && len(s.committedPuts()) == 0 && every(s.v.Nodes, func(n *view.Node) bool { return s.tracedIndex(n) == 0 })
@@ -55,12 +55,12 @@ func tracePutOutcomeChecks() checks {
 
 // committedPuts returns the committed entries of the traced put.
 func (s *statement) committedPuts() []raftpb.Entry {
-	return slices.DeleteFunc(s.tracedEntries(), func(e raftpb.Entry) bool { return !s.wasCommitted(e.Term, e.Index) })
+	return slices.DeleteFunc(s.tracedEntries(), func(e raftpb.Entry) bool { return !s.tracedWasCommitted(e.Term, e.Index) })
 }
 
 // isInNoLog reports whether the entry that is argument i is neither committed nor in a log.
 func (s *statement) isInNoLog(i int) bool {
-	return !s.wasCommitted(s.position(i)) && every(s.v.Nodes, func(n *view.Node) bool { return !s.holds(n, i) })
+	return !s.tracedWasCommitted(s.position(i)) && every(s.v.Nodes, func(n *view.Node) bool { return !s.holds(n, i) })
 }
 
 // messagesLeft returns the messages in flight, and those of Readies that have the stage send left.
@@ -115,7 +115,7 @@ func hasNotSavedRemoval(s *statement) bool {
 // snapshot.
 func waitsForApplication(s *statement) bool {
 	n := s.node(1)
-	ahead := func(e raftpb.Entry) bool { return e.Index > n.Log.Compacted || !s.wasCommitted(e.Term, e.Index) }
+	ahead := func(e raftpb.Entry) bool { return e.Index > n.Log.Compacted || !s.tracedWasCommitted(e.Term, e.Index) }
 	applies := slices.Contains(n.StagesLeft(), view.Publish)
 	return s.clientWaits() && n.ID == s.id && (applies || slices.ContainsFunc(s.tracedEntries(), ahead) || s.isOnItsWay())
 }

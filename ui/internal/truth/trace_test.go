@@ -145,7 +145,19 @@ func (s *statement) tracedEntries() (all []raftpb.Entry) {
 // holds reports whether a node's log has the entry at the position that is argument i.
 func (s *statement) holds(n *view.Node, i int) bool {
 	term, index := s.position(i)
-	return n.Log.Term(index) == term
+	return n.Log.Term(index) == term && s.hasNoOtherData(n, index)
+}
+
+// hasNoOtherData reports whether a node has the traced put at an index, or no entry. The term does not prove this
+// if a node has won it twice.
+func (s *statement) hasNoOtherData(n *view.Node, index uint64) bool {
+	e := n.Log.Entry(index)
+	return e == nil || s.isTracedPut(e)
+}
+
+// tracedWasCommitted reports whether the entry term/index was committed with the traced put.
+func (s *statement) tracedWasCommitted(term, index uint64) bool {
+	return s.wasCommittedBy(func(n *view.Node) bool { return s.hasNoOtherData(n, index) }, term, index)
 }
 
 func traceClientChecks() checks {
@@ -264,13 +276,16 @@ func traceLogChecks() checks {
 		"%v appended it again, as %d/%d: raft does not recognize a repeated proposal": general("raft.stepLeader: MsgProp", func(s *statement) bool {
 			return appends(s) && len(s.tracedEntries()) > 1
 		}),
-		"%v's %v was overwritten by %s": loses(func(s *statement, n *view.Node, _ uint64) bool { return n.Up && s.holds(n, 2) }),
+		"%v's %v was overwritten by %s": loses(func(s *statement, n *view.Node, _ uint64) bool {
+			term, index := s.position(2)
+			return n.Up && n.Log.Term(index) == term
+		}),
 		"%v removed %v from its log, which ends with index %d now": loses(func(s *statement, n *view.Node, _ uint64) bool {
 			return n.Up && n.Log.Last() == s.number(2)
 		}),
 		"%v lost its disk, and %v with it": loses(func(s *statement, n *view.Node, _ uint64) bool { return s.inStep(view.Wiped, n.ID) != nil }),
 		"%v lost %v to a snapshot that does not have it": loses(func(s *statement, n *view.Node, index uint64) bool {
-			return n.Log.Compacted >= index && !s.wasCommitted(s.position(1))
+			return n.Log.Compacted >= index && !s.tracedWasCommitted(s.position(1))
 		}),
 		"%v went down before it saved %v, and has lost it": loses(func(s *statement, n *view.Node, _ uint64) bool {
 			return s.endsInStep(n.ID) && s.lastSave(n.ID) == nil
@@ -343,7 +358,7 @@ func listsEachApplication(s *statement) bool {
 		return every(e.Copies, func(c *trace.Copy) bool {
 			applies := func(event view.Event) bool {
 				entry, _ := event.Subject.(*raftpb.Entry)
-				return event.Kind == view.Applied && event.Node == c.Node && entry.Term == e.Term && entry.Index == e.Index
+				return event.Kind == view.Applied && event.Node == c.Node && entry.Term == e.Term && entry.Index == e.Index && s.isTracedPut(entry)
 			}
 			if c.Applied > 0 {
 				return slices.ContainsFunc(s.step(c.Applied).Events, applies)

@@ -93,7 +93,7 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 			since := []paint.Piece{paint.Label(d.F(" has waited since step %d (request %d)", r.Step, r.ID))}
 			var outcome []paint.Piece
 			if i, ok := d.Summary.Find(r.Step, r.ID); ok && d.Summary.Operations[i].FateAt(d.At) != summary.Pending {
-				outcome = []paint.Piece{paint.Plain("  "), paint.In(paint.Bad, d.Say(d.Summary.Operations[i].Outcome(d.At)))}
+				outcome = []paint.Piece{paint.Plain("  "), paint.In(paint.Bad, d.Say(d.Summary.Operations[i].OutcomeIn(d.View())))}
 			}
 			if outcome != nil && paint.Width(slices.Concat(client, since, outcome)) > width-6 {
 				since = nil // the outcome is more important

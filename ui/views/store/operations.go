@@ -131,7 +131,7 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 	case summary.Refused:
 		return paint.Cell{paint.In(paint.Bad, in.T("✗ refused")), colon, paint.Plain(in.Say(o.Why))}
 	case summary.Overwritten:
-		outcome := paint.CellOf(paint.Bad, "✗ "+in.Say(o.Outcome(at)))
+		outcome := paint.CellOf(paint.Bad, "✗ "+in.Say(o.OutcomeIn(f.View())))
 		if clientWaits(f, o) {
 			outcome = append(outcome, paint.Label(in.T("; ")), paint.In(paint.Warn, in.T("its client waits")))
 		}
@@ -142,7 +142,7 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 	answer := paint.Plain(in.Say(o.Answer()))
 	switch {
 	case o.Kind == view.PutRequest:
-		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.AcknowledgedTerm), fmt.Sprintf(" %d/%d", o.AcknowledgedTerm, o.Index))}
+		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.AcknowledgedTerm), fmt.Sprintf(" %d/%d", o.AcknowledgedTerm, o.AcknowledgedIndex))}
 	case o.Stale != nil:
 		return paint.Cell{paint.In(paint.Warn, in.T("≠ stale")), colon, answer, paint.Label(in.T("; ") + in.Say(o.Stale))}
 	case o.Kind == view.GetRequest:
