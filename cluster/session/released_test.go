@@ -63,6 +63,11 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 		t.Errorf("%d scripts have states, want at least 50", len(states))
 	}
 	scripts := releasedScripts(t)
+	for _, script := range scripts {
+		if states[script.Name] == nil { // no release has it yet, but its checks must hold
+			states[script.Name] = map[string][]endLine{}
+		}
+	}
 	for name, releases := range states {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
