@@ -6,6 +6,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -56,7 +58,7 @@ func TestCompleteListsOnlyWordsThatFit(t *testing.T) {
 		{"partition 1 | ", "2 3"},
 		{"change ", "-1 -2 -3 +4 +5 +6 +7 +8 +9"},
 		{"change +4 e", "explicit"},
-		{"cluster ", "nodes= seed= election= heartbeat= prevote= checkquorum= snapshot= catchup= delay= index= names= voters= learners= msgsize= linger= inflight= uncommitted= readonly= raft= noforwarding= committedsize= inflightbytes= stepdown= novalidation= async="},
+		{"cluster ", strings.Join(say.Each(setting.Rows, func(r *setting.Row) string { return r.Key + "=" }), " ")},
 		{"cluster nodes=3 se", "seed="},
 		{"cluster prevote=", "prevote=true prevote=false"},
 		{"show ", "cluster node ready messages log kv disk"},

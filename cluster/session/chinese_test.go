@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/record"
 	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frametest"
 	"raftviz/ui/lang"
@@ -58,6 +59,17 @@ func TestHelpIsTranslatedToChinese(t *testing.T) {
 		lines = append(lines, "rules "+name)
 	}
 	onlyTerms(t, inChinese(t, lines...))
+}
+
+func TestEveryCommandAndSettingHasItsTranslations(t *testing.T) {
+	for _, s := range command.Specs() {
+		texts := say.Each(s.Params, func(p command.Param) string { return string(p.Doc) })
+		for _, text := range append(texts, string(s.Summary), string(s.Help)) {
+			if text != "" && lang.Chinese.T(text) == text {
+				t.Errorf("%s: ui/lang/zh_CN.po has no translation of %q", s.Name, text)
+			}
+		}
+	}
 }
 
 func TestOutputIsTranslatedToChinese(t *testing.T) {
