@@ -124,3 +124,14 @@ func TestAFollowerHasTheKeysOfALessonOnlyWhileItIsShown(t *testing.T) {
 	student.press("backspace")
 	student.status("", "this is not your cluster")
 }
+
+func TestTheMenuOfTheClassSurvivesThatTheSelectedStudentLeaves(t *testing.T) {
+	presenter, student := openClassOfOne(t, "election")
+	student.press("a")
+	presenter.press("A", "enter", "A", "down")
+	presenter.shows("look at the cluster of student 12")
+	student.m.role.(*guest).line.Store(nil)
+	presenter.shows("show this cluster to the class")
+	presenter.press("enter")
+	presenter.shows("shown to the class")
+}

@@ -175,21 +175,21 @@ func (h *home) show(m *Model, f *frame.Frame) {
 
 // shown returns the content of the home screen.
 func (h *home) shown(m *Model) *frame.Home {
-	s := m.shownStatus()
+	s, items := m.shownStatus(), h.items(m)
 	about := m.T("Three real nodes of etcd's raft run in this terminal. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	if inPage {
 		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	}
 	shown := &frame.Home{
 		About: about,
-		Last:  m.F("%s or :%s opens this screen again at any time.", m.keyOf("home-screen"), homeWord), Chosen: h.at,
+		Last:  m.F("%s or :%s opens this screen again at any time.", m.keyOf("home-screen"), homeWord), Chosen: h.selected(items),
 	}
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error
 	} else {
 		shown.Note = m.role.note(m)
 	}
-	for _, it := range h.items(m) {
+	for _, it := range items {
 		shown.Menu = append(shown.Menu, frame.MenuItem{Does: it.does, Line: it.line})
 	}
 	return shown

@@ -45,8 +45,12 @@ func openMenu(title say.Word, items func(m *Model) []item) action {
 	return func(m *Model) { m.overlay = &menu{title: m.Say(title), items: items} }
 }
 
+// selected returns the selected one of the items. They can become fewer while the menu is open, as when a student leaves.
+func (me *menu) selected(items []item) int { return min(me.at, len(items)-1) }
+
 func (me *menu) key(m *Model, k tea.KeyMsg) {
 	items := me.items(m)
+	me.at = me.selected(items)
 	switch m.actionIn(inMenu, k) {
 	case "down":
 		me.at = (me.at + 1) % len(items)
@@ -92,7 +96,8 @@ func (me *menu) wheel(m *Model, by int) {
 
 func (me *menu) show(m *Model, f *frame.Frame) {
 	items := me.items(m)
-	d := &frame.Dialog{Title: me.title, Chosen: me.at, Note: items[me.at].about, Keys: m.placeHints(inMenu)}
+	at := me.selected(items)
+	d := &frame.Dialog{Title: me.title, Chosen: at, Note: items[at].about, Keys: m.placeHints(inMenu)}
 	for _, it := range items {
 		line := it.line
 		if it.complete {
