@@ -135,3 +135,17 @@ func TestTheMenuOfTheClassSurvivesThatTheSelectedStudentLeaves(t *testing.T) {
 	presenter.press("enter")
 	presenter.shows("shown to the class")
 }
+
+func TestTheClassSeesTheBranchAtWhichThePresenterLooks(t *testing.T) {
+	presenter, student := openClassOfOne(t, "")
+	student.press("a")
+	student.enter("step 50")
+	presenter.press("A", "enter", "left")
+	student.enter("goto 5", "crash 1")
+	f := followedBy(presenter.m)
+	presenter.send(func() { f.take(presenter.m, f.stage.get()) })
+	presenter.press("A", "enter")
+	if s := presenter.role().hall.stage.get(); s.at != 49 || s.reader.Len() != 51 {
+		t.Errorf("the class gets step %d of a branch with %d steps, want 49 and 51", s.at, s.reader.Len())
+	}
+}

@@ -60,7 +60,7 @@ func stageOf(m *Model) (now stage, ok bool) {
 		now.plays, now.news = l.stepPlays(m), l.newsInStep(m)
 	}
 	if f := followedBy(m); f != nil {
-		now.reader, now.disk, now.student = f.seen.reader, f.seen.disk, f.student
+		now.reader, now.disk, now.student = f.reading, f.seen.disk, f.student
 		return now, f.toClass
 	}
 	return now, true
