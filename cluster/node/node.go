@@ -65,7 +65,7 @@ type Config struct {
 
 // NewerConfig has the fields that raft.Config has only after 3.5, with the same names. AsyncStorageWrites gives the node
 // Threads. Config.Loop, Program, Code and Unlocked must then be zero.
-type NewerConfig = raw.NewerConfig
+type NewerConfig raw.NewerConfig
 
 // Node is one running node. It is not safe for concurrent use.
 //
