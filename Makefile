@@ -143,7 +143,7 @@ bench:
 	go test ./cluster/evidence/datadir $(BENCH) LargeDatabases -benchtime 1x
 	go test -C $(RECORDER)/raft $(BENCH) Recording/memory -benchtime 100x -count 5
 	go test ./cluster/live $(BENCH) 'Put$$' -benchtime 30000x
-	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x
+	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x -timeout 1h
 	@for round in $$(seq 5); do \
 		began=$$(date +%s) && go test -count 1 ./... && echo "BenchmarkTests 1 $$(($$(date +%s) - began)) s" || exit 1; \
 	done

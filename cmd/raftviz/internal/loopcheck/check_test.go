@@ -101,10 +101,15 @@ func BenchmarkVerdict(b *testing.B) {
 	}{
 		{"right", "01234567", DefaultSeeds}, {"right-10x", "01234567", 10 * DefaultSeeds},
 		{"sends-first", "40123567", DefaultSeeds}, {"no-harm", "02371456", DefaultSeeds},
+		{"right-with-goroutine", "0123g4567", DefaultSeeds},
 	} {
 		b.Run(loop.name, func(b *testing.B) {
 			code := ""
 			for _, digit := range loop.order {
+				if digit == 'g' {
+					code += "go "
+					continue
+				}
 				code += calls[digit-'0'] + "\n"
 			}
 			for b.Loop() {
