@@ -9,6 +9,7 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -79,6 +80,14 @@ func (d *dialect) runner(code *interp.Code) func(*Process, uint64) error {
 		r.machine = m
 		return ofInterpreter(m.Run(code, node))
 	}
+}
+
+// delay returns the number of calls for which a goroutine waits.
+func delay(seed uint64) int {
+	if calls := int((seed + schedules - 1) % schedules); calls < schedules-1 {
+		return calls
+	}
+	return math.MaxInt
 }
 
 // ofInterpreter puts ErrUnsupported into an error that means the same.

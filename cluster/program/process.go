@@ -65,13 +65,7 @@ type turn struct {
 	called  []view.Stage
 	sent    []bool
 	printed []byte
-	// dropped counts the messages that Send has skipped.
-	dropped int
-	// advanced happens before the next Ready.
-	advanced vclock.Clock
-	// offered is the first moment at which the loop could have received the next Ready.
-	offered             vclock.Moment
-	offeredAfterAdvance bool
+	ending
 }
 
 // Start returns a new process, whose goroutines run at once. The caller must call Stop.
@@ -102,7 +96,7 @@ func (r *Process) line() int {
 // Calls gives the loop a Ready, and runs it until it waits for the next one. It returns its calls that have something
 // to do, and the text that it has printed. After an error the process has ended.
 func (r *Process) Calls(rd raft.Ready) (calls []Call, printed string, err error) {
-	r.turn = turn{ready: rd, taken: false, sent: make([]bool, len(rd.Messages))}
+	r.turn = turn{ready: rd, taken: false, sent: make([]bool, len(rd.Messages)), ending: ending{}}
 	if !raft.IsEmptyHardState(rd.HardState) {
 		r.hard = rd.HardState
 	}

@@ -8,7 +8,6 @@ package program
 import (
 	"errors"
 	"io/fs"
-	"math"
 	"runtime"
 	"sync"
 
@@ -61,14 +60,6 @@ func (p *Program) Schedules() int {
 		return schedules
 	}
 	return 1
-}
-
-// delay returns the number of calls for which a goroutine waits.
-func delay(seed uint64) int {
-	if calls := int((seed + schedules - 1) % schedules); calls < schedules-1 {
-		return calls
-	}
-	return math.MaxInt
 }
 
 // ErrUnsupported is in the error of a loop that the interpreter cannot run. Such a loop need not be wrong.

@@ -8,11 +8,23 @@ import (
 
 	"go.etcd.io/etcd/raft/v3"
 
+	"raftviz/cluster/program/internal/vclock"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // This file has the end of a Ready: the loop waits for the next one.
+
+// ending is the part of a turn that says whether the loop is done with its Ready.
+type ending struct {
+	// dropped counts the messages that Send has skipped.
+	dropped int
+	// advanced happens before the next Ready.
+	advanced vclock.Clock
+	// offered is the first moment at which the loop could have received the next Ready.
+	offered             vclock.Moment
+	offeredAfterAdvance bool
+}
 
 // receive stands for <-n.Ready().
 func (r *Process) receive() raft.Ready {
