@@ -38,8 +38,8 @@ type Config struct {
 
 	// waitForWire replaces the short wait of a settle for messages, unless it is nil. Tests wait longer.
 	waitForWire func(*cluster.Live)
-	// drainTime replaces the constant, unless it is 0.
-	drainTime time.Duration
+	// drainTime and promisedTime replace the constants, unless they are 0.
+	drainTime, promisedTime time.Duration
 }
 
 // raftexample's constants.

@@ -92,6 +92,7 @@ func TestTheIDOfARemovedMemberIsNotUsedAgain(t *testing.T) {
 func TestAMemberCanStartLongAfterTheOthers(t *testing.T) {
 	t.Parallel()
 	p := newProcesses(t, 3)
+	p.promisedTime = time.Hour // the first run of n3 is shorter, also on a busy machine
 	p.start(1, p.peers[:3], false)
 	p.start(2, p.peers[:3], false)
 	p.putKeys(1, 10)

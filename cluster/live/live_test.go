@@ -91,6 +91,13 @@ func (f *fixture) replaceLeader() {
 	f.do(fmt.Sprint("campaign ", id), fmt.Sprint("until leader == ", id))
 }
 
+// pauseAtLeader pauses the cluster at a step with a leader, which can be any member.
+func (f *fixture) pauseAtLeader() view.NodeID {
+	f.Helper()
+	f.do("pause", "until leader != 0")
+	return f.cluster.Lab().View().Leader()
+}
+
 // do runs command lines and returns their output. None of them may fail.
 func (f *fixture) do(lines ...string) (output string) {
 	f.Helper()
@@ -243,8 +250,7 @@ func TestALeaderRestartsAfterACrashAtEachStage(t *testing.T) {
 func TestLinkFaultsWorkOverTCP(t *testing.T) {
 	t.Parallel()
 	f := startCluster(t, 3, nil)
-	f.do("until leader != 0")
-	lead := f.cluster.Lab().View().Leader()
+	lead := f.pauseAtLeader()
 	f.do(fmt.Sprintf("isolate %d", lead), "put lost 1", fmt.Sprintf("until leader != %d && leader != 0", lead))
 	f.propose("put kept 1", fmt.Sprintf(`any([1,2,3], # != %d && node(#).kv["kept"] == "1")`, lead))
 	f.do(fmt.Sprintf(`expect node(%d).kv["kept"] == ""`, lead))
@@ -264,10 +270,9 @@ func TestMembersCanBeAddedAndRemoved(t *testing.T) {
 	f.propose("change -4 +5", "node(5) != nil && len(node(5).outgoing) == 0 && len(node(5).voters) == 4 && node(4).removed")
 	f.do("until leader != 0 && leader != 4") // n4 may have led
 	f.propose("put y 1", `node(5).kv["y"] == "1"`)
-	f.do("until leader != 0")
-	lead := f.cluster.Lab().View().Leader()
+	lead := f.pauseAtLeader()
 	f.propose(fmt.Sprintf("remove %d", lead), fmt.Sprintf("leader != 0 && leader != %d && !node(%d).up", lead, lead))
-	f.propose("put z 1", `node(5).kv["z"] == "1"`)
+	f.propose("put z 1", fmt.Sprintf(`all([1,2,3,5], # == %d || node(#).kv["z"] == "1")`, lead))
 	f.do("run 30", "expect len(violations) == 0", "check")
 }
 

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"log"
@@ -168,7 +169,8 @@ func (p *port) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			// Followers acknowledge entries only to the leader, so this node may not see the
 			// acknowledgement. But a member that has been connected for promisedTime has
 			// probably acknowledged entries.
-			promised := time.AfterFunc(promisedTime, func() { p.cluster.members.setPromised(uint64(from)) })
+			wait := cmp.Or(p.cluster.config.promisedTime, promisedTime)
+			promised := time.AfterFunc(wait, func() { p.cluster.members.setPromised(uint64(from)) })
 			defer promised.Stop()
 		}
 		r.Header.Del("X-PeerURLs")

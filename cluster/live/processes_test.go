@@ -27,6 +27,8 @@ type processes struct {
 	members []*fixture
 	// steady is set if only commands start elections.
 	steady bool
+	// promisedTime is that of each Config.
+	promisedTime time.Duration
 }
 
 // startProcesses starts a cluster in which each member runs separately.
@@ -92,7 +94,7 @@ func (p *processes) config(id int, peers []string, join bool) Config {
 	if p.steady {
 		s.Election = cluster.MaxTicks
 	}
-	return Config{Settings: s, Peers: peers, Node: view.NodeID(id), Join: join, DataDir: p.dirs[id-1], Tick: testTick}
+	return Config{Settings: s, Peers: peers, Node: view.NodeID(id), Join: join, DataDir: p.dirs[id-1], Tick: testTick, promisedTime: p.promisedTime}
 }
 
 func (p *processes) stop(id int) {

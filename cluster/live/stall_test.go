@@ -7,8 +7,7 @@ import "testing"
 func TestStalledNodeCatchesUp(t *testing.T) {
 	t.Parallel()
 	f := startCluster(t, 3, func(c *Config) { c.Settings.CheckQuorum = true })
-	f.do("until leader != 0")
-	leader := f.cluster.Lab().View().Leader()
+	leader := f.pauseAtLeader()
 	f.do("resume", "stall "+leader.String()+" 100", "until leader != 0 && leader != "+leader.String()[1:]+" within 1000", "resume")
 	f.mustPut(0, "x", "1")
 	f.do("until !node("+leader.String()[1:]+").stalled && all(1..3, node(#).kv[\"x\"] == \"1\") within 2000", "resume")
