@@ -3,6 +3,8 @@ package command
 import (
 	"slices"
 	"testing"
+
+	"raftviz/cluster/internal/repair"
 )
 
 func TestEveryCommandDeclaresItsTraits(t *testing.T) {
@@ -16,6 +18,9 @@ func TestEveryCommandDeclaresItsTraits(t *testing.T) {
 		}
 		if s.InRecordings() && s.Run != nil && s.Look == nil {
 			t.Errorf("%s has no Look, so its scope cannot be onAnySteps", s.Name)
+		}
+		if s.OnlyRunsSchedule() && !repair.Models(s.Name) {
+			t.Errorf("%s only runs the schedule, so it belongs in the list modelled of package repair", s.Name)
 		}
 		for _, key := range needs[s.effect] {
 			if !slices.ContainsFunc(s.Params, func(p Param) bool { return p.key() == key }) {

@@ -73,6 +73,20 @@ type Plan struct {
 // modelled has the commands of the lab that only look, let time pass, or have a step in the plan.
 var modelled = strings.Fields("run until step settle tick ready stage deliver put get read note check crash stop restart restore wipe add promote remove transfer disarm")
 
+// Models reports whether a plan covers a command line. The table of commands imports this package, so a test there
+// compares the two.
+func Models(line string) bool {
+	words := strings.Fields(line)
+	for len(words) > 2 && words[0] == "first" {
+		words = words[2:]
+	}
+	if len(words) == 0 {
+		return true
+	}
+	reusesID := words[0] == "add" && slices.Contains(words, "again")
+	return slices.Contains(modelled, words[0]) && !reusesID
+}
+
 // Plan returns the result at the view end. commands are the lines that led to it.
 func (r *Rehearsal) Plan(end *view.View, commands []string) *Plan {
 	p := &Plan{r: *r, end: end, first: running(r.Begin), restartAll: r.NoStrictCheck}
@@ -89,11 +103,7 @@ func (r *Rehearsal) Plan(end *view.View, commands []string) *Plan {
 		}
 	}
 	for _, line := range commands {
-		words := strings.Fields(line)
-		for len(words) > 2 && words[0] == "first" {
-			words = words[2:]
-		}
-		if len(words) > 0 && (!slices.Contains(modelled, words[0]) || words[0] == "add" && slices.Contains(words, "again")) {
+		if !Models(line) {
 			p.doubt(say.New("the command %q has no step in production", line))
 		}
 	}
