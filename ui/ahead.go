@@ -12,8 +12,8 @@ import (
 type typedAhead struct {
 	// waiting has an action for each line, in the order in which the user has typed them.
 	waiting []action
-	// missed is the first error that a waiting line has replaced in the status row, "" for none.
-	missed string
+	// missed is the first error, or else the last breakpoint, that a waiting line has replaced in the status row.
+	missed frame.Status
 }
 
 // maxWaiting is the maximum number of lines that wait. It limits the memory of a guest.
@@ -41,16 +41,17 @@ func (m *Model) isIdle() bool {
 func (m *Model) runWaiting() {
 	ahead := &m.ahead
 	for m.isIdle() && len(ahead.waiting) > 0 {
-		if ahead.missed == "" && (m.status.Error || m.status.Paused) {
-			ahead.missed, m.status = m.status.Note, frame.Status{}
+		if !ahead.missed.Error && (m.status.Error || m.status.Paused) {
+			ahead.missed, m.status = m.status, frame.Status{}
 		}
 		line := ahead.waiting[0]
 		ahead.waiting = ahead.waiting[1:]
 		line(m)
 	}
-	if m.isIdle() && ahead.missed != "" {
-		m.status = frame.Status{Line: m.status.Line, Note: m.joined(ahead.missed, m.status.Note), Error: true}
-		ahead.missed = ""
+	if m.isIdle() && ahead.missed.Note != "" {
+		failed := ahead.missed.Error || m.status.Error
+		m.status = frame.Status{Line: m.status.Line, Note: m.joined(ahead.missed.Note, m.status.Note), Error: failed, Paused: !failed}
+		ahead.missed = frame.Status{}
 	}
 }
 

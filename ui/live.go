@@ -2,6 +2,7 @@ package ui
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"time"
 
@@ -132,7 +133,8 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 		m.showError(m.Say(<-l.Warnings))
 	}
 	if halt := m.state.Halt; halt != nil && halt != l.halt {
-		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: true}
+		atBreakpoint := errors.As(halt, new(*session.Break))
+		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: !atBreakpoint, Paused: atBreakpoint}
 	}
 	l.halt = m.state.Halt
 }

@@ -215,6 +215,9 @@ func TestABreakpointPausesALiveCluster(t *testing.T) {
 	if v, _ := m.view().Node(1).KV.Get("x"); v != "1" || !m.state.Paused {
 		t.Errorf("n1 has x=%q and the cluster is paused: %v; want x=1 and a paused cluster", v, m.state.Paused)
 	}
+	if m.status.Error {
+		t.Errorf("the breakpoint is shown as an error: %s", m.status.Note)
+	}
 }
 
 func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {

@@ -237,6 +237,9 @@ func breakpointItems(m *Model) []item {
 		{key: "c", does: m.T("pause when entries are committed"), line: "breakpoint " + command.Commit},
 		{key: "a", does: m.T("pause when a client gets its answer"), line: "breakpoint " + command.Acknowledgement},
 		{key: "o", does: m.T("pause when a condition becomes true"), line: "breakpoint ", complete: true},
+		{key: "w", does: m.T("pause when a value changes"), line: "watch ", complete: true},
+		{key: "f", does: m.T("go forward to the next breakpoint"), line: "continue"},
+		{key: "r", does: m.T("go back to the previous breakpoint"), line: "rewind"},
 		{key: "l", does: m.T("list the breakpoints"), line: "breakpoints"},
 		{key: "x", does: m.T("remove all breakpoints"), line: "clear"},
 	}

@@ -106,6 +106,9 @@ func explain(l *cluster.Lab, at int, subject string, index int) (say.Sayer, erro
 // help explains the command called name, or lists all commands if name is "". For a recording, it lists only the
 // commands that work there.
 func help(name string, recorded bool) say.Sayer {
+	if name == conditionsTopic {
+		return conditionsHelp()
+	}
 	if name != "" {
 		return Find(name).helpText()
 	}
@@ -122,6 +125,7 @@ func help(name string, recorded bool) say.Sayer {
 	var l say.Lines
 	l.Append(&t)
 	l.Linef(`"help COMMAND" explains a command.`)
+	l.Linef(`"help conditions" lists the names in conditions.`)
 	return &l
 }
 

@@ -98,7 +98,7 @@ var historySpecs = []*Spec{
 		Name:     "diff",
 		Params:   []Param{{Name: "A", Type: aPlace}, {Name: "B", Type: aPlace, Optional: true}},
 		Summary:  "compare two steps or branches, node by node",
-		Help:     "The name of a branch means its newest step. Without B, A is compared with the shown step.",
+		Help:     "The name of a branch means its newest step. Without B, A is compared with the shown step. For two branches, it begins with the first step at which they part.",
 		Examples: []string{"diff 0", "diff 3 24", "diff main", "diff main@24 branch-1@24"},
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 	},
@@ -150,6 +150,32 @@ var historySpecs = []*Spec{
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
+	},
+	{
+		Name:    "watch",
+		Params:  []Param{{Name: "EXPR", Type: anExpression}},
+		Summary: "stop every command at a step that changes a value",
+		Help: `A watch is a breakpoint that shows the old and the new value. It also stops if the value appears or ` +
+			`disappears, as that of an entry can. "breakpoints" lists it, and "clear" removes it.`,
+		Examples:       []string{"watch node(1).commit", "watch entry(1, 5).term"},
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		NeedsNoCluster: true,
+	},
+	{
+		Name:    "continue",
+		Params:  []Param{{Word: "within", Name: "TICKS", Type: number(1, maxTicks), Optional: true, Default: 1000}},
+		Summary: "go forward to the next breakpoint or watch",
+		Help: `It first goes through the recorded steps. After the newest one, a lab runs for at most TICKS ticks, ` +
+			`as with "run", and a live cluster resumes. Without breakpoints, a lab stays at its newest step.`,
+		Examples: []string{"continue", "continue within 50"},
+		traits:   traits{onAnySteps, ownEffect, movesClock, causesNoFault},
+	},
+	{
+		Name:     "rewind",
+		Summary:  "go back to the previous breakpoint or watch",
+		Help:     `It stops at the same steps as "continue": after the change. If there is none, it shows the oldest step.`,
+		Examples: []string{"rewind"},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 	},
 	{
 		Name:           "breakpoints",

@@ -102,6 +102,15 @@ var lookingSpecs = []*Spec{
 		},
 	},
 	{
+		Name:     "print",
+		Params:   []Param{{Name: "EXPR", Type: anExpression}},
+		Summary:  "print the value of an expression at the shown step",
+		Help:     `EXPR is written like a condition, but can have any value. "help conditions" lists the names.`,
+		Examples: []string{"print node(1).commit", "print entry(1, 3)", "print map(messages, .type)"},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		Look:     printValue,
+	},
+	{
 		Name:     "note",
 		Params:   []Param{{Name: "TEXT", Type: anyText}},
 		Summary:  "add a step that has only a text",
@@ -113,7 +122,7 @@ var lookingSpecs = []*Spec{
 		Name:           "help",
 		Params:         []Param{{Name: "COMMAND", Type: aCommand, Optional: true}},
 		Summary:        "list the commands, or explain one",
-		Examples:       []string{"help", "help crash"},
+		Examples:       []string{"help", "help crash", "help conditions"},
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
 		Look: func(l *cluster.Lab, _ int, a Args) (say.Sayer, error) {

@@ -48,16 +48,16 @@ func Compile(text string) (*Condition, error) {
 	case len(text) > maxLength:
 		return nil, say.Errorf("the condition is too long; at most %d bytes are allowed", maxLength)
 	}
-	if _, err := newEvaluator(text); err != nil {
+	if _, err := newEvaluator(text, expr.AsBool()); err != nil {
 		return nil, err
 	}
 	return &Condition{text: text}, nil
 }
 
-func newEvaluator(text string) (e *evaluator, err error) {
+func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error) {
 	e = &evaluator{reader: reader{used: make(map[string]bool), nodes: make(map[view.NodeID]cached)}}
 	e.machine.MemoryBudget = math.MaxUint // e.budget has the limits
-	if e.program, err = e.budget.compile(text, &e.reader, expr.AsBool()); err != nil {
+	if e.program, err = e.budget.compile(text, &e.reader, options...); err != nil {
 		return nil, explainCompile(err)
 	}
 	return e, e.reader.wrongNode
@@ -70,7 +70,7 @@ func (c *Condition) Fresh() *Condition { return &Condition{text: c.text} }
 // begin prepares an evaluation in v.
 func (c *Condition) begin(v *view.View) {
 	if c.evaluator == nil {
-		c.evaluator, _ = newEvaluator(c.text) // Compile has checked the text
+		c.evaluator, _ = newEvaluator(c.text, expr.AsBool()) // Compile has checked the text
 	}
 	c.budget = budget{}
 	c.reader.read(v)

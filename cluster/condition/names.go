@@ -87,13 +87,19 @@ type Scope struct {
 	goType string
 }
 
+// These texts describe the functions.
+const (
+	nodeDoc  say.Word = "node N, 1-9, or its name or ID in quotes; if it was never started, up is false and all other values are empty"
+	entryDoc say.Word = "entry I in the log of node N, or nil"
+)
+
 // Scopes returns all names that a condition can use. Those that need no value before them, such as
 // leader, come first.
 func Scopes() []Scope {
 	return []Scope{
-		scope[env]("a condition",
-			Name{"node(N)", "node N, 1-9, or its name or ID in quotes; if it was never started, up is false and all other values are empty"},
-			Name{"entry(N, I)", "entry I in the log of node N, or nil"}),
+		scope[env](say.Word("a condition"),
+			Name{"node(N)", string(nodeDoc)},
+			Name{"entry(N, I)", string(entryDoc)}),
 		scope[node]("node(N)"),
 		scope[progress]("node(N).progress[M]"),
 		scope[record.Entry]("entry(N, I)"),
@@ -104,20 +110,31 @@ func Scopes() []Scope {
 // scope returns the names in the tags of struct T, and the functions.
 func scope[T any](of say.Word, functions ...Name) Scope {
 	t := reflect.TypeFor[T]()
-	var names []Name
+	names := say.Each(fieldsOf(t), func(f field) Name { return Name{f.name, f.doc} })
+	return Scope{of, append(names, functions...), t.String()}
+}
+
+// field is a field of a struct that has a name in conditions.
+type field struct {
+	name, doc string
+	index     []int
+}
+
+// fieldsOf returns the fields of a struct that conditions can use.
+func fieldsOf(t reflect.Type) (fields []field) {
 	for _, f := range reflect.VisibleFields(t) {
-		name := Name{f.Tag.Get("expr"), f.Tag.Get("doc")}
+		next := field{f.Tag.Get("expr"), f.Tag.Get("doc"), f.Index}
 		// VisibleFields returns the fields of embedded structs first.
-		replaced := slices.IndexFunc(names, func(n Name) bool { return n.Name == name.Name })
+		replaced := slices.IndexFunc(fields, func(f field) bool { return f.name == next.name })
 		switch {
 		case replaced >= 0:
-			name.Doc = cmp.Or(name.Doc, names[replaced].Doc)
-			names[replaced] = name
-		case name.Name != "":
-			names = append(names, name)
+			next.doc = cmp.Or(next.doc, fields[replaced].doc)
+			fields[replaced] = next
+		case next.name != "":
+			fields = append(fields, next)
 		}
 	}
-	return Scope{of, append(names, functions...), t.String()}
+	return fields
 }
 
 // list returns the names with commas between them.

@@ -66,19 +66,27 @@ func (r *reader) guardField(m *meter, of, field *ast.Node) {
 
 // checkField panics if a field of a node or of a message is unknown. expr returns that as an error.
 func (r *reader) checkField(of any, name string) {
+	if err := r.unknownField(of, name); err != nil {
+		panic(err)
+	}
+}
+
+// unknownField returns an error if the source of the view does not know a field.
+func (r *reader) unknownField(of any, name string) error {
 	switch of := of.(type) {
 	case *node:
 		if n := r.view.Node(view.NodeID(of.ID)); n != nil && !record.Knows(n, recordName(name)) {
-			panic(unknownOf(n, name))
+			return unknownOf(n, name)
 		}
 	case *env: // the value of $env
-		r.checkName(name)
+		return r.unknownName(name)
 	case message:
 		isTick := name == "sent" || name == "due"
 		if isTick && !record.KnowsOfCluster(r.view, "tick") || of.partial && slices.Contains(notInPartial, name) {
-			panic(unknownValue{say.New("%s of message #%d is unknown, because the files do not have it", name, of.ID)})
+			return unknownValue{say.New("%s of message #%d is unknown, because the files do not have it", name, of.ID)}
 		}
 	}
+	return nil
 }
 
 // notInPartial has the fields that a message with view.Message.Partial does not have.
@@ -116,20 +124,20 @@ func (g *nameGuard) Visit(at *ast.Node) {
 		name.SetNature(*n.Nature())
 		ast.Patch(at, name)
 		g.seen[name] = true
-		g.meter.observe(at, func(any) { g.reader.checkName(n.Value) })
+		g.meter.observe(at, func(any) { g.reader.checkField(&g.reader.env, n.Value) })
 	}
 }
 
 // envNames has the names of the fields of env. expr allows no variable with such a name.
 var envNames = say.Each(scope[env]("").Names, func(n Name) string { return n.Name })
 
-// checkName panics if a value of the whole cluster is unknown.
-func (r *reader) checkName(name string) {
+// unknownName returns an error if a value of the whole cluster is unknown.
+func (r *reader) unknownName(name string) error {
 	switch {
 	case record.KnowsOfCluster(r.view, name):
+		return nil
 	case r.view.HasRemote():
-		panic(unknownValue{say.New("%s is unknown, because nodes run in other processes", name)})
-	default:
-		panic(unknownValue{say.New("%s is unknown, because the files do not have it", name)})
+		return unknownValue{say.New("%s is unknown, because nodes run in other processes", name)}
 	}
+	return unknownValue{say.New("%s is unknown, because the files do not have it", name)}
 }

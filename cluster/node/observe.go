@@ -101,6 +101,9 @@ func (n *Node) observeLog() {
 		s.saved = min(s.saved, index)
 	}
 	if entries := n.raw.NewEntries(s.log); len(entries) > 0 {
+		if e, ok := view.OverwriteEvent(n.cfg.ID, s.log, &entries[0]); ok {
+			n.emit(e)
+		}
 		s.log = s.log.AppendAll(entries)
 		s.saved = min(s.saved, entries[0].Index-1)
 	}

@@ -23,11 +23,12 @@ type breakpoints struct {
 	last int
 }
 
+// breakpoint is a breakpoint or a watch.
 type breakpoint struct {
 	number int
-	stop   command.Stop
-	// held is set if the condition was true at the last step.
-	held bool
+	trigger
+	// last is what the trigger has read at the last step.
+	last reading
 }
 
 // watch returns a function for Lab.Watch that returns a *Break at a breakpoint.
@@ -36,44 +37,54 @@ func (ps *breakpoints) watch(lab *cluster.Lab) func(step int) error {
 	return func(step int) error { return ps.hit(lab.Step(step)) }
 }
 
-// hit returns a *Break for the first breakpoint that stops at a step, nil if none does. It must be called for each
+// hit returns a *Break for the breakpoints that stop at a step, nil if none does. It must be called for each
 // step, because a condition must have been false before.
 func (ps *breakpoints) hit(s *view.Step) error {
-	var first error
+	var stops []*say.Text
 	for _, p := range ps.set {
-		switch stops, err := p.stopsAt(s); {
-		case first != nil:
-		case errors.Is(err, condition.ErrLimit):
-			first = &Break{say.New("breakpoint %d at step %d: %s", p.number, s.View.Step, err)}
-		case stops:
-			first = &Break{say.New("breakpoint %d at step %d: %s", p.number, s.View.Step, p.stop)}
+		before := p.last
+		p.last = p.read(s)
+		stops = append(stops, p.stopAt(s, before, p.last))
+	}
+	return breakAt(s, stops)
+}
+
+// hitBackwards is like hit for the step s, but is called for the steps from newer to older ones. earlier is the step before s.
+func (ps *breakpoints) hitBackwards(earlier, s *view.Step) error {
+	var stops []*say.Text
+	for _, p := range ps.set {
+		after := p.last
+		p.last = p.read(earlier)
+		stops = append(stops, p.stopAt(s, p.last, after))
+	}
+	return breakAt(s, stops)
+}
+
+// stopAt says why the breakpoint stops at a step, nil if it does not.
+func (p *breakpoint) stopAt(s *view.Step, before, after reading) *say.Text {
+	reason := p.reason(before, after)
+	if errors.Is(after.err, condition.ErrLimit) {
+		reason = say.New("%s", after.err)
+	}
+	if reason == nil {
+		return nil
+	}
+	return say.New("%s %d at step %d: %s", p.noun(), p.number, s.View.Step, reason)
+}
+
+// breakAt returns a *Break with the texts in stops that are not nil, or nil if there is none. It adds the entries that the step
+// has overwritten, because the picture no longer has them.
+func breakAt(s *view.Step, stops []*say.Text) error {
+	stops = slices.DeleteFunc(stops, func(t *say.Text) bool { return t == nil })
+	if len(stops) == 0 {
+		return nil
+	}
+	for _, e := range s.Events {
+		if e.Kind == view.Overwrote {
+			stops = append(stops, say.New("%s", e))
 		}
 	}
-	return first
-}
-
-// stopsAt reports whether the breakpoint stops at a step. A condition that cannot be evaluated, for example because
-// an entry does not exist yet, is false.
-func (p *breakpoint) stopsAt(s *view.Step) (stops bool, err error) {
-	if p.stop.Condition == nil {
-		return slices.ContainsFunc(s.Events, func(e view.Event) bool { return stopEvents[p.stop.Event](&s.View, &e) }), nil
-	}
-	before := p.held
-	p.held, err = p.stop.Condition.Holds(&s.View)
-	return p.held && !before, err
-}
-
-// stopEvents has a function for each of command.StopEvents. It reports whether an event is of this kind. v is the
-// cluster after the event.
-var stopEvents = map[string]func(v *view.View, e *view.Event) bool{
-	command.Election:        func(_ *view.View, e *view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader },
-	command.Acknowledgement: func(_ *view.View, e *view.Event) bool { return e.Kind == view.Acknowledged },
-	// The leader commits an entry first. When the followers raise their commit index later, no new entry is committed.
-	command.Commit: func(v *view.View, e *view.Event) bool {
-		return e.Kind == view.CommitAdvanced && !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-			return n.ID != e.Node && n.Commit >= e.Index
-		})
-	},
+	return &Break{say.New("%s", say.Join(stops, "; "))}
 }
 
 // watcher returns a function for Lab.Watch while a command runs. It calls the function given
@@ -104,43 +115,61 @@ const maxGuestBreakpoints = 10
 
 // setBreakpoint runs the command "breakpoint".
 func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
-	ps := &s.breakpoints
 	stop := a["COND"].(command.Stop)
+	if stop.Condition == nil {
+		return s.addBreakpoint(onEvent(stop.Event))
+	}
+	return s.addBreakpoint(onCondition{stop.Condition})
+}
+
+// setWatch runs the command "watch". Its output has the value at the shown step.
+func (s *Session) setWatch(a command.Args) (say.Sayer, error) {
+	t := onChange{a["EXPR"].(*condition.Expression)}
+	output, err := s.addBreakpoint(t)
+	if err != nil || s.current == nil {
+		return output, err
+	}
+	now := t.read(s.current.lab.Step(s.At()))
+	return say.Line("%s %d: %s", t.noun(), s.breakpoints.last, say.New("%s = %s", t.String(), now.shown(0))), nil
+}
+
+func (s *Session) addBreakpoint(t trigger) (say.Sayer, error) {
+	ps, name := &s.breakpoints, string(t.noun())
 	for _, p := range ps.set {
-		if p.stop.String() == stop.String() {
-			return nil, say.Errorf("breakpoint: breakpoint %d is the same; \"clear %[1]d\" removes it", p.number)
+		if p.noun() == t.noun() && p.String() == t.String() {
+			return nil, say.Errorf("%s: %s %d is the same; \"clear %[3]d\" removes it", name, p.noun(), p.number)
 		}
 	}
 	if s.limits != nil && len(ps.set) >= maxGuestBreakpoints {
-		return nil, say.Errorf("breakpoint: there are %d breakpoints, and no more are allowed here; \"clear\" removes them", len(ps.set))
+		return nil, say.Errorf("%s: there are %d breakpoints, and no more are allowed here; \"clear\" removes them", name, len(ps.set))
 	}
-	if s.recorded() && stop.Condition != nil {
-		if err := checkKnown(s.current, stop.Condition.Fresh()); err != nil {
-			return nil, say.Errorf("breakpoint: %w", err)
+	if s.recorded() {
+		if err := checkKnown(s.current, t); err != nil {
+			return nil, say.Errorf("%s: %w", name, err)
 		}
 	}
 	ps.last++
-	p := &breakpoint{number: ps.last, stop: stop}
+	p := &breakpoint{number: ps.last, trigger: t}
 	ps.set = append(ps.set, p)
 	return p.line(), nil
 }
 
-// checkKnown returns the error for an unknown value if a condition needs one at the end of a recording, and holds at no
-// step. Such a breakpoint would never stop, which would prove nothing.
-func checkKnown(b *branch, c *condition.Condition) error {
-	_, unknown := c.Holds(&b.lab.Step(b.newest()).View)
-	if !errors.Is(unknown, condition.ErrUnknown) {
+// checkKnown returns the error for an unknown value if a trigger needs one at the end of a recording, and stops at no
+// step. Such a breakpoint would prove nothing.
+func checkKnown(b *branch, t trigger) error {
+	atEnd := t.read(b.lab.Step(b.newest()))
+	if !errors.Is(atEnd.err, condition.ErrUnknown) {
 		return nil
 	}
 	for i := b.lab.Oldest(); i < b.newest(); i++ {
-		if holds, err := c.Holds(&b.lab.Step(i).View); holds || errors.Is(err, condition.ErrLimit) {
+		if r := t.read(b.lab.Step(i)); t.reason(atEnd, r) != nil || errors.Is(r.err, condition.ErrLimit) {
 			return nil // it stops there
 		}
 	}
-	return unknown
+	return atEnd.err
 }
 
-func (p *breakpoint) line() say.Sayer { return say.Line("breakpoint %d: %s", p.number, p.stop) }
+func (p *breakpoint) line() say.Sayer { return say.Line("%s %d: %s", p.noun(), p.number, p.String()) }
 
 // listBreakpoints runs the command "breakpoints".
 func (s *Session) listBreakpoints(command.Args) (say.Sayer, error) {

@@ -28,11 +28,8 @@ func (s *Session) happened(b *branch, c command.Command) error {
 		case errors.Is(err, condition.ErrUnknown):
 			unknown = say.Errorf("cannot be decided: at step %d, %w", step.View.Step, err)
 		}
-		if s.progress == nil {
-			return nil
-		}
 		done++
-		return s.progress(done, at+1)
+		return s.reportProgress(done, at+1)
 	}
 	var err error
 	for step := oldest; step <= at && err == nil; step++ {

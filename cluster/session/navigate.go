@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/command/show"
 	"raftviz/cluster/say"
 	"raftviz/cluster/walltime"
 )
@@ -32,18 +31,8 @@ func (s *Session) forward(a command.Args) (say.Sayer, error) {
 	case b.shown < 0:
 		return nil, say.Errorf(`forward: step %d is the newest; the command "step" makes another one`, b.newest())
 	}
-	to := min(b.at()+a.Int("STEPS"), b.newest())
-	if len(s.breakpoints.set) > 0 {
-		_ = s.breakpoints.hit(b.lab.Step(b.at())) // a condition that is already true must first become false
-		for i := b.at() + 1; i <= to; i++ {
-			if err := s.breakpoints.hit(b.lab.Step(i)); err != nil {
-				b.show(i)
-				return s.where(), err
-			}
-		}
-	}
-	b.show(to)
-	return s.where(), nil
+	err := s.forwardTo(min(b.at()+a.Int("STEPS"), b.newest()))
+	return s.where(), err
 }
 
 // goTo runs the command "goto".
@@ -115,36 +104,4 @@ func (s *Session) position() *say.Text {
 		return say.New("step %d of %d", b.at(), b.newest())
 	}
 	return say.New("step %d of %d in %s", b.at(), b.newest(), b.name)
-}
-
-// diff runs the command "diff".
-func (s *Session) diff(a command.Args) (say.Sayer, error) {
-	left, at, err := s.place(a["A"].(*command.Place))
-	if err != nil {
-		return nil, err
-	}
-	right, with, err := s.place(a["B"].(*command.Place))
-	if err != nil {
-		return nil, err
-	}
-	head := say.Line("step %d of %s | step %d of %s", at, left.name, with, right.name)
-	return say.Join([]say.Sayer{head, show.Diff(&left.lab.Step(at).View, &right.lab.Step(with).View)}, ""), nil
-}
-
-// place returns the branch and the number of the step that p, an argument of diff, means. If p is nil, this is the
-// shown step. If p names only a branch, it is the newest step of the branch.
-func (s *Session) place(p *command.Place) (b *branch, step int, err error) {
-	b = s.current
-	if p == nil {
-		return b, b.at(), nil
-	}
-	if p.Branch != "" {
-		if b, err = s.named("diff", p.Branch); err != nil {
-			return nil, 0, err
-		}
-	}
-	if p.Step < 0 {
-		return b, b.newest(), nil
-	}
-	return b, p.Step, b.checkStep("diff", p.Step)
 }

@@ -228,6 +228,9 @@ var ownCommands = map[string]func(*Session, command.Args) (output say.Sayer, err
 	"load":          (*Session).load,
 	"explore":       (*Session).explore,
 	"breakpoint":    (*Session).setBreakpoint,
+	"watch":         (*Session).setWatch,
+	"continue":      (*Session).continueToStop,
+	"rewind":        (*Session).rewind,
 	"breakpoints":   (*Session).listBreakpoints,
 	"clear":         (*Session).clearBreakpoints,
 }

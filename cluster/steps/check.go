@@ -173,7 +173,7 @@ func checkStep(was, s *view.Step) error {
 		if s.View.Node(e.Node) == nil && (e.Node != 0 || !ofCluster(e.Kind)) {
 			return fmt.Errorf("event %v is about %v, which is not in the step", e.Kind, e.Node)
 		}
-		if entry, ok := e.Subject.(*raftpb.Entry); ok && entry.Index > maxIndex[e.Node] {
+		if entry, ok := e.Subject.(*raftpb.Entry); ok && e.Kind != view.Overwrote && entry.Index > maxIndex[e.Node] {
 			return fmt.Errorf("%v cannot have applied index %d", e.Node, entry.Index)
 		}
 	}

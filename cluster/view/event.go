@@ -224,6 +224,9 @@ const (
 	Overtaken    // The apply thread has skipped Count entries up to Term, Index, because a snapshot has them.
 	LaneStalled  // The lane is stalled for Count ticks.
 	LaneResumed  // The thread continues after a stall.
+	// Overwrote: the entry Term, Index took the place of the Subject in Node's log. Count later entries were removed.
+	Overwrote
+
 	endOfKinds
 )
 

@@ -141,3 +141,12 @@ func (e *Event) SentMessages() []*Message {
 func (e *Event) CountsOwnVote() bool {
 	return e.Kind == Raft && strings.Contains(e.Reason.String(), fmt.Sprintf("VoteResp from %x at term", uint64(e.Node)))
 }
+
+// OverwriteEvent returns the event for appending an entry to a node's log that has one of another term at that index.
+func OverwriteEvent(id NodeID, log *Log, entry *raftpb.Entry) (e Event, overwrites bool) {
+	old := log.Entry(entry.Index)
+	if old == nil || old.Term == entry.Term {
+		return Event{}, false
+	}
+	return Event{Kind: Overwrote, Node: id, Subject: old, Term: entry.Term, Index: entry.Index, Count: int32(log.Last() - entry.Index)}, true
+}

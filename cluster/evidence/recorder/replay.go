@@ -216,6 +216,9 @@ func (p *player) takeReady(m *member, r *Ready) {
 			n.Overwritten = uint32(n.Disk.Last - e.Index + 1)
 		}
 		*e = p.shared(n.ID, *e)
+		if overwrote, ok := view.OverwriteEvent(n.ID, n.Log, e); ok {
+			p.emit(overwrote)
+		}
 		n.Log = appendEntry(n.Log, *e)
 	}
 	p.changeState(n, rd)

@@ -233,6 +233,11 @@ func (a *recordMerger) add(w *memberWAL, time int64) {
 	if len(rd.Entries) > 0 || hard != nil {
 		p.emit(view.Event{Kind: view.SavedWAL, Node: w.now.ID, Subject: rd, Count: int32(len(rd.Entries)), Bytes: int32(bytes), Synced: true, Reason: hard})
 	}
+	if len(rd.Entries) > 0 {
+		if overwrote, ok := view.OverwriteEvent(w.now.ID, w.now.Log, &rd.Entries[0]); ok {
+			p.emit(overwrote)
+		}
+	}
 	a.update(w, before)
 	from := &view.Source{File: p.evidence.Files[r.File].Path, Offset: r.Offset}
 	p.step(view.Step{View: view.View{Origin: &view.Origin{Time: time, Source: from}}, Kind: view.KindStage, Stage: view.SaveWAL, Node: w.now.ID})

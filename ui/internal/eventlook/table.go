@@ -43,6 +43,7 @@ var looks = [...]struct {
 	view.TermChanged:       {termGlyph, noSign, termPace, "Term"},
 	view.Voted:             {voteGlyph, noSign, decisive, "Vote"},
 	view.LeaderChanged:     {noGlyph, noSign, idle, "Lead"},
+	view.Overwrote:         {noGlyph, sign("✗"), notable, subjectsTerm},
 	view.CommitAdvanced:    {glyph(4, '✓', paint.Good), sign("✓"), notableOnLeader, "Commit"},
 	view.Proposed:          {commandGlyph, noSign, idle, subjectsTerm},
 	view.Refused:           {failureGlyph, sign("✗"), decisive, noTerm},

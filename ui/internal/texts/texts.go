@@ -153,7 +153,8 @@ func (s *source) visit(n ast.Node) bool {
 	case *ast.CallExpr:
 		s.call(n)
 	case *ast.Field:
-		if n.Tag != nil && strings.HasPrefix(s.file, "cluster/record/") { // the inspector shows the documentation of these fields
+		isShown := strings.HasPrefix(s.file, "cluster/record/") || strings.HasPrefix(s.file, "cluster/condition/") // by the inspector, or by the help
+		if n.Tag != nil && isShown {
 			tag, _ := literal(n.Tag)
 			s.add(reflect.StructTag(tag).Get("doc"), false)
 		}

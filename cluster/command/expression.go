@@ -1,0 +1,50 @@
+package command
+
+import (
+	"raftviz/cluster"
+	"raftviz/cluster/condition"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// anExpression is an expression of any type, up to the end of the line.
+var anExpression = &Type{
+	allowed: say.Word("an expression, such as node(1).commit"),
+	readLine: func(rest string, _ *view.View) (any, string, error) {
+		x, err := condition.CompileExpression(cutComment(rest, conditionParts))
+		return x, "", err
+	},
+	write:      func(value any) string { return value.(*condition.Expression).String() },
+	candidates: conditionWords,
+}
+
+// maxPrinted is the length at which "print" cuts a value.
+const maxPrinted = 1 << 16
+
+// printValue runs the command "print".
+func printValue(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
+	value, err := a["EXPR"].(*condition.Expression).Fresh().Value(&l.Step(at).View)
+	if err != nil {
+		return nil, say.Errorf("%s: %w", "print", err)
+	}
+	return say.Line("%s", say.Cut(value, maxPrinted)), nil
+}
+
+// conditionsTopic is the argument of "help" for conditionsHelp.
+const conditionsTopic = "conditions"
+
+// conditionsHelp lists the names that conditions and expressions can use.
+func conditionsHelp() say.Sayer {
+	var l say.Lines
+	l.Paragraph(say.Word(`A condition is true or false, such as leader == 2 && len(messages) > 0. "print" and "watch" also take other values, such as node(1).commit.`))
+	for _, scope := range condition.Scopes() {
+		var t say.Table
+		for _, name := range scope.Names {
+			t.Row("  "+name.Name, say.Word(name.Doc))
+		}
+		l.Linef("")
+		l.Linef("names of %s", scope.Of)
+		l.Append(&t)
+	}
+	return &l
+}

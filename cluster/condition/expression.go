@@ -1,0 +1,88 @@
+package condition
+
+import (
+	"reflect"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Expression is like a Condition, but its value can have any type. It is not safe for concurrent use.
+type Expression struct {
+	text string
+	// evaluator is nil before the first evaluation.
+	*evaluator
+}
+
+// CompileExpression compiles an expression. Its errors are like those of Compile.
+func CompileExpression(text string) (*Expression, error) {
+	text = strings.TrimSpace(text)
+	switch {
+	case text == "":
+		return nil, say.Errorf("an expression is missing, such as node(1).commit")
+	case len(text) > maxLength:
+		return nil, say.Errorf("the expression is too long; at most %d bytes are allowed", maxLength)
+	}
+	if _, err := newEvaluator(text); err != nil {
+		return nil, err
+	}
+	return &Expression{text: text}, nil
+}
+
+// Fresh returns the same expression without cached values: see Condition.Fresh.
+func (x *Expression) Fresh() *Expression { return &Expression{text: x.text} }
+
+// String returns the expression's text.
+func (x *Expression) String() string { return x.text }
+
+// Value returns the whole value in v, in one line. A node, an entry and a message have all their fields, with ? for one that
+// the source of v does not know. The errors are those of Condition.Holds.
+func (x *Expression) Value(v *view.View) (string, error) {
+	if x.evaluator == nil {
+		x.evaluator, _ = newEvaluator(x.text) // CompileExpression has checked the text
+		if !isScalar(x.program.Node().Type()) {
+			x.reader.useWholeValues()
+		}
+	}
+	x.budget = budget{}
+	x.reader.read(v)
+	value, err := x.machine.Run(x.program, &x.reader.env)
+	if err != nil {
+		return "", x.runtimeError(err)
+	}
+	if !x.budget.canRead(value) {
+		return "", ErrLimit
+	}
+	return x.reader.literal(value), nil
+}
+
+func isScalar(t reflect.Type) bool {
+	switch t.Kind() {
+	case reflect.Bool, reflect.Int, reflect.Uint64, reflect.String:
+		return true
+	}
+	return false
+}
+
+// useWholeValues makes the reader also fill the fields that an expression does not name.
+func (r *reader) useWholeValues() {
+	names := []string{"kv", "progress", "entries"}
+	if r.used["$env"] {
+		names = append(names, envNames...)
+	}
+	for _, name := range names {
+		r.used[name] = true
+	}
+}
+
+// canRead pays for reading all of a value, and reports whether the budget was enough.
+func (b *budget) canRead(value any) (enough bool) {
+	defer func() {
+		if b.exceeded() {
+			_ = recover()
+		}
+	}()
+	b.read(reflect.ValueOf(value), 0)
+	return true
+}

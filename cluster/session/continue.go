@@ -1,0 +1,97 @@
+package session
+
+import (
+	"fmt"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+)
+
+// This file moves from one breakpoint to the next, in both directions.
+
+// forwardTo shows the step `to`. If a breakpoint stops on the way, it shows that step and returns a *Break.
+func (s *Session) forwardTo(to int) error {
+	b, from := s.current, s.At()
+	if len(s.breakpoints.set) > 0 {
+		_ = s.breakpoints.hit(b.lab.Step(from)) // a condition that is already true must first become false
+		for i := from + 1; i <= to; i++ {
+			if err := s.reportProgress(i-from, to-from); err != nil {
+				return err
+			}
+			if err := s.breakpoints.hit(b.lab.Step(i)); err != nil {
+				b.show(i)
+				return err
+			}
+		}
+	}
+	b.show(to)
+	return nil
+}
+
+// continueToStop runs the command "continue".
+func (s *Session) continueToStop(a command.Args) (say.Sayer, error) {
+	if err := s.forwardTo(s.current.newest()); err != nil {
+		return s.where(), err
+	}
+	if s.live() {
+		return s.actOn("resume")
+	}
+	if s.recorded() || len(s.breakpoints.set) == 0 {
+		return s.missed(), nil
+	}
+	ticks := a.Int("within")
+	output, err := s.actOn(fmt.Sprint("run ", ticks))
+	if err != nil {
+		return output, err
+	}
+	missed := say.Line("%s; no breakpoint was hit within %d ticks", s.position(), ticks)
+	return say.Join([]say.Sayer{output, missed}, ""), nil
+}
+
+// actOn runs a line that changes the cluster. The branch remembers that line, so a replay needs no breakpoints.
+func (s *Session) actOn(line string) (say.Sayer, error) {
+	c, err := command.Parse(line)
+	if err != nil {
+		return nil, err
+	}
+	return s.act(c, nil)
+}
+
+// rewind runs the command "rewind".
+func (s *Session) rewind(command.Args) (say.Sayer, error) {
+	b := s.current
+	from, oldest := b.at()-1, b.lab.Oldest()
+	if len(s.breakpoints.set) > 0 && from > oldest {
+		_ = s.breakpoints.hit(b.lab.Step(from))
+		for i := from; i > oldest; i-- {
+			if err := s.reportProgress(from-i, from-oldest); err != nil {
+				return nil, err
+			}
+			if err := s.breakpoints.hitBackwards(b.lab.Step(i-1), b.lab.Step(i)); err != nil {
+				b.show(i)
+				return s.where(), err
+			}
+		}
+	}
+	b.show(oldest)
+	if oldest > 0 {
+		return say.Line("%s; no breakpoint was hit, and older steps are no longer kept", s.position()), nil
+	}
+	return s.missed(), nil
+}
+
+// missed says that no breakpoint has stopped a command on its way to the shown step.
+func (s *Session) missed() say.Sayer {
+	if len(s.breakpoints.set) == 0 {
+		return say.Line(`%s; no breakpoint is set; "breakpoint" and "watch" set one`, s.position())
+	}
+	return say.Line("%s; no breakpoint was hit", s.position())
+}
+
+// reportProgress calls the function that was given to Progress. Its error must end the command.
+func (s *Session) reportProgress(done, total int) error {
+	if s.progress == nil {
+		return nil
+	}
+	return s.progress(done, total)
+}
