@@ -165,6 +165,17 @@ func TestUndoTakesBackCommandsWithDifferentNumbersOfSteps(t *testing.T) {
 	}
 }
 
+func TestAWatchIsFoundFromTheMenuAndTheHeaderKeepsTheTick(t *testing.T) {
+	t.Parallel()
+	s := open(t, 80, 24)
+	s.do("run 100", "watch tick > 90")
+	s.shows("tick 100")
+	s.press("b", "r")
+	s.shows("▮▮ watch 1 at step", "false → true", "tick 91 ")
+	s.do("help conditions")
+	s.shows("names of a condition", "the virtual clock")
+}
+
 func TestABreakpointPauses(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("b", "o", "leader != 0", "enter")

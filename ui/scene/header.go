@@ -26,24 +26,16 @@ func header(f *frame.Frame, c grid.Canvas) {
 	if c.W() < wideHeader {
 		gap = "  "
 	}
-	facts := facts(f)
-	// need has the facts that even a narrow header shows: the leader, and the number of the step if it
-	// is not the newest one.
-	need := facts[:1]
-	switch {
-	case f.Recorded():
-		need = facts[:2]
-	case f.Past():
-		need = [][]paint.Piece{facts[0][:3], facts[1]} // without the number of the newest step
-	}
+	forms, need := facts(f)
 	play, choices := playing(f), safety(f, c.W())
 	if style, texts := trouble(f); texts != nil {
 		choices, play = withTrouble(choices, style, texts), playingWithoutQuorum(play, c.W())
 		if style == paint.Bad {
-			need = need[:len(need)-1]
+			need = forms[len(forms)-1] // the trouble says more than the leader
 		}
 	}
-	if crowded(f, c.W()) && len(play) > 0 {
+	wanted := x + 2*len(gap) + paint.Width(join(need, gap)) + paint.Width(choices[0]) + paint.Width(play) + 3
+	if (crowded(f, c.W()) || wanted > c.W()) && len(play) > 0 {
 		sign, _, _ := strings.Cut(play[0].Text, " ")
 		play = []paint.Piece{paint.In(play[0].Style, sign)}
 	}
@@ -59,25 +51,20 @@ func header(f *frame.Frame, c grid.Canvas) {
 	press(f, c, grid.Rect{X: c.W() - 1 - w, W: w, H: 1}, "play")
 
 	room := end - 2 - x - len(gap)
-	ps := fitting(facts, need, room, gap)
-	if ids := f.View().Leaders(); len(ids) > 1 && paint.Width(ps) > room {
-		ps = leaderList(f.Language, ids) // without their terms
-	}
+	ps := fitting(forms, room, gap)
 	third := min(c.W()/3, end-2-paint.Width(ps)) // a fixed position, so that nothing moves while it plays
 	paint.Write(c, max(x+len(gap), third), 0, end-2, ps...)
 }
 
-// fitting joins as many facts as fit in width columns. If fewer than two fit, it joins the facts in
-// need instead. If these do not fit either, it returns the first of them.
-func fitting(facts, need [][]paint.Piece, width int, gap string) []paint.Piece {
-	for n := len(facts); n >= 2; n-- {
-		if ps := join(facts[:n], gap); paint.Width(ps) <= width {
-			return ps
+// form is a choice of the facts about a cluster.
+type form = [][]paint.Piece
+
+// fitting joins the first form that fits in width columns, or else the last one.
+func fitting(forms []form, width int, gap string) (ps []paint.Piece) {
+	for _, facts := range forms {
+		if ps = join(facts, gap); paint.Width(ps) <= width {
+			break
 		}
-	}
-	ps := join(need, gap)
-	if len(need) > 1 && paint.Width(ps) > width {
-		return need[0]
 	}
 	return ps
 }
@@ -158,37 +145,43 @@ func branch(f *frame.Frame, width int) []paint.Piece {
 	return []paint.Piece{paint.Label(" · "), paint.In(paint.Accent, grid.Clip(f.Branch, width))}
 }
 
-// facts returns facts about the cluster, the most important first.
-func facts(f *frame.Frame) [][]paint.Piece {
+// facts returns the forms of the facts about the cluster, the longest first. They keep the tick, because the timeline has the
+// step, and the cards have the terms. The other parts of the header make room for need.
+func facts(f *frame.Frame) (forms []form, need form) {
 	v := f.View()
 	if f.Recorded() {
 		return recordedFacts(f)
 	}
-	step := []paint.Piece{paint.Label(f.T("step ")), paint.In(paint.Strong, fmt.Sprint(v.Step))}
-	facts := [][]paint.Piece{
-		leaders(f.Language, v),
-		highestTerm(f.Language, v),
-		{paint.Label(f.T("tick ")), paint.In(paint.Strong, fmt.Sprint(v.Tick))},
+	lead, term := leaders(f.Language, v), highestTerm(f.Language, v)
+	shortLead := lead
+	if ids := v.Leaders(); len(ids) > 1 {
+		shortLead = leaderList(f.Language, ids)
 	}
-	if f.Past() {
-		step = []paint.Piece{paint.In(paint.Warn, "◀ "), paint.Label(f.T("step ")), paint.In(paint.Warn, fmt.Sprint(v.Step)), paint.Label(f.F(" of %d", f.Newest))}
-		return append([][]paint.Piece{step}, facts...)
+	tick := []paint.Piece{paint.Label(f.T("tick ")), paint.In(paint.Strong, fmt.Sprint(v.Tick))}
+	if !f.Past() {
+		step := []paint.Piece{paint.Label(f.T("step ")), paint.In(paint.Strong, fmt.Sprint(v.Step))}
+		need = form{lead, tick}
+		return []form{{lead, term, step, tick}, {lead, term, tick}, need, {shortLead, tick}, {tick}}, need
 	}
-	return slices.Insert(facts, 2, step)
+	stepOfAll := []paint.Piece{paint.In(paint.Warn, "◀ "), paint.Label(f.T("step ")), paint.In(paint.Warn, fmt.Sprint(v.Step)), paint.Label(f.F(" of %d", f.Newest))}
+	step := stepOfAll[:3]
+	need = form{step, lead, tick}
+	forms = []form{{stepOfAll, lead, term, tick}, {stepOfAll, lead, tick}, need, {step, shortLead, tick}}
+	if f.InClass { // its address can leave room for only two facts
+		forms = append(forms, form{step, shortLead})
+	}
+	return append(forms, form{step, tick}), need
 }
 
-// recordedFacts returns facts about the cluster of a recording.
-func recordedFacts(f *frame.Frame) [][]paint.Piece {
+// recordedFacts is facts for a recording, which has a time instead of a tick.
+func recordedFacts(f *frame.Frame) (forms []form, need form) {
 	v := f.View()
 	at := f.T("time unknown")
 	if v.Time() != 0 {
 		at = walltime.String(v.Time())
 	}
-	return [][]paint.Piece{
-		{paint.In(paint.Strong, at)},
-		recordedLeaders(f.Language, v),
-		highestTerm(f.Language, v),
-	}
+	all := form{{paint.In(paint.Strong, at)}, recordedLeaders(f.Language, v), highestTerm(f.Language, v)}
+	return []form{all, all[:2], all[:1]}, all[:2]
 }
 
 // recordedLeaders is like leaders, but does not name the terms of several leaders. The time needs the room.

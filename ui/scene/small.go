@@ -11,9 +11,10 @@ import (
 // smallHeader draws the first row of a small screen: who leads, the term and the step. At the right it
 // has what is wrong, if anything is, and whether the schedule plays.
 func smallHeader(f *frame.Frame, c grid.Canvas) {
-	facts := facts(f)
+	forms, _ := facts(f)
+	facts := forms[0]
 	if f.Past() && !f.Recorded() {
-		facts = [][]paint.Piece{facts[1], facts[2], facts[0][:3]} // the step is the last one, without that of the newest
+		facts = [][]paint.Piece{facts[1], facts[2], facts[0][:3], facts[3]} // in the order of the present, without the newest step
 	}
 	play := playingWithoutQuorum(playing(f), 0)
 	choices := safety(f, 0)
