@@ -168,12 +168,18 @@ func (m *Model) chooseNode(id view.NodeID) {
 // comes the first one.
 func moveNode(by int) action {
 	return func(m *Model) {
-		nodes := m.frame().Nodes()
-		i := by + slices.IndexFunc(nodes, func(n *view.Node) bool { return n.ID == m.selected })
-		if len(nodes) > 0 {
-			m.chooseNode(nodes[(i+len(nodes))%len(nodes)].ID)
-		}
+		m.chooseNode(m.neighbour(by))
 	}
+}
+
+// neighbour returns the node after the selected one, or before it if by is -1.
+func (v *viewer) neighbour(by int) view.NodeID {
+	nodes := v.content().Nodes()
+	if len(nodes) == 0 {
+		return v.selected
+	}
+	i := by + slices.IndexFunc(nodes, func(n *view.Node) bool { return n.ID == v.selected })
+	return nodes[(i+len(nodes))%len(nodes)].ID
 }
 
 // unpin ends the user's selection of a node. Then the node that acted last is selected, unless the cluster plays.

@@ -255,7 +255,7 @@ func (m *Model) report(out outcome, left int) {
 	default:
 		m.status = frame.Status{Line: out.Line, Note: output}
 		if refused := m.refusal(out); refused != nil {
-			m.status.Note, m.status.Error = m.joined(m.Say(*refused), m.Say(command.Remedy(m.trace.step(out.First)))), true
+			m.status.Note, m.status.Error = m.joined(m.Say(*refused), m.remedyAfter(out)), true
 		} else {
 			m.mode.describe(m, out, &m.status)
 		}

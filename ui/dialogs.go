@@ -5,6 +5,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/offer"
 	"raftviz/ui/scene"
 )
 
@@ -68,6 +69,9 @@ type form struct{ *dialog.Form }
 
 func openPut(m *Model) {
 	fo := dialog.NewForm(m.Language, m.lastPut)
+	if o := offer.Put(m.view()); o.Exists() {
+		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, "form-close"))
+	}
 	fo.Keys, m.overlay = m.placeHints(inForm), &form{fo}
 }
 

@@ -46,6 +46,8 @@ type binding struct {
 	do action
 	// why has the reasons for which the key may do nothing.
 	why []reason
+	// succeeds is set by offeredIf.
+	succeeds func(m *Model) bool
 	// yields is set by yielding.
 	yields bool
 }
@@ -343,7 +345,11 @@ func (b *binding) perform(m *Model) {
 	case b.do != nil:
 		b.do(m)
 	default:
-		m.run(m.lineFor(b.line))
+		line := m.lineFor(b.line)
+		if strings.HasSuffix(b.line, nodeTarget) && m.nodeFor(b.line) == m.selected && !command.SpecOf(line).OnlyRunsSchedule() {
+			m.releaseNode()
+		}
+		m.run(line)
 	}
 }
 
@@ -420,7 +426,7 @@ func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []fram
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
 	for i := range m.keys {
 		b, h := &m.keys[i], m.keys[i].hint
-		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || b.whyNot(m) != "" || slices.Contains(taken, b.keys[0]) {
+		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
 			continue
 		}
 		does := m.keyText(b.texts(m).does)

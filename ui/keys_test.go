@@ -213,10 +213,10 @@ func TestBreakSetsABreakpoint(t *testing.T) {
 func TestARefusedCampaignNamesSettle(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("e")
-	s.status("campaign 1", `run "settle" before "campaign"`)
+	s.status("campaign 1", "S runs the pending Readies")
 	s.do("settle", "campaign 1", "settle")
 	s.press(":campaign 1", "enter")
-	if note := s.m.status.Note; !strings.HasSuffix(note, "n1 leads already") {
+	if note := s.m.status.Note; !strings.HasSuffix(note, "n1 leads already; tab selects another node") {
 		t.Errorf("the campaign of the leader is refused with %q", note)
 	}
 }

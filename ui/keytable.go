@@ -20,36 +20,36 @@ import (
 func keyTable() []binding {
 	return slices.Concat(
 		group("time",
-			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep).
+			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep).offeredIf(canStep).
 				inLive("step", "pause, then run the next step", "pause, step").
 				replaying("next step", "look at the next step", "forward", nil),
-			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy).
+			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy).offeredIf(canStep).
 				inLive("resume", "pause or resume the cluster", "pause, resume").
 				replaying("play", "show steps one after another, or pause", "forward …", nil),
 			on(whilePlaying, "+ =", "faster", "play faster, up to 64×", "", changeSpeed(1), whyRealTime).shown("+").also("speed"),
 			on(whilePlaying, "-", "slower", "play slower, down to 0.25×", "", changeSpeed(-1), whyRealTime).also("speed"),
-			on(onOneNode, "s", "stage", "run the next stage of the node's Ready", "stage N", nil, whyNoChange, whyNoReady).
+			on(onOneNode, "s", "stage", "run the next stage of the node's Ready", "stage N", nil, whyNoChange, whyNoReady).offeredIf(canRunStage).
 				replaying("stage", "look at the node's next stage", "goto STEP", toNext((*Model).readyNode, runsStage, "no later stage of %v was recorded")),
-			on(onOneNode, "r", "ready", "run all stages of the node's Ready", "ready N", nil, whyNoChange, whyNoReady).
+			on(onOneNode, "r", "ready", "run all stages of the node's Ready", "ready N", nil, whyNoChange, whyNoReady).offeredIf(canRunStage).
 				replaying("ready", "look at the end of the node's next Ready", "goto STEP", toNext((*Model).readyNode, endsReady, "no later Ready of %v was recorded")),
-			on(whenIdle, "t", "tick", "tick the selected node", "tick N", nil, whyNoChange, whyNotUp).
+			on(whenIdle, "t", "tick", "tick the selected node", "tick N", nil, whyNoChange, whyNotUp).offeredIf(canTick).
 				replaying("tick", "look at the node's next tick", "goto STEP", toNext(func(m *Model) view.NodeID { return m.selected }, isTick, "no later tick of %v was recorded")),
-			on(whenIdle, "T", "tick all", "tick every node once", "tick all", nil, whyNoChange),
+			on(whenIdle, "T", "tick all", "tick every node once", "tick all", nil, whyNoChange).offeredIf(canTickAll),
 			on(whenIdle, "S", "settle", "run without ticks until nothing is pending", "settle", nil, whyNoChange),
 			on(never, "U", "until …", "run until a condition holds", "until COND", promptWith("until leader != 0"), whyNoChange),
 		),
 		group("messages",
-			on(onMessages, "d", "deliver", "deliver the selected message", "deliver #ID", nil, whyNoChange, whyNoMessage),
+			on(onMessages, "d", "deliver", "deliver the selected message", "deliver #ID", nil, whyNoChange, whyNoMessage).offeredIf(canDeliver),
 			on(onMessages, "x", "drop", "drop the selected message", "drop #ID", nil, whyNoChange, whyNoMessage),
 			on(onMessages, "D", "duplicate", "duplicate the selected message", "duplicate #ID", nil, whyNoChange, whyNoMessage),
 		),
 		group("clients, members and faults",
-			on(always, "p", "put", "propose a new value for a key", "put KEY VALUE", openPut, whyNoChange),
+			on(always, "p", "put", "propose a new value for a key", "put KEY VALUE", openPut, whyNoChange).offeredIf(canPut),
 			on(never, "g", "get …", "read a node's store; it can be stale", "get KEY", promptWith("get "), whyNoChange),
-			on(never, "e", "campaign", "make the node start an election", "campaign N", nil, whyNoChange, whyNotUp),
-			on(extra, "m", "members", "add, promote, remove, transfer …", "add N …", openMenu("members", memberItems), whyNoChange),
-			on(whenNarrated, "Z", "snapshot", "take a snapshot, and compact the log", "snapshot N", nil, whyNoChange, whyNotUp),
-			on(extra, "f", "faults", "isolate, partition, crash, lose power …", "isolate N …", openMenu("faults", faultItems), whyNoChange),
+			on(never, "e", "campaign", "make the node start an election", "campaign N", nil, whyNoChange, whyNotUp).offeredIf(canCampaign),
+			on(extra, "m", "members", "add, promote, remove, transfer …", "add N …", openNodeMenu("members", memberItems), whyNoChange).offeredIf(canChangeMembers),
+			on(whenNarrated, "Z", "snapshot", "take a snapshot, and compact the log", "snapshot N", nil, whyNoChange, whyNotUp).offeredIf(canSnapshot),
+			on(extra, "f", "faults", "isolate, partition, crash, lose power …", "isolate N …", openNodeMenu("faults", faultItems), whyNoChange),
 			on(always, "c", "crash", "kill the node's process", "crash N", nil, whyNoChange, whyNotRunning).also("stop"),
 			on(whenDown, "R", "restart", "restart the node from its disk", "restart N", nil, whyNoChange, whyNoRestart),
 		),
@@ -100,7 +100,7 @@ func keyTable() []binding {
 			on(never, "alt+r", "back over a Ready", "look at the step before the last Ready", "goto STEP", backOver(readies), whyBusy, whyNone(readies)),
 			on(never, "alt+d", "back over a message", "look at the step before the last delivery", "goto STEP", backOver(deliveries), whyBusy, whyNone(deliveries)),
 			on(never, "alt+t", "back over a tick", "look at the step before the last tick", "goto STEP", backOver(rounds), whyBusy, whyNone(rounds)),
-			on(whenPaused, "u", "undo", "take back the last command", "undo", undo, whyFixed, whyBusy).
+			on(whenPaused, "u", "undo", "take back the last command", "undo", undo, whyFixed, whyBusy).offeredIf(canUndo).
 				notLive("a live cluster cannot be undone, because its steps cannot be repeated"),
 			on(never, "ctrl+r", "redo", "run the undone command again", "redo", redo, whyFixed, whyBusy).
 				notLive("a live cluster cannot be undone, because its steps cannot be repeated"),
@@ -191,6 +191,8 @@ func overlayKeys() []binding {
 		in(inMenu, always, "down j tab", "down"),
 		in(inMenu, always, "up k shift+tab", "up"),
 		in(inMenu, always, "esc q", "close"),
+		in(inMenu, never, "right", "next node"),
+		in(inMenu, never, "left", "previous node"),
 
 		in(inPager, always, "esc q enter ?", "close"),
 		in(inPager, always, "down j", "down"),

@@ -13,7 +13,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/lang"
 )
 
 // menu is a list of commands to choose from. Its items are computed each time, so that they say
@@ -25,6 +24,8 @@ type menu struct {
 	at int
 	// openedBy is the action of the lesson whose key opens and closes the menu, "" for none.
 	openedBy string
+	// aboutNode is set if items act on the selected node.
+	aboutNode bool
 }
 
 // item is a row of a menu.
@@ -37,8 +38,10 @@ type item struct {
 	act action
 	// about describes the item in one more line, "" for none.
 	about string
-	// disabled is the reason why the item cannot be chosen, "" if it can.
-	disabled string
+	// disabled is the reason why the item cannot be chosen, "" if it can. remedy names the key that helps then.
+	disabled, remedy string
+	// onNode is set if the item acts on the selected node.
+	onNode bool
 }
 
 func openMenu(title say.Word, items func(m *Model) []item) action {
@@ -60,6 +63,10 @@ func (me *menu) key(m *Model, k tea.KeyMsg) {
 		me.click(m, me.at)
 	case "close":
 		m.overlay = nil
+	case "next-node":
+		me.moveNode(m, 1)
+	case "previous-node":
+		me.moveNode(m, -1)
 	default:
 		if i := slices.IndexFunc(items, func(it item) bool { return it.key == k.String() }); i >= 0 {
 			me.click(m, i)
@@ -75,10 +82,13 @@ func (me *menu) click(m *Model, i int) {
 	me.at = i
 	it := me.items(m)[i]
 	if it.disabled != "" {
-		m.status = frame.Status{Line: it.line, Note: it.disabled, Error: true}
+		m.status = frame.Status{Line: it.line, Note: m.joined(it.disabled, it.remedy), Error: true}
 		return
 	}
 	m.overlay = nil
+	if it.onNode {
+		m.releaseNode()
+	}
 	switch {
 	case it.act != nil:
 		it.act(m)
@@ -98,6 +108,9 @@ func (me *menu) show(m *Model, f *frame.Frame) {
 	items := me.items(m)
 	at := me.selected(items)
 	d := &frame.Dialog{Title: me.title, Chosen: at, Note: items[at].about, Keys: m.placeHints(inMenu)}
+	if me.aboutNode {
+		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf("menu-previous-node") + " " + m.keyOf("menu-next-node"), Does: m.Within("key", "other node"), Action: "menu-next-node"})
+	}
 	for _, it := range items {
 		line := it.line
 		if it.complete {
@@ -106,64 +119,6 @@ func (me *menu) show(m *Model, f *frame.Frame) {
 		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: it.disabled})
 	}
 	f.Dialog = d
-}
-
-// memberItems returns the menu of membership changes. They add a node with the lowest ID that was
-// never used, or change the selected node.
-func memberItems(m *Model) []item {
-	v, id, n, config := m.view(), m.selected, m.node(), &view.Config{}
-	word := v.Word(id)
-	if leader := v.Node(v.ClientNode()); leader != nil && leader.Config != nil {
-		config = leader.Config
-	}
-	free, unused := view.NodeID(view.MaxNodes), v.Unused()
-	if len(unused) > 0 {
-		free = unused[0]
-	}
-	full := unless(len(unused) > 0, m.T("all nine nodes have been used"))
-	notLearner := unless(slices.Contains(config.Learners, id), m.F("%v is not a learner", id))
-	notJoint := unless(config.Joint(), m.T("the configuration is not joint"))
-	return []item{
-		{key: "a", does: m.F("add %v as a voter", free), line: fmt.Sprintf("add %d", free), disabled: full},
-		{key: "l", does: m.F("add %v as a learner", free), line: fmt.Sprintf("add %d learner", free), disabled: full},
-		{key: "p", does: m.F("promote %v to a voter", id), line: "promote " + word, disabled: notLearner},
-		{key: "r", does: m.F("remove %v", id), line: "remove " + word, disabled: whyNoMember(m.Language, n)},
-		{key: "t", does: m.F("transfer leadership to %v", id), line: "transfer " + word, disabled: whyNoTransfer(m.Language, v, n)},
-		{key: "c", does: m.T("change several members at once"), line: "change ", complete: true},
-		{key: "J", does: m.T("leave the joint configuration"), line: "leave-joint", disabled: notJoint},
-	}
-}
-
-// faultItems returns the faults of the selected node and of the network.
-func faultItems(m *Model) []item {
-	id, n, l := m.selected, m.node(), m.view().Links
-	word := m.view().Word(id)
-	up, down := unless(n == nil || !n.Up, m.T("it is up")), unless(n != nil && n.Up, m.T("it is down"))
-	if n != nil && n.Remote {
-		up = m.T("it runs in another process")
-		down = up
-	}
-	uncut := unless(l != nil && len(l.Cut) > 0, m.T("no link is cut"))
-	whole := unless(l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0, m.T("no link has a fault"))
-	return []item{
-		{key: "i", does: m.F("isolate %v from all others", id), line: "isolate " + word},
-		{key: "p", does: m.T("partition the network"), line: "partition ", complete: true},
-		{key: "x", does: m.T("cut one direction of a link"), line: "cut " + word + "->", complete: true},
-		{key: "m", does: m.T("mend a cut link"), line: "mend ", complete: true, disabled: uncut},
-		{key: "h", does: m.T("heal every link and partition"), line: "heal", disabled: whole},
-		{key: "l", does: m.T("delay or lose messages"), line: "link all ", complete: true},
-		{key: "c", does: m.F("crash %v now", id), line: "crash " + word, disabled: down},
-		{key: "a", does: m.F("crash %v before a stage", id), line: "crash " + word + " at ", complete: true, disabled: down},
-		{key: "w", does: m.F("cut the power of %v's machine", id), line: "crash " + word + " power", disabled: down},
-		{key: "z", does: m.F("stall %v for some ticks", id), line: "stall " + word + " ", complete: true, disabled: down},
-		{key: "e", does: m.F("empty %v's disk", id), line: "wipe " + word, disabled: up},
-		{key: "R", does: m.F("restart %v from its disk", id), line: "restart " + word, disabled: up},
-		{key: "d", does: m.F("make %v's disk fail in a stage", id), line: "fail-disk " + word + " at ", complete: true, disabled: down},
-		{key: "t", does: m.F("set %v's election timeout", id), line: "timeout " + word + " ", complete: true, disabled: down},
-		{key: "s", does: m.F("snapshot and compact %v", id), line: "snapshot " + word, disabled: down},
-		{key: "v", does: m.F("make %v break a rule", id), line: "violate ", complete: true, act: openRules(m.F("rules for %v", id), id)},
-		{key: "V", does: m.T("make all nodes break a rule"), line: "violate ", complete: true, act: openRules(m.T("rules for all nodes"), 0)},
-	}
 }
 
 // openRules returns the action that opens the menu of the rules that a node can break. An id of 0
@@ -342,20 +297,4 @@ func (m *Model) quitHint() string {
 		return m.Within("key", "quit")
 	}
 	return m.Within("key", "leave")
-}
-
-// whyNoMember returns why a node is not a member, "" if it is one.
-func whyNoMember(in lang.Language, n *view.Node) string {
-	return unless(n != nil && !n.Removed, in.T("it is not a member"))
-}
-
-// whyNoTransfer returns why leadership cannot be transferred to a node, "" if it can.
-func whyNoTransfer(in lang.Language, v *view.View, n *view.Node) string {
-	switch leader := v.KnownLeader(); {
-	case leader == 0:
-		return in.T("no node leads")
-	case whyNoMember(in, n) == "" && leader == n.ID:
-		return in.F("%v is already the leader", leader)
-	}
-	return whyNoMember(in, n)
 }

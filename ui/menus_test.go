@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/lang"
+	"raftviz/ui/internal/offer"
 )
 
 // The follower forwards the transfer to the leader, which runs in another process.
@@ -13,10 +13,10 @@ func TestLeadershipCanBeTransferredToAFollowerOfARemoteLeader(t *testing.T) {
 	leader := &view.Node{ID: 1, Remote: true, Role: view.Leader, Term: 2, Config: &view.Config{}}
 	follower := &view.Node{ID: 2, Up: true, Term: 2, Lead: 1, Config: config}
 	v := &view.View{Nodes: []*view.Node{leader, follower}}
-	if why := whyNoTransfer(lang.English, v, follower); why != "" {
+	if why := offer.Transfer(v, 2).Why; why != nil {
 		t.Errorf("the menu refuses to transfer leadership to n2: %s", why)
 	}
-	if whyNoTransfer(lang.English, v, leader) == "" {
+	if !offer.Transfer(v, 1).Exists() {
 		t.Error("the menu offers to transfer leadership to n1, which is the leader already")
 	}
 }

@@ -89,7 +89,9 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	if m.overlay == nil && m.home != nil {
 		m.overlay = m.home
 	}
-	m.selectShownNode()
+	if !m.choosesNode() {
+		m.selectShownNode()
+	}
 	m.mode.update(m, msg)
 	m.searchMore()
 	return m, m.commands()

@@ -102,9 +102,9 @@ func TestKeysRunCommands(t *testing.T) {
 		{nil, []string{"alt+3", "e"}, "campaign 3"},
 		{nil, []string{"alt+1", "c"}, "crash 1"},
 		{[]string{"crash 1"}, []string{"alt+1", "R"}, "restart 1"},
-		{nil, []string{"m", "a"}, "add 4"},
-		{nil, []string{"m", "down", "enter"}, "add 4 learner"},
-		{nil, []string{"alt+2", "m", "r"}, "remove 2"},
+		{[]string{"until leader != 0", "settle"}, []string{"m", "a"}, "add 4"},
+		{[]string{"until leader != 0", "settle"}, []string{"m", "down", "enter"}, "add 4 learner"},
+		{[]string{"until leader != 0", "settle"}, []string{"alt+2", "m", "r"}, "remove 2"},
 		{nil, []string{"alt+2", "f", "i"}, "isolate 2"},
 		{[]string{"isolate 2"}, []string{"f", "h"}, "heal"},
 		{nil, []string{"alt+2", "f", "a", "send", "enter"}, "crash 2 at send"},
@@ -373,7 +373,7 @@ func TestViewsAreShownByTheirKeys(t *testing.T) {
 // With 80 columns, the bottom line has room only for the keys of the selected item and for the most
 // used keys.
 func TestTheBottomLineHasTheKeysOfTheSelectedItem(t *testing.T) {
-	s := open(t, 80, 24)
+	s := ledByN1(t, "")
 	s.shows("space step  P play  p put  c crash n1  tab next node  u undo")
 	s.press("S")
 	s.press("8")

@@ -67,7 +67,7 @@ func TestTheReadyFollowsTheNodeThatActsAndKeysKeepTheirTarget(t *testing.T) {
 		}
 		s.shows("of n1, in progress", "c crash n3")
 		s.press("alt+2")
-		s.shows("of n2, the last one")
+		s.shows("of n2 (pinned, 0 frees it), the last one")
 		s.press("0", "s")
 		s.status("stage 1", "")
 	}

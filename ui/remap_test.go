@@ -47,6 +47,7 @@ func TestARemappedKeyReplacesTheOldOne(t *testing.T) {
 func TestRemappedKeysAreShown(t *testing.T) {
 	s := remapped(t, map[string][]string{"step": {"f2"}, "tick-all": {"X", "f5"}, "put": {"f3", "f4"}, "zoom": {"Z"}, "restart": {"f8"}, "view-kv": {"f9"}})
 	s.send(tea.WindowSizeMsg{Width: 160, Height: 40})
+	s.do("until leader != 0")
 	s.shows("f2 step", "f3 f4 put", "f9 kv")
 	s.do("crash 1")
 	s.press("alt+1")

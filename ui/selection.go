@@ -57,6 +57,18 @@ func (v *viewer) selectShownNode() {
 	}
 }
 
+// releaseNode ends the pin of a node that the user has chosen for an action, so that the Ready shows what follows. The views
+// of a node's files and of its inside stay with the node, because they show the action's effect.
+func (v *viewer) releaseNode() {
+	if !v.pinned || v.page == frame.DiskPage || v.page == frame.InsidePage {
+		return
+	}
+	v.pinned = false
+	if v.clusterRuns() {
+		v.selectForPlaying(v.view())
+	}
+}
+
 // message returns the number of the selected message, 0 for none.
 func (s *selection) message() int { return int(s.cursors[frame.MessagesPane].Number) }
 
@@ -83,15 +95,15 @@ func (s *selection) selectForPlaying(v *view.View) {
 }
 
 // adapt selects another node or message if the cluster does not have the selected one. It also
-// selects another node if the selected one runs in another process that sends no steps, unless the
-// user has selected that node.
+// selects another node if the selected one was removed, or runs in another process that sends no steps,
+// unless the user has selected that node.
 func (s *selection) adapt(v *view.View) {
 	n := v.Node(s.selected)
 	if n == nil && len(v.Nodes) > 0 {
 		n = v.Nodes[0]
 		s.selected = n.ID
 	}
-	if n != nil && n.Unobserved() && !s.pinned {
+	if n != nil && (n.Unobserved() || n.Removed && n.Down()) && !s.pinned {
 		s.selected = cmp.Or(v.ClientNode(), v.Nodes[0].ID)
 	}
 	cursor := &s.cursors[frame.MessagesPane]

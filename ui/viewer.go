@@ -47,6 +47,7 @@ func (v *viewer) content() *frame.Frame {
 		Playing:    v.play.On() || v.clusterRuns(),
 		Speed:      v.play.Speed.String(),
 		Selected:   v.selected,
+		Pinned:     v.pinned && !v.mode.traits().copiesSelection,
 		Acting:     acting,
 		Motion:     v.play.Motion.Left(),
 		Page:       v.page,

@@ -58,6 +58,11 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 	return tookBack(last, before, s.position()), nil
 }
 
+// canUndo reports whether "undo" would accept the branch.
+func (b *branch) canUndo() bool {
+	return b.newest() > 0 && len(b.done) > 0 && !b.keepsFiles && !b.ofLesson && b.checkReplayable("undo") == nil
+}
+
 // tookBack says which commands "undo" has taken back. before is the number of the step before them, and now says
 // which step is shown.
 func tookBack(commands []doneCommand, before int, now *say.Text) say.Sayer {

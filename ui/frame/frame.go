@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
@@ -77,6 +78,8 @@ type Frame struct {
 	// Selected is the node on which keys act, and whose files and log entries are shown. Acting is the node whose Ready
 	// is shown, 0 for the selected one.
 	Selected, Acting view.NodeID
+	// Pinned is set if the Ready stays that of the selected node until the user frees it.
+	Pinned bool
 	// Motion is the part of their way that the things which the shown step moves have before them, from 1 to 0. It is 0
 	// in a still picture.
 	Motion float64
@@ -209,6 +212,14 @@ func (f *Frame) Key(action, usual string) string {
 	return cmp.Or(f.Remapped[action], usual)
 }
 
+// KeyIf is Key for a request that can be refused. Unless it is offered, F leaves out what a text says about the key.
+func (f *Frame) KeyIf(offered bool, action, usual string) string {
+	if !offered {
+		return noKey
+	}
+	return f.Key(action, usual)
+}
+
 // noKey stands for a key in a text until F removes it.
 const noKey = "\ue000"
 
@@ -221,7 +232,7 @@ var (
 // F is Language.F. With NoKeys, it leaves out what the text says about keys: of "down; R restarts it" it returns "down".
 func (f *Frame) F(format string, args ...any) string {
 	text := f.Language.F(format, args...)
-	if f.NoKeys {
+	if strings.Contains(text, noKey) {
 		text = keyClause.ReplaceAllString(keyInBrackets.ReplaceAllString(text, ""), "")
 	}
 	return text

@@ -3,6 +3,7 @@ package frame
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"raftviz/cluster/view"
 )
@@ -23,14 +24,18 @@ func (f *Frame) Moved(from, to int) int {
 // ReadyNode returns the node whose Ready is shown.
 func (f *Frame) ReadyNode() view.NodeID { return cmp.Or(f.Acting, f.Selected) }
 
-// ActingNode returns the node that was the last to get a message or a Ready, or to run a stage, up to step number at. It
-// returns 0 if there is none in LookBack steps, back to step number oldest.
+// ActingNode returns the node that was the last to get a message or a Ready, to run a stage or to take a snapshot, up to
+// step number at. It returns 0 if there is none in LookBack steps, back to step number oldest.
 func ActingNode(read func(i int) *view.Step, oldest, at int) view.NodeID {
 	for i := at; i >= oldest && i > at-LookBack; i-- {
 		s := read(i)
-		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting || n.Unknown.Foreign()) {
+		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting || n.Unknown.Foreign() || takesSnapshot(s)) {
 			return s.Node
 		}
 	}
 	return 0
+}
+
+func takesSnapshot(s *view.Step) bool {
+	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.TriggeredSnapshot })
 }

@@ -79,14 +79,28 @@ var (
 	starting        = State{Glyph: "◐", Style: Warn, words: []say.Word{"starting"}}
 	crashed         = State{Glyph: "✗", Style: Bad, words: []say.Word{"crashed"}}
 
-	learner = State{Glyph: "○", Style: Strong, words: []say.Word{"learner"}}
-	roles   = [...]State{
+	joining        = State{Glyph: "◌", Style: Warn, words: []say.Word{"not a member yet", "joining"}}
+	leadingLearner = State{Glyph: "★", Style: Leader, words: []say.Word{"leader (learner)", "learner"}}
+	learner        = State{Glyph: "○", Style: Strong, words: []say.Word{"learner"}}
+	roles          = [...]State{
 		view.Follower:     {Glyph: "●", Style: Strong, words: []say.Word{"follower"}},
 		view.PreCandidate: {Glyph: "◇", Style: Candidate, words: []say.Word{"pre-candidate", "pre-cand."}},
 		view.Candidate:    {Glyph: "◆", Style: Candidate, words: []say.Word{"candidate"}},
 		view.Leader:       {Glyph: "★", Style: Leader, words: []say.Word{"leader"}},
 	}
 )
+
+// Joining returns the state of a new node that runs, and is not a member yet.
+func Joining() State { return joining }
+
+// LossStyle returns the style of the cross of a message that has not arrived. After a removal, that is no fault.
+func LossStyle(v *view.View, m *view.Message) grid.Style {
+	isRemoved := func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Removed }
+	if isRemoved(m.From) || isRemoved(m.To) {
+		return Dim
+	}
+	return Bad
+}
 
 // StateOf returns the state of a node.
 func StateOf(n *view.Node) State {
@@ -116,7 +130,9 @@ func StateOf(n *view.Node) State {
 		return running
 	}
 	s := roles[n.Role]
-	if n.Learner {
+	if n.Learner && n.Role == view.Leader {
+		s = leadingLearner
+	} else if n.Learner {
 		s = learner
 	}
 	s.removed = n.Removed

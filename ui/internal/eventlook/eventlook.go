@@ -57,6 +57,15 @@ func roleGlyph(e *view.Event) Glyph {
 	return Glyph{8, []rune(s.Glyph)[0], s.Style}
 }
 
+func stopGlyph(e *view.Event) Glyph {
+	if e.StopCause() == view.StoppedByRemoval {
+		return Glyph{10, '▼', paint.Dim}
+	}
+	return Glyph{10, '✗', paint.Bad}
+}
+
+func stopSign(e *view.Event) string { return string(stopGlyph(e).Rune) }
+
 func voteGlyph(e *view.Event) Glyph {
 	if e.Peer == e.Node {
 		return Glyph{}

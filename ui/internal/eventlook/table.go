@@ -60,7 +60,7 @@ var looks = [...]struct {
 	view.Stalled:           {commandGlyph, noSign, notable, "StalledTicks"},
 	view.Wiped:             {commandGlyph, noSign, notable, noTerm},
 	view.Crashed:           {glyph(10, '✗', paint.Bad), sign("✗"), decisive, noTerm},
-	view.Stopped:           {glyph(10, '✗', paint.Bad), sign("✗"), decisive, "Failure"},
+	view.Stopped:           {stopGlyph, stopSign, decisive, "Failure"},
 	view.RuleBroken:        {noGlyph, noSign, notable, "Broken"},
 	view.RuleObeyed:        {noGlyph, noSign, notable, "Broken"},
 	view.LoopChanged:       {noGlyph, noSign, notable, noTerm},

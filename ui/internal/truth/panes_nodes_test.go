@@ -19,7 +19,7 @@ func init() {
 			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 240, 72, nodespane.Draw)
 			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
 		},
-		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(),
+		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
 			wording("disk", "log", "store ", "voters", " for "),
 			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
 				"knows no leader", "not a member any more", "no answer", "watched")),

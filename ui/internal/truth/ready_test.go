@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
-		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(),
+		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks()),
 	})
 }
@@ -398,9 +398,11 @@ func readyAppliedChecks() checks {
 	published := func(s *statement) bool { return eventIn(s.lastReady().steps, s.id, view.Published) != nil }
 	return checks{
 		"applied, only in memory": fact(func(s *statement) bool { return published(s) && s.subject().Up }),
-		"applied":                 fact(func(s *statement) bool { return published(s) && s.subject().Up && !s.skippedChange() }),
-		"incomplete":              fact((*statement).skippedChange),
-		"lost with the memory":    fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
+		"applied": fact(func(s *statement) bool {
+			return published(s) && (s.subject().Up || s.hasAppliedRemoval(s.id)) && !s.skippedChange()
+		}),
+		"incomplete":           fact((*statement).skippedChange),
+		"lost with the memory": fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
 	}
 }
 

@@ -35,8 +35,10 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		drawRoles(f, c, nodes)
 		return
 	}
+	p := pane{f: f, members: membersOf(f)}
+	c = p.drawMembers(c, len(nodes))
 	boxes, columns := frame.Boxes(grid.Rect{W: c.W(), H: c.H()}, len(nodes))
-	p := pane{f: f, narrowest: c.W() / columns}
+	p.narrowest = c.W() / columns
 	if !p.slim() {
 		p.pad = 1
 	}
@@ -55,6 +57,23 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		p.draw(c.Sub(boxes[i]))
 		f.Hit(frame.NodesPane, c, boxes[i], frame.Item{Kind: frame.Node, Node: n.ID})
 	}
+}
+
+// minBoxRows is the height of a box with one row between its borders.
+const minBoxRows = 3
+
+// drawMembers draws the row of the members if it is needed, and if the boxes can spare it. It returns the rest of the pane.
+func (p *pane) drawMembers(c grid.Canvas, nodes int) grid.Canvas {
+	if !p.members.matter() {
+		return c
+	}
+	boxes, _ := frame.Boxes(grid.Rect{W: c.W(), H: c.H() - 1}, nodes)
+	if boxes[0].H < minBoxRows {
+		return c
+	}
+	p.belowMembers = true
+	p.members.draw(c.Row(0))
+	return c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 }
 
 // drawRoles draws the name and the role of each node in one row. If there is no room for the words, it
@@ -98,6 +117,9 @@ func logsOf(nodes []*view.Node) []*view.Node {
 // pane draws the boxes of the nodes, one after the other.
 type pane struct {
 	f *frame.Frame
+	// belowMembers is set if the row of the members is drawn.
+	members      members
+	belowMembers bool
 	// n is the node that is drawn now, and was the same node before the shown step.
 	n, was *view.Node
 	strip  paint.Strip
@@ -168,7 +190,7 @@ func (p *pane) draw(c grid.Canvas) {
 
 // title writes the node, its role and its term on the upper border.
 func (p *pane) title(c grid.Canvas, border grid.Style) {
-	s := paint.StateOf(p.n)
+	s := p.members.stateOf(p.n)
 	term := p.f.F("term %d", p.n.Term)
 	name := p.f.Node(p.n.ID) + " "
 	if p.n.ID == p.f.Selected && p.narrowest >= minMarkWidth {
@@ -201,6 +223,9 @@ func (p *pane) role(s paint.State, room int) string {
 		return s.Glyph + " " + word
 	}
 	words := s.Words(p.f.Language)
+	if p.n.Learner && p.n.Role == view.Leader { // the word alone would hide that it leads
+		return s.Glyph
+	}
 	if short := words[len(words)-1]; grid.Width(short) <= room || p.narrowest >= minTermWidth {
 		return grid.Clip(short, room)
 	}

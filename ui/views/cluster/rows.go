@@ -22,6 +22,9 @@ type row struct {
 // The ranks of the rows of the votes and of the store, except in a recording.
 const votesRank, storeRank = 4, 5
 
+// timerRow is the place of the timer among the usual rows.
+const timerRow = 2
+
 // minHighRows is the least number of rows in a box that can spare two for a notice.
 const minHighRows = 6
 
@@ -60,8 +63,9 @@ func (p *pane) listRows(c grid.Canvas) {
 		return
 	}
 	commit, log, timer := 1, 2, 3
-	if p.n.Up && len(p.n.Broken.Rules()) > 0 {
-		timer = 6 // the notice of the fault must not hide the vote
+	isCrowded := p.belowMembers && p.n.StalledTicks == 0
+	if p.n.Up && (isCrowded || len(p.n.Broken.Rules()) > 0) {
+		timer = 6 // a notice must not hide the vote; the timer can move to the border
 	}
 	if p.flat {
 		commit, log = log, commit // the tiles of the log also show the commit index
@@ -75,20 +79,28 @@ func (p *pane) listRows(c grid.Canvas) {
 		row{storeRank, (*pane).kv},
 		row{6, (*pane).disk},
 	)
+	p.listSnapshot()
 	if p.n.Failure != nil {
-		p.rows = slices.Replace(p.rows, 2, 3, p.failure(c)...) // instead of the timer
+		p.rows = slices.Replace(p.rows, timerRow, timerRow+1, p.failure(c)...) // instead of the timer
 	}
 	if p.narrowest < minTermWidth && p.room() >= len("applied 10") {
 		p.rows = slices.Insert(p.rows, 2, row{storeRank, func(p *pane, c grid.Canvas) { p.labelled(c, p.f.T("applied"), p.applied()) }})
 	}
+	p.listConfig()
+	p.listNotices()
+}
+
+// listConfig adds the row of the node's configuration, unless all nodes are its voters.
+func (p *pane) listConfig() {
 	switch cfg := p.n.Config; {
 	case cfg == nil:
+	case cfg.Joint() && !p.high && p.belowMembers && p.members.on.Config.Joint():
+		p.rows = append(p.rows, row{6, (*pane).config})
 	case cfg.Joint():
 		p.rows = append(p.rows, row{-2, (*pane).config}) // it changes which majorities are needed, so it is important
 	case len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes) && !p.slim():
 		p.rows = append(p.rows, row{20, (*pane).config})
 	}
-	p.listNotices()
 }
 
 // listNotices adds the rows for the faults of the node, and for a transfer of its leadership.
@@ -135,7 +147,7 @@ func (p *pane) listRecorded() {
 	}
 	add(2, view.FactCommit, (*pane).commit)
 	if !p.n.Up && !p.n.Unknown.Foreign() {
-		p.notice(0, paint.Bad, p.whyDown())
+		p.notice(0, paint.StateOf(p.n).Style, p.whyDown())
 	}
 	p.rows = append(p.rows, row{3, (*pane).log})
 	add(5, view.FactLog, func(p *pane, c grid.Canvas) { p.strip.Ruler(c, p.stripColumn, 0) })

@@ -107,7 +107,11 @@ func (p *pane) timer(c grid.Canvas) {
 	n := p.n
 	p.timed = true
 	if !n.Up {
-		c.Text(0, 0, paint.Bad, grid.Fit(c.W(), p.whyDown(), paint.StateOf(n).Words(p.f.Language)[0]))
+		style := paint.Bad
+		if n.Removed {
+			style = paint.Dim
+		}
+		c.Text(0, 0, style, grid.Fit(c.W(), p.whyDown(), paint.StateOf(n).Words(p.f.Language)[0]))
 		return
 	}
 	if left := n.StalledTicks; left > 0 {
@@ -205,7 +209,7 @@ func (p *pane) kv(c grid.Canvas) { p.labelled(c, "kv", p.keys(c.W()-p.valueColum
 // keys returns enough keys and values of the store to fill width columns.
 func (p *pane) keys(width int) []paint.Piece {
 	switch {
-	case p.n.Unknown.Has(view.FactStore):
+	case p.n.Unknown.Has(view.FactStore), p.n.Removed && p.n.Down() && p.n.KV.Len() == 0:
 		return []paint.Piece{paint.Plain("—")}
 	case p.n.Down() && p.n.KV.Len() == 0:
 		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, p.f.T("was in memory"), p.f.T("lost"), "—"))}

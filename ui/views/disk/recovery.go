@@ -63,7 +63,7 @@ func (r *recovery) occasion(n *view.Node) string {
 	case n.Starting():
 		return r.F("%v is starting, and recovers", n.ID)
 	case n.Removed:
-		return r.F("%v was removed; a restart (%s) recovers", n.ID, r.Key("restart", "R"))
+		return r.F("%v was removed; a restart (%s) recovers", n.ID, ":restart "+r.View().Word(n.ID))
 	}
 	return r.F("%v is down; a restart (%s) recovers", r.Selected, r.Key("restart", "R"))
 }

@@ -82,7 +82,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 	}
 	e := &r.step.Events[r.number]
 	node, text := r.text(f)
-	style := styles[e.Kind.Weight()]
+	style := styleOf(r.step, e)
 	name := paint.In(paint.Strong, node+" ")
 	if style == paint.Dim || style == paint.Text {
 		name.Style = style
@@ -126,4 +126,15 @@ func ticked(in lang.Language, steps []*view.Step) string {
 // styles has the style of an event's text for each weight.
 var styles = [...]grid.Style{
 	view.Minor: paint.Dim, view.Usual: paint.Text, view.Notable: paint.Strong, view.Warning: paint.Warn, view.Bad: paint.Bad,
+}
+
+// styleOf returns the style of an event. The end of a removed node, and of its messages, is no fault.
+func styleOf(s *view.Step, e *view.Event) grid.Style {
+	if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Lost {
+		return paint.LossStyle(&s.View, m)
+	}
+	if e.StopCause() == view.StoppedByRemoval {
+		return styles[view.Notable]
+	}
+	return styles[e.Kind.Weight()]
 }

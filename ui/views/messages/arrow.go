@@ -145,8 +145,9 @@ func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
 	case a.fate == delivered:
 		t.fill(head, head, style, '▶', '◀')
 	default:
-		t.fill(head, head, paint.Bad, '✗', '✗')
-		t.aside(head, paint.Bad, " "+note+" ")
+		style = paint.LossStyle(w.View(), a.Message)
+		t.fill(head, head, style, '✗', '✗')
+		t.aside(head, style, " "+note+" ")
 	}
 	return area
 }

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/offer"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -159,7 +160,7 @@ func electionAdvice(f *frame.Frame) string {
 		return f.F("A follower starts an election after its election timeout, but %s.", why)
 	}
 	return f.F("A follower starts an election after its election timeout. %s ticks the selected node, and %s tells it to campaign.",
-		f.Key("tick", "t"), f.Key("campaign", "e"))
+		f.Key("tick", "t"), f.KeyIf(!offer.Campaign(f.View(), f.Selected).Exists(), "campaign", "e"))
 }
 
 // nodeCells returns the cells of a node for drawLeaderless.

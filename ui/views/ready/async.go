@@ -36,7 +36,7 @@ func (v *readyView) stateWithoutStep(s view.Stage) state {
 	if v.taken == nil && stateInLane(v.nodeBefore(v.Ready[0]), v.rd, s) == done { // its step is too old
 		return done
 	}
-	return lost
+	return v.notRun()
 }
 
 // nodeBefore returns the node before one of the steps of its Ready.

@@ -75,7 +75,7 @@ func (v *readyView) sentence(s view.Stage) string {
 	switch v.state(s) {
 	case skipped:
 		return v.F("The stage %v is skipped: %s.", s, v.whySkipped(s))
-	case lost:
+	case lost, needless:
 		if v.rd.IsStart() {
 			return v.F("%v %s before the stage %v. The next start runs all stages again.", v.node.ID, v.whyDown(), s)
 		}

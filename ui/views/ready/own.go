@@ -49,7 +49,7 @@ func (v *readyView) ownListing(rd *view.Ready) listing {
 		case i < ran:
 			s = cmp.Or(l.marks[line], done)
 		case !v.InProgress():
-			s = lost
+			s = v.notRun()
 		case i == ran:
 			s = next
 		}

@@ -111,8 +111,9 @@ func (v *readyView) drawField(c grid.Canvas, d *field) {
 	}
 	if d.value == nil {
 		c.Text(3, 0, paint.Faint, d.name)
-		c.Text(from, 0, paint.Faint, v.noContent(to-from-1))
-		if route != nil {
+		x := c.Text(from, 0, paint.Faint, v.noContent(to-from-1))
+		hasNote := d.name == "Snapshot" && v.drawOwnSnapshot(c, x+2)
+		if route != nil && !hasNote {
 			c.Text(to, 0, paint.Faint, v.Say(route[0].to))
 		}
 		return
@@ -220,6 +221,8 @@ func (v *readyView) drawHop(c grid.Canvas, x, to int, h hop, s state) (end int, 
 			tip, name = "●", paint.Accent
 		}
 		c.Text(head, 0, style, tip)
+	case needless:
+		c.Text(last, 0, paint.Dim, "–")
 	case skipped, lost, failed:
 		c.Text(last, 0, paint.Bad, "✗")
 	}
@@ -269,11 +272,16 @@ func (v *readyView) result(part string) (words say.Word, good bool) {
 		return say.Word("sent"), true
 	case part != "CommittedEntries":
 		return v.durability(part)
+	case v.node.Down() && v.node.Removed:
+		return say.Word("applied"), true
 	case v.node.Down():
 		return say.Word("lost with the memory"), false
 	}
 	if _, changes := countKinds(v.rd.CommittedEntries); changes > 0 { // their destination leaves less room
 		return say.Word("applied"), true
+	}
+	if v.isInSnapshot() {
+		return say.Word("applied, in a snapshot"), true
 	}
 	return say.Word("applied, only in memory"), true
 }

@@ -280,18 +280,19 @@ type look struct {
 }
 
 var looks = [...]look{
-	skipped: {"–", "skipped", paint.Faint, paint.Faint, paint.Faint},
-	done:    {"✓", "", paint.Good, paint.Text, paint.Text},
-	next:    {"▶", "", paint.AccentStrong, paint.AccentStrong, paint.Strong},
-	toCome:  {"·", "", paint.Dim, paint.Dim, paint.Dim},
-	lost:    {"✗", "did not run", paint.Bad, paint.Dim, paint.Dim},
-	failed:  {"✗", "failed", paint.Bad, paint.Bad, paint.Warn},
+	skipped:  {"–", "skipped", paint.Faint, paint.Faint, paint.Faint},
+	done:     {"✓", "", paint.Good, paint.Text, paint.Text},
+	next:     {"▶", "", paint.AccentStrong, paint.AccentStrong, paint.Strong},
+	toCome:   {"·", "", paint.Dim, paint.Dim, paint.Dim},
+	lost:     {"✗", "did not run", paint.Bad, paint.Dim, paint.Dim},
+	needless: {"–", "did not run", paint.Dim, paint.Dim, paint.Dim},
+	failed:   {"✗", "failed", paint.Bad, paint.Bad, paint.Warn},
 }
 
 // note returns in a few words what a stage of the plan did or will do, or why it did not run.
 func (v *readyView) note(s view.Stage) string {
 	switch v.state(s) {
-	case lost:
+	case lost, needless:
 		return v.F("not run: the node %s", v.whyDown())
 	case failed:
 		return v.F("failed: %s", eventOf(v.ran[s], view.Stopped).Reason)

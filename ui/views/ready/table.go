@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/offer"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/messages"
 )
@@ -60,6 +61,10 @@ func firstClauses(text string, width int) string {
 func (v *readyView) title(room int) []paint.Piece {
 	name := v.Node(v.ReadyNode())
 	title := []paint.Piece{paint.In(paint.Title, "Ready"), paint.Label(v.F(" of %s", name))}
+	if v.Pinned && !v.NoKeys {
+		key, left := v.Key("follow-node", "0"), room-paint.Width(title)-len(" #10")
+		title = append(title, paint.In(paint.Accent, grid.Fit(left, v.F(" (pinned, %s frees it)", key), v.F(" (%s unpins)", key))))
+	}
 	switch {
 	case v.rd == nil:
 		title = append(title, paint.Label(" · "))
@@ -73,6 +78,7 @@ func (v *readyView) title(room int) []paint.Piece {
 	switch {
 	case v.InProgress():
 		state = paint.Label(v.T(", in progress"))
+	case v.stoppedAt() != view.NoStage && v.notRun() == needless: // the heading says that the node was removed
 	case v.stoppedAt() != view.NoStage:
 		state = paint.In(paint.Bad, v.F(", not done: %s %s", name, v.whyDown()))
 	default:
@@ -135,7 +141,8 @@ func (v *readyView) none() string {
 	case v.node.ReadyWaiting:
 		return v.F("a Ready waits: %s runs one stage, %s runs all", v.Key("stage", "s"), v.Key("ready", "r"))
 	}
-	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", v.Key("tick", "t"), v.Selected, v.Key("put", "p"))
+	tick, put := v.KeyIf(!offer.Node(v.View(), v.Selected).Exists(), "tick", "t"), v.KeyIf(!offer.Put(v.View()).Exists(), "put", "p")
+	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", tick, v.Selected, put)
 }
 
 // panicsAtReady reports whether a Ready waits, and raft panics when the node takes it.

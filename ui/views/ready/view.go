@@ -52,6 +52,7 @@ const (
 	toCome
 	lost // the stage did not run, because the node went down before it
 	failed
+	needless // the stage did not run, because the node was removed and stopped before it
 )
 
 // state returns the state of a stage. There must be a Ready.
@@ -69,13 +70,21 @@ func (v *readyView) state(s view.Stage) state {
 	case v.ran[s] != nil && !slices.Contains(v.node.StagesLeft(), s): // a loop in Go can call a stage again
 		return done
 	case !v.InProgress():
-		return lost
+		return v.notRun()
 	case s == v.node.Stage:
 		return next
 	case !slices.Contains(v.node.StagesLeft(), s):
 		return done
 	}
 	return toCome
+}
+
+// notRun returns the state of a stage before which the node went down.
+func (v *readyView) notRun() state {
+	if v.node.Removed && v.node.Failure == nil {
+		return needless
+	}
+	return lost
 }
 
 // stopped reports whether an error stopped the node in the step.

@@ -99,7 +99,7 @@ func (p *picture) drawArrow(a *arrow, style grid.Style) {
 	case a.outcome == leftProcess:
 		head = '▸'
 	case a.outcome != delivered:
-		head, style = '✗', paint.Bad
+		head, style = '✗', paint.LossStyle(&p.f.Step(max(a.endStep, p.f.Oldest)).View, a.Message)
 	case side < 0:
 		head = '◀'
 	}

@@ -9,6 +9,7 @@ import (
 	"raftviz/kv"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/offer"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
 )
@@ -245,7 +246,7 @@ func (s *stores) nothing() string {
 	case s.f.Past():
 		return s.f.T("no key had a value at this step")
 	}
-	return s.f.F("no key has a value yet: %s writes one", s.f.Key("put", "p"))
+	return s.f.F("no key has a value yet: %s writes one", s.f.KeyIf(!offer.Put(s.f.View()).Exists(), "put", "p"))
 }
 
 func (s *stores) hasCommittedPut() bool {

@@ -1,0 +1,181 @@
+// Package offer says which requests the screen can offer at a step. It reads only the step's view, so it also works for
+// older steps. In doubt it does not offer a request. It does not decide about a command that a user types: raft does.
+package offer
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Obstacle is the reason not to offer a request. The zero value is none.
+type Obstacle struct {
+	Why    *say.Text
+	Remedy Remedy
+}
+
+// Exists reports whether there is an obstacle.
+func (o Obstacle) Exists() bool { return o.Why != nil }
+
+// Remedy is what a user can do about an obstacle.
+type Remedy uint8
+
+const (
+	NoRemedy     Remedy = iota
+	Work                // Let the node process its Readies.
+	Wait                // Let the cluster run, with ticks.
+	Elect               // Let the cluster elect a leader.
+	Write               // Put a key.
+	ChangeConfig        // Change the members.
+	OtherNode           // Select another node.
+)
+
+// Node returns the obstacle for any request to a node, and for its ticks.
+func Node(v *view.View, id view.NodeID) Obstacle {
+	switch n := v.Node(id); {
+	case n == nil || !n.Up || n.Remote:
+		return Obstacle{say.New("%v does not run here", id), OtherNode}
+	case n.StalledTicks > 0:
+		return Obstacle{say.New("%v is stalled", id), Wait}
+	}
+	return Obstacle{}
+}
+
+// Campaign returns the obstacle for an election of a node (hup in raft.go).
+func Campaign(v *view.View, id view.NodeID) Obstacle {
+	if o := Node(v, id); o.Exists() {
+		return o
+	}
+	switch n := v.Node(id); {
+	case n.Role == view.Leader:
+		return Obstacle{say.New("%v is already the leader", id), OtherNode}
+	case awaitsSnapshot(n) || awaitsChange(n):
+		return unfinished(n)
+	case n.Learner || !n.Config.Has(id):
+		return Obstacle{say.New("%v is not a voter", id), OtherNode}
+	}
+	return Obstacle{}
+}
+
+// Snapshot returns the obstacle for a snapshot of a node.
+func Snapshot(v *view.View, id view.NodeID) Obstacle {
+	if o := Node(v, id); o.Exists() {
+		return o
+	}
+	n := v.Node(id)
+	hasNews := n.Applied > n.Disk.Snapshot
+	switch {
+	case awaitsSnapshot(n), !hasNews && n.Commit > n.Applied:
+		return unfinished(n)
+	case !hasNews:
+		return Obstacle{say.New("%v has applied nothing new", id), Write}
+	}
+	return Obstacle{}
+}
+
+func unfinished(n *view.Node) Obstacle {
+	return Obstacle{say.New("%v has not finished applying", n.ID), Work}
+}
+
+// Put returns the obstacle for a put through the node that clients use by default.
+func Put(v *view.View) Obstacle {
+	if n := v.Node(v.ClientNode()); n != nil && n.WaitsForNil {
+		return Obstacle{Why: say.New("%v does not serve clients", n.ID)}
+	}
+	return proposal(v)
+}
+
+// Change returns the obstacle for any change of the members.
+func Change(v *view.View) Obstacle {
+	if o := anyChange(v); o.Exists() || !config(v).Joint() {
+		return o
+	}
+	return Obstacle{say.New("the configuration is joint"), ChangeConfig}
+}
+
+// LeaveJoint returns the obstacle for leaving a joint configuration.
+func LeaveJoint(v *view.View) Obstacle {
+	if o := anyChange(v); o.Exists() || config(v).Joint() {
+		return o
+	}
+	return Obstacle{Why: say.New("the configuration is not joint")}
+}
+
+// Promote returns the obstacle for making a learner a voter.
+func Promote(v *view.View, id view.NodeID) Obstacle {
+	if o := Change(v); o.Exists() || slices.Contains(config(v).Learners, id) {
+		return o
+	}
+	return Obstacle{say.New("%v is not a learner", id), OtherNode}
+}
+
+// Remove returns the obstacle for the removal of a node.
+func Remove(v *view.View, id view.NodeID) Obstacle {
+	switch o := Change(v); {
+	case o.Exists():
+		return o
+	case !config(v).Has(id):
+		return Obstacle{say.New("%v is not a member", id), OtherNode}
+	case slices.Equal(config(v).Voters, []view.NodeID{id}):
+		return Obstacle{Why: say.New("%v is the only voter", id)}
+	}
+	return Obstacle{}
+}
+
+// Transfer returns the obstacle for a transfer of the leadership to a node.
+func Transfer(v *view.View, id view.NodeID) Obstacle {
+	if o := leader(v); o.Exists() {
+		return o
+	}
+	switch n := v.Node(v.ClientNode()); {
+	case id == n.Lead:
+		return Obstacle{say.New("%v is already the leader", id), OtherNode}
+	case !n.Config.Has(id) || slices.Contains(n.Config.Learners, id):
+		return Obstacle{say.New("%v is not a voter", id), OtherNode}
+	case id == n.Transferee:
+		return transferring(n)
+	}
+	return Obstacle{}
+}
+
+func transferring(n *view.Node) Obstacle {
+	return Obstacle{say.New("%v transfers its leadership", n.ID), Wait}
+}
+
+// leader returns the obstacle for any request that needs a leader. If there is none, the view has a ClientNode.
+func leader(v *view.View) Obstacle {
+	if n := v.Node(v.ClientNode()); n == nil || n.Lead == 0 || v.KnownLeader() == 0 {
+		return Obstacle{say.New("no node leads"), Elect}
+	}
+	return Node(v, v.ClientNode())
+}
+
+// proposal returns the obstacle for any new entry (stepLeader in raft.go).
+func proposal(v *view.View) Obstacle {
+	if o := leader(v); o.Exists() {
+		return o
+	}
+	switch n := v.Node(v.ClientNode()); {
+	case n.Role != view.Leader: // it forwards the proposal to another process
+	case !n.Config.Has(n.ID):
+		return Obstacle{say.New("%v is not a member", n.ID), Wait}
+	case n.Transferee != 0:
+		return transferring(n)
+	case v.Timing != nil && isNearLimit(n, v.Timing.UncommittedBytes):
+		return Obstacle{say.New("%v is near its limit of entries", n.ID), Wait}
+	}
+	return Obstacle{}
+}
+
+func anyChange(v *view.View) Obstacle {
+	var pending Obstacle
+	isValidated := v.Timing == nil || !v.Timing.NoValidation
+	if n := v.Node(v.Leader()); n != nil && isValidated && n.PendingConfIndex > raftApplied(n) {
+		pending = Obstacle{say.New("%v must first finish entry %d", n.ID, n.PendingConfIndex), Wait}
+	}
+	return cmp.Or(proposal(v), pending)
+}
+
+func config(v *view.View) *view.Config { return v.Node(v.ClientNode()).Config }

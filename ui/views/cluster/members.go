@@ -1,0 +1,151 @@
+package cluster
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// members is the row above the boxes that says who belongs to the cluster. Each node has its own configuration, so the
+// row names the node whose configuration it shows.
+type members struct {
+	f *frame.Frame
+	// on is the leader, or else the node that has applied most. It is nil if no configuration is known.
+	on *view.Node
+	// pending is a change that this node has not applied, nil for none.
+	pending *raftpb.Entry
+	// joining and outside are the nodes that run and are not in its configuration. Those that are joining have empty logs.
+	joining, outside []view.NodeID
+}
+
+func membersOf(f *frame.Frame) members {
+	v := f.View()
+	m := members{f: f, on: bestInformed(v)}
+	if m.on == nil {
+		return m
+	}
+	m.pending = m.pendingChange()
+	for _, n := range v.Nodes {
+		switch {
+		case !n.Up || m.on.Config.Has(n.ID):
+		case n.Log.Last() == 0 && !n.Removed && !n.Unknown.Has(view.FactLog):
+			m.joining = append(m.joining, n.ID)
+		default:
+			m.outside = append(m.outside, n.ID)
+		}
+	}
+	return m
+}
+
+func bestInformed(v *view.View) (best *view.Node) {
+	leader := v.Leader()
+	for _, n := range v.Nodes {
+		isKnown := n.Config != nil && !n.Unknown.Has(view.FactConfig|view.FactLog|view.FactCommit|view.FactApplied)
+		switch {
+		case !n.Up || !isKnown || len(n.Config.Voters) == 0:
+		case n.ID == leader:
+			return n
+		case best == nil || n.Applied > best.Applied || n.Applied == best.Applied && n.Log.Last() > best.Log.Last():
+			best = n
+		}
+	}
+	return best
+}
+
+// pendingChange searches a limited number of entries. A leader also knows the index of a later change.
+func (m *members) pendingChange() *raftpb.Entry {
+	n := m.on
+	for i := n.Applied + 1; i <= min(n.Log.Last(), n.Applied+frame.LookBack); i++ {
+		if e := n.Log.Entry(i); isChange(e) {
+			return e
+		}
+	}
+	if e := n.Log.Entry(n.PendingConfIndex); isChange(e) && e.Index > n.Applied {
+		return e
+	}
+	return nil
+}
+
+// isChange reports whether somebody has proposed an entry to change the members. The entries of term 1 are those of the
+// bootstrap, which are in effect from the start. e can be nil.
+func isChange(e *raftpb.Entry) bool { return e != nil && e.Type != raftpb.EntryNormal && e.Term > 1 }
+
+// matter reports whether the row is needed: the members change or have just changed, or not all nodes that run are voters.
+func (m *members) matter() bool {
+	if m.on == nil {
+		return false
+	}
+	c := m.on.Config
+	changes := m.pending != nil || c.Joint() || isChange(m.on.Log.Entry(m.on.Applied))
+	return changes || len(c.Learners)+len(m.joining)+len(m.outside) > 0
+}
+
+// stateOf returns the state of a node. A new node does not know yet what it is, so its state comes from the row.
+func (m *members) stateOf(n *view.Node) paint.State {
+	switch {
+	case slices.Contains(m.joining, n.ID):
+		return paint.Joining()
+	case m.on != nil && n.Up && slices.Contains(m.on.Config.Learners, n.ID) && !n.Config.Has(n.ID):
+		learner := *n
+		learner.Learner = true
+		return paint.StateOf(&learner)
+	}
+	return paint.StateOf(n)
+}
+
+// draw draws the row. With little room it has numbers for names, and then leaves out its last parts.
+func (m *members) draw(c grid.Canvas) {
+	parts := m.parts(m.f.Node)
+	if paint.Width(slices.Concat(parts...)) > c.W()-2 {
+		parts = m.parts(func(id view.NodeID) string { return strconv.Itoa(m.f.View().Number(id)) })
+	}
+	if m.pending != nil && paint.Width(slices.Concat(parts[:2]...)) > c.W()-2 {
+		paint.Write(c, 1, 0, c.W()-1, slices.Concat(parts...)...) // a part of the change is better than none
+		return
+	}
+	paint.Write(c, 1, 0, c.W()-1, paint.Fitting(c.W()-2, parts...)...)
+}
+
+// parts returns the parts of the row, the most important first.
+func (m *members) parts(name func(view.NodeID) string) [][]paint.Piece {
+	f, c := m.f, m.on.Config
+	list := func(ids []view.NodeID) string { return strings.Join(say.Each(ids, name), " ") }
+	parts := [][]paint.Piece{{paint.Label(f.F("on %v: ", m.on.ID))}}
+	add := func(style grid.Style, text string) {
+		parts = append(parts, []paint.Piece{paint.Label(" · "), paint.In(style, text)})
+	}
+	if c.Joint() {
+		parts[0] = append(parts[0], paint.In(paint.Warn, f.F("joint voters %s & %s", list(c.Voters), list(c.Outgoing))))
+	} else {
+		parts[0] = append(parts[0], paint.Plain(f.F("voters %s", list(c.Voters))))
+	}
+	if m.pending != nil {
+		add(paint.Warn, m.sayPending())
+	}
+	if len(c.Learners) > 0 {
+		add(paint.Text, f.F("learners %s", list(c.Learners)))
+	}
+	if len(m.joining) > 0 {
+		add(paint.Text, f.F("not a member yet: %s", list(m.joining)))
+	}
+	if len(m.outside) > 0 {
+		add(paint.Text, f.F("not a member: %s", list(m.outside)))
+	}
+	return parts
+}
+
+func (m *members) sayPending() string {
+	change := m.f.EntryText(m.pending)
+	if m.f.View().IsCommitted(m.on, m.pending.Index) {
+		return m.f.F("%s is committed, not applied", change)
+	}
+	return m.f.F("%s is not committed", change)
+}
