@@ -276,13 +276,13 @@ func (l *Lab) Violate(r rule.Rule, on view.NodeID) error {
 	if err := l.settings.checkRule(r); err != nil {
 		return err
 	}
-	return l.changeBehaviour("violate", on, view.Event{Kind: view.RuleBroken, Node: on, Subject: r}, func(b *behaviour) { b.broken = b.broken.With(r) })
+	return l.changeBehaviour("violate", on, func(b *behaviour) { b.broken = b.broken.With(r) }, view.Event{Kind: view.RuleBroken, Node: on, Subject: r})
 }
 
 // Obey makes node `on` follow a rule again. If `on` is 0, all nodes follow it, including those that
 // join later.
 func (l *Lab) Obey(r rule.Rule, on view.NodeID) error {
-	return l.changeBehaviour("obey", on, view.Event{Kind: view.RuleObeyed, Node: on, Subject: r}, func(b *behaviour) { b.broken = b.broken.Without(r) })
+	return l.changeBehaviour("obey", on, func(b *behaviour) { b.broken = b.broken.Without(r) }, view.Event{Kind: view.RuleObeyed, Node: on, Subject: r})
 }
 
 // SetLoop sets the stages that node `on` runs for each Ready from now on. The node can be down, and it
@@ -292,7 +292,7 @@ func (l *Lab) SetLoop(loop view.Loop, on view.NodeID) error {
 		return err
 	}
 	e := view.LoopChangedEvent(on, loop == view.Loop{}, say.New("%s", loop.String()))
-	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = loop, nil })
+	return l.changeBehaviour("loop", on, func(b *behaviour) { b.loop, b.program = loop, nil }, e)
 }
 
 // UseFiles sets the access with which commands reach the files that they name. A session sets that of its user.
@@ -320,12 +320,12 @@ func (l *Lab) SetProgramWith(file string, on view.NodeID, o program.Options) err
 	}
 	p = p.With(o)
 	e := view.LoopChangedEvent(on, false, say.New("%s", file))
-	return l.changeBehaviour("loop", on, e, func(b *behaviour) { b.loop, b.program = view.Loop{}, p })
+	return l.changeBehaviour("loop", on, func(b *behaviour) { b.loop, b.program = view.Loop{}, p }, e)
 }
 
 // changeBehaviour changes the behaviour of node `on`, or of all nodes if `on` is 0, and records a step with
-// event e.
-func (l *Lab) changeBehaviour(command string, on view.NodeID, e view.Event, change func(*behaviour)) error {
+// the events.
+func (l *Lab) changeBehaviour(command string, on view.NodeID, change func(*behaviour), events ...view.Event) error {
 	if on != 0 {
 		if _, err := l.member(command, on); err != nil {
 			return err
@@ -349,7 +349,9 @@ func (l *Lab) changeBehaviour(command string, on view.NodeID, e view.Event, chan
 		m.now.Broken, m.now.Loop = m.broken, node.LoopOf(m.loop, m.broken)
 		l.recorder.change(&m.now)
 	}
-	l.recorder.emit(e)
+	for _, e := range events {
+		l.recorder.emit(e)
+	}
 	return l.record(view.Step{Kind: view.KindControl, Node: on})
 }
 

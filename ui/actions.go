@@ -220,21 +220,23 @@ func toggleRaftLog(m *Model) {
 	}
 }
 
-// back does the first of these that is possible: it stops the running command, shows the newest
-// step, stops playing, ends the zoom, deselects the event or the name, clears the filter, or moves
+// back does the first of these that is possible: it stops the running command, deselects the name, shows the newest
+// step, stops playing, ends the zoom, deselects the event, clears the filter, or moves
 // the focus to the main pane. It never quits. In a recording it does not change the step, and ends at the report.
 func back(m *Model) {
 	p := m.pane()
 	switch {
 	case m.running != nil:
 		m.stop()
+	case p == frame.InsidePane && m.cursors[p] != (frame.Item{}):
+		m.cursors[p] = frame.Item{}
 	case m.away():
 		m.mode.wayBack(m)(m)
 	case m.play.On():
 		togglePlay(m)
 	case m.zoom:
 		m.zoom = false
-	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane || p == frame.InsidePane):
+	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane):
 		m.cursors[p] = frame.Item{}
 	case m.found != nil:
 		m.clearFilter()

@@ -55,24 +55,8 @@ var examples = []example{
 		"n2 campaigns for term 2 too, and n3 votes again.",
 		"n3 sent its vote before it saved it, and forgot it in a crash. It voted twice, so term 2 has two leaders. Press ! to see the other one's election.",
 	}},
-	{"raftexample", "Inside raftexample", frame.InsidePage, narratedSpeed, []say.Word{
-		"Each node is the program raftexample. n1 leads, and n3 has not run yet. Watch a start, a PUT, a snapshot, a restart and a stop.",
-		"A start: main calls newRaftNode, and waits on snapshotterReady. replayWAL finds no snapshot and no entries.",
-		"startRaft starts raft, the transport, and the goroutines of serveChannels.",
-		"main gets the snapshotter. newKVStore starts readCommits, and the REST API begins to listen.",
-		"n3 catches up. The transport gives each message to raft, and the event loop saves and answers it.",
-		"A PUT: the kvstore sends x=1 on proposeC to raft. The client gets its 204 at once, before anything is saved.",
-		"x=1 comes out of raft in a Ready. The event loop gives it to the WAL, to MemoryStorage and to the transport.",
-		"The followers save x=1 in the same loop, and answer. The first answer commits it.",
-		"The next Ready has x=1 as committed. publishEntries sends it on commitC, and readCommits writes it into the map.",
-		"A snapshot: more than snapCount entries are applied. maybeTriggerSnapshot saves the map, and compacts MemoryStorage.",
-		"The followers learn of the commit. They apply x=1, and take their own snapshots.",
-		"A restart: n3 is killed. Its map and its MemoryStorage are gone, and only its files are left.",
-		"replayWAL loads the snapshot, reads the WAL after it, and fills MemoryStorage again.",
-		"raft starts from MemoryStorage, and newKVStore loads x=1 from the snapshot.",
-		"", // the last paragraph has only one step
-		"A stop: proposeC is closed, so serveChannels closes stopc. Each further closed channel ends another goroutine.",
-	}},
+	{"raftexample", "Inside raftexample", frame.InsidePage, narratedSpeed, say.Each(tourCaptions, tourCaption.of36)},
+	{"raftexample-2020", "raftexample of 2020", frame.InsidePage, narratedSpeed, say.Each(tourCaptions, tourCaption.of2020)},
 }
 
 //go:embed examples

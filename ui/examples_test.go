@@ -7,7 +7,7 @@ import (
 )
 
 func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
-	for _, name := range []string{"figure8", "send-before-save", "raftexample"} {
+	for _, name := range []string{"figure8", "send-before-save", "raftexample", "raftexample-2020"} {
 		p := openAtHome(t, 80, 24)
 		p.press(":examples "+name, "enter")
 		for _, caption := range exampleNamed(name).captions {

@@ -79,7 +79,8 @@ func homeItems(m *Model) []item {
 		{does: m.T("Take the course"), line: m.home.lessons, act: openCourse},
 		byHand,
 		{does: m.T("Examples"), line: m.T("a put, a snapshot, a new member, a crash and more"), act: openExamples},
-		{does: m.T("Inside raftexample"), line: m.T("its goroutines and channels, as in a debugger"), act: showExample("raftexample")},
+		{does: m.T("Inside raftexample"), line: m.T("its goroutines and channels, as in etcd 3.6"), act: showExample("raftexample")},
+		{does: m.T("raftexample of 2020"), line: m.T("as in most articles: commitC chan *string"), act: showExample("raftexample-2020")},
 	}
 	if whyNoFiles(m) == "" {
 		items = append(items, item{does: m.T("Open your own cluster"), line: m.T("log files or data directories of etcd"), act: chooseFiles})

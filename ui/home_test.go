@@ -269,7 +269,8 @@ func TestExamplesPlayToTheirEnds(t *testing.T) {
 		"crash":            {"n2 had saved 2/5 put x=1, but has crashed before it could send its answer", "x=1 is committed, and all nodes that n3 reaches have applied it"},
 		"minority":         {"n2 leads term 3, and its first entry is committed"},
 		"figure8":          {"Four of five nodes had x=blue"},
-		"raftexample":      {"A stop: proposeC is closed"},
+		"raftexample":      {"n1 serves x=1 again"},
+		"raftexample-2020": {"The restart hangs"},
 		"send-before-save": {"n3 sent its vote before it saved it"},
 	} {
 		p := openAtHome(t, 200, 60)
@@ -317,8 +318,8 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "\n## Things to try\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	paragraphs := strings.Split(strings.TrimSpace(section), "\n\n")
-	if len(paragraphs) != 2+len(examples)-2 {
-		t.Fatalf("the section has %d paragraphs, want 2, and one for each example but the two on the home screen", len(paragraphs))
+	if len(paragraphs) != 2+len(examples)-3 {
+		t.Fatalf("the section has %d paragraphs, want 2, and one for each example but the three on the home screen", len(paragraphs))
 	}
 	for _, paragraph := range paragraphs[2:] {
 		t.Run(strings.Trim(strings.SplitN(paragraph, "**", 3)[1], "."), func(t *testing.T) {

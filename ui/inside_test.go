@@ -19,10 +19,12 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 	s := openInside(t, 120, 40)
 	s.do("put x 1")
 	for name, want := range map[string][]string{
-		"proposeC":    {"carries a put, encoded with gob", "carries x=1 in this step", "written by", "kvstore.Propose"},
-		"readCommits": {"kvstore.readCommits receives from commitC", "wait on commitC"},
-		"replayWAL":   {"openWAL at that snapshot"},
-		"stop":        {"stop N"}, // a command goes before a name
+		"proposeC":     {"carries a put, encoded with gob", "carries x=1 in this step", "written by", "kvstore.Propose"},
+		"readCommits":  {"kvstore.readCommits receives from commitC", "wait on commitC"},
+		"ElectionTick": {"raftexample sets 10"},
+		"EntryNormal":  {"is the type of an entry"},
+		"replayWAL":    {"openWAL at that snapshot"},
+		"stop":         {"stop N"}, // a command goes before a name
 	} {
 		s.press(":help "+name, "enter")
 		s.shows(want...)
@@ -41,7 +43,7 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 func TestASelectedChannelShowsItsValueAtEachStep(t *testing.T) {
 	s := openInside(t, 80, 24)
 	s.press("down", "down")
-	s.shows("confChangeC: empty; serveChannels waits on it")
+	s.shows("confChangeC: empty; proposals waits on it")
 	s.do("remove 3")
 	s.shows("confChangeC: carries remove n3 in this step")
 	s.press("enter")
@@ -84,8 +86,30 @@ func TestTheCallsOfAStepMoveOneAfterAnother(t *testing.T) {
 func TestTheHomeScreenPlaysRaftexample(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.press("down", "down", "down", "down", "enter")
-	p.shows("raftexample on n1", "Watch a start, a PUT")
+	p.shows("raftexample on n1 (etcd 3.6)", "Watch a PUT, a GET")
 	p.playToTheEnd()
 	p.m.play.Motion.Stop()
-	p.shows("raftexample on n3", "✗ stopc")
+	p.shows("n1 serves x=1 again", `▲ "1"`)
+}
+
+func TestTheHomeScreenPlaysTheRaftexampleOf2020(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.press("down", "down", "down", "down", "down", "enter")
+	p.shows("raftexample on n1 (2020)", "chan *string", "lastIndex")
+	p.playToTheEnd()
+	p.m.play.Motion.Stop()
+	p.shows("The restart hangs", "✗ closed")
+}
+
+func TestEscDeselectsAndStaysInTheTour(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.press(":examples raftexample", "enter", " ", "down")
+	p.shows("httpKVAPI: serves")
+	at := p.m.at
+	for range 3 {
+		p.press("esc")
+		if item := p.m.cursors[frame.InsidePane]; item != (frame.Item{}) || p.m.at != at || p.m.page != frame.InsidePage {
+			t.Fatalf("esc at step %d shows step %d in view %v, with %+v selected", at, p.m.at, p.m.page, item)
+		}
+	}
 }

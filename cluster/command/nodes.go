@@ -170,6 +170,19 @@ var nodeSpecs = []*Spec{
 		Run:      func(l *cluster.Lab, a Args) error { return l.Obey(a["RULE"].(rule.Rule), a.Node("on")) },
 	},
 	{
+		Name:    "raftexample",
+		Params:  []Param{{Name: "2020|3.6", Type: oneOf("2020", "3.6")}, {Word: "on", Name: "N", Type: aNode, Optional: true}},
+		Summary: "run the raftexample of 2020, as in most articles, or that of etcd 3.6",
+		Help: "In 2020, a nil on commitC ended the replay, and the WAL was saved before the snapshot. That version breaks the rules " +
+			"save-hardstate-before-snapshot, snapshot-record-before-file, wait-for-nil, skip-snapshot-confstate and no-report-snapshot. " +
+			`A new cluster runs 3.6. Without "on", all nodes get the version, also those that join later. The version of raft stays the same.`,
+		Examples: []string{"raftexample 2020", "raftexample 3.6 on 2"},
+		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault},
+		Run: func(l *cluster.Lab, a Args) error {
+			return l.SetRaftexample2020(a.Text("2020|3.6") == "2020", a.Node("on"))
+		},
+	},
+	{
 		Name: "loop",
 		Params: []Param{
 			{Name: "N|all", Type: orAll(aNode)}, {Name: "STAGE...", Type: aLoop, Optional: true, Default: view.EmptyLoop},

@@ -261,10 +261,14 @@ func (n *Node) found(s view.Stage) *say.Text {
 	r, at := &n.start.recovered, n.start.recovered.Snapshot.Metadata
 	switch s {
 	case view.LoadSnapshot:
-		if p := n.files.Snapshot(); p.Index > 0 {
+		switch p := n.files.Snapshot(); {
+		case p.Index == 0:
+			return say.New("found no snapshot")
+		case n.cfg.Broken.HasAll(rule.Raftexample2020): // it writes the record first, so each file has one
+			return say.New("loaded snapshot %s from its file", p)
+		default:
 			return say.New("loaded snapshot %s, the newest with a record in the WAL", p)
 		}
-		return say.New("found no snapshot")
 	case view.OpenWAL:
 		if p := n.files.Snapshot(); p.Index > 0 {
 			return say.New("opened the WAL at snapshot %s", p)

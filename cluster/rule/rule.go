@@ -85,8 +85,18 @@ func Parse(name string) (Rule, error) {
 // Set is a set of broken rules. The zero value is empty.
 type Set uint32
 
+// Raftexample2020 has the rules that etcd's raftexample broke in 2020, and that it follows in etcd 3.6.
+//
+// It lacks SnapshotBeforeApply. That rule changes the order of the stages, but raftexample had the usual order, and only a
+// race with its store.
+const Raftexample2020 Set = 1<<SaveHardStateBeforeSnapshot | 1<<SnapshotRecordBeforeFile | 1<<WaitForNil |
+	1<<SkipSnapshotConfState | 1<<NoReportSnapshot
+
 // Has reports whether r is in the set.
 func (s Set) Has(r Rule) bool { return s&(1<<r) != 0 }
+
+// HasAll reports whether each rule of other is in the set.
+func (s Set) HasAll(other Set) bool { return s&other == other }
 
 // With returns the set with r added.
 func (s Set) With(r Rule) Set { return s | 1<<r }

@@ -28,6 +28,8 @@ type Summary struct {
 	terms  []term
 	states []State
 	marks  marks
+	// removals has the changes of RemovedBy for each node.
+	removals map[view.NodeID][]removals
 	// loopChanged is the first step that has changed a Ready loop or the rules that it breaks, 0 for none.
 	loopChanged int
 	// steps is the number of the next step to read. oldest is the oldest step that the
@@ -107,6 +109,7 @@ func (s *Summary) Grow(lab *cluster.Lab, steps int) {
 			s.addOperation(kept, step, e)
 			s.addRefusal(kept, step, e)
 			s.addLoopChange(step, e)
+			s.addRemovals(step, e)
 			s.marks.add(step, e)
 		}
 		if slices.ContainsFunc(events, why.Matters) {

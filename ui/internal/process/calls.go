@@ -3,6 +3,7 @@ package process
 import (
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	example "raftviz/ui/internal/raftexample"
 )
@@ -19,7 +20,7 @@ var calls = map[view.EventKind][]Call{
 	view.AppliedSnapshot:   applySnapshot,
 	view.Published:         publish,
 	view.Applied:           applyPuts,
-	view.Omitted:           only(endsReplay, lateNil, loadOnNil),
+	view.Omitted:           append(only(endsReplay, lateNil, loadOnNil), omitReport),
 	view.ConfigChanged:     applyChange,
 	view.TriggeredSnapshot: slices.Concat(takeSnapshot, saveSnap),
 	view.Stopped:           stopCalls,
@@ -59,12 +60,23 @@ var calls = map[view.EventKind][]Call{
 	}},
 	view.Unreachable: {{
 		Function: "raftNode.ReportUnreachable", Line: Line{example.ServeRaft, "unreachable"}, Way: "transport.Send", Back: true, cargo: peerCargo,
-		Does: "tells raft that a node cannot be reached",
+		when: not(hasEmptyReports), Does: "tells raft that a node cannot be reached",
+	}, {
+		Function: "raftNode.ReportUnreachable", Line: Line{example.ServeRaft, "unreachable"}, when: hasEmptyReports,
+		Does: "is empty in this version, but raftviz tells raft",
 	}},
 	view.SnapshotReported: {{
 		Function: "raftNode.ReportSnapshot", Line: Line{example.ServeRaft, "snapshot"}, Way: "transport.Send", Back: true, cargo: peerCargo,
-		Does: "tells raft whether the snapshot has arrived",
+		when: not(hasEmptyReports), Does: "tells raft whether the snapshot has arrived",
+	}, {
+		Function: "raftNode.ReportSnapshot", Line: Line{example.ServeRaft, "snapshot"}, when: hasEmptyReports,
+		Does: "is empty in this version, but raftviz tells raft",
 	}},
+}
+
+var omitReport = Call{
+	Function: "raftNode.ReportSnapshot", Line: Line{example.ServeRaft, "snapshot"}, when: omitsReport,
+	Does: "is empty, so raft does not learn whether the snapshot has arrived",
 }
 
 // StageLine returns the line of the event loop that runs a stage of a Ready.
@@ -168,16 +180,17 @@ var (
 	}
 )
 
-// The stages of a start.
+// The stages of a start. startRaft runs its lines in the stages up to start-node. main runs beside it, and finishes newKVStore
+// in load-store.
 var (
 	beginStart = []Call{
 		{Function: "newRaftNode", Line: Line{example.Main, "raft"}, Does: "starts startRaft in a goroutine, and returns the channels"},
 		{Function: example.StartRaft, Line: Line{example.StartRaft, "create"}, Does: "creates the snapshotter and starts everything else"},
 		only(runsOld, sendSnapshotter)[0],
-		{
-			Function: "raftNode.loadSnapshot", Line: Line{example.ReplayWAL, "snapshot"}, Way: example.SaveSnap, Back: true, cargo: fileCargo,
-			Does: "loads the newest snapshot that has a record in the WAL",
-		},
+		{Function: example.NewKVStore, Line: Line{example.NewKVStore, "first"}, when: runsOld, Does: "calls readCommits itself, to wait for the end of the replay"},
+		loadSnapshot(not(runsOld), "loads the newest snapshot that has a record in the WAL"),
+		loadSnapshot(runs2020, "loads the newest snapshot file"),
+		loadSnapshot(runsOldInPart, "loads the newest snapshot file; raftviz skips an invalid one"),
 	}
 	openWAL = []Call{{Function: "raftNode.openWAL", Line: Line{example.ReplayWAL, "open"}, Way: "wal.Save", Does: "opens the WAL at the position of the snapshot"}}
 	readWAL = []Call{{
@@ -187,22 +200,36 @@ var (
 	fillStorage = []Call{{
 		Function: example.ReplayWAL, Line: Line{example.ReplayWAL, "fill"}, Way: "raftStorage.Append", cargo: recoveredCargo,
 		Does: "fills MemoryStorage with snapshot, HardState and entries",
+	}, {
+		Function: example.ReplayWAL, Line: Line{example.ReplayWAL, "last"}, when: setsLastIndex,
+		Does: "sets lastIndex to the last entry of the WAL",
+	}, {
+		Function: example.ReplayWAL, Line: Line{example.ReplayWAL, "nil"}, Way: "commitC", cargo: fixed("nil"), when: getsNilAtOnce,
+		Does: "sends nil at once, because the WAL has no entries to replay",
 	}}
 	startNode = []Call{
+		only(not(runsOld), sendSnapshotter)[0],
 		{Function: example.StartRaft, Line: Line{example.StartRaft, "node"}, Way: "raftStorage.Append", Back: true, cargo: recoveredCargo, Does: "starts raft with the content of MemoryStorage"},
-		{Function: example.StartRaft, Line: Line{example.StartRaft, "go"}, Does: "starts the transport, serveRaft and serveChannels"},
+		{Function: example.StartRaft, Line: Line{example.StartRaft, "transport"}, Does: "starts the transport, and adds each other URL of peers"},
+		{Function: example.StartRaft, Line: Line{example.StartRaft, "go"}, Does: "starts serveRaft and serveChannels"},
 	}
 	loadStore = slices.Concat(
-		only(not(runsOld), sendSnapshotter,
+		only(not(runsOld),
 			Call{Function: example.NewKVStore, Line: Line{example.NewKVStore, "load"}, Way: "kvStore", cargo: fileCargo, Does: "loads the snapshot if there is one, and starts readCommits"}),
-		only(runsOld, Call{Function: example.NewKVStore, Line: Line{example.NewKVStore, "first"}, Does: "calls readCommits itself, to wait for the end of the replay"}),
-		only(getsNilAtOnce, Call{Function: example.ReplayWAL, Line: Line{example.ReplayWAL, "nil"}, Way: "commitC", cargo: fixed("nil"), Does: "sends nil at once, because the WAL has no entries to replay"}),
+		only(setsLastIndex, Call{Function: example.ReadCommits, Line: Line{example.ReadCommits, "wait"}, Does: "waits on commitC for the entries of the replay"}),
 		only(getsNilAtOnce, slices.Concat(only(waitsForNil, loadOnNil), only(not(waitsForNil), returnOnNil...))...),
 		only(not(waitsForNil), listen),
 	)
 	sendSnapshotter = Call{Function: example.StartRaft, Line: Line{example.StartRaft, "ready"}, Way: "snapshotterReady", cargo: fixed("snapshotter"), Does: "hands the snapshotter to main"}
 	listen          = Call{Function: "serveHTTPKVAPI", Line: Line{example.Main, "serve"}, Way: "httpKVAPI", Does: "begins to listen for clients"}
 )
+
+func loadSnapshot(when func(occasion) bool, does say.Word) Call {
+	return Call{
+		Function: "raftNode.loadSnapshot", Line: Line{example.ReplayWAL, "snapshot"}, Way: example.SaveSnap, Back: true, cargo: fileCargo,
+		when: when, Does: does,
+	}
+}
 
 // stagesOfStart returns the calls for the event Recovered. The publish stage has this event if a nil ends the replay.
 func stagesOfStart() []Call {

@@ -35,6 +35,10 @@ func isRead(o occasion) bool          { return o.asks(view.ReadRequest) }
 func isRefused(o occasion) bool       { return o.has(view.Refused) }
 func hasPuts(o occasion) bool         { return o.has(view.Applied) || o.has(view.Undecodable) }
 func runsOld(o occasion) bool         { return isOld(o.node) }
+func runs2020(o occasion) bool        { return o.node.Broken.HasAll(rule.Raftexample2020) }
+func runsOldInPart(o occasion) bool   { return runsOld(o) && !runs2020(o) }
+func hasEmptyReports(o occasion) bool { return o.node.Broken.Has(rule.NoReportSnapshot) }
+func omitsReport(o occasion) bool     { return o.event.Subject == rule.NoReportSnapshot }
 func waitsForNil(o occasion) bool     { return o.node.WaitsForNil }
 func findsPortClosed(o occasion) bool { return o.node.WaitsForNil && o.step.Kind == view.KindRequest }
 func ticksRaft(o occasion) bool       { return o.event.Subject != view.StallTimer }
@@ -44,6 +48,7 @@ func losesPower(o occasion) bool      { return o.event.LostPower() }
 // hasEntriesToReplay reports whether the WAL of a node that starts has entries after the snapshot.
 func hasEntriesToReplay(n *view.Node) bool { return n.Disk.Last > n.Log.Compacted }
 
+func setsLastIndex(o occasion) bool { return isOld(o.node) && hasEntriesToReplay(o.node) }
 func getsNilAtOnce(o occasion) bool { return isOld(o.node) && !hasEntriesToReplay(o.node) }
 
 // endsReplay reports whether the event says that the nil after the last replayed entry has loaded the snapshot.

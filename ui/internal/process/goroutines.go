@@ -54,9 +54,25 @@ var usualPlaces = [Goroutines]Place{
 	Main:      {Stack: "main › serveHTTPKVAPI", WaitsOn: "errorC", Line: Line{example.Main, "end"}},
 	Clients:   {Stack: "ListenAndServe", State: "listens", Line: Line{Function: example.ServeHTTP}},
 	Store:     {Stack: "readCommits", WaitsOn: "commitC", Line: Line{example.ReadCommits, "wait"}},
-	Proposals: {Stack: "serveChannels", WaitsOn: "proposeC confChangeC", Line: Line{Function: example.Proposals}},
-	Loop:      {Stack: "serveChannels", WaitsOn: "ticker Ready ErrorC stopc", Line: Line{Function: example.EventLoop}},
+	Proposals: {WaitsOn: "proposeC confChangeC", Line: Line{Function: example.Proposals}},
+	Loop:      {WaitsOn: "ticker Ready ErrorC stopc", Line: Line{Function: example.EventLoop}},
 	Peers:     {Stack: "serveRaft", State: "listens", Line: Line{example.ServeRaft, "listen"}},
+}
+
+// usualPlace returns a row of usualPlaces, with the stacks that depend on the language or the version.
+func (p *Process) usualPlace(g Goroutine) Place {
+	place := usualPlaces[g]
+	switch {
+	case g == Proposals:
+		place.Stack = p.f.T("serveChannels › proposals")
+	case g == Loop:
+		place.Stack = p.f.T("serveChannels › event loop")
+	case g == Main && !p.Up:
+		place.Stack = example.Main
+	case g == Main && isOld(p.Node):
+		place.Stack = "main › serveHttpKVAPI"
+	}
+	return place
 }
 
 // starter has the place of startRaft before each stage of the start.
@@ -74,16 +90,17 @@ func inReplay(next, key string) Place {
 
 // Place returns the place of a goroutine after the step.
 func (p *Process) Place(g Goroutine) Place {
-	place := usualPlaces[g]
-	outermost, _, _ := strings.Cut(place.Stack, " ")
+	place := p.usualPlace(g)
 	startRaft, startsRaft := starter[p.Stage]
 	hasNoStore := p.Starting() || p.WaitsForNil
 	needsStore := g == Clients || g == Store
 	switch {
 	case !p.Up && !p.Starting():
-		return Place{Stack: outermost, State: "not running"}
+		return Place{Stack: place.Stack, State: "not running"}
 	case g == Main && hasNoStore:
 		return p.placeOfStartingMain()
+	case g == Loop && p.Stage == view.StartNode && !isOld(p.Node):
+		return Place{Stack: startRaft.Stack, Next: "snapshotterReady", Line: Line{example.StartRaft, "ready"}}
 	case g == Loop && startsRaft:
 		return startRaft
 	case startsRaft, needsStore && hasNoStore:
@@ -97,13 +114,27 @@ func (p *Process) Place(g Goroutine) Place {
 }
 
 func (p *Process) placeOfStartingMain() Place {
-	if isOld(p.Node) {
-		return Place{
-			Stack: "main › newKVStore › readCommits", WaitsOn: "commitC",
-			Line: Line{example.ReadCommits, "wait"}, Caller: Line{example.NewKVStore, "first"},
-		}
+	switch {
+	case isOld(p.Node):
+		return p.placeInFirstReadCommits()
+	case p.Stage == view.LoadStore:
+		return Place{Stack: "main", Next: example.NewKVStore, Line: Line{example.Main, "store"}}
 	}
 	return Place{Stack: "main", WaitsOn: "snapshotterReady", Line: Line{example.Main, "wait"}}
+}
+
+func (p *Process) placeInFirstReadCommits() Place {
+	place := Place{Stack: "main › newKVStore › readCommits", Caller: Line{example.NewKVStore, "first"}}
+	hasNil := p.Starting() && p.Stage > view.FillStorage && !hasEntriesToReplay(p.Node)
+	switch {
+	case !hasNil:
+		place.WaitsOn, place.Line = "commitC", Line{example.ReadCommits, "wait"}
+	case p.Disk.Snapshot > 0:
+		place.Next, place.Line = "Load", Line{example.ReadCommits, "load"}
+	default:
+		place.Next, place.Line = "Load", Line{example.ReadCommits, "return"}
+	}
+	return place
 }
 
 // Status says what a goroutine does at a place: "← commitC" if it waits on that channel.

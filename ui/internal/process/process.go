@@ -8,7 +8,6 @@ package process
 import (
 	"slices"
 
-	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -100,11 +99,7 @@ func (p *Process) Cargo(c *Call) string {
 
 // Outline returns the outline of a function, in the version that the node runs.
 func (p *Process) Outline(function string) raftexample.Outline {
-	broken := p.Broken
-	if isOld(p.Node) {
-		broken = broken.With(rule.WaitForNil)
-	}
-	return raftexample.OutlineOf(function, p.loop(), broken)
+	return raftexample.OutlineOf(function, p.loop(), p.broken())
 }
 
 // loop returns the node's Ready loop. It returns the usual one while the node ends a Ready with a stage that a new loop lacks.
@@ -123,9 +118,6 @@ func (p *Process) RanStage() view.Stage {
 	}
 	return p.Step.Stage
 }
-
-// isOld reports whether a node starts and publishes like raftexample up to etcd 3.4.
-func isOld(n *view.Node) bool { return n.WaitsForNil || n.Broken.Has(rule.WaitForNil) }
 
 // Remark says why the node serves no clients, "" if it serves them or does not run.
 func (p *Process) Remark() string {

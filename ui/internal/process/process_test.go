@@ -112,11 +112,18 @@ func TestValues(t *testing.T) {
 		{"proposeC", "carries x=1 in this step", []string{"put x 1"}},
 		{"commitC", "empty; readCommits waits on it", []string{"put x 1"}},
 		{"commitC", "empty; main › newKVStore › readCommits waits on it", old},
+		{"applyDoneC", Unset, old},
+		{"transport", "2 peers", []string{"cluster"}},
+		{"transport", "2 peers", []string{"crash 1", "restart 1"}},
+		{"transport", "2 peers", []string{"crash 1", "restart 1 slowly", "stage 1 4"}},
+		{"transport", "1 peer", []string{"remove 3", "run 150"}},
+		{"transport", "2 peers", []string{"remove 3", "settle", "stop 1", "restart 1"}},
+		{"transport", "1 peer", []string{"remove 3", "settle", "stop 1", "restart 1", "ready 1"}},
 		{"lastIndex", "5", old},
 		{"lastIndex", Unset, nil},
 		{"stopc", "closed in this step", []string{"stop 1"}},
 		{"stopc", Unset, []string{"crash 1"}},
-		{"event loop", "serveChannels next: raftStorage.Append", []string{"put x 1", "stage 1"}},
+		{"event loop", "serveChannels › event loop next: raftStorage.Append", []string{"put x 1", "stage 1"}},
 	} {
 		if got := after(t, 1, test.lines...).Value(test.name); got != test.want {
 			t.Errorf("after %q, %s is %q, want %q", test.lines, test.name, got, test.want)

@@ -1,7 +1,6 @@
 package process
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,7 +36,7 @@ var variables = map[string]variable{
 	"lastIndex":     {from: view.FillStorage, value: (*Process).lastIndexText},
 	"snapCount":     {value: (*Process).snapCount},
 	"id":            {value: func(p *Process) string { return number(uint64(p.ID)) }},
-	"peers":         {value: inLab(func(p *Process) string { return p.f.Plural(max(p.f.Settings.Nodes, int(p.ID)), "1 URL", "%d URLs") })},
+	"peers":         {value: inLab(func(p *Process) string { return p.f.Plural(p.urls(), "1 URL", "%d URLs") })},
 	"join":          {value: inLab(func(p *Process) string { return strconv.FormatBool(int(p.ID) > p.f.Settings.Nodes) })},
 	"waldir":        {value: inLab(func(p *Process) string { return "raftexample-" + number(uint64(p.ID)) })},
 	"snapdir":       {value: inLab(func(p *Process) string { return "raftexample-" + number(uint64(p.ID)) + "-snap" })},
@@ -46,7 +45,7 @@ var variables = map[string]variable{
 	"wal":         {onDisk: true, value: func(p *Process) string { return p.f.T("last ") + number(p.Disk.Last) }},
 	"snapshotter": {onDisk: true, value: (*Process).snapshotFile},
 	"raftStorage": {from: view.FillStorage, value: (*Process).stored},
-	"transport":   {from: view.LoadStore, value: func(p *Process) string { return p.f.Plural(p.peers(), "1 peer", "%d peers") }},
+	"transport":   {from: view.StartNode, value: (*Process).transport},
 }
 
 // channels has the names of raftexample's channels.
@@ -60,6 +59,8 @@ const Unset = "–"
 func (p *Process) Value(name string) string {
 	v, isVariable := variables[name]
 	switch {
+	case !p.Has(name):
+		return Unset
 	case isVariable && p.exists(v):
 		return v.value(p)
 	case isVariable:
@@ -101,7 +102,7 @@ func (p *Process) channel(name string) string {
 	}
 	for g := range Goroutines {
 		if place := p.Place(g); slices.Contains(strings.Fields(place.WaitsOn), name) {
-			return p.f.F("empty; %s waits on it", place.Stack)
+			return p.f.F("empty; %s waits on it", strings.TrimPrefix(place.Stack, "serveChannels › "))
 		}
 	}
 	return p.f.T("carries nothing in this step")
@@ -110,12 +111,14 @@ func (p *Process) channel(name string) string {
 // inLab returns the value of a field that only the lab knows. There, raftviz stands for raftexample with its usual flags.
 func inLab(value func(*Process) string) func(*Process) string {
 	return func(p *Process) string {
-		if p.f.Live || p.f.Copied {
+		if !p.knowsFlags() {
 			return p.f.T("unknown")
 		}
 		return value(p)
 	}
 }
+
+func (p *Process) knowsFlags() bool { return !p.f.Live && !p.f.Copied }
 
 func (p *Process) snapCount() string {
 	if p.Remote {
@@ -124,13 +127,7 @@ func (p *Process) snapCount() string {
 	return number(p.f.Settings.Snapshot)
 }
 
-// HasLastIndex reports whether the node runs a version that has the field lastIndex.
-func (p *Process) HasLastIndex() bool { return isOld(p.Node) }
-
 func (p *Process) lastIndexText() string {
-	if !p.HasLastIndex() {
-		return Unset
-	}
 	if index, known := p.lastIndex(); known {
 		return number(index)
 	}
@@ -263,17 +260,4 @@ func (p *Process) keys() string {
 		return p.f.T("empty")
 	}
 	return p.f.Plural(p.KV.Len(), "1 key", "%d keys")
-}
-
-// peers returns the number of the nodes to which a node sends: the other members, also those of both halves of a joint
-// configuration. A node that joins answers its leader before it knows the members.
-func (p *Process) peers() int {
-	c := cmp.Or(p.publishedConfig(), p.Config)
-	if c == nil {
-		return 0
-	}
-	all := slices.Concat(c.Voters, c.Outgoing, c.Learners, []view.NodeID{p.Lead})
-	all = slices.DeleteFunc(all, func(id view.NodeID) bool { return id == 0 || id == p.ID })
-	slices.Sort(all)
-	return len(slices.Compact(all))
 }

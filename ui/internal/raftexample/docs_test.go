@@ -29,6 +29,8 @@ var pages = []page{
 	{"../../../docs/raftexample.md", lang.English, nil},
 	{"../../../docs/raftexample.zh.md", lang.Chinese, map[string]string{
 		"Channels": "channel", "Types and fields": "类型和字段", "Calls into etcd's packages": "对 etcd 各个包的调用",
+		"Types of entries and changes": "条目和成员变更的类型",
+
 		"name": "名字", "what it does": "作用", "written by": "写入方", "read by": "读取方", "try": "动手试试",
 	}},
 }

@@ -396,4 +396,6 @@ var Sections = []NameSection{
 			Does: "ends the process, and loses the data that is not fsynced",
 		},
 	}},
+	configFields,
+	entryTypes,
 }

@@ -49,20 +49,13 @@ const (
 
 // present has the lines of raftexample 3.6, except for the event loop.
 var present = map[string][]OutlineLine{
-	Main: {
-		{"channels", "", "make proposeC, confChangeC"},
-		{"raft", "newRaftNode: go startRaft", ""},
-		{"wait", "", "wait on snapshotterReady"},
-		{"store", "newKVStore", ""},
-		{"serve", "", "serveHTTPKVAPI: listen"},
-		{"end", "", "  until errorC is closed"},
-	},
+	Main: mainLines("serveHTTPKVAPI: listen"),
 	StartRaft: {
 		{"create", "", "create the snapshotter"},
 		{"replay", "replayWAL", ""},
 		{"ready", "", "send on snapshotterReady"},
 		{"node", "", "StartNode or RestartNode"},
-		{"transport", "", "start the transport"},
+		{"transport", "", "start the transport, AddPeer"},
 		{"go", "go serveRaft, serveChannels", ""},
 	},
 	ReplayWAL: replay,
@@ -120,6 +113,17 @@ var present = map[string][]OutlineLine{
 	},
 }
 
+func mainLines(serve say.Word) []OutlineLine {
+	return []OutlineLine{
+		{"channels", "", "make proposeC, confChangeC"},
+		{"raft", "newRaftNode: go startRaft", ""},
+		{"wait", "", "wait on snapshotterReady"},
+		{"store", "newKVStore", ""},
+		{"serve", "", serve},
+		{"end", "", "  until errorC is closed"},
+	}
+}
+
 // Lines that the present and an old outline share.
 var (
 	replay = []OutlineLine{
@@ -154,12 +158,20 @@ type oldVersion struct {
 
 // old has the outlines up to etcd 3.4.
 var old = map[string]oldVersion{
+	Main: {rule.WaitForNil, mainLines("serveHttpKVAPI: listen")},
+	ServeRaft: {rule.NoReportSnapshot, []OutlineLine{
+		{"listen", "", "serve the other nodes"},
+		{"process", "  Process: node.Step", ""},
+		{"unreachable", "  ReportUnreachable {}", ""},
+		{"snapshot", "  ReportSnapshot {}", ""},
+		{"end", "", "at httpstopc: close httpdonec"},
+	}},
 	StartRaft: {rule.WaitForNil, []OutlineLine{
 		{"create", "", "create the snapshotter"},
 		{"ready", "", "send on snapshotterReady"},
 		{"replay", "replayWAL", ""},
 		{"node", "", "StartNode or RestartNode"},
-		{"transport", "", "start the transport"},
+		{"transport", "", "start the transport, AddPeer"},
 		{"go", "go serveRaft, serveChannels", ""},
 	}},
 	ReplayWAL: {rule.WaitForNil, slices.Concat(replay, []OutlineLine{
@@ -233,6 +245,9 @@ func loopLines(loop view.Loop) []OutlineLine {
 // has no outline. The caller must not change them.
 func OutlineOf(function string, loop view.Loop, broken rule.Set) Outline {
 	o := Outline{Function: function, Lines: present[function]}
+	if broken.Has(rule.WaitForNil) { // its commitC has no applyDoneC, on which a snapshot could wait
+		broken = broken.With(rule.SnapshotBeforeApply)
+	}
 	version, hasOld := old[function]
 	switch {
 	case hasOld && broken.Has(version.rule):

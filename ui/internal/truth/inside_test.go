@@ -20,7 +20,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: inside", source: []string{"ui/views/inside/", "ui/internal/process/"}, steps: 4, speak: speakOfInside,
 		checks: insideBoxChecks().and(insideValueChecks(), insidePlaceChecks(), insideClientChecks(), insideCallChecks(), insideStartChecks(), insideNilChecks(),
-			wording("in this step", "in earlier steps", "value", "written by", "read by")),
+			insideVersionChecks(), wording("serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by")),
 	})
 }
 
@@ -175,17 +175,42 @@ func (s *statement) marksStages() bool {
 
 func (s *statement) isGone() bool { return !s.subject().Up && !s.subject().Starting() }
 
-// peers returns the number of the nodes to which the subject sends. It is -1 if a leader has a progress for other nodes.
+// peers returns the number of the peers of the subject's transport. It is -1 if a leader has a progress for another node.
 func (s *statement) peers() int {
-	n, config := s.subject(), s.publishedConfig()
-	all := map[view.NodeID]bool{n.ID: true, n.Lead: true, 0: true}
-	for _, id := range slices.Concat(votersOf(config), config.Learners) {
+	n, all := s.subject(), map[view.NodeID]bool{}
+	for i := range max(s.lab.Settings().Nodes, int(s.id)) {
+		all[view.NodeID(i+1)] = true
+	}
+	config := n.Config
+	if n.Up {
+		config = s.publishedConfig()
+		s.removePeers(all)
+	}
+	for _, id := range slices.Concat(votersOf(config), config.Learners, []view.NodeID{n.ID}) {
 		all[id] = true
 	}
-	if others := count(n.Progress, func(p view.Progress) bool { return p.ID != n.ID }); leads(n) && others != len(all)-2 {
+	if leads(n) && slices.ContainsFunc(n.Progress, func(p view.Progress) bool { return !all[p.ID] }) {
 		return -1
 	}
-	return len(all) - 2
+	return len(all) - 1
+}
+
+// removePeers repeats the subject's calls of RemovePeer since its start.
+func (s *statement) removePeers(peers map[view.NodeID]bool) {
+	_, started := s.lastEventOn(view.Started)
+	for i := started; i <= s.at; i++ {
+		for _, e := range s.step(i).Events {
+			if e.Node != s.id || e.Kind != view.ConfigChanged {
+				continue
+			}
+			change, _ := view.DecodeConfChange(e.Subject.(*raftpb.Entry))
+			for _, c := range change.AsV2().Changes {
+				if c.Type == raftpb.ConfChangeRemoveNode {
+					delete(peers, view.NodeID(c.NodeID))
+				}
+			}
+		}
+	}
 }
 
 // showsWhatIsEmpty reports whether the map, MemoryStorage and confState are called empty if and only if they are.
@@ -206,7 +231,7 @@ func insideBoxChecks() checks {
 	urls := func(s *statement) int { return max(s.lab.Settings().Nodes, int(s.id)) }
 	return checks{
 		"raftexample on %v": fact(func(s *statement) bool {
-			return s.nodeID(0) == s.id && (!s.subject().Up || s.showsFields() && s.marksStages())
+			return s.nodeID(0) == s.id && s.showsVersion() && (!s.subject().Up || s.showsFields() && s.marksStages())
 		}),
 		"empty": fact((*statement).showsWhatIsEmpty),
 		"none": fact(func(s *statement) bool {
@@ -261,10 +286,10 @@ func (s *statement) usesChannel() (sends, closes bool) {
 	case "confChangeC":
 		return s.hasEvents(s.id, view.ConfigProposed), false
 	case "commitC":
-		return s.hasEvents(s.id, view.Applied, view.AppliedSnapshot) || s.getsNilAtStart() || s.getsNilAfterReplay(), stop != nil && stop.StopCause() != view.StoppedByFailure
+		return s.hasEvents(s.id, view.Applied, view.AppliedSnapshot) || s.sendsNilAtStart() || s.getsNilAfterReplay(), stop != nil && stop.StopCause() != view.StoppedByFailure
 	case "snapshotterReady":
 		isOld := n.WaitsForNil || n.Broken.Has(rule.WaitForNil)
-		return s.startsIn(view.LoadSnapshot) && isOld || s.startsIn(view.LoadStore) && !isOld, false
+		return s.startsIn(view.LoadSnapshot) && isOld || s.startsIn(view.StartNode) && !isOld, false
 	case "stopc":
 		return false, stop != nil && stop.StopCause() == view.StoppedByUser
 	}
@@ -305,7 +330,7 @@ func insidePlaceChecks() checks {
 		"listens":     fact(func(s *statement) bool { return s.subject().Up || s.subject().Stage == view.LoadStore }),
 		"not started": fact(func(s *statement) bool { return s.subject().Starting() || s.subject().WaitsForNil }),
 		"not running": fact((*statement).isGone),
-		"next: ":      fact(func(s *statement) bool { return s.paneShows("next: " + stageCalls[s.subject().Stage]) }),
+		"next: ":      fact((*statement).showsNextCalls),
 	}
 }
 
@@ -439,15 +464,15 @@ func insideStartChecks() checks {
 	return checks{
 		"starts startRaft in a goroutine, and returns the channels":  in("newRaftNode", view.LoadSnapshot),
 		"creates the snapshotter and starts everything else":         in("raftNode.startRaft", view.LoadSnapshot),
-		"loads the newest snapshot that has a record in the WAL":     in("raftNode.loadSnapshot", view.LoadSnapshot),
 		"opens the WAL at the position of the snapshot":              in("raftNode.openWAL", view.OpenWAL),
 		"reads the HardState and the entries":                        in("raftNode.replayWAL", view.ReadWAL),
 		"fills MemoryStorage with snapshot, HardState and entries":   in("raftNode.replayWAL", view.FillStorage),
 		"starts raft with the content of MemoryStorage":              in("raftNode.startRaft", view.StartNode),
-		"starts the transport, serveRaft and serveChannels":          in("raftNode.startRaft", view.StartNode),
+		"starts the transport, and adds each other URL of peers":     in("raftNode.startRaft", view.StartNode),
+		"starts serveRaft and serveChannels":                         in("raftNode.startRaft", view.StartNode),
 		"loads the snapshot if there is one, and starts readCommits": in("newKVStore", view.LoadStore),
 		"hands the snapshotter to main": general("raftexample: raftNode.startRaft", func(s *statement) bool {
-			return s.startsIn(view.LoadStore) || s.startsIn(view.LoadSnapshot) && s.subject().Broken.Has(rule.WaitForNil)
+			return s.startsIn(view.StartNode) && !s.startsOld() || s.startsIn(view.LoadSnapshot) && s.startsOld()
 		}),
 		"begins to listen for clients": general("raftexample: serveHTTPKVAPI", func(s *statement) bool {
 			return (s.startsIn(view.LoadStore) || s.getsNilAfterReplay()) && !s.subject().WaitsForNil
@@ -477,9 +502,9 @@ func insideNilChecks() checks {
 	endsReplay := general(source, func(s *statement) bool { return getsNil(s) && !s.subject().WaitsForNil })
 	return checks{
 		"calls readCommits itself, to wait for the end of the replay": general(source, func(s *statement) bool {
-			return s.startsIn(view.LoadStore) && s.subject().Broken.Has(rule.WaitForNil)
+			return s.startsIn(view.LoadSnapshot) && s.startsOld()
 		}),
-		"sends nil at once, because the WAL has no entries to replay": general("raftexample 3.4: raftNode.replayWAL", (*statement).getsNilAtStart),
+		"sends nil at once, because the WAL has no entries to replay": general("raftexample 3.4: raftNode.replayWAL", (*statement).sendsNilAtStart),
 		"sends nil after the entry at lastIndex":                      general("raftexample 3.4: raftNode.publishEntries", (*statement).getsNilAfterReplay),
 		`takes the nil as "load the snapshot", and waits on commitC again`: general(source, func(s *statement) bool {
 			return s.hasEvents(s.id, view.AppliedSnapshot) || getsNil(s) && s.subject().WaitsForNil

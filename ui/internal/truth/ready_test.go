@@ -186,7 +186,8 @@ func readyTitleChecks() checks {
 			b := s.branch()
 			return !b.do("stage %d", s.id) && b.do("tick %d", s.nodeID(1))
 		}),
-		"%v is stalled for %d more ticks": obstacleChecks()["%v is stalled for %d more ticks"],
+		"%v is stalled for %d more ticks":   obstacleChecks()["%v is stalled for %d more ticks"],
+		"%v runs the raftexample of 2020. ": fact(func(s *statement) bool { return s.runs2020(s.nodeID(0)) }),
 		"%v has the fault %v: it %s. ": fact(func(s *statement) bool {
 			return slices.Contains(s.node(0).Broken.Names(), s.text(1))
 		}),

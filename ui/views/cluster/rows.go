@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -115,7 +116,9 @@ func (p *pane) listNotices() {
 	if p.n.WaitsForNil {
 		p.notice(0, paint.Bad, p.f.T("✗ does not serve clients"), p.f.T("✗ does not serve"))
 	}
-	if n := len(p.n.Broken.Rules()); n > 1 {
+	if p.n.Broken == rule.Raftexample2020 {
+		p.notice(0, paint.Warn, "raftexample 2020", "2020")
+	} else if n := len(p.n.Broken.Rules()); n > 1 {
 		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), p.f.F("✗ %d faults", n))
 	} else if n == 1 {
 		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), "✗ "+p.n.Broken.String())

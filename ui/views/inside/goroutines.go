@@ -5,6 +5,7 @@ import (
 
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/process"
+	"raftviz/ui/internal/raftexample"
 	"raftviz/ui/paint"
 )
 
@@ -83,6 +84,9 @@ func (p *pane) drawPlace(row grid.Canvas, g process.Goroutine, place process.Pla
 		stackStyle, statusStyle = paint.AccentStrong, paint.Accent
 		if p.moving != nil {
 			prefix, status = "› ", p.label(p.moving.Function)
+			if in := p.moving.Line.Function; in == raftexample.StartRaft || in == raftexample.ReplayWAL {
+				place.Stack = p.label(raftexample.StartRaft) // the event loop does not run yet
+			}
 		}
 		if strings.HasSuffix(place.Stack, status) { // it makes the call itself
 			prefix, status = "", ""

@@ -76,10 +76,14 @@ func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 		paint.WriteWrapped(body, 3, 0, paint.Dim, f.T("This node runs in another process, so raftviz does not know its internal state."))
 		return
 	}
+	version, room := " ("+p.Version()+")", c.W()-paint.Width(title)-10
+	if hidesValue := p.chosen != "" && paint.Width(p.headline(room))+grid.Width(version) > room; !hidesValue {
+		title, room = append(title, paint.In(paint.Dim, version)), room-grid.Width(version)
+	}
 	if isMain {
 		p.offerItems()
 	}
-	body := paint.Heading(c, isMain && f.Focus == frame.InsidePane, title, p.headline(c.W()-paint.Width(title)-10)...)
+	body := paint.Heading(c, isMain && f.Focus == frame.InsidePane, title, p.headline(room)...)
 	switch {
 	case body.W() < besideWidth:
 		p.drawStacked(body)

@@ -102,8 +102,8 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 			"lastIndex 5", "confState empty", "snapshotIndex 0", "appliedIndex 0", "snapCount 20", "waldir raftexample-1", "raftexample-1-snap", "getSnapshot func", "join false")},
 		"newRaftNode, startRaft": {
 			see(slowly, "→ newRaftNode: go startRaft", "→ create the snapshotter", "main ← snapshotterReady"),
-			see(then(slowly, "stage 1 4"), "✓ StartNode or RestartNode", "→ go serveRaft, serveChannels"),
-			see(then(slowly, "stage 1 5"), "→ send on snapshotterReady"),
+			see(then(slowly, "stage 1 4"), "✓ send on snapshotterReady", "✓ StartNode or RestartNode", "→ go serveRaft, serveChannels"),
+			see(then(slowly, "stage 1 5"), "→ load the snapshot file"),
 		},
 		"replayWAL, loadSnapshot, openWAL": {
 			see(slowly, "→ loadSnapshot", "snapshot 5"),
@@ -111,7 +111,7 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 			see(then(slowly, "stage 1 2"), "→ wal.ReadAll after it", "ReadAll"),
 		},
 		"serveChannels, first goroutine": {
-			see(one("put x 1"), "→ proposeC: node.Propose", "serveChannels ← proposeC confChangeC"),
+			see(one("put x 1"), "→ proposeC: node.Propose", "proposals ← proposeC confChangeC"),
 			see(one("remove 3"), "→ confChangeC:"),
 			see(one("stop 1"), "→ one is closed: close stopc"),
 		},

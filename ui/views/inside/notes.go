@@ -59,7 +59,7 @@ func (p *pane) label(name string) string {
 	if name == raftexample.ServeHTTP || name == raftexample.ReadCommits || strings.Contains(name, ",") {
 		return raftexample.Short(name)
 	}
-	return raftexample.Translated(p.f.Language, strings.TrimPrefix(name, "raftNode."))
+	return p.Spelled(strings.TrimPrefix(name, "raftNode."))
 }
 
 // wayName returns the name of the channel or field that a call uses, or else the name of its function.

@@ -124,7 +124,7 @@ func (p *pane) item(name string) frame.Item {
 func (p *pane) offerItems() {
 	offer := func(name string) { p.f.Hit(frame.InsidePane, grid.Canvas{}, grid.Rect{}, p.item(name)) }
 	for _, name := range selectable {
-		if name != "lastIndex" || p.HasLastIndex() {
+		if p.Has(name) {
 			offer(name)
 		}
 	}

@@ -104,8 +104,12 @@ func (p *pane) drawPicture(c grid.Canvas, s *shape) {
 	d.drawAPI()
 	d.drawStore()
 	for i, name := range [...]string{"confChangeC", "proposeC", "commitC", "applyDoneC"} {
-		if y := s.channels[i]; y >= 0 {
+		switch y := s.channels[i]; {
+		case y < 0:
+		case p.Has(name):
 			d.drawLane(d.lanesX, y, lane{way: name, label: name, rightwards: name != "commitC"})
+		default: // the version without applyDoneC is known by the type of commitC
+			drawLabel(cells(c, d.lanesX, y, raftNodeX), d.style("commitC"), "chan *string", "")
 		}
 	}
 	d.drawResources()

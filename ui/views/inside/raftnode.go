@@ -122,7 +122,7 @@ func appendFields(rows []field, p *process.Process, withReady bool) []field {
 		}
 	}
 	for _, name := range fields {
-		if name != "lastIndex" || p.HasLastIndex() {
+		if p.Has(name) {
 			rows = append(rows, field{name: name, label: name, value: p.Value(name)})
 		}
 	}

@@ -192,7 +192,12 @@ func (v *readyView) brokenRules() string {
 	if gap := v.node.LoopGap(); gap != nil {
 		text = v.F("%v: %s. ", v.node.ID, gap)
 	}
-	for _, r := range v.node.Broken.Rules() {
+	broken := v.node.Broken
+	if broken.HasAll(rule.Raftexample2020) {
+		text += v.F("%v runs the raftexample of 2020. ", v.node.ID)
+		broken &^= rule.Raftexample2020
+	}
+	for _, r := range broken.Rules() {
 		text += v.F("%v has the fault %v: it %s. ", v.node.ID, r, r.Summary())
 	}
 	return text
