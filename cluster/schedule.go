@@ -55,6 +55,9 @@ func (l *Lab) checkPaused(command string) error {
 	return nil
 }
 
+// MovesByHand reports whether commands can run the schedule: in a lab, and in a paused live cluster, which must be locked.
+func (l *Lab) MovesByHand() bool { return !l.mode.runsByItself() && !l.Recorded() }
+
 // anyUp returns an error if no node is up.
 func (l *Lab) anyUp(command string) error {
 	if l.nextUp(0) == nil {
@@ -362,7 +365,7 @@ func (l *Lab) Until(holds func(*view.View) (bool, error), within int) error {
 func (l *Lab) Upcoming() *say.Text {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.mode.runsByItself() || l.Recorded() {
+	if !l.MovesByHand() {
 		return nil
 	}
 	tick := l.tick

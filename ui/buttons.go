@@ -8,6 +8,7 @@ import (
 
 // pressButton does what a button below the page's screen says. If the cluster is covered, the button acts as esc.
 func pressButton(m *Model, name string) {
+	m.transit.skip()
 	switch {
 	case name == "home-screen":
 		m.overlay = nil

@@ -216,7 +216,7 @@ func (m *Model) applyOutcome(result engine.Outcome) outcome {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
 	isOneStep := out.Spec.Does(command.RunsSteps, command.GoesForward) && out.Line == out.Spec.Name // without a count
-	stepped := isOneStep && !m.play.On()
+	stepped := (isOneStep || out.Spec.Does(command.RunsToReady)) && !m.play.On()
 	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
 		m.follow(out.First)
 	}

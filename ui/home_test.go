@@ -54,6 +54,7 @@ func (p *openProgram) send(msg tea.Msg) {
 		p.m = p.screens.top()
 		p.m.palette = grid.Plain()
 		if p.m.running == nil && !p.m.known.looking && (p.m.home == nil || p.m.home.lessons != "") {
+			p.m.transit = transit{} // tests read the still picture
 			return
 		}
 		_, cmd = p.screens.Update(<-msgs)

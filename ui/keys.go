@@ -50,6 +50,8 @@ type binding struct {
 	succeeds func(m *Model) bool
 	// yields is set by yielding.
 	yields bool
+	// brief is set by briefly.
+	brief bool
 }
 
 // action is what a key of the main screen does.
@@ -130,9 +132,10 @@ var (
 	onLogs        = hint{urgent, inFocus(frame.LogsPane)}
 	onMatches     = hint{urgent, func(m *Model) bool { return m.found != nil }}
 	inThePast     = hint{urgent, (*Model).past}
+	inLessonPast  = hint{urgent, func(m *Model) bool { return walkOf(m) != nil && m.past() }}          // elsewhere the key "step" goes forward
 	inLabPast     = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
 	onOtherViews  = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
-	whenNarrated  = hint{spare, func(m *Model) bool { return m.mode.traits().narrated }}
+	toBeginWith   = hint{urgent, offersNextReady}
 	whenDown      = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
 )
 
@@ -199,6 +202,18 @@ func (b binding) as(id string) binding {
 // also sets other words for the action, which a search in the help finds.
 func (b binding) also(synonyms say.Word) binding {
 	b.synonyms = synonyms
+	return b
+}
+
+// captioned sets the function for the words in the bottom line.
+func (b binding) captioned(caption func(m *Model) string) binding {
+	b.caption = caption
+	return b
+}
+
+// briefly lets a full bottom line offer the key without its node.
+func (b binding) briefly() binding {
+	b.brief = true
 	return b
 }
 
@@ -282,7 +297,8 @@ func (b *binding) whyNot(m *Model) string {
 func (b *binding) impossible(m *Model) bool {
 	switch t := m.mode.traits(); {
 	case t.readOnly && b.place == onMain:
-		return b.whyNot(m) == whyFixed(m)
+		why := b.whyNot(m)
+		return why == whyFixed(m) || why != "" && why == whyNoReadies(m)
 	case t.recorded:
 		return b.place == onLesson
 	case t.realTime && b.notInLive != "":
@@ -310,6 +326,7 @@ func (m *Model) typed(k tea.KeyMsg) {
 }
 
 func (m *Model) key(k tea.KeyMsg) {
+	m.transit.skip()
 	switch {
 	case k.Type == tea.KeyCtrlC:
 		m.end()
@@ -440,7 +457,7 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 		case b.caption != nil:
 			does = b.caption(m)
 		}
-		hints = append(hints, frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.name()})
+		hints = append(hints, frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.name(), Brief: b.brief})
 	}
 	return hints
 }

@@ -129,7 +129,9 @@ func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
 	s := open(t, 80, 24)
 	s.do("until leader != 0", "settle")
 	s.press("alt+3")
-	s.shows("space step", "P play", "p put", "c crash n3", "tab next node", "u undo", "? help")
+	s.shows(" ) next Ready  space step  P play  p put  m members  Z snapshot  ? help")
+	s.m.width = 120
+	s.shows("Z snapshot n3", "c crash n3")
 	s.press("tab")
 	s.shows("c crash n1")
 }

@@ -20,6 +20,8 @@ import (
 func keyTable() []binding {
 	return slices.Concat(
 		group("time",
+			on(toBeginWith, ")", "next Ready", "go on until a node takes the next Ready", "next", nextReady, whyNoReadies, whyBusy, whyNoNextReady).
+				offeredIf(canStep).captioned(nextReadyHint),
 			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep).offeredIf(canStep).
 				inLive("step", "pause, then run the next step", "pause, step").
 				replaying("next step", "look at the next step", "forward", nil),
@@ -47,8 +49,8 @@ func keyTable() []binding {
 			on(always, "p", "put", "propose a new value for a key", "put KEY VALUE", openPut, whyNoChange).offeredIf(canPut),
 			on(never, "g", "get …", "read a node's store; it can be stale", "get KEY", promptWith("get "), whyNoChange),
 			on(never, "e", "campaign", "make the node start an election", "campaign N", nil, whyNoChange, whyNotUp).offeredIf(canCampaign),
-			on(extra, "m", "members", "add, promote, remove, transfer …", "add N …", openNodeMenu("members", memberItems), whyNoChange).offeredIf(canChangeMembers),
-			on(whenNarrated, "Z", "snapshot", "take a snapshot, and compact the log", "snapshot N", nil, whyNoChange, whyNotUp).offeredIf(canSnapshot),
+			on(always, "m", "members", "add, promote, remove, transfer …", "add N …", openNodeMenu("members", memberItems), whyNoChange).offeredIf(canChangeMembers),
+			on(always, "Z", "snapshot", "take a snapshot, and compact the log", "snapshot N", nil, whyNoChange, whyNotUp).offeredIf(canSnapshot).briefly(),
 			on(extra, "f", "faults", "isolate, partition, crash, lose power …", "isolate N …", openNodeMenu("faults", faultItems), whyNoChange),
 			on(always, "c", "crash", "kill the node's process", "crash N", nil, whyNoChange, whyNotRunning).also("stop"),
 			on(whenDown, "R", "restart", "restart the node from its disk", "restart N", nil, whyNoChange, whyNoRestart),
@@ -89,8 +91,9 @@ func keyTable() []binding {
 			on(never, "v", "show or hide raft's log messages", "", "", toggleRaftLog).as("raft-log"),
 		),
 		group("going back",
+			on(never, "(", "previous Ready", "look at the previous Ready", "prev", look("prev"), whyNoReadies, whyBusy, whyNoOlder),
 			on(inThePast, "left", "back", "look at the previous step", "back", look("back"), whyBusy, whyNoOlder).also("rewind"),
-			on(inThePast, "right", "forward", "look at the next step", "forward", look("forward"), whyBusy, whyNoNewer),
+			on(inLessonPast, "right", "forward", "look at the next step", "forward", look("forward"), whyBusy, whyNoNewer),
 			on(never, "[", "10 back", "ten steps back", "back 10", look("back 10"), whyBusy, whyNoOlder).as("back-10"),
 			on(never, "]", "10 forward", "ten steps forward", "forward 10", look("forward 10"), whyBusy, whyNoNewer).as("forward-10"),
 			on(inLabPast, "{", "first", "look at the first step", "goto 0", lookAtOldest, whyBusy, whyNoOlder).as("first-step").also("rewind start beginning"),

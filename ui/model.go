@@ -38,6 +38,7 @@ type Model struct {
 	stacked
 
 	history prompt.History
+	transit transit
 	// explored is the last run that the command "explore" has found, nil for none.
 	explored *exploredRun
 	// lastPut is the last put of the form, zero before the first.
@@ -113,6 +114,9 @@ func (m *Model) route(msg tea.Msg) {
 		}
 	case tea.MouseMsg:
 		m.awaited = nil
+		if msg.Action == tea.MouseActionPress {
+			m.transit.skip()
+		}
 		m.mouse(msg)
 	case tea.ResumeMsg:
 		if !m.appearance.NoMouse {
@@ -166,9 +170,9 @@ func (m *Model) layout() frame.Layout { return scene.Layout(m.frame(), m.width, 
 
 // frame returns everything that is visible.
 func (m *Model) frame() *frame.Frame {
-	f := m.content()
+	f := m.transit.content(&m.viewer)
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
-	if !m.past() && m.running == nil {
+	if !m.past() && m.running == nil && !f.InTransit {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}
 	m.role.show(m, f)

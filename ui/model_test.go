@@ -374,7 +374,7 @@ func TestViewsAreShownByTheirKeys(t *testing.T) {
 // used keys.
 func TestTheBottomLineHasTheKeysOfTheSelectedItem(t *testing.T) {
 	s := ledByN1(t, "")
-	s.shows("space step  P play  p put  c crash n1  tab next node  u undo")
+	s.shows(") next Ready  space step  P play  p put  m members  Z snapshot")
 	s.press("S")
 	s.press("8")
 	s.shows("events: all events")

@@ -15,6 +15,7 @@ import (
 // animate starts, continues or ends the motion after an update. before is the step that was shown before it. No key and
 // no step waits for a motion.
 func animate(m *Model, before int) {
+	m.transit.animate(m)
 	motion := &m.play.Motion
 	switch {
 	case m.at == before:
@@ -42,9 +43,14 @@ func animateCalls(m *Model) {
 	m.play.Motion.StartSeries(shownFor, calls)
 }
 
+// mayMove reports whether the screen can show a motion now.
+func mayMove(m *Model) bool {
+	return !m.appearance.NoMotion && m.role.rights().motion && m.running == nil && (!m.clusterRuns() || m.past())
+}
+
 // moves reports whether the shown step can move something on the screen.
 func moves(m *Model) bool {
-	if m.appearance.NoMotion || !m.role.rights().motion || m.running != nil || m.clusterRuns() && !m.past() {
+	if !mayMove(m) {
 		return false
 	}
 	shows := func(p frame.Pane) bool { return !m.layout().Panes[p].Empty() }

@@ -55,6 +55,7 @@ func TestNothingMovesAtHighSpeed(t *testing.T) {
 func TestTheReadyFollowsTheNodeThatActsAndKeysKeepTheirTarget(t *testing.T) {
 	for _, playing := range []bool{false, true} {
 		s := beforeSend(t)
+		s.m.width = 120 // the bottom line has room for the key that crashes a node
 		if playing {
 			s.press("P")
 		}

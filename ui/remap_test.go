@@ -156,8 +156,9 @@ func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 
 func TestAnActionKeepsTheKeysThatAreNotTaken(t *testing.T) {
 	s := remapped(t, map[string][]string{"crash": {"tab", "R"}})
-	s.shows("l next node")
-	s.press("alt+1", "l", "R")
+	s.press("?")
+	s.shows("l      select the next node")
+	s.press("esc", "alt+1", "l", "R")
 	s.status("crash 2", "")
 	s.shows("(no key) restarts it")
 }

@@ -66,6 +66,7 @@ func (s *screen) waitUntilIdle(msgs chan tea.Msg) {
 		perform(cmd, msgs)
 	}
 	s.m.play.Motion.Stop() // tests read the still picture
+	s.m.transit = transit{}
 }
 
 // perform starts a command in the background as Bubble Tea does, and sends its messages to msgs.

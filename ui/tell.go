@@ -127,7 +127,7 @@ func (n *narrator) beginning(m *Model) int {
 // isWork reports whether there are other commands than the script of an example and the steps of the player.
 func (n *narrator) isWork(commands []string) bool {
 	return n.example == nil || slices.ContainsFunc(commands, func(line string) bool {
-		return !slices.Contains(n.script, line) && !command.SpecOf(line).Does(command.RunsSteps)
+		return !slices.Contains(n.script, line) && !command.SpecOf(line).Does(command.RunsSteps, command.RunsToReady)
 	})
 }
 

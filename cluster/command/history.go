@@ -33,6 +33,14 @@ var historySpecs = []*Spec{
 		traits:   traits{onAnySteps, GoesForward, keepsClock, causesNoFault},
 	},
 	{
+		Name:     "prev",
+		Params:   []Param{{Name: "COUNT", Type: number(1, maxPlace), Optional: true, Default: 1}},
+		Summary:  "look at the step in which the previous Ready was taken",
+		Help:     `It counts the same Readies as "next". Before the first one, it goes to the oldest step.`,
+		Examples: []string{"prev", "prev 3"},
+		traits:   traits{onAnySteps, GoesBackToReady, keepsClock, causesNoFault},
+	},
+	{
 		Name:    "goto",
 		Params:  []Param{{Name: "STEP", Type: aMoment}},
 		Summary: "look at a step of the branch",

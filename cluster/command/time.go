@@ -63,6 +63,18 @@ var timeSpecs = []*Spec{
 		Run:      func(l *cluster.Lab, a Args) error { return l.Next(a.Int("COUNT")) },
 	},
 	{
+		Name:    "next",
+		Params:  []Param{{Name: "COUNT", Type: number(1, maxStages), Optional: true, Default: 1}},
+		Summary: "finish the Ready in progress, and run until a node has taken the next one",
+		Help: `A Ready that has only heartbeats or their answers does not count. If two election timeouts bring no other one, ` +
+			`"next" says that the cluster is idle. At an older step and in a recording, it goes to the next recorded Ready, and ` +
+			`starts no branch. It stops at breakpoints.`,
+		Examples: []string{"next", "next 3"},
+		traits:   traits{onAnySteps, RunsToReady, stepsClock, causesNoFault},
+		Run:      func(l *cluster.Lab, a Args) error { return l.NextReady(a.Int("COUNT")) },
+		Look:     explainIdle,
+	},
+	{
 		Name:     "run",
 		Params:   []Param{{Name: "TICKS", Type: number(1, maxTicks)}},
 		Summary:  "run the schedule for a number of ticks",
@@ -140,6 +152,14 @@ func explainLabClock(l *cluster.Lab, _ int, _ Args) (say.Sayer, error) {
 		return nil, nil
 	}
 	return say.Line(`the lab runs only while a command runs, such as "step", "run" or "until"`), nil
+}
+
+// explainIdle says why the command "next" has ended without a Ready. It returns nil if it has not.
+func explainIdle(l *cluster.Lab, at int, _ Args) (say.Sayer, error) {
+	if text, _ := l.Idle(at); text != nil {
+		return say.Line("%s", text), nil
+	}
+	return nil, nil
 }
 
 // laneParam restricts a command to one lane of a node.

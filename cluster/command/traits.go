@@ -67,6 +67,11 @@ const (
 	Explores         // It searches for a run with a finding.
 	startsCluster    // Its arguments are the settings of a new cluster.
 	limitsCommand    // It runs the first steps of another command: see Command.Whole.
+
+	// These effects end at a step that takes a Ready: see view.Step.NewReady.
+
+	RunsToReady     // It goes on by COUNT Readies. It only runs the schedule, or shows recorded steps.
+	GoesBackToReady // It goes back by COUNT Readies.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.
@@ -74,7 +79,7 @@ func (s *Spec) Does(effects ...Effect) bool { return s != nil && slices.Contains
 
 // OnlyRunsSchedule reports whether the command only chooses which pending action comes next.
 func (s *Spec) OnlyRunsSchedule() bool {
-	return s.Does(TicksNodes, RunsStages, RunsReady, Delivers, Settles, RunsSteps, RunsTicks, RunsUntil)
+	return s.Does(TicksNodes, RunsStages, RunsReady, Delivers, Settles, RunsSteps, RunsTicks, RunsUntil, RunsToReady)
 }
 
 // SetsBehaviour reports whether the command changes how nodes follow the Ready contract.

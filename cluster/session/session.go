@@ -168,7 +168,14 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 		// The cluster also makes steps between commands. Breakpoints can stop it there.
 		defer func() { lab.Watch(s.breakpoints.watch(lab)) }()
 	}
+	return s.runOnBranch(c, options)
+}
+
+// runOnBranch runs a command at the shown step of a lab or of a live cluster, which is locked.
+func (s *Session) runOnBranch(c command.Command, options []Option) (output say.Sayer, err error) {
 	switch {
+	case c.Spec.Does(command.RunsToReady) && s.past():
+		return s.nextRecorded(c, options)
 	case c.Spec.OfSession():
 		before := s.current
 		output, err = ownCommands[c.Spec.Name](s, c.Args)
@@ -200,6 +207,8 @@ func (s *Session) readDirectory(c command.Command) (command.Command, error) {
 // readRecording runs a command on a recording. Only commands that read are possible.
 func (s *Session) readRecording(c command.Command) (output say.Sayer, err error) {
 	switch {
+	case c.Spec.Does(command.RunsToReady):
+		return s.nextRecorded(c, nil)
 	case s.limits != nil && (!c.Spec.InRecordings() || c.Spec.Run != nil):
 		return nil, say.Errorf("%s: this cluster belongs to another screen, and cannot be changed here", c.Spec.Name)
 	case !c.Spec.InRecordings():
@@ -214,6 +223,7 @@ func (s *Session) readRecording(c command.Command) (output say.Sayer, err error)
 var ownCommands = map[string]func(*Session, command.Args) (output say.Sayer, err error){
 	"back":          (*Session).back,
 	"forward":       (*Session).forward,
+	"prev":          (*Session).prev,
 	"goto":          (*Session).goTo,
 	"undo":          (*Session).undo,
 	"redo":          (*Session).redo,

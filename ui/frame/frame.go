@@ -66,6 +66,9 @@ type Frame struct {
 	Branches []session.Branch
 	// Upcoming describes the next step of the schedule, "" if it is unknown.
 	Upcoming string
+	// InTransit is set while the screen passes this step on its way to the next Ready. The note of Status is about that
+	// Ready, so it only keeps its rows free.
+	InTransit bool
 	// Playing is set while the cluster makes steps by itself, or while old steps are shown one after another.
 	// Speed says how fast: "2×". It is "" for the steps of a live cluster.
 	Playing bool
@@ -122,7 +125,11 @@ type Frame struct {
 
 // Hint is a key and what it does. Target is the node or the message on which the key acts, "" for other
 // keys. Action is the name of its action in configuration files, "" if a click on the hint does nothing.
-type Hint struct{ Key, Does, Target, Action string }
+type Hint struct {
+	Key, Does, Target, Action string
+	// Brief is set if a full line may leave out Target, because the key does no harm.
+	Brief bool
+}
 
 // Status is the result of the last command.
 type Status struct {

@@ -85,6 +85,10 @@ func (s statusRow) look() (symbol paint.Piece, style grid.Style) {
 // status draws the last command with its note at the left, and the next step at the right.
 func status(f *frame.Frame, c grid.Canvas) {
 	s := statusRow{f.Status}
+	if f.InTransit {
+		paint.Write(c, 1, 0, c.W()-1, s.command()...)
+		return
+	}
 	first := s.pieces()
 	if c.H() > 1 {
 		first = s.command()
@@ -176,6 +180,9 @@ func keys(f *frame.Frame, c grid.Canvas) {
 	}
 	x = 1
 	for _, k := range f.Keys {
+		if k.Brief && x+hintWidth(k) > end-2 {
+			k.Target = ""
+		}
 		if x+hintWidth(k) <= end-2 {
 			x = key(f, c, x, k)
 		}

@@ -71,7 +71,7 @@ type Plan struct {
 }
 
 // modelled has the commands of the lab that only look, let time pass, or have a step in the plan.
-var modelled = strings.Fields("run until step settle tick ready stage deliver put get read note check crash stop restart restore wipe add promote remove transfer disarm")
+var modelled = strings.Fields("run until step next settle tick ready stage deliver put get read note check crash stop restart restore wipe add promote remove transfer disarm")
 
 // Models reports whether a plan covers a command line. The table of commands imports this package, so a test there
 // compares the two.

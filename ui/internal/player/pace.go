@@ -65,6 +65,9 @@ type allowance struct {
 	kept time.Duration
 }
 
+// ofOne returns the time for one of n steps.
+func (a allowance) ofOne(n int) time.Duration { return min(a.usual, a.most/time.Duration(max(n, 1))) }
+
 var allowances = [interests]allowance{
 	idle:     {usual: 25 * time.Millisecond, most: 1500 * time.Millisecond, kept: 400 * time.Millisecond},
 	beat:     {usual: 300 * time.Millisecond, most: 1500 * time.Millisecond, kept: 500 * time.Millisecond},
@@ -76,15 +79,18 @@ var allowances = [interests]allowance{
 
 // NewPace returns the pace for the steps after from, up to and including to. It needs from < to.
 func NewPace(read func(step int) *view.Step, from, to int, about Subject) *Pace {
-	p := &Pace{from: from}
-	var counts [interests]int
+	steps, counts := about.interestsOf(read, from, to)
+	return &Pace{from: from, steps: steps, each: share(counts)}
+}
+
+// interestsOf returns the interest of each step between from and to, and the number of steps with each interest.
+func (about Subject) interestsOf(read func(step int) *view.Step, from, to int) (steps []interest, counts [interests]int) {
 	for i := from + 1; i < to; i++ {
 		in := about.interestOf(read(i-1), read(i))
-		p.steps = append(p.steps, in)
+		steps = append(steps, in)
 		counts[in]++
 	}
-	p.each = share(counts)
-	return p
+	return steps, counts
 }
 
 // share returns the time for one step of each interest, in a passage with so many steps of each. If the passage is too
@@ -93,7 +99,7 @@ func share(counts [interests]int) (each [interests]time.Duration) {
 	var total time.Duration
 	steps := 0
 	for in, n := range counts {
-		each[in] = min(allowances[in].usual, allowances[in].most/time.Duration(max(n, 1)))
+		each[in] = allowances[in].ofOne(n)
 		total += each[in] * time.Duration(n)
 		steps += n
 	}
@@ -202,7 +208,7 @@ func timeoutIsNear(n *view.Node) bool {
 func (about Subject) interestOfStage(before, s *view.Step) interest {
 	rd := readyOf(before, s)
 	sends := slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.Sent && e.Count > 0 })
-	beats := rd != nil && hasOnlyHeartbeats(rd)
+	beats := rd != nil && rd.OnlyHeartbeats()
 	switch {
 	case beats && sends:
 		return beat
@@ -231,11 +237,4 @@ func readyOf(before, s *view.Step) *view.Ready {
 		}
 	}
 	return nil
-}
-
-func hasOnlyHeartbeats(rd *view.Ready) bool {
-	changesState := rd.Soft != nil || rd.Hard != (raftpb.HardState{}) || rd.Snapshot != nil || rd.Append != nil
-	hasData := len(rd.Entries)+len(rd.CommittedEntries)+len(rd.ReadStates) > 0
-	sendsMore := slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return !m.IsPlainHeartbeat() })
-	return !rd.IsStart() && !changesState && !hasData && !sendsMore
 }

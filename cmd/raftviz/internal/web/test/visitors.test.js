@@ -66,7 +66,7 @@ for (const [lang, step, end] of [["en", "step", /questions answered right/], ["z
     await shows(page, /── 1[^]*n1[^]*n2[^]*n3[^]*HardState/);
     assert.ok((await fontSize(page)) >= 13);
     const boxes = await page.locator("nav button:visible").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
-    assert.deepEqual([boxes.length, new Set(boxes.map(({ top }) => top)).size], [5, 1]);
+    assert.deepEqual([boxes.length, new Set(boxes.map(({ top }) => top)).size], [6, 1]);
     assert.ok(boxes.every(({ right, height }) => right <= 390 && height >= 44));
     await isAccessible(page);
     let answers = 0;

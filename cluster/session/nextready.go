@@ -1,0 +1,50 @@
+package session
+
+import (
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+)
+
+// nextRecorded runs the command "next" at an older step, or in a recording. It goes through the recorded Readies first.
+// If these are too few, the cluster runs on from its newest step.
+func (s *Session) nextRecorded(c command.Command, options []Option) (say.Sayer, error) {
+	b := s.current
+	if !s.past() {
+		return nil, say.Errorf("next: no later Ready was recorded")
+	}
+	to, missing := b.findReady(c.Args.Int("COUNT"), 1)
+	output, err := s.forward(command.Args{"STEPS": to - b.at()})
+	if err != nil || missing == 0 {
+		return output, err
+	}
+	if !b.lab.MovesByHand() {
+		return say.Line("no later Ready was recorded; %s", s.position()), nil
+	}
+	if text, idle := b.lab.Idle(to); idle {
+		return say.Line("%s", text), nil
+	}
+	return s.act(command.Command{Spec: c.Spec, Args: command.Args{"COUNT": missing}}, options)
+}
+
+// prev runs the command "prev". Before the first Ready, it goes to the oldest step.
+func (s *Session) prev(a command.Args) (say.Sayer, error) {
+	b := s.current
+	to, _ := b.findReady(a.Int("COUNT"), -1)
+	if to == b.at() {
+		return nil, say.Errorf(`prev: no earlier Ready was recorded; "next" goes to the next one`)
+	}
+	return s.back(command.Args{"STEPS": b.at() - to})
+}
+
+// findReady returns the step that takes the count-th Ready after the shown step, or before it if by is -1. If Readies are
+// missing, it returns the newest or the oldest step, and their number.
+func (b *branch) findReady(count, by int) (step, missing int) {
+	step = b.at()
+	for oldest, newest := b.lab.Oldest(), b.newest(); count > 0 && oldest <= step+by && step+by <= newest; {
+		step += by
+		if b.lab.Step(step).NewReady() != nil {
+			count--
+		}
+	}
+	return step, count
+}
