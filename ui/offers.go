@@ -28,7 +28,7 @@ func canCampaign(m *Model) bool { return !offer.Campaign(m.view(), m.selected).E
 func canSnapshot(m *Model) bool { return !offer.Snapshot(m.view(), m.selected).Exists() }
 func canTick(m *Model) bool     { return !offer.Node(m.view(), m.selected).Exists() }
 func canTickAll(m *Model) bool  { return m.view().ClientNode() != 0 }
-func canUndo(m *Model) bool     { return m.state.Branch.CanUndo }
+func canUndo(m *Model) bool     { return m.state.CanUndo }
 
 func canChangeMembers(m *Model) bool {
 	return !offer.Change(m.view()).Exists() || !offer.LeaveJoint(m.view()).Exists()

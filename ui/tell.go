@@ -215,11 +215,13 @@ func (*narrator) whatNext(m *Model, routine bool) string {
 		return m.F("Press %s and then h to heal every link, and %s to play on.", m.keyOf("faults"), m.keyOf("play"))
 	case whyNoRestart(m) == "":
 		return m.F("Press %s to restart %v, and %s to play on.", m.keyOf("restart"), m.nodeToRestart(), m.keyOf("play"))
-	case len(m.summary.OperationsUpTo(m.at)) > 0:
+	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey("crash"):
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
 			m.keyOf("first-step"), m.keyOf("play"), m.keyOf("crash"), m.selected, m.keyOf("home-screen"))
-	case m.summary.Count(moment.Configured, 0, m.at+1) > 0:
+	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey("members"):
 		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf("members"), m.keyOf("home-screen"))
+	case !m.offersKey("put"):
+		return m.F("Press %s to play on, or %s for the next step.", m.keyOf("play"), m.keyOf("step"))
 	case m.selected == v.Leader() && !routine:
 		return m.T("In its log, each box is an entry with its term, and a committed entry is filled.") + " " + m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf("put"), m.keyOf("crash"), m.keyOf("home-screen"))
 	}

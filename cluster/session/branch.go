@@ -84,8 +84,6 @@ type Branch struct {
 	Newest, At int
 	// Current is set for the branch on which commands run.
 	Current bool
-	// CanUndo is set if "undo" finds a command to take back on the branch.
-	CanUndo bool
 }
 
 // maxBranches is the maximum number of branches. The nodes of each branch keep files open.
@@ -191,7 +189,7 @@ func (d *doneCommand) join(next doneCommand) bool {
 // Branches returns the branches in the order in which they were made.
 func (s *Session) Branches() []Branch {
 	return say.Each(s.branches, func(b *branch) Branch {
-		out := Branch{Name: b.name, Newest: b.newest(), At: b.at(), Current: b == s.current, CanUndo: b.canUndo()}
+		out := Branch{Name: b.name, Newest: b.newest(), At: b.at(), Current: b == s.current}
 		if b.parent != nil {
 			out.Parent, out.Fork = b.parent.name, b.fork
 		}

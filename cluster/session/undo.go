@@ -58,9 +58,10 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 	return tookBack(last, before, s.position()), nil
 }
 
-// canUndo reports whether "undo" would accept the branch.
-func (b *branch) canUndo() bool {
-	return b.newest() > 0 && len(b.done) > 0 && !b.keepsFiles && !b.ofLesson && b.checkReplayable("undo") == nil
+// CanUndo reports whether "undo" has a command to take back.
+func (s *Session) CanUndo() bool {
+	b := s.current
+	return b != nil && b.newest() > 0 && len(b.done) > 0 && !b.keepsFiles && !b.ofLesson && b.checkReplayable("undo") == nil
 }
 
 // tookBack says which commands "undo" has taken back. before is the number of the step before them, and now says

@@ -23,6 +23,7 @@ type Driver interface {
 	Do(line string, options ...session.Option) (output say.Sayer, err error)
 	Lab() *cluster.Lab
 	Branches() []session.Branch
+	CanUndo() bool
 	Watch(f func(step int) error)
 	Progress(f func(done, total int) error)
 	Saved() (string, error)
@@ -172,6 +173,7 @@ func (e *Engine) outcome() Outcome {
 		return Outcome{}
 	}
 	s := State{Settings: lab.Settings(), Upcoming: lab.Upcoming(), Commands: lab.Commands(), Branches: e.driver.Branches(), Paused: true}
+	s.CanUndo = e.driver.CanUndo()
 	if live := lab.Live(); live != nil {
 		s.Paused, s.Halt = live.Paused()
 	}

@@ -32,6 +32,8 @@ type State struct {
 	Branches []session.Branch
 	// Branch is the current one of the branches.
 	Branch session.Branch
+	// CanUndo is set if "undo" has a command to take back.
+	CanUndo bool
 	// Paused is set while the cluster makes no steps by itself. Halt is the reason if the cluster
 	// has paused itself, else nil.
 	Paused bool
