@@ -16,7 +16,7 @@ const maxFaults = 1000
 var RuleBreakers []string
 
 // permissions is a list of what a student may choose: settings of the cluster, and RuleBreakers.
-var permissions = oneWord(say.Word("settings of cluster, and violate, obey, loop, separated by commas"), []string(nil),
+var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raftexample, loop, separated by commas"), []string(nil),
 	func(word string) ([]string, error) {
 		names := strings.Split(word, ",")
 		for _, name := range names {
