@@ -208,7 +208,7 @@ func TestFilesThatCannotBeKnownAreNotShown(t *testing.T) {
 func TestOnlyANodeThatIsDownIsCalledSo(t *testing.T) {
 	for want, lines := range map[string][]string{
 		"n3 was removed; a restart (:restart 3) recovers": with("remove 3", "until !node(3).up within 40"),
-		"n3 is starting, and recovers":           with("crash 3", "restart 3 slowly"),
+		"n3 is starting, and recovers":                    with("crash 3", "restart 3 slowly"),
 	} {
 		if got := draw(frametest.Files(t, 3, lines...), 200, 60).Render(grid.Plain()); !strings.Contains(got, want) {
 			t.Errorf("%q is not shown:\n%s", want, got)
