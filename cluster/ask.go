@@ -129,6 +129,7 @@ func (l *Live) expireRequests() {
 	last := &l.requestsAt[l.tick%clientTicks]
 	expired := *last
 	*last = l.requests.lastID
+	l.abandon(say.New("%d ticks have passed", clientTicks), func(r *view.Request) bool { return r.ID <= expired && r.NoWait })
 	l.abandon(say.New("the client gave up after %d ticks", clientTicks), func(r *view.Request) bool { return r.ID <= expired })
 }
 

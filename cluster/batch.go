@@ -25,6 +25,8 @@ type clientPut struct {
 	key, value string
 	// done receives the answer, and can be nil.
 	done func(Answer)
+	// noWait becomes view.Request.NoWait.
+	noWait bool
 	// proposed is done when the two errors are valid.
 	proposed sync.WaitGroup
 	// refused is the reason if the put has not become a request. dropped is the reason if raft has dropped the
@@ -45,7 +47,7 @@ const (
 // Offer gives a put to the raft of local node via, for a client that does not wait for the commit. It returns when
 // raft has appended the put or will forward it. Otherwise it returns an error.
 func (l *Live) Offer(via view.NodeID, key, value string) error {
-	p := &clientPut{key: key, value: value}
+	p := &clientPut{key: key, value: value, noWait: true}
 	l.submit(via, p)
 	return cmp.Or(p.refused, p.dropped)
 }
@@ -140,6 +142,7 @@ func (l *Live) proposePuts(m *member, puts []*clientPut) {
 	asked := make([]*view.Request, len(puts))
 	for i, p := range puts {
 		asked[i] = l.newRequest(view.PutRequest, m, p.key, p.value)
+		asked[i].NoWait = p.noWait
 		l.uncheckedBytes += requestBytes(asked[i])
 		if p.done != nil {
 			l.clients[asked[i].ID] = p.done

@@ -27,12 +27,21 @@ func (l *Lab) client(command string, via view.NodeID) (*member, error) {
 
 // Put proposes a put through node via, or through the leader if via is 0. The client gets its
 // answer when that node has applied the put.
-func (l *Lab) Put(key, value string, via view.NodeID) error {
+func (l *Lab) Put(key, value string, via view.NodeID) error { return l.put(key, value, via, false) }
+
+// PutNoWait is like Put, but the client gets its answer at once: see view.Request.NoWait.
+func (l *Lab) PutNoWait(key, value string, via view.NodeID) error {
+	return l.put(key, value, via, true)
+}
+
+func (l *Lab) put(key, value string, via view.NodeID, noWait bool) error {
 	m, err := l.client("put", via)
 	if err != nil {
 		return err
 	}
-	dropped, failure := l.propose(m, l.newRequest(view.PutRequest, m, key, value))
+	r := l.newRequest(view.PutRequest, m, key, value)
+	r.NoWait = noWait
+	dropped, failure := l.propose(m, r)
 	return l.recordRequests(m, dropped, failure)
 }
 

@@ -102,6 +102,7 @@ func (l *Lab) end(m *member, closing error, e view.Event) error {
 	before, at := m.now, len(l.recorder.events)
 	l.recorder.emit(e)
 	damaged := l.down(m, failure)
+	m.now.Disk.Closed = e.Kind == view.Stopped
 	if e.Kind == view.Crashed {
 		l.recorder.events[at].Subject = lost(&before, m, damaged || closing != nil)
 	}

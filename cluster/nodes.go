@@ -192,6 +192,8 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 		why = l.absence(m.id)
 	}
 	l.abandon(why, func(r *view.Request) bool { return r.Node == m.id })
+	// A stopped node is still stopped after its files were replaced.
+	wasClosed := m.now.Disk != nil && m.now.Disk.Closed && m.now.Failure == nil && failure == nil
 	m.now = view.Node{ID: m.id, Raft: l.version(m.id), Failure: failure, Removed: m.removed, CrashAt: m.crash.at, FailDiskAt: m.failDisk, Broken: m.broken, Loop: m.now.Loop}
 	l.recorder.change(&m.now)
 	recovered, err := l.dir.Inspect(m.id)
@@ -203,6 +205,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 		}
 	}
 	m.now.Disk = disk.Describe(recovered)
+	m.now.Disk.Closed = wasClosed
 	m.now.Disk.Bootstraps = err == nil && recovered.Empty() && l.bootstraps(m.id)
 	l.mode.recall(m, &recovered)
 	m.now.Term, m.now.Vote = recovered.Hard.Term, view.NodeID(recovered.Hard.Vote)

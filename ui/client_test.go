@@ -105,7 +105,7 @@ func TestFlowHTTPRequestsRunAsCommands(t *testing.T) {
 	s.checkAnswer(s.request(1, "GET", "/colour", ""), `200 it's blue # \`)
 	m := s.quit()
 	file, err := m.engine.Saved()
-	if err != nil || !strings.Contains(file, "\nput /x 1 via 2\n") {
+	if err != nil || !strings.Contains(file, "\nput /x 1 via 2\n") || !strings.Contains(file, " via 3 nowait\n") {
 		t.Errorf("the saved session does not have the client's put (%v):\n%s", err, file)
 	}
 }

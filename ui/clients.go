@@ -146,7 +146,7 @@ func (m *labMember) Record() api.Record {
 }
 
 func (m *labMember) Put(ctx context.Context, key, value string, commit bool) error {
-	_, err := m.request(ctx, "put", command.Args{"KEY": key, "VALUE": value, "via": m.id}, commit, "; the put may still commit")
+	_, err := m.request(ctx, "put", command.Args{"KEY": key, "VALUE": value, "via": m.id, "nowait": !commit}, commit, "; the put may still commit")
 	return err
 }
 

@@ -89,7 +89,7 @@ func (n *narrator) place(m *Model) (string, link.Link) {
 // share copies the link to the example, unless the user has given commands of their own.
 func (n *narrator) share(m *Model) (sharedLink, error) {
 	s, err := n.labMode.share(m)
-	if err != nil || n.example == nil {
+	if err != nil || n.example == nil || m.choseNewerRaft() { // the link to an example has no version
 		return s, err
 	}
 	whole := m.addressOf(n.example.link())

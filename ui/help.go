@@ -97,7 +97,7 @@ func (m *Model) helpPage(width int) *helpPage {
 	h.addSigns(m, false)
 	h.title(m.T("terms"))
 	for _, t := range glossary.Terms {
-		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: t.Name}}, helpName, m.Say(t.Says))
+		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: t.Name}}, helpName, m.Say(t.InFull()))
 	}
 	return h
 }

@@ -117,7 +117,7 @@ func (l *lessonMode) start(m *Model, lines []string) {
 	m.begin(lines[0], func(outcome) {
 		l.walk.Begin(m.here())
 		saved := l.walk.Resume(l.again)
-		l.walkTo(m, *cmp.Or(l.linked, &saved))
+		l.reach(m, *cmp.Or(l.linked, &saved), m.explainLessonsVersion)
 	}, session.OfLesson)
 }
 

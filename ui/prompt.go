@@ -91,7 +91,7 @@ func (s shell) run(line string) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
-		s.m.run(line)
+		s.m.run(s.m.withVersion(line))
 	}
 }
 
@@ -117,7 +117,7 @@ func (s shell) complete(line, last string) (choices []frame.Choice) {
 	return choices
 }
 
-// usage returns how to write the command in a line: "put KEY VALUE [via N]". It returns "" if
+// usage returns how to write the command in a line: "get KEY [via N]". It returns "" if
 // there is no such command.
 func (s shell) usage(line string) string {
 	if w := s.wordOf(line); w != nil {
@@ -235,7 +235,7 @@ func (s shell) explainTerm(line string) bool {
 		return false
 	}
 	if t, ok := glossary.Of(name); ok {
-		s.m.overlay = textPager(t.Name, s.m.Say(t.Says)+"\n\n"+t.Source)
+		s.m.overlay = textPager(t.Name, s.m.Say(t.InFull())+"\n\n"+t.Source)
 		return true
 	}
 	if raftexample.Find(name) == nil {

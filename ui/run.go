@@ -44,7 +44,7 @@ type Options struct {
 	// Nodes is the number of nodes, 0 for the default of the command cluster. If the script begins
 	// with a cluster command, Seed and Nodes are ignored.
 	Nodes int
-	// Raft has the versions of raft for the first cluster, unless the script names others.
+	// Raft has the versions of raft for the first cluster, for examples and for typed commands, unless they name others.
 	Raft view.Versions
 	// HTTP is the address of the REST API of node 1: HOST:PORT. If it is "", no node has a REST
 	// API. The other nodes have the same host and the ports of raftexample.
@@ -235,7 +235,7 @@ func (o Options) open() (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.role = o.role
+	m.role, m.raft = o.role, o.Raft
 	m.role.equip(m)
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return nil, cmp.Or(err, m.close())
@@ -315,7 +315,7 @@ func (o Options) lines() ([]string, error) {
 	}
 	var lines []string
 	if o.example != nil {
-		return commandsOf(o.example.script().Lines), nil
+		return commandsOf(o.example.scriptOn(o.Raft).Lines), nil
 	}
 	if o.Script != "" {
 		s, err := script.Open(o.Script, os.Stdin)

@@ -90,7 +90,7 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 // show opens a screen above the visible one, or in its place: see replacedBy.
 func (s *screens) show(o Options) error {
 	below := s.top()
-	o.Appearance, o.role = below.appearance, below.role
+	o.Appearance, o.role, o.Raft = below.appearance, below.role, below.raft
 	o.View = ""
 	m, err := o.open()
 	if err != nil {

@@ -52,7 +52,7 @@ func (n *narrator) start(m *Model, lines []string) {
 	if n.example == nil {
 		n.labMode.start(m, lines)
 	} else {
-		n.run(m, n.example.script().Lines)
+		n.run(m, n.example.scriptOn(m.raft).Lines)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/grid"
 )
@@ -22,6 +23,8 @@ type user struct {
 	clipboard func(text string) error
 	terminal  io.Writer
 	role      role
+	// raft has the versions of raft for new clusters: see Options.Raft.
+	raft view.Versions
 }
 
 // guestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.

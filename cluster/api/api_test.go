@@ -225,6 +225,13 @@ func TestWaitForCommitFailsWithoutAQuorum(t *testing.T) {
 	s.check(leader, "PUT", "/x?wait=commit", "1", 503, "the client gave up after 50 ticks; the client cannot know if it commits\n")
 	s.check(leader, "GET", "/x?consistency=linearizable", "", 503, "the client gave up after 50 ticks\n")
 	s.check(leader, "GET", "/x", "", 404, "Failed to GET\n")
+	lab := s.cluster.Lab()
+	for request, has204 := range map[uint64]bool{1: true, 2: false} {
+		story, err := lab.Trace("/x", request, lab.Len()-1)
+		if err != nil || strings.HasPrefix(story.Outcome.String(), "answered") != has204 {
+			t.Errorf("request %d has the trace %v (%v); it got 204: %v", request, story, err, has204)
+		}
+	}
 }
 
 // raft drops proposals while the leader transfers its leadership.

@@ -13,13 +13,20 @@ const viaHelp = say.Word(`Without "via", the client asks the leader. If there is
 
 var clientSpecs = []*Spec{
 	{
-		Name:     "put",
-		Params:   []Param{{Name: "KEY", Type: nonEmptyText}, {Name: "VALUE", Type: aText}, via},
-		Summary:  "write a key; the client gets its answer when the asked node has applied the entry",
-		Help:     viaHelp,
-		Examples: []string{"put x 1", "put x 1 via 2", "put greeting 'hello world'"},
+		Name:    "put",
+		Params:  []Param{{Name: "KEY", Type: nonEmptyText}, {Name: "VALUE", Type: aText}, via, {Word: "nowait", Type: yesOrNo, Optional: true}},
+		Summary: "write a key; the client gets its answer when the asked node has applied the entry",
+		Help: `Without "via", the client asks the leader. If there is no leader, it asks the running node with the lowest number. ` +
+			`With "nowait", the client gets 204 at once, as from raftexample. The put can still be lost.`,
+		Examples: []string{"put x 1", "put x 1 via 2", "put greeting 'hello world'", "put x 1 nowait"},
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Put(a.Text("KEY"), a.Text("VALUE"), a.Node("via")) },
+		Run: func(l *cluster.Lab, a Args) error {
+			put := l.Put
+			if a["nowait"] == true {
+				put = l.PutNoWait
+			}
+			return put(a.Text("KEY"), a.Text("VALUE"), a.Node("via"))
+		},
 	},
 	{
 		Name:     "get",

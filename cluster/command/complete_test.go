@@ -40,7 +40,7 @@ func TestCompleteListsOnlyWordsThatFit(t *testing.T) {
 		{"crash 2 at s", "save-snapshot save-wal send start-node send-responses"},
 		{"crash 2 at send ", "power"},
 		{"put x ", ""},
-		{"put x 1 ", "via"},
+		{"put x 1 ", "via nowait"},
 		{"put 'a b' 'c' v", "via"},
 		{"put 'a b", ""},
 		{"put x 1 via ", "1 2"},

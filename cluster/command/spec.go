@@ -69,7 +69,7 @@ func (s *Spec) NamesBranches() bool {
 	return slices.ContainsFunc(s.Params, func(p Param) bool { return !p.Optional && (p.Type == aBranch || p.Type == aPlace) })
 }
 
-// Usage returns the command with its arguments: "put KEY VALUE [via N]".
+// Usage returns the command with its arguments: "get KEY [via N]".
 func (s *Spec) Usage() string {
 	return strings.Join(append([]string{s.Name}, say.Each(s.Params, Param.Written)...), " ")
 }

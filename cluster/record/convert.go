@@ -14,11 +14,15 @@ func toID(id view.NodeID) ID { return ID(id) }
 
 // MessageOf converts a message. It does not set Sent and Due: see InFlight.
 func MessageOf(m *view.Message) Message {
-	return Message{
+	out := Message{
 		ID: m.ID, Type: m.Type.String(), From: ID(m.From), To: ID(m.To), Term: m.Term,
 		LogTerm: m.LogTerm, Index: m.Index, Commit: m.Commit, Reject: m.Reject,
 		Entries: say.Each(m.Entries, func(e raftpb.Entry) Entry { return EntryOf(&e) }),
 	}
+	if context := m.ReadContext(); context != "" {
+		out.Entries[0].Data = "context " + context
+	}
+	return out
 }
 
 // InFlight converts a message in flight, with the ticks at which it was sent and is due.
@@ -87,7 +91,7 @@ func toLink(l view.Link) Link { return Link{ID(l.From), ID(l.To)} }
 
 // RequestOf converts a client's request.
 func RequestOf(r *view.Request) Request {
-	return Request{r.ID, r.Kind.String(), ID(r.Node), r.Key, r.Value, r.Step}
+	return Request{r.ID, r.Kind.String(), ID(r.Node), r.Key, r.Value, r.Step, r.NoWait}
 }
 
 // StepOf converts a step. The result has only the nodes that the step changed. before is the view before the

@@ -158,7 +158,7 @@ type Disk struct {
 	Last          uint64 `json:"last" doc:"the index of the last saved entry, or of the snapshot if that is newer"`
 	Term          uint64 `json:"term" doc:"the saved term"`
 	Vote          ID     `json:"vote" doc:"the saved vote"`
-	Commit        uint64 `json:"commit" doc:"the saved commit index"`
+	Commit        uint64 `json:"commit" doc:"the saved commit index, which may be only in the WAL's buffer"`
 	BufferedBytes int    `json:"bufferedBytes" doc:"the number of bytes in the WAL's buffer; a crash loses them"`
 	UnsyncedBytes int    `json:"unsyncedBytes" doc:"the number of written bytes that should have been fsynced but were not; a power loss loses them"`
 	Snapshot      uint64 `json:"snapshot" doc:"the index of the newest saved snapshot, or 0"`
@@ -213,12 +213,13 @@ type LinkRule struct {
 
 // Request is a client's request that waits for its answer.
 type Request struct {
-	ID    uint64 `json:"id" doc:"its number"`
-	Kind  string `json:"kind" doc:"put or read"`
-	Node  ID     `json:"node" doc:"the node that was asked"`
-	Key   string `json:"key" doc:"the key"`
-	Value string `json:"value" doc:"the value of a put"`
-	Step  int    `json:"step" doc:"the step in which the client asked"`
+	ID     uint64 `json:"id" doc:"its number"`
+	Kind   string `json:"kind" doc:"put or read"`
+	Node   ID     `json:"node" doc:"the node that was asked"`
+	Key    string `json:"key" doc:"the key"`
+	Value  string `json:"value" doc:"the value of a put"`
+	Step   int    `json:"step" doc:"the step in which the client asked"`
+	NoWait bool   `json:"noWait,omitempty" doc:"whether the client of a put has got its 204 at once"`
 }
 
 // String returns the position and the content: "2/5 put x=1".

@@ -12,9 +12,10 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 		return
 	}
 	onNode := entry.on(e.Node)
+	if e.Node == entry.untakenBy && (e.Kind == view.Took || wentDown(e)) {
+		entry.untakenBy = 0
+	}
 	switch e.Kind {
-	case view.Took:
-		onNode.justRemoved = false
 	case view.SavedWAL:
 		t.saved(step, e, entry)
 	case view.AppendedStorage:
@@ -49,15 +50,8 @@ func (t *tracer) inReady(step int, id view.NodeID, entry *Entry) bool {
 // saved handles a SavedWAL event.
 func (t *tracer) saved(step int, e *view.Event, entry *Entry) {
 	onNode, entries := entry.on(e.Node), e.Subject.(*view.Ready).Entries
-	switch {
-	case e.Count == 0 || len(entries) == 0 || entries[0].Index > entry.Index:
-	case entry.isOneOf(entries):
-		onNode.inWAL = true
-		if onNode.Saved == 0 {
-			onNode.Saved, onNode.Synced = step, e.Synced
-		}
-	case e.Synced: // the new entries replace it
-		onNode.inWAL = false
+	if e.Count > 0 && onNode.Saved == 0 && entry.isOneOf(entries) {
+		onNode.Saved, onNode.Synced = step, e.Synced
 	}
 }
 
@@ -95,9 +89,6 @@ func (t *tracer) logChanged(step int, e *view.Event, entry *Entry) {
 		return
 	}
 	onNode, had, has := entry.on(e.Node), entry.inLogOf(before), entry.inLogOf(after)
-	if !after.Up {
-		onNode.inWAL, onNode.justRemoved = has, false
-	}
 	switch {
 	case has && !had && wentDown(e):
 		t.tell(step, "%v went down with %v still in its WAL, so its log has it again", e.Node, entry)
@@ -106,7 +97,7 @@ func (t *tracer) logChanged(step int, e *view.Event, entry *Entry) {
 		// A snapshot has the put.
 	default:
 		t.tellLoss(step, e, after, entry)
-		*onNode = Copy{Node: e.Node, inWAL: onNode.inWAL, justRemoved: after.Up, lostAt: step}
+		*onNode = Copy{Node: e.Node, lostAt: step}
 	}
 }
 

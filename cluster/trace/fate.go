@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -15,7 +16,38 @@ const (
 	Open       Fate = iota // they have decided nothing; the put can be lost for another reason
 	Committed              // one of them has the put
 	Impossible             // they conflict with each entry of the put, so its commit would violate safety
+	// Only Given returns these two.
+	Gone    // they have decided nothing, but nothing has the put any more
+	Unknown // another process, or a violation of safety, may commit it
 )
+
+// Given returns the fate with the facts that committed entries do not show. isGone is the result of IsGone. unsafe is set
+// after an event that voids Raft's guarantees.
+func (f Fate) Given(v *view.View, isGone, unsafe bool) Fate {
+	switch {
+	case f == Impossible && unsafe && !isGone, f == Open && v.HasRemote():
+		return Unknown
+	case f == Open && isGone:
+		return Gone
+	}
+	return f
+}
+
+// IsLost reports whether a result of Given means that the put never takes effect.
+func (f Fate) IsLost() bool { return f == Impossible || f == Gone }
+
+// After204 returns a result of Given in words, for a put whose client has not waited.
+func (f Fate) After204() *say.Text {
+	switch f {
+	case Open:
+		return say.New("answered 204, not committed")
+	case Committed:
+		return say.New("answered 204, committed")
+	case Unknown:
+		return say.New("answered 204, commit unknown")
+	}
+	return say.New("answered, and lost")
+}
 
 // FateOf returns the fate of a put, and the committed entry term/index that has decided it, 0/0 for none. entries are
 // those that leaders have appended for the put. isOnItsWay is set while a MsgProp can still add one.

@@ -13,6 +13,10 @@ import (
 // outcome says where the put is, and whether a waiting client can still get its answer.
 func (p *put) outcome(v *view.View) *say.Text {
 	state, n := p.withQueues(v, p.state(v)), v.Node(p.story.Request.Node)
+	p.story.Fate = p.fate(v)
+	if p.story.Request.NoWait && p.answered {
+		return say.New("%s: %s", p.story.Fate.After204(), state)
+	}
 	if !p.waits() || n == nil || !n.Up {
 		return state
 	}
@@ -25,6 +29,18 @@ func (p *put) outcome(v *view.View) *say.Text {
 	}
 	return say.New("%s; the put will never be acknowledged", state)
 }
+
+// fate returns the value for Story.Fate.
+func (p *put) fate(v *view.View) Fate {
+	if len(p.committed(v)) > 0 {
+		return Committed
+	}
+	fate, _, _ := FateOf(v, p.entries(), p.route.open())
+	isUntaken := slices.ContainsFunc(p.story.Entries, func(e *Entry) bool { return e.untakenBy != 0 })
+	return fate.Given(v, !p.route.open() && !isUntaken && IsGone(v, p.story.Request, p.entries()), p.unsafe)
+}
+
+func (p *put) entries() []raftpb.Entry { return say.Each(p.story.Entries, (*Entry).raw) }
 
 // withQueues adds to a state the nodes whose storage threads have yet to save or to apply an entry of the put.
 func (p *put) withQueues(v *view.View, state *say.Text) *say.Text {
@@ -70,14 +86,16 @@ func (p *put) state(v *view.View) *say.Text {
 	case len(committed) > 1:
 		return say.New("it is committed %d times, as %s; the application must skip repeated proposals itself", len(committed), say.Join(committed, ", "))
 	}
-	var entries []raftpb.Entry
+	fate, term, index := FateOf(v, p.entries(), p.route.open())
 	for _, entry := range p.story.Entries {
-		if where := p.pending(v, entry); where != nil {
+		switch where := p.pending(v, entry); {
+		case where != nil && fate == Impossible:
+			return say.New("%s; its commit would violate safety, because %d/%d is committed", where, term, index)
+		case where != nil:
 			return where
 		}
-		entries = append(entries, entry.raw())
 	}
-	if fate, term, index := FateOf(v, entries, p.route.open()); fate == Impossible {
+	if fate == Impossible {
 		return say.New("%v can never be committed, because %d/%d is committed", p.story.Entries[0], term, index)
 	}
 	if p.route.open() {
@@ -94,45 +112,5 @@ func (p *put) pending(v *view.View, entry *Entry) *say.Text {
 	if entry.fate(v) == Impossible && !p.unsafe {
 		return nil
 	}
-	if holders := v.Where(entry.inLogOf); len(holders) > 0 {
-		return say.New("%v is not committed, but it is in the log of %s", entry, say.Join(holders, ", "))
-	}
-	if m := entry.message(v); m != nil {
-		return say.New("%v is in no log, but the message #%d %v->%v MsgApp still has it", entry, m.ID, m.From, m.To)
-	}
-	if removing := v.Where(entry.isBeingRemoved); len(removing) > 0 {
-		return say.New("%v is in no log, but %v has not saved its removal yet", entry, removing[0])
-	}
-	if unknown := v.Where((*view.Node).Unobserved); len(unknown) > 0 {
-		return say.New("%v is in no known log; the log of %s is not known", entry, say.Join(unknown, ", "))
-	}
-	return nil
-}
-
-// message returns a MsgApp with the entry that is in flight, or that a node is about to send. It returns nil for none.
-func (e *Entry) message(v *view.View) *view.Message {
-	has := func(m *view.Message) bool { return m.Type == raftpb.MsgApp && e.isOneOf(m.Entries) }
-	for _, f := range v.Messages {
-		if has(f.Message) {
-			return f.Message
-		}
-	}
-	for _, n := range v.Nodes {
-		if !slices.Contains(n.StagesLeft(), view.Send) {
-			continue
-		}
-		if i := slices.IndexFunc(n.Ready.Messages, has); i >= 0 {
-			return n.Ready.Messages[i]
-		}
-	}
-	return nil
-}
-
-// isBeingRemoved reports whether the entry can come back from a node whose log does not have it any more: from its WAL
-// after a crash, or in a message of its next Ready.
-func (e *Entry) isBeingRemoved(n *view.Node) bool {
-	i := slices.IndexFunc(e.Copies, func(c *Copy) bool { return c.Node == n.ID })
-	isQueued := n.QueuedFor(view.SaveWAL, func(rd *view.Ready) bool { return e.isOneOf(rd.Entries) }) != nil
-	hasLeftover := i >= 0 && (e.Copies[i].inWAL || e.Copies[i].justRemoved || isQueued)
-	return n.Up && hasLeftover
+	return entry.whereabouts(v)
 }

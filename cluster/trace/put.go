@@ -44,6 +44,7 @@ func (p *put) received(step int, n *view.Node, m *view.Message, events []view.Ev
 			continue
 		}
 		p.addEntry(e)
+		p.story.Entries[len(p.story.Entries)-1].untakenBy = n.ID
 		if p.story.Entries[0].is(e) {
 			p.tell(step, "%v appended it to its log as %d/%d", n.ID, e.Term, e.Index)
 		} else {

@@ -35,6 +35,8 @@ type Story struct {
 	Entries []*Entry
 	// Outcome says what has become of the request.
 	Outcome *say.Text
+	// Fate is the result of Fate.Given for the put of a client.
+	Fate Fate
 }
 
 // Moment is something that happened in a step.
@@ -51,6 +53,8 @@ type Entry struct {
 	Copies []*Copy
 	// data is nil in a recording, whose files can hide it.
 	data []byte
+	// untakenBy is the leader that has appended the entry, until it takes a Ready or goes down.
+	untakenBy view.NodeID
 }
 
 // Copy says what one node has done with the entry. It is zero while the node does not have the
@@ -67,12 +71,8 @@ type Copy struct {
 	// superseded is set if the node has committed the index when its log did not have the entry: it
 	// had another entry there, or a snapshot.
 	superseded bool
-	// inWAL is set while the node's WAL has the entry, even if its log does not.
-	inWAL bool
-	// lostAt is the last step in which the node's log lost the entry, 0 for none. justRemoved is set from then until the
-	// node takes its next Ready.
-	lostAt      int
-	justRemoved bool
+	// lostAt is the last step in which the node's log lost the entry, 0 for none.
+	lostAt int
 }
 
 // Exists reports whether the node has the entry.

@@ -84,6 +84,12 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 	case e.Kind == view.Proposed:
 		t.asked(step, e.Node)
 		t.ended = !t.receive(step, e.Node, nil, events)
+		if r.NoWait && !t.ended {
+			t.answered = true
+			t.tell(step, "%v answered 204, and did not wait for the commit", e.Node)
+		}
+	case r.NoWait:
+		// The client learns nothing more.
 	case e.Kind == view.Acknowledged && r.Kind == view.ReadRequest:
 		t.answered = true
 		t.tell(step, "answered by %v: %s", e.Node, r.Answer())

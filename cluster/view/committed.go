@@ -1,6 +1,10 @@
 package view
 
-import "slices"
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+)
 
 // Committed says which entries the cluster has committed. A node's Commit says only what this node knows, and the
 // nodes that knew more can crash. The zero value has no entries. A Committed is immutable.
@@ -100,4 +104,12 @@ func (v *View) SupersededBy(term, index uint64) (byTerm, byIndex uint64) {
 		index = v.Committed.Index
 	}
 	return v.CommittedTerm(index), index
+}
+
+// SaySuperseded says how the committed entry byTerm/byIndex excludes an entry at an index: see SupersededBy.
+func SaySuperseded(byTerm, byIndex, index uint64) *say.Text {
+	if byIndex < index {
+		return say.New("the newer %d/%d is committed before it", byTerm, byIndex)
+	}
+	return say.New("%d/%d is committed instead", byTerm, byIndex)
 }

@@ -99,7 +99,7 @@ func (m *Message) In(p say.Printer) string {
 	}
 	switch {
 	case len(m.Entries) == 0:
-	case m.Type == raftpb.MsgReadIndex || m.Type == raftpb.MsgReadIndexResp:
+	case m.isRead():
 		fmt.Fprintf(&b, " read request %s", m.Entries[0].Data)
 	default:
 		fmt.Fprintf(&b, " Entries:[%s]", SayEntries(m.Entries))
@@ -108,6 +108,28 @@ func (m *Message) In(p say.Printer) string {
 		fmt.Fprintf(&b, " Snapshot: Index:%d Term:%d %s", s.Index, s.Term, s.Config.String())
 	}
 	return b.String()
+}
+
+// isRead reports whether the field Entries has the context of a read.
+func (m *Message) isRead() bool {
+	return m.Type == raftpb.MsgReadIndex || m.Type == raftpb.MsgReadIndexResp
+}
+
+// LogEntries returns the entries that the message has for a log. A message about a read has none: see ReadContext.
+func (m *Message) LogEntries() []raftpb.Entry {
+	if m.isRead() {
+		return nil
+	}
+	return m.Entries
+}
+
+// ReadContext returns the context of a MsgReadIndex or a MsgReadIndexResp in quotes, "" for another message. raft sends
+// the context as the data of an entry.
+func (m *Message) ReadContext() string {
+	if !m.isRead() || len(m.Entries) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.32q", m.Entries[0].Data)
 }
 
 // Ready is one raft.Ready. The start of a node in stages is also a Ready, but it has only a Plan.

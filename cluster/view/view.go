@@ -369,6 +369,8 @@ type Disk struct {
 	SegmentFull bool
 	// Bootstraps is set if the node is down, and its start would write the first configuration into its empty log.
 	Bootstraps bool
+	// Closed is set if the node is down after an orderly stop, and not after a crash.
+	Closed bool
 }
 
 // RequestKind is the kind of a client's request.
@@ -396,4 +398,7 @@ type Request struct {
 	Found bool
 	// Step is the number of the step in which the client sent the request.
 	Step int
+	// NoWait is set for a put whose client has got its 204 in that step, unless the node has refused it. This is
+	// raftexample's PUT. The node still lists the request, and ends it like any other.
+	NoWait bool
 }

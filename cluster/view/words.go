@@ -91,7 +91,12 @@ var eventKinds = [endOfKinds]eventKind{
 		}
 		return say.New("client's %s is acknowledged: %v applied %s", e.Subject, e.Node, position(e))
 	}},
-	Abandoned: {"abandoned", SubjectRequest, Warning, "client,crash", sentence("client's %s gets no answer: %s", subject, reason)},
+	Abandoned: {"abandoned", SubjectRequest, Warning, "client,crash", func(e *Event) *say.Text {
+		if e.Subject.(*Request).NoWait {
+			return say.New("client's %s was answered 204, but not acknowledged: %s", e.Subject, e.Reason)
+		}
+		return say.New("client's %s gets no answer: %s", e.Subject, e.Reason)
+	}},
 	Got: {"got", SubjectRequest, Usual, "client", func(e *Event) *say.Text {
 		return say.New("client gets %s from %v's own store", e.Subject.(*Request).Answer(), e.Node)
 	}},

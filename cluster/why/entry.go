@@ -173,10 +173,10 @@ func (q *question) committed() {
 func (q *question) superseded() {
 	_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
 	if fault != nil {
-		q.Linef("the committed entries of another term have taken its place, so its commit would violate safety")
+		q.Linef("it conflicts with a committed entry of another term, so its commit would violate safety")
 		return
 	}
-	q.Linef("it can never be committed, because the committed entries of another term have taken its place")
+	q.Linef("it can never be committed, because it conflicts with a committed entry of another term")
 }
 
 // beyondCommit answers for an entry after the node's commit index.

@@ -70,10 +70,18 @@ func TestTermsAreExplainedInChinese(t *testing.T) {
 		}
 	}
 	for _, term := range Terms {
-		says := lang.Chinese.Say(term.Says)
+		says := lang.Chinese.Say(term.InFull())
 		if !strings.HasSuffix(says, "。") || strings.ContainsAny(says, ",;") {
 			t.Errorf("%s: %q is not a Chinese sentence", term.Name, says)
 		}
 		frametest.OnlyTerms(t, says, allowed...)
+	}
+}
+
+func TestEachSpecialCaseIsAPartOfItsTerm(t *testing.T) {
+	for name, special := range specialCases {
+		if term, _ := Of(name); lang.English.Say(term.InFull()) != string(term.Says+" "+special) {
+			t.Errorf("the term %s does not end with %q", name, special)
+		}
 	}
 }

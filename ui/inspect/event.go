@@ -120,18 +120,17 @@ func describeOperation(f *frame.Frame, item frame.Item) *Description {
 	d := &Description{Title: o.Request, Term: "operation", see: []string{fmt.Sprintf("goto %d", o.Asked)}}
 	g := fieldsOf("request", record.RequestOf(o.Request))
 	fate := o.FateAt(f.At)
-	g.add(say.Word("outcome"), o.OutcomeIn(f.View()), "Fate")
-	switch fate {
-	case summary.Pending:
-	case summary.Overwritten:
+	g.add(say.Word("outcome"), f.Summary.OutcomeOf(f.View(), o), "Fate")
+	switch {
+	case fate == summary.Overwritten:
 		g.add(say.Word("ended in"), say.New("step %d", o.Overwritten))
-	default:
+	case fate != summary.Pending && !o.Has204():
 		g.add(say.Word("ended in"), say.New("step %d", o.End))
-		if why := o.Reason(f.At); why != nil {
-			g.add(say.Word("why"), why)
-		}
 	}
-	if o.Stale != nil {
+	if why := o.ReasonIn(f.View()); why != nil && fate != summary.Overwritten {
+		g.add(say.Word("why"), why)
+	}
+	if o.Stale != nil && fate != summary.Pending {
 		g.add(say.Word("≠ stale"), o.Stale)
 	}
 	d.add(g)

@@ -128,7 +128,7 @@ func (g *group) add(name, value any, terms ...string) {
 func explained(terms ...string) any {
 	for _, term := range terms {
 		if t, ok := glossary.Of(term); ok {
-			return say.New("%s (%s)", t.Says, t.Source)
+			return say.New("%s (%s)", t.InFull(), t.Source)
 		}
 	}
 	return nil

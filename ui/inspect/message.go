@@ -36,7 +36,11 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 // aboutMessage returns the description of a message's content.
 func aboutMessage(m *view.Message) *Description {
 	d := &Description{Title: say.New("#%d %v %v → %v", m.ID, m.Type, m.From, m.To), Term: m.Type.String(), sentences: []any{fmt.Sprintf("#%d:", m.ID), messages.Explain(m)}}
-	d.add(fieldsOf("message", record.MessageOf(m)), entriesGroup("Entries", m.Entries), snapshotGroup(m.Snapshot))
+	fields := fieldsOf("message", record.MessageOf(m))
+	if context := m.ReadContext(); context != "" {
+		fields.add("Context", context, "Context")
+	}
+	d.add(fields, entriesGroup("Entries", m.LogEntries()), snapshotGroup(m.Snapshot))
 	return d
 }
 

@@ -155,7 +155,7 @@ func describeKey(f *frame.Frame, item frame.Item) *Description {
 			if o.Kind == view.GetRequest { // it has no number
 				name = say.New("step %d", o.Asked)
 			}
-			operations.add(name, say.New("%v, %s", o.Request, o.OutcomeIn(f.View())))
+			operations.add(name, say.New("%v, %s", o.Request, f.Summary.OutcomeOf(f.View(), o)))
 		}
 	}
 	d.add(nodes, operations)

@@ -117,14 +117,8 @@ func StateOf(n *view.Node) State {
 		return elsewhere
 	case n.Starting():
 		return starting
-	case !n.Up && n.Failure != nil:
-		return failed
-	case !n.Up && n.Unknown.Foreign():
-		return ended
-	case !n.Up && n.Unknown != 0: // in a recording, which does not always say why
-		return down
 	case !n.Up:
-		return crashed
+		return stateWhileDown(n)
 	}
 	if n.Unknown.Has(view.FactRole) {
 		return running
@@ -137,4 +131,17 @@ func StateOf(n *view.Node) State {
 	}
 	s.removed = n.Removed
 	return s
+}
+
+// stateWhileDown says how the process of a node has ended.
+func stateWhileDown(n *view.Node) State {
+	switch {
+	case n.Failure != nil:
+		return failed
+	case n.Unknown.Foreign(), n.Disk != nil && n.Disk.Closed:
+		return ended
+	case n.Unknown != 0, n.Remote && n.Disk.Killed == nil: // a recording or another release does not always say why
+		return down
+	}
+	return crashed
 }

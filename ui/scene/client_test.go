@@ -33,7 +33,7 @@ func TestTheClientShowsWhatHasBecomeOfItsRequest(t *testing.T) {
 		"client has its answer ├◀ ✓ x=1 ─+╯":                  {"put x 1", "settle", "read x", "settle"},
 		"client gets no answer ├╌+ put x=1 ✗╯":                {"put x 1", "crash 3"},
 		"╰─+ ✗ put x=1 ▶┤ client was refused":                 {"campaign 1", "put x 1 via 1"},
-		"client waits; the put is overwritten · put x=1 ├╌+╯": {"isolate 3", "put x 1", "until leader != 3", "settle"},
+		"client waits; the put can never be committed · put x=1 ├╌+╯": {"isolate 3", "put x 1", "until leader != 3", "settle"},
 		"^   in flight": {"put x 1", "run 20"},
 	} {
 		column(t, clientRow(ledByN3(t, lines...)), want)

@@ -139,6 +139,9 @@ func (t *teller) heal() Line {
 func (t *teller) together(began int) *say.Text {
 	same := t.all(t.hasLeadersLog)
 	if o := t.lastPut(); same && o != nil && o.FateAt(t.at) == summary.Overwritten && o.Term == t.lead.Term {
+		if t.lead.Log.Term(o.AppendedAt()) != t.lead.Term {
+			return say.New("All logs are the same again. %s is gone: it was never committed.", written(o))
+		}
 		return say.New("All logs are the same again. %s is gone: it was never committed, and the entry of %v has taken its place.", written(o), t.lead.ID)
 	}
 	for _, n := range t.Nodes {

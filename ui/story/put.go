@@ -72,7 +72,7 @@ func (t *teller) put() Line {
 
 // awayFromLeader tells about a put that the leader does not have.
 func (t *teller) awayFromLeader(o *summary.Operation) Line {
-	if o.FateAt(t.at) != summary.Pending {
+	if o.FateIn(t.View) != summary.Pending {
 		return Line{}
 	}
 	if n := t.first(func(n *view.Node) bool { return t.index(n, o) > 0 }); n != nil {
@@ -129,7 +129,7 @@ func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 		return say.New("%s is committed, but it waits: %s.", what, lead.SayStall(view.ApplyLane))
 	case lead.Commit < index || !usual:
 		return say.New("%s is committed, but %v has not applied it yet.", what, lead.ID)
-	case !t.live && o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
+	case !t.live && !o.NoWait && o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
 		return say.New("A majority has saved %s, so it is committed. %v applies it, and answers the client.", what, lead.ID)
 	}
 	return say.New("A majority has saved %s, so it is committed. %v applies it.", what, lead.ID)

@@ -32,7 +32,7 @@ type Operation struct {
 	AcknowledgedTerm, AcknowledgedIndex uint64
 	// Why says why the client got no answer. It is nil if they got one.
 	Why *say.Text
-	// Stale is set for a get that returned an old value. It has the newest value, and a node that had
+	// Stale is set for a get or a read that returned an old value. It has the newest value, and a node that had
 	// it: "n1 had x=2".
 	Stale *say.Text
 
@@ -40,6 +40,8 @@ type Operation struct {
 	forwarded int
 	// ownTerm and ownIndex are the first entry that a leader has appended for a put, 0/0 for none.
 	ownTerm, ownIndex uint64
+	// way is set for a put until it is committed, or until steps are missing.
+	way *way
 }
 
 // Fate says how an operation has ended.
@@ -81,15 +83,19 @@ func (o *Operation) Outcome(step int) say.Sayer {
 	if fate := o.FateAt(step); fate != Overwritten {
 		return fate
 	}
+	conflict := view.SaySuperseded(o.Term, o.Index, o.ownIndex)
 	if o.Fate == Acknowledged {
-		return say.New("acknowledged, but %d/%d is committed instead", o.Term, o.Index)
+		return say.New("acknowledged, but %s", conflict)
 	}
-	return say.New("%d/%d is committed instead", o.Term, o.Index)
+	return conflict
 }
 
 // OutcomeIn is Outcome for the step of a view. Of the committed entries that conflict with a put, Outcome names the first,
 // and OutcomeIn the closest, as the logs and trace do.
 func (o Operation) OutcomeIn(v *view.View) say.Sayer {
+	if fate := o.FateIn(v); fate != Overwritten {
+		return fate
+	}
 	if term, index := v.SupersededBy(o.ownTerm, o.ownIndex); index != 0 {
 		o.Term, o.Index = term, index
 	}
@@ -104,6 +110,17 @@ func (o *Operation) Reason(step int) *say.Text {
 	return o.Why
 }
 
+// ReasonIn is Reason for the step of a view: see FateIn.
+func (o *Operation) ReasonIn(v *view.View) *say.Text {
+	switch {
+	case o.FateAt(v.Step) != Pending && !o.Has204():
+		return o.Reason(v.Step)
+	case o.isGone(v):
+		return say.New("no log or message has it")
+	}
+	return nil
+}
+
 // addOperation adds an operation if the event is its request. If the event is the end of an
 // operation, addOperation records the result.
 func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
@@ -116,7 +133,7 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 		}
 	case view.Delivered:
 		if m := e.Subject.(*view.Message); m.Type == raftpb.MsgProp {
-			s.addForwarded(kept.Step(step), appended(kept, step, m.To))
+			s.addForwarded(kept.Step(step), m, appended(kept, step, m.To))
 		}
 	case view.Duplicated:
 		for _, o := range s.putsIn(e.Subject.(*view.Message)) {
@@ -134,11 +151,11 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 	case view.Dropped:
 		s.loseProposal(kept.Step(step), e.Subject.(*view.Message), say.New("a user dropped it"))
 	case view.Got:
-		s.Operations = append(s.Operations, Operation{
-			Request: r, Asked: step, End: step, Fate: Acknowledged, Stale: newerValue(&kept.Step(step).View, r),
-		})
+		s.Operations = append(s.Operations, Operation{Request: r, Asked: step, End: step, Fate: Acknowledged})
+		s.markStale(kept, step, r)
 	case view.Acknowledged:
 		s.end(step, r, e, Acknowledged)
+		s.markStale(kept, step, r)
 	case view.Abandoned:
 		s.end(step, r, e, Lost)
 	case view.Refused:
@@ -169,23 +186,6 @@ func (s *Summary) end(step int, r *view.Request, e *view.Event, fate Fate) {
 	} else {
 		o.Why = e.Reason
 	}
-}
-
-// newerValue compares the answer of the get r with the value on the node that has applied the most
-// entries. If they differ, it returns a text for Operation.Stale. Otherwise, it returns nil.
-func newerValue(v *view.View, r *view.Request) *say.Text {
-	most := v.Node(r.Node)
-	for _, n := range v.Nodes {
-		if n.Up && n.Applied > most.Applied {
-			most = n
-		}
-	}
-	newest := *r
-	newest.Value, newest.Found = most.KV.Get(r.Key)
-	if newest == *r {
-		return nil
-	}
-	return say.New("%v had %s", most.ID, newest.Answer())
 }
 
 // AskedIn returns the position in Operations of the first request that clients made in a step. ok is

@@ -3,6 +3,7 @@ package summary
 import (
 	"fmt"
 	"math"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -168,7 +169,7 @@ func TestOperationsGrowInPieces(t *testing.T) {
 		pieces.Grow(lab, steps)
 	}
 	pieces.Grow(lab, lab.Len())
-	if len(whole.Operations) != 6 || !slices.Equal(whole.Operations, pieces.Operations) {
+	if len(whole.Operations) != 6 || !reflect.DeepEqual(whole.Operations, pieces.Operations) {
 		t.Errorf("read at once, the operations are\n%+v\nin pieces\n%+v\nwant 6 equal ones", whole.Operations, pieces.Operations)
 	}
 }

@@ -39,19 +39,29 @@ func (s *Summary) addPut(r *view.Request, step *view.Step, entries []raftpb.Entr
 		s.putSteps = map[uint64]int{}
 	}
 	s.putSteps[r.ID] = step.View.Step
+	o := &s.Operations[len(s.Operations)-1]
+	o.way = &way{}
+	s.receive(r.Node, o)
 	first, _ := s.AskedIn(step.View.Step)
 	if i := len(s.Operations) - 1 - first; i < len(entries) {
-		s.addEntry(step, &s.Operations[first+i], entries[i:i+1])
+		s.addEntry(step, o, entries[i:i+1])
 	} else {
-		s.Operations[len(s.Operations)-1].forwarded = 1
+		o.forwarded = 1
 	}
 }
 
-// addForwarded notes the entries that a leader has appended for a MsgProp.
-func (s *Summary) addForwarded(step *view.Step, entries []raftpb.Entry) {
+// addForwarded notes the entries that a leader has appended for the MsgProp m. Without entries, the receiver has refused
+// it, or forwards it again.
+func (s *Summary) addForwarded(step *view.Step, m *view.Message, entries []raftpb.Entry) {
+	if len(entries) == 0 && !slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind == view.Refused }) {
+		for _, o := range s.putsIn(m) {
+			s.receive(m.To, o)
+		}
+	}
 	for i := range entries {
 		if o := s.putIn(&entries[i]); o != nil {
 			o.forwarded--
+			s.receive(m.To, o)
 			s.addEntry(step, o, entries[i:i+1])
 		}
 	}
@@ -92,6 +102,9 @@ func (s *Summary) putsIn(m *view.Message) (puts []*Operation) {
 // addEntry notes the entry that a leader has appended for a put. A leader of an old term can append one that is
 // impossible at once.
 func (s *Summary) addEntry(step *view.Step, o *Operation, entry []raftpb.Entry) {
+	if o.way != nil {
+		o.way.entries = append(o.way.entries, entry...)
+	}
 	p := proposal{o.ID, entry}
 	if o.ownIndex == 0 {
 		o.ownTerm, o.ownIndex = entry[0].Term, entry[0].Index
@@ -122,6 +135,7 @@ func (s *Summary) decide(step *view.Step, p proposal) bool {
 	switch fate {
 	case trace.Committed:
 		o.Committed, o.Term, o.Index = step.View.Step, term, index
+		o.way = nil
 	case trace.Impossible:
 		o.Overwritten, o.Term, o.Index = step.View.Step, term, index
 		if o.Fate == Pending {

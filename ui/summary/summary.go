@@ -24,6 +24,10 @@ type Summary struct {
 	proposals []proposal
 	// putSteps has for the ID of each put the step in which the client made the request.
 	putSteps map[uint64]int
+	// untaken has for each node the puts that it has received since its last Ready.
+	untaken map[view.NodeID][]*way
+	// unsafe is the first step that has voided Raft's guarantees, 0 for none.
+	unsafe int
 
 	terms  []term
 	states []State
@@ -107,6 +111,7 @@ func (s *Summary) Grow(lab *cluster.Lab, steps int) {
 				s.addTerm(step, e.Term)
 			}
 			s.addOperation(kept, step, e)
+			s.followWays(step, e)
 			s.addRefusal(kept, step, e)
 			s.addLoopChange(step, e)
 			s.addRemovals(step, e)
@@ -153,6 +158,9 @@ func (s *Summary) skipTo(first *view.Step) {
 	s.Operations = slices.DeleteFunc(s.Operations, func(o Operation) bool {
 		return o.Fate == Pending && !slices.ContainsFunc(first.Requests, func(r *view.Request) bool { return r.ID == o.ID })
 	})
+	for i := range s.Operations {
+		s.Operations[i].way = nil
+	}
 }
 
 // forget removes the facts about steps before step oldest. It keeps pending operations. It also

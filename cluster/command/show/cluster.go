@@ -150,6 +150,9 @@ func links(l *view.Links) (lines []*say.Text) {
 
 func requests(v *view.View) []*say.Text {
 	return say.Each(v.Requests, func(r *view.Request) *say.Text {
+		if r.NoWait {
+			return say.New("answered 204 in step %d, not acknowledged: %s at %v", r.Step, r, r.Node)
+		}
 		return say.New("unanswered since step %d: %s at %v", r.Step, r, r.Node)
 	})
 }

@@ -119,7 +119,7 @@ func (d *diff) node(a, b *view.Node) {
 	default:
 		d.section(a.ID, func() {
 			left, right := record.WithoutLog(a), record.WithoutLog(b)
-			d.fields(a.ID, "", nodeFields(a), nodeFields(b))
+			d.fields(a.ID, "", nodeFields(d.p, a), nodeFields(d.p, b))
 			pairs(left.Progress, right.Progress, func(p record.Progress) record.ID { return p.ID }, func(p, q record.Progress) {
 				d.fields(a.ID, fmt.Sprintf("progress %v ", max(p.ID, q.ID)), record.Fields(p), record.Fields(q))
 			})

@@ -18,7 +18,7 @@ func Node(n *view.Node) say.Sayer {
 	var l say.Lines
 	l.Linef("%v: %s", n.ID, role(n))
 	known, unknownNames := splitKnown(n, record.Fields(whole))
-	l.Append(fields(known))
+	l.Append(fields(n, known, "disk.commit"))
 	if len(n.Progress) > 0 {
 		l.Linef("progress")
 		l.Append(progress(whole.Progress))
@@ -30,14 +30,17 @@ func Node(n *view.Node) say.Sayer {
 }
 
 // fields returns a table with the names and values of a record's fields. It omits empty fields.
-func fields(all []record.Field) say.Sayer {
-	var t say.Table
-	for _, f := range all {
-		if f.Value != "" {
-			t.Row("  "+f.Name, f.Value)
+// savedCommit is the name of the field with the commit index in the WAL of node n.
+func fields(n *view.Node, all []record.Field, savedCommit string) say.Sayer {
+	return say.Func(func(p say.Printer) string {
+		var t say.Table
+		for _, f := range markUnsynced(p, n, all, savedCommit) {
+			if f.Value != "" {
+				t.Row("  "+f.Name, f.Value)
+			}
 		}
-	}
-	return &t
+		return t.In(p)
+	})
 }
 
 // progress returns a table with a row for each member, and a column for each field that is
@@ -145,7 +148,7 @@ func Disk(n *view.Node) say.Sayer {
 	if n.Disk == nil {
 		return say.Line("%v has no files", n.ID)
 	}
-	return fields(record.Fields(record.WithoutLog(n).Disk))
+	return fields(n, record.Fields(record.WithoutLog(n).Disk), "commit")
 }
 
 func hardState(term uint64, vote view.NodeID, commit uint64) *say.Text {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/record"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -28,8 +29,8 @@ func ifKnownOfCluster(v *view.View, name string, value any) any {
 }
 
 // nodeFields returns the fields of a node without its log and its store. Those that are unknown have that as their value.
-func nodeFields(n *view.Node) []record.Field {
-	all := record.Fields(record.WithoutLog(n))
+func nodeFields(p say.Printer, n *view.Node) []record.Field {
+	all := markUnsynced(p, n, record.Fields(record.WithoutLog(n)), "disk.commit")
 	for i, f := range all {
 		if !record.Knows(n, f.Name) {
 			all[i].Value = unknown

@@ -14,17 +14,20 @@ import (
 )
 
 // roleSigns matches the sign of a role, or of a node that is not up.
-const roleSigns = `([★●○◐◆◇✗–])`
+const roleSigns = `([★●○◐◆◇✗▼–])`
 
 // signOf returns the sign of a node.
-func signOf(n *view.Node) string {
+func (m *moment) signOf(n *view.Node) string {
+	end, _ := m.lastEvent(func(e *view.Event) bool {
+		return e.Node == n.ID && (e.Kind == view.Crashed || e.Kind == view.Stopped)
+	})
 	switch {
 	case n.Removed && !n.Up:
 		return "–"
 	case n.Starting():
 		return "◐"
 	case !n.Up:
-		return "✗"
+		return either(n.Failure == nil && end != nil && end.StopCause() > view.StoppedByFailure, "▼", "✗")
 	case n.Learner:
 		return "○"
 	}
@@ -52,7 +55,7 @@ func cardFigures() []figure {
 		return figure{frame.NodesPane, frame.Node, pattern, want}
 	}
 	return []figure{
-		card(`^\S+ (?:▸ )?(n\d) `+roleSigns, func(s *sighting) any { return spaced(s.n.ID, signOf(s.n)) }),
+		card(`^\S+ (?:▸ )?(n\d) `+roleSigns, func(s *sighting) any { return spaced(s.n.ID, s.signOf(s.n)) }),
 		card(`Ready #(\d+) ▶ ([a-z-]+) `, func(s *sighting) any {
 			if s.n.Ready != nil && (s.n.StalledTicks == 0 || s.n.Threads == nil) {
 				return spaced(s.n.Ready.Number, s.n.Stage)
@@ -203,7 +206,7 @@ func tableFigures() []figure {
 		{frame.ProgressPane, frame.Member, `^(n\d) .* (\d+) of \d+ $`, ofMember(func(p *view.Progress) string { return spaced(p.Inflight) })},
 		{frame.ProgressPane, frame.Node, `^n\d ` + roleSigns + ` \D+ (\d+) (\S+) (\S+) (\d+)/(\d+) (\d+) $`, func(s *sighting) any {
 			n, last := s.n, s.n.Log.Last()
-			return spaced(signOf(n), n.Term, idOrDash(n.Vote), idOrDash(n.Lead), n.Log.Term(last), last, n.Commit)
+			return spaced(s.signOf(n), n.Term, idOrDash(n.Vote), idOrDash(n.Lead), n.Log.Term(last), last, n.Commit)
 		}},
 		{frame.ConfigPane, frame.Configuration, ` voters (n\d(?: n\d)*) (?:learners|$)`, func(s *sighting) any {
 			if s.n.Config.Joint() {
@@ -215,7 +218,7 @@ func tableFigures() []figure {
 			}
 			return spacedIDs(voters)
 		}},
-		{frame.StoresPane, frame.Node, `^` + roleSigns + ` (n\d) (\d+) $`, func(s *sighting) any { return spaced(signOf(s.n), s.n.ID, s.n.Applied) }},
+		{frame.StoresPane, frame.Node, `^` + roleSigns + ` (n\d) (\d+) $`, func(s *sighting) any { return spaced(s.signOf(s.n), s.n.ID, s.n.Applied) }},
 		{frame.StoresPane, frame.Key, `^(?:≠ )?(\d+|·) $`, func(s *sighting) any {
 			value, has := s.n.KV.Get(s.item.Name)
 			return either(has, value, "·")

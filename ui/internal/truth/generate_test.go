@@ -23,7 +23,7 @@ type generator struct {
 // each other often. In a command, each word that begins with $ is replaced: see generator.word.
 var families = map[string][]string{
 	"usual": {
-		"put $key $value", "put $key $value;settle", "put $key $value via $node", "put $key $value via $node;step $few",
+		"put $key $value", "put $key $value;settle", "put $key $value via $node nowait", "put $key $value via $node;step $few",
 		"settle", "settle $nodes", "run $few", "run $few", "run $many", "step $few", "step $many", "ready $node",
 		"stage $node", "tick $node $few", "deliver $flying",
 	},

@@ -42,7 +42,7 @@ func (s *statement) lastRefusal() (*say.Text, *view.Request) {
 func clientChecks() checks {
 	oldestWaits := func(s *statement) bool {
 		r, _ := s.waitingRequest(s.v.Requests[0].ID)
-		return r != nil && s.clientRowHas(r.Asks(), r)
+		return r != nil && !r.NoWait && s.clientRowHas(r.Asks(), r)
 	}
 	return checks{
 		"client asks": fact(func(s *statement) bool {
@@ -51,17 +51,15 @@ func clientChecks() checks {
 		}),
 		"client waits": fact(oldestWaits),
 		"%d clients wait": fact(func(s *statement) bool {
-			return oldestWaits(s) && s.int(0) == count(s.v.Requests, func(r *view.Request) bool { return r.Node == s.v.Requests[0].Node })
+			return oldestWaits(s) && s.int(0) == count(s.v.Requests, func(r *view.Request) bool { return !r.NoWait && r.Node == s.v.Requests[0].Node })
 		}),
-		"client waits; the put is overwritten": fact(func(s *statement) bool {
-			return oldestWaits(s) && s.isOverwritten(s.v.Requests[0])
-		}),
+		"client waits; the put %s": fact(oldestWaits),
 		"client has its answer": fact(func(s *statement) bool {
 			_, r := s.lastRequestWith(view.Acknowledged, view.Got)
 			if r.Kind == view.PutRequest {
 				return s.clientRowHas("✓ "+r.Asks(), r)
 			}
-			return s.clientRowHas("✓ "+r.Answer().String(), r)
+			return s.clientRowHas("✓ "+r.Answer().String(), r) && !s.missesAcknowledgedPut(r)
 		}),
 		"client was refused": fact(func(s *statement) bool {
 			_, r := s.lastRefusal()

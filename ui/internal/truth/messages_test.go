@@ -7,7 +7,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -18,7 +17,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: messages", source: []string{"ui/views/messages/"}, steps: 2, speak: speakMessages,
 		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks(),
-			clientChecks()),
+			clientChecks(), clientFateChecks()),
 	})
 }
 
@@ -67,37 +66,14 @@ func (s *statement) waitingRequest(id uint64) (request *view.Request, step int) 
 // namesOldestRequest reports whether the first argument names the oldest request, and whether so many others wait.
 func (s *statement) namesOldestRequest(others int) bool {
 	r, _ := s.waitingRequest(s.v.Requests[0].ID)
-	return r != nil && s.text(0) == grid.Clip(fmt.Sprintf("%s via %v", r.Asks(), r.Node), 32) && len(s.v.Requests) == others+1
+	return r != nil && s.text(0) == grid.Clip(fmt.Sprintf("%s via %v", r.Asks(), r.Node), 32) && !r.NoWait &&
+		count(s.v.Requests, func(r *view.Request) bool { return !r.NoWait }) == others+1
 }
 
-// isOverwritten reports whether a put was in a log, and a committed entry excludes it from each place that it had.
-func (s *statement) isOverwritten(r *view.Request) bool {
-	places := map[[2]uint64]bool{}
-	for i := r.Step; i <= s.at; i++ {
-		if n := s.step(i).View.Node(s.step(i).Node); leads(n) {
-			for index := n.Log.First(); index <= n.Log.Last(); index++ {
-				if e := n.Log.Entry(index); say.English(view.SayData(e)) == r.Asks() {
-					places[[2]uint64{e.Term, e.Index}] = true
-				}
-			}
-		}
-	}
-	for place := range places {
-		replaced := false
-		for term := range s.highestTerm() + 1 {
-			replaced = replaced || term > 0 && s.termReplacesEntry(term, place[0], place[1])
-		}
-		if !replaced {
-			return false
-		}
-	}
-	return len(places) > 0
-}
-
-// termReplacesEntry reports whether a committed entry of the term by excludes the entry term/index.
-func (m *moment) termReplacesEntry(by, term, index uint64) bool {
+// termExcludesEntry reports whether a committed entry of the term by excludes the entry term/index.
+func (m *moment) termExcludesEntry(by, term, index uint64) bool {
 	for i := index; i > 0; i-- {
-		if m.replacesEntry(by, i, term, index) {
+		if m.excludesEntry(by, i, term, index) {
 			return true
 		}
 	}
@@ -123,7 +99,8 @@ func messageListChecks() checks {
 	}
 	return checks{
 		"yes": granted, "  granted": granted, "no": rejected, "  rejected": rejected,
-		"dropped": ended(view.Dropped),
+		"  context ": anyMessage(func(m *view.Message) bool { return m.Type == raftpb.MsgReadIndex || m.Type == raftpb.MsgReadIndexResp }),
+		"dropped":    ended(view.Dropped),
 		"lost": prediction(func(s *statement) bool {
 			request := s.after(" has waited since step %d (request %d)")
 			if request == nil { // it is the end of an arrow
@@ -145,14 +122,12 @@ func messageListChecks() checks {
 		"and %s more": fact(func(s *statement) bool {
 			return s.text(0) == fmt.Sprint(len(s.drawing().message.Entries)-6, " entries")
 		}),
-		"%s waits":            fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
-		"%s and %d more wait": fact(func(s *statement) bool { return s.namesOldestRequest(s.int(1)) }),
-		"%s is overwritten; its client still waits": fact(func(s *statement) bool {
-			return s.namesOldestRequest(0) && s.isOverwritten(s.v.Requests[0])
-		}),
+		"%s waits":                      fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
+		"%s and %d more wait":           fact(func(s *statement) bool { return s.namesOldestRequest(s.int(1)) }),
+		"%s %s; its client still waits": fact(func(s *statement) bool { return s.namesOldestRequest(0) }),
 		" has waited since step %d (request %d)": fact(func(s *statement) bool {
 			r, step := s.waitingRequest(s.number(1))
-			return r != nil && step == s.int(0)
+			return r != nil && !r.NoWait && step == s.int(0)
 		}),
 	}.and(wording("in flight", ", ", "term ", "to  ", "commit", "  commit ", "  hint ", "  index ", "  log ", "  snapshot ",
 		"2  two messages are in flight", "~  the link delays or loses messages"))

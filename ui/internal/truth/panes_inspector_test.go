@@ -234,7 +234,7 @@ func inspectedStepChecks() checks {
 				return hasMessage(s, view.Sent, view.SentByHand)
 			case frame.Operation:
 				_, acknowledged := s.endOfRequest(s.inspectedRequest(), view.Acknowledged)
-				isReplaced := s.after("acknowledged, but %d/%d is committed instead") != nil
+				isReplaced := s.after("acknowledged, but %s") != nil
 				return item.Step <= s.int(0) && s.int(0) <= s.at && (acknowledged == 0 || acknowledged == s.int(0) || isReplaced)
 			case frame.Key:
 				return s.step(s.int(0)).Events[0].Kind == view.Got

@@ -139,7 +139,7 @@ func (s *statement) isInConflict(n *view.Node, index uint64) bool {
 	for step := s.at; step >= 0; step-- {
 		for _, other := range s.step(step).Nodes {
 			at := min(other.Commit, index)
-			if by := other.Log.Term(at); by != 0 && s.replacesEntry(by, at, term, index) {
+			if by := other.Log.Term(at); by != 0 && s.excludesEntry(by, at, term, index) {
 				return true
 			}
 		}
@@ -263,11 +263,11 @@ func logConflictChecks() checks {
 				own, other := n.Log.Entry(i), s.node(0).Log.Entry(s.number(2))
 				return other.Index == i && other.Term == term && term == s.number(1) && !bytes.Equal(own.Data, other.Data)
 			})),
-		"is lost: %d/%d is committed instead": general("the paper, §5.4.3", notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
-			return s.replacesEntry(s.number(0), s.number(1), term, i)
+		"is lost: %s": general("the paper, §5.4.3", notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
+			return s.part(0).supersedes(term, i)
 		})),
 		"is committed on %v, but %d/%d was committed too. No log can have both": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
-			return s.node(0).Commit >= i && s.node(0).Log.Term(i) == term && s.replacesEntry(s.number(1), s.number(2), term, i)
+			return s.node(0).Commit >= i && s.node(0).Log.Term(i) == term && s.excludesEntry(s.number(1), s.number(2), term, i)
 		})),
 		". %v leads an older term, so the nodes at term %d ignore its MsgApps": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			isAtTerm := func(n *view.Node) bool { return n.Term == s.number(1) }

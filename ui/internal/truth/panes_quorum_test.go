@@ -90,8 +90,8 @@ func progressQuorumChecks() checks {
 		"; it is committed, but %v does not know it": fact(func(s *statement) bool {
 			return s.wasCommitted(s.node(0).Term, firstOwnUncommitted(s.node(0)))
 		}),
-		"; it is lost: %d/%d is committed instead": general("the paper, §5.4.3", func(s *statement) bool {
-			return s.replacesEntry(s.number(0), s.number(1), s.subject().Term, firstOwnUncommitted(s.subject()))
+		"; it is lost: %s": general("the paper, §5.4.3", func(s *statement) bool {
+			return s.part(0).supersedes(s.subject().Term, firstOwnUncommitted(s.subject()))
 		}),
 	}
 }
@@ -200,8 +200,8 @@ func pendingChangeChecks() checks {
 			applied := s.v.Where(func(n *view.Node) bool { return s.hasAppliedChange(n, e) })
 			return s.wasCommitted(e.Term, e.Index) && strings.HasSuffix(row, "applied by "+spacedIDs(applied)+" ")
 		})),
-		", lost: %d/%d is committed instead": general("the paper, §5.4.3", pendingRowsWith("lost:", func(s *statement, e *raftpb.Entry, row string) bool {
-			return !strings.Contains(row, s.String()) || s.replacesEntry(s.number(0), s.number(1), e.Term, e.Index)
+		", lost: %s": general("the paper, §5.4.3", pendingRowsWith("lost:", func(s *statement, e *raftpb.Entry, row string) bool {
+			return !strings.Contains(row, s.String()) || s.part(0).supersedes(e.Term, e.Index)
 		})),
 	}
 }

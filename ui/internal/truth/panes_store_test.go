@@ -109,7 +109,14 @@ func (m *moment) getsNoAnswer(r *view.Request) bool {
 
 // fateFormats has the texts with which the outcome in a row begins.
 var fateFormats = []string{"○ pending", "✓ acknowledged", "✓ answered", "✓ got", "≠ stale", "✗ no answer", "✗ refused",
-	"%d/%d is committed instead", "acknowledged, but %d/%d is committed instead"}
+	committedInstead, committedBefore, "acknowledged, but %s", answeredOpen, answeredCommitted, answeredUnknown, answeredLost}
+
+// beginsOutcome reports whether a text is the first one about the outcome of its row, and not the reason of that one.
+func beginsOutcome(s *statement) bool {
+	before := s.after(append([]string{"no log or message has it"}, fateFormats...)...)
+	isReason := before != nil && slices.Contains([]string{"acknowledged, but %s", answeredLost, answeredUnknown}, before.format)
+	return slices.Contains(fateFormats, s.format) && !isReason
+}
 
 // shownRequest returns what a request asks, or the beginning of that if the pane has cut it.
 func shownRequest(p *panePicture, r *view.Request) string {
@@ -126,10 +133,7 @@ func ofRequest(holds func(s *statement, r *view.Request) bool) func(*statement) 
 		if _, inPane := s.more.(*panePicture); !inPane {
 			return holds(s, s.inspectedRequest())
 		}
-		row := s.countEarlier(fateFormats...)
-		if !slices.Contains(fateFormats, s.format) {
-			row--
-		}
+		row := count(append(slices.Clip(s.earlier), s), beginsOutcome) - 1
 		return holds(s, s.requestsUpTo(s.at)[row])
 	}
 }
@@ -173,7 +177,8 @@ func operationRowChecks() checks {
 			e, _ := s.endOfRequest(r, view.Acknowledged)
 			return s.pane().has("%d %s %v %d ✓ answered: %s ", r.ID, r.Asks(), r.Node, r.Step, e.Subject.(*view.Request).Answer())
 		})),
-		"✓ got": isGet, "≠ stale": isGet, ", from the node's own store": isGet,
+		"✓ got": isGet, ", from the node's own store": isGet,
+		"≠ stale":          fact(ofRequest((*statement).isStale)),
 		"its client waits": fact(ofRequest(requestIsPending)),
 		"1 step":           fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, 1) })),
 		"%d steps":         fact(ofRequest(func(s *statement, r *view.Request) bool { return took(s, r, s.int(0)) })),
@@ -183,9 +188,14 @@ func operationRowChecks() checks {
 // operationReasonChecks returns the checks of the texts of package summary that the pane prints.
 func operationReasonChecks() checks {
 	isReplaced := func(s *statement, r *view.Request) bool {
-		isExcluded := func(e *raftpb.Entry) bool { return s.replacesEntry(s.number(0), s.number(1), e.Term, e.Index) }
+		isExcluded := func(e *raftpb.Entry) bool { return s.supersedes(e.Term, e.Index) }
 		return slices.ContainsFunc(s.entriesOfPut(r), isExcluded) && !s.isPutCommitted(r)
 	}
+	conflicts := prediction(ofRequest(func(s *statement, r *view.Request) bool {
+		// The row says "acknowledged, but" as soon as such a node answers.
+		answersUncommitted := s.v.Node(r.Node).Broken.Has(rule.ApplyBeforeCommit) && requestIsPending(s, r)
+		return isReplaced(s, r) && (s.within("acknowledged, but %s") != nil || answersUncommitted || s.getsNoAnswer(r))
+	}))
 	endsMessage := func(s *statement, holds func(e *view.Event) bool) bool {
 		return slices.ContainsFunc([]view.EventKind{view.Lost, view.Dropped, view.Delivered}, func(kind view.EventKind) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Subject.(*view.Message).ID == s.int(0) })
@@ -194,16 +204,13 @@ func operationReasonChecks() checks {
 	}
 	const message = "#%d %v->%v %v: %s"
 	return checks{
-		"%d/%d is committed instead": prediction(ofRequest(func(s *statement, r *view.Request) bool {
-			// The row says "acknowledged, but" as soon as such a node answers.
-			answersUncommitted := s.v.Node(r.Node).Broken.Has(rule.ApplyBeforeCommit) && requestIsPending(s, r)
-			return isReplaced(s, r) && (answersUncommitted || s.getsNoAnswer(r))
-		})),
-		"acknowledged, but %d/%d is committed instead": fact(ofRequest(func(s *statement, r *view.Request) bool {
+		committedInstead: conflicts, committedBefore: conflicts,
+		"acknowledged, but %s": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			e, _ := s.endOfRequest(r, view.Acknowledged)
-			return e != nil && isReplaced(s, r)
+			return e != nil
 		})),
-		"the put is committed": fact(ofRequest(func(s *statement, r *view.Request) bool { return s.isPutCommitted(r) })),
+		"no log or message has it": prediction(ofRequest((*statement).putIsGone)),
+		"the put is committed":     fact(ofRequest(func(s *statement, r *view.Request) bool { return s.isPutCommitted(r) })),
 		message: fact(ofRequest(func(s *statement, r *view.Request) bool {
 			return endsMessage(s, func(e *view.Event) bool {
 				m := e.Subject.(*view.Message)
@@ -214,11 +221,9 @@ func operationReasonChecks() checks {
 			return endsMessage(s.after(message), func(e *view.Event) bool { return e.Kind == view.Dropped })
 		}),
 		"%v had %s": fact(ofRequest(func(s *statement, r *view.Request) bool {
-			then, newer := &s.step(r.Step).View, *r
-			newer.Value, newer.Found = then.Node(s.nodeID(0)).KV.Get(r.Key)
-			return newer != *r && newer.Answer().String() == s.text(1) && then.Node(s.nodeID(0)).Applied > then.Node(r.Node).Applied
+			return s.hadNewerValue(r, s.nodeID(0), s.text(1))
 		})),
-	}
+	}.and(after204Checks(ofRequest))
 }
 
 func storePaneChecks() checks {

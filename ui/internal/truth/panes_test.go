@@ -123,9 +123,9 @@ func matchingUpTo(leader *view.Node, members []view.NodeID, index uint64) []view
 	return slices.DeleteFunc(slices.Clone(members), func(id view.NodeID) bool { return progressOf(leader, id).Match < index })
 }
 
-// replacesEntry reports whether the entry byTerm/byIndex is committed, and no log can have both it and the entry
+// excludesEntry reports whether the entry byTerm/byIndex is committed, and no log can have both it and the entry
 // term/index.
-func (m *moment) replacesEntry(byTerm, byIndex, term, index uint64) bool {
+func (m *moment) excludesEntry(byTerm, byIndex, term, index uint64) bool {
 	excludes := byIndex == index && byTerm != term || byIndex < index && byTerm > term
 	return excludes && m.wasCommitted(byTerm, byIndex)
 }
@@ -166,4 +166,17 @@ func (m *moment) afterCrashOfAll(how string) *branch {
 		}
 		return b
 	})
+}
+
+// replacesEntry reports whether the entry byTerm/byIndex is committed in the very place of the entry term/index.
+func (m *moment) replacesEntry(byTerm, byIndex, term, index uint64) bool {
+	return byIndex == index && m.excludesEntry(byTerm, byIndex, term, index)
+}
+
+// The texts of view.SaySuperseded.
+const committedInstead, committedBefore = "%d/%d is committed instead", "the newer %d/%d is committed before it"
+
+// supersedes checks one of these texts about the entry term/index.
+func (s *statement) supersedes(term, index uint64) bool {
+	return s.excludesEntry(s.number(0), s.number(1), term, index) && (s.number(1) == index) == (s.format == committedInstead)
 }

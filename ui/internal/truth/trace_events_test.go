@@ -330,6 +330,11 @@ func abandonChecks() checks {
 			is := func(r *view.Request) bool { return r.ID == s.args[0].(*view.Request).ID }
 			return !slices.ContainsFunc(s.v.Requests, is)
 		}),
+		"client's %s was answered 204, but not acknowledged: %s": fact(func(s *statement) bool {
+			r := s.args[0].(*view.Request)
+			e, _ := s.endOfRequest(r, view.Acknowledged)
+			return s.has204(r) && e == nil
+		}),
 		"%v went down": fact(func(s *statement) bool { return s.endsInStep(s.nodeID(0)) }),
 		"%s; the client cannot know if it commits": general("Raft section 8", func(s *statement) bool { return s.earlier[0].args[0].(*view.Request).Kind == view.PutRequest }),
 		"%v went from term %d to term %d": fact(func(s *statement) bool {

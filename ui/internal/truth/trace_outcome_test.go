@@ -50,7 +50,15 @@ func tracePutOutcomeChecks() checks {
 		"%s; %v got it in a snapshot and never applies the entry, so the client gets no answer": prediction(func(s *statement) bool {
 			return s.node(1).Log.Compacted >= s.committedPuts()[0].Index && isNeverAnswered(s)
 		}),
-	}.and(elsewhere("%v is in no known log; the log of %s is not known"))
+		"%s; its commit would violate safety, because %d/%d is committed": general("Raft 5.4.3", func(s *statement) bool {
+			first := s.tracedEntries()[0]
+			return s.excludesEntry(s.number(1), s.number(2), first.Term, first.Index)
+		}),
+		"%v answered 204, and did not wait for the commit": fact(func(s *statement) bool {
+			return s.has204(s.traced()) && s.traced().Step == s.at && s.nodeID(0) == s.id
+		}),
+		"a plain HTTP PUT, or put with nowait, would be answered 204, and lost": prediction(ofTraced((*statement).isLost)),
+	}.and(after204Checks(ofTraced), wording("%s: %s"), elsewhere("%v is in no known log; the log of %s is not known"))
 }
 
 // committedPuts returns the committed entries of the traced put.

@@ -68,8 +68,8 @@ func whyVerdictChecks() checks {
 		"%v has applied its entry %s, although it is not committed": fact(func(s *statement) bool {
 			return s.isAsked(1) && s.node(0).Applied >= s.index && !s.committedIn(s.node(0), s.index)
 		}),
-		"it can never be committed, because the committed entries of another term have taken its place":  prediction(neverCommits),
-		"the committed entries of another term have taken its place, so its commit would violate safety": general("Raft 5.4.3", isSuperseded),
+		"it can never be committed, because it conflicts with a committed entry of another term":  prediction(neverCommits),
+		"it conflicts with a committed entry of another term, so its commit would violate safety": general("Raft 5.4.3", isSuperseded),
 		"%v's commit index is %d":       fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Commit == s.number(1) }),
 		"%v's disk has commit index %d": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).Disk.Commit == s.number(1) }),
 		"%v's commit index is %d, but it has counted itself before it has saved the entry": general("raft.appendEntry", func(s *statement) bool {

@@ -102,7 +102,11 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 	if f.Found != nil {
 		words = highlight(text, style, f.Found.Filter.Words())
 	}
-	t.Row(c, step, paint.Cell{name, paint.In(style, eventlook.SignOf(e))}, words, command)
+	sign := paint.In(style, eventlook.SignOf(e))
+	if f.Summary.IsStale(e) {
+		sign = paint.In(paint.Warn, "≠")
+	}
+	t.Row(c, step, paint.Cell{name, sign}, words, command)
 }
 
 // ticked lists the nodes that ticked, with their timers: "ticked: n1 3 of 10, n2 1 of 2".

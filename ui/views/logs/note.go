@@ -109,7 +109,7 @@ func (s *sheet) obstacle(col *column) string {
 	return s.f.F(", but %s", why)
 }
 
-// loss returns which committed entry has taken the place of an entry. If the node still leads, it also says why the node
+// loss returns which committed entry excludes an entry. If the node still leads, it also says why the node
 // cannot overwrite the committed one. After a violation both can be committed, and then either can be lost.
 func (s *sheet) loss(col *column, i uint64) string {
 	v := s.f.View()
@@ -118,7 +118,7 @@ func (s *sheet) loss(col *column, i uint64) string {
 	if k := slices.IndexFunc(s.columns, hasCommitted); k >= 0 {
 		return s.f.F("is committed on %v, but %d/%d was committed too. No log can have both", s.columns[k].ID, term, index)
 	}
-	text := s.f.F("is lost: %d/%d is committed instead", term, index)
+	text := s.f.F("is lost: %s", view.SaySuperseded(term, index, i))
 	if col.Role == view.Leader && col.Term < v.Term() {
 		text += s.f.F(". %v leads an older term, so the nodes at term %d ignore its MsgApps", col.ID, v.Term())
 	}

@@ -1,7 +1,10 @@
 package messages
 
 import (
+	"strings"
+
 	"raftviz/cluster/say"
+	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -16,6 +19,8 @@ type client struct {
 	why *say.Text
 	// moves is set if the shown step has brought the client into its state.
 	moves bool
+	// fate is that of the put, in the state answeredAtOnce.
+	fate trace.Fate
 }
 
 // clientState says what has become of a request, as far as its client knows.
@@ -26,22 +31,38 @@ const (
 	answered
 	refused
 	abandoned
+	answeredStale
+	answeredAtOnce // see view.Request.NoWait
 )
 
-var clientStyles = [...]grid.Style{waits: paint.Warn, answered: paint.Good, refused: paint.Bad, abandoned: paint.Bad}
+var clientStyles = [...]grid.Style{waits: paint.Warn, answered: paint.Good, refused: paint.Bad, abandoned: paint.Bad, answeredStale: paint.Warn, answeredAtOnce: paint.Good}
 
 // style returns the style of the client's state. A request that ended in an earlier step is dim.
 func (c client) style() grid.Style {
-	if c.state != waits && !c.moves {
+	switch {
+	case c.fate.IsLost():
+		return paint.Bad
+	case c.state == answeredAtOnce && c.fate != trace.Committed:
+		return paint.Warn
+	case c.state != waits && !c.moves:
 		return paint.Dim
 	}
 	return clientStyles[c.state]
 }
 
-// clientAt returns the client whose request the shown step has made or ended. If there is none, it returns the one that has
-// waited longest, or else the last one of the recent steps. So an answer can still be read when the cluster has settled.
+// clientAt returns the client that the picture shows. One that has not waited keeps its answer, however its request ends.
 func clientAt(f *frame.Frame) client {
-	if c := clientIn(f.Step(f.At)); c.Request != nil {
+	c := recentClient(f)
+	if c.Request == nil || !c.NoWait || c.state == refused {
+		return c
+	}
+	return client{Request: c.Request, state: answeredAtOnce, moves: c.Step == f.At, fate: f.Summary.FateOfPut(f.View(), c.Request)}
+}
+
+// recentClient returns the client whose request the shown step has made or ended. If there is none, it returns the one that has
+// waited longest, or else the last one of the recent steps. So an answer can still be read when the cluster has settled.
+func recentClient(f *frame.Frame) client {
+	if c := clientIn(f, f.Step(f.At)); c.Request != nil {
 		c.moves = true
 		return c
 	}
@@ -51,7 +72,7 @@ func clientAt(f *frame.Frame) client {
 	for i := f.At; i >= f.Oldest && i > f.At-frame.RecentSteps; i-- {
 		// A node that serves no clients refuses without recording a request. Show no client then: the answer to an older
 		// request would look like the answer to this one.
-		if c := clientIn(f.Step(i)); c.state != waits {
+		if c := clientIn(f, f.Step(i)); c.state != waits {
 			return c
 		}
 	}
@@ -59,7 +80,7 @@ func clientAt(f *frame.Frame) client {
 }
 
 // clientIn returns the last client whose request a step has made or ended.
-func clientIn(s *view.Step) (c client) {
+func clientIn(f *frame.Frame, s *view.Step) (c client) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		r, _ := e.Subject.(*view.Request)
@@ -68,6 +89,9 @@ func clientIn(s *view.Step) (c client) {
 			c = client{Request: r}
 		case view.Acknowledged, view.Got:
 			c = client{Request: r, state: answered}
+			if f.Summary.IsStale(e) {
+				c.state = answeredStale
+			}
 		case view.Abandoned:
 			c = client{Request: r, state: abandoned, why: e.Reason}
 		case view.Refused: // the client does not learn that a leader has refused its forwarded put
@@ -100,15 +124,17 @@ func (w wires) drawClient(c grid.Canvas, cl client, fromLeft, fromRight rune) (f
 	}
 	room, _ := back.spare(1)
 	request := min(max(grid.Width(cl.Asks()), grid.Width(w.answer(cl))), maxRequestWidth)
-	back.length = min(max(room-clientWords, request+minClientWay), request+clientWay, room-len(" client"))
+	wordsWidth := clientWords
+	if cl.state == answeredAtOnce {
+		wordsWidth = len(" answered 204, not committed ")
+	}
+	back.length = min(max(room-wordsWidth, request+minClientWay), request+clientWay, room-len(" client"))
 	reach := w.reach(w.post(cl.Node), back.by)
 	labelled, texts := back.length <= reach || request+minClientWay <= reach, w.clientWords(cl)
 	back.length = min(back.length, reach)
 	if !labelled {
 		back.length = min(back.length, shortClientWay)
-		for i := range texts {
-			texts[i] += " · " + grid.Clip(w.subject(cl), maxRequestWidth)
-		}
+		texts = w.withSubject(cl, texts)
 	}
 	style := cl.style()
 	back.fill(0, 0, style, fromRight, fromLeft)
@@ -138,6 +164,15 @@ func (w wires) reach(post, side int) int {
 		obstacle = x
 	}
 	return max((obstacle-w.posts[post].x)*side-margin, 1)
+}
+
+// withSubject returns the texts of a client whose track has no label. The fate after a 204 matters more than the subject.
+func (w wires) withSubject(cl client, texts []string) []string {
+	all := say.Each(texts, func(text string) string { return text + " · " + grid.Clip(w.subject(cl), maxRequestWidth) })
+	if cl.state == answeredAtOnce {
+		return append([]string{texts[0] + " · " + grid.Clip(cl.Asks(), maxRequestWidth), texts[0]}, all[1:]...)
+	}
+	return all
 }
 
 // subject returns the request of a client, or the answer if there is one.
@@ -206,22 +241,30 @@ func (w wires) answer(cl client) string {
 	switch {
 	case cl.state == refused:
 		return "✗ " + cl.Asks()
+	case cl.state == answeredAtOnce:
+		return "204" + strings.TrimPrefix(cl.Asks(), "put")
+	case cl.state == answeredStale:
+		return "≠ " + w.Say(cl.Answer())
 	case cl.state == answered && cl.Kind != view.PutRequest:
 		return "✓ " + w.Say(cl.Answer())
 	}
 	return "✓ " + cl.Asks()
 }
 
+// shortFates has the words beside the arrow with a 204, if there is little room.
+var shortFates = [...]say.Word{
+	trace.Open: "not committed", trace.Committed: "committed", trace.Impossible: "but lost", trace.Gone: "but lost", trace.Unknown: "client",
+}
+
 // clientWords returns the texts for the state of a client, the longest first.
 func (w wires) clientWords(cl client) []string {
 	name := w.T("client")
-	atNode := 0
-	for _, r := range w.View().Requests {
-		if r.Node == cl.Node {
-			atNode++
-		}
-	}
+	atNode := countWaiting(w.View().Requests, cl.Node)
 	switch {
+	case cl.state == answeredAtOnce:
+		return []string{w.Say(cl.fate.After204()), w.Say(shortFates[cl.fate]), name}
+	case cl.state == answeredStale:
+		return []string{w.T("client has a stale answer"), w.T("stale answer"), name}
 	case cl.state == answered:
 		return []string{w.T("client has its answer"), name}
 	case cl.state == refused:
@@ -232,8 +275,9 @@ func (w wires) clientWords(cl client) []string {
 		return []string{w.T("client asks"), name}
 	case atNode > 1:
 		return []string{w.F("%d clients wait", atNode), name}
-	case isOverwritten(w.Frame, cl.Request):
-		return []string{w.T("client waits; the put is overwritten"), w.T("client waits"), name}
+	}
+	if lost := loss(w.Frame, cl.Request); lost != nil {
+		return []string{w.F("client waits; the put %s", lost), w.T("client waits"), name}
 	}
 	return []string{w.T("client waits"), name}
 }

@@ -90,9 +90,13 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 		var clients, faults [][]paint.Piece
 		for _, r := range v.Requests {
 			client := []paint.Piece{paint.In(paint.Warn, operation(d.Language, r))}
+			if r.NoWait {
+				clients = append(clients, append(client, paint.Plain("  "+d.Say(d.Summary.FateOfPut(v, r).After204()))))
+				continue
+			}
 			since := []paint.Piece{paint.Label(d.F(" has waited since step %d (request %d)", r.Step, r.ID))}
 			var outcome []paint.Piece
-			if i, ok := d.Summary.Find(r.Step, r.ID); ok && d.Summary.Operations[i].FateAt(d.At) != summary.Pending {
+			if i, ok := d.Summary.Find(r.Step, r.ID); ok && d.Summary.Operations[i].FateIn(v) != summary.Pending {
 				outcome = []paint.Piece{paint.Plain("  "), paint.In(paint.Bad, d.Say(d.Summary.Operations[i].OutcomeIn(d.View())))}
 			}
 			if outcome != nil && paint.Width(slices.Concat(client, since, outcome)) > width-6 {
@@ -118,7 +122,7 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 // lines for the first ones and the number of the others.
 func (d details) entries() (lines [][]paint.Piece) {
 	const most = 6
-	for i := range d.selected.Entries {
+	for i := range d.selected.LogEntries() {
 		e := &d.selected.Entries[i]
 		if i == most && len(d.selected.Entries) > most+1 {
 			return append(lines, []paint.Piece{paint.Label(d.F("and %s more", view.Entries(len(d.selected.Entries)-i)))})

@@ -15,7 +15,6 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
-	"raftviz/ui/summary"
 )
 
 // Draw draws the messages in flight as arrows between the boxes of the nodes, which must be drawn first. With many
@@ -82,7 +81,8 @@ func drawHeading(f *frame.Frame, c grid.Canvas, top, rows int) grid.Canvas {
 	if faults != nil && paint.Beside(c.W(), count, faults...) == nil {
 		faults = []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, f.T("network"))}
 	}
-	title := paint.Fitting(paint.TitleRoom(c.W(), faults), count, waiting(f))
+	room := paint.TitleRoom(c.W(), faults)
+	title := paint.Fitting(room, count, waiting(f, room-paint.Width(count)))
 	return paint.Heading(c, f.Focus == frame.MessagesPane, title, faults...)
 }
 
@@ -93,30 +93,6 @@ func inFlight(f *frame.Frame) []paint.Piece {
 		count = f.T(": nothing")
 	}
 	return []paint.Piece{paint.In(paint.Title, f.T("in flight")), paint.Label(count)}
-}
-
-// waiting names the oldest request that has no answer yet, and says how many others there are. It is nil for none.
-func waiting(f *frame.Frame) []paint.Piece {
-	rs := f.View().Requests
-	if len(rs) == 0 {
-		return nil
-	}
-	text := grid.Clip(operation(f.Language, rs[0]), 32)
-	switch {
-	case len(rs) > 1:
-		text = f.F("%s and %d more wait", text, len(rs)-1)
-	case isOverwritten(f, rs[0]):
-		text = f.F("%s is overwritten; its client still waits", text)
-	default:
-		text = f.F("%s waits", text)
-	}
-	return []paint.Piece{paint.Label(" · "), paint.In(paint.Warn, text)}
-}
-
-// isOverwritten reports whether another entry is committed in the place of a put.
-func isOverwritten(f *frame.Frame, r *view.Request) bool {
-	i, ok := f.Summary.Find(r.Step, r.ID)
-	return ok && f.Summary.Operations[i].FateAt(f.At) == summary.Overwritten
 }
 
 // operation returns what a client asked for, and the node that it asked: "put x=1 via n2".
@@ -146,7 +122,7 @@ func Content(in lang.Language, m *view.Message) []paint.Piece {
 	switch m.Type {
 	case raftpb.MsgApp, raftpb.MsgVote, raftpb.MsgPreVote:
 		add(in.T("  log "), position(m.LogTerm, m.Index))
-	case raftpb.MsgAppResp:
+	case raftpb.MsgAppResp, raftpb.MsgReadIndexResp:
 		add(in.T("  index "), strconv.FormatUint(m.Index, 10))
 	}
 	if m.Commit > 0 {
@@ -160,7 +136,9 @@ func Content(in lang.Language, m *view.Message) []paint.Piece {
 	} else if m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp {
 		ps = append(ps, paint.In(paint.Good, in.T("  granted")))
 	}
-	if len(m.Entries) == 1 && m.Type == raftpb.MsgProp { // the leader gives the entry its position
+	if context := m.ReadContext(); context != "" {
+		add(in.T("  context "), context)
+	} else if len(m.Entries) == 1 && m.Type == raftpb.MsgProp { // the leader gives the entry its position
 		ps = append(ps, paint.In(paint.Append, "  + "), paint.Plain(in.Say(view.SayData(&m.Entries[0]))))
 	} else if len(m.Entries) > 0 {
 		ps = append(ps, paint.In(paint.Append, "  + "), paint.Plain(in.Say(paint.EntryList(m.Entries))))

@@ -224,7 +224,7 @@ func (w wires) caption(c grid.Canvas, chosen, hidden int) {
 		c.Text(0, 0, paint.AccentStrong, "━▸")
 	}
 	if chosen < 0 || c.H() > 1 || !focused {
-		w.summary(c.Sub(grid.Rect{X: 3, W: c.W() - 4, H: 1}), hidden, waiting(w.Frame))
+		w.summary(c.Sub(grid.Rect{X: 3, W: c.W() - 4, H: 1}), hidden, waiting(w.Frame, c.W()-4-paint.Width(inFlight(w.Frame))))
 		c = c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	}
 	if chosen < 0 || c.H() == 0 || w.Playing && !focused {

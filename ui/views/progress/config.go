@@ -197,7 +197,7 @@ func pendingRows(f *frame.Frame, width int) (rows []row) {
 		case committed:
 			label, state = f.T("■ pending "), f.F(", committed, applied by %s", names(f.Language, appliers(f, e)))
 		case index > 0:
-			label, state = f.T("□ pending "), f.F(", lost: %d/%d is committed instead", term, index)
+			label, state = f.T("□ pending "), f.F(", lost: %s", view.SaySuperseded(term, index, e.Index))
 		default:
 			label, state = f.T("□ pending "), f.T(", not committed")
 		}

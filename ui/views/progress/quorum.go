@@ -128,7 +128,7 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 func prospect(f *frame.Frame, t *majority.Tally, lead *view.Node) string {
 	switch term, index := f.View().SupersededBy(lead.Term, t.Next); {
 	case index > 0:
-		return f.F("; it is lost: %d/%d is committed instead", term, index)
+		return f.F("; it is lost: %s", view.SaySuperseded(term, index, t.Next))
 	case f.View().IsCommitted(lead, t.Next):
 		return f.F("; it is committed, but %v does not know it", lead.ID)
 	case t.Index >= t.Next:

@@ -66,7 +66,7 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 			}
 		}
 	}
-	if len(m.Entries) > 0 {
+	if len(m.LogEntries()) > 0 {
 		y = drawParagraph(body, y, "+ "+f.Say(view.SayEntries(m.Entries)))
 	}
 	if a.followers > 0 {

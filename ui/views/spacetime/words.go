@@ -152,7 +152,7 @@ func (p *picture) shortText(e *view.Event) string {
 	case view.Proposed:
 		return p.request(e)
 	case view.Acknowledged:
-		return p.request(e) + " ✓"
+		return p.request(e) + p.answerSign(e)
 	case view.Abandoned:
 		return p.request(e) + " ✗"
 	case view.LaneStalled:
@@ -174,4 +174,12 @@ func (p *picture) request(e *view.Event) string {
 		return r.Asks() + "=" + r.Value
 	}
 	return r.Asks()
+}
+
+// answerSign returns the sign after an answered request.
+func (p *picture) answerSign(e *view.Event) string {
+	if p.f.Summary.IsStale(e) {
+		return " ≠"
+	}
+	return " ✓"
 }

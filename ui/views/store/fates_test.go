@@ -15,6 +15,7 @@ import (
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
+	"raftviz/ui/summary"
 	"raftviz/ui/views/store"
 )
 
@@ -38,7 +39,14 @@ func TestAllReadersAgreeOnTheFateOfAPut(t *testing.T) {
 		},
 		"another put is committed with the same term and index": {
 			"cluster nodes=1; settle; campaign 1; put a 1; crash 1; restart 1; settle; campaign 1; settle; put b 2; settle",
-			[]trace.Fate{trace.Open, trace.Committed},
+			[]trace.Fate{trace.Gone, trace.Committed},
+		},
+		"the leader crashes before it saves a forwarded put": {
+			isolated + "heal; put a 1 via 1; ready 1; deliver 1->3; crash 3", []trace.Fate{trace.Gone},
+		},
+		"a follower crashes before it forwards a put": {isolated + "put a 1 via 1 nowait; crash 1", []trace.Fate{trace.Gone}},
+		"a wipe lets a conflicting put be committed": {
+			isolated + "put a 1 via 3; campaign 2; settle; crash 2; wipe 2", []trace.Fate{trace.Unknown},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -58,7 +66,7 @@ func TestAllReadersAgreeOnTheFateOfAPut(t *testing.T) {
 
 func TestAllReadersAgreeOnEachPutAtEachStepOfRandomRuns(t *testing.T) {
 	commands := []string{
-		"put K 1 via N", "put K 1 via N; put K 1 via N", "put K 1 via N; ready N; duplicate N->*", "isolate N; put K 1 via N; put K 1 via N",
+		"put K 1 via N nowait", "put K 1 via N; put K 1 via N nowait", "put K 1 via N; ready N; duplicate N->*", "isolate N; put K 1 via N; put K 1 via N",
 		"campaign N; settle", "campaign N; settle", "heal", "heal; run 2", "step 7", "crash N; restart N", "drop N->*", "delay *->N 2", "snapshot N",
 	}
 	seen := map[trace.Fate]int{}
@@ -81,8 +89,8 @@ func TestAllReadersAgreeOnEachPutAtEachStepOfRandomRuns(t *testing.T) {
 		})
 	}
 	t.Logf("the compared fates are %v", seen)
-	if len(seen) < 3 {
-		t.Error("the runs must have all three fates")
+	if len(seen) < 4 {
+		t.Error("the runs must have all fates but Unknown")
 	}
 }
 
@@ -101,14 +109,17 @@ func agreedFates(t *testing.T, s *session.Session, first int) (fates []trace.Fat
 			if err != nil {
 				t.Fatal(err)
 			}
-			fate := fateIn(story.Outcome.String())
+			fate := story.Fate
+			if own := f.Summary.FateOfPut(f.View(), o.Request); own != fate && o.Fate != summary.Refused || fate != fateIn(story.Outcome.String()) {
+				t.Fatalf("step %d, %v: trace says %q with the fate %d, and the summary has %d", f.At, o.Request, story.Outcome, fate, own)
+			}
 			if isCommitted := o.Committed > 0 && o.Committed <= f.At; isCommitted != (fate == trace.Committed) {
 				t.Fatalf("step %d, %v: trace says %q, but the summary has the commit in step %d", f.At, o.Request, story.Outcome, o.Committed)
 			}
 			_, rest, _ := strings.Cut(rows, o.Asks())
 			row, _, _ := strings.Cut(rest, "\n")
 			for _, shown := range []string{row, inspect.Describe(f, frame.Item{Kind: frame.Operation, Step: o.Asked}).Text()} {
-				if shown == "" || entryIn(shown, instead) != entryIn(story.Outcome.String(), because) {
+				if shown == "" || fate.IsLost() && strings.Contains(shown, "○") || entryIn(shown, instead) != entryIn(story.Outcome.String(), because) {
 					t.Fatalf("step %d, %v: trace says %q, but the screen says %q", f.At, o.Request, story.Outcome, shown)
 				}
 			}
@@ -119,7 +130,7 @@ func agreedFates(t *testing.T, s *session.Session, first int) (fates []trace.Fat
 }
 
 // instead and because find the entry that makes a put impossible, on the screen and in a trace.
-var instead, because = regexp.MustCompile(`(\d+/\d+) is committed instead`), regexp.MustCompile(`never be committed, because (\d+/\d+)`)
+var instead, because = regexp.MustCompile(`(\d+/\d+) is committed (?:instead|before)`), regexp.MustCompile(`(?:never be committed|violate safety), because (\d+/\d+)`)
 
 func entryIn(text string, pattern *regexp.Regexp) string {
 	if match := pattern.FindStringSubmatch(text); match != nil {
@@ -133,6 +144,10 @@ func fateIn(outcome string) trace.Fate {
 	switch {
 	case strings.Contains(outcome, "can never be committed"):
 		return trace.Impossible
+	case strings.Contains(outcome, "would violate safety"):
+		return trace.Unknown
+	case strings.Contains(outcome, "no log has it"), strings.Contains(outcome, "no leader has appended"):
+		return trace.Gone
 	case strings.Contains(outcome, "is committed"):
 		return trace.Committed
 	}

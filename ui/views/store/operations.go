@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/say"
+	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -125,11 +127,14 @@ func cells(f *frame.Frame, o *summary.Operation, outcome paint.Cell) []paint.Cel
 
 // fate returns the state of an operation at the shown step: lost, refused, overwritten, pending, or its answer.
 func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
-	in, at := f.Language, f.At
+	in := f.Language
 	colon := paint.Label(in.T(": "))
-	switch o.FateAt(at) {
+	if o.Has204() {
+		return fateAfter204(f, o)
+	}
+	switch o.FateIn(f.View()) {
 	case summary.Lost:
-		return paint.Cell{paint.In(paint.Bad, in.T("✗ no answer")), colon, paint.Plain(in.Say(o.Reason(at)))}
+		return paint.Cell{paint.In(paint.Bad, in.T("✗ no answer")), colon, paint.Plain(in.Say(o.ReasonIn(f.View())))}
 	case summary.Refused:
 		return paint.Cell{paint.In(paint.Bad, in.T("✗ refused")), colon, paint.Plain(in.Say(o.Why))}
 	case summary.Overwritten:
@@ -153,6 +158,23 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 	return paint.Cell{paint.In(paint.Good, in.T("✓ answered")), colon, answer}
 }
 
+// fateAfter204 returns the state of a put whose client has not waited.
+func fateAfter204(f *frame.Frame, o *summary.Operation) paint.Cell {
+	fate := f.Summary.FateOfPut(f.View(), o.Request)
+	lost := func(why say.Sayer) paint.Cell {
+		return paint.Cell{paint.In(paint.Bad, "✗ "+f.Say(fate.After204())), paint.Label(f.T(": ")), paint.Plain(f.Say(why))}
+	}
+	switch fate {
+	case trace.Committed:
+		return paint.Cell{paint.In(paint.Good, "✓ "+f.Say(fate.After204())), paint.In(paint.Term(o.Term), fmt.Sprintf(" %d/%d", o.Term, o.Index))}
+	case trace.Impossible:
+		return lost(o.OutcomeIn(f.View()))
+	case trace.Gone:
+		return lost(o.ReasonIn(f.View()))
+	}
+	return paint.CellOf(paint.Warn, "○ "+f.Say(f.Summary.OutcomeOf(f.View(), o)))
+}
+
 // clientWaits reports whether the node still has the request of an operation at the shown step.
 func clientWaits(f *frame.Frame, o *summary.Operation) bool {
 	return slices.ContainsFunc(f.View().Requests, func(r *view.Request) bool { return r.ID == o.ID && r.Step == o.Step })
@@ -163,7 +185,9 @@ func clientWaits(f *frame.Frame, o *summary.Operation) bool {
 func took(f *frame.Frame, o *summary.Operation) paint.Cell {
 	end := o.End
 	switch {
-	case o.FateAt(f.At) == summary.Pending:
+	case o.NoWait:
+		return nil
+	case o.FateIn(f.View()) == summary.Pending:
 		end = f.At
 	case o.Fate == summary.Overwritten || clientWaits(f, o):
 		return nil
