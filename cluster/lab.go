@@ -12,6 +12,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/network"
 	"raftviz/cluster/node"
@@ -142,7 +143,10 @@ type plannedCrash struct {
 // New starts a cluster in virtual time, with its files in the directory dir. If dir has files of an
 // earlier run, the nodes restart from them. If dir is "", New creates a temporary directory, which
 // Close removes. After an error, existing files are unchanged.
-func New(s Settings, dir string) (*Lab, error) {
+func New(s Settings, dir string) (*Lab, error) { return newTraced(s, dir, nil) }
+
+// newTraced is New for a lab that fills a trace, nil for none.
+func newTraced(s Settings, dir string, t *calls.Trace) (*Lab, error) {
 	if err := s.Validate(); err != nil {
 		return nil, err
 	}
@@ -151,7 +155,7 @@ func New(s Settings, dir string) (*Lab, error) {
 		return nil, err
 	}
 	l := newLab(s, d)
-	l.mode = virtualTime{Lab: l}
+	l.mode, l.recorder.calls.Trace = virtualTime{Lab: l}, t
 	if err := l.start(); err != nil {
 		return nil, err
 	}
@@ -373,6 +377,7 @@ func (l *Lab) config(id view.NodeID) node.Config {
 		Timeout: func(term uint64, role view.Role) int {
 			return s.Election + random.Below(s.Election, s.Seed, uint64(id), term, uint64(role))
 		},
+		Calls:   &l.recorder.calls,
 		Empty:   l.empty,
 		Number:  l.number,
 		Send:    func(ms []*view.Message) { l.send(l.members.get(id), ms) },

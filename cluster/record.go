@@ -6,6 +6,7 @@ import (
 	"unsafe"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/contract"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/trace"
@@ -20,6 +21,7 @@ type recorder struct {
 	// events are the events of the current step, and changed the nodes that it has changed.
 	events  []view.Event
 	changed []*view.Node
+	calls   calls.Log
 	// nodes are the nodes of the last step. Steps share the slice.
 	nodes []*view.Node
 	slabs slabs
@@ -73,6 +75,7 @@ func (l *Lab) record(s view.Step) error {
 		r.violated(found)
 	}
 	s.Events, s.Violations = r.slabs.events.keep(r.events), r.violations
+	r.history.AddCalls(&s.View, r.calls.EndStep())
 	r.append(&s)
 	r.events, r.changed = r.events[:0], r.changed[:0]
 	r.steps++

@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -27,7 +28,10 @@ func EtcdSettings() Settings {
 // In step 0, each member has applied all entries that it knew to be committed. Members whose process had ended are
 // down. A member that led is elected again, if its files allow it. If copies are outdated, the other members have a
 // leader, and the outdated members are down.
-func Restore(s Settings, copies []Copy) (*Lab, error) {
+func Restore(s Settings, copies []Copy) (*Lab, error) { return restoreTraced(s, copies, nil) }
+
+// restoreTraced is Restore for a lab that fills a trace, nil for none.
+func restoreTraced(s Settings, copies []Copy, t *calls.Trace) (*Lab, error) {
 	d, err := disk.Open("", disk.Contents{Nodes: len(copies)})
 	if err != nil {
 		return nil, err
@@ -35,6 +39,7 @@ func Restore(s Settings, copies []Copy) (*Lab, error) {
 	s.Nodes, s.Names = len(copies), nil
 	l := fromCopies{virtualTime{Lab: newLab(s, d)}, copies}
 	l.mode, l.first, l.named = l, nil, view.Names{}
+	l.recorder.calls.Trace = t
 	l.recorder.safety = nil // it begins with step 0, when the members have their last state
 	ofEtcd := !slices.ContainsFunc(copies, func(c Copy) bool { return c.Dir != "" && c.Etcd == nil })
 	if ofEtcd {
@@ -208,11 +213,14 @@ func (l fromCopies) beginHere() error {
 }
 
 // StartAgain starts a new Lab as this one was started, with its files in a temporary directory.
-func (l *Lab) StartAgain() (*Lab, error) {
+func (l *Lab) StartAgain() (*Lab, error) { return l.StartTraced(nil) }
+
+// StartTraced is StartAgain for a lab that collects the stacks of one step in t.
+func (l *Lab) StartTraced(t *calls.Trace) (*Lab, error) {
 	if l.Copied() {
-		return Restore(l.settings, l.mode.sources())
+		return restoreTraced(l.settings, l.mode.sources(), t)
 	}
-	return New(l.settings, "")
+	return newTraced(l.settings, "", t)
 }
 
 // Copied reports whether the cluster was started by Restore.

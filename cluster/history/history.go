@@ -8,6 +8,7 @@ import (
 	"sync"
 	"unsafe"
 
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/view"
 )
 
@@ -47,6 +48,7 @@ func (h *History) Append(s *view.Step) (dropped bool) {
 		gone := min((k.oldest-k.first)/chunkLen, len(k.chunks))
 		k.chunks = slices.Clone(k.chunks[gone:])
 		k.first += gone * chunkLen
+		k.calls = slices.Clone(k.calls[k.firstCall(k.oldest):])
 		dropped = true
 	}
 	if k.end-k.first == len(k.chunks)*chunkLen {
@@ -109,6 +111,8 @@ type Kept struct {
 	// chunks have the steps from number first on. The first chunk can have some that were dropped.
 	chunks []*chunk
 	first  int
+	// calls are the calls into raft, in their order. In a Step they would cost each step memory.
+	calls []calls.Packed
 }
 
 // chunkLen is the number of steps that fit into 32 KB. Go's allocator has blocks of exactly this

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
@@ -61,6 +62,8 @@ type Config struct {
 	// call, so that ticks, proposals and messages reach raft. If Unlocked is nil, the node calls
 	// write directly.
 	Unlocked func(write func() error) error
+	// Calls gets the calls into raft. It can be nil.
+	Calls *calls.Log
 }
 
 // NewerConfig has the fields that raft.Config has only after 3.5, with the same names. AsyncStorageWrites gives the node

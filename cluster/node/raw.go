@@ -13,7 +13,7 @@ import (
 // newRawNode calls NewRawNode of the node's version of raft.
 func (n *Node) newRawNode(c raft.Config) (raw.Node, error) {
 	rn, err := raw.New(raw.Config{
-		Version: n.cfg.Version, Raft: c, Newer: raw.NewerConfig(n.cfg.Newer),
+		Version: n.cfg.Version, Raft: c, Newer: raw.NewerConfig(n.cfg.Newer), Calls: n.cfg.Calls,
 		SentStorage: appliedStorage{c.Storage, n}, Log: func() *view.Log { return n.seen.log },
 	})
 	if err != nil {

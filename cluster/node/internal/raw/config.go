@@ -3,6 +3,7 @@ package raw
 import (
 	"go.etcd.io/etcd/raft/v3"
 
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/view"
 )
 
@@ -18,6 +19,8 @@ type Config struct {
 	SentStorage raft.Storage
 	// Log returns the caller's copy of the log, or nil. Readies that need a conversion share its entries.
 	Log func() *view.Log
+	// Calls gets each call that can change the RawNode. It can be nil.
+	Calls *calls.Log
 }
 
 // NewerConfig has the fields that raft.Config has only after 3.5.
@@ -29,7 +32,14 @@ type NewerConfig struct {
 }
 
 // versions has the constructor for each version of raft.
-var versions = [...]func(Config) (Node, error){view.Raft35: newRaft35, view.Raft37: newRaft37}
+var versions = [...]func(Config, *boundary) (Node, error){view.Raft35: newRaft35, view.Raft37: newRaft37}
 
 // New calls NewRawNode of a version of raft.
-func New(c Config) (Node, error) { return versions[c.Version](c) }
+func New(c Config) (Node, error) {
+	b := &boundary{calls: c.Calls, version: c.Version, call: calls.Call{Node: view.NodeID(c.Raft.ID)}}
+	if c.Calls != nil && c.Calls.Trace != nil {
+		c.Raft.Storage, c.SentStorage = tracedStorage{c.Raft.Storage, b}, tracedStorage{c.SentStorage, b}
+		c.Raft.Logger = tracedLogger{c.Raft.Logger, b}
+	}
+	return versions[c.Version](c, b)
+}

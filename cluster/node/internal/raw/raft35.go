@@ -7,12 +7,17 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/raft/v3/tracker"
 
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/view"
 )
 
 // raft35 is the Node of go.etcd.io/etcd/raft/v3 3.5.
 type raft35 struct {
-	*raft.RawNode
+	rn *raft.RawNode
+	*boundary
+	// unstable has the unstable entries after the last call.
+	unstable []raftpb.Entry
+
 	// The following fields point to private fields of raft: see Internals.
 	common   Internals
 	tracker  *tracker.ProgressTracker
@@ -37,14 +42,16 @@ type raft35 struct {
 	}
 }
 
-func newRaft35(c Config) (Node, error) {
+func newRaft35(c Config, b *boundary) (Node, error) {
+	defer b.leave()
+	b.enter(calls.NewRawNode)
 	rn, err := raft.NewRawNode(&c.Raft)
 	if err != nil {
 		return nil, err
 	}
 	s := structsOf(rn)
-	return &raft35{
-		RawNode:   rn,
+	r := &raft35{
+		rn: rn, boundary: b,
 		common:    s.reveal("maxNextEntsSize"),
 		tracker:   pointer[tracker.ProgressTracker](s.raft, "prs"),
 		snapshot:  pointer[*raftpb.Snapshot](s.unstable, "snapshot"),
@@ -56,13 +63,14 @@ func newRaft35(c Config) (Node, error) {
 		messages:  pointer[[]raftpb.Message](s.raft, "msgs"),
 		postponed: pointer[[]raftpb.Message](s.raft, "pendingReadIndexMessages"),
 		readOnly:  field(s.raft, "readOnly"),
-	}, nil
+	}
+	b.created(r, *r.common.Applied)
+	return r, nil
 }
 
-func (r *raft35) Ready() raft.Ready {
-	r.counter.reset()
-	return r.RawNode.Ready()
-}
+func (r *raft35) BasicStatus() raft.BasicStatus { return r.rn.BasicStatus() }
+
+func (r *raft35) HasReady() bool { return r.rn.HasReady() }
 
 func (r *raft35) Fields() Internals { return r.common }
 

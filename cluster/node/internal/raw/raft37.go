@@ -11,6 +11,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 
+	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/protoconflict"
 	"raftviz/cluster/view"
 )
@@ -20,6 +21,10 @@ func init() { protoconflict.Restore() }
 // raft37 is the Node of go.etcd.io/raft/v3 3.7. raft37_convert.go converts its types.
 type raft37 struct {
 	rn *etcdraft.RawNode
+	*boundary
+	// unstable has the unstable entries after the last call.
+	unstable []*pb.Entry
+
 	id uint64
 	// async is AsyncStorageWrites.
 	async bool
@@ -78,15 +83,18 @@ func config37(c raft.Config, newer NewerConfig) *etcdraft.Config {
 	}
 }
 
-func newRaft37(c Config) (Node, error) {
+func newRaft37(c Config, b *boundary) (Node, error) {
 	c.Raft.Storage = c.SentStorage
-	rn, err := etcdraft.NewRawNode(config37(c.Raft, c.Newer))
+	config := config37(c.Raft, c.Newer)
+	defer b.leave()
+	b.enter(calls.NewRawNode)
+	rn, err := etcdraft.NewRawNode(config)
 	if err != nil {
 		return nil, err
 	}
 	s := structsOf(rn)
-	return &raft37{
-		rn: rn, id: c.Raft.ID, async: c.Newer.AsyncStorageWrites, log: c.Log,
+	r := &raft37{
+		rn: rn, boundary: b, id: c.Raft.ID, async: c.Newer.AsyncStorageWrites, log: c.Log,
 		common:           s.reveal("maxApplyingEntsSize"),
 		term:             pointer[uint64](s.raft, "Term"),
 		vote:             pointer[uint64](s.raft, "Vote"),
@@ -110,55 +118,12 @@ func newRaft37(c Config) (Node, error) {
 		onAdvance:        pointer[[]*pb.Message](s.rawNode, "stepsOnAdvance"),
 		postponed:        pointer[[]*pb.Message](s.raft, "pendingReadIndexMessages"),
 		readOnly:         field(s.raft, "readOnly"),
-	}, nil
-}
-
-// Bootstrap encodes the first entries as 3.5 does. Each node writes them itself, and 3.7 leaves out fields that are not
-// set. So the logs of a mixed cluster would differ.
-func (r *raft37) Bootstrap(peers []raft.Peer) error {
-	converted := make([]etcdraft.Peer, len(peers))
-	for i, p := range peers {
-		converted[i] = etcdraft.Peer(p)
 	}
-	if err := r.rn.Bootstrap(converted); err != nil {
-		return err
-	}
-	for i, p := range peers {
-		cc := raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: p.ID, Context: p.Context}
-		data, err := cc.Marshal()
-		if err != nil {
-			return err
-		}
-		(*r.entries)[i].Data = data
-	}
-	return nil
+	b.created(r, *r.common.Applied)
+	return r, nil
 }
 
-func (r *raft37) Tick()                         { r.rn.Tick() }
-func (r *raft37) Campaign() error               { return r.rn.Campaign() }
-func (r *raft37) ForgetLeader() error           { return r.rn.ForgetLeader() }
-func (r *raft37) TransferLeader(to uint64)      { r.rn.TransferLeader(to) }
-func (r *raft37) ReportUnreachable(peer uint64) { r.rn.ReportUnreachable(peer) }
-func (r *raft37) HasReady() bool                { return r.rn.HasReady() }
-
-func (r *raft37) ReportSnapshot(peer uint64, status raft.SnapshotStatus) {
-	r.rn.ReportSnapshot(peer, etcdraft.SnapshotStatus(status))
-}
-
-func (r *raft37) Step(m raftpb.Message) error {
-	switch err := r.rn.Step(messageTo37(&m)); err {
-	case etcdraft.ErrProposalDropped:
-		return raft.ErrProposalDropped
-	case etcdraft.ErrStepPeerNotFound:
-		return raft.ErrStepPeerNotFound
-	default:
-		return err
-	}
-}
-
-func (r *raft37) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
-	return new(confStateFrom37(r.rn.ApplyConfChange(confChangeTo37(cc.AsV2()))))
-}
+func (r *raft37) HasReady() bool { return r.rn.HasReady() }
 
 // BasicStatus reads the fields itself, because raft's method allocates memory, and the node calls it in each step.
 func (r *raft37) BasicStatus() raft.BasicStatus {
@@ -168,17 +133,6 @@ func (r *raft37) BasicStatus() raft.BasicStatus {
 		SoftState: raft.SoftState{Lead: *r.lead, RaftState: raft.StateType(*r.role)},
 	}
 }
-
-func (r *raft37) Ready() raft.Ready { return readyFrom37(r.ready(), r.log()) }
-
-func (r *raft37) ready() etcdraft.Ready {
-	r.messageCounter.reset()
-	r.responseCounter.reset()
-	return r.rn.Ready()
-}
-
-// Advance passes no Ready on, because 3.7 remembers what it has returned, and ignores the argument.
-func (r *raft37) Advance(raft.Ready) { r.rn.Advance(etcdraft.Ready{}) }
 
 func (r *raft37) Fields() Internals { return r.common }
 
@@ -218,10 +172,7 @@ func (r *raft37) NewEntries(log *view.Log) []raftpb.Entry {
 // NextReady follows readyWithoutAccept in raft's rawnode.go.
 func (r *raft37) NextReady() NextReady {
 	r.count(&r.messageCounter, *r.messages)
-	var withheld uint64
-	if r.async { // the responses are in the MsgStorageAppend
-		withheld = *r.commit - min(*r.commit, *r.offset-1)
-	} else {
+	if !r.async { // else the responses are in the MsgStorageAppend
 		r.count(&r.responseCounter, *r.responses)
 	}
 	// No type of message is in both queues.
@@ -230,10 +181,21 @@ func (r *raft37) NextReady() NextReady {
 	return NextReady{
 		LastSoft: softStateFrom37(*r.lastSoft), LastHard: hardStateFrom37(*r.lastHard),
 		Snapshot: hasSnapshot && !*r.snapshotReturned, Entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
-		Returned: *r.applying, HoldsCommitted: hasSnapshot || *r.applyingPaused, Reads: len(*r.states), Messages: r.counts,
-		Withheld: withheld, ApplyingBytes: *r.applyingBytes, AwaitsAdvance: len(*r.onAdvance) > 0,
+		Returned: *r.applying, HoldsCommitted: r.holdsCommitted(), Reads: len(*r.states), Messages: r.counts,
+		Withheld: r.withheld(), ApplyingBytes: *r.applyingBytes, AwaitsAdvance: len(*r.onAdvance) > 0,
 	}
 }
+
+// withheld returns NextReady.Withheld.
+func (r *raft37) withheld() uint64 {
+	if !r.async {
+		return 0
+	}
+	return *r.commit - min(*r.commit, *r.offset-1)
+}
+
+// holdsCommitted returns NextReady.HoldsCommitted.
+func (r *raft37) holdsCommitted() bool { return *r.snapshot != nil || *r.applyingPaused }
 
 // count counts the new messages to other nodes in a queue.
 func (r *raft37) count(c *messageCounter, queue []*pb.Message) {

@@ -1,0 +1,84 @@
+package cause
+
+import (
+	"raftviz/cluster/history"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// WhyReady returns the output of "why ready" after a step. The node must exist. 0 stands for the one that has acted last.
+func WhyReady(h *history.Kept, at int, id view.NodeID) say.Sayer {
+	f := At(h, at)
+	if id == 0 && f.unobserved(0) == nil {
+		id = f.actingNode()
+	}
+	if why := f.unobserved(id); why != nil {
+		return say.Line("%s", why)
+	}
+	filling := f.current(id)
+	var l say.Lines
+	switch {
+	case filling == nil:
+		return say.Line("%v has no Ready, and no kept step since its start has taken one", id)
+	case filling.Taken == 0:
+		l.Linef("a Ready waits on %v; these calls into raft have filled it:", id)
+	default:
+		l.Linef("%v took Ready #%d in step %d; these calls into raft had filled it:", id, filling.Ready.Number, filling.Taken)
+	}
+	write(&l, f.notesOfFilling(filling, ""))
+	return &l
+}
+
+// actingNode returns the node of the last step that has worked on a Ready, or has left one waiting.
+func (f Finder) actingNode() view.NodeID {
+	for at := f.at; at >= f.h.Oldest(); at-- {
+		s := f.h.Step(at)
+		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting) {
+			return n.ID
+		}
+	}
+	return f.h.Step(f.at).Nodes[0].ID
+}
+
+// current returns the filling of the Ready whose stage the step has run. Without one, it is that of the Ready that waits on
+// the node, or else of its last one.
+func (f Finder) current(id view.NodeID) *Filling {
+	s := f.h.Step(f.at)
+	if s.Node == id && s.Kind == view.KindStage && s.Stage != view.Advance {
+		if rd := workedOn(f.h, s); rd != nil {
+			return OfReady(f.h, f.at, id, rd.Number)
+		}
+	}
+	if waiting := OfWaiting(f.h, f.at, id); waiting != nil {
+		return waiting
+	}
+	return OfReady(f.h, f.at, id, 0)
+}
+
+// WhyMessage returns the output of "why message" after a step.
+func WhyMessage(h *history.Kept, at, number int) (say.Sayer, error) {
+	f := At(h, at)
+	if why := f.unobserved(0); why != nil {
+		return say.Line("%s", why), nil
+	}
+	c := OfMessage(h, at, number)
+	if c == nil {
+		return nil, say.Errorf(`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`, h.Oldest(), at, number)
+	}
+	var l say.Lines
+	l.Linef("message #%d: %s", number, sayOrigin(h, c))
+	if len(c.Links) > 1 {
+		l.Linef("each call got its input from the one below it:")
+	}
+	write(&l, f.notesOfLinks(c.Links...))
+	return &l, nil
+}
+
+func write(l *say.Lines, notes []Note) {
+	for _, n := range notes {
+		l.Linef("%s", n.Heading)
+		for _, detail := range n.Details {
+			l.Linef("  %s", detail)
+		}
+	}
+}

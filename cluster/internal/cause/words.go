@@ -1,0 +1,142 @@
+package cause
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/history"
+	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// valueColumns limits the text of an entry or a request.
+const valueColumns = 48
+
+// sayCall names a call with its input: "MsgAppResp #8 from n3".
+func sayCall(h *history.Kept, p *Part) say.Sayer {
+	in, method := inputOf(h, p), p.Call.Method.String()
+	switch {
+	case in.message != nil:
+		return say.New("%v #%d from %v", in.message.Type, in.message.ID, in.message.From)
+	case in.entry != nil:
+		return say.New("ApplyConfChange of entry %d/%d", in.entry.Term, in.entry.Index)
+	case in.ready != nil:
+		return say.New("%s for Ready #%d", method, in.ready.Number)
+	case p.Call.Method != calls.Step:
+		return say.New("call of %s", method)
+	}
+	switch requests := subjectsOf[*view.Request](h.Step(p.Step), view.Proposed); len(requests) {
+	case 0:
+		return say.New("call of Step with %v", p.Call.Type)
+	case 1:
+		return say.New("%v for %s", p.Call.Type, say.Cut(requests[0], valueColumns))
+	default:
+		return say.New("%v for %d requests", p.Call.Type, len(requests))
+	}
+}
+
+// sayAdded says what a Ready has from a call, nil for nothing.
+func sayAdded(p *Part) say.Sayer {
+	var all []any
+	for _, field := range []string{"SoftState", "HardState", "Snapshot", "ReadStates"} {
+		if p.fills(field) {
+			all = append(all, field)
+		}
+	}
+	if len(p.Entries) > 0 {
+		all = append(all, sayEntries("Entries", p.Entries))
+	}
+	if len(p.Committed) > 0 {
+		all = append(all, sayEntries("CommittedEntries", p.Committed))
+	}
+	for _, m := range p.Messages {
+		all = append(all, sayMessage(m))
+	}
+	for _, e := range p.Unnumbered {
+		if e.To == p.Call.Node {
+			all = append(all, say.New("its own %v", e.Type))
+		} else {
+			all = append(all, say.New("a %v to %v", e.Type, e.To))
+		}
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return say.New("adds %s", say.Join(all, ", "))
+}
+
+// fills reports whether the part is in a field of raft.Ready. It is true for a name that is no such field.
+func (p *Part) fills(field string) bool {
+	switch field {
+	case "SoftState":
+		return p.Soft
+	case "HardState":
+		return p.Hard
+	case "Snapshot":
+		return p.Snapshot
+	case "ReadStates":
+		return p.Reads > 0
+	case "Entries":
+		return len(p.Entries) > 0
+	case "CommittedEntries":
+		return len(p.Committed) > 0
+	case "Messages":
+		return len(p.Messages) > 0 || slices.ContainsFunc(p.Unnumbered, func(e calls.Envelope) bool { return e.To != p.Call.Node })
+	}
+	return true
+}
+
+func sayEntries(field string, entries []raftpb.Entry) say.Sayer {
+	first, last := &entries[0], &entries[len(entries)-1]
+	if first == last {
+		return say.New("%s %d/%d (%s)", field, first.Term, first.Index, say.Cut(view.SayData(first), valueColumns))
+	}
+	return say.New("%s %d/%d to %d/%d", field, first.Term, first.Index, last.Term, last.Index)
+}
+
+func sayMessage(m *view.Message) say.Sayer {
+	switch {
+	case m.Type == raftpb.MsgApp:
+		return say.New("MsgApp #%d to %v (%d entries, commit %d)", m.ID, m.To, len(m.Entries), m.Commit)
+	case m.Reject:
+		return say.New("%v #%d to %v (rejects)", m.Type, m.ID, m.To)
+	}
+	return say.New("%v #%d to %v", m.Type, m.ID, m.To)
+}
+
+// sayLink returns the heading of a link, and the lines below it.
+func sayLink(h *history.Kept, l *Link) (heading say.Sayer, details []say.Sayer) {
+	if l.Copy != 0 {
+		return say.New("step %d: #%d is a duplicate of #%d", l.Step, l.Copy, l.Messages[0].ID), nil
+	}
+	details = []say.Sayer{sayChanges(h, &l.Part), sayAdded(&l.Part)}
+	if l.Others > 0 {
+		details = append(details, say.New("this is the last of %d calls that can be the cause", l.Others+1))
+	}
+	return say.New("step %d, %v: %s", l.Step, l.Call.Node, sayCall(h, &l.Part)), slices.DeleteFunc(details, func(s say.Sayer) bool { return s == nil })
+}
+
+// sayOrigin says how a chain began.
+func sayOrigin(h *history.Kept, c *Chain) say.Sayer {
+	switch c.Origin {
+	case OtherProcess:
+		return sayRemote(c.Node)
+	case ElectionTick:
+		return say.New("it began in step %d with the election timeout of %v", c.Step, c.Node)
+	case LeaderTick:
+		return say.New("it began in step %d with the heartbeat timeout of %v", c.Step, c.Node)
+	case Action:
+		for _, e := range h.Step(c.Step).Events {
+			if e.Node == c.Node && e.Kind != view.Raft {
+				return say.New("it began in step %d: %s", c.Step, say.Cut(e, 3*valueColumns))
+			}
+		}
+	}
+	return say.New("its beginning is not in the steps that are kept")
+}
+
+func sayRemote(id view.NodeID) say.Sayer {
+	return say.New("%v runs in another process, so its calls into raft are not known here", id)
+}

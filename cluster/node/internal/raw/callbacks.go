@@ -1,0 +1,100 @@
+package raw
+
+import (
+	"runtime"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/calls"
+)
+
+// This file collects raft's stack whenever raft calls its Storage or its Logger. Only a lab with a calls.Trace uses it.
+
+// beginTrace runs before each call whose stacks are collected. cmd/raftviz/raft.dlv sets its breakpoint here.
+func (b *boundary) beginTrace() {
+	b.traced = &calls.Traced{Version: b.version, Queued: b.before.messages + b.before.responses}
+}
+
+func (b *boundary) endTrace() {
+	b.traced.Call = b.call
+	b.calls.Trace.Calls = append(b.calls.Trace.Calls, *b.traced)
+	b.traced = nil
+}
+
+// callback notes that raft calls a method of its Storage or its Logger.
+func (b *boundary) callback(name string) {
+	if b.traced != nil {
+		b.traced.Callbacks = append(b.traced.Callbacks, calls.Callback{Name: name, Stack: raftStack(), Messages: b.queued()})
+	}
+}
+
+// maxFrames is far more than the depth of raft's calls.
+const maxFrames = 64
+
+// raftStack returns the functions of raft among the callers, from the outermost one on.
+func raftStack() (stack []runtime.Frame) {
+	var counters [maxFrames]uintptr
+	frames := runtime.CallersFrames(counters[:runtime.Callers(0, counters[:])])
+	for more := true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		if strings.HasPrefix(f.Function, "go.etcd.io/") {
+			stack = append(stack, f)
+		}
+	}
+	slices.Reverse(stack)
+	return stack
+}
+
+// tracedStorage reports each call to a boundary.
+type tracedStorage struct {
+	storage raft.Storage
+	*boundary
+}
+
+func (s tracedStorage) in(name string) raft.Storage {
+	s.callback(name)
+	return s.storage
+}
+
+func (s tracedStorage) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
+	return s.in("Storage.InitialState").InitialState()
+}
+
+func (s tracedStorage) Entries(lo, hi, maxSize uint64) ([]raftpb.Entry, error) {
+	return s.in("Storage.Entries").Entries(lo, hi, maxSize)
+}
+
+func (s tracedStorage) Term(i uint64) (uint64, error) { return s.in("Storage.Term").Term(i) }
+func (s tracedStorage) LastIndex() (uint64, error)    { return s.in("Storage.LastIndex").LastIndex() }
+func (s tracedStorage) FirstIndex() (uint64, error)   { return s.in("Storage.FirstIndex").FirstIndex() }
+func (s tracedStorage) Snapshot() (raftpb.Snapshot, error) {
+	return s.in("Storage.Snapshot").Snapshot()
+}
+
+// tracedLogger reports each call to a boundary.
+type tracedLogger struct {
+	logger raft.Logger
+	*boundary
+}
+
+func (l tracedLogger) in() raft.Logger {
+	l.callback(calls.Logger)
+	return l.logger
+}
+
+func (l tracedLogger) Debug(v ...any)                   { l.in().Debug(v...) }
+func (l tracedLogger) Debugf(format string, v ...any)   { l.in().Debugf(format, v...) }
+func (l tracedLogger) Info(v ...any)                    { l.in().Info(v...) }
+func (l tracedLogger) Infof(format string, v ...any)    { l.in().Infof(format, v...) }
+func (l tracedLogger) Warning(v ...any)                 { l.in().Warning(v...) }
+func (l tracedLogger) Warningf(format string, v ...any) { l.in().Warningf(format, v...) }
+func (l tracedLogger) Error(v ...any)                   { l.in().Error(v...) }
+func (l tracedLogger) Errorf(format string, v ...any)   { l.in().Errorf(format, v...) }
+func (l tracedLogger) Fatal(v ...any)                   { l.in().Fatal(v...) }
+func (l tracedLogger) Fatalf(format string, v ...any)   { l.in().Fatalf(format, v...) }
+func (l tracedLogger) Panic(v ...any)                   { l.in().Panic(v...) }
+func (l tracedLogger) Panicf(format string, v ...any)   { l.in().Panicf(format, v...) }

@@ -1,0 +1,142 @@
+package raw
+
+import (
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+	etcdraft "go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/view"
+)
+
+// This file has the calls into raft 3.7, and the queues for its boundary.
+
+// Bootstrap encodes the first entries as 3.5 does. Each node writes them itself, and 3.7 leaves out fields that are not
+// set. So the logs of a mixed cluster would differ.
+func (r *raft37) Bootstrap(peers []raft.Peer) error {
+	converted := make([]etcdraft.Peer, len(peers))
+	for i, p := range peers {
+		converted[i] = etcdraft.Peer(p)
+	}
+	defer r.leave()
+	r.enter(calls.Bootstrap)
+	if err := r.rn.Bootstrap(converted); err != nil {
+		return err
+	}
+	for i, p := range peers {
+		cc := raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: p.ID, Context: p.Context}
+		data, err := cc.Marshal()
+		if err != nil {
+			return err
+		}
+		(*r.entries)[i].Data = data
+	}
+	return nil
+}
+
+func (r *raft37) Tick() {
+	defer r.leave()
+	r.enter(calls.Tick)
+	r.rn.Tick()
+}
+
+func (r *raft37) Campaign() error {
+	defer r.leave()
+	r.enter(calls.Campaign)
+	return r.rn.Campaign()
+}
+
+func (r *raft37) TransferLeader(to uint64) {
+	defer r.leave()
+	r.enter(calls.TransferLeader)
+	r.rn.TransferLeader(to)
+}
+
+func (r *raft37) ReportUnreachable(peer uint64) {
+	defer r.leave()
+	r.enter(calls.ReportUnreachable)
+	r.rn.ReportUnreachable(peer)
+}
+
+func (r *raft37) ForgetLeader() error {
+	defer r.leave()
+	r.enter(calls.ForgetLeader)
+	return r.rn.ForgetLeader()
+}
+
+func (r *raft37) ReportSnapshot(peer uint64, status raft.SnapshotStatus) {
+	defer r.leave()
+	r.enter(calls.ReportSnapshot)
+	r.rn.ReportSnapshot(peer, etcdraft.SnapshotStatus(status))
+}
+
+func (r *raft37) Step(m raftpb.Message) error {
+	r.call.Type = m.Type
+	switch err := r.step(calls.Step, messageTo37(&m)); err {
+	case etcdraft.ErrProposalDropped:
+		return raft.ErrProposalDropped
+	case etcdraft.ErrStepPeerNotFound:
+		return raft.ErrStepPeerNotFound
+	default:
+		return err
+	}
+}
+
+func (r *raft37) step(as calls.Method, m *pb.Message) error {
+	defer r.leave()
+	r.enter(as)
+	return r.rn.Step(m)
+}
+
+func (r *raft37) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
+	converted := confChangeTo37(cc.AsV2())
+	defer r.leave()
+	r.enter(calls.ApplyConfChange)
+	return new(confStateFrom37(r.rn.ApplyConfChange(converted)))
+}
+
+func (r *raft37) Ready() raft.Ready { return readyFrom37(r.ready(), r.log()) }
+
+func (r *raft37) ready() etcdraft.Ready {
+	r.messageCounter.reset()
+	r.responseCounter.reset()
+	defer r.leave()
+	r.enter(calls.Ready)
+	return r.rn.Ready()
+}
+
+// Advance passes no Ready on, because 3.7 remembers what it has returned, and ignores the argument.
+func (r *raft37) Advance(raft.Ready) {
+	defer r.leave()
+	r.enter(calls.Advance)
+	r.rn.Advance(etcdraft.Ready{})
+}
+
+func (r *raft37) mark() mark {
+	status := r.BasicStatus()
+	snapshot, _ := r.UnstableSnapshot()
+	applicable := status.Commit - r.withheld()
+	if r.holdsCommitted() {
+		applicable = *r.applying
+	}
+	return mark{
+		soft: status.SoftState, hard: status.HardState, snapshot: snapshot, applicable: applicable,
+		messages: len(*r.messages), responses: len(*r.responses), reads: len(*r.states),
+	}
+}
+
+func (r *raft37) appended() calls.Range {
+	before := r.unstable
+	r.unstable = *r.entries
+	return newSuffix(before, r.unstable, func(e **pb.Entry) (uint64, uint64) { return (*e).GetTerm(), (*e).GetIndex() })
+}
+
+func (r *raft37) queuedSince(since *mark, list []byte) []byte {
+	for _, queue := range [...][]*pb.Message{(*r.messages)[since.messages:], (*r.responses)[since.responses:]} {
+		for _, m := range queue {
+			list = calls.Envelope{Type: raftpb.MessageType(m.GetType()), To: view.NodeID(m.GetTo())}.Append(list)
+		}
+	}
+	return list
+}
