@@ -168,7 +168,7 @@ func (l fromCopies) restoreOutdated() error {
 
 // beginHere makes the current state of the cluster step 0.
 func (l fromCopies) beginHere() error {
-	l.recorder = recorder{history: history.New(), safety: newChecker(l.settings), timing: l.settings.timing()}
+	l.recorder = recorder{history: history.New(), safety: newChecker(l.settings), timing: l.settings.timing(), calls: l.recorder.calls.Restarted()}
 	l.tick, l.round, l.lastMessage, l.resumed = 0, 0, 0, false
 	var newest *Copy // the one that knows the highest committed index
 	for i := range l.copies {

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
 	"slices"
+	"strings"
 )
 
 // clusterTopics has the functions for the topics of "show" that need no node.
@@ -71,22 +72,15 @@ func nodeOf(command string, v *view.View, id view.NodeID) (*view.Node, error) {
 	return nil, say.Errorf("%s: node %d was never started; nodes are %s", command, id, say.Join(started, ", "))
 }
 
-// aSubject is the type of the first argument of "why": "leader", "election" or a node.
-var aSubject = oneWord(say.New("leader, election or a node; %s", nodesAllowed), "",
-	func(word string) (string, error) {
-		if word == "leader" || word == "election" {
-			return word, nil
-		}
-		id, err := readNode(word)
-		return writeNode(id), err
-	}, sameWord,
-).withNames().withCandidates(func(v *view.View) []string { return append([]string{"leader", "election"}, nodeWords(v, exists)...) })
-
 // explain returns the output of "why" after step at. If subject is a node, index selects an entry of
-// its log, and 0 means the node itself. For other subjects index is ignored.
+// its log, and 0 means the node itself. For "message" it is the number. For other subjects it is ignored.
 func explain(l *cluster.Lab, at int, subject string, index int) (say.Sayer, error) {
 	h := l.Kept()
-	switch subject {
+	switch word, node, _ := strings.Cut(subject, " "); word {
+	case "ready":
+		return whyReady(l, at, node)
+	case "message":
+		return whyMessage(l, at, index)
 	case "leader":
 		return why.Leader(h, at, l.Settings()), nil
 	case "election":

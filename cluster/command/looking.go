@@ -130,20 +130,25 @@ var lookingSpecs = []*Spec{
 		},
 	},
 	{
-		Name:    "why",
-		Params:  []Param{{Name: "leader|election|N", Type: aSubject}, {Name: "I", Type: number(1, cluster.MaxEntries), Optional: true}},
-		Summary: "explain the leader, the last election, a node, or an entry of a node's log",
+		Name: "why",
+		Params: []Param{
+			{Name: "leader|election|ready|message|N", released: "leader|election|N", Type: aSubject},
+			{Name: "I", Type: anIndexOrMessage, Optional: true},
+		},
+		Summary: "explain the leader, the last election, a Ready, a message, a node, or an entry",
 		Help: `"why leader" says how the leader keeps its leadership, or why there is no leader and who could ` +
 			`win an election. "why election" says what started the last election, and who voted for the ` +
 			`candidate. "why N" says what node N waits for. "why N I" says why entry I in the log of node N is ` +
 			"committed and applied, or not. It lists which voters have the entry, and what delays the others, " +
-			"such as a cut link.",
-		Examples: []string{"why leader", "why election", "why 3", "why 1 5"},
+			`such as a cut link. "why ready [N]" lists the calls into raft that filled the Ready of node N, or of the node ` +
+			`that acted last. "why message NUMBER" follows the calls back to the request, timeout or command that began the message.`,
+		Examples: []string{"why leader", "why election", "why 3", "why 1 5", "why ready", "why ready 1", "why message 1"},
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return explain(l, at, a.Text("leader|election|N"), a.Int("I"))
 		},
 	},
+	stackSpec,
 	{
 		Name:    "trace",
 		Params:  []Param{{Name: "KEY", Type: nonEmptyText}, {Name: "REQUEST", Type: number(1, cluster.MaxEntries), Optional: true}},

@@ -95,10 +95,12 @@ type Param struct {
 	fault bool
 	// since is the first version of raft that has a setting.
 	since view.RaftVersion
+	// released is the earlier Name of the argument, which stays its name in Args.
+	released string
 }
 
 // key returns the argument's name in Args.
-func (p Param) key() string { return cmp.Or(p.Word, p.Key, p.Name) }
+func (p Param) key() string { return cmp.Or(p.Word, p.Key, p.released, p.Name) }
 
 func (p Param) positional() bool { return p.Word == "" && p.Key == "" }
 

@@ -72,6 +72,8 @@ const (
 
 	RunsToReady     // It goes on by COUNT Readies. It only runs the schedule, or shows recorded steps.
 	GoesBackToReady // It goes back by COUNT Readies.
+
+	TracesStep // It replays the lab up to STEP, and prints the stacks of that step.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.

@@ -52,12 +52,14 @@ func (s *Session) happened(b *branch, c command.Command) error {
 	return command.NewUnmet("happened", say.New("never held"), cond)
 }
 
+// keptOfRevisit is the number of steps that a replay keeps if it makes no branch. The branch itself still has its steps.
+const keptOfRevisit = 10_000
+
 // revisit makes the first steps of a branch again, and calls visit with each until it returns an error.
 func (s *Session) revisit(from *branch, steps int, visit func(*view.Step) error) error {
 	b := &branch{shown: -1}
 	err := s.build(b, from.lab.StartAgain, steps, func() error {
-		const keep = 10_000 // the branch itself still has its steps
-		b.lab.Keep(keep)
+		b.lab.Keep(keptOfRevisit)
 		visited := visit(b.lab.Step(0))
 		b.lab.Watch(func(step int) error {
 			if visited == nil { // a violation in the same step takes the place of the error

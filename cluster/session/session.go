@@ -283,6 +283,9 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 	if b == nil {
 		return c.Spec.Look(nil, 0, c.Args)
 	}
+	if c.Spec.Does(command.TracesStep) && !b.lab.Recorded() {
+		return s.stack(b, c.Args)
+	}
 	if c.Spec.Does(command.SearchesSteps) {
 		err = s.happened(b, c)
 	} else {

@@ -185,6 +185,7 @@ func version() string {
 func newRun(in lang.Language) *cobra.Command {
 	var json, quiet, verbose bool
 	var dataDir string
+	var stackStep int
 	var versions view.Versions
 	run := &cobra.Command{
 		Use:   "run FILE|-",
@@ -201,6 +202,8 @@ func newRun(in lang.Language) *cobra.Command {
 				return errors.New("run: --json and --quiet cannot be used together; one of them is allowed")
 			case verbose && (json || quiet):
 				return errors.New("run: --verbose cannot be used together with --json or --quiet; one of them is allowed")
+			case json && c.Flags().Changed("stack"):
+				return errors.New("run: --json and --stack cannot be used together; one of them is allowed")
 			case verbose:
 				format = report.Trace
 			case json:
@@ -208,14 +211,18 @@ func newRun(in lang.Language) *cobra.Command {
 			case quiet:
 				format = report.Quiet
 			}
+			if !c.Flags().Changed("stack") {
+				stackStep = noStack
+			}
 			limitMemory()
-			return runScript(c.Context(), args[0], dataDir, versions, format)
+			return runScript(c.Context(), args[0], dataDir, versions, format, stackStep)
 		},
 	}
 	run.Flags().BoolVar(&json, "json", false, in.T("print one JSON object for each step, and then the final view"))
 	run.Flags().BoolVar(&verbose, "verbose", false, in.T("print every step"))
 	run.Flags().BoolVar(&quiet, "quiet", false, in.T("print only failures"))
 	run.Flags().StringVar(&dataDir, "data-dir", "", in.T("keep the nodes' files in `DIR` (default: a temporary directory)"))
+	numberFlag(run.Flags(), &stackStep, "stack", 0, 0, math.MaxInt32, in.T("at the end, print the lines of raft that ran in `STEP`"))
 	raftFlag(in, run.Flags(), &versions)
 	return run
 }
@@ -237,7 +244,7 @@ func readable() report.Format {
 
 // runScript runs the script at path. It ends after the current step if there is an interrupt, or if
 // stdout cannot be written, for example because its reader has ended.
-func runScript(ctx context.Context, path, dataDir string, versions view.Versions, format report.Format) (err error) {
+func runScript(ctx context.Context, path, dataDir string, versions view.Versions, format report.Format, stackStep int) (err error) {
 	s, err := script.Open(path, os.Stdin)
 	if err != nil {
 		return err
@@ -248,5 +255,10 @@ func runScript(ctx context.Context, path, dataDir string, versions view.Versions
 	on := session.New(dataDir)
 	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()
-	return report.Run(ctx, s, on, os.Stdout, format)
+	on.Progress(func(int, int) error { return ctx.Err() })
+	err = report.Run(ctx, s, on, os.Stdout, format)
+	if stackStep != noStack && on.Lab() != nil && ctx.Err() == nil { // a failed script is worth debugging too
+		err = errors.Join(err, printStack(on, stackStep))
+	}
+	return err
 }

@@ -33,6 +33,14 @@ func (l *Log) EndStep() (calls []Call) {
 	return calls
 }
 
+// Restarted returns a log that is at step 0 again. It empties the trace.
+func (l *Log) Restarted() Log {
+	if l.Trace != nil {
+		l.Trace.Calls = nil
+	}
+	return Log{Trace: l.Trace}
+}
+
 // Tracing reports whether Trace asks for the current step.
 func (l *Log) Tracing() bool { return l.Trace != nil && l.Trace.Step == l.step }
 
@@ -51,12 +59,15 @@ type Traced struct {
 	Queued int
 }
 
-// Logger is the name of each callback to the Logger.
-const Logger = "Logger"
+// The names of callbacks.
+const (
+	Storage = "Storage"
+	Logger  = "Logger"
+)
 
 // Callback is a call of raft to its Storage or its Logger.
 type Callback struct {
-	// Name is "Storage.Term", or Logger.
+	// Name is Storage or Logger.
 	Name string
 	// Stack has the functions of raft, from the outermost one on.
 	Stack []runtime.Frame

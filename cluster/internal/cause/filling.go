@@ -167,7 +167,9 @@ func messagesOf(rd *view.Ready) []*view.Message {
 }
 
 // isEmpty ignores the messages, because they cannot be older than the previous Ready.
-func (c *content) isEmpty() bool { return len(c.entries)+len(c.committed) == 0 && !c.hard && !c.snapshot }
+func (c *content) isEmpty() bool {
+	return len(c.entries)+len(c.committed) == 0 && !c.hard && !c.snapshot
+}
 
 // takeState moves the entries, the HardState and the snapshot that the call of p has added to p.
 func (c *content) takeState(p *Part) {

@@ -55,24 +55,24 @@ type tracedStorage struct {
 	*boundary
 }
 
-func (s tracedStorage) in(name string) raft.Storage {
-	s.callback(name)
+func (s tracedStorage) in() raft.Storage {
+	s.callback(calls.Storage)
 	return s.storage
 }
 
 func (s tracedStorage) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
-	return s.in("Storage.InitialState").InitialState()
+	return s.in().InitialState()
 }
 
 func (s tracedStorage) Entries(lo, hi, maxSize uint64) ([]raftpb.Entry, error) {
-	return s.in("Storage.Entries").Entries(lo, hi, maxSize)
+	return s.in().Entries(lo, hi, maxSize)
 }
 
-func (s tracedStorage) Term(i uint64) (uint64, error) { return s.in("Storage.Term").Term(i) }
-func (s tracedStorage) LastIndex() (uint64, error)    { return s.in("Storage.LastIndex").LastIndex() }
-func (s tracedStorage) FirstIndex() (uint64, error)   { return s.in("Storage.FirstIndex").FirstIndex() }
+func (s tracedStorage) Term(i uint64) (uint64, error) { return s.in().Term(i) }
+func (s tracedStorage) LastIndex() (uint64, error)    { return s.in().LastIndex() }
+func (s tracedStorage) FirstIndex() (uint64, error)   { return s.in().FirstIndex() }
 func (s tracedStorage) Snapshot() (raftpb.Snapshot, error) {
-	return s.in("Storage.Snapshot").Snapshot()
+	return s.in().Snapshot()
 }
 
 // tracedLogger reports each call to a boundary.

@@ -1,0 +1,95 @@
+package command
+
+import (
+	"strconv"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/internal/cause"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the arguments of "why", and the commands about calls into raft.
+
+// aSubject is the type of the first argument of "why": "leader", "election", "ready", "ready N", "message" or a node.
+var aSubject = &Type{
+	allowed: say.New("leader, election, ready, message or a node; %s", nodesAllowed),
+	zero:    "",
+	names:   true,
+	read:    readSubject,
+	write:   func(value any) string { return value.(string) },
+	candidates: func(v *view.View, before []string) []string {
+		switch strings.Join(before, " ") {
+		case "":
+			return append([]string{"leader", "election", "ready", "message"}, nodeWords(v, exists)...)
+		case "ready":
+			return nodeWords(v, exists)
+		case "message":
+			return numbersInFlight(v)
+		}
+		return nil
+	},
+}
+
+func readSubject(words []string) (value any, n int, err error) {
+	switch word := words[0]; {
+	case word == "ready" && len(words) > 1:
+		id, err := readNode(words[1])
+		return "ready " + writeNode(id), 2, err
+	case word == "leader", word == "election", word == "ready", word == "message":
+		return word, 1, nil
+	}
+	id, err := readNode(words[0])
+	return writeNode(id), 1, err
+}
+
+func numbersInFlight(v *view.View) []string {
+	if v == nil {
+		return nil
+	}
+	return say.Each(v.Messages, func(m view.InFlight) string { return strconv.Itoa(m.ID) })
+}
+
+// anIndexOrMessage is the type of the second argument of "why". The screen shows the number of a message as #10.
+var anIndexOrMessage = oneWord(number(1, cluster.MaxEntries).allowed, 0,
+	func(word string) (int, error) {
+		return readNumber(strings.TrimPrefix(word, "#"), 1, cluster.MaxEntries)
+	}, strconv.Itoa)
+
+// whyReady returns the output of "why ready". node is "" if the user has named none.
+func whyReady(l *cluster.Lab, at int, node string) (say.Sayer, error) {
+	id, _ := readNode(node)
+	if _, err := nodeOf("why", &l.Step(at).View, id); id != 0 && err != nil {
+		return nil, err
+	}
+	return cause.WhyReady(l.Kept(), at, id), nil
+}
+
+func whyMessage(l *cluster.Lab, at, number int) (say.Sayer, error) {
+	if number == 0 {
+		return nil, say.Errorf("why: %w", missing("NUMBER", "why message NUMBER"))
+	}
+	return cause.WhyMessage(l.Kept(), at, number)
+}
+
+// aStepOrShown is the type of an optional step. It is -1 if it is left out.
+var aStepOrShown = oneWord(number(0, maxPlace).allowed, -1, func(word string) (int, error) { return readNumber(word, 0, maxPlace) }, strconv.Itoa)
+
+var stackSpec = &Spec{
+	Name:  "stack",
+	alias: "bt",
+	Params: []Param{
+		{Name: "STEP", Type: aStepOrShown, Optional: true},
+		{Key: "frame", Name: "NUMBER", Type: number(1, maxPlace), Optional: true, Doc: "the frame whose source is shown"},
+	},
+	Summary: "print the functions and lines of raft that ran in a step",
+	Help: "raftviz replays the lab up to STEP, or up to the shown step. It notes raft's stack and the length of its message " +
+		"queue whenever raft calls its Storage or its Logger. Code that calls neither is not seen. The source comes from Go's " +
+		`module cache. "bt" is short for "stack".`,
+	Examples: []string{"stack", "stack 0", "stack 0 frame=2"},
+	traits:   traits{onAnySteps, TracesStep, keepsClock, causesNoFault},
+	Look: func(*cluster.Lab, int, Args) (say.Sayer, error) { // a session replays instead
+		return say.Line("these steps cannot be replayed here, so their stacks are not known"), nil
+	},
+}
