@@ -194,7 +194,8 @@ func unpin(m *Model) {
 
 // toggleSource switches the code pane, and shows its view.
 func toggleSource(m *Model) {
-	m.realSource = !m.realSource
+	m.realSource = !m.realSource && m.shownStack() == nil
+	m.stack = askedStack{}
 	if m.page != frame.ReadyPage {
 		m.showView(frame.ReadyPage)
 	}
@@ -288,7 +289,7 @@ func openInspector(m *Model) {
 }
 
 func (m *Model) showDescription(about *inspect.Description) {
-	m.overlay = &pager{dialog.Pager{Title: m.Say(about.Title), Lines: about.Lines, Text: about.Text()}}
+	m.overlay = &pager{dialog.Pager{Title: m.Say(about.Title), Lines: about.Lines, Text: about.Text(), Cause: about.CauseStep()}}
 }
 
 func copySelected(m *Model) {

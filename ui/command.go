@@ -234,6 +234,9 @@ func (m *Model) report(out outcome, left int) {
 		m.fail(out, left)
 		return
 	}
+	if m.takeStack(out) {
+		return
+	}
 	if out.Spec.Does(command.ChecksSafety) {
 		m.known.checked = m.at
 	}

@@ -37,8 +37,12 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 	case dialog.Copy:
 		m.copy(p.Plain())
 	case dialog.Ignored:
-		if m.actionIn(onMain, k) == "command" { // the user may have typed on before the dialog opened
+		switch action := m.actionIn(onMain, k); {
+		case action == "command": // the user may have typed on before the dialog opened
 			m.openPrompt("")
+		case action == "go-there" && p.Cause != nil:
+			m.overlay = nil
+			m.lookAt(*p.Cause)
 		}
 	}
 }
@@ -59,6 +63,9 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 		d.Keys = []frame.Hint{{Key: "✗", Does: m.Within("key", "no match")}}
 	case d.Match != nil && !p.Searching():
 		d.Keys = []frame.Hint{{Key: m.keyOf("dialog-next-place"), Does: m.Within("key", "next match")}}
+	}
+	if p.Cause != nil && !p.Searching() {
+		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf("go-there"), Does: m.F("go to step %d", *p.Cause), Action: "go-there"})
 	}
 	d.Keys = append(d.Keys, keys...)
 	f.Dialog = d

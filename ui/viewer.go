@@ -21,6 +21,7 @@ type viewer struct {
 	selection
 	search
 	known lookups
+	stack askedStack
 	texts frame.Texts
 }
 
@@ -63,6 +64,7 @@ func (v *viewer) content() *frame.Frame {
 	}
 	if v.trace.lab != nil {
 		f.Breaches = v.trace.lab.Breaches(v.at)
+		f.Causes, f.Stack = v.trace.lab.Causes(v.at), v.shownStack()
 	}
 	if v.zoom {
 		f.Zoom = f.Focus

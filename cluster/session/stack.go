@@ -1,6 +1,7 @@
 package session
 
 import (
+	"raftviz/cluster/internal/cause"
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/calls"
@@ -25,6 +26,9 @@ func (s *Session) stack(b *branch, a command.Args) (say.Sayer, error) {
 		return nil, say.Errorf("stack: %w", err)
 	}
 	tree := stack.New(trace, s.files)
+	if hint := cause.StackHint(b.lab.Kept(), step); hint != nil {
+		tree.Rows = append(tree.Rows, stack.Row{Text: hint})
+	}
 	if frame := a.Int("frame"); frame > 0 && !tree.Select(frame) {
 		return nil, say.Errorf(`stack: step %d has no frame %d; "stack %d" lists them`, step, frame, step)
 	}

@@ -88,6 +88,10 @@ type Frame struct {
 	Motion float64
 	// RealSource is set if the code pane shows raftviz's own source instead of the Ready loop.
 	RealSource bool
+	// Stack replaces both in the code pane, unless it is nil.
+	Stack *cluster.Stack
+	// Causes finds the calls into raft up to the shown step.
+	Causes cluster.Causes
 	// Unfolded is set if the space-time view has an arrow for every message.
 	Unfolded bool
 	// Cursors has the selected item of each pane. If that item does not exist, the pane shows

@@ -102,7 +102,7 @@ func of(s *session.Session, page frame.Page) *frame.Frame {
 			return ""
 		},
 	}
-	f.Breaches = lab.Breaches(f.At)
+	f.Breaches, f.Causes = lab.Breaches(f.At), lab.Causes(f.At)
 	if page == frame.KeyValuePage {
 		f.Verdict = &frame.Verdict{Step: f.At, Operations: lab.Operations(f.At), Violations: lab.Linearizable(f.At)}
 	}

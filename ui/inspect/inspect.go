@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftviz/cluster"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -25,7 +26,9 @@ type Description struct {
 	Term string
 	// sentences are about this item only. Term is for all items of its kind.
 	sentences []any
-	groups    []group
+	// causes are the calls into raft that have made the item.
+	causes []cluster.Cause
+	groups []group
 	// line is the line of a log that says all this, "" for none.
 	line string
 	// see has commands that show more about the item.
@@ -78,6 +81,8 @@ func Describe(f *frame.Frame, item frame.Item) *Description {
 	}
 	if d == nil {
 		d = &Description{Title: nameOf(item), sentences: []any{say.New("It does not exist at step %d. Press %s or %s to go back to an earlier step.", f.At, f.Key("back", "←"), f.Key("undo", "u"))}}
+	} else {
+		d.causes = causesOf(f, item)
 	}
 	d.Language = f.Language
 	return d
@@ -194,6 +199,7 @@ func (d *Description) Text() string {
 	if len(d.sentences) > 0 {
 		b.WriteString(d.paragraph() + "\n")
 	}
+	b.WriteString(d.causesText())
 	for _, g := range d.groups {
 		b.WriteString("\n" + d.Say(g.title) + "\n")
 		for _, r := range g.rows {

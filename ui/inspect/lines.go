@@ -18,6 +18,7 @@ const (
 func (d *Description) Lines(columns int) []frame.Line {
 	w := writer{Language: d.Language, columns: columns}
 	w.paragraph(paint.Text, d.paragraph())
+	w.causes(d.causes)
 	if t, ok := glossary.Of(d.Term); ok {
 		w.paragraph(paint.Dim, t.Name+" — "+w.Say(explained(d.Term)))
 	}

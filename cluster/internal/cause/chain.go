@@ -34,8 +34,8 @@ type Origin uint8
 const (
 	Unknown      Origin = iota // no kept step has the next link
 	OtherProcess               // the calls of the node are not observed
-	ElectionTick               // a tick of a node that does not lead
-	LeaderTick                 // a tick of a leader
+	ElectionTick               // a tick of a node that does not lead, or that steps down
+	LeaderTick                 // any other tick
 	Action                     // a request, a command or a start, which the events of the step describe
 )
 
@@ -140,7 +140,7 @@ func (w *walk) before(l *Link) *Link {
 		return nil
 	case l.Call.Method != calls.Tick:
 		return w.end(Action, l.Step, id)
-	case w.h.Step(l.Step-1).View.Node(id).Role == view.Leader:
+	case w.h.Step(l.Step-1).View.Node(id).Role == view.Leader && !l.Call.Soft:
 		return w.end(LeaderTick, l.Step, id)
 	}
 	return w.end(ElectionTick, l.Step, id)
@@ -168,7 +168,7 @@ func reports(c *calls.Call, in input, p *Part) bool {
 	saved, applied := len(p.Entries) > 0 || p.Snapshot, len(p.Committed) > 0
 	switch c.Method {
 	case calls.ApplyConfChange:
-		return applied && in.entry != nil && p.Committed[0].Index <= in.entry.Index && in.entry.Index <= p.Committed[len(p.Committed)-1].Index
+		return in.entry != nil && hasIndex(p.Committed, in.entry.Index)
 	case calls.StorageAppendResp:
 		return saved
 	case calls.StorageApplyResp:

@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"cmp"
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -53,6 +54,20 @@ func (f Finder) current(id view.NodeID) *Filling {
 		return waiting
 	}
 	return OfReady(f.h, f.at, id, 0)
+}
+
+// StackHint names the step whose stack explains the Ready that a step has taken or processed, nil for none.
+func StackHint(h *history.Kept, at int) say.Sayer {
+	s := h.Step(at)
+	rd := cmp.Or(takenIn(s), workedOn(h, s))
+	if rd == nil {
+		return nil
+	}
+	f := OfReady(h, at, s.Node, rd.Number)
+	if f == nil || len(f.Parts) == 0 {
+		return nil
+	}
+	return say.New("for the last call that filled Ready #%d, try: stack %d", rd.Number, f.Parts[len(f.Parts)-1].Step)
 }
 
 // WhyMessage returns the output of "why message" after a step.

@@ -116,7 +116,9 @@ func fill(h *history.Kept, end int, f Filling, left content) *Filling {
 		}
 		last = p
 	}
-	f.Incomplete = f.Incomplete && !(left.isEmpty() && previous.since(h.Oldest()))
+	if f.Incomplete && left.isEmpty() {
+		f.Incomplete = !previous.since(h.Oldest())
+	}
 	slices.Reverse(f.Parts)
 	return &f
 }
@@ -201,6 +203,10 @@ func cutSuffix(entries []raftpb.Entry, r calls.Range) (rest, suffix []raftpb.Ent
 	}
 	at := r.First - min(r.First, entries[0].Index)
 	return entries[:at], entries[at:]
+}
+
+func hasIndex(entries []raftpb.Entry, index uint64) bool {
+	return len(entries) > 0 && entries[0].Index <= index && index <= entries[len(entries)-1].Index
 }
 
 // ofEntry returns the call that has appended an entry of a node's log. ok is false if the node has read the entry from its

@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/history"
@@ -16,24 +17,24 @@ type Finder struct {
 
 // At returns the finder for a step.
 func At(h *history.Kept, step int) Finder {
-	if step < h.Oldest() {
+	if h == nil || step < h.Oldest() || step >= h.Len() {
 		return Finder{}
 	}
 	return Finder{h, step}
 }
 
+// At returns the finder for another step.
+func (f Finder) At(step int) Finder { return At(f.h, step) }
+
 // Note is one call in words.
 type Note struct {
-	// Step is the step of the call. It is NoStep for a note that names none.
+	// Step is the step of the call. It is negative for a note that names none.
 	Step    int
 	Heading say.Sayer
 	Details []say.Sayer
 }
 
-// NoStep is the Step of a note about no call.
-const NoStep = -1
-
-func remark(text say.Sayer) Note { return Note{Step: NoStep, Heading: text} }
+func remark(text say.Sayer) Note { return Note{Step: -1, Heading: text} }
 
 // unobserved says why the calls of a node are not known, nil if they are. The node 0 stands for the whole cluster.
 func (f Finder) unobserved(id view.NodeID) say.Sayer {
@@ -61,9 +62,9 @@ func (f Finder) filling(id view.NodeID, rd *view.Ready) *Filling {
 	return OfReady(f.h, f.at, id, rd.Number)
 }
 
-// Line names the last call that has filled a Ready, nil if none is among a number of steps. If rd is nil, it is the Ready
-// that waits.
-func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) say.Sayer {
+// Line names the last call that has filled a Ready, in several forms from the longest one on. It searches a number of
+// steps, and returns no form if they have no such call. If rd is nil, it is the Ready that waits.
+func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
 	if f.h == nil {
 		return nil
 	}
@@ -72,20 +73,53 @@ func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) say.Sayer {
 		return nil
 	}
 	last := &filling.Parts[len(filling.Parts)-1]
-	if len(filling.Parts) > 1 {
-		return say.New("step %d, %s, and earlier calls", last.Step, sayCall(f.h, last))
-	}
-	return say.New("step %d, %s", last.Step, sayCall(f.h, last))
+	call := sayCall(f.h, last)
+	forms := []say.Sayer{say.New("%s in step %d", call, last.Step), call, say.New("step %d", last.Step)}
+	return say.Each(forms, func(form say.Sayer) say.Sayer {
+		if len(filling.Parts) > 1 || filling.Incomplete {
+			return say.New("last cause: %s", form)
+		}
+		return say.New("cause: %s", form)
+	})
 }
 
-// Ready returns the calls that have filled a field of a Ready, or all its fields for "". If rd is nil, it is the Ready
-// that waits.
+// Ready returns the calls that have filled a field of a Ready, or all its fields for "".
 func (f Finder) Ready(id view.NodeID, rd *view.Ready, field string) []Note {
 	if why := f.unobserved(id); why != nil {
 		return []Note{remark(why)}
 	}
 	if filling := f.filling(id, rd); filling != nil {
 		return f.notesOfFilling(filling, field)
+	}
+	return nil
+}
+
+// EntryOfReady returns the call that has added the entry at an index to the field Entries or CommittedEntries.
+func (f Finder) EntryOfReady(id view.NodeID, rd *view.Ready, field string, index uint64) []Note {
+	filling := f.filling(id, rd)
+	if filling == nil {
+		return nil
+	}
+	filling.Parts = slices.DeleteFunc(filling.Parts, func(p Part) bool {
+		if field == "Entries" {
+			return !hasIndex(p.Entries, index)
+		}
+		return !hasIndex(p.Committed, index)
+	})
+	return f.notesOfFilling(filling, field)
+}
+
+// Step returns the causes of the message or the Ready that the step has processed.
+func (f Finder) Step() []Note {
+	if f.unobserved(0) != nil {
+		return nil
+	}
+	s := f.h.Step(f.at)
+	if s.Message != nil {
+		return f.Message(s.Message.ID)
+	}
+	if rd := cmp.Or(takenIn(s), workedOn(f.h, s)); rd != nil {
+		return f.Ready(s.Node, rd, "")
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ func (t *Tree) In(p say.Printer) string {
 			continue
 		}
 		name := fmt.Sprintf("%s%2d %s%s", marker(i == t.Selected), r.Number, strings.Repeat(" ", r.Depth), r.Function)
-		table.Row(name, fmt.Sprintf("%s:%d", r.File, r.Line), r.Observed())
+		table.Row(name, r.Short(), r.Observed())
 	}
 	if t.Selected < 0 {
 		return table.In(p)

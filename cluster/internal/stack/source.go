@@ -32,6 +32,9 @@ type Place struct {
 	module *module
 }
 
+// Short returns "raft.go:441".
+func (p *Place) Short() string { return fmt.Sprintf("%s:%d", path.Base(p.File), p.Line) }
+
 // Link returns the address of the line at this version.
 func (p *Place) Link() string { return fmt.Sprintf(p.module.link, p.module.version, p.File, p.Line) }
 

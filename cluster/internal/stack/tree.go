@@ -60,7 +60,7 @@ type builder struct {
 	frames  int
 	// open has the indexes of the rows of the last stack.
 	open []int
-	// queued are the messages of the current call so far. hasQueued is set after the first message of the step.
+	// queued are the messages of the current call so far. hasQueued is set after the step's first message to a peer.
 	queued    []calls.Envelope
 	hasQueued bool
 }
@@ -80,9 +80,6 @@ func (b *builder) call(c *calls.Traced) {
 		b.note(say.New("raft called neither Storage nor Logger, so no more was observed"))
 	case b.Rows[len(b.Rows)-1].Text == nil && c.Method != calls.Ready:
 		b.note(say.New("raft queued no message after the last stack"))
-	}
-	if c.Method == calls.Ready {
-		b.note(say.New(`Ready only collects; "why ready" names the steps for "stack STEP"`))
 	}
 }
 
@@ -106,7 +103,7 @@ func (b *builder) queue(c *calls.Traced, all calls.Envelopes) {
 	for _, e := range added {
 		length := c.Queued + len(b.queued)
 		b.note(say.New("+ queue %d→%d: %v to %v", length, length+1, e.Type, e.To))
-		b.queued, b.hasQueued = append(b.queued, e), true
+		b.queued, b.hasQueued = append(b.queued, e), b.hasQueued || e.To != c.Node
 	}
 	if len(added) > 0 && len(b.open) > 0 {
 		b.open = b.open[:len(b.open)-1] // the same stack gets a new row, with the new length
@@ -166,8 +163,9 @@ func withoutLookups(c calls.Callback) []runtime.Frame {
 
 var pointerSigns = strings.NewReplacer("(*", "", ")", "")
 
-// shortName turns "go.etcd.io/raft/v3.(*raft).Step" into "raft.Step".
+// shortName turns "go.etcd.io/raft/v3.(*raft).Step" into "raft.Step". Of a closure, it keeps the function that has it.
 func shortName(function string) string {
 	_, name, _ := strings.Cut(path.Base(function), ".")
-	return pointerSigns.Replace(name)
+	parts := strings.Split(pointerSigns.Replace(name), ".")
+	return strings.Join(parts[max(len(parts)-2, 0):], ".")
 }

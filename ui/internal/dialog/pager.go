@@ -26,6 +26,8 @@ type Pager struct {
 	Rest *Pager
 	// Copied is the note that the text was copied, "" before.
 	Copied string
+	// Cause is the step that has caused the subject of the text, nil for none.
+	Cause *int
 
 	// shown has the position in the text, and the search. Its Found is -1 if no line has the searched text.
 	shown frame.Dialog

@@ -40,6 +40,10 @@ func (r codeRow) item(step int) frame.Item {
 // DrawSource draws the node's Ready loop, or the source of this program that runs the chosen stage. As in a debugger,
 // the line that runs next is marked.
 func DrawSource(f *frame.Frame, c grid.Canvas) {
+	if f.Stack != nil {
+		drawStack(f, c)
+		return
+	}
 	v := newReadyView(f)
 	s := v.chosen()
 	l, title := v.listing(s, c.H()-1)

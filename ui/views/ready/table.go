@@ -39,7 +39,8 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		}
 		right = append(f.MoreRows(hidden), right...)
 	}
-	paint.Heading(c, f.Focus == frame.FieldsPane, v.title(paint.TitleRoom(c.W(), right)), right...)
+	room := paint.TitleRoom(c.W(), right)
+	paint.Heading(c, f.Focus == frame.FieldsPane, v.withCause(v.title(room), room), right...)
 }
 
 // firstClauses returns as many clauses of a text as fit a width, and at least one.

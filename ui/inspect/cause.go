@@ -1,0 +1,77 @@
+package inspect
+
+import (
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// causesOf returns the calls into raft that have made an item, which must exist.
+func causesOf(f *frame.Frame, item frame.Item) []cluster.Cause {
+	switch item.Kind {
+	case frame.Message:
+		return f.Causes.At(max(item.Step, f.At)).Message(int(item.Number))
+	case frame.Entry:
+		if rd := readyOf(f, item.Node); rd != nil && item.Name != "" { // it is in this field of the Ready
+			return f.Causes.EntryOfReady(item.Node, rd, item.Name, item.Number)
+		}
+		return f.Causes.Entry(item.Node, item.Number)
+	case frame.ReadyField, frame.Stage:
+		if rd := readyOf(f, item.Node); rd != nil && !rd.IsStart() {
+			return f.Causes.Ready(item.Node, rd, item.Name)
+		}
+	case frame.Event:
+		if m, ok := f.Step(item.Step).Events[item.Number].Subject.(*view.Message); ok {
+			return f.Causes.At(item.Step).Message(m.ID)
+		}
+		return f.Causes.At(item.Step).Step()
+	case frame.Moment:
+		return f.Causes.At(item.Step).Step()
+	}
+	return nil
+}
+
+// CauseStep returns the step of the last call into raft that has made the item, nil if none is known.
+func (d *Description) CauseStep() *int {
+	for _, c := range slices.Backward(d.causes) {
+		if c.Step >= 0 {
+			return &c.Step
+		}
+	}
+	return nil
+}
+
+// causes writes the calls that have made the item.
+func (w *writer) causes(all []cluster.Cause) {
+	if len(all) > 0 {
+		w.title(w.T("cause"))
+	}
+	for _, c := range all {
+		for _, line := range grid.Wrap(w.Say(c.Heading), w.columns) {
+			w.lines = append(w.lines, frame.Words(paint.Strong, line))
+		}
+		for _, detail := range c.Details {
+			for _, line := range grid.Wrap(w.Say(detail), w.columns-2) {
+				w.lines = append(w.lines, frame.Line{{At: 2, Style: paint.Text, Text: line}})
+			}
+		}
+	}
+}
+
+// causesText is the same for the clipboard.
+func (d *Description) causesText() (text string) {
+	if len(d.causes) > 0 {
+		text = "\n" + d.T("cause") + "\n"
+	}
+	for _, c := range d.causes {
+		text += "  " + d.Say(c.Heading) + "\n"
+		for _, detail := range c.Details {
+			text += "    " + d.Say(detail) + "\n"
+		}
+	}
+	return text
+}

@@ -1,0 +1,42 @@
+package ui
+
+import (
+	"raftviz/cluster"
+	"raftviz/ui/frame"
+	"raftviz/ui/views/ready"
+)
+
+// askedStack is the output of the last command "stack", and where the user has asked for it.
+type askedStack struct {
+	tree *cluster.Stack
+	lab  *cluster.Lab
+	at   int
+}
+
+// shownStack returns the stack for the code pane, nil if the user has not asked for one at the shown step.
+func (v *viewer) shownStack() *cluster.Stack {
+	if v.stack.lab != v.trace.lab || v.stack.at != v.at {
+		return nil
+	}
+	return v.stack.tree
+}
+
+// On a screen below this size, a stack and its source need the whole view.
+const minStackWidth, minStackHeight = 120, 36
+
+// takeStack gives the code pane the output of a command if that is a stack. It reports whether the pane shows it now.
+func (m *Model) takeStack(out outcome) bool {
+	tree, ok := out.Output.(*cluster.Stack)
+	if !ok {
+		return false
+	}
+	m.stack = askedStack{tree, m.trace.lab, m.at}
+	m.cursors[frame.SourcePane] = ready.StackItem(tree, tree.Selected, m.at)
+	if m.page != frame.ReadyPage {
+		return false
+	}
+	m.focus[m.page] = frame.SourcePane
+	m.zoom = m.zoom || m.width < minStackWidth || m.height < minStackHeight
+	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.keyOf("down"), m.keyOf("up"))}
+	return true
+}

@@ -1,0 +1,20 @@
+package ready
+
+import (
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// withCause adds the call into raft that has filled the Ready to its title, in the longest form that has room.
+func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
+	if v.rd != nil && v.rd.IsStart() {
+		return title
+	}
+	for _, form := range v.Causes.Line(v.ReadyNode(), v.rd, frame.LookBack) {
+		if text := " · " + v.Say(form); paint.Width(title)+grid.Width(text) <= room {
+			return append(title, paint.Label(text))
+		}
+	}
+	return title
+}

@@ -1,0 +1,80 @@
+package ready
+
+import (
+	"fmt"
+
+	"raftviz/cluster"
+	"raftviz/cluster/node"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// This file draws the output of the command "stack" in the code pane.
+
+// StackItem returns row i of a stack as an item that can be selected until the next step. It is the zero Item for no row.
+func StackItem(s *cluster.Stack, i, step int) frame.Item {
+	if i < 0 || i >= len(s.Rows) {
+		return frame.Item{}
+	}
+	return frame.Item{Kind: frame.Code, Step: step, Name: "stack", Number: uint64(i)}
+}
+
+// drawStack draws the tree of calls, and below it the source of the selected frame.
+func drawStack(f *frame.Frame, c grid.Canvas) {
+	s, cursor := f.Stack, f.Cursors[frame.SourcePane]
+	chosen := s.Selected
+	if i := int(cursor.Number); cursor.Kind == frame.Code && cursor == StackItem(s, i, f.At) {
+		chosen = i
+	}
+	body := paint.Heading(c, f.Focus == frame.SourcePane, []paint.Piece{paint.In(paint.Title, f.T("stack"))},
+		paint.In(paint.Key, f.Key("source", "V")), paint.Label(" "+f.T("the Ready loop")))
+	rows := min(len(s.Rows), (body.H()+1)/2)
+	f.List(body.Sub(grid.Rect{W: body.W(), H: rows}), frame.List{
+		Pane: frame.SourcePane, Len: len(s.Rows), Chosen: chosen,
+		Item: func(i int) frame.Item { return StackItem(s, i, f.At) },
+		Draw: func(row grid.Canvas, i int) { drawStackRow(f, row, i) },
+	})
+	if chosen < 0 {
+		chosen = len(s.Rows) - 1
+	}
+	if below := body.H() - rows - 1; below > 0 {
+		drawChosenRow(f, body.Sub(grid.Rect{Y: rows + 1, W: body.W(), H: below}), chosen)
+	}
+}
+
+// observedWidth is the room for a row's callbacks and queue, which a pane from minObservedWidth on has.
+const observedWidth, minObservedWidth = 25, 78
+
+func drawStackRow(f *frame.Frame, c grid.Canvas, i int) {
+	r, end := &f.Stack.Rows[i], c.W()-1
+	if r.Text != nil {
+		c.Within(3, 0, end-3, paint.Accent, f.Say(r.Text))
+		return
+	}
+	if c.W() >= minObservedWidth {
+		end -= observedWidth
+		c.Within(end+2, 0, observedWidth-2, paint.Faint, f.Say(r.Observed()))
+	}
+	c.Right(end, 0, paint.Dim, r.Short())
+	paint.Write(c, 3+r.Depth, 0, end-len(r.Short())-1, paint.Plain(r.Function))
+}
+
+// drawChosenRow draws the source around a frame, or the link to it. For a sentence, it draws all of one that was cut.
+func drawChosenRow(f *frame.Frame, c grid.Canvas, i int) {
+	switch r := &f.Stack.Rows[i]; {
+	case r.Text != nil:
+		if text := f.Say(r.Text); grid.Width(text) > c.W()-4 {
+			paint.WriteWrapped(c, 3, 0, paint.Text, text)
+		}
+	case r.Source == nil:
+		paint.WriteWrapped(c, 3, 0, paint.Command, r.Link())
+	default:
+		var fn node.Function
+		fn.First, fn.Lines = r.Around(c.H())
+		for y := range fn.Lines {
+			codeRow{&fn, fn.First + y}.draw(c.Row(y), 3+len(fmt.Sprint(len(r.Source))))
+		}
+		c.Row(r.Line-fn.First).Text(1, 0, paint.AccentStrong, "▶")
+	}
+}
