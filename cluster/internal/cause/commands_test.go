@@ -31,7 +31,7 @@ func TestAnswers(t *testing.T) {
 		"a snapshot by hand":  {"cluster" + elected + "send-snapshot 1->2;why message 13", "raft has not asked for it"},
 		"a restart":           {"cluster" + elected + "stop 2;restart 2;why ready", "n2: call of NewRawNode adds CommittedEntries 1/1 to 2/4"},
 		"an own vote":         {"cluster nodes=1 raft=3.7;settle;campaign 1;ready 1;why ready", "Advance for Ready #2 changes role candidate→leader"},
-		"two calls of a step": {"cluster nodes=1 raft=3.7 async=true" + elected + "why ready", "MsgStorageAppendResp for Ready #3 the 2 calls of this step change commit 1→2"},
+		"two calls of a step": {"cluster nodes=1 raft=3.7 async=true" + elected + "why ready", "adds HardState step 24, n1: MsgStorageAppendResp for Ready #4 adds CommittedEntries"},
 		"a new member":        {"cluster nodes=1" + elected + "add 2;settle;why message 1", "ApplyConfChange of entry 2/3"},
 		"a long batch":        {"cluster" + elected + strings.Repeat("put x 1;", 50) + "why ready", "… 10 more calls step 110,"},
 		"the past":            {"cluster" + elected + "goto 60;why ready 1", "adds a MsgApp to n3"},

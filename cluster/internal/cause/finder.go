@@ -173,7 +173,7 @@ func (f Finder) notes(count int, link func(i int) *Link) (notes []Note) {
 			i += between
 		}
 		l := link(i)
-		heading, details := sayLink(f.h, l)
+		heading, details := sayLink(f.h, l, i == 0 || notes[len(notes)-1].Step != l.Step)
 		notes = append(notes, Note{l.Step, heading, details})
 	}
 	return notes

@@ -106,12 +106,15 @@ func sayMessage(m *view.Message) say.Sayer {
 	return say.New("%v #%d to %v", m.Type, m.ID, m.To)
 }
 
-// sayLink returns the heading of a link, and the lines below it.
-func sayLink(h *history.Kept, l *Link) (heading say.Sayer, details []say.Sayer) {
+// sayLink returns the heading of a link, and the lines below it. Only the first link of a step has its changes.
+func sayLink(h *history.Kept, l *Link, isFirst bool) (heading say.Sayer, details []say.Sayer) {
 	if l.Copy != 0 {
 		return say.New("step %d: #%d is a duplicate of #%d", l.Step, l.Copy, l.Messages[0].ID), nil
 	}
-	details = []say.Sayer{sayChanges(h, &l.Part), sayAdded(&l.Part)}
+	if isFirst {
+		details = append(details, sayChanges(h, &l.Part))
+	}
+	details = append(details, sayAdded(&l.Part))
 	if l.Others > 0 {
 		details = append(details, say.New("this is the last of %d calls that can be the cause", l.Others+1))
 	}

@@ -198,7 +198,7 @@ func readyTitleChecks() checks {
 		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
 			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),
 	}.and(
-		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "the Ready loop", "the three loops", "file", "network", "no such node"),
+		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "stack", "the Ready loop", "the three loops", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
 			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
 			"? not known until it is taken", "? not known", "unknown",
