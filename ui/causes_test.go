@@ -36,6 +36,9 @@ func TestTheCodePaneShowsAStackUntilTheNextStep(t *testing.T) {
 	s.shows("raft.maybeSendAppend", "oldPaused")
 	s.press("down")
 	s.hides("oldPaused")
-	s.press(" ")
+	s.press("enter")
+	s.shows("raft/raft.go#L")
+	s.press("esc", " ")
 	s.hides("maybeSendAppend")
+	s.shows("Ready #5 of n1")
 }

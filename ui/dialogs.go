@@ -64,7 +64,7 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 	case d.Match != nil && !p.Searching():
 		d.Keys = []frame.Hint{{Key: m.keyOf("dialog-next-place"), Does: m.Within("key", "next match")}}
 	}
-	if p.Cause != nil && !p.Searching() {
+	if p.Cause != nil && !p.Searching() && p.Copied == "" { // that note needs the room
 		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf("go-there"), Does: m.F("go to step %d", *p.Cause), Action: "go-there"})
 	}
 	d.Keys = append(d.Keys, keys...)

@@ -11,6 +11,8 @@ type askedStack struct {
 	tree *cluster.Stack
 	lab  *cluster.Lab
 	at   int
+	// zooms is set if the code pane fills the view while it has the stack and the focus.
+	zooms bool
 }
 
 // shownStack returns the stack for the code pane, nil if the user has not asked for one at the shown step.
@@ -30,13 +32,12 @@ func (m *Model) takeStack(out outcome) bool {
 	if !ok {
 		return false
 	}
-	m.stack = askedStack{tree, m.trace.lab, m.at}
+	m.stack = askedStack{tree, m.trace.lab, m.at, m.width < minStackWidth || m.height < minStackHeight}
 	m.cursors[frame.SourcePane] = ready.StackItem(tree, tree.Selected, m.at)
 	if m.page != frame.ReadyPage {
 		return false
 	}
 	m.focus[m.page] = frame.SourcePane
-	m.zoom = m.zoom || m.width < minStackWidth || m.height < minStackHeight
 	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.keyOf("down"), m.keyOf("up"))}
 	return true
 }

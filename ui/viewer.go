@@ -66,7 +66,7 @@ func (v *viewer) content() *frame.Frame {
 		f.Breaches = v.trace.lab.Breaches(v.at)
 		f.Causes, f.Stack = v.trace.lab.Causes(v.at), v.shownStack()
 	}
-	if v.zoom {
+	if v.zoom || f.Stack != nil && v.stack.zooms && f.Focus == frame.SourcePane {
 		f.Zoom = f.Focus
 	}
 	if len(v.state.Branches) > 1 {

@@ -75,3 +75,15 @@ func (d *Description) causesText() (text string) {
 	}
 	return text
 }
+
+// describeStackRow describes a row of the stack in the code pane. A frame has the link to its line.
+func describeStackRow(f *frame.Frame, item frame.Item) *Description {
+	if item.Number >= uint64(len(f.Stack.Rows)) {
+		return nil
+	}
+	r := &f.Stack.Rows[item.Number]
+	if r.Text != nil {
+		return &Description{Title: nameOf(frame.Item{Step: f.Stack.Step}), sentences: []any{r.Text}}
+	}
+	return &Description{Title: r.Function + " " + r.Short(), sentences: []any{r.Link(), r.Observed()}}
+}

@@ -68,6 +68,9 @@ var describers = map[frame.Kind]func(*frame.Frame, frame.Item) *Description{
 // step, the description says so and has no Term.
 func Describe(f *frame.Frame, item frame.Item) *Description {
 	describe := describers[item.Kind]
+	if item.Kind == frame.Code && f.Stack != nil {
+		describe = describeStackRow
+	}
 	if describe == nil {
 		return nil
 	}

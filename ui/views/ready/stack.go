@@ -30,11 +30,14 @@ func drawStack(f *frame.Frame, c grid.Canvas) {
 	body := paint.Heading(c, f.Focus == frame.SourcePane, []paint.Piece{paint.In(paint.Title, f.T("stack"))},
 		paint.In(paint.Key, f.Key("source", "V")), paint.Label(" "+f.T("the Ready loop")))
 	rows := min(len(s.Rows), (body.H()+1)/2)
-	f.List(body.Sub(grid.Rect{W: body.W(), H: rows}), frame.List{
+	top := f.List(body.Sub(grid.Rect{W: body.W(), H: rows}), frame.List{
 		Pane: frame.SourcePane, Len: len(s.Rows), Chosen: chosen,
 		Item: func(i int) frame.Item { return StackItem(s, i, f.At) },
 		Draw: func(row grid.Canvas, i int) { drawStackRow(f, row, i) },
 	})
+	if hidden := len(s.Rows) - top - rows; hidden > 0 {
+		paint.Write(body, 3, rows, body.W(), f.MoreRows(hidden)...)
+	}
 	if chosen < 0 {
 		chosen = len(s.Rows) - 1
 	}
