@@ -24,7 +24,8 @@ var terms = strings.Fields(`
 	API Advance Append ApplyConfChange ApplySnapshot BRANCH COMMAND COND COUNT CRC Commit
 	CommittedEntries Compact ConfChange ConfChangeV ConfState CreateSnapshot Entries FILE HardState
 	Hint InitialState KiB LoadNewestAvailable Log MemoryStorage Messages MiB MsgSnap MustSync NAME
-	Node Normal RULE Raft MaxInflightMsgs MaxUncommittedEntriesSize RawNode NewRawNode Bootstrap Campaign TransferLeader ReadIndex ReadStates
+	Node Normal RULE Raft MaxInflightMsgs MaxUncommittedEntriesSize RawNode ReadIndex ReadStates
+	NewRawNode Bootstrap Campaign TransferLeader Logger
 	Ready Rejected ReportSnapshot ReportUnreachable STAGE STEP STEPS Save SaveSnap SaveSnapshot
 	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage
 	TICKS Term ValidSnapshotEntries WAL WHICH autoleave enter esc etcd etcdserver follower issue
