@@ -35,6 +35,9 @@ func (s *Session) runFile(b *branch, path, text string, lines []script.Line) (di
 				return nil, err
 			}
 		}
+		if line.Command.Spec.Does(command.TracesStep) {
+			continue // its replay would make an output that nobody sees
+		}
 		if line.Command.Spec.Run == nil {
 			_, err = s.look(b, line.Command)
 		} else {

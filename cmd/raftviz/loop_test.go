@@ -33,7 +33,7 @@ func checkLoop(t *testing.T, code string, seeds int) (text string, status int) {
 	l := loopCheck{file: file, out: filepath.Join(filepath.Dir(file), "loop.raft"), seeds: seeds, to: &out}
 	status = exitStatus(l.run(t.Context()))
 	if status != 0 {
-		if got := exitStatus(runScript(t.Context(), l.out, "", nil, report.Quiet)); got != report.ExitUnmet {
+		if got := exitStatus(runScript(t.Context(), l.out, "", nil, report.Quiet, noStack)); got != report.ExitUnmet {
 			t.Errorf("the script ends with status %d, want %d", got, report.ExitUnmet)
 		}
 	}
