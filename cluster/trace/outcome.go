@@ -32,7 +32,10 @@ func (p *put) outcome(v *view.View) *say.Text {
 
 // fate returns the value for Story.Fate.
 func (p *put) fate(v *view.View) Fate {
-	if len(p.committed(v)) > 0 {
+	switch committed := p.committed(v); {
+	case p.isUnsaved(v, committed):
+		return Open
+	case len(committed) > 0:
 		return Committed
 	}
 	fate, _, _ := FateOf(v, p.entries(), p.route.open())
@@ -78,9 +81,17 @@ func (p *put) committed(v *view.View) []*Entry {
 	return slices.DeleteFunc(slices.Clone(p.story.Entries), func(e *Entry) bool { return !e.committed(v) })
 }
 
+// isUnsaved reports whether a crash can still undo the commit of a put's entries. The only voter of raft 3.5 commits an
+// entry before it saves it. A recording, which has no request, need not show that.
+func (p *put) isUnsaved(v *view.View, committed []*Entry) bool {
+	return p.story.Request != nil && len(committed) > 0 && committed[0].Index > v.Committed.Index
+}
+
 // state says whether the put is committed, and if not, where it is.
 func (p *put) state(v *view.View) *say.Text {
 	switch committed := p.committed(v); {
+	case p.isUnsaved(v, committed):
+		return say.New("the leader counts %v as committed, but has not saved it yet", committed[0])
 	case len(committed) == 1:
 		return say.New("%v is committed", committed[0])
 	case len(committed) > 1:

@@ -157,3 +157,14 @@ func (s *statement) missesAcknowledgedPut(r *view.Request) bool {
 	})
 	return e != nil && !r.Found
 }
+
+// countsBeforeSaving reports whether a leader has committed the entry that is argument 0, and has not saved it.
+func countsBeforeSaving(s *statement) bool {
+	_, index := s.position(0)
+	return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return leads(n) && s.holds(n, 0) && n.Commit >= index && n.Saved() < index })
+}
+
+// narratedPutIsGone reports whether the logs are alike, and have lost the uncommitted put that is argument 0.
+func narratedPutIsGone(s *statement) bool {
+	return allLogsAlike(s) && entryOfPut(newestLeader(s.v), s.text(0)) == nil && !s.putWasCommitted(0) && len(s.narratedEntries(0)) > 0
+}

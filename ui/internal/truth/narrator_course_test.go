@@ -300,14 +300,12 @@ func narratorLinkChecks() checks {
 		"The nodes can reach one another again, and all members that answer %v have the same log.": fact(func(s *statement) bool {
 			return healed(s) && every(s.answerersOf(s.node(0)), func(n *view.Node) bool { return endsAlike(n, s.node(0)) })
 		}),
-		"All logs are the same again. %s is gone: it was never committed.": fact(func(s *statement) bool {
-			return allLogsAlike(s) && entryOfPut(newestLeader(s.v), s.text(0)) == nil && !s.putWasCommitted(0) && len(s.narratedEntries(0)) > 0
-		}),
+		"All logs are the same again. %s is gone: it was never committed.": fact(narratedPutIsGone),
 		"All logs are the same again. %s is gone: it was never committed, and the entry of %v has taken its place.": fact(func(s *statement) bool {
 			replaced := func(e *raftpb.Entry) bool {
 				return s.node(1).Log.Term(e.Index) == s.node(1).Term && s.termExcludesEntry(s.node(1).Term, e.Term, e.Index)
 			}
-			return allLogsAlike(s) && entryOfPut(s.node(1), s.text(0)) == nil && !s.putWasCommitted(0) && slices.ContainsFunc(s.narratedEntries(0), replaced)
+			return narratedPutIsGone(s) && slices.ContainsFunc(s.narratedEntries(0), replaced)
 		}),
 	}
 }

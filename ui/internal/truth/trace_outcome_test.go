@@ -16,6 +16,7 @@ func tracePutOutcomeChecks() checks {
 			term, index := s.position(0)
 			return hasPosition(s.committedPuts(), term, index) && len(s.committedPuts()) == 1
 		}),
+		"the leader counts %v as committed, but has not saved it yet": general("raft.appendEntry", countsBeforeSaving),
 		"it is committed %d times, as %s; the application must skip repeated proposals itself": general("Raft section 8", func(s *statement) bool {
 			return len(s.committedPuts()) == s.int(0)
 		}),

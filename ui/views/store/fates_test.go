@@ -45,6 +45,7 @@ func TestAllReadersAgreeOnTheFateOfAPut(t *testing.T) {
 			isolated + "heal; put a 1 via 1; ready 1; deliver 1->3; crash 3", []trace.Fate{trace.Gone},
 		},
 		"a follower crashes before it forwards a put": {isolated + "put a 1 via 1 nowait; crash 1", []trace.Fate{trace.Gone}},
+		"the only voter has not saved the put":        {"cluster nodes=1; settle; campaign 1; settle; put a 1 nowait", []trace.Fate{trace.Open}},
 		"a wipe lets a conflicting put be committed": {
 			isolated + "put a 1 via 3; campaign 2; settle; crash 2; wipe 2", []trace.Fate{trace.Unknown},
 		},
