@@ -189,6 +189,10 @@ func unpin(m *Model) {
 		m.selectForPlaying(m.view())
 	}
 	m.follow(m.at)
+	if m.status.Explains && m.wentByReady() {
+		m.tell(m.at)
+		return
+	}
 	m.showNote(m.T("following the node that acts"))
 }
 

@@ -92,8 +92,7 @@ func (m *Model) run(line string) {
 			m.playFinding(out)
 			return
 		}
-		answered := m.Say(out.Output) != "" && !out.moved
-		if m.at != before && !answered && out.Err == nil && !m.status.Error {
+		if m.at != before && !m.answered(out) && out.Err == nil && !m.status.Error {
 			m.tell(before)
 		}
 	})
@@ -249,7 +248,7 @@ func (m *Model) report(out outcome, left int) {
 	}
 	switch {
 	case out.First == 0:
-		m.status = frame.Status{Line: out.Line, Note: m.F("%s runs the next step", m.keyOf("step"))}
+		m.status = frame.Status{Line: out.Line, Note: m.F("%s goes to the next Ready", m.keyOf("next-ready"))}
 	case strings.Contains(output, "\n"):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {

@@ -62,9 +62,8 @@ func (h *home) refresh(m *Model) {
 func closeHome(m *Model) {
 	h := m.home
 	m.home, m.overlay, m.status = nil, nil, h.status
-	if h.atStart {
-		m.explain(m.F("Press %s to run the next step, or %s to play. %s opens the home screen.",
-			m.keyOf("step"), m.keyOf("play"), m.keyOf("home-screen")))
+	if n, narrated := m.mode.(*narrator); narrated && h.atStart {
+		n.welcome(m)
 	}
 }
 
@@ -164,7 +163,7 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if h.hidden {
 		never = m.Within("key", "show this at the start")
 	}
-	f.Keys = []frame.Hint{{Key: m.keyOf("menu-choose"), Does: m.Within("key", "start")}}
+	f.Keys = []frame.Hint{{Key: m.keyOf("menu-choose"), Does: m.Within("key", "start")}, {Key: m.keyOf("menu-down"), Does: m.keyText("down")}}
 	if !h.atStart {
 		f.Keys = append(f.Keys, frame.Hint{Key: m.keyOf("leave"), Does: m.Within("screen", "back")})
 	}

@@ -464,7 +464,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 	p.press("enter")
 	p.playToTheEnd()
 	p.press("H", "down", "down", "down", "enter")
-	p.shows("step 0", "Press space to run the next step")
+	p.shows("step 0", "Press ) for the")
 }
 
 func TestEscLeavesALesson(t *testing.T) {

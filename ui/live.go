@@ -37,7 +37,8 @@ type liveMode struct {
 	labMode
 	*Live
 	// halt is the last reason that the user has seen why the cluster paused itself.
-	halt error
+	halt  error
+	hints shownHints
 }
 
 func (*liveMode) traits() traits {
@@ -78,9 +79,12 @@ func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
 }
 
 // tell says what happens at the shown step while the cluster is paused.
-func (*liveMode) tell(m *Model, _ int) {
+func (l *liveMode) tell(m *Model, _ int) {
 	text := ""
-	if m.narrates() {
+	if m.narrates() || m.wentByReady() && m.past() {
+		text = m.readyCaption()
+	}
+	if m.narrates() && text == "" {
 		text = m.Say(story.Live(m.trace.step, &m.summary, m.at))
 	}
 	switch {
@@ -89,7 +93,8 @@ func (*liveMode) tell(m *Model, _ int) {
 	case m.past():
 		m.explain(text)
 	default:
-		m.explain(text + " " + m.F("Press %s for the next step, or %s to resume.", m.keyOf("step"), m.keyOf("play")))
+		keys := m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.keyOf("next-ready"), m.keyOf("step"), m.keyOf("play"))
+		m.explain(sentences(text, l.hints.once(m.at, keys)))
 	}
 }
 

@@ -162,8 +162,6 @@ func (labMode) scroll(*Model, int) {}
 
 func (labMode) beginning(*Model) int { return 0 }
 
-func (labMode) tell(*Model, int) {}
-
 func (labMode) close() error { return nil }
 
 // when returns the action if the condition holds, else nil.

@@ -65,7 +65,7 @@ type Options struct {
 	example *example
 	// paused is set if the example does not play by itself.
 	paused bool
-	// told is set if the status row says what happens in the cluster: see Model.tell.
+	// told is set for a newcomer's lab: see narrator.guides.
 	told bool
 	// Hall has the class to which the user presents the lesson, nil for none.
 	Hall *Hall
@@ -241,8 +241,8 @@ func (o Options) open() (*Model, error) {
 		return nil, cmp.Or(err, m.close())
 	}
 	if o.Home && !m.hidesHome() {
-		if lab, ok := m.mode.(labMode); ok {
-			m.mode = &narrator{labMode: lab}
+		if n, ok := m.mode.(*narrator); ok {
+			n.guides = true
 		}
 		openHome(m)
 		m.home.atStart, m.home.at = true, 0
@@ -301,9 +301,10 @@ func (o Options) lab() (*Model, error) {
 		return nil, usageError(err)
 	}
 	m := newModel(o.role.newSession(o), o.palette(), lines...)
-	m.ports, m.mode = ports, labMode{keepsFiles: o.DataDir != ""}
-	if o.told || o.example != nil {
-		m.mode = &narrator{example: o.example, script: lines, paused: o.paused}
+	lab := labMode{keepsFiles: o.DataDir != ""}
+	m.ports, m.mode = ports, lab
+	if guides := o.told || o.example != nil; guides || o.commands == nil {
+		m.mode = &narrator{labMode: lab, guides: guides, example: o.example, script: lines, paused: o.paused}
 	}
 	return m, nil
 }

@@ -19,12 +19,17 @@ import (
 	"raftviz/ui/story"
 )
 
-// narrator is the mode of a lab that a newcomer has opened from the home screen. It says what happens in the cluster.
+// narrator is the mode of a lab that the user has started. It says what happens in the cluster.
 type narrator struct {
 	labMode
 	// example is nil if the user steps by hand. script has its lines.
 	example *example
 	script  []string
+	// guides is set for a lab from the home screen. It plays quickly up to the first election, and pauses at the end of each part
+	// of the story. Other labs play on, because their clients may wait.
+	guides bool
+	// hints has the general hints, and proposals those that belong to the present news.
+	hints, proposals shownHints
 	// paused is set if the example waits until the user plays it.
 	paused bool
 	// ends has the last step of each paragraph of the script. lab has these steps.
@@ -41,7 +46,7 @@ type narrator struct {
 
 func (n *narrator) traits() traits {
 	t := n.labMode.traits()
-	t.narrated, t.reopens, t.byHand = true, n.example != nil, n.example == nil
+	t.narrated, t.reopens, t.byHand = true, n.example != nil, n.example == nil && n.guides
 	if n.example != nil && n.example != &examples[0] { // after the election, users go on with its cluster
 		t.back = say.Word("Back to the example")
 	}
@@ -49,9 +54,18 @@ func (n *narrator) traits() traits {
 }
 
 func (n *narrator) start(m *Model, lines []string) {
-	if n.example == nil {
+	switch {
+	case n.example == nil && len(lines) == 1:
+		m.begin(lines[0], func(out outcome) {
+			m.unsaved = false
+			m.report(out, 0)
+			if out.Err == nil && m.home == nil {
+				n.welcome(m)
+			}
+		})
+	case n.example == nil:
 		n.labMode.start(m, lines)
-	} else {
+	default:
 		n.run(m, n.example.scriptOn(m.raft).Lines)
 	}
 }
@@ -109,8 +123,8 @@ func (n *narrator) stay(m *Model) time.Duration {
 	case m.at < n.beginning(m):
 		return player.Frame
 	case n.example != nil && m.at == n.saidAt:
-		return max(columnTime*time.Duration(grid.Width(n.said)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
-	case m.trace.step(m.at).Term() <= 1:
+		return max(columnTime*time.Duration(grid.Width(m.status.Note)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
+	case n.guides && m.trace.step(m.at).Term() <= 1:
 		return player.Frame
 	}
 	return n.labMode.stay(m)
@@ -150,7 +164,7 @@ func (m *Model) tell(before int) {
 // far beyond them, and then the heartbeats that follow.
 func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) {
 	if text = m.Say(l.Text); text != n.news {
-		n.news, n.newsAt = text, m.at
+		n.news, n.newsAt, n.proposals = text, m.at, nil
 	}
 	if l.Heartbeats != nil && m.at != n.newsAt {
 		return m.Say(l.Heartbeats), true
@@ -160,28 +174,50 @@ func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) 
 
 func (n *narrator) tell(m *Model, before int) {
 	now := m.storyAt(m.at)
-	caption := n.caption(m.trace.lab, m.at)
-	sentence, routine := n.sentence(m, now)
-	text := cmp.Or(m.Say(caption), sentence)
-	if text == "" {
-		m.dropExplanation()
-		return
-	}
-	if text != n.said {
-		n.said, n.saidAt = text, m.at
-	}
-	if m.play.On() && !m.past() && now.Ended && !m.storyAt(before).Ended {
+	if n.guides && m.play.On() && !m.past() && now.Ended && !m.storyAt(before).Ended {
 		m.play.Pause()
 		m.selectForPlaying(m.view())
 	}
 	m.selectShownNode() // the text may name the selected node
-	if caption == "" && needsWordOnReady(m) {
-		text += " " + m.T("A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.")
+	caption, ready := m.Say(n.caption(m.trace.lab, m.at)), m.readyCaption()
+	sentence, routine := n.sentence(m, now)
+	switch {
+	case m.endedIdle():
+		m.explain(sentences(m.T("The cluster is idle."), m.Say(now.Text), n.whatNext(m, true)))
+	case ready != "" && (caption == "" || m.wentByReady()):
+		m.explain(ready)
+	case caption == "" && sentence == "":
+		m.dropExplanation()
+	default:
+		text := cmp.Or(caption, sentence)
+		if text != n.said {
+			n.said, n.saidAt = text, m.at
+		}
+		if caption == "" && needsWordOnReady(m) {
+			text = sentences(text, n.hints.once(m.at, m.Say(wordOnReady)))
+		}
+		m.explain(sentences(text, n.advice(m, now.Ended, routine)))
 	}
-	m.explain(strings.TrimSpace(text + " " + n.advice(m, now.Ended, routine)))
 }
 
-// needsWordOnReady reports whether the narrator must say what a Ready is. It does so until the first election has ended,
+// sentences joins the texts that are not "".
+func sentences(texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), " ")
+}
+
+const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send, apply."
+
+// welcome says how to begin with a new cluster.
+func (n *narrator) welcome(m *Model) {
+	n.hints.once(m.at, howToStep(m))
+	m.explain(sentences(n.hints.once(m.at, m.Say(wordOnReady)), howToStep(m)))
+}
+
+func howToStep(m *Model) string {
+	return m.F("Press %s for the next Ready, %s for one step, or %s to play.", m.keyOf("next-ready"), m.keyOf("step"), m.keyOf("play"))
+}
+
+// needsWordOnReady reports whether the narrator may say what a Ready is. It does so before the first election has ended,
 // unless the pane of the Ready explains a Ready that waits.
 func needsWordOnReady(m *Model) bool {
 	node := m.node()
@@ -199,22 +235,24 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 	case m.play.On():
 		return ""
 	case ended && !m.past():
-		return n.whatNext(m, routine)
-	case m.status.Line != m.nextStep(1): // somebody who steps knows these keys
-		return m.F("Press %s to play on, or %s for the next step.", m.keyOf("play"), m.keyOf("step"))
+		return n.proposals.once(m.at, n.whatNext(m, routine))
+	case m.status.Line != m.nextStep(1) && !m.wentByReady(): // somebody who steps knows these keys
+		return n.hints.once(m.at, howToStep(m))
 	}
 	return ""
 }
 
 // whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
 // news, and watches heartbeats.
-func (*narrator) whatNext(m *Model, routine bool) string {
+func (n *narrator) whatNext(m *Model, routine bool) string {
 	v := m.view()
 	switch l := v.Links; {
 	case l != nil && len(l.Cut)+len(l.Groups) > 0:
 		return m.F("Press %s and then h to heal every link, and %s to play on.", m.keyOf("faults"), m.keyOf("play"))
 	case whyNoRestart(m) == "":
 		return m.F("Press %s to restart %v, and %s to play on.", m.keyOf("restart"), m.nodeToRestart(), m.keyOf("play"))
+	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
+		return afterFirstPut(m)
 	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey("crash"):
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
 			m.keyOf("first-step"), m.keyOf("play"), m.keyOf("crash"), m.selected, m.keyOf("home-screen"))
@@ -223,7 +261,21 @@ func (*narrator) whatNext(m *Model, routine bool) string {
 	case !m.offersKey("put"):
 		return m.F("Press %s to play on, or %s for the next step.", m.keyOf("play"), m.keyOf("step"))
 	case m.selected == v.Leader() && !routine:
-		return m.T("In its log, each box is an entry with its term, and a committed entry is filled.") + " " + m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf("put"), m.keyOf("crash"), m.keyOf("home-screen"))
+		return sentences(n.hints.once(m.at, m.T("In its log, each box is an entry with its term, and a committed entry is filled.")),
+			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf("put"), m.keyOf("crash"), m.keyOf("home-screen")))
 	}
 	return m.F("Press %s to write a key, or %s for what to do next.", m.keyOf("put"), m.keyOf("home-screen"))
+}
+
+// afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
+func afterFirstPut(m *Model) string {
+	happened := func(k moment.Kind) bool { return m.summary.Count(k, 0, m.at+1) > 0 }
+	switch {
+	case !m.offersKey("members"):
+	case !happened(moment.Configured):
+		return m.F("Press %s to add or remove a member.", m.keyOf("members"))
+	case !happened(moment.Snapshotted) && m.offersKey("snapshot"):
+		return m.F("Press %s for the members, or %s for a snapshot.", m.keyOf("members"), m.keyOf("snapshot"))
+	}
+	return ""
 }

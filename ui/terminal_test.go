@@ -42,6 +42,11 @@ type terminal struct {
 // inTerminal starts a program in a terminal of 120x40 cells.
 func inTerminal(t testing.TB, cmd *exec.Cmd) *terminal {
 	t.Helper()
+	return inTerminalOf(t, cmd, pty.Winsize{Rows: 40, Cols: 120})
+}
+
+func inTerminalOf(t testing.TB, cmd *exec.Cmd, size pty.Winsize) *terminal {
+	t.Helper()
 	tty, own, err := pty.Open()
 	if errors.Is(err, fs.ErrNotExist) {
 		t.Skip("this machine has no pseudo terminals: ", err)
@@ -50,7 +55,7 @@ func inTerminal(t testing.TB, cmd *exec.Cmd) *terminal {
 		t.Fatal(err)
 	}
 	tm := &terminal{t: t, cmd: cmd, tty: tty, own: own, ended: make(chan struct{}), read: make(chan struct{})}
-	if err := pty.Setsize(tty, &pty.Winsize{Rows: 40, Cols: 120}); err != nil {
+	if err := pty.Setsize(tty, &size); err != nil {
 		t.Fatal(err)
 	}
 	if tm.before, err = term.GetState(own.Fd()); err != nil {

@@ -28,6 +28,25 @@ func (s *Session) forwardTo(to int) error {
 	return nil
 }
 
+// backTo is forwardTo for an earlier step.
+func (s *Session) backTo(to int) error {
+	b, from := s.current, s.At()-1
+	if len(s.breakpoints.set) > 0 && from > to {
+		_ = s.breakpoints.hit(b.lab.Step(from))
+		for i := from; i > to; i-- {
+			if err := s.reportProgress(from-i, from-to); err != nil {
+				return err
+			}
+			if err := s.breakpoints.hitBackwards(b.lab.Step(i-1), b.lab.Step(i)); err != nil {
+				b.show(i)
+				return err
+			}
+		}
+	}
+	b.show(to)
+	return nil
+}
+
 // continueToStop runs the command "continue".
 func (s *Session) continueToStop(a command.Args) (say.Sayer, error) {
 	if err := s.forwardTo(s.current.newest()); err != nil {
@@ -59,21 +78,10 @@ func (s *Session) actOn(line string) (say.Sayer, error) {
 
 // rewind runs the command "rewind".
 func (s *Session) rewind(command.Args) (say.Sayer, error) {
-	b := s.current
-	from, oldest := b.at()-1, b.lab.Oldest()
-	if len(s.breakpoints.set) > 0 && from > oldest {
-		_ = s.breakpoints.hit(b.lab.Step(from))
-		for i := from; i > oldest; i-- {
-			if err := s.reportProgress(from-i, from-oldest); err != nil {
-				return nil, err
-			}
-			if err := s.breakpoints.hitBackwards(b.lab.Step(i-1), b.lab.Step(i)); err != nil {
-				b.show(i)
-				return s.where(), err
-			}
-		}
+	oldest := s.current.lab.Oldest()
+	if err := s.backTo(oldest); err != nil {
+		return s.where(), err
 	}
-	b.show(oldest)
 	if oldest > 0 {
 		return say.Line("%s; no breakpoint was hit, and older steps are no longer kept", s.position()), nil
 	}

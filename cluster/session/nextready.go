@@ -13,9 +13,8 @@ func (s *Session) nextRecorded(c command.Command, options []Option) (say.Sayer, 
 		return nil, say.Errorf("next: no later Ready was recorded")
 	}
 	to, missing := b.findReady(c.Args.Int("COUNT"), 1)
-	output, err := s.forward(command.Args{"STEPS": to - b.at()})
-	if err != nil || missing == 0 {
-		return output, err
+	if err := s.forwardTo(to); err != nil || missing == 0 {
+		return s.where(), err
 	}
 	if !b.lab.MovesByHand() {
 		return say.Line("no later Ready was recorded; %s", s.position()), nil
@@ -33,7 +32,8 @@ func (s *Session) prev(a command.Args) (say.Sayer, error) {
 	if to == b.at() {
 		return nil, say.Errorf(`prev: no earlier Ready was recorded; "next" goes to the next one`)
 	}
-	return s.back(command.Args{"STEPS": b.at() - to})
+	err := s.backTo(to)
+	return s.where(), err
 }
 
 // findReady returns the step that takes the count-th Ready after the shown step, or before it if by is -1. If Readies are

@@ -13,6 +13,9 @@ import (
 // maxNote is the largest number of rows for a note below its command.
 const maxNote = 3
 
+// besideNote is the least number of columns for the next step beside the last line of a note, with its label and margins.
+const besideNote = 36
+
 // statusRow draws the last command and its note.
 type statusRow struct{ frame.Status }
 
@@ -31,9 +34,15 @@ func statusRows(f *frame.Frame, width int) int {
 }
 
 // noteRow returns the row in which a note with several lines begins: 1, below the command, or 0 if
-// there is no command. A long explanation takes the row of the command, so that it covers no part of the Ready.
+// there is no command. A long explanation takes the row of the command, so that it covers no part of the Ready. Its last
+// line must then have room for the next step.
 func (s statusRow) noteRow(width int) int {
-	if s.Line == "" || s.Explains && len(s.wrapped(width)) >= maxNote {
+	lines := s.wrapped(width)
+	hasSpareRow := 1 < len(lines) && len(lines) <= maxNote
+	if s.Explains && hasSpareRow && width >= frame.FullWidth && grid.Width(lines[len(lines)-1]) > width-besideNote {
+		return 1
+	}
+	if s.Line == "" || s.Explains && len(lines) >= maxNote {
 		return 0
 	}
 	return 1
@@ -95,10 +104,14 @@ func status(f *frame.Frame, c grid.Canvas) {
 		y := s.noteRow(c.W())
 		symbol, style := s.look()
 		x := c.Text(1, y, symbol.Style, symbol.Text)
-		for i, line := range s.wrapped(c.W()) {
-			c.Text(x, y+i, style, line)
+		lines, end := s.wrapped(c.W()), 0
+		for i, line := range lines {
+			end = c.Text(x, y+i, style, line)
 		}
 		if y == 0 {
+			if c.W() >= frame.FullWidth && len(lines) <= c.H() {
+				upcoming(f, c.Row(len(lines)-1), end-1)
+			}
 			return
 		}
 	}

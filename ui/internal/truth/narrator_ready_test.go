@@ -1,0 +1,244 @@
+package truth
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/story"
+)
+
+// This file checks the captions of Readies, and what "next" says if it finds none.
+
+func init() {
+	speakers = append(speakers, &speaker{name: "idle", source: []string{"cluster/nextready.go"}, steps: 60, speak: sayIdle, checks: idleChecks()})
+}
+
+func sayIdle(m *moment) {
+	text, _ := m.lab.Idle(m.at)
+	m.listen(topic{asked: "next"}, func() { say.English(text) })
+}
+
+func idleChecks() checks {
+	return checks{
+		"no new Ready in %d ticks, but %s": fact(hadOnlyHeartbeats),
+		"the cluster is idle: no new Ready in %d ticks": fact(func(s *statement) bool {
+			return hadOnlyHeartbeats(s) && every(s.v.Messages, func(f view.InFlight) bool { return isBeat(f.Message) }) &&
+				every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !n.ReadyWaiting && longestStall(n) == 0 })
+		}),
+		"a Ready waits at %v": fact(func(s *statement) bool { return s.node(0).ReadyWaiting }),
+		"a %v is on its way to %v": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return f.Type == s.args[0] && f.To == s.nodeID(1) })
+		}),
+	}
+}
+
+func isBeat(m *view.Message) bool { return strings.HasPrefix(m.Type.String(), "MsgHeartbeat") }
+
+func hadOnlyHeartbeats(s *statement) bool {
+	last := s.newestStep(func(step *view.Step) bool {
+		rd := readyTakenIn(step)
+		return rd != nil && (rd.Hard.Term > 0 || len(rd.Entries)+len(rd.CommittedEntries) > 0 || !every(rd.Messages, isBeat))
+	})
+	return last == nil || last.Tick+s.int(0) <= s.v.Tick
+}
+
+func readyTakenIn(step *view.Step) (rd *view.Ready) {
+	if step.Kind == view.KindTake {
+		rd, _ = step.Events[0].Subject.(*view.Ready)
+	}
+	return rd
+}
+
+// captionReady tells the caption of the last Ready up to the moment, as it is in the step that has taken the Ready.
+func captionReady(m *moment) {
+	for at := m.at; at > 0; at-- {
+		if text := story.Ready(m.step(at)); text != nil {
+			then := m.run.moment(at)
+			then.heard = m.heard
+			then.listen(topic{asked: "the caption of a Ready", id: m.step(at).Node}, func() { say.English(text) })
+			then.close()
+			return
+		}
+	}
+}
+
+// captioned returns the Ready that a caption is about.
+func (s *statement) captioned() *view.Ready { return readyTakenIn(s.step(s.at)) }
+
+// outgoing returns the messages of that Ready for other nodes.
+func (s *statement) outgoing() []*view.Message {
+	all := slices.Concat(s.captioned().Messages, s.captioned().PeerResponses())
+	return slices.DeleteFunc(all, func(m *view.Message) bool { return m.To == s.id })
+}
+
+// aboutTaker checks a fact whose first argument must be the node that has taken the Ready.
+func aboutTaker(holds func(s *statement, n *view.Node) bool) check {
+	return fact(func(s *statement) bool { return s.nodeID(0) == s.id && holds(s, s.subject()) })
+}
+
+// aboutMessage checks a fact about a message of the Ready. The first two arguments are its sender and its receiver.
+func aboutMessage(t raftpb.MessageType, holds func(s *statement, m *view.Message) bool) check {
+	return aboutTaker(func(s *statement, _ *view.Node) bool {
+		return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == t && m.To == s.nodeID(1) && holds(s, m) })
+	})
+}
+
+// gotFrom returns the last step that has given the subject a matching message of a node, nil for none.
+func (s *statement) gotFrom(from view.NodeID, t raftpb.MessageType, matches func(*view.Message) bool) *view.Step {
+	return s.newestStep(func(step *view.Step) bool {
+		m := step.Message
+		return step.Kind == view.KindDeliver && m.To == s.id && m.From == from && m.Type == t && matches(m)
+	})
+}
+
+// lastNamed returns the last of some entries if argument 1 has its position, else nil.
+func (s *statement) lastNamed(entries []raftpb.Entry) *raftpb.Entry {
+	e := &entries[len(entries)-1]
+	if !slices.Contains(strings.Fields(s.text(1)), say.New("%d/%d", e.Term, e.Index).String()) {
+		return nil
+	}
+	return e
+}
+
+func captionChecks() checks {
+	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionTaskChecks(),
+		wording("%s Its Ready says: %s.", "the log up to %s"), elsewhere("the entry %d/%d"))
+}
+
+func captionRoleChecks() checks {
+	return checks{
+		"%v has taken Ready #%d.": aboutTaker(func(s *statement, _ *view.Node) bool { return s.captioned().Number == s.int(1) }),
+		"%v starts: its first entries list the members, and count as committed.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return every(s.captioned().Entries, func(e raftpb.Entry) bool {
+				return e.Type == raftpb.EntryConfChange && e.Term == 1 && e.Index <= n.Commit
+			})
+		}),
+		"%v has won the election, and begins term %d with an empty entry.": aboutTaker(func(s *statement, n *view.Node) bool {
+			isFirst := func(e raftpb.Entry) bool { return e.Term == n.Term && len(e.Data) == 0 }
+			return leads(n) && n.Term == s.number(1) && slices.ContainsFunc(s.captioned().Entries, isFirst)
+		}),
+		"%v now follows %v.":                     aboutTaker(func(s *statement, n *view.Node) bool { return n.Role == view.Follower && n.Lead == s.nodeID(1) }),
+		"%v is a follower, and knows no leader.": aboutTaker(func(_ *statement, n *view.Node) bool { return n.Role == view.Follower && n.Lead == 0 }),
+	}
+}
+
+func captionVoteChecks() checks {
+	hasVoted := func(s *statement) bool {
+		return s.newestStep(func(step *view.Step) bool {
+			n := step.View.Node(s.id)
+			return n != nil && n.Term == s.number(2) && n.Vote == s.nodeID(1)
+		}) != nil
+	}
+	return checks{
+		"%v has started an election for term %d, and votes for itself.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return n.Term == s.number(1) && n.Vote == n.ID
+		}),
+		"%v asks whether it would get the votes for term %d.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return n.Role == view.PreCandidate && n.Term+1 == s.number(1)
+		}),
+		"%v gives %v its vote for term %d.":     aboutMessage(raftpb.MsgVoteResp, func(s *statement, m *view.Message) bool { return !m.Reject && hasVoted(s) }),
+		"%v refuses to vote for %v in term %d.": aboutMessage(raftpb.MsgVoteResp, func(s *statement, m *view.Message) bool { return m.Reject && m.Term == s.number(2) }),
+		"%v would vote for %v.":                 aboutMessage(raftpb.MsgPreVoteResp, func(_ *statement, m *view.Message) bool { return !m.Reject }),
+		"%v would not vote for %v.":             aboutMessage(raftpb.MsgPreVoteResp, func(_ *statement, m *view.Message) bool { return m.Reject }),
+	}
+}
+
+func captionEntryChecks() checks {
+	return checks{
+		"the empty entry %d/%d": fact(func(s *statement) bool {
+			return slices.ContainsFunc(slices.Concat(s.captioned().Entries, s.captioned().CommittedEntries), func(e raftpb.Entry) bool {
+				return e.Term == s.number(0) && e.Index == s.number(1) && len(e.Data) == 0
+			})
+		}),
+		"%v has received a snapshot, which replaces its log up to index %d.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return s.captioned().Snapshot != nil && n.Log.Compacted == s.number(1)
+		}),
+		"The leader %v has appended %s to its log.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return leads(n) && s.lastNamed(s.captioned().Entries).Term == n.Term
+		}),
+		"%v has received %s from %v.": aboutTaker(func(s *statement, _ *view.Node) bool {
+			last := s.lastNamed(s.captioned().Entries)
+			isLast := func(e raftpb.Entry) bool { return e.Term == last.Term && e.Index == last.Index }
+			return s.gotFrom(s.nodeID(2), raftpb.MsgApp, func(m *view.Message) bool { return slices.ContainsFunc(m.Entries, isLast) }) != nil
+		}),
+		"%v now knows that %s is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return s.lastNamed(s.captioned().CommittedEntries).Index <= n.Commit
+		}),
+		"%v now knows that its own removal is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return slices.ContainsFunc(s.captioned().CommittedEntries, func(e raftpb.Entry) bool {
+				return e.Index <= n.Commit && strings.Contains(view.DescribeData(&e), "remove "+n.ID.String())
+			})
+		}),
+		"%v has committed %s: a majority has confirmed it.": aboutTaker(func(s *statement, n *view.Node) bool {
+			index := s.lastNamed(s.captioned().CommittedEntries).Index
+			confirms := func(m *view.Message) bool { return !m.Reject && m.Term == n.Term && m.Index >= index }
+			return leads(n) && index <= n.Commit &&
+				holdsForMajority(n.Config, func(id view.NodeID) bool { return id == n.ID || s.gotFrom(id, raftpb.MsgAppResp, confirms) != nil })
+		}),
+	}
+}
+
+func captionReplicationChecks() checks {
+	return checks{
+		"%v has a snapshot for %v, in place of entries that it has compacted.": aboutMessage(raftpb.MsgSnap, func(s *statement, _ *view.Message) bool {
+			return s.subject().Log.Compacted > 0
+		}),
+		"%v offers %v its log from index %d on.": aboutMessage(raftpb.MsgApp, func(s *statement, m *view.Message) bool {
+			return len(m.Entries) > 0 && m.Entries[0].Index == s.number(2)
+		}),
+		"%v tells %v that the commit index is %d.": aboutMessage(raftpb.MsgApp, func(s *statement, m *view.Message) bool { return m.Commit == s.number(2) }),
+		"%v rejects a MsgApp, because it lacks the entry that %v has at index %d.": aboutMessage(raftpb.MsgAppResp, func(s *statement, m *view.Message) bool {
+			got := s.gotFrom(m.To, raftpb.MsgApp, func(app *view.Message) bool { return app.Index == s.number(2) })
+			return m.Reject && got.View.Node(s.id).Log.Term(s.number(2)) != got.Message.LogTerm
+		}),
+		"%v confirms that it has the log of %v up to index %d.": aboutMessage(raftpb.MsgAppResp, func(s *statement, m *view.Message) bool {
+			return !m.Reject && m.Index == s.number(2)
+		}),
+	}
+}
+
+func captionRequestChecks() checks {
+	requests := []raftpb.MessageType{raftpb.MsgProp, raftpb.MsgReadIndex, raftpb.MsgTransferLeader}
+	return checks{
+		"%v may answer a read when it has applied index %d.": aboutTaker(func(s *statement, _ *view.Node) bool {
+			return s.captioned().ReadStates[0].Index == s.number(1)
+		}),
+		"%v forwards a request to %v.": aboutTaker(func(s *statement, _ *view.Node) bool {
+			return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.To == s.nodeID(1) && slices.Contains(requests, m.Type) })
+		}),
+		"%v checks for a read that it still leads.": aboutTaker(func(s *statement, _ *view.Node) bool {
+			return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
+		}),
+		"%v asks %v to start an election at once.":   aboutMessage(raftpb.MsgTimeoutNow, func(*statement, *view.Message) bool { return true }),
+		"%v gives %v the index %d for its read.":     aboutMessage(raftpb.MsgReadIndexResp, func(s *statement, m *view.Message) bool { return m.Index == s.number(2) }),
+		"%v confirms for a read that it follows %v.": aboutMessage(raftpb.MsgHeartbeatResp, func(_ *statement, m *view.Message) bool { return m.Context != "" }),
+	}
+}
+
+func captionTaskChecks() checks {
+	return checks{
+		"save %s": fact(func(s *statement) bool {
+			rd, parts := s.captioned(), strings.Split(s.text(0), ", ")
+			return slices.Contains(parts, "Snapshot") == (rd.Snapshot != nil) && slices.Contains(parts, "HardState") == (rd.Hard != raftpb.HardState{}) &&
+				slices.Contains(parts, view.Entries(len(rd.Entries)).String()) == (len(rd.Entries) > 0)
+		}),
+		"send %d messages": fact(func(s *statement) bool { return len(s.outgoing()) == s.int(0) }),
+		"send %v to %s": fact(func(s *statement) bool {
+			gets := func(id view.NodeID) bool {
+				return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.To == id })
+			}
+			return every(s.nodeIDs(1), gets) && every(s.outgoing(), func(m *view.Message) bool { return m.Type == s.args[0] && slices.Contains(s.nodeIDs(1), m.To) })
+		}),
+		"apply %s": fact(func(s *statement) bool {
+			return s.text(0) == view.Entries(len(s.captioned().CommittedEntries)).String()
+		}),
+		"apply the change": fact(func(s *statement) bool {
+			entries := s.captioned().CommittedEntries
+			return len(entries) == 1 && entries[0].Type != raftpb.EntryNormal
+		}),
+	}
+}

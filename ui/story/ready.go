@@ -1,0 +1,233 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Ready returns the caption of the Ready that a step has taken: its most important news, and what it asks of its node. It
+// returns nil if the step has taken none, or one with only heartbeats. The caption stays true while the node processes the
+// Ready, with any loop.
+func Ready(s *view.Step) *say.Text {
+	rd := s.NewReady()
+	if rd == nil {
+		return nil
+	}
+	c := caption{Ready: rd, node: s.View.Node(s.Node), sends: slices.Concat(rd.Messages, rd.PeerResponses())}
+	c.sends = slices.DeleteFunc(c.sends, func(m *view.Message) bool { return m.To == s.Node })
+	news := cmp.Or(c.bootstrap(), c.election(), c.newEntries(), c.commit(), c.replication(), c.request(), c.role(),
+		say.New("%v has taken Ready #%d.", s.Node, rd.Number))
+	tasks := slices.DeleteFunc([]*say.Text{c.toSave(), c.toSend(), c.toApply()}, func(t *say.Text) bool { return t == nil })
+	if len(tasks) == 0 {
+		return news
+	}
+	return say.New("%s Its Ready says: %s.", news, say.Join(tasks, "; "))
+}
+
+// caption has what the caption of a Ready depends on. Each method for a part returns nil if the Ready has no such part.
+type caption struct {
+	*view.Ready
+	node *view.Node
+	// sends has the messages for other nodes, also those that wait for the append thread.
+	sends []*view.Message
+}
+
+// message returns the last message of a type, nil for none.
+func (c caption) message(t raftpb.MessageType) *view.Message {
+	for _, m := range slices.Backward(c.sends) {
+		if m.Type == t {
+			return m
+		}
+	}
+	return nil
+}
+
+// last names the last of some entries. Only the program that has recorded an entry knows what it means.
+func (c caption) last(entries []raftpb.Entry) say.Sayer {
+	switch e := &entries[len(entries)-1]; {
+	case c.Foreign:
+		return say.New("the entry %d/%d", e.Term, e.Index)
+	case e.Type == raftpb.EntryNormal && len(e.Data) == 0:
+		return say.New("the empty entry %d/%d", e.Term, e.Index)
+	default:
+		return say.Cut(view.SayEntry(e), maxWritten)
+	}
+}
+
+// all names some entries.
+func (c caption) all(entries []raftpb.Entry) say.Sayer {
+	if len(entries) == 1 {
+		return c.last(entries)
+	}
+	return say.New("the log up to %s", c.last(entries))
+}
+
+// bootstrap tells about the entries of RawNode.Bootstrap. They have term 1, and no leader has sent them.
+func (c caption) bootstrap() *say.Text {
+	beginsLog := len(c.Entries) > 0 && c.Entries[0].Index == 1 && c.Entries[0].Type == raftpb.EntryConfChange
+	if !beginsLog || c.Hard.Term != 1 || len(c.sends) > 0 {
+		return nil
+	}
+	return say.New("%v starts: its first entries list the members, and count as committed.", c.node.ID)
+}
+
+func (c caption) election() *say.Text {
+	n, vote, preVote := c.node, c.message(raftpb.MsgVoteResp), c.message(raftpb.MsgPreVoteResp)
+	changed := c.Soft != nil
+	switch {
+	case n.Role == view.Leader && changed:
+		return say.New("%v has won the election, and begins term %d with an empty entry.", n.ID, n.Term)
+	case n.Role == view.Candidate && (changed || c.message(raftpb.MsgVote) != nil):
+		return say.New("%v has started an election for term %d, and votes for itself.", n.ID, n.Term)
+	case n.Role == view.PreCandidate && (changed || c.message(raftpb.MsgPreVote) != nil):
+		return say.New("%v asks whether it would get the votes for term %d.", n.ID, n.Term+1)
+	case vote != nil && vote.Reject:
+		return say.New("%v refuses to vote for %v in term %d.", n.ID, vote.To, vote.Term)
+	case vote != nil:
+		return say.New("%v gives %v its vote for term %d.", n.ID, vote.To, vote.Term)
+	case preVote != nil && preVote.Reject:
+		return say.New("%v would not vote for %v.", n.ID, preVote.To)
+	case preVote != nil:
+		return say.New("%v would vote for %v.", n.ID, preVote.To)
+	}
+	return nil
+}
+
+func (c caption) newEntries() *say.Text {
+	id, answer := c.node.ID, c.message(raftpb.MsgAppResp)
+	switch {
+	case c.Snapshot != nil:
+		return say.New("%v has received a snapshot, which replaces its log up to index %d.", id, c.Snapshot.Index)
+	case len(c.Entries) == 0:
+	case c.node.Role == view.Leader:
+		return say.New("The leader %v has appended %s to its log.", id, c.last(c.Entries))
+	case answer != nil && !answer.Reject && answer.Index == c.Entries[len(c.Entries)-1].Index:
+		return say.New("%v has received %s from %v.", id, c.all(c.Entries), answer.To)
+	}
+	return nil
+}
+
+func (c caption) commit() *say.Text {
+	n, entries := c.node, c.CommittedEntries
+	if len(entries) == 0 {
+		return nil
+	}
+	last := &entries[len(entries)-1]
+	acknowledged := func(id view.NodeID) bool {
+		return slices.ContainsFunc(n.Progress, func(p view.Progress) bool { return p.ID == id && p.Match >= last.Index })
+	}
+	switch {
+	case removes(last, n.ID):
+		return say.New("%v now knows that its own removal is committed.", n.ID)
+	case n.Config.Majority(acknowledged):
+		return say.New("%v has committed %s: a majority has confirmed it.", n.ID, c.all(entries))
+	}
+	return say.New("%v now knows that %s is committed.", n.ID, c.all(entries))
+}
+
+// removes reports whether an entry only removes a node.
+func removes(e *raftpb.Entry, id view.NodeID) bool {
+	if e.Type == raftpb.EntryNormal {
+		return false
+	}
+	cc, err := view.DecodeConfChange(e)
+	return err == nil && slices.Equal(cc.AsV2().Changes, []raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeRemoveNode, NodeID: uint64(id)}})
+}
+
+// replication tells about messages that compare or copy older parts of the log.
+func (c caption) replication() *say.Text {
+	id, snap, app, answer := c.node.ID, c.message(raftpb.MsgSnap), c.message(raftpb.MsgApp), c.message(raftpb.MsgAppResp)
+	switch {
+	case snap != nil:
+		return say.New("%v has a snapshot for %v, in place of entries that it has compacted.", id, snap.To)
+	case app != nil && len(app.Entries) > 0:
+		return say.New("%v offers %v its log from index %d on.", id, app.To, app.Index+1)
+	case app != nil:
+		return say.New("%v tells %v that the commit index is %d.", id, app.To, app.Commit)
+	case answer != nil && answer.Reject:
+		return say.New("%v rejects a MsgApp, because it lacks the entry that %v has at index %d.", id, answer.To, answer.Index)
+	case answer != nil && answer.Index > 0:
+		return say.New("%v confirms that it has the log of %v up to index %d.", id, answer.To, answer.Index)
+	}
+	return nil
+}
+
+// request tells about reads, forwarded requests, and transfers of the leadership.
+func (c caption) request() *say.Text {
+	id := c.node.ID
+	if len(c.ReadStates) > 0 {
+		return say.New("%v may answer a read when it has applied index %d.", id, c.ReadStates[0].Index)
+	}
+	for _, m := range c.sends {
+		switch {
+		case m.Type == raftpb.MsgProp, m.Type == raftpb.MsgReadIndex, m.Type == raftpb.MsgTransferLeader:
+			return say.New("%v forwards a request to %v.", id, m.To)
+		case m.Type == raftpb.MsgTimeoutNow:
+			return say.New("%v asks %v to start an election at once.", id, m.To)
+		case m.Type == raftpb.MsgReadIndexResp:
+			return say.New("%v gives %v the index %d for its read.", id, m.To, m.Index)
+		case m.Type == raftpb.MsgHeartbeat && m.Context != "":
+			return say.New("%v checks for a read that it still leads.", id)
+		case m.Type == raftpb.MsgHeartbeatResp && m.Context != "":
+			return say.New("%v confirms for a read that it follows %v.", id, m.To)
+		}
+	}
+	return nil
+}
+
+func (c caption) role() *say.Text {
+	switch n := c.node; {
+	case c.Soft == nil || !n.Up || n.Role != view.Follower:
+		return nil
+	case n.Lead != 0:
+		return say.New("%v now follows %v.", n.ID, n.Lead)
+	}
+	return say.New("%v is a follower, and knows no leader.", c.node.ID)
+}
+
+func (c caption) toSave() *say.Text {
+	var parts []any
+	if c.Snapshot != nil {
+		parts = append(parts, "Snapshot")
+	}
+	if c.Hard != (raftpb.HardState{}) {
+		parts = append(parts, "HardState")
+	}
+	if len(c.Entries) > 0 {
+		parts = append(parts, view.Entries(len(c.Entries)))
+	}
+	if parts == nil {
+		return nil
+	}
+	return say.New("save %s", say.Join(parts, ", "))
+}
+
+// maxReceivers is the number of nodes that a caption lists.
+const maxReceivers = 3
+
+func (c caption) toSend() *say.Text {
+	if len(c.sends) == 0 {
+		return nil
+	}
+	kind := c.sends[0].Type
+	to := slices.Compact(slices.Sorted(slices.Values(say.Each(c.sends, func(m *view.Message) view.NodeID { return m.To }))))
+	if len(to) > maxReceivers || slices.ContainsFunc(c.sends, func(m *view.Message) bool { return m.Type != kind }) {
+		return say.New("send %d messages", len(c.sends))
+	}
+	return say.New("send %v to %s", kind, say.Join(to, ", "))
+}
+
+func (c caption) toApply() *say.Text {
+	switch entries := c.CommittedEntries; {
+	case len(entries) == 0:
+		return nil
+	case len(entries) == 1 && entries[0].Type != raftpb.EntryNormal:
+		return say.New("apply the change")
+	}
+	return say.New("apply %s", view.Entries(len(c.CommittedEntries)))
+}

@@ -1,0 +1,81 @@
+package ui
+
+import (
+	"raftviz/cluster/command"
+	"raftviz/ui/frame"
+	"raftviz/ui/story"
+)
+
+// This file decides when the status row has the caption of a Ready, and when it has a hint.
+
+// wentByReady reports whether "next" or "prev" has led to the shown step.
+func (m *Model) wentByReady() bool {
+	return command.SpecOf(m.status.Line).Does(command.RunsToReady, command.GoesBackToReady)
+}
+
+// endedIdle reports whether "next" has found the cluster idle at the shown step.
+func (m *Model) endedIdle() bool {
+	if !m.wentByReady() {
+		return false
+	}
+	_, idle := m.trace.lab.Idle(m.at)
+	return idle
+}
+
+// answered reports whether the output of a command is more important than the story of the shown step.
+func (m *Model) answered(out outcome) bool {
+	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.at).NewReady() == nil {
+		return !m.mode.traits().narrated || !m.endedIdle() // a narrator says it too
+	}
+	return m.Say(out.Output) != "" && !out.moved
+}
+
+// readyCaption returns the caption of the Ready that the shown step takes or processes, "" for none. It gives way to the
+// story if a stage has brought news, and while the cluster plays, because nobody could read each one.
+func (m *Model) readyCaption() string {
+	s := m.trace.step(m.at)
+	if m.play.On() || !s.Kind.IsWork() || s.Message != nil {
+		return ""
+	}
+	if shown := m.readyNode(); shown != s.Node {
+		if s.NewReady() == nil || !m.pinned {
+			return ""
+		}
+		return m.F("%v has taken a Ready, but the screen stays on %v. Press %s to see it.", s.Node, shown, m.keyOf("follow-node"))
+	}
+	steps := frame.ReadySteps(m.trace.step, s.Node, m.trace.oldest, m.at)
+	if len(steps) == 0 {
+		return ""
+	}
+	if take := steps[0].Step; take != m.at {
+		if now := m.storyAt(m.at); now.Ended || now.Text.String() != m.storyAt(take).Text.String() {
+			return ""
+		}
+	}
+	return m.Say(story.Ready(steps[0]))
+}
+
+// tell gives a screen without a narrator the caption of the Ready to which the user has gone.
+func (labMode) tell(m *Model, _ int) {
+	if !m.wentByReady() {
+		return
+	}
+	if text := m.readyCaption(); text != "" {
+		m.explain(text)
+	}
+}
+
+// shownHints has the step at which each hint was shown first.
+type shownHints map[string]int
+
+// once returns a hint for the step `at`, "" if it was shown at another step.
+func (h *shownHints) once(at int, hint string) string {
+	if first, shown := (*h)[hint]; shown && first != at {
+		return ""
+	}
+	if *h == nil {
+		*h = shownHints{}
+	}
+	(*h)[hint] = at
+	return hint
+}
