@@ -258,7 +258,7 @@ func TestANewBranchIsShownWhileItsFirstCommandRuns(t *testing.T) {
 func TestANewClusterStartsABranch(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.press("C", "s")
-	s.status("cluster seed=2", "space runs the next step")
+	s.status("cluster seed=2", ") goes to the next Ready")
 	s.shows("seed 2", "seed-2", "step 0 of 0")
 	s.press("C", "5")
 	if got := len(s.m.view().Nodes); got != 5 || s.m.state.Settings.Seed != 2 {

@@ -67,7 +67,7 @@ func TestOneChangedValueCostsFewBytes(t *testing.T) {
 		ended <- err
 	}()
 	p.Send(tea.WindowSizeMsg{Width: 200, Height: 60})
-	screenBytes := out.waitFor(t, "runs the next step")
+	screenBytes := out.waitFor(t, "goes to the next Ready")
 	for _, change := range []struct{ key, shows string }{{"+", "2×"}, {"-", "1×"}, {"0", "following the node that acts"}} {
 		if _, err := keys.Write([]byte(change.key)); err != nil {
 			t.Fatal(err)

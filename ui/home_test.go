@@ -147,7 +147,7 @@ func (p *openProgram) playToTheEnd() {
 	p.t.Fatal("the cluster does not pause")
 }
 
-func TestYourFirstReadyWorksAsWritten(t *testing.T) {
+func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join("..", "README.md"))
 	if err != nil {
 		t.Fatal(err)
@@ -155,10 +155,12 @@ func TestYourFirstReadyWorksAsWritten(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "\n## Your first Ready\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	keys := typed(section)
-	want := []string{":examples put", "enter", "x=1", "space", "CommittedEntries", "←", "→", "2", "1", "P", "c", "P", "R", "H", "q", "?"}
-	if !slices.Equal(keys, want) {
-		t.Fatalf("the README has the keys %q; this test presses %q", keys, want)
+	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m a ) m r ) Z ( space P 2 1 H q ?"); !slices.Equal(keys, want) {
+		t.Fatalf("the README has the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin80Keys begins with those of %q", keys, want)
 	}
+}
+
+func TestAPutCanBeFollowedByACrashAndARestart(t *testing.T) {
 	p := openAtHome(t, 200, 60)
 	p.press(":examples put", "enter", " ")
 	p.shows("paused", "Ready of n3", "2/5 put x=1", "WAL", "network")
@@ -361,11 +363,11 @@ func TestTheStorySurvivesOtherCommands(t *testing.T) {
 	for _, k := range []string{" ", "T", "3", "left", "}", " "} {
 		p.press(k)
 	}
-	p.shows("Nobody leads")
+	p.shows("n1 starts")
 	p.press(":examples figure8", "enter", "}", "left", " ")
 	p.shows("Four of five nodes had x=blue")
 	p.press(" ", "q")
-	p.shows("Nobody leads") // steps alone are no work that can be lost
+	p.shows("n1 starts") // steps alone are no work that can be lost
 }
 
 func TestTicksWithoutConsequencesPlayFast(t *testing.T) {

@@ -24,7 +24,7 @@ func keyTable() []binding {
 				offeredIf(canStep).captioned(nextReadyHint),
 			on(first, "space", "step", "run the next step of the schedule", "step", step, whyNoStep).offeredIf(canStep).
 				inLive("step", "pause, then run the next step", "pause, step").
-				replaying("next step", "look at the next step", "forward", nil),
+				replaying("step", "look at the next step", "forward", nil),
 			on(firstIfPaused, "P", "play", "run steps one after another, or pause", "step, repeated", togglePlay, whyBusy).offeredIf(canStep).
 				inLive("resume", "pause or resume the cluster", "pause, resume").
 				replaying("play", "show steps one after another, or pause", "forward …", nil),

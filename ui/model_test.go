@@ -57,7 +57,7 @@ func TestMembersAreShownWithTheirNames(t *testing.T) {
 
 func TestFirstScreenShowsTheMostImportantKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	s.shows("lab · seed 1", "no leader", "a Ready waits", "space runs the next step", "? help", "q quit")
+	s.shows("lab · seed 1", "no leader", "a Ready waits", ") goes to the next Ready", "? help", "q quit")
 }
 
 func TestAPutReachesAllNodes(t *testing.T) {

@@ -214,7 +214,7 @@ func (n *narrator) welcome(m *Model) {
 }
 
 func howToStep(m *Model) string {
-	return m.F("Press %s for the next Ready, %s for one step, or %s to play.", m.keyOf("next-ready"), m.keyOf("step"), m.keyOf("play"))
+	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.keyOf("next-ready"), m.keyOf("step"), m.keyOf("play"))
 }
 
 // needsWordOnReady reports whether the narrator may say what a Ready is. It does so before the first election has ended,
@@ -236,10 +236,12 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 		return ""
 	case ended && !m.past():
 		return n.proposals.once(m.at, n.whatNext(m, routine))
-	case m.status.Line != m.nextStep(1) && !m.wentByReady(): // somebody who steps knows these keys
-		return n.hints.once(m.at, howToStep(m))
+	case m.status.Line == m.nextStep(1) || m.wentByReady(): // somebody who steps knows these keys
+		return ""
+	case n.example != nil && !m.past(): // its user expects that it plays by itself
+		return n.proposals.once(m.at, howToStep(m))
 	}
-	return ""
+	return n.hints.once(m.at, howToStep(m))
 }
 
 // whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
@@ -259,7 +261,7 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey("members"):
 		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf("members"), m.keyOf("home-screen"))
 	case !m.offersKey("put"):
-		return m.F("Press %s to play on, or %s for the next step.", m.keyOf("play"), m.keyOf("step"))
+		return howToStep(m)
 	case m.selected == v.Leader() && !routine:
 		return sentences(n.hints.once(m.at, m.T("In its log, each box is an entry with its term, and a committed entry is filled.")),
 			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf("put"), m.keyOf("crash"), m.keyOf("home-screen")))

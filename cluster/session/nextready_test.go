@@ -59,7 +59,9 @@ func TestABreakpointStopsNextAndPrevAndTheSessionStillLoads(t *testing.T) {
 	s := newSession(t, "cluster seed=1", "breakpoint election")
 	const stop = "breakpoint 1 at step 78: election"
 	for _, line := range []string{"next 99", "prev 99", "next 99"} {
-		mustFail(t, s, line, stop)
+		if _, err := s.Do(line); err == nil || err.Error() != stop || s.At() != 78 {
+			t.Fatalf("%s ends at step %d with %v, want %s", line, s.At(), err, stop)
+		}
 		mustDo(t, s, line)
 	}
 	text, err := s.Saved()

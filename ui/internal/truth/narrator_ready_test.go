@@ -106,7 +106,7 @@ func (s *statement) lastNamed(entries []raftpb.Entry) *raftpb.Entry {
 
 func captionChecks() checks {
 	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionTaskChecks(),
-		wording("%s Its Ready says: %s.", "the log up to %s"), elsewhere("the entry %d/%d"))
+		wording("%s Its Ready says: %s.", "the log up to %s", ", ", "; "), elsewhere("the entry %d/%d"))
 }
 
 func captionRoleChecks() checks {

@@ -184,10 +184,20 @@ test("the keyboard reaches the buttons, and a screen reader gets the texts", asy
 
 test("a zoomed window keeps the size of the letters, and a link waits if motion is off", async () => {
   const page = await open(`${address}#v=1&example=put`, { viewport: { width: 550, height: 385 }, deviceScaleFactor: 2, reducedMotion: "reduce" });
-  await shows(page, /to play on/);
+  await shows(page, /to\s+play\s+on/);
   assert.equal(await fontSize(page), 15);
   assert.match(await text(page), /n1[^]*n2[^]*n3/);
   await page.mouse.move(200, 200);
   await page.mouse.wheel(0, 200);
   await page.waitForFunction(() => scrollY > 0);
+});
+
+test("a button and a key go from Ready to Ready", async () => {
+  const page = await open(`${address}#v=1&example=put`, { reducedMotion: "reduce" });
+  await shows(page, /x=1 waits/);
+  await press(page, "next Ready");
+  await hears(page, /The leader n3 has appended/);
+  await page.locator(".xterm-helper-textarea").focus();
+  await page.keyboard.type(")");
+  await hears(page, /n1 has received/);
 });
