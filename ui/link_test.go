@@ -141,7 +141,7 @@ func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
 	if p.m.example() == nil || p.m.play.On() {
 		t.Errorf("the example plays, or is not open: %s", p.m.status.Note)
 	}
-	p.shows("to play on")
+	p.shows("Press ) for the next Ready")
 }
 
 func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {

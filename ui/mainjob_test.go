@@ -25,7 +25,7 @@ import (
 
 func init() {
 	for _, in := range lang.Languages() {
-		for _, speed := range []float64{1, 64} {
+		for _, speed := range []float64{4, 64} {
 			programs[fmt.Sprint("home ", in.Code(), speed)] = func() error { return Run(context.Background(), atHome(in, speed)) }
 		}
 	}
@@ -35,12 +35,12 @@ func atHome(in lang.Language, speed float64) Options {
 	return Options{Home: true, Appearance: Appearance{Language: in, Speed: speed}}
 }
 
-// The first steps of the README are this run. Its long form waits for each motion at the normal speed.
+// The first steps of the README are this run. Its long form is slow enough for the motions between the Readies.
 func TestANewcomerSeesEachReadyOfTheMainJobWithin80Keys(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	for _, in := range lang.Languages() {
 		t.Run(in.Code(), func(t *testing.T) {
-			u := startNewcomer(t, in, float64(labtest.Size(64, 1)))
+			u := startNewcomer(t, in, float64(labtest.Size(64, 4)))
 			for _, keys := range []string{"down down enter", "p enter enter", "m a", "m r"} {
 				u.press(strings.Fields(keys)...)
 				u.watchReadies()

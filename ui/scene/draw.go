@@ -119,6 +119,8 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 	for p, r := range l.Panes {
 		switch pane := frame.Pane(p); {
 		case r.Empty():
+		case pane == frame.TimelinePane && nextReplacesTimeline(f, w):
+			upcoming(f, c.Sub(r), 0)
 		case f.Unknown().Foreign() && pane == frame.StagesPane:
 			ready.DrawRecorded(f, c.Sub(r))
 		case f.Unknown().Has(needs[p].facts), f.Unknown().Foreign() && needs[p].facts == view.FactDisk:

@@ -34,18 +34,34 @@ func statusRows(f *frame.Frame, width int) int {
 }
 
 // noteRow returns the row in which a note with several lines begins: 1, below the command, or 0 if
-// there is no command. A long explanation takes the row of the command, so that it covers no part of the Ready. Its last
-// line must then have room for the next step.
+// there is no command. A long explanation takes the row of the command, so that it covers no part of the Ready.
 func (s statusRow) noteRow(width int) int {
-	lines := s.wrapped(width)
-	hasSpareRow := 1 < len(lines) && len(lines) <= maxNote
-	if s.Explains && hasSpareRow && width >= frame.FullWidth && grid.Width(lines[len(lines)-1]) > width-besideNote {
+	switch lines := len(s.wrapped(width)); {
+	case s.Explains && lines >= maxNote:
+		return 0
+	case s.Line != "", s.crowdsNext(width):
 		return 1
 	}
-	if s.Line == "" || s.Explains && len(lines) >= maxNote {
-		return 0
+	return 0
+}
+
+// crowdsNext reports whether an explanation has several lines, and no room for the next step beside the last one.
+func (s statusRow) crowdsNext(width int) bool {
+	if !s.Explains || width < frame.FullWidth {
+		return false
 	}
-	return 1
+	lines := s.wrapped(width)
+	return len(lines) > 1 && grid.Width(lines[len(lines)-1]) > width-besideNote
+}
+
+// nextReplacesTimeline reports whether the next step needs the row of the timeline, because an explanation fills the status.
+func nextReplacesTimeline(f *frame.Frame, width int) bool {
+	s := statusRow{f.Status}
+	if f.Prompt != nil || !s.crowdsNext(width) || s.noteRow(width) > 0 {
+		return false
+	}
+	_, text := next(f)
+	return text != ""
 }
 
 // wrapped breaks a long note into lines. Their width leaves space for the symbol before the note.
@@ -109,7 +125,7 @@ func status(f *frame.Frame, c grid.Canvas) {
 			end = c.Text(x, y+i, style, line)
 		}
 		if y == 0 {
-			if c.W() >= frame.FullWidth && len(lines) <= c.H() {
+			if c.W() >= frame.FullWidth && len(lines) <= c.H() && !s.crowdsNext(c.W()) {
 				upcoming(f, c.Row(len(lines)-1), end-1)
 			}
 			return

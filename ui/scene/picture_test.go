@@ -196,6 +196,7 @@ func TestATallStatusHidesNoPartWithoutAMark(t *testing.T) {
 					t.Errorf("%d nodes, a note of %d rows: the parts are in %v, want %v", nodes, rows, got, want)
 				}
 				column(t, smallest(f), "(?s)   Snapshot .*word end")
+				column(t, smallest(f), "next n1 ")
 			}
 			f.Status.Explains = false
 			column(t, smallest(f), "   Snapshot |Ready of.*↓ 1 more row|Ready #.*↓ 4 more rows")

@@ -130,13 +130,11 @@ func (c caption) commit() *say.Text {
 	return say.New("%v now knows that %s is committed.", n.ID, c.all(entries))
 }
 
-// removes reports whether an entry only removes a node.
+// removes reports whether an entry is the simple removal of a node. In a joint change, the node would still be a member.
 func removes(e *raftpb.Entry, id view.NodeID) bool {
-	if e.Type == raftpb.EntryNormal {
-		return false
-	}
-	cc, err := view.DecodeConfChange(e)
-	return err == nil && slices.Equal(cc.AsV2().Changes, []raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeRemoveNode, NodeID: uint64(id)}})
+	var cc raftpb.ConfChange
+	isSimple := e.Type == raftpb.EntryConfChange && cc.Unmarshal(e.Data) == nil
+	return isSimple && cc.Type == raftpb.ConfChangeRemoveNode && cc.NodeID == uint64(id)
 }
 
 // replication tells about messages that compare or copy older parts of the log.
@@ -204,11 +202,11 @@ func (c caption) toSave() *say.Text {
 	if parts == nil {
 		return nil
 	}
-	return say.New("save %s", say.Join(parts, ", "))
+	return say.New("save %s", say.Join(parts, " and "))
 }
 
 // maxReceivers is the number of nodes that a caption lists.
-const maxReceivers = 3
+const maxReceivers = 2
 
 func (c caption) toSend() *say.Text {
 	if len(c.sends) == 0 {
@@ -219,7 +217,7 @@ func (c caption) toSend() *say.Text {
 	if len(to) > maxReceivers || slices.ContainsFunc(c.sends, func(m *view.Message) bool { return m.Type != kind }) {
 		return say.New("send %d messages", len(c.sends))
 	}
-	return say.New("send %v to %s", kind, say.Join(to, ", "))
+	return say.New("send %v to %s", kind, say.Join(to, " and "))
 }
 
 func (c caption) toApply() *say.Text {

@@ -106,7 +106,7 @@ func (s *statement) lastNamed(entries []raftpb.Entry) *raftpb.Entry {
 
 func captionChecks() checks {
 	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionTaskChecks(),
-		wording("%s Its Ready says: %s.", "the log up to %s", ", ", "; "), elsewhere("the entry %d/%d"))
+		wording("%s Its Ready says: %s.", "the log up to %s", " and ", "; "), elsewhere("the entry %d/%d"))
 }
 
 func captionRoleChecks() checks {
@@ -222,7 +222,7 @@ func captionRequestChecks() checks {
 func captionTaskChecks() checks {
 	return checks{
 		"save %s": fact(func(s *statement) bool {
-			rd, parts := s.captioned(), strings.Split(s.text(0), ", ")
+			rd, parts := s.captioned(), strings.Split(s.text(0), " and ")
 			return slices.Contains(parts, "Snapshot") == (rd.Snapshot != nil) && slices.Contains(parts, "HardState") == (rd.Hard != raftpb.HardState{}) &&
 				slices.Contains(parts, view.Entries(len(rd.Entries)).String()) == (len(rd.Entries) > 0)
 		}),

@@ -184,7 +184,7 @@ test("the keyboard reaches the buttons, and a screen reader gets the texts", asy
 
 test("a zoomed window keeps the size of the letters, and a link waits if motion is off", async () => {
   const page = await open(`${address}#v=1&example=put`, { viewport: { width: 550, height: 385 }, deviceScaleFactor: 2, reducedMotion: "reduce" });
-  await shows(page, /to\s+play\s+on/);
+  await hears(page, /to play on/);
   assert.equal(await fontSize(page), 15);
   assert.match(await text(page), /n1[^]*n2[^]*n3/);
   await page.mouse.move(200, 200);
