@@ -68,7 +68,7 @@ func followedBy(m *Model) *follows {
 }
 
 func (f *follows) traits() traits {
-	return traits{readOnly: true, copiesSelection: true, reopens: f.seen.lesson != nil, back: "Back to the class", past: f.labMode.traits().past, newest: "this is the newest step"}
+	return traits{hasText: f.seen.lesson != nil, readOnly: true, copiesSelection: true, reopens: f.seen.lesson != nil, back: "Back to the class", past: f.labMode.traits().past, newest: "this is the newest step"}
 }
 
 func (fs *follows) show(m *Model, f *frame.Frame) {

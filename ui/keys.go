@@ -132,7 +132,7 @@ var (
 	onLogs        = hint{urgent, inFocus(frame.LogsPane)}
 	onMatches     = hint{urgent, func(m *Model) bool { return m.found != nil }}
 	inThePast     = hint{urgent, (*Model).past}
-	inLessonPast  = hint{urgent, func(m *Model) bool { return walkOf(m) != nil && m.past() }}          // elsewhere the key "step" goes forward
+	inLessonPast  = hint{urgent, func(m *Model) bool { return m.mode.traits().hasText && m.past() }}   // elsewhere the key "step" goes forward
 	inLabPast     = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
 	onOtherViews  = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
 	toBeginWith   = hint{urgent, offersNextReady}

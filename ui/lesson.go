@@ -99,7 +99,7 @@ func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
 }
 
 func (l *lessonMode) traits() traits {
-	return traits{reopens: true, resumes: true, lingers: true, hidesBranches: true, back: "Back to the lesson", past: labMode{}.traits().past}
+	return traits{hasText: true, reopens: true, resumes: true, lingers: true, hidesBranches: true, back: "Back to the lesson", past: labMode{}.traits().past}
 }
 
 func (l *lessonMode) show(m *Model, f *frame.Frame) {

@@ -99,6 +99,8 @@ type traits struct {
 	byHand bool
 	// copiesSelection is set if another screen decides which node is selected.
 	copiesSelection bool
+	// hasText is set if the screen shows the text of a lesson, with its own keys.
+	hasText bool
 	// hidesBranches is set if the mode makes branches that the user need not know.
 	hidesBranches bool
 	// lingers is set if the player stays at older steps, so that each one needs its lookups at once.

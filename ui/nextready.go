@@ -80,7 +80,7 @@ func (t *transit) content(v *viewer) *frame.Frame {
 // their own keys.
 func offersNextReady(m *Model) bool {
 	hasItem := m.hasSelected() || m.pane() == frame.MessagesPane
-	return paused(m) && walkOf(m) == nil && m.page != frame.ReportPage && !hasItem
+	return paused(m) && !m.mode.traits().hasText && m.page != frame.ReportPage && !hasItem
 }
 
 // nextReadyHint returns the words of the key in the bottom line.

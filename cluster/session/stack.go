@@ -1,10 +1,10 @@
 package session
 
 import (
-	"raftviz/cluster/internal/cause"
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/cause"
 	"raftviz/cluster/internal/stack"
 	"raftviz/cluster/say"
 )

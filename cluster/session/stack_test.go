@@ -89,14 +89,21 @@ func TestTheReplayOfAStackCanBeStopped(t *testing.T) {
 	}
 }
 
-// BenchmarkCauses compares the answers about calls into raft with a replay, on a lab of 10,000 steps. Message 10 is one of
+// BenchmarkCauses compares the answers about calls into raft with a replay. Message 10 is one of
 // the oldest, so its search reads all steps.
 func BenchmarkCauses(b *testing.B) {
+	for _, steps := range []int{10_000, 100_000} {
+		b.Run(fmt.Sprint(steps), func(b *testing.B) { benchmarkCauses(b, steps) })
+	}
+}
+
+func benchmarkCauses(b *testing.B, steps int) {
 	s := afterElection(b, New(""), "snapshot=10000")
-	for s.Lab().Len() < 10_000 {
+	for s.Lab().Len() < steps {
 		mustDo(b, s, "settle")
 		mustDo(b, s, "put x 1")
 	}
+	mustDo(b, s, "watch entry(1, 1).term") // it never changes, so rewind reads all steps
 	var replay float64
 	b.Run("replay", func(b *testing.B) {
 		for b.Loop() {
@@ -107,12 +114,13 @@ func BenchmarkCauses(b *testing.B) {
 		}
 		replay = b.Elapsed().Seconds() / float64(b.N)
 	})
-	for _, line := range []string{"why ready", "why message 10", "stack", "print node(1).commit"} {
+	for _, line := range []string{"why ready", "why message 10", "stack", "print node(1).commit", "rewind"} {
 		b.Run(line, func(b *testing.B) {
 			for b.Loop() {
 				if output, err := s.Do(line); err != nil || say.English(output) == "" {
 					b.Fatal(err)
 				}
+				mustDo(b, s, "goto newest")
 			}
 			if replay > 0 {
 				b.ReportMetric(b.Elapsed().Seconds()/float64(b.N)/replay, "answer/replay")

@@ -99,7 +99,7 @@ func sayEntries(field string, entries []raftpb.Entry) say.Sayer {
 func sayMessage(m *view.Message) say.Sayer {
 	switch {
 	case m.Type == raftpb.MsgApp:
-		return say.New("MsgApp #%d to %v (%d entries, commit %d)", m.ID, m.To, len(m.Entries), m.Commit)
+		return say.New("MsgApp #%d to %v (entries %d, commit %d)", m.ID, m.To, len(m.Entries), m.Commit)
 	case m.Reject:
 		return say.New("%v #%d to %v (rejects)", m.Type, m.ID, m.To)
 	}

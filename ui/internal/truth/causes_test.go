@@ -209,7 +209,7 @@ func causeAddedChecks() checks {
 		"%s %d/%d (%s)":     ofCall(func(s *statement, c calledIn) bool { return s.addsEntry(c, 1) }),
 		"%s %d/%d to %d/%d": ofCall(func(s *statement, c calledIn) bool { return s.addsEntry(c, 1) && s.addsEntry(c, 3) }),
 		"%v #%d to %v":      message(false), "%v #%d to %v (rejects)": message(true),
-		"MsgApp #%d to %v (%d entries, commit %d)": ofCall(func(s *statement, c calledIn) bool {
+		"MsgApp #%d to %v (entries %d, commit %d)": ofCall(func(s *statement, c calledIn) bool {
 			m := s.queuedMessage(c, 0)
 			return m.Type == raftpb.MsgApp && len(m.Entries) == s.int(2) && m.Commit == s.number(3)
 		}),
@@ -271,7 +271,7 @@ func isChain(s *statement) bool {
 			return true
 		case "step %d: #%d is a duplicate of #%d":
 			made, got = next.int(1), next.int(2)
-		case "MsgApp #%d to %v (%d entries, commit %d)":
+		case "MsgApp #%d to %v (entries %d, commit %d)":
 			made, got = next.int(0), next.inputNumber()
 		case "%v #%d to %v", "%v #%d to %v (rejects)":
 			made, got = next.int(1), next.inputNumber()

@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ import (
 )
 
 // roleSigns matches the sign of a role, or of a node that is not up.
-const roleSigns = `([★●○◐◆◇✗▼–])`
+const roleSigns = `([★●○◌◐◆◇✗▼–])`
 
 // signOf returns the sign of a node.
 func (m *moment) signOf(n *view.Node) string {
@@ -28,10 +29,29 @@ func (m *moment) signOf(n *view.Node) string {
 		return "◐"
 	case !n.Up:
 		return either(n.Failure == nil && end != nil && end.StopCause() > view.StoppedByFailure, "▼", "✗")
-	case n.Learner:
+	case n.Learner && !leads(n):
 		return "○"
 	}
 	return map[view.Role]string{view.Follower: "●", view.Candidate: "◆", view.PreCandidate: "◇", view.Leader: "★"}[n.Role]
+}
+
+// signOnCard is signOf for a card. There, a node that does not know itself as a member has the sign that the leader's
+// configuration gives it, or else that of the node that has applied most.
+func (m *moment) signOnCard(n *view.Node) string {
+	informed := slices.DeleteFunc(slices.Clone(m.v.Nodes), func(n *view.Node) bool { return !n.Up || len(n.Config.Voters) == 0 })
+	if !n.Up || n.Config.Has(n.ID) || len(informed) == 0 {
+		return m.signOf(n)
+	}
+	mostApplied := slices.MaxFunc(informed, func(a, b *view.Node) int {
+		return cmp.Or(cmp.Compare(a.Applied, b.Applied), cmp.Compare(a.Log.Last(), b.Log.Last()))
+	})
+	switch config := cmp.Or(newestLeader(m.v), mostApplied).Config; {
+	case slices.Contains(config.Learners, n.ID) && !leads(n):
+		return "○"
+	case !config.Has(n.ID) && n.Log.Last() == 0 && !n.Removed:
+		return "◌"
+	}
+	return m.signOf(n)
 }
 
 // either returns yes or no.
@@ -55,7 +75,7 @@ func cardFigures() []figure {
 		return figure{frame.NodesPane, frame.Node, pattern, want}
 	}
 	return []figure{
-		card(`^\S+ (?:▸ )?(n\d) `+roleSigns, func(s *sighting) any { return spaced(s.n.ID, s.signOf(s.n)) }),
+		card(`^\S+ (?:▸ )?(n\d) `+roleSigns, func(s *sighting) any { return spaced(s.n.ID, s.signOnCard(s.n)) }),
 		card(`Ready #(\d+) ▶ ([a-z-]+) `, func(s *sighting) any {
 			if s.n.Ready != nil && (s.n.StalledTicks == 0 || s.n.Threads == nil) {
 				return spaced(s.n.Ready.Number, s.n.Stage)
