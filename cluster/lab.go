@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/given"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/network"
 	"raftviz/cluster/node"
@@ -35,6 +36,8 @@ type Lab struct {
 	named    view.Names
 	// first are the members with which the cluster begins, sorted by ID.
 	first []view.NodeID
+	// given is the state with which they begin: see WithGiven.
+	given given.State
 	// dir is nil for a Recording, which has no files.
 	dir     *disk.Directory
 	net     *network.Network
@@ -143,10 +146,10 @@ type plannedCrash struct {
 // New starts a cluster in virtual time, with its files in the directory dir. If dir has files of an
 // earlier run, the nodes restart from them. If dir is "", New creates a temporary directory, which
 // Close removes. After an error, existing files are unchanged.
-func New(s Settings, dir string) (*Lab, error) { return newTraced(s, dir, nil) }
+func New(s Settings, dir string) (*Lab, error) { return newTraced(s, dir, given.State{}, nil) }
 
-// newTraced is New for a lab that fills a trace, nil for none.
-func newTraced(s Settings, dir string, t *calls.Trace) (*Lab, error) {
+// newTraced is New for a lab that starts with a given state, and fills a trace, nil for none.
+func newTraced(s Settings, dir string, state given.State, t *calls.Trace) (*Lab, error) {
 	if err := s.Validate(); err != nil {
 		return nil, err
 	}
@@ -155,7 +158,7 @@ func newTraced(s Settings, dir string, t *calls.Trace) (*Lab, error) {
 		return nil, err
 	}
 	l := newLab(s, d)
-	l.mode, l.recorder.calls.Trace = virtualTime{Lab: l}, t
+	l.mode, l.given, l.recorder.calls.Trace = virtualTime{Lab: l}, state, t
 	if err := l.start(); err != nil {
 		return nil, err
 	}
@@ -202,6 +205,9 @@ func (l *Lab) start() (err error) {
 	if err == nil {
 		err = l.record(view.Step{Kind: view.KindStart})
 	}
+	if l.given.Exists() {
+		l.beginAfterGiven()
+	}
 	if err != nil {
 		l.Close()
 	}
@@ -211,6 +217,8 @@ func (l *Lab) start() (err error) {
 // startFirst starts a node when the cluster starts. It does nothing for a node that joins later.
 func (l *Lab) startFirst(id view.NodeID) error {
 	switch {
+	case l.given.Exists():
+		return l.startGiven(id)
 	case l.dir.Has(id):
 		l.resumed = true
 		return l.reopen(id)
@@ -235,7 +243,9 @@ func (l *Lab) startEmpty(id view.NodeID, b beginning) error {
 	if err != nil {
 		return err
 	}
-	n, err := node.Start(l.config(id), files, disk.Recovered{}, b.peers)
+	var empty disk.Recovered
+	l.addFirstMembers(&empty)
+	n, err := node.Start(l.config(id), files, empty, b.peers)
 	if err != nil {
 		return err
 	}
@@ -302,6 +312,7 @@ type beginning struct {
 func (l *Lab) beginning(id view.NodeID, r *disk.Recovered) beginning {
 	m := l.members.get(id)
 	l.mode.recall(m, r)
+	l.addFirstMembers(r)
 	if l.recorder.steps == 0 {
 		l.skipRequests(r.Entries)
 	}
@@ -323,7 +334,7 @@ func (l *Lab) bootstraps(id view.NodeID) bool {
 	if m := l.members.get(id); m != nil && m.wiped {
 		return false
 	}
-	isNewCluster := l.settings.Index == 0 && !l.joins && !l.Copied()
+	isNewCluster := l.settings.Index == 0 && !l.joins && !l.Copied() && !l.dir.OmitsBootstrap()
 	return isNewCluster && slices.Contains(l.first, id)
 }
 
@@ -395,6 +406,15 @@ func (l *Lab) number() int {
 
 // Close stops all nodes without losing data, and removes a temporary directory.
 func (l *Lab) Close() error {
+	err := l.closeNodes()
+	if l.dir != nil {
+		err = cmp.Or(err, l.dir.Close())
+	}
+	return err
+}
+
+// closeNodes stops all nodes, and closes their files.
+func (l *Lab) closeNodes() error {
 	var errs []error
 	for _, m := range l.members {
 		if n := m.process(); n != nil {
@@ -403,9 +423,6 @@ func (l *Lab) Close() error {
 			errs = append(errs, n.Files().Close())
 			m.node, m.starting = nil, nil
 		}
-	}
-	if l.dir != nil {
-		errs = append(errs, l.dir.Close())
 	}
 	return cmp.Or(errs...)
 }

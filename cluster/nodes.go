@@ -208,6 +208,7 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 	m.now.Disk.Closed = wasClosed
 	m.now.Disk.Bootstraps = err == nil && recovered.Empty() && l.bootstraps(m.id)
 	l.mode.recall(m, &recovered)
+	l.addFirstMembers(&recovered)
 	m.now.Term, m.now.Vote = recovered.Hard.Term, view.NodeID(recovered.Hard.Vote)
 	m.now.Commit = recovered.Hard.Commit
 	m.now.Log = view.NewLog(recovered.Snapshot.Metadata.Index, recovered.Snapshot.Metadata.Term).AppendAll(recovered.Entries)

@@ -44,6 +44,7 @@ func (l *Lab) reopenAlone(id view.NodeID) error {
 		return err
 	}
 	l.mode.recall(l.members.get(id), &r)
+	l.addFirstMembers(&r)
 	if r.Empty() {
 		return errors.Join(say.Errorf("%v has no data from which a cluster could start", id), files.Close())
 	}

@@ -220,7 +220,7 @@ func (l *Lab) StartTraced(t *calls.Trace) (*Lab, error) {
 	if l.Copied() {
 		return restoreTraced(l.settings, l.mode.sources(), t)
 	}
-	return newTraced(l.settings, "", t)
+	return newTraced(l.settings, "", l.given, t)
 }
 
 // Copied reports whether the cluster was started by Restore.

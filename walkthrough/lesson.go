@@ -3,6 +3,7 @@ package walkthrough
 import (
 	"strings"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/script"
 	"raftviz/cluster/view"
 )
@@ -58,15 +59,19 @@ type Step struct {
 const setupMark = "---"
 
 // Begins returns the commands that the screen runs before it shows the step, so that readers see the situation that the
-// text describes. These are the commands above a line "---", or else a first command "cluster". Rest has the others.
+// text describes. These are the commands above a line "---", or else "cluster" and "given" at the beginning.
+// Rest has the others.
 func (s *Step) Begins() (setup, rest []script.Line) {
 	if s.setup > 0 {
 		return s.Lines[:s.setup], s.Lines[s.setup:]
 	}
-	if len(s.Lines) > 0 && s.Lines[0].Command.StartsCluster() {
-		return s.Lines[:1], s.Lines[1:]
+	for _, l := range s.Lines {
+		if !l.Command.StartsCluster() && !l.Command.Spec.Does(command.GivesState) {
+			break
+		}
+		setup = append(setup, l)
 	}
-	return nil, s.Lines
+	return setup, s.Lines[len(setup):]
 }
 
 // Look says what the screen shows during a step.

@@ -58,6 +58,9 @@ var exampleErrors = map[string]string{
 	"cluster raft=3.5,3.7,3.7":                                      "cluster: there is a cluster already",
 	"cluster nodes=3 names=alpha,beta,gamma":                        "cluster: there is a cluster already",
 
+	"given 1 log=1,1,2,2":                      "given: this works only before the first step",
+	"given 2 log=1,1,2 term=3 vote=3 commit=2": "given: this works only before the first step",
+
 	"until node(3).commit >= 5 within 50": "until: did not hold within 50 ticks",
 	`expect leader == 2`:                  "expect: does not hold",
 	`expect node(3).kv["x"] == "1"`:       "expect: does not hold",

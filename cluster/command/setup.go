@@ -28,7 +28,7 @@ var setupSpecs = []*Spec{{
 	},
 	traits: traits{onNewLab, startsCluster, keepsClock, causesNoFault},
 	Run:    func(*cluster.Lab, Args) error { return ErrSecondCluster },
-}}
+}, givenSpec}
 
 // settingParams returns one argument for each setting.
 func settingParams() (params []Param) {

@@ -74,6 +74,7 @@ const (
 	GoesBackToReady // It goes back by COUNT Readies.
 
 	TracesStep // It replays the lab up to STEP, and prints the stacks of that step.
+	GivesState // It replaces step 0 by one in which node N has a given state.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.

@@ -102,7 +102,7 @@ func readPart(rest string, v *view.View) (any, string, error) {
 		return nil, "", err
 	case c.Spec == nil:
 		return nil, "", missing("COMMAND", "first "+partUsage)
-	case c.Spec.Run == nil || c.Spec.Does(startsCluster, limitsCommand):
+	case c.Spec.Run == nil || c.Spec.Does(startsCluster, GivesState, limitsCommand):
 		return nil, "", say.Errorf("cannot run %q; commands that act on the cluster are allowed", c.Spec.Name)
 	}
 	return part{steps, c}, "", nil

@@ -59,6 +59,8 @@ type marker struct {
 	Contents
 	// Started is set once all nodes that the cluster was started with have files.
 	Started bool `json:"started"`
+	// NoBootstrap is set if the logs do not begin with an entry for each of these nodes.
+	NoBootstrap bool `json:"noBootstrap,omitempty"`
 }
 
 // Contents describes the cluster or node that a data directory belongs to.
@@ -224,6 +226,18 @@ func (d *Directory) Started() error {
 	m.Started = true
 	return d.writeMarker(m)
 }
+
+// OmitBootstrap records that the logs do not begin with entries that list the cluster's first nodes.
+func (d *Directory) OmitBootstrap() error {
+	d.marker.NoBootstrap = true
+	if d.temporary {
+		return nil
+	}
+	return d.writeMarker(d.marker)
+}
+
+// OmitsBootstrap reports whether this run or an earlier one has called OmitBootstrap.
+func (d *Directory) OmitsBootstrap() bool { return d.marker.NoBootstrap }
 
 // Lacks returns an error if the files of node id are lost. Call it only for nodes that the
 // cluster was started with. It returns nil until Started is called, because the files may not exist

@@ -59,6 +59,10 @@ func Open(path string) (*Goal, error) {
 	if at := slices.IndexFunc(lines, isStudent); at >= 0 {
 		student = lines[at].Command
 		g.setup, lines = lines[:at], lines[at+1:]
+	} else {
+		for len(lines) > 0 && lines[0].Command.Spec.Does(command.GivesState) {
+			g.setup, lines = append(g.setup, lines[0]), lines[1:]
+		}
 	}
 	if again := slices.IndexFunc(lines, isStudent); again >= 0 {
 		return nil, &script.Error{Name: name, Line: lines[again].Number, Err: say.Errorf("student: the goal has two such lines; one is allowed")}

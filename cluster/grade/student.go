@@ -120,7 +120,7 @@ func (g *Goal) prepare(on *session.Session, start command.Command) error {
 			return &script.Error{Name: g.name, Line: l.Number, Err: err}
 		}
 	}
-	return nil
+	return on.Lab().CheckGiven()
 }
 
 // useFilesBeside makes the next commands find their files in the folder of a script.
@@ -200,7 +200,7 @@ func (g *Goal) check(path string, lines []script.Line) error {
 		}
 		var err error
 		switch {
-		case spec.SetsBehaviour() && !g.allows(spec.Name):
+		case spec.SetsBehaviour() && !g.allows(spec.Name), spec.Does(command.GivesState):
 			err = say.Errorf("%s: the goal does not allow this command", spec.Name)
 		case l.Command.File() != "" && !isBeside(l.Command.File(), path):
 			err = say.Errorf("%s: a student can only use a regular file in the folder of their script", spec.Name)

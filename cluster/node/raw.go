@@ -25,6 +25,25 @@ func (n *Node) newRawNode(c raft.Config) (raw.Node, error) {
 	return rn, nil
 }
 
+// raftStorage returns the Storage from which raft starts.
+func (n *Node) raftStorage() raft.Storage {
+	if at := n.start.recovered.Snapshot.Metadata; at.Index == 0 && len(at.ConfState.Voters) > 0 {
+		return storageWithMembers{n.storage, at.ConfState}
+	}
+	return n.storage
+}
+
+// storageWithMembers tells raft the members at index 0. MemoryStorage knows members only from a snapshot at a later index.
+type storageWithMembers struct {
+	raft.Storage
+	members raftpb.ConfState
+}
+
+func (s storageWithMembers) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
+	hard, _, err := s.Storage.InitialState()
+	return hard, s.members, err
+}
+
 // appliedStorage tells raft the position of the snapshot that the node really sends: see currentSnapshot.
 type appliedStorage struct {
 	raft.Storage

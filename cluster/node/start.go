@@ -137,7 +137,7 @@ func (n *Node) fillStorage() error {
 // Only a new cluster also needs Bootstrap, as in StartNode.
 func (n *Node) startNode() (err error) {
 	c := n.cfg.Raft
-	c.ID, c.Storage, c.Logger = uint64(n.cfg.ID), n.storage, (*logger)(n)
+	c.ID, c.Storage, c.Logger = uint64(n.cfg.ID), n.raftStorage(), (*logger)(n)
 	if n.raw, err = n.newRawNode(c); err != nil {
 		return err
 	}

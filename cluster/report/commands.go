@@ -174,7 +174,7 @@ func (w *commandWriter) result(output say.Sayer, err error) (view.Weight, string
 	case c.Spec.Run == nil && output == nil: // only checks print nothing
 		w.held++
 		return view.Minor, "held"
-	case output != nil && w.running.steps == 0, c.Spec.Does(command.AddsNote):
+	case output != nil && w.running.steps == 0, c.Spec.Does(command.AddsNote, command.GivesState):
 		return view.Minor, ""
 	}
 	return view.Minor, counted(w.running.steps, "step")

@@ -27,7 +27,12 @@ func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Write
 	}
 	w, expected := f(out, before), s.Compare()
 	last := int32(0) // the number of the command that caused the previous step
+	replaced := replacedStarts(s)
 	on.Watch(func(number int) error {
+		if number == 0 && replaced > 0 {
+			replaced--
+			return nil
+		}
 		lab, text := on.Lab(), ""
 		step := lab.Step(number)
 		if before == nil {
@@ -47,6 +52,19 @@ func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Write
 		err = errors.Join(err, flushed)
 	}
 	return err
+}
+
+// replacedStarts returns how often a script replaces step 0 by "given". Only the last step 0 is written.
+func replacedStarts(s *script.Script) (count int) {
+	for _, l := range s.Lines {
+		switch c := l.Command; {
+		case c.Spec.Does(command.GivesState):
+			count++
+		case c.Spec.Run != nil && !c.StartsCluster():
+			return count
+		}
+	}
+	return count
 }
 
 // runLines runs the commands of a script, and checks linearizability at the end.

@@ -36,6 +36,7 @@ type Checker struct {
 	clients      linearizability
 	recording    recording
 	unsaved      unsavedTerms
+	given        givenTerms
 }
 
 // New returns a Checker that has seen no step. It begins with the first step that it gets,
@@ -96,6 +97,7 @@ func (c *Checker) changed(was, n *view.Node) {
 	if was.Threads != nil && !n.Up {
 		c.unsaved.wentDown(c, n)
 	}
+	c.given.changed(n)
 	stillLeads := leads(was) && leads(n) && was.Term == n.Term
 	from := n.Log.Last() + 1 // the first index at which the logs differ
 	if n.Log != was.Log {
@@ -257,6 +259,9 @@ func (c *Checker) log(id view.NodeID) *view.Log {
 func (c *Checker) report(v view.Violation) {
 	v.Steps[1] = c.now.Step
 	v.Cause = c.unsaved.causeOf(&v)
+	if v.Cause == nil && !c.unsaved.hasOtherCause {
+		v.Cause = c.given.cause
+	}
 	c.found = append(c.found, &v)
 }
 

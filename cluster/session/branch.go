@@ -140,6 +140,12 @@ func (b *branch) began() say.Sayer {
 // run runs a command. It remembers the command if it made steps, or if it is a check that held. continued
 // is set if the command goes on with the one before.
 func (b *branch) run(c command.Command, continued bool) (output say.Sayer, err error) {
+	if c.Spec.Does(command.GivesState) {
+		return nil, b.give(c)
+	}
+	if err := b.lab.CheckGiven(); err != nil {
+		return nil, err
+	}
 	before := b.lab.Len()
 	if c.Spec.Run != nil {
 		b.lab.Begin(c.String())

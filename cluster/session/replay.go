@@ -119,9 +119,9 @@ func (s *Session) build(b *branch, start func() (*cluster.Lab, error), total int
 		return s.progress(step, total)
 	})
 	err = run()
-	lab.Watch(nil)
+	b.lab.Watch(nil) // "given" replaces the cluster
 	if err != nil {
-		return errors.Join(err, lab.Close())
+		return errors.Join(err, b.lab.Close())
 	}
 	return nil
 }

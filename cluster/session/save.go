@@ -73,6 +73,9 @@ func (b *branch) file(command string) (string, error) {
 func (b *branch) commands() string {
 	var text strings.Builder
 	fmt.Fprintln(&text, command.Setup(b.lab.Settings()).Full())
+	for _, line := range b.lab.Given().Commands {
+		fmt.Fprintln(&text, line)
+	}
 	begin := 1
 	for _, d := range joined(b.all()) {
 		fmt.Fprintln(&text, d.written(d.end-begin))

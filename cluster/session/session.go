@@ -176,6 +176,8 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 	switch {
 	case c.Spec.Does(command.RunsToReady) && s.past():
 		return s.nextRecorded(c, options)
+	case c.Spec.Does(command.GivesState):
+		return nil, s.give(c, options)
 	case c.Spec.OfSession():
 		before := s.current
 		output, err = ownCommands[c.Spec.Name](s, c.Args)
