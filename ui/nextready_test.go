@@ -148,3 +148,10 @@ func TestTheKeysGoThroughTheReadiesOfAPausedLiveCluster(t *testing.T) {
 	fl.waitFor("The leader n2 has appended")
 	fl.quitLive()
 }
+
+func TestALinkWithNextOpensAndOffersTheKeysOfTheMainJob(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.send(func() { openLink(p.m, sessionLink("cluster seed=1\nnext 7\n")) })
+	p.press(")")
+	p.shows("n1 has received the empty entry 2/4", "p put  m members  Z snapshot", "q leave")
+}

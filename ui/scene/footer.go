@@ -209,10 +209,11 @@ func keys(f *frame.Frame, c grid.Canvas) {
 	}
 	x = 1
 	for _, k := range f.Keys {
-		if k.Brief && x+hintWidth(k) > end-2 {
-			k.Target = ""
+		gap := 2
+		if k.Brief && x+hintWidth(k) > end-gap {
+			k.Target, gap = "", 1
 		}
-		if x+hintWidth(k) <= end-2 {
+		if x+hintWidth(k) <= end-gap {
 			x = key(f, c, x, k)
 		}
 	}
