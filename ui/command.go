@@ -253,6 +253,7 @@ func (m *Model) report(out outcome, left int) {
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
 			m.overlay = &pager{dialog.Pager{Title: out.Line, Lines: dialog.TextLines(output), Text: say.Printable(output) + "\n"}}
+			m.offerWay(out)
 		}
 	default:
 		m.status = frame.Status{Line: out.Line, Note: output}
@@ -307,6 +308,8 @@ func (m *Model) shownStatus() frame.Status {
 		note = m.T("stopping…")
 	case m.running.cancel != nil && replay == nil:
 		note = m.F("reading the files… %s stops it", m.keyOf("leave"))
+	case replay != nil && command.SpecOf(m.running.line).Does(command.SearchesFuture):
+		note = m.F("searching: try %d, %s cancels", replay.Done, m.keyOf("leave"))
 	case explores && replay.Total > 0:
 		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.keyOf("leave"))
 	case explores:

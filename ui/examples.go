@@ -13,6 +13,7 @@ import (
 
 // example is a short script that the screen plays. Its first paragraph sets the scene, and the example begins after it.
 // If there are more paragraphs, the example plays their steps. Otherwise the cluster makes new ones.
+// If the last paragraph is a command "can", the example waits, and offers it as the newest line of the prompt.
 type example struct {
 	// name is the name of the script, without folder and extension.
 	name  string
@@ -57,6 +58,12 @@ var examples = []example{
 	}},
 	{"raftexample", "Inside raftexample", frame.InsidePage, narratedSpeed, say.Each(tourCaptions, tourCaption.of36)},
 	{"raftexample-2020", "raftexample of 2020", frame.InsidePage, narratedSpeed, say.Each(tourCaptions, tourCaption.of2020)},
+	{"figure7", "Figure 7: who can be elected?", frame.LogsPage, 2 * player.Normal, []say.Word{
+		1: "This is figure 7 of the Raft paper. L has crashed. Who can lead next?",
+	}},
+	{"figure8c", "Figure 8: can the entry be lost?", frame.LogsPage, 2 * player.Normal, []say.Word{
+		1: "This is figure 8(c) of the Raft paper. A majority has entry 2/2. Can S5 overwrite it?",
+	}},
 }
 
 //go:embed examples

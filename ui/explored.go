@@ -14,12 +14,14 @@ import (
 	"raftviz/ui/internal/player"
 )
 
-// exploredRun is a run that the command "explore" has found. A narrator tells its steps, in every mode.
+// exploredRun is a run that the command "explore" or "can" has found. A narrator tells its steps, in every mode.
 type exploredRun struct {
 	lab *cluster.Lab
-	// end is the step of the problem, and problem is the answer of the command.
-	end     int
-	problem string
+	// The narrator says opening at the step begin, and result at the step end.
+	begin, end      int
+	opening, result string
+	// skipsWait is set if ticks at the end only wait for a recovery.
+	skipsWait bool
 	// said is the last sentence, and saidAt the step at which it was new.
 	said   string
 	saidAt int
@@ -27,8 +29,15 @@ type exploredRun struct {
 
 // playFinding plays the run that "explore" has just found, from its beginning.
 func (m *Model) playFinding(out outcome) {
-	found := &exploredRun{lab: out.Lab, end: m.at, problem: strings.TrimSpace(m.Say(out.Output))}
-	m.begin("goto 0", func(out outcome) {
+	m.playRun(&exploredRun{
+		lab: out.Lab, end: m.at, skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
+		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.steps(m.at)),
+	})
+}
+
+// playRun goes to the beginning of a run, and plays it.
+func (m *Model) playRun(found *exploredRun) {
+	m.begin(fmt.Sprintf("goto %d", found.begin), func(out outcome) {
 		if out.Err != nil {
 			m.fail(out, 0)
 			return
@@ -47,7 +56,7 @@ func (m *Model) showsFinding() bool {
 
 // tell shows the sentence for the shown step in the status row.
 func (f *exploredRun) tell(m *Model) {
-	if m.play.On() && f.waitsInVain(m) {
+	if m.play.On() && f.skipsWait && f.waitsInVain(m) {
 		m.play.Pause()
 		m.begin(fmt.Sprintf("goto %d", f.end), func(outcome) { f.tell(m) })
 		return
@@ -71,9 +80,9 @@ func (f *exploredRun) sentence(m *Model) string {
 	}
 	switch i := slices.IndexFunc(events, isMistake); {
 	case m.at == f.end:
-		return m.F("%s.", f.problem)
-	case m.at == 0:
-		return m.F("raftviz has found a problem, and plays its %s from the beginning.", m.steps(f.end))
+		return m.F("%s.", f.result)
+	case m.at == f.begin:
+		return f.opening
 	case i >= 0:
 		return m.F("%s.", m.Say(events[i]))
 	}

@@ -32,6 +32,8 @@ type narrator struct {
 	hints, proposals shownHints
 	// paused is set if the example waits until the user plays it.
 	paused bool
+	// question is the command "can" that the example offers, "" for none.
+	question string
 	// ends has the last step of each paragraph of the script. lab has these steps.
 	ends []int
 	lab  *cluster.Lab
@@ -72,6 +74,10 @@ func (n *narrator) start(m *Model, lines []string) {
 
 // run runs the lines of the example. Then it goes to the end of the first paragraph, and plays from there.
 func (n *narrator) run(m *Model, lines []script.Line) {
+	if len(lines) == 1 && lines[0].Command.Spec.Does(command.SearchesFuture) {
+		n.question, n.paused, lines = lines[0].Command.String(), true, nil
+		m.checkHistory(m.history.Add(n.question))
+	}
 	if len(lines) == 0 {
 		m.begin(fmt.Sprintf("goto %d", n.ends[0]), func(outcome) {
 			e := n.example
@@ -230,6 +236,8 @@ func needsWordOnReady(m *Model) bool {
 func (n *narrator) advice(m *Model, ended, routine bool) string {
 	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
 	switch {
+	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
+		return m.F("Ask the nodes (%s and then %s): %s", m.keyOf("command"), m.keyOf("prompt-older-line"), n.question)
 	case scriptEnds && !m.past():
 		return m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play"))
 	case m.play.On():

@@ -148,6 +148,7 @@ var lookingSpecs = []*Spec{
 			return explain(l, at, a.Text("leader|election|N"), a.Int("I"))
 		},
 	},
+	canSpec,
 	stackSpec,
 	{
 		Name:    "trace",

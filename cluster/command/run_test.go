@@ -61,6 +61,9 @@ var exampleErrors = map[string]string{
 	"given 1 log=1,1,2,2":                      "given: this works only before the first step",
 	"given 2 log=1,1,2 term=3 vote=3 commit=2": "given: this works only before the first step",
 
+	"can leader == 3 before leader != 0": "can: this needs a lab",
+	"can entry(1, 3).term == 3":          "can: this needs a lab",
+
 	"until node(3).commit >= 5 within 50": "until: did not hold within 50 ticks",
 	`expect leader == 2`:                  "expect: does not hold",
 	`expect node(3).kv["x"] == "1"`:       "expect: does not hold",

@@ -73,8 +73,9 @@ const (
 	RunsToReady     // It goes on by COUNT Readies. It only runs the schedule, or shows recorded steps.
 	GoesBackToReady // It goes back by COUNT Readies.
 
-	TracesStep // It replays the lab up to STEP, and prints the stacks of that step.
-	GivesState // It replaces step 0 by one in which node N has a given state.
+	TracesStep     // It replays the lab up to STEP, and prints the stacks of that step.
+	GivesState     // It replaces step 0 by one in which node N has a given state.
+	SearchesFuture // It tries commands on replays of the lab, and prints a script.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.

@@ -26,9 +26,11 @@ type doneAction struct {
 	begin, end int
 }
 
+func newAttempt(g goal) *attempt { return &attempt{player: player{goal: g}, senders: map[int]int{}} }
+
 // perform runs actions until there is a finding. The lab of the result is closed, but has its steps.
 func perform(actions []action, g goal) *attempt {
-	t := &attempt{player: player{goal: g}, senders: map[int]int{}}
+	t := newAttempt(g)
 	for _, a := range actions {
 		if t.goesOn() {
 			t.perform(a)

@@ -5,6 +5,8 @@
 // the Ready that a chosen input has caused (aimed.go). [Minimise] splits a finding into single actions (action.go), removes
 // those that are not needed (shrink.go), and writes the others as a script with comments (scenes.go).
 //
+// [Ask] uses the same player and shrinker to search for a way to a condition, with the moves in try.go.
+//
 // A run depends only on its seed and the options, so the result of a search does not depend on the
 // number of workers. Each worker is a goroutine with its own clusters.
 package explore

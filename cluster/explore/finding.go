@@ -28,6 +28,8 @@ type Finding struct {
 	// Blame says in one sentence whether a broken rule or a loop is the cause. Only Minimise sets it.
 	Blame string
 
+	// verdict is set instead of a problem if the run has ended a try for a Question.
+	verdict verdict
 	// breached is set if the finding is only a breach: see Options.Contract.
 	breached rule.Obligation
 	// hasKnownCause is set for a violation with a view.Violation.Cause.
@@ -91,6 +93,9 @@ var numbers = regexp.MustCompile(`[0-9a-f]*[0-9]+`)
 // like reports whether two findings show the same problem: they violate the same property, or their texts
 // differ only in numbers.
 func (f *Finding) like(g *Finding) bool {
+	if f.verdict != g.verdict {
+		return false
+	}
 	if f.breached != 0 || g.breached != 0 {
 		return f.breached == g.breached
 	}

@@ -18,6 +18,8 @@ type goal struct {
 	patience int
 	// passSymptoms lets a run go on after a symptom: see symptom.go.
 	passSymptoms bool
+	// inquiry replaces all of these by the conditions of a Question. It is nil for none.
+	inquiry *inquiry
 }
 
 // player runs commands, one per line, on a new cluster. After each line it looks for a finding.
@@ -102,9 +104,12 @@ func (p *player) do(text string) (*Finding, error) {
 // if the line fails, because random commands are not always possible. If a line fails after some
 // steps, only these steps count.
 func (p *player) doLine(l line) (*Finding, error) {
+	if p.inquiry != nil {
+		return p.ask(l)
+	}
 	before := p.steps()
 	err := p.run(l)
-	if p.lab == nil || disk.IsMachineError(err) || errors.Is(err, program.ErrUnsupported) {
+	if p.lab == nil || endsSearch(err) {
 		return nil, err
 	}
 	made := p.steps() - before
@@ -132,6 +137,11 @@ func (p *player) doLine(l line) (*Finding, error) {
 	}
 	p.note(l)
 	return p.with(found), nil
+}
+
+// endsSearch reports whether the error of a line is no property of the run.
+func endsSearch(err error) bool {
+	return disk.IsMachineError(err) || errors.Is(err, program.ErrUnsupported)
 }
 
 // with gives a finding the lines so far, and returns it. f can be nil.

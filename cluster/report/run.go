@@ -46,6 +46,7 @@ func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Write
 		_, err := out.Write(nil) // returns the error of an earlier write
 		return cmp.Or(ctx.Err(), err)
 	})
+	on.Progress(func(int, int) error { return ctx.Err() })
 	err := runLines(ctx, s, expected, on, w, out)
 	w.end(on.Lab(), err)
 	if flushed := out.Flush(); !errors.Is(err, flushed) {

@@ -288,6 +288,9 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 	if c.Spec.Does(command.TracesStep) && !b.lab.Recorded() {
 		return s.stack(b, c.Args)
 	}
+	if c.Spec.Does(command.SearchesFuture) {
+		return s.can(b, c.Args)
+	}
 	if c.Spec.Does(command.SearchesSteps) {
 		err = s.happened(b, c)
 	} else {

@@ -39,8 +39,9 @@ func newRun(name string) *run {
 // do runs a command. If the command is not possible and makes no step, it is not a part of the run.
 func (r *run) do(text string) error {
 	_, err := r.session.Do(text)
+	isNew := r.lab != r.session.Lab() // after "cluster" and "given"
 	r.lab = r.session.Lab()
-	if r.lab != nil && (len(r.lines) == 0 || r.lines[len(r.lines)-1].end < r.lab.Len()-1) {
+	if r.lab != nil && (isNew || r.lines[len(r.lines)-1].end < r.lab.Len()-1) {
 		r.lines = append(r.lines, line{text, r.lab.Len() - 1})
 	}
 	return err
@@ -70,7 +71,7 @@ func (r *run) someSteps(random *rand.Rand, count int) (steps []int) {
 	for len(steps) < count {
 		i := random.IntN(len(r.lines))
 		step := r.lines[i].end
-		if len(steps)%2 == 1 && i > 0 {
+		if len(steps)%2 == 1 && step > 0 {
 			step -= random.IntN(step - r.lines[i-1].end)
 		}
 		steps = append(steps, step)

@@ -1,0 +1,68 @@
+package command
+
+import (
+	"regexp"
+
+	"raftviz/cluster"
+	"raftviz/cluster/condition"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+var canSpec = &Spec{
+	Name:    "can",
+	Params:  []Param{{Name: questionUsage, Type: aQuestion}},
+	Summary: "search with the real nodes for a way to make a condition true",
+	Help: `"can" tries elections, deliveries, losses, puts, crashes and restarts from the shown step. A try ends when the ` +
+		`condition after "before" holds and the first one does not. A condition on a missing entry is false. The answer is ` +
+		`"yes" with a script, or "not found", which does not prove that it is impossible. The cluster does not change.`,
+	Examples: []string{"can leader == 3 before leader != 0", "can entry(1, 3).term == 3"},
+	traits:   traits{onNodes, SearchesFuture, keepsClock, causesNoFault},
+	Look: func(*cluster.Lab, int, Args) (say.Sayer, error) { // only a session can replay
+		return nil, say.Errorf("can: this needs a lab that can be replayed; a recording runs no nodes")
+	},
+}
+
+// question is the value of the argument of "can". before can be nil.
+type question struct{ wanted, before *condition.Condition }
+
+// questionUsage is the Param.Name of this argument.
+const questionUsage = "COND [before COND]"
+
+// Question returns fresh conditions from the arguments of the command "can". before is nil if the line has none.
+func Question(a Args) (wanted, before *condition.Condition) {
+	q := a[questionUsage].(question)
+	if q.before != nil {
+		before = q.before.Fresh()
+	}
+	return q.wanted.Fresh(), before
+}
+
+var aQuestion = &Type{
+	allowed:  say.Word(`a condition, and optionally "before" and another one`),
+	readLine: readQuestion,
+	write: func(value any) string {
+		q := value.(question)
+		if q.before == nil {
+			return q.wanted.String()
+		}
+		return q.wanted.String() + " before " + q.before.String()
+	},
+	candidates: conditionWords,
+}
+
+// beforeClause matches the texts around the first word "before" that is not in a string.
+var beforeClause = regexp.MustCompile(`^((?:[^"'\x60]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\x60[^\x60]*\x60)*?)\sbefore\b(.*)$`)
+
+func readQuestion(rest string, _ *view.View) (_ any, after string, err error) {
+	var q question
+	rest = cutComment(rest, conditionParts)
+	if m := beforeClause.FindStringSubmatch(rest); m != nil {
+		if q.before, err = condition.Compile(m[2]); err != nil {
+			return nil, "", say.Errorf(`after "before": %w`, err)
+		}
+		rest = m[1]
+	}
+	q.wanted, err = condition.Compile(rest)
+	return q, "", err
+}

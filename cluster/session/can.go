@@ -1,0 +1,87 @@
+package session
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/explore"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Way is the output of the command "can" if it has found a script.
+type Way struct {
+	say.Lines
+	// Condition holds after the commands in Script have run at step From.
+	From      int
+	Condition string
+	Script    []string
+}
+
+// can runs the command "can" at the shown step of a branch. The function that Progress has set gets the number of the try.
+func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
+	if err := cmp.Or(b.checkReplayable("can"), b.lab.CheckGiven()); err != nil {
+		return nil, err
+	}
+	var q explore.Question
+	q.Wanted, q.Before = command.Question(a)
+	current := 1
+	q.Progress = func(try int) error {
+		current = try
+		return cmp.Or(s.limits.checkFiles(), s.reportProgress(try, 0))
+	}
+	q.Start = func() (*cluster.Lab, error) { return s.scratchLab(b, func() error { return q.Progress(current) }) }
+	from := &b.lab.Step(b.at()).View
+	answer, err := explore.Ask(q, from)
+	switch {
+	case err != nil:
+		return nil, say.Errorf("%s: %w", "can", err)
+	case answer.Tries == 0 && answer.Found:
+		return say.Line("yes: the condition holds at this step"), nil
+	case answer.Tries == 0:
+		return say.Line(`not found: the condition after "before" holds at this step already`), nil
+	case !answer.Found:
+		return say.Line("not found in %d tries", answer.Tries), nil
+	}
+	way := &Way{From: b.at(), Condition: q.Wanted.String(), Script: answer.Script}
+	way.Linef("yes, with this script from step %d:", b.at())
+	for _, line := range answer.Script {
+		way.Append(say.Line("  %s", line))
+	}
+	if names := namesComment(from); names != "" {
+		way.Append(say.Line("  %s", names))
+	}
+	return way, nil
+}
+
+// namesComment returns a comment with the name for each number in a script, "" if the nodes have no names.
+func namesComment(v *view.View) string {
+	var names []string
+	for _, n := range v.Nodes {
+		if name := v.Names[n.ID]; name != "" {
+			names = append(names, fmt.Sprintf("%d=%s", n.ID, name))
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return "# " + strings.Join(names, " ")
+}
+
+// scratchLab returns a new cluster at the shown step of a branch. The caller must close it. An error of check, which is
+// called after each step, ends the replay.
+func (s *Session) scratchLab(from *branch, check func() error) (*cluster.Lab, error) {
+	b := &branch{shown: -1}
+	if err := s.build(b, from.lab.StartAgain, 0, func() error {
+		b.lab.Keep(keptOfRevisit)
+		b.lab.SkipPastFiles()
+		b.lab.Watch(func(int) error { return check() })
+		return b.repeatAll(from, from.at()+1)
+	}); err != nil {
+		return nil, err
+	}
+	return b.lab, nil
+}

@@ -1,0 +1,146 @@
+package session
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster"
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/say"
+)
+
+// withLogs returns the lines that start a cluster with one node for each log.
+func withLogs(settings string, logs ...string) []string {
+	lines := []string{fmt.Sprintf("cluster nodes=%d %s", len(logs), settings)}
+	for i, log := range logs {
+		lines = append(lines, fmt.Sprintf("given %d log=%s", i+1, log))
+	}
+	return lines
+}
+
+// The figures of the Raft paper. In figure 7, n1 is the old leader, and n2 to n7 are a to f.
+var (
+	figure7 = withLogs("", "1,1,1,4,4,5,5,6,6,6", "1,1,1,4,4,5,5,6,6", "1,1,1,4", "1,1,1,4,4,5,5,6,6,6,6",
+		"1,1,1,4,4,5,5,6,6,6,7,7", "1,1,1,4,4,4,4", "1,1,1,2,2,2,3,3,3,3,3")
+	figure8c = withLogs("", "1,2,4", "1,2", "1,2", "1", "1,3")
+	figure8e = withLogs("", "1,2,4", "1,2,4", "1,2,4", "1", "1,3")
+)
+
+const overwrites = "can entry(1, 2).term == 3"
+
+func leadsNext(id int) string { return fmt.Sprintf("can leader == %d before leader != 0", id) }
+
+// ask returns the script that a question finds after some lines, nil for "not found". It checks that the session stays
+// as it is, and that the script makes the condition true on a new lab.
+func ask(t *testing.T, setup []string, question string) []string {
+	t.Helper()
+	s := newSession(t, setup...)
+	before, _ := s.Saved()
+	output, err := s.Do(question)
+	if after, _ := s.Saved(); err != nil || after != before || len(s.Branches()) != 1 {
+		t.Fatalf("%s: the error is %v, and the session is\n%s", question, err, after)
+	}
+	way, found := output.(*Way)
+	if !found {
+		if !strings.HasPrefix(say.English(output), "not found in ") {
+			t.Fatalf("%s: the answer is %s", question, output)
+		}
+		return nil
+	}
+	fresh := newSession(t, setup...)
+	for _, line := range way.Script {
+		_, err := fresh.Do(line)
+		if v, ok := errors.AsType[*cluster.Violated](err); err != nil && !(ok && slices.Contains(way.Script, "violated "+v.Property.String())) {
+			t.Fatalf("%s: %q fails: %v", question, way.Script, err)
+		}
+	}
+	mustDo(t, fresh, "expect "+way.Condition)
+	return way.Script
+}
+
+func TestCanAnswersTheFiguresOfThePaper(t *testing.T) {
+	for _, tt := range []struct {
+		setup          []string
+		question, want string
+	}{
+		{figure7, leadsNext(2), "campaign 2; campaign 2; settle"},
+		{figure7, leadsNext(4), "campaign 4; campaign 4; settle"},
+		{figure7, leadsNext(5), "campaign 5; settle"},
+		{figure7, "can leader in [3, 6, 7] before leader != 0", ""},
+		{figure8c, overwrites, "campaign 5; campaign 5; settle"},
+		{figure8e, overwrites, ""},
+	} {
+		if tt.want == "" && !labtest.Long() {
+			continue // it takes the whole effort
+		}
+		if got := strings.Join(ask(t, tt.setup, tt.question), "; "); got != tt.want {
+			t.Errorf("%s finds %q, want %q", tt.question, got, tt.want)
+		}
+	}
+}
+
+func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
+	const led = "settle; campaign 1; settle"
+	for _, tt := range []struct{ setup, question string }{
+		{"cluster", `can node(3).kv["x"] == "1" before node(1).kv["a before b"] == "1"`},
+		{led, "can len(leaders) == 2"},
+		{led, `can node(2).role == "candidate"`},
+		{led + "; crash 2; crash 3; isolate 1", "can leader == 3"},
+		{led + "; put x 1; settle 1", "can entry(1, 5).term > 2"},
+		{led + "; put x 1; settle; goto 3", "can leader == 2 && term == 2"},
+		{"cluster prevote=true checkquorum=true; " + led, "can leader == 2"},
+		{"violate forget-hardstate; " + led, "can len(violations) > 0"},
+	} {
+		script := ask(t, strings.Split(tt.setup, "; "), tt.question)
+		if script == nil || len(script) > 12 {
+			t.Errorf("%s; %s finds %q", tt.setup, tt.question, script)
+		}
+	}
+}
+
+func TestCanNeedsNoTryIfAConditionHolds(t *testing.T) {
+	s := newSession(t, "cluster")
+	for question, want := range map[string]string{"can true before true": "yes: ", "can false before true": "not found: "} {
+		if got := mustDo(t, s, question); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: the answer is %q", question, got)
+		}
+	}
+}
+
+func TestAGuestCanStopASearch(t *testing.T) {
+	s := ForGuest(Limits{Steps: 1000, Branches: 1, Line: 100})
+	defer s.Close()
+	stopped := errors.New("stopped")
+	s.Progress(func(try, _ int) error {
+		if try == 3 {
+			return stopped
+		}
+		return nil
+	})
+	if _, err := s.Do("can false"); !errors.Is(err, stopped) || s.Lab().Len() != 1 {
+		t.Errorf("the error is %v, and the lab has %d steps", err, s.Lab().Len())
+	}
+}
+
+// BenchmarkCan measures the time to the answer. A "yes" must take no longer than the slowest rule of BenchmarkExplore, and
+// "not found" at most five times as long.
+func BenchmarkCan(b *testing.B) {
+	for _, tt := range []struct {
+		name     string
+		setup    []string
+		question string
+	}{
+		{"figure7/yes", figure7, leadsNext(4)}, {"figure7/not-found", figure7, leadsNext(3)},
+		{"figure8/yes", figure8c, overwrites}, {"figure8/not-found", figure8e, overwrites},
+	} {
+		b.Run(tt.name, func(b *testing.B) {
+			s := newSession(b, tt.setup...)
+			for b.Loop() {
+				mustDo(b, s, tt.question)
+			}
+		})
+	}
+}
