@@ -15,6 +15,11 @@ func TestTheReadyBoxNamesItsCause(t *testing.T) {
 	s := afterLateAnswer(t, 120, 40)
 	s.do("back") // the Ready waits
 	s.shows("cause: MsgAppResp #8 from n3 in step 60")
+	s = ledByN1(t, "")
+	s.do("run 30", "put x 1", "next")
+	s.shows("cause: call of Step(MsgProp)")
+	s.do("next 3")
+	s.shows("cause: MsgAppResp from n2")
 }
 
 func TestTheInspectorLeadsToTheCause(t *testing.T) {
@@ -41,4 +46,16 @@ func TestTheCodePaneShowsAStackUntilTheNextStep(t *testing.T) {
 	s.press("esc", " ")
 	s.hides("maybeSendAppend")
 	s.shows("Ready #5 of n1")
+}
+
+func TestPrintShowsAllOfALongValueAndMarksUnknownFields(t *testing.T) {
+	s := ledByN1(t, "nodes=1")
+	s.do("print node(1)")
+	s.shows("{id: 1, up: true", "recentActive:")
+
+	s = openIncident(t, 80, 24, "killed-3.4")
+	s.do("print node(1)")
+	s.shows("kv: ?")
+	s.press("esc", ":watch node(1).kv", "enter")
+	s.shows("is unknown, because the files")
 }

@@ -227,7 +227,7 @@ func (m *Model) applyOutcome(result engine.Outcome) outcome {
 }
 
 // report shows the outcome of a command. left is the number of lines that follow in a script.
-// Output with several lines opens a dialog, but only after the last line.
+// Long output opens a dialog, but only after the last line.
 func (m *Model) report(out outcome, left int) {
 	if out.Err != nil {
 		m.fail(out, left)
@@ -263,6 +263,9 @@ func (m *Model) report(out outcome, left int) {
 			m.mode.describe(m, out, &m.status)
 		}
 		m.status.Note = m.joined(fork, m.status.Note)
+		if len(output) > m.width && left == 0 && m.cutsStatus() {
+			m.overlay, m.status.Note = textPager(out.Line, output), fork
+		}
 	}
 }
 
@@ -287,10 +290,13 @@ func (m *Model) fail(out outcome, left int) {
 		s.Note = m.joined(s.Note, m.Plural(left, "1 line of the script did not run", "%d lines of the script did not run"))
 	}
 	m.status = s
-	if more != "" || m.width > 0 && scene.Clipped(m.frame(), m.width, m.height) {
+	if more != "" || m.cutsStatus() {
 		m.overlay = textPager(out.Line, text)
 	}
 }
+
+// cutsStatus reports whether the status has more text than room.
+func (m *Model) cutsStatus() bool { return m.width > 0 && scene.Clipped(m.frame(), m.width, m.height) }
 
 // shownStatus returns the status row. While a command runs, it shows the progress.
 func (m *Model) shownStatus() frame.Status {

@@ -74,7 +74,7 @@ func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
 	}
 	last := &filling.Parts[len(filling.Parts)-1]
 	call := sayCall(f.h, last)
-	forms := []say.Sayer{say.New("%s in step %d", call, last.Step), call, say.New("step %d", last.Step)}
+	forms := []say.Sayer{say.New("%s in step %d", call, last.Step), call, sayCallBriefly(f.h, last), say.New("step %d", last.Step)}
 	return say.Each(forms, func(form say.Sayer) say.Sayer {
 		if len(filling.Parts) > 1 || filling.Incomplete {
 			return say.New("last cause: %s", form)

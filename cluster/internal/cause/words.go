@@ -37,6 +37,17 @@ func sayCall(h *history.Kept, p *Part) say.Sayer {
 	}
 }
 
+// sayCallBriefly is sayCall without the number of a message or the text of a request.
+func sayCallBriefly(h *history.Kept, p *Part) say.Sayer {
+	if m := inputOf(h, p).message; m != nil {
+		return say.New("%v from %v", m.Type, m.From)
+	}
+	if p.Call.Method == calls.Step {
+		return say.New("call of %s", "Step("+p.Call.Type.String()+")")
+	}
+	return sayCall(h, p)
+}
+
 // sayAdded says what a Ready has from a call, nil for nothing.
 func sayAdded(p *Part) say.Sayer {
 	var all []any

@@ -133,6 +133,10 @@ func causeCallChecks() checks {
 			}
 			return slices.ContainsFunc(given, func(m *view.Message) bool { return slices.Equal(s.args, []any{m.Type, m.ID, m.From}) })
 		}),
+		"%v from %v": fact(func(s *statement) bool {
+			whole := s.after("%v #%d from %v")
+			return s.args[0] == whole.args[0] && s.nodeID(1) == whole.nodeID(2)
+		}),
 		"%s for Ready #%d": ofCall(func(s *statement, c calledIn) bool {
 			return c.Events[0].Index == s.number(1) && (s.text(0) == "Advance" && c.Stage == view.Advance || strings.Contains(c.Events[0].String(), s.text(0)))
 		}),

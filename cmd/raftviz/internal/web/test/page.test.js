@@ -31,6 +31,15 @@ test("the one file elects, puts, saves and starts again without a network", asyn
   await shows(page, home);
 });
 
+test("the commands of the debugger work, with a link for raft's source", async () => {
+  const page = await open(sessionLink("cluster seed=1\nsettle\ncampaign 1\nuntil step == 61\n"));
+  await shows(page, /step 61 of 61/);
+  await run(page, "print node(1).commit * 1111", /4444/);
+  await run(page, "why ready", /probe→replicate/);
+  await run(page, "why message 10", /it began in step 16/);
+  await run(page, "stack 60", /stepLeader[^]*raft\.go#L\d+/);
+});
+
 test("a lesson goes on after a reload, also in Chinese", async () => {
   const page = await open(`${address}#v=1&lesson=election&step=2&ran=1`);
   await shows(page, /── 2 of \d+/);
