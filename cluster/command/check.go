@@ -154,3 +154,8 @@ func properties(l *cluster.Lab, at int) *say.Table {
 	t.Row(say.New("  %s", say.Word("availability")), why.Progress(l.Kept(), at))
 	return &t
 }
+
+// HasForecast reports whether the command asks if the cluster can commit. A session then tries that on a replay.
+func (c Command) HasForecast() bool {
+	return c.Spec.Does(ChecksSafety) || c.Args["leader|election|N"] == "leader"
+}

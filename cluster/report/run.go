@@ -118,7 +118,7 @@ func runLines(ctx context.Context, s *script.Script, expected *script.Comparison
 		last = l.Number
 	}
 	if on.Lab() != nil {
-		_, err := on.Do("check") // checks linearizability
+		_, err := on.Do("check", session.WithoutForecast) // checks linearizability
 		if err := failed(last, err); err != nil {
 			return err
 		}

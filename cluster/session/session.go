@@ -48,6 +48,8 @@ const (
 	// Continued marks the steps that a cluster makes while it plays. They belong to the command before: "undo"
 	// takes back both at once.
 	Continued
+	// WithoutForecast saves the replay of "check" and "why leader", for a caller that does not show their output.
+	WithoutForecast
 )
 
 // New returns a session without a cluster. If the first branch is a new cluster, it has its files in
@@ -186,9 +188,14 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 		}
 		return output, err
 	case c.Spec.Look != nil && (c.Spec.Run == nil || s.past() && !(s.live() && c.Spec.OnlyPauses)):
-		return s.look(s.current, c)
+		output, err = s.look(s.current, c)
+	default:
+		output, err = s.act(c, options)
 	}
-	return s.act(c, options)
+	if err == nil && c.HasForecast() && !slices.Contains(options, WithoutForecast) {
+		output = s.withForecast(output)
+	}
+	return output, err
 }
 
 // readDirectory returns the command with the content of the data directory that it names.

@@ -79,6 +79,9 @@ func refusesPutsForever(v *view.View, l *view.Node) bool {
 	return !advances(l) && hasNoRoomAfter(v, l, lastAdvanced(l))
 }
 
+// UncommittedIsFull reports whether a leader's uncommitted entries leave no room for a put.
+func UncommittedIsFull(v *view.View, l *view.Node) bool { return hasNoRoomAfter(v, l, l.Commit) }
+
 // hasNoRoomAfter reports whether the entries that a leader has appended after an index leave no room for a put.
 func hasNoRoomAfter(v *view.View, l *view.Node, index uint64) bool {
 	limit := timing(v).UncommittedBytes

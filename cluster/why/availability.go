@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Availability says whether a cluster can commit entries, and if not, why. It assumes that the user does nothing more.
+// Availability estimates whether a cluster can commit entries, and if not, why. It assumes that the user does nothing more.
 // It does not consider a crash or a failed write that is only planned, the random loss of messages, or a race that a
 // leader with a quorum can still win: an election timeout or a pre-vote that ends before its next entry is committed.
 type Availability struct {
@@ -88,6 +88,8 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 	switch quorum := leaderQuorum(v, l); {
 	case l.StalledTicks > 0:
 		return v.Obstacle(l.ID, l.ID).Text()
+	case l.Removed && timing(v).Linger > timing(v).Election:
+		return say.New("%v was removed, but runs on for up to %d ticks (linger), and sends heartbeats while it leads", l.ID, timing(v).Linger)
 	case l.Removed:
 		return o.fates[l.ID]
 	case len(l.Config.Voters) == 0: // a recording does not have the configuration
@@ -104,12 +106,16 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 		return say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID)
 	case refusesPutsForever(v, l):
 		return say.New("%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize", l.ID)
+	case UncommittedIsFull(v, l):
+		return say.New("%v refuses puts, because its uncommitted entries fill MaxUncommittedEntriesSize", l.ID)
 	case o.commits(o.Node(l.ID)):
 		return nil
 	case o.fates[l.ID] != nil:
 		return o.fates[l.ID]
 	case !countsItself(l):
 		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", l.ID)
+	case unreportedSnapshot(v, l) != nil:
+		return unreportedSnapshot(v, l)
 	}
 	return say.New("too many of the voters that %v reaches can never catch up with it, or are about to stop", l.ID)
 }

@@ -85,46 +85,6 @@ func (o *outlook) winners() []view.NodeID {
 	return o.Where(func(n *view.Node) bool { return o.canWin(n, anyNode) })
 }
 
-// electionOvertakesMessages reports whether another node can be elected before all messages in flight to node id have
-// arrived. The late messages can have an old term then.
-func (o *outlook) electionOvertakesMessages(id view.NodeID) bool {
-	last := 0
-	for _, f := range o.now.Messages {
-		if f.To == id {
-			last = max(last, dueIn(o.now, f))
-		}
-	}
-	return slices.ContainsFunc(o.winners(), func(winner view.NodeID) bool {
-		now := o.now.Node(winner)
-		return winner != id && now.Up && heardLeader(o.now, now) == nil && timeoutIn(now) < last
-	})
-}
-
-// successors returns the winners that can still win after the first election. A winner that already asks for votes is
-// elected first, and commits the next change in its log.
-func (o *outlook) successors() []view.NodeID {
-	winners := o.winners()
-	asking := slices.DeleteFunc(slices.Clone(winners), func(id view.NodeID) bool { return !asksForVotes(o.now.Node(id)) })
-	able := slices.DeleteFunc(winners, func(id view.NodeID) bool {
-		return slices.ContainsFunc(asking, func(first view.NodeID) bool { return first != id && !o.canWinAfter(o.Node(first), id) })
-	})
-	if len(able) == 0 {
-		return asking
-	}
-	return able
-}
-
-// canWinAfter reports whether a winner can also win after the next change in the log of another node.
-func (o *outlook) canWinAfter(first *view.Node, id view.NodeID) bool {
-	index := nextChange(first, first.Log.Last())
-	if index == 0 {
-		return true
-	}
-	later := *o.Node(id)
-	later.Config = changed(first.Config, first.Log.Entry(index))
-	return o.canWin(&later, anyNode)
-}
-
 // electableInStalls returns the nodes that can be elected without waiting for a stall: they run, and so do enough voters
 // by the end of their election timeouts.
 func (o *outlook) electableInStalls() []view.NodeID {

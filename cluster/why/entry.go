@@ -254,8 +254,8 @@ func (q *question) leaderless() {
 	if len(have) > 0 {
 		q.Linef("it is in the logs of %s", say.Join(have, ", "))
 	}
-	if a := AvailabilityOf(q.v); a.State == Leaderless && a.race() == nil {
-		q.Linef("a leader can be elected; try: why leader")
+	if a := AvailabilityOf(q.v); a.State == Leaderless {
+		q.Linef("it needs an election; try: why leader")
 	} else {
 		q.prospects(&a)
 	}

@@ -14,6 +14,16 @@ import (
 // from asking for votes.
 func (a *Availability) Held() bool { return a.held }
 
+// AwaitsChange reports whether the State is lost only by an estimate of what a ConfChange does. The leader has not applied
+// that change, and still reaches a quorum.
+func (a *Availability) AwaitsChange() bool {
+	if !a.State.Lost() || a.Cause == nil {
+		return false
+	}
+	l := a.outlook.now.Node(a.outlook.now.Leader())
+	return l != nil && l.Unknown == 0 && nextChange(l, l.Log.Last()) != 0 && !leaderQuorum(a.outlook.now, l).lost()
+}
+
 // NeedsLastCommit reports whether the State is Leaderless only if the others learn that the removal of the leader is
 // committed. Until then they need its vote. The leader stops when it has applied the removal, so flow control or a slow link
 // can prevent that.

@@ -16,6 +16,9 @@ import (
 func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := newQuestion(h, at, s)
 	a := AvailabilityOf(q.v)
+	if cause := trouble(q.v); cause != nil {
+		q.Linef("%s", cause)
+	}
 	switch known := q.v.Node(q.v.KnownLeader()); {
 	case recorded(q.v):
 		q.recordedLeader()
@@ -26,59 +29,43 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	default:
 		q.nobodyLeads(&a)
 	}
+	for _, text := range risks(q.v) {
+		q.Linef("%s", text)
+	}
 	return &q.Lines
 }
 
 // Progress says in one sentence whether the cluster can commit entries after step `at`. If it
 // cannot until somebody repairs it, the sentence also says since when.
 func Progress(h *history.Kept, at int) say.Sayer {
+	if cause := trouble(&h.Step(at).View); cause != nil {
+		return say.New("%s; %s", cause, sayAvailability(h, at))
+	}
+	return sayAvailability(h, at)
+}
+
+func sayAvailability(h *history.Kept, at int) *say.Text {
 	v := &h.Step(at).View
 	a := AvailabilityOf(v)
-	switch {
+	switch risks := risks(v); {
+	case a.State == Available && len(risks) > 0:
+		return say.New("%v leads and reaches a quorum, but %s", a.Node, say.Join(risks, "; "))
 	case a.State == Available:
 		return say.New("%v leads, and entries can be committed", a.Node)
 	case a.State == Unknown:
 		return say.New("not known, because it depends on nodes in other processes")
-	case a.State.Lost():
+	case a.State.Lost() && !a.AwaitsChange():
 		return a.sayLost(v, since(h, at))
 	case a.State == Waiting && a.Cause != nil:
 		return say.New("%s; new entries can be committed later, without a repair", a.Cause)
 	case a.State == Waiting:
-		return say.New("no node leads, and a leader can be elected only after the stall of %s", names(stalled(v), say.Word(" and ")))
-	}
-	switch proviso := a.proviso(); {
-	case proviso != nil && a.Cause != nil:
-		return say.New("%s; %s", a.Cause, proviso)
-	case proviso != nil:
-		return proviso
+		return say.New("no node leads; stalled: %s", names(stalled(v), say.Word(" and ")))
 	case a.Cause != nil:
-		return say.New("%s; a new leader can be elected", a.Cause)
+		return a.Cause
 	case len(a.Candidates) > 0:
 		return say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
 	}
-	return say.New("no node leads, but a leader can be elected")
-}
-
-// proviso returns the sentence that a leader can be elected only on a condition, nil if there is no condition.
-func (a *Availability) proviso() *say.Text {
-	switch {
-	case a.State != Leaderless:
-		return nil
-	case a.NeedsRemovedFollower():
-		return say.New("a new leader can be elected if a member misses the commit of its own removal")
-	case a.NeedsLastCommit():
-		return say.New("a new leader can be elected if the others learn of the last commit before the leader stops")
-	}
-	return a.race()
-}
-
-// race returns the sentence about the two nodes of Rivals, nil if there are none.
-func (a *Availability) race() *say.Text {
-	candidate, voter := a.Rivals()
-	if candidate == 0 {
-		return nil
-	}
-	return say.New("a leader can be elected if %v asks for votes with a higher term than %v has", candidate, voter)
+	return say.New("no node leads at this step")
 }
 
 // sayLost is the result of Progress for a State that is lost since a step.
@@ -86,6 +73,8 @@ func (a *Availability) sayLost(v *view.View, step int) *say.Text {
 	switch {
 	case a.held:
 		return say.New("%s; its heartbeats keep the others from electing a new leader; this began in step %d", a.Cause, step)
+	case a.State == Deadlocked && a.Cause != nil && !leaderQuorum(v, v.Node(v.Leader())).lost():
+		return a.Cause
 	case a.State == Deadlocked:
 		return say.New("no leader can be elected; this began in step %d", step)
 	case a.Node != 0:
@@ -121,9 +110,13 @@ func (q *question) leads(a *Availability) {
 		q.missing(q.v, l.ID, quorum.missing())
 	case l.Transferee == 0 && (l.Removed || l.Config.Has(l.ID)): // other lines say these two
 		q.Linef("%s", hindrance)
+		q.missing(q.v, l.ID, slices.DeleteFunc(slices.Clone(members(l.Config)), func(id view.NodeID) bool { return !q.v.Exchange(l.ID, id).Lasting() }))
 	}
-	if a.State.Lost() {
+	if a.State.Lost() && !a.AwaitsChange() {
 		q.Linef("this began in %s", q.moment(since(q.h, q.at)))
+	}
+	if l.Config.Joint() && !l.Config.AutoLeave {
+		q.Linef(`its configuration stays joint until "leave-joint" is proposed and applied`)
 	}
 	q.otherLeaders()
 	q.transfers()
@@ -132,8 +125,6 @@ func (q *question) leads(a *Availability) {
 	}
 	q.unheard()
 	q.stalledThreads(hindrance == nil)
-	q.plannedFaults()
-	q.unreliableLinks()
 	if hindrance == nil {
 		q.successors()
 	} else {
@@ -185,6 +176,10 @@ func (q *question) transfers() {
 	if e == nil || e.Kind != view.TransferStarted {
 		return
 	}
+	then := &q.h.Step(began).View
+	if target := then.Node(then.Node(l.ID).Transferee); target != nil && target.Down() && l.Transferee == 0 {
+		q.Linef("%v was down when the transfer to it began in %s", target.ID, q.moment(began))
+	}
 	q.recall(began, func(e *view.Event) bool {
 		m, _ := e.Subject.(*view.Message)
 		failed := e.Kind == view.Ignored || e.Kind == view.Lost || e.Kind == view.Dropped
@@ -206,71 +201,62 @@ func (q *question) keepsLead() {
 	}
 }
 
-// unheard names the voters that get no heartbeats or ask for pre-votes, and says when they ask for votes.
+// unheard names the voters that get no heartbeats, or ignore them.
 func (q *question) unheard() {
-	o := q.later()
 	for _, n := range q.v.Nodes {
-		if n.Up && n.Role == view.PreCandidate && hearsHeartbeats(q.v, q.leader, n) {
-			q.Linef("%v asks for pre-votes; it starts an election if a quorum grants them before it hears from the leader", n.ID)
-		}
-		if !n.Up || n.Role == view.Leader || !o.timesOut(n.ID) || heardLeader(q.v, n) != nil {
-			continue
-		}
-		if q.v.Obstacle(q.leader.ID, n.ID).Kind == view.TermTooLow {
-			q.Linef("%v is at term %d and ignores the leader; it asks for votes in %d ticks, unless a message resets its timer", n.ID, n.Term, timeoutIn(n))
-		} else {
-			q.Linef("%v does not receive the leader's heartbeats; it asks for votes in %d ticks, unless a message resets its timer", n.ID, timeoutIn(n))
+		switch {
+		case !mayCampaign(n) || n.Role == view.Leader || heardLeader(q.v, n) != nil:
+		case q.v.Obstacle(q.leader.ID, n.ID).Kind == view.TermTooLow:
+			q.Linef("%v is at term %d and ignores the leader", n.ID, n.Term)
+		default:
+			q.Linef("%v does not receive the leader's heartbeats", n.ID)
 		}
 	}
+}
+
+// risks returns the faults that Availability does not consider.
+func risks(v *view.View) []*say.Text {
+	if recorded(v) {
+		return nil
+	}
+	return append(plannedFaults(v), unreliableLinks(v)...)
 }
 
 // plannedFaults names the faults that a user has planned. The other sentences do not consider them.
-func (q *question) plannedFaults() {
-	for _, n := range q.v.Nodes {
+func plannedFaults(v *view.View) (texts []*say.Text) {
+	for _, n := range v.Nodes {
 		if runs(n) && n.CrashAt != view.NoStage {
-			q.Linef("%v is set to crash before its next stage %v", n.ID, n.CrashAt)
+			texts = append(texts, say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt))
 		}
 		if runs(n) && n.FailDiskAt != view.NoStage {
-			q.Linef("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt)
+			texts = append(texts, say.New("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt))
 		}
 	}
+	return texts
 }
 
 // unreliableLinks says that the network can make an election timeout end at any time, if this is so.
-func (q *question) unreliableLinks() {
+func unreliableLinks(v *view.View) (texts []*say.Text) {
 	loss, delay := 0, 0
-	for _, from := range q.v.Nodes {
-		for _, to := range q.v.Nodes {
-			if from == to || q.v.Obstacle(from.ID, to.ID).Lasting() {
+	for _, from := range v.Nodes {
+		for _, to := range v.Nodes {
+			if from == to || v.Obstacle(from.ID, to.ID).Lasting() {
 				continue
 			}
-			if rule := q.v.Links.Rule(view.Link{From: from.ID, To: to.ID}); rule != nil {
+			if rule := v.Links.Rule(view.Link{From: from.ID, To: to.ID}); rule != nil {
 				loss = max(loss, rule.LossPercent)
 			}
-			_, longest := delays(q.v, from.ID, to.ID)
+			_, longest := delays(v, from.ID, to.ID)
 			delay = max(delay, longest)
 		}
 	}
 	if loss > 0 {
-		q.Linef("links lose up to %d%% of their messages, so a request or its answer can be lost", loss)
+		texts = append(texts, say.New("links lose up to %d%% of their messages, so a request or its answer can be lost", loss))
 	}
-	if 2*delay >= q.s.Election {
-		q.Linef("messages take up to %d ticks, so an election timeout can end before an answer arrives", delay)
+	if 2*delay >= timing(v).Election {
+		texts = append(texts, say.New("messages take up to %d ticks, so an election timeout can end before an answer arrives", delay))
 	}
-}
-
-// successors says who could win an election if the leader stopped now.
-func (q *question) successors() {
-	o := outlookWithout(q.v, q.leader)
-	switch able := o.successors(); {
-	case slices.ContainsFunc(o.Nodes, o.commits): // after a violation, a second leader has a quorum too
-	case len(able) > 0:
-		q.Linef("if it stopped now, %s could win an election", names(able, say.Word(" or ")))
-	case slices.Equal(members(q.leader.Config), []view.NodeID{q.leader.ID}):
-		q.Linef("it is the only voter, so no other node could take over")
-	default:
-		q.Linef("if it stopped now, no other node could win an election")
-	}
+	return texts
 }
 
 // names lists nodes, with the word `last` before the last one: "n1, n2 or n3".

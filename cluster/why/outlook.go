@@ -224,6 +224,9 @@ func (o *outlook) leadWithChange(l *view.Node, index uint64) {
 
 // lossOfQuorum says why a leader cannot commit after it has applied the change at an index.
 func (o *outlook) lossOfQuorum(l *view.Node, index uint64) *say.Text {
+	if nextChange(l, l.Log.Last()) != 0 { // one answer can commit both
+		return say.New("%v has not applied %s, and its log has a further change", l.ID, entryOf(l, index))
+	}
 	answersLater := func(id view.NodeID) bool {
 		kind := o.Promise(l.ID, id).Kind
 		return o.acknowledges(l, id) || kind == view.NodeStalled || kind == view.AppendStalled

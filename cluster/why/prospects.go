@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// nobodyLeads says why no node leads, who could win an election, and when the next one starts.
+// nobodyLeads says why no node leads, whose log is new enough, and when the next one starts.
 func (q *question) nobodyLeads(a *Availability) {
 	until, e := q.h.Last(q.at, func(step int, e *view.Event) bool { return Matters(*e) && q.h.Step(step-1).View.Leader() != 0 })
 	switch {
@@ -17,56 +17,37 @@ func (q *question) nobodyLeads(a *Availability) {
 		q.Linef("no node has led since %s; the last leader was %v", q.moment(until), q.h.Step(until-1).View.Leader())
 	case q.h.Oldest() > 0:
 		q.Linef("no node has led in the steps that are kept")
+	case slices.ContainsFunc(q.h.Step(0).View.Nodes, hasPast):
+		q.Linef("no node leads at this step")
 	default:
 		q.Linef("no node has led yet")
 	}
-	justNeedsElection := a.State == Leaderless && a.race() == nil
-	if !justNeedsElection {
-		q.prospects(a)
-	}
+	q.prospects(a)
 	if a.State == QuorumLost && a.Node != 0 {
 		q.Linef("this began in %s", q.moment(since(q.h, q.at)))
 	}
 	if a.State == Unknown || a.State == QuorumLost {
 		return
 	}
-	if a.State == Leaderless {
-		q.changesUnderWay(a.outlook)
-	}
 	for _, id := range a.Candidates {
 		q.tallyVotes(q.v.Node(id))
 	}
-	switch busy := q.v.Where(q.hasWork); {
-	case len(busy) == 0:
-		q.chances()
-		if a.State == Leaderless {
-			q.nextTimeout()
-		}
-	case len(a.Candidates) == 0 && justNeedsElection:
-		q.Linef("a leader can be elected; first there are Readies or messages for %s; try: settle", names(busy, say.Word(" and ")))
+	q.candidacies()
+	if a.State == Leaderless {
 		q.nextTimeout()
 	}
 	q.stalledThreads(false)
-	q.plannedFaults()
-	q.unreliableLinks()
 }
 
-// hasWork reports whether a node has a stage to run or a message to receive, before the next tick.
-func (q *question) hasWork(n *view.Node) bool {
-	if n.BusyLane() != view.NoLane || n.HasResponses() {
-		return true
-	}
-	if !runs(n) || n.StalledTicks > 0 {
-		return false
-	}
-	isDue := func(f view.InFlight) bool { return f.To == n.ID && dueIn(q.v, f) == 0 }
-	hasNewReady := n.ReadyWaiting && (n.Waiting == nil || !n.Waiting.Repeats)
-	return hasNewReady && n.Loop.Has(view.Advance) || slices.ContainsFunc(q.v.Messages, isDue)
+// hasPast reports whether a node has more than a bootstrap gives it: term 1, and a ConfChange for each member.
+func hasPast(n *view.Node) bool {
+	last := n.Log.Entry(n.Log.Last())
+	return n.Term > 1 || last != nil && last.Type == raftpb.EntryNormal
 }
 
 // prospects says whether a cluster in which no leader can commit gets over that by itself, and if not, what it needs.
 func (q *question) prospects(a *Availability) {
-	switch proviso := a.proviso(); {
+	switch {
 	case a.State == Available:
 		q.Linef("%v leads, and entries can be committed", a.Node)
 	case a.State == Unknown:
@@ -74,31 +55,14 @@ func (q *question) prospects(a *Availability) {
 	case a.State == Waiting && a.Cause != nil:
 		q.Linef("new entries can be committed later, without a repair")
 	case a.State == Waiting:
-		q.Linef("no node leads, and a leader can be elected only after the stall of %s", names(stalled(q.v), say.Word(" and ")))
-	case proviso != nil:
-		q.Linef("%s", proviso)
-	case a.State == Leaderless:
-		q.changesUnderWay(a.outlook)
-		q.Linef("a new leader can be elected")
+		q.Linef("no node leads; stalled: %s", names(stalled(q.v), say.Word(" and ")))
+	case a.State == Leaderless, a.AwaitsChange(): // only a forecast can say how it goes on
 	case a.held:
 		q.Linef("the leader's heartbeats still arrive, so no node that could win asks for votes")
 	case a.State == Deadlocked:
 		q.deadlocked()
 	default:
 		q.quorumLost(a)
-	}
-}
-
-// changesUnderWay names the voters that lack a quorum only until they have applied a change that is under way.
-func (q *question) changesUnderWay(o *outlook) {
-	for _, n := range q.v.Nodes {
-		then := o.Node(n.ID)
-		if !n.Up || len(n.Config.Voters) == 0 || sameVoters(n.Config, then.Config) || o.electionOvertakesMessages(n.ID) {
-			continue
-		}
-		if e := then.Log.Entry(then.Applied); e != nil && candidateQuorum(&o.View, n).lost() && o.canWin(then, anyNode) {
-			q.Linef("when %v has applied %s, it needs only %s", n.ID, entryOf(then, e.Index), sayMajority(then.Config))
-		}
 	}
 }
 
@@ -110,7 +74,7 @@ func (q *question) deadlocked() {
 	if !AvailabilityOf(&healed).State.Lost() {
 		h.add("heal")
 	}
-	q.Linef("no node can win an election: those that reach a quorum have too old a log, get their answers too late, or cannot ask for votes%v", h.try())
+	q.Linef("no node can win an election%v", h.try())
 	q.oldConfigurations(q.v.Where(runs))
 }
 
@@ -192,25 +156,11 @@ func (q *question) listMissing(ids []view.NodeID, why func(view.NodeID) reason) 
 	}
 }
 
-// nextTimeout says which node's election timeout ends first.
+// nextTimeout names the voter that is nearest to its election timeout.
 func (q *question) nextTimeout() {
-	o := q.later()
-	timesOut := func(n *view.Node) bool { // a removed node still campaigns if it learns of its removal too late
-		return o.timesOut(n.ID) || outlookOf(q.v, timeoutIn(n)-1).timesOut(n.ID)
-	}
-	timers := slices.DeleteFunc(slices.Clone(q.v.Nodes), func(n *view.Node) bool {
-		return !n.Up || n.Role == view.Leader || !o.mayCampaign(o.Node(n.ID)) && !timesOut(n)
-	})
-	slices.SortStableFunc(timers, func(a, b *view.Node) int { return timeoutIn(a) - timeoutIn(b) })
-	if len(timers) == 0 || !timesOut(timers[0]) || slices.ContainsFunc(q.v.Nodes, (*view.Node).Starting) {
-		return
-	}
-	first := timers[0]
-	isTied := len(timers) > 1 && timeoutIn(timers[1]) == timeoutIn(first)
-	switch {
-	case isTied || len(pendingMessages(q.v, timeoutIn(first))) > 0 || len(stalled(q.v)) > 0:
-		q.Linef("the election timeout of %v ends first, in %d ticks, unless a message resets its timer; try: run %d", first.ID, timeoutIn(first), timeoutIn(first))
-	default:
-		q.Linef("the election timeout of %v ends first, in %d ticks; try: run %d", first.ID, timeoutIn(first), timeoutIn(first))
+	left := func(id view.NodeID) int { return timeoutIn(q.v.Node(id)) }
+	if voters := q.v.Where(needsQuorum); len(voters) > 0 {
+		first := slices.MinFunc(voters, func(a, b view.NodeID) int { return left(a) - left(b) })
+		q.Linef("%v is nearest to its election timeout; try: run %d", first, left(first))
 	}
 }

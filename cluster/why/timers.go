@@ -88,6 +88,12 @@ func hasRandomDelay(v *view.View, from, to view.NodeID) bool {
 	return shortest < longest
 }
 
+// hasUnequalDelays reports whether a message can overtake another one.
+func hasUnequalDelays(v *view.View) bool {
+	differs := func(r view.LinkRule) bool { return r.MinDelay != r.MaxDelay || r.MaxDelay != timing(v).Delay }
+	return v.Links != nil && slices.ContainsFunc(v.Links.Rules, differs)
+}
+
 // roundTrip returns the shortest time for a request and its answer.
 func roundTrip(v *view.View, from, to view.NodeID) int {
 	there, _ := delays(v, from, to)

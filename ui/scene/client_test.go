@@ -26,13 +26,13 @@ func rises(columns []int) bool {
 
 func TestTheClientShowsWhatHasBecomeOfItsRequest(t *testing.T) {
 	for want, lines := range map[string][]string{
-		"client asks ├─+ put x=1 ▶╯":                          {"put x 1"},
-		"client waits ├╌+ put x=1 ╌╯":                         {"put x 1", "ready 3"},
-		"╰╌ put x=1 ╌+┤ 2 clients wait":                       {"put x 1 via 1", "put y 2 via 1", "put z 3", "ready 3"},
-		"client has its answer ├◀ ✓ put x=1 ─+╯":              {"put x 1", "settle"},
-		"client has its answer ├◀ ✓ x=1 ─+╯":                  {"put x 1", "settle", "read x", "settle"},
-		"client gets no answer ├╌+ put x=1 ✗╯":                {"put x 1", "crash 3"},
-		"╰─+ ✗ put x=1 ▶┤ client was refused":                 {"campaign 1", "put x 1 via 1"},
+		"client asks ├─+ put x=1 ▶╯":                                  {"put x 1"},
+		"client waits ├╌+ put x=1 ╌╯":                                 {"put x 1", "ready 3"},
+		"╰╌ put x=1 ╌+┤ 2 clients wait":                               {"put x 1 via 1", "put y 2 via 1", "put z 3", "ready 3"},
+		"client has its answer ├◀ ✓ put x=1 ─+╯":                      {"put x 1", "settle"},
+		"client has its answer ├◀ ✓ x=1 ─+╯":                          {"put x 1", "settle", "read x", "settle"},
+		"client gets no answer ├╌+ put x=1 ✗╯":                        {"put x 1", "crash 3"},
+		"╰─+ ✗ put x=1 ▶┤ client was refused":                         {"campaign 1", "put x 1 via 1"},
 		"client waits; the put can never be committed · put x=1 ├╌+╯": {"isolate 3", "put x 1", "until leader != 3", "settle"},
 		"^   in flight": {"put x 1", "run 20"},
 	} {

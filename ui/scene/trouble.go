@@ -19,7 +19,7 @@ func trouble(f *frame.Frame) (grid.Style, []string) {
 	v := f.View()
 	switch a := why.AvailabilityOf(v); {
 	case f.Unknown().Foreign(): // a node of another program is down only if that program has stopped it
-	case a.State.Lost(), a.State == why.Unknown && !rolesUnknown(v):
+	case a.State.Lost() && !a.AwaitsChange(), a.State == why.Unknown && !rolesUnknown(v):
 		return paint.Bad, lost(f, &a)
 	case a.Cause != nil && !f.Recorded(): // a recording does not say which messages arrive
 		return paint.Warn, hindered(f, &a)
@@ -37,10 +37,12 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}
 	case l.StalledTicks > 0:
 		return []string{long, f.F("! %v is stalled", l.ID)}
-	case l.Transferee != 0, why.RefusesPutsInStall(v, l) != view.NoLane:
+	case l.Transferee != 0, why.UncommittedIsFull(v, l), why.RefusesPutsInStall(v, l) != view.NoLane:
 		return []string{long, f.F("! %v refuses puts", l.ID)}
 	case why.Unsaved(v, l).Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
+	case a.AwaitsChange():
+		return []string{long, f.F("! %v may lose its quorum", l.ID)}
 	}
 	return []string{long, f.F("! %v soon cannot commit", l.ID)}
 }

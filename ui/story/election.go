@@ -15,10 +15,8 @@ import (
 // These sentences say how it goes on in a cluster that cannot commit entries.
 const (
 	nextElection say.Word = "The voter whose election timeout ends first asks for votes."
-	newElection  say.Word = "A new leader can be elected."
-	lastCommit   say.Word = "A new leader can be elected if the others learn of the last commit before the leader stops."
+	noSuccessor  say.Word = "No node leads a later term."
 	recovery     say.Word = "The cluster gets over this without a repair."
-	missedCommit say.Word = "A new leader can be elected if a member misses the commit of its own removal."
 	held         say.Word = "Its heartbeats still arrive, so no other leader is elected."
 	noWinner     say.Word = "No node can win an election."
 )
@@ -36,29 +34,17 @@ func (t *teller) election(a *why.Availability) Line {
 	case a.State == why.Waiting && leader != nil:
 		text = t.hindered(a, recovery)
 	case a.State == why.Waiting:
-		text = say.New("Nobody leads, and %s. %s", t.stalled().SayStall(t.stalled().StalledLane()), newElection)
+		text = say.New("Nobody leads, and %s.", t.stalled().SayStall(t.stalled().StalledLane()))
 	case candidate != nil:
 		text = t.votes(candidate)
-	case a.NeedsRemovedFollower():
-		text = t.hindered(a, missedCommit)
-	case leader != nil && t.isUnheard(leader):
+	case leader != nil && t.isUnheard(leader) && !a.NeedsRemovedFollower():
 		text = t.unheard(leader)
-	case a.NeedsLastCommit():
-		text = t.hindered(a, lastCommit)
 	case leader != nil:
-		text = t.hindered(a, sayElectable(a))
+		text = t.hindered(a, noSuccessor)
 	default:
 		text = t.nobodyLeads()
 	}
 	return ongoing(t.at, text)
-}
-
-// sayElectable says that a new leader can be elected. It adds a condition if the candidate needs a higher term than a voter.
-func sayElectable(a *why.Availability) any {
-	if candidate, voter := a.Rivals(); candidate != 0 {
-		return say.New("A new leader can be elected if %v asks for votes with a higher term than %v has.", candidate, voter)
-	}
-	return newElection
 }
 
 // handsOver reports whether a leader transfers its leadership, and has no worse problem.
@@ -177,6 +163,8 @@ func (t *teller) stuck(a *why.Availability) *say.Text {
 	switch {
 	case t.all((*view.Node).Down):
 		return say.New("No node is up.")
+	case a.AwaitsChange():
+		return t.hindered(a, noSuccessor)
 	case a.Held():
 		return t.hindered(a, held)
 	case a.State == why.QuorumLost && a.Node != 0 && !why.AnyReachesQuorum(t.View):

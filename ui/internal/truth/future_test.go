@@ -324,50 +324,6 @@ func (s *statement) asksIn(id view.NodeID, ticks int) bool {
 	return reset || after == ticks
 }
 
-// winsNow tries whether a node wins if it campaigns now, and the messages arrive before any timer ends.
-func (s *statement) winsNow(id view.NodeID, predicted bool) bool {
-	b := s.branch()
-	b.do("campaign %d", id)
-	b.hurry(noMessage)
-	won := b.happened(func(e *view.Event) bool { return isElected(e) && e.Node == id }) != nil
-	// The answer says so itself if links lose messages.
-	warned := slices.ContainsFunc(s.later, func(o *statement) bool { return strings.HasPrefix(o.format, "links lose") })
-	return s.is(trial{won, b}, predicted) || warned && b.lostByChance()
-}
-
-// winsWithout tries whether a node can be elected after the leader has stopped. The others lose their own requests.
-func (m *moment) winsWithout(leader, id view.NodeID) trial {
-	b := m.branch()
-	b.do("crash %d", leader)
-	for _, id := range m.v.Where((*view.Node).Starting) {
-		b.do("ready %d", id)
-	}
-	if m.anyStalls() {
-		b.run(m.quietAfter())
-	}
-	for _, f := range slices.SortedStableFunc(slices.Values(b.view().Messages), func(x, y view.InFlight) int {
-		return max(int(x.Due), m.v.Tick) - max(int(y.Due), m.v.Tick)
-	}) {
-		b.do("deliver #%d", f.ID)
-	}
-	b.hurry(noMessage)
-	for range 40 {
-		for _, n := range b.view().Nodes {
-			if n.Up && n.ID != id && n.Lead != 0 && m.lab.Settings().CheckQuorum { // end the lease
-				b.do("tick %d %d", n.ID, 2*m.electionTicks())
-				b.do("ready %d", n.ID)
-				b.do("drop all")
-			}
-		}
-		b.do("campaign %d", id)
-		b.hurry(noMessage)
-		if b.happened(func(e *view.Event) bool { return isElected(e) && e.Node == id }) != nil {
-			return trial{true, b}
-		}
-	}
-	return trial{false, b}
-}
-
 // helps runs the commands after a "try:", and reports whether each is possible and has its effect.
 func (s *statement) helps(commands string) bool {
 	t := remember(s.moment, "try "+commands, func() trial {

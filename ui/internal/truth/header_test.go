@@ -164,6 +164,9 @@ func headerTroubleChecks() checks {
 		"! %v cannot commit":     prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
 		"! %v is stalled":        fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
 		"! %v refuses puts":      prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
+		"! %v may lose its quorum": fact(func(s *statement) bool {
+			return leads(s.node(0)) && s.node(0).Log.NextConfChange(s.node(0).Applied+1) != 0
+		}),
 		"! %v soon cannot commit": prediction(func(s *statement) bool {
 			l := s.node(0)
 			return s.needsStalledVoter(l) || s.losesQuorum(l) || s.needsRemovedVoter(l)

@@ -15,8 +15,8 @@ func narratorElectionChecks() checks {
 		return leads(l) && !s.leadsMajority(l) && every(s.v.Nodes, func(n *view.Node) bool { return n == l || !arrives(s.v, l.ID, n.ID) })
 	}
 	return checks{
-		"Nobody leads. %s":         fact(func(s *statement) bool { return s.leader() == nil }),
-		"Nobody leads, and %s. %s": fact(func(s *statement) bool { return s.leader() == nil && s.obstacleHolds(0) }),
+		"Nobody leads. %s":      fact(func(s *statement) bool { return s.leader() == nil }),
+		"Nobody leads, and %s.": fact(func(s *statement) bool { return s.leader() == nil && s.obstacleHolds(0) }),
 		"%v is down, and the others wait for its heartbeat. %s": fact(func(s *statement) bool {
 			return !s.node(0).Up && !noneUp(s) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || n.Lead == s.nodeID(0) })
 		}),
@@ -77,10 +77,10 @@ func narratorVoteChecks() checks {
 			return !slices.ContainsFunc(s.v.Nodes, s.leadsMajority) || s.leader() != nil && !s.leadsMajority(s.leader())
 		}),
 		"Its heartbeats still arrive, so no other leader is elected.": fact(heartbeatsArrive),
-	}.and(judgedAtFewSteps("A new leader can be elected.", "The cluster gets over this without a repair.", "No node can win an election.",
-		"A new leader can be elected if a member misses the commit of its own removal.",
-		"A new leader can be elected if %v asks for votes with a higher term than %v has.",
-		"A new leader can be elected if the others learn of the last commit before the leader stops."))
+		"No node leads a later term.": fact(func(s *statement) bool {
+			return s.after("%v leads, but cannot commit, because no majority answers it: %s. %s", "%v leads, but not as usual: %s. %s").node(0).Term == s.leader().Term
+		}),
+	}.and(judgedAtFewSteps("The cluster gets over this without a repair.", "No node can win an election."))
 }
 
 // judgedAtFewSteps returns the entries of texts that have only a prediction. It panics if the other speaker lacks one.

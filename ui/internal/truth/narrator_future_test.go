@@ -18,14 +18,10 @@ func narratorStuckPredictions() checks {
 		"The voter whose election timeout ends first asks for votes.": prediction(func(s *statement) bool {
 			return s.is(trial{s.future().happened(startsElection) != nil, s.future()}, true)
 		}),
-		"A new leader can be elected.": prediction(func(s *statement) bool { return s.is(s.elects(), true) }),
-		"A new leader can be elected if the others learn of the last commit before the leader stops.": prediction(electsAfterLastCommit),
-		"A new leader can be elected if a member misses the commit of its own removal.":               prediction(electsAfterMissedRemoval),
-		"A new leader can be elected if %v asks for votes with a higher term than %v has.":            prediction(electsWithHigherTerm),
-		"The cluster gets over this without a repair.":                                                prediction(func(s *statement) bool { return s.is(s.recovers(), true) }),
-		"No node can win an election.":                                                                stuck,
-		"Its heartbeats still arrive, so no other leader is elected.":                                 stuck,
-		"No voter reaches a majority. So nobody can be elected, and no new entry can be committed.":   stuck,
+		"The cluster gets over this without a repair.":                                              prediction(func(s *statement) bool { return s.is(s.recovers(), true) }),
+		"No node can win an election.":                                                              stuck,
+		"Its heartbeats still arrive, so no other leader is elected.":                               stuck,
+		"No voter reaches a majority. So nobody can be elected, and no new entry can be committed.": stuck,
 		"%s waits: no voter reaches a majority, so it cannot be committed.": prediction(func(s *statement) bool {
 			t := s.goesOn()
 			commits := heldOn(t.on, func(v *view.View) bool {

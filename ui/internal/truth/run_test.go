@@ -220,12 +220,8 @@ func (b *branch) happened(matches func(e *view.Event) bool) (found *view.Event) 
 
 // overtaken reports whether a node has gone down on the branch in a way that no prediction covers: by a crash or a
 // failed write that the user has planned, or by a panic after a node has breached the Ready contract or lost its files.
-func (b *branch) overtaken() bool { return b.overtakenAfter(0) }
-
-// overtakenAfter is overtaken for a branch whose first steps are a crash by the judge.
-func (b *branch) overtakenAfter(steps int) bool {
-	later := branch{lab: b.lab, from: b.from + steps}
-	return later.happened(func(e *view.Event) bool {
+func (b *branch) overtaken() bool {
+	return b.happened(func(e *view.Event) bool {
 		return e.Kind == view.Crashed || e.StopCause() == view.StoppedByFailure
 	}) != nil
 }

@@ -164,13 +164,6 @@ func whyRefusalChecks() checks {
 			return s.endsWith(n.Log, 1) && (s.number(1) > s.number(4) || s.number(1) == s.number(4) && s.number(2) > s.number(5))
 		}),
 
-		"%s would win if it asked for votes now, because no voter would refuse": prediction(func(s *statement) bool {
-			ids := s.nodeIDs(0)
-			return s.winsNow(ids[s.at%len(ids)], true)
-		}),
-		"%v would win if it asked for votes now, although %s":                                             prediction(func(s *statement) bool { return s.winsNow(s.nodeID(0), true) }),
-		"%v would lose if it asked for votes now: %s":                                                     prediction(func(s *statement) bool { return s.winsNow(s.nodeID(0), false) }),
-		"%v would win if it asked for votes now, unless a rejection with a higher term arrives first: %s": prediction(winsUnlessRejectedFirst),
 		"%v does not know the members yet, so it cannot ask for votes": prediction(func(s *statement) bool {
 			return len(s.node(0).Config.Voters) == 0 && cannotAsk(s)
 		}),
@@ -180,27 +173,6 @@ func whyRefusalChecks() checks {
 		"%v cannot ask for votes, because it has not finished a Ready with a committed configuration change": prediction(cannotAsk),
 		"%v cannot ask for votes, because it has not finished applying a snapshot":                           prediction(cannotAsk),
 	}
-}
-
-// winsUnlessRejectedFirst lets a node campaign twice: without the answers of the voters that have a higher term, and with
-// only these.
-func winsUnlessRejectedFirst(s *statement) bool {
-	n := s.node(0)
-	campaign := func(hearsHigherTerms bool) *branch {
-		b := s.branchWithoutChance()
-		for _, other := range s.v.Nodes {
-			hasHigherTerm := other.Term > n.Term
-			if other != n && hasHigherTerm != hearsHigherTerms {
-				b.do("cut %d->%d", other.ID, n.ID)
-			}
-		}
-		b.do("campaign %d", n.ID)
-		b.hurry(noMessage)
-		return b
-	}
-	rejected, granted := campaign(true), campaign(false)
-	won := granted.happened(func(e *view.Event) bool { return isElected(e) && e.Node == n.ID }) != nil
-	return s.is(trial{won, granted}, true) && rejected.view().Node(n.ID).Role == view.Follower
 }
 
 func cannotAsk(s *statement) bool {

@@ -1,7 +1,6 @@
 package truth
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -42,15 +41,13 @@ func whyLeaderChecks() checks {
 		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks":       prediction(transferEnds),
 		"CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before": prediction(stepsDown),
 		"CheckQuorum is off, so it stays leader until it hears of a higher term":                                    prediction(staysLeader),
-		"%v is at term %d and ignores the leader; it asks for votes in %d ticks, unless a message resets its timer": prediction(func(s *statement) bool {
-			return s.node(0).Term == s.number(1) && s.number(1) > s.leader().Term && s.asksIn(s.nodeID(0), s.int(2))
+		"%v is at term %d and ignores the leader": fact(func(s *statement) bool {
+			return s.node(0).Term == s.number(1) && s.number(1) > s.leader().Term
 		}),
-		"%v does not receive the leader's heartbeats; it asks for votes in %d ticks, unless a message resets its timer": prediction(func(s *statement) bool {
+		"%v does not receive the leader's heartbeats": fact(func(s *statement) bool {
 			l, id := s.leader(), s.nodeID(0)
-			return (!arrives(s.v, l.ID, id) || progressOf(l, id) == nil) && s.asksIn(id, s.int(1))
+			return !arrives(s.v, l.ID, id) || progressOf(l, id) == nil
 		}),
-		"%v asks for pre-votes; it starts an election if a quorum grants them before it hears from the leader": general("stepCandidate",
-			func(s *statement) bool { return s.node(0).Role == view.PreCandidate }),
 	}
 }
 
@@ -62,12 +59,11 @@ func whyThreatChecks() checks {
 			return slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.LossPercent == s.int(0) })
 		}),
 		"messages take up to %d ticks, so an election timeout can end before an answer arrives": fact(func(s *statement) bool {
-			return 2*s.int(0) >= s.electionTicks() && slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay == s.int(0) })
+			hasRule := slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay == s.int(0) })
+			return 2*s.int(0) >= s.electionTicks() && (hasRule || s.lab.Settings().Delay == s.int(0))
 		}),
-		"if it stopped now, %s could win an election":            prediction(hasSuccessor),
-		"if it stopped now, no other node could win an election": prediction(hasNoSuccessor),
-		"it is the only voter, so no other node could take over": prediction(func(s *statement) bool {
-			return slices.Equal(votersOf(s.leader().Config), []view.NodeID{s.leader().ID}) && hasNoSuccessor(s)
+		"it is the only voter": fact(func(s *statement) bool {
+			return slices.Equal(votersOf(s.leader().Config), []view.NodeID{s.leader().ID})
 		}),
 		"%v is about to lose its quorum to the higher term %d of %v": prediction(func(s *statement) bool {
 			return s.number(1) > s.node(0).Term && s.losesQuorum(s.node(0))
@@ -82,6 +78,17 @@ func whyThreatChecks() checks {
 		"%v steps down when it has applied %s (StepDownOnRemoval)": prediction(stepsDownOnApplying),
 		"%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize": prediction(func(s *statement) bool {
 			return !s.node(0).Loop.Has(view.Advance) && s.refusesPut(s.nodeID(0))
+		}),
+		"%v refuses puts, because its uncommitted entries fill MaxUncommittedEntriesSize": prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
+		"%v sends %v no entries, because it still waits for the report about its snapshot": general("Progress.IsPaused", func(s *statement) bool {
+			return progressOf(s.node(0), s.nodeID(1)).State == view.StateSnapshot
+		}),
+		"%v was removed, but runs on for up to %d ticks (linger), and sends heartbeats while it leads": prediction(func(s *statement) bool {
+			return s.node(0).Removed && s.int(1) == s.lab.Settings().Linger && s.retires(s.nodeID(0))
+		}),
+		"%v has not applied %s, and its log has a further change": fact(func(s *statement) bool {
+			_, index := s.position(1)
+			return s.holdsEntry(s.node(0), 1) && s.node(0).Applied < index && s.node(0).Log.NextConfChange(index+1) != 0
 		}),
 		"%v was removed, and is about to stop": prediction(func(s *statement) bool { return s.node(0).Removed && s.retires(s.nodeID(0)) }),
 		"too many of the voters that %v reaches can never catch up with it, or are about to stop": prediction(func(s *statement) bool {
@@ -239,39 +246,7 @@ func staysLeader(s *statement) bool {
 	return !s.lab.Settings().CheckQuorum && (end == nil || end.View.Node(s.leader().ID).Term > s.leader().Term)
 }
 
-// hasSuccessor tries one of the nodes in argument 0. If it cannot win after the messages in flight have arrived, the schedule
-// must elect one of them: election timeouts can end during a stall, or before a slow message, and a leader of an old term
-// campaigns only after another node's election has made it step down.
-func hasSuccessor(s *statement) bool {
-	ids, l := s.nodeIDs(0), s.leader()
-	t := s.winsWithout(l.ID, ids[s.at%len(ids)])
-	if !t.happened && (s.anyStalls() || s.hasSlowMessages() || len(s.v.Leaders()) > 1) {
-		t = s.possibly("successor", func(b *branch) bool {
-			b.do("crash %d", l.ID)
-			return b.until(s.quietAfter()+patience*s.electionTicks(), func(v *view.View) bool { return slices.Contains(ids, v.Leader()) })
-		})
-	}
-	s.void = t.on.overtakenAfter(1)
-	return t.happened
-}
-
-// hasSlowMessages reports whether a link has its own delay or loss, or a message is still on its way from such a link.
-func (m *moment) hasSlowMessages() bool {
-	isSlow := func(f view.InFlight) bool { return int(f.Due)-m.v.Tick > m.lab.Settings().Delay }
-	return len(m.v.Links.Rules) > 0 || slices.ContainsFunc(m.v.Messages, isSlow)
-}
-
-func hasNoSuccessor(s *statement) bool {
-	b := s.branch()
-	b.do("crash %d", s.leader().ID)
-	t := s.goesOnAt(b)
-	s.void = b.overtakenAfter(1)
-	return !t.happened
-}
-
 func whyProspectChecks() checks {
-	elects := prediction(func(s *statement) bool { return s.is(s.elects(), true) })
-	electsFirst := prediction(func(s *statement) bool { return s.leader() == nil && s.is(s.elects(), true) })
 	recovers := prediction(func(s *statement) bool { return s.is(s.recovers(), true) })
 	stuck := func(also func(s *statement) bool) check {
 		return prediction(func(s *statement) bool { return s.is(s.goesOn(), false) && also(s) })
@@ -283,27 +258,20 @@ func whyProspectChecks() checks {
 			step := s.stepAt(0)
 			return leads(s.before(step, s.nodeID(1))) && !s.anyStep(step.View.Step, s.at, func(x *view.Step) bool { return len(x.Leaders()) > 0 })
 		}),
-		"a new leader can be elected": elects, "%s; a new leader can be elected": elects,
-		"a new leader can be elected if a member misses the commit of its own removal":               prediction(electsAfterMissedRemoval),
-		"a new leader can be elected if the others learn of the last commit before the leader stops": prediction(electsAfterLastCommit),
-		"a leader can be elected if %v asks for votes with a higher term than %v has":                prediction(electsWithHigherTerm),
-		"no node leads, but a leader can be elected":                                                 electsFirst, "a leader can be elected; try: why leader": electsFirst,
-		"a leader can be elected; first there are Readies or messages for %s; try: settle": prediction(func(s *statement) bool {
-			b := s.branch()
-			b.settle()
-			worked := func(id view.NodeID) bool { return b.happened(func(e *view.Event) bool { return e.Node == id }) != nil }
-			return every(s.nodeIDs(0), worked) && s.is(s.elects(), true)
-		}),
-		"an election is running, started by %s": prediction(func(s *statement) bool {
-			return every(s.nodeIDs(0), func(id view.NodeID) bool { return isCandidate(s.v.Node(id)) }) && s.is(s.elects(), true)
+		"no node leads at this step":            fact(func(s *statement) bool { return s.leader() == nil }),
+		"it needs an election; try: why leader": fact(func(s *statement) bool { return s.leader() == nil }),
+		"an election is running, started by %s": fact(func(s *statement) bool {
+			return every(s.nodeIDs(0), func(id view.NodeID) bool { return isCandidate(s.v.Node(id)) })
 		}),
 		"new entries can be committed later, without a repair": recovers, "%s; new entries can be committed later, without a repair": recovers,
-		"no node leads, and a leader can be elected only after the stall of %s": prediction(electsAfterStall),
+		"no node leads; stalled: %s": fact(func(s *statement) bool {
+			return s.leader() == nil && s.anyStalls() && every(s.nodeIDs(0), func(id view.NodeID) bool { return longestStall(s.v.Node(id)) > 0 })
+		}),
 		"this began in %s": prediction(func(s *statement) bool { return s.stuckSince(s.stepAt(0).View.Step) }),
 		"%s; its heartbeats keep the others from electing a new leader; this began in step %d": stuck(func(s *statement) bool { return s.stuckSince(s.int(1)) }),
 		"the leader's heartbeats still arrive, so no node that could win asks for votes":       stuck(heartbeatsArrive),
 		"no leader can be elected; this began in step %d":                                      stuck(func(s *statement) bool { return s.stuckSince(s.int(0)) }),
-		"no node can win an election: those that reach a quorum have too old a log, get their answers too late, or cannot ask for votes%v": stuck(func(s *statement) bool {
+		"no node can win an election%v": stuck(func(s *statement) bool {
 			if s.text(0) == "" {
 				return true
 			}
@@ -330,14 +298,6 @@ func whyProspectChecks() checks {
 		"start these members; you cannot remove them, because that needs the same quorum": general("stepLeader: a change is an entry", func(s *statement) bool {
 			return s.after("was never started") != nil
 		}),
-		"when %v has applied %s, it needs only %s": prediction(func(s *statement) bool {
-			_, index := s.position(1)
-			id := s.nodeID(0)
-			t := s.possibly(fmt.Sprint("applies ", id, index), func(b *branch) bool {
-				return b.until(s.quietAfter()+s.electionTicks(), func(v *view.View) bool { return v.Node(id).Applied >= index })
-			})
-			return s.is(t, true) && majorityOf(t.on.view().Node(id).Config) == s.text(2)
-		}),
 		"%s is in the log of %s, but is not applied there; until then, an election there needs %s": general("raft.poll counts in the applied configuration",
 			func(s *statement) bool {
 				_, index := s.position(0)
@@ -346,11 +306,7 @@ func whyProspectChecks() checks {
 					return s.holdsEntry(n, 0) && n.Applied < index && majorityOf(n.Config) == s.text(2)
 				})
 			}),
-		"the election timeout of %v ends first, in %d ticks; try: run %d": prediction(func(s *statement) bool {
-			after, _ := s.campaignOf(s.nodeID(0))
-			return timesOutFirst(s) && after == s.int(1)
-		}),
-		"the election timeout of %v ends first, in %d ticks, unless a message resets its timer; try: run %d": prediction(timesOutFirst),
+		"%v is nearest to its election timeout; try: run %d": fact(timesOutFirst),
 	}
 }
 
@@ -394,63 +350,7 @@ func (s *statement) stuckSince(step int) bool {
 	return step <= s.at && s.is(then, false)
 }
 
-// electsAfterLastCommit checks that a leader is elected, unless the leader has stopped and a node lacks its last commit.
-func electsAfterLastCommit(s *statement) bool {
-	t := s.elects()
-	end := t.on.view()
-	missedCommit := slices.ContainsFunc(end.Nodes, func(n *view.Node) bool { return n.Up && n.Commit < end.Committed.Index })
-	return s.is(t, true) || missedCommit && end.Node(s.leader().ID).Removed
-}
-
-// electsAfterMissedRemoval checks that a leader is elected, unless a member has learned of its removal.
-func electsAfterMissedRemoval(s *statement) bool {
-	t := s.elects()
-	hasLearned := func(n *view.Node) bool { return n.Up && !n.Removed && t.on.view().Node(n.ID).Removed }
-	return s.is(t, true) || slices.ContainsFunc(s.v.Nodes, hasLearned)
-}
-
-// electsWithHigherTerm checks that a leader is elected, unless the voter in argument 1 gets requests from the candidate in
-// argument 0, but none with a higher term than its own.
-func electsWithHigherTerm(s *statement) bool {
-	t := s.elects()
-	requests, higher := 0, 0
-	for step := t.on.from + 1; step < t.on.lab.Len(); step++ {
-		x := t.on.lab.Step(step)
-		if x.Kind != view.KindDeliver || x.Message.Type != raftpb.MsgVote {
-			continue
-		}
-		if x.Message.From == s.nodeID(0) && x.Message.To == s.nodeID(1) {
-			requests++
-			if x.Message.Term > t.on.lab.Step(step-1).View.Node(x.Message.To).Term {
-				higher++
-			}
-		}
-	}
-	return s.is(t, true) || requests > 0 && higher == 0
-}
-
-func electsAfterStall(s *statement) bool {
-	shortest := 0
-	for _, id := range s.nodeIDs(0) {
-		raft, appending, applying := stallsOf(s.v.Node(id))
-		ticks := cmp.Or(raft, appending, applying)
-		if appending > 0 { // an election can need either lane
-			ticks = min(ticks, appending)
-		}
-		if ticks == 0 {
-			return false
-		}
-		if shortest == 0 || ticks < shortest {
-			shortest = ticks
-		}
-	}
-	t := s.elects()
-	return s.is(t, true) && t.on.view().Tick >= s.v.Tick+shortest-1
-}
-
 func timesOutFirst(s *statement) bool {
-	return s.asksIn(s.nodeID(0), s.int(1)) && every(s.v.Nodes, func(n *view.Node) bool {
-		after, _ := s.campaignOf(n.ID)
-		return after == 0 || after >= s.int(1)
-	})
+	left := func(n *view.Node) int { return int(n.StalledTicks + max(n.ElectionTimeout-n.ElectionElapsed, 1)) }
+	return left(s.node(0)) == s.int(1) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !isVoter(n) || left(n) >= s.int(1) })
 }

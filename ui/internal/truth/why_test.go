@@ -11,9 +11,9 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "why", source: []string{"cluster/why/", "cluster/view/obstacle.go"}, steps: 3, speak: askWhy,
+		name: "why", source: []string{"cluster/why/", "cluster/view/obstacle.go", "cluster/session/forecast.go"}, steps: 3, speak: askWhy,
 		checks: unlessQuoted(obstacleChecks()).and(
-			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(),
+			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(),
 			whyVoteChecks(), whyRefusalChecks(), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(),
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),

@@ -1,0 +1,107 @@
+package why
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file says whom each node reaches, and for whose votes its log is new enough (Raft 5.4.1).
+
+// support divides the voters of a node.
+type support struct {
+	// voters and newer have those that it reaches, without and with a newer log.
+	voters, newer []view.NodeID
+	// obstacles says why it does not reach the others.
+	obstacles []*say.Text
+}
+
+func supportOf(v *view.View, n *view.Node) (s support) {
+	for _, id := range members(n.Config) {
+		switch o := v.Exchange(n.ID, id); {
+		case id != n.ID && o.Lasting():
+			s.obstacles = append(s.obstacles, o.Text())
+		case newer(v.Node(id).Log, n.Log):
+			s.newer = append(s.newer, id)
+		default:
+			s.voters = append(s.voters, id)
+		}
+	}
+	return s
+}
+
+// isQuorum reports whether the supporting voters are a quorum. It leaves out the node `without`, which can be 0.
+func (s support) isQuorum(c *view.Config, without view.NodeID) bool {
+	return c.Majority(func(id view.NodeID) bool { return id != without && slices.Contains(s.voters, id) })
+}
+
+func (s support) sayMissing() say.Sayer {
+	if len(s.newer) == 0 {
+		return say.Join(s.obstacles, "; ")
+	}
+	return say.Join(append(s.obstacles, say.New("its log is older than that of %s", names(s.newer, say.Word(" and ")))), "; ")
+}
+
+func (q *question) knowsAllLogs() bool {
+	return !slices.ContainsFunc(q.v.Nodes, (*view.Node).Unobserved)
+}
+
+// candidacies describes the support of each node that does not ask for votes yet.
+func (q *question) candidacies() {
+	var unopposed []view.NodeID
+	for _, n := range q.v.Nodes {
+		if !n.Up || asksForVotes(n) {
+			continue
+		}
+		switch s, unable := supportOf(q.v, n), q.cannotCampaign(n); {
+		case unable != nil:
+			q.Linef("%s", unable)
+		case !q.knowsAllLogs():
+		case len(s.voters) == len(members(n.Config)):
+			unopposed = append(unopposed, n.ID)
+		case s.isQuorum(n.Config, 0):
+			q.Linef("%v reaches a quorum for whose votes its log is new enough: %s", n.ID, names(s.voters, say.Word(" and ")))
+		default:
+			q.Linef("%v reaches no quorum for whose votes its log is new enough: %s", n.ID, s.sayMissing())
+		}
+	}
+	if len(unopposed) > 0 {
+		q.Linef("the log of %s is new enough for each vote, and each voter is reachable", names(unopposed, say.Word(" and ")))
+	}
+}
+
+// successors names the voters that have the support of a quorum without the leader.
+func (q *question) successors() {
+	able := q.v.Where(func(n *view.Node) bool {
+		return n != q.leader && n.Up && isVoter(n.Config, n.ID) && supportOf(q.v, n).isQuorum(n.Config, q.leader.ID)
+	})
+	switch {
+	case !q.knowsAllLogs():
+	case len(able) > 0:
+		q.Linef("without it, %s reaches a quorum for whose votes its log is new enough", names(able, say.Word(" or ")))
+	case slices.Equal(members(q.leader.Config), []view.NodeID{q.leader.ID}):
+		q.Linef("it is the only voter")
+	default:
+		q.Linef("without it, no voter reaches a quorum for whose votes its log is new enough")
+	}
+}
+
+// cannotCampaign says why a node cannot ask for votes now or count its own, nil if it can.
+func (q *question) cannotCampaign(n *view.Node) *say.Text {
+	switch {
+	case n.StalledTicks > 0:
+		return q.v.Obstacle(n.ID, n.ID).Text()
+	case len(n.Config.Voters) == 0:
+		return say.New("%v does not know the members yet, so it cannot ask for votes", n.ID)
+	case !isVoter(n.Config, n.ID):
+		return say.New("%v is not a voter in the configuration that it has applied, so it cannot ask for votes", n.ID)
+	case hasUnreportedSnapshot(n):
+		return say.New("%v cannot ask for votes, because it has not finished applying a snapshot", n.ID)
+	case hasUnadvancedChange(n, n.Log, n.Commit):
+		return say.New("%v cannot ask for votes, because it has not finished a Ready with a committed configuration change", n.ID)
+	case !countsItself(n):
+		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", n.ID)
+	}
+	return nil
+}
