@@ -73,7 +73,8 @@ func nodeOf(command string, v *view.View, id view.NodeID) (*view.Node, error) {
 }
 
 // explain returns the output of "why" after step at. If subject is a node, index selects an entry of
-// its log, and 0 means the node itself. For "message" it is the number. For other subjects it is ignored.
+// its log, and 0 means the node itself. For "message" it is the number, and for "election" a step.
+// For other subjects it is ignored.
 func explain(l *cluster.Lab, at int, subject string, index int) (say.Sayer, error) {
 	h := l.Kept()
 	switch word, node, _ := strings.Cut(subject, " "); word {
@@ -84,6 +85,9 @@ func explain(l *cluster.Lab, at int, subject string, index int) (say.Sayer, erro
 	case "leader":
 		return why.Leader(h, at, l.Settings()), nil
 	case "election":
+		if index > 0 {
+			at = min(max(index, h.Oldest()), at)
+		}
 		return why.Election(h, at, l.Settings()), nil
 	}
 	id, _ := readNode(subject) // aSubject allows nothing else

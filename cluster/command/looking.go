@@ -4,6 +4,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command/show"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -141,7 +142,8 @@ var lookingSpecs = []*Spec{
 			`candidate. "why N" says what node N waits for. "why N I" says why entry I in the log of node N is ` +
 			"committed and applied, or not. It lists which voters have the entry, and what delays the others, " +
 			`such as a cut link. "why ready [N]" lists the calls into raft that filled the Ready of node N, or of the node ` +
-			`that acted last. "why message NUMBER" follows the calls back to the request, timeout or command that began the message.`,
+			`that acted last. "why message NUMBER" follows the calls back to the request, timeout or command that began the message. ` +
+			`"why election STEP" explains the last election up to an earlier step.`,
 		Examples: []string{"why leader", "why election", "why 3", "why 1 5", "why ready", "why ready 1", "why message 1"},
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
@@ -157,7 +159,8 @@ var lookingSpecs = []*Spec{
 		Help: `"trace" says which node the client asked and which node proposed the entry. It lists the steps in ` +
 			"which the entry was saved, committed and applied, and the answer to the client. If the put was " +
 			`lost, "trace" says where. If the key was never put, "trace" follows the last linearizable read. ` +
-			"For a read it shows the read index, the heartbeats and answers that confirmed it, and the wait for the applied index.",
+			"For a read it shows the read index, the heartbeats and answers that confirmed it, and the wait for the applied index. " +
+			`"trace change" follows the last change of the members, unless "change" is a key.`,
 		Examples: []string{"trace x", "trace x 1"},
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
@@ -165,7 +168,12 @@ var lookingSpecs = []*Spec{
 			if err != nil {
 				return nil, err
 			}
-			return show.Trace(story), nil
+			var text say.Lines
+			if c := trouble.At(l.Kept(), at).OfStory(story); c.Text != nil {
+				text.Linef("%s", c.Text)
+			}
+			text.Append(show.Trace(story))
+			return &text, nil
 		},
 	},
 }

@@ -79,6 +79,8 @@ func (n *Node) refuseChange() {
 	switch {
 	case pending > applied && pending == s.inherited:
 		why = say.New("%s is not allowed until the new leader has applied its old entries up to index %d; raft's applied index is %d", change, pending, applied)
+	case pending > applied && pending <= n.applied:
+		why = say.New("%s is not allowed yet: %v has applied the change at index %d, but raft learns this only from %s", change, n.cfg.ID, pending, n.applyReport())
 	case pending > applied:
 		why = say.New("%s is not allowed until the change at index %d is applied; raft's applied index is %d", change, pending, applied)
 	case s.config.Joint():
@@ -87,6 +89,14 @@ func (n *Node) refuseChange() {
 		why = say.New("%s is allowed only in a joint configuration", change)
 	}
 	n.emit(view.ReplacedChangeEvent(n.cfg.ID, s.term, s.log.Last()+1+uint64(at), why))
+}
+
+// applyReport names the call or message that tells raft which entries are applied.
+func (n *Node) applyReport() string {
+	if n.threads != nil {
+		return "MsgStorageApplyResp"
+	}
+	return "Advance"
 }
 
 // refusedChange returns the position in n.proposal of the entry that raft is about to replace. The MsgProp of another

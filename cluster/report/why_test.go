@@ -59,11 +59,7 @@ func askAll(t *testing.T, on *session.Session) (commands []string) {
 			t.Fatalf("why %s: %q, %v", subject, answer, err)
 		}
 		checkWidth(t, answer)
-		for _, line := range suggested(answer) {
-			if !strings.HasPrefix(line, "goto") { // goto would leave the newest step
-				commands = append(commands, line)
-			}
-		}
+		commands = append(commands, suggested(answer)...)
 	}
 	for _, n := range on.View().Nodes { // an older step can be shown
 		for index := uint64(1); index <= n.Log.Last()+2; index++ {
@@ -93,7 +89,11 @@ func checkWidth(t *testing.T, answer string) {
 func checkAnswer(t *testing.T, answer string, v *view.View, n *view.Node, index uint64) {
 	t.Helper()
 	checkWidth(t, answer)
-	first, _, _ := strings.Cut(strings.ReplaceAll(answer, "\n    ", " "), "\n") // without the line breaks in a sentence
+	first, rest, _ := strings.Cut(strings.ReplaceAll(answer, "\n    ", " "), "\n")        // without the line breaks in a sentence
+	if !strings.HasPrefix(first, n.ID.String()+"'s entry") && n.Log.Entry(index) != nil { // the cause comes before the verdict
+		second, _, _ := strings.Cut(rest, "\n")
+		first += "; " + second
+	}
 	inLog := n.Log.Entry(index) != nil
 	if got, want := strings.Contains(first, "is not committed"), inLog && !v.IsCommitted(n, index); got != want {
 		t.Errorf("%v has commit %d, and the answer about entry %d is: %s", n.ID, n.Commit, index, first)

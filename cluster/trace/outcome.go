@@ -40,7 +40,7 @@ func (p *put) fate(v *view.View) Fate {
 	}
 	fate, _, _ := FateOf(v, p.entries(), p.route.open())
 	isUntaken := slices.ContainsFunc(p.story.Entries, func(e *Entry) bool { return e.untakenBy != 0 })
-	return fate.Given(v, !p.route.open() && !isUntaken && IsGone(v, p.story.Request, p.entries()), p.unsafe)
+	return fate.Given(v, !p.route.open() && !isUntaken && isGone(v, p.isIn, p.entries()), p.unsafe)
 }
 
 func (p *put) entries() []raftpb.Entry { return say.Each(p.story.Entries, (*Entry).raw) }
@@ -84,7 +84,7 @@ func (p *put) committed(v *view.View) []*Entry {
 // isUnsaved reports whether a crash can still undo the commit of a put's entries. The only voter of raft 3.5 commits an
 // entry before it saves it. A recording, which has no request, need not show that.
 func (p *put) isUnsaved(v *view.View, committed []*Entry) bool {
-	return p.story.Request != nil && len(committed) > 0 && committed[0].Index > v.Committed.Index
+	return (p.story.Request != nil || p.isOfChange()) && len(committed) > 0 && committed[0].Index > v.Committed.Index
 }
 
 // state says whether the put is committed, and if not, where it is.

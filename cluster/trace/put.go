@@ -8,12 +8,14 @@ import (
 	"raftviz/cluster/view"
 )
 
-// put follows a put into the logs.
+// put follows a put, or a change of the members, into the logs.
 type put struct {
 	*tracer
 	// unsafe is set if a node has broken a rule, has had its own Ready loop, or has lost its disk. Raft's guarantees
 	// need not hold then.
 	unsafe bool
+	// isIn reports whether an entry has the proposal. The entry can be nil.
+	isIn func(*raftpb.Entry) bool
 }
 
 func (p *put) carries(m *view.Message) bool { return m.Type == raftpb.MsgProp && p.entryIn(m) != nil }
@@ -21,7 +23,7 @@ func (p *put) carries(m *view.Message) bool { return m.Type == raftpb.MsgProp &&
 // entryIn returns the entry of a message that has the put, nil for none.
 func (p *put) entryIn(m *view.Message) *raftpb.Entry {
 	for i := range m.Entries {
-		if contains(&m.Entries[i], p.story.Request) {
+		if p.isIn(&m.Entries[i]) {
 			return &m.Entries[i]
 		}
 	}
@@ -40,7 +42,7 @@ func (p *put) received(step int, n *view.Node, m *view.Message, events []view.Ev
 	}
 	for i := range min(uint64(count), n.Log.Last()) {
 		e := n.Log.Entry(n.Log.Last() - i)
-		if !contains(e, p.story.Request) {
+		if !p.isIn(e) {
 			continue
 		}
 		p.addEntry(e)

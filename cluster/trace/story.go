@@ -23,7 +23,7 @@ import (
 // Story is what happened to one put or linearizable read.
 type Story struct {
 	// Request is nil in a recording of a real cluster, whose files have no requests of clients. The story is
-	// about the newest entry that changes the key then.
+	// about the newest entry that changes the key then. It is also nil for a change of the members.
 	Request *view.Request
 	// Others has the IDs of the other puts of the key, oldest first.
 	Others []uint64
@@ -35,7 +35,7 @@ type Story struct {
 	Entries []*Entry
 	// Outcome says what has become of the request.
 	Outcome *say.Text
-	// Fate is the result of Fate.Given for the put of a client.
+	// Fate is the result of Fate.Given for the put of a client, or for a change of the members.
 	Fate Fate
 }
 
@@ -85,10 +85,17 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 	h := all.Kept()
 	puts, reads, unsafe := requestsFor(h, key, last)
 	requests := slices.Concat(reads, puts)
+	if len(requests) == 0 && key == changeKey {
+		if s := OfChange(h, last, last); s != nil {
+			return s, nil
+		}
+	}
 	if oldest := h.Oldest(); len(requests) == 0 && oldest > 0 {
 		return nil, say.Errorf("trace: no put of key %q is in the kept steps, %d-%d", key, oldest, h.Len()-1)
 	} else if s := ofEntry(h, key, last); len(requests) == 0 && s != nil {
 		return s, nil
+	} else if len(requests) == 0 && key == changeKey {
+		return nil, say.Errorf("trace: no change of the members was proposed, and key %q was never put", key)
 	} else if len(requests) == 0 {
 		return nil, say.Errorf("trace: key %q was never put; put it first", key)
 	}
@@ -108,7 +115,7 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 		first = 0 // its step can be recorded after its effects on other nodes
 	}
 	if chosen.Kind == view.PutRequest {
-		t.kind = &put{tracer: t, unsafe: unsafe}
+		t.kind = &put{tracer: t, unsafe: unsafe, isIn: func(e *raftpb.Entry) bool { return contains(e, chosen) }}
 	} else {
 		t.kind, first = newRead(t), 0
 	}

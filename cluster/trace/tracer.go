@@ -67,7 +67,7 @@ func (t *tracer) waits() bool { return !t.answered && !t.ended }
 func (t *tracer) step(step int, events []view.Event) bool {
 	for i := range events {
 		e := &events[i]
-		if r, ok := e.Subject.(*view.Request); ok {
+		if r, ok := e.Subject.(*view.Request); ok && !t.isOfChange() {
 			t.client(step, e, r, events)
 		}
 		t.follow(step, e, events)
@@ -129,7 +129,7 @@ func (t *tracer) receive(step int, id view.NodeID, m *view.Message, events []vie
 	for i := range events {
 		switch e := &events[i]; {
 		case e.Node != id:
-		case e.Kind == view.Ignored:
+		case e.Kind == view.Ignored, e.Kind == view.Refused && t.isOfChange():
 			t.tell(step, "%s", e)
 			return false
 		case e.Kind == view.Refused && !e.ReplacedChange(): // a configuration change can be in the same message

@@ -13,11 +13,16 @@ import (
 // for it. A view does not show raft's messages before their Ready. So each node that has received the put must have taken a
 // Ready since, or have gone down.
 func IsGone(v *view.View, r *view.Request, entries []raftpb.Entry) bool {
+	return isGone(v, func(e *raftpb.Entry) bool { return contains(e, r) }, entries)
+}
+
+// isGone is IsGone for any proposal. isIn reports whether an entry has it.
+func isGone(v *view.View, isIn func(*raftpb.Entry) bool, entries []raftpb.Entry) bool {
 	remains := func(e raftpb.Entry) bool {
 		return (&Entry{Term: e.Term, Index: e.Index, data: e.Data}).whereabouts(v) != nil
 	}
 	forwards := func(m *view.Message) bool {
-		return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool { return contains(&e, r) })
+		return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool { return isIn(&e) })
 	}
 	return !v.HasRemote() && !slices.ContainsFunc(entries, remains) && findMessage(v, forwards) == nil
 }

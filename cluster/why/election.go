@@ -26,6 +26,7 @@ func Election(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 		}
 		return &q.Lines
 	}
+	q.tellCause()
 	q.tellStart()
 	q.follow()
 	q.tellVotes()
@@ -146,7 +147,31 @@ func (q *question) electedIn(id view.NodeID) int {
 	return step
 }
 
-// tellStart says which node started the election, and why.
+// tellCause names the command, the transfer or the fault that has led to the election.
+func (q *election) tellCause() {
+	switch lead := q.formerLeader(); {
+	case q.cause == view.RoleChanged:
+		q.tellTransfer()
+	case recorded(q.v):
+	case q.cause == view.Campaigned:
+		q.Linef(`the command "campaign %d" was the cause`, q.node.ID)
+	case lead != 0:
+		q.tellSilence(lead)
+	}
+}
+
+// formerLeader returns the leader that the node knew before the election, or else the last one. It is 0 for none.
+func (q *election) formerLeader() view.NodeID {
+	if before := q.h.Step(q.step - 1).View.Node(q.node.ID); before != nil && before.Lead != 0 {
+		return before.Lead
+	}
+	if _, e := q.h.Last(q.step-1, func(_ int, e *view.Event) bool { return became(e, e.Node, view.Leader) }); e != nil {
+		return e.Node
+	}
+	return 0
+}
+
+// tellStart says which node started the election, and after which timeout.
 func (q *election) tellStart() {
 	n, before := q.node, q.h.Step(max(q.step-1, q.h.Oldest())).View.Node(q.node.ID)
 	r := requestOf(n, timing(q.v))
@@ -154,41 +179,24 @@ func (q *election) tellStart() {
 		r.Term = n.Term
 	}
 	q.Linef("%v started the last election in %s, to lead term %d", n.ID, q.moment(q.step), r.Term)
-	switch {
-	case q.cause == view.Campaigned && recorded(q.v):
+	if q.cause == view.Campaigned && recorded(q.v) {
 		q.Linef("the program had told it to campaign")
-		return
-	case q.cause == view.Campaigned:
-		q.Linef(`the command "campaign %d" started it`, n.ID)
-		return
-	case q.cause == view.RoleChanged:
-		q.tellTransfer()
-		return
-	case before == nil:
+	}
+	if q.cause != view.Ticked || before == nil {
 		return
 	}
-	lead, ticks := before.Lead, before.ElectionElapsed+1
-	if lead == 0 {
-		if _, e := q.h.Last(q.step-1, func(_ int, e *view.Event) bool { return became(e, e.Node, view.Leader) }); e != nil {
-			lead = e.Node
-		}
-	}
-	switch {
+	switch lead, ticks := q.formerLeader(), before.ElectionElapsed+1; {
 	case recorded(q.v):
 		q.tellRecorded(lead)
-		return
 	case lead == 0 && q.h.Oldest() > 0:
 		q.Linef("its election timeout had ended after %d ticks in which it knew no leader", ticks)
-		return
 	case lead == 0:
 		q.Linef("its election timeout had ended after %d ticks, and no node had led before", ticks)
-		return
 	case before.Lead != 0:
 		q.Linef("its election timeout had ended: it had heard nothing from leader %v for %d ticks", lead, ticks)
 	default:
 		q.Linef("its election timeout had ended after %d ticks in which it knew no leader; the last leader was %v", ticks, lead)
 	}
-	q.tellSilence(lead)
 }
 
 // tellTransfer names the leader whose MsgTimeoutNow has started the election.
@@ -198,7 +206,7 @@ func (q *election) tellTransfer() {
 		return e.Kind == view.Delivered && m.To == q.node.ID && m.Type == raftpb.MsgTimeoutNow
 	})
 	if e != nil {
-		q.Linef("leader %v had asked it to campaign, to transfer its leadership", e.Subject.(*view.Message).From)
+		q.Linef("leader %v was transferring its leadership", e.Subject.(*view.Message).From)
 	}
 }
 
@@ -264,6 +272,6 @@ func (q *election) tellEnd() {
 	}
 	if l := q.leader; l != nil && (q.role != view.Leader || l.ID != id) {
 		step := q.electedIn(l.ID)
-		q.Linef("%v has led term %d since %s; try: goto %d, why election", l.ID, l.Term, q.moment(step), step)
+		q.Linef("%v has led term %d since %s; try: why election %d", l.ID, l.Term, q.moment(step), step)
 	}
 }

@@ -20,6 +20,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -34,6 +35,8 @@ type question struct {
 	// n is the node that the question is about, and index the index of the entry.
 	n     *view.Node
 	index uint64
+	// said has the causes that the answer has named.
+	said []string
 
 	// h is the history, at the step of v, and s the cluster's settings. They are not set in the
 	// questions of Entry.
@@ -70,6 +73,7 @@ func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {
 func EntryAt(h *history.Kept, at int, s cluster.Settings, id view.NodeID, index uint64) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n, q.index = q.v.Node(id), index
+	q.sayCause(trouble.At(h, at).OfEntry(q.n, index))
 	q.entry()
 	return &q.Lines
 }
@@ -109,7 +113,8 @@ func (q *question) replacedChange() {
 
 // brokenRules names the rules that the node breaks, and its Ready loop if this is not the usual one.
 func (q *question) brokenRules() {
-	if q.n.Broken != 0 {
+	concernsOnlyLeaders := q.n.Broken.Without(rule.NoReportSnapshot) == 0
+	if q.n.Broken != 0 && (q.n.Role == view.Leader || !concernsOnlyLeaders) {
 		q.Linef("%v has this fault on purpose: %v", q.n.ID, q.n.Broken)
 	}
 	if loop := q.n.Loop; loop != (view.Loop{}) && loop != view.EmptyLoop {

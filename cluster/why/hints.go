@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -127,12 +128,12 @@ func (q *question) tryStart(id view.NodeID) string {
 }
 
 // tryRestart returns the command that brings up a node that is down. It is "" if the node belongs to another process, or
-// would stop again.
+// was removed.
 func (q *question) tryRestart(n *view.Node) string {
 	switch {
 	case n.Starting():
 		return q.try("ready", n)
-	case n.Up || n.Remote || n.Removed:
+	case n.Up || n.Remote || n.Removed, q.h != nil && trouble.At(q.h, q.at).IsUnwanted(n):
 		return ""
 	}
 	return "restart " + q.v.Word(n.ID)

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -16,7 +17,7 @@ import (
 func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := newQuestion(h, at, s)
 	a := AvailabilityOf(q.v)
-	if cause := trouble(q.v); cause != nil {
+	if cause := clusterTrouble(q.v); cause != nil {
 		q.Linef("%s", cause)
 	}
 	switch known := q.v.Node(q.v.KnownLeader()); {
@@ -32,13 +33,14 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	for _, text := range risks(q.v) {
 		q.Linef("%s", text)
 	}
+	q.sayCause(trouble.At(h, at).ChangeOf(0))
 	return &q.Lines
 }
 
 // Progress says in one sentence whether the cluster can commit entries after step `at`. If it
 // cannot until somebody repairs it, the sentence also says since when.
 func Progress(h *history.Kept, at int) say.Sayer {
-	if cause := trouble(&h.Step(at).View); cause != nil {
+	if cause := clusterTrouble(&h.Step(at).View); cause != nil {
 		return say.New("%s; %s", cause, sayAvailability(h, at))
 	}
 	return sayAvailability(h, at)

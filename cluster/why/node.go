@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -18,6 +19,8 @@ import (
 func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n = q.v.Node(id)
+	causes := trouble.At(h, at)
+	q.sayCause(causes.OfNode(id))
 	switch n := q.n; {
 	case n == nil:
 		q.neverStarted(id)
@@ -50,6 +53,10 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 		q.ownWork()
 		q.queues()
 		q.brokenRules()
+	}
+	q.sayCause(causes.ChangeOf(id))
+	if q.n == q.leader {
+		q.sayCause(causes.ChangeOf(0))
 	}
 	return &q.Lines
 }
@@ -199,7 +206,7 @@ func (q *question) campaigns() {
 		q.Linef("it hears from no leader; it asks for votes in %d ticks, unless a message resets its timer", timeoutIn(n))
 		q.oldConfigurations([]view.NodeID{n.ID})
 	case !mayCampaign(n) && nextChange(n, n.Commit) == 0, campaignsIn(n) > 0:
-		q.Linef("%s", q.cannotCampaign(n))
+		q.sayReason(reason{why: q.cannotCampaign(n)})
 	}
 	if l := q.leader; l != nil && l.Config.Has(n.ID) {
 		if r := q.blocked(q.v.Obstacle(l.ID, n.ID)); r.why != nil {

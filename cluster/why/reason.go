@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -18,8 +19,24 @@ type reason struct {
 	help string
 }
 
+// sayCause adds a cause to the answer, if there is one. sayReason does not repeat it.
+func (q *question) sayCause(c trouble.Cause) {
+	if c.Text == nil {
+		return
+	}
+	help := cmp.Or(c.Try, q.remedy(c.Obstacle))
+	if c.Retry != "" && q.takesChange() {
+		help = c.Retry
+	}
+	q.sayReason(reason{c.Text, help})
+	q.said = append(q.said, c.Text.String(), c.Obstacle.Text().String())
+}
+
 // sayReason adds a reason to the answer.
 func (q *question) sayReason(r reason) {
+	if slices.Contains(q.said, r.why.String()) {
+		return
+	}
 	if r.help == "" {
 		q.Linef("%s", r.why)
 		return

@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -25,7 +26,7 @@ func (q *election) tellSilence(lead view.NodeID) {
 	case l != nil && l.Unobserved():
 		q.Linef("%v runs in another process, so it is not known here whether it was down or cut off", lead)
 	case l == nil || !l.Up:
-		q.Linef("%v has been down since %s", lead, q.timeOfLast(func(step int, e *view.Event) bool {
+		q.Linef("%v had been down since %s", lead, q.timeOfLast(func(step int, e *view.Event) bool {
 			before := q.h.Step(step - 1).View.Node(lead)
 			return wentDown(e, lead) && before != nil && before.Up
 		}))
@@ -48,7 +49,7 @@ func (q *election) tellStepDown(lead view.NodeID) {
 		led := before != nil && before.Up && before.Role == view.Leader
 		return led && (wentDown(e, lead) || became(e, lead, view.Follower))
 	})
-	switch {
+	switch deposal := trouble.At(q.h, step).Deposal(lead); {
 	case e == nil:
 	case wentDown(e, lead):
 		q.Linef("%v had gone down in %s, and restarted as a follower", lead, q.moment(step))
@@ -56,6 +57,8 @@ func (q *election) tellStepDown(lead view.NodeID) {
 		q.Linef("%v had stepped down in %s, because it had not heard from a quorum (CheckQuorum)", lead, q.moment(step))
 	case q.h.Step(step).Kind == view.KindStage:
 		q.Linef("%v had stepped down in %s, because it was no voter any more (StepDownOnRemoval)", lead, q.moment(step))
+	case deposal != nil:
+		q.Linef("%s", deposal)
 	default:
 		q.Linef("%v had stepped down in %s, because it had learned of term %d", lead, q.moment(step), e.Term)
 	}
@@ -69,25 +72,26 @@ func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
 	case !l.Config.Has(id):
 		q.Linef("%v was not in the configuration of %v, which sends heartbeats only to its members", id, l.ID)
 	case s.ignored > 0:
+		q.sayCause(trouble.Cause{Text: trouble.At(q.h, q.step).HigherTerm(id, l)})
 		q.Linef("%d messages from %v arrived, but %v ignored them, because their term %d was lower than its own", s.ignored, l.ID, id, s.ignoredTerm)
 	case cut != nil:
-		q.Linef("%s, since %s", cut, q.timeOfLast(func(step int, e *view.Event) bool {
+		q.Linef("%s, since %s", trouble.Past(cut), q.timeOfLast(func(step int, e *view.Event) bool {
 			return e.Kind == view.LinksChanged && q.h.Step(step-1).View.Links.Between(l.ID, id) == nil
 		}))
 	case s.lost > 0:
 		q.Linef("%d messages from %v were lost: %s", s.lost, l.ID, s.whyLost)
 	case s.stalled > 0:
-		q.Linef("%v was stalled for %d ticks of this time, and sent nothing in them", l.ID, s.stalled)
+		q.Linef("%v had been stalled for %d ticks of the election timeout, and had sent nothing in them", l.ID, s.stalled)
 	case inFlight >= 0:
 		q.Linef("#%d, a %v from %v, was still in flight", v.Messages[inFlight].ID, v.Messages[inFlight].Type, l.ID)
 	case !l.Loop.Has(view.Send):
 		q.Linef("the Ready loop of %v did not send its heartbeats", l.ID)
 	case s.ticks < q.s.Heartbeat:
-		q.Linef("%v had not ticked often enough in this time to send a heartbeat", l.ID)
+		q.Linef("%v had not ticked often enough during the election timeout to send a heartbeat", l.ID)
 	case l.Ready != nil || l.ReadyWaiting:
 		q.Linef("%v had not finished its Ready, so its messages had not been sent", l.ID)
 	default:
-		q.Linef("%v had sent it no heartbeat in this time", l.ID)
+		q.Linef("%v had sent the candidate no heartbeat during the election timeout", l.ID)
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// trouble returns a cause that a count of the reached voters does not show, nil for none. An answer begins with it.
-func trouble(v *view.View) *say.Text {
+// clusterTrouble returns a cause that a count of the reached voters does not show, nil for none. An answer begins with it.
+func clusterTrouble(v *view.View) *say.Text {
 	if recorded(v) || v.HasRemote() {
 		return nil
 	}

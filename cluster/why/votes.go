@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -75,6 +76,8 @@ type ballot struct {
 	// nil for a voter in another process.
 	decided, granted bool
 	refusal          *say.Text
+	// received is the step that the refusal describes.
+	received int
 	// counted is set once the candidate has received the answer.
 	counted bool
 	// lostRequest and lostAnswer say why a message did not arrive, nil if none was lost.
@@ -92,7 +95,7 @@ func (q *question) roundOf(r *view.Message, from, to int) *round {
 				rd.ownCounted = step > from // in the first step, it is the pre-vote
 			case m == nil:
 			case rd.asks(m):
-				rd.ballot(m.To).request(e, q.h.Step(step-1).View.Node(m.To), timing(q.v))
+				rd.ballot(m.To).request(step, e, q.h.Step(step-1).View.Node(m.To), timing(q.v))
 			case rd.answers(m):
 				rd.ballot(m.From).answer(e)
 			}
@@ -124,12 +127,12 @@ func (rd *round) answers(m *view.Message) bool {
 }
 
 // request records an event of the request. voter is its receiver before the event.
-func (b *ballot) request(e *view.Event, voter *view.Node, t view.Timing) {
+func (b *ballot) request(step int, e *view.Event, voter *view.Node, t view.Timing) {
 	switch {
 	case e.Kind == view.Lost || e.Kind == view.Dropped:
 		b.lostRequest = whyLost(e)
 	case e.Kind == view.Delivered && voter != nil && voter.Up && !b.granted:
-		b.refusal = refusal(voter, e.Subject.(*view.Message), t)
+		b.received, b.refusal = step, refusal(voter, e.Subject.(*view.Message), t)
 		b.decided, b.granted = true, b.refusal == nil
 	}
 }
@@ -149,7 +152,9 @@ func (b *ballot) answer(e *view.Event) {
 }
 
 // whyLost returns the reason of a Lost or Dropped event.
-func whyLost(e *view.Event) *say.Text { return cmp.Or(e.Reason, say.New("it was dropped")) }
+func whyLost(e *view.Event) *say.Text {
+	return cmp.Or(trouble.Past(e.Reason), say.New("it was dropped"))
+}
 
 // outcome says what a voter has done with the request, nil if it has neither received nor missed it.
 func (rd *round) outcome(id view.NodeID) *say.Text {
@@ -161,7 +166,7 @@ func (rd *round) outcome(id view.NodeID) *say.Text {
 	case !b.decided:
 		return nil
 	case b.refusal != nil:
-		return say.New("did not vote for it: %s", b.refusal)
+		return say.New("did not vote for it in step %d: %s", b.received, b.refusal)
 	case !b.granted:
 		return say.New("did not vote for it")
 	case rd.request.Type == raftpb.MsgPreVote:

@@ -28,7 +28,7 @@ func Trace(s *trace.Story) say.Sayer {
 		l.Append(copies(e))
 	}
 	l.Linef("%s", s.Outcome)
-	if s.Fate.IsLost() && len(s.Entries) > 0 && !s.Request.NoWait {
+	if s.Fate.IsLost() && len(s.Entries) > 0 && s.Request != nil && !s.Request.NoWait {
 		l.Linef("a plain HTTP PUT, or put with nowait, would be answered 204, and lost")
 	}
 	if len(s.Others) > 0 {

@@ -352,7 +352,9 @@ func (b *branch) hasEffect(command string) bool {
 		return v.Node(id).HeartbeatElapsed == 0
 	case "deliver":
 		return b.lab.Step(v.Step).Events[0].Kind == view.Delivered
-	case "put", "add", "remove":
+	case "report-snapshot":
+		return progressOf(v.Node(id), other).State != view.StateSnapshot
+	case "put", "add", "remove", "change", "leave-joint":
 		return b.lab.Step(before.Step+1).Refusal() == nil
 	}
 	return v.Step > before.Step || word == "settle"

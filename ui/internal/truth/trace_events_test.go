@@ -311,6 +311,11 @@ func configEventChecks() checks {
 		"%s is not allowed until the change at index %d is applied; raft's applied index is %d": fact(func(s *statement) bool {
 			return isPending(s) && s.subject().Log.Entry(s.number(1)).Type != raftpb.EntryNormal
 		}),
+		"%s is not allowed yet: %v has applied the change at index %d, but raft learns this only from %s": fact(func(s *statement) bool {
+			n := s.node(1)
+			isPending := s.raftLogs(fmt.Sprintf("possible unapplied conf change at index %d ", s.number(2)))
+			return isPending && n.Applied >= s.number(2) && (n.Threads == nil) == (s.text(3) == "Advance")
+		}),
 		"%s is not allowed in a joint configuration":  fact(func(s *statement) bool { return s.raftLogs("must transition out of joint config") }),
 		"%s is allowed only in a joint configuration": fact(func(s *statement) bool { return s.raftLogs("not in joint state") }),
 		"%v starts an election, but has not applied %s: raft counts the votes in %s": general("raft.campaign: r.prs.Voters", func(s *statement) bool {

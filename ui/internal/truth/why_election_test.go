@@ -24,9 +24,17 @@ type request struct {
 	kind raftpb.MessageType
 }
 
+// heading returns the sentence that names the candidate. Only the cause of an election comes before it.
+func (s *statement) heading() *statement {
+	if heading := s.after(startedFormat, asksFormat, preAsksFormat); heading != nil {
+		return heading
+	}
+	return s.later[slices.IndexFunc(s.later, func(other *statement) bool { return other.format == startedFormat })]
+}
+
 // request returns the request of the nearest heading.
 func (s *statement) request() request {
-	heading := s.after(startedFormat, asksFormat, preAsksFormat)
+	heading := s.heading()
 	switch heading.format {
 	case asksFormat:
 		return request{heading.nodeID(0), heading.number(1), raftpb.MsgVote}
@@ -73,7 +81,7 @@ func declines(step *view.Step) bool { return !casts(step) }
 func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
 	e, _ := s.lastEvent(func(e *view.Event) bool {
 		m, _ := e.Subject.(*view.Message)
-		return m != nil && matches(m) && (e.Kind == view.Dropped && s.text(i) == "it was dropped" || e.Kind == view.Lost && e.Reason.String() == s.text(i))
+		return m != nil && matches(m) && (e.Kind == view.Dropped && s.text(i) == "it was dropped" || e.Kind == view.Lost && pastTense.Replace(e.Reason.String()) == s.text(i))
 	})
 	return e != nil
 }
@@ -82,7 +90,7 @@ func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
 // about a step in which the voter has received the request.
 func refuses(holds func(s *statement, voter *view.Node) bool) check {
 	return general("raft.Step: inLease, canVote and isUpToDate", func(s *statement) bool {
-		if s.within("did not vote for it: %s") == nil {
+		if s.within("did not vote for it in step %d: %s") == nil {
 			return holds(s, s.node(0))
 		}
 		return slices.ContainsFunc(s.receipts(s.nodeID(0), s.at), func(step *view.Step) bool {
@@ -109,13 +117,16 @@ func whyVoteChecks() checks {
 			return id == s.request().from && slices.Contains(s.votesInRaftsLog(id), id) == isCounted
 		})
 	}
-	declined := fact(func(s *statement) bool { return slices.ContainsFunc(s.receipts(s.rowNode(), s.at), declines) })
+	declined := fact(func(s *statement) bool {
+		step := s.step(s.int(0))
+		return slices.Contains(s.receipts(s.rowNode(), s.at), step) && declines(step)
+	})
 	return checks{
 		asksFormat: needs(view.Candidate, 0), preAsksFormat: needs(view.PreCandidate, 1),
 		"votes for itself": ownVote(true), "votes for itself, but raft 3.7 counts this vote only in Advance, after the save": ownVote(false),
 		"votes for itself, but raft counts this vote only when the append thread has saved it": ownVote(false),
 		"voted for it": granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
-		"did not vote for it: %s": declined,
+		"did not vote for it in step %d: %s": declined,
 		"did not vote for it": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
 				m, _ := e.Subject.(*view.Message)
@@ -195,7 +206,7 @@ func (s *statement) unanswered(voter view.NodeID) bool {
 }
 
 // election returns the step in which the election of "why election" began.
-func (s *statement) election() *view.Step { return s.after(startedFormat).stepAt(1) }
+func (s *statement) election() *view.Step { return s.heading().stepAt(1) }
 
 // starter returns the node that began the election, as it was just before.
 func (s *statement) starter() *view.Node { return s.before(s.election(), s.request().from) }
@@ -228,10 +239,10 @@ func whyElectionChecks() checks {
 	return checks{
 		"no node has asked for votes in the steps that are kept": fact(func(s *statement) bool { e, _ := s.lastEvent(startsElection); return e == nil }),
 		startedFormat: fact(startedLast),
-		`the command "campaign %d" started it`: fact(func(s *statement) bool {
+		`the command "campaign %d" was the cause`: fact(func(s *statement) bool {
 			return strings.HasSuffix(s.lab.CommandText(int(s.election().Command)), fmt.Sprintf("campaign %d", s.nodeID(0)))
 		}),
-		"leader %v had asked it to campaign, to transfer its leadership": fact(func(s *statement) bool {
+		"leader %v was transferring its leadership": fact(func(s *statement) bool {
 			m := s.election().Message
 			return m.Type == raftpb.MsgTimeoutNow && m.From == s.nodeID(0)
 		}),
@@ -256,10 +267,8 @@ func whyElectionChecks() checks {
 		"%v did not win: it became a follower again in %s": endedAs(func(n *view.Node) bool { return n.Up && n.Role == view.Follower }),
 		"%v did not win: it went down in %s":               endedAs(func(n *view.Node) bool { return !n.Up }),
 		"%v has not won yet; it needs %s":                  fact(func(s *statement) bool { return isCandidate(s.node(0)) && majorityOf(s.node(0).Config) == s.text(1) }),
-		"%v has led term %d since %s; try: goto %d, why election": prediction(func(s *statement) bool {
-			b := s.branch()
-			b.do("goto %d", s.int(3))
-			output, _ := b.session.Do("why election")
+		"%v has led term %d since %s; try: why election %d": prediction(func(s *statement) bool {
+			output, _ := s.still().Do(fmt.Sprint("why election ", s.int(3)))
 			return ledSince(s) && strings.Contains(fmt.Sprint(output), fmt.Sprintf("%v won in step %d ", s.nodeID(0), s.int(3)))
 		}),
 	}
@@ -325,7 +334,7 @@ func whySilenceChecks() checks {
 		})
 	}
 	return checks{
-		"%v has been down since %s": fact(func(s *statement) bool {
+		"%v had been down since %s": fact(func(s *statement) bool {
 			id, step := s.nodeID(0), s.stepAt(1)
 			return isUp(s.before(step, id)) && !s.anyStep(step.View.Step, s.election().View.Step, func(x *view.Step) bool { return isUp(x.View.Node(id)) })
 		}),
@@ -340,9 +349,6 @@ func whySilenceChecks() checks {
 		"%v had stepped down in %s, because it was no voter any more (StepDownOnRemoval)": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
 			changes := hasEvent(step, func(e *view.Event) bool { return e.Kind == view.ConfigChanged && e.Node == n.ID })
 			return changes && s.lab.Settings().StepDown && step.View.Node(n.ID).Term == n.Term
-		}),
-		"%v had stepped down in %s, because it had learned of term %d": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
-			return step.Message.Term == s.number(2) && n.Term < s.number(2)
 		}),
 		"%v was not in the configuration of %v, which sends heartbeats only to its members": general("raft.bcastHeartbeat", func(s *statement) bool {
 			return leads(s.nodeAtElection(1)) && progressOf(s.nodeAtElection(1), s.nodeID(0)) == nil
@@ -375,7 +381,7 @@ func whyUnsentChecks() checks {
 		})
 	}
 	return checks{
-		"%v was stalled for %d ticks of this time, and sent nothing in them": fact(func(s *statement) bool {
+		"%v had been stalled for %d ticks of the election timeout, and had sent nothing in them": fact(func(s *statement) bool {
 			stalled := func(from int) (ticks int) {
 				for step := from; step < s.election().View.Step; step++ {
 					ticks += count(s.step(step).Events, func(e view.Event) bool { return e.Node == s.nodeID(0) && e.Subject == view.StallTimer })
@@ -389,12 +395,12 @@ func whyUnsentChecks() checks {
 				return f.ID == s.int(0) && f.Type == s.args[1] && f.From == s.nodeID(2) && f.To == s.request().from
 			})
 		}),
-		"the Ready loop of %v did not send its heartbeats":                fact(func(s *statement) bool { return !sends(s.nodeAtElection(0)) }),
-		"%v had not ticked often enough in this time to send a heartbeat": fact(sentNone),
+		"the Ready loop of %v did not send its heartbeats":                               fact(func(s *statement) bool { return !sends(s.nodeAtElection(0)) }),
+		"%v had not ticked often enough during the election timeout to send a heartbeat": fact(sentNone),
 		"%v had not finished its Ready, so its messages had not been sent": fact(func(s *statement) bool {
 			return (s.nodeAtElection(0).Ready != nil || s.nodeAtElection(0).ReadyWaiting) && sentNone(s)
 		}),
-		"%v had sent it no heartbeat in this time": fact(sentNone),
+		"%v had sent the candidate no heartbeat during the election timeout": fact(sentNone),
 	}
 }
 

@@ -42,6 +42,7 @@ func askWhy(m *moment) {
 // quotations has the formats that repeat a text of an earlier step. Their checks compare it with that step.
 var quotations = []string{
 	"in %s: %s", "%s, since %s", "did not get the request: %s", "%s, but its answer was lost: %s", "%d messages from %v were lost: %s",
+	"in step %d: %s", lostInFormat,
 }
 
 // unlessQuoted returns checks that leave a text inside a quotation to the check of the quotation.
@@ -192,6 +193,6 @@ func whyCommonChecks() checks {
 			"its election timeout had ended without a leader; the last leader was %v", "its election timeout had ended, and no member had led before",
 			"its election timeout had ended: it had heard nothing from leader %v, which ran and believed that it led",
 			"its log ends with %d/%d, and it knows that the entries up to %d are committed", "the program had told it to campaign",
-			"the program stopped %v", "still leads term %d, because it does not know a later one"),
+			"%v had stepped down in %s, because it had learned of term %d", "the program stopped %v", "still leads term %d, because it does not know a later one"),
 	)
 }

@@ -1,0 +1,208 @@
+package trouble
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// stall returns the stall of a running node, or of one of its threads.
+func stall(n *view.Node) Cause {
+	lane := n.StalledLane()
+	if lane == view.NoLane {
+		return Cause{}
+	}
+	return Cause{Text: n.SayStall(lane), Try: fmt.Sprintf("run %d", n.StalledIn(lane))}
+}
+
+// plannedFault returns the crash or the failed write that a user has planned for a node.
+func plannedFault(n *view.Node) Cause {
+	switch {
+	case n.CrashAt != view.NoStage:
+		return because(say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt))
+	case n.FailDiskAt != view.NoStage:
+		return because(say.New("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt))
+	}
+	return Cause{}
+}
+
+// contact returns the obstacle between a node and l, which leads or has led it.
+func (f Finder) contact(l, n *view.Node) Cause {
+	switch o := f.v.Exchange(l.ID, n.ID); {
+	case !o.Exists():
+		return Cause{}
+	case o.Kind == view.TermTooLow:
+		if origin := f.HigherTerm(n.ID, l); origin != nil {
+			return Cause{Text: say.New("%s; %s", o.Text(), origin), Obstacle: o}
+		}
+		return blockedBy(o)
+	case o.From == l.ID:
+		return Cause{Text: say.New("%v gets no new messages from %v: %s", n.ID, l.ID, o.Text()), Obstacle: o}
+	default:
+		return Cause{Text: say.New("the answers of %v do not reach %v: %s", n.ID, l.ID, o.Text()), Obstacle: o}
+	}
+}
+
+// commit returns what keeps a leader from committing an index.
+func (f Finder) commit(l *view.Node, index uint64) Cause {
+	return cmp.Or(blockedBy(f.v.Obstacle(l.ID, l.ID)), f.quorum(l, index), plannedFault(l))
+}
+
+// quorum returns the faults of a node's voters, if the other voters are no quorum. The node is a leader that waits for
+// the acknowledgements of an index, or a candidate, whose index is 0.
+func (f Finder) quorum(n *view.Node, index uint64) Cause {
+	var hindered []view.NodeID
+	var faults []*say.Text
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(n.Config.Voters, n.Config.Outgoing)))) {
+		if c := f.voter(n, id, index); c.Text != nil {
+			hindered, faults = append(hindered, id), append(faults, c.Text)
+		}
+	}
+	if len(hindered) == 0 || n.Config.Majority(func(id view.NodeID) bool { return !slices.Contains(hindered, id) }) {
+		return Cause{}
+	}
+	return because(say.New("%v has no quorum without %s: %s", n.ID, say.Join(hindered, ", "), say.Join(faults, "; ")))
+}
+
+// voter is quorum for one voter.
+func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
+	isAnswer := func(m *view.Message) bool { return m.From == id && acknowledges(m, n, index) }
+	switch o := f.v.Promise(n.ID, id); {
+	case index > 0 && progressOf(n, id).Match >= index:
+		return Cause{}
+	case index > 0 && f.isInFlight(isAnswer):
+		return f.held(isAnswer)
+	case o.Exists() || id == n.ID:
+		return blockedBy(o)
+	}
+	return cmp.Or(f.replication(n, id, index), plannedFault(f.v.Node(id)))
+}
+
+// replication returns what delays the acknowledgement of an index by a member that l reaches. If l has no such entry, only
+// the link counts.
+func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
+	lossy := cmp.Or(f.lossyLink(l.ID, id), f.lossyLink(id, l.ID))
+	if index == 0 || index > l.Log.Last() {
+		return lossy
+	}
+	isNeeded := func(m *view.Message) bool {
+		return m.To == id && carries(m, l, index) || m.From == id && acknowledges(m, l, index)
+	}
+	if f.isInFlight(isNeeded) {
+		return cmp.Or(f.held(isNeeded), lossy)
+	}
+	return cmp.Or(f.unreported(l, id, isNeeded), lossy, f.lost(l, isNeeded))
+}
+
+// carries reports whether a message has the entry of a leader at an index.
+func carries(m *view.Message, l *view.Node, index uint64) bool {
+	inSnapshot := m.Snapshot != nil && m.Snapshot.Index >= index
+	inEntries := m.Type == raftpb.MsgApp && m.Index < index && index <= m.Index+uint64(len(m.Entries))
+	return m.From == l.ID && m.Term == l.Term && (inSnapshot || inEntries)
+}
+
+// acknowledges reports whether a message acknowledges an index to a leader.
+func acknowledges(m *view.Message, l *view.Node, index uint64) bool {
+	return m.To == l.ID && m.Term == l.Term && m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
+}
+
+func (f Finder) lossyLink(from, to view.NodeID) Cause {
+	if r := f.v.Links.Rule(view.Link{From: from, To: to}); r != nil && r.LossPercent > 0 {
+		return because(say.New("link %v->%v loses %d%% of its messages", from, to, r.LossPercent))
+	}
+	return Cause{}
+}
+
+func (f Finder) isInFlight(matches func(*view.Message) bool) bool {
+	return slices.ContainsFunc(f.v.Messages, func(m view.InFlight) bool { return matches(m.Message) })
+}
+
+// held returns why the matching message that is due first does not arrive by the next tick.
+func (f Finder) held(matches func(*view.Message) bool) Cause {
+	all := slices.DeleteFunc(slices.Clone(f.v.Messages), func(m view.InFlight) bool { return !matches(m.Message) || m.Due == view.OnWire })
+	if len(all) == 0 {
+		return Cause{}
+	}
+	m := slices.MinFunc(all, func(a, b view.InFlight) int { return cmp.Compare(a.Due, b.Due) })
+	if o := f.v.Obstacle(m.To, m.To); o.Exists() {
+		return because(say.New("#%d %v->%v %v has not arrived: %s", m.ID, m.From, m.To, m.Type, o.Text()))
+	}
+	if ticks := int(m.Due) - f.v.Tick; ticks > 1 {
+		return because(say.New("#%d %v->%v %v is delayed for %d more ticks", m.ID, m.From, m.To, m.Type, ticks))
+	}
+	return Cause{}
+}
+
+// lastEnd returns the last delivery or loss of a matching message since a leader's election, and its step. The event is
+// nil for none.
+func (f Finder) lastEnd(l *view.Node, matches func(*view.Message) bool) (int, *view.Event) {
+	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
+		ends := e.Kind == view.Delivered || e.Kind == view.Lost || e.Kind == view.Dropped
+		return ends && matches(e.Subject.(*view.Message)) || e.Kind == view.RoleChanged && e.Node == l.ID
+	})
+	if e != nil && e.Kind == view.RoleChanged {
+		return step, nil
+	}
+	return step, e
+}
+
+// lost returns the loss of the last matching message.
+func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
+	step, e := f.lastEnd(l, matches)
+	if e == nil || e.Kind == view.Delivered {
+		return Cause{}
+	}
+	m := e.Subject.(*view.Message)
+	if e.Kind == view.Dropped {
+		return because(say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step))
+	}
+	return because(say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, Past(e.Reason)))
+}
+
+// unreported returns the cause for a member that lacks a snapshot whose report the leader has omitted. isNeeded matches
+// that snapshot.
+func (f Finder) unreported(l *view.Node, id view.NodeID, isNeeded func(*view.Message) bool) Cause {
+	if p := progressOf(l, id); p.State != view.StateSnapshot || f.v.Node(id).Log.Compacted > p.Match {
+		return Cause{}
+	}
+	sent, end := f.lastEnd(l, isNeeded)
+	_, omitted := f.h.Since(sent).Last(f.at, func(_ int, e *view.Event) bool {
+		return e.Kind == view.Omitted && e.Subject == rule.NoReportSnapshot && e.Node == l.ID && e.Peer == id
+	})
+	if end == nil || omitted == nil {
+		return Cause{}
+	}
+	text := say.New("leader %v sends %v no entries, because it has not called ReportSnapshot (%v)", l.ID, id, rule.NoReportSnapshot)
+	if loss := cmp.Or(f.lost(l, isNeeded), f.crashSince(sent, id)); loss.Text != nil {
+		text = say.New("%s; %s", text, loss.Text)
+	}
+	if l.Remote {
+		return because(text)
+	}
+	return Cause{Text: text, Try: fmt.Sprintf("report-snapshot %s->%s failed", f.v.Word(l.ID), f.v.Word(id))}
+}
+
+// crashSince returns the crash in which a node has lost the snapshot that it got in a step.
+func (f Finder) crashSince(got int, id view.NodeID) Cause {
+	step, e := f.h.Since(got).Last(f.at, func(step int, e *view.Event) bool {
+		return e.Kind == view.Crashed && e.Node == id && f.h.Step(step).View.Node(id).Log.Last() < f.h.Step(step-1).View.Node(id).Log.Compacted
+	})
+	if e == nil {
+		return Cause{}
+	}
+	return because(say.New("%v lost the snapshot in its crash in step %d", id, step))
+}
+
+// progressOf returns what a leader knows about a member. It is zero for another node.
+func progressOf(l *view.Node, id view.NodeID) view.Progress {
+	if i := slices.IndexFunc(l.Progress, func(p view.Progress) bool { return p.ID == id }); i >= 0 {
+		return l.Progress[i]
+	}
+	return view.Progress{}
+}

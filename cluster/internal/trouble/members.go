@@ -1,0 +1,173 @@
+package trouble
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/trace"
+	"raftviz/cluster/view"
+)
+
+// removal returns the cause for a node that was removed, and has not learned this.
+func (f Finder) removal(n *view.Node) Cause {
+	e := f.removedBy(n)
+	if e == nil {
+		return Cause{}
+	}
+	c := because(say.New("%v was removed by %s, but has not applied its removal", n.ID, view.SayEntry(e)))
+	switch {
+	case f.isCounted(n.ID):
+	case !n.Up:
+		c.Text = say.New("%s; leave it down, because a removed node can disrupt the members", c.Text)
+	case n.Lead == 0 && !n.Remote:
+		c.Try = "crash " + f.v.Word(n.ID)
+	}
+	return c
+}
+
+// IsUnwanted reports whether a node was removed without knowing it, and the others do not need it.
+func (f Finder) IsUnwanted(n *view.Node) bool { return !f.isCounted(n.ID) && f.removedBy(n) != nil }
+
+// isCounted reports whether the leader has a node in its configuration. If there is no leader, any other running node counts.
+func (f Finder) isCounted(id view.NodeID) bool {
+	if f.leader != nil {
+		return f.leader.Config.Has(id)
+	}
+	return slices.ContainsFunc(f.v.Nodes, func(n *view.Node) bool { return n.Up && n.ID != id && n.Config.Has(id) })
+}
+
+// removedBy returns the committed entry that has removed a node, nil if the node is a member or has applied its removal.
+// Nodes apply old changes again after a restart, so the highest index counts, not the last step.
+func (f Finder) removedBy(n *view.Node) (removal *raftpb.Entry) {
+	var newest uint64
+	var isOutside, knows bool
+	f.h.Walk(0, func(step int, events []view.Event) bool {
+		for i := range events {
+			e := &events[i]
+			if e.Kind != view.ConfigChanged {
+				continue
+			}
+			entry, after := e.Subject.(*raftpb.Entry), f.h.Step(step).View.Node(e.Node)
+			if entry.Index < newest || !after.Up || f.v.CommittedTerm(entry.Index) != entry.Term {
+				continue
+			}
+			newest, isOutside = entry.Index, !after.Config.Has(n.ID)
+			if removes(entry, n.ID) {
+				removal = entry
+			}
+			knows = isOutside && (knows || e.Node == n.ID)
+		}
+		return step < f.at
+	})
+	if !isOutside || knows || n.Removed {
+		return nil
+	}
+	return removal
+}
+
+func removes(e *raftpb.Entry, id view.NodeID) bool {
+	cc, err := view.DecodeConfChange(e)
+	return err == nil && slices.ContainsFunc(cc.AsV2().Changes, func(c raftpb.ConfChangeSingle) bool {
+		return c.Type == raftpb.ConfChangeRemoveNode && c.NodeID == uint64(id)
+	})
+}
+
+// joint returns the cause for the leader and the leaving voters of a joint configuration that raft does not end by itself.
+func (f Finder) joint(n *view.Node) (c Cause) {
+	l := f.leader
+	if l == nil || !l.Config.Joint() || l.Config.AutoLeave || l.Log.NextConfChange(l.Applied+1) != 0 {
+		return c
+	}
+	switch {
+	case slices.Contains(l.Config.Outgoing, n.ID) && !slices.Contains(l.Config.Voters, n.ID):
+		c.Text = say.New("%v stays a voter until leave-joint is proposed and applied", n.ID)
+	case n == l:
+		c.Text = say.New("the configuration of %v stays joint until leave-joint is proposed and applied", n.ID)
+	default:
+		return c
+	}
+	if acceptsChange(l) {
+		c.Try = "leave-joint"
+	}
+	return c
+}
+
+// acceptsChange reports whether it is certain that a leader's raft has no pending change, and takes a proposal.
+func acceptsChange(l *view.Node) bool {
+	isUsual := !l.Remote && !l.Loop.Own && l.Broken == 0 && !l.WaitsForNil
+	hasReported := l.Ready == nil && (l.Threads == nil || len(l.Threads.Apply.Queue)+len(l.Threads.Responses) == 0)
+	return isUsual && hasReported && l.Transferee == 0 && l.PendingConfIndex <= min(l.Applied, l.Commit)
+}
+
+// ChangeOf returns the fate of the last proposed change that names a node, unless it is committed. The node 0 stands for any.
+func (f Finder) ChangeOf(id view.NodeID) Cause {
+	step, proposed := f.h.Last(f.at, func(_ int, e *view.Event) bool {
+		return e.Kind == view.ConfigProposed && (id == 0 || names(e.Reason, id))
+	})
+	if proposed == nil || f.isRecording() || f.isInEffect(proposed.Reason, step) {
+		return Cause{}
+	}
+	story := trace.OfChange(f.h, step, f.at)
+	switch {
+	case story.Fate == trace.Open:
+		text := say.New(`the change "%s" of step %d is not committed yet`, proposed.Reason, step)
+		if wait := f.OfStory(story); wait.Text != nil {
+			text = say.New("%s; %s", text, wait.Text)
+		}
+		return because(text)
+	case !story.Fate.IsLost():
+		return Cause{}
+	}
+	c := because(say.New(`the change "%s" of step %d has failed, and raft does not repeat it; %s`, proposed.Reason, step, f.endOf(story)))
+	if f.canRepeat(proposed.Reason, step) {
+		c.Retry = commandOf(proposed.Reason)
+	}
+	return c
+}
+
+// names reports whether a result of view.SayConfChange has a node.
+func names(change *say.Text, id view.NodeID) bool {
+	return slices.ContainsFunc(strings.Fields(change.String()), func(word string) bool { return strings.TrimLeft(word, "+-~") == id.String() })
+}
+
+// canRepeat reports whether the failed change of a step is still allowed. The method joint has the hint for leave-joint.
+func (f Finder) canRepeat(change *say.Text, step int) bool {
+	isSpent := func(n *view.Node) bool { return n.Removed && names(change, n.ID) }
+	return f.h.Step(step).Refusal() == nil && change.String() != "leave-joint" && !slices.ContainsFunc(f.v.Nodes, isSpent)
+}
+
+// isInEffect reports whether a node has applied an equal change since a step, and no node had applied that entry before.
+func (f Finder) isInEffect(change *say.Text, since int) bool {
+	var applied uint64
+	for _, n := range f.h.Step(since).Nodes {
+		applied = max(applied, n.Applied)
+	}
+	_, e := f.h.Since(since).Last(f.at, func(_ int, e *view.Event) bool {
+		entry, _ := e.Subject.(*raftpb.Entry)
+		return e.Kind == view.ConfigChanged && entry.Index > applied && say.English(view.SayData(entry)) == change.String()
+	})
+	return e != nil
+}
+
+// endOf says how a change was lost.
+func (f Finder) endOf(s *trace.Story) *say.Text {
+	for _, e := range s.Entries {
+		if slices.ContainsFunc(f.v.Nodes, func(n *view.Node) bool { return n.Log.Term(e.Index) == e.Term }) {
+			return s.Outcome
+		}
+	}
+	last := s.Moments[len(s.Moments)-1]
+	return say.New("in step %d: %s", last.Step, Past(last.Text))
+}
+
+// commandOf returns the command for a result of view.SayConfChange. The event of a proposal has only this text.
+func commandOf(change *say.Text) string {
+	command := strings.NewReplacer(" n", " ", "+n", "+", "-n", "-", "~n", "~", "(", "", ")", "").Replace(change.String())
+	if id, ok := strings.CutPrefix(command, "add learner "); ok {
+		return "add " + id + " learner"
+	}
+	return command
+}

@@ -1,0 +1,92 @@
+package trouble
+
+import (
+	"cmp"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/cause"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Deposal says whose message has deposed a leader in the finder's step, and where its term came from. It returns nil if the
+// step has not done that.
+func (f Finder) Deposal(id view.NodeID) *say.Text {
+	m, l := f.h.Step(f.at).Message, f.h.Step(f.at-1).View.Node(id)
+	if m == nil || l == nil || l.Role != view.Leader || m.To != id || m.Term <= l.Term {
+		return nil
+	}
+	text := say.New("%v deposed %v in step %d: its %v #%d had term %d", m.From, id, f.at, m.Type, m.ID, m.Term)
+	if origin := f.HigherTerm(m.From, l); origin != nil {
+		return say.New("%s; %s", text, origin)
+	}
+	return text
+}
+
+// HigherTerm says which election has first given a node a higher term than a leader has, nil if this is not known.
+func (f Finder) HigherTerm(id view.NodeID, l *view.Node) *say.Text {
+	step, e := f.h.Last(f.at, func(step int, e *view.Event) bool {
+		if e.Kind != view.TermChanged && e.Kind != view.RoleChanged || e.Node != id || e.Term <= l.Term {
+			return false
+		}
+		before := f.h.Step(step - 1).View.Node(id)
+		return before != nil && before.Up && before.Term <= l.Term
+	})
+	if e == nil || f.isRecording() {
+		return nil
+	}
+	m := f.h.Step(step).Message
+	switch {
+	case m == nil:
+	case m.Type == raftpb.MsgTimeoutNow:
+		return say.New("%v had raised its term in step %d, because %v was transferring its leadership", id, step, m.From)
+	case f.h.Step(step).View.Node(id).Role == view.Follower:
+		return At(f.h, step-1).HigherTerm(m.From, l)
+	default: // it has won a pre-vote
+		if chain := cause.OfMessage(f.h, step, m.ID); chain != nil && chain.Node == id {
+			step = chain.Step
+		}
+	}
+	return At(f.h, step).campaign(id, l.ID)
+}
+
+// campaign says why a node has started an election against a leader in the finder's step, nil if it has not.
+func (f Finder) campaign(id, lead view.NodeID) *say.Text {
+	for _, e := range f.h.Step(f.at).Events {
+		switch {
+		case e.Node != id:
+		case e.Kind == view.Campaigned:
+			return say.New(`%v had raised its term after the command "campaign" in step %d`, id, f.at)
+		case e.Kind == view.Ticked:
+			return f.timeout(f.v.Node(id), f.v.Node(lead))
+		}
+	}
+	return nil
+}
+
+// timeout describes the election timeout of a node in the finder's step. l can be nil.
+func (f Finder) timeout(n, l *view.Node) *say.Text {
+	text := say.New("%v had raised its term after its election timeout in step %d", n.ID, f.at)
+	if silence := f.silence(n, l); silence != nil {
+		text = say.New("%v had raised its term after its election timeout in step %d, when %s", n.ID, f.at, silence)
+	}
+	reaches := func(id view.NodeID) bool { return !f.v.Exchange(n.ID, id).Lasting() }
+	if !f.v.Timing.PreVote && !n.Config.Majority(reaches) {
+		return say.New("%s; PreVote prevents this for a node that reaches no quorum", text)
+	}
+	return text
+}
+
+// silence returns the fault that kept the heartbeats of l from a node, in the past tense. It is nil for none.
+func (f Finder) silence(n, l *view.Node) *say.Text {
+	switch {
+	case l == nil || !l.Up || l.Role != view.Leader:
+		return nil
+	case !l.Config.Has(n.ID):
+		return say.New("%v was not in the configuration of %v", n.ID, l.ID)
+	case l.StalledTicks > 0:
+		return say.New("%v was stalled", l.ID)
+	}
+	return Past(cmp.Or(f.v.Links.Between(l.ID, n.ID), f.lossyLink(l.ID, n.ID).Text))
+}

@@ -1,0 +1,146 @@
+// Package trouble finds the one cause with which "why N", "why N I", "why election" and "trace" begin.
+//
+// It reads the recorded steps, and predicts nothing. A healthy cluster has no cause, even if work is under way.
+package trouble
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/history"
+	"raftviz/cluster/say"
+	"raftviz/cluster/trace"
+	"raftviz/cluster/view"
+	"raftviz/kv"
+)
+
+// Cause is a fault that holds something back. The zero value means that none is known.
+type Cause struct {
+	Text *say.Text
+	// Obstacle is the obstacle that the text names, if there is only one.
+	Obstacle view.Obstacle
+	// Try is a command that helps. Retry is one that helps if the leader takes a change of the members now.
+	Try, Retry string
+}
+
+func because(text *say.Text) Cause { return Cause{Text: text} }
+
+func blockedBy(o view.Obstacle) Cause { return Cause{Text: o.Text(), Obstacle: o} }
+
+// Finder finds causes after one step.
+type Finder struct {
+	h  *history.Kept
+	at int
+	v  *view.View
+	// leader is the leader of the highest term, nil for none.
+	leader *view.Node
+}
+
+// At returns the finder for a step.
+func At(h *history.Kept, step int) Finder {
+	v := &h.Step(step).View
+	return Finder{h, step, v, v.Node(v.Leader())}
+}
+
+// isRecording reports whether the steps are those of another program. They do not show its faults.
+func (f Finder) isRecording() bool { return f.v.Timing == nil }
+
+// OfNode returns what holds a node back. The node need not exist.
+func (f Finder) OfNode(id view.NodeID) Cause {
+	switch n := f.v.Node(id); {
+	case f.isRecording():
+		return Cause{}
+	case n == nil:
+		return f.ChangeOf(id)
+	case n.Removed || n.Unobserved():
+		return Cause{}
+	case !n.Up:
+		return cmp.Or(f.removal(n), f.ChangeOf(id))
+	default:
+		return cmp.Or(f.removal(n), stall(n), f.inRole(n), plannedFault(n), f.ChangeOf(id), f.joint(n))
+	}
+}
+
+// inRole returns what keeps a running node from leading, from following or from being elected.
+func (f Finder) inRole(n *view.Node) Cause {
+	switch l := f.leader; {
+	case n.Role == view.Leader:
+		return f.quorum(n, n.Commit+1)
+	case l != nil && l.Config.Has(n.ID):
+		return cmp.Or(f.contact(l, n), f.replication(l, n.ID, progressOf(l, n.ID).Match+1))
+	case n.Role != view.Follower:
+		return f.quorum(n, 0)
+	case f.v.Node(n.Lead) != nil:
+		return f.contact(f.v.Node(n.Lead), n)
+	}
+	step, _ := f.h.Last(f.at, func(_ int, e *view.Event) bool {
+		return e.Node == n.ID && (e.Kind == view.RoleChanged || e.Kind == view.Started)
+	})
+	return because(At(f.h, step).Deposal(n.ID))
+}
+
+// OfEntry returns what keeps a node from getting, committing or applying the entry at an index.
+func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
+	if f.isRecording() || n.Unobserved() || n.Up && index <= n.Applied {
+		return Cause{}
+	}
+	if l := f.leaderWith(n.Log.Term(index), index); l != nil && !f.v.IsCommitted(n, index) {
+		return f.commit(l, index)
+	}
+	isBehind := f.leader != nil && n.Commit < index && index <= f.leader.Log.Last()
+	switch {
+	case n.Up && isBehind:
+		return cmp.Or(f.removal(n), stall(n), f.inRole(n), plannedFault(n))
+	case n.Up && index <= n.Commit:
+		return stall(n)
+	}
+	return f.removal(n)
+}
+
+// OfStory returns what a put, a read or a change of the members waits for.
+func (f Finder) OfStory(s *trace.Story) Cause {
+	if f.isRecording() || s.Fate.IsLost() {
+		return Cause{}
+	}
+	if s.Fate != trace.Committed && len(s.Entries) > 0 {
+		e := s.Entries[len(s.Entries)-1]
+		if l := f.leaderWith(e.Term, e.Index); l != nil {
+			return f.commit(l, e.Index)
+		}
+		if !f.v.HasRemote() {
+			return because(say.New("no leader has %d/%d in its log, and only a leader commits entries", e.Term, e.Index))
+		}
+	}
+	isWaiting := func(r *view.Request) bool { return r.ID == s.Request.ID && r.Node == s.Request.Node }
+	if s.Request == nil || !slices.ContainsFunc(f.v.Requests, isWaiting) {
+		return Cause{}
+	}
+	n := f.v.Node(s.Request.Node)
+	if n == nil || !n.Up {
+		return Cause{}
+	}
+	if len(s.Entries) > 0 {
+		return f.OfEntry(n, s.Entries[0].Index)
+	}
+	return cmp.Or(f.held(func(m *view.Message) bool { return forwards(m, s.Request) }), stall(n), f.inRole(n))
+}
+
+// forwards reports whether a message takes a put to the leader.
+func forwards(m *view.Message, r *view.Request) bool {
+	return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool {
+		put, err := kv.Decode(e.Data)
+		return err == nil && put.ID == r.ID
+	})
+}
+
+// leaderWith returns the leader of the highest term among those that have an entry, nil for none.
+func (f Finder) leaderWith(term, index uint64) (l *view.Node) {
+	for _, id := range f.v.Leaders() {
+		if n := f.v.Node(id); term != 0 && n.Log.Term(index) == term && (l == nil || n.Term > l.Term) {
+			l = n
+		}
+	}
+	return l
+}

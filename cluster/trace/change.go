@@ -1,0 +1,36 @@
+package trace
+
+import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/history"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// changeKey stands for the last change of the members, unless a client has used it as a key.
+const changeKey = "change"
+
+// OfChange returns the story of the last change of the members that was proposed up to step `proposed`, nil for none. The
+// story ends with step `last`. A change has no ID, so an equal one that is forwarded at the same time counts as a duplicate.
+func OfChange(h *history.Kept, proposed, last int) *Story {
+	first, e := h.Last(proposed, func(_ int, e *view.Event) bool { return e.Kind == view.ConfigProposed })
+	if e == nil {
+		return nil
+	}
+	_, fault := h.Last(last, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
+	t := &tracer{h: h, story: &Story{}, last: last, route: newRoute()}
+	p := &put{tracer: t, unsafe: fault != nil, isIn: func(entry *raftpb.Entry) bool {
+		return entry != nil && entry.Type != raftpb.EntryNormal && say.English(view.SayData(entry)) == e.Reason.String()
+	}}
+	t.kind = p
+	t.tell(first, "%s", e)
+	t.receive(first, e.Node, nil, h.Step(first).Events)
+	h.Walk(first, t.step)
+	v := &h.Step(last).View
+	t.story.Fate, t.story.Outcome = p.fate(v), p.withQueues(v, p.state(v))
+	return t.story
+}
+
+// isOfChange reports whether the tracer follows a change of the members.
+func (t *tracer) isOfChange() bool { return t.story.Request == nil && t.kind != nil }
