@@ -127,7 +127,7 @@ bench:
 	for round in $$(seq 11); do GOMAXPROCS=1 go test ./cluster $(BENCH) Puts -benchtime 1x || exit 1; done
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Flat/all_up -benchtime 1x
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
-	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork|Causes'
+	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork|Causes|Can'
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
 	GOMAXPROCS=1 go test ./ui $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 3
 	go test ./ui $(BENCH) BackInTheDiskView -benchtime 20x

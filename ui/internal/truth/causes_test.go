@@ -124,7 +124,11 @@ func causeCallChecks() checks {
 		"call of %s":           ofCall(func(s *statement, c calledIn) bool { return c.allowsCall(s.text(0)) }),
 		"call of Step with %v": ofCall(func(s *statement, c calledIn) bool { return c.allowsCall("Step(" + s.text(0) + ")") }),
 		"%v for %s": ofCall(func(s *statement, c calledIn) bool {
-			return c.Kind == view.KindRequest && strings.HasSuffix(c.Events[0].String(), s.text(1))
+			return c.Kind == view.KindRequest && hasEvent(c.Step, func(e *view.Event) bool {
+				request := fmt.Sprint(e.Subject)
+				begin, clipped := strings.CutSuffix(s.text(1), "…")
+				return e.Kind == view.Proposed && (request == s.text(1) || clipped && strings.HasPrefix(request, begin))
+			})
 		}),
 		"%v #%d from %v": ofCall(func(s *statement, c calledIn) bool {
 			given := []*view.Message{c.Message}
