@@ -99,6 +99,9 @@ func TestKeysShowChineseTexts(t *testing.T) {
 func TestHelpIsInChinese(t *testing.T) {
 	s := openInChinese(t, 80, 24)
 	names := append(englishNames(), "ASCII", "OSC", "match", "next", "AppendEntries", "RequestVote", "InstallSnapshot")
+	for _, w := range glossary.PaperWords {
+		names = append(names, strings.Fields(strings.ReplaceAll(w.InEtcd, ".", " "))...)
+	}
 	for _, term := range glossary.Terms {
 		names = append(names, strings.Fields(term.Name)...)
 	}

@@ -99,6 +99,10 @@ func (m *Model) helpPage(width int) *helpPage {
 	for _, t := range glossary.Terms {
 		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: t.Name}}, helpName, m.Say(t.InFull()))
 	}
+	h.title(m.T("names in the Raft paper, and in etcd's raft"))
+	for _, w := range glossary.PaperWords {
+		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: w.Name}}, helpName, w.InEtcd)
+	}
 	return h
 }
 

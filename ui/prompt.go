@@ -235,7 +235,11 @@ func (s shell) explainTerm(line string) bool {
 		return false
 	}
 	if t, ok := glossary.Of(name); ok {
-		s.m.overlay = textPager(t.Name, s.m.Say(t.InFull())+"\n\n"+t.Source)
+		title, text := t.Name, s.m.Say(t.InFull())+"\n\n"+t.Source
+		if w, ok := glossary.OfPaper(name); ok {
+			title, text = w.Name, s.m.F("%s is a name in the Raft paper. In etcd's raft: %s.", w.Name, w.InEtcd)+"\n\n"+text
+		}
+		s.m.overlay = textPager(title, text)
 		return true
 	}
 	if raftexample.Find(name) == nil {
@@ -245,10 +249,15 @@ func (s shell) explainTerm(line string) bool {
 	return true
 }
 
-// helpWords returns the names of raftexample that complete the argument of help.
+// helpWords returns the names of the paper and of raftexample that complete the argument of help.
 func helpWords(line, last string) (words []string) {
 	if last == "" || strings.TrimSpace(strings.TrimSuffix(line, last))+" " != helpWord {
 		return nil
+	}
+	for _, w := range glossary.PaperWords {
+		if strings.HasPrefix(w.Name, last) {
+			words = append(words, w.Name)
+		}
 	}
 	for id := range raftexample.All {
 		name := raftexample.Short(id.Name)

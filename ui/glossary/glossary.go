@@ -23,9 +23,11 @@ type Term struct {
 // explainedBy has words of the screen that the text about another term explains.
 var explainedBy = map[string]string{"probe": "State", "replicate": "State"}
 
-// Of returns the term with that name, in upper or lower case. ok is false if there is none.
+// Of returns the term with that name, in upper or lower case. For a word of the paper, it returns etcd's term.
+// ok is false if there is none.
 func Of(name string) (t Term, ok bool) {
-	name = cmp.Or(explainedBy[strings.ToLower(name)], name)
+	inPaper, _ := OfPaper(name)
+	name = cmp.Or(explainedBy[strings.ToLower(name)], inPaper.term, name)
 	i := slices.IndexFunc(Terms, func(t Term) bool { return strings.EqualFold(t.Name, name) })
 	if i < 0 {
 		return Term{}, false
