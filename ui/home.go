@@ -47,12 +47,12 @@ func (h *home) refresh(m *Model) {
 		course := walkthrough.Own(in.Code())
 		progress, _ := role.openProgress() // the menu of the lessons shows an error
 		minutes := 0
-		for _, l := range course.Lessons {
+		for _, l := range course.All() {
 			minutes += l.Minutes
 		}
-		lessons := in.F("%d lessons, about %d minutes each", len(course.Lessons), minutes/len(course.Lessons))
-		if l, begun := progress.Current(course); begun {
-			lessons = in.F("%d lessons; you are in lesson %d", len(course.Lessons), course.Number(l))
+		lessons := in.F("%d lessons, about %d minutes each", len(course.All()), minutes/len(course.All()))
+		if l, begun := currentLesson(course, progress); begun {
+			lessons = in.F("%d lessons; you are in lesson %d", len(course.All()), course.Number(l))
 		}
 		return func() { h.lessons = lessons }
 	})

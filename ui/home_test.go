@@ -79,7 +79,7 @@ func TestLeavingALessonReturnsToTheHomeScreen(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.press("down", "enter")
 	p.shows("the course", "Ticks, timeouts and the first election")
-	p.press("down", "enter")
+	p.press("down", "down", "enter")
 	p.shows("1 of ", "One PUT, three stores")
 	p.press(" ", "q")
 	p.shows("Watch an election", "you are in lesson 2")
@@ -486,7 +486,7 @@ func TestEscLeavesALesson(t *testing.T) {
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.press("down", "enter")
-	p.shows("1–16 of 19")
+	p.shows("1–16 of 20")
 }
 
 func TestTitlesOfALessonAreWhole(t *testing.T) {

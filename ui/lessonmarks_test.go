@@ -94,7 +94,7 @@ func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
 
 func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
-		for _, l := range labtest.Sample(walkthrough.Own(language).Lessons, 6) {
+		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 6) {
 			t.Run(language+"/"+l.Name, func(t *testing.T) {
 				t.Parallel()
 				if err := CheckMarks(l); err != nil {

@@ -3,6 +3,7 @@ package ui
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -24,22 +25,31 @@ func (m *Model) course() (*walkthrough.Course, *walkthrough.Progress) {
 }
 
 func lessonNames(m *Model) []string {
-	return say.Each(walkthrough.Own(m.Code()).Lessons, func(l *walkthrough.Lesson) string { return l.Name })
+	return say.Each(walkthrough.Own(m.Code()).All(), func(l *walkthrough.Lesson) string { return l.Name })
+}
+
+// currentLesson returns the lesson of the program's own course with which the reader goes on, and whether they have
+// begun the course. A reader who has begun a later lesson is not sent back to the introduction.
+func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrough.Lesson, begun bool) {
+	if l, begun = p.Current(c); begun {
+		return l, true
+	}
+	return p.Current(&walkthrough.Course{Lessons: c.All()})
 }
 
 // openCourse opens the menu of the lessons. The lesson with which the reader goes on is selected.
 func openCourse(m *Model) {
 	course, progress := m.course()
-	current, _ := progress.Current(course)
+	current, _ := currentLesson(course, progress)
 	var items []item
-	for i, l := range course.Lessons {
+	for _, l := range course.All() {
 		about := m.F("%d minutes", l.Minutes)
 		if text := ProgressText(l, progress); text != "" {
 			about += " · " + text
 		}
-		items = append(items, item{does: fmt.Sprintf("%2d  %s", i+1, l.Title), about: about, act: func(m *Model) { m.openLesson(course, l, progress) }})
+		items = append(items, item{does: fmt.Sprintf("%2d  %s", course.Number(l), l.Title), about: about, act: func(m *Model) { m.openLesson(course, l, progress) }})
 	}
-	m.overlay = &menu{title: m.T("the course"), items: func(*Model) []item { return items }, at: course.Number(current) - 1}
+	m.overlay = &menu{title: m.T("the course"), items: func(*Model) []item { return items }, at: slices.Index(course.All(), current)}
 }
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.

@@ -155,7 +155,7 @@ func TestAStepPlaysAfterSlowCommands(t *testing.T) {
 
 // TestPlayingChangesNothing takes lessons of the course twice, with and without motion.
 func TestPlayingChangesNothing(t *testing.T) {
-	for _, l := range labtest.Sample(walkthrough.Own("en").Lessons, 4) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 4) {
 		t.Run(l.Name, func(t *testing.T) {
 			open := func() *lessonScreen {
 				p, _ := walkthrough.OpenProgress("")
@@ -207,7 +207,7 @@ func TestMotionChangesNoHandout(t *testing.T) {
 // TestEachStepOfTheCourseHasTimeForItsEvents adds up the times of the pace, and needs no clock. Another test checks that
 // the Chinese lessons have the same commands and marks.
 func TestEachStepOfTheCourseHasTimeForItsEvents(t *testing.T) {
-	for _, l := range labtest.Sample(walkthrough.Own("en").Lessons, 3) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 3) {
 		t.Run(l.Name, func(t *testing.T) {
 			t.Parallel()
 			s := openCourseAt(t, l.Name, 1)

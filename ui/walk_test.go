@@ -160,7 +160,7 @@ func TestOpenQuestionsDoNotShowTheirAnswers(t *testing.T) {
 	if testing.Short() {
 		t.Skip("the race detector is too slow for this test, which has one goroutine")
 	}
-	for _, l := range labtest.Sample(walkthrough.Own("en").Lessons, 6) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 6) {
 		t.Run(l.Name, func(t *testing.T) {
 			p, err := walkthrough.OpenProgress("")
 			if err != nil {

@@ -20,7 +20,12 @@ import (
 )
 
 // Course is a series of lessons.
-type Course struct{ Lessons []*Lesson }
+type Course struct {
+	// Lessons has the lessons with the numbers from 1.
+	Lessons []*Lesson
+	// Introduction comes before them, and has the number 0. It is nil in a course from a folder.
+	Introduction *Lesson
+}
 
 //go:embed course
 var courses embed.FS
@@ -51,6 +56,9 @@ func readOwn(language string) *Course {
 	}
 	for _, l := range c.Lessons {
 		l.own, l.numbered = true, ownNumbered()[l.Name]
+	}
+	if len(c.Lessons) > 0 { // an unknown language has none
+		c.Introduction, c.Lessons = c.Lessons[0], c.Lessons[1:]
 	}
 	return c
 }
@@ -90,13 +98,21 @@ func read(names []string, open func(file string) (*Lesson, error)) (*Course, err
 	return c, errors.Join(wrong...)
 }
 
-// Find returns the lesson with this name or this number, nil if there is none. "1" is the first lesson.
+// All returns the introduction, if there is one, and the other lessons.
+func (c *Course) All() []*Lesson {
+	if c.Introduction == nil {
+		return c.Lessons
+	}
+	return append([]*Lesson{c.Introduction}, c.Lessons...)
+}
+
+// Find returns the lesson with this name or this number, nil if there is none. "1" is the first of Lessons.
 func (c *Course) Find(name string) *Lesson {
 	if n, err := strconv.Atoi(name); err == nil && n >= 1 && n <= len(c.Lessons) {
 		return c.Lessons[n-1]
 	}
-	for _, l := range c.Lessons {
-		if l.Name == name {
+	for _, l := range c.All() {
+		if l.Name == name || l == c.Introduction && name == "0" {
 			return l
 		}
 	}
@@ -168,18 +184,19 @@ func (c *Course) Open(name string, stdin io.Reader) (*Course, *Lesson, error) {
 
 // After returns the lesson that follows l, nil if l is the last one or not in the course.
 func (c *Course) After(l *Lesson) *Lesson {
-	if next := slices.Index(c.Lessons, l) + 1; next > 0 && next < len(c.Lessons) {
-		return c.Lessons[next]
+	all := c.All()
+	if next := slices.Index(all, l) + 1; next > 0 && next < len(all) {
+		return all[next]
 	}
 	return nil
 }
 
-// Number returns the number of a lesson of the course, from 1.
+// Number returns the number of a lesson of the course, from 1. The introduction has the number 0.
 func (c *Course) Number(l *Lesson) int { return slices.Index(c.Lessons, l) + 1 }
 
 // Names returns the names of the lessons, with commas between them.
 func (c *Course) Names() string {
-	return strings.Join(say.Each(c.Lessons, func(l *Lesson) string { return l.Name }), ", ")
+	return strings.Join(say.Each(c.All(), func(l *Lesson) string { return l.Name }), ", ")
 }
 
 // WriteTemplate writes a small example lesson to a new file. It returns an error if the file exists.

@@ -17,7 +17,7 @@ func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 func TestLessonsAreCorrectInBothLanguages(t *testing.T) {
 	// Another test checks that both languages have the same commands.
 	for _, language := range labtest.Sample([]string{"en", "zh"}, 2) {
-		for _, l := range Own(language).Lessons {
+		for _, l := range Own(language).All() {
 			t.Run(language+"/"+l.Name, func(t *testing.T) {
 				t.Parallel()
 				right, err := l.Answers(context.Background())
@@ -53,7 +53,7 @@ func TestRightAnswersAreEquallyOftenInEachPlace(t *testing.T) {
 	type place struct{ options, number int }
 	found, questions := map[place]int{}, map[int]int{}
 	keys, all := map[int]int{}, 0
-	for _, l := range readOwn("en").Lessons { // Own's lessons must not be shuffled
+	for _, l := range readOwn("en").All() { // Own's lessons must not be shuffled
 		right, err := l.Answers(context.Background())
 		if err != nil {
 			t.Fatal(err)
@@ -94,13 +94,13 @@ func TestRightAnswersAreEquallyOftenInEachPlace(t *testing.T) {
 
 func TestLessonsDifferOnlyInTheirText(t *testing.T) {
 	english, chinese := Own("en"), Own("zh")
-	if len(english.Lessons) != courseLessons || len(chinese.Lessons) != courseLessons {
-		t.Fatalf("there are %d English and %d Chinese lessons, want %d", len(english.Lessons), len(chinese.Lessons), courseLessons)
+	if len(english.All()) != courseLessons || len(chinese.All()) != courseLessons {
+		t.Fatalf("there are %d English and %d Chinese lessons, want %d", len(english.All()), len(chinese.All()), courseLessons)
 	}
-	for i, en := range english.Lessons {
-		zh := chinese.Lessons[i]
+	for i, en := range english.All() {
+		zh := chinese.All()[i]
 		if en.Name != zh.Name || en.Minutes != zh.Minutes || !slices.Equal(en.Needs, zh.Needs) {
-			t.Errorf("lesson %d is %s (%d minutes, needs %v) in English and %s (%d minutes, needs %v) in Chinese", i+1, en.Name, en.Minutes, en.Needs, zh.Name, zh.Minutes, zh.Needs)
+			t.Errorf("lesson %d is %s (%d minutes, needs %v) in English and %s (%d minutes, needs %v) in Chinese", i, en.Name, en.Minutes, en.Needs, zh.Name, zh.Minutes, zh.Needs)
 		}
 		if a, b := withoutText(en), withoutText(zh); !slices.Equal(a, b) {
 			for j := range min(len(a), len(b)) {
@@ -122,7 +122,7 @@ func TestLessonsDifferOnlyInTheirText(t *testing.T) {
 }
 
 // courseLessons is the number of lessons in the course.
-const courseLessons = 19
+const courseLessons = 20
 
 // withoutText returns all parts of a lesson that are not text.
 func withoutText(l *Lesson) []string {
@@ -155,8 +155,8 @@ func TestLessonsComeAfterThoseThatTheyNeed(t *testing.T) {
 				t.Errorf("%s is lesson %d and needs %s, which is lesson %d (0: it does not exist)", l.Name, i+1, need, at+1)
 			}
 		}
-		if c.Find(l.Name) != l || c.Find("0") != nil {
-			t.Errorf("Find does not return %s, or returns a lesson for the name 0", l.Name)
+		if c.Find(l.Name) != l || c.Find(fmt.Sprint(i+1)) != l {
+			t.Errorf("Find does not return %s for its name and its number", l.Name)
 		}
 	}
 	if c.After(c.Lessons[0]) != c.Lessons[1] || c.After(c.Lessons[len(c.Lessons)-1]) != nil {
@@ -164,9 +164,23 @@ func TestLessonsComeAfterThoseThatTheyNeed(t *testing.T) {
 	}
 }
 
+func TestTheIntroductionComesFirstAndChangesNoNumber(t *testing.T) {
+	c := Own("en")
+	first, tour := c.Find("five-minutes"), c.Find("tour")
+	if c.All()[0] != first || c.Find("0") != first || c.Number(first) != 0 || c.After(first) != tour {
+		t.Errorf("five-minutes is not lesson 0, before the tour: %s", c.Names())
+	}
+	if c.Lessons[0] != tour || c.Number(tour) != 1 || c.Find("19").Name != "async" {
+		t.Errorf("the released lessons have other numbers: %s", c.Names())
+	}
+	if folder := (&Course{Lessons: c.Lessons}); folder.Find("0") != nil || len(folder.All()) != len(c.Lessons) {
+		t.Error("a course without an introduction has a lesson 0")
+	}
+}
+
 // BenchmarkCheck runs lessons without a screen.
 func BenchmarkCheck(b *testing.B) {
-	for _, l := range Own("en").Lessons {
+	for _, l := range Own("en").All() {
 		b.Run(l.Name, func(b *testing.B) {
 			for b.Loop() {
 				if err := l.Check(context.Background()); err != nil {
@@ -177,7 +191,7 @@ func BenchmarkCheck(b *testing.B) {
 	}
 	b.Run("all", func(b *testing.B) {
 		for b.Loop() {
-			for _, l := range Own("en").Lessons {
+			for _, l := range Own("en").All() {
 				if err := l.Check(context.Background()); err != nil {
 					b.Fatal(err)
 				}

@@ -39,7 +39,7 @@ func TestAnUnknownFoldingIsAnError(t *testing.T) {
 }
 
 func TestBothLanguagesFoldTheSameCommands(t *testing.T) {
-	for _, en := range Own("en").Lessons {
+	for _, en := range Own("en").All() {
 		zh := en.In("zh")
 		for i := range en.Steps {
 			if a, b := &en.Steps[i], &zh.Steps[i]; a.ShowsCommands() != b.ShowsCommands() {

@@ -44,7 +44,7 @@ func newWalk(in lang.Language) *cobra.Command {
 			if len(args) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
-			for _, l := range walkthrough.Own(in.Code()).Lessons {
+			for _, l := range walkthrough.Own(in.Code()).All() {
 				names = append(names, l.Name+"\t"+l.Title)
 			}
 			return names, cobra.ShellCompDirectiveDefault // files too
@@ -101,8 +101,8 @@ func (w *walk) open(c *cobra.Command, name string) (err error) {
 func listLessons(in lang.Language) error {
 	c := walkthrough.Own(in.Code())
 	progress, err := walkthrough.OpenProgress(ui.ProgressFile())
-	for i, l := range c.Lessons {
-		head := fmt.Sprintf("%2d %-16s %s  ", i+1, l.Name, in.F("%2d min", l.Minutes))
+	for _, l := range c.All() {
+		head := fmt.Sprintf("%2d %-16s %s  ", c.Number(l), l.Name, in.F("%2d min", l.Minutes))
 		fmt.Println(head + l.Title)
 		if text := ui.ProgressText(l, progress); text != "" {
 			fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)

@@ -20,7 +20,7 @@ import (
 // step run, and afterwards.
 func eachStep(t *testing.T, f func(t *testing.T, in lang.Language, l *frame.Lesson)) {
 	for _, language := range lang.Languages() {
-		for _, l := range walkthrough.Own(language.Code()).Lessons {
+		for _, l := range walkthrough.Own(language.Code()).All() {
 			t.Run(language.Code()+"/"+l.Name, func(t *testing.T) {
 				terms := l.FirstTerms()
 				for i := range l.Steps {
@@ -49,7 +49,7 @@ func requireFaultless(t *testing.T, l *walkthrough.Lesson) {
 // terms.
 func TestTheCourseFitsTheSmallestScreen(t *testing.T) {
 	for _, language := range lang.Languages() {
-		for _, l := range walkthrough.Own(language.Code()).Lessons {
+		for _, l := range walkthrough.Own(language.Code()).All() {
 			t.Run(language.Code()+"/"+l.Name, func(t *testing.T) { requireFaultless(t, l) })
 		}
 	}

@@ -82,7 +82,7 @@ async function lessons() {
     times.push(performance.now() - start);
   }
   await shows(page, /Watch an election/);
-  for (let n = 1; n <= fs.readdirSync(`${root}/walkthrough/course/en`).length; n++) {
+  for (let n = 0; n < fs.readdirSync(`${root}/walkthrough/course/en`).length; n++) {
     await timed(() => page.goto(`${address}#v=1&lesson=${n}`));
     // The key } ends a step that plays. The key 1 answers a question, if there is one.
     while ((await progress()).includes("finished = false")) await timed(() => page.keyboard.type("}1 "));
