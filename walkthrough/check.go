@@ -14,7 +14,8 @@ import (
 
 // script returns the lesson's commands as one script. A question becomes a command that fails
 // if no option is right, or more than one. If one is right, the command writes it to right: see Answers.
-func (l *Lesson) script(right []int) *script.Script {
+// A task becomes a command that tries its solution in the session `on`.
+func (l *Lesson) script(right []int, on *session.Session) *script.Script {
 	s := &script.Script{Name: l.File, Lines: []script.Line{l.Cluster}}
 	for i, step := range l.Steps {
 		if len(step.Lines) > 0 && step.Lines[0].Command.StartsCluster() {
@@ -23,7 +24,12 @@ func (l *Lesson) script(right []int) *script.Script {
 			check := command.Command{Spec: command.Find("check")}
 			s.Lines = append(s.Lines, script.Line{Number: s.Lines[len(s.Lines)-1].Number, Command: check})
 		}
-		s.Lines = append(s.Lines, step.Lines...)
+		setup, rest := step.Begins()
+		s.Lines = append(s.Lines, setup...)
+		if step.Task != nil {
+			s.Lines = append(s.Lines, step.Task.line(on))
+		}
+		s.Lines = append(s.Lines, rest...)
 		if step.Question != nil {
 			s.Lines = append(s.Lines, step.Question.line(&right[i]))
 		}
@@ -31,7 +37,7 @@ func (l *Lesson) script(right []int) *script.Script {
 	return s
 }
 
-// Check runs the lesson without a screen. It returns the error of the first command or question
+// Check runs the lesson without a screen. It returns the error of the first command, task or question
 // that fails, with its line, as report.Run does. It also returns an error if readers can see the condition
 // of an option before they answer.
 func (l *Lesson) Check(ctx context.Context) error {
@@ -46,7 +52,7 @@ func (l *Lesson) Answers(ctx context.Context) (right []int, err error) {
 	on := session.New("")
 	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()
-	if err := report.Run(ctx, l.script(right), on, io.Discard, report.Quiet); err != nil {
+	if err := report.Run(ctx, l.script(right, on), on, io.Discard, report.Quiet); err != nil {
 		return right, err
 	}
 	for i := range l.Steps {

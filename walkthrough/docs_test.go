@@ -66,3 +66,19 @@ func TestPlanLetsTheClassUseTheKeysForHalfAnHour(t *testing.T) {
 		}
 	}
 }
+
+func TestExamQuestionInTheDocumentationIsCorrectAndShort(t *testing.T) {
+	_, section, _ := strings.Cut(page(t, "lessons.md"), "\n## Tasks\n")
+	_, rest, _ := strings.Cut(section, "````markdown\n")
+	source, _, _ := strings.Cut(rest, "````\n")
+	l, err := Parse("docs/lessons.md", source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := l.Check(t.Context()); err != nil {
+		t.Error(err)
+	}
+	if lines := strings.Count(source, "\n"); lines > 25 || len(l.Tasks()) != 1 {
+		t.Errorf("the lesson has %d lines and %d tasks, want at most 25 and 1", lines, len(l.Tasks()))
+	}
+}

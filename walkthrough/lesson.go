@@ -25,6 +25,8 @@ type Lesson struct {
 	Cluster script.Line
 	// Steps has at least one step.
 	Steps []Step
+	// Warnings are about parts of the file that are valid, but may not do what the author wants.
+	Warnings []error
 	// own is set for a lesson of the program's own course.
 	own bool
 	// source is the text that was parsed. linkKey is the Key of a lesson that comes from a link, else "".
@@ -47,6 +49,8 @@ type Step struct {
 	Notes string
 	// Question is asked before the commands run, nil for none.
 	Question *Question
+	// Task is nil for none. A step has no task if it has a question.
+	Task *Task
 	// Lines are the commands, including checks such as expect.
 	Lines []script.Line
 	Looks Look
@@ -59,10 +63,10 @@ type Step struct {
 const setupMark = "---"
 
 // Begins returns the commands that the screen runs before it shows the step, so that readers see the situation that the
-// text describes. These are the commands above a line "---", or else "cluster" and "given" at the beginning.
+// text describes. These are the commands above a line "---" or above a task, or else "cluster" and "given" at the beginning.
 // Rest has the others.
 func (s *Step) Begins() (setup, rest []script.Line) {
-	if s.setup > 0 {
+	if s.setup > 0 || s.Task != nil {
 		return s.Lines[:s.setup], s.Lines[s.setup:]
 	}
 	for _, l := range s.Lines {
@@ -139,7 +143,7 @@ func (b Block) String() string {
 
 // Violates reports whether the lesson expects a violation of the property.
 func (l *Lesson) Violates(p view.Property) bool {
-	return l.script(make([]int, len(l.Steps))).Expects(p)
+	return l.script(make([]int, len(l.Steps)), nil).Expects(p)
 }
 
 // Acts returns the commands of the step without its checks, such as expect. A check would tell readers the
@@ -190,6 +194,9 @@ func (l *Lesson) FirstTerms() []Terms {
 	all := make([]Terms, len(l.Steps))
 	for i, s := range l.Steps {
 		all[i].Before = first(s.Before)
+		if s.Task != nil {
+			all[i].Before = append(all[i].Before, first([]Block{{Spans: s.Task.Text}})...)
+		}
 		if q := s.Question; q != nil {
 			all[i].Before = append(all[i].Before, first([]Block{{Spans: q.Text}})...)
 			for _, o := range q.Options {

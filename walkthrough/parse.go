@@ -178,7 +178,7 @@ func (p *parser) notes(n *ast.HTMLBlock, line int) {
 	}
 }
 
-// fenced reads a fenced block: commands, a question, or code that is only shown.
+// fenced reads a fenced block: commands, a question, a task, or code that is only shown.
 func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	var words []string
 	if n.Info != nil {
@@ -187,6 +187,8 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	switch {
 	case len(words) > 0 && words[0] == "raft":
 		p.commands(n, words[1:], line)
+	case len(words) > 0 && words[0] == "task":
+		p.task(n, words[1:], line)
 	case len(words) == 0 || words[0] != "question":
 		p.text(n, line)
 	case p.step.Question != nil:
@@ -207,6 +209,10 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 
 // commands reads the step's commands. options are the words after "raft" in the line above them.
 func (p *parser) commands(n ast.Node, options []string, line int) {
+	if p.step.Task != nil {
+		p.wrong(line, say.Errorf("the commands are below the task; write them above it, because they are its setup"))
+		return
+	}
 	if p.hasCommands {
 		p.wrong(line, say.Errorf("the step has commands already; write these into another step, which begins with ## and its title"))
 		return

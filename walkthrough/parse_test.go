@@ -144,7 +144,7 @@ func FuzzParse(f *testing.F) {
 			}
 			return
 		}
-		for _, line := range l.script(make([]int, len(l.Steps))).Lines {
+		for _, line := range l.script(make([]int, len(l.Steps)), nil).Lines {
 			if c := line.Command; c.Spec.OfSession() || c.Spec.OnlyPauses {
 				t.Fatalf("the lesson has the command %v", c)
 			}

@@ -74,11 +74,14 @@ var lookingSpecs = []*Spec{
 			return nil, happened(l, at, a["COND"].(*condition.Condition).Fresh())
 		},
 	},
+	staleSpec,
 	{
 		Name: "student",
 		Params: []Param{
-			{Key: "faults", Name: "COUNT", Type: orElse(maxFaults, number(0, maxFaults)), Optional: true, Doc: "how many faults the student's file may cause"},
+			{Key: "faults", Name: "COUNT", Type: orElse(MaxFaults, number(0, MaxFaults)), Optional: true, Doc: "how many faults the student's file may cause"},
 			{Key: "allow", Name: "seed,violate", Type: permissions, Optional: true, Doc: "what the student's file may choose"},
+			{Key: "only", Name: "put,crash", Type: actingCommands, Optional: true, Doc: "the only commands that the student may use, besides those that run the schedule"},
+			{Key: "without", Name: "campaign", Type: actingCommands, Optional: true, Doc: "commands that the student may not use"},
 			{Word: "ordered", Type: yesOrNo, Optional: true, Doc: "a check earns its points only if all checks before it held"},
 		},
 		Summary: "mark the place in a goal where the student's commands run",

@@ -9,8 +9,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// maxFaults is the maximum number of faults in the file of a student.
-const maxFaults = 1000
+// MaxFaults is the maximum number of faults in the file of a student.
+const MaxFaults = 1000
 
 // RuleBreakers are the commands that change how a node follows the Ready contract. Students need a permission for them.
 var RuleBreakers []string
@@ -28,6 +28,21 @@ var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raft
 	},
 	func(names []string) string { return strings.Join(names, ",") },
 ).withCandidates(func(*view.View) []string { return RuleBreakers })
+
+// actingCommands is a list of commands that change the cluster.
+var actingCommands = oneWord(say.Word("commands that change the cluster, separated by commas"), []string(nil),
+	func(word string) (names []string, _ error) {
+		for name := range strings.SplitSeq(word, ",") {
+			spec := Find(name)
+			if spec == nil || spec.Run == nil {
+				return nil, say.Errorf("has %q, which is no command that changes the cluster", name)
+			}
+			names = append(names, spec.Name)
+		}
+		return names, nil
+	},
+	func(names []string) string { return strings.Join(names, ",") },
+)
 
 // Different returns the names of the arguments that have another value in the command d. Both must have the same Spec.
 func (c Command) Different(d Command) (names []string) {

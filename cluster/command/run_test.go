@@ -96,6 +96,7 @@ var exampleErrors = map[string]string{
 	"wipe 2":                  "wipe: n2 is up",
 
 	"violated election-safety": "violated: election-safety holds",
+	"got-stale":                "got-stale: does not hold",
 }
 
 func TestEveryExampleRuns(t *testing.T) {

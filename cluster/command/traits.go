@@ -76,6 +76,7 @@ const (
 	TracesStep     // It replays the lab up to STEP, and prints the stacks of that step.
 	GivesState     // It replaces step 0 by one in which node N has a given state.
 	SearchesFuture // It tries commands on replays of the lab, and prints a script.
+	SearchesGets   // It fails unless a get has returned a stale value.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.

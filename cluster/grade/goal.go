@@ -3,6 +3,8 @@
 // A goal is a script too. It starts the cluster, and the command "student" in it marks the place where the
 // student's commands run. The checks after it decide. The student's file can be hostile: it cannot change the
 // settings, the rules or the checks. The caller must limit time and memory.
+//
+// A Task has the same limits and checks for a student who acts on the screen.
 package grade
 
 import (
@@ -23,16 +25,15 @@ type Goal struct {
 	// cluster starts the cluster, and setup are the commands between it and those of the student.
 	cluster command.Command
 	setup   []script.Line
-	// limits has the arguments of the command "student".
-	limits command.Args
+	limits  Limits
 	// after are the commands after those of the student. Some of them are checks.
-	after []task
+	after []graded
 	// of is the sum of the points.
 	of int
 }
 
-// task is a command that runs after those of the student.
-type task struct {
+// graded is a command that runs after those of the student.
+type graded struct {
 	script.Line
 	// points is 0 for a command that is no check.
 	points int
@@ -67,10 +68,10 @@ func Open(path string) (*Goal, error) {
 	if again := slices.IndexFunc(lines, isStudent); again >= 0 {
 		return nil, &script.Error{Name: name, Line: lines[again].Number, Err: say.Errorf("student: the goal has two such lines; one is allowed")}
 	}
-	g.limits = student.Args
+	g.limits = Limits(student.Args)
 	source := strings.Split(text, "\n")
 	for _, l := range lines {
-		t := task{Line: l}
+		t := graded{Line: l}
 		if l.Command.Spec.Checks {
 			t.points, t.text = readComment(source[:l.Number-1])
 			g.of += t.points

@@ -99,7 +99,7 @@ func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
 			return g.Failed(path, err), nil
 		case err != nil:
 			r.Missing = append(r.Missing, Missing{t.Number, t.Command.String(), t.points, t.text, err.Error()})
-		case len(r.Missing) > 0 && t.points > 0 && g.limits.Bool("ordered"):
+		case len(r.Missing) > 0 && t.points > 0 && g.limits.ordered():
 			r.Missing = append(r.Missing, Missing{t.Number, t.Command.String(), t.points, t.text, "an earlier check has failed"})
 		default:
 			r.Points += t.points
@@ -169,7 +169,7 @@ func (g *Goal) read(path string) (start command.Command, lines []script.Line, er
 	if len(lines) > 0 && lines[0].Command.StartsCluster() {
 		start, lines = lines[0].Command, lines[1:]
 		for _, setting := range start.Different(g.cluster) {
-			if !g.allows(setting) {
+			if !g.limits.allows(setting) {
 				return start, nil, &script.Error{Name: path, Line: s.Lines[0].Number, Err: say.Errorf("cluster: the goal does not allow another value of %s", setting)}
 			}
 		}
@@ -188,24 +188,16 @@ func (g *Goal) beginsWithSetup(lines []script.Line) bool {
 	})
 }
 
-func (g *Goal) allows(name string) bool { return slices.Contains(g.limits["allow"].([]string), name) }
-
 // check returns an error for the first command that the goal does not allow.
 func (g *Goal) check(path string, lines []script.Line) error {
 	faults := 0
 	for _, l := range lines {
-		spec := l.Command.Whole().Spec
+		err := g.limits.Admit(l.Command, faults)
+		if file := l.Command.File(); err == nil && file != "" && !isBeside(file, path) {
+			err = say.Errorf("%s: a student can only use a regular file in the folder of their script", l.Command.Whole().Spec.Name)
+		}
 		if l.Command.IsFault() {
 			faults++
-		}
-		var err error
-		switch {
-		case spec.SetsBehaviour() && !g.allows(spec.Name), spec.Does(command.GivesState):
-			err = say.Errorf("%s: the goal does not allow this command", spec.Name)
-		case l.Command.File() != "" && !isBeside(l.Command.File(), path):
-			err = say.Errorf("%s: a student can only use a regular file in the folder of their script", spec.Name)
-		case faults > g.limits.Int("faults"):
-			err = say.Errorf("%s: this is fault %d; the goal allows %d", spec.Name, faults, g.limits.Int("faults"))
 		}
 		if err != nil {
 			return &script.Error{Name: path, Line: l.Number, Err: err}

@@ -24,7 +24,9 @@ type branch struct {
 	automatic bool
 	// ofLesson is set if commands of a lesson ran on the branch. Only a lesson changes it.
 	ofLesson bool
-	lab      *cluster.Lab
+	// rules is nil unless the branch is an attempt to solve a task.
+	rules *Rules
+	lab   *cluster.Lab
 	// keepsFiles is set if the nodes have their files in a directory that the user has named.
 	keepsFiles bool
 	// done has the commands that made steps and the checks that held, in order. Replays and
@@ -304,7 +306,7 @@ func (s *Session) delete(a command.Args) (say.Sayer, error) {
 // none, or if the branch belongs to a lesson. The error begins with command.
 func (s *Session) own(command, name string) (*branch, error) {
 	b, err := s.named(command, name)
-	if err == nil && b.ofLesson {
+	if err == nil && (b.ofLesson || b.rules != nil) {
 		return nil, say.Errorf("%s: the lesson needs the branch %s; you can change other branches", command, b.name)
 	}
 	return b, err

@@ -17,7 +17,7 @@ import (
 // returns nil if there is no such branch.
 func (s *Session) sameAs(b *branch) *branch {
 	for _, other := range s.branches {
-		if other == b || shared(other, b) < b.fork {
+		if other == b || other.rules != nil || shared(other, b) < b.fork {
 			continue
 		}
 		if b.newest() > other.newest() && !other.canContinueAs(b) {

@@ -147,6 +147,8 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 		return s.readRecording(c)
 	case s.live() && c.Spec.StartsLab():
 		return nil, say.Errorf(`%s: a live session has only one cluster; to start others, run raftviz without "live"`, c.Spec.Name)
+	case s.inAttempt() && replacesCluster(c):
+		return nil, say.Errorf("%s: the goal does not allow this command", c.Spec.Name)
 	case c.StartsCluster():
 		output, err = s.start(command.Settings(c.Args))
 		if err == nil && slices.Contains(options, OfLesson) {
@@ -315,6 +317,9 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 func (s *Session) act(c command.Command, options []Option) (output say.Sayer, err error) {
 	if err := s.limits.checkFiles(); err != nil {
 		return nil, err
+	}
+	if s.inAttempt() {
+		return s.move(c)
 	}
 	from, ofLesson := s.current, slices.Contains(options, OfLesson)
 	switch {

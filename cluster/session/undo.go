@@ -28,7 +28,7 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 	if b.keepsFiles {
 		return nil, say.Errorf(`undo: a cluster that keeps its files in a directory cannot be undone; "back" looks at earlier steps`)
 	}
-	if b.ofLesson {
+	if b.ofLesson || b.isUntouched() {
 		return nil, say.Errorf("undo: there is no command of your own to take back here")
 	}
 	if err := b.checkReplayable("undo"); err != nil {
@@ -61,7 +61,7 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 // CanUndo reports whether "undo" has a command to take back.
 func (s *Session) CanUndo() bool {
 	b := s.current
-	return b != nil && b.newest() > 0 && len(b.done) > 0 && !b.keepsFiles && !b.ofLesson && b.checkReplayable("undo") == nil
+	return b != nil && b.newest() > 0 && len(b.done) > 0 && !b.keepsFiles && !b.ofLesson && !b.isUntouched() && b.checkReplayable("undo") == nil
 }
 
 // tookBack says which commands "undo" has taken back. before is the number of the step before them, and now says
@@ -119,12 +119,17 @@ func (s *Session) cut(b *branch, last int) error {
 	}
 	old := b.lab
 	b.lab, b.done, b.fork = shorter.lab, shorter.done, min(b.fork, last)
+	s.limitForks(b, last)
+	return old.Close()
+}
+
+// limitForks notes that b shares no step after number last with the branches that were forked from it.
+func (s *Session) limitForks(b *branch, last int) {
 	for _, child := range s.branches {
 		if child.parent == b {
 			child.fork = min(child.fork, last)
 		}
 	}
-	return old.Close()
 }
 
 // redo runs the command "redo". It runs the command that "undo" has taken back last.

@@ -162,7 +162,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			case err != nil:
 				wrong = append(wrong, err)
 			default:
-				fmt.Printf("%s: correct; %d steps, %d questions\n", say.Printable(l.File), len(l.Steps), l.Questions())
+				fmt.Printf("%s: correct; %s\n", say.Printable(l.File), partsOf(l))
 				warnOfEncoding(l.File)
 				for _, fault := range lesson.Faults(l) {
 					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
@@ -174,6 +174,21 @@ func checkLessons(ctx context.Context, paths []string) error {
 		return &ui.ExitError{Code: report.ExitStatus(unreadable), Err: errors.Join(wrong...)}
 	}
 	return errors.Join(wrong...)
+}
+
+// partsOf returns "2 steps, 1 question", and the number of tasks if there are any.
+func partsOf(l *walkthrough.Lesson) string {
+	count := func(n int, noun string) string {
+		if n == 1 {
+			return "1 " + noun
+		}
+		return fmt.Sprintf("%d %ss", n, noun)
+	}
+	parts := count(len(l.Steps), "step") + ", " + count(l.Questions(), "question")
+	if tasks := len(l.Tasks()); tasks > 0 {
+		parts += ", " + count(tasks, "task")
+	}
+	return parts
 }
 
 // warnOfEncoding prints the first line of a lesson that is in an old encoding, such as Latin-1 or GBK.

@@ -18,7 +18,7 @@ const roomAbove = 10
 // Faults returns an error for each step whose text does not fit on the smallest screen without
 // scrolling, and for each term that the glossary does not have.
 func Faults(l *walkthrough.Lesson) []error {
-	var all []error
+	all := slices.Clone(l.Warnings)
 	terms := l.FirstTerms()
 	for i := range l.Steps {
 		s := &l.Steps[i]

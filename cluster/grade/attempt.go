@@ -1,0 +1,68 @@
+package grade
+
+import (
+	"raftviz/cluster/command"
+	"raftviz/cluster/session"
+)
+
+// Attempt is the work of one student on a Task. The student gives their commands to the session, which refuses those
+// that break a limit. Only the goroutine that uses the session may use the Attempt.
+type Attempt struct {
+	task     *Task
+	on       *session.Session
+	progress *progress
+	standing Standing
+}
+
+// Standing says how far an Attempt has come.
+type Standing struct {
+	// Branch has the student's moves, after the step Start and up to the step Newest.
+	Branch        string
+	Start, Newest int
+	// Moves does not count those after the goal was reached.
+	Moves, Faults int
+	Reached       bool
+	// Broken is the condition of Task.Always that has not held, "" for none. The goal is then out of reach.
+	Broken string
+}
+
+// Begin starts an attempt at the shown step of a session. It ends the attempt before it.
+func (t *Task) Begin(on *session.Session) (*Attempt, error) {
+	p := newProgress(t)
+	if err := p.see(on.Lab(), on.At()); err != nil {
+		return nil, err
+	}
+	admit := func(moves []session.Move, next command.Command) error { return t.Limits.Admit(next, faultsIn(moves)) }
+	branch, err := on.BeginAttempt(session.Rules{Admit: admit, See: p.see})
+	if err != nil {
+		return nil, err
+	}
+	return &Attempt{task: t, on: on, progress: p, standing: Standing{Branch: branch, Start: on.At()}}, nil
+}
+
+// Standing returns the state after all moves. While the session is on another branch, it repeats its last result.
+func (a *Attempt) Standing() Standing {
+	moves, ok := a.on.Moves()
+	if !ok {
+		return a.standing
+	}
+	s, p := &a.standing, a.progress
+	s.Newest = a.on.Lab().Len() - 1
+	p.forgetAfter(s.Newest)
+	s.Reached, s.Broken, s.Faults, s.Moves = p.reached(), p.broken, faultsIn(moves), 0
+	for _, m := range moves {
+		if !s.Reached || m.First <= p.decidedAt {
+			s.Moves++
+		}
+	}
+	return *s
+}
+
+func faultsIn(moves []session.Move) (count int) {
+	for _, m := range moves {
+		if m.IsFault() {
+			count++
+		}
+	}
+	return count
+}

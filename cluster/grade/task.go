@@ -1,0 +1,78 @@
+package grade
+
+import (
+	"errors"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+)
+
+// Task is a goal for a student who gives one command after another to a cluster that exists already.
+type Task struct {
+	Limits Limits
+	// Checks must all hold at one step. They only look.
+	Checks []command.Command
+	// Always has commands "expect" that must hold at each step until then.
+	Always []command.Command
+	// Solution is one way to the goal.
+	Solution []script.Line
+}
+
+// Moves returns the number of moves in the solution.
+func (t *Task) Moves() (count int) {
+	var last command.Command
+	for _, l := range t.Solution {
+		if l.Command.Spec.Run == nil {
+			continue
+		}
+		if !session.IsOneMove(last, l.Command) {
+			count++
+		}
+		last = l.Command
+	}
+	return count
+}
+
+// Verify tries the solution at the shown step, as a student would, and returns to that step. The error is a
+// *command.Unmet if the solution misses the goal or breaks a limit, or if the goal needs no move.
+func (t *Task) Verify(on *session.Session) error {
+	var from string
+	for _, b := range on.Branches() {
+		if b.Current {
+			from = b.Name
+		}
+	}
+	a, err := t.Begin(on)
+	if err != nil {
+		return err
+	}
+	if err := a.verify(); err != nil {
+		return err
+	}
+	_, err = on.Do("branch " + from)
+	return err
+}
+
+func (a *Attempt) verify() error {
+	if a.Standing().Reached {
+		return command.NewUnmet("task", say.New("the goal is reached without a move"), a.task.Checks[0])
+	}
+	for _, l := range a.task.Solution {
+		if err := a.task.Limits.Admit(l.Command, a.Standing().Faults); err != nil {
+			return command.NewUnmet("task", say.New("the solution breaks a limit in line %d", l.Number), err)
+		}
+		if _, err := a.on.Run(l.Command, session.WithoutForecast); err != nil && !errors.As(err, new(*cluster.Violated)) {
+			return say.Errorf("line %d: %w", l.Number, err)
+		}
+	}
+	switch s := a.Standing(); {
+	case s.Broken != "":
+		return command.NewUnmet("task", say.New("the solution breaks a limit"), "always "+s.Broken)
+	case !s.Reached:
+		return command.NewUnmet("task", say.New("the solution misses the goal"), a.progress.missing)
+	}
+	return nil
+}

@@ -1,0 +1,123 @@
+package session
+
+import (
+	"errors"
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+)
+
+// Rules decide what a student may do in an attempt: the branch on which they solve a task. Unlike other branches, an
+// attempt gets no step from another one, and a command at an older step replaces the later steps.
+type Rules struct {
+	// Admit returns an error if a command may not follow the moves.
+	Admit func(moves []Move, next command.Command) error
+	// See is called with each new step. Its error ends the command.
+	See func(lab *cluster.Lab, step int) error
+}
+
+// Move is a command of an attempt that has made steps. Commands "step" in a row are one move.
+type Move struct {
+	command.Command
+	// First is the number of its first step.
+	First int
+}
+
+// BeginAttempt starts an attempt at the shown step, and returns the name of its branch. It removes the attempt before it.
+func (s *Session) BeginAttempt(r Rules) (name string, err error) {
+	if i := slices.IndexFunc(s.branches, func(b *branch) bool { return b.rules != nil && b != s.current }); i >= 0 {
+		s.forgetUndone(s.branches[i])
+		if err := s.drop(s.branches[i]); err != nil {
+			return "", err
+		}
+	}
+	if err := s.fork(s.fresh("task")); err != nil {
+		return "", err
+	}
+	s.current.rules, s.undone = &r, nil
+	return s.current.name, nil
+}
+
+// Moves returns all moves of the current branch. ok is false if it is no attempt.
+func (s *Session) Moves() (moves []Move, ok bool) {
+	if !s.inAttempt() {
+		return nil, false
+	}
+	return s.current.moves(s.current.newest()), true
+}
+
+func (s *Session) inAttempt() bool { return s.current != nil && s.current.rules != nil }
+
+// moves returns the moves that have begun up to a step.
+func (b *branch) moves(last int) (moves []Move) {
+	first := 1
+	for _, d := range b.done {
+		if first > b.fork && first <= last && d.end > first && !d.continued {
+			moves = append(moves, Move{d.command, first})
+		}
+		first = d.end
+	}
+	return moves
+}
+
+// isUntouched reports whether b is an attempt without a move.
+func (b *branch) isUntouched() bool { return b.rules != nil && b.newest() == b.fork }
+
+// move is act for an attempt.
+func (s *Session) move(c command.Command) (output say.Sayer, err error) {
+	attempt, at := s.current, s.At()
+	if at < attempt.fork {
+		return nil, say.Errorf("%s: the task begins at step %d, and earlier steps cannot be changed", c.Spec.Name, attempt.fork)
+	}
+	moves := attempt.moves(at)
+	if err := attempt.rules.Admit(moves, c); err != nil {
+		return nil, err
+	}
+	before := *attempt
+	if s.past() {
+		shorter := &branch{fork: attempt.fork, shown: -1}
+		if err := s.replay(shorter, attempt, at+1); err != nil {
+			return nil, err
+		}
+		attempt.lab, attempt.done, attempt.shown = shorter.lab, shorter.done, -1
+	}
+	lab := attempt.lab
+	watch := s.watcher(lab, false)
+	lab.Watch(func(step int) error {
+		if err := attempt.rules.See(lab, step); err != nil {
+			return err
+		}
+		return watch(step)
+	})
+	output, err = attempt.run(c, len(moves) > 0 && IsOneMove(moves[len(moves)-1].Command, c))
+	lab.Watch(nil)
+	if attempt.newest() > at {
+		s.undone = nil
+	}
+	if lab == before.lab {
+		return output, err
+	}
+	return output, errors.Join(err, s.keepChanged(before, at))
+}
+
+// keepChanged ends a move at an older step. The attempt is as before if the move has made no step.
+func (s *Session) keepChanged(before branch, at int) error {
+	attempt := s.current
+	if unused := attempt.lab; attempt.newest() == at {
+		*attempt = before
+		return unused.Close()
+	}
+	s.limitForks(attempt, at)
+	return before.lab.Close()
+}
+
+// IsOneMove reports whether two commands in a row count as one move.
+func IsOneMove(first, second command.Command) bool {
+	return first.Whole().Spec.Does(command.RunsSteps) && second.Whole().Spec.Does(command.RunsSteps)
+}
+
+func replacesCluster(c command.Command) bool {
+	return c.Spec.StartsLab() || c.Spec.Does(command.GivesState)
+}

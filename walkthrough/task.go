@@ -1,0 +1,173 @@
+package walkthrough
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+)
+
+// Task is a goal that the reader reaches with commands of their own. Its solution is also in the Lines of its step, after
+// the setup. So the lesson goes on from the solution, whatever the reader has done.
+type Task struct {
+	grade.Task
+	// Line is the line of the block in the file.
+	Line int
+	// Text is the goal in words.
+	Text  []Span
+	Hints [][]Span
+}
+
+// maxChecks limits the work after each step of a student.
+const maxChecks = 20
+
+// Tasks returns the indexes of the steps that have a task.
+func (l *Lesson) Tasks() (steps []int) {
+	for i := range l.Steps {
+		if l.Steps[i].Task != nil {
+			steps = append(steps, i)
+		}
+	}
+	return steps
+}
+
+// line returns a script line that verifies the task in the session that runs the script.
+func (t *Task) line(on *session.Session) script.Line {
+	look := func(*cluster.Lab, int, command.Args) (say.Sayer, error) { return nil, t.Verify(on) }
+	return script.Line{Number: t.Line, Command: command.Command{Spec: &command.Spec{Name: "task", Look: look}}}
+}
+
+// The lines that begin the parts of a task.
+var (
+	studentLine  = regexp.MustCompile(`^\s*student(\s*$|\s+ordered\b|\s+\w+\s*=)`)
+	hintLine     = regexp.MustCompile(`(?i)^\s*hint\s*[:：]`)
+	solutionLine = regexp.MustCompile(`(?i)^\s*solution\s*[:：]\s*$`)
+)
+
+// task reads a block "task". options are the words after it. A block that lacks the parts of a task is code that is only
+// shown, as it was before there were tasks.
+func (p *parser) task(n ast.Node, options []string, line int) {
+	lines := strings.Split(p.doc.lines(n), "\n")
+	student, solution := slices.IndexFunc(lines, studentLine.MatchString), slices.IndexFunc(lines, solutionLine.MatchString)
+	s := p.step
+	switch {
+	case student < 0 || solution < student:
+		why := say.Errorf(`this block is only shown as code; a task has a line "student", and below it a line "solution:"`)
+		p.lesson.Warnings = append(p.lesson.Warnings, &script.Error{Name: p.lesson.File, Line: line, Err: why})
+		p.text(n, line)
+		return
+	case s.Task != nil || s.Question != nil:
+		p.wrong(line, say.Errorf("the step has a task or a question already; one is allowed"))
+		return
+	}
+	s.Task, s.setup, p.hasCommands = &Task{Line: line}, len(s.Lines), true
+	s.Before, s.After = append(s.Before, s.After...), nil
+	for _, option := range options {
+		p.wrong(line, s.Looks.set(option))
+	}
+	errorsBefore, first := len(p.errors), line+1
+	s.Task.Text = p.taskText(lines[:student], first)
+	p.limits(lines[student], first+student)
+	p.checksAndHints(lines[student+1:solution], first+student+1)
+	p.solution(lines[solution+1:], first+solution+1)
+	if len(p.errors) == errorsBefore {
+		p.wrong(line, s.Task.checkParts())
+	}
+}
+
+// checkParts returns an error if a part of the task is missing or too large.
+func (t *Task) checkParts() error {
+	switch {
+	case len(t.Checks) == 0 || len(t.Checks)+len(t.Always) > maxChecks:
+		return say.Errorf(`a task needs 1-%d checks below "student", such as expect, happened or violated`, maxChecks)
+	case t.Moves() == 0:
+		return say.Errorf(`the task has no command below "solution:"`)
+	}
+	return nil
+}
+
+// taskText reads the goal in words, or a hint.
+func (p *parser) taskText(lines []string, line int) []Span {
+	text, err := paragraph(strings.Join(say.Each(lines, strings.TrimSpace), "\n"))
+	if err != nil {
+		p.wrong(line, say.Errorf("the goal in words and each hint are one paragraph without marks: %w", err))
+	}
+	return text
+}
+
+// limits reads the line "student".
+func (p *parser) limits(source string, line int) {
+	c, err := p.lines.Parse(source)
+	if err != nil {
+		p.wrong(line, err)
+		return
+	}
+	p.step.Task.Limits = grade.Limits(c.Args)
+	for _, name := range p.step.Task.Limits.Allowed() {
+		if !slices.Contains(command.RuleBreakers, name) {
+			p.wrong(line, say.Errorf("student: a task cannot allow the setting %s, because its cluster runs already", name))
+		}
+	}
+}
+
+// checksAndHints reads the lines between "student" and "solution:". A hint goes on in indented lines.
+func (p *parser) checksAndHints(lines []string, first int) {
+	indent := func(s string) int { return len(s) - len(strings.TrimLeft(s, " \t")) }
+	for i := 0; i < len(lines); i++ {
+		if !hintLine.MatchString(lines[i]) {
+			p.taskCheck(lines[i], first+i)
+			continue
+		}
+		begin, hint := i, []string{hintLine.ReplaceAllString(lines[i], "")}
+		for ; i+1 < len(lines) && indent(lines[i+1]) > indent(lines[begin]); i++ {
+			hint = append(hint, lines[i+1])
+		}
+		p.step.Task.Hints = append(p.step.Task.Hints, p.taskText(hint, first+begin))
+	}
+}
+
+func (p *parser) taskCheck(source string, line int) {
+	t := p.step.Task
+	list := &t.Checks
+	if words := strings.Fields(source); len(words) > 0 && words[0] == "always" {
+		source, list = strings.Replace(source, "always", "expect", 1), &t.Always
+	}
+	switch c, err := p.lines.Parse(source); {
+	case c.Spec == nil:
+		p.wrong(line, err)
+	case !c.Spec.Checks || c.Spec.Run != nil:
+		p.wrong(line, say.Errorf(`%s: this is no check of a task; write the setup into a block "raft" above the task`, c.Spec.Name))
+	default:
+		*list = append(*list, c)
+	}
+}
+
+// solution reads the lines below "solution:". The lesson also expects the violations that are the goal.
+func (p *parser) solution(lines []string, first int) {
+	s := p.step
+	for i, source := range lines {
+		switch c, err := p.lines.Parse(source); {
+		case c.Spec == nil:
+			p.wrong(first+i, err)
+		case c.Spec.StartsLab():
+			p.wrong(first+i, say.Errorf("%s: the goal does not allow this command", c.Spec.Name))
+		default:
+			p.wrong(first+i, p.refuse(c))
+			s.Task.Solution = append(s.Task.Solution, script.Line{Number: first + i, Command: c})
+		}
+	}
+	s.Lines = append(s.Lines, s.Task.Solution...)
+	for _, c := range s.Task.Checks {
+		if c.Spec.Does(command.ExpectsViolation) {
+			s.Lines = append(s.Lines, script.Line{Number: s.Task.Line, Command: c})
+		}
+	}
+}
