@@ -492,7 +492,7 @@ func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 func TestTitlesOfALessonAreWhole(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.press(":walk tour", "enter")
-	p.shows("1 of 6: A lesson has a text and a", "   cluster ")
+	p.shows("1 of 7: A lesson has a text and a", "   cluster ")
 	p.press(" ", " ")
 	if strings.Contains(p.m.View(), "A tour of the…") {
 		t.Errorf("the title of the lesson is cut off:\n%s", p.m.View())

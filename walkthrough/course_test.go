@@ -138,6 +138,9 @@ func withoutText(l *Lesson) []string {
 		for _, line := range s.Lines {
 			all = append(all, line.Command.String())
 		}
+		if t := s.Task; t != nil {
+			all = append(all, fmt.Sprint(t.Limits, t.Checks, t.Always, len(t.Hints)))
+		}
 		if s.Question != nil {
 			for _, o := range s.Question.Options {
 				all = append(all, o.Right)
