@@ -134,12 +134,17 @@ func expects(line string, v *cluster.Violated) bool {
 // begin starts a command, and waits for its end until the deadline of the update. After the end, in
 // this update or a later one, it calls the function then. No other command may be running.
 func (m *Model) begin(line string, then func(outcome), options ...session.Option) {
+	m.beginWork(line, func() engine.Outcome { return m.engine.Run(line, options...) }, then)
+}
+
+// beginWork is begin for any work of the engine. The status row shows line meanwhile.
+func (m *Model) beginWork(line string, work func() engine.Outcome, then func(outcome)) {
 	run := &running{line: line, then: then}
 	m.running, m.status = run, frame.Status{Line: line}
 	ended := make(chan engine.Outcome, 1)
 	go func() {
 		defer m.crash.Guard()
-		ended <- m.engine.Run(line, options...)
+		ended <- work()
 	}()
 	select {
 	case out := <-ended:

@@ -151,6 +151,7 @@ func (f *follows) takeLesson(m *Model) {
 		f.beginLesson(m, lesson.In(m.Code()))
 	}
 	f.walk.Follow(f.seen.Position, f.seen.pending, f.seen.done)
+	f.walk.Attempt = f.seen.attempt
 }
 
 // followedLesson is the mode of a follower while the other screen has a lesson.
@@ -225,6 +226,6 @@ func (f *follows) tryIt(m *Model) {
 	}
 	progress, _ := walkthrough.OpenProgress("")
 	lesson := f.walk.Lesson
-	progress.Set(lesson, walkthrough.Reached{Step: min(seen.Step, len(lesson.Steps)-1), Done: seen.Ran})
+	progress.Set(lesson, walkthrough.Reached{Step: min(seen.Step, len(lesson.Steps)-1), Done: seen.Ran && f.walk.Task() == nil})
 	m.show(Options{Walk: &Walk{Lesson: lesson, Progress: progress}})
 }

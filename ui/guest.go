@@ -52,6 +52,8 @@ type guest struct {
 	stage published[*stage]
 	// known is the position of the presenter's lesson that the guest has seen.
 	known walk.Position
+	// solutions has the guest's shortest solution of each task. The lock of the hall guards it.
+	solutions map[asked]solution
 	// line is the connection, nil while there is none.
 	line atomic.Pointer[line]
 }
@@ -125,6 +127,9 @@ func (g *guest) updated(s *screens, msg tea.Msg) tea.Cmd {
 	if now, ok := stageOf(s.top()); ok {
 		now.publish(&g.stage)
 	}
+	if l, ok := s.top().mode.(*lessonMode); ok {
+		g.hall.noteSolution(g, l.walk)
+	}
 	class := s.open[0]
 	if followedBy(class) == nil {
 		return nil
@@ -142,6 +147,9 @@ func (g *guest) announceQuestion(class, m *Model) {
 	case m.running == nil && m.home == nil && w.OpenQuestion() != nil:
 		g.known = w.Position
 		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf("quit")))
+	case m.running == nil && m.home == nil && w.OpenTask() != nil:
+		g.known = w.Position
+		m.showNote(m.F("the class has a new task; %s returns to it", m.keyOf("quit")))
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"raftviz/ui/lang"
+	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
 )
 
@@ -45,9 +46,13 @@ type handoutStep struct {
 	// Title is the title of the step. It is "" if it could tell the answer to an earlier question.
 	Title         string
 	Before, After []walkthrough.Block
-	// Number counts the questions. It is 0 if the step has none.
+	// Number counts the questions and tasks. It is 0 if the step has none.
 	Number   int
 	Question *walkthrough.Question
+	// Task has these Limits in words. Solution is nil in a handout without answers.
+	Task            *walkthrough.Task
+	Limits          string
+	Setup, Solution []string
 	// Right is the index of the right option. It is -1 in a handout without answers.
 	Right int
 	// Commands are those of walkthrough.Step.Acts. A worksheet has only those that its question is about.
@@ -59,7 +64,7 @@ type handoutStep struct {
 // handout returns a lesson as an HTML page that loads nothing, for the screen and for paper. pictures and right are
 // those of Picture.drawLesson.
 //
-// Without answers, the page has the lesson up to the first question. After that, it has only the questions, their
+// Without answers, the page has the lesson up to the first question or task. After that, it has only these, their
 // commands and the texts before them, because everything else could tell an answer.
 func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
 	var steps []handoutStep
@@ -71,6 +76,10 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 			step.Question, step.Number = s.Question, questions
 		}
 		switch {
+		case s.Task != nil:
+			questions++
+			step = handoutTask(in, &s, answers)
+			step.Number, step.Picture = questions, template.HTML(pictures[i])
 		case answers || questions == 0:
 			step.After, step.Commands, step.Picture = s.After, s.Acts(), template.HTML(pictures[i])
 		case s.Question == nil:
@@ -84,7 +93,19 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 	err := handoutTemplate.Execute(&page, map[string]any{
 		"Lesson": l, "Steps": steps, "Answers": answers || questions == 0,
 		"Name": in.T("Name"), "Question": in.T("Question"), "Why": in.T("Why do you think so?"), "Happened": in.T("What happened?"),
+		"Task": in.T("Task"), "Moves": in.T("Your moves"), "Solution": in.T("solution:"),
 		"Advice": in.T("Answer each question before you turn the page. The next page can say what has happened."),
 	})
 	return page.Bytes(), err
+}
+
+// handoutTask returns a step with a task, without its number and its picture.
+func handoutTask(in lang.Language, s *walkthrough.Step, answers bool) handoutStep {
+	step := handoutStep{Title: s.Title, Before: s.Before, Task: s.Task, Limits: strings.Join(lesson.Limits(in, s.Task, 0), " · ")}
+	all, solution := s.Acts(), s.ActsAfterSetup()
+	step.Setup = all[:len(all)-len(solution)]
+	if answers {
+		step.Solution, step.After = solution, s.After
+	}
+	return step
 }

@@ -446,18 +446,23 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
 			continue
 		}
-		does := m.keyText(b.texts(m).does)
-		switch {
-		case b.id == "leave":
-			does = m.Within("key", "stop")
-		case b.id == "step" && m.playing():
-			does = m.Within("key", "pause")
-		case b.id == "quit":
-			does = m.quitHint()
-		case b.caption != nil:
-			does = b.caption(m)
-		}
-		hints = append(hints, frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.name(), Brief: b.brief})
+		hints = append(hints, b.hintNow(m))
 	}
 	return hints
+}
+
+// hintNow returns the hint for a key of the main screen.
+func (b *binding) hintNow(m *Model) frame.Hint {
+	does := m.keyText(b.texts(m).does)
+	switch {
+	case b.id == "leave":
+		does = m.Within("key", "stop")
+	case b.id == "step" && m.playing():
+		does = m.Within("key", "pause")
+	case b.id == "quit":
+		does = m.quitHint()
+	case b.caption != nil:
+		does = b.caption(m)
+	}
+	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.name(), Brief: b.brief}
 }

@@ -177,6 +177,10 @@ func lessonKeys() []binding {
 		inLesson(never, "E", "show the step's commands and checks").as("checks").yielding(),
 		inLesson(never, "J", "scroll the text down").as("read-on").yielding(),
 		inLesson(never, "K", "scroll the text up").as("read-back").yielding(),
+		inLesson(never, "I", "task: show the next hint", whyFixed).as("hint").yielding(),
+		inLesson(never, "C", "task: start again", whyFixed).as("again").yielding(),
+		inLesson(never, "Y", "task: play the solution", whyFixed).as("solution").yielding(),
+		inLesson(never, "X", "task: skip it", whyFixed).as("skip").yielding(),
 	}
 	hint := always // there is one hint for all answers
 	for i := 1; i <= walkthrough.MaxOptions; i++ {

@@ -26,6 +26,8 @@ type Walk struct {
 	Progress *walkthrough.Progress
 	// Again starts at the first step, and ignores the progress.
 	Again bool
+	// AtTask starts at the first task that the reader has not solved, or else at the first task.
+	AtTask bool
 	// Presents sends the position to the speaker's notes on another terminal, nil for none.
 	Presents *walkthrough.Presentation
 	// linked is the position that a link names, nil for none.
@@ -38,6 +40,7 @@ type Walk struct {
 type lessonMode struct {
 	reader
 	stepPlayer
+	solver
 	again bool
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *walk.Position
@@ -58,6 +61,10 @@ func (w Walk) model(o Options) (*Model, error) {
 // teach makes the screen show a lesson.
 func (w Walk) teach(m *Model) *lessonMode {
 	l := &lessonMode{again: w.Again, linked: w.linked}
+	if tasks := w.Lesson.Tasks(); w.AtTask && tasks != nil {
+		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
+		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
+	}
 	l.reader = reader{
 		mode: labMode{}, walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
 		comeBack: func(m *Model) { l.walkTo(m, l.walk.Position) },
@@ -69,7 +76,8 @@ func (w Walk) teach(m *Model) *lessonMode {
 
 func (l *lessonMode) supplyKeys(km *keymap) {
 	l.reader.supplyKeys(km, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, whyBusy)
-	km.supply("lesson-next", l.next, whyNotInLesson, whyBusy)
+	l.supplyTaskKeys(km)
+	km.supply("lesson-next", l.next, whyNotInLesson, whyBusy, l.whyStillSolving)
 	km.named("lesson-next").caption = l.nextHint
 	km.supply("lesson-back", l.back, whyNotInLesson, whyBusy)
 	km.supply("lesson-replay", l.replayStep, whyNotInLesson, whyBusy, l.whyNoReplay)
@@ -86,6 +94,9 @@ func (l *lessonMode) supplyKeys(km *keymap) {
 // usefulKeys puts the lesson's keys first. A presentation has no others.
 func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
 	keys, taken := l.hints(m)
+	if l.walk.OpenTask() != nil && !l.walk.Attempt.Reached && !m.away() {
+		return append(moveHints(m), keys...), m.appendHints(nil, atEnd, taken)
+	}
 	if l.stepPlays(m) {
 		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "pause"), Action: "play"})
 	}
@@ -131,6 +142,7 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 	if m.refuse(whyBusy(m)) {
 		return
 	}
+	l.noteMoves(m)
 	m.play.Pause()
 	m.deadline = time.Now().Add(8 * m.maxWait) // keys that are typed ahead must not be lost
 	w := l.walk
@@ -153,17 +165,25 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 	case !reached:
 		l.runLines(m, w.Advance(), nil, func() { l.reach(m, p, then) })
 	default:
-		w.Position, w.Scroll, w.Running = p, 0, false
-		if !m.status.Error {
-			m.status = frame.Status{} // the last command can be a check
-		}
-		l.showStepView(m)
-		if l.linked == nil {
-			l.saveProgress(m)
-		}
-		l.linked = nil
-		then()
+		l.enterTask(m, p, func() {
+			l.arrive(m, p)
+			then()
+		})
 	}
+}
+
+// arrive shows the text of a position whose cluster the screen shows.
+func (l *lessonMode) arrive(m *Model, p walk.Position) {
+	w := l.walk
+	w.Position, w.Scroll, w.Running = p, 0, false
+	if !m.status.Error {
+		m.status = frame.Status{} // the last command can be a check
+	}
+	l.showStepView(m)
+	if l.linked == nil {
+		l.saveProgress(m)
+	}
+	l.linked = nil
 }
 
 // runLines runs the lines that lead from the latest position to the next one, and calls then.
@@ -196,6 +216,9 @@ func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, t
 // did not run.
 func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
 	l.walk.Running = false
+	if l.walk.Task() != l.attempted { // the attempt must not count for the task at which the lesson has stopped
+		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
+	}
 	switch {
 	case !errors.Is(out.Err, engine.ErrStopped):
 		m.fail(out, left)
@@ -260,6 +283,10 @@ func (l *lessonMode) next(m *Model) {
 	w := l.walk
 	switch {
 	case l.urgeAnswer(m):
+	case w.OpenTask() != nil && w.Attempt.Reached:
+		l.leaveTask(m)
+	case w.OpenTask() != nil:
+		l.playSolution(m)
 	case l.midStep(m):
 		l.showInStep(m, w.Passage().To)
 	case l.beforeStep(m):
@@ -301,7 +328,7 @@ func (l *lessonMode) stepItems(m *Model) []item {
 	items := make([]item, len(w.Lesson.Steps))
 	for i, s := range w.Lesson.Steps {
 		sign := "  "
-		if i < len(w.Done) {
+		if w.Passed(i) {
 			sign = "✓ "
 		}
 		items[i] = item{
@@ -317,7 +344,7 @@ func (l *lessonMode) nextHint(m *Model) string {
 	switch {
 	case l.walk.Current() == nil:
 		return m.Within("key", "next lesson")
-	case !l.walk.Ran:
+	case !l.walk.Ran && l.walk.Task() == nil:
 		return m.Within("key", "run")
 	case l.midStep(m):
 		return m.Within("key", "skip")

@@ -39,7 +39,7 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if err := l.Check(ctx); err != nil {
 		return err
 	}
-	pictures, right, err := p.drawLesson(l, withText)
+	pictures, right, err := p.drawLesson(l, withText, answers)
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return err
 	}
@@ -63,7 +63,8 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 }
 
 // drawLesson returns a picture of the panes after each step, and the index of the right option of each step's question.
-func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []string, right []int, err error) {
+// Without answers, the picture of a task shows its beginning.
+func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, right []int, err error) {
 	h, err := p.startLesson(l)
 	if err != nil {
 		return nil, nil, err
@@ -74,6 +75,9 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText bool) (pictures []st
 		h.lesson.walkTo(h.Model, walk.Position{Step: i, Ran: true})
 		if len(h.lesson.walk.Done) <= i {
 			return nil, nil, errors.New(h.status.Note)
+		}
+		if l.Steps[i].Task != nil && !answers {
+			h.lesson.walkTo(h.Model, walk.Position{Step: i})
 		}
 		if !withText {
 			h.mode = labMode{}

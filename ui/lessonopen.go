@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -41,7 +42,8 @@ func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrou
 func openCourse(m *Model) {
 	course, progress := m.course()
 	current, _ := currentLesson(course, progress)
-	var items []item
+	items := tasksItem(m, course, progress)
+	at := len(items) + slices.Index(course.All(), current)
 	for _, l := range course.All() {
 		about := m.F("%d minutes", l.Minutes)
 		if text := ProgressText(l, progress); text != "" {
@@ -49,12 +51,19 @@ func openCourse(m *Model) {
 		}
 		items = append(items, item{does: fmt.Sprintf("%2d  %s", course.Number(l), l.Title), about: about, act: func(m *Model) { m.openLesson(course, l, progress) }})
 	}
-	m.overlay = &menu{title: m.T("the course"), items: func(*Model) []item { return items }, at: slices.Index(course.All(), current)}
+	m.overlay = &menu{title: m.T("the course"), items: func(*Model) []item { return items }, at: at}
 }
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
 func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
-	r := p.Of(l)
+	text := readingText(l, p.Of(l))
+	if solved := p.Solved(l); solved > 0 {
+		text = strings.TrimPrefix(text+" · ", " · ") + lang.Of(l.Language).F("%d of %d tasks solved", solved, len(l.Tasks()))
+	}
+	return text
+}
+
+func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
 	switch {
 	case r.Finished && l.Questions() > 0:
 		return lang.Of(l.Language).F("✓ %d of %d questions right", r.Right, l.Questions())
@@ -68,7 +77,10 @@ func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
 
 // openLesson opens a lesson where the reader has left it. A presentation goes on with that lesson.
 func (m *Model) openLesson(c *walkthrough.Course, l *walkthrough.Lesson, p *walkthrough.Progress) {
-	w := Walk{Lesson: l, Course: c, Progress: p}
+	m.openWalk(Walk{Lesson: l, Course: c, Progress: p})
+}
+
+func (m *Model) openWalk(w Walk) {
 	if now := walkOf(m); now != nil {
 		w.Progress, w.Presents = now.Progress, now.Presents
 	}

@@ -40,7 +40,7 @@ func (l *lessonMode) stepPlays(m *Model) bool { return m.play.On() && l.midStep(
 
 // beforeStep reports whether the screen shows a step of a lesson that waits to be played.
 func (l *lessonMode) beforeStep(m *Model) bool {
-	return !m.appearance.NoMotion && l.walk.Current() != nil && !l.walk.Ran && !m.away()
+	return !m.appearance.NoMotion && l.walk.Current() != nil && !l.walk.Ran && l.walk.Task() == nil && !m.away()
 }
 
 // stepPlayer has what a lesson needs to play its steps.
@@ -195,6 +195,7 @@ func (l *lessonMode) rewindStep(m *Model, step int, plays bool) {
 
 // update notices that the reader has reached the end of the passage with any key, or has left it with a command.
 func (l *lessonMode) update(m *Model, msg tea.Msg) {
+	l.noteMoves(m)
 	_, inPassage := l.passage(m)
 	switch {
 	case m.running != nil:
@@ -213,6 +214,9 @@ func (l *lessonMode) describe(m *Model, out outcome, s *frame.Status) {
 		return
 	}
 	l.reader.describe(m, out, s)
+	if out.moved && m.past() && l.walk.OpenTask() != nil {
+		s.Note = unless(m.away(), m.T("a move here replaces your later moves"))
+	}
 }
 
 // playOrPause is the action of the key that plays. It plays the step, and plays on freely only after its end.

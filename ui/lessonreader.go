@@ -51,6 +51,9 @@ func (r *reader) show(m *Model, f *frame.Frame) {
 	w, away := r.walk, m.away()
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
 	f.Lesson.CommandsKey = m.keyOf("lesson-checks")
+	if !m.noKeys {
+		f.Lesson.Task.Buttons = taskButtons(m)
+	}
 	if w.OpenQuestion() != nil && !away {
 		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
 	}
@@ -130,6 +133,9 @@ func (r *reader) openCommands(m *Model) {
 	lines := s.Acts()
 	if r.walk.ShowsResult() {
 		lines = commandsOf(s.Lines)
+	}
+	if s.Task != nil && !r.walk.Ran {
+		lines = taskLines(r.walk)
 	}
 	m.overlay = textPager(s.Title, strings.Join(lines, "\n"))
 }

@@ -116,7 +116,7 @@ func (me *menu) show(m *Model, f *frame.Frame) {
 		if it.complete {
 			line += "…"
 		}
-		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: it.disabled})
+		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: cmp.Or(it.disabled, whyForbidden(m, it.line))})
 	}
 	f.Dialog = d
 }

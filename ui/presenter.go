@@ -43,6 +43,7 @@ func (p *presenter) show(m *Model, f *frame.Frame) {
 	m.mode.show(m, f)
 	if w := walkOf(m); w != nil {
 		p.hall.addVotes(f.Lesson, w)
+		p.hall.addSolvers(f.Lesson, w)
 	}
 }
 
@@ -83,6 +84,7 @@ func (p *presenter) classItems(m *Model) (items []item) {
 		}
 		items = append(items, item{does: does, act: func(*Model) { f.toClass = !f.toClass }})
 	}
+	items = append(items, p.solutionItems(m)...)
 	connected := p.hall.students()
 	p.hall.mu.Lock()
 	defer p.hall.mu.Unlock()

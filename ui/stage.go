@@ -37,6 +37,7 @@ type scenery struct {
 	// lesson is nil for a screen without a lesson.
 	lesson *walkthrough.Lesson
 	walk.Position
+	attempt frame.Attempt
 	// pending is that of the lesson's walk. plays is set while a step of the lesson plays.
 	pending, plays bool
 	// news is the result of newsInStep. motion is that of the frame, if the class is small enough to see things move.
@@ -55,6 +56,7 @@ func stageOf(m *Model) (now stage, ok bool) {
 	now.tops = [len(now.tops)]int{} // they depend on the size of the terminal
 	if w := walkOf(m); w != nil {
 		now.lesson, now.Position, now.pending, now.done = w.Lesson, w.Position, w.Pending, w.Done
+		now.attempt = w.Attempt
 	}
 	if l, runsLesson := m.mode.(*lessonMode); runsLesson {
 		now.plays, now.news = l.stepPlays(m), l.newsInStep(m)

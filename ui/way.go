@@ -48,11 +48,18 @@ func (p *wayPager) show(m *Model, f *frame.Frame) {
 
 // play runs the lines, and then shows their steps one by one.
 func (p *wayPager) play(m *Model, lines []string) {
-	if len(lines) == 0 {
+	m.runThrough(lines, func() {
 		m.playRun(&exploredRun{
 			lab: m.trace.lab, begin: p.way.From, end: m.at,
 			opening: m.T("The script plays on a new branch."), result: m.F("Now %s holds", p.way.Condition),
 		})
+	})
+}
+
+// runThrough runs lines, and calls then unless one of them fails.
+func (m *Model) runThrough(lines []string, then func()) {
+	if len(lines) == 0 {
+		then()
 		return
 	}
 	m.begin(lines[0], func(out outcome) {
@@ -60,6 +67,6 @@ func (p *wayPager) play(m *Model, lines []string) {
 			m.fail(out, len(lines)-1)
 			return
 		}
-		p.play(m, lines[1:])
+		m.runThrough(lines[1:], then)
 	})
 }

@@ -3,6 +3,8 @@ package walkthrough
 import (
 	"fmt"
 	"strings"
+
+	"raftviz/cluster/script"
 )
 
 // Handout returns the lesson as Markdown with pictures and answers, for readers without the
@@ -21,12 +23,10 @@ func (l *Lesson) Handout(right []int, picture func(step int) string) string {
 				fmt.Fprintf(&b, "%d. %s\n", n+1, markdown(o.Text))
 			}
 		}
-		if len(s.Lines) > 0 {
-			b.WriteString("\n```\n")
-			for _, line := range s.Lines {
-				b.WriteString(line.Command.String() + "\n")
-			}
-			b.WriteString("```\n")
+		if s.Task != nil {
+			writeTask(&b, s)
+		} else {
+			writeLines(&b, s.Lines)
 		}
 		fmt.Fprintf(&b, "\n![%s](%s)\n", escapes.Replace(s.Title), picture(i))
 		if q := s.Question; q != nil {
@@ -36,6 +36,29 @@ func (l *Lesson) Handout(right []int, picture func(step int) string) string {
 		writeBlocks(&b, s.After)
 	}
 	return b.String()
+}
+
+// writeTask writes the setup of a step, its task with the hints, and the solution.
+func writeTask(b *strings.Builder, s *Step) {
+	writeLines(b, s.Lines[:s.setup])
+	fmt.Fprintf(b, "\n**?** %s\n\n```\n%s\n```\n", markdown(s.Task.Text), strings.Join(s.Task.Goal(), "\n"))
+	for _, hint := range s.Task.Hints {
+		fmt.Fprintf(b, "\n> %s\n", markdown(hint))
+	}
+	b.WriteString("\n**→**\n")
+	writeLines(b, s.Task.Solution)
+}
+
+// writeLines writes commands as a block of code, if there are any.
+func writeLines(b *strings.Builder, lines []script.Line) {
+	if len(lines) == 0 {
+		return
+	}
+	b.WriteString("\n```\n")
+	for _, line := range lines {
+		b.WriteString(line.Command.String() + "\n")
+	}
+	b.WriteString("```\n")
 }
 
 // writeBlocks writes blocks as Markdown, with an empty line before each one, but not between two items of a

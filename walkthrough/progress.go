@@ -3,8 +3,10 @@ package walkthrough
 import (
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"strconv"
 	"sync"
 
 	"github.com/pelletier/go-toml/v2"
@@ -42,6 +44,37 @@ type Reached struct {
 	// Answers has the chosen options as release d5b0543 saved them: by their place in the lesson's file, from 1.
 	// If Chosen is nil, Progress.Of fills it from them.
 	Answers map[string]int `toml:"answers,omitempty"`
+	// Solved has the fewest moves with which the user has solved each task, by the number of the step, from 0.
+	Solved map[string]int `toml:"solved,omitempty"`
+}
+
+// Moves returns the fewest moves with which the user has solved the task of a step, 0 if they have not solved it.
+func (r Reached) Moves(step int) int { return max(r.Solved[strconv.Itoa(step)], 0) }
+
+// withSolved returns r with the better result for each task.
+func (r Reached) withSolved(other Reached) Reached {
+	if len(other.Solved) == 0 {
+		return r
+	}
+	best := maps.Clone(other.Solved)
+	for step, moves := range r.Solved {
+		if best[step] <= 0 || moves < best[step] {
+			best[step] = moves
+		}
+	}
+	r.Solved = best
+	return r
+}
+
+// Solved returns the number of a lesson's tasks that the user has solved.
+func (p *Progress) Solved(l *Lesson) (count int) {
+	r := p.Of(l)
+	for _, step := range l.Tasks() {
+		if r.Moves(step) > 0 {
+			count++
+		}
+	}
+	return count
 }
 
 // Key returns the text that identifies the lesson in Progress and Presented. This is the name for a lesson of
@@ -122,8 +155,8 @@ func (p *Progress) Current(c *Course) (current *Lesson, begun bool) {
 	return current, begun
 }
 
-// Set changes the progress in a lesson. A finished lesson stays finished, and keeps its best result. Set changes
-// only the memory: Save writes the file.
+// Set changes the progress in a lesson. A finished lesson stays finished, and keeps its best result. Solved tasks
+// stay solved. Set changes only the memory: Save writes the file.
 func (p *Progress) Set(l *Lesson, r Reached) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -134,7 +167,7 @@ func (p *Progress) Set(l *Lesson, r Reached) {
 	if before.Finished {
 		r.Finished, r.Right = true, max(r.Right, before.Right)
 	}
-	p.Lessons[l.Key()] = r
+	p.Lessons[l.Key()] = r.withSolved(before)
 	p.unsaved[l.Key()] = true
 }
 
@@ -151,8 +184,8 @@ func (p *Progress) Save() error {
 		return err
 	}
 	for key := range p.unsaved {
-		latest.Lessons[key] = p.Lessons[key]
-		p.Lessons[key].update(latest.table(key))
+		latest.Lessons[key] = p.Lessons[key].withSolved(latest.Lessons[key])
+		latest.Lessons[key].update(latest.table(key))
 	}
 	if err := writeState(p.path, latest.file); err != nil {
 		return notSaved(err)
@@ -167,6 +200,9 @@ func (r Reached) update(table map[string]any) {
 	table["step"], table["done"], table["finished"], table["right"] = r.Step, r.Done, r.Finished, r.Right
 	if r.Answers != nil {
 		table["answers"] = r.Answers
+	}
+	if len(r.Solved) > 0 {
+		table["solved"] = r.Solved
 	}
 	delete(table, "chosen")
 	// Beside Answers, an empty table says that the user has started again.

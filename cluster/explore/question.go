@@ -16,6 +16,8 @@ type Question struct {
 	Start func() (*cluster.Lab, error)
 	// Wanted is the condition. A try ends when Before holds and Wanted does not. Before can be nil.
 	Wanted, Before *condition.Condition
+	// Rules is nil unless the question is about a task. Both conditions are nil then.
+	Rules *Rules
 	// Progress is called after each step with the number of the try. Its error ends the search.
 	Progress func(try int) error
 }
@@ -52,7 +54,7 @@ func (e effort) ask(q Question, from *view.View) (Answer, error) {
 	if v, err := in.judge(from); v != undecided || err != nil {
 		return Answer{Found: v == reached}, err
 	}
-	plain := plainPlans(from)
+	plain := append(q.Rules.plans(), plainPlans(from)...)
 	for work := 0; work < e.work || in.tries < len(plain)+e.randomTries; {
 		plan := (*try).moveAtRandom
 		if in.tries < len(plain) {
@@ -111,9 +113,9 @@ func holds(c *condition.Condition, v *view.View) (bool, error) {
 }
 
 // isUseless reports whether a try is too long, or has repeated an election that the given logs have behind them. Raft
-// promises nothing after such an election, so it would prove any loss.
+// promises nothing after such an election, so it would prove any loss. In a task, only its Rules decide.
 func (in *inquiry) isUseless(lab *cluster.Lab, s *view.Step) bool {
-	for i := range s.Events {
+	for i := 0; i < len(s.Events) && in.Rules == nil; i++ {
 		if e := &s.Events[i]; e.Kind == view.RoleChanged && e.Subject == view.Leader && e.Term <= lab.Given().LastTerm() {
 			return true
 		}
@@ -128,6 +130,8 @@ var errMissed = errors.New("the try has ended")
 type lineWatch struct {
 	*inquiry
 	lab *cluster.Lab
+	// ofTask is nil without Rules.
+	ofTask Judge
 	// verdict is the first one that is not undecided, and `at` is its step.
 	verdict verdict
 	at      int
@@ -144,7 +148,7 @@ func (w *lineWatch) step(number int) error {
 	}
 	if w.verdict == undecided {
 		w.at = number
-		w.verdict, w.err = w.judge(&s.View)
+		w.verdict, w.err = w.judgeStep(s)
 	}
 	if w.err = cmp.Or(w.err, w.Progress(w.tries)); w.verdict == missed {
 		return errMissed
@@ -152,15 +156,29 @@ func (w *lineWatch) step(number int) error {
 	return w.err
 }
 
+func (w *lineWatch) judgeStep(s *view.Step) (verdict, error) {
+	if w.ofTask != nil {
+		return w.ofTask.verdict(w.lab, s.View.Step)
+	}
+	return w.judge(&s.View)
+}
+
 // ask is doLine for a Question. The first line stands for its Start. The finding has only a verdict.
 func (p *player) ask(l line) (found *Finding, err error) {
+	rules := p.inquiry.Rules
 	if p.lab == nil {
+		if rules != nil {
+			p.judge = rules.NewJudge()
+		}
 		if p.lab, err = p.inquiry.Start(); err == nil {
 			p.starts += len(p.lab.View().Nodes)
 		}
 		return nil, err
 	}
-	before, w := p.steps(), lineWatch{inquiry: p.inquiry, lab: p.lab}
+	if rules != nil && l.Spec != nil && !rules.Admits(l.Command, p.faults) {
+		return nil, nil
+	}
+	before, w := p.steps(), lineWatch{inquiry: p.inquiry, lab: p.lab, ofTask: p.judge}
 	p.lab.Watch(w.step)
 	err = p.run(l)
 	switch {
@@ -169,8 +187,11 @@ func (p *player) ask(l line) (found *Finding, err error) {
 	case w.err != nil || p.steps() == before:
 		return nil, w.err
 	}
+	if l.IsFault() {
+		p.faults++
+	}
 	last := p.steps() - 1
-	if w.verdict == reached {
+	if w.verdict == reached && rules == nil { // a task stays solved
 		if still, _ := holds(w.Wanted, p.lab.View()); !still || err != nil {
 			last = w.at
 		}

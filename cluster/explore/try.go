@@ -79,7 +79,7 @@ const randomMoves = 16
 
 func (t *try) moveAtRandom() {
 	var weighted []tryMove
-	for _, m := range tryMoves {
+	for _, m := range t.inquiry.Rules.moves() {
 		weighted = append(weighted, slices.Repeat([]tryMove{m}, m.weight)...)
 	}
 	for range randomMoves {

@@ -1,7 +1,11 @@
 package grade
 
 import (
+	"slices"
+	"strings"
+
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
 
@@ -12,6 +16,8 @@ type Attempt struct {
 	on       *session.Session
 	progress *progress
 	standing Standing
+	// way is the last script that NextMove has found.
+	way []command.Command
 }
 
 // Standing says how far an Attempt has come.
@@ -24,6 +30,8 @@ type Standing struct {
 	Reached       bool
 	// Broken is the condition of Task.Always that has not held, "" for none. The goal is then out of reach.
 	Broken string
+	// Script has a line for each command of the moves, once they have reached the goal.
+	Script string
 }
 
 // Begin starts an attempt at the shown step of a session. It ends the attempt before it.
@@ -49,12 +57,15 @@ func (a *Attempt) Standing() Standing {
 	s, p := &a.standing, a.progress
 	s.Newest = a.on.Lab().Len() - 1
 	p.forgetAfter(s.Newest)
-	s.Reached, s.Broken, s.Faults, s.Moves = p.reached(), p.broken, faultsIn(moves), 0
-	for _, m := range moves {
-		if !s.Reached || m.First <= p.decidedAt {
-			s.Moves++
+	s.Reached, s.Broken, s.Faults = p.reached(), p.broken, faultsIn(moves)
+	var lines []string
+	if s.Reached {
+		moves = slices.DeleteFunc(moves, func(m session.Move) bool { return m.First > p.decidedAt })
+		for _, m := range moves {
+			lines = append(lines, say.Each(m.Script, command.Command.String)...)
 		}
 	}
+	s.Moves, s.Script = len(moves), strings.Join(lines, "\n")
 	return *s
 }
 

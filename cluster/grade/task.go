@@ -24,16 +24,32 @@ type Task struct {
 // Moves returns the number of moves in the solution.
 func (t *Task) Moves() (count int) {
 	var last command.Command
-	for _, l := range t.Solution {
-		if l.Command.Spec.Run == nil {
-			continue
-		}
-		if !session.IsOneMove(last, l.Command) {
+	for _, c := range t.acts() {
+		if !session.IsOneMove(last, c) {
 			count++
 		}
-		last = l.Command
+		last = c
 	}
 	return count
+}
+
+// acts returns the commands of the solution that change the cluster.
+func (t *Task) acts() (acts []command.Command) {
+	for _, l := range t.Solution {
+		if l.Command.Spec.Run != nil {
+			acts = append(acts, l.Command)
+		}
+	}
+	return acts
+}
+
+// Goal returns the limits and the checks, as a lesson writes them.
+func (t *Task) Goal() []string {
+	lines := []string{command.Command{Spec: command.Find("student"), Args: command.Args(t.Limits)}.String()}
+	for _, c := range t.Always {
+		lines = append(lines, "always "+c.Condition().String())
+	}
+	return append(lines, say.Each(t.Checks, command.Command.String)...)
 }
 
 // Verify tries the solution at the shown step, as a student would, and returns to that step. The error is a

@@ -23,6 +23,8 @@ type Move struct {
 	command.Command
 	// First is the number of its first step.
 	First int
+	// Script has the commands that make its steps again.
+	Script []command.Command
 }
 
 // BeginAttempt starts an attempt at the shown step, and returns the name of its branch. It removes the attempt before it.
@@ -54,8 +56,12 @@ func (s *Session) inAttempt() bool { return s.current != nil && s.current.rules 
 func (b *branch) moves(last int) (moves []Move) {
 	first := 1
 	for _, d := range b.done {
-		if first > b.fork && first <= last && d.end > first && !d.continued {
-			moves = append(moves, Move{d.command, first})
+		if first > b.fork && first <= last && d.end > first {
+			if !d.continued {
+				moves = append(moves, Move{Command: d.command, First: first})
+			}
+			m := &moves[len(moves)-1]
+			m.Script = append(m.Script, d.again(first-1))
 		}
 		first = d.end
 	}

@@ -21,21 +21,15 @@ type Way struct {
 	Script    []string
 }
 
-// can runs the command "can" at the shown step of a branch. The function that Progress has set gets the number of the try.
+// can runs the command "can" at the shown step of the current branch b.
 func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	if err := cmp.Or(b.checkReplayable("can"), b.lab.CheckGiven()); err != nil {
 		return nil, err
 	}
 	var q explore.Question
 	q.Wanted, q.Before = command.Question(a)
-	current := 1
-	q.Progress = func(try int) error {
-		current = try
-		return cmp.Or(s.limits.checkFiles(), s.reportProgress(try, 0))
-	}
-	q.Start = func() (*cluster.Lab, error) { return s.scratchLab(b, func() error { return q.Progress(current) }) }
 	from := &b.lab.Step(b.at()).View
-	answer, err := explore.Ask(q, from)
+	answer, err := s.Ask(q)
 	switch {
 	case err != nil:
 		return nil, say.Errorf("%s: %w", "can", err)
@@ -55,6 +49,19 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 		way.Append(say.Line("  %s", names))
 	}
 	return way, nil
+}
+
+// Ask searches from the shown step. It sets q.Start and q.Progress. The function that Progress has set gets the number of the try.
+func (s *Session) Ask(q explore.Question) (explore.Answer, error) {
+	current := 1
+	q.Progress = func(try int) error {
+		current = try
+		return cmp.Or(s.limits.checkFiles(), s.reportProgress(try, 0))
+	}
+	q.Start = func() (*cluster.Lab, error) {
+		return s.scratchLab(s.current, func() error { return q.Progress(current) })
+	}
+	return explore.Ask(q, s.View())
 }
 
 // namesComment returns a comment with the name for each number in a script, "" if the nodes have no names.

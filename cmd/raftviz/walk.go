@@ -25,7 +25,7 @@ import (
 // walk has the values of the flags of raftviz walk.
 type walk struct {
 	look
-	present, notes, again bool
+	present, notes, again, task bool
 }
 
 func newWalk(in lang.Language) *cobra.Command {
@@ -74,6 +74,7 @@ func newWalk(in lang.Language) *cobra.Command {
 	flags.BoolVar(&w.present, "present", false, in.T("present the lesson: start at the first step, and also accept the keys of remote controls, pgdn and pgup"))
 	flags.BoolVar(&w.notes, "notes", false, in.T("show the speaker's notes of the lesson that is presented in another terminal"))
 	flags.BoolVar(&w.again, "again", false, in.T("start at the first step"))
+	flags.BoolVar(&w.task, "task", false, in.T("start at the first task that you have not solved"))
 	c.AddCommand(newWalkCheck(in), newWalkNew(in), newWalkExport(in))
 	return c
 }
@@ -89,7 +90,10 @@ func (w *walk) open(c *cobra.Command, name string) (err error) {
 	if err != nil {
 		return err
 	}
-	o := ui.Walk{Lesson: lesson, Course: course, Progress: progress, Again: w.again}
+	if w.task && lesson.Tasks() == nil {
+		return say.Errorf("walk: %s has no task; raftviz walk lists the tasks of the course", lesson.Name)
+	}
+	o := ui.Walk{Lesson: lesson, Course: course, Progress: progress, Again: w.again, AtTask: w.task}
 	if w.present {
 		o.Presents = walkthrough.Present(presentationFile())
 		defer func() { err = errors.Join(err, o.Presents.End()) }()
@@ -107,8 +111,16 @@ func listLessons(in lang.Language) error {
 		if text := ui.ProgressText(l, progress); text != "" {
 			fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)
 		}
+		for _, step := range l.Tasks() {
+			sign := "? "
+			if progress.Of(l).Moves(step) > 0 {
+				sign = "✓ "
+			}
+			fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + sign + l.Steps[step].Title)
+		}
 	}
 	fmt.Println("\n" + in.T("raftviz walk NAME opens a lesson at the step where you left it"))
+	fmt.Println(in.T("raftviz walk NAME --task opens its next task, which has the sign ?"))
 	return err
 }
 

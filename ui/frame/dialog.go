@@ -109,6 +109,9 @@ type Lesson struct {
 	// Votes are how many students have chosen each option, nil without a class. Voters is the number of students.
 	Votes  []int
 	Voters int
+	// Task is set if the step has one. Solves is set while its solution plays, and afterwards.
+	Task   Task
+	Solves bool
 	// Marks name the items that the text points at.
 	Marks []walkthrough.Mark
 	// CommandsKey is the key that shows folded commands.
@@ -122,6 +125,8 @@ type Lesson struct {
 	// Result says how many questions the reader has answered correctly. Next is the title of the
 	// next lesson, "" for none. Both are set at the end only.
 	Result, Next string
+	// Solved says at the end how many tasks the reader has solved, "" for a lesson without tasks.
+	Solved string
 	// Scroll is the number of rows that the reader has scrolled down from the default
 	// position. It is negative for up.
 	Scroll int

@@ -14,6 +14,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
@@ -43,6 +44,9 @@ type Engine struct {
 	using  sync.Mutex // held while the driver is used
 	driver Driver
 	first  int // the first step of the running command, -1 if it has made none
+
+	// attempt is the last one that BeginTask has started, nil for none.
+	attempt *grade.Attempt
 
 	// stop asks the running command to end.
 	stop atomic.Bool
@@ -123,12 +127,17 @@ func (e *Engine) lock(ctx context.Context) error {
 
 // do runs one command line while the driver is locked.
 func (e *Engine) do(line string, options ...session.Option) Outcome {
+	return e.work(line, func() (say.Sayer, error) { return e.driver.Do(line, options...) })
+}
+
+// work is do for a function that uses the driver. line stands for it in the outcome.
+func (e *Engine) work(line string, use func() (say.Sayer, error)) Outcome {
 	e.stop.Store(false)
 	e.runningLab.Store(nil)
 	e.replay.Store(nil)
 	e.first = -1
 	e.line.Store(&line)
-	output, err := e.drive(line, options...)
+	output, err := e.drive(use)
 	out := e.outcome()
 	out.Line, out.Spec = line, command.SpecOf(line)
 	out.Output, out.Err, out.First = output, err, e.first
@@ -142,11 +151,11 @@ func (e *Engine) do(line string, options ...session.Option) Outcome {
 	return out
 }
 
-// drive gives a line to the driver when it is the user's turn.
-func (e *Engine) drive(line string, options ...session.Option) (say.Sayer, error) {
+// drive uses the driver when it is the user's turn.
+func (e *Engine) drive(use func() (say.Sayer, error)) (say.Sayer, error) {
 	e.turn.begin()
 	defer e.turn.end()
-	return e.driver.Do(line, options...)
+	return use()
 }
 
 // Copied reports whether the cluster started from copies of data directories.
@@ -174,6 +183,9 @@ func (e *Engine) outcome() Outcome {
 	}
 	s := State{Settings: lab.Settings(), Upcoming: lab.Upcoming(), Commands: lab.Commands(), Branches: e.driver.Branches(), Paused: true}
 	s.CanUndo = e.driver.CanUndo()
+	if e.attempt != nil {
+		s.Task = e.attempt.Standing()
+	}
 	if live := lab.Live(); live != nil {
 		s.Paused, s.Halt = live.Paused()
 	}

@@ -3,6 +3,7 @@ package engine
 import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
@@ -34,6 +35,8 @@ type State struct {
 	Branch session.Branch
 	// CanUndo is set if "undo" has a command to take back.
 	CanUndo bool
+	// Task is the standing of the last attempt, zero for none: see Engine.BeginTask.
+	Task grade.Standing
 	// Paused is set while the cluster makes no steps by itself. Halt is the reason if the cluster
 	// has paused itself, else nil.
 	Paused bool

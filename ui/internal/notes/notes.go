@@ -179,6 +179,11 @@ func (n *notes) lines() (lines []frame.Line) {
 		}
 		row(paint.Text, "")
 	}
+	if s.Task != nil {
+		row(paint.Strong, "? "+walkthrough.Block{Spans: s.Task.Text}.String())
+		row(paint.Good, "✓ "+strings.Join(s.ActsAfterSetup(), "; "))
+		row(paint.Text, "")
+	}
 	if next := n.now.Step + 1; next < len(n.lesson.Steps) {
 		row(paint.Dim, n.F("next: %s", n.lesson.Steps[next].Title))
 	}

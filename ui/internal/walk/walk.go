@@ -34,6 +34,8 @@ type Walk struct {
 	Pending bool
 	// Answers are the options that the reader has chosen, counted from 1, by step.
 	Answers map[int]int
+	// Attempt is the reader's work on the last task that they have opened.
+	Attempt frame.Attempt
 	// terms are the terms that each step uses for the first time.
 	terms []walkthrough.Terms
 	// Urged is the number of the last step that has told the reader to choose an answer before it runs. Steps
@@ -120,7 +122,12 @@ func (w *Walk) Passage() Passage {
 func (w *Walk) ShowsResult() bool { return w.Ran && !w.Pending }
 
 // Away reports whether the cluster is in another state than the lesson explains.
-func (w *Walk) Away(here Location) bool { return !w.Running && w.places[w.Position] != here }
+func (w *Walk) Away(here Location) bool {
+	if w.OpenTask() != nil {
+		return here.Branch != w.Attempt.Branch || here.At < w.Attempt.Start
+	}
+	return !w.Running && w.places[w.Position] != here
+}
 
 // Advance returns the commands that lead to the first position which the lesson has not reached. The caller runs
 // them, and then calls Reached.
@@ -179,12 +186,15 @@ func (w *Walk) After(p Position) Position {
 	return w.Beginning(p.Step + 1)
 }
 
-// Before returns the previous position. ok is false at the first one.
+// Before returns the previous position. ok is false at the first one. It leaves out the solution of a task.
 func (w *Walk) Before() (before Position, ok bool) {
 	if b := w.Beginning(w.Step); w.Ran && b != w.Position {
 		return b, true
 	}
-	return Position{w.Step - 1, true}, w.Step > 0
+	if w.Step == 0 {
+		return before, false
+	}
+	return Position{w.Step - 1, w.Lesson.Steps[w.Step-1].Task == nil}, true
 }
 
 // lines returns the commands that lead to a position from the one before it.
@@ -245,6 +255,9 @@ func (w *Walk) Save() error {
 		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.Options[option-1].Right
 	}
 	r.Right, _ = w.Score()
+	if w.OpenTask() != nil && w.Attempt.Reached {
+		r.Solved = map[string]int{strconv.Itoa(w.Step): w.Attempt.Moves}
+	}
 	w.Progress.Set(w.Lesson, r)
 
 	now := w.Lesson.Presented()
@@ -286,13 +299,19 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {
 			l.Result = in.F("%d of %d questions answered right", right, asked)
 		}
+		if tasks := len(w.Lesson.Tasks()); tasks > 0 {
+			l.Solved = in.F("%d of %d tasks solved", w.Progress.Solved(w.Lesson), tasks)
+		}
 		if n := w.Next(); n != nil {
 			l.Next = n.Title
 		}
 		return l
 	}
-	l.Terms = w.terms[w.Step]
-	if !away {
+	l.Terms, l.Solves = w.terms[w.Step], w.Task() != nil && w.Ran
+	if w.OpenTask() != nil {
+		l.Task.Attempt = w.Attempt
+	}
+	if !away && !l.Task.Reached {
 		l.Marks = l.Step.Marks(l.Ran)
 	}
 	if w.Ran {

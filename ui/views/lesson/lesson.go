@@ -20,6 +20,9 @@ func Rows(in lang.Language, l *frame.Lesson, width int) int {
 	if beside {
 		return 1 // the text has the whole height, however long it is
 	}
+	if l.Step != nil && l.Step.Task != nil && !l.Solves {
+		return 1 + len(text(in, l, columns, beside).rows) // the reader needs the other rows to solve the task
+	}
 	before, after := *l, *l
 	before.Ran, after.Ran = false, true
 	return 1 + max(len(text(in, &before, columns, beside).rows), len(text(in, &after, columns, beside).rows))
@@ -55,6 +58,9 @@ func Draw(f *frame.Frame, c grid.Canvas, beside bool) {
 	for y := range min(rows, len(p.rows)-top) {
 		r := p.rows[top+y]
 		paint.Write(below, margin, y, c.W(), r.pieces...)
+		for _, b := range r.buttons {
+			f.Hit(frame.NoPane, below, grid.Rect{X: margin + b.x, Y: y, W: b.width, H: 1}, b.item)
+		}
 		if r.item.Kind != frame.Nothing {
 			f.Hit(frame.NoPane, below, grid.Rect{X: margin, Y: y, W: c.W() - 2*margin, H: 1}, r.item)
 		}

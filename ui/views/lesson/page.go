@@ -18,7 +18,8 @@ import (
 type row struct {
 	pieces []paint.Piece
 	// item is selected by a click on the row. It is zero if a click does nothing.
-	item frame.Item
+	item    frame.Item
+	buttons []button
 }
 
 // page is the text of a step in rows.
@@ -31,7 +32,7 @@ type page struct {
 	// text before them. It is 0 for other pages.
 	afterRow int
 	// asked has the first row of an open question, and the row after its last option. Both are 0 if there is
-	// none.
+	// none. A task counts as a question.
 	asked [2]int
 	// loose is set if blank rows separate the parts.
 	loose bool
@@ -45,6 +46,8 @@ func text(in lang.Language, l *frame.Lesson, columns int, beside bool) *page {
 	switch {
 	case l.Step == nil:
 		p.end()
+	case l.Step.Task != nil:
+		p.task()
 	case beside:
 		p.whole()
 	case l.Ran:
@@ -151,6 +154,9 @@ func (p *page) end() {
 	p.line(paint.In(paint.Strong, p.Title))
 	if p.Result != "" {
 		p.line(paint.Plain(p.Result))
+	}
+	if p.Solved != "" {
+		p.line(paint.Plain(p.Solved))
 	}
 	p.gap()
 	if p.Next != "" {

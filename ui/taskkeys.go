@@ -1,0 +1,114 @@
+package ui
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+)
+
+// This file has the keys, buttons and words of a task.
+
+func (l *lessonMode) supplyTaskKeys(km *keymap) {
+	km.supply("lesson-hint", l.hint, whyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved)
+	km.supply("lesson-again", func(m *Model) { l.startAgain(m, func() {}) }, whyBusy, l.whyNoTask)
+	km.supply("lesson-solution", l.playSolution, whyBusy, l.whyNoOpenTask)
+	km.supply("lesson-skip", l.leaveTask, whyBusy, l.whyNoTask)
+}
+
+func (l *lessonMode) whyNoTask(m *Model) string {
+	return unless(l.walk.Task() != nil, m.T("this step has no task"))
+}
+
+func (l *lessonMode) whyNoOpenTask(m *Model) string {
+	return cmp.Or(l.whyNoTask(m), unless(!l.walk.Ran, m.T("the screen shows the solution")))
+}
+
+func (l *lessonMode) whySolved(m *Model) string {
+	return unless(!l.walk.Attempt.Reached, m.T("the task is solved"))
+}
+
+// whyStillSolving returns why the key for the next step of the lesson runs a step of the cluster instead.
+func (l *lessonMode) whyStillSolving(m *Model) string {
+	if l.walk.OpenTask() == nil || l.walk.Attempt.Reached && !l.stepped {
+		return ""
+	}
+	return m.F("%s leaves the task", m.keyOf("lesson-skip"))
+}
+
+// taskButtons returns the actions of the shown task, nil for none. They stay while a command runs, so that nothing moves.
+func taskButtons(m *Model) []frame.Hint {
+	w := walkOf(m)
+	if w == nil || w.Task() == nil {
+		return nil
+	}
+	button := func(action, does string) frame.Hint {
+		return frame.Hint{Key: m.keyOf(action), Does: does, Action: action}
+	}
+	hint, undo := button("lesson-hint", m.Within("key", "hint")), button("undo", m.Within("key", "undo"))
+	again, solution := button("lesson-again", m.Within("key", "again")), button("lesson-solution", m.Within("key", "solution"))
+	switch {
+	case followedBy(m) != nil:
+		return []frame.Hint{button("try", m.Within("key", "solve it on your own cluster"))}
+	case w.Ran:
+		return []frame.Hint{button("lesson-again", m.Within("key", "try it"))}
+	case w.Attempt.Reached:
+		return []frame.Hint{undo, again, solution, button("lesson-skip", m.Within("key", "next"))}
+	case w.Attempt.Move != "":
+		hint.Does = m.Within("key", "do it")
+	}
+	return []frame.Hint{hint, undo, again, solution, button("lesson-skip", m.Within("key", "skip"))}
+}
+
+// movesInTasks are the actions that the bottom line offers in a task, the most useful first.
+var movesInTasks = []string{"leave", "deliver", "drop", "stage", "restart", "settle", "campaign", "crash", "put", "faults", "next-node", "step", "command"}
+
+// moveHints returns the hints for the moves that are possible, and that the task allows.
+func moveHints(m *Model) (hints []frame.Hint) {
+	for _, action := range movesInTasks {
+		b := m.named(action)
+		isHidden := len(b.keys) == 0 || b.hint.when != nil && !b.hint.when(m)
+		if !isHidden && b.offered(m) && whyForbidden(m, m.lineFor(b.line)) == "" {
+			hints = append(hints, b.hintNow(m))
+		}
+	}
+	return hints
+}
+
+// whyForbidden returns why the open task refuses a line, "" if it does not, or if the line is not complete.
+func whyForbidden(m *Model, line string) string {
+	w := walkOf(m)
+	if w == nil || w.OpenTask() == nil || m.away() {
+		return ""
+	}
+	c, _ := (&command.Parser{View: m.view()}).Parse(line)
+	faults := w.Attempt.Faults
+	if m.past() {
+		faults = 0 // a move here replaces the later ones
+	}
+	return unless(c.Spec == nil || w.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
+}
+
+// press lets the page's buttons act on the cluster while the reader solves a task.
+func (l *lessonMode) press(m *Model, button string) {
+	if button == "step" && l.whyStillSolving(m) != "" || button == "replay" && l.walk.OpenTask() != nil {
+		labMode{}.press(m, button)
+	} else {
+		l.reader.press(m, button)
+	}
+}
+
+func (l *lessonMode) words() []word {
+	if l.walk.Task() == nil {
+		return l.reader.words()
+	}
+	ofKey := func(name string, about say.Word) word {
+		return word{name: name, about: about, run: func(m *Model, _ []string) { m.named("lesson-" + name).perform(m) }}
+	}
+	return slices.Concat(l.reader.words(), []word{
+		ofKey("hint", say.Word("show the next hint")), ofKey("again", say.Word("start the task again")),
+		ofKey("solution", say.Word("play the solution")), ofKey("skip", say.Word("go to the step after the task")),
+	})
+}

@@ -1,0 +1,131 @@
+package lesson
+
+import (
+	"strings"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/lang"
+	"raftviz/ui/paint"
+	"raftviz/walkthrough"
+)
+
+// task adds a step with a task. Above a view, a hint or the result takes the place of the text before the task.
+func (p *page) task() {
+	t, isOver := p.Step.Task, p.Ran || p.Task.Reached
+	if p.loose || !isOver && p.Task.Hints == 0 && !p.Task.Searched && !p.Solves {
+		p.blocks(p.Step.Before, paint.Text)
+		p.gap()
+	}
+	first := len(p.rows)
+	p.wrap("? ", pieces(t.Text, paint.Strong)...)
+	switch {
+	case p.Ran || p.Solves:
+		p.script(p.T("solution:"), p.Step.ActsAfterSetup())
+	case p.Task.Reached:
+		p.solved()
+	default:
+		p.standing()
+		p.hints()
+	}
+	if p.Task.Students > 0 {
+		p.wrap("  ", paint.Label(p.F("%d of %d have solved it", p.Task.Solvers, p.Task.Students)))
+	}
+	p.gap()
+	if isOver {
+		p.blocks(p.Step.After, paint.Text)
+		p.outputs()
+		p.gap()
+	}
+	p.buttons()
+	p.asked = [2]int{first, len(p.rows)}
+	p.gap()
+	if isOver {
+		p.terms(p.Terms.After)
+	} else if p.loose || p.Task.Moves == 0 {
+		p.terms(p.Terms.Before)
+	}
+}
+
+// Limits says in words what a student who has caused this number of faults may do.
+func Limits(in lang.Language, t *walkthrough.Task, faults int) (parts []string) {
+	switch most, limited := t.Limits.Faults(); {
+	case !limited:
+		parts = append(parts, in.T("any number of faults"))
+	case most == 0:
+		parts = append(parts, in.T("no faults"))
+	default:
+		parts = append(parts, in.F("faults left: %d of %d", most-faults, most))
+	}
+	if names := t.Limits.Only(); names != nil {
+		parts = append(parts, in.F("only running and %s", strings.Join(names, ", ")))
+	}
+	if names := t.Limits.Without(); names != nil {
+		parts = append(parts, in.F("not allowed: %s", strings.Join(names, ", ")))
+	}
+	if names := t.Limits.Allowed(); names != nil {
+		parts = append(parts, in.F("also allowed: %s", strings.Join(names, ", ")))
+	}
+	return parts
+}
+
+func (p *page) moves(count int) string { return p.Plural(count, "1 move", "%d moves") }
+
+func (p *page) standing() {
+	limits := strings.Join(Limits(p.Language, p.Step.Task, p.Task.Faults), " · ")
+	p.wrap("  ", paint.Plain(p.moves(p.Task.Moves)+" · "+limits))
+	if p.Task.Broken != "" {
+		p.wrap("✗ ", paint.In(paint.Warn, p.F("Take a move back. This must hold at every step: %s", p.Task.Broken)))
+	}
+}
+
+func (p *page) solved() {
+	p.wrap("✓ ", paint.In(paint.Good, p.F("Solved in %s. The solution has %s.", p.moves(p.Task.Moves), p.moves(p.Step.Task.Moves()))))
+	if p.Task.Student != 0 {
+		p.script(p.F("student %d:", p.Task.Student), strings.Split(p.Task.Script, "\n"))
+	}
+}
+
+func (p *page) script(label string, lines []string) {
+	p.wrap("▶ ", paint.Label(spaced(label)), paint.In(paint.Command, strings.Join(lines, "; ")))
+}
+
+// hints adds the hints that the reader has asked for. Above a view, it adds only the last one.
+func (p *page) hints() {
+	for i, hint := range p.Step.Task.Hints[:min(p.Task.Hints, len(p.Step.Task.Hints))] {
+		if p.loose || i == p.Task.Hints-1 && !p.Task.Searched {
+			p.gap()
+			p.wrap("→ ", pieces(hint, paint.Text)...)
+		}
+	}
+	p.gap()
+	switch {
+	case p.Task.Move != "":
+		p.wrap("→ ", paint.Plain(spaced(p.T("A way from here begins with:"))), paint.In(paint.Command, p.Task.Move))
+	case p.Task.Searched:
+		p.wrap("→ ", paint.Plain(p.T("No way was found from here. Take a move back, or start again.")))
+	}
+}
+
+// button is a part of a row that presses a key.
+type button struct {
+	x, width int
+	item     frame.Item
+}
+
+// buttons adds the actions of the task, in as many rows as they need.
+func (p *page) buttons() {
+	const gap = "  "
+	x := p.width
+	for _, h := range p.Task.Buttons {
+		width := grid.Width(h.Key + " " + h.Does)
+		if x+len(gap)+width > p.width {
+			p.line()
+			x = 0
+		}
+		r := &p.rows[len(p.rows)-1]
+		r.pieces = append(r.pieces, paint.Plain(gap), paint.In(paint.Key, h.Key), paint.Label(" "+h.Does))
+		r.buttons = append(r.buttons, button{x + len(gap), width, frame.Item{Kind: frame.Press, Name: h.Action}})
+		x += len(gap) + width
+	}
+}
