@@ -381,8 +381,9 @@ func whyStopped(m *Model, id view.NodeID) string {
 func whyNoRestart(m *Model) string { return unless(m.nodeToRestart() != 0, m.T("no node is down")) }
 
 // whyNoReady returns why the node of the Ready pane has no Ready to process, "" if it has one.
-func whyNoReady(m *Model) string {
-	id := m.readyNode()
+func whyNoReady(m *Model) string { return whyNoReadyOn(m, m.readyNode()) }
+
+func whyNoReadyOn(m *Model, id view.NodeID) string {
 	if n := m.view().Node(id); n != nil && n.Threads != nil && (n.BusyLane() != view.NoLane || n.HasResponses()) {
 		return ""
 	}

@@ -2,25 +2,37 @@ package ui
 
 import (
 	"fmt"
+	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// pressButton does what a button below the page's screen says. If the cluster is covered, the button acts as esc.
+// pressButton does what a button below the page's screen says. If the cluster is covered, a button for it acts as esc.
 func pressButton(m *Model, name string) {
 	m.transit.skip()
 	switch {
 	case name == "home-screen":
 		m.overlay = nil
 		m.named(name).perform(m)
+	case name == "share":
+		m.overlay = nil
+		m.inTurn(share)
+	case m.overlay != nil && slices.ContainsFunc(overlayButtons(m, m.frame()), func(b button) bool { return b.name == name }):
+		pressInOverlay(m, name)
 	case m.overlay != nil:
 		m.overlay.key(m, tea.KeyMsg{Type: tea.KeyEsc})
-	case name == "share":
-		share(m)
+	case name == actionsButton:
+		actionsMenu(m).act(m)
+	case name == viewButton:
+		viewMenu(m).act(m)
+	case m.named(name) != nil && !m.named(name).actsOnMain(): // the button was of a dialog or a screen that has closed
 	default:
 		m.mode.press(m, name)
 	}
 }
+
+// actsOnMain reports whether a key has an action on the main screen.
+func (b *binding) actsOnMain() bool { return b.place == onMain || b.do != nil }
 
 func (labMode) press(m *Model, button string) {
 	if button != "replay" {

@@ -21,7 +21,7 @@ func (m *Model) copy(text string) {
 	write := m.clipboard
 	report := func(note string, failed bool) {
 		m.status = frame.Status{Note: note, Error: failed}
-		if p, ok := m.overlay.(*pager); ok && !failed {
+		if p, ok := m.overlay.(*pager); ok { // it can cover the status
 			p.Copied = note
 		}
 	}

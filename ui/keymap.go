@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -17,6 +18,8 @@ type keymap struct {
 	// given other keys, by the name of the action.
 	keys     []binding
 	remapped map[string]string
+	// buttons has the names of the buttons of a touch screen, by the name of the action. It is nil on other screens.
+	buttons map[string]string
 	// hidden is the action for the view that the screen does not have. The report and the inside of a node have the same key.
 	hidden string
 }
@@ -47,14 +50,14 @@ func (km *keymap) binding(matches func(b *binding) bool) *binding {
 	return nil
 }
 
-// keyOf returns the first key of an action as the screen writes it. It panics if there
+// keyOf returns the first key of an action as the screen writes it, or its button. It panics if there
 // is no such action.
 func (km *keymap) keyOf(name string) string {
 	b := km.named(name)
 	if len(b.keys) == 0 {
 		return km.language.T("(no key)")
 	}
-	return config.Shown(b.firstKey())
+	return cmp.Or(km.buttons[name], config.Shown(b.firstKey()))
 }
 
 // boundIn returns the binding of a key in a place, nil for none.

@@ -356,7 +356,7 @@ func (labMode) bindingOf(m *Model, k tea.KeyMsg) *binding { return m.boundIn(onM
 func (b *binding) perform(m *Model) {
 	switch why := b.whyNot(m); {
 	case why != "":
-		m.showError(m.F("%s %s: %s", b.label, m.keyText(b.does), why))
+		m.showError(m.F("%s %s: %s", cmp.Or(m.buttons[b.name()], b.label), m.keyText(b.does), why))
 	case b.replay != nil && m.replays():
 		b.replay(m)
 	case b.do != nil:

@@ -271,6 +271,10 @@ func (l *lessonMode) urgeAnswer(m *Model) bool {
 	if !l.walk.Urge() {
 		return false
 	}
+	if m.appearance.touch {
+		m.showNote(m.F("tap an answer; %s again runs the step without one", m.keyOf("lesson-next")))
+		return true
+	}
 	last := fmt.Sprintf("lesson-answer-%d", len(l.walk.Question().Options))
 	m.showNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
 		m.keyOf("lesson-answer-1"), m.keyOf(last), m.keyOf("lesson-next")))

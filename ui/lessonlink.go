@@ -47,6 +47,9 @@ func linkToLesson(w *walk.Walk) (link.Link, error) {
 		return l, nil
 	}
 	l.Markdown = w.Lesson.Source()
+	if w.Lesson.Questions() > 0 {
+		l.Name = w.Lesson.OrderName()
+	}
 	if len(l.Markdown) > link.MaxText {
 		return l, say.Errorf("the lesson has %d bytes; at most %d are allowed", len(l.Markdown), link.MaxText)
 	}
@@ -64,7 +67,7 @@ func openLinkedLesson(m *Model, l link.Link) error {
 
 // openLinkedMarkdown opens a lesson whose text is in a link. No lesson can name a file: see walkthrough.Parse.
 func openLinkedMarkdown(m *Model, l link.Link) error {
-	lesson, err := walkthrough.ParseLinked(l.Markdown)
+	lesson, err := walkthrough.ParseLinkedAs(l.Name, l.Markdown)
 	if err != nil {
 		return err
 	}

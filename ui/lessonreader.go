@@ -54,6 +54,7 @@ func (r *reader) show(m *Model, f *frame.Frame) {
 	if !m.noKeys {
 		f.Lesson.Task.Buttons = taskButtons(m)
 	}
+	f.Lesson.Words, f.Lesson.OptionRows = m.lessonWords, f.OptionRows()
 	if w.OpenQuestion() != nil && !away {
 		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
 	}

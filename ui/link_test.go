@@ -223,8 +223,9 @@ func TestABadLinkGetsOneLine(t *testing.T) {
 	t.Chdir(t.TempDir())
 	p := openAtHome(t, 120, 40)
 	for _, c := range [][2]string{
-		{"top", "must have v=1 or v=2"},
-		{"v=3&lesson=election", `format "3"`},
+		{"top", "must have v=1, v=2 or v=3"},
+		{"v=4&lesson=election", `format "4"`},
+		{"v=2&name=AAAA&markdown=AAAA", "needs v=3"},
 		{"v=1&markdown=AAAA", "needs v=2"},
 		{lessonLink("## no front matter"), "lesson:1"},
 		{lessonLink(ownLesson("save x.raft")), "not allowed in a lesson"},

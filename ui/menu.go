@@ -34,6 +34,9 @@ type item struct {
 	// line is the command. If complete is set, it is only the beginning, and the prompt opens.
 	line     string
 	complete bool
+	// endings are the usual ends of a line that is not complete, and groupLine makes it from some nodes: see byTaps.
+	endings   []string
+	groupLine groupLine
 	// act is what the item does instead of using line. It is nil for most items.
 	act action
 	// about describes the item in one more line, "" for none.
@@ -101,7 +104,10 @@ func (me *menu) click(m *Model, i int) {
 
 // wheel moves in the menu, and stops at the first and the last item.
 func (me *menu) wheel(m *Model, by int) {
-	me.at = min(max(me.at+by/wheelRows, 0), len(me.items(m))-1)
+	if !m.appearance.touch { // a swipe is slower than the wheel
+		by /= wheelRows
+	}
+	me.at = min(max(me.at+by, 0), len(me.items(m))-1)
 }
 
 func (me *menu) show(m *Model, f *frame.Frame) {
@@ -116,7 +122,10 @@ func (me *menu) show(m *Model, f *frame.Frame) {
 		if it.complete {
 			line += "…"
 		}
-		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: cmp.Or(it.disabled, whyForbidden(m, it.line))})
+		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: cmp.Or(it.disabled, whyForbidden(m, it.line)), About: it.about})
+	}
+	if f.Touch { // a tap chooses an item at once, so each one has its own description
+		d.Note = ""
 	}
 	f.Dialog = d
 }

@@ -172,6 +172,9 @@ func (m *Model) layout() frame.Layout { return scene.Layout(m.frame(), m.width, 
 func (m *Model) frame() *frame.Frame {
 	f := m.transit.content(&m.viewer)
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
+	if f.Touch = m.appearance.touch; f.Touch {
+		f.Remapped = m.buttons // the page has no configuration
+	}
 	if !m.past() && m.running == nil && !f.InTransit {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}

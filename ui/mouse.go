@@ -73,13 +73,18 @@ func (m *Model) clickOverlay(x, y int) {
 	s := m.drawn().HitAt(x, y)
 	switch {
 	case s != nil && s.Item.Kind == frame.Press:
-		if b := m.binding(func(b *binding) bool { return b.name() == s.Item.Name && b.place != onMain }); b != nil && len(b.keys) > 0 {
-			m.overlay.key(m, config.Press(b.keys[0]))
-		}
+		pressInOverlay(m, s.Item.Name)
 	case s == nil || s.Item.Kind != frame.Option && s.Item.Kind != frame.Above:
 		m.overlay = nil
 	case s.Item.Kind == frame.Option:
 		m.overlay.click(m, int(s.Item.Number))
+	}
+}
+
+// pressInOverlay gives the key of an action to the overlay.
+func pressInOverlay(m *Model, action string) {
+	if b := m.named(action); b != nil && len(b.keys) > 0 {
+		m.overlay.key(m, config.Press(b.keys[0]))
 	}
 }
 
@@ -89,6 +94,7 @@ func (m *Model) click(x, y int) {
 	f := m.drawn()
 	s := f.HitAt(x, y)
 	switch {
+	case m.appearance.touch && offerActions(m, s, x, y):
 	case s == nil:
 		l := m.layout()
 		if p := l.At(x, y); p != frame.NoPane && p != frame.TimelinePane {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"syscall/js"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/link"
 )
@@ -68,9 +70,10 @@ type webPage struct {
 	*screens
 	// waiting is done as soon as no command runs. It is nil if nothing waits.
 	waiting action
-	// place and spoken are what the page has got last.
-	place  visiblePlace
-	spoken spoken
+	// place, spoken and buttons are what the page has got last.
+	place   visiblePlace
+	spoken  spoken
+	buttons []button
 	// visited is set if the browser has gone to an address, which the next place replaces. stayed is set if the screen has
 	// not followed, so that the place needs a new entry in the browser's history.
 	visited, stayed bool
@@ -156,6 +159,10 @@ func (p *webPage) View() string {
 		jsPage.Call("speak", map[string]any{"lesson": s.lesson, "status": s.status, "dialog": s.dialog, "choice": s.choice})
 		p.spoken = s
 	}
+	if all := touchButtons(m, f); !slices.Equal(all, p.buttons) {
+		jsPage.Call("showButtons", say.Each(all, func(b button) any { return map[string]any{"name": b.name, "label": b.label} }))
+		p.buttons = all
+	}
 	return ""
 }
 
@@ -177,6 +184,9 @@ func (p *webPage) message(e js.Value) tea.Msg {
 	lipgloss.SetHasDarkBackground(e.Get("theme").String() == "dark")
 	for _, m := range p.open {
 		m.palette, m.appearance.NoMotion = onTerminal(m.appearance.Theme), !e.Get("motion").Bool()
+		if e.Get("touch").Bool() {
+			useTouch(m)
+		}
 	}
 	return tea.WindowSizeMsg{Width: e.Get("cols").Int(), Height: e.Get("rows").Int()}
 }

@@ -101,6 +101,8 @@ type Appearance struct {
 	Keys map[string][]string
 	// PageURL is the address of raftviz's page for links, "" for none.
 	PageURL string
+	// touch is set for the page on a touch screen.
+	touch bool
 }
 
 // Check returns an error if the theme, the view or the speed does not exist.
@@ -123,6 +125,9 @@ func (m *Model) applyAppearance(a Appearance) error {
 		return usageError(err)
 	}
 	m.appearance, m.Language = a, a.Language
+	if a.touch {
+		useTouch(m)
+	}
 	if a.View != "" {
 		m.page, _ = frame.ParsePage(a.View)
 	}

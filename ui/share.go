@@ -22,6 +22,7 @@ func (u *user) addressOf(l link.Link) string { return u.appearance.PageURL + "#"
 
 // share shows a link to the screen, and copies it.
 func share(m *Model) {
+	m.pauseLab() // the next step would replace an error
 	s, err := linkTo(m)
 	if err != nil {
 		m.showError(m.F("%s: %v", "share", err))
@@ -42,16 +43,17 @@ func linkTo(m *Model) (sharedLink, error) {
 		return sharedLink{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
 	case m.running != nil:
 		return sharedLink{}, say.Errorf("%s", whyBusy(m))
+	case m.home != nil && m.home.atStart:
+		return sharedLink{address: m.appearance.PageURL}, nil
 	}
 	return m.mode.share(m)
 }
 
-// share pauses the screen, and returns a link with its session.
+// share returns a link with the session.
 func (labMode) share(m *Model) (sharedLink, error) {
 	if t := m.mode.traits(); t.readOnly || t.realTime {
 		return sharedLink{}, say.Errorf("a link can repeat only a lab or a lesson")
 	}
-	m.play.Pause()
 	text, err := m.engine.Saved()
 	if len(text) > link.MaxText {
 		err = say.Errorf("the session has %d bytes; at most %d are allowed", len(text), link.MaxText)

@@ -42,7 +42,7 @@ func (p *wayPager) show(m *Model, f *frame.Frame) {
 	if p.pager.show(m, f); p.Searching() {
 		return
 	}
-	play := frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "play it on a branch")}
+	play := frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "play it on a branch"), Action: "play"}
 	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, play)
 }
 

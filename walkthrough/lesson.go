@@ -31,6 +31,8 @@ type Lesson struct {
 	own bool
 	// source is the text that was parsed. linkKey is the Key of a lesson that comes from a link, else "".
 	source, linkKey string
+	// sharedAs is the Name that a lesson from a link had as a file, "" if it is unknown.
+	sharedAs string
 	// numbered gives Reached.Answers its meaning.
 	numbered numberedOptions
 }
@@ -118,6 +120,8 @@ type Span struct {
 	Style Style
 	// Mark is the item on the screen that the text names, zero for none.
 	Mark Mark
+	// Other replaces Text on some screens.
+	Other Wording
 }
 
 // Style is the style of a span.

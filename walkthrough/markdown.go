@@ -131,13 +131,16 @@ func (d document) inline(n ast.Node, style Style) ([]Span, error) {
 	return nil, say.Errorf("the text has %s; allowed are *terms*, **strong** words, `code` and links", describe(n))
 }
 
-// link returns the words of a link, with their mark if the link is one.
+// link returns the words of a link, with their mark or their other wording if the link is one.
 func (d document) link(n *ast.Link, style Style) ([]Span, error) {
-	mark, err := parseMark(string(n.Destination))
+	spans, err := d.spans(n, style)
 	if err != nil {
 		return nil, err
 	}
-	spans, err := d.spans(n, style)
+	if w, ok := wordings[string(n.Destination)]; ok {
+		return reword(spans, w, string(n.Title))
+	}
+	mark, err := parseMark(string(n.Destination))
 	for i := range spans {
 		spans[i].Mark = mark
 	}
@@ -162,7 +165,7 @@ func appendSpan(all []Span, s Span) []Span {
 			last.Text += " "
 		}
 	}
-	if last.Style == s.Style && last.Mark == s.Mark {
+	if last.Style == s.Style && last.Mark == s.Mark && last.Other == s.Other {
 		last.Text += s.Text
 		return all
 	}

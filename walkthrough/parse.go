@@ -57,10 +57,15 @@ func Parse(file, source string) (*Lesson, error) {
 }
 
 // ParseLinked is Parse for a lesson that has no file, because it comes from a link. Its Key depends on its text.
-func ParseLinked(source string) (*Lesson, error) {
+func ParseLinked(source string) (*Lesson, error) { return ParseLinkedAs("", source) }
+
+// ParseLinkedAs is ParseLinked for a link that also has the OrderName of the lesson.
+func ParseLinkedAs(orderName, source string) (*Lesson, error) {
 	l, err := Parse("lesson", source)
 	if err == nil {
 		l.linkKey = fmt.Sprintf("link:%.8x", sha256.Sum256([]byte(source)))
+		l.sharedAs = orderName
+		l.shuffle(orderSeed)
 	}
 	return l, err
 }

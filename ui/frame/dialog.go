@@ -67,6 +67,8 @@ type MenuItem struct {
 	Key, Does, Line string
 	// Disabled says why the item cannot be chosen, "" if it can.
 	Disabled string
+	// About describes the item. A touch screen shows it in the place of a missing Line.
+	About string
 }
 
 // Field is a field of a form.
@@ -116,6 +118,10 @@ type Lesson struct {
 	Marks []walkthrough.Mark
 	// CommandsKey is the key that shows folded commands.
 	CommandsKey string
+	// Words returns the text of a span for this screen. If it is nil, each span has its usual text.
+	Words func(walkthrough.Span) string
+	// OptionRows is the least height of a text that can be clicked: see Frame.OptionRows.
+	OptionRows int
 	// Outputs has the output of the step's commands.
 	Outputs []string
 	// Terms are the terms that the lesson uses for the first time.

@@ -112,6 +112,8 @@ type Frame struct {
 	Remapped map[string]string
 	// NoKeys is set for a picture on paper. Its texts name no keys: see F.
 	NoKeys bool
+	// Touch is set for a touch screen. Buttons below it replace the hints of keys, and each option has OptionRows.
+	Touch bool
 	// Commands returns the text of command number i. It may be nil.
 	Commands func(i int) string
 	Status   Status
@@ -168,6 +170,15 @@ type Verdict struct {
 
 // View returns the cluster after the step that is shown.
 func (f *Frame) View() *view.View { return &f.Step(f.At).View }
+
+// OptionRows returns the least height of an answer, or of an item of a menu. A finger needs 24 pixels (WCAG 2.5.8), and a
+// row of the page has at least 12.
+func (f *Frame) OptionRows() int {
+	if f.Touch {
+		return 2
+	}
+	return 1
+}
 
 // Past reports whether the screen shows an older step than the newest one.
 func (f *Frame) Past() bool { return f.At < f.Newest }

@@ -62,7 +62,7 @@ func (d dialogBox) size(columns int) (w, h int) {
 	if len(d.Fields) > 0 {
 		w = max(w, min(60, columns))
 	}
-	h = len(d.Lines) + len(d.Menu) + len(d.Fields)
+	h = len(d.Lines) + (len(d.Menu)+len(d.Fields))*d.f.OptionRows()
 	if d.Note != "" {
 		w, h = max(w, grid.Width(d.Note)), h+2
 	}
@@ -82,6 +82,9 @@ func (d dialogBox) foot(row grid.Canvas, more string) {
 		x = row.Text(x, 0, paint.Key, " / ")
 		drawInput(*d.Search, row, x, searchWidth)
 		x += searchWidth
+	}
+	if d.f.Touch && row.W() < frame.FullWidth {
+		return
 	}
 	keys := d.Keys
 	for len(keys) > 0 && x+paint.Width(hints(keys))+2 > end {
@@ -150,7 +153,7 @@ func (d dialogBox) visibleItems(height int) (top, rows int) {
 	if d.Note != "" {
 		height -= 2
 	}
-	rows = max(min(height, len(d.Menu)), 0)
+	rows = max(min(height/d.f.OptionRows(), len(d.Menu)), 0)
 	return firstVisible(len(d.Menu), rows, d.Chosen), rows
 }
 
@@ -158,26 +161,39 @@ func (d dialogBox) visibleItems(height int) (top, rows int) {
 func (d dialogBox) menu(c grid.Canvas, y int) int {
 	top, rows := d.visibleItems(c.H() - y)
 	for i, it := range d.Menu[top : top+rows] {
-		row := c.Row(y + i)
+		row := d.optionRows(c, y, i)
 		does, line, style := paint.Text, it.Line, paint.Command
 		if it.Disabled != "" {
 			does, line, style = paint.Faint, it.Disabled, paint.Faint
 		}
-		row.Text(2, 0, paint.Key, it.Key)
-		room := itemWidth - 6
-		if line == "" {
-			room = row.W() - 5
+		switch {
+		case d.f.Touch:
+			if line == "" {
+				line, style = it.About, paint.Dim
+			}
+			row.Within(2, 0, row.W()-2, does, it.Does)
+			row.Within(4, 1, row.W()-4, style, line)
+		case line == "":
+			row.Text(2, 0, paint.Key, it.Key)
+			row.Within(5, 0, row.W()-5, does, it.Does)
+		default:
+			row.Text(2, 0, paint.Key, it.Key)
+			row.Within(5, 0, itemWidth-6, does, it.Does)
+			row.Within(itemWidth, 0, row.W()-itemWidth, style, line)
 		}
-		row.Within(5, 0, room, does, it.Does)
-		row.Within(itemWidth, 0, row.W()-itemWidth, style, line)
 		option(d.f, row, top+i, top+i == d.Chosen)
 	}
-	return y + rows
+	return y + rows*d.f.OptionRows()
+}
+
+// optionRows returns the place of option i of a list that begins in row y.
+func (d dialogBox) optionRows(c grid.Canvas, y, i int) grid.Canvas {
+	return c.Sub(grid.Rect{Y: y + i*d.f.OptionRows(), W: c.W(), H: d.f.OptionRows()})
 }
 
 // option makes a row clickable, as option number i. A selected row gets a mark.
 func option(f *frame.Frame, row grid.Canvas, i int, selected bool) {
-	f.Hit(frame.NoPane, row, grid.Rect{W: row.W(), H: 1}, frame.Item{Kind: frame.Option, Number: uint64(i)})
+	f.Hit(frame.NoPane, row, grid.Rect{W: row.W(), H: row.H()}, frame.Item{Kind: frame.Option, Number: uint64(i)})
 	if selected {
 		row.Text(0, 0, paint.AccentStrong, "▸")
 		row.Select()
@@ -191,7 +207,7 @@ func (d dialogBox) fields(c grid.Canvas, y int) {
 		x = max(x, grid.Width(fd.Name)+4)
 	}
 	for i, fd := range d.Fields {
-		row, about := c.Row(y+i), x
+		row, about := d.optionRows(c, y, i), x
 		option(d.f, row, i, false)
 		row.Text(2, 0, paint.Dim, fd.Name)
 		if i == d.Field {

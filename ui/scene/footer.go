@@ -199,6 +199,9 @@ func upcomingRow(f *frame.Frame, c grid.Canvas) {
 
 // keys draws the keys that are valid now, as many as fit. The user can click them.
 func keys(f *frame.Frame, c grid.Canvas) {
+	if f.Touch && c.W() < frame.FullWidth { // a tablet can have a keyboard
+		return
+	}
 	end := c.W() + 1
 	for _, k := range f.Last {
 		end -= hintWidth(k) + 2

@@ -35,7 +35,7 @@ func drawHome(f *frame.Frame, screen grid.Canvas) {
 		notes = grid.Wrap(note, width)
 	}
 	last := grid.Wrap(h.Last, width)
-	rows := 1 + len(about) + len(h.Menu) + len(notes) + len(last)
+	rows := 1 + len(about) + len(h.Menu)*f.OptionRows() + len(notes) + len(last)
 	if rows >= screen.H() { // the menu must be visible
 		rows -= len(about)
 		about = nil
@@ -57,13 +57,13 @@ func drawHome(f *frame.Frame, screen grid.Canvas) {
 	}
 	y += gaps[1]
 	for i, it := range h.Menu {
-		row := c.Row(y)
+		row := c.Sub(grid.Rect{Y: y, W: width, H: f.OptionRows()})
 		row.Text(2, 0, paint.Strong, it.Does)
 		if wide {
 			row.Within(homeAbout, 0, width-homeAbout, paint.Dim, it.Line)
 		}
 		option(f, row, i, i == h.Chosen)
-		y++
+		y += f.OptionRows()
 	}
 	y += gaps[2]
 	for _, line := range notes {

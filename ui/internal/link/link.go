@@ -30,6 +30,8 @@ const (
 type Link struct {
 	// Lesson and Example are names. Session is a script, and Markdown the text of a lesson.
 	Lesson, Example, Session, Markdown string
+	// Name is the name of the lesson in Markdown, on which the order of its answers depends. It can be "".
+	Name string
 	// Step is a step of the lesson, from 1, or of the session's cluster, from 0.
 	Step int
 	// Ran is set if the commands of the lesson's step have run.
@@ -43,7 +45,10 @@ type Link struct {
 // its checksum detects a link that was cut off.
 func (l Link) String() string {
 	text := "v=1"
-	if l.Markdown != "" {
+	switch {
+	case l.Name != "":
+		text = "v=3&name=" + pack(l.Name) // chats would change some characters
+	case l.Markdown != "":
 		text = "v=2"
 	}
 	add := func(present bool, name string, value any) {
@@ -73,12 +78,12 @@ type kind struct {
 }
 
 var (
-	formats = []string{"1", "2"}
+	formats = []string{"1", "2", "3"}
 	kinds   = []kind{
 		{"lesson", "1", []string{"step", "ran"}},
 		{"example", "1", nil},
 		{"session", "1", []string{"step", "view", "node"}},
-		{"markdown", "2", []string{"step", "ran"}},
+		{"markdown", "2", []string{"step", "ran", "name"}},
 	}
 )
 
@@ -111,6 +116,9 @@ func Parse(fragment string) (Link, error) {
 	case "markdown":
 		l.Markdown, err = unpack(q.Get(k.name))
 	}
+	if err == nil && q.Has("name") {
+		l.Name, err = unpack(q.Get("name"))
+	}
 	return l, err
 }
 
@@ -120,11 +128,13 @@ func kindOf(q url.Values) (kind, error) {
 	found := slices.DeleteFunc(slices.Clone(kinds), func(k kind) bool { return q.Get(k.name) == "" })
 	switch {
 	case format != "" && !slices.Contains(formats, format):
-		return kind{}, say.Errorf("it has format %.20q; this raftviz reads the formats 1 and 2", format)
+		return kind{}, say.Errorf("it has format %.20q; this raftviz reads the formats 1 to 3", format)
 	case format == "" || len(found) != 1:
-		return kind{}, say.Errorf("it must have v=1 or v=2, and one of lesson, example, session and markdown")
+		return kind{}, say.Errorf("it must have v=1, v=2 or v=3, and one of lesson, example, session and markdown")
 	case format < found[0].since:
 		return kind{}, say.Errorf("%s needs v=%s", found[0].name, found[0].since)
+	case format < "3" && q.Has("name"):
+		return kind{}, say.Errorf("%s needs v=%s", "name", "3")
 	}
 	return found[0], nil
 }

@@ -13,13 +13,16 @@ const storedSession = "v=1&step=40&view=logs&node=2&session=eJxLziktLkktUsjLT0kt
 
 const storedLesson = "v=2&step=2&markdown=eJxTVlZwVCguSS0AAAnEAoQ"
 
-// stored has links of the formats 1 and 2. Users have such links, so never change them.
+const storedWithName = "v=3&name=eJwLVHNUMAQAA2YBCg&step=2&markdown=eJxTVlZwVCguSS0AAAnEAoQ"
+
+// stored has links of the formats 1 to 3. Users have such links, so never change them.
 var stored = map[string]Link{
 	"v=1&lesson=election":              {Lesson: "election", Step: NoStep},
 	"v=1&lesson=election&step=3&ran=1": {Lesson: "election", Step: 3, Ran: true},
 	"example=send-before-save&v=1":     {Example: "send-before-save", Step: NoStep},
 	storedSession:                      {Session: "cluster nodes=3 seed=1\nuntil leader != 0\nput x 1\nsettle\n", Step: 40, View: "logs", Node: 2},
 	storedLesson:                       {Markdown: "## A step", Step: 2},
+	storedWithName:                     {Markdown: "## A step", Name: "Q&A 1", Step: 2},
 }
 
 func TestStoredLinksKeepTheirMeaning(t *testing.T) {

@@ -140,6 +140,7 @@ func (p *page) commands(sign string) {
 			pieces: []paint.Piece{paint.In(paint.Accent, sign), paint.Label(count + " · "), paint.In(paint.Key, p.CommandsKey), paint.Label(" " + p.Within("key", "show"))},
 			item:   frame.Item{Kind: frame.Press, Name: "lesson-checks"},
 		})
+		p.enlarge(len(p.rows) - 1)
 	case p.loose:
 		for _, line := range lines {
 			p.wrap(sign, paint.In(paint.Command, line))
@@ -168,6 +169,13 @@ func (p *page) end() {
 
 // line adds a row.
 func (p *page) line(ps ...paint.Piece) { p.rows = append(p.rows, row{pieces: ps}) }
+
+// enlarge adds blank rows to the option that begins in a row, until it has OptionRows.
+func (p *page) enlarge(from int) {
+	for len(p.rows) > from && len(p.rows) < from+p.OptionRows {
+		p.rows = append(p.rows, row{pieces: []paint.Piece{paint.Plain("")}, item: p.rows[from].item, buttons: p.rows[from].buttons})
+	}
+}
 
 // gap adds a blank row between two parts, if the page is loose. A second call in a row adds
 // nothing.
@@ -201,13 +209,13 @@ func (p *page) blocks(bs []walkthrough.Block, plain grid.Style) {
 				p.line(paint.In(paint.Command, grid.Clip("  "+strings.ReplaceAll(line, "\t", "    "), p.width)))
 			}
 		case walkthrough.Item:
-			p.wrap(b.Marker+" ", pieces(b.Spans, plain)...)
+			p.wrap(b.Marker+" ", p.pieces(b.Spans, plain)...)
 		case walkthrough.Table:
 			p.table(b.Rows, plain)
 		case walkthrough.Quote:
-			p.wrap("│ ", pieces(b.Spans, plain)...)
+			p.wrap("│ ", p.pieces(b.Spans, plain)...)
 		default:
-			p.wrap("", pieces(b.Spans, plain)...)
+			p.wrap("", p.pieces(b.Spans, plain)...)
 		}
 	}
 }
@@ -216,11 +224,14 @@ var styles = map[walkthrough.Style]grid.Style{
 	walkthrough.Strong: paint.Strong, walkthrough.Term: paint.Accent, walkthrough.Literal: paint.Command,
 }
 
-func pieces(spans []walkthrough.Span, plain grid.Style) []paint.Piece {
+func (p *page) pieces(spans []walkthrough.Span, plain grid.Style) []paint.Piece {
 	return say.Each(spans, func(s walkthrough.Span) paint.Piece {
 		style := cmp.Or(styles[s.Style], plain)
 		if s.Mark != (walkthrough.Mark{}) && plain != paint.Dim { // a dim text is about an earlier picture
 			style |= grid.Highlight
+		}
+		if p.Words != nil {
+			s.Text = p.Words(s)
 		}
 		return paint.In(style, s.Text)
 	})
@@ -233,7 +244,7 @@ func (p *page) question() {
 		return
 	}
 	first := len(p.rows)
-	p.wrap("? ", pieces(q.Text, paint.Strong)...)
+	p.wrap("? ", p.pieces(q.Text, paint.Strong)...)
 	for i, o := range q.Options {
 		from := len(p.rows)
 		mark, style := "  ", paint.Text
@@ -244,10 +255,11 @@ func (p *page) question() {
 			mark, style = "✓ ", paint.Good
 		}
 		key := fmt.Sprint(i + 1)
-		p.wrap(mark+key+" ", pieces(o.Text, style)...)
+		p.wrap(mark+key+" ", p.pieces(o.Text, style)...)
 		for r := from; r < len(p.rows) && !p.Ran; r++ {
 			p.rows[r].item = frame.Item{Kind: frame.Press, Name: "lesson-answer-" + key}
 		}
+		p.enlarge(from)
 	}
 	if !p.Ran {
 		p.asked = [2]int{first, len(p.rows)}
@@ -298,7 +310,7 @@ func (p *page) answer() {
 	if q == nil || p.Right < 0 {
 		return
 	}
-	right := pieces(q.Options[p.Right].Text, paint.Strong)
+	right := p.pieces(q.Options[p.Right].Text, paint.Strong)
 	if p.Chosen == p.Right {
 		p.wrap("✓ ", append([]paint.Piece{paint.In(paint.Good, spaced(p.T("right:")))}, right...)...)
 	} else {
@@ -312,9 +324,9 @@ func (p *page) answer() {
 }
 
 func (p *page) wrongAnswer(o *walkthrough.Option) {
-	text := pieces(o.Text, paint.Warn)
+	text := p.pieces(o.Text, paint.Warn)
 	if len(o.WhyNot) > 0 {
-		text = append(append(text, paint.Label(" · ")), pieces(o.WhyNot, paint.Text)...)
+		text = append(append(text, paint.Label(" · ")), p.pieces(o.WhyNot, paint.Text)...)
 	}
 	p.wrap("✗ ", text...)
 }

@@ -17,7 +17,7 @@ const (
 
 // table adds a table. If it is wider than the page, its cells wrap. If that is not enough, each row becomes an item of a list.
 func (p *page) table(rows [][]walkthrough.Cell, plain grid.Style) {
-	widths, fits := columnWidths(rows, p.width)
+	widths, fits := p.columnWidths(rows, p.width)
 	if !fits {
 		p.tableAsList(rows, plain)
 		return
@@ -38,11 +38,11 @@ func (p *page) table(rows [][]walkthrough.Cell, plain grid.Style) {
 }
 
 // columnWidths returns the widths of a table's columns in a place with so many columns. The widest ones shrink first.
-func columnWidths(rows [][]walkthrough.Cell, room int) (widths []int, fits bool) {
+func (p *page) columnWidths(rows [][]walkthrough.Cell, room int) (widths []int, fits bool) {
 	widths = slices.Repeat([]int{1}, len(rows[0]))
 	for _, row := range rows {
 		for i, c := range row {
-			widths[i] = max(widths[i], min(paint.Width(pieces(c.Spans, paint.Text)), room))
+			widths[i] = max(widths[i], min(paint.Width(p.pieces(c.Spans, paint.Text)), room))
 		}
 	}
 	total := columnGap * (len(widths) - 1)
@@ -67,7 +67,7 @@ func (p *page) tableRow(cells []walkthrough.Cell, widths []int, plain grid.Style
 	var lines [][]paint.Piece
 	x := 0
 	for i, c := range cells {
-		for y, text := range paint.Lines(widths[i], pieces(c.Spans, plain)...) {
+		for y, text := range paint.Lines(widths[i], p.pieces(c.Spans, plain)...) {
 			if y == len(lines) {
 				lines = append(lines, nil)
 			}
@@ -91,9 +91,9 @@ func (p *page) tableAsList(rows [][]walkthrough.Cell, plain grid.Style) {
 		for i, c := range row {
 			var label []paint.Piece
 			if len(rows) > 1 && len(rows[0][i].Spans) > 0 {
-				label = append(pieces(rows[0][i].Spans, paint.Dim), paint.Label(p.T(": ")))
+				label = append(p.pieces(rows[0][i].Spans, paint.Dim), paint.Label(p.T(": ")))
 			}
-			p.wrap(sign, append(label, pieces(c.Spans, plain)...)...)
+			p.wrap(sign, append(label, p.pieces(c.Spans, plain)...)...)
 			sign = "  "
 		}
 	}

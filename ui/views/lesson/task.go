@@ -18,7 +18,7 @@ func (p *page) task() {
 		p.gap()
 	}
 	first := len(p.rows)
-	p.wrap("? ", pieces(t.Text, paint.Strong)...)
+	p.wrap("? ", p.pieces(t.Text, paint.Strong)...)
 	switch {
 	case p.Ran || p.Solves:
 		p.script(p.T("solution:"), p.Step.ActsAfterSetup())
@@ -95,7 +95,7 @@ func (p *page) hints() {
 	for i, hint := range p.Step.Task.Hints[:min(p.Task.Hints, len(p.Step.Task.Hints))] {
 		if p.loose || i == p.Task.Hints-1 && !p.Task.Searched {
 			p.gap()
-			p.wrap("→ ", pieces(hint, paint.Text)...)
+			p.wrap("→ ", p.pieces(hint, paint.Text)...)
 		}
 	}
 	p.gap()

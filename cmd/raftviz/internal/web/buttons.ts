@@ -1,7 +1,7 @@
 // The buttons below the terminal, and the keys that they change.
 import { all, element, isTouch, language, settings } from "./surroundings";
 import { terminal } from "./terminal";
-import type { Input } from "./protocol";
+import type { Button, Input } from "./protocol";
 
 const isPressed = (id: string) => element(id).ariaPressed === "true";
 
@@ -12,6 +12,11 @@ function withModifiers(key: string): string {
   if (isPressed("alt")) key = "\x1b" + key;
   element("ctrl").ariaPressed = element("alt").ariaPressed = "false";
   return key;
+}
+
+/** showButtons fills the row that a touch screen has for what can be done now. */
+export function showButtons(buttons: Button[]) {
+  element("offered").replaceChildren(...buttons.map(({ name, label }) => Object.assign(document.createElement("button"), { name, textContent: label })));
 }
 
 /** connectButtons sends the keys and the buttons to the program. */
@@ -33,6 +38,13 @@ export function connectButtons(send: (input: Input) => void) {
       terminal.focus();
     });
   }
+  element("offered").addEventListener("click", ({ target }) => {
+    if (!(target instanceof HTMLButtonElement)) return;
+    if (target.name === "keyboard") return element("keyboard").click();
+    more.ariaExpanded = "false";
+    send({ kind: "button", text: target.name });
+    terminal.focus();
+  });
   element("screen").addEventListener("pointerdown", () => (more.ariaExpanded = "false"));
   element("language").addEventListener("click", () => {
     settings.set("lang", language === "zh" ? "en" : "zh");

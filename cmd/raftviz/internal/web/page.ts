@@ -4,8 +4,8 @@ import * as brotli from "brotli-dec-wasm/web/bg.wasm";
 import { expose, type Remote, wrap } from "comlink";
 import { type FileWithPath, fromEvent } from "file-selector";
 import { firstVisit, showPlace, visit } from "./address";
-import { connectButtons } from "./buttons";
-import { all, element, isFigure, language, seen, settings } from "./surroundings";
+import { connectButtons, showButtons } from "./buttons";
+import { all, element, isFigure, isTouch, language, seen, settings } from "./surroundings";
 import { draw, terminal, themes } from "./terminal";
 import type { Actions, Input, Program } from "./protocol";
 
@@ -58,6 +58,7 @@ function start(code: WebAssembly.Module) {
   function end(output: unknown) {
     thread.terminate();
     [program, unsaved, chosenBytes, isOpen] = [undefined, false, 0, false];
+    showButtons([]);
     show("ended", String(output));
   }
   thread.onerror = ({ message }) => end(message);
@@ -78,6 +79,7 @@ function start(code: WebAssembly.Module) {
 const actions: Actions = {
   show,
   showPlace,
+  showButtons,
   /** speak fills the live regions. A screen reader reads those that change. */
   speak(texts: Record<string, string>) {
     for (const [name, text] of Object.entries(texts)) {
@@ -128,7 +130,7 @@ function display() {
   const name = (settings.has("theme") ? settings.get("theme") === "dark" : prefersDark.matches) ? "dark" : "light";
   terminal.options.theme = themes[name];
   Object.assign(document.documentElement.style, { colorScheme: name, background: themes[name].background });
-  send({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name, motion: !prefersStill.matches });
+  send({ kind: "display", cols: terminal.cols, rows: terminal.rows, theme: name, motion: !prefersStill.matches, touch: isTouch });
 }
 
 /** These limits are also in index.html and docs/limits.md. */

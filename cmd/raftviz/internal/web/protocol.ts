@@ -7,7 +7,10 @@ export type Place = { screen: number; atHome: boolean };
 export type Input =
   | { kind: "keys" | "button" | "open" | "start" | "doubtful-download"; text: string }
   | { kind: "visit"; text: string; place?: Place }
-  | { kind: "display"; cols: number; rows: number; theme: string; motion: boolean };
+  | { kind: "display"; cols: number; rows: number; theme: string; motion: boolean; touch: boolean };
+
+/** Button is a button of a touch screen: see ui/touch.go. */
+export type Button = { name: string; label: string };
 
 export type Chosen = { path: string; file: File };
 
@@ -24,6 +27,7 @@ export interface Program {
 export interface Actions {
   show(id: string, text?: string): void;
   showPlace(place: Place, fragment: string, title: string, isNew: boolean): void;
+  showButtons(buttons: Button[]): void;
   speak(texts: Record<string, string>): void;
   draw(frame: string, hasWork: boolean): void;
   setState(name: string, text: string | null): void;

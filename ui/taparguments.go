@@ -1,0 +1,123 @@
+package ui
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file lets the user choose the arguments of a command by taps.
+
+// tickCounts are the numbers of ticks on offer.
+var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
+
+// byTaps returns the items of a key's menu. Those that need arguments offer them, instead of opening the prompt.
+func byTaps(m *Model, items []item) []item {
+	return say.Each(items, func(it item) item {
+		switch it.key = ""; {
+		case it.disabled != "":
+		case it.groupLine != nil:
+			return groupMenu(m, it.does, it.groupLine, nil)
+		case it.endings != nil:
+			return withEndings(m, it)
+		}
+		return it
+	})
+}
+
+// withEndings returns the menu of the commands that complete an item.
+func withEndings(m *Model, it item) item {
+	items := say.Each(it.endings, func(end string) item { return item{does: end, line: it.line + end} })
+	return submenu(m, it.does, append(items, typedItem(m, it.line))...)
+}
+
+// typedItem opens the prompt with the beginning of a command.
+func typedItem(m *Model, line string) item {
+	return item{does: m.T("type something else"), line: line, complete: true}
+}
+
+// groupLine returns a command for some nodes. chosen and others are lists such as "1,2".
+type groupLine func(chosen, others string) string
+
+func settleLine(chosen, _ string) string         { return "settle " + chosen }
+func partitionLine(chosen, others string) string { return "partition " + chosen + " | " + others }
+
+// groupMenu lets the user choose some of the nodes, one with each tap. Its last item runs the command.
+func groupMenu(m *Model, title string, line groupLine, chosen []string) item {
+	var items []item
+	var in, out []string
+	for _, n := range m.view().Nodes {
+		word := m.view().Word(n.ID)
+		sign, next := "○ ", append(slices.Clone(chosen), word)
+		if slices.Contains(chosen, word) {
+			sign, next = "✓ ", slices.DeleteFunc(next, func(w string) bool { return w == word })
+			in = append(in, word)
+		} else {
+			out = append(out, word)
+		}
+		items = append(items, item{does: sign + m.Node(n.ID), act: func(m *Model) { groupMenu(m, title, line, next).act(m) }})
+	}
+	run := item{does: m.T("done"), line: line(strings.Join(in, ","), strings.Join(out, ","))}
+	if in == nil || out == nil {
+		run = item{does: m.T("choose some nodes, but not all"), act: func(m *Model) { groupMenu(m, title, line, chosen).act(m) }}
+	}
+	return submenu(m, title, append(items, run)...)
+}
+
+// The menus of requests have at most so many keys, and so many values for each.
+const tapKeys, tapValues = 4, 3
+
+// knownKeys returns some keys of the stores, and x and y.
+func knownKeys(v *view.View) []string {
+	keys := []string{"x", "y"}
+	for _, n := range v.Nodes {
+		for key := range n.KV.All {
+			if len(keys) == tapKeys {
+				return keys
+			}
+			if key = command.Quote(key); !slices.Contains(keys, key) {
+				keys = append(keys, key)
+			}
+		}
+	}
+	return keys
+}
+
+// putMenu offers puts. via is the end of their commands.
+func putMenu(m *Model, via string) item {
+	var items []item
+	for _, key := range knownKeys(m.view()) {
+		for value := 1; value <= tapValues; value++ {
+			items = append(items, item{does: fmt.Sprintf("%s=%d", key, value), line: fmt.Sprintf("put %s %d%s", key, value, via)})
+		}
+	}
+	return submenu(m, m.tapLabel("put"), append(items, typedItem(m, "put "))...)
+}
+
+// readMenu offers both kinds of reads. via is the end of their commands.
+func readMenu(m *Model, via string) item {
+	var items []item
+	for _, key := range knownKeys(m.view()) {
+		items = append(items,
+			item{does: m.F("%s from its own store", key), line: "get " + key + via},
+			item{does: m.F("%s with ReadIndex", key), line: "read " + key + via})
+	}
+	return submenu(m, m.tapLabel("get"), append(items, typedItem(m, "get "))...)
+}
+
+// linkEndings returns the nodes to which a node has links, and the links that are cut, as words of commands.
+func linkEndings(v *view.View, from view.NodeID) (peers, cut []string) {
+	for _, n := range v.Nodes {
+		if n.ID != from {
+			peers = append(peers, v.Word(n.ID))
+		}
+	}
+	if v.Links != nil {
+		cut = say.Each(v.Links.Cut, func(l view.Link) string { return v.Word(l.From) + "->" + v.Word(l.To) })
+	}
+	return peers, cut
+}
