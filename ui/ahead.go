@@ -75,7 +75,7 @@ func (m *Model) commandPrompt() *promptLine {
 // prompt that was open before msg, nil for none.
 func (m *Model) keepPrompt(p *promptLine, msg tea.Msg) {
 	switch msg.(type) {
-	case tea.KeyMsg, tea.MouseMsg:
+	case tea.KeyMsg, tea.MouseMsg, buttonPress:
 		return // the user has closed the prompt
 	}
 	if p != nil && m.overlay != nil && m.overlay != overlay(p) {

@@ -7,6 +7,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
+// buttonPress is the message for a button. It has the name of the button.
+type buttonPress string
+
 // pressButton does what a button below the page's screen says. If the cluster is covered, a button for it acts as esc.
 func pressButton(m *Model, name string) {
 	m.transit.skip()

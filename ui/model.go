@@ -118,6 +118,8 @@ func (m *Model) route(msg tea.Msg) {
 			m.transit.skip()
 		}
 		m.mouse(msg)
+	case buttonPress:
+		pressButton(m, string(msg))
 	case tea.ResumeMsg:
 		if !m.appearance.NoMouse {
 			m.async(tea.EnableMouseCellMotion)

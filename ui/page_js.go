@@ -170,7 +170,7 @@ func (p *webPage) View() string {
 func (p *webPage) message(e js.Value) tea.Msg {
 	switch text := e.Get("text").String(); e.Get("kind").String() {
 	case "button":
-		return func() { pressButton(p.top(), text) }
+		return buttonPress(text)
 	case "open":
 		return p.whenIdle(func(m *Model) { openFiles(m, strings.Split(text, "\x00")) })
 	case "start": // the address has no link

@@ -63,7 +63,7 @@ func TestReplayPlaysAnExampleFromItsBeginning(t *testing.T) {
 	p.enter("examples put")
 	first := p.m.at
 	p.press("}")
-	p.send(func() { pressButton(p.m, "replay") })
+	p.send(buttonPress("replay"))
 	if p.m.at != first || !p.m.play.On() {
 		t.Errorf("at step %d, want to play from step %d", p.m.at, first)
 	}

@@ -30,7 +30,7 @@ func TestTheButtonSharesAlsoAboveAMenu(t *testing.T) {
 		p := openAtHome(t, 80, 24)
 		p.m.appearance.PageURL, p.m.clipboard, p.m.terminal = testPage, nil, &strings.Builder{}
 		p.press(keys...)
-		p.send(func() { pressButton(p.m, "share") })
+		p.send(buttonPress("share"))
 		p.shows("a link to this screen", testPage)
 	}
 }
@@ -38,7 +38,7 @@ func TestTheButtonSharesAlsoAboveAMenu(t *testing.T) {
 func TestAStepThatPlaysDoesNotHideAnErrorOfShare(t *testing.T) {
 	s := openPlaying(t, small)
 	s.press("2", " ")
-	s.send(func() { pressButton(s.m, "share") })
+	s.send(buttonPress("share"))
 	s.watch()
 	s.shows("share: write the address")
 }

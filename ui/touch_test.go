@@ -39,7 +39,7 @@ func (s *screen) tapButton(label string, items ...string) {
 	if i < 0 {
 		s.t.Fatalf("there is no button %q among %v", label, all)
 	}
-	s.send(func() { pressButton(s.m, all[i].name) })
+	s.send(buttonPress(all[i].name))
 	s.tapItems(items...)
 }
 
@@ -89,7 +89,7 @@ func TestEachViewLeadsToTheNodesByButtons(t *testing.T) {
 			t.Errorf("the view is %v, want %v", s.m.page, p)
 		}
 		s.tapButton("actions", "n3", "tick", "1")
-		s.status("tick 3", "")
+		s.status("tick 3 1", "")
 	}
 }
 
@@ -97,7 +97,7 @@ func TestALateTapOnAButtonDoesNothing(t *testing.T) {
 	s := openPhone(t)
 	before := s.m.View()
 	for _, name := range []string{"menu-close", "lesson-steps"} {
-		if s.send(func() { pressButton(s.m, name) }); s.m.View() != before {
+		if s.send(buttonPress(name)); s.m.View() != before {
 			t.Errorf("%s has changed the screen:\n%s", name, s.m.View())
 		}
 	}
