@@ -46,10 +46,7 @@ func linkToLesson(w *walk.Walk) (link.Link, error) {
 		l.Lesson = w.Lesson.Name
 		return l, nil
 	}
-	l.Markdown = w.Lesson.Source()
-	if w.Lesson.Questions() > 0 {
-		l.Name = w.Lesson.OrderName()
-	}
+	l.Markdown, l.Name = w.Lesson.Source(), w.Lesson.OrderName()
 	if len(l.Markdown) > link.MaxText {
 		return l, say.Errorf("the lesson has %d bytes; at most %d are allowed", len(l.Markdown), link.MaxText)
 	}

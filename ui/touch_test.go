@@ -194,3 +194,10 @@ func (s *screen) tapEachAnswer(count int) {
 		}
 	}
 }
+
+func TestNarrowLogsListTheContentOfTheirEntries(t *testing.T) {
+	s := openPhone(t)
+	s.do("put x blue", "settle")
+	s.tapButton("view", "logs")
+	s.shows("2/5 put x=blue")
+}

@@ -92,8 +92,13 @@ func (q *Question) line(right *int) script.Line {
 // the same order, and a reader sees it again the next day.
 const orderSeed = 1
 
-// OrderName returns the name on which the order of the options depends. A link passes it on.
-func (l *Lesson) OrderName() string { return cmp.Or(l.sharedAs, l.Name) }
+// OrderName returns the name that a link needs to keep the order of the options, "" if it needs none.
+func (l *Lesson) OrderName() string {
+	if l.linkKey != "" || l.Questions() == 0 {
+		return l.sharedAs
+	}
+	return l.Name
+}
 
 // shuffle changes the order of the options of each question, so that the place of an option says nothing about
 // it. The order depends on the seed, the name of the lesson, the step, and the conditions of the options. So it
@@ -104,7 +109,7 @@ func (l *Lesson) shuffle(seed int) {
 			continue
 		}
 		random := func(o Option) []byte {
-			sum := sha256.Sum256(fmt.Append(nil, seed, l.OrderName(), i, o.Right))
+			sum := sha256.Sum256(fmt.Append(nil, seed, cmp.Or(l.sharedAs, l.Name), i, o.Right))
 			return sum[:]
 		}
 		slices.SortFunc(s.Question.Options, func(a, b Option) int { return bytes.Compare(random(a), random(b)) })

@@ -54,12 +54,21 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 		text = value // the key and the value distinguish entries, "put" does not
 	}
 	c.Within(x, 0, end-x, style, text)
-	if e := col.Log.Entry(i); e != nil && text != "" && grid.Width(text) > end-x {
+	if e := col.Log.Entry(i); e != nil && s.needsFootnote(e.Term, text, end-x) {
 		s.cut.Add(paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d", e.Term, i)), s.f.EntryText(e))
 	}
 	if !col.Up {
 		c.Restyle(paint.Fade)
 	}
+}
+
+// needsFootnote reports whether the content of an entry belongs below the logs. text is that of its cell, which has room
+// columns for it. A narrow pane has no texts, and lists all entries but those of term 1, with which a cluster starts.
+func (s *sheet) needsFootnote(term uint64, text string, room int) bool {
+	if text == "" {
+		return s.narrow && term > 1
+	}
+	return grid.Width(text) > room
 }
 
 // content returns the text of a cell: the content of the entry, or the message that carries the

@@ -29,6 +29,8 @@ type sheet struct {
 	columns []column
 	// width is the width of a column, and gutter the width of the indexes left of the columns.
 	width, gutter int
+	// narrow is set if the pane has less than the width that a screen of 80 columns or a lesson leaves.
+	narrow bool
 	// lead is the leader of the highest term, nil if there is none.
 	lead *view.Node
 	// held is the index of the leader's last entry that is held back, 0 for none: a majority has
@@ -131,6 +133,7 @@ func newSheet(f *frame.Frame, width int) *sheet {
 		term = max(term, n.Log.Term(n.Log.Last()))
 	}
 	s.first = max(s.first, 2) - 1 // a row for the last compacted entry
+	s.narrow = width < frame.FullWidth-2
 	s.tile = paint.TileFor(term)
 	s.gutter = 3 + max(len(strconv.FormatUint(s.last, 10)), 3) + 2
 	s.width = min((width-s.gutter)/len(nodes), maxColumnWidth)

@@ -62,7 +62,7 @@ func firstClauses(text string, width int) string {
 func (v *readyView) title(room int) []paint.Piece {
 	name := v.Node(v.ReadyNode())
 	title := []paint.Piece{paint.In(paint.Title, "Ready"), paint.Label(v.F(" of %s", name))}
-	if v.Pinned && !v.NoKeys {
+	if v.Pinned && !v.NoKeys && !v.Touch {
 		key, left := v.Key("follow-node", "0"), room-paint.Width(title)-len(" #10")
 		title = append(title, paint.In(paint.Accent, grid.Fit(left, v.F(" (pinned, %s frees it)", key), v.F(" (%s unpins)", key))))
 	}
