@@ -25,7 +25,7 @@ func pressButton(m *Model, name string) {
 	case m.overlay != nil:
 		m.overlay.key(m, tea.KeyMsg{Type: tea.KeyEsc})
 	case name == actionsButton:
-		actionsMenu(m).act(m)
+		m.inTurn(func(m *Model) { actionsMenu(m).act(m) })
 	case name == viewButton:
 		viewMenu(m).act(m)
 	case m.named(name) != nil && !m.named(name).actsOnMain(): // the button was of a dialog or a screen that has closed

@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -19,7 +18,7 @@ var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
 func byTaps(m *Model, items []item) []item {
 	return say.Each(items, func(it item) item {
 		switch it.key = ""; {
-		case it.disabled != "":
+		case it.disabled != "" || isForbidden(m, it):
 		case it.groupLine != nil:
 			return groupMenu(m, it.does, it.groupLine, nil)
 		case it.endings != nil:
@@ -68,31 +67,49 @@ func groupMenu(m *Model, title string, line groupLine, chosen []string) item {
 	return submenu(m, title, append(items, run)...)
 }
 
-// The menus of requests have at most so many keys, and so many values for each.
-const tapKeys, tapValues = 4, 3
+// maxChoices is the number of keys, and of values for each, that fit on a phone.
+const maxChoices = 4
 
-// knownKeys returns some keys of the stores, and x and y.
-func knownKeys(v *view.View) []string {
-	keys := []string{"x", "y"}
-	for _, n := range v.Nodes {
-		for key := range n.KV.All {
-			if len(keys) == tapKeys {
-				return keys
-			}
-			if key = command.Quote(key); !slices.Contains(keys, key) {
-				keys = append(keys, key)
+// wordsOfTask returns the values that an argument has in the solution of the open task, because its goal can name them.
+func wordsOfTask(m *Model, argument string) (words []string) {
+	if task := openTask(m); task != nil {
+		for _, line := range task.Solution {
+			if word, ok := line.Command.Args[argument].(string); ok {
+				words = append(words, word)
 			}
 		}
 	}
-	return keys
+	return words
+}
+
+// choices returns the first different words, sorted and quoted.
+func choices(words []string) (first []string) {
+	for _, word := range say.Each(words, command.Quote) {
+		if len(first) < maxChoices && !slices.Contains(first, word) {
+			first = append(first, word)
+		}
+	}
+	slices.Sort(first)
+	return first
+}
+
+// knownKeys returns the keys for requests: those of the task, those that were written last, and x and y.
+func knownKeys(m *Model) []string {
+	keys := wordsOfTask(m, "KEY")
+	for _, n := range m.view().Nodes {
+		if last, ok := n.KV.Last(); ok {
+			keys = append(keys, last.Key)
+		}
+	}
+	return choices(append(keys, "x", "y"))
 }
 
 // putMenu offers puts. via is the end of their commands.
 func putMenu(m *Model, via string) item {
 	var items []item
-	for _, key := range knownKeys(m.view()) {
-		for value := 1; value <= tapValues; value++ {
-			items = append(items, item{does: fmt.Sprintf("%s=%d", key, value), line: fmt.Sprintf("put %s %d%s", key, value, via)})
+	for _, key := range knownKeys(m) {
+		for _, value := range choices(append(wordsOfTask(m, "VALUE"), "1", "2", "3")) {
+			items = append(items, item{does: key + "=" + value, line: "put " + key + " " + value + via})
 		}
 	}
 	return submenu(m, m.tapLabel("put"), append(items, typedItem(m, "put "))...)
@@ -101,7 +118,7 @@ func putMenu(m *Model, via string) item {
 // readMenu offers both kinds of reads. via is the end of their commands.
 func readMenu(m *Model, via string) item {
 	var items []item
-	for _, key := range knownKeys(m.view()) {
+	for _, key := range knownKeys(m) {
 		items = append(items,
 			item{does: m.F("%s from its own store", key), line: "get " + key + via},
 			item{does: m.F("%s with ReadIndex", key), line: "read " + key + via})

@@ -45,6 +45,9 @@ func taskButtons(m *Model) []frame.Hint {
 		return nil
 	}
 	button := func(action, does string) frame.Hint {
+		if m.appearance.touch {
+			return frame.Hint{Key: "[" + does + "]", Action: action}
+		}
 		return frame.Hint{Key: m.keyOf(action), Does: does, Action: action}
 	}
 	hint, undo := button("lesson-hint", m.Within("key", "hint")), button("undo", m.Within("key", "undo"))

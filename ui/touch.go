@@ -36,16 +36,25 @@ func touchButtons(m *Model, f *frame.Frame) []button {
 		return nil
 	case f.Dialog != nil || f.Prompt != nil:
 		return overlayButtons(m, f)
-	case m.running != nil:
-		return []button{{"leave", m.keyOf("leave")}}
 	case m.home != nil:
 		return nil
 	}
 	all := []button{{actionsButton, m.Within("button", "actions")}, {viewButton, m.Within("button", "view")}}
-	if m.mode.traits().hasText {
-		all = append(all, button{"lesson-steps", m.Within("button", "lesson")})
+	if openTask(m) != nil {
+		all = append(all, button{"settle", m.tapLabel("settle")})
 	}
-	return all
+	if m.mode.traits().hasText && m.running == nil {
+		return append(all, button{"lesson-steps", m.Within("button", "lesson")})
+	}
+	return append(all, button{"leave", m.keyOf("leave")}) // in the same place, so that the others do not move
+}
+
+// openTask returns the task that the user is solving, nil for none.
+func openTask(m *Model) *walkthrough.Task {
+	if w := walkOf(m); w != nil && !m.away() {
+		return w.OpenTask()
+	}
+	return nil
 }
 
 // dialogButtons are the actions of overlays that need a button. Taps and swipes do the others.
@@ -81,6 +90,7 @@ func useTouch(m *Model) {
 		m.buttons[action] = "[" + label + "]"
 	}
 	m.buttons["lesson-steps"] = "[" + m.Within("button", "lesson") + "]"
+	m.buttons["lesson-skip"] = "[" + m.Within("key", "skip") + "]"
 	m.buttons["lesson-checks"] = m.Within("button", "tap to")
 	m.buttons["lesson-read-on"], m.buttons["lesson-read-back"] = m.Within("button", "swipe"), m.Within("button", "swipe")
 }

@@ -115,17 +115,22 @@ type button struct {
 
 // buttons adds the actions of the task, in as many rows as they need.
 func (p *page) buttons() {
-	const gap = "  "
-	x := p.width
+	gap, x := "  ", p.width
+	if p.OptionRows > 1 { // the buttons have brackets
+		gap = ""
+	}
+	first := len(p.rows)
 	for _, h := range p.Task.Buttons {
 		width := grid.Width(h.Key + " " + h.Does)
 		if x+len(gap)+width > p.width {
+			p.enlarge(first)
+			first, x = len(p.rows), 0
 			p.line()
-			x = 0
 		}
 		r := &p.rows[len(p.rows)-1]
 		r.pieces = append(r.pieces, paint.Plain(gap), paint.In(paint.Key, h.Key), paint.Label(" "+h.Does))
 		r.buttons = append(r.buttons, button{x + len(gap), width, frame.Item{Kind: frame.Press, Name: h.Action}})
 		x += len(gap) + width
 	}
+	p.enlarge(first)
 }

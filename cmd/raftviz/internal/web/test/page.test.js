@@ -194,7 +194,7 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   await page.keyboard.type("w3");
   await shows(page, /: ?tick 3/);
   await page.keyboard.press("Enter");
-  await shows(page, /› tick 3.*next/);
+  await shows(page, /› tick 3 +branch-1 begins/);
   await press(page, "play / pause");
   await shows(page, /playing/);
   await page.keyboard.press("?");
