@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"slices"
+
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/ui/internal/link"
@@ -78,13 +80,24 @@ func openLinkedMarkdown(m *Model, l link.Link) error {
 // checkLinkedLines returns an error if a command of a lesson is too long for a link.
 func checkLinkedLines(l *walkthrough.Lesson) error {
 	for _, step := range l.Steps {
-		for _, line := range step.Lines {
+		for _, line := range slices.Concat(step.Lines, checksOf(step.Task)) {
 			if n, limit := len(line.Command.String()), linkLimits().Line; n > limit {
 				return &script.Error{Name: l.File, Line: line.Number, Err: say.Errorf("the line has %d bytes; %d are allowed here", n, limit)}
 			}
 		}
 	}
 	return nil
+}
+
+// checksOf returns the checks of a task, which can be nil.
+func checksOf(t *walkthrough.Task) (lines []script.Line) {
+	if t == nil {
+		return nil
+	}
+	for _, c := range slices.Concat(t.Checks, t.Always) {
+		lines = append(lines, script.Line{Number: t.Line, Command: c})
+	}
+	return lines
 }
 
 // showLinkedStep opens a lesson at the step that a link names.

@@ -369,8 +369,10 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 		err = closing
 	}
 	crashed := s.crashed()
-	for _, above := range s.open[1:] {
-		err = cmp.Or(err, above.close())
+	for _, other := range s.open {
+		if other != m { // a lesson can have replaced the first screen
+			err = cmp.Or(err, other.close())
+		}
 	}
 	switch {
 	case crashed != nil:

@@ -73,20 +73,28 @@ func moveHints(m *Model) (hints []frame.Hint) {
 	for _, action := range movesInTasks {
 		b := m.named(action)
 		isHidden := len(b.keys) == 0 || b.hint.when != nil && !b.hint.when(m)
-		if !isHidden && b.offered(m) && whyForbidden(m, m.lineFor(b.line)) == "" {
+		if !isHidden && b.offered(m) && isAllowed(m, b) {
 			hints = append(hints, b.hintNow(m))
 		}
 	}
 	return hints
 }
 
-// whyForbidden returns why the open task refuses a line, "" if it does not, or if the line is not complete.
+// isAllowed reports whether the open task allows what a key does. The menu of the faults also has their repairs.
+func isAllowed(m *Model, b *binding) bool {
+	return b.name() == "faults" || whyForbidden(m, b.line) == ""
+}
+
+// whyForbidden returns why the open task refuses a line, "" if it does not. The line need not be complete.
 func whyForbidden(m *Model, line string) string {
 	w := walkOf(m)
 	if w == nil || w.OpenTask() == nil || m.away() {
 		return ""
 	}
 	c, _ := (&command.Parser{View: m.view()}).Parse(line)
+	if spec := command.SpecOf(line); c.Spec == nil && spec != nil {
+		c, _ = command.Parse(spec.Examples[0])
+	}
 	faults := w.Attempt.Faults
 	if m.past() {
 		faults = 0 // a move here replaces the later ones

@@ -10,6 +10,7 @@ import (
 func FuzzProgress(f *testing.F) {
 	f.Add("[lessons.election]\nstep = 99\nanswers = {2 = 1, 3 = 9}\nlater = [1.5, 2026-12-17]\n")
 	f.Add("other = 'x'\n[lessons.election.chosen]\n2 = 'leader == 1'\n[lessons.tour]\nfinished = true\n")
+	f.Add("[lessons.election.solved]\n14 = 3\nx = -1\n")
 	l := Own("en").Find("election")
 	f.Fuzz(func(t *testing.T, text string) {
 		file := filepath.Join(t.TempDir(), "progress.toml")

@@ -130,6 +130,9 @@ func describeBlocks(bs []Block) string {
 // the lab.
 func FuzzParse(f *testing.F) {
 	f.Add(template)
+	for _, c := range taskCases {
+		f.Add(taskLesson(c.lines))
+	}
 	f.Add(frontMatter + "## A\n\n```raft\nsave x\n```\n")
 	f.Add(frontMatter + "## A\n\n- a\n  - b\n    ```raft\n    settle\n    ```\n")
 	f.Add(frontMatter + "## A\n\n<!-- a\n\n```question\n> x\n- a :: b\n")

@@ -58,7 +58,7 @@ func Limits(in lang.Language, t *walkthrough.Task, faults int) (parts []string) 
 		parts = append(parts, in.F("faults left: %d of %d", most-faults, most))
 	}
 	if names := t.Limits.Only(); names != nil {
-		parts = append(parts, in.F("only running and %s", strings.Join(names, ", ")))
+		parts = append(parts, in.F("allowed: running, %s", strings.Join(names, ", ")))
 	}
 	if names := t.Limits.Without(); names != nil {
 		parts = append(parts, in.F("not allowed: %s", strings.Join(names, ", ")))
