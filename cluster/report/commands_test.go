@@ -26,12 +26,11 @@ safety  no property is violated
 `},
 		"no leader": {"settle\ncampaign 1\nsettle\ncrash 1\ncrash 2", `
 steps   81 in 0 ticks
-leader  no node has led since step 80 (tick 0); the last leader was n1
-        no leader can be elected: n3 reaches 1 of 3 voters and needs 2
-          n1  is down
-          n2  is down
+leader  n3 has no quorum without n1, n2: n1 is down; n2 is down
+        no node has led since step 80 (tick 0); the last leader was n1
+        quorum lost since step 81: no voter reaches a majority
+        n3 reaches 1 of 3 voters and needs 2
         try: restart 1, restart 2
-        this began in step 81 (tick 0)
 safety  no property is violated
 `},
 		"an expectation fails": {"settle\ncampaign 1\nsettle\nexpect term == 2\nexpect leader == 2", `

@@ -235,3 +235,10 @@ func (l *Log) releaseCompacted() {
 	l.chunks = slices.Clone(l.chunks)
 	l.chunks[0] = c
 }
+
+// NewerThan reports whether raft treats the log as newer than another one (Raft 5.4.1). It compares the terms of the last
+// entries, and if they are equal the indices.
+func (l *Log) NewerThan(other *Log) bool {
+	term, otherTerm := l.Term(l.Last()), other.Term(other.Last())
+	return term > otherTerm || term == otherTerm && l.Last() > other.Last()
+}

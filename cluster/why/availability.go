@@ -3,7 +3,6 @@ package why
 import (
 	"slices"
 
-	"raftviz/cluster/history"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -54,7 +53,7 @@ func (s State) Lost() bool { return s == Deadlocked || s == QuorumLost }
 // leaves out a half in which Node reaches a majority.
 func (a *Availability) Missing() []view.NodeID { return a.quorum.missing() }
 
-// AvailabilityOf returns the availability of the cluster in v.
+// AvailabilityOf estimates the availability of the cluster in v. The answers of this package use no outlook besides it.
 func AvailabilityOf(v *view.View) Availability {
 	var a Availability
 	if leader := v.Leader(); leader != 0 {
@@ -120,6 +119,16 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 	return say.New("too many of the voters that %v reaches can never catch up with it, or are about to stop", l.ID)
 }
 
+// unreportedSnapshot names a voter that is stuck because the leader does not call ReportSnapshot.
+func unreportedSnapshot(v *view.View, l *view.Node) *say.Text {
+	for _, id := range members(l.Config) {
+		if progressOf(l, id).State == view.StateSnapshot && neverCatchesUp(v, l, v.Node(id)) {
+			return say.New("%v sends %v no entries, because it still waits for the report about its snapshot", l.ID, id)
+		}
+	}
+	return nil
+}
+
 // predict sets the State and the Node of a cluster in which no leader can commit now.
 func (a *Availability) predict() {
 	o := a.outlook
@@ -146,15 +155,8 @@ func (a *Availability) predict() {
 		return
 	}
 	a.State = QuorumLost
-	for _, n := range o.Nodes {
-		if !needsQuorum(n) {
-			continue
-		}
-		if q := candidateQuorum(&o.View, n); a.Node == 0 || q.isBetter(a.quorum) {
-			a.Node, a.quorum = n.ID, q
-		}
-		a.held = a.held || n.Role != view.Leader && o.canWin(n, anyNode)
-	}
+	a.Node, a.quorum = bestQuorum(&o.View)
+	a.held = slices.ContainsFunc(o.Nodes, func(n *view.Node) bool { return needsQuorum(n) && n.Role != view.Leader && o.canWin(n, anyNode) })
 	if a.Node != 0 && !a.quorum.lost() {
 		a.State = Deadlocked
 	}
@@ -192,6 +194,16 @@ func mayMissCommit(v *view.View, l *view.Node, id view.NodeID) bool {
 func needsQuorum(n *view.Node) bool {
 	knowsVoters := n.Config != nil && len(n.Config.Voters) > 0
 	return n.Up && knowsVoters && (isVoter(n.Config, n.ID) || n.Role == view.Leader)
+}
+
+// bestQuorum returns the node with the best quorum among those that need one, 0 for none.
+func bestQuorum(v *view.View) (best view.NodeID, q quorum) {
+	for _, id := range v.Where(needsQuorum) {
+		if other := candidateQuorum(v, v.Node(id)); best == 0 || other.isBetter(q) {
+			best, q = id, other
+		}
+	}
+	return best, q
 }
 
 // isBetter reports whether q has a majority and the other has none, or else whether it reaches more voters.
@@ -238,30 +250,4 @@ func Matters(e view.Event) bool {
 		return e.EndsStall()
 	}
 	return false
-}
-
-// maxCompared limits the steps that since compares. If elections fail for days, there are too many
-// steps to compare all of them.
-const maxCompared = 20_000
-
-// since returns the step in which the State after step `at` began, or the oldest step that it has
-// compared.
-func since(h *history.Kept, at int) int {
-	stateAfter := func(step int) State { return AvailabilityOf(&h.Step(step).View).State }
-	state, compared := stateAfter(at), 0
-	for step := at; step > h.Oldest(); step-- {
-		if !slices.ContainsFunc(h.Step(step).Events, Matters) {
-			continue
-		}
-		if compared++; compared == maxCompared {
-			return step
-		}
-		if stateAfter(step) != state || stateAfter(step-1) != state {
-			for stateAfter(step) != state {
-				step++
-			}
-			return step
-		}
-	}
-	return h.Oldest()
 }

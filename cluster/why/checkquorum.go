@@ -30,7 +30,7 @@ func stepDownIn(v *view.View, l *view.Node) int {
 func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	check := quorumCheckIn(v, l)
 	return l.Config.Majority(func(id view.NodeID) bool {
-		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+roundTrip(v, l.ID, id) < check
+		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+v.RoundTrip(l.ID, id) < check
 		return id == l.ID || progressOf(l, id).RecentActive || answersInTime || answerUnderWay(v, l, id, 0) < check
 	})
 }
@@ -66,7 +66,7 @@ func hearsTooLate(v *view.View, l *view.Node) bool {
 		if p.Paused {
 			next = nextSendIn(v, l, id)
 		}
-		return next+roundTrip(v, l.ID, id) < check
+		return next+v.RoundTrip(l.ID, id) < check
 	})
 }
 
@@ -127,8 +127,8 @@ func nextAnswerIn(v *view.View, l *view.Node, id view.NodeID, from int) int {
 		return next
 	}
 	n := v.Node(id)
-	there, _ := delays(v, l.ID, id)
-	back, _ := delays(v, id, l.ID)
+	there, _ := v.Delays(l.ID, id)
+	back, _ := v.Delays(id, l.ID)
 	answerTo := func(request int) int { return max(request, int(n.StalledTicks)) + back }
 	next = min(next, answerTo(int(l.StalledTicks)+there)) // from then on, each heartbeat gets one
 	if hasReadyAhead(n) && answerTo(0) >= from {
@@ -167,6 +167,6 @@ func answerArrivesIn(v *view.View, f view.InFlight) int {
 	if f.Type == raftpb.MsgHeartbeat {
 		stall = int(n.StalledTicks)
 	}
-	back, _ := delays(v, f.To, f.From)
+	back, _ := v.Delays(f.To, f.From)
 	return max(dueIn(v, f), stall) + back
 }

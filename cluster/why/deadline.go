@@ -21,7 +21,7 @@ func (o *outlook) leadEndsIn(id view.NodeID) int {
 	for _, n := range v.Nodes {
 		isUnheard := n.Up && n.Role != view.Leader && heardLeader(v, n) == nil
 		if isUnheard && o.timesOut(n.ID) && o.disturbs(n.ID, id) {
-			delay, _ := delays(v, n.ID, id)
+			delay, _ := v.Delays(n.ID, id)
 			first = min(first, timeoutIn(n)+delay)
 		}
 	}
@@ -39,8 +39,8 @@ func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	if sendsEntries || isAboutToAnswer || isPrefix(leader.Log, n.Log) {
 		return false
 	}
-	there, _ := delays(v, l.ID, n.ID)
-	back, _ := delays(v, n.ID, l.ID)
+	there, _ := v.Delays(l.ID, n.ID)
+	back, _ := v.Delays(n.ID, l.ID)
 	nextAnswer := max(nextSendIn(v, leader, n.ID)+there, int(member.StalledTicks)) + back
 	return min(nextAnswer, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
 }

@@ -8,15 +8,10 @@ import (
 	"raftviz/cluster/view"
 )
 
-// mayCampaign reports whether a node asks for votes when its election timeout ends.
-func mayCampaign(n *view.Node) bool { return mayCampaignFrom(n, n) }
-
-// mayCampaign is the function mayCampaign for a node of the outlook.
-func (o *outlook) mayCampaign(n *view.Node) bool { return mayCampaignFrom(o.now.Node(n.ID), n) }
-
-// mayCampaignFrom is mayCampaign for a node in a later state. raft refuses while a committed change of the configuration is
-// not applied (hup in raft.go), and it learns of applied entries only in Advance.
-func mayCampaignFrom(now, later *view.Node) bool {
+// mayCampaign reports whether a node asks for votes when its election timeout ends. raft refuses while a committed change
+// of the configuration is not applied (hup in raft.go), and it learns of applied entries only in Advance.
+func (o *outlook) mayCampaign(later *view.Node) bool {
+	now := o.now.Node(later.ID)
 	if !later.Up || later.Config == nil || !isVoter(later.Config, later.ID) {
 		return false
 	}
@@ -46,7 +41,7 @@ func (o *outlook) canGrant(voter view.NodeID, candidate *view.Node) bool {
 	if o.Exchange(candidate.ID, voter).Lasting() || voter == candidate.ID && !countsItself(candidate) {
 		return false
 	}
-	return !newer(o.Node(voter).Log, candidate.Log) && !tooSlow(&o.View, candidate.ID, voter)
+	return !o.Node(voter).Log.NewerThan(candidate.Log) && !tooSlow(&o.View, candidate.ID, voter)
 }
 
 // anyNode is the argument of canWin that leaves out no node.
@@ -54,14 +49,7 @@ func anyNode(view.NodeID) bool { return true }
 
 // tooSlow reports whether a candidate always starts its next election before the answer of a voter arrives.
 func tooSlow(v *view.View, candidate, voter view.NodeID) bool {
-	return v.Timing != nil && roundTrip(v, candidate, voter) >= longestTimeout(v)
-}
-
-// newer reports whether raft treats log a as newer than b. It compares the terms of the last
-// entries, and if they are equal the indices.
-func newer(a, b *view.Log) bool {
-	ta, tb := a.Term(a.Last()), b.Term(b.Last())
-	return ta > tb || ta == tb && a.Last() > b.Last()
+	return v.Timing != nil && v.RoundTrip(candidate, voter) >= longestTimeout(v)
 }
 
 // getsVotes reports whether a candidate wins its present election without a stalled node. The requests and the answers can
@@ -151,7 +139,7 @@ func (o *outlook) outlastsElections(l *view.Node) bool {
 // winsLatePreVote reports whether a node gets a quorum of pre-votes that were granted before a stalled leader's next
 // heartbeat. Unlike a candidate, it also counts answers that arrive after its election timeout.
 func (o *outlook) winsLatePreVote(l, n *view.Node) bool {
-	grants := func(id view.NodeID) bool { return !o.Exchange(n.ID, id).Lasting() && !newer(o.Node(id).Log, n.Log) }
+	grants := func(id view.NodeID) bool { return !o.Exchange(n.ID, id).Lasting() && !o.Node(id).Log.NewerThan(n.Log) }
 	return !o.endsPreVotes(l, n) && n.Config.Majority(grants)
 }
 
@@ -218,6 +206,6 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 func (o *outlook) endsPreVotes(l, n *view.Node) bool {
 	t, now := timing(o.now), o.now.Node(l.ID)
 	sendsFirst := hasReadyAhead(now) || l.Commit > now.Commit
-	refuses := t.CheckQuorum || newer(o.received[l.ID], o.received[n.ID])
+	refuses := t.CheckQuorum || o.received[l.ID].NewerThan(o.received[n.ID])
 	return t.PreVote && (refuses || now.StalledTicks == 0 || sendsFirst)
 }

@@ -5,7 +5,7 @@
 //   - Node: what a node waits for.
 //   - Entry: why an entry of a node's log is committed or not, and applied or not.
 //
-// Availability says whether the cluster can commit entries at all.
+// Availability estimates whether the cluster can commit entries at all.
 //
 // The package only reads recorded steps. Its answers use all nodes, links and messages, so
 // they contain more than one node can know.
@@ -43,17 +43,6 @@ type question struct {
 	h  *history.Kept
 	at int
 	s  cluster.Settings
-
-	// outlook is nil until the method later needs it.
-	outlook *outlook
-}
-
-// later returns the cluster after everything that is under way has ended.
-func (q *question) later() *outlook {
-	if q.outlook == nil {
-		q.outlook = outlookOf(q.v, never)
-	}
-	return q.outlook
 }
 
 func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
@@ -259,11 +248,7 @@ func (q *question) leaderless() {
 	if len(have) > 0 {
 		q.Linef("it is in the logs of %s", say.Join(have, ", "))
 	}
-	if a := AvailabilityOf(q.v); a.State == Leaderless {
-		q.Linef("it needs an election; try: why leader")
-	} else {
-		q.prospects(&a)
-	}
+	q.Linef("it needs an election; try: why leader")
 }
 
 // unknownCommit answers for an entry that the leader has committed, if the node does not know this

@@ -1,8 +1,6 @@
 package why
 
 import (
-	"slices"
-
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
@@ -14,64 +12,23 @@ import (
 // from asking for votes.
 func (a *Availability) Held() bool { return a.held }
 
-// AwaitsChange reports whether the State is lost only by an estimate of what a ConfChange does. The leader has not applied
-// that change, and still reaches a quorum.
-func (a *Availability) AwaitsChange() bool {
-	if !a.State.Lost() || a.Cause == nil {
-		return false
-	}
-	l := a.outlook.now.Node(a.outlook.now.Leader())
-	return l != nil && l.Unknown == 0 && nextChange(l, l.Log.Last()) != 0 && !leaderQuorum(a.outlook.now, l).lost()
+// QuorumIsLost reports whether no voter reaches a quorum at this step. Unlike the State, this is a fact. The estimate only
+// makes it false while something under way, such as a start, can bring the quorum back.
+func (a *Availability) QuorumIsLost() bool {
+	return a.State == QuorumLost && !AnyReachesQuorum(a.outlook.now)
 }
 
-// NeedsLastCommit reports whether the State is Leaderless only if the others learn that the removal of the leader is
-// committed. Until then they need its vote. The leader stops when it has applied the removal, so flow control or a slow link
-// can prevent that.
-func (a *Availability) NeedsLastCommit() bool {
-	if a.State != Leaderless || a.Cause == nil {
-		return false
-	}
-	o, v := a.outlook, a.outlook.now
-	leader := v.Node(v.Leader())
-	if o.Node(leader.ID).Up {
-		return false
-	}
-	uninformed := outlookWithout(v, leader)
-	keepsQuorum := func(id view.NodeID) bool { // an overlapping change can remove a further voter
-		return o.Node(id).Up && !candidateQuorum(&o.View, uninformed.Node(id)).lost()
-	}
-	return !slices.ContainsFunc(uninformed.winners(), keepsQuorum)
+// BestConnected returns the running voter or leader that reaches most voters now, 0 for none. If these are no quorum,
+// missing has the others.
+func BestConnected(v *view.View) (id view.NodeID, missing []view.NodeID) {
+	id, q := bestQuorum(v)
+	return id, q.missing()
 }
 
 // NeedsRemovedFollower reports whether a new leader can only be elected with the vote of a follower that is being removed.
 // That follower stops when it applies its removal, so it can vote only if it misses the commit.
 func (a *Availability) NeedsRemovedFollower() bool {
 	return a.outlook != nil && a.outlook.uninformed != 0
-}
-
-// Rivals returns two nodes that keep starting elections, where the candidate needs the vote of the other. That voter does
-// not have the candidate among its own voters, so it sends it no MsgVote with its term. The candidate wins only if its own
-// term happens to be higher.
-//
-// Both results are 0 if some node can win without such a voter. They are also 0 with PreVote, because a failed pre-vote
-// raises no term.
-func (a *Availability) Rivals() (candidate, voter view.NodeID) {
-	o := a.outlook
-	if a.State != Leaderless || o.Timing == nil || o.Timing.PreVote {
-		return 0, 0
-	}
-	restless := o.restless(false)
-	for _, id := range o.electableInStalls() {
-		n := o.Node(id)
-		isRival := func(other view.NodeID) bool { return restless[other] && !isVoter(o.Node(other).Config, id) }
-		if o.canWin(n, func(other view.NodeID) bool { return !isRival(other) }) {
-			return 0, 0
-		}
-		voters := members(n.Config)
-		grants := func(other view.NodeID) bool { return isRival(other) && o.canGrant(other, n) }
-		candidate, voter = id, voters[slices.IndexFunc(voters, grants)]
-	}
-	return candidate, voter
 }
 
 // Unanswered returns the reason why a leader reaches no quorum now: the obstacle between it and a voter that it needs. It
@@ -86,9 +43,8 @@ func Unanswered(v *view.View, leader *view.Node) view.Obstacle {
 
 // AnyReachesQuorum reports whether a voter or a leader reaches a quorum of the configuration that it has applied.
 func AnyReachesQuorum(v *view.View) bool {
-	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-		return needsQuorum(n) && !candidateQuorum(v, n).lost()
-	})
+	id, q := bestQuorum(v)
+	return id != 0 && !q.lost()
 }
 
 // Follows reports whether a node is a member that gets the entries of a leader, and acknowledges them.

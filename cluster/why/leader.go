@@ -1,6 +1,7 @@
 package why
 
 import (
+	"cmp"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -16,121 +17,131 @@ import (
 // node leads.
 func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := newQuestion(h, at, s)
-	a := AvailabilityOf(q.v)
-	if cause := clusterTrouble(q.v); cause != nil {
-		q.Linef("%s", cause)
-	}
-	switch known := q.v.Node(q.v.KnownLeader()); {
-	case recorded(q.v):
+	if recorded(q.v) {
 		q.recordedLeader()
+		return &q.Lines
+	}
+	a, finder := AvailabilityOf(q.v), trouble.At(h, at)
+	risks := finder.Risks()
+	causes := append(q.obstacles(&a), risks...)
+	causes = append(causes, finder.ChangeOf(0))
+	if a.State == Available {
+		causes = append(causes, finder.OfMembers()...)
+	}
+	q.sayCause(cmp.Or(causes...))
+	switch known := q.v.Node(q.v.KnownLeader()); {
 	case q.leader != nil:
-		q.leads(&a)
+		q.failedTransfer()
+		q.leads(&a, len(risks) > 0)
 	case known != nil:
 		q.Linef("%v leads term %d in another process; it is not known here which nodes it reaches", known.ID, known.Term)
 	default:
 		q.nobodyLeads(&a)
 	}
-	for _, text := range risks(q.v) {
-		q.Linef("%s", text)
+	for _, c := range causes {
+		q.sayCause(c)
 	}
-	q.sayCause(trouble.At(h, at).ChangeOf(0))
 	return &q.Lines
 }
 
-// Progress says in one sentence whether the cluster can commit entries after step `at`. If it
-// cannot until somebody repairs it, the sentence also says since when.
-func Progress(h *history.Kept, at int) say.Sayer {
-	if cause := clusterTrouble(&h.Step(at).View); cause != nil {
-		return say.New("%s; %s", cause, sayAvailability(h, at))
+// obstacles returns why the cluster cannot commit entries, the main cause first. A cause can be zero.
+func (q *question) obstacles(a *Availability) []trouble.Cause {
+	switch finder := trouble.At(q.h, q.at); {
+	case a.State == Unknown, a.State == Available && (q.leader == nil || q.leader.ID == a.Node):
+		return nil
+	case !slices.ContainsFunc(q.v.Nodes, runs):
+		return []trouble.Cause{{Text: say.New("no node is up")}}
+	case q.leader == nil:
+		best, missing := BestConnected(q.v)
+		if recorded(q.v) && len(missing) > 0 {
+			return []trouble.Cause{{Text: q.v.Exchange(best, missing[0]).Text()}}
+		}
+		return []trouble.Cause{finder.OfNoLeader(best)}
+	case leaderQuorum(q.v, q.leader).lost(), Unsaved(q.v, q.leader).Exists(), q.leader.Transferee != 0: // both say the same
+		return []trouble.Cause{cmp.Or(finder.OfLeader(), trouble.Cause{Text: a.Cause})}
+	default:
+		return []trouble.Cause{finder.OfLeader(), {Text: a.Cause}}
 	}
-	return sayAvailability(h, at)
 }
 
-func sayAvailability(h *history.Kept, at int) *say.Text {
-	v := &h.Step(at).View
-	a := AvailabilityOf(v)
-	switch risks := risks(v); {
+// Progress says in one sentence whether the cluster can commit entries after step `at`, and if not, why. If the quorum is
+// lost, the sentence also says since when.
+func Progress(h *history.Kept, at int) say.Sayer {
+	q := newQuestion(h, at, cluster.Settings{})
+	a := AvailabilityOf(q.v)
+	cause := cmp.Or(q.obstacles(&a)...).Text
+	state := say.New("no node leads at this step")
+	switch risks := trouble.At(h, at).Risks(); {
 	case a.State == Available && len(risks) > 0:
-		return say.New("%v leads and reaches a quorum, but %s", a.Node, say.Join(risks, "; "))
+		texts := say.Each(risks, func(c trouble.Cause) *say.Text { return c.Text })
+		return say.New("%v leads and reaches a quorum, but %s", a.Node, say.Join(texts, "; "))
 	case a.State == Available:
 		return say.New("%v leads, and entries can be committed", a.Node)
 	case a.State == Unknown:
 		return say.New("not known, because it depends on nodes in other processes")
-	case a.State.Lost() && !a.AwaitsChange():
-		return a.sayLost(v, since(h, at))
-	case a.State == Waiting && a.Cause != nil:
-		return say.New("%s; new entries can be committed later, without a repair", a.Cause)
-	case a.State == Waiting:
-		return say.New("no node leads; stalled: %s", names(stalled(v), say.Word(" and ")))
-	case a.Cause != nil:
+	case a.QuorumIsLost():
+		state = q.sayLoss()
+	case a.Cause != nil && Unanswered(q.v, q.leader).Exists():
 		return a.Cause
+	case a.Cause != nil:
+		state = a.Cause
 	case len(a.Candidates) > 0:
-		return say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
+		state = say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
 	}
-	return say.New("no node leads at this step")
+	if cause == nil || cause.String() == state.String() {
+		return state
+	}
+	return say.New("%s; %s", cause, state)
 }
 
-// sayLost is the result of Progress for a State that is lost since a step.
-func (a *Availability) sayLost(v *view.View, step int) *say.Text {
-	switch {
-	case a.held:
-		return say.New("%s; its heartbeats keep the others from electing a new leader; this began in step %d", a.Cause, step)
-	case a.State == Deadlocked && a.Cause != nil && !leaderQuorum(v, v.Node(v.Leader())).lost():
-		return a.Cause
-	case a.State == Deadlocked:
-		return say.New("no leader can be elected; this began in step %d", step)
-	case a.Node != 0:
-		return say.New("quorum lost since step %d; unreachable: %s", step, names(a.Missing(), say.Word(" and ")))
-	case slices.ContainsFunc(v.Nodes, runs):
-		return say.New("quorum lost since step %d; no voter is left that can ask for votes", step)
+// sayLoss says since when the quorum is lost. If elections have failed for days, it names the oldest step that it has compared.
+func (q *question) sayLoss() *say.Text {
+	const maxCompared = 20_000
+	since := q.at
+	for step, compared := q.at, 0; step >= q.h.Oldest() && compared < maxCompared; step-- {
+		s := q.h.Step(step)
+		if step > q.h.Oldest() && !slices.ContainsFunc(s.Events, Matters) {
+			continue
+		}
+		if a := AvailabilityOf(&s.View); !a.QuorumIsLost() {
+			break
+		}
+		since, compared = step, compared+1
 	}
-	return say.New("quorum lost since step %d; no node is up", step)
+	return say.New("quorum lost since step %d: no voter reaches a majority", since)
 }
 
 // runs reports whether a node is up or starting.
 func runs(n *view.Node) bool { return n.Up || n.Starting() }
 
-func stalled(v *view.View) []view.NodeID {
-	return v.Where(func(n *view.Node) bool { return n.StalledLane() != view.NoLane })
-}
-
-// leads describes the leader: which voters it reaches, what could end its term, and who could
-// replace it.
-func (q *question) leads(a *Availability) {
+// leads describes the leader: which voters it reaches, what can end its term, and whose log is new enough to follow it.
+func (q *question) leads(a *Availability, hasRisks bool) {
 	l := q.leader
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.moment(q.electedIn(l.ID)))
 	q.noVoter(l)
-	quorum := leaderQuorum(q.v, l)
-	hindrance := outlookOf(q.v, commitTime(q.v)).hindrance(l)
+	quorum, commits := leaderQuorum(q.v, l), a.State == Available && a.Node == l.ID
 	switch {
-	case hindrance == nil:
+	case commits && !hasRisks:
 		q.Linef("it reaches %s, so it can commit entries", quorum.sayReached())
 	case l.StalledTicks > 0:
-		q.sayReason(q.blocked(q.v.Obstacle(l.ID, l.ID)))
 	case quorum.lost():
-		q.Linef("it reaches %s, so it cannot commit entries:", quorum.sayReached())
-		q.missing(q.v, l.ID, quorum.missing())
-	case l.Transferee == 0 && (l.Removed || l.Config.Has(l.ID)): // other lines say these two
-		q.Linef("%s", hindrance)
-		q.missing(q.v, l.ID, slices.DeleteFunc(slices.Clone(members(l.Config)), func(id view.NodeID) bool { return !q.v.Exchange(l.ID, id).Lasting() }))
-	}
-	if a.State.Lost() && !a.AwaitsChange() {
-		q.Linef("this began in %s", q.moment(since(q.h, q.at)))
-	}
-	if l.Config.Joint() && !l.Config.AutoLeave {
-		q.Linef(`its configuration stays joint until "leave-joint" is proposed and applied`)
+		q.Linef("it reaches %s, so it cannot commit entries", quorum.sayReached())
+		q.repairs(l.ID, quorum.missing())
+		q.keepsLead()
+	default:
+		q.Linef("it reaches %s", quorum.sayReached())
+		if a.State.Lost() {
+			q.repairs(l.ID, members(l.Config))
+		}
 	}
 	q.otherLeaders()
 	q.transfers()
-	if quorum.lost() && l.StalledTicks == 0 && q.later().Node(l.ID).Up {
-		q.keepsLead()
-	}
-	q.unheard()
-	q.stalledThreads(hindrance == nil)
-	if hindrance == nil {
+	q.stalledThreads(commits)
+	if a.QuorumIsLost() {
+		q.Linef("%s", q.sayLoss())
+		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && needsQuorum(n) }))
+	} else if commits || candidateQuorum(q.v, l).lost() {
 		q.successors()
-	} else {
-		q.prospects(a)
 	}
 }
 
@@ -142,7 +153,7 @@ func (q *question) noVoter(l *view.Node) {
 	case l.Learner:
 		q.Linef("%v is a learner now, and still leads; it does not count itself in a quorum", l.ID)
 	default:
-		q.Linef("%v is not a member any more, and still leads; it drops all proposals", l.ID)
+		q.sayCause(trouble.Cause{Text: say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID)})
 	}
 	switch {
 	case l.Raft == view.Raft35:
@@ -165,13 +176,17 @@ func (q *question) otherLeaders() {
 	}
 }
 
-// transfers says to which node the leader is transferring its leadership, if it does, and why its last transfer has
-// failed.
+// transfers says to which node the leader is transferring its leadership, if it does.
 func (q *question) transfers() {
 	l := q.leader
 	if l.Transferee != 0 {
 		q.Linef("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks", l.Transferee, quorumCheckIn(q.v, l))
 	}
+}
+
+// failedTransfer says why the last transfer of the leader has failed, if it has.
+func (q *question) failedTransfer() {
+	l := q.leader
 	began, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
 		return e.Node == l.ID && (e.Kind == view.TransferStarted || became(e, l.ID, view.Leader))
 	})
@@ -190,75 +205,19 @@ func (q *question) transfers() {
 	q.recall(began, func(e *view.Event) bool { return e.Kind == view.TransferAborted && e.Node == l.ID })
 }
 
-// keepsLead says how long a leader without a quorum stays leader.
+// keepsLead says whether a leader without a quorum steps down, and whose election timers it still resets.
 func (q *question) keepsLead() {
-	l, later := q.leader, q.later().Node(q.leader.ID)
+	l := q.leader
 	switch {
-	case q.s.StepDown && !isVoter(later.Config, l.ID) && l.Log.Entry(later.Applied) != nil:
-		q.Linef("%v steps down when it has applied %s (StepDownOnRemoval)", l.ID, entryOf(l, later.Applied))
-	case q.s.CheckQuorum:
+	case !q.s.CheckQuorum:
+		q.Linef("CheckQuorum is off, so it does not step down for lack of a quorum")
+	case !l.Removed && isVoter(configAfter(l, l.Log.Last()), l.ID):
 		q.Linef("CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before", stepDownIn(q.v, l))
-	default:
-		q.Linef("CheckQuorum is off, so it stays leader until it hears of a higher term")
 	}
-}
-
-// unheard names the voters that get no heartbeats, or ignore them.
-func (q *question) unheard() {
-	for _, n := range q.v.Nodes {
-		switch {
-		case !mayCampaign(n) || n.Role == view.Leader || heardLeader(q.v, n) != nil:
-		case q.v.Obstacle(q.leader.ID, n.ID).Kind == view.TermTooLow:
-			q.Linef("%v is at term %d and ignores the leader", n.ID, n.Term)
-		default:
-			q.Linef("%v does not receive the leader's heartbeats", n.ID)
-		}
+	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && hearsHeartbeats(q.v, l, n) }
+	if ids := q.v.Where(hears); len(ids) > 0 {
+		q.Linef("its heartbeats still reach %s, and each one resets the election timer there", names(ids, say.Word(" and ")))
 	}
-}
-
-// risks returns the faults that Availability does not consider.
-func risks(v *view.View) []*say.Text {
-	if recorded(v) {
-		return nil
-	}
-	return append(plannedFaults(v), unreliableLinks(v)...)
-}
-
-// plannedFaults names the faults that a user has planned. The other sentences do not consider them.
-func plannedFaults(v *view.View) (texts []*say.Text) {
-	for _, n := range v.Nodes {
-		if runs(n) && n.CrashAt != view.NoStage {
-			texts = append(texts, say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt))
-		}
-		if runs(n) && n.FailDiskAt != view.NoStage {
-			texts = append(texts, say.New("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt))
-		}
-	}
-	return texts
-}
-
-// unreliableLinks says that the network can make an election timeout end at any time, if this is so.
-func unreliableLinks(v *view.View) (texts []*say.Text) {
-	loss, delay := 0, 0
-	for _, from := range v.Nodes {
-		for _, to := range v.Nodes {
-			if from == to || v.Obstacle(from.ID, to.ID).Lasting() {
-				continue
-			}
-			if rule := v.Links.Rule(view.Link{From: from.ID, To: to.ID}); rule != nil {
-				loss = max(loss, rule.LossPercent)
-			}
-			_, longest := delays(v, from.ID, to.ID)
-			delay = max(delay, longest)
-		}
-	}
-	if loss > 0 {
-		texts = append(texts, say.New("links lose up to %d%% of their messages, so a request or its answer can be lost", loss))
-	}
-	if 2*delay >= timing(v).Election {
-		texts = append(texts, say.New("messages take up to %d ticks, so an election timeout can end before an answer arrives", delay))
-	}
-	return texts
 }
 
 // names lists nodes, with the word `last` before the last one: "n1, n2 or n3".

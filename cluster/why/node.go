@@ -148,6 +148,7 @@ func (q *question) isLeader() {
 	}
 	q.leader = n // after a violation, two nodes can lead one term
 	q.transfers()
+	q.failedTransfer()
 	if last := n.Log.Last(); n.Commit < last {
 		q.Linef("its log ends with %d/%d; its commit index does not cover the entries from %s on", n.Log.Term(last), last, entryOf(n, n.Commit+1))
 		q.index = n.Commit + 1
@@ -198,21 +199,15 @@ func (q *question) follows() {
 	}
 }
 
-// campaigns says when a node that hears from no leader will ask for votes.
+// campaigns says when the election timeout of a node ends that hears from no leader.
 func (q *question) campaigns() {
 	n := q.n
-	switch {
-	case q.later().timesOut(n.ID):
-		q.Linef("it hears from no leader; it asks for votes in %d ticks, unless a message resets its timer", timeoutIn(n))
-		q.oldConfigurations([]view.NodeID{n.ID})
-	case !mayCampaign(n) && nextChange(n, n.Commit) == 0, campaignsIn(n) > 0:
-		q.sayReason(reason{why: q.cannotCampaign(n)})
+	if unable := q.cannotCampaign(n); unable != nil {
+		q.sayReason(reason{why: unable})
+		return
 	}
-	if l := q.leader; l != nil && l.Config.Has(n.ID) {
-		if r := q.blocked(q.v.Obstacle(l.ID, n.ID)); r.why != nil {
-			q.sayReason(r)
-		}
-	}
+	q.Linef("it hears from no leader; its election timeout ends in %d ticks", timeoutIn(n))
+	q.oldConfigurations([]view.NodeID{n.ID})
 }
 
 // replication says what delays the entries that the leader sends to the node: a snapshot, a probe or

@@ -31,7 +31,7 @@ func arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Mess
 			continue
 		}
 		for _, m := range unsent(n) {
-			delay, _ := delays(v, n.ID, m.To)
+			delay, _ := v.Delays(n.ID, m.To)
 			if !v.Obstacle(n.ID, m.To).Lasting() && inTime(sendsIn(n, m)+delay) {
 				all = append(all, m)
 			}
@@ -45,7 +45,7 @@ func arrivalIn(v *view.View, m *view.Message) int {
 	if i := slices.IndexFunc(v.Messages, func(f view.InFlight) bool { return f.Message == m }); i >= 0 {
 		return dueIn(v, v.Messages[i])
 	}
-	delay, _ := delays(v, m.From, m.To)
+	delay, _ := v.Delays(m.From, m.To)
 	return sendsIn(v.Node(m.From), m) + delay
 }
 

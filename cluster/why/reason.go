@@ -55,8 +55,7 @@ func (q *question) recall(since int, matches func(e *view.Event) bool) {
 // blocked returns an obstacle as a reason. It is zero for the zero Obstacle.
 func (q *question) blocked(o view.Obstacle) reason { return reason{o.Text(), q.remedy(o)} }
 
-// absent is like blocked for a list of nodes, where the text follows the name of a node that does not answer. The obstacle
-// can be one of the outlook.
+// absent is like blocked for a lasting obstacle in a list, where the text follows the name of the node.
 func (q *question) absent(o view.Obstacle) reason {
 	r, n := q.blocked(o), q.v.Node(o.Node)
 	switch {
@@ -64,15 +63,9 @@ func (q *question) absent(o view.Obstacle) reason {
 		r.why = say.New("was never started")
 	case o.Kind == view.NodeSilent:
 		r.why = say.New("does not answer")
-	case o.Kind == view.TermTooLow:
-		r.why = say.New("is at term %d, and ignores the messages of a lower term", n.Term)
-	case o.Kind == view.NodeStalled:
-		r.why = say.New("is stalled for %d more ticks", n.StalledTicks)
 	case o.Kind != view.NodeDown:
 	case n.Starting():
 		r.why = say.New("is still starting")
-	case n.Up:
-		r.why = say.New("stops when it has applied its removal")
 	case n.Removed:
 		r.why = say.New("was removed, and has stopped")
 	case n.Failure != nil:

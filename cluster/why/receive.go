@@ -129,7 +129,7 @@ func (o *outlook) acknowledge(m *view.Message, n *view.Node, index uint64) {
 	}
 	l := o.now.Node(m.From)
 	stallIsTooLong := o.now.Node(n.ID).StalledTicks > 0 && unansweredCheckIn(o.now, l) != never
-	back, _ := delays(o.now, n.ID, l.ID)
+	back, _ := o.now.Delays(n.ID, l.ID)
 	arrival := arrivalIn(o.now, m) + back
 	linkIsTooSlow := arrival > 2*o.Timing.Delay && arrival >= failedCheckIn(o.now, l)
 	if !stallIsTooLong && !linkIsTooSlow {

@@ -59,7 +59,7 @@ func (o *outlook) transferOvertakes(l *view.Node, change uint64) bool {
 	}
 	stall := max(int(o.now.Node(l.ID).StalledTicks), promisesIn(o.now.Node(l.Transferee)))
 	caughtUpIn := stall + commitTime(o.now)
-	deposedIn := caughtUpIn + roundTrip(o.now, l.ID, l.Transferee) // MsgTimeoutNow to the transferee, and its MsgVote back
+	deposedIn := caughtUpIn + o.now.RoundTrip(l.ID, l.Transferee) // MsgTimeoutNow to the transferee, and its MsgVote back
 	return !l.Config.Majority(func(id view.NodeID) bool {
 		return o.matchOf(l, id) >= change || o.acknowledges(l, id) && promisesIn(o.now.Node(id)) <= deposedIn
 	})

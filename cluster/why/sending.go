@@ -30,7 +30,7 @@ func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
 func answerAheadIn(v *view.View, l *view.Node, id view.NodeID) int {
 	next := answerUnderWay(v, l, id, 0)
 	if n := v.Node(id); !v.Obstacle(id, l.ID).Lasting() && hasReadyAhead(n) {
-		back, _ := delays(v, id, l.ID)
+		back, _ := v.Delays(id, l.ID)
 		next = min(next, int(n.StalledTicks)+back)
 	}
 	return next
@@ -62,7 +62,7 @@ func proposalIn(v *view.View, l *view.Node) int {
 			continue
 		}
 		if slices.ContainsFunc(slices.Concat(unsentMessages(n), collectedRequests(n)), isProposal) {
-			delay, _ := delays(v, n.ID, l.ID)
+			delay, _ := v.Delays(n.ID, l.ID)
 			first = min(first, int(n.StalledTicks)+delay)
 		}
 	}

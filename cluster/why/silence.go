@@ -31,7 +31,7 @@ func (q *election) tellSilence(lead view.NodeID) {
 			return wentDown(e, lead) && before != nil && before.Up
 		}))
 	case l.Role != view.Leader || lead == q.node.ID:
-		q.tellStepDown(lead)
+		q.sayCause(trouble.At(q.h, q.step).EndOfLead(lead))
 	default:
 		q.tellNoHeartbeat(v, l)
 	}
@@ -40,28 +40,6 @@ func (q *election) tellSilence(lead view.NodeID) {
 // wentDown reports whether an event says that the process of node id has ended.
 func wentDown(e *view.Event, id view.NodeID) bool {
 	return e.Node == id && (e.Kind == view.Crashed || e.Kind == view.Stopped || e.Kind == view.Ended)
-}
-
-// tellStepDown says why a node that is up has stopped leading.
-func (q *election) tellStepDown(lead view.NodeID) {
-	step, e := q.h.Last(q.step, func(step int, e *view.Event) bool {
-		before := q.h.Step(step - 1).View.Node(lead)
-		led := before != nil && before.Up && before.Role == view.Leader
-		return led && (wentDown(e, lead) || became(e, lead, view.Follower))
-	})
-	switch deposal := trouble.At(q.h, step).Deposal(lead); {
-	case e == nil:
-	case wentDown(e, lead):
-		q.Linef("%v had gone down in %s, and restarted as a follower", lead, q.moment(step))
-	case q.h.Step(step).Kind == view.KindTick:
-		q.Linef("%v had stepped down in %s, because it had not heard from a quorum (CheckQuorum)", lead, q.moment(step))
-	case q.h.Step(step).Kind == view.KindStage:
-		q.Linef("%v had stepped down in %s, because it was no voter any more (StepDownOnRemoval)", lead, q.moment(step))
-	case deposal != nil:
-		q.Linef("%s", deposal)
-	default:
-		q.Linef("%v had stepped down in %s, because it had learned of term %d", lead, q.moment(step), e.Term)
-	}
 }
 
 // tellNoHeartbeat says why no heartbeat of a running leader reset the node's election timer.

@@ -22,7 +22,7 @@ func supportOf(v *view.View, n *view.Node) (s support) {
 		switch o := v.Exchange(n.ID, id); {
 		case id != n.ID && o.Lasting():
 			s.obstacles = append(s.obstacles, o.Text())
-		case newer(v.Node(id).Log, n.Log):
+		case v.Node(id).Log.NewerThan(n.Log):
 			s.newer = append(s.newer, id)
 		default:
 			s.voters = append(s.voters, id)

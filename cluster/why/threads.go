@@ -168,3 +168,7 @@ func RefusesPutsInStall(v *view.View, l *view.Node) view.Lane {
 	}
 	return view.NoLane
 }
+
+func stalled(v *view.View) []view.NodeID {
+	return v.Where(func(n *view.Node) bool { return n.StalledLane() != view.NoLane })
+}

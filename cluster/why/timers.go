@@ -71,20 +71,9 @@ func withHeartbeats(l *view.Node) *view.Waiting {
 	return &w
 }
 
-// delays returns the shortest and the longest time that a message needs on a link.
-func delays(v *view.View, from, to view.NodeID) (shortest, longest int) {
-	if from == to {
-		return 0, 0
-	}
-	if rule := v.Links.Rule(view.Link{From: from, To: to}); rule != nil {
-		return rule.MinDelay, rule.MaxDelay
-	}
-	return timing(v).Delay, timing(v).Delay
-}
-
 // hasRandomDelay reports whether the messages on a link can change their order.
 func hasRandomDelay(v *view.View, from, to view.NodeID) bool {
-	shortest, longest := delays(v, from, to)
+	shortest, longest := v.Delays(from, to)
 	return shortest < longest
 }
 
@@ -92,13 +81,6 @@ func hasRandomDelay(v *view.View, from, to view.NodeID) bool {
 func hasUnequalDelays(v *view.View) bool {
 	differs := func(r view.LinkRule) bool { return r.MinDelay != r.MaxDelay || r.MaxDelay != timing(v).Delay }
 	return v.Links != nil && slices.ContainsFunc(v.Links.Rules, differs)
-}
-
-// roundTrip returns the shortest time for a request and its answer.
-func roundTrip(v *view.View, from, to view.NodeID) int {
-	there, _ := delays(v, from, to)
-	back, _ := delays(v, to, from)
-	return there + back
 }
 
 // dueIn returns when a message in flight arrives.
@@ -135,7 +117,7 @@ func earlyTimeout(v *view.View, n *view.Node) int {
 	}
 	timeout, isOverdue := timeoutAfterMessages(v, n)
 	if l := heardLeader(v, n); l != nil {
-		delay, _ := delays(v, l.ID, n.ID)
+		delay, _ := v.Delays(l.ID, n.ID)
 		isDelayed := l.StalledTicks > 0 || delay > timing(v).Delay
 		isOverdue = isDelayed && timeout <= nextSendIn(v, l, n.ID)+delay
 	}
@@ -218,7 +200,7 @@ func heardInTime(v *view.View, l, n *view.Node) bool {
 	if staysNonVoter(v, n) {
 		return true
 	}
-	delay, _ := delays(v, l.ID, n.ID)
+	delay, _ := v.Delays(l.ID, n.ID)
 	next := nextSendIn(v, l, n.ID) + delay
 	timeout, _ := timeoutAfterMessages(v, n)
 	if timing(v).PreVote { // the message can also end the pre-vote

@@ -195,9 +195,7 @@ func (q *question) tallyVotes(n *view.Node) {
 		hints.add(vote.help)
 		q.Linef("  %v  %s", id, vote.why)
 	}
-	if q.later().timesOut(n.ID) {
-		q.Linef("if this election has no result, it asks again in %d ticks%v", timeoutIn(n), hints.try())
-	}
+	q.Linef("this election times out in %d ticks%v", timeoutIn(n), hints.try())
 }
 
 // roundBegan returns the step in which a candidate or pre-candidate made its current request.

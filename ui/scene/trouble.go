@@ -14,15 +14,18 @@ import (
 // This file has the warnings that the header shows when the cluster cannot commit entries.
 
 // trouble says why the cluster cannot commit entries. It returns several forms of the text, the longest first. The style
-// is Bad if that needs a repair. There are no texts if entries can be committed, or during a usual election.
+// is Bad if the quorum is lost. There are no texts if entries can be committed, or during a usual election.
 func trouble(f *frame.Frame) (grid.Style, []string) {
 	v := f.View()
 	switch a := why.AvailabilityOf(v); {
 	case f.Unknown().Foreign(): // a node of another program is down only if that program has stopped it
-	case a.State.Lost() && !a.AwaitsChange(), a.State == why.Unknown && !rolesUnknown(v):
+	case a.QuorumIsLost(), a.State == why.Unknown && !rolesUnknown(v):
 		return paint.Bad, lost(f, &a)
-	case a.Cause != nil && !f.Recorded(): // a recording does not say which messages arrive
+	case f.Recorded(): // a recording does not say which messages arrive
+	case a.Cause != nil:
 		return paint.Warn, hindered(f, &a)
+	case a.State.Lost():
+		return paint.Warn, []string{f.T("! no node leads; try :why leader"), f.T("! no node leads")}
 	}
 	return paint.Good, nil
 }
@@ -41,26 +44,21 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 		return []string{long, f.F("! %v refuses puts", l.ID)}
 	case why.Unsaved(v, l).Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
-	case a.AwaitsChange():
+	case a.State.Lost() && l.Log.NextConfChange(l.Applied+1) != 0:
 		return []string{long, f.F("! %v may lose its quorum", l.ID)}
 	}
 	return []string{long, f.F("! %v soon cannot commit", l.ID)}
 }
 
-// lost says that the cluster cannot commit entries, or that this is unknown. It returns several
+// lost says that no voter reaches a quorum, or that the leader is unknown. It returns several
 // forms of the text, the longest first. The longest form also names the missing voters, and the
 // step or tick at which this state began.
 func lost(f *frame.Frame, a *why.Availability) []string {
-	what, since := f.T("✗ quorum lost"), ""
-	switch {
-	case a.State == why.Unknown:
-		what = f.T("? leader unknown")
-	case a.Held():
-		what = f.F("✗ %v keeps its lead but cannot commit", f.View().Leader())
-	case a.State == why.Deadlocked:
-		what = f.T("✗ no node can be elected")
+	what, since, s := f.T("✗ quorum lost"), "", f.Summary.QuorumLostSince(f.At)
+	if a.State == why.Unknown {
+		what, s = f.T("? leader unknown"), f.Summary.Since(f.At)
 	}
-	if s := f.Summary.Since(f.At); s.State == a.State {
+	if s.State == a.State {
 		since = f.F(" since step %d", s.Step)
 		switch {
 		case f.Live:
@@ -69,16 +67,13 @@ func lost(f *frame.Frame, a *why.Availability) []string {
 			since = f.F(" since %s", f.Clock(s.Step))
 		}
 	}
-	if a.Held() {
-		return []string{what + since, what, f.F("✗ %v cannot commit", f.View().Leader())}
-	}
 	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, isUp) {
 		return []string{what + since + f.T(": no node is up"), f.T("✗ no node is up")}
 	}
 	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, sends) {
 		return []string{f.T("✗ no Ready loop sends messages"), f.T("✗ no node sends")}
 	}
-	return withMissing(f, a, what, since)
+	return withMissing(f, what, since)
 }
 
 func isUp(n *view.Node) bool { return n.Up }
@@ -86,13 +81,14 @@ func isUp(n *view.Node) bool { return n.Up }
 func sends(n *view.Node) bool { return !n.Down() && n.Loop.Has(view.Send) }
 
 // withMissing returns the forms of lost that name the missing voters.
-func withMissing(f *frame.Frame, a *why.Availability, what, since string) []string {
-	v, missing := f.View(), a.Missing()
+func withMissing(f *frame.Frame, what, since string) []string {
+	v := f.View()
+	best, missing := why.BestConnected(v)
 	if len(missing) == 0 {
 		return []string{what + since, what}
 	}
 	mute := v.Where(func(n *view.Node) bool {
-		return n.Up && !sends(n) && (n.ID == a.Node || slices.Contains(missing, n.ID))
+		return n.Up && !sends(n) && (n.ID == best || slices.Contains(missing, n.ID))
 	})
 	if len(mute) == 0 {
 		names := " " + f.NodeList(missing, " ")

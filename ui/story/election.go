@@ -16,9 +16,7 @@ import (
 const (
 	nextElection say.Word = "The voter whose election timeout ends first asks for votes."
 	noSuccessor  say.Word = "No node leads a later term."
-	recovery     say.Word = "The cluster gets over this without a repair."
-	held         say.Word = "Its heartbeats still arrive, so no other leader is elected."
-	noWinner     say.Word = "No node can win an election."
+	held         say.Word = "Its heartbeats still arrive, and each one resets an election timer."
 )
 
 // election tells about a cluster that cannot commit entries now, but needs no repair.
@@ -32,7 +30,7 @@ func (t *teller) election(a *why.Availability) Line {
 	case leader != nil && t.handsOver(leader) && candidate == nil:
 		text = say.New("%v wants to hand its leadership over to %v, and refuses puts meanwhile.", leader.ID, leader.Transferee)
 	case a.State == why.Waiting && leader != nil:
-		text = t.hindered(a, recovery)
+		text = t.hindered(a, noSuccessor)
 	case a.State == why.Waiting:
 		text = say.New("Nobody leads, and %s.", t.stalled().SayStall(t.stalled().StalledLane()))
 	case candidate != nil:
@@ -158,24 +156,29 @@ func (t *teller) nobodyLeads() *say.Text {
 	return say.New("Nobody leads. %s", nextElection)
 }
 
-// stuck tells about a cluster that cannot commit entries until somebody repairs it.
+// stuck tells about a cluster that cannot commit entries, and by the estimate needs a repair. It says only what is.
 func (t *teller) stuck(a *why.Availability) *say.Text {
 	switch {
 	case t.all((*view.Node).Down):
 		return say.New("No node is up.")
-	case a.AwaitsChange():
-		return t.hindered(a, noSuccessor)
-	case a.Held():
-		return t.hindered(a, held)
-	case a.State == why.QuorumLost && a.Node != 0 && !why.AnyReachesQuorum(t.View):
+	case a.QuorumIsLost() && a.Node != 0:
 		if o := t.blockedPut(); o != nil {
 			return say.New("%s waits: no voter reaches a majority, so it cannot be committed.", written(o))
 		}
-		return say.New("No voter reaches a majority. So nobody can be elected, and no new entry can be committed.")
-	case a.Cause != nil:
-		return t.hindered(a, noWinner)
+		return say.New("No voter reaches a majority. An election needs one, and so does each commit.")
+	case a.Cause == nil:
+		return say.New("Nobody leads. The command :why leader shows who reaches whom, and whose log is new enough.")
+	case a.Held() && t.isHeard(t.Node(t.Leader())):
+		return t.hindered(a, held)
 	}
-	return say.New("Nobody leads. %s", noWinner)
+	return t.hindered(a, noSuccessor)
+}
+
+// isHeard reports whether another member gets and accepts the heartbeats of a leader.
+func (t *teller) isHeard(leader *view.Node) bool {
+	return slices.ContainsFunc(t.Nodes, func(n *view.Node) bool {
+		return n != leader && leader.Config.Has(n.ID) && !t.Obstacle(leader.ID, n.ID).Exists()
+	})
 }
 
 // blockedPut returns the last put if it is pending, and no leader has reached a majority with it. It returns nil otherwise.

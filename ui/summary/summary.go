@@ -31,6 +31,8 @@ type Summary struct {
 
 	terms  []term
 	states []State
+	// losses has the results of QuorumLostSince.
+	losses []State
 	marks  marks
 	// removals has the changes of RemovedBy for each node.
 	removals map[view.NodeID][]removals
@@ -80,6 +82,9 @@ func (s *Summary) TermAt(step int) uint64 { return last(s.terms, step).term }
 
 // Since returns the state of the cluster after a step, and when this state began.
 func (s *Summary) Since(step int) State { return last(s.states, step) }
+
+// QuorumLostSince is like Since, but its State is QuorumLost only for the steps with why.Availability.QuorumIsLost.
+func (s *Summary) QuorumLostSince(step int) State { return last(s.losses, step) }
 
 // LoopChangedUpTo reports whether a step up to this one has changed a Ready loop or the rules that it breaks. A node can
 // keep the damage of such a loop after it has the usual one again.
@@ -142,10 +147,20 @@ func (s *Summary) addLoopChange(step int, e *view.Event) {
 
 // addState adds the state of the cluster after a step if it has changed.
 func (s *Summary) addState(step *view.Step) {
-	state := why.AvailabilityOf(&step.View).State
-	if n := len(s.states); n == 0 || s.states[n-1].State != state {
-		s.states = append(s.states, State{step.View.Step, step.View.Tick, state})
+	a := why.AvailabilityOf(&step.View)
+	s.states = withState(s.states, step, a.State)
+	if a.QuorumIsLost() {
+		s.losses = withState(s.losses, step, why.QuorumLost)
+	} else {
+		s.losses = withState(s.losses, step, why.Unknown)
 	}
+}
+
+func withState(states []State, step *view.Step, state why.State) []State {
+	if n := len(states); n > 0 && states[n-1].State == state {
+		return states
+	}
+	return append(states, State{step.View.Step, step.View.Tick, state})
 }
 
 // skipTo is called if the cluster has dropped steps that the Summary has not read. first is the
@@ -172,6 +187,7 @@ func (s *Summary) forget(oldest int) {
 	s.oldest = oldest
 	s.terms = slices.Clone(s.terms[max(len(upTo(s.terms, oldest))-1, 0):])
 	s.states = slices.Clone(s.states[max(len(upTo(s.states, oldest))-1, 0):])
+	s.losses = slices.Clone(s.losses[max(len(upTo(s.losses, oldest))-1, 0):])
 	s.Refusals = slices.Clone(s.Refusals[len(upTo(s.Refusals, oldest-1)):])
 	for k, steps := range s.marks.steps {
 		i, _ := slices.BinarySearch(steps, oldest)

@@ -38,10 +38,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 	case !o.Exists():
 		return Cause{}
 	case o.Kind == view.TermTooLow:
-		if origin := f.HigherTerm(n.ID, l); origin != nil {
-			return Cause{Text: say.New("%s; %s", o.Text(), origin), Obstacle: o}
-		}
-		return blockedBy(o)
+		return Cause{Text: both(o.Text(), f.HigherTerm(n.ID, l)), Obstacle: o}
 	case o.From == l.ID:
 		return Cause{Text: say.New("%v gets no new messages from %v: %s", n.ID, l.ID, o.Text()), Obstacle: o}
 	default:
@@ -51,15 +48,20 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return cmp.Or(blockedBy(f.v.Obstacle(l.ID, l.ID)), f.quorum(l, index), plannedFault(l))
+	return cmp.Or(f.ownQuorum(l, index), plannedFault(l))
+}
+
+// ownQuorum is quorum for a node that can be stalled itself.
+func (f Finder) ownQuorum(n *view.Node, index uint64) Cause {
+	return cmp.Or(blockedBy(f.v.Obstacle(n.ID, n.ID)), f.quorum(n, index))
 }
 
 // quorum returns the faults of a node's voters, if the other voters are no quorum. The node is a leader that waits for
-// the acknowledgements of an index, or a candidate, whose index is 0.
+// the acknowledgements of an index, or a node that needs votes, whose index is 0.
 func (f Finder) quorum(n *view.Node, index uint64) Cause {
 	var hindered []view.NodeID
 	var faults []*say.Text
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(n.Config.Voters, n.Config.Outgoing)))) {
+	for _, id := range voters(n.Config) {
 		if c := f.voter(n, id, index); c.Text != nil {
 			hindered, faults = append(hindered, id), append(faults, c.Text)
 		}
@@ -67,8 +69,10 @@ func (f Finder) quorum(n *view.Node, index uint64) Cause {
 	if len(hindered) == 0 || n.Config.Majority(func(id view.NodeID) bool { return !slices.Contains(hindered, id) }) {
 		return Cause{}
 	}
-	return because(say.New("%v has no quorum without %s: %s", n.ID, say.Join(hindered, ", "), say.Join(faults, "; ")))
+	return because(say.New("%v has no quorum without %s: %s", n.ID, say.Join(hindered, ", "), say.Join(slices.CompactFunc(faults, isSame), "; ")))
 }
+
+func isSame(a, b *say.Text) bool { return a.String() == b.String() }
 
 // voter is quorum for one voter.
 func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
@@ -78,18 +82,44 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 		return Cause{}
 	case index > 0 && f.isInFlight(isAnswer):
 		return f.held(isAnswer)
+	case o.Kind == view.TermTooLow && n.Role == view.Follower: // it has not asked yet
+		return f.vote(n, f.v.Node(id))
 	case o.Exists() || id == n.ID:
 		return blockedBy(o)
+	case index == 0:
+		return f.vote(n, f.v.Node(id))
 	}
 	return cmp.Or(f.replication(n, id, index), plannedFault(f.v.Node(id)))
 }
 
-// replication returns what delays the acknowledgement of an index by a member that l reaches. If l has no such entry, only
-// the link counts.
+// vote returns what keeps a node from getting the vote of a voter that it reaches.
+func (f Finder) vote(n, voter *view.Node) Cause {
+	hasVoted := n.Role == view.Candidate && voter.Term == n.Term && voter.Vote == n.ID
+	if !hasVoted && voter.Log.NewerThan(n.Log) {
+		return because(say.New("%v has a newer log than %v", voter.ID, n.ID))
+	}
+	return cmp.Or(f.lossyLink(n.ID, voter.ID), f.lossyLink(voter.ID, n.ID), f.lostVote(n, voter.ID), plannedFault(voter))
+}
+
+// lostVote returns the loss of a candidate's last request to a voter, or of the answer.
+func (f Finder) lostVote(n *view.Node, voter view.NodeID) Cause {
+	belongs := func(m *view.Message) bool {
+		asks := (m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote) && m.From == n.ID && m.To == voter
+		answers := (m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp) && m.From == voter && m.To == n.ID
+		return m.Term >= n.Term && (asks || answers)
+	}
+	if n.Role == view.Follower {
+		return Cause{}
+	}
+	return f.lost(n, belongs)
+}
+
+// replication returns what delays the acknowledgement of an index by a member that l reaches. If l has no such entry, no
+// single message counts.
 func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
 	lossy := cmp.Or(f.lossyLink(l.ID, id), f.lossyLink(id, l.ID))
-	if index == 0 || index > l.Log.Last() {
-		return lossy
+	if index > l.Log.Last() {
+		return cmp.Or(f.unreported(l, id), lossy)
 	}
 	isNeeded := func(m *view.Message) bool {
 		return m.To == id && carries(m, l, index) || m.From == id && acknowledges(m, l, index)
@@ -97,7 +127,15 @@ func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
 	if f.isInFlight(isNeeded) {
 		return cmp.Or(f.held(isNeeded), lossy)
 	}
-	return cmp.Or(f.unreported(l, id, isNeeded), lossy, f.lost(l, isNeeded))
+	return cmp.Or(f.unreported(l, id), lossy, f.lost(l, isNeeded), f.lostLast(l, id))
+}
+
+// lostLast returns the loss of a leader's last message to a member. It outlasts a fault that has just been repaired.
+func (f Finder) lostLast(l *view.Node, id view.NodeID) Cause {
+	if n := f.v.Node(id); n == nil || progressOf(l, id).Match > n.Log.Last() {
+		return Cause{} // no message brings back acknowledged entries
+	}
+	return f.lost(l, func(m *view.Message) bool { return m.From == l.ID && m.To == id })
 }
 
 // carries reports whether a message has the entry of a leader at an index.
@@ -139,7 +177,7 @@ func (f Finder) held(matches func(*view.Message) bool) Cause {
 	return Cause{}
 }
 
-// lastEnd returns the last delivery or loss of a matching message since a leader's election, and its step. The event is
+// lastEnd returns the last delivery or loss of a matching message since l got its role, and its step. The event is
 // nil for none.
 func (f Finder) lastEnd(l *view.Node, matches func(*view.Message) bool) (int, *view.Event) {
 	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
@@ -152,10 +190,10 @@ func (f Finder) lastEnd(l *view.Node, matches func(*view.Message) bool) (int, *v
 	return step, e
 }
 
-// lost returns the loss of the last matching message.
+// lost returns the loss of the last matching message, unless another one is in flight.
 func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 	step, e := f.lastEnd(l, matches)
-	if e == nil || e.Kind == view.Delivered {
+	if e == nil || e.Kind == view.Delivered || f.isInFlight(matches) {
 		return Cause{}
 	}
 	m := e.Subject.(*view.Message)
@@ -165,10 +203,10 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 	return because(say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, Past(e.Reason)))
 }
 
-// unreported returns the cause for a member that lacks a snapshot whose report the leader has omitted. isNeeded matches
-// that snapshot.
-func (f Finder) unreported(l *view.Node, id view.NodeID, isNeeded func(*view.Message) bool) Cause {
-	if p := progressOf(l, id); p.State != view.StateSnapshot || f.v.Node(id).Log.Compacted > p.Match {
+// unreported returns the cause for a member that lacks a snapshot whose report the leader has omitted.
+func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
+	isNeeded := func(m *view.Message) bool { return m.To == id && m.Snapshot != nil && carries(m, l, 0) }
+	if p := progressOf(l, id); p.State != view.StateSnapshot || f.v.Node(id).Log.Compacted > p.Match || f.isInFlight(isNeeded) {
 		return Cause{}
 	}
 	sent, end := f.lastEnd(l, isNeeded)

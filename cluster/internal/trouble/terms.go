@@ -10,18 +10,66 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Deposal says whose message has deposed a leader in the finder's step, and where its term came from. It returns nil if the
+// EndOfLead returns how a node has last stopped leading. The node 0 stands for any.
+func (f Finder) EndOfLead(id view.NodeID) Cause {
+	leads := func(step int, id view.NodeID) bool {
+		n := f.h.Step(step).View.Node(id)
+		return n != nil && n.Up && n.Role == view.Leader
+	}
+	step, e := f.h.Last(f.at, func(step int, e *view.Event) bool {
+		canEnd := e.Kind == view.Crashed || e.Kind == view.Stopped || e.Kind == view.Ended || e.Kind == view.RoleChanged
+		return canEnd && (id == 0 || e.Node == id) && leads(step-1, e.Node) && !leads(step, e.Node)
+	})
+	if e == nil {
+		return Cause{}
+	}
+	s := f.h.Step(step)
+	switch n := s.View.Node(e.Node); {
+	case !n.Up && n.Removed:
+		return because(say.New("leader %v was removed, and stopped in step %d", n.ID, step))
+	case !n.Up && f.v.Node(n.ID).Up:
+		return because(say.New("leader %v went down in step %d, and restarted as a follower", n.ID, step))
+	case !n.Up:
+		return because(say.New("leader %v went down in step %d", n.ID, step))
+	case s.Kind == view.KindTick:
+		return because(say.New("%v stepped down in step %d, because it had not heard from a quorum (CheckQuorum)", n.ID, step))
+	case s.Kind == view.KindStage:
+		return because(say.New("%v stepped down in step %d, because it was no voter any more (StepDownOnRemoval)", n.ID, step))
+	}
+	return because(At(f.h, step).deposal(e.Node))
+}
+
+// deposal says whose message has deposed a leader in the finder's step, and where its term came from. It returns nil if the
 // step has not done that.
-func (f Finder) Deposal(id view.NodeID) *say.Text {
+func (f Finder) deposal(id view.NodeID) *say.Text {
 	m, l := f.h.Step(f.at).Message, f.h.Step(f.at-1).View.Node(id)
 	if m == nil || l == nil || l.Role != view.Leader || m.To != id || m.Term <= l.Term {
 		return nil
 	}
 	text := say.New("%v deposed %v in step %d: its %v #%d had term %d", m.From, id, f.at, m.Type, m.ID, m.Term)
-	if origin := f.HigherTerm(m.From, l); origin != nil {
-		return say.New("%s; %s", text, origin)
+	return both(text, f.HigherTerm(m.From, l))
+}
+
+// electedWithout returns the election of the leader whose committed entry rules out an older one.
+func (f Finder) electedWithout(term, index uint64) Cause {
+	_, old := f.electionOf(term)
+	step, l := f.electionOf(f.v.CommittedTerm(min(index, f.v.Committed.Index)))
+	if old == nil || l == nil || l.Term <= term || l.Log.Term(index) == term || index < l.Log.Compacted {
+		return Cause{}
 	}
-	return text
+	text := say.New("%v was elected in step %d without %d/%d in its log", l.ID, step, term, index)
+	return because(both(text, At(f.h, step).HigherTerm(l.ID, old)))
+}
+
+// electionOf returns the step in which the leader of a term was elected, and the leader as it was then. It is nil for none.
+func (f Finder) electionOf(term uint64) (int, *view.Node) {
+	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
+		return e.Kind == view.RoleChanged && e.Subject == view.Leader && e.Term == term
+	})
+	if e == nil {
+		return step, nil
+	}
+	return step, f.h.Step(step).View.Node(e.Node)
 }
 
 // HigherTerm says which election has first given a node a higher term than a leader has, nil if this is not known.
@@ -81,6 +129,8 @@ func (f Finder) timeout(n, l *view.Node) *say.Text {
 // silence returns the fault that kept the heartbeats of l from a node, in the past tense. It is nil for none.
 func (f Finder) silence(n, l *view.Node) *say.Text {
 	switch {
+	case l != nil && l.Down():
+		return say.New("%v was down", l.ID)
 	case l == nil || !l.Up || l.Role != view.Leader:
 		return nil
 	case !l.Config.Has(n.ID):

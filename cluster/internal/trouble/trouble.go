@@ -1,4 +1,4 @@
-// Package trouble finds the one cause with which "why N", "why N I", "why election" and "trace" begin.
+// Package trouble finds the one cause with which the answers of "why" and "trace" begin.
 //
 // It reads the recorded steps, and predicts nothing. A healthy cluster has no cause, even if work is under way.
 package trouble
@@ -26,6 +26,14 @@ type Cause struct {
 }
 
 func because(text *say.Text) Cause { return Cause{Text: text} }
+
+// both joins two texts. Each can be nil.
+func both(first, second *say.Text) *say.Text {
+	if first == nil || second == nil {
+		return cmp.Or(first, second)
+	}
+	return say.New("%s; %s", first, second)
+}
 
 func blockedBy(o view.Obstacle) Cause { return Cause{Text: o.Text(), Obstacle: o} }
 
@@ -69,16 +77,15 @@ func (f Finder) inRole(n *view.Node) Cause {
 	case n.Role == view.Leader:
 		return f.quorum(n, n.Commit+1)
 	case l != nil && l.Config.Has(n.ID):
-		return cmp.Or(f.contact(l, n), f.replication(l, n.ID, progressOf(l, n.ID).Match+1))
-	case n.Role != view.Follower:
-		return f.quorum(n, 0)
-	case f.v.Node(n.Lead) != nil:
-		return f.contact(f.v.Node(n.Lead), n)
+		return cmp.Or(f.contact(l, n), f.lostVote(n, l.ID), f.replication(l, n.ID, progressOf(l, n.ID).Match+1), f.lostLast(l, n.ID))
 	}
-	step, _ := f.h.Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Node == n.ID && (e.Kind == view.RoleChanged || e.Kind == view.Started)
-	})
-	return because(At(f.h, step).Deposal(n.ID))
+	var contact, votes Cause
+	if lead := f.v.Node(n.Lead); lead != nil {
+		contact = f.contact(lead, n)
+	} else if isRunningVoter(n) {
+		votes = f.quorum(n, 0)
+	}
+	return cmp.Or(contact, votes, f.OfNoLeader(0))
 }
 
 // OfEntry returns what keeps a node from getting, committing or applying the entry at an index.
@@ -89,9 +96,10 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 	if l := f.leaderWith(n.Log.Term(index), index); l != nil && !f.v.IsCommitted(n, index) {
 		return f.commit(l, index)
 	}
+	waitsForLeader := f.v.KnownLeader() == 0 && n.Commit < index && index <= n.Log.Last()
 	isBehind := f.leader != nil && n.Commit < index && index <= f.leader.Log.Last()
 	switch {
-	case n.Up && isBehind:
+	case n.Up && (isBehind || waitsForLeader):
 		return cmp.Or(f.removal(n), stall(n), f.inRole(n), plannedFault(n))
 	case n.Up && index <= n.Commit:
 		return stall(n)
@@ -99,18 +107,21 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 	return f.removal(n)
 }
 
-// OfStory returns what a put, a read or a change of the members waits for.
+// OfStory returns what a put, a read or a change of the members waits for, or the election by which it was lost.
 func (f Finder) OfStory(s *trace.Story) Cause {
-	if f.isRecording() || s.Fate.IsLost() {
+	if f.isRecording() || s.Fate.IsLost() && len(s.Entries) == 0 {
 		return Cause{}
 	}
 	if s.Fate != trace.Committed && len(s.Entries) > 0 {
 		e := s.Entries[len(s.Entries)-1]
+		if s.Fate.IsLost() {
+			return f.electedWithout(e.Term, e.Index)
+		}
 		if l := f.leaderWith(e.Term, e.Index); l != nil {
 			return f.commit(l, e.Index)
 		}
 		if !f.v.HasRemote() {
-			return because(say.New("no leader has %d/%d in its log, and only a leader commits entries", e.Term, e.Index))
+			return because(both(f.OfNoLeader(0).Text, say.New("no leader has %d/%d in its log, and only a leader commits entries", e.Term, e.Index)))
 		}
 	}
 	isWaiting := func(r *view.Request) bool { return r.ID == s.Request.ID && r.Node == s.Request.Node }

@@ -9,17 +9,18 @@ import (
 const forecastFormat = `with "run %d", %s`
 
 // forecastRun returns a branch on which the command of the forecast has run.
-func (s *statement) forecastRun() *branch { return remember(s.moment, "forecast", s.newForecastRun) }
-
-func (s *statement) newForecastRun() *branch {
-	b := s.branch()
-	b.do("run %d", s.after(forecastFormat).int(0))
-	return b
+func (s *statement) forecastRun() *branch {
+	return remember(s.moment, "forecast", func() *branch {
+		b := s.branch()
+		b.do("run %d", s.after(forecastFormat).int(0))
+		return b
+	})
 }
 
 // forecastPut tries whether a put after the run of the forecast is committed. taken is false if the leader appends no entry.
 func (s *statement) forecastPut() (t trial, taken bool) {
-	b := s.newForecastRun()
+	b := s.forecastRun()
+	delete(s.results, "forecast") // the put changes the branch
 	l := b.view().Node(b.view().Leader())
 	if l == nil || !b.do("put k v via %d", l.ID) || b.view().Node(l.ID).Log.Last() == l.Log.Last() {
 		return trial{false, b}, false

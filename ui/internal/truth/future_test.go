@@ -24,9 +24,6 @@ func (s *statement) is(t trial, predicted bool) bool {
 	return t.happened == predicted
 }
 
-// patience is the number of election timeouts after which an election that is possible must have succeeded.
-const patience = 200
-
 // electionTicks returns raft's ElectionTick.
 func (m *moment) electionTicks() int { return m.lab.Settings().Election }
 
@@ -85,10 +82,6 @@ func (b *branch) lostByChance() bool {
 // startsElection reports whether an event is raft's own line about the start of an election.
 func startsElection(e *view.Event) bool {
 	return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "is starting a new election")
-}
-
-func isVoteLine(e *view.Event) bool {
-	return e.Kind == view.Raft && raftVoteLine.MatchString(e.Reason.String())
 }
 
 func isElected(e *view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader }
@@ -186,19 +179,6 @@ func (m *moment) commitsWhile(id view.NodeID, holds func(v *view.View) bool) tri
 	return trial{holds(b.view()) && committed(b.view()), b}
 }
 
-// possibly tries something that a sentence calls possible. If that fails on links with random loss or delays, it tries once
-// more with the luck that the predictions assume: no loss, and the shortest delays.
-func (m *moment) possibly(key string, try func(b *branch) bool) trial {
-	return remember(m, key, func() trial {
-		b := m.branch()
-		if happened := try(b); happened || !slices.ContainsFunc(m.v.Links.Rules, isRandom) {
-			return trial{happened, b}
-		}
-		b = m.branchWithoutChance()
-		return trial{try(b), b}
-	})
-}
-
 // branchWithoutChance returns a branch whose links have no random loss, and their shortest delays.
 func (m *moment) branchWithoutChance() *branch {
 	b := m.branch()
@@ -210,39 +190,6 @@ func (m *moment) branchWithoutChance() *branch {
 		b.do("link %s delay=%d loss=%d%%", link, r.MinDelay, loss)
 	}
 	return b
-}
-
-func isRandom(r view.LinkRule) bool { return r.MinDelay < r.MaxDelay || r.LossPercent%100 != 0 }
-
-// elects tries whether the schedule alone can elect a leader.
-func (m *moment) elects() trial {
-	return m.possibly("elects", func(b *branch) bool {
-		elected := func(v *view.View) bool {
-			return v.Step > b.from && slices.ContainsFunc(b.lab.Step(v.Step).Events, func(e view.Event) bool { return isElected(&e) })
-		}
-		return b.until(m.quietAfter()+patience*m.electionTicks(), elected)
-	})
-}
-
-// recovers tries whether the schedule alone can lead to a commit of a new entry, or to an election.
-func (m *moment) recovers() trial {
-	if t := m.commitsLater(); t.happened || t.on.overtaken() {
-		return t
-	}
-	return m.elects() // the judge's own entry can make the log of the only candidate too old
-}
-
-// commitsLater is recovers with a new entry for each leader.
-func (m *moment) commitsLater() trial {
-	return m.possibly("recovers", func(b *branch) bool {
-		b.run(m.quietAfter())
-		for range patience {
-			if b.progresses(m.quietAfter() + m.electionTicks()) {
-				return true
-			}
-		}
-		return b.happened(isElected) != nil
-	})
 }
 
 // goesOn tries whether the cluster still elects a leader or commits a new entry after all that is under way has ended.
@@ -291,37 +238,6 @@ func (b *branch) eachTick(id view.NodeID, f func(s *view.Step, ticks int) bool) 
 			return
 		}
 	}
-}
-
-// campaignOf returns after how many of its ticks a node starts an election in the future, 0 for never. reset is set if a
-// message resets its timer before.
-func (m *moment) campaignOf(id view.NodeID) (after int, reset bool) {
-	b := m.future()
-	b.eachTick(id, func(s *view.Step, ticks int) bool {
-		if s.Node != id {
-			return true
-		}
-		before, n := b.lab.Step(s.View.Step-1).View.Node(id), s.View.Node(id)
-		hearsNewLeader := n.Lead != 0 && n.Lead != before.Lead // the timer can be at 0 already
-		changed := n.ElectionElapsed < before.ElectionElapsed || n.Term != before.Term || n.Role != before.Role || hearsNewLeader
-		// raft 3.7 gets its own vote as a message too.
-		getsMessage := s.Kind == view.KindDeliver || s.Kind != view.KindTick && hasEvent(s, isVoteLine)
-		if reset = getsMessage && changed; reset {
-			return false
-		}
-		if slices.ContainsFunc(s.Events, func(e view.Event) bool { return startsElection(&e) }) {
-			after = ticks
-		}
-		return after == 0
-	})
-	return after, reset
-}
-
-// asksIn reports whether a node starts an election in a number of ticks, unless a message resets its timer.
-func (s *statement) asksIn(id view.NodeID, ticks int) bool {
-	after, reset := s.campaignOf(id)
-	s.void = s.future().overtaken()
-	return reset || after == ticks
 }
 
 // helps runs the commands after a "try:", and reports whether each is possible and has its effect.

@@ -136,29 +136,24 @@ func headerSafetyChecks() checks {
 }
 
 func headerTroubleChecks() checks {
-	stuck := func(s *statement) bool { return s.is(s.goesOn(), false) }
-	held := prediction(func(s *statement) bool {
-		return leads(s.node(0)) && stuck(s) && leads(s.goesOn().on.view().Node(s.nodeID(0)))
-	})
+	noneLeads := fact(func(s *statement) bool { return s.leader() == nil })
 	noneSends := fact(func(s *statement) bool {
 		return every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !sends(n) })
 	})
 	return checks{
 		// The header prints this text first, and shows it only if no other text fits better.
-		"✗ quorum lost": prediction(stuck), "✗ no node can be elected": prediction(stuck),
-		"✗ %v keeps its lead but cannot commit": held, "✗ %v cannot commit": held,
-		" since step %d":  prediction(func(s *statement) bool { return s.stuckSince(s.int(0)) }),
+		"✗ quorum lost": fact(noVoterReachesMajority), " since step %d": fact(quorumLostSince),
+		"! no node leads; try :why leader": noneLeads, "! no node leads": noneLeads,
 		": no node is up": fact(noneUp), "✗ no node is up": fact(noneUp),
 		"✗ no Ready loop sends messages": noneSends, "✗ no node sends": noneSends,
 		"no stage send on %s": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool { return !sends(s.v.Node(id)) })
 		}),
-		":%s missing": prediction(func(s *statement) bool {
-			then := s.goesOn().on.view()
+		":%s missing": fact(func(s *statement) bool {
 			missesAll := func(n *view.Node) bool {
-				return n.Up && every(s.nodeIDs(0), func(id view.NodeID) bool { return !arrives(then, n.ID, id) || !arrives(then, id, n.ID) })
+				return n.Up && every(s.nodeIDs(0), func(id view.NodeID) bool { return !arrives(s.v, n.ID, id) || !arrives(s.v, id, n.ID) })
 			}
-			return stuck(s) && slices.ContainsFunc(then.Nodes, missesAll)
+			return slices.ContainsFunc(s.v.Nodes, missesAll)
 		}),
 		"! %v cannot commit: %s": prediction(func(s *statement) bool { return s.obstacleHolds(1) && s.cannotCommit(s.node(0)) }),
 		"! %v cannot commit":     prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),

@@ -21,7 +21,7 @@ func narratorElectionChecks() checks {
 			return !s.node(0).Up && !noneUp(s) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || n.Lead == s.nodeID(0) })
 		}),
 		"No node is up.": fact(noneUp),
-		"No voter reaches a majority. So nobody can be elected, and no new entry can be committed.": fact(noVoterReachesMajority),
+		"No voter reaches a majority. An election needs one, and so does each commit.": fact(noVoterReachesMajority),
 		"%s waits: no voter reaches a majority, so it cannot be committed.": fact(func(s *statement) bool {
 			return s.waitingPut(0) != nil && noVoterReachesMajority(s)
 		}),
@@ -76,21 +76,14 @@ func narratorVoteChecks() checks {
 		"The voter whose election timeout ends first asks for votes.": general("raft.tickElection", func(s *statement) bool {
 			return !slices.ContainsFunc(s.v.Nodes, s.leadsMajority) || s.leader() != nil && !s.leadsMajority(s.leader())
 		}),
-		"Its heartbeats still arrive, so no other leader is elected.": fact(heartbeatsArrive),
+		"Its heartbeats still arrive, and each one resets an election timer.": general("stepFollower: MsgHeartbeat", func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Where(isUp), s.acceptsHeartbeats)
+		}),
+		"Nobody leads. The command :why leader shows who reaches whom, and whose log is new enough.": fact(func(s *statement) bool { return s.leader() == nil }),
 		"No node leads a later term.": fact(func(s *statement) bool {
 			return s.after("%v leads, but cannot commit, because no majority answers it: %s. %s", "%v leads, but not as usual: %s. %s").node(0).Term == s.leader().Term
 		}),
-	}.and(judgedAtFewSteps("The cluster gets over this without a repair.", "No node can win an election."))
-}
-
-// judgedAtFewSteps returns the entries of texts that have only a prediction. It panics if the other speaker lacks one.
-func judgedAtFewSteps(formats ...string) checks {
-	for _, format := range formats {
-		if narratorStuckPredictions()[format].kind != kindPrediction {
-			panic(format + " has no check")
-		}
 	}
-	return wording(formats...)
 }
 
 // obstacleHolds checks the text of a view.Obstacle in argument i.
@@ -98,9 +91,11 @@ func (s *statement) obstacleHolds(i int) bool {
 	return obstacleChecks().and(threadStallChecks())[s.part(i).format].holds(s.part(i))
 }
 
-func noVoterReachesMajority(s *statement) bool {
-	return every(s.v.Nodes, func(n *view.Node) bool {
-		return !n.Up || !isVoter(n) || !holdsForMajority(n.Config, func(id view.NodeID) bool { return arrives(s.v, n.ID, id) && arrives(s.v, id, n.ID) })
+func noVoterReachesMajority(s *statement) bool { return !anyVoterReachesMajority(s.v) }
+
+func anyVoterReachesMajority(v *view.View) bool {
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
+		return n.Up && isVoter(n) && holdsForMajority(n.Config, func(id view.NodeID) bool { return arrives(v, n.ID, id) && arrives(v, id, n.ID) })
 	})
 }
 

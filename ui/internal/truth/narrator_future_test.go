@@ -13,15 +13,10 @@ import (
 
 // narratorStuckPredictions has the checks of the sentences about a cluster that cannot commit.
 func narratorStuckPredictions() checks {
-	stuck := prediction(func(s *statement) bool { return s.is(s.goesOn(), false) })
 	return checks{
 		"The voter whose election timeout ends first asks for votes.": prediction(func(s *statement) bool {
 			return s.is(trial{s.future().happened(startsElection) != nil, s.future()}, true)
 		}),
-		"The cluster gets over this without a repair.":                                              prediction(func(s *statement) bool { return s.is(s.recovers(), true) }),
-		"No node can win an election.":                                                              stuck,
-		"Its heartbeats still arrive, so no other leader is elected.":                               stuck,
-		"No voter reaches a majority. So nobody can be elected, and no new entry can be committed.": stuck,
 		"%s waits: no voter reaches a majority, so it cannot be committed.": prediction(func(s *statement) bool {
 			t := s.goesOn()
 			commits := heldOn(t.on, func(v *view.View) bool {

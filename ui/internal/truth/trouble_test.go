@@ -10,13 +10,14 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/cluster/why"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "why, the cause", source: []string{"cluster/internal/trouble/"}, steps: 3, speak: askForTrouble,
 		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
-			troublePastChecks(), wording("%s; %s", ", ", "; ")),
+			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), wording("%s; %s", ", ", "; ")),
 	})
 }
 
@@ -28,6 +29,7 @@ const (
 var pastTense = strings.NewReplacer(" is down", " was down", " is cut", " was cut", " are partitioned", " were partitioned", " loses ", " was losing ")
 
 func askForTrouble(m *moment) {
+	m.listen(topic{asked: "why leader"}, func() { say.English(why.Leader(m.lab.Kept(), m.at, m.lab.Settings())) }) // without its forecast
 	m.ask(topic{asked: "why election"})
 	m.ask(topic{asked: "trace change"})
 	if e, _ := m.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed }); e != nil {

@@ -142,18 +142,13 @@ func whyVoteChecks() checks {
 				return m.From == s.rowNode() && m.To == s.request().from && m.Term == s.request().term
 			})
 		}),
-		"has not received the request": fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
-		"is at term %d, and ignores the messages of a lower term": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
-			return s.v.Node(s.rowNode()).Term == s.number(0) && s.leader().Term < s.number(0)
-		}),
-		"is stalled for %d more ticks":          fact(func(s *statement) bool { return int(s.v.Node(s.rowNode()).StalledTicks) == s.int(0) && s.int(0) > 0 }),
+		"has not received the request":          fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
 		"was never started":                     fact(func(s *statement) bool { return s.v.Node(s.rowNode()) == nil }),
 		"is still starting":                     fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return !n.Up && n.Stage != view.NoStage }),
 		"is down":                               fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
 		"is down: %s":                           fact(func(s *statement) bool { return s.v.Node(s.rowNode()).Failure.String() == s.text(0) }),
 		"was removed, and has stopped":          fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
-		"stops when it has applied its removal": prediction(func(s *statement) bool { return s.retires(s.rowNode()) }),
-		"if this election has no result, it asks again in %d ticks%v": prediction(func(s *statement) bool { return s.asksIn(s.request().from, s.int(0)) }),
+		"this election times out in %d ticks%v": fact(func(s *statement) bool { return ticksToTimeout(s.v.Node(s.request().from)) == s.int(0) }),
 	}
 }
 
@@ -325,30 +320,10 @@ func (s *statement) isSilenceCount(n int, lead view.NodeID, matches func(e *view
 }
 
 func whySilenceChecks() checks {
-	// stoppedLeading checks that the node in argument 0 led up to the step in argument 1, and not since.
-	stoppedLeading := func(how func(s *statement, step *view.Step, before *view.Node) bool) check {
-		return fact(func(s *statement) bool {
-			id, step := s.nodeID(0), s.stepAt(1)
-			ledAgain := s.anyStep(step.View.Step, s.election().View.Step-1, func(x *view.Step) bool { return leads(x.View.Node(id)) })
-			return leads(s.before(step, id)) && !ledAgain && how(s, step, s.before(step, id))
-		})
-	}
 	return checks{
 		"%v had been down since %s": fact(func(s *statement) bool {
 			id, step := s.nodeID(0), s.stepAt(1)
 			return isUp(s.before(step, id)) && !s.anyStep(step.View.Step, s.election().View.Step, func(x *view.Step) bool { return isUp(x.View.Node(id)) })
-		}),
-		"%v had gone down in %s, and restarted as a follower": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
-			return !step.View.Node(n.ID).Up && s.nodeAtElection(0).Up
-		}),
-		"%v had stepped down in %s, because it had not heard from a quorum (CheckQuorum)": stoppedLeading(func(_ *statement, step *view.Step, _ *view.Node) bool {
-			return hasEvent(step, func(e *view.Event) bool {
-				return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "quorum is not active")
-			})
-		}),
-		"%v had stepped down in %s, because it was no voter any more (StepDownOnRemoval)": stoppedLeading(func(s *statement, step *view.Step, n *view.Node) bool {
-			changes := hasEvent(step, func(e *view.Event) bool { return e.Kind == view.ConfigChanged && e.Node == n.ID })
-			return changes && s.lab.Settings().StepDown && step.View.Node(n.ID).Term == n.Term
 		}),
 		"%v was not in the configuration of %v, which sends heartbeats only to its members": general("raft.bcastHeartbeat", func(s *statement) bool {
 			return leads(s.nodeAtElection(1)) && progressOf(s.nodeAtElection(1), s.nodeID(0)) == nil

@@ -19,8 +19,8 @@ func whyLeaderChecks() checks {
 			right, quorum := s.leaderCounts(s.leader(), 0)
 			return right && quorum && s.majoritySaves(s.leader()) && s.is(s.commitsAtOnce(s.leader().ID), true)
 		}),
-		"it reaches %s, so it cannot commit entries:": prediction(func(s *statement) bool { return s.lacksQuorum(s.leader(), 0) }),
-		"%v leads, but reaches %s (%s)":               prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
+		"it reaches %s, so it cannot commit entries": prediction(func(s *statement) bool { return s.lacksQuorum(s.leader(), 0) }),
+		"%v leads, but reaches %s (%s)":              prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
 		"%v is a learner now, and still leads; it does not count itself in a quorum": general("raft.switchToConfig", func(s *statement) bool {
 			return leads(s.node(0)) && slices.Contains(s.node(0).Config.Learners, s.nodeID(0))
 		}),
@@ -40,28 +40,16 @@ func whyLeaderChecks() checks {
 		}),
 		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks":       prediction(transferEnds),
 		"CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before": prediction(stepsDown),
-		"CheckQuorum is off, so it stays leader until it hears of a higher term":                                    prediction(staysLeader),
-		"%v is at term %d and ignores the leader": fact(func(s *statement) bool {
-			return s.node(0).Term == s.number(1) && s.number(1) > s.leader().Term
-		}),
-		"%v does not receive the leader's heartbeats": fact(func(s *statement) bool {
-			l, id := s.leader(), s.nodeID(0)
-			return !arrives(s.v, l.ID, id) || progressOf(l, id) == nil
+		"CheckQuorum is off, so it does not step down for lack of a quorum":                                         prediction(staysLeader),
+		"it reaches %s": fact(func(s *statement) bool { right, quorum := s.leaderCounts(s.leader(), 0); return right && quorum }),
+		"its heartbeats still reach %s, and each one resets the election timer there": general("stepFollower: MsgHeartbeat", func(s *statement) bool {
+			return every(s.nodeIDs(0), s.acceptsHeartbeats)
 		}),
 	}
 }
 
 func whyThreatChecks() checks {
 	return checks{
-		"%v is set to crash before its next stage %v":         fact(func(s *statement) bool { return s.node(0).CrashAt == s.args[1] }),
-		"the next write of %v in the stage %v is set to fail": fact(func(s *statement) bool { return s.node(0).FailDiskAt == s.args[1] }),
-		"links lose up to %d%% of their messages, so a request or its answer can be lost": fact(func(s *statement) bool {
-			return slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.LossPercent == s.int(0) })
-		}),
-		"messages take up to %d ticks, so an election timeout can end before an answer arrives": fact(func(s *statement) bool {
-			hasRule := slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay == s.int(0) })
-			return 2*s.int(0) >= s.electionTicks() && (hasRule || s.lab.Settings().Delay == s.int(0))
-		}),
 		"it is the only voter": fact(func(s *statement) bool {
 			return slices.Equal(votersOf(s.leader().Config), []view.NodeID{s.leader().ID})
 		}),
@@ -243,15 +231,10 @@ func stepsDown(s *statement) bool {
 
 func staysLeader(s *statement) bool {
 	end, _ := s.leadEnds()
-	return !s.lab.Settings().CheckQuorum && (end == nil || end.View.Node(s.leader().ID).Term > s.leader().Term)
+	return !s.lab.Settings().CheckQuorum && (end == nil || end.Kind == view.KindStage || end.View.Node(s.leader().ID).Removed || end.View.Node(s.leader().ID).Term > s.leader().Term)
 }
 
 func whyProspectChecks() checks {
-	recovers := prediction(func(s *statement) bool { return s.is(s.recovers(), true) })
-	stuck := func(also func(s *statement) bool) check {
-		return prediction(func(s *statement) bool { return s.is(s.goesOn(), false) && also(s) })
-	}
-	always := func(*statement) bool { return true }
 	return checks{
 		"no node has led yet": fact(func(s *statement) bool { e, _ := s.lastEvent(isElected); return e == nil }),
 		"no node has led since %s; the last leader was %v": fact(func(s *statement) bool {
@@ -263,40 +246,16 @@ func whyProspectChecks() checks {
 		"an election is running, started by %s": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool { return isCandidate(s.v.Node(id)) })
 		}),
-		"new entries can be committed later, without a repair": recovers, "%s; new entries can be committed later, without a repair": recovers,
-		"no node leads; stalled: %s": fact(func(s *statement) bool {
-			return s.leader() == nil && s.anyStalls() && every(s.nodeIDs(0), func(id view.NodeID) bool { return longestStall(s.v.Node(id)) > 0 })
-		}),
-		"this began in %s": prediction(func(s *statement) bool { return s.stuckSince(s.stepAt(0).View.Step) }),
-		"%s; its heartbeats keep the others from electing a new leader; this began in step %d": stuck(func(s *statement) bool { return s.stuckSince(s.int(1)) }),
-		"the leader's heartbeats still arrive, so no node that could win asks for votes":       stuck(heartbeatsArrive),
-		"no leader can be elected; this began in step %d":                                      stuck(func(s *statement) bool { return s.stuckSince(s.int(0)) }),
-		"no node can win an election%v": stuck(func(s *statement) bool {
-			if s.text(0) == "" {
-				return true
-			}
-			b := s.branch()
-			b.do("heal")
-			b.run(s.quietAfter()) // a stalled leader takes no proposal
-			return s.is(trial{b.happened(isElected) != nil || b.progresses(s.quietAfter()+patience*s.electionTicks()), b}, true)
-		}),
-		"quorum lost since step %d; unreachable: %s": stuck(func(s *statement) bool {
-			return len(s.nodeIDs(1)) > 0 && s.stuckSince(s.int(0))
-		}),
-		"quorum lost since step %d; no node is up":                           stuck(func(s *statement) bool { return noneUp(s) && s.stuckSince(s.int(0)) }),
-		"quorum lost since step %d; no voter is left that can ask for votes": stuck(func(s *statement) bool { return nobodyAsks(s) && s.stuckSince(s.int(0)) }),
+		"quorum lost since step %d: no voter reaches a majority": fact(quorumLostSince),
 		"no node is up": fact(noneUp),
-		"no voter is left that can ask for votes": stuck(nobodyAsks),
-		"no other node reaches a quorum either":   stuck(always),
-		"no leader can be elected: %v reaches %s": stuck(func(s *statement) bool {
-			then, id := s.goesOn().on.view(), s.nodeID(0)
-			right, quorum := countsRight(s.part(1), then.Node(id).Config, func(voter view.NodeID) bool {
-				return arrives(then, id, voter) && arrives(then, voter, id)
-			})
+		"%v reaches %s": fact(func(s *statement) bool {
+			id := s.nodeID(0)
+			right, quorum := countsRight(s.part(1), s.node(0).Config, func(voter view.NodeID) bool { return arrives(s.v, id, voter) && arrives(s.v, voter, id) })
 			return right && !quorum
 		}),
-		"start these members; you cannot remove them, because that needs the same quorum": general("stepLeader: a change is an entry", func(s *statement) bool {
-			return s.after("was never started") != nil
+		"start the missing members; you cannot remove them, because that needs the same quorum": general("stepLeader: a change is an entry", func(s *statement) bool {
+			neverStarted := func(id view.NodeID) bool { return s.v.Node(id) == nil }
+			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && slices.ContainsFunc(votersOf(n.Config), neverStarted) })
 		}),
 		"%s is in the log of %s, but is not applied there; until then, an election there needs %s": general("raft.poll counts in the applied configuration",
 			func(s *statement) bool {
@@ -310,18 +269,10 @@ func whyProspectChecks() checks {
 	}
 }
 
-// heartbeatsArrive reports whether the leader's next heartbeat gets to another node. The schedule finishes the start of a
-// node before it delivers a message.
-func heartbeatsArrive(s *statement) bool {
-	v, l := s.v, s.leader().ID
-	if starting := v.Where((*view.Node).Starting); len(starting) > 0 {
-		b := s.branch()
-		for _, id := range starting {
-			b.do("ready %d", id)
-		}
-		v = b.view()
-	}
-	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.ID != l && arrives(v, l, n.ID) })
+// acceptsHeartbeats reports whether a node gets the leader's heartbeats, and has no higher term.
+func (s *statement) acceptsHeartbeats(id view.NodeID) bool {
+	l := s.leader()
+	return id != l.ID && progressOf(l, id) != nil && arrives(s.v, l.ID, id) && s.v.Node(id).Term <= l.Term
 }
 
 func isCandidate(n *view.Node) bool {
@@ -330,27 +281,16 @@ func isCandidate(n *view.Node) bool {
 
 func noneUp(s *statement) bool { return !slices.ContainsFunc(s.v.Nodes, isUp) }
 
-// nobodyAsks reports whether no node starts an election once all that is under way has ended.
-func nobodyAsks(s *statement) bool {
-	b := s.branch()
-	b.run(s.quietAfter())
-	b.from = b.view().Step
-	b.run(2 * s.electionTicks())
-	return b.happened(startsElection) == nil
+// quorumLostSince checks that no voter has reached a majority in any step from that in argument 0 on.
+func quorumLostSince(s *statement) bool {
+	return s.int(0) <= s.at && !s.anyStep(s.int(0), s.at, func(x *view.Step) bool { return anyVoterReachesMajority(&x.View) })
 }
 
-// stuckSince reports whether the cluster could not go on after an earlier step either.
-func (s *statement) stuckSince(step int) bool {
-	then := remember(s.moment, fmt.Sprint("stuck since ", step), func() trial {
-		earlier := s.run.moment(step)
-		t := earlier.goesOn()
-		s.branches = append(s.branches, earlier.branches...)
-		return t
-	})
-	return step <= s.at && s.is(then, false)
+// ticksToTimeout returns the ticks until the election timeout of a node ends.
+func ticksToTimeout(n *view.Node) int {
+	return int(n.StalledTicks + max(n.ElectionTimeout-n.ElectionElapsed, 1))
 }
 
 func timesOutFirst(s *statement) bool {
-	left := func(n *view.Node) int { return int(n.StalledTicks + max(n.ElectionTimeout-n.ElectionElapsed, 1)) }
-	return left(s.node(0)) == s.int(1) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !isVoter(n) || left(n) >= s.int(1) })
+	return ticksToTimeout(s.node(0)) == s.int(1) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !isVoter(n) || ticksToTimeout(n) >= s.int(1) })
 }

@@ -60,11 +60,11 @@ func whyRoleChecks() checks {
 		}),
 		"%v is a %s at term %d, and knows no leader": fact(func(s *statement) bool { return follows(s, 0, s.number(2)) }),
 		"%v is a %s of %v at term %d":                fact(func(s *statement) bool { return follows(s, s.nodeID(2), s.number(3)) }),
-		"it hears from no leader; it asks for votes in %d ticks, unless a message resets its timer": prediction(func(s *statement) bool {
+		"it hears from no leader; its election timeout ends in %d ticks": fact(func(s *statement) bool {
 			heard := func(l *view.Node) bool {
 				return leads(l) && progressOf(l, s.id) != nil && arrives(s.v, l.ID, s.id) && l.Term >= s.subject().Term
 			}
-			return !slices.ContainsFunc(s.v.Nodes, heard) && s.asksIn(s.id, s.int(0))
+			return !slices.ContainsFunc(s.v.Nodes, heard) && ticksToTimeout(s.subject()) == s.int(0)
 		}),
 		"it is processing Ready #%d; stages left: %s; try: %s": prediction(func(s *statement) bool {
 			n := s.subject()

@@ -193,6 +193,6 @@ func whyCommonChecks() checks {
 			"its election timeout had ended without a leader; the last leader was %v", "its election timeout had ended, and no member had led before",
 			"its election timeout had ended: it had heard nothing from leader %v, which ran and believed that it led",
 			"its log ends with %d/%d, and it knows that the entries up to %d are committed", "the program had told it to campaign",
-			"%v had stepped down in %s, because it had learned of term %d", "the program stopped %v", "still leads term %d, because it does not know a later one"),
+			"the program stopped %v", "still leads term %d, because it does not know a later one"),
 	)
 }

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"slices"
+	"strings"
 
 	"raftviz/cluster/view"
 )
@@ -28,7 +29,7 @@ func (s *statement) supportedWithoutLeader() []view.NodeID {
 }
 
 func whySupportChecks() checks {
-	const noQuorum, split = "%v reaches no quorum for whose votes its log is new enough: %s", "the votes of term %d are split: %s"
+	const noQuorum = "%v reaches no quorum for whose votes its log is new enough: %s"
 	return checks{
 		"the log of %s is new enough for each vote, and each voter is reachable": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool {
@@ -48,22 +49,31 @@ func whySupportChecks() checks {
 		"without it, no voter reaches a quorum for whose votes its log is new enough": fact(func(s *statement) bool {
 			return len(s.supportedWithoutLeader()) == 0
 		}),
-		split: fact(func(s *statement) bool { return len(s.nodeIDs(1)) > 1 && s.leader() == nil }),
-		"%d for %v": fact(func(s *statement) bool {
-			votes := s.v.Where(func(n *view.Node) bool { return n.Term == s.after(split).number(0) && n.Vote == s.nodeID(1) })
-			return len(votes) == s.int(0) && !holdsForMajority(s.node(1).Config, func(id view.NodeID) bool { return slices.Contains(votes, id) })
-		}),
 	}
 }
 
 func whyTroubleChecks() checks {
 	return checks{
-		"%v does not reach the target of its transfer: %s": fact(func(s *statement) bool {
-			return s.node(0).Transferee != 0 && !answers(s.v, s.nodeID(0), s.node(0).Transferee)
-		}),
 		"%v was down when the transfer to it began in %s": fact(func(s *statement) bool {
 			then := &s.stepAt(1).View
 			return !isUp(then.Node(s.nodeID(0))) && then.Node(s.leader().ID).Transferee == s.nodeID(0)
+		}),
+		"%v leads and reaches a quorum, but %s": fact(func(s *statement) bool { return leads(s.node(0)) && s.majoritySaves(s.node(0)) }),
+	}
+}
+
+func troubleClusterChecks() checks {
+	const split = "the votes of term %d are split: %s"
+	return checks{
+		"links lose up to %d%% of their messages, so a request or its answer can be lost": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.LossPercent == s.int(0) })
+		}),
+		"messages take up to %d ticks, so an election timeout can end before an answer arrives": fact(func(s *statement) bool {
+			hasRule := slices.ContainsFunc(s.v.Links.Rules, func(r view.LinkRule) bool { return r.MaxDelay == s.int(0) })
+			return 2*s.int(0) >= s.electionTicks() && (hasRule || s.lab.Settings().Delay == s.int(0))
+		}),
+		"%v does not reach the target of its transfer: %s": fact(func(s *statement) bool {
+			return s.node(0).Transferee != 0 && !answers(s.v, s.nodeID(0), s.node(0).Transferee)
 		}),
 		"%v can send to %v, but not receive from it; such a node deposes the leader with ever higher terms, unless PreVote is on": general(
 			"section 9.6 of the thesis", func(s *statement) bool {
@@ -78,9 +88,46 @@ func whyTroubleChecks() checks {
 			}
 			return s.int(2) == delay(s.nodeID(0), s.nodeID(1))+delay(s.nodeID(1), s.nodeID(0)) && s.int(3) == 2*s.electionTicks()-1
 		}),
-		`its configuration stays joint until "leave-joint" is proposed and applied`: general("ConfChangeTransitionJointExplicit", func(s *statement) bool {
-			return len(s.leader().Config.Outgoing) > 0 && !s.leader().Config.AutoLeave
+		split: fact(func(s *statement) bool { return len(s.nodeIDs(1)) > 1 && s.leader() == nil }),
+		"%d for %v": fact(func(s *statement) bool {
+			votes := s.v.Where(func(n *view.Node) bool { return n.Term == s.after(split).number(0) && n.Vote == s.nodeID(1) })
+			return len(votes) == s.int(0) && !holdsForMajority(s.node(1).Config, func(id view.NodeID) bool { return slices.Contains(votes, id) })
 		}),
-		"%v leads and reaches a quorum, but %s": fact(func(s *statement) bool { return leads(s.node(0)) && s.majoritySaves(s.node(0)) }),
+		"%v was elected in step %d without %d/%d in its log": fact(func(s *statement) bool {
+			step := s.step(s.int(1))
+			return step.Node == s.nodeID(0) && hasEvent(step, isElected) && step.View.Node(step.Node).Log.Term(s.number(3)) != s.number(2)
+		}),
+		"%v has a newer log than %v": fact(func(s *statement) bool { return hasOlderLog(s.node(1), s.node(0)) }),
+	}
+}
+
+func troubleLeadChecks() checks {
+	// ended checks that the node in argument 0 led up to the step in argument 1. It has not led since, or up to the
+	// election that the answer is about.
+	ended := func(how func(s *statement, step *view.Step, after *view.Node) bool) check {
+		return fact(func(s *statement) bool {
+			id, step, upTo := s.nodeID(0), s.step(s.int(1)), s.at
+			if s.asked == "why election" {
+				upTo = s.election().View.Step - 1
+			}
+			ledAgain := s.anyStep(s.int(1), upTo, func(x *view.Step) bool { return leads(x.View.Node(id)) })
+			return leads(s.before(step, id)) && !ledAgain && how(s, step, step.View.Node(id))
+		})
+	}
+	return checks{
+		"leader %v went down in step %d":                ended(func(_ *statement, _ *view.Step, n *view.Node) bool { return !n.Up }),
+		"leader %v was removed, and stopped in step %d": ended(func(_ *statement, _ *view.Step, n *view.Node) bool { return !n.Up && n.Removed }),
+		"leader %v went down in step %d, and restarted as a follower": ended(func(s *statement, _ *view.Step, n *view.Node) bool {
+			return !n.Up && s.anyStep(s.int(1), s.at, func(x *view.Step) bool { return x.View.Node(n.ID).Up })
+		}),
+		"%v stepped down in step %d, because it had not heard from a quorum (CheckQuorum)": ended(func(_ *statement, step *view.Step, _ *view.Node) bool {
+			return hasEvent(step, func(e *view.Event) bool {
+				return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "quorum is not active")
+			})
+		}),
+		"%v stepped down in step %d, because it was no voter any more (StepDownOnRemoval)": ended(func(s *statement, step *view.Step, n *view.Node) bool {
+			changes := hasEvent(step, func(e *view.Event) bool { return e.Kind == view.ConfigChanged && e.Node == n.ID })
+			return changes && s.lab.Settings().StepDown && s.before(step, n.ID).Term == n.Term
+		}),
 	}
 }

@@ -1,0 +1,120 @@
+package why
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// nobodyLeads says why no node leads, whose log is new enough, and when the next election starts.
+func (q *question) nobodyLeads(a *Availability) {
+	until, e := q.h.Last(q.at, func(step int, e *view.Event) bool { return Matters(*e) && q.h.Step(step-1).View.Leader() != 0 })
+	switch {
+	case e != nil:
+		q.Linef("no node has led since %s; the last leader was %v", q.moment(until), q.h.Step(until-1).View.Leader())
+	case q.h.Oldest() > 0:
+		q.Linef("no node has led in the steps that are kept")
+	case slices.ContainsFunc(q.h.Step(0).View.Nodes, hasPast):
+		q.Linef("no node leads at this step")
+	default:
+		q.Linef("no node has led yet")
+	}
+	switch {
+	case a.State == Unknown:
+		q.Linef("the voters run in other processes, and their state is not known here")
+	case a.QuorumIsLost():
+		q.quorumLost()
+	default:
+		for _, id := range a.Candidates {
+			q.tallyVotes(q.v.Node(id))
+		}
+		q.candidacies()
+		q.nextTimeout()
+		q.stalledThreads(false)
+	}
+	q.oldConfigurations(q.v.Where(needsQuorum))
+}
+
+// hasPast reports whether a node has more than a bootstrap gives it: term 1, and a ConfChange for each member.
+func hasPast(n *view.Node) bool {
+	last := n.Log.Entry(n.Log.Last())
+	return n.Term > 1 || last != nil && last.Type == raftpb.EntryNormal
+}
+
+// quorumLost says what a cluster without a leader and without a quorum needs.
+func (q *question) quorumLost() {
+	q.Linef("%s", q.sayLoss())
+	if id, quorum := bestQuorum(q.v); id != 0 {
+		q.Linef("%v reaches %s", id, quorum.sayReached())
+		q.repairs(id, quorum.missing())
+		return
+	}
+	q.candidacies()
+	q.repairs(0, q.v.Where((*view.Node).Down))
+}
+
+// oldConfigurations names those of some nodes that count votes in an old configuration: their log has a change of the
+// voters, but they do not know that it is committed.
+func (q *question) oldConfigurations(ids []view.NodeID) {
+	type position struct{ term, index uint64 }
+	var order []position
+	holders := map[position][]view.NodeID{}
+	for _, id := range ids {
+		n := q.v.Node(id)
+		if e := pendingChange(n); e != nil {
+			at := position{e.Term, e.Index}
+			if holders[at] == nil {
+				order = append(order, at)
+			}
+			holders[at] = append(holders[at], id)
+		}
+	}
+	for _, at := range order {
+		n := q.v.Node(holders[at][0])
+		q.Linef("%s is in the log of %s, but is not applied there; until then, an election there needs %s",
+			entryOf(n, at.index), names(holders[at], say.Word(" and ")), sayMajority(n.Config))
+	}
+}
+
+// pendingChange returns the change of the voters that a node has in its log, and cannot apply because it does not know
+// that the change is committed. It returns nil for none.
+func pendingChange(n *view.Node) *raftpb.Entry {
+	index := nextChange(n, n.Log.Last())
+	if !n.Up || index <= n.Commit || len(n.Config.Voters) == 0 || sameVoters(n.Config, changed(n.Config, n.Log.Entry(index))) {
+		return nil
+	}
+	return n.Log.Entry(index)
+}
+
+// repairs names the commands that let some nodes answer node `from`. If that is 0, they only have to run.
+func (q *question) repairs(from view.NodeID, ids []view.NodeID) {
+	var hints hints
+	unstarted := false
+	for _, id := range ids {
+		hints.add(q.remedy(q.v.Exchange(cmp.Or(from, id), id)))
+		if n := q.v.Node(id); n == nil || n.Silent {
+			unstarted = true
+		} else if n.Down() && n.Failure != nil {
+			q.Linef("%v stopped by itself: %s", id, n.Failure)
+		}
+	}
+	if unstarted {
+		q.Linef("start the missing members; you cannot remove them, because that needs the same quorum")
+	}
+	if len(hints) > 0 {
+		q.Linef("try: %s", hints.String())
+	}
+}
+
+// nextTimeout names the voter that is nearest to its election timeout.
+func (q *question) nextTimeout() {
+	left := func(id view.NodeID) int { return timeoutIn(q.v.Node(id)) }
+	if voters := q.v.Where(needsQuorum); len(voters) > 0 {
+		first := slices.MinFunc(voters, func(a, b view.NodeID) int { return left(a) - left(b) })
+		q.Linef("%v is nearest to its election timeout; try: run %d", first, left(first))
+	}
+}
