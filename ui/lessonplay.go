@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
+	"raftviz/ui/story"
 )
 
 // This file plays a step of a lesson. The commands run first, as they do without motion. Then the screen goes back, and
@@ -95,10 +96,13 @@ func (l *lessonMode) stay(m *Model) time.Duration {
 }
 
 // newsInStep returns the step of the cluster whose events the status row names, 0 for none. In the middle of a
-// passage, it is the latest one with an event. At the end, only the last step counts.
+// passage, it is the latest one with an event, or with a headline while it plays. At the end, only the last step counts.
 func (l *lessonMode) newsInStep(m *Model) int {
 	_, inPassage := l.passage(m)
 	switch {
+	case l.stepPlays(m):
+		pace, _ := l.lessonPace(m)
+		return pace.Headline(m.at)
 	case l.midStep(m):
 		pace, _ := l.lessonPace(m)
 		return pace.LastEvent(m.at)
@@ -115,9 +119,13 @@ func showNews(m *Model, f *frame.Frame, step int) {
 		return
 	}
 	const margins = 4
-	text := ""
-	for _, e := range player.News(m.trace.step(step)) {
-		text = m.joined(text, m.Say(e))
+	text, before, s := "", m.trace.step(max(step-1, m.trace.oldest)), m.trace.step(step)
+	for _, e := range player.News(s) {
+		sentence := m.Say(e)
+		if plain := story.Event(&before.View, &s.View, &e); plain != nil {
+			sentence = m.Say(plain)
+		}
+		text = m.joined(text, sentence)
 	}
 	f.Status = frame.Status{Explains: true, Note: grid.Clip(oneLine(text), m.width-margins)}
 }

@@ -56,6 +56,8 @@ type Step struct {
 	// Lines are the commands, including checks such as expect.
 	Lines []script.Line
 	Looks Look
+	// HidesOutput is set if the screen leaves out what the commands print.
+	HidesOutput bool
 	// setup is the number of Lines above setupMark.
 	setup   int
 	folding folding

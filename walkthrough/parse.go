@@ -265,6 +265,10 @@ var Views = []string{"cluster", "ready", "logs", "space-time", "progress", "kv",
 
 // set reads one option of the step's commands.
 func (s *Step) set(option string) (err error) {
+	if option == "output=hide" {
+		s.HidesOutput = true
+		return nil
+	}
 	value, ok := strings.CutPrefix(option, "commands=")
 	if !ok {
 		return s.Looks.set(option)
@@ -291,7 +295,7 @@ func (l *Look) set(option string) error {
 	case key == "zoom" && value == "":
 		l.Zoom = true
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N and zoom, and after \"raft\" also commands=show|fold", option)
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N and zoom, and after \"raft\" also commands=show|fold and output=hide", option)
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	}
 	for _, g := range readyGroups(rd) {
 		// The title begins with the name of the field. No other field has a name that begins so.
-		// The pane shows the responses for other nodes among the Messages.
+		// The responses are inside one of the Messages, the MsgStorageAppend.
 		if strings.HasPrefix(fmt.Sprint(g.title), item.Name) || item.Name == "Messages" && g.title == any("Responses") {
 			d.add(g)
 		}

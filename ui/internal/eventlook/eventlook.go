@@ -3,6 +3,8 @@
 package eventlook
 
 import (
+	"slices"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
@@ -98,7 +100,17 @@ func termPace(s *view.Step, _ *view.Event) Pace {
 }
 
 func deliveryPace(s *view.Step, _ *view.Event) Pace {
-	if m := s.Message; m != nil && (m.Reject || m.Type == raftpb.MsgSnap) {
+	isIgnored := slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.Ignored })
+	if m := s.Message; m != nil && !isIgnored && (m.Reject || m.Type == raftpb.MsgSnap) {
+		return Decisive
+	}
+	return Idle
+}
+
+// ownVotePace shows the own vote of raft 3.7 if it decides an election. It is a message that no view draws.
+func ownVotePace(s *view.Step, e *view.Event) Pace {
+	isAfterSave := s.Kind == view.KindStage || s.Kind == view.KindResponses
+	if isAfterSave && e.CountsOwnVote() && s.View.Node(e.Node).Role == view.Leader {
 		return Decisive
 	}
 	return Idle

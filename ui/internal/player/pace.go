@@ -18,6 +18,8 @@ type Pace struct {
 	steps []interest
 	// each has the time of one step of each interest, at the normal speed.
 	each [interests]time.Duration
+	// headlines has the steps whose news can be read while the passage plays.
+	headlines []int
 }
 
 // Subject says what a passage is about.
@@ -30,6 +32,8 @@ type Subject struct {
 	Messages []string
 	// Entries has the indexes of the entries that the text points at.
 	Entries []uint64
+	// eachMessage is set if so few messages arrive that each one is an event.
+	eachMessage bool
 }
 
 // interest is how much a step has to show.
@@ -79,14 +83,34 @@ var allowances = [interests]allowance{
 
 // NewPace returns the pace for the steps after from, up to and including to. It needs from < to.
 func NewPace(read func(step int) *view.Step, from, to int, about Subject) *Pace {
+	about.eachMessage = deliveriesIn(read, from, to) <= fewMessages
 	steps, counts := about.interestsOf(read, from, to)
-	return &Pace{from: from, steps: steps, each: share(counts)}
+	p := &Pace{from: from, steps: steps, each: share(counts)}
+	p.headlines = p.chooseHeadlines(read)
+	return p
+}
+
+// fewMessages is the size of one exchange: a request, its answer, and what follows from that.
+const fewMessages = 3
+
+// deliveriesIn counts the messages that arrive between from and to, without heartbeats.
+func deliveriesIn(read func(step int) *view.Step, from, to int) (count int) {
+	for i := from + 1; i < to; i++ {
+		if s := read(i); s.Kind == view.KindDeliver && !s.Message.IsPlainHeartbeat() {
+			count++
+		}
+	}
+	return count
 }
 
 // interestsOf returns the interest of each step between from and to, and the number of steps with each interest.
 func (about Subject) interestsOf(read func(step int) *view.Step, from, to int) (steps []interest, counts [interests]int) {
+	seen := gists{}
 	for i := from + 1; i < to; i++ {
 		in := about.interestOf(read(i-1), read(i))
+		if in >= event && seen.repeats(read(i)) {
+			in = moving
+		}
 		steps = append(steps, in)
 		counts[in]++
 	}
@@ -166,6 +190,7 @@ func News(s *view.Step) (news []view.Event) {
 	most := idle
 	for i, e := range s.Events {
 		switch in := interestOfPace[eventlook.PaceOf(s, &s.Events[i])]; {
+		case in < event && s.Kind == view.KindDeliver && news != nil: // the message says more than a follower's commit
 		case in > most, news == nil:
 			most, news = in, []view.Event{e}
 		case in == most && in > idle:
@@ -191,6 +216,8 @@ func (about Subject) interestOfKind(before, s *view.Step) interest {
 		return idle
 	case s.Message.IsPlainHeartbeat() && !timeoutIsNear(before.View.Node(s.Node)):
 		return beat
+	case s.Kind == view.KindDeliver && about.eachMessage && !s.Message.IsPlainHeartbeat():
+		return event
 	case s.Kind == view.KindDeliver:
 		return moving
 	case s.Kind.IsWork():

@@ -147,7 +147,15 @@ func readyFigures() []figure {
 			return either(slices.ContainsFunc(s.entries(), isConfChange), either(hasPut, "kv,", "ApplyConfChange"), "kv")
 		}),
 		field(`^Messages (Msg\w+) → (n\d) `, func(s *sighting) any { return spaced(s.firstMessage().Type, s.firstMessage().To) }),
-		field(`^Messages .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(s.ready().sendingStage()) != nil, "▶", "▷") }),
+		field(`^(?:Messages|Responses) .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(stageOfPart[s.item.Name]) != nil, "▶", "▷") }),
+		{frame.FieldsPane, frame.Message, `^(Messages|Responses)\[(\d+)\] #(\d+) `, func(s *sighting) any {
+			name, list := "Messages", s.ready().Messages
+			isItem := func(m *view.Message) bool { return uint64(m.ID) == s.item.Number }
+			if !slices.ContainsFunc(list, isItem) {
+				name, list = "Responses", s.ready().Append.Responses
+			}
+			return spaced(name, slices.IndexFunc(list, isItem), s.item.Number)
+		}},
 		field(`^MustSync (\w+) `, func(s *sighting) any { return s.ready().MustSync }),
 		{frame.FieldsPane, frame.Entry, `\[(\d+)\] (\d+)/(\d+) `, func(s *sighting) any {
 			e := s.entries()[s.number(0)]

@@ -215,9 +215,6 @@ func lanePaneChecks() checks {
 		"no data": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.lanesOf(s.id).queue(view.AppendLane), func(r *lastReady) bool { return !slices.Contains(r.Plan, view.SaveWAL) })
 		}),
-		"after the save: %s": fact(func(s *statement) bool {
-			return every(s.lastReady().Append.Responses, func(m *view.Message) bool { return m.To == s.id || slices.Contains(s.nodeIDs(0), m.To) })
-		}),
 		"in the queue": fact(forParts(func(s *statement, part string) bool {
 			return slices.Contains(s.lanesOf(s.id).queue(stageOfPart[part].Lane()), s.lastReady()) && s.lastReady().lacks(stageOfPart[part])
 		})),

@@ -17,9 +17,10 @@ import (
 // and a second one tries its predictions at a few. A sentence that has both has a check in both tables.
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m) },
+		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m) },
 		checks: narratorElectionChecks().and(narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
-			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks()),
+			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks(),
+			toldMessageChecks(), toldNodeChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
 }
 

@@ -303,7 +303,7 @@ func forParts(holds func(s *statement, part string) bool) func(s *statement) boo
 	return func(s *statement) bool {
 		return every(s.rowsWith(s.format), func(row string) bool {
 			part := strings.Fields(strings.TrimLeft(row, " ▸"))[0]
-			return !slices.Contains([]string{"HardState", "Entries", "Snapshot", "Messages", "CommittedEntries"}, part) || holds(s, part)
+			return !slices.Contains([]string{"HardState", "Entries", "Snapshot", "Messages", "Responses", "CommittedEntries"}, part) || holds(s, part)
 		})
 	}
 }
@@ -339,14 +339,7 @@ func (s *statement) sentBeforeSave() bool {
 // stageOfPart has the stage that takes each part of a Ready to its first destination.
 var stageOfPart = map[string]view.Stage{
 	"HardState": view.SaveWAL, "Entries": view.SaveWAL, "Snapshot": view.SaveSnapshot, "Messages": view.Send, "CommittedEntries": view.Publish,
-}
-
-// stageOf is stageOfPart for a Ready whose messages can be responses.
-func (r *lastReady) stageOf(part string) view.Stage {
-	if part == "Messages" {
-		return r.sendingStage()
-	}
-	return stageOfPart[part]
+	"Responses": view.SendResponses,
 }
 
 func readyOutcomeChecks() checks {
@@ -368,14 +361,16 @@ func readyOutcomeChecks() checks {
 		"lost": fact(forParts(func(s *statement, part string) bool {
 			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false))
 		})),
-		"sent":                 fact(func(s *statement) bool { return s.lastReady().stepOf(s.lastReady().sendingStage()) != nil }),
+		"sent": fact(forParts(func(s *statement, part string) bool {
+			return part != "Messages" && part != "Responses" || s.lastReady().stepOf(stageOfPart[part]) != nil
+		})),
 		"sent before the save": fact((*statement).sentBeforeSave),
 		"waits for the save": fact(func(s *statement) bool {
 			r := s.lastReady()
 			return r.stepOf(view.SaveWAL) == nil && slices.Contains(r.Plan[:slices.Index(r.Plan, r.sendingStage())], view.SaveWAL)
 		}),
 		"did not run": fact(forParts(func(s *statement, part string) bool {
-			return !s.subject().Up && (s.lastReady().stepOf(s.lastReady().stageOf(part)) == nil || part == "Snapshot")
+			return !s.subject().Up && (s.lastReady().stepOf(stageOfPart[part]) == nil || part == "Snapshot")
 		})),
 		"failed": fact(forParts(func(s *statement, part string) bool {
 			return s.lastReady().failure(stageOfPart[part]) != nil || part == "Snapshot" && s.lastReady().failure(view.ApplySnapshot) != nil

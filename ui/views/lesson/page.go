@@ -341,6 +341,9 @@ func spaced(s string) string {
 
 // outputs adds the output of the commands.
 func (p *page) outputs() {
+	if p.Step.HidesOutput {
+		return
+	}
 	for _, out := range p.Outputs {
 		p.gap()
 		for line := range strings.SplitSeq(strings.TrimRight(out, "\n"), "\n") {

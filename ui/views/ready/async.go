@@ -128,28 +128,6 @@ func (v *readyView) allResponses() string {
 	return strings.Join(parts, ", ")
 }
 
-// addResponses adds the responses for other nodes to the field Messages.
-func (v *readyView) addResponses(messages *field) {
-	responses := v.rd.PeerResponses()
-	if len(responses) == 0 {
-		return
-	}
-	long, short := v.F("after the save: %s", v.messageList(groupsOf(responses))), v.messageList(groupsOf(responses))
-	messages.messages = slices.Concat(v.rd.Messages, responses)
-	if len(v.rd.Messages) > 0 {
-		long, short = v.messageList(v.rd.MessageGroups())+v.T("; ")+long, messageTotals(groupsOf(messages.messages))
-	}
-	messages.value, messages.short, messages.shortest = text(long), text(short), text(messageTotals(groupsOf(messages.messages)))
-}
-
-// sendingStage returns the stage that sends the messages which promise something.
-func (v *readyView) sendingStage() view.Stage {
-	if v.inLanes() && len(v.rd.PeerResponses()) > 0 {
-		return view.SendResponses
-	}
-	return view.Send
-}
-
 // hardBefore returns the HardState that a node has got from raft before its current Ready. It is on disk, or in the
 // queue of the append thread.
 func hardBefore(n *view.Node) *view.Disk {

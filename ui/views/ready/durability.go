@@ -60,7 +60,7 @@ func (v *readyView) durability(part string) (words say.Word, safe bool) {
 // must fsync first. A crash would lose this data.
 func (v *readyView) sentTooEarly() bool {
 	if v.inLanes() {
-		return v.sendingStage() == view.SendResponses && v.state(view.SendResponses) == done && v.rd.MustSync && v.state(view.SaveWAL) != done
+		return len(v.rd.PeerResponses()) > 0 && v.state(view.SendResponses) == done && v.rd.MustSync && v.state(view.SaveWAL) != done
 	}
 	return v.state(view.Send) == done && v.rd.MustSync && (v.level("HardState") == inProcess || v.level("Entries") == inProcess)
 }

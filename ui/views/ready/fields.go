@@ -22,6 +22,10 @@ type field struct {
 	// entries and messages are the content of a field that is a list, nil for other fields.
 	entries  []raftpb.Entry
 	messages []*view.Message
+	// threads has the receivers of the storage messages, which follow the other messages.
+	threads []view.Lane
+	// staysInNode is set for a field with messages if none of them goes to the network.
+	staysInNode bool
 }
 
 // parts is the number of the fields that a node must save, send or apply.
@@ -40,8 +44,8 @@ func (v *readyView) fields() []field {
 	snapshot.shortest = snapshot.value[:min(len(snapshot.value), 1)]
 	mustSync := []paint.Piece{paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced())}
 	if v.inLanes() {
-		v.addResponses(&all[messagesPart])
-		all = append(all, field{name: "Responses", value: text(v.allResponses())})
+		v.addStorageMessages(&all[messagesPart])
+		all = append(all, v.responses())
 	}
 	return append(all, []field{
 		{name: "SoftState", value: v.softState(rd)},

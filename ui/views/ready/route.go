@@ -19,19 +19,20 @@ type hop struct {
 	to any
 }
 
-// routes has the destinations of the five parts.
+// routes has the destinations of the five parts, and of the responses of a MsgStorageAppend.
 var routes = map[string][]hop{
 	"HardState":        {{view.SaveWAL, "WAL"}},
 	"Entries":          {{view.SaveWAL, "WAL"}, {view.AppendStorage, "MemoryStorage"}},
 	"Messages":         {{view.Send, say.Word("network")}},
+	"Responses":        {{view.SendResponses, say.Word("network")}},
 	"CommittedEntries": {{view.Publish, "kv"}},
 	"Snapshot":         {{view.SaveSnapshot, say.Word("file")}, {view.ApplySnapshot, "kv"}},
 }
 
-// route returns the destinations of a field, nil if it is none of the five parts.
+// route returns the destinations of a field, nil for none.
 func (v *readyView) route(d *field) []hop {
-	if d.name == "Messages" {
-		return []hop{{v.sendingStage(), routes[d.name][0].to}}
+	if d.staysInNode {
+		return nil
 	}
 	if d.name != "CommittedEntries" {
 		return routes[d.name]
@@ -171,8 +172,6 @@ func (v *readyView) firstState(part string) state {
 		return skipped
 	case part == "CommittedEntries" && eventOf(v.ran[view.Publish], view.Overtaken) != nil:
 		return skipped
-	case part == "Messages":
-		return v.partState(part, v.sendingStage())
 	case part == "Snapshot" && v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
 		return v.state(view.ApplySnapshot)
 	}
@@ -238,7 +237,7 @@ func (v *readyView) outcome(part string, s state) paint.Piece {
 		return paint.In(paint.Warn, v.Say(looks[skipped].word))
 	case s == done && part == "CommittedEntries" && v.skippedChange():
 		return paint.In(paint.Warn, v.T("incomplete"))
-	case s == toCome && part == "Messages" && v.savesBeforeSend():
+	case s == toCome && isSent(part) && v.savesBefore(routes[part][0].stage):
 		return paint.Label(v.T("waits for the save"))
 	case s != next && s != toCome:
 		return v.outcomeAfterStage(part, s)
@@ -257,7 +256,7 @@ func (v *readyView) outcomeAfterStage(part string, s state) paint.Piece {
 	switch {
 	case s != done && (good || part == "CommittedEntries"):
 		return paint.In(paint.Warn, v.Say(looks[s].word))
-	case part == "Messages" && v.sentTooEarly():
+	case part == v.promisingPart() && v.sentTooEarly():
 		return paint.In(paint.Bad, v.T("sent before the save"))
 	case !good:
 		return paint.In(paint.Warn, v.Say(words))
@@ -268,7 +267,7 @@ func (v *readyView) outcomeAfterStage(part string, s state) paint.Piece {
 // result returns where a part is after its first hop. good is false if it is lost, or not on disk yet.
 func (v *readyView) result(part string) (words say.Word, good bool) {
 	switch {
-	case part == "Messages":
+	case isSent(part):
 		return say.Word("sent"), true
 	case part != "CommittedEntries":
 		return v.durability(part)
@@ -286,9 +285,20 @@ func (v *readyView) result(part string) (words say.Word, good bool) {
 	return say.Word("applied, only in memory"), true
 }
 
-// savesBeforeSend reports whether the node has yet to run save-wal, and runs it before send.
-func (v *readyView) savesBeforeSend() bool {
+// isSent reports whether a part goes to the network.
+func isSent(part string) bool { return part == "Messages" || part == "Responses" }
+
+// promisingPart returns the part that has the votes and acknowledgements.
+func (v *readyView) promisingPart() string {
+	if v.inLanes() {
+		return "Responses"
+	}
+	return "Messages"
+}
+
+// savesBefore reports whether the node has yet to run save-wal, and runs it before another stage.
+func (v *readyView) savesBefore(s view.Stage) bool {
 	left := v.node.StagesLeftOf(v.rd)
 	save := slices.Index(left, view.SaveWAL)
-	return save >= 0 && save < slices.Index(left, v.sendingStage())
+	return save >= 0 && save < slices.Index(left, s)
 }

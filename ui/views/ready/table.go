@@ -194,7 +194,7 @@ func (v *readyView) table(c grid.Canvas) (hidden int) {
 			case r.item >= 0 || r.continues:
 				v.drawItem(c, r)
 			case r.line != nil:
-				v.drawField(c, &field{name: r.name, value: r.line, entries: r.entries})
+				v.drawField(c, &field{name: r.name, value: r.line, entries: r.entries, staysInNode: r.staysInNode})
 			default:
 				v.drawField(c, r.field)
 			}
@@ -216,7 +216,7 @@ func (v *readyView) rows() []row {
 			empty = append(empty, row{field: d, item: -1})
 		}
 		if v.Page == frame.ReadyPage || v.Zoom == frame.FieldsPane {
-			for k := range len(d.entries) + len(d.messages) {
+			for k := range len(d.entries) + len(d.messages) + len(d.threads) {
 				items = append(items, row{field: d, item: k})
 			}
 		}
@@ -278,7 +278,7 @@ func joined(lines [][]paint.Piece) []paint.Piece {
 // item returns the field, entry or message of a row as an item that can be selected.
 func (v *readyView) item(r row) frame.Item {
 	switch {
-	case r.continues:
+	case r.continues, r.isLocal():
 		return frame.Item{}
 	case r.item < 0:
 		return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: r.name}
@@ -291,6 +291,14 @@ func (v *readyView) item(r row) frame.Item {
 		t.Step = v.Ready[0].View.Step
 	}
 	return t
+}
+
+// isLocal reports whether the row is a message between raft and a storage thread. Such a message has no number.
+func (r row) isLocal() bool {
+	if r.item < 0 || r.entries != nil {
+		return false
+	}
+	return r.item >= len(r.messages) || r.name == "Responses" && r.messages[r.item].To == r.messages[r.item].From
 }
 
 // label returns the place of an entry or a message in its field: "Messages[0]". For a field, it returns its name.
@@ -315,8 +323,14 @@ func (v *readyView) drawItem(c grid.Canvas, r row) {
 
 // content describes the entry or message of a row.
 func (v *readyView) content(r row) []paint.Piece {
-	if r.messages == nil {
+	switch {
+	case r.entries != nil:
 		return v.entry(&r.entries[r.item])
+	case r.item >= len(r.messages):
+		lane := r.threads[r.item-len(r.messages)]
+		return text(lane.Message() + " → " + v.Say(lane.Title()))
+	case r.isLocal():
+		return text(r.messages[r.item].Type.String() + " → " + v.Node(v.node.ID))
 	}
 	m := r.messages[r.item]
 	head := []paint.Piece{paint.Label(fmt.Sprintf("#%d ", m.ID)), paint.In(paint.MessageStyle(m), m.Type.String()), paint.Plain(" → " + v.Node(m.To))}
