@@ -74,7 +74,7 @@ func homeItems(m *Model) []item {
 		byHand.act = returnTo(own)
 	}
 	items := []item{
-		{does: m.T("Watch an election"), line: m.T("plays slowly; space pauses, ← looks back"), act: showExample("election")},
+		{does: m.T("Watch an election"), line: m.F("plays slowly; %s pauses, %s looks back", m.keyOf("step"), m.keyOf("back")), act: showExample("election")},
 		{does: m.T("Take the course"), line: m.home.lessons, act: openCourse},
 		byHand,
 		{does: m.T("Examples"), line: m.T("a put, a snapshot, a new member, a crash and more"), act: openExamples},

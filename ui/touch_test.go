@@ -2,6 +2,7 @@ package ui
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"regexp"
 	"slices"
@@ -143,6 +144,9 @@ func spansOf(l *walkthrough.Lesson) (all []walkthrough.Span) {
 		for _, b := range slices.Concat(step.Before, step.After) {
 			all = append(all, b.Spans...)
 		}
+		if step.Task != nil {
+			all = slices.Concat(all, step.Task.Text, slices.Concat(step.Task.Hints...))
+		}
 	}
 	return all
 }
@@ -200,4 +204,31 @@ func TestNarrowLogsListTheContentOfTheirEntries(t *testing.T) {
 	s.do("put x blue", "settle")
 	s.tapButton("view", "logs")
 	s.shows("2/5 put x=blue")
+}
+
+func TestATapOnTheHeadingOfALogOffersItsNode(t *testing.T) {
+	s := openPhone(t)
+	s.tapButton("view", "logs")
+	s.click("n2 ● ")
+	s.tapItems("crash")
+	s.status("crash 2", "")
+}
+
+func TestRandomTapsKeepTheScreenWhole(t *testing.T) {
+	for i, settings := range []string{"nodes=1", "nodes=9", "names=a,b,c", "raft=3.7 async=true"} {
+		s, random := open(t, phoneWidth, phoneHeight, "cluster "+settings, "campaign 1", "step 40"), rand.New(rand.NewPCG(1, uint64(i)))
+		useTouch(s.m)
+		for range labtest.Size(100, 1500) {
+			f := s.m.drawn()
+			if buttons := touchButtons(s.m, f); len(f.HitAreas) == 0 || random.IntN(4) == 0 {
+				s.send(buttonPress(buttons[random.IntN(len(buttons))].name))
+			} else {
+				area := f.HitAreas[random.IntN(len(f.HitAreas))].Rect
+				s.clickAt(area.X, area.Y)
+			}
+			if err := checkScreen(s.m); err != nil {
+				t.Fatalf("%s: %v\n%s", settings, err, s.m.View())
+			}
+		}
+	}
 }

@@ -168,7 +168,7 @@ func (d dialogBox) menu(c grid.Canvas, y int) int {
 		}
 		switch {
 		case d.f.Touch:
-			if line == "" {
+			if line == "" || line == it.Does {
 				line, style = it.About, paint.Dim
 			}
 			row.Within(2, 0, row.W()-2, does, it.Does)

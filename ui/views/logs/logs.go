@@ -97,6 +97,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	for i := range s.columns {
 		s.heading(&s.columns[i], body.Sub(grid.Rect{W: body.W(), H: headingRows}))
+		if col := &s.columns[i]; f.Touch {
+			f.HitClickOnly(frame.LogsPane, body, grid.Rect{X: col.x, W: s.width, H: headingRows}, frame.Item{Kind: frame.Node, Node: col.ID})
+		}
 	}
 	for y, row := range s.headings {
 		if m := markOf[row[0]]; s.labelled {

@@ -167,6 +167,19 @@ test("esc stops a long command and a search, and a link waits for that", async (
   await shows(page, /step 7 of 7/);
 });
 
+test("given logs have an experiment, and the search of can shows progress, stops and plays", async () => {
+  const page = await open(sessionLink("cluster seed=1\ngiven 1 log=1,2 term=4\ngiven 2 log=1,2 term=4"));
+  await shows(page, /opened from a link/);
+  await run(page, "given 3 log=1,3 term=4", /▕1▏▕3▏/);
+  await run(page, "why leader", /n1 is elected after 10 ticks/);
+  await run(page, "can node(1).commit > node(1).last", /searching: try [1-9]/);
+  await page.keyboard.press("Escape");
+  await shows(page, /stopped; nothing has changed/);
+  await run(page, "can term == 5", /P play it on a branch/);
+  await page.keyboard.press("P");
+  await shows(page, /Now term == 5 holds/);
+});
+
 test("the search of the lesson loop finds the run of the native program", async () => {
   const page = await open(sessionLink("cluster nodes=2 seed=1\nsettle\nloop all append-storage send save-wal publish advance"));
   await shows(page, /opened from a link/);

@@ -11,6 +11,7 @@ afterEach(() => Promise.all(browser.contexts().map((context) => context.close())
 after(() => browser.close());
 
 const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
+const fingerHeight = 24; // WCAG 2.5.8
 const fontSize = (page) => page.locator(".xterm-rows").evaluate((rows) => parseFloat(getComputedStyle(rows).fontSize));
 const focused = (page) => page.evaluate(() => document.activeElement.textContent || document.activeElement.tagName);
 const hears = (page, pattern) => page.locator("[aria-live] p", { hasText: pattern }).waitFor({ state: "attached" });
@@ -22,10 +23,10 @@ async function isAccessible(page) {
   assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 200)} ${nodes[0].failureSummary}`), []);
 }
 
-/** tap taps on the beginning of a text of the screen. */
-async function tap(page, pattern) {
-  const { x, y, height } = await page.locator(".xterm-rows span", { hasText: pattern }).first().boundingBox();
-  await page.touchscreen.tap(x + 10, y + height / 2);
+/** tap taps on the beginning of a text of the screen, so many pixels below its top. */
+async function tap(page, pattern, below = 7) {
+  const { x, y } = await page.locator(".xterm-rows span", { hasText: pattern }).first().boundingBox();
+  await page.touchscreen.tap(x + 10, y + below);
 }
 
 test("the picture and a sentence come before the program, and previews have a description", async () => {
@@ -61,7 +62,7 @@ test("the picture stays until a linked lesson is open, and no menu comes between
 });
 
 for (const [lang, step, end] of [["en", "step", /questions answered right/], ["zh", "单步", /答对/]]) {
-  test(`a phone has large letters and one row of buttons, and taps are enough for a lesson (${lang})`, async () => {
+  test(`a phone has large letters and its fixed buttons in one row, and taps are enough for a lesson (${lang})`, async () => {
     const page = await open(`${address}?lang=${lang}#v=1&lesson=election`, { ...phone, reducedMotion: "reduce" });
     await shows(page, /── 1[^]*n1[^]*n2[^]*n3[^]*HardState/);
     assert.ok((await fontSize(page)) >= 13);
@@ -73,7 +74,7 @@ for (const [lang, step, end] of [["en", "step", /questions answered right/], ["z
     for (const spoken = page.locator("#spoken-lesson"); !end.test(await spoken.textContent()); ) {
       if (/^\? /m.test(await spoken.textContent())) {
         await shows(page, /^ +2 \S/m);
-        await tap(page, /^ *2 $/);
+        await tap(page, /^ *2 $/, fingerHeight);
         await shows(page, /^ +▸ 2 /m);
         answers++;
       }
@@ -87,6 +88,34 @@ for (const [lang, step, end] of [["en", "step", /questions answered right/], ["z
     await page.waitForURL(new RegExp(`lang=(?!${lang})`));
   });
 }
+
+test("taps solve a task on a phone, and change the view", async () => {
+  const page = await open(`${address}#v=1&lesson=minority&step=15`, phone);
+  const button = (name) => page.getByRole("button", { name, exact: true }).tap();
+  /** choose taps the lower edge of an item, and waits for the result. */
+  async function choose(item, result) {
+    await tap(page, item, fingerHeight);
+    await shows(page, result);
+  }
+  await shows(page, /have two leaders[^]*0 moves/);
+  await page.getByRole("button", { name: "lesson" }).waitFor();
+  await isAccessible(page);
+  await choose(/^n1 ?$/, /═ n1 ═/);
+  await choose(/faults …/, /═ faults ═/);
+  await choose(/partition the network/, /○ n1/);
+  await choose(/○ n1/, /✓ n1/);
+  await choose(/○ n2/, /partition 1,2 \| 3,4,5/);
+  await choose(/^ *done *$/, /1 move · faults left: 0/);
+  await button("actions");
+  await shows(page, /═ actions ═/);
+  await choose(/n4 …/, /═ n4 ═/);
+  await choose(/^ *campaign *$/, /2 moves/);
+  await button("settle");
+  await shows(page, /Solved in 3 moves/);
+  await button("view");
+  await shows(page, /═ view ═/);
+  await choose(/^ *logs *$/, /▸ logs /);
+});
 
 test("the figure of the manual starts when it is seen, plays again, shares and saves", async () => {
   const [iframe] = fs.readFileSync(`${root}/docs/web.md`, "utf8").match(/<iframe[^]*?<\/iframe>/);
