@@ -58,11 +58,11 @@ func TestWorksheetHasNoAnswers(t *testing.T) {
 			t.Errorf("%s: the right options are marked in the wrong file", l.Name)
 		}
 		first := 0
-		for first < len(l.Steps) && l.Steps[first].Question == nil {
+		for first < len(l.Steps) && l.Steps[first].Question == nil && l.Steps[first].Task == nil {
 			first++
 		}
-		if got := strings.Count(without, "<figure>"); got != first {
-			t.Errorf("%s: the worksheet has %d pictures; only the %d before the first question tell no answer", l.Name, got, first)
+		if got := strings.Count(without, "<figure>"); got != first+len(l.Tasks()) {
+			t.Errorf("%s: the worksheet has %d pictures; only the %d before the first question, and the beginnings of tasks, tell no answer", l.Name, got, first)
 		}
 		for _, s := range l.Steps[first:] {
 			told := s.After

@@ -168,8 +168,9 @@ func TestPlayingChangesNothing(t *testing.T) {
 					still.press("1")
 					played.press("1")
 				}
-				still.press(" ")
-				played.press(" ")
+				key := still.keyToGoOn()
+				still.press(key)
+				played.press(key)
 				played.watch()
 				if got, want := played.state(), still.state(); !reflect.DeepEqual(got, want) {
 					t.Fatalf("after playing:\n%+v\nwithout motion:\n%+v", got, want)

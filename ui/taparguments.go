@@ -18,7 +18,7 @@ var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
 func byTaps(m *Model, items []item) []item {
 	return say.Each(items, func(it item) item {
 		switch it.key = ""; {
-		case it.disabled != "" || isForbidden(m, it):
+		case it.disabled != "" || whyForbidden(m, it.line) != "":
 		case it.groupLine != nil:
 			return groupMenu(m, it.does, it.groupLine, nil)
 		case it.endings != nil:

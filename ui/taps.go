@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/inspect"
@@ -52,19 +51,11 @@ func offerActions(m *Model, s *frame.HitArea, x, y int) bool {
 // submenu returns an item that opens a menu with those of the items that can be chosen. If there are none, it is disabled
 // itself. The menu pauses the lab, because its items are about the shown step.
 func submenu(m *Model, title string, items ...item) item {
-	items = slices.DeleteFunc(items, func(it item) bool { return it.disabled != "" || isForbidden(m, it) })
+	items = slices.DeleteFunc(items, func(it item) bool { return it.disabled != "" || whyForbidden(m, it.line) != "" })
 	return item{does: title + " …", disabled: unless(len(items) > 0, m.T("nothing can be done here now")), act: func(m *Model) {
 		m.pauseLab()
 		m.overlay = &menu{title: title, items: func(*Model) []item { return items }}
 	}}
-}
-
-// isForbidden reports whether the open task refuses the command of an item. An example stands for one that is not complete.
-func isForbidden(m *Model, it item) bool {
-	if spec := command.SpecOf(it.line); it.complete && spec != nil {
-		return whyForbidden(m, spec.Examples[0]) != ""
-	}
-	return whyForbidden(m, it.line) != ""
 }
 
 // keyItems returns an item for the key of each action.

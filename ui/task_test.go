@@ -51,6 +51,14 @@ func (s *lessonScreen) hides(texts ...string) {
 	}
 }
 
+// keyToGoOn returns the key that leads to the next position of the lesson.
+func (s *lessonScreen) keyToGoOn() string {
+	if walkOf(s.m).OpenTask() != nil {
+		return "Y"
+	}
+	return " "
+}
+
 func (s *lessonScreen) bestMoves() int { return s.progress.Of(walkOf(s.m).Lesson).Moves(0) }
 
 func TestAnotherSolutionSolvesATaskAndTheLessonGoesOnFromItsOwn(t *testing.T) {

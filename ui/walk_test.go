@@ -459,6 +459,10 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
 	for i, s := range lesson.Steps {
 		fl.waitFor(fmt.Sprintf("%d of %d: %s", i+1, len(lesson.Steps), firstWords(s.Title)))
+		if s.Task != nil {
+			fl.press("X")
+			continue
+		}
 		if s.Question != nil {
 			fl.press("1")
 			fl.waitFor("answer 1;")
