@@ -21,6 +21,9 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 	q.n = q.v.Node(id)
 	causes := trouble.At(h, at)
 	q.sayCause(causes.OfNode(id))
+	if id == q.v.Leader() {
+		q.sayCause(causes.ChangeOf(0))
+	}
 	switch n := q.n; {
 	case n == nil:
 		q.neverStarted(id)
@@ -55,9 +58,6 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 		q.brokenRules()
 	}
 	q.sayCause(causes.ChangeOf(id))
-	if q.n == q.leader {
-		q.sayCause(causes.ChangeOf(0))
-	}
 	return &q.Lines
 }
 

@@ -158,4 +158,6 @@ func voters(c *view.Config) []view.NodeID {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Voters, c.Outgoing))))
 }
 
-func isRunningVoter(n *view.Node) bool { return n.Up && slices.Contains(voters(n.Config), n.ID) }
+func isRunningVoter(n *view.Node) bool {
+	return n.Up && n.Config != nil && slices.Contains(voters(n.Config), n.ID)
+}
