@@ -37,9 +37,9 @@ type player struct {
 	starts int
 	// passed is the number of symptoms so far.
 	passed int
-	// judge and faults, the number of faults so far, are for the Rules of a Question.
-	judge  Judge
-	faults int
+	// judge and usedFaults are for the Rules of a Question.
+	judge      Judge
+	usedFaults int
 }
 
 func (p *player) close() error {

@@ -175,7 +175,7 @@ func (p *player) ask(l line) (found *Finding, err error) {
 		}
 		return nil, err
 	}
-	if rules != nil && l.Spec != nil && !rules.Admits(l.Command, p.faults) {
+	if rules != nil && l.Spec != nil && !rules.Admits(l.Command, p.usedFaults) {
 		return nil, nil
 	}
 	before, w := p.steps(), lineWatch{inquiry: p.inquiry, lab: p.lab, ofTask: p.judge}
@@ -188,7 +188,7 @@ func (p *player) ask(l line) (found *Finding, err error) {
 		return nil, w.err
 	}
 	if l.IsFault() {
-		p.faults++
+		p.usedFaults++
 	}
 	last := p.steps() - 1
 	if w.verdict == reached && rules == nil { // a task stays solved
