@@ -11,11 +11,14 @@ import (
 // literal returns a value in the syntax of expressions: 5, "leader", [1, 2] or {term: 2, index: 5}.
 func (r *reader) literal(value any) string {
 	var parts []string
-	switch v := reflect.Indirect(reflect.ValueOf(value)); v.Kind() {
+	v := reflect.Indirect(reflect.ValueOf(value))
+	switch v.Kind() {
 	case reflect.Invalid:
 		return "nil"
 	case reflect.String:
 		return strconv.Quote(v.String())
+	case reflect.Func:
+		return "func"
 	case reflect.Slice, reflect.Array:
 		for _, element := range v.Seq2() {
 			parts = append(parts, r.literal(element.Interface()))
@@ -39,5 +42,8 @@ func (r *reader) literal(value any) string {
 			return "{" + strings.Join(parts, ", ") + "}"
 		}
 	}
-	return fmt.Sprint(value)
+	if named, ok := value.(fmt.Stringer); ok {
+		return named.String()
+	}
+	return fmt.Sprint(v)
 }

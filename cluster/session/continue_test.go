@@ -102,9 +102,10 @@ func TestPrintShowsAValueOfTheShownStep(t *testing.T) {
 		"node(2)":                        `kv: {"x": "100%"}`,
 		"[node(1)]":                      "progress: {1: {id: 1, ",
 		"messages":                       `data: "put y=2"`,
+		"messages[0]":                    "sent: 0, due: 0}",
 		"$env":                           "available: true",
 	} {
-		if got := mustDo(t, s, "print "+expression); !strings.Contains(got, want) {
+		if got := mustDo(t, s, "print "+expression); !strings.Contains(got, want) || strings.Contains(got, "0x") {
 			t.Errorf("print %s says %q, want %q", expression, got, want)
 		}
 	}

@@ -59,12 +59,19 @@ func future(t *testing.T, s *Session, from int) string {
 }
 
 // checkSecondLine runs a line, goes back, and runs a second line. The cluster must be as if only the second line had run.
+// Only "next" starts no branch, and goes through the steps of the first line.
 func checkSecondLine(t *testing.T, first, second string) {
 	s := newSession(t, busyCluster...)
 	fork := s.At()
 	_, _ = s.Do(first) // a line can fail after some steps
 	mustDo(t, s, fmt.Sprint("goto ", fork))
 	_, _ = s.Do(second)
+	if command.SpecOf(second).Does(command.RunsToReady) {
+		if len(s.Branches()) > 1 || s.At() == fork {
+			t.Errorf("it went from step %d to %d, with %d branches", fork, s.At(), len(s.Branches()))
+		}
+		return
+	}
 	if len(s.Branches()) > 1 { // only the second line has run on the new branch
 		if first == second {
 			t.Errorf("the same line has started a branch")
