@@ -152,7 +152,9 @@ func (q *election) tellCause() {
 	switch lead := q.formerLeader(); {
 	case q.cause == view.RoleChanged:
 		q.tellTransfer()
-	case recorded(q.v):
+	case q.cause == view.Campaigned && recorded(q.v):
+		q.Linef("the program had told %v to campaign", q.node.ID)
+	case recorded(q.v): // the faults are unknown
 	case q.cause == view.Campaigned:
 		q.Linef(`the command "campaign %d" was the cause`, q.node.ID)
 	case lead != 0:
@@ -162,7 +164,7 @@ func (q *election) tellCause() {
 
 // formerLeader returns the leader that the node knew before the election, or else the last one. It is 0 for none.
 func (q *election) formerLeader() view.NodeID {
-	if before := q.h.Step(q.step - 1).View.Node(q.node.ID); before != nil && before.Lead != 0 {
+	if before := q.h.Step(max(q.step-1, q.h.Oldest())).View.Node(q.node.ID); before != nil && before.Lead != 0 {
 		return before.Lead
 	}
 	if _, e := q.h.Last(q.step-1, func(_ int, e *view.Event) bool { return became(e, e.Node, view.Leader) }); e != nil {
@@ -179,9 +181,6 @@ func (q *election) tellStart() {
 		r.Term = n.Term
 	}
 	q.Linef("%v started the last election in %s, to lead term %d", n.ID, q.moment(q.step), r.Term)
-	if q.cause == view.Campaigned && recorded(q.v) {
-		q.Linef("the program had told it to campaign")
-	}
 	if q.cause != view.Ticked || before == nil {
 		return
 	}

@@ -24,7 +24,9 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	a, finder := AvailabilityOf(q.v), trouble.At(h, at)
 	risks := finder.Risks()
 	causes := append(q.obstacles(&a), risks...)
-	causes = append(causes, finder.ChangeOf(0))
+	if q.leader != nil { // a change does not explain why nobody leads
+		causes = append(causes, finder.ChangeOf(0))
+	}
 	if a.State == Available {
 		causes = append(causes, finder.OfMembers()...)
 	}

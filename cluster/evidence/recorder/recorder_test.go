@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -226,13 +227,13 @@ func TestWhyElection(t *testing.T) {
 	for i := range r.Len() {
 		for _, e := range r.Step(i).Events {
 			if e.Kind == view.RoleChanged && e.Subject == view.Leader {
-				causes = append(causes, strings.Split(say.English(why.Election(r.Kept(), i, r.Settings())), "\n")[1])
+				causes = append(causes, say.English(why.Election(r.Kept(), i, r.Settings())))
 			}
 		}
 	}
-	want := []string{"the program had told it to campaign", "leader n1 had asked it to campaign, to transfer its leadership", "its election timeout had ended"}
+	want := []string{"^the program had told n1 to campaign", "^leader n1 was transferring its leadership", "^.*\nits election timeout had ended"}
 	for i, cause := range want {
-		if i >= len(causes) || !strings.HasPrefix(causes[i], cause) {
+		if i >= len(causes) || !regexp.MustCompile(cause).MatchString(causes[i]) {
 			t.Errorf("the causes are %q, want %q", causes, want)
 		}
 	}

@@ -192,7 +192,7 @@ func whyCommonChecks() checks {
 			"it has not finished Ready #%d; its stages are unknown", "it is %s; the recording does not show that it is applied",
 			"its election timeout had ended without a leader; the last leader was %v", "its election timeout had ended, and no member had led before",
 			"its election timeout had ended: it had heard nothing from leader %v, which ran and believed that it led",
-			"its log ends with %d/%d, and it knows that the entries up to %d are committed", "the program had told it to campaign",
+			"its log ends with %d/%d, and it knows that the entries up to %d are committed", "the program had told %v to campaign",
 			"the program stopped %v", "still leads term %d, because it does not know a later one"),
 	)
 }
