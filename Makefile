@@ -80,6 +80,7 @@ recorder:
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 		rm $$files/*; \
 	done
+	go test -C $(RECORDER)/raft37 -count 1 .
 	go test -count 1 ./cluster/evidence/recorder -run TestExample -parallel 12 -example
 
 copy-recorder:
