@@ -154,7 +154,7 @@ func spansOf(l *walkthrough.Lesson) (all []walkthrough.Span) {
 func TestTheCourseNamesButtonsAndNoKeysOnAPhone(t *testing.T) {
 	key, button := regexp.MustCompile(`^([!-~←→]|space|backspace|enter|esc|tab|home|ctrl.*)$`), regexp.MustCompile(`\[.*?\]`)
 	for _, code := range []string{"en", "zh"} {
-		lessons := walkthrough.Own(code).Lessons
+		lessons := walkthrough.Own(code).All()
 		m := lessonOnPhone(t, lessons[0]).m
 		for _, l := range lessons {
 			for _, span := range spansOf(l) {
@@ -170,7 +170,7 @@ func TestTheCourseNamesButtonsAndNoKeysOnAPhone(t *testing.T) {
 }
 
 func TestAPhoneShowsTheMarksOfTheCourseAndHighAnswers(t *testing.T) {
-	lessons := slices.Concat(walkthrough.Own("en").Lessons, walkthrough.Own("zh").Lessons)
+	lessons := slices.Concat(walkthrough.Own("en").All(), walkthrough.Own("zh").All())
 	for _, l := range lessons[:labtest.Size(2, len(lessons))] {
 		s := lessonOnPhone(t, l)
 		w := walkOf(s.m)

@@ -1,0 +1,81 @@
+package walkthrough
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftviz/cluster"
+	"raftviz/cluster/session"
+)
+
+// reaches reports whether moves, with semicolons between them, reach the goal of a task that starts its own cluster.
+func reaches(t *testing.T, step *Step, moves string) bool {
+	t.Helper()
+	on := session.New("")
+	defer on.Close()
+	setup, _ := step.Begins()
+	for _, l := range setup {
+		if _, err := on.Run(l.Command, session.WithoutForecast); err != nil {
+			t.Fatal(err)
+		}
+	}
+	attempt, err := step.Task.Begin(on)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for move := range strings.SplitSeq(moves, "; ") {
+		if _, err := on.Do(move); err != nil && !errors.As(err, new(*cluster.Violated)) {
+			t.Fatalf("%s: %v", moves, err)
+		}
+	}
+	return attempt.Standing().Reached
+}
+
+// Each task has a way that differs from its solution, and a near miss within its limits. Waiting solves none.
+func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
+	ways := map[string]struct{ right, wrong string }{
+		"tour 7":         {"transfer 2; settle", "campaign 2"},
+		"shape 15":       {"run 40; put y 3; run 1", "put x 1; run 40"},
+		"election 15":    {"campaign 1; campaign 2; settle 1,2; deliver 1->3; deliver 2->4", "campaign 1; campaign 2; campaign 3; campaign 4; settle"},
+		"election 16":    {"run 60; campaign 3; settle", "campaign 3; settle; campaign 3; settle"},
+		"replication 13": {"put x 1; ready 1; delay 1->3 5; settle", "put x 1; settle"},
+		"save-before-send 14": {
+			"cut 1->2; campaign 1; ready 1; deliver 1->3; stage 3; crash 3; settle; restart 3; settle; campaign 2; settle",
+			"cut 1->2; campaign 1; settle; crash 3; restart 3; campaign 2; settle",
+		},
+		"crash 16":    {"ready 1; deliver 1->2; stage 2; crash 2; settle", "ready 1; settle 3; settle 2; crash 2; settle"},
+		"snapshot 17": {"crash 3; put x 1; put x 2; settle; snapshot 1; restart 3; run 3", "isolate 3; put x 1; put x 2; settle; heal; run 3"},
+		"minority 15": {"partition 1,5 | 2,3,4; run 40", "isolate 1; campaign 3; settle"},
+		"minority 16": {"campaign 3; ready 3; deliver MsgVote; settle", "crash 1; run 30; restart 1; run 5"},
+		"figure8 17": {
+			"isolate 3; campaign 1; until node(2).last == 2; ready 2; crash 1; heal; campaign 3; settle; campaign 3; settle",
+			"isolate 3; campaign 1; until node(2).last == 2; crash 2; crash 1; restart 2; heal; campaign 3; campaign 3; settle",
+		},
+		"members 17": {"add 4 learner; run 2; promote 4; run 2; remove 3; run 2", "add 4; run 2; remove 3; run 2"},
+		"prevote 16": {"run 8; transfer 3; run 8; stop 1", "crash 1; run 40"},
+		"reads 15":   {"put x 3; until node(1).applied == 6; get x via 2", "put x 2; get x via 3; settle 1,2; read x via 3; settle"},
+		"find-the-bug 14": {
+			"crash 3; put x 1; settle; crash 2 power; crash 1; restart 2; restart 3; run 40",
+			"crash 3; put x 1; settle; crash 2; crash 1; restart 2; restart 3; run 40",
+		},
+	}
+	for _, l := range Own("en").All() {
+		for _, i := range l.Tasks() {
+			name := fmt.Sprint(l.Name, " ", i+1)
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				way, ok := ways[name]
+				if !ok {
+					t.Fatal("the table has no row for this task")
+				}
+				for moves, want := range map[string]bool{way.right: true, way.wrong: false, "run 40": false} {
+					if got := reaches(t, &l.Steps[i], moves); got != want {
+						t.Errorf("%q reaches the goal: %t, want %t", moves, got, want)
+					}
+				}
+			})
+		}
+	}
+}
