@@ -84,8 +84,12 @@ async function lessons() {
   await shows(page, /Watch an election/);
   for (let n = 0; n < fs.readdirSync(`${root}/walkthrough/course/en`).length; n++) {
     await timed(() => page.goto(`${address}#v=1&lesson=${n}`));
-    // The key } ends a step that plays. The key 1 answers a question, if there is one.
-    while ((await progress()).includes("finished = false")) await timed(() => page.keyboard.type("}1 "));
+    // The key } ends a step that plays. The key 1 answers a question, if there is one. X skips a task.
+    while ((await progress()).includes("finished = false")) {
+      await page.waitForTimeout(100); // the progress is saved before the step is drawn
+      const keys = /X skip/.test(await text(page)) ? "X" : "}1 ";
+      await timed(() => page.keyboard.type(keys));
+    }
   }
   report("a step of a lesson", times);
   await page.close();
