@@ -54,6 +54,9 @@ func (r *reader) show(m *Model, f *frame.Frame) {
 	if !m.noKeys {
 		f.Lesson.Task.Buttons = taskButtons(m)
 	}
+	if w.OpenTask() != nil {
+		f.Lesson.Task.Allows = func(action string) bool { return isAllowed(m, m.named(action)) }
+	}
 	f.Lesson.Words, f.Lesson.OptionRows = m.lessonWords, f.OptionRows()
 	if w.OpenQuestion() != nil && !away {
 		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault

@@ -224,3 +224,14 @@ func TestOnlyTheTeachersHandoutHasTheSolution(t *testing.T) {
 		}
 	}
 }
+
+func TestTheScreenOffersNoKeyThatATaskForbids(t *testing.T) {
+	t.Parallel()
+	s := openLesson(t, 120, 24, withTask)
+	s.do("crash 1")
+	s.shows("R restarts it", "f faults")
+
+	s = openLesson(t, 120, 24, strings.Replace(withTask, "without=snapshot", "only=crash,campaign", 1))
+	s.do("crash 1")
+	s.hides("R restarts it", "f faults")
+}

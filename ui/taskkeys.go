@@ -82,7 +82,10 @@ func moveHints(m *Model) (hints []frame.Hint) {
 
 // isAllowed reports whether the open task allows what a key does. The menu of the faults also has their repairs.
 func isAllowed(m *Model, b *binding) bool {
-	return b.name() == "faults" || whyForbidden(m, b.line) == ""
+	if b.name() == "faults" {
+		return slices.ContainsFunc(faultItems(m), func(it item) bool { return it.line != "" && whyForbidden(m, it.line) == "" })
+	}
+	return whyForbidden(m, b.line) == ""
 }
 
 // whyForbidden returns why the open task refuses a line, "" if it does not. The line need not be complete.

@@ -226,9 +226,9 @@ func (f *Frame) Sorted(nodes []*view.Node) []*view.Node {
 }
 
 // Key returns the key of an action as the screen shows it. action is the name of the action in
-// configuration files, and usual its default key.
+// configuration files, and usual its default key. F leaves out what a text says about a key that a task forbids.
 func (f *Frame) Key(action, usual string) string {
-	if f.NoKeys {
+	if f.NoKeys || f.Lesson != nil && f.Lesson.Task.forbids(action) {
 		return noKey
 	}
 	return cmp.Or(f.Remapped[action], usual)

@@ -19,6 +19,10 @@ type Task struct {
 	Attempt
 	// Buttons are the actions of the task.
 	Buttons []Hint
+	// Allows reports whether the limits allow the action of a key. It is nil while no task is open.
+	Allows func(action string) bool
 	// Solvers of Students have solved the task. Both are 0 without a class.
 	Solvers, Students int
 }
+
+func (t *Task) forbids(action string) bool { return t.Allows != nil && !t.Allows(action) }
