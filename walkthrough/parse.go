@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -91,6 +92,11 @@ func (p *parser) wrong(line int, err error) {
 	}
 }
 
+// warn adds a warning about a line of the file.
+func (p *parser) warn(line int, why error) {
+	p.lesson.Warnings = append(p.lesson.Warnings, &script.Error{Name: p.lesson.File, Line: line, Err: why})
+}
+
 // body reads the part after the front matter.
 func (p *parser) body(text string) {
 	var refused *pastLimit
@@ -107,6 +113,21 @@ func (p *parser) body(text string) {
 	}
 }
 
+// falseHeading matches a line that looks like the title of a step. Markdown requires an ordinary space there.
+var falseHeading = regexp.MustCompile(`^##\p{Zs}`)
+
+// falseHeading names the invisible cause. Inside a step, the paragraph is valid text.
+func (p *parser) falseHeading(n ast.Node, line int) {
+	why := say.Errorf("a non-breaking or wide space follows ##, so no step begins here; type an ordinary space")
+	if p.step == nil {
+		p.wrong(line, why)
+		p.step = &Step{Title: "?", Line: line}
+		return
+	}
+	p.warn(line, why)
+	p.text(n, line)
+}
+
 // block reads a block of the body: the title of a step, or a part of the current step.
 func (p *parser) block(n ast.Node) {
 	line := p.doc.line(n)
@@ -116,6 +137,8 @@ func (p *parser) block(n ast.Node) {
 		p.wrong(line, say.Errorf("a line such as --- makes the text above it a heading; a step begins with ## and its title"))
 	case ok && heading.Level == 2:
 		p.beginStep(heading, line)
+	case n.Kind() == ast.KindParagraph && falseHeading.MatchString(p.doc.lines(n)):
+		p.falseHeading(n, line)
 	case p.step == nil:
 		p.wrong(line, say.Errorf("text before the first step; a step begins with ## and its title"))
 		p.step = &Step{Title: "?", Line: line} // so that the error is reported only once

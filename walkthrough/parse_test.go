@@ -22,6 +22,7 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"minutes", strings.Replace(frontMatter, "5", "500", 1) + "## A\n", "a.md:4: minutes is 500; allowed are 1-240"},
 		{"cluster", strings.Replace(frontMatter, "nodes=3", "nodes=33", 1) + "## A\n", "a.md:5: cluster: "},
 		{"no step", frontMatter, "a.md:1: the lesson has no step; a step begins with ## and its title"},
+		{"non-breaking space", frontMatter + "##\u00a0A\n\n## B\n", "a.md:8: a non-breaking or wide space follows ##, so no step begins here; type an ordinary space"},
 		{"text before the first step", frontMatter + "hello\n\n## A\n", "a.md:8: text before the first step; a step begins with ## and its title"},
 		{"underlined heading", frontMatter + "## A\n\nhello\n---\n", "a.md:10: a line such as --- makes the text above it a heading; a step begins with ## and its title"},
 		{"heading", frontMatter + "## A\n\n### B\n", "a.md:10: the lesson has a heading of level 3; allowed are paragraphs, lists, quotes, tables and code"},

@@ -47,10 +47,15 @@ func (t *Task) line(on *session.Session) script.Line {
 
 // The lines that begin the parts of a task.
 var (
-	studentLine  = regexp.MustCompile(`^\s*student(\s*$|\s+ordered\b|\s+\w+\s*=)`)
-	hintLine     = regexp.MustCompile(`(?i)^\s*hint\s*[:：]`)
-	solutionLine = regexp.MustCompile(`(?i)^\s*solution\s*[:：]\s*$`)
+	studentLine  = withAnySpace(`^\s*student(\s*$|\s+ordered\b|\s+\w+\s*=)`)
+	hintLine     = withAnySpace(`(?i)^\s*hint\s*[:：]`)
+	solutionLine = withAnySpace(`(?i)^\s*solution\s*[:：]\s*$`)
 )
+
+// withAnySpace compiles a pattern whose \s also matches the non-breaking and wide spaces of pasted text.
+func withAnySpace(pattern string) *regexp.Regexp {
+	return regexp.MustCompile(strings.ReplaceAll(pattern, `\s`, `[\s\p{Zs}]`))
+}
 
 // task reads a block "task". options are the words after it. A block that lacks the parts of a task is code that is only
 // shown, as it was before there were tasks.
@@ -60,8 +65,7 @@ func (p *parser) task(n ast.Node, options []string, line int) {
 	s := p.step
 	switch {
 	case student < 0 || solution < student:
-		why := say.Errorf(`this block is only shown as code; a task has a line "student", and below it a line "solution:"`)
-		p.lesson.Warnings = append(p.lesson.Warnings, &script.Error{Name: p.lesson.File, Line: line, Err: why})
+		p.warn(line, say.Errorf(`this block is only shown as code; a task has a line "student", and below it a line "solution:"`))
 		p.text(n, line)
 		return
 	case s.Task != nil || s.Question != nil:
