@@ -61,7 +61,7 @@ test("the picture stays until a linked lesson is open, and no menu comes between
   assert.deepEqual(shown.filter((screen) => home.test(screen)), []);
 });
 
-for (const [lang, step, end] of [["en", "step", /questions answered right/], ["zh", "单步", /答对/]]) {
+for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answered right/], ["zh", "单步", "[跳过]", /答对/]]) {
   test(`a phone has large letters and its fixed buttons in one row, and taps are enough for a lesson (${lang})`, async () => {
     const page = await open(`${address}?lang=${lang}#v=1&lesson=election`, { ...phone, reducedMotion: "reduce" });
     await shows(page, /── 1[^]*n1[^]*n2[^]*n3[^]*HardState/);
@@ -72,14 +72,20 @@ for (const [lang, step, end] of [["en", "step", /questions answered right/], ["z
     await isAccessible(page);
     let answers = 0;
     for (const spoken = page.locator("#spoken-lesson"); !end.test(await spoken.textContent()); ) {
-      if (/^\? /m.test(await spoken.textContent())) {
+      const isTask = (await spoken.textContent()).includes(skip);
+      if (!isTask && /^\? /m.test(await spoken.textContent())) {
         await shows(page, /^ +2 \S/m);
         await tap(page, /^ *2 $/, fingerHeight);
         await shows(page, /^ +▸ 2 /m);
         answers++;
       }
       const before = await spoken.textContent();
-      await page.getByRole("button", { name: step, exact: true }).tap();
+      if (isTask) {
+        await shows(page, new RegExp(`── ${parseInt(before)}\\D`));
+        await tap(page, skip.slice(1, -1), fingerHeight);
+      } else {
+        await page.getByRole("button", { name: step, exact: true }).tap();
+      }
       await page.waitForFunction((before) => document.getElementById("spoken-lesson").textContent !== before, before);
     }
     assert.ok(answers > 0);
