@@ -128,18 +128,6 @@ func benchmarking() bool {
 	return slices.ContainsFunc(os.Args, func(arg string) bool { return arg == "-test.bench" || strings.HasPrefix(arg, "-test.bench=") })
 }
 
-// hasRoom reports whether 32 MB can be written to a directory.
-func hasRoom(dir string) bool {
-	file, err := os.CreateTemp(dir, "raftviz-")
-	if err != nil {
-		return false
-	}
-	defer os.Remove(file.Name())
-	defer file.Close()
-	_, err = file.Write(make([]byte, 32<<20))
-	return err == nil
-}
-
 // portBlock is the number of ports that a process reserves at once.
 const portBlock = 100
 

@@ -58,6 +58,10 @@ func anchors(page string) map[string]bool {
 // Links to web sites are not checked.
 func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 	all := pages(t)
+	headings := map[string]map[string]bool{}
+	for file, text := range all {
+		headings[file] = anchors(text)
+	}
 	link := regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	for file, text := range all {
 		for _, found := range link.FindAllStringSubmatch(text, -1) {
@@ -71,7 +75,7 @@ func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 			}
 			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s links to %s: %v", file, found[1], err)
-			} else if anchor != "" && !anchors(all[target])[anchor] {
+			} else if anchor != "" && !headings[target][anchor] {
 				t.Errorf("%s links to %s, which has no such heading", file, found[1])
 			}
 		}

@@ -65,15 +65,21 @@ type source struct {
 
 // Read returns every text in the source, by its key in the catalogue. repository is the path of the repository's root.
 func Read(repository string) (map[string]*Text, error) {
-	s := &source{texts: map[string]*Text{}}
-	if err := eachFile(repository, func(_ string, f *ast.File) { ast.Inspect(f, declaration) }); err != nil {
+	var paths []string
+	var files []*ast.File
+	err := eachFile(repository, func(path string, f *ast.File) {
+		ast.Inspect(f, declaration)
+		paths, files = append(paths, path), append(files, f)
+	})
+	if err != nil {
 		return nil, err
 	}
-	err := eachFile(repository, func(path string, f *ast.File) {
-		s.file = path
+	s := &source{texts: map[string]*Text{}}
+	for i, f := range files { // visit needs the declarations of all files
+		s.file = paths[i]
 		ast.Inspect(f, s.visit)
-	})
-	return s.texts, err
+	}
+	return s.texts, nil
 }
 
 // Within returns the key of a text that has a context, in gettext's form.
@@ -88,7 +94,7 @@ func eachFile(repository string, visit func(path string, f *ast.File)) error {
 			if err != nil || d.IsDir() || !isSource {
 				return err
 			}
-			f, err := parser.ParseFile(set, filepath.Join(repository, path), nil, 0)
+			f, err := parser.ParseFile(set, filepath.Join(repository, path), nil, parser.SkipObjectResolution)
 			if err == nil {
 				visit(path, f)
 			}

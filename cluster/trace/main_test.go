@@ -1,0 +1,9 @@
+package trace_test
+
+import (
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }

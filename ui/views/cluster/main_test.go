@@ -1,0 +1,9 @@
+package cluster
+
+import (
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
