@@ -265,7 +265,10 @@ func (p *pane) disk(c grid.Canvas) {
 	if d.Killed != nil || d.BufferedBytes == 0 { // otherwise only the buffered HardState is known
 		kept := p.n.Remains(false)
 		committed = number(commit, kept.Commit)
-		votes = append(number(p.f.T("  term "), kept.Term), paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(kept.Vote)))
+		votes = []paint.Piece{
+			paint.Label(p.f.T("  term ")), paint.Plain(strconv.FormatUint(kept.Term, 10)),
+			paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(kept.Vote)),
+		}
 	}
 	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number(p.f.T("last "), d.Last), committed, buffered, snapshot, votes)...)
 }
