@@ -16,46 +16,6 @@ type Put struct {
 	ID uint64
 }
 
-// header is the type definition with which the gob of every Put begins. An Encoder writes it only
-// before the first value. So its length is the length of the first output minus that of the second.
-var header = func() []byte {
-	var b bytes.Buffer
-	enc := gob.NewEncoder(&b)
-	mustEncode(enc, Put{})
-	first := b.Len()
-	mustEncode(enc, Put{})
-	return b.Bytes()[:first-(b.Len()-first)]
-}()
-
-func mustEncode(enc *gob.Encoder, p Put) {
-	if err := enc.Encode(p); err != nil {
-		panic("kv: gob cannot encode a Put: " + err.Error())
-	}
-}
-
-// Encode returns the proposal as a complete gob stream. It is safe for concurrent use.
-func (p Put) Encode() []byte {
-	e := encoders.Get().(*encoder)
-	defer encoders.Put(e)
-	e.out.Reset()
-	e.out.Write(header)
-	mustEncode(e.gob, p)
-	return bytes.Clone(e.out.Bytes())
-}
-
-// encoder reuses a gob encoder that has already written the header. That is faster: see decoder.
-type encoder struct {
-	out bytes.Buffer
-	gob *gob.Encoder
-}
-
-var encoders = sync.Pool{New: func() any {
-	e := new(encoder)
-	e.gob = gob.NewEncoder(&e.out)
-	mustEncode(e.gob, Put{})
-	return e
-}}
-
 // Decode reads a proposal of Encode or of raftexample. It is safe for concurrent use.
 func Decode(data []byte) (Put, error) {
 	p, err := decode(data)
@@ -65,6 +25,9 @@ func Decode(data []byte) (Put, error) {
 
 // decode is like Decode, but the value can be a stand-in.
 func decode(data []byte) (Put, error) {
+	if p, ok := decodeOwn(data); ok {
+		return p, nil
+	}
 	d := decoders.Get().(*decoder)
 	defer decoders.Put(d)
 	return d.decode(data)
@@ -110,28 +73,12 @@ func (d *decoder) decode(data []byte) (Put, error) {
 }
 
 // firstMessage returns the length of the first gob message of a stream, 0 if it is not complete.
-//
-// A message begins with its length. A length below 128 is one byte. Otherwise the first byte is the
-// negated number of the bytes that follow with the length, highest byte first (encoding/gob,
-// Encoding Details).
 func firstMessage(stream []byte) int {
-	if len(stream) == 0 {
+	_, rest, ok := cutBytes(stream)
+	if !ok {
 		return 0
 	}
-	n, at := uint64(stream[0]), 1
-	if n >= 128 {
-		at += 256 - int(stream[0])
-		if n = 0; at > 9 || at > len(stream) {
-			return 0
-		}
-		for _, b := range stream[1:at] {
-			n = n<<8 | uint64(b)
-		}
-	}
-	if n > uint64(len(stream)-at) {
-		return 0
-	}
-	return at + int(n)
+	return len(stream) - len(rest)
 }
 
 // decodeWhole decodes a proposal. gob can panic for malformed data, which becomes an error. The
