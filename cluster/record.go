@@ -3,7 +3,6 @@ package cluster
 import (
 	"cmp"
 	"slices"
-	"unsafe"
 
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/calls"
@@ -74,7 +73,7 @@ func (l *Lab) record(s view.Step) error {
 		found = r.safety.Check(&s)
 		r.violated(found)
 	}
-	s.Events, s.Violations = r.slabs.events.keep(r.events), r.violations
+	s.Events, s.Violations = r.slabs.events.Keep(r.events), r.violations
 	r.history.AddCalls(&s.View, r.calls.EndStep())
 	r.append(&s)
 	r.events, r.changed = r.events[:0], r.changed[:0]
@@ -113,7 +112,7 @@ func (r *recorder) nodesNow() []*view.Node {
 	if len(r.changed) == 0 {
 		return r.nodes
 	}
-	nodes := r.slabs.nodeLists.keep(r.nodes)
+	nodes := r.slabs.nodeLists.Keep(r.nodes)
 	for _, n := range r.changed {
 		i, known := slices.BinarySearchFunc(nodes, n.ID, byID)
 		if known {
@@ -195,62 +194,28 @@ func (l *Lab) View() *view.View { return &l.Step(l.Len() - 1).View }
 
 // slabs allocates the values to which recorded steps point.
 type slabs struct {
-	events    slab[view.Event]
-	nodeLists slab[*view.Node]
-	nodes     slab[view.Node]
-	disks     slab[view.Disk]
-	progress  slab[view.Progress]
+	events    history.Slab[view.Event]
+	nodeLists history.Slab[*view.Node]
+	nodes     history.Slab[view.Node]
+	disks     history.Slab[view.Disk]
+	progress  history.Slab[view.Progress]
 }
 
 // keepNode returns an immutable copy of n. It shares equal parts with before, the same node in the
 // last step. before is nil for a new node.
 func (r *slabs) keepNode(n, before *view.Node) *view.Node {
-	kept := *n
+	kept := r.nodes.KeepOne(n)
 	if before != nil && *n.Disk == *before.Disk {
 		kept.Disk = before.Disk
 	} else {
-		kept.Disk = r.disks.keepOne(*n.Disk)
+		kept.Disk = r.disks.KeepOne(n.Disk)
 	}
 	if before != nil && slices.Equal(n.Progress, before.Progress) {
 		kept.Progress = before.Progress
 	} else {
-		kept.Progress = r.progress.keep(n.Progress)
+		kept.Progress = r.progress.Keep(n.Progress)
 	}
-	return r.nodes.keepOne(kept)
-}
-
-// slabBytes is the size of a slab's arrays. It is a size class of Go's allocator, so that no memory
-// is lost.
-const slabBytes = 32 << 10
-
-// slab allocates values in large arrays. A step needs several small values, and separate
-// allocations would take most of its time. The zero value is ready to use.
-type slab[T any] struct{ free []T }
-
-// take returns n zero values.
-func (s *slab[T]) take(n int) []T {
-	if len(s.free) < n {
-		s.free = make([]T, max(n, slabBytes/int(unsafe.Sizeof(*new(T)))))
-	}
-	taken := s.free[:n:n]
-	s.free = s.free[n:]
-	return taken
-}
-
-// keep returns a copy of values, nil for an empty slice.
-func (s *slab[T]) keep(values []T) []T {
-	if len(values) == 0 {
-		return nil
-	}
-	kept := s.take(len(values))
-	copy(kept, values)
 	return kept
-}
-
-func (s *slab[T]) keepOne(value T) *T {
-	kept := s.take(1)
-	kept[0] = value
-	return &kept[0]
 }
 
 // Oldest returns the number of the oldest kept step. It is safe to call at any time.

@@ -53,6 +53,9 @@ func (h *History) Append(s *view.Step) (dropped bool) {
 	}
 	if k.end-k.first == len(k.chunks)*chunkLen {
 		k.chunks = append(k.chunks, new(chunk))
+		if k.end > 0 { // a short run uses only a part of the first chunk
+			prefault(k.chunks[len(k.chunks)-1][:])
+		}
 	}
 	*k.at(k.end) = *s
 	k.end++
@@ -115,9 +118,8 @@ type Kept struct {
 	calls []calls.Packed
 }
 
-// chunkLen is the number of steps that fit into 32 KB. Go's allocator has blocks of exactly this
-// size, so a chunk wastes almost no memory.
-const chunkLen = (32 << 10) / int(unsafe.Sizeof(view.Step{}))
+// chunkLen is the number of steps that fit into one array of a Slab.
+const chunkLen = slabBytes / int(unsafe.Sizeof(view.Step{}))
 
 type chunk [chunkLen]view.Step
 

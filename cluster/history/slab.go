@@ -1,0 +1,43 @@
+package history
+
+import "unsafe"
+
+// slabBytes is the size of an array of a Slab. It is a size class of Go's allocator, so that no memory is lost.
+const slabBytes = 32 << 10
+
+// Slab keeps the values to which steps point, in large arrays. A step needs several small values, and separate allocations
+// would take most of its time. An array is freed when nothing points to any of its values. The zero value is ready to use.
+type Slab[T any] struct {
+	array []T
+	used  int
+}
+
+// Keep returns a copy of values, nil for an empty slice.
+func (s *Slab[T]) Keep(values []T) []T {
+	if len(values) == 0 {
+		return nil
+	}
+	kept := s.take(len(values))
+	copy(kept, values)
+	return kept
+}
+
+// KeepOne returns a copy of a value.
+func (s *Slab[T]) KeepOne(value *T) *T {
+	kept := &s.take(1)[0]
+	*kept = *value
+	return kept
+}
+
+// take returns n zero values.
+func (s *Slab[T]) take(n int) []T {
+	if s.used+n > len(s.array) {
+		isFirst := s.array == nil
+		s.array, s.used = make([]T, max(n, slabBytes/int(unsafe.Sizeof(s.array[0])))), 0
+		if !isFirst { // a short run uses only a part of the first array
+			prefault(s.array)
+		}
+	}
+	s.used += n
+	return s.array[s.used-n : s.used : s.used]
+}
