@@ -55,7 +55,12 @@ func (l *Lab) known(command string, id view.NodeID) error {
 
 // process returns the member's node, also while it starts in stages. It returns nil if the process does
 // not run here.
-func (m *member) process() *node.Node { return cmp.Or(m.node, m.starting) }
+func (m *member) process() *node.Node {
+	if m.node != nil {
+		return m.node
+	}
+	return m.starting
+}
 
 // process returns node id, whose process must run.
 func (l *Lab) process(command string, id view.NodeID) (*member, error) {

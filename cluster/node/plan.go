@@ -10,24 +10,39 @@ import (
 	"raftviz/cluster/view"
 )
 
+// usualStages saves an allocation for each Ready.
+var usualStages = view.Stages()
+
 // plan returns the stages of the node's loop that have something to do, in order.
 func (n *Node) plan() []view.Stage {
 	if n.threads != nil {
 		return n.sharePlan(n.threads.planLanes(&n.job))
 	}
+	stages := usualStages
+	if n.loop.Own {
+		stages = n.loop.Stages()
+	}
 	needed := n.needed()
-	return n.sharePlan(slices.DeleteFunc(n.loop.Stages(), func(s view.Stage) bool { return !needed[s] }))
+	plan := make([]view.Stage, 0, view.Advance)
+	for _, s := range stages {
+		if needed[s] {
+			plan = append(plan, s)
+		}
+	}
+	return n.sharePlan(plan)
 }
 
-// sharePlan returns an equal plan of an earlier Ready, if there is one.
+// sharePlan returns an equal plan of an earlier Ready, or else a copy.
 func (n *Node) sharePlan(plan []view.Stage) []view.Stage {
 	for _, known := range n.plans {
 		if slices.Equal(known, plan) {
 			return known
 		}
 	}
-	n.plans = append(n.plans, slices.Clip(plan))
-	return plan
+	kept := make([]view.Stage, len(plan))
+	copy(kept, plan)
+	n.plans = append(n.plans, kept)
+	return kept
 }
 
 // needed reports for each stage whether it has something to do for the Ready.

@@ -136,6 +136,9 @@ func (n *Node) runStage(j *job) error {
 	return nil
 }
 
+// withHardState is the Reason of each SavedWAL event whose write has a HardState.
+var withHardState = say.New("HardState")
+
 func (n *Node) saveWAL(j *job) error {
 	rd := n.part(j)
 	hs := rd.Hard
@@ -157,7 +160,7 @@ func (n *Node) saveWAL(j *job) error {
 	n.observeSaved(rd.Entries)
 	e := view.Event{Kind: view.SavedWAL, Count: int32(len(rd.Entries)), Bytes: int32(w.Bytes), Synced: w.Synced, Subject: rd}
 	if !raft.IsEmptyHardState(hs) {
-		e.Reason = say.New("HardState")
+		e.Reason = withHardState
 	}
 	n.emit(e)
 	return nil
