@@ -142,9 +142,13 @@ func (e *experiment) tryPut() error {
 		return nil
 	}
 	index := leader.Log.Last() + 1
+	isUnsaved := false // raft has committed the entry, but no quorum has it on disk
 	e.lab.Watch(func(int) error {
 		if v := e.lab.View(); v.Committed.Index >= index && v.CommittedTerm(index) == leader.Term {
 			return errCommitted
+		}
+		if n := e.lab.Node(leader.ID); n.Commit >= index && n.Log.Term(index) == leader.Term {
+			isUnsaved = true
 		}
 		return e.check()
 	})
@@ -160,6 +164,7 @@ func (e *experiment) tryPut() error {
 	case errors.Is(err, errCommitted):
 		e.note(say.New("and then a put commits"))
 		return nil
+	case isUnsaved: // neither result is certain
 	case err == nil:
 		e.note(say.New("and then a put does not commit in %d ticks", e.ticks))
 	}

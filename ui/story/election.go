@@ -163,7 +163,7 @@ func (t *teller) stuck(a *why.Availability) *say.Text {
 		return say.New("No node is up.")
 	case a.QuorumIsLost() && a.Node != 0:
 		if o := t.blockedPut(); o != nil {
-			return say.New("%s waits: no voter reaches a majority, so it cannot be committed.", written(o))
+			return say.New("%s waits: no voter reaches a majority.", written(o))
 		}
 		return say.New("No voter reaches a majority. An election needs one, and so does each commit.")
 	case a.Cause == nil:

@@ -192,30 +192,6 @@ func (m *moment) branchWithoutChance() *branch {
 	return b
 }
 
-// goesOn tries whether the cluster still elects a leader or commits a new entry after all that is under way has ended.
-func (m *moment) goesOn() trial {
-	return remember(m, "goes on", func() trial { return m.goesOnAt(m.branch()) })
-}
-
-func (m *moment) goesOnAt(b *branch) trial {
-	b.run(m.quietAfter() + m.electionTicks())
-	return trial{b.progresses(m.quietAfter() + 6*m.electionTicks()), b}
-}
-
-// progresses gives each leader a new entry, and reports whether one is committed or a leader is elected within some ticks.
-func (b *branch) progresses(ticks int) bool {
-	start := b.view()
-	for _, id := range start.Leaders() {
-		b.propose(id)
-	}
-	return b.until(ticks, func(v *view.View) bool {
-		return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-			was := start.Node(n.ID)
-			return leads(n) && (!leads(was) || n.Term > was.Term || n.Commit > was.Log.Last())
-		})
-	})
-}
-
 // future returns a branch on which the schedule has run until each timer has ended twice.
 func (m *moment) future() *branch {
 	return remember(m, "future", func() *branch {

@@ -22,7 +22,7 @@ func narratorElectionChecks() checks {
 		}),
 		"No node is up.": fact(noneUp),
 		"No voter reaches a majority. An election needs one, and so does each commit.": fact(noVoterReachesMajority),
-		"%s waits: no voter reaches a majority, so it cannot be committed.": fact(func(s *statement) bool {
+		"%s waits: no voter reaches a majority.": fact(func(s *statement) bool {
 			return s.waitingPut(0) != nil && noVoterReachesMajority(s)
 		}),
 		"%v reaches no majority, and the others get no heartbeat from it. %s": fact(func(s *statement) bool { return unheard(s, s.node(0)) }),

@@ -2,7 +2,6 @@ package truth
 
 import (
 	"fmt"
-	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -16,13 +15,6 @@ func narratorStuckPredictions() checks {
 	return checks{
 		"The voter whose election timeout ends first asks for votes.": prediction(func(s *statement) bool {
 			return s.is(trial{s.future().happened(startsElection) != nil, s.future()}, true)
-		}),
-		"%s waits: no voter reaches a majority, so it cannot be committed.": prediction(func(s *statement) bool {
-			t := s.goesOn()
-			commits := heldOn(t.on, func(v *view.View) bool {
-				return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { e := entryOfPut(n, s.text(0)); return e != nil && e.Index <= n.Commit })
-			})
-			return s.is(t, false) && !commits
 		}),
 		"%s waits: %v reaches no majority, so it cannot commit. The others get no heartbeat. %s": prediction(func(s *statement) bool { return s.cannotCommit(s.node(1)) }),
 		"%v leads, but cannot commit, because no majority answers it: %s. %s":                    prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
