@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/contract"
+	"raftviz/cluster/internal/slab"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
@@ -194,11 +195,11 @@ func (l *Lab) View() *view.View { return &l.Step(l.Len() - 1).View }
 
 // slabs allocates the values to which recorded steps point.
 type slabs struct {
-	events    history.Slab[view.Event]
-	nodeLists history.Slab[*view.Node]
-	nodes     history.Slab[view.Node]
-	disks     history.Slab[view.Disk]
-	progress  history.Slab[view.Progress]
+	events    slab.Slab[view.Event]
+	nodeLists slab.Slab[*view.Node]
+	nodes     slab.Slab[view.Node]
+	disks     slab.Slab[view.Disk]
+	progress  slab.Slab[view.Progress]
 }
 
 // keepNode returns an immutable copy of n. It shares equal parts with before, the same node in the

@@ -9,6 +9,7 @@ import (
 	"unsafe"
 
 	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/slab"
 	"raftviz/cluster/view"
 )
 
@@ -54,7 +55,7 @@ func (h *History) Append(s *view.Step) (dropped bool) {
 	if k.end-k.first == len(k.chunks)*chunkLen {
 		k.chunks = append(k.chunks, new(chunk))
 		if k.end > 0 { // a short run uses only a part of the first chunk
-			prefault(k.chunks[len(k.chunks)-1][:])
+			slab.Prefault(k.chunks[len(k.chunks)-1][:])
 		}
 	}
 	*k.at(k.end) = *s
@@ -119,7 +120,7 @@ type Kept struct {
 }
 
 // chunkLen is the number of steps that fit into one array of a Slab.
-const chunkLen = slabBytes / int(unsafe.Sizeof(view.Step{}))
+const chunkLen = slab.Bytes / int(unsafe.Sizeof(view.Step{}))
 
 type chunk [chunkLen]view.Step
 

@@ -1,4 +1,4 @@
-package history
+package slab
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 func TestSlabKeepsSeparateCopies(t *testing.T) {
 	var s Slab[int]
 	var got, want [][]int
-	for i, n := range []int{1, 0, 3, slabBytes / 16, slabBytes / 16, 2, slabBytes, 1} {
+	for i, n := range []int{1, 0, 3, Bytes / 16, Bytes / 16, 2, Bytes, 1} {
 		values := slices.Repeat([]int{i + 1}, n)
 		got, want = append(got, s.Keep(values)), append(want, slices.Clone(values))
 		clear(values)

@@ -1,9 +1,10 @@
-package history
+// Package slab allocates the memory of recorded steps.
+package slab
 
 import "unsafe"
 
-// slabBytes is the size of an array of a Slab. It is a size class of Go's allocator, so that no memory is lost.
-const slabBytes = 32 << 10
+// Bytes is the size of an array of a Slab. It is a size class of Go's allocator, so that no memory is lost.
+const Bytes = 32 << 10
 
 // Slab keeps the values to which steps point, in large arrays. A step needs several small values, and separate allocations
 // would take most of its time. An array is freed when nothing points to any of its values. The zero value is ready to use.
@@ -33,9 +34,9 @@ func (s *Slab[T]) KeepOne(value *T) *T {
 func (s *Slab[T]) take(n int) []T {
 	if s.used+n > len(s.array) {
 		isFirst := s.array == nil
-		s.array, s.used = make([]T, max(n, slabBytes/int(unsafe.Sizeof(s.array[0])))), 0
+		s.array, s.used = make([]T, max(n, Bytes/int(unsafe.Sizeof(s.array[0])))), 0
 		if !isFirst { // a short run uses only a part of the first array
-			prefault(s.array)
+			Prefault(s.array)
 		}
 	}
 	s.used += n
