@@ -24,7 +24,7 @@ func (m *Model) endedIdle() bool {
 
 // answered reports whether the output of a command is more important than the story of the shown step.
 func (m *Model) answered(out outcome) bool {
-	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.at).NewReady() == nil {
+	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil {
 		return !m.mode.traits().narrated || !m.endedIdle() // a narrator says it too
 	}
 	return m.Say(out.Output) != "" && !out.moved
@@ -33,7 +33,8 @@ func (m *Model) answered(out outcome) bool {
 // readyCaption returns the caption of the Ready that the shown step takes or processes, "" for none. It gives way to the
 // story if a stage has brought news, and while the cluster plays, because nobody could read each one.
 func (m *Model) readyCaption() string {
-	s := m.trace.step(m.at)
+	at := m.trace.kept.BeforeArrivals(m.at)
+	s := m.trace.step(at)
 	if m.play.On() || !s.Kind.IsWork() || s.Message != nil {
 		return ""
 	}
@@ -43,12 +44,12 @@ func (m *Model) readyCaption() string {
 		}
 		return m.F("%v has taken a Ready, but the screen stays on %v. Press %s to see it.", s.Node, shown, m.keyOf("follow-node"))
 	}
-	steps := frame.ReadySteps(m.trace.step, s.Node, m.trace.oldest, m.at)
+	steps := frame.ReadySteps(m.trace.step, s.Node, m.trace.oldest, at)
 	if len(steps) == 0 {
 		return ""
 	}
-	if take := steps[0].Step; take != m.at {
-		if now := m.storyAt(m.at); now.Ended || now.Text.String() != m.storyAt(take).Text.String() {
+	if take := steps[0].Step; take != at {
+		if now := m.storyAt(at); now.Ended || now.Text.String() != m.storyAt(take).Text.String() {
 			return ""
 		}
 	}

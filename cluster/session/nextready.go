@@ -39,7 +39,7 @@ func (s *Session) prev(a command.Args) (say.Sayer, error) {
 // findReady returns the step that takes the count-th Ready after the shown step, or before it if by is -1. If Readies are
 // missing, it returns the newest or the oldest step, and their number.
 func (b *branch) findReady(count, by int) (step, missing int) {
-	step = b.at()
+	step = b.lab.Kept().BeforeArrivals(b.at())
 	for oldest, newest := b.lab.Oldest(), b.newest(); count > 0 && oldest <= step+by && step+by <= newest; {
 		step += by
 		if b.lab.Step(step).NewReady() != nil {
