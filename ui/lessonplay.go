@@ -41,7 +41,8 @@ func (l *lessonMode) stepPlays(m *Model) bool { return m.play.On() && l.midStep(
 
 // beforeStep reports whether the screen shows a step of a lesson that waits to be played.
 func (l *lessonMode) beforeStep(m *Model) bool {
-	return !m.appearance.NoMotion && l.walk.Current() != nil && !l.walk.Ran && l.walk.Task() == nil && !m.away()
+	waitsToRun := l.walk.Current() != nil && !l.walk.Ran && l.walk.Task() == nil
+	return waitsToRun && !m.appearance.NoMotion && !m.away()
 }
 
 // stepPlayer has what a lesson needs to play its steps.

@@ -13,7 +13,7 @@ import (
 // Task is a goal for a student who gives one command after another to a cluster that exists already.
 type Task struct {
 	Limits Limits
-	// Checks must all hold at one step. They only look.
+	// Checks must all hold at one step. They do not change the cluster.
 	Checks []command.Command
 	// Always has commands "expect" that must hold at each step until then.
 	Always []command.Command

@@ -61,7 +61,12 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 // CanUndo reports whether "undo" has a command to take back.
 func (s *Session) CanUndo() bool {
 	b := s.current
-	return b != nil && b.newest() > 0 && len(b.done) > 0 && !b.keepsFiles && !b.ofLesson && !b.isUntouched() && b.checkReplayable("undo") == nil
+	if b == nil {
+		return false
+	}
+	hasCommand := b.newest() > 0 && len(b.done) > 0
+	isUsers := !b.ofLesson && !b.isUntouched()
+	return hasCommand && isUsers && !b.keepsFiles && b.checkReplayable("undo") == nil
 }
 
 // tookBack says which commands "undo" has taken back. before is the number of the step before them, and now says

@@ -53,7 +53,7 @@ func (s State) Lost() bool { return s == Deadlocked || s == QuorumLost }
 // leaves out a half in which Node reaches a majority.
 func (a *Availability) Missing() []view.NodeID { return a.quorum.missing() }
 
-// AvailabilityOf estimates the availability of the cluster in v. The answers of this package use no outlook besides it.
+// AvailabilityOf estimates the availability of the cluster in v. The other answers get their estimates only from here.
 func AvailabilityOf(v *view.View) Availability {
 	var a Availability
 	if leader := v.Leader(); leader != 0 {

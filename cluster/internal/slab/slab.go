@@ -3,7 +3,7 @@ package slab
 
 import "unsafe"
 
-// Bytes is the size of an array of a Slab. It is a size class of Go's allocator, so that no memory is lost.
+// Bytes is the size of an array of a Slab. It is a size class of Go's allocator, so that no memory is wasted.
 const Bytes = 32 << 10
 
 // Slab keeps the values to which steps point, in large arrays. A step needs several small values, and separate allocations

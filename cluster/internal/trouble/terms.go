@@ -18,7 +18,8 @@ func (f Finder) EndOfLead(id view.NodeID) Cause {
 	}
 	step, e := f.h.Last(f.at, func(step int, e *view.Event) bool {
 		canEnd := e.Kind == view.Crashed || e.Kind == view.Stopped || e.Kind == view.Ended || e.Kind == view.RoleChanged
-		return canEnd && (id == 0 || e.Node == id) && leads(step-1, e.Node) && !leads(step, e.Node)
+		isAsked := id == 0 || e.Node == id
+		return canEnd && isAsked && leads(step-1, e.Node) && !leads(step, e.Node)
 	})
 	if e == nil {
 		return Cause{}
@@ -54,7 +55,11 @@ func (f Finder) deposal(id view.NodeID) *say.Text {
 func (f Finder) electedWithout(term, index uint64) Cause {
 	_, old := f.electionOf(term)
 	step, l := f.electionOf(f.v.CommittedTerm(min(index, f.v.Committed.Index)))
-	if old == nil || l == nil || l.Term <= term || l.Log.Term(index) == term || index < l.Log.Compacted {
+	if old == nil || l == nil {
+		return Cause{}
+	}
+	lacksEntry := index >= l.Log.Compacted && l.Log.Term(index) != term
+	if l.Term <= term || !lacksEntry {
 		return Cause{}
 	}
 	text := say.New("%v was elected in step %d without %d/%d in its log", l.ID, step, term, index)

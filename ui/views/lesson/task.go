@@ -13,7 +13,8 @@ import (
 // task adds a step with a task. Above a view, a hint or the result takes the place of the text before the task.
 func (p *page) task() {
 	t, isOver := p.Step.Task, p.Ran || p.Task.Reached
-	if p.loose || !isOver && p.Task.Hints == 0 && !p.Task.Searched && !p.Solves {
+	showsHelp := p.Task.Hints > 0 || p.Task.Searched || p.Solves
+	if p.loose || !isOver && !showsHelp {
 		p.blocks(p.Step.Before, paint.Text)
 		p.gap()
 	}
