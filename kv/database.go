@@ -91,14 +91,14 @@ type database struct {
 func (d Database) State(records map[string]Record, leases [][]byte) *State {
 	db := &database{d, NewState(nil), NewState(nil), NewState(nil), NewState(nil)}
 	for key, r := range records {
-		db.keys.base.Set(key, r.Value)
-		db.numbers.base.Set(key, pack(r.Create, r.Mod, r.Version, r.Lease))
+		mapOf(db.keys.base).Set(key, r.Value)
+		mapOf(db.numbers.base).Set(key, pack(r.Create, r.Mod, r.Version, r.Lease))
 		if r.Lease != 0 {
-			db.leased.base.Set(pack(r.Lease)+key, "")
+			mapOf(db.leased.base).Set(pack(r.Lease)+key, "")
 		}
 	}
 	for _, l := range leases {
-		db.leases.base.Set(pack(signedOf(l, 1)), pack(signedOf(l, 2)))
+		mapOf(db.leases.base).Set(pack(signedOf(l, 1)), pack(signedOf(l, 2)))
 	}
 	db.Revision = max(db.Revision, 1)
 	return db.state()
@@ -143,7 +143,7 @@ type savedDatabase struct {
 func (d *database) snapshot() ([]byte, error) {
 	saved := savedDatabase{Database: d.Database}
 	for i, s := range []*State{d.keys, d.numbers, d.leases, d.leased} {
-		s.content().Scan(func(key, value string) bool {
+		mapOf(s.content()).Scan(func(key, value string) bool {
 			saved.States[i] = append(saved.States[i], Put{Key: key, Val: value})
 			return true
 		})

@@ -51,7 +51,7 @@ func putOf(m []byte) Put {
 
 // in returns the keys of the State that are in a range.
 func (s *State) in(r Range) (keys []string) {
-	s.content().Ascend(r.From, func(key, _ string) bool {
+	mapOf(s.content()).Ascend(r.From, func(key, _ string) bool {
 		if !r.Has(key) {
 			return false
 		}
@@ -74,7 +74,7 @@ func (s *State) without(r Range) *State {
 	defer s.mu.Unlock()
 	content := s.merged().clone()
 	for _, key := range keys {
-		content.Delete(key)
+		mapOf(content).Delete(key)
 	}
 	return &State{base: content}
 }

@@ -23,7 +23,7 @@ func KeysOf(states ...*State) Keys {
 // From returns the first key that is not below key. ok is false if there is none.
 func (k Keys) From(key string) (first string, ok bool) {
 	for _, s := range k.states {
-		s.content().Ascend(key, func(next, _ string) bool {
+		mapOf(s.content()).Ascend(key, func(next, _ string) bool {
 			if !ok || next < first {
 				first, ok = next, true
 			}
@@ -41,7 +41,7 @@ func (k Keys) Behind(key string) (next string, ok bool) {
 // Before returns the last key below key. ok is false if there is none.
 func (k Keys) Before(key string) (last string, ok bool) {
 	for _, s := range k.states {
-		s.content().Descend(key, func(before, _ string) bool {
+		mapOf(s.content()).Descend(key, func(before, _ string) bool {
 			if before < key && (!ok || before > last) {
 				last, ok = before, true
 			}
@@ -54,7 +54,7 @@ func (k Keys) Before(key string) (last string, ok bool) {
 // Last returns the last key. ok is false if there is none.
 func (k Keys) Last() (last string, ok bool) {
 	for _, s := range k.states {
-		if end, _, found := s.content().Max(); found && (!ok || end > last) {
+		if end, _, found := mapOf(s.content()).Max(); found && (!ok || end > last) {
 			last, ok = end, true
 		}
 	}
@@ -74,7 +74,7 @@ func (k Keys) Rank(key string) int {
 	if len(k.states) == 0 {
 		return 0
 	}
-	content := k.states[0].content()
+	content := mapOf(k.states[0].content())
 	return sort.Search(content.Len(), func(i int) bool {
 		at, _, _ := content.GetAt(i)
 		return at >= key
@@ -87,6 +87,6 @@ func (k Keys) At(rank int) (key string, ok bool) {
 	if len(k.states) == 0 {
 		return "", false
 	}
-	key, _, ok = k.states[0].content().GetAt(max(rank, 0))
+	key, _, ok = mapOf(k.states[0].content()).GetAt(max(rank, 0))
 	return key, ok
 }

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"sync"
 	"weak"
-
-	"github.com/tidwall/btree"
 )
 
 // State is the content of a store at one time: an immutable map of strings, with its keys
@@ -45,42 +43,9 @@ const maxPuts = 256
 // maxPutBytes limits the size of these puts, because they keep values in memory that later puts have overwritten.
 const maxPutBytes = 1 << 20
 
-// degree is the degree of the btree, whose nodes have up to twice as many keys. Changing a key
-// copies one node on each level, so small nodes are cheaper here.
-const degree = 4
-
-// tree is an immutable sorted map.
-type tree struct {
-	btree.Map[string, string]
-	mu sync.Mutex
-}
-
-// clone returns a copy that can be changed.
-func (t *tree) clone() *tree {
-	t.mu.Lock() // Copy also changes t: its nodes are shared now
-	defer t.mu.Unlock()
-	return &tree{Map: *t.Copy()}
-}
-
-// with returns a tree with the puts added.
-func (t *tree) with(puts []Put) *tree {
-	if len(puts) == 0 {
-		return t
-	}
-	next := t.clone()
-	for _, p := range puts {
-		next.Set(p.Key, p.Val)
-	}
-	return next
-}
-
 // NewState returns a State with a copy of m.
 func NewState(m map[string]string) *State {
-	content := &tree{Map: *btree.NewMap[string, string](degree)}
-	for k, v := range m {
-		content.Set(k, v)
-	}
-	return &State{base: content}
+	return &State{base: newTree(m)}
 }
 
 // content returns all keys and values.
@@ -116,7 +81,7 @@ func (s *State) stored(key string) (value string, ok bool) {
 			return p.Val, true
 		}
 	}
-	return s.base.Get(key)
+	return mapOf(s.base).Get(key)
 }
 
 // Len returns the number of keys.
@@ -124,7 +89,7 @@ func (s *State) Len() int {
 	if s == nil {
 		return 0
 	}
-	return s.content().Len()
+	return mapOf(s.content()).Len()
 }
 
 // Last returns the newest put that led to the State. ok is false if no put did: the State is nil or
@@ -150,7 +115,7 @@ func (s *State) Map() map[string]string {
 // All calls yield for each key in order, until it returns false.
 func (s *State) All(yield func(key, value string) bool) {
 	if s != nil {
-		s.content().Scan(func(key, value string) bool { return yield(key, textOf(value)) })
+		mapOf(s.content()).Scan(func(key, value string) bool { return yield(key, textOf(value)) })
 	}
 }
 
@@ -177,8 +142,8 @@ func (s *State) unmatched(other *State) (keys []string) {
 	if other == nil {
 		other = NewState(nil)
 	}
-	content := other.content()
-	s.content().Scan(func(key, value string) bool {
+	content := mapOf(other.content())
+	mapOf(s.content()).Scan(func(key, value string) bool {
 		theirs, ok := content.Get(key)
 		if agrees := ok && theirs == value || textOf(value) == Unknown || ok && alike(theirs, value) || !ok && other.Database().Partial; !agrees {
 			keys = append(keys, key)
