@@ -52,6 +52,34 @@ func Parse(line string) (Command, error) { return new(Parser).Parse(line) }
 // Parse reads one line. It returns the zero Command for a blank line and for a comment. The
 // error is one line and says what is allowed.
 func (p *Parser) Parse(line string) (Command, error) {
+	c, err := p.parse(line)
+	if err != nil && p.needsOrdinarySpaces(line) {
+		return Command{}, say.Errorf("the line has a non-breaking or wide space, which does not separate words; type an ordinary space")
+	}
+	return c, err
+}
+
+// needsOrdinarySpaces reports whether a wrong line would be right with ordinary spaces. Text from a web page or a Chinese
+// keyboard has other spaces, which look the same. They are not replaced, because a key or a value can contain them.
+func (p *Parser) needsOrdinarySpaces(line string) bool {
+	ordinary := strings.Map(ordinarySpace, line)
+	if ordinary == line || !utf8.ValidString(line) {
+		return false
+	}
+	trial := *p
+	_, err := trial.parse(ordinary)
+	return err == nil
+}
+
+// ordinarySpace returns ' ' for each kind of space, and other characters unchanged.
+func ordinarySpace(r rune) rune {
+	if unicode.Is(unicode.Zs, r) {
+		return ' '
+	}
+	return r
+}
+
+func (p *Parser) parse(line string) (Command, error) {
 	line = strings.Trim(line, blanks+"\r\n")
 	if line == "" || line[0] == '#' {
 		return Command{}, nil
