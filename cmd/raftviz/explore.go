@@ -362,7 +362,7 @@ func (s *summary) text() string {
 	if f != nil && f.blame != "" {
 		text += f.blame + "\n"
 	}
-	text += fmt.Sprintf("%d seeds, %d steps in %.1f s, and %d more steps in aimed runs and checks of recovery\n", s.Seeds, s.Steps, s.Seconds, s.moreSteps)
+	text += fmt.Sprintf("%d seeds, %d steps in %.1f s, and %d more steps in targeted runs and checks of recovery\n", s.Seeds, s.Steps, s.Seconds, s.moreSteps)
 	if f != nil {
 		text += fmt.Sprintf("%s: %d commands, shortened from %d; the script fails in the same way\n", f.Script, f.Commands, f.found) +
 			fmt.Sprintf("  raftviz run %s        prints what happened\n", f.Script) +
