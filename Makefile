@@ -147,7 +147,7 @@ bench:
 	go test ./cluster/live $(BENCH) 'Put$$' -benchtime 30000x
 	go test ./cmd/raftviz $(BENCH) LiveMemory -benchtime 1x -timeout 1h
 	@for round in $$(seq 5); do \
-		began=$$(date +%s) && go test -count 1 ./... && echo "BenchmarkTests 1 $$(($$(date +%s) - began)) s" || exit 1; \
+		TIMEFORMAT='BenchmarkTests 1 %0R s %0U user-s %0S system-s' bash -c 'time go test -count 1 ./...' 2>&1 || exit 1; \
 	done
 
 # Runs each fuzz test for FUZZTIME. `make test` runs only their seeds.
