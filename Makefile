@@ -15,12 +15,14 @@ fmt:
 tidy:
 	go mod tidy -diff
 
+# The pattern ./... leaves out testdata.
+CHECKED = ./... ./cluster/command/testdata/draw
 vet:
-	go vet ./...
+	go vet $(CHECKED)
 
 # go.mod has the version of the linter.
 lint:
-	go tool staticcheck ./...
+	go tool staticcheck $(CHECKED)
 
 # Fails for a new function with a cyclomatic complexity above 20.
 complexity:
