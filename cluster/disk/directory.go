@@ -44,6 +44,8 @@ type Directory struct {
 	marker    marker
 	// realFsync is set if the WALs really call fsync: see Fsync.
 	realFsync bool
+	// keptSegments is the argument of KeepSegments.
+	keptSegments int
 	// unsynced has the data that each node did not fsync in this run.
 	unsynced map[view.NodeID]*unsynced
 	// quota is nil if the files have no limit: see Charge.
@@ -179,6 +181,10 @@ func (d *Directory) readMarker(c Contents) error {
 // Fsync makes the WALs that are opened from now on really call fsync. Without it, saving is
 // faster, and the simulated crashes have the same results.
 func (d *Directory) Fsync() { d.realFsync = true }
+
+// KeepSegments makes the nodes remove old segments of their WALs. The newest n stay, and all that a restart needs. With 0,
+// the default, all stay.
+func (d *Directory) KeepSegments(n int) { d.keptSegments = n }
 
 // Path returns the path, "" for a temporary directory.
 func (d *Directory) Path() string {

@@ -45,6 +45,7 @@ type Files struct {
 	// holds is the result of Holds.
 	holds   view.Disk
 	outline outline
+	purged  purgedAt
 	// buffered are the HardStates that were saved after the last flush. Entries are
 	// always flushed (raft.MustSync). A Past shares the elements.
 	buffered []raftpb.HardState
@@ -183,6 +184,7 @@ func (f *Files) afterSync() bool {
 	f.buffered = nil
 	f.holds.BufferedBytes, f.holds.UnsyncedBytes = 0, 0
 	f.updateRemains(f.lastHardState())
+	f.purgeWAL(f.outline.snapshot)
 	return true
 }
 
@@ -250,14 +252,11 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	f.tail.buffered += framedSize(record.Size())
 	f.holds.BufferedBytes += record.Size()
 	f.tail.bufferedRecords++
-	f.snapshots.addRecord(Position{m.Term, m.Index})
+	f.snapshots.addRecord(Position{m.Term, m.Index}, f.tail.segment)
 	f.snapshotWrites++
 	f.afterFlush()
 	f.holds.Last = max(f.holds.Last, m.Index)
 	f.purge()
-	if err := f.wal.ReleaseLockTo(m.Index); err != nil {
-		return say.Errorf("WAL: %w", err)
-	}
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -16,8 +17,8 @@ const keptSnapshots = 5
 type snapshots struct {
 	// files has the positions of the snapshot files.
 	files []Position
-	// recorded has the snapshots with a record in the WAL.
-	recorded map[Position]bool
+	// recorded has the snapshots with a record in the WAL, each with the path of the segment that has its first record.
+	recorded map[Position]string
 	// fileless has the snapshots whose record was written, and whose file is still missing.
 	fileless []Position
 	// walBegins is the index at which the oldest segment of the WAL began when it was opened. The record of a snapshot
@@ -27,13 +28,13 @@ type snapshots struct {
 
 // findSnapshots returns the snapshots of a node from its folder of snapshots and the records of its WAL.
 func findSnapshots(walDir, snapDir string, records []Record) (snapshots, error) {
-	s := snapshots{recorded: map[Position]bool{}}
+	s := snapshots{recorded: map[Position]string{}}
 	segments, err := list(walDir, ".wal")
 	if err != nil {
 		return s, err
 	}
 	if len(segments) > 0 { // with another name, no record counts as purged
-		_, _ = fmt.Sscanf(filepath.Base(segments[0]), "%016x-%016x.wal", new(uint64), &s.walBegins)
+		s.walBegins = firstIndex(segments[0])
 	}
 	paths, err := list(snapDir, ".snap")
 	for _, path := range paths {
@@ -41,12 +42,22 @@ func findSnapshots(walDir, snapDir string, records []Record) (snapshots, error) 
 			s.files = append(s.files, p)
 		}
 	}
+	segment := ""
 	for i := range records {
-		if r := &records[i]; r.Kind == "snapshot" {
-			s.addRecord(Position{r.Term, r.Index})
+		switch r := &records[i]; {
+		case r.Kind == kinds[CRCType] && len(segments) > 0: // each segment begins with one
+			segment, segments = segments[0], segments[1:]
+		case r.Kind == "snapshot":
+			s.addRecord(Position{r.Term, r.Index}, segment)
 		}
 	}
 	return s, err
+}
+
+// firstIndex returns the index in the name of a segment, 0 for none.
+func firstIndex(segment string) (index uint64) {
+	_, _ = fmt.Sscanf(filepath.Base(segment), "%016x-%016x.wal", new(uint64), &index)
+	return index
 }
 
 func parseSnapshotName(name string) (p Position, ok bool) {
@@ -62,18 +73,23 @@ func (s *snapshots) addFile(p Position) {
 	s.fileless = slices.DeleteFunc(s.fileless, func(other Position) bool { return other == p })
 }
 
-// addRecord notes that a snapshot has a record in the WAL.
-func (s *snapshots) addRecord(p Position) {
-	s.recorded[p] = true
+// addRecord notes that a snapshot has a record in a segment of the WAL.
+func (s *snapshots) addRecord(p Position, segment string) {
+	s.recorded[p] = cmp.Or(s.recorded[p], segment)
 	if !slices.Contains(s.files, p) && !obsolete(p, s.files) {
 		s.fileless = append(s.fileless, p)
 	}
 }
 
+func (s *snapshots) hasRecord(p Position) bool {
+	_, ok := s.recorded[p]
+	return ok
+}
+
 // usable returns the snapshots that a restart can load if the WAL has this commit index.
 func (s *snapshots) usable(commit uint64) (all []Position) {
 	for _, p := range s.files {
-		if p.Index <= commit && s.recorded[p] {
+		if p.Index <= commit && s.hasRecord(p) {
 			all = append(all, p)
 		}
 	}
@@ -83,7 +99,7 @@ func (s *snapshots) usable(commit uint64) (all []Position) {
 // beforeWAL returns the snapshots whose records are purged. A restart can load neither them nor an older one.
 func (s *snapshots) beforeWAL() (all []Position) {
 	for _, p := range s.files {
-		if p.Index < s.walBegins && !s.recorded[p] {
+		if p.Index < s.walBegins && !s.hasRecord(p) {
 			all = append(all, p)
 		}
 	}
@@ -122,4 +138,35 @@ func (f *Files) purge() {
 		delete(f.snapshots.recorded, p)
 		return true
 	})
+}
+
+// purgedAt has the snapshot and the last segment of the previous purgeWAL. No segment becomes obsolete until one changes.
+type purgedAt struct {
+	snapshot Position
+	segment  string
+}
+
+// purgeWAL closes the segments before a snapshot, and removes old ones: see Directory.KeepSegments. The snapshot's file,
+// its record, and a commit index that covers it must be fsynced (etcd issue 10219). purgeWAL ignores errors, because old
+// files do no harm.
+//
+// etcd's server removes unlocked segments in the background. That is not safe here: a node that stops loses its locks while
+// the process goes on. Also, the WAL does not always lock the segment that has the snapshot's record.
+func (f *Files) purgeWAL(snapshot Position) {
+	now := purgedAt{snapshot, f.tail.segment}
+	if snapshot.Index == 0 || f.purged == now {
+		return
+	}
+	f.purged = now
+	keep := f.directory.keptSegments
+	if err := f.wal.ReleaseLockTo(snapshot.Index); err != nil || keep == 0 {
+		return
+	}
+	segments, _ := list(f.walDir, ".wal")
+	for ; len(segments) > keep; segments = segments[1:] {
+		needed := segments[0] >= f.snapshots.recorded[snapshot] || firstIndex(segments[1]) >= snapshot.Index
+		if needed || os.Remove(segments[0]) != nil {
+			return
+		}
+	}
 }

@@ -133,3 +133,26 @@ func TestSnapshotsWhoseRecordsArePurgedDoNotPileUp(t *testing.T) {
 	}
 	expectSnapshotFiles(t, f, 5, 6, 7, 8, 9)
 }
+
+// The node crashes before the HardState of a received snapshot, and then gets the entries from another leader. The snapshot
+// becomes valid several segments after its record.
+func TestAPurgeKeepsTheRecordOfASnapshotThatBecomesValidLater(t *testing.T) {
+	defer SetSegmentBytes(wal.SegmentSizeBytes)
+	SetSegmentBytes(512)
+	d := newDirectory(t)
+	d.KeepSegments(1)
+	f := create(t, d)
+	if err := f.SaveSnapshot(snapshot(4)); err != nil {
+		t.Fatal(err)
+	}
+	for index := uint64(1); index <= 6; index++ {
+		crash(t, f, true)
+		f, _ = reopen(t, d)
+		save(t, f, raftpb.HardState{Term: 2, Commit: index}, raftpb.Entry{Term: 2, Index: index, Data: make([]byte, 256<<10)})
+	}
+	crash(t, f, true)
+	if r, err := d.Inspect(1); err != nil || len(r.Entries) != 2 {
+		t.Errorf("Inspect finds %d entries (error: %v), want 2", len(r.Entries), err)
+	}
+	expectRestartAt(t, d, 4)
+}

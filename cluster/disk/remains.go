@@ -114,7 +114,7 @@ func (f *Files) updateRemains(hs raftpb.HardState) {
 // ignores those after the commit index. A zero Position stands for none.
 func (s *snapshots) newestValid(commit uint64) (withFile, withoutFile Position) {
 	for _, p := range s.files {
-		if p.Index <= commit && p.Index > withFile.Index && s.recorded[p] {
+		if p.Index <= commit && p.Index > withFile.Index && s.hasRecord(p) {
 			withFile = p
 		}
 	}

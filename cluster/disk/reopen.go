@@ -117,7 +117,8 @@ func (f *Files) openAt(open func(*zap.Logger, string, walpb.Snapshot) (*wal.WAL,
 // readAll returns what the plan recovers, from a WAL that openAt has opened.
 func (f *Files) readAll(w *wal.WAL, p plan) (Recovered, error) {
 	_, hard, entries, err := w.ReadAll()
-	if err != nil {
+	// The plan has seen the snapshot's record. It can be in a segment before those that the WAL reads.
+	if err != nil && !errors.Is(err, wal.ErrSnapshotNotFound) {
 		return Recovered{}, say.Errorf("WAL: %w", err)
 	}
 	if len(entries) > 0 && stale(entries[0].Term, p.Snapshot.Term) {

@@ -58,6 +58,10 @@ const lingerTicks = 10
 // etcd uses 64 MiB. With 8 MiB, users can see that the WAL begins new segments.
 const SegmentBytes = 8 << 20
 
+// keptSegments is the number of the newest WAL segments that always stay. It is the same as in
+// etcd's server. raftexample never removes files.
+const keptSegments = 5
+
 // Defaults returns raftexample's settings with a random seed.
 func Defaults(nodes int) cluster.Settings {
 	s := cluster.Defaults()
@@ -74,7 +78,6 @@ type Cluster struct {
 	lab     *cluster.Live
 	started chan struct{}
 	members *members
-	files   *disk.Directory
 
 	// ports are the peer ports of the local nodes. The Lab's lock guards the map.
 	ports map[view.NodeID]*port
@@ -126,7 +129,7 @@ func (c *Cluster) begin() error {
 		return err
 	}
 	d.Fsync()
-	c.files = d
+	d.KeepSegments(keptSegments)
 	if err := c.members.load(d.Path()); err != nil {
 		return errors.Join(err, d.Close())
 	}

@@ -83,8 +83,6 @@ func (c *Cluster) up(id view.NodeID, empty bool) error {
 	if err := p.open(); err != nil {
 		return err
 	}
-	walDir, _ := c.files.Folders(id)
-	p.stopPurge = purgeWAL(walDir)
 	p.config = nil // the node begins with an earlier one
 	for i := range c.config.Peers {
 		peer := view.NodeID(i + 1)

@@ -64,8 +64,6 @@ type port struct {
 	raft atomic.Pointer[http.Handler]
 	// config is the last configuration that the node has applied since its start, nil for none.
 	config *view.Config
-	// stopPurge ends the removal of old files.
-	stopPurge func()
 	// gone is closed when the node goes down.
 	gone chan struct{}
 }
@@ -140,7 +138,6 @@ func (p *port) close() {
 	}
 	if p.transport != nil {
 		close(p.gone)
-		p.stopPurge()
 	}
 	p.server.Close()
 	p.listener.Close() // the goroutine of the server may not have called Serve yet
