@@ -145,7 +145,8 @@ type plannedCrash struct {
 
 // New starts a cluster in virtual time, with its files in the directory dir. If dir has files of an
 // earlier run, the nodes restart from them. If dir is "", New creates a temporary directory, which
-// Close removes. After an error, existing files are unchanged.
+// Close removes. After an error, existing files are unchanged. If the files violate a safety property, the
+// cluster starts, and step 0 has the violation.
 func New(s Settings, dir string) (*Lab, error) { return newTraced(s, dir, given.State{}, nil) }
 
 // newTraced is New for a lab that starts with a given state, and fills a trace, nil for none.
@@ -204,6 +205,9 @@ func (l *Lab) start() (err error) {
 	}
 	if err == nil {
 		err = l.record(view.Step{Kind: view.KindStart})
+	}
+	if errors.As(err, new(*Violated)) && l.Live() == nil {
+		err = nil // the files contradict each other, and step 0 says how
 	}
 	if l.given.Exists() {
 		l.beginAfterGiven()

@@ -172,6 +172,11 @@ func (h *headless) runLines(done func(engine.Outcome)) error {
 		}
 		done(out)
 	}
+	if n := len(h.script.Lines); n > 0 {
+		if err := h.engine.Last().Lab.CheckGiven(); err != nil { // no step has checked the logs
+			return &script.Error{Name: h.script.Name, Line: h.script.Lines[n-1].Number, Err: err}
+		}
+	}
 	return nil
 }
 

@@ -74,7 +74,7 @@ func replacedStarts(s *script.Script) (count int) {
 // command "violated" can expect the violation. At the end, runLines returns the first violation that the
 // script does not expect, or the first difference from the output of a test scenario.
 func runLines(ctx context.Context, s *script.Script, expected *script.Comparison, on *session.Session, w writer, out *bufio.Writer) error {
-	var unexpected error // the first violation that the script does not expect, or the first difference
+	unexpected := violatedAtStart(s, on.Lab()) // the first violation that the script does not expect, or the first difference
 	// failed returns err with its line. If err is a violation, failed returns nil, because the script continues.
 	failed := func(line int, err error) error {
 		if err == nil {
@@ -105,8 +105,8 @@ func runLines(ctx context.Context, s *script.Script, expected *script.Comparison
 			return ctx.Err()
 		}
 		if on.Lab() == nil && !l.Command.Spec.NeedsNoCluster && !l.Command.StartsCluster() {
-			if err := run(script.Line{Command: command.Setup(cluster.Defaults())}); err != nil {
-				return failed(l.Number, err)
+			if err := failed(l.Number, run(script.Line{Command: command.Setup(cluster.Defaults())})); err != nil {
+				return err
 			}
 		}
 		if err := cmp.Or(failed(l.Number, run(l)), out.Flush()); err != nil {
@@ -124,6 +124,19 @@ func runLines(ctx context.Context, s *script.Script, expected *script.Comparison
 		}
 	}
 	return unexpected
+}
+
+// violatedAtStart returns an error if a lab that the caller has started has a violation in step 0, and the script does not
+// expect it. lab can be nil.
+func violatedAtStart(s *script.Script, lab *cluster.Lab) error {
+	if lab == nil || lab.Len() > 1 {
+		return nil
+	}
+	found := lab.View().Violations
+	if len(found) == 0 || s.Expects(found[0].Property) {
+		return nil
+	}
+	return &script.Error{Name: s.Name, Line: 1, Err: &cluster.Violated{Violation: found[0]}}
 }
 
 // The exit statuses of a run: see ExitStatus.

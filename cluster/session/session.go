@@ -275,6 +275,9 @@ func (s *Session) start(settings cluster.Settings) (output say.Sayer, err error)
 	if s.watch != nil {
 		err = s.watch(0)
 	}
+	if found := lab.View().Violations; err == nil && len(found) > 0 {
+		err = &cluster.Violated{Violation: found[0]}
+	}
 	if err != nil || len(s.branches) == 1 {
 		return nil, err
 	}
