@@ -42,6 +42,8 @@ type Copy struct {
 	Config *view.Config
 	// Etcd has the database and the members' addresses. It is nil for the files of other programs.
 	Etcd *repair.Files
+	// First is the configuration before index 1. It is nil or empty if the first entries add the members.
+	First *view.Config
 }
 
 // committed returns the log up to the commit index.

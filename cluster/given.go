@@ -17,7 +17,7 @@ var ErrGivenLate = say.Errorf(`given: this works only before the first step of a
 
 // WithGiven returns a Lab that starts as l did, but in which one node has a given state. command is the line that asks for
 // this. The new Lab takes over the directory, so the caller must neither use nor close l any more. If the state is
-// refused, l is unchanged.
+// refused, l is unchanged. The files stay for a later run only if CheckGiven accepts them.
 func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
 	_, isPlain := l.mode.(virtualTime)
 	switch {
@@ -30,6 +30,9 @@ func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
 	}
 	state, err := l.given.With(command, n, l.first)
 	if err == nil {
+		err = l.dir.SetDraft(true)
+	}
+	if err == nil {
 		err = l.removeNodes()
 	}
 	if err != nil {
@@ -39,6 +42,11 @@ func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
 	next.mode, next.given, next.files = virtualTime{Lab: next}, state, l.files
 	if err := next.start(); err != nil {
 		return nil, err
+	}
+	if next.CheckGiven() == nil {
+		if err := next.dir.SetDraft(false); err != nil {
+			return nil, errors.Join(err, next.Close())
+		}
 	}
 	next.Keep(l.recorder.large.keep)
 	next.Watch(l.recorder.watch)
@@ -103,7 +111,20 @@ func (l *Lab) beginAfterGiven() {
 // addFirstMembers sets the configuration at index 0, if no entries of the cluster list its first members. A node that
 // joins later needs it too.
 func (l *Lab) addFirstMembers(r *disk.Recovered) {
-	if at := &r.Snapshot.Metadata; at.Index == 0 && l.dir.OmitsBootstrap() {
-		at.ConfState = node.ToConfState(&view.Config{Voters: l.first})
+	if voters := l.unlistedVoters(); r.Snapshot.Metadata.Index == 0 && voters != nil {
+		r.Snapshot.Metadata.ConfState = node.ToConfState(&view.Config{Voters: voters})
 	}
+}
+
+// unlistedVoters returns the first members of a cluster that began with given logs, nil for another cluster.
+func (l *Lab) unlistedVoters() []view.NodeID {
+	if l.dir.OmitsBootstrap() {
+		return l.first
+	}
+	for _, c := range l.mode.sources() {
+		if c.First != nil && len(c.First.Voters) > 0 {
+			return c.First.Voters
+		}
+	}
+	return nil
 }

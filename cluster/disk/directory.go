@@ -63,6 +63,8 @@ type marker struct {
 	Started bool `json:"started"`
 	// NoBootstrap is set if the logs do not begin with an entry for each of these nodes.
 	NoBootstrap bool `json:"noBootstrap,omitempty"`
+	// Draft is set while no later run may start from the files of the nodes: see SetDraft.
+	Draft bool `json:"draft,omitempty"`
 }
 
 // Contents describes the cluster or node that a data directory belongs to.
@@ -166,6 +168,11 @@ func (d *Directory) readMarker(c Contents) error {
 	switch m := d.marker; {
 	case m.Format != format:
 		return d.errorf("has format %d; this raftviz reads format %d", m.Format, format)
+	case m.Draft: // the last run was killed
+		if err := d.discard(); err != nil {
+			return err
+		}
+		return d.writeMarker(marker{Format: format, Contents: c})
 	case m.Node != c.Node && c.Node == 0:
 		return d.errorf("holds %v alone, not a whole cluster; use another directory", m.Node)
 	case m.Node != c.Node && m.Node == 0:
@@ -245,6 +252,52 @@ func (d *Directory) OmitBootstrap() error {
 // OmitsBootstrap reports whether this run or an earlier one has called OmitBootstrap.
 func (d *Directory) OmitsBootstrap() bool { return d.marker.NoBootstrap }
 
+// SetDraft sets whether the files of the nodes are a draft. Close removes a draft. If the process is killed, the next Open
+// removes it.
+func (d *Directory) SetDraft(draft bool) error {
+	if d.temporary {
+		return nil
+	}
+	d.marker.Draft = draft
+	return d.writeMarker(d.marker)
+}
+
+// discard makes the directory a new one. It removes the marker last, so that the next Open continues after a kill.
+func (d *Directory) discard() error {
+	for _, id := range d.marker.firstNodes() {
+		if err := d.Remove(id); err != nil {
+			return err
+		}
+	}
+	d.marker.Draft = false
+	return os.Remove(filepath.Join(d.path, markerName))
+}
+
+// FirstVoters returns the first nodes of the cluster in the data directory at path, if its logs do not list them: see
+// OmitBootstrap. It also reports whether the files are a draft. It does not lock or change the directory, and returns zero
+// values if it cannot read it.
+func FirstVoters(path string) (ids []view.NodeID, draft bool) {
+	const maxMarkerBytes = 1 << 10
+	path = filepath.Join(path, markerName)
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || info.Size() > maxMarkerBytes {
+		return nil, false
+	}
+	var m marker
+	data, err := ReadFile(path, nil)
+	if err != nil || json.Unmarshal(data, &m) != nil || !m.NoBootstrap {
+		return nil, m.Draft
+	}
+	return m.firstNodes(), m.Draft
+}
+
+// firstNodes returns the nodes that the cluster was started with.
+func (c Contents) firstNodes() (ids []view.NodeID) {
+	for i := range min(c.Nodes, view.MaxNodes) {
+		ids = append(ids, view.NodeID(i+1))
+	}
+	return ids
+}
+
 // Lacks returns an error if the files of node id are lost. Call it only for nodes that the
 // cluster was started with. It returns nil until Started is called, because the files may not exist
 // yet.
@@ -293,6 +346,9 @@ func (d *Directory) Wipe(id view.NodeID) error {
 func (d *Directory) Close() error {
 	if d.temporary {
 		return removeAll(d.path)
+	}
+	if d.marker.Draft {
+		return errors.Join(d.discard(), d.lock.Close())
 	}
 	return d.lock.Close()
 }

@@ -154,7 +154,9 @@ func (w *walContent) logAfter(s Position, records []Record) (first, last Positio
 // etcd's WAL returns such entries if raft truncated its log at or below the snapshot's index (etcd
 // issue 22442). If the node used them, it could vote for a leader that does not have all entries
 // that the node has acknowledged.
-func stale(first, snapshot uint64) bool { return first < snapshot }
+//
+// raft writes no entry with term 0. It comes from a forced restart before the node's first term, and is not old.
+func stale(first, snapshot uint64) bool { return 0 < first && first < snapshot }
 
 // hasEntry reports whether the log in these records has an entry with the term and index of p. The
 // log and a snapshot at p then have the same entries up to p (log matching).

@@ -379,6 +379,8 @@ type Data struct {
 	Damage *say.Text
 	// Etcd is nil for the files of other programs.
 	Etcd *repair.Files
+	// First is the configuration before index 1, nil if it is unknown. It is empty if the first entries add the members.
+	First *view.Config
 }
 
 // CannotStart says why the member cannot start from the files, nil if nothing is known to prevent it.

@@ -1,6 +1,10 @@
 package session
 
 import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -60,6 +64,43 @@ func TestALaterRunStartsFromTheFilesOfGivenLogs(t *testing.T) {
 		}
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
+		}
+	}
+}
+
+func TestGivenLogsStayInTheDirectoryOnlyIfTheyAreAccepted(t *testing.T) {
+	for script, stays := range map[string]bool{
+		"given 1 log=1 commit=1":                         false,
+		"given 2 log=2; given 1 log=1 commit=1":          false,
+		"given 1 log=1 commit=1; given 2 log=2 commit=1": false,
+		"given 1 log=1 commit=1; given 2 log=1":          true,
+	} {
+		closed, killed := t.TempDir(), t.TempDir()
+		s := New(closed)
+		for line := range strings.SplitSeq(script, "; ") {
+			mustDo(t, s, line)
+		}
+		saved := os.DirFS(closed)
+		for _, pattern := range []string{"*.json", "*/wal/*.wal"} { // the WAL is still preparing other files
+			names, _ := fs.Glob(saved, pattern)
+			for _, name := range names {
+				data, err := fs.ReadFile(saved, name)
+				to := filepath.Join(killed, name)
+				if err := errors.Join(err, os.MkdirAll(filepath.Dir(to), 0o700), os.WriteFile(to, data, 0o600)); err != nil {
+					t.Fatal(err)
+				}
+			}
+		}
+		if err := s.Close(); err != nil {
+			t.Fatal(err)
+		}
+		for end, dir := range map[string]string{"closed": closed, "killed": killed} {
+			next := New(dir)
+			mustDo(t, next, "until leader != 0")
+			if got := next.Lab().Resumed(); got != stays {
+				t.Errorf("%s, %s: the next run starts from the logs: %v, want %v", script, end, got, stays)
+			}
+			next.Close()
 		}
 	}
 }

@@ -129,13 +129,16 @@ func of(e *evidence.Evidence) ([]cluster.Copy, error) {
 
 // Of returns the copy of one member's data, without the name of the member.
 func Of(d *evidence.Data) (c cluster.Copy, err error) {
-	c = cluster.Copy{ID: d.Member, Dir: d.Dir, Hard: d.Hard, Log: d.Log, Damage: d.CannotStart(), Config: d.Config, Etcd: d.Etcd}
+	c = cluster.Copy{ID: d.Member, Dir: d.Dir, Hard: d.Hard, Log: d.Log, Damage: d.CannotStart(), Config: d.Config, Etcd: d.Etcd, First: d.First}
 	if c.Damage == nil && d.Etcd.LacksWAL() {
 		c.Damage = say.New("no record of its WAL was read")
 	}
 	c.Damaged = c.Damage != nil
 	if d.Member == 0 {
 		return c, say.Errorf("%s does not say to which member it belongs; the name of a directory of raftexample ends in the member's number", d.Dir)
+	}
+	if d.Program == "raftviz" && d.First == nil && d.Config == nil {
+		return c, say.Errorf("%s does not list the first members; open the whole data directory, with its raftviz.json", d.Dir)
 	}
 	// etcd saves the commit index late. Entries that its database has applied were committed too.
 	c.Hard.Commit = max(d.Hard.Commit, min(d.Applied, d.Log.Last()))

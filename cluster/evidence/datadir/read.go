@@ -75,6 +75,7 @@ func (p Place) Read(ctx context.Context, o Options) (*Content, error) {
 	if r.Data.Program == etcd {
 		r.checkDatabase()
 	}
+	r.Data.First = r.firstConfiguration()
 	r.Data.Config = cmp.Or(r.storedConfiguration(), r.configuration(r.Data.Committed()))
 	for i := range r.Files {
 		r.Files[i].Member = r.Data.Member

@@ -163,14 +163,33 @@ func (r *reader) newestOldMembers() (members map[view.NodeID]repair.Member, inde
 	return map[view.NodeID]repair.Member{}, 0
 }
 
-// configuration returns the configuration after the entry at an index, nil if it is unknown. If there is no snapshot,
-// the first entries of the log add the first voters.
+// firstConfiguration returns evidence.Data.First. Logs from raftviz's command "given" do not list the first members. Only
+// the data directory around the member's folder has them.
+func (r *reader) firstConfiguration() *view.Config {
+	d := r.Data
+	if d.Program != raftviz {
+		return &view.Config{}
+	}
+	voters, draft := disk.FirstVoters(filepath.Join(r.place.WAL, "..", ".."))
+	if draft {
+		r.unusable(r.place.WAL, 0, say.New("The given logs were not accepted. The next run in this directory removes them."))
+	}
+	if first := d.Log.Entry(1); voters != nil || first == nil || first.Type != raftpb.EntryNormal {
+		return &view.Config{Voters: voters}
+	}
+	if d.Snapshot == nil {
+		r.problem(r.place.WAL, 0, say.New("The log does not list the first members. Open the whole data directory, with its raftviz.json."))
+	}
+	return nil
+}
+
+// configuration returns the configuration after the entry at an index, nil if it is unknown.
 func (r *reader) configuration(index uint64) *view.Config {
 	d := r.Data
-	now, from := &view.Config{}, uint64(0)
+	now, from := d.First, uint64(0)
 	if d.Snapshot != nil {
 		now, from = &d.Snapshot.Config, d.Snapshot.Index
-	} else if d.Log.Compacted > 0 {
+	} else if d.Log.Compacted > 0 || now == nil {
 		return nil
 	}
 	last := min(index, d.Log.Last())

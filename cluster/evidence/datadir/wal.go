@@ -232,7 +232,7 @@ func (r *reader) buildLog() *view.Log {
 		if began && log.Compacted > 0 {
 			r.unusable(r.place.WAL, 0, say.New("The log begins at index %d, and there is no snapshot of the entries before it. The member cannot start from these files.", log.First()))
 		}
-	case s.Index > log.Last():
+	case r.snapshotReplaces(log):
 		return view.NewLog(s.Index, s.Term)
 	case s.Index < log.Compacted:
 		r.unusable(r.place.WAL, 0, say.New("The entries %d to %d are missing between the snapshot and the log. The member cannot start from these files.", s.Index+1, log.Compacted))
@@ -243,4 +243,13 @@ func (r *reader) buildLog() *view.Log {
 		r.problem(r.place.WAL, 0, say.New("The log ends at index %d, but the member knew that %d is committed. Entries are lost.", log.Last(), committed))
 	}
 	return log
+}
+
+// snapshotReplaces reports whether a restart reads no entry of the log. raftviz drops the entries after a snapshot if they
+// have a lower term. etcd keeps them (etcd issue 22442).
+func (r *reader) snapshotReplaces(log *view.Log) bool {
+	s := r.Data.Snapshot
+	next := log.Entry(s.Index + 1)
+	stale := r.Data.Program == raftviz && next != nil && 0 < next.Term && next.Term < s.Term
+	return stale || s.Index > log.Last()
 }

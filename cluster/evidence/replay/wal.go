@@ -64,11 +64,19 @@ func newRecordMerger(p *player) recordMerger {
 		if m.Data != nil {
 			a.wals = append(a.wals, &memberWAL{
 				member: p.member(m.ID), data: m.Data, records: m.Data.Records, perStep: 1 + len(m.Data.Records)/maxSteps, log: view.NewLog(0, 0),
-				final: a.sharedLog(m.Data.Log), config: &view.Config{}, hasLog: m.HasLog,
+				final: a.sharedLog(m.Data.Log), config: firstConfig(m.Data), hasLog: m.HasLog,
 			})
 		}
 	}
 	return a
+}
+
+// firstConfig returns the configuration before a member's first record, nil if it is unknown.
+func firstConfig(d *evidence.Data) *view.Config {
+	if d.Program == "raftviz" {
+		return d.First
+	}
+	return &view.Config{}
 }
 
 // sortKey gives the order of the records of all members.
@@ -204,6 +212,9 @@ func (a *recordMerger) add(w *memberWAL, time int64) {
 		w.now.Up = true
 		w.setKnown(view.FactUp)
 	}
+	if w.readies == 0 && w.config != nil && len(w.config.Voters) > 0 {
+		w.setConfig(p, w.config)
+	}
 	w.readies++
 	rd := &view.Ready{Number: w.readies, MustSync: true}
 	first, count, bytes := uint64(0), 0, 0
@@ -219,6 +230,9 @@ func (a *recordMerger) add(w *memberWAL, time int64) {
 		}
 	}
 	if count > 0 {
+		if first > w.log.Last()+1 { // the older segments are purged
+			w.forgetConfig()
+		}
 		a.append(w, records, first)
 		rd.Entries = w.log.Slice(first, count)
 	}
@@ -306,13 +320,16 @@ func (a *recordMerger) shared(e *raftpb.Entry, logOf func(*memberWAL) *view.Log)
 	return e
 }
 
-// snapshot handles a snapshot record. If the log ends before the snapshot, the snapshot replaces the log.
+// snapshot handles a snapshot record. If the log lacks the snapshot's last entry, the snapshot replaces the log. It does
+// not if the member stopped before it saved a commit index that covers the snapshot.
 func (a *recordMerger) snapshot(w *memberWAL, r *evidence.Record) {
-	if r.SnapshotIndex > w.log.Last() {
+	last := w.log.Entry(r.SnapshotIndex)
+	lacks := r.SnapshotIndex > w.log.Last() || last != nil && last.Term != r.SnapshotTerm
+	if lacks && r.SnapshotIndex <= w.data.Committed() {
 		w.log = view.NewLog(r.SnapshotIndex, r.SnapshotTerm)
 		w.hard.Commit = max(w.hard.Commit, r.SnapshotIndex)
 		w.now.Unknown |= view.FactStore
-		w.config = nil
+		w.forgetConfig()
 		if s := w.data.Snapshot; s != nil && s.Index == r.SnapshotIndex {
 			w.setConfig(a.player, &s.Config)
 		}
@@ -338,6 +355,9 @@ func (a *recordMerger) update(w *memberWAL, before raftpb.HardState) {
 		p.emit(view.Event{Kind: view.CommitAdvanced, Node: n.ID, Index: n.Commit})
 	}
 	w.apply(p)
+	if len(w.records) == 0 && w.config == nil && w.data.Config != nil {
+		w.setConfig(p, w.data.Config)
+	}
 	p.setChanged(w.member)
 }
 
@@ -380,6 +400,15 @@ func (w *memberWAL) configure(p *player, e *raftpb.Entry) {
 	}
 	w.setConfig(p, c)
 	p.emit(view.Event{Kind: view.ConfigChanged, Node: w.now.ID, Subject: e, Reason: say.New("%v", c)})
+}
+
+// forgetConfig is called if the WAL lacks entries, which may have changed the configuration.
+func (w *memberWAL) forgetConfig() {
+	w.config = nil
+	if !w.hasLog {
+		w.now.Config, w.now.Learner = &view.Config{}, false
+		w.now.Unknown |= view.FactConfig
+	}
 }
 
 func (w *memberWAL) setConfig(p *player, c *view.Config) {
