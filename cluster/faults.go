@@ -309,7 +309,7 @@ func (l *Lab) SetProgramWith(file string, on view.NodeID, o program.Options) err
 	if err := l.settings.checkOwnLoop(); err != nil {
 		return err
 	}
-	p, err := program.LoadWith(l.files, file)
+	p, err := o.Load(l.files, file)
 	if err != nil {
 		return fmt.Errorf("loop: %w", err)
 	}
@@ -319,7 +319,6 @@ func (l *Lab) SetProgramWith(file string, on view.NodeID, o program.Options) err
 			return fmt.Errorf("loop: %w", err)
 		}
 	}
-	p = p.With(o)
 	e := view.LoopChangedEvent(on, false, say.New("%s", file))
 	return l.changeBehaviour("loop", on, func(b *behaviour) { b.loop, b.program = view.Loop{}, p }, e)
 }

@@ -447,6 +447,15 @@ func (l *Lab) Begin(command string) {
 	l.commands, l.begun = append(l.commands, command), l.recorder.steps
 }
 
+// Amend replaces the text of the last command, because it has ended early.
+func (l *Lab) Amend(command string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if n := len(l.commands); n > 0 {
+		l.commands = append(l.commands[:n-1:n-1], command) // callers of Commands share the slice
+	}
+}
+
 // Commands returns the texts of all commands so far. Command number i is at index i-1.
 func (l *Lab) Commands() []string { return l.commands }
 

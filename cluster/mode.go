@@ -132,13 +132,14 @@ func (l virtualTime) run(ticks int) error {
 }
 
 func (l virtualTime) until(holds func(*view.View) (bool, error), within int) error {
-	for end := l.tick + within; ; {
+	for begin := l.tick; ; {
 		if ok, err := holds(l.View()); ok || err != nil {
 			return err
 		}
 		idle := l.round == 0 && l.pendingNode(nil) == nil && l.pendingMessage(nil) < 0
 		over := l.allDown() && len(l.net.InFlight()) == 0
-		if l.tick >= end && idle || over {
+		if l.tick >= begin+within && idle || over {
+			l.tick = max(begin, l.View().Tick) // without nodes, ticks make no steps, so a replay would not repeat them
 			return timeout(within)
 		}
 		if err := l.next(); err != nil {

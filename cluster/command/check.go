@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -58,11 +59,14 @@ func happened(l *cluster.Lab, at int, c *condition.Condition) error {
 // until runs the schedule until c holds, or until the ticks are used up. It returns an *Unmet if c cannot be
 // evaluated, or is still false at the end. An unknown value is an error only at the end, because the steps of another
 // process can still arrive.
-func until(l *cluster.Lab, c *condition.Condition, within int) error {
+func until(l *cluster.Lab, c *condition.Condition, within int, p pin.Pin) error {
+	if p.Steps > 0 && !l.Resumed() { // the steps were counted on a new cluster
+		return repeatUntil(l, c, within, p.Steps)
+	}
 	var failed, unknown error
 	err := l.Until(func(v *view.View) (holds bool, err error) {
 		unknown = nil
-		holds, failed = c.Holds(v)
+		holds, failed = c.HoldsWith(v, p)
 		if errors.Is(failed, condition.ErrUnknown) {
 			unknown, failed = failed, nil
 		}
@@ -75,6 +79,17 @@ func until(l *cluster.Lab, c *condition.Condition, within int) error {
 	}
 	if failed != nil {
 		return NewUnmet("until", failed, c.Explain(l.View()))
+	}
+	return err
+}
+
+// repeatUntil makes the steps that until has made in a saved session, without testing the condition.
+func repeatUntil(l *cluster.Lab, c *condition.Condition, within, steps int) error {
+	err := l.RunSteps(steps, func() error {
+		return l.Until(func(*view.View) (bool, error) { return false, nil }, within)
+	})
+	if timeout, ok := errors.AsType[*cluster.Timeout](err); ok {
+		return NewUnmet("until", timeout, c)
 	}
 	return err
 }

@@ -154,7 +154,7 @@ var historySpecs = []*Spec{
 		Summary: "stop every command at a step that makes a condition true",
 		Help: "The condition must be false at the step before. COND can also be one of three words: \"election\" stops " +
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
-			"gets its answer. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
+			"gets its answer. A command that does not run the schedule, such as \"add\", ends first. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
 		NeedsNoCluster: true,
@@ -174,7 +174,7 @@ var historySpecs = []*Spec{
 		Params:  []Param{{Word: "within", Name: "TICKS", Type: number(1, maxTicks), Optional: true, Default: 1000}},
 		Summary: "go forward to the next breakpoint or watch",
 		Help: `It first goes through the recorded steps. After the newest one, a lab runs for at most TICKS ticks, ` +
-			`as with "run", and a live cluster resumes. Without breakpoints, a lab stays at its newest step.`,
+			`as with "run TICKS settled", and a live cluster resumes. Without breakpoints, a lab stays at its newest step.`,
 		Examples: []string{"continue", "continue within 50"},
 		traits:   traits{onAnySteps, ownEffect, movesClock, causesNoFault},
 	},

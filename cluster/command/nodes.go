@@ -194,7 +194,7 @@ var nodeSpecs = []*Spec{
 			"node processes it again at each tick. raftexample uses raft.Node, which would return no further Ready. With an " +
 			"empty loop, the node never asks raft for a Ready. If a stage needs the result of a missing stage, the node stops. " +
 			`"default" is the usual loop. A restart keeps the loop. "all" includes the nodes that join later. The name of a file ending in .go is a loop in Go: ` +
-			`see "raftviz loop". The command reads the file each time it runs.`,
+			`see "raftviz loop". The command reads the file each time you give it. Replays and saved sessions keep that text.`,
 		Examples: []string{"loop 1 send save-wal advance", "loop all", "loop all default"},
 		traits:   traits{onNodes, SetsLoop, keepsClock, causesNoFault},
 		Run:      runLoop,
@@ -208,6 +208,7 @@ func runLoop(l *cluster.Lab, a Args) error {
 	o.Schedule, _ = a["schedule"].(int) // Args that a program has made can lack both
 	o.Strict, _ = a["strict"].(bool)
 	if file, ok := a["STAGE..."].(goFile); ok {
+		o.Source = a.pin().Source
 		return l.SetProgramWith(string(file), a.Node("N|all"), o)
 	}
 	if o != (program.Options{}) {

@@ -75,12 +75,14 @@ var timeSpecs = []*Spec{
 		Look:     explainIdle,
 	},
 	{
-		Name:     "run",
-		Params:   []Param{{Name: "TICKS", Type: number(1, maxTicks)}},
-		Summary:  "run the schedule for a number of ticks",
-		Examples: []string{"run 20"},
+		Name:    "run",
+		Params:  []Param{{Name: "TICKS", Type: number(1, maxTicks)}, {Word: "settled", Type: yesOrNo, Optional: true}},
+		Summary: "run the schedule for a number of ticks",
+		Help: `In the lab, "run" begins with a tick, and settles after each one. With "settled", it first finishes the pending work. ` +
+			`It also does so after a breakpoint has stopped "run" or "continue".`,
+		Examples: []string{"run 20", "run 20 settled"},
 		traits:   traits{onNodes, RunsTicks, movesClock, causesNoFault},
-		Run:      func(l *cluster.Lab, a Args) error { return l.Run(a.Int("TICKS")) },
+		Run:      runTicks,
 	},
 	{
 		Name: "until",
@@ -96,7 +98,7 @@ var timeSpecs = []*Spec{
 		traits:   traits{onNodes, RunsUntil, movesClock, causesNoFault},
 		Checks:   true,
 		Run: func(l *cluster.Lab, a Args) error {
-			return until(l, a["COND"].(*condition.Condition).Fresh(), a.Int("within"))
+			return until(l, a["COND"].(*condition.Condition).Fresh(), a.Int("within"), a.pin())
 		},
 	},
 	{
@@ -191,6 +193,18 @@ func runSettle(l *cluster.Lab, a Args) error {
 		return l.SettleInRounds(nodes...)
 	}
 	return l.Settle(nodes...)
+}
+
+func runTicks(l *cluster.Lab, a Args) error {
+	if settled, _ := a["settled"].(bool); settled && l.Live() == nil { // Args that a program has made can lack it
+		if err := l.Run(0); err != nil { // this finishes a round of ticks
+			return err
+		}
+		if err := l.Settle(); err != nil {
+			return err
+		}
+	}
+	return l.Run(a.Int("TICKS"))
 }
 
 func runTick(l *cluster.Lab, a Args) error {

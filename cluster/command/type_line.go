@@ -64,12 +64,15 @@ type part struct {
 	command Command
 }
 
+// maxPartSteps is more than maxSteps, because "save" also writes a long "run" that was stopped.
+const maxPartSteps = 1_000_000_000
+
 // partUsage is the Param.Name of this argument.
 const partUsage = "COUNT COMMAND"
 
 // aPart is a number of steps and a command, "3 settle".
 var aPart = &Type{
-	allowed:  say.New("a number of steps, 1-%d, and a command that acts on the cluster", maxSteps),
+	allowed:  say.New("a number of steps, 1-%d, and a command that acts on the cluster", maxPartSteps),
 	readLine: readPart,
 	write: func(value any) string {
 		p := value.(part)
@@ -91,7 +94,7 @@ func readPart(rest string, v *view.View) (any, string, error) {
 	if count == "" {
 		return nil, "", missing("COUNT", "first "+partUsage)
 	}
-	steps, err := readNumber(count, 1, maxSteps)
+	steps, err := readNumber(count, 1, maxPartSteps)
 	if err != nil {
 		return nil, "", say.Errorf("COUNT %q %w", count, err)
 	}

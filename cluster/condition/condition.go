@@ -15,6 +15,7 @@ import (
 	"github.com/expr-lang/expr/file"
 	"github.com/expr-lang/expr/vm"
 
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -84,7 +85,15 @@ func (c *Condition) String() string { return c.text }
 // exist. The error is ErrLimit if the evaluation needs too much work, and it matches ErrUnknown if the
 // evaluation reads a value that the source of v does not know.
 func (c *Condition) Holds(v *view.View) (bool, error) {
+	return c.HoldsWith(v, pin.Pin{})
+}
+
+// HoldsWith is Holds with the meaning that a name had when a session was saved.
+func (c *Condition) HoldsWith(v *view.View, p pin.Pin) (bool, error) {
 	c.begin(v)
+	if p.Available != nil && c.reader.used["available"] {
+		c.reader.env.Available = p.Available(v)
+	}
 	out, err := c.machine.Run(c.program, &c.reader.env)
 	if err != nil {
 		return false, c.runtimeError(err)

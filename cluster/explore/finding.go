@@ -8,6 +8,7 @@ import (
 	"syscall"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
@@ -47,6 +48,8 @@ type Finding struct {
 	trial *trial
 	// aim is that of the run, nil for a plain run.
 	aim *aim
+	// sources are those of the Options.
+	sources map[string]*pin.Source
 }
 
 // NoRecovery is the Kind of a finding in which a put does not reach a member after all faults have ended.
@@ -72,7 +75,7 @@ func (f *Finding) isAboutSafety() bool { return f.Property != view.NoProperty ||
 
 // goal returns the goal with which the finding's lines end in this finding.
 func (f *Finding) goal() goal {
-	g := goal{safety: f.Property != view.NoProperty, contract: f.breached != 0, passSymptoms: f.afterSymptom}
+	g := goal{safety: f.Property != view.NoProperty, contract: f.breached != 0, passSymptoms: f.afterSymptom, sources: f.sources}
 	if f.faultLines > 0 {
 		g.patience = recoveryTimeouts
 	}

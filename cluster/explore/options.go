@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -44,6 +45,8 @@ type Options struct {
 	FewerNodes bool
 	// Async runs the nodes with AsyncStorageWrites, and with raft 3.7 if Raft is empty. A rule in Violate that needs it implies it.
 	Async bool
+	// Sources has the texts that a session has loaded for the loops in Setup, by file. Other loops are read from their files.
+	Sources map[string]*pin.Source
 }
 
 // isAsync reports whether the nodes use AsyncStorageWrites.
@@ -78,7 +81,7 @@ func (o *Options) Validate() error {
 
 // goal returns what counts as a finding.
 func (o *Options) goal() goal {
-	g := goal{safety: o.Safety, contract: o.Contract}
+	g := goal{safety: o.Safety, contract: o.Contract, sources: o.Sources}
 	if o.Recovery || o.misbehaves() && !o.Safety {
 		g.patience = recoveryTimeouts
 	}

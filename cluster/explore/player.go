@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/program"
 	"raftviz/cluster/view"
 )
@@ -20,6 +21,8 @@ type goal struct {
 	passSymptoms bool
 	// inquiry replaces all of these by the conditions of a Question. It is nil for none.
 	inquiry *inquiry
+	// sources are those of the Options.
+	sources map[string]*pin.Source
 }
 
 // player runs commands, one per line, on a new cluster. After each line it looks for a finding.
@@ -89,6 +92,8 @@ func (p *player) run(c line) (err error) {
 		return err
 	case c.Spec.Does(command.Restarts):
 		p.starts++
+	case c.Spec.Does(command.SetsLoop):
+		c.Command = c.WithPin(pin.Pin{Source: p.sources[c.File()]})
 	}
 	_, err = c.Do(p.lab)
 	return err
@@ -151,6 +156,7 @@ func endsSearch(err error) bool {
 func (p *player) with(f *Finding) *Finding {
 	if f != nil {
 		f.Lines, f.steps, f.afterSymptom = p.lines, p.steps(), p.passed > 0
+		f.sources = p.sources
 	}
 	return f
 }

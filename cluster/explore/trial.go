@@ -60,7 +60,7 @@ func (t *trial) search() (found *Finding, err error) {
 	}
 	if aim := aimAtHarm(found); aim != nil && aim.isPossible(t.Faults) {
 		t.aim = aim
-		g, limit := goal{safety: true, passSymptoms: true}, t.work+harmWork
+		g, limit := goal{safety: true, passSymptoms: true, sources: t.Sources}, t.work+harmWork
 		harm, err := t.aimedRunsUntil(g, limit)
 		if harm != nil && err == nil {
 			harm, err = t.dueToNodes(harm, g, aim, limit)

@@ -70,16 +70,35 @@ func Load(file string) (*Program, error) { return LoadWith(userfile.Local, file)
 
 // LoadWith is Load for a command, whose user may have no access to files.
 func LoadWith(files userfile.Access, file string) (*Program, error) {
+	return Options{}.Load(files, file)
+}
+
+// Load is LoadWith for a loop with these options.
+func (o Options) Load(files userfile.Access, file string) (*Program, error) {
 	if runtime.GOOS == "js" {
 		return nil, say.Errorf("a loop in Go runs only in the terminal program")
 	}
-	source, err := files.Read(file, userfile.Kind{Noun: say.Word("a loop"), MaxBytes: maxBytes})
+	source, err := o.Source.Read(func() (string, error) {
+		return files.Read(file, userfile.Kind{Noun: say.Word("a loop"), MaxBytes: maxBytes})
+	})
 	if errors.Is(err, fs.ErrNotExist) { // in the form that os.IsNotExist knows
 		return nil, &fs.PathError{Op: "open", Path: file, Err: userfile.Cause(err)}
 	}
 	if err != nil {
 		return nil, err
 	}
+	if len(source) > maxDecodedBytes {
+		return nil, say.Errorf("the file is too large; at most %d KiB are allowed", maxBytes>>10)
+	}
+	p, err := compileOnce(file, source)
+	if err != nil {
+		return nil, err
+	}
+	return p.With(o), nil
+}
+
+// compileOnce is compile with a cache.
+func compileOnce(file, source string) (_ *Program, err error) {
 	recent.Lock()
 	defer recent.Unlock()
 	key := [2]string{file, source}
@@ -104,4 +123,6 @@ const maxRecent = 8
 const (
 	maxBytes          = 256 << 10
 	maxFileStatements = 2_000
+	// maxDecodedBytes limits the text in a saved session. UTF-8 can need more bytes than the encoding of the file.
+	maxDecodedBytes = 2 * maxBytes
 )

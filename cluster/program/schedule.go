@@ -3,6 +3,7 @@ package program
 import (
 	"slices"
 
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/program/internal/vclock"
 	"raftviz/cluster/view"
 )
@@ -15,6 +16,8 @@ type Options struct {
 	Schedule int
 	// Strict refuses a loop when it does something whose effect a run cannot show.
 	Strict bool
+	// Source keeps the text of the file for the replays of a session. It can be nil.
+	Source *pin.Source
 }
 
 // With returns the same loop with other options.

@@ -35,7 +35,12 @@ type Script struct {
 	Lines []Line
 	// scenario has the commands of a test scenario by their line. It is nil for other scripts.
 	scenario map[int]*directive
+	text     string
 }
+
+// Text returns the whole text of the script, with its comments. It is "" for a test scenario, and after UseRaft has
+// chosen another version.
+func (s *Script) Text() string { return s.text }
 
 // Expects reports whether the script expects a violation of the property, with the command "violated".
 func (s *Script) Expects(p view.Property) bool {
@@ -120,7 +125,7 @@ func Parse(name, text string) (*Script, error) {
 
 // parse parses the lines of a script. v is the cluster on which it will run, nil if it starts one.
 func parse(name, text string, v *view.View) (*Script, error) {
-	s := &Script{Name: name}
+	s := &Script{Name: name, text: text}
 	var wrong []error
 	parser := command.Parser{View: v}
 	parsed := map[string]command.Command{} // equal lines share their memory

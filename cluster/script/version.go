@@ -23,6 +23,9 @@ func (s *Script) UseRaft(versions view.Versions) {
 	}
 	settings := command.Settings(s.Lines[first].Command.Args)
 	if len(settings.Raft) == 0 || s.scenario != nil {
+		if slices.Max(versions) != view.Raft35 {
+			s.text = "" // the script no longer repeats a saved session
+		}
 		settings.Raft = versions
 		s.Lines[first].Command = command.Setup(settings)
 	}

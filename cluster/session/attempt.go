@@ -72,7 +72,7 @@ func (b *branch) moves(last int) (moves []Move) {
 func (b *branch) isUntouched() bool { return b.rules != nil && b.newest() == b.fork }
 
 // move is act for an attempt.
-func (s *Session) move(c command.Command) (output say.Sayer, err error) {
+func (s *Session) move(c command.Command, options []Option) (output say.Sayer, err error) {
 	attempt, at := s.current, s.At()
 	if at < attempt.fork {
 		return nil, say.Errorf("%s: the task begins at step %d, and earlier steps cannot be changed", c.Spec.Name, attempt.fork)
@@ -90,15 +90,14 @@ func (s *Session) move(c command.Command) (output say.Sayer, err error) {
 		attempt.lab, attempt.done, attempt.shown = shorter.lab, shorter.done, -1
 	}
 	lab := attempt.lab
-	watch := s.watcher(lab, false)
-	lab.Watch(func(step int) error {
-		if err := attempt.rules.See(lab, step); err != nil {
+	watch := s.watcher(lab, slices.Contains(options, redone))
+	continued := len(moves) > 0 && IsOneMove(moves[len(moves)-1].Command, c)
+	output, err = attempt.runWatched(c, continued, func(step int) error {
+		if err := attempt.rules.See(lab, step); err != nil || watch == nil {
 			return err
 		}
 		return watch(step)
 	})
-	output, err = attempt.run(c, len(moves) > 0 && IsOneMove(moves[len(moves)-1].Command, c))
-	lab.Watch(nil)
 	if attempt.newest() > at {
 		s.undone = nil
 	}

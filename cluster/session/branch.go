@@ -36,6 +36,8 @@ type branch struct {
 	running *command.Command
 	// shown is the number of the shown step. -1 means the newest, also after new steps.
 	shown int
+	// runStoppedAt is the step at which a breakpoint has stopped the last command, if that was "run". Otherwise it is 0.
+	runStoppedAt int
 }
 
 // doneCommand is a command that has ended.
@@ -152,12 +154,16 @@ func (b *branch) run(c command.Command, continued bool) (output say.Sayer, err e
 	if c.Spec.Run != nil {
 		b.lab.Begin(c.String())
 	}
+	c = keepingSource(c)
 	b.running = &c
 	output, err = c.Do(b.lab)
 	b.running = nil
 	held := c.Spec.Run == nil && output == nil && err == nil
 	if b.lab.Len() > before || held {
 		b.remember(c, endingOf(err), continued)
+	}
+	if made := b.lab.Len() - before; made > 0 && b.lab.Live() == nil {
+		b.noteStop(c, made, err)
 	}
 	return output, err
 }
@@ -174,7 +180,7 @@ func (b *branch) remember(c command.Command, e ending, continued bool) {
 		if continued && last.end-1 > b.fork && last.join(next) { // a branch keeps the steps before its fork
 			return
 		}
-		if last.text == next.text {
+		if last.text == next.text && !isUntil(c) && !loadsLoop(c) { // pins can differ
 			// Repeated commands share their memory.
 			next.command, next.text = last.command, last.text
 		}

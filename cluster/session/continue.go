@@ -1,6 +1,8 @@
 package session
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 
 	"raftviz/cluster/command"
@@ -59,12 +61,51 @@ func (s *Session) continueToStop(a command.Args) (say.Sayer, error) {
 		return s.missed(), nil
 	}
 	ticks := a.Int("within")
-	output, err := s.actOn(fmt.Sprint("run ", ticks))
+	output, err := s.actOn(settledRun(ticks))
 	if err != nil {
 		return output, err
 	}
 	missed := say.Line("%s; no breakpoint was hit within %d ticks", s.position(), ticks)
 	return say.Join([]say.Sayer{output, missed}, ""), nil
+}
+
+// settledRun returns the line that goes on with the schedule. A plain "run" would tick before the pending work, so with a
+// stop in each tick, no heartbeat would arrive.
+func settledRun(ticks int) string { return fmt.Sprintf("run %d settled", ticks) }
+
+// noteStop notes how a command that made steps has ended.
+func (b *branch) noteStop(c command.Command, steps int, err error) {
+	if endingOf(err) == stoppedEarly {
+		b.lab.Amend(c.First(steps).String()) // a student who follows the screen can repeat these texts
+	}
+	b.runStoppedAt = 0
+	if c.Spec.Does(command.RunsTicks) && errors.As(err, new(*Break)) {
+		b.runStoppedAt = b.newest()
+	}
+}
+
+// resumesRun reports whether c is a "run" at the step at which a breakpoint has stopped another one.
+func (s *Session) resumesRun(c command.Command) bool {
+	return c.Spec.Does(command.RunsTicks) && s.At() > 0 && s.At() == s.current.runStoppedAt
+}
+
+// runWatched runs a command on a branch, and calls watch with each step. Only the schedule can go on after a breakpoint.
+// So any other command ends before its *Break is returned, or else "add" could start a node and not propose it.
+func (b *branch) runWatched(c command.Command, continued bool, watch func(step int) error) (say.Sayer, error) {
+	var postponed error
+	defer b.lab.Watch(nil)
+	b.lab.Watch(watch)
+	if watch != nil && b.lab.Live() == nil && !c.Whole().Spec.OnlyRunsSchedule() {
+		b.lab.Watch(func(step int) error {
+			err := watch(step)
+			if errors.As(err, new(*Break)) {
+				postponed, err = cmp.Or(postponed, err), nil
+			}
+			return err
+		})
+	}
+	output, err := b.run(c, continued)
+	return output, cmp.Or(err, postponed)
 }
 
 // actOn runs a line that changes the cluster. The branch remembers that line, so a replay needs no breakpoints.

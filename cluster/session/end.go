@@ -56,6 +56,12 @@ func cutEnd(text string) (commands string, e endLine, missing *say.Text) {
 	return text[:at], e, nil
 }
 
+// matches reports whether a view is known to be the saved state.
+func (saved endLine) matches(v *view.View) bool {
+	l := findLayout(saved.fields)
+	return l != nil && l.matches(v, saved.state)
+}
+
 // compare says whether the replay of a file with these commands is in the same state as the saved session. v is the
 // view after the replay.
 func (saved endLine) compare(commands string, v *view.View) *say.Text {

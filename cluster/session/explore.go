@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -30,9 +31,14 @@ func (s *Session) explore(command.Args) (say.Sayer, error) {
 		return nil, err
 	}
 	from := s.current
+	behaviour := from.behaviour()
+	sources, err := sourcesOf(behaviour)
+	if err != nil {
+		return nil, err
+	}
 	o := explore.Options{
 		Nodes: from.lab.Settings().Nodes, Steps: exploredSteps, Seeds: exploredRuns, Seed: 1,
-		Faults: explore.AllFaults, Setup: from.behaviour(), Workers: runtime.NumCPU(),
+		Faults: explore.AllFaults, Setup: setupFor(behaviour), Sources: sources, Workers: runtime.NumCPU(),
 		Raft: from.lab.Settings().Raft, Async: from.lab.Settings().Async, FewerNodes: true,
 	}
 	if s.limits != nil {
@@ -46,7 +52,7 @@ func (s *Session) explore(command.Args) (say.Sayer, error) {
 		return say.Line("explore: nothing was violated in %d runs with random faults", runs), nil
 	}
 	b := &branch{name: name, shown: -1}
-	if err := s.play(b, found.Lines); err != nil {
+	if err := s.play(b, found.Lines, sources); err != nil {
 		return nil, say.Errorf("explore: %w", err)
 	}
 	s.add(b)
@@ -106,21 +112,47 @@ func (s *Session) search(o explore.Options) (found *explore.Finding, runs int, e
 }
 
 // behaviour returns the commands that gave the nodes their Ready loops and broken rules, up to the shown step.
-func (b *branch) behaviour() []string {
-	var lines []string
+func (b *branch) behaviour() (commands []command.Command) {
 	for _, d := range b.done {
-		if d.end-1 <= b.at() && d.command.Spec.SetsBehaviour() {
-			lines = append(lines, d.text)
+		if c := d.command.Whole(); d.end-1 <= b.at() && c.Spec.SetsBehaviour() {
+			commands = append(commands, c)
 		}
 	}
-	if len(lines) == 0 {
+	return commands
+}
+
+// setupFor returns the lines that give the nodes of a new cluster this behaviour.
+func setupFor(behaviour []command.Command) []string {
+	if len(behaviour) == 0 {
 		return nil
 	}
+	lines := say.Each(behaviour, command.Command.String)
 	return slices.Insert(lines, 0, "settle") // a node must have applied the first configuration before it can campaign
 }
 
+// sourcesOf returns the text that the commands have loaded last from each file. It is an error if nodes still run
+// two texts of one file, because a script cannot tell them apart.
+func sourcesOf(behaviour []command.Command) (map[string]*pin.Source, error) {
+	const all view.NodeID = 0
+	sources, replaced := map[string]*pin.Source{}, map[view.NodeID]bool{}
+	for _, c := range slices.Backward(behaviour) {
+		if !c.Spec.Does(command.SetsLoop) {
+			continue
+		}
+		on, source, newer := c.Args.Node("N|all"), c.Pin().Source, sources[c.File()]
+		inUse := !replaced[all] && !replaced[on]
+		if newer == nil {
+			sources[c.File()] = source
+		} else if inUse && newer.Text != source.Text {
+			return nil, say.Errorf(`explore: the nodes run two versions of %s; "loop all %s" loads one`, c.File(), command.LoopText(c.File()))
+		}
+		replaced[on] = true
+	}
+	return sources, nil
+}
+
 // play gives b a new cluster, and runs the lines of a finding on it.
-func (s *Session) play(b *branch, lines []string) error {
+func (s *Session) play(b *branch, lines []string, sources map[string]*pin.Source) error {
 	start, err := command.Parse(lines[0])
 	if err != nil {
 		return err
@@ -130,6 +162,9 @@ func (s *Session) play(b *branch, lines []string) error {
 			c, err := (&command.Parser{View: b.lab.View()}).Parse(line)
 			if err != nil {
 				return err
+			}
+			if loadsLoop(c) {
+				c = c.WithPin(pin.Pin{Source: sources[c.File()]})
 			}
 			if _, err := b.run(c, false); err != nil && endingOf(err) != violating && line != lines[len(lines)-1] {
 				return err

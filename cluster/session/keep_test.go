@@ -136,7 +136,7 @@ func TestTheSameViolationsAreFoundWithFewStepsKept(t *testing.T) {
 				_, _ = s.Do(line)
 			}
 		}
-		both(randomSetup(t))
+		both(dice(t).Setup())
 		both("until leader != 0 within 100")
 		commonLine := rapid.SampledFrom([]string{
 			"check", "put x 1", "put x 2", "read x", "run 9", "settle", "crash 1 power", "crash 2 power", "crash 3 power", "crash 1", "restart 1",

@@ -94,8 +94,11 @@ func (b *branch) stepAt(m walltime.Moment) (step int, at int64, err error) {
 // past reports whether the shown step is older than the newest one.
 func (s *Session) past() bool { return s.current != nil && s.current.shown >= 0 }
 
+// Position is an output that only says which step is shown. A screen that shows this itself can leave it out.
+type Position struct{ say.Sayer }
+
 // where returns a line that says which step is shown.
-func (s *Session) where() say.Sayer { return say.Line("%s", s.position()) }
+func (s *Session) where() say.Sayer { return Position{say.Line("%s", s.position())} }
 
 // position says which step is shown. It names the branch if there are several.
 func (s *Session) position() *say.Text {

@@ -3,6 +3,7 @@ package session
 import (
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"reflect"
 	"slices"
@@ -11,18 +12,15 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftviz/cluster/command/testdata/draw"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// randomSetup returns the command cluster with random settings and frequent snapshots.
-func randomSetup(t *rapid.T) string {
-	more := rapid.SampledFrom([]string{"", " inflight=1 uncommitted=100", " checkquorum=true readonly=lease"}).Draw(t, "more")
-	return fmt.Sprintf("cluster nodes=%d seed=%d snapshot=%d catchup=%d delay=%d linger=%d prevote=%v",
-		rapid.IntRange(1, 5).Draw(t, "nodes"), rapid.Uint64().Draw(t, "seed"), rapid.IntRange(2, 9).Draw(t, "snapshot"),
-		rapid.IntRange(0, 4).Draw(t, "catchup"), rapid.IntRange(0, 2).Draw(t, "delay"), rapid.IntRange(0, 2).Draw(t, "linger"),
-		rapid.Bool().Draw(t, "prevote")) + more
+// dice returns evenly distributed numbers. rapid prefers small ones, and with them the first rows of the table.
+func dice(t *rapid.T) draw.Dice {
+	return rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), rapid.Uint64().Draw(t, "stream"))).IntN
 }
 
 // patterns has command lines in which N stands for a node, K for a small number, S for a stage, L for the stages of
@@ -40,8 +38,11 @@ var patterns = []string{
 	"violate R", "violate R on N", "obey R", "loop N L", "loop all L", "loop all", "loop all default", "nonsense",
 }
 
-// randomLine returns one of the patterns with random values.
+// randomLine returns a line from the command table, or one of the patterns with random values.
 func randomLine(t *rapid.T) string {
+	if rapid.Bool().Draw(t, "from the table") {
+		return dice(t).Action()
+	}
 	line := rapid.SampledFrom(patterns).Draw(t, "pattern")
 	for i := 0; i < len(line); i++ {
 		fill := ""
@@ -73,7 +74,7 @@ func randomSession(t *rapid.T, lines int) *Session {
 			t.Error(err)
 		}
 	})
-	mustDo(t, s, randomSetup(t))
+	mustDo(t, s, dice(t).Setup())
 	for range lines {
 		stopNextCommand(t, s)
 		line := randomLine(t)
@@ -200,29 +201,6 @@ func TestTheSameCommandsMakeTheSameStepsInAFork(t *testing.T) {
 	})
 }
 
-func TestALoadedSessionIsSavedAsTheSameFile(t *testing.T) {
-	dir := t.TempDir()
-	rapid.Check(t, func(t *rapid.T) {
-		s := randomSession(t, 15)
-		if rapid.Bool().Draw(t, "of a fork") {
-			mustDo(t, s, fmt.Sprint("goto ", rapid.IntRange(0, s.current.newest()).Draw(t, "at")))
-			mustDo(t, s, "fork")
-			_, _ = s.Do("put z 1") // this fails if no node is up
-		}
-		first, second := dir+"/first.raft", dir+"/second.raft"
-		mustDo(t, s, "save! "+first)
-		saved := s.current
-		mustDo(t, s, "load "+first)
-		mustDo(t, s, "save! "+second)
-		if saved == s.current || saved.lab.Len() != s.Lab().Len() {
-			t.Fatalf("the loaded branch has %d steps, the saved one %d", s.Lab().Len(), saved.lab.Len())
-		}
-		if one, two := readFile(t, first), readFile(t, second); one != two {
-			t.Fatalf("saved:\n%s\nsaved again:\n%s", one, two)
-		}
-	})
-}
-
 func readFile(t rapid.TB, path string) string {
 	t.Helper()
 	data, err := os.ReadFile(path)
@@ -230,31 +208,6 @@ func readFile(t rapid.TB, path string) string {
 		t.Fatal(err)
 	}
 	return string(data)
-}
-
-func TestRedoAfterUndoMakesTheSameSteps(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		s := randomSession(t, 12)
-		newest := s.current.newest()
-		before, _, _ := plain(s.Lab().Step(newest))
-		undone := 0
-		for range rapid.IntRange(1, 5).Draw(t, "commands") {
-			if last, _ := s.current.lastCommand(); last != nil {
-				mustDo(t, s, "undo")
-				undone++
-			}
-		}
-		for range undone {
-			_, err := s.Do("redo")
-			t.Log("redo", err)
-		}
-		if s.current.newest() != newest || len(s.Branches()) != 1 {
-			t.Fatalf("there are %d steps on %d branches, want %d on one", s.current.newest(), len(s.Branches()), newest)
-		}
-		if after, _, _ := plain(s.Lab().Step(newest)); !reflect.DeepEqual(before, after) {
-			t.Fatalf("step %d has changed:\n%+v\n%+v", newest, before, after)
-		}
-	})
 }
 
 func TestRepeatingACommandAtItsFirstStepStartsNoBranch(t *testing.T) {

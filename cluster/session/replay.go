@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 )
 
@@ -94,6 +96,9 @@ func (b *branch) repeatAll(from *branch, steps int) error {
 	if b.lab.Len() != steps {
 		return say.Errorf("the replay made %d steps, not %d", b.lab.Len(), steps)
 	}
+	if last := steps - 1; last >= from.lab.Oldest() && !slices.Equal(stateParts(b.lab.View()), stateParts(&from.lab.Step(last).View)) {
+		return say.Errorf("the replay ended in another state after the same number of steps")
+	}
 	return nil
 }
 
@@ -138,7 +143,7 @@ func (b *branch) repeat(d doneCommand, steps int) error {
 	switch {
 	case count == 0: // a check
 	case ending == stoppedEarly:
-		b.lab.Begin(d.text)
+		b.lab.Begin(d.command.First(count).String())
 		err = d.command.Replay(b.lab, count)
 	default:
 		// Replay would stop at the last step. But if no node is up, the clock can go on without
@@ -146,9 +151,14 @@ func (b *branch) repeat(d doneCommand, steps int) error {
 		b.lab.Begin(d.text)
 		err = d.command.Spec.Run(b.lab, d.command.Args)
 	}
-	if endingOf(err) == stoppedEarly {
+	if !isRepeatable(err) {
 		return err
 	}
 	b.remember(d.command, ending, d.continued)
 	return nil
+}
+
+// isRepeatable reports whether each replay of a command ends with the same error, so that it can go on as the user did.
+func isRepeatable(err error) bool {
+	return endingOf(err) != stoppedEarly || errors.Is(err, program.ErrUnsupported)
 }

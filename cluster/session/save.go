@@ -1,7 +1,6 @@
 package session
 
 import (
-	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -66,22 +65,37 @@ func (b *branch) file(command string) (string, error) {
 	if len(text) > script.MaxSize {
 		return "", say.Errorf("%s: the session would have %d bytes; a script has at most %d", command, len(text), script.MaxSize)
 	}
+	if err := checkLines(text); err != nil {
+		return "", say.Errorf("%s: %w", command, err)
+	}
 	return text, nil
 }
 
-// commands returns the lines of a script that repeats the branch.
+// checkLines returns an error if quotes or "first" have made a command too long for a script.
+func checkLines(text string) error {
+	for line := range strings.SplitSeq(text, "\n") {
+		if len(line) > command.MaxLine && !strings.HasPrefix(line, pinMark) {
+			return say.Errorf("%q would have %d bytes; a line of a script has at most %d", say.Cut(line, 20), len(line), command.MaxLine)
+		}
+	}
+	return nil
+}
+
+// commands returns the lines of a script that repeats the branch, and then the comments with their pins.
 func (b *branch) commands() string {
-	var text strings.Builder
+	var text, pins strings.Builder
 	fmt.Fprintln(&text, command.Setup(b.lab.Settings()).Full())
 	for _, line := range b.lab.Given().Commands {
 		fmt.Fprintln(&text, line)
 	}
-	begin := 1
+	begin, line := 1, 1+len(b.lab.Given().Commands)
 	for _, d := range joined(b.all()) {
+		line++
 		fmt.Fprintln(&text, d.written(d.end-begin))
+		pins.WriteString(pinComment(d.command, line, d.end-begin))
 		begin = d.end
 	}
-	return text.String()
+	return text.String() + pins.String()
 }
 
 // all returns the commands of the branch. If a panic has ended a command, it is the last one.
@@ -159,22 +173,51 @@ func (s *Session) runText(b *branch, path, text string) (compared *say.Text, err
 	if err != nil {
 		return nil, err
 	}
-	lines, settings := parsed.Lines, cluster.Defaults()
-	if len(lines) == 0 {
+	if len(parsed.Lines) == 0 {
 		return nil, say.Errorf("%s: has no command", path)
 	}
+	stored := StoredIn(parsed)
+	if err := stored.Pin(s); err != nil {
+		return nil, err
+	}
+	if err := s.runLines(b, stored, parsed.Lines); err != nil {
+		return nil, err
+	}
+	return stored.verdict(b.lab.View()), nil
+}
+
+// runLines gives b a new cluster, and runs the lines of a stored script on it.
+func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error {
+	settings := cluster.Defaults()
 	// The commands before cluster only print a text, such as help.
 	if i := slices.IndexFunc(lines, func(l script.Line) bool { return l.Command.StartsCluster() }); i >= 0 {
 		lines, settings = lines[i+1:], command.Settings(lines[i].Command.Args)
 	}
-	commands, saved, missing := cutEnd(text)
 	start := func() (*cluster.Lab, error) { return cluster.New(settings, "") }
-	err = s.build(b, start, saved.steps, func() (err error) {
-		compared, err = s.runFile(b, path, text, lines)
-		return err
+	return s.build(b, start, stored.end.steps, func() error {
+		for _, line := range lines {
+			if s.limits != nil { // a guest's checks can be slow on purpose, and make no step
+				if err := s.progress(b.newest(), stored.end.steps); err != nil {
+					return err
+				}
+			}
+			err := s.runUnseen(b, line.Command)
+			if err := stored.Ran(line, b.lab, err); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
-	if compared = cmp.Or(compared, missing); err != nil || compared != nil {
-		return compared, err
+}
+
+// runUnseen runs a command whose output nobody sees.
+func (s *Session) runUnseen(b *branch, c command.Command) (err error) {
+	switch {
+	case c.Spec.Does(command.TracesStep, command.SearchesFuture): // they replay the lab only for their output
+	case c.Spec.Run == nil:
+		_, err = s.look(b, c)
+	default:
+		_, err = b.run(c, false)
 	}
-	return saved.compare(commands, b.lab.View()), nil
+	return err
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
 	"raftviz/cluster"
@@ -51,6 +52,9 @@ const (
 	// WithoutForecast saves the replay of "check" and "why leader", for a caller that does not show their output.
 	WithoutForecast
 )
+
+// redone marks a command that "redo" runs. Like any replay, it does not stop at breakpoints.
+const redone Option = math.MaxUint8
 
 // New returns a session without a cluster. If the first branch is a new cluster, it has its files in
 // dataDir, and Close keeps them. All other branches use temporary directories, which Close removes. If
@@ -182,6 +186,8 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 		return s.nextRecorded(c, options)
 	case c.Spec.Does(command.GivesState):
 		return nil, s.give(c, options)
+	case s.resumesRun(c) && !slices.Contains(options, OfLesson):
+		return s.actOn(settledRun(c.Args.Int("TICKS")))
 	case c.Spec.OfSession():
 		before := s.current
 		output, err = ownCommands[c.Spec.Name](s, c.Args)
@@ -322,7 +328,7 @@ func (s *Session) act(c command.Command, options []Option) (output say.Sayer, er
 		return nil, err
 	}
 	if s.inAttempt() {
-		return s.move(c)
+		return s.move(c, options)
 	}
 	from, ofLesson := s.current, slices.Contains(options, OfLesson)
 	switch {
@@ -337,9 +343,8 @@ func (s *Session) act(c command.Command, options []Option) (output say.Sayer, er
 	b := s.current
 	b.ofLesson = ofLesson
 	before := b.lab.Len()
-	b.lab.Watch(s.watcher(b.lab, ofLesson))
-	output, err = b.run(c, slices.Contains(options, Continued))
-	b.lab.Watch(nil)
+	watch := s.watcher(b.lab, ofLesson || slices.Contains(options, redone))
+	output, err = b.runWatched(c, slices.Contains(options, Continued), watch)
 	if s.live() {
 		b.lab.Begin("") // the next steps belong to no command
 	}

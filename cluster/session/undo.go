@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/command"
@@ -146,10 +147,11 @@ func (s *Session) redo(command.Args) (say.Sayer, error) {
 	next, left := s.undone[n-1], slices.Clip(s.undone[:n-1])
 	s.current = next.on
 	s.current.show(next.at)
-	output, err := s.act(next.commands[0], nil)
+	output, err := s.act(next.commands[0], []Option{redone})
 	for _, c := range next.commands[1:] {
-		if err == nil {
-			_, err = s.act(c, []Option{Continued})
+		if isRepeatable(err) {
+			_, later := s.act(c, []Option{redone, Continued})
+			err = cmp.Or(later, err)
 		}
 	}
 	for i := range left {

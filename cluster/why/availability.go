@@ -105,7 +105,7 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 		return say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID)
 	case refusesPutsForever(v, l):
 		return say.New("%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize", l.ID)
-	case UncommittedIsFull(v, l):
+	case UncommittedIsFull(v, l) && !o.ignoresUncommitted:
 		return say.New("%v refuses puts, because its uncommitted entries fill MaxUncommittedEntriesSize", l.ID)
 	case o.commits(o.Node(l.ID)):
 		return nil

@@ -31,6 +31,8 @@ type outlook struct {
 	received map[view.NodeID]*view.Log
 	// uninformed is a follower that does not learn the leader's new commit index, 0 for none.
 	uninformed view.NodeID
+	// ignoresUncommitted is set by availableIn040.
+	ignoresUncommitted bool
 }
 
 // outlookOf returns the outlook of a cluster. It leaves out the messages and the ends of stalls that come later than

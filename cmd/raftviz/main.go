@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"os"
 	"runtime/debug"
@@ -17,6 +18,7 @@ import (
 	"github.com/muesli/termenv"
 	"github.com/spf13/cobra"
 
+	"raftviz/cluster"
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -256,7 +258,15 @@ func runScript(ctx context.Context, path, dataDir string, versions view.Versions
 	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()
 	on.Progress(func(int, int) error { return ctx.Err() })
+	stored := session.StoredIn(s)
+	if err := stored.Pin(on); err != nil {
+		return err
+	}
 	err = report.Run(ctx, s, on, os.Stdout, format)
+	ranAll := err == nil || errors.As(err, new(*cluster.Violated))
+	if warning := stored.Warning(on.Lab()); warning != nil && ranAll {
+		fmt.Fprintln(os.Stderr, say.Printable(s.Name+": "+warning.String()))
+	}
 	if stackStep != noStack && on.Lab() != nil && ctx.Err() == nil { // a failed script is worth debugging too
 		err = errors.Join(err, printStack(on, stackStep))
 	}

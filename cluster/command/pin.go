@@ -1,0 +1,28 @@
+package command
+
+import (
+	"maps"
+
+	"raftviz/cluster/internal/pin"
+)
+
+// pinKey is the name of the pin in Args. No Param has it, so the text of a command does not show the pin.
+const pinKey = "pin"
+
+func (a Args) pin() pin.Pin {
+	p, _ := a[pinKey].(pin.Pin)
+	return p
+}
+
+// Pin returns the argument of WithPin, or the zero Pin.
+func (c Command) Pin() pin.Pin { return c.Whole().Args.pin() }
+
+// WithPin returns the command with the inputs that a session keeps for its replays.
+func (c Command) WithPin(p pin.Pin) Command {
+	if limited, ok := c.Args[partUsage].(part); ok {
+		return limited.command.WithPin(p).First(limited.steps)
+	}
+	c.Args = maps.Clone(c.Args)
+	c.Args[pinKey] = p
+	return c
+}

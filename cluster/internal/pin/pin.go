@@ -1,0 +1,29 @@
+// Package pin has the inputs of a command that its text does not determine. A session keeps them with the command, so
+// that a replay makes the same steps after a file was edited or a condition was corrected.
+package pin
+
+import "raftviz/cluster/view"
+
+// Pin has these inputs for one command. The zero value changes nothing.
+type Pin struct {
+	// Steps is the number of steps that "until" makes instead of testing its condition, 0 to test it.
+	Steps int
+	// Available replaces the value of "available" in the condition of "until", nil for none.
+	Available func(*view.View) bool
+	// Source keeps the file that "loop" reads, nil for none.
+	Source *Source
+}
+
+// Source is the text of a loop in Go. It is "" until the first Read.
+type Source struct{ Text string }
+
+// Read returns the kept text. If there is none, it calls read, and keeps the result. A nil Source keeps nothing.
+func (s *Source) Read(read func() (string, error)) (text string, err error) {
+	if s == nil {
+		return read()
+	}
+	if s.Text == "" {
+		s.Text, err = read()
+	}
+	return s.Text, err
+}

@@ -1,0 +1,119 @@
+package session
+
+import (
+	"errors"
+	"hash/crc32"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/program"
+)
+
+func mustSave(t *testing.T, s *Session) string {
+	t.Helper()
+	text, err := s.Saved()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return text
+}
+
+// loadsWhole loads a text, which must end in its saved state, and returns the output.
+func loadsWhole(t *testing.T, s *Session, text string) string {
+	t.Helper()
+	output, err := loadText(t, s, text)
+	if err != nil || !strings.Contains(output, sameState) {
+		t.Fatalf("load says %q, %v", output, err)
+	}
+	return output
+}
+
+// Each release has saved its file itself.
+func TestReleasedSessionsKeepTheirMeaningOfAvailable(t *testing.T) {
+	for _, release := range []string{"1b4c0dad", "fa2f59df", "a0fe4eb7"} {
+		s := newSession(t)
+		loadsWhole(t, s, readFile(t, "testdata/available-"+release+".raft"))
+		steps := s.At()
+		mustDo(t, s, "undo")
+		mustDo(t, s, "redo")
+		if loadsWhole(t, s, mustSave(t, s)); s.At() != steps {
+			t.Errorf("%s: saved again, the session has %d steps, want %d", release, s.At(), steps)
+		}
+	}
+}
+
+func TestACorrectedConditionDoesNotChangeASavedSession(t *testing.T) {
+	s := newSession(t, "cluster", "until tick == 3", "expect tick == 3", "put x 1", "first 9 until tick == 5")
+	for _, meaning := range []string{"tick >= 0 * ", "tick == 9 + "} {
+		commands, end, _ := cutEnd(mustSave(t, s))
+		commands = strings.ReplaceAll(commands, "tick == ", meaning)
+		end.commands = crc32.ChecksumIEEE([]byte(commands))
+		loadsWhole(t, newSession(t), commands+end.String())
+	}
+}
+
+func TestAnEditedSessionTestsItsConditions(t *testing.T) {
+	s := newSession(t, "cluster", "until tick == 3")
+	if _, err := loadText(t, s, strings.Replace(mustSave(t, s), "== 3", "== 7", 1)); err != nil || s.View().Tick != 7 {
+		t.Errorf("the session ends at tick %d (%v), want 7", s.View().Tick, err)
+	}
+}
+
+func TestASessionKeepsTheTextOfItsLoops(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "loop.go")
+	load := "loop all " + command.Quote(file)
+	writeLoop(t, file, silentEnd+strings.Repeat("\n// 长 \"line\"", command.MaxLine/10))
+	s := newSession(t, "cluster seed=2", load)
+	writeLoop(t, file, refusedEnd)
+	mustDo(t, s, load)
+	if _, err := s.Do("settle"); !errors.Is(err, program.ErrUnsupported) {
+		t.Fatalf("settle ends with %v, want a refusal", err)
+	}
+	mustDo(t, s, "note after the refusal")
+	saved := mustSave(t, s)
+	if got := loadsWhole(t, s, saved); strings.Contains(got, "has changed") {
+		t.Errorf("load says %q about the text that was loaded last", got)
+	}
+	writeLoop(t, file, correctEnd)
+	if got := loadsWhole(t, s, saved); !strings.Contains(got, "loop.go has changed") {
+		t.Errorf("load says %q about an edited loop", got)
+	}
+	if err := os.Remove(file); err != nil {
+		t.Fatal(err)
+	}
+	loadsWhole(t, s, saved)
+}
+
+func TestExploreRunsTheLoopThatWasLoaded(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "loop.go")
+	writeLoop(t, file, `panic("the first text")`)
+	s := newSession(t, "cluster", "loop all "+command.Quote(file))
+	writeLoop(t, file, correctEnd)
+	if got := mustDo(t, s, "explore"); !strings.Contains(got, "the first text") {
+		t.Errorf("explore says %q", got)
+	}
+	mustDo(t, s, "branch main")
+	mustDo(t, s, "loop 1 "+command.Quote(file))
+	if _, err := s.Do("explore"); err == nil || !strings.Contains(err.Error(), "two versions") {
+		t.Errorf("with two texts, explore ends with %v", err)
+	}
+}
+
+func TestAReplaySaysThatItHasAnotherState(t *testing.T) {
+	s := newSession(t, "cluster", "crash 1")
+	s.current.done[0].command, _ = command.Parse("crash 2")
+	mustFail(t, s, "fork", "fork: the replay ended in another state after the same number of steps")
+}
+
+func TestAReplayHasTheClockOfAnUntilThatRanWithoutNodes(t *testing.T) {
+	s := newSession(t, "cluster nodes=2 delay=9", "settle", "campaign 1", "settle", "crash 2", "crash 1 at save-wal", "campaign 1")
+	if _, err := s.Do("until leader != 0 within 3"); !errors.As(err, new(*command.Unmet)) {
+		t.Fatal(err)
+	}
+	mustDo(t, s, "restart 1")
+	loadsWhole(t, s, mustSave(t, s))
+}

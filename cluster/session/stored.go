@@ -1,0 +1,137 @@
+package session
+
+import (
+	"cmp"
+	"errors"
+	"hash/crc32"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/program"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/view"
+)
+
+// Stored compares the run of a script with what its file says about the saved session. Call Pin before the first line,
+// Ran after each line, and Warning at the end. They do nothing for a script that "save" has not written.
+type Stored struct {
+	script *script.Script
+	// commands, end and missing are the results of cutEnd.
+	commands string
+	end      endLine
+	missing  *say.Text
+	// unchanged is set if the file is as it was saved.
+	unchanged bool
+	// firstFormat has the lines of a session of the first format, nil for other files.
+	firstFormat []string
+	// differs says where the replay first differs from the file, and edited names a loop whose file has changed. Both
+	// can be nil.
+	differs, edited *say.Text
+}
+
+// StoredIn reads the checksums in a script.
+func StoredIn(s *script.Script) *Stored {
+	st := &Stored{script: s}
+	st.commands, st.end, st.missing = cutEnd(s.Text())
+	st.unchanged = st.missing == nil && st.end.commands == crc32.ChecksumIEEE([]byte(st.commands))
+	if strings.HasPrefix(st.commands, firstHeader) {
+		st.unchanged, st.firstFormat = true, strings.Split(st.commands, "\n")
+	}
+	return st
+}
+
+// IsSession reports whether "save" has written the file, even if it was changed afterwards.
+func (st *Stored) IsSession() bool { return st.missing == nil || st.unchanged }
+
+// Pin changes the lines of the script so that they make the saved steps. It can replay them for this, with the limits
+// and the Progress of a session, which it does not change.
+func (st *Stored) Pin(on *Session) (err error) {
+	if !st.unchanged {
+		return nil
+	}
+	pins := readPins(st.commands)
+	if len(pins) == 0 {
+		st.script.Lines, err = on.withReleasedMeaning(st)
+		return err
+	}
+	st.script.Lines = withPins(st.script.Lines, func(line int) pin.Pin { return pins[line] })
+	st.edited = editedLoop(st.script.Lines, on.files)
+	return nil
+}
+
+// editedLoop names a file whose text is not the one that the lines have loaded last. It returns nil if there is none.
+func editedLoop(lines []script.Line, files userfile.Access) *say.Text {
+	seen := map[string]bool{}
+	for i := len(lines) - 1; i >= 0; i-- {
+		file, source := lines[i].Command.File(), lines[i].Command.Pin().Source
+		if source == nil || seen[file] {
+			continue
+		}
+		seen[file] = true
+		if now, err := files.Read(file, userfile.Script); err == nil && now != source.Text {
+			return say.New("%s has changed, and the nodes run its saved text", file)
+		}
+	}
+	return nil
+}
+
+// Ran takes the error of a line, and the cluster after it. It returns a *script.Error if the next line must not run.
+//
+// All checks in a saved session held when it was saved. If one fails now, raftviz has changed, and the session
+// must still open. A violation ends no script, because a script can show it on purpose.
+func (st *Stored) Ran(line script.Line, lab *cluster.Lab, err error) error {
+	var what *say.Text
+	switch {
+	case st.unchanged && errors.As(err, new(*command.Unmet)):
+		what = say.New("%s no longer holds", line.Command.String())
+	case st.IsSession() && endedWithRefusedLoop(line.Command, err):
+	case endingOf(err) == stoppedEarly:
+		return &script.Error{Name: st.script.Name, Line: line.Number, Err: err}
+	case line.Number < len(st.firstFormat) && lab != nil:
+		what = stateDifference(st.firstFormat[line.Number:], lab.View())
+	}
+	if st.differs == nil && what != nil {
+		st.differs = say.New("the replay differs from the saved session, first in line %d: %s", line.Number, what)
+	}
+	return nil
+}
+
+// endedWithRefusedLoop reports whether the interpreter has refused a loop in a command that was saved as stopped.
+func endedWithRefusedLoop(c command.Command, err error) bool {
+	wasStopped := c.Spec != c.Whole().Spec
+	return wasStopped && errors.Is(err, program.ErrUnsupported)
+}
+
+// verdict says whether the replay has ended as the saved session did.
+func (st *Stored) verdict(v *view.View) *say.Text {
+	if st.missing != nil {
+		return cmp.Or(st.differs, st.missing)
+	}
+	text := st.end.compare(st.commands, v)
+	if st.differs != nil && !st.end.matches(v) {
+		return st.differs
+	}
+	if note := cmp.Or(st.edited, st.differs); note != nil {
+		return say.New("%s; %s", text, note)
+	}
+	return text
+}
+
+// Warning says how the replay on a lab differs from the saved session, nil if it does not.
+func (st *Stored) Warning(lab *cluster.Lab) *say.Text {
+	if st.missing != nil || lab == nil {
+		return st.differs
+	}
+	v := lab.View()
+	if st.unchanged && v.Step == st.end.steps+1 && lab.Step(v.Step).Kind == view.KindNote {
+		v = &lab.Step(st.end.steps).View // the check at the end of "raftviz run" has added a step
+	}
+	if st.differs == nil && st.edited == nil && st.end.matches(v) {
+		return nil
+	}
+	return st.verdict(v)
+}
