@@ -29,6 +29,8 @@ type runner struct {
 	engine *engine.Engine
 	// script has the lines that run at the start.
 	script []string
+	// saved is set if these lines are a saved session.
+	saved *savedSession
 	// running is the running command, nil for none.
 	running *running
 	// ahead has the lines that run after it.
@@ -92,7 +94,9 @@ func (m *Model) run(line string) {
 			m.playFinding(out)
 			return
 		}
-		if m.at != before && !m.answered(out) && out.Err == nil && !m.status.Error {
+		if m.hasResult(out) {
+			m.holdResult()
+		} else if m.at != before {
 			m.tell(before)
 		}
 	})
@@ -106,6 +110,10 @@ func (m *Model) start() {
 	}
 	lines := m.script
 	m.script = nil
+	if m.saved != nil {
+		m.saved.runFrom(m, 0)
+		return
+	}
 	m.mode.start(m, lines)
 }
 
@@ -262,13 +270,14 @@ func (m *Model) report(out outcome, left int) {
 		}
 	default:
 		m.status = frame.Status{Line: out.Line, Note: output}
-		if refused := m.refusal(out); refused != nil {
-			m.status.Note, m.status.Error = m.joined(m.Say(*refused), m.remedyAfter(out)), true
-		} else {
+		if problem := m.problemOf(out); problem != "" {
+			output = m.joined(problem, output)
+			m.status.Note, m.status.Error = output, true
+		} else if output == "" || !m.answered(out) {
 			m.mode.describe(m, out, &m.status)
 		}
 		m.status.Note = m.joined(fork, m.status.Note)
-		if len(output) > m.width && left == 0 && m.cutsStatus() {
+		if output != "" && left == 0 && m.hasResult(out) && m.cutsStatus() {
 			m.overlay, m.status.Note = textPager(out.Line, output), fork
 		}
 	}
@@ -305,6 +314,9 @@ func (m *Model) cutsStatus() bool { return m.width > 0 && scene.Clipped(m.frame(
 
 // shownStatus returns the status row. While a command runs, it shows the progress.
 func (m *Model) shownStatus() frame.Status {
+	if m.holdsResult() {
+		return m.held.status
+	}
 	if m.running == nil {
 		return m.status
 	}

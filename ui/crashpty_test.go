@@ -126,7 +126,11 @@ func checkReplays(t *testing.T, file string, inCommand bool) {
 	if err := report.Run(context.Background(), lines, other, &out, report.Trace); err != nil || other.Lab().Len() != s.Lab().Len() {
 		t.Errorf("raftviz run makes %d steps, load makes %d (%v)", other.Lab().Len(), s.Lab().Len(), err)
 	}
-	start, err := Options{Script: file}.lines()
+	saved, err := Options{Script: file}.readScript()
+	if err != nil {
+		t.Fatal(err)
+	}
+	start, err := Options{}.lines(saved)
 	if err != nil {
 		t.Fatal(err)
 	}

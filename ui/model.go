@@ -108,7 +108,7 @@ func (m *Model) route(msg tea.Msg) {
 	case tea.WindowSizeMsg:
 		m.width, m.height = clampSize(msg.Width, msg.Height)
 	case tea.KeyMsg:
-		m.awaited = nil
+		m.awaited, m.held = nil, heldResult{}
 		if m.role.accept(m, msg) {
 			m.typed(msg)
 		}
@@ -116,6 +116,7 @@ func (m *Model) route(msg tea.Msg) {
 		m.awaited = nil
 		if msg.Action == tea.MouseActionPress {
 			m.transit.skip()
+			m.held = heldResult{}
 		}
 		m.mouse(msg)
 	case buttonPress:

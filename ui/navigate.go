@@ -50,7 +50,7 @@ func redo(m *Model) {
 	before := m.at
 	m.begin("redo", func(out outcome) {
 		m.report(out, 0)
-		if m.mode.traits().narrated && out.Err == nil {
+		if m.mode.traits().narrated && !m.hasResult(out) {
 			m.selectForPlaying(m.view())
 			m.tell(before)
 		}

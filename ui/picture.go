@@ -12,7 +12,6 @@ import (
 
 	"github.com/muesli/termenv"
 
-	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -164,11 +163,15 @@ func (p Picture) screen(s *script.Script) (*headless, error) {
 // runLines runs the lines of the script, and calls done with the outcome of each. A violated
 // property does not end the script.
 func (h *headless) runLines(done func(engine.Outcome)) error {
+	stored := session.StoredIn(h.script)
+	if err := h.engine.Pin(stored); err != nil {
+		return err
+	}
 	for _, l := range h.script.Lines {
 		h.overlay = nil
-		out := h.engine.Run(l.Command.String())
-		if out.Err != nil && !errors.As(out.Err, new(*cluster.Violated)) {
-			return &script.Error{Name: h.script.Name, Line: l.Number, Err: out.Err}
+		out := h.engine.RunLine(l)
+		if err := stored.Ran(l, out.Lab, out.Err); err != nil {
+			return err
 		}
 		done(out)
 	}
@@ -177,6 +180,7 @@ func (h *headless) runLines(done func(engine.Outcome)) error {
 			return &script.Error{Name: h.script.Name, Line: h.script.Lines[n-1].Number, Err: err}
 		}
 	}
+	h.warnOfDifference(stored)
 	return nil
 }
 

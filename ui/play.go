@@ -94,6 +94,9 @@ func (labMode) playNext(m *Model) {
 		switch {
 		case out.Err != nil:
 			m.report(out, 0)
+		case m.problemOf(out) != "":
+			m.report(out, 0)
+			m.holdResult()
 		case m.play.Replays() && !m.past():
 			m.play.Pause()
 			m.showNote(cmp.Or(m.Say(m.mode.traits().newest), m.F("this is the newest step; %s runs new steps", m.keyOf("play"))))

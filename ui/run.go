@@ -297,7 +297,11 @@ func (o Options) model() (*Model, error) {
 
 // lab returns a screen with a new lab.
 func (o Options) lab() (*Model, error) {
-	lines, err := o.lines()
+	s, err := o.readScript()
+	if err != nil {
+		return nil, usageError(err)
+	}
+	lines, err := o.lines(s)
 	if err != nil {
 		return nil, usageError(err)
 	}
@@ -307,15 +311,27 @@ func (o Options) lab() (*Model, error) {
 	}
 	m := newModel(o.role.newSession(o), o.palette(), lines...)
 	lab := labMode{keepsFiles: o.DataDir != ""}
-	m.ports, m.mode = ports, lab
+	m.ports, m.mode, m.saved = ports, lab, savedSessionOf(s)
 	if guides := o.told || o.example != nil; guides || o.commands == nil {
 		m.mode = &narrator{labMode: lab, guides: guides, example: o.example, script: lines, paused: o.paused}
 	}
 	return m, nil
 }
 
-// lines returns the lines that run at the start. The first one is a cluster command.
-func (o Options) lines() ([]string, error) {
+// readScript returns the script that the user has named, nil for none.
+func (o Options) readScript() (*script.Script, error) {
+	if o.Script == "" || o.commands != nil || o.example != nil {
+		return nil, nil
+	}
+	s, err := script.Open(o.Script, os.Stdin)
+	if err == nil && slices.ContainsFunc(s.Lines, func(l script.Line) bool { return l.Command.StartsCluster() }) {
+		s.UseRaft(o.Raft)
+	}
+	return s, err
+}
+
+// lines returns the lines that run at the start. The first one is a cluster command. s is the result of readScript.
+func (o Options) lines(s *script.Script) ([]string, error) {
 	if o.commands != nil {
 		return o.commands, nil
 	}
@@ -323,14 +339,7 @@ func (o Options) lines() ([]string, error) {
 	if o.example != nil {
 		return commandsOf(o.example.scriptOn(o.Raft).Lines), nil
 	}
-	if o.Script != "" {
-		s, err := script.Open(o.Script, os.Stdin)
-		if err != nil {
-			return nil, err
-		}
-		if slices.ContainsFunc(s.Lines, func(l script.Line) bool { return l.Command.StartsCluster() }) {
-			s.UseRaft(o.Raft)
-		}
+	if s != nil {
 		lines = commandsOf(s.Lines)
 		if len(lines) > 0 && s.Lines[0].Command.StartsCluster() {
 			return lines, nil

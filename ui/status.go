@@ -12,6 +12,7 @@ import (
 type statusRow struct {
 	language *lang.Language
 	status   frame.Status
+	held     heldResult
 }
 
 func (s *statusRow) showNote(note string) { s.status = frame.Status{Note: note} }

@@ -22,14 +22,6 @@ func (m *Model) endedIdle() bool {
 	return idle
 }
 
-// answered reports whether the output of a command is more important than the story of the shown step.
-func (m *Model) answered(out outcome) bool {
-	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil {
-		return !m.mode.traits().narrated || !m.endedIdle() // a narrator says it too
-	}
-	return m.Say(out.Output) != "" && !out.moved
-}
-
 // readyCaption returns the caption of the Ready that the shown step takes or processes, "" for none. It gives way to the
 // story if a stage has brought news, and while the cluster plays, because nobody could read each one.
 func (m *Model) readyCaption() string {

@@ -1,0 +1,23 @@
+package engine
+
+import (
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+)
+
+// Pin prepares the lines of a saved session for RunLine. The driver must be a *session.Session.
+func (e *Engine) Pin(stored *session.Stored) error {
+	e.using.Lock()
+	defer e.using.Unlock()
+	return stored.Pin(e.driver.(*session.Session))
+}
+
+// RunLine is Run for a line of a script. The driver must be a *session.Session.
+func (e *Engine) RunLine(l script.Line, options ...session.Option) Outcome {
+	e.using.Lock()
+	defer e.using.Unlock()
+	return e.work(l.Command.String(), func() (say.Sayer, error) {
+		return e.driver.(*session.Session).Run(l.Command, options...)
+	})
+}
