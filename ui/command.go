@@ -273,6 +273,8 @@ func (m *Model) report(out outcome, left int) {
 		if problem := m.problemOf(out); problem != "" {
 			output = m.joined(problem, output)
 			m.status.Note, m.status.Error = output, true
+		} else if value := m.readValue(out); value != "" {
+			m.status.Note = m.joined(value, output)
 		} else if output == "" || !m.answered(out) {
 			m.mode.describe(m, out, &m.status)
 		}

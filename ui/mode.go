@@ -145,6 +145,9 @@ func (labMode) describe(m *Model, out outcome, s *frame.Status) {
 		s.Note = m.Say(story.Taken(m.trace.step(out.First)))
 	case out.Made() == 0 && out.Spec.Does(command.RunsUntil):
 		s.Note = m.T("the condition holds already")
+	case out.Made() == 0 && out.Spec != nil && out.Spec.Checks:
+		s.Note = m.T("the check holds")
+	case out.Spec != nil && out.Spec.OfSession() && out.Made() == 0: // such as "clear", which needs no steps
 	case out.Made() == 0:
 		s.Note = m.T("nothing to do")
 	case out.Made() > 1:

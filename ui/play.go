@@ -94,7 +94,7 @@ func (labMode) playNext(m *Model) {
 		switch {
 		case out.Err != nil:
 			m.report(out, 0)
-		case m.problemOf(out) != "":
+		case m.problemOf(out) != "" || m.readValue(out) != "":
 			m.report(out, 0)
 			m.holdResult()
 		case m.play.Replays() && !m.past():

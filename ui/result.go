@@ -1,11 +1,14 @@
 package ui
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 )
@@ -23,8 +26,26 @@ func (m *Model) answered(out outcome) bool {
 
 // hasResult reports whether the status row has the result of a command that report has shown.
 func (m *Model) hasResult(out outcome) bool {
-	return out.Err != nil || m.status.Error || m.answered(out)
+	return out.Err != nil || m.status.Error || m.answered(out) || m.readValue(out) != ""
 }
+
+// readValue returns the last answer that a get or a read has received during a command, "" for none.
+func (m *Model) readValue(out outcome) string {
+	if out.Spec.Does(command.RunsToReady) { // the caption of the Ready is its result
+		return ""
+	}
+	for step := out.Steps - 1; step >= max(out.First, m.trace.oldest); step-- {
+		for _, e := range slices.Backward(m.trace.step(step).Events) {
+			if e.Kind == view.Got || e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest {
+				return m.Say(say.Cut(m.Say(e), maxReadValue))
+			}
+		}
+	}
+	return ""
+}
+
+// maxReadValue is the length of an answer that fits into the status row of a small screen.
+const maxReadValue = 140
 
 // problemOf says that raft has refused a command, or which nodes have failed in it. It returns "" for neither.
 func (m *Model) problemOf(out outcome) string {

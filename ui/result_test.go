@@ -74,6 +74,9 @@ func resultsOf(m *Model, out *engine.Outcome) (texts []string) {
 			if e.Kind == view.Stopped && e.StopCause() == view.StoppedByFailure {
 				texts = append(texts, m.Say(out.Lab.View().Node(e.Node).Failure))
 			}
+			if e.Kind == view.Got {
+				texts = append(texts, m.Say(e))
+			}
 		}
 	}
 	return texts
@@ -99,7 +102,7 @@ func TestAResultReachesTheUser(t *testing.T) {
 				s.m.overlay = nil
 				s.press(fmt.Sprint(1 + d(9)))
 				_, _ = unseen.Do(line)
-				line = d.One(d.Action(), d.Action(), d.Line(isQuick), d.One("undo", "redo", "back 5", "fail-disk 2 at save-wal"))
+				line = d.One(d.Action(), d.Action(), d.Line(isQuick), d.One("undo", "redo", "back 5", "get x", "fail-disk 2 at save-wal"))
 			}
 			got, err := s.m.engine.Saved()
 			if want, _ := unseen.Saved(); got != want || err != nil {
@@ -107,6 +110,12 @@ func TestAResultReachesTheUser(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheAnswerToAReadIsAResult(t *testing.T) {
+	s := openNarrated(t, "cluster\nuntil leader != 0\nput x 7\nsettle")
+	s.do("read x", "settle")
+	s.status("settle", "read x (request 2) is answered by n")
 }
 
 func TestAResultStaysWhileTheClusterPlays(t *testing.T) {
