@@ -1,6 +1,9 @@
 package command
 
 import (
+	"strings"
+	"unicode/utf8"
+
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/say"
@@ -23,9 +26,12 @@ const maxPrinted = 1 << 16
 
 // printValue runs the command "print".
 func printValue(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
-	value, err := a["EXPR"].(*condition.Expression).Fresh().Value(&l.Step(at).View)
+	value, rest, err := a["EXPR"].(*condition.Expression).Fresh().Excerpt(&l.Step(at).View, utf8.UTFMax*maxPrinted)
 	if err != nil {
 		return nil, say.Errorf("%s: %w", "print", err)
+	}
+	if rest != "" {
+		value = strings.ToValidUTF8(value, "") + "…"
 	}
 	return say.Line("%s", say.Cut(value, maxPrinted)), nil
 }

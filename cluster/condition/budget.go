@@ -26,7 +26,11 @@ const (
 var ErrLimit = say.Errorf("the condition needs too much work; one evaluation can have %d operations and %d MiB of text", maxWork, maxBytes>>20)
 
 // budget counts what an evaluation has used. Its methods panic at a limit, and expr returns that as an error.
-type budget struct{ work, bytes, ranges int }
+type budget struct {
+	work, bytes, ranges int
+	// readMessage is set when a whole message was read.
+	readMessage bool
+}
 
 func (b *budget) exceeded() bool { return b.work > maxWork || b.bytes > maxBytes }
 
@@ -62,6 +66,7 @@ func (b *budget) read(v reflect.Value, depth int) {
 		}
 	case reflect.Struct:
 		b.spend(v.NumField(), 0)
+		b.readMessage = b.readMessage || v.Type() == reflect.TypeFor[message]()
 		for i := range v.NumField() {
 			b.read(v.Field(i), depth+1)
 		}

@@ -37,6 +37,28 @@ type evaluator struct {
 	machine vm.VM
 	reader  reader
 	budget  budget
+	// held estimates the bytes of all values that the evaluations have made. The machine can still point to them.
+	held int
+}
+
+// maxHeld limits evaluator.held between two evaluations.
+const maxHeld = 1 << 20
+
+// reusable ends an evaluation. It returns the evaluator for the next one, or nil if it may keep too much memory.
+func (e *evaluator) reusable() *evaluator {
+	const elementBytes = 16
+	if e.held += e.budget.bytes + elementBytes*(e.budget.work+e.budget.ranges) + e.reader.entryBytes; e.held > maxHeld {
+		return nil
+	}
+	return e
+}
+
+// run evaluates a program in the view that the reader has read.
+func (e *evaluator) run(program *vm.Program) (any, error) {
+	if e.reader.entryBytes > maxBytes {
+		return nil, ErrLimit
+	}
+	return e.machine.Run(program, &e.reader.env)
 }
 
 // Compile compiles a condition. The error is one line with the column of the mistake. For an
@@ -77,6 +99,8 @@ func (c *Condition) begin(v *view.View) {
 	c.reader.read(v)
 }
 
+func (c *Condition) end() { c.evaluator = c.reusable() }
+
 // String returns the condition's text.
 func (c *Condition) String() string { return c.text }
 
@@ -91,10 +115,11 @@ func (c *Condition) Holds(v *view.View) (bool, error) {
 // HoldsWith is Holds with the meaning that a name had when a session was saved.
 func (c *Condition) HoldsWith(v *view.View, p pin.Pin) (bool, error) {
 	c.begin(v)
+	defer c.end()
 	if p.Available != nil && c.reader.used["available"] {
 		c.reader.env.Available = p.Available(v)
 	}
-	out, err := c.machine.Run(c.program, &c.reader.env)
+	out, err := c.run(c.program)
 	if err != nil {
 		return false, c.runtimeError(err)
 	}
@@ -116,7 +141,7 @@ func (e *evaluator) runtimeError(err error) error {
 	case at.Message == overBudget:
 		return exprLimit{atColumn(at.Column, at.Message)}
 	}
-	return atColumn(at.Column, shorten(strings.ReplaceAll(at.Message, "\n", " ")))
+	return atColumn(at.Column, withoutAddresses(strings.ReplaceAll(shorten(at.Message), "\n", " ")))
 }
 
 // exprLimit is the error for a million elements of ranges or repetitions. It matches ErrLimit.

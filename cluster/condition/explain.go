@@ -4,7 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
@@ -22,6 +24,7 @@ import (
 // The parts are names, members and calls. Together they have the budget of one evaluation.
 func (c *Condition) Explain(v *view.View) say.Sayer {
 	c.begin(v)
+	defer c.end()
 	lines := []any{c.text}
 	for _, part := range c.parts() {
 		if value, ok := c.value(part); ok {
@@ -42,14 +45,14 @@ func (e *evaluator) value(part string) (value any, ok bool) {
 		return nil, false
 	}
 	e.budget.ranges = 0
-	out, err := e.machine.Run(program, &e.reader.env)
+	out, err := e.run(program)
 	if errors.Is(err, ErrUnknown) {
 		return say.Word("unknown"), true
 	}
 	if err != nil {
 		return say.New("unknown: %v", e.runtimeError(err)), !e.budget.exceeded()
 	}
-	text := format(out)
+	text := e.reader.format(out)
 	e.budget.bytes += len(text)
 	return shorten(text), true
 }
@@ -94,14 +97,20 @@ func (p *parts) Visit(n *ast.Node) {
 	*p = append(slices.DeleteFunc(*p, func(part ast.Node) bool { return part == inner }), *n)
 }
 
-// format returns a value as a condition would write it. The keys of a map are sorted.
-func format(value any) string {
-	verb := "%v"
-	switch value.(type) {
+// format returns a value as a condition would write it. The keys of a map are sorted. Only the part that shorten keeps is
+// complete.
+func (r *reader) format(value any) string {
+	switch value := value.(type) {
 	case nil:
 		return "nil"
-	case string, []string, map[string]string:
-		verb = "%q"
+	case string:
+		return strconv.Quote(beginning(value))
+	case []string:
+		return fmt.Sprintf("%q", say.Each(value[:min(len(value), maxLength)], beginning))
+	case map[string]string:
+		return strings.TrimPrefix(fmt.Sprintf("%q", value), "map")
 	}
-	return strings.TrimPrefix(fmt.Sprintf(verb, value), "map")
+	return strings.TrimPrefix(r.sprint(value), "map")
 }
+
+func beginning(text string) string { return text[:min(len(text), maxLength+utf8.UTFMax)] }

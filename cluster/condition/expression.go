@@ -1,6 +1,7 @@
 package condition
 
 import (
+	"math"
 	"reflect"
 	"strings"
 
@@ -39,35 +40,58 @@ func (x *Expression) String() string { return x.text }
 // Value returns the whole value in v, in one line. A node, an entry and a message have all their fields, with ? for one that
 // the source of v does not know. The errors are those of Condition.Holds.
 func (x *Expression) Value(v *view.View) (string, error) {
+	text, _, err := x.Excerpt(v, math.MaxInt)
+	return text, err
+}
+
+// Excerpt returns at most limit bytes of what Value returns, without making the rest. digest tells values with the same
+// beginning apart. It is "" if the text is complete.
+func (x *Expression) Excerpt(v *view.View, limit int) (text, digest string, err error) {
 	if x.evaluator == nil {
 		x.evaluator, _ = newEvaluator(x.text) // CompileExpression has checked the text
-		if !isScalar(x.program.Node().Type()) {
+		if !x.isScalar() {
 			x.reader.useWholeValues()
 		}
 	}
-	x.budget = budget{}
-	x.reader.read(v)
-	value, err := x.machine.Run(x.program, &x.reader.env)
+	defer func() { x.evaluator = x.reusable() }()
+	value, err := x.evaluate(v)
+	if mayUseEntries := x.budget.readMessage || x.reader.computesField; mayUseEntries && !x.isScalar() && !x.reader.used["entries"] {
+		x.reader.used["entries"] = true // they can be large, so the first evaluation has left them out
+		value, err = x.evaluate(v)
+	}
 	if err != nil {
-		return "", x.runtimeError(err)
+		return "", "", err
 	}
-	if !x.budget.canRead(value) {
-		return "", ErrLimit
-	}
-	return x.reader.literal(value), nil
+	out := excerpt{reader: &x.reader, limit: limit}
+	out.value(value)
+	return string(out.text), out.digest(), nil
 }
 
-func isScalar(t reflect.Type) bool {
-	switch t.Kind() {
+// evaluate returns the value in v, if the budget also allows reading all of it.
+func (e *evaluator) evaluate(v *view.View) (any, error) {
+	e.budget = budget{}
+	e.reader.read(v)
+	value, err := e.run(e.program)
+	if err != nil {
+		return nil, e.runtimeError(err)
+	}
+	if !e.budget.canRead(value) {
+		return nil, ErrLimit
+	}
+	return value, nil
+}
+
+func (e *evaluator) isScalar() bool {
+	switch e.program.Node().Type().Kind() {
 	case reflect.Bool, reflect.Int, reflect.Uint64, reflect.String:
 		return true
 	}
 	return false
 }
 
-// useWholeValues makes the reader also fill the fields that an expression does not name.
+// useWholeValues makes the reader also fill the fields that an expression does not name, except the entries of messages.
 func (r *reader) useWholeValues() {
-	names := []string{"kv", "progress", "entries"}
+	names := []string{"kv", "progress"}
 	if r.used["$env"] {
 		names = append(names, envNames...)
 	}

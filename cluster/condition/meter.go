@@ -52,6 +52,7 @@ func (b *budget) compile(text string, r *reader, options ...expr.Option) (*vm.Pr
 		m.charge(n)
 	}
 	r.guard(m, &tree.Node)
+	ast.Walk(&tree.Node, stabilizer{r, m})
 	return compiler.Compile(tree, config)
 }
 
@@ -208,12 +209,17 @@ func (m *meter) prepay(operation string, operands ...*ast.Node) {
 
 // observe replaces an expression by a call that gives its value to f, and returns the value.
 func (m *meter) observe(n *ast.Node, f func(value any)) {
-	name := "observe " + strconv.Itoa(len(m.config.Functions))
-	m.config.Functions[name] = &builtin.Function{Name: name, Func: func(args ...any) (any, error) {
+	m.replace(n, *n, func(args ...any) (any, error) {
 		f(args[0])
 		return args[0], nil
-	}}
-	call := &ast.CallNode{Callee: &ast.IdentifierNode{Value: name}, Arguments: []ast.Node{*n}}
+	})
+}
+
+// replace replaces an expression by a call of f, whose result has the same type.
+func (m *meter) replace(n *ast.Node, argument ast.Node, f func(args ...any) (any, error)) {
+	name := "added " + strconv.Itoa(len(m.config.Functions))
+	m.config.Functions[name] = &builtin.Function{Name: name, Func: f}
+	call := &ast.CallNode{Callee: &ast.IdentifierNode{Value: name}, Arguments: []ast.Node{argument}}
 	call.SetNature(*(*n).Nature())
 	ast.Patch(n, call)
 }

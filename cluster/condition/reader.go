@@ -21,6 +21,8 @@ type reader struct {
 	// used has the names in the condition, and its strings, because expr parses the field .kv as
 	// the string "kv".
 	used map[string]bool
+	// computesField is set if the name of a field is known only during the evaluation.
+	computesField bool
 	// wrongNode is the error for a number in the condition that no node can have, as in node(12).
 	// It is nil if there is none.
 	wrongNode error
@@ -29,6 +31,8 @@ type reader struct {
 	// nodes caches the values of node(N). A view.Node never changes, so the same pointer
 	// has the same values.
 	nodes map[view.NodeID]cached
+	// entryBytes is the size of the entries in env.Messages. Above maxBytes, they are not all decoded.
+	entryBytes int
 }
 
 // cached has the values of a node.
@@ -84,7 +88,7 @@ func (r *reader) read(v *view.View) {
 	if r.view != nil && len(r.view.Nodes) != len(v.Nodes) {
 		clear(r.nodes) // a new node can change the numbers of others
 	}
-	r.view = v
+	r.view, r.entryBytes = v, 0
 	r.env = env{
 		Tick: v.Tick, Step: v.Step, Leader: v.Number(v.KnownLeader()), Term: int(v.Term()),
 		Leaders:  say.Each(v.Leaders(), v.Number),
@@ -107,7 +111,12 @@ func (r *reader) read(v *view.View) {
 
 // message returns a message in flight. It decodes the entries only if the condition uses them.
 func (r *reader) message(m view.InFlight) message {
-	if !r.used["entries"] {
+	if r.used["entries"] {
+		for i := range m.Entries {
+			r.entryBytes += m.Entries[i].Size()
+		}
+	}
+	if !r.used["entries"] || r.entryBytes > maxBytes {
 		plain := *m.Message
 		plain.Entries, m.Message = nil, &plain
 	}

@@ -56,6 +56,7 @@ func (r *reader) guardField(m *meter, of, field *ast.Node) {
 		m.observe(of, func(value any) { r.checkField(value, name.Value) })
 		return
 	}
+	r.computesField = true
 	var owner any
 	m.observe(of, func(value any) { owner = value })
 	m.observe(field, func(value any) {
