@@ -22,8 +22,10 @@ func (l *Lab) Keep(steps int) {
 const (
 	// largeBytes is the size from which a step is large. It is about the size of a usual step.
 	largeBytes = 512
-	// minLargeBytes is the room for large steps in a lab that keeps only a few steps.
+	// minLargeBytes is the room for large steps in a live cluster that keeps only a few steps. minLabBytes is that in
+	// a lab, of which a guest has many.
 	minLargeBytes = 16 << 20
+	minLabBytes   = 4 << 20
 	// entryBytes is about the memory that steps keep for an applied put without its data: its entry, its events and
 	// its part of the store.
 	entryBytes = 1024
@@ -53,7 +55,10 @@ func (l *largeSteps) add(s *view.Step) (stay int) {
 		return 0
 	}
 	l.list, l.bytes = append(l.list, largeStep{s.Step, size}), l.bytes+size
-	room := max(l.keep*largeBytes, minLargeBytes)
+	room := max(l.keep*largeBytes, minLabBytes)
+	if l.live {
+		room = max(room, minLargeBytes)
+	}
 	if l.bytes <= room {
 		return 0
 	}

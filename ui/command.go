@@ -130,7 +130,7 @@ func (m *Model) runScript(lines []string, atStart bool) {
 		if left > 0 && out.Err == nil {
 			m.runScript(lines[1:], atStart)
 		}
-	})
+	}, optionsInScript(lines)...)
 }
 
 // expects reports whether a line of a script expects a violation.

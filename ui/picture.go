@@ -57,7 +57,7 @@ func (p Picture) Screenshot(at int, file string) (picture string, err error) {
 		return "", err
 	}
 	defer func() { err = errors.Join(err, h.engine.Close()) }()
-	if err := h.runLines(h.showOutcome); err != nil {
+	if err := h.runLines(optionsInScript, h.showOutcome); err != nil {
 		return "", err
 	}
 	if at != Newest && at < h.trace.oldest && p.Recording == nil {
@@ -92,7 +92,7 @@ func (h *headless) runAgain(p Picture, last int) error {
 	}
 	*h = *again
 	h.engine.StopAt(last)
-	if err := h.runLines(h.showOutcome); !errors.Is(err, engine.ErrStopped) {
+	if err := h.runLines(optionsInScript, h.showOutcome); !errors.Is(err, engine.ErrStopped) {
 		return err
 	}
 	h.showOutcome(h.engine.Run(""))
@@ -162,14 +162,15 @@ func (p Picture) screen(s *script.Script) (*headless, error) {
 
 // runLines runs the lines of the script, and calls done with the outcome of each. A violated
 // property does not end the script.
-func (h *headless) runLines(done func(engine.Outcome)) error {
+func (h *headless) runLines(options func(remaining []string) []session.Option, done func(engine.Outcome)) error {
 	stored := session.StoredIn(h.script)
 	if err := h.engine.Pin(stored); err != nil {
 		return err
 	}
-	for _, l := range h.script.Lines {
+	lines := say.Each(h.script.Lines, func(l script.Line) string { return l.Command.String() })
+	for i, l := range h.script.Lines {
 		h.overlay = nil
-		out := h.engine.RunLine(l)
+		out := h.engine.RunLine(l, options(lines[i:])...)
 		if err := stored.Ran(l, out.Lab, out.Err); err != nil {
 			return err
 		}
@@ -275,7 +276,8 @@ func (p Picture) film(pace time.Duration, add func(*grid.Grid, time.Duration), b
 		add(h.draw(), shownFor)
 		before, empty = h.at, false
 	}
-	err = h.runLines(func(out engine.Outcome) {
+	showsAll := func([]string) []session.Option { return nil }
+	err = h.runLines(showsAll, func(out engine.Outcome) {
 		h.drawSteps(out, p.From, func() { show(pace / stepsPerPace) })
 		h.showOutcome(out)
 		_ = h.selectNode(p.Node) // a later line can still add it

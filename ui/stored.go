@@ -27,8 +27,12 @@ func savedSessionOf(s *script.Script) *savedSession {
 // runFrom runs line i and the lines after it. At the end, it says if the replay differs from the file.
 func (s *savedSession) runFrom(m *Model, i int) {
 	line, left := s.script.Lines[i], len(s.script.Lines)-1-i
+	var options []session.Option
+	if left > 0 {
+		options = append(options, session.WithoutOutput)
+	}
 	run := func() engine.Outcome {
-		out := m.engine.RunLine(line)
+		out := m.engine.RunLine(line, options...)
 		if i == 0 && out.Err == nil { // now the screen has a cluster, and can show the progress
 			out.Err = m.engine.Pin(s.stored)
 		}

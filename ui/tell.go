@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
@@ -101,7 +102,7 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 			n.ends = append(n.ends, m.at)
 		}
 		n.run(m, lines[1:])
-	})
+	}, session.WithoutOutput)
 }
 
 // caption returns the example's own text for a step, "" for none.

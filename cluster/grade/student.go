@@ -244,7 +244,7 @@ func runStudent(on *session.Session, path string, lines []script.Line, steps int
 // which must not succeed in this way.
 func run(on *session.Session, c command.Command) error {
 	for {
-		_, err := on.Run(c)
+		_, err := on.Run(c, session.WithoutOutput)
 		if !errors.As(err, new(*cluster.Violated)) {
 			return markRefusal(c, err)
 		}

@@ -80,7 +80,7 @@ func (a *Attempt) verify() error {
 		if err := a.task.Limits.Admit(l.Command, a.Standing().Faults); err != nil {
 			return command.NewUnmet("task", say.New("the solution breaks a limit in line %d", l.Number), err)
 		}
-		if _, err := a.on.Run(l.Command, session.WithoutForecast); err != nil && !errors.As(err, new(*cluster.Violated)) {
+		if _, err := a.on.Run(l.Command, session.WithoutOutput); err != nil && !errors.As(err, new(*cluster.Violated)) {
 			return say.Errorf("line %d: %w", l.Number, err)
 		}
 	}

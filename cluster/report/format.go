@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
 
@@ -28,6 +29,8 @@ type writer interface {
 	// step is called with each step and the view before it, which is nil for the first step. command is
 	// the command that caused the step. It is "" for all steps of a command except its first.
 	step(command string, before *view.View, s *view.Step)
+	// options returns the options with which the commands run.
+	options() []session.Option
 	// done is called after each command with its result.
 	done(output say.Sayer, err error)
 	// end is called once with the result of the script. lab is nil if there is no cluster.
@@ -39,6 +42,7 @@ func Quiet(*bufio.Writer, *view.View) writer { return quietWriter{} }
 
 type quietWriter struct{}
 
+func (quietWriter) options() []session.Option           { return []session.Option{session.WithoutOutput} }
 func (quietWriter) begin(script.Line)                   {}
 func (quietWriter) step(string, *view.View, *view.Step) {}
 func (quietWriter) done(say.Sayer, error)               {}
@@ -94,6 +98,8 @@ func newTraceWriter(to *bufio.Writer, v *view.View) traceWriter {
 	}
 	return w
 }
+
+func (traceWriter) options() []session.Option { return nil }
 
 func (w traceWriter) begin(l script.Line) {
 	text := l.Command.String()

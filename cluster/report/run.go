@@ -95,7 +95,7 @@ func runLines(ctx context.Context, s *script.Script, expected *script.Comparison
 		if err := out.Flush(); err != nil {
 			return err
 		}
-		output, err := on.Run(l.Command)
+		output, err := on.Run(l.Command, w.options()...)
 		w.done(output, err)
 		return err
 	}

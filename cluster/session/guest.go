@@ -45,6 +45,30 @@ func (l *Limits) check(step int) error {
 	return say.Errorf("the cluster has %d steps, and no more are allowed here; the command \"cluster\" starts a new one", step)
 }
 
+const (
+	// maxGuestCommandBytes limits the commands that all branches of a guest's session keep for their replays.
+	maxGuestCommandBytes = 4 << 20
+	// commandBytes is what a kept command counts in addition to its text.
+	commandBytes = 200
+)
+
+// checkCommands returns an error if a guest's session has no room for a further command.
+func (s *Session) checkCommands() error {
+	if s.limits == nil {
+		return nil
+	}
+	size := 0
+	for _, b := range s.branches {
+		for i := range b.done {
+			size += commandBytes + len(b.done[i].text)
+		}
+	}
+	if size < maxGuestCommandBytes {
+		return nil
+	}
+	return say.Errorf("the commands of your clusters have more than %d MiB; \"cluster\" starts a new one, and delete-branch deletes an old one", maxGuestCommandBytes>>20)
+}
+
 // quota returns the limit of the files, nil for none.
 func (l *Limits) quota() *disk.Quota {
 	if l == nil {

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -51,6 +52,8 @@ const (
 	Continued
 	// WithoutForecast saves the replay of "check" and "why leader", for a caller that does not show their output.
 	WithoutForecast
+	// WithoutOutput is for a caller that shows no output at all. It also saves the replays of "stack" and "can".
+	WithoutOutput
 )
 
 // redone marks a command that "redo" runs. Like any replay, it does not stop at breakpoints.
@@ -182,6 +185,8 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 // runOnBranch runs a command at the shown step of a lab or of a live cluster, which is locked.
 func (s *Session) runOnBranch(c command.Command, options []Option) (output say.Sayer, err error) {
 	switch {
+	case slices.Contains(options, WithoutOutput) && s.current.needsNoRun(c):
+		return nil, nil
 	case c.Spec.Does(command.RunsToReady) && s.past():
 		return s.nextRecorded(c, options)
 	case c.Spec.Does(command.GivesState):
@@ -200,7 +205,7 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 	default:
 		output, err = s.act(c, options)
 	}
-	if err == nil && c.HasForecast() && !slices.Contains(options, WithoutForecast) {
+	if err == nil && c.HasForecast() && !slices.Contains(options, WithoutForecast) && !slices.Contains(options, WithoutOutput) {
 		output = s.withForecast(output)
 	}
 	return output, err
@@ -315,7 +320,9 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 		output, err = c.Spec.Look(b.lab, b.at(), c.Args)
 	}
 	if err == nil && output == nil && b.shown < 0 {
-		b.remember(c, completed, false)
+		if err = s.checkCommands(); err == nil {
+			b.remember(c, completed, false)
+		}
 	}
 	return output, err
 }
@@ -324,7 +331,7 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 // shown or because it belongs to a lesson, the command runs on a new branch. That branch is removed again
 // if the command makes no step, or if another branch has the same steps already.
 func (s *Session) act(c command.Command, options []Option) (output say.Sayer, err error) {
-	if err := s.limits.checkFiles(); err != nil {
+	if err := cmp.Or(s.limits.checkFiles(), s.checkCommands()); err != nil {
 		return nil, err
 	}
 	if s.inAttempt() {

@@ -25,7 +25,8 @@ type trigger interface {
 // reading is what a trigger has found at a step.
 type reading struct {
 	holds bool
-	value string
+	// value has at most maxWatched bytes, and digest stands for the others.
+	value, digest string
 	// err is the error of the evaluation, for example because an entry does not exist. Then the other fields are zero.
 	err error
 }
@@ -85,20 +86,27 @@ type onChange struct{ *condition.Expression }
 func (onChange) noun() say.Word { return say.Word("watch") }
 
 func (t onChange) read(s *view.Step) reading {
-	value, err := t.Value(&s.View)
-	return reading{value: value, err: err}
+	value, digest, err := t.Excerpt(&s.View, maxWatched)
+	return reading{value: value, digest: digest, err: err}
 }
 
 func (t onChange) reason(before, after reading) *say.Text {
-	if before.value == after.value {
+	if before.value == after.value && before.digest == after.digest {
 		return nil
+	}
+	if before.value == after.value {
+		return say.New("%s has changed after its first %d KiB", t.String(), maxWatched>>10)
 	}
 	skip := skippable(before.value, after.value)
 	return say.New("%s: %s → %s", t.String(), before.shown(skip), after.shown(skip))
 }
 
-// maxShown is the length at which a watch cuts a value.
-const maxShown = 60
+const (
+	// maxShown is the length at which a watch cuts a value.
+	maxShown = 60
+	// maxWatched is the number of bytes that a watch keeps of a value.
+	maxWatched = 64 << 10
+)
 
 // skippable returns how many bytes at the beginning of two values are left out, so that their first difference is shown.
 func skippable(a, b string) int {
