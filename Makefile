@@ -135,6 +135,8 @@ bench:
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
 	GOMAXPROCS=1 go test ./ui $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 3
 	go test ./ui $(BENCH) BackInTheDiskView -benchtime 20x
+	go test ./ui $(BENCH) LargeValues -benchtime 5x -timeout 30m
+	go test ./ui $(BENCH) StudentAtAllLimits -benchtime 1x
 	go test ./ui $(BENCH) FirstFrame -benchtime 20x
 	go test ./ui $(BENCH) KeyToFrame/pty -benchtime 200x
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x

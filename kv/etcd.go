@@ -193,6 +193,9 @@ func rangeOf(message []byte) Range {
 // WrittenKeys returns the keys that an entry writes or deletes. For a transaction of etcd, these are all keys that it
 // can write, because the entry does not say which branch was executed. It returns nil for entries without keys.
 func WrittenKeys(data []byte) []Range {
+	if p, ok := peekOwn(data, len(data), 0); ok {
+		return []Range{{From: p.Key}}
+	}
 	if r, ok := request(data); ok {
 		return writtenKeys(nil, r)
 	}

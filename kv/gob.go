@@ -59,7 +59,10 @@ func (p Put) Encode() []byte {
 }
 
 // decodeOwn reads a result of Encode. If ok is false, package gob must decide what the data is.
-func decodeOwn(data []byte) (p Put, ok bool) {
+func decodeOwn(data []byte) (p Put, ok bool) { return peekOwn(data, len(data), len(data)) }
+
+// peekOwn is decodeOwn for the first bytes of the key and of the value.
+func peekOwn(data []byte, keyBytes, valBytes int) (p Put, ok bool) {
 	data, hasHeader := bytes.CutPrefix(data, header)
 	message, after, _ := cutBytes(data)
 	rest, hasType := bytes.CutPrefix(message, typeID)
@@ -78,7 +81,7 @@ func decodeOwn(data []byte) (p Put, ok bool) {
 			ok = false
 		}
 	}
-	p.Key, p.Val = string(key), string(val)
+	p.Key, p.Val = string(key[:min(len(key), keyBytes)]), string(val[:min(len(val), valBytes)])
 	return p, ok && len(rest) == 1
 }
 

@@ -21,9 +21,14 @@ func KeysOf(states ...*State) Keys {
 }
 
 // From returns the first key that is not below key. ok is false if there is none.
-func (k Keys) From(key string) (first string, ok bool) {
+func (k Keys) From(key string) (first string, ok bool) { return k.from(key, false) }
+
+func (k Keys) from(key string, skipsKey bool) (first string, ok bool) {
 	for _, s := range k.states {
 		mapOf(s.content()).Ascend(key, func(next, _ string) bool {
+			if skipsKey && next == key {
+				return true
+			}
 			if !ok || next < first {
 				first, ok = next, true
 			}
@@ -34,9 +39,7 @@ func (k Keys) From(key string) (first string, ok bool) {
 }
 
 // Behind returns the first key above key. ok is false if there is none.
-func (k Keys) Behind(key string) (next string, ok bool) {
-	return k.From(key + "\x00") // no string is between the two
-}
+func (k Keys) Behind(key string) (next string, ok bool) { return k.from(key, true) }
 
 // Before returns the last key below key. ok is false if there is none.
 func (k Keys) Before(key string) (last string, ok bool) {

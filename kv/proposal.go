@@ -23,6 +23,18 @@ func Decode(data []byte) (Put, error) {
 	return p, err
 }
 
+// Peek is like Decode, but returns at most maxBytes of the key and of the value. For a result of Encode, its cost does not
+// depend on the rest.
+func Peek(data []byte, maxBytes int) (p Put, err error) {
+	p, ok := peekOwn(data, maxBytes, min(maxBytes, len(data))+standInHead)
+	if !ok {
+		p, err = decode(data)
+	}
+	p.Val = textOf(p.Val)
+	p.Key, p.Val = p.Key[:min(len(p.Key), maxBytes)], p.Val[:min(len(p.Val), maxBytes)]
+	return p, err
+}
+
 // decode is like Decode, but the value can be a stand-in.
 func decode(data []byte) (Put, error) {
 	if p, ok := decodeOwn(data); ok {

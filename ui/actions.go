@@ -293,7 +293,7 @@ func openInspector(m *Model) {
 }
 
 func (m *Model) showDescription(about *inspect.Description) {
-	m.overlay = &pager{dialog.Pager{Title: m.Say(about.Title), Lines: about.Lines, Text: about.Text(), Cause: about.CauseStep()}}
+	m.overlay = &pager{dialog.Pager{Title: m.Say(about.Title), Lines: about.Lines, Whole: about.Text, Cause: about.CauseStep()}}
 }
 
 func copySelected(m *Model) {

@@ -175,6 +175,7 @@ func (m *Model) layout() frame.Layout { return scene.Layout(m.frame(), m.width, 
 func (m *Model) frame() *frame.Frame {
 	f := m.transit.content(&m.viewer)
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
+	f.Status.Line = briefLine(f.Status.Line)
 	if f.Touch = m.appearance.touch; f.Touch {
 		f.Remapped = m.buttons // the page has no configuration
 	}

@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
@@ -129,15 +130,17 @@ func toggleFollow(m *Model) {
 // followItems returns a menu item for each filter that fits item t.
 func followItems(f *frame.Frame, t frame.Item) []item {
 	var items []item
-	add := func(key, does, text string) {
+	// text is shown, and whole makes the filter.
+	addLong := func(key, does, text string, whole func() string) {
 		filterBy := func(m *Model) {
 			m.showEvents()
-			f, _ := filter.ParseIn(m.view(), text) // the text is a valid filter
+			f, _ := filter.ParseIn(m.view(), whole()) // the text is a valid filter
 			m.setFilter(f)
 			m.showNote(m.F("following %s; %s shows all events again", text, m.keyOf("follow")))
 		}
 		items = append(items, item{key: key, does: does, about: "/" + text, act: filterBy})
 	}
+	add := func(key, does, text string) { addLong(key, does, text, func() string { return text }) }
 	node, keys, kind, message := subjects(f, t)
 	if node != 0 {
 		add("n", f.F("the node %v", node), filter.Term("node", f.View().Word(node)))
@@ -149,7 +152,8 @@ func followItems(f *frame.Frame, t frame.Item) []item {
 		add("m", f.F("the message #%d", message), fmt.Sprintf("#%d", message))
 	}
 	for i, key := range keys[:min(len(keys), 9)] {
-		add(fmt.Sprint(i+1), f.F("the key %s", key), filter.Term("key", key))
+		shown := say.Shorten(key, view.BriefBytes)
+		addLong(fmt.Sprint(i+1), f.F("the key %s", shown), filter.Term("key", shown), func() string { return filter.Term("key", key) })
 	}
 	return items
 }

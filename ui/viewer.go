@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"raftviz/cluster"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
@@ -60,7 +61,7 @@ func (v *viewer) content() *frame.Frame {
 		Found:      v.found,
 		RealSource: v.realSource,
 		Unfolded:   v.unfolded,
-		Commands:   v.state.Command,
+		Commands:   func(i int) string { return briefLine(v.state.Command(i)) },
 	}
 	if v.trace.lab != nil {
 		f.Breaches = v.trace.lab.Breaches(v.at)
@@ -80,7 +81,7 @@ func (v *viewer) content() *frame.Frame {
 func (v *viewer) grow(lab *cluster.Lab, steps int) {
 	if lab != v.trace.lab {
 		v.trace, v.summary = trace{lab: lab}, summary.Summary{}
-		*v.language = v.language.Naming(lab.View())
+		*v.language = v.language.Naming(lab.View()).Brief(true)
 		if v.found != nil {
 			v.found = filter.New(v.found.Filter, *v.language, v.raftLog, steps)
 		}
@@ -189,3 +190,6 @@ func (v *viewer) selectedStep() (step int, ok bool) {
 	}
 	return step, step >= v.trace.oldest && step <= v.trace.newest()
 }
+
+// briefLine cuts a command line that no row of a screen has room for.
+func briefLine(line string) string { return say.Shorten(line, maxWidth) }

@@ -124,9 +124,16 @@ func changed(before, after *view.View) []Node {
 
 // EventOf converts an event. The result has only the number or the position of the event's Subject.
 func EventOf(e view.Event) Event {
+	out := EventWithoutText(e)
+	out.Text = e.String()
+	return out
+}
+
+// EventWithoutText is EventOf without the field Text, which can have whole values.
+func EventWithoutText(e view.Event) Event {
 	out := Event{
 		Event: e.Kind.String(), Node: ID(e.Node), Peer: ID(e.Peer), Term: e.Term, Index: e.Index,
-		Count: int(e.Count), Bytes: int(e.Bytes), Synced: e.Synced, Text: e.String(),
+		Count: int(e.Count), Bytes: int(e.Bytes), Synced: e.Synced,
 	}
 	switch subject := e.Subject.(type) {
 	case *view.Message:

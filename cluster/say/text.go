@@ -6,6 +6,7 @@ package say
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -98,6 +99,8 @@ type Printer struct {
 	// NodeName returns the name of a member, "" if it has none. nil means that no member has a
 	// name. Members without names are printed as n1, n2, n3.
 	NodeName func(id uint64) string
+	// Brief cuts keys, values and other texts of any size, as a screen needs it: see Long.
+	Brief bool
 }
 
 // Printed is nil, except in tests that judge what raftviz says. There it is called for each text that is printed, and
@@ -129,6 +132,9 @@ func (p Printer) Sprintf(format string, args ...any) string {
 		Printed(format, args)
 	}
 	if p.Translate == nil && p.NodeName == nil {
+		if p.Brief {
+			return p.briefEnglish(format, args)
+		}
 		return fmt.Sprintf(strings.ReplaceAll(singular(format, args), "%w", "%v"), args...) // all Sayers have String
 	}
 	translated := args
@@ -142,6 +148,31 @@ func (p Printer) Sprintf(format string, args ...any) string {
 		}
 	}
 	return fmt.Sprintf(strings.ReplaceAll(singular(p.translate(format), args), "%w", "%v"), translated...)
+}
+
+// briefEnglish is Sprintf for a brief Printer without translations and names.
+func (p Printer) briefEnglish(format string, args []any) string {
+	cut := append(make([]any, 0, 8), args...) // usually on the stack
+	for i, a := range args {
+		if mayBeCut(a) {
+			cut[i] = p.Say(a)
+		}
+	}
+	return fmt.Sprintf(strings.ReplaceAll(singular(format, args), "%w", "%v"), cut...)
+}
+
+// mayBeCut reports whether a brief Printer can print a value differently from its method String.
+func mayBeCut(value any) bool {
+	switch value := value.(type) {
+	case *Text:
+		return value != nil && slices.ContainsFunc(value.Args, mayBeCut)
+	case joined:
+		return slices.ContainsFunc(value.items, mayBeCut)
+	case Sayer, error:
+		kind := reflect.TypeOf(value).Kind()
+		return kind > reflect.Uint64 && kind != reflect.String // not a number with a name, or a word
+	}
+	return false
 }
 
 // argument is a translated argument of a format.

@@ -162,7 +162,7 @@ func contains(e *raftpb.Entry, r *view.Request) bool {
 	if e == nil || e.Type != raftpb.EntryNormal || len(e.Data) == 0 || !bytes.Contains(e.Data, []byte(r.Key)) {
 		return false
 	}
-	p, err := kv.Decode(e.Data)
+	p, err := kv.Peek(e.Data, 0)
 	return err == nil && p.ID == r.ID
 }
 

@@ -44,7 +44,8 @@ func (t *tracer) tell(step int, format string, args ...any) {
 	for at > 0 && moments[at-1].Step > step {
 		at--
 	}
-	if !slices.ContainsFunc(moments, func(m Moment) bool { return m.Step == step && m.Text.String() == text.String() }) {
+	brief := say.Printer{Brief: true}
+	if !slices.ContainsFunc(moments, func(m Moment) bool { return m.Step == step && m.Text.In(brief) == text.In(brief) }) {
 		t.story.Moments = slices.Insert(moments, at, Moment{step, text})
 	}
 }

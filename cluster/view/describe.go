@@ -21,6 +21,9 @@ func SayData(e *raftpb.Entry) say.Sayer {
 	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
 		return say.Word("empty")
 	}
+	if e.Type == raftpb.EntryNormal && len(e.Data) > BriefBytes {
+		return say.New("%s", largeData(e.Data))
+	}
 	if e.Type == raftpb.EntryNormal {
 		return say.New("%s", kv.Describe(e.Data))
 	}
@@ -32,9 +35,7 @@ func SayData(e *raftpb.Entry) say.Sayer {
 }
 
 // SayEntries returns entries as one text: "2/5 put x=1, 2/6 empty".
-func SayEntries(es []raftpb.Entry) say.Sayer {
-	return say.Join(say.Each(es, func(e raftpb.Entry) say.Sayer { return SayEntry(&e) }), ", ")
-}
+func SayEntries(es []raftpb.Entry) say.Sayer { return entryList{es} }
 
 // DecodeConfChange returns the change in an entry of type EntryConfChange or EntryConfChangeV2. It returns
 // an error if the entry's data is malformed.

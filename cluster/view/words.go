@@ -123,7 +123,7 @@ var eventKinds = [endOfKinds]eventKind{
 	Omitted:  {"omitted", SubjectRule, Warning, "fault", sentence("%v did not %s (%v)", node, reason, subject)},
 	Violated: {"violated", SubjectViolation, Bad, "violation", sentence("%v", subject)},
 	Breached: {"breached", NoSubject, Warning, "", sentence("%s", reason)},
-	Noted:    {"noted", NoSubject, Usual, "", sentence("%s", reason)},
+	Noted:    {"noted", NoSubject, Usual, "", sentence("%s", note)},
 	Watched: {"watched", NoSubject, Usual, "member", either(count,
 		sentence("%v is watched from now on; %d steps of its process were skipped", node, count),
 		sentence("%v is watched from now on", node))},
@@ -333,6 +333,9 @@ func (r *Ready) String() string { return r.In(say.Printer{}) }
 
 // In returns the request with its number: "put x=1 (request 3)", "get x".
 func (r *Request) In(p say.Printer) string {
+	if p.Brief {
+		r = r.Brief()
+	}
 	if r.Kind == GetRequest {
 		return r.Asks()
 	}
@@ -352,7 +355,7 @@ func (r *Request) Asks() string {
 // Answer returns the answer to a read or a get: "x=1", or "no x" if the key has no value.
 func (r *Request) Answer() *say.Text {
 	if !r.Found {
-		return say.New("no %s", r.Key)
+		return say.New("no %s", say.Long(r.Key, BriefBytes))
 	}
-	return say.New("%s=%s", r.Key, r.Value)
+	return say.New("%s=%s", say.Long(r.Key, BriefBytes), say.Long(r.Value, BriefBytes))
 }

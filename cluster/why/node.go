@@ -275,7 +275,7 @@ func (q *question) probing() *say.Text {
 func (q *question) ownWork() {
 	n := q.n
 	switch {
-	case strings.Contains(q.String(), q.try("ready", n)):
+	case strings.Contains(q.In(say.Printer{Brief: true}), q.try("ready", n)):
 	case n.Ready != nil && n.Ready.Foreign:
 		q.Linef("it has not finished Ready #%d; its stages are unknown", n.Ready.Number)
 	case n.Ready != nil:

@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"raftviz/cluster"
+	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 	"raftviz/ui/lang"
 )
@@ -69,19 +70,28 @@ func (f *Found) Index(step, number int) int {
 	return i
 }
 
+// maxReadBytes ends a call of Search early if the events have long texts, so that the next key need not wait.
+const maxReadBytes = 128 << 10
+
 // Search reads the next steps, at most chunk of them. steps is the number of steps that the cluster
 // has now. New steps come first. Search returns the number of events that it has put before the
 // others. more is false if all steps had been read.
 func (f *Found) Search(lab *cluster.Lab, steps, chunk int) (earlier int, more bool) {
+	kept, read := lab.Kept(), 0
 	if f.To < steps {
-		from := f.To
-		f.To = min(from+chunk, steps)
-		f.Events = append(f.Events, f.scan(lab, from, f.To)...)
+		for end := min(f.To+chunk, steps); f.To < end && read < maxReadBytes; f.To++ {
+			f.Events = f.appendMatches(f.Events, kept, f.To, &read)
+		}
 		return 0, true
 	}
 	to := f.From
-	f.From = max(to-chunk, f.oldest)
-	found := f.scan(lab, f.From, to)
+	var found []Ref
+	for end := max(to-chunk, f.oldest); f.From > end && read < maxReadBytes; f.From-- {
+		newer := len(found)
+		found = f.appendMatches(found, kept, f.From-1, &read)
+		slices.Reverse(found[newer:])
+	}
+	slices.Reverse(found)
 	f.Events = slices.Insert(f.Events, 0, found...)
 	return len(found), f.From < to
 }
@@ -112,13 +122,25 @@ func (f *Found) Done(steps int) int {
 // goroutines may use the lab.
 func (f *Found) scan(lab *cluster.Lab, from, to int) []Ref {
 	var found []Ref
+	for kept := lab.Kept(); from < to; from++ {
+		found = f.appendMatches(found, kept, from, new(int))
+	}
+	return found
+}
+
+// appendMatches appends the events of a step that match, if it is still kept. It adds the size of their rows to read.
+func (f *Found) appendMatches(found []Ref, kept *history.Kept, number int, read *int) []Ref {
+	if number < kept.Oldest() {
+		return found
+	}
 	// The lines that raft's logger printed match if the screen shows them, or for kind:raft.
 	raft := f.Raft || f.Filter.kinds.events[view.Raft]
-	steps := lab.Kept()
-	for number := max(from, steps.Oldest()); number < to; number++ {
-		s := steps.Step(number)
-		for i := range s.Events {
-			if (raft || s.Events[i].Kind != view.Raft) && f.Filter.Match(s, i, f.Language) {
+	s := kept.Step(number)
+	for i := range s.Events {
+		if e := &s.Events[i]; (raft || e.Kind != view.Raft) && f.Filter.matchFacts(s, e) {
+			row := f.Filter.rowOf(e, f.Language)
+			*read += len(row)
+			if f.Filter.matchWords(row) {
 				found = append(found, Ref{number, i})
 			}
 		}

@@ -22,10 +22,15 @@ func (f *Filter) Words() []string { return f.words }
 // Match reports whether s.Events[i] matches. The words match its text in the given language.
 func (f *Filter) Match(s *view.Step, i int, in lang.Language) bool {
 	e := &s.Events[i]
+	return f.matchFacts(s, e) && f.matchWords(f.rowOf(e, in))
+}
+
+// matchFacts checks everything except the words.
+func (f *Filter) matchFacts(s *view.Step, e *view.Event) bool {
 	if len(f.nodes) > 0 && !slices.ContainsFunc(f.nodes, func(id view.NodeID) bool { return concerns(e, id) }) {
 		return false
 	}
-	return f.matchSubject(e) && f.matchTerm(s, e) && f.matchWords(e, in)
+	return f.matchSubject(e) && f.matchTerm(s, e)
 }
 
 // concerns reports whether an event happened on a node. Losses and delays of a message concern
@@ -54,7 +59,7 @@ func (f *Filter) matchSubject(e *view.Event) bool {
 	if len(f.messages) > 0 && !copied && !hasMessage(e, wanted) {
 		return false
 	}
-	return len(f.keys) == 0 || slices.ContainsFunc(ranges(e), func(r kv.Range) bool { return slices.ContainsFunc(f.keys, r.Has) })
+	return len(f.keys) == 0 || slices.ContainsFunc(ranges(e, f.writtenKeys), func(r kv.Range) bool { return slices.ContainsFunc(f.keys, r.Has) })
 }
 
 // hasMessage reports whether match returns true for the message of an event, or for a message of
@@ -72,7 +77,7 @@ func hasMessage(e *view.Event, match func(*view.Message) bool) bool {
 // Keys returns the keys of the store that an event is about: the key of a client's request, or
 // the keys in the entries of a message or a Ready. It leaves out deleted ranges of keys.
 func Keys(e *view.Event) (keys []string) {
-	for _, r := range ranges(e) {
+	for _, r := range ranges(e, kv.WrittenKeys) {
 		if r.To == "" {
 			keys = append(keys, r.From)
 		}
@@ -81,38 +86,53 @@ func Keys(e *view.Event) (keys []string) {
 }
 
 // ranges returns the same keys as Keys, and ranges of keys.
-func ranges(e *view.Event) (keys []kv.Range) {
+func ranges(e *view.Event, written keyReader) (keys []kv.Range) {
 	switch subject := e.Subject.(type) {
 	case *view.Request:
 		return []kv.Range{{From: subject.Key}}
 	case *raftpb.Entry:
-		return keysOf(nil, []raftpb.Entry{*subject})
+		return written.add(nil, []raftpb.Entry{*subject})
 	case *view.Message:
-		return keysOf(nil, subject.Entries)
+		return written.add(nil, subject.Entries)
 	case *view.Ready:
 		// Took is about the whole Ready, SavedWAL about its Entries, and Sent about its Messages.
 		if e.Kind != view.Sent {
-			keys = keysOf(keys, subject.Entries)
+			keys = written.add(keys, subject.Entries)
 		}
 		if e.Kind != view.SavedWAL {
 			for _, m := range subject.Messages {
-				keys = keysOf(keys, m.Entries)
+				keys = written.add(keys, m.Entries)
 			}
 		}
 		if e.Kind == view.Took {
-			keys = keysOf(keys, subject.CommittedEntries)
+			keys = written.add(keys, subject.CommittedEntries)
 		}
 	}
 	return keys
 }
 
-// keysOf appends the keys that the entries change to keys, unless keys already has them.
-func keysOf(keys []kv.Range, entries []raftpb.Entry) []kv.Range {
+// keyReader returns the keys that the data of an entry writes.
+type keyReader func(data []byte) []kv.Range
+
+// writtenKeys is a keyReader that cuts a key of a put as soon as it is longer than those of the filter.
+func (f *Filter) writtenKeys(data []byte) []kv.Range {
+	const largeBytes = 4 << 10 // below this, a copy is cheaper than a failed Peek
+	if len(data) > largeBytes {
+		longest := slices.MaxFunc(f.keys, func(a, b string) int { return len(a) - len(b) })
+		if put, err := kv.Peek(data, len(longest)+1); err == nil {
+			return []kv.Range{{From: put.Key}}
+		}
+	}
+	return kv.WrittenKeys(data)
+}
+
+// add appends the keys that the entries change to keys, unless keys already has them.
+func (written keyReader) add(keys []kv.Range, entries []raftpb.Entry) []kv.Range {
 	for i := range entries {
 		if entries[i].Type != raftpb.EntryNormal {
 			continue
 		}
-		for _, r := range kv.WrittenKeys(entries[i].Data) {
+		for _, r := range written(entries[i].Data) {
 			if !slices.Contains(keys, r) {
 				keys = append(keys, r)
 			}
@@ -135,11 +155,15 @@ func (f *Filter) matchTerm(s *view.Step, e *view.Event) bool {
 	return n != nil && slices.Contains(f.terms, n.Term)
 }
 
-// matchWords reports whether the event's row on the screen has all words.
-func (f *Filter) matchWords(e *view.Event, in lang.Language) bool {
+// rowOf returns the event's row on the screen in lower case, "" if the filter has no words.
+func (f *Filter) rowOf(e *view.Event, in lang.Language) string {
 	if len(f.words) == 0 {
-		return true
+		return ""
 	}
-	text := strings.ToLower(in.Node(e.Node) + " " + in.Say(e))
+	return strings.ToLower(in.Node(e.Node) + " " + in.Say(e))
+}
+
+// matchWords reports whether a row has all words.
+func (f *Filter) matchWords(text string) bool {
 	return !slices.ContainsFunc(f.words, func(w string) bool { return !strings.Contains(text, w) })
 }

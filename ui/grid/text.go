@@ -1,6 +1,7 @@
 package grid
 
 import (
+	"math"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -34,6 +35,9 @@ func First(s string) (sign string, width int) {
 			return s[:size], w
 		}
 	}
+	if size == 1 && simpleWidth(r) == 0 { // binary values consist of these
+		return s[:1], len(escapedBytes[s[0]])
+	}
 	// Most texts do not get here. With a copy, the compiler can keep them on the stack.
 	cluster, width := ansi.FirstGraphemeCluster(strings.Clone(s[:min(len(s), maxSign)]), ansi.GraphemeWidth)
 	if unsafe(cluster) {
@@ -41,6 +45,14 @@ func First(s string) (sign string, width int) {
 	}
 	return s[:len(cluster)], max(width, ansi.StringWidthWc(cluster))
 }
+
+// escapedBytes has the escape sequence of each byte.
+var escapedBytes = func() (all [256]string) {
+	for b := range all {
+		all[b] = say.Escape(string([]byte{byte(b)}))
+	}
+	return all
+}()
 
 // simpleWidth returns the width of a rune that has the same width in all terminals, and that never joins
 // another such rune. It returns 0 for all other runes.
@@ -79,9 +91,12 @@ func unsafe(cluster string) bool {
 }
 
 // Width returns the number of columns that s fills.
-func Width(s string) int {
+func Width(s string) int { return WidthUpTo(s, math.MaxInt) }
+
+// WidthUpTo is like Width, but stops counting as soon as the width is above limit.
+func WidthUpTo(s string, limit int) int {
 	n := 0
-	for s != "" {
+	for s != "" && n <= limit {
 		sign, w := First(s)
 		n += w
 		s = s[len(sign):]
@@ -117,7 +132,7 @@ func Clip(s string, width int) string {
 // returns the last one, clipped.
 func Fit(width int, alternatives ...string) string {
 	for _, s := range alternatives {
-		if Width(s) <= width {
+		if WidthUpTo(s, width) <= width {
 			return s
 		}
 	}
@@ -150,8 +165,8 @@ func wrapLine(s string, width int) (lines []string) {
 		if fits == len(s) {
 			return append(lines, indent+s)
 		}
-		end := 0
-		for next := len(say.FirstWord(s)); next <= fits; next += len(say.FirstWord(s[next:])) {
+		end, near := 0, s[:min(fits+2*utf8.UTFMax, len(s))] // the end of a long word does not matter
+		for next := len(say.FirstWord(near)); next <= fits; next += len(say.FirstWord(near[next:])) {
 			end = next
 		}
 		if end == 0 { // the word is longer than a line, or a wide sign is in one column

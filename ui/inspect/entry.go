@@ -41,7 +41,7 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 // entryFields returns the fields of an entry. The entry's data is in two fields: as a text, and in
 // hexadecimal.
 func entryFields(e *raftpb.Entry) group {
-	g := fieldsOf("entry", record.EntryOf(e))
+	g := fieldsOf("entry", record.EntryOf(&raftpb.Entry{Term: e.Term, Index: e.Index, Type: e.Type}))
 	g.set("data", view.SayData(e))
 	if len(e.Data) > 0 {
 		g.add("hex", hexOf(e.Data))

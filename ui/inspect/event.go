@@ -22,11 +22,9 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 	}
 	e := &s.Events[item.Number]
 	d := &Description{Title: say.New("%s, step %d", e.Kind, item.Step), Term: eventlook.TermOf(e.Kind)}
-	d.sentences = []any{say.New("%s.", f.EventText(s, int(item.Number)))}
-	fields := record.EventOf(*e)
-	fields.Text = "" // it is one of the sentences
-	g := fieldsOf("event", fields)
-	if f.Recorded() { // then the IDs are long
+	d.sentences = []any{say.New("%s.", e)}
+	g := fieldsOf("event", record.EventWithoutText(*e)) // the text is one of the sentences
+	if f.Recorded() {                                   // then the IDs are long
 		g.set("node", e.Node)
 		g.set("peer", e.Peer)
 	}
@@ -54,7 +52,7 @@ func (d *Description) subject(e *view.Event) {
 		d.add(entryFields(subject))
 	case *view.Request:
 		d.Term = "operation"
-		d.add(fieldsOf("request", record.RequestOf(subject)))
+		d.add(requestFields(subject))
 	case *view.Violation:
 		d.Term = subject.Property.String()
 		g := fieldsOf("violation", record.ViolationOf(subject))
@@ -63,6 +61,13 @@ func (d *Description) subject(e *view.Event) {
 		d.add(g)
 		d.see = append(d.see, fmt.Sprintf("goto %d", subject.Steps[0]))
 	}
+}
+
+func requestFields(r *view.Request) group {
+	g := fieldsOf("request", record.RequestOf(r.Brief()))
+	g.set("key", long(r.Key))
+	g.set("value", long(r.Value))
+	return g
 }
 
 // quote adds the line of the log that a step of a recording comes from.
@@ -79,9 +84,9 @@ func (d *Description) quote(f *frame.Frame, s *view.Step) {
 
 // stepFields returns the fields of a step.
 func stepFields(f *frame.Frame, s *view.Step) group {
-	step := record.StepOf(&s.View, s, f.Commands(int(s.Command)))
-	step.Message = nil // an event of the step has it as its subject
-	g := fieldsOf("step", step)
+	head := *s
+	head.Events, head.Message = nil, nil // the events have their own group, and one has the message as its subject
+	g := fieldsOf("step", record.StepOf(&s.View, &head, f.Commands(int(s.Command))))
 	if f.Recorded() {
 		g.set("node", s.Node)
 		if s.Time() != 0 {
@@ -97,16 +102,16 @@ func stepFields(f *frame.Frame, s *view.Step) group {
 func describeMoment(f *frame.Frame, item frame.Item) *Description {
 	s := f.Step(item.Step)
 	d := &Description{Title: say.New("step %d", item.Step), Term: "step", see: []string{fmt.Sprintf("goto %d", item.Step)}}
-	d.add(stepFields(f, s), eventsOf(f, s))
+	d.add(stepFields(f, s), eventsOf(s))
 	d.quote(f, s)
 	return d
 }
 
 // eventsOf returns the texts of a step's events.
-func eventsOf(f *frame.Frame, s *view.Step) group {
+func eventsOf(s *view.Step) group {
 	g := group{title: say.New("events of step %d", s.View.Step)}
 	for i := range s.Events {
-		g.add(fmt.Sprint(i+1), f.EventText(s, i))
+		g.add(fmt.Sprint(i+1), &s.Events[i])
 	}
 	return g
 }
@@ -118,7 +123,7 @@ func describeOperation(f *frame.Frame, item frame.Item) *Description {
 	}
 	o := &f.Summary.Operations[i]
 	d := &Description{Title: o.Request, Term: "operation", see: []string{fmt.Sprintf("goto %d", o.Asked)}}
-	g := fieldsOf("request", record.RequestOf(o.Request))
+	g := requestFields(o.Request)
 	fate := o.FateAt(f.At)
 	g.add(say.Word("outcome"), f.Summary.OutcomeOf(f.View(), o), "Fate")
 	switch {
@@ -135,7 +140,7 @@ func describeOperation(f *frame.Frame, item frame.Item) *Description {
 	}
 	d.add(g)
 	if o.Kind == view.PutRequest {
-		d.see = append(d.see, fmt.Sprintf("trace %s %d", command.Quote(o.Key), o.Request.ID))
+		d.see = append(d.see, fmt.Sprintf("trace %s %d", command.Quote(o.Brief().Key), o.Request.ID))
 	}
 	return d
 }

@@ -195,8 +195,17 @@ func (d *Description) About() string {
 	return text
 }
 
-// Text returns the description as plain text for the clipboard, without the explanations.
+// Text returns the description as plain text for the clipboard, with whole values and without the explanations.
 func (d *Description) Text() string {
+	whole := *d
+	whole.Language = d.Brief(false)
+	return whole.text()
+}
+
+// long returns an argument for a key or a value.
+func long(text string) any { return say.Long(text, view.BriefBytes) }
+
+func (d *Description) text() string {
 	var b strings.Builder
 	b.WriteString(d.Say(d.Title) + "\n")
 	if len(d.sentences) > 0 {

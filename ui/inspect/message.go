@@ -36,7 +36,9 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 // aboutMessage returns the description of a message's content.
 func aboutMessage(m *view.Message) *Description {
 	d := &Description{Title: say.New("#%d %v %v → %v", m.ID, m.Type, m.From, m.To), Term: m.Type.String(), sentences: []any{fmt.Sprintf("#%d:", m.ID), messages.Explain(m)}}
-	fields := fieldsOf("message", record.MessageOf(m))
+	head := *m
+	head.Entries = nil // they have their own group
+	fields := fieldsOf("message", record.MessageOf(&head))
 	if context := m.ReadContext(); context != "" {
 		fields.add("Context", context, "Context")
 	}
@@ -53,7 +55,7 @@ type delivery struct {
 	// sent is the step in which the message was sent, and end the step in which it was
 	// delivered or lost. They are -1 if they are unknown. how is the text of the event at the end.
 	sent, end int
-	how       string
+	how       say.Sayer
 }
 
 // searchedSteps is the number of steps that deliveryOf reads in each direction.
@@ -65,27 +67,27 @@ func deliveryOf(f *frame.Frame, id, step int) delivery {
 	d := delivery{sent: -1, end: -1}
 	step = min(max(step, f.Oldest), f.Newest)
 	for i := step; i >= f.Oldest && i > step-searchedSteps && d.sent < 0; i-- {
-		d.read(f, f.Step(i), id)
+		d.read(f.Step(i), id)
 	}
 	for i := step + 1; i <= f.Newest && i < step+searchedSteps && d.end < 0 && d.message != nil; i++ {
-		d.read(f, f.Step(i), id)
+		d.read(f.Step(i), id)
 	}
 	return d
 }
 
 // read adds what one step says about the message.
-func (d *delivery) read(f *frame.Frame, s *view.Step, id int) {
+func (d *delivery) read(s *view.Step, id int) {
 	if i := slices.IndexFunc(s.Messages, func(m view.InFlight) bool { return m.ID == id }); i >= 0 && d.flight == nil {
 		d.flight, d.message = &s.Messages[i], s.Messages[i].Message
 	}
-	for i, e := range s.Events {
+	for _, e := range s.Events {
 		switch subject := e.Subject.(type) {
 		case *view.Message:
 			if subject.ID == id && e.Kind == view.SentByHand {
 				d.message, d.sent = subject, s.View.Step
 			}
 			if subject.ID == id && (e.Kind == view.Delivered || e.Kind == view.Dropped || e.Kind == view.Lost) {
-				d.message, d.end, d.how = subject, s.View.Step, f.EventText(s, i)
+				d.message, d.end, d.how = subject, s.View.Step, e
 			}
 		case *view.Ready:
 			k := slices.IndexFunc(subject.Messages, func(m *view.Message) bool { return m.ID == id })

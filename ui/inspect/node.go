@@ -91,7 +91,7 @@ func store(n *view.Node) group {
 			g.add("…", say.New("%d more", n.KV.Len()-maxStoreKeys))
 			break
 		}
-		g.add(key, value)
+		g.add(long(key), long(value))
 	}
 	return g
 }
@@ -138,12 +138,12 @@ func quorum(c *view.Config) any {
 }
 
 func describeKey(f *frame.Frame, item frame.Item) *Description {
-	d := &Description{Title: say.New("key %s", item.Name), Term: "key", see: []string{"trace " + command.Quote(item.Name)}}
+	d := &Description{Title: say.New("key %s", long(item.Name)), Term: "key", see: []string{"trace " + command.Quote(say.Shorten(item.Name, view.BriefBytes))}}
 	nodes := group{title: say.Word("on the nodes")}
 	for _, n := range f.Nodes() {
 		var value any = say.Word("no value")
 		if v, ok := n.KV.Get(item.Name); ok {
-			value = v
+			value = long(v)
 		}
 		nodes.add(n.ID, say.New("%s   (applied up to %d)", value, n.Applied))
 	}

@@ -44,7 +44,7 @@ func describeStage(f *frame.Frame, item frame.Item) *Description {
 	for _, s := range f.Ready {
 		if s.Kind == view.KindStage && s.Stage == stage {
 			d.see = []string{fmt.Sprintf("goto %d", s.View.Step)}
-			d.add(eventsOf(f, s))
+			d.add(eventsOf(s))
 		}
 	}
 	return d

@@ -29,6 +29,7 @@ type Language struct {
 	code string
 	// names is nil if no member has a name. It is a pointer so that languages can be compared.
 	names *view.Names
+	brief bool
 }
 
 // The languages.
@@ -47,6 +48,12 @@ func (l Language) Naming(v *view.View) Language {
 	if v != nil && v.Names != nil {
 		l.names = &v.Names
 	}
+	return l
+}
+
+// Brief returns the same language for a screen, which cuts long keys, values and notes, or for whole texts.
+func (l Language) Brief(brief bool) Language {
+	l.brief = brief
 	return l
 }
 
@@ -183,7 +190,7 @@ func (l Language) Say(value any) string { return l.printer().Say(value) }
 
 // printer returns the printer of package say for the language and its names.
 func (l Language) printer() say.Printer {
-	var p say.Printer
+	p := say.Printer{Brief: l.brief}
 	if l.translations() != nil {
 		p.Translate = l.T
 	}

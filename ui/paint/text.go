@@ -33,21 +33,20 @@ func Width(ps []Piece) int {
 // Write draws the pieces from column x on and returns the column after them. The text must end
 // before column end. If it is longer, it is cut and ends in "…".
 func Write(c grid.Canvas, x, y, end int, ps ...Piece) int {
-	rest := Width(ps)
-	for _, p := range ps {
+	for i, p := range ps {
 		room := end - x
 		if room <= 0 {
 			return x
 		}
-		w := grid.Width(p.Text)
-		if rest > room && w >= room {
+		if w := grid.WidthUpTo(p.Text, room); w > room || w == room && slices.ContainsFunc(ps[i+1:], hasText) {
 			return c.Text(x, y, p.Style, grid.Clip(p.Text+"…", room))
 		}
 		x = c.Text(x, y, p.Style, p.Text)
-		rest -= w
 	}
 	return x
 }
+
+func hasText(p Piece) bool { return p.Text != "" }
 
 // WriteRight draws the pieces so that they end before column end. It returns the column
 // that they start in.

@@ -26,7 +26,10 @@ func (t *teller) lastPut() *summary.Operation {
 const maxWritten = 40
 
 // written returns what a put writes: "x=1".
-func written(o *summary.Operation) string { return grid.Clip(o.Key+"="+o.Value, maxWritten) }
+func written(o *summary.Operation) string {
+	r := o.Brief()
+	return grid.Clip(r.Key+"="+r.Value, maxWritten)
+}
 
 // index returns the index of a put in a node's log, 0 if the node does not have it.
 func (t *teller) index(n *view.Node, o *summary.Operation) uint64 {
@@ -35,7 +38,7 @@ func (t *teller) index(n *view.Node, o *summary.Operation) uint64 {
 	}
 	older := t.step(o.Asked - 1).Committed.Index
 	for i := max(older+1, n.Log.First()); i <= n.Log.Last(); i++ {
-		if p, err := kv.Decode(n.Log.Entry(i).Data); err == nil && p.ID == o.ID {
+		if p, err := kv.Peek(n.Log.Entry(i).Data, 0); err == nil && p.ID == o.ID {
 			return i
 		}
 	}

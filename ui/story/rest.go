@@ -64,7 +64,8 @@ func (t *teller) heartbeats(l Line) *say.Text {
 	if round <= l.began {
 		return nil
 	}
-	if then := newTeller(t.step, t.past, round-1).line(); !then.Ended || then.Text.String() != l.Text.String() {
+	brief := say.Printer{Brief: true}
+	if then := newTeller(t.step, t.past, round-1).line(); !then.Ended || then.Text.In(brief) != l.Text.In(brief) {
 		return nil
 	}
 	if n := t.first(func(n *view.Node) bool { return t.lead.Config.Has(n.ID) && !t.reached(n) }); n != nil {

@@ -79,7 +79,7 @@ func (s *Summary) put(id uint64) *Operation {
 
 // putIn returns the operation whose put is in a log entry, nil if there is none.
 func (s *Summary) putIn(e *raftpb.Entry) *Operation {
-	p, err := kv.Decode(e.Data)
+	p, err := kv.Peek(e.Data, 0)
 	if err != nil || e.Type != raftpb.EntryNormal {
 		return nil
 	}

@@ -69,7 +69,10 @@ func logCell(n *view.Node, index uint64) any {
 	case index <= n.Commit:
 		mark = "● "
 	}
-	return short(mark + entryText(n.Log, index))
+	e := n.Log.Entry(index)
+	return say.Func(func(p say.Printer) string {
+		return short(fmt.Sprintf("%s%d %s", mark, e.Term, view.SayData(e).In(say.Printer{Brief: p.Brief})))
+	})
 }
 
 // entryText returns the term and the content of an entry, "·" if the log does not have it.
@@ -96,7 +99,7 @@ func KV(v *view.View) say.Sayer {
 	var t say.Table
 	row(&t, say.Word("key"), nodes, idOf)
 	for _, key := range keys[:min(len(keys), maxRows)] {
-		row(&t, short(key), nodes, func(n *view.Node) any { return kvCell(n, key) })
+		row(&t, cell(key), nodes, func(n *view.Node) any { return cell(valueOf(n, key)) })
 	}
 	var l say.Lines
 	l.Append(&t)
@@ -120,7 +123,12 @@ func keysOf(nodes ...*view.Node) []string {
 	return slices.Sorted(maps.Keys(keys))
 }
 
-func kvCell(n *view.Node, key string) string {
+// cell returns a key or a value for a cell of a table.
+func cell(text string) say.Sayer { return say.Cut(say.Long(text, view.BriefBytes), cellWidth) }
+
+func kvCell(n *view.Node, key string) string { return short(valueOf(n, key)) }
+
+func valueOf(n *view.Node, key string) string {
 	if !record.Knows(n, "kv") {
 		return unknown
 	}
@@ -128,5 +136,5 @@ func kvCell(n *view.Node, key string) string {
 	if !ok {
 		return "·"
 	}
-	return short(value)
+	return value
 }

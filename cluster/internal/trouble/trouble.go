@@ -141,7 +141,7 @@ func (f Finder) OfStory(s *trace.Story) Cause {
 // forwards reports whether a message takes a put to the leader.
 func forwards(m *view.Message, r *view.Request) bool {
 	return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool {
-		put, err := kv.Decode(e.Data)
+		put, err := kv.Peek(e.Data, 0)
 		return err == nil && put.ID == r.ID
 	})
 }

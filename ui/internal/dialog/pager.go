@@ -21,6 +21,8 @@ type Pager struct {
 	Words map[int]string
 	// Text is the text for the clipboard. "" stands for the lines.
 	Text string
+	// Whole replaces Text, unless it is nil. It is called only when the user copies.
+	Whole func() string
 	// Rest is the text that follows this one, nil for none. It replaces this one when the user scrolls beyond the end,
 	// or searches.
 	Rest *Pager
@@ -169,6 +171,9 @@ const copiedWidth = 100
 
 // Plain returns the text for the clipboard.
 func (p *Pager) Plain() string {
+	if p.Whole != nil {
+		return p.Whole()
+	}
 	if p.Text != "" {
 		return p.Text
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -225,6 +226,7 @@ func (p *pane) keys(width int) []paint.Piece {
 		if old, had := p.was.KV.Get(k); !had || old != v {
 			key, text = paint.Changed, paint.Changed
 		}
+		k, v = say.Shorten(k, view.BriefBytes), say.Shorten(v, view.BriefBytes)
 		ps = append(ps, paint.In(key, k), paint.In(key, "="), paint.In(text, v), paint.Plain(" "))
 	}
 	return ps[:max(len(ps)-1, 0)]

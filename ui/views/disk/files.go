@@ -260,7 +260,7 @@ func (t *files) record(c grid.Canvas, i int) {
 		values := fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
 		content = grid.Fit(room, strings.ReplaceAll(content, ", ", " "), values)
 	}
-	if grid.Width(content) > room {
+	if grid.WidthUpTo(content, room) > room {
 		t.cut.Add(paint.In(paint.Faint, fmt.Sprint("#", i+1)), content)
 	}
 	t.Row(c, paint.CellOf(paint.Faint, fmt.Sprint(i+1)), paint.Cell{paint.In(paint.Good, mark), paint.In(kind, t.f.Say(r.Kind))},

@@ -53,27 +53,28 @@ func newTable(f *frame.Frame, width int) *paint.Table {
 // selected row always fits, or the last one if none is selected.
 func fitting(f *frame.Frame, t *paint.Table, rows []row, height int) []row {
 	_, width := t.Rest(textColumn)
-	for i := range rows {
-		_, text := rows[i].text(f)
+	heightOf := func(i int) int { // only the visible rows and their two neighbours are measured
 		rows[i].height = 1
-		if grid.Width(text) > width {
+		if _, text := rows[i].text(f); grid.WidthUpTo(text, width) > width {
 			rows[i].height = max(len(grid.Wrap(text, width)), 1)
 		}
+		return rows[i].height
 	}
 	keep := selectedRow(f, rows)
 	if keep < 0 {
 		keep = len(rows) - 1
 	}
-	first, end, taken := 0, 0, 0
-	for end < len(rows) && (end <= keep || taken+rows[end].height <= height) {
+	if keep < 0 {
+		return nil
+	}
+	first, end, taken := keep, keep+1, heightOf(keep)
+	for ; first > 0 && taken+heightOf(first-1) <= height; first-- {
+		taken += rows[first-1].height
+	}
+	for ; end < len(rows) && taken+heightOf(end) <= height; end++ {
 		taken += rows[end].height
-		for end++; taken > height && first < end-1; first++ {
-			taken -= rows[first].height
-		}
 	}
-	if end > first {
-		f.Tops[frame.EventsPane] = rows[first].key()
-	}
+	f.Tops[frame.EventsPane] = rows[first].key()
 	return rows[first:end]
 }
 

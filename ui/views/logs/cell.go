@@ -49,8 +49,8 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	}
 	x := s.tile.Width() + 1
 	text := s.content(col, i, arriving)
-	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.Width(strings.TrimPrefix(text, "put ")))
-	if value, put := strings.CutPrefix(text, "put "); put && grid.Width(text) > end-x {
+	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(strings.TrimPrefix(text, "put "), c.W()))
+	if value, put := strings.CutPrefix(text, "put "); put && grid.WidthUpTo(text, end-x) > end-x {
 		text = value // the key and the value distinguish entries, "put" does not
 	}
 	c.Within(x, 0, end-x, style, text)
@@ -68,7 +68,7 @@ func (s *sheet) needsFootnote(term uint64, text string, room int) bool {
 	if text == "" {
 		return s.narrow && term > 1
 	}
-	return grid.Width(text) > room
+	return grid.WidthUpTo(text, room) > room
 }
 
 // content returns the text of a cell: the content of the entry, or the message that carries the

@@ -123,7 +123,7 @@ func (w wires) drawClient(c grid.Canvas, cl client, fromLeft, fromRight rune) (f
 		back.by = -1
 	}
 	room, _ := back.spare(1)
-	request := min(max(grid.Width(cl.Asks()), grid.Width(w.answer(cl))), maxRequestWidth)
+	request := min(max(grid.Width(cl.Brief().Asks()), grid.Width(w.answer(cl))), maxRequestWidth)
 	wordsWidth := clientWords
 	if cl.state == answeredAtOnce {
 		wordsWidth = len(" answered 204, not committed ")
@@ -170,7 +170,7 @@ func (w wires) reach(post, side int) int {
 func (w wires) withSubject(cl client, texts []string) []string {
 	all := say.Each(texts, func(text string) string { return text + " · " + grid.Clip(w.subject(cl), maxRequestWidth) })
 	if cl.state == answeredAtOnce {
-		return append([]string{texts[0] + " · " + grid.Clip(cl.Asks(), maxRequestWidth), texts[0]}, all[1:]...)
+		return append([]string{texts[0] + " · " + grid.Clip(cl.Brief().Asks(), maxRequestWidth), texts[0]}, all[1:]...)
 	}
 	return all
 }
@@ -178,7 +178,7 @@ func (w wires) withSubject(cl client, texts []string) []string {
 // subject returns the request of a client, or the answer if there is one.
 func (w wires) subject(cl client) string {
 	if cl.state == waits || cl.state == abandoned {
-		return cl.Asks()
+		return cl.Brief().Asks()
 	}
 	return w.answer(cl)
 }
@@ -208,11 +208,11 @@ func (w wires) drawExchange(back track, cl client, labelled bool) {
 	style := cl.style()
 	switch {
 	case cl.state == abandoned:
-		forth.hold(style, label(cl.Asks()), '✗')
+		forth.hold(style, label(cl.Brief().Asks()), '✗')
 	case cl.state == waits && !cl.moves:
-		forth.hold(style, label(cl.Asks()), '╌')
+		forth.hold(style, label(cl.Brief().Asks()), '╌')
 	case at <= back.length && first == 0:
-		forth.carry(max(at, 1), paint.Accent, label(cl.Asks()))
+		forth.carry(max(at, 1), paint.Accent, label(cl.Brief().Asks()))
 	default:
 		back.carry(max(at-back.length, 1), style, label(w.answer(cl)))
 	}
@@ -240,15 +240,15 @@ func (t track) hold(style grid.Style, label string, end rune) {
 func (w wires) answer(cl client) string {
 	switch {
 	case cl.state == refused:
-		return "✗ " + cl.Asks()
+		return "✗ " + cl.Brief().Asks()
 	case cl.state == answeredAtOnce:
-		return "204" + strings.TrimPrefix(cl.Asks(), "put")
+		return "204" + strings.TrimPrefix(cl.Brief().Asks(), "put")
 	case cl.state == answeredStale:
 		return "≠ " + w.Say(cl.Answer())
 	case cl.state == answered && cl.Kind != view.PutRequest:
 		return "✓ " + w.Say(cl.Answer())
 	}
-	return "✓ " + cl.Asks()
+	return "✓ " + cl.Brief().Asks()
 }
 
 // shortFates has the words beside the arrow with a 204, if there is little room.

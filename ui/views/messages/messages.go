@@ -97,7 +97,7 @@ func inFlight(f *frame.Frame) []paint.Piece {
 
 // operation returns what a client asked for, and the node that it asked: "put x=1 via n2".
 func operation(in lang.Language, r *view.Request) string {
-	return r.Asks() + " via " + in.Node(r.Node)
+	return r.Brief().Asks() + " via " + in.Node(r.Node)
 }
 
 // drawMessage draws the row of a message. If the message is not due yet, the row ends with the time

@@ -171,9 +171,9 @@ func (p *picture) request(e *view.Event) string {
 	case !ok:
 		return p.f.T("request")
 	case r.Kind == view.ReadRequest && r.Found:
-		return r.Asks() + "=" + r.Value
+		return r.Brief().Asks() + "=" + r.Brief().Value
 	}
-	return r.Asks()
+	return r.Brief().Asks()
 }
 
 // answerSign returns the sign after an answered request.

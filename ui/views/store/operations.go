@@ -120,7 +120,7 @@ func cells(f *frame.Frame, o *summary.Operation, outcome paint.Cell) []paint.Cel
 		id = fmt.Sprint(o.ID)
 	}
 	return []paint.Cell{
-		paint.CellOf(paint.Dim, id), paint.CellOf(paint.Text, o.Asks()), paint.CellOf(paint.Text, f.Node(o.Node)),
+		paint.CellOf(paint.Dim, id), paint.CellOf(paint.Text, o.Brief().Asks()), paint.CellOf(paint.Text, f.Node(o.Node)),
 		paint.CellOf(paint.Dim, fmt.Sprint(o.Asked)), outcome, took(f, o),
 	}
 }

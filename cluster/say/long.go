@@ -1,0 +1,44 @@
+package say
+
+import (
+	"encoding/json"
+	"unicode/utf8"
+)
+
+// Long returns an argument for a text of any size, such as a client's value. A brief Printer prints at most maxBytes of it,
+// and does not read the rest.
+func Long(text string, maxBytes int) any {
+	if len(text) <= maxBytes {
+		return text
+	}
+	return long{text, maxBytes}
+}
+
+// Shorten returns a text of at most maxBytes unchanged. It cuts a longer one between two characters, and adds "…".
+func Shorten(text string, maxBytes int) string {
+	if len(text) <= maxBytes {
+		return text
+	}
+	end := maxBytes
+	for end > max(maxBytes-utf8.UTFMax+1, 0) && !utf8.RuneStart(text[end]) {
+		end--
+	}
+	return text[:end] + "…"
+}
+
+type long struct {
+	text     string
+	maxBytes int
+}
+
+func (l long) In(p Printer) string {
+	if p.Brief {
+		return Shorten(l.text, l.maxBytes)
+	}
+	return l.text
+}
+
+func (l long) String() string { return l.text }
+
+// MarshalJSON returns the whole text, which the checksums of saved sessions cover.
+func (l long) MarshalJSON() ([]byte, error) { return json.Marshal(l.text) }
