@@ -1,10 +1,12 @@
 package main
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -27,6 +29,11 @@ func releases(t *testing.T) []string {
 	return say.Each(files, filepath.Dir)
 }
 
+// hasGivenAndTasks reports whether a release is 0.5.0 or later.
+func hasGivenAndTasks(dir string) bool {
+	return !slices.Contains([]string{"d5b0543", "f015e866", "1b4c0dad", "fa2f59df"}, filepath.Base(dir))
+}
+
 func releasedText(t *testing.T, dir, name string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join(dir, name))
@@ -41,6 +48,12 @@ func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
 		params := scripts(t, "testdata/released")
 		params.Cmds["answers"], params.Cmds["haslines"] = answersWith, hasLines
+		params.Condition = func(name string) (bool, error) {
+			if name != "given" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return hasGivenAndTasks(dir), nil
+		}
 		setup := params.Setup
 		params.Setup = func(e *testscript.Env) error {
 			e.Setenv("RELEASE", dir)
@@ -121,6 +134,33 @@ func TestReleasedProgressKeepsItsAnswers(t *testing.T) {
 		p, err := walkthrough.OpenProgress(filepath.Join(dir, "progress.toml"))
 		if got := p.Of(lesson); err != nil || got.Step != 2 || got.Chosen["2"] != want {
 			t.Errorf("%s: got %+v, %v; want step 2 and the answer %s", filepath.Base(dir), got, err, want)
+		}
+	}
+}
+
+func TestReleasedProgressKeepsItsSolvedTasks(t *testing.T) {
+	lesson := walkthrough.Own("en").Find("tour")
+	for _, dir := range releases(t) {
+		if !hasGivenAndTasks(dir) {
+			continue
+		}
+		p, err := walkthrough.OpenProgress(filepath.Join(dir, "progress.toml"))
+		if err != nil || p.Solved(lesson) != 1 {
+			t.Errorf("%s: got %+v, %v; want one solved task", filepath.Base(dir), p.Of(lesson), err)
+		}
+	}
+}
+
+func TestReleasedSessionsWithGivenNextAndContinueLoad(t *testing.T) {
+	for _, dir := range releases(t) {
+		if !hasGivenAndTasks(dir) {
+			continue
+		}
+		s := session.New("")
+		defer s.Close()
+		output, err := s.Do("load testdata/released/" + filepath.Base(dir) + "/continued.raft")
+		if err != nil || !strings.Contains(say.English(output), "the replay ended in the same state") {
+			t.Errorf("%s: load says %q, %v", filepath.Base(dir), output, err)
 		}
 	}
 }

@@ -5,7 +5,7 @@
 // that made a step. The checksums are those that the command save writes. A state with other fields than the last one
 // is STEP:CHECKSUM:FIELDS.
 //
-// The file that the argument names gets the saved sessions of the scripts with a loop in Go or with raft 3.7.
+// The file that the argument names gets the saved sessions of the scripts with a loop in Go, raft 3.7, given or next.
 package main
 
 import (
@@ -24,7 +24,7 @@ import (
 
 var endLine = regexp.MustCompile(`# end: (\d+) steps, commands \w+, fields (\w+), state (\w+)`)
 
-var keptWhole = regexp.MustCompile(`\.go\b|raft=|async=`)
+var keptWhole = regexp.MustCompile(`\.go\b|raft=|async=|(?m)^(given|next)\b`)
 
 func main() {
 	scripts, err := txtar.ParseFile("testdata/released/scripts.txtar")
