@@ -342,11 +342,17 @@ func TestOldFilesAreRemoved(t *testing.T) {
 	configure := func(c *Config) { c.DataDir, c.Settings.Snapshot, c.Settings.CatchUp = dir, 5, 2 }
 	f := startCluster(t, 1, configure)
 	f.do("until leader != 0", "resume")
+	for range 2 * (keptSegments + 1) {
+		f.mustPut(0, "0", strings.Repeat("v", 600<<10)) // two fill a segment
+	}
 	for i := range 100 {
 		f.mustPut(0, fmt.Sprint(i), "1")
 	}
 	if err := f.cluster.Close(); err != nil {
 		t.Fatal(err)
+	}
+	if segments, err := filepath.Glob(filepath.Join(dir, "n1", "wal", "*.wal")); err != nil || len(segments) != keptSegments {
+		t.Fatalf("there are %d segments (error: %v), want %d", len(segments), err, keptSegments)
 	}
 	if snaps, err := filepath.Glob(filepath.Join(dir, "n1", "snap", "*.snap")); err != nil || len(snaps) != 5 {
 		t.Fatalf("there are %d snapshots (error: %v), want 5", len(snaps), err)
