@@ -115,6 +115,9 @@ func TestEachChecksumCoversAFailureThatIsAFunction(t *testing.T) {
 
 // compareStates returns the first difference between the steps of a session and the states in a release.
 func compareStates(s *Session, ends []endLine) error {
+	for len(ends) > 1 && ends[1].steps == 0 { // "given" has replaced this step 0
+		ends = ends[1:]
+	}
 	for _, e := range ends {
 		if got := e.compare("", &s.Lab().Step(min(e.steps, s.At())).View).String(); got != sameState {
 			return fmt.Errorf("at step %d: %s", e.steps, got)
