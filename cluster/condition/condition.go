@@ -47,7 +47,7 @@ const maxHeld = 1 << 20
 // reusable ends an evaluation. It returns the evaluator for the next one, or nil if it may keep too much memory.
 func (e *evaluator) reusable() *evaluator {
 	const elementBytes = 16
-	if e.held += e.budget.bytes + elementBytes*(e.budget.work+e.budget.ranges) + e.reader.entryBytes; e.held > maxHeld {
+	if e.held += e.budget.bytes + elementBytes*(e.budget.work+e.budget.ranges) + e.reader.entries.bytes; e.held > maxHeld {
 		return nil
 	}
 	return e
@@ -55,9 +55,6 @@ func (e *evaluator) reusable() *evaluator {
 
 // run evaluates a program in the view that the reader has read.
 func (e *evaluator) run(program *vm.Program) (any, error) {
-	if e.reader.entryBytes > maxBytes {
-		return nil, ErrLimit
-	}
 	return e.machine.Run(program, &e.reader.env)
 }
 

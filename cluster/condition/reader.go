@@ -30,9 +30,8 @@ type reader struct {
 	view      *view.View
 	// nodes caches the values of node(N). A view.Node never changes, so the same pointer
 	// has the same values.
-	nodes map[view.NodeID]cached
-	// entryBytes is the size of the entries in env.Messages. Above maxBytes, they are not all decoded.
-	entryBytes int
+	nodes   map[view.NodeID]cached
+	entries decodedEntries
 }
 
 // cached has the values of a node.
@@ -88,7 +87,7 @@ func (r *reader) read(v *view.View) {
 	if r.view != nil && len(r.view.Nodes) != len(v.Nodes) {
 		clear(r.nodes) // a new node can change the numbers of others
 	}
-	r.view, r.entryBytes = v, 0
+	r.view, r.entries = v, decodedEntries{}
 	r.env = env{
 		Tick: v.Tick, Step: v.Step, Leader: v.Number(v.KnownLeader()), Term: int(v.Term()),
 		Leaders:  say.Each(v.Leaders(), v.Number),
@@ -111,16 +110,13 @@ func (r *reader) read(v *view.View) {
 
 // message returns a message in flight. It decodes the entries only if the condition uses them.
 func (r *reader) message(m view.InFlight) message {
+	whole, head := m.Message, *m.Message
+	head.Entries, m.Message = nil, &head
+	fields := record.InFlight(m)
 	if r.used["entries"] {
-		for i := range m.Entries {
-			r.entryBytes += m.Entries[i].Size()
-		}
+		fields.Entries = r.entries.of(whole)
 	}
-	if !r.used["entries"] || r.entryBytes > maxBytes {
-		plain := *m.Message
-		plain.Entries, m.Message = nil, &plain
-	}
-	return message{record.InFlight(m), r.view.Number(m.From), r.view.Number(m.To), m.Partial}
+	return message{fields, r.view.Number(m.From), r.view.Number(m.To), m.Partial}
 }
 
 // idOf returns the node that the first argument of a function means: its number, or a text as in

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/kv"
 )
 
 // unstable has values with an order or an address that Go chooses.
@@ -126,10 +128,14 @@ func TestEntriesInFlightAreDecodedOnlyIfTheyAreUsed(t *testing.T) {
 			t.Errorf("%s is %s; %v", text, got, err)
 		}
 	}
-	v.Messages[0].Entries[0].Data = make([]byte, maxBytes)
-	for text, want := range map[string]error{`map(messages, .type)`: nil, `messages`: ErrLimit} {
-		if _, err := (&Expression{text: text}).Value(v); err != want {
-			t.Errorf("%s gives %v, want %v", text, err, want)
+	const size = 1 << 20
+	v.Messages[0].Entries[0].Data = kv.Put{Key: "x", Val: strings.Repeat("v", size)}.Encode()
+	v.Messages = slices.Repeat(v.Messages[:1], 100)
+	for text, most := range map[string]int{`map(messages, .type)`: size, `all(messages, len(.entries) > 0)`: 10 * size} {
+		_, before := heap()
+		_, err := (&Expression{text: text}).Value(v)
+		if _, after := heap(); err != nil || int(after-before) > most {
+			t.Errorf("%s allocates %d bytes, want at most %d; %v", text, after-before, most, err)
 		}
 	}
 }
