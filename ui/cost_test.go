@@ -39,7 +39,7 @@ func allocated(f func()) int {
 func filled(pattern string, size int) string { return strings.Repeat(pattern, size/len(pattern)) }
 
 // mixed has plain and wide characters. Measuring the width of the emoji allocates, so that it is counted too.
-const mixed = "abc鍵😀"
+const mixed = "abc鍵🌍"
 
 // runLine runs a line without typing it.
 func (s *screen) runLine(line string) {

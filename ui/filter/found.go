@@ -71,7 +71,7 @@ func (f *Found) Index(step, number int) int {
 }
 
 // maxReadBytes ends a call of Search early if the events have long texts, so that the next key need not wait.
-const maxReadBytes = 128 << 10
+const maxReadBytes = 32 << 10
 
 // Search reads the next steps, at most chunk of them. steps is the number of steps that the cluster
 // has now. New steps come first. Search returns the number of events that it has put before the

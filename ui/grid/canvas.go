@@ -41,7 +41,7 @@ func (c Canvas) Text(x, y int, style Style, s string) int {
 		sign, width := First(s)
 		s = s[len(sign):]
 		r, size := utf8.DecodeRuneInString(sign)
-		if size == len(sign) && simpleWidth(r) > 0 {
+		if size == len(sign) && loneWidth(r) > 0 {
 			c.put(x, y, r, width, style)
 		} else {
 			c.sign(x, y, style, strings.Clone(sign), width)

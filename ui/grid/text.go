@@ -3,6 +3,7 @@ package grid
 import (
 	"math"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -38,6 +39,15 @@ func First(s string) (sign string, width int) {
 	if size == 1 && simpleWidth(r) == 0 { // binary values consist of these
 		return s[:1], len(escapedBytes[s[0]])
 	}
+	if next, _ := utf8.DecodeRuneInString(s[size:]); loneWidth(r) > 0 && (size == len(s) || loneWidth(next) > 0) {
+		return s[:size], loneWidth(r)
+	}
+	return firstGrapheme(s)
+}
+
+// firstGrapheme is First without its shortcuts.
+func firstGrapheme(s string) (sign string, width int) {
+	_, size := utf8.DecodeRuneInString(s)
 	// Most texts do not get here. With a copy, the compiler can keep them on the stack.
 	cluster, width := ansi.FirstGraphemeCluster(strings.Clone(s[:min(len(s), maxSign)]), ansi.GraphemeWidth)
 	if unsafe(cluster) {
@@ -45,6 +55,27 @@ func First(s string) (sign string, width int) {
 	}
 	return s[:len(cluster)], max(width, ansi.StringWidthWc(cluster))
 }
+
+// Most emoji are in this range, which has no flags and no skin tones.
+const firstLoneEmoji, endOfLoneEmoji = 0x1f400, 0x1fb00
+
+// loneWidth is like simpleWidth, and also knows most emoji. Only a further character joins them.
+func loneWidth(r rune) int {
+	if r < firstLoneEmoji || r >= endOfLoneEmoji {
+		return simpleWidth(r)
+	}
+	return emojiWidths()[r-firstLoneEmoji]
+}
+
+var emojiWidths = sync.OnceValue(func() []int {
+	widths := make([]int, endOfLoneEmoji-firstLoneEmoji)
+	for i := range widths {
+		if emoji := string(rune(firstLoneEmoji + i)); !unsafe(emoji) {
+			_, widths[i] = firstGrapheme(emoji)
+		}
+	}
+	return widths
+})
 
 // escapedBytes has the escape sequence of each byte.
 var escapedBytes = func() (all [256]string) {
