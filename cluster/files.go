@@ -30,6 +30,14 @@ func (l *Lab) noteFiles() {
 	}
 }
 
+// DataDir returns the directory that keeps the nodes' files after Close, "" for none. It is safe to call at any time.
+func (l *Lab) DataDir() string {
+	if l.dir == nil {
+		return ""
+	}
+	return l.dir.Path()
+}
+
 // SkipPastFiles makes a lab faster that no screen shows. TakeDiskAt then knows only the newest files.
 func (l *Lab) SkipPastFiles() { l.skipsPastFiles = true }
 

@@ -31,6 +31,8 @@ type runner struct {
 	script []string
 	// saved is set if these lines are a saved session.
 	saved *savedSession
+	// dataDir is the directory that the user has named for a lab, "" for none.
+	dataDir string
 	// running is the running command, nil for none.
 	running *running
 	// ahead has the lines that run after it.
@@ -65,6 +67,8 @@ type outcome struct {
 	// forked is set if the command has started a branch. moved is set if it has made no steps, but the session looks at
 	// another one.
 	forked, moved bool
+	// addedBranch is set if there is a new branch, with or without steps.
+	addedBranch bool
 }
 
 // running is the command that runs now.
@@ -219,7 +223,8 @@ func (m *Model) applyOutcome(result engine.Outcome) outcome {
 	if m.mode.traits().realTime {
 		shown = m.at // the cluster may have made steps since
 	}
-	out.forked = out.Made() > 0 && len(before.Branches) > 0 && len(before.Branches) < len(out.State.Branches)
+	out.addedBranch = len(before.Branches) < len(out.State.Branches)
+	out.forked = out.Made() > 0 && len(before.Branches) > 0 && out.addedBranch
 	out.moved = out.Made() == 0 && (before.Branch.Name != out.State.Branch.Name || before.Branch.At != out.State.Branch.At)
 	m.grow(out.Lab, out.Steps)
 	m.state = out.State
@@ -259,9 +264,10 @@ func (m *Model) report(out outcome, left int) {
 			fork = m.joined(fork, m.F("%s shows all branches", m.keyOf("branches")))
 		}
 	}
+	fork = m.joined(fork, m.dataDirNote(out))
 	switch {
 	case out.First == 0:
-		m.status = frame.Status{Line: out.Line, Note: m.F("%s goes to the next Ready", m.keyOf("next-ready"))}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.keyOf("next-ready")))}
 	case strings.Contains(output, "\n"):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {

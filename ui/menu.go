@@ -297,7 +297,8 @@ func (m *Model) anyWork() bool { return m.hasWork() || m.below != nil && m.below
 
 // hasWork reports whether the user loses something when the screen closes.
 func (m *Model) hasWork() bool {
-	return m.mode.traits().saves && (m.unsaved || m.running != nil) // the running command makes steps
+	isTemporary := m.mode.traits().saves || m.outsideDataDir()
+	return isTemporary && (m.unsaved || m.running != nil) // the running command makes steps
 }
 
 // quitHint returns what quit does, for the bottom line.

@@ -26,7 +26,8 @@ func (m *Model) answered(out outcome) bool {
 
 // hasResult reports whether the status row has the result of a command that report has shown.
 func (m *Model) hasResult(out outcome) bool {
-	return out.Err != nil || m.status.Error || m.answered(out) || m.readValue(out) != ""
+	failed := out.Err != nil || m.status.Error
+	return failed || m.answered(out) || m.readValue(out) != "" || m.dataDirNote(out) != ""
 }
 
 // readValue returns the last answer that a get or a read has received during a command, "" for none.

@@ -28,7 +28,12 @@ func openNarrated(t *testing.T, text string) *screen {
 	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	m, err := Options{role: localUser{}, Script: path}.model()
+	return openOptions(t, Options{role: localUser{}, Script: path})
+}
+
+func openOptions(t *testing.T, o Options) *screen {
+	t.Helper()
+	m, err := o.model()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,4 +163,27 @@ func TestAFollowerRepeatsOnlyTheStepsOfAStoppedCommand(t *testing.T) {
 	if again := open(t, 80, 24, append([]string{"cluster"}, s.m.state.Commands...)...); again.m.at != s.m.at {
 		t.Errorf("%q make %d steps, want %d", s.m.state.Commands, again.m.at, s.m.at)
 	}
+}
+
+func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
+	t.Chdir(t.TempDir())
+	o := Options{role: localUser{}, DataDir: "data"}
+	s := openOptions(t, o)
+	for _, line := range []string{"cluster seed=2", "crash 1", "fork"} {
+		if s.do("branch main", "goto newest", "step 3", "back"); s.m.hasWork() {
+			t.Error("the first branch counts as unsaved")
+		}
+		s.do(line)
+		if s.offersToRead("data does not keep this branch"); !s.m.hasWork() {
+			t.Errorf("after %s, the program would end without a question", line)
+		}
+	}
+	if err := s.m.close(); err != nil {
+		t.Fatal(err)
+	}
+	openOptions(t, o).offersToRead("the nodes have restarted from data")
+}
+
+func TestTraceNamesTheKeyOfAnHTTPClient(t *testing.T) {
+	openNarrated(t, "put /x 1\ntrace x").offersToRead(`did you mean "/x"?`)
 }

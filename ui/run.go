@@ -311,7 +311,8 @@ func (o Options) lab() (*Model, error) {
 	}
 	m := newModel(o.role.newSession(o), o.palette(), lines...)
 	lab := labMode{keepsFiles: o.DataDir != ""}
-	m.ports, m.mode, m.saved = ports, lab, savedSessionOf(s)
+	m.ports, m.mode = ports, lab
+	m.saved, m.dataDir = savedSessionOf(s), o.DataDir
 	if guides := o.told || o.example != nil; guides || o.commands == nil {
 		m.mode = &narrator{labMode: lab, guides: guides, example: o.example, script: lines, paused: o.paused}
 	}

@@ -55,6 +55,6 @@ func (s *savedSession) runFrom(m *Model, i int) {
 // warnOfDifference says in the status row how the cluster differs from its saved session.
 func (m *Model) warnOfDifference(stored *session.Stored) {
 	if warning := stored.Warning(m.trace.lab); warning != nil {
-		m.showError(m.Say(warning))
+		m.status.Note = m.joined(m.Say(warning), m.status.Note)
 	}
 }

@@ -62,7 +62,7 @@ func (n *narrator) start(m *Model, lines []string) {
 		m.begin(lines[0], func(out outcome) {
 			m.unsaved = false
 			m.report(out, 0)
-			if out.Err == nil && m.home == nil {
+			if !m.hasResult(out) && m.home == nil {
 				n.welcome(m)
 			}
 		})

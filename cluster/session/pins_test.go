@@ -81,6 +81,9 @@ func TestASessionKeepsTheTextOfItsLoops(t *testing.T) {
 	if got := loadsWhole(t, s, saved); !strings.Contains(got, "loop.go has changed") {
 		t.Errorf("load says %q about an edited loop", got)
 	}
+	if got, err := loadText(t, s, saved+"step\n"); !strings.Contains(got, "the new text of") {
+		t.Errorf("load says %q, %v about an edited session", got, err)
+	}
 	if err := os.Remove(file); err != nil {
 		t.Fatal(err)
 	}

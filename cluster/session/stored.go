@@ -45,15 +45,18 @@ func StoredIn(s *script.Script) *Stored {
 }
 
 // IsSession reports whether "save" has written the file, even if it was changed afterwards.
-func (st *Stored) IsSession() bool { return st.missing == nil || st.unchanged }
+func (st *Stored) IsSession() bool {
+	return st.unchanged || strings.Contains(st.script.Text(), "\n"+endMark)
+}
 
 // Pin changes the lines of the script so that they make the saved steps. It can replay them for this, with the limits
 // and the Progress of a session, which it does not change.
 func (st *Stored) Pin(on *Session) (err error) {
+	pins := readPins(st.commands)
 	if !st.unchanged {
+		st.edited = replacedLoop(st.script.Lines, pins, on.files)
 		return nil
 	}
-	pins := readPins(st.commands)
 	if len(pins) == 0 {
 		st.script.Lines, err = on.withReleasedMeaning(st)
 		return err
@@ -74,6 +77,25 @@ func editedLoop(lines []script.Line, files userfile.Access) *say.Text {
 		seen[file] = true
 		if now, err := files.Read(file, userfile.Script); err == nil && now != source.Text {
 			return say.New("%s has changed, and the nodes run its saved text", file)
+		}
+	}
+	return nil
+}
+
+// replacedLoop is editedLoop for a session that was changed, and whose pins therefore do not count.
+func replacedLoop(lines []script.Line, pins map[int]pin.Pin, files userfile.Access) *say.Text {
+	saved := map[string]bool{}
+	for _, p := range pins {
+		if p.Source != nil {
+			saved[p.Source.Text] = true
+		}
+	}
+	for _, l := range lines {
+		if len(saved) == 0 || !loadsLoop(l.Command) {
+			continue
+		}
+		if now, err := files.Read(l.Command.File(), userfile.Script); err == nil && !saved[now] {
+			return say.New("the session was edited, so the nodes run the new text of %s", l.Command.File())
 		}
 	}
 	return nil
@@ -109,7 +131,7 @@ func endedWithRefusedLoop(c command.Command, err error) bool {
 // verdict says whether the replay has ended as the saved session did.
 func (st *Stored) verdict(v *view.View) *say.Text {
 	if st.missing != nil {
-		return cmp.Or(st.differs, st.missing)
+		return cmp.Or(st.differs, st.edited, st.missing)
 	}
 	text := st.end.compare(st.commands, v)
 	if st.differs != nil && !st.end.matches(v) {
@@ -124,7 +146,10 @@ func (st *Stored) verdict(v *view.View) *say.Text {
 // Warning says how the replay on a lab differs from the saved session, nil if it does not.
 func (st *Stored) Warning(lab *cluster.Lab) *say.Text {
 	if st.missing != nil || lab == nil {
-		return st.differs
+		return cmp.Or(st.differs, st.edited)
+	}
+	if lab.Resumed() {
+		return say.New("this is not the saved session: its commands ran on the files of an earlier run")
 	}
 	v := lab.View()
 	if st.unchanged && v.Step == st.end.steps+1 && lab.Step(v.Step).Kind == view.KindNote {

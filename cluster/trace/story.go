@@ -97,7 +97,7 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 	} else if len(requests) == 0 && key == changeKey {
 		return nil, say.Errorf("trace: no change of the members was proposed, and key %q was never put", key)
 	} else if len(requests) == 0 {
-		return nil, say.Errorf("trace: key %q was never put; put it first", key)
+		return nil, neverPut(h, key, last)
 	}
 	chosen := requests[len(requests)-1]
 	if request != 0 {
@@ -205,3 +205,11 @@ func (e *Entry) on(id view.NodeID) *Copy {
 }
 
 func (e *Entry) String() string { return fmt.Sprintf("%d/%d", e.Term, e.Index) }
+
+// neverPut returns the error for a key without requests. The keys of the REST API begin with a slash, which users leave out.
+func neverPut(h *history.Kept, key string, last int) error {
+	if puts, _, _ := requestsFor(h, "/"+key, last); len(puts) > 0 {
+		return say.Errorf("trace: key %q was never put; did you mean %q?", key, "/"+key)
+	}
+	return say.Errorf("trace: key %q was never put; put it first", key)
+}
