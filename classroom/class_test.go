@@ -226,9 +226,9 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	p := newPresenter(t)
 	c := connect(t, p.address, "anna")
 	c.wait("you: student")
-	for _, title := range []string{"2 of 16", "3 of 16"} {
+	for _, text := range []string{"2 of 16", "5 answer"} { // the title of step 3 comes before its question
 		p.press(toNextStep)
-		c.wait(title)
+		c.wait(text)
 	}
 	c.press("1")
 	c.wait("you chose answer 1")

@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/expr-lang/expr/ast"
 
@@ -92,8 +91,6 @@ func (r *reader) sprint(value any) string {
 	switch value := value.(type) {
 	case string:
 		return value
-	case time.Location:
-		return value.String()
 	case fmt.Stringer:
 		return fmt.Sprint(value)
 	}
@@ -101,6 +98,12 @@ func (r *reader) sprint(value any) string {
 	switch v := reflect.ValueOf(value); v.Kind() {
 	case reflect.Pointer:
 		return r.sprint(indirect(value))
+	case reflect.Struct: // a time zone has pointers, and only its address has the method String
+		address := reflect.New(v.Type())
+		address.Elem().Set(v)
+		if named, ok := address.Interface().(fmt.Stringer); ok && v.Type().PkgPath() == "time" {
+			return named.String()
+		}
 	case reflect.Func:
 		return "func"
 	case reflect.Slice, reflect.Array:
