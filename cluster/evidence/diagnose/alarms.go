@@ -9,11 +9,13 @@ import (
 )
 
 var (
-	compareHashes = say.New("`etcdctl endpoint hashkv --cluster`. The member whose hash differs from the majority has the wrong data")
-	listAlarms    = say.New("`etcdctl alarm list`. etcd 3.6 and later do not log that an alarm is disarmed")
-	whyNoSpace    = say.New("the database of a member has reached --quota-backend-bytes. The cluster refuses all writes until there is space again and the alarm is disarmed")
-	freeSpace     = texts(
-		say.New("run `etcdctl compact REVISION`, then `etcdctl defrag` for one member after the other, and then `etcdctl alarm disarm`"),
+	compareHashes     = say.New("`etcdctl endpoint hashkv --cluster`. The member whose hash differs from the majority has the wrong data")
+	listAlarms        = say.New("`etcdctl alarm list`. etcd 3.6 and later do not log that an alarm is disarmed")
+	whyNoSpace        = say.New("the database of a member has reached --quota-backend-bytes. The cluster refuses all writes until there is space again and the alarm is disarmed")
+	defragment        = say.New("run `etcdctl compact REVISION`, then `etcdctl defrag` for one member after the other, and then `etcdctl alarm disarm`")
+	defragmentLearner = say.New("if there is a learner, stop it before the disarm, and run `etcdutl defrag --data-dir DIR` (3.4: etcdctl). Otherwise it raises the alarm again")
+	freeSpace         = texts(
+		defragment, defragmentLearner,
 		say.New("set --auto-compaction-retention, which removes old revisions"),
 	)
 )

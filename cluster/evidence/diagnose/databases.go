@@ -121,7 +121,7 @@ func storedAlarms(h *history) (all []Incident) {
 			Cause: NoSpace, weight: grave,
 			Headline: say.New("the alarm %s is active in the data directories, so a cluster that starts from them refuses writes", a.String()),
 			Because:  []Reason{{Text: say.New("%v has this alarm after index %d", d.Member, d.Committed())}},
-			Fix:      texts(say.New("run `etcdctl compact REVISION`, then `etcdctl defrag` for one member after the other, and then `etcdctl alarm disarm`")),
+			Fix:      texts(defragment, defragmentLearner),
 		}
 		if a.Type == kv.Corrupt {
 			in.Cause, in.Fix = InconsistentData, texts(say.New("find the member with the wrong data before you replace one or disarm the alarm"))

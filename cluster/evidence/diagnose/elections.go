@@ -18,6 +18,11 @@ func lostLeaders(h *history) (all []Incident) {
 		if r.Lost == facts.None || r.Next == nil && h.LifeOf(r.Lost).EndsAt(r.Lost) {
 			continue
 		}
+		restart := h.unnoticedRestart(r)
+		if restart != facts.None {
+			r = new(*r)
+			r.Lost = restart
+		}
 		id, at := r.Leader, h.clock(h.Time(r.Lost))
 		in := Incident{Cause: Unknown, Member: id, Leader: id, Term: r.Term, Begin: h.Time(r.Lost), weight: harmful, affected: h.everyone()}
 		in.span = facts.Span{From: in.Begin - h.ElectionTime(), To: h.Latest(r.Lost)}
@@ -28,6 +33,8 @@ func lostLeaders(h *history) (all []Incident) {
 		in.LookAt = texts(say.New("the load, the disk and the network of %v's host at %v", id, at))
 		clause := say.New("the cause is unknown")
 		switch {
+		case restart != facts.None:
+			clause = say.New("a new process of %v started at %v", id, at)
 		case h.Is(r.Resigned, evidence.SteppedDown):
 			in.Explanation = say.New("no quorum answered %v for an election timeout: the others did not run, the network was cut, or %v was too slow to send heartbeats", id, id)
 			in.Because = append(in.Because, Reason{say.New("%v stepped down at %v, because no quorum answered it", id, h.at(r.Resigned)), h.source(r.Resigned)})
@@ -48,18 +55,37 @@ func lostLeaders(h *history) (all []Incident) {
 			in.Explanation = say.New("the others heard nothing from %v: its process ended or stood still, its disk was slow, or its messages were lost", id)
 			in.LookAt = append(in.LookAt, say.New("the log of %v at %v; open it together with the others", id, at))
 		}
-		if next := r.Next; next != nil {
-			in.NewLeader, in.NewTerm, in.End, in.status = next.Leader, next.Term, h.Time(next.Line), over
-			in.Because[0].Text = say.New("%v lost its leadership to %v at %v (term %d → %d)", id, next.Leader, at, r.Term, next.Term)
-			if next.Leader == id {
-				in.Because[0].Text = say.New("%v lost its leadership at %v and was elected again (term %d → %d)", id, at, r.Term, next.Term)
-			}
-			in.Because = append(in.Because, Reason{say.New("%v was the leader at %v", next.Leader, h.at(next.Line)), h.source(next.Line)})
+		if r.Next != nil {
+			h.addNextLeader(&in, r)
 		}
 		in.Headline = say.New("%s: %s", in.Because[0].Text, in.hedged(clause))
 		all = append(all, in)
 	}
 	return all
+}
+
+// addNextLeader ends the incident of a lost leadership with the next one.
+func (h *history) addNextLeader(in *Incident, r *facts.Leadership) {
+	id, at, next := r.Leader, h.clock(in.Begin), r.Next
+	in.NewLeader, in.NewTerm, in.End, in.status = next.Leader, next.Term, h.Time(next.Line), over
+	in.Because[0].Text = say.New("%v lost its leadership to %v at %v (term %d → %d)", id, next.Leader, at, r.Term, next.Term)
+	if next.Leader == id {
+		in.Because[0].Text = say.New("%v lost its leadership at %v and was elected again (term %d → %d)", id, at, r.Term, next.Term)
+	}
+	in.Because = append(in.Because, Reason{say.New("%v was the leader at %v", next.Leader, h.at(next.Line)), h.source(next.Line)})
+}
+
+// unnoticedRestart returns the first line of the leader's next process, if no line shows the end of the leadership within an
+// election time after it. Otherwise it returns None. A leadership ends with its process at the latest.
+func (h *history) unnoticedRestart(r *facts.Leadership) int {
+	p := h.LifeAt(r.Leader, h.Time(r.Line))
+	if p == nil || p.Next == nil || r.Resigned != facts.None {
+		return facts.None
+	}
+	if start := p.Next.Lines[0]; h.Time(start) < h.Time(r.Lost)-h.ElectionTime() {
+		return start
+	}
+	return facts.None
 }
 
 // wasLeftOut reports whether a leader stepped down without a sign of slowness, and the others elected the next one without it.

@@ -1,6 +1,8 @@
 package diagnose
 
 import (
+	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -60,7 +62,7 @@ func (h *history) isOfClient(t *facts.TLSFault) bool {
 	if h.Text(first).Port == evidence.ClientPort || strings.Contains(h.Text(first).Reason, noCertificate) {
 		return true
 	}
-	if strings.Contains(h.Text(first).Reason, "any of DNSNames") { // only the peer port checks the address of the other side
+	if strings.Contains(h.Text(first).Reason, unknownSender) { // only the peer port checks the address of the other side
 		return false
 	}
 	leader, _ := h.LeaderOf(h.LifeOf(first), t.To)
@@ -138,6 +140,8 @@ func tlsFaultOf(reason string, who *say.Text) tlsFault {
 	}
 	f := tlsFault{lookAt: say.New("the certificates of both sides: `openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage -in FILE`. With kubeadm: `kubeadm certs check-expiration`")}
 	switch {
+	case has(unknownSender):
+		return senderFault(reason, who)
 	case has("is before"):
 		f.clause, f.explanation = say.New("the certificate of %s is not valid yet", who), say.New("the clock of this host is behind, or the clock of the host that made the certificate was ahead")
 	case has("is after"):
@@ -148,7 +152,7 @@ func tlsFaultOf(reason string, who *say.Text) tlsFault {
 		f.needsRenewal = true
 	case has("unknown authority", "unknown certificate authority"):
 		f.clause, f.explanation = say.New("the certificate of %s comes from an unknown authority", who), say.New("the two sides have different files for --trusted-ca-file or --peer-trusted-ca-file")
-	case has("certificate is valid for", "SANs", "any of DNSNames", "doesn't contain any IP"):
+	case has("certificate is valid for", "SANs", "doesn't contain any IP"):
 		f.clause, f.explanation = say.New("the certificate of %s does not have the address of its host", who), say.New("the subjectAltName of the certificate must have the name or IP address that is in the URL")
 	case has("incompatible key usage"):
 		f.clause, f.explanation = say.New("the certificate of %s is not made for this use", who), say.New("a member needs a certificate with both serverAuth and clientAuth")
@@ -164,4 +168,34 @@ func tlsFaultOf(reason string, who *say.Text) tlsFault {
 		f.clause = say.New("a TLS handshake with %s failed", who)
 	}
 	return f
+}
+
+// unknownSender is a part of the error about a peer whose address DNS does not give for a name in its certificate.
+const unknownSender = "any of DNSNames"
+
+// failedLookup matches the last error of DNS, which etcd adds to that error (transport.checkCertSAN).
+var failedLookup = regexp.MustCompile(`\] \(lookup (\S+?):? `)
+
+// senderFault is tlsFaultOf for unknownSender. etcd first looks up the address, and then each name. So if the last error is
+// about the address, all names without a wildcard were resolved.
+func senderFault(reason string, who *say.Text) tlsFault {
+	lookup := failedLookup.FindStringSubmatch(reason)
+	if lookup == nil || isReverseLookup(lookup[1]) {
+		return tlsFault{
+			clause:      say.New("the certificate of %s does not have the address of its host, or a name that DNS resolves to it", who),
+			explanation: say.New("a member compares the sender's address with the addresses of these names. A DNS record is old or missing, the connection passes NAT or a proxy, or the certificate lacks the sender's name"),
+			lookAt:      say.New("`getent hosts NAME` for each name, on the host that wrote the line. A name with a wildcard needs a reverse record"),
+		}
+	}
+	return tlsFault{
+		clause:      say.New("the DNS lookup of %s failed", lookup[1]),
+		explanation: say.New("a member checks the sender's address by resolving the names in the sender's certificate. If %s is the sender's name, the fault is in DNS", lookup[1]),
+		lookAt:      say.New("the name server, and `getent hosts NAME` for each name, on the host that wrote the line"),
+	}
+}
+
+func isReverseLookup(name string) bool {
+	_, err := netip.ParseAddr(name)
+	name = strings.TrimSuffix(name, ".")
+	return err == nil || strings.HasSuffix(name, ".in-addr.arpa") || strings.HasSuffix(name, ".ip6.arpa")
 }

@@ -168,11 +168,7 @@ func (w *writer) request(i int, a *Action) {
 		w.step(via, say.New("make %v the leader", id), w.ctl(id)+"endpoint status |\n  grep ', true, false,'", w.ctl(voters...)+"move-leader \\\n  "+hex)
 	case Disarm:
 		if full(a) {
-			status := "fields=$(" + w.ctl(via) + "\\\n  endpoint status -w fields)"
-			compact := w.ctl(via) + "compact --physical \\\n  " + `"$(echo "$fields" | sed -n 's/^"Revision" : //p')"`
-			// A second compaction at the same revision is an error, but does no harm.
-			w.step(via, say.New("delete all old revisions, and free their space"), succeeded,
-				both(status, "{ "+compact+" 2>&1 |\n  grep compacted; }", w.ctl(voters...)+"--command-timeout=10m defrag"), keepResult)
+			w.freeSpace(a, via)
 		}
 		w.step(via, say.New("end the alarms"), both("alarms=$("+w.ctl(via)+"alarm list)", `test -z "$alarms"`), w.ctl(via)+"alarm disarm")
 	}

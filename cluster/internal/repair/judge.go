@@ -91,14 +91,6 @@ func (p *Plan) uncommitted(i int) *say.Text {
 	return say.New("the change of %v was not committed before the next command; use \"run 10\" after it", a.Member)
 }
 
-// stillFull says that disarming NOSPACE may not last, nil for another alarm.
-func stillFull(a *Action) *say.Text {
-	if !full(a) {
-		return nil
-	}
-	return say.New("NOSPACE returns if the database is still larger than the quota, which is not in the files")
-}
-
 // joinsNext reports whether action i adds a member that starts at once, and is applied before the action after that.
 func (p *Plan) joinsNext(i int) bool {
 	all := p.r.Actions
