@@ -143,9 +143,9 @@ func (st *Stored) verdict(v *view.View) *say.Text {
 	return text
 }
 
-// Warning says how the replay on a lab differs from the saved session, nil if it does not.
+// Warning says how the replay on a lab differs from the saved session, nil if no difference is known.
 func (st *Stored) Warning(lab *cluster.Lab) *say.Text {
-	if st.missing != nil || lab == nil {
+	if st.missing != nil || findLayout(st.end.fields) == nil || lab == nil {
 		return cmp.Or(st.differs, st.edited)
 	}
 	if lab.Resumed() {
