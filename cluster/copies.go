@@ -66,15 +66,24 @@ func (c *Copy) restarts() []raftpb.Entry {
 // usable reports whether a member can start from the copy.
 func (c *Copy) usable() bool { return c.Dir != "" && !c.Damaged }
 
+// notGiven stands for the damage of a copy that is only incomplete.
+var notGiven = say.New("some of its files were not given")
+
 // damage says why the files are damaged, nil if they are not.
 func (c *Copy) damage() *say.Text {
 	if !c.Damaged {
 		return nil
 	}
+	if c.Etcd.LacksPart() {
+		return notGiven
+	}
 	return cmp.Or(c.Damage, say.New("its files are damaged"))
 }
 
 func errDamaged(command string, id view.NodeID, why *say.Text) error {
+	if why == notGiven {
+		return say.Errorf("%s: %s", command, downWithDamage(id, why))
+	}
 	return say.Errorf("%s: %v cannot start from its damaged files: %s", command, id, why)
 }
 
@@ -83,7 +92,10 @@ func (l *Lab) isDamaged(id view.NodeID) bool {
 	return m != nil && m.damage != nil
 }
 
-func downWithDamage(id view.NodeID) *say.Text {
+func downWithDamage(id view.NodeID, why *say.Text) *say.Text {
+	if why == notGiven {
+		return say.New("%v is down in the lab: %s", id, why)
+	}
 	return say.New("%v is down, because it cannot start from its damaged files", id)
 }
 

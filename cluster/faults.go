@@ -19,7 +19,7 @@ import (
 // set, its machine loses power, and all data without an fsync is lost too.
 func (l *Lab) Crash(id view.NodeID, power bool) error {
 	if l.isDamaged(id) {
-		return l.needless(id, downWithDamage(id))
+		return l.needless(id, downWithDamage(id, l.members.get(id).damage))
 	}
 	m, err := l.process("crash", id)
 	if err != nil {
@@ -76,7 +76,7 @@ func (l *Lab) crash(m *member, power bool) error {
 // Stop ends the process of node id in the orderly way: it closes the files first, so no data is lost.
 func (l *Lab) Stop(id view.NodeID) error {
 	if l.isDamaged(id) {
-		return l.needless(id, downWithDamage(id))
+		return l.needless(id, downWithDamage(id, l.members.get(id).damage))
 	}
 	m, err := l.process("stop", id)
 	if err != nil {

@@ -185,7 +185,7 @@ func (l fromCopies) beginHere() error {
 	for _, c := range l.copies {
 		switch {
 		case c.Damaged:
-			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: downWithDamage(c.ID)})
+			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: downWithDamage(c.ID, c.damage())})
 		case c.Outdated:
 			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down and has its old files; the others remember the newer entries that it had acknowledged", c.ID)})
 		case c.Ended:

@@ -128,7 +128,7 @@ func TestThePlanIsShownAndCopiedWithWholeLines(t *testing.T) {
 
 // The comparison of the copies is longer than a small screen.
 func TestTheEndOfTheReportCanBeReached(t *testing.T) {
-	for _, keys := range [][]string{{"G"}, slices.Repeat([]string{"pgdown"}, 4), slices.Repeat([]string{"down"}, 20)} {
+	for _, keys := range [][]string{{"G"}, slices.Repeat([]string{"pgdown"}, 4), slices.Repeat([]string{"down"}, 23)} {
 		s := openIncident(t, 80, 24, "data-lost")
 		s.shows("more rows")
 		s.press(keys...)

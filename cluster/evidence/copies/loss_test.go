@@ -75,7 +75,7 @@ func TestARepairThatDiscardsNewerDataSaysSoFirst(t *testing.T) {
 		{intact, stop + "wipe beta", nothing, "no majority"},
 		{intact, stop + "wipe beta; wipe gamma", discards, "no majority"},
 		{snapshots, stop + "restart alpha alone; run 40", may, "differ"},
-		{snapshots, stop + "restart beta alone; run 40", may, "newer data; lost writes: none known"},
+		{snapshots, stop + "restart beta alone; run 40", may, filepath.FromSlash("beta/member/wal; lost writes: none known")},
 	} {
 		s, _ := lab(t, c.dir)
 		text := lossyPlan(t, s, c.commands)

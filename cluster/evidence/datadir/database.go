@@ -82,7 +82,7 @@ func (r *reader) readDatabase(path string) {
 	case changed:
 		r.uncertain(path, say.New("The member changed the database while it was read. Some keys can be missing or old."))
 	case err != nil:
-		r.unusable(path, 0, say.New("The database cannot be read completely: %v.", err))
+		r.unusableDatabase(path, say.New("The database cannot be read completely: %v.", err))
 	case d.Partial:
 		r.problem(path, 0, say.New("The database is large. Only the keys that were changed last are shown."))
 	}

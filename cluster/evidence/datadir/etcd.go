@@ -31,19 +31,23 @@ func (r *reader) checkDatabase() {
 	switch {
 	case d.Unusable, r.etcd.Doubt != nil:
 	case d.Keys == nil && old():
-		r.unusable(path, 0, say.New("The database is missing or empty, and the snapshot at index %d needs it.", d.Snapshot.Index))
+		r.unusableDatabase(path, say.New("The database is missing or empty, and the snapshot at index %d needs it.", d.Snapshot.Index))
 	case old() && r.databaseChanged(path):
 		r.uncertain(path, say.New("The member changed the database while it was read. Some keys can be missing or old."))
 	case old():
-		r.unusable(path, 0, say.New("The database is older than the snapshot: it has applied index %d, and needs index %d.", d.Applied, d.Snapshot.Index))
+		r.unusableDatabase(path, say.New("The database is older than the snapshot: it has applied index %d, and needs index %d.", d.Applied, d.Snapshot.Index))
 	case d.Keys != nil:
 		r.checkMembers()
-	case r.place.WAL != r.place.Dir:
+	case r.walPart().State == repair.Whole && r.databasePart().State == repair.Whole:
 		r.problem(path, 0, say.New("The database is missing or empty. There is no snapshot yet, so etcd builds it again from the WAL."))
 	}
 	r.completeMembers()
 	files := r.etcd
 	files.UnreadWAL = r.unreadWAL || r.metadata == nil
+	files.WAL, files.Database = r.walPart(), r.databasePart()
+	if d.Snapshot != nil {
+		files.Snapshot = d.Snapshot.Index
+	}
 	files.Cluster, files.Log = d.Cluster, d.Log
 	files.Keys = cmp.Or(d.Keys, kv.Database{Partial: files.Doubt != nil}.State(nil, nil))
 	for id, m := range files.Members {

@@ -119,6 +119,12 @@ func placeAt(dir string) (p Place, ok bool) {
 			return p, true
 		}
 	}
+	// With --wal-dir, only this empty folder remains after the database was moved away.
+	snap := filepath.Join(dir, "member", "snap")
+	if _, err := os.ReadDir(snap); err == nil {
+		p.Snap = snap
+		return p, true
+	}
 	return p, false
 }
 

@@ -59,7 +59,7 @@ func (p Place) Read(ctx context.Context, o Options) (*Content, error) {
 			return nil, err
 		}
 	} else {
-		r.problem(p.Dir, 0, say.New("There is no WAL. If the member runs with --wal-dir, also give that directory, after this one."))
+		r.problem(p.Dir, 0, say.New("There is no WAL. If the member runs with --wal-dir, also give that directory."))
 	}
 	r.identify()
 	if o.Decoder != "" && r.Data.Program != etcd {
@@ -96,6 +96,8 @@ type reader struct {
 	metadata []byte
 	// unreadWAL is set if the WAL was not read to its end.
 	unreadWAL bool
+	// brokenWAL and brokenDatabase are set if these files prevent a start.
+	brokenWAL, brokenDatabase bool
 	// snapshots are the WAL's snapshot records.
 	snapshots []snapshotRecord
 	// etcd becomes Data.Etcd. database is the file that was read for it, and stored has the members in that file.
@@ -124,8 +126,19 @@ func (r *reader) problem(file string, offset int64, text *say.Text) {
 	r.Problems = append(r.Problems, evidence.Problem{File: file, Offset: offset, Text: text})
 }
 
-// unusable adds a problem that prevents the member from starting.
+// unusable adds a problem of the WAL that prevents the member from starting.
 func (r *reader) unusable(file string, offset int64, text *say.Text) {
+	r.brokenWAL = true
+	r.preventStart(file, offset, text)
+}
+
+// unusableDatabase is like unusable, for the database.
+func (r *reader) unusableDatabase(file string, text *say.Text) {
+	r.brokenDatabase = true
+	r.preventStart(file, 0, text)
+}
+
+func (r *reader) preventStart(file string, offset int64, text *say.Text) {
 	r.problem(file, offset, text)
 	r.Problems[len(r.Problems)-1].Unusable = true
 	r.Data.Unusable, r.Data.Damage = true, cmp.Or(r.Data.Damage, text)
@@ -152,7 +165,7 @@ func (r *reader) identify() {
 		d.Program, d.Member = raftviz, view.NodeID(id)
 		return
 	}
-	if len(r.metadata) > 0 || d.Applied > 0 {
+	if len(r.metadata) > 0 || r.hasDatabaseFile() || r.isInMemberFolder() {
 		d.Program = etcd
 		for m := r.metadata; len(m) > 0; {
 			number, kind, n := protowire.ConsumeTag(m)

@@ -42,12 +42,25 @@ type Copy struct {
 // canStart reports whether a member can start from its files.
 func canStart(d *evidence.Data) bool { return d.CannotStart() == nil }
 
+// showsDamage reports whether the given files prevent a start, regardless of those that were not given.
+func showsDamage(d *evidence.Data) bool {
+	if f := d.Etcd; f.LacksPart() {
+		hasBadRecord := f.WAL.State == repair.Broken && f.UnreadWAL
+		return !canStart(d) && (hasBadRecord || f.Database.State == repair.Broken)
+	}
+	return !canStart(d)
+}
+
+func sourceOf(d *evidence.Data) repair.Source {
+	return repair.Source{ID: d.Member, Log: d.Log, Committed: d.Committed(), Config: d.Config, Files: d.Etcd, Damaged: !canStart(d)}
+}
+
 // sourcesOf returns the data of all members, also of those whose directories were not opened.
 func sourcesOf(e *evidence.Evidence) (sources []repair.Source) {
 	best := e.Newest()
 	for _, m := range e.Members {
 		if d := m.Data; d != nil {
-			sources = append(sources, repair.Source{ID: m.ID, Log: d.Log, Committed: d.Committed(), Config: d.Config, Files: d.Etcd, Damaged: !canStart(d)})
+			sources = append(sources, sourceOf(d))
 		} else if best != nil && best.Config != nil && best.Config.Has(m.ID) {
 			sources = append(sources, repair.Source{ID: m.ID})
 		}
@@ -68,7 +81,9 @@ func compareCopies(e *evidence.Evidence) (copies []Copy) {
 				SavedTerm: d.Hard.Term, Damaged: s.Damaged, Lost: loss.Entries, Writes: loss.Writes, loss: loss, differing: len(differingFrom(e, d)),
 				revision: d.Etcd.Revision(),
 			}
-			if d.Etcd.LacksWAL() && !s.Damaged {
+			if d.Etcd.LacksPart() {
+				c.Damaged, c.cannotForce = showsDamage(d), say.New("some of its files were not given")
+			} else if d.Etcd.LacksWAL() && !s.Damaged {
 				c.cannotForce = say.New("no record of its WAL was read")
 			} else if d.Etcd != nil && !s.Damaged {
 				c.cannotForce = repair.CannotForce(s.ID, d.Config, d.Applied, c.Last)
@@ -166,6 +181,8 @@ func (r *Report) Table() *say.Table {
 		}
 		switch lost := c.loss.Count(); {
 		case len(r.Copies) == 1: // only other copies can show what it lacks
+		case r.Evidence.Member(c.Member).Data.Etcd.LacksPart():
+			row = append(row, c.cannotForce)
 		case c.Damaged:
 			row = append(row, say.New("%v; the member cannot start from these files", lost))
 		case c.cannotForce != nil:

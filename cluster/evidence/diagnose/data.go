@@ -20,7 +20,7 @@ func hasUnreadWAL(d *evidence.Data) bool { return d.Etcd != nil && d.Etcd.Unread
 func damagedData(h *history) (all []Incident) {
 	for _, m := range h.Members {
 		d := m.Data
-		if d == nil || canStart(d) {
+		if d == nil || !showsDamage(d) {
 			continue
 		}
 		in := Incident{
@@ -33,6 +33,7 @@ func damagedData(h *history) (all []Incident) {
 			in.Headline = say.New("%v cannot start from its data directory: its log has lost entries that it had saved", m.ID)
 			in.Explanation = say.New("the log ends at index %d, but the member knew that index %d is committed. This happens after a power loss, or if files were deleted or copied one by one", d.Log.Last(), d.Hard.Commit)
 		}
+		in.Fix = askForDirectories(h.Evidence)
 		h.replace(&in, m.ID)
 		for _, p := range h.Problems {
 			if p.Member == m.ID && p.Unusable {
@@ -170,6 +171,9 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 	if best == nil {
 		return nil
 	}
+	if awaitsFiles(e) {
+		return append(agreement(e), revisionNotes(copies)...)
+	}
 	if len(e.Lines) == 0 {
 		all = overview(e, len(copies) == 1)
 	}
@@ -223,6 +227,7 @@ func compareWithNewest(e *evidence.Evidence, c Copy, lacking repair.Loss) *say.T
 	case at > d.Committed():
 		return say.New("the logs of %v and %v differ from index %d on: %s and %s. %v will replace its entries by those of the next leader",
 			best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at), c.Member)
+	case findStranded(e).revives(): // it catches up after the restart of all members
 	case at == 0 && lacking.Entries > 0 && c.Last < best.Committed() && isIntact(d) && len(e.Lines) == 0:
 		return say.New("%v lacks the last %d committed entries, of which %v are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, lacking.Entries, writes)
 	}
@@ -233,6 +238,8 @@ func compareWithNewest(e *evidence.Evidence, c Copy, lacking repair.Loss) *say.T
 func whichToKeep(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 	keep := copies[0]
 	switch s := findStranded(e); {
+	case s.revives():
+		return nil
 	case s != nil && !s.restorable:
 		return texts(say.New("keep all data directories: none of them can restore all the data alone"))
 	case keep.flaw() > 0 && keep.revision > 0 && keep.differing == 0:
@@ -243,6 +250,9 @@ func whichToKeep(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 		return nil
 	}
 	all = texts(say.New("if you can keep only one data directory, keep that of %v", keep.Member))
+	if how := keep.loss.HowToKeep(sourcesOf(e)); how != nil {
+		all = append(all, say.New("%s has newer writes than --force-new-cluster keeps. %s", keep.loss.File(), how))
+	}
 	if keep.loss.AtLeast() || keep.Writes.Count > 0 {
 		all = append(all, say.New("with --force-new-cluster on %v, %s", keep.Member, keep.loss.Text()))
 	}

@@ -155,7 +155,7 @@ func Of(e *evidence.Evidence) *Report {
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(a.group(), b.group()), cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
-	r := &Report{Evidence: e, Incidents: withProgram(e, all), Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
+	r := &Report{Evidence: e, Incidents: withProgram(e, askFirst(e, slices.Clone(all))), Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
 	r.warnings = h.unexplainedWarnings(all)
 	r.DataNotes = dataNotes(e, r.Copies)
 	for _, p := range e.Problems {

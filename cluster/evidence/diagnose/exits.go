@@ -233,6 +233,7 @@ func (h *history) replace(in *Incident, id view.NodeID) bool {
 		in.Fix = append(in.Fix, say.New("examine the copy with `raftviz open DIR` before you change anything"))
 		return false
 	}
+	in.Fix = append(in.Fix, h.alternativeTo(id)...)
 	who := say.New("%v (ID %s)", id, hexID(id))
 	if hexID(id) == "" {
 		who = say.New("%v (the log lacks its ID: see `etcdctl member list`)", id)

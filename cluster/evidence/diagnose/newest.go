@@ -3,7 +3,6 @@ package diagnose
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/internal/repair"
@@ -16,6 +15,8 @@ type stranded struct {
 	holder *evidence.Data
 	// restorable is set if the database of holder is intact, and has newer data.
 	restorable bool
+	// revival is the repair that keeps the WAL of holder, nil if none is known or a restore keeps more.
+	revival *revival
 	// intact is the newest member with intact files, nil if there is none. loss is what it lacks.
 	intact *evidence.Data
 	loss   repair.Loss
@@ -23,47 +24,82 @@ type stranded struct {
 
 // isIntact reports whether a member can start, and its log has all entries that it has applied.
 func isIntact(d *evidence.Data) bool {
-	return canStart(d) && !d.Etcd.LacksWAL() && d.Applied <= d.Log.Last()
+	return sourceOf(d).Holds(nil).Way == repair.AsItIs
 }
 
-// findStranded returns nil if there is no such data, or only one data directory.
+// findStranded returns nil if there is no such data, if files were not given, or if there is only one data directory.
 func findStranded(e *evidence.Evidence) *stranded {
-	s, opened, flawed := &stranded{}, 0, false
+	s, opened := &stranded{}, 0
 	for _, m := range e.Members {
 		switch d := m.Data; {
 		case d == nil:
 			continue
-		case !isIntact(d):
-			flawed = true
-		case s.intact == nil || isNewer(d.Log, s.intact.Log):
-			s.intact = d
+		case isIntact(d):
+			s.intact = withNewerLog(s.intact, d)
+		case s.holder == nil || lastKnown(d) > lastKnown(s.holder):
+			s.holder = d
 		}
 		opened++
 	}
-	if !flawed || opened < 2 {
+	if s.holder == nil || opened < 2 || awaitsFiles(e) {
 		return nil
 	}
-	newest := repair.NewestDatabase(sourcesOf(e))
-	if s.intact == nil {
-		s.restorable = newest.Files != nil && len(differingFrom(e, e.Member(newest.ID).Data)) == 0
-	} else {
+	if s.intact != nil {
 		s.loss = lacks(e, s.intact)
-		s.restorable = s.loss.Newer != nil && s.loss.Newer.Continues
 	}
-	if s.holder = e.Newest(); s.restorable {
-		s.holder = e.Member(newest.ID).Data
+	database, r := s.newerDatabase(e), revivalOf(e)
+	switch {
+	case s.includes(r.newest) && s.lacksEntries() && (database == nil || r.reach() >= database.Applied):
+		s.holder, s.revival = r.newest, &r
+	case database != nil:
+		s.holder, s.restorable = database, true
+	case !s.includes(s.holder) || !s.isLeftBehind():
+		return nil
 	}
-	hasUnknownEntries := s.loss.Unread > 0 && s.holder.Etcd.Revision() == 0
-	hasNewerEntries := !canStart(s.holder) && (s.loss.Writes.Count > 0 || hasUnknownEntries)
-	if s.includes(s.holder) && (s.restorable || hasNewerEntries) {
-		return s
+	return s
+}
+
+// lastKnown returns the last index that the files of a member show.
+func lastKnown(d *evidence.Data) uint64 { return max(d.Committed(), d.Log.Last()) }
+
+// newerDatabase returns the member whose database is worth a restore, nil for none.
+func (s *stranded) newerDatabase(e *evidence.Evidence) *evidence.Data {
+	newest := repair.NewestDatabase(sourcesOf(e))
+	if newest.Files == nil {
+		return nil
+	}
+	d := e.Member(newest.ID).Data
+	isUndisputed := s.intact == nil && len(differingFrom(e, d)) == 0
+	continuesIntact := s.loss.Newer != nil && s.loss.Newer.Continues
+	if s.includes(d) && (isUndisputed || continuesIntact) {
+		return d
 	}
 	return nil
 }
 
+// lacksEntries reports whether the intact members lack writes that are in a log, and can have been acknowledged.
+func (s *stranded) lacksEntries() bool {
+	return s.intact == nil || s.loss.Writes.Count+s.loss.Perhaps.Count > 0
+}
+
+// isLeftBehind reports whether holder cannot start, and has or had entries that matter.
+func (s *stranded) isLeftBehind() bool {
+	hasNoDatabase := s.holder.Etcd.Revision() == 0
+	if s.intact == nil {
+		return !canStart(s.holder) && hasNoDatabase
+	}
+	return !canStart(s.holder) && (s.lacksEntries() || s.loss.Unread > 0 && hasNoDatabase)
+}
+
+// revives reports whether the advice is a revival. s can be nil.
+func (s *stranded) revives() bool { return s != nil && s.revival != nil }
+
 // includes reports whether a data directory has some of the data. s and d can be nil.
 func (s *stranded) includes(d *evidence.Data) bool {
-	return s != nil && d != nil && !isIntact(d) && (s.intact == nil || d.Committed() > s.intact.Log.Last())
+	if s == nil || d == nil || isIntact(d) {
+		return false
+	}
+	return s.intact == nil || d.Committed() > s.intact.Log.Last() || s.lacksEntries() && isNewer(d.Log, s.intact.Log)
 }
 
 // holdsStranded reports whether replacing a member would discard data that no intact member has.
@@ -85,7 +121,7 @@ func strandedData(h *history) []Incident {
 		Headline: say.New("the newest data in these files is that of %v, which cannot start", d.Member),
 		Because:  []Reason{{Text: say.New("%v knew that index %d is committed, and its log can be read up to index %d", d.Member, d.Committed(), d.Log.Last())}},
 		LookAt:   texts(say.New("whether a member that still runs, or another data directory, has this data too: compare the revisions (`etcdctl endpoint status -w json`). If so, repair the cluster from that member")),
-		Fix:      texts(say.New("keep a copy of the data directories of all members")),
+		Fix:      append(askForDirectories(h.Evidence), say.New("keep a copy of the data directories of all members")),
 	}
 	if canStart(d) {
 		if h.stateAtEnd().quorum == yes {
@@ -97,13 +133,30 @@ func strandedData(h *history) []Incident {
 	if s.intact != nil {
 		in.Because = append(in.Because, Reason{Text: say.New("%v has the newest intact files. With them, %s", s.intact.Member, s.loss.Text())})
 	}
-	if s.restorable {
+	switch {
+	case s.revives():
+		in.Headline = say.New("the newest data that a repair can keep is in the WAL of %v, which is whole: %s", d.Member, d.Etcd.WAL.Path)
+		in.Fix = slices.Concat(in.Fix, leftOut(h.Evidence, repair.Kept{Files: d.Etcd, Log: d.Log.UpTo(s.revival.reach())}), s.revival.advice())
+	case s.restorable:
 		in.Headline = say.New("the newest data in these files is the database of %v, at revision %d; no member can start with it as it is", d.Member, d.Etcd.Revision())
+		if file := (repair.Kept{Files: d.Etcd}).Lacks(sourcesOf(h.Evidence)).File(); file != "" {
+			in.Headline = say.New("the newest data is in %s; the newest intact database is that of %v, at revision %d", file, d.Member, d.Etcd.Revision())
+		}
 		in.Fix = append(in.Fix, howToRestore(h.Evidence, d)...)
-	} else {
-		in.Fix = append(in.Fix, say.New("no intact database has this data. After a repair, write it again: `raftviz open --values DIR` shows the entries and keys that can be read"))
+	default:
+		file := cmp.Or(s.loss.File(), d.Dir)
+		in.Because[0].Lines = h.saved(d, d.Log.Last())
+		in.Fix = append(in.Fix, repair.NoWayToKeep(file))
 	}
 	return []Incident{in}
+}
+
+// leftOut names the file with newer data than the best known repair keeps, nil for none.
+func leftOut(e *evidence.Evidence, kept repair.Kept) []*say.Text {
+	if file := kept.Lacks(sourcesOf(e)).File(); file != "" {
+		return texts(repair.NoWayToKeep(file))
+	}
+	return nil
 }
 
 // howToRestore says how to start a new cluster from the database of a member, and what that loses. `make repairs` runs the
@@ -114,14 +167,8 @@ func howToRestore(e *evidence.Evidence, d *evidence.Data) []*say.Text {
 	if minor := d.Etcd.Minor; minor > 0 && minor < 5 {
 		program = "ETCDCTL_API=3 etcdctl "
 	}
-	path := d.Dir
-	for _, f := range e.Files {
-		if f.Member == d.Member && f.Lines == 0 && strings.HasSuffix(f.Path, "db") {
-			path = f.Path // the last one counts: it can be a database that the leader has sent
-		}
-	}
-	return texts(
-		say.New("to restore the database of %v, stop all members, and copy %s to each host. Run `%s` there, with the same MEMBERS (NAME=PEER_URL,...) and NEW_TOKEN. Then start each member from its NEW_DIR", d.Member, path, program+command),
+	return append(leftOut(e, repair.Kept{Files: d.Etcd}),
+		say.New("to restore the database of %v, stop all members, and copy %s to each host. Run `%s` there, with the same MEMBERS (NAME=PEER_URL,...) and NEW_TOKEN. Then start each member from its NEW_DIR", d.Member, d.Etcd.Database.Path, program+command),
 		say.New("a database can lack the last writes before a crash. With that of %v, %s", d.Member, repair.Kept{Files: d.Etcd}.Lacks(sourcesOf(e)).Text()),
 	)
 }

@@ -85,8 +85,9 @@ func TestTheKindOfDamageToTheWALsDoesNotHideTheNewestDatabase(t *testing.T) {
 func TestADamagedDatabaseIsNotRestored(t *testing.T) {
 	t.Parallel()
 	zeros := damage{"member/snap/db", func(b []byte) []byte { clear(b); return b }}
-	r := Of(read(t, damaged(t, "alpha", "alpha"), damaged(t, "beta", "beta", zeros)))
-	check(t, r, "the newest data in these files is that of beta, which cannot start", "beta unknown")
+	beta := damaged(t, "beta", "beta", zeros)
+	r := Of(read(t, damaged(t, "alpha", "alpha"), beta))
+	check(t, r, "the newest data that a repair can keep is in the WAL of beta, which is whole: "+filepath.Join(beta, "member/wal"), "beta unknown")
 	if text := r.String(); strings.Contains(text, "snapshot restore") || strings.Contains(text, "keep that of alpha") {
 		t.Error(text)
 	}

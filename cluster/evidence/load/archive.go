@@ -70,6 +70,9 @@ func (f *inputs) shown(path string) string {
 // showData replaces the temporary paths of a data directory.
 func (f *inputs) showData(c *datadir.Content) {
 	c.Data.Dir = f.shown(c.Data.Dir)
+	if etcd := c.Data.Etcd; etcd != nil {
+		etcd.WAL.Path, etcd.Database.Path = f.shown(etcd.WAL.Path), f.shown(etcd.Database.Path)
+	}
 	for i := range c.Files {
 		c.Files[i].Path = f.shown(c.Files[i].Path)
 	}

@@ -27,6 +27,9 @@ type inputs struct {
 	// places are the data directories that the user named, or that are directly in a named folder. found has those at
 	// any depth.
 	places, found []datadir.Place
+	// follows has the next directory after each one that the user named directly. lastNamed is the last one so far.
+	follows   map[string]string
+	lastNamed string
 	// archives has the path of each archive by the temporary folder with its files.
 	archives map[string]string
 	// skipped says why files or folders cannot be read.
@@ -44,9 +47,9 @@ type logFile struct {
 
 // find finds out which paths are logs, and which are data directories.
 func (f *inputs) find(paths []string) (err error) {
-	var dirs []string
+	f.follows = map[string]string{}
 	for _, path := range expand(paths) {
-		before := len(f.logs) + len(f.recordings) + len(f.found) + len(f.skipped) + len(dirs)
+		before := len(f.logs) + len(f.recordings) + len(f.found) + len(f.skipped) + len(f.places)
 		info, err := os.Stat(path)
 		switch {
 		case path == "-":
@@ -55,9 +58,7 @@ func (f *inputs) find(paths []string) (err error) {
 			return say.Errorf("open: %s does not exist; give log files or data directories of members", path)
 		case err != nil:
 		case info.IsDir():
-			if _, err := datadir.Find(path); err == nil {
-				dirs = append(dirs, path)
-			}
+			f.addNamed(path)
 			err = f.search(path, 0)
 		case info.Mode().IsRegular():
 			err = f.addFile(logFile{path: path, size: info.Size()}, 0)
@@ -67,13 +68,9 @@ func (f *inputs) find(paths []string) (err error) {
 		if err != nil {
 			return say.Errorf("open: %w", err)
 		}
-		if before == len(f.logs)+len(f.recordings)+len(f.found)+len(f.skipped)+len(dirs) {
+		if before == len(f.logs)+len(f.recordings)+len(f.found)+len(f.skipped)+len(f.places) {
 			return errEmpty(path)
 		}
-	}
-	// Find needs all directories at once, because a member's WAL can be in another directory than its other files.
-	if f.places, err = datadir.Find(dirs...); err != nil {
-		return err
 	}
 	f.logs = unique(f.logs, func(l logFile) string {
 		target, _ := filepath.EvalSymlinks(l.path) // /var/log/containers has links to /var/log/pods
@@ -86,6 +83,15 @@ func (f *inputs) find(paths []string) (err error) {
 	f.found = slices.DeleteFunc(unique(f.found, wal), func(p datadir.Place) bool { return p.WAL == "" || slices.Contains(named, wal(p)) })
 	f.found = append(f.found, databases...)
 	return nil
+}
+
+// addNamed adds the data directories in a folder that the user named.
+func (f *inputs) addNamed(folder string) {
+	places, _ := datadir.Find(folder) // search reports the errors
+	f.places = append(f.places, places...)
+	if len(places) == 1 {
+		f.follows[f.lastNamed], f.lastNamed = places[0].Dir, places[0].Dir
+	}
 }
 
 // addFile adds a log, a recording or an archive. depth is the number of archives around it.

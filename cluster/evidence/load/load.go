@@ -136,6 +136,9 @@ func (r *reader) read(ctx context.Context, o Options, w window) error {
 	if r.all = slices.Concat(files...); ctx.Err() != nil {
 		return cmp.Or(in.ctx.Err(), context.Cause(ctx))
 	}
+	if err := in.joinHalves(ctx, places, data, datadir.Options{Values: o.Values, Decoder: o.Decoder}); err != nil {
+		return err
+	}
 	r.chooseData(data)
 	r.chooseLogs(files, errs)
 	if len(r.logs)+len(r.members)+len(r.inputs.recordings) == 0 {
@@ -150,6 +153,9 @@ func (r *reader) read(ctx context.Context, o Options, w window) error {
 // chooseData leaves out further copies of a member's data that are deep in a folder, such as backups.
 func (r *reader) chooseData(all []*datadir.Content) {
 	for i, c := range all {
+		if c == nil {
+			continue // a separate WAL
+		}
 		r.inputs.showData(c)
 		same := slices.IndexFunc(r.members, func(m *datadir.Content) bool { return m.Data.Member == c.Data.Member })
 		if same >= 0 && !lacksID(c.Data) && i >= len(r.inputs.places) {

@@ -1,6 +1,7 @@
 package load
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,12 +17,8 @@ import (
 
 func lacksID(d *evidence.Data) bool { return d.Member == 0 && d.Etcd != nil }
 
-// foundWithoutWAL returns the found data directories of etcd that have no WAL. It returns none if a WAL was found alone,
-// because that can be their --wal-dir.
+// foundWithoutWAL returns the found data directories of etcd that have no WAL.
 func (f *inputs) foundWithoutWAL() []datadir.Place {
-	if slices.ContainsFunc(f.found, func(p datadir.Place) bool { return p.Snap == "" }) {
-		return nil
-	}
 	snap := func(p datadir.Place) string { return filepath.Clean(p.Snap) }
 	named := say.Each(f.places, snap)
 	return slices.DeleteFunc(unique(slices.Clone(f.found), snap), func(p datadir.Place) bool {
@@ -37,7 +34,8 @@ func (m *merger) findOwner(c *datadir.Content, all []*datadir.Content) {
 	if filepath.Base(folder) == "member" {
 		folder = filepath.Dir(folder)
 	}
-	id := d.Names.Find(strings.TrimSuffix(filepath.Base(folder), ".etcd"))
+	base := strings.TrimSuffix(filepath.Base(folder), ".etcd")
+	id := cmp.Or(d.Names.Find(base), m.names.Find(base))
 	if id == 0 || slices.ContainsFunc(all, func(other *datadir.Content) bool { return other.Data.Member == id }) {
 		name := folder + "/"
 		id = ^view.NodeID(len(m.withoutID))

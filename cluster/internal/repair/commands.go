@@ -15,6 +15,13 @@ import (
 // In returns the plan as text for sh. Each line is a comment, or a part of a command.
 func (p *Plan) In(printer say.Printer) string {
 	w := &writer{Plan: p, printer: printer, replaces: map[view.NodeID]view.NodeID{}, empty: map[view.NodeID]bool{}, variables: hostVariables()}
+	if p.howToGive != nil {
+		w.comment(say.New("There is no plan: %s.", p.Doubt))
+		for _, how := range p.howToGive {
+			w.comment(how)
+		}
+		return w.text.String()
+	}
 	w.prepare()
 	for i, a := range p.r.Actions {
 		w.action(i, a)

@@ -33,6 +33,10 @@ type Files struct {
 	Doubt *say.Text
 	// UnreadWAL is set if the WAL is missing, or was not read to its end.
 	UnreadWAL bool
+	// WAL and Database say where these parts are, and in which state.
+	WAL, Database Part
+	// Snapshot is the index of the snapshot from which etcd would start, 0 for none.
+	Snapshot uint64
 }
 
 // LacksWAL reports whether not even the first record of the WAL was read, which has the cluster's ID. f can be nil.

@@ -22,7 +22,7 @@ type Source struct {
 	// Config and Files can be nil.
 	Config *view.Config
 	Files  *Files
-	// Damaged is set if the log can have had more entries.
+	// Damaged is set if the member cannot start from its files.
 	Damaged bool
 }
 
@@ -46,6 +46,63 @@ type Loss struct {
 	unreadQuorum bool
 	// keyless is the number of lost requests in which no written key was found.
 	keyless int
+	// holder has the lost data with the highest index, which is heldIndex. inDatabase says which of its files has it.
+	holder     Source
+	heldIndex  uint64
+	inDatabase bool
+}
+
+// File returns the path of etcd's WAL or database with the newest lost data, "" if none is known.
+func (l Loss) File() string {
+	switch f := l.holder.Files; {
+	case f == nil:
+		return ""
+	case l.inDatabase:
+		return f.Database.Path
+	default:
+		return f.WAL.Path
+	}
+}
+
+// HowToKeep says how to keep the data in File. It returns nil if there is none.
+func (l Loss) HowToKeep(sources []Source) *say.Text {
+	switch h := l.holder.Holds(sources); {
+	case l.File() == "":
+		return nil
+	case h.Way == AsItIs && l.heldIndex > h.Committed:
+		return say.New("%v can start from its files, but without a quorum, raftviz knows no way to keep its entries after index %d", h.ID, h.Committed)
+	case h.Way == AsItIs:
+		return say.New("%v can start from its files, so try a repair that keeps them", h.ID)
+	case h.Revival() != nil:
+		return say.New("To keep this data, stop all members and copy their files. Then, %s. The report has all steps", h.Revival())
+	case l.inDatabase:
+		return say.New("The report says how to restore a database that has the newest data")
+	}
+	return NoWayToKeep(l.File())
+}
+
+// noteHolder notes who has a lost entry, if it is the newest write so far. It prefers files that can be used.
+func (l *Loss) noteHolder(e *raftpb.Entry, sources []Source) {
+	if e.Index <= l.heldIndex || len(kv.WrittenKeys(e.Data)) == 0 {
+		return
+	}
+	for _, s := range sources {
+		isBetter := l.heldIndex < e.Index || s.isMoreUsable(l.holder)
+		if isBetter && same(s.Log.Entry(e.Index), e) {
+			l.holder, l.heldIndex = s, e.Index
+		}
+	}
+}
+
+// isMoreUsable prefers a member that can start, then a complete log, and then the higher commit index.
+func (s Source) isMoreUsable(other Source) bool {
+	switch {
+	case s.Damaged != other.Damaged:
+		return other.Damaged
+	case s.incomplete() != other.incomplete():
+		return other.incomplete()
+	}
+	return s.Committed > other.Committed
 }
 
 // AtLeast reports whether more than Writes can be lost.
@@ -74,6 +131,9 @@ func (l *Loss) Discards() *say.Text {
 		text = say.New("it discards newer data")
 	case l.Writes.Count > 0, l.Perhaps.Count > 0, l.Unread > 0, l.unreadQuorum, l.Newer != nil:
 		text = say.New("it may discard newer data")
+	}
+	if text != nil && l.File() != "" {
+		text = say.New("%s, which is in %s", text, l.File())
 	}
 	if n := l.Newer; n != nil {
 		return say.New("%s: the database of %v has revision %d, and the repair keeps at most revision %d", text, n.ID, n.Revision, n.Kept)
@@ -128,8 +188,10 @@ func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 			case slices.ContainsFunc(sources, func(s Source) bool { return index <= s.Committed && has(s) }):
 				l.Entries++
 				committed.add(e)
+				l.noteHolder(e, sources)
 			case s.mayHaveCommitted(e, sources, newest):
 				perhaps.add(e)
+				l.noteHolder(e, sources)
 			}
 		}
 	}
@@ -146,7 +208,8 @@ func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 
 // incomplete reports whether the log can have had more entries.
 func (s Source) incomplete() bool {
-	return s.Damaged || s.Committed > s.Log.Last() || s.Files != nil && s.Files.UnreadWAL
+	onlyDatabaseIsBroken := s.hasWholeWAL() && s.Files.Database.State == Broken
+	return s.Damaged && !onlyDatabaseIsBroken || s.Committed > s.Log.Last() || s.Files != nil && s.Files.UnreadWAL
 }
 
 // isQuorumUnread reports whether the logs of a majority are missing or incomplete. config can be nil.

@@ -68,6 +68,8 @@ type Plan struct {
 	first []view.NodeID
 	// restartAll is set if the result depends on the restart of all members, with which a lab begins.
 	restartAll bool
+	// howToGive is not nil if files were not given. Then Doubt asks for them, and the plan has no steps.
+	howToGive []*say.Text
 }
 
 // modelled has the commands of the lab that only look, let time pass, or have a step in the plan.
@@ -91,6 +93,10 @@ func Models(line string) bool {
 func (r *Rehearsal) Plan(end *view.View, commands []string) *Plan {
 	p := &Plan{r: *r, end: end, first: running(r.Begin), restartAll: r.NoStrictCheck}
 	p.r.Actions = nil
+	p.Doubt, p.howToGive = Request(r.Sources)
+	if p.howToGive != nil {
+		return p
+	}
 	begins := true
 	for _, a := range r.Actions {
 		begins = begins && a.Before.Tick == 0 && a.Kind <= Wipe
@@ -122,7 +128,11 @@ func (p *Plan) Verdict() *say.Text {
 		text = say.New("the lab does not know whether it works: %s", p.Doubt)
 	}
 	if discards := p.Loss.Discards(); discards != nil {
-		return say.New("%s; %s. Apart from that, %s", discards, p.Loss.Text(), text)
+		lost := p.Loss.Text()
+		if how := p.Loss.HowToKeep(p.r.Sources); how != nil {
+			lost = say.New("%s. %s", lost, how)
+		}
+		return say.New("%s; %s. Apart from that, %s", discards, lost, text)
 	}
 	if p.Loss != nil {
 		text = say.New("%s; %s", text, p.Loss.Text())

@@ -115,6 +115,10 @@ func (l *Loss) compareDatabases(k Kept, discarded []Source) {
 	}
 	continues := !differ && uint64(writes) <= newest.Files.applied()-k.last()
 	l.Newer = &Newer{ID: newest.ID, Revision: newest.Files.Revision(), Kept: revision, Continues: continues}
+	hasAllOfDamagedWAL := l.holder.Damaged && newest.Files.applied() == l.heldIndex
+	if newest.Files.applied() > l.heldIndex || hasAllOfDamagedWAL {
+		l.holder, l.heldIndex, l.inDatabase = newest, newest.Files.applied(), true
+	}
 	if !continues || l.Unread == 0 {
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -50,9 +51,17 @@ func (p *prediction) verdict() string {
 	return "works"
 }
 
+// confirmLostDatabases answers the request for a database that a fault has deleted, as an operator does: with an empty file.
+func confirmLostDatabases(dir string) {
+	for _, snap := range must(filepath.Glob(filepath.Join(dir, "opened/*/member/snap"))) {
+		check(must(os.OpenFile(filepath.Join(snap, "db"), os.O_CREATE, 0o600)).Close())
+	}
+}
+
 // rehearse runs the script. Like a user at the screen, it goes on after an error, such as the stop of a member that is
 // down, and after a violation.
 func (r *recording) rehearse(dir string) *prediction {
+	confirmLostDatabases(dir)
 	e := must(load.Open(context.Background(), []string{filepath.Join(dir, "opened")}, load.Options{Values: true}))
 	p, state := &prediction{restore: advisedRestore(e, dir)}, copies.State{NoStrictCheck: r.NoStrictCheck}
 	for _, m := range e.Members {

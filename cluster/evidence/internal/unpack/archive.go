@@ -71,7 +71,7 @@ func (x Extraction) unzip(file *os.File, size int64) error {
 }
 
 func (x Extraction) save(name string, info fs.FileInfo, open func() (io.ReadCloser, error)) error {
-	if err := x.Budget.File(); err != nil || !info.Mode().IsRegular() {
+	if err := x.Budget.File(); err != nil || !info.Mode().IsRegular() && !isDataFolder(info) {
 		return err
 	}
 	name = strings.TrimLeft(strings.ReplaceAll(name, `\`, "/"), "/")
@@ -81,8 +81,11 @@ func (x Extraction) save(name string, info fs.FileInfo, open func() (io.ReadClos
 	if !filepath.IsLocal(name) {
 		return Limit(say.New("the path %q leaves the archive", name))
 	}
+	if info.IsDir() {
+		return os.MkdirAll(filepath.Join(x.Folder, name), 0o700)
+	}
 	base, ext := filepath.Base(name), filepath.Ext(name)
-	data := base == "db" || ext == ".wal" || ext == ".snap" || strings.HasSuffix(base, ".snap.db")
+	data := isDataFile(base)
 	size := int64(min(uint64(info.Size()), maxBytes+1))
 	if data || ext == ".tmp" {
 		x.Budget.allowed.Add(min(size, 64<<20)) // etcd fills the files of a WAL with 64 MB of zeros
@@ -108,6 +111,16 @@ func (x Extraction) save(name string, info fs.FileInfo, open func() (io.ReadClos
 		err = os.Chtimes(path, info.ModTime(), info.ModTime()) // a journal has no years
 	}
 	return err
+}
+
+func isDataFile(base string) bool {
+	ext := filepath.Ext(base)
+	return base == "db" || ext == ".wal" || ext == ".snap" || strings.HasSuffix(base, ".snap.db")
+}
+
+// isDataFolder reports whether a folder matters even if it is empty: it shows that a member has lost its files.
+func isDataFolder(info fs.FileInfo) bool {
+	return info.IsDir() && (info.Name() == "wal" || info.Name() == "snap")
 }
 
 // sparse writes a file in which blocks of zeros need no space.
