@@ -188,6 +188,7 @@ var nodeSpecs = []*Spec{
 			{Name: "N|all", Type: orAll(aNode)}, {Name: "STAGE...", Type: aLoop, Optional: true, Default: view.EmptyLoop},
 			{Key: "schedule", Name: "NUMBER", Type: number(0, maxSchedule), Optional: true, Doc: "runs the goroutines of a Go file in one of the orders of loop check; 0 is the usual one"},
 			{Word: "strict", Type: yesOrNo, Optional: true, Doc: "refuses a Go file where loop check cannot decide"},
+			{Word: "large", Type: yesOrNo, Optional: true, Doc: "lets the limits of a Go file grow with its Readies, as in the large tasks of loop check"},
 		},
 		Summary: "choose which stages a node runs for each Ready, and in which order",
 		Help: "The node never runs a stage that you leave out. Without advance, raft 3.5's RawNode returns the same Ready again, and the " +
@@ -205,14 +206,15 @@ const maxSchedule = 1_000_000
 
 func runLoop(l *cluster.Lab, a Args) error {
 	var o program.Options
-	o.Schedule, _ = a["schedule"].(int) // Args that a program has made can lack both
+	o.Schedule, _ = a["schedule"].(int) // Args that a program has made can lack these
 	o.Strict, _ = a["strict"].(bool)
+	o.Large, _ = a["large"].(bool)
 	if file, ok := a["STAGE..."].(goFile); ok {
 		o.Source = a.pin().Source
 		return l.SetProgramWith(string(file), a.Node("N|all"), o)
 	}
 	if o != (program.Options{}) {
-		return say.Errorf("loop: schedule= and \"strict\" need a Go file")
+		return say.Errorf("loop: schedule=, \"strict\" and \"large\" need a Go file")
 	}
 	return l.SetLoop(a["STAGE..."].(view.Loop), a.Node("N|all"))
 }

@@ -38,6 +38,9 @@ var (
 // cutComment removes a comment. It begins with a # outside quotes and brackets that has a blank, or
 // nothing, on both sides.
 func cutComment(text string, parts *regexp.Regexp) string {
+	if !strings.Contains(text, "#") { // the search is slow for a long value
+		return text
+	}
 	depth := 0
 	for _, at := range parts.FindAllStringIndex(text, -1) {
 		switch text[at[0]] {

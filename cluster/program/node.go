@@ -40,7 +40,7 @@ func (n *node[R, H, S, E, M]) SaveWAL(hs H, es []E) {
 
 func (n *node[R, H, S, E, M]) AppendStorage(es []E) {
 	n.r.begin(view.AppendStorage)
-	n.r.entries(view.AppendStorage, asType[[]raftpb.Entry](es), n.r.ready.Entries, rule.AppendBeforeAdvance, "rd.Entries")
+	n.r.entries(view.AppendStorage, asType[[]raftpb.Entry](es), rule.AppendBeforeAdvance, "rd.Entries", n.r.ready.Entries)
 	if len(es) == 0 && !raft.IsEmptyHardState(n.r.ready.HardState) { // the stage also sets the HardState
 		n.r.add(Call{Stage: view.AppendStorage})
 	}
@@ -49,8 +49,7 @@ func (n *node[R, H, S, E, M]) AppendStorage(es []E) {
 // Publish also accepts entries that are not committed, so that a run can show the harm.
 func (n *node[R, H, S, E, M]) Publish(es []E) {
 	n.r.begin(view.Publish)
-	allowed := slices.Concat(n.r.ready.CommittedEntries, n.r.ready.Entries)
-	n.r.entries(view.Publish, asType[[]raftpb.Entry](es), allowed, rule.ApplyInOrder, "rd.CommittedEntries")
+	n.r.entries(view.Publish, asType[[]raftpb.Entry](es), rule.ApplyInOrder, "rd.CommittedEntries", n.r.ready.CommittedEntries, n.r.ready.Entries)
 }
 
 func (n *node[R, H, S, E, M]) Send(ms []M) {
@@ -73,7 +72,7 @@ func (n *node[R, H, S, E, M]) Advance() {
 }
 
 func (r *Process) saveWAL(hs raftpb.HardState, es []raftpb.Entry) {
-	r.entries(view.SaveWAL, es, r.ready.Entries, rule.SaveBeforeAdvance, "rd.Entries")
+	r.entries(view.SaveWAL, es, rule.SaveBeforeAdvance, "rd.Entries", r.ready.Entries)
 	if raft.IsEmptyHardState(hs) {
 		return
 	}
@@ -86,32 +85,20 @@ func (r *Process) saveWAL(hs raftpb.HardState, es []raftpb.Entry) {
 
 func (r *Process) send(ms []raftpb.Message) {
 	r.enter(view.Send)
+	r.count(len(ms))
 	for _, m := range ms {
 		if m.To == raft.None && m.From != raft.None { // etcd marks a message so that rafthttp drops it
 			r.dropped++
 			continue
 		}
-		at := -1 // of equal messages, the first one that is not sent
-		for i := range r.ready.Messages {
-			if x := &r.ready.Messages[i]; (at < 0 || r.sent[at]) && isSameMessage(x, m) {
-				at = i
-			}
-		}
+		at := r.takeMessage(m)
 		r.require(at >= 0, view.Send, rule.SendAll, "rd.Messages")
 		if !r.continues(view.Send) {
 			r.add(Call{Stage: view.Send})
 		}
 		c := &r.calls[len(r.calls)-1]
 		r.sent[at], c.Messages = true, append(c.Messages, at)
-		slices.Sort(c.Messages) // so that a loop over a map gives the same run each time
 	}
-}
-
-// isSameMessage reports whether a loop's message is one of raft. raftexample puts the current ConfState into a MsgSnap. The
-// node does that itself, so it does not matter here.
-func isSameMessage(ofRaft *raftpb.Message, m raftpb.Message) bool {
-	m.Snapshot.Metadata.ConfState = ofRaft.Snapshot.Metadata.ConfState
-	return ofRaft.To == m.To && ofRaft.Index == m.Index && equal(ofRaft, &m)
 }
 
 // begin is called first in each call of the loop. A node works on one Ready at a time, so only messages may be late.
@@ -119,6 +106,7 @@ func (r *Process) begin(s view.Stage) {
 	if s != view.Send && r.program.options.Schedule == 0 && r.machine.Unawaited() {
 		r.machine.Fail(outlasts(s))
 	}
+	r.count(1)
 	r.machine.Pass()
 }
 
@@ -160,20 +148,19 @@ func (r *Process) snapshot(stage view.Stage, s raftpb.Snapshot, o rule.Obligatio
 }
 
 // entries records a call for each run of consecutive entries. Two writes to the WAL stay two stages.
-func (r *Process) entries(s view.Stage, es, allowed []raftpb.Entry, o rule.Obligation, field string) {
+func (r *Process) entries(s view.Stage, es []raftpb.Entry, o rule.Obligation, field string, allowed ...[]raftpb.Entry) {
+	r.count(len(es))
 	r.enter(s)
 	for i, e := range es {
-		at := slices.IndexFunc(allowed, func(x raftpb.Entry) bool {
-			return x.Index == e.Index && x.Term == e.Term && x.Type == e.Type && bytes.Equal(x.Data, e.Data)
-		})
-		r.require(at >= 0, s, o, field)
+		own := findEntry(e, allowed)
+		r.require(own != nil, s, o, field)
 		if r.continues(s) && (i > 0 || s != view.SaveWAL) {
 			if c := &r.calls[len(r.calls)-1]; len(c.Entries) > 0 && c.Entries[len(c.Entries)-1].Index+1 == e.Index {
-				c.Entries = append(c.Entries, allowed[at])
+				c.Entries = append(c.Entries, *own)
 				continue
 			}
 		}
-		r.add(Call{Stage: s, Entries: []raftpb.Entry{allowed[at]}})
+		r.add(Call{Stage: s, Entries: []raftpb.Entry{*own}})
 	}
 }
 

@@ -62,8 +62,26 @@ func compile(file, source string) (*Program, error) {
 	}
 	return &Program{
 		file: file, text: source, line: u.Line(loop.Pos()), version: u.dialect.version, goroutines: u.goroutines, channels: u.channels,
-		compiled: &compiled{run: u.dialect.runner(code)},
+		compiled: &compiled{run: u.dialect.runner(code), places: say.Each(u.Places, u.place)},
 	}, nil
+}
+
+// place describes one of the Places.
+func (u *unit) place(s ast.Stmt) place {
+	main, hasMain := u.Package.Scope().Lookup("main").(*types.Func)
+	if hasMain && main.Scope().Contains(s.Pos()) || is[*ast.EmptyStmt](s) {
+		return place{}
+	}
+	end := s.End()
+	switch s := s.(type) {
+	case *ast.CaseClause:
+		end = s.Colon + 1
+	case *ast.CommClause:
+		end = s.Colon + 1
+	}
+	file := u.Set.File(s.Pos())
+	text, _, _ := strings.Cut(u.source[file.Offset(s.Pos()):file.Offset(end)], "\n")
+	return place{line: u.Line(s.Pos()), text: strings.TrimSpace(text)}
 }
 
 // runner returns Program.run.
@@ -73,6 +91,7 @@ func (d *dialect) runner(code *interp.Code) func(*Process, uint64) error {
 		host.Waits, host.Served, host.Ticks = r.offer, r.served, func() int { return r.ticks }
 		o := r.program.options
 		host.Delay, host.Strict = delay(seed), o.Strict
+		host.Reached = r.program.reached()
 		if o.Schedule > 0 {
 			host.Shuffle = random.NewStream(seed ^ uint64(o.Schedule)<<32)
 		}

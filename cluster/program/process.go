@@ -2,6 +2,7 @@ package program
 
 import (
 	"iter"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -46,6 +47,8 @@ type machine interface {
 	// Fail ends the loop with an error in this line, and FailIn in another one.
 	Fail(error)
 	FailIn(line int, err error)
+	// Allow raises the limits for a Ready of this size.
+	Allow(items, bytes int)
 	// Pass lets the goroutines run that are due. Unawaited reports whether one runs that the loop does not wait for.
 	Pass()
 	Unawaited() bool
@@ -65,6 +68,7 @@ type turn struct {
 	called  []view.Stage
 	sent    []bool
 	printed []byte
+	arguments
 	ending
 }
 
@@ -96,16 +100,17 @@ func (r *Process) line() int {
 // Calls gives the loop a Ready, and runs it until it waits for the next one. It returns its calls that have something
 // to do, and the text that it has printed. After an error the process has ended.
 func (r *Process) Calls(rd raft.Ready) (calls []Call, printed string, err error) {
-	r.turn = turn{ready: rd, taken: false, sent: make([]bool, len(rd.Messages)), ending: ending{}}
+	r.turn = turn{ready: rd, taken: false, sent: make([]bool, len(rd.Messages)), arguments: arguments{}, ending: ending{}}
 	if !raft.IsEmptyHardState(rd.HardState) {
 		r.hard = rd.HardState
 	}
 	r.next()
 	made := r.calls
-	if schedule := r.program.options.Schedule; schedule > 0 {
+	if schedule := r.program.options.Schedule; schedule > 0 && r.err == nil {
 		made = postpone(made, lateStage(schedule))
 	}
 	for _, c := range made {
+		slices.Sort(c.Messages) // so that a loop over a map gives the same run each time
 		calls = append(calls, c.Call)
 	}
 	return calls, string(r.printed), r.err

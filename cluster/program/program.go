@@ -36,6 +36,8 @@ type Program struct {
 type compiled struct {
 	// run runs the loop for a process, from its beginning. It returns nil if readyLoop returns.
 	run func(r *Process, seed uint64) error
+	// places are in the order of the interpreter.
+	places []place
 }
 
 // Raft returns the oldest version of raft on which the loop runs: 3.7 if it imports go.etcd.io/raft/v3.

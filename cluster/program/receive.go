@@ -36,6 +36,9 @@ func (r *Process) receive() raft.Ready {
 		r.machine.Fail(errors.New("stopped"))
 	}
 	r.taken = true
+	if r.program.options.Large {
+		r.machine.Allow(itemsOf(&r.ready), bytesOf(&r.ready))
+	}
 	return r.ready
 }
 

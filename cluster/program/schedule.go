@@ -1,8 +1,6 @@
 package program
 
 import (
-	"slices"
-
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/program/internal/vclock"
 	"raftviz/cluster/view"
@@ -18,6 +16,8 @@ type Options struct {
 	Strict bool
 	// Source keeps the text of the file for the replays of a session. It can be nil.
 	Source *pin.Source
+	// Large lets the limits for one Ready grow with the largest Ready that the node has had.
+	Large bool
 }
 
 // With returns the same loop with other options.
@@ -48,25 +48,44 @@ type madeCall struct {
 // postpone returns an order of the calls that their synchronisation allows, with those of one stage as late as possible.
 // A call has no result, so the loop cannot notice the difference.
 func postpone(calls []madeCall, late view.Stage) (order []madeCall) {
-	for rest := slices.Clone(calls); len(rest) > 0; {
-		next := nextCall(rest, late)
-		order = append(order, rest[next])
-		rest = slices.Delete(rest, next, next+1)
+	q := callQueue{calls: calls, done: make([]bool, len(calls)), cleared: make([]int, len(calls))}
+	for range calls {
+		next := q.next(late)
+		order, q.done[next] = append(order, calls[next]), true
 	}
 	return order
 }
 
-// nextCall returns the first call that waits for no other one, and is not of the late stage. If there is none, it returns
+// callQueue has the calls that postpone orders. A large Ready can have thousands.
+type callQueue struct {
+	calls []madeCall
+	done  []bool
+	// cleared has for each call the number of calls right before it for which it is known not to wait.
+	cleared []int
+}
+
+// next returns the first call that waits for no other one, and is not of the late stage. If there is none, it returns
 // the last one of that stage, so that two of them change places too.
-func nextCall(calls []madeCall, late view.Stage) (next int) {
-	for i, c := range calls {
-		if slices.ContainsFunc(calls[:i], func(earlier madeCall) bool { return c.at.Follows(earlier.at.Epoch) }) {
+func (q *callQueue) next(late view.Stage) (next int) {
+	for i := range q.calls {
+		if q.done[i] || q.waits(i) {
 			continue
 		}
-		if c.Stage != late {
+		if q.calls[i].Stage != late {
 			return i
 		}
 		next = i
 	}
 	return next
+}
+
+// waits reports whether a call follows one that is not done.
+func (q *callQueue) waits(i int) bool {
+	for ; q.cleared[i] < i; q.cleared[i]++ {
+		earlier := i - 1 - q.cleared[i]
+		if !q.done[earlier] && q.calls[i].at.Follows(q.calls[earlier].at.Epoch) {
+			return true
+		}
+	}
+	return false
 }

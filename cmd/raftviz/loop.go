@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -82,6 +84,8 @@ type loopCheck struct {
 	raft  view.Versions
 	// allowNoSnapshot accepts a loop that does not call TriggerSnapshot.
 	allowNoSnapshot bool
+	// inLargeTasks is set once the check has come to the large Readies.
+	inLargeTasks atomic.Bool
 	// to gets the report.
 	to io.Writer
 }
@@ -170,19 +174,28 @@ func (l *loopCheck) runInChild(ctx context.Context) error {
 // endedRuns counts the clusters that searches and checks have run to their end.
 var endedRuns atomic.Int64
 
-// runAsChild runs the check, and ends the process if no cluster has ended for l.time.
+// clusterTime returns the current limit for one cluster.
+func (l *loopCheck) clusterTime() time.Duration {
+	const largeFactor = 6 // a loop can read each byte of several MiB
+	if l.inLargeTasks.Load() {
+		return largeFactor * l.time
+	}
+	return l.time
+}
+
+// runAsChild runs the check, and ends the process if no cluster has ended for clusterTime.
 func (l *loopCheck) runAsChild(ctx context.Context) error {
 	beChild()
 	barOutput = os.Stdout // the parent reads standard error
 	go func() {
 		const parts = 20 // a suspended process loses only one of them
 		for seen, idle := int64(0), 0; idle < parts; idle++ {
-			time.Sleep(l.time / parts)
+			time.Sleep(l.clusterTime() / parts)
 			if now := endedRuns.Load(); now != seen {
 				seen, idle = now, -1
 			}
 		}
-		exitWith(exitWrong, fmt.Sprintf("%s: one cluster takes longer than %v; --time allows more", l.file, l.time))
+		exitWith(exitWrong, fmt.Sprintf("%s: one cluster takes longer than %v; --time allows more", l.file, l.clusterTime()))
 	}()
 	return l.run(ctx)
 }
@@ -191,8 +204,9 @@ func (l *loopCheck) run(ctx context.Context) error {
 	bar := newBar(-1, "clusters", "checking")
 	c := loopcheck.Check{
 		File: l.file, Seeds: l.seeds, Raft: l.raft,
-		Passed: func(what string) { _ = bar.Clear(); l.print("✓ %s", what) },
-		Ran:    func() { endedRuns.Add(1); _ = bar.Add(1) },
+		Passed:      func(what string) { _ = bar.Clear(); l.print("✓ %s", what) },
+		Ran:         func() { endedRuns.Add(1); _ = bar.Add(1) },
+		BeginsLarge: func() { l.inLargeTasks.Store(true) },
 	}
 	f, err := c.Run(ctx)
 	_ = bar.Clear()
@@ -217,9 +231,10 @@ func (l *loopCheck) passed(c *loopcheck.Check) error {
 		l.print("not covered: %s", strings.Join(missed, "; "))
 	}
 	if c.Goroutines() > 1 {
-		l.print("the tasks ran with %d schedules: each call came as late as the synchronisation allows, goroutines and the cases of a "+
+		l.print("the small tasks ran with %d schedules: each call came as late as the synchronisation allows, goroutines and the cases of a "+
 			"select were chosen at random, and there was no data race", c.Goroutines())
 	}
+	l.unseen(c)
 	for _, warning := range c.Warnings {
 		l.print("warning: %s", warning)
 	}
@@ -234,10 +249,28 @@ func (l *loopCheck) passed(c *loopcheck.Check) error {
 		version = " on raft " + c.Raft.String()
 	}
 	fmt.Fprintf(l.to, "%s is correct%s, as far as these Readies and %d clusters with random faults can show\n", l.file, version, l.seeds)
+	if len(c.NeverRan) > 0 {
+		l.print("this verdict does not cover the code above that never ran")
+	}
 	if c.NoSnapshot != nil {
 		l.print("it did not call TriggerSnapshot within %d entries, so the place of that call is not checked", loopcheck.SnapshotEntries)
 	}
 	return nil
+}
+
+// unseen reports how large the Readies were, and which code they have not reached.
+func (l *loopCheck) unseen(c *loopcheck.Check) {
+	l.print("the largest Ready, for each field: Entries %v, CommittedEntries %v, Messages %v",
+		c.Largest.Entries, c.Largest.CommittedEntries, c.Largest.Messages)
+	if len(c.NeverRan) == 0 {
+		l.print("each statement of the loop ran")
+		return
+	}
+	l.print("this code never ran:")
+	const codeColumns = 60
+	for _, line := range slices.Sorted(maps.Keys(c.NeverRan)) {
+		fmt.Fprintf(l.to, "  %s:%d: %s\n", l.file, line, say.Cut(say.Printable(c.NeverRan[line]), codeColumns))
+	}
 }
 
 // noSnapshot reports a loop whose only flaw is that it does not compact its log.

@@ -56,8 +56,29 @@ const correctLoop = `if !raft.IsEmptySnap(rd.Snapshot) {
 
 func TestLoopCheckAcceptsRaftexamplesLoop(t *testing.T) {
 	t.Parallel()
-	if text, status := checkLoop(t, correctLoop, labtest.Size(3, 20)); status != 0 {
+	if text, status := checkLoop(t, correctLoop, labtest.Size(3, 20)); status != 0 || strings.Contains(text, "never ran") {
 		t.Error(text)
+	}
+}
+
+func TestAFindingInALargeReadyIsShortAndReplays(t *testing.T) {
+	t.Parallel()
+	text, status := checkLoop(t, "rd.CommittedEntries = rd.CommittedEntries[:min(len(rd.CommittedEntries), 1024)]\n"+correctLoop, 1)
+	if status != report.ExitUnmet || len(text) > 3000 {
+		t.Fatalf("status %d with %d bytes:\n%.3000s", status, len(text), text)
+	}
+	for _, want := range []string{"apply-in-order", "put y 1  # 515 times", "(65520 bytes)  # 17 times", "# The harm: "} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the report lacks %q:\n%s", want, text)
+		}
+	}
+}
+
+func TestCodeThatNeverRanIsListedAndPasses(t *testing.T) {
+	t.Parallel()
+	text, status := checkLoop(t, "if len(rd.Entries) > 5000 { continue }\n"+correctLoop, 1)
+	if status != 0 || !strings.Contains(text, "loop.go:64: continue\n") || !strings.Contains(text, "Entries 1048 (1142 KiB)") {
+		t.Errorf("status %d:\n%s", status, text)
 	}
 }
 

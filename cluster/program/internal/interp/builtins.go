@@ -42,6 +42,7 @@ var builtins = map[string]func(m *Machine, args []reflect.Value) reflect.Value{
 		m.synchronise()
 		m.releaseTo(args[0])
 		args[0].Close()
+		m.closes++
 		return none
 	},
 	"print": printLine, "println": printLine,

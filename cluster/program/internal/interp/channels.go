@@ -22,6 +22,8 @@ type selection struct {
 	chosen   int
 	received reflect.Value
 	open     bool
+	// closes is the value of threads.closes when it began to wait.
+	closes int
 }
 
 type channelCase struct {
@@ -40,7 +42,7 @@ func (c *compiler) send(in *ssa.Send) instruction {
 	channel, value, isReceived := c.operand(in.Chan), c.operand(in.X), c.isReceived(in.Chan)
 	return func(f *frame) {
 		unread := channel(f).Len()
-		if f.Strict && (unread >= maxUnread || unread > 0 && !*isReceived) {
+		if f.Strict && (unread >= f.largest.maxUnread() || unread > 0 && !*isReceived) {
 			f.refuse(say.Word("a send to a channel that only fills, and blocks when it is full; receive from it"))
 		}
 		f.choose(&selection{cases: []channelCase{{channel: channel(f), sent: value(f)}}}, true)
@@ -115,7 +117,7 @@ func (m *Machine) choose(s *selection, waits bool) {
 		m.Fail(say.Errorf("the loop waits for ever, because the channel is nil"))
 	default:
 		for !m.try(s) && waits {
-			m.wait()
+			m.waitForChannels(s)
 		}
 	}
 	m.blocked = slices.DeleteFunc(m.blocked, func(x *selection) bool { return x == s })
@@ -124,6 +126,29 @@ func (m *Machine) choose(s *selection, waits bool) {
 			m.acquireFrom(c.channel)
 		}
 	}
+}
+
+// waitForChannels is wait for a selection. With raised limits, a thousand goroutines can wait for one channel, so the
+// scheduler skips those that cannot go on. Otherwise it must not: each try draws a random number in saved sessions.
+func (m *Machine) waitForChannels(s *selection) {
+	if m.largest.items > 0 && !m.inMain() {
+		m.current.awaited, s.closes = s, m.closes
+	}
+	m.wait()
+	m.current.awaited = nil
+}
+
+// isStuck reports whether another try of a waiting selection would fail. At a channel without a buffer, the goroutine that
+// comes second finishes both operations.
+func (m *Machine) isStuck(s *selection) bool {
+	return !s.done && s.closes == m.closes && !slices.ContainsFunc(s.cases, channelCase.canUseBuffer)
+}
+
+func (c channelCase) canUseBuffer() bool {
+	if c.sent.IsValid() {
+		return c.channel.Len() < c.channel.Cap()
+	}
+	return c.channel.Len() > 0
 }
 
 func (m *Machine) waitForInput(s *selection, input int) {
@@ -150,7 +175,7 @@ func (m *Machine) awaitsTimer() bool {
 		return false
 	}
 	m.lateSkips++
-	return m.lateSkips <= maxLateSkips && m.skipToTimer(anyTimer)
+	return m.lateSkips <= m.largest.maxLateSkips() && m.skipToTimer(anyTimer)
 }
 
 // indexOf returns the index of the first case with a channel, -1 for none.

@@ -18,6 +18,8 @@ type File struct {
 	// Errors has what Go would not compile, in order. It leaves out what is no obstacle, such as an unused name. The types are
 	// incomplete if it is not empty.
 	Errors []types.Error
+	// Places has the statements of all blocks, and the cases that have no statement.
+	Places []ast.Stmt
 
 	library *Library
 }
@@ -93,13 +95,13 @@ func (f *File) mark(n ast.Node) bool {
 		if len(n.List) == 0 {
 			break
 		}
-		if !is[*ast.CaseClause](n.List[0]) && !is[*ast.CommClause](n.List[0]) {
+		if !isCase(n.List[0]) {
 			n.List = f.marked(n.List)
 		}
 	case *ast.CaseClause:
-		n.Body = f.marked(n.Body)
+		n.Body = f.markedCase(n, n.Body)
 	case *ast.CommClause:
-		n.Body = f.marked(n.Body)
+		n.Body = f.markedCase(n, n.Body)
 	case *ast.ForStmt:
 		f.markIfEmpty(n.Body)
 	case *ast.RangeStmt:
@@ -119,14 +121,28 @@ func (f *File) marked(list []ast.Stmt) (out []ast.Stmt) {
 	for i, s := range list {
 		isLastEmpty := i > 0 && is[*ast.EmptyStmt](s) // "return;;" still ends a function
 		if !isLastEmpty {
-			line := &ast.BasicLit{ValuePos: s.Pos(), Kind: token.INT, Value: strconv.Itoa(f.Line(s.Pos()))}
-			call := &ast.CallExpr{Fun: &ast.Ident{NamePos: s.Pos(), Name: marker}, Args: []ast.Expr{line}}
-			out = append(out, &ast.ExprStmt{X: call})
+			out = append(out, f.newMarker(s))
 		}
 		out = append(out, s)
 	}
 	return out
 }
+
+func (f *File) markedCase(clause ast.Stmt, body []ast.Stmt) []ast.Stmt {
+	if len(body) == 0 {
+		return []ast.Stmt{f.newMarker(clause)}
+	}
+	return f.marked(body)
+}
+
+// newMarker adds s to the Places, and returns a call of the marker with its index.
+func (f *File) newMarker(s ast.Stmt) ast.Stmt {
+	index := &ast.BasicLit{ValuePos: s.Pos(), Kind: token.INT, Value: strconv.Itoa(len(f.Places))}
+	f.Places = append(f.Places, s)
+	return &ast.ExprStmt{X: &ast.CallExpr{Fun: &ast.Ident{NamePos: s.Pos(), Name: marker}, Args: []ast.Expr{index}}}
+}
+
+func isCase(s ast.Stmt) bool { return is[*ast.CaseClause](s) || is[*ast.CommClause](s) }
 
 // Statements returns a list of a checked file without the calls that Check has added.
 func Statements(list []ast.Stmt) []ast.Stmt {

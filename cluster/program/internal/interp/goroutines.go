@@ -22,6 +22,8 @@ type threads struct {
 	turnEnds bool
 	// progress grows whenever a goroutine does something, and changes only if that can end the wait of another one.
 	progress, changes int
+	// closes is the number of closed channels.
+	closes int
 	// blocked has the operations on channels that wait.
 	blocked []*selection
 	// preempts is set if a goroutine that runs for long is interrupted. interruptions counts that for the other goroutines
@@ -64,7 +66,9 @@ type goroutine struct {
 	slice int
 	// waitsFor is the value of threads.changes from which it may be able to go on.
 	waitsFor int
-	now      vclock.Moment
+	// awaited is nil, or the selection that it waits for: see waitForChannels.
+	awaited *selection
+	now     vclock.Moment
 	delayState
 }
 
@@ -158,9 +162,9 @@ func (m *Machine) exceedStatements() {
 	case canPoll && !m.preempts:
 		m.preempts, m.statements = true, 0
 	case m.Shuffle != nil && (m.interruptions > 0 || !m.inMain()):
-		m.refuse(say.New("goroutines that are still busy after %d statements for one Ready", maxStatements))
+		m.refuse(say.New("goroutines that are still busy after %d statements for one Ready", m.largest.maxStatements()))
 	default:
-		m.Fail(say.Errorf("the loop does not come back to n.Ready(): it has run %d statements for one Ready", maxStatements))
+		m.Fail(say.Errorf("the loop does not come back to n.Ready(): it has run %d statements for one Ready", m.largest.maxStatements()))
 	}
 }
 

@@ -13,9 +13,8 @@ import (
 
 // instruction compiles an instruction. It returns nil if there is nothing to do.
 func (c *compiler) instruction(in ssa.Instruction) instruction {
-	if line, ok := markedLine(in); ok {
-		c.line = line
-		return func(f *frame) { f.at(line) }
+	if place, ok := markedPlace(in); ok {
+		return c.marker(place)
 	}
 	if onlyServesTheMarker(in) {
 		return nil
@@ -27,8 +26,22 @@ func (c *compiler) instruction(in ssa.Instruction) instruction {
 	return c.statement(in)
 }
 
-// markedLine returns the line of a call of the marker.
-func markedLine(in ssa.Instruction) (line int, ok bool) {
+// marker compiles the call of the marker for one of File.Places.
+func (c *compiler) marker(place int) instruction {
+	s := c.file.Places[place]
+	if isCase(s) { // it does not count as a statement, so that saved sessions keep their time slices
+		return func(f *frame) { f.reach(place) }
+	}
+	line := c.file.Line(s.Pos())
+	c.line = line
+	return func(f *frame) {
+		f.reach(place)
+		f.at(line)
+	}
+}
+
+// markedPlace returns the index in File.Places for a call of the marker.
+func markedPlace(in ssa.Instruction) (place int, ok bool) {
 	call, ok := in.(*ssa.Call)
 	if !ok || call.Call.StaticCallee() == nil || call.Call.StaticCallee().Name() != marker {
 		return 0, false
@@ -39,7 +52,7 @@ func markedLine(in ssa.Instruction) (line int, ok bool) {
 func onlyServesTheMarker(in ssa.Instruction) bool {
 	argument, ok := in.(*ssa.MakeInterface)
 	if ok && len(*argument.Referrers()) == 1 {
-		_, ok = markedLine((*argument.Referrers())[0])
+		_, ok = markedPlace((*argument.Referrers())[0])
 		return ok
 	}
 	return false

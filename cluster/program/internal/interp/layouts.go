@@ -70,7 +70,7 @@ func (l *layouts) build(t types.Type) reflect.Type {
 	case *types.Array:
 		element := l.part(t.Elem())
 		if t.Len() > maxAllocated/int64(max(element.Size(), 1)) {
-			panic(&Unsupported{tooMuchMemory()})
+			panic(&Unsupported{tooMuchMemory(maxAllocated)})
 		}
 		return reflect.ArrayOf(int(t.Len()), element)
 	case *types.Struct:

@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"runtime"
 	"strings"
+	"sync/atomic"
 
 	"raftviz/cluster/random"
 	"raftviz/cluster/say"
@@ -43,6 +44,8 @@ type Host struct {
 	Served func() bool
 	// Ticks returns the number of ticks since the start.
 	Ticks func() int
+	// Reached is nil, or has a flag for each of File.Places, which the machine sets. Machines can share it.
+	Reached []atomic.Bool
 }
 
 // Machine is one run of a Code, with its variables and goroutines.
@@ -54,6 +57,8 @@ type Machine struct {
 	err error
 	// statements and allocated count for the current turn.
 	statements, allocated int
+	// largest determines their limits.
+	largest inputSize
 	// depth is the number of calls that have not returned.
 	depth int
 	// inLibrary is set while a compiled function runs.
@@ -67,13 +72,6 @@ type Machine struct {
 	threads
 	clock
 }
-
-// The limits for one turn.
-const (
-	maxStatements = 100_000
-	maxDepth      = 5_000
-	maxAllocated  = 64 << 20
-)
 
 // NewMachine returns a machine that has run nothing.
 func NewMachine(h Host) *Machine {
@@ -183,11 +181,18 @@ func (m *Machine) errorOf(value any) error {
 	return &Unsupported{say.Word("this statement")}
 }
 
+// reach notes that the run has come to one of File.Places.
+func (m *Machine) reach(place int) {
+	if m.Reached != nil && !m.Reached[place].Load() { // a write would slow down the other cores
+		m.Reached[place].Store(true)
+	}
+}
+
 // at is called before each statement.
 func (m *Machine) at(line int) {
 	m.line = line
 	m.progress++
-	if m.statements++; m.statements > maxStatements {
+	if m.statements++; m.statements > m.largest.maxStatements() {
 		m.exceedStatements()
 	}
 	if m.current.slice++; m.preempts && m.current.slice > sliceStatements {
@@ -200,11 +205,12 @@ func (m *Machine) allocate(count, size int) {
 	if count < 0 {
 		m.Fail(say.Errorf("panic: %s", "make with a negative size"))
 	}
-	if m.allocated += min(count, maxAllocated+1) * size; m.allocated > maxAllocated {
-		m.refuse(tooMuchMemory())
+	limit := m.largest.maxAllocated()
+	if m.allocated += min(count, limit+1) * size; m.allocated > limit {
+		m.refuse(tooMuchMemory(limit))
 	}
 }
 
-func tooMuchMemory() *say.Text {
-	return say.New("a loop that needs more than %d MiB for one Ready", maxAllocated>>20)
+func tooMuchMemory(limitBytes int) *say.Text {
+	return say.New("a loop that needs more than %d MiB for one Ready", limitBytes>>20)
 }

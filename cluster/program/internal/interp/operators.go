@@ -73,7 +73,7 @@ func (m *Machine) compute(op token.Token, x, y reflect.Value, t reflect.Type) re
 		out.SetComplex(numberResult(op, x.Complex(), y.Complex()))
 	default:
 		if m.allocate(y.Len(), 1); x.Len() > maxAllocated { // x is often the result so far
-			m.refuse(tooMuchMemory())
+			m.refuse(tooMuchMemory(maxAllocated))
 		}
 		out.SetString(x.String() + y.String())
 	}

@@ -17,7 +17,7 @@ import (
 // orderCheck returns the check that follows the instruction at index `at` of a block, nil for none.
 func (c *compiler) orderCheck(block []ssa.Instruction, at int) instruction {
 	call, ok := block[at].(*ssa.Call)
-	if _, isMarker := markedLine(block[at]); !ok || isMarker || !canWrite(call) {
+	if _, isMarker := markedPlace(block[at]); !ok || isMarker || !canWrite(call) {
 		return nil
 	}
 	type read struct {
@@ -26,7 +26,7 @@ func (c *compiler) orderCheck(block []ssa.Instruction, at int) instruction {
 	}
 	var reads []read
 	for _, in := range slices.Backward(block[:at]) {
-		if _, isMarker := markedLine(in); isMarker {
+		if _, isMarker := markedPlace(in); isMarker {
 			break
 		}
 		if v, ok := in.(ssa.Value); ok && readsMemory(v) && isUsedIn(v, block[at+1:]) {

@@ -81,22 +81,40 @@ func (s *shuffled) remove(g *goroutine) {
 }
 
 func (s *shuffled) canRun(g *goroutine) bool {
+	if g.awaited != nil && s.m.isStuck(g.awaited) {
+		return false
+	}
 	waitsForInput := g == s.m.main && s.m.turnEnds
 	return g.waitsFor <= s.m.changes && !waitsForInput
 }
 
+// firstToRun returns the first index, at least `from`, of a goroutine that can run. It returns -1 for none.
+func (s *shuffled) firstToRun(from int) int {
+	for i := from; i < len(s.order); i++ {
+		if s.canRun(s.order[i]) {
+			return i
+		}
+	}
+	return -1
+}
+
 // runOthers runs goroutines until the main one is the first that can run, or until one is interrupted.
 func (s *shuffled) runOthers() (happened bool) {
+	from := 0 // no goroutine before it can run
 	for before := s.m.interruptions; s.m.interruptions == before; happened = true {
-		first := slices.IndexFunc(s.order, s.canRun)
+		first := s.firstToRun(from)
+		from = 0
 		switch {
 		case first > 0 && s.skipsTime(): // a goroutine before it may wait for a timer
 		case first < 0 || s.order[first] == s.m.main:
 			return happened
 		default:
-			g := s.order[first]
+			g, changes, started := s.order[first], s.m.changes, s.m.started
 			if s.m.resume(g); g.ended {
 				s.remove(g)
+			}
+			if s.m.changes == changes && s.m.started == started {
+				from = first
 			}
 		}
 	}

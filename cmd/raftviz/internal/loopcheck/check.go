@@ -43,16 +43,24 @@ type Check struct {
 	// Passed is called for each part that has passed, and Ran after each cluster.
 	Passed func(what string)
 	Ran    func()
+	// BeginsLarge is called before the tasks with large Readies, whose clusters take longer. It can be nil.
+	BeginsLarge func()
 	// Warnings is set by Run if the loop passes. It has the breaches in clusters that need more than raft documents.
 	Warnings []string
 	// NoSnapshot is set by Run if the loop takes no snapshot, which raft allows. It is a script that fails for this reason.
 	NoSnapshot []string
+	// NeverRan is set by Run. It has the text of the statements that no cluster has run, by line.
+	NeverRan map[int]string
+	// Largest is set by Run from the Readies of the tasks.
+	Largest Largest
 
 	// unshortened saves tests the time for shortening scripts.
 	unshortened bool
 	covered     map[string]bool
 	// concurrent is set if the loop can run in several orders.
 	concurrent bool
+	// undecided is the reason for which a strict run of a large task has refused the loop.
+	undecided error
 }
 
 // Failure says why a loop is wrong.
@@ -74,10 +82,33 @@ type Failure struct {
 
 // Run returns nil if the loop passes. With an error there is no verdict.
 func (c *Check) Run(ctx context.Context) (*Failure, error) {
-	if err := c.load(); err != nil {
+	p, err := c.load()
+	if err != nil {
 		return nil, err
 	}
-	for _, t := range c.tasks() {
+	stop := p.Cover()
+	defer func() { c.NeverRan = stop() }()
+	if f, err := c.runTasks(ctx, c.tasks()); f != nil || err != nil {
+		return f, err
+	}
+	if f, err := c.runFaults(ctx); f != nil || err != nil {
+		return f, err
+	}
+	if c.BeginsLarge != nil {
+		c.BeginsLarge()
+	}
+	if f, err := c.runTasks(ctx, largeTasks()); f != nil || err != nil {
+		return f, err
+	}
+	if err := c.decide(ctx); err != nil {
+		return nil, err
+	}
+	return nil, c.warn(ctx)
+}
+
+// runTasks explains the first task that fails. It returns nil if all pass.
+func (c *Check) runTasks(ctx context.Context, list []task) (*Failure, error) {
+	for _, t := range list {
 		r, err := c.task(ctx, t, c.schedules(t))
 		switch {
 		case err != nil:
@@ -88,6 +119,11 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 			c.Passed(t.what)
 		}
 	}
+	return nil, nil
+}
+
+// runFaults is runTasks for the clusters with random faults.
+func (c *Check) runFaults(ctx context.Context) (*Failure, error) {
 	seeds := (c.Seeds + 1) / 2 // each one has a plain run, and at least one aimed run
 	for _, s := range []struct {
 		what string
@@ -112,26 +148,23 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 		}
 		c.Passed(s.what)
 	}
-	if err := c.decide(ctx); err != nil {
-		return nil, err
-	}
-	return nil, c.warn(ctx)
+	return nil, nil
 }
 
 // load reads what the check must know of the file.
-func (c *Check) load() error {
+func (c *Check) load() (*program.Program, error) {
 	p, err := program.Load(c.File)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	c.covered, c.concurrent = map[string]bool{}, p.Concurrent()
 	switch {
 	case len(c.Raft) == 0 && p.Raft() != view.Raft35:
 		c.Raft = view.Versions{p.Raft()}
 	case len(c.Raft) > 0 && slices.Min(c.Raft) < p.Raft():
-		return say.Errorf("check: %s imports go.etcd.io/raft/v3, so it runs only on raft %s; leave out --raft", c.File, p.Raft().String())
+		return nil, say.Errorf("check: %s imports go.etcd.io/raft/v3, so it runs only on raft %s; leave out --raft", c.File, p.Raft().String())
 	}
-	return nil
+	return p, nil
 }
 
 // Goroutines returns the number of orders of the loop's goroutines that Run has checked, 1 if it has none.
@@ -172,8 +205,12 @@ func (c *Check) search(ctx context.Context, how program.Options, o explore.Optio
 
 // task runs a task in each way. It returns the first run that is wrong, or else the last one.
 func (c *Check) task(ctx context.Context, t task, ways []program.Options) (r *run, err error) {
+	once := c.taskWith
+	if t.isLarge() {
+		once = c.runAndDecide
+	}
 	for _, how := range ways {
-		if r, err = c.taskWith(ctx, t, how); err != nil {
+		if r, err = once(ctx, t, how); err != nil {
 			return nil, err
 		}
 		r.how = how
@@ -230,8 +267,11 @@ func (r *run) isOnlyUnmet() bool {
 func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {
 	defer c.Ran()
 	r = &run{}
-	for _, line := range lines {
-		do, err := (&command.Parser{}).Parse(line)
+	var do command.Command
+	for i, line := range lines {
+		if i == 0 || line != lines[i-1] { // the large tasks repeat long lines
+			do, err = (&command.Parser{}).Parse(line)
+		}
 		switch {
 		case err != nil || ctx.Err() != nil:
 			return nil, cmp.Or(ctx.Err(), err)
@@ -251,7 +291,7 @@ func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {
 				r.failed = fmt.Errorf("%v stopped: %v", n.ID, n.Failure)
 			}
 		}
-		if r.note(line); r.failed != nil {
+		if r.note(line, do); r.failed != nil {
 			break
 		}
 	}
@@ -263,9 +303,9 @@ func (c *Check) run(ctx context.Context, lines []string) (r *run, err error) {
 }
 
 // note adds a line that has run.
-func (r *run) note(line string) {
+func (r *run) note(line string, c command.Command) {
 	r.asGiven = append(r.asGiven, line)
-	if isCheck(line) {
+	if hasCondition(c) {
 		made := r.lab.Len() - r.ends[len(r.ends)-1]
 		if made == 0 {
 			return
@@ -278,10 +318,12 @@ func (r *run) note(line string) {
 // isCheck reports whether a line expects a condition, or waits for one.
 func isCheck(line string) bool {
 	c, _ := command.Parse(line)
-	return c.Args["COND"] != nil
+	return hasCondition(c)
 }
 
-// cover notes the shapes of a lab's Readies.
+func hasCondition(c command.Command) bool { return c.Args["COND"] != nil }
+
+// cover notes the shapes and sizes of a lab's Readies.
 func (c *Check) cover(l *cluster.Lab) {
 	roles := map[view.NodeID]raft.StateType{}
 	l.Walk(0, func(_ int, events []view.Event) bool {
@@ -290,6 +332,7 @@ func (c *Check) cover(l *cluster.Lab) {
 				delete(roles, e.Node)
 			}
 			if rd, ok := e.Subject.(*view.Ready); ok && e.Kind == view.Took {
+				c.Largest.add(rd)
 				for _, s := range shapes {
 					c.covered[s.name] = c.covered[s.name] || s.is(rd, roles[e.Node])
 				}

@@ -21,8 +21,8 @@ const (
 // explain describes a run that is wrong, with the shortest script that shows its harm, or else its breach.
 func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, error) {
 	found, err := c.harm(ctx, r)
-	isHarm := found != nil
-	if err == nil && !isHarm && r.breach != nil {
+	isHarm, isLarge := found != nil, r.how.Large
+	if err == nil && !isHarm && r.breach != nil && !isLarge {
 		found, err = c.sameBreach(ctx, r.how, r.breach)
 	}
 	if err != nil {
@@ -39,6 +39,14 @@ func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, err
 		f.Unordered = c.unordered(f, r)
 		return f, nil
 	}
+	foundBy := "raftviz loop check " + command.LoopText(c.File)
+	if isLarge { // it is not shortened, because each attempt would repeat a thousand puts
+		found.Text = brief(found.Text)
+		f.Script, f.Harm = withHarm(found.Script(foundBy), found.Text), found.Text
+		f.describe(r)
+		f.Unordered = c.unordered(f, r)
+		return f, nil
+	}
 	if found, err = c.shortest(ctx, found); err != nil {
 		return nil, err
 	}
@@ -49,7 +57,7 @@ func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, err
 	if r.breach == nil || shown.breach != nil && shown.breach.Obligation == r.breach.Obligation {
 		r = shown
 	}
-	if f.Script = found.Script("raftviz loop check " + command.LoopText(c.File)); isHarm {
+	if f.Script = found.Script(foundBy); isHarm {
 		f.Harm = found.Text
 	}
 	f.describe(r)
@@ -74,19 +82,15 @@ func (f *Failure) describe(r *run) {
 	})
 }
 
-// Story returns the lines of the Script for a reader: without the header, and without conditions, which the comments
-// say in words.
-func (f *Failure) Story() []string {
-	lines := strings.Split(strings.TrimSpace(f.Script), "\n")
-	for strings.HasPrefix(lines[0], "#") || lines[0] == "" {
-		lines = lines[1:]
-	}
-	return slices.DeleteFunc(lines, isCheck)
-}
-
 // harm returns a run in which a safety property is violated, a node stops, or the cluster does not recover. It returns nil
 // if it finds none.
 func (c *Check) harm(ctx context.Context, wrong *run) (*explore.Finding, error) {
+	if wrong.how.Large { // the random faults have passed, and the other tasks too
+		if f, err := c.play(wrong.lines); f != nil || err != nil {
+			return f, err
+		}
+		return c.harmOfPowerLoss(wrong)
+	}
 	search := func(onlySafety bool) (*explore.Finding, error) {
 		return c.search(ctx, wrong.how, explore.Options{Nodes: 3, Seeds: harmSeeds, Faults: faults, Safety: onlySafety})
 	}

@@ -2,6 +2,7 @@ package loopcheck
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -24,12 +25,26 @@ func (c *Check) tasks() []task {
 
 // schedules returns the ways in which the loop runs a task.
 func (c *Check) schedules(t task) (ways []program.Options) {
+	if t.isLarge() {
+		return c.largeSchedules(t)
+	}
 	if !c.concurrent || t.slow {
 		return []program.Options{c.lateSave()}
 	}
-	first := 1 + scheduleCount*max(slices.Index(tasks, t), 0) // each task has its own random choices
+	first := 1 + scheduleCount*max(slices.IndexFunc(tasks, func(other task) bool { return other.what == t.what }), 0) // each task has its own random choices
 	for i := range scheduleCount {
 		ways = append(ways, program.Options{Schedule: first + i})
+	}
+	return ways
+}
+
+// largeSchedules returns the ways for a large task, which takes too long for all schedules.
+func (c *Check) largeSchedules(t task) (ways []program.Options) {
+	if !c.concurrent {
+		return []program.Options{{Large: true}}
+	}
+	for _, late := range t.late {
+		ways = append(ways, program.Options{Large: true, Schedule: 1 + slices.Index(view.Stages(), late)})
 	}
 	return ways
 }
@@ -51,6 +66,9 @@ func (c *Check) setup(how program.Options) []string {
 	if how.Strict {
 		line += " strict"
 	}
+	if how.Large {
+		line += " large"
+	}
 	return []string{line, "settle"}
 }
 
@@ -63,7 +81,25 @@ func (c *Check) decide(ctx context.Context) error {
 			return err
 		}
 	}
-	return nil
+	return c.undecided
+}
+
+// runAndDecide is taskWith, and also does the work of decide, so that a large task need not run again.
+func (c *Check) runAndDecide(ctx context.Context, t task, how program.Options) (*run, error) {
+	strict := how
+	strict.Strict = true
+	r, err := c.taskWith(ctx, t, strict)
+	if errors.Is(err, program.ErrUnsupported) {
+		c.undecided = err
+		return c.taskWith(ctx, t, how) // a refusal must not hide a mistake
+	}
+	if err != nil {
+		return nil, err
+	}
+	// Without a refusal, both ways make the same steps. The search for harm goes on from these lines, and must not be strict.
+	copy(r.lines[1:], c.setup(how))
+	copy(r.asGiven[1:], c.setup(how))
+	return r, nil
 }
 
 // firstStages has for an obligation the stages that must come before the call that breaches it.

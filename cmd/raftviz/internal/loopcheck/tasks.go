@@ -17,7 +17,11 @@ type task struct {
 	longer string
 	// slow is set if the task runs with only one schedule.
 	slow bool
+	// late is set for a task with large Readies. A concurrent loop runs it once for each of these stages, whose calls come late.
+	late []view.Stage
 }
+
+func (t task) isLarge() bool { return t.late != nil }
 
 // isOptional reports whether raft allows a loop that does not do the task.
 func (t task) isOptional() bool { return t.longer != "" }
