@@ -29,6 +29,12 @@ func inLoop(code string) string {
 
 // check checks the template with this code in place of its function readyLoop.
 func check(t testing.TB, code string, seeds int) (*Check, *Failure, error) {
+	c := newCheck(t, code, seeds)
+	f, err := c.Run(t.Context())
+	return c, f, err
+}
+
+func newCheck(t testing.TB, code string, seeds int) *Check {
 	c := &Check{File: filepath.Join(t.TempDir(), "loop.go"), Seeds: seeds, unshortened: seeds == 1, Passed: func(string) {}, Ran: func() {}}
 	if err := program.WriteTemplate(c.File); err != nil {
 		t.Fatal(err)
@@ -42,18 +48,42 @@ func check(t testing.TB, code string, seeds int) (*Check, *Failure, error) {
 	if err := os.WriteFile(c.File, []byte(head+code), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	f, err := c.Run(t.Context())
-	return c, f, err
+	return c
 }
 
 func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 	t.Parallel()
-	all, err := txtar.ParseFile("testdata/loops.txtar")
+	compareVerdicts(t, "testdata/loops.txtar", 14, func(t *testing.T, c *Check) (*Failure, error) {
+		f, err := c.Run(t.Context())
+		passes := f == nil && err == nil && c.NoSnapshot == nil
+		if _, missed := c.Shapes(); passes && len(missed) > 0 {
+			t.Errorf("the tasks do not reach %q", missed)
+		}
+		return f, err
+	})
+}
+
+func TestLargeTasksGiveTheirVerdicts(t *testing.T) {
+	t.Parallel()
+	compareVerdicts(t, "testdata/large.txtar", 9, func(t *testing.T, c *Check) (*Failure, error) {
+		if _, err := c.load(); err != nil {
+			return nil, err
+		}
+		if f, err := c.runTasks(t.Context(), largeTasks()); f != nil || err != nil {
+			return f, err
+		}
+		return nil, c.undecided
+	})
+}
+
+// compareVerdicts checks a sample of the loops in an archive, whose names have the verdicts.
+func compareVerdicts(t *testing.T, archive string, sample int, run func(*testing.T, *Check) (*Failure, error)) {
+	all, err := txtar.ParseFile(archive)
 	if err != nil {
 		t.Fatal(err)
 	}
 	parts := strings.NewReplacer("SAVE", strings.Join(calls[:send], "\n"), "SEND", calls[send], "REST", strings.Join(calls[publish:], "\n"))
-	for _, file := range labtest.Sample(all.Files, 14) {
+	for _, file := range labtest.Sample(all.Files, sample) {
 		name, want, _ := strings.Cut(file.Name, ": ")
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -61,16 +91,15 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 			if !strings.Contains(code, "func readyLoop") {
 				code = inLoop(code)
 			}
-			c, f, err := check(t, code, 1)
+			c := newCheck(t, code, 1)
+			f, err := run(t, c)
 			got := "right"
-			if _, missed := c.Shapes(); err != nil {
+			if err != nil {
 				got = "refused " + err.Error()
 			} else if f != nil {
 				got = fmt.Sprintf("wrong %v %s %s", f.Breach, f.Unordered, f.Harm)
 			} else if c.NoSnapshot != nil {
 				got = "no snapshot"
-			} else if len(missed) > 0 {
-				t.Errorf("the tasks do not reach %q", missed)
 			} else if len(c.Warnings) > 0 {
 				got = "right but " + strings.Join(c.Warnings, "; ")
 			}
