@@ -23,7 +23,7 @@ func succeed(t *testing.T, err error) {
 
 // hundredPuts returns a folder with ash, birch and cedar after 100 puts. The stage is "before" or "after" the first
 // snapshot of etcd 3.5.35, or "after-3.7". cedar can also be "cedar40" or "cedar80", its copies after so many puts. The
-// snapshot is between these two.
+// snapshot is between these two. In the stage "restored", the puts come from a backup, so no WAL has them.
 func hundredPuts(t *testing.T, stage, cedar string) string {
 	t.Helper()
 	archive, err := zip.OpenReader("../testdata/directories/hundred-puts.zip")
@@ -119,6 +119,20 @@ func TestEachStateOfTheFilesGetsItsAdvice(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+func TestTheDatabaseOfARestoredClusterIsNotBuiltFromItsWAL(t *testing.T) {
+	t.Parallel()
+	dir := hundredPuts(t, "restored", "cedar")
+	spoil(t, dir, "whole", "lost", "ash", "birch", "cedar")
+	for _, c := range []struct{ removed, want string }{{"nothing", noWay}, {"*.snap", noWay}, {"db", ask}} {
+		files, _ := filepath.Glob(filepath.Join(dir, "*/member/snap", c.removed))
+		for _, file := range files {
+			succeed(t, os.Remove(file))
+		}
+		_, text := reportOn(t, dir)
+		checkAdvice(t, text, c.want)
 	}
 }
 

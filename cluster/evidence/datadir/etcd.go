@@ -38,6 +38,8 @@ func (r *reader) checkDatabase() {
 		r.unusableDatabase(path, say.New("The database is older than the snapshot: it has applied index %d, and needs index %d.", d.Applied, d.Snapshot.Index))
 	case d.Keys != nil:
 		r.checkMembers()
+	case r.beganWithBackup():
+		r.unusableDatabase(path, say.New("The database is missing or empty. The cluster was restored from a backup, whose keys are not in the WAL."))
 	case r.walPart().State == repair.Whole && r.databasePart().State == repair.Whole:
 		r.problem(path, 0, say.New("The database is missing or empty. There is no snapshot yet, so etcd builds it again from the WAL."))
 	}
@@ -45,6 +47,7 @@ func (r *reader) checkDatabase() {
 	files := r.etcd
 	files.UnreadWAL = r.unreadWAL || r.metadata == nil
 	files.WAL, files.Database = r.walPart(), r.databasePart()
+	files.BeganWithBackup = r.beganWithBackup()
 	if d.Snapshot != nil {
 		files.Snapshot = d.Snapshot.Index
 	}

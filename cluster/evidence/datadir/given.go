@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"raftviz/cluster/internal/repair"
 )
@@ -36,7 +37,7 @@ func (r *reader) databasePart() repair.Part {
 	if r.database != nil {
 		p.Path = filepath.Join(folder, r.database.Name()) // it can be one that the leader has sent
 	}
-	isNeedless := exists(folder) && r.Data.Snapshot == nil && r.walPart().State == repair.Whole
+	isNeedless := exists(folder) && r.Data.Snapshot == nil && !r.beganWithBackup() && r.walPart().State == repair.Whole
 	switch {
 	case !exists(p.Path) && !isNeedless:
 		p.State = repair.NotGiven
@@ -44,6 +45,12 @@ func (r *reader) databasePart() repair.Part {
 		p.State = repair.Broken
 	}
 	return p
+}
+
+// beganWithBackup reports whether `etcdutl snapshot restore` has written the WAL. Only that command makes a snapshot in term 1,
+// which has no leader.
+func (r *reader) beganWithBackup() bool {
+	return slices.ContainsFunc(r.snapshots, func(s snapshotRecord) bool { return s.term == 1 && s.index > 0 })
 }
 
 func (r *reader) hasDatabaseFile() bool {

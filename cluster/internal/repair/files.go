@@ -37,6 +37,8 @@ type Files struct {
 	WAL, Database Part
 	// Snapshot is the index of the snapshot from which etcd would start, 0 for none.
 	Snapshot uint64
+	// BeganWithBackup is set if the WAL begins with a restore. Then it lacks the keys of the backup, although it has index 1.
+	BeganWithBackup bool
 }
 
 // LacksWAL reports whether not even the first record of the WAL was read, which has the cluster's ID. f can be nil.

@@ -73,14 +73,14 @@ func (s Source) hasWholeWAL() bool {
 
 // wayToDatabase says how a member with a whole WAL gets a database again.
 func (s Source) wayToDatabase(all []Source) (way Way, lender Source) {
-	hasAllEntries := s.Log.First() == 1
+	hasAllWrites := s.Log.First() == 1 && !s.Files.BeganWithBackup
 	lender = NewestDatabase(slices.DeleteFunc(slices.Clone(all), func(other Source) bool { return !s.canBorrow(other, all) }))
 	switch f := s.Files; {
-	case hasAllEntries && f.Snapshot == 0:
+	case hasAllWrites && f.Snapshot == 0:
 		return Rebuild, Source{}
 	case lender.Files != nil:
 		return Borrow, lender
-	case hasAllEntries && f.Minor > 0 && f.Minor <= lastWithSnapshotFiles:
+	case hasAllWrites && f.Minor > 0 && f.Minor <= lastWithSnapshotFiles:
 		return RebuildAll, Source{}
 	}
 	return NoWay, Source{}
