@@ -133,8 +133,23 @@ func (q *question) tryRestart(n *view.Node) string {
 	switch {
 	case n.Starting():
 		return q.try("ready", n)
-	case n.Up || n.Remote || n.Removed, q.h != nil && trouble.At(q.h, q.at).IsUnwanted(n):
+	case n.Up || n.Remote || n.Removed, q.h != nil && trouble.At(q.h, q.at).IsUnwanted(n), q.lacksUsableFiles(n):
 		return ""
 	}
 	return "restart " + q.v.Word(n.ID)
+}
+
+// lacksUsableFiles reports whether a lab from data directories began with damaged files of a member or without any, and has
+// not replaced them. A restart would fail, or would let an empty member vote.
+func (q *question) lacksUsableFiles(n *view.Node) bool {
+	if q.h == nil || q.h.Oldest() > 0 {
+		return false
+	}
+	first := q.h.Step(0).View.Node(n.ID)
+	if first == nil || first.Up {
+		return false
+	}
+	isStillDamaged := n.Failure != nil && n.Failure == first.Failure
+	hasRunBefore := q.v.Names[n.ID] != ""
+	return isStillDamaged || hasRunBefore && n.Log.Last() == 0
 }

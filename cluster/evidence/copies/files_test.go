@@ -232,3 +232,34 @@ func TestSeparateWALsAreMatchedWithTheirMembers(t *testing.T) {
 		})
 	}
 }
+
+func TestAdviceAndPlanHandleASeparateWAL(t *testing.T) {
+	t.Parallel()
+	dir := hundredPuts(t, "after", "cedar80")
+	spoil(t, dir, "damaged", "whole", "ash", "birch")
+	for _, name := range []string{"ash", "birch", "cedar"} {
+		succeed(t, os.Rename(filepath.Join(dir, name, "member/wal"), filepath.Join(dir, name+"-wal")))
+	}
+	_, text := reportOn(t, dir)
+	s, _ := lab(t, dir)
+	text += plan(t, s, "wipe ash")
+	for _, want := range []string{"--wal-dir=NEW_WAL_DIR", "behind the damage in", `cp -a "${WAL_DIR:?}"`, `mv "$WAL_DIR"`, `--wal-dir="${WAL_DIR:?}"`} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is not in\n%s", want, text)
+		}
+	}
+}
+
+func TestTheLabProposesNothingThatGivesUpAWholeWAL(t *testing.T) {
+	t.Parallel()
+	dir := hundredPuts(t, "before", "cedar40")
+	spoil(t, dir, "whole", "damaged", "ash")
+	succeed(t, os.RemoveAll(filepath.Join(dir, "birch")))
+	s, _ := lab(t, dir)
+	if answer, err := s.Do("why leader"); err != nil || strings.Contains(fmt.Sprint(answer), "restart") {
+		t.Errorf("why leader says %v, %v", answer, err)
+	}
+	if text := lossyPlan(t, s, "stop cedar; restart cedar alone; run 40"); !strings.HasPrefix(text, "# DO NOT RUN") {
+		t.Errorf("the plan begins with %.200s", text)
+	}
+}

@@ -47,7 +47,7 @@ func (r *reader) checkDatabase() {
 	files := r.etcd
 	files.UnreadWAL = r.unreadWAL || r.metadata == nil
 	files.WAL, files.Database = r.walPart(), r.databasePart()
-	files.BeganWithBackup = r.beganWithBackup()
+	files.BeganWithBackup, files.SeparateWAL = r.beganWithBackup(), r.hasSeparateWAL()
 	if d.Snapshot != nil {
 		files.Snapshot = d.Snapshot.Index
 	}

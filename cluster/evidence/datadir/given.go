@@ -53,6 +53,11 @@ func (r *reader) beganWithBackup() bool {
 	return slices.ContainsFunc(r.snapshots, func(s snapshotRecord) bool { return s.term == 1 && s.index > 0 })
 }
 
+func (r *reader) hasSeparateWAL() bool {
+	p := r.place
+	return p.WAL != "" && p.Snap != "" && filepath.Clean(p.WAL) != filepath.Join(p.Snap, "..", "wal")
+}
+
 func (r *reader) hasDatabaseFile() bool {
 	return r.place.Snap != "" && exists(filepath.Join(r.place.Snap, databaseName))
 }

@@ -229,7 +229,7 @@ func compareWithNewest(e *evidence.Evidence, c Copy, lacking repair.Loss) *say.T
 			best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at), c.Member)
 	case findStranded(e).revives(): // it catches up after the restart of all members
 	case at == 0 && lacking.Entries > 0 && c.Last < best.Committed() && isIntact(d) && len(e.Lines) == 0:
-		return say.New("%v lacks the last %d committed entries, of which %v are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member", c.Member, lacking.Entries, writes)
+		return say.New("%v lacks the last %d committed entries, of which %v are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member. If it was only down, and these are its latest files, start it: it catches up", c.Member, lacking.Entries, writes)
 	}
 	return nil
 }
@@ -309,6 +309,8 @@ func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 		return []*say.Text{size, say.New("none of them can start from these data directories")}
 	case len(leaders) == 0:
 		return []*say.Text{size, say.New("only %d of them can start from these data directories, which is not enough to elect a leader", able)}
+	case slices.ContainsFunc(leaders, func(id view.NodeID) bool { return findStranded(e).includes(starts(id)) }):
+		return []*say.Text{size} // the first incident warns against that start
 	}
 	return []*say.Text{size, say.New("if the members start from these data directories, they can elect a leader: %s", say.Join(leaders, " or "))}
 }

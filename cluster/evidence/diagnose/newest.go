@@ -167,10 +167,32 @@ func howToRestore(e *evidence.Evidence, d *evidence.Data) []*say.Text {
 	if minor := d.Etcd.Minor; minor > 0 && minor < 5 {
 		program = "ETCDCTL_API=3 etcdctl "
 	}
-	return append(leftOut(e, repair.Kept{Files: d.Etcd}),
+	var separateWAL *say.Text
+	if repair.HasSeparateWAL(sourcesOf(e)) {
+		command += " --wal-dir=NEW_WAL_DIR"
+		separateWAL = say.New("NEW_WAL_DIR must not exist before the restore. Start each member with it as --wal-dir, never with its old WAL")
+	}
+	advice := append(leftOut(e, repair.Kept{Files: d.Etcd}),
 		say.New("to restore the database of %v, stop all members, and copy %s to each host. Run `%s` there, with the same MEMBERS (NAME=PEER_URL,...) and NEW_TOKEN. Then start each member from its NEW_DIR", d.Member, d.Etcd.Database.Path, program+command),
+		separateWAL,
 		say.New("a database can lack the last writes before a crash. With that of %v, %s", d.Member, repair.Kept{Files: d.Etcd}.Lacks(sourcesOf(e)).Text()),
+		unreadRecords(e),
 	)
+	return slices.DeleteFunc(advice, func(t *say.Text) bool { return t == nil })
+}
+
+// unreadRecords names the WALs that were read only up to a damaged record, nil for none.
+func unreadRecords(e *evidence.Evidence) *say.Text {
+	var paths []string
+	for _, s := range sourcesOf(e) {
+		if s.Damaged && s.Files != nil && s.Files.UnreadWAL {
+			paths = append(paths, s.Files.WAL.Path)
+		}
+	}
+	if paths == nil {
+		return nil
+	}
+	return say.New("later writes can be behind the damage in %s. raftviz knows no way to read them, so keep these files", say.Join(paths, ", "))
 }
 
 // revisionNotes lists the revisions of the databases, the highest one first, unless they are all equal.

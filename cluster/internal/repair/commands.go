@@ -14,7 +14,7 @@ import (
 
 // In returns the plan as text for sh. Each line is a comment, or a part of a command.
 func (p *Plan) In(printer say.Printer) string {
-	w := &writer{Plan: p, printer: printer, replaces: map[view.NodeID]view.NodeID{}, empty: map[view.NodeID]bool{}, variables: hostVariables()}
+	w := &writer{Plan: p, printer: printer, replaces: map[view.NodeID]view.NodeID{}, empty: map[view.NodeID]bool{}, variables: hostVariables(p.r.Sources)}
 	if p.howToGive != nil {
 		w.comment(say.New("There is no plan: %s.", p.Doubt))
 		for _, how := range p.howToGive {
@@ -35,7 +35,7 @@ func (p *Plan) In(printer say.Printer) string {
 // header writes the result, and what the operator needs before the first step.
 func (w *writer) header(steps string) {
 	switch {
-	case w.Fails != nil && w.Loss.Discards() != nil:
+	case w.Fails != nil && w.Loss.Discards() != nil, w.Loss.isAvoidable(w.r.Sources):
 		w.comment(say.New("DO NOT RUN THIS PLAN: %s.", w.Verdict()))
 	case w.Fails != nil:
 		w.comment(say.New("DO NOT RUN THIS PLAN."))
@@ -72,8 +72,6 @@ type writer struct {
 
 const (
 	columns     = 68
-	memberDir   = `"${DATA_DIR:?}/member"`
-	newBackup   = `copy=$(mktemp -d "${BACKUP:?}/etcd.XXXXXX")`
 	waitForEtcd = "sleep 6" // for an election, and for the 5 s after which etcd counts a connection
 )
 
@@ -112,9 +110,7 @@ func (w *writer) action(i int, a *Action) {
 	case Wipe:
 		w.wipe(id)
 	case Restore:
-		w.wipe(id)
-		from := w.backup(a)
-		w.step(id, say.New("restore the files of %s", a.Dir), "diff -r "+from+" "+memberDir, "cp -a "+from+" "+memberDir)
+		w.restore(a)
 	case Start:
 		w.start(id, say.New("start etcd"), w.started(w.after(i), id))
 	case Force:
@@ -247,26 +243,13 @@ func (w *writer) stop(id view.NodeID, title *say.Text) {
 	w.step(id, title, w.stopped(id), "${STOP:?}")
 }
 
-// copy gives the copy its name only when it is complete.
-func (w *writer) copy(id view.NodeID) {
-	w.step(id, say.New("copy the files"), `ls -l "${copy:?}"/member/*`,
-		both(newBackup, "cp -a "+memberDir+` "$copy/partial"`, `mv "$copy/partial" "$copy/member"`))
-}
-
-func (w *writer) wipe(id view.NodeID) {
-	if w.empty[w.host(id)] {
-		return
-	}
-	move := "{ test ! -e " + memberDir + ` || mv "$DATA_DIR/member" "$copy"; }`
-	w.step(id, say.New("move old files away, if there are any"), both(succeeded, "test ! -e "+memberDir),
-		both("${STOP:?}", isStopped, newBackup, move), keepResult)
-	w.empty[w.host(id)] = true
-}
-
 // start writes a step that starts etcd. It does nothing on a host where etcd runs.
 func (w *writer) start(id view.NodeID, title *say.Text, check string, flags ...string) {
 	if w.r.NoStrictCheck {
 		flags = append(flags, "--strict-reconfig-check=false")
+	}
+	if HasSeparateWAL(w.r.Sources) {
+		flags = append(flags, "--wal-dir="+walDir)
 	}
 	etcd := strings.Join(append([]string{
 		`  etcd ${FLAGS:?} --data-dir="${DATA_DIR:?}" --name=` + w.name(id),

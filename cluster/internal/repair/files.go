@@ -39,6 +39,8 @@ type Files struct {
 	Snapshot uint64
 	// BeganWithBackup is set if the WAL begins with a restore. Then it lacks the keys of the backup, although it has index 1.
 	BeganWithBackup bool
+	// SeparateWAL is set if the WAL is not beside the folder of the database, as with --wal-dir.
+	SeparateWAL bool
 }
 
 // LacksWAL reports whether not even the first record of the WAL was read, which has the cluster's ID. f can be nil.

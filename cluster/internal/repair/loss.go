@@ -81,6 +81,11 @@ func (l Loss) HowToKeep(sources []Source) *say.Text {
 	return NoWayToKeep(l.File())
 }
 
+// isAvoidable reports whether writes are lost that a damaged member could still start with. l can be nil.
+func (l *Loss) isAvoidable(sources []Source) bool {
+	return l != nil && l.Writes.Count > 0 && l.holder.Holds(sources).Revival() != nil
+}
+
 // noteHolder notes who has a lost entry, if it is the newest write so far. It prefers files that can be used.
 func (l *Loss) noteHolder(e *raftpb.Entry, sources []Source) {
 	if e.Index <= l.heldIndex || len(kv.WrittenKeys(e.Data)) == 0 {
@@ -171,9 +176,11 @@ func Lost(sources []Source, kept ...*view.Log) Loss {
 func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 	newest := newestOf(sources)
 	committed, perhaps := &writes{to: &l.Writes, seen: map[kv.Range]bool{}}, &writes{to: &l.Perhaps, seen: map[kv.Range]bool{}}
+	var incomplete []view.NodeID
 	for i, s := range sources {
 		if started := newest.Files == nil || newest.Files.Members[s.ID].Name != ""; s.Log == nil && started || s.incomplete() {
-			l.Unknown = say.New("the files of %v are damaged or were not opened", s.ID)
+			incomplete = append(incomplete, s.ID)
+			l.Unknown = say.New("the files of %v are damaged or were not opened", say.Join(incomplete, ", "))
 		}
 		for _, other := range sources[:i] {
 			if differ, _ := Differ(s.Files, other.Files); differ {
@@ -199,11 +206,19 @@ func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 	l.Unread = unread(sources, lastOld, newest.Committed)
 	l.Entries += l.Unread
 	if l.Unread > 0 {
-		l.Unknown = say.New("%d committed entries cannot be read in any log", l.Unread)
+		l.Unknown = sayUnread(sources, l.Unread, newest.Committed)
 	} else if index := unconfirmed(sources, newest.Committed, kept); index > 0 {
 		l.Unknown = say.New("no log has the committed entry %d any more", index)
 	}
 	return l
+}
+
+// sayUnread describes the result of unread. A log can have such an entry, but after its own commit index.
+func sayUnread(sources []Source, count int, committed uint64) *say.Text {
+	if slices.ContainsFunc(sources, func(s Source) bool { return s.Committed < committed && s.Log.Entry(committed) != nil }) {
+		return say.New("no log confirms %d committed entries", count)
+	}
+	return say.New("%d committed entries cannot be read in any log", count)
 }
 
 // incomplete reports whether the log can have had more entries.

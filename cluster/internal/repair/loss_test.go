@@ -29,7 +29,7 @@ func TestLossOfANewClusterFromTheFirstMember(t *testing.T) {
 		"none known; 1 more may have been acknowledged (c)":                {source(1, "ab", 2), source(2, "abc", 2), source(3, "abc", 2)},
 		"none known; 1 more may have been acknowledged (d)":                {source(1, "abd", 2), source(2, "a", 1), source(3, "ab", 2)},
 		"none known; the files of n3 are damaged or were not opened":       {source(1, "a", 1), source(2, "a", 1), {ID: 3}},
-		"unknown; the files of n3 are damaged or were not opened":          {source(1, "a", 1), {ID: 2}, {ID: 3}},
+		"unknown; the files of n2, n3 are damaged or were not opened":      {source(1, "a", 1), {ID: 2}, {ID: 3}},
 		"unknown; 3 committed entries cannot be read in any log":           {source(1, "a", 1), source(2, "a", 4), source(3, "", 3)},
 		"at least 2 (b, e); 2 committed entries cannot be read in any log": {source(1, "a", 1), source(2, "ab", 5), source(3, "....e", 5)},
 		"at least 1 (d); 2 committed entries cannot be read in any log":    {source(1, "a", 1), source(2, "...d", 4), source(3, "....", 4)},

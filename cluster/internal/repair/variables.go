@@ -20,9 +20,14 @@ type variable struct {
 }
 
 // hostVariables returns the variables that describe a host.
-func hostVariables() []variable {
+func hostVariables(sources []Source) []variable {
+	dataDir := say.New("the data directory; copy and move a --wal-dir with it")
+	if HasSeparateWAL(sources) {
+		dataDir = say.New("the data directory")
+	}
 	return []variable{
-		{name: "DATA_DIR", meaning: say.New("the data directory; copy and move a --wal-dir with it")},
+		{name: "DATA_DIR", meaning: dataDir},
+		{name: "WAL_DIR", meaning: say.New("the value of --wal-dir, or else DATA_DIR/member/wal")},
 		{name: "BACKUP", meaning: say.New("another directory, with room for the copies")},
 		{name: "STOP", meaning: say.New("a command that stops etcd if it runs, and waits for that")},
 		{name: "FLAGS", meaning: say.New("the other flags of etcd: listen URLs, certificates")},
