@@ -36,7 +36,7 @@ func costOf(run func(text string) error, lines []string) (uint64, error) {
 
 // troubleAndQuestions returns a script that ends without a quorum, and a line for each question that succeeds there. It also
 // checks that a question fails without its output exactly if it fails with it.
-func troubleAndQuestions(t *testing.T, d draw.Dice) (lines, questions []string) {
+func troubleAndQuestions(t *testing.T, d draw.Dice, searches bool) (lines, questions []string) {
 	on := session.New("")
 	defer on.Close()
 	for _, line := range []string{d.Setup(), "run 25", d.Action(), d.Action(), "isolate 1", "isolate 2", "isolate 3"} {
@@ -52,7 +52,7 @@ func troubleAndQuestions(t *testing.T, d draw.Dice) (lines, questions []string) 
 	}
 	for _, line := range drawn {
 		_, hidden := on.Do(line, session.WithoutOutput)
-		if isSlow := hidden == nil && command.SpecOf(line).Does(command.SearchesFuture); !isSlow || labtest.Long() {
+		if isSlow := hidden == nil && command.SpecOf(line).Does(command.SearchesFuture); !isSlow || searches {
 			if _, shown := on.Do(line); (shown == nil) != (hidden == nil) {
 				t.Errorf("%s gives %v, but without output %v", line, shown, hidden)
 			}
@@ -67,7 +67,7 @@ func troubleAndQuestions(t *testing.T, d draw.Dice) (lines, questions []string) 
 // A replay doubles the cost of a script. The command "load" runs a file in the same way as a link.
 func TestNothingIsReplayedForOutputThatNobodySees(t *testing.T) {
 	for seed := range labtest.Size(1, 10) {
-		lines, questions := troubleAndQuestions(t, rand.New(rand.NewPCG(uint64(seed), 5)).IntN)
+		lines, questions := troubleAndQuestions(t, rand.New(rand.NewPCG(uint64(seed), 5)).IntN, labtest.Long())
 		for name, run := range map[string]func(string) error{
 			"--quiet": func(text string) error { return runText(t, text, Quiet) },
 			"--json":  func(text string) error { return runText(t, text, JSON) },

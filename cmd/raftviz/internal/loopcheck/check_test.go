@@ -53,7 +53,7 @@ func newCheck(t testing.TB, code string, seeds int) *Check {
 
 func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 	t.Parallel()
-	compareVerdicts(t, "testdata/loops.txtar", 14, func(t *testing.T, c *Check) (*Failure, error) {
+	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/loops.txtar"), 14), func(t *testing.T, c *Check) (*Failure, error) {
 		f, err := c.Run(t.Context())
 		passes := f == nil && err == nil && c.NoSnapshot == nil
 		if _, missed := c.Shapes(); passes && len(missed) > 0 {
@@ -65,7 +65,7 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 
 func TestLargeTasksGiveTheirVerdicts(t *testing.T) {
 	t.Parallel()
-	compareVerdicts(t, "testdata/large.txtar", 9, func(t *testing.T, c *Check) (*Failure, error) {
+	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/large.txtar"), 9), func(t *testing.T, c *Check) (*Failure, error) {
 		if _, err := c.load(); err != nil {
 			return nil, err
 		}
@@ -76,14 +76,18 @@ func TestLargeTasksGiveTheirVerdicts(t *testing.T) {
 	})
 }
 
-// compareVerdicts checks a sample of the loops in an archive, whose names have the verdicts.
-func compareVerdicts(t *testing.T, archive string, sample int, run func(*testing.T, *Check) (*Failure, error)) {
+func loopsIn(t *testing.T, archive string) []txtar.File {
 	all, err := txtar.ParseFile(archive)
 	if err != nil {
 		t.Fatal(err)
 	}
+	return all.Files
+}
+
+// compareVerdicts checks loops whose names have the verdicts.
+func compareVerdicts(t *testing.T, loops []txtar.File, run func(*testing.T, *Check) (*Failure, error)) {
 	parts := strings.NewReplacer("SAVE", strings.Join(calls[:send], "\n"), "SEND", calls[send], "REST", strings.Join(calls[publish:], "\n"))
-	for _, file := range labtest.Sample(all.Files, sample) {
+	for _, file := range loops {
 		name, want, _ := strings.Cut(file.Name, ": ")
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
