@@ -260,7 +260,7 @@ func (l *loopCheck) passed(c *loopcheck.Check) error {
 
 // unseen reports how large the Readies were, and which code they have not reached.
 func (l *loopCheck) unseen(c *loopcheck.Check) {
-	l.print("the largest Ready, for each field: Entries %v, CommittedEntries %v, Messages %v",
+	l.print("the largest Ready, for each field: Entries %v, CommittedEntries %v, Messages %v; most smaller sizes were not tried",
 		c.Largest.Entries, c.Largest.CommittedEntries, c.Largest.Messages)
 	if len(c.NeverRan) == 0 {
 		l.print("each statement of the loop ran")
@@ -311,13 +311,19 @@ func (l *loopCheck) broken(ctx context.Context, f *loopcheck.Failure) error {
 	for _, line := range f.Printed {
 		l.print("printed by %s", line)
 	}
-	if f.Harm == "" {
+	switch {
+	case f.Harm == "":
 		fmt.Fprint(l.to, "\nraftviz found no run in which this does harm. This run shows the mistake:\n\n")
-	} else {
+	case f.Large:
+		fmt.Fprint(l.to, "\nThis run shows the harm. raftviz has not searched for a shorter one:\n\n")
+	default:
 		fmt.Fprint(l.to, "\nThis is the shortest run with harm that raftviz found:\n\n")
 	}
 	for _, line := range f.Story() {
 		fmt.Fprintln(l.to, strings.TrimRight("  "+say.Printable(line), " "))
+	}
+	if f.Large {
+		fmt.Fprintf(l.to, "\nThese lines are abbreviated; the whole script is in %s\n", l.out)
 	}
 	if err := disk.WriteOutput(l.out, []byte(f.Script), l.file); err != nil {
 		return err

@@ -67,7 +67,7 @@ func TestAFindingInALargeReadyIsShortAndReplays(t *testing.T) {
 	if status != report.ExitUnmet || len(text) > 3000 {
 		t.Fatalf("status %d with %d bytes:\n%.3000s", status, len(text), text)
 	}
-	for _, want := range []string{"apply-in-order", "put y 1  # 515 times", "(65520 bytes)  # 17 times", "# The harm: "} {
+	for _, want := range []string{"apply-in-order", "put y 1  # 515 times", "(65520 bytes)  # 17 times", "# The harm: ", "are abbreviated"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the report lacks %q:\n%s", want, text)
 		}

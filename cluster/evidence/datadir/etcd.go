@@ -44,6 +44,12 @@ func (r *reader) checkDatabase() {
 		r.problem(path, 0, say.New("The database is missing or empty. There is no snapshot yet, so etcd builds it again from the WAL."))
 	}
 	r.completeMembers()
+	r.describeFiles()
+}
+
+// describeFiles sets Data.Etcd.
+func (r *reader) describeFiles() {
+	d := r.Data
 	files := r.etcd
 	files.UnreadWAL = r.unreadWAL || r.metadata == nil
 	files.WAL, files.Database = r.walPart(), r.databasePart()

@@ -78,6 +78,8 @@ type Failure struct {
 	Harm string
 	// Script is the text of a script that fails, with comments.
 	Script string
+	// Large is set if the Script is a whole large task, which Story abbreviates.
+	Large bool
 }
 
 // Run returns nil if the loop passes. With an error there is no verdict.

@@ -28,7 +28,7 @@ func (c *Check) explain(ctx context.Context, what string, r *run) (*Failure, err
 	if err != nil {
 		return nil, err
 	}
-	f := &Failure{What: what}
+	f := &Failure{Large: isLarge, What: what}
 	if found == nil {
 		lines := r.asGiven
 		if r.breach != nil {
