@@ -84,8 +84,8 @@ func (v *readyView) drawRow(c grid.Canvas) {
 // names draws the stages of the plan side by side in a narrow pane, and explains the chosen one below them.
 func (v *readyView) names(c grid.Canvas) {
 	places := flow(v.rd.Plan, c.W()-3, glyphWidth)
-	for _, p := range places {
-		l := looks[v.state(p.Stage)]
+	for i, p := range places {
+		l := looks[v.stateAt(i)]
 		v.name(c, c.Text(3+p.x, p.y, l.mark, l.glyph+" "), p.y, p.Stage)
 	}
 	if plan := v.rd.Plan; len(plan) > 0 {
@@ -123,8 +123,8 @@ func (v *readyView) list(c grid.Canvas) {
 	width := c.W() - noteColumn - 1
 	skips := v.skipped(width)
 	spare, y := c.H()-len(v.rd.Plan)-height(skips), 0 // spare is the number of rows for long notes
-	for _, s := range v.rd.Plan {
-		l, note := looks[v.state(s)], v.note(s)
+	for at, s := range v.rd.Plan {
+		l, note := looks[v.stateAt(at)], v.note(s)
 		lines := grid.Wrap(note, width)
 		if len(lines)-1 > spare {
 			lines = []string{grid.Clip(note, width)}
@@ -320,7 +320,8 @@ func (v *readyView) line(c grid.Canvas) {
 	for len(plan) > 1 && x+lineWidth(plan) > end && v.state(plan[1]) == done {
 		plan, x = plan[1:], 6
 	}
-	if x > 3 {
+	hidden := len(v.rd.Plan) - len(plan)
+	if hidden > 0 {
 		c.Text(3, 0, paint.Dim, "…")
 	}
 	if x+lineWidth(plan) > end {
@@ -329,8 +330,8 @@ func (v *readyView) line(c grid.Canvas) {
 		}
 		c.Text(x+lineWidth(plan)+2, 0, paint.Dim, "…")
 	}
-	for _, s := range plan {
-		l := looks[v.state(s)]
+	for i, s := range plan {
+		l := looks[v.stateAt(hidden+i)]
 		x = v.name(c, c.Text(x, 0, l.mark, l.glyph+" "), 0, s) + 2
 	}
 }
