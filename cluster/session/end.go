@@ -3,6 +3,7 @@ package session
 import (
 	"fmt"
 	"hash/crc32"
+	"regexp"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -56,6 +57,34 @@ func cutEnd(text string) (commands string, e endLine, missing *say.Text) {
 	return text[:at], e, nil
 }
 
+// intactPart returns the commands of a saved session with their endLine, if they are as "save" wrote them. Otherwise both are
+// zero. Further lines can follow, and a terminal can have added blanks to each line.
+func intactPart(text string) (commands string, e endLine) {
+	at := strings.LastIndex(text, endMark)
+	if at < 0 {
+		return "", endLine{}
+	}
+	last, _, _ := strings.Cut(text[at:], "\n")
+	commands, e, missing := cutEnd(text[:at] + last)
+	if missing != nil {
+		return "", endLine{}
+	}
+	if !e.covers(commands) {
+		commands = trailingBlanks.ReplaceAllString(commands, "")
+	}
+	if !e.covers(commands) {
+		return "", endLine{}
+	}
+	return commands, e
+}
+
+var trailingBlanks = regexp.MustCompile(`(?m)[ \t]+$`)
+
+// covers reports whether these are the commands that were saved.
+func (saved endLine) covers(commands string) bool {
+	return crc32.ChecksumIEEE([]byte(commands)) == saved.commands
+}
+
 // matches reports whether a view is known to be the saved state.
 func (saved endLine) matches(v *view.View) bool {
 	l := findLayout(saved.fields)
@@ -71,7 +100,7 @@ func (saved endLine) compare(commands string, v *view.View) *say.Text {
 		return say.New("another version of raftviz saved the file, so the states are not compared")
 	case l.matches(v, saved.state):
 		return say.New("the replay ended in the same state")
-	case crc32.ChecksumIEEE([]byte(commands)) != saved.commands:
+	case !saved.covers(commands):
 		return say.New("the replay ended in another state: the file was changed after it was saved")
 	case v.Step != saved.steps:
 		return say.New("the replay ended in another state: the saved session had %d steps", saved.steps)

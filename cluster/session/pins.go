@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sort"
 	"strings"
 
 	"raftviz/cluster/command"
@@ -76,8 +77,10 @@ func withPins(lines []script.Line, pinOf func(line int) pin.Pin) []script.Line {
 
 // withReleasedMeaning pins the lines of a session that has no pins in its file. The file does not name its release, so
 // each meaning of "available" is tried until one ends in the saved state. If none does, the lines stay as they are.
-func (s *Session) withReleasedMeaning(stored *Stored) ([]script.Line, error) {
+func (s *Session) withReleasedMeaning(stored Stored) ([]script.Line, error) {
 	lines := stored.script.Lines
+	lastSaved := strings.Count(stored.commands, "\n")
+	added := sort.Search(len(lines), func(i int) bool { return lines[i].Number > lastSaved })
 	waitsForAvailable := func(l script.Line) bool {
 		return isUntil(l.Command) && strings.Contains(l.Command.String(), "available")
 	}
@@ -85,9 +88,9 @@ func (s *Session) withReleasedMeaning(stored *Stored) ([]script.Line, error) {
 		return lines, nil
 	}
 	for _, meaning := range slices.Insert(why.ReleasedAvailable(), 0, nil) {
-		pinned := withPins(lines, func(int) pin.Pin { return pin.Pin{Available: meaning} })
-		if same, err := s.endsAsSaved(*stored, pinned); same || err != nil {
-			return pinned, err
+		pinned := withPins(lines[:added], func(int) pin.Pin { return pin.Pin{Available: meaning} })
+		if same, err := s.endsAsSaved(stored, pinned); same || err != nil {
+			return append(pinned, lines[added:]...), err
 		}
 	}
 	return lines, nil

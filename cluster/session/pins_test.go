@@ -55,6 +55,17 @@ func TestACorrectedConditionDoesNotChangeASavedSession(t *testing.T) {
 	}
 }
 
+func TestASessionKeepsItsStepsWithAddedBlanksOrLines(t *testing.T) {
+	released, s := readFile(t, "testdata/available-fa2f59df.raft"), newSession(t)
+	loadsWhole(t, s, released)
+	for _, text := range []string{released, mustSave(t, s)} {
+		loadsWhole(t, s, strings.ReplaceAll(text, "\n", "  \n"))
+		if _, err := loadText(t, s, text+"expect step == 406\n"); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
 func TestAnEditedSessionTestsItsConditions(t *testing.T) {
 	s := newSession(t, "cluster", "until tick == 3")
 	if _, err := loadText(t, s, strings.Replace(mustSave(t, s), "== 3", "== 7", 1)); err != nil || s.View().Tick != 7 {
@@ -81,7 +92,7 @@ func TestASessionKeepsTheTextOfItsLoops(t *testing.T) {
 	if got := loadsWhole(t, s, saved); !strings.Contains(got, "loop.go has changed") {
 		t.Errorf("load says %q about an edited loop", got)
 	}
-	if got, err := loadText(t, s, saved+"step\n"); !strings.Contains(got, "the new text of") {
+	if got, err := loadText(t, s, "# edited\n"+saved); !strings.Contains(got, "the new text of") {
 		t.Errorf("load says %q, %v about an edited session", got, err)
 	}
 	if err := os.Remove(file); err != nil {

@@ -3,7 +3,6 @@ package session
 import (
 	"cmp"
 	"errors"
-	"hash/crc32"
 	"strings"
 
 	"raftviz/cluster"
@@ -37,7 +36,7 @@ type Stored struct {
 func StoredIn(s *script.Script) *Stored {
 	st := &Stored{script: s}
 	st.commands, st.end, st.missing = cutEnd(s.Text())
-	st.unchanged = st.missing == nil && st.end.commands == crc32.ChecksumIEEE([]byte(st.commands))
+	st.unchanged = st.missing == nil && st.end.covers(st.commands)
 	if strings.HasPrefix(st.commands, firstHeader) {
 		st.unchanged, st.firstFormat = true, strings.Split(st.commands, "\n")
 	}
@@ -53,12 +52,14 @@ func (st *Stored) IsSession() bool {
 // and the Progress of a session, which it does not change.
 func (st *Stored) Pin(on *Session) (err error) {
 	pins := readPins(st.commands)
-	if !st.unchanged {
+	commands, end := intactPart(st.script.Text())
+	if commands == "" {
 		st.edited = replacedLoop(st.script.Lines, pins, on.files)
 		return nil
 	}
 	if len(pins) == 0 {
-		st.script.Lines, err = on.withReleasedMeaning(st)
+		intact := Stored{script: st.script, commands: commands, end: end, unchanged: true}
+		st.script.Lines, err = on.withReleasedMeaning(intact)
 		return err
 	}
 	st.script.Lines = withPins(st.script.Lines, func(line int) pin.Pin { return pins[line] })
