@@ -38,10 +38,3 @@ func (p *Program) Cover() (stop func() map[int]string) {
 		return lines
 	}
 }
-
-// reached returns the flags of the file's Cover, nil if it has none.
-func (p *Program) reached() []atomic.Bool {
-	value, _ := covered.Load(p.key())
-	flags, _ := value.([]atomic.Bool)
-	return flags
-}

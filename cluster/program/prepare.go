@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"raftviz/cluster/program/internal/interp"
 	"raftviz/cluster/random"
@@ -82,6 +83,13 @@ func (u *unit) place(s ast.Stmt) place {
 	file := u.Set.File(s.Pos())
 	text, _, _ := strings.Cut(u.source[file.Offset(s.Pos()):file.Offset(end)], "\n")
 	return place{line: u.Line(s.Pos()), text: strings.TrimSpace(text)}
+}
+
+// reached returns the flags of the file's Cover, nil if it has none.
+func (p *Program) reached() []atomic.Bool {
+	value, _ := covered.Load(p.key())
+	flags, _ := value.([]atomic.Bool)
+	return flags
 }
 
 // runner returns Program.run.
