@@ -52,7 +52,7 @@ const (
 	Continued
 	// WithoutForecast saves the replay of "check" and "why leader", for a caller that does not show their output.
 	WithoutForecast
-	// WithoutOutput is for a caller that shows no output at all. It also saves the replays of "stack" and "can".
+	// WithoutOutput is for a caller that shows no output at all. It also skips the replays of "stack" and "can".
 	WithoutOutput
 )
 

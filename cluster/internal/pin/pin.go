@@ -4,7 +4,7 @@ package pin
 
 import "raftviz/cluster/view"
 
-// Pin has these inputs for one command. The zero value changes nothing.
+// Pin has what a replay of one command needs besides its text. The zero value changes nothing.
 type Pin struct {
 	// Steps is the number of steps that "until" makes instead of testing its condition, 0 to test it.
 	Steps int

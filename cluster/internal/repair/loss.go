@@ -224,7 +224,9 @@ func sayUnread(sources []Source, count int, committed uint64) *say.Text {
 // incomplete reports whether the log can have had more entries.
 func (s Source) incomplete() bool {
 	onlyDatabaseIsBroken := s.hasWholeWAL() && s.Files.Database.State == Broken
-	return s.Damaged && !onlyDatabaseIsBroken || s.Committed > s.Log.Last() || s.Files != nil && s.Files.UnreadWAL
+	mayHaveDamagedLog := s.Damaged && !onlyDatabaseIsBroken
+	hasUnreadRecords := s.Files != nil && s.Files.UnreadWAL
+	return mayHaveDamagedLog || hasUnreadRecords || s.Committed > s.Log.Last()
 }
 
 // isQuorumUnread reports whether the logs of a majority are missing or incomplete. config can be nil.
