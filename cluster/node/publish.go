@@ -1,8 +1,6 @@
 package node
 
 import (
-	"slices"
-
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
@@ -116,9 +114,7 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 }
 
 // isVoter reports whether the node is a voter in the configuration that it has applied.
-func (n *Node) isVoter() bool {
-	return n.seen.config.Has(n.cfg.ID) && !slices.Contains(n.seen.config.Learners, n.cfg.ID)
-}
+func (n *Node) isVoter() bool { return n.seen.config.IsVoter(n.cfg.ID) }
 
 // configured reports a new configuration to the driver.
 func (n *Node) configured(cc raftpb.ConfChangeV2) {

@@ -79,7 +79,7 @@ func (n *Node) confirmation(t raftpb.MessageType, round func() raw.QuorumOfRead)
 	case round != nil:
 		q := round()
 		voters := slices.DeleteFunc(q.Acks, func(id view.NodeID) bool {
-			return !slices.Contains(c.Voters, id) && !slices.Contains(c.Outgoing, id)
+			return !c.IsVoter(id)
 		})
 		slices.Sort(voters)
 		return say.New("the voters %s are a quorum, and have acknowledged read request %s", say.Join(voters, ", "), q.Context)

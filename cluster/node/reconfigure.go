@@ -56,10 +56,9 @@ func trackerOf(c *view.Config) (t tracker.ProgressTracker, err error) {
 
 // isValid reports whether a configuration satisfies raft's invariants (checkInvariants in confchange.go), and no ID is 0.
 func isValid(c *view.Config) bool {
-	isVoter := func(id view.NodeID) bool { return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id) }
 	isNotLeaving := func(id view.NodeID) bool { return slices.Contains(c.Voters, id) || !slices.Contains(c.Outgoing, id) }
-	hasZero := isVoter(0) || slices.Contains(c.Learners, 0)
-	return !hasZero && !slices.ContainsFunc(c.Learners, isVoter) && !slices.ContainsFunc(c.LearnersNext, isNotLeaving)
+	hasZero := c.IsVoter(0) || slices.Contains(c.Learners, 0)
+	return !hasZero && !slices.ContainsFunc(c.Learners, c.IsVoter) && !slices.ContainsFunc(c.LearnersNext, isNotLeaving)
 }
 
 // idSet returns nil for no IDs, as raft's invariants demand.

@@ -158,7 +158,7 @@ func describeRoles(d *directive, v *view.View) string {
 	for _, expected := range facts(d.output) {
 		number, _, _ := strings.Cut(expected, ":")
 		n, votes := nodeOf(v, number), "Non-Voter"
-		if slices.Contains(n.Config.Voters, n.ID) || slices.Contains(n.Config.Outgoing, n.ID) {
+		if n.Config.IsVoter(n.ID) {
 			votes = "Voter"
 		}
 		fmt.Fprintf(&text, "%s: %v (%s) Term:%d Lead:%d\n", number, raft.StateType(n.Role), votes, n.Term, uint64(n.Lead))

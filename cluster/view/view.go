@@ -264,6 +264,16 @@ func (n *Node) Down() bool { return !n.Up && !n.Unobserved() }
 // only in memory.
 func (n *Node) Saved() uint64 { return n.Disk.Last - uint64(n.Overwritten) }
 
+// ProgressOf returns what a leader knows about a member. The result is zero, including its ID, if n does not track it.
+func (n *Node) ProgressOf(id NodeID) Progress {
+	for _, p := range n.Progress {
+		if p.ID == id {
+			return p
+		}
+	}
+	return Progress{}
+}
+
 // NextStage names the next stage for a sentence. It is "unknown" for another program.
 func (n *Node) NextStage() any {
 	if n.Unknown.Foreign() {
@@ -296,8 +306,12 @@ type Config struct {
 // Has reports whether a node is a voter or a learner in the configuration. In a joint configuration, it
 // checks both halves.
 func (c *Config) Has(id NodeID) bool {
-	return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id) ||
-		slices.Contains(c.Learners, id) || slices.Contains(c.LearnersNext, id)
+	return c.IsVoter(id) || slices.Contains(c.Learners, id) || slices.Contains(c.LearnersNext, id)
+}
+
+// IsVoter reports whether a node is a voter. In a joint configuration, it checks both halves.
+func (c *Config) IsVoter(id NodeID) bool {
+	return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id)
 }
 
 // Joint reports whether the configuration is joint: it has incoming and outgoing voters.

@@ -122,7 +122,7 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 // unreportedSnapshot names a voter that is stuck because the leader does not call ReportSnapshot.
 func unreportedSnapshot(v *view.View, l *view.Node) *say.Text {
 	for _, id := range members(l.Config) {
-		if progressOf(l, id).State == view.StateSnapshot && neverCatchesUp(v, l, v.Node(id)) {
+		if l.ProgressOf(id).State == view.StateSnapshot && neverCatchesUp(v, l, v.Node(id)) {
 			return say.New("%v sends %v no entries, because it still waits for the report about its snapshot", l.ID, id)
 		}
 	}
@@ -185,7 +185,7 @@ func (a *Availability) considerRemovedFollower(v *view.View) {
 // mayMissCommit reports whether a follower can miss the MsgApp with the next commit index, although its link works. The
 // leader does not send it if the inflight window is full, and the follower rejects it if it arrives out of order.
 func mayMissCommit(v *view.View, l *view.Node, id view.NodeID) bool {
-	unacknowledged := l.Log.Last() - progressOf(l, id).Match
+	unacknowledged := l.Log.Last() - l.ProgressOf(id).Match
 	windowCanFill := uint64(timing(v).Inflight) <= unacknowledged || timing(v).InflightBytes > 0
 	return windowCanFill || hasRandomDelay(v, l.ID, id)
 }
@@ -193,7 +193,7 @@ func mayMissCommit(v *view.View, l *view.Node, id view.NodeID) bool {
 // needsQuorum reports whether a node is up, and is a voter or a leader in a known configuration.
 func needsQuorum(n *view.Node) bool {
 	knowsVoters := n.Config != nil && len(n.Config.Voters) > 0
-	return n.Up && knowsVoters && (isVoter(n.Config, n.ID) || n.Role == view.Leader)
+	return n.Up && knowsVoters && (n.Config.IsVoter(n.ID) || n.Role == view.Leader)
 }
 
 // bestQuorum returns the node with the best quorum among those that need one, 0 for none.

@@ -31,7 +31,7 @@ func passesQuorumCheck(v *view.View, l *view.Node) bool {
 	check := quorumCheckIn(v, l)
 	return l.Config.Majority(func(id view.NodeID) bool {
 		answersInTime := !v.Exchange(l.ID, id).Exists() && heartbeatIn(v, l)+v.RoundTrip(l.ID, id) < check
-		return id == l.ID || progressOf(l, id).RecentActive || answersInTime || answerUnderWay(v, l, id, 0) < check
+		return id == l.ID || l.ProgressOf(id).RecentActive || answersInTime || answerUnderWay(v, l, id, 0) < check
 	})
 }
 
@@ -54,7 +54,7 @@ func hearsTooLate(v *view.View, l *view.Node) bool {
 	}
 	check := quorumCheckIn(v, l)
 	return !l.Config.Majority(func(id view.NodeID) bool {
-		p, n := progressOf(l, id), v.Node(id)
+		p, n := l.ProgressOf(id), v.Node(id)
 		if id == l.ID || p.RecentActive || v.Exchange(l.ID, id).Exists() {
 			return id == l.ID || p.RecentActive
 		}

@@ -32,7 +32,7 @@ func (o *outlook) leadEndsIn(id view.NodeID) int {
 // The leader resends entries only after an answer, so the follower does not get them.
 func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	v, leader, member := o.now, o.now.Node(l.ID), o.now.Node(n.ID)
-	p := progressOf(leader, n.ID)
+	p := leader.ProgressOf(n.ID)
 	hasFullWindow := p.State == view.StateReplicate && p.Paused
 	sendsEntries := hasReadyAhead(leader) && !p.Paused || isAboutToSend(leader, n.ID) && !hasFullWindow
 	isAboutToAnswer := hasReadyAhead(member) || !threadsRest(member)
@@ -48,7 +48,7 @@ func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 // getsOnlyProbes reports whether a follower stays in StateProbe until the leader steps down, because the follower or its
 // append thread is stalled. Such a follower gets only the entries of one MsgApp.
 func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
-	now, p := o.now.Node(n.ID), progressOf(l, n.ID)
+	now, p := o.now.Node(n.ID), l.ProgressOf(n.ID)
 	stall := promisesIn(now)
 	if stall == 0 || p.State != view.StateProbe {
 		return false

@@ -43,7 +43,7 @@ func (a *Availability) Rivals() (candidate, voter view.NodeID) {
 	restless := o.restless(false)
 	for _, id := range o.electableInStalls() {
 		n := o.Node(id)
-		isRival := func(other view.NodeID) bool { return restless[other] && !isVoter(o.Node(other).Config, id) }
+		isRival := func(other view.NodeID) bool { return restless[other] && !o.Node(other).Config.IsVoter(id) }
 		if o.canWin(n, func(other view.NodeID) bool { return !isRival(other) }) {
 			return 0, 0
 		}

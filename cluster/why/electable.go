@@ -12,7 +12,7 @@ import (
 // of the configuration is not applied (hup in raft.go), and it learns of applied entries only in Advance.
 func (o *outlook) mayCampaign(later *view.Node) bool {
 	now := o.now.Node(later.ID)
-	if !later.Up || later.Config == nil || !isVoter(later.Config, later.ID) {
+	if !later.Up || later.Config == nil || !later.Config.IsVoter(later.ID) {
 		return false
 	}
 	return advances(now) && !owesAdvance(now) || !hasUnadvancedChange(now, later.Log, later.Commit)
@@ -146,7 +146,7 @@ func (o *outlook) winsLatePreVote(l, n *view.Node) bool {
 // getsTimeoutNow reports whether a leader is going to send MsgTimeoutNow to a node. It does that when the transferee has
 // caught up.
 func (o *outlook) getsTimeoutNow(l, n *view.Node) bool {
-	return n.ID == l.Transferee && o.acknowledges(l, n.ID) && progressOf(l, n.ID).Match < l.Log.Last()
+	return n.ID == l.Transferee && o.acknowledges(l, n.ID) && l.ProgressOf(n.ID).Match < l.Log.Last()
 }
 
 // disturbs reports whether a node gets the higher term of a candidate. With CheckQuorum, it ignores the request for a vote,

@@ -256,7 +256,7 @@ func (q *question) leaderless() {
 func (q *question) unknownCommit() {
 	n, l := q.n, q.leader
 	q.Linef("leader %v has committed the entries up to %d/%d, but %v knows only of those up to index %d", l.ID, l.Log.Term(l.Commit), l.Commit, n.ID, n.Commit)
-	p := progressOf(l, n.ID)
+	p := l.ProgressOf(n.ID)
 	if !n.Up || p.ID == 0 || p.Match < q.index || n.Term > l.Term || lostAcknowledged(l, n) {
 		// A heartbeat has no commit index above match (raft.sendHeartbeat).
 		q.sayReason(q.whyNoAcknowledgement(n.ID, q.index))
@@ -290,7 +290,7 @@ func (q *question) otherConfig() bool {
 		q.Linef("it is a configuration change, and was committed under the old configuration")
 	case next != 0 && next <= l.Applied:
 		q.Linef("it was committed before the leader applied the configuration change %s", entryOf(l, next))
-	case l.Log.Term(q.index) == l.Term && !l.Config.Majority(func(id view.NodeID) bool { return progressOf(l, id).Match >= q.index }):
+	case l.Log.Term(q.index) == l.Term && !l.Config.Majority(func(id view.NodeID) bool { return l.ProgressOf(id).Match >= q.index }):
 		q.Linef("it was committed under an earlier configuration")
 	default:
 		return false

@@ -150,7 +150,7 @@ func (q *question) leads(a *Availability, hasRisks bool) {
 // noVoter says that a leader is no voter any more, if this is so.
 func (q *question) noVoter(l *view.Node) {
 	switch {
-	case isVoter(l.Config, l.ID):
+	case l.Config.IsVoter(l.ID):
 		return
 	case l.Learner:
 		q.Linef("%v is a learner now, and still leads; it does not count itself in a quorum", l.ID)
@@ -213,7 +213,7 @@ func (q *question) keepsLead() {
 	switch {
 	case !q.s.CheckQuorum:
 		q.Linef("CheckQuorum is off, so it does not step down for lack of a quorum")
-	case !l.Removed && isVoter(configAfter(l, l.Log.Last()), l.ID):
+	case !l.Removed && configAfter(l, l.Log.Last()).IsVoter(l.ID):
 		q.Linef("CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before", stepDownIn(q.v, l))
 	}
 	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && hearsHeartbeats(q.v, l, n) }

@@ -132,7 +132,7 @@ func (q *question) isUnobserved() {
 	if q.leader == nil {
 		return
 	}
-	if p := progressOf(q.leader, n.ID); p.ID != 0 {
+	if p := q.leader.ProgressOf(n.ID); p.ID != 0 {
 		q.Linef("leader %v knows that it has the entries up to index %d; its progress is in state %s", q.leader.ID, p.Match, state(p))
 	}
 }
@@ -179,7 +179,7 @@ func (q *question) follows() {
 	if l == nil {
 		return
 	}
-	p := progressOf(q.leader, n.ID)
+	p := q.leader.ProgressOf(n.ID)
 	if p.ID == 0 {
 		q.Linef("it is not in the configuration of leader %v, which sends it nothing", l.ID)
 		return
@@ -253,7 +253,7 @@ func (q *question) probing() *say.Text {
 	l, id := q.leader, q.n.ID
 	for step := q.at; step > q.h.Oldest(); step-- {
 		s, before := q.h.Step(step), q.h.Step(step-1).View.Node(l.ID)
-		old, m := progressOf(before, id), s.Message
+		old, m := before.ProgressOf(id), s.Message
 		isAnswer := s.Kind == view.KindDeliver && m.From == id && m.To == l.ID && m.Type == raftpb.MsgAppResp && m.Term == l.Term
 		switch {
 		case before.Role != view.Leader:

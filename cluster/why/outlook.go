@@ -216,7 +216,7 @@ func (o *outlook) missesRemoval(n *view.Node, last uint64) bool {
 // leadWithChange notes what becomes of a leader that has applied the change at an index.
 func (o *outlook) leadWithChange(l *view.Node, index uint64) {
 	switch {
-	case o.Timing.StepDown && !isVoter(l.Config, l.ID):
+	case o.Timing.StepDown && !l.Config.IsVoter(l.ID):
 		l.Role, l.Lead = view.Follower, 0
 		o.setFate(l, say.New("%v steps down when it has applied %s (StepDownOnRemoval)", l.ID, entryOf(l, index)))
 	case !o.commits(l) && o.fates[l.ID] == nil:

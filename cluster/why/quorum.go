@@ -104,20 +104,6 @@ func members(c *view.Config) []view.NodeID {
 	return slices.Compact(ids)
 }
 
-func isVoter(c *view.Config, id view.NodeID) bool {
-	return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id)
-}
-
-// progressOf returns a leader's progress of a member. For other nodes it returns the zero Progress.
-func progressOf(l *view.Node, id view.NodeID) view.Progress {
-	for _, p := range l.Progress {
-		if p.ID == id {
-			return p
-		}
-	}
-	return view.Progress{}
-}
-
 // lostAcknowledged reports whether a member has lost committed entries that it had acknowledged to
 // the leader. Then the leader sends it a commit index after the end of its log, and raft panics:
 // "tocommit is out of range" (commitTo in log.go). The log of a member in another process arrives
@@ -126,7 +112,7 @@ func lostAcknowledged(l, n *view.Node) bool {
 	if n.Unobserved() || n.Remote && n.Failure == nil {
 		return false
 	}
-	return min(progressOf(l, n.ID).Match, l.Commit) > n.Log.Last()
+	return min(l.ProgressOf(n.ID).Match, l.Commit) > n.Log.Last()
 }
 
 // neverCatchesUp reports whether a member that answers the leader can still not acknowledge new entries. It has lost
@@ -135,7 +121,7 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 	if n == nil || n.Unobserved() || n.ID == l.ID {
 		return false
 	}
-	p := progressOf(l, n.ID)
+	p := l.ProgressOf(n.ID)
 	unreported := p.State == view.StateSnapshot && l.Broken.Has(rule.NoReportSnapshot)
 	willPanic := lostAcknowledged(l, n) && !mayBeRepaired(v, l, n)
 	isStuckInSnapshot := unreported && !snapshotUnderWay(v, l, n)
@@ -144,7 +130,7 @@ func neverCatchesUp(v *view.View, l, n *view.Node) bool {
 
 // mayBeRepaired reports whether a probe or a snapshot can repair a member's log before a heartbeat makes it panic.
 func mayBeRepaired(v *view.View, l, n *view.Node) bool {
-	p := progressOf(l, n.ID)
+	p := l.ProgressOf(n.ID)
 	isAppend := func(f view.InFlight) bool { return f.Type == raftpb.MsgApp && f.From == l.ID && f.To == n.ID }
 	isAnswer := func(f view.InFlight) bool { return f.Type == raftpb.MsgAppResp && f.From == n.ID && f.To == l.ID }
 	if p.State == view.StateReplicate { // the rejection of a new entry starts a probe
@@ -176,7 +162,7 @@ func ignoresSnapshot(v *view.View, l, n *view.Node) bool {
 // snapshotUnderWay reports whether the leader's snapshot or the answer to it may still arrive.
 func snapshotUnderWay(v *view.View, l, n *view.Node) bool {
 	belongs := func(m *view.Message) bool {
-		return m.Snapshot != nil && m.To == n.ID || acknowledges(m, n.ID, l.ID, progressOf(l, n.ID).PendingSnapshot)
+		return m.Snapshot != nil && m.To == n.ID || acknowledges(m, n.ID, l.ID, l.ProgressOf(n.ID).PendingSnapshot)
 	}
 	return l.ReadyWaiting || n.ReadyWaiting || slices.ContainsFunc(pendingMessages(v, never), belongs)
 }

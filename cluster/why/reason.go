@@ -80,7 +80,7 @@ func (q *question) absent(o view.Obstacle) reason {
 // index.
 func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) reason {
 	l, n := q.leader, q.v.Node(id)
-	p := progressOf(l, id)
+	p := l.ProgressOf(id)
 	switch {
 	case n == nil:
 		return q.blocked(q.v.Obstacle(l.ID, id))
@@ -147,7 +147,7 @@ func (q *question) replacement(n *view.Node) reason {
 	return reason{say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
 		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a heartbeat (tocommit is "+
 		"out of range). Remove the node, and add a new member with an unused ID and an empty directory",
-		n.ID, n.Log.Last(), l.ID, progressOf(l, n.ID).Match, l.ID), help}
+		n.ID, n.Log.Last(), l.ID, l.ProgressOf(n.ID).Match, l.ID), help}
 }
 
 // whyNoResponse returns the reason for a member that has the entry, so that only its MsgAppResp is
@@ -246,7 +246,7 @@ func (q *question) isFullOfBytes(p view.Progress) bool {
 // untilHeartbeat returns `why` as a reason, and adds when the leader sends again: after the member
 // has answered a heartbeat.
 func (q *question) untilHeartbeat(n *view.Node, why *say.Text) reason {
-	if progressOf(q.leader, n.ID).State == view.StateSnapshot {
+	if q.leader.ProgressOf(n.ID).State == view.StateSnapshot {
 		return q.waitsForReport()
 	}
 	l := q.leader

@@ -88,7 +88,7 @@ func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
 	case lastThatFits(l.Log, max(change, l.Log.First()), last, o.Timing.MessageBytes) < last:
 		return false
 	}
-	return !l.Config.Majority(func(id view.NodeID) bool { return isLeader(id) || progressOf(l, id).Next > change })
+	return !l.Config.Majority(func(id view.NodeID) bool { return isLeader(id) || l.ProgressOf(id).Next > change })
 }
 
 // leavesJoint reports whether raft is going to propose the end of a leader's joint configuration. A short outlook has only
@@ -129,7 +129,7 @@ func (o *outlook) appliesBeforeAnswer(l *view.Node, change uint64, id view.NodeI
 	}
 	needsNoTick := o.Timing.Delay == 0 && !hasUnequalDelays(o.now) && len(stalled(o.now)) == 0
 	now := o.now.Node(l.ID)
-	isPaused := progressOf(now, id).Paused && !now.ReadyWaiting
+	isPaused := now.ProgressOf(id).Paused && !now.ReadyWaiting
 	return change <= l.Commit || needsNoTick && isPaused && o.commitsUpTo(l, change)
 }
 
@@ -154,7 +154,7 @@ func (o *outlook) broadcast(l *view.Node) {
 			o.sendWithoutAnswers(l, n)
 		case o.answersAfterLead(l, n): // it gets nothing more
 		case o.getsOnlyProbes(l, n):
-			n.Log = l.Log.UpTo(lastThatFits(l.Log, progressOf(l, n.ID).Next, l.Log.Last(), o.Timing.MessageBytes))
+			n.Log = l.Log.UpTo(lastThatFits(l.Log, l.ProgressOf(n.ID).Next, l.Log.Last(), o.Timing.MessageBytes))
 		default:
 			catchUp(l, n)
 		}
@@ -181,7 +181,7 @@ func (o *outlook) sendWithoutAnswers(l, n *view.Node) {
 	if !o.Obstacle(n.ID, l.ID).Lasting() || !isPrefix(n.Log, l.Log) {
 		return
 	}
-	p := progressOf(l, n.ID)
+	p := l.ProgressOf(n.ID)
 	_, isAnswered := o.answers[view.Link{From: n.ID, To: l.ID}]
 	isUpToDate := p.State == view.StateReplicate && !p.Paused && n.Log.Last() >= p.Next-1
 	now := o.now.Node(l.ID)
@@ -198,7 +198,7 @@ func isPrefix(short, long *view.Log) bool {
 
 // matchOf returns the highest index that a member has acknowledged to a leader, or is about to.
 func (o *outlook) matchOf(l *view.Node, id view.NodeID) uint64 {
-	return max(progressOf(l, id).Match, o.answers[view.Link{From: id, To: l.ID}])
+	return max(l.ProgressOf(id).Match, o.answers[view.Link{From: id, To: l.ID}])
 }
 
 // acknowledges reports whether a member acknowledges the new entries of a leader.

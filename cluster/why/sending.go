@@ -15,7 +15,7 @@ func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
 	if isAboutToSend(l, id) {
 		return int(l.StalledTicks)
 	}
-	next, p := heartbeatIn(v, l), progressOf(l, id)
+	next, p := heartbeatIn(v, l), l.ProgressOf(id)
 	if p.Match < l.Log.Last() { // the leader replies to the member's answer with more entries or a new commit index
 		next = min(next, answerAheadIn(v, l, id))
 	}

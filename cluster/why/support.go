@@ -74,7 +74,7 @@ func (q *question) candidacies() {
 // successors names the voters that have the support of a quorum without the leader.
 func (q *question) successors() {
 	able := q.v.Where(func(n *view.Node) bool {
-		return n != q.leader && n.Up && isVoter(n.Config, n.ID) && supportOf(q.v, n).isQuorum(n.Config, q.leader.ID)
+		return n != q.leader && n.Up && n.Config.IsVoter(n.ID) && supportOf(q.v, n).isQuorum(n.Config, q.leader.ID)
 	})
 	switch {
 	case !q.knowsAllLogs():
@@ -94,7 +94,7 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 		return q.v.Obstacle(n.ID, n.ID).Text()
 	case len(n.Config.Voters) == 0:
 		return say.New("%v does not know the members yet, so it cannot ask for votes", n.ID)
-	case !isVoter(n.Config, n.ID):
+	case !n.Config.IsVoter(n.ID):
 		return say.New("%v is not a voter in the configuration that it has applied, so it cannot ask for votes", n.ID)
 	case hasUnreportedSnapshot(n):
 		return say.New("%v cannot ask for votes, because it has not finished applying a snapshot", n.ID)

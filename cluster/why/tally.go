@@ -51,7 +51,7 @@ func (q *question) tallyHalf(h *hints, which *say.Text, voters []view.NodeID, ta
 	missing = len(voters)/2 + 1
 	q.Linef("leader %v, term %d; it needs %d of %d voters%s:", l.ID, l.Term, missing, len(voters), which)
 	for _, id := range voters {
-		p, n := progressOf(l, id), q.v.Node(id)
+		p, n := l.ProgressOf(id), q.v.Node(id)
 		if p.Match < target {
 			r := q.whyNoAcknowledgement(id, target)
 			h.add(r.help)
@@ -72,7 +72,7 @@ func (q *question) tallyHalf(h *hints, which *say.Text, voters []view.NodeID, ta
 // would count in both halves.
 func (q *question) lackInBoth(target uint64) (count int) {
 	for _, id := range q.leader.Config.Voters {
-		if slices.Contains(q.leader.Config.Outgoing, id) && progressOf(q.leader, id).Match < target {
+		if slices.Contains(q.leader.Config.Outgoing, id) && q.leader.ProgressOf(id).Match < target {
 			count++
 		}
 	}

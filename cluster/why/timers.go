@@ -211,7 +211,7 @@ func heardInTime(v *view.View, l, n *view.Node) bool {
 
 // staysNonVoter reports whether a node is not a voter, and cannot become one before the leader sends it another message.
 func staysNonVoter(v *view.View, n *view.Node) bool {
-	if !n.Up || n.Config == nil || isVoter(n.Config, n.ID) {
+	if !n.Up || n.Config == nil || n.Config.IsVoter(n.ID) {
 		return false
 	}
 	return nextChange(n, n.Commit) == 0 && !hasReadyAhead(n) && threadsRest(n) && len(timerResets(v, n)) == 0

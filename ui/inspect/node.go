@@ -101,12 +101,10 @@ func describeMember(f *frame.Frame, item frame.Item) *Description {
 	if n == nil {
 		return nil
 	}
-	for _, p := range n.Progress {
-		if p.ID == view.NodeID(item.Number) {
-			return &Description{
-				Title: say.New("progress of %v on leader %v", p.ID, n.ID), Term: "progress",
-				groups: []group{fieldsOf("progress", record.ProgressOf(p))}, see: []string{fmt.Sprintf("show node %d", n.ID)},
-			}
+	if p := n.ProgressOf(view.NodeID(item.Number)); p.ID != 0 {
+		return &Description{
+			Title: say.New("progress of %v on leader %v", p.ID, n.ID), Term: "progress",
+			groups: []group{fieldsOf("progress", record.ProgressOf(p))}, see: []string{fmt.Sprintf("show node %d", n.ID)},
 		}
 	}
 	return nil

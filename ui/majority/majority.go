@@ -66,10 +66,8 @@ func next(lead *view.Node) uint64 {
 func half(lead *view.Node, voters []view.NodeID) Half {
 	h := Half{Need: len(voters)/2 + 1, Acks: make([]view.Progress, 0, len(voters))}
 	for _, id := range voters {
-		ack := view.Progress{ID: id}
-		if i := slices.IndexFunc(lead.Progress, func(p view.Progress) bool { return p.ID == id }); i >= 0 {
-			ack = lead.Progress[i]
-		}
+		ack := lead.ProgressOf(id)
+		ack.ID = id // also if the progress is unknown
 		h.Acks = append(h.Acks, ack)
 	}
 	slices.SortFunc(h.Acks, func(a, b view.Progress) int {

@@ -119,7 +119,7 @@ func (c caption) commit() *say.Text {
 	}
 	last := &entries[len(entries)-1]
 	acknowledged := func(id view.NodeID) bool {
-		return slices.ContainsFunc(n.Progress, func(p view.Progress) bool { return p.ID == id && p.Match >= last.Index })
+		return n.ProgressOf(id).Match >= last.Index
 	}
 	switch {
 	case removes(last, n.ID):

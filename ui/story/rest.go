@@ -30,7 +30,7 @@ func replicates(m *view.Message) bool {
 
 // acknowledged reports whether the leader knows that a node has its entries up to an index.
 func (t *teller) acknowledged(n *view.Node, index uint64) bool {
-	return slices.ContainsFunc(t.lead.Progress, func(p view.Progress) bool { return p.ID == n.ID && p.Match >= index })
+	return t.lead.ProgressOf(n.ID).Match >= index
 }
 
 // hasWork reports whether a node has a Ready with more than heartbeats, taken or not. A Ready that waits has the answers

@@ -1,8 +1,6 @@
 package cause
 
 import (
-	"slices"
-
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -19,11 +17,11 @@ func sayChanges(h *history.Kept, p *Part) say.Sayer {
 		groups = append(groups, say.Join(own, ", "))
 	}
 	for _, after := range now.Progress {
-		i := slices.IndexFunc(was.Progress, func(p view.Progress) bool { return p.ID == after.ID })
-		if i < 0 {
+		before := was.ProgressOf(after.ID)
+		if before.ID == 0 {
 			continue
 		}
-		if changed := progressChanges(was.Progress[i], after); len(changed) > 0 {
+		if changed := progressChanges(before, after); len(changed) > 0 {
 			groups = append(groups, say.New("progress of %v: %s", after.ID, say.Join(changed, ", ")))
 		}
 	}

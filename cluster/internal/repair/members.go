@@ -24,7 +24,7 @@ const readyPercent = 90
 // invalid says why etcd refuses a change even without its strict check, nil if it does not.
 func invalid(a *Action) *say.Text {
 	via, id := a.Before.Node(a.Via), a.Member
-	inSync := func(p view.Progress) bool { return p.ID == id && 100*p.Match >= readyPercent*via.Log.Last() }
+	inSync := 100*via.ProgressOf(id).Match >= readyPercent*via.Log.Last()
 	switch {
 	case a.adds() && via.Config.Has(id):
 		return say.New("%v is a member already", id)
@@ -32,7 +32,7 @@ func invalid(a *Action) *say.Text {
 		return say.New("%v is not a member", id)
 	case a.Kind == AddLearner && len(via.Config.Learners) > 0:
 		return say.New("etcd allows only one learner by default (too many learner members in cluster)")
-	case a.Kind == Promote && !slices.ContainsFunc(via.Progress, inSync):
+	case a.Kind == Promote && !inSync:
 		return say.New("etcd promotes only a learner that is in sync with the leader")
 	}
 	return nil

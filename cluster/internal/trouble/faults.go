@@ -78,7 +78,7 @@ func isSame(a, b *say.Text) bool { return a.String() == b.String() }
 func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 	isAnswer := func(m *view.Message) bool { return m.From == id && acknowledges(m, n, index) }
 	switch o := f.v.Promise(n.ID, id); {
-	case index > 0 && progressOf(n, id).Match >= index:
+	case index > 0 && n.ProgressOf(id).Match >= index:
 		return Cause{}
 	case index > 0 && f.isInFlight(isAnswer):
 		return f.held(isAnswer)
@@ -132,7 +132,7 @@ func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
 
 // lostLast returns the loss of a leader's last message to a member. It outlasts a fault that has just been repaired.
 func (f Finder) lostLast(l *view.Node, id view.NodeID) Cause {
-	if n := f.v.Node(id); n == nil || progressOf(l, id).Match > n.Log.Last() {
+	if n := f.v.Node(id); n == nil || l.ProgressOf(id).Match > n.Log.Last() {
 		return Cause{} // no message brings back acknowledged entries
 	}
 	return f.lost(l, func(m *view.Message) bool { return m.From == l.ID && m.To == id })
@@ -206,7 +206,7 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 // unreported returns the cause for a member that lacks a snapshot whose report the leader has omitted.
 func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
 	isNeeded := func(m *view.Message) bool { return m.To == id && m.Snapshot != nil && carries(m, l, 0) }
-	if p := progressOf(l, id); p.State != view.StateSnapshot || f.v.Node(id).Log.Compacted > p.Match || f.isInFlight(isNeeded) {
+	if p := l.ProgressOf(id); p.State != view.StateSnapshot || f.v.Node(id).Log.Compacted > p.Match || f.isInFlight(isNeeded) {
 		return Cause{}
 	}
 	sent, end := f.lastEnd(l, isNeeded)
@@ -235,12 +235,4 @@ func (f Finder) crashSince(got int, id view.NodeID) Cause {
 		return Cause{}
 	}
 	return because(say.New("%v lost the snapshot in its crash in step %d", id, step))
-}
-
-// progressOf returns what a leader knows about a member. It is zero for another node.
-func progressOf(l *view.Node, id view.NodeID) view.Progress {
-	if i := slices.IndexFunc(l.Progress, func(p view.Progress) bool { return p.ID == id }); i >= 0 {
-		return l.Progress[i]
-	}
-	return view.Progress{}
 }

@@ -77,7 +77,7 @@ func (f Finder) inRole(n *view.Node) Cause {
 	case n.Role == view.Leader:
 		return f.quorum(n, n.Commit+1)
 	case l != nil && l.Config.Has(n.ID):
-		return cmp.Or(f.contact(l, n), f.lostVote(n, l.ID), f.replication(l, n.ID, progressOf(l, n.ID).Match+1), f.lostLast(l, n.ID))
+		return cmp.Or(f.contact(l, n), f.lostVote(n, l.ID), f.replication(l, n.ID, l.ProgressOf(n.ID).Match+1), f.lostLast(l, n.ID))
 	}
 	var contact, votes Cause
 	if lead := f.v.Node(n.Lead); lead != nil {

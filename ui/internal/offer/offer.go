@@ -132,7 +132,7 @@ func Transfer(v *view.View, id view.NodeID) Obstacle {
 	switch n := v.Node(v.ClientNode()); {
 	case id == n.Lead:
 		return Obstacle{say.New("%v is already the leader", id), OtherNode}
-	case !n.Config.Has(id) || slices.Contains(n.Config.Learners, id):
+	case !n.Config.IsVoter(id):
 		return Obstacle{say.New("%v is not a voter", id), OtherNode}
 	case id == n.Transferee:
 		return transferring(n)

@@ -91,11 +91,11 @@ func (p *pane) unobserved(c grid.Canvas) {
 	}
 	v := p.f.View()
 	if lead := v.Node(v.Leader()); lead != nil && lead.ID == v.KnownLeader() {
-		if i := slices.IndexFunc(lead.Progress, func(pr view.Progress) bool { return pr.ID == p.n.ID }); i >= 0 {
+		if pr := lead.ProgressOf(p.n.ID); pr.ID != 0 {
 			if p.n.Silent {
 				next().Text(0, 0, paint.Bad, p.f.T("no answer"))
 			}
-			p.progress(next(), &lead.Progress[i])
+			p.progress(next(), &pr)
 			return
 		}
 	}

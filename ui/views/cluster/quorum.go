@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -40,7 +39,7 @@ func (p *pane) quorum(c grid.Canvas) bool {
 		return false
 	}
 	p.gauge(c, p.f.T("acks"), p.f.F("entry %d", index), func(id view.NodeID) bool {
-		return slices.ContainsFunc(n.Progress, func(pr view.Progress) bool { return pr.ID == id && pr.Match >= index })
+		return n.ProgressOf(id).Match >= index
 	})
 	return true
 }

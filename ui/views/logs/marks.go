@@ -54,10 +54,8 @@ func marksOf(n, lead *view.Node) (at [marks]uint64) {
 		at[disk], at[snapshot] = n.Saved(), n.Disk.Snapshot
 	}
 	if lead != nil && lead != n {
-		for _, p := range lead.Progress {
-			if p.ID == n.ID {
-				at[match], at[next] = p.Match, p.Next
-			}
+		if p := lead.ProgressOf(n.ID); p.ID != 0 {
+			at[match], at[next] = p.Match, p.Next
 		}
 	}
 	return at
