@@ -130,6 +130,8 @@ type Node struct {
 	postponesReads bool
 	// proposal has the entries of the MsgProp that Step gives to raft at the moment, else nil.
 	proposal []raftpb.Entry
+	// rejections has the reason for each rejection in the next Ready, in raft's order. An unknown one is nil.
+	rejections []*view.Rejection
 
 	// userTimeout is the election timeout that a user has set.
 	userTimeout timeout
@@ -151,6 +153,7 @@ func (n *Node) Tick() (err error) {
 	defer n.observe(&err)
 	transferee := n.transferee()
 	n.raw.Tick()
+	n.observeLostQuorum()
 	if n.process != nil {
 		n.process.Tick()
 	}
@@ -173,13 +176,15 @@ func (n *Node) Step(m raftpb.Message) (dropped, err error) {
 		m.Entries = slices.Clone(m.Entries) // raft changes them in place, and views share them
 		n.proposal = m.Entries
 	}
-	lease := n.leaseLeft(&m) // before Step changes the state
+	lease, answers := n.leaseLeft(&m), n.raw.Answers() // before Step changes the state
 	if n.concernsReads(&m) {
 		dropped = n.dropped(n.stepRead(m))
 	} else {
 		dropped = n.dropped(n.raw.Step(m))
 	}
 	n.proposal = nil
+	n.observeHigherTerm(&m)
+	n.observeRejection(&m, answers)
 	if lease > 0 {
 		n.emit(view.Event{Kind: view.VoteIgnored, Peer: view.NodeID(m.From), Term: m.Term, Count: int32(lease), Reason: say.New("%v", m.Type)})
 	}
@@ -261,7 +266,10 @@ func (n *Node) RaiseTerm(term uint64) (err error) {
 	defer n.observe(&err)
 	// raft drops this message after it has raised its term, because it knows no leader at that
 	// term.
-	return n.raw.Step(raftpb.Message{Type: raftpb.MsgTransferLeader, To: uint64(n.cfg.ID), Term: min(term, highest(n.seen.term))})
+	m := raftpb.Message{Type: raftpb.MsgTransferLeader, To: uint64(n.cfg.ID), Term: min(term, highest(n.seen.term))}
+	err = n.raw.Step(m)
+	n.observeHigherTerm(&m)
+	return err
 }
 
 // ReadIndex starts a linearizable read. Confirmed returns context when the node can answer the read.

@@ -95,11 +95,15 @@ func (n *Node) applyConfChange(e *raftpb.Entry) {
 		return
 	}
 	was, wasVoter, transferee := n.seen.config.Has(n.cfg.ID), n.isVoter(), n.transferee()
+	wasLeader := n.leads()
 	n.confState = *n.raw.ApplyConfChange(cc)
 	n.observeConfig()
 	n.emit(view.Event{Kind: view.ConfigChanged, Index: e.Index, Reason: say.New("%v", n.seen.config), Subject: e})
 	if n.leads() && wasVoter && !n.isVoter() {
 		n.emit(view.Event{Kind: view.LeaderNotVoter, Index: e.Index, Subject: e})
+	}
+	if wasLeader && !n.leads() {
+		n.emitSteppedDown(0, say.New("it is no voter after %s (StepDownOnRemoval)", view.SayEntry(e)))
 	}
 	if n.aborted(transferee) {
 		n.emitAborted(transferee, say.New("%v is not a voter any more", transferee))

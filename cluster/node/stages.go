@@ -90,7 +90,7 @@ func (n *Node) messages() ([]*view.Message, error) {
 				return nil, err
 			}
 		}
-		list[i] = FromMessage(n.cfg.Number(), m)
+		list[i] = n.numbered(m)
 	}
 	return list, nil
 }

@@ -246,7 +246,7 @@ func (t *Threads) appendView(j *job) *view.StorageAppend {
 	}
 	a := &view.StorageAppend{Stable: j.responses.Stable}
 	for i := range j.responses.Messages {
-		a.Responses = append(a.Responses, FromMessage(t.node.cfg.Number(), &j.responses.Messages[i]))
+		a.Responses = append(a.Responses, t.node.numbered(&j.responses.Messages[i]))
 	}
 	return a
 }

@@ -19,21 +19,22 @@ import (
 // highest has the highest valid value of each enumeration. Only live clusters send steps, so the stages and the kind of step
 // of AsyncStorageWrites are not valid.
 var highest = map[reflect.Type]uint64{
-	reflect.TypeFor[view.ProgressState](): uint64(view.StateSnapshot),
-	reflect.TypeFor[view.Timer]():         uint64(view.StallTimer),
-	reflect.TypeFor[view.Start]():         uint64(view.StartRecorded),
-	reflect.TypeFor[rule.Rule]():          uint64(len(rule.All())),
-	reflect.TypeFor[view.Kind]():          uint64(view.KindNote),
-	reflect.TypeFor[view.Stage]():         uint64(view.LoadStore),
-	reflect.TypeFor[view.Lane]():          uint64(view.ApplyLane),
-	reflect.TypeFor[view.RaftVersion]():   uint64(len(view.AllVersions()) - 1),
-	reflect.TypeFor[view.Role]():          uint64(view.PreCandidate),
-	reflect.TypeFor[view.EventKind]():     uint64(view.NumEventKinds() - 1),
-	reflect.TypeFor[view.RequestKind]():   uint64(view.GetRequest),
-	reflect.TypeFor[view.Property]():      uint64(len(view.Properties())),
-	reflect.TypeFor[raft.StateType]():     uint64(raft.StatePreCandidate),
-	reflect.TypeFor[raftpb.MessageType](): uint64(raftpb.MsgPreVoteResp),
-	reflect.TypeFor[raftpb.EntryType]():   uint64(raftpb.EntryConfChangeV2),
+	reflect.TypeFor[view.ProgressState]():  uint64(view.StateSnapshot),
+	reflect.TypeFor[view.Timer]():          uint64(view.StallTimer),
+	reflect.TypeFor[view.Start]():          uint64(view.StartRecorded),
+	reflect.TypeFor[rule.Rule]():           uint64(len(rule.All())),
+	reflect.TypeFor[view.Kind]():           uint64(view.KindNote),
+	reflect.TypeFor[view.Stage]():          uint64(view.LoadStore),
+	reflect.TypeFor[view.Lane]():           uint64(view.ApplyLane),
+	reflect.TypeFor[view.RaftVersion]():    uint64(len(view.AllVersions()) - 1),
+	reflect.TypeFor[view.Role]():           uint64(view.PreCandidate),
+	reflect.TypeFor[view.EventKind]():      uint64(view.NumEventKinds() - 1),
+	reflect.TypeFor[view.RequestKind]():    uint64(view.GetRequest),
+	reflect.TypeFor[view.RejectionCause](): uint64(view.HasOtherEntry),
+	reflect.TypeFor[view.Property]():       uint64(len(view.Properties())),
+	reflect.TypeFor[raft.StateType]():      uint64(raft.StatePreCandidate),
+	reflect.TypeFor[raftpb.MessageType]():  uint64(raftpb.MsgPreVoteResp),
+	reflect.TypeFor[raftpb.EntryType]():    uint64(raftpb.EntryConfChangeV2),
 }
 
 // check returns an error for a value that the program cannot handle. The values that v points to

@@ -91,7 +91,7 @@ var subjects = []reflect.Type{
 	reflect.TypeFor[*view.Violation](), reflect.TypeFor[*raftpb.Entry](),
 	reflect.TypeFor[*view.Role](), reflect.TypeFor[*view.Stage](), reflect.TypeFor[*view.Timer](), reflect.TypeFor[*rule.Rule](), reflect.TypeFor[*view.Start](),
 	reflect.TypeFor[*say.Text](), reflect.TypeFor[*view.NodeID](), reflect.TypeFor[*int64](), reflect.TypeFor[*string](),
-	reflect.TypeFor[*view.Lane](),
+	reflect.TypeFor[*view.Lane](), reflect.TypeFor[*view.Rejection](),
 }
 
 // version identifies the format. It has a checksum of the types, so it changes with them. The

@@ -26,7 +26,7 @@ type Event struct {
 	Term, Index uint64
 	// Reason says why or how it happened, nil for no reason.
 	Reason *say.Text
-	// Subject is a *Message, a *Ready, a *raftpb.Entry, a *Request, a *Violation, a Role, a
+	// Subject is a *Message, a *Ready, a *raftpb.Entry, a *Request, a *Violation, a *Rejection, a Role, a
 	// Stage, a Timer, a Start, a Lane, a rule.Rule or a *say.Text, as the Kind declares. It is nil for none, never
 	// a nil pointer.
 	Subject any
@@ -84,6 +84,7 @@ var (
 	SubjectRule      = reflect.TypeFor[rule.Rule]()
 	SubjectStart     = reflect.TypeFor[Start]()
 	SubjectLane      = reflect.TypeFor[Lane]()
+	subjectRejection = reflect.TypeFor[*Rejection]()
 	SubjectText      = reflect.TypeFor[*say.Text]()
 )
 
@@ -226,6 +227,9 @@ const (
 	LaneResumed  // The thread continues after a stall.
 	// Overwrote: the entry Term, Index took the place of the Subject in Node's log. Count later entries were removed.
 	Overwrote
+	Rejected // Node's raft has rejected a message of Peer with this Term and Index. The Subject says why.
+	// SteppedDown: Node no longer leads Term, and Reason says why. Peer has sent the message that caused it, or is 0.
+	SteppedDown
 
 	endOfKinds
 )
@@ -237,6 +241,15 @@ func NumEventKinds() int { return int(endOfKinds) }
 func (k EventKind) VoidsGuarantees() bool {
 	switch k {
 	case RuleBroken, LoopChanged, Wiped, Breached, Violated:
+		return true
+	}
+	return false
+}
+
+// GivesReason reports whether such an event says why raft has not done what it was asked for, or has stepped down.
+func (k EventKind) GivesReason() bool {
+	switch k {
+	case Rejected, Refused, Ignored, VoteIgnored, ReadPostponed, SteppedDown:
 		return true
 	}
 	return false

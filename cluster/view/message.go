@@ -32,6 +32,8 @@ type Message struct {
 	// Snapshot is nil except in a MsgSnap.
 	Snapshot *Snapshot
 	Context  string
+	// Rejection is the reason for Reject. It is nil if the sender's call into raft was not observed, as in a recording.
+	Rejection *Rejection
 }
 
 // IsPlainHeartbeat reports whether m is a heartbeat or the answer to one, and confirms no read. m can be nil.

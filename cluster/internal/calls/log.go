@@ -69,6 +69,8 @@ const (
 type Callback struct {
 	// Name is Storage or Logger.
 	Name string
+	// Logged is the line that the Logger has got.
+	Logged string
 	// Stack has the functions of raft, from the outermost one on.
 	Stack []runtime.Frame
 	// Messages are those that the call had queued until then.

@@ -89,6 +89,8 @@ var looks = [...]struct {
 	view.Ended:             {glyph(10, '▼', paint.Dim), noSign, idle, noTerm},
 	view.Recovered:         {noGlyph, noSign, idle, noTerm},
 	view.Ignored:           {noGlyph, sign("✗"), notable, subjectsTerm},
+	view.Rejected:          {noGlyph, sign("✗"), idle, "Reject"}, // idle, because the answer follows
+	view.SteppedDown:       {noGlyph, noSign, idle, "RaftState"}, // idle, because the step also changes the role
 	view.TransferAborted:   {noGlyph, sign("✗"), notable, noTerm},
 	view.ConfigUnapplied:   {noGlyph, noSign, notable, subjectsTerm},
 	view.LeaderNotVoter:    {noGlyph, noSign, notable, subjectsTerm},

@@ -1,6 +1,7 @@
 package raw
 
 import (
+	"fmt"
 	"runtime"
 	"slices"
 	"strings"
@@ -24,10 +25,10 @@ func (b *boundary) endTrace() {
 	b.traced = nil
 }
 
-// callback notes that raft calls a method of its Storage or its Logger.
-func (b *boundary) callback(name string) {
+// callback notes that raft calls a method of its Storage or its Logger, which gets the line logged.
+func (b *boundary) callback(name, logged string) {
 	if b.traced != nil {
-		b.traced.Callbacks = append(b.traced.Callbacks, calls.Callback{Name: name, Stack: raftStack(), Messages: b.queued()})
+		b.traced.Callbacks = append(b.traced.Callbacks, calls.Callback{Name: name, Logged: logged, Stack: raftStack(), Messages: b.queued()})
 	}
 }
 
@@ -56,7 +57,7 @@ type tracedStorage struct {
 }
 
 func (s tracedStorage) in() raft.Storage {
-	s.callback(calls.Storage)
+	s.callback(calls.Storage, "")
 	return s.storage
 }
 
@@ -81,20 +82,24 @@ type tracedLogger struct {
 	*boundary
 }
 
-func (l tracedLogger) in() raft.Logger {
-	l.callback(calls.Logger)
+func (l tracedLogger) in(v []any) raft.Logger { return l.inFormat("%s", []any{fmt.Sprint(v...)}) }
+
+func (l tracedLogger) inFormat(format string, v []any) raft.Logger {
+	if l.traced != nil {
+		l.callback(calls.Logger, fmt.Sprintf(format, v...))
+	}
 	return l.logger
 }
 
-func (l tracedLogger) Debug(v ...any)                   { l.in().Debug(v...) }
-func (l tracedLogger) Debugf(format string, v ...any)   { l.in().Debugf(format, v...) }
-func (l tracedLogger) Info(v ...any)                    { l.in().Info(v...) }
-func (l tracedLogger) Infof(format string, v ...any)    { l.in().Infof(format, v...) }
-func (l tracedLogger) Warning(v ...any)                 { l.in().Warning(v...) }
-func (l tracedLogger) Warningf(format string, v ...any) { l.in().Warningf(format, v...) }
-func (l tracedLogger) Error(v ...any)                   { l.in().Error(v...) }
-func (l tracedLogger) Errorf(format string, v ...any)   { l.in().Errorf(format, v...) }
-func (l tracedLogger) Fatal(v ...any)                   { l.in().Fatal(v...) }
-func (l tracedLogger) Fatalf(format string, v ...any)   { l.in().Fatalf(format, v...) }
-func (l tracedLogger) Panic(v ...any)                   { l.in().Panic(v...) }
-func (l tracedLogger) Panicf(format string, v ...any)   { l.in().Panicf(format, v...) }
+func (l tracedLogger) Debug(v ...any)                   { l.in(v).Debug(v...) }
+func (l tracedLogger) Debugf(format string, v ...any)   { l.inFormat(format, v).Debugf(format, v...) }
+func (l tracedLogger) Info(v ...any)                    { l.in(v).Info(v...) }
+func (l tracedLogger) Infof(format string, v ...any)    { l.inFormat(format, v).Infof(format, v...) }
+func (l tracedLogger) Warning(v ...any)                 { l.in(v).Warning(v...) }
+func (l tracedLogger) Warningf(format string, v ...any) { l.inFormat(format, v).Warningf(format, v...) }
+func (l tracedLogger) Error(v ...any)                   { l.in(v).Error(v...) }
+func (l tracedLogger) Errorf(format string, v ...any)   { l.inFormat(format, v).Errorf(format, v...) }
+func (l tracedLogger) Fatal(v ...any)                   { l.in(v).Fatal(v...) }
+func (l tracedLogger) Fatalf(format string, v ...any)   { l.inFormat(format, v).Fatalf(format, v...) }
+func (l tracedLogger) Panic(v ...any)                   { l.in(v).Panic(v...) }
+func (l tracedLogger) Panicf(format string, v ...any)   { l.inFormat(format, v).Panicf(format, v...) }

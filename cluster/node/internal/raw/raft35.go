@@ -122,6 +122,16 @@ func (r *raft35) NextReady() NextReady {
 	}
 }
 
+func (r *raft35) Answers() int { return len(*r.messages) }
+
+func (r *raft35) RejectedSince(answers int) (hintTerm, hintIndex uint64, isRejected bool) {
+	if r.Answers() != answers+1 { // a call that rejects queues nothing else
+		return 0, 0, false
+	}
+	m := &(*r.messages)[answers]
+	return m.LogTerm, m.RejectHint, m.Reject
+}
+
 func (r *raft35) EntrySize(e *raftpb.Entry) uint64 { return uint64(e.Size()) }
 
 func (r *raft35) RepeatsReady() bool { return true }

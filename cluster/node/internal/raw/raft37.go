@@ -207,6 +207,16 @@ func (r *raft37) count(c *messageCounter, queue []*pb.Message) {
 	c.counted = len(queue)
 }
 
+func (r *raft37) Answers() int { return len(*r.responses) }
+
+func (r *raft37) RejectedSince(answers int) (hintTerm, hintIndex uint64, isRejected bool) {
+	if r.Answers() != answers+1 { // a call that rejects queues nothing else
+		return 0, 0, false
+	}
+	m := (*r.responses)[answers]
+	return m.GetLogTerm(), m.GetRejectHint(), m.GetReject()
+}
+
 func (r *raft37) EntrySize(e *raftpb.Entry) uint64 { return entrySize37(e) }
 
 func (r *raft37) RepeatsReady() bool { return false }

@@ -66,6 +66,10 @@ type rawState interface {
 	NewEntries(log *view.Log) []raftpb.Entry
 	// NextReady describes what Ready would return now.
 	NextReady() NextReady
+	// Answers returns the length of the queue that has raft's answers to vote requests and appends.
+	Answers() int
+	// RejectedSince returns the hint of a rejection that raft has queued since Answers had this result.
+	RejectedSince(answers int) (hintTerm, hintIndex uint64, isRejected bool)
 	// EntrySize returns the bytes that raft counts for an entry.
 	EntrySize(e *raftpb.Entry) uint64
 	// RepeatsReady reports whether raft returns the entries of a Ready again until Advance is called.

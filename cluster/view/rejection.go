@@ -1,0 +1,112 @@
+package view
+
+import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+)
+
+// Rejection says why a node rejects a MsgVote, a MsgPreVote or a MsgApp. The event Rejected and the answer share it.
+type Rejection struct {
+	Cause RejectionCause
+	// Node rejects a message of this Type, which Peer has sent for Term.
+	Type       raftpb.MessageType
+	Node, Peer NodeID
+	Term       uint64
+	// LogTerm and Index are those of the message.
+	LogTerm, Index uint64
+	// Chosen, OwnTerm and OwnIndex are the part of Node's state that the Cause names.
+	Chosen            NodeID
+	OwnTerm, OwnIndex uint64
+	// HintTerm and HintIndex are the last entry up to which the logs can agree. Only a rejected MsgApp has them.
+	HintTerm, HintIndex uint64
+}
+
+// RejectionCause is the rule of raft by which a node rejects a message.
+type RejectionCause uint8
+
+// The causes, in the order in which raft tests them.
+const (
+	HasHigherTerm RejectionCause = iota // the node is at OwnTerm
+	HasVoted                            // it has voted for Chosen in this term
+	HasLeader                           // it follows Chosen in this term
+	HasNewerLog                         // its log ends at OwnTerm/OwnIndex
+	LacksEntry                          // its log ends at OwnTerm/OwnIndex, before Index
+	HasOtherEntry                       // its entry at Index has OwnTerm
+)
+
+// RejectionOf returns the rule by which the node rejects a vote request or a MsgApp, nil for none (raft.Step and
+// handleAppendEntries). It does not ask whether raft ignores the message, and it sets no hint.
+func (n *Node) RejectionOf(m *Message) *Rejection {
+	last := n.Log.Last()
+	r := &Rejection{
+		Type: m.Type, Node: n.ID, Peer: m.From, Term: m.Term, LogTerm: m.LogTerm, Index: m.Index,
+		OwnTerm: n.Log.Term(last), OwnIndex: last,
+	}
+	if m.Type == raftpb.MsgApp {
+		return n.rejectAppend(r)
+	}
+	return n.rejectVote(r)
+}
+
+func (n *Node) rejectVote(r *Rejection) *Rejection {
+	isFree := r.Term > n.Term || n.Vote == r.Peer
+	hasNewerLog := r.OwnTerm > r.LogTerm || r.OwnTerm == r.LogTerm && r.OwnIndex > r.Index
+	switch {
+	case r.Term < n.Term:
+		r.Cause, r.OwnTerm = HasHigherTerm, n.Term
+	case !isFree && n.Vote != 0:
+		r.Cause, r.Chosen = HasVoted, n.Vote
+	case !isFree && n.Lead != 0:
+		r.Cause, r.Chosen = HasLeader, n.Lead
+	case hasNewerLog:
+		r.Cause = HasNewerLog
+	default:
+		return nil
+	}
+	return r
+}
+
+func (n *Node) rejectAppend(r *Rejection) *Rejection {
+	switch {
+	case r.Index > n.Log.Last():
+		r.Cause = LacksEntry
+	case r.Index >= n.Commit && n.Log.Term(r.Index) != r.LogTerm:
+		r.Cause, r.OwnTerm, r.OwnIndex = HasOtherEntry, n.Log.Term(r.Index), r.Index
+	default:
+		return nil
+	}
+	return r
+}
+
+// Sentence says what the node rejects, and why.
+func (r *Rejection) Sentence() *say.Text {
+	switch r.Type {
+	case raftpb.MsgVote:
+		return say.New("%v refuses to vote for %v: %s.", r.Node, r.Peer, r.Reason())
+	case raftpb.MsgPreVote:
+		return say.New("%v would not vote for %v: %s.", r.Node, r.Peer, r.Reason())
+	}
+	return say.New("%v rejects the MsgApp of %v: %s.", r.Node, r.Peer, r.Reason())
+}
+
+// Reason returns the cause as a clause about the node: "it has voted for n2 in term 3".
+func (r *Rejection) Reason() *say.Text {
+	switch r.Cause {
+	case HasHigherTerm:
+		return say.New("it is at term %d, and the request is for term %d", r.OwnTerm, r.Term)
+	case HasVoted:
+		if r.Chosen == r.Node {
+			return say.New("it has voted for itself in term %d", r.Term)
+		}
+		return say.New("it has voted for %v in term %d", r.Chosen, r.Term)
+	case HasLeader:
+		return say.New("it follows the leader %v in term %d", r.Chosen, r.Term)
+	case HasNewerLog:
+		return say.New("its log ends at %d/%d, and that of %v only at %d/%d", r.OwnTerm, r.OwnIndex, r.Peer, r.LogTerm, r.Index)
+	case LacksEntry:
+		return say.New("it lacks the previous entry %d/%d; its hint is %d/%d", r.LogTerm, r.Index, r.HintTerm, r.HintIndex)
+	}
+	return say.New("it has %d/%d in place of the previous entry %d/%d; its hint is %d/%d",
+		r.OwnTerm, r.OwnIndex, r.LogTerm, r.Index, r.HintTerm, r.HintIndex)
+}
