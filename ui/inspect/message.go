@@ -27,6 +27,11 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 	}
 	if found.end >= 0 {
 		g.add(say.Word("end"), say.New("step %d: %s", found.end, found.how))
+		for _, e := range f.Step(found.end).Events {
+			if e.Kind.GivesReason() {
+				g.add(say.Word("result"), e)
+			}
+		}
 		d.see = append(d.see, fmt.Sprintf("goto %d", found.end))
 	}
 	d.add(g)

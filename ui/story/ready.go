@@ -77,8 +77,7 @@ func (c caption) bootstrap() *say.Text {
 }
 
 func (c caption) election() *say.Text {
-	n, vote, preVote := c.node, c.message(raftpb.MsgVoteResp), c.message(raftpb.MsgPreVoteResp)
-	changed := c.Soft != nil
+	n, changed := c.node, c.Soft != nil
 	switch {
 	case n.Role == view.Leader && changed:
 		return say.New("%v has won the election, and begins term %d with an empty entry.", n.ID, n.Term)
@@ -86,10 +85,21 @@ func (c caption) election() *say.Text {
 		return say.New("%v has started an election for term %d, and votes for itself.", n.ID, n.Term)
 	case n.Role == view.PreCandidate && (changed || c.message(raftpb.MsgPreVote) != nil):
 		return say.New("%v asks whether it would get the votes for term %d.", n.ID, n.Term+1)
+	}
+	return c.vote()
+}
+
+func (c caption) vote() *say.Text {
+	n, vote, preVote := c.node, c.message(raftpb.MsgVoteResp), c.message(raftpb.MsgPreVoteResp)
+	switch {
+	case vote != nil && vote.Rejection != nil:
+		return vote.Rejection.Sentence()
 	case vote != nil && vote.Reject:
 		return say.New("%v refuses to vote for %v in term %d.", n.ID, vote.To, vote.Term)
 	case vote != nil:
 		return say.New("%v gives %v its vote for term %d.", n.ID, vote.To, vote.Term)
+	case preVote != nil && preVote.Rejection != nil:
+		return preVote.Rejection.Sentence()
 	case preVote != nil && preVote.Reject:
 		return say.New("%v would not vote for %v.", n.ID, preVote.To)
 	case preVote != nil:
@@ -147,6 +157,8 @@ func (c caption) replication() *say.Text {
 		return say.New("%v offers %v its log from index %d on.", id, app.To, app.Index+1)
 	case app != nil:
 		return say.New("%v tells %v that the commit index is %d.", id, app.To, app.Commit)
+	case answer != nil && answer.Rejection != nil:
+		return answer.Rejection.Sentence()
 	case answer != nil && answer.Reject:
 		return say.New("%v rejects a MsgApp, because it lacks the entry that %v has at index %d.", id, answer.To, answer.Index)
 	case answer != nil && answer.Index > 0:

@@ -26,6 +26,9 @@ type Link struct {
 	// Others is the number of earlier calls that have also added to the input of the link before. The chain follows only
 	// the last one.
 	Others int
+	// KeptUntil is set if raft has kept the request of this call. It is the step of the link before, whose input has only
+	// let the request go on.
+	KeptUntil int
 }
 
 // Origin is the kind of the beginning of a chain.
@@ -129,6 +132,9 @@ func (w *walk) queuing(s *view.Step, rd *view.Ready, m *view.Message) *Link {
 func (w *walk) before(l *Link) *Link {
 	if l.Copy != 0 {
 		return w.message(l.Step, l.Messages[0].ID)
+	}
+	if request, isPostponed := w.postponed(l); isPostponed {
+		return request
 	}
 	id, in := l.Call.Node, inputOf(w.h, &l.Part)
 	switch {

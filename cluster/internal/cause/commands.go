@@ -82,8 +82,9 @@ func WhyMessage(h *history.Kept, at, number int) (say.Sayer, error) {
 	}
 	var l say.Lines
 	l.Linef("message #%d: %s", number, sayOrigin(h, c))
-	if len(c.Links) > 1 {
-		l.Linef("each call got its input from the one below it:")
+	write(&l, []Note{f.fate(number)})
+	if len(c.Links) > 0 {
+		l.Linef("these calls have led to it, the newest first:")
 	}
 	write(&l, f.notesOfLinks(c.Links...))
 	return &l, nil

@@ -35,6 +35,7 @@ func TestAnswers(t *testing.T) {
 		"a new member":        {"cluster nodes=1" + elected + "add 2;settle;why message 1", "ApplyConfChange of entry 2/3"},
 		"a long batch":        {"cluster" + elected + strings.Repeat("put x 1;", 50) + "why ready", "… 10 more calls step 110,"},
 		"the past":            {"cluster" + elected + "goto 60;why ready 1", "adds a MsgApp to n3"},
+		"a removed leader":    {"cluster raft=3.7 stepdown=true" + elected + "change ~1;until leader == 0;step;why ready 1", "n1 stepped down: it is no voter after 2/5"},
 		"no Ready":            {"cluster;crash 1;why ready 1", "n1 has no Ready"},
 	} {
 		t.Run(name, func(t *testing.T) {

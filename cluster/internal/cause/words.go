@@ -124,12 +124,33 @@ func sayLink(h *history.Kept, l *Link, isFirst bool) (heading say.Sayer, details
 	}
 	if isFirst {
 		details = append(details, sayChanges(h, &l.Part))
+		details = append(details, sayReasons(h, &l.Part)...)
 	}
 	details = append(details, sayAdded(&l.Part))
+	if l.KeptUntil != 0 {
+		details = append(details, say.New("raft kept this request until step %d", l.KeptUntil))
+	}
 	if l.Others > 0 {
 		details = append(details, say.New("this is the last of %d calls that can be the cause", l.Others+1))
 	}
-	return say.New("step %d, %v: %s", l.Step, l.Call.Node, sayCall(h, &l.Part)), slices.DeleteFunc(details, func(s say.Sayer) bool { return s == nil })
+	return say.New("step %d, %v: %s", l.Step, l.Call.Node, sayCall(h, &l.Part)), withoutNil(details)
+}
+
+func withoutNil(details []say.Sayer) []say.Sayer {
+	return slices.DeleteFunc(details, func(s say.Sayer) bool { return s == nil })
+}
+
+// sayReasons returns the events that say why a call's node has refused, ignored or postponed something, or has stepped down.
+func sayReasons(h *history.Kept, p *Part) (reasons []say.Sayer) {
+	for _, e := range h.Step(p.Step).Events {
+		if e.Node == p.Call.Node && e.Kind.GivesReason() {
+			reasons = append(reasons, e)
+		}
+		if r, ok := e.Subject.(*view.Rejection); ok && r.Cause == view.LacksEntry {
+			reasons = append(reasons, sayMissedAppend(h, p.Step, r))
+		}
+	}
+	return withoutNil(reasons)
 }
 
 // sayOrigin says how a chain began.

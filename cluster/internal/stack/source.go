@@ -1,6 +1,7 @@
 package stack
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path"
@@ -52,7 +53,7 @@ func (s sources) place(version view.RaftVersion, f runtime.Frame) Place {
 	p := Place{File: path.Join(".", folder, path.Base(f.File)), Line: f.Line, module: m}
 	lines, known := s.read[f.File]
 	if !known {
-		lines = s.lines(f.File, filepath.Join(moduleCache(), m.path+"@"+m.version, p.File))
+		lines = s.lines(f.File, filepath.Join(s.moduleCache(), m.path+"@"+m.version, p.File))
 		s.read[f.File] = lines
 	}
 	if p.Line <= len(lines) {
@@ -75,11 +76,23 @@ func (s sources) lines(paths ...string) []string {
 }
 
 // moduleCache returns the folder in which the go command keeps modules.
-func moduleCache() string {
-	if dir := os.Getenv("GOMODCACHE"); dir != "" {
+func (s sources) moduleCache() string {
+	if dir := s.goEnv("GOMODCACHE"); dir != "" {
 		return dir
 	}
 	home, _ := os.UserHomeDir()
-	roots := append(filepath.SplitList(os.Getenv("GOPATH")), filepath.Join(home, "go"))
+	roots := append(filepath.SplitList(s.goEnv("GOPATH")), filepath.Join(home, "go"))
 	return filepath.Join(roots[0], "pkg", "mod")
+}
+
+// goEnv returns a variable of the go command. The environment comes first, then the file that "go env -w" writes.
+func (s sources) goEnv(name string) string {
+	configDir, _ := os.UserConfigDir()
+	written := ""
+	for _, line := range s.lines(cmp.Or(os.Getenv("GOENV"), filepath.Join(configDir, "go", "env"))) {
+		if value, ok := strings.CutPrefix(line, name+"="); ok {
+			written = value
+		}
+	}
+	return cmp.Or(os.Getenv(name), written)
 }

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
@@ -18,7 +20,7 @@ import (
 type Tree struct {
 	Step int
 	Rows []Row
-	// Selected is the index of the row whose source is shown first, -1 if no row has a frame.
+	// Selected is the index of the row whose source is shown first, -1 for none: see selection.
 	Selected int
 }
 
@@ -37,12 +39,16 @@ type Row struct {
 
 // New returns the tree of a trace. It reads raft's source if files allows that.
 func New(t *calls.Trace, files userfile.Access) *Tree {
-	b := builder{Tree: Tree{Step: t.Step, Selected: -1}, sources: sources{files, map[string][]string{}}}
+	b := builder{Tree: Tree{Step: t.Step}, sender: -1, logger: -1, lastHandler: -1, sources: sources{files, map[string][]string{}}}
 	for i := range t.Calls {
 		b.call(&t.Calls[i])
 	}
 	if len(t.Calls) == 0 {
 		b.note(say.New("step %d makes no call that changes raft", t.Step))
+	}
+	b.Selected = b.selection()
+	if b.Selected < 0 && b.frames > 0 {
+		b.note(say.New("for the source of a frame, try: stack %d frame=%d", t.Step, b.frames))
 	}
 	return &b.Tree
 }
@@ -63,6 +69,21 @@ type builder struct {
 	// queued are the messages of the current call so far. hasQueued is set after the step's first message to a peer.
 	queued    []calls.Envelope
 	hasQueued bool
+	// sender is the row that has led to the first message with an observed sender. logger has logged the last line, and
+	// lastHandler belongs to the last stack. They are -1 for none.
+	sender, logger, lastHandler int
+}
+
+// selection returns Tree.Selected. If the sender of a message was not observed, a line that only reads the Storage is not
+// selected, because a reader would take it for the sender.
+func (b *builder) selection() int {
+	switch {
+	case b.sender >= 0:
+		return b.sender
+	case b.logger >= 0 || b.hasQueued:
+		return b.logger
+	}
+	return b.lastHandler
 }
 
 func (b *builder) note(text say.Sayer) { b.Rows = append(b.Rows, Row{Text: text}) }
@@ -78,7 +99,7 @@ func (b *builder) call(c *calls.Traced) {
 	switch {
 	case len(c.Callbacks) == 0:
 		b.note(say.New("raft called neither Storage nor Logger, so no more was observed"))
-	case b.Rows[len(b.Rows)-1].Text == nil && c.Method != calls.Ready:
+	case c.Callbacks[len(c.Callbacks)-1].Messages == c.Messages && c.Method != calls.Ready:
 		b.note(say.New("raft queued no message after the last stack"))
 	}
 }
@@ -100,9 +121,17 @@ func (b *builder) queue(c *calls.Traced, all calls.Envelopes) {
 		i := slices.Index(added, e)
 		added = slices.Delete(added, i, i+1)
 	}
-	for _, e := range added {
+	for i, e := range added {
 		length := c.Queued + len(b.queued)
-		b.note(say.New("+ queue %d→%d: %v to %v", length, length+1, e.Type, e.To))
+		queued := say.New("+ queue %d→%d: %v to %v", length, length+1, e.Type, e.To)
+		if caller := b.callerOfSender(e.Type); i == 0 && caller >= 0 {
+			b.note(say.New("%s, by the call in frame %d", queued, b.Rows[caller].Number))
+			if b.sender < 0 {
+				b.sender = caller
+			}
+		} else {
+			b.note(say.New("%s; its line was not observed", queued))
+		}
 		b.queued, b.hasQueued = append(b.queued, e), b.hasQueued || e.To != c.Node
 	}
 	if len(added) > 0 && len(b.open) > 0 {
@@ -128,22 +157,43 @@ func (b *builder) stack(c *calls.Traced, callback calls.Callback) {
 	if !slices.Contains(last.Callbacks, callback.Name) {
 		last.Callbacks = append(last.Callbacks, callback.Name)
 	}
-	if !b.hasQueued || b.Selected < 0 {
-		b.Selected = b.handler()
+	b.lastHandler = b.handler(b.open)
+	if callback.Name == calls.Logger {
+		b.logger = len(b.Rows) - 1
+		b.note(say.New("raft logs: %s", callback.Logged))
 	}
+}
+
+// senders has the functions of raft that send a message of a type after they have called the Storage or the Logger.
+var senders = map[raftpb.MessageType][]string{
+	raftpb.MsgApp:     {"raft.maybeSendAppend"},
+	raftpb.MsgSnap:    {"raft.maybeSendAppend"},
+	raftpb.MsgAppResp: {"raft.handleAppendEntries", "raft.handleSnapshot"},
+	raftpb.MsgVote:    {"raft.campaign"},
+	raftpb.MsgPreVote: {"raft.campaign"},
+}
+
+// callerOfSender returns the row whose call sends the next message, which has a type. It is -1 unless the last stack was
+// inside the function that sends this type.
+func (b *builder) callerOfSender(t raftpb.MessageType) int {
+	depth := slices.IndexFunc(b.open, func(row int) bool { return slices.Contains(senders[t], b.Rows[row].Function) })
+	if depth < 1 {
+		return -1
+	}
+	return b.handler(b.open[:depth])
 }
 
 func (r *Row) isAt(other *Row) bool { return r.Function == other.Function && r.Line == other.Line }
 
-// handler returns the row of the last stack that a reader wants first: stepLeader, stepCandidate or stepFollower, or else
+// handler returns the row of a stack that a reader wants first: stepLeader, stepCandidate or stepFollower, or else
 // the innermost frame.
-func (b *builder) handler() int {
-	for _, i := range b.open {
+func (b *builder) handler(stack []int) int {
+	for _, i := range stack {
 		if strings.HasPrefix(b.Rows[i].Function, "step") {
 			return i
 		}
 	}
-	return b.open[len(b.open)-1]
+	return stack[len(stack)-1]
 }
 
 // lookups are the methods of raftLog that only pass a question on to the Storage. Each would add several rows.

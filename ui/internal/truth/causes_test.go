@@ -15,7 +15,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "causes", source: []string{"cluster/internal/cause/"}, steps: 3, speak: askForCauses,
-		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(),
+		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(), messageFateChecks(),
 			wording("%s", "  %s", ", ", "; ", "none", "changes %s", "progress of %v: %s", "message #%d: %s", "… %d more calls",
 				`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`),
 			elsewhere("a recording does not show what each call into raft has added", "earlier calls are not in the steps that are kept",
@@ -39,12 +39,29 @@ func askForCauses(m *moment) {
 	for _, f := range m.v.Messages[:min(len(m.v.Messages), 4)] {
 		m.ask(topic{asked: fmt.Sprint("why message ", f.ID)})
 	}
+	for at := m.at; at > max(m.at-recentSteps, 0); at-- {
+		if step := m.step(at); step.Kind == view.KindTake && step.Events[0].Kind == view.Took {
+			rd := step.Events[0].Subject.(*view.Ready)
+			if all := slices.Concat(rd.Messages, rd.PeerResponses(), rd.OwnResponses()); len(all) > 0 {
+				m.ask(topic{asked: fmt.Sprint("why message ", all[len(all)-1].ID)})
+			}
+		}
+	}
 	if m.step(m.at).Kind == view.KindTake {
 		m.ask(topic{asked: "stack", id: m.step(m.at).Node})
 	}
 }
 
-const callHeading = "step %d, %v: %s"
+// recentSteps is the number of steps whose messages are asked for, whatever became of them.
+const recentSteps = 20
+
+const callHeading, keptRequest = "step %d, %v: %s", "raft kept this request until step %d"
+
+// keepsRequest reports whether the call in a heading is named for a request that raft has kept.
+func (s *statement) keepsRequest() bool {
+	next := slices.IndexFunc(s.later, func(other *statement) bool { return other.format == callHeading || other.format == keptRequest })
+	return next >= 0 && s.later[next].format == keptRequest
+}
 
 // calledIn has the step of a call into raft, and its node before and after that step.
 type calledIn struct {
@@ -61,6 +78,9 @@ func ofCall(holds func(s *statement, c calledIn) bool) check {
 	return fact(func(s *statement) bool {
 		if heading := s.after(callHeading); heading != nil {
 			return holds(s, s.calledIn(heading.int(0), heading.nodeID(1)))
+		}
+		if heading := s.after(receivedHeading); heading != nil {
+			return holds(s, s.calledIn(heading.int(1), heading.nodeID(0)))
 		}
 		return holds(s, s.calledIn(s.after("%s in step %d").int(1), s.id))
 	})
@@ -104,7 +124,9 @@ func causeReadyChecks() checks {
 	return checks{
 		"cause: %s": hasReady, "last cause: %s": hasReady, "%s in step %d": addsIn(1), "step %d": addsIn(0),
 		"for the last call that filled Ready #%d, try: stack %d": addsIn(1),
-		callHeading: fact(func(s *statement) bool { return s.int(0) <= s.at && s.calledIn(s.int(0), s.nodeID(1)).addsToReady() }),
+		callHeading: fact(func(s *statement) bool {
+			return s.int(0) <= s.at && (s.keepsRequest() || s.calledIn(s.int(0), s.nodeID(1)).addsToReady())
+		}),
 		"a Ready waits on %v; these calls into raft have filled it:": fact(func(s *statement) bool {
 			return s.node(0).Waiting != nil && len(s.later) > 0
 		}),
@@ -277,6 +299,8 @@ func isChain(s *statement) bool {
 		switch next.format {
 		case "… %d more calls":
 			return true
+		case keptRequest:
+			got = next.inputNumber()
 		case "step %d: #%d is a duplicate of #%d":
 			made, got = next.int(1), next.int(2)
 		case "MsgApp #%d to %v (entries %d, commit %d)":
@@ -302,7 +326,7 @@ func (s *statement) inputNumber() int {
 
 func causeOriginChecks() checks {
 	return checks{
-		"each call got its input from the one below it:": fact(isChain),
+		"these calls have led to it, the newest first:": fact(isChain),
 		"step %d: #%d is a duplicate of #%d": fact(func(s *statement) bool {
 			step := s.step(s.int(0))
 			return step.Events[0].Kind == view.Duplicated && int(step.Events[0].Count) == s.int(1) && step.Message.ID == s.int(2)
@@ -333,6 +357,10 @@ func stackChecks() checks {
 		queued: fact(func(s *statement) bool {
 			return s.calledIn(s.at, s.after(heading).nodeID(1)).queues(s.args[2].(raftpb.MessageType), s.nodeID(3))
 		}),
+		"%s, by the call in frame %d": fact(func(s *statement) bool { return s.after(heading, queued, observed).format == observed }),
+		"raft logs: %s": fact(func(s *statement) bool {
+			return strings.Contains(s.after(observed).text(0), "Logger") && !strings.Contains(s.text(0), "%")
+		}),
 		observed: fact(func(s *statement) bool {
 			last := s.after(heading, queued, observed)
 			return last.format == heading || last.int(1) == s.int(1)
@@ -345,5 +373,5 @@ func stackChecks() checks {
 			calls := []view.EventKind{view.Delivered, view.Took, view.Advanced, view.ConfigChanged, view.Unreachable, view.Campaigned, view.Raft}
 			return !hasEvent(s.step(s.at), func(e *view.Event) bool { return slices.Contains(calls, e.Kind) })
 		}),
-	}.and(wording("a source file"))
+	}.and(wording("a source file", "%s; its line was not observed", "for the source of a frame, try: stack %d frame=%d"))
 }

@@ -56,11 +56,6 @@ func messageMeaningChecks() checks {
 			func(m *view.Message, n *view.Node) bool {
 				return !m.Reject && isInItsTerm(m, n) && n.Log.Last() >= m.Index
 			}),
-		"%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %d/%d.": explains(raftpb.MsgAppResp,
-			func(m *view.Message) []any { return []any{m.From, m.Index, m.To, m.LogTerm, m.RejectHint} },
-			func(m *view.Message, n *view.Node) bool {
-				return m.Reject && isInItsTerm(m, n) && n.Log.Term(m.RejectHint) == m.LogTerm
-			}),
 		"%v acknowledges no entries, and reports its term %d. This makes a leader of a lower term step down.": explains(raftpb.MsgAppResp,
 			func(m *view.Message) []any { return []any{m.From, m.Term} },
 			func(m *view.Message, n *view.Node) bool { return m.Index == 0 && isInItsTerm(m, n) }),
@@ -90,7 +85,7 @@ func messageMeaningChecks() checks {
 				}
 				return p.Next <= n.Log.Compacted+1
 			}),
-	}
+	}.and(elsewhere("%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %d/%d."))
 }
 
 func messageRequestChecks() checks {
@@ -130,14 +125,9 @@ func messageVoteChecks() checks {
 		}),
 		"%v votes for %v in term %d.": explains(raftpb.MsgVoteResp, withTerm,
 			func(m *view.Message, n *view.Node) bool { return !m.Reject && isInItsTerm(m, n) && n.Vote == m.To }),
-		"%v does not vote for %v in term %d.": explains(raftpb.MsgVoteResp, withTerm,
-			func(m *view.Message, n *view.Node) bool { return m.Reject && isInItsTerm(m, n) }),
 		"%v would vote for %v in term %d.": explains(raftpb.MsgPreVoteResp, withTerm,
 			func(m *view.Message, n *view.Node) bool { return !m.Reject && n.Term <= m.Term }),
-		"%v answers in term %d that it would not vote for %v.": explains(raftpb.MsgPreVoteResp,
-			func(m *view.Message) []any { return []any{m.From, m.Term, m.To} },
-			func(m *view.Message, n *view.Node) bool { return m.Reject && isInItsTerm(m, n) }),
-	}
+	}.and(elsewhere("%v does not vote for %v in term %d.", "%v answers in term %d that it would not vote for %v."))
 }
 
 // ifDelivered returns the check of a prediction about the selected message. holds gets the step that delivers it.

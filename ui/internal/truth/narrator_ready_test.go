@@ -140,11 +140,9 @@ func captionVoteChecks() checks {
 		"%v asks whether it would get the votes for term %d.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return n.Role == view.PreCandidate && n.Term+1 == s.number(1)
 		}),
-		"%v gives %v its vote for term %d.":     aboutMessage(raftpb.MsgVoteResp, func(s *statement, m *view.Message) bool { return !m.Reject && hasVoted(s) }),
-		"%v refuses to vote for %v in term %d.": aboutMessage(raftpb.MsgVoteResp, func(s *statement, m *view.Message) bool { return m.Reject && m.Term == s.number(2) }),
-		"%v would vote for %v.":                 aboutMessage(raftpb.MsgPreVoteResp, func(_ *statement, m *view.Message) bool { return !m.Reject }),
-		"%v would not vote for %v.":             aboutMessage(raftpb.MsgPreVoteResp, func(_ *statement, m *view.Message) bool { return m.Reject }),
-	}
+		"%v gives %v its vote for term %d.": aboutMessage(raftpb.MsgVoteResp, func(s *statement, m *view.Message) bool { return !m.Reject && hasVoted(s) }),
+		"%v would vote for %v.":             aboutMessage(raftpb.MsgPreVoteResp, func(_ *statement, m *view.Message) bool { return !m.Reject }),
+	}.and(elsewhere("%v refuses to vote for %v in term %d.", "%v would not vote for %v."))
 }
 
 func captionEntryChecks() checks {
@@ -191,14 +189,10 @@ func captionReplicationChecks() checks {
 			return len(m.Entries) > 0 && m.Entries[0].Index == s.number(2)
 		}),
 		"%v tells %v that the commit index is %d.": aboutMessage(raftpb.MsgApp, func(s *statement, m *view.Message) bool { return m.Commit == s.number(2) }),
-		"%v rejects a MsgApp, because it lacks the entry that %v has at index %d.": aboutMessage(raftpb.MsgAppResp, func(s *statement, m *view.Message) bool {
-			got := s.gotFrom(m.To, raftpb.MsgApp, func(app *view.Message) bool { return app.Index == s.number(2) })
-			return m.Reject && got.View.Node(s.id).Log.Term(s.number(2)) != got.Message.LogTerm
-		}),
 		"%v confirms that it has the log of %v up to index %d.": aboutMessage(raftpb.MsgAppResp, func(s *statement, m *view.Message) bool {
 			return !m.Reject && m.Index == s.number(2)
 		}),
-	}
+	}.and(elsewhere("%v rejects a MsgApp, because it lacks the entry that %v has at index %d."))
 }
 
 func captionRequestChecks() checks {

@@ -12,6 +12,9 @@ import (
 // Explain explains in one or more sentences what the sender says with a message. They stay true when the message is
 // old. Explain returns an empty text for a type of message that raft does not send.
 func Explain(m *view.Message) say.Sayer {
+	if m.Rejection != nil {
+		return m.Rejection.Sentence()
+	}
 	switch m.Type {
 	case raftpb.MsgApp:
 		return explainApp(m)

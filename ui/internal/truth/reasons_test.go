@@ -1,0 +1,146 @@
+package truth
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+)
+
+func init() {
+	speakers = append(speakers, &speaker{
+		name: "reasons", source: []string{"cluster/view/rejection.go", "cluster/node/reasons.go"}, steps: 1, speak: sayAllReasons,
+		checks: rejectedVoteChecks().and(rejectedAppendChecks(), stepDownChecks(), wording(" and ")),
+	})
+}
+
+// sayAllReasons says each reason up to the moment, because few steps have one.
+func sayAllReasons(m *moment) {
+	for at := 1; at <= m.at; at++ {
+		for _, e := range m.step(at).Events {
+			about := topic{asked: "the event " + e.Kind.String(), id: e.Node, more: at}
+			switch e.Kind {
+			case view.Rejected:
+				m.listen(about, func() { _ = e.Subject.(*view.Rejection).Sentence().String() })
+			case view.SteppedDown:
+				m.listen(about, func() { _ = e.Reason.String() })
+			}
+		}
+	}
+}
+
+// ofReason checks a statement about the message of the event's step, and about its node before that step.
+func ofReason(holds func(s *statement, m *view.Message, was *view.Node) bool) check {
+	return fact(func(s *statement) bool {
+		c := s.calledIn(s.more.(int), s.id)
+		return holds(s, c.Message, c.was)
+	})
+}
+
+func rejects(t raftpb.MessageType) check {
+	return ofReason(func(s *statement, m *view.Message, _ *view.Node) bool {
+		return slices.Equal([]any{m.Type, m.To, m.From}, []any{t, s.args[0], s.args[1]})
+	})
+}
+
+func rejectedVoteChecks() checks {
+	return checks{
+		"%v refuses to vote for %v: %s.": rejects(raftpb.MsgVote),
+		"%v would not vote for %v: %s.":  rejects(raftpb.MsgPreVote),
+		"it is at term %d, and the request is for term %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			return m.Term < n.Term && slices.Equal(s.args, []any{n.Term, m.Term})
+		}),
+		"it has voted for itself in term %d": ofReason(func(s *statement, _ *view.Message, n *view.Node) bool {
+			return n.Vote == n.ID && n.Term == s.number(0)
+		}),
+		"it has voted for %v in term %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			return n.Vote != m.From && slices.Equal(s.args, []any{n.Vote, n.Term})
+		}),
+		"it follows the leader %v in term %d": ofReason(func(s *statement, _ *view.Message, n *view.Node) bool {
+			return n.Role == view.Follower && slices.Equal(s.args, []any{n.Lead, n.Term})
+		}),
+		"its log ends at %d/%d, and that of %v only at %d/%d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			term, last := n.Log.Term(n.Log.Last()), n.Log.Last()
+			return slices.Compare([]uint64{term, last}, []uint64{m.LogTerm, m.Index}) > 0 && slices.Equal(s.args, []any{term, last, m.From, m.LogTerm, m.Index})
+		}),
+	}
+}
+
+func rejectedAppendChecks() checks {
+	return checks{
+		"%v rejects the MsgApp of %v: %s.": rejects(raftpb.MsgApp),
+		"it lacks the previous entry %d/%d; its hint is %d/%d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			return n.Log.Last() < m.Index && slices.Equal(s.args[:3], []any{m.LogTerm, m.Index, n.Log.Term(s.number(3))})
+		}),
+		"it has %d/%d in place of the previous entry %d/%d; its hint is %d/%d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			own := n.Log.Term(m.Index)
+			return own != m.LogTerm && slices.Equal(s.args[:5], []any{own, m.Index, m.LogTerm, m.Index, n.Log.Term(s.number(5))})
+		}),
+	}
+}
+
+func stepDownChecks() checks {
+	return checks{
+		"a %v of %v has the higher term %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			return leads(n) && m.Term > n.Term && slices.Equal(s.args, []any{m.Type, m.From, m.Term})
+		}),
+		"it has no quorum without %s, which did not answer in time (CheckQuorum)": ofReason(func(s *statement, _ *view.Message, n *view.Node) bool {
+			silent := s.nodeIDs(0)
+			return every(silent, func(id view.NodeID) bool { return !progressOf(n, id).RecentActive }) &&
+				!holdsForMajority(n.Config, func(id view.NodeID) bool { return !slices.Contains(silent, id) })
+		}),
+	}.and(elsewhere("it got a message with the higher term %d"))
+}
+
+// ofFate checks a statement about what became of the message that "why message" asks for.
+func ofFate(holds func(s *statement, id int) bool) check {
+	return fact(func(s *statement) bool { return holds(s, s.after("message #%d: %s").int(0)) })
+}
+
+// endsIn reports whether a step has an event of one of the kinds about the message with a number.
+func (s *statement) endsIn(step, id int, kinds ...view.EventKind) bool {
+	return hasEvent(s.step(step), func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) && e.Subject.(*view.Message).ID == id })
+}
+
+func hasInFlight(v *view.View, id int) bool {
+	return slices.ContainsFunc(v.Messages, func(f view.InFlight) bool { return f.ID == id })
+}
+
+// neverFlew reports whether the message with a number has not reached the network.
+func (s *statement) neverFlew(id int) bool {
+	return s.newestStep(func(step *view.Step) bool { return hasInFlight(&step.View, id) || s.endsIn(step.Step, id, view.Lost) }) == nil
+}
+
+const receivedHeading = "%v received it in step %d"
+
+func messageFateChecks() checks {
+	return checks{
+		"it is in flight to %v, %s":       ofFate(func(s *statement, id int) bool { return hasInFlight(s.v, id) }),
+		receivedHeading:                   ofFate(func(s *statement, id int) bool { return s.endsIn(s.int(1), id, view.Delivered) }),
+		"a command dropped it in step %d": ofFate(func(s *statement, id int) bool { return s.endsIn(s.int(0), id, view.Dropped) }),
+		"it was lost in step %d: %s":      ofFate(func(s *statement, id int) bool { return s.endsIn(s.int(0), id, view.Lost) }),
+		"it was lost in step %d, when %v went down": ofFate(func(s *statement, id int) bool {
+			c := s.calledIn(s.int(0), s.nodeID(1))
+			return s.neverFlew(id) && c.was.Up && !c.now.Up
+		}),
+		"%v gave it to its own raft in step %d": ofFate(func(s *statement, id int) bool {
+			own := s.calledIn(s.int(1), s.nodeID(0)).was.Threads.Responses[0].Ready.OwnResponses()
+			return slices.ContainsFunc(own, func(m *view.Message) bool { return m.ID == id })
+		}),
+		"%v ended Ready #%d in step %d, and did not send it": ofFate(func(s *statement, id int) bool {
+			return s.neverFlew(id) && s.calledIn(s.int(2), s.nodeID(0)).now.Ready == nil
+		}),
+		"it still waits on %v, in Ready #%d": ofFate(func(s *statement, id int) bool {
+			return s.neverFlew(id) && (s.node(0).Threads != nil || s.node(0).Ready.Number == s.int(1))
+		}),
+		"MsgApp #%d had index %d, but was lost in step %d": fact(func(s *statement) bool {
+			return s.endsIn(s.int(2), s.int(0), view.Lost, view.Dropped)
+		}),
+		"MsgApp #%d had index %d, but was still in flight": ofCall(func(s *statement, c calledIn) bool { return hasInFlight(&c.View, s.int(0)) }),
+		keptRequest: ofCall(func(s *statement, c calledIn) bool {
+			keepsRead := hasEvent(c.Step, func(e *view.Event) bool { return e.Kind == view.ReadPostponed || e.Kind == view.ReadIndexed })
+			return c.View.Step < s.int(0) && (keepsRead || c.was.Transferee != c.now.Transferee)
+		}),
+	}.and(elsewhere("it is not known whether it arrived"))
+}
