@@ -178,7 +178,7 @@ func TestReleasedReadersKnowAllValuesOfTheOtherEnumerations(t *testing.T) {
 	for of, now := range highest {
 		_, filtered := commonHighest[of]
 		neverSent := of == reflect.TypeFor[view.Property]() // each process finds its own violations
-		inLaterField := of == reflect.TypeFor[view.RaftVersion]()
+		inLaterField := of == reflect.TypeFor[view.RaftVersion]() || of == reflect.TypeFor[view.RejectionCause]()
 		if !filtered && !neverSent && !inLaterField && now != released[of.String()] {
 			t.Errorf("%v has a new value; the Encoder must replace it by a released one in the common format", of)
 		}
