@@ -94,7 +94,7 @@ func (l *lessonMode) supplyKeys(km *keymap) {
 // usefulKeys puts the lesson's keys first. A presentation has no others.
 func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
 	keys, taken := l.hints(m)
-	if l.walk.OpenTask() != nil && !l.walk.Attempt.Reached && !m.away() {
+	if l.awaitsMove(m) && !l.walk.Attempt.Reached {
 		return append(moveHints(m), keys...), m.appendHints(nil, atEnd, taken)
 	}
 	if l.stepPlays(m) {

@@ -52,7 +52,7 @@ func (r *reader) show(m *Model, f *frame.Frame) {
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
 	f.Lesson.CommandsKey = m.keyOf("lesson-checks")
 	if !m.noKeys {
-		f.Lesson.Task.Buttons = taskButtons(m)
+		f.Lesson.Task.Buttons = r.taskButtons(m)
 	}
 	if w.OpenTask() != nil {
 		f.Lesson.Task.Allows = func(action string) bool { return isAllowed(m, m.named(action)) }

@@ -122,7 +122,7 @@ func (me *menu) show(m *Model, f *frame.Frame) {
 		if it.complete {
 			line += "…"
 		}
-		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: cmp.Or(it.disabled, whyForbidden(m, it.line)), About: it.about})
+		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: cmp.Or(it.disabled, m.mode.whyForbidden(m, it.line)), About: it.about})
 	}
 	if f.Touch { // a tap chooses an item at once, so each one has its own description
 		d.Note = ""

@@ -54,6 +54,14 @@ type modeInput interface {
 	scroll(m *Model, by int)
 	// press handles a button below the page's screen.
 	press(m *Model, button string)
+	// buttons returns the buttons of a touch screen that follow those of the menus.
+	buttons(m *Model) []button
+	// awaitsMove reports whether the mode has asked the user to change the cluster.
+	awaitsMove(m *Model) bool
+	// whyForbidden returns why the mode refuses a line, "" if it does not. The line need not be complete.
+	whyForbidden(m *Model, line string) string
+	// suggestions returns the values that menus offer first for an argument of commands, such as KEY.
+	suggestions(m *Model, argument string) []string
 }
 
 // modePlaying is how a mode shows steps one after another.
@@ -162,6 +170,12 @@ func (labMode) whyFixed(*Model) string { return "" }
 func (labMode) isWork([]string) bool { return true }
 
 func (labMode) words() []word { return nil }
+
+func (labMode) awaitsMove(*Model) bool { return false }
+
+func (labMode) whyForbidden(*Model, string) string { return "" }
+
+func (labMode) suggestions(*Model, string) []string { return nil }
 
 func (labMode) scroll(*Model, int) {}
 

@@ -88,8 +88,8 @@ func pressInOverlay(m *Model, action string) {
 	}
 }
 
-// click selects the item below the pointer. If it is selected already, the inspector opens, or in a task its
-// actions. A tap opens them at once. A click beside the items of a pane moves the focus to the pane.
+// click selects the item below the pointer. If it is selected already, the inspector opens, or its actions if the mode
+// awaits a move. A tap opens them at once. A click beside the items of a pane moves the focus to the pane.
 func (m *Model) click(x, y int) {
 	f := m.drawn()
 	s := f.HitAt(x, y)
@@ -115,7 +115,7 @@ func (m *Model) click(x, y int) {
 		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
 		m.focus[m.page] = s.Pane
 		m.choose(s.Pane, s.Item)
-		if again && (openTask(m) == nil || !offerActions(m, s, x, y)) {
+		if again && (!m.mode.awaitsMove(m) || !offerActions(m, s, x, y)) {
 			openSelected(m)
 		}
 	}

@@ -18,7 +18,7 @@ var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
 func byTaps(m *Model, items []item) []item {
 	return say.Each(items, func(it item) item {
 		switch it.key = ""; {
-		case it.disabled != "" || whyForbidden(m, it.line) != "":
+		case it.disabled != "" || m.mode.whyForbidden(m, it.line) != "":
 		case it.groupLine != nil:
 			return groupMenu(m, it.does, it.groupLine, nil)
 		case it.endings != nil:
@@ -70,18 +70,6 @@ func groupMenu(m *Model, title string, line groupLine, chosen []string) item {
 // maxChoices is the number of keys, and of values for each, that fit on a phone.
 const maxChoices = 4
 
-// wordsOfTask returns the values that an argument has in the solution of the open task, because its goal can name them.
-func wordsOfTask(m *Model, argument string) (words []string) {
-	if task := openTask(m); task != nil {
-		for _, line := range task.Solution {
-			if word, ok := line.Command.Args[argument].(string); ok {
-				words = append(words, word)
-			}
-		}
-	}
-	return words
-}
-
 // choices returns the first different words, sorted and quoted.
 func choices(words []string) (first []string) {
 	for _, word := range say.Each(words, command.Quote) {
@@ -93,9 +81,9 @@ func choices(words []string) (first []string) {
 	return first
 }
 
-// knownKeys returns the keys for requests: those of the task, those that were written last, and x and y.
+// knownKeys returns the keys for requests: those that the mode suggests, those that were written last, and x and y.
 func knownKeys(m *Model) []string {
-	keys := wordsOfTask(m, "KEY")
+	keys := m.mode.suggestions(m, "KEY")
 	for _, n := range m.view().Nodes {
 		if last, ok := n.KV.Last(); ok {
 			keys = append(keys, last.Key)
@@ -108,7 +96,7 @@ func knownKeys(m *Model) []string {
 func putMenu(m *Model, via string) item {
 	var items []item
 	for _, key := range knownKeys(m) {
-		for _, value := range choices(append(wordsOfTask(m, "VALUE"), "1", "2", "3")) {
+		for _, value := range choices(append(m.mode.suggestions(m, "VALUE"), "1", "2", "3")) {
 			items = append(items, item{does: key + "=" + value, line: "put " + key + " " + value + via})
 		}
 	}

@@ -51,7 +51,7 @@ func offerActions(m *Model, s *frame.HitArea, x, y int) bool {
 // submenu returns an item that opens a menu with those of the items that can be chosen. If there are none, it is disabled
 // itself. The menu pauses the lab, because its items are about the shown step.
 func submenu(m *Model, title string, items ...item) item {
-	items = slices.DeleteFunc(items, func(it item) bool { return it.disabled != "" || whyForbidden(m, it.line) != "" })
+	items = slices.DeleteFunc(items, func(it item) bool { return it.disabled != "" || m.mode.whyForbidden(m, it.line) != "" })
 	return item{does: title + " …", disabled: unless(len(items) > 0, m.T("nothing can be done here now")), act: func(m *Model) {
 		m.pauseLab()
 		m.overlay = &menu{title: title, items: func(*Model) []item { return items }}

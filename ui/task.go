@@ -151,7 +151,7 @@ func (l *lessonMode) showStudent(m *Model, s solution) {
 
 // beginning lets the reader's own moves play again in a task.
 func (l *lessonMode) beginning(m *Model) int {
-	if l.walk.OpenTask() != nil && !m.away() {
+	if l.awaitsMove(m) {
 		return l.walk.Attempt.Start
 	}
 	return l.reader.beginning(m)

@@ -39,9 +39,9 @@ func (l *lessonMode) whyStillSolving(m *Model) string {
 }
 
 // taskButtons returns the actions of the shown task, nil for none. They stay while a command runs, so that nothing moves.
-func taskButtons(m *Model) []frame.Hint {
-	w := walkOf(m)
-	if w == nil || w.Task() == nil {
+func (r *reader) taskButtons(m *Model) []frame.Hint {
+	w := r.walk
+	if w.Task() == nil {
 		return nil
 	}
 	button := func(action, does string) frame.Hint {
@@ -83,26 +83,48 @@ func moveHints(m *Model) (hints []frame.Hint) {
 // isAllowed reports whether the open task allows what a key does. The menu of the faults also has their repairs.
 func isAllowed(m *Model, b *binding) bool {
 	if b.name() == "faults" {
-		return slices.ContainsFunc(faultItems(m), func(it item) bool { return it.line != "" && whyForbidden(m, it.line) == "" })
+		return slices.ContainsFunc(faultItems(m), func(it item) bool { return it.line != "" && m.mode.whyForbidden(m, it.line) == "" })
 	}
-	return whyForbidden(m, b.line) == ""
+	return m.mode.whyForbidden(m, b.line) == ""
 }
 
-// whyForbidden returns why the open task refuses a line, "" if it does not. The line need not be complete.
-func whyForbidden(m *Model, line string) string {
-	w := walkOf(m)
-	if w == nil || w.OpenTask() == nil || m.away() {
+func (r *reader) awaitsMove(m *Model) bool { return r.walk.OpenTask() != nil && !m.away() }
+
+func (r *reader) buttons(m *Model) (all []button) {
+	if r.awaitsMove(m) {
+		all = append(all, button{"settle", m.tapLabel("settle")})
+	}
+	if m.running != nil {
+		return append(all, r.mode.buttons(m)...) // in the same place, so that the others do not move
+	}
+	return append(all, button{"lesson-steps", m.Within("button", "lesson")})
+}
+
+// suggestions returns the values in the solution of the open task, because its goal can name them.
+func (r *reader) suggestions(m *Model, argument string) (words []string) {
+	if r.awaitsMove(m) {
+		for _, line := range r.walk.Task().Solution {
+			if word, ok := line.Command.Args[argument].(string); ok {
+				words = append(words, word)
+			}
+		}
+	}
+	return words
+}
+
+func (r *reader) whyForbidden(m *Model, line string) string {
+	if !r.awaitsMove(m) {
 		return ""
 	}
 	c, _ := (&command.Parser{View: m.view()}).Parse(line)
 	if spec := command.SpecOf(line); c.Spec == nil && spec != nil {
 		c, _ = command.Parse(spec.Examples[0])
 	}
-	faults := w.Attempt.Faults
+	faults := r.walk.Attempt.Faults
 	if m.past() {
 		faults = 0 // a move here replaces the later ones
 	}
-	return unless(c.Spec == nil || w.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
+	return unless(c.Spec == nil || r.walk.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
 }
 
 // press lets the page's buttons act on the cluster while the reader solves a task.

@@ -40,22 +40,10 @@ func touchButtons(m *Model, f *frame.Frame) []button {
 		return nil
 	}
 	all := []button{{actionsButton, m.Within("button", "actions")}, {viewButton, m.Within("button", "view")}}
-	if openTask(m) != nil {
-		all = append(all, button{"settle", m.tapLabel("settle")})
-	}
-	if m.mode.traits().hasText && m.running == nil {
-		return append(all, button{"lesson-steps", m.Within("button", "lesson")})
-	}
-	return append(all, button{"leave", m.keyOf("leave")}) // in the same place, so that the others do not move
+	return append(all, m.mode.buttons(m)...)
 }
 
-// openTask returns the task that the user is solving, nil for none.
-func openTask(m *Model) *walkthrough.Task {
-	if w := walkOf(m); w != nil && !m.away() {
-		return w.OpenTask()
-	}
-	return nil
-}
+func (labMode) buttons(m *Model) []button { return []button{{"leave", m.keyOf("leave")}} }
 
 // dialogButtons are the actions of overlays that need a button. Taps and swipes do the others.
 var dialogButtons = []string{"play", "go-there", "menu-close", "dialog-close", "dialog-copy", "search-cancel",
