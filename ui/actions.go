@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/views/events"
 	"raftviz/ui/views/logs"
@@ -106,8 +107,8 @@ func (m *Model) moveCursor(p frame.Pane, by int) {
 func jump(end int) action {
 	return func(m *Model) {
 		if m.pane() == frame.NodesPane {
-			id := [...]string{"first-step", "newest"}[end]
-			m.named(id).perform(m)
+			id := [...]act.ID{act.FirstStep, act.Newest}[end]
+			m.row(id).perform(m)
 			return
 		}
 		if end == 0 && m.pane() == frame.EventsPane && m.found != nil && m.found.Done(m.trace.len) < 100 {
@@ -161,7 +162,7 @@ func (m *Model) chooseNode(id view.NodeID) {
 		return
 	}
 	m.selected, m.pinned = id, true
-	m.showNote(m.F("%v selected; %s inspects it, %s follows the node that acts", id, m.keyOf("inspect"), m.keyOf("follow-node")))
+	m.showNote(m.F("%v selected; %s inspects it, %s follows the node that acts", id, m.keyOf(act.Inspect), m.keyOf(act.FollowNode)))
 }
 
 // moveNode returns an action that selects the next node, or the previous one if by is -1. After the last node
@@ -272,7 +273,7 @@ func (m *Model) describe() *inspect.Description {
 	f := m.drawn()
 	about := inspect.Describe(f, m.cursor(f.Focus))
 	if about == nil {
-		m.showError(m.F("nothing is selected; select an item with %s, %s or a click", m.keyOf("down"), m.keyOf("up")))
+		m.showError(m.F("nothing is selected; select an item with %s, %s or a click", m.keyOf(act.Down), m.keyOf(act.Up)))
 	}
 	return about
 }
@@ -315,7 +316,7 @@ func whyBusy(m *Model) string {
 	if m.running == nil {
 		return ""
 	}
-	return m.F("a command is running; %s stops it", m.keyOf("leave"))
+	return m.F("a command is running; %s stops it", m.keyOf(act.Leave))
 }
 
 // whyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
@@ -325,7 +326,7 @@ func whyNoChange(m *Model) string {
 		return why
 	}
 	if m.mode.traits().realTime && m.past() {
-		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.keyOf("leave"))
+		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.keyOf(act.Leave))
 	}
 	return whyBusy(m)
 }
@@ -360,7 +361,7 @@ func whyNotUp(m *Model) string {
 	if why := whyNotRunning(m); why != "" || m.node().Up {
 		return why
 	}
-	return m.F("%v is still starting; %s runs the next stage", m.selected, m.keyOf("stage"))
+	return m.F("%v is still starting; %s runs the next stage", m.selected, m.keyOf(act.Stage))
 }
 
 // whyNotRunning returns why the process of the selected node does not run, "" if it does. The node can be
@@ -375,7 +376,7 @@ func whyStopped(m *Model, id view.NodeID) string {
 	if n.Removed {
 		return m.F("%v was removed", id)
 	}
-	return m.F("%v is down; %s restarts it", id, m.keyOf("restart"))
+	return m.F("%v is down; %s restarts it", id, m.keyOf(act.Restart))
 }
 
 func whyNoRestart(m *Model) string { return unless(m.nodeToRestart() != 0, m.T("no node is down")) }
@@ -391,7 +392,7 @@ func whyNoReadyOn(m *Model, id view.NodeID) string {
 		return why
 	}
 	if n := m.view().Node(id); n.Ready == nil && !n.ReadyWaiting {
-		return m.F("%v has no Ready; %s runs the next step", n.ID, m.keyOf("step"))
+		return m.F("%v has no Ready; %s runs the next step", n.ID, m.keyOf(act.Step))
 	}
 	return ""
 }
@@ -400,7 +401,7 @@ func whyNoMessage(m *Model) string { return unless(m.message() != 0, m.T("no mes
 
 func whyNotInLogs(m *Model) string {
 	if m.pane() != frame.LogsPane {
-		return m.F("this key works only in the logs; %s shows them", m.keyOf("view-logs"))
+		return m.F("this key works only in the logs; %s shows them", m.keyOf(act.View(frame.LogsPage)))
 	}
 	return ""
 }

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -15,32 +16,33 @@ import (
 type basicKey struct {
 	// action names the action. If the row stands for several keys, last names the last one, and between is the text
 	// between the two keys.
-	action, between, last string
-	does                  say.Word
+	action, last act.ID
+	between      string
+	does         say.Word
 }
 
 // basicKeys has the most important keys first. A screen shows the first basicKeyCount of those that work in its session.
 // A read-only session lacks keys such as put, so it shows the last ones instead.
 var basicKeys = []basicKey{
-	{action: "lesson-next", does: "go on with the lesson"},
-	{action: "lesson-back", does: "go back in the lesson"},
-	{action: "next-ready", between: " ", last: "previous-ready", does: "next Ready, previous Ready"},
-	{action: "step", does: "the next step"},
-	{action: "play", does: "play or pause"},
-	{action: "back", between: " ", last: "forward", does: "look back, look forward"},
-	{action: "view-cluster", between: " … ", last: "view-inside", does: "choose a view"},
-	{action: "next-node", does: "select the next node"},
-	{action: "put", does: "write a key"},
-	{action: "members", does: "add or remove a member"},
-	{action: "snapshot", does: "take a snapshot"},
-	{action: "crash", between: " ", last: "restart", does: "crash a node, restart it"},
-	{action: "command", does: "type a command"},
-	{action: "home-screen", does: "examples and the course"},
-	{action: "quit", does: "leave this screen"},
-	{action: "down", between: " ", last: "up", does: "select an item"},
-	{action: "inspect", does: "details of the selected item"},
-	{action: "filter", does: "filter the events"},
-	{action: "leave", does: "stop, or go back"},
+	{action: act.LessonNext, does: "go on with the lesson"},
+	{action: act.LessonBack, does: "go back in the lesson"},
+	{action: act.NextReady, between: " ", last: act.PreviousReady, does: "next Ready, previous Ready"},
+	{action: act.Step, does: "the next step"},
+	{action: act.Play, does: "play or pause"},
+	{action: act.Back, between: " ", last: act.Forward, does: "look back, look forward"},
+	{action: act.View(frame.ClusterPage), between: " … ", last: act.View(frame.InsidePage), does: "choose a view"},
+	{action: act.NextNode, does: "select the next node"},
+	{action: act.Put, does: "write a key"},
+	{action: act.Members, does: "add or remove a member"},
+	{action: act.Snapshot, does: "take a snapshot"},
+	{action: act.Crash, between: " ", last: act.Restart, does: "crash a node, restart it"},
+	{action: act.Command, does: "type a command"},
+	{action: act.HomeScreen, does: "examples and the course"},
+	{action: act.Quit, does: "leave this screen"},
+	{action: act.Down, between: " ", last: act.Up, does: "select an item"},
+	{action: act.Inspect, does: "details of the selected item"},
+	{action: act.Filter, does: "filter the events"},
+	{action: act.Leave, does: "stop, or go back"},
 }
 
 const (
@@ -62,7 +64,7 @@ func (m *Model) basics(width, rows int) []frame.Line {
 	h.addBasicKeys(m)
 	h.title(m.T("how to read the picture"))
 	end := &helpPage{width: width, lines: []frame.Line{nil}}
-	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.keyOf("dialog-page-down"), m.keyOf("dialog-search")))
+	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.keyOf(act.DialogPageDown), m.keyOf(act.DialogSearch)))
 	for i, s := range m.signs(true) {
 		before := len(h.lines)
 		h.sign(m, s)
@@ -77,7 +79,7 @@ func (m *Model) basics(width, rows int) []frame.Line {
 
 // addBasicKeys adds the basic keys, in two columns if there is room.
 func (h *helpPage) addBasicKeys(m *Model) {
-	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.named(k.action)) })
+	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.row(k.action)) })
 	keys = keys[:min(len(keys), basicKeyCount)]
 	rows := len(keys)
 	if h.width >= 2*basicKeyWidth {
@@ -86,7 +88,7 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	lines := make([]frame.Line, rows)
 	for i, k := range keys {
 		x, label := i/rows*basicKeyWidth, m.keyOf(k.action)
-		if k.last != "" {
+		if k.last != nil {
 			label += k.between + m.keyOf(k.last)
 		}
 		text := max(basicTextColumn, grid.Width(label)+1)

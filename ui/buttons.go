@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/internal/act"
 )
 
 // buttonPress is the message for a button. It has the name of the button.
@@ -14,10 +16,10 @@ type buttonPress string
 func pressButton(m *Model, name string) {
 	m.transit.skip()
 	switch {
-	case name == "home-screen":
+	case name == act.HomeScreen.Name():
 		m.overlay = nil
 		m.named(name).perform(m)
-	case name == "share":
+	case name == shareButton:
 		m.overlay = nil
 		m.inTurn(share)
 	case m.overlay != nil && slices.ContainsFunc(overlayButtons(m, m.frame()), func(b button) bool { return b.name == name }):
@@ -38,7 +40,7 @@ func pressButton(m *Model, name string) {
 func (b *binding) actsOnMain() bool { return b.place == onMain || b.do != nil }
 
 func (labMode) press(m *Model, button string) {
-	if button != "replay" {
+	if button != replayButton {
 		m.named(button).perform(m)
 		return
 	}

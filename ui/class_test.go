@@ -104,7 +104,7 @@ func TestEveryKeyOfALessonHasAnActionOrARefusal(t *testing.T) {
 	for who, m := range map[string]*Model{"reader": presenter.m, "follower": student.m} {
 		for _, b := range m.keys {
 			if b.place == onLesson && b.do == nil && b.whyNot(m) == "" {
-				t.Errorf("the %s has no action for %s; add it in supplyKeys", who, b.name())
+				t.Errorf("the %s has no action for %s; add it in supplyKeys", who, b.id.Name())
 			}
 		}
 	}

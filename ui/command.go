@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/scene"
@@ -261,13 +262,13 @@ func (m *Model) report(out outcome, left int) {
 	if out.forked { // the first line describes the new branch
 		fork, output, _ = strings.Cut(output, "\n")
 		if !m.mode.traits().hidesBranches {
-			fork = m.joined(fork, m.F("%s shows all branches", m.keyOf("branches")))
+			fork = m.joined(fork, m.F("%s shows all branches", m.keyOf(act.Branches)))
 		}
 	}
 	fork = m.joined(fork, m.dataDirNote(out))
 	switch {
 	case out.First == 0:
-		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.keyOf("next-ready")))}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.keyOf(act.NextReady)))}
 	case strings.Contains(output, "\n"):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
@@ -328,9 +329,9 @@ func (m *Model) shownStatus() frame.Status {
 	if m.running == nil {
 		return m.status
 	}
-	note := m.F("running… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf("leave"))
+	note := m.F("running… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf(act.Leave))
 	if m.mode.traits().realTime { // the cluster has its own state
-		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf("leave"))
+		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf(act.Leave))
 	}
 	replay := m.engine.Replay()
 	explores := replay != nil && command.SpecOf(m.running.line).Does(command.Explores)
@@ -338,17 +339,17 @@ func (m *Model) shownStatus() frame.Status {
 	case m.running.stopping:
 		note = m.T("stopping…")
 	case m.running.cancel != nil && replay == nil:
-		note = m.F("reading the files… %s stops it", m.keyOf("leave"))
+		note = m.F("reading the files… %s stops it", m.keyOf(act.Leave))
 	case replay != nil && command.SpecOf(m.running.line).Does(command.SearchesFuture):
-		note = m.F("searching: try %d, %s cancels", replay.Done, m.keyOf("leave"))
+		note = m.F("searching: try %d, %s cancels", replay.Done, m.keyOf(act.Leave))
 	case explores && replay.Total > 0:
-		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.keyOf("leave"))
+		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.keyOf(act.Leave))
 	case explores:
-		note = m.F("making the run shorter: attempt %d, %s cancels", replay.Done, m.keyOf("leave"))
+		note = m.F("making the run shorter: attempt %d, %s cancels", replay.Done, m.keyOf(act.Leave))
 	case replay != nil && replay.Total > 0:
-		note = m.F("replaying %s of %s, %s cancels", thousands(replay.Done), m.steps(replay.Total), m.keyOf("leave"))
+		note = m.F("replaying %s of %s, %s cancels", thousands(replay.Done), m.steps(replay.Total), m.keyOf(act.Leave))
 	case replay != nil:
-		note = m.F("replaying step %s, %s cancels", thousands(replay.Done), m.keyOf("leave"))
+		note = m.F("replaying step %s, %s cancels", thousands(replay.Done), m.keyOf(act.Leave))
 	case m.status.Error:
 		note += " ✗ " + m.status.Note
 	}

@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/ui/internal/act"
 )
 
 // panicking is a session that can panic in the middle of a command.
@@ -39,7 +40,9 @@ func (p *panicking) Watch(f func(step int) error) {
 func bugKeys(p *panicking) []binding {
 	bug := func(*Model) { panic("a bug in Update") }
 	cmd := func() tea.Msg { panic("a bug in a Cmd") }
-	key := func(k string, do action) binding { return on(never, k, "break", "", "", do) }
+	key := func(k string, do action) binding {
+		return binding{id: act.Redraw, keys: []string{k}, does: "break", do: do}
+	}
 	return []binding{
 		key("f5", bug),
 		key("f6", func(m *Model) { m.overlay = faulty{inShow: true} }),

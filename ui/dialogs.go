@@ -4,6 +4,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/offer"
 	"raftviz/ui/scene"
@@ -38,9 +39,9 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		m.copy(p.Plain())
 	case dialog.Ignored:
 		switch action := m.actionIn(onMain, k); {
-		case action == "command": // the user may have typed on before the dialog opened
+		case action == act.Command: // the user may have typed on before the dialog opened
 			m.openPrompt("")
-		case action == "go-there" && p.Cause != nil:
+		case action == act.GoThere && p.Cause != nil:
 			m.overlay = nil
 			m.lookAt(*p.Cause)
 		}
@@ -54,7 +55,7 @@ func (p *pager) wheel(m *Model, by int) { p.Move(m.dialogSize(), by) }
 func (p *pager) show(m *Model, f *frame.Frame) {
 	d, keys := p.Shown(m.dialogSize()), m.placeHints(p.place())
 	for i := range keys {
-		if keys[i].Action == "dialog-copy" && p.Copied != "" {
+		if keys[i].Action == act.DialogCopy.Name() && p.Copied != "" {
 			keys[i].Does = p.Copied
 		}
 	}
@@ -62,10 +63,10 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 	case d.Match != nil && d.Found < 0:
 		d.Keys = []frame.Hint{{Key: "✗", Does: m.Within("key", "no match")}}
 	case d.Match != nil && !p.Searching():
-		d.Keys = []frame.Hint{{Key: m.keyOf("dialog-next-place"), Does: m.Within("key", "next match")}}
+		d.Keys = []frame.Hint{{Key: m.keyOf(act.DialogNextPlace), Does: m.Within("key", "next match")}}
 	}
 	if p.Cause != nil && !p.Searching() && p.Copied == "" { // that note needs the room
-		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf("go-there"), Does: m.F("go to step %d", *p.Cause), Action: "go-there"})
+		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf(act.GoThere), Does: m.F("go to step %d", *p.Cause), Action: act.GoThere.Name()})
 	}
 	d.Keys = append(d.Keys, keys...)
 	f.Dialog = d
@@ -77,7 +78,7 @@ type form struct{ *dialog.Form }
 func openPut(m *Model) {
 	fo := dialog.NewForm(m.Language, m.lastPut)
 	if o := offer.Put(m.view()); o.Exists() {
-		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, "form-close"))
+		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, act.FormClose))
 	}
 	fo.Keys, m.overlay = m.placeHints(inForm), &form{fo}
 }

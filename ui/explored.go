@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
 )
 
@@ -67,7 +68,7 @@ func (f *exploredRun) tell(m *Model) {
 	}
 	m.selectShownNode() // the text may name the selected node
 	if m.at == f.end {
-		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play"))
+		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf(act.FirstStep), m.keyOf(act.Play))
 	}
 	m.explain(text)
 }

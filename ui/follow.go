@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -50,9 +51,9 @@ func (f *follows) model(palette *grid.Palette) *Model {
 	f.reading = f.seen.reader
 	m := newModel(session.Reading(f.reading, guestLimits), palette, "")
 	m.mode = f
-	m.supply("step", step, whyNoStep, f.whyOwnerSteps)
-	m.supply("play", togglePlay, whyBusy, f.whyOwnerSteps)
-	m.supply("try", f.tryIt)
+	m.supply(act.Step, step, whyNoStep, f.whyOwnerSteps)
+	m.supply(act.Play, togglePlay, whyBusy, f.whyOwnerSteps)
+	m.supply(act.Try, f.tryIt)
 	return m
 }
 
@@ -84,7 +85,7 @@ func (fs *follows) show(m *Model, f *frame.Frame) {
 func (f *follows) wayBack(*Model) action { return when(f.away, f.comeBack) }
 
 func (*follows) whyFixed(m *Model) string {
-	return m.F("this is not your cluster; %s starts one of your own from here", m.keyOf("try"))
+	return m.F("this is not your cluster; %s starts one of your own from here", m.keyOf(act.Try))
 }
 
 func (f *follows) close() error {
@@ -165,7 +166,7 @@ func (f *follows) beginLesson(m *Model, lesson *walkthrough.Lesson) {
 	f.walk = walk.New(lesson, progress, walkthrough.Own(lesson.Language), nil)
 	l := &followedLesson{reader{mode: f, walk: f.walk, comeBack: f.comeBack}, f}
 	l.supplyKeys(&m.keymap, func(m *Model, option int) { f.answered(m, askedIn(l.walk), option) }, whyBusy)
-	m.supply("lesson-steps", f.comeBack, f.whyNotAway, whyBusy)
+	m.supply(act.LessonSteps, f.comeBack, f.whyNotAway, whyBusy)
 	m.mode = l
 }
 

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/lang"
@@ -105,7 +106,7 @@ func (g *guest) program(_ context.Context, s *screens, options ...tea.ProgramOpt
 func (g *guest) equip(m *Model) {
 	m.terminal = g
 	m.engine.TakeTurns(g.hall.turns)
-	m.supply("class", nil, unsupplied("only a presenter can look at the clusters of others"))
+	m.supply(act.Class, nil, unsupplied("only a presenter can look at the clusters of others"))
 }
 
 func (g *guest) accept(m *Model, k tea.KeyMsg) bool {
@@ -146,10 +147,10 @@ func (g *guest) announceQuestion(class, m *Model) {
 		g.known = w.Position
 	case m.running == nil && m.home == nil && w.OpenQuestion() != nil:
 		g.known = w.Position
-		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf("quit")))
+		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf(act.Quit)))
 	case m.running == nil && m.home == nil && w.OpenTask() != nil:
 		g.known = w.Position
-		m.showNote(m.F("the class has a new task; %s returns to it", m.keyOf("quit")))
+		m.showNote(m.F("the class has a new task; %s returns to it", m.keyOf(act.Quit)))
 	}
 }
 
@@ -195,7 +196,7 @@ func (g *guest) whose(in lang.Language, following bool) string {
 // note says how the guest comes back.
 func (g *guest) note(m *Model) string {
 	if g.back.Older {
-		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.keyOf("quit-anywhere"))
+		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.keyOf(act.QuitAnywhere))
 	}
 	return m.F("if the connection breaks: %s", g.back.Command)
 }

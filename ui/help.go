@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/paint"
 	"raftviz/ui/scene"
@@ -113,9 +114,9 @@ func (h *helpPage) addNow(m *Model) {
 	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
 		h.text(d.About())
-		for _, name := range []string{"copy", "inspect"} { // they work for all items, but often have no hint
-			if !slices.ContainsFunc(hints, func(h frame.Hint) bool { return h.Action == name }) {
-				hints = slices.Insert(hints, 0, frame.Hint{Key: m.keyOf(name), Action: name})
+		for _, id := range []act.ID{act.Copy, act.Inspect} { // they work for all items, but often have no hint
+			if !slices.ContainsFunc(hints, func(h frame.Hint) bool { return h.Action == id.Name() }) {
+				hints = slices.Insert(hints, 0, frame.Hint{Key: m.keyOf(id), Action: id.Name()})
 			}
 		}
 	} else {
@@ -148,7 +149,7 @@ func (h *helpPage) addKeys(m *Model) {
 		if b.impossible(m) || b.group == group && b.label == m.keys[i-1].label && b.does == m.keys[i-1].does {
 			continue // several keys with the same text, such as 1 … 9, have one row
 		}
-		if inPage && (b.id == "suspend" || b.id == "quit-anywhere") {
+		if inPage && (b.id == act.Suspend || b.id == act.QuitAnywhere) {
 			continue
 		}
 		if b.group != group {

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/walkthrough"
 )
 
@@ -74,7 +75,7 @@ func homeItems(m *Model) []item {
 		byHand.act = returnTo(own)
 	}
 	items := []item{
-		{does: m.T("Watch an election"), line: m.F("plays slowly; %s pauses, %s looks back", m.keyOf("step"), m.keyOf("back")), act: showExample("election")},
+		{does: m.T("Watch an election"), line: m.F("plays slowly; %s pauses, %s looks back", m.keyOf(act.Step), m.keyOf(act.Back)), act: showExample("election")},
 		{does: m.T("Take the course"), line: m.home.lessons, act: openCourse},
 		byHand,
 		{does: m.T("Examples"), line: m.T("a put, a snapshot, a new member, a crash and more"), act: openExamples},
@@ -135,13 +136,13 @@ func leaveForBelow(m *Model) {
 
 func (h *home) key(m *Model, k tea.KeyMsg) {
 	switch m.actionIn(onMain, k) {
-	case "quit":
+	case act.Quit:
 		quit(m)
-	case "help":
+	case act.Help:
 		openHelp(m)
-	case "command":
+	case act.Command:
 		m.openPrompt("")
-	case "leave", "home-screen":
+	case act.Leave, act.HomeScreen:
 		if m.running != nil {
 			m.stop()
 		} else {
@@ -163,14 +164,14 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if h.hidden {
 		never = m.Within("key", "show this at the start")
 	}
-	f.Keys = []frame.Hint{{Key: m.keyOf("menu-choose"), Does: m.Within("key", "start")}, {Key: m.keyOf("menu-down"), Does: m.keyText("down")}}
+	f.Keys = []frame.Hint{{Key: m.keyOf(act.MenuChoose), Does: m.Within("key", "start")}, {Key: m.keyOf(act.MenuDown), Does: m.keyText("down")}}
 	if !h.atStart {
-		f.Keys = append(f.Keys, frame.Hint{Key: m.keyOf("leave"), Does: m.Within("screen", "back")})
+		f.Keys = append(f.Keys, frame.Hint{Key: m.keyOf(act.Leave), Does: m.Within("screen", "back")})
 	}
 	if m.role.rights().files {
 		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
 	}
-	f.Last = []frame.Hint{{Key: m.keyOf("help"), Does: m.keyText("help")}, {Key: m.keyOf("quit"), Does: m.quitHint()}}
+	f.Last = []frame.Hint{{Key: m.keyOf(act.Help), Does: m.keyText("help")}, {Key: m.keyOf(act.Quit), Does: m.quitHint()}}
 }
 
 // shown returns the content of the home screen.
@@ -182,7 +183,7 @@ func (h *home) shown(m *Model) *frame.Home {
 	}
 	shown := &frame.Home{
 		About: about,
-		Last:  m.F("%s or :%s opens this screen again at any time.", m.keyOf("home-screen"), homeWord), Chosen: h.selected(items),
+		Last:  m.F("%s or :%s opens this screen again at any time.", m.keyOf(act.HomeScreen), homeWord), Chosen: h.selected(items),
 	}
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error
@@ -224,6 +225,6 @@ func (h *home) toggle(m *Model) {
 	case h.hidden:
 		m.status = frame.Status{Note: m.T("raftviz will begin with this screen"), Explains: true}
 	default:
-		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.keyOf("home-screen")), Explains: true}
+		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.keyOf(act.HomeScreen)), Explains: true}
 	}
 }

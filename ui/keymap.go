@@ -8,6 +8,7 @@ import (
 
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
 )
 
@@ -21,22 +22,26 @@ type keymap struct {
 	// buttons has the names of the buttons of a touch screen, by the name of the action. It is nil on other screens.
 	buttons map[string]string
 	// hidden is the action for the view that the screen does not have. The report and the inside of a node have the same key.
-	hidden string
+	hidden act.ID
 }
 
 func newKeymap(in *lang.Language) keymap {
-	return keymap{language: in, keys: keyTable(), hidden: "view-report"}
+	return keymap{language: in, keys: keyTable(), hidden: act.View(frame.ReportPage)}
 }
 
-// named returns the binding of an action, nil for none.
+// row returns the binding of an action.
+func (km *keymap) row(id act.ID) *binding {
+	return km.binding(func(b *binding) bool { return b.id == id })
+}
+
+// named returns the binding for a name that comes back from a frame or from the page, nil for none.
 func (km *keymap) named(name string) *binding {
-	return km.binding(func(b *binding) bool { return name == b.name() })
+	return km.binding(func(b *binding) bool { return name == b.id.Name() })
 }
 
 // supply gives a row of the table the action of a mode or a role, and replaces the reasons for which it may do nothing.
-// It panics if there is no such row.
-func (km *keymap) supply(name string, do action, why ...reason) {
-	b := km.named(name)
+func (km *keymap) supply(id act.ID, do action, why ...reason) {
+	b := km.row(id)
 	b.do, b.why = do, why
 }
 
@@ -50,29 +55,28 @@ func (km *keymap) binding(matches func(b *binding) bool) *binding {
 	return nil
 }
 
-// keyOf returns the first key of an action as the screen writes it, or its button. It panics if there
-// is no such action.
-func (km *keymap) keyOf(name string) string {
-	b := km.named(name)
+// keyOf returns the first key of an action as the screen writes it, or its button.
+func (km *keymap) keyOf(id act.ID) string {
+	b := km.row(id)
 	if len(b.keys) == 0 {
 		return km.language.T("(no key)")
 	}
-	return cmp.Or(km.buttons[name], config.Shown(b.firstKey()))
+	return cmp.Or(km.buttons[id.Name()], config.Shown(b.firstKey()))
 }
 
 // boundIn returns the binding of a key in a place, nil for none.
 func (km *keymap) boundIn(p place, k tea.KeyMsg) *binding {
 	return km.binding(func(b *binding) bool {
-		return b.place == p && slices.Contains(b.keys, k.String()) && b.name() != km.hidden
+		return b.place == p && slices.Contains(b.keys, k.String()) && b.id != km.hidden
 	})
 }
 
-// actionIn returns the id of a key's action in a place, "" if it has none.
-func (km *keymap) actionIn(p place, k tea.KeyMsg) string {
+// actionIn returns the id of a key's action in a place, nil if it has none.
+func (km *keymap) actionIn(p place, k tea.KeyMsg) act.ID {
 	if b := km.boundIn(p, k); b != nil {
 		return b.id
 	}
-	return ""
+	return nil
 }
 
 // keyText translates a text of the table of keys.
@@ -83,7 +87,7 @@ func (km *keymap) placeHints(p place) []frame.Hint {
 	var hints []frame.Hint
 	for _, b := range km.keys {
 		if b.place == p && b.hint.rank == usual {
-			hints = append(hints, frame.Hint{Key: b.label, Does: km.keyText(b.does), Action: b.name()})
+			hints = append(hints, frame.Hint{Key: b.label, Does: km.keyText(b.does), Action: b.id.Name()})
 		}
 	}
 	return hints
@@ -94,8 +98,8 @@ func (km *keymap) placeHints(p place) []frame.Hint {
 func (km *keymap) remap(keys map[string][]string) {
 	taken := map[place][]string{}
 	for _, b := range km.keys {
-		for _, k := range keys[b.name()] {
-			if !slices.Contains(b.keys, k) && b.name() != km.hidden {
+		for _, k := range keys[b.id.Name()] {
+			if !slices.Contains(b.keys, k) && b.id != km.hidden {
 				taken[b.place] = append(taken[b.place], k)
 			}
 		}
@@ -103,7 +107,7 @@ func (km *keymap) remap(keys map[string][]string) {
 	km.remapped = map[string]string{}
 	for i := range km.keys {
 		b := &km.keys[i]
-		ks := keys[b.name()]
+		ks := keys[b.id.Name()]
 		if len(ks) == 0 {
 			ks = slices.DeleteFunc(slices.Clone(b.keys), func(k string) bool {
 				return slices.Contains(taken[b.place], k) || b.yields && slices.Contains(taken[onMain], k)
@@ -113,23 +117,16 @@ func (km *keymap) remap(keys map[string][]string) {
 			}
 		}
 		b.keys, b.label = ks, config.Shown(ks)
-		km.remapped[b.name()] = km.keyOf(b.name())
+		km.remapped[b.id.Name()] = km.keyOf(b.id)
 		if len(ks) == 0 {
-			b.label, b.hint = km.keyOf(b.name()), never
+			b.label, b.hint = km.keyOf(b.id), never
 		}
 	}
-}
-
-// yielding makes a binding of a lesson lose a key that the user has given to an action of the main screen.
-// The keys without which nobody can go through a lesson do not yield.
-func (b binding) yielding() binding {
-	b.yields = true
-	return b
 }
 
 // firstKey returns a list with the first key, which is empty if the action has no key.
 func (b *binding) firstKey() []string { return b.keys[:min(len(b.keys), 1)] }
 
 func (km *keymap) pausedNote() string {
-	return km.language.F("the cluster is paused; %s resumes it", km.keyOf("play"))
+	return km.language.F("the cluster is paused; %s resumes it", km.keyOf(act.Play))
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -14,25 +13,27 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
 )
 
-// binding is a row of the table of keys. The bindings, the help, the bottom line and the names in
-// a configuration file all come from it.
+// binding is the row of an action in the table of keys. The keys, the help, the bottom line, the configuration file, and the
+// menus and buttons of a touch screen all come from it.
 type binding struct {
-	// keys are the keys as Bubble Tea names them. label is how the screen writes them.
-	keys  []string
-	label string
+	id    act.ID
 	place place
-	// id is the name of the action in its place. group is the heading in the help.
-	id    string
-	group say.Word
-	help
-	// live replaces the texts in help for a live cluster. It is empty if they are the same.
+	// key has the default keys, with blanks between them. keys has the current ones as Bubble Tea names them, and
+	// label is how the screen writes them.
+	key, label string
+	keys       []string
+	// group is the heading in the help. does, more and line are the usual texts: see help.
+	group            say.Word
+	does, more, line string
+	// live replaces these texts for a live cluster. It is empty if they are the same.
 	// notInLive is the reason why the key does nothing in a live cluster, "" if it works there.
 	live      help
 	notInLive string
-	// recorded replaces the texts in help while the key only shows recorded steps: see Model.replays. It
+	// recorded replaces these texts while the key only shows recorded steps: see Model.replays. It
 	// is empty if they are the same. replay is then the action. It is nil if do is the action for both.
 	recorded help
 	replay   action
@@ -41,17 +42,23 @@ type binding struct {
 	caption func(m *Model) string
 	// synonyms are other words for the action. The help does not show them, but its search finds them.
 	synonyms say.Word
-	// do is the action. If it is nil, the key runs the command in help.line, or an overlay handles
+	// do is the action. If it is nil, the key runs the command in line, or an overlay handles
 	// the key.
 	do action
 	// why has the reasons for which the key may do nothing.
 	why []reason
-	// succeeds is set by offeredIf.
-	succeeds func(m *Model) bool
-	// yields is set by yielding.
+	// offeredIf is the condition for proposing the key, nil for none. The key also runs without it, so that raft gives its own reason.
+	offeredIf func(m *Model) bool
+	// yields makes an action of a lesson lose a key that the user has given to an action of the main screen.
+	// The keys without which nobody can go through a lesson do not yield.
 	yields bool
-	// brief is set by briefly.
+	// brief lets a full bottom line offer the key without its node.
 	brief bool
+	taps  taps
+	// button is the label of the action's button on a touch screen. gesture is the word for an action that needs no button.
+	button, gesture string
+	// overlayButton is set if the action gets a button while an overlay offers it.
+	overlayButton bool
 }
 
 // action is what a key of the main screen does.
@@ -79,8 +86,7 @@ const (
 	inFilter
 )
 
-// placeNames has the headings of the places in the help. In a configuration file, the name of an
-// action begins with the last word of its place: "menu-close".
+// placeNames has the headings of the places in the help.
 var placeNames = [...]say.Word{
 	"", "in a lesson", "in a menu", "in a dialog", "in a dialog's search",
 	"in a form", "in the : prompt", "in the / filter",
@@ -145,97 +151,17 @@ func inFocus(p frame.Pane) func(*Model) bool {
 	return func(m *Model) bool { return m.pane() == p }
 }
 
-// in returns a binding. The keys are separated by blanks.
-func in(p place, h hint, keys, does string) binding {
-	ks := strings.Fields(keys)
-	label := config.Shown(ks[:1])
-	if p == onMain {
-		label = config.Shown(ks)
+// setDefaults fills the fields that a row of the table leaves out.
+func (b *binding) setDefaults() {
+	b.keys = strings.Fields(b.key)
+	if i := slices.Index(b.keys, "space"); i >= 0 {
+		b.keys[i] = " "
 	}
-	for i, k := range ks {
-		if k == "space" {
-			ks[i] = " "
-		}
+	shown := b.keys
+	if b.place != onMain {
+		b.group, shown = placeNames[b.place], b.firstKey()
 	}
-	return binding{keys: ks, label: label, place: p, id: hyphenated(does), group: placeNames[p], help: help{does: does}, hint: h}
-}
-
-// on returns a binding of the main screen.
-func on(h hint, keys, does, more, line string, do action, why ...reason) binding {
-	b := in(onMain, h, keys, does)
-	b.more, b.line, b.do, b.why = more, line, do, why
-	return b
-}
-
-// inLesson returns a binding of a lesson. While its action is impossible, its keys do the same as
-// without a lesson. The mode supplies the action. why is for a mode that does not.
-func inLesson(h hint, keys, does string, why ...reason) binding {
-	b := in(onLesson, h, keys, does)
-	b.why = why
-	return b
-}
-
-// inLive sets the texts for a live cluster.
-func (b binding) inLive(does, more, line string) binding {
-	b.live = help{does, more, line}
-	return b
-}
-
-// replaying sets the texts for recorded steps, and the action if it is another one than for new steps.
-func (b binding) replaying(does, more, line string, do action) binding {
-	b.recorded, b.replay = help{does, more, line}, do
-	return b
-}
-
-// notLive sets the reason why the key does nothing in a live cluster.
-func (b binding) notLive(why string) binding {
-	b.notInLive = why
-	return b
-}
-
-// as sets the name of the action. By default it is made of the words in the bottom line.
-func (b binding) as(id string) binding {
-	b.id = id
-	return b
-}
-
-// also sets other words for the action, which a search in the help finds.
-func (b binding) also(synonyms say.Word) binding {
-	b.synonyms = synonyms
-	return b
-}
-
-// captioned sets the function for the words in the bottom line.
-func (b binding) captioned(caption func(m *Model) string) binding {
-	b.caption = caption
-	return b
-}
-
-// briefly lets a full bottom line offer the key without its node.
-func (b binding) briefly() binding {
-	b.brief = true
-	return b
-}
-
-// shown sets how the screen writes the keys.
-func (b binding) shown(keys string) binding {
-	b.label = keys
-	return b
-}
-
-// name returns the name of the action in a configuration file: "step", "menu-close".
-func (b *binding) name() string {
-	if b.place == onMain {
-		return b.id
-	}
-	words := strings.Fields(b.place.String())
-	return words[len(words)-1] + "-" + b.id
-}
-
-// hyphenated returns the words of a text in lower case, joined by hyphens.
-func hyphenated(text string) string {
-	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsNumber(r) })
-	return strings.ToLower(strings.Join(words, "-"))
+	b.label = cmp.Or(b.label, config.Shown(shown))
 }
 
 // fixed reports whether the action has the same keys for all users. These are the keys that quit
@@ -254,11 +180,11 @@ func ActionsWith(keys map[string][]string) []config.Action {
 	var actions []config.Action
 	for _, b := range m.keys {
 		place := b.place.String()
-		if b.name() == "view-report" {
+		if b.id == act.View(frame.ReportPage) {
 			place = "in a recording" // there its key shows no other view: see keymap.hidden
 		}
 		actions = append(actions, config.Action{
-			Name: b.name(), Place: place, Does: cmp.Or(b.more, b.does), Keys: b.keys,
+			Name: b.id.Name(), Place: place, Does: cmp.Or(b.more, b.does), Keys: b.keys,
 			Fixed: b.fixed(),
 			Typed: b.place == inSearch || b.place == inForm || b.place == inPrompt || b.place == inFilter,
 		})
@@ -274,7 +200,7 @@ func (b *binding) texts(m *Model) help {
 	if m.mode.traits().realTime && b.live != (help{}) {
 		return b.live
 	}
-	return b.help
+	return help{b.does, b.more, b.line}
 }
 
 // whyNot returns why a key can do nothing now, "" if it can.
@@ -304,7 +230,7 @@ func (b *binding) impossible(m *Model) bool {
 	case t.realTime && b.notInLive != "":
 		return true
 	}
-	return b.name() == m.hidden || b.name() == "repair"
+	return b.id == m.hidden || b.id == act.Repair
 }
 
 // typed handles a key message. If a terminal has put several key presses into one message, typed
@@ -346,7 +272,7 @@ func (m *Model) mainKey(k tea.KeyMsg) {
 	if b := m.mode.bindingOf(m, k); b != nil {
 		b.perform(m)
 	} else {
-		m.showError(m.F("%v does nothing here; %s shows the keys", k, m.keyOf("help")))
+		m.showError(m.F("%v does nothing here; %s shows the keys", k, m.keyOf(act.Help)))
 	}
 }
 
@@ -356,7 +282,7 @@ func (labMode) bindingOf(m *Model, k tea.KeyMsg) *binding { return m.boundIn(onM
 func (b *binding) perform(m *Model) {
 	switch why := b.whyNot(m); {
 	case why != "":
-		m.showError(m.F("%s %s: %s", cmp.Or(m.buttons[b.name()], b.label), m.keyText(b.does), why))
+		m.showError(m.F("%s %s: %s", cmp.Or(m.buttons[b.id.Name()], b.label), m.keyText(b.does), why))
 	case b.replay != nil && m.replays():
 		b.replay(m)
 	case b.do != nil:
@@ -428,8 +354,8 @@ func (labMode) usefulKeys(m *Model) (keys, end []frame.Hint) { return m.withMain
 func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
 	keys = slices.Grow(keys, 24)
 	if m.pane() == frame.ReportPane && m.hasSelected() {
-		b := m.named("inspect")
-		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.name()}), append(taken, b.firstKey()...)
+		b := m.row(act.Inspect)
+		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
 	}
 	for r := urgent; r < atEnd; r++ {
 		keys = m.appendHints(keys, r, taken)
@@ -455,14 +381,14 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 func (b *binding) hintNow(m *Model) frame.Hint {
 	does := m.keyText(b.texts(m).does)
 	switch {
-	case b.id == "leave":
+	case b.id == act.Leave:
 		does = m.Within("key", "stop")
-	case b.id == "step" && m.playing():
+	case b.id == act.Step && m.playing():
 		does = m.Within("key", "pause")
-	case b.id == "quit":
+	case b.id == act.Quit:
 		does = m.quitHint()
 	case b.caption != nil:
 		does = b.caption(m)
 	}
-	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.name(), Brief: b.brief}
+	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.id.Name(), Brief: b.brief}
 }

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
@@ -16,7 +17,7 @@ func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
 	}
 	seen := map[press]string{}
 	for _, b := range keyTable() {
-		if b.name() == "view-report" {
+		if b.id == act.View(frame.ReportPage) {
 			continue // no session has both the report and the view with the same key: see otherView
 		}
 		for _, k := range b.keys {
@@ -73,7 +74,7 @@ func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 	} {
 		seen := map[string]bool{}
 		for _, it := range items {
-			if b := s.m.actionIn(inMenu, runes(it.key)); b != "" || seen[it.key] {
+			if b := s.m.actionIn(inMenu, runes(it.key)); b != nil || seen[it.key] {
 				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.key, it.does)
 			}
 			seen[it.key] = true

@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
@@ -77,17 +78,17 @@ func (w Walk) teach(m *Model) *lessonMode {
 func (l *lessonMode) supplyKeys(km *keymap) {
 	l.reader.supplyKeys(km, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, whyBusy)
 	l.supplyTaskKeys(km)
-	km.supply("lesson-next", l.next, whyNotInLesson, whyBusy, l.whyStillSolving)
-	km.named("lesson-next").caption = l.nextHint
-	km.supply("lesson-back", l.back, whyNotInLesson, whyBusy)
-	km.supply("lesson-replay", l.replayStep, whyNotInLesson, whyBusy, l.whyNoReplay)
-	km.supply("lesson-steps", l.openSteps, whyBusy)
-	km.supply("play", l.playOrPause, whyBusy)
-	km.supply("back", l.lookBack, whyBusy, whyNoOlder)
-	km.supply("forward", l.lookForward, whyBusy, l.whyNoForward)
+	km.supply(act.LessonNext, l.next, whyNotInLesson, whyBusy, l.whyStillSolving)
+	km.row(act.LessonNext).caption = l.nextHint
+	km.supply(act.LessonBack, l.back, whyNotInLesson, whyBusy)
+	km.supply(act.LessonReplay, l.replayStep, whyNotInLesson, whyBusy, l.whyNoReplay)
+	km.supply(act.LessonSteps, l.openSteps, whyBusy)
+	km.supply(act.Play, l.playOrPause, whyBusy)
+	km.supply(act.Back, l.lookBack, whyBusy, whyNoOlder)
+	km.supply(act.Forward, l.lookForward, whyBusy, l.whyNoForward)
 	if l.walk.Presents != nil {
-		km.supply("lesson-present-next", l.next, whyNotInLesson, whyBusy)
-		km.supply("lesson-present-back", l.back, whyNotInLesson, whyBusy)
+		km.supply(act.LessonPresentNext, l.next, whyNotInLesson, whyBusy)
+		km.supply(act.LessonPresentBack, l.back, whyNotInLesson, whyBusy)
 	}
 }
 
@@ -98,7 +99,7 @@ func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
 		return append(moveHints(m), keys...), m.appendHints(nil, atEnd, taken)
 	}
 	if l.stepPlays(m) {
-		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "pause"), Action: "play"})
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.keyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
 	}
 	if !m.away() {
 		keys = append(keys, l.viewsHint(m)...)
@@ -223,7 +224,7 @@ func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
 	case !errors.Is(out.Err, engine.ErrStopped):
 		m.fail(out, left)
 	case m.away():
-		m.showNote(m.F("stopped; %s returns to the lesson", m.keyOf("lesson-steps")))
+		m.showNote(m.F("stopped; %s returns to the lesson", m.keyOf(act.LessonSteps)))
 	default:
 		m.showNote(m.T("stopped; nothing has changed"))
 	}
@@ -260,7 +261,7 @@ func (l *lessonMode) saveProgress(m *Model) {
 // whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
 func whyNotInLesson(m *Model) string {
 	if m.away() {
-		return m.F("you have left the lesson; %s returns to it", m.keyOf("lesson-steps"))
+		return m.F("you have left the lesson; %s returns to it", m.keyOf(act.LessonSteps))
 	}
 	return ""
 }
@@ -272,12 +273,12 @@ func (l *lessonMode) urgeAnswer(m *Model) bool {
 		return false
 	}
 	if m.appearance.touch {
-		m.showNote(m.F("tap an answer; %s again runs the step without one", m.keyOf("lesson-next")))
+		m.showNote(m.F("tap an answer; %s again runs the step without one", m.keyOf(act.LessonNext)))
 		return true
 	}
-	last := fmt.Sprintf("lesson-answer-%d", len(l.walk.Question().Options))
+	last := act.Answer(len(l.walk.Question().Options))
 	m.showNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
-		m.keyOf("lesson-answer-1"), m.keyOf(last), m.keyOf("lesson-next")))
+		m.keyOf(act.Answer(1)), m.keyOf(last), m.keyOf(act.LessonNext)))
 	return true
 }
 
@@ -300,7 +301,7 @@ func (l *lessonMode) next(m *Model) {
 		m.status = frame.Status{}
 		l.walkTo(m, w.After(w.Position))
 	case w.Next() == nil:
-		m.showNote(m.F("this was the last lesson; %s quits", m.keyOf("quit")))
+		m.showNote(m.F("this was the last lesson; %s quits", m.keyOf(act.Quit)))
 	default:
 		m.openLesson(w.Course, w.Next(), w.Progress)
 	}
@@ -324,7 +325,7 @@ func (l *lessonMode) openSteps(m *Model) {
 		l.comeBack(m)
 		return
 	}
-	m.overlay = &menu{title: w.Lesson.Title, items: l.stepItems, at: min(w.Step, len(w.Lesson.Steps)-1), openedBy: "steps"}
+	m.overlay = &menu{title: w.Lesson.Title, items: l.stepItems, at: min(w.Step, len(w.Lesson.Steps)-1), openedBy: act.LessonSteps}
 }
 
 func (l *lessonMode) stepItems(m *Model) []item {

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/story"
@@ -244,7 +245,7 @@ func (l *lessonMode) playOrPause(m *Model) {
 func (l *lessonMode) lookBack(m *Model) {
 	if p, ok := l.passage(m); ok && m.at == p.From {
 		m.play.Pause()
-		m.showNote(m.F("the step begins here; %s looks further back", m.keyOf("back-10")))
+		m.showNote(m.F("the step begins here; %s looks further back", m.keyOf(act.Back10)))
 		return
 	}
 	look("back")(m)
@@ -256,7 +257,7 @@ func (l *lessonMode) lookForward(m *Model) {
 	p, ok := l.passage(m)
 	switch {
 	case ok && m.at == p.To:
-		m.showNote(m.F("the step ends here; %s goes on", m.keyOf("lesson-next")))
+		m.showNote(m.F("the step ends here; %s goes on", m.keyOf(act.LessonNext)))
 	case !l.beforeStep(m):
 		look("forward")(m)
 	case !l.urgeAnswer(m):

@@ -9,6 +9,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -36,12 +37,12 @@ func (r *reader) shownWalk() *walk.Walk { return r.walk }
 // supplyKeys supplies the keys for reading and answering. answered is called after an answer, and whyNoAnswer has further
 // reasons against one.
 func (r *reader) supplyKeys(km *keymap, answered func(m *Model, option int), whyNoAnswer ...reason) {
-	km.supply("lesson-checks", r.openCommands, r.whyNoCommands)
-	km.supply("lesson-read-on", func(m *Model) { r.scroll(m, 1) })
-	km.supply("lesson-read-back", func(m *Model) { r.scroll(m, -1) })
+	km.supply(act.LessonChecks, r.openCommands, r.whyNoCommands)
+	km.supply(act.LessonReadOn, func(m *Model) { r.scroll(m, 1) })
+	km.supply(act.LessonReadBack, func(m *Model) { r.scroll(m, -1) })
 	why := append([]reason{r.whyNoQuestion}, whyNoAnswer...)
 	for option := 1; option <= walkthrough.MaxOptions; option++ {
-		km.supply(fmt.Sprintf("lesson-answer-%d", option), r.answer(option, answered), why...)
+		km.supply(act.Answer(option), r.answer(option, answered), why...)
 	}
 }
 
@@ -50,7 +51,7 @@ func (r *reader) supplyKeys(km *keymap, answered func(m *Model, option int), why
 func (r *reader) show(m *Model, f *frame.Frame) {
 	w, away := r.walk, m.away()
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
-	f.Lesson.CommandsKey = m.keyOf("lesson-checks")
+	f.Lesson.CommandsKey = m.keyOf(act.LessonChecks)
 	if !m.noKeys {
 		f.Lesson.Task.Buttons = r.taskButtons(m)
 	}
@@ -86,7 +87,7 @@ func (r *reader) bindingOf(m *Model, k tea.KeyMsg) *binding {
 }
 
 func (*reader) reaches(m *Model, b *binding) bool {
-	return b.place == onLesson || !slices.Contains(m.named("lesson-next").keys, b.keys[0])
+	return b.place == onLesson || !slices.Contains(m.row(act.LessonNext).keys, b.keys[0])
 }
 
 func (r *reader) words() []word {
@@ -99,15 +100,15 @@ func (*reader) escape(m *Model) {
 		return
 	}
 	focusMainPane(m)
-	m.showNote(m.F("%s leaves the lesson; your progress is saved", m.keyOf("quit")))
+	m.showNote(m.F("%s leaves the lesson; your progress is saved", m.keyOf(act.Quit)))
 }
 
 func (r *reader) press(m *Model, button string) {
-	own := map[string]string{"step": "lesson-next", "back": "lesson-back", "replay": "lesson-replay"}[button]
-	if own == "" || m.away() {
+	own := map[string]act.ID{act.Step.Name(): act.LessonNext, act.Back.Name(): act.LessonBack, replayButton: act.LessonReplay}[button]
+	if own == nil || m.away() {
 		r.mode.press(m, button)
 	} else {
-		m.named(own).perform(m)
+		m.row(own).perform(m)
 	}
 }
 
@@ -116,11 +117,11 @@ func (r *reader) answer(option int, then func(m *Model, option int)) action {
 	return func(m *Model) {
 		if n := len(r.walk.OpenQuestion().Options); option > n {
 			m.showError(m.joined(m.F("there is no answer %d; answers are 1 to %d", option, n),
-				m.F("%s and %s show other views", m.keyOf("previous-view"), m.keyOf("next-view"))))
+				m.F("%s and %s show other views", m.keyOf(act.PreviousView), m.keyOf(act.NextView))))
 			return
 		}
 		r.walk.Answers[r.walk.Step] = option
-		m.showNote(m.F("you chose answer %d; %s shows what happens", option, m.keyOf("lesson-next")))
+		m.showNote(m.F("you chose answer %d; %s shows what happens", option, m.keyOf(act.LessonNext)))
 		then(m, option)
 	}
 }
@@ -164,14 +165,14 @@ func (r *reader) hints(m *Model) (hints []frame.Hint, taken []string) {
 			continue
 		}
 		taken = append(taken, b.keys...)
-		h := frame.Hint{Key: b.label, Does: m.keyText(b.does), Action: b.name()}
+		h := frame.Hint{Key: b.label, Does: m.keyText(b.does), Action: b.id.Name()}
 		switch {
-		case b.hint.rank == unranked || b.id == "next" && w.Current() == nil && w.Next() == nil:
+		case b.hint.rank == unranked || b.id == act.LessonNext && w.Current() == nil && w.Next() == nil:
 			continue
-		case b.id == "answer-1":
+		case b.id == act.Answer(1):
 			h.Action = "" // a click cannot say which answer
-			h.Key = fmt.Sprintf("%s … %s", m.keyOf("lesson-answer-1"), m.keyOf(fmt.Sprintf("lesson-answer-%d", len(w.OpenQuestion().Options))))
-		case b.id == "steps" && m.away():
+			h.Key = fmt.Sprintf("%s … %s", m.keyOf(act.Answer(1)), m.keyOf(act.Answer(len(w.OpenQuestion().Options))))
+		case b.id == act.LessonSteps && m.away():
 			h.Does = m.Within("key", "return")
 		case b.caption != nil:
 			h.Does = cmp.Or(b.caption(m), h.Does)
@@ -186,5 +187,5 @@ func (r *reader) viewsHint(m *Model) []frame.Hint {
 	if r.walk.OpenQuestion() == nil {
 		return nil
 	}
-	return []frame.Hint{{Key: m.keyOf("previous-view") + " " + m.keyOf("next-view"), Does: m.Within("key", "views"), Action: "next-view"}}
+	return []frame.Hint{{Key: m.keyOf(act.PreviousView) + " " + m.keyOf(act.NextView), Does: m.Within("key", "views"), Action: act.NextView.Name()}}
 }

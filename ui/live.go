@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/story"
@@ -66,9 +67,9 @@ func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
 	case out.Line == toNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
 	case back && out.State.Paused:
-		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.keyOf("play"))
+		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.keyOf(act.Play))
 	case back:
-		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.keyOf("play"))
+		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.keyOf(act.Play))
 	case s.Note != "":
 	case out.State.Paused:
 		s.Note = m.pausedNote()
@@ -93,7 +94,7 @@ func (l *liveMode) tell(m *Model, _ int) {
 	case m.past():
 		m.explain(text)
 	default:
-		keys := m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.keyOf("next-ready"), m.keyOf("step"), m.keyOf("play"))
+		keys := m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.keyOf(act.NextReady), m.keyOf(act.Step), m.keyOf(act.Play))
 		m.explain(sentences(text, l.hints.once(m.at, keys)))
 	}
 }

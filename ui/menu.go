@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // menu is a list of commands to choose from. Its items are computed each time, so that they say
@@ -22,8 +23,8 @@ type menu struct {
 	items func(m *Model) []item
 	// at is the selected item.
 	at int
-	// openedBy is the action of the lesson whose key opens and closes the menu, "" for none.
-	openedBy string
+	// openedBy is the action of the lesson whose key opens and closes the menu, nil for none.
+	openedBy act.ID
 	// aboutNode is set if items act on the selected node.
 	aboutNode bool
 }
@@ -47,6 +48,12 @@ type item struct {
 	onNode bool
 }
 
+// disabledBy returns the item with a reason against it, "" for none. An earlier reason stays.
+func (it item) disabledBy(why string) item {
+	it.disabled = cmp.Or(it.disabled, why)
+	return it
+}
+
 func openMenu(title say.Word, items func(m *Model) []item) action {
 	return func(m *Model) { m.overlay = &menu{title: m.Say(title), items: items} }
 }
@@ -58,22 +65,22 @@ func (me *menu) key(m *Model, k tea.KeyMsg) {
 	items := me.items(m)
 	me.at = me.selected(items)
 	switch m.actionIn(inMenu, k) {
-	case "down":
+	case act.MenuDown:
 		me.at = (me.at + 1) % len(items)
-	case "up":
+	case act.MenuUp:
 		me.at = (me.at + len(items) - 1) % len(items)
-	case "choose":
+	case act.MenuChoose:
 		me.click(m, me.at)
-	case "close":
+	case act.MenuClose:
 		m.overlay = nil
-	case "next-node":
+	case act.MenuNextNode:
 		me.moveNode(m, 1)
-	case "previous-node":
+	case act.MenuPreviousNode:
 		me.moveNode(m, -1)
 	default:
 		if i := slices.IndexFunc(items, func(it item) bool { return it.key == k.String() }); i >= 0 {
 			me.click(m, i)
-		} else if me.openedBy != "" && m.actionIn(onLesson, k) == me.openedBy {
+		} else if me.openedBy != nil && m.actionIn(onLesson, k) == me.openedBy {
 			m.overlay = nil
 		}
 	}
@@ -115,7 +122,7 @@ func (me *menu) show(m *Model, f *frame.Frame) {
 	at := me.selected(items)
 	d := &frame.Dialog{Title: me.title, Chosen: at, Note: items[at].about, Keys: m.placeHints(inMenu)}
 	if me.aboutNode {
-		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf("menu-previous-node") + " " + m.keyOf("menu-next-node"), Does: m.Within("key", "other node"), Action: "menu-next-node"})
+		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf(act.MenuPreviousNode) + " " + m.keyOf(act.MenuNextNode), Does: m.Within("key", "other node"), Action: act.MenuNextNode.Name()})
 	}
 	for _, it := range items {
 		line := it.line

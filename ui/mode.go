@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/story"
 )
@@ -136,7 +137,7 @@ func (labMode) start(m *Model, lines []string) {
 		return
 	}
 	m.begin(lines[0], func(outcome) {
-		m.showNote(m.F("this lab has copies of your files; %s runs it, %s takes commands", m.keyOf("play"), m.keyOf("command")))
+		m.showNote(m.F("this lab has copies of your files; %s runs it, %s takes commands", m.keyOf(act.Play), m.keyOf(act.Command)))
 	})
 }
 
@@ -147,7 +148,7 @@ func (labMode) show(*Model, *frame.Frame) {}
 func (labMode) describe(m *Model, out outcome, s *frame.Status) {
 	switch {
 	case out.moved && m.past() && !m.mode.traits().readOnly:
-		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.keyOf("play"))
+		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.keyOf(act.Play))
 	case s.Note != "":
 	case out.Made() == 1 && out.Spec.Does(command.TakesSnapshot):
 		s.Note = m.Say(story.Taken(m.trace.step(out.First)))

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // This file has the actions that go to another step, without changing the cluster.
@@ -38,7 +39,7 @@ func undo(m *Model) {
 		if out.Err != nil {
 			return
 		}
-		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.keyOf("redo")))}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.keyOf(act.Redo)))}
 		if m.mode.traits().narrated {
 			m.selectForPlaying(m.view())
 		}
@@ -163,7 +164,7 @@ func lookAtSelected(m *Model) {
 func whyNoSelectedStep(m *Model) string {
 	switch step, ok := m.selectedStep(); {
 	case !ok:
-		return m.F("the selected item has no step; %s and %s select another one", m.keyOf("down"), m.keyOf("up"))
+		return m.F("the selected item has no step; %s and %s select another one", m.keyOf(act.Down), m.keyOf(act.Up))
 	case step == m.at:
 		return m.F("this is step %d already", step)
 	}

@@ -5,22 +5,17 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
 )
 
 // This file keeps the screen from offering what would be refused, and names the key that helps after a refusal.
 
 // offersKey reports whether the screen may propose the key of an action now.
-func (m *Model) offersKey(name string) bool { return m.named(name).offered(m) }
+func (m *Model) offersKey(id act.ID) bool { return m.row(id).offered(m) }
 
 func (b *binding) offered(m *Model) bool {
-	return b.whyNot(m) == "" && (b.succeeds == nil || b.succeeds(m))
-}
-
-// offeredIf sets the condition for proposing a key. The key also runs without it, so that raft gives its own reason.
-func (b binding) offeredIf(succeeds func(m *Model) bool) binding {
-	b.succeeds = succeeds
-	return b
+	return b.whyNot(m) == "" && (b.offeredIf == nil || b.offeredIf(m))
 }
 
 func canPut(m *Model) bool      { return !offer.Put(m.view()).Exists() }
@@ -78,14 +73,14 @@ func (m *Model) remedy(o offer.Obstacle) string {
 		if put := offer.Put(m.view()); put.Exists() {
 			return m.remedy(put)
 		}
-		return m.F("%s puts a key", m.keyOf("put"))
+		return m.F("%s puts a key", m.keyOf(act.Put))
 	case offer.ChangeConfig:
-		return m.F("%s and then J leaves it", m.keyOf("members"))
+		return m.F("%s and then J leaves it", m.keyOf(act.Members))
 	case offer.OtherNode:
 		if _, isMenu := m.overlay.(*menu); isMenu {
-			return m.F("%s selects another node", m.keyOf("menu-next-node"))
+			return m.F("%s selects another node", m.keyOf(act.MenuNextNode))
 		}
-		return m.F("%s selects another node", m.keyOf("next-node"))
+		return m.F("%s selects another node", m.keyOf(act.NextNode))
 	}
 	return ""
 }
@@ -95,17 +90,17 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 	v := m.view()
 	switch {
 	case r == offer.Work && !m.playing():
-		return m.F("%s runs the pending Readies", m.keyOf("settle"))
+		return m.F("%s runs the pending Readies", m.keyOf(act.Settle))
 	case m.nodeToRestart() != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() }):
-		return m.F("%s restarts %v", m.keyOf("restart"), m.nodeToRestart())
+		return m.F("%s restarts %v", m.keyOf(act.Restart), m.nodeToRestart())
 	case v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil }):
-		return m.F("%s and then h heals the network", m.keyOf("faults"))
+		return m.F("%s and then h heals the network", m.keyOf(act.Faults))
 	case m.playing() || !canStep(m):
 		return ""
-	case r == offer.Elect && m.offersKey("campaign") && m.node().Role == view.Follower:
-		return m.F("%s starts an election", m.keyOf("campaign"))
+	case r == offer.Elect && m.offersKey(act.Campaign) && m.node().Role == view.Follower:
+		return m.F("%s starts an election", m.keyOf(act.Campaign))
 	}
-	return m.F("%s runs the cluster", m.keyOf("play"))
+	return m.F("%s runs the cluster", m.keyOf(act.Play))
 }
 
 // hasMajority reports whether a node that is up reaches a majority of its voters, or does not know its voters yet.
@@ -118,13 +113,13 @@ func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
 // unlessObstacle disables an item if there is an obstacle for it, unless it is disabled already.
 func (m *Model) unlessObstacle(o offer.Obstacle, it item) item {
 	if o.Exists() && it.disabled == "" {
-		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, "menu-close")
+		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, act.MenuClose)
 	}
 	return it
 }
 
 // remedyFromDialog is remedy while a dialog takes the keys. closes is the action that closes the dialog.
-func (m *Model) remedyFromDialog(o offer.Obstacle, closes string) string {
+func (m *Model) remedyFromDialog(o offer.Obstacle, closes act.ID) string {
 	text := m.remedy(o)
 	if text == "" || o.Remedy == offer.OtherNode {
 		return text

@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // TestNothingIsOfferedThatWouldBeRefused leads clusters into random states. In each state it accepts one offer: a key that
@@ -47,14 +48,14 @@ func (s *screen) disturb(r *rand.Rand) {
 func (s *screen) acceptOffer(r *rand.Rand) string {
 	var offers [][]string
 	for _, name := range strings.Fields("step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
-		if s.m.offersKey(name) {
+		if s.m.offersKey(s.m.named(name).id) {
 			offers = append(offers, s.m.named(name).firstKey())
 		}
 	}
-	if s.m.offersKey("undo") && s.m.at < 100 { // it repeats all steps
+	if s.m.offersKey(act.Undo) && s.m.at < 100 { // it repeats all steps
 		offers = append(offers, []string{"u"})
 	}
-	if s.m.offersKey("put") {
+	if s.m.offersKey(act.Put) {
 		offers = append(offers, []string{"p", "enter", "enter"})
 	}
 	addItems := func(key string, items []item) {

@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
 )
 
@@ -70,7 +71,7 @@ func togglePlay(m *Model) {
 func (m *Model) startPlaying() {
 	m.play.Start(m.replays())
 	m.selectForPlaying(m.view())
-	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.keyOf("play"), m.keyOf("step"))}
+	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.keyOf(act.Play), m.keyOf(act.Step))}
 }
 
 // pauseLab pauses the player if it works, and says so. A live cluster goes on.
@@ -99,7 +100,7 @@ func (labMode) playNext(m *Model) {
 			m.holdResult()
 		case m.play.Replays() && !m.past():
 			m.play.Pause()
-			m.showNote(cmp.Or(m.Say(m.mode.traits().newest), m.F("this is the newest step; %s runs new steps", m.keyOf("play"))))
+			m.showNote(cmp.Or(m.Say(m.mode.traits().newest), m.F("this is the newest step; %s runs new steps", m.keyOf(act.Play))))
 			m.tell(before)
 		default:
 			m.tell(before)

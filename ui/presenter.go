@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // presenter is the role of a local user whose visible screen a class follows.
@@ -27,8 +28,8 @@ func (p *presenter) program(ctx context.Context, s *screens, options ...tea.Prog
 
 func (p *presenter) equip(m *Model) {
 	p.localUser.equip(m)
-	m.supply("class", func(m *Model) { m.overlay = &menu{title: p.hall.Join, items: p.classItems} })
-	m.named("class").caption = func(m *Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") }
+	m.supply(act.Class, func(m *Model) { m.overlay = &menu{title: p.hall.Join, items: p.classItems} })
+	m.row(act.Class).caption = func(m *Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") }
 }
 
 func (p *presenter) accept(*Model, tea.KeyMsg) bool {

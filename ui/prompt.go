@@ -17,6 +17,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/prompt"
 	"raftviz/ui/internal/raftexample"
 )
@@ -35,9 +36,9 @@ type promptLine struct {
 
 func (p *promptLine) key(m *Model, k tea.KeyMsg) {
 	switch action := m.actionIn(p.place, k); action {
-	case "run", "keep", "close", "cancel":
+	case act.PromptRun, act.FilterKeep, act.PromptClose, act.FilterCancel:
 		m.overlay = p.covers
-		p.done(p.Input.Value(), action == "run" || action == "keep")
+		p.done(p.Input.Value(), action == act.PromptRun || action == act.FilterKeep)
 	default:
 		p.Key(action, k)
 		p.Hint = p.changed(p.Input.Value())

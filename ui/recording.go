@@ -22,6 +22,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/link"
 )
 
@@ -126,7 +127,7 @@ func (*Recording) wayBack(*Model) action { return nil }
 
 func (*Recording) whyFixed(m *Model) string {
 	if whyNoRepair(m) == "" {
-		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.keyOf("repair"))
+		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.keyOf(act.Repair))
 	}
 	return m.T("this is a recording, which cannot be changed")
 }
@@ -183,7 +184,7 @@ func (r *Recording) model(palette *grid.Palette) *Model {
 		first = fmt.Sprintf("goto %d", r.report.Steps[0])
 	}
 	m := newModel(r.session, palette, first)
-	m.mode, m.page, m.hidden = r, frame.ReportPage, "view-inside"
+	m.mode, m.page, m.hidden = r, frame.ReportPage, act.View(frame.InsidePage)
 	if r.report.None {
 		m.page = frame.SpaceTimePage
 	}
@@ -238,7 +239,7 @@ func (r *Recording) start(m *Model, lines []string) {
 	m.begin(lines[0], func(outcome) {
 		m.status = frame.Status{}
 		if len(r.report.Incidents) > 0 {
-			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.keyOf("inspect"), m.keyOf("view-report"))
+			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.keyOf(act.Inspect), m.keyOf(act.View(frame.ReportPage)))
 		}
 	})
 }

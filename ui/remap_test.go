@@ -12,6 +12,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/config"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
 )
 
@@ -79,7 +81,7 @@ func TestALessonShowsRemappedKeys(t *testing.T) {
 // Sentences of the views name keys with calls of Key(action, key). The test finds the calls in the
 // source, and checks that the key is a default key of the action.
 func TestSentencesNameTheDefaultKeys(t *testing.T) {
-	call := regexp.MustCompile(`\.Key\("([^"]+)", "([^"]+)"\)`)
+	call := regexp.MustCompile(`\.Key(?:\(|If\([^"\n]*)"([^"]+)", "([^"]+)"\)`)
 	actions, found := Actions(), 0
 	check := func(path string) {
 		text, err := os.ReadFile(path)
@@ -142,11 +144,11 @@ func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, hidden := range []string{"view-report", "view-inside"} {
+			for _, hidden := range []act.ID{act.View(frame.ReportPage), act.View(frame.InsidePage)} {
 				m := newKeymap(&lang.English)
 				m.hidden = hidden
 				m.remap(c.Keys)
-				if got := m.actionIn(onMain, config.Press(key)); got != "redraw" {
+				if got := m.actionIn(onMain, config.Press(key)); got != act.Redraw {
 					t.Errorf("%q does %q, want redraw", key, got)
 				}
 			}

@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/engine"
 )
 
@@ -104,7 +105,7 @@ func (s *screens) show(o Options) error {
 		return below.close()
 	}
 	if limit := below.role.rights().screens; len(s.open) >= limit {
-		return cmp.Or(m.close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.keyOf("quit")))
+		return cmp.Or(m.close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.keyOf(act.Quit)))
 	}
 	below.play.Pause()
 	m.below = below

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // search decides which events the screen lists.
@@ -55,16 +56,16 @@ func (m *Model) searchMore() {
 	if more {
 		m.async(func() tea.Msg { return func() {} })
 	}
-	if act := m.awaited; act != nil && m.running == nil {
+	if do := m.awaited; do != nil && m.running == nil {
 		m.awaited = nil
-		act(m)
+		do(m)
 	}
 }
 
 // await repeats an action after each part of the search, because the search has not found enough for it yet.
 // The next key or click cancels this.
-func (m *Model) await(act action) {
-	m.awaited = act
+func (m *Model) await(do action) {
+	m.awaited = do
 	m.showNote(m.F("searching… %d%%", m.found.Done(m.trace.len)))
 }
 
@@ -89,7 +90,7 @@ func toMatch(by int) action {
 func whyNoMatch(by int) reason {
 	return func(m *Model) string {
 		if m.found == nil {
-			return m.F("no filter is set; %s sets one", m.keyOf("filter"))
+			return m.F("no filter is set; %s sets one", m.keyOf(act.Filter))
 		}
 		step, known := m.found.Next(m.at, by, m.trace.len)
 		switch {
@@ -136,7 +137,7 @@ func followItems(f *frame.Frame, t frame.Item) []item {
 			m.showEvents()
 			f, _ := filter.ParseIn(m.view(), whole()) // the text is a valid filter
 			m.setFilter(f)
-			m.showNote(m.F("following %s; %s shows all events again", text, m.keyOf("follow")))
+			m.showNote(m.F("following %s; %s shows all events again", text, m.keyOf(act.Follow)))
 		}
 		items = append(items, item{key: key, does: does, about: "/" + text, act: filterBy})
 	}

@@ -3,6 +3,7 @@ package ui
 import (
 	"raftviz/cluster"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/views/ready"
 )
 
@@ -38,6 +39,6 @@ func (m *Model) takeStack(out outcome) bool {
 		return false
 	}
 	m.focus[m.page] = frame.SourcePane
-	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.keyOf("down"), m.keyOf("up"))}
+	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.keyOf(act.Down), m.keyOf(act.Up))}
 	return true
 }

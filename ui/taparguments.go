@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/act"
 )
 
 // This file lets the user choose the arguments of a command by taps.
@@ -100,7 +101,7 @@ func putMenu(m *Model, via string) item {
 			items = append(items, item{does: key + "=" + value, line: "put " + key + " " + value + via})
 		}
 	}
-	return submenu(m, m.tapLabel("put"), append(items, typedItem(m, "put "))...)
+	return submenu(m, m.tapLabel(act.Put), append(items, typedItem(m, "put "))...)
 }
 
 // readMenu offers both kinds of reads. via is the end of their commands.
@@ -111,7 +112,7 @@ func readMenu(m *Model, via string) item {
 			item{does: m.F("%s from its own store", key), line: "get " + key + via},
 			item{does: m.F("%s with ReadIndex", key), line: "read " + key + via})
 	}
-	return submenu(m, m.tapLabel("get"), append(items, typedItem(m, "get "))...)
+	return submenu(m, m.tapLabel(act.Get), append(items, typedItem(m, "get "))...)
 }
 
 // linkEndings returns the nodes to which a node has links, and the links that are cut, as words of commands.

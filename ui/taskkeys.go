@@ -7,15 +7,16 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // This file has the keys, buttons and words of a task.
 
 func (l *lessonMode) supplyTaskKeys(km *keymap) {
-	km.supply("lesson-hint", l.hint, whyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved)
-	km.supply("lesson-again", func(m *Model) { l.startAgain(m, func() {}) }, whyBusy, l.whyNoTask)
-	km.supply("lesson-solution", l.playSolution, whyBusy, l.whyNoOpenTask)
-	km.supply("lesson-skip", l.leaveTask, whyBusy, l.whyNoTask)
+	km.supply(act.LessonHint, l.hint, whyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved)
+	km.supply(act.LessonAgain, func(m *Model) { l.startAgain(m, func() {}) }, whyBusy, l.whyNoTask)
+	km.supply(act.LessonSolution, l.playSolution, whyBusy, l.whyNoOpenTask)
+	km.supply(act.LessonSkip, l.leaveTask, whyBusy, l.whyNoTask)
 }
 
 func (l *lessonMode) whyNoTask(m *Model) string {
@@ -35,7 +36,7 @@ func (l *lessonMode) whyStillSolving(m *Model) string {
 	if l.walk.OpenTask() == nil || l.walk.Attempt.Reached && !l.stepped {
 		return ""
 	}
-	return m.F("%s leaves the task", m.keyOf("lesson-skip"))
+	return m.F("%s leaves the task", m.keyOf(act.LessonSkip))
 }
 
 // taskButtons returns the actions of the shown task, nil for none. They stay while a command runs, so that nothing moves.
@@ -44,34 +45,34 @@ func (r *reader) taskButtons(m *Model) []frame.Hint {
 	if w.Task() == nil {
 		return nil
 	}
-	button := func(action, does string) frame.Hint {
+	button := func(action act.ID, does string) frame.Hint {
 		if m.appearance.touch {
-			return frame.Hint{Key: "[" + does + "]", Action: action}
+			return frame.Hint{Key: "[" + does + "]", Action: action.Name()}
 		}
-		return frame.Hint{Key: m.keyOf(action), Does: does, Action: action}
+		return frame.Hint{Key: m.keyOf(action), Does: does, Action: action.Name()}
 	}
-	hint, undo := button("lesson-hint", m.Within("key", "hint")), button("undo", m.Within("key", "undo"))
-	again, solution := button("lesson-again", m.Within("key", "again")), button("lesson-solution", m.Within("key", "solution"))
+	hint, undo := button(act.LessonHint, m.Within("key", "hint")), button(act.Undo, m.Within("key", "undo"))
+	again, solution := button(act.LessonAgain, m.Within("key", "again")), button(act.LessonSolution, m.Within("key", "solution"))
 	switch {
 	case followedBy(m) != nil:
-		return []frame.Hint{button("try", m.Within("key", "solve it on your own cluster"))}
+		return []frame.Hint{button(act.Try, m.Within("key", "solve it on your own cluster"))}
 	case w.Ran:
-		return []frame.Hint{button("lesson-again", m.Within("key", "try it"))}
+		return []frame.Hint{button(act.LessonAgain, m.Within("key", "try it"))}
 	case w.Attempt.Reached:
-		return []frame.Hint{undo, again, solution, button("lesson-skip", m.Within("key", "next"))}
+		return []frame.Hint{undo, again, solution, button(act.LessonSkip, m.Within("key", "next"))}
 	case w.Attempt.Move != "":
 		hint.Does = m.Within("key", "do it")
 	}
-	return []frame.Hint{hint, undo, again, solution, button("lesson-skip", m.Within("key", "skip"))}
+	return []frame.Hint{hint, undo, again, solution, button(act.LessonSkip, m.Within("button", m.row(act.LessonSkip).button))}
 }
 
 // movesInTasks are the actions that the bottom line offers in a task, the most useful first.
-var movesInTasks = []string{"leave", "deliver", "drop", "stage", "restart", "settle", "campaign", "crash", "put", "faults", "next-node", "step", "command"}
+var movesInTasks = []act.ID{act.Leave, act.Deliver, act.Drop, act.Stage, act.Restart, act.Settle, act.Campaign, act.Crash, act.Put, act.Faults, act.NextNode, act.Step, act.Command}
 
 // moveHints returns the hints for the moves that are possible, and that the task allows.
 func moveHints(m *Model) (hints []frame.Hint) {
 	for _, action := range movesInTasks {
-		b := m.named(action)
+		b := m.row(action)
 		isHidden := len(b.keys) == 0 || b.hint.when != nil && !b.hint.when(m)
 		if !isHidden && b.offered(m) && isAllowed(m, b) {
 			hints = append(hints, b.hintNow(m))
@@ -82,7 +83,7 @@ func moveHints(m *Model) (hints []frame.Hint) {
 
 // isAllowed reports whether the open task allows what a key does. The menu of the faults also has their repairs.
 func isAllowed(m *Model, b *binding) bool {
-	if b.name() == "faults" {
+	if b.id == act.Faults {
 		return slices.ContainsFunc(faultItems(m), func(it item) bool { return it.line != "" && m.mode.whyForbidden(m, it.line) == "" })
 	}
 	return m.mode.whyForbidden(m, b.line) == ""
@@ -92,12 +93,12 @@ func (r *reader) awaitsMove(m *Model) bool { return r.walk.OpenTask() != nil && 
 
 func (r *reader) buttons(m *Model) (all []button) {
 	if r.awaitsMove(m) {
-		all = append(all, button{"settle", m.tapLabel("settle")})
+		all = append(all, button{act.Settle.Name(), m.tapLabel(act.Settle)})
 	}
 	if m.running != nil {
 		return append(all, r.mode.buttons(m)...) // in the same place, so that the others do not move
 	}
-	return append(all, button{"lesson-steps", m.Within("button", "lesson")})
+	return append(all, button{act.LessonSteps.Name(), m.Within("button", m.row(act.LessonSteps).button)})
 }
 
 // suggestions returns the values in the solution of the open task, because its goal can name them.
@@ -129,7 +130,7 @@ func (r *reader) whyForbidden(m *Model, line string) string {
 
 // press lets the page's buttons act on the cluster while the reader solves a task.
 func (l *lessonMode) press(m *Model, button string) {
-	if button == "step" && l.whyStillSolving(m) != "" || button == "replay" && l.walk.OpenTask() != nil {
+	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == replayButton && l.walk.OpenTask() != nil {
 		labMode{}.press(m, button)
 	} else {
 		l.reader.press(m, button)
@@ -140,11 +141,11 @@ func (l *lessonMode) words() []word {
 	if l.walk.Task() == nil {
 		return l.reader.words()
 	}
-	ofKey := func(name string, about say.Word) word {
-		return word{name: name, about: about, run: func(m *Model, _ []string) { m.named("lesson-" + name).perform(m) }}
+	ofKey := func(id act.ID, name string, about say.Word) word {
+		return word{name: name, about: about, run: func(m *Model, _ []string) { m.row(id).perform(m) }}
 	}
 	return slices.Concat(l.reader.words(), []word{
-		ofKey("hint", say.Word("show the next hint")), ofKey("again", say.Word("start the task again")),
-		ofKey("solution", say.Word("play the solution")), ofKey("skip", say.Word("go to the step after the task")),
+		ofKey(act.LessonHint, "hint", say.Word("show the next hint")), ofKey(act.LessonAgain, "again", say.Word("start the task again")),
+		ofKey(act.LessonSolution, "solution", say.Word("play the solution")), ofKey(act.LessonSkip, "skip", say.Word("go to the step after the task")),
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/story"
 )
@@ -221,7 +222,7 @@ func (n *narrator) welcome(m *Model) {
 }
 
 func howToStep(m *Model) string {
-	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.keyOf("next-ready"), m.keyOf("step"), m.keyOf("play"))
+	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.keyOf(act.NextReady), m.keyOf(act.Step), m.keyOf(act.Play))
 }
 
 // needsWordOnReady reports whether the narrator may say what a Ready is. It does so before the first election has ended,
@@ -238,9 +239,9 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
 	switch {
 	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
-		return m.F("Ask the nodes (%s and then %s): %s", m.keyOf("command"), m.keyOf("prompt-older-line"), n.question)
+		return m.F("Ask the nodes (%s and then %s): %s", m.keyOf(act.Command), m.keyOf(act.PromptOlderLine), n.question)
 	case scriptEnds && !m.past():
-		return m.F("This is the end: %s and then %s play it from the start.", m.keyOf("first-step"), m.keyOf("play"))
+		return m.F("This is the end: %s and then %s play it from the start.", m.keyOf(act.FirstStep), m.keyOf(act.Play))
 	case m.play.On():
 		return ""
 	case ended && !m.past():
@@ -259,34 +260,34 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 	v := m.view()
 	switch l := v.Links; {
 	case l != nil && len(l.Cut)+len(l.Groups) > 0:
-		return m.F("Press %s and then h to heal every link, and %s to play on.", m.keyOf("faults"), m.keyOf("play"))
+		return m.F("Press %s and then h to heal every link, and %s to play on.", m.keyOf(act.Faults), m.keyOf(act.Play))
 	case whyNoRestart(m) == "":
-		return m.F("Press %s to restart %v, and %s to play on.", m.keyOf("restart"), m.nodeToRestart(), m.keyOf("play"))
+		return m.F("Press %s to restart %v, and %s to play on.", m.keyOf(act.Restart), m.nodeToRestart(), m.keyOf(act.Play))
 	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
 		return afterFirstPut(m)
-	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey("crash"):
+	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey(act.Crash):
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
-			m.keyOf("first-step"), m.keyOf("play"), m.keyOf("crash"), m.selected, m.keyOf("home-screen"))
-	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey("members"):
-		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf("members"), m.keyOf("home-screen"))
-	case !m.offersKey("put"):
+			m.keyOf(act.FirstStep), m.keyOf(act.Play), m.keyOf(act.Crash), m.selected, m.keyOf(act.HomeScreen))
+	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(act.Members):
+		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf(act.Members), m.keyOf(act.HomeScreen))
+	case !m.offersKey(act.Put):
 		return howToStep(m)
 	case m.selected == v.Leader() && !routine:
 		return sentences(n.hints.once(m.at, m.T("In its log, each box is an entry with its term, and a committed entry is filled.")),
-			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf("put"), m.keyOf("crash"), m.keyOf("home-screen")))
+			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf(act.Put), m.keyOf(act.Crash), m.keyOf(act.HomeScreen)))
 	}
-	return m.F("Press %s to write a key, or %s for what to do next.", m.keyOf("put"), m.keyOf("home-screen"))
+	return m.F("Press %s to write a key, or %s for what to do next.", m.keyOf(act.Put), m.keyOf(act.HomeScreen))
 }
 
 // afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
 func afterFirstPut(m *Model) string {
 	happened := func(k moment.Kind) bool { return m.summary.Count(k, 0, m.at+1) > 0 }
 	switch {
-	case !m.offersKey("members"):
+	case !m.offersKey(act.Members):
 	case !happened(moment.Configured):
-		return m.F("Press %s to add or remove a member.", m.keyOf("members"))
-	case !happened(moment.Snapshotted) && m.offersKey("snapshot"):
-		return m.F("Press %s for the members, or %s for a snapshot.", m.keyOf("members"), m.keyOf("snapshot"))
+		return m.F("Press %s to add or remove a member.", m.keyOf(act.Members))
+	case !happened(moment.Snapshotted) && m.offersKey(act.Snapshot):
+		return m.F("Press %s for the members, or %s for a snapshot.", m.keyOf(act.Members), m.keyOf(act.Snapshot))
 	}
 	return ""
 }

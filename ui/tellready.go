@@ -3,6 +3,7 @@ package ui
 import (
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/story"
 )
 
@@ -34,7 +35,7 @@ func (m *Model) readyCaption() string {
 		if s.NewReady() == nil || !m.pinned {
 			return ""
 		}
-		return m.F("%v has taken a Ready, but the screen stays on %v. Press %s to see it.", s.Node, shown, m.keyOf("follow-node"))
+		return m.F("%v has taken a Ready, but the screen stays on %v. Press %s to see it.", s.Node, shown, m.keyOf(act.FollowNode))
 	}
 	steps := frame.ReadySteps(m.trace.step, s.Node, m.trace.oldest, at)
 	if len(steps) == 0 {

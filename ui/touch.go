@@ -2,9 +2,9 @@ package ui
 
 import (
 	"cmp"
-	"slices"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/walkthrough"
 )
 
@@ -18,16 +18,9 @@ const (
 	actionsButton  = "actions"
 	viewButton     = "view"
 	keyboardButton = "keyboard"
+	replayButton   = "replay"
+	shareButton    = "share"
 )
-
-// fixedButtons returns the labels of the buttons in index.html, by the actions for which they stand.
-func fixedButtons(m *Model) map[string]string {
-	step, back := m.Within("button", "step"), m.Within("button", "back")
-	return map[string]string{
-		"step": step, "lesson-next": step, "back": back, "lesson-back": back,
-		"home-screen": m.Within("button", "home"), "next-ready": m.Within("button", "next Ready"), "play": m.Within("button", "play / pause"),
-	}
-}
 
 // touchButtons returns the row of buttons that depends on what the frame shows. It is nil without a touch screen.
 func touchButtons(m *Model, f *frame.Frame) []button {
@@ -43,11 +36,7 @@ func touchButtons(m *Model, f *frame.Frame) []button {
 	return append(all, m.mode.buttons(m)...)
 }
 
-func (labMode) buttons(m *Model) []button { return []button{{"leave", m.keyOf("leave")}} }
-
-// dialogButtons are the actions of overlays that need a button. Taps and swipes do the others.
-var dialogButtons = []string{"play", "go-there", "menu-close", "dialog-close", "dialog-copy", "search-cancel",
-	"form-enter", "form-close", "prompt-run", "prompt-close", "filter-keep", "filter-cancel"}
+func (labMode) buttons(m *Model) []button { return []button{{act.Leave.Name(), m.keyOf(act.Leave)}} }
 
 func overlayButtons(m *Model, f *frame.Frame) (all []button) {
 	hints := f.Keys
@@ -58,7 +47,7 @@ func overlayButtons(m *Model, f *frame.Frame) (all []button) {
 		all = append(all, button{keyboardButton, m.Within("button", "keyboard")})
 	}
 	for _, h := range hints {
-		if slices.Contains(dialogButtons, h.Action) {
+		if b := m.named(h.Action); b != nil && b.overlayButton {
 			all = append(all, button{h.Action, h.Does})
 		}
 	}
@@ -68,23 +57,32 @@ func overlayButtons(m *Model, f *frame.Frame) (all []button) {
 // useTouch makes the screen one for fingers. From then on, its texts name buttons instead of keys.
 func useTouch(m *Model) {
 	m.appearance.touch, m.buttons = true, map[string]string{}
-	menus := map[string][]string{m.Within("button", "actions"): clusterActions, m.Within("button", "view"): viewActions, m.Within("button", "node"): nodeActions}
-	for menu, actions := range menus {
-		for _, action := range actions {
-			m.buttons[action] = "[" + menu + " › " + m.tapLabel(action) + "]"
+	for i := range m.keys {
+		if name := m.keys[i].touchName(m); name != "" {
+			m.buttons[m.keys[i].id.Name()] = name
 		}
 	}
-	for action, label := range fixedButtons(m) {
-		m.buttons[action] = "[" + label + "]"
+}
+
+// touchName returns how texts name an action on a touch screen, "" if they name its key.
+func (b *binding) touchName(m *Model) string {
+	switch {
+	case b.gesture != "":
+		return m.Within("button", b.gesture)
+	case b.button != "":
+		return "[" + m.Within("button", b.button) + "]"
 	}
-	m.buttons["lesson-steps"] = "[" + m.Within("button", "lesson") + "]"
-	m.buttons["lesson-skip"] = "[" + m.Within("key", "skip") + "]"
-	m.buttons["lesson-checks"] = m.Within("button", "tap to")
-	m.buttons["lesson-read-on"], m.buttons["lesson-read-back"] = m.Within("button", "swipe"), m.Within("button", "swipe")
+	titles := []string{ofCluster: m.Within("button", "actions"), ofView: m.Within("button", "view"), ofNode: m.Within("button", "node")}
+	for menu, title := range titles {
+		if b.taps[menu] > 0 {
+			return "[" + title + " › " + m.tapLabel(b.id) + "]"
+		}
+	}
+	return ""
 }
 
 // keysInLessons are the keys that are never a word of another kind in the text of a lesson, with their actions.
-var keysInLessons = map[string]string{"space": "lesson-next", "backspace": "lesson-back"}
+var keysInLessons = map[string]string{"space": act.LessonNext.Name(), "backspace": act.LessonBack.Name()}
 
 // lessonWords returns the words of a span of a lesson for this screen.
 func (m *Model) lessonWords(s walkthrough.Span) string {

@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -118,9 +119,11 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	chinese := fixedButtons(&Model{Language: lang.Of("zh")})
-	for action, label := range fixedButtons(&Model{}) {
-		if want := fmt.Sprintf(`data-zh="%s">%s</button>`, chinese[action], label); !strings.Contains(string(page), want) {
+	for _, b := range keyTable() {
+		if b.button == "" || b.id == act.LessonSteps || b.id == act.LessonSkip { // the lesson supplies these two
+			continue
+		}
+		if want := fmt.Sprintf(`data-zh="%s">%s</button>`, lang.Chinese.Within("button", b.button), b.button); !strings.Contains(string(page), want) {
 			t.Errorf("the page has no %s", want)
 		}
 	}
@@ -129,7 +132,7 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 // buttonNames returns all names of buttons that a lesson can use.
 func buttonNames(m *Model) []string {
 	view := m.Within("button", "view")
-	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.tapLabel("back") + "]"}
+	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.tapLabel(act.Back) + "]"}
 	for _, name := range m.buttons {
 		names = append(names, name)
 	}

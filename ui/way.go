@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // wayPager shows the script that the command "can" has found. The key that plays a cluster plays the script.
@@ -28,7 +29,7 @@ func (m *Model) offerWay(out outcome) {
 }
 
 func (p *wayPager) key(m *Model, k tea.KeyMsg) {
-	if p.Searching() || m.actionIn(onMain, k) != "play" {
+	if p.Searching() || m.actionIn(onMain, k) != act.Play {
 		p.pager.key(m, k)
 		return
 	}
@@ -42,7 +43,7 @@ func (p *wayPager) show(m *Model, f *frame.Frame) {
 	if p.pager.show(m, f); p.Searching() {
 		return
 	}
-	play := frame.Hint{Key: m.keyOf("play"), Does: m.Within("key", "play it on a branch"), Action: "play"}
+	play := frame.Hint{Key: m.keyOf(act.Play), Does: m.Within("key", "play it on a branch"), Action: act.Play.Name()}
 	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, play)
 }
 

@@ -1,6 +1,6 @@
 // Package dialog has the dialogs of the screen: a pager for long texts, and the form for a put.
 //
-// A dialog changes only itself. It gets each key together with the name of its action in the screen's table of keys, "" for
+// A dialog changes only itself. It gets each key together with its action in the screen's table of keys, nil for
 // none, and returns what the screen must do.
 package dialog
 

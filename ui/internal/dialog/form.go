@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/prompt"
 	"raftviz/ui/lang"
 )
@@ -55,9 +56,9 @@ func NewForm(in lang.Language, last Put) *Form {
 }
 
 // Key handles a key press.
-func (fo *Form) Key(action string, k tea.KeyMsg) Result {
+func (fo *Form) Key(action act.ID, k tea.KeyMsg) Result {
 	switch action {
-	case "enter":
+	case act.FormEnter:
 		switch {
 		case fo.Field == putKey:
 			fo.Field++
@@ -66,11 +67,11 @@ func (fo *Form) Key(action string, k tea.KeyMsg) Result {
 		default:
 			return Submitted
 		}
-	case "next-field":
+	case act.FormNextField:
 		fo.Field = (fo.Field + 1) % len(fo.Fields)
-	case "previous-field":
+	case act.FormPreviousField:
 		fo.Field = (fo.Field + len(fo.Fields) - 1) % len(fo.Fields)
-	case "close":
+	case act.FormClose:
 		return Closed
 	default:
 		fd := &fo.Fields[fo.Field]

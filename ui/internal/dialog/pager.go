@@ -8,6 +8,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/prompt"
 	"raftviz/ui/paint"
 )
@@ -70,41 +71,41 @@ func (p *Pager) Shown(size Size) *frame.Dialog {
 }
 
 // Key handles a key press.
-func (p *Pager) Key(size Size, action string, k tea.KeyMsg) Result {
+func (p *Pager) Key(size Size, action act.ID, k tea.KeyMsg) Result {
 	if p.shown.Search != nil {
 		p.typed(size, action, k)
 		return Handled
 	}
-	if p.Rest != nil && (action == "search" || action == "to-the-end") {
+	if p.Rest != nil && (action == act.DialogSearch || action == act.DialogToTheEnd) {
 		*p = *p.Rest
 	}
 	switch action {
-	case "close":
+	case act.DialogClose:
 		return Closed
-	case "copy":
+	case act.DialogCopy:
 		return Copy
-	case "search":
+	case act.DialogSearch:
 		input := prompt.NewInput("")
 		p.shown.Search, p.shown.Match, p.from = &input, nil, p.clamp(size)
-	case "next-place":
+	case act.DialogNextPlace:
 		p.next(size, 1)
-	case "place-before":
+	case act.DialogPlaceBefore:
 		p.next(size, -1)
-	case "down":
+	case act.DialogDown:
 		p.Move(size, 1)
-	case "up":
+	case act.DialogUp:
 		p.Move(size, -1)
-	case "page-down":
+	case act.DialogPageDown:
 		p.Move(size, size.Rows-1)
-	case "page-up":
+	case act.DialogPageUp:
 		p.Move(size, 1-size.Rows)
-	case "right":
+	case act.DialogRight:
 		p.shown.Left = max(min(p.shown.Left+sideways, frame.Widest(p.Lines(size.Width))-size.Width), 0)
-	case "left":
+	case act.DialogLeft:
 		p.shown.Left = max(p.shown.Left-sideways, 0)
-	case "to-the-top":
+	case act.DialogToTheTop:
 		p.shown.Scroll = 0
-	case "to-the-end":
+	case act.DialogToTheEnd:
 		p.shown.Scroll = len(p.Lines(size.Width))
 	default:
 		return Ignored
@@ -129,11 +130,11 @@ func (p *Pager) clamp(size Size) int {
 
 // typed handles a key while the user types the text to search for. After each key it shows the
 // first match.
-func (p *Pager) typed(size Size, action string, k tea.KeyMsg) {
+func (p *Pager) typed(size Size, action act.ID, k tea.KeyMsg) {
 	switch action {
-	case "keep":
+	case act.SearchKeep:
 		p.shown.Search = nil
-	case "cancel":
+	case act.SearchCancel:
 		p.shown.Scroll, p.shown.Search, p.shown.Match = p.from, nil, nil
 	default:
 		*p.shown.Search = prompt.Edited(*p.shown.Search, k)

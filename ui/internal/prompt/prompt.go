@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // Line is a line of text with its possible completions.
@@ -34,18 +35,18 @@ func New(sign, text string, c Completer, h *History) *Line {
 	return l
 }
 
-// Key handles a key. action is its name in the table of keys, "" if it edits the text.
-func (l *Line) Key(action string, k tea.KeyMsg) {
+// Key handles a key. action is its ID in the table of keys, nil if it edits the text.
+func (l *Line) Key(action act.ID, k tea.KeyMsg) {
 	switch action {
-	case "older-line":
+	case act.PromptOlderLine:
 		l.recall(1)
 		return
-	case "newer-line":
+	case act.PromptNewerLine:
 		l.recall(-1)
 		return
-	case "complete":
+	case act.PromptComplete, act.FilterComplete:
 		l.choose(1)
-	case "complete-back":
+	case act.PromptCompleteBack, act.FilterCompleteBack:
 		l.choose(-1)
 	default:
 		l.Input, l.Chosen = Edited(l.Input, k), -1

@@ -24,8 +24,6 @@ var roots = []string{"cmd", "ui", "cluster", "walkthrough"}
 var calls = map[string][]int{
 	"T": {0}, "Within": {1}, "Plural": {1}, "say.Word": {0}, "say.Join": {1},
 	"Head": {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10}, // the headings of a table
-	// package ui: the table of keys
-	"on": {2, 3}, "in": {3}, "inLesson": {2}, "inLive": {0, 1}, "replaying": {0, 1}, "notLive": {0},
 }
 
 // formats has the functions and methods with a format of the catalogue, and its position.
@@ -37,8 +35,11 @@ var formats = map[string]int{
 	"errorf": 0, // package disk
 }
 
-// contexts has the functions whose texts are translated with Within, and the context that they use.
-var contexts = map[string]string{"on": "key", "in": "key", "inLesson": "key", "inLive": "key", "replaying": "key", "notLive": "key"}
+// contexts has the fields in the table of keys that are translated with Within, and the context that they use.
+var contexts = map[string]string{
+	"binding.does": "key", "binding.more": "key", "binding.notInLive": "key", "help.does": "key", "help.more": "key",
+	"binding.button": "button", "binding.gesture": "button",
+}
 
 // fields has the fields that are texts of the catalogue, by the name of their struct: all fields of type
 // say.Word. declaration fills it.
@@ -178,7 +179,7 @@ func (s *source) call(c *ast.CallExpr) {
 			s.add(text, true)
 		}
 	}
-	context := contexts[name]
+	context := ""
 	if name == "Within" {
 		context, _ = literal(c.Args[0])
 	}
@@ -242,8 +243,11 @@ func (s *source) words(es ...ast.Expr) {
 // structLiteral adds the texts in a literal of a struct.
 func (s *source) structLiteral(name string, c *ast.CompositeLit) {
 	for i, e := range c.Elts {
+		kv, named := e.(*ast.KeyValueExpr)
+		if named {
+			s.addWithin(contexts[name+"."+nameOf(kv.Key)], kv.Value)
+		}
 		for _, f := range fields[name] {
-			kv, named := e.(*ast.KeyValueExpr)
 			value := e
 			if named {
 				value = kv.Value
@@ -257,6 +261,13 @@ func (s *source) structLiteral(name string, c *ast.CompositeLit) {
 				s.add(text, false)
 			}
 		}
+	}
+}
+
+// addWithin adds a string literal with its context. It does nothing without a context.
+func (s *source) addWithin(context string, e ast.Expr) {
+	if text, _ := literal(e); text != "" && context != "" {
+		s.add(Within(context, text), false)
 	}
 }
 

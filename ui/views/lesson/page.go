@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
@@ -138,7 +139,7 @@ func (p *page) commands(sign string) {
 		count := p.Plural(len(lines), "1 command", "%d commands")
 		p.rows = append(p.rows, row{
 			pieces: []paint.Piece{paint.In(paint.Accent, sign), paint.Label(count + " · "), paint.In(paint.Key, p.CommandsKey), paint.Label(" " + p.Within("key", "show"))},
-			item:   frame.Item{Kind: frame.Press, Name: "lesson-checks"},
+			item:   frame.Item{Kind: frame.Press, Name: act.LessonChecks.Name()},
 		})
 		p.enlarge(len(p.rows) - 1)
 	case p.loose:
@@ -257,7 +258,7 @@ func (p *page) question() {
 		key := fmt.Sprint(i + 1)
 		p.wrap(mark+key+" ", p.pieces(o.Text, style)...)
 		for r := from; r < len(p.rows) && !p.Ran; r++ {
-			p.rows[r].item = frame.Item{Kind: frame.Press, Name: "lesson-answer-" + key}
+			p.rows[r].item = frame.Item{Kind: frame.Press, Name: act.Answer(i + 1).Name()}
 		}
 		p.enlarge(from)
 	}
