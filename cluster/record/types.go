@@ -59,8 +59,8 @@ type Message struct {
 	From    ID      `json:"from" expr:"from" doc:"its sender"`
 	To      ID      `json:"to" expr:"to" doc:"its receiver"`
 	Term    uint64  `json:"term" expr:"term" doc:"its term"`
-	LogTerm uint64  `json:"logTerm" expr:"logTerm" doc:"the term of the entry at index"`
-	Index   uint64  `json:"index" expr:"index" doc:"in a MsgApp, the index before its entries; in a vote request, the candidate's last index; in a response, the acknowledged index"`
+	LogTerm uint64  `json:"logTerm" expr:"logTerm" doc:"the term of the entry at index, or 0; in a MsgAppResp that rejects, the term at raft's RejectHint"`
+	Index   uint64  `json:"index" expr:"index" doc:"in a MsgApp, the index before its entries; in a vote request, the candidate's last index; in a MsgAppResp, the acknowledged or rejected index; in a MsgReadIndexResp, the read index"`
 	Commit  uint64  `json:"commit" expr:"commit" doc:"its commit index"`
 	Reject  bool    `json:"reject" expr:"reject" doc:"whether the sender rejects the request that it answers"`
 	Entries []Entry `json:"entries" expr:"entries" doc:"its entries"`
@@ -81,7 +81,7 @@ type Entry struct {
 type Node struct {
 	ID                 ID     `json:"id" expr:"id" fact:"-" doc:"its number"`
 	Member             string `json:"member,omitempty" fact:"-" doc:"its ID in hex, as etcd prints it; only for an ID above 9"`
-	Up                 bool   `json:"up" expr:"up" fact:"up" doc:"whether its process runs"`
+	Up                 bool   `json:"up" expr:"up" fact:"up" doc:"whether its process runs and has finished its start"`
 	Remote             bool   `json:"remote,omitempty" expr:"remote" fact:"-" doc:"whether it runs in another process; unless it is watched, only its role, term and learner are known, and the other values are 0 in JSON"`
 	Watched            bool   `json:"watched,omitempty" expr:"watched" fact:"-" doc:"whether it runs in another process that sends its steps to this one"`
 	Silent             bool   `json:"silent,omitempty" expr:"silent" fact:"-" doc:"whether it runs in another process and does not answer"`
@@ -96,8 +96,8 @@ type Node struct {
 	Applied            uint64 `json:"applied" expr:"applied" fact:"applied" doc:"the last index that its store has applied"`
 	First              uint64 `json:"first" expr:"first" fact:"log" doc:"the index of its log's first entry"`
 	Last               uint64 `json:"last" expr:"last" fact:"log" doc:"the index of its log's last entry"`
-	Snapshot           uint64 `json:"snapshot" expr:"snapshot" fact:"disk" doc:"the index of the newest snapshot that it has saved, or 0"`
-	ElectionElapsed    int    `json:"electionElapsed" expr:"electionElapsed" fact:"timers" doc:"raft's electionElapsed: for a follower, the ticks since it last heard from the leader"`
+	Snapshot           uint64 `json:"snapshot" expr:"snapshot" fact:"disk" doc:"the index of the last snapshot that it has saved or loaded, or 0"`
+	ElectionElapsed    int    `json:"electionElapsed" expr:"electionElapsed" fact:"timers" doc:"raft's electionElapsed: the ticks since its timer was reset, for example by the leader, by its vote or by a new term"`
 	ElectionTimeout    int    `json:"electionTimeout" expr:"electionTimeout" fact:"timers" doc:"its randomized election timeout, in ticks"`
 	HeartbeatElapsed   int    `json:"heartbeatElapsed" expr:"heartbeatElapsed" fact:"timers" doc:"for a leader, the ticks since it last sent heartbeats"`
 	Ready              int    `json:"ready" expr:"ready" fact:"ready" doc:"the number of the Ready that it processes now, or 0"`
@@ -109,7 +109,7 @@ type Node struct {
 	Broken             string `json:"broken" expr:"broken" fact:"stages" doc:"the rules that it breaks on purpose, separated by commas"`
 	Loop               string `json:"loop,omitempty" expr:"loop" fact:"stages" doc:"the stages that it runs for each Ready, separated by blanks, or empty; only if this is not the usual loop"`
 	Transferee         ID     `json:"transferee" expr:"transferee" fact:"progress" doc:"the node to which it is transferring its leadership, or 0"`
-	PendingConfIndex   uint64 `json:"pendingConfIndex" expr:"pendingConfIndex" fact:"progress" doc:"for a leader, the index of the last configuration change that may be pending; else 0"`
+	PendingConfIndex   uint64 `json:"pendingConfIndex" expr:"pendingConfIndex" fact:"progress" doc:"for a leader, the highest index at which a configuration change may be pending; else 0"`
 	Raft               string `json:"raft,omitempty" expr:"raft" fact:"stages" doc:"the version of raft that it runs; only if this is not 3.5"`
 	AppendQueue        int    `json:"appendQueue,omitempty" expr:"appendQueue" fact:"stages" doc:"with async=true, the number of MsgStorageAppends that its append thread has not finished"`
 	AppendStage        string `json:"appendStage,omitempty" expr:"appendStage" fact:"stages" doc:"the next stage of its append thread"`
@@ -144,11 +144,11 @@ type Configuration struct {
 type Progress struct {
 	ID              ID     `json:"id" expr:"id" doc:"the member's number"`
 	State           string `json:"state" expr:"state" doc:"probe, replicate or snapshot"`
-	Match           uint64 `json:"match" expr:"match" doc:"the last index that it has acknowledged"`
+	Match           uint64 `json:"match" expr:"match" doc:"the last index that the leader knows it to have"`
 	Next            uint64 `json:"next" expr:"next" doc:"the index of the next entry that the leader sends to it"`
-	PendingSnapshot uint64 `json:"pendingSnapshot" expr:"pendingSnapshot" doc:"the index of the snapshot that the leader is sending to it"`
-	Inflight        int    `json:"inflight" expr:"inflight" doc:"the number of MsgApps that it has not answered yet"`
-	RecentActive    bool   `json:"recentActive" expr:"recentActive" doc:"whether the leader has heard from it since its election; with CheckQuorum, since the last check"`
+	PendingSnapshot uint64 `json:"pendingSnapshot" expr:"pendingSnapshot" doc:"the index of the snapshot that raft has chosen for it; the leader may send a newer one"`
+	Inflight        int    `json:"inflight" expr:"inflight" doc:"in the state replicate, the number of MsgApps with entries that count as unacknowledged"`
+	RecentActive    bool   `json:"recentActive" expr:"recentActive" doc:"whether the leader got a MsgAppResp or MsgHeartbeatResp from it, or added it, since the election or the last quorum check"`
 	Paused          bool   `json:"paused" expr:"paused" doc:"whether the leader sends it no entries now"`
 	Learner         bool   `json:"learner" expr:"learner" doc:"whether it is a learner"`
 }
@@ -161,7 +161,7 @@ type Disk struct {
 	Commit        uint64 `json:"commit" doc:"the saved commit index, which may be only in the WAL's buffer"`
 	BufferedBytes int    `json:"bufferedBytes" doc:"the number of bytes in the WAL's buffer; a crash loses them"`
 	UnsyncedBytes int    `json:"unsyncedBytes" doc:"the number of written bytes that should have been fsynced but were not; a power loss loses them"`
-	Snapshot      uint64 `json:"snapshot" doc:"the index of the newest saved snapshot, or 0"`
+	Snapshot      uint64 `json:"snapshot" doc:"the index of the last snapshot that it has saved or loaded, or 0"`
 }
 
 // View is the whole cluster.

@@ -2,12 +2,14 @@ package glossary
 
 import (
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"unicode"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/lang"
 )
@@ -75,6 +77,34 @@ func TestTermsAreExplainedInChinese(t *testing.T) {
 			t.Errorf("%s: %q is not a Chinese sentence", term.Name, says)
 		}
 		frametest.OnlyTerms(t, says, allowed...)
+	}
+}
+
+// Each script shows a rare case on real nodes. Its comments have the form "# TERM: the words that cover the case".
+func TestTermsCoverWhatTheNodesDo(t *testing.T) {
+	paths, _ := filepath.Glob("testdata/*.raft")
+	if len(paths) == 0 {
+		t.Fatal("the test finds no script")
+	}
+	for _, path := range paths {
+		t.Run(filepath.Base(path), func(t *testing.T) {
+			text, err := os.ReadFile(path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			lines := strings.Split(strings.TrimSpace(string(text)), "\n")
+			for ; strings.HasPrefix(lines[0], "# "); lines = lines[1:] {
+				name, words, _ := strings.Cut(lines[0][2:], ": ")
+				if term, _ := Of(name); !strings.Contains(lang.English.Say(term.InFull()), words) {
+					t.Errorf("the term %s does not say %q", name, words)
+				}
+			}
+			frametest.Of(t, frame.ClusterPage, lines...)
+			if !strings.Contains(lines[0], "raft=") {
+				lines[0] += " raft=3.7"
+				frametest.Of(t, frame.ClusterPage, lines...)
+			}
+		})
 	}
 }
 

@@ -4,15 +4,30 @@ import "raftviz/cluster/say"
 
 // specialCases says what differs for a term in another version, with a setting, or in a rare state. A lesson leaves it out.
 var specialCases = map[string]say.Word{
-	"Term":             "PreVote and CheckQuorum make exceptions.",
-	"MsgAppResp":       "In raft 3.7, a leader also sends one to itself.",
+	"Term":             "PreVote and CheckQuorum make exceptions. A new cluster begins in term 1 without an election.",
+	"MsgAppResp":       "With PreVote or CheckQuorum, it also answers a heartbeat or a MsgApp of an old term, and then only tells the newer term. In raft 3.7, a leader also sends one to itself.",
 	"MsgVoteResp":      "In raft 3.7, a candidate also sends one to itself, which counts when its vote is saved.",
 	"Ready":            "With AsyncStorageWrites, it only passes on the Messages.",
 	"HardState":        "With AsyncStorageWrites, only the Responses wait.",
-	"Ready Entries":    "With AsyncStorageWrites, only the Responses wait.",
+	"Ready Entries":    "A leader may send while it saves them, as etcd does. With AsyncStorageWrites, only the Responses wait.",
 	"CommittedEntries": "After a restart, raft returns those after the snapshot again.",
 	"advance":          "raft 3.7 counts the node's own vote and entries only then.",
 	"quorum":           "In a joint configuration, it is a majority of the old voters and of the new ones.",
+	"disk Snapshot":    "A newer file can exist. A start ignores it if the WAL has no record of it, or has a lower commit index.",
+	"RecentActive":     "Other messages do not count. In that check, the leader counts itself as active.",
+	"heartbeat":        "A heartbeat of an old term resets no timer.",
+	"MsgHeartbeat":     "A heartbeat of an old term resets no timer.",
+	"ElectionElapsed":  "A new term also resets the count, even if the node refuses its vote. So do a voter's timeout, a won or lost election, and the start of a transfer.",
+	"disk HardState":   "The node also fsyncs if the Ready has a snapshot or, with AsyncStorageWrites, if Responses wait for the write.",
+	"save-wal":         "The node also fsyncs if the Ready has a snapshot or, with AsyncStorageWrites, if Responses wait for the write.",
+	"MustSync":         "With AsyncStorageWrites, each write with Responses needs an fsync.",
+	"ReadIndex":        "A new leader postpones a read until it has committed an entry of its term, and uses the commit index of that moment. A leader that is the only voter does not wait.",
+	"follower":         "Only a voter starts an election, and not before it has applied a received snapshot or a committed configuration change.",
+	"ElectionTimeout":  "Only a voter starts an election, and not before it has applied a received snapshot or a committed configuration change.",
+	"MsgTimeoutNow":    "Only a voter starts an election, and not before it has applied a received snapshot or a committed configuration change.",
+	"Commit":           "Voters that join later may still lack the entry. After a restart, the commit index can be lower than before.",
+	"MsgPreVoteResp":   "In raft 3.7, a pre-candidate also sends one to itself.",
+	"State":            "The wait also ends if the application reports that it could not send the snapshot.",
 }
 
 // InFull returns the explanation of the term with its special cases.

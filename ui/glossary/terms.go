@@ -32,7 +32,7 @@ var Terms = []Term{
 	{"Broken", "The node has these faults on purpose. Each of them breaks a rule of the Ready contract.", "raftviz violate; etcd raft/doc.go"},
 	{"Failure", "The node stopped because of this error.", "raftviz"},
 	{"tick", "A tick is raft's unit of time. raft counts all its timeouts in ticks.", "etcd raft/node.go"},
-	{"step", "A step is the smallest change that raftviz shows: one tick of a node, one delivered message, one stage of a Ready, or one request.", "raftviz"},
+	{"step", "A step is the smallest change that raftviz shows, such as one tick of a node, one delivered message, one stage of a Ready, or one request.", "raftviz"},
 	{"event", "An event is something that happened in a step.", "raftviz"},
 	// Messages.
 	{"message", "A message goes from one node to another. raft only creates it. The application sends it, and the network may lose it.", "etcd raftpb/raft.proto"},
@@ -101,8 +101,8 @@ var Terms = []Term{
 	{"Next", "The next index is the index of the first entry that the leader will send to the member.", "Raft fig. 2 nextIndex; etcd tracker/progress.go"},
 	{"Inflight", "This is the number of MsgApps with entries that the leader counts as unacknowledged, in the state \"replicate\". At MaxInflightMsgs or MaxInflightBytes, it sends no more entries.", "etcd raft/tracker/inflights.go"},
 	{"Paused", "The leader sends no entries to the member now. It waits for the answer to a probe, for acknowledgements, or for a snapshot to arrive.", "etcd tracker/progress.go IsPaused"},
-	{"RecentActive", "The leader has heard from the member, or has added it, since the election or the last quorum check. With CheckQuorum, a leader steps down if it has not heard from a quorum.", "etcd tracker/progress.go; thesis §6.2"},
-	{"PendingSnapshot", "The leader is sending a snapshot with this index to the member.", "etcd tracker/progress.go"},
+	{"RecentActive", "The leader got a MsgAppResp or MsgHeartbeatResp from the member, or added it, since the election or the last quorum check. With CheckQuorum, a leader steps down if no quorum is active.", "etcd tracker/progress.go; thesis §6.2"},
+	{"PendingSnapshot", "This is the index of the snapshot that raft has taken from Storage for the member. The application may send a newer one, as raftviz does with raft 3.5.", "etcd tracker/progress.go"},
 	{"configuration", "The configuration says which members vote and which are learners. Each node uses the configuration that it has applied.", "Raft §6; etcd raftpb ConfState"},
 	{"Voters", "The voters elect the leader and commit entries by majority.", "Raft §6"},
 	{"VotersOutgoing", "These are the old voters of a joint configuration. Until it ends, each decision needs a majority of the old voters and of the new voters.", "Raft §6 joint consensus; thesis §4.3"},
@@ -127,7 +127,7 @@ var Terms = []Term{
 	{"disk Commit", "This is the last commit index that the node gave to its WAL. It may be only in the WAL's buffer. Then a crash loses it.", "etcd server/wal"},
 	{"BufferedBytes", "These bytes are saved without an fsync. They are still in the WAL's buffer, and a crash loses them.", "etcd server/wal"},
 	{"UnsyncedBytes", "The operating system has these bytes, but they are not fsynced. They survive a crash of the process, but not a power loss.", "etcd server/wal"},
-	{"disk Snapshot", "This is the index of the newest snapshot file.", "etcd server/etcdserver/api/snap"},
+	{"disk Snapshot", "This is the index of the last snapshot that the node has saved, or has loaded at its start.", "etcd server/etcdserver/api/snap"},
 	{"checksum", "A checksum shows whether a file is damaged. Recovery ignores a snapshot file whose checksum is wrong.", "etcd server/etcdserver/api/snap"},
 	// Clients and safety properties.
 	{"key", "This is a key of the replicated store. Each node has its own copy of the store, with the entries that it has applied.", "Raft §2, §5.3"},
