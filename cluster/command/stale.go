@@ -1,6 +1,8 @@
 package command
 
 import (
+	"iter"
+
 	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -29,25 +31,23 @@ func getsStale(l *cluster.Lab, step int) bool {
 	s := l.Step(step)
 	for i := range s.Events {
 		if e := &s.Events[i]; e.Kind == view.Got {
-			get := e.Subject.(*view.Request)
-			value, index := newestPut(l, get.Key, step)
-			return index > s.View.Node(e.Node).Applied && (!get.Found || get.Value != value)
+			return e.Subject.(*view.Request).MissedPut(s.View.Node(e.Node).Applied, acknowledgedPuts(l, step)) != nil
 		}
 	}
 	return false
 }
 
-// newestPut returns the put of a key with the highest index that was acknowledged before a step. The index is 0 for none.
-func newestPut(l *cluster.Lab, key string, before int) (value string, index uint64) {
-	for step := l.Oldest(); step < before; step++ {
-		for _, e := range l.Step(step).Events {
-			if e.Kind != view.Acknowledged || e.Index <= index {
-				continue
-			}
-			if r := e.Subject.(*view.Request); r.Kind == view.PutRequest && r.Key == key {
-				value, index = r.Value, e.Index
+// acknowledgedPuts returns the puts that were acknowledged before a step.
+func acknowledgedPuts(l *cluster.Lab, before int) iter.Seq[view.AcknowledgedPut] {
+	return func(yield func(view.AcknowledgedPut) bool) {
+		for step := l.Oldest(); step < before; step++ {
+			for _, e := range l.Step(step).Events {
+				r, _ := e.Subject.(*view.Request)
+				isPut := e.Kind == view.Acknowledged && r.Kind == view.PutRequest
+				if isPut && !yield(view.AcknowledgedPut{Put: r, Index: e.Index, Step: step}) {
+					return
+				}
 			}
 		}
 	}
-	return value, index
 }

@@ -183,6 +183,7 @@ func (s *Summary) end(step int, r *view.Request, e *view.Event, fate Fate) {
 	if fate == Acknowledged {
 		o.Term, o.Index, o.AcknowledgedTerm, o.AcknowledgedIndex = e.Term, e.Index, e.Term, e.Index
 		o.Overwritten, o.Why = 0, nil
+		s.highestAcknowledged = max(s.highestAcknowledged, e.Index)
 	} else {
 		o.Why = e.Reason
 	}

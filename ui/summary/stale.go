@@ -1,8 +1,6 @@
 package summary
 
 import (
-	"slices"
-
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -29,38 +27,21 @@ func (s *Summary) markStale(kept *history.Kept, step int, r *view.Request) {
 	if !ok || n == nil || !n.Up || n.Remote && r.Kind == view.ReadRequest {
 		return
 	}
-	s.Operations[i].Stale = s.newerValue(&kept.Step(r.Step).View, r, n.Applied)
+	if n.Applied >= s.highestAcknowledged {
+		return // the usual case needs no search
+	}
+	if put := r.MissedPut(n.Applied, s.acknowledgedPuts); put != nil {
+		newest := view.Request{Kind: r.Kind, Key: r.Key, Value: put.Value, Found: true}
+		s.Operations[i].Stale = say.New("%v had %s", put.Node, newest.Answer())
+	}
 }
 
-// newerValue compares the answer r, from a store at the index applied, with the newest value when the client asked, in
-// the view v. If they differ, it returns a text for Operation.Stale. Otherwise, it returns nil.
-func (s *Summary) newerValue(v *view.View, r *view.Request, applied uint64) *say.Text {
-	newest, holder := *r, r.Node
-	for _, n := range v.Nodes {
-		if n.Up && n.Applied > applied {
-			applied, holder = n.Applied, n.ID
-			newest.Value, newest.Found = n.KV.Get(r.Key)
+func (s *Summary) acknowledgedPuts(yield func(view.AcknowledgedPut) bool) {
+	for i := range s.Operations {
+		o := &s.Operations[i]
+		isPut := o.Fate == Acknowledged && o.Kind == view.PutRequest
+		if isPut && !yield(view.AcknowledgedPut{Put: o.Request, Index: o.AcknowledgedIndex, Step: o.End}) {
+			return
 		}
 	}
-	if o := s.acknowledgedAfter(v, r.Key, applied); o != nil {
-		newest.Value, newest.Found, holder = o.Value, true, o.Node
-	}
-	if newest == *r {
-		return nil
-	}
-	return say.New("%v had %s", holder, newest.Answer())
-}
-
-// acknowledgedAfter returns the last put of a key that was acknowledged with an entry after an index, nil for none. The
-// node that applied it can have gone down since.
-func (s *Summary) acknowledgedAfter(v *view.View, key string, index uint64) (last *Operation) {
-	if index >= v.Committed.Index {
-		return nil
-	}
-	for i, o := range slices.Backward(s.OperationsUpTo(v.Step)) {
-		if o.Key == key && o.AcknowledgedIndex > index && o.FateAt(v.Step) == Acknowledged {
-			last, index = &s.Operations[i], o.AcknowledgedIndex
-		}
-	}
-	return last
 }

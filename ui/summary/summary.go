@@ -41,6 +41,8 @@ type Summary struct {
 	// steps is the number of the next step to read. oldest is the oldest step that the
 	// cluster still has.
 	steps, oldest int
+	// highestAcknowledged is the highest AcknowledgedIndex of all operations.
+	highestAcknowledged uint64
 }
 
 // term is a term with the first step in which a node had this term.
