@@ -103,7 +103,7 @@ func (s Settings) timing() *view.Timing {
 		Election: s.Election, Heartbeat: s.Heartbeat, PreVote: s.PreVote, CheckQuorum: s.CheckQuorum, Delay: s.Delay,
 		UncommittedBytes: s.Uncommitted, CommittedBytes: cmp.Or(s.CommittedSize, s.MessageSize), MessageBytes: s.MessageSize,
 		Inflight: s.Inflight, InflightBytes: s.InflightBytes, StepDown: s.StepDown, NoValidation: s.NoValidation, Linger: s.Linger,
-		Snapshot: s.Snapshot,
+		Snapshot: s.Snapshot, NoForwarding: s.NoForwarding,
 	}
 }
 

@@ -126,21 +126,21 @@ func (n *Node) ignoresTransfer(to view.NodeID, term uint64) *say.Text {
 	return nil
 }
 
-// cannotCampaign returns the reason why raft will not start an election (promotable and hup in raft.go), nil if it will.
+// cannotCampaign returns the reason why raft will not start an election on a follower, nil if it will.
 func (n *Node) cannotCampaign() *say.Text {
-	s := &n.seen
-	change := s.log.NextConfChange(n.raftApplied() + 1)
-	snapshot, _ := n.raw.UnstableSnapshot()
-	switch {
-	case snapshot != 0 && n.threads != nil && n.applied >= snapshot:
-		return say.New("%v has applied a snapshot, but its append thread has not told raft yet", n.cfg.ID)
-	case snapshot != 0:
+	state, _ := n.deciding()
+	state.Role = view.Follower // a MsgTimeoutNow can have a higher term
+	switch state.DeniesCampaign() {
+	case view.DeniedBySnapshot:
+		if n.threads != nil && n.applied >= state.Log.Compacted {
+			return say.New("%v has applied a snapshot, but its append thread has not told raft yet", n.cfg.ID)
+		}
 		return say.New("%v must apply a snapshot first", n.cfg.ID)
-	case slices.Contains(s.config.Learners, n.cfg.ID):
+	case view.DeniedAsLearner:
 		return n.withUnapplied(say.New("%v is a learner", n.cfg.ID))
-	case change != 0 && change <= s.commit && (s.config.Has(n.cfg.ID) || change > n.applied):
+	case view.DeniedByChange:
 		return say.New("%v must apply configuration changes first", n.cfg.ID)
-	case !s.config.Has(n.cfg.ID):
+	case view.DeniedAsOutsider:
 		return n.withUnapplied(say.New("%v is not in the configuration that it has applied", n.cfg.ID))
 	}
 	return nil
@@ -158,6 +158,3 @@ func (n *Node) withUnapplied(reason *say.Text) *say.Text {
 func (n *Node) unappliedChange() *raftpb.Entry {
 	return n.seen.log.Entry(n.seen.log.NextConfChange(n.applied + 1))
 }
-
-// raftApplied returns the applied index as raft knows it. raft learns it from Advance.
-func (n *Node) raftApplied() uint64 { return n.raw.BasicStatus().Applied }

@@ -136,7 +136,8 @@ type Node struct {
 	// userTimeout is the election timeout that a user has set.
 	userTimeout timeout
 	seen        observed
-	outlines    outlines
+	outlines    recent[view.Waiting]
+	backlogs    recent[view.Backlog]
 	fitting     fitting
 	events      []view.Event
 }

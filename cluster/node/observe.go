@@ -161,7 +161,7 @@ func (n *Node) View(v *view.Node) {
 		Term:             s.term, Commit: s.commit, Applied: n.applied,
 		Log: s.log, KV: n.store.State(), Config: s.config, Progress: s.progress,
 		Transferee: view.NodeID(*n.raft.Transferee), PendingConfIndex: *n.raft.PendingConfIndex, Ready: n.shownReady(), Disk: &s.disk,
-		Overwritten: uint32(s.disk.Last - min(s.saved, s.disk.Last)),
+		Overwritten: uint32(s.disk.Last - min(s.saved, s.disk.Last)), Backlog: n.backlog(),
 	}
 	if s.waiting || n.owesAdvance && n.readyView == nil {
 		v.Waiting = n.waiting()

@@ -11,25 +11,51 @@ import (
 	"raftviz/cluster/view"
 )
 
+// backlog reads raft's backlog. The result is immutable.
+func (n *Node) backlog() *view.Backlog {
+	snapshot, _ := n.raw.UnstableSnapshot()
+	stored, _ := n.storage.LastIndex() // MemoryStorage returns no error
+	b := view.Backlog{
+		Unapplied: n.seen.commit - *n.raft.Applied, Unstored: int64(n.seen.log.Last() - stored),
+		UncommittedBytes: *n.raft.UncommittedSize, Snapshot: snapshot != 0,
+	}
+	if known := n.backlogs.find(func(known *view.Backlog) bool { return *known == b }); known != nil {
+		return known
+	}
+	return n.backlogs.keep(b)
+}
+
+// deciding returns the fields from which package view derives a Denial. Unlike View, it can run during a call into raft.
+func (n *Node) deciding() (view.Node, view.Timing) {
+	s, c := &n.seen, &n.cfg.Raft
+	state := view.Node{
+		ID: n.cfg.ID, Role: s.role, Lead: s.lead, Commit: s.commit, Applied: n.applied, Log: s.log, Config: s.config,
+		Transferee: view.NodeID(*n.raft.Transferee), PendingConfIndex: *n.raft.PendingConfIndex, Backlog: n.backlog(),
+	}
+	return state, view.Timing{UncommittedBytes: c.MaxUncommittedEntriesSize, NoForwarding: c.DisableProposalForwarding}
+}
+
 // dropped replaces raft's error for a dropped proposal or message with one that has the reason.
 // raft has one error for several reasons (stepLeader, stepCandidate and stepFollower in raft.go).
 // It returns nil for nil.
 func (n *Node) dropped(err error) error {
 	s := &n.seen
-	transferee := view.NodeID(*n.raft.Transferee)
 	switch {
 	case errors.Is(err, raft.ErrStepPeerNotFound):
 		return say.Errorf("raft ignored a response from a node that is not in its configuration")
 	case !errors.Is(err, raft.ErrProposalDropped):
 		return err
-	case s.role == view.Follower && s.lead != 0 && n.cfg.Raft.DisableProposalForwarding:
+	}
+	state, timing := n.deciding()
+	switch denial := state.DeniesProposal(&timing, 0); {
+	case denial == view.DeniedForwarding:
 		return say.Errorf("%v does not forward proposals to the leader %v (DisableProposalForwarding)", n.cfg.ID, s.lead)
-	case s.role != view.Leader:
+	case denial == view.DeniedLeaderless:
 		return n.leaderless()
-	case !s.config.Has(n.cfg.ID):
+	case denial == view.DeniedAsOutsider:
 		return say.Errorf("%v leads, but was removed from the configuration, so it takes no proposals", n.cfg.ID)
-	case transferee != 0:
-		return say.Errorf("%v transfers its leadership to %v", n.cfg.ID, transferee)
+	case denial == view.DeniedByTransfer:
+		return say.Errorf("%v transfers its leadership to %v", n.cfg.ID, state.Transferee)
 	case s.commit == s.log.Last() && n.threads != nil:
 		return say.Errorf("%v has too many committed entries that its apply thread has not reported (MaxUncommittedEntriesSize)", n.cfg.ID)
 	case s.commit == s.log.Last(): // raft counts an entry until Advance
@@ -41,15 +67,11 @@ func (n *Node) dropped(err error) error {
 // Accepts reports whether raft would certainly append or forward a proposal of this size, also after the node has
 // processed its Readies.
 func (n *Node) Accepts(bytes int) bool {
-	s := &n.seen
-	if limit := n.cfg.Raft.MaxUncommittedEntriesSize; limit > 0 && *n.raft.UncommittedSize+uint64(bytes) > limit {
-		return false
-	}
-	if s.role != view.Leader {
-		return s.lead != 0 && !n.cfg.Raft.DisableProposalForwarding
-	}
-	// A pending change can remove the leader.
-	return s.config.Has(n.cfg.ID) && *n.raft.Transferee == 0 && *n.raft.PendingConfIndex <= n.applied && len(s.config.Outgoing) == 0
+	state, timing := n.deciding()
+	// raft exempts the first proposal from its limit. A batch of several puts must not use that exception.
+	isTooLarge := timing.UncommittedBytes > 0 && uint64(bytes) > timing.UncommittedBytes
+	mayBeRemoved := state.Role == view.Leader && (state.PendingConfIndex > n.applied || state.Config.Joint())
+	return !isTooLarge && !mayBeRemoved && state.DeniesProposal(&timing, bytes) == view.NoDenial
 }
 
 func (n *Node) leaderless() error {
@@ -67,26 +89,26 @@ func (n *Node) refuseTransfer(to view.NodeID, term uint64) {
 	}
 }
 
-// refuseChange emits the event for a configuration change that raft is about to replace with an empty entry. The
-// reasons are those of stepLeader in raft.go, in the same order.
+// refuseChange emits the event for a configuration change that raft is about to replace with an empty entry.
 func (n *Node) refuseChange() {
 	s, at := &n.seen, n.refusedChange()
 	cc, _ := view.DecodeConfChange(&n.proposal[at]) // raft has decoded it too
 	change := view.SayConfChange(cc)
 	n.proposal[at] = raftpb.Entry{}
-	pending, applied := *n.raft.PendingConfIndex, n.raftApplied()
+	state, timing := n.deciding()
+	pending, applied := state.PendingConfIndex, state.RaftApplied()
 	var why *say.Text
-	switch {
-	case pending > applied && pending == s.inherited:
-		why = say.New("%s is not allowed until the new leader has applied its old entries up to index %d; raft's applied index is %d", change, pending, applied)
-	case pending > applied && pending <= n.applied:
-		why = say.New("%s is not allowed yet: %v has applied the change at index %d, but raft learns this only from %s", change, n.cfg.ID, pending, n.applyReport())
-	case pending > applied:
-		why = say.New("%s is not allowed until the change at index %d is applied; raft's applied index is %d", change, pending, applied)
-	case s.config.Joint():
+	switch denial := state.DeniesChange(&timing, 0, len(cc.AsV2().Changes) == 0); {
+	case denial == view.DeniedInJoint:
 		why = say.New("%s is not allowed in a joint configuration", change)
-	default:
+	case denial == view.DeniedOutsideJoint:
 		why = say.New("%s is allowed only in a joint configuration", change)
+	case pending == s.inherited:
+		why = say.New("%s is not allowed until the new leader has applied its old entries up to index %d; raft's applied index is %d", change, pending, applied)
+	case pending <= n.applied:
+		why = say.New("%s is not allowed yet: %v has applied the change at index %d, but raft learns this only from %s", change, n.cfg.ID, pending, n.applyReport())
+	default:
+		why = say.New("%s is not allowed until the change at index %d is applied; raft's applied index is %d", change, pending, applied)
 	}
 	n.emit(view.ReplacedChangeEvent(n.cfg.ID, s.term, s.log.Last()+1+uint64(at), why))
 }

@@ -8,29 +8,6 @@ import (
 
 // This file describes the next Ready without taking it.
 
-// sharedOutlines is the number of recent outlines that steps can share. A put repeats only a few.
-const sharedOutlines = 8
-
-// outlines has what a node remembers about the Readies that wait.
-type outlines struct {
-	// recent are immutable. next is the index of the one that is replaced next.
-	recent [sharedOutlines]*view.Waiting
-	next   int
-}
-
-// share returns an immutable value that is equal to w.
-func (o *outlines) share(w *view.Waiting) *view.Waiting {
-	for _, known := range o.recent {
-		if known != nil && sameOutline(known, w) {
-			return known
-		}
-	}
-	kept := *w
-	kept.Messages = slices.Clone(w.Messages)
-	o.recent[o.next], o.next = &kept, (o.next+1)%sharedOutlines
-	return &kept
-}
-
 func sameOutline(a, b *view.Waiting) bool {
 	states := a.Soft == b.Soft && a.Hard == b.Hard && a.Snapshot == b.Snapshot
 	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed
@@ -55,13 +32,17 @@ func (n *Node) waiting() *view.Waiting {
 		Repeats:   n.repeats,
 	}
 	if n.owesAdvance {
-		w.Unadvanced = next.Returned - min(n.raftApplied(), next.Returned)
+		w.Unadvanced = next.Returned - min(*n.raft.Applied, next.Returned)
 		w.Panics = next.AwaitsAdvance && n.readyView == nil
 	}
 	if !next.HoldsCommitted {
 		w.Committed = n.committedThatFit(first, s.commit-next.Withheld, next.ApplyingBytes)
 	}
-	return n.outlines.share(&w)
+	if known := n.outlines.find(func(known *view.Waiting) bool { return sameOutline(known, &w) }); known != nil {
+		return known
+	}
+	w.Messages = slices.Clone(w.Messages)
+	return n.outlines.keep(w)
 }
 
 // fitting caches the result of committedThatFit. Committed entries never change, so the next call adds only the new ones.

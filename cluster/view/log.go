@@ -109,8 +109,10 @@ func (l *Log) Term(index uint64) uint64 {
 }
 
 // NextConfChange returns the index of the first configuration change at or after index, 0 if there is none.
-func (l *Log) NextConfChange(index uint64) uint64 {
-	for i := max(index, l.First()); i <= l.Last(); i++ {
+func (l *Log) NextConfChange(index uint64) uint64 { return l.confChangeIn(index, l.Last()) }
+
+func (l *Log) confChangeIn(first, last uint64) uint64 {
+	for i := max(first, l.First()); i <= min(last, l.Last()); i++ {
 		if l.Entry(i).Type != raftpb.EntryNormal {
 			return i
 		}

@@ -69,6 +69,8 @@ type Timing struct {
 	Linger int
 	// Snapshot is the snapshot threshold. A node takes a snapshot when it has applied more entries than this since the last one.
 	Snapshot uint64
+	// NoForwarding is raft's DisableProposalForwarding.
+	NoForwarding bool
 }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no
@@ -245,6 +247,8 @@ type Node struct {
 	// Threads is set while a node with AsyncStorageWrites is up. Ready, Stage and StalledTicks are then those of raft's
 	// lane.
 	Threads *Threads
+	// Backlog is nil unless the node is up, and in the steps of a recording or of another release.
+	Backlog *Backlog
 }
 
 // Unobserved reports whether nothing comes from the node itself: it runs in another process that sends no

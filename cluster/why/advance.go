@@ -7,33 +7,17 @@ import (
 	"raftviz/kv"
 )
 
-// This file derives raft's applied index, which moves only in Advance, and the effects of a Ready loop without Advance.
+// This file derives the effects of a Ready loop without Advance.
 
 func advances(n *view.Node) bool { return !n.Loop.Own || n.Loop.Has(view.Advance) }
 
 // lastAdvanced returns raft's applied index after the node's current Ready. If the loop has no Advance, raft 3.5 returns
 // the committed entries after this index in each Ready. The current Ready can still have the stages of an earlier loop.
 func lastAdvanced(n *view.Node) uint64 {
-	if n.Threads != nil {
-		return lastReported(n)
+	if rd := n.Ready; rd != nil && len(rd.CommittedEntries) > 0 && slices.Contains(rd.Plan, view.Advance) {
+		return rd.CommittedEntries[len(rd.CommittedEntries)-1].Index
 	}
-	if n.Waiting != nil {
-		return n.Commit - n.Waiting.Unapplied - n.Waiting.Unadvanced
-	}
-	if isIdle := n.Up && n.Unknown == 0 && !hasReadyAhead(n) && advances(n); isIdle {
-		return n.Commit // n.Applied can differ from it if the node breaks a rule
-	}
-	if n.Ready == nil || len(n.Ready.CommittedEntries) == 0 {
-		if n.Up && appliesUncommitted(n) {
-			return n.Commit
-		}
-		return n.Applied
-	}
-	entries := n.Ready.CommittedEntries
-	if slices.Contains(n.Ready.Plan, view.Advance) {
-		return entries[len(entries)-1].Index
-	}
-	return entries[0].Index - 1
+	return n.RaftApplied()
 }
 
 // owesAdvance reports whether raft 3.7 waits for the Advance of an earlier Ready. It panics at the next one.
@@ -94,6 +78,6 @@ func hasNoRoomAfter(v *view.View, l *view.Node, index uint64) bool {
 			counted += uint64(len(e.Data))
 		}
 	}
-	smallestPut := uint64(len(kv.Put{Key: "k", Val: "v", ID: 1}.Encode()))
-	return counted > 0 && counted+smallestPut > limit
+	smallestPut := len(kv.Put{Key: "k", Val: "v", ID: 1}.Encode())
+	return !v.Timing.Fits(counted, smallestPut)
 }

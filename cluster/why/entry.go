@@ -142,7 +142,7 @@ func (q *question) takesPuts(l *view.Node) bool {
 	hasAppliedAll := l.Commit == l.Log.Last() && l.Applied == l.Commit
 	isIdle := hasAppliedAll && l.Ready == nil && l.Waiting == nil && threadsRest(l)
 	hasRoom := q.s.Uncommitted == 0 || q.s.Uncommitted >= cluster.Defaults().Uncommitted || isIdle
-	accepts := l.Transferee == 0 && l.Config.Has(l.ID) && hasRoom
+	accepts := hasRoom && l.DeniesProposal(q.v.Timing, 0) == view.NoDenial
 	return accepts && l.StalledTicks == 0 && !l.WaitsForNil
 }
 

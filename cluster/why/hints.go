@@ -64,12 +64,13 @@ func (q *question) tryHeartbeat(l *view.Node) string {
 // takesChange reports whether the leader accepts a change of the members now, and can commit and apply it.
 func (q *question) takesChange() bool {
 	l := q.leader
-	if l == nil || !q.takesPuts(l) || l.Config.Joint() || !appliesChanges(l) {
+	// The change must be valid even if raft does not check that.
+	if l == nil || !q.takesPuts(l) || l.DeniesChange(nil, 0, false) != view.NoDenial || !appliesChanges(l) {
 		return false
 	}
-	hasPendingChange := l.PendingConfIndex > min(l.Applied, l.Commit) || l.Ready != nil || !l.Loop.Has(view.Advance)
+	isBusy := l.Ready != nil || !l.Loop.Has(view.Advance)
 	isChallenged := slices.ContainsFunc(q.v.Nodes, asksForVotes)
-	return !hasPendingChange && !isChallenged && threadsRest(l) && AvailabilityOf(q.v).State == Available
+	return !isBusy && !isChallenged && threadsRest(l) && AvailabilityOf(q.v).State == Available
 }
 
 // tryReplacement returns the commands that remove a member and add a new one. raft accepts the second change only after the

@@ -134,5 +134,5 @@ func (q *question) placeInLanes() (where *say.Text, needed []view.Lane) {
 func (q *question) needsAppendThread() bool {
 	_, isLimited := q.committedLimit()
 	isHeldBack := !q.n.ReadyWaiting || !q.isInWaitingReady()
-	return q.index > lastStable(q.n) || hasUnreportedSnapshot(q.n) || isHeldBack && !isLimited
+	return q.index > lastStable(q.n) || q.n.AwaitsSnapshot() || isHeldBack && !isLimited
 }

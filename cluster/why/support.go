@@ -89,16 +89,16 @@ func (q *question) successors() {
 
 // cannotCampaign says why a node cannot ask for votes now or count its own, nil if it can.
 func (q *question) cannotCampaign(n *view.Node) *say.Text {
-	switch {
+	switch denial := n.DeniesCampaign(); {
 	case n.StalledTicks > 0:
 		return q.v.Obstacle(n.ID, n.ID).Text()
 	case len(n.Config.Voters) == 0:
 		return say.New("%v does not know the members yet, so it cannot ask for votes", n.ID)
 	case !n.Config.IsVoter(n.ID):
 		return say.New("%v is not a voter in the configuration that it has applied, so it cannot ask for votes", n.ID)
-	case hasUnreportedSnapshot(n):
+	case denial == view.DeniedBySnapshot:
 		return say.New("%v cannot ask for votes, because it has not finished applying a snapshot", n.ID)
-	case hasUnadvancedChange(n, n.Log, n.Commit):
+	case denial == view.DeniedByChange:
 		return say.New("%v cannot ask for votes, because it has not finished a Ready with a committed configuration change", n.ID)
 	case !countsItself(n):
 		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", n.ID)

@@ -54,14 +54,6 @@ func unreported(n *view.Node, lane view.Lane) (readies []*view.Ready) {
 	return readies
 }
 
-// lastReported returns the last index that raft knows to be applied on a node with threads.
-func lastReported(n *view.Node) uint64 {
-	if readies := unreported(n, view.ApplyLane); len(readies) > 0 && len(readies[0].CommittedEntries) > 0 {
-		return readies[0].CommittedEntries[0].Index - 1
-	}
-	return n.Applied
-}
-
 // lastStable returns the last index that raft knows to be saved on a node with threads. It returns no committed entry after
 // that one.
 func lastStable(n *view.Node) uint64 {
@@ -85,12 +77,6 @@ func lastTakenEntry(n *view.Node) uint64 {
 	return last
 }
 
-// hasUnreportedSnapshot reports whether raft waits for the append thread to apply a snapshot. It starts no election then.
-func hasUnreportedSnapshot(n *view.Node) bool {
-	inReady := slices.ContainsFunc(unreported(n, view.AppendLane), func(rd *view.Ready) bool { return rd.Snapshot != nil })
-	return inReady || n.Threads != nil && n.Log.Compacted > n.Applied
-}
-
 // lastAppliedInStalls returns the last index up to which a node applies committed entries while its threads are stalled.
 func lastAppliedInStalls(n *view.Node, last uint64) uint64 {
 	switch {
@@ -112,10 +98,10 @@ func campaignsIn(n *view.Node) (ticks int) {
 		change := n.Log.NextConfChange(index + 1)
 		return change != 0 && change <= n.Commit
 	}
-	if hasUnreportedSnapshot(n) || hasChangeAfter(max(lastStable(n), lastReported(n))) {
+	if n.AwaitsSnapshot() || hasChangeAfter(max(lastStable(n), n.RaftApplied())) {
 		ticks = threadStall(n, view.AppendLane)
 	}
-	if hasChangeAfter(lastReported(n)) {
+	if hasChangeAfter(n.RaftApplied()) {
 		ticks = max(ticks, threadStall(n, view.ApplyLane))
 	}
 	return ticks
@@ -161,9 +147,9 @@ func Unsaved(v *view.View, leader *view.Node) view.Obstacle {
 // an entry towards MaxUncommittedEntriesSize until it knows that the entry is applied.
 func RefusesPutsInStall(v *view.View, l *view.Node) view.Lane {
 	switch {
-	case threadStall(l, view.ApplyLane) > 0 && hasNoRoomAfter(v, l, lastReported(l)):
+	case threadStall(l, view.ApplyLane) > 0 && hasNoRoomAfter(v, l, l.RaftApplied()):
 		return view.ApplyLane
-	case threadStall(l, view.AppendLane) > 0 && hasNoRoomAfter(v, l, max(lastStable(l), lastReported(l))):
+	case threadStall(l, view.AppendLane) > 0 && hasNoRoomAfter(v, l, max(lastStable(l), l.RaftApplied())):
 		return view.AppendLane
 	}
 	return view.NoLane

@@ -89,17 +89,12 @@ func (f Finder) joint(n *view.Node) (c Cause) {
 	default:
 		return c
 	}
-	if acceptsChange(l) {
+	const leaveBytes = 2 // an empty ConfChangeV2
+	isUsual := !l.Remote && !l.Loop.Own && l.Broken == 0 && !l.WaitsForNil
+	if isUsual && l.DeniesChange(f.v.Timing, leaveBytes, true) == view.NoDenial {
 		c.Try = "leave-joint"
 	}
 	return c
-}
-
-// acceptsChange reports whether it is certain that a leader's raft has no pending change, and takes a proposal.
-func acceptsChange(l *view.Node) bool {
-	isUsual := !l.Remote && !l.Loop.Own && l.Broken == 0 && !l.WaitsForNil
-	hasReported := l.Ready == nil && (l.Threads == nil || len(l.Threads.Apply.Queue)+len(l.Threads.Responses) == 0)
-	return isUsual && hasReported && l.Transferee == 0 && l.PendingConfIndex <= min(l.Applied, l.Commit)
 }
 
 // ChangeOf returns the fate of the last proposed change that names a node, unless it is committed. The node 0 stands for any.

@@ -3,7 +3,6 @@
 package offer
 
 import (
-	"cmp"
 	"slices"
 
 	"raftviz/cluster/say"
@@ -32,6 +31,13 @@ const (
 	OtherNode           // Select another node.
 )
 
+const (
+	// maxScanned limits the entries that are read for one frame.
+	maxScanned = 1024
+	// smallEntryBytes is more than the size of a short put or of a change. The user has not typed the request yet.
+	smallEntryBytes = 96
+)
+
 // Node returns the obstacle for any request to a node, and for its ticks.
 func Node(v *view.View, id view.NodeID) Obstacle {
 	switch n := v.Node(id); {
@@ -43,17 +49,21 @@ func Node(v *view.View, id view.NodeID) Obstacle {
 	return Obstacle{}
 }
 
-// Campaign returns the obstacle for an election of a node (hup in raft.go).
+// Campaign returns the obstacle for an election of a node.
 func Campaign(v *view.View, id view.NodeID) Obstacle {
 	if o := Node(v, id); o.Exists() {
 		return o
 	}
-	switch n := v.Node(id); {
-	case n.Role == view.Leader:
-		return Obstacle{say.New("%v is already the leader", id), OtherNode}
-	case awaitsSnapshot(n) || awaitsChange(n):
+	n := v.Node(id)
+	if n.Role != view.Leader && n.Commit > n.RaftApplied()+maxScanned {
 		return unfinished(n)
-	case n.Learner || !n.Config.Has(id):
+	}
+	switch n.DeniesCampaign() {
+	case view.DeniedAsLeader:
+		return Obstacle{say.New("%v is already the leader", id), OtherNode}
+	case view.DeniedBySnapshot, view.DeniedByChange:
+		return unfinished(n)
+	case view.DeniedAsLearner, view.DeniedAsOutsider:
 		return Obstacle{say.New("%v is not a voter", id), OtherNode}
 	}
 	return Obstacle{}
@@ -67,10 +77,12 @@ func Snapshot(v *view.View, id view.NodeID) Obstacle {
 	n := v.Node(id)
 	hasNews := n.Applied > n.Disk.Snapshot
 	switch {
-	case awaitsSnapshot(n), !hasNews && n.Commit > n.Applied:
+	case n.AwaitsSnapshot(), n.Log.Compacted > n.Applied, !hasNews && n.Commit > n.Applied:
 		return unfinished(n)
 	case !hasNews:
 		return Obstacle{say.New("%v has applied nothing new", id), Write}
+	case n.Applied > n.StorageLast():
+		return Obstacle{say.New("the MemoryStorage of %v lacks entry %d", id, n.Applied), Work}
 	}
 	return Obstacle{}
 }
@@ -152,30 +164,35 @@ func leader(v *view.View) Obstacle {
 	return Node(v, v.ClientNode())
 }
 
-// proposal returns the obstacle for any new entry (stepLeader in raft.go).
+// proposal returns the obstacle for any new entry.
 func proposal(v *view.View) Obstacle {
 	if o := leader(v); o.Exists() {
 		return o
 	}
-	switch n := v.Node(v.ClientNode()); {
-	case n.Role != view.Leader: // it forwards the proposal to another process
-	case !n.Config.Has(n.ID):
+	switch n := v.Node(v.ClientNode()); n.DeniesProposal(v.Timing, smallEntryBytes) {
+	case view.DeniedAsOutsider:
 		return Obstacle{say.New("%v is not a member", n.ID), Wait}
-	case n.Transferee != 0:
+	case view.DeniedByTransfer:
 		return transferring(n)
-	case v.Timing != nil && isNearLimit(n, v.Timing.UncommittedBytes):
+	case view.DeniedBySize:
 		return Obstacle{say.New("%v is near its limit of entries", n.ID), Wait}
 	}
 	return Obstacle{}
 }
 
+// anyChange leaves the joint configuration to its callers, because they check it also where raft does not.
 func anyChange(v *view.View) Obstacle {
-	var pending Obstacle
-	isValidated := v.Timing == nil || !v.Timing.NoValidation
-	if n := v.Node(v.Leader()); n != nil && isValidated && n.PendingConfIndex > raftApplied(n) {
-		pending = Obstacle{say.New("%v must first finish entry %d", n.ID, n.PendingConfIndex), Wait}
+	n := v.Node(v.Leader())
+	if o := proposal(v); o.Exists() || n == nil {
+		return o
 	}
-	return cmp.Or(proposal(v), pending)
+	switch n.DeniesChange(v.Timing, 0, false) {
+	case view.DeniedByChange:
+		return Obstacle{say.New("%v must first finish entry %d", n.ID, n.PendingConfIndex), Wait}
+	case view.DeniedByLostChange:
+		return Obstacle{say.New("%v first needs a new entry", n.ID), Write}
+	}
+	return Obstacle{}
 }
 
 func config(v *view.View) *view.Config { return v.Node(v.ClientNode()).Config }

@@ -54,7 +54,13 @@ func offerChecks() checks {
 		}),
 		"%v must first finish entry %d": fact(func(s *statement) bool {
 			n := s.node(0)
-			return n.PendingConfIndex == s.number(1) && (n.Applied < s.number(1) || isUnfinished(n))
+			return n.PendingConfIndex == s.number(1) && s.number(1) <= n.Log.Last() && (n.Applied < s.number(1) || isUnfinished(n))
+		}),
+		"%v first needs a new entry": ofNode(func(n *view.Node) bool { return leads(n) && n.PendingConfIndex > n.Log.Last() }),
+		"the MemoryStorage of %v lacks entry %d": prediction(func(s *statement) bool {
+			b := s.branch()
+			b.do("snapshot %d", s.nodeID(0))
+			return s.node(0).Applied == s.number(1) && b.happened(func(e *view.Event) bool { return e.Kind == view.TriggeredSnapshot }) == nil
 		}),
 		"%v is not a voter": fact(func(s *statement) bool {
 			return !isVoter(s.node(0)) || !slices.Contains(votersOf(s.v.Node(s.v.Leader()).Config), s.id)

@@ -7,7 +7,6 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/offer"
 	"raftviz/ui/paint"
 )
 
@@ -42,7 +41,7 @@ func (p *pane) snapshotNotice() ([]string, grid.Style) {
 	switch to := f.NodeList(p.snapshotReceivers(), " "); {
 	case to != "":
 		return []string{f.F("snapshot → %s", to), "snap → " + to}, paint.Accent
-	case n.Log.Compacted > n.Applied && offer.HasSnapshotInReady(n):
+	case n.Log.Compacted > n.Applied && n.AwaitsSnapshot():
 		return []string{f.F("snapshot %d received", n.Log.Compacted), f.F("got snap %d", n.Log.Compacted)}, paint.Accent
 	case index == 0 || index < n.Applied:
 		return nil, style

@@ -1,0 +1,24 @@
+package node
+
+// recent has the last immutable values of a type, so that steps can share them. A put repeats only a few.
+type recent[T any] struct {
+	values [8]*T
+	// next is the index of the value that is replaced next.
+	next int
+}
+
+// find returns a value that matches, nil for none.
+func (r *recent[T]) find(matches func(*T) bool) *T {
+	for _, known := range r.values {
+		if known != nil && matches(known) {
+			return known
+		}
+	}
+	return nil
+}
+
+// keep adds a value in the place of the oldest one, and returns it.
+func (r *recent[T]) keep(value T) *T {
+	r.values[r.next], r.next = &value, (r.next+1)%len(r.values)
+	return &value
+}
