@@ -103,6 +103,9 @@ func unused(params []Param, words []string) []string {
 // unfinishedName matches the name at the end of an unfinished condition.
 var unfinishedName = regexp.MustCompile(`[A-Za-z]*$`)
 
+// ofElement matches the text between a list and a field of its element, as in "[0]." or in the predicate ", #.".
+const ofElement = `(\[[^\[\]]*\]|,[^()]*)\.$`
+
 // scopes says which names can follow a text in a condition. If before matches the text, these are the
 // names of the condition.Scope whose Of is of. The first match counts.
 var scopes = []struct {
@@ -112,6 +115,14 @@ var scopes = []struct {
 	{regexp.MustCompile(`node\([^()]*\)\.$`), "node(N)"},
 	{regexp.MustCompile(`\.progress\[[^\[\]]*\]\.$`), "node(N).progress[M]"},
 	{regexp.MustCompile(`entry\([^()]*\)\.$`), "entry(N, I)"},
+	{regexp.MustCompile(`ready\([^()]*\)\.$`), "ready(N)"},
+	{regexp.MustCompile(`\.softState\.$`), "ready(N).softState"},
+	{regexp.MustCompile(`\.hardState\.$`), "ready(N).hardState"},
+	{regexp.MustCompile(`\.snapshot\.$`), "ready(N).snapshot"},
+	{regexp.MustCompile(`\.readStates` + ofElement), "ready(N).readStates[I]"},
+	{regexp.MustCompile(`\.(entries|committedEntries)` + ofElement), "entry(N, I)"},
+	{regexp.MustCompile(`\.messages` + ofElement), "a message"},
+	{regexp.MustCompile(`readies\([^()]*\)` + ofElement), "ready(N)"},
 	{regexp.MustCompile(`#?\.$`), "a message"},
 	{regexp.MustCompile(`^$|[^."'A-Za-z0-9]$`), "a condition"},
 }

@@ -28,8 +28,8 @@ var ErrLimit = say.Errorf("the condition needs too much work; one evaluation can
 // budget counts what an evaluation has used. Its methods panic at a limit, and expr returns that as an error.
 type budget struct {
 	work, bytes, ranges int
-	// readMessage is set when a whole message was read.
-	readMessage bool
+	// readEntries is set when a whole message or Ready was read.
+	readEntries bool
 }
 
 func (b *budget) exceeded() bool { return b.work > maxWork || b.bytes > maxBytes }
@@ -66,7 +66,7 @@ func (b *budget) read(v reflect.Value, depth int) {
 		}
 	case reflect.Struct:
 		b.spend(v.NumField(), 0)
-		b.readMessage = b.readMessage || v.Type() == reflect.TypeFor[message]()
+		b.readEntries = b.readEntries || v.Type() == reflect.TypeFor[message]() || v.Type() == reflect.TypeFor[ready]()
 		for i := range v.NumField() {
 			b.read(v.Field(i), depth+1)
 		}

@@ -75,7 +75,7 @@ func Compile(text string) (*Condition, error) {
 }
 
 func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error) {
-	e = &evaluator{reader: reader{used: make(map[string]bool), nodes: make(map[view.NodeID]cached)}}
+	e = &evaluator{reader: reader{used: make(map[string]bool), nodes: make(map[view.NodeID]cached), readies: make(map[view.NodeID][]*ready)}}
 	e.machine.MemoryBudget = math.MaxUint // e.budget has the limits
 	if e.program, err = e.budget.compile(text, &e.reader, options...); err != nil {
 		return nil, explainCompile(err)

@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// decodedEntries has the entries in flight at one step. Messages share their data with the logs and with their duplicates,
+// decodedEntries has the entries of messages and Readies at one step. Messages share their data with the logs and with their duplicates,
 // so each entry is decoded once, and the memory does not grow with the number of copies. The zero value is ready to use.
 type decodedEntries struct {
 	lists map[entrySpan][]record.Entry
@@ -23,17 +23,25 @@ type entrySpan struct {
 
 // of returns the entries of a message, as record.MessageOf does.
 func (d *decodedEntries) of(m *view.Message) []record.Entry {
-	if len(m.Entries) == 0 || m.ReadContext() != "" {
+	if m.ReadContext() != "" {
 		return record.MessageOf(m).Entries
+	}
+	return d.list(m.Entries)
+}
+
+// list decodes entries of a log.
+func (d *decodedEntries) list(entries []raftpb.Entry) []record.Entry {
+	if len(entries) == 0 {
+		return []record.Entry{}
 	}
 	if d.lists == nil {
 		d.lists, d.texts = map[entrySpan][]record.Entry{}, map[*byte]string{}
 	}
-	span := entrySpan{&m.Entries[0], len(m.Entries)}
+	span := entrySpan{&entries[0], len(entries)}
 	if d.lists[span] == nil {
 		list := make([]record.Entry, span.count)
 		for i := range list {
-			list[i] = d.entry(m.Entries[i])
+			list[i] = d.entry(entries[i])
 		}
 		d.lists[span] = list
 	}

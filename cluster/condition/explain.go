@@ -100,9 +100,10 @@ func (p *parts) Visit(n *ast.Node) {
 // format returns a value as a condition would write it. The keys of a map are sorted. Only the part that shorten keeps is
 // complete.
 func (r *reader) format(value any) string {
-	switch value := value.(type) {
-	case nil:
+	if indirect(value) == nil {
 		return "nil"
+	}
+	switch value := value.(type) {
 	case string:
 		return strconv.Quote(beginning(value))
 	case []string:

@@ -55,7 +55,7 @@ func (x *Expression) Excerpt(v *view.View, limit int) (text, digest string, err 
 	}
 	defer func() { x.evaluator = x.reusable() }()
 	value, err := x.evaluate(v)
-	if mayUseEntries := x.budget.readMessage || x.reader.computesField; mayUseEntries && !x.isScalar() && !x.reader.used["entries"] {
+	if mayUseEntries := x.budget.readEntries || x.reader.computesField; mayUseEntries && !x.isScalar() && !x.reader.used["entries"] {
 		x.reader.used["entries"] = true // they can be large, so the first evaluation has left them out
 		value, err = x.evaluate(v)
 	}

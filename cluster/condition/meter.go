@@ -37,6 +37,7 @@ func (b *budget) compile(text string, r *reader, options ...expr.Option) (*vm.Pr
 	if sizeOf(tree.Node) > maxSize {
 		return nil, errComplex
 	}
+	ast.Walk(&tree.Node, shadowing{config})
 	if _, err := new(checker.Checker).PatchAndCheck(tree, config); err != nil {
 		return nil, err
 	}

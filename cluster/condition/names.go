@@ -89,8 +89,10 @@ type Scope struct {
 
 // These texts describe the functions.
 const (
-	nodeDoc  say.Word = "node N, 1-9, or its name or ID in quotes; if it was never started, up is false and all other values are empty"
-	entryDoc say.Word = "entry I in the log of node N, or nil"
+	nodeDoc    say.Word = "node N, 1-9, or its name or ID in quotes; if it was never started, up is false and all other values are empty"
+	entryDoc   say.Word = "entry I in the log of node N, or nil"
+	readyDoc   say.Word = "the Ready that node N processes now, or nil; the fields of a missing Ready or part are empty"
+	readiesDoc say.Word = "ready(N) as a list; in a lab with async, the older Readies that its threads have not finished come first"
 )
 
 // Scopes returns all names that a condition can use. Those that need no value before them, such as
@@ -99,11 +101,18 @@ func Scopes() []Scope {
 	return []Scope{
 		scope[env](say.Word("a condition"),
 			Name{"node(N)", string(nodeDoc)},
-			Name{"entry(N, I)", string(entryDoc)}),
+			Name{"entry(N, I)", string(entryDoc)},
+			Name{"ready(N)", string(readyDoc)},
+			Name{"readies(N)", string(readiesDoc)}),
 		scope[node]("node(N)"),
 		scope[progress]("node(N).progress[M]"),
 		scope[record.Entry]("entry(N, I)"),
 		scope[message](say.Word("a message")), // the catalogue finds texts in calls of say.Word
+		scope[ready]("ready(N)"),
+		scope[softState]("ready(N).softState"),
+		scope[hardState]("ready(N).hardState"),
+		scope[snapshot]("ready(N).snapshot"),
+		scope[readState]("ready(N).readStates[I]"),
 	}
 }
 

@@ -3,10 +3,12 @@ package condition
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/expr-lang/expr"
 	"github.com/expr-lang/expr/ast"
+	"github.com/expr-lang/expr/conf"
 
 	"raftviz/cluster/record"
 	"raftviz/cluster/rule"
@@ -32,6 +34,8 @@ type reader struct {
 	// has the same values.
 	nodes   map[view.NodeID]cached
 	entries decodedEntries
+	// readies caches the values of readies(N) in this view.
+	readies map[view.NodeID][]*ready
 }
 
 // cached has the values of a node.
@@ -47,8 +51,23 @@ func (r *reader) options() []expr.Option {
 		expr.Env(env{}),
 		expr.Function("node", r.nodeFunc, new(func(string) *node), new(func(int) *node)),
 		expr.Function("entry", r.entryFunc, new(func(string, int) *record.Entry), new(func(int, int) *record.Entry)),
+		expr.Function("ready", r.readyFunc, new(func(string) *ready), new(func(int) *ready)),
+		expr.Function("readies", r.readiesFunc, new(func(string) []*ready), new(func(int) []*ready)),
 		expr.DisableBuiltin("now"),
 		expr.Patch(r),
+	}
+}
+
+// takesNode has the functions whose first argument is a node.
+var takesNode = []string{"node", "entry", "ready", "readies"}
+
+// shadowing lets a variable hide the functions ready and readies. Released scripts can have variables with these names.
+type shadowing struct{ config *conf.Config }
+
+// Visit implements ast.Visitor.
+func (s shadowing) Visit(n *ast.Node) {
+	if let, ok := (*n).(*ast.VariableDeclaratorNode); ok && (let.Name == "ready" || let.Name == "readies") {
+		delete(s.config.Functions, let.Name)
 	}
 }
 
@@ -61,7 +80,7 @@ func (r *reader) Visit(n *ast.Node) {
 		r.used[n.Value] = true
 	case *ast.CallNode:
 		callee, ok := n.Callee.(*ast.IdentifierNode)
-		if !ok || len(n.Arguments) == 0 || callee.Value != "node" && callee.Value != "entry" {
+		if !ok || len(n.Arguments) == 0 || !slices.Contains(takesNode, callee.Value) {
 			return
 		}
 		switch arg := n.Arguments[0].(type) {
@@ -88,6 +107,7 @@ func (r *reader) read(v *view.View) {
 		clear(r.nodes) // a new node can change the numbers of others
 	}
 	r.view, r.entries = v, decodedEntries{}
+	clear(r.readies)
 	r.env = env{
 		Tick: v.Tick, Step: v.Step, Leader: v.Number(v.KnownLeader()), Term: int(v.Term()),
 		Leaders:  say.Each(v.Leaders(), v.Number),

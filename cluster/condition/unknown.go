@@ -38,6 +38,11 @@ func (r *reader) guard(m *meter, root *ast.Node) {
 		switch n := n.(type) {
 		case *ast.MemberNode:
 			r.guardField(m, &n.Node, &n.Property)
+		case *ast.BinaryNode:
+			if usesReady := r.used["ready"] || r.used["readies"]; usesReady && (n.Operator == "==" || n.Operator == "!=") {
+				m.replace(&n.Left, n.Left, asOperand)
+				m.replace(&n.Right, n.Right, asOperand)
+			}
 		case *ast.BuiltinNode:
 			if n.Name == "get" && len(n.Arguments) == 2 {
 				r.guardField(m, &n.Arguments[0], &n.Arguments[1])
@@ -47,18 +52,24 @@ func (r *reader) guard(m *meter, root *ast.Node) {
 	ast.Walk(root, &nameGuard{r, m, map[ast.Node]bool{}})
 }
 
-// guardField checks the field that an expression reads from a value.
+// guardField checks the field that an expression reads from a value. It also applies orEmpty to the value.
 func (r *reader) guardField(m *meter, of, field *ast.Node) {
 	if kind := (*of).Type().Kind(); kind == reflect.Map || kind == reflect.Slice {
 		return
 	}
 	if name, ok := (*field).(*ast.StringNode); ok {
-		m.observe(of, func(value any) { r.checkField(value, name.Value) })
+		m.replace(of, *of, func(args ...any) (any, error) {
+			r.checkField(args[0], name.Value)
+			return orEmpty(args[0]), nil
+		})
 		return
 	}
 	r.computesField = true
 	var owner any
-	m.observe(of, func(value any) { owner = value })
+	m.replace(of, *of, func(args ...any) (any, error) {
+		owner = orEmpty(args[0])
+		return owner, nil
+	})
 	m.observe(field, func(value any) {
 		name, _ := value.(string)
 		r.checkField(owner, name)
