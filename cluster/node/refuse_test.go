@@ -12,8 +12,8 @@ import (
 // A leader accepts one entry of any size, and no other one until that is committed
 // (increaseUncommittedSize in raft.go).
 func TestAProposalIsDroppedWhileTheUncommittedLogIsFull(t *testing.T) {
-	n := &Node{cfg: Config{ID: 1}}
 	storage := raft.NewMemoryStorage()
+	n := &Node{cfg: Config{ID: 1}, storage: storage}
 	var err error
 	n.raw, err = n.newRawNode(raft.Config{
 		ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage,

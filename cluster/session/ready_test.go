@@ -1,6 +1,9 @@
 package session
 
-import "testing"
+import (
+	"errors"
+	"testing"
+)
 
 func TestConditionsReadEachPartOfAReady(t *testing.T) {
 	for _, version := range []string{"raft=3.5", "raft=3.7", "raft=3.7 async=true"} {
@@ -30,7 +33,7 @@ func doAllLines(t *testing.T, lines ...string) {
 	s := New("")
 	defer s.Close()
 	for _, line := range lines {
-		if _, err := s.Do(line); err != nil {
+		if _, err := s.Do(line); err != nil && !errors.As(err, new(*Break)) {
 			t.Fatalf("%s: %s: %v", lines[0], line, err)
 		}
 	}
