@@ -68,6 +68,7 @@ func (l *Lab) record(s view.Step) error {
 		Committed: r.committed, Timing: r.timingAfter(l.round),
 	}
 	s.Command, s.Events = int32(len(l.commands)), r.events
+	s.Stageless = stageless(&s)
 	var found []*view.Violation
 	if r.safety != nil {
 		r.checkContract(&s)
@@ -90,6 +91,17 @@ func (l *Lab) record(s view.Step) error {
 		err, r.machineError = r.machineError, nil
 	}
 	return l.mode.afterStep(err)
+}
+
+// stageless returns the value of View.Stageless for a step.
+func stageless(s *view.Step) *view.StagelessReady {
+	if s.Kind != view.KindTake || len(s.Events) == 0 {
+		return nil
+	}
+	if rd, ok := s.Events[0].Subject.(*view.Ready); ok && len(rd.Plan) == 0 && !rd.Foreign {
+		return &view.StagelessReady{Node: s.Node, Ready: rd}
+	}
+	return nil
 }
 
 // timingAfter returns the Timing of a step in which the round of ticks has got to a node.

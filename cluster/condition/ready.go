@@ -81,7 +81,7 @@ func orEmpty(value any) any {
 // readyFunc is the function ready(N).
 func (r *reader) readyFunc(args ...any) (any, error) {
 	n, err := r.nodeWithReadies(args[0])
-	if n == nil || n.Ready == nil {
+	if n == nil || r.current(n) == nil {
 		return (*ready)(nil), err
 	}
 	all := r.readiesOf(n)
@@ -113,21 +113,29 @@ func (r *reader) nodeWithReadies(arg any) (*view.Node, error) {
 // readiesOf converts the unfinished Readies of a node once for each evaluation.
 func (r *reader) readiesOf(n *view.Node) list[*ready] {
 	if r.readies[n.ID] == nil {
-		r.readies[n.ID] = say.Each(unfinished(n), r.ready)
+		r.readies[n.ID] = say.Each(r.unfinished(n), r.ready)
 	}
 	return r.readies[n.ID]
 }
 
-// unfinished returns the Readies in all lanes of a node, oldest first. So n.Ready is the last one.
-func unfinished(n *view.Node) (all []*view.Ready) {
+// current returns the Ready that a node processes in this step, nil for none.
+func (r *reader) current(n *view.Node) *view.Ready {
+	if s := r.view.Stageless; s != nil && s.Node == n.ID {
+		return s.Ready
+	}
+	return n.Ready
+}
+
+// unfinished returns the Readies in all lanes of a node, oldest first. So the current one is the last.
+func (r *reader) unfinished(n *view.Node) (all []*view.Ready) {
 	if t := n.Threads; t != nil {
 		all = slices.Concat(t.Append.Queue, t.Apply.Queue)
 		for _, responses := range t.Responses {
 			all = append(all, responses.Ready)
 		}
 	}
-	if n.Ready != nil {
-		all = append(all, n.Ready)
+	if rd := r.current(n); rd != nil {
+		all = append(all, rd)
 	}
 	slices.SortFunc(all, func(a, b *view.Ready) int { return cmp.Compare(a.Number, b.Number) })
 	return slices.CompactFunc(all, func(a, b *view.Ready) bool { return a.Number == b.Number })

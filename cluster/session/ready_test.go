@@ -28,6 +28,11 @@ func TestReadiesHasThoseInTheQueuesOfThreads(t *testing.T) {
 		`expect ready(2) == nil && map(filter(readies(2), .entries != []), .entries[0].index) == [5, 6]`)
 }
 
+func TestAReadyWithoutStagesLastsOneStep(t *testing.T) {
+	doAllLines(t, "cluster raft=3.7 async=true", "settle", "campaign 1", "settle", "read x", "until ready(1).readStates != []",
+		"expect node(1).ready == 0 && len(readies(1)) == 1 && ready(2).readStates == []", "tick 2", "expect ready(1) == nil")
+}
+
 func doAllLines(t *testing.T, lines ...string) {
 	t.Helper()
 	s := New("")

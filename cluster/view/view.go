@@ -39,6 +39,15 @@ type View struct {
 	Committed Committed
 	// Timing is nil in a recording, which does not have the settings of raft.
 	Timing *Timing
+	// Stageless is set if this step has taken a Ready that needs no stage.
+	Stageless *StagelessReady
+}
+
+// StagelessReady is a Ready that ends in the step that takes it, so Node.Ready never has it. With AsyncStorageWrites, a
+// Ready with only a SoftState or ReadStates is one.
+type StagelessReady struct {
+	Node  NodeID
+	Ready *Ready
 }
 
 // Timing has what decides, besides the nodes and the network, when a leader loses its lead or stops committing. All times
