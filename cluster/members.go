@@ -112,7 +112,7 @@ func (l *Lab) change(command string, via view.NodeID, cc raftpb.ConfChangeI, cha
 		return err
 	}
 	if why := cmp.Or(l.spent(changes), l.mode.refusesChange(m, command, cc)); why != nil {
-		l.recorder.emit(configProposed(m, cc))
+		l.recorder.emit(view.ConfigProposedEvent(m.id, cc))
 		l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: why})
 		return l.record(view.Step{Kind: view.KindMember, Node: m.id})
 	}
@@ -126,7 +126,7 @@ func (l *Lab) change(command string, via view.NodeID, cc raftpb.ConfChangeI, cha
 // proposed: raft has dropped it, or has replaced it with an empty entry. dropped is raft's error in
 // the first case. err is the error of the step.
 func (l *Lab) proposeChange(m *member, cc raftpb.ConfChangeI) (dropped error, refused bool, err error) {
-	l.recorder.emit(configProposed(m, cc))
+	l.recorder.emit(view.ConfigProposedEvent(m.id, cc))
 	dropped, failure := m.node.ProposeConfChange(cc)
 	l.updateMember(m, failure)
 	if dropped != nil {
@@ -134,10 +134,6 @@ func (l *Lab) proposeChange(m *member, cc raftpb.ConfChangeI) (dropped error, re
 	}
 	refused = slices.ContainsFunc(l.recorder.events, func(e view.Event) bool { return e.Kind == view.Refused })
 	return dropped, refused, l.record(view.Step{Kind: view.KindMember, Node: m.id})
-}
-
-func configProposed(m *member, cc raftpb.ConfChangeI) view.Event {
-	return view.Event{Kind: view.ConfigProposed, Node: m.id, Reason: view.SayConfChange(cc)}
 }
 
 // checkChanges returns an error if a change removes an unknown node, or adds a new one whose ID is

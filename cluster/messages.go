@@ -221,7 +221,7 @@ func (l *Lab) absence(id view.NodeID) *say.Text {
 	if m := l.members.get(id); m != nil && m.removed {
 		return say.New("%v was removed and has stopped", id)
 	}
-	return say.New("%v is down", id)
+	return view.SayDown(id)
 }
 
 // send sends the messages of a node's Ready.

@@ -70,7 +70,7 @@ func (n *Network) Send(by view.NodeID, m *view.Message, tick int) (lost *say.Tex
 	}
 	rule := n.rule(view.Link{From: by, To: m.To})
 	if random.Below(100, n.seed, uint64(m.ID), drawLoss) < rule.LossPercent {
-		return say.New("link %v->%v loses %d%% of its messages", by, m.To, rule.LossPercent), false
+		return view.SayLossy(by, m.To, rule.LossPercent), false
 	}
 	delay := rule.MinDelay + random.Below(rule.MaxDelay-rule.MinDelay+1, n.seed, uint64(m.ID), drawDelay)
 	due := tick + delay

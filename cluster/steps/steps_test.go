@@ -285,3 +285,20 @@ func TestInterfacesCanHaveNumbersAndTexts(t *testing.T) {
 		t.Errorf("%v is read as %v", want, got)
 	}
 }
+
+func TestAProposedChangeSurvivesTheStream(t *testing.T) {
+	l := labWithManyEvents(t)
+	at, _ := l.Kept().Last(l.Len()-1, func(_ int, e *view.Event) bool { return e.Kind == view.ConfigProposed })
+	var out bytes.Buffer
+	if err := NewEncoder(&out).Encode(l.Step(at)); err != nil {
+		t.Fatal(err)
+	}
+	s, _, err := NewDecoder(&out).Decode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	e, want := &s.Events[0], raftpb.ConfChange{Type: raftpb.ConfChangeAddLearnerNode, NodeID: 4}
+	if !reflect.DeepEqual(e.ProposedChange(), want) || e.Reason.String() != view.SayConfChange(want).String() {
+		t.Errorf("the event %q proposes %v, want %v", e, e.ProposedChange(), want)
+	}
+}

@@ -1,10 +1,7 @@
 package trace
 
 import (
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/history"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -20,9 +17,7 @@ func OfChange(h *history.Kept, proposed, last int) *Story {
 	}
 	_, fault := h.Last(last, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
 	t := &tracer{h: h, story: &Story{}, last: last, route: newRoute()}
-	p := &put{tracer: t, unsafe: fault != nil, isIn: func(entry *raftpb.Entry) bool {
-		return entry != nil && entry.Type != raftpb.EntryNormal && say.English(view.SayData(entry)) == e.Reason.String()
-	}}
+	p := &put{tracer: t, unsafe: fault != nil, isIn: e.Proposes}
 	t.kind = p
 	t.tell(first, "%s", e)
 	t.receive(first, e.Node, nil, h.Step(first).Events)

@@ -145,7 +145,7 @@ const (
 	Acknowledged
 	Abandoned       // Subject is a request that gets no answer any more, Reason says why.
 	Got             // Subject is a get with its answer.
-	ConfigProposed  // Reason is the change.
+	ConfigProposed  // Reason is the change. See Event.ProposedChange.
 	TransferStarted // Node was asked to transfer the leadership to Peer.
 	Campaigned      // A user started an election.
 	TimeoutSet      // Count is the new election timeout in ticks.

@@ -2,6 +2,8 @@ package view
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -114,6 +116,40 @@ func (e *Event) EndsStall() bool { return e.Subject == StallTimer && e.Count == 
 // EndsTimeout reports whether the event is a tick after which the election timer or the heartbeat timer begins again.
 func (e *Event) EndsTimeout() bool {
 	return e.Kind == Ticked && e.Subject != StallTimer && e.Count == 0
+}
+
+// ConfigProposedEvent returns the event of a node that is asked for a change. Released watchers refuse a Subject for this
+// kind, so the change is a last argument of the Reason, which is not printed.
+func ConfigProposedEvent(id NodeID, cc raftpb.ConfChangeI) Event {
+	kind, data, _ := raftpb.MarshalConfChange(cc) // it cannot fail
+	text := SayConfChange(cc)
+	text.Format, text.Args = text.Format+"%.0s", append(text.Args, &raftpb.Entry{Type: kind, Data: data})
+	return Event{Kind: ConfigProposed, Node: id, Reason: text}
+}
+
+// ProposedChange returns the change that the event proposes. It is nil for none, and for a process of 0.5.0 or older.
+func (e *Event) ProposedChange() (cc raftpb.ConfChangeI) {
+	if e.Kind != ConfigProposed || e.Reason == nil || len(e.Reason.Args) == 0 {
+		return nil
+	}
+	if entry, ok := e.Reason.Args[len(e.Reason.Args)-1].(*raftpb.Entry); ok {
+		cc, _ = DecodeConfChange(entry)
+	}
+	return cc
+}
+
+// Proposes reports whether an entry has the change of a ConfigProposed event. The entry can be nil.
+func (e *Event) Proposes(entry *raftpb.Entry) bool {
+	if entry == nil || entry.Type == raftpb.EntryNormal {
+		return false
+	}
+	proposed := e.ProposedChange()
+	if proposed == nil { // an older process sends only the words
+		return DescribeData(entry) == e.Reason.String()
+	}
+	cc, err := DecodeConfChange(entry)
+	isSameKind := err == nil && reflect.TypeOf(cc) == reflect.TypeOf(proposed) && cc.AsV2().Transition == proposed.AsV2().Transition
+	return isSameKind && slices.Equal(cc.AsV2().Changes, proposed.AsV2().Changes)
 }
 
 // ProposesChange reports whether the event proposes a ConfChange of a type. It is false for a ConfChangeV2.

@@ -36,9 +36,9 @@ func (l *Links) Between(from, to NodeID) *say.Text {
 	case l == nil:
 		return nil
 	case l.Severed(from, to):
-		return say.New("link %v->%v is cut", from, to)
+		return sayCut(from, to)
 	case l.group(from) != l.group(to):
-		return say.New("%v and %v are partitioned", from, to)
+		return sayPartitioned(from, to)
 	}
 	return nil
 }

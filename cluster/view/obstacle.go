@@ -111,7 +111,7 @@ func (o Obstacle) Text() *say.Text {
 		case n.Removed:
 			return say.New("%v was removed and has stopped", o.Node)
 		}
-		return say.New("%v is down", o.Node)
+		return SayDown(o.Node)
 	case LinkCut:
 		return o.v.Links.Between(o.From, o.To)
 	case LinkLosesAll:

@@ -37,6 +37,8 @@ type question struct {
 	index uint64
 	// said has the causes that the answer has named.
 	said []string
+	// offered has the commands that its reasons and tallies have advised.
+	offered []string
 
 	// h is the history, at the step of v, and s the cluster's settings. They are not set in the
 	// questions of Entry.

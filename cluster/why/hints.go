@@ -36,11 +36,12 @@ func (h hints) String() string {
 	return strings.Join(slices.SortedStableFunc(slices.Values(h), func(a, b string) int { return rank(a) - rank(b) }), ", ")
 }
 
-// try returns the hints as the end of a sentence, nil for none.
-func (h hints) try() *say.Text {
+// offer returns the hints as the end of a sentence, nil for none.
+func (q *question) offer(h hints) *say.Text {
 	if len(h) == 0 {
 		return nil
 	}
+	q.offered = append(q.offered, h...)
 	return say.New("; try: %s", h.String())
 }
 

@@ -2,7 +2,6 @@ package why
 
 import (
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -275,7 +274,7 @@ func (q *question) probing() *say.Text {
 func (q *question) ownWork() {
 	n := q.n
 	switch {
-	case strings.Contains(q.In(say.Printer{Brief: true}), q.try("ready", n)):
+	case slices.Contains(q.offered, q.try("ready", n)):
 	case n.Ready != nil && n.Ready.Foreign:
 		q.Linef("it has not finished Ready #%d; its stages are unknown", n.Ready.Number)
 	case n.Ready != nil:

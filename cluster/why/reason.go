@@ -41,6 +41,7 @@ func (q *question) sayReason(r reason) {
 		q.Linef("%s", r.why)
 		return
 	}
+	q.offered = append(q.offered, r.help)
 	q.Linef("%s; try: %s", r.why, r.help)
 }
 

@@ -53,7 +53,7 @@ func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
 		q.sayCause(trouble.Cause{Text: trouble.At(q.h, q.step).HigherTerm(id, l)})
 		q.Linef("%d messages from %v arrived, but %v ignored them, because their term %d was lower than its own", s.ignored, l.ID, id, s.ignoredTerm)
 	case cut != nil:
-		q.Linef("%s, since %s", trouble.Past(cut), q.timeOfLast(func(step int, e *view.Event) bool {
+		q.Linef("%s, since %s", view.Past(cut), q.timeOfLast(func(step int, e *view.Event) bool {
 			return e.Kind == view.LinksChanged && q.h.Step(step-1).View.Links.Between(l.ID, id) == nil
 		}))
 	case s.lost > 0:

@@ -37,7 +37,7 @@ func (q *question) tally() {
 	switch {
 	case l.Commit >= q.index:
 	case missing > 0:
-		q.Linef("voters still needed: %d%v", missing, hints.try())
+		q.Linef("voters still needed: %d%v", missing, q.offer(hints))
 	default:
 		q.Linef("a quorum has it; the leader commits it when it counts the acknowledgements again")
 	}

@@ -5,7 +5,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -153,7 +152,7 @@ func (b *ballot) answer(e *view.Event) {
 
 // whyLost returns the reason of a Lost or Dropped event.
 func whyLost(e *view.Event) *say.Text {
-	return cmp.Or(trouble.Past(e.Reason), say.New("it was dropped"))
+	return cmp.Or(view.Past(e.Reason), say.New("it was dropped"))
 }
 
 // outcome says what a voter has done with the request, nil if it has neither received nor missed it.
@@ -195,7 +194,7 @@ func (q *question) tallyVotes(n *view.Node) {
 		hints.add(vote.help)
 		q.Linef("  %v  %s", id, vote.why)
 	}
-	q.Linef("this election times out in %d ticks%v", timeoutIn(n), hints.try())
+	q.Linef("this election times out in %d ticks%v", timeoutIn(n), q.offer(hints))
 }
 
 // roundBegan returns the step in which a candidate or pre-candidate made its current request.

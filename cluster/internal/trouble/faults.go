@@ -152,7 +152,7 @@ func acknowledges(m *view.Message, l *view.Node, index uint64) bool {
 
 func (f Finder) lossyLink(from, to view.NodeID) Cause {
 	if r := f.v.Links.Rule(view.Link{From: from, To: to}); r != nil && r.LossPercent > 0 {
-		return because(say.New("link %v->%v loses %d%% of its messages", from, to, r.LossPercent))
+		return because(view.SayLossy(from, to, r.LossPercent))
 	}
 	return Cause{}
 }
@@ -200,7 +200,7 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 	if e.Kind == view.Dropped {
 		return because(say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step))
 	}
-	return because(say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, Past(e.Reason)))
+	return because(say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, view.Past(e.Reason)))
 }
 
 // unreported returns the cause for a member that lacks a snapshot whose report the leader has omitted.

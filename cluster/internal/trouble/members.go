@@ -1,8 +1,8 @@
 package trouble
 
 import (
+	"fmt"
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -100,9 +100,9 @@ func (f Finder) joint(n *view.Node) (c Cause) {
 // ChangeOf returns the fate of the last proposed change that names a node, unless it is committed. The node 0 stands for any.
 func (f Finder) ChangeOf(id view.NodeID) Cause {
 	step, proposed := f.h.Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Kind == view.ConfigProposed && (id == 0 || names(e.Reason, id))
+		return e.Kind == view.ConfigProposed && (id == 0 || names(e.ProposedChange(), id))
 	})
-	if proposed == nil || f.isRecording() || f.isInEffect(proposed.Reason, step) {
+	if proposed == nil || f.isRecording() || f.isInEffect(proposed, step) {
 		return Cause{}
 	}
 	story := trace.OfChange(f.h, step, f.at)
@@ -117,32 +117,32 @@ func (f Finder) ChangeOf(id view.NodeID) Cause {
 		return Cause{}
 	}
 	c := because(say.New(`the change "%s" of step %d has failed, and raft does not repeat it; %s`, proposed.Reason, step, f.endOf(story)))
-	if f.canRepeat(proposed.Reason, step) {
-		c.Retry = commandOf(proposed.Reason)
+	if cc := proposed.ProposedChange(); cc != nil && f.canRepeat(cc, step) {
+		c.Retry = commandOf(cc)
 	}
 	return c
 }
 
-// names reports whether a result of view.SayConfChange has a node.
-func names(change *say.Text, id view.NodeID) bool {
-	return slices.ContainsFunc(strings.Fields(change.String()), func(word string) bool { return strings.TrimLeft(word, "+-~") == id.String() })
+// names reports whether a change has a node. The change can be nil.
+func names(change raftpb.ConfChangeI, id view.NodeID) bool {
+	return change != nil && slices.ContainsFunc(change.AsV2().Changes, func(c raftpb.ConfChangeSingle) bool { return c.NodeID == uint64(id) })
 }
 
 // canRepeat reports whether the failed change of a step is still allowed. The method joint has the hint for leave-joint.
-func (f Finder) canRepeat(change *say.Text, step int) bool {
+func (f Finder) canRepeat(change raftpb.ConfChangeI, step int) bool {
 	isSpent := func(n *view.Node) bool { return n.Removed && names(change, n.ID) }
-	return f.h.Step(step).Refusal() == nil && change.String() != "leave-joint" && !slices.ContainsFunc(f.v.Nodes, isSpent)
+	return f.h.Step(step).Refusal() == nil && !change.AsV2().LeaveJoint() && !slices.ContainsFunc(f.v.Nodes, isSpent)
 }
 
 // isInEffect reports whether a node has applied an equal change since a step, and no node had applied that entry before.
-func (f Finder) isInEffect(change *say.Text, since int) bool {
+func (f Finder) isInEffect(proposed *view.Event, since int) bool {
 	var applied uint64
 	for _, n := range f.h.Step(since).Nodes {
 		applied = max(applied, n.Applied)
 	}
 	_, e := f.h.Since(since).Last(f.at, func(_ int, e *view.Event) bool {
 		entry, _ := e.Subject.(*raftpb.Entry)
-		return e.Kind == view.ConfigChanged && entry.Index > applied && say.English(view.SayData(entry)) == change.String()
+		return e.Kind == view.ConfigChanged && entry.Index > applied && proposed.Proposes(entry)
 	})
 	return e != nil
 }
@@ -155,14 +155,28 @@ func (f Finder) endOf(s *trace.Story) *say.Text {
 		}
 	}
 	last := s.Moments[len(s.Moments)-1]
-	return say.New("in step %d: %s", last.Step, Past(last.Text))
+	return say.New("in step %d: %s", last.Step, view.Past(last.Text))
 }
 
-// commandOf returns the command for a result of view.SayConfChange. The event of a proposal has only this text.
-func commandOf(change *say.Text) string {
-	command := strings.NewReplacer(" n", " ", "+n", "+", "-n", "-", "~n", "~", "(", "", ")", "").Replace(change.String())
-	if id, ok := strings.CutPrefix(command, "add learner "); ok {
-		return "add " + id + " learner"
+// changeSyntax has the command for each type of change, and its argument in the command "change".
+var changeSyntax = map[raftpb.ConfChangeType]struct{ command, argument string }{
+	raftpb.ConfChangeAddNode:        {"add %d", " +%d"},
+	raftpb.ConfChangeAddLearnerNode: {"add %d learner", " ~%d"},
+	raftpb.ConfChangeRemoveNode:     {"remove %d", " -%d"},
+}
+
+var transitionSyntax = map[raftpb.ConfChangeTransition]string{
+	raftpb.ConfChangeTransitionJointExplicit: " explicit", raftpb.ConfChangeTransitionJointImplicit: " implicit",
+}
+
+// commandOf returns the command that proposes a change.
+func commandOf(change raftpb.ConfChangeI) string {
+	if c, ok := change.AsV1(); ok {
+		return fmt.Sprintf(changeSyntax[c.Type].command, c.NodeID)
 	}
-	return command
+	command := "change"
+	for _, c := range change.AsV2().Changes {
+		command += fmt.Sprintf(changeSyntax[c.Type].argument, c.NodeID)
+	}
+	return command + transitionSyntax[change.AsV2().Transition]
 }

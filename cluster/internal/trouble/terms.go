@@ -143,5 +143,5 @@ func (f Finder) silence(n, l *view.Node) *say.Text {
 	case l.StalledTicks > 0:
 		return say.New("%v was stalled", l.ID)
 	}
-	return Past(cmp.Or(f.v.Links.Between(l.ID, n.ID), f.lossyLink(l.ID, n.ID).Text))
+	return view.Past(cmp.Or(f.v.Links.Between(l.ID, n.ID), f.lossyLink(l.ID, n.ID).Text))
 }
