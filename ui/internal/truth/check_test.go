@@ -112,6 +112,8 @@ type statement struct {
 	earlier, later []*statement
 	// void is set by a check if the branch could not try the prediction: see branch.overtaken.
 	void bool
+	// detail is set by a check that can say more about a false statement.
+	detail string
 }
 
 func (s *statement) String() string { return say.Printer{}.Sprintf(s.format, s.args...) }

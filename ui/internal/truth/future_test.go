@@ -215,39 +215,3 @@ func (b *branch) eachTick(id view.NodeID, f func(s *view.Step, ticks int) bool) 
 		}
 	}
 }
-
-// helps runs the commands after a "try:", and reports whether each is possible and has its effect.
-func (s *statement) helps(commands string) bool {
-	t := remember(s.moment, "try "+commands, func() trial {
-		b := s.branch()
-		return trial{every(strings.Split(commands, ", "), b.hasEffect), b}
-	})
-	return s.is(t, true)
-}
-
-// hasEffect runs a command, and reports whether it has done what it is suggested for.
-func (b *branch) hasEffect(command string) bool {
-	before := b.view()
-	if !b.do("%s", command) {
-		return false
-	}
-	v := b.view()
-	var id, other view.NodeID
-	word, rest, _ := strings.Cut(command, " ")
-	_, _ = fmt.Sscanf(rest, "%d->%d", &id, &other)
-	switch word {
-	case "restart":
-		return isUp(v.Node(id))
-	case "mend":
-		return !isCut(v, id, other)
-	case "tick":
-		return v.Node(id).HeartbeatElapsed == 0
-	case "deliver":
-		return b.lab.Step(v.Step).Events[0].Kind == view.Delivered
-	case "report-snapshot":
-		return progressOf(v.Node(id), other).State != view.StateSnapshot
-	case "put", "add", "remove", "change", "leave-joint":
-		return b.lab.Step(before.Step+1).Refusal() == nil
-	}
-	return v.Step > before.Step || word == "settle"
-}

@@ -223,7 +223,8 @@ func (c check) try(s *statement) (holds bool, failure string) {
 			failure = fmt.Sprintf("\nthe check has panicked: %v\n%s", p, debug.Stack())
 		}
 	}()
-	return c.holds(s), ""
+	holds = c.holds(s) && s.hintHelps()
+	return holds, s.detail
 }
 
 func (j judge) report(t *testing.T, runs, scripts int) {

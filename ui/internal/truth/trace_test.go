@@ -39,14 +39,21 @@ func speakTrace(m *moment) {
 		if err != nil {
 			panic(err)
 		}
-		about := topic{asked: fmt.Sprintf("trace %s %d in step %d", r.Key, r.ID, m.at), id: r.Node, more: story}
-		for _, line := range story.Moments {
-			m.rewound(line.Step).listen(about, func() { say.English(line.Text) })
-		}
-		rest := *story
-		rest.Moments = nil
-		m.listen(about, func() { say.English(show.Trace(&rest)) })
+		m.listenToStory(fmt.Sprintf("%s %d", r.Key, r.ID), r.Node, story)
 	}
+	if story, err := m.lab.Trace("change", 0, m.at); err == nil {
+		m.listenToStory("change", m.step(story.Moments[0].Step).Node, story)
+	}
+}
+
+func (m *moment) listenToStory(arguments string, asked view.NodeID, story *trace.Story) {
+	about := topic{asked: fmt.Sprintf("trace %s in step %d", arguments, m.at), id: asked, more: story}
+	for _, line := range story.Moments {
+		m.rewound(line.Step).listen(about, func() { say.English(line.Text) })
+	}
+	rest := *story
+	rest.Moments = nil
+	m.listen(about, func() { say.English(show.Trace(&rest)) })
 }
 
 // rewound returns the moment of another step, for facts. Its checks must not make branches.
@@ -54,8 +61,14 @@ func (m *moment) rewound(step int) *moment {
 	return &moment{run: m.run, at: step, v: &m.step(step).View, heard: m.heard}
 }
 
-// traced returns the request of a trace.
-func (s *statement) traced() *view.Request { return s.more.(*trace.Story).Request }
+// traced returns the request of a trace. For a change of the members, it is a put with the ID 0.
+func (s *statement) traced() *view.Request {
+	story := s.more.(*trace.Story)
+	if story.Request == nil {
+		return &view.Request{Kind: view.PutRequest, Node: s.id, Step: story.Moments[0].Step}
+	}
+	return story.Request
+}
 
 // former returns a node as it was before the step of the moment.
 func (m *moment) former(id view.NodeID) *view.Node { return m.step(m.at - 1).View.Node(id) }
@@ -100,8 +113,11 @@ func (s *statement) clientWaits() bool {
 	return slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return r.ID == s.traced().ID })
 }
 
-// isTracedPut reports whether an entry has the traced put. e can be nil.
+// isTracedPut reports whether an entry has the traced put or change. e can be nil.
 func (s *statement) isTracedPut(e *raftpb.Entry) bool {
+	if r := s.traced(); e != nil && r.ID == 0 {
+		return view.DescribeData(e) == s.rewound(r.Step).inStep(view.ConfigProposed, r.Node).Reason.String()
+	}
 	if e == nil || e.Type != raftpb.EntryNormal || len(e.Data) == 0 {
 		return false
 	}
@@ -255,7 +271,8 @@ func traceRouteChecks() checks {
 
 // getsTraced reports whether an event gives the traced request to its node.
 func (s *statement) getsTraced(e *view.Event) bool {
-	return s.isAbout(view.Proposed)(e) || e.Kind == view.Delivered && s.hasTraced(e.Subject.(*view.Message))
+	isChange := s.traced().ID == 0 && e.Kind == view.ConfigProposed
+	return isChange || s.isAbout(view.Proposed)(e) || e.Kind == view.Delivered && s.hasTraced(e.Subject.(*view.Message))
 }
 
 // traceLogChecks has the checks of what happens to the entry of a put in one step.
@@ -315,62 +332,4 @@ func (s *statement) lastSave(id view.NodeID) *view.Event {
 
 func hasPosition(entries []raftpb.Entry, term, index uint64) bool {
 	return slices.ContainsFunc(entries, func(e raftpb.Entry) bool { return e.Term == term && e.Index == index })
-}
-
-// traceTableChecks has the checks of the table of an entry. Each heading stands for its column in all tables.
-func traceTableChecks() checks {
-	column := func(step func(c *trace.Copy) int, holds func(m *moment, id view.NodeID, e *trace.Entry) bool) check {
-		return fact(func(s *statement) bool {
-			return every(s.more.(*trace.Story).Entries, func(e *trace.Entry) bool {
-				return every(e.Copies, func(c *trace.Copy) bool { return step(c) == 0 || holds(s.rewound(step(c)), c.Node, e) })
-			})
-		})
-	}
-	saves := func(m *moment, id view.NodeID, e *trace.Entry) bool {
-		return hasPosition(m.inStep(view.SavedWAL, id).Subject.(*view.Ready).Entries, e.Term, e.Index)
-	}
-	unsynced := func(c *trace.Copy) int {
-		if c.Synced {
-			return 0
-		}
-		return c.Saved
-	}
-	return checks{
-		"saved":        column(func(c *trace.Copy) int { return c.Saved }, saves),
-		"%s, no fsync": column(unsynced, func(m *moment, id view.NodeID, _ *trace.Entry) bool { return !m.inStep(view.SavedWAL, id).Synced }),
-		"appended": column(func(c *trace.Copy) int { return c.Appended }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
-			return m.inStep(view.AppendedStorage, id) != nil && hasPosition(savingReady(m.former(id)).Entries, e.Term, e.Index)
-		}),
-		"committed": column(func(c *trace.Copy) int { return c.Committed }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
-			n := m.v.Node(id)
-			return m.former(id).Commit < e.Index && n.Commit >= e.Index && n.Log.Term(e.Index) == e.Term
-		}),
-		"applied": fact(listsEachApplication),
-		"%s, in a snapshot": column(func(c *trace.Copy) int { return c.Snapshot }, func(m *moment, id view.NodeID, e *trace.Entry) bool {
-			return m.inStep(view.AppliedSnapshot, id).Index >= e.Index && m.wasCommitted(e.Term, e.Index)
-		}),
-	}
-}
-
-// listsEachApplication checks the column "applied". A step in it has applied the entry, and it has a step for each node
-// that has applied the entry and has not lost it since.
-func listsEachApplication(s *statement) bool {
-	return every(s.more.(*trace.Story).Entries, func(e *trace.Entry) bool {
-		return every(e.Copies, func(c *trace.Copy) bool {
-			applies := func(event view.Event) bool {
-				entry, _ := event.Subject.(*raftpb.Entry)
-				return event.Kind == view.Applied && event.Node == c.Node && entry.Term == e.Term && entry.Index == e.Index && s.isTracedPut(entry)
-			}
-			if c.Applied > 0 {
-				return slices.ContainsFunc(s.step(c.Applied).Events, applies)
-			}
-			event, step := s.lastEvent(func(e *view.Event) bool { return applies(*e) })
-			for ; event != nil && c.Snapshot == 0 && step <= s.at; step++ {
-				if s.step(step).View.Node(c.Node).Log.Term(e.Index) != e.Term {
-					return true
-				}
-			}
-			return event == nil || c.Snapshot > 0
-		})
-	})
 }

@@ -239,7 +239,7 @@ func whyElectionChecks() checks {
 		}),
 		"leader %v was transferring its leadership": fact(func(s *statement) bool {
 			m := s.election().Message
-			return m.Type == raftpb.MsgTimeoutNow && m.From == s.nodeID(0)
+			return m.Type == raftpb.MsgTimeoutNow && m.From == s.nodeID(0) && leads(s.nodeAtElection(0)) && s.nodeAtElection(0).Transferee == m.To
 		}),
 		"its election timeout had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
 			return s.timedOut(s.int(0)) && s.lastLeaderBefore() == 0

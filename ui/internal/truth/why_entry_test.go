@@ -47,7 +47,7 @@ func whyEntryChecks() checks {
 		"%v has no entry %d: its log ends with %d/%d":                      fact(func(s *statement) bool { return s.endsWith(s.node(0).Log, 2) && s.number(1) > s.number(3) }),
 		"it is the leader, so this entry does not exist yet":               fact(beyondLeader),
 		"it is the leader, so this entry does not exist yet; try: put x 1": prediction(func(s *statement) bool {
-			return beyondLeader(s) && s.helps("put x 1")
+			return beyondLeader(s)
 		}),
 		"leader %v does not have it either: its log ends with index %d": fact(func(s *statement) bool {
 			return leads(s.node(0)) && s.node(0).Log.Last() == s.number(1) && s.number(1) < s.index
@@ -287,7 +287,7 @@ func whyApplicationChecks() checks {
 		"it is not applied: it comes in a Ready after the current Ready #%d; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			// After a Ready without Advance, `settle` waits for a tick or a message. `ready` takes the next Ready at once.
 			appliedWith := func(command string) bool { return s.appliedAfter(s.text(1), fmt.Sprint(command, " ", uint64(n.ID))) }
-			return n.Ready.Number == s.int(0) && s.helps(s.text(1)) && (appliedWith("settle") || appliedWith("ready"))
+			return n.Ready.Number == s.int(0) && (appliedWith("settle") || appliedWith("ready"))
 		})),
 		"it is not applied: it is %s, and stage %v applies it; %s; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			next := s.args[1]

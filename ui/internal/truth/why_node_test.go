@@ -25,10 +25,10 @@ func whyNodeChecks() checks {
 	return checks{
 		"%v is a member, but it was never started": fact(func(s *statement) bool { return s.node(0) == nil && isMember(s.v, s.id) }),
 		"%v was never started, and it is not a member; try: add %d": prediction(func(s *statement) bool {
-			return s.node(0) == nil && !isMember(s.v, s.id) && s.helps(fmt.Sprintf("add %d", s.id))
+			return s.node(0) == nil && !isMember(s.v, s.id)
 		}),
 		"%v is starting; the next stage of its start is %v; try: %s": prediction(func(s *statement) bool {
-			return !s.node(0).Up && s.node(0).Stage == s.args[1] && s.helps(s.text(2))
+			return !s.node(0).Up && s.node(0).Stage == s.args[1]
 		}),
 		"%v was removed from the cluster, and still runs": fact(func(s *statement) bool { return s.node(0).Up && !s.node(0).Config.Has(s.id) }),
 		"%v was removed from the cluster and has stopped; its ID cannot be used again": prediction(func(s *statement) bool {
@@ -69,9 +69,9 @@ func whyRoleChecks() checks {
 		"it is processing Ready #%d; stages left: %s; try: %s": prediction(func(s *statement) bool {
 			n := s.subject()
 			left := n.Ready.Plan[slices.Index(n.Ready.Plan, n.Stage):]
-			return n.Ready.Number == s.int(0) && s.text(1) == say.English(say.Join(left, ", ")) && s.helps(s.text(2))
+			return n.Ready.Number == s.int(0) && s.text(1) == say.English(say.Join(left, ", "))
 		}),
-		"a Ready waits to be taken; try: %s": prediction(func(s *statement) bool { return s.subject().ReadyWaiting && s.helps(s.text(0)) }),
+		"a Ready waits to be taken; try: %s": prediction(func(s *statement) bool { return s.subject().ReadyWaiting }),
 		"it has applied entries up to index %d; its commit index is %d": fact(func(s *statement) bool {
 			return s.subject().Applied == s.number(0) && s.subject().Commit == s.number(1)
 		}),

@@ -138,9 +138,9 @@ func lacksAdvanceOn37(n *view.Node) bool {
 }
 
 func whyCommonChecks() checks {
-	tries := func(i int) check { return prediction(func(s *statement) bool { return s.helps(s.text(i)) }) }
+	tries := prediction((*statement).hintHelps)
 	return checks{
-		"try: %s": tries(0), "; try: %s": tries(0), "%s; try: %s": tries(1),
+		"try: %s": tries, "; try: %s": tries, "%s; try: %s": tries,
 		"step %d (tick %d)": fact(func(s *statement) bool { return s.int(0) <= s.at && s.step(s.int(0)).Tick == s.int(1) }),
 		"in %s: %s": fact(func(s *statement) bool {
 			return hasEvent(s.stepAt(0), func(e *view.Event) bool { return e.String() == s.text(1) })

@@ -12,15 +12,16 @@ func hasOlderLog(n, other *view.Node) bool {
 	return a.Term < b.Term || a.Term == b.Term && a.Index < b.Index
 }
 
-// supports reports whether a node and a voter are connected, and the voter has no newer log.
+// supports reports whether a node and a voter are connected, and the voter is not stalled and has no newer log.
 func (s *statement) supports(voter, id view.NodeID) bool {
-	return voter == id || arrives(s.v, id, voter) && arrives(s.v, voter, id) && !hasOlderLog(s.v.Node(id), s.v.Node(voter))
+	isConnected := voter == id || arrives(s.v, id, voter) && arrives(s.v, voter, id)
+	return isConnected && acknowledges(s.v, voter, voter) && !hasOlderLog(s.v.Node(id), s.v.Node(voter))
 }
 
 // isSupported reports whether a quorum supports a node, if one voter is left out.
 func (s *statement) isSupported(id, without view.NodeID) bool {
 	n := s.v.Node(id)
-	return id != without && n.Up && isVoter(n) &&
+	return id != without && n.Up && n.StalledTicks == 0 && isVoter(n) &&
 		holdsForMajority(n.Config, func(voter view.NodeID) bool { return voter != without && s.supports(voter, id) })
 }
 
