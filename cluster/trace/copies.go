@@ -26,7 +26,11 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 		if e.Index >= entry.Index && onNode.Committed == 0 && !onNode.superseded {
 			t.commitCovers(step, onNode, entry)
 		}
-	case view.Applied, view.Published, view.AppliedSnapshot:
+	case view.ConfigRejected:
+		if entry.is(e.Subject.(*raftpb.Entry)) {
+			t.tell(step, "%s", e)
+		}
+	case view.Applied, view.ConfigChanged, view.Published, view.AppliedSnapshot:
 		if onNode.Applied == 0 && onNode.Snapshot == 0 && e.Index >= entry.Index {
 			t.applied(step, e, entry)
 		}
@@ -66,7 +70,7 @@ func (t *tracer) commitCovers(step int, onNode *Copy, entry *Entry) {
 func (t *tracer) applied(step int, e *view.Event, entry *Entry) {
 	onNode := entry.on(e.Node)
 	switch e.Kind {
-	case view.Applied:
+	case view.Applied, view.ConfigChanged:
 		if entry.is(e.Subject.(*raftpb.Entry)) {
 			onNode.Applied = step
 		}

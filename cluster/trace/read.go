@@ -208,7 +208,7 @@ func (r *read) confirm(step int, e *view.Event) {
 	for _, a := range waiting.answers[last.Context] {
 		r.tellAnswer(a)
 	}
-	r.tell(step, "read request %s is behind this one in the queue of %v, so its quorum counts for both", last.Context, e.Node)
+	r.tell(step, "read request %s reached %v later; a quorum for that read also confirms this one", last.Context, e.Node)
 }
 
 // heartbeatsSent notes the heartbeats of reads among some messages, and the answers to such heartbeats.
@@ -371,6 +371,6 @@ func (w *round) missing(v *view.View, leader *view.Node, context string) *say.Te
 		// A configuration change has made the answers so far a quorum. raft counts them only when another one arrives.
 		return say.New("%v waits for another answer to a heartbeat", leader.ID)
 	}
-	text := say.New("%v waits for a quorum, and has no answer of %s", leader.ID, say.Join(silent, ", "))
+	text := say.New("%v waits for a quorum, and has no answer from %s", leader.ID, say.Join(silent, ", "))
 	return say.New("%s", say.Join(slices.Insert(obstacles, 0, text), "; "))
 }

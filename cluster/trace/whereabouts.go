@@ -36,7 +36,7 @@ func (e *Entry) whereabouts(v *view.View) *say.Text {
 		return say.New("%v is in no log, but the message #%d %v->%v MsgApp still has it", e, m.ID, m.From, m.To)
 	}
 	if removing := v.Where(e.isBeingRemoved); len(removing) > 0 {
-		return say.New("%v is in no log, but %v has not saved its removal yet", e, removing[0])
+		return say.New("%v is in no log; %v has removed it, but has not saved this yet", e, removing[0])
 	}
 	if unknown := v.Where((*view.Node).Unobserved); len(unknown) > 0 {
 		return say.New("%v is in no known log; the log of %s is not known", e, say.Join(unknown, ", "))

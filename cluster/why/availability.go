@@ -116,7 +116,7 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 	case unreportedSnapshot(v, l) != nil:
 		return unreportedSnapshot(v, l)
 	}
-	return say.New("too many of the voters that %v reaches can never catch up with it, or are about to stop", l.ID)
+	return say.New("%v reaches a quorum, but too many of these voters cannot catch up or are about to stop", l.ID)
 }
 
 // unreportedSnapshot names a voter that is stuck because the leader does not call ReportSnapshot.

@@ -16,7 +16,7 @@ const maxElectionSteps = 20_000
 
 // Election describes the last election that began up to step `at`: which node started it and why,
 // who voted for the node and who refused, and who won. A request for pre-votes starts an election
-// too.
+// too. It also says why the elections since the previous win have failed.
 func Election(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := &election{question: newQuestion(h, at, s)}
 	if !q.find() {
@@ -26,11 +26,14 @@ func Election(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 		}
 		return &q.Lines
 	}
+	failed := q.failedBefore()
+	q.tellSlowLinks(failed)
 	q.tellCause()
 	q.tellStart()
 	q.follow()
 	q.tellVotes()
 	q.tellEnd()
+	q.tellFailures(failed)
 	return &q.Lines
 }
 
@@ -50,6 +53,8 @@ type election struct {
 	end  int
 	role view.Role
 	down bool
+	// repeated is set if the node started its next election in step end.
+	repeated bool
 }
 
 // find finds the last election, and reports whether there is one. If several nodes asked for votes
@@ -204,16 +209,38 @@ func (q *election) tellTransfer() {
 		m, _ := e.Subject.(*view.Message)
 		return e.Kind == view.Delivered && m.To == q.node.ID && m.Type == raftpb.MsgTimeoutNow
 	})
-	if e != nil {
-		q.Linef("leader %v was transferring its leadership", e.Subject.(*view.Message).From)
+	if e == nil {
+		return
 	}
+	m := e.Subject.(*view.Message)
+	transfers := func(step int) bool {
+		l := q.h.Step(step).View.Node(m.From)
+		return l != nil && l.Up && l.Transferee == m.To
+	}
+	if transfers(q.step) {
+		q.Linef("leader %v was transferring its leadership", m.From)
+		return
+	}
+	ended, end := q.h.Last(q.step, func(step int, e *view.Event) bool {
+		canEnd := e.Kind == view.TransferAborted || e.Kind == view.TransferStarted || e.Kind == view.RoleChanged || wentDown(e, m.From)
+		return e.Node == m.From && canEnd && transfers(step-1)
+	})
+	if end == nil { // the steps do not show the transfer
+		q.Linef("leader %v had begun to transfer its leadership", m.From)
+		return
+	}
+	q.Linef("a late MsgTimeoutNow was the cause: #%d arrived after the transfer from %v had ended", m.ID, m.From)
+	q.Linef("in %s: %s", q.moment(ended), end)
 }
 
 // follow reads the steps of the election up to its end.
 func (q *election) follow() {
 	q.role, q.end = q.node.Role, q.step
-	runs := func() bool { return !q.down && (q.role == view.Candidate || q.role == view.PreCandidate) }
-	for step := q.step + 1; step <= q.at && runs(); step++ {
+	for step := q.step + 1; step <= q.at && q.runs(); step++ {
+		if n, _ := q.campaign(step); n != nil && n.ID == q.node.ID {
+			q.repeated, q.end = true, step
+			return
+		}
 		events := q.h.Step(step).Events
 		for i := range events {
 			switch e := &events[i]; {
@@ -227,19 +254,32 @@ func (q *election) follow() {
 			}
 		}
 	}
-	if runs() {
+	if q.runs() {
 		q.end = q.at
 	}
 }
 
+// runs reports whether follow has found no end of the election.
+func (q *election) runs() bool {
+	return !q.down && !q.repeated && (q.role == view.Candidate || q.role == view.PreCandidate)
+}
+
+// lastRound returns the step of the election's last request, the candidate after that step, and the fate of the request.
+func (q *election) lastRound() (began int, candidate *view.Node, rd *round) {
+	began, last := max(q.step, q.preWon), q.end
+	if q.repeated {
+		last-- // that step belongs to the next election
+	}
+	candidate = q.h.Step(began).View.Node(q.node.ID)
+	return began, candidate, q.roundOf(requestOf(candidate, timing(q.v)), began, last)
+}
+
 // tellVotes says how each voter has reacted to the request.
 func (q *election) tellVotes() {
-	began, candidate := q.step, q.node
 	if q.preWon > 0 {
 		q.Linef("a quorum granted its pre-vote by %s; then it asked for votes", q.moment(q.preWon))
-		began, candidate = q.preWon, q.h.Step(q.preWon).View.Node(q.node.ID)
 	}
-	rd := q.roundOf(requestOf(candidate, timing(q.v)), began, q.end)
+	_, candidate, rd := q.lastRound()
 	for _, id := range members(candidate.Config) {
 		switch outcome := rd.outcome(id); {
 		case id == q.node.ID:

@@ -232,7 +232,7 @@ func (q *question) conflict() {
 	case first <= l.Log.Compacted:
 		q.Linef("leader %v, term %d, has compacted index %d; its snapshot replaces the log of %v when %v accepts it", l.ID, l.Term, first, n.ID, n.ID)
 	default:
-		q.Linef("leader %v, term %d, has %s instead; this replaces %v's log from index %d on when %v accepts it", l.ID, l.Term, entryOf(l, first), n.ID, first, n.ID)
+		q.Linef("leader %v, term %d, has %s instead; %v loses its entries from index %d on when %v accepts the leader's entry", l.ID, l.Term, entryOf(l, first), n.ID, first, n.ID)
 	}
 	q.sayReason(q.whyNoAcknowledgement(n.ID, first))
 }

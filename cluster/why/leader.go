@@ -34,7 +34,7 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	switch known := q.v.Node(q.v.KnownLeader()); {
 	case q.leader != nil:
 		q.failedTransfer()
-		q.leads(&a, len(risks) > 0)
+		q.leads(&a, len(risks) > 0, cmp.Or(causes...).Text == nil)
 	case known != nil:
 		q.Linef("%v leads term %d in another process; it is not known here which nodes it reaches", known.ID, known.Term)
 	default:
@@ -116,8 +116,9 @@ func (q *question) sayLoss() *say.Text {
 // runs reports whether a node is up or starting.
 func runs(n *view.Node) bool { return n.Up || n.Starting() }
 
-// leads describes the leader: which voters it reaches, what can end its term, and whose log is new enough to follow it.
-func (q *question) leads(a *Availability, hasRisks bool) {
+// leads describes the leader: which voters it reaches, and what can end its term. Unless the cluster is healthy, it
+// also says who could follow it.
+func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
 	l := q.leader
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.moment(q.electedIn(l.ID)))
 	q.noVoter(l)
@@ -142,7 +143,7 @@ func (q *question) leads(a *Availability, hasRisks bool) {
 	if a.QuorumIsLost() {
 		q.Linef("%s", q.sayLoss())
 		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && needsQuorum(n) }))
-	} else if commits || candidateQuorum(q.v, l).lost() {
+	} else if commits && !isHealthy || candidateQuorum(q.v, l).lost() {
 		q.successors()
 	}
 }
@@ -214,7 +215,7 @@ func (q *question) keepsLead() {
 	case !q.s.CheckQuorum:
 		q.Linef("CheckQuorum is off, so it does not step down for lack of a quorum")
 	case !l.Removed && configAfter(l, l.Log.Last()).IsVoter(l.ID):
-		q.Linef("CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before", stepDownIn(q.v, l))
+		q.Linef("CheckQuorum is on, so it steps down in %d ticks unless a quorum answers; a higher term can depose it sooner", stepDownIn(q.v, l))
 	}
 	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && hearsHeartbeats(q.v, l, n) }
 	if ids := q.v.Where(hears); len(ids) > 0 {

@@ -49,7 +49,7 @@ func hasPast(n *view.Node) bool {
 func (q *question) quorumLost() {
 	q.Linef("%s", q.sayLoss())
 	if id, quorum := bestQuorum(q.v); id != 0 {
-		q.Linef("%v reaches %s", id, quorum.sayReached())
+		q.Linef("%v is connected to %s", id, quorum.sayReached())
 		q.repairs(id, quorum.missing())
 		return
 	}
@@ -75,7 +75,7 @@ func (q *question) oldConfigurations(ids []view.NodeID) {
 	}
 	for _, at := range order {
 		n := q.v.Node(holders[at][0])
-		q.Linef("%s is in the log of %s, but is not applied there; until then, an election there needs %s",
+		q.Linef("%s is in the log of %s; a candidate that has not applied it still needs %s",
 			entryOf(n, at.index), names(holders[at], say.Word(" and ")), sayMajority(n.Config))
 	}
 }

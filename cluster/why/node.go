@@ -149,7 +149,7 @@ func (q *question) isLeader() {
 	q.transfers()
 	q.failedTransfer()
 	if last := n.Log.Last(); n.Commit < last {
-		q.Linef("its log ends with %d/%d; its commit index does not cover the entries from %s on", n.Log.Term(last), last, entryOf(n, n.Commit+1))
+		q.Linef("its log ends with %d/%d; the first entry after its commit index is %s", n.Log.Term(last), last, entryOf(n, n.Commit+1))
 		q.index = n.Commit + 1
 		q.tally()
 		return

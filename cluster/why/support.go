@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file says whom each node reaches, and for whose votes its log is new enough (Raft 5.4.1).
+// This file says whom each node reaches, and whether its log is new enough for their votes (Raft 5.4.1).
 
 // support divides the voters of a node.
 type support struct {
@@ -19,9 +19,11 @@ type support struct {
 
 func supportOf(v *view.View, n *view.Node) (s support) {
 	for _, id := range members(n.Config) {
-		switch o := v.Exchange(n.ID, id); {
+		switch o, stall := v.Exchange(n.ID, id), v.Promise(id, id); {
 		case id != n.ID && o.Lasting():
 			s.obstacles = append(s.obstacles, o.Text())
+		case stall.Exists():
+			s.obstacles = append(s.obstacles, stall.Text())
 		case v.Node(id).Log.NewerThan(n.Log):
 			s.newer = append(s.newer, id)
 		default:
@@ -61,29 +63,31 @@ func (q *question) candidacies() {
 		case len(s.voters) == len(members(n.Config)):
 			unopposed = append(unopposed, n.ID)
 		case s.isQuorum(n.Config, 0):
-			q.Linef("%v reaches a quorum for whose votes its log is new enough: %s", n.ID, names(s.voters, say.Word(" and ")))
+			others := slices.DeleteFunc(s.voters, func(id view.NodeID) bool { return id == n.ID })
+			q.Linef("%v can reach %s; its log is new enough for the votes of a quorum", n.ID, names(others, say.Word(" and ")))
 		default:
-			q.Linef("%v reaches no quorum for whose votes its log is new enough: %s", n.ID, s.sayMissing())
+			q.Linef("%v cannot get enough votes now: %s", n.ID, s.sayMissing())
 		}
 	}
 	if len(unopposed) > 0 {
-		q.Linef("the log of %s is new enough for each vote, and each voter is reachable", names(unopposed, say.Word(" and ")))
+		q.Linef("%s can reach all voters, and no voter has a newer log", names(unopposed, say.Word(" and ")))
 	}
 }
 
 // successors names the voters that have the support of a quorum without the leader.
 func (q *question) successors() {
 	able := q.v.Where(func(n *view.Node) bool {
-		return n != q.leader && n.Up && n.Config.IsVoter(n.ID) && supportOf(q.v, n).isQuorum(n.Config, q.leader.ID)
+		isActive := n.Up && n.StalledTicks == 0
+		return n != q.leader && isActive && n.Config.IsVoter(n.ID) && supportOf(q.v, n).isQuorum(n.Config, q.leader.ID)
 	})
 	switch {
 	case !q.knowsAllLogs():
 	case len(able) > 0:
-		q.Linef("without it, %s reaches a quorum for whose votes its log is new enough", names(able, say.Word(" or ")))
+		q.Linef("without it, %s can reach a quorum, and has a log that is new enough", names(able, say.Word(" or ")))
 	case slices.Equal(members(q.leader.Config), []view.NodeID{q.leader.ID}):
 		q.Linef("it is the only voter")
 	default:
-		q.Linef("without it, no voter reaches a quorum for whose votes its log is new enough")
+		q.Linef("without it, no other voter can get enough votes now")
 	}
 }
 

@@ -231,7 +231,7 @@ func TestWhyElection(t *testing.T) {
 			}
 		}
 	}
-	want := []string{"^the program had told n1 to campaign", "^leader n1 was transferring its leadership", "^.*\nits election timeout had ended"}
+	want := []string{"^the program had told n1 to campaign", "^leader n1 had begun to transfer its leadership", "^.*\nits election timeout had ended"}
 	for i, cause := range want {
 		if i >= len(causes) || !regexp.MustCompile(cause).MatchString(causes[i]) {
 			t.Errorf("the causes are %q, want %q", causes, want)

@@ -33,7 +33,7 @@ func (f Finder) OfNoLeader(best view.NodeID) Cause {
 	if best != 0 && !slices.ContainsFunc(f.v.Nodes, hasQuorum) {
 		faults = f.ownQuorum(f.v.Node(best), 0)
 	}
-	return cmp.Or(faults, f.slowVotes(), f.splitVote(), f.EndOfLead(0))
+	return cmp.Or(faults, f.SlowVotes(), f.splitVote(), f.EndOfLead(0))
 }
 
 // OfMembers returns what keeps nodes from following the leader, and a configuration from ending.
@@ -48,7 +48,7 @@ func (f Finder) OfMembers() (all []Cause) {
 			all = append(all, because(f.v.Obstacle(n.ID, n.ID).Text()))
 		case !n.Up:
 		case l.Config.Has(n.ID):
-			all = append(all, cmp.Or(stall(n), f.contact(l, n)))
+			all = append(all, cmp.Or(stall(n), f.contact(l, n), f.unusableSnapshot(l, n.ID)))
 		default:
 			all = append(all, f.removal(n))
 		}
@@ -109,8 +109,8 @@ func (f Finder) unreliableLinks() (all []Cause) {
 	return all
 }
 
-// slowVotes names a slow link, if no voter has a quorum of links that are fast enough for an election.
-func (f Finder) slowVotes() (c Cause) {
+// SlowVotes names a slow link, if no voter has a quorum of links that are fast enough for an election.
+func (f Finder) SlowVotes() (c Cause) {
 	longest := 2*f.v.Timing.Election - 1
 	for _, id := range f.v.Where(isRunningVoter) {
 		config := f.v.Node(id).Config

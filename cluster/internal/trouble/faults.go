@@ -117,6 +117,9 @@ func (f Finder) lostVote(n *view.Node, voter view.NodeID) Cause {
 // replication returns what delays the acknowledgement of an index by a member that l reaches. If l has no such entry, no
 // single message counts.
 func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
+	if c := f.unusableSnapshot(l, id); c.Text != nil {
+		return c
+	}
 	lossy := cmp.Or(f.lossyLink(l.ID, id), f.lossyLink(id, l.ID))
 	if index > l.Log.Last() {
 		return cmp.Or(f.unreported(l, id), lossy)
@@ -201,6 +204,29 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 		return because(say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step))
 	}
 	return because(say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, view.Past(e.Reason)))
+}
+
+// unusableSnapshot returns the cause for a member that needs a snapshot, if the leader's snapshot is older than its membership.
+func (f Finder) unusableSnapshot(l *view.Node, id view.NodeID) Cause {
+	if n := f.v.Node(id); !l.Broken.Has(rule.SkipSnapshotConfState) || n == nil || n.Unobserved() || n.Log.Last() >= l.Log.Compacted {
+		return Cause{}
+	}
+	_, end := f.lastEnd(l, func(m *view.Message) bool { return m.From == l.ID && m.To == id && m.Snapshot != nil })
+	if end == nil {
+		return Cause{}
+	}
+	sent := end.Subject.(*view.Message).Snapshot
+	if sent.Config.Has(id) || sent.Index != l.Disk.Snapshot {
+		return Cause{}
+	}
+	c := because(say.New("%v ignores the snapshot of leader %v, because its ConfState %v lacks %v (%v)", id, l.ID, &sent.Config, id, rule.SkipSnapshotConfState))
+	if !l.Remote && l.Applied > sent.Index && l.StalledLane() == view.NoLane {
+		c.Try = "snapshot " + f.v.Word(l.ID)
+		if report := f.unreported(l, id).Try; report != "" {
+			c.Try += ", " + report
+		}
+	}
+	return c
 }
 
 // unreported returns the cause for a member that lacks a snapshot whose report the leader has omitted.

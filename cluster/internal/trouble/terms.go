@@ -93,7 +93,7 @@ func (f Finder) HigherTerm(id view.NodeID, l *view.Node) *say.Text {
 	switch {
 	case m == nil:
 	case m.Type == raftpb.MsgTimeoutNow:
-		return say.New("%v had raised its term in step %d, because %v was transferring its leadership", id, step, m.From)
+		return say.New("%v had raised its term in step %d, because %v had begun to transfer its leadership", id, step, m.From)
 	case f.h.Step(step).View.Node(id).Role == view.Follower:
 		return At(f.h, step-1).HigherTerm(m.From, l)
 	default: // it has won a pre-vote

@@ -28,7 +28,7 @@ func tracePutOutcomeChecks() checks {
 			has := func(m *view.Message) bool { return m.ID == s.int(1) && hasPosition(m.Entries, term, index) }
 			return s.isInNoLog(0) && slices.ContainsFunc(s.messagesLeft(), has)
 		}),
-		"%v is in no log, but %v has not saved its removal yet": fact(func(s *statement) bool { return s.isInNoLog(0) && hasNotSavedRemoval(s) }),
+		"%v is in no log; %v has removed it, but has not saved this yet": fact(func(s *statement) bool { return s.isInNoLog(0) && hasNotSavedRemoval(s) }),
 		"it is on its way to a leader": fact(func(s *statement) bool {
 			return len(s.committedPuts()) == 0 && s.isOnItsWay()
 		}),
@@ -237,7 +237,7 @@ func traceReadChecks() checks {
 // traceLaterReadChecks has the checks of the heartbeats of a later read that count for the traced one.
 func traceLaterReadChecks() checks {
 	return checks{
-		"read request %s is behind this one in the queue of %v, so its quorum counts for both": general("raft: readOnly.advance", func(s *statement) bool {
+		"read request %s reached %v later; a quorum for that read also confirms this one": general("raft: readOnly.advance", func(s *statement) bool {
 			own := fmt.Sprint(s.traced().ID)
 			return s.step(s.at).Message.Context == s.text(0) && s.lastQueued(s.nodeID(1), s.text(0)) >= s.lastQueued(s.nodeID(1), own)
 		}),
@@ -314,7 +314,7 @@ func traceReadOutcomeChecks() checks {
 			return s.node(0).Up && e.Kind == view.ReadPostponed
 		}),
 		"a message with the read or its read index is on its way": fact((*statement).isOnItsWay),
-		"%v waits for a quorum, and has no answer of %s": fact(func(s *statement) bool {
+		"%v waits for a quorum, and has no answer from %s": fact(func(s *statement) bool {
 			return s.waitsForQuorum() && slices.Equal(s.nodeIDs(1), s.silentVoters())
 		}),
 		"%v waits for another answer to a heartbeat": general("raft.stepLeader: MsgHeartbeatResp", func(s *statement) bool {

@@ -73,6 +73,15 @@ func troubleFaultChecks() checks {
 			})
 			return e.Kind == view.Omitted && progressOf(s.node(0), s.nodeID(1)).State == view.StateSnapshot
 		}),
+		"%v ignores the snapshot of leader %v, because its ConfState %v lacks %v (%v)": prediction(func(s *statement) bool {
+			b, id := s.branch(), s.nodeID(0)
+			b.do("report-snapshot %d->%d failed", s.nodeID(1), id)
+			b.run(s.electionTicks())
+			restored := b.happened(func(e *view.Event) bool {
+				return e.Kind == view.AppliedSnapshot && e.Node == id && e.Index == s.node(1).Disk.Snapshot
+			})
+			return restored == nil && !slices.Contains(s.nodeIDs(2), id) && s.node(1).Broken.Has(rule.SkipSnapshotConfState)
+		}),
 		"%v lost the snapshot in its crash in step %d": fact(func(s *statement) bool {
 			then, id := s.rewound(s.int(1)), s.nodeID(0)
 			return then.endsInStep(id) && then.v.Node(id).Log.Compacted < then.former(id).Log.Compacted
@@ -182,7 +191,7 @@ func troubleTermChecks() checks {
 		`%v had raised its term after the command "campaign" in step %d`: raised(func(s *statement, step *view.Step) bool {
 			return strings.Contains(s.lab.CommandText(int(step.Command)), "campaign")
 		}),
-		"%v had raised its term in step %d, because %v was transferring its leadership": raised(func(s *statement, step *view.Step) bool {
+		"%v had raised its term in step %d, because %v had begun to transfer its leadership": raised(func(s *statement, step *view.Step) bool {
 			return step.Message.Type == raftpb.MsgTimeoutNow && step.Message.From == s.nodeID(2)
 		}),
 		"%s; PreVote prevents this for a node that reaches no quorum": general("raft.becomePreCandidate", func(s *statement) bool {

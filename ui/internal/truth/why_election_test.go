@@ -26,7 +26,7 @@ type request struct {
 
 // heading returns the sentence that names the candidate. Only the cause of an election comes before it.
 func (s *statement) heading() *statement {
-	if heading := s.after(startedFormat, asksFormat, preAsksFormat); heading != nil {
+	if heading := s.after(startedFormat, asksFormat, preAsksFormat, failedFormat, preFailedFormat); heading != nil {
 		return heading
 	}
 	return s.later[slices.IndexFunc(s.later, func(other *statement) bool { return other.format == startedFormat })]
@@ -42,7 +42,7 @@ func (s *statement) request() request {
 		return request{heading.nodeID(0), heading.number(1), raftpb.MsgPreVote}
 	}
 	r := request{heading.nodeID(0), heading.number(2), raftpb.MsgVote}
-	if heading.stepAt(1).View.Node(r.from).Role == view.PreCandidate && s.after(preWonFormat) == nil {
+	if heading.stepAt(1).View.Node(r.from).Role == view.PreCandidate && (heading.format == preFailedFormat || s.after(preWonFormat) == nil) {
 		r.kind = raftpb.MsgPreVote
 	}
 	return r
@@ -194,7 +194,8 @@ func (s *statement) unanswered(voter view.NodeID) bool {
 	end := s.at
 	if s.asked == "why election" {
 		began = s.election().View.Step
-		for end = began; end < s.at && isCandidate(s.step(end).View.Node(r.from)); end++ {
+		if step := s.endOfCandidacy(r.from, began); step != nil {
+			end = step.View.Step
 		}
 	}
 	return !slices.ContainsFunc(s.receipts(voter, end), func(step *view.Step) bool { return step.View.Step > began })
@@ -240,6 +241,10 @@ func whyElectionChecks() checks {
 		"leader %v was transferring its leadership": fact(func(s *statement) bool {
 			m := s.election().Message
 			return m.Type == raftpb.MsgTimeoutNow && m.From == s.nodeID(0) && leads(s.nodeAtElection(0)) && s.nodeAtElection(0).Transferee == m.To
+		}),
+		"a late MsgTimeoutNow was the cause: #%d arrived after the transfer from %v had ended": fact(func(s *statement) bool {
+			m, sender := s.election().Message, s.nodeAtElection(1)
+			return m.Type == raftpb.MsgTimeoutNow && m.ID == s.int(0) && m.From == sender.ID && (!leads(sender) || sender.Transferee != m.To)
 		}),
 		"its election timeout had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
 			return s.timedOut(s.int(0)) && s.lastLeaderBefore() == 0

@@ -97,7 +97,7 @@ func whyUncommittedChecks() checks {
 		"leader %v, term %d, has compacted index %d; its snapshot replaces the log of %v when %v accepts it": general("raft.restore", func(s *statement) bool {
 			return leaderDiffers(s) && s.node(0).Log.Compacted >= s.number(2) && (!s.committedIn(s.subject(), s.index) || len(s.v.Violations) > 0)
 		}),
-		"leader %v, term %d, has %s instead; this replaces %v's log from index %d on when %v accepts it": general(appending, func(s *statement) bool {
+		"leader %v, term %d, has %s instead; %v loses its entries from index %d on when %v accepts the leader's entry": general(appending, func(s *statement) bool {
 			return leaderDiffers(s) && s.holdsEntry(s.node(0), 2) && !s.holdsEntry(s.subject(), 2) && s.number(4) <= s.index
 		}),
 		"no node leads, and only a leader commits entries": general("raft.maybeCommit", func(s *statement) bool { return s.leader() == nil }),

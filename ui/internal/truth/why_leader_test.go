@@ -38,9 +38,9 @@ func whyLeaderChecks() checks {
 		"%v refuses proposals while it transfers its leadership to %v": prediction(func(s *statement) bool {
 			return s.node(0).Transferee == s.nodeID(1) && s.refusesPut(s.nodeID(0))
 		}),
-		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks":       prediction(transferEnds),
-		"CheckQuorum is on, so it steps down in %d ticks, unless it hears from a quorum or of a higher term before": prediction(stepsDown),
-		"CheckQuorum is off, so it does not step down for lack of a quorum":                                         prediction(staysLeader),
+		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks":         prediction(transferEnds),
+		"CheckQuorum is on, so it steps down in %d ticks unless a quorum answers; a higher term can depose it sooner": prediction(stepsDown),
+		"CheckQuorum is off, so it does not step down for lack of a quorum":                                           prediction(staysLeader),
 		"it reaches %s": fact(func(s *statement) bool { right, quorum := s.leaderCounts(s.leader(), 0); return right && quorum }),
 		"its heartbeats still reach %s, and each one resets the election timer there": general("stepFollower: MsgHeartbeat", func(s *statement) bool {
 			return every(s.nodeIDs(0), s.acceptsHeartbeats)
@@ -79,7 +79,7 @@ func whyThreatChecks() checks {
 			return s.holdsEntry(s.node(0), 1) && s.node(0).Applied < index && s.node(0).Log.NextConfChange(index+1) != 0
 		}),
 		"%v was removed, and is about to stop": prediction(func(s *statement) bool { return s.node(0).Removed && s.retires(s.nodeID(0)) }),
-		"too many of the voters that %v reaches can never catch up with it, or are about to stop": prediction(func(s *statement) bool {
+		"%v reaches a quorum, but too many of these voters cannot catch up or are about to stop": prediction(func(s *statement) bool {
 			return s.losesQuorum(s.node(0)) || s.needsRemovedVoter(s.node(0))
 		}),
 	}
@@ -248,7 +248,7 @@ func whyProspectChecks() checks {
 		}),
 		"quorum lost since step %d: no voter reaches a majority": fact(quorumLostSince),
 		"no node is up": fact(noneUp),
-		"%v reaches %s": fact(func(s *statement) bool {
+		"%v is connected to %s": fact(func(s *statement) bool {
 			id := s.nodeID(0)
 			right, quorum := countsRight(s.part(1), s.node(0).Config, func(voter view.NodeID) bool { return arrives(s.v, id, voter) && arrives(s.v, voter, id) })
 			return right && !quorum
@@ -257,7 +257,7 @@ func whyProspectChecks() checks {
 			neverStarted := func(id view.NodeID) bool { return s.v.Node(id) == nil }
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && slices.ContainsFunc(votersOf(n.Config), neverStarted) })
 		}),
-		"%s is in the log of %s, but is not applied there; until then, an election there needs %s": general("raft.poll counts in the applied configuration",
+		"%s is in the log of %s; a candidate that has not applied it still needs %s": general("raft.poll counts in the applied configuration",
 			func(s *statement) bool {
 				_, index := s.position(0)
 				return every(s.nodeIDs(1), func(id view.NodeID) bool {

@@ -51,7 +51,7 @@ func whyRoleChecks() checks {
 		"%v leads the newer term %d, and the nodes that know this term ignore %v": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			return leadsTerm(s, 0) && s.node(2).Term < s.number(1)
 		}),
-		"its log ends with %d/%d; its commit index does not cover the entries from %s on": fact(func(s *statement) bool {
+		"its log ends with %d/%d; the first entry after its commit index is %s": fact(func(s *statement) bool {
 			_, index := s.position(2)
 			return s.endsWith(s.subject().Log, 0) && index == s.subject().Commit+1
 		}),

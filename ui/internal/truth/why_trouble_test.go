@@ -30,24 +30,24 @@ func (s *statement) supportedWithoutLeader() []view.NodeID {
 }
 
 func whySupportChecks() checks {
-	const noQuorum = "%v reaches no quorum for whose votes its log is new enough: %s"
+	const noQuorum = "%v cannot get enough votes now: %s"
 	return checks{
-		"the log of %s is new enough for each vote, and each voter is reachable": fact(func(s *statement) bool {
+		"%s can reach all voters, and no voter has a newer log": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool {
 				return every(votersOf(s.v.Node(id).Config), func(voter view.NodeID) bool { return s.supports(voter, id) })
 			})
 		}),
-		"%v reaches a quorum for whose votes its log is new enough: %s": fact(func(s *statement) bool {
+		"%v can reach %s; its log is new enough for the votes of a quorum": fact(func(s *statement) bool {
 			return s.isSupported(s.nodeID(0), 0) && every(s.nodeIDs(1), func(voter view.NodeID) bool { return s.supports(voter, s.nodeID(0)) })
 		}),
 		noQuorum: fact(func(s *statement) bool { return !s.isSupported(s.nodeID(0), 0) }),
 		"its log is older than that of %s": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool { return hasOlderLog(s.after(noQuorum).node(0), s.v.Node(id)) })
 		}),
-		"without it, %s reaches a quorum for whose votes its log is new enough": fact(func(s *statement) bool {
+		"without it, %s can reach a quorum, and has a log that is new enough": fact(func(s *statement) bool {
 			return slices.Equal(s.nodeIDs(0), s.supportedWithoutLeader())
 		}),
-		"without it, no voter reaches a quorum for whose votes its log is new enough": fact(func(s *statement) bool {
+		"without it, no other voter can get enough votes now": fact(func(s *statement) bool {
 			return len(s.supportedWithoutLeader()) == 0
 		}),
 	}
