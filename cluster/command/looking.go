@@ -142,7 +142,7 @@ var lookingSpecs = []*Spec{
 		Summary: "explain the leader, the last election, a Ready, a message, a node, or an entry",
 		Help: `"why leader" says how the leader keeps its leadership, or why there is no leader and whose log ` +
 			`is new enough for which votes. In a lab with a fault, it also runs a replay and reports what happens. ` +
-			`"why election" says what started the last election, and who voted for the ` +
+			`"why election" says what started the last election, why earlier ones failed, and who voted for the ` +
 			`candidate. "why N" says what node N waits for. "why N I" says why entry I in the log of node N is ` +
 			"committed and applied, or not. It lists which voters have the entry, and what delays the others, " +
 			`such as a cut link. "why ready [N]" lists the calls into raft that filled the Ready of node N, or of the node ` +

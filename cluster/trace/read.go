@@ -276,7 +276,7 @@ func (r *read) countNumbered(waiting *round, a answer) {
 	r.tellAnswer(a)
 	if key := keyOf(a.Message); r.name(key) != r.context {
 		r.tellHeartbeats(key)
-		r.tell(a.step, "read request %s is behind this one in the queue of %v, so this answer counts for both", r.name(key), a.To)
+		r.tell(a.step, "read request %s reached %v later; an answer for that read also counts for this one", r.name(key), a.To)
 	}
 }
 

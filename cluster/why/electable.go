@@ -62,7 +62,7 @@ func (o *outlook) getsVotes(c *view.Node) bool {
 		n := o.now.Node(id)
 		isGranted := func(f view.InFlight) bool {
 			isRequest := f.Type == raftpb.MsgVote && f.From == c.ID && f.To == id && f.Term == c.Term
-			return isRequest && n.Up && n.StalledTicks == 0 && refusal(n, f.Message, timing(o.now)) == nil
+			return isRequest && n.Up && n.StalledTicks == 0 && wouldGrant(n, f.Message, timing(o.now))
 		}
 		return n != nil && (n.Term == c.Term && n.Vote == c.ID || slices.ContainsFunc(o.now.Messages, isGranted))
 	})

@@ -11,7 +11,7 @@ import (
 )
 
 // maxFailuresTold limits the failed elections that an answer describes.
-const maxFailuresTold = 3
+const maxFailuresTold = 2
 
 // miss says why a candidate has not counted a vote. A set of them is their bitwise or.
 type miss uint8
@@ -24,9 +24,9 @@ const (
 
 // course is the same for elections that have failed in the same way.
 type course struct {
-	request        raftpb.MessageType
-	down, repeated bool
-	misses         miss
+	request raftpb.MessageType
+	down    bool
+	misses  miss
 }
 
 // failedBefore returns the elections that began between the previous win and this election, and have failed. The newest
@@ -82,7 +82,7 @@ func (q *election) tellFailures(failed []*election) {
 
 func (q *election) course() course {
 	_, candidate, rd := q.lastRound()
-	c := course{request: rd.request.Type, down: q.down, repeated: q.repeated}
+	c := course{request: rd.request.Type, down: q.down}
 	for _, id := range members(candidate.Config) {
 		if id != candidate.ID {
 			c.misses |= rd.ballot(id).miss()

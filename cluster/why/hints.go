@@ -27,8 +27,11 @@ func isRemoval(command string) bool { return strings.HasPrefix(command, "remove 
 // finishes Readies. The replacement of a member begins with "remove", and runs the clock too.
 var lateCommands = []string{"ready", "remove", "run"}
 
-// String lists the commands.
+// String lists the commands. It leaves out "mend" beside "heal", which mends all links.
 func (h hints) String() string {
+	if slices.Contains(h, "heal") {
+		h = slices.DeleteFunc(slices.Clone(h), func(command string) bool { return strings.HasPrefix(command, "mend ") })
+	}
 	rank := func(command string) int {
 		word, _, _ := strings.Cut(command, " ")
 		return slices.Index(lateCommands, word)

@@ -110,11 +110,13 @@ func (q *question) repairs(from view.NodeID, ids []view.NodeID) {
 	}
 }
 
-// nextTimeout names the voter that is nearest to its election timeout.
+// nextTimeout names the voter that is nearest to its election timeout, unless its append thread is still stalled then.
 func (q *question) nextTimeout() {
 	left := func(id view.NodeID) int { return timeoutIn(q.v.Node(id)) }
 	if voters := q.v.Where(needsQuorum); len(voters) > 0 {
 		first := slices.MinFunc(voters, func(a, b view.NodeID) int { return left(a) - left(b) })
-		q.Linef("%v is nearest to its election timeout; try: run %d", first, left(first))
+		if int(q.v.Node(first).StalledIn(view.AppendLane)) < left(first) {
+			q.Linef("%v is nearest to its election timeout; try: run %d", first, left(first))
+		}
 	}
 }

@@ -257,6 +257,8 @@ func (q *question) probing() *say.Text {
 		switch {
 		case before.Role != view.Leader:
 			return say.New("it does so because it was elected in %s, and %v has not acknowledged anything since", q.moment(step), id)
+		case isAnswer && m.Rejection != nil:
+			return say.New("%v rejected a MsgApp in %s: %s", id, q.moment(step), m.Rejection.Reason())
 		case isAnswer && m.Reject:
 			return say.New("%v rejected a MsgApp in %s, because its log lacked the entry before the new ones", id, q.moment(step))
 		case old.ID == 0:

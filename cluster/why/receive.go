@@ -91,7 +91,7 @@ func (o *outlook) receive(m *view.Message) {
 
 // answerPreVote lets a node grant a pre-vote, if raft does.
 func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
-	if refusal(n, m, *o.Timing) == nil && !o.Obstacle(n.ID, m.From).Lasting() && promisesIn(n) == 0 {
+	if wouldGrant(n, m, *o.Timing) && !o.Obstacle(n.ID, m.From).Lasting() && promisesIn(n) == 0 {
 		o.queue = append(o.queue, &view.Message{Type: raftpb.MsgPreVoteResp, From: n.ID, To: m.From, Term: m.Term})
 	}
 }

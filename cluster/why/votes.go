@@ -34,31 +34,32 @@ func leaseLeft(t view.Timing, n *view.Node) int {
 	return t.Election - int(n.ElectionElapsed)
 }
 
-// refusal says why a voter that receives the request r does not vote for the sender, nil if it does.
-// The rules and their order are those of raft.Step.
-func refusal(voter *view.Node, r *view.Message, t view.Timing) *say.Text {
-	lease := leaseLeft(t, voter)
-	inLease := r.Term > voter.Term && lease > 0 && r.Context != campaignTransfer
-	switch {
-	case r.Term < voter.Term:
-		return say.New("%v is at term %d already, and the request is for term %d", voter.ID, voter.Term, r.Term)
-	case inLease && voter.Lead == voter.ID:
-		return say.New("%v leads and ignores other candidates, because CheckQuorum is on", voter.ID)
-	case inLease:
-		return say.New("%v has heard from leader %v, whose lease ends in %d ticks", voter.ID, voter.Lead, lease)
-	case r.Term > voter.Term || voter.Vote == r.From:
-	case voter.Vote == voter.ID:
-		return say.New("%v has voted for itself at term %d", voter.ID, r.Term)
-	case voter.Vote != 0:
-		return say.New("%v has voted for %v at term %d", voter.ID, voter.Vote, r.Term)
-	case voter.Lead != 0:
-		return say.New("%v follows %v at term %d", voter.ID, voter.Lead, r.Term)
+// wouldGrant reports whether a voter that receives the request r votes for the sender.
+func wouldGrant(voter *view.Node, r *view.Message, t view.Timing) bool {
+	inLease := r.Term > voter.Term && leaseLeft(t, voter) > 0 && r.Context != campaignTransfer
+	return !inLease && voter.RejectionOf(r) == nil
+}
+
+// decision returns whether a voter has granted the request that it received in a step, and any known reason if not. voter
+// is the node before the step.
+func (q *question) decision(step int, voter *view.Node, r *view.Message) (granted bool, refusal *say.Text) {
+	for _, e := range q.h.Step(step).Events {
+		switch {
+		case e.Node != voter.ID:
+		case e.Kind == view.Rejected:
+			return false, e.Subject.(*view.Rejection).Reason()
+		case e.Kind == view.Ignored:
+			return false, say.New("the request was ignored, because %s", e.Reason)
+		case e.Kind == view.VoteIgnored && voter.Lead == voter.ID:
+			return false, say.New("%v leads and ignores other candidates, because CheckQuorum is on", voter.ID)
+		case e.Kind == view.VoteIgnored:
+			return false, say.New("%v has heard from leader %v, whose lease ends in %d ticks", voter.ID, voter.Lead, e.Count)
+		}
 	}
-	last := voter.Log.Last()
-	if lastTerm := voter.Log.Term(last); lastTerm > r.LogTerm || lastTerm == r.LogTerm && last > r.Index {
-		return say.New("%v has a newer log (it ends with %d/%d, the log of %v with %d/%d)", voter.ID, lastTerm, last, r.From, r.LogTerm, r.Index)
+	if rejection := voter.RejectionOf(r); rejection != nil { // recordings and older processes do not have the event
+		return false, rejection.Reason()
 	}
-	return nil
+	return wouldGrant(voter, r, timing(q.v)), nil
 }
 
 // round is one request of a candidate for votes or for pre-votes, and what has become of it at each voter.
@@ -94,7 +95,7 @@ func (q *question) roundOf(r *view.Message, from, to int) *round {
 				rd.ownCounted = step > from // in the first step, it is the pre-vote
 			case m == nil:
 			case rd.asks(m):
-				rd.ballot(m.To).request(step, e, q.h.Step(step-1).View.Node(m.To), timing(q.v))
+				rd.ballot(m.To).request(q, step, e)
 			case rd.answers(m):
 				rd.ballot(m.From).answer(e)
 			}
@@ -125,14 +126,15 @@ func (rd *round) answers(m *view.Message) bool {
 	return m.To == r.From && m.Type == raftpb.MsgVoteResp && m.Term == r.Term
 }
 
-// request records an event of the request. voter is its receiver before the event.
-func (b *ballot) request(step int, e *view.Event, voter *view.Node, t view.Timing) {
-	switch {
+// request records an event of the request.
+func (b *ballot) request(q *question, step int, e *view.Event) {
+	m := e.Subject.(*view.Message)
+	switch voter := q.h.Step(step - 1).View.Node(m.To); {
 	case e.Kind == view.Lost || e.Kind == view.Dropped:
 		b.lostRequest = whyLost(e)
 	case e.Kind == view.Delivered && voter != nil && voter.Up && !b.granted:
-		b.received, b.refusal = step, refusal(voter, e.Subject.(*view.Message), t)
-		b.decided, b.granted = true, b.refusal == nil
+		b.decided, b.received = true, step
+		b.granted, b.refusal = q.decision(step, voter, m)
 	}
 }
 
@@ -165,7 +167,7 @@ func (rd *round) outcome(id view.NodeID) *say.Text {
 	case !b.decided:
 		return nil
 	case b.refusal != nil:
-		return say.New("did not vote for it in step %d: %s", b.received, b.refusal)
+		return say.New("refused its vote in step %d: %s", b.received, b.refusal)
 	case !b.granted:
 		return say.New("did not vote for it")
 	case rd.request.Type == raftpb.MsgPreVote:

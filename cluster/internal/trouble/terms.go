@@ -2,6 +2,7 @@ package trouble
 
 import (
 	"cmp"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -32,12 +33,14 @@ func (f Finder) EndOfLead(id view.NodeID) Cause {
 		return because(say.New("leader %v went down in step %d, and restarted as a follower", n.ID, step))
 	case !n.Up:
 		return because(say.New("leader %v went down in step %d", n.ID, step))
-	case s.Kind == view.KindTick:
-		return because(say.New("%v stepped down in step %d, because it had not heard from a quorum (CheckQuorum)", n.ID, step))
-	case s.Kind == view.KindStage:
-		return because(say.New("%v stepped down in step %d, because it was no voter any more (StepDownOnRemoval)", n.ID, step))
 	}
-	return because(At(f.h, step).deposal(e.Node))
+	if text := At(f.h, step).deposal(e.Node); text != nil {
+		return because(text)
+	}
+	if i := slices.IndexFunc(s.Events, func(e view.Event) bool { return e.Kind == view.SteppedDown }); i >= 0 {
+		return because(say.New("%v stepped down in step %d: %s", e.Node, step, s.Events[i].Reason))
+	}
+	return because(say.New("%v stepped down in step %d", e.Node, step)) // an older process sends no reason
 }
 
 // deposal says whose message has deposed a leader in the finder's step, and where its term came from. It returns nil if the

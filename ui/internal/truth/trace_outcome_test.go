@@ -241,7 +241,7 @@ func traceLaterReadChecks() checks {
 			own := fmt.Sprint(s.traced().ID)
 			return s.step(s.at).Message.Context == s.text(0) && s.lastQueued(s.nodeID(1), s.text(0)) >= s.lastQueued(s.nodeID(1), own)
 		}),
-		"read request %s is behind this one in the queue of %v, so this answer counts for both": general("raft 3.7: readOnly.recvAck", func(s *statement) bool {
+		"read request %s reached %v later; an answer for that read also counts for this one": general("raft 3.7: readOnly.recvAck", func(s *statement) bool {
 			m := s.received()
 			own := slices.Index(s.queuedReads(m.To, m.Term), fmt.Sprint(s.traced().ID))
 			return s.readOf(m) == s.text(0) && m.To == s.nodeID(1) && 0 <= own && own < readCount(m)

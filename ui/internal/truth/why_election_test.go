@@ -86,16 +86,11 @@ func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
 	return e != nil
 }
 
-// refuses returns the check of a reason for which the voter in argument 0 refuses its vote. The reason is about now, or
-// about a step in which the voter has received the request.
+// refuses returns the check of a reason for which the voter of a row has refused its vote.
 func refuses(holds func(s *statement, voter *view.Node) bool) check {
 	return general("raft.Step: inLease, canVote and isUpToDate", func(s *statement) bool {
-		if s.within("did not vote for it in step %d: %s") == nil {
-			return holds(s, s.node(0))
-		}
-		return slices.ContainsFunc(s.receipts(s.nodeID(0), s.at), func(step *view.Step) bool {
-			return declines(step) && holds(s, s.before(step, s.nodeID(0)))
-		})
+		step := s.step(s.within("refused its vote in step %d: %s").int(0))
+		return holds(s, s.before(step, s.rowNode()))
 	})
 }
 
@@ -126,7 +121,7 @@ func whyVoteChecks() checks {
 		"votes for itself": ownVote(true), "votes for itself, but raft 3.7 counts this vote only in Advance, after the save": ownVote(false),
 		"votes for itself, but raft counts this vote only when the append thread has saved it": ownVote(false),
 		"voted for it": granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
-		"did not vote for it in step %d: %s": declined,
+		"refused its vote in step %d: %s": declined,
 		"did not vote for it": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
 				m, _ := e.Subject.(*view.Message)
@@ -154,20 +149,21 @@ func whyVoteChecks() checks {
 
 func whyRefusalChecks() checks {
 	return checks{
-		"%v is at term %d already, and the request is for term %d": refuses(func(s *statement, n *view.Node) bool {
-			return n.Term == s.number(1) && s.number(2) < n.Term
-		}),
 		"%v leads and ignores other candidates, because CheckQuorum is on": refuses(func(s *statement, n *view.Node) bool {
 			return leads(n) && s.lab.Settings().CheckQuorum
 		}),
 		"%v has heard from leader %v, whose lease ends in %d ticks": refuses(func(s *statement, n *view.Node) bool {
 			return n.Lead == s.nodeID(1) && int(n.ElectionElapsed)+s.int(2) == s.electionTicks() && s.lab.Settings().CheckQuorum
 		}),
-		"%v has voted for itself at term %d": refuses(func(s *statement, n *view.Node) bool { return n.Vote == n.ID && n.Term == s.number(1) }),
-		"%v has voted for %v at term %d":     refuses(func(s *statement, n *view.Node) bool { return n.Vote == s.nodeID(1) && n.Term == s.number(2) }),
-		"%v follows %v at term %d":           refuses(func(s *statement, n *view.Node) bool { return n.Lead == s.nodeID(1) && n.Term == s.number(2) }),
-		"%v has a newer log (it ends with %d/%d, the log of %v with %d/%d)": refuses(func(s *statement, n *view.Node) bool {
-			return s.endsWith(n.Log, 1) && (s.number(1) > s.number(4) || s.number(1) == s.number(4) && s.number(2) > s.number(5))
+		"it is at term %d, and the request is for term %d": refuses(func(s *statement, n *view.Node) bool {
+			return n.Term == s.number(0) && s.number(1) < n.Term
+		}),
+		"the request was ignored, because %s": refuses(func(s *statement, n *view.Node) bool { return s.request().term < n.Term }),
+		"it has voted for itself in term %d":  refuses(func(s *statement, n *view.Node) bool { return n.Vote == n.ID && n.Term == s.number(0) }),
+		"it has voted for %v in term %d":      refuses(func(s *statement, n *view.Node) bool { return n.Vote == s.nodeID(0) && n.Term == s.number(1) }),
+		"it follows the leader %v in term %d": refuses(func(s *statement, n *view.Node) bool { return n.Lead == s.nodeID(0) && n.Term == s.number(1) }),
+		"its log ends at %d/%d, and that of %v only at %d/%d": refuses(func(s *statement, n *view.Node) bool {
+			return s.endsWith(n.Log, 0) && (s.number(0) > s.number(3) || s.number(0) == s.number(3) && s.number(1) > s.number(4))
 		}),
 
 		"%v does not know the members yet, so it cannot ask for votes": prediction(func(s *statement) bool {

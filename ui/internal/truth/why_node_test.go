@@ -152,7 +152,7 @@ func whyReplicationChecks() checks {
 		"it does so because it got the report about its snapshot to %v in %s": began(1, func(s *statement, e *view.Event) bool {
 			return e.Kind == view.SnapshotReported && e.Peer == s.id
 		}),
-		"%v rejected a MsgApp in %s, because its log lacked the entry before the new ones": began(1, func(s *statement, e *view.Event) bool {
+		"%v rejected a MsgApp in %s: %s": began(1, func(s *statement, e *view.Event) bool {
 			return e.Kind == view.Delivered && e.Peer == s.id && e.Subject.(*view.Message).Reject
 		}),
 	}

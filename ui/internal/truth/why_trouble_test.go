@@ -121,14 +121,13 @@ func troubleLeadChecks() checks {
 		"leader %v went down in step %d, and restarted as a follower": ended(func(s *statement, _ *view.Step, n *view.Node) bool {
 			return !n.Up && s.anyStep(s.int(1), s.at, func(x *view.Step) bool { return x.View.Node(n.ID).Up })
 		}),
-		"%v stepped down in step %d, because it had not heard from a quorum (CheckQuorum)": ended(func(_ *statement, step *view.Step, _ *view.Node) bool {
-			return hasEvent(step, func(e *view.Event) bool {
-				return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "quorum is not active")
-			})
-		}),
-		"%v stepped down in step %d, because it was no voter any more (StepDownOnRemoval)": ended(func(s *statement, step *view.Step, n *view.Node) bool {
+		"%v stepped down in step %d: %s": ended(func(s *statement, step *view.Step, n *view.Node) bool {
+			hasReason := hasEvent(step, func(e *view.Event) bool { return e.Kind == view.SteppedDown && e.Reason.String() == s.text(2) })
+			if strings.Contains(s.text(2), "CheckQuorum") {
+				return hasReason && s.rewound(s.int(1)).raftLogs("quorum is not active")
+			}
 			changes := hasEvent(step, func(e *view.Event) bool { return e.Kind == view.ConfigChanged && e.Node == n.ID })
-			return changes && s.lab.Settings().StepDown && s.before(step, n.ID).Term == n.Term
+			return hasReason && changes && s.lab.Settings().StepDown && s.before(step, n.ID).Term == n.Term
 		}),
-	}
+	}.and(elsewhere("%v stepped down in step %d"))
 }
