@@ -31,19 +31,20 @@ func subjectsOf(subjectType view.Subject) []any {
 	put := raftpb.Entry{Term: 1, Index: 2, Data: []byte("no put")}
 	message := &view.Message{ID: -7, From: 1, To: 2, Type: raftpb.MsgApp, Term: 1, Entries: []raftpb.Entry{put}}
 	return map[view.Subject][]any{
-		view.NoSubject:        {nil},
-		view.SubjectMessage:   {&view.Message{ID: -8, From: 1, To: 2}, message},
-		view.SubjectReady:     {&view.Ready{}, &view.Ready{Number: 3, Entries: []raftpb.Entry{put}, Messages: []*view.Message{message}}},
-		view.SubjectEntry:     {&raftpb.Entry{}, &put, &raftpb.Entry{Type: raftpb.EntryConfChange, Data: []byte("x")}},
-		view.SubjectRequest:   {&view.Request{Node: 1}, &view.Request{ID: 4, Node: 1, Kind: view.ReadRequest, Key: "x", Found: true}},
-		view.SubjectRole:      {view.Follower, view.Candidate, view.Leader, view.PreCandidate},
-		view.SubjectStage:     {view.SaveWAL},
-		view.SubjectTimer:     {view.ElectionTimer, view.HeartbeatTimer, view.StallTimer},
-		view.SubjectRule:      {rule.NoFsync},
-		view.SubjectLane:      {view.AppendLane, view.ApplyLane},
-		view.SubjectText:      {say.New("x")},
-		view.SubjectStart:     {view.StartEmpty, view.StartFromFiles},
-		view.SubjectViolation: {&view.Violation{}, &view.Violation{Nodes: []view.NodeID{1, 2}, Term: 1, Index: 2, Text: say.New("x")}},
+		view.NoSubject:          {nil},
+		view.SubjectMessage:     {&view.Message{ID: -8, From: 1, To: 2}, message},
+		view.SubjectReady:       {&view.Ready{}, &view.Ready{Number: 3, Entries: []raftpb.Entry{put}, Messages: []*view.Message{message}}},
+		view.SubjectEntry:       {&raftpb.Entry{}, &put, &raftpb.Entry{Type: raftpb.EntryConfChange, Data: []byte("x")}},
+		view.SubjectRequest:     {&view.Request{Node: 1}, &view.Request{ID: 4, Node: 1, Kind: view.ReadRequest, Key: "x", Found: true}},
+		view.SubjectRole:        {view.Follower, view.Candidate, view.Leader, view.PreCandidate},
+		view.SubjectStage:       {view.SaveWAL},
+		view.SubjectTimer:       {view.ElectionTimer, view.HeartbeatTimer, view.StallTimer},
+		view.SubjectRule:        {rule.NoFsync},
+		view.SubjectLane:        {view.AppendLane, view.ApplyLane},
+		view.SubjectText:        {say.New("x")},
+		view.SubjectStart:       {view.StartEmpty, view.StartFromFiles},
+		view.SubjectViolation:   {&view.Violation{}, &view.Violation{Nodes: []view.NodeID{1, 2}, Term: 1, Index: 2, Text: say.New("x")}},
+		view.Rejected.Subject(): {&view.Rejection{}, &view.Rejection{Cause: view.LacksEntry, Type: raftpb.MsgApp, Node: 1, Peer: 2, Term: 1, Index: 2}},
 	}[subjectType]
 }
 
