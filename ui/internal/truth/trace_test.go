@@ -136,7 +136,7 @@ func (s *statement) hasTraced(m *view.Message) bool {
 // tracedIndex returns the first index at which a log has the traced put, 0 for none.
 func (s *statement) tracedIndex(n *view.Node) uint64 {
 	for i := n.Log.First(); i <= n.Log.Last(); i++ {
-		if s.isTracedPut(n.Log.Entry(i)) {
+		if s.isTracedPut(n.Log.Entry(i)) && hasPosition(s.tracedEntries(), n.Log.Term(i), i) { // an older change can be equal
 			return i
 		}
 	}
@@ -147,7 +147,8 @@ func (s *statement) tracedIndex(n *view.Node) uint64 {
 func (s *statement) tracedEntries() (all []raftpb.Entry) {
 	for step := s.traced().Step; step <= s.at; step++ {
 		n := s.step(step).View.Node(s.step(step).Node)
-		if !leads(n) {
+		isOwnEntry := s.step(step).Kind == view.KindStage || s.rewound(step).inStep(view.GotResponses, s.step(step).Node) != nil
+		if !leads(n) || isOwnEntry { // raft can append leave-joint by itself
 			continue
 		}
 		e := n.Log.Entry(n.Log.Last())
