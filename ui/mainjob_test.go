@@ -36,20 +36,19 @@ func atHome(in lang.Language, speed float64) Options {
 }
 
 // The first steps of the README are this run. Its long form is slow enough for the motions between the Readies.
-func TestANewcomerSeesEachReadyOfTheMainJobWithin80Keys(t *testing.T) {
+func TestANewcomerSeesEachReadyOfTheMainJobWithin60Keys(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	for _, in := range lang.Languages() {
 		t.Run(in.Code(), func(t *testing.T) {
 			u := startNewcomer(t, in, float64(labtest.Size(64, 4)))
-			for _, keys := range []string{"down down enter", "p enter enter", "m a", "m r"} {
+			for _, keys := range []string{"down down enter", "p enter enter", "m r", "Z m a"} {
 				u.press(strings.Fields(keys)...)
 				u.watchReadies()
 			}
-			u.press("Z")
 
 			v := u.twin.m.view()
 			lead := v.Node(v.Leader())
-			if !slices.Equal(lead.Config.Voters, []view.NodeID{2, 3, 4}) || lead.Disk.Snapshot != lead.Applied || !strings.Contains(u.picture, "x=1") {
+			if !slices.Equal(lead.Config.Voters, []view.NodeID{2, 3, 4}) || v.Node(4).Disk.Snapshot == 0 || !strings.Contains(u.picture, "x=1") {
 				t.Errorf("the job is not done:\n%s", u.picture)
 			}
 			if want := readiesWithWork(&u.twin.m.trace); !slices.Equal(u.seen, want) {
@@ -116,7 +115,7 @@ func (u *newcomer) offers(key string) bool {
 func (u *newcomer) press(keys ...string) {
 	u.t.Helper()
 	for _, key := range keys {
-		if u.keys++; u.keys > 80 || !u.offers(key) {
+		if u.keys++; u.keys > 60 || !u.offers(key) {
 			u.t.Fatalf("key %d, %q, is one too many or was not offered:\n%s", u.keys, key, u.picture)
 		}
 		u.typeKeys(strings.NewReplacer("down", "\x1b[B", "enter", "\r").Replace(key))

@@ -126,7 +126,7 @@ func TestTheKeysGoThroughTheReadiesOfARecording(t *testing.T) {
 	s.press("1", "{", ")")
 	first := s.m.at
 	s.press(")")
-	s.status("next", "Its Ready says")
+	s.status("next", "alpha now knows that the log up to the entry 1/3 is committed")
 	if s.press("("); s.m.at != first {
 		t.Errorf("the screen shows step %d, want %d", s.m.at, first)
 	}

@@ -46,7 +46,7 @@ func (m *Model) readyCaption() string {
 			return ""
 		}
 	}
-	return m.Say(story.Ready(steps[0]))
+	return m.Say(story.ReadyAt(m.trace.step, m.trace.oldest, steps[0].Step))
 }
 
 // tell gives a screen without a narrator the caption of the Ready to which the user has gone.

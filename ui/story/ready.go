@@ -10,29 +10,33 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Ready returns the caption of the Ready that a step has taken: its most important news, and what it asks of its node. It
+// ReadyAt returns the caption of the Ready that the step `at` has taken: its most important news, with the reason. It
 // returns nil if the step has taken none, or one with only heartbeats. The caption stays true while the node processes the
-// Ready, with any loop.
-func Ready(s *view.Step) *say.Text {
+// Ready, with any loop. The function step returns the steps from oldest on.
+func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
+	s := step(at)
 	rd := s.NewReady()
 	if rd == nil {
 		return nil
 	}
-	c := caption{Ready: rd, node: s.View.Node(s.Node), sends: slices.Concat(rd.Messages, rd.PeerResponses())}
-	c.sends = slices.DeleteFunc(c.sends, func(m *view.Message) bool { return m.To == s.Node })
-	news := cmp.Or(c.bootstrap(), c.election(), c.newEntries(), c.commit(), c.replication(), c.request(), c.role(),
-		say.New("%v has taken Ready #%d.", s.Node, rd.Number))
-	tasks := slices.DeleteFunc([]*say.Text{c.toSave(), c.toSend(), c.toApply()}, func(t *say.Text) bool { return t == nil })
-	if len(tasks) == 0 {
-		return news
+	c := caption{Ready: rd, node: s.View.Node(s.Node), losses: lossesBefore(step, oldest, at)}
+	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
+	news := cmp.Or(c.bootstrap(), c.win(), c.replaced(), c.rejection(), c.election(), c.newEntries(), c.commit(),
+		c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
+	if c.steppedDown != nil {
+		return say.New("%v steps down: %s. %s", s.Node, c.steppedDown.Reason, news)
 	}
-	return say.New("%s Its Ready says: %s.", news, say.Join(tasks, "; "))
+	return news
 }
+
+// Ready is ReadyAt for a single step. It cannot say that a leader has stepped down, or that an entry was overwritten.
+func Ready(s *view.Step) *say.Text { return ReadyAt(func(int) *view.Step { return s }, s.Step, s.Step) }
 
 // caption has what the caption of a Ready depends on. Each method for a part returns nil if the Ready has no such part.
 type caption struct {
 	*view.Ready
 	node *view.Node
+	losses
 	// sends has the messages for other nodes, also those that wait for the append thread.
 	sends []*view.Message
 }
@@ -76,11 +80,26 @@ func (c caption) bootstrap() *say.Text {
 	return say.New("%v starts: its first entries list the members, and count as committed.", c.node.ID)
 }
 
+func (c caption) win() *say.Text {
+	if c.node.Role != view.Leader || c.Soft == nil {
+		return nil
+	}
+	return say.New("%v has won the election, and begins term %d with an empty entry.", c.node.ID, c.node.Term)
+}
+
+// rejection gives the reason for the last rejection. A recording has none, so the other parts also tell about rejections.
+func (c caption) rejection() *say.Text {
+	for _, m := range slices.Backward(c.sends) {
+		if m.Rejection != nil {
+			return m.Rejection.Sentence()
+		}
+	}
+	return nil
+}
+
 func (c caption) election() *say.Text {
 	n, changed := c.node, c.Soft != nil
 	switch {
-	case n.Role == view.Leader && changed:
-		return say.New("%v has won the election, and begins term %d with an empty entry.", n.ID, n.Term)
 	case n.Role == view.Candidate && (changed || c.message(raftpb.MsgVote) != nil):
 		return say.New("%v has started an election for term %d, and votes for itself.", n.ID, n.Term)
 	case n.Role == view.PreCandidate && (changed || c.message(raftpb.MsgPreVote) != nil):
@@ -92,14 +111,10 @@ func (c caption) election() *say.Text {
 func (c caption) vote() *say.Text {
 	n, vote, preVote := c.node, c.message(raftpb.MsgVoteResp), c.message(raftpb.MsgPreVoteResp)
 	switch {
-	case vote != nil && vote.Rejection != nil:
-		return vote.Rejection.Sentence()
 	case vote != nil && vote.Reject:
 		return say.New("%v refuses to vote for %v in term %d.", n.ID, vote.To, vote.Term)
 	case vote != nil:
 		return say.New("%v gives %v its vote for term %d.", n.ID, vote.To, vote.Term)
-	case preVote != nil && preVote.Rejection != nil:
-		return preVote.Rejection.Sentence()
 	case preVote != nil && preVote.Reject:
 		return say.New("%v would not vote for %v.", n.ID, preVote.To)
 	case preVote != nil:
@@ -157,8 +172,6 @@ func (c caption) replication() *say.Text {
 		return say.New("%v offers %v its log from index %d on.", id, app.To, app.Index+1)
 	case app != nil:
 		return say.New("%v tells %v that the commit index is %d.", id, app.To, app.Commit)
-	case answer != nil && answer.Rejection != nil:
-		return answer.Rejection.Sentence()
 	case answer != nil && answer.Reject:
 		return say.New("%v rejects a MsgApp, because it lacks the entry that %v has at index %d.", id, answer.To, answer.Index)
 	case answer != nil && answer.Index > 0:
@@ -198,46 +211,4 @@ func (c caption) role() *say.Text {
 		return say.New("%v now follows %v.", n.ID, n.Lead)
 	}
 	return say.New("%v is a follower, and knows no leader.", c.node.ID)
-}
-
-func (c caption) toSave() *say.Text {
-	var parts []any
-	if c.Snapshot != nil {
-		parts = append(parts, "Snapshot")
-	}
-	if c.Hard != (raftpb.HardState{}) {
-		parts = append(parts, "HardState")
-	}
-	if len(c.Entries) > 0 {
-		parts = append(parts, view.Entries(len(c.Entries)))
-	}
-	if parts == nil {
-		return nil
-	}
-	return say.New("save %s", say.Join(parts, " and "))
-}
-
-// maxReceivers is the number of nodes that a caption lists.
-const maxReceivers = 2
-
-func (c caption) toSend() *say.Text {
-	if len(c.sends) == 0 {
-		return nil
-	}
-	kind := c.sends[0].Type
-	to := slices.Compact(slices.Sorted(slices.Values(say.Each(c.sends, func(m *view.Message) view.NodeID { return m.To }))))
-	if len(to) > maxReceivers || slices.ContainsFunc(c.sends, func(m *view.Message) bool { return m.Type != kind }) {
-		return say.New("send %d messages", len(c.sends))
-	}
-	return say.New("send %v to %s", kind, say.Join(to, " and "))
-}
-
-func (c caption) toApply() *say.Text {
-	switch entries := c.CommittedEntries; {
-	case len(entries) == 0:
-		return nil
-	case len(entries) == 1 && entries[0].Type != raftpb.EntryNormal:
-		return say.New("apply the change")
-	}
-	return say.New("apply %s", view.Entries(len(c.CommittedEntries)))
 }

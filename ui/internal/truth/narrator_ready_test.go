@@ -56,7 +56,7 @@ func readyTakenIn(step *view.Step) (rd *view.Ready) {
 // captionReady tells the caption of the last Ready up to the moment, as it is in the step that has taken the Ready.
 func captionReady(m *moment) {
 	for at := m.at; at > 0; at-- {
-		if text := story.Ready(m.step(at)); text != nil {
+		if text := story.ReadyAt(m.step, 0, at); text != nil {
 			then := m.run.moment(at)
 			then.heard = m.heard
 			then.listen(topic{asked: "the caption of a Ready", id: m.step(at).Node}, func() { say.English(text) })
@@ -105,8 +105,8 @@ func (s *statement) lastNamed(entries []raftpb.Entry) *raftpb.Entry {
 }
 
 func captionChecks() checks {
-	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionTaskChecks(),
-		wording("%s Its Ready says: %s.", "the log up to %s", " and ", "; "), elsewhere("the entry %d/%d"))
+	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(),
+		wording("the log up to %s", " and "), elsewhere("the entry %d/%d"))
 }
 
 func captionRoleChecks() checks {
@@ -148,6 +148,10 @@ func captionVoteChecks() checks {
 func captionEntryChecks() checks {
 	return checks{
 		"the empty entry %d/%d": fact(func(s *statement) bool {
+			if s.within(overwritesOne, overwritesMore) != nil {
+				lost := s.beforeOverwrite(s.number(1)).Log.Entry(s.number(1))
+				return lost.Term == s.number(0) && len(lost.Data) == 0
+			}
 			return slices.ContainsFunc(slices.Concat(s.captioned().Entries, s.captioned().CommittedEntries), func(e raftpb.Entry) bool {
 				return e.Term == s.number(0) && e.Index == s.number(1) && len(e.Data) == 0
 			})
@@ -213,26 +217,37 @@ func captionRequestChecks() checks {
 	}
 }
 
-func captionTaskChecks() checks {
+const (
+	overwritesOne  = "%v overwrites %s, because the leader has %d/%d there."
+	overwritesMore = "%v overwrites %s and %d more, because the leader has %d/%d there."
+)
+
+// beforeChange returns the subject before the first step since its previous Ready that has changed it in some way.
+func (s *statement) beforeChange(changed func(was, now *view.Node) bool) (before *view.Node) {
+	for at := s.at - 1; at > 0 && (s.step(at).Kind != view.KindTake || s.step(at).Node != s.id); at-- {
+		if c := s.calledIn(at, s.id); isUp(c.was) && c.now.Up && changed(c.was, c.now) {
+			before = c.was
+		}
+	}
+	return before
+}
+
+func (s *statement) beforeOverwrite(index uint64) *view.Node {
+	return s.beforeChange(func(was, now *view.Node) bool {
+		return was.Log.Entry(index) != nil && was.Log.Term(index) != now.Log.Term(index)
+	})
+}
+
+func captionLossChecks() checks {
+	overwrites := func(s *statement, more, index uint64) bool {
+		old := s.beforeOverwrite(index).Log
+		return s.lastNamed(old.Slice(index, 1)) != nil && old.Last() == index+more
+	}
 	return checks{
-		"save %s": fact(func(s *statement) bool {
-			rd, parts := s.captioned(), strings.Split(s.text(0), " and ")
-			return slices.Contains(parts, "Snapshot") == (rd.Snapshot != nil) && slices.Contains(parts, "HardState") == (rd.Hard != raftpb.HardState{}) &&
-				slices.Contains(parts, view.Entries(len(rd.Entries)).String()) == (len(rd.Entries) > 0)
-		}),
-		"send %d messages": fact(func(s *statement) bool { return len(s.outgoing()) == s.int(0) }),
-		"send %v to %s": fact(func(s *statement) bool {
-			gets := func(id view.NodeID) bool {
-				return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.To == id })
-			}
-			return every(s.nodeIDs(1), gets) && every(s.outgoing(), func(m *view.Message) bool { return m.Type == s.args[0] && slices.Contains(s.nodeIDs(1), m.To) })
-		}),
-		"apply %s": fact(func(s *statement) bool {
-			return s.text(0) == view.Entries(len(s.captioned().CommittedEntries)).String()
-		}),
-		"apply the change": fact(func(s *statement) bool {
-			entries := s.captioned().CommittedEntries
-			return len(entries) == 1 && entries[0].Type != raftpb.EntryNormal
+		overwritesOne:  aboutTaker(func(s *statement, _ *view.Node) bool { return overwrites(s, 0, s.number(3)) }),
+		overwritesMore: aboutTaker(func(s *statement, _ *view.Node) bool { return overwrites(s, s.number(2), s.number(4)) }),
+		"%v steps down: %s. %s": aboutTaker(func(s *statement, _ *view.Node) bool {
+			return s.beforeChange(func(was, now *view.Node) bool { return leads(was) && !leads(now) }) != nil
 		}),
 	}
 }
