@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/internal/cause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/cluster/why"
 )
 
 // This file has the arguments of "why", and the commands about calls into raft.
@@ -41,6 +42,9 @@ func readSubject(words []string) (value any, n int, err error) {
 		return word, 1, nil
 	}
 	id, err := readNode(words[0])
+	if err != nil {
+		err = say.Errorf("%w; other subjects are leader, election, ready and message", err)
+	}
 	return writeNode(id), 1, err
 }
 
@@ -58,12 +62,25 @@ var anIndexOrMessage = oneWord(number(1, cluster.MaxEntries).allowed, 0,
 	}, strconv.Itoa)
 
 // whyReady returns the output of "why ready". node is "" if the user has named none.
-func whyReady(l *cluster.Lab, at int, node string) (say.Sayer, error) {
+func whyReady(l *cluster.Lab, at int, node string, number int) (say.Sayer, error) {
 	id, _ := readNode(node)
 	if _, err := nodeOf("why", &l.Step(at).View, id); id != 0 && err != nil {
 		return nil, err
 	}
+	if number > 0 {
+		return cause.WhyNumberedReady(l.Kept(), at, id, number), nil
+	}
 	return cause.WhyReady(l.Kept(), at, id), nil
+}
+
+// whyLeader returns the output of "why leader". Released scripts can have a number after it, which has no meaning.
+func whyLeader(l *cluster.Lab, at, number int) say.Sayer {
+	var lines say.Lines
+	if number > 0 {
+		lines.Linef(`the number %d is ignored; for an earlier step, use "goto" first`, number)
+	}
+	lines.Append(why.Leader(l.Kept(), at, l.Settings()))
+	return &lines
 }
 
 func whyMessage(l *cluster.Lab, at, number int) (say.Sayer, error) {

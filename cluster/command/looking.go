@@ -145,8 +145,8 @@ var lookingSpecs = []*Spec{
 			`"why election" says what started the last election, why earlier ones failed, and who voted for the ` +
 			`candidate. "why N" says what node N waits for. "why N I" says why entry I in the log of node N is ` +
 			"committed and applied, or not. It lists which voters have the entry, and what delays the others, " +
-			`such as a cut link. "why ready [N]" lists the calls into raft that filled the Ready of node N, or of the node ` +
-			`that acted last. "why message NUMBER" follows the calls back to the request, timeout or command that began the message. ` +
+			`such as a cut link. "why ready [N [NUMBER]]" lists the calls into raft that filled the Ready of node N, or of the node ` +
+			`that acted last. "why message NUMBER" says what became of the message, and why it was refused. It follows the calls back to the request, timeout or command that began the message. ` +
 			`"why election STEP" explains the last election up to an earlier step.`,
 		Examples: []string{"why leader", "why election", "why 3", "why 1 5", "why ready", "why ready 1", "why message 1"},
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},

@@ -18,7 +18,7 @@ func Remedy(s *view.Step) *say.Text {
 	}
 	n := s.View.Node(refused.Node)
 	change := n.Log.NextConfChange(n.Applied + 1)
-	if change == 0 || change > n.Commit || n.Role == view.Leader || n.StalledTicks > 0 {
+	if change == 0 || change > n.Commit || n.Role == view.Leader || n.StalledLane() != view.NoLane {
 		return nil
 	}
 	return say.New(`run "settle" before "campaign"`)

@@ -80,6 +80,9 @@ func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error)
 	if e.program, err = e.budget.compile(text, &e.reader, options...); err != nil {
 		return nil, explainCompile(err)
 	}
+	if e.reader.uncalled > 0 {
+		return nil, say.Errorf("ready and readies need a node, as in ready(2)")
+	}
 	return e, e.reader.wrongNode
 }
 

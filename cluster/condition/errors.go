@@ -18,7 +18,11 @@ func explainCompile(err error) error {
 	}
 	var at *file.Error
 	if !errors.As(err, &at) {
-		return say.Errorf("a condition must be true or false, not %s", strings.TrimPrefix(err.Error(), "expected bool, but got "))
+		got := strings.TrimPrefix(err.Error(), "expected bool, but got ")
+		if strings.HasPrefix(got, "*") {
+			return say.Errorf(`a condition must be true or false; compare a field of this value, or add "!= nil"`)
+		}
+		return say.Errorf("a condition must be true or false, not %s", got)
 	}
 	return atColumn(at.Column, rephrase(at.Message))
 }

@@ -28,8 +28,10 @@ type reader struct {
 	// wrongNode is the error for a number in the condition that no node can have, as in node(12).
 	// It is nil if there is none.
 	wrongNode error
-	env       env
-	view      *view.View
+	// uncalled counts the names ready and readies that are not followed by an argument.
+	uncalled int
+	env      env
+	view     *view.View
 	// nodes caches the values of node(N). A view.Node never changes, so the same pointer
 	// has the same values.
 	nodes   map[view.NodeID]cached
@@ -61,12 +63,14 @@ func (r *reader) options() []expr.Option {
 // takesNode has the functions whose first argument is a node.
 var takesNode = []string{"node", "entry", "ready", "readies"}
 
+func namesReady(name string) bool { return name == "ready" || name == "readies" }
+
 // shadowing lets a variable hide the functions ready and readies. Released scripts can have variables with these names.
 type shadowing struct{ config *conf.Config }
 
 // Visit implements ast.Visitor.
 func (s shadowing) Visit(n *ast.Node) {
-	if let, ok := (*n).(*ast.VariableDeclaratorNode); ok && (let.Name == "ready" || let.Name == "readies") {
+	if let, ok := (*n).(*ast.VariableDeclaratorNode); ok && namesReady(let.Name) {
 		delete(s.config.Functions, let.Name)
 	}
 }
@@ -76,12 +80,22 @@ func (r *reader) Visit(n *ast.Node) {
 	switch n := (*n).(type) {
 	case *ast.IdentifierNode:
 		r.used[n.Value] = true
+		if namesReady(n.Value) {
+			r.uncalled++
+		}
+	case *ast.VariableDeclaratorNode:
+		if namesReady(n.Name) { // its uses were visited before
+			r.uncalled = 0
+		}
 	case *ast.StringNode:
 		r.used[n.Value] = true
 	case *ast.CallNode:
 		callee, ok := n.Callee.(*ast.IdentifierNode)
 		if !ok || len(n.Arguments) == 0 || !slices.Contains(takesNode, callee.Value) {
 			return
+		}
+		if namesReady(callee.Value) {
+			r.uncalled--
 		}
 		switch arg := n.Arguments[0].(type) {
 		case *ast.IntegerNode:

@@ -103,6 +103,8 @@ func (n *Node) refuseChange() {
 		why = say.New("%s is not allowed in a joint configuration", change)
 	case denial == view.DeniedOutsideJoint:
 		why = say.New("%s is allowed only in a joint configuration", change)
+	case denial == view.DeniedByLostChange:
+		why = say.New("%s is not allowed until a new entry has index %d: raft has dropped an earlier change, but still counts it as pending", change, pending)
 	case pending == s.inherited:
 		why = say.New("%s is not allowed until the new leader has applied its old entries up to index %d; raft's applied index is %d", change, pending, applied)
 	case pending <= n.applied:

@@ -105,8 +105,8 @@ func (r *Rejection) Reason() *say.Text {
 	case HasNewerLog:
 		return say.New("its log ends at %d/%d, and that of %v only at %d/%d", r.OwnTerm, r.OwnIndex, r.Peer, r.LogTerm, r.Index)
 	case LacksEntry:
-		return say.New("it lacks the previous entry %d/%d; its hint is %d/%d", r.LogTerm, r.Index, r.HintTerm, r.HintIndex)
+		return say.New("it lacks the previous entry %d/%d; its hint is to retry after index %d", r.LogTerm, r.Index, r.HintIndex)
 	}
-	return say.New("it has %d/%d in place of the previous entry %d/%d; its hint is %d/%d",
-		r.OwnTerm, r.OwnIndex, r.LogTerm, r.Index, r.HintTerm, r.HintIndex)
+	return say.New("it has %d/%d in place of the previous entry %d/%d; its hint is to retry after index %d",
+		r.OwnTerm, r.OwnIndex, r.LogTerm, r.Index, r.HintIndex)
 }

@@ -282,6 +282,8 @@ func (q *election) tellVotes() {
 	_, candidate, rd := q.lastRound()
 	for _, id := range members(candidate.Config) {
 		switch outcome := rd.outcome(id); {
+		case q.runs() && rd.isUncounted(candidate, id) && !recorded(q.v):
+			q.Linef("  %v  %s", id, q.vote(q.v.Node(candidate.ID), id, rd).why)
 		case id == q.node.ID:
 		case outcome != nil:
 			q.Linef("  %v  %s", id, outcome)

@@ -110,12 +110,17 @@ func (q *question) repairs(from view.NodeID, ids []view.NodeID) {
 	}
 }
 
-// nextTimeout names the voter that is nearest to its election timeout, unless its append thread is still stalled then.
+// nextTimeout names the voter that is nearest to its election timeout, unless a stalled thread hinders its election then.
 func (q *question) nextTimeout() {
 	left := func(id view.NodeID) int { return timeoutIn(q.v.Node(id)) }
 	if voters := q.v.Where(needsQuorum); len(voters) > 0 {
 		first := slices.MinFunc(voters, func(a, b view.NodeID) int { return left(a) - left(b) })
-		if int(q.v.Node(first).StalledIn(view.AppendLane)) < left(first) {
+		n := q.v.Node(first)
+		stall := n.StalledIn(view.AppendLane)
+		if n.DeniesCampaign() != view.NoDenial {
+			stall = max(stall, n.StalledIn(view.ApplyLane))
+		}
+		if int(stall) < left(first) {
 			q.Linef("%v is nearest to its election timeout; try: run %d", first, left(first))
 		}
 	}

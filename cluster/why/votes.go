@@ -181,6 +181,15 @@ func (rd *round) outcome(id view.NodeID) *say.Text {
 	return text
 }
 
+// isUncounted reports whether a voter has granted its vote, but the candidate's raft has not counted it.
+func (rd *round) isUncounted(candidate *view.Node, id view.NodeID) bool {
+	if id == candidate.ID {
+		return !rd.ownCounted && candidate.Raft != view.Raft35
+	}
+	b := rd.ballot(id)
+	return b.granted && !b.counted
+}
+
 // tallyVotes says for each voter whether it has voted for candidate n.
 func (q *question) tallyVotes(n *view.Node) {
 	r := requestOf(n, timing(q.v))

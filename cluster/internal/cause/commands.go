@@ -17,13 +17,30 @@ func WhyReady(h *history.Kept, at int, id view.NodeID) say.Sayer {
 		return say.Line("%s", why)
 	}
 	filling := f.current(id)
-	var l say.Lines
-	switch {
-	case filling == nil:
+	if filling == nil {
 		return say.Line("%v has no Ready, and no kept step since its start has taken one", id)
-	case filling.Taken == 0:
+	}
+	return f.sayFilling(filling)
+}
+
+// WhyNumberedReady is WhyReady for the node's Ready with a number.
+func WhyNumberedReady(h *history.Kept, at int, id view.NodeID, number int) say.Sayer {
+	f := At(h, at)
+	if why := f.unobserved(id); why != nil {
+		return say.Line("%s", why)
+	}
+	filling := OfReady(h, at, id, number)
+	if filling == nil {
+		return say.Line("no kept step since the start of %v has taken its Ready #%d", id, number)
+	}
+	return f.sayFilling(filling)
+}
+
+func (f Finder) sayFilling(filling *Filling) say.Sayer {
+	var l say.Lines
+	if id := filling.Node; filling.Taken == 0 {
 		l.Linef("a Ready waits on %v; these calls into raft have filled it:", id)
-	default:
+	} else {
 		l.Linef("%v took Ready #%d in step %d; these calls into raft had filled it:", id, filling.Ready.Number, filling.Taken)
 	}
 	write(&l, f.notesOfFilling(filling, ""))

@@ -36,6 +36,9 @@ func TestAnswers(t *testing.T) {
 		"a long batch":        {"cluster" + elected + strings.Repeat("put x 1;", 50) + "why ready", "… 10 more calls step 110,"},
 		"the past":            {"cluster" + elected + "goto 60;why ready 1", "adds a MsgApp to n3"},
 		"a removed leader":    {"cluster raft=3.7 stepdown=true" + elected + "change ~1;until leader == 0;step;why ready 1", "n1 stepped down: it is no voter after 2/5"},
+		"an older Ready":      {"cluster" + elected + "why ready 2 2", "n2 took Ready #2"},
+		"a stalled sender":    {"cluster raft=3.7 async=true;settle;stall 2 9 lane=append;campaign 1;settle;why message 4", "stalled"},
+		"an unsent vote":      {"cluster raft=3.7 async=true;settle;crash 3;stall 2 9 lane=append;campaign 1;settle;why election", "append queue"},
 		"no Ready":            {"cluster;crash 1;why ready 1", "n1 has no Ready"},
 	} {
 		t.Run(name, func(t *testing.T) {

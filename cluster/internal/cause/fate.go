@@ -87,7 +87,16 @@ func (f Finder) unsent(taken int, rd *view.Ready, m *view.Message) Note {
 			return Note{Step: step, Heading: say.New("%v ended Ready #%d in step %d, and did not send it", m.From, rd.Number, step)}
 		}
 	}
-	return remark(say.New("it still waits on %v, in Ready #%d", m.From, rd.Number))
+	waits := remark(say.New("it still waits on %v, in Ready #%d", m.From, rd.Number))
+	v := &f.h.Step(f.at).View
+	stall := v.Exchange(m.From, m.From)
+	if waitsForSave := !slices.Contains(rd.Messages, m); waitsForSave {
+		stall = v.Promise(m.From, m.From)
+	}
+	if stall.Exists() {
+		waits.Details = []say.Sayer{stall.Text()}
+	}
+	return waits
 }
 
 // getsOwnResponses reports whether a step gives a node's raft the responses of its append thread for a Ready.

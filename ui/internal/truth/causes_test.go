@@ -30,6 +30,7 @@ func init() {
 func askForCauses(m *moment) {
 	for _, n := range m.v.Nodes {
 		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID), id: n.ID})
+		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID, " 3"), id: n.ID})
 		m.listen(topic{asked: "the Ready box", id: n.ID}, func() {
 			if !n.Starting() {
 				say.Each(m.lab.Causes(m.at).Line(n.ID, n.Ready, frame.LookBack), say.English)
@@ -133,6 +134,10 @@ func causeReadyChecks() checks {
 		"%v took Ready #%d in step %d; these calls into raft had filled it:": fact(func(s *statement) bool {
 			e := s.step(s.int(2)).Events[0]
 			return e.Kind == view.Took && e.Node == s.nodeID(0) && e.Index == s.number(1) && len(s.later) > 0
+		}),
+		"no kept step since the start of %v has taken its Ready #%d": fact(func(s *statement) bool {
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && (e.Kind == view.Took || e.Kind == view.Started) })
+			return !s.node(0).Up || e.Kind == view.Started || e.Index < s.number(1)
 		}),
 		"%v has no Ready, and no kept step since its start has taken one": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && (e.Kind == view.Took || e.Kind == view.Started) })

@@ -67,15 +67,24 @@ func rejectedVoteChecks() checks {
 	}
 }
 
+// hintFor returns the last index at which a log can agree with that of a MsgApp's sender.
+func hintFor(m *view.Message, n *view.Node) uint64 {
+	index := min(m.Index, n.Log.Last())
+	for n.Log.Term(index) > m.LogTerm {
+		index--
+	}
+	return index
+}
+
 func rejectedAppendChecks() checks {
 	return checks{
 		"%v rejects the MsgApp of %v: %s.": rejects(raftpb.MsgApp),
-		"it lacks the previous entry %d/%d; its hint is %d/%d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
-			return n.Log.Last() < m.Index && slices.Equal(s.args[:3], []any{m.LogTerm, m.Index, n.Log.Term(s.number(3))})
+		"it lacks the previous entry %d/%d; its hint is to retry after index %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			return n.Log.Last() < m.Index && slices.Equal(s.args, []any{m.LogTerm, m.Index, hintFor(m, n)})
 		}),
-		"it has %d/%d in place of the previous entry %d/%d; its hint is %d/%d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+		"it has %d/%d in place of the previous entry %d/%d; its hint is to retry after index %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
 			own := n.Log.Term(m.Index)
-			return own != m.LogTerm && slices.Equal(s.args[:5], []any{own, m.Index, m.LogTerm, m.Index, n.Log.Term(s.number(5))})
+			return own != m.LogTerm && slices.Equal(s.args, []any{own, m.Index, m.LogTerm, m.Index, hintFor(m, n)})
 		}),
 	}
 }
