@@ -79,11 +79,11 @@ func explain(l *cluster.Lab, at int, subject string, index int) (say.Sayer, erro
 	h := l.Kept()
 	switch word, node, _ := strings.Cut(subject, " "); word {
 	case "ready":
-		return whyReady(l, at, node)
+		return whyReady(l, at, node, index)
 	case "message":
 		return whyMessage(l, at, index)
 	case "leader":
-		return why.Leader(h, at, l.Settings()), nil
+		return whyLeader(l, at, index), nil
 	case "election":
 		if index > 0 {
 			at = min(max(index, h.Oldest()), at)
