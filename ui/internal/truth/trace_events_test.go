@@ -311,6 +311,10 @@ func configEventChecks() checks {
 		"%s is not allowed until the change at index %d is applied; raft's applied index is %d": fact(func(s *statement) bool {
 			return isPending(s) && s.subject().Log.Entry(s.number(1)).Type != raftpb.EntryNormal
 		}),
+		"%s is not allowed until a new entry has index %d: raft has dropped an earlier change, but still counts it as pending": fact(func(s *statement) bool {
+			isPending := s.raftLogs(fmt.Sprintf("possible unapplied conf change at index %d ", s.number(1)))
+			return isPending && s.subject().Log.Entry(s.number(1)).Type == raftpb.EntryNormal
+		}),
 		"%s is not allowed yet: %v has applied the change at index %d, but raft learns this only from %s": fact(func(s *statement) bool {
 			n := s.node(1)
 			isPending := s.raftLogs(fmt.Sprintf("possible unapplied conf change at index %d ", s.number(2)))
