@@ -209,7 +209,7 @@ func toggleSource(m *Model) {
 // toggleFolds unfolds or folds the messages of the space-time view, and shows that view.
 func toggleFolds(m *Model) {
 	m.unfolded = !m.unfolded
-	if m.page != frame.SpaceTimePage {
+	if m.page != frame.SpaceTimePage && m.page != frame.EventsPage {
 		m.showView(frame.SpaceTimePage)
 	}
 }

@@ -72,6 +72,11 @@ type outcome struct {
 	addedBranch bool
 }
 
+// isOneStep reports whether the command is "step" or "forward", without a count.
+func (o outcome) isOneStep() bool {
+	return o.Spec.Does(command.RunsSteps, command.GoesForward) && o.Line == o.Spec.Name
+}
+
 // running is the command that runs now.
 type running struct {
 	line string
@@ -233,8 +238,8 @@ func (m *Model) applyOutcome(result engine.Outcome) outcome {
 	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
-	isOneStep := out.Spec.Does(command.RunsSteps, command.GoesForward) && out.Line == out.Spec.Name // without a count
-	stepped := (isOneStep || out.Spec.Does(command.RunsToReady)) && !m.play.On()
+	m.notePace(out, shown)
+	stepped := (out.isOneStep() || out.Spec.Does(command.RunsToReady)) && !m.play.On()
 	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
 		m.follow(out.First)
 	}

@@ -69,7 +69,7 @@ func TestEventsAreSelectedInOrder(t *testing.T) {
 // TestNewStepsDoNotMoveTheSelectedEvent selects an event, and runs four more steps.
 func TestNewStepsDoNotMoveTheSelectedEvent(t *testing.T) {
 	s := busyEvents(t, 80, 24)
-	s.press("k", "k", "k")
+	s.press("O", "k", "k", "k")
 	chosen := s.selectedEvent()
 	s.press("    ")
 	s.shows("4 newer steps below")

@@ -20,7 +20,7 @@ func keyTable() []binding {
 	rows := slices.Concat(
 		group("time", []binding{
 			{id: act.NextReady, key: ")", does: "next Ready", more: "go on until a node takes the next Ready", line: "next",
-				do: nextReady, why: []reason{whyNoReadies, whyBusy, whyNoNextReady}, offeredIf: canStep, hint: toBeginWith, caption: nextReadyHint, button: "next Ready"},
+				do: queued(nextReady), why: []reason{whyNoReadies, whyBusyWithOther, whyNoNextReady}, offeredIf: canStep, hint: toBeginWith, button: "next Ready"},
 			{id: act.Step, key: "space", does: "step", more: "run the next step of the schedule", line: "step",
 				do: step, why: []reason{whyNoStep}, offeredIf: canStep, hint: first, button: "step",
 				live:     help{does: "step", more: "pause, then run the next step", line: "pause, step"},
@@ -89,7 +89,7 @@ func keyTable() []binding {
 			{id: act.Zoom, key: "z", does: "zoom", more: "show only the pane in focus, or all panes", synonyms: "maximize full",
 				do: func(m *Model) { m.zoom = !m.zoom }, taps: taps{ofView: 7}},
 			{id: act.Source, key: "V", does: "source", more: "show raftviz's source, or the Ready loop", synonyms: "code", do: toggleSource, taps: taps{ofView: 8}},
-			{id: act.Unfold, key: "O", does: "unfold", more: "in space-time: draw every message, or fold them", do: toggleFolds, taps: taps{ofView: 9}},
+			{id: act.Unfold, key: "O", does: "unfold", more: "in space-time and events: unfold, or fold again", do: toggleFolds, taps: taps{ofView: 9}},
 		}),
 		group("selecting", []binding{
 			{id: act.NextPane, key: "w", does: "next pane", do: moveFocus(1)},
@@ -123,7 +123,7 @@ func keyTable() []binding {
 		}),
 		group("going back", []binding{
 			{id: act.PreviousReady, key: "(", does: "previous Ready", more: "look at the previous Ready", line: "prev",
-				do: look("prev"), why: []reason{whyNoReadies, whyBusy, whyNoOlder}},
+				do: queued(look("prev")), why: []reason{whyNoReadies, whyBusyWithOther, whyNoOlder}},
 			{id: act.Back, key: "left", does: "back", more: "look at the previous step", line: "back", synonyms: "rewind",
 				do: look("back"), why: []reason{whyBusy, whyNoOlder}, hint: inThePast, taps: taps{ofView: 1}, button: "back"},
 			{id: act.Forward, key: "right", does: "forward", more: "look at the next step", line: "forward",

@@ -32,7 +32,7 @@ func TestGoThereShowsTheStepThatSentTheMessage(t *testing.T) {
 	}
 	s.press("o")
 	s.status("", "this is step")
-	s.press("{")
+	s.press("O", "{") // with folds, the whole run is visible
 	if now := s.m.cursors[frame.SpaceTimePane]; now != (frame.Item{}) {
 		t.Errorf("%+v is selected at step 0, where it is not visible", now)
 	}

@@ -20,8 +20,6 @@ type transit struct {
 	to       int
 	// newest is the step that was the newest one before the command.
 	newest int
-	// skipped is set if the last key or click has ended the motion.
-	skipped bool
 	// waits is set while a timer for the next picture runs.
 	waits bool
 }
@@ -29,13 +27,22 @@ type transit struct {
 func (t *transit) on() bool { return len(t.pictures) > 0 }
 
 // skip ends the motion. It is called before each key or click.
-func (t *transit) skip() { t.skipped, t.pictures = t.on(), nil }
+func (t *transit) skip() { t.pictures = nil }
 
-// nextReady goes to the next Ready. During the motion it only ends that, so that the user misses no Ready. A live cluster
-// that runs only pauses.
+// queued returns an action that waits for the running command, so that no fast press is lost.
+func queued(do action) action { return func(m *Model) { m.inTurn(do) } }
+
+// whyBusyWithOther is whyBusy, unless the running command goes to a Ready.
+func whyBusyWithOther(m *Model) string {
+	if m.running != nil && goesByReady(m.running.line) {
+		return ""
+	}
+	return whyBusy(m)
+}
+
+// nextReady goes to the next Ready. A live cluster that runs only pauses.
 func nextReady(m *Model) {
 	switch {
-	case m.transit.skipped:
 	case m.clusterRuns() && !m.past():
 		togglePlay(m)
 	default:
@@ -83,14 +90,6 @@ func offersNextReady(m *Model) bool {
 	return paused(m) && !m.mode.traits().hasText && m.page != frame.ReportPage && !hasItem
 }
 
-// nextReadyHint returns the words of the key in the bottom line.
-func nextReadyHint(m *Model) string {
-	if m.transit.on() {
-		return m.Within("key", "skip ahead")
-	}
-	return m.Within("key", "next Ready")
-}
-
 // whyNoReadies returns why the steps have no Readies, "" if they can have some.
 func whyNoReadies(m *Model) string {
 	lacks := m.mode.traits().recorded && m.recording().report.Unknown.Has(view.FactReady)
@@ -99,7 +98,7 @@ func whyNoReadies(m *Model) string {
 
 // whyNoNextReady returns why no later Ready can be shown or made, "" if one can.
 func whyNoNextReady(m *Model) string {
-	if m.mode.traits().readOnly && !m.transit.on() && !m.transit.skipped {
+	if m.mode.traits().readOnly {
 		return whyNoNewer(m)
 	}
 	return ""

@@ -42,14 +42,27 @@ func TestTheMessageTravelsBeforeItsReadyIsShown(t *testing.T) {
 }
 
 func TestAKeyEndsTheMotionToTheNextReady(t *testing.T) {
-	for key, steps := range map[string]int{")": 0, " ": 1, "2": 0} {
+	for key, steps := range map[string]int{" ": 1, "2": 0} {
 		s := beforeSend(t)
 		s.m.Update(runes(")"))
-		s.shows(") skip ahead")
 		want := s.m.at + steps
 		s.m.Update(runes(key))
 		if got := s.m.frame().At; got != want {
 			t.Errorf("%q shows step %d, want %d", key, got, want)
+		}
+	}
+}
+
+func TestEachPressGoesOneReadyOn(t *testing.T) {
+	for keys, line := range map[string]string{"))": "next 2", "))))": "next 4", "))))((": "next 2", "))()": "next 2"} {
+		want, moving, busy := beforeSend(t), beforeSend(t), beforeSend(t)
+		want.do(line)
+		moving.m.Update(runes(keys))
+		busy.m.running = &running{line: "next"}
+		busy.m.Update(runes(keys))
+		busy.send(func() { busy.m.running = nil })
+		if moving.m.at != want.m.at || busy.m.at != want.m.at {
+			t.Errorf("%s leads to step %d, and to %d after a slow command; want %d", keys, moving.m.at, busy.m.at, want.m.at)
 		}
 	}
 }

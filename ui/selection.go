@@ -31,6 +31,8 @@ type selection struct {
 	realSource bool
 	// unfolded is set while the space-time view has an arrow for every message.
 	unfolded bool
+	// skimmed is set if the user has come to the shown step by running many steps: see notePace.
+	skimmed bool
 }
 
 // pane returns the pane in focus.

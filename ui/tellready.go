@@ -10,8 +10,10 @@ import (
 // This file decides when the status row has the caption of a Ready, and when it has a hint.
 
 // wentByReady reports whether "next" or "prev" has led to the shown step.
-func (m *Model) wentByReady() bool {
-	return command.SpecOf(m.status.Line).Does(command.RunsToReady, command.GoesBackToReady)
+func (m *Model) wentByReady() bool { return goesByReady(m.status.Line) }
+
+func goesByReady(line string) bool {
+	return command.SpecOf(line).Does(command.RunsToReady, command.GoesBackToReady)
 }
 
 // endedIdle reports whether "next" has found the cluster idle at the shown step.
@@ -38,7 +40,7 @@ func (m *Model) readyCaption() string {
 		return m.F("%v has taken a Ready, but the screen stays on %v. Press %s to see it.", s.Node, shown, m.keyOf(act.FollowNode))
 	}
 	steps := frame.ReadySteps(m.trace.step, s.Node, m.trace.oldest, at)
-	if len(steps) == 0 {
+	if len(steps) == 0 || m.keptReady(s.Node) != nil {
 		return ""
 	}
 	if take := steps[0].Step; take != at {

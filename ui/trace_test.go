@@ -38,16 +38,17 @@ func heap() int64 {
 }
 
 // The selected node has taken its last Ready long ago. No view may search all steps for it.
-func TestAViewReadsOnlyRecentSteps(t *testing.T) {
+func TestAViewReadsFewSteps(t *testing.T) {
 	s := elected(t, 200, 60)
 	s.do("crash 1", "step 20000")
 	s.press("alt+1")
 	for p := range frame.Pages {
 		s.press(fmt.Sprint(int(p) + 1))
-		f := s.m.frame()
+		f, read := s.m.frame(), map[int]bool{}
 		f.Step = func(i int) *view.Step {
-			if i < s.m.at-frame.LookBack {
-				t.Fatalf("the view %v of step %d reads step %d, which is too old", p, s.m.at, i)
+			read[i] = true
+			if len(read) > frame.LookBack+1 {
+				t.Fatalf("the view %v reads more than %d steps", p, frame.LookBack)
 			}
 			return s.m.trace.step(i)
 		}

@@ -38,7 +38,8 @@ func (v *viewer) content() *frame.Frame {
 		At:         v.at,
 		Oldest:     v.trace.oldest,
 		Newest:     v.trace.newest(),
-		Ready:      frame.ReadySteps(step, acting, v.trace.oldest, v.at),
+		Ready:      v.keptReady(acting),
+		Skims:      v.skims(),
 		Settings:   v.state.Settings,
 		Summary:    &v.summary,
 		Texts:      v.texts,
@@ -62,6 +63,10 @@ func (v *viewer) content() *frame.Frame {
 		RealSource: v.realSource,
 		Unfolded:   v.unfolded,
 		Commands:   func(i int) string { return briefLine(v.state.Command(i)) },
+	}
+	f.KeepsReady = f.Ready != nil
+	if !f.KeepsReady {
+		f.Ready = frame.ReadySteps(step, acting, v.trace.oldest, v.at)
 	}
 	if v.trace.lab != nil {
 		f.Breaches = v.trace.lab.Breaches(v.at)
@@ -132,7 +137,7 @@ func (v *viewer) readyNode() view.NodeID {
 	if s := v.trace.step(v.at); v.page == frame.InsidePage && s.Kind != view.KindTick && inside.Acts(s) {
 		return s.Node // the view also shows starts, stops and reads, which have no Ready
 	}
-	return cmp.Or(frame.ActingNode(v.trace.step, v.trace.oldest, v.at), v.selected)
+	return v.nodeBeforeHeartbeats(cmp.Or(frame.ActingNode(v.trace.step, v.trace.oldest, v.at), v.selected))
 }
 
 // nodeToRestart returns the selected node if it is down, else the first node that is down, 0 if none is.

@@ -92,7 +92,7 @@ type Frame struct {
 	Stack *cluster.Stack
 	// Causes finds the calls into raft up to the shown step.
 	Causes cluster.Causes
-	// Unfolded is set if the space-time view has an arrow for every message.
+	// Unfolded is set if the space-time view has an arrow for every message, and the events have every heartbeat.
 	Unfolded bool
 	// Cursors has the selected item of each pane. If that item does not exist, the pane shows
 	// its most important item.
@@ -127,6 +127,9 @@ type Frame struct {
 	// Keys are the keys that are valid now, the most useful first. Those that do not fit are left
 	// out. Last are keys that are always shown.
 	Keys, Last []Hint
+	// Skims is set if the user does not follow single heartbeats. KeepsReady is set if Ready is not the last one of
+	// ReadyNode, because the later ones had only heartbeats. Its steps can then be older than Oldest.
+	Skims, KeepsReady bool
 }
 
 // Hint is a key and what it does. Target is the node or the message on which the key acts, "" for other

@@ -28,13 +28,36 @@ func (f *Frame) InProgress() bool {
 	if rd := f.shownInLanes(); rd != nil {
 		return len(n.StagesLeftOf(rd)) > 0
 	}
-	return n != nil && n.Ready != nil
+	return n != nil && n.Ready != nil && !f.KeepsReady
+}
+
+// ReadyOwner returns ReadyNode at the shown step, nil if it does not exist. With KeepsReady, it lacks the heartbeats that
+// wait or are in progress.
+func (f *Frame) ReadyOwner() *view.Node {
+	n := f.View().Node(f.ReadyNode())
+	if !f.KeepsReady {
+		return n
+	}
+	resting := *n
+	resting.Ready, resting.Stage, resting.ReadyWaiting, resting.Waiting = nil, view.NoStage, false, nil
+	return &resting
+}
+
+// ReadyAt returns the step from which a search back in time finds the shown Ready.
+func (f *Frame) ReadyAt() int {
+	if f.KeepsReady {
+		return f.Ready[0].Step
+	}
+	return f.At
 }
 
 // shownInLanes is ShownReady for a node with AsyncStorageWrites. It returns nil for other nodes, and for a start.
 func (f *Frame) shownInLanes() *view.Ready {
 	if !f.Settings.Async || len(f.Ready) == 0 {
 		return nil
+	}
+	if f.KeepsReady {
+		return f.Ready[0].NewReady()
 	}
 	return asyncReadyOf(f.Step, f.Oldest, f.Ready[len(f.Ready)-1])
 }

@@ -34,6 +34,9 @@ type Summary struct {
 	// losses has the results of QuorumLostSince.
 	losses []State
 	marks  marks
+	// idle has the idle ranges. Only the last one can be without heartbeats.
+	idle []Idle
+	work map[view.NodeID]*nodeWork
 	// removals has the changes of RemovedBy for each node.
 	removals map[view.NodeID][]removals
 	// loopChanged is the first step that has changed a Ready loop or the rules that it breaks, 0 for none.
@@ -127,6 +130,10 @@ func (s *Summary) Grow(lab *cluster.Lab, steps int) {
 		if slices.ContainsFunc(events, why.Matters) {
 			s.addState(kept.Step(step))
 		}
+		now, before := kept.Step(step), kept.Step(step-1)
+		work := s.workOf(now.Node)
+		work.add(now, before)
+		s.addIdle(now, before, work)
 		s.steps = step + 1
 		return true
 	})
@@ -171,6 +178,7 @@ func withState(states []State, step *view.Step, state why.State) []State {
 func (s *Summary) skipTo(first *view.Step) {
 	s.addTerm(first.View.Step, first.Term())
 	s.addState(first)
+	s.work = nil
 	s.marks.finder.SkipTo(&first.View)
 	s.Operations = slices.DeleteFunc(s.Operations, func(o Operation) bool {
 		return o.Fate == Pending && !slices.ContainsFunc(first.Requests, func(r *view.Request) bool { return r.ID == o.ID })
@@ -187,6 +195,10 @@ func (s *Summary) forget(oldest int) {
 		return
 	}
 	s.oldest = oldest
+	s.forgetIdle(oldest)
+	for _, work := range s.work {
+		work.forget(oldest)
+	}
 	s.terms = slices.Clone(s.terms[max(len(upTo(s.terms, oldest))-1, 0):])
 	s.states = slices.Clone(s.states[max(len(upTo(s.states, oldest))-1, 0):])
 	s.losses = slices.Clone(s.losses[max(len(upTo(s.losses, oldest))-1, 0):])

@@ -40,20 +40,25 @@ func (s *statement) lastRefusal() (*say.Text, *view.Request) {
 }
 
 func clientChecks() checks {
-	oldestWaits := func(s *statement) bool {
-		r, _ := s.waitingRequest(s.v.Requests[0].ID)
+	isShown := func(s *statement, open *view.Request) bool {
+		r, _ := s.waitingRequest(open.ID)
 		return r != nil && !r.NoWait && s.clientRowHas(r.Asks(), r)
+	}
+	shownWaits := func(s *statement) bool {
+		return slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return isShown(s, r) })
 	}
 	return checks{
 		"client asks": fact(func(s *statement) bool {
 			_, r := s.lastRequestWith(view.Proposed)
 			return r.Step == s.at && s.clientRowHas(r.Asks(), r)
 		}),
-		"client waits": fact(oldestWaits),
+		"client waits": fact(shownWaits),
 		"%d clients wait": fact(func(s *statement) bool {
-			return oldestWaits(s) && s.int(0) == count(s.v.Requests, func(r *view.Request) bool { return !r.NoWait && r.Node == s.v.Requests[0].Node })
+			return slices.ContainsFunc(s.v.Requests, func(shown *view.Request) bool {
+				return isShown(s, shown) && s.int(0) == count(s.v.Requests, func(r *view.Request) bool { return !r.NoWait && r.Node == shown.Node })
+			})
 		}),
-		"client waits; the put %s": fact(oldestWaits),
+		"client waits; the put %s": fact(shownWaits),
 		"client has its answer": fact(func(s *statement) bool {
 			_, r := s.lastRequestWith(view.Acknowledged, view.Got)
 			if r.Kind == view.PutRequest {

@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the events", source: []string{"ui/views/events/"}, steps: paneSteps, speak: speakOfEventList,
-		checks: eventListChecks().and(wording("events", "'s ", ", ", "%s and %s go to a match")),
+		checks: eventListChecks().and(wording("events", "'s ", ", ", "%s and %s go to a match", "(%s unfolds) ")),
 	}, &speaker{
 		name: "pane of the timeline", source: []string{"ui/views/timeline/"}, steps: paneSteps, speak: speakOfTimeline,
 		checks: timelineChecks().and(timelineSignChecks(),
@@ -60,6 +60,9 @@ func eventListChecks() checks {
 			if last = item.Step; strings.Contains(text, "ticked: n") {
 				last += strings.Count(text, ", ")
 			}
+			if _, end, ok := foldedRounds(text); ok {
+				last = end
+			}
 			return true
 		})
 		return last+steps == s.at
@@ -77,6 +80,9 @@ func eventListChecks() checks {
 		"no event up to this step matches; %s changes the filter, %s clears it": fact(noneSoFar),
 		"no event up to this step matches; %s goes to the first match":          fact(func(s *statement) bool { return noneSoFar(s) && later(s) > 0 }),
 		"ticked: ": fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.listsTicks) }),
+
+		"%d rounds of heartbeats, up to step %d": fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.foldsHeartbeats) }),
+		", with losses":                          fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.foldsHeartbeats) }),
 	}
 }
 

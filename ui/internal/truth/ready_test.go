@@ -25,6 +25,7 @@ func init() {
 // speakReady draws the fields of a node's Ready, and its stages with each stage selected.
 func speakReady(m *moment) {
 	for _, id := range m.nodesOfPanes() {
+		speakOfKeptReady(m, id)
 		about := topic{asked: fmt.Sprint("view ready of ", id), id: id}
 		f := m.frameWithoutFiles(frame.ReadyPage, id)
 		m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
@@ -151,12 +152,14 @@ func readyTitleChecks() checks {
 		", in progress": fact(func(s *statement) bool {
 			return (s.subject().Up || s.subject().Starting()) && !s.lastReady().complete()
 		}),
-		", the last one":     fact(func(s *statement) bool { return s.lastReady().complete() }),
-		", not done: %s %s":  fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
-		"✓ done":             fact(func(s *statement) bool { return s.lastReady().complete() }),
-		"✗ %v is down":       fact(func(s *statement) bool { return !s.node(0).Up && !s.node(0).Removed }),
-		"%v was removed":     fact(func(s *statement) bool { return s.hasAppliedRemoval(s.nodeID(0)) }),
-		"▶ next Ready waits": waits,
+		", the last one":         fact(func(s *statement) bool { return s.lastReady().complete() }),
+		", then only heartbeats": fact((*statement).keepsReady),
+		", then idle":            fact((*statement).keepsReady),
+		", not done: %s %s":      fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
+		"✓ done":                 fact(func(s *statement) bool { return s.lastReady().complete() }),
+		"✗ %v is down":           fact(func(s *statement) bool { return !s.node(0).Up && !s.node(0).Removed }),
+		"%v was removed":         fact(func(s *statement) bool { return s.hasAppliedRemoval(s.nodeID(0)) }),
+		"▶ next Ready waits":     waits,
 		" of %d": fact(func(s *statement) bool {
 			r := s.lastReady()
 			return s.int(0) == len(r.Plan) && s.paneShows(fmt.Sprintf("stage %d of", len(r.steps)+1))

@@ -11,15 +11,18 @@ import (
 	"raftviz/ui/internal/eventlook"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
+	"raftviz/ui/summary"
 )
 
-// row is a row of the list: one event, or a round of ticks, in which the nodes tick one after the
-// other.
+// row is a row of the list: one event, some rounds of idle heartbeats, or a round of ticks, in which the nodes tick one
+// after the other.
 type row struct {
 	step   *view.Step
 	number int // index of the event in the step
 	// ticks has all steps of a round of ticks. The first one is step. It is nil for one event.
 	ticks []*view.Step
+	// idle has the steps of folded heartbeats, nil for other rows.
+	idle *summary.Idle
 	// height is the number of lines that the text needs.
 	height int
 }
@@ -30,14 +33,19 @@ func (r *row) item() frame.Item {
 
 // has reports whether the row shows an event.
 func (r *row) has(event frame.Item) bool {
-	if r.ticks != nil {
+	if r.ticks != nil || r.idle != nil {
 		return event.Step >= r.step.View.Step && event.Step <= r.last()
 	}
 	return event == r.item()
 }
 
 // last returns the number of the row's last step.
-func (r *row) last() int { return r.step.View.Step + max(len(r.ticks)-1, 0) }
+func (r *row) last() int {
+	if r.idle != nil {
+		return r.idle.Last
+	}
+	return r.step.View.Step + max(len(r.ticks)-1, 0)
+}
 
 // key returns a number that identifies the row and grows from row to row. The frame remembers the
 // key of the first visible row in Tops.
@@ -51,6 +59,9 @@ func keyOf(step, number int) int { return step*keysPerStep + min(number, keysPer
 
 // text returns the name of the event's node, "" if it has none, and the event without that name.
 func (r *row) text(f *frame.Frame) (node, text string) {
+	if r.idle != nil {
+		return "", foldText(f, r.idle)
+	}
 	if r.ticks != nil {
 		return "", ticked(f.Language, r.ticks)
 	}
@@ -81,6 +92,9 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 		}
 	}
 	e := &r.step.Events[r.number]
+	if r.idle != nil {
+		e = &view.Event{Kind: view.Ticked} // the row looks like a tick, whatever its first event is
+	}
 	node, text := r.text(f)
 	style := styleOf(r.step, e)
 	name := paint.In(paint.Strong, node+" ")

@@ -59,9 +59,12 @@ func from(f *frame.Frame, key, height int) []row {
 	return rows[:min(len(rows), height)]
 }
 
-// blockOf returns the rows of step i. If the step belongs to a round of ticks, this is one row for
-// the whole round, and first and last are the steps of the round. Otherwise both are i.
+// blockOf returns the rows of step i. If the step belongs to a round of ticks or to folded heartbeats, this is one
+// row, and first and last are its steps. Otherwise both are i.
 func blockOf(f *frame.Frame, i int) (rows []row, first, last int) {
+	if idle := foldAt(f, i); idle != nil {
+		return []row{{step: f.Step(idle.First), idle: idle}}, idle.First, idle.Last
+	}
 	first, last = i, i
 	for first > f.Oldest && sameRound(f.Step(first-1), f.Step(first)) {
 		first--

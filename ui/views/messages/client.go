@@ -1,6 +1,7 @@
 package messages
 
 import (
+	"slices"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -59,15 +60,15 @@ func clientAt(f *frame.Frame) client {
 	return client{Request: c.Request, state: answeredAtOnce, moves: c.Step == f.At, fate: f.Summary.FateOfPut(f.View(), c.Request)}
 }
 
-// recentClient returns the client whose request the shown step has made or ended. If there is none, it returns the one that has
-// waited longest, or else the last one of the recent steps. So an answer can still be read when the cluster has settled.
+// recentClient returns the client whose request the shown step has made or ended. If there is none, it returns one that
+// waits, or else the last one of the recent steps. So an answer can still be read when the cluster has settled.
 func recentClient(f *frame.Frame) client {
 	if c := clientIn(f, f.Step(f.At)); c.Request != nil {
 		c.moves = true
 		return c
 	}
 	if rs := f.View().Requests; len(rs) > 0 {
-		return client{Request: rs[0]}
+		return client{Request: newestWaiting(f, rs)}
 	}
 	for i := f.At; i >= f.Oldest && i > f.At-frame.RecentSteps; i-- {
 		// A node that serves no clients refuses without recording a request. Show no client then: the answer to an older
@@ -77,6 +78,17 @@ func recentClient(f *frame.Frame) client {
 		}
 	}
 	return client{}
+}
+
+// newestWaiting returns the newest of the open requests whose client can still get an answer, or else the oldest one.
+func newestWaiting(f *frame.Frame, open []*view.Request) *view.Request {
+	const searched = 16 // thousands can be open
+	for _, r := range slices.Backward(open[max(len(open)-searched, 0):]) {
+		if !r.NoWait && loss(f, r) == nil {
+			return r
+		}
+	}
+	return open[0]
 }
 
 // clientIn returns the last client whose request a step has made or ended.

@@ -14,7 +14,7 @@ import (
 
 // lastTaken returns the node's last Ready as it was taken, also from before a restart. It returns nil if none is known.
 func (v *readyView) lastTaken() *view.Ready {
-	for i := v.At; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
+	for i := v.ReadyAt(); i >= max(v.Oldest, v.ReadyAt()-frame.LookBack); i-- {
 		if s := v.Step(i); s.Kind == view.KindTake && s.Node == v.ReadyNode() {
 			for _, e := range s.Events {
 				if rd, ok := e.Subject.(*view.Ready); ok {

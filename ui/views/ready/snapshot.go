@@ -2,6 +2,7 @@ package ready
 
 import (
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
@@ -35,7 +36,12 @@ func (v *readyView) takenSnapshot() *view.Event {
 	if v.rd != nil && len(v.Ready) > 0 {
 		first = v.Ready[0].Step
 	}
-	for i := v.At; i >= first && v.node.Disk.Snapshot > 0; i-- {
+	for i, left := v.At, frame.LookBack; i >= first && left > 0 && v.node.Disk.Snapshot > 0; i, left = i-1, left-1 {
+		if v.KeepsReady {
+			for _, idle := range v.Summary.IdleIn(i, i) {
+				i = idle.First
+			}
+		}
 		if e := eventOf(v.Step(i), view.TriggeredSnapshot); e != nil && e.Node == v.node.ID {
 			return e
 		}

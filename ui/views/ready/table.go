@@ -82,6 +82,8 @@ func (v *readyView) title(room int) []paint.Piece {
 	case v.stoppedAt() != view.NoStage && v.notRun() == needless: // the heading says that the node was removed
 	case v.stoppedAt() != view.NoStage:
 		state = paint.In(paint.Bad, v.F(", not done: %s %s", name, v.whyDown()))
+	case v.KeepsReady:
+		state = paint.Label(grid.Fit(room-paint.Width(title), v.T(", then only heartbeats"), v.T(", then idle")))
 	default:
 		state = paint.Label(v.T(", the last one"))
 	}

@@ -27,7 +27,7 @@ type readyView struct {
 }
 
 func newReadyView(f *frame.Frame) *readyView {
-	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.View().Node(f.ReadyNode())}
+	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.ReadyOwner()}
 	if v.showsWaiting() {
 		v.rd = nil
 	}

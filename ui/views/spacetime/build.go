@@ -63,7 +63,8 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 		b.lanes = append(b.lanes, n.ID)
 	}
 	b.placeLanes(width)
-	b.folds = foldsOf(f, from, to)
+	jumps := jumpsIn(f, from, to)
+	b.folds = foldsOf(f, from, to, jumps)
 	b.recorded = f.Recorded()
 	b.wordy, b.maxBreaks, b.on = b.gap >= wordyGap, max(b.gap-4, 1), make([]content, len(b.lanes))
 	if from > 0 {
@@ -73,7 +74,8 @@ func build(f *frame.Frame, from, to, width int) *diagram {
 			b.launchUnseen(m.Message)
 		}
 	}
-	for i := from; i <= to; i++ {
+	for i, rounds := range stepsWithout(from, to, jumps, func(j jump) span { return j.undrawn }) {
+		b.rounds += rounds
 		s := f.Step(i)
 		b.add(s, i > 0 && i == f.Oldest)
 		if i == f.At {

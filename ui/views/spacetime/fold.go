@@ -47,7 +47,7 @@ const (
 func mayFold(f *frame.Frame) bool { return !f.Unfolded && (!f.Recorded() || f.Unknown().Foreign()) }
 
 // foldsOf returns the folds of the steps from..to. The selected message always keeps its arrow.
-func foldsOf(f *frame.Frame, from, to int) folds {
+func foldsOf(f *frame.Frame, from, to int, jumps []jump) folds {
 	if !mayFold(f) {
 		return folds{}
 	}
@@ -56,10 +56,10 @@ func foldsOf(f *frame.Frame, from, to int) folds {
 		keep = int(selected.Number)
 	}
 	secondHand := f.Recorded() || f.Step(to).View.HasRemote()
-	size := (to - from) / 3 // a message takes at least that many steps, unless it is lost
+	size := min(to-from, frame.LookBack) / 3 // a message takes at least that many steps, unless it is lost
 	fs := folds{trips: make([]trip, 0, size), index: make(map[int]int, size)}
 	idleFrom := 0 // the first trip since the last step that was not idle
-	for i := from; i <= to; i++ {
+	for i := range stepsWithout(from, to, jumps, func(j jump) span { return j.unread }) {
 		s := f.Step(i)
 		idle := isIdle(s) && (!secondHand || isComplete(s, f.Step(max(i-1, from))))
 		if !idle {

@@ -126,7 +126,7 @@ func checkEnds(t *rapid.T, f *frame.Frame, p *picture) {
 		return
 	}
 	arrived, lost := ended(f, p.rows[p.lo].first, p.rows[p.hi-1].last)
-	folded := foldsOf(f, p.from, p.to) // TestFoldsLoseNothing checks these
+	folded := foldsOf(f, p.from, p.to, nil) // TestFoldsLoseNothing checks these
 	for _, ids := range []map[int]bool{arrived, lost} {
 		maps.DeleteFunc(ids, func(id int, _ bool) bool { return folded.hides(&view.Message{ID: id}) })
 	}

@@ -64,17 +64,18 @@ const stepsPerRow = 6
 // read returns a diagram of the steps around a step. It has enough rows to scroll by a whole window
 // in both directions, unless this needs more steps than a screen may read.
 func read(f *frame.Frame, step, width, rows int) *diagram {
-	few := rows * stepsPerRow
-	from, to := firstStep(f, step, few), min(step+few, f.Newest)
-	if !mayFold(f) || !seemsIdle(f, from, to) {
-		d := build(f, from, to, width)
+	around := func(back, ahead int) *diagram {
+		return build(f, firstStep(f, step, reach(f, step, back, -1)), min(step+reach(f, step, ahead, 1), f.Newest), width)
+	}
+	if few := rows * stepsPerRow; !mayFold(f) || !seemsIdle(f, firstStep(f, step, few), min(step+few, f.Newest)) {
+		d := around(few, few)
 		row := d.rowOf(step)
 		enoughAbove, enoughBelow := row >= rows || d.from == f.Oldest, row+rows < len(d.rows) || d.newest
 		if enoughAbove && enoughBelow {
 			return d
 		}
 	}
-	return build(f, firstStep(f, step, frame.LookBack*3/4), min(step+frame.LookBack/2, f.Newest), width)
+	return around(frame.LookBack*3/4, frame.LookBack/2)
 }
 
 // seemsIdle looks at some of the steps from..to, and reports whether they have only heartbeats. Then the folded steps

@@ -1,0 +1,77 @@
+package truth
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/views/ready"
+)
+
+// This file has the checks of the texts that stand for idle heartbeats.
+
+// speakOfKeptReady judges only the words of the title about the heartbeats. The other texts are judged while the Ready is
+// the last one.
+func speakOfKeptReady(m *moment, id view.NodeID) {
+	f := m.frameWithoutFiles(frame.ClusterPage, id)
+	f.Ready, f.KeepsReady = f.Summary.ReadyBeforeHeartbeats(id, f.At), true
+	if f.Ready == nil || !m.v.Node(id).Up {
+		return
+	}
+	title := m.rewound(m.at)
+	title.heard = func(all []*statement) {
+		for _, s := range all {
+			if strings.HasPrefix(s.format, ", then ") {
+				m.heard([]*statement{s})
+			}
+		}
+	}
+	title.judgeDrawing(topic{asked: fmt.Sprint("kept Ready of ", id), id: id}, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
+}
+
+// keepsReady reports whether the pane has the subject's last Ready with more than heartbeats, and others have followed it.
+func (s *statement) keepsReady() bool {
+	newest, _ := s.lastEventOn(view.Took)
+	kept, _ := s.lastEvent(func(e *view.Event) bool {
+		return e.Node == s.id && e.Kind == view.Took && !e.Subject.(*view.Ready).OnlyHeartbeats()
+	})
+	return kept.Index < newest.Index && s.paneShows(fmt.Sprintf("Ready #%d ", kept.Index))
+}
+
+var foldRow = regexp.MustCompile(`(\d+) rounds of heartbeats, up to step (\d+)`)
+
+// foldedRounds reads a row of the events. ok is false if it folds no heartbeats.
+func foldedRounds(row string) (rounds, last int, ok bool) {
+	match := foldRow.FindStringSubmatch(row)
+	if match == nil {
+		return 0, 0, false
+	}
+	rounds, _ = strconv.Atoi(match[1])
+	last, _ = strconv.Atoi(match[2])
+	return rounds, last, true
+}
+
+// foldsHeartbeats reports whether a row of folded heartbeats has their number and their losses, and hides no change.
+func (s *statement) foldsHeartbeats(first frame.Item, row string) bool {
+	rounds, last, ok := foldedRounds(row)
+	if !ok {
+		return true
+	}
+	sendsRound := func(e *view.Event) bool {
+		return sendsMessage(e, func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat })
+	}
+	lost := false
+	for at := first.Step; at <= last; at++ {
+		rounds -= countTrue(hasEvent(s.step(at), sendsRound))
+		lost = lost || hasEvent(s.step(at), func(e *view.Event) bool { return e.Kind == view.Lost })
+	}
+	state := func(n *view.Node) [6]any { return [...]any{n.Up, n.Term, n.Role, n.Commit, n.Applied, n.Log.Last()} }
+	unchanged := every(s.step(last).Nodes, func(n *view.Node) bool { return state(n) == state(s.step(first.Step-1).View.Node(n.ID)) })
+	return rounds == 0 && unchanged && lost == strings.Contains(row, "with losses")
+}
