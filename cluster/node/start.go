@@ -74,6 +74,9 @@ func (n *Node) RunStart() error {
 		return err
 	}
 	n.events = slices.Insert(n.events, 0, view.Event{Kind: view.Recovered, Node: n.cfg.ID, Subject: s, Reason: n.found(s)})
+	if s == view.StartNode {
+		n.events[0].Count = int32(len(n.start.peers))
+	}
 	if s == view.LoadStore {
 		return n.begin()
 	}

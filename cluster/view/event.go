@@ -190,7 +190,7 @@ const (
 	Warned         // The same, if the line is about a problem.
 
 	// Recovered: Node has run the stage of its start that is the Subject. Reason says what it has
-	// found.
+	// found. For the stage start-node, Count is the number of members with which it has bootstrapped.
 	Recovered
 	Breached // Node has breached the Ready contract in the Ready with the number Index. Reason says how.
 	Ended    // The recorded program has stopped Node, which is no fault.

@@ -20,9 +20,10 @@ var calls = map[view.EventKind][]Call{
 	view.AppliedSnapshot:   applySnapshot,
 	view.Published:         publish,
 	view.Applied:           applyPuts,
+	view.Undecodable:       {sendPuts},
 	view.Omitted:           append(only(endsReplay, lateNil, loadOnNil), omitReport),
 	view.ConfigChanged:     applyChange,
-	view.TriggeredSnapshot: slices.Concat(takeSnapshot, saveSnap),
+	view.TriggeredSnapshot: slices.Concat(takeSnapshot, saveSnap, only(not(compacts), setSnapshotIndex)),
 	view.Stopped:           stopCalls,
 
 	view.Campaigned:      {{Function: "node.Campaign", Does: "starts an election at once; raftexample does not do this"}},
@@ -50,7 +51,7 @@ var calls = map[view.EventKind][]Call{
 	view.Compacted: {{
 		Function: "raftStorage.Compact", Line: Line{example.TriggerSnapshot, "compact"}, Way: "raftStorage.Append", cargo: compactedCargo,
 		Does: "removes old entries from MemoryStorage",
-	}},
+	}, setSnapshotIndex},
 	view.Advanced: {{Function: "node.Advance", Line: StageLine(view.Advance), Does: "tells raft that the Ready is done"}},
 
 	view.Arrived: {{Function: "transport.Handler", Line: Line{example.ServeRaft, "listen"}, Does: "reads a message of another node from the network"}},
@@ -146,10 +147,11 @@ var (
 		loadOnNil,
 	}
 	publish = []Call{
-		{Function: example.PublishEntries, Line: Line{example.PublishEntries, "puts"}, Way: "commitC", cargo: appliedCargo, when: hasPuts, Does: "sends the committed puts on commitC"},
 		{Function: example.PublishEntries, Line: Line{example.PublishEntries, "new"}, when: not(hasPuts), Does: "reads the committed entries; none of them is a put for commitC"},
 	}
+	sendPuts  = Call{Function: example.PublishEntries, Line: Line{example.PublishEntries, "puts"}, Way: "commitC", cargo: appliedCargo, Does: "sends the committed puts on commitC"}
 	applyPuts = []Call{
+		sendPuts,
 		{Function: example.ReadCommits, Line: Line{example.ReadCommits, "put"}, Way: "kvStore", cargo: appliedCargo, Does: "decodes the entry and writes the key into the map"},
 		{Function: example.ReadCommits, Line: Line{example.ReadCommits, "done"}, Way: "applyDoneC", cargo: fixed("close"), when: not(runsOld), Does: "closes applyDoneC, because the map has the puts"},
 	}
@@ -159,6 +161,10 @@ var (
 			Function: "transport.AddPeer, RemovePeer", Line: Line{example.PublishEntries, "peer"}, Way: "transport.Send", cargo: entryCargo,
 			Does: "connects to a new member, or forgets a removed one",
 		},
+	}
+	setSnapshotIndex = Call{
+		Function: example.TriggerSnapshot, Line: Line{example.TriggerSnapshot, "set"}, Way: "snapshotIndex", cargo: snapshotIndexCargo,
+		when: takesSnapshot, Does: "sets snapshotIndex",
 	}
 	takeSnapshot = []Call{
 		{Function: example.TriggerSnapshot, Line: Line{example.TriggerSnapshot, "count"}, when: inStage(view.TriggerSnapshot), Does: "takes a snapshot after snapCount entries"},
@@ -239,6 +245,10 @@ func stagesOfStart() []Call {
 		only(inStage(view.Publish), slices.Concat([]Call{lateNil}, returnOnNil, []Call{listen})...),
 	)
 }
+
+// stopBetweenStages replaces stopCalls if a user stops a node that has stages left. The select of raftexample would see
+// stopc only after them.
+var stopBetweenStages = Call{Function: "raftNode.serveChannels", Does: "would finish its stages first; raftviz stops at once"}
 
 // stopCalls end the process. A closed proposeC and the node's own removal both lead to raftNode.stop.
 var stopCalls = slices.Concat(

@@ -122,6 +122,8 @@ func messageCargo(_ *frame.Frame, o occasion) string   { return subject[view.Mes
 func peerCargo(f *frame.Frame, o occasion) string      { return f.Node(o.event.Peer) }
 func compactedCargo(_ *frame.Frame, o occasion) string { return "≤ " + number(o.event.Index) }
 
+func snapshotIndexCargo(_ *frame.Frame, o occasion) string { return number(o.node.Disk.Snapshot) }
+
 func recoveredCargo(_ *frame.Frame, o occasion) string {
 	return span(o.node.Log.First(), o.node.Disk.Last)
 }
@@ -158,11 +160,10 @@ func appendedCargo(f *frame.Frame, o occasion) string {
 	return ""
 }
 
-// appliedCargo names the puts that the store has applied in the step.
+// appliedCargo names the puts that the store has applied together in the step.
 func appliedCargo(f *frame.Frame, o occasion) string {
 	first, count := "", 0
-	for i := range o.step.Events {
-		e := &o.step.Events[i]
+	for _, e := range o.group() {
 		if put, ok := e.Subject.(*raftpb.Entry); ok && e.Kind == view.Applied {
 			if count++; count == 1 {
 				first = entryText(f, put)

@@ -34,6 +34,8 @@ func isPut(o occasion) bool           { return o.asks(view.PutRequest) }
 func isRead(o occasion) bool          { return o.asks(view.ReadRequest) }
 func isRefused(o occasion) bool       { return o.has(view.Refused) }
 func hasPuts(o occasion) bool         { return o.has(view.Applied) || o.has(view.Undecodable) }
+func compacts(o occasion) bool        { return o.has(view.Compacted) }
+func takesSnapshot(o occasion) bool   { return o.has(view.TriggeredSnapshot) }
 func runsOld(o occasion) bool         { return isOld(o.node) }
 func runs2020(o occasion) bool        { return o.node.Broken.HasAll(rule.Raftexample2020) }
 func runsOldInPart(o occasion) bool   { return runsOld(o) && !runs2020(o) }
@@ -95,4 +97,14 @@ func writesRecordLast(o occasion) bool {
 
 func stoppedBy(cause view.StopCause) func(occasion) bool {
 	return func(o occasion) bool { return o.event.StopCause() == cause }
+}
+
+// callsStartNode reports whether a start calls raft.StartNode, and not RestartNode. Up to etcd 3.4, a node that joins does so
+// too, without peers.
+func callsStartNode(o occasion) bool {
+	if o.event.Kind == view.Recovered {
+		return o.event.Count > 0
+	}
+	hasBootstrapped := o.event.Index > max(o.node.Disk.Last, o.node.Log.Compacted)
+	return hasBootstrapped || runsOld(o) && o.event.Subject == view.StartToJoin
 }

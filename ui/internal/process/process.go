@@ -31,7 +31,18 @@ func At(f *frame.Frame, step int, id view.NodeID) *Process {
 	if n == nil || n.Unobserved() || n.Unknown.Has(view.FactReady|view.FactStages) {
 		return nil
 	}
-	return &Process{Node: n, Step: s, Calls: AppendCalls(nil, s, id), f: f, at: step}
+	return &Process{Node: n, Step: s, Calls: AppendCallsAt(nil, f, step, id), f: f, at: step}
+}
+
+// Before returns the node before the step, nil if its inside is not known. A new node was not running then.
+func (p *Process) Before() *Process {
+	s := p.f.Step(p.at - 1)
+	if s.View.Node(p.ID) != nil {
+		return At(p.f, p.at-1, p.ID)
+	}
+	down := *p.Node
+	down.Up, down.WaitsForNil, down.ReadyWaiting = false, false, false
+	return &Process{Node: &down, Step: s, f: p.f, at: p.at - 1}
 }
 
 // Line is a line of an outline.
@@ -68,7 +79,19 @@ type occasion struct {
 	event *view.Event
 }
 
-// AppendCalls appends the calls of a node in a step. A call that several events have is appended once.
+// AppendCallsAt is AppendCalls for a step of a frame. It also knows whether a stop has interrupted the node.
+func AppendCallsAt(list []Call, f *frame.Frame, step int, id view.NodeID) []Call {
+	s := f.Step(step)
+	isStop := func(e view.Event) bool { return e.Node == id && e.StopCause() == view.StoppedByUser }
+	if step > f.Oldest && slices.ContainsFunc(s.Events, isStop) {
+		if before := f.Step(step - 1).View.Node(id); before != nil && before.Stage != view.NoStage {
+			return append(list, stopBetweenStages)
+		}
+	}
+	return AppendCalls(list, s, id)
+}
+
+// AppendCalls appends the calls of a node in a step. A call that several events have is appended once for each group of them.
 func AppendCalls(list []Call, s *view.Step, id view.NodeID) []Call {
 	start := len(list)
 	for i := range s.Events {
@@ -76,13 +99,17 @@ func AppendCalls(list []Call, s *view.Step, id view.NodeID) []Call {
 		if o.event.Node != id || o.node == nil {
 			continue
 		}
+		if o.beginsGroup(list[start:]) {
+			start = len(list)
+		}
 		candidates := calls[o.event.Kind]
 		for k := range candidates {
 			c := &candidates[k]
 			isSame := func(other Call) bool { return other.Does == c.Does && other.Line == c.Line }
 			if (c.when == nil || c.when(o)) && !slices.ContainsFunc(list[start:], isSame) {
-				list = append(slices.Grow(list, len(candidates)-k), *c)
-				list[len(list)-1].occasion = o
+				at := start + o.placeAmong(list[start:])
+				list = slices.Insert(slices.Grow(list, len(candidates)-k), at, *c)
+				list[at].occasion = o
 			}
 		}
 	}
@@ -99,7 +126,27 @@ func (p *Process) Cargo(c *Call) string {
 
 // Outline returns the outline of a function, in the version that the node runs.
 func (p *Process) Outline(function string) raftexample.Outline {
-	return raftexample.OutlineOf(function, p.loop(), p.broken())
+	o := raftexample.OutlineOf(function, p.loop(), p.broken())
+	if function == startLine.Function && p.RaftStarter() != "" {
+		o.Lines = slices.Clone(o.Lines)
+		i := slices.IndexFunc(o.Lines, func(l raftexample.OutlineLine) bool { return l.Key == startLine.Key })
+		o.Lines[i] = raftexample.OutlineLine{Key: startLine.Key, Code: p.RaftStarter()}
+	}
+	return o
+}
+
+// startLine is the line that starts raft.
+var startLine = Line{raftexample.StartRaft, "node"}
+
+// RaftStarter returns the function that starts raft in the step, "" for none.
+func (p *Process) RaftStarter() string {
+	switch i := slices.IndexFunc(p.Calls, func(c Call) bool { return c.Line == startLine }); {
+	case i < 0:
+		return ""
+	case callsStartNode(p.Calls[i].occasion):
+		return "raft.StartNode"
+	}
+	return "raft.RestartNode"
 }
 
 // loop returns the node's Ready loop. It returns the usual one while the node ends a Ready with a stage that a new loop lacks.

@@ -275,10 +275,19 @@ func (s *statement) hasEvents(id view.NodeID, kinds ...view.EventKind) bool {
 	})
 }
 
+// stopsBetweenStages reports whether a user stops the subject in the step, while it has stages left.
+func (s *statement) stopsBetweenStages() bool {
+	stop := s.inStep(view.Stopped, s.id)
+	return stop != nil && stop.StopCause() == view.StoppedByUser && len(s.former(s.id).StagesLeft()) > 0
+}
+
 // usesChannel reports whether the step sends on the channel that the statement is about, or closes it.
 func (s *statement) usesChannel() (sends, closes bool) {
 	n, step := s.subject(), s.step(s.at)
 	stop := eventIn([]*view.Step{step}, s.id, view.Stopped)
+	if s.stopsBetweenStages() {
+		return false, false
+	}
 	switch s.asked {
 	case "proposeC":
 		put := eventIn([]*view.Step{step}, s.id, view.Proposed)
@@ -375,8 +384,8 @@ func insideClientChecks() checks {
 
 func insideCallChecks() checks {
 	stops := func(function string, causes ...view.StopCause) check {
-		return callsOn(function, func(_ *statement, e *view.Event) bool {
-			return slices.Contains(causes, e.StopCause())
+		return callsOn(function, func(s *statement, e *view.Event) bool {
+			return slices.Contains(causes, e.StopCause()) && !s.stopsBetweenStages()
 		})
 	}
 	crashes := func(how string) check {
@@ -424,6 +433,8 @@ func insideCallChecks() checks {
 		"ends the process at once; nothing is closed":                    stops("log.Fatal", view.StoppedByFailure),
 		"finds the removal of this node, and ends the loop":              stops("raftNode.publishEntries", view.StoppedByRemoval),
 
+		"sets snapshotIndex": callsAt("raftNode.maybeTriggerSnapshot", view.TriggeredSnapshot),
+		"would finish its stages first; raftviz stops at once":  general("raftexample: raftNode.serveChannels", (*statement).stopsBetweenStages),
 		"finds that proposeC is closed":                         stops("raftNode.serveChannels", view.StoppedByUser),
 		"closes stopc, which ends the event loop":               stops("raftNode.serveChannels", view.StoppedByUser),
 		"closes httpstopc, which ends serveRaft":                stops("raftNode.stopHTTP", view.StoppedByRemoval, view.StoppedByUser),

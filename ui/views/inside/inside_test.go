@@ -102,7 +102,7 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 			"lastIndex 5", "confState empty", "snapshotIndex 0", "appliedIndex 0", "snapCount 20", "waldir raftexample-1", "raftexample-1-snap", "getSnapshot func", "join false")},
 		"newRaftNode, startRaft": {
 			see(slowly, "→ newRaftNode: go startRaft", "→ create the snapshotter", "main ← snapshotterReady"),
-			see(then(slowly, "stage 1 4"), "✓ send on snapshotterReady", "✓ StartNode or RestartNode", "→ go serveRaft, serveChannels"),
+			see(then(slowly, "stage 1 4"), "✓ send on snapshotterReady", "✓ raft.RestartNode", "→ go serveRaft, serveChannels"),
 			see(then(slowly, "stage 1 5"), "→ load the snapshot file"),
 		},
 		"replayWAL, loadSnapshot, openWAL": {

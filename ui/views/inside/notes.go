@@ -14,7 +14,7 @@ import (
 // headline returns the text at the end of the heading: the value of the selected item, or the data that moves in the step.
 func (p *pane) headline(width int) []paint.Piece {
 	var text string
-	if value := p.Value(p.chosen); value != "" {
+	if value := p.chosenValue(); value != "" {
 		text = p.label(p.chosen) + ": " + value
 	} else {
 		text = p.route(width)
@@ -25,32 +25,39 @@ func (p *pane) headline(width int) []paint.Piece {
 	return []paint.Piece{paint.In(paint.AccentStrong, grid.Clip(text, width))}
 }
 
-// route returns the data of the step with the places that it goes through, as many as fit: "x=1 → commitC → kvStore". It
-// returns "" for a start, in which different data goes different ways.
+// route returns the data of the step with the places that it goes through, as many as fit: "x=1 → commitC → kvStore". In
+// a start, different data goes different ways, so it only returns the function that starts raft.
 func (p *pane) route(width int) (text string) {
-	if p.Starting() || p.lastOn("snapshotterReady", "httpKVAPI") != nil {
-		return ""
+	if starter := p.RaftStarter(); starter != "" || p.Starting() || p.RanStage().InStart() {
+		return starter
 	}
 	for i := range p.Calls {
 		c := &p.Calls[i]
-		if c.Way == "" || c.Way == "applyDoneC" {
+		if c.Way == "" || c.Way == "applyDoneC" || c.Way == "snapshotIndex" || c.Way == "httpKVAPI" {
 			continue
 		}
+		joint, next := " → ", p.label(wayName(c))
 		if text == "" {
 			text = p.Cargo(c)
+		} else if takesNextEntry(c) {
+			joint = "; " + p.Cargo(c) + joint
 		}
-		next := p.label(wayName(c))
 		if c.Way == process.Answer {
 			next = p.Cargo(c)
 		}
 		switch {
-		case text == "", grid.Width(text)+len(" > ")+grid.Width(next) > width:
+		case text == "", grid.Width(text)+grid.Width(joint)+grid.Width(next) > width:
 			return text
 		case c.Way != process.Request && next != text:
-			text += " → " + next
+			text += joint + next
 		}
 	}
 	return text
+}
+
+// takesNextEntry reports whether publishEntries begins with other data in a call.
+func takesNextEntry(c *process.Call) bool {
+	return c.Line.Function == raftexample.PublishEntries && (c.Way == "commitC" || c.Way == "confState")
 }
 
 // label returns the name of an identifier as articles write it. It keeps the receiver if the name alone says little, such as
@@ -118,7 +125,7 @@ func (p *pane) drawChosen(c grid.Canvas) grid.Canvas {
 	}
 	if c.H() >= 2*leastTitled {
 		c = subtitle(c, id.Name)
-		if value := p.Value(id.Name); value != "" {
+		if value := p.chosenValue(); value != "" {
 			c = drawEntry(c, column, p.f.T("value"), paint.Plain(value))
 		}
 		if id.Writers != "" {
@@ -187,7 +194,7 @@ func (p *pane) drawEarlier(c grid.Canvas) {
 	var calls []process.Call
 	numberEnd := 2 + len(strconv.Itoa(p.f.At))
 	for at, y := p.f.At-1, 0; at >= max(p.f.Oldest, p.f.At-maxEarlier) && y < c.H(); at-- {
-		if calls = process.AppendCalls(calls[:0], p.f.Step(at), p.ID); len(calls) > 0 {
+		if calls = process.AppendCallsAt(calls[:0], p.f, at, p.ID); len(calls) > 0 {
 			c.Right(numberEnd, y, paint.Faint, strconv.Itoa(at))
 			p.drawChain(cells(c, numberEnd+2, y, c.W()), calls)
 			y++

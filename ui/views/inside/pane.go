@@ -8,6 +8,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/process"
+	"raftviz/ui/internal/raftexample"
 	"raftviz/ui/paint"
 )
 
@@ -38,7 +39,7 @@ func newPane(f *frame.Frame, id view.NodeID) *pane {
 	}
 	if f.Motion > 0 && f.At > f.Oldest && movesData(now.Calls) {
 		i, part := math.Modf((1 - f.Motion) * float64(len(now.Calls)))
-		p.begun, p.moving, p.part, p.before = now.Calls[:int(i)+1], &now.Calls[int(i)], part, process.At(f, f.At-1, id)
+		p.begun, p.moving, p.part, p.before = now.Calls[:int(i)+1], &now.Calls[int(i)], part, now.Before()
 	}
 	return p
 }
@@ -69,17 +70,30 @@ func (p *pane) lastOn(ways ...string) *process.Call {
 }
 
 // stateAfter returns the node for a box that the data on some ways changes. Until that data has arrived, this is the node
-// before the step. A stop changes all boxes with its last call.
+// before the step. A stop changes all boxes with its last call. In a start, nothing serves before startRaft has ended.
 func (p *pane) stateAfter(ways ...string) *process.Process {
 	if p.before == nil {
 		return p.Process
 	}
+	serves := slices.Contains(ways, "httpKVAPI") || slices.Contains(ways, "transport.Send")
 	for _, c := range p.Calls[len(p.begun)-1:] {
-		if c.Way == "errorC" || slices.Contains(ways, c.Way) {
+		waitsForStart := serves && c.Line.Function == raftexample.StartRaft
+		if waitsForStart || c.Way == "errorC" || slices.Contains(ways, c.Way) {
 			return p.before
 		}
 	}
 	return p.Process
+}
+
+// chosenValue returns the value of the selected item. During a motion, it agrees with the picture.
+func (p *pane) chosenValue() string {
+	switch {
+	case slices.Contains(fields, p.chosen):
+		return p.stateAfter(intoRaftNode...).Value(p.chosen)
+	case p.chosen == "httpKVAPI", p.chosen == "kvStore":
+		return p.stateAfter(p.chosen).Value(p.chosen)
+	}
+	return p.Value(p.chosen)
 }
 
 // style returns the style for the lines and names of a part, which is bright if data has gone one of the ways.

@@ -15,7 +15,7 @@ var fields = []string{"appliedIndex", "snapshotIndex", "lastIndex", "confState",
 
 // intoRaftNode has the ways whose data changes the box of raftNode, and throughRaftNode all ways that touch it.
 var (
-	intoRaftNode    = []string{"proposeC", "confChangeC", "commitC", "node.Ready", "confState", "transport.Send"}
+	intoRaftNode    = []string{"proposeC", "confChangeC", "commitC", "node.Ready", "confState", "snapshotIndex", "transport.Send"}
 	throughRaftNode = slices.Concat(intoRaftNode, []string{"wal.Save", "raftStorage.Append", "raftNode.saveSnap", "stopc"})
 )
 
