@@ -28,7 +28,7 @@ func TestTheClientShowsWhatHasBecomeOfItsRequest(t *testing.T) {
 	for want, lines := range map[string][]string{
 		"client asks ├─+ put x=1 ▶╯":                                  {"put x 1"},
 		"client waits ├╌+ put x=1 ╌╯":                                 {"put x 1", "ready 3"},
-		"╰╌ put x=1 ╌+┤ 2 clients wait":                               {"put x 1 via 1", "put y 2 via 1", "put z 3", "ready 3"},
+		"╰╌ put x=1 ╌+┤ 2 clients wait":                               {"put z 3", "ready 3", "put y 2 via 1", "put x 1 via 1", "stage 1"},
 		"client has its answer ├◀ ✓ put x=1 ─+╯":                      {"put x 1", "settle"},
 		"client has its answer ├◀ ✓ x=1 ─+╯":                          {"put x 1", "settle", "read x", "settle"},
 		"client gets no answer ├╌+ put x=1 ✗╯":                        {"put x 1", "crash 3"},
