@@ -201,7 +201,7 @@ var signs = []sign{
 	{[]frame.Pane{frame.NodesPane}, "+6 B", "bytes in the WAL's buffer, which a crash loses"},
 	{[]frame.Pane{frame.NodesPane, frame.ProgressPane}, "→ n3", "what the leader knows about n3; 5→6 is match 5, next 6"},
 	{[]frame.Pane{frame.NodesPane, frame.EventsPane}, "▷", "a Ready waits; among the events: a node took a Ready"},
-	{[]frame.Pane{frame.LogsPane}, "commit etc.", "in the logs: the commit index and other indexes are at this entry"},
+	{[]frame.Pane{frame.NodesPane}, "┏━┓ ▸", "the node whose Ready is shown, and the node on which keys act"},
 	{[]frame.Pane{frame.NodesPane}, "■□", "one of the two votes or acknowledgements that a quorum needs has arrived"},
 	{[]frame.Pane{frame.LogsPane}, "║", "a partition between the two nodes beside it"},
 	{[]frame.Pane{frame.MessagesPane}, "╱ ╱", "a partition between the two nodes beside it"},

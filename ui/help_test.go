@@ -35,7 +35,7 @@ func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
 	s.press("?", " ")
 	text := s.m.overlay.(*pager).Plain()
-	for _, mark := range []string{"\ncommit etc. ", "\nmatch, next "} {
+	for _, mark := range []string{"\n║ ", "\nmatch, next "} {
 		if !strings.Contains(text, mark) {
 			t.Errorf("the help does not explain %q", mark)
 		}

@@ -123,7 +123,7 @@ func keyTable() []binding {
 		}),
 		group("going back", []binding{
 			{id: act.PreviousReady, key: "(", does: "previous Ready", more: "look at the previous Ready", line: "prev",
-				do: queued(look("prev")), why: []reason{whyNoReadies, whyBusyWithOther, whyNoOlder}},
+				do: queued(look("prev")), why: []reason{whyNoReadies, whyBusyWithOther, whyNoOlder}, button: "previous Ready"},
 			{id: act.Back, key: "left", does: "back", more: "look at the previous step", line: "back", synonyms: "rewind",
 				do: look("back"), why: []reason{whyBusy, whyNoOlder}, hint: inThePast, taps: taps{ofView: 1}, button: "back"},
 			{id: act.Forward, key: "right", does: "forward", more: "look at the next step", line: "forward",

@@ -80,7 +80,7 @@ func TestAListScrollsToAMarkedItem(t *testing.T) {
 }
 
 func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
-	for _, mark := range []string{"field/HardState", "node/7", "message/MsgSnap"} {
+	for _, mark := range []string{"stage/send", "node/7", "message/MsgSnap"} {
 		l, err := walkthrough.Parse("a.md", marked("view=cluster", "", "[It](raft:"+mark+")."))
 		if err != nil {
 			t.Fatal(err)

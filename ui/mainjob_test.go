@@ -125,7 +125,8 @@ func (u *newcomer) press(keys ...string) {
 			fmt.Fprintf(&u.transcript, "%s ", key)
 		} else {
 			fmt.Fprintf(&u.transcript, "%s  %s\n", key, m.status.Note)
-			u.reads(m.status.Note, m.T("next ")+m.Say(m.state.Upcoming), "CommittedEntries", "Snapshot")
+			u.reads(m.status.Note, m.T("next ")+m.Say(m.state.Upcoming), "HardState", "Messages")
+			u.twin.hides(`↓\D{1,4}\d`) // no field is only counted
 		}
 	}
 }

@@ -160,7 +160,8 @@ func TestTheStatusOfARecordingOffersNoBranch(t *testing.T) {
 
 func TestSignsAndCountsOfARecordingAreExplained(t *testing.T) {
 	s := openIncident(t, 120, 40, "data-lost/alpha.log")
-	s.shows(" 1 file, 2026", "! warning", "? its log ends")
+	s.shows(" 1 file, 2026", "! warning", "┊ nothing logged")
+	s.hides(`\? its log ends`) // this sign is not drawn
 }
 
 func TestEveryIncidentCanBeShown(t *testing.T) {

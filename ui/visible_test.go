@@ -23,7 +23,12 @@ func (s *screen) hides(pattern string) {
 func TestEveryClusterHasItsReadyLogsAndTimersAt80x24(t *testing.T) {
 	for nodes := 2; nodes <= view.MaxNodes; nodes++ {
 		s := open(t, 80, 24, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick 2", "campaign 1", "ready 1")
-		s.shows("HardState", "Snapshot", "#1", "votes", "▐1", "1 of 17")
+		s.shows("HardState", "SoftState", "#1", "votes", "▐1")
+		if nodes <= 3 {
+			s.shows("1 of 17")
+		} else {
+			s.shows("timer ━─")
+		}
 		s.do("violate no-fsync on 2")
 		s.press("esc")
 		s.shows("no-fsync")

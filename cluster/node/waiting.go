@@ -9,9 +9,9 @@ import (
 // This file describes the next Ready without taking it.
 
 func sameOutline(a, b *view.Waiting) bool {
-	states := a.Soft == b.Soft && a.Hard == b.Hard && a.Snapshot == b.Snapshot
+	states := a.Soft == b.Soft && a.SoftBefore == b.SoftBefore && a.Hard == b.Hard && a.Snapshot == b.Snapshot
 	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed
-	readsAndMessages := a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages)
+	readsAndMessages := a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages) && slices.Equal(a.Responses, b.Responses)
 	missingAdvance := a.Repeats == b.Repeats && a.Unadvanced == b.Unadvanced && a.Panics == b.Panics
 	return states && entries && readsAndMessages && missingAdvance
 }
@@ -30,6 +30,10 @@ func (n *Node) waiting() *view.Waiting {
 		Reads:     next.Reads,
 		Messages:  next.Messages,
 		Repeats:   n.repeats,
+		Responses: next.Responses,
+	}
+	if w.Soft {
+		w.SoftBefore = *soft
 	}
 	if n.owesAdvance {
 		w.Unadvanced = next.Returned - min(*n.raft.Applied, next.Returned)
@@ -41,7 +45,7 @@ func (n *Node) waiting() *view.Waiting {
 	if known := n.outlines.find(func(known *view.Waiting) bool { return sameOutline(known, &w) }); known != nil {
 		return known
 	}
-	w.Messages = slices.Clone(w.Messages)
+	w.Messages, w.Responses = slices.Clone(w.Messages), slices.Clone(w.Responses)
 	return n.outlines.keep(w)
 }
 

@@ -154,6 +154,8 @@ type Ready struct {
 	Foreign bool `stream:"10"`
 	// Async is set with AsyncStorageWrites: the node calls no Advance, and can have several unfinished Readies.
 	Async bool `stream:"11"`
+	// RecordedReads is the number of the ReadStates of a Foreign Ready, whose content is not recorded. It also fills the gap.
+	RecordedReads uint32 `stream:"14"`
 	// Plan has the stages that the node runs for this Ready, in order. Node.Stage is the next one. With Async, it has the
 	// stages of one lane after another, and Messages has only those that raft's lane sends to other nodes.
 	Plan []Stage

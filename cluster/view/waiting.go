@@ -29,6 +29,10 @@ type Waiting struct {
 	Repeats bool
 	// Panics is set if the next call of Ready panics. raft 3.7 does that if the previous Ready still needs its Advance.
 	Panics bool
+	// SoftBefore is the SoftState that raft has returned last, if Soft is set.
+	SoftBefore raft.SoftState
+	// Responses counts the responses for other nodes in its MsgStorageAppend.
+	Responses MessageCounts
 }
 
 // Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The
@@ -68,6 +72,9 @@ type MessageCount struct {
 	Type  raftpb.MessageType
 	To    NodeID
 	Count int
+	// Rejected is the number of those with Reject. HasEntries is set if one of them has entries.
+	Rejected   int32
+	HasEntries bool
 }
 
 // MessageCounts counts a list of messages. Its order is that of the first message for each type and receiver.
@@ -75,11 +82,21 @@ type MessageCounts []MessageCount
 
 // Add counts one more message. Like append, it can change the elements of all.
 func (all MessageCounts) Add(t raftpb.MessageType, to NodeID) MessageCounts {
+	return all.AddWith(t, to, false, 0)
+}
+
+// AddWith is Add for a message whose Reject and number of entries are known.
+func (all MessageCounts) AddWith(t raftpb.MessageType, to NodeID, reject bool, entries int) MessageCounts {
 	i := slices.IndexFunc(all, func(c MessageCount) bool { return c.Type == t && c.To == to })
 	if i < 0 {
-		return append(all, MessageCount{Type: t, To: to, Count: 1})
+		i, all = len(all), append(all, MessageCount{Type: t, To: to})
 	}
-	all[i].Count++
+	c := &all[i]
+	c.Count++
+	if reject {
+		c.Rejected++
+	}
+	c.HasEntries = c.HasEntries || entries > 0
 	return all
 }
 

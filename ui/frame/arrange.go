@@ -11,7 +11,7 @@ func only(p Pane) arrangement {
 	return func(body grid.Rect, _ needs, panes *[Panes]grid.Rect) { panes[p] = body }
 }
 
-// arrangeSmall shows the main pane of a view on a small screen. The cluster view has one row with the
+// arrangeSmall shows the main pane of a view on a small screen. A cluster view without a Ready has one row with the
 // nodes, and the events below it. The Ready view has the same panes as on a large screen.
 func arrangeSmall(body grid.Rect, p Page, panes *[Panes]grid.Rect) {
 	switch p {
@@ -91,8 +91,9 @@ const (
 
 // Heights of the pane with the fields of a Ready.
 const (
-	partRows  = 6 // a title and the five parts
-	fieldRows = 9 // and the other three fields
+	usualParts = 4 // a title and three parts; most Readies have no more
+	partRows   = 6 // a title and the five parts
+	fieldRows  = 9 // and the other three fields
 )
 
 // minMessages is the least height that shows more than one message.
@@ -109,8 +110,7 @@ type target struct {
 }
 
 // The sections grow in the order of these targets, until no rows are left. littleTargets are for
-// views with fewer rows than littlePage. They omit the Ready, because the box of a node also
-// names the stage.
+// the few rows below a lesson. The Ready comes late there, because the text points at nodes and messages.
 var (
 	targets = []target{
 		{ready, partRows, true}, {nodes, 6, false}, {messages, 5, false}, {ready, partRows + 2, true},
@@ -125,20 +125,46 @@ var (
 	}
 	// With two rows of boxes, the messages need a row for the names of their lines, and a row of the boxes costs two.
 	twoRowTargets = []target{{ready, partRows, true}, {messages, 5, false}}
-	littleTargets = []target{{nodes, 7, false}, {messages, 4, false}, {messages, 5, false}, {nodes, 8, false}, {messages, 100, false}}
+	littleTargets = []target{{nodes, 7, false}, {messages, 4, false}, {ready, usualParts, true}, {messages, 5, false}, {nodes, 8, false}, {messages, 100, false}}
 )
 
-// arrangeCluster shows the nodes, the messages in flight, a Ready and the last events.
-func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	wide := body.W >= minBands
+// fullCluster is the height of the cluster view on a screen of FullHeight.
+const fullCluster = 19
+
+// lowHeights returns the heights of the sections in a view that is lower than fullCluster. The messages lose their rows
+// first. Then the boxes shrink to a row of roles. The two rows below the parts stay, because a caption covers them.
+func lowHeights(height, rows int) (heights [sections]int) {
+	heights[ready] = min(partRows+2, height-1)
+	left := height - heights[ready]
+	switch {
+	case left < rows*flatBoxHeight:
+		heights[nodes] = 1
+	case rows > 1:
+		heights[nodes] = rows * flatBoxHeight
+	default:
+		heights[nodes] = min(left, voteBoxHeight)
+	}
+	heights[messages] = left - heights[nodes]
+	return heights
+}
+
+// clusterHeights returns the heights of the sections of the cluster view.
+func clusterHeights(body grid.Rect, n needs) [sections]int {
 	rows, narrow := fewestRows(body.W, n.nodes)
+	least := fullCluster
+	if n.belowLesson {
+		least = ClusterPage.minHeight(body.W, n.nodes)
+	}
+	if body.H < least {
+		return lowHeights(body.H, rows)
+	}
 	heights, targets := [sections]int{nodes: flatBoxHeight, messages: minMessages}, targets
 	switch {
 	case body.H == voteBoxHeight+bareArrows && rows == 1:
 		heights[messages], targets = bareArrows, littleTargets
 	case body.H < littlePage:
 		targets = littleTargets
-	case wide:
+	case body.W >= minBands:
 		targets = wideTargets
 	case rows > 1:
 		targets = slices.Concat(twoRowTargets, targets)
@@ -159,19 +185,27 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		heights[t.section] += more
 		left -= more * cost
 	}
-	panes[NodesPane], body = above(body, rows*heights[nodes])
-	if rows > 1 && heights[ready] == partRows {
+	heights[nodes] *= rows
+	heights[messages] += max(left, 0)
+	return heights
+}
+
+// arrangeCluster shows the nodes, the messages in flight, a Ready and the last events.
+func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
+	heights := clusterHeights(body, n)
+	panes[NodesPane], body = above(body, heights[nodes])
+	if rows, _ := fewestRows(body.W, n.nodes); rows > 1 && heights[ready] == partRows {
 		// A tall status covers the last rows. The messages can do with fewer, but the parts keep their places.
 		panes[FieldsPane], panes[MessagesPane] = above(body, partRows)
 		return
 	}
-	panes[MessagesPane], body = above(body, heights[messages]+max(left, 0))
-	if wide {
+	panes[MessagesPane], body = above(body, heights[messages])
+	if body.W >= minBands {
 		body, panes[EventsPane] = halves(body)
 	} else {
 		body, panes[EventsPane] = above(body, heights[ready])
 	}
-	fields := partRows
+	fields := max(partRows, n.detail)
 	if body.H >= fieldRows+LoopRows {
 		fields = fieldRows
 	}

@@ -14,8 +14,16 @@ const (
 	FullHeight = 24
 )
 
-// minTallWidth is the least width of a narrow screen that has all panes of a view, one below another. It needs FullHeight.
+// minTallWidth is the least width of a narrow screen that has all panes of a view, one below another.
 const minTallWidth = 44
+
+// A screen that gets lower loses the timeline, then the tabs, and then the other panes of a view. These are the least
+// heights that have them.
+const (
+	minTimelineHeight = 22
+	minTabsHeight     = 21
+	minPanesHeight    = 20
+)
 
 // tallTimeline is the screen height at which the timeline gets a second row, for its marks.
 const tallTimeline = 30
@@ -71,17 +79,7 @@ func Compute(s Screen) Layout {
 		l.TooSmall = true
 		return l
 	}
-	small := s.W < FullWidth || s.H < FullHeight
-	tabs, timeline, next := 1, 1, 0
-	switch {
-	case small:
-		tabs, timeline = 0, 0
-	case s.H >= tallTimeline:
-		timeline = 2
-	}
-	if s.W < FullWidth {
-		next = 1
-	}
+	tabs, timeline, next := s.bars()
 	var body, foot grid.Rect
 	l.Header, body = above(l.Screen, 1)
 	l.Tabs, body = above(body, tabs)
@@ -89,17 +87,19 @@ func Compute(s Screen) Layout {
 	l.Status, foot = above(foot, 1)
 	l.Next, foot = above(foot, next)
 	l.Panes[TimelinePane], l.Keys = above(foot, timeline)
-	zoom, cramped := s.Zoom, s.W < minTallWidth || s.H < FullHeight
+	zoom, cramped := s.Zoom, s.W < minTallWidth || s.H < minPanesHeight
 	if s.Lesson > 0 {
 		l.Lesson, body = lesson(body, s.Lesson)
-		if zoom == NoPane && !cramped && body.H < s.Page.minHeight(body.W, s.Nodes) {
+		isSqueezed := body.H < s.Page.minHeight(body.W, s.Nodes)
+		cramped = cramped || isSqueezed && s.H < FullHeight
+		if zoom == NoPane && !cramped && isSqueezed {
 			zoom = s.Page.Main()
 		}
 	}
 	switch {
 	case zoom != NoPane:
 		l.Panes[zoom] = body
-	case cramped:
+	case cramped && !s.hasReadyBox():
 		arrangeSmall(body, s.Page, &l.Panes)
 	default:
 		s.arrangement()(s.clusterAbove(body, &l.Panes), s.needs(), &l.Panes)
@@ -109,6 +109,28 @@ func Compute(s Screen) Layout {
 	}
 	l.raiseStatus(s.Status)
 	return l
+}
+
+// bars returns the heights of the tabs, of the timeline, and of the row for the next step.
+func (s *Screen) bars() (tabs, timeline, next int) {
+	const aroundReady = 3 // the header, the roles and the keys
+	readyNeedsAll := s.hasReadyBox() && s.H <= aroundReady+partRows+s.Status
+	switch {
+	case s.W < FullWidth && !readyNeedsAll:
+		return 0, 0, 1
+	case s.W < FullWidth, s.H < minTabsHeight, s.Lesson > 0 && s.H < FullHeight:
+		return 0, 0, 0
+	case s.H < minTimelineHeight:
+		return 1, 0, 0
+	case s.H < tallTimeline:
+		return 1, 1, 0
+	}
+	return 1, 2, 0
+}
+
+// hasReadyBox reports whether the screen has the cluster view with a Ready. That view fits any size.
+func (s *Screen) hasReadyBox() bool {
+	return s.Page == ClusterPage && !s.Unknown.Has(view.FactReady) && !s.Copied
 }
 
 // closeMessages leaves only the title of the messages, and gives the other rows to the events below

@@ -49,10 +49,13 @@ type page struct {
 type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
 
 // needs says how much a view has to show. detail is Screen.Detail at the width of the screen.
-type needs struct{ nodes, leaders, detail int }
+type needs struct {
+	nodes, leaders, detail int
+	belowLesson            bool
+}
 
 func (s *Screen) needs() needs {
-	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail}
+	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, belowLesson: s.Lesson > 0 && s.W < minBeside}
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
 	}

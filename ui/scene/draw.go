@@ -80,6 +80,9 @@ const narratorShare = 5
 // Layout returns the positions of the frame's parts on a screen of w by h.
 func Layout(f *frame.Frame, w, h int) frame.Layout {
 	s := frame.Screen{W: w, H: h, Nodes: len(f.Nodes()), Leaders: len(f.View().Leaders()), Page: f.Page, Unknown: f.Unknown(), Copied: f.Copied, Zoom: f.Zoom, Quiet: f.Quiet(), Detail: f.DetailRows()}
+	if f.Page == frame.ClusterPage {
+		s.Detail = ready.Rows(f)
+	}
 	if f.Lesson != nil {
 		s.Lesson = lesson.Rows(f.Language, f.Lesson, w)
 	}

@@ -66,6 +66,7 @@ func TestOneCutLinkIsNoGap(t *testing.T) {
 // TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected or is counted. It
 // stays in its row, and so do the parts of the Ready.
 func TestThePictureKeepsItsPlaces(t *testing.T) {
+	takesARow := regexp.MustCompile(`\n   SoftState |\n   Messages .*\n {20}\S`)
 	for seed := range 3 {
 		f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster seed=%d nodes=%d heartbeat=4", seed, 2+seed), "link all delay=0..1 loss=10%",
 			"until leader != 0", "put x 1", "run 6", "isolate 1", "run 6")
@@ -73,7 +74,8 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 		for f.At = 0; f.At <= f.Newest; f.At++ {
 			screen := smallest(f)
 			for i, part := range []string{"HardState", "Entries", "Messages", "CommittedEntries", "Snapshot"} {
-				if !strings.HasPrefix(strings.Split(screen, "\n")[14+i], "   "+part) {
+				// Only a SoftState, or a further line of the messages, can take the row of an empty part.
+				if !strings.HasPrefix(strings.Split(screen, "\n")[14+i], "   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
 					t.Fatalf("%s has moved:\n%s", part, screen)
 				}
 			}
@@ -146,7 +148,7 @@ func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
 func TestEveryNodeShowsItsTimer(t *testing.T) {
 	for nodes := 1; nodes <= view.MaxNodes; nodes++ {
 		screen := smallest(frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick all"))
-		if timers := regexp.MustCompile(` 1 of 1\d`).FindAllString(screen, -1); len(timers) != nodes {
+		if timers := regexp.MustCompile(`election .*? 1 of 1\d|timer ━─`).FindAllString(screen, -1); len(timers) != nodes {
 			t.Errorf("%d of %d timers are shown:\n%s", len(timers), nodes, screen)
 		}
 	}
@@ -185,7 +187,7 @@ func TestAnOwnLoopShowsItsFile(t *testing.T) {
 	}
 }
 
-func TestATallStatusHidesNoPartWithoutAMark(t *testing.T) {
+func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 	for nodes := 1; nodes <= 6; nodes++ {
 		for _, line := range []string{"tick 1", "stage 1"} {
 			f := frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), line)
@@ -199,7 +201,7 @@ func TestATallStatusHidesNoPartWithoutAMark(t *testing.T) {
 				column(t, smallest(f), "next n1 ")
 			}
 			f.Status.Explains = false
-			column(t, smallest(f), "   Snapshot |Ready of.*↓ 1 more row|Ready #.*↓ 4 more rows")
+			column(t, smallest(f), `(?s)HardState +term.*Entries +1/1.*CommittedEntries 1/1`)
 		}
 	}
 }

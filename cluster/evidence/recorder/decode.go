@@ -98,6 +98,8 @@ func (d *decoder) record(message []byte) (r Record, valid bool) {
 			ready.Snapshot = d.snapshot(data)
 		case 17:
 			ready.MustSync = number != 0
+		case 18:
+			ready.RecordedReads = uint32(number)
 		case 19:
 			state.ID = view.NodeID(number)
 		case 20:

@@ -372,3 +372,10 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestTheNumberOfReadStatesIsRead(t *testing.T) {
+	message := []byte{0x08, byte(Took), 0x90, 0x01, 3} // the fields kind and read_states
+	if r, valid := new(decoder).record(message); !valid || r.RecordedReads != 3 {
+		t.Errorf("the record is %+v, want a Ready with 3 reads", r)
+	}
+}

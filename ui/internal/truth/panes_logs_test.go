@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the logs", source: []string{"ui/views/logs/"}, steps: paneSteps, speak: speakOfLogs,
 		checks: logSignChecks().and(logNoteChecks(), logEntryChecks(), logConflictChecks(), logPlaceChecks(),
-			wording("logs", " etc.", ", ", ", but %s", "commit", "applied", "disk", "snapshot"),
+			wording("logs", ", ", ", but %s", "commit", "applied", "disk", "snapshot"),
 			elsewhere("its entries are unknown", "≠ first difference",
 				"index %d is the first at which two logs differ: %v has %s, and %v has %s",
 				"Data directories do not say who leads. A node votes only for a candidate whose log is at least as up to date as its own (§5.4.1).")),

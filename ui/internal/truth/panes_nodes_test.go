@@ -20,7 +20,7 @@ func init() {
 			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
 		},
 		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
-			wording("disk", "log", "store ", "voters", " for "),
+			wording("disk", "log", "store ", "timer", "voters", " for "),
 			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
 				"knows no leader", "not a member any more", "no answer", "watched")),
 	})
@@ -63,7 +63,6 @@ func boxValueChecks() checks {
 	}))
 	return checks{
 		"%d of %d match index %d": someMatch, "%d of %d match %d": someMatch,
-		"%d at %d": fact(inBox(func(s *statement, n *view.Node) bool { return matching(s, n, s.number(1)) })),
 		" of %d": fact(inBox(func(s *statement, n *view.Node) bool {
 			return leads(n) && s.int(0) == s.lab.Settings().Heartbeat || !leads(n) && s.int(0) == int(n.ElectionTimeout)
 		})),

@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
-		checks: readyTitleChecks().and(readyFieldChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
+		checks: readyTitleChecks().and(readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks()),
 	})
 }
@@ -298,7 +298,7 @@ func readyFieldChecks() checks {
 				return string(r.RequestCtx) == string(s.args[0].([]byte)) && r.Index == s.number(1)
 			})
 		}),
-	}.and(wording("  because %s", "  commit ", "  role ", "  vote ", "lead ", "term "))
+	}.and(wording("  because %s", "  commit ", "none", "  vote ", "lead ", "term "))
 }
 
 // forParts returns the check of a word beside the fields of a Ready. holds is called for each field whose row has it.

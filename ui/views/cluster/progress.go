@@ -70,8 +70,20 @@ func (p *pane) matches(c grid.Canvas) {
 		p.labelled(c, "match", short...)
 	default:
 		c.Text(0, 0, paint.Text, grid.Fit(c.W(), p.f.F("%d of %d match index %d", complete, members, last),
-			p.f.F("%d of %d match %d", complete, members, last), p.f.F("%d at %d", complete, last)))
+			p.f.F("%d of %d match %d", complete, members, last), matchRange(p.n), "match"))
 	}
+}
+
+// matchRange returns the lowest and the highest match index of a leader's members: "match 4…6".
+func matchRange(n *view.Node) string {
+	low, high := n.Progress[0].Match, n.Progress[0].Match
+	for _, pr := range n.Progress {
+		low, high = min(low, pr.Match), max(high, pr.Match)
+	}
+	if low == high {
+		return fmt.Sprint("match ", low)
+	}
+	return fmt.Sprintf("match %d…%d", low, high)
 }
 
 // unobserved draws a node that runs in another process and does not stream its steps. It draws the

@@ -33,14 +33,12 @@ func (p *pane) labelled(c grid.Canvas, label string, value ...paint.Piece) {
 	paint.Write(c, p.valueColumn(label), 0, c.W(), value...)
 }
 
-// pair draws two labelled values side by side. A slim box can have only the first one.
+// pair draws two labelled values side by side. A narrow box can have only the first one.
 func (p *pane) pair(c grid.Canvas, a string, av paint.Piece, b string, bv paint.Piece) {
 	p.labelled(c, a, av)
 	x := max(c.W()/2, p.valueColumn(a)+grid.Width(av.Text)+2)
-	if p.slim() {
-		x = p.valueColumn(a) + grid.Width(av.Text) + 1
-	}
-	if !p.slim() || x+grid.Width(b)+1+grid.Width(bv.Text) <= p.room() {
+	fits := x+grid.Width(b)+1+max(grid.Width(bv.Text), len("n1")) <= c.W()
+	if fits || p.narrowest >= minTermWidth {
 		paint.Write(c, x, 0, c.W(), paint.Label(b+" "), bv)
 	}
 }
@@ -63,11 +61,7 @@ func (p *pane) votes(c grid.Canvas) {
 		p.matches(c)
 		return
 	}
-	leader := p.f.T("leader")
-	if p.narrowest < minTermWidth {
-		leader = "★"
-	}
-	p.pair(c, p.f.T("vote"), value(p.f.Node(p.n.Vote), p.n.Vote != p.was.Vote), leader, value(p.f.Node(p.n.Lead), p.n.Lead != p.was.Lead))
+	p.pair(c, p.f.T("vote"), value(p.f.Node(p.n.Vote), p.n.Vote != p.was.Vote), p.f.T("leader"), value(p.f.Node(p.n.Lead), p.n.Lead != p.was.Lead))
 }
 
 // commit draws the commit index and the applied index. If the box has no row for the store, it draws the
@@ -137,14 +131,14 @@ func (p *pane) timer(c grid.Canvas) {
 	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
 		count = paint.Changed
 	}
-	end := c.W()
-	if text := paint.OutOf(p.f.Language, now, limit); grid.Width(text) <= end {
-		end = c.Right(end, 0, count, text) - 1
+	// A narrow box gets a shorter label, and then loses the count. Assume the widest count, so that nothing flickers.
+	end, widest := c.W(), len(" of ")+2*len(strconv.Itoa(limit))
+	if p.valueColumn(label)+minBarWidth+widest > end {
+		label = p.f.T("timer")
 	}
-	// Hide the label if the bar would be too short. Assume the widest count, so that the label does not flicker as the timer runs.
-	x, widest := p.valueColumn(label), len(" of ")+2*len(strconv.Itoa(limit))
-	if x+minBarWidth+widest > c.W() {
-		label, x = "", 0
+	x := p.valueColumn(label)
+	if x+minBarWidth+widest <= end {
+		end = c.Right(end, 0, count, paint.OutOf(p.f.Language, now, limit)) - 1
 	}
 	c.Text(0, 0, paint.Dim, label)
 	paint.Bar(c, x, end, now, limit, style)

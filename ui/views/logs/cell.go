@@ -130,17 +130,13 @@ func (s *sheet) worded() bool {
 	return s.width >= minWordsWidth || s.width < minContentWidth && s.width > s.tile.Width()+len(" applied")
 }
 
-// drawWords draws the words of marks at the end of a cell, and returns their first column. "etc." stands for those after
-// the first that do not fit in room columns, if it fits itself. The heading has all marks.
+// drawWords draws the words of marks at the end of a cell, and returns their first column. It leaves out those after
+// the first that do not fit in room columns. The heading has all marks.
 func (s *sheet) drawWords(c grid.Canvas, list []*mark, room int) int {
 	ps := make([]paint.Piece, 0, 2*marks)
-	others := s.f.T(" etc.")
 	for k, m := range list {
 		word := s.f.Say(m.word)
-		if k > 0 && paint.Width(ps)+1+grid.Width(word)+min(len(list)-1-k, 1)*grid.Width(others) > room {
-			if paint.Width(ps)+grid.Width(others) <= room {
-				ps = append(ps, paint.Label(others))
-			}
+		if k > 0 && paint.Width(ps)+1+grid.Width(word) > room {
 			break
 		}
 		ps = append(ps, paint.Plain(" "), paint.In(m.style, word))

@@ -3,7 +3,6 @@
 package logs
 
 import (
-	"slices"
 	"strconv"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -176,15 +175,12 @@ func (s *sheet) findArriving(from, to uint64) {
 	}
 }
 
-// legend returns the meaning of the signs, as far as they fit in that many columns. The signs that the indexes
-// from..to-1 have come first.
+// legend returns the meaning of the signs at the indexes from..to-1, as far as they fit in that many columns.
 func (s *sheet) legend(from, to uint64, columns int) []paint.Piece {
-	var present, absent [][]paint.Piece
+	var groups [][]paint.Piece
 	add := func(style grid.Style, text string, has func(col *column, i uint64) bool) {
-		if group := []paint.Piece{paint.Plain("  "), paint.In(style, text)}; s.anyCell(from, to, has) {
-			present = append(present, group)
-		} else {
-			absent = append(absent, group)
+		if s.anyCell(from, to, has) {
+			groups = append(groups, []paint.Piece{paint.Plain("  "), paint.In(style, text)})
 		}
 	}
 	add(paint.Text, s.f.T("■ committed"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i <= col.Commit })
@@ -194,7 +190,9 @@ func (s *sheet) legend(from, to uint64, columns int) []paint.Piece {
 	add(coming.style, s.f.Say(coming.word), func(col *column, i uint64) bool { return s.arriving[place{col.ID, i}] != nil })
 	add(paint.Faint, s.f.T("░ compacted"), func(col *column, i uint64) bool { return i < col.Log.First() })
 	add(paint.Faint, s.f.T("· missing"), func(col *column, i uint64) bool { return i > col.Log.Last() })
-	groups := slices.Concat(present, absent)
+	if groups == nil {
+		return nil
+	}
 	groups[0] = groups[0][1:] // without the blanks before it
 	return paint.Fitting(columns, groups...)
 }

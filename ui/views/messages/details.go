@@ -144,7 +144,7 @@ func (d details) matrix() (lines [][]paint.Piece) {
 	for _, m := range v.Messages {
 		inFlight[view.Link{From: m.From, To: m.To}]++
 	}
-	legend := []say.Word{"", "2  two messages are in flight", "✗  the link loses all messages", "~  the link delays or loses messages"}
+	var signs string                 // of all cells
 	width := max(d.NodeWidth()+2, 4) // of each column
 	blank := strings.Repeat(" ", width)
 	// fill returns the blanks that a text needs to fill its column.
@@ -160,13 +160,28 @@ func (d details) matrix() (lines [][]paint.Piece) {
 			link := view.Link{From: from.ID, To: to.ID}
 			cell := linkCell(v.Links, link, inFlight[link])
 			line = append(line, fill(cell.Text), cell)
-		}
-		if i := len(lines); i < len(legend) {
-			line = append(line, paint.Label("    "+d.Say(legend[i])))
+			signs += cell.Text
 		}
 		lines = append(lines, line)
 	}
+	y := 1
+	for _, l := range matrixLegend {
+		if y < len(lines) && strings.ContainsAny(signs, l.signs) {
+			lines[y] = append(lines[y], paint.Label("    "+d.Say(l.means)))
+			y++
+		}
+	}
 	return lines
+}
+
+// matrixLegend explains the signs of the matrix.
+var matrixLegend = []struct {
+	signs string
+	means say.Word
+}{
+	{"123456789", say.Word("2  two messages are in flight")},
+	{"✗", say.Word("✗  the link loses all messages")},
+	{"~", say.Word("~  the link delays or loses messages")},
 }
 
 // linkCell returns the cell of link l in the matrix. n is the number of messages in flight on it.

@@ -37,16 +37,21 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		return
 	}
 	title = append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))
-	right := legend(f.Language, c.W()-paint.Width(title)-9)
-	whole := legend(f.Language, c.W()-4)
-	legendBelow := len(ls) > 1 || paint.Width(whole) > paint.Width(right)
-	if len(ls) > 1 {
-		right = paint.Beside(c.W(), title, paint.In(paint.Warn, f.F("%v leads term %d: see below", ls[1].ID, ls[1].Term)))
-	}
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	facts := quorum(f, lead)
 	if len(ls) > 1 {
 		facts[0].text = append([]paint.Piece{paint.Label(f.T("for ")), paint.In(paint.Strong, f.Node(lead.ID)), paint.Label(f.T(": "))}, facts[0].text...)
+	}
+	tables := make([]leaderTable, len(ls))
+	for i, l := range ls {
+		tables[i] = leaderRows(f, l, i, c.W())
+	}
+	signs := legend(f, tables)
+	right := paint.Fitting(c.W()-paint.Width(title)-9, signs...)
+	whole := paint.Fitting(c.W()-4, signs...)
+	legendBelow := len(ls) > 1 || paint.Width(whole) > paint.Width(right)
+	if len(ls) > 1 {
+		right = paint.Beside(c.W(), title, paint.In(paint.Warn, f.F("%v leads term %d: see below", ls[1].ID, ls[1].Term)))
 	}
 	maxRows, height := fitFacts(body, facts)
 	left := max(body.H()-height, 0)
@@ -55,7 +60,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if legendBelow {
 		detailRoom--
 	}
-	rows := memberRows(f, ls, c.W(), detailRoom)
+	rows := memberRows(tables, detailRoom)
 	if len(rows) > room {
 		room = left // the last member instead of a blank row
 	}
@@ -90,23 +95,30 @@ func leaders(f *frame.Frame) []*view.Node {
 
 // memberRows returns the rows of all leaders. room is the number of free rows. Each member gets its row first. Then each
 // leader's table gets the details of its members, if they fit.
-func memberRows(f *frame.Frame, ls []*view.Node, width, room int) []row {
-	tables, detailed := make([][]row, len(ls)), make([][]row, len(ls))
-	for i, lead := range ls {
-		tables[i], detailed[i] = leaderRows(f, lead, i, width)
-		room -= len(tables[i])
+func memberRows(tables []leaderTable, room int) (rows []row) {
+	for _, t := range tables {
+		room -= len(t.brief)
 	}
-	for i := range tables {
-		if more := len(detailed[i]) - len(tables[i]); more <= room {
-			tables[i], room = detailed[i], room-more
+	for _, t := range tables {
+		chosen := t.brief
+		if more := len(t.detailed) - len(t.brief); more <= room {
+			chosen, room = t.detailed, room-more
 		}
+		rows = append(rows, chosen...)
 	}
-	return slices.Concat(tables...)
+	return rows
+}
+
+// leaderTable has the rows of a leader's members, without and with their details, and the track that they use.
+type leaderTable struct {
+	brief, detailed []row
+	track           *track
 }
 
 // leaderRows returns the rows of leader number i: with the details of the selected member only, and with those of all
 // members. They begin with its name, except for the first leader, whose name is in the heading of the pane.
-func leaderRows(f *frame.Frame, lead *view.Node, i, width int) (brief, detailed []row) {
+func leaderRows(f *frame.Frame, lead *view.Node, i, width int) leaderTable {
+	var brief, detailed []row
 	t := newTable(f, lead, width)
 	if i > 0 {
 		brief = append(brief, row{draw: func(grid.Canvas) {}}, row{frame.Item{Kind: frame.Node, Node: lead.ID}, func(c grid.Canvas) {
@@ -127,7 +139,7 @@ func leaderRows(f *frame.Frame, lead *view.Node, i, width int) (brief, detailed 
 			}
 		}
 	}
-	return brief, detailed
+	return leaderTable{brief, detailed, &t.track}
 }
 
 // drawLeaderless draws the state of each node while there is no leader, and how an election begins.

@@ -119,7 +119,7 @@ func TestAllVotersThatMatchAreCounted(t *testing.T) {
 
 func TestTheMembersOfAJointConfigurationFitANarrowScreen(t *testing.T) {
 	f := frametest.Of(t, frame.ProgressPage, "cluster nodes=7", "settle", "campaign 1", "settle", "crash 7", "change -5 ~4 explicit", "settle", "put x 1")
-	if got := frametest.Panes(f, 50, 60, draw).Render(grid.Plain()); !strings.Contains(got, "n7 ✗") || !strings.Contains(got, "? guessed") {
-		t.Errorf("want the last member, and the whole legend:\n%s", got)
+	if got := frametest.Panes(f, 50, 60, draw).Render(grid.Plain()); !strings.Contains(got, "n7 ✗") || !strings.Contains(got, "■ acknowledged  · to send   ") {
+		t.Errorf("want the last member, and the legend of the two drawn signs:\n%s", got)
 	}
 }

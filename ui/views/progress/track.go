@@ -3,6 +3,7 @@ package progress
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
@@ -62,11 +63,30 @@ func (t *track) label(in lang.Language, width int) string {
 	return grid.Fit(width, in.F("log %d…%d", t.first, last), fmt.Sprintf("%d…%d", t.first, last))
 }
 
-// legend returns the meaning of the signs of a track. It leaves out the last signs if they do not
-// fit in that many columns.
-func legend(in lang.Language, columns int) []paint.Piece {
-	return paint.Fitting(columns, []paint.Piece{paint.Plain("■"), paint.Label(in.T(" acknowledged"))}, []paint.Piece{paint.Plain("  □"), paint.Label(in.T(" sent"))},
-		[]paint.Piece{paint.Label(in.T("  · to send"))}, []paint.Piece{paint.Label(in.T("  ? guessed"))})
+// legend returns the meaning of each sign in the tracks of the tables.
+func legend(f *frame.Frame, tables []leaderTable) (groups [][]paint.Piece) {
+	drawn := map[string]bool{}
+	for _, table := range tables {
+		t := table.track
+		for i := range t.lead.Progress {
+			for _, sign := range t.cell(&t.lead.Progress[i]) {
+				drawn[sign.Text] = true
+			}
+		}
+	}
+	add := func(sign string, meaning ...paint.Piece) {
+		if groups == nil {
+			meaning[0].Text = strings.TrimLeft(meaning[0].Text, " ")
+		}
+		if drawn[sign] {
+			groups = append(groups, meaning)
+		}
+	}
+	add("■", paint.Plain("■"), paint.Label(f.T(" acknowledged")))
+	add("□", paint.Plain("  □"), paint.Label(f.T(" sent")))
+	add("·", paint.Label(f.T("  · to send")))
+	add("?", paint.Label(f.T("  ? guessed")))
+	return groups
 }
 
 // cell returns the track of one member. Each column has the sign of its last entry.

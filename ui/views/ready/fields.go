@@ -26,6 +26,8 @@ type field struct {
 	threads []view.Lane
 	// staysInNode is set for a field with messages if none of them goes to the network.
 	staysInNode bool
+	// minor is set if the value follows from the other fields. It is shown only in a spare row.
+	minor bool
 }
 
 // parts is the number of the fields that a node must save, send or apply.
@@ -37,7 +39,7 @@ const messagesPart = 2
 // fields returns the five parts of the Ready, and then its other fields.
 func (v *readyView) fields() []field {
 	rd := v.rd
-	all := v.parts(rd, rd.MessageGroups(), v.before())
+	all := v.parts(rd, batchesOf(rd.Messages), v.before())
 	snapshot := &all[parts-1]
 	snapshot.value = v.snapshot()
 	snapshot.short = snapshot.value[:min(len(snapshot.value), 2)]
@@ -48,21 +50,21 @@ func (v *readyView) fields() []field {
 		all = append(all, v.responses())
 	}
 	return append(all, []field{
-		{name: "SoftState", value: v.softState(rd)},
+		v.softState(rd.Soft, v.softBefore()),
 		{name: "ReadStates", value: v.readStates()},
-		{name: "MustSync", value: mustSync, short: mustSync[:1]},
+		{name: "MustSync", value: mustSync, short: mustSync[:1], minor: true},
 	}...)
 }
 
 // parts returns the five parts of a Ready with these messages. The Snapshot has no value yet. before has the HardState
 // with which that of the Ready is compared.
-func (v *readyView) parts(rd *view.Ready, groups []view.MessageGroup, before *view.Disk) []field {
+func (v *readyView) parts(rd *view.Ready, messages []batch, before *view.Disk) []field {
 	hs := rd.Hard
 	unchanged := &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
 	return append(make([]field, 0, parts+3),
 		field{name: "HardState", value: v.hardState(hs, before, true), short: v.hardState(hs, before, false), shortest: v.hardState(hs, unchanged, true)},
 		v.entries("Entries", rd.Entries),
-		field{name: "Messages", value: text(v.messageList(groups)), short: text(messageTotals(groups)), messages: rd.Messages},
+		v.messageField("Messages", messages, rd.Messages),
 		v.entries("CommittedEntries", rd.CommittedEntries),
 		field{name: "Snapshot"})
 }
@@ -75,14 +77,49 @@ func text(s string) []paint.Piece {
 	return []paint.Piece{paint.Plain(s)}
 }
 
-func (v *readyView) softState(rd *view.Ready) []paint.Piece {
-	s := rd.Soft
+// change returns a value, with the old one before it if they differ: "4→5".
+func change(old, value string) []paint.Piece {
+	if old == value {
+		return text(value)
+	}
+	return []paint.Piece{paint.Label(old), paint.In(paint.Accent, "→"), paint.In(paint.Strong, value)}
+}
+
+func (v *readyView) nodeOrNone(id view.NodeID) string {
+	if id == 0 {
+		return v.T("none")
+	}
+	return v.Node(id)
+}
+
+// softState returns the field SoftState. Its short form has only the role if that has changed, and else the leader.
+func (v *readyView) softState(s, before *raft.SoftState) field {
+	d := field{name: "SoftState"}
 	if s == nil {
-		return nil
+		return d
 	}
-	return []paint.Piece{
-		paint.Label(v.T("lead ")), paint.Plain(v.Node(view.NodeID(s.Lead))), paint.Label(v.T("  role ")), paint.Plain(v.Say(view.Role(s.RaftState))),
+	role := change(v.Say(view.Role(before.RaftState)), v.Say(view.Role(s.RaftState)))
+	lead := append(paint.CellOf(paint.Dim, v.T("lead ")), change(v.nodeOrNone(view.NodeID(before.Lead)), v.nodeOrNone(view.NodeID(s.Lead)))...)
+	d.value, d.short = slices.Concat(role, text("  "), lead), role
+	if before.RaftState == s.RaftState {
+		d.short = lead
 	}
+	return d
+}
+
+// softBefore returns the SoftState that the one of the Ready replaces. If that is not known, it returns the Ready's own.
+func (v *readyView) softBefore() *raft.SoftState {
+	if v.taken == nil || v.taken.Ready != v.rd {
+		return v.rd.Soft
+	}
+	switch n := v.nodeBefore(v.Ready[0]); {
+	case n == nil:
+	case n.Waiting != nil && n.Waiting.Soft:
+		return &n.Waiting.SoftBefore
+	case v.rd.Foreign && !n.Unknown.Has(view.FactRole):
+		return &raft.SoftState{Lead: uint64(n.Lead), RaftState: raft.StateType(n.Role)}
+	}
+	return v.rd.Soft
 }
 
 // hardState returns the HardState. A value that has changed has its old value before it: "4→5". The other
@@ -99,15 +136,10 @@ func (v *readyView) hardState(hs raftpb.HardState, before *view.Disk, all bool) 
 		if ps == nil {
 			label = strings.TrimLeft(label, " ")
 		}
-		ps = append(ps, paint.Label(label))
-		if old == value {
-			ps = append(ps, paint.Plain(value))
-		} else {
-			ps = append(ps, paint.Label(old), paint.In(paint.Accent, "→"), paint.In(paint.Strong, value))
-		}
+		ps = append(append(ps, paint.Label(label)), change(old, value)...)
 	}
 	add(v.T("term "), fmt.Sprint(before.Term), fmt.Sprint(hs.Term))
-	add(v.T("  vote "), v.Node(before.Vote), v.Node(view.NodeID(hs.Vote)))
+	add(v.T("  vote "), v.nodeOrNone(before.Vote), v.nodeOrNone(view.NodeID(hs.Vote)))
 	add(v.T("  commit "), fmt.Sprint(before.Commit), fmt.Sprint(hs.Commit))
 	return ps
 }
@@ -128,13 +160,21 @@ func (v *readyView) before() *view.Disk {
 
 func (v *readyView) readStates() []paint.Piece {
 	if v.rd.Foreign {
-		return paint.CellOf(paint.Faint, v.T("unknown"))
+		return v.readCount(int(v.rd.RecordedReads))
 	}
 	parts := make([]string, len(v.rd.ReadStates))
 	for i, r := range v.rd.ReadStates {
 		parts[i] = v.F("request %s may read at index %d", r.RequestCtx, r.Index)
 	}
 	return text(strings.Join(parts, v.T(", ")))
+}
+
+// readCount returns the value of ReadStates if only their number is known.
+func (v *readyView) readCount(n int) []paint.Piece {
+	if n == 0 {
+		return nil
+	}
+	return text(v.Plural(n, "1 confirmed read", "%d confirmed reads"))
 }
 
 func (v *readyView) entries(name string, es []raftpb.Entry) field {
@@ -174,19 +214,6 @@ func (v *readyView) snapshot() []paint.Piece {
 
 func snapshotPosition(s *view.Snapshot) paint.Piece {
 	return paint.In(paint.Term(s.Term), fmt.Sprintf("%d/%d", s.Term, s.Index))
-}
-
-// messageTotals returns the types of messages without their receivers: "4 MsgApp".
-func messageTotals(groups []view.MessageGroup) string {
-	var totals view.MessageCounts
-	for _, g := range groups {
-		if i := slices.IndexFunc(totals, func(c view.MessageCount) bool { return c.Type == g.Type }); i >= 0 {
-			totals[i].Count += g.Each * len(g.To)
-		} else {
-			totals = append(totals, view.MessageCount{Type: g.Type, Count: g.Each * len(g.To)})
-		}
-	}
-	return strings.Join(say.Each(totals.Groups(), view.MessageGroup.Types), ", ")
 }
 
 // messageList returns the types and receivers of messages: "MsgApp → n1 n3".

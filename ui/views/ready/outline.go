@@ -32,15 +32,18 @@ func (v *readyView) outline() []field {
 	if rd == nil {
 		return v.parts(&view.Ready{}, nil, v.node.Disk)
 	}
-	all := v.parts(rd, w.Messages.Groups(), hardBefore(v.node))
+	all := v.parts(rd, waitingBatches(w.Messages), hardBefore(v.node))
 	if s := rd.Snapshot; s != nil {
 		all[parts-1].value = []paint.Piece{snapshotPosition(s)}
 	}
+	if len(w.Responses) > 0 {
+		all = append(all, v.messageField("Responses", waitingBatches(w.Responses), nil))
+	}
 	if rd.Soft != nil {
-		all = append(all, field{name: "SoftState", value: v.softState(rd)})
+		all = append(all, v.softState(rd.Soft, &w.SoftBefore))
 	}
 	if w.Reads > 0 {
-		all = append(all, field{name: "ReadStates", value: text(v.Plural(w.Reads, "1 confirmed read", "%d confirmed reads"))})
+		all = append(all, field{name: "ReadStates", value: v.readCount(w.Reads)})
 	}
 	return all
 }

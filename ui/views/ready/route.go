@@ -120,7 +120,7 @@ func (v *readyView) drawField(c grid.Canvas, d *field) {
 		return
 	}
 	c.Text(3, 0, paint.Text, d.name)
-	room := to - minArrow - from
+	room := v.valueRoom(d, c.W())
 	value := d.within(room)
 	if route == nil || c.W() < minAlignedWidth && paint.Width(value) > room {
 		paint.Write(c, from, 0, c.W()-1, d.within(c.W()-1-from)...)

@@ -24,10 +24,8 @@ func (v *readyView) addStorageMessages(messages *field) {
 
 // responses returns the field Responses. If some are for other nodes, its row has only these, on their way to the network.
 func (v *readyView) responses() field {
-	d := field{name: "Responses", value: text(v.allResponses()), staysInNode: true}
-	if toPeers := groupsOf(v.rd.PeerResponses()); len(toPeers) > 0 {
-		d.value, d.short, d.staysInNode = text(v.messageList(toPeers)), text(messageTotals(toPeers)), false
-		d.messages = v.rd.Append.Responses
+	if toPeers := v.rd.PeerResponses(); len(toPeers) > 0 {
+		return v.messageField("Responses", batchesOf(toPeers), v.rd.Append.Responses)
 	}
-	return d
+	return field{name: "Responses", value: text(v.allResponses()), staysInNode: true}
 }

@@ -26,18 +26,17 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	case v.rd.IsStart():
 		body.Within(3, 0, c.W()-4, paint.Faint, v.T("a start has stages, but no fields"))
 	default:
-		if hidden = v.table(body); body.H() >= parts && (f.Page != frame.ReadyPage || !v.node.Up) {
-			hidden = 0 // all parts fit, and the title needs the room
-		}
+		hidden = v.table(body)
 		if !f.InProgress() {
 			body.Restyle(paint.Fade)
 		}
 	}
-	if hidden > 0 && (right == nil || c.W() >= minAlignedWidth) {
-		if right != nil {
-			right = append(text("  "), right...)
-		}
-		right = append(f.MoreRows(hidden), right...)
+	switch {
+	case hidden == 0:
+	case right != nil && c.W() >= minAlignedWidth:
+		right = slices.Concat(f.MoreRows(hidden), text("  "), right)
+	case right == nil || f.Page != frame.ReadyPage:
+		right = f.MoreRows(hidden)
 	}
 	room := paint.TitleRoom(c.W(), right)
 	paint.Heading(c, f.Focus == frame.FieldsPane, v.withCause(v.title(room), room), right...)
@@ -94,20 +93,21 @@ func (v *readyView) title(room int) []paint.Piece {
 }
 
 // drawNone draws the places of the parts, with what waits in them. If there is room, it says what a Ready is. It returns
-// the number of parts that do not fit.
+// the number of fields that are set and do not fit.
 func (v *readyView) drawNone(c grid.Canvas) (hidden int) {
 	if v.node == nil || v.node.Unobserved() {
 		return 0
 	}
-	fields := v.outline()
-	for y := range min(len(fields), c.H()) {
-		v.drawField(c.Row(y), &fields[y])
-		v.Locate(c, grid.Rect{Y: y, W: c.W(), H: 1}, frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: fields[y].name})
+	rows := v.fitted(rowsOf(v.outline()), c)
+	visible := min(len(rows), c.H())
+	for y, r := range rows[:visible] {
+		v.drawTableRow(c.Row(y), r)
+		v.Locate(c, grid.Rect{Y: y, W: c.W(), H: 1}, v.item(r))
 	}
-	if c.H() >= len(fields)+3 && v.Page == frame.ReadyPage {
-		paint.WriteWrapped(c, 3, len(fields)+1, paint.Text, v.about())
+	if c.H() >= len(rows)+3 && v.Page == frame.ReadyPage {
+		paint.WriteWrapped(c, 3, len(rows)+1, paint.Text, v.about())
 	}
-	return parts - c.H()
+	return countSet(rows[visible:])
 }
 
 func (v *readyView) about() string {
@@ -178,31 +178,38 @@ type row struct {
 	continues bool
 }
 
-// table draws the rows, and returns the number of those below the visible ones.
+// table draws the rows, and returns the number of those below the visible ones. The cluster view counts only the
+// fields that are set.
 func (v *readyView) table(c grid.Canvas) (hidden int) {
 	rows := v.rows()
 	for _, r := range rows {
 		v.labelWidth = max(v.labelWidth, len(r.label()))
 	}
-	rows = v.wrapped(rows, c)
+	rows = v.fitted(v.wrapped(rows, c), c)
 	cursor := v.Cursors[frame.FieldsPane]
 	cursor.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	top := v.List(c, frame.List{
 		Pane: frame.FieldsPane, Len: len(rows),
 		Chosen: slices.IndexFunc(rows, func(r row) bool { return !r.continues && v.item(r) == cursor }),
 		Item:   func(i int) frame.Item { return v.item(rows[i]) },
-		Draw: func(c grid.Canvas, i int) {
-			switch r := rows[i]; {
-			case r.item >= 0 || r.continues:
-				v.drawItem(c, r)
-			case r.line != nil:
-				v.drawField(c, &field{name: r.name, value: r.line, entries: r.entries, staysInNode: r.staysInNode})
-			default:
-				v.drawField(c, r.field)
-			}
-		},
+		Draw:   func(c grid.Canvas, i int) { v.drawTableRow(c, rows[i]) },
 	})
-	return len(rows) - top - c.H()
+	below := rows[min(top+c.H(), len(rows)):]
+	if v.Page == frame.ReadyPage && v.node.Up {
+		return len(below)
+	}
+	return countSet(below) // the title needs the room
+}
+
+func (v *readyView) drawTableRow(c grid.Canvas, r row) {
+	switch {
+	case r.item >= 0 || r.continues:
+		v.drawItem(c, r)
+	case r.line != nil:
+		v.drawField(c, &field{name: r.name, value: r.line, entries: r.entries, staysInNode: r.staysInNode})
+	default:
+		v.drawField(c, r.field)
+	}
 }
 
 // rows returns the five parts, the other fields that have a value, the messages and entries, and the empty fields. The
@@ -229,20 +236,8 @@ func (v *readyView) rows() []row {
 // wrapped gives the spare rows of a canvas to the fields, entries and messages that are too long for one row.
 func (v *readyView) wrapped(rows []row, c grid.Canvas) []row {
 	for i := 0; i < len(rows) && len(rows) < c.H(); i++ {
-		r := rows[i]
-		if r.continues {
-			continue
-		}
-		lines := v.lines(r, c.W())
-		if len(lines) < 2 {
-			continue
-		}
-		if more := c.H() - len(rows); len(lines) > 1+more {
-			lines = append(lines[:more], joined(lines[more:])) // it is cut when it is drawn
-		}
-		rows[i].line = lines[0]
-		for k, line := range lines[1:] {
-			rows = slices.Insert(rows, i+1+k, row{r.field, r.item, line, true})
+		if r := rows[i]; !r.continues {
+			rows = broken(rows, i, v.lines(r, c.W()), c.H()-len(rows))
 		}
 	}
 	return rows
@@ -255,17 +250,23 @@ func (v *readyView) lines(r row, width int) [][]paint.Piece {
 	if r.item >= 0 {
 		return paint.Lines(width-1-from, v.content(r)...)
 	}
-	value, room := r.value, width-1-from
-	if route := v.knownRoute(r.field); route != nil {
-		room = destinationColumn(width, v.Say(route[0].to)) - minArrow - from
-		if r.short != nil && paint.Width(value) > room {
-			value = r.short
-		}
+	value, room := r.value, v.valueRoom(r.field, width)
+	if v.knownRoute(r.field) != nil && r.short != nil && paint.Width(value) > room {
+		value = r.short
 	}
 	if paint.Width(value) <= room || room < minWrapped {
 		return nil
 	}
 	return paint.Lines(room, value...)
+}
+
+// valueRoom returns the number of columns for the value of a field, up to its arrow.
+func (v *readyView) valueRoom(d *field, width int) int {
+	end := width - 1
+	if route := v.knownRoute(d); route != nil {
+		end = destinationColumn(width, v.Say(route[0].to)) - minArrow
+	}
+	return end - v.contentColumn(width, d.name)
 }
 
 // joined returns lines as one, with blanks between them.

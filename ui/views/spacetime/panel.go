@@ -1,7 +1,9 @@
 package spacetime
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -27,8 +29,9 @@ func (p *picture) describe(c grid.Canvas) {
 		}
 		y = p.describeStep(c, p.f.Step(step), selected.Node)
 	}
-	if rows := len(legendOf(p.f)) + 1; c.H()-y >= rows {
-		drawLegend(p.f, c.Sub(grid.Rect{Y: c.H() - rows, W: c.W(), H: rows}))
+	signs := p.drawnSigns()
+	if rows := 1 + (len(signs)+1)/2; len(signs) > 0 && c.H()-y >= rows {
+		drawLegend(p.f, c.Sub(grid.Rect{Y: c.H() - rows, W: c.W(), H: rows}), signs)
 	}
 }
 
@@ -105,27 +108,55 @@ func drawParagraph(c grid.Canvas, y int, text string) int {
 	return min(below, c.H())
 }
 
-// legend has the meaning of the signs on the lanes, two in a row.
-var legend = [][2]legendSign{
-	{{"★", "leads", paint.Leader}, {"┃", "while it leads", paint.Text}},
-	{{"◆", "candidate", paint.Candidate}, {"◇", "pre-candidate", paint.Candidate}},
-	{{"○", "votes, new term", paint.Vote}, {"✓", "commit advances", paint.Good}},
-	{{"●", "sends", paint.Append}, {"┬", "answer follows", paint.Append}},
-	{{"▷", "client request", paint.Command}, {"◁", "client answer", paint.Good}},
-	{{"■", "snapshot", paint.Snapshot}, {"□", "configuration", paint.Accent}},
-	{{"✗", "crash, loss", paint.Bad}, {"▲", "start", paint.Good}},
-	{{"▾", "in flight", paint.Append}, {"┊", "only ticks", paint.Dim}},
+// legend has the meaning of the signs on the lanes.
+var legend = []legendSign{
+	{"★", "leads", paint.Leader}, {"┃", "while it leads", paint.Text},
+	{"◆", "candidate", paint.Candidate}, {"◇", "pre-candidate", paint.Candidate},
+	{"○", "votes, new term", paint.Vote}, {"✓", "commit advances", paint.Good},
+	{"●", "sends", paint.Append}, {"┬", "answer follows", paint.Append},
+	{"▷", "client request", paint.Command}, {"◁", "client answer", paint.Good},
+	{"■", "snapshot", paint.Snapshot}, {"□", "configuration", paint.Accent},
+	{"✗", "crash, loss", paint.Bad}, {"▲", "start", paint.Good},
+	{"▾", "in flight", paint.Append}, {"┊", "only ticks", paint.Dim},
 }
 
 // legendOf returns the legend for a frame. Recordings have signs of their own.
-func legendOf(f *frame.Frame) [][2]legendSign {
+func legendOf(f *frame.Frame) []legendSign {
 	if !f.Recorded() {
 		return legend
 	}
 	last := len(legend) - 1
 	return append(slices.Clone(legend[:last]),
-		[2]legendSign{legend[last][0], {"┊", "nothing logged", paint.Dim}},
-		[2]legendSign{{"!", "warning", paint.Warn}, {"?", "its log ends", paint.Bad}})
+		legendSign{"┊", "nothing logged", paint.Dim}, legendSign{"!", "warning", paint.Warn}, legendSign{"?", "its log ends", paint.Bad})
+}
+
+// drawnSigns returns the signs of the legend that the picture has.
+func (p *picture) drawnSigns() (signs []legendSign) {
+	var drawn []rune
+	for _, cell := range p.cells {
+		if r := cmp.Or(cell.r, lineRunes[cell.sides]); !cell.empty() && !slices.Contains(drawn, r) {
+			drawn = append(drawn, r)
+		}
+	}
+	for _, s := range legendOf(p.f) {
+		if slices.Contains(drawn, []rune(s.sign)[0]) {
+			signs = append(signs, s)
+		}
+	}
+	return signs
+}
+
+// drawnColours explains the colours of the arrows that the picture has.
+func (p *picture) drawnColours() []paint.Piece {
+	all := []paint.Piece{paint.In(paint.Append, p.f.T("─▶ append ")), paint.In(paint.Vote, p.f.T("─▶ vote ")),
+		paint.In(paint.Heartbeat, p.f.T("─▶ heartbeat ")), paint.In(paint.Snapshot, p.f.T("─▶ snapshot"))}
+	drawn := slices.DeleteFunc(all, func(colour paint.Piece) bool {
+		return !slices.ContainsFunc(p.cells, func(c cell) bool { return c.style == colour.Style && c.r == 0 && c.sides != 0 })
+	})
+	if n := len(drawn); n > 0 {
+		drawn[n-1].Text = strings.TrimSpace(drawn[n-1].Text)
+	}
+	return drawn
 }
 
 type legendSign struct {
@@ -134,13 +165,12 @@ type legendSign struct {
 	style grid.Style
 }
 
-func drawLegend(f *frame.Frame, c grid.Canvas) {
+// drawLegend draws the signs, two in a row.
+func drawLegend(f *frame.Frame, c grid.Canvas, signs []legendSign) {
 	body := paint.Heading(c, false, []paint.Piece{paint.Label(f.T("signs"))})
-	for y, pair := range legendOf(f) {
-		for i, s := range pair {
-			x := 1 + i*(c.W()/2)
-			body.Text(x, y, s.style, s.sign)
-			body.Within(x+2, y, c.W()/2-3, paint.Dim, f.Say(s.means))
-		}
+	for i, s := range signs {
+		x, y := 1+i%2*(c.W()/2), i/2
+		body.Text(x, y, s.style, s.sign)
+		body.Within(x+2, y, c.W()/2-3, paint.Dim, f.Say(s.means))
 	}
 }

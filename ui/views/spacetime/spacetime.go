@@ -29,26 +29,25 @@ const (
 // panel describes the current step.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	title := []paint.Piece{paint.In(paint.Title, f.T("space-time"))}
-	if notes := drawBody(f, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})); notes != "" {
+	notes, colours := drawBody(f, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
+	if notes != "" {
 		title = append(title, paint.Label(" "+notes))
 	}
-	colours := paint.Beside(c.W(), title, paint.In(paint.Append, f.T("─▶ append ")), paint.In(paint.Vote, f.T("─▶ vote ")),
-		paint.In(paint.Heartbeat, f.T("─▶ heartbeat ")), paint.In(paint.Snapshot, f.T("─▶ snapshot")))
-	paint.Heading(c, f.Focus == frame.SpaceTimePane, title, colours...)
+	paint.Heading(c, f.Focus == frame.SpaceTimePane, title, paint.Beside(c.W(), title, colours...)...)
 }
 
 // drawBody draws everything below the heading, and returns the notes for the title.
-func drawBody(f *frame.Frame, body grid.Canvas) (notes string) {
+func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.Piece) {
 	lanes := len(f.Nodes())
 	body, panel := split(body, lanes, f.Cursors[frame.SpaceTimePane])
 	rows := body.H() - 1
 	if rows < 1 {
-		return ""
+		return "", nil
 	}
 	left := newGutter(f, body.W())
 	if body.W() < left.width+4*lanes {
 		body.Within(3, 0, body.W()-3, paint.Dim, f.F("the pane is too narrow for all nodes; %s zooms", f.Key("zoom", "z")))
-		return ""
+		return "", nil
 	}
 	p := newPicture(f, body.W()-left.width, rows)
 	p.draw()
@@ -58,7 +57,7 @@ func drawBody(f *frame.Frame, body grid.Canvas) (notes string) {
 	p.fade(body)
 	p.addHitAreas(body, left.width)
 	p.describe(panel)
-	return p.omissions()
+	return p.omissions(), p.drawnColours()
 }
 
 // omissions says what the diagram leaves out.

@@ -114,7 +114,7 @@ func (r *raft35) NextReady() NextReady {
 	c := &r.counter
 	for ; c.counted < len(*r.messages); c.counted++ {
 		m := &(*r.messages)[c.counted]
-		c.counts = c.counts.Add(m.Type, view.NodeID(m.To))
+		c.counts = c.counts.AddWith(m.Type, view.NodeID(m.To), m.Reject, len(m.Entries))
 	}
 	return NextReady{
 		LastSoft: **r.lastSoft, LastHard: *r.lastHard, Snapshot: *r.snapshot != nil,

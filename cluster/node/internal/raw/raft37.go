@@ -172,17 +172,20 @@ func (r *raft37) NewEntries(log *view.Log) []raftpb.Entry {
 // NextReady follows readyWithoutAccept in raft's rawnode.go.
 func (r *raft37) NextReady() NextReady {
 	r.count(&r.messageCounter, *r.messages)
-	if !r.async { // else the responses are in the MsgStorageAppend
-		r.count(&r.responseCounter, *r.responses)
+	r.count(&r.responseCounter, *r.responses)
+	r.counts = append(r.counts[:0], r.messageCounter.counts...)
+	var responses view.MessageCounts
+	if r.async {
+		responses = r.responseCounter.counts
+	} else { // no type of message is in both queues
+		r.counts = append(r.counts, r.responseCounter.counts...)
 	}
-	// No type of message is in both queues.
-	r.counts = append(append(r.counts[:0], r.messageCounter.counts...), r.responseCounter.counts...)
 	hasSnapshot := *r.snapshot != nil
 	return NextReady{
 		LastSoft: softStateFrom37(*r.lastSoft), LastHard: hardStateFrom37(*r.lastHard),
 		Snapshot: hasSnapshot && !*r.snapshotReturned, Entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
 		Returned: *r.applying, HoldsCommitted: r.holdsCommitted(), Reads: len(*r.states), Messages: r.counts,
-		Withheld: r.withheld(), ApplyingBytes: *r.applyingBytes, AwaitsAdvance: len(*r.onAdvance) > 0,
+		Withheld: r.withheld(), ApplyingBytes: *r.applyingBytes, AwaitsAdvance: len(*r.onAdvance) > 0, Responses: responses,
 	}
 }
 
@@ -201,7 +204,7 @@ func (r *raft37) holdsCommitted() bool { return *r.snapshot != nil || *r.applyin
 func (r *raft37) count(c *messageCounter, queue []*pb.Message) {
 	for _, m := range queue[c.counted:] {
 		if m.GetTo() != r.id {
-			c.counts = c.counts.Add(raftpb.MessageType(m.GetType()), view.NodeID(m.GetTo()))
+			c.counts = c.counts.AddWith(raftpb.MessageType(m.GetType()), view.NodeID(m.GetTo()), m.GetReject(), len(m.GetEntries()))
 		}
 	}
 	c.counted = len(queue)

@@ -110,8 +110,8 @@ type NextReady struct {
 	ApplyingBytes uint64
 	// AwaitsAdvance is set if the previous Ready still needs its Advance. Until then, a call of Ready panics.
 	AwaitsAdvance bool
-	// Messages is valid until the next call into raft.
-	Messages view.MessageCounts
+	// Messages and Responses are valid until the next call into raft. Responses are those in the MsgStorageAppend.
+	Messages, Responses view.MessageCounts
 }
 
 // ReadCounts are the lengths of raft's queues for reads.

@@ -67,7 +67,7 @@ for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answe
     await shows(page, /── 1[^]*n1[^]*n2[^]*n3[^]*HardState/);
     assert.ok((await fontSize(page)) >= 13);
     const boxes = await page.locator("nav button:visible").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
-    assert.deepEqual([boxes.length, new Set(boxes.map(({ top }) => top)).size], [6, 1]);
+    assert.deepEqual([boxes.length, new Set(boxes.map(({ top }) => top)).size], [7, 1]);
     assert.ok(boxes.every(({ right, height }) => right <= 390 && height >= 44));
     await isAccessible(page);
     let answers = 0;
