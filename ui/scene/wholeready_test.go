@@ -136,6 +136,11 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 	}
 }
 
+func TestAHardStateWithThreeChangesIsNotCut(t *testing.T) {
+	f := ledByN3(t, "isolate 2", "put x 1", "until node(3).commit == 5", "heal", "campaign 2", "ready 2", "deliver 2->3", "stage 3")
+	column(t, smallest(f), `term \d→\d  vote n3→none .*\n +commit 4→5`)
+}
+
 func TestTheNodeOfTheReadyStandsOutAndTheSelectedOneHasAMark(t *testing.T) {
 	f := ledByN3(t, "put x 1")
 	f.Acting = 3

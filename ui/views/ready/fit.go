@@ -69,7 +69,7 @@ func (v *readyView) fitted(rows []row, c grid.Canvas) []row {
 	for i := 0; i < len(rows); i++ {
 		if r := rows[i]; r.isSet() {
 			end = i + 1
-			if r.line == nil && v.cutsMessages(r.field, c.W()) {
+			if r.line == nil && v.needsLines(r.field, c.W()) {
 				rows = broken(rows, i, v.lines(r, c.W()), c.H()-countSet(rows))
 			}
 		}
@@ -87,10 +87,12 @@ func (v *readyView) fitted(rows []row, c grid.Canvas) []row {
 	return rows
 }
 
-// cutsMessages reports whether a field has messages, and none of its forms fits in one row of a pane.
-func (v *readyView) cutsMessages(d *field, width int) bool {
+// needsLines reports whether one row would cut off a message or a value of the HardState. In a tight pane, the HardState
+// takes the room of its destination instead.
+func (v *readyView) needsLines(d *field, width int) bool {
+	breaks := isSent(d.name) || d.name == "HardState" && width >= minAlignedWidth
 	room := v.valueRoom(d, width)
-	return isSent(d.name) && paint.Width(d.within(room)) > room
+	return breaks && paint.Width(d.within(room)) > room
 }
 
 // broken replaces row i by its lines. It adds at most spare rows.

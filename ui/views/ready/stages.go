@@ -20,7 +20,7 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 		v.drawLanes(c)
 		return
 	}
-	if c.H() < frame.LoopRows && c.W() >= minNotesWidth || c.H() == 1 {
+	if c.H() < frame.LoopRows && c.W() >= minNotesWidth || c.H() <= 2 {
 		v.drawRow(c)
 		return
 	}
