@@ -85,7 +85,7 @@ var trackSigns = regexp.MustCompile(`[■□?·]+`)
 // stands for several entries.
 func tracksWith(sign rune, holds func(s *statement, p *view.Progress, index uint64) bool) check {
 	return fact(func(s *statement) bool {
-		label := s.later[slices.IndexFunc(s.later, func(other *statement) bool { return strings.HasPrefix(other.format, "log %d…") })]
+		label := s.earlier[slices.IndexFunc(s.earlier, func(other *statement) bool { return strings.HasPrefix(other.format, "log %d…") })]
 		return label.format != "log %d…%d" || s.pane().eachArea(frame.Member, func(item frame.Item, text string) bool {
 			for i, r := range []rune(trackSigns.FindString(text)) {
 				if item.Node == s.id && r == sign && !holds(s, progressOf(s.subject(), view.NodeID(item.Number)), label.number(0)+uint64(i)) {
