@@ -82,7 +82,7 @@ func (v *readyView) gistOf(b batch) gist {
 		return v.gistOfAppends(b)
 	case b.newest == nil:
 		return gist{}
-	case b.Type == raftpb.MsgAppResp:
+	case b.Type == raftpb.MsgAppResp && b.newest.Index > 0: // without an index, it only tells the term
 		return verdict(paint.Good, "✓ ", v.F("up to %d", b.newest.Index))
 	case b.newest.Snapshot != nil:
 		at := snapshotPosition(b.newest.Snapshot)
