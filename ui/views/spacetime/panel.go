@@ -134,7 +134,10 @@ func legendOf(f *frame.Frame) []legendSign {
 func (p *picture) drawnSigns() (signs []legendSign) {
 	var drawn []rune
 	for _, cell := range p.cells {
-		if r := cmp.Or(cell.r, lineRunes[cell.sides]); !cell.empty() && !slices.Contains(drawn, r) {
+		if cell.empty() {
+			continue
+		}
+		if r := cmp.Or(cell.r, lineRunes[cell.sides]); !slices.Contains(drawn, r) {
 			drawn = append(drawn, r)
 		}
 	}
