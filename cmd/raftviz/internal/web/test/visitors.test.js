@@ -138,6 +138,7 @@ test("the figure of the manual starts when it is seen, plays again, shares and s
   await press(figure, "replay");
   const again = stepOf(await shows(figure, /step \d+.*▶/));
   assert.ok(first < last && again < last, `steps ${first}, ${last} and ${again}`);
+  await press(figure, "more");
   await press(figure, "share");
   await shows(figure, /copied \d+ bytes/);
   assert.equal(await figure.evaluate(() => location.hash), "#v=1&example=put");
