@@ -147,7 +147,7 @@ func labPuts(b *testing.B, l *cluster.Lab, puts int) float64 {
 }
 
 // newLab returns a lab with a leader and the snapshot interval of raftexample.
-func newLab(b *testing.B, versions ...view.RaftVersion) *cluster.Lab {
+func newLab(b testing.TB, versions ...view.RaftVersion) *cluster.Lab {
 	s := cluster.Defaults()
 	s.Snapshot, s.CatchUp, s.Raft = 10_000, 10_000, versions
 	l, err := cluster.New(s, "")
@@ -164,7 +164,7 @@ func newLab(b *testing.B, versions ...view.RaftVersion) *cluster.Lab {
 	return l
 }
 
-func put(b *testing.B, l *cluster.Lab, i int) {
+func put(b testing.TB, l *cluster.Lab, i int) {
 	key, value := proposal(i)
 	if err := l.Put(key, value, 0); err != nil {
 		b.Fatal(err)

@@ -1,6 +1,10 @@
 package cluster_test
 
-import "testing"
+import (
+	"testing"
+
+	"raftviz/cluster"
+)
 
 // An isolated leader saves two entries, and another leader overwrites them. Until the new entries
 // are saved, the files agree with the log only up to the entry before.
@@ -34,6 +38,28 @@ func TestOverwrittenEntriesDoNotCountAsSaved(t *testing.T) {
 	if n := l.View().Node(1); n.Overwritten != 0 || n.Saved() != n.Log.Last() {
 		t.Errorf("at the end, the files agree with the log up to %d, want %d", n.Saved(), n.Log.Last())
 	}
+}
+
+func TestAReceivedSnapshotDoesNotCountAsSaved(t *testing.T) {
+	l := withLeader(t, func(s *cluster.Settings) { s.CatchUp = 0 })
+	do(t, l.Isolate(1))
+	do(t, l.Put("x", "lost", 1))
+	do(t, l.Put("y", "lost", 1))
+	do(t, l.Campaign(2))
+	do(t, l.Settle())
+	do(t, l.Snapshot(2))
+	do(t, l.Heal())
+	do(t, l.Run(5))
+
+	for i := range l.Len() {
+		if n := l.Step(i).View.Node(1); n.AwaitsSnapshot() {
+			if n.Log.Compacted != 5 || n.Saved() != 4 {
+				t.Errorf("with the snapshot at %d, the log is saved up to %d; want 5 and 4", n.Log.Compacted, n.Saved())
+			}
+			return
+		}
+	}
+	t.Error("n1 has received no snapshot")
 }
 
 // A restarted node has the vote from its disk, and there is no Voted event.

@@ -40,6 +40,17 @@ func evaluate(t *testing.T, v *view.View, text string) error {
 	return err
 }
 
+const backlogFields = "unstable unstableOffset offsetInProgress unstableSnapshot storageFirst storageLast applying raftApplied " +
+	"queuedReads postponedReads"
+
+func TestAWatchedNodeOfAnotherReleaseHasNoPlaces(t *testing.T) {
+	v := exampleView(t)
+	v.Nodes[0].Remote, v.Nodes[0].Watched, v.Nodes[0].Backlog = true, true, nil
+	if got := strings.Join(unknownNames(t, v, Scopes()[1], "node(1)."), " "); got != backlogFields {
+		t.Errorf("the unknown fields are %q, want %q", got, backlogFields)
+	}
+}
+
 func TestEachFactMakesItsFieldsUnknown(t *testing.T) {
 	for fact, want := range map[view.Facts]string{
 		0:                 "",
@@ -51,15 +62,15 @@ func TestEachFactMakesItsFieldsUnknown(t *testing.T) {
 		view.FactApplied:  "applied",
 		view.FactConfig:   "learner voters outgoing learners learnersNext autoLeave",
 		view.FactProgress: "transferee pendingConfIndex progress",
-		view.FactReady:    "ready stage readyWaiting",
+		view.FactReady:    "ready stage readyWaiting " + backlogFields,
 		view.FactTimers:   "electionElapsed electionTimeout heartbeatElapsed",
 		view.FactDisk:     "snapshot",
 		view.FactStore:    "kv",
 		view.FactStages: "waitsForNil stage readyWaiting crashAt failDiskAt stalledTicks " +
-			"appendQueue appendStage appendStalledTicks applyQueue applyStage applyStalledTicks responses broken loop raft stalled",
+			"appendQueue appendStage appendStalledTicks applyQueue applyStage applyStalledTicks responses " + backlogFields + " broken loop raft stalled",
 	} {
 		v := exampleView(t)
-		v.Nodes[0].Unknown = fact
+		v.Nodes[0].Unknown, v.Nodes[0].Backlog = fact, &view.Backlog{}
 		if got := strings.Join(unknownNames(t, v, Scopes()[1], "node(1)."), " "); got != want {
 			t.Errorf("without the facts %b, the unknown fields are %q, want %q", fact, got, want)
 		}

@@ -28,6 +28,11 @@ type observed struct {
 	saved uint64
 	// disk describes the content of the files after the last write.
 	disk view.Disk
+	// stored and storageLast describe MemoryStorage.
+	stored      *view.Stored
+	storageLast uint64
+	// reads is nil if no read waits in raft.
+	reads *view.WaitingReads
 }
 
 // observe is deferred by every method that changes raft's state. It sets the election timeout,
@@ -87,6 +92,9 @@ func (n *Node) observeState() {
 	}
 	if st.HardState.Commit != s.commit {
 		n.emit(view.Event{Kind: view.CommitAdvanced, Index: st.HardState.Commit})
+	}
+	if wasReset := inLaterTerm || role != s.role; wasReset && s.reads != nil {
+		n.observeWaitingReads(n.raw.ReadCounts())
 	}
 	s.term, s.vote, s.commit = st.HardState.Term, vote, st.HardState.Commit
 	s.role, s.lead = role, lead

@@ -47,6 +47,7 @@ func (n *Node) stepRead(m raftpb.Message) error {
 func (n *Node) observeReads(before raw.ReadCounts, m *raftpb.Message, round func() raw.QuorumOfRead) {
 	now := n.raw.ReadCounts()
 	n.postponesReads = now.Postponed > 0
+	n.observeWaitingReads(now)
 	if now.Postponed > before.Postponed {
 		n.emitRead(view.Event{Kind: view.ReadPostponed}, raw.Read{From: m.From, Context: string(m.Entries[0].Data)})
 	}

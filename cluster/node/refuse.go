@@ -11,20 +11,6 @@ import (
 	"raftviz/cluster/view"
 )
 
-// backlog reads raft's backlog. The result is immutable.
-func (n *Node) backlog() *view.Backlog {
-	snapshot, _ := n.raw.UnstableSnapshot()
-	stored, _ := n.storage.LastIndex() // MemoryStorage returns no error
-	b := view.Backlog{
-		Unapplied: n.seen.commit - *n.raft.Applied, Unstored: int64(n.seen.log.Last() - stored),
-		UncommittedBytes: *n.raft.UncommittedSize, Snapshot: snapshot != 0,
-	}
-	if known := n.backlogs.find(func(known *view.Backlog) bool { return *known == b }); known != nil {
-		return known
-	}
-	return n.backlogs.keep(b)
-}
-
 // deciding returns the fields from which package view derives a Denial. Unlike View, it can run during a call into raft.
 func (n *Node) deciding() (view.Node, view.Timing) {
 	s, c := &n.seen, &n.cfg.Raft

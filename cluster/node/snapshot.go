@@ -68,6 +68,7 @@ func (n *Node) applySnapshot(j *job) error {
 	if err := n.storage.ApplySnapshot(raftpb.Snapshot{Metadata: s.Metadata, Data: n.keptData(s.Data)}); err != nil {
 		return fmt.Errorf("snapshot %d/%d: %w", s.Metadata.Term, s.Metadata.Index, err)
 	}
+	n.observeStorage(0)
 	if err := n.store.Recover(s.Data); err != nil {
 		return fmt.Errorf("snapshot %d/%d: %w", s.Metadata.Term, s.Metadata.Index, err)
 	}
@@ -178,6 +179,7 @@ func (n *Node) compact(index uint64) error {
 	if err := n.storage.Compact(index); err != nil {
 		return fmt.Errorf("compaction at %d: %w", index, err)
 	}
+	n.observeStorage(n.seen.storageLast + 1)
 	n.seen.log = n.seen.log.Compact(index, term)
 	n.emit(view.Event{Kind: view.Compacted, Index: index})
 	return nil

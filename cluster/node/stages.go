@@ -182,6 +182,7 @@ func (n *Node) appendStorage(j *job) (err error) {
 	}
 	e := view.Event{Kind: view.AppendedStorage, Count: int32(len(rd.Entries))}
 	if e.Count > 0 {
+		n.observeStorage(rd.Entries[0].Index)
 		last := &rd.Entries[e.Count-1]
 		e.Term, e.Index = last.Term, last.Index
 	}

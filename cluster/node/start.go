@@ -254,6 +254,7 @@ func (n *Node) begin() (err error) {
 	n.seen.saved = n.seen.log.Last()
 	n.seen.vote = view.NodeID(r.Hard.Vote) // so that no Voted event follows
 	n.start, n.readyView = nil, nil
+	n.observeStorage(0)
 	n.observeConfig()
 	n.observe(&err)
 	return err

@@ -183,6 +183,14 @@ func NodeOf(n *view.Node) Node {
 		out.ApplyQueue, out.ApplyStage, out.ApplyStalledTicks = len(t.Apply.Queue), t.Apply.Stage.String(), int(t.Apply.StalledTicks)
 		out.Responses = len(t.Responses)
 	}
+	if p, ok := n.Places(); ok {
+		out.Unstable, out.UnstableSnapshot = int(n.Backlog.Unstable), p.Snapshot
+		out.UnstableOffset, out.OffsetInProgress = p.Offset, p.OffsetInProgress
+		out.StorageFirst, out.StorageLast = p.StorageFirst, p.StorageLast
+		out.Applying, out.RaftApplied = p.Applying, p.Applied
+	}
+	reads := n.WaitingReads()
+	out.QueuedReads, out.PostponedReads = reads.Queued.Len, reads.Postponed.Len
 	return out
 }
 

@@ -119,6 +119,16 @@ type Node struct {
 	ApplyStalledTicks  int    `json:"applyStalledTicks,omitempty" expr:"applyStalledTicks" fact:"stages" doc:"how many more ticks its apply thread is stalled"`
 	Responses          int    `json:"responses,omitempty" expr:"responses" fact:"stages" doc:"with async=true, the number of finished storage messages whose responses wait for its raft"`
 	Failure            string `json:"failure" expr:"failure" fact:"up" doc:"the error that stopped it"`
+	Unstable           int    `json:"unstable,omitempty" expr:"unstable" fact:"backlog" doc:"the number of entries in raft's unstable log. This field and the following ones are 0 unless the node is up"`
+	UnstableOffset     uint64 `json:"unstableOffset,omitempty" expr:"unstableOffset" fact:"backlog" doc:"raft's unstable.offset: the entries from this index on are unstable"`
+	OffsetInProgress   uint64 `json:"offsetInProgress,omitempty" expr:"offsetInProgress" fact:"backlog" doc:"with raft 3.7, the index after the unstable entries that were in a Ready"`
+	UnstableSnapshot   uint64 `json:"unstableSnapshot,omitempty" expr:"unstableSnapshot" fact:"backlog" doc:"the index of the snapshot in raft's unstable log, or 0"`
+	StorageFirst       uint64 `json:"storageFirst,omitempty" expr:"storageFirst" fact:"backlog" doc:"the FirstIndex of its MemoryStorage"`
+	StorageLast        uint64 `json:"storageLast,omitempty" expr:"storageLast" fact:"backlog" doc:"the LastIndex of its MemoryStorage"`
+	Applying           uint64 `json:"applying,omitempty" expr:"applying" fact:"backlog" doc:"with raft 3.7, the last index that raft has handed out to be applied"`
+	RaftApplied        uint64 `json:"raftApplied,omitempty" expr:"raftApplied" fact:"backlog" doc:"the last index that raft knows to be applied"`
+	QueuedReads        int    `json:"queuedReads,omitempty" expr:"queuedReads" fact:"backlog" doc:"the number of reads that wait in its raft for a quorum"`
+	PostponedReads     int    `json:"postponedReads,omitempty" expr:"postponedReads" fact:"backlog" doc:"the number of reads that wait in its raft until it commits an entry of its term as the leader"`
 }
 
 // WholeNode is a node with its log, store and files.

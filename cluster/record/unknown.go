@@ -18,6 +18,7 @@ var factNames = map[string]view.Facts{
 	"-": 0, "up": view.FactUp, "role": view.FactRole, "term": view.FactTerm, "log": view.FactLog, "commit": view.FactCommit,
 	"applied": view.FactApplied, "config": view.FactConfig, "progress": view.FactProgress, "ready": view.FactReady,
 	"timers": view.FactTimers, "disk": view.FactDisk, "store": view.FactStore, "stages": view.FactStages,
+	"backlog": view.FactReady | view.FactStages,
 }
 
 // need is what a source must know for one field.
@@ -25,6 +26,8 @@ type need struct {
 	facts view.Facts
 	// inferred is set if the local nodes know the field of a node in another process.
 	inferred bool
+	// backlog is set if the field comes from view.Node.Backlog, which a watched process of another release does not send.
+	backlog bool
 }
 
 // needs returns the need of each field of WholeNode, by its name in JSON. It panics if a field has no valid tag.
@@ -35,7 +38,7 @@ var needs = sync.OnceValue(func() map[string]need {
 			continue
 		}
 		words, inferred := strings.CutSuffix(f.Tag.Get("fact"), ",inferred")
-		n := need{inferred: inferred}
+		n := need{inferred: inferred, backlog: words == "backlog"}
 		for word := range strings.SplitSeq(words, ",") {
 			fact, ok := factNames[word]
 			if !ok {
@@ -53,12 +56,16 @@ var needs = sync.OnceValue(func() map[string]need {
 // "kv" or "disk.last". Knows returns true for other names.
 func Knows(n *view.Node, field string) bool {
 	elsewhere := n.Remote && !n.Watched
-	if n.Unknown == 0 && !elsewhere {
+	lacksBacklog := n.Up && n.Backlog == nil
+	if n.Unknown == 0 && !elsewhere && !lacksBacklog {
 		return true
 	}
 	outer, _, _ := strings.Cut(field, ".")
 	need := needs()[outer]
 	if elsewhere && need.facts != 0 && !need.inferred {
+		return false
+	}
+	if need.backlog && lacksBacklog {
 		return false
 	}
 	return !n.Unknown.Has(need.facts)

@@ -197,7 +197,7 @@ func (c *Comparison) describeLog(n *view.Node) string {
 	for i := n.Log.First(); i <= min(n.Saved(), n.Log.Last()); i++ {
 		entries = append(entries, *n.Log.Entry(i))
 	}
-	for i := n.Saved() + 1; i <= n.Disk.Last; i++ {
+	for i := n.Disk.Last - uint64(n.Overwritten) + 1; i <= n.Disk.Last; i++ {
 		entries = append(entries, c.written[written{n.ID, i}])
 	}
 	return raft.DescribeEntries(entries, noData)

@@ -3,6 +3,7 @@ package steps
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"reflect"
@@ -93,6 +94,34 @@ func TestDecodedStepsEqualTheEncodedOnes(t *testing.T) {
 	}
 	if _, _, err := d.Decode(); err != io.EOF {
 		t.Errorf("the stream ends with the error %v, want EOF", err)
+	}
+}
+
+func TestAStorageThatIsLongerThanTheLogCanBeDecoded(t *testing.T) {
+	l, err := cluster.New(cluster.Defaults(), t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	err = errors.Join(l.Settle(), l.Campaign(1), l.Settle(), l.Isolate(1), l.Put("x", "lost", 1), l.Put("y", "lost", 1),
+		l.Campaign(2), l.Settle(), l.Heal(), l.Run(2))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var stream bytes.Buffer
+	e, d, wasLonger := NewEncoder(&stream), NewDecoder(&stream), false
+	for i := range l.Len() {
+		if err := e.Encode(l.Step(i)); err != nil {
+			t.Fatal(err)
+		}
+		s, _, err := d.Decode()
+		if err != nil {
+			t.Fatalf("step %d: %v", i, err)
+		}
+		wasLonger = wasLonger || s.Nodes[0].StorageLast() > s.Nodes[0].Log.Last()
+	}
+	if !wasLonger {
+		t.Error("the storage of n1 was never longer than its log")
 	}
 }
 

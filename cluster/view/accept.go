@@ -8,12 +8,20 @@ package view
 type Backlog struct {
 	// Unapplied is the distance from raft's applied index to its commit index.
 	Unapplied uint64
-	// Unstored is the distance from the end of Storage to the end of the log. It can be negative after a conflict.
-	Unstored int64
+	// Unstored is the distance from the end of Storage to the end of the log. If Storage is longer after a conflict or a
+	// snapshot, Surplus is the distance instead.
+	Unstored, Surplus uint64
 	// UncommittedBytes is the size that a leader counts towards MaxUncommittedEntriesSize.
 	UncommittedBytes uint64
 	// Snapshot is set while raft's unstable log has a snapshot.
 	Snapshot bool
+	// Unstable is the number of unstable entries. Saving counts those of them that were in a Ready, and Applying the
+	// unapplied entries that were. raft 3.5 counts neither.
+	Unstable, Saving, Applying uint64
+	// Stored describes MemoryStorage.
+	Stored *Stored
+	// Reads is nil if no read waits.
+	Reads *WaitingReads
 }
 
 // backlog returns n.Backlog. If the source lacks it, the result is an estimate from the current Ready, without a size.
@@ -32,7 +40,10 @@ func (n *Node) backlog() Backlog {
 func (n *Node) RaftApplied() uint64 { return n.Commit - min(n.backlog().Unapplied, n.Commit) }
 
 // StorageLast returns the last index of the node's MemoryStorage.
-func (n *Node) StorageLast() uint64 { return uint64(int64(n.Log.Last()) - n.backlog().Unstored) }
+func (n *Node) StorageLast() uint64 {
+	b := n.backlog()
+	return n.Log.Last() + b.Surplus - b.Unstored
+}
 
 // AwaitsSnapshot reports whether raft has a snapshot from the leader, and does not know that it is applied.
 func (n *Node) AwaitsSnapshot() bool { return n.backlog().Snapshot }

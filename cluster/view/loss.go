@@ -1,7 +1,6 @@
 package view
 
 import (
-	"slices"
 	"sort"
 
 	"raftviz/cluster/say"
@@ -28,15 +27,7 @@ type TermStart struct{ Term, Index uint64 }
 
 // Has reports whether the entry term/index remains, in the WAL or as a part of the snapshot.
 func (r *Remains) Has(term, index uint64) bool {
-	if index <= r.Snapshot {
-		return true
-	}
-	for _, start := range slices.Backward(r.Terms) {
-		if start.Index <= index {
-			return index <= r.Last && start.Term == term
-		}
-	}
-	return false
+	return index <= r.Snapshot || term != 0 && r.TermAt(index) == term
 }
 
 // Unusable reports whether a node cannot start from the files. raft refuses a commit index beyond the end of the log.

@@ -275,7 +275,15 @@ func (n *Node) Down() bool { return !n.Up && !n.Unobserved() }
 
 // Saved returns the index of the last entry in Log that is also in the node's files. Later entries of Log are
 // only in memory.
-func (n *Node) Saved() uint64 { return n.Disk.Last - uint64(n.Overwritten) }
+func (n *Node) Saved() uint64 {
+	saved := n.Disk.Last - uint64(n.Overwritten)
+	hasUnsavedSnapshot := n.Backlog != nil && n.Backlog.Snapshot && n.Disk.Snapshot < n.Log.Compacted
+	if hasUnsavedSnapshot && saved == n.Log.Compacted {
+		// The WAL has another entry at this index. Only its committed entries are known to agree with the snapshot.
+		return min(n.Disk.Commit, saved-1)
+	}
+	return saved
+}
 
 // ProgressOf returns what a leader knows about a member. The result is zero, including its ID, if n does not track it.
 func (n *Node) ProgressOf(id NodeID) Progress {

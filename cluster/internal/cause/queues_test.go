@@ -43,7 +43,7 @@ func TestEachMessageAndEntryHasTheCallThatQueuedIt(t *testing.T) {
 }
 
 func runSeed(t *testing.T, version string, seed int) {
-	random, s := rand.New(rand.NewPCG(uint64(seed), 0)), session.New("")
+	s := session.New("")
 	defer s.Close()
 	q := queues{t: t, seed: seed, added: map[item]int{}}
 	s.Watch(func(step int) error {
@@ -51,15 +51,21 @@ func runSeed(t *testing.T, version string, seed int) {
 		q.read(s.Lab(), step)
 		return nil
 	})
+	playSeed(t, s, version, seed)
+	if q.compared == 0 {
+		t.Errorf("seed %d has compared nothing", seed)
+	}
+}
+
+// playSeed starts a cluster, and makes random moves.
+func playSeed(t *testing.T, s *session.Session, version string, seed int) {
+	random := rand.New(rand.NewPCG(uint64(seed), 0))
 	settings := []string{"", "prevote=true checkquorum=true", "msgsize=1", "nodes=1", "nodes=5 catchup=0"}
 	do(t, s, fmt.Sprintf("cluster seed=%d %s %s", seed, version, settings[seed%len(settings)]), "until leader != 0")
 	for range 40 {
 		for line := range strings.SplitSeq(moves[random.IntN(len(moves))], ";") {
 			_, _ = s.Do(strings.ReplaceAll(line, "N", fmt.Sprint(1+random.IntN(3)))) // not each move is possible
 		}
-	}
-	if q.compared == 0 {
-		t.Errorf("seed %d has compared nothing", seed)
 	}
 }
 

@@ -92,6 +92,10 @@ func (r *raft35) UnstableSnapshot() (index, term uint64) {
 	return 0, 0
 }
 
+func (r *raft35) Unfinished() (unstable, saving, applying uint64) {
+	return uint64(len(*r.entries)), 0, 0
+}
+
 func (r *raft35) NewEntries(log *view.Log) []raftpb.Entry {
 	entries, known := *r.entries, &r.known
 	if len(entries) == 0 {
@@ -156,6 +160,23 @@ func (r *raft35) QueuedRead(i int) Read {
 	return Read{Index: field(status, "index").Uint(), From: field(field(status, "req"), "From").Uint(), Context: context}
 }
 
+func (r *raft35) ReadAcks(i int) []view.NodeID {
+	return acksOf35(r.readStatus(r.readQueue().Index(i).String()))
+}
+
+// acksOf35 returns the nodes that have acknowledged a result of readStatus.
+func acksOf35(status reflect.Value) (acks []view.NodeID) {
+	for _, id := range field(status.Elem(), "acks").MapKeys() {
+		acks = append(acks, view.NodeID(id.Uint()))
+	}
+	return acks
+}
+
+func (r *raft35) PostponedRead(i int) Read {
+	m := &(*r.postponed)[i]
+	return Read{From: m.From, Context: string(m.Entries[0].Data)}
+}
+
 func (r *raft35) ConfirmedReads(since ReadCounts) (reads []Read) {
 	for _, state := range (*r.states)[since.States:] {
 		reads = append(reads, Read{Index: state.Index, Context: string(state.RequestCtx)})
@@ -172,11 +193,7 @@ func (r *raft35) ConfirmedReads(since ReadCounts) (reads []Read) {
 func (r *raft35) Round(context []byte) func() QuorumOfRead {
 	status := r.readStatus(string(context)) // raft removes it when it is confirmed
 	return func() QuorumOfRead {
-		q := QuorumOfRead{Context: string(context)}
-		for _, id := range field(status.Elem(), "acks").MapKeys() {
-			q.Acks = append(q.Acks, view.NodeID(id.Uint()))
-		}
-		return q
+		return QuorumOfRead{Context: string(context), Acks: acksOf35(status)}
 	}
 }
 

@@ -152,6 +152,10 @@ func (r *raft37) UnstableSnapshot() (index, term uint64) {
 	return m.GetIndex(), m.GetTerm()
 }
 
+func (r *raft37) Unfinished() (unstable, saving, applying uint64) {
+	return uint64(len(*r.entries)), *r.nextEntry - *r.offset, *r.applying - *r.common.Applied
+}
+
 func (r *raft37) NewEntries(log *view.Log) []raftpb.Entry {
 	entries := *r.entries
 	if len(entries) == 0 {
@@ -244,6 +248,23 @@ func (r *raft37) QueuedRead(i int) Read {
 	return queued
 }
 
+func (r *raft37) ReadAcks(i int) []view.NodeID { return r.acksOf(r.confirmedCount() + uint64(i) + 1) }
+
+// acksOf returns the nodes that have acknowledged the read with a Number.
+func (r *raft37) acksOf(number uint64) (acks []view.NodeID) {
+	for id, acknowledged := range *pointer[map[uint64]uint64](r.readOnly.Elem(), "acks") {
+		if acknowledged >= number {
+			acks = append(acks, view.NodeID(id))
+		}
+	}
+	return acks
+}
+
+func (r *raft37) PostponedRead(i int) Read {
+	m := (*r.postponed)[i]
+	return Read{From: m.GetFrom(), Context: string(m.Entries[0].Data)}
+}
+
 // readOf37 converts a pointer to a readIndexRequest.
 func readOf37(request reflect.Value) Read {
 	m := *pointer[*pb.Message](request.Elem(), "req")
@@ -269,13 +290,8 @@ func (r *raft37) Round([]byte) func() QuorumOfRead {
 	queue = queue.Slice(0, queue.Len()) // a copy, because raft removes the confirmed reads from its own slice
 	return func() QuorumOfRead {
 		confirmed := r.confirmedCount()
-		q := QuorumOfRead{Context: readOf37(queue.Index(int(confirmed-before) - 1)).Context}
-		for id, acknowledged := range *pointer[map[uint64]uint64](r.readOnly.Elem(), "acks") {
-			if acknowledged >= confirmed {
-				q.Acks = append(q.Acks, view.NodeID(id))
-			}
-		}
-		return q
+		newest := readOf37(queue.Index(int(confirmed-before) - 1))
+		return QuorumOfRead{Context: newest.Context, Acks: r.acksOf(confirmed)}
 	}
 }
 

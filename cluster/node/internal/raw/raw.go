@@ -62,6 +62,8 @@ type rawState interface {
 	Progress(id view.NodeID) view.Progress
 	// UnstableSnapshot returns the position of the snapshot that raft does not know to be saved, 0 for none.
 	UnstableSnapshot() (index, term uint64)
+	// Unfinished returns the fields of view.Backlog with these names.
+	Unfinished() (unstable, saving, applying uint64)
 	// NewEntries returns raft's unstable entries from the first one on that log lacks. The caller must append them to log.
 	NewEntries(log *view.Log) []raftpb.Entry
 	// NextReady describes what Ready would return now.
@@ -84,6 +86,10 @@ type rawReads interface {
 	ReadCounts() ReadCounts
 	// QueuedRead returns the i-th of the reads that wait for a quorum, from 0.
 	QueuedRead(i int) Read
+	// ReadAcks returns the nodes that have acknowledged that read, in any order.
+	ReadAcks(i int) []view.NodeID
+	// PostponedRead returns the i-th of the reads that wait for the leader's first commit, from 0.
+	PostponedRead(i int) Read
 	// ConfirmedReads returns the reads that raft has confirmed for the next Ready since it had these counts.
 	ConfirmedReads(since ReadCounts) []Read
 	// Round must be called before raft gets a MsgHeartbeatResp with this context. If the message confirms reads, the
