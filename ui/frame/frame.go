@@ -88,6 +88,8 @@ type Frame struct {
 	Motion float64
 	// RealSource is set if the code pane shows raftviz's own source instead of the Ready loop.
 	RealSource bool
+	// HidesPlaces is set while the frame is drawn if only the zoomed stages would show where the entries are.
+	HidesPlaces bool
 	// Stack replaces both in the code pane, unless it is nil.
 	Stack *cluster.Stack
 	// Causes finds the calls into raft up to the shown step.

@@ -51,6 +51,8 @@ type Screen struct {
 	Status int
 	// Lesson is the number of rows that the text of a lesson needs, 0 for no lesson.
 	Lesson int
+	// Places is set if the view shows where the entries are, when it has the room.
+	Places bool
 }
 
 // Layout has the positions of all parts of the screen. The rectangles do not overlap.
@@ -70,6 +72,8 @@ type Layout struct {
 	// Next is the row for the next step on a narrow screen. Other screens show it in the row of the
 	// status, and Next is empty.
 	Next grid.Rect
+	// Places is the picture of where the entries are. It is no pane, because it has nothing to select.
+	Places grid.Rect
 }
 
 // Compute returns the layout of a screen.
@@ -106,6 +110,9 @@ func Compute(s Screen) Layout {
 	}
 	if s.Quiet {
 		l.closeMessages()
+	}
+	if s.Places {
+		l.addPlaces(s.Zoom)
 	}
 	l.raiseStatus(s.Status)
 	return l
@@ -152,6 +159,7 @@ func (l *Layout) raiseStatus(rows int) {
 		r := &l.Panes[p]
 		r.H = min(r.H, max(l.Status.Y-r.Y, 0))
 	}
+	l.Places.H = min(l.Places.H, max(l.Status.Y-l.Places.Y, 0))
 	l.Lesson.H = min(l.Lesson.H, max(l.Status.Y-l.Lesson.Y, 0))
 }
 

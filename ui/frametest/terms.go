@@ -25,6 +25,8 @@ var terms = strings.Fields(`
 	CommittedEntries Compact ConfChange ConfChangeV ConfState CreateSnapshot Entries FILE HardState
 	Hint InitialState KiB LoadNewestAvailable Log MemoryStorage Messages MiB MsgSnap MustSync NAME
 	Node Normal RULE Raft MaxInflightMsgs MaxUncommittedEntriesSize RawNode ReadIndex ReadStates
+	raftLog unstable offset stableSnapTo findConflict commitTo msgsAfterAppend Step stepLeader stepCandidate stepFollower
+	tickElection tickHeartbeat
 	NewRawNode Bootstrap Campaign TransferLeader Logger
 	Ready Rejected ReportSnapshot ReportUnreachable STAGE STEP STEPS Save SaveSnap SaveSnapshot
 	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage

@@ -20,8 +20,32 @@ type Term struct {
 	Source string
 }
 
-// explainedBy has words of the screen that the text about another term explains.
-var explainedBy = map[string]string{"probe": "State", "replicate": "State"}
+// explainedBy has words of the screen and of raft's source, in lower case, that the text about another term explains.
+var explainedBy = map[string]string{
+	"probe": "State", "replicate": "State", "stateprobe": "State", "statereplicate": "State", "statesnapshot": "State",
+	"inflights": "Inflight",
+	"probesent": "Paused", "msgappflowpaused": "Paused", "ispaused": "Paused",
+	"progresstracker": "progress",
+	"unstable.offset": "unstable",
+	"stablesnapto":    "stableTo",
+	"findconflict":    "maybeAppend",
+	"committo":        "maybeCommit",
+	"msgsafterappend": "msgs",
+	"stepcandidate":   "stepLeader", "stepfollower": "stepLeader",
+	"readindexqueue": "readOnly", "pendingreadindex": "readOnly",
+	"tickelection":  "MsgHup",
+	"tickheartbeat": "MsgBeat", "bcastheartbeat": "MsgBeat",
+	"bcastappend": "MsgApp", "sendappend": "MsgApp",
+	"becomefollower":            "follower",
+	"becomecandidate":           "candidate",
+	"becomeleader":              "leader",
+	"leadtransferee":            "Transferee",
+	"randomizedelectiontimeout": "ElectionTimeout",
+	"msgstorageappend":          "append thread",
+	"msgstorageapply":           "apply thread",
+	"msgstorageappendresp":      "Responses",
+	"msgstorageapplyresp":       "report-applied",
+}
 
 // Of returns the term with that name, in upper or lower case. For a word of the paper, it returns etcd's term.
 // ok is false if there is none.

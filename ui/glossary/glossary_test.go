@@ -1,12 +1,15 @@
 package glossary
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"unicode"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -112,6 +115,16 @@ func TestEachSpecialCaseIsAPartOfItsTerm(t *testing.T) {
 	for name, special := range specialCases {
 		if term, _ := Of(name); lang.English.Say(term.InFull()) != string(term.Says+" "+special) {
 			t.Errorf("the term %s does not end with %q", name, special)
+		}
+	}
+}
+
+func TestNamesOfRaftsSourceAreExplained(t *testing.T) {
+	names := strings.Fields("raftLog unstable stableTo StateProbe Inflights readOnly")
+	names = slices.AppendSeq(names, maps.Values(raftpb.MessageType_name))
+	for _, name := range slices.AppendSeq(names, maps.Keys(explainedBy)) {
+		if _, ok := Of(name); !ok {
+			t.Errorf("the glossary does not explain %s", name)
 		}
 	}
 }

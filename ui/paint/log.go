@@ -42,13 +42,18 @@ func (t Tile) Draw(c grid.Canvas, x, y int, n *view.Node, i uint64) {
 		c.Repeat(x+t.Digits, y, 1, Faint, '·')
 		return
 	}
-	edge, fill, left, right := Term(e.Term), TermFilled(e.Term), "▐", "▌"
-	if i > n.Commit {
+	t.DrawTerm(c, x, y, e.Term, i <= n.Commit)
+}
+
+// DrawTerm draws an entry of a term.
+func (t Tile) DrawTerm(c grid.Canvas, x, y int, term uint64, isCommitted bool) {
+	edge, fill, left, right := Term(term), TermFilled(term), "▐", "▌"
+	if !isCommitted {
 		fill, left, right = edge, "▕", "▏"
 	}
 	c.Text(x, y, edge, left)
 	c.Repeat(x+1, y, t.Digits, fill, ' ')
-	c.Right(x+1+t.Digits, y, fill, strconv.FormatUint(e.Term, 10))
+	c.Right(x+1+t.Digits, y, fill, strconv.FormatUint(term, 10))
 	if !t.Open {
 		c.Text(x+1+t.Digits, y, edge, right)
 	}

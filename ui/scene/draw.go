@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/places"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/cluster"
 	"raftviz/ui/views/disk"
@@ -93,6 +94,7 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 		}
 		s.Status = min(statusRows(f, w), most)
 	}
+	s.Places = places.AreWanted(f)
 	return frame.Compute(s)
 }
 
@@ -119,6 +121,7 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 	if f.Lesson != nil {
 		lesson.Draw(f, c.Sub(l.Lesson), l.Lesson.W < w)
 	}
+	drawPlaces(f, c, l.Places)
 	for p, r := range l.Panes {
 		switch pane := frame.Pane(p); {
 		case r.Empty():
@@ -140,6 +143,14 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 	keys(f, c.Sub(l.Keys))
 	overlay(f, c, l.Status)
 	return g
+}
+
+// drawPlaces draws where the entries are. Without room for that, it lets the pane of the stages name the key.
+func drawPlaces(f *frame.Frame, c grid.Canvas, room grid.Rect) {
+	f.HidesPlaces = room.Empty() && places.AreWanted(f)
+	if !room.Empty() {
+		places.Draw(f, c.Sub(room))
+	}
 }
 
 // overlay draws the open prompt in one row, and the open dialog.

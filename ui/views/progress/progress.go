@@ -38,7 +38,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	title = append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
-	facts := quorum(f, lead)
+	facts := append(quorum(f, lead), readFacts(f, lead, max(body.H()/rowsPerRead, 1))...)
 	if len(ls) > 1 {
 		facts[0].text = append([]paint.Piece{paint.Label(f.T("for ")), paint.In(paint.Strong, f.Node(lead.ID)), paint.Label(f.T(": "))}, facts[0].text...)
 	}

@@ -48,7 +48,7 @@ func (v *readyView) drawLanes(c grid.Canvas) {
 		return
 	}
 	title := []paint.Piece{paint.In(paint.Title, v.T("lanes")), paint.Label(v.F(" of %s", v.Node(v.node.ID)))}
-	body := paint.Heading(c, v.Focus == frame.StagesPane, title)
+	body := paint.Heading(c, v.Focus == frame.StagesPane, title, v.placesKey(c.W(), title)...)
 	withStages := shareRows(lanes, body.H())
 	y := 0
 	for _, l := range lanes {

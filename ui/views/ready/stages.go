@@ -28,7 +28,7 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	if f.Page == frame.DiskPage || f.Zoom == frame.StagesPane { // the pane of the fields is not shown
 		title = v.title(paint.TitleRoom(c.W(), nil))
 	}
-	body := paint.Heading(c, f.Focus == frame.StagesPane, title)
+	body := paint.Heading(c, f.Focus == frame.StagesPane, title, v.placesKey(c.W(), title)...)
 	switch {
 	case v.rd == nil && c.W() < minNotesWidth:
 		text := v.about()
@@ -54,6 +54,18 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	}
 	v.list(body.Sub(grid.Rect{W: body.W(), H: rows}))
 	v.explain(body.Sub(grid.Rect{Y: rows, W: body.W(), H: body.H() - rows}))
+}
+
+// placesKey names the key that shows where the entries are, beside a title. It returns nil if they are visible.
+func (v *readyView) placesKey(width int, title []paint.Piece) []paint.Piece {
+	if !v.HidesPlaces || v.NoKeys || v.Focus != frame.StagesPane {
+		return nil
+	}
+	key := paint.In(paint.Key, v.Key("zoom", "z"))
+	if whole := paint.Beside(width, title, key, paint.Label(" "+v.T("where entries are"))); whole != nil {
+		return whole
+	}
+	return paint.Beside(width, title, key, paint.Label(" unstable"))
 }
 
 // minNotesWidth is the least width of a pane with a note beside each stage.

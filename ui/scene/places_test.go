@@ -1,0 +1,31 @@
+package scene
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+)
+
+func TestThePlacesOfEntriesAreAtMostOneKeyAway(t *testing.T) {
+	const picture = "2/5 is not saved yet"
+	for _, settings := range []string{"raft=3.5", "raft=3.7 async=true"} {
+		f := frametest.Of(t, frame.ReadyPage, "cluster "+settings, "settle", "campaign 1", "settle", "put x 1", "first 1 stage 1")
+		frametest.Select(f, 1)
+		expect := func(w, h int, want string) {
+			if got := Draw(f, w, h).Render(grid.Plain()); !strings.Contains(got, want) {
+				t.Errorf("%s: the screen of %dx%d lacks %q:\n%s", settings, w, h, want, got)
+			}
+		}
+		expect(120, 40, picture)
+		expect(200, 50, picture)
+		for _, h := range []int{23, 24} {
+			f.Zoom = frame.NoPane
+			expect(80, h, "─ z ")
+			f.Zoom = f.Focus
+			expect(80, h, picture)
+		}
+	}
+}
