@@ -23,5 +23,7 @@ func TestOnlyOneCallOfARepeatedStageIsTheNextOne(t *testing.T) {
 			s.press(view)
 			s.shows("▶ save-wal", "· save-wal")
 		}
+		s.press("s")
+		s.shows("✓ save-wal", "▶ save-wal", "stage 2 of")
 	}
 }

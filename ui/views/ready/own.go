@@ -36,22 +36,11 @@ func (v *readyView) ownListing(rd *view.Ready) listing {
 	if chosen == view.NoStage || len(code.Calls) != len(rd.Plan) {
 		return l
 	}
-	ran := len(v.Ready) - 1
-	if v.InProgress() {
-		ran = len(rd.Plan) - len(v.node.StagesLeft())
-	}
-	present := 0
+	ran, present := v.callsRun(rd.Plan), 0
 	for i, line := range slices.Backward(code.Calls) { // of several calls in one line, the next one counts
-		s := toCome
-		switch {
-		case i == ran-1 && v.state(rd.Plan[i]) == failed:
-			s = failed
-		case i < ran:
+		s := v.stateOfCall(rd.Plan, i)
+		if s == done {
 			s = cmp.Or(l.marks[line], done)
-		case !v.InProgress():
-			s = v.notRun()
-		case i == ran:
-			s = next
 		}
 		l.marks[line] = s
 		if rd.Plan[i] == chosen && (i >= ran || present == 0) {
@@ -60,6 +49,58 @@ func (v *readyView) ownListing(rd *view.Ready) listing {
 	}
 	l.Source[0].Marked = cmp.Or(present, code.Waits)
 	return l
+}
+
+// callsRun returns the number of calls in the shown Ready's plan that have run.
+func (v *readyView) callsRun(plan []view.Stage) int {
+	if v.InProgress() {
+		return len(plan) - len(v.node.StagesLeft())
+	}
+	return len(v.Ready) - 1
+}
+
+// stateOfCall returns the state of call i in the shown Ready's plan.
+func (v *readyView) stateOfCall(plan []view.Stage, i int) state {
+	switch ran := v.callsRun(plan); {
+	case i == ran-1 && v.state(plan[i]) == failed:
+		return failed
+	case i < ran:
+		return done
+	case !v.InProgress():
+		return v.notRun()
+	case i == ran:
+		return next
+	}
+	return toCome
+}
+
+// knowsCalls reports whether a loop in Go runs the shown Ready, and the frame has all its steps so far.
+func (v *readyView) knowsCalls() bool {
+	return v.rd.Code != nil && v.taken != nil && v.taken.Ready != nil
+}
+
+// plan returns all stages of the Ready. The Plan in a later step lacks the finished calls of the current stage.
+func (v *readyView) plan() []view.Stage {
+	if v.knowsCalls() {
+		return v.taken.Ready.Plan
+	}
+	return v.rd.Plan
+}
+
+// stateAt returns the state of a place in the plan.
+func (v *readyView) stateAt(i int) state {
+	if v.rd.Code != nil {
+		return v.stateOfCall(v.plan(), i)
+	}
+	return v.state(v.rd.Plan[i])
+}
+
+// stepAt returns the step that ran a place in the plan, nil if it is not known.
+func (v *readyView) stepAt(i int) *view.Step {
+	if v.knowsCalls() && i+1 < len(v.Ready) {
+		return v.Ready[i+1]
+	}
+	return v.ran[v.plan()[i]]
 }
 
 // leftOut reports whether the calls for stage s that have run did not get all of a part.

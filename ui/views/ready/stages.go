@@ -78,7 +78,7 @@ func (v *readyView) drawRow(c grid.Canvas) {
 	}
 	switch {
 	case v.rd != nil:
-		if places := flow(v.rd.Plan, c.W()-4, glyphWidth); height(places) > 1 && height(places) <= c.H() {
+		if places := flow(v.plan(), c.W()-4, glyphWidth); height(places) > 1 && height(places) <= c.H() {
 			v.names(c)
 			return
 		}
@@ -95,12 +95,12 @@ func (v *readyView) drawRow(c grid.Canvas) {
 
 // names draws the stages of the plan side by side in a narrow pane, and explains the chosen one below them.
 func (v *readyView) names(c grid.Canvas) {
-	places := flow(v.rd.Plan, c.W()-3, glyphWidth)
+	places := flow(v.plan(), c.W()-3, glyphWidth)
 	for i, p := range places {
 		l := looks[v.stateAt(i)]
 		v.name(c, c.Text(3+p.x, p.y, l.mark, l.glyph+" "), p.y, p.Stage)
 	}
-	if plan := v.rd.Plan; len(plan) > 0 {
+	if plan := v.plan(); len(plan) > 0 {
 		v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(plan[0]), v.stageItem(plan[len(plan)-1])}
 	}
 	rows := max(height(places), 1)
@@ -134,9 +134,9 @@ func (v *readyView) purposes(c grid.Canvas) {
 func (v *readyView) list(c grid.Canvas) {
 	width := c.W() - noteColumn - 1
 	skips := v.skipped(width)
-	spare, y := c.H()-len(v.rd.Plan)-height(skips), 0 // spare is the number of rows for long notes
-	for at, s := range v.rd.Plan {
-		l, note := looks[v.stateAt(at)], v.note(s)
+	spare, y := c.H()-len(v.plan())-height(skips), 0 // spare is the number of rows for long notes
+	for at, s := range v.plan() {
+		l, note := looks[v.stateAt(at)], v.note(at)
 		lines := grid.Wrap(note, width)
 		if len(lines)-1 > spare {
 			lines = []string{grid.Clip(note, width)}
@@ -160,7 +160,7 @@ func (v *readyView) list(c grid.Canvas) {
 		}
 		v.name(c, noteColumn+n.x, y+n.y, n.Stage)
 	}
-	all := slices.Clone(v.rd.Plan)
+	all := slices.Clone(v.plan())
 	for _, n := range skips {
 		all = append(all, n.Stage)
 	}
@@ -173,8 +173,8 @@ func (v *readyView) list(c grid.Canvas) {
 func (v *readyView) listHeight(paneWidth int) int {
 	width := paneWidth - noteColumn - 1
 	rows := height(v.skipped(width))
-	for _, s := range v.rd.Plan {
-		rows += len(grid.Wrap(v.note(s), width))
+	for at := range v.plan() {
+		rows += len(grid.Wrap(v.note(at), width))
 	}
 	return rows
 }
@@ -241,7 +241,7 @@ func (v *readyView) stageItem(s view.Stage) frame.Item {
 func (v *readyView) chosen() view.Stage {
 	cursor := v.Cursors[frame.StagesPane]
 	s := view.Stage(cursor.Number)
-	isShown := v.rd != nil && (!v.inLanes() || slices.Contains(v.rd.Plan, s)) // the lanes have no skipped stages
+	isShown := v.rd != nil && (!v.inLanes() || slices.Contains(v.plan(), s)) // the lanes have no skipped stages
 	if isShown && cursor == v.stageItem(s) {
 		return s
 	}
@@ -269,8 +269,8 @@ func (v *readyView) progress() []paint.Piece {
 	case v.rd == nil || v.rd.Foreign:
 		return nil
 	case v.InProgress():
-		at := len(v.rd.Plan) - len(v.node.StagesLeftOf(v.rd)) + 1
-		return []paint.Piece{paint.Label(v.T("stage ")), paint.In(paint.AccentStrong, fmt.Sprint(at)), paint.Label(v.F(" of %d", len(v.rd.Plan)))}
+		at := len(v.plan()) - len(v.node.StagesLeftOf(v.rd)) + 1
+		return []paint.Piece{paint.Label(v.T("stage ")), paint.In(paint.AccentStrong, fmt.Sprint(at)), paint.Label(v.F(" of %d", len(v.plan())))}
 	case !v.node.Up && v.node.Removed:
 		return []paint.Piece{paint.Label(v.F("%v was removed", v.node.ID))}
 	case !v.node.Up:
@@ -302,14 +302,15 @@ var looks = [...]look{
 }
 
 // note returns in a few words what a stage of the plan did or will do, or why it did not run.
-func (v *readyView) note(s view.Stage) string {
-	switch v.state(s) {
+func (v *readyView) note(at int) string {
+	s := v.plan()[at]
+	switch v.stateAt(at) {
 	case lost, needless:
 		return v.F("not run: the node %s", v.whyDown())
 	case failed:
 		return v.F("failed: %s", eventOf(v.ran[s], view.Stopped).Reason)
 	case done:
-		if step := v.ran[s]; step != nil { // the first event says what the stage did
+		if step := v.stepAt(at); step != nil { // the first event says what the stage did
 			note, lost := strings.TrimPrefix(v.Say(step.Events[0]), v.Node(v.node.ID)+" "), 0
 			for _, e := range step.Events {
 				if e.Kind == view.Lost {
@@ -328,11 +329,11 @@ func (v *readyView) note(s view.Stage) string {
 // line draws the stages of the plan in one row. If they do not fit, "…" replaces the first
 // stages that are done, except for the newest one, and then the last stages.
 func (v *readyView) line(c grid.Canvas) {
-	plan, x, end := v.rd.Plan, 3, c.W()-1
-	for len(plan) > 1 && x+lineWidth(plan) > end && v.state(plan[1]) == done {
+	plan, x, end := v.plan(), 3, c.W()-1
+	for len(plan) > 1 && x+lineWidth(plan) > end && v.stateAt(len(v.plan())-len(plan)+1) == done {
 		plan, x = plan[1:], 6
 	}
-	hidden := len(v.rd.Plan) - len(plan)
+	hidden := len(v.plan()) - len(plan)
 	if hidden > 0 {
 		c.Text(3, 0, paint.Dim, "…")
 	}

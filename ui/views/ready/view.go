@@ -55,16 +55,6 @@ const (
 	needless // the stage did not run, because the node was removed and stopped before it
 )
 
-// stateAt returns the state of a place in the Plan. A loop in Go can call a stage several times, but only the first of
-// these calls is the next one.
-func (v *readyView) stateAt(i int) state {
-	s := v.rd.Plan[i]
-	if now := v.state(s); now != next || slices.Index(v.rd.Plan, s) == i {
-		return now
-	}
-	return toCome
-}
-
 // state returns the state of a stage. There must be a Ready.
 func (v *readyView) state(s view.Stage) state {
 	at := slices.Index(v.rd.Plan, s)
