@@ -274,6 +274,9 @@ func (l *Lab) join(id view.NodeID) error {
 // Violate makes node `on` break a rule from now on. The node can be down. If `on` is 0, all nodes
 // break the rule, including those that join later.
 func (l *Lab) Violate(r rule.Rule, on view.NodeID) error {
+	if rule.Algorithm.Has(r) && (l.Live() != nil || l.settings.Async) {
+		return say.Errorf("violate: %v changes the algorithm; that needs a lab in virtual time without async=true", r)
+	}
 	if err := l.settings.checkRule(r); err != nil {
 		return err
 	}
@@ -338,6 +341,9 @@ func (l *Lab) changeBehaviour(command string, on view.NodeID, change func(*behav
 			continue
 		}
 		change(&m.behaviour)
+		if m.broken&rule.Algorithm != 0 {
+			l.recorder.leaveRaft()
+		}
 		if n := m.process(); n != nil {
 			n.Behave(m.loop, nil, m.broken)
 			n.SetCode(m.program)

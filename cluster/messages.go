@@ -192,7 +192,7 @@ func (l *Lab) giveToRaft(i int, raw raftpb.Message) error {
 		from.resends.received(msg)
 	}
 	l.recorder.emit(view.Event{Kind: view.Delivered, Node: msg.To, Peer: msg.From, Subject: msg})
-	if why := to.node.Ignores(msg); why != nil {
+	if why := to.node.Ignores(msg); why != nil && l.View().RunsRaft() {
 		l.recorder.emit(view.Event{Kind: view.Ignored, Node: msg.To, Peer: msg.From, Term: to.now.Term, Reason: why, Subject: msg})
 	}
 	dropped, failure := to.node.Step(raw)

@@ -104,6 +104,12 @@ func stageless(s *view.Step) *view.StagelessReady {
 	return nil
 }
 
+// leaveRaft makes View.RunsRaft false from the current step on.
+func (r *recorder) leaveRaft() {
+	r.timing, r.inRound = new(*r.timing), nil
+	r.timing.Deviates = true
+}
+
 // timingAfter returns the Timing of a step in which the round of ticks has got to a node.
 func (r *recorder) timingAfter(ticked view.NodeID) *view.Timing {
 	if ticked == 0 || r.timing == nil {

@@ -127,7 +127,7 @@ var (
 	yesOrNo   = oneOf(true, false)
 	aStage    = oneOf(view.AllStages()...)
 	aLane     = oneOf(view.Lanes()...)
-	aRule     = oneOf(rule.All()...)
+	aRule     = oneOf(rule.Every.Rules()...)
 	aProperty = oneOf(view.Properties()...)
 )
 

@@ -170,7 +170,7 @@ func (p *player) violation(v *view.Violation) *Finding {
 		}
 		return nil
 	}
-	return p.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(p.lab.View(), v), hasKnownCause: v.Cause != nil})
+	return p.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(p.lab.View(), v), hasKnownCause: v.Cause != nil && p.lab.View().RunsRaft()})
 }
 
 // finish ends a run. It checks whether the clients' requests are linearizable, and whether the cluster recovers.

@@ -78,6 +78,7 @@ type Node struct {
 	cfg     Config
 	raw     raw.Node
 	raft    raw.Internals
+	breaker raw.Breaker
 	storage *raft.MemoryStorage
 	files   *disk.Files
 	store   *kv.Store
@@ -342,6 +343,10 @@ func (n *Node) Writing() bool { return n.writing }
 // Behave sets the node's loop and the rules that it breaks. The current Ready keeps its stages.
 func (n *Node) Behave(loop view.Loop, program Program, broken rule.Set) {
 	n.cfg.Loop, n.cfg.Program, n.cfg.Broken, n.loop = loop, program, broken, LoopOf(loop, broken)
+	n.breaker.Broken = broken
+	if n.raw != nil && n.start == nil {
+		n.replaceTimeout()
+	}
 	n.files.SkipFsync(broken.Has(rule.NoFsync))
 	if n.threads != nil {
 		n.threads.stages = StagesOfLanes(broken)

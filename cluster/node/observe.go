@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
 
@@ -64,12 +65,12 @@ func (n *Node) guard(err *error) {
 // replaceTimeout replaces raft's random election timeout: see internals. The new one is the timeout
 // that a user has set for this term and role. If there is none, it is the result of Config.Timeout.
 func (n *Node) replaceTimeout() {
-	ticks := n.userTimeout.ticks
+	ticks, fixed := n.userTimeout.ticks, n.userTimeout.ticks
 	if ticks == 0 || n.userTimeout.term != n.seen.term || n.userTimeout.role != n.seen.role {
 		n.userTimeout = timeout{}
-		ticks = n.cfg.Timeout(n.seen.term, n.seen.role)
+		ticks, fixed = n.cfg.Timeout(n.seen.term, n.seen.role), n.cfg.Raft.ElectionTick
 	}
-	*n.raft.RandomizedElectionTimeout = ticks
+	*n.raft.RandomizedElectionTimeout = n.breaker.Timeout(ticks, fixed)
 }
 
 func (n *Node) observeState() {
@@ -114,6 +115,15 @@ func (n *Node) observeLog() {
 		}
 		s.log = s.log.AppendAll(entries)
 		s.saved = min(s.saved, entries[0].Index-1)
+	}
+}
+
+// observeDeviation emits a Deviated event. It also follows a cut of the log, because observeLog sees only new entries.
+func (n *Node) observeDeviation(e view.Event) {
+	n.emit(e)
+	if e.Subject == rule.AlwaysTruncate {
+		n.seen.log = n.seen.log.UpTo(e.Index - 1)
+		n.seen.saved = min(n.seen.saved, e.Index-1)
 	}
 }
 

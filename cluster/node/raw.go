@@ -12,8 +12,9 @@ import (
 
 // newRawNode calls NewRawNode of the node's version of raft.
 func (n *Node) newRawNode(c raft.Config) (raw.Node, error) {
+	n.breaker.Report = n.observeDeviation
 	rn, err := raw.New(raw.Config{
-		Version: n.cfg.Version, Raft: c, Newer: raw.NewerConfig(n.cfg.Newer), Calls: n.cfg.Calls,
+		Version: n.cfg.Version, Raft: c, Newer: raw.NewerConfig(n.cfg.Newer), Calls: n.cfg.Calls, Breaker: &n.breaker,
 		SentStorage: appliedStorage{c.Storage, n}, Log: func() *view.Log { return n.seen.log },
 	})
 	if err != nil {

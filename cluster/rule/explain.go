@@ -7,6 +7,8 @@ type description struct {
 	name                  string
 	summary, effect, text say.Word
 	against               Obligation
+	// Only the rules of the algorithm have these.
+	section, settings string
 }
 
 // descriptions has one row for each rule. The row of None is empty.
@@ -205,5 +207,88 @@ var descriptions = [count]description{
 			"delivered (Config.AsyncStorageWrites in raft/raft.go), because they are the node's votes and " +
 			"acknowledgements. If the node crashes in between, it forgets a vote, or lacks an entry that the leader has " +
 			"counted.",
+	},
+	VoteForAnyLog: {
+		name:    "vote-for-any-log",
+		section: "5.4.1",
+		summary: "votes for a candidate without comparing their logs",
+		effect:  "violates leader-completeness and durability",
+		text: "A voter must refuse a candidate whose log is older than its own (isUpToDate in raft/log.go). A quorum has " +
+			"each committed entry, so a candidate without it cannot win. Here that candidate wins, and then tries to " +
+			"replace the entry.",
+	},
+	LongestLogWins: {
+		name:    "longest-log-wins",
+		section: "5.4.1",
+		summary: "compares only the lengths of the logs when it votes",
+		effect:  "violates leader-completeness and durability",
+		text: "A voter must compare the terms of the last entries first, and the lengths only if the terms are equal " +
+			"(isUpToDate in raft/log.go). A leader that is cut off can append many entries that are never committed. Here " +
+			"its long log wins against a shorter one with committed entries.",
+	},
+	VoteTwice: {
+		name:    "vote-twice",
+		section: "5.2",
+		summary: "votes for more than one candidate in a term",
+		effect:  "violates election-safety",
+		text: "A node has one vote in each term (canVote in raft/raft.go). Any two quorums share a node, so only one " +
+			"candidate can win. Here the shared node votes for both candidates, and both lead the same term.",
+	},
+	MinorityElect: {
+		name:    "minority-elect",
+		section: "5.2",
+		summary: "wins an election with one vote less than a quorum",
+		effect:  "violates election-safety",
+		text: "A candidate needs the votes of a majority (VoteResult in raft/quorum/majority.go), because any two " +
+			"majorities share a node. Here two of five votes are enough, or the candidate's own vote in a cluster of " +
+			"three. So both sides of a partition can elect a leader for the same term.",
+	},
+	NoConsistencyCheck: {
+		name:    "no-consistency-check",
+		section: "5.3",
+		summary: "appends entries without comparing the term of the previous entry",
+		effect:  "violates log-matching",
+		text: "A MsgApp has the index and the term of the entry before the new ones. A follower must reject it unless it " +
+			"has that entry (maybeAppend in raft/log.go). Here any entry at that index is enough. So the follower keeps " +
+			"an entry of a deposed leader, and later applies it. It still rejects a MsgApp that would leave a gap.",
+	},
+	AlwaysTruncate: {
+		name:    "always-truncate",
+		section: "5.3",
+		summary: "cuts its log after the entries of a MsgApp, even without a conflict",
+		effect:  "violates durability, or raft panics: \"tocommit is out of range\"",
+		text: "A follower may remove entries only if they conflict with new ones (findConflict in raft/log.go). Here a late " +
+			"copy of an old MsgApp removes entries that the follower has acknowledged, and that the leader has counted. A " +
+			"MsgApp cuts nothing if it is empty or begins below the commit index.",
+	},
+	AcceptOldTerm: {
+		name:    "accept-old-term",
+		section: "5.1",
+		summary: "accepts a MsgApp from the leader of an older term",
+		effect:  "violates durability and leader-completeness",
+		text: "A node must not accept a message from an older term (Step in raft/raft.go). Here a late MsgApp of a deposed " +
+			"leader replaces entries of the new leader. These can be committed before the follower knows it. A leader " +
+			"still ignores such a message.",
+	},
+	CommitOldTerm: {
+		name:     "commit-old-term",
+		section:  "5.4.2",
+		settings: "msgsize=0",
+		summary:  "commits an entry of an older term as soon as a quorum has it",
+		effect:   "violates leader-completeness",
+		text: "A leader may count the copies only for an entry of its own term (maybeCommit in raft/log.go). An older entry " +
+			"is not safe on a quorum: a node whose last entry has a higher term can still win, and replace it (Raft, " +
+			"figure 8). With msgsize=0 each MsgApp has one entry. Otherwise the leader's empty entry travels with the old " +
+			"one, and protects it.",
+	},
+	FixedTimeout: {
+		name:     "fixed-timeout",
+		section:  "5.2",
+		settings: "delay=1",
+		summary:  "always uses the shortest election timeout instead of a random one",
+		effect:   "the votes are split again and again, so no leader is elected",
+		text: "Each node draws a random election timeout (resetRandomizedElectionTimeout in raft/raft.go), so that one of " +
+			"them usually campaigns first. Here nodes whose timers start together campaign in the same tick, and each " +
+			"votes for itself. No safety property is violated.",
 	},
 }

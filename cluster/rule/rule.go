@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/say"
 )
 
-// Rule is a rule of the Ready contract. Its name says what a node does if it breaks the rule. The
+// Rule is a rule of the Ready contract or of the Algorithm. Its name says what a node does if it breaks the rule. The
 // zero value is no rule.
 type Rule uint8
 
@@ -35,6 +35,15 @@ const (
 	SkipSnapshotConfState
 	NoReportSnapshot
 	RespondBeforeSave
+	VoteForAnyLog
+	LongestLogWins
+	VoteTwice
+	MinorityElect
+	NoConsistencyCheck
+	AlwaysTruncate
+	AcceptOldTerm
+	CommitOldTerm
+	FixedTimeout
 	count
 )
 
@@ -60,26 +69,26 @@ func (r Rule) Applies(async bool) bool {
 	case SendBeforeSave, PublishBeforeSave, ApplyBeforeCommit, ApplyUncommittedEntries, SkipAdvance:
 		return !async // these need one loop that has the whole Ready
 	}
-	return true
+	return !async || !Algorithm.Has(r)
 }
 
-// All returns all rules, without None. The caller owns the slice.
-func All() []Rule { return (^Set(0)).Rules() }
+// All returns all rules of the Ready contract, without None. The caller owns the slice.
+func All() []Rule { return (Every &^ Algorithm).Rules() }
 
-// Names returns the names of all rules.
-func Names() []string { return (^Set(0)).Names() }
+// Names returns the names of the rules of All.
+func Names() []string { return (Every &^ Algorithm).Names() }
 
 // Names returns the names of the rules in the set, in order. The list is never nil.
 func (s Set) Names() []string { return say.Each(s.Rules(), Rule.String) }
 
 // Parse returns the rule with a name. The error for an unknown name lists all names.
 func Parse(name string) (Rule, error) {
-	for _, r := range All() {
+	for _, r := range Every.Rules() {
 		if r.String() == name {
 			return r, nil
 		}
 	}
-	return None, say.Errorf("unknown rule %q; rules are %s", name, strings.Join(Names(), ", "))
+	return None, say.Errorf("unknown rule %q; rules are %s", name, Every.String())
 }
 
 // Set is a set of broken rules. The zero value is empty.

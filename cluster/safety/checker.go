@@ -37,6 +37,7 @@ type Checker struct {
 	recording    recording
 	unsaved      unsavedTerms
 	given        givenTerms
+	deviations   deviations
 }
 
 // New returns a Checker that has seen no step. It begins with the first step that it gets,
@@ -60,6 +61,9 @@ func (c *Checker) Check(s *view.Step) []*view.Violation {
 	c.now, c.found, c.touched = s.View, nil, c.touched[:0]
 	if s.View.Step == 0 {
 		c.clients.started(s)
+	}
+	if !s.RunsRaft() {
+		c.deviations.note(s)
 	}
 	for i, n := range s.Nodes {
 		if i >= len(was.Nodes) || n != was.Nodes[i] {
@@ -111,7 +115,7 @@ func (c *Checker) changed(was, n *view.Node) {
 		c.configFrom = n
 	}
 	if from <= was.Log.Last() {
-		c.durability.truncated(c, n, from, was.Log.Last())
+		c.durability.truncated(c, n, was.Log, from)
 	}
 	if leads(n) && !stillLeads {
 		c.elected(n)
@@ -261,6 +265,9 @@ func (c *Checker) report(v view.Violation) {
 	v.Cause = c.unsaved.causeOf(&v)
 	if v.Cause == nil && !c.unsaved.hasOtherCause {
 		v.Cause = c.given.cause
+	}
+	if v.Cause == nil {
+		v.Cause = c.deviations.causeOf(&v)
 	}
 	c.found = append(c.found, &v)
 }

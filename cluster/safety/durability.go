@@ -108,15 +108,33 @@ func (p *durability) elected(c *Checker, n *view.Node, lacks uint64) {
 	}
 }
 
-// truncated checks a node that has lost or overwritten its entries from..to in the step.
-func (p *durability) truncated(c *Checker, n *view.Node, from, to uint64) {
+// truncated checks a node that has lost or overwritten the entries of its log `was` from an index on.
+func (p *durability) truncated(c *Checker, n *view.Node, was *view.Log, from uint64) {
 	var indices []uint64
-	for i := max(from, n.Log.First()); i <= min(to, p.last); i++ {
+	for i := max(from, n.Log.First()); i <= min(was.Last(), p.last); i++ {
 		indices = append(indices, i)
 	}
 	first, more := p.take(indices, func(a ack) bool { return !holds(n.Log, a.entry) && c.quorumLacks(a.entry) })
 	if first.entry != nil {
 		p.lost(c, first, n.ID, 0, c.now.Step, say.New("%v has lost it%s, so a quorum lacks it now", n.ID, more))
+	} else if !c.now.RunsRaft() {
+		c.checkCommittedKept(n, was, from)
+	}
+}
+
+// checkCommittedKept reports a committed entry that n has lost in the step, if a quorum lacks it now. No client need
+// wait for the entry. Without this check, the harm of a deviation would appear only at the next election.
+func (c *Checker) checkCommittedKept(n *view.Node, was *view.Log, from uint64) {
+	for i := max(from, n.Log.First()); i <= was.Last(); i++ {
+		k, isCommitted := c.completeness.commits.get(i)
+		isLost := isCommitted && holds(was, k.entry) && !holds(n.Log, k.entry)
+		if isLost && c.quorumLacks(k.entry) {
+			c.report(view.Violation{
+				Property: view.Durability, Nodes: nodesOf(k.node, n.ID), Index: i, Steps: [2]int{k.step},
+				Text: say.New("%v had committed %s, and %v has lost it, so a quorum lacks it now", k.node, view.SayEntry(k.entry), n.ID),
+			})
+			return
+		}
 	}
 }
 

@@ -152,7 +152,7 @@ func (c *Checker) Linearizable(at int) []*view.Violation {
 	for _, r := range c.clients.registers(at, c.clients.unlistedPuts(c.machines.entries)) {
 		if wrong := r.check(); wrong != nil {
 			v := wrong.violation
-			v.Cause = cmp.Or(c.clients.cause(r, wrong), c.unsaved.causeUpTo(at))
+			v.Cause = cmp.Or(c.clients.cause(r, wrong), c.unsaved.causeUpTo(at), c.deviations.suspect(v.Steps[1]))
 			found = append(found, v)
 		}
 	}

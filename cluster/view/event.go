@@ -230,6 +230,9 @@ const (
 	Rejected // Node's raft has rejected a message of Peer with this Term and Index. The Subject says why.
 	// SteppedDown: Node no longer leads Term, and Reason says why. Peer has sent the message that caused it, or is 0.
 	SteppedDown
+	// Deviated: Node has decided differently than Raft, because it breaks the rule that is the Subject. Reason has both
+	// decisions. Term is set if this helps a candidate to win that term. It concerns Count entries from Index on.
+	Deviated
 
 	endOfKinds
 )

@@ -33,6 +33,7 @@ const (
 	HasNewerLog                         // its log ends at OwnTerm/OwnIndex
 	LacksEntry                          // its log ends at OwnTerm/OwnIndex, before Index
 	HasOtherEntry                       // its entry at Index has OwnTerm
+	HasLongerLog                        // its log ends at OwnIndex, and it breaks rule.LongestLogWins
 )
 
 // RejectionOf returns the rule by which the node rejects a vote request or a MsgApp, nil for none (raft.Step and
@@ -104,6 +105,8 @@ func (r *Rejection) Reason() *say.Text {
 		return say.New("it follows the leader %v in term %d", r.Chosen, r.Term)
 	case HasNewerLog:
 		return say.New("its log ends at %d/%d, and that of %v only at %d/%d", r.OwnTerm, r.OwnIndex, r.Peer, r.LogTerm, r.Index)
+	case HasLongerLog:
+		return say.New("its log ends at index %d, and that of %v only at index %d", r.OwnIndex, r.Peer, r.Index)
 	case LacksEntry:
 		return say.New("it lacks the previous entry %d/%d; its hint is to retry after index %d", r.LogTerm, r.Index, r.HintIndex)
 	}

@@ -80,7 +80,13 @@ type Timing struct {
 	Snapshot uint64
 	// NoForwarding is raft's DisableProposalForwarding.
 	NoForwarding bool
+	// Deviates is set once a node was told to break a rule of the algorithm: see View.RunsRaft.
+	Deviates bool
 }
+
+// RunsRaft reports whether the nodes have always had all rules of the algorithm. If not, explanations say only what was
+// observed or tried. That lasts after "obey", because the nodes keep their state.
+func (v *View) RunsRaft() bool { return v.Timing == nil || !v.Timing.Deviates }
 
 // Time returns the wall-clock time of the step in a recording, in nanoseconds since 1970 in UTC. It returns 0 if no
 // time is known, and for a cluster that runs in raftviz.

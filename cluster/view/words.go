@@ -164,6 +164,7 @@ var eventKinds = [endOfKinds]eventKind{
 		return say.New("%v rejected the %v of %v: %s", e.Node, r.Type, e.Peer, r.Reason())
 	}},
 	SteppedDown:     {"stepped-down", NoSubject, Usual, "election", sentence("%v stepped down: %s", node, reason)},
+	Deviated:        {"deviated", SubjectRule, Warning, "fault", sentence("%s (%v)", reason, subject)},
 	TransferAborted: {"transfer-aborted", NoSubject, Warning, "member", sentence("%v aborted the transfer of its leadership to %v: %s", node, peer, reason)},
 	ConfigUnapplied: {"config-unapplied", SubjectEntry, Warning, "election,member", sentence("%v starts an election, but has not applied %s: raft counts the votes in %s", node, entry, reason)},
 	LeaderNotVoter:  {"leader-not-voter", SubjectEntry, Warning, "member", sentence("%v is not a voter after %s, but raft does not make it step down", node, entry)},

@@ -90,6 +90,7 @@ var looks = [...]struct {
 	view.Recovered:         {noGlyph, noSign, idle, noTerm},
 	view.Ignored:           {noGlyph, sign("✗"), notable, subjectsTerm},
 	view.Rejected:          {noGlyph, sign("✗"), idle, "Reject"}, // idle, because the answer follows
+	view.Deviated:          {failureGlyph, noSign, notable, "Broken"},
 	view.SteppedDown:       {noGlyph, noSign, idle, "RaftState"}, // idle, because the step also changes the role
 	view.TransferAborted:   {noGlyph, sign("✗"), notable, noTerm},
 	view.ConfigUnapplied:   {noGlyph, noSign, notable, subjectsTerm},

@@ -19,6 +19,7 @@ type boundary struct {
 	// calls is nil if nobody wants them.
 	calls   *calls.Log
 	version view.RaftVersion
+	breaker *Breaker
 	// queues is nil until NewRawNode has returned.
 	queues queues
 	// before is the mark after the last call. raft changes only when it is called.

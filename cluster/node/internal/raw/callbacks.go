@@ -27,7 +27,7 @@ func (b *boundary) endTrace() {
 
 // callback notes that raft calls a method of its Storage or its Logger, which gets the line logged.
 func (b *boundary) callback(name, logged string) {
-	if b.traced != nil {
+	if isFalse := name == calls.Logger && b.breaker.Misleads(); b.traced != nil && !isFalse {
 		b.traced.Callbacks = append(b.traced.Callbacks, calls.Callback{Name: name, Logged: logged, Stack: raftStack(), Messages: b.queued()})
 	}
 }

@@ -21,6 +21,8 @@ type Config struct {
 	Log func() *view.Log
 	// Calls gets each call that can change the RawNode. It can be nil.
 	Calls *calls.Log
+	// Breaker breaks rules of the algorithm. It can be nil.
+	Breaker *Breaker
 }
 
 // NewerConfig has the fields that raft.Config has only after 3.5.
@@ -36,7 +38,10 @@ var versions = [...]func(Config, *boundary) (Node, error){view.Raft35: newRaft35
 
 // New calls NewRawNode of a version of raft.
 func New(c Config) (Node, error) {
-	b := &boundary{calls: c.Calls, version: c.Version, call: calls.Call{Node: view.NodeID(c.Raft.ID)}}
+	if c.Breaker == nil {
+		c.Breaker = &Breaker{}
+	}
+	b := &boundary{breaker: c.Breaker, calls: c.Calls, version: c.Version, call: calls.Call{Node: view.NodeID(c.Raft.ID)}}
 	if c.Calls != nil && c.Calls.Trace != nil {
 		c.Raft.Storage, c.SentStorage = tracedStorage{c.Raft.Storage, b}, tracedStorage{c.SentStorage, b}
 		c.Raft.Logger = tracedLogger{c.Raft.Logger, b}

@@ -6,8 +6,8 @@ import (
 	"unsafe"
 )
 
-// Internals points to private fields of raft that have no accessor, and that all versions have. Only this file and the
-// file of each version know raft's private state.
+// Internals points to private fields of raft that have no accessor, and that all versions have. Only this file,
+// breakable.go and the file of each version know raft's private state.
 //
 // The node only reads the fields, except for RandomizedElectionTimeout. raft chooses that value with
 // a random number that does not depend on the seed, but the lab must be deterministic. The pointers stay

@@ -64,6 +64,7 @@ func newRaft35(c Config, b *boundary) (Node, error) {
 		postponed: pointer[[]raftpb.Message](s.raft, "pendingReadIndexMessages"),
 		readOnly:  field(s.raft, "readOnly"),
 	}
+	b.breaker.attach(r, s, &r.tracker.Votes, c.Log)
 	b.created(r, *r.common.Applied)
 	return r, nil
 }

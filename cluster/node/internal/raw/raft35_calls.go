@@ -17,15 +17,19 @@ func (r *raft35) Bootstrap(peers []raft.Peer) error {
 }
 
 func (r *raft35) Tick() {
+	r.breaker.beforeTick()
 	defer r.leave()
 	r.enter(calls.Tick)
 	r.rn.Tick()
+	r.breaker.afterCall()
 }
 
 func (r *raft35) Campaign() error {
 	defer r.leave()
 	r.enter(calls.Campaign)
-	return r.rn.Campaign()
+	err := r.rn.Campaign()
+	r.breaker.afterCall()
+	return err
 }
 
 func (r *raft35) TransferLeader(to uint64) {
@@ -48,9 +52,12 @@ func (r *raft35) ReportSnapshot(peer uint64, status raft.SnapshotStatus) {
 
 func (r *raft35) Step(m raftpb.Message) error {
 	r.call.Type = m.Type
+	r.breaker.beforeStep(&m)
 	defer r.leave()
 	r.enter(calls.Step)
-	return r.rn.Step(m)
+	err := r.rn.Step(m)
+	r.breaker.afterCall()
+	return err
 }
 
 func (r *raft35) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {

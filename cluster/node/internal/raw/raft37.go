@@ -119,6 +119,7 @@ func newRaft37(c Config, b *boundary) (Node, error) {
 		postponed:        pointer[[]*pb.Message](s.raft, "pendingReadIndexMessages"),
 		readOnly:         field(s.raft, "readOnly"),
 	}
+	b.breaker.attach(r, s, &r.tracker.Votes, c.Log)
 	b.created(r, *r.common.Applied)
 	return r, nil
 }

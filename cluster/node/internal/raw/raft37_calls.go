@@ -36,15 +36,19 @@ func (r *raft37) Bootstrap(peers []raft.Peer) error {
 }
 
 func (r *raft37) Tick() {
+	r.breaker.beforeTick()
 	defer r.leave()
 	r.enter(calls.Tick)
 	r.rn.Tick()
+	r.breaker.afterCall()
 }
 
 func (r *raft37) Campaign() error {
 	defer r.leave()
 	r.enter(calls.Campaign)
-	return r.rn.Campaign()
+	err := r.rn.Campaign()
+	r.breaker.afterCall()
+	return err
 }
 
 func (r *raft37) TransferLeader(to uint64) {
@@ -73,6 +77,7 @@ func (r *raft37) ReportSnapshot(peer uint64, status raft.SnapshotStatus) {
 
 func (r *raft37) Step(m raftpb.Message) error {
 	r.call.Type = m.Type
+	r.breaker.beforeStep(&m)
 	switch err := r.step(calls.Step, messageTo37(&m)); err {
 	case etcdraft.ErrProposalDropped:
 		return raft.ErrProposalDropped
@@ -86,7 +91,9 @@ func (r *raft37) Step(m raftpb.Message) error {
 func (r *raft37) step(as calls.Method, m *pb.Message) error {
 	defer r.leave()
 	r.enter(as)
-	return r.rn.Step(m)
+	err := r.rn.Step(m)
+	r.breaker.afterCall()
+	return err
 }
 
 func (r *raft37) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
@@ -111,6 +118,7 @@ func (r *raft37) Advance(raft.Ready) {
 	defer r.leave()
 	r.enter(calls.Advance)
 	r.rn.Advance(etcdraft.Ready{})
+	r.breaker.afterCall() // raft has counted the node's own vote
 }
 
 func (r *raft37) mark() mark {
