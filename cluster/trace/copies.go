@@ -31,9 +31,7 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 			t.tell(step, "%s", e)
 		}
 	case view.Applied, view.ConfigChanged, view.Published, view.AppliedSnapshot:
-		if onNode.Applied == 0 && onNode.Snapshot == 0 && e.Index >= entry.Index {
-			t.applied(step, e, entry)
-		}
+		t.applied(step, e, entry)
 	case view.Crashed, view.Stopped, view.Ended, view.Wiped, view.Started, view.Raft:
 		// A log loses entries only in these steps: raft logs a line when it truncates or replaces a log.
 		t.logChanged(step, e, entry)
@@ -69,6 +67,9 @@ func (t *tracer) commitCovers(step int, onNode *Copy, entry *Entry) {
 // applied handles an event that takes a node's store to the index of the entry, or beyond it.
 func (t *tracer) applied(step int, e *view.Event, entry *Entry) {
 	onNode := entry.on(e.Node)
+	if onNode.Applied != 0 || onNode.Snapshot != 0 || e.Index < entry.Index {
+		return
+	}
 	switch e.Kind {
 	case view.Applied, view.ConfigChanged:
 		if entry.is(e.Subject.(*raftpb.Entry)) {
