@@ -68,7 +68,10 @@ func (l *Lab) record(s view.Step) error {
 		Committed: r.committed, Timing: r.timingAfter(l.round),
 	}
 	s.Command, s.Events = int32(len(l.commands)), r.events
-	s.Stageless = stageless(&s)
+	if rd := stageless(&s); rd != nil && s.Timing != nil {
+		s.Timing = new(*s.Timing)
+		s.Timing.Stageless = rd
+	}
 	var found []*view.Violation
 	if r.safety != nil {
 		r.checkContract(&s)
@@ -93,7 +96,7 @@ func (l *Lab) record(s view.Step) error {
 	return l.mode.afterStep(err)
 }
 
-// stageless returns the value of View.Stageless for a step.
+// stageless returns the value of Timing.Stageless for a step.
 func stageless(s *view.Step) *view.StagelessReady {
 	if s.Kind != view.KindTake || len(s.Events) == 0 {
 		return nil

@@ -13,7 +13,7 @@ import (
 // Steps share the parts of the view that they do not change. A complete view for each step would
 // need some kilobytes.
 func TestAStepNeedsLittleMemory(t *testing.T) {
-	const steps, limitBytes = 100_000, 650
+	const steps, limitBytes = 100_000, 600
 	s := elected(t, 120, 40)
 	before := heap()
 	s.do("step 100000")

@@ -120,8 +120,8 @@ func (r *reader) readiesOf(n *view.Node) list[*ready] {
 
 // current returns the Ready that a node processes in this step, nil for none.
 func (r *reader) current(n *view.Node) *view.Ready {
-	if s := r.view.Stageless; s != nil && s.Node == n.ID {
-		return s.Ready
+	if t := r.view.Timing; t != nil && t.Stageless != nil && t.Stageless.Node == n.ID {
+		return t.Stageless.Ready
 	}
 	return n.Ready
 }

@@ -39,8 +39,6 @@ type View struct {
 	Committed Committed
 	// Timing is nil in a recording, which does not have the settings of raft.
 	Timing *Timing
-	// Stageless is set if this step has taken a Ready that needs no stage.
-	Stageless *StagelessReady
 }
 
 // StagelessReady is a Ready that ends in the step that takes it, so Node.Ready never has it. With AsyncStorageWrites, a
@@ -82,6 +80,9 @@ type Timing struct {
 	NoForwarding bool
 	// Deviates is set once a node was told to break a rule of the algorithm: see View.RunsRaft.
 	Deviates bool
+	// Stageless is set if this step has taken a Ready that needs no stage. Like Ticked, it is here because steps share
+	// their Timing, so it costs the other steps no memory.
+	Stageless *StagelessReady
 }
 
 // RunsRaft reports whether the nodes have always had all rules of the algorithm. If not, explanations say only what was
