@@ -486,7 +486,7 @@ func TestEscLeavesALesson(t *testing.T) {
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.press("down", "enter")
-	p.shows("1–16 of 21")
+	p.shows("1–16 of 22")
 }
 
 func TestTitlesOfALessonAreWhole(t *testing.T) {

@@ -122,7 +122,7 @@ func TestLessonsDifferOnlyInTheirText(t *testing.T) {
 }
 
 // courseLessons is the number of lessons in the course.
-const courseLessons = 20
+const courseLessons = 21
 
 // withoutText returns all parts of a lesson that are not text.
 func withoutText(l *Lesson) []string {

@@ -56,6 +56,13 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 		"members 17": {"add 4 learner; run 2; promote 4; run 2; remove 3; run 2", "add 4; run 2; remove 3; run 2"},
 		"prevote 16": {"run 8; transfer 3; run 8; stop 1", "crash 1; run 40"},
 		"reads 15":   {"put x 3; until node(1).applied == 6; get x via 2", "put x 2; get x via 3; settle 1,2; read x via 3; settle"},
+		"rules 2":    {"campaign 2; campaign 3; ready 2; ready 3; deliver all; settle", "campaign 1; settle; campaign 3; settle"},
+		"rules 4":    {"crash 2; put x 1; settle; restart 2; settle; campaign 2; settle", "put x 1; settle; campaign 3; settle"},
+		"rules 6":    {"transfer 3; settle; heal; run 3", "heal; run 3"},
+		"rules 8": {
+			"cut 1->3; campaign 1; until node(1).commit == 2; isolate 1; campaign 3; campaign 3; settle",
+			"isolate 3; campaign 1; settle; crash 1; heal; campaign 3; campaign 3; settle",
+		},
 		"find-the-bug 14": {
 			"crash 3; put x 1; settle; crash 2 power; crash 1; restart 2; restart 3; run 40",
 			"crash 3; put x 1; settle; crash 2; crash 1; restart 2; restart 3; run 40",
