@@ -40,6 +40,7 @@ func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
 	}
 	next := newLab(l.settings, l.dir)
 	next.mode, next.given, next.files = virtualTime{Lab: next}, state, l.files
+	next.skipsPastFiles = l.skipsPastFiles
 	if err := next.start(); err != nil {
 		return nil, err
 	}

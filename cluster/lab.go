@@ -166,6 +166,22 @@ func newTraced(s Settings, dir string, state given.State, t *calls.Trace) (*Lab,
 	return l, nil
 }
 
+// NewInMemory is New for the many short runs of a search. The lab makes the same steps, but has no real files, and starts
+// much faster. It implies SkipPastFiles.
+func NewInMemory(s Settings) (*Lab, error) { return newInMemory(s, given.State{}) }
+
+func newInMemory(s Settings, state given.State) (*Lab, error) {
+	if err := s.Validate(); err != nil {
+		return nil, err
+	}
+	l := newLab(s, disk.InMemory(disk.Contents{Nodes: s.Nodes}))
+	l.mode, l.given, l.skipsPastFiles = virtualTime{Lab: l}, state, true
+	if err := l.start(); err != nil {
+		return nil, err
+	}
+	return l, nil
+}
+
 // NewWithIDs is like New for members with any IDs and names. A member that has files in d restarts
 // from them. The others are the first nodes of a new cluster. s.Nodes and s.Names are ignored. The Lab
 // owns d, and NewWithIDs closes it after an error.

@@ -215,6 +215,14 @@ func (l fromCopies) beginHere() error {
 // StartAgain starts a new Lab as this one was started, with its files in a temporary directory.
 func (l *Lab) StartAgain() (*Lab, error) { return l.StartTraced(nil) }
 
+// StartInMemory is StartAgain for a lab like that of NewInMemory. A lab from Restore keeps real files, which can be large.
+func (l *Lab) StartInMemory() (*Lab, error) {
+	if l.Copied() {
+		return l.StartAgain()
+	}
+	return newInMemory(l.settings, l.given)
+}
+
 // StartTraced is StartAgain for a lab that collects the stacks of one step in t.
 func (l *Lab) StartTraced(t *calls.Trace) (*Lab, error) {
 	if l.Copied() {

@@ -30,7 +30,7 @@ func withEntries(t *testing.T, d *Directory) (segment string, ends []int) {
 	if err := f.Close(); err != nil {
 		t.Fatal(err)
 	}
-	segment, err := lastSegment(f.walDir)
+	segment, err := lastSegment(fileSystem{}, f.walDir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,6 +38,7 @@ const (
 
 // Directory is an open data directory. It has the files of all nodes of a cluster, or of one node.
 type Directory struct {
+	medium    medium
 	path      string
 	temporary bool
 	lock      io.Closer
@@ -85,9 +86,9 @@ func Open(path string, c Contents) (*Directory, error) {
 		if err != nil {
 			return nil, say.Errorf("no temporary directory: %w; set TMPDIR to one that can be written", noTemp{reason(err)})
 		}
-		return &Directory{path: tmp, temporary: true, marker: marker{Format: format, Contents: c}, unsynced: map[view.NodeID]*unsynced{}}, nil
+		return &Directory{medium: fileSystem{}, path: tmp, temporary: true, marker: marker{Format: format, Contents: c}, unsynced: map[view.NodeID]*unsynced{}}, nil
 	}
-	d := &Directory{path: path, unsynced: map[view.NodeID]*unsynced{}}
+	d := &Directory{medium: fileSystem{}, path: path, unsynced: map[view.NodeID]*unsynced{}}
 	empty, err := d.isNew()
 	if err != nil {
 		return nil, err
@@ -210,11 +211,12 @@ func (d *Directory) node(id view.NodeID) string { return filepath.Join(d.path, i
 
 // Members returns the IDs of the nodes that have files in the directory, in their order.
 func (d *Directory) Members() []view.NodeID {
-	files, _ := os.ReadDir(d.path) // Open has read it
+	paths, _ := d.medium.list(d.path, "") // Open has read it
 	var ids []view.NodeID
-	for _, f := range files {
-		id, err := strconv.ParseUint(strings.TrimPrefix(f.Name(), "n"), 16, 64)
-		if err == nil && f.Name() == view.NodeID(id).String() && d.Has(view.NodeID(id)) {
+	for _, path := range paths {
+		name := filepath.Base(path)
+		id, err := strconv.ParseUint(strings.TrimPrefix(name, "n"), 16, 64)
+		if err == nil && name == view.NodeID(id).String() && d.Has(view.NodeID(id)) {
 			ids = append(ids, view.NodeID(id))
 		}
 	}
@@ -311,18 +313,17 @@ func (d *Directory) Lacks(id view.NodeID) error {
 // Has reports whether node id has files here.
 func (d *Directory) Has(id view.NodeID) bool {
 	wal, _ := d.Folders(id)
-	_, err := os.Stat(wal)
-	return err == nil
+	return d.medium.hasFolder(wal)
 }
 
 // Remove removes all files of a node that is down.
 func (d *Directory) Remove(id view.NodeID) error {
 	walDir, _ := d.Folders(id)
-	segments, _ := list(walDir, ".wal") // if they cannot be read, removeAll reports it
+	segments, _ := d.medium.list(walDir, ".wal") // if they cannot be read, removeFolder reports it
 	for _, path := range segments {
 		d.keepRemoved(walDir, path, 0)
 	}
-	if err := removeAll(d.node(id)); err != nil {
+	if err := d.medium.removeFolder(d.node(id)); err != nil {
 		return d.errorf("cannot be written: %w", reason(err))
 	}
 	delete(d.unsynced, id)
@@ -345,7 +346,7 @@ func (d *Directory) Wipe(id view.NodeID) error {
 // closed before.
 func (d *Directory) Close() error {
 	if d.temporary {
-		return removeAll(d.path)
+		return d.medium.removeFolder(d.path)
 	}
 	if d.marker.Draft {
 		return errors.Join(d.discard(), d.lock.Close())

@@ -1,13 +1,10 @@
 package disk
 
 import (
-	"fmt"
-	"os"
 	"path/filepath"
 
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
-	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
 	"go.etcd.io/etcd/server/v3/wal"
 	"go.etcd.io/etcd/server/v3/wal/walpb"
 
@@ -31,13 +28,16 @@ func SetSegmentBytes(n int64) { wal.SegmentSizeBytes = n }
 // concurrent use.
 type Files struct {
 	directory       *Directory
+	medium          medium
 	walDir, snapDir string
 	// metadata is the first record of the WAL. It names the node.
 	metadata []byte
 
-	wal         *wal.WAL
-	snapshotter *snap.Snapshotter
-	snapshots   snapshots
+	// wal and snapshotter are etcd's wal.WAL and snap.Snapshotter, except in a search: see InMemory.
+	wal         writeAheadLog
+	snapshotter snapshotter
+
+	snapshots snapshots
 	// state is the last HardState. The WAL compares it with the next one to decide whether to
 	// fsync.
 	state raftpb.HardState
@@ -74,10 +74,10 @@ type Written struct {
 // Create creates the files of a node that has none.
 func (d *Directory) Create(id view.NodeID) (*Files, error) {
 	f := d.files(id)
-	if err := os.MkdirAll(f.snapDir, 0o700); err != nil {
+	if err := f.medium.makeFolder(f.snapDir); err != nil {
 		return nil, d.errorf("cannot be written: %w", reason(err))
 	}
-	w, err := wal.Create(nil, f.walDir, f.metadata)
+	w, err := f.medium.createWAL(f.walDir, f.metadata)
 	if err != nil {
 		return nil, d.errorf("cannot be written: %w", reason(err))
 	}
@@ -93,25 +93,25 @@ func (d *Directory) Create(id view.NodeID) (*Files, error) {
 func (d *Directory) files(id view.NodeID) *Files {
 	wal, snap := d.Folders(id)
 	return &Files{
-		directory: d, walDir: wal, snapDir: snap, metadata: []byte("raftviz " + id.String()),
-		tail: tail{unsynced: d.unsyncedOf(id)}, realFsync: d.realFsync,
+		directory: d, medium: d.medium, walDir: wal, snapDir: snap, metadata: []byte("raftviz " + id.String()),
+		tail: tail{medium: d.medium, unsynced: d.unsyncedOf(id)}, realFsync: d.realFsync,
 	}
 }
 
 // begin prepares f for writing to an open WAL, whose last segment has `used` bytes of records. records are
 // those of all segments.
-func (f *Files) begin(w *wal.WAL, used int, records []Record) (err error) {
+func (f *Files) begin(w writeAheadLog, used int, records []Record) (err error) {
 	f.wal = w
-	f.snapshotter = snap.New(nil, f.snapDir)
+	f.snapshotter = f.medium.snapshotter(f.snapDir)
 	if !f.realFsync {
 		f.wal.SetUnsafeNoFsync()
 	}
 	f.directory.quota.addSegments(2) // the WAL prepares the next one
-	if f.snapshots, err = findSnapshots(f.walDir, f.snapDir, records); err != nil {
+	if f.snapshots, err = findSnapshots(f.medium, f.walDir, f.snapDir, records); err != nil {
 		return err
 	}
 	f.tail.flushed, f.tail.records = used, inLastSegment(records)
-	f.tail.segment, err = lastSegment(f.walDir)
+	f.tail.segment, err = lastSegment(f.medium, f.walDir)
 	return err
 }
 
@@ -261,7 +261,7 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 }
 
 func (f *Files) snapshotPath(p Position) string {
-	return filepath.Join(f.snapDir, fmt.Sprintf("%016x-%016x.snap", p.Term, p.Index))
+	return filepath.Join(f.snapDir, snapshotName(p))
 }
 
 // FailNext makes the next Save return err and write nothing, as if the disk was full.
@@ -309,7 +309,7 @@ func (f *Files) Crash(power bool) (err error) {
 		if !power {
 			return f.Close() // this process has written nothing yet
 		}
-		if f.tail.segment, err = lastSegment(f.walDir); err != nil {
+		if f.tail.segment, err = lastSegment(f.medium, f.walDir); err != nil {
 			return err
 		}
 	}
@@ -324,12 +324,12 @@ func (f *Files) Crash(power bool) (err error) {
 	if err := f.Close(); err != nil {
 		return err
 	}
-	if err := os.Truncate(f.tail.segment, int64(left)); err != nil {
+	if err := f.medium.truncate(f.tail.segment, int64(left)); err != nil {
 		return err
 	}
 	// A segment is preallocated with zeros. It can also be longer than usual, because the
 	// WAL begins a new one only after the next save.
-	if err := os.Truncate(f.tail.segment, max(int64(left), wal.SegmentSizeBytes)); err != nil || !power {
+	if err := f.medium.truncate(f.tail.segment, max(int64(left), wal.SegmentSizeBytes)); err != nil || !power {
 		return err
 	}
 	return f.tail.removeFiles()

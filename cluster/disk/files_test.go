@@ -157,7 +157,7 @@ func TestCutIsReportedAsFsync(t *testing.T) {
 	for i := range uint64(20_000) {
 		save(t, f, raftpb.HardState{}, entry(i+1))
 		w := save(t, f, raftpb.HardState{Term: 2, Vote: 1, Commit: i})
-		last, err := lastSegment(f.walDir)
+		last, err := lastSegment(fileSystem{}, f.walDir)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -231,7 +231,7 @@ func TestADamagedWALIsAnErrorAndStaysUnchanged(t *testing.T) {
 	d := newDirectory(t)
 	f := withSnapshots(t, d)
 	crash(t, f, false)
-	segment, err := lastSegment(f.walDir)
+	segment, err := lastSegment(fileSystem{}, f.walDir)
 	if err != nil {
 		t.Fatal(err)
 	}

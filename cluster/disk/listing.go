@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
-	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -55,6 +54,7 @@ type SnapshotFile struct {
 // node can change later. List reads the rest, which can take long. The node can continue
 // while List runs.
 type Taken struct {
+	medium medium
 	// metadata is the expected first record of the WAL.
 	metadata []byte
 	// open is set if the node has the WAL open.
@@ -93,8 +93,8 @@ func (f *Files) Take() (*Taken, error) {
 
 // takeNames returns the state of the files without the content of the WAL.
 func (f *Files) takeNames() (t *Taken, err error) {
-	t = &Taken{metadata: f.metadata, open: f.wal != nil, snapDir: f.snapDir}
-	if t.segments, err = list(f.walDir, ".wal"); err != nil {
+	t = &Taken{medium: f.medium, metadata: f.metadata, open: f.wal != nil, snapDir: f.snapDir}
+	if t.segments, err = f.medium.list(f.walDir, ".wal"); err != nil {
 		return nil, reason(err)
 	}
 	if t.snapshots, err = f.snapshotFiles(); err != nil {
@@ -110,22 +110,23 @@ func (t *Taken) readSegment(path string) ([]byte, error) {
 	if t.restore != nil {
 		return t.restore(path)
 	}
-	return ReadFile(path, nil)
+	return t.medium.read(path)
 }
 
 // snapshotFiles returns the snapshot files, and does not read them.
 func (f *Files) snapshotFiles() (all []SnapshotFile, err error) {
-	paths, err := list(f.snapDir, ".snap")
+	paths, err := f.medium.list(f.snapDir, ".snap")
 	for _, path := range paths {
-		info, err := os.Stat(path)
+		size, err := f.medium.size(path)
 		if errors.Is(err, os.ErrNotExist) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		at, named := parseSnapshotName(info.Name())
-		s := SnapshotFile{Name: info.Name(), Term: at.Term, Index: at.Index, Bytes: int(info.Size()), Unsynced: slices.Contains(f.tail.files, path)}
+		name := filepath.Base(path)
+		at, named := parseSnapshotName(name)
+		s := SnapshotFile{Name: name, Term: at.Term, Index: at.Index, Bytes: size, Unsynced: slices.Contains(f.tail.files, path)}
 		if !named {
 			s.Why = say.New("not the name of a snapshot file")
 		}
@@ -177,7 +178,7 @@ func (t *Taken) onlyBuffered(w *walContent) []raftpb.HardState {
 func (l *Listing) addSnapshots(t *Taken) {
 	for _, s := range t.snapshots {
 		if s.Why == nil {
-			if _, err := snap.Read(nil, filepath.Join(t.snapDir, s.Name)); err != nil && !errors.Is(err, os.ErrNotExist) {
+			if _, err := t.medium.readSnapshot(filepath.Join(t.snapDir, s.Name)); err != nil && !errors.Is(err, os.ErrNotExist) {
 				s.damage = reason(err)
 				s.Why = say.New("damaged: %v", s.damage)
 			}

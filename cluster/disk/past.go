@@ -179,7 +179,7 @@ func (d *Directory) keepRemoved(walDir, path string, from int) {
 	if d.removedBytes >= maxRemovedBytes {
 		return
 	}
-	if segment, err := ReadFile(path, nil); err == nil && from <= len(segment) {
+	if segment, err := d.medium.read(path); err == nil && from <= len(segment) {
 		r.data, r.size, r.gone = trimmed(segment[from:]), len(segment), false
 		d.removedBytes += len(r.data)
 	}

@@ -27,16 +27,16 @@ type snapshots struct {
 }
 
 // findSnapshots returns the snapshots of a node from its folder of snapshots and the records of its WAL.
-func findSnapshots(walDir, snapDir string, records []Record) (snapshots, error) {
+func findSnapshots(m medium, walDir, snapDir string, records []Record) (snapshots, error) {
 	s := snapshots{recorded: map[Position]string{}}
-	segments, err := list(walDir, ".wal")
+	segments, err := m.list(walDir, ".wal")
 	if err != nil {
 		return s, err
 	}
 	if len(segments) > 0 { // with another name, no record counts as purged
 		s.walBegins = firstIndex(segments[0])
 	}
-	paths, err := list(snapDir, ".snap")
+	paths, err := m.list(snapDir, ".snap")
 	for _, path := range paths {
 		if p, ok := parseSnapshotName(filepath.Base(path)); ok {
 			s.files = append(s.files, p)
@@ -59,6 +59,8 @@ func firstIndex(segment string) (index uint64) {
 	_, _ = fmt.Sscanf(filepath.Base(segment), "%016x-%016x.wal", new(uint64), &index)
 	return index
 }
+
+func snapshotName(p Position) string { return fmt.Sprintf("%016x-%016x.snap", p.Term, p.Index) }
 
 func parseSnapshotName(name string) (p Position, ok bool) {
 	_, err := fmt.Sscanf(name, "%016x-%016x.snap", &p.Term, &p.Index)
@@ -132,7 +134,7 @@ func (f *Files) purge() {
 		if f.skipsFsync && !slices.Contains(f.tail.files, path) {
 			return false
 		}
-		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+		if err := f.medium.remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return false // an old file does no harm, and the next purge tries again
 		}
 		delete(f.snapshots.recorded, p)
@@ -162,10 +164,10 @@ func (f *Files) purgeWAL(snapshot Position) {
 	if err := f.wal.ReleaseLockTo(snapshot.Index); err != nil || keep == 0 {
 		return
 	}
-	segments, _ := list(f.walDir, ".wal")
+	segments, _ := f.medium.list(f.walDir, ".wal")
 	for ; len(segments) > keep; segments = segments[1:] {
 		needed := segments[0] >= f.snapshots.recorded[snapshot] || firstIndex(segments[1]) >= snapshot.Index
-		if needed || os.Remove(segments[0]) != nil {
+		if needed || f.medium.remove(segments[0]) != nil {
 			return
 		}
 	}

@@ -23,6 +23,8 @@ type Quota struct {
 	paths []string
 	// atMost is an upper bound for the size of the files. Writes add to it, and only a measurement lowers it.
 	atMost int64
+	// inMemory is the size of the files in memory, which atMost does not include.
+	inMemory int64
 }
 
 // NewQuota returns a quota of so many bytes.
@@ -38,14 +40,18 @@ func (q *Quota) Exceeded() bool {
 	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.atMost > q.limit {
+	if q.atMost+q.inMemory > q.limit {
 		q.measure()
 	}
-	return q.atMost > q.limit
+	return q.atMost+q.inMemory > q.limit
 }
 
 // Charge makes the files of the directory count towards a quota, which can be nil.
 func (d *Directory) Charge(q *Quota) {
+	if m, ok := d.medium.(*memory); ok {
+		m.charge(q)
+		return
+	}
 	if d.quota = q; q == nil {
 		return
 	}
@@ -90,6 +96,16 @@ func (q *Quota) add(bytes int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.atMost += int64(bytes)
+}
+
+// addInMemory counts the bytes by which files in memory have grown. They can be negative.
+func (q *Quota) addInMemory(bytes int) {
+	if q == nil {
+		return
+	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.inMemory += int64(bytes)
 }
 
 // addSegments counts WAL segments, which are allocated in advance.

@@ -12,7 +12,6 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
-	"go.etcd.io/etcd/server/v3/wal"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -228,7 +227,7 @@ func (d *Directory) Inspect(id view.NodeID) (Recovered, error) {
 	if err != nil {
 		return Recovered{Hard: p.Hard, damaged: true}, err
 	}
-	w, err := f.openAt(wal.OpenForRead, p)
+	w, err := f.openAt(f.medium.openWALForRead, p)
 	if err != nil {
 		return Recovered{}, err
 	}
@@ -263,7 +262,7 @@ func (f *Files) plan() (p plan, err error) {
 	p.records = w.records
 	p.Left = w.restart(len(w.records), func(at Position) error {
 		path := f.snapshotPath(at)
-		read, err := snap.Read(nil, path)
+		read, err := f.medium.readSnapshot(path)
 		switch {
 		case err == nil:
 			p.snapshot = *read

@@ -66,7 +66,7 @@ func (f *Files) OpenWAL() (err error) {
 	if o.plan.Torn > 0 && !wal.Repair(zap.NewNop(), f.walDir) {
 		return f.directory.errorf("has a torn record in the WAL of %v, which cannot be cut off; free some disk space, and make the files writable", o.id)
 	}
-	if f.wal, err = retryLocked(func() (*wal.WAL, error) { return f.openAt(wal.Open, o.plan) }); err != nil {
+	if f.wal, err = retryLocked(func() (writeAheadLog, error) { return f.openAt(f.medium.openWAL, o.plan) }); err != nil {
 		return f.directory.openFailure(o.id, err)
 	}
 	return nil
@@ -106,8 +106,8 @@ func (d *Directory) openFailure(id view.NodeID, cause error) error {
 }
 
 // openAt opens the WAL at the snapshot of the plan.
-func (f *Files) openAt(open func(*zap.Logger, string, walpb.Snapshot) (*wal.WAL, error), p plan) (*wal.WAL, error) {
-	w, err := open(zap.NewNop(), f.walDir, walpb.Snapshot{Index: p.Snapshot.Index, Term: p.Snapshot.Term})
+func (f *Files) openAt(open func(string, walpb.Snapshot) (writeAheadLog, error), p plan) (writeAheadLog, error) {
+	w, err := open(f.walDir, walpb.Snapshot{Index: p.Snapshot.Index, Term: p.Snapshot.Term})
 	if err != nil {
 		return nil, say.Errorf("WAL: %w", err)
 	}
@@ -115,7 +115,7 @@ func (f *Files) openAt(open func(*zap.Logger, string, walpb.Snapshot) (*wal.WAL,
 }
 
 // readAll returns what the plan recovers, from a WAL that openAt has opened.
-func (f *Files) readAll(w *wal.WAL, p plan) (Recovered, error) {
+func (f *Files) readAll(w writeAheadLog, p plan) (Recovered, error) {
 	_, hard, entries, err := w.ReadAll()
 	// The plan has seen the snapshot's record. It can be in a segment before those that the WAL reads.
 	if err != nil && !errors.Is(err, wal.ErrSnapshotNotFound) {

@@ -19,6 +19,7 @@ import (
 // tail tracks how many bytes of the WAL's last segment are in the WAL's buffer, in the
 // operating system's cache, and fsynced. etcd's WAL does not report this.
 type tail struct {
+	medium medium
 	// segment is the path of the last segment.
 	segment string
 	// flushed is the size of the records in the file, and buffered that of the records that
@@ -71,7 +72,7 @@ func (t *tail) afterSave(bytes int) (cut bool, err error) {
 		return false, nil
 	}
 	// The count is an upper bound, so the segment may not be full yet.
-	segment, err := lastSegment(filepath.Dir(t.segment))
+	segment, err := lastSegment(t.medium, filepath.Dir(t.segment))
 	if err != nil || segment == t.segment {
 		return false, err
 	}
@@ -114,18 +115,18 @@ func (t *tail) surviving(power bool) (int, error) {
 
 // used returns the size of the complete records in the segment's file.
 func (t *tail) used() (int, error) {
-	segment, err := ReadFile(t.segment, nil)
+	segment, err := t.medium.read(t.segment)
 	used, _ := EachRecord(segment, 0, func(*walpb.Record, int) {})
 	return used, err
 }
 
 // removeFiles removes the snapshot files that were not fsynced, as a loss of power can.
-func (u *unsynced) removeFiles() error {
-	files := u.files
-	*u = unsynced{}
+func (t *tail) removeFiles() error {
+	files := t.files
+	*t.unsynced = unsynced{}
 	for _, path := range files {
 		// A file that was written twice is in the list twice.
-		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+		if err := t.medium.remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return err
 		}
 	}
@@ -176,8 +177,8 @@ func framedSize(data int) int {
 }
 
 // lastSegment returns the path of the segment that the WAL writes to.
-func lastSegment(walDir string) (string, error) {
-	paths, err := list(walDir, ".wal")
+func lastSegment(m medium, walDir string) (string, error) {
+	paths, err := m.list(walDir, ".wal")
 	if err != nil {
 		return "", err
 	}

@@ -183,5 +183,5 @@ func (m *minimiser) describe(t *attempt) (*Finding, error) {
 	f.Seed, f.trial, f.comments = m.finding.Seed, m.finding.trial, commentsOf(t)
 	blame, err := blameOf(f)
 	f.Blame = blame
-	return f, cmp.Or(m.err, err)
+	return f, cmp.Or(m.err, err, confirm(f))
 }

@@ -28,6 +28,8 @@ type goal struct {
 // player runs commands, one per line, on a new cluster. After each line it looks for a finding.
 type player struct {
 	goal
+	// usesRealFiles is set for a replay. The runs of a search have their files in memory.
+	usesRealFiles bool
 	// lab is nil before the first line, which starts the cluster.
 	lab *cluster.Lab
 	// lines has the lines that have made steps. If only the first steps of a line count, it begins
@@ -45,6 +47,20 @@ type player struct {
 	usedFaults int
 }
 
+func (p *player) newLab(s cluster.Settings) (*cluster.Lab, error) {
+	if p.usesRealFiles {
+		return cluster.New(s, "")
+	}
+	return cluster.NewInMemory(s)
+}
+
+func (p *player) startForQuestion() (*cluster.Lab, error) {
+	if p.usesRealFiles || p.inquiry.StartTry == nil {
+		return p.inquiry.Start()
+	}
+	return p.inquiry.StartTry()
+}
+
 func (p *player) close() error {
 	if p.lab == nil {
 		return nil
@@ -60,7 +76,8 @@ func (p *player) steps() int {
 	return p.lab.Len()
 }
 
-// startWork is the number of steps that take as long as the start of a node, which opens its files.
+// startWork is the number of steps that take as long as the start of a node on real files. The runs of released seeds
+// depend on it.
 const startWork = 200
 
 // work estimates the time of the run so far, in steps.
@@ -79,7 +96,7 @@ func (p *player) run(c line) (err error) {
 		_, err = command.Parse(c.text)
 		return err
 	case c.StartsCluster():
-		if p.lab, err = cluster.New(command.Settings(c.Args), ""); err == nil {
+		if p.lab, err = p.newLab(command.Settings(c.Args)); err == nil {
 			p.lab.SkipPastFiles()
 			p.starts += p.lab.Settings().Nodes
 		}
@@ -202,11 +219,11 @@ func (p *player) failedAt(f *Finding, from int) int {
 
 // Play runs lines on a new cluster until there is a finding, and returns nil if there is none.
 // It skips lines that are not possible.
-func Play(lines []string) (*Finding, error) { return new(player).play(lines) }
+func Play(lines []string) (*Finding, error) { return (&player{usesRealFiles: true}).play(lines) }
 
 // PlayAndRecover is Play with the check of recovery after the last line.
 func PlayAndRecover(lines []string) (*Finding, error) {
-	return (&player{goal: goal{patience: recoveryTimeouts}}).play(lines)
+	return (&player{goal: goal{patience: recoveryTimeouts}, usesRealFiles: true}).play(lines)
 }
 
 func (p *player) play(lines []string) (found *Finding, err error) {

@@ -20,6 +20,9 @@ type Question struct {
 	Rules *Rules
 	// Progress is called after each step with the number of the try. Its error ends the search.
 	Progress func(try int) error
+	// StartTry returns a cheaper lab that makes the same steps as that of Start. If it is set, the tries use it, and Start
+	// only confirms the answer.
+	StartTry func() (*cluster.Lab, error)
 }
 
 // Answer is the result of Ask.
@@ -170,7 +173,7 @@ func (p *player) ask(l line) (found *Finding, err error) {
 		if rules != nil {
 			p.judge = rules.NewJudge()
 		}
-		if p.lab, err = p.inquiry.Start(); err == nil {
+		if p.lab, err = p.startForQuestion(); err == nil {
 			p.starts += len(p.lab.View().Nodes)
 		}
 		return nil, err
@@ -225,7 +228,10 @@ func shorten(t *attempt) ([]string, error) {
 		s.preferSettle()
 		s.removeEach(func(int) bool { return true })
 	})
-	return s.best.lines, s.err
+	if s.err != nil {
+		return nil, s.err
+	}
+	return s.best.lines, confirmAnswer(s.best)
 }
 
 // preferSettle tries a plain `settle` in place of each other command that runs the schedule.

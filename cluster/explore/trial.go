@@ -70,10 +70,11 @@ func (t *trial) search() (found *Finding, err error) {
 		}
 		found = cmp.Or(harm, found)
 	}
-	if found != nil {
-		found.Seed, found.trial = t.seed, t
+	if found == nil {
+		return nil, nil
 	}
-	return found, nil
+	found.Seed, found.trial = t.seed, t
+	return found, confirm(found)
 }
 
 // plainest makes more aimed runs, and returns the plainest of their findings and f. An aimed run is much shorter than a plain

@@ -51,16 +51,17 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	return way, nil
 }
 
-// Ask searches from the shown step. It sets q.Start and q.Progress. The function that Progress has set gets the number of the try.
+// Ask searches from the shown step. It sets q.Start, q.StartTry and q.Progress. The function that Progress has set gets
+// the number of the try.
 func (s *Session) Ask(q explore.Question) (explore.Answer, error) {
 	current := 1
 	q.Progress = func(try int) error {
 		current = try
 		return cmp.Or(s.limits.checkFiles(), s.reportProgress(try, 0))
 	}
-	q.Start = func() (*cluster.Lab, error) {
-		return s.scratchLab(s.current, func() error { return q.Progress(current) })
-	}
+	check := func() error { return q.Progress(current) }
+	q.Start = func() (*cluster.Lab, error) { return s.scratchLab(s.Lab().StartAgain, check) }
+	q.StartTry = func() (*cluster.Lab, error) { return s.scratchLab(s.Lab().StartInMemory, check) }
 	return explore.Ask(q, s.View())
 }
 
@@ -78,11 +79,11 @@ func namesComment(v *view.View) string {
 	return "# " + strings.Join(names, " ")
 }
 
-// scratchLab returns a new cluster at the shown step of a branch. The caller must close it. An error of check, which is
+// scratchLab returns a new cluster from start, at the shown step. The caller must close it. An error of check, which is
 // called after each step, ends the replay.
-func (s *Session) scratchLab(from *branch, check func() error) (*cluster.Lab, error) {
-	b := &branch{shown: -1}
-	if err := s.build(b, from.lab.StartAgain, 0, func() error {
+func (s *Session) scratchLab(start func() (*cluster.Lab, error), check func() error) (*cluster.Lab, error) {
+	from, b := s.current, &branch{shown: -1}
+	if err := s.build(b, start, 0, func() error {
 		b.lab.Keep(keptOfRevisit)
 		b.lab.SkipPastFiles()
 		b.lab.Watch(func(int) error { return check() })

@@ -84,7 +84,7 @@ func (s *Session) forecast(ticks int) (results []*say.Text, err error) {
 		}
 		return cmp.Or(s.limits.checkFiles(), s.reportProgress(steps, 0))
 	}
-	if e.lab, err = s.scratchLab(s.current, e.check); err != nil {
+	if e.lab, err = s.scratchLab(s.Lab().StartAgain, e.check); err != nil {
 		return nil, err
 	}
 	if err = e.runUntouched(); err == nil {
