@@ -168,3 +168,27 @@ func TestALinkWithNextOpensAndOffersTheKeysOfTheMainJob(t *testing.T) {
 	p.press(")")
 	p.shows("n1 has received the empty entry 2/4", "p put  m members  Z snapshot", "q leave")
 }
+
+func TestNextSaysWhatBecomesOfARead(t *testing.T) {
+	for script, want := range map[string]string{
+		"read x via 2":                        "is answered by n2: x=1",
+		"crash 2;crash 3;read x":              "n1 still has no quorum for a read",
+		"cut 1->2;cut 1->3;read x;campaign 2": "gets no answer",
+	} {
+		s, notes := openNarrated(t, strings.ReplaceAll("settle;campaign 1;settle;put x 1;settle;"+script, ";", "\n")), ""
+		for range 7 {
+			s.press(")")
+			notes += s.m.status.Note + "\n"
+		}
+		if !strings.Contains(notes, want) {
+			t.Errorf("%s: no caption has %q:\n%s", script, want, notes)
+		}
+	}
+}
+
+func TestANarrowBoxMarksWhatACrashHasLost(t *testing.T) {
+	s := openNarrated(t, "settle\ncampaign 1\nsettle\nput x 1\nsettle\ncrash 1\n")
+	s.send(tea.WindowSizeMsg{Width: 60, Height: 12})
+	s.press("alt+1")
+	s.shows("✗ WAL", "✗ kv")
+}

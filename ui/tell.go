@@ -191,9 +191,9 @@ func (n *narrator) tell(m *Model, before int) {
 	sentence, routine := n.sentence(m, now)
 	switch {
 	case m.endedIdle():
-		m.explain(sentences(m.T("The cluster is idle."), m.Say(now.Text), n.whatNext(m, true)))
+		m.explain(sentences(m.T("The cluster is idle."), cmp.Or(m.endOfRead(), m.Say(now.Text)), n.whatNext(m, true)))
 	case ready != "" && (caption == "" || m.wentByReady()):
-		m.explain(ready)
+		m.explain(sentences(ready, m.endOfRead()))
 	case caption == "" && sentence == "":
 		m.dropExplanation()
 	default:

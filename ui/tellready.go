@@ -1,7 +1,11 @@
 package ui
 
 import (
+	"slices"
+
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/story"
@@ -51,13 +55,35 @@ func (m *Model) readyCaption() string {
 	return m.Say(story.ReadyAt(m.trace.step, m.trace.oldest, steps[0].Step))
 }
 
+// endOfRead says how a read has ended in the steps that "next" has passed since the previous Ready, "" if none has.
+func (m *Model) endOfRead() string {
+	if !m.wentByReady() {
+		return ""
+	}
+	last := m.trace.kept.BeforeArrivals(m.at)
+	for at := last; at >= max(m.trace.oldest, last-frame.LookBack); at-- {
+		s := m.trace.step(at)
+		if at < last && s.NewReady() != nil {
+			break
+		}
+		if i := slices.IndexFunc(s.Events, endsRead); i >= 0 {
+			return m.F("The %s.", m.Say(say.Cut(m.Say(s.Events[i]), maxReadValue)))
+		}
+	}
+	return ""
+}
+
+func endsRead(e view.Event) bool {
+	return (e.Kind == view.Acknowledged || e.Kind == view.Abandoned) && e.Subject.(*view.Request).Kind == view.ReadRequest
+}
+
 // tell gives a screen without a narrator the caption of the Ready to which the user has gone.
 func (labMode) tell(m *Model, _ int) {
 	if !m.wentByReady() {
 		return
 	}
 	if text := m.readyCaption(); text != "" {
-		m.explain(text)
+		m.explain(sentences(text, m.endOfRead()))
 	}
 }
 

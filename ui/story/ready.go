@@ -19,7 +19,7 @@ func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
 	if rd == nil {
 		return nil
 	}
-	c := caption{Ready: rd, node: s.View.Node(s.Node), losses: lossesBefore(step, oldest, at)}
+	c := caption{Ready: rd, node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
 	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
 	news := cmp.Or(c.bootstrap(), c.win(), c.replaced(), c.rejection(), c.election(), c.newEntries(), c.commit(),
 		c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
@@ -36,7 +36,7 @@ func Ready(s *view.Step) *say.Text { return ReadyAt(func(int) *view.Step { retur
 type caption struct {
 	*view.Ready
 	node *view.Node
-	losses
+	earlier
 	// sends has the messages for other nodes, also those that wait for the append thread.
 	sends []*view.Message
 }
@@ -140,7 +140,7 @@ func (c caption) newEntries() *say.Text {
 func (c caption) commit() *say.Text {
 	n, entries := c.node, c.CommittedEntries
 	if len(entries) == 0 {
-		return nil
+		return c.unsavedCommit()
 	}
 	last := &entries[len(entries)-1]
 	acknowledged := func(id view.NodeID) bool {
@@ -153,6 +153,15 @@ func (c caption) commit() *say.Text {
 		return say.New("%v has committed %s: a majority has confirmed it.", n.ID, c.all(entries))
 	}
 	return say.New("%v now knows that %s is committed.", n.ID, c.all(entries))
+}
+
+// unsavedCommit tells about a commit index that is ahead of the node's append thread.
+func (c caption) unsavedCommit() *say.Text {
+	places, isKnown := c.node.Places()
+	if !c.Async || !isKnown || c.Hard.Commit < places.Offset {
+		return nil
+	}
+	return say.New("%v knows that index %d is committed, but applies it only after its own append thread has saved it.", c.node.ID, c.Hard.Commit)
 }
 
 // removes reports whether an entry is the simple removal of a node. In a joint change, the node would still be a member.
@@ -195,12 +204,19 @@ func (c caption) request() *say.Text {
 		case m.Type == raftpb.MsgReadIndexResp:
 			return say.New("%v gives %v the index %d for its read.", id, m.To, m.Index)
 		case m.Type == raftpb.MsgHeartbeat && m.Context != "":
-			return say.New("%v checks for a read that it still leads.", id)
+			return c.checkForRead()
 		case m.Type == raftpb.MsgHeartbeatResp && m.Context != "":
 			return say.New("%v confirms for a read that it follows %v.", id, m.To)
 		}
 	}
 	return nil
+}
+
+func (c caption) checkForRead() *say.Text {
+	if isRepeated := c.indexedRead == nil && c.node.WaitingReads().Queued.Len > 0; isRepeated {
+		return say.New("%v still has no quorum for a read, so each heartbeat asks again.", c.node.ID)
+	}
+	return say.New("%v checks for a read that it still leads.", c.node.ID)
 }
 
 func (c caption) role() *say.Text {

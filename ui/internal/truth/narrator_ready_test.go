@@ -170,6 +170,9 @@ func captionEntryChecks() checks {
 		"%v now knows that %s is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return s.lastNamed(s.captioned().CommittedEntries).Index <= n.Commit
 		}),
+		"%v knows that index %d is committed, but applies it only after its own append thread has saved it.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return n.Threads != nil && n.Commit == s.number(1) && n.Applied < n.Commit
+		}),
 		"%v now knows that its own removal is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return slices.ContainsFunc(s.captioned().CommittedEntries, func(e raftpb.Entry) bool {
 				return e.Index <= n.Commit && strings.Contains(view.DescribeData(&e), "remove "+n.ID.String())
@@ -207,6 +210,9 @@ func captionRequestChecks() checks {
 		}),
 		"%v forwards a request to %v.": aboutTaker(func(s *statement, _ *view.Node) bool {
 			return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.To == s.nodeID(1) && slices.Contains(requests, m.Type) })
+		}),
+		"%v still has no quorum for a read, so each heartbeat asks again.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return leads(n) && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
 		}),
 		"%v checks for a read that it still leads.": aboutTaker(func(s *statement, _ *view.Node) bool {
 			return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })

@@ -120,6 +120,10 @@ func waitingReadChecks() checks {
 				return fmt.Sprint(r.ID) == read(s, 1).Context && r.Key == s.text(0) && r.Node == s.nodeID(1)
 			})
 		}),
+		"; reads: %d": fact(func(s *statement) bool {
+			reads := s.after("%v leads term %d: see below").node(0).WaitingReads()
+			return reads.Queued.Len+reads.Postponed.Len == s.int(0)
+		}),
 		byContext: fact(func(s *statement) bool { return read(s, 1).Context == s.text(0) && read(s, 1).From == s.nodeID(1) }),
 		", index %d: acknowledged by %s": fact(func(s *statement) bool {
 			voters := s.v.Where(func(n *view.Node) bool {

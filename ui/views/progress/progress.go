@@ -51,7 +51,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	whole := paint.Fitting(c.W()-4, signs...)
 	legendBelow := len(ls) > 1 || paint.Width(whole) > paint.Width(right)
 	if len(ls) > 1 {
-		right = paint.Beside(c.W(), title, paint.In(paint.Warn, f.F("%v leads term %d: see below", ls[1].ID, ls[1].Term)))
+		right = otherLeader(f, ls[1], title, c.W())
 	}
 	maxRows, height := fitFacts(body, facts)
 	left := max(body.H()-height, 0)

@@ -65,3 +65,14 @@ func readAcks(f *frame.Frame, c *view.Config, r view.WaitingRead) []paint.Piece 
 	}
 	return text
 }
+
+// otherLeader names a second leader beside a title. It counts the reads that wait there, because they are not listed.
+func otherLeader(f *frame.Frame, l *view.Node, title []paint.Piece, width int) []paint.Piece {
+	name, reads := paint.In(paint.Warn, f.F("%v leads term %d: see below", l.ID, l.Term)), l.WaitingReads()
+	if count := reads.Queued.Len + reads.Postponed.Len; count > 0 {
+		if whole := paint.Beside(width, title, name, paint.In(paint.Warn, f.F("; reads: %d", count))); whole != nil {
+			return whole
+		}
+	}
+	return paint.Beside(width, title, name)
+}

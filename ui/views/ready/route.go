@@ -147,6 +147,11 @@ func (v *readyView) noContent(width int) string {
 func (v *readyView) drawRoute(c grid.Canvas, x, to int, d *field) {
 	route := v.route(d)
 	first := v.firstState(d.name)
+	if c.W() < minRoutedWidth && first == done && v.node.Down() { // there is no room for the word "lost"
+		if _, isKept := v.result(d.name); !isKept {
+			first = lost
+		}
+	}
 	x, moving := v.drawHop(c, x, to, route[0], first)
 	if c.W() < minRoutedWidth {
 		return

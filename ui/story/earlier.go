@@ -7,12 +7,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-// losses has the events in which a node has lost its lead or entries since its previous Ready. They are nil for none. A
-// Ready itself has only the new state.
-type losses struct{ steppedDown, overwrote *view.Event }
+// earlier has events of a node since its previous Ready, nil for none. A Ready itself has only the new state.
+type earlier struct{ steppedDown, overwrote, indexedRead *view.Event }
 
-// lossesBefore returns the losses of the node that takes a Ready in the step `at`.
-func lossesBefore(step func(int) *view.Step, oldest, at int) (l losses) {
+// earlierThan returns those events of the node that takes a Ready in the step `at`.
+func earlierThan(step func(int) *view.Step, oldest, at int) (found earlier) {
 	id := step(at).Node
 	for i := at; i >= max(oldest, at-lookBack); i-- {
 		s := step(i)
@@ -25,13 +24,15 @@ func lossesBefore(step func(int) *view.Step, oldest, at int) (l losses) {
 		for k := range s.Events {
 			switch e := &s.Events[k]; e.Kind {
 			case view.SteppedDown:
-				l.steppedDown = e
+				found.steppedDown = e
+			case view.ReadIndexed:
+				found.indexedRead = e
 			case view.Overwrote:
-				l.overwrote = e
+				found.overwrote = e
 			}
 		}
 	}
-	return l
+	return found
 }
 
 // replaced tells about the entries that those of the Ready replace.
