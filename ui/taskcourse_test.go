@@ -19,7 +19,10 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 			s := newScreen(t, session.ForGuest(guestLimits), l.Cluster.Command.String())
 			w := Walk{Lesson: l, Progress: progress, AtTask: true}.teach(s.m).walk
 			s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
-			for range l.Tasks() {
+			for _, step := range l.Tasks() {
+				if w.Step < step { // other steps stand between the tasks
+					s.send(func() { s.m.lesson().walkTo(s.m, w.Beginning(step)) })
+				}
 				s.shows("0 moves", "I hint")
 				s.press(strings.Repeat("I", len(w.Task().Hints)+2*w.Task().Moves()))
 				s.shows("Solved in")
