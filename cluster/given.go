@@ -15,7 +15,7 @@ import (
 // ErrGivenLate is the error for logs that are given to a cluster which has begun.
 var ErrGivenLate = say.Errorf(`given: this works only before the first step of a new lab, directly after "cluster"`)
 
-// WithGiven returns a Lab that starts as l did, but in which one node has a given state. command is the line that asks for
+// WithGiven returns a Lab that starts as l did, but in which nodes have a given state. command is the line that asks for
 // this. The new Lab takes over the directory, so the caller must neither use nor close l any more. If the state is
 // refused, l is unchanged. The files stay for a later run only if CheckGiven accepts them.
 func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {

@@ -139,6 +139,8 @@ func (m *Model) runScript(lines []string, atStart bool) {
 		m.report(out, left)
 		if left > 0 && out.Err == nil {
 			m.runScript(lines[1:], atStart)
+		} else if out.Err == nil {
+			m.warnOfGivenTerms()
 		}
 	}, optionsInScript(lines)...)
 }
@@ -272,6 +274,9 @@ func (m *Model) report(out outcome, left int) {
 	}
 	fork = m.joined(fork, m.dataDirNote(out))
 	switch {
+	case out.Spec.Does(command.GivesState) && out.Lab.Given().Warning() != nil:
+		m.status = frame.Status{Line: out.Line}
+		m.warnOfGivenTerms()
 	case out.First == 0:
 		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.keyOf(act.NextReady)))}
 	case strings.Contains(output, "\n"):

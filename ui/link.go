@@ -98,6 +98,7 @@ func (l *linkedMode) start(m *Model, lines []string) {
 		m.follow(0)
 		m.page, m.selected, m.pinned = l.page, cmp.Or(l.node, m.selected), l.node != 0
 		m.showNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
+		m.warnOfGivenTerms()
 	})
 }
 

@@ -52,6 +52,7 @@ func Parse(file, source string) (*Lesson, error) {
 	if len(p.errors) > 0 {
 		return nil, errors.Join(p.errors...)
 	}
+	p.warnOfCommands()
 	p.lesson.numbered = numberOptions(p.lesson.Steps)
 	p.lesson.shuffle(orderSeed)
 	return p.lesson, nil
@@ -95,6 +96,15 @@ func (p *parser) wrong(line int, err error) {
 // warn adds a warning about a line of the file.
 func (p *parser) warn(line int, why error) {
 	p.lesson.Warnings = append(p.lesson.Warnings, &script.Error{Name: p.lesson.File, Line: line, Err: why})
+}
+
+// warnOfCommands adds the warnings that a script with the lesson's commands has.
+func (p *parser) warnOfCommands() {
+	s := script.Script{Name: p.lesson.File, Lines: []script.Line{p.lesson.Cluster}}
+	for _, step := range p.lesson.Steps {
+		s.Lines = append(s.Lines, step.Lines...)
+	}
+	p.lesson.Warnings = append(p.lesson.Warnings, s.Warnings()...)
 }
 
 // body reads the part after the front matter.

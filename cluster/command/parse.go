@@ -146,7 +146,10 @@ func (s *Spec) parse(rest string, v *view.View) (Args, error) {
 	if r.words, err = Split(cutComment(rest, shellParts)); err != nil {
 		return nil, err
 	}
-	return r.args, r.read()
+	if err := r.read(); err != nil || s.checkArgs == nil {
+		return r.args, err
+	}
+	return r.args, s.checkArgs(s, r.args)
 }
 
 // readsLine reports whether the first argument is not made of words, such as a condition. See

@@ -58,6 +58,7 @@ var exampleErrors = map[string]string{
 	"cluster raft=3.5,3.7,3.7":                                      "cluster: there is a cluster already",
 	"cluster nodes=3 names=alpha,beta,gamma":                        "cluster: there is a cluster already",
 
+	"given logs=1,1,2 | 1,1 | -":               "given: this works only before the first step",
 	"given 1 log=1,1,2,2":                      "given: this works only before the first step",
 	"given 2 log=1,1,2 term=3 vote=3 commit=2": "given: this works only before the first step",
 

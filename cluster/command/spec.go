@@ -53,6 +53,8 @@ type Spec struct {
 	// OnlyPauses is set if the command only pauses or resumes a live cluster. Such a command also
 	// works while an older step is shown.
 	OnlyPauses bool
+	// checkArgs returns an error if the arguments do not fit together. It can be nil.
+	checkArgs func(*Spec, Args) error
 }
 
 // OfSession reports whether package session runs the command.

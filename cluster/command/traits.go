@@ -74,7 +74,7 @@ const (
 	GoesBackToReady // It goes back by COUNT Readies.
 
 	TracesStep     // It replays the lab up to STEP, and prints the stacks of that step.
-	GivesState     // It replaces step 0 by one in which node N has a given state.
+	GivesState     // It replaces step 0 by one in which nodes have a given state.
 	SearchesFuture // It tries commands on replays of the lab, and prints a script.
 	SearchesGets   // It fails unless a get has returned a stale value.
 )

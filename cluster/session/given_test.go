@@ -71,6 +71,7 @@ func TestALaterRunStartsFromTheFilesOfGivenLogs(t *testing.T) {
 func TestGivenLogsStayInTheDirectoryOnlyIfTheyAreAccepted(t *testing.T) {
 	for script, stays := range map[string]bool{
 		"given 1 log=1 commit=1":                         false,
+		"given logs=1|1|-; given 1 commit=1":             true,
 		"given 2 log=2; given 1 log=1 commit=1":          false,
 		"given 1 log=1 commit=1; given 2 log=2 commit=1": false,
 		"given 1 log=1 commit=1; given 2 log=1":          true,
@@ -111,6 +112,14 @@ func TestWrongGivenStatesAreRefusedOrExplained(t *testing.T) {
 		"given 1 log=1,3 term=2":               "falling terms: n1 has term 3 at index 2, but term=2",
 		"given 1 log=1 commit=2":               "its log ends at index 1",
 		"given 1 vote=2":                       "a vote in term 0",
+		"given logs=1 | 1":                     "the number of logs is 2, but the cluster has nodes=3",
+		"given logs=1|1|1|1":                   "the number of logs is 4",
+		"given logs=1 1 1":                     `"|" separates the logs`,
+		"given logs=1|1,3|1 term=2":            "falling terms: n2",
+		"given logs=1,1,3|1,2,3|-":             "Log Matching",
+		"given 1 logs=1|1|1":                   "logs= is for all nodes",
+		"given logs=1|1|1 commit=1":            "logs= is for all nodes",
+		"given log=1":                          "N or logs= is missing",
 		"given 4 log=1":                        "there is no n4",
 		"given 1 log=1 vote=5":                 "there is no n5",
 		"given 1 log=1,0":                      "is not a log",

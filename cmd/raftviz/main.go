@@ -262,6 +262,9 @@ func runScript(ctx context.Context, path, dataDir string, versions view.Versions
 	if err := stored.Pin(on); err != nil {
 		return err
 	}
+	for _, warning := range s.Warnings() {
+		fmt.Fprintln(os.Stderr, say.Printable(warning.Error()))
+	}
 	err = report.Run(ctx, s, on, os.Stdout, format)
 	ranAll := err == nil || errors.As(err, new(*cluster.Violated))
 	if warning := stored.Warning(on.Lab()); warning != nil && ranAll {

@@ -21,6 +21,9 @@ type Node struct {
 	Term   uint64
 	Vote   view.NodeID
 	Commit uint64
+	// Logs is set in place of ID and Log if a command gives the logs of all members, in their order. Term is then 0 for the
+	// highest term of any entry.
+	Logs [][]uint64
 }
 
 // HardState returns the HardState in the node's WAL.
@@ -52,13 +55,53 @@ type State struct {
 	Commands []string
 	members  []view.NodeID
 	nodes    []Node
+	// defaults has the log and the term of each member from the last command with all logs, nil for none.
+	defaults map[view.NodeID]Node
 }
 
-// With returns the state after a command has given n to one of the members. It replaces what that member was given before.
+// With returns the state after a command has given n to one of the members, or to all. It replaces what they were given before.
 func (s State) With(command string, n Node, members []view.NodeID) (State, error) {
+	s.Commands, s.members = append(slices.Clip(s.Commands), command), members
+	if n.Logs != nil {
+		return s.withLogs(n.Logs, n.Term)
+	}
+	return s.withNode(s.completed(n))
+}
+
+// withLogs gives each member its log, and all of them the same term.
+func (s State) withLogs(logs [][]uint64, term uint64) (_ State, err error) {
+	if len(logs) != len(s.members) {
+		return s, say.Errorf(`the number of logs is %d, but the cluster has nodes=%d; give one log for each node, and "-" for an empty one`,
+			len(logs), len(s.members))
+	}
+	var highest uint64
+	for _, log := range logs {
+		highest = max(highest, Node{Log: log}.lastTerm())
+	}
+	s.nodes, s.defaults = nil, map[view.NodeID]Node{}
+	for i, id := range s.members {
+		s.defaults[id] = Node{ID: id, Log: logs[i], Term: cmp.Or(term, highest)}
+		if s, err = s.withNode(s.defaults[id]); err != nil {
+			return s, err
+		}
+	}
+	return s, nil
+}
+
+// completed returns n with the defaults in place of a nil Log and a zero Term.
+func (s State) completed(n Node) Node {
+	defaults := s.defaults[n.ID]
+	if n.Log == nil {
+		n.Log = defaults.Log
+	}
+	n.Term = cmp.Or(n.Term, max(defaults.Term, n.lastTerm()))
+	return n
+}
+
+func (s State) withNode(n Node) (State, error) {
 	for _, id := range []view.NodeID{n.ID, cmp.Or(n.Vote, n.ID)} {
-		if !slices.Contains(members, id) {
-			return s, say.Errorf("there is no %v; the nodes are %s", id, say.Join(members, ", "))
+		if !slices.Contains(s.members, id) {
+			return s, say.Errorf("there is no %v; the nodes are %s", id, say.Join(s.members, ", "))
 		}
 	}
 	others := slices.DeleteFunc(slices.Clone(s.nodes), func(other Node) bool { return other.ID == n.ID })
@@ -66,11 +109,11 @@ func (s State) With(command string, n Node, members []view.NodeID) (State, error
 	for _, other := range others {
 		err = cmp.Or(err, checkMatching(other, n), checkLeaders(other, n))
 	}
-	next := State{append(slices.Clip(s.Commands), command), members, append(others, n)}
-	if err == nil && len(next.nodes) == len(members) {
-		err = next.CheckCommits()
+	s.nodes = append(others, n)
+	if err == nil && len(s.nodes) == len(s.members) {
+		err = s.CheckCommits()
 	}
-	return next, err
+	return s, err
 }
 
 // Exists reports whether anything is given.
