@@ -10,10 +10,15 @@ import (
 )
 
 var canSpec = &Spec{
-	Name:    "can",
-	Params:  []Param{{Name: questionUsage, Type: aQuestion}},
+	Name: "can",
+	Params: []Param{
+		{Name: questionUsage, Type: aQuestion},
+		{Key: "faults", Name: "COUNT", Type: orElse(MaxFaults, number(0, MaxFaults)), Optional: true, Doc: "how many faults the script may cause"},
+		{Key: "only", Name: "put,crash", Type: actingCommands, Optional: true, Doc: "the only commands that the script may use, besides those that run the schedule"},
+		{Key: "without", Name: "heal,restart", Type: actingCommands, Optional: true, Doc: "commands that the script may not use"},
+	},
 	Summary: "search with the real nodes for a way to make a condition true",
-	Help: `"can" tries elections, deliveries, losses, puts, crashes and restarts from the shown step. A try ends when the ` +
+	Help: `"can" tries elections, requests, faults, snapshots and changes of members from the shown step. A try ends when the ` +
 		`condition after "before" holds and the first one does not. A condition on a missing entry is false. The answer is ` +
 		`"yes" with a script, or "not found", which does not prove that it is impossible. The cluster does not change.`,
 	Examples: []string{"can leader == 3 before leader != 0", "can entry(1, 3).term == 3"},
@@ -54,9 +59,16 @@ var aQuestion = &Type{
 // beforeClause matches the texts around the first word "before" that is not in a string.
 var beforeClause = regexp.MustCompile(`^((?:[^"'\x60]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\x60[^\x60]*\x60)*?)\sbefore\b(.*)$`)
 
+// limitsClause matches the arguments after the conditions. A condition cannot end like this: it has a single = only in
+// a string, a comment, or between "let" and a semicolon.
+var limitsClause = regexp.MustCompile(`(\s+(faults|only|without)=[\w,-]*)+\s*$`)
+
 func readQuestion(rest string, _ *view.View) (_ any, after string, err error) {
 	var q question
 	rest = cutComment(rest, conditionParts)
+	if at := limitsClause.FindStringIndex(rest); at != nil {
+		rest, after = rest[:at[0]], rest[at[0]:]
+	}
 	if m := beforeClause.FindStringSubmatch(rest); m != nil {
 		if q.before, err = condition.Compile(m[2]); err != nil {
 			return nil, "", say.Errorf(`after "before": %w`, err)
@@ -64,5 +76,5 @@ func readQuestion(rest string, _ *view.View) (_ any, after string, err error) {
 		rest = m[1]
 	}
 	q.wanted, err = condition.Compile(rest)
-	return q, "", err
+	return q, after, err
 }

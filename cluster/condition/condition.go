@@ -34,9 +34,11 @@ type Condition struct {
 // evaluator evaluates one condition.
 type evaluator struct {
 	program *vm.Program
-	machine vm.VM
-	reader  reader
-	budget  budget
+	// distance is nil before the first call of Distance.
+	distance *vm.Program
+	machine  vm.VM
+	reader   reader
+	budget   budget
 	// held estimates the bytes of all values that the evaluations have made. The machine can still point to them.
 	held int
 }

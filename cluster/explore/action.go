@@ -17,6 +17,8 @@ type action struct {
 
 	// line is the command. It is zero for work and for messages.
 	line line
+	// renew returns the line for the present state of the cluster, if the line has an index of a log. It is nil otherwise.
+	renew func(*view.View) line
 	// campaigns is set for a tick at which the election timeout has ended.
 	campaigns bool
 

@@ -40,6 +40,9 @@ func perform(actions []action, g goal) *attempt {
 		t.found, t.err = t.checkRecovery()
 	}
 	t.err = errors.Join(t.err, t.close())
+	if g.inquiry != nil {
+		g.inquiry.charge(t)
+	}
 	return t
 }
 
@@ -54,6 +57,9 @@ func (t *attempt) do(l line) bool {
 
 func (t *attempt) perform(a action) {
 	begin := t.steps()
+	if a.renew != nil {
+		a.line = a.renew(t.lab.View())
+	}
 	switch {
 	case a.message != nil:
 		t.carry(&a)

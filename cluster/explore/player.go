@@ -45,6 +45,10 @@ type player struct {
 	// judge and usedFaults are for the Rules of a Question.
 	judge      Judge
 	usedFaults int
+	// endsUserFault is set once a fault has ended that the lab had at the Question.
+	endsUserFault bool
+	// onUndecided gets each step after which a try goes on. It can be nil.
+	onUndecided func(*view.View)
 }
 
 func (p *player) newLab(s cluster.Settings) (*cluster.Lab, error) {

@@ -1,11 +1,10 @@
 package explore
 
 import (
-	"cmp"
 	"context"
-	"errors"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/view"
 )
@@ -23,6 +22,10 @@ type Question struct {
 	// StartTry returns a cheaper lab that makes the same steps as that of Start. If it is set, the tries use it, and Start
 	// only confirms the answer.
 	StartTry func() (*cluster.Lab, error)
+	// Admits is Rules.Admits for a question without Rules. nil allows all commands.
+	Admits func(c command.Command, faults int) bool
+	// seed lets a benchmark measure other random choices.
+	seed uint64
 }
 
 // Answer is the result of Ask.
@@ -33,17 +36,33 @@ type Answer struct {
 	Script []string
 	// Tries is 0 if one of the two conditions holds from the beginning.
 	Tries int
+	// EndsFault is set if the script ends a crash, a stall or a fault of the network that the lab had.
+	EndsFault bool
+	// Untried has the names of the faults and other moves that no try has made, if nothing was found.
+	Untried []string
 }
 
 // effort says when a search gives up. It counts work, and not time, so that a question always has the same answer.
 type effort struct {
-	// work is the sum of player.work.
+	// work counts steps. Starts of nodes and lines count as the steps that take as long.
 	work int
 	// randomTries are also made if long replays have used up the work.
 	randomTries int
 }
 
-// usualEffort takes about a second on one core.
+// The work of starting a node with files in memory, and of reading and checking a line.
+const memoryStartWork, lineWork = 15, 1
+
+// charge counts the work of a run that has ended.
+func (in *inquiry) charge(t *attempt) {
+	perStart := memoryStartWork
+	if in.StartTry == nil || t.lab != nil && t.lab.Copied() {
+		perStart = startWork
+	}
+	in.work += t.steps() + t.starts*perStart + len(t.done)*lineWork
+}
+
+// usualEffort takes about two seconds on one core.
 var usualEffort = effort{work: 120_000, randomTries: 10}
 
 // maxTrySteps ends a try in which the nodes do not come to rest.
@@ -53,185 +72,116 @@ const maxTrySteps = 5000
 func Ask(q Question, from *view.View) (Answer, error) { return usualEffort.ask(q, from) }
 
 func (e effort) ask(q Question, from *view.View) (Answer, error) {
-	in := &inquiry{Question: q, firstStep: from.Step}
+	in := &inquiry{Question: q, from: from, faults: faultsOf(from), clues: cluesOf(q.Wanted, from), tried: map[*command.Spec]bool{}}
 	if v, err := in.judge(from); v != undecided || err != nil {
 		return Answer{Found: v == reached}, err
 	}
-	plain := append(q.Rules.plans(), plainPlans(from)...)
-	for work := 0; work < e.work || in.tries < len(plain)+e.randomTries; {
-		plan := (*try).moveAtRandom
-		if in.tries < len(plain) {
-			plan = plain[in.tries]
-		}
-		in.tries++
-		t := in.try(plan)
-		switch {
-		case t.err != nil:
-			return Answer{}, t.err
-		case t.found != nil && t.found.verdict == reached:
-			script, err := shorten(t)
-			return Answer{Found: true, Script: script, Tries: in.tries}, err
-		}
-		work += t.player.work()
+	if q.Rules != nil {
+		in.Admits = q.Rules.Admits
 	}
-	return Answer{Tries: in.tries}, nil
+	in.weighMoves()
+	rounds := in.rounds()
+	for i, kept := range rounds {
+		in.kept = kept
+		t, err := in.search(effort{work: e.work * (i + 1) / len(rounds), randomTries: e.randomTries / len(rounds)})
+		if err != nil {
+			return Answer{}, err
+		}
+		if t != nil {
+			return Answer{Found: true, Script: t.lines, Tries: in.tries, EndsFault: t.endsUserFault}, confirmAnswer(t)
+		}
+	}
+	return Answer{Tries: in.tries, Untried: in.untried()}, nil
 }
 
 // inquiry is what all tries for a Question share.
 type inquiry struct {
 	Question
-	firstStep, tries int
+	from  *view.View
+	clues *clues
+	// kept is the part of the faults that the tries of this round must not end.
+	faults, kept userFaults
+	// moves are the allowed moves, and likelyMoves those that affect what the condition mentions.
+	moves, likelyMoves []tryMove
+	// approaches begin with the closest one.
+	approaches []*approach
+	// tried has the commands that have made a step.
+	tried       map[*command.Spec]bool
+	tries, work int
+	// focused counts the tries with the plan focus.
+	focused int
 }
 
-// verdict says whether a step ends a try.
-type verdict uint8
-
-const (
-	undecided verdict = iota
-	reached
-	missed
-)
-
-// judge evaluates both conditions.
-func (in *inquiry) judge(v *view.View) (verdict, error) {
-	if is, err := holds(in.Wanted, v); is || err != nil {
-		return reached, err
+// rounds returns the faults that each round of the search keeps. The first one keeps all, except in a task.
+func (in *inquiry) rounds() []userFaults {
+	var last userFaults
+	if in.Rules != nil || !in.faults.exist() {
+		return []userFaults{last}
 	}
-	if is, err := holds(in.Before, v); is || err != nil {
-		return missed, err
+	if !in.admits(parse("heal"), 0) { // another partition would do the same
+		last.links = in.faults.links
 	}
-	return undecided, nil
+	return []userFaults{in.faults, last}
 }
 
-// holds reports whether a condition is true. It is false if it is nil, or reads something that does not exist.
-func holds(c *condition.Condition, v *view.View) (bool, error) {
-	if c == nil {
-		return false, nil
-	}
-	is, err := c.Holds(v)
-	if errors.Is(err, condition.ErrLimit) {
-		return false, err
-	}
-	return is, nil
-}
+// After a script of more than shortAnswer lines, the search looks for a shorter one with this much work.
+const shortAnswer, workForShorter = 8, 20_000
 
-// isUseless reports whether a try is too long, or has repeated an election that the given logs have behind them. Raft
-// promises nothing after such an election, so it would prove any loss. In a task, only its Rules decide.
-func (in *inquiry) isUseless(lab *cluster.Lab, s *view.Step) bool {
-	for i := 0; i < len(s.Events) && in.Rules == nil; i++ {
-		if e := &s.Events[i]; e.Kind == view.RoleChanged && e.Subject == view.Leader && e.Term <= lab.Given().LastTerm() {
-			return true
+// search returns a shortened try that reaches the condition, nil for none. The work of earlier rounds counts.
+func (in *inquiry) search(e effort) (best *attempt, err error) {
+	plain := append(in.Rules.plans(), plainPlans(in.from)...)
+	for i := 0; in.work < e.work || best == nil && i < len(plain)+e.randomTries; i++ {
+		plan := in.randomPlan(i)
+		if i < len(plain) {
+			plan = plain[i]
 		}
-	}
-	return s.View.Step > in.firstStep+maxTrySteps
-}
-
-// errMissed ends the last line of a try.
-var errMissed = errors.New("the try has ended")
-
-// lineWatch judges the steps of one line.
-type lineWatch struct {
-	*inquiry
-	lab *cluster.Lab
-	// ofTask is nil without Rules.
-	ofTask Judge
-	// verdict is the first one that is not undecided, and `at` is its step.
-	verdict verdict
-	at      int
-	// err ends the search.
-	err error
-}
-
-// step judges a new step. The line goes on after the condition has come true, because a whole line is easier to read.
-func (w *lineWatch) step(number int) error {
-	s := w.lab.Step(number)
-	if w.isUseless(w.lab, s) {
-		w.verdict = cmp.Or(w.verdict, missed)
-		return errMissed
-	}
-	if w.verdict == undecided {
-		w.at = number
-		w.verdict, w.err = w.judgeStep(s)
-	}
-	if w.err = cmp.Or(w.err, w.Progress(w.tries)); w.verdict == missed {
-		return errMissed
-	}
-	return w.err
-}
-
-func (w *lineWatch) judgeStep(s *view.Step) (verdict, error) {
-	if w.ofTask != nil {
-		return w.ofTask.verdict(w.lab, s.View.Step)
-	}
-	return w.judge(&s.View)
-}
-
-// ask is doLine for a Question. The first line stands for its Start. The finding has only a verdict.
-func (p *player) ask(l line) (found *Finding, err error) {
-	rules := p.inquiry.Rules
-	if p.lab == nil {
-		if rules != nil {
-			p.judge = rules.NewJudge()
+		t := in.try(plan)
+		if t.err != nil {
+			return nil, t.err
 		}
-		if p.lab, err = p.startForQuestion(); err == nil {
-			p.starts += len(p.lab.View().Nodes)
+		if !t.hasReached() {
+			continue
 		}
-		return nil, err
+		if t, err = shorten(t); err != nil || len(t.lines) <= shortAnswer || in.Rules != nil {
+			return t, err
+		}
+		if best == nil || len(t.lines) < len(best.lines) {
+			best = t
+		}
+		e.work, in.approaches = min(e.work, in.work+workForShorter), nil
 	}
-	if rules != nil && l.Spec != nil && !rules.Admits(l.Command, p.usedFaults) {
-		return nil, nil
-	}
-	before, w := p.steps(), lineWatch{inquiry: p.inquiry, lab: p.lab, ofTask: p.judge}
-	p.lab.Watch(w.step)
-	err = p.run(l)
+	return best, nil
+}
+
+func (t *attempt) hasReached() bool { return t.found != nil && t.found.verdict == reached }
+
+// randomPlan returns the plan for a try. The plans take turns.
+func (in *inquiry) randomPlan(turn int) func(*try) {
 	switch {
-	case endsSearch(err):
-		return nil, err
-	case w.err != nil || p.steps() == before:
-		return nil, w.err
+	case turn%2 == 1 && in.approaches != nil:
+		return (*try).extend
+	case turn%10 == 0:
+		return (*try).changeLeaders
+	case turn%3 == 0 && in.likelyMoves != nil:
+		return (*try).focus
 	}
-	if l.IsFault() {
-		p.usedFaults++
-	}
-	last := p.steps() - 1
-	if w.verdict == reached && rules == nil { // a task stays solved
-		if still, _ := holds(w.Wanted, p.lab.View()); !still || err != nil {
-			last = w.at
-		}
-	}
-	p.noteUpTo(l, before, last, err)
-	if w.verdict == undecided {
-		return nil, nil
-	}
-	return p.with(&Finding{verdict: w.verdict}), nil
+	return (*try).moveAtRandom
 }
 
-// noteUpTo notes the steps from `first` to `last` of a line that has ended with err. The script expects their violation.
-func (p *player) noteUpTo(l line, first, last int, err error) {
-	violated, isViolation := errors.AsType[*cluster.Violated](err)
-	switch {
-	case last < p.steps()-1 || err != nil && !isViolation:
-		p.note(l.first(last - first + 1))
-	case isViolation:
-		p.note(l)
-		p.note(parsef("violated %v", violated.Property))
-	default:
-		p.note(l)
-	}
+// admits reports whether a try that has caused this number of faults may run a line.
+func (in *inquiry) admits(l line, faults int) bool {
+	return in.Admits == nil || l.Spec == nil || in.Admits(l.Command, faults)
 }
 
-// shorten returns the script of a try without the lines that it does not need.
-func shorten(t *attempt) ([]string, error) {
+// shorten returns a try without the lines that it does not need.
+func shorten(t *attempt) (*attempt, error) {
 	s := &shrinker{minimiser: &minimiser{ctx: context.Background(), finding: t.found}, best: t, failed: map[string]bool{}}
 	s.removeParts(beginsScene, 0)
 	s.untilStable(func() {
 		s.preferSettle()
 		s.removeEach(func(int) bool { return true })
 	})
-	if s.err != nil {
-		return nil, s.err
-	}
-	return s.best.lines, confirmAnswer(s.best)
+	return s.best, s.err
 }
 
 // preferSettle tries a plain `settle` in place of each other command that runs the schedule.

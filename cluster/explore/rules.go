@@ -62,7 +62,7 @@ func (r *Rules) moves() []tryMove {
 	}
 	known := slices.Concat(r.Known...)
 	followPart := func(t *try, _ view.NodeID) { t.follow(known[t.chance.Below(len(known)+1):]) }
-	return append(slices.Clone(tryMoves), tryMove{8, followPart})
+	return append(slices.Clone(tryMoves), tryMove{weight: 20, play: followPart})
 }
 
 // follow runs the commands that are possible.

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -13,15 +14,31 @@ type try struct {
 	*attempt
 	chance *random.Stream
 	puts   int
+	// writes are those of the clues, or a part of them.
+	writes []write
+	// kinds are the moves from which it chooses.
+	kinds []tryMove
+	// closest has the step 0 until the try comes closer to the condition.
+	closest approach
 }
 
 // try runs a plan on a new lab.
 func (in *inquiry) try(plan func(*try)) *attempt {
-	t := &try{attempt: newAttempt(goal{inquiry: in}), chance: random.NewStream(uint64(in.tries))}
+	in.tries++
+	t := &try{attempt: newAttempt(goal{inquiry: in}), chance: random.NewStream(in.seed<<32 + uint64(in.tries))}
+	t.writes = in.clues.writes
+	if len(t.writes) > 1 && in.tries > 1 && t.chance.OneIn(2) { // the condition can also name a write that must be missing
+		t.writes = []write{oneOf(t, t.writes)}
+	}
+	if in.Wanted != nil {
+		t.closest.distance, t.onUndecided = in.Wanted.Distance(in.from), t.measure
+	}
 	if t.command("cluster"); t.goesOn() {
 		plan(t)
 	}
 	t.err = errors.Join(t.err, t.close())
+	in.charge(t.attempt)
+	in.remember(t)
 	return t.attempt
 }
 
@@ -32,10 +49,18 @@ func (t *try) command(format string, args ...any) {
 	}
 }
 
+// commandFor runs a line that depends on the state of a node. It keeps its meaning if earlier lines are removed.
+func (t *try) commandFor(id view.NodeID, lineFor func(*view.Node) line) {
+	t.repeat([]action{{renew: func(v *view.View) line { return lineFor(cmp.Or(v.Node(id), &view.Node{})) }}})
+}
+
 // plainPlans returns the first tries. The cluster runs as it is, and then each node gets its best chance to lead: first
 // with all others, then without the present leader.
 func plainPlans(v *view.View) []func(*try) {
-	plans := []func(*try){(*try).carryOn}
+	plans := []func(*try){func(t *try) {
+		t.check()
+		t.carryOn()
+	}}
 	for _, n := range v.Nodes {
 		plans = append(plans, func(t *try) {
 			t.repair()
@@ -51,84 +76,74 @@ func plainPlans(v *view.View) []func(*try) {
 	return plans
 }
 
-// tryMove is a move that a try can make with a node that is chosen at random.
-type tryMove struct {
-	// weight is the chance of the move, relative to the others.
-	weight int
-	play   func(t *try, id view.NodeID)
+func oneOf[T any](t *try, choices []T) T { return choices[t.chance.Below(len(choices))] }
+
+// someNode returns a random node. It prefers those that the condition names.
+func (t *try) someNode() view.NodeID {
+	v := t.lab.View()
+	if named := t.inquiry.clues.nodes; named != nil && t.chance.OneIn(2) {
+		if id := oneOf(t, named); v.Node(id) != nil {
+			return id
+		}
+	}
+	return oneOf(t, v.Nodes).ID
 }
 
-var tryMoves = []tryMove{
-	{3, (*try).electByQuorum},
-	{3, (*try).electAndCutOff},
-	{3, (*try).replicateToSome},
-	{2, (*try).exchange},
-	{3, (*try).put},
-	{2, (*try).crashOrRestart},
-	{1, (*try).crashInReady},
-	{1, func(t *try, id view.NodeID) { t.command("campaign %d", id) }},
-	{1, func(t *try, id view.NodeID) { t.command("isolate %d", t.leaderOr(id)) }},
-	{1, func(t *try, id view.NodeID) { t.command("drop ->%d", id) }},
-	{1, func(t *try, _ view.NodeID) { t.command("run %d", t.chance.Between(1, t.longestWait())) }},
-	{1, func(t *try, _ view.NodeID) { t.repair() }},
-	{2, func(t *try, _ view.NodeID) { t.command("settle") }},
-}
-
-// randomMoves is the number of moves in a try. It leaves room for several elections.
-const randomMoves = 16
-
-func (t *try) moveAtRandom() {
-	var weighted []tryMove
-	for _, m := range t.inquiry.Rules.moves() {
-		weighted = append(weighted, slices.Repeat([]tryMove{m}, m.weight)...)
+// amount returns a random count up to usual. Sometimes it just exceeds a number of the condition, up to most.
+func (t *try) amount(usual, most int) int {
+	if numbers := t.inquiry.clues.numbers; numbers != nil && t.chance.OneIn(3) {
+		return min(oneOf(t, numbers), most-1) + 1
 	}
-	for range randomMoves {
-		nodes := t.lab.View().Nodes
-		weighted[t.chance.Below(len(weighted))].play(t, nodes[t.chance.Below(len(nodes))].ID)
-	}
-	t.repair()
-	t.carryOn()
+	return t.chance.Between(1, usual)
 }
 
 // longestWait returns the ticks in which each election timeout ends, as far as a try has steps for them.
 func (t *try) longestWait() int { return min(2*t.lab.Settings().Election, maxTrySteps) }
 
-// carryOn finishes what is pending, and then a put and a heartbeat.
+// carryOn finishes what is pending, and then the puts that the condition names, or one put, and a heartbeat.
 func (t *try) carryOn() {
+	t.settle()
+	leader := t.lab.View().Leader()
+	if leader == 0 {
+		return
+	}
+	writes := t.writes
+	if writes == nil {
+		writes = []write{{key: usualKey}}
+	}
+	for _, w := range writes {
+		t.write(w, leader)
+	}
+	t.settle()
+	t.command("run %d", t.lab.Settings().Heartbeat)
+}
+
+// settle finishes what is pending. On slow links, it waits for two round trips.
+func (t *try) settle() {
 	t.command("settle")
-	if leader := t.lab.View().Leader(); leader != 0 {
-		t.put(leader)
-		t.command("settle")
-		t.command("run %d", t.lab.Settings().Heartbeat)
+	delay := 0
+	for _, m := range t.lab.InFlight() {
+		_, longest := t.lab.View().Delays(m.From, m.To)
+		delay = max(delay, longest)
+	}
+	if delay > 0 {
+		t.command("run %d", min(4*delay, t.longestWait()))
 	}
 }
 
-// repair ends all faults.
-func (t *try) repair() {
-	t.heal()
-	for _, n := range t.lab.View().Nodes {
-		t.wake(n.ID)
-	}
+// wait runs the cluster for a heartbeat, for all election timeouts, or for a random time.
+func (t *try) wait(view.NodeID) {
+	t.command("run %d", oneOf(t, []int{t.lab.Settings().Heartbeat, t.longestWait(), t.amount(t.longestWait(), maxTrySteps)}))
 }
 
-// heal lets each link deliver at once.
-func (t *try) heal() {
-	if l := t.lab.View().Links; l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0 {
-		t.command("heal")
-	}
-	if t.lab.Settings().Delay > 0 {
-		t.command("link all delay=0")
-	}
+func (t *try) tick(id view.NodeID) {
+	t.command("tick %d %d", id, t.amount(t.longestWait(), maxTrySteps))
 }
 
-// wake restarts a member that is down, or waits for the end of its stall.
-func (t *try) wake(id view.NodeID) {
-	switch n := t.lab.Node(id); {
-	case !n.Up && !n.Removed:
-		t.command("restart %d", id)
-	case n.StalledTicks > 0:
-		t.command("run %d", n.StalledTicks)
-	}
+// untilCommit runs the pending work until a node commits more.
+func (t *try) untilCommit(id view.NodeID) {
+	number := t.numberOf(id)
+	t.commandFor(id, func(n *view.Node) line { return parsef("until node(%d).commit > %d within 0", number, n.Commit) })
 }
 
 // leaderOr returns the leader, or id if there is none.
@@ -152,15 +167,35 @@ func (t *try) groupWith(id view.NodeID, size int) (group []view.NodeID) {
 	return group
 }
 
-// put gives the next value to a node that leads, also if it is a stale leader.
-func (t *try) put(id view.NodeID) {
-	if !isLeader(t.lab.Node(id)) {
-		id = t.leaderOr(0)
+// minorityWith returns a node, and in a large cluster often others that do not lead.
+func (t *try) minorityWith(id view.NodeID) []view.NodeID {
+	v, group := t.lab.View(), []view.NodeID{id}
+	for range len(v.Nodes) / 2 {
+		if other := t.someNode(); 2*(len(group)+1) < len(v.Nodes) && other != v.Leader() {
+			group = withNode(group, other)
+		}
 	}
-	if id != 0 {
-		t.puts++
-		t.command("put x %d via %d", t.puts, id)
+	return group
+}
+
+// quorumWith returns a bare majority with some nodes. If possible, it adds neither the leader nor a node that must stay out.
+func (t *try) quorumWith(ids ...view.NodeID) []view.NodeID {
+	v := t.lab.View()
+	quorum := v.Where(func(n *view.Node) bool { return !n.Removed && !n.Learner || slices.Contains(ids, n.ID) })
+	size := len(quorum)/2 + 1
+	for _, id := range slices.Concat(t.inquiry.kept.nodes, []view.NodeID{v.Leader()}, t.shuffled(quorum)) {
+		if len(quorum) > size && !slices.Contains(ids, id) {
+			quorum = slices.DeleteFunc(quorum, func(other view.NodeID) bool { return other == id })
+		}
 	}
+	return quorum
+}
+
+func (t *try) shuffled(ids []view.NodeID) (out []view.NodeID) {
+	for _, id := range ids {
+		out = slices.Insert(out, t.chance.Below(len(out)+1), id)
+	}
+	return out
 }
 
 // replicateToSome lets the leader reach only some nodes. The messages to the others wait, or are lost.
@@ -178,22 +213,8 @@ func (t *try) exchange(id view.NodeID) {
 	t.command("settle %d", id)
 }
 
-func (t *try) crashOrRestart(id view.NodeID) {
-	switch {
-	case !t.lab.Node(id).Up:
-		t.wake(id)
-	case t.chance.OneIn(3):
-		t.command("crash %d power", id)
-	default:
-		t.command("crash %d", id)
-	}
-}
-
-// crashInReady crashes a node between two stages, and restarts it.
-func (t *try) crashInReady(id view.NodeID) {
-	const usualStages = 4
+// receive lets the other nodes finish their work. The node then gets all their messages before its next Ready.
+func (t *try) receive(id view.NodeID) {
+	t.command("settle %s", listOf(t.lab.View().Where(func(n *view.Node) bool { return n.ID != id })))
 	t.command("deliver ->%d", id)
-	t.command("stage %d %d", id, t.chance.Between(1, usualStages))
-	t.crashOrRestart(id)
-	t.wake(id)
 }

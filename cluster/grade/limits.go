@@ -2,7 +2,6 @@ package grade
 
 import (
 	"slices"
-	"strings"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
@@ -33,21 +32,8 @@ func (l Limits) allows(name string) bool { return slices.Contains(l.Allowed(), n
 // Admit returns an error if a student who has caused this number of faults may not run a command.
 func (l Limits) Admit(c command.Command, faults int) error {
 	spec := c.Whole().Spec
-	most, _ := l.Faults()
-	switch {
-	case spec.SetsBehaviour() && !l.allows(spec.Name), spec.Does(command.GivesState), slices.Contains(l.Without(), spec.Name):
+	if spec.SetsBehaviour() && !l.allows(spec.Name) || spec.Does(command.GivesState) {
 		return say.Errorf("%s: the goal does not allow this command", spec.Name)
-	case l.leavesOut(spec):
-		return say.Errorf("%s: the goal does not allow this command; it allows %s, and running the cluster", spec.Name, strings.Join(l.Only(), ", "))
-	case c.IsFault() && faults >= most:
-		return say.Errorf("%s: this is fault %d; the goal allows %d", spec.Name, faults+1, most)
 	}
-	return nil
-}
-
-// leavesOut reports whether "only" forbids a command.
-func (l Limits) leavesOut(spec *command.Spec) bool {
-	isHarmless := spec.Run == nil || spec.OnlyRunsSchedule() || spec.Does(command.ChecksSafety, command.AddsNote)
-	isNamed := slices.Contains(l.Only(), spec.Name) || l.allows(spec.Name)
-	return l.Only() != nil && !isHarmless && !isNamed
+	return command.Admit(command.Args(l), c, faults)
 }

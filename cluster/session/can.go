@@ -28,6 +28,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	}
 	var q explore.Question
 	q.Wanted, q.Before = command.Question(a)
+	q.Admits = func(c command.Command, faults int) bool { return command.Admit(a, c, faults) == nil }
 	from := &b.lab.Step(b.at()).View
 	answer, err := s.Ask(q)
 	switch {
@@ -38,7 +39,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	case answer.Tries == 0:
 		return say.Line(`not found: the condition after "before" holds at this step already`), nil
 	case !answer.Found:
-		return say.Line("not found in %d tries", answer.Tries), nil
+		return notFound(answer), nil
 	}
 	way := &Way{From: b.at(), Condition: q.Wanted.String(), Script: answer.Script}
 	way.Linef("yes, with this script from step %d:", b.at())
@@ -48,7 +49,18 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	if names := namesComment(from); names != "" {
 		way.Append(say.Line("  %s", names))
 	}
+	if answer.EndsFault {
+		way.Paragraph(say.Word("This script ends a crash, a stall or a fault of the network that the lab has now. The tries that kept all of them found nothing."))
+	}
 	return way, nil
+}
+
+// notFound returns the output of a search that has given up.
+func notFound(answer explore.Answer) say.Sayer {
+	var l say.Lines
+	l.Linef("not found in %d tries; this is no proof that it is impossible", answer.Tries)
+	l.Paragraph(say.New("Not tried: other settings, further broken rules, and the commands %s.", strings.Join(answer.Untried, ", ")))
+	return &l
 }
 
 // Ask searches from the shown step. It sets q.Start, q.StartTry and q.Progress. The function that Progress has set gets

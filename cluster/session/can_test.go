@@ -87,6 +87,11 @@ func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
 	for _, tt := range []struct{ setup, question string }{
 		{"cluster", `can node(3).kv["x"] == "1" before node(1).kv["a before b"] == "1"`},
 		{led, "can len(leaders) == 2"},
+		{"settle", `can all(1..3, node(#).role == "candidate" && node(#).term == term)`},
+		{led, `can any(messages, .type == "MsgSnap")`},
+		{led, `can node(7).kv["a b"] == "it's"`},
+		{"cluster nodes=5; " + led, "can len(leaders) == 3"},
+		{"violate forget-vote-on-restart; settle", `can "election-safety" in violations`},
 		{led, `can node(2).role == "candidate"`},
 		{led + "; crash 2; crash 3; isolate 1", "can leader == 3"},
 		{led + "; put x 1; settle 1", "can entry(1, 5).term > 2"},
@@ -98,6 +103,37 @@ func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
 		if script == nil || len(script) > 12 {
 			t.Errorf("%s; %s finds %q", tt.setup, tt.question, script)
 		}
+	}
+}
+
+func TestCanKeepsTheUsersFaultsOrSaysThatItDoesNot(t *testing.T) {
+	const endsFault = "This script ends"
+	for _, tt := range []struct{ setup, question, want, unwanted string }{
+		{"crash 1", "can leader == 2", "yes", "restart"},
+		{"isolate 1", `can node(2).kv["a"] == "1"`, "yes", endsFault},
+		{"cut 1->2", "can leader == 2", "yes", "heal"},
+		{"isolate 3", "can leader == 3", endsFault, "not found"},
+		{"crash 3", "can node(3).up", endsFault, "not found"},
+		{"isolate 3", "can leader == 3 without=heal", "no proof", "yes"},
+		{"settle", "can leader == 2 only=put", "tick 2", "campaign"},
+		{"settle", "can !node(1).up only=crash faults=0", "crash,", "yes"},
+	} {
+		t.Run(tt.setup+"/"+tt.question, func(t *testing.T) {
+			t.Parallel()
+			got := mustDo(t, newSession(t, "settle", "campaign 1", "settle", tt.setup), tt.question)
+			if !strings.Contains(got, tt.want) || strings.Contains(got, tt.unwanted) {
+				t.Errorf("the answer is %s", got)
+			}
+		})
+	}
+}
+
+func TestCanFindsAStaleReadThatHasHappened(t *testing.T) {
+	const setup = "cluster checkquorum=true readonly=lease; settle; campaign 1; settle; isolate 1; stall 1 30; run 29; " +
+		"put x 1; settle; run 1; read x via 1; settle"
+	got := ask(t, strings.Split(setup, "; "), "can len(violations) > 0")
+	if !slices.Equal(got, []string{"check", "violated linearizability"}) {
+		t.Errorf("the script is %q", got)
 	}
 }
 
@@ -135,12 +171,19 @@ func BenchmarkCan(b *testing.B) {
 	}{
 		{"figure7/yes", figure7, leadsNext(4)}, {"figure7/not-found", figure7, leadsNext(3)},
 		{"figure8/yes", figure8c, overwrites}, {"figure8/not-found", figure8e, overwrites},
+		{"healthy/not-found", []string{"settle", "campaign 1", "settle"}, "can len(violations) > 0"},
 	} {
 		b.Run(tt.name, func(b *testing.B) {
 			s := newSession(b, tt.setup...)
+			tries := 0
+			s.Progress(func(try, _ int) error {
+				tries = try
+				return nil
+			})
 			for b.Loop() {
 				mustDo(b, s, tt.question)
 			}
+			b.ReportMetric(float64(tries*b.N)/b.Elapsed().Seconds(), "tries/s")
 		})
 	}
 }

@@ -1,0 +1,38 @@
+package command
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/say"
+)
+
+// Admit returns an error if the arguments "without", "only" or "faults" forbid a command after this number of faults.
+// limits are the arguments of "student" or "can".
+func Admit(limits Args, c Command, faults int) error {
+	spec := c.Whole().Spec
+	most, isLimited := limits["faults"].(int)
+	switch {
+	case slices.Contains(limits.names("without"), spec.Name):
+		return say.Errorf("%s: the goal does not allow this command", spec.Name)
+	case leavesOut(limits, spec):
+		return say.Errorf("%s: the goal does not allow this command; it allows %s, and running the cluster", spec.Name, strings.Join(limits.names("only"), ", "))
+	case isLimited && c.IsFault() && faults >= most:
+		return say.Errorf("%s: this is fault %d; the goal allows %d", spec.Name, faults+1, most)
+	}
+	return nil
+}
+
+// leavesOut reports whether "only" forbids a command.
+func leavesOut(limits Args, spec *Spec) bool {
+	only := limits.names("only")
+	isHarmless := spec.Run == nil || spec.OnlyRunsSchedule() || spec.Does(ChecksSafety, AddsNote)
+	isNamed := slices.Contains(only, spec.Name) || slices.Contains(limits.names("allow"), spec.Name)
+	return only != nil && !isHarmless && !isNamed
+}
+
+// names returns an argument that is a list of names, nil if the command has no such argument.
+func (a Args) names(key string) []string {
+	names, _ := a[key].([]string)
+	return names
+}
