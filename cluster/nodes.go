@@ -169,6 +169,18 @@ func (l *Lab) fail(m *member, failure error) {
 	if damaged || view.Loss(&before, &m.now) != nil {
 		l.recorder.events[at].Reason = say.New("%s; %s", say.OfError(failure), lost(&before, m, damaged))
 	}
+	l.nameDeviation(&l.recorder.events[at])
+}
+
+// nameDeviation adds a failed node's last deviation to its event, because raft can panic before a property is violated.
+func (l *Lab) nameDeviation(stopped *view.Event) {
+	if l.Len() == 0 || l.View().RunsRaft() {
+		return
+	}
+	step, e := l.Kept().Last(l.Len()-1, func(_ int, e *view.Event) bool { return e.Kind == view.Deviated && e.Node == stopped.Node })
+	if e != nil {
+		stopped.Reason = say.New("%s; earlier, in step %d: %s", stopped.Reason, step, e.Reason)
+	}
 }
 
 // noteMachineError makes the current step end its command if this machine or the interpreter has caused the failure of

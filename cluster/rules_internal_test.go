@@ -24,7 +24,7 @@ func TestBrokenRulesAndLoopsDoNotStopTheLab(t *testing.T) {
 			return nil
 		})
 		actions := randomCommands(l)
-		rules := rapid.SampledFrom(rule.All())
+		rules := rapid.SampledFrom(rule.Every.Rules())
 		actions["violate"] = func(t *rapid.T) {
 			if err := l.Violate(rules.Draw(t, "rule"), view.NodeID(rapid.IntRange(0, 4).Draw(t, "on"))); err != nil {
 				t.Log(err)

@@ -77,7 +77,7 @@ func (f *exploredRun) tell(m *Model) {
 func (f *exploredRun) sentence(m *Model) string {
 	events := m.trace.step(m.at).Events
 	isMistake := func(e view.Event) bool {
-		return slices.Contains([]view.EventKind{view.RuleBroken, view.LoopChanged, view.Breached, view.Omitted, view.Violated}, e.Kind)
+		return slices.Contains([]view.EventKind{view.RuleBroken, view.LoopChanged, view.Breached, view.Omitted, view.Deviated, view.Violated}, e.Kind)
 	}
 	switch i := slices.IndexFunc(events, isMistake); {
 	case m.at == f.end:

@@ -145,15 +145,16 @@ func openRules(title string, id view.NodeID) action {
 	}
 }
 
-// ruleKeys are the keys of the rules. They leave out j, k and q, which are keys of all menus.
-const ruleKeys = "abcdefghilmnoprstuvwxyz"
+// ruleKeys are the keys of the rules. They leave out j, k and q, which are keys of all menus. The rules of the algorithm
+// have the digits.
+const ruleKeys = "abcdefghilmnoprstuv123456789"
 
 // ruleItems returns an item for each rule: to break it, or to obey it again if all of the nodes
 // break it.
 func ruleItems(m *Model, id view.NodeID) []item {
 	var items []item
-	for i, r := range rule.All() {
-		if !r.Applies(m.state.Settings.Async) {
+	for i, r := range rule.Every.Rules() {
+		if !r.Applies(m.state.Settings.Async) || m.trace.lab.Live() != nil && rule.Algorithm.Has(r) {
 			continue
 		}
 		obeys := func(n *view.Node) bool { return (id == 0 || n.ID == id) && !n.Broken.Has(r) }

@@ -216,7 +216,7 @@ func TestALongErrorOpensADialog(t *testing.T) {
 func TestTheMenuOfRulesExplainsEachRule(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("alt+2", "f", "v")
-	for _, r := range rule.All() {
+	for _, r := range rule.Every.Rules() {
 		if !r.Applies(false) {
 			continue
 		}

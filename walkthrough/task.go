@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -116,7 +117,7 @@ func (p *parser) limits(source string, line int) {
 	}
 	p.step.Task.Limits = grade.Limits(c.Args)
 	for _, name := range p.step.Task.Limits.Allowed() {
-		if !slices.Contains(command.RuleBreakers, name) {
+		if !slices.Contains(command.RuleBreakers, name) && !slices.Contains(rule.Algorithm.Names(), name) {
 			p.wrong(line, say.Errorf("student: a task cannot allow the setting %s, because its cluster runs already", name))
 		}
 	}

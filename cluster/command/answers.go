@@ -161,15 +161,36 @@ func rules(one rule.Rule) say.Sayer {
 		if o := one.Breaches(); o != 0 {
 			l.Linef("breaches %v: %s", o, o.Summary())
 		}
+		if rule.Algorithm.Has(one) {
+			l.Linef("%s", sourceAndSettings(one))
+		}
 		l.Linef("")
 		l.Paragraph(one.Explanation())
 		return &l
 	}
-	for _, r := range rule.All() {
+	l.Linef("Rules of the Ready contract:")
+	listRules(&l, rule.All())
+	l.Linef("")
+	l.Linef("Rules of the algorithm:")
+	listRules(&l, rule.Algorithm.Rules())
+	l.Linef(`"rules RULE" explains a rule.`)
+	return &l
+}
+
+func listRules(l *say.Lines, rules []rule.Rule) {
+	for _, r := range rules {
 		l.Linef("%v", r)
 		l.Linef("  %s", r.Summary())
 		l.Linef("  %s", say.New("effect: %s", r.Effect()))
+		if rule.Algorithm.Has(r) {
+			l.Linef("  %s", sourceAndSettings(r))
+		}
 	}
-	l.Linef(`"rules RULE" explains a rule.`)
-	return &l
+}
+
+func sourceAndSettings(r rule.Rule) *say.Text {
+	if r.Settings() == "" {
+		return say.New("Raft paper §%s; the default settings show the effect", r.Section())
+	}
+	return say.New("Raft paper §%s; the effect needs: cluster %s", r.Section(), r.Settings())
 }

@@ -47,7 +47,7 @@ func page(t *testing.T) []byte {
 	err = tmpl.Execute(&b, map[string]any{
 		"Renew": renew, "MaxLine": MaxLine, "Groups": groups, "Specs": Specs(), "Scopes": condition.Scopes(),
 		"Roles":  []string{"follower", "pre-candidate", "candidate", "leader"},
-		"Stages": stages, "Rules": rule.All(), "MessageTypes": messageTypes(), "Faults": faultNames(),
+		"Stages": stages, "Rules": rule.All(), "Algorithm": rule.Algorithm.Rules(), "MessageTypes": messageTypes(), "Faults": faultNames(),
 	})
 	if err != nil {
 		t.Fatal(err)

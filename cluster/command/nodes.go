@@ -155,7 +155,7 @@ var nodeSpecs = []*Spec{
 	{
 		Name:     "violate",
 		Params:   []Param{{Name: "RULE", Type: aRule}, {Word: "on", Name: "N", Type: aNode, Optional: true}},
-		Summary:  "break a rule of the Ready contract from now on, to show the damage",
+		Summary:  "break a rule of the Ready contract or of Raft, to show the damage",
 		Help:     `Without "on", all nodes break the rule, also those that join later.`,
 		Examples: []string{"violate send-before-save", "violate no-fsync on 2"},
 		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault},

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -15,19 +16,22 @@ const MaxFaults = 1000
 // RuleBreakers are the commands that change how a node follows the Ready contract. Students need a permission for them.
 var RuleBreakers []string
 
-// permissions is a list of what a student may choose: settings of the cluster, and RuleBreakers.
-var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raftexample, loop, separated by commas"), []string(nil),
+// behaviours returns the permissions that are no settings.
+func behaviours() []string { return slices.Concat(RuleBreakers, rule.Algorithm.Names()) }
+
+// permissions is a list of what a student may choose: settings of the cluster, and behaviours.
+var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raftexample, loop, and rules of the algorithm, separated by commas"), []string(nil),
 	func(word string) ([]string, error) {
 		names := strings.Split(word, ",")
 		for _, name := range names {
-			if setting.Find(name) == nil && !slices.Contains(RuleBreakers, name) {
-				return nil, say.Errorf("has an unknown name, %q; allowed are the settings of cluster, and %s", name, strings.Join(RuleBreakers, ", "))
+			if setting.Find(name) == nil && !slices.Contains(behaviours(), name) {
+				return nil, say.Errorf("has an unknown name, %q; allowed are the settings of cluster, and %s", name, strings.Join(behaviours(), ", "))
 			}
 		}
 		return names, nil
 	},
 	func(names []string) string { return strings.Join(names, ",") },
-).withCandidates(func(*view.View) []string { return RuleBreakers })
+).withCandidates(func(*view.View) []string { return behaviours() })
 
 // actingCommands is a list of commands that change the cluster.
 var actingCommands = oneWord(say.Word("commands that change the cluster, separated by commas"), []string(nil),

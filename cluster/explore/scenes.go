@@ -152,6 +152,8 @@ func (t *attempt) remarks(line int, told map[string]bool) (remarks []string) {
 			once(s.Step, fmt.Sprintf("Each node %s.", e.Subject.(rule.Rule).Summary()))
 		case e.Kind == view.RuleBroken:
 			once(s.Step, fmt.Sprintf("%v %s.", e.Node, e.Subject.(rule.Rule).Summary()))
+		case e.Kind == view.Deviated:
+			once(e.Reason, fmt.Sprintf("%v.", e.Reason))
 		case e.Kind == view.Breached:
 			once(e.Reason, fmt.Sprintf("The breach: %v.", e.Reason))
 		case e.Kind == view.Omitted && e.Subject.(rule.Rule).Breaches() == 0:

@@ -234,3 +234,19 @@ func TestARefusedLoopGetsNoPoints(t *testing.T) {
 		}
 	}
 }
+
+func TestAGoalMustNameARuleOfTheAlgorithm(t *testing.T) {
+	t.Parallel()
+	const refused = "line 1: violate: the goal does not allow the rule vote-twice"
+	for _, tt := range []struct{ limits, text, want string }{
+		{"allow=violate", "violate vote-twice", refused},
+		{"allow=violate,fixed-timeout", "first 1 violate vote-twice on 2", refused},
+		{"allow=vote-twice only=put", "violate vote-twice\nobey vote-twice", ""},
+		{"allow=vote-twice", "violate no-fsync", "line 1: violate: the goal does not allow this command"},
+	} {
+		goal := open(t, "cluster\nstudent "+tt.limits+"\nexpect leader == 2\n")
+		if r := goal.Run(write(t, tt.text), t.TempDir(), 1000); r.Error != tt.want {
+			t.Errorf("%s: the error of %q is %q, want %q", tt.limits, tt.text, r.Error, tt.want)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 )
 
@@ -32,8 +33,22 @@ func (l Limits) allows(name string) bool { return slices.Contains(l.Allowed(), n
 // Admit returns an error if a student who has caused this number of faults may not run a command.
 func (l Limits) Admit(c command.Command, faults int) error {
 	spec := c.Whole().Spec
+	if r, _ := c.Whole().Args["RULE"].(rule.Rule); spec.SetsBehaviour() && rule.Algorithm.Has(r) {
+		return l.admitRule(spec, r)
+	}
 	if spec.SetsBehaviour() && !l.allows(spec.Name) || spec.Does(command.GivesState) {
 		return say.Errorf("%s: the goal does not allow this command", spec.Name)
 	}
 	return command.Admit(command.Args(l), c, faults)
+}
+
+// admitRule is Admit for a command that breaks or obeys a rule of the algorithm. The goal must name the rule itself.
+func (l Limits) admitRule(spec *command.Spec, r rule.Rule) error {
+	switch {
+	case slices.Contains(l.Without(), spec.Name):
+		return say.Errorf("%s: the goal does not allow this command", spec.Name)
+	case !l.allows(r.String()):
+		return say.Errorf("%s: the goal does not allow the rule %v", spec.Name, r)
+	}
+	return nil
 }

@@ -39,6 +39,9 @@ func TestMembersOfOtherProcessesAreShown(t *testing.T) {
 			t.Errorf("%s: the error is %v; want one that the node runs in another process", line, err)
 		}
 	}
+	if _, err := p.members[1].session.Do("violate vote-twice"); err == nil || !strings.Contains(err.Error(), "needs a lab in virtual time") {
+		t.Errorf("the error for a rule of the algorithm is %v", err)
+	}
 	for _, line := range []string{"isolate 1", "heal", "cut 1->2", "mend 1->2", "partition 1 | 2,3", "heal", "expect node(1).remote and not node(2).remote", "show cluster", "show node 1", "why 3 1"} {
 		if _, err := p.members[1].session.Do(line); err != nil {
 			t.Errorf("%s: %v", line, err)

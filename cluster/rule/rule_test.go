@@ -8,7 +8,7 @@ import (
 )
 
 func TestParseReadsEveryName(t *testing.T) {
-	for _, r := range All() {
+	for _, r := range Every.Rules() {
 		if got, err := Parse(r.String()); err != nil || got != r {
 			t.Errorf("Parse(%q) = %v, %v", r, got, err)
 		}
@@ -30,7 +30,7 @@ func TestSetListsEachRuleOnceInOrder(t *testing.T) {
 
 // A summary must fit a terminal of 80 columns. An explanation must cite the contract.
 func TestEveryRuleIsExplained(t *testing.T) {
-	for _, r := range All() {
+	for _, r := range Every.Rules() {
 		if n := utf8.RuneCountInString(string(r.Summary())); n == 0 || n > 76 {
 			t.Errorf("%v: its summary has %d characters: %q", r, n, r.Summary())
 		}

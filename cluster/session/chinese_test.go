@@ -55,7 +55,7 @@ func TestHelpIsTranslatedToChinese(t *testing.T) {
 	for _, s := range command.Specs() {
 		lines = append(lines, "help "+s.Name)
 	}
-	for _, name := range rule.Names() {
+	for _, name := range rule.Every.Names() {
 		lines = append(lines, "rules "+name)
 	}
 	onlyTerms(t, inChinese(t, lines...))

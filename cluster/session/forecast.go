@@ -50,7 +50,7 @@ func runs(n *view.Node) bool { return n.Up || n.Starting() }
 // isHealthy reports whether a leader can commit, each running node follows it, and no fault is planned or left to chance.
 func isHealthy(v *view.View) bool {
 	a := why.AvailabilityOf(v)
-	if a.State != why.Available || len(v.Links.Rules) > 0 {
+	if a.State != why.Available || len(v.Links.Rules) > 0 || !v.RunsRaft() {
 		return false
 	}
 	return !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {

@@ -57,7 +57,7 @@ func randomLine(t *rapid.T) string {
 			stages := rapid.SliceOfNDistinct(rapid.SampledFrom(view.Stages()), 0, -1, rapid.ID)
 			fill = view.LoopOf(stages.Draw(t, "L")).String()
 		case strings.HasPrefix(line[i:], "R"):
-			fill = rapid.SampledFrom(rule.All()).Draw(t, "R").String()
+			fill = rapid.SampledFrom(rule.Every.Rules()).Draw(t, "R").String()
 		default:
 			continue
 		}

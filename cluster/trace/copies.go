@@ -32,8 +32,8 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 		}
 	case view.Applied, view.ConfigChanged, view.Published, view.AppliedSnapshot:
 		t.applied(step, e, entry)
-	case view.Crashed, view.Stopped, view.Ended, view.Wiped, view.Started, view.Raft:
-		// A log loses entries only in these steps: raft logs a line when it truncates or replaces a log.
+	case view.Crashed, view.Stopped, view.Ended, view.Wiped, view.Started, view.Raft, view.Deviated:
+		// A log loses entries only in these steps: raft logs a line when it truncates or replaces a log, except in a deviation.
 		t.logChanged(step, e, entry)
 	}
 }

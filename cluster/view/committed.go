@@ -87,7 +87,11 @@ func (v *View) IsCommitted(n *Node, index uint64) bool {
 
 // IsSuperseded reports whether the entry term/index can never be committed. This is so if another entry is committed at
 // its index, or if an entry of a later term is committed before it: the terms in a log never decrease.
+// Only Raft's rules make that certain.
 func (v *View) IsSuperseded(term, index uint64) bool {
+	if !v.RunsRaft() {
+		return false
+	}
 	if committed := v.CommittedTerm(index); committed != 0 {
 		return committed != term
 	}

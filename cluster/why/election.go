@@ -19,6 +19,9 @@ const maxElectionSteps = 20_000
 // too. It also says why the elections since the previous win have failed.
 func Election(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := &election{question: newQuestion(h, at, s)}
+	if !q.v.RunsRaft() {
+		return q.onlyObserved(q.observedElection)
+	}
 	if !q.find() {
 		q.Linef("no node has asked for votes in the steps that are kept")
 		if h.Oldest() == 0 && !recorded(q.v) {

@@ -55,6 +55,9 @@ func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
 // Entry is EntryAt for a caller that has only a view. It leaves out what only earlier steps say.
 func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {
 	q := &question{v: v, n: v.Node(id), index: index, leader: v.Node(v.Leader())}
+	if !q.v.RunsRaft() {
+		return q.onlyObserved(q.observedEntry)
+	}
 	q.entry()
 	return &q.Lines
 }
@@ -64,6 +67,9 @@ func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {
 func EntryAt(h *history.Kept, at int, s cluster.Settings, id view.NodeID, index uint64) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n, q.index = q.v.Node(id), index
+	if !q.v.RunsRaft() {
+		return q.onlyObserved(q.observedEntry)
+	}
 	q.sayCause(trouble.At(h, at).OfEntry(q.n, index))
 	q.entry()
 	return &q.Lines

@@ -17,6 +17,9 @@ import (
 // node leads.
 func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := newQuestion(h, at, s)
+	if !q.v.RunsRaft() {
+		return q.onlyObserved(q.observedLeaders)
+	}
 	if recorded(q.v) {
 		q.recordedLeader()
 		return &q.Lines
@@ -70,6 +73,9 @@ func (q *question) obstacles(a *Availability) []trouble.Cause {
 // lost, the sentence also says since when.
 func Progress(h *history.Kept, at int) say.Sayer {
 	q := newQuestion(h, at, cluster.Settings{})
+	if !q.v.RunsRaft() {
+		return say.New("not estimated, because a rule of the algorithm was switched off")
+	}
 	a := AvailabilityOf(q.v)
 	cause := cmp.Or(q.obstacles(&a)...).Text
 	state := say.New("no node leads at this step")

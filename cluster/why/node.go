@@ -18,6 +18,9 @@ import (
 func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n = q.v.Node(id)
+	if q.n != nil && !q.v.RunsRaft() {
+		return q.onlyObserved(q.observedNode)
+	}
 	causes := trouble.At(h, at)
 	q.sayCause(causes.OfNode(id))
 	if id == q.v.Leader() {
@@ -31,7 +34,7 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 		q.recordedNode()
 		return &q.Lines
 	case n.Starting():
-		q.Linef("%v is starting; the next stage of its start is %v; try: %s", n.ID, n.Stage, q.try("ready", n))
+		q.isStarting()
 		return &q.Lines
 	case n.Removed && n.Up:
 		q.Linef("%v was removed from the cluster, and still runs", id)
@@ -58,6 +61,11 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 	}
 	q.sayCause(causes.ChangeOf(id))
 	return &q.Lines
+}
+
+func (q *question) isStarting() {
+	n := q.n
+	q.Linef("%v is starting; the next stage of its start is %v; try: %s", n.ID, n.Stage, q.try("ready", n))
 }
 
 // lastIgnored names the last message that the node has ignored, unless it has made progress since then.

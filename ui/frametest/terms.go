@@ -46,7 +46,7 @@ var terms = strings.Fields(`
 
 // allowed returns all names that are the same in every language.
 var allowed = sync.OnceValue(func() []string {
-	all := slices.Concat(terms, rule.Names(), say.Each(rule.Obligations(), rule.Obligation.String), view.PropertyNames(),
+	all := slices.Concat(terms, rule.Every.Names(), say.Each(rule.Obligations(), rule.Obligation.String), view.PropertyNames(),
 		slices.Collect(maps.Values(raftpb.MessageType_name)), slices.Collect(maps.Values(raftpb.ConfChangeType_name)))
 	for _, s := range commands.Specs() {
 		all = append(all, s.Name)

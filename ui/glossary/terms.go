@@ -29,7 +29,7 @@ var Terms = []Term{
 	{"CrashAt", "The node will crash just before this stage of a Ready.", "raftviz crash N at STAGE"},
 	{"FailDiskAt", "The next write to disk in this stage will fail.", "raftviz fail-disk"},
 	{"StalledTicks", "The process is stalled for this number of ticks. Then it continues with its old state.", "raftviz stall"},
-	{"Broken", "The node has these faults on purpose. Each of them breaks a rule of the Ready contract.", "raftviz violate; etcd raft/doc.go"},
+	{"Broken", "The node has these faults on purpose. Each of them breaks a rule of the Ready contract or of the algorithm.", "raftviz violate; etcd raft/doc.go"},
 	{"Failure", "The node stopped because of this error.", "raftviz"},
 	{"tick", "A tick is raft's unit of time. raft counts all its timeouts in ticks.", "etcd raft/node.go"},
 	{"step", "A step is the smallest change that raftviz shows, such as one tick of a node, one delivered message, one stage of a Ready, or one request.", "raftviz"},

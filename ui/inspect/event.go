@@ -29,7 +29,7 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 		g.set("peer", e.Peer)
 	}
 	d.add(g)
-	d.subject(e)
+	d.subject(f.View(), e)
 	d.add(stepFields(f, s))
 	d.quote(f, s)
 	d.see = append(d.see, fmt.Sprintf("goto %d", item.Step))
@@ -37,10 +37,10 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 }
 
 // subject adds the fields of the event's subject.
-func (d *Description) subject(e *view.Event) {
+func (d *Description) subject(v *view.View, e *view.Event) {
 	switch subject := e.Subject.(type) {
 	case *view.Message:
-		m := aboutMessage(subject)
+		m := aboutMessage(v, subject)
 		d.Term = m.Term
 		d.sentences = append(d.sentences, m.sentences...)
 		d.groups = append(d.groups, m.groups...)

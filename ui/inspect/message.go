@@ -16,7 +16,7 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 	if found.message == nil {
 		return nil
 	}
-	d := aboutMessage(found.message)
+	d := aboutMessage(f.View(), found.message)
 	g := group{title: say.Word("delivery")}
 	if found.sent >= 0 {
 		g.add(say.Word("sent"), say.New("step %d", found.sent))
@@ -39,8 +39,11 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 }
 
 // aboutMessage returns the description of a message's content.
-func aboutMessage(m *view.Message) *Description {
-	d := &Description{Title: say.New("#%d %v %v → %v", m.ID, m.Type, m.From, m.To), Term: m.Type.String(), sentences: []any{fmt.Sprintf("#%d:", m.ID), messages.Explain(m)}}
+func aboutMessage(v *view.View, m *view.Message) *Description {
+	d := &Description{Title: say.New("#%d %v %v → %v", m.ID, m.Type, m.From, m.To), Term: m.Type.String()}
+	if v.RunsRaft() || m.Rejection != nil {
+		d.sentences = []any{fmt.Sprintf("#%d:", m.ID), messages.Explain(m)}
+	}
 	head := *m
 	head.Entries = nil // they have their own group
 	fields := fieldsOf("message", record.MessageOf(&head))

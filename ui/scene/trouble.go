@@ -22,6 +22,9 @@ func trouble(f *frame.Frame) (grid.Style, []string) {
 	case a.QuorumIsLost(), a.State == why.Unknown && !rolesUnknown(v):
 		return paint.Bad, lost(f, &a)
 	case f.Recorded(): // a recording does not say which messages arrive
+	case !v.RunsRaft() && len(v.Violations) > 0: // the other warnings are estimates
+	case !v.RunsRaft():
+		return paint.Warn, []string{f.T("! Raft was changed; no violation so far"), f.T("! Raft changed")}
 	case a.Cause != nil:
 		return paint.Warn, hindered(f, &a)
 	case a.State.Lost():

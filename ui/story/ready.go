@@ -19,7 +19,7 @@ func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
 	if rd == nil {
 		return nil
 	}
-	c := caption{Ready: rd, node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
+	c := caption{Ready: rd, runsRaft: s.RunsRaft(), node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
 	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
 	news := cmp.Or(c.bootstrap(), c.win(), c.replaced(), c.rejection(), c.election(), c.newEntries(), c.commit(),
 		c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
@@ -37,6 +37,7 @@ type caption struct {
 	*view.Ready
 	node *view.Node
 	earlier
+	runsRaft bool
 	// sends has the messages for other nodes, also those that wait for the append thread.
 	sends []*view.Message
 }
@@ -183,7 +184,7 @@ func (c caption) replication() *say.Text {
 		return say.New("%v tells %v that the commit index is %d.", id, app.To, app.Commit)
 	case answer != nil && answer.Reject:
 		return say.New("%v rejects a MsgApp, because it lacks the entry that %v has at index %d.", id, answer.To, answer.Index)
-	case answer != nil && answer.Index > 0:
+	case answer != nil && answer.Index > 0 && c.runsRaft:
 		return say.New("%v confirms that it has the log of %v up to index %d.", id, answer.To, answer.Index)
 	}
 	return nil

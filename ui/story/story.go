@@ -84,6 +84,9 @@ func (t *teller) line() Line {
 	if len(t.Violations) > 0 {
 		return Line{}
 	}
+	if !t.RunsRaft() {
+		return ongoing(t.at, t.deviation())
+	}
 	l := t.course()
 	if text := Taken(t.step(t.at)); text != nil {
 		l.Text = text
@@ -91,6 +94,16 @@ func (t *teller) line() Line {
 		l.Text, l.Ended = text, false
 	}
 	return l
+}
+
+// deviation repeats what a node has decided against Raft in this step, nil for nothing.
+func (t *teller) deviation() *say.Text {
+	for _, e := range t.step(t.at).Events {
+		if e.Kind == view.Deviated {
+			return say.New("%s.", e.Reason)
+		}
+	}
+	return nil
 }
 
 // isUnusual reports whether a node breaks a rule or has its own Ready loop.

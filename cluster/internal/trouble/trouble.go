@@ -109,7 +109,7 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 
 // OfStory returns what a put, a read or a change of the members waits for, or the election by which it was lost.
 func (f Finder) OfStory(s *trace.Story) Cause {
-	if f.isRecording() || s.Fate.IsLost() && len(s.Entries) == 0 {
+	if f.isRecording() || !f.v.RunsRaft() || s.Fate.IsLost() && len(s.Entries) == 0 {
 		return Cause{}
 	}
 	if s.Fate != trace.Committed && len(s.Entries) > 0 {

@@ -72,6 +72,17 @@ var inLanes = []string{
 	"stage $node lane=$lane", "put $key $value;ready $leader lane=raft;deliver all;ready $node lane=raft",
 }
 
+// breaksAlgorithm reports whether the run of a seed breaks rules of the algorithm.
+func breaksAlgorithm(seed int) bool { return *algorithmFlag || seed%10 == 2 }
+
+// againstAlgorithm is the family of these runs. It makes the situations in which the rules matter.
+var againstAlgorithm = []string{
+	"violate $algorithm", "obey $algorithm", "heal;campaign $node;campaign $node;settle", "heal;run $few",
+	"isolate $leader;put $key $value;put $key $value;campaign $node;settle;heal;campaign $node;step $many",
+	"put $key $value;ready $leader;duplicate all;delay $flying 1;put $key $value;step $many;deliver all",
+	"put $key $value;ready $leader;delay all $few;campaign $node;step $many;deliver all",
+}
+
 var placeholder = regexp.MustCompile(`\$[a-z]+`)
 
 // rare has the families that break the assumptions of Raft. Fewer runs use them.
@@ -91,6 +102,10 @@ func generate(seed int) *run {
 		g.commands("until leader != 0;settle")
 	}
 	choices := g.choices()
+	if breaksAlgorithm(seed) {
+		g.commands("violate $algorithm;violate $algorithm;violate $algorithm;violate $algorithm on $node")
+		choices = slices.Concat(choices, againstAlgorithm, againstAlgorithm)
+	}
 	for range 8 + g.IntN(20) {
 		g.commands(pick(g, choices...))
 	}
@@ -206,6 +221,8 @@ func (g *generator) word(placeholder string) string {
 		return pick(g, view.AllVersions()...).String()
 	case "$rule":
 		return pick(g, slices.DeleteFunc(rule.All(), func(r rule.Rule) bool { return !r.Applies(g.lab.Settings().Async) })...).String()
+	case "$algorithm":
+		return pick(g, rule.Algorithm.Rules()...).String()
 	case "$loop":
 		return g.loop()
 	}

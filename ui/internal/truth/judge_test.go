@@ -18,12 +18,13 @@ import (
 )
 
 var (
-	seedsFlag   = flag.String("seeds", "", "the seeds of the runs, such as 1000-1999")
-	speakerFlag = flag.String("speaker", "", "judge only the speakers whose names begin with one of these words, such as why,trace")
-	scriptsFlag = flag.String("scripts", "", "judge only the scripts that match this pattern, such as testdata/joint-*")
-	clusterFlag = flag.String("cluster", "", "judge only the seeds whose first command has this text, such as raft=3.7")
-	reachFlag   = flag.Bool("reach", false, "fail for a check that no run reaches")
-	workersFlag = flag.Int("workers", 1, "the number of processes that share the seeds")
+	seedsFlag     = flag.String("seeds", "", "the seeds of the runs, such as 1000-1999")
+	speakerFlag   = flag.String("speaker", "", "judge only the speakers whose names begin with one of these words, such as why,trace")
+	scriptsFlag   = flag.String("scripts", "", "judge only the scripts that match this pattern, such as testdata/joint-*")
+	clusterFlag   = flag.String("cluster", "", "judge only the seeds whose first command has this text, such as raft=3.7")
+	algorithmFlag = flag.Bool("algorithm", false, "break rules of the algorithm in each run, and not only in every tenth")
+	reachFlag     = flag.Bool("reach", false, "fail for a check that no run reaches")
+	workersFlag   = flag.Int("workers", 1, "the number of processes that share the seeds")
 )
 
 func TestMain(m *testing.M) {
@@ -66,6 +67,8 @@ func TestEachStatementIsTrue(t *testing.T) {
 		return
 	}
 	scripts, _ := filepath.Glob("testdata/*.raft")
+	ofRules, _ := filepath.Glob("../../../cluster/testdata/algorithm/*.raft")
+	scripts = append(scripts, ofRules...)
 	switch {
 	case *scriptsFlag != "":
 		scripts, _ = filepath.Glob(*scriptsFlag)

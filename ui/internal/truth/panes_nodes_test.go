@@ -183,7 +183,7 @@ func (b *branch) runsStageWhileUp(id view.NodeID, stage view.Stage) bool {
 }
 
 func (m *moment) rulesBrokenBy(id view.NodeID) []rule.Rule {
-	return slices.DeleteFunc(slices.Clone(rule.All()), func(r rule.Rule) bool {
+	return slices.DeleteFunc(rule.Every.Rules(), func(r rule.Rule) bool {
 		e, _ := m.lastEvent(func(e *view.Event) bool {
 			return (e.Kind == view.RuleBroken || e.Kind == view.RuleObeyed) && e.Subject == r && (e.Node == 0 || e.Node == id)
 		})

@@ -137,7 +137,8 @@ func namesEachObstacle(s *statement) bool {
 	silent := 0
 	rightRows := s.pane().eachArea(frame.Member, func(item frame.Item, text string) bool {
 		member := view.NodeID(item.Number)
-		if member != item.Node && !answers(s.v, item.Node, member) {
+		assumesRule := s.lacksRule() && s.v.Exchange(item.Node, member).Kind == view.TermTooLow
+		if member != item.Node && !answers(s.v, item.Node, member) && !assumesRule {
 			silent++
 		}
 		return strings.Contains(text, " leads ") == (member == item.Node)

@@ -60,6 +60,9 @@ func rejectedVoteChecks() checks {
 		"it follows the leader %v in term %d": ofReason(func(s *statement, _ *view.Message, n *view.Node) bool {
 			return n.Role == view.Follower && slices.Equal(s.args, []any{n.Lead, n.Term})
 		}),
+		"its log ends at index %d, and that of %v only at index %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+			return n.Log.Last() > m.Index && slices.Equal(s.args, []any{n.Log.Last(), m.From, m.Index})
+		}),
 		"its log ends at %d/%d, and that of %v only at %d/%d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
 			term, last := n.Log.Term(n.Log.Last()), n.Log.Last()
 			return slices.Compare([]uint64{term, last}, []uint64{m.LogTerm, m.Index}) > 0 && slices.Equal(s.args, []any{term, last, m.From, m.LogTerm, m.Index})

@@ -47,6 +47,9 @@ func (m *moment) raftLogs(text string) bool {
 
 // reportsWhatRaftLogs checks that a delivery has an Ignored event if raft logs that it has ignored the message.
 func reportsWhatRaftLogs(s *statement) bool {
+	if s.lacksRule() {
+		return s.inStep(view.Ignored, s.id) == nil
+	}
 	lines := []string{"with lower term", "ignored snapshot", "dropping index reading", "dropping leader transfer", "unpromotable", "cannot campaign"}
 	return s.inStep(view.Ignored, s.id) != nil || !slices.ContainsFunc(lines, s.raftLogs)
 }

@@ -28,6 +28,9 @@ func (s *sheet) note() []paint.Piece {
 			return s.explain(col.ID, at)
 		}
 	}
+	if s.lead == nil && !s.f.View().RunsRaft() {
+		return nil
+	}
 	if s.lead == nil && s.f.Unknown().Has(view.FactRole) {
 		return []paint.Piece{paint.Label(s.f.T("Data directories do not say who leads. A node votes only for a candidate whose log is at least as up to date as its own (§5.4.1)."))}
 	}
@@ -71,7 +74,7 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	}
 	position := paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, i))
 	content := paint.Plain(s.f.EntryText(e))
-	if conflicts(s.f.View(), col.Node, s.lead, i) {
+	if v := s.f.View(); v.RunsRaft() && conflicts(v, col.Node, s.lead, i) {
 		return []paint.Piece{paint.In(paint.Bad, "✗ "), name, position, content, paint.Label(" " + s.resolution(col, i))}
 	}
 	return []paint.Piece{name, position, content, paint.Label(" " + s.status(col, i))}
@@ -136,7 +139,7 @@ func (s *sheet) status(col *column, i uint64) string {
 	}
 	holds := func(id view.NodeID) bool { return slices.Contains(holders, id) }
 	var text string
-	switch committed, held := s.f.View().IsCommitted(col.Node, i), s.isHeldBack(col, i); {
+	switch committed, held := s.f.View().IsCommitted(col.Node, i), s.f.View().RunsRaft() && s.isHeldBack(col, i); {
 	case i <= col.Applied && i > col.Commit:
 		text = s.f.T("is applied, but the node does not know that it is committed")
 	case i <= col.Applied:

@@ -52,11 +52,22 @@ func Explain(m *view.Message) say.Sayer {
 // ExplainIn is Explain for a message in the cluster v. If the message is in flight, ExplainIn adds what its receiver
 // would do with it now.
 func ExplainIn(v *view.View, m *view.Message) say.Sayer {
+	if !v.RunsRaft() {
+		return observed(m)
+	}
 	flies := slices.ContainsFunc(v.Messages, func(f view.InFlight) bool { return f.ID == m.ID })
 	if effect := outlook(v.Node(m.To), m); flies && effect != nil {
 		return say.Join([]say.Sayer{Explain(m), effect}, "")
 	}
 	return Explain(m)
+}
+
+// observed says only what a message contains, because its meaning depends on Raft's rules.
+func observed(m *view.Message) say.Sayer {
+	if m.Rejection != nil {
+		return m.Rejection.Sentence()
+	}
+	return say.Join([]*view.Message{m}, "")
 }
 
 // outlook says what node `to` would do with a message now, nil if that is unknown or what the sender asks for. to is nil

@@ -105,7 +105,8 @@ func (t *table) details(p *view.Progress) []paint.Piece {
 	if p.Paused {
 		add(paint.Warn, "▮▮ "+t.pausedWhy(p))
 	}
-	if obstacle := t.f.View().Exchange(t.lead.ID, p.ID); obstacle.Exists() {
+	obstacle := t.f.View().Exchange(t.lead.ID, p.ID)
+	if isCertain := obstacle.Kind != view.TermTooLow || t.f.View().RunsRaft(); obstacle.Exists() && isCertain {
 		add(paint.Bad, t.f.Say(obstacle.Text()))
 	}
 	if !p.RecentActive {

@@ -97,6 +97,8 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 	case lead.Commit >= lead.Log.Last():
 		next.text = []paint.Piece{paint.Label(in.F("nothing: all entries up to %d/%d are committed", lead.Log.Term(lead.Commit), lead.Commit))}
 		return []fact{next}
+	case !f.View().RunsRaft():
+		return nil
 	case t.Next == 0:
 		next.text = []paint.Piece{paint.Label(in.F("the leader has no entry of its term %d yet, so it commits nothing", lead.Term))}
 		return []fact{next}
