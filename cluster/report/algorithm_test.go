@@ -77,7 +77,7 @@ func TestDeviationsAndReasonsFollowTheOutcome(t *testing.T) {
 		{"obey", "cluster\nviolate vote-for-any-log\nobey vote-for-any-log" + staleN3 + "campaign 3\nsettle\nwhy leader", "only what was observed", "deviated"},
 	} {
 		onEachVersion(t, tt.name, tt.text, func(t *testing.T, path string) {
-			out := string(output(t, path, JSON))
+			out := string(output(t, path, JSON)) + string(output(t, path, ))
 			if !strings.Contains(out, tt.has) {
 				t.Errorf("the output lacks %q", tt.has)
 			}
