@@ -74,10 +74,10 @@ func TestDeviationsAndReasonsFollowTheOutcome(t *testing.T) {
 		{"one of five", "cluster nodes=5\nviolate minority-elect\nisolate 1" + elect, "candidate", "deviated"},
 		{"panic", truncates.Replace(algorithmScript(t, rule.AlwaysTruncate)), "; earlier, in step ", "is violated"},
 		{"cut WAL", algorithmScript(t, rule.AlwaysTruncate) + "crash 2\nrestart 2\nexpect node(2).last == 5", "cut its log", "stopped"},
-		{"obey", "cluster\nviolate vote-for-any-log\nobey vote-for-any-log" + staleN3 + "campaign 3\nsettle\nwhy leader", "only what was observed", "deviated"},
+		{"obey", "cluster\nviolate vote-for-any-log\nobey vote-for-any-log" + staleN3 + "campaign 3\nsettle\nwhy leader", "a rule of the algorithm was switched off", "deviated"},
 	} {
 		onEachVersion(t, tt.name, tt.text, func(t *testing.T, path string) {
-			out := string(output(t, path, JSON)) + string(output(t, path, ))
+			out := string(output(t, path, JSON)) + string(output(t, path, plain))
 			if !strings.Contains(out, tt.has) {
 				t.Errorf("the output lacks %q", tt.has)
 			}

@@ -2,6 +2,7 @@ package trace
 
 import (
 	"bytes"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -70,7 +71,9 @@ func FateOf(v *view.View, entries []raftpb.Entry, isOnItsWay bool) (fate Fate, t
 // isCommitted reports whether the cluster has committed e, and not only a twin of it.
 func isCommitted(v *view.View, e *raftpb.Entry) bool {
 	if v.CommittedTerm(e.Index) != e.Term {
-		return false
+		// Without a rule of Raft, a node can commit a second entry at the index.
+		hasCommitted := func(n *view.Node) bool { return n.Commit >= e.Index && n.Log.Holds(e) }
+		return !v.RunsRaft() && e.Index <= v.Committed.Index && slices.ContainsFunc(v.Nodes, hasCommitted)
 	}
 	hasTwin := false
 	for _, n := range v.Nodes {

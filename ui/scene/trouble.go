@@ -24,7 +24,7 @@ func trouble(f *frame.Frame) (grid.Style, []string) {
 	case f.Recorded(): // a recording does not say which messages arrive
 	case !v.RunsRaft() && len(v.Violations) > 0: // the other warnings are estimates
 	case !v.RunsRaft():
-		return paint.Warn, []string{f.T("! Raft was changed; no violation so far"), f.T("! Raft changed")}
+		return paint.Warn, []string{f.T("! not Raft")}
 	case a.Cause != nil:
 		return paint.Warn, hindered(f, &a)
 	case a.State.Lost():

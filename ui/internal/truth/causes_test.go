@@ -216,7 +216,8 @@ func (s *statement) addsEntry(c calledIn, i int) bool {
 		return starts
 	}
 	if s.text(0) == "Entries" {
-		return c.was.Log.Term(index) != term
+		savesAgain := s.lacksRule() && c.now.Log.Last() < c.was.Log.Last() && index > c.Message.Index // that cuts the WAL
+		return c.was.Log.Term(index) != term || savesAgain
 	}
 	releases := c.now.Raft == view.Raft37 && (c.Stage == view.Advance || c.Kind == view.KindResponses)
 	return index <= c.now.Commit && (index > c.was.Commit || releases)

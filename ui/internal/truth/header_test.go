@@ -126,11 +126,10 @@ func headerSafetyChecks() checks {
 	}
 	return checks{
 		"✓ %d properties hold": green, "✓ safe": green,
-		"! Raft was changed; no violation so far": fact(func(s *statement) bool { return s.lacksRule() && violatedProperties(s) == 0 }),
-		"! Raft changed": fact((*statement).lacksRule),
-		"✗ violated":     fact(func(s *statement) bool { return violatedProperties(s) == 1 }),
-		"✗ %d violated":  fact(func(s *statement) bool { return violatedProperties(s) == s.int(0) }),
-		"! breach":       fact(breached),
+		"! not Raft":    fact((*statement).lacksRule),
+		"✗ violated":    fact(func(s *statement) bool { return violatedProperties(s) == 1 }),
+		"✗ %d violated": fact(func(s *statement) bool { return violatedProperties(s) == s.int(0) }),
+		"! breach":      fact(breached),
 		"! breach of %v": fact(func(s *statement) bool {
 			return breached(s) && slices.ContainsFunc(s.lab.Breaches(s.at), func(b *view.Breach) bool { return b.Obligation == s.args[0] })
 		}),

@@ -360,10 +360,17 @@ func abandonChecks() checks {
 			return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
 				ends := e.Kind == view.Lost || e.Kind == view.Dropped || e.Kind == view.Ignored
 				return ends && e.Subject.(*view.Message).ID == s.int(0)
-			}) || s.refusesStranger() && s.received().ID == s.int(0)
+			}) || (s.refusesStranger() || s.dropsReadSilently()) && s.received().ID == s.int(0)
 		}),
-		"%v ignored it": fact(func(s *statement) bool { return s.inStep(view.Ignored, s.nodeID(0)) != nil || s.refusesStranger() }),
+		"%v ignored it": fact(func(s *statement) bool {
+			return s.inStep(view.Ignored, s.nodeID(0)) != nil || s.refusesStranger() || s.dropsReadSilently()
+		}),
 	}
+}
+
+// dropsReadSilently reports whether the message of the step has no effect on a read, in a lab without Ignored events.
+func (s *statement) dropsReadSilently() bool {
+	return s.lacksRule() && s.received() != nil && !s.passesReadOn(s.received())
 }
 
 // refusesStranger reports whether raft has refused the message of the step, whose sender is not a member. raft 3.7 does that
