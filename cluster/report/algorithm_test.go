@@ -72,7 +72,7 @@ func TestDeviationsAndReasonsFollowTheOutcome(t *testing.T) {
 		{"shorter log", "cluster\nviolate longest-log-wins" + staleN3 + "campaign 3\nsettle", "its log ends at index 5", "deviated"},
 		{"two of five", "cluster nodes=5 prevote=true\nviolate minority-elect\npartition 1,2" + elect, "won term 2 with 2 of 5", "MsgVoteResp from 3"},
 		{"one of five", "cluster nodes=5\nviolate minority-elect\nisolate 1" + elect, "candidate", "deviated"},
-		{"panic", truncates.Replace(algorithmScript(t, rule.AlwaysTruncate)), "; earlier, in step ", "is violated"},
+		{"panic", truncates.Replace(algorithmScript(t, rule.AlwaysTruncate)), "; earlier, in step ", "is violated:"},
 		{"cut WAL", algorithmScript(t, rule.AlwaysTruncate) + "crash 2\nrestart 2\nexpect node(2).last == 5", "cut its log", "stopped"},
 		{"obey", "cluster\nviolate vote-for-any-log\nobey vote-for-any-log" + staleN3 + "campaign 3\nsettle\nwhy leader", "a rule of the algorithm was switched off", "deviated"},
 	} {

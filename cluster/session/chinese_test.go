@@ -47,7 +47,7 @@ func onlyTerms(t *testing.T, text string) {
 		terms = append(terms, strings.Split(f.Name, ".")...)
 	}
 	frametest.OnlyTerms(t, text, append(terms, "break", "empty", "kill", "match", "next", "probe", "replicate", "restore", "storage",
-		"doc", "out", "range", "request", "state")...)
+		"doc", "majority", "out", "panic", "range", "request", "state")...)
 }
 
 func TestHelpIsTranslatedToChinese(t *testing.T) {
