@@ -53,7 +53,7 @@ func (s *Session) checkNewBranch(command, name string) error {
 	switch {
 	case s.find(name) != nil:
 		return say.Errorf("%s: there is a branch %s already; give another name", command, name)
-	case s.limits != nil && len(s.branches) >= s.limits.Branches:
+	case s.limits != nil && s.usersBranches() >= s.limits.Branches:
 		return say.Errorf("%s: there are %d branches, and no more are allowed here; delete-branch deletes one", command, s.limits.Branches)
 	case s.keep > 0 && s.keptSteps() >= maxKeptSteps:
 		return say.Errorf("%s: the branches have more than %d steps, and no more are allowed; delete-branch deletes one", command, maxKeptSteps)
@@ -61,6 +61,16 @@ func (s *Session) checkNewBranch(command, name string) error {
 		return say.Errorf("%s: there are %d branches, and no more are allowed; save those that you need, and start raftviz again", command, maxBranches)
 	}
 	return nil
+}
+
+// usersBranches counts the branches without those of a lesson, which the user can neither change nor delete.
+func (s *Session) usersBranches() (count int) {
+	for _, b := range s.branches {
+		if !b.ofLesson {
+			count++
+		}
+	}
+	return count
 }
 
 // checkReplayable returns an error if a replay of the commands would not make the same steps. The
