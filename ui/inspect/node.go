@@ -118,6 +118,9 @@ func describeConfiguration(f *frame.Frame, item frame.Item) *Description {
 	d := &Description{Title: say.New("the configuration that %v has applied", n.ID), Term: "configuration"}
 	if n.Down() && n.Unknown == 0 {
 		d.Title = say.New("the configuration in the snapshot of %v", n.ID)
+		if n.Disk.Snapshot == 0 && len(n.Config.Voters) > 0 {
+			d.Title = say.New("the first members of %v", n.ID)
+		}
 	}
 	g := fieldsOf("configuration", record.ConfigurationOf(n.Config))
 	if len(n.Config.Voters) > 0 {

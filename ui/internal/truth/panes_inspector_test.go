@@ -122,6 +122,9 @@ func inspectedItemChecks() checks {
 		"%d more":                               fact(func(s *statement) bool { return s.subject().KV.Len() == 12+s.int(0) }),
 		"progress of %v on leader %v":           fact(func(s *statement) bool { return leads(s.node(1)) && progressOf(s.node(1), s.nodeID(0)) != nil }),
 		"the configuration that %v has applied": fact(func(s *statement) bool { return s.node(0).Up }),
+		"the first members of %v": fact(func(s *statement) bool {
+			return !s.node(0).Up && s.node(0).Config.String() == s.step(0).View.Node(s.nodeID(0)).Config.String()
+		}),
 		"the configuration in the snapshot of %v": fact(func(s *statement) bool {
 			return !s.node(0).Up && (s.node(0).Disk.Snapshot > 0 || len(s.node(0).Config.Voters) == 0)
 		}),
