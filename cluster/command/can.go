@@ -2,6 +2,7 @@ package command
 
 import (
 	"regexp"
+	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
@@ -61,13 +62,13 @@ var beforeClause = regexp.MustCompile(`^((?:[^"'\x60]|"(?:\\.|[^"\\])*"|'(?:\\.|
 
 // limitsClause matches the arguments after the conditions. A condition cannot end like this: it has a single = only in
 // a string, a comment, or between "let" and a semicolon.
-var limitsClause = regexp.MustCompile(`(\s+(faults|only|without)=[\w,-]*)+\s*$`)
+var limitsClause = regexp.MustCompile(`(\s+(faults|only|without)=(?:[\w-]|, *)*)+\s*$`)
 
 func readQuestion(rest string, _ *view.View) (_ any, after string, err error) {
 	var q question
 	rest = cutComment(rest, conditionParts)
 	if at := limitsClause.FindStringIndex(rest); at != nil {
-		rest, after = rest[:at[0]], rest[at[0]:]
+		rest, after = rest[:at[0]], strings.ReplaceAll(rest[at[0]:], ", ", ",")
 	}
 	if m := beforeClause.FindStringSubmatch(rest); m != nil {
 		if q.before, err = condition.Compile(m[2]); err != nil {

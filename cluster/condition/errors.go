@@ -34,6 +34,7 @@ func atColumn(column int, message any) error {
 
 var (
 	unknownName  = regexp.MustCompile(`^unknown name (.+)$`)
+	nodeAsName   = regexp.MustCompile(`^unknown name n([1-9])$`)
 	unknownField = regexp.MustCompile(`^type (\S+) has no field (.+)$`)
 	unexpected   = regexp.MustCompile(`^unexpected token \w+\("(.*)"\)`)
 	badArgument  = regexp.MustCompile(`^cannot use (\S+) as argument \(type (\S+)\) to call (\w+) ?$`)
@@ -54,6 +55,9 @@ func rephrase(message string) *say.Text {
 	}
 	if m := unexpected.FindStringSubmatch(message); m != nil {
 		return say.New("unexpected %s", m[1])
+	}
+	if m := nodeAsName.FindStringSubmatch(message); m != nil {
+		return say.New("unknown name %q; write %s for its number, or node(%s) for its fields", "n"+m[1], m[1], m[1])
 	}
 	if m := unknownName.FindStringSubmatch(message); m != nil {
 		return say.New("unknown name %q; names are %s", m[1], Scopes()[0].list())

@@ -117,7 +117,7 @@ func (p *durability) truncated(c *Checker, n *view.Node, was *view.Log, from uin
 	first, more := p.take(indices, func(a ack) bool { return !holds(n.Log, a.entry) && c.quorumLacks(a.entry) })
 	if first.entry != nil {
 		p.lost(c, first, n.ID, 0, c.now.Step, say.New("%v has lost it%s, so a quorum lacks it now", n.ID, more))
-	} else if !c.now.RunsRaft() {
+	} else if n.Up && len(c.deviations) > 0 { // a crash can lose the entries of the bootstrap, which does no harm
 		c.checkCommittedKept(n, was, from)
 	}
 }

@@ -3,11 +3,17 @@ package session
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/condition"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -39,7 +45,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	case answer.Tries == 0:
 		return say.Line(`not found: the condition after "before" holds at this step already`), nil
 	case !answer.Found:
-		return notFound(answer), nil
+		return notFound(answer, q.Wanted, from), nil
 	}
 	way := &Way{From: b.at(), Condition: q.Wanted.String(), Script: answer.Script}
 	way.Linef("yes, with this script from step %d:", b.at())
@@ -56,11 +62,36 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 }
 
 // notFound returns the output of a search that has given up.
-func notFound(answer explore.Answer) say.Sayer {
+func notFound(answer explore.Answer, wanted *condition.Condition, from *view.View) say.Sayer {
 	var l say.Lines
 	l.Linef("not found in %d tries; this is no proof that it is impossible", answer.Tries)
 	l.Paragraph(say.New("Not tried: other settings, further broken rules, and the commands %s.", strings.Join(answer.Untried, ", ")))
+	var broken rule.Set
+	for _, n := range from.Nodes {
+		broken |= n.Broken
+	}
+	for _, r := range broken.Rules() {
+		if r.Settings() != "" {
+			l.Linef("The effect of %v needs: cluster %s", r, r.Settings())
+		}
+	}
+	for _, name := range miscasedNames(wanted.String()) {
+		l.Linef("Upper and lower case matter: did you mean %q?", name)
+	}
 	return &l
+}
+
+// miscasedNames returns the roles and types of messages that a condition quotes only with other capitals.
+func miscasedNames(text string) []string {
+	names := slices.Sorted(maps.Keys(raftpb.MessageType_value))
+	for role := range view.PreCandidate + 1 {
+		names = append(names, role.String())
+	}
+	text = strings.ReplaceAll(text, "'", `"`)
+	return slices.DeleteFunc(names, func(name string) bool {
+		quoted := `"` + name + `"`
+		return strings.Contains(text, quoted) || !strings.Contains(strings.ToLower(text), strings.ToLower(quoted))
+	})
 }
 
 // Ask searches from the shown step. It sets q.Start, q.StartTry and q.Progress. The function that Progress has set gets

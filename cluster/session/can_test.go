@@ -187,3 +187,23 @@ func BenchmarkCan(b *testing.B) {
 		})
 	}
 }
+
+func TestACrashBeforeTheFirstSaveViolatesNothingWithoutARuleOfRaft(t *testing.T) {
+	s := newSession(t, "cluster", "violate fixed-timeout", "crash 2", "crash 3", "settle", "restart 3")
+	if _, err := s.Do("crash 3 power"); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestCanNamesLikelyMistakes(t *testing.T) {
+	for line, want := range map[string]string{
+		`can node(2).role == "Leader" before step > 2`:           `did you mean "leader"?`,
+		`can leader == 2 before step > 2 without=crash, isolate`: "commit-old-term needs: cluster msgsize=0",
+		`can leader == n2`: "write 2 for its number",
+	} {
+		output, err := newSession(t, "cluster", "violate commit-old-term").Do(line)
+		if got := fmt.Sprint(say.English(output), err); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %q", line, got, want)
+		}
+	}
+}

@@ -36,6 +36,9 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 		return nil, err
 	}
 	last, before := b.lastCommand()
+	if len(last) == 0 && len(b.lab.Given().Commands) > 0 {
+		return nil, say.Errorf(`undo: "given" is a part of step 0; a new "given" replaces it`)
+	}
 	if len(last) == 0 {
 		return nil, say.Errorf("undo: no command was run on this branch")
 	}

@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -41,10 +42,14 @@ func readyMessageChecks() checks {
 		n := len(m.Entries)
 		return n > 0 && strings.HasSuffix(s.text(0), fmt.Sprintf("%d/%d", m.Entries[n-1].Term, m.Entries[n-1].Index))
 	})
+	oneEntry := fact(func(s *statement) bool {
+		_, isOfALoss := s.args[0].(*say.Text) // the speaker "ready: crash" checks this text with the same format
+		return isOfALoss || endsSpan.holds(s)
+	})
 	return checks{
 		"granted": vote(false), "refused": vote(true), "rejected": rejects,
 		"with entries": appends(true), "entries": appends(true), "no entries": appends(false),
-		"only commit %d": commits, "commit %d": commits, "entry %s": endsSpan, "entries %s": endsSpan,
+		"only commit %d": commits, "commit %d": commits, "entry %s": oneEntry, "entries %s": endsSpan,
 		"up to %d": boxHasMessage(func(s *statement, m *view.Message) bool {
 			return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == s.number(0)
 		}),
