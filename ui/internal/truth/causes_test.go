@@ -174,7 +174,7 @@ func causeCallChecks() checks {
 		"ApplyConfChange of entry %d/%d": ofCall(func(s *statement, c calledIn) bool {
 			return hasEvent(c.Step, func(e *view.Event) bool { return e.Kind == view.ConfigChanged && e.Index == s.number(1) })
 		}),
-		"this is the last of %d calls that can be the cause": fact(func(s *statement) bool { return s.after("%s for Ready #%d") != nil }),
+		"this is the last of %d calls that can be the cause": fact(func(s *statement) bool { return s.after("%s for Ready #%d", "ApplyConfChange of entry %d/%d") != nil }),
 	}
 }
 

@@ -50,11 +50,11 @@ func offerChecks() checks {
 		"no node leads":                fact(func(s *statement) bool { return !slices.ContainsFunc(s.v.Nodes, leads) }),
 		"%v is near its limit of entries": fact(func(s *statement) bool {
 			n := s.node(0)
-			return s.lab.Settings().Uncommitted > 0 && (n.Applied < n.Log.Last() || isUnfinished(n))
+			return s.lab.Settings().Uncommitted > 0 && (min(n.Applied, n.Commit) < n.Log.Last() || isUnfinished(n))
 		}),
 		"%v must first finish entry %d": fact(func(s *statement) bool {
 			n := s.node(0)
-			return n.PendingConfIndex == s.number(1) && s.number(1) <= n.Log.Last() && (n.Applied < s.number(1) || isUnfinished(n))
+			return n.PendingConfIndex == s.number(1) && s.number(1) <= n.Log.Last() && (min(n.Applied, n.Commit) < s.number(1) || isUnfinished(n))
 		}),
 		"%v first needs a new entry": ofNode(func(n *view.Node) bool { return leads(n) && n.PendingConfIndex > n.Log.Last() }),
 		"the MemoryStorage of %v lacks entry %d": prediction(func(s *statement) bool {

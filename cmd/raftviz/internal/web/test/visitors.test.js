@@ -106,7 +106,7 @@ test("taps solve a task on a phone, and change the view", async () => {
   await shows(page, /have two leaders[^]*0 moves/);
   await page.getByRole("button", { name: "lesson" }).waitFor();
   await isAccessible(page);
-  await choose(/^n1 ?$/, /═ n1 ═/);
+  await choose(/^▸?n1 ?$/, /═ n1 ═/);
   await choose(/faults …/, /═ faults ═/);
   await choose(/partition the network/, /○ n1/);
   await choose(/○ n1/, /✓ n1/);
@@ -205,7 +205,7 @@ test("the keyboard reaches the buttons, and a screen reader gets the texts", asy
   await page.keyboard.press("Tab");
   assert.equal(await focused(page), "TEXTAREA");
   assert.ok(await page.getByText("Esc, then Tab").isVisible());
-  for (const key of ["Escape", "Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  for (const key of ["Escape", "Tab", "Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await shows(page, /paused/);
   assert.equal(await focused(page), "step");
   await page.locator(".xterm-helper-textarea").focus();
