@@ -133,8 +133,9 @@ func legendOf(f *frame.Frame) []legendSign {
 // drawnSigns returns the signs of the legend that the picture has.
 func (p *picture) drawnSigns() (signs []legendSign) {
 	var drawn []rune
-	for _, cell := range p.cells {
-		if cell.empty() {
+	for i, cell := range p.cells {
+		continuesLine := i > 0 && cell == p.cells[i-1]
+		if continuesLine || cell.empty() {
 			continue
 		}
 		if r := cmp.Or(cell.r, lineRunes[cell.sides]); !slices.Contains(drawn, r) {

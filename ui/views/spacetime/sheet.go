@@ -92,15 +92,26 @@ func (s *sheet) writeText(x, y int, style grid.Style, words string) int {
 // show copies the sheet to the screen.
 func (s *sheet) show(c grid.Canvas) {
 	for y := range s.h {
-		for x, cell := range s.cells[y*s.w : (y+1)*s.w] {
+		row := s.cells[y*s.w : (y+1)*s.w]
+		for x := 0; x < len(row); {
+			cell, count := row[x], equalAtStart(row[x:])
 			switch {
 			case cell.r < 0:
 				c.Text(x, y, cell.style, s.signs[^cell.r])
 			case !cell.empty():
-				c.Repeat(x, y, 1, cell.style, cmp.Or(cell.r, lineRunes[cell.sides]))
+				c.Repeat(x, y, count, cell.style, cmp.Or(cell.r, lineRunes[cell.sides]))
 			}
+			x += count
 		}
 	}
+}
+
+// equalAtStart returns the number of cells up to the first one that differs.
+func equalAtStart(cells []cell) (count int) {
+	for count < len(cells) && cells[count] == cells[0] {
+		count++
+	}
+	return count
 }
 
 // blank reports whether the cells of a row from column x up to, but not including, end are empty.
