@@ -1,0 +1,37 @@
+package grade
+
+import "strings"
+
+// TaskID names a task in several ways, so that it can be found after its lesson was edited or translated. Each field
+// can be zero in a file that a student has written.
+type TaskID struct {
+	Lesson string
+	// Number counts the tasks of the lesson, from 1. Title is that of the task's step.
+	Number int
+	Title  string
+	// Setup is a checksum of the commands before the task, and Goal one of its limits and checks. Both are hexadecimal.
+	Setup, Goal string
+}
+
+// Likeness says how well the identity from a file fits a task. The best task has the highest result, and 0 means that
+// the file is for another task.
+func (id TaskID) Likeness(task TaskID) (likeness int) {
+	lesson := id.Lesson == "" || strings.EqualFold(oneLine(id.Lesson), oneLine(task.Lesson))
+	number, title := id.Number == task.Number, id.Title == task.Title
+	setup, goal := id.Setup == task.Setup, id.Goal == task.Goal
+
+	unchanged := setup && goal // also if the lesson's file has another name now
+	edited := goal || title || setup && number
+	namedByHand := id.Goal == "" && (number || id.Number == 0)
+	if fits := unchanged || lesson && (edited || namedByHand); !fits {
+		return 0
+	}
+	// Each sign outweighs all later ones.
+	for _, sign := range []bool{unchanged, lesson, title && setup, goal, title, setup, number} {
+		likeness *= 2
+		if sign {
+			likeness++
+		}
+	}
+	return likeness
+}

@@ -1,0 +1,64 @@
+package walkthrough
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/grade"
+	"raftviz/cluster/script"
+)
+
+// TaskID returns the identity of the task of a step. Do not compare two of them: use FindTask.
+func (l *Lesson) TaskID(step int) grade.TaskID {
+	var acts []string
+	for _, line := range l.setupOf(step) {
+		if c := line.Command; c.Spec.Run != nil || c.StartsCluster() || c.Spec.Does(command.GivesState) {
+			acts = append(acts, c.String())
+		}
+	}
+	return grade.TaskID{
+		Lesson: cmp.Or(l.sharedAs, l.Name),
+		Number: slices.Index(l.Tasks(), step) + 1,
+		Title:  strings.Join(strings.Fields(l.Steps[step].Title), " "),
+		Setup:  checksum(acts),
+		Goal:   checksum(l.Steps[step].Task.Goal()),
+	}
+}
+
+func checksum(lines []string) string {
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(strings.Join(lines, "\n"))))
+}
+
+// setupOf returns the commands that lead to the task of a step. The first one starts its cluster.
+func (l *Lesson) setupOf(step int) []script.Line {
+	lines := []script.Line{l.Cluster}
+	for i := range step + 1 {
+		next := l.Steps[i].Lines
+		if i == step {
+			next, _ = l.Steps[i].Begins()
+		}
+		if len(next) > 0 && next[0].Command.StartsCluster() {
+			lines = nil
+		}
+		lines = append(lines, next...)
+	}
+	return lines
+}
+
+// FindTask returns the step of the task that an identity means. The lesson can have been edited since then.
+func (l *Lesson) FindTask(id grade.TaskID) (step int, ok bool) {
+	if id.Number == 0 && id.Goal == "" {
+		return 0, false
+	}
+	best := 0
+	for _, candidate := range l.Tasks() {
+		if likeness := id.Likeness(l.TaskID(candidate)); likeness > best {
+			step, best = candidate, likeness
+		}
+	}
+	return step, best > 0
+}
