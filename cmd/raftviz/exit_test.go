@@ -27,6 +27,15 @@ func hasFile(dir string) (found bool) {
 	return found
 }
 
+// hasBegun reports whether a command has made what it must remove from the temporary directory.
+func hasBegun(line, tmp string) bool {
+	if strings.HasPrefix(line, "explore") { // its clusters are in memory, so it only has the directory of the process
+		entries, _ := os.ReadDir(tmp)
+		return len(entries) > 0
+	}
+	return hasFile(tmp)
+}
+
 func TestEachSubcommandEndsAndCleansUpAtEachSignal(t *testing.T) {
 	t.Parallel()
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP) // so that the children do not ignore it, even below nohup
@@ -57,7 +66,7 @@ func TestEachSubcommandEndsAndCleansUpAtEachSignal(t *testing.T) {
 					t.Fatal(err)
 				}
 				go func() { _, _ = io.WriteString(stdin, strings.Repeat("a line of a log\n", 100_000)) }()
-				for !hasFile(tmp) && ctx.Err() == nil {
+				for !hasBegun(line, tmp) && ctx.Err() == nil {
 					time.Sleep(time.Millisecond)
 				}
 				_ = c.Process.Signal(signal)
