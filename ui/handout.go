@@ -57,15 +57,15 @@ type handoutStep struct {
 	Right int
 	// Commands are those of walkthrough.Step.Acts. A worksheet has only those that its question is about.
 	Commands []string
-	// Picture is an SVG.
-	Picture template.HTML
+	// Picture is an SVG. A question of a worksheet has Beginning instead: the screen on which it is asked.
+	Picture, Beginning template.HTML
 }
 
 // handout returns a lesson as an HTML page that loads nothing, for the screen and for paper. pictures and right are
 // those of Picture.drawLesson.
 //
 // Without answers, the page has the lesson up to the first question or task. After that, it has only these, their
-// commands and the texts before them, because everything else could tell an answer.
+// commands, and the texts and the screens before them, because everything else could tell an answer.
 func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
 	var steps []handoutStep
 	questions := 0
@@ -86,6 +86,7 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 			continue
 		default:
 			step.Title, step.Right, step.Commands = "", -1, s.ActsAfterSetup()
+			step.Beginning = template.HTML(pictures[i])
 		}
 		steps = append(steps, step)
 	}

@@ -61,8 +61,8 @@ func TestWorksheetHasNoAnswers(t *testing.T) {
 		for first < len(l.Steps) && l.Steps[first].Question == nil && l.Steps[first].Task == nil {
 			first++
 		}
-		if got := strings.Count(without, "<figure>"); got != first+len(l.Tasks()) {
-			t.Errorf("%s: the worksheet has %d pictures; only the %d before the first question, and the beginnings of tasks, tell no answer", l.Name, got, first)
+		if got := strings.Count(without, "<figure>"); got != first+l.Questions()+len(l.Tasks()) {
+			t.Errorf("%s: the worksheet has %d pictures; only the %d before the first question, and the beginnings of questions and tasks, tell no answer", l.Name, got, first)
 		}
 		for _, s := range l.Steps[first:] {
 			told := s.After
@@ -82,6 +82,30 @@ func TestWorksheetHasNoAnswers(t *testing.T) {
 					t.Errorf("%s: the worksheet has the text %q", l.Name, text)
 				}
 			}
+		}
+	}
+}
+
+func TestWorksheetShowsTheLogsThatAQuestionIsAbout(t *testing.T) {
+	t.Parallel()
+	const (
+		front    = "+++\ntitle = \"Logs\"\nlang = \"en\"\nminutes = 1\n+++\n## A\n"
+		question = "```question\nCan n1 win?\n- yes :: leader == 1\n- no :: leader == 0\n```\n"
+		given    = "```raft view=logs\ncluster nodes=3\ngiven 1 log=1,77 term=77\ngiven 2 log=1,55,55 term=77\ngiven 3 log=1,77 term=77\n"
+		election = "campaign 1\nsettle\n```\n"
+	)
+	for place, text := range map[string]string{
+		"its own step":            question + given + "---\n" + election,
+		"a step that is left out": question + "```raft\nsettle\n```\n## B\nLook.\n" + given + "```\n## C\n" + question + "```raft\n" + election,
+	} {
+		l, err := walkthrough.Parse("logs.md", front+text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		page := export(t, l, false)
+		shown := regexp.MustCompile(`(?s)<style.*?</style>|<[^>]*>`).ReplaceAllString(page, " ")
+		if !strings.Contains(shown, "55") || strings.Contains(shown, "78") {
+			t.Errorf("with logs from %s, the worksheet must show term 55, and not the election of term 78:\n%s", place, shown)
 		}
 	}
 }

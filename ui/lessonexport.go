@@ -63,7 +63,7 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 }
 
 // drawLesson returns a picture of the panes after each step, and the index of the right option of each step's question.
-// Without answers, the picture of a task shows its beginning.
+// Without answers, the picture of a question or a task shows its beginning.
 func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, right []int, err error) {
 	h, err := p.startLesson(l)
 	if err != nil {
@@ -76,7 +76,7 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 		if len(h.lesson.walk.Done) <= i {
 			return nil, nil, errors.New(h.status.Note)
 		}
-		if l.Steps[i].Task != nil && !answers {
+		if asks := l.Steps[i].Task != nil || l.Steps[i].Question != nil; asks && !answers {
 			h.lesson.walkTo(h.Model, walk.Position{Step: i})
 		}
 		if !withText {
