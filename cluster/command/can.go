@@ -16,7 +16,7 @@ var canSpec = &Spec{
 		{Name: questionUsage, Type: aQuestion},
 		{Key: "faults", Name: "COUNT", Type: orElse(MaxFaults, number(0, MaxFaults)), Optional: true, Doc: "how many faults the script may cause"},
 		{Key: "only", Name: "put,crash", Type: actingCommands, Optional: true, Doc: "the only commands that the script may use, besides those that run the schedule"},
-		{Key: "without", Name: "heal,restart", Type: actingCommands, Optional: true, Doc: "commands that the script may not use"},
+		{Key: "without", Name: "heal,restart", Type: forbiddenMoves, Optional: true, Doc: "commands that the script may not use"},
 	},
 	Summary: "search with the real nodes for a way to make a condition true",
 	Help: `"can" tries elections, requests, faults, snapshots and changes of members from the shown step. A try ends when the ` +

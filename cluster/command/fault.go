@@ -23,6 +23,22 @@ func (c Command) IsFault() bool {
 	if c.Spec == nil {
 		return false
 	}
-	hasFaultFlag := slices.ContainsFunc(c.Spec.Params, func(p Param) bool { return p.fault && c.Args.Bool(p.key()) })
-	return c.Spec.Fault || hasFaultFlag
+	return c.Spec.Fault || c.faultWord() != ""
+}
+
+// faultWord returns the word that makes the command a fault, such as "alone". It returns "" if there is none.
+func (c Command) faultWord() string {
+	for _, p := range c.Spec.Params {
+		if p.fault && c.Args.Bool(p.key()) {
+			return p.key()
+		}
+	}
+	return ""
+}
+
+// isFaultWord reports whether a word makes some command a fault.
+func isFaultWord(word string) bool {
+	return slices.ContainsFunc(specs, func(s *Spec) bool {
+		return slices.ContainsFunc(s.Params, func(p Param) bool { return p.fault && p.key() == word })
+	})
 }

@@ -33,20 +33,31 @@ var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raft
 	func(names []string) string { return strings.Join(names, ",") },
 ).withCandidates(func(*view.View) []string { return behaviours() })
 
-// actingCommands is a list of commands that change the cluster.
-var actingCommands = oneWord(say.Word("commands that change the cluster, separated by commas"), []string(nil),
-	func(word string) (names []string, _ error) {
+// actingCommands is a list of commands that change the cluster. forbiddenMoves can also have the words that make a command
+// a fault, such as "alone".
+var (
+	actingCommands = commandList(func(string) bool { return false })
+	forbiddenMoves = commandList(isFaultWord)
+)
+
+// commandList returns the type of a list of commands that change the cluster, and of further words.
+func commandList(isFurther func(word string) bool) *Type {
+	parse := func(word string) (names []string, _ error) {
 		for name := range strings.SplitSeq(word, ",") {
-			spec := Find(name)
-			if spec == nil || spec.Run == nil {
+			switch spec := Find(name); {
+			case spec != nil && spec.Run != nil:
+				names = append(names, spec.Name)
+			case isFurther(name):
+				names = append(names, name)
+			default:
 				return nil, say.Errorf("has %q, which is no command that changes the cluster", name)
 			}
-			names = append(names, spec.Name)
 		}
 		return names, nil
-	},
-	func(names []string) string { return strings.Join(names, ",") },
-)
+	}
+	write := func(names []string) string { return strings.Join(names, ",") }
+	return oneWord(say.Word("commands that change the cluster, separated by commas"), []string(nil), parse, write)
+}
 
 // Different returns the names of the arguments that have another value in the command d. Both must have the same Spec.
 func (c Command) Different(d Command) (names []string) {
