@@ -323,7 +323,12 @@ func (m *Model) fail(out outcome, left int) {
 		s.Note = m.joined(s.Note, m.Plural(left, "1 line of the script did not run", "%d lines of the script did not run"))
 	}
 	m.status = s
-	if more != "" || m.cutsStatus() {
+	violated, isViolation := errors.AsType[*cluster.Violated](out.Err)
+	switch {
+	case more == "" && !m.cutsStatus():
+	case isViolation && m.mode.awaitsMove(m): // a dialog would hide whether it has solved the task
+		m.status.Note = m.F("%v is violated; the command check says how", violated.Property)
+	default:
 		m.overlay = textPager(out.Line, text)
 	}
 }

@@ -49,8 +49,9 @@ type handoutStep struct {
 	// Number counts the questions and tasks. It is 0 if the step has none.
 	Number   int
 	Question *walkthrough.Question
-	// Task has these Limits in words. Solution is nil in a handout without answers.
+	// Task has these Parts and Limits in words. Solution is nil in a handout without answers.
 	Task            *walkthrough.Task
+	Parts           []string
 	Limits          string
 	Setup, Solution []string
 	// Right is the index of the right option. It is -1 in a handout without answers.
@@ -103,6 +104,9 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 // handoutTask returns a step with a task, without its number and its picture.
 func handoutTask(in lang.Language, s *walkthrough.Step, answers bool) handoutStep {
 	step := handoutStep{Title: s.Title, Before: s.Before, Task: s.Task, Limits: strings.Join(lesson.Limits(in, s.Task, 0), " · ")}
+	for _, part := range s.Task.Parts() {
+		step.Parts = append(step.Parts, in.Say(part))
+	}
 	all, solution := s.Acts(), s.ActsAfterSetup()
 	step.Setup = all[:len(all)-len(solution)]
 	if answers {

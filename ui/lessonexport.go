@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/ui/internal/walk"
+	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
 
@@ -59,7 +60,7 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 			return err
 		}
 	}
-	return disk.WriteOutput(text, []byte(l.Handout(right, picture)), inputs...)
+	return disk.WriteOutput(text, []byte(l.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, right, picture)), inputs...)
 }
 
 // drawLesson returns a picture of the panes after each step, and the index of the right option of each step's question.

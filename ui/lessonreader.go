@@ -140,7 +140,7 @@ func (r *reader) openCommands(m *Model) {
 		lines = commandsOf(s.Lines)
 	}
 	if s.Task != nil && !r.walk.Ran {
-		lines = taskLines(r.walk)
+		lines = slices.Concat(lesson.Goal(m.Language, s.Task, r.walk.Attempt.Held), []string{""}, taskLines(r.walk))
 	}
 	m.overlay = textPager(s.Title, strings.Join(lines, "\n"))
 }

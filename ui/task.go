@@ -39,7 +39,7 @@ func (l *lessonMode) enterTask(m *Model, p walk.Position, then func()) {
 	}
 	task := w.Lesson.Steps[p.Step].Task
 	entered := func(out outcome) {
-		w.Attempt.Standing = m.state.Task
+		w.Attempt.Standing, w.Attempt.Held = m.state.Task, m.state.Held
 		if out.Err != nil {
 			m.fail(out, 0)
 		}
@@ -63,6 +63,7 @@ func (l *lessonMode) noteMoves(m *Model) {
 	}
 	a, now := &l.walk.Attempt, m.state.Task
 	before := a.Standing
+	a.Held = m.state.Held
 	if now != before || m.here() != l.searchedAt {
 		a.Searched, a.Move = false, ""
 	}

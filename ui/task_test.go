@@ -110,7 +110,7 @@ func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
 		"isolate 1; undo; crash 1; redo":                  "nothing was undone",
 		"undo":                                            "no command of your own",
 		"back; campaign 2":                                "the task begins at step",
-		"crash 3; restart 3; campaign 2; settle":          "must hold at every step: node(3).up",
+		"crash 3; restart 3; campaign 2; settle":          "must hold at every step: n3 is up",
 		"fork; campaign 2; settle":                        elsewhere,
 		"fork; load " + file:                              elsewhere,
 		"branch main; goto newest":                        elsewhere,

@@ -26,9 +26,6 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 				s.shows("0 moves", "I hint")
 				s.press(strings.Repeat("I", len(w.Task().Hints)+2*w.Task().Moves()))
 				s.shows("Solved in")
-				if s.m.overlay != nil { // the report of the wanted violation
-					s.press("esc")
-				}
 				s.press("X")
 			}
 			if solved := progress.Solved(l); solved != len(l.Tasks()) {

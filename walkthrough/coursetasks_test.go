@@ -3,6 +3,7 @@ package walkthrough
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -83,6 +84,16 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 					}
 				}
 			})
+		}
+	}
+}
+
+func TestEachCheckOfTheCourseHasWords(t *testing.T) {
+	for _, l := range slices.Concat(Own("en").All(), Own("zh").All()) {
+		for _, i := range l.Tasks() {
+			if task := l.Steps[i].Task; slices.Contains(slices.Concat(task.CheckWords, task.AlwaysWords), "") {
+				t.Errorf("%s:%d: a check has no comment above it", l.File, task.Line)
+			}
 		}
 	}
 }

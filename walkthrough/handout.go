@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 )
 
@@ -11,6 +12,11 @@ import (
 // program. right has an element for each step: the index of the right option, or any number if the step has no
 // question. picture returns the file name of the picture for a step, where 0 is the first step.
 func (l *Lesson) Handout(right []int, picture func(step int) string) string {
+	return l.HandoutIn(say.Printer{}, right, picture)
+}
+
+// HandoutIn is Handout with a language for the sentences that the lesson itself does not have.
+func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n", escapes.Replace(l.Title))
 	for i := range l.Steps {
@@ -24,7 +30,7 @@ func (l *Lesson) Handout(right []int, picture func(step int) string) string {
 			}
 		}
 		if s.Task != nil {
-			writeTask(&b, s)
+			writeTask(&b, in, s)
 		} else {
 			writeLines(&b, s.Lines)
 		}
@@ -39,9 +45,13 @@ func (l *Lesson) Handout(right []int, picture func(step int) string) string {
 }
 
 // writeTask writes the setup of a step, its task with the hints, and the solution.
-func writeTask(b *strings.Builder, s *Step) {
+func writeTask(b *strings.Builder, in say.Printer, s *Step) {
 	writeLines(b, s.Lines[:s.setup])
-	fmt.Fprintf(b, "\n**?** %s\n\n```\n%s\n```\n", markdown(s.Task.Text), strings.Join(s.Task.Goal(), "\n"))
+	fmt.Fprintf(b, "\n**?** %s\n\n", markdown(s.Task.Text))
+	for _, part := range s.Task.Parts() {
+		fmt.Fprintf(b, "- [ ] %s\n", escapes.Replace(in.Say(part)))
+	}
+	fmt.Fprintf(b, "\n```\n%s\n```\n", strings.Join(s.Task.Goal(), "\n"))
 	for _, hint := range s.Task.Hints {
 		fmt.Fprintf(b, "\n> %s\n", markdown(hint))
 	}

@@ -126,9 +126,10 @@ func (p *parser) limits(source string, line int) {
 // checksAndHints reads the lines between "student" and "solution:". A hint goes on in indented lines.
 func (p *parser) checksAndHints(lines []string, first int) {
 	indent := func(s string) int { return len(s) - len(strings.TrimLeft(s, " \t")) }
+	afterHint := 0
 	for i := 0; i < len(lines); i++ {
 		if !hintLine.MatchString(lines[i]) {
-			p.taskCheck(lines[i], first+i)
+			p.taskCheck(lines[i], lines[afterHint:i], first+i)
 			continue
 		}
 		begin, hint := i, []string{hintLine.ReplaceAllString(lines[i], "")}
@@ -136,14 +137,16 @@ func (p *parser) checksAndHints(lines []string, first int) {
 			hint = append(hint, lines[i+1])
 		}
 		p.step.Task.Hints = append(p.step.Task.Hints, p.taskText(hint, first+begin))
+		afterHint = i + 1
 	}
 }
 
-func (p *parser) taskCheck(source string, line int) {
+// taskCheck reads a check, and its words from the lines above it.
+func (p *parser) taskCheck(source string, above []string, line int) {
 	t := p.step.Task
-	list := &t.Checks
+	list, described := &t.Checks, &t.CheckWords
 	if words := strings.Fields(source); len(words) > 0 && words[0] == "always" {
-		source, list = strings.Replace(source, "always", "expect", 1), &t.Always
+		source, list, described = strings.Replace(source, "always", "expect", 1), &t.Always, &t.AlwaysWords
 	}
 	switch c, err := p.lines.Parse(source); {
 	case c.Spec == nil:
@@ -152,6 +155,7 @@ func (p *parser) taskCheck(source string, line int) {
 		p.wrong(line, say.Errorf(`%s: this is no check of a task; write the setup into a block "raft" above the task`, c.Spec.Name))
 	default:
 		*list = append(*list, c)
+		*described = append(*described, grade.WordsAbove(above))
 	}
 }
 

@@ -42,7 +42,7 @@ func (a *Attempt) NextMove() (string, error) {
 
 // judgeOfTry returns a judge that goes on from a copy of p.
 func (p progress) judgeOfTry() explore.Judge {
-	p.checks = slices.Clone(p.checks)
+	p.checks, p.changes = slices.Clone(p.checks), slices.Clone(p.changes)
 	return func(lab *cluster.Lab, step int) (isReached, isMissed bool, err error) {
 		err = p.see(lab, step)
 		return p.reached(), p.broken != "", err

@@ -1,7 +1,9 @@
 package grade
 
 import (
+	"cmp"
 	"math"
+	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
@@ -20,6 +22,13 @@ type progress struct {
 	broken    string
 	// missing is the first check that has failed at the last step.
 	missing command.Command
+	// changes has each step at which other parts hold than before.
+	changes []change
+}
+
+type change struct {
+	step int
+	held Held
 }
 
 // check is a check of a Task.
@@ -42,6 +51,9 @@ func (p *progress) forgetAfter(step int) {
 	if p.decidedAt > step {
 		p.decidedAt, p.broken = never, ""
 	}
+	for len(p.changes) > 0 && p.changes[len(p.changes)-1].step > step {
+		p.changes = p.changes[:len(p.changes)-1]
+	}
 	for i := range p.checks {
 		if p.checks[i].heldAt > step {
 			p.checks[i].heldAt = never
@@ -49,32 +61,67 @@ func (p *progress) forgetAfter(step int) {
 	}
 }
 
-// see judges a step, which replaces all steps from its number on.
+// heldAt returns the parts that held at a step. Before the first step, no part of always is broken.
+func (p *progress) heldAt(step int) Held {
+	for _, c := range slices.Backward(p.changes) {
+		if c.step <= step {
+			return c.held
+		}
+	}
+	return ^Held(0) << len(p.checks)
+}
+
+// see judges a step, which replaces all steps from its number on. It goes on after a broken condition, so that the student
+// still sees which parts hold.
 func (p *progress) see(lab *cluster.Lab, step int) error {
 	p.forgetAfter(step - 1)
-	if p.decidedAt != never {
+	if p.reached() {
 		return nil
 	}
-	for _, c := range p.always {
-		if holds, err := c.holds(lab, step); !holds {
+	kept, err := p.seeAlways(lab, step)
+	met, checkErr := p.seeChecks(lab, step)
+	if held := kept | met; held != p.heldAt(step) {
+		p.changes = append(p.changes, change{step, held})
+	}
+	return cmp.Or(err, checkErr)
+}
+
+// seeAlways returns the parts of always that have held up to the step.
+func (p *progress) seeAlways(lab *cluster.Lab, step int) (kept Held, err error) {
+	before := p.heldAt(step - 1)
+	for i, c := range p.always {
+		part := len(p.checks) + i
+		if p.broken != "" && !before.Has(part) {
+			continue
+		}
+		holds, failed := c.holds(lab, step)
+		err = cmp.Or(err, failed)
+		if holds {
+			kept |= 1 << part
+		} else if p.broken == "" {
 			p.decidedAt, p.broken = step, c.Condition().String()
-			return err
 		}
 	}
+	return kept, err
+}
+
+// seeChecks returns the checks that hold at the step. In an ordered task, none counts after one that fails.
+func (p *progress) seeChecks(lab *cluster.Lab, step int) (met Held, err error) {
 	all := true
 	for i := 0; i < len(p.checks) && (all || !p.ordered); i++ {
-		holds, err := p.checks[i].see(lab, step)
-		if err != nil {
-			return err
-		}
-		if all && !holds {
+		switch holds, err := p.checks[i].see(lab, step); {
+		case err != nil:
+			return met, err
+		case holds:
+			met |= 1 << i
+		case all:
 			all, p.missing = false, p.checks[i].Command
 		}
 	}
-	if all {
+	if all && p.broken == "" {
 		p.decidedAt = step
 	}
-	return nil
+	return met, nil
 }
 
 // see reports whether the check holds at the next step.

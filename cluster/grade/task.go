@@ -19,6 +19,8 @@ type Task struct {
 	Always []command.Command
 	// Solution is one way to the goal.
 	Solution []script.Line
+	// CheckWords and AlwaysWords have the author's words for each of Checks and Always, "" for none. They can be nil.
+	CheckWords, AlwaysWords []string
 }
 
 // Moves returns the number of moves in the solution.

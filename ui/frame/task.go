@@ -12,6 +12,8 @@ type Attempt struct {
 	Move     string
 	// Student is the number of the student whose moves a presenter has repeated, 0 for none.
 	Student int
+	// Held has the parts of the goal that hold at the shown step.
+	Held grade.Held
 }
 
 // Task is what the screen shows of a task, besides its text.

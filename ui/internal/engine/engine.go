@@ -185,6 +185,7 @@ func (e *Engine) outcome() Outcome {
 	s.CanUndo = e.driver.CanUndo()
 	if e.attempt != nil {
 		s.Task = e.attempt.Standing()
+		s.Held = e.attempt.Held()
 	}
 	if live := lab.Live(); live != nil {
 		s.Paused, s.Halt = live.Paused()

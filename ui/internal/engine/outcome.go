@@ -37,6 +37,8 @@ type State struct {
 	CanUndo bool
 	// Task is the standing of the last attempt, zero for none: see Engine.BeginTask.
 	Task grade.Standing
+	// Held has the parts of its goal that hold at the shown step.
+	Held grade.Held
 	// Paused is set while the cluster makes no steps by itself. Halt is the reason if the cluster
 	// has paused itself, else nil.
 	Paused bool

@@ -24,8 +24,12 @@ func (p *page) task() {
 	case p.Ran || p.Solves:
 		p.script(p.T("solution:"), p.Step.ActsAfterSetup())
 	case p.Task.Reached:
+		if p.loose {
+			p.goal()
+		}
 		p.solved()
 	default:
+		p.goal()
 		p.standing()
 		p.hints()
 	}
@@ -75,9 +79,6 @@ func (p *page) moves(count int) string { return p.Plural(count, "1 move", "%d mo
 func (p *page) standing() {
 	limits := strings.Join(Limits(p.Language, p.Step.Task, p.Task.Faults), " · ")
 	p.wrap("  ", paint.Plain(p.moves(p.Task.Moves)+" · "+limits))
-	if p.Task.Broken != "" {
-		p.wrap("✗ ", paint.In(paint.Warn, p.F("Take a move back. This must hold at every step: %s", p.Task.Broken)))
-	}
 }
 
 func (p *page) solved() {
