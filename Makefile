@@ -141,6 +141,7 @@ bench:
 	go test ./ui $(BENCH) KeyToFrame/pty -benchtime 200x
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x
 	go test ./cmd/raftviz/internal/loopcheck $(BENCH) Verdict -benchtime 1x
+	go test ./cmd/raftviz $(BENCH) Grade -benchtime 1x
 	go test ./classroom $(BENCH) Followers -benchtime 40x
 	go test ./classroom $(BENCH) Presenter -benchtime 400x -count 3
 	go test ./cluster/evidence/logs $(BENCH) Read -benchtime 2x

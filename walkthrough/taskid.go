@@ -62,3 +62,12 @@ func (l *Lesson) FindTask(id grade.TaskID) (step int, ok bool) {
 	}
 	return step, best > 0
 }
+
+// Assignments returns the tasks of the lesson for raftviz grade.
+func (l *Lesson) Assignments() (all grade.Assignments) {
+	for _, step := range l.Tasks() {
+		setup := &script.Script{Name: l.File, Lines: l.setupOf(step)}
+		all = append(all, grade.Assignment{ID: l.TaskID(step), Task: &l.Steps[step].Task.Task, Setup: setup})
+	}
+	return all
+}

@@ -8,6 +8,7 @@
 package grade
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -82,6 +83,25 @@ func Open(path string) (*Goal, error) {
 		return nil, say.Errorf("%s: has no check; a goal needs a line such as expect, happened or violated after the student's commands", name)
 	}
 	return g, nil
+}
+
+// Checks returns the text, or else the command, of each check that has points.
+func (g *Goal) Checks() []string {
+	return say.Each(g.scored(), func(t graded) string { return cmp.Or(t.text, t.Command.String()) })
+}
+
+// Points returns the points that a result has for each of Checks.
+func (g *Goal) Points(r Result) []int {
+	return say.Each(g.scored(), func(t graded) int {
+		if r.Points == 0 || slices.ContainsFunc(r.Missing, func(m Missing) bool { return m.Line == t.Number }) {
+			return 0
+		}
+		return t.points
+	})
+}
+
+func (g *Goal) scored() []graded {
+	return slices.DeleteFunc(slices.Clone(g.after), func(t graded) bool { return t.points == 0 })
 }
 
 func isStudent(l script.Line) bool { return l.Command.Spec.Does(command.MarksStudent) }

@@ -45,7 +45,10 @@ func (h Header) String() string {
 // Above returns a saved session with this header instead of its own.
 func (h Header) Above(saved string) string { return session.WithHeader(saved, h.String()) }
 
-var headerLine = regexp.MustCompile(`^# ?(\w+) ?[:：] ?(.*)$`)
+var (
+	checksums  = regexp.MustCompile(`^([0-9a-f]{8})-([0-9a-f]{8})$`)
+	headerLine = regexp.MustCompile(`^# ?(\w+) ?[:：] ?(.*)$`)
+)
 
 // ParseHeader reads the comments above the first command of a script. It ignores those that it does not know.
 func ParseHeader(text string) (h Header) {
@@ -72,8 +75,8 @@ func (h *Header) set(name, value string) {
 	case "title":
 		h.Task.Title = value
 	case "id":
-		if setup, goal, ok := strings.Cut(value, "-"); ok {
-			h.Task.Setup, h.Task.Goal = setup, goal
+		if m := checksums.FindStringSubmatch(value); m != nil {
+			h.Task.Setup, h.Task.Goal = m[1], m[2]
 		}
 	case "student":
 		h.Student = value

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
@@ -17,7 +16,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
-	"raftviz/cluster/view"
 )
 
 // MaxBytes is the maximum size of a student's file.
@@ -36,6 +34,22 @@ type Result struct {
 	Missing []Missing `json:"missing"`
 	// Error says why the student's commands did not run, or where they stopped.
 	Error string `json:"error,omitempty"`
+
+	// The other fields are only set for lessons.
+
+	// Student is the name of the file's row in the table.
+	Student string `json:"student,omitempty"`
+	// Lesson, Task and Title are those of TaskID. They are zero if the file belongs to no task.
+	Lesson string `json:"lesson,omitempty"`
+	Task   int    `json:"task,omitempty"`
+	Title  string `json:"title,omitempty"`
+	// Moves is the number of moves that have solved the task in the replay.
+	Moves int `json:"moves,omitempty"`
+	// Hints and SawSolution repeat the file's Header.
+	Hints       int  `json:"hints,omitempty"`
+	SawSolution bool `json:"sawSolution,omitempty"`
+	// TaskChanged is set if the task had another setup or goal when the file was saved.
+	TaskChanged bool `json:"taskChanged,omitempty"`
 }
 
 // Missing is a check that failed, or another command of the goal that failed after those of the student.
@@ -68,7 +82,7 @@ func (g *Goal) Run(path, dir string, steps int) Result {
 // student's commands can make at most this number of steps. An error is a fault of the machine or of the goal, and
 // there is no result then.
 func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
-	start, lines, err := g.read(path)
+	start, sub, err := g.read(path)
 	if err != nil {
 		return g.Failed(path, describe(err)), ofMachine(err)
 	}
@@ -82,7 +96,8 @@ func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
 		return r, err
 	}
 	r = Result{File: path, Of: g.of, Missing: []Missing{}}
-	switch err := runStudent(on, path, lines, steps); {
+	stopped := runStudent(on, path, sub.lines, steps, func(c command.Command) error { return run(on, c) })
+	switch err := cmp.Or(stopped, sub.bad); {
 	case disk.IsMachineError(err):
 		return r, describe(err)
 	case isRefusal(err):
@@ -146,38 +161,27 @@ func describe(err error) error {
 
 // read returns the command that starts the cluster, and the student's commands. It returns an error if the goal does
 // not allow one of them.
-func (g *Goal) read(path string) (start command.Command, lines []script.Line, err error) {
-	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() && path != os.DevNull {
-		return start, nil, say.Errorf("the file is a link or a special file; only regular files are graded")
-	}
-	_, text, err := script.ReadFile(path, nil)
-	if err != nil {
-		return start, nil, cmp.Or(ofMachine(err), say.Errorf("the file %s", strings.TrimPrefix(err.Error(), path+": ")))
-	}
-	if len(text) > MaxBytes {
-		return start, nil, say.Errorf("the file is too large; at most %d KiB are allowed", MaxBytes>>10)
-	}
-	names := command.Settings(g.cluster.Args).NamesByID()
-	s, err := script.ParseFor(&view.View{Names: names}, path, text)
-	if errors.Is(err, command.ErrSecondCluster) { // the file can begin with the goal's cluster
-		s, err = script.Parse(path, text)
+func (g *Goal) read(path string) (start command.Command, sub submission, err error) {
+	text, err := readStudent(path)
+	if err == nil {
+		sub, err = parseSubmission(path, text, g.cluster)
 	}
 	if err != nil {
-		return start, nil, err
+		return start, sub, err
 	}
-	start, lines = g.cluster, s.Lines
-	if len(lines) > 0 && lines[0].Command.StartsCluster() {
-		start, lines = lines[0].Command, lines[1:]
-		for _, setting := range start.Different(g.cluster) {
-			if !g.limits.allows(setting) {
-				return start, nil, &script.Error{Name: path, Line: s.Lines[0].Number, Err: say.Errorf("cluster: the goal does not allow another value of %s", setting)}
-			}
+	start = g.cluster
+	if sub.start != nil {
+		start = sub.start.Command
+	}
+	for _, setting := range start.Different(g.cluster) {
+		if !g.limits.allows(setting) {
+			return start, sub, &script.Error{Name: path, Line: sub.start.Number, Err: say.Errorf("cluster: the goal does not allow another value of %s", setting)}
 		}
 	}
-	if g.beginsWithSetup(lines) {
-		lines = lines[len(g.setup):]
+	if g.beginsWithSetup(sub.lines) {
+		sub.lines = sub.lines[len(g.setup):]
 	}
-	return start, lines, g.check(path, lines)
+	return start, sub, g.check(path, sub.lines)
 }
 
 // beginsWithSetup reports whether the student has copied the goal's commands before their own, to try the script with
@@ -192,10 +196,7 @@ func (g *Goal) beginsWithSetup(lines []script.Line) bool {
 func (g *Goal) check(path string, lines []script.Line) error {
 	faults := 0
 	for _, l := range lines {
-		err := g.limits.Admit(l.Command, faults)
-		if file := l.Command.File(); err == nil && file != "" && !isBeside(file, path) {
-			err = say.Errorf("%s: a student can only use a regular file in the folder of their script", l.Command.Whole().Spec.Name)
-		}
+		err := cmp.Or(g.limits.Admit(l.Command, faults), checkFile(l.Command, path))
 		if l.Command.IsFault() {
 			faults++
 		}
@@ -219,7 +220,7 @@ func isBeside(file, script string) bool {
 }
 
 // runStudent runs the student's commands up to the first that fails. It skips those that only look or check.
-func runStudent(on *session.Session, path string, lines []script.Line, steps int) error {
+func runStudent(on *session.Session, path string, lines []script.Line, steps int, run func(command.Command) error) error {
 	useFilesBeside(on, path)
 	made := 0
 	on.Watch(func(int) error {
@@ -229,11 +230,8 @@ func runStudent(on *session.Session, path string, lines []script.Line, steps int
 		return nil
 	})
 	defer on.Watch(nil)
-	for _, l := range lines {
-		if l.Command.Spec.Run == nil {
-			continue
-		}
-		if err := run(on, l.Command); err != nil {
+	for _, l := range acting(lines) {
+		if err := run(l.Command); err != nil {
 			return &script.Error{Line: l.Number, Err: err}
 		}
 	}
@@ -241,14 +239,14 @@ func runStudent(on *session.Session, path string, lines []script.Line, steps int
 }
 
 // run runs a command. A violated safety property is no error, but it ends a command early. So run repeats "until",
-// which must not succeed in this way.
+// which must not succeed in this way, unless a saved session says where it has ended.
 func run(on *session.Session, c command.Command) error {
 	for {
 		_, err := on.Run(c, session.WithoutOutput)
 		if !errors.As(err, new(*cluster.Violated)) {
 			return markRefusal(c, err)
 		}
-		if !c.Spec.Does(command.RunsUntil) {
+		if !c.Spec.Does(command.RunsUntil) || c.Pin().Steps > 0 {
 			return nil
 		}
 	}

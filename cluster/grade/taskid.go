@@ -35,3 +35,6 @@ func (id TaskID) Likeness(task TaskID) (likeness int) {
 	}
 	return likeness
 }
+
+// namesTask reports whether the identity says more than the lesson.
+func (id TaskID) namesTask() bool { return id.Number > 0 || id.Goal != "" }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"sort"
 	"strings"
 
 	"raftviz/cluster"
@@ -89,13 +90,33 @@ func (b *branch) commands() string {
 		fmt.Fprintln(&text, line)
 	}
 	begin, line := 1, 1+len(b.lab.Given().Commands)
-	for _, d := range joined(b.all()) {
-		line++
-		fmt.Fprintln(&text, d.written(d.end-begin))
-		pins.WriteString(pinComment(d.command, line, d.end-begin))
-		begin = d.end
+	write := func(commands []doneCommand) {
+		for _, d := range joined(commands) {
+			line++
+			fmt.Fprintln(&text, d.written(d.end-begin))
+			pins.WriteString(pinComment(d.command, line, d.end-begin))
+			begin = d.end
+		}
 	}
+	rest := b.all()
+	if b.rules != nil {
+		setup := sort.Search(len(rest), func(i int) bool { return rest[i].end-1 > b.fork })
+		write(rest[:setup])
+		fmt.Fprintln(&text, attemptMark)
+		rest, line = rest[setup:], line+1
+	}
+	write(rest)
 	return text.String() + pins.String()
+}
+
+// attemptMark is the line between the setup and the moves of a saved attempt.
+const attemptMark = "# the task begins here"
+
+// AttemptLine returns the number of the line above the moves of a saved attempt, 0 for other scripts.
+func AttemptLine(text string) int {
+	return 1 + slices.IndexFunc(strings.Split(text, "\n"), func(line string) bool {
+		return strings.Join(strings.Fields(line), " ") == attemptMark
+	})
 }
 
 // all returns the commands of the branch. If a panic has ended a command, it is the last one.

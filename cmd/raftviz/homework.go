@@ -7,9 +7,11 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cmd/raftviz/internal/gradebook"
 )
 
 // homework is a file that a teacher has given to raftviz grade.
@@ -17,6 +19,10 @@ type homework struct {
 	path string
 	// skipped says why the file is not graded, "" if it is.
 	skipped string
+	// root is the given folder, or that of a given file.
+	root string
+	// student is set by nameStudents.
+	student string
 }
 
 // findHomework returns the given files, and all files in the given folders and below them.
@@ -26,18 +32,20 @@ func findHomework(goal string, paths []string) (files []homework, err error) {
 			continue
 		}
 		if info, err := os.Lstat(path); err != nil || !info.IsDir() {
-			files = append(files, homework{path: path}) // if it cannot be read, its line says so
+			files = append(files, homework{path: path, root: filepath.Dir(path)}) // if it cannot be read, its line says so
 			continue
 		}
 		before := len(files)
 		err := filepath.WalkDir(path, func(file string, entry fs.DirEntry, err error) error {
 			switch {
-			case err != nil, file == path:
+			case file == path, disk.IsMachineError(err):
 				return err
+			case err != nil:
+				files = append(files, homework{path: file, root: path}) // its line says that it cannot be read
 			case !entry.IsDir():
-				files = append(files, homework{file, whySkipped(goal, file, entry)})
+				files = append(files, homework{path: file, root: path, skipped: whySkipped(goal, file, entry)})
 			case entry.Name() == ".git":
-				files = append(files, homework{file, "it is git's own folder"})
+				files = append(files, homework{path: file, skipped: "it is git's own folder"})
 				return filepath.SkipDir
 			case entry.Name() == macFolder:
 				return filepath.SkipDir
@@ -51,7 +59,24 @@ func findHomework(goal string, paths []string) (files []homework, err error) {
 			return nil, errNoScript(path)
 		}
 	}
+	nameStudents(files)
 	return files, nil
+}
+
+// nameStudents sets the student of each file that is graded.
+func nameStudents(files []homework) {
+	var graded []*homework
+	var known []gradebook.File
+	for i, f := range files {
+		if f.skipped == "" {
+			h := grade.ReadHeader(f.path)
+			graded = append(graded, &files[i])
+			known = append(known, gradebook.File{Path: f.path, Root: f.root, Student: h.Student, Key: h.Key})
+		}
+	}
+	for i, student := range gradebook.Students(known) {
+		graded[i].student = student
+	}
 }
 
 // macFolder is the folder with metadata that macOS adds to zip files.

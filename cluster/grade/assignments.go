@@ -1,0 +1,127 @@
+package grade
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+)
+
+// Assignments are the tasks of one or more lessons.
+type Assignments []Assignment
+
+// Mark is the result of a file for one task.
+type Mark struct {
+	Result
+	// Index is the place of the task in Assignments, or NoTask.
+	Index int
+}
+
+// NoTask is the Index of a file that belongs to none of the tasks.
+const NoTask = -1
+
+// Grade replays a student's file, and returns at least one mark. A file that names no task is tried on those whose setup
+// fits it best, and has a mark for each that it solves. steps and the error are those of Goal.Grade.
+func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
+	text, err := readStudent(path)
+	if err != nil {
+		return []Mark{unassigned(path, err)}, ofMachine(err)
+	}
+	header := ParseHeader(text)
+	candidates := all.meantBy(header.Task)
+	if len(candidates) == 0 {
+		return []Mark{unassigned(path, errOtherTask(header.Task))}, nil
+	}
+	var marks []Mark
+	best := noFit
+	for _, i := range candidates {
+		t, err := all[i].try(path, text, header.Task.namesTask(), steps)
+		if err != nil {
+			return nil, err
+		}
+		if !t.hasMoves && all.followsSolution(i) { // the file rather solves the task before, in the lesson's way
+			t.fit = min(t.fit, 0)
+		}
+		if t.fit > best {
+			marks, best = nil, t.fit
+		}
+		if t.fit == best {
+			marks = append(marks, all.mark(i, t.Result, header))
+		}
+	}
+	if best == noFit && !header.Task.namesTask() {
+		return []Mark{unassigned(path, errors.New(marks[0].Error))}, nil
+	}
+	return solvedAmong(marks), nil
+}
+
+// Failed returns the mark for a file that could not run to its end.
+func (all Assignments) Failed(path string, err error) Mark {
+	header := ReadHeader(path)
+	if meant := all.meantBy(header.Task); len(meant) == 1 {
+		return all.mark(meant[0], all[meant[0]].failed(path, err), header)
+	}
+	return unassigned(path, err)
+}
+
+// meantBy returns the indexes of the tasks that are most like an identity. The zero identity means all.
+func (all Assignments) meantBy(id TaskID) (indexes []int) {
+	best := 1
+	for i, a := range all {
+		switch likeness := id.Likeness(a.ID); {
+		case likeness > best:
+			indexes, best = []int{i}, likeness
+		case likeness == best:
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
+// followsSolution reports whether the setup of a task ends with the solution of the task before it.
+func (all Assignments) followsSolution(index int) bool {
+	setup := acting(all[index].Setup.Lines)
+	if all[index].ID.Number <= 1 || len(setup) == 0 {
+		return false
+	}
+	last := setup[len(setup)-1]
+	return slices.ContainsFunc(all[index-1].Task.Solution, func(l script.Line) bool { return l.Number == last.Number })
+}
+
+// mark adds the task, and what the file's header says, to a result.
+func (all Assignments) mark(index int, r Result, h Header) Mark {
+	id := all[index].ID
+	r.Lesson, r.Task, r.Title = id.Lesson, id.Number, id.Title
+	r.Hints, r.SawSolution = h.Hints, h.SawSolution
+	r.TaskChanged = h.Task.Goal != "" && (h.Task.Goal != id.Goal || h.Task.Setup != id.Setup)
+	return Mark{r, index}
+}
+
+// solvedAmong chooses among the marks of one file for tasks that fit it equally well.
+func solvedAmong(marks []Mark) []Mark {
+	if len(marks) == 1 {
+		return marks
+	}
+	if slices.ContainsFunc(marks, func(m Mark) bool { return m.Reached }) {
+		return slices.DeleteFunc(marks, func(m Mark) bool { return !m.Reached })
+	}
+	first := marks[0]
+	why := say.Errorf(`the file solves no task; a first line such as "# task: 1" shows what is missing`)
+	if isShared := !slices.ContainsFunc(marks, func(m Mark) bool { return m.Error != first.Error }); isShared && first.Error != "" {
+		why = errors.New(first.Error)
+	}
+	return []Mark{unassigned(first.File, why)}
+}
+
+func unassigned(path string, err error) Mark {
+	return Mark{Result{File: path, Missing: []Missing{}, Error: err.Error()}, NoTask}
+}
+
+func errOtherTask(id TaskID) error {
+	if id.Number == 0 {
+		return say.Errorf("the file is for the lesson %s, which is not graded here", id.Lesson)
+	}
+	return say.Errorf("the file is for task %d of the lesson %s, which is not graded here", id.Number, cmp.Or(id.Lesson, "?"))
+}

@@ -1,0 +1,64 @@
+package grade
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/program"
+	"raftviz/cluster/session"
+)
+
+func TestABadLineEndsAScriptAndTheChecksFollow(t *testing.T) {
+	t.Parallel()
+	goal := open(t, "cluster nodes=1\nexpect leader == 1")
+	for _, bad := range []string{":q", ":hand-in Anna", "undo", "breakpoint true", "cluster", "Thank you!", `put "x`} {
+		r := goal.Run(write(t, "until leader != 0\n"+bad+"\ncrash 1"), t.TempDir(), 1000)
+		if !r.Reached || !strings.HasPrefix(r.Error, "line 2: ") {
+			t.Errorf("%s: the result is %+v", bad, r)
+		}
+	}
+	file := filepath.Join(t.TempDir(), "me.raft")
+	r := goal.Run(write(t, ":save "+file+"\nuntil leader != 0\n:save! "+file), t.TempDir(), 1000)
+	if _, err := os.Stat(file); err == nil || !r.Reached || r.Error != "" {
+		t.Errorf("with save, the result is %+v, and the file has the error %v", r, err)
+	}
+}
+
+// Only the pins can replay this session: its loop is in another folder, and its condition never holds.
+func TestPinsOfASessionCountWithAnyHeader(t *testing.T) {
+	t.Parallel()
+	loop := filepath.Join(t.TempDir(), "loop.go")
+	if err := program.WriteTemplate(loop); err != nil {
+		t.Fatal(err)
+	}
+	on := session.New("")
+	defer on.Close()
+	for _, line := range []string{"cluster nodes=1", "loop all " + command.LoopText(loop), "until false"} {
+		c, _ := command.Parse(line)
+		if c.Spec.Does(command.RunsUntil) {
+			c = c.WithPin(pin.Pin{Steps: 5})
+		}
+		if _, err := on.Run(c); err != nil {
+			t.Fatal(err)
+		}
+	}
+	saved, _ := on.Saved()
+	header := Header{
+		Task:    TaskID{Lesson: "week 5", Number: 2, Title: "A: # end: x", Setup: "0123abcd", Goal: "4567cdef"},
+		Student: "张三", Key: "SHA256:x", Moves: 3, Hints: 1, SawSolution: true,
+	}
+	signed := header.Above(Header{Student: "a\ncrash 1"}.Above(saved))
+	if got := ParseHeader(signed); got != header || (Header{}).Above(signed) != saved {
+		t.Errorf("the header is %+v in\n%s", got, signed)
+	}
+	goal := open(t, "cluster nodes=1\nstudent allow=loop\nexpect true")
+	for _, text := range []string{saved, signed, "\ufeff" + strings.ReplaceAll(signed, "\n", "\r\n") + ":save me.raft"} {
+		if r := goal.Run(write(t, text), t.TempDir(), 100); !r.Reached || r.Error != "" {
+			t.Errorf("the result is %+v for\n%s", r, text)
+		}
+	}
+}

@@ -1,0 +1,105 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/walkthrough"
+)
+
+// exam is the first argument of raftviz grade: a goal, or the tasks of lessons.
+type exam interface {
+	// run grades a file in this process. An error is not the student's fault.
+	run(file, dir string, steps int) ([]grade.Mark, error)
+	failed(file string, why error) grade.Mark
+	// columns returns the headings of the table, and points the cells of a mark from the column Mark.Index on.
+	columns() []string
+	points(m grade.Mark) []int
+}
+
+// openExam opens a goal, a lesson's file, a lesson of the course, or a folder of lessons.
+func openExam(name, language string) (exam, error) {
+	if info, err := os.Stat(name); err != nil || info.IsDir() {
+		own := walkthrough.Own(language)
+		switch l := own.Find(name); {
+		case l != nil:
+			return tasksOf(name, l)
+		case err == nil:
+			course, err := walkthrough.OpenDir(name)
+			if err != nil {
+				return nil, err
+			}
+			return tasksOf(name, course.Lessons...)
+		case filepath.Ext(name) == "":
+			return nil, say.Errorf("grade: there is no lesson %q, and no such file; lessons are %s", name, own.Names())
+		}
+	}
+	goal, err := grade.Open(name)
+	if err == nil || !isLessonFile(name) {
+		return goalExam{goal}, err
+	}
+	l, err := walkthrough.Open(name, nil)
+	if err != nil {
+		return nil, err
+	}
+	return tasksOf(name, l)
+}
+
+func isLessonFile(path string) bool {
+	_, text, _ := script.ReadFile(path, nil)
+	return filepath.Ext(path) == ".md" || strings.HasPrefix(strings.TrimSpace(text), "+++")
+}
+
+// goalExam has a column for each check.
+type goalExam struct{ goal *grade.Goal }
+
+func (e goalExam) run(file, dir string, steps int) ([]grade.Mark, error) {
+	r, err := e.goal.Grade(file, dir, steps)
+	return []grade.Mark{{Result: r}}, err
+}
+
+func (e goalExam) failed(file string, why error) grade.Mark {
+	return grade.Mark{Result: e.goal.Failed(file, why)}
+}
+
+func (e goalExam) columns() []string { return e.goal.Checks() }
+
+func (e goalExam) points(m grade.Mark) []int { return e.goal.Points(m.Result) }
+
+// lessonExam has a column for each task.
+type lessonExam struct{ tasks grade.Assignments }
+
+func tasksOf(name string, lessons ...*walkthrough.Lesson) (exam, error) {
+	var e lessonExam
+	for _, l := range lessons {
+		e.tasks = append(e.tasks, l.Assignments()...)
+	}
+	if len(e.tasks) == 0 {
+		return nil, say.Errorf("grade: %s has no task; only tasks are graded, not questions", name)
+	}
+	return e, nil
+}
+
+func (e lessonExam) run(file, _ string, steps int) ([]grade.Mark, error) {
+	return e.tasks.Grade(file, steps)
+}
+
+func (e lessonExam) failed(file string, why error) grade.Mark { return e.tasks.Failed(file, why) }
+
+func (e lessonExam) columns() []string {
+	return say.Each(e.tasks, func(a grade.Assignment) string {
+		return fmt.Sprintf("%s %d: %s", a.ID.Lesson, a.ID.Number, a.ID.Title)
+	})
+}
+
+func (e lessonExam) points(m grade.Mark) []int {
+	if m.Index == grade.NoTask {
+		return nil
+	}
+	return []int{m.Points}
+}

@@ -1,0 +1,96 @@
+// Package gradebook finds the student of each file, and makes the table of raftviz grade --csv.
+package gradebook
+
+import (
+	"encoding/csv"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster/say"
+)
+
+// Book has the points of each student's best attempt at each task.
+type Book struct {
+	columns []string
+	rows    map[string]row
+}
+
+// row has the points of each task that a student has tried, by the task's first column.
+type row map[int][]int
+
+// New returns an empty book with these headings.
+func New(columns []string) *Book { return &Book{columns, map[string]row{}} }
+
+// Add enters an attempt, whose points fill the columns from first on. Without points, it only lists the student. It
+// reports whether the student has another attempt at this task.
+func (b *Book) Add(student string, first int, points []int) (again bool) {
+	if b.rows[student] == nil {
+		b.rows[student] = row{}
+	}
+	if len(points) == 0 {
+		return false
+	}
+	before, again := b.rows[student][first]
+	if !again || sum(points) > sum(before) {
+		b.rows[student][first] = points
+	}
+	return again
+}
+
+// Students returns the names in alphabetical order.
+func (b *Book) Students() []string {
+	names := slices.Sorted(maps.Keys(b.rows))
+	slices.SortStableFunc(names, func(x, y string) int { return strings.Compare(strings.ToLower(x), strings.ToLower(y)) })
+	return names
+}
+
+// Total returns the sum of a student's points.
+func (b *Book) Total(student string) (total int) {
+	for _, points := range b.rows[student] {
+		total += sum(points)
+	}
+	return total
+}
+
+// WriteCSV writes the table. A task without an attempt has an empty cell.
+func (b *Book) WriteCSV(w io.Writer) error {
+	records := [][]string{slices.Concat([]string{"student"}, say.Each(b.columns, asText), []string{"total"})}
+	for _, student := range b.Students() {
+		cells := make([]string, len(b.columns))
+		for first, points := range b.rows[student] {
+			copy(cells[first:], say.Each(points, strconv.Itoa))
+		}
+		records = append(records, slices.Concat([]string{asText(student)}, cells, []string{strconv.Itoa(b.Total(student))}))
+	}
+	if _, err := io.WriteString(w, "\ufeff"); err != nil { // without this mark, Excel does not read the file as UTF-8
+		return err
+	}
+	return csv.NewWriter(w).WriteAll(records)
+}
+
+var (
+	// noText matches a cell that a spreadsheet could read as a formula, a number or a truth value.
+	noText = regexp.MustCompile(`(?i)^(\PL|true$|false$)`)
+	// laterFormula matches a formula for the spreadsheets that begin a cell at a semicolon.
+	laterFormula = regexp.MustCompile(`;([ "]*[-+=@])`)
+)
+
+// asText adds the apostrophes that keep a cell text.
+func asText(cell string) string {
+	cell = laterFormula.ReplaceAllString(say.Printable(cell), ";'$1")
+	if noText.MatchString(cell) {
+		return "'" + cell
+	}
+	return cell
+}
+
+func sum(points []int) (total int) {
+	for _, p := range points {
+		total += p
+	}
+	return total
+}

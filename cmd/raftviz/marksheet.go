@@ -1,0 +1,157 @@
+package main
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"raftviz/cluster/grade"
+	"raftviz/cluster/report"
+	"raftviz/cluster/say"
+	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/ui"
+)
+
+// markSheet prints the results of raftviz grade.
+type markSheet struct {
+	json, csv bool
+	exam      exam
+	ofLesson  bool
+	book      *gradebook.Book
+	// width is that of the names of the files.
+	width int
+	// reached says for each student whether one of their files has reached its goal.
+	reached map[string]bool
+}
+
+func newMarkSheet(g *grading, e exam, files []homework) *markSheet {
+	s := &markSheet{json: g.json, csv: g.csv, exam: e, book: gradebook.New(e.columns()), reached: map[string]bool{}}
+	_, s.ofLesson = e.(lessonExam)
+	for _, f := range files {
+		s.width = min(max(s.width, ansi.StringWidth(printable(f.path))), 40)
+	}
+	return s
+}
+
+// add enters a mark and prints it. Beside a table, it prints only what the teacher should look at.
+func (s *markSheet) add(f homework, m grade.Mark) error {
+	m.File = f.path // JSON can have changed it
+	if s.ofLesson {
+		m.Student = f.student
+	} else if !s.csv {
+		f.student = f.path // the list for a goal has no names, and counts files
+	}
+	s.reached[f.student] = s.reached[f.student] || m.Reached
+	again := s.book.Add(f.student, m.Index, s.exam.points(m))
+	switch {
+	case s.json:
+		return writeJSON(m.Result)
+	case s.csv && again:
+		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
+	case !s.csv, m.Error != "", m.TaskChanged && !m.Reached:
+		return s.printLine(f, describeMark(m))
+	}
+	return nil
+}
+
+// skip prints why a file is not graded.
+func (s *markSheet) skip(f homework) { _ = s.printLine(f, "skipped: "+f.skipped) }
+
+// printLine prints a text about a file. With --json and --csv, standard output has only the data.
+func (s *markSheet) printLine(f homework, text string) error {
+	to := os.Stdout
+	if s.json || s.csv {
+		to = os.Stderr
+	}
+	_, err := fmt.Fprintln(to, say.Printable(padded(f.path, s.width)+"  "+text))
+	return err
+}
+
+// finish prints the table or the totals. It returns an error if a student lacks points.
+func (s *markSheet) finish() error {
+	students, tasks := s.book.Students(), len(s.exam.columns())
+	if s.csv {
+		if err := s.book.WriteCSV(os.Stdout); err != nil {
+			return err
+		}
+	} else if s.ofLesson && !s.json {
+		fmt.Println()
+		for _, student := range students {
+			fmt.Printf("%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(student))
+		}
+	}
+	failed := 0
+	for _, student := range students {
+		if !s.reached[student] || s.ofLesson && s.book.Total(student) < tasks {
+			failed++
+		}
+	}
+	switch {
+	case failed == 0:
+		return nil
+	case s.ofLesson:
+		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not solved all tasks", failed, len(students))}
+	}
+	return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(students))}
+}
+
+// describeMark returns the line of a mark, without its file.
+func describeMark(m grade.Mark) string {
+	sign := "✗"
+	if m.Reached {
+		sign = "✓"
+	}
+	var parts []string
+	add := func(applies bool, text string) {
+		if applies {
+			parts = append(parts, text)
+		}
+	}
+	add(m.Student == "", fmt.Sprintf("%d of %d points", m.Points, m.Of))
+	add(m.Student != "", m.Student)
+	add(m.Task > 0, fmt.Sprintf("%s, task %d", m.Lesson, m.Task))
+	add(m.Hints > 0, "used hints")
+	add(m.SawSolution, "saw the solution")
+	add(m.TaskChanged, "the task has changed since the file was saved")
+	add(m.Error != "", firstLine(m.Error))
+	missing := say.Each(m.Missing, func(check grade.Missing) string { return cmp.Or(check.Text, check.Command) })
+	add(len(missing) > 0, "missing: "+strings.Join(missing, ", "))
+	return sign + " " + strings.Join(parts, "; ")
+}
+
+// padded returns a file's name with at least this width.
+func padded(file string, width int) string {
+	name := printable(file)
+	return name + strings.Repeat(" ", max(width-ansi.StringWidth(name), 0))
+}
+
+// printable returns a file's name, quoted if it has control characters, which could change the terminal, or bytes that
+// are not UTF-8.
+func printable(name string) string {
+	if quoted := strconv.Quote(name); strings.ContainsAny(quoted, `\`) && filepath.Separator != '\\' {
+		return quoted
+	}
+	return say.UTF8(name)
+}
+
+// writeJSON prints a result. If the path of its file is not UTF-8, it adds the exact bytes.
+func writeJSON(r grade.Result) error {
+	object := struct {
+		grade.Result
+		FileBytes []byte `json:"fileBytes,omitempty"`
+	}{Result: r}
+	if !utf8.ValidString(r.File) {
+		object.File, object.FileBytes = say.UTF8(r.File), []byte(r.File)
+	}
+	object.Error = say.UTF8(r.Error)
+	enc := json.NewEncoder(os.Stdout)
+	enc.SetEscapeHTML(false)
+	return enc.Encode(object)
+}

@@ -1,0 +1,154 @@
+package walkthrough
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+)
+
+// twoTasks is a lesson whose second task goes on from the solution of the first.
+const twoTasks = `+++
+title = "Two tasks"
+lang = "en"
+minutes = 1
+cluster = "nodes=3 seed=1 names=a,b,c raft=3.7"
++++
+## Elect
+~~~raft
+settle
+settle
+expect leader == 0
+step 3
+~~~
+~~~task
+Make b the leader.
+student faults=0
+expect leader == 2
+solution:
+campaign 2
+settle
+~~~
+## Replace
+~~~task
+Make c the leader.
+student without=campaign
+always node(1).up
+expect leader == 3
+solution:
+transfer 3
+settle
+~~~
+`
+
+func parseTasks(t *testing.T, file, source string) grade.Assignments {
+	t.Helper()
+	l, err := Parse(file, source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l.Assignments()
+}
+
+// savedTask returns the file of a student who has made these moves. The form of release 0.5.0 is an ordinary session.
+func savedTask(t *testing.T, a grade.Assignment, released bool, moves ...string) string {
+	t.Helper()
+	on := session.New("")
+	defer on.Close()
+	must := func(_ any, err error) {
+		if t.Helper(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, l := range a.Setup.Lines {
+		must(on.Run(l.Command))
+	}
+	var header grade.Header
+	if !released {
+		header.Task = a.ID
+		must(a.Task.Begin(on))
+	}
+	for _, move := range moves {
+		must(on.Do(move))
+	}
+	text, err := on.Saved()
+	must(nil, err)
+	return header.Above(text)
+}
+
+// marksOf returns "task:points" for each mark of a file.
+func marksOf(t *testing.T, tasks grade.Assignments, text string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "a.raft")
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	marks, err := tasks.Grade(file, 2000)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(say.Each(marks, func(m grade.Mark) string { return fmt.Sprint(m.Task, ":", m.Points) }), " ")
+}
+
+func TestAFileIsGradedByItsOwnMoves(t *testing.T) {
+	t.Parallel()
+	tasks := parseTasks(t, "week.md", twoTasks)
+	released := func(task int, moves ...string) string { return savedTask(t, tasks[task-1], true, moves...) }
+	for _, tt := range []struct{ name, text, want string }{
+		{"0.5.0, the lesson's solution", released(1, "campaign 2", "settle"), "1:1"},
+		{"0.5.0, steps joined with the setup", released(1, "step 2", "campaign 2", "settle"), "1:1"},
+		{"0.5.0, second task", released(2, "transfer 3", "settle"), "2:1"},
+		{"0.5.0, the setup earns nothing", released(2, "put x 1"), "2:0"},
+		{"0.5.0, another lesson", strings.Replace(released(1, "campaign 2", "settle"), "step 3", "tick 1", 1), "0:0"},
+		{"only moves", "transfer c\nsettle", "2:1"},
+		{"only wrong moves", "put x 1", "0:0"},
+		{"moves after the goal", "# task: 1\ncampaign b\nrun 1000\ncrash 2", "1:1"},
+		{"a limit", "# task: 2\ncampaign 3\nsettle", "2:0"},
+		{"always", "# task: 2\ncrash 1\nrestart 1\ntransfer 3\nsettle", "2:0"},
+		{"another cluster", "# task: 1\ncluster nodes=2\nsettle\ncampaign 2\nsettle", "1:0"},
+		{"given", "# task: 1\ngiven 2 log=1\ncampaign 2\nsettle", "1:0"},
+		{"moves hidden in the setup", "# task: 2\ncampaign 3\n# the task begins here\nsettle", "2:0"},
+		{"no such task", "# task: 3\ncampaign 2\nsettle", "0:0"},
+	} {
+		if got := marksOf(t, tasks, tt.text); got != tt.want {
+			t.Errorf("%s: the marks are %s, want %s", tt.name, got, tt.want)
+		}
+	}
+}
+
+func TestASolutionFindsItsTaskInAnEditedLesson(t *testing.T) {
+	t.Parallel()
+	saved := savedTask(t, parseTasks(t, "week.md", twoTasks)[1], false, "transfer 3", "settle")
+	const inserted = "## New\n~~~task\nWait.\nstudent\nexpect node(2).last > 4\nsolution:\nput x 1\nsettle\n~~~\n## Other title"
+	for _, tt := range []struct{ file, from, to, want string }{
+		{"week-zh.md", "## Replace", "## 更换", "2:1"},
+		{"week.md", "## Replace", inserted, "3:1"},
+		{"week.md", "seed=1", "seed=2", "2:1"},
+		{"week.md", "leader == 3", "leader > 2", "2:1"},
+		{"week.md", "without=campaign", "without=transfer", "2:0"},
+		{"week.md", twoTasks[strings.Index(twoTasks, "## Replace"):], "", "0:0"},
+		{"other.md", "seed=1", "seed=2", "0:0"},
+	} {
+		edited := parseTasks(t, tt.file, strings.Replace(twoTasks, tt.from, tt.to, 1))
+		if got := marksOf(t, edited, saved); got != tt.want {
+			t.Errorf("%+v: the marks are %s", tt, got)
+		}
+	}
+}
+
+func TestTasksOfTheCourseAreTheSameInBothLanguages(t *testing.T) {
+	t.Parallel()
+	for _, l := range Own("en").All() {
+		for _, step := range l.Tasks() {
+			id, chinese := l.TaskID(step), l.In("zh").TaskID(step)
+			if found, ok := l.FindTask(chinese); !ok || found != step || id.Setup != chinese.Setup || id.Goal != chinese.Goal {
+				t.Errorf("%+v is %+v in Chinese", id, chinese)
+			}
+		}
+	}
+}
