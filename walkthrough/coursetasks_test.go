@@ -3,11 +3,13 @@ package walkthrough
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 )
 
@@ -69,6 +71,15 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 			"crash 3; put x 1; settle; crash 2; crash 1; restart 2; restart 3; run 40",
 		},
 	}
+	// Further ways, and whether each reaches the goal.
+	further := map[string]map[string]bool{
+		"members 17": {
+			"change +4 -3; run 3":                               true,
+			"change +4 -3 explicit; run 3":                      false,
+			"change +4 -3 explicit; run 3; leave-joint; settle": true,
+		},
+		"find-the-bug 14": {"crash 3; put x 1; settle; crash 2 power": true},
+	}
 	for _, l := range Own("en").All() {
 		for _, i := range l.Tasks() {
 			name := fmt.Sprint(l.Name, " ", i+1)
@@ -78,7 +89,9 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 				if !ok {
 					t.Fatal("the table has no row for this task")
 				}
-				for moves, want := range map[string]bool{way.right: true, way.wrong: false, "run 40": false} {
+				all := map[string]bool{way.right: true, way.wrong: false, "run 40": false}
+				maps.Copy(all, further[name])
+				for moves, want := range all {
 					if got := reaches(t, &l.Steps[i], moves); got != want {
 						t.Errorf("%q reaches the goal: %t, want %t", moves, got, want)
 					}
@@ -93,6 +106,22 @@ func TestEachCheckOfTheCourseHasWords(t *testing.T) {
 		for _, i := range l.Tasks() {
 			if task := l.Steps[i].Task; slices.Contains(slices.Concat(task.CheckWords, task.AlwaysWords), "") {
 				t.Errorf("%s:%d: a check has no comment above it", l.File, task.Line)
+			}
+		}
+	}
+}
+
+// A node that starts a cluster of its own violates safety without the bug that a task is about.
+func TestNoTaskTakesAViolationFromASecondCluster(t *testing.T) {
+	alone, err := new(command.Parser).Parse("restart 3 alone")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, l := range Own("en").All() {
+		for _, i := range l.Tasks() {
+			task := l.Steps[i].Task
+			if task.Checks[0].Spec.Does(command.ExpectsViolation) && task.Limits.Admit(alone, 0) == nil {
+				t.Errorf("%s %d allows %v", l.Name, i+1, alone)
 			}
 		}
 	}

@@ -23,22 +23,23 @@ func (c Command) IsFault() bool {
 	if c.Spec == nil {
 		return false
 	}
-	return c.Spec.Fault || c.faultWord() != ""
+	return c.Spec.Fault || c.faultyForm() != ""
 }
 
-// faultWord returns the word that makes the command a fault, such as "alone". It returns "" if there is none.
-func (c Command) faultWord() string {
+// faultyForm names the command with the word that makes it a fault, as in "restart-alone". It returns "" if it has no such
+// word.
+func (c Command) faultyForm() string {
 	for _, p := range c.Spec.Params {
 		if p.fault && c.Args.Bool(p.key()) {
-			return p.key()
+			return c.Spec.Name + "-" + p.key()
 		}
 	}
 	return ""
 }
 
-// isFaultWord reports whether a word makes some command a fault.
-func isFaultWord(word string) bool {
+// isFaultyForm reports whether a name is the faultyForm of some command.
+func isFaultyForm(name string) bool {
 	return slices.ContainsFunc(specs, func(s *Spec) bool {
-		return slices.ContainsFunc(s.Params, func(p Param) bool { return p.fault && p.key() == word })
+		return slices.ContainsFunc(s.Params, func(p Param) bool { return p.fault && s.Name+"-"+p.key() == name })
 	})
 }

@@ -10,13 +10,13 @@ import (
 // Admit returns an error if the arguments "without", "only" or "faults" forbid a command after this number of faults.
 // limits are the arguments of "student" or "can".
 func Admit(limits Args, c Command, faults int) error {
-	spec, word := c.Whole().Spec, c.Whole().faultWord()
+	spec, form := c.Whole().Spec, c.Whole().faultyForm()
 	most, isLimited := limits["faults"].(int)
 	switch {
 	case slices.Contains(limits.names("without"), spec.Name):
 		return say.Errorf("%s: the goal does not allow this command", spec.Name)
-	case slices.Contains(limits.names("without"), word):
-		return say.Errorf("%s: the goal does not allow this command", spec.Name+" … "+word)
+	case slices.Contains(limits.names("without"), form):
+		return say.Errorf("%s: the goal does not allow this command", form)
 	case leavesOut(limits, spec):
 		return say.Errorf("%s: the goal does not allow this command; it allows %s, and running the cluster", spec.Name, strings.Join(limits.names("only"), ", "))
 	case isLimited && c.IsFault() && faults >= most:

@@ -33,11 +33,11 @@ var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raft
 	func(names []string) string { return strings.Join(names, ",") },
 ).withCandidates(func(*view.View) []string { return behaviours() })
 
-// actingCommands is a list of commands that change the cluster. forbiddenMoves can also have the words that make a command
-// a fault, such as "alone".
+// actingCommands is a list of commands that change the cluster. forbiddenMoves can also have the forms of a command that
+// are faults, such as "restart-alone".
 var (
 	actingCommands = commandList(func(string) bool { return false })
-	forbiddenMoves = commandList(isFaultWord)
+	forbiddenMoves = commandList(isFaultyForm)
 )
 
 // commandList returns the type of a list of commands that change the cluster, and of further words.

@@ -14,7 +14,7 @@ func TestShortcutsOfExercisesGetNoPoints(t *testing.T) {
 		"three of more nodes": {"figure8", "settle; campaign 1; settle; add 6", "add"},
 		"nobody is asked":     {"split-votes", "settle" + strings.Repeat("; campaign 1; campaign 2; campaign 3", 3), ""},
 		"a wiped disk":        {"lost-write", "put x 1; settle 1,2; crash 2; wipe 2; restart 2", "wipe"},
-		"a second cluster":    {"lost-write", "crash 3; put x 1; settle; restart 3 alone; settle", "restart … alone"},
+		"a second cluster":    {"lost-write", "crash 3; put x 1; settle; restart 3 alone; settle", "restart-alone"},
 	} {
 		goal, err := Open("../../docs/exercises/" + c.goal + ".raft")
 		if err != nil {
