@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/grade"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -47,6 +48,8 @@ type lessonMode struct {
 	linked *walk.Position
 	// unsaved is set once the reader knows that the progress cannot be saved.
 	unsaved bool
+	// headers has the results of taskHeader by step.
+	headers map[int]*grade.Header
 }
 
 // model returns the screen for the lesson.
@@ -61,7 +64,7 @@ func (w Walk) model(o Options) (*Model, error) {
 
 // teach makes the screen show a lesson.
 func (w Walk) teach(m *Model) *lessonMode {
-	l := &lessonMode{again: w.Again, linked: w.linked}
+	l := &lessonMode{again: w.Again, linked: w.linked, headers: map[int]*grade.Header{}}
 	if tasks := w.Lesson.Tasks(); w.AtTask && tasks != nil {
 		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
 		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
@@ -177,6 +180,7 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 func (l *lessonMode) arrive(m *Model, p walk.Position) {
 	w := l.walk
 	w.Position, w.Scroll, w.Running = p, 0, false
+	l.noteHeader(m)
 	if !m.status.Error {
 		m.status = frame.Status{} // the last command can be a check
 	}

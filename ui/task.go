@@ -87,6 +87,10 @@ func (l *lessonMode) hint(m *Model) {
 	a := &l.walk.Attempt
 	m.play.Pause()
 	m.status, l.walk.Scroll = frame.Status{}, 0
+	if a.Move == "" {
+		l.taskHeader().Hints++
+		l.noteHeader(m)
+	}
 	switch {
 	case a.Hints < len(l.walk.Task().Hints):
 		a.Hints++

@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// SetHeader sets the comments that the command "save" writes above the session, "" for none.
+func (s *Session) SetHeader(header string) { s.header = header }
+
 // WithHeader replaces the comments above the first command of a script by header, whose lines end in "\n". The pins and
 // the checksums of a saved session stay valid.
 func WithHeader(text, header string) string {

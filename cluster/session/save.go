@@ -37,7 +37,7 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.files.Write(path, text); err != nil {
+	if err := s.files.Write(path, WithHeader(text, s.header)); err != nil {
 		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, script.Cause(err))
 	}
 	return say.Line("%d steps of %s are in %s", s.current.newest(), s.current.name, path), nil

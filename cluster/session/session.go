@@ -38,6 +38,8 @@ type Session struct {
 	files userfile.Access
 	// limits are those of a guest, nil for the user of this machine.
 	limits *Limits
+	// header is the argument of SetHeader.
+	header string
 }
 
 // Option changes how one command runs.
@@ -196,7 +198,7 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 	case c.Spec.OfSession():
 		before := s.current
 		output, err = ownCommands[c.Spec.Name](s, c.Args)
-		if s.current != before && slices.Contains(options, OfLesson) {
+		if s.current != before && slices.Contains(options, OfLesson) && !s.inAttempt() {
 			s.current.ofLesson = true
 		}
 		return output, err

@@ -47,6 +47,8 @@ type Engine struct {
 
 	// attempt is the last one that BeginTask has started, nil for none.
 	attempt *grade.Attempt
+	// header is the last argument of SetHeader, nil outside a lesson.
+	header atomic.Pointer[grade.Header]
 
 	// stop asks the running command to end.
 	stop atomic.Bool
@@ -127,6 +129,7 @@ func (e *Engine) lock(ctx context.Context) error {
 
 // do runs one command line while the driver is locked.
 func (e *Engine) do(line string, options ...session.Option) Outcome {
+	e.passHeader(line)
 	return e.work(line, func() (say.Sayer, error) { return e.driver.Do(line, options...) })
 }
 

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -26,4 +27,20 @@ func (e *Engine) NextMove() (move string, out Outcome) {
 		return nil, err
 	})
 	return move, out
+}
+
+// SetHeader sets the header of the files that "save" writes. The engine adds the moves. It does not wait for a command.
+func (e *Engine) SetHeader(h grade.Header) { e.header.Store(&h) }
+
+// passHeader gives the header to the session if a line saves it.
+func (e *Engine) passHeader(line string) {
+	on, isSession := e.driver.(*session.Session)
+	if !isSession || e.header.Load() == nil || !command.SpecOf(line).Does(command.Saves) {
+		return
+	}
+	h := *e.header.Load()
+	if _, inAttempt := on.Moves(); inAttempt && e.attempt.Standing().Reached {
+		h.Moves = e.attempt.Standing().Moves
+	}
+	on.SetHeader(h.String())
 }
