@@ -6,6 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
@@ -64,11 +65,13 @@ func (km *keymap) keyOf(id act.ID) string {
 	return cmp.Or(km.buttons[id.Name()], config.Shown(b.firstKey()))
 }
 
-// boundIn returns the binding of a key in a place, nil for none.
+// boundIn returns the binding of a key in a place, nil for none. Full-width punctuation without a binding of its own has
+// that of its ASCII form.
 func (km *keymap) boundIn(p place, k tea.KeyMsg) *binding {
-	return km.binding(func(b *binding) bool {
-		return b.place == p && slices.Contains(b.keys, k.String()) && b.id != km.hidden
-	})
+	boundTo := func(key string) *binding {
+		return km.binding(func(b *binding) bool { return b.place == p && slices.Contains(b.keys, key) && b.id != km.hidden })
+	}
+	return cmp.Or(boundTo(k.String()), boundTo(say.Narrow(k.String())))
 }
 
 // actionIn returns the id of a key's action in a place, nil if it has none.

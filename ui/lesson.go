@@ -210,7 +210,8 @@ func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, t
 			l.stopLesson(m, out, len(lines)-1)
 			return
 		}
-		if out.Output != nil && !lines[0].Command.StartsCluster() {
+		// The remark of a fault is out of date when the step has run.
+		if out.Output != nil && !lines[0].Command.StartsCluster() && !lines[0].Command.IsFault() {
 			printed = append(printed, m.Say(out.Output))
 		}
 		l.runLines(m, lines[1:], printed, then)

@@ -78,7 +78,7 @@ func (me *menu) key(m *Model, k tea.KeyMsg) {
 	case act.MenuPreviousNode:
 		me.moveNode(m, -1)
 	default:
-		if i := slices.IndexFunc(items, func(it item) bool { return it.key == k.String() }); i >= 0 {
+		if i := slices.IndexFunc(items, func(it item) bool { return it.key == say.Narrow(k.String()) }); i >= 0 {
 			me.click(m, i)
 		} else if me.openedBy != nil && m.actionIn(onLesson, k) == me.openedBy {
 			m.overlay = nil

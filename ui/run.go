@@ -78,6 +78,8 @@ type Options struct {
 	// role is the user's role. It is nil for the first screen of the user who has started the process.
 	role role
 	Appearance
+	// Course is set if the program begins with the list of lessons, above the home screen.
+	Course bool
 }
 
 // Appearance has the settings of the screen. The zero value has the defaults.
@@ -245,12 +247,15 @@ func (o Options) open() (*Model, error) {
 	if err := m.applyAppearance(o.Appearance); err != nil {
 		return nil, cmp.Or(err, m.close())
 	}
-	if o.Home && !m.hidesHome() {
+	if o.Course || o.Home && !m.hidesHome() {
 		if n, ok := m.mode.(*narrator); ok {
 			n.guides = true
 		}
 		openHome(m)
 		m.home.atStart, m.home.at = true, 0
+	}
+	if o.Course {
+		openCourse(m)
 	}
 	return m, nil
 }

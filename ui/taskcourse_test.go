@@ -37,8 +37,8 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 
 func TestTheListOfLessonsLeadsToTheNextTask(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	p := openOnStage(t, Options{})
-	p.press(":", "walk", "enter", "t", "enter")
+	p := openOnStage(t, Options{Course: true})
+	p.press("t", "enter")
 	first := walkOf(p.m).OpenTask()
 	for _, line := range first.Solution {
 		p.press(":", line.Command.String(), "enter")

@@ -40,7 +40,7 @@ func (s *Step) ShowsCommands() bool {
 // namesCommand reports whether a block has code that begins with the name of one of the commands after the setup.
 func (s *Step) namesCommand(b Block) bool {
 	return slices.ContainsFunc(b.Spans, func(span Span) bool {
-		name, _, _ := strings.Cut(strings.TrimPrefix(span.Text, ":"), " ")
+		name, _, _ := strings.Cut(strings.TrimLeft(span.Text, ":："), " ")
 		isNamed := func(l script.Line) bool { return l.Command.Spec.Name == name }
 		return span.Style == Literal && slices.ContainsFunc(s.Lines[s.setup:], isNamed)
 	})

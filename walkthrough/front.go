@@ -45,6 +45,9 @@ func split(source string) (matter, body string, err error) {
 
 // front reads the front matter into the lesson.
 func (p *parser) front(matter string) {
+	if toml.Unmarshal([]byte(matter), new(map[string]any)) != nil {
+		matter = say.NarrowCode(matter)
+	}
 	var f front
 	d := toml.NewDecoder(strings.NewReader(matter)).DisallowUnknownFields()
 	if err := d.Decode(&f); err != nil {

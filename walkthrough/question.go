@@ -49,8 +49,8 @@ type Option struct {
 // MaxOptions is the maximum number of options, because the user chooses one with a digit key.
 const MaxOptions = 9
 
-// conditionMark separates the text of an option from its condition.
-const conditionMark = " :: "
+// conditionMark separates the text of an option from its condition. An option without it can have wideConditionMark.
+const conditionMark, wideConditionMark = " :: ", "：："
 
 // Answer returns the index of the right option, which is the one whose condition holds in v. It returns an error
 // if no option is right, or more than one.
@@ -229,12 +229,16 @@ func (p *parser) question(source string, line int) *Question {
 
 // option reads an option, "TEXT :: CONDITION", and adds it to q.
 func (p *parser) option(q *Question, source string, line int) {
-	at := strings.LastIndex(source, conditionMark)
+	mark := conditionMark
+	if !strings.Contains(source, mark) {
+		mark = wideConditionMark
+	}
+	at := strings.LastIndex(source, mark)
 	if at < 0 {
 		p.wrong(line, say.Errorf("the option has no condition; write - TEXT :: CONDITION"))
 		return
 	}
-	right := strings.TrimSpace(source[at+len(conditionMark):])
+	right := strings.TrimSpace(source[at+len(mark):])
 	_, err := condition.Compile(right)
 	p.wrong(line, err)
 	text, err := paragraph(source[:at])

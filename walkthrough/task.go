@@ -48,7 +48,7 @@ func (t *Task) line(on *session.Session) script.Line {
 
 // The lines that begin the parts of a task.
 var (
-	studentLine  = withAnySpace(`^\s*student(\s*$|\s+ordered\b|\s+\w+\s*=)`)
+	studentLine  = withAnySpace(`^\s*student(\s*$|\s+ordered\b|\s+\w+\s*[=＝])`)
 	hintLine     = withAnySpace(`(?i)^\s*hint\s*[:：]`)
 	solutionLine = withAnySpace(`(?i)^\s*solution\s*[:：]\s*$`)
 )

@@ -30,7 +30,7 @@ func Complete(line string, v *view.View) []string {
 			next = append(next, unused(spec.Params[1:], nil)...)
 		}
 	default:
-		words, err := Split(rest)
+		words, err := Split(say.Narrow(rest))
 		if err != nil {
 			return nil
 		}

@@ -237,6 +237,7 @@ func IsLoopFile(word string) bool { return strings.HasSuffix(word, ".go") }
 var aLoop = &Type{
 	allowed: say.New("%s; or default, or empty, or a Go file", say.Join(view.Stages(), ", ")),
 	zero:    view.EmptyLoop,
+	asTyped: true,
 	read: func(words []string) (any, int, error) {
 		if IsLoopFile(words[0]) {
 			return goFile(words[0]), 1, nil
@@ -277,7 +278,7 @@ var aDirectory = oneWord(say.Word("a path; quote it if it has spaces"), Director
 		}
 		return Directory{Path: word}, nil
 	},
-	func(d Directory) string { return Quote(d.Path) })
+	func(d Directory) string { return Quote(d.Path) }).keptAsTyped()
 
 func runRestart(l *cluster.Lab, a Args) error {
 	restart, index := l.Restart, uint64(a.Int("index"))

@@ -88,7 +88,7 @@ func (p *Parser) parse(line string) (Command, error) {
 		return Command{}, err
 	}
 	name, rest := cutName(line)
-	spec := Find(name)
+	spec := Find(say.Narrow(name))
 	if spec == nil {
 		return Command{}, say.Errorf("unknown command %q; %s", name, suggestion(name))
 	}
@@ -136,6 +136,9 @@ func (s *Spec) parse(rest string, v *view.View) (Args, error) {
 		}
 	}
 	if s.readsLine() {
+		if !s.Params[0].Type.asTyped {
+			rest = say.NarrowCode(rest)
+		}
 		value, after, err := s.Params[0].Type.readLine(rest, v)
 		if err != nil {
 			return nil, err
@@ -186,7 +189,8 @@ func (r *argReader) read() error {
 		case slices.Contains(given, p.key()):
 			return say.Errorf("%s is given twice; once is allowed", p.key())
 		case p.Key != "":
-			r.words[0] = r.words[0][len(p.Key)+1:]
+			_, signBytes := utf8.DecodeRuneInString(r.words[0][len(p.Key):])
+			r.words[0] = r.words[0][len(p.Key)+signBytes:]
 		case p.isFlag():
 			r.words[0] = "true"
 		default:
@@ -208,7 +212,7 @@ func (r *argReader) read() error {
 // named returns the argument that the next word names, nil for none.
 func (r *argReader) named() *Param {
 	for i, p := range r.params {
-		if p.isNamedBy(r.words[0]) {
+		if p.isNamedBy(say.Narrow(r.words[0])) {
 			return &r.params[i]
 		}
 	}
@@ -221,6 +225,9 @@ func (r *argReader) value(p Param) error {
 		return missing(p.Name, r.spec.Usage())
 	}
 	words := r.words
+	if !p.Type.asTyped {
+		words = say.Each(words, say.Narrow)
+	}
 	if p.Type.names && r.view != nil {
 		words = replaceMembers(words, r.view)
 	}
@@ -242,6 +249,9 @@ func missing(argument, usage string) error {
 func (c Command) Do(l *cluster.Lab) (output say.Sayer, err error) {
 	if c.Spec.Run != nil {
 		err = c.Spec.Run(l, c.Args)
+	}
+	if whole := c.Whole(); err == nil && whole.Spec.remark != nil {
+		return whole.Spec.remark(l.View(), whole.Args), nil
 	}
 	if c.Spec.Look == nil {
 		return nil, err

@@ -55,6 +55,8 @@ type Spec struct {
 	OnlyPauses bool
 	// checkArgs returns an error if the arguments do not fit together. It can be nil.
 	checkArgs func(*Spec, Args) error
+	// remark returns the output of a Run that has succeeded, nil for none. It gets the view after it, and can be nil.
+	remark func(*view.View, Args) say.Sayer
 }
 
 // OfSession reports whether package session runs the command.
@@ -223,7 +225,7 @@ func Find(name string) *Spec {
 // SpecOf returns the command with which a line begins, nil for none. The rest of the line can be wrong or incomplete.
 func SpecOf(line string) *Spec {
 	name, _ := cutName(strings.TrimSpace(line))
-	return Find(name)
+	return Find(say.Narrow(name))
 }
 
 // suggestion returns a hint for an unknown command: a command with a similar name, or help.

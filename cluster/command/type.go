@@ -29,6 +29,8 @@ type Type struct {
 	write func(value any) string
 	// names is set if a value can have other words for members in place of their numbers.
 	names bool
+	// asTyped is set if a value can have the user's own text or path. Other types read full-width punctuation as ASCII.
+	asTyped bool
 	// candidates returns the words that can come next. before has the words of the value that
 	// are complete. If the type has readLine, before has two texts instead: the text up to the
 	// last blank, and the text after it. v may be nil.
@@ -54,6 +56,12 @@ func noCandidates(*view.View, []string) []string { return nil }
 // withNames makes a type accept all words that view.View.Find knows, and returns it.
 func (t *Type) withNames() *Type {
 	t.names = true
+	return t
+}
+
+// keptAsTyped sets asTyped, and returns the type.
+func (t *Type) keptAsTyped() *Type {
+	t.asTyped = true
 	return t
 }
 
@@ -103,7 +111,7 @@ func sameWord(word string) string { return word }
 var (
 	// aText is any word, also an empty one.
 	aText = oneWord(say.Word("text; quote it if it has spaces"), "",
-		func(word string) (string, error) { return word, nil }, Quote)
+		func(word string) (string, error) { return word, nil }, Quote).keptAsTyped()
 	// nonEmptyText is a word with at least one character.
 	nonEmptyText = oneWord(say.Word("text; quote it if it has spaces"), "",
 		func(word string) (string, error) {
@@ -111,7 +119,7 @@ var (
 				return "", say.Errorf("is empty; at least one character is needed")
 			}
 			return word, nil
-		}, Quote)
+		}, Quote).keptAsTyped()
 	// aFile is the path of a file. It has its own value, so that Spec.NamesFiles recognizes it.
 	aFile = func() *Type { t := *nonEmptyText; return &t }()
 	// aCommand is the name of a command.

@@ -34,6 +34,7 @@ var withinClause = regexp.MustCompile(`\s(within\s+[^\s'"` + "`" + `]+)\s*$`)
 var anyText = &Type{
 	allowed:    say.Word("text to the end of the line"),
 	readLine:   readText,
+	asTyped:    true,
 	write:      writeText,
 	candidates: noCandidates,
 }
@@ -74,6 +75,7 @@ const partUsage = "COUNT COMMAND"
 var aPart = &Type{
 	allowed:  say.New("a number of steps, 1-%d, and a command that acts on the cluster", maxPartSteps),
 	readLine: readPart,
+	asTyped:  true,
 	write: func(value any) string {
 		p := value.(part)
 		return strconv.Itoa(p.steps) + " " + p.command.String()

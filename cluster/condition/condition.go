@@ -63,7 +63,7 @@ func (e *evaluator) run(program *vm.Program) (any, error) {
 // Compile compiles a condition. The error is one line with the column of the mistake. For an
 // unknown name it lists the names that exist.
 func Compile(text string) (*Condition, error) {
-	text = strings.TrimSpace(text)
+	text = say.NarrowCode(strings.TrimSpace(text))
 	switch {
 	case text == "":
 		return nil, say.Errorf("a condition is missing; it is an expression such as leader == 2")

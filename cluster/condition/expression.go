@@ -18,7 +18,7 @@ type Expression struct {
 
 // CompileExpression compiles an expression. Its errors are like those of Compile.
 func CompileExpression(text string) (*Expression, error) {
-	text = strings.TrimSpace(text)
+	text = say.NarrowCode(strings.TrimSpace(text))
 	switch {
 	case text == "":
 		return nil, say.Errorf("an expression is missing, such as node(1).commit")

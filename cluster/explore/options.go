@@ -134,7 +134,7 @@ func ParseFaults(text string) (set Faults, err error) {
 	if text == "none" {
 		return 0, nil
 	}
-	for word := range strings.SplitSeq(text, ",") {
+	for word := range strings.SplitSeq(say.Narrow(text), ",") {
 		i := slices.Index(faultNames, strings.TrimSpace(word))
 		if i < 0 {
 			return 0, say.Errorf("unknown fault %q; faults are %s, or none", word, strings.Join(faultNames, ", "))

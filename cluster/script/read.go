@@ -155,7 +155,9 @@ func parse(name, text string, v *view.View) (*Script, error) {
 }
 
 // withoutPrompt removes the colon with which users begin a command on the screen.
-func withoutPrompt(line string) string { return strings.TrimPrefix(strings.TrimLeft(line, " \t"), ":") }
+func withoutPrompt(line string) string {
+	return strings.TrimPrefix(strings.TrimPrefix(strings.TrimLeft(line, " \t"), ":"), "：")
+}
 
 // needsCluster reports whether the line runs on a cluster. If there is none yet, raftviz first
 // starts one with the default settings.

@@ -34,7 +34,7 @@ type Versions []RaftVersion
 
 // ParseVersions reads one version, or several with commas between them: "3.7", "3.5,3.7,3.7".
 func ParseVersions(text string) (list Versions, err error) {
-	for name := range strings.SplitSeq(text, ",") {
+	for name := range strings.SplitSeq(say.Narrow(text), ",") {
 		v := slices.Index(raftVersionNames, name)
 		if v < 0 || len(list) == MaxNodes {
 			return nil, say.Errorf("is unknown; allowed are %s", VersionsAllowed())

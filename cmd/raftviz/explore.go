@@ -95,7 +95,7 @@ func (e *exploration) check(timeGiven bool) (err error) {
 		return fmt.Errorf("explore: --faults: %w", err)
 	}
 	if e.violate != "" {
-		for name := range strings.SplitSeq(e.violate, ",") {
+		for name := range strings.SplitSeq(say.Narrow(e.violate), ",") {
 			r, err := rule.Parse(strings.TrimSpace(name))
 			if err != nil {
 				return fmt.Errorf("explore: --violate: %w", err)

@@ -109,7 +109,7 @@ func whySkipped(goal, file string, entry fs.DirEntry) string {
 		return "it " + strings.TrimPrefix(err.Error(), file+": ")
 	}
 	for line := range strings.Lines(text) {
-		if words := strings.Fields(strings.TrimLeft(line, " \t:")); len(words) > 0 && words[0][0] != '#' {
+		if words := strings.Fields(strings.TrimLeft(line, " \t:：")); len(words) > 0 && words[0][0] != '#' {
 			if command.Find(words[0]) != nil {
 				return ""
 			}

@@ -110,7 +110,7 @@ func (o *liveOptions) config() (live.Config, error) {
 	case o.port > highestPort:
 		return c, say.Errorf("live: --port %d is out of range; allowed is 1..%d", o.port, highestPort)
 	case o.peers != "":
-		c.Peers = strings.Split(o.peers, ",")
+		c.Peers = strings.Split(say.Narrow(o.peers), ",")
 	default:
 		for id := view.NodeID(1); int(id) <= o.nodes; id++ {
 			c.Peers = append(c.Peers, live.DefaultPeer(id))

@@ -37,7 +37,7 @@ func newWalk(in lang.Language) *cobra.Command {
 			"lesson, it opens that lesson at the step where you left it. The screen shows the text and a cluster that\n" +
 			"does what the text says.\n\n" +
 			"FILE is your own lesson. DIR is a folder with lessons: raftviz opens the first one that you have not\n" +
-			"finished."),
+			"finished.\n\nOn a terminal you choose a lesson from the list. In a pipe, the list is printed."),
 		Example: "  raftviz walk election\n  raftviz walk --present 6",
 		Args:    oneArgument(0, "lessons", "walk NAME|FILE|DIR"),
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) (names []string, _ cobra.ShellCompDirective) {
@@ -61,6 +61,8 @@ func newWalk(in lang.Language) *cobra.Command {
 				return ui.RunNotes(c.Context(), presentationFile(), w.Appearance)
 			case len(args) == 0 && w.present:
 				return say.Errorf("walk: --present needs a lesson: raftviz walk --present NAME|FILE|DIR")
+			case len(args) == 0 && ui.CheckTerminal(ui.InsteadOfLab) == nil:
+				return runScreen(c.Context(), ui.Options{Course: true, Appearance: w.Appearance})
 			case len(args) == 0:
 				return listLessons(w.Language)
 			case args[0] == "-":

@@ -68,6 +68,9 @@ var TermNames = []string{"node:", "kind:", "key:", "term:"}
 // add adds a word or a term.
 func (f *Filter) add(v *view.View, word string) error {
 	name, value, _ := strings.Cut(word, ":")
+	if strings.Contains(name, "：") {
+		name, value, _ = strings.Cut(word, "：")
+	}
 	switch {
 	case strings.HasPrefix(word, "#"):
 		name, value = "#", word[1:]

@@ -1,0 +1,54 @@
+package command
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file says when a fault of the network does less than a user expects. Each remark is one line, for the status row.
+
+func remarkOnCut(v *view.View, a Args) say.Sayer {
+	return stillArrive(v, func(l view.Link) bool { return l == a["1->2"] })
+}
+
+func remarkOnIsolate(v *view.View, a Args) say.Sayer {
+	return stillArrive(v, func(l view.Link) bool { return l.From == a.Node("N") || l.To == a.Node("N") })
+}
+
+func remarkOnLink(v *view.View, a Args) say.Sayer {
+	if loss := a["loss"].(*int); loss == nil || *loss == 0 {
+		return nil
+	}
+	lossy := a["1->2|all"].(view.Link)
+	return stillArrive(v, func(l view.Link) bool { return l == lossy || lossy == view.Link{} })
+}
+
+func remarkOnPartition(v *view.View, _ Args) say.Sayer {
+	groups := view.Links{Groups: v.Links.Groups} // without the links that are cut
+	crosses := func(l view.Link) bool { return groups.Between(l.From, l.To) != nil }
+	isApart := func(n *view.Node) bool { return crosses(view.Link{From: v.Nodes[0].ID, To: n.ID}) }
+	if !slices.ContainsFunc(v.Nodes, isApart) {
+		return say.Line("this separates no nodes; write | between the groups")
+	}
+	return stillArrive(v, crosses)
+}
+
+// stillArrive counts the messages in flight on some links, except those to a node that is down. It returns nil for none.
+func stillArrive(v *view.View, isAffected func(view.Link) bool) say.Sayer {
+	count := 0
+	for _, m := range v.Messages {
+		receiver := v.Node(m.To)
+		if isAffected(view.Link{From: m.From, To: m.To}) && receiver != nil && receiver.Up {
+			count++
+		}
+	}
+	switch count {
+	case 0:
+		return nil
+	case 1:
+		return say.Line("1 message in flight still arrives")
+	}
+	return say.Line("%d messages in flight still arrive", count)
+}

@@ -1,0 +1,33 @@
+package command
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestEachExampleAlsoWorksWithFullWidthPunctuation(t *testing.T) {
+	widen := strings.NewReplacer(",", "，", "|", "｜", ":", "：", "(", "（", ")", "）", "!=", "！=", ">", "》", "[", "【", "]", "】")
+	lines := []string{"expect all(1..3, # > 0) # why", "can leader == 1 only=put,crash", "cluster raft=3.5,3.7,3.5 names=a,b,c"}
+	for _, s := range specs {
+		if !s.Does(AddsNote) {
+			lines = append(lines, s.Examples...)
+		}
+	}
+	for _, line := range lines {
+		want, _ := Parse(line)
+		if got, err := Parse(widen.Replace(line)); err != nil || got.String() != want.String() {
+			t.Errorf("%s: got %q (%v), want %q", widen.Replace(line), got, err, want)
+		}
+	}
+}
+
+func TestAUsersOwnTextKeepsItsPunctuation(t *testing.T) {
+	for _, line := range []string{
+		"put 甲：乙 一，二｜三", "first 1 put ， ：", "get 甲：乙", "note 你好，世界", "save 一，二.raft", "loop 1 一，二.go", "restore 1 一，二",
+		`expect node(1).kv["甲：乙"] == '一，二'`,
+	} {
+		if c, err := Parse(line); err != nil || c.String() != line {
+			t.Errorf("%s: got %q (%v)", line, c, err)
+		}
+	}
+}
