@@ -79,3 +79,13 @@ func TestALongViolationDoesNotCoverATask(t *testing.T) {
 		t.Errorf("a dialog is open:\n%s", s.m.View())
 	}
 }
+
+func TestALongTaskScrollsToItsPartsAndItsHint(t *testing.T) {
+	t.Parallel()
+	s := openLesson(t, 40, 24, strings.Replace(withTask, "Make n2", "First words. "+strings.Repeat("More words. ", 35)+"Make n2", 1))
+	s.shows("First words.")
+	s.do("crash 1")
+	s.shows("○ the leader is n2")
+	s.press("I")
+	s.shows("An election helps.", "u undo")
+}

@@ -29,9 +29,7 @@ func (p *page) task() {
 		}
 		p.solved()
 	default:
-		p.goal()
-		p.standing()
-		p.hints()
+		first = p.unsolved(first)
 	}
 	if p.Task.Students > 0 {
 		p.wrap("  ", paint.Label(p.F("%d of %d have solved it", p.Task.Solvers, p.Task.Students)))
@@ -50,6 +48,23 @@ func (p *page) task() {
 	} else if p.loose || p.Task.Moves == 0 {
 		p.terms(p.Terms.Before)
 	}
+}
+
+// unsolved adds the parts of the goal, the limits and the hints. It returns the row that must stay visible on a small
+// screen: textRow at the beginning, and later that of the parts or of the hint.
+func (p *page) unsolved(textRow int) int {
+	goalRow := len(p.rows)
+	p.goal()
+	p.standing()
+	hintRow := len(p.rows)
+	p.hints()
+	switch hasHint := p.Task.Hints > 0 || p.Task.Searched; {
+	case hasHint && p.Task.Broken == "":
+		return hintRow
+	case p.Task.Moves > 0:
+		return goalRow
+	}
+	return textRow
 }
 
 // Limits says in words what a student who has caused this number of faults may do.
