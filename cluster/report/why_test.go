@@ -89,6 +89,10 @@ func checkWidth(t *testing.T, answer string) {
 func checkAnswer(t *testing.T, answer string, v *view.View, n *view.Node, index uint64) {
 	t.Helper()
 	checkWidth(t, answer)
+	if !v.RunsRaft() {
+		checkObservedAnswer(t, answer, n, index)
+		return
+	}
 	first, rest, _ := strings.Cut(strings.ReplaceAll(answer, "\n    ", " "), "\n")        // without the line breaks in a sentence
 	if !strings.HasPrefix(first, n.ID.String()+"'s entry") && n.Log.Entry(index) != nil { // the cause comes before the verdict
 		second, _, _ := strings.Cut(rest, "\n")
@@ -100,6 +104,21 @@ func checkAnswer(t *testing.T, answer string, v *view.View, n *view.Node, index 
 	}
 	if got, want := strings.Contains(answer, "it is applied"), index <= n.Applied && index <= n.Commit && n.Up; got != want {
 		t.Errorf("%v has applied %d and commit %d, and the answer about entry %d is: %s", n.ID, n.Applied, n.Commit, index, answer)
+	}
+}
+
+// checkObservedAnswer is checkAnswer after a rule of the algorithm was switched off. The answer then has no verdict.
+func checkObservedAnswer(t *testing.T, answer string, n *view.Node, index uint64) {
+	t.Helper()
+	want := fmt.Sprintf("its commit index is %d\n", n.Commit)
+	switch e := n.Log.Entry(index); {
+	case e != nil && index <= n.Commit:
+		want = fmt.Sprintf("%v has %s, and counts it", n.ID, view.SayEntry(e))
+	case e != nil:
+		want = fmt.Sprintf("%v has %s, and does not count it", n.ID, view.SayEntry(e))
+	}
+	if !strings.Contains(strings.ReplaceAll(answer, "\n    ", " "), want) {
+		t.Errorf("the answer about entry %d of %v lacks %q: %s", index, n.ID, want, answer)
 	}
 }
 
