@@ -141,6 +141,9 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 	if halt := m.state.Halt; halt != nil && halt != l.halt {
 		atBreakpoint := errors.As(halt, new(*session.Break))
 		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: !atBreakpoint, Paused: atBreakpoint}
+		if atBreakpoint {
+			m.status.Note = m.F("%s; stages that were running can add later steps", m.status.Note)
+		}
 	}
 	l.halt = m.state.Halt
 }

@@ -140,6 +140,8 @@ func (e *evaluator) runtimeError(err error) error {
 	switch {
 	case e.budget.exceeded():
 		return ErrLimit
+	case missingName.MatchString(at.Message): // expr does not check the arguments of a function with several signatures
+		return atColumn(at.Column, rephrase(missingName.ReplaceAllString(at.Message, "unknown name $1")))
 	case at.Message == overBudget:
 		return exprLimit{atColumn(at.Column, at.Message)}
 	}

@@ -34,6 +34,7 @@ func atColumn(column int, message any) error {
 
 var (
 	unknownName  = regexp.MustCompile(`^unknown name (.+)$`)
+	missingName  = regexp.MustCompile(`^cannot fetch (\S+) from \*condition\.env$`)
 	nodeAsName   = regexp.MustCompile(`^unknown name n([1-9])$`)
 	unknownField = regexp.MustCompile(`^type (\S+) has no field (.+)$`)
 	unexpected   = regexp.MustCompile(`^unexpected token \w+\("(.*)"\)`)

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/spelling"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -119,7 +120,11 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 	if stop.Condition == nil {
 		return s.addBreakpoint(onEvent(stop.Event))
 	}
-	return s.addBreakpoint(onCondition{stop.Condition})
+	output, err := s.addBreakpoint(onCondition{stop.Condition})
+	if doubt := spelling.Doubt(stop.Condition.String()); err == nil && doubt != nil {
+		return say.Line("%s; %s", doubt, output), nil
+	}
+	return output, err
 }
 
 // setWatch runs the command "watch". Its output has the value at the shown step.

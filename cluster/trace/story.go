@@ -208,8 +208,27 @@ func (e *Entry) String() string { return fmt.Sprintf("%d/%d", e.Term, e.Index) }
 
 // neverPut returns the error for a key without requests. The keys of the REST API begin with a slash, which users leave out.
 func neverPut(h *history.Kept, key string, last int) error {
-	if puts, _, _ := requestsFor(h, "/"+key, last); len(puts) > 0 {
+	v := &h.Step(last).View
+	if knowsKey(v, key) {
+		return say.Errorf("trace: the put of key %q is in no step here; it came from files or from another process", key)
+	}
+	if puts, _, _ := requestsFor(h, "/"+key, last); len(puts) > 0 || knowsKey(v, "/"+key) {
 		return say.Errorf("trace: key %q was never put; did you mean %q?", key, "/"+key)
 	}
 	return say.Errorf("trace: key %q was never put; put it first", key)
+}
+
+// knowsKey reports whether a node has a key in its store or in its log.
+func knowsKey(v *view.View, key string) bool {
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
+		if _, isStored := n.KV.Get(key); isStored {
+			return true
+		}
+		for i := n.Log.First(); i <= n.Log.Last(); i++ {
+			if e := n.Log.Entry(i); e != nil && touches(e, key) {
+				return true
+			}
+		}
+		return false
+	})
 }

@@ -148,11 +148,9 @@ func became(e *view.Event, id view.NodeID, role view.Role) bool {
 	return e.Kind == view.RoleChanged && e.Node == id && e.Subject == role
 }
 
-// electedIn returns the last step in which a node became leader, or the oldest step if that is no
-// longer kept.
-func (q *question) electedIn(id view.NodeID) int {
-	step, _ := q.h.Last(q.at, func(_ int, e *view.Event) bool { return became(e, id, view.Leader) })
-	return step
+// electedIn returns the last step in which a node became leader, and that event. The event is nil if it is no longer kept.
+func (q *question) electedIn(id view.NodeID) (int, *view.Event) {
+	return q.h.Last(q.at, func(_ int, e *view.Event) bool { return became(e, id, view.Leader) })
 }
 
 // tellCause names the command, the transfer or the fault that has led to the election.
@@ -315,7 +313,7 @@ func (q *election) tellEnd() {
 		q.oldConfigurations([]view.NodeID{id})
 	}
 	if l := q.leader; l != nil && (q.role != view.Leader || l.ID != id) {
-		step := q.electedIn(l.ID)
-		q.Linef("%v has led term %d since %s; try: why election %d", l.ID, l.Term, q.moment(step), step)
+		step, won := q.electedIn(l.ID)
+		q.Linef("%v has led term %d since %s; try: why election %d", l.ID, l.Term, q.momentOf(step, won), step)
 	}
 }

@@ -105,8 +105,8 @@ func Progress(h *history.Kept, at int) say.Sayer {
 // sayLoss says since when the quorum is lost. If elections have failed for days, it names the oldest step that it has compared.
 func (q *question) sayLoss() *say.Text {
 	const maxCompared = 20_000
-	since := q.at
-	for step, compared := q.at, 0; step >= q.h.Oldest() && compared < maxCompared; step-- {
+	since, compared := q.at, 0
+	for step := q.at; step >= q.h.Oldest() && compared < maxCompared; step-- {
 		s := q.h.Step(step)
 		if step > q.h.Oldest() && !slices.ContainsFunc(s.Events, Matters) {
 			continue
@@ -115,6 +115,9 @@ func (q *question) sayLoss() *say.Text {
 			break
 		}
 		since, compared = step, compared+1
+	}
+	if compared == maxCompared || since > 0 && since == q.h.Oldest() {
+		return say.New("quorum lost since step %d or earlier: no voter reaches a majority", since)
 	}
 	return say.New("quorum lost since step %d: no voter reaches a majority", since)
 }
@@ -126,7 +129,7 @@ func runs(n *view.Node) bool { return n.Up || n.Starting() }
 // also says who could follow it.
 func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
 	l := q.leader
-	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.moment(q.electedIn(l.ID)))
+	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.momentOf(q.electedIn(l.ID)))
 	q.noVoter(l)
 	quorum, commits := leaderQuorum(q.v, l), a.State == Available && a.Node == l.ID
 	switch {

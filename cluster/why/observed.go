@@ -22,7 +22,7 @@ func (q *question) onlyObserved(tell func()) say.Sayer {
 
 func (q *question) observedLeaders() {
 	for _, id := range q.v.Leaders() {
-		q.Linef("%v was elected leader of term %d in %s", id, q.v.Node(id).Term, q.moment(q.electedIn(id)))
+		q.Linef("%v was elected leader of term %d in %s", id, q.v.Node(id).Term, q.momentOf(q.electedIn(id)))
 	}
 	if q.leader == nil {
 		q.Linef("no node leads at this step")

@@ -28,12 +28,20 @@ func (q *question) moment(step int) *say.Text {
 	}
 }
 
+// momentOf is moment for the result of a search for an event. If none was found, it happened before the known steps.
+func (q *question) momentOf(step int, found *view.Event) *say.Text {
+	if found == nil {
+		return say.New("%s or earlier", q.moment(step))
+	}
+	return q.moment(step)
+}
+
 // recordedLeader says who leads, and what each member knows of the leader.
 func (q *question) recordedLeader() {
 	if q.leader == nil {
 		q.Linef("no member says that it leads")
 	} else {
-		q.Linef("%v has led term %d since %s", q.leader.ID, q.leader.Term, q.moment(q.electedIn(q.leader.ID)))
+		q.Linef("%v has led term %d since %s", q.leader.ID, q.leader.Term, q.momentOf(q.electedIn(q.leader.ID)))
 	}
 	for _, n := range q.v.Nodes {
 		if n != q.leader {
@@ -76,7 +84,7 @@ func (q *question) stance(n *view.Node) *say.Text {
 func (q *question) recordedNode() {
 	n := q.n
 	if n == q.leader {
-		q.Linef("%v has led term %d since %s", n.ID, n.Term, q.moment(q.electedIn(n.ID)))
+		q.Linef("%v has led term %d since %s", n.ID, n.Term, q.momentOf(q.electedIn(n.ID)))
 	} else {
 		q.Linef("%v %s", n.ID, q.stance(n))
 	}

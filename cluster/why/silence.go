@@ -114,6 +114,5 @@ func (q *election) timerBegan() int {
 // timeOfLast returns the time of the last matching event up to the election, or of the oldest step if
 // the event is no longer kept.
 func (q *election) timeOfLast(matches func(step int, e *view.Event) bool) *say.Text {
-	step, _ := q.h.Last(q.step, matches)
-	return q.moment(step)
+	return q.momentOf(q.h.Last(q.step, matches))
 }

@@ -174,6 +174,7 @@ func whyCommonChecks() checks {
 			"the next stage is %v", "this stage is next"),
 		// The runs of the judge keep all their steps.
 		elsewhere("no node has led in the steps that are kept", "the reason is in a step that is no longer kept",
+			"%s or earlier", "quorum lost since step %d or earlier: no voter reaches a majority",
 			"its election timeout had ended after %d ticks in which it knew no leader"),
 		elsewhere("%v does not answer: its process does not run, or it is cut off", "does not answer",
 			"%v is a %s of %v, which runs in another process; the leader's last message came %d ticks ago",

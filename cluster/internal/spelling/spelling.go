@@ -1,0 +1,89 @@
+// Package spelling finds comparisons in a condition that never hold, because a role or a type is misspelt. Released scripts
+// can have such conditions, so they are no errors.
+package spelling
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/expr-lang/expr/ast"
+	"github.com/expr-lang/expr/parser"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// values has all values of the fields that name one of a few things.
+var values = map[string][]string{
+	"role":  say.Each([]view.Role{view.Follower, view.PreCandidate, view.Candidate, view.Leader}, view.Role.String),
+	"state": {"probe", "replicate", "snapshot"},
+	"type":  slices.Concat(slices.Sorted(maps.Keys(raftpb.MessageType_value)), slices.Sorted(maps.Keys(raftpb.EntryType_value))),
+}
+
+// Doubt names a text with which a condition compares a field that never has it. It returns nil if there is none.
+func Doubt(condition string) *say.Text {
+	tree, err := parser.Parse(condition)
+	if err != nil {
+		return nil
+	}
+	var f finder
+	ast.Walk(&tree.Node, &f)
+	return f.doubt
+}
+
+type finder struct{ doubt *say.Text }
+
+// Visit implements ast.Visitor.
+func (f *finder) Visit(n *ast.Node) {
+	switch b, ok := (*n).(*ast.BinaryNode); {
+	case !ok:
+	case b.Operator == "==" || b.Operator == "!=":
+		f.compare(b.Left, b.Right)
+		f.compare(b.Right, b.Left)
+	case b.Operator == "in":
+		if list, ok := b.Right.(*ast.ArrayNode); ok {
+			for _, element := range list.Nodes {
+				f.compare(b.Left, element)
+			}
+		}
+	}
+}
+
+// compare sets the doubt if a is a field, and b is a text that it never has. Each field can be empty.
+func (f *finder) compare(a, b ast.Node) {
+	field, owner := fieldOf(a)
+	if name, _ := fieldOf(owner); name == "kv" { // the field is a user's key
+		return
+	}
+	text, isText := b.(*ast.StringNode)
+	if !isText || text.Value == "" || values[field] == nil || slices.Contains(values[field], text.Value) {
+		return
+	}
+	f.doubt = say.New("warning: no %s is called %q; try %q", field, text.Value, nearest(values[field], text.Value))
+}
+
+// fieldOf returns the name of the field that an expression reads, and whose field it is. The name is "" if it reads none.
+func fieldOf(n ast.Node) (name string, owner ast.Node) {
+	switch n := n.(type) {
+	case *ast.ChainNode:
+		return fieldOf(n.Node)
+	case *ast.MemberNode:
+		if property, ok := n.Property.(*ast.StringNode); ok {
+			return property.Value, n.Node
+		}
+	}
+	return "", nil
+}
+
+// nearest returns the first name that shares the longest beginning with a text, in any case.
+func nearest(names []string, text string) string {
+	for begin := strings.ToLower(text); ; begin = begin[:len(begin)-1] {
+		for _, name := range names {
+			if strings.HasPrefix(strings.ToLower(name), begin) {
+				return name
+			}
+		}
+	}
+}
