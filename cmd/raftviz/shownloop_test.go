@@ -18,7 +18,7 @@ func TestTheLoopOnTheScreenPassesLoopCheck(t *testing.T) {
 	if err := os.WriteFile(script, []byte("cluster\n"), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	for height, lines := range map[int]int{24: 11, 40: 15} {
+	for height, lines := range map[int]int{24: 11, 50: 15} {
 		screen, err := ui.Picture{Script: script, Width: 120, Height: height, Appearance: ui.Appearance{View: "ready"}}.Screenshot(ui.Newest, "a.txt")
 		if err != nil {
 			t.Fatal(err)
