@@ -102,8 +102,11 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 		}
 	}
 	close(next)
-	sheet := newMarkSheet(g, e, files)
 	bar := newBar(int64(max(len(next), 1)), "files", "grade")
+	clearBar := func() { _ = bar.Clear() }
+	defer clearBar()
+	_ = bar.RenderBlank()
+	sheet := newMarkSheet(g, e, files, clearBar)
 	var workers sync.WaitGroup
 	defer workers.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -121,10 +124,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 			sheet.skip(files[i])
 			continue
 		}
-		_ = bar.RenderBlank()
 		r := <-result
-		_ = bar.Add(1)
-		_ = bar.Clear()
 		if r.err != nil {
 			return say.Errorf("grade: %s is not graded: %w", printable(files[i].path), r.err)
 		}
@@ -133,6 +133,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 				return err
 			}
 		}
+		_ = bar.Add(1)
 	}
 	return sheet.finish()
 }

@@ -29,10 +29,12 @@ type markSheet struct {
 	width int
 	// reached says for each student whether one of their files has reached its goal.
 	reached map[string]bool
+	// clearBar removes the progress bar from the line on which the next text begins.
+	clearBar func()
 }
 
-func newMarkSheet(g *grading, e exam, files []homework) *markSheet {
-	s := &markSheet{json: g.json, csv: g.csv, exam: e, book: gradebook.New(e.columns()), reached: map[string]bool{}}
+func newMarkSheet(g *grading, e exam, files []homework, clearBar func()) *markSheet {
+	s := &markSheet{json: g.json, csv: g.csv, exam: e, book: gradebook.New(e.columns()), reached: map[string]bool{}, clearBar: clearBar}
 	_, s.ofLesson = e.(lessonExam)
 	for _, f := range files {
 		s.width = min(max(s.width, ansi.StringWidth(printable(f.path))), 40)
@@ -52,6 +54,7 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	again := s.book.Add(f.student, m.Index, s.exam.points(m))
 	switch {
 	case s.json:
+		s.clearBar()
 		return writeJSON(m.Result)
 	case s.csv && again:
 		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
@@ -66,6 +69,7 @@ func (s *markSheet) skip(f homework) { _ = s.printLine(f, "skipped: "+f.skipped)
 
 // printLine prints a text about a file. With --json and --csv, standard output has only the data.
 func (s *markSheet) printLine(f homework, text string) error {
+	s.clearBar()
 	to := os.Stdout
 	if s.json || s.csv {
 		to = os.Stderr
