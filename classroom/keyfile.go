@@ -14,6 +14,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/ui"
 )
 
 // keyCheckTime is the time between two looks at the file while nobody logs in.
@@ -30,7 +31,7 @@ type keyFile struct {
 	mu sync.Mutex
 	// text is the content of the file at the last look, and keys and badLines are what it has.
 	text     string
-	keys     []gossh.PublicKey
+	keys     []*namedKey
 	badLines error
 	// problem is the result of the last load.
 	problem error
@@ -72,7 +73,7 @@ func (f *keyFile) rawText() string {
 }
 
 // current reads the file again and returns its keys. It warns if the file has another problem than before.
-func (f *keyFile) current() []gossh.PublicKey {
+func (f *keyFile) current() []*namedKey {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.isPipe {
@@ -102,7 +103,21 @@ func (f *keyFile) warning() *say.Text {
 
 // allows implements ssh.PublicKeyHandler. A student who comes late needs no restart of the server.
 func (f *keyFile) allows(_ ssh.Context, key ssh.PublicKey) bool {
-	return slices.ContainsFunc(f.current(), func(k gossh.PublicKey) bool { return ssh.KeysEqual(k, key) })
+	return slices.ContainsFunc(f.current(), func(k *namedKey) bool { return ssh.KeysEqual(k, key) })
+}
+
+// guestKey returns a key that a user has proved. Its name follows the file.
+func (f *keyFile) guestKey(key ssh.PublicKey) ui.GuestKey {
+	return ui.GuestKey{Fingerprint: gossh.FingerprintSHA256(key), Name: func() string {
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		for _, k := range f.keys {
+			if ssh.KeysEqual(k, key) {
+				return k.name
+			}
+		}
+		return ""
+	}}
 }
 
 // watch reads the file until ctx ends, so that the teacher learns of a mistake before a student does.

@@ -29,8 +29,14 @@ const (
 // with a zero after its line feed.
 var invisible = strings.NewReplacer("\ufeff", "", "\u200b", "", "\n\x00", "\n")
 
+// namedKey is a key with its comment, which is the name of its user.
+type namedKey struct {
+	gossh.PublicKey
+	name string
+}
+
 // parseKeys returns the keys in the text of a file, and an error that names the bad lines.
-func parseKeys(path, text string) (keys []gossh.PublicKey, _ error) {
+func parseKeys(path, text string) (keys []*namedKey, _ error) {
 	lines := say.Each(strings.Split(invisible.Replace(text), "\n"), func(line string) string {
 		return strings.Join(strings.Fields(line), " ")
 	})
@@ -53,7 +59,7 @@ func parseKeys(path, text string) (keys []gossh.PublicKey, _ error) {
 }
 
 // parseEntry reads the first entry of some lines, and returns the number of its lines. A comment has no key.
-func parseEntry(lines []string) (key gossh.PublicKey, length int, err error) {
+func parseEntry(lines []string) (key *namedKey, length int, err error) {
 	switch line := lines[0]; {
 	case strings.Contains(line, "\x00"):
 		return nil, 1, say.Errorf("the line is UTF-16 in a file that is not, as after >> in PowerShell; add the key with an editor")
@@ -67,20 +73,32 @@ func parseEntry(lines []string) (key gossh.PublicKey, length int, err error) {
 }
 
 // parseExported reads a key in the format of RFC 4716. Its headers have a colon, and can continue after a backslash.
-func parseExported(lines []string) (key gossh.PublicKey, length int, err error) {
+func parseExported(lines []string) (key *namedKey, length int, err error) {
 	var data strings.Builder
 	for i := 1; i < len(lines) && lines[i] != exportBegin; i++ {
 		if lines[i] == exportEnd {
-			if key = decodeKey(data.String()); key == nil {
+			public := decodeKey(data.String())
+			if public == nil {
 				return nil, i + 1, say.Errorf("the exported key is damaged; ask for it again")
 			}
-			return key, i + 1, nil
+			return &namedKey{public, exportedComment(lines[:i])}, i + 1, nil
 		}
 		if isHeader := strings.Contains(lines[i], ":") || strings.HasSuffix(lines[i-1], `\`); !isHeader {
 			data.WriteString(lines[i])
 		}
 	}
 	return nil, 1, say.Errorf("the exported key has no end; it ends with the line %s", exportEnd)
+}
+
+// exportedComment returns the header Comment of an exported key, "" for none.
+func exportedComment(lines []string) string {
+	joined := strings.ReplaceAll(strings.Join(lines, "\n"), "\\\n", "")
+	for line := range strings.SplitSeq(joined, "\n") {
+		if name, value, _ := strings.Cut(line, ":"); strings.EqualFold(name, "Comment") {
+			return strings.Trim(value, ` "`)
+		}
+	}
+	return ""
 }
 
 // decodeKey returns the key in a text in base64, nil for none.
@@ -100,7 +118,7 @@ func decodeKey(text string) gossh.PublicKey {
 var keptOptions = []string{"no-agent-forwarding", "no-port-forwarding", "no-user-rc", "no-x11-forwarding", "pty"}
 
 // parseLine reads a line in the format of authorized_keys.
-func parseLine(line string) (gossh.PublicKey, error) {
+func parseLine(line string) (*namedKey, error) {
 	key, comment, options, _, err := gossh.ParseAuthorizedKey([]byte(line))
 	if err != nil {
 		return nil, whyNoKey(line)
@@ -116,7 +134,7 @@ func parseLine(line string) (gossh.PublicKey, error) {
 	if slices.ContainsFunc(strings.Fields(comment), func(word string) bool { return decodeKey(word) != nil }) {
 		return nil, say.Errorf("the line has two keys; write each key on a line of its own")
 	}
-	return key, nil
+	return &namedKey{key, comment}, nil
 }
 
 var errNoKey = say.Errorf("the line is no public key; allowed are a key such as ssh-ed25519 AAAA… NAME, and a comment that begins with #")

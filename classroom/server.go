@@ -110,7 +110,7 @@ func New(o Options) (*Server, error) {
 		options = append(options, wish.WithKeyboardInteractiveAuth(s.askCode))
 	}
 	if o.HandIn != "" {
-		if err := os.MkdirAll(o.HandIn, 0o700); err != nil {
+		if err := makeWritable(o.HandIn); err != nil {
 			return nil, say.Errorf("%s: %w", "--hand-in", err)
 		}
 		s.Hall.AcceptHandIns(o.HandIn)
@@ -129,6 +129,18 @@ func New(o Options) (*Server, error) {
 		return nil, say.Errorf("--listen: %w", err)
 	}
 	return s, nil
+}
+
+// makeWritable creates a folder if needed, and tries to write into it, so that the teacher learns of a problem before the class.
+func makeWritable(dir string) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	probe, err := os.MkdirTemp(dir, ".probe")
+	if err != nil {
+		return say.Errorf("%s: cannot be written: %w", dir, script.Cause(err))
+	}
+	return os.Remove(probe)
 }
 
 // isLoopback reports whether only this machine can connect to an address.
@@ -258,10 +270,12 @@ func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place,
 		return nil, say.Errorf("there are %d users, and no more places; try again later", s.Users)
 	}
 	back := ui.Return{Command: command(on.LocalAddr(), user.code), Older: s.left(on.RemoteAddr())}
+	var key ui.GuestKey
 	if on.PublicKey() != nil {
+		key = s.keys.guestKey(on.PublicKey())
 		back = ui.Return{Command: command(on.LocalAddr(), say.Printable(on.User()))}
 	}
-	seat, err := s.Hall.NewSeat(ui.Appearance{Language: in}, t, back)
+	seat, err := s.Hall.NewSeatFor(key, ui.Appearance{Language: in}, t, back)
 	if err != nil {
 		return nil, err
 	}

@@ -38,6 +38,8 @@ const (
 // also the terminal of the user's screens, and drops the output while there is no connection.
 type guest struct {
 	hall *Hall
+	key  GuestKey
+	homework
 	// number counts the guests of a hall. The presenter and the guest see it instead of a name.
 	number int
 	// back says how the user comes back. back.Older is false after the first key press.
@@ -91,9 +93,11 @@ func (g *guest) palette(theme string) *grid.Palette {
 // rights gives a guest few and still pictures, because one server draws the screens of all guests.
 func (*guest) rights() rights { return rights{shortestPicture: 4 * player.Frame, screens: 6} }
 
+func (*guest) inClass() bool { return true }
+
 func (g *guest) newSession(Options) *session.Session {
 	limits := guestLimits
-	limits.Files = g.files
+	limits.Files, limits.NoSearch = g.files, &g.hall.withholds
 	return session.ForGuest(limits)
 }
 
@@ -128,13 +132,13 @@ func (g *guest) updated(s *screens, msg tea.Msg) tea.Cmd {
 	if now, ok := stageOf(s.top()); ok {
 		now.publish(&g.stage)
 	}
-	if l, ok := s.top().mode.(*lessonMode); ok {
-		g.hall.noteSolution(g, l.walk)
-	}
+	g.worked(s.top())
+	defer g.showReceipt(s.top())
 	class := s.open[0]
 	if followedBy(class) == nil {
 		return nil
 	}
+	g.watch(class)
 	g.announceQuestion(class, s.top())
 	return class.commands() // it also follows while another screen covers it
 }

@@ -27,6 +27,7 @@ func BenchmarkStudentAtAllLimits(b *testing.B) {
 	wal.SegmentSizeBytes = 64 << 10 // as in raftviz serve
 	progress, _ := walkthrough.OpenProgress("")
 	g := &guest{hall: NewHall(1), progress: progress, files: disk.NewQuota(guestFileBytes())}
+	g.hall.enter(&Seat{guest: g})
 	var all []*screen
 	for range g.rights().screens {
 		all = append(all, fullScreen(b, g))

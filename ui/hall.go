@@ -6,6 +6,7 @@ import (
 	"iter"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -13,6 +14,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/handin"
 	"raftviz/ui/internal/walk"
 )
 
@@ -21,8 +23,10 @@ type Hall struct {
 	// Join says how others connect. The presenter's screen shows it.
 	Join  string
 	turns *engine.Turns
-	// inbox is nil if guests cannot hand in their sessions.
-	inbox *inbox
+	// folder has the names and the work of the guests.
+	folder *handin.Folder
+	// withholds is set while the presenter has a lesson open that withholds its solutions.
+	withholds atomic.Bool
 	// stage is what the presenter shows, nil without a presenter.
 	stage published[*stage]
 	// changes is the number of votes, arrivals and departures so far.
@@ -34,6 +38,8 @@ type Hall struct {
 	seats []*Seat
 	// begun is the number of seats that there were so far.
 	begun int
+	// hasKeys is set once a guest has come with a key.
+	hasKeys bool
 	// votes has the chosen options of each question, from 1.
 	votes map[asked]map[*guest]int
 }
@@ -47,7 +53,9 @@ type asked struct {
 func askedIn(w *walk.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
-func NewHall(n int) *Hall { return &Hall{turns: engine.NewTurns(n), votes: map[asked]map[*guest]int{}} }
+func NewHall(n int) *Hall {
+	return &Hall{turns: engine.NewTurns(n), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
+}
 
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
 // the home screen.
@@ -80,13 +88,16 @@ func (h *Hall) showWarnings(ctx context.Context, s *screens, send func(tea.Msg))
 
 func (h *Hall) enter(s *Seat) {
 	h.mu.Lock()
-	defer h.mu.Unlock()
 	h.begun++
 	s.guest.number = h.begun
 	h.seats = append(h.seats, s)
+	h.hasKeys = h.hasKeys || s.guest.key.Fingerprint != ""
+	h.mu.Unlock() // the folder can wait for the disk
+	s.guest.student = h.folder.Join(s.guest.number, s.guest.key.Fingerprint, s.guest.key.Name)
 }
 
 func (h *Hall) leave(s *Seat) {
+	s.guest.student.Leave()
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.seats = slices.DeleteFunc(h.seats, func(other *Seat) bool { return other == s })

@@ -1,45 +1,110 @@
 package ui
 
 import (
-	"fmt"
-	"maps"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
-	"raftviz/cluster/grade"
+	"raftviz/walkthrough"
 )
 
-func TestGuestsWriteOnlyTheirOwnFiles(t *testing.T) {
-	t.Parallel()
-	dir, h := t.TempDir(), NewHall(1)
-	h.AcceptHandIns(dir)
-	if err := os.WriteFile(filepath.Join(dir, "old.raft"), []byte("last week"), 0o600); err != nil {
+// taskClass is a presenter and a student without a key, at the first task of testdata/week5.md.
+type taskClass struct {
+	t                *testing.T
+	hall             *Hall
+	teacher, student *openProgram
+}
+
+// openTaskClass replaces pairs of texts in the lesson, and opens it.
+func openTaskClass(t *testing.T, edits ...string) taskClass {
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	text, _ := os.ReadFile("testdata/week5.md")
+	lesson, err := walkthrough.Parse("week5.md", strings.NewReplacer(edits...).Replace(string(text)))
+	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range []struct {
-		guest              int
-		name, session, err string
-	}{
-		{1, "Anna", "first", ""}, {1, "anna", "second", ""}, {1, "anna", strings.Repeat("x", grade.MaxBytes+1), "at most 65536"},
-		{2, "ANNA", "x", "is taken"}, {2, "old", "x", "is taken"},
-		{2, "", "x", "give your name"}, {2, "../a", "x", "give your name"}, {2, `a\b`, "x", "give your name"},
-		{2, "-rf", "x", "give your name"}, {2, "a\x1b", "x", "give your name"}, {2, "a\n", "x", "give your name"},
-		{2, "李明", "x", ""}, {2, "2", "x", ""}, {2, "3", "x", ""}, {2, "4", "x", ""}, {2, "5", "x", ""},
-		{2, "6", "x", "no further file"}, {2, "5", "y", ""},
-	} {
-		if err := h.inbox.put(c.guest, c.name, c.session); (err == nil) != (c.err == "") || !strings.Contains(fmt.Sprint(err), c.err) {
-			t.Errorf("guest %d as %q: %v, want %q", c.guest, c.name, err, c.err)
+	h := NewHall(1)
+	h.AcceptHandIns(t.TempDir())
+	progress, _ := walkthrough.OpenProgress("")
+	teacher := openOnStage(t, Options{Hall: h, Walk: &Walk{Lesson: lesson, Progress: progress, AtTask: true}})
+	g := &guest{hall: h}
+	g.line.Store(&line{})
+	h.enter(&Seat{guest: g})
+	return taskClass{t, h, teacher, openOnStage(t, Options{role: g, follow: g.followPresenter()})}
+}
+
+// tells checks the student's screen after some lines.
+func (c taskClass) tells(want string, lines ...string) {
+	c.t.Helper()
+	c.student.enter(lines...)
+	if view := c.student.m.View(); !strings.Contains(view, want) {
+		c.t.Fatalf("after %q, the student does not see %q:\n%s", lines, want, view)
+	}
+}
+
+func (c taskClass) lists(want string) {
+	c.t.Helper()
+	if got := c.hall.roster(c.teacher.m); got != want {
+		c.t.Fatalf("the list is\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestAStudentGetsTheViewThatATaskInherits(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	if got := c.student.m.page.String(); got != "logs" {
+		t.Errorf("the view is %s", got)
+	}
+}
+
+func TestALateNameHandsInAllTasksWithTheirHelp(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a", "I", "q", "a")
+	c.tells("type :hand-in and your name", "campaign 3", "settle")
+	c.student.enter("skip", "solution", "again", "timeout 4 10", "run 15")
+	c.student.press("q")
+	c.tells("solutions handed in as Anna Li: 2", "hand-in Anna Li")
+	c.lists("Anna Li · student 1\n  ✓ week5, task 1 · 2 moves · hints: 1\n  ✓ week5, task 2 · 2 moves · saw the solution")
+	c.teacher.press("A")
+	if view := c.teacher.m.View(); strings.Contains(view, "Anna") {
+		t.Errorf("the projector shows a name:\n%s", view)
+	}
+}
+
+func TestAWorseAttemptReplacesASolutionOnlyOnRequest(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.tells("task 1 is handed in as Anna", "hand-in Anna", "campaign 3", "settle")
+	c.tells("earlier solution stays", "again", "tick 1", "campaign 3", "settle")
+	c.tells("repeat :hand-in", "again", "campaign 1", "hand-in")
+	c.lists("Anna · student 1\n  ✓ week5, task 1 · 2 moves")
+	c.tells("unsolved as Anna; this replaces", "hand-in")
+	c.lists("Anna · student 1\n  ✗ week5, task 1")
+}
+
+func TestAWithheldSolutionIsInNoHistory(t *testing.T) {
+	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =")
+	c.student.press("a")
+	c.tells("withholds its solutions", "solution")
+	c.tells("no further hint", "hint", "hint")
+	c.tells("allows no search", "can leader == 3")
+	c.tells("allows no search", "explore")
+	c.teacher.enter("skip", "solution")
+	if !walkOf(c.teacher.m).Attempt.Reached {
+		t.Error("the teacher cannot play the solution")
+	}
+	c.teacher.enter("skip")
+	c.tells("Term first", "skip", "skip")
+	for _, m := range []*Model{c.teacher.m, c.student.m} {
+		if history := strings.Join(m.state.Commands, "\n"); strings.Contains(history, "timeout 4") {
+			t.Errorf("the summary has the solution:\n%s", history)
 		}
 	}
-	got := map[string]string{}
-	entries, _ := os.ReadDir(dir)
-	for _, e := range entries {
-		text, _ := os.ReadFile(filepath.Join(dir, e.Name()))
-		got[strings.TrimSuffix(e.Name(), ".raft")] = string(text)
-	}
-	if want := map[string]string{"old": "last week", "anna": "second", "李明": "x", "2": "x", "3": "x", "4": "x", "5": "y"}; !maps.Equal(got, want) {
-		t.Errorf("the folder has %v, want %v", got, want)
-	}
+}
+
+func TestStepsThatBuildOnAWithheldSolutionWaitForTheStudent(t *testing.T) {
+	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =", "## Task B", "## Onwards\n\n```raft\nput x 1\n```\n\n## Task B")
+	c.student.press("a")
+	c.tells("solve the task first", "skip")
+	c.tells("Onwards", "campaign 3", "settle", "skip")
 }

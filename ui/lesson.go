@@ -44,6 +44,8 @@ type lessonMode struct {
 	stepPlayer
 	solver
 	again bool
+	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
+	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *walk.Position
 	// unsaved is set once the reader knows that the progress cannot be saved.
@@ -132,7 +134,10 @@ func (l *lessonMode) start(m *Model, lines []string) {
 	m.begin(lines[0], func(outcome) {
 		l.walk.Begin(m.here())
 		saved := l.walk.Resume(l.again)
-		l.reach(m, *cmp.Or(l.linked, &saved), m.explainLessonsVersion)
+		first := *cmp.Or(l.linked, &saved)
+		l.firstStep = first.Step
+		l.walk.Withholds = l.walk.Lesson.Withholds && m.role.inClass()
+		l.reach(m, first, m.explainLessonsVersion)
 	}, session.OfLesson)
 }
 
@@ -147,6 +152,9 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 		return
 	}
 	l.noteMoves(m)
+	if m.refuse(l.whyBarred(m, p)) {
+		return
+	}
 	m.play.Pause()
 	m.deadline = time.Now().Add(8 * m.maxWait) // keys that are typed ahead must not be lost
 	w := l.walk
@@ -167,7 +175,9 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 			l.reach(m, p, then)
 		}, session.OfLesson)
 	case !reached:
-		l.runLines(m, w.Advance(), nil, func() { l.reach(m, p, then) })
+		lines := w.Advance()
+		l.inheritView(m, p)
+		l.runLines(m, lines, nil, func() { l.reach(m, p, then) })
 	default:
 		l.enterTask(m, p, func() {
 			l.arrive(m, p)
@@ -235,6 +245,20 @@ func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
 	}
 }
 
+// inheritView shows the view of a step that runs on the way to a position. So a step without a view of its own looks the
+// same after a jump as after reading up to it.
+func (l *lessonMode) inheritView(m *Model, to walk.Position) {
+	if l.walk.Step < to.Step {
+		showLook(m, l.walk.Current().Looks)
+	}
+}
+
+func showLook(m *Model, looks walkthrough.Look) {
+	if p, ok := frame.ParsePage(looks.View); ok {
+		m.page, m.zoom, m.focus[p] = p, looks.Zoom, p.Main()
+	}
+}
+
 // showStepView shows the view and selects the node that the text of the step or its open question asks
 // for.
 func (l *lessonMode) showStepView(m *Model) {
@@ -246,9 +270,7 @@ func (l *lessonMode) showStepView(m *Model) {
 	if q := l.walk.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
 		looks = q.Looks
 	}
-	if p, ok := frame.ParsePage(looks.View); ok {
-		m.page, m.zoom, m.focus[p] = p, looks.Zoom, p.Main()
-	}
+	showLook(m, looks)
 	if m.pinned = looks.Node != 0; m.pinned {
 		m.selected = view.NodeID(looks.Node)
 	}

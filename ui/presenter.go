@@ -3,6 +3,7 @@ package ui
 import (
 	"context"
 	"os"
+	"slices"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -31,6 +32,8 @@ func (p *presenter) equip(m *Model) {
 	m.supply(act.Class, func(m *Model) { m.overlay = &menu{title: p.hall.Join, items: p.classItems} })
 	m.row(act.Class).caption = func(m *Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") }
 }
+
+func (*presenter) inClass() bool { return true }
 
 func (p *presenter) accept(*Model, tea.KeyMsg) bool {
 	p.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
@@ -102,6 +105,9 @@ func (p *presenter) classItems(m *Model) (items []item) {
 	if len(items) == 0 {
 		items = append(items, item{does: m.F("%d students are here; none has a cluster of their own", connected), act: func(*Model) {}})
 	}
+	if p.hall.hasKeys || p.hall.folder.Accepts() {
+		items = append(items, p.hall.rosterItem(m))
+	}
 	return items
 }
 
@@ -112,6 +118,7 @@ func followStudent(g *guest) *follows {
 
 // updated shows the visible screen to the class. It returns a command if the class must wait for it.
 func (p *presenter) updated(s *screens, msg tea.Msg) tea.Cmd {
+	p.hall.withholds.Store(slices.ContainsFunc(s.open, withholds))
 	now, ok := stageOf(s.top())
 	if !ok {
 		return nil

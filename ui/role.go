@@ -34,6 +34,10 @@ type role interface {
 	accept(m *Model, k tea.KeyMsg) bool
 	// updated is called after the screens have handled a message. It can return nil.
 	updated(s *screens, msg tea.Msg) tea.Cmd
+	// worked is called when the user may have solved a task, or have had help with it.
+	worked(m *Model)
+	// inClass reports whether a student can see the user's clusters.
+	inClass() bool
 	// show adds the mode's part to a frame, and the role's part around it.
 	show(m *Model, f *frame.Frame)
 	// note returns the text for a home screen that has nothing else to say, "" for none.
@@ -51,6 +55,8 @@ type rights struct {
 	files bool
 	// links allows opening links, whose sessions do not count towards the user's limits.
 	links bool
+	// solutions allows the solutions that a lesson withholds.
+	solutions bool
 	// suspend allows suspending the process.
 	suspend bool
 	// motion allows moving pictures. shortestPicture is the least time for a picture of a lesson that plays.
@@ -64,7 +70,7 @@ type rights struct {
 type localUser struct{}
 
 func (localUser) rights() rights {
-	return rights{files: true, links: true, suspend: true, motion: true, shortestPicture: player.Frame, screens: 50}
+	return rights{files: true, links: true, solutions: true, suspend: true, motion: true, shortestPicture: player.Frame, screens: 50}
 }
 
 func (localUser) palette(theme string) *grid.Palette { return onTerminal(theme) }
@@ -95,6 +101,8 @@ func (localUser) words() []word                     { return nil }
 func (localUser) accept(*Model, tea.KeyMsg) bool    { return true }
 func (localUser) updated(*screens, tea.Msg) tea.Cmd { return nil }
 func (localUser) show(m *Model, f *frame.Frame)     { m.mode.show(m, f) }
+func (localUser) worked(*Model)                     {}
+func (localUser) inClass() bool                     { return false }
 func (localUser) note(*Model) string                { return "" }
 func (localUser) addHelp(*Model, *helpPage)         {}
 func (localUser) quit(m *Model)                     { leaveOrAsk(m) }

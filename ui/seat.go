@@ -57,10 +57,22 @@ type Return struct {
 
 // NewSeat starts the screens of a guest. The guest begins with the presenter's lesson, or else with the home screen. The
 // caller must call Close.
-func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (_ *Seat, err error) {
+func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (*Seat, error) {
+	return h.NewSeatFor(GuestKey{}, a, t, r)
+}
+
+// GuestKey is the SSH key that a guest has proved. The zero value is no key.
+type GuestKey struct {
+	Fingerprint string
+	// Name returns the name that the teacher gives the key now, "" for none. Any goroutine may call it.
+	Name func() string
+}
+
+// NewSeatFor is NewSeat for a guest whose hand-ins belong to a key.
+func (h *Hall) NewSeatFor(key GuestKey, a Appearance, t Terminal, r Return) (_ *Seat, err error) {
 	defer recoverAs(&err)
 	progress, _ := walkthrough.OpenProgress("")
-	g := &guest{hall: h, back: r, progress: progress, files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light}
+	g := &guest{hall: h, key: key, back: r, progress: progress, files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light}
 	o := Options{Home: true, role: g, Appearance: a}
 	if h.stage.get() != nil {
 		o.Home, o.follow = false, g.followPresenter()

@@ -75,6 +75,7 @@ func (l *lessonMode) noteMoves(m *Model) {
 		l.stepped = !m.play.On() && command.SpecOf(m.status.Line).Does(command.RunsSteps)
 		m.play.Pause()
 		l.saveProgress(m)
+		m.role.worked(m)
 	}
 	if now.Broken != before.Broken {
 		m.play.Pause()
@@ -126,6 +127,10 @@ func (l *lessonMode) startAgain(m *Model, then func()) {
 
 func (l *lessonMode) playSolution(m *Model) {
 	m.status = frame.Status{}
+	if l.walk.Withholds { // it plays as an attempt, so that later steps do not have it in their history
+		l.showStudent(m, solution{script: strings.Join(l.walk.Current().ActsAfterSetup(), "\n")})
+		return
+	}
 	l.runStep(m, true)
 }
 

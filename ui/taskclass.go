@@ -13,24 +13,21 @@ import (
 // solution is the way in which a student has solved a task.
 type solution struct {
 	student, moves int
-	// script has a line for each command.
+	// script has a line for each command. It is "" if only a file has the solution.
 	script string
 }
 
-// noteSolution keeps the solution that a guest's own lesson shows, unless the guest has had a shorter one.
-func (h *Hall) noteSolution(g *guest, w *walk.Walk) {
-	if w.OpenTask() == nil || !w.Attempt.Reached {
-		return
-	}
+// noteSolution keeps a solution of a guest, unless they have had a shorter one that can be played.
+func (h *Hall) noteSolution(g *guest, task asked, s solution) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if best, ok := g.solutions[askedIn(w)]; ok && best.moves <= w.Attempt.Moves {
+	if best := g.solutions[task]; best.script != "" && (s.script == "" || best.moves <= s.moves) {
 		return
 	}
 	if g.solutions == nil {
 		g.solutions = map[asked]solution{}
 	}
-	g.solutions[askedIn(w)] = solution{g.number, w.Attempt.Moves, w.Attempt.Script}
+	g.solutions[task] = s
 	h.changes.set(h.changes.get() + 1)
 }
 
@@ -62,6 +59,9 @@ func (p *presenter) solutionItems(m *Model) (items []item) {
 		return nil
 	}
 	for _, s := range p.hall.solutions(l.walk) {
+		if s.script == "" {
+			continue
+		}
 		items = append(items, item{
 			does: m.F("play the solution of student %d", s.student), about: m.Plural(s.moves, "1 move", "%d moves"),
 			act: func(m *Model) { l.showStudent(m, s) },

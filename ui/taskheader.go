@@ -26,4 +26,5 @@ func (l *lessonMode) noteHeader(m *Model) {
 		h.SawSolution = true
 	}
 	m.engine.SetHeader(*h)
+	m.role.worked(m)
 }

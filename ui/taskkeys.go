@@ -13,9 +13,9 @@ import (
 // This file has the keys, buttons and words of a task.
 
 func (l *lessonMode) supplyTaskKeys(km *keymap) {
-	km.supply(act.LessonHint, l.hint, whyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved)
+	km.supply(act.LessonHint, l.hint, whyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
 	km.supply(act.LessonAgain, func(m *Model) { l.startAgain(m, func() {}) }, whyBusy, l.whyNoTask)
-	km.supply(act.LessonSolution, l.playSolution, whyBusy, l.whyNoOpenTask)
+	km.supply(act.LessonSolution, l.playSolution, whyBusy, l.whyNoOpenTask, l.whyWithheld)
 	km.supply(act.LessonSkip, l.leaveTask, whyBusy, l.whyNoTask)
 }
 
@@ -53,17 +53,22 @@ func (r *reader) taskButtons(m *Model) []frame.Hint {
 	}
 	hint, undo := button(act.LessonHint, m.Within("key", "hint")), button(act.Undo, m.Within("key", "undo"))
 	again, solution := button(act.LessonAgain, m.Within("key", "again")), button(act.LessonSolution, m.Within("key", "solution"))
+	restarts := []frame.Hint{undo, again}
+	if r.whyWithheld(m) == "" {
+		restarts = append(restarts, solution)
+	}
 	switch {
 	case followedBy(m) != nil:
 		return []frame.Hint{button(act.Try, m.Within("key", "solve it on your own cluster"))}
 	case w.Ran:
 		return []frame.Hint{button(act.LessonAgain, m.Within("key", "try it"))}
 	case w.Attempt.Reached:
-		return []frame.Hint{undo, again, solution, button(act.LessonSkip, m.Within("key", "next"))}
+		return append(restarts, button(act.LessonSkip, m.Within("key", "next")))
 	case w.Attempt.Move != "":
 		hint.Does = m.Within("key", "do it")
 	}
-	return []frame.Hint{hint, undo, again, solution, button(act.LessonSkip, m.Within("button", m.row(act.LessonSkip).button))}
+	skip := button(act.LessonSkip, m.Within("button", m.row(act.LessonSkip).button))
+	return slices.Concat([]frame.Hint{hint}, restarts, []frame.Hint{skip})
 }
 
 // movesInTasks are the actions that the bottom line offers in a task, the most useful first.
@@ -103,7 +108,7 @@ func (r *reader) buttons(m *Model) (all []button) {
 
 // suggestions returns the values in the solution of the open task, because its goal can name them.
 func (r *reader) suggestions(m *Model, argument string) (words []string) {
-	if r.awaitsMove(m) {
+	if r.awaitsMove(m) && r.whyWithheld(m) == "" {
 		for _, line := range r.walk.Task().Solution {
 			if word, ok := line.Command.Args[argument].(string); ok {
 				words = append(words, word)

@@ -18,11 +18,12 @@ var fence = regexp.MustCompile(`(?m)^[\t\p{Zs}]*\+\+\+[\t\p{Zs}]*$`)
 
 // front is the front matter of a lesson, in TOML.
 type front struct {
-	Title   string   `toml:"title"`
-	Lang    string   `toml:"lang"`
-	Minutes int      `toml:"minutes"`
-	Cluster string   `toml:"cluster"`
-	Needs   []string `toml:"needs"`
+	Title    string   `toml:"title"`
+	Lang     string   `toml:"lang"`
+	Minutes  int      `toml:"minutes"`
+	Cluster  string   `toml:"cluster"`
+	Needs    []string `toml:"needs"`
+	Withhold bool     `toml:"withhold"`
 }
 
 const maxMinutes = 240
@@ -56,6 +57,7 @@ func (p *parser) front(matter string) {
 	}
 	l := p.lesson
 	l.Title, l.Minutes, l.Needs = strings.TrimSpace(f.Title), f.Minutes, f.Needs
+	l.Withholds = f.Withhold
 	if l.Title == "" {
 		p.wrong(1, say.Errorf("title is missing; it says what the lesson is about"))
 	}
@@ -81,7 +83,7 @@ func (p *parser) tomlError(err error) {
 	case errors.As(err, &unknown):
 		for _, e := range unknown.Errors {
 			row, _ := e.Position()
-			p.wrong(row, say.Errorf("unknown setting %s; allowed are title, lang, minutes, cluster, needs", strings.Join(e.Key(), ".")))
+			p.wrong(row, say.Errorf("unknown setting %s; allowed are title, lang, minutes, cluster, needs, withhold", strings.Join(e.Key(), ".")))
 		}
 	case errors.As(err, &at):
 		row, _ := at.Position()

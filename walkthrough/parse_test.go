@@ -16,7 +16,7 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"no front matter", "## A\n", "a.md:1: a lesson begins with its front matter: a line +++, then title, lang, minutes and cluster in TOML, then a line +++"},
 		{"front matter without end", "+++\ntitle = 1\n", "a.md:1: the front matter has no end; it ends with a line +++"},
 		{"not TOML", "+++\ntitle = \"a\nlang = 1\n+++\n## A\n", "a.md:2: "},
-		{"unknown setting", strings.Replace(frontMatter, "lang", "author = \"me\"\nlang", 1) + "## A\n", "a.md:3: unknown setting author; allowed are title, lang, minutes, cluster, needs"},
+		{"unknown setting", strings.Replace(frontMatter, "lang", "author = \"me\"\nlang", 1) + "## A\n", "a.md:3: unknown setting author; allowed are title, lang, minutes, cluster, needs, withhold"},
 		{"no title", strings.Replace(frontMatter, "\"A\"", "\" \"", 1) + "## A\n", "a.md:1: title is missing; it says what the lesson is about"},
 		{"language", strings.Replace(frontMatter, "\"en\"", "\"xx\"", 1) + "## A\n", `a.md:3: lang is "xx"; allowed are en and zh`},
 		{"minutes", strings.Replace(frontMatter, "5", "500", 1) + "## A\n", "a.md:4: minutes is 500; allowed are 1-240"},

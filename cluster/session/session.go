@@ -152,6 +152,8 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 		return nil, nil
 	case !s.UsesFiles() && c.File() != "": // before the cluster lists the command, because a presenter can repeat that list
 		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
+	case s.limits.forbidsSearch(c) && !slices.Contains(options, OfLesson):
+		return nil, say.Errorf("%s: the lesson of the class withholds its solutions, and allows no search", c.Spec.Name)
 	case s.recorded():
 		return s.readRecording(c)
 	case s.live() && c.Spec.StartsLab():

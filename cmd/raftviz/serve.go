@@ -37,7 +37,7 @@ func newServe(in lang.Language) *cobra.Command {
 			"and try things on clusters of their own.\n\n" +
 			"By default, only this machine can connect. With another address, users need the code that raftviz prints,\n" +
 			"or a key."),
-		Example: "  raftviz serve\n  raftviz serve --listen :2222 election",
+		Example: "  raftviz serve\n  raftviz serve --listen :2222 election\n  raftviz serve --keys class.pub --hand-in homework week5.md",
 		Args:    oneArgument(0, "lessons", "serve NAME|FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if _, err := s.read(c); err != nil {
@@ -62,7 +62,7 @@ func newServe(in lang.Language) *cobra.Command {
 	flags := c.Flags()
 	flags.StringVar(&s.Address, "listen", "127.0.0.1:2222", in.T("listen at `ADDRESS`; :2222 lets other machines connect"))
 	flags.StringVar(&s.AuthorizedKeys, "keys", "", in.T("let only users in whose keys are in `FILE`, which has the format of authorized_keys"))
-	flags.StringVar(&s.HandIn, "hand-in", "", in.T("let students hand in their sessions into the folder `DIR`, with :hand-in NAME"))
+	flags.StringVar(&s.HandIn, "hand-in", "", in.T("collect solved tasks, and sessions from :hand-in, in the folder `DIR`"))
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	s.screenFlags(in, c)
 	return c

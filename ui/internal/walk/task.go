@@ -25,3 +25,16 @@ func (w *Walk) Passed(step int) bool {
 	}
 	return step < len(w.Done)
 }
+
+// BuildsOn reports whether later steps need the cluster after the solution of a step's task.
+func (w *Walk) BuildsOn(task int) bool {
+	for _, s := range w.Lesson.Steps[task+1:] {
+		if len(s.Lines) > 0 {
+			return !s.Lines[0].Command.StartsCluster()
+		}
+		if s.Question != nil {
+			return true
+		}
+	}
+	return false
+}

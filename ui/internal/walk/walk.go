@@ -43,6 +43,8 @@ type Walk struct {
 	Urged int
 	// Scroll is the first visible row of the text: see frame.Lesson.
 	Scroll int
+	// Withholds is set if no history may contain a solution that later steps do not build on.
+	Withholds bool
 }
 
 // Position is the place of the reader in the lesson: the text of a step is shown, and its
@@ -203,10 +205,13 @@ func (w *Walk) lines(p Position) []script.Line {
 		return nil
 	}
 	setup, rest := w.Lesson.Steps[p.Step].Begins()
-	if p.Ran {
-		return rest
+	if !p.Ran {
+		return setup
 	}
-	return setup
+	if w.Withholds && w.Lesson.Steps[p.Step].Task != nil && !w.BuildsOn(p.Step) {
+		return nil
+	}
+	return rest
 }
 
 // Question returns the question of the shown step, nil for none.

@@ -1,0 +1,188 @@
+package handin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftviz/cluster/grade"
+)
+
+// Work is an attempt at a task. Without a session, it only says which help the student has had.
+type Work struct {
+	grade.Header
+	Session string
+}
+
+// Receipt says what has happened to a work, and under which name.
+type Receipt struct {
+	Effect Effect
+	Name   string
+}
+
+// Effect is what has happened to a work.
+type Effect int
+
+// The effects of handing in.
+const (
+	Noted     Effect = iota // There is nothing to tell the student.
+	NeedsName               // It waits until the student has a name.
+	Created
+	Replaced
+	Kept // The earlier solution stays.
+)
+
+// task is what the server knows about a student's task besides the file.
+type task struct {
+	// help has the task's identity, and all help so far.
+	help grade.Header
+	// waiting is the best work that is not yet written, nil for none.
+	waiting *Work
+}
+
+// isSameTask is strict, so that a solution never replaces that of an edited task.
+func isSameTask(a, b grade.TaskID) bool {
+	sameContent := a.Lesson == b.Lesson && a.Setup == b.Setup && a.Goal == b.Goal
+	return sameContent && (a.Number == b.Number || a.Title == b.Title)
+}
+
+func withHelp(h, of grade.Header) grade.Header {
+	h.Hints, h.SawSolution = max(h.Hints, of.Hints), h.SawSolution || of.SawSolution
+	return h
+}
+
+// isWorse reports whether an attempt is worse than a solution: it is unsolved, longer, or has had more help.
+func isWorse(now, before grade.Header) bool {
+	hasMoreHelp := withHelp(before, now) != before
+	return before.Moves > 0 && (now.Moves == 0 || now.Moves > before.Moves || hasMoreHelp)
+}
+
+// Offer hands in a work unless the student has a better solution. After an error, the work waits for Flush.
+func (s *Student) Offer(w Work) (Receipt, error) {
+	defer s.lock()()
+	t := s.task(&w)
+	if t.waiting == nil || !isWorse(w.Header, t.waiting.Header) {
+		t.waiting = &w
+	}
+	return s.save(t)
+}
+
+// Force hands in a work, also in place of a better one. The student must have a name.
+func (s *Student) Force(w Work) (Receipt, error) {
+	defer s.lock()()
+	s.task(&w)
+	return s.write(w)
+}
+
+// Flush writes the work that waits for a name or for the folder. It returns the student's name, and the number of tasks
+// whose solutions are handed in.
+func (s *Student) Flush() (name string, solved int, err error) {
+	defer s.lock()()
+	err = s.flush()
+	s.folder.look()
+	for _, t := range s.row().Tasks {
+		if t.Moves > 0 {
+			solved++
+		}
+	}
+	return s.name, solved, err
+}
+
+// Moves returns the length of the student's solution in the folder, 0 for none.
+func (s *Student) Moves(id grade.TaskID) int {
+	defer s.lock()()
+	for _, f := range s.filesOf(id) {
+		if f.Moves > 0 {
+			return f.Moves
+		}
+	}
+	return 0
+}
+
+func (s *Student) flush() (first error) {
+	for _, t := range s.tasks {
+		_, err := s.save(t)
+		first = cmp.Or(first, err)
+	}
+	return first
+}
+
+// task returns the task of a work, and adds the help in earlier attempts to the work.
+func (s *Student) task(w *Work) *task {
+	at := slices.IndexFunc(s.tasks, func(t *task) bool { return isSameTask(t.help.Task, w.Task) })
+	if at < 0 {
+		at = len(s.tasks)
+		s.tasks = append(s.tasks, &task{})
+	}
+	t := s.tasks[at]
+	w.Header = withHelp(w.Header, t.help)
+	t.help = w.Header
+	return t
+}
+
+func (s *Student) filesOf(id grade.TaskID) (files []file) {
+	for _, f := range s.folder.files {
+		if isSameTask(f.Task, id) && (s.owns(f) || s.isAuthor(f)) {
+			files = append(files, f)
+		}
+	}
+	return files
+}
+
+// save writes the waiting work of a task, unless a file has a better one.
+func (s *Student) save(t *task) (r Receipt, err error) {
+	w := t.waiting
+	switch {
+	case w == nil || !s.folder.Accepts():
+		return r, nil
+	case s.name == "":
+		return Receipt{Effect: NeedsName}, nil
+	case slices.ContainsFunc(s.filesOf(w.Task), func(f file) bool { return isWorse(w.Header, f.Header) }):
+		r = Receipt{Kept, s.name}
+	default:
+		r, err = s.write(*w)
+	}
+	if err == nil {
+		t.waiting = nil
+		s.folder.endWarning()
+	}
+	return r, err
+}
+
+// endWarning withdraws the warning unless a work still waits for the folder.
+func (f *Folder) endWarning() {
+	for _, s := range f.students {
+		if s.name != "" && slices.ContainsFunc(s.tasks, func(t *task) bool { return t.waiting != nil }) {
+			return
+		}
+	}
+	f.warn(nil)
+}
+
+// write creates or replaces the student's file for a task. The help that their files name stays.
+func (s *Student) write(w Work) (Receipt, error) {
+	files := s.filesOf(w.Task)
+	for _, f := range files {
+		w.Header = withHelp(w.Header, f.Header)
+	}
+	w.Student, w.Key = s.name, s.key
+	r := Receipt{Created, s.name}
+	at := slices.IndexFunc(files, s.owns)
+	if at < 0 {
+		stem := fmt.Sprintf("%s-task%d", s.stemWith(w.Task.Lesson), w.Task.Number)
+		return r, s.folder.create(s, stem, w.Above(w.Session))
+	}
+	name := files[at].Name()
+	old, err := s.folder.read(name)
+	if err != nil {
+		return r, s.folder.failed(err)
+	}
+	text := w.Above(cmp.Or(w.Session, old))
+	if text == old {
+		return r, nil
+	}
+	if hasSession := (grade.Header{}).Above(old) != ""; hasSession {
+		r.Effect = Replaced
+	}
+	return r, s.folder.replace(name, text)
+}
