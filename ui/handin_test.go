@@ -87,8 +87,8 @@ func TestAWithheldSolutionIsInNoHistory(t *testing.T) {
 	c.student.press("a")
 	c.tells("withholds its solutions", "solution")
 	c.tells("no further hint", "hint", "hint")
-	c.tells("allows no search", "can leader == 3")
-	c.tells("allows no search", "explore")
+	c.tells("the class withholds", "can leader == 3")
+	c.tells("the class withholds", "explore")
 	c.teacher.enter("skip", "solution")
 	if !walkOf(c.teacher.m).Attempt.Reached {
 		t.Error("the teacher cannot play the solution")

@@ -34,7 +34,7 @@ func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 
 	teacher, address, _ := startClass(t, dir)
 	teacher.press("An", `(?s)=1\+1 · not connected.*task 1 · hints: 1.*Anna Li.*3 moves.*李明.*2 moves`)
-	teacher.press("q", "Make n3")
+	teacher.press("q", "A 0 students")
 	anna, formula, ming = joinClass(t, address, keys[0]), joinClass(t, address, keys[1]), joinClass(t, address, keys[2])
 	teacher.press("", "2 of 3 have solved it")
 	anna.solve(":campaign 3\r:settle\r", "replaces your earlier file")

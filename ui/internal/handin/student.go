@@ -34,6 +34,7 @@ type Student struct {
 func (f *Folder) Join(number int, key string, nameOfKey func() string) *Student {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	f.look()
 	at := slices.IndexFunc(f.students, func(s *Student) bool { return key != "" && s.key == key })
 	if at < 0 {
 		at = len(f.students)

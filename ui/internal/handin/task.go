@@ -88,9 +88,11 @@ func (s *Student) Flush() (name string, solved int, err error) {
 	return s.name, solved, err
 }
 
-// Moves returns the length of the student's solution in the folder, 0 for none.
+// Moves returns the length of the student's solution in the folder, 0 for none. It does not read the folder again,
+// because a whole class asks at the same time.
 func (s *Student) Moves(id grade.TaskID) int {
-	defer s.lock()()
+	s.folder.mu.Lock()
+	defer s.folder.mu.Unlock()
 	for _, f := range s.filesOf(id) {
 		if f.Moves > 0 {
 			return f.Moves
