@@ -154,3 +154,12 @@ func expectWarning(t *testing.T, s *Server, want string) {
 		t.Errorf("the warning is %q, want %q", got, want)
 	}
 }
+
+func TestTheCommentOfAKeyIsItsName(t *testing.T) {
+	key := newKey(t)
+	for text, want := range map[string]string{keyLine(key): "", keyLine(key) + " 李 明": "李 明", exported(key): "the laptop of Anna"} {
+		if keys, err := parseKeys("keys", text); err != nil || keys[0].name != want {
+			t.Errorf("%q gives %v (%v), want the name %q", text, keys, err, want)
+		}
+	}
+}

@@ -110,7 +110,7 @@ func New(o Options) (*Server, error) {
 		options = append(options, wish.WithKeyboardInteractiveAuth(s.askCode))
 	}
 	if o.HandIn != "" {
-		if err := makeWritable(o.HandIn); err != nil {
+		if err := os.MkdirAll(o.HandIn, 0o700); err != nil {
 			return nil, say.Errorf("%s: %w", "--hand-in", err)
 		}
 		s.Hall.AcceptHandIns(o.HandIn)
@@ -129,18 +129,6 @@ func New(o Options) (*Server, error) {
 		return nil, say.Errorf("--listen: %w", err)
 	}
 	return s, nil
-}
-
-// makeWritable creates a folder if needed, and tries to write into it, so that the teacher learns of a problem before the class.
-func makeWritable(dir string) error {
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return err
-	}
-	probe, err := os.MkdirTemp(dir, ".probe")
-	if err != nil {
-		return say.Errorf("%s: cannot be written: %w", dir, script.Cause(err))
-	}
-	return os.Remove(probe)
 }
 
 // isLoopback reports whether only this machine can connect to an address.

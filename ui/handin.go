@@ -22,6 +22,7 @@ func (h *Hall) AcceptHandIns(dir string) {
 		}
 		last = problem
 	})
+	h.folder.Probe()
 }
 
 // homework is a guest's side of the folder. Only updates of their screens use it.

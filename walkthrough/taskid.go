@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/script"
 )
 
-// TaskID returns the identity of the task of a step. Do not compare two of them: use FindTask.
+// TaskID returns the identity of the task of a step.
 func (l *Lesson) TaskID(step int) grade.TaskID {
 	var acts []string
 	for _, line := range l.setupOf(step) {
@@ -47,20 +47,6 @@ func (l *Lesson) setupOf(step int) []script.Line {
 		lines = append(lines, next...)
 	}
 	return lines
-}
-
-// FindTask returns the step of the task that an identity means. The lesson can have been edited since then.
-func (l *Lesson) FindTask(id grade.TaskID) (step int, ok bool) {
-	if id.Number == 0 && id.Goal == "" {
-		return 0, false
-	}
-	best := 0
-	for _, candidate := range l.Tasks() {
-		if likeness := id.Likeness(l.TaskID(candidate)); likeness > best {
-			step, best = candidate, likeness
-		}
-	}
-	return step, best > 0
 }
 
 // Assignments returns the tasks of the lesson for raftviz grade.

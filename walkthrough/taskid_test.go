@@ -146,7 +146,7 @@ func TestTasksOfTheCourseAreTheSameInBothLanguages(t *testing.T) {
 	for _, l := range Own("en").All() {
 		for _, step := range l.Tasks() {
 			id, chinese := l.TaskID(step), l.In("zh").TaskID(step)
-			if found, ok := l.FindTask(chinese); !ok || found != step || id.Setup != chinese.Setup || id.Goal != chinese.Goal {
+			if id.Lesson != chinese.Lesson || id.Number != chinese.Number || id.Setup != chinese.Setup || id.Goal != chinese.Goal {
 				t.Errorf("%+v is %+v in Chinese", id, chinese)
 			}
 		}

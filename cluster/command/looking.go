@@ -88,7 +88,7 @@ var lookingSpecs = []*Spec{
 		Help: "`raftviz grade` replaces this line by the commands of a student. Each command that crashes, stops or stalls a node, " +
 			"harms a disk, or disturbs the network counts as one fault. Students can change a setting of the cluster or " +
 			`break a rule only if "allow" names it. Other commands of raftviz ignore this line.`,
-		Examples: []string{"student", "student faults=3", "student faults=0 allow=seed,election"},
+		Examples: []string{"student", "student faults=3", "student faults=0 allow=seed,election", "student without=restart-alone,add-again"},
 		traits:   traits{onAnySteps, MarksStudent, keepsClock, causesNoFault},
 		Look:     func(*cluster.Lab, int, Args) (say.Sayer, error) { return nil, nil },
 	},

@@ -70,7 +70,7 @@ func (all Assignments) Failed(path string, err error) Mark {
 func (all Assignments) meantBy(id TaskID) (indexes []int) {
 	best := 1
 	for i, a := range all {
-		switch likeness := id.Likeness(a.ID); {
+		switch likeness := id.likeness(a.ID); {
 		case likeness > best:
 			indexes, best = []int{i}, likeness
 		case likeness == best:

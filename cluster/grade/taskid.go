@@ -13,9 +13,9 @@ type TaskID struct {
 	Setup, Goal string
 }
 
-// Likeness says how well the identity from a file fits a task. The best task has the highest result, and 0 means that
+// likeness says how well the identity from a file fits a task. The best task has the highest result, and 0 means that
 // the file is for another task.
-func (id TaskID) Likeness(task TaskID) (likeness int) {
+func (id TaskID) likeness(task TaskID) (likeness int) {
 	lesson := id.Lesson == "" || strings.EqualFold(oneLine(id.Lesson), oneLine(task.Lesson))
 	number, title := id.Number == task.Number, id.Title == task.Title
 	setup, goal := id.Setup == task.Setup, id.Goal == task.Goal

@@ -48,6 +48,19 @@ func New(dir string, warn func(*say.Text)) *Folder {
 	return &Folder{dir: dir, warn: warn, writers: map[string]*Student{}}
 }
 
+// Probe warns if the folder cannot be written, so that the teacher learns of it before the class.
+func (f *Folder) Probe() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	probe, err := os.MkdirTemp(f.dir, ".probe")
+	if err == nil {
+		err = os.Remove(probe)
+	}
+	if err != nil {
+		_ = f.failed(err) // no student waits for it
+	}
+}
+
 // Accepts reports whether work is written to files.
 func (f *Folder) Accepts() bool { return f.dir != "" }
 
