@@ -198,12 +198,7 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 	case s.resumesRun(c) && !slices.Contains(options, OfLesson):
 		return s.actOn(settledRun(c.Args.Int("TICKS")))
 	case c.Spec.OfSession():
-		before := s.current
-		output, err = ownCommands[c.Spec.Name](s, c.Args)
-		if s.current != before && slices.Contains(options, OfLesson) && !s.inAttempt() {
-			s.current.ofLesson = true
-		}
-		return output, err
+		return s.runOwn(c, options)
 	case c.Spec.Look != nil && (c.Spec.Run == nil || s.past() && !(s.live() && c.Spec.OnlyPauses)):
 		output, err = s.look(s.current, c)
 	default:
@@ -211,6 +206,16 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 	}
 	if err == nil && c.HasForecast() && !slices.Contains(options, WithoutForecast) && !slices.Contains(options, WithoutOutput) {
 		output = s.withForecast(output)
+	}
+	return output, err
+}
+
+// runOwn runs one of ownCommands. A branch that a lesson enters belongs to the lesson, unless it is an attempt at a task.
+func (s *Session) runOwn(c command.Command, options []Option) (output say.Sayer, err error) {
+	before := s.current
+	output, err = ownCommands[c.Spec.Name](s, c.Args)
+	if s.current != before && slices.Contains(options, OfLesson) && !s.inAttempt() {
+		s.current.ofLesson = true
 	}
 	return output, err
 }
