@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -110,6 +111,12 @@ func checkFirstScreen(t *testing.T, f *frame.Frame, fields map[string]bool, w, h
 		var forms []string
 		for _, state := range []paint.State{paint.StateOf(n), paint.Joining()} {
 			forms = append(append(forms, regexp.QuoteMeta(state.Glyph)), state.Words(f.Language)...)
+		}
+		listsAsLearner := func(other *view.Node) bool {
+			return other.Config != nil && slices.Contains(other.Config.Learners, n.ID)
+		}
+		if !n.Config.Has(n.ID) && slices.ContainsFunc(f.Nodes(), listsAsLearner) { // a new node does not know its role yet
+			forms = append(forms, "○")
 		}
 		if !regexp.MustCompile(f.Node(n.ID) + " (" + strings.Join(forms, "|") + ")").MatchString(nodes) {
 			t.Fatalf("%dx%d lacks the role of %v:\n%s", w, h, n.ID, text(l.Screen))
