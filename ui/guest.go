@@ -211,7 +211,18 @@ func (g *guest) addHelp(m *Model, h *helpPage) {
 	h.lines = append(h.lines, frame.Words(paint.Command, g.back.Command))
 }
 
-// quit does not ask, because the guest's screens stay.
-func (*guest) quit(m *Model) { m.end() }
+// quit asks only if a solution is not handed in, because the guest's screens stay.
+func (g *guest) quit(m *Model) {
+	if !g.hall.folder.Accepts() || g.student.Waiting() == 0 {
+		m.end()
+		return
+	}
+	m.overlay = &menu{title: m.T("a solution is not handed in"), items: func(m *Model) []item {
+		return []item{
+			{key: "s", does: m.T("hand it in under your name"), line: "hand-in ", complete: true},
+			{key: "y", does: m.T("quit without it"), act: (*Model).end},
+		}
+	}}
+}
 
 func (g *guest) end(*Model) { g.hangUp() }

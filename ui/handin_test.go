@@ -108,3 +108,27 @@ func TestStepsThatBuildOnAWithheldSolutionWaitForTheStudent(t *testing.T) {
 	c.tells("solve the task first", "skip")
 	c.tells("Onwards", "campaign 3", "settle", "skip")
 }
+
+func TestLeavingAsksBeforeWorkOnATaskIsLost(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("campaign 3")
+	c.student.press("q")
+	c.tells("leave without saving?")
+	c.student.press("esc")
+	c.student.enter("settle")
+	c.student.press("q", "q")
+	c.tells("a solution is not handed in")
+	c.teacher.press("q")
+	c.teacher.shows("not handed in: 1")
+	c.student.press("s", "Anna", "enter")
+	c.tells("solutions handed in as Anna: 1")
+}
+
+func TestARemoteControlDoesNotRevealAWithheldSolution(t *testing.T) {
+	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =")
+	c.teacher.m.mode.(*lessonMode).next(c.teacher.m)
+	if walkOf(c.teacher.m).Attempt.Reached || !strings.Contains(c.teacher.m.status.Note, "shows the withheld solution") {
+		t.Errorf("the status is %+v", c.teacher.m.status)
+	}
+}

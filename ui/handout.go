@@ -46,9 +46,10 @@ type handoutStep struct {
 	// Title is the title of the step. It is "" if it could tell the answer to an earlier question.
 	Title         string
 	Before, After []walkthrough.Block
-	// Number counts the questions and tasks. It is 0 if the step has none.
-	Number   int
-	Question *walkthrough.Question
+	// Number counts the questions, or the tasks as grade does. FollowsOther is set if either has come before.
+	Number       int
+	FollowsOther bool
+	Question     *walkthrough.Question
 	// Task has these Parts and Limits in words. Solution is nil in a handout without answers.
 	Task            *walkthrough.Task
 	Parts           []string
@@ -69,8 +70,9 @@ type handoutStep struct {
 // commands, and the texts and the screens before them, because everything else could tell an answer.
 func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
 	var steps []handoutStep
-	questions := 0
+	questions, tasks := 0, 0
 	for i, s := range l.Steps {
+		followsOther := questions+tasks > 0
 		step := handoutStep{Title: s.Title, Before: s.Before, Right: right[i]}
 		if s.Question != nil {
 			questions++
@@ -78,10 +80,10 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 		}
 		switch {
 		case s.Task != nil:
-			questions++
+			tasks++
 			step = handoutTask(in, &s, answers)
-			step.Number, step.Picture = questions, template.HTML(pictures[i])
-		case answers || questions == 0:
+			step.Number, step.Picture = tasks, template.HTML(pictures[i])
+		case answers || questions+tasks == 0:
 			step.After, step.Commands, step.Picture = s.After, s.Acts(), template.HTML(pictures[i])
 		case s.Question == nil:
 			continue
@@ -89,11 +91,12 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 			step.Title, step.Right, step.Commands = "", -1, s.ActsAfterSetup()
 			step.Beginning = template.HTML(pictures[i])
 		}
+		step.FollowsOther = followsOther
 		steps = append(steps, step)
 	}
 	var page bytes.Buffer
 	err := handoutTemplate.Execute(&page, map[string]any{
-		"Lesson": l, "Steps": steps, "Answers": answers || questions == 0,
+		"Lesson": l, "Steps": steps, "Answers": answers || questions+tasks == 0,
 		"Name": in.T("Name"), "Question": in.T("Question"), "Why": in.T("Why do you think so?"), "Happened": in.T("What happened?"),
 		"Task": in.T("Task"), "Moves": in.T("Your moves"), "Solution": in.T("solution:"),
 		"Advice": in.T("Answer each question before you turn the page. The next page can say what has happened."),

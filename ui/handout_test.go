@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"fmt"
 	"html"
 	"os"
 	"path/filepath"
@@ -56,6 +57,11 @@ func TestWorksheetHasNoAnswers(t *testing.T) {
 		with, without := export(t, l, true), export(t, l, false)
 		if strings.Contains(without, `class="right"`) || strings.Count(with, `class="right"`) != l.Questions() {
 			t.Errorf("%s: the right options are marked in the wrong file", l.Name)
+		}
+		for _, step := range l.Tasks() {
+			if label := fmt.Sprintf(">Task %d<", l.TaskID(step).Number); !strings.Contains(without, label) {
+				t.Errorf("%s: the worksheet lacks %s, as grade calls it", l.Name, label)
+			}
 		}
 		first := 0
 		for first < len(l.Steps) && l.Steps[first].Question == nil && l.Steps[first].Task == nil {

@@ -317,6 +317,8 @@ func (l *lessonMode) next(m *Model) {
 	case l.urgeAnswer(m):
 	case w.OpenTask() != nil && w.Attempt.Reached:
 		l.leaveTask(m)
+	case w.OpenTask() != nil && w.Withholds: // a slip of the remote control must not reveal it
+		m.showNote(m.F("%s shows the withheld solution, and %s goes on without it", m.keyOf(act.LessonSolution), m.keyOf(act.LessonSkip)))
 	case w.OpenTask() != nil:
 		l.playSolution(m)
 	case l.midStep(m):

@@ -279,11 +279,13 @@ func quit(m *Model) {
 
 // leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
 func leaveOrAsk(m *Model) {
+	isHalfSolved := m.mode.awaitsMove(m) && m.state.Task.Moves > 0 && !m.state.Task.Reached
+	hasAttempt := m.role.inClass() && isHalfSolved // students leave just to look at the class
 	switch {
 	case m.home != nil && !m.anyWork():
 		m.end()
 		return
-	case m.home == nil && !m.hasWork():
+	case m.home == nil && !m.hasWork() && !hasAttempt:
 		m.leave()
 		return
 	}

@@ -66,13 +66,18 @@ func (p *presenter) whose(m *Model) string {
 }
 
 func (p *presenter) quit(m *Model) {
-	students := p.hall.students()
-	if students == 0 {
+	students, waiting := p.hall.students(), p.hall.folder.Waiting()
+	if students == 0 && waiting == 0 {
 		p.localUser.quit(m)
 		return
 	}
 	m.overlay = &menu{title: m.F("end the class? students connected: %d", students), items: func(m *Model) []item {
-		return []item{{key: "y", does: m.T("end the class for everybody"), act: (*Model).end}}
+		end := item{key: "y", does: m.T("end the class for everybody"), act: (*Model).end}
+		if waiting == 0 {
+			return []item{end}
+		}
+		end.does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
+		return []item{p.hall.rosterItem(m), end}
 	}}
 }
 

@@ -99,6 +99,9 @@ func violated(l *cluster.Lab, at int, p view.Property) error {
 	if firstViolation(l, at, p) != nil {
 		return nil
 	}
+	if p.OnlyRecorded() && !l.Recorded() {
+		return NewUnmet("violated", say.New("%v is checked only in recordings", p), say.New("name its consequence, such as election-safety"))
+	}
 	instead := say.New("no property was violated")
 	if found := l.Step(at).View.Violations; len(found) > 0 {
 		instead = say.New("%v was violated", found[len(found)-1].Property)

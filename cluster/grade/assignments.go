@@ -1,7 +1,6 @@
 package grade
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -123,5 +122,8 @@ func errOtherTask(id TaskID) error {
 	if id.Number == 0 {
 		return say.Errorf("the file is for the lesson %s, which is not graded here", id.Lesson)
 	}
-	return say.Errorf("the file is for task %d of the lesson %s, which is not graded here", id.Number, cmp.Or(id.Lesson, "?"))
+	if id.Lesson == "" {
+		return say.Errorf("the file is for task %d, but there is no such task", id.Number)
+	}
+	return say.Errorf("the file is for task %d of the lesson %s, which is not graded here", id.Number, id.Lesson)
 }

@@ -65,6 +65,9 @@ func newGrade(in lang.Language) *cobra.Command {
 			if g.in != "" {
 				return g.asChild(e, args[1])
 			}
+			if goal, ok := e.(goalExam); ok {
+				goal.warnOfPoints(in)
+			}
 			files, err := findHomework(args[0], args[1:])
 			if err != nil {
 				return err

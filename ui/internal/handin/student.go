@@ -26,7 +26,7 @@ type Student struct {
 	// number is the number on the screens, 0 after the student's place has ended.
 	number int
 	tasks  []*task
-	// askedName is the name with earlier files that the student must give once more.
+	// askedName is the name that the student must give once more.
 	askedName string
 }
 
@@ -115,7 +115,7 @@ func (s *Student) isAuthor(f file) bool {
 }
 
 // SetName names a student, unless their key has a name. "" keeps the name. The name of earlier files must be given twice,
-// because it can be that of another person.
+// because it can be that of another person. So must a second name, which can be meant as a label.
 func (s *Student) SetName(name string) error {
 	defer s.lock()()
 	isFixed := s.key != "" && s.nameOfKey() != ""
@@ -132,6 +132,10 @@ func (s *Student) SetName(name string) error {
 	if s.folder.hasName(name) && s.askedName != name {
 		s.askedName = name
 		return say.Errorf("%s has handed in before; if that is you, repeat the command", name)
+	}
+	if s.name != "" && s.askedName != name {
+		s.askedName = name
+		return say.Errorf("your name is %s; to change it, repeat the command", s.name)
 	}
 	s.rename(name)
 	return nil

@@ -101,6 +101,32 @@ func (s *Student) Moves(id grade.TaskID) int {
 	return 0
 }
 
+// Waiting counts the solutions of all students that wait for a name or for the folder.
+func (f *Folder) Waiting() (count int) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, s := range f.students {
+		count += s.waiting()
+	}
+	return count
+}
+
+// Waiting is Folder.Waiting for one student.
+func (s *Student) Waiting() int {
+	s.folder.mu.Lock()
+	defer s.folder.mu.Unlock()
+	return s.waiting()
+}
+
+func (s *Student) waiting() (count int) {
+	for _, t := range s.tasks {
+		if s.folder.Accepts() && t.waiting != nil && t.waiting.Moves > 0 {
+			count++
+		}
+	}
+	return count
+}
+
 func (s *Student) flush() (first error) {
 	for _, t := range s.tasks {
 		_, err := s.save(t)

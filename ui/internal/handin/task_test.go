@@ -99,6 +99,9 @@ func TestWithoutKeysSolutionsWaitForANameAndEarlierFilesStay(t *testing.T) {
 	if _, solved, err := anna.Flush(); solved != 1 || err != nil {
 		t.Fatalf("%d solutions, %v", solved, err)
 	}
+	if anna.SetName("Anna") == nil {
+		t.Error("the name changes without a question")
+	}
 	must(t, anna.SetName("Anna"))
 	expectList(t, open(dir), "Anna 3/0")
 	for range 2 {
