@@ -80,6 +80,9 @@ func (m *Model) basics(width, rows int) []frame.Line {
 // addBasicKeys adds the basic keys, in two columns if there is room.
 func (h *helpPage) addBasicKeys(m *Model) {
 	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.row(k.action)) })
+	if m.mode.awaitsMove(m) && !m.state.Task.Reached && keys[0].action == act.LessonNext {
+		keys[0].does = "the next step"
+	}
 	keys = keys[:min(len(keys), basicKeyCount)]
 	rows := len(keys)
 	if h.width >= 2*basicKeyWidth {

@@ -56,7 +56,21 @@ func (p *Parser) Parse(line string) (Command, error) {
 	if err != nil && p.needsOrdinarySpaces(line) {
 		return Command{}, say.Errorf("the line has a non-breaking or wide space, which does not separate words; type an ordinary space")
 	}
+	if err != nil && p.joinsCommands(line) {
+		return Command{}, say.Errorf("the line has several commands; write each on a line of its own, without the semicolon")
+	}
 	return c, err
+}
+
+// joinsCommands reports whether a wrong line has a right command before a semicolon. The screen lists commands in this way.
+func (p *Parser) joinsCommands(line string) bool {
+	first, rest, _ := strings.Cut(say.Narrow(line), ";")
+	if SpecOf(strings.ReplaceAll(rest, ";", " ")) == nil {
+		return false
+	}
+	trial := *p
+	_, err := trial.parse(first)
+	return err == nil
 }
 
 // needsOrdinarySpaces reports whether a wrong line would be right with ordinary spaces. Text from a web page or a Chinese

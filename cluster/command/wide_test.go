@@ -31,3 +31,18 @@ func TestAUsersOwnTextKeepsItsPunctuation(t *testing.T) {
 		}
 	}
 }
+
+func TestOtherPunctuationWorksOrIsExplained(t *testing.T) {
+	for line, want := range map[string]string{
+		"partition 1、2｜3":                 "partition 1,2 | 3",
+		"put a 1、2;settle":                "1、2;settle",
+		"campaign 2; settle; put x 1":     "several commands",
+		"settle；run 3":                    "several commands",
+		"expect node(1).role == “leader”": "this quote is curly",
+	} {
+		c, err := Parse(line)
+		if err != nil && !strings.Contains(err.Error(), want) || err == nil && !strings.Contains(c.String(), want) {
+			t.Errorf("%s gives %v (%v), want %q", line, c, err, want)
+		}
+	}
+}

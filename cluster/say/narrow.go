@@ -10,8 +10,8 @@ import (
 // Use it for keys and separators, and never for a user's own text.
 func Narrow(text string) string { return strings.Map(narrow, text) }
 
-// otherShapes has the punctuation that is more than a wide form of its key.
-var otherShapes = map[rune]rune{'。': '.', '【': '[', '】': ']', '《': '<', '》': '>'}
+// otherShapes has the punctuation that is more than a wide form of its key, and the comma of lists.
+var otherShapes = map[rune]rune{'、': ',', '。': '.', '【': '[', '】': ']', '《': '<', '》': '>'}
 
 func narrow(r rune) rune {
 	switch {
@@ -26,7 +26,7 @@ func narrow(r rune) rune {
 }
 
 // stringOrWide matches a string in quotes, or one character that Narrow replaces.
-var stringOrWide = regexp.MustCompile(`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\x60[^\x60]*\x60|[！-～。【】《》]`)
+var stringOrWide = regexp.MustCompile(`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\x60[^\x60]*\x60|[！-～、。【】《》]`)
 
 // NarrowCode is Narrow for source text, such as a condition. Its strings stay as they are.
 func NarrowCode(source string) string {

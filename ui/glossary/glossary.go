@@ -47,11 +47,19 @@ var explainedBy = map[string]string{
 	"msgstorageapplyresp":       "report-applied",
 }
 
+// inChinese has the terms that the Chinese screen translates. The others keep their English names there.
+var inChinese = map[string]string{
+	"任期": "Term", "投票": "Vote", "提交": "Commit", "应用": "Applied", "日志": "log", "条目": "entry", "索引": "Index",
+	"快照": "Snapshot", "压缩": "Compacted", "心跳": "heartbeat", "选举超时": "ElectionTimeout", "消息": "message",
+	"节点": "node", "多数": "quorum", "多数节点": "quorum", "投票成员": "Voters", "配置": "configuration",
+	"联合配置": "joint configuration", "成员变更": "ConfChange", "提案": "proposal", "阶段": "stage", "事件": "event",
+}
+
 // Of returns the term with that name, in upper or lower case. For a word of the paper, it returns etcd's term.
 // ok is false if there is none.
 func Of(name string) (t Term, ok bool) {
 	inPaper, _ := OfPaper(name)
-	name = cmp.Or(explainedBy[strings.ToLower(name)], inPaper.term, name)
+	name = cmp.Or(explainedBy[strings.ToLower(name)], inChinese[name], inPaper.term, name)
 	i := slices.IndexFunc(Terms, func(t Term) bool { return strings.EqualFold(t.Name, name) })
 	if i < 0 {
 		return Term{}, false

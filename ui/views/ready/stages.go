@@ -31,11 +31,7 @@ func DrawLoop(f *frame.Frame, c grid.Canvas) {
 	body := paint.Heading(c, f.Focus == frame.StagesPane, title, v.placesKey(c.W(), title)...)
 	switch {
 	case v.rd == nil && c.W() < minNotesWidth:
-		text := v.about()
-		if width := body.W() - 4; len(grid.Wrap(text, width)) > body.H() {
-			text = firstClauses(text, width)
-		}
-		paint.WriteWrapped(body, 3, 0, paint.Text, text)
+		v.drawAbout(body, 0, paint.Text)
 		return
 	case v.rd == nil:
 		v.purposes(body)
@@ -87,7 +83,7 @@ func (v *readyView) drawRow(c grid.Canvas) {
 			v.explain(c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
 		}
 	case len(v.Ready) == 0 && c.H() > 1 && v.node != nil && v.node.Up:
-		paint.WriteWrapped(c, 3, 0, paint.Dim, v.about())
+		v.drawAbout(c, 0, paint.Dim)
 	case v.Focus == frame.StagesPane:
 		c.Text(3, 0, paint.Faint, v.T("stages"))
 	}

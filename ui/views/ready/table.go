@@ -105,13 +105,18 @@ func (v *readyView) drawNone(c grid.Canvas) (hidden int) {
 		v.Locate(c, grid.Rect{Y: y, W: c.W(), H: 1}, v.item(r))
 	}
 	if c.H() >= len(rows)+3 && v.Page == frame.ReadyPage {
-		paint.WriteWrapped(c, 3, len(rows)+1, paint.Text, v.about())
+		v.drawAbout(c, len(rows)+1, paint.Text)
 	}
 	return countSet(rows[visible:])
 }
 
-func (v *readyView) about() string {
-	return v.T("A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.")
+// drawAbout says what a Ready is, from row y on. If that does not fit, it ends after a clause.
+func (v *readyView) drawAbout(c grid.Canvas, y int, style grid.Style) {
+	text := v.T("A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.")
+	if width := c.W() - 4; len(grid.Wrap(text, width)) > c.H()-y {
+		text = firstClauses(text, width)
+	}
+	paint.WriteWrapped(c, 3, y, style, text)
 }
 
 // none returns why there is no Ready to show.
