@@ -72,6 +72,7 @@ func checkChecks() checks {
 		wording("  %s", "  %v", "%s", "Ready contract", "availability"),
 		// These are errors of the commands expect, happened, until and violated. They only repeat the user's own condition.
 		wording("%s: %s: %s", "%v holds", "%v was violated", "does not hold", "never held", "no property was violated", "%v; %w"),
+		wording("%v is checked only in recordings", "name its consequence, such as election-safety"),
 		elsewhere("not checked: a recording has no requests of clients", "not checked: other processes have clients too",
 			"not checked: the entries of all logs are unknown", "cannot be decided: at step %d, %w"),
 	)
