@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/why"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -311,7 +312,7 @@ func tabs(f *frame.Frame, c grid.Canvas) {
 		if p == f.Page {
 			name.Style = paint.AccentStrong
 		}
-		end := paint.Write(c, x, 0, c.W(), paint.In(paint.Key, f.Key("view-"+p.String(), strconv.Itoa(i+1))), paint.Plain(" "), name)
+		end := paint.Write(c, x, 0, c.W(), paint.In(paint.Key, f.Key(act.View(p).Name(), strconv.Itoa(i+1))), paint.Plain(" "), name)
 		r := grid.Rect{X: x, W: end - x, H: 1}
 		if p == f.Page {
 			c.Sub(grid.Rect{X: x - 1, W: r.W + 2, H: 1}).Select()
@@ -320,7 +321,7 @@ func tabs(f *frame.Frame, c grid.Canvas) {
 		x = end + gap
 	}
 	if zoomed && x+grid.Width(others) < c.W() {
-		x = paint.WriteRight(c, c.W()-1, 0, paint.In(paint.Key, f.Key("zoom", "z")), paint.Label(" "+others))
+		x = paint.WriteRight(c, c.W()-1, 0, paint.In(paint.Key, f.Key(act.Zoom.Name(), "z")), paint.Label(" "+others))
 		press(f, c, grid.Rect{X: x, W: c.W() - 1 - x, H: 1}, "zoom")
 	}
 }

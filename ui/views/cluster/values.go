@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -150,7 +151,7 @@ func (p *pane) whyDown() string {
 	case p.n.Removed:
 		return p.f.T("removed from the cluster")
 	case p.n.Starting():
-		return p.f.F("starting; %s runs the next stage", p.f.Key("stage", "s"))
+		return p.f.F("starting; %s runs the next stage", p.f.Key(act.Stage.Name(), "s"))
 	case p.n.Failure != nil:
 		return p.f.Say(p.n.Failure)
 	case p.n.Remote:
@@ -158,7 +159,7 @@ func (p *pane) whyDown() string {
 	case p.n.Unknown != 0:
 		return p.f.T("its process does not run")
 	}
-	return p.f.F("down; %s restarts it", p.f.Key("restart", "R"))
+	return p.f.F("down; %s restarts it", p.f.Key(act.Restart.Name(), "R"))
 }
 
 // failure returns rows with the error that has stopped the node. They need at most half of the box.

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -90,7 +91,7 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 	}
 	if n == nil || n.Disk == nil {
 		c.Within(3, 0, c.W()-4, paint.Faint, f.F("%v has no files at this step; %s and %s select another node",
-			f.Selected, f.Key("previous-node", "h"), f.Key("next-node", "l")))
+			f.Selected, f.Key(act.PreviousNode.Name(), "h"), f.Key(act.NextNode.Name(), "l")))
 		return 2
 	}
 	d := n.Disk

@@ -3,6 +3,7 @@ package events
 import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/summary"
 )
 
@@ -39,5 +40,5 @@ func foldText(f *frame.Frame, idle *summary.Idle) string {
 	if f.NoKeys || f.Page != frame.EventsPage {
 		return text
 	}
-	return text + " " + f.F("(%s unfolds) ", f.Key("unfold", "O"))
+	return text + " " + f.F("(%s unfolds) ", f.Key(act.Unfold.Name(), "O"))
 }

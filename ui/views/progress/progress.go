@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -172,7 +173,7 @@ func electionAdvice(f *frame.Frame) string {
 		return f.F("A follower starts an election after its election timeout, but %s.", why)
 	}
 	return f.F("A follower starts an election after its election timeout. %s ticks the selected node, and %s tells it to campaign.",
-		f.Key("tick", "t"), f.KeyIf(!offer.Campaign(f.View(), f.Selected).Exists(), "campaign", "e"))
+		f.Key(act.Tick.Name(), "t"), f.KeyIf(!offer.Campaign(f.View(), f.Selected).Exists(), act.Campaign.Name(), "e"))
 }
 
 // nodeCells returns the cells of a node for drawLeaderless.

@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -117,7 +118,7 @@ func (v *readyView) otherCode(s view.Stage, width int) []paint.Piece {
 	if v.RealSource {
 		other = v.T("the Ready loop")
 	}
-	ps := []paint.Piece{paint.In(paint.Key, v.Key("source", "V")), paint.Label(" " + other)}
+	ps := []paint.Piece{paint.In(paint.Key, v.Key(act.Source.Name(), "V")), paint.Label(" " + other)}
 	if v.NoKeys || s.InStart() || paint.Width(ps) > width {
 		return nil
 	}

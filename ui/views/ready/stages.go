@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -57,7 +58,7 @@ func (v *readyView) placesKey(width int, title []paint.Piece) []paint.Piece {
 	if !v.HidesPlaces || v.NoKeys || v.Focus != frame.StagesPane {
 		return nil
 	}
-	key := paint.In(paint.Key, v.Key("zoom", "z"))
+	key := paint.In(paint.Key, v.Key(act.Zoom.Name(), "z"))
 	if whole := paint.Beside(width, title, key, paint.Label(" "+v.T("where entries are"))); whole != nil {
 		return whole
 	}

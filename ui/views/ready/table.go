@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/messages"
@@ -62,7 +63,7 @@ func (v *readyView) title(room int) []paint.Piece {
 	name := v.Node(v.ReadyNode())
 	title := []paint.Piece{paint.In(paint.Title, "Ready"), paint.Label(v.F(" of %s", name))}
 	if v.Pinned && !v.NoKeys && !v.Touch {
-		key, left := v.Key("follow-node", "0"), room-paint.Width(title)-len(" #10")
+		key, left := v.Key(act.FollowNode.Name(), "0"), room-paint.Width(title)-len(" #10")
 		title = append(title, paint.In(paint.Accent, grid.Fit(left, v.F(" (pinned, %s frees it)", key), v.F(" (%s unpins)", key))))
 	}
 	switch {
@@ -135,11 +136,11 @@ func (v *readyView) none() string {
 	case !v.node.Up && v.node.Remains(false).Unusable():
 		return v.F("%v is down, and cannot start from its files", v.node.ID)
 	case !v.node.Up:
-		return v.F("%v is down: %s starts it again", v.node.ID, v.Key("restart", "R"))
+		return v.F("%v is down: %s starts it again", v.node.ID, v.Key(act.Restart.Name(), "R"))
 	case v.node.Loop == view.EmptyLoop:
 		return v.F("%v: %s", v.node.ID, v.node.LoopGap())
 	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()):
-		return v.F("its lanes have work: %s runs one stage, %s runs all", v.Key("stage", "s"), v.Key("ready", "r"))
+		return v.F("its lanes have work: %s runs one stage, %s runs all", v.Key(act.Stage.Name(), "s"), v.Key(act.Ready.Name(), "r"))
 	case v.node.StalledTicks > 0 && v.node.ReadyWaiting:
 		return v.F("a Ready waits, but %s", v.stall())
 	case v.node.StalledTicks > 0:
@@ -147,9 +148,9 @@ func (v *readyView) none() string {
 	case v.panicsAtReady():
 		return v.T("a Ready waits, but raft 3.7 panics when it is taken: an Advance is missing")
 	case v.node.ReadyWaiting:
-		return v.F("a Ready waits: %s runs one stage, %s runs all", v.Key("stage", "s"), v.Key("ready", "r"))
+		return v.F("a Ready waits: %s runs one stage, %s runs all", v.Key(act.Stage.Name(), "s"), v.Key(act.Ready.Name(), "r"))
 	}
-	tick, put := v.KeyIf(!offer.Node(v.View(), v.Selected).Exists(), "tick", "t"), v.KeyIf(!offer.Put(v.View()).Exists(), "put", "p")
+	tick, put := v.KeyIf(!offer.Node(v.View(), v.Selected).Exists(), act.Tick.Name(), "t"), v.KeyIf(!offer.Put(v.View()).Exists(), act.Put.Name(), "p")
 	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", tick, v.Selected, put)
 }
 

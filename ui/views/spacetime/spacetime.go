@@ -14,6 +14,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -46,7 +47,7 @@ func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.P
 	}
 	left := newGutter(f, body.W())
 	if body.W() < left.width+4*lanes {
-		body.Within(3, 0, body.W()-3, paint.Dim, f.F("the pane is too narrow for all nodes; %s zooms", f.Key("zoom", "z")))
+		body.Within(3, 0, body.W()-3, paint.Dim, f.F("the pane is too narrow for all nodes; %s zooms", f.Key(act.Zoom.Name(), "z")))
 		return "", nil
 	}
 	p := newPicture(f, body.W()-left.width, rows)
@@ -69,9 +70,9 @@ func (p *picture) omissions() (notes string) {
 	switch {
 	case f.NoKeys:
 	case f.Unfolded:
-		notes += f.F("(%s folds) ", f.Key("unfold", "O"))
+		notes += f.F("(%s folds) ", f.Key(act.Unfold.Name(), "O"))
 	case p.hasFolds():
-		notes += f.F("(%s unfolds) ", f.Key("unfold", "O"))
+		notes += f.F("(%s unfolds) ", f.Key(act.Unfold.Name(), "O"))
 	}
 	return strings.TrimSpace(notes)
 }

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
@@ -28,8 +29,8 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	ops := f.Summary.OperationsUpTo(f.At)
 	title := []paint.Piece{paint.In(paint.Title, f.T("operations"))}
 	if len(ops) == 0 {
-		put := f.KeyIf(!offer.Put(f.View()).Exists(), "put", "p")
-		text := f.F("there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node", put, f.Key("get", "g"))
+		put := f.KeyIf(!offer.Put(f.View()).Exists(), act.Put.Name(), "p")
+		text := f.F("there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node", put, f.Key(act.Get.Name(), "g"))
 		if f.Past() {
 			text = f.T("there were no client requests up to this step")
 		}
