@@ -3,16 +3,13 @@ package session
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/internal/spelling"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -75,23 +72,10 @@ func notFound(answer explore.Answer, wanted *condition.Condition, from *view.Vie
 			l.Linef("The effect of %v needs: cluster %s", r, r.Settings())
 		}
 	}
-	for _, name := range miscasedNames(wanted.String()) {
-		l.Linef("Upper and lower case matter: did you mean %q?", name)
+	if doubt := spelling.Doubt(wanted.String()); doubt != nil {
+		l.Linef("%s", doubt)
 	}
 	return &l
-}
-
-// miscasedNames returns the roles and types of messages that a condition quotes only with other capitals.
-func miscasedNames(text string) []string {
-	names := slices.Sorted(maps.Keys(raftpb.MessageType_value))
-	for role := range view.PreCandidate + 1 {
-		names = append(names, role.String())
-	}
-	text = strings.ReplaceAll(text, "'", `"`)
-	return slices.DeleteFunc(names, func(name string) bool {
-		quoted := `"` + name + `"`
-		return strings.Contains(text, quoted) || !strings.Contains(strings.ToLower(text), strings.ToLower(quoted))
-	})
 }
 
 // Ask searches from the shown step. It sets q.Start, q.StartTry and q.Progress. The function that Progress has set gets

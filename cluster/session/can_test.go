@@ -197,7 +197,7 @@ func TestACrashBeforeTheFirstSaveViolatesNothingWithoutARuleOfRaft(t *testing.T)
 
 func TestCanNamesLikelyMistakes(t *testing.T) {
 	for line, want := range map[string]string{
-		`can node(2).role == "Leader" before step > 2`:           `did you mean "leader"?`,
+		`can node(2).role == "Leader" before step > 2`:           `no role is called "Leader"; try "leader"`,
 		`can leader == 2 before step > 2 without=crash, isolate`: "commit-old-term needs: cluster msgsize=0",
 		`can leader == n2`: "write 2 for its number",
 	} {
