@@ -9,6 +9,19 @@ import (
 	"raftviz/ui/config"
 )
 
+// actionNames returns the value of each constant of the package act, by its identifier.
+func actionNames(t *testing.T) map[string]string {
+	source, err := os.ReadFile("internal/act/act.go")
+	names := map[string]string{}
+	for _, c := range regexp.MustCompile(`(\w+) +name = "(.+)"`).FindAllStringSubmatch(string(source), -1) {
+		names[c[1]] = c[2]
+	}
+	if len(names) == 0 {
+		t.Fatalf("the test finds no constants: %v", err)
+	}
+	return names
+}
+
 func TestEachActionHasOneRowInTheTableOfKeys(t *testing.T) {
 	rows := map[string]int{}
 	for _, b := range keyTable() {
@@ -17,14 +30,9 @@ func TestEachActionHasOneRowInTheTableOfKeys(t *testing.T) {
 		}
 		rows[b.id.Name()]++
 	}
-	source, err := os.ReadFile("internal/act/act.go")
-	constants := regexp.MustCompile(`name = "(.+)"`).FindAllStringSubmatch(string(source), -1)
-	if len(constants) == 0 {
-		t.Fatalf("the test finds no constants: %v", err)
-	}
-	for _, c := range constants {
-		if rows[c[1]] != 1 {
-			t.Errorf("%s has %d rows", c[1], rows[c[1]])
+	for _, name := range actionNames(t) {
+		if rows[name] != 1 {
+			t.Errorf("%s has %d rows", name, rows[name])
 		}
 	}
 }

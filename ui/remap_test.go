@@ -81,8 +81,8 @@ func TestALessonShowsRemappedKeys(t *testing.T) {
 // Sentences of the views name keys with calls of Key(action, key). The test finds the calls in the
 // source, and checks that the key is a default key of the action.
 func TestSentencesNameTheDefaultKeys(t *testing.T) {
-	call := regexp.MustCompile(`\.Key(?:\(|If\([^"\n]*)"([^"]+)", "([^"]+)"\)`)
-	actions, found := Actions(), 0
+	call := regexp.MustCompile(`act\.(\w+)\.Name\(\), "([^"]+)"\)`)
+	actions, names, found := Actions(), actionNames(t), 0
 	check := func(path string) {
 		text, err := os.ReadFile(path)
 		if err != nil {
@@ -90,7 +90,7 @@ func TestSentencesNameTheDefaultKeys(t *testing.T) {
 		}
 		for _, m := range call.FindAllStringSubmatch(string(text), -1) {
 			found++
-			i := slices.IndexFunc(actions, func(a config.Action) bool { return a.Name == m[1] })
+			i := slices.IndexFunc(actions, func(a config.Action) bool { return a.Name == names[m[1]] })
 			if i < 0 || !slices.ContainsFunc(actions[i].Keys, func(k string) bool { return config.Shown([]string{k}) == m[2] }) {
 				t.Errorf("%s: %s is not a default key of %s", path, m[2], m[1])
 			}
