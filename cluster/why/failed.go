@@ -156,10 +156,8 @@ func (q *election) voteAtEnd(rd *round, id view.NodeID) *say.Text {
 		return say.New("%s; %s", outcome, late)
 	case late != nil:
 		return late
-	case b.miss() != missLate || recorded(v) || v.HasRemote():
+	case b.miss() != missLate || b.diedWithAnswer() || recorded(v) || v.HasRemote():
 		return outcome
-	case b.decided && v.Node(id).Down():
-		return say.New("%s, but went down before it sent its answer", outcome)
 	case b.decided:
 		return say.New("%s, but had not sent its answer", outcome)
 	}

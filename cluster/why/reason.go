@@ -166,7 +166,7 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
 		q.inFlight(isAnswer, say.New(" with its acknowledgement")),
 		q.unsent(n, say.New("its acknowledgement"), isAnswer),
 		q.cutOff(n.ID, q.leader.ID),
-		q.unfinishedReady(n),
+		q.readyWithAnswer(n, q.leader.ID),
 		q.inFlight(asksAgain, nil),
 		q.cutOff(q.leader.ID, n.ID),
 		q.unsent(q.leader, say.New("a MsgApp that asks again"), appendAsksAgain),
@@ -216,7 +216,7 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reaso
 		q.cutOff(l.ID, n.ID),
 		q.cutOff(n.ID, l.ID),
 		q.unsent(l, say.New("the MsgApp"), carries),
-		withWindow(cmp.Or(q.unsentResponse(n, say.New("an earlier answer"), between), q.unfinishedReady(n), q.unfinishedReady(l))),
+		withWindow(cmp.Or(q.unsentResponse(n, say.New("an earlier answer"), between), q.readyWithAnswer(n, l.ID), q.unfinishedReady(l))),
 	)
 	switch {
 	case r.why != nil:
@@ -310,4 +310,32 @@ func (q *question) unfinishedReady(n *view.Node) reason {
 		return reason{say.New("a Ready of %v waits to be taken", n.ID), q.try("ready", n)}
 	}
 	return reason{}
+}
+
+// readyWithAnswer is unfinishedReady for an answer from n to another node. It is zero if the steps show that n has
+// nothing to send to that node, as in its first Ready after a restart.
+func (q *question) readyWithAnswer(n *view.Node, to view.NodeID) reason {
+	if !q.mayHaveMessage(n, to) {
+		return reason{}
+	}
+	return q.unfinishedReady(n)
+}
+
+// mayHaveMessage reports whether the current or the next Ready of n can have an unsent message for a node.
+func (q *question) mayHaveMessage(n *view.Node, to view.NodeID) bool {
+	switch {
+	case n.Waiting != nil:
+		isFor := func(c view.MessageCount) bool { return c.To == to }
+		return slices.ContainsFunc(slices.Concat(n.Waiting.Messages, n.Waiting.Responses), isFor)
+	case n.Ready == nil:
+		return n.ReadyWaiting
+	}
+	isFor := func(m *view.Message) bool { return m.To == to }
+	sendsIt := slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, isFor)
+	queuesIt := slices.ContainsFunc(n.Ready.PeerResponses(), isFor)
+	_, last := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+		return e.Node == n.ID && (e.Kind == view.Took || e.Kind == view.Delivered)
+	})
+	mayHaveReceivedMore := last == nil || last.Kind == view.Delivered
+	return sendsIt || queuesIt || mayHaveReceivedMore
 }

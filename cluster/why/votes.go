@@ -2,6 +2,7 @@ package why
 
 import (
 	"cmp"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -80,6 +81,8 @@ type ballot struct {
 	received int
 	// counted is set once the candidate has received the answer.
 	counted bool
+	// wentDown is set if the voter went down after it had decided, with no answer in flight.
+	wentDown bool
 	// lostRequest and lostAnswer say why a message did not arrive, nil if none was lost.
 	lostRequest, lostAnswer *say.Text
 }
@@ -93,6 +96,8 @@ func (q *question) roundOf(r *view.Message, from, to int) *round {
 			switch m, _ := e.Subject.(*view.Message); {
 			case e.Node == r.From && e.CountsOwnVote():
 				rd.ownCounted = step > from // in the first step, it is the pre-vote
+			case e.Kind == view.Crashed || e.Kind == view.Stopped:
+				rd.voterWentDown(&q.h.Step(step).View, e.Node)
 			case m == nil:
 			case rd.asks(m):
 				rd.ballot(m.To).request(q, step, e)
@@ -110,6 +115,14 @@ func (rd *round) ballot(id view.NodeID) *ballot {
 		rd.ballots[id] = &ballot{}
 	}
 	return rd.ballots[id]
+}
+
+// voterWentDown records that a node is down in v. Recordings and other processes do not show each message in flight.
+func (rd *round) voterWentDown(v *view.View, id view.NodeID) {
+	isAnswer := func(m view.InFlight) bool { return m.From == id && rd.answers(m.Message) }
+	if b := rd.ballot(id); b.decided && !recorded(v) && !v.HasRemote() {
+		b.wentDown = !slices.ContainsFunc(v.Messages, isAnswer)
+	}
 }
 
 // asks reports whether a message is the request.
@@ -132,11 +145,14 @@ func (b *ballot) request(q *question, step int, e *view.Event) {
 	switch voter := q.h.Step(step - 1).View.Node(m.To); {
 	case e.Kind == view.Lost || e.Kind == view.Dropped:
 		b.lostRequest = whyLost(e)
-	case e.Kind == view.Delivered && voter != nil && voter.Up && !b.granted:
-		b.decided, b.received = true, step
+	case e.Kind == view.Delivered && voter != nil && voter.Up && (!b.granted || b.diedWithAnswer()):
+		b.decided, b.received, b.wentDown = true, step, false
 		b.granted, b.refusal = q.decision(step, voter, m)
 	}
 }
+
+// diedWithAnswer reports whether the voter went down before it sent its answer.
+func (b *ballot) diedWithAnswer() bool { return b.wentDown && !b.counted && b.lostAnswer == nil }
 
 // answer records an event of the voter's answer.
 func (b *ballot) answer(e *view.Event) {
@@ -175,7 +191,10 @@ func (rd *round) outcome(id view.NodeID) *say.Text {
 	default:
 		text = say.New("voted for it")
 	}
-	if b.lostAnswer != nil && !b.counted {
+	switch {
+	case b.diedWithAnswer():
+		return say.New("%s, but went down before it sent its answer", text)
+	case b.lostAnswer != nil && !b.counted:
 		return say.New("%s, but its answer was lost: %s", text, b.lostAnswer)
 	}
 	return text
@@ -231,8 +250,8 @@ func (q *question) vote(n *view.Node, id view.NodeID, rd *round) reason {
 	var next reason
 	switch {
 	case b.counted:
-	case b.decided && b.granted && b.lostAnswer == nil:
-		next = cmp.Or(q.inFlight(answers, nil), q.unsent(voter, say.New("its answer"), answers), q.unfinishedReady(voter))
+	case b.decided && b.granted && b.lostAnswer == nil && !b.wentDown:
+		next = cmp.Or(q.inFlight(answers, nil), q.unsent(voter, say.New("its answer"), answers), q.readyWithAnswer(voter, n.ID))
 	case b.decided:
 		next = q.inFlight(answers, nil)
 	default:

@@ -32,3 +32,21 @@ func TestACaptionSaysWhatANodeLosesAndWhy(t *testing.T) {
 		}
 	}
 }
+
+func TestAFormerLeaderChecksForNoRead(t *testing.T) {
+	s := session.New("")
+	defer s.Close()
+	for line := range strings.SplitSeq("cluster checkquorum=true;settle;campaign 1;settle;isolate 1;read a via 1;settle;tick 1 25;stage 1", ";") {
+		if _, err := s.Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	lab := s.Lab()
+	at := lab.View().Step
+	for lab.Step(at).NewReady() == nil {
+		at--
+	}
+	if got := story.ReadyAt(lab.Step, 0, at).String(); !strings.HasSuffix(got, "(CheckQuorum). n1 is a follower, and knows no leader.") {
+		t.Errorf("the caption is %q", got)
+	}
+}

@@ -213,7 +213,11 @@ func (c caption) request() *say.Text {
 	return nil
 }
 
+// checkForRead is nil for the old heartbeats of a node that has stepped down, because raft has dropped their reads.
 func (c caption) checkForRead() *say.Text {
+	if c.node.Role != view.Leader {
+		return nil
+	}
 	if isRepeated := c.indexedRead == nil && c.node.WaitingReads().Queued.Len > 0; isRepeated {
 		return say.New("%v still has no quorum for a read, so each heartbeat asks again.", c.node.ID)
 	}

@@ -214,8 +214,8 @@ func captionRequestChecks() checks {
 		"%v still has no quorum for a read, so each heartbeat asks again.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return leads(n) && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
 		}),
-		"%v checks for a read that it still leads.": aboutTaker(func(s *statement, _ *view.Node) bool {
-			return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
+		"%v checks for a read that it still leads.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return leads(n) && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
 		}),
 		"%v asks %v to start an election at once.":   aboutMessage(raftpb.MsgTimeoutNow, func(*statement, *view.Message) bool { return true }),
 		"%v gives %v the index %d for its read.":     aboutMessage(raftpb.MsgReadIndexResp, func(s *statement, m *view.Message) bool { return m.Index == s.number(2) }),

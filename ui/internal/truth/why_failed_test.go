@@ -100,11 +100,28 @@ func (s *statement) lateMessage(id int) view.InFlight {
 
 // sentNoAnswer reports whether the voter of the row has granted nothing to the candidate on the network during the election.
 func (s *statement) sentNoAnswer() bool {
+	return !s.sentAnswer(s.election().View.Step, s.beforeFailure().at)
+}
+
+// diedWithAnswer reports whether the voter of the row has gone down after a receipt of the request, without answering it.
+func (s *statement) diedWithAnswer() bool {
+	return slices.ContainsFunc(s.receipts(s.rowNode(), s.at), func(receipt *view.Step) bool {
+		for at := receipt.Step; at <= s.at; at++ {
+			if !s.step(at).View.Node(s.rowNode()).Up {
+				return !s.sentAnswer(receipt.Step, at)
+			}
+		}
+		return false
+	})
+}
+
+// sentAnswer reports whether the voter of the row has sent an answer to the request between two steps.
+func (s *statement) sentAnswer(from, to int) bool {
 	r, voter := s.request(), s.rowNode()
 	isAnswer := func(m *view.Message) bool {
 		return m.From == voter && m.To == r.from && m.Term == r.term && strings.HasPrefix(m.Type.String(), r.kind.String()+"Resp")
 	}
-	return !s.anyStep(s.election().View.Step, s.beforeFailure().at, func(x *view.Step) bool {
+	return s.anyStep(from, to, func(x *view.Step) bool {
 		return hasEvent(x, func(e *view.Event) bool { return slices.ContainsFunc(sentIn(e), isAnswer) })
 	})
 }
@@ -114,11 +131,9 @@ func whyMissedVoteChecks() checks {
 		"had not counted its own vote yet": fact(func(s *statement) bool {
 			return !slices.Contains(s.beforeFailure().votesInRaftsLog(s.rowNode()), s.rowNode())
 		}),
-		"had not received the request":    fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
-		"%s, but had not sent its answer": fact((*statement).sentNoAnswer),
-		"%s, but went down before it sent its answer": fact(func(s *statement) bool {
-			return s.sentNoAnswer() && !s.beforeFailure().v.Node(s.rowNode()).Up
-		}),
+		"had not received the request":                fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
+		"%s, but had not sent its answer":             fact((*statement).sentNoAnswer),
+		"%s, but went down before it sent its answer": fact((*statement).diedWithAnswer),
 		"#%d %v->%v %v was still in flight": fact(func(s *statement) bool {
 			m := s.lateMessage(s.int(0))
 			return m.From == s.nodeID(1) && m.To == s.nodeID(2) && m.Type == s.args[3]
