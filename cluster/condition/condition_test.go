@@ -121,6 +121,11 @@ func TestCompileSaysWhatIsWrong(t *testing.T) {
 		{`leader == 99999999999999999999`, `column 30: the number is too large; at most 9223372036854775807 is allowed`},
 		{`leader == "2`, `column 13: a quote is not closed`},
 		{`now() == now()`, `column 1: unknown name "now"`},
+		{`ready(1).entries`, `a condition must be true or false; compare the length of this list, as in len(…) > 0`},
+		{`node(1).kv`, `a condition must be true or false, not map`},
+		{`ready(1).entries == 2`, `column 18: invalid operation: == (mismatched types list and int)`},
+		{`!messages`, `column 1: invalid operation: ! (mismatched type list)`},
+		{`len(ready(1)) > 0`, `column 1: invalid argument for len (type ready)`},
 		{`node(1).role == 3`, `column 14: invalid operation: == (mismatched types string and int)`},
 		{strings.Repeat("x", maxLength+1), `the condition is too long; at most 4096 bytes are allowed`},
 	} {

@@ -18,13 +18,33 @@ func explainCompile(err error) error {
 	}
 	var at *file.Error
 	if !errors.As(err, &at) {
-		got := strings.TrimPrefix(err.Error(), "expected bool, but got ")
-		if strings.HasPrefix(got, "*") {
-			return say.Errorf(`a condition must be true or false; compare a field of this value, or add "!= nil"`)
-		}
-		return say.Errorf("a condition must be true or false, not %s", got)
+		return notBoolean(strings.TrimPrefix(err.Error(), "expected bool, but got "))
 	}
 	return atColumn(at.Column, rephrase(at.Message))
+}
+
+// notBoolean returns the error for a condition whose value has another Go type.
+func notBoolean(goType string) error {
+	switch {
+	case strings.HasPrefix(goType, "*"):
+		return say.Errorf(`a condition must be true or false; compare a field of this value, or add "!= nil"`)
+	case plainTypes(goType) == "list":
+		return say.Errorf("a condition must be true or false; compare the length of this list, as in len(…) > 0")
+	}
+	return say.Errorf("a condition must be true or false, not %s", plainTypes(goType))
+}
+
+var (
+	listType    = regexp.MustCompile(`condition\.list\[[^]]*]|\[][\w.*]+`)
+	mapType     = regexp.MustCompile(`map\[\w+][\w.*]+`)
+	packageName = regexp.MustCompile(`\*?\b(?:condition|record)\.`)
+)
+
+// plainTypes removes Go's notation from the types in a message of expr's type checker.
+func plainTypes(message string) string {
+	message = listType.ReplaceAllString(message, "list")
+	message = mapType.ReplaceAllString(message, "map")
+	return packageName.ReplaceAllString(message, "")
 }
 
 // atColumn returns an error that begins with the column. column counts from 0, and the text from 1.
@@ -38,6 +58,7 @@ var (
 	nodeAsName   = regexp.MustCompile(`^unknown name n([1-9])$`)
 	unknownField = regexp.MustCompile(`^type (\S+) has no field (.+)$`)
 	unexpected   = regexp.MustCompile(`^unexpected token \w+\("(.*)"\)`)
+	aboutTypes   = regexp.MustCompile(`^(invalid operation|invalid argument|builtin)\b`)
 	badArgument  = regexp.MustCompile(`^cannot use (\S+) as argument \(type (\S+)\) to call (\w+) ?$`)
 )
 
@@ -66,7 +87,7 @@ func rephrase(message string) *say.Text {
 		return say.New("unknown name %q; names are %s", m[1], Scopes()[0].list())
 	}
 	if m := badArgument.FindStringSubmatch(message); m != nil {
-		return say.New("%s takes %s, not %s", m[3], m[2], m[1])
+		return say.New("%s takes %s, not %s", m[3], plainTypes(m[2]), plainTypes(m[1]))
 	}
 	if m := unknownField.FindStringSubmatch(message); m != nil {
 		for _, s := range Scopes() {
@@ -74,7 +95,10 @@ func rephrase(message string) *say.Text {
 				return say.New("%s has no %q; it has %s", s.Of, m[2], s.list())
 			}
 		}
-		return say.New("%s has no field %q", m[1], m[2])
+		return say.New("%s has no field %q", plainTypes(m[1]), m[2])
+	}
+	if aboutTypes.MatchString(message) {
+		message = plainTypes(message)
 	}
 	return say.New("%s", strings.ReplaceAll(message, "\n", " "))
 }

@@ -199,6 +199,7 @@ func TestCanNamesLikelyMistakes(t *testing.T) {
 	for line, want := range map[string]string{
 		`can node(2).role == "Leader" before step > 2`:           `no role is called "Leader"; try "leader"`,
 		`can leader == 2 before step > 2 without=crash, isolate`: "commit-old-term needs: cluster msgsize=0",
+		`can node(2).role == "StateLeader" before step > 2`:      `no role is called "StateLeader"; try "leader"`,
 		`can leader == n2`: "write 2 for its number",
 	} {
 		output, err := newSession(t, "cluster", "violate commit-old-term").Do(line)

@@ -77,9 +77,10 @@ func fieldOf(n ast.Node) (name string, owner ast.Node) {
 	return "", nil
 }
 
-// nearest returns the first name that shares the longest beginning with a text, in any case.
+// nearest returns the first name that shares the longest beginning with a text, in any case. It ignores the
+// beginning of raft's own names, such as StateLeader.
 func nearest(names []string, text string) string {
-	for begin := strings.ToLower(text); ; begin = begin[:len(begin)-1] {
+	for begin := strings.TrimPrefix(strings.ToLower(text), "state"); ; begin = begin[:len(begin)-1] {
 		for _, name := range names {
 			if strings.HasPrefix(strings.ToLower(name), begin) {
 				return name
