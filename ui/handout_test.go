@@ -116,6 +116,51 @@ func TestWorksheetShowsTheLogsThatAQuestionIsAbout(t *testing.T) {
 	}
 }
 
+func TestHandoutsWithAnswersHaveWhatTheScreenShowsBelowAStep(t *testing.T) {
+	t.Parallel()
+	l, err := walkthrough.Parse("asks.md", `+++
+title = "Asks"
+lang = "en"
+minutes = 1
++++
+## Shown
+~~~question
+Who leads?
+- nobody :: leader == 0
+- n1 :: leader == 1
+  Nobody has campaigned.
+~~~
+~~~raft
+settle
+can leader == 2
+~~~
+## Hidden
+~~~raft output=hide
+print 4000 + 321
+~~~
+`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	if err := (Picture{Width: 100, Height: 30}).ExportLesson(context.Background(), l, false, true, dir); err != nil {
+		t.Fatal(err)
+	}
+	markdown, err := os.ReadFile(filepath.Join(dir, "asks.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const answer, whyNot = "yes, with this script", "Nobody has campaigned."
+	for _, text := range []string{export(t, l, true), string(markdown)} {
+		if !strings.Contains(text, answer) || !strings.Contains(text, whyNot) || strings.Contains(text, "\n4321") || strings.Contains(text, ">4321") {
+			t.Errorf("the handout must have the answer of can and the explanation, and no hidden output:\n%s", text)
+		}
+	}
+	if strings.Contains(export(t, l, false), answer) {
+		t.Error("the worksheet has the answer of can")
+	}
+}
+
 // TestPicturesForPaperNameNoKeys draws all views of a cluster in which a node is down.
 func TestPicturesForPaperNameNoKeys(t *testing.T) {
 	t.Parallel()

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
@@ -40,10 +42,11 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if err := l.Check(ctx); err != nil {
 		return err
 	}
-	pictures, right, err := p.drawLesson(l, withText, answers)
+	pictures, results, err := p.drawLesson(l, withText, answers)
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return err
 	}
+	l, right := withOutputs(l, results), say.Each(results, func(r walk.Result) int { return r.Right })
 	if one {
 		page, err := handout(p.Language, l, pictures, right, answers)
 		if err != nil {
@@ -63,9 +66,9 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	return disk.WriteOutput(text, []byte(l.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, right, picture)), inputs...)
 }
 
-// drawLesson returns a picture of the panes after each step, and the index of the right option of each step's question.
+// drawLesson returns a picture of the panes after each step, and the result of each step.
 // Without answers, the picture of a question or a task shows its beginning.
-func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, right []int, err error) {
+func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []walk.Result, err error) {
 	h, err := p.startLesson(l)
 	if err != nil {
 		return nil, nil, err
@@ -87,9 +90,29 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 		layout := h.layout() // the rows around the panes have keys
 		pictures = append(pictures, screen.Rows(layout.Tabs.Bottom(), layout.Status.Y).SVG(h.look))
 		h.mode = h.lesson
-		right = append(right, h.lesson.walk.Done[i].Right)
+		results = append(results, h.lesson.walk.Done[i])
 	}
-	return pictures, right, nil
+	return pictures, results, nil
+}
+
+// withOutputs returns a copy of a lesson in which the text of each step ends with what its commands have printed, as on
+// the screen.
+func withOutputs(l *walkthrough.Lesson, results []walk.Result) *walkthrough.Lesson {
+	printed := *l
+	printed.Steps = slices.Clone(l.Steps)
+	for i := range printed.Steps {
+		s := &printed.Steps[i]
+		if s.HidesOutput {
+			continue
+		}
+		s.After = slices.Concat(s.After, say.Each(results[i].Outputs, codeBlock))
+	}
+	return &printed
+}
+
+func codeBlock(text string) walkthrough.Block {
+	span := walkthrough.Span{Text: strings.TrimRight(text, "\n"), Style: walkthrough.Literal}
+	return walkthrough.Block{Kind: walkthrough.Code, Spans: []walkthrough.Span{span}}
 }
 
 // headlessLesson is a screen without a terminal that shows a lesson.

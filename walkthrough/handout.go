@@ -38,10 +38,20 @@ func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) s
 		if q := s.Question; q != nil {
 			fmt.Fprintf(&b, "\n**→** %d. %s\n", right[i]+1, markdown(q.Options[right[i]].Text))
 			writeBlocks(&b, q.Explanation)
+			writeWhyNots(&b, q)
 		}
 		writeBlocks(&b, s.After)
 	}
 	return b.String()
+}
+
+// writeWhyNots writes the explanations of the wrong options.
+func writeWhyNots(b *strings.Builder, q *Question) {
+	for n, o := range q.Options {
+		if len(o.WhyNot) > 0 {
+			fmt.Fprintf(b, "\n**✗** %d. %s\n", n+1, markdown(o.WhyNot))
+		}
+	}
 }
 
 // writeTask writes the setup of a step, its task with the hints, and the solution.

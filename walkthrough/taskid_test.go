@@ -121,6 +121,34 @@ func TestAFileIsGradedByItsOwnMoves(t *testing.T) {
 	}
 }
 
+func TestASolutionCanBeginLikeTheSetupOfAnotherTask(t *testing.T) {
+	t.Parallel()
+	const second = `## Write
+~~~raft
+cluster nodes=3 seed=1 names=a,b,c raft=3.7
+settle
+settle
+step 3
+campaign 2
+~~~
+~~~task
+Write x.
+student faults=0
+expect node(1).kv["x"] == "1"
+solution:
+settle
+put x 1
+settle
+~~~
+`
+	tasks := parseTasks(t, "week.md", strings.Split(twoTasks, "## Replace")[0]+second)
+	for moves, want := range map[string]string{"settle": "1:1", "settle;put x 1;settle": "2:1", "tick 1": "2:0"} {
+		if got := marksOf(t, tasks, savedTask(t, tasks[1], true, strings.Split(moves, ";")...)); got != want {
+			t.Errorf("%s: the marks are %s, want %s", moves, got, want)
+		}
+	}
+}
+
 func TestASolutionFindsItsTaskInAnEditedLesson(t *testing.T) {
 	t.Parallel()
 	saved := savedTask(t, parseTasks(t, "week.md", twoTasks)[1], false, "transfer 3", "settle")

@@ -29,6 +29,10 @@ type trial struct {
 	hasMoves bool
 }
 
+// solvesBeyond reports whether the file has the task's setup, and solves the task only after its first `fit` commands. So
+// a solution can begin like the longer setup of another task, and that setup alone earns no point.
+func (t trial) solvesBeyond(fit int) bool { return t.Reached && t.fit > 0 && t.fit+t.Moves > fit }
+
 // noFit is the fit of a file that has another cluster or another setup.
 const noFit = -1
 

@@ -33,8 +33,7 @@ func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
 	if len(candidates) == 0 {
 		return []Mark{unassigned(path, errOtherTask(header.Task))}, nil
 	}
-	var marks []Mark
-	best := noFit
+	trials, best := map[int]trial{}, noFit
 	for _, i := range candidates {
 		t, err := all[i].try(path, text, header.Task.namesTask(), steps)
 		if err != nil {
@@ -43,15 +42,22 @@ func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
 		if !t.hasMoves && all.followsSolution(i) { // the file rather solves the task before, in the lesson's way
 			t.fit = min(t.fit, 0)
 		}
-		if t.fit > best {
-			marks, best = nil, t.fit
-		}
-		if t.fit == best {
-			marks = append(marks, all.mark(i, t.Result, header))
-		}
+		trials[i], best = t, max(best, t.fit)
 	}
+	marksWhere := func(holds func(trial) bool) (marks []Mark) {
+		for _, i := range candidates {
+			if holds(trials[i]) {
+				marks = append(marks, all.mark(i, trials[i].Result, header))
+			}
+		}
+		return marks
+	}
+	marks := marksWhere(func(t trial) bool { return t.fit == best })
 	if best == noFit && !header.Task.namesTask() {
 		return []Mark{unassigned(path, errors.New(marks[0].Error))}, nil
+	}
+	if others := marksWhere(func(t trial) bool { return t.solvesBeyond(best) }); len(others) > 0 && !anySolved(marks) {
+		return others, nil
 	}
 	return solvedAmong(marks), nil
 }
@@ -103,7 +109,7 @@ func solvedAmong(marks []Mark) []Mark {
 	if len(marks) == 1 {
 		return marks
 	}
-	if slices.ContainsFunc(marks, func(m Mark) bool { return m.Reached }) {
+	if anySolved(marks) {
 		return slices.DeleteFunc(marks, func(m Mark) bool { return !m.Reached })
 	}
 	first := marks[0]
@@ -112,6 +118,10 @@ func solvedAmong(marks []Mark) []Mark {
 		why = errors.New(first.Error)
 	}
 	return []Mark{unassigned(first.File, why)}
+}
+
+func anySolved(marks []Mark) bool {
+	return slices.ContainsFunc(marks, func(m Mark) bool { return m.Reached })
 }
 
 func unassigned(path string, err error) Mark {

@@ -74,8 +74,8 @@ type Result struct {
 	// Right is the right option of the step's question, counted from 0. It is -1 without a
 	// Question.
 	Right int
-	// outputs are the outputs of its commands.
-	outputs []string
+	// Outputs are the outputs of its commands.
+	Outputs []string
 }
 
 // New returns a lesson that has not begun. Begin or Follow must be called next.
@@ -320,7 +320,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		l.Marks = l.Step.Marks(l.Ran)
 	}
 	if w.Ran {
-		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].outputs
+		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].Outputs
 	}
 	return l
 }
