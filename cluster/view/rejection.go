@@ -108,8 +108,8 @@ func (r *Rejection) Reason() *say.Text {
 	case HasLongerLog:
 		return say.New("its log ends at index %d, and that of %v only at index %d", r.OwnIndex, r.Peer, r.Index)
 	case LacksEntry:
-		return say.New("it lacks the previous entry %d/%d; its hint is to retry after index %d", r.LogTerm, r.Index, r.HintIndex)
+		return say.New("it lacks the previous entry %d/%d; its hint is to go back at least to index %d", r.LogTerm, r.Index, r.HintIndex)
 	}
-	return say.New("it has %d/%d in place of the previous entry %d/%d; its hint is to retry after index %d",
-		r.OwnTerm, r.OwnIndex, r.LogTerm, r.Index, r.HintIndex)
+	return say.New("it has %d/%d in place of the previous entry %d/%d; its hint is to go back at least to term %d and index %d",
+		r.OwnTerm, r.OwnIndex, r.LogTerm, r.Index, r.HintTerm, r.HintIndex)
 }

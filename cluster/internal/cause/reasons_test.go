@@ -138,7 +138,7 @@ func TestWhyMessageHasTheReasonTheFateAndThePostponedRequest(t *testing.T) {
 		last   raftpb.MessageType
 		want   string
 	}{
-		"a rejection":          {elected + gap + "settle 3", raftpb.MsgAppResp, "it lacks the previous entry 2/5; its hint is to retry after index 4"},
+		"a rejection":          {elected + gap + "settle 3", raftpb.MsgAppResp, "it lacks the previous entry 2/5; its hint is to go back at least to index 4"},
 		"the lost entry":       {elected + gap + "settle 3", raftpb.MsgAppResp, "had index 5, but was lost in step"},
 		"a rejected request":   {elected + gap + "settle 3", raftpb.MsgApp, "n3 rejected the MsgApp of n1"},
 		"in flight":            {elected + gap + "settle 1", raftpb.MsgApp, "it is in flight to n3"},

@@ -82,12 +82,12 @@ func hintFor(m *view.Message, n *view.Node) uint64 {
 func rejectedAppendChecks() checks {
 	return checks{
 		"%v rejects the MsgApp of %v: %s.": rejects(raftpb.MsgApp),
-		"it lacks the previous entry %d/%d; its hint is to retry after index %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+		"it lacks the previous entry %d/%d; its hint is to go back at least to index %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
 			return n.Log.Last() < m.Index && slices.Equal(s.args, []any{m.LogTerm, m.Index, hintFor(m, n)})
 		}),
-		"it has %d/%d in place of the previous entry %d/%d; its hint is to retry after index %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
+		"it has %d/%d in place of the previous entry %d/%d; its hint is to go back at least to term %d and index %d": ofReason(func(s *statement, m *view.Message, n *view.Node) bool {
 			own := n.Log.Term(m.Index)
-			return own != m.LogTerm && slices.Equal(s.args, []any{own, m.Index, m.LogTerm, m.Index, hintFor(m, n)})
+			return own != m.LogTerm && slices.Equal(s.args, []any{own, m.Index, m.LogTerm, m.Index, n.Log.Term(hintFor(m, n)), hintFor(m, n)})
 		}),
 	}
 }
