@@ -71,8 +71,12 @@ func lookAtConflict(m *Model) {
 	m.play.Pause()
 	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
 		m.report(out, 0)
-		if out.Err == nil {
-			m.status.Note = m.Say(v)
+		if out.Err != nil {
+			return
+		}
+		m.status.Note = m.Say(v)
+		if m.cutsStatus() {
+			m.overlay = textPager(out.Line, m.status.Note)
 		}
 	})
 }

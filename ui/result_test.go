@@ -187,3 +187,12 @@ func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
 func TestTraceNamesTheKeyOfAnHTTPClient(t *testing.T) {
 	openNarrated(t, "put /x 1\ntrace x").offersToRead(`did you mean "/x"?`)
 }
+
+func TestALongViolationCanBeReadToItsEnd(t *testing.T) {
+	s := open(t, 80, 23, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log", "isolate 3", "put x 1", "settle", "heal", "campaign 3")
+	s.enter("settle")
+	s.press("esc", "!")
+	s.shows("only at 2/4")
+	s.press("esc")
+	s.shows("…")
+}

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"strings"
+
 	"regexp"
 
 	"github.com/charmbracelet/bubbles/textinput"
@@ -122,6 +124,9 @@ func status(f *frame.Frame, c grid.Canvas) {
 		x := c.Text(1, y, symbol.Style, symbol.Text)
 		lines, end := s.wrapped(c.W()), 0
 		for i, line := range lines {
+			if isLastRow := y+i == c.H()-1; isLastRow {
+				line = grid.Clip(strings.Join(lines[i:], " "), c.W()-1-x)
+			}
 			end = c.Text(x, y+i, style, line)
 		}
 		if y == 0 {
