@@ -42,8 +42,9 @@ type runner struct {
 	// beginning.
 	maxWait  time.Duration
 	deadline time.Time
-	// unsaved is set if the cluster has made steps since the start script ended or the user saved the session.
+	// unsaved is set if the cluster has made steps since the start script ended, and the user has not saved all of them.
 	unsaved bool
+	inFiles savedSteps
 	// ports take the commands of the lab's HTTP clients, nil for none.
 	ports *httpPorts
 	// cmds are the commands that Bubble Tea runs after this update.
@@ -131,7 +132,9 @@ func (m *Model) start() {
 // set for the script that the program was started with, which the user need not save.
 func (m *Model) runScript(lines []string, atStart bool) {
 	m.begin(lines[0], func(out outcome) {
-		m.unsaved = m.unsaved && !atStart
+		if atStart {
+			m.markAllSaved()
+		}
 		left := len(lines) - 1
 		if violated, ok := errors.AsType[*cluster.Violated](out.Err); ok && left > 1 && expects(lines[1], violated) {
 			out.Err = nil // the script expects it, and goes on to its harm
@@ -217,9 +220,10 @@ func (m *Model) ran(out engine.Outcome) {
 	applied := m.applyOutcome(out)
 	switch {
 	case out.Spec.Does(command.Saves) && out.Err == nil:
-		m.unsaved = false
+		m.markBranchSaved()
 	case out.Made() > 0:
 		m.unsaved = m.unsaved || m.mode.isWork(m.state.Commands)
+		delete(m.inFiles, m.state.Branch.Name) // after an undo, the branch can be shorter than its file
 	}
 	run.then(applied)
 }

@@ -199,7 +199,9 @@ func (g *guest) handInSession(m *Model, name string) (note string, err error) {
 	}
 	r, err := g.student.PutSession(name, grade.Header{}.Above(session))
 	_, _, ofTasks := g.student.Flush()
-	m.unsaved = m.unsaved && err != nil
+	if err == nil {
+		m.markBranchSaved()
+	}
 	return withReplaced(m, r, m.F("%d steps are handed in as %s", m.trace.newest(), r.Name)), cmp.Or(err, ofTasks)
 }
 

@@ -295,6 +295,12 @@ func leaveOrAsk(m *Model) {
 		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).end
 	}
 	m.overlay = &menu{title: title, items: func(m *Model) []item {
+		if name := m.otherUnsavedBranch(); name != "" {
+			return []item{
+				{key: "y", does: m.F("leave: the branch %s is lost", name), act: leave},
+				{key: "b", does: m.T("go to that branch, to save it too"), line: "branch " + name, disabled: whyBusy(m)},
+			}
+		}
 		return []item{
 			{key: "y", does: does, act: leave},
 			{key: "s", does: m.T("save it as a script first"), line: "save ", complete: true, disabled: cmp.Or(whyBusy(m), whyNoFiles(m), unless(m.hasWork(), m.T("first go back to your cluster")))},

@@ -39,7 +39,7 @@ func (s *savedSession) runFrom(m *Model, i int) {
 		return out
 	}
 	m.beginWork(line.Command.String(), run, func(out outcome) {
-		m.unsaved = false
+		m.markAllSaved()
 		switch {
 		case s.stored.Ran(line, out.Lab, out.Err) != nil:
 			m.fail(out, left)

@@ -61,7 +61,7 @@ func (n *narrator) start(m *Model, lines []string) {
 	switch {
 	case n.example == nil && len(lines) == 1:
 		m.begin(lines[0], func(out outcome) {
-			m.unsaved = false
+			m.markAllSaved()
 			m.report(out, 0)
 			if !m.hasResult(out) && m.home == nil {
 				n.welcome(m)
@@ -83,7 +83,8 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 	if len(lines) == 0 {
 		m.begin(fmt.Sprintf("goto %d", n.ends[0]), func(outcome) {
 			e := n.example
-			n.lab, m.page, m.unsaved, m.play.Speed = m.trace.lab, e.page, false, e.speed
+			n.lab, m.page, m.play.Speed = m.trace.lab, e.page, e.speed
+			m.markAllSaved()
 			if n.paused {
 				m.status = frame.Status{}
 			} else {
