@@ -73,25 +73,26 @@ func (f Finder) delivery(step int, to view.NodeID) Note {
 
 // unsent is fate for a message that has not reached the network. A step has taken it with a Ready.
 func (f Finder) unsent(taken int, rd *view.Ready, m *view.Message) Note {
+	holder := f.h.Step(taken).Node // a forwarded request has another node in From
 	for step := taken; step <= f.at; step++ {
 		s := f.h.Step(step)
-		sender := s.View.Node(m.From)
+		sender := s.View.Node(holder)
 		switch {
 		case sender.Unobserved():
 			return remark(say.New("it is not known whether it arrived"))
 		case !sender.Up:
-			return Note{Step: step, Heading: say.New("it was lost in step %d, when %v went down", step, m.From)}
-		case m.To == m.From && getsOwnResponses(s, m.From, rd):
-			return Note{Step: step, Heading: say.New("%v gave it to its own raft in step %d", m.From, step)}
+			return Note{Step: step, Heading: say.New("it was lost in step %d, when %v went down", step, holder)}
+		case m.To == holder && getsOwnResponses(s, holder, rd):
+			return Note{Step: step, Heading: say.New("%v gave it to its own raft in step %d", holder, step)}
 		case !rd.Async && sender.Ready == nil:
-			return Note{Step: step, Heading: say.New("%v ended Ready #%d in step %d, and did not send it", m.From, rd.Number, step)}
+			return Note{Step: step, Heading: say.New("%v ended Ready #%d in step %d, and did not send it", holder, rd.Number, step)}
 		}
 	}
-	waits := remark(say.New("it still waits on %v, in Ready #%d", m.From, rd.Number))
+	waits := remark(say.New("it still waits on %v, in Ready #%d", holder, rd.Number))
 	v := &f.h.Step(f.at).View
-	stall := v.Exchange(m.From, m.From)
+	stall := v.Exchange(holder, holder)
 	if waitsForSave := !slices.Contains(rd.Messages, m); waitsForSave {
-		stall = v.Promise(m.From, m.From)
+		stall = v.Promise(holder, holder)
 	}
 	if stall.Exists() {
 		waits.Details = []say.Sayer{stall.Text()}

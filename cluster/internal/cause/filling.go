@@ -73,7 +73,11 @@ func OfWaiting(h *history.Kept, at int, id view.NodeID) *Filling {
 		return nil
 	}
 	rd := n.Outline()
-	return fill(h, at+1, Filling{Node: id, Ready: rd}, contentOf(rd))
+	filling := fill(h, at+1, Filling{Node: id, Ready: rd}, contentOf(rd))
+	if onlyOwesAdvance := neverTakes && len(filling.Parts) == 0 && !filling.Incomplete; onlyOwesAdvance {
+		return nil
+	}
+	return filling
 }
 
 // takenIn returns the Ready that a step has taken, nil for none.
