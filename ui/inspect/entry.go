@@ -68,6 +68,8 @@ func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	switch {
 	case e.Index < n.Log.First() && byIndex > 0:
 		return say.New("no: its snapshot has %d/%d instead", byTerm, byIndex)
+	case e.Index < n.Log.First() && !v.RunsRaft(): // the snapshot can have another entry
+		return say.New("its log is compacted up to index %d", n.Log.Compacted)
 	case e.Index < n.Log.First():
 		return say.Word("compacted: the snapshot replaces it")
 	case have == nil:

@@ -163,6 +163,7 @@ func inspectedItemChecks() checks {
 // entryStatusFormats has the texts that say what a node has at the index of an entry. Each node gets one.
 var entryStatusFormats = []string{
 	"compacted: the snapshot replaces it", "no: its snapshot has %d/%d instead", "no: its log ends at index %d", "no: it has %s at this index",
+	"its log is compacted up to index %d",
 	"not committed, as far as the node knows", "applied, but not committed, as far as the node knows", "committed and applied", "committed, not applied yet",
 }
 
@@ -196,6 +197,9 @@ func inspectedEntryChecks() checks {
 			// Log Matching (Raft 5.3): a log with the last entry of the snapshot has all the others too.
 			isInSnapshot := s.subject().Log.Term(n.Log.Compacted) == n.Log.CompactedTerm
 			return n.Log.Compacted >= e.Index && (isInSnapshot || s.wasCommitted(e.Term, e.Index))
+		})),
+		"its log is compacted up to index %d": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
+			return n.Log.Compacted == s.number(0) && n.Log.Compacted >= e.Index
 		})),
 		"no: its snapshot has %d/%d instead": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
 			return n.Log.Compacted >= s.number(1) && s.replacesEntry(s.number(0), s.number(1), e.Term, e.Index)

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -21,6 +22,9 @@ func (p *pane) quorum(c grid.Canvas) bool {
 		return false
 	}
 	if votes := votesFor(p.f, n, p.was); votes != nil {
+		if n.Broken.Has(rule.MinorityElect) { // it needs no quorum
+			return false
+		}
 		label := p.f.T("votes")
 		if n.Role == view.PreCandidate {
 			label = p.f.T("pre-votes")
