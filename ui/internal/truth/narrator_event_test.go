@@ -78,7 +78,7 @@ func toldNodeChecks() checks {
 	}
 	return checks{
 		"%v campaigns again, at term %d": ofNode(func(s *statement, was, n *view.Node) bool {
-			return was.Vote == n.ID && n.Vote == n.ID && was.Term < n.Term && n.Term == s.number(1)
+			return was.Role == view.Candidate && n.Vote == n.ID && was.Term < n.Term && n.Term == s.number(1)
 		}),
 		"%v counted its own MsgVoteResp": ofNode(func(s *statement, was, n *view.Node) bool {
 			return was.Vote == n.ID && n.Role != view.PreCandidate

@@ -84,8 +84,8 @@ func placesOnDiskChecks() checks {
 		}),
 		"snapshot awaits HardState": prediction(func(s *statement) bool { return s.crashed("").Log.Compacted < s.subject().Disk.Snapshot }),
 		"not all is fsynced": prediction(func(s *statement) bool {
-			killed := s.crashed("").Log
-			return s.crashed("power").Log.Term(killed.Last()) != killed.Term(killed.Last())
+			killed, unpowered := s.crashed("").Log, s.crashed("power").Log
+			return unpowered.Term(killed.Last()) != killed.Term(killed.Last()) || unpowered.Compacted < killed.Compacted
 		}),
 	}
 }

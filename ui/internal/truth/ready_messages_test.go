@@ -15,7 +15,11 @@ import (
 func boxHasMessage(fits func(s *statement, m *view.Message) bool) check {
 	return prediction(func(s *statement) bool {
 		rd := s.lastReady().Ready
-		if !s.paneShows("Ready #") {
+		namesTaken := func(row string) bool {
+			beforeCause, _, _ := strings.Cut(row, "cause:") // the cause of a waiting Ready can be the previous one
+			return strings.Contains(beforeCause, "Ready #")
+		}
+		if !slices.ContainsFunc(s.rowsWith(""), namesTaken) {
 			rd = s.takenNext()
 		}
 		s.void = rd == nil // the node cannot take it now

@@ -31,7 +31,7 @@ type diagramLane struct {
 var (
 	laneName = regexp.MustCompile(`n(\d)`)
 	// rowNumber matches the gutter of a row with a step, and rowTicks that of a row for ticks.
-	rowNumber = regexp.MustCompile(`^ [ ▸] *(\d+)[ +]`)
+	rowNumber = regexp.MustCompile(`^ [ ▸] {0,8}(\d+)[ +]`) // a number further right is a term
 	rowTicks  = regexp.MustCompile(`^ [ ▸] *\d+ ticks`)
 	// panelTitle matches the beginning of a panel: its heading with a step or a message.
 	panelTitle = regexp.MustCompile(`── (step \d|#\d)`)
