@@ -39,10 +39,13 @@ func (b *branch) endLine(commands string) endLine {
 	return endLine{b.newest(), crc32.ChecksumIEEE([]byte(commands)), l.id, l.sum(v)}
 }
 
+// windowsLineEnd also matches a line end that was converted twice.
+var windowsLineEnd = regexp.MustCompile(`\r+\n`)
+
 // cutEnd splits the text of a script into its commands and its endLine. If there is no valid
 // endLine, e is zero and missing says why. Otherwise missing is nil.
 func cutEnd(text string) (commands string, e endLine, missing *say.Text) {
-	text = strings.ReplaceAll(text, "\r\n", "\n")
+	text = windowsLineEnd.ReplaceAllString(text, "\n")
 	at := strings.LastIndex(text, endMark)
 	if at < 0 {
 		if strings.Contains(text, "\n#= ") {

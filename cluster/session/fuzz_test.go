@@ -16,6 +16,7 @@ func FuzzCutEnd(f *testing.F) {
 	f.Add(text)
 	f.Add(text[:len(text)/2])
 	f.Add(strings.ReplaceAll(text, "\n", "\r\n"))
+	f.Add(strings.ReplaceAll(text, "\n", "\r\r\n"))
 	f.Add(endMark + "-1 steps, commands x")
 	f.Add("settle\n")
 	f.Fuzz(func(t *testing.T, text string) {
