@@ -45,8 +45,16 @@ func (n *Node) observeStorage(changed uint64) {
 		}
 	}
 	if !isSame {
-		s.stored = &view.Stored{Compacted: first - 1, Terms: terms}
+		s.stored = &view.Stored{Compacted: first - 1, Terms: nilIfEmpty(terms)}
 	}
+}
+
+// nilIfEmpty gives an empty list the form that it has in a watcher, so that the views of two processes are equal.
+func nilIfEmpty[S ~[]E, E any](list S) S {
+	if len(list) == 0 {
+		return nil
+	}
+	return list
 }
 
 // termsBetween drops the terms that end before the index first, and those that start at end or later. An append to the
@@ -86,7 +94,7 @@ func (n *Node) observeWaitingReads(counts raw.ReadCounts) {
 
 func (n *Node) waitingRead(r raw.Read, acks []view.NodeID) view.WaitingRead {
 	slices.Sort(acks)
-	return view.WaitingRead{Context: r.Context, From: cmp.Or(view.NodeID(r.From), n.cfg.ID), Index: r.Index, Acks: acks}
+	return view.WaitingRead{Context: r.Context, From: cmp.Or(view.NodeID(r.From), n.cfg.ID), Index: r.Index, Acks: nilIfEmpty(acks)}
 }
 
 // sharedReads returns before if it is equal to now, and else now.

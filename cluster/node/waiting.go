@@ -45,7 +45,7 @@ func (n *Node) waiting() *view.Waiting {
 	if known := n.outlines.find(func(known *view.Waiting) bool { return sameOutline(known, &w) }); known != nil {
 		return known
 	}
-	w.Messages, w.Responses = slices.Clone(w.Messages), slices.Clone(w.Responses)
+	w.Messages, w.Responses = nilIfEmpty(slices.Clone(w.Messages)), nilIfEmpty(slices.Clone(w.Responses))
 	return n.outlines.keep(w)
 }
 

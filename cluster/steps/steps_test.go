@@ -86,6 +86,10 @@ func TestDecodedStepsEqualTheEncodedOnes(t *testing.T) {
 			}
 		}
 		for k := range want.Nodes {
+			got, n := s.Nodes[k], want.Nodes[k]
+			if !reflect.DeepEqual(got.Backlog, n.Backlog) || !reflect.DeepEqual(got.Waiting, n.Waiting) {
+				t.Fatalf("step %d: the Backlog or Waiting of %v differs; is a list empty, but not nil?", i, n.ID)
+			}
 			if i > 0 && k < len(last.Nodes) && (want.Nodes[k] == l.Step(i - 1).Nodes[k]) != (s.Nodes[k] == last.Nodes[k]) {
 				t.Errorf("step %d shares n%d with the step before, or the original does, but not both", i, k+1)
 			}

@@ -186,7 +186,8 @@ func (p *processes) awaitSameNode(watcher int, id view.NodeID) {
 	isSame := func() bool { return difference(shown(), p.lab(int(id)).View().Node(id)) == "" }
 	for !isSame() {
 		before := shown()
-		p.await(fmt.Sprintf("n%d shows %v as it is", watcher, id), func() bool {
+		differs := difference(before, p.lab(int(id)).View().Node(id))
+		p.await(fmt.Sprintf("n%d shows %v as it is; at first, %s", watcher, id, differs), func() bool {
 			hasReadAStep := before.Watched && shown().Watched && shown() != before
 			return hasReadAStep || isSame()
 		})
