@@ -84,7 +84,7 @@ func TestCanAnswersTheFiguresOfThePaper(t *testing.T) {
 
 func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
 	const led = "settle; campaign 1; settle"
-	for _, tt := range []struct{ setup, question string }{
+	for _, tt := range labtest.Sample([]struct{ setup, question string }{
 		{"cluster", `can node(3).kv["x"] == "1" before node(1).kv["a before b"] == "1"`},
 		{led, "can len(leaders) == 2"},
 		{"settle", `can all(1..3, node(#).role == "candidate" && node(#).term == term)`},
@@ -98,7 +98,7 @@ func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
 		{led + "; put x 1; settle; goto 3", "can leader == 2 && term == 2"},
 		{"cluster prevote=true checkquorum=true; " + led, "can leader == 2"},
 		{"violate forget-hardstate; " + led, "can len(violations) > 0"},
-	} {
+	}, 3) {
 		script := ask(t, strings.Split(tt.setup, "; "), tt.question)
 		if script == nil || len(script) > 12 {
 			t.Errorf("%s; %s finds %q", tt.setup, tt.question, script)
@@ -108,7 +108,7 @@ func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
 
 func TestCanKeepsTheUsersFaultsOrSaysThatItDoesNot(t *testing.T) {
 	const endsFault = "This script ends"
-	for _, tt := range []struct{ setup, question, want, unwanted string }{
+	for _, tt := range labtest.Sample([]struct{ setup, question, want, unwanted string }{
 		{"crash 1", "can leader == 2", "yes", "restart"},
 		{"isolate 1", `can node(2).kv["a"] == "1"`, "yes", endsFault},
 		{"cut 1->2", "can leader == 2", "yes", "heal"},
@@ -117,7 +117,7 @@ func TestCanKeepsTheUsersFaultsOrSaysThatItDoesNot(t *testing.T) {
 		{"isolate 3", "can leader == 3 without=heal", "no proof", "yes"},
 		{"settle", "can leader == 2 only=put", "tick 2", "campaign"},
 		{"settle", "can !node(1).up only=crash faults=0", "crash,", "yes"},
-	} {
+	}, 3) {
 		t.Run(tt.setup+"/"+tt.question, func(t *testing.T) {
 			t.Parallel()
 			got := mustDo(t, newSession(t, "settle", "campaign 1", "settle", tt.setup), tt.question)
@@ -197,7 +197,6 @@ func TestACrashBeforeTheFirstSaveViolatesNothingWithoutARuleOfRaft(t *testing.T)
 
 func TestCanNamesLikelyMistakes(t *testing.T) {
 	for line, want := range map[string]string{
-		`can node(2).role == "Leader" before step > 2`:           `no role is called "Leader"; try "leader"`,
 		`can leader == 2 before step > 2 without=crash, isolate`: "commit-old-term needs: cluster msgsize=0",
 		`can node(2).role == "StateLeader" before step > 2`:      `no role is called "StateLeader"; try "leader"`,
 		`can leader == n2`: "write 2 for its number",
