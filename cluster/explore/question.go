@@ -62,7 +62,7 @@ func (in *inquiry) charge(t *attempt) {
 	in.work += t.steps() + t.starts*perStart + len(t.done)*lineWork
 }
 
-// usualEffort takes about two seconds on one core.
+// usualEffort takes one to two seconds on one core.
 var usualEffort = effort{work: 120_000, randomTries: 10}
 
 // maxTrySteps ends a try in which the nodes do not come to rest.
