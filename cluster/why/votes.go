@@ -142,10 +142,11 @@ func (rd *round) answers(m *view.Message) bool {
 // request records an event of the request.
 func (b *ballot) request(q *question, step int, e *view.Event) {
 	m := e.Subject.(*view.Message)
+	decidesAnew := !b.granted || b.diedWithAnswer()
 	switch voter := q.h.Step(step - 1).View.Node(m.To); {
 	case e.Kind == view.Lost || e.Kind == view.Dropped:
 		b.lostRequest = whyLost(e)
-	case e.Kind == view.Delivered && voter != nil && voter.Up && (!b.granted || b.diedWithAnswer()):
+	case e.Kind == view.Delivered && voter != nil && voter.Up && decidesAnew:
 		b.decided, b.received, b.wentDown = true, step, false
 		b.granted, b.refusal = q.decision(step, voter, m)
 	}
