@@ -1,19 +1,14 @@
 package walkthrough
 
 import (
-	"embed"
+	_ "embed"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
-	"time"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
@@ -27,41 +22,8 @@ type Course struct {
 	Introduction *Lesson
 }
 
-//go:embed course
-var courses embed.FS
-
 //go:embed template.md
 var template string
-
-// owns has the program's own course in each language, once it was read.
-var owns sync.Map
-
-// Own returns the program's own course. language is "en" or "zh". Nobody may change the result.
-func Own(language string) *Course {
-	read, _ := owns.LoadOrStore(language, sync.OnceValue(func() *Course { return readOwn(language) }))
-	return read.(func() *Course)()
-}
-
-func readOwn(language string) *Course {
-	names, _ := fs.Glob(courses, path.Join("course", language, "*.md"))
-	c, err := read(names, func(file string) (*Lesson, error) {
-		if runtime.GOOS == "js" {
-			time.Sleep(2 * time.Millisecond) // WebAssembly does not preempt goroutines, and keys must not wait for all lessons
-		}
-		source, _ := courses.ReadFile(file)
-		return Parse(file, string(source))
-	})
-	if err != nil {
-		panic(err) // a test reads all lessons
-	}
-	for _, l := range c.Lessons {
-		l.own, l.numbered = true, ownNumbered()[l.Name]
-	}
-	if len(c.Lessons) > 0 { // an unknown language has none
-		c.Introduction, c.Lessons = c.Lessons[0], c.Lessons[1:]
-	}
-	return c
-}
 
 // OpenDir reads the lessons in a folder, in the order of the file names. A lesson is a file that ends in .md
 // and is not hidden. If some lessons have errors, OpenDir returns all these errors, and a course of the other
@@ -80,15 +42,10 @@ func OpenDir(dir string) (*Course, error) {
 	if len(names) == 0 {
 		return &Course{}, say.Errorf("%s: the folder has no lesson; a lesson is a file that ends in .md", dir)
 	}
-	return read(names, func(file string) (*Lesson, error) { return Open(file, nil) })
-}
-
-// read opens each file with the function open. It returns the same results as OpenDir.
-func read(names []string, open func(file string) (*Lesson, error)) (*Course, error) {
 	c := &Course{}
 	var wrong []error
 	for _, file := range names {
-		l, err := open(file)
+		l, err := Open(file, nil)
 		if err != nil {
 			wrong = append(wrong, err)
 			continue
@@ -154,7 +111,7 @@ func (l *Lesson) In(language string) *Lesson {
 	if !l.own {
 		return l
 	}
-	other := Own(language).Find(l.Name)
+	other := OwnLesson(language, l.Name)
 	if other == nil || !slices.EqualFunc(l.Steps, other.Steps, func(a, b Step) bool { return slices.Equal(a.conditions(), b.conditions()) }) {
 		return l
 	}

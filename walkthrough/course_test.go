@@ -53,7 +53,7 @@ func TestRightAnswersAreEquallyOftenInEachPlace(t *testing.T) {
 	type place struct{ options, number int }
 	found, questions := map[place]int{}, map[int]int{}
 	keys, all := map[int]int{}, 0
-	for _, l := range readOwn("en").All() { // Own's lessons must not be shuffled
+	for _, l := range ownCourse("en", readOwn).All() { // Own's lessons must not be shuffled
 		right, err := l.Answers(context.Background())
 		if err != nil {
 			t.Fatal(err)

@@ -103,7 +103,7 @@ func (p Presented) Open() (*Lesson, error) {
 	if !p.Own {
 		return Open(p.Lesson, nil)
 	}
-	if l := Own(p.Language).Find(p.Lesson); l != nil {
+	if l := OwnLesson(p.Language, p.Lesson); l != nil {
 		return l, nil
 	}
 	return nil, say.Errorf("the program has no lesson %s", p.Lesson)

@@ -27,8 +27,7 @@ type exam interface {
 // openExam opens a goal, a lesson's file, a lesson of the course, or a folder of lessons.
 func openExam(name, language string) (exam, error) {
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
-		own := walkthrough.Own(language)
-		switch l := own.Find(name); {
+		switch l := walkthrough.OwnLesson(language, name); { // the child for each file does this again, so it must be quick
 		case l != nil:
 			return tasksOf(name, l)
 		case err == nil:
@@ -38,7 +37,7 @@ func openExam(name, language string) (exam, error) {
 			}
 			return tasksOf(name, course.Lessons...)
 		case filepath.Ext(name) == "":
-			return nil, say.Errorf("grade: there is no lesson %q, and no such file; lessons are %s", name, own.Names())
+			return nil, say.Errorf("grade: there is no lesson %q, and no such file; lessons are %s", name, walkthrough.Own(language).Names())
 		}
 	}
 	goal, err := grade.Open(name)
