@@ -133,7 +133,7 @@ func (p *recording) elected(c *Checker, n *view.Node) {
 			continue
 		}
 		lacks := uint64(0)
-		for i := min(other.Commit, other.Log.Last()); i >= other.Log.First() && !holds(n.Log, other.Log.Entry(i)); i-- {
+		for i := lastCommittedBelow(other, n.Term); i >= other.Log.First() && !holds(n.Log, other.Log.Entry(i)); i-- {
 			lacks = i
 		}
 		if lacks == 0 {
@@ -145,6 +145,16 @@ func (p *recording) elected(c *Checker, n *view.Node) {
 		})
 		return
 	}
+}
+
+// lastCommittedBelow returns the index of the node's last committed entry with a term below the given one. A leader appends
+// the entries of its own term after its election, but the merged files of several nodes can have them before it.
+func lastCommittedBelow(n *view.Node, term uint64) uint64 {
+	last := min(n.Commit, n.Log.Last())
+	for last >= n.Log.First() && n.Log.Term(last) >= term {
+		last--
+	}
+	return last
 }
 
 // event checks the votes in an event.

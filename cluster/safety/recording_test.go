@@ -22,6 +22,16 @@ func TestLeadersOfARecording(t *testing.T) {
 			frames: []frame{committed, left(recorded(leading(2, 3, logOf())))},
 			want:   []string{"leader-completeness is violated: n2 leads term 3 without 2/1 put x=1, which n1 has committed (steps 0 and 1)"},
 		},
+		"an election that is merged after the commits of its term": {
+			frames: []frame{committed, left(recorded(leading(2, 2, logOf())))},
+		},
+		"such an election without the entry of a lower term": {
+			frames: []frame{
+				left(recorded(committing(follower(1, 3, logOf("2 x=1", "3 x=2")), 2))),
+				left(recorded(leading(2, 3, logOf()))),
+			},
+			want: []string{"leader-completeness is violated: n2 leads term 3 without 2/1 put x=1, which n1 has committed (steps 0 and 1)"},
+		},
 		"two leaders of a term": {
 			frames: []frame{left(recorded(leading(1, 2, logOf()))), left(recorded(leading(2, 2, logOf())))},
 			want:   []string{"election-safety is violated: n1 and n2 were both elected leader of term 2 (steps 0 and 1)"},
