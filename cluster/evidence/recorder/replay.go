@@ -2,7 +2,6 @@ package recorder
 
 import (
 	"bytes"
-	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -85,30 +84,6 @@ type member struct {
 	readies int
 	process
 	totals
-}
-
-// next returns the member that has the next record, nil if there are no more records. This is the record with the
-// earliest time. But the record of a received message has to wait until the message was sent.
-func (p *player) next() *member {
-	var first, early, blocked *member
-	earlier := func(m, than *member) bool { return than == nil || m.records[0].Time < than.records[0].Time }
-	for _, m := range p.members {
-		if len(m.records) == 0 {
-			continue
-		}
-		r := &m.records[0]
-		if sent := p.matches.sent[r.Message]; r.Kind == Stepped && sent != nil && (sent.ID == 0 || sent.reported && !sent.shown) {
-			if sent.ID > 0 && earlier(m, early) {
-				early = m
-			} else if earlier(m, blocked) {
-				blocked = m
-			}
-		} else if earlier(m, first) {
-			first = m
-		}
-	}
-	// All records wait if messages crossed before their senders reported them, or if one was matched with the wrong one.
-	return cmp.Or(first, early, blocked)
 }
 
 // member returns the member with this ID, nil if it has no recording.
