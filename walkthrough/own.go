@@ -23,7 +23,8 @@ func Own(language string) *Course {
 	return read.(func() *Course)()
 }
 
-// OwnLesson returns Own(language).Find(name), but reads only that lesson.
+// OwnLesson returns the lesson of the program's own course with this name or number, nil if there is none. Unlike Own, it
+// reads no other lesson.
 func OwnLesson(language, name string) *Lesson {
 	unread := func(file string) *Lesson { return &Lesson{Name: nameOf(file), File: file} }
 	if l := ownCourse(language, unread).Find(name); l != nil {

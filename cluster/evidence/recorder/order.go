@@ -23,10 +23,10 @@ func (p *player) next() *member {
 			blocked = m
 		}
 	}
-	if early != nil && earlier(early, first) && p.waitsForCircle(early) {
+	if early != nil && earlier(early, first) && p.waitsForCycle(early) {
 		return early
 	}
-	// All records also wait if a message was matched with the wrong one.
+	// If every member waits, one must go on anyway. This happens if a received message was matched with the wrong sent one.
 	return cmp.Or(first, early, blocked)
 }
 
@@ -42,9 +42,9 @@ func (p *player) awaited(m *member) *Message {
 	return nil
 }
 
-// waitsForCircle reports whether a member waits for members that wait for each other. This happens if messages cross before
+// waitsForCycle reports whether a member waits for members that wait for each other. This happens if messages cross before
 // their senders report them. No record of another member can end the wait.
-func (p *player) waitsForCircle(m *member) bool {
+func (p *player) waitsForCycle(m *member) bool {
 	for range p.members {
 		sent := p.awaited(m)
 		if sent == nil {

@@ -16,7 +16,7 @@ func TestNobodyRunsAheadOfMessagesThatCrossed(t *testing.T) {
 	}
 	r := replay(t, paths...)
 	for i := 1; i < r.Len(); i++ {
-		// A member also waits for a report that comes a moment after the arrival.
+		// Time may go back a little, because the step that reports a message as sent comes before the step of its arrival.
 		if back := time.Duration(r.Step(i-1).Time() - r.Step(i).Time()); back > time.Millisecond {
 			t.Errorf("step %d is %v before the one before it", i, back)
 		}
