@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -19,6 +20,12 @@ type Header struct {
 	// Hints counts the hints that the student has asked for.
 	Hints       int
 	SawSolution bool
+}
+
+// NameOfKey returns the name that stands for a key to which the teacher has given none.
+func NameOfKey(fingerprint string) string {
+	sum := sha256.Sum256([]byte(fingerprint))
+	return fmt.Sprintf("key-%x", sum[:4])
 }
 
 // String returns a comment line for each field that is set.

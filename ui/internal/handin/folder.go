@@ -3,6 +3,7 @@
 package handin
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -41,6 +42,9 @@ type file struct {
 	grade.Header
 	fs.FileInfo
 }
+
+// author returns the name in the header, or else that of the file.
+func (f file) author() string { return cmp.Or(f.Student, strings.TrimSuffix(f.Name(), ending)) }
 
 // New returns the folder at dir. If dir is "", the work stays in memory. warn gets each failed write, without a student's
 // name, and nil when no solution waits for the folder any more.

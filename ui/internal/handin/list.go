@@ -53,7 +53,7 @@ func (f *Folder) List() (rows []Row) {
 		}
 	}
 	for _, file := range f.files {
-		rowOf(cmp.Or(file.Student, strings.TrimSuffix(file.Name(), ending)), file.Key).add(Result{Header: file.Header})
+		rowOf(file.author(), file.Key).add(Result{Header: file.Header})
 	}
 	slices.SortStableFunc(rows, func(a, b Row) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	return rows

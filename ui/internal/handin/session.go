@@ -27,15 +27,27 @@ func (s *Student) PutSession(typed, session string) (r Receipt, err error) {
 	if err := s.checkName(name); err != nil {
 		return r, err
 	}
-	isOthers := func(f file) bool { return f.Name() == stemOf(name)+ending && !s.owns(f) }
-	if slices.ContainsFunc(s.folder.files, isOthers) {
-		return r, taken(name)
+	if err := s.confirmName(name); err != nil {
+		return r, err
+	}
+	if s.getsNumber(stemOf(name)) { // the name of the file then does not say whose it is
+		session = grade.Header{Student: name}.Above(session)
 	}
 	r, err = s.putSession(strings.ReplaceAll(name, " ", "-"), stemOf(name), session)
-	if err == nil && s.name == "" && !s.folder.hasName(name) {
+	if err == nil && s.name == "" {
 		s.name = name
 	}
 	return r, err
+}
+
+// getsNumber reports whether the student's file with this stem has a number, or will get one.
+func (s *Student) getsNumber(stem string) bool {
+	return slices.ContainsFunc(s.folder.files, func(f file) bool {
+		if f.Name() == stem+ending {
+			return !s.owns(f)
+		}
+		return strings.HasPrefix(f.Name(), stem+".")
+	})
 }
 
 func (s *Student) putSession(name, stem, text string) (Receipt, error) {

@@ -24,7 +24,7 @@ func TestGuestsWriteOnlyTheirOwnFiles(t *testing.T) {
 		name, session, err string
 	}{
 		{1, "Anna", "first", ""}, {1, "anna", "second", ""}, {1, "anna", strings.Repeat("x", grade.MaxBytes+1), "at most 65536"},
-		{2, "ANNA", "x", "is taken"}, {2, "old", "x", "is taken"},
+		{2, "ANNA", "x", "is in use"}, {2, "old", "x", "is in use"},
 		{2, "", "x", "give your name"}, {2, "../a", "x", "give your name"}, {2, `a\b`, "x", "give your name"},
 		{2, "-rf", "x", "give your name"}, {2, "a\x1b", "x", "give your name"}, {2, "a\n", "x", "give your name"},
 		{2, "李明", "x", ""}, {2, "2", "x", ""}, {2, "3", "x", ""}, {2, "4", "x", ""}, {2, "5", "x", ""},

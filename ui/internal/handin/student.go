@@ -2,14 +2,13 @@ package handin
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"fmt"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 )
 
@@ -72,15 +71,9 @@ func (s *Student) followKey() {
 	if at := slices.IndexFunc(s.folder.files, s.owns); at >= 0 {
 		earlier = cmp.Or(earlier, s.folder.files[at].Student)
 	}
-	if name := cmp.Or(say.Printable(s.nameOfKey()), earlier, s.shortKey()); name != s.name {
+	if name := cmp.Or(say.Printable(s.nameOfKey()), earlier, grade.NameOfKey(s.key)); name != s.name {
 		s.rename(name)
 	}
-}
-
-// shortKey stands for a key without a name.
-func (s *Student) shortKey() string {
-	sum := sha256.Sum256([]byte(s.key))
-	return fmt.Sprintf("key-%x", sum[:4])
 }
 
 // rename also changes the name in the student's files, so that they stay one row of the marks.
@@ -114,8 +107,8 @@ func (s *Student) isAuthor(f file) bool {
 	return f.Key == "" && isSameName(f.Student, s.name)
 }
 
-// SetName names a student, unless their key has a name. "" keeps the name. The name of earlier files must be given twice,
-// because it can be that of another person. So must a second name, which can be meant as a label.
+// SetName names a student, unless their key has a name. "" keeps the name. A name that is in use must be given twice.
+// So must a second name, which can be meant as a label.
 func (s *Student) SetName(name string) error {
 	defer s.lock()()
 	isFixed := s.key != "" && s.nameOfKey() != ""
@@ -126,12 +119,11 @@ func (s *Student) SetName(name string) error {
 		return err
 	}
 	if s.key != "" {
-		s.rename(name + " " + s.shortKey()) // so that it is nobody else's name
+		s.rename(name + " " + grade.NameOfKey(s.key)) // so that it is nobody else's name
 		return nil
 	}
-	if s.folder.hasName(name) && s.askedName != name {
-		s.askedName = name
-		return say.Errorf("%s has handed in before; if that is you, repeat the command", name)
+	if err := s.confirmName(name); err != nil {
+		return err
 	}
 	if s.name != "" && s.askedName != name {
 		s.askedName = name
@@ -141,8 +133,22 @@ func (s *Student) SetName(name string) error {
 	return nil
 }
 
-func (f *Folder) hasName(name string) bool {
-	return slices.ContainsFunc(f.files, func(other file) bool { return isSameName(other.Student, name) })
+// confirmName returns an error the first time that a student without a key gives a name that is in use. They can be a
+// namesake, or the same person after a lost connection, whose old place can still seem to be connected. The server cannot
+// know which, so the name gives no right to the files of the other place.
+func (s *Student) confirmName(name string) error {
+	if isSameName(name, s.name) || name == s.askedName || !s.isNameOfOther(name) {
+		return nil
+	}
+	s.askedName = name
+	return say.Errorf("the name %s is in use; if that is you, repeat the command; if not, add a number", name)
+}
+
+// isNameOfOther reports whether another place or its file has a name.
+func (s *Student) isNameOfOther(name string) bool {
+	inPlace := func(other *Student) bool { return isSameName(other.name, name) }
+	inFile := func(f file) bool { return !s.owns(f) && isSameName(f.author(), name) }
+	return slices.ContainsFunc(s.folder.students, inPlace) || slices.ContainsFunc(s.folder.files, inFile)
 }
 
 var (
@@ -156,16 +162,11 @@ func (s *Student) checkName(name string) error {
 	if !safeName.MatchString(name) || utf8.RuneCountInString(name) > maxNameLetters || !filepath.IsLocal(name) { // Windows has names such as NUL
 		return say.Errorf("give your name; allowed are up to 40 letters, digits, - and _")
 	}
-	hasPlace := func(other *Student) bool { return other != s && other.number != 0 && isSameName(other.name, name) }
 	hasKey := func(f file) bool { return f.Key != "" && isSameName(f.Student, name) }
-	if slices.ContainsFunc(s.folder.students, hasPlace) || slices.ContainsFunc(s.folder.files, hasKey) {
-		return taken(name)
+	if slices.ContainsFunc(s.folder.files, hasKey) {
+		return say.Errorf("the name %s is taken; add a number, for example", name)
 	}
 	return nil
-}
-
-func taken(name string) error {
-	return say.Errorf("the name %s is taken; add a number, for example", name)
 }
 
 func isSameName(a, b string) bool { return a != "" && b != "" && stemOf(a) == stemOf(b) }

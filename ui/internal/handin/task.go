@@ -165,7 +165,7 @@ func (s *Student) save(t *task) (r Receipt, err error) {
 		return r, nil
 	case s.name == "":
 		return Receipt{Effect: NeedsName}, nil
-	case slices.ContainsFunc(s.filesOf(w.Task), func(f file) bool { return isWorse(w.Header, f.Header) }):
+	case s.hasBetter(*w):
 		r = Receipt{Kept, s.name}
 	default:
 		r, err = s.write(*w)
@@ -175,6 +175,14 @@ func (s *Student) save(t *task) (r Receipt, err error) {
 		s.folder.endWarning()
 	}
 	return r, err
+}
+
+// hasBetter reports whether a file makes a work needless. Only a file of their own does that for a solution. Another place
+// with the same name can be another person, who can replace their file later.
+func (s *Student) hasBetter(w Work) bool {
+	return slices.ContainsFunc(s.filesOf(w.Task), func(f file) bool {
+		return isWorse(w.Header, f.Header) && (s.owns(f) || w.Moves == 0)
+	})
 }
 
 // endWarning withdraws the warning unless a work still waits for the folder.

@@ -104,10 +104,8 @@ func TestWithoutKeysSolutionsWaitForANameAndEarlierFilesStay(t *testing.T) {
 	}
 	must(t, anna.SetName("Anna"))
 	expectList(t, open(dir), "Anna 3/0")
-	for range 2 {
-		if other.SetName("ANNA") == nil {
-			t.Fatal("two places have one name")
-		}
+	if other.SetName("ANNA") == nil {
+		t.Fatal("the name of another place needs no confirmation")
 	}
 	anna = open(dir).Join(1, "", nil)
 	if anna.SetName("Anna") == nil {
