@@ -169,6 +169,37 @@ func TestASolutionFindsItsTaskInAnEditedLesson(t *testing.T) {
 	}
 }
 
+func TestASolutionCountsForACopyOfItsLessonAndForNoOther(t *testing.T) {
+	t.Parallel()
+	original := parseTasks(t, "week5.md", twoTasks)[0]
+	saved := savedTask(t, original, false, "campaign 2", "settle")
+	relaxed := strings.Replace(twoTasks, "faults=0", "faults=1", 1)
+	check := func(students, teachers, source, want string) {
+		t.Helper()
+		text := strings.Replace(saved, "lesson: week5", "lesson: "+nameOf(students), 1)
+		if got := marksOf(t, parseTasks(t, teachers, source), text); got != want {
+			t.Errorf("a solution of %s has the marks %s for %s, want %s", students, got, teachers, want)
+		}
+	}
+	for _, name := range []string{
+		"week5 (1).md", "Week5(2).md", "week5 (1) (1).md", "week5[1].md", "week5-1.md", "week5 2.md", "week5_1.md", "week5.md.1", "week5.md.txt",
+		"week5 copy.md", "week5 copy 2.md", "week5 - Copy (2).md", "week5 (copy).md", "week5 (3rd copy).md", "Copy of 05-week5.md",
+		"week5 - 副本.md", "week5的副本.md", "week5 - Kopie.md",
+	} {
+		check(name, "week5.md", relaxed, "1:1")
+	}
+	check("week5.md", "week5-1.md", relaxed, "1:1")
+	check("week5 (1).md", "week5 (2).md", relaxed, "1:1")
+	for _, name := range []string{"week6.md", "week6 (1).md", "week51.md", "week5b.md", "week5 (2025).md", "week5-extra.md", "week.md"} {
+		check(name, "week5.md", relaxed, "0:0")
+	}
+	check("raft-1.md", "raft-2.md", relaxed, "0:0")
+	// An author can also number lessons in this way, so only a name is too little.
+	check("week5-2.md", "week5.md", strings.Replace(relaxed, "## Elect", "## Vote", 1), "0:0")
+	check("week5-2.md", "week5.md", strings.Replace(relaxed, "seed=1", "seed=2", 1), "0:0")
+	check("week5-2.md", "week5.md", strings.Replace(twoTasks, "seed=1", "seed=2", 1), "1:1")
+}
+
 func TestTasksOfTheCourseAreTheSameInBothLanguages(t *testing.T) {
 	t.Parallel()
 	for _, l := range Own("en").All() {

@@ -1,7 +1,5 @@
 package grade
 
-import "strings"
-
 // TaskID names a task in several ways, so that it can be found after its lesson was edited or translated. Each field
 // can be zero in a file that a student has written.
 type TaskID struct {
@@ -16,24 +14,32 @@ type TaskID struct {
 // likeness says how well the identity from a file fits a task. The best task has the highest result, and 0 means that
 // the file is for another task.
 func (id TaskID) likeness(task TaskID) (likeness int) {
-	lesson := id.Lesson == "" || strings.EqualFold(oneLine(id.Lesson), oneLine(task.Lesson))
+	sameName := id.Lesson == "" || foldedLesson(id.Lesson) == foldedLesson(task.Lesson)
+	lesson := sameName || original(id.Lesson) == original(task.Lesson)
 	number, title := id.Number == task.Number, id.Title == task.Title
 	setup, goal := id.Setup == task.Setup, id.Goal == task.Goal
 
 	unchanged := setup && goal // also if the lesson's file has another name now
 	edited := goal || title || setup && number
 	namedByHand := id.Goal == "" && (number || id.Number == 0)
-	if fits := unchanged || lesson && (edited || namedByHand); !fits {
+	if fits := unchanged || lesson && (edited || namedByHand) || id.isNumberedCopy(task); !fits {
 		return 0
 	}
 	// Each sign outweighs all later ones.
-	for _, sign := range []bool{unchanged, lesson, title && setup, goal, title, setup, number} {
+	for _, sign := range []bool{unchanged, sameName, lesson, title && setup, goal, title, setup, number} {
 		likeness *= 2
 		if sign {
 			likeness++
 		}
 	}
 	return likeness
+}
+
+// isNumberedCopy reports whether one identity is from a copy of the other's lesson with a counter in its name. Such a name
+// can also be that of another lesson, so the title and one checksum must be the same too.
+func (id TaskID) isNumberedCopy(task TaskID) bool {
+	sharesChecksum := id.Setup == task.Setup || id.Goal == task.Goal
+	return differByCounter(id.Lesson, task.Lesson) && id.Title == task.Title && sharesChecksum
 }
 
 // namesTask reports whether the identity says more than the lesson.
