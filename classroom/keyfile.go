@@ -44,6 +44,18 @@ func openKeys(path string, warn func(*say.Text)) (*keyFile, error) {
 	return f, f.load()
 }
 
+// ReadKeys returns the keys in a file for Options.AuthorizedKeys, each with the name on its line. It refuses the same
+// files as New.
+func ReadKeys(path string) ([]ui.GuestKey, error) {
+	f, err := openKeys(path, nil)
+	if err != nil {
+		return nil, err
+	}
+	return say.Each(f.keys, func(k *namedKey) ui.GuestKey {
+		return ui.GuestKey{Fingerprint: gossh.FingerprintSHA256(k), Name: func() string { return k.name }}
+	}), nil
+}
+
 // load sets the keys to those that the file has now. If it has bad lines, the keys of the others count.
 func (f *keyFile) load() error {
 	_, text, unreadable := script.ReadAs(f.path, nil, say.Word("a file of keys"), maxKeyFileBytes)

@@ -18,6 +18,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cmd/raftviz/internal/gradebook"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 )
@@ -27,6 +28,8 @@ type grading struct {
 	json, csv bool
 	steps     int
 	time      time.Duration
+	// keys is the path of the teacher's file of keys, "" for none.
+	keys string
 	// in is set only in the process that runs one student's script. It is the directory for the nodes' files.
 	in string
 	// language is that of a lesson of the course.
@@ -68,13 +71,18 @@ func newGrade(in lang.Language) *cobra.Command {
 			if goal, ok := e.(goalExam); ok {
 				goal.warnOfPoints(in)
 			}
+			keys, err := readKeys(g.keys)
+			if err != nil {
+				return err
+			}
 			files, err := findHomework(args[0], args[1:])
 			if err != nil {
 				return err
 			}
+			class := nameStudents(files, keys)
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
-			if err := g.run(ctx, e, args[0], files); err != nil || slices.ContainsFunc(files, func(f homework) bool { return f.skipped == "" }) {
+			if err := g.run(ctx, e, args[0], files, class); err != nil || slices.ContainsFunc(files, func(f homework) bool { return f.skipped == "" }) {
 				return err
 			}
 			return errNoScript(args[1])
@@ -83,6 +91,7 @@ func newGrade(in lang.Language) *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&g.json, "json", false, in.T("print one JSON object for each file"))
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
+	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
 	numberFlag(flags, &g.steps, "steps", 100_000, 1, explore.MaxSteps, in.T("stop a student's commands after `N` steps"))
 	flags.DurationVar(&g.time, "time", 30*time.Second, in.T("stop a student's script after this `DURATION`"))
 	flags.StringVar(&g.in, "in", "", "")
@@ -92,7 +101,7 @@ func newGrade(in lang.Language) *cobra.Command {
 
 // run runs the scripts, several at the same time, and prints the results in the order of the files. It stops at the
 // first error of the machine, because that must cost no student any points.
-func (g *grading) run(ctx context.Context, e exam, examName string, files []homework) error {
+func (g *grading) run(ctx context.Context, e exam, examName string, files []homework, class gradebook.Class) error {
 	type graded struct {
 		marks []grade.Mark
 		err   error
@@ -109,7 +118,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	clearBar := func() { _ = bar.Clear() }
 	defer clearBar()
 	_ = bar.RenderBlank()
-	sheet := newMarkSheet(g, e, files, clearBar)
+	sheet := newMarkSheet(g, e, files, class, clearBar)
 	var workers sync.WaitGroup
 	defer workers.Wait()
 	ctx, cancel := context.WithCancel(ctx)

@@ -30,7 +30,7 @@ func BenchmarkGrade(b *testing.B) {
 			}
 			for b.Loop() {
 				table, err := exec.Command("raftviz", "grade", "minority", dir, "--csv").Output()
-				if err != nil || strings.Count(string(table), ",1,1,2\n") != students {
+				if err != nil || strings.Count(string(table), ",1,1,2,\n") != students {
 					b.Fatalf("%v\n%s", err, table)
 				}
 			}

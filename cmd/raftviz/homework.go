@@ -6,12 +6,14 @@ import (
 	"path/filepath"
 	"strings"
 
+	"raftviz/classroom"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/ui"
 )
 
 // homework is a file that a teacher has given to raftviz grade.
@@ -21,7 +23,8 @@ type homework struct {
 	skipped string
 	// root is the given folder, or that of a given file.
 	root string
-	// student is set by nameStudents.
+	// header and student are set by nameStudents.
+	header  grade.Header
 	student string
 }
 
@@ -59,24 +62,35 @@ func findHomework(goal string, paths []string) (files []homework, err error) {
 			return nil, errNoScript(path)
 		}
 	}
-	nameStudents(files)
 	return files, nil
 }
 
-// nameStudents sets the student of each file that is graded.
-func nameStudents(files []homework) {
+// readKeys returns the lines of the teacher's file of keys, nil if path is "".
+func readKeys(path string) ([]gradebook.Key, error) {
+	if path == "" {
+		return nil, nil
+	}
+	keys, err := classroom.ReadKeys(path)
+	return say.Each(keys, func(k ui.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
+}
+
+// nameStudents sets the student of each file that is graded, and returns the class.
+func nameStudents(files []homework, keys []gradebook.Key) gradebook.Class {
 	var graded []*homework
 	var known []gradebook.File
 	for i, f := range files {
 		if f.skipped == "" {
 			h := grade.ReadHeader(f.path)
+			files[i].header = h
 			graded = append(graded, &files[i])
 			known = append(known, gradebook.File{Path: f.path, Root: f.root, Student: h.Student, Key: h.Key})
 		}
 	}
-	for i, student := range gradebook.Students(known) {
+	class := gradebook.NewClass(known, keys)
+	for i, student := range class.Authors {
 		graded[i].student = student
 	}
+	return class
 }
 
 // macFolder is the folder with metadata that macOS adds to zip files.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -24,7 +25,10 @@ type markSheet struct {
 	json, csv bool
 	exam      exam
 	ofLesson  bool
-	book      *gradebook.Book
+	// countsFiles is set for the list of a goal without keys, which has no names.
+	countsFiles bool
+	class       gradebook.Class
+	book        *gradebook.Book
 	// width is that of the names of the files.
 	width int
 	// reached says for each student whether one of their files has reached its goal.
@@ -33,9 +37,13 @@ type markSheet struct {
 	clearBar func()
 }
 
-func newMarkSheet(g *grading, e exam, files []homework, clearBar func()) *markSheet {
-	s := &markSheet{json: g.json, csv: g.csv, exam: e, book: gradebook.New(e.columns()), reached: map[string]bool{}, clearBar: clearBar}
+func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, clearBar func()) *markSheet {
+	s := &markSheet{json: g.json, csv: g.csv, exam: e, class: class, book: gradebook.New(e.columns()), reached: map[string]bool{}, clearBar: clearBar}
 	_, s.ofLesson = e.(lessonExam)
+	if s.ofLesson {
+		s.book = gradebook.NewForTasks(e.columns())
+	}
+	s.countsFiles = !s.ofLesson && !g.csv && g.keys == ""
 	for _, f := range files {
 		s.width = min(max(s.width, ansi.StringWidth(printable(f.path))), 40)
 	}
@@ -47,11 +55,15 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	m.File = f.path // JSON can have changed it
 	if s.ofLesson {
 		m.Student = f.student
-	} else if !s.csv {
-		f.student = f.path // the list for a goal has no names, and counts files
+	} else if s.countsFiles {
+		f.student = f.path
 	}
 	s.reached[f.student] = s.reached[f.student] || m.Reached
 	again := s.book.Add(f.student, m.Index, s.exam.points(m))
+	if m.SawSolution {
+		s.book.SawSolution(f.student, m.Index, fmt.Sprintf("%s %d", m.Lesson, m.Task))
+	}
+	s.noteOtherLesson(f.header.Task.Lesson, m.Lesson)
 	switch {
 	case s.json:
 		s.clearBar()
@@ -62,6 +74,15 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 		return s.printLine(f, describeMark(m))
 	}
 	return nil
+}
+
+// noteOtherLesson notes once that files are graded for a lesson with another name than that in their header.
+func (s *markSheet) noteOtherLesson(named, graded string) {
+	isOther := named != "" && graded != "" && named != graded
+	note := fmt.Sprintf("files of the lesson %s are graded for the lesson %s", named, graded)
+	if isOther && !slices.Contains(s.class.Notes, note) {
+		s.class.Notes = append(s.class.Notes, note)
+	}
 }
 
 // skip prints why a file is not graded.
@@ -80,6 +101,9 @@ func (s *markSheet) printLine(f homework, text string) error {
 
 // finish prints the table or the totals. It returns an error if a student lacks points.
 func (s *markSheet) finish() error {
+	if !s.countsFiles {
+		s.addClass()
+	}
 	students, tasks := s.book.Students(), len(s.exam.columns())
 	if s.csv {
 		if err := s.book.WriteCSV(os.Stdout); err != nil {
@@ -104,6 +128,17 @@ func (s *markSheet) finish() error {
 		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not solved all tasks", failed, len(students))}
 	}
 	return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(students))}
+}
+
+// addClass gives each student a row, and prints how their names were found.
+func (s *markSheet) addClass() {
+	for _, student := range s.class.Students {
+		s.book.Add(student, 0, nil)
+	}
+	s.clearBar()
+	for _, note := range s.class.Notes {
+		fmt.Fprintln(os.Stderr, "note: "+say.Printable(note))
+	}
 }
 
 // describeMark returns the line of a mark, without its file.

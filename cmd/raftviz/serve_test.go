@@ -49,9 +49,9 @@ func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 	}
 	teacher.press("An", "task 1 · hints: 1 · saw the solution")
 
-	table, _ := classCommand(dir, "grade", classLesson, filepath.Join(dir, "homework"), "--csv").Output()
-	want := "\ufeffstudent,week5 1: Task A: a short log wins,week5 2: Task B: keep the entry of term 4,total\n" +
-		"'=1+1,0,1,1\nAnna Li,1,1,2\n李明,1,,1\n"
+	table, _ := classCommand(dir, "grade", classLesson, filepath.Join(dir, "homework"), "--csv", "--keys", filepath.Join(dir, "class.pub")).Output()
+	want := "\ufeffstudent,week5 1: Task A: a short log wins,week5 2: Task B: keep the entry of term 4,total,saw the solution\n" +
+		"'=1+1,0,1,1,week5 1\nAnna Li,1,1,2,\n李明,1,,1,\n"
 	if string(table) != want {
 		t.Errorf("the table is\n%s\nwant\n%s", table, want)
 	}

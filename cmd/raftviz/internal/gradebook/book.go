@@ -17,13 +17,20 @@ import (
 type Book struct {
 	columns []string
 	rows    map[string]row
+	// seen has the tasks whose solution each student has seen, by their first column. It is nil for a goal.
+	seen map[string]map[int]string
 }
 
 // row has the points of each task that a student has tried, by the task's first column.
 type row map[int][]int
 
 // New returns an empty book with these headings.
-func New(columns []string) *Book { return &Book{columns, map[string]row{}} }
+func New(columns []string) *Book { return &Book{columns: columns, rows: map[string]row{}} }
+
+// NewForTasks is New for a table with one more column after the total, which says who has seen a solution.
+func NewForTasks(columns []string) *Book {
+	return &Book{columns: columns, rows: map[string]row{}, seen: map[string]map[int]string{}}
+}
 
 // Add enters an attempt, whose points fill the columns from first on. Without points, it only lists the student. It
 // reports whether the student has another attempt at this task.
@@ -39,6 +46,14 @@ func (b *Book) Add(student string, first int, points []int) (again bool) {
 		b.rows[student][first] = points
 	}
 	return again
+}
+
+// SawSolution notes that a student has seen the solution of the task in a column. The book must be from NewForTasks.
+func (b *Book) SawSolution(student string, column int, task string) {
+	if b.seen[student] == nil {
+		b.seen[student] = map[int]string{}
+	}
+	b.seen[student][column] = task
 }
 
 // Students returns the names in alphabetical order.
@@ -58,18 +73,30 @@ func (b *Book) Total(student string) (total int) {
 
 // WriteCSV writes the table. A task without an attempt has an empty cell.
 func (b *Book) WriteCSV(w io.Writer) error {
-	records := [][]string{slices.Concat([]string{"student"}, say.Each(b.columns, asText), []string{"total"})}
-	for _, student := range b.Students() {
-		cells := make([]string, len(b.columns))
-		for first, points := range b.rows[student] {
-			copy(cells[first:], say.Each(points, strconv.Itoa))
-		}
-		records = append(records, slices.Concat([]string{asText(student)}, cells, []string{strconv.Itoa(b.Total(student))}))
+	headings := slices.Concat([]string{"student"}, say.Each(b.columns, asText), []string{"total"})
+	if b.seen != nil {
+		headings = append(headings, "saw the solution")
 	}
+	records := append([][]string{headings}, say.Each(b.Students(), b.record)...)
 	if _, err := io.WriteString(w, "\ufeff"); err != nil { // without this mark, Excel does not read the file as UTF-8
 		return err
 	}
 	return csv.NewWriter(w).WriteAll(records)
+}
+
+// record returns a student's row of the table.
+func (b *Book) record(student string) []string {
+	cells := make([]string, len(b.columns))
+	for first, points := range b.rows[student] {
+		copy(cells[first:], say.Each(points, strconv.Itoa))
+	}
+	record := slices.Concat([]string{asText(student)}, cells, []string{strconv.Itoa(b.Total(student))})
+	if b.seen == nil {
+		return record
+	}
+	seen := b.seen[student]
+	tasks := say.Each(slices.Sorted(maps.Keys(seen)), func(column int) string { return seen[column] })
+	return append(record, asText(strings.Join(tasks, ", ")))
 }
 
 var (

@@ -6,11 +6,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
+	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 )
+
+// This file finds the author of one file. It never looks at another file, so no file can take points from a student.
 
 // File is what is known about the author of a file.
 type File struct {
@@ -20,114 +24,122 @@ type File struct {
 	Student, Key string
 }
 
-// author is a name, with the key or the place that distinguishes it from a namesake. Both can be "".
-type author struct{ name, key, place string }
+// Key is a line of the teacher's file of keys. Name can be "".
+type Key struct{ Fingerprint, Name string }
 
-// Students returns the student of each file. Different students have different results, even if they have one name.
-func Students(files []File) []string {
-	authors := authorsOf(files)
-	groups := map[string]*namesakes{}
-	for _, a := range authors {
-		name := folded(a.name)
-		if groups[name] == nil {
-			groups[name] = &namesakes{name: a.name, keys: map[string]bool{}, places: map[string]bool{}}
-		}
-		groups[name].add(a)
+// author is the student of a file.
+type author struct {
+	name string
+	// number is the student's number on a learning platform, "" for none.
+	number string
+	source source
+}
+
+// source says where a name comes from. A higher one spells it more reliably.
+type source int
+
+const (
+	fromFile source = iota
+	fromFolder
+	fromHeader
+	fromPlatform
+	fromKey
+)
+
+// roster has the students in the teacher's file of keys. It is empty without such a file.
+type roster struct {
+	nameOfKey map[string]string
+	// names has the folded names.
+	names map[string]bool
+}
+
+func newRoster(keys []Key) roster {
+	r := roster{map[string]string{}, map[string]bool{}}
+	for _, k := range slices.Backward(keys) { // the first line of a key counts, as in raftviz serve
+		r.nameOfKey[k.Fingerprint] = k.owner().name
+		r.names[folded(k.owner().name)] = true
 	}
-	return say.Each(authors, func(a author) string { return say.UTF8(groups[folded(a.name)].label(a)) })
+	return r
 }
 
-// namesakes are the authors with one name. They are one student, unless they have several keys or several places.
-type namesakes struct {
-	name         string
-	keys, places map[string]bool
+func (k Key) owner() author {
+	return author{name: cmp.Or(k.Name, grade.NameOfKey(k.Fingerprint)), source: fromKey}
 }
 
-func (n *namesakes) add(a author) {
-	switch {
-	case a.key != "":
-		n.name, n.keys[a.key] = a.name, true
-	case a.place != "":
-		n.places[a.place] = true
-	}
-}
+func (r roster) has(name string) bool { return r.names[folded(name)] }
 
-func (n *namesakes) label(a author) string {
-	areSeveral := len(n.keys) > 1 || len(n.places) > 1
-	if difference := cmp.Or(a.key, a.place); areSeveral && difference != "" {
-		return n.name + " (" + difference + ")"
-	}
-	return n.name
-}
-
-// folded returns the same text for "Anna Li" and for the file name "anna-li".
-func folded(name string) string {
-	return strings.ReplaceAll(strings.ToLower(norm.NFC.String(say.UTF8(name))), " ", "-")
-}
-
-func authorsOf(files []File) []author {
-	roots, nameOfKey := innerRoots(files), map[string]string{}
-	return say.Each(files, func(f File) author {
-		f.Root = roots[f.Root]
-		a := f.author()
-		if a.key != "" { // the teacher can have corrected the name in the key's line
-			a.name = cmp.Or(nameOfKey[a.key], a.name)
-			nameOfKey[a.key] = a.name
-		}
+// authorOf trusts a platform more than the header, which a student can have copied.
+func (r roster) authorOf(f File) author {
+	if a, ok := exportedAuthor(f.Path); ok {
 		return a
-	})
-}
-
-// innerRoots returns the folder with the students for each Root. An unpacked archive can have further folders around it.
-func innerRoots(files []File) map[string]string {
-	shared := map[string][]string{}
-	for _, f := range files {
-		parts := f.parts()
-		around := parts[:max(len(parts)-2, 0)]
-		if before, ok := shared[f.Root]; ok {
-			around = around[:min(len(around), len(before))]
-			for !slices.Equal(around, before[:len(around)]) {
-				around = around[:len(around)-1]
-			}
-		}
-		shared[f.Root] = around
 	}
-	roots := map[string]string{}
-	for root, around := range shared {
-		roots[root] = filepath.Join(root, filepath.Join(around...))
+	if name, ok := r.nameOfKey[f.Key]; ok {
+		return author{name: name, source: fromKey}
 	}
-	return roots
+	if folded(f.Student) != "" {
+		return author{name: f.Student, source: fromHeader}
+	}
+	return r.guess(f)
 }
 
-// parts returns the folders below Root, and the name of the file.
-func (f File) parts() []string {
-	below, _ := filepath.Rel(f.Root, f.Path)
-	return strings.Split(below, string(filepath.Separator))
-}
-
-// exported matches the names that learning platforms give. The first group is the student, and the last one their number.
+// exported matches the names that learning platforms give. The groups are the student and their number.
 var exported = []*regexp.Regexp{
-	regexp.MustCompile(`([^/]+)_(\d+)_assignsubmission_`),                 // Moodle
-	regexp.MustCompile(`([^/_]+)(?:_LATE|_late)?_(\d+)_\d{4,}_[^/]+$`),    // Canvas
-	regexp.MustCompile(`_([^/_]+)_attempt_\d{4}(?:-\d\d){5}(?:_[^/]+)?$`), // Blackboard
+	regexp.MustCompile(`([^/]+)_(\d+)_assignsubmission_`),                   // Moodle
+	regexp.MustCompile(`([^/_]+)(?:_LATE|_late)?_(\d+)_\d{4,}_[^/]+$`),      // Canvas
+	regexp.MustCompile(`_([^/_]+)()_attempt_\d{4}(?:-\d\d){5}(?:_[^/]+)?$`), // Blackboard, whose user names are unique
 }
 
-// ending matches what follows the student in the name of a file: "-task2 (1).raft.txt".
-var ending = regexp.MustCompile(`(?i)([-_ .]task[-_ ]?(\d+|[a-z]))?( \(\d+\))?(\.raft)?(\.txt)?$`)
-
-// author trusts a platform more than the header, which a student can have copied.
-func (f File) author() author {
+func exportedAuthor(path string) (a author, ok bool) {
 	for _, pattern := range exported {
-		if m := pattern.FindStringSubmatch(filepath.ToSlash(f.Path)); m != nil {
-			return author{name: m[1], place: m[len(m)-1]}
+		if m := pattern.FindStringSubmatch(filepath.ToSlash(path)); m != nil {
+			return author{m[1], m[2], fromPlatform}, true
 		}
 	}
-	parts := f.parts()
-	if len(parts) > 1 {
-		return author{cmp.Or(f.Student, parts[0]), f.Key, parts[0]}
+	return a, false
+}
+
+var (
+	// ending matches what follows the student in the name of a file: "-task2 (1).raft.txt".
+	ending = regexp.MustCompile(`(?i)([-_ .]task[-_ ]?(\d+|[a-z]))?( \(\d+\))?(\.raft)?(\.txt)?$`)
+	// noPerson matches the usual names of folders and files that say what they contain: "late", "Week 5", "task_2".
+	noPerson = regexp.MustCompile(`(?i)^(late|old|new|final|backup|src|zip|me|main|hw|homework|week|lab|` +
+		`(hand-?in|submission|assignment|exercise|task|solution|answer)s?|迟交|补交|作业)[-_ ]?\d*$`)
+)
+
+// guess finds a name in the path. A name of the roster comes first, then the folders, then the file. The name has all
+// folders that can be a person's, because the path does not show which of them is the student's.
+func (r roster) guess(f File) author {
+	below, _ := filepath.Rel(f.Root, f.Path) // the path begins with Root
+	parts := strings.Split(below, string(filepath.Separator))
+	folders, file := parts[:len(parts)-1], parts[len(parts)-1]
+	stem := cmp.Or(ending.ReplaceAllString(file, ""), file)
+	if at := slices.IndexFunc(folders, r.has); at >= 0 {
+		return author{name: folders[at], source: fromFolder}
 	}
-	if f.Student != "" {
-		return author{name: f.Student, key: f.Key}
+	if r.has(stem) {
+		return author{name: stem, source: fromFile}
 	}
-	return author{cmp.Or(ending.ReplaceAllString(parts[0], ""), parts[0]), f.Key, f.Root}
+	if folders = slices.DeleteFunc(folders, noPerson.MatchString); len(folders) > 0 {
+		return author{name: strings.Join(folders, "/"), source: fromFolder}
+	}
+	if given := filepath.Base(f.Root); noPerson.MatchString(stem) && isPersonsFolder(given) {
+		return author{name: given, source: fromFolder}
+	}
+	return author{name: stem, source: fromFile}
+}
+
+func isPersonsFolder(name string) bool {
+	return strings.Trim(name, `./\`) != "" && !noPerson.MatchString(name)
+}
+
+// folded returns the same text for "Anna Li", "ANNA  LI" and the file name "anna_li". Invisible characters do not count.
+func folded(name string) string {
+	visible := strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.Cf, r) {
+			return -1
+		}
+		return unicode.ToLower(r)
+	}, say.UTF8(name))
+	isBlank := func(r rune) bool { return unicode.IsSpace(r) || r == '-' || r == '_' }
+	return strings.Join(strings.FieldsFunc(norm.NFC.String(visible), isBlank), " ")
 }
