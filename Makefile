@@ -196,6 +196,7 @@ REPAIRS ?= 6001 6076
 repairs: etcd
 	go build -o .cache/ ./cluster/evidence/incidents/repairs
 	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired
+	printf '%s\n' 3.4 3.5 3.6 3.7 | xargs -n 1 -P 4 .cache/repairs revive $(ETCD) .cache/revived
 	@.cache/repairs score $$(seq -f '.cache/repaired/%.0f' $(REPAIRS))
 
 # Builds the files of a release in dist/: a static program for each system, the licences of what they link, completions

@@ -78,12 +78,13 @@ func reportOn(t *testing.T, paths ...string) (*diagnose.Report, string) {
 const (
 	ask, replace, restore       = "were not given", "member remove", "snapshot restore"
 	rebuild, rebuildAll, borrow = "move member/snap/db out", "move all files in member/snap out", "in its place"
+	borrowOlder                 = "move these files out of member/snap"
 	noWay, healthy              = "knows no way to start", "show no problem"
 )
 
 func checkAdvice(t *testing.T, text, want string) {
 	t.Helper()
-	for _, advice := range []string{ask, replace, restore, rebuild, rebuildAll, borrow, noWay, healthy} {
+	for _, advice := range []string{ask, replace, restore, rebuild, rebuildAll, borrow, borrowOlder, noWay, healthy} {
 		if strings.Contains(text, advice) != (advice == want) {
 			t.Fatalf("want only the advice %q, but %q differs:\n%s", want, advice, text)
 		}

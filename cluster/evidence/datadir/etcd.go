@@ -57,6 +57,12 @@ func (r *reader) describeFiles() {
 	if d.Snapshot != nil {
 		files.Snapshot = d.Snapshot.Index
 	}
+	for _, s := range r.snapshotFiles() {
+		files.SnapshotFiles = append(files.SnapshotFiles, repair.SnapshotFile{Name: filepath.Base(r.snapshotPath(s)), Index: s.index})
+	}
+	if files.Database.State == repair.Broken {
+		files.OldestStart = r.oldestStart()
+	}
 	files.Cluster, files.Log = d.Cluster, d.Log
 	files.Keys = cmp.Or(d.Keys, kv.Database{Partial: files.Doubt != nil}.State(nil, nil))
 	for id, m := range files.Members {

@@ -94,11 +94,13 @@ type reader struct {
 	options Options
 	// metadata is the first record of the WAL, nil if there is none.
 	metadata []byte
+	// firstSegment is the oldest file of the WAL, the zero value if there is none.
+	firstSegment segment
 	// unreadWAL is set if the WAL was not read to its end.
 	unreadWAL bool
 	// brokenWAL and brokenDatabase are set if these files prevent a start.
 	brokenWAL, brokenDatabase bool
-	// snapshots are the WAL's snapshot records.
+	// snapshots are the WAL's snapshot records. readSnapshot removes those after the commit index, which etcd ignores.
 	snapshots []snapshotRecord
 	// etcd becomes Data.Etcd. database is the file that was read for it, and stored has the members in that file.
 	etcd     repair.Files

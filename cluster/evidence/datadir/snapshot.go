@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -29,8 +30,9 @@ import (
 // an intact file.
 func (r *reader) readSnapshot() {
 	files := r.snapshotFiles()
-	valid := slices.DeleteFunc(r.snapshots, func(s snapshotRecord) bool { return s.index > r.Data.Hard.Commit })
-	if r.place.WAL == "" {
+	r.snapshots = slices.DeleteFunc(r.snapshots, func(s snapshotRecord) bool { return s.index > r.Data.Hard.Commit })
+	valid := slices.Clone(r.snapshots)
+	if r.firstSegment.path == "" {
 		valid = files
 	}
 	slices.SortStableFunc(valid, func(a, b snapshotRecord) int { return cmp.Compare(b.index, a.index) })
@@ -63,6 +65,30 @@ func (r *reader) readSnapshot() {
 		r.readStore(s)
 		return
 	}
+}
+
+// oldestStart returns repair.Files.OldestStart. If the WAL continues no snapshot file, no index is that high.
+func (r *reader) oldestStart() uint64 {
+	log := r.Data.Log
+	from := max(log.Compacted, r.firstSegment.index) // etcd finds the file of a snapshot by the index in its name
+	for _, s := range r.snapshots {
+		if log.Term(s.index) != s.term { // it came from a leader, and the entries before it were not all committed
+			from = max(from, s.index)
+		}
+	}
+	if from == 0 {
+		return 0
+	}
+	oldest := uint64(math.MaxUint64)
+	for _, s := range r.snapshots {
+		if s.index < from || s.index >= oldest {
+			continue
+		}
+		if _, _, err := readSnapshotFile(r.snapshotPath(s)); err == nil {
+			oldest = s.index
+		}
+	}
+	return oldest
 }
 
 func (r *reader) snapshotPath(s snapshotRecord) string {

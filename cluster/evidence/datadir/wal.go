@@ -64,6 +64,9 @@ func (r *reader) segments() (all []segment) {
 // readWAL reads the WAL up to the first damage. It returns an error only if the context ends.
 func (r *reader) readWAL() error {
 	segments := r.segments()
+	if len(segments) > 0 {
+		r.firstSegment = segments[0]
+	}
 	w := walReader{reader: r}
 	for range runtime.GOMAXPROCS(0) {
 		w.parts = append(w.parts, &part{options: r.options})

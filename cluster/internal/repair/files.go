@@ -37,10 +37,21 @@ type Files struct {
 	WAL, Database Part
 	// Snapshot is the index of the snapshot from which etcd would start, 0 for none.
 	Snapshot uint64
+	// SnapshotFiles has the files *.snap, the oldest one first.
+	SnapshotFiles []SnapshotFile
+	// OldestStart is the index of the oldest snapshot file that the WAL continues without a gap. It is 0 if the WAL has
+	// all entries from index 1 on, and math.MaxUint64 if it continues no file. It is set only if the Database is Broken.
+	OldestStart uint64
 	// BeganWithBackup is set if the WAL begins with a restore. Then it lacks the keys of the backup, although it has index 1.
 	BeganWithBackup bool
 	// SeparateWAL is set if the WAL is not beside the folder of the database, as with --wal-dir.
 	SeparateWAL bool
+}
+
+// SnapshotFile is a file in member/snap.
+type SnapshotFile struct {
+	Name  string
+	Index uint64
 }
 
 // LacksWAL reports whether not even the first record of the WAL was read, which has the cluster's ID. f can be nil.

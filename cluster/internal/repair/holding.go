@@ -34,17 +34,21 @@ const (
 	Rebuild             // etcd builds the database again from the WAL
 	RebuildAll          // the same, but the snapshots must go too
 	Borrow              // etcd applies the WAL to the database of another member
+	BorrowOlder         // the same, but the snapshots that are newer than this database must go
 	RestoreDatabase     // only the database can be used
 )
 
 // lastWithSnapshotFiles is the last minor version that ignores a snapshot without a file. 3.7 finds it in the WAL.
 const lastWithSnapshotFiles = 6
 
+// firstToBorrowOlder is the oldest minor version on which BorrowOlder was run.
+const firstToBorrowOlder = 4
+
 // Holding is what the files of a member still hold.
 type Holding struct {
 	Source
 	Way Way
-	// lender has the database for Borrow.
+	// lender has the database for Borrow and BorrowOlder.
 	lender Source
 }
 
@@ -73,9 +77,10 @@ func (s Source) hasWholeWAL() bool {
 
 // wayToDatabase says how a member with a whole WAL gets a database again.
 func (s Source) wayToDatabase(all []Source) (way Way, lender Source) {
-	hasAllWrites := s.Log.First() == 1 && !s.Files.BeganWithBackup
-	lender = NewestDatabase(slices.DeleteFunc(slices.Clone(all), func(other Source) bool { return !s.canBorrow(other, all) }))
-	switch f := s.Files; {
+	f := s.Files
+	hasAllWrites := f.OldestStart == 0 && !f.BeganWithBackup
+	lender = s.lenderFrom(f.Snapshot, all)
+	switch {
 	case hasAllWrites && f.Snapshot == 0:
 		return Rebuild, Source{}
 	case lender.Files != nil:
@@ -83,13 +88,27 @@ func (s Source) wayToDatabase(all []Source) (way Way, lender Source) {
 	case hasAllWrites && f.Minor > 0 && f.Minor <= lastWithSnapshotFiles:
 		return RebuildAll, Source{}
 	}
-	return NoWay, Source{}
+	lender = s.lenderFrom(f.OldestStart, all)
+	if lender.Files == nil {
+		return NoWay, Source{}
+	}
+	// The WAL has the version only if it was set in one of its entries.
+	if minor := max(f.Minor, lender.Files.Minor); minor < firstToBorrowOlder || minor > lastWithSnapshotFiles {
+		return NoWay, Source{}
+	}
+	return BorrowOlder, lender
 }
 
-// canBorrow reports whether the WAL of s continues the database of another member.
-func (s Source) canBorrow(other Source, all []Source) bool {
+// lenderFrom returns the member with the newest database that s can use with the snapshot at an index, the zero value
+// for none.
+func (s Source) lenderFrom(snapshot uint64, all []Source) Source {
+	return NewestDatabase(slices.DeleteFunc(slices.Clone(all), func(other Source) bool { return !s.canBorrow(other, snapshot, all) }))
+}
+
+// canBorrow reports whether a snapshot and the WAL of s continue the database of another member.
+func (s Source) canBorrow(other Source, snapshot uint64, all []Source) bool {
 	applied := other.Files.applied()
-	if applied == 0 || applied < s.Files.Snapshot || applied > s.Log.Last() || other.Files.Database.State != Whole {
+	if applied == 0 || applied < snapshot || applied > s.Log.Last() || other.Files.Database.State != Whole {
 		return false
 	}
 	isOfOtherCluster := other.Files.Cluster != 0 && other.Files.Cluster != s.Files.Cluster
@@ -115,8 +134,21 @@ func (h Holding) Revival() *say.Text {
 		return say.New("on %v, move all files in member/snap out of the data directory. The WAL begins at index 1, so etcd builds them again", h.ID)
 	case Borrow:
 		return say.New("on %v, move member/snap/db away, and put a copy of %s in its place, with the same owner. etcd applies the rest of the WAL to it", h.ID, h.lender.Files.Database.Path)
+	case BorrowOlder:
+		return say.New("on %v, move these files out of member/snap: db, %s. Put a copy of %s there as db, with the same owner. Up to version 3.6, etcd then applies the rest of the WAL to it",
+			h.ID, say.Join(h.Files.snapshotsAfter(h.lender.Files.applied()), ", "), h.lender.Files.Database.Path)
 	}
 	return nil
+}
+
+// snapshotsAfter returns the names of the snapshot files with a higher index.
+func (f *Files) snapshotsAfter(index uint64) (names []string) {
+	for _, s := range f.SnapshotFiles {
+		if s.Index > index {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 // NoWayToKeep says that no known repair uses the newer data in a file.

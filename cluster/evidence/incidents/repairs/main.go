@@ -15,8 +15,9 @@ import (
 )
 
 const usage = `usage:
-  repairs record ETCD DIR SEED   record DIR/SEED; ETCD is the directory of build-etcd
-  repairs score RECORDING...     rehearse the repairs again, and compare them with the recorded outcomes`
+  repairs record ETCD DIR SEED      record DIR/SEED; ETCD is the directory of build-etcd
+  repairs revive ETCD DIR VERSION   follow the advice for a damaged database, and count the lost puts
+  repairs score RECORDING...        rehearse the repairs again, and compare them with the recorded outcomes`
 
 // recording is the file outcome.json. The data directories from before the repair are in the folder "opened" beside it.
 type recording struct {
@@ -60,6 +61,10 @@ func main() {
 		r := record(must(strconv.Atoi(args[3])), must(filepath.Abs(args[1])), into)
 		check(os.WriteFile(filepath.Join(into, "outcome.json"), must(json.MarshalIndent(r, "", " ")), 0o644))
 		fmt.Println(args[3], r.Version, r.Fault, r.Repair)
+	case len(args) == 4 && args[0] == "revive":
+		if !revive(must(filepath.Abs(args[1])), must(filepath.Abs(args[2])), args[3]) {
+			os.Exit(1)
+		}
 	case len(args) > 1 && args[0] == "score":
 		score(args[1:])
 	default:
