@@ -27,6 +27,8 @@ type inputs struct {
 	// places are the data directories that the user named, or that are directly in a named folder. found has those at
 	// any depth.
 	places, found []datadir.Place
+	// empty has the folders that the user named, and that are empty.
+	empty []string
 	// follows has the next directory after each one that the user named directly. lastNamed is the last one so far.
 	follows   map[string]string
 	lastNamed string
@@ -57,6 +59,10 @@ func (f *inputs) find(paths []string) (err error) {
 		case os.IsNotExist(err):
 			return say.Errorf("open: %s does not exist; give log files or data directories of members", path)
 		case err != nil:
+		case info.IsDir() && isEmpty(path):
+			f.empty = append(f.empty, path)
+			f.follows[f.lastNamed], f.lastNamed = path, path
+			continue
 		case info.IsDir():
 			f.addNamed(path)
 			err = f.search(path, 0)
@@ -83,6 +89,14 @@ func (f *inputs) find(paths []string) (err error) {
 	f.found = slices.DeleteFunc(unique(f.found, wal), func(p datadir.Place) bool { return p.WAL == "" || slices.Contains(named, wal(p)) })
 	f.found = append(f.found, databases...)
 	return nil
+}
+
+// isEmpty reports whether a folder has no more than a --wal-dir that has lost its files: the next file that etcd has prepared,
+// and the folder of a new file system.
+func isEmpty(folder string) bool {
+	entries, err := os.ReadDir(folder)
+	matters := func(e fs.DirEntry) bool { return filepath.Ext(e.Name()) != ".tmp" && e.Name() != "lost+found" }
+	return err == nil && !slices.ContainsFunc(entries, matters)
 }
 
 // addNamed adds the data directories in a folder that the user named.

@@ -62,11 +62,9 @@ func (m *merger) addNames(r *reader) {
 }
 
 func (m *merger) addData(all []*datadir.Content) error {
+	m.findOwners(all)
 	for _, c := range all {
 		d := c.Data
-		if lacksID(d) {
-			m.findOwner(c, all)
-		}
 		member := m.member(d.Member)
 		if member.Data != nil {
 			return say.Errorf("open: %s and %s are data directories of the same member %s; give one of them", member.Data.Dir, d.Dir, m.name(d.Member))

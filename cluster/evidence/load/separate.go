@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
@@ -38,6 +37,8 @@ type pair struct {
 type matcher struct {
 	dirs, wals []*half
 	pairs      []pair
+	// empty has the empty folders, each of which can be a --wal-dir that has lost its files.
+	empty []*half
 	// paths has the paths of all places.
 	paths []string
 	// hasAllWALs is set if the WAL of each member is in one of the places.
@@ -47,7 +48,8 @@ type matcher struct {
 // joinHalves reads each data directory again with its separate WAL. data has the content of each place. That of a
 // joined WAL becomes nil.
 func (f *inputs) joinHalves(ctx context.Context, places []datadir.Place, data []*datadir.Content, o datadir.Options) error {
-	for _, p := range f.newMatcher(places, data).matchAll(f.follows) {
+	m := f.newMatcher(places, data)
+	for _, p := range m.matchAll(f.follows) {
 		place := places[p.dir.place]
 		place.WAL = places[p.wal.place].WAL
 		c, err := place.Read(ctx, o)
@@ -60,15 +62,32 @@ func (f *inputs) joinHalves(ctx context.Context, places []datadir.Place, data []
 		}
 		data[p.dir.place], data[p.wal.place] = c, nil
 	}
+	lost, unused := m.matchEmpty(f.follows)
+	for _, p := range lost {
+		place := places[p.dir.place]
+		place.WAL = p.wal.Dir
+		c, err := place.Read(ctx, o)
+		if err != nil {
+			return err
+		}
+		data[p.dir.place] = c
+	}
+	for _, folder := range unused {
+		f.problems = append(f.problems, evidence.Problem{File: folder.Dir, Text: say.New("The folder is empty. If it is a --wal-dir, give it directly after its data directory.")})
+	}
 	return nil
 }
 
 func (f *inputs) newMatcher(places []datadir.Place, data []*datadir.Content) *matcher {
 	m, names := &matcher{}, view.Names{}
+	var withWAL []string
 	for i, p := range places {
 		d := data[i].Data
-		path, _ := filepath.Abs(f.shown(p.Dir)) // without a path, the other rules remain
+		path := absolute(f.shown(p.Dir))
 		m.paths = append(m.paths, path)
+		if p.WAL != "" {
+			withWAL = append(withWAL, path)
+		}
 		maps.Copy(names, d.Names)
 		if p.WAL == "" {
 			m.dirs = append(m.dirs, &half{Data: d, place: i, path: path})
@@ -81,10 +100,12 @@ func (f *inputs) newMatcher(places []datadir.Place, data []*datadir.Content) *ma
 		m.hasAllWALs = m.hasAllWALs && slices.ContainsFunc(data, func(c *datadir.Content) bool { return c.Data.Member == id })
 	}
 	owners := say.Each(m.dirs, func(dir *half) view.NodeID { return memberInPath(dir.path, names) })
-	for i, id := range owners {
-		if isOnlyOne := slices.Index(owners, id) == i && !slices.Contains(owners[i+1:], id); isOnlyOne {
-			m.dirs[i].owner = id
-		}
+	for i, dir := range m.dirs {
+		dir.owner = onlyOne(owners, i)
+	}
+	for _, folder := range f.empty {
+		owner := memberInPath(ownPart(absolute(folder), withWAL), names)
+		m.empty = append(m.empty, &half{Data: &evidence.Data{Dir: folder}, owner: owner})
 	}
 	return m
 }
@@ -111,9 +132,9 @@ func memberInPath(path string, names view.Names) (found view.NodeID) {
 func (m *matcher) matchAll(follows map[string]string) []pair {
 	isNext := func(dir, wal *half) bool { return follows[dir.Dir] == wal.Dir }
 	alternate := !slices.ContainsFunc(m.dirs, func(dir *half) bool {
-		return !slices.ContainsFunc(m.wals, func(wal *half) bool { return isNext(dir, wal) })
+		return !slices.ContainsFunc(slices.Concat(m.wals, m.empty), func(wal *half) bool { return isNext(dir, wal) })
 	})
-	m.match(func(dir, wal *half) bool { return dir.owner != 0 && dir.owner == wal.owner })
+	m.match(haveSameOwner)
 	m.match(m.shareFolder)
 	if alternate {
 		m.match(isNext)
@@ -130,6 +151,16 @@ func (m *matcher) matchAll(follows map[string]string) []pair {
 	}
 	return m.pairs
 }
+
+// matchEmpty gives the empty folders to the directories that matchAll has left without a WAL.
+func (m *matcher) matchEmpty(follows map[string]string) (pairs []pair, unused []*half) {
+	rest := &matcher{dirs: m.dirs, wals: m.empty}
+	rest.match(haveSameOwner)
+	rest.match(func(dir, wal *half) bool { return follows[dir.Dir] == wal.Dir })
+	return rest.pairs, rest.wals
+}
+
+func haveSameOwner(dir, wal *half) bool { return dir.owner != 0 && dir.owner == wal.owner }
 
 // match gives each directory the first WAL that a rule accepts, unless they have different owners.
 func (m *matcher) match(rule func(dir, wal *half) bool) {
@@ -148,9 +179,8 @@ func (m *matcher) match(rule func(dir, wal *half) bool) {
 
 // shareFolder reports whether a folder or an archive has both halves, and none of the other places, of which there are some.
 func (m *matcher) shareFolder(dir, wal *half) bool {
-	const separator = string(filepath.Separator)
 	folder := dir.path
-	isOutside := func(path string) bool { return !strings.HasPrefix(path+separator, folder+separator) }
+	isOutside := func(path string) bool { return !isInside(path, folder) }
 	for isOutside(wal.path) && folder != filepath.Dir(folder) {
 		folder = filepath.Dir(folder)
 	}

@@ -105,7 +105,7 @@ func (p *Plan) judgeStart(v *view.View, running []view.NodeID, files map[view.No
 		return slices.Contains(running, id) && (n.Log.Last() < newest.Committed || e != nil && !Keeps(e, n.Log))
 	}
 	for _, id := range running {
-		if f := files[id]; f != nil && f.Cluster != newest.Files.Cluster {
+		if f := files[id]; f != nil && f.Cluster != clusterOf(p.r.Sources) {
 			p.fail(say.New("the files of %v are from another cluster", id))
 		} else if f != nil {
 			p.doubt(f.Doubt)
@@ -123,6 +123,15 @@ func (p *Plan) judgeStart(v *view.View, running []view.NodeID, files map[view.No
 	if newest.Config != nil && newest.Config.Majority(behind) {
 		p.doubt(say.New("a majority lacks committed entries, so the result depends on who wins the election"))
 	}
+}
+
+// clusterOf returns the cluster ID in the newest WAL that was read, 0 for none.
+func clusterOf(sources []Source) uint64 {
+	newest := newestOf(slices.DeleteFunc(slices.Clone(sources), func(s Source) bool { return s.Files == nil || s.Files.LacksWAL() }))
+	if newest.Files == nil {
+		return 0
+	}
+	return newest.Files.Cluster
 }
 
 // differing names two members that still have databases that differed before the repair, nil if there are none.
