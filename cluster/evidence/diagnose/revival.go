@@ -50,7 +50,7 @@ func revivalOf(e *evidence.Evidence) (r revival) {
 	historiesDiffer := slices.ContainsFunc(r.starters, func(id view.NodeID) bool {
 		d := e.Member(id).Data
 		at := differsAt(d.Log, r.newest.Log)
-		return at > 0 && at <= min(d.Committed(), r.newest.Committed())
+		return at > 0 && at <= d.Committed() // newest could win, and would replace a committed entry
 	})
 	r.elects = quorum(func(*evidence.Data) bool { return true }) && !quorum(isBehind) && !historiesDiffer
 	r.needed = !quorum(isIntact)
