@@ -6,9 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster"
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 )
 
 func TestTheLogsSayWhichMembersRunAtTheStart(t *testing.T) {
@@ -73,5 +75,96 @@ func TestTheLabBeginsWithTheLeaderOfTheLogs(t *testing.T) {
 	}
 	if text := plan(t, s, "remove gamma; run 30"); !strings.Contains(text, "it works") {
 		t.Errorf("the plan is\n%.300s", text)
+	}
+}
+
+func TestOnlyAPanicThatItsFilesStillExplainMarksAMemberAsRestored(t *testing.T) {
+	t.Parallel()
+	m := &evidence.Member{ID: 1, Data: &evidence.Data{Log: view.NewLog(20, 2)}}
+	for line, want := range map[evidence.Line]bool{
+		{Kind: evidence.CommitLost, Member: 1, Index: 21}:    true,
+		{Kind: evidence.CommitLost, Member: 1, Index: 20}:    false,
+		{Kind: evidence.CommitLost, Member: 2, Index: 21}:    false,
+		{Kind: evidence.SavedSnapshot, Member: 1, Index: 21}: false,
+	} {
+		if lacksAcknowledged([]evidence.Line{line}, m) != want {
+			t.Errorf("%+v: want %t", line, want)
+		}
+	}
+}
+
+func TestWithoutAQuorumNoLeaderRemembersARestoredMember(t *testing.T) {
+	t.Parallel()
+	for _, config := range []*view.Config{nil, {Voters: []view.NodeID{1, 2, 3}}} {
+		e := read(t, "../testdata/incidents/data-lost")
+		e.Newest().Config = config
+		if s := Logged(e); len(s.Restored) > 0 || len(s.Ended) != 1 {
+			t.Errorf("with %v, the state is %+v", config, s)
+		}
+	}
+}
+
+func TestAFaultThatIsOverLeavesTheVerdictAlone(t *testing.T) {
+	t.Parallel()
+	if fault := lastingFault(read(t, "../testdata/incidents/network-cut")); fault != nil {
+		t.Error(fault)
+	}
+}
+
+func TestTheLabHasTheMembersOfTheLastConfiguration(t *testing.T) {
+	t.Parallel()
+	opened := &evidence.Data{Member: 1, Log: view.NewLog(0, 0)}
+	e := &evidence.Evidence{Members: []*evidence.Member{{ID: 1, Data: opened}, {ID: 2}, {ID: 3}}}
+	for config, want := range map[*view.Config]int{nil: 1, {Voters: []view.NodeID{1, 2}}: 2} {
+		opened.Config = config
+		if all, err := of(e); err != nil || len(all) != want {
+			t.Errorf("with %v, there are %d members (%v)", config, len(all), err)
+		}
+	}
+	opened.Member = 0
+	if _, err := of(e); err == nil {
+		t.Error("a directory without a member is accepted")
+	}
+}
+
+func TestTheLabHasTheSettingsOfTheVersionAndTheLogs(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		program    string
+		minor      int
+		flag       string
+		preVote    bool
+		snapshotAt uint64
+	}{
+		"an unknown version": {"etcd", 0, "", true, 100_000},
+		"3.5":                {"etcd", 5, "", true, 100_000},
+		"3.6":                {"etcd", 6, "", true, 10_000},
+		"--pre-vote=false":   {"etcd", 5, "false", false, 100_000},
+		"raftexample":        {"raftexample", 5, "", false, 100_000},
+	} {
+		e := read(t, "../testdata/incidents/data-lost/beta")
+		d := e.Newest()
+		d.Program, d.Etcd.Minor = c.program, c.minor
+		e.Files = append(e.Files, &evidence.File{})
+		for _, text := range []*evidence.Text{{PreVote: c.flag}, nil} {
+			e.Lines = append(e.Lines, evidence.Line{Kind: evidence.Starting, Member: d.Member, Text: text})
+		}
+		l, err := Start(e, 1, State{})
+		succeed(t, err)
+		if s := l.Settings(); s.PreVote != c.preVote || uint64(s.Snapshot) != c.snapshotAt {
+			t.Errorf("%s: pre-vote is %t, and the snapshot count %d", name, s.PreVote, s.Snapshot)
+		}
+		succeed(t, l.Close())
+	}
+}
+
+func TestOnlyTheLastStartOfAMemberHasItsVersion(t *testing.T) {
+	t.Parallel()
+	e := &evidence.Evidence{Lines: []evidence.Line{
+		{Kind: evidence.Starting, Member: 1, Text: &evidence.Text{Version: "3.6.1"}},
+		{Kind: evidence.PeerInactive, Member: 1, Text: &evidence.Text{Reason: "EOF"}},
+	}}
+	if got := startedVersions(e, []cluster.Copy{{ID: 1}, {ID: 2}}); !slices.Equal(got, []int{6}) {
+		t.Errorf("the versions are %v", got)
 	}
 }

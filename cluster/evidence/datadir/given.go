@@ -50,7 +50,7 @@ func (r *reader) databasePart() repair.Part {
 // beganWithBackup reports whether `etcdutl snapshot restore` has written the WAL. Only that command makes a snapshot in term 1,
 // which has no leader.
 func (r *reader) beganWithBackup() bool {
-	return slices.ContainsFunc(r.snapshots, func(s snapshotRecord) bool { return s.term == 1 && s.index > 0 })
+	return slices.ContainsFunc(r.snapshots, func(s snapshotRecord) bool { return s.term == 1 })
 }
 
 func (r *reader) hasSeparateWAL() bool {

@@ -105,7 +105,7 @@ func (s *stranded) includes(d *evidence.Data) bool {
 // holdsStranded reports whether replacing a member would discard data that no intact member has.
 func (h *history) holdsStranded(id view.NodeID) bool {
 	m := h.Member(id)
-	return m != nil && m.Data != nil && !isIntact(m.Data) && findStranded(h.Evidence).includes(m.Data)
+	return m != nil && m.Data != nil && findStranded(h.Evidence).includes(m.Data)
 }
 
 // strandedData returns an incident if the newest data is only in damaged or incomplete files. It has no Member, so that it

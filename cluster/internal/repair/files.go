@@ -98,7 +98,7 @@ func CannotForce(id view.NodeID, config *view.Config, applied, last uint64) *say
 // first revision is 1, an entry adds at most one, and term 1 has no leader that could write.
 func (f *Files) Restored() bool {
 	db := f.Keys.Database()
-	inFirstTerm := f.Log != nil && db.Applied > 0 && f.Log.Term(db.Applied) == 1
+	inFirstTerm := f.Log.Term(db.Applied) == 1
 	return db.Revision > int64(db.Applied)+1 || db.Revision > 1 && inFirstTerm
 }
 
@@ -106,7 +106,7 @@ func (f *Files) Restored() bool {
 // the log lacks some of them, or if their results are unknown.
 func stateAfter(keys *kv.State, log *view.Log, index uint64) (after *kv.State, known bool) {
 	first := keys.Database().Applied + 1
-	if log == nil || first < log.First() || index > log.Last() {
+	if first < log.First() || index > log.Last() {
 		return nil, false
 	}
 	store := kv.NewStore(keys)

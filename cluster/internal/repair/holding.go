@@ -28,14 +28,13 @@ const (
 type Way uint8
 
 const (
-	NoWay           Way = iota
-	AskFirst            // a Part was not given
-	AsItIs              // the member starts from its files
-	Rebuild             // etcd builds the database again from the WAL
-	RebuildAll          // the same, but the snapshots must go too
-	Borrow              // etcd applies the WAL to the database of another member
-	BorrowOlder         // the same, but the snapshots that are newer than this database must go
-	RestoreDatabase     // only the database can be used
+	NoWay       Way = iota
+	AskFirst        // a Part was not given
+	AsItIs          // the member starts from its files
+	Rebuild         // etcd builds the database again from the WAL
+	RebuildAll      // the same, but the snapshots must go too
+	Borrow          // etcd applies the WAL to the database of another member
+	BorrowOlder     // the same, but the snapshots that are newer than this database must go
 )
 
 // lastWithSnapshotFiles is the last minor version that ignores a snapshot without a file. 3.7 finds it in the WAL.
@@ -64,15 +63,12 @@ func (s Source) Holds(all []Source) Holding {
 	case s.hasWholeWAL() && f.Database.State == Broken:
 		h.Way, h.lender = s.wayToDatabase(all)
 	}
-	if h.Way == NoWay && f.Revision() > 0 {
-		h.Way = RestoreDatabase
-	}
 	return h
 }
 
 // hasWholeWAL reports whether etcd's WAL was read to its end, and has all that the member knew to be committed.
 func (s Source) hasWholeWAL() bool {
-	return s.Files != nil && s.Files.WAL.State == Whole && !s.Files.UnreadWAL && s.Committed <= s.Log.Last()
+	return s.Files != nil && s.Files.WAL.State == Whole && s.Committed <= s.Log.Last()
 }
 
 // wayToDatabase says how a member with a whole WAL gets a database again.

@@ -104,8 +104,9 @@ func (p *Plan) judgeStart(v *view.View, running []view.NodeID, files map[view.No
 		n, e := v.Node(id), newest.Log.Entry(newest.Committed)
 		return slices.Contains(running, id) && (n.Log.Last() < newest.Committed || e != nil && !Keeps(e, n.Log))
 	}
+	cluster := clusterOf(p.r.Sources)
 	for _, id := range running {
-		if f := files[id]; f != nil && f.Cluster != clusterOf(p.r.Sources) {
+		if f := files[id]; f != nil && cluster != 0 && f.Cluster != cluster {
 			p.fail(say.New("the files of %v are from another cluster", id))
 		} else if f != nil {
 			p.doubt(f.Doubt)
@@ -127,7 +128,7 @@ func (p *Plan) judgeStart(v *view.View, running []view.NodeID, files map[view.No
 
 // clusterOf returns the cluster ID in the newest WAL that was read, 0 for none.
 func clusterOf(sources []Source) uint64 {
-	newest := newestOf(slices.DeleteFunc(slices.Clone(sources), func(s Source) bool { return s.Files == nil || s.Files.LacksWAL() }))
+	newest := newestOf(slices.DeleteFunc(slices.Clone(sources), func(s Source) bool { return s.Files.LacksWAL() }))
 	if newest.Files == nil {
 		return 0
 	}

@@ -1,0 +1,163 @@
+package diagnose
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/say"
+	"raftviz/kv"
+)
+
+// withData returns the evidence of a story, with the data directories of a situation.
+func withData(t *testing.T, story, directories string) *evidence.Evidence {
+	t.Helper()
+	e := sketch(t, story)
+	for _, m := range situation(directories).Members {
+		if logged := e.Member(m.ID); logged != nil {
+			logged.Data = m.Data
+		}
+	}
+	return e
+}
+
+// Parts of stories in which b1 does not start again.
+const (
+	b1Starts    = led + "b1 5 stops\n b1 9 starting an etcd server\n"
+	b1IsDamaged = b1Starts + "b1 9 walpb: crc mismatch | level=fatal\n"
+	b1LostData  = b1Starts + "b1 9 tocommit(49) is out of range [lastIndex(2)] | level=panic\n"
+	b1Recovers  = "b1 20 starts\n b1 21 follows a1 2\n"
+)
+
+func TestLogsAndDirectoriesTogetherGiveOneAdvice(t *testing.T) {
+	t.Parallel()
+	const allStop = led + "a1 5 stops\n b1 5 stops\n c1 5 stops\n"
+	for name, c := range map[string]struct{ story, directories, want string }{
+		"both show the damage":          {b1IsDamaged, "ab | a!b | ab", "replace b1; best is a1; loses none known"},
+		"another member is damaged too": {b1IsDamaged, "ab | ab | a!b", "replace c1; replace b1; best is a1; loses none known"},
+		"the log shows another fault":   {b1Starts + repeat(portInUse, "9"), "ab | a!b | ab", "replace b1; best is a1; loses none known"},
+		"the logged damage is over":     {b1IsDamaged + b1Recovers, "ab | a!b | ab", "replace b1; best is a1; loses none known"},
+		"a member is only behind":       {led, "a | ab | ab", "best is b1"},
+		"a cut WAL of a working member": {led, "a?bc | ab | ab", "best is a1/db; restore a1; loses none known"},
+		"a cut WAL without a leader":    {allStop, "a?bc | ab | ab", "do not start a1; restore a1; loses none known; best is a1/db; restore a1; loses none known"},
+		"a restore is explained once":   {allStop, "a!bc | ab | ab", "restore a1; loses none known; keep a1/wal; spare a1; best is a1/db"},
+	} {
+		if got, _ := adviceOf(Of(withData(t, c.story, c.directories))); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestOnlyACertainFaultInOneHistoryReplacesAMember(t *testing.T) {
+	t.Parallel()
+	const replaces, waits = "member remove", "do not restart the other members"
+	for name, c := range map[string]struct{ story, has, lacks string }{
+		"lost data":        {b1LostData, waits, ""},
+		"it has recovered": {b1LostData + b1Recovers, "", waits},
+		"two clusters run": {strings.Replace(b1IsDamaged, "b1 5 stops", "c1 3 stops\n"+forced+"b1 5 stops", 1) + "a1 30 compacts 7\n c1 30 compacts 7", "examine the copy", replaces},
+		"an exit long after the error": {
+			b1Starts + "b1 9 odd | level=error | error=walpb: crc mismatch\n b1 9 first\n b1 9 second\n b1 10 etcd.service: Main process exited, code=exited, status=1/FAILURE", "probably", replaces,
+		},
+	} {
+		if text := flat(Of(sketch(t, c.story))); !strings.Contains(text, c.has) || c.lacks != "" && strings.Contains(text, c.lacks) {
+			t.Errorf("%s: want %q without %q:\n%s", name, c.has, c.lacks, text)
+		}
+	}
+}
+
+func TestAReplacementNamesNoMadeUpID(t *testing.T) {
+	t.Parallel()
+	if text := flat(reportOf(t, zap(9, "info", "starting an etcd server", "name", "pike"), zap(9, "fatal", "walpb: crc mismatch"))); !strings.Contains(text, "remove pike (the log lacks its ID") {
+		t.Error(text)
+	}
+}
+
+func TestAMemberOfARecordedProgramIsNotReplacedWithEtcdctl(t *testing.T) {
+	t.Parallel()
+	replacement := say.New("replace it")
+	for id, wantAdvice := range map[uint64]int{0: 1, 0xcc: 2} {
+		e := &evidence.Evidence{Cluster: id, Program: &evidence.Program{}}
+		all := withProgram(e, []Incident{{Fix: texts(replacement), destructive: replacement}, {Fix: texts(say.New("look"))}})
+		if got := len(all[0].Fix) + len(all[1].Fix); got != wantAdvice {
+			t.Errorf("the cluster %x gets %d pieces of advice, want %d", id, got, wantAdvice)
+		}
+	}
+}
+
+func TestAPartialRestoreNeedsMembersThatStillRunWithOldData(t *testing.T) {
+	t.Parallel()
+	const warning = "replace each restored member"
+	c1, b1Runs := repeat(restoredAt20, "c1"), "b1 21 connects c1\n"
+	stopped, follows := led+"a1 4 stops\n c1 5 stops\n", ledWithoutC1+c1+"c1 22 follows b1 3\n"
+	for story, want := range map[string]bool{
+		stopped + c1 + b1Runs:                 true,
+		stopped + c1:                          false, // no line of b1 is that late
+		stopped + c1 + b1Runs + "b1 22 stops": false,
+		stopped + c1 + b1Runs + "c1 22 stops": false,
+		stopped + c1 + b1Runs + "c1 22 stops\n" + strings.NewReplacer(" 5 ", " 25 ", " 6 ", " 26 ").Replace(forced): false,
+		stopped + strings.Replace(c1, "cluster-id=cc", "cluster-id=dd", 1) + b1Runs:                                 false,
+		"c1 1 follows a1 2\n c1 5 stops\n" + c1 + "b1 21 starts\n b1 22 compacts 7":                                 false,
+		follows: true,
+		follows + "c1 23 stops\n c1 24 starts\n c1 25 follows b1 3": true,
+	} {
+		if text := flat(Of(sketch(t, story))); strings.Contains(text, warning) != want {
+			t.Errorf("want the warning: %t\n%s\n%s", want, story, text)
+		}
+	}
+}
+
+func TestDifferentSnapshotsNeedARestoreOnlyWhileTheirHistoryLasts(t *testing.T) {
+	t.Parallel()
+	const advice = "all members need the same snapshot"
+	restore := func(second, a1, b1 string) string {
+		one := "# " + second + " starting an etcd server\n # " + second + " kvstore restored | current-rev=@\n # " + second + fromSnapshot
+		return strings.Replace(repeat(one, "a1"), "@", a1, 1) + strings.Replace(repeat(one, "b1"), "@", b1, 1)
+	}
+	different := restore("0", "9", "7") + "a1 1 leads 2\n b1 1 follows a1 2\n"
+	again := different + "a1 5 stops\n b1 5 stops\n" + restore("9", "9", "9") + "a1 10 leads 2\n b1 10 follows a1 2"
+	if text := flat(Of(sketch(t, different))); !strings.Contains(text, advice) {
+		t.Error(text)
+	}
+	if text := flat(Of(sketch(t, again))); strings.Contains(text, advice) || !strings.Contains(text, "different snapshots") {
+		t.Error(text)
+	}
+}
+
+func TestAStoredAlarmGetsTheAdviceOfItsType(t *testing.T) {
+	t.Parallel()
+	const defragments, examines = "defrag", "find the member with the wrong data"
+	full, corrupt := kv.Alarm{Member: 1, Type: kv.NoSpace}, kv.Alarm{Member: 1, Type: kv.Corrupt}
+	const logged = led + "a1 5 alarm raised | level=warn | alarm=NOSPACE | from=a1"
+	for name, c := range map[string]struct {
+		story, directories string
+		alarms             []kv.Alarm
+		want               string
+	}{
+		"NOSPACE":               {led, "a | ab", []kv.Alarm{full, {Member: 2, Type: kv.NoSpace}}, defragments},
+		"CORRUPT":               {led, "a | ab", []kv.Alarm{corrupt}, examines},
+		"both":                  {led, "a | ab", []kv.Alarm{full, corrupt}, defragments + "+" + examines},
+		"the logs are newer":    {logged, "a | ab", []kv.Alarm{full, corrupt}, examines},
+		"it is in an old copy":  {led, "abc | ab", []kv.Alarm{full}, ""},
+		"the log has a disarm":  {led, "a | a- db=1", []kv.Alarm{full}, ""},
+		"the keys are not etcd": {led, "a | ab not-etcd", []kv.Alarm{full}, ""},
+	} {
+		e := withData(t, c.story, c.directories)
+		d := e.Member(0xb1).Data
+		d.Keys = kv.Database{Applied: d.Applied, Alarms: c.alarms}.State(nil, nil)
+		if entry := d.Log.Entry(2); entry.Data == nil {
+			entry.Data = full.Disarm()
+		}
+		var got []string
+		for _, in := range storedAlarms(historyOf(e, ^facts.Set(0))) {
+			for _, advice := range []string{defragments, examines} {
+				if len(in.Fix) > 0 && strings.Contains(in.Fix[0].String(), advice) {
+					got = append(got, advice)
+				}
+			}
+		}
+		if strings.Join(got, "+") != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
