@@ -191,6 +191,15 @@ accuracy: etcd
 	seq $(SEEDS) | xargs -n 1 -P 6 .cache/incidents record $(ETCD) $(RECORDINGS)
 	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/%.0f' $(SEEDS))
 
+# Does the same for raftexample, in the version of `make interop`.
+.PHONY: accuracy-raftexample
+EXAMPLE_SEEDS ?= 101 160
+accuracy-raftexample:
+	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
+	go build -C cluster/live/upstream -o $(CURDIR)/.cache/ go.etcd.io/etcd/v3/contrib/raftexample
+	seq $(EXAMPLE_SEEDS) | xargs -n 1 -P 10 .cache/incidents example .cache/raftexample $(RECORDINGS)/raftexample
+	@.cache/incidents $(SCORE) score .cache/raftviz $$(seq -f '$(RECORDINGS)/raftexample/%.0f' $(EXAMPLE_SEEDS))
+
 # Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
 REPAIRS ?= 6001 6076
 repairs: etcd

@@ -1,7 +1,7 @@
 //go:build linux
 
-// Command incidents records real etcd clusters with faults, and scores what "raftviz open" says about their logs.
-// `make accuracy` does both. docs/accuracy.md has the method, and docs/open.md the results.
+// Command incidents records real clusters of etcd and raftexample with faults, and scores what "raftviz open" says
+// about their logs. `make accuracy` does both. docs/accuracy.md has the method, and docs/open.md the results.
 //
 // A recording takes about 30 s, and many can run at the same time. It needs Linux, strace with the right to attach to
 // a process, and the programs of build-etcd. All addresses are loopback addresses.
@@ -25,8 +25,11 @@ import (
 
 const usage = `usage:
   incidents record ETCD DIR SEED                record DIR/SEED, unless it exists; ETCD is the directory of build-etcd
+  incidents example RAFTEXAMPLE DIR SEED        the same for the program raftexample
   incidents [flags] score RAFTVIZ RECORDING...  score the reports of the program RAFTVIZ
   incidents case RECORDING NAME DIR             write the files of a case to DIR, and print what was done`
+
+var recorders = map[string]func(seed int, programs, into string){"record": record, "example": recordExample}
 
 func main() {
 	log.SetFlags(0)
@@ -39,12 +42,12 @@ func main() {
 	}
 	flag.Parse()
 	switch args := flag.Args(); {
-	case len(args) == 4 && args[0] == "record":
+	case len(args) == 4 && recorders[args[0]] != nil:
 		programs := must(filepath.Abs(args[1]))
 		seed := must(strconv.ParseUint(args[3], 10, 31))
 		into := filepath.Join(args[2], args[3])
 		if _, err := os.Stat(filepath.Join(into, "truth.json")); err != nil {
-			record(int(seed), programs, into)
+			recorders[args[0]](int(seed), programs, into)
 			fmt.Println(into)
 		}
 	case len(args) >= 3 && args[0] == "score":

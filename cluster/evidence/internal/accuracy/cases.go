@@ -18,7 +18,16 @@ import (
 type Recording struct {
 	Truth
 	Logs map[string][]byte
+	// goreman has the lines of all members of raftexample in one file. It is nil for etcd.
+	goreman []byte
 }
+
+const (
+	// Raftexample is the Version of a recording of raftexample.
+	Raftexample = "raftexample"
+	// GoremanFile is the file of such a recording that has its logs as goreman prints them.
+	GoremanFile = "goreman.txt"
+)
 
 // Case is a part or another form of a recording's logs.
 type Case struct {
@@ -45,6 +54,11 @@ func Read(files fs.FS, dir string) (*Recording, error) {
 	}
 	for _, l := range r.Lives {
 		if r.Logs[l.Member], err = fs.ReadFile(files, path.Join(dir, l.Member+".log")); err != nil {
+			return nil, err
+		}
+	}
+	if r.Version == Raftexample {
+		if r.goreman, err = fs.ReadFile(files, path.Join(dir, GoremanFile)); err != nil {
 			return nil, err
 		}
 	}
@@ -79,6 +93,10 @@ func (r *Recording) Cases(formats int) []Case {
 	add("the last 20 lines", "tails", "", tail)
 	add("without the beginning", "rotated", "", since(r.Ready.Add(3*time.Second)))
 	add("without the beginning", "second-half", "", since(r.Ready.Add(r.End.Sub(r.Ready)/2)))
+	if r.Version == Raftexample { // The other forms are those of etcd's loggers, and need a time in each line.
+		asGoreman := logforms.Fixed("goreman", map[string][]byte{GoremanFile: r.goreman})
+		return append(all, Case{Group: "as goreman prints them", Name: asGoreman.Name, logs: r.Logs, form: &asGoreman})
+	}
 	add("warnings only", "warnings", "", warnings)
 	for i, shift := range []time.Duration{3 * time.Second, -40 * time.Second} {
 		m, logs := members[(r.Seed+i)%len(members)], maps.Clone(r.Logs)

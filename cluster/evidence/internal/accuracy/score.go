@@ -27,7 +27,7 @@ const (
 	WrongCertain
 	// FalseAlarm is an incident in a healthy run that is not marked as planned.
 	FalseAlarm
-	// WrongAdvice is advice to delete or replace data that is good.
+	// WrongAdvice is advice to delete or replace data that is good, or to use etcd's tools on raftexample.
 	WrongAdvice
 )
 
@@ -150,7 +150,7 @@ func (s *scorer) scoreStatus(in incident) {
 	if in.Status == "" {
 		return
 	}
-	when, now := s.when(in), s.span(s.State.Time, "")
+	when, now := s.when(in), s.now()
 	// The incident is about one of these periods.
 	var periods []Span
 	for _, m := range s.blamed(in) {
@@ -190,6 +190,9 @@ func (s *scorer) scoreStatus(in incident) {
 // destructive finds advice that deletes data, for reports that do not mark it.
 var destructive = regexp.MustCompile(`delete (its|the) data|empty data directory|snapshot restore`)
 
+// etcdTool finds advice that only works for etcd.
+var etcdTool = regexp.MustCompile(`etcd[cu]tl`)
+
 func (s *scorer) scoreAdvice(in incident) {
 	score := func(text, name, id string) {
 		v := WrongAdvice
@@ -197,6 +200,9 @@ func (s *scorer) scoreAdvice(in incident) {
 			v = Right
 		}
 		s.add(v, "%s [%s]: %s", in.Cause, name, text)
+	}
+	if i := slices.IndexFunc(in.Advice, etcdTool.MatchString); i >= 0 && s.Version == Raftexample {
+		s.add(WrongAdvice, "%s: %s", in.Cause, in.Advice[i])
 	}
 	for _, d := range in.Destructive {
 		score(d.Text, d.Member, d.MemberID)
@@ -222,7 +228,7 @@ func (s *scorer) scoreLeader(name string, term uint64, probable bool) {
 // scoreCluster scores the state at the end of the lines.
 func (s *scorer) scoreCluster() {
 	state := s.State
-	now := s.span(state.Time, "")
+	now := s.now()
 	lately := now.widened(electionTime, 0)
 	if leader := s.member(state.Leader, state.LeaderID); leader != "" {
 		leads := s.saw(lately, func(st State) bool { return st.Member == leader && st.Leader == st.ID })
@@ -233,7 +239,8 @@ func (s *scorer) scoreCluster() {
 	case "yes":
 		s.add(verdict(s.saw(lately, func(st State) bool { return st.Leader == st.ID }), state.Probable), "state: quorum at %s", state.Time)
 	case "no":
-		s.add(verdict(slices.ContainsFunc(s.outages(), now.overlaps), state.Probable), "state: no quorum at %s", state.Time)
+		electsAtEnd := now.End.Equal(s.End) && s.Version == Raftexample && !s.saw(Span{s.End, s.End}, func(st State) bool { return st.Leader == st.ID })
+		s.add(verdict(electsAtEnd || slices.ContainsFunc(s.outages(), now.overlaps), state.Probable), "state: no quorum at %s", state.Time)
 	case "unknown":
 		s.add(Unknown, "state: quorum")
 	}
@@ -247,7 +254,7 @@ func (s *scorer) scoreCluster() {
 // unknown if the lines need not show the fault. A failed start at their end always shows.
 func (s *scorer) scoreAllClear() {
 	failed := s.lived("", func(l Life) bool {
-		return s.logs[l.Member] != nil && l.Ending == "exited" && s.downAfter(l).End.Equal(s.End) && l.overlaps(s.span(s.State.Time, ""))
+		return s.logs[l.Member] != nil && l.Ending == "exited" && s.downAfter(l).End.Equal(s.End) && l.overlaps(s.now())
 	})
 	v := Right
 	for _, a := range s.Actions {
@@ -285,11 +292,11 @@ func (s *scorer) unnoticed(a Action) bool {
 }
 
 func (s *scorer) scoreMember(m subject) {
-	name, now := s.member(m.Name, m.ID), s.span(s.State.Time, "")
+	name, now := s.member(m.Name, m.ID), s.now()
 	v := Unknown
 	switch m.State {
 	case "running", "starting": // This is said of the member's last line.
-		then := s.span(cmp.Or(m.Time, s.State.Time), "")
+		then := s.since(cmp.Or(m.Time, s.State.Time))
 		v = verdict(s.lived(name, func(l Life) bool { return l.overlaps(then) }), m.Probable)
 	case "down":
 		otherID := m.ID != "" && s.saw(now, func(st State) bool { return st.Member == name && st.ID != m.ID })
@@ -320,11 +327,11 @@ func (s *scorer) blamed(in incident) (all []string) {
 	return all
 }
 
-// member returns the true name of a member. A report may call it by its ID, or by the name of its file or pod.
+// member returns the true name of a member. A report may call it by its ID, n3 for the ID 3, or by the name of its file or pod.
 func (s *scorer) member(name, id string) string {
 	for _, word := range strings.FieldsFunc(id+" "+name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
 		for id, name := range s.Names {
-			if word == id || word == name {
+			if word == id || word == "n"+id || word == name {
 				return name
 			}
 		}
@@ -336,6 +343,19 @@ func (s *scorer) member(name, id string) string {
 		}
 	}
 	return name
+}
+
+// now returns the true times that the end of the lines can stand for.
+func (s *scorer) now() Span { return s.since(s.State.Time) }
+
+// since returns the true times that the time of a last line can stand for. In plain logs of raftexample, many lines have
+// no time, so the report knows only the earliest one.
+func (s *scorer) since(last string) Span {
+	span := s.span(last, "")
+	if s.Version == Raftexample && s.form == nil {
+		span.End = s.End
+	}
+	return span
 }
 
 // when returns the true times that an incident can stand for.

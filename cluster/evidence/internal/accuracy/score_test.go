@@ -129,7 +129,7 @@ func TestCasesKeepTheRightLines(t *testing.T) {
 		late  = "raft2026/01/01 00:00:10 INFO: a\n"
 		last  = "2026-01-01 00:00:40.1 W | b\npanic: c\n"
 	)
-	r := Recording{*story("kill", "killed"), map[string][]byte{"alpha": []byte(early + late + last)}}
+	r := Recording{Truth: *story("kill", "killed"), Logs: map[string][]byte{"alpha": []byte(early + late + last)}}
 	cases := r.Cases(0)
 	for name, want := range map[string]string{
 		"rotated": late + last, "second-half": last, "warnings": early + last,

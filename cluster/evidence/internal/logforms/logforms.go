@@ -28,6 +28,11 @@ type Form struct {
 	write writer
 }
 
+// Fixed returns a form that has the given files, because it was recorded beside the plain logs.
+func Fixed(name string, files map[string][]byte) Form {
+	return Form{Name: name, write: func([]line) map[string][]byte { return files }}
+}
+
 // Write returns the files of the form by their relative paths. logs has the log of each member by its name.
 func (f Form) Write(logs map[string][]byte) map[string][]byte {
 	var all []line
