@@ -121,6 +121,8 @@ type File struct {
 	// UnassignedEnd is the time of the last line about the end of a process that was left out, because several members
 	// can have written it. It is 0 for none.
 	UnassignedEnd int64
+	// OtherProgram is set if a line shows that the program is not etcd, such as one of raftexample.
+	OtherProgram bool
 }
 
 // Problem says what could not be read, or which evidence is missing.
@@ -192,8 +194,8 @@ type Text struct {
 	Advertised string
 	// ClientURLs has the client URLs that a process advertises, with commas between them.
 	ClientURLs string
-	// DataDir is the data directory with which a process was started.
-	DataDir string
+	// DataDir is the data directory with which a process was started, and WALDir its --wal-dir.
+	DataDir, WALDir string
 	// Initialized is set if the process found files of a member there.
 	Initialized bool
 	// Port is ClientPort or PeerPort for a refused connection, "" if the line does not say it.
@@ -283,7 +285,7 @@ const (
 	Starting      // The process starts: Text.Name, Text.Version, Text.Addresses, Text.Advertised, Text.Token, Text.PreVote, Text.DataDir, Text.Initialized. Took is the election timeout, and Count the quota of the database in bytes; 0 is unknown.
 	StartedMember // The member starts for the first time: Text.Cluster.
 	Restarted     // The member starts from its files: Text.Cluster, Index is the commit index.
-	ForcedNew     // As Restarted, but the member starts alone as a new cluster (--force-new-cluster).
+	ForcedNew     // As Restarted, but the member starts alone as a new cluster (--force-new-cluster). Index includes the entries that remove the others.
 	Stopping      // The process was asked to stop.
 	Stopped       // The process has stopped after it was asked to.
 	Signal        // The process received the signal Text.Reason.
@@ -305,29 +307,33 @@ const Kinds = int(endOfKinds)
 
 // The further kinds. They are only in Line.Detail, so that Line.Kind is always less than Kinds.
 const (
-	Launched      Kind = endOfKinds + iota // The process opens its ports. This comes before Starting.
-	SimpleTokens                           // The only warning that nearly each start writes exactly once.
-	BadFlags                               // With Kind Panicked: the process ended while it read its flags.
-	Blocked                                // The start does not go on: Text.Reason.
-	Revision                               // The database has the revision Index when it is opened.
-	NoLeader                               // A read failed, because there is no leader at Term.
-	CutVote                                // The member answered a request for a vote, but the rest of the line is cut off.
-	Promoted                               // The learner Peer became a voter.
-	Compacted                              // The revisions before Index were removed, which needed Took. Count is the size of the database in bytes, 0 if unknown.
-	Defragmented                           // The database was defragmented, which needed Took if the line says it.
-	AlarmActive                            // A request or a health check failed because of the alarm Text.Reason.
-	AlarmDisarmed                          // The alarm Text.Reason was disarmed.
-	HashDiffers                            // The leader found that its data differs from that of Peer, and raises the alarm CORRUPT.
-	UnknownError                           // An error with an unknown message: Text.Reason. Index is equal for errors that differ only in numbers.
-	SlowRead                               // A linearizable read still waits for the leader's answer.
-	ReadTimedOut                           // Such a read got no answer at all.
-	CutConfig                              // The member switched to another configuration, but the rest of the line is cut off.
-	ServerStops                            // The server begins to stop. A program that embeds etcd can lack Signal and Stopping.
-	Advertises                             // The process has the peer URLs Text.Advertised. Since etcd 3.5, Starting has them.
-	StoredMember                           // The files of the member have the peer URLs Text.Addresses for Peer.
-	UpdatedMember                          // The peer URLs of Peer were changed to Text.Addresses.
-	Defragmenting                          // A defragmentation begins.
-	WrongVersion                           // The version of the cluster is too high or too low for the process: Text.Reason is "high" or "low".
+	Launched        Kind = endOfKinds + iota // The process begins: etcd opens its ports, and raftexample its WAL. This comes before Starting.
+	SimpleTokens                             // The only warning that nearly each start writes exactly once.
+	BadFlags                                 // With Kind Panicked: the process ended while it read its flags.
+	Blocked                                  // The start does not go on: Text.Reason.
+	Revision                                 // The database has the revision Index when it is opened.
+	NoLeader                                 // A read failed, because there is no leader at Term.
+	CutVote                                  // The member answered a request for a vote, but the rest of the line is cut off.
+	Promoted                                 // The learner Peer became a voter.
+	Compacted                                // The revisions before Index were removed, which needed Took. Count is the size of the database in bytes, 0 if unknown.
+	Defragmented                             // The database was defragmented, which needed Took if the line says it.
+	AlarmActive                              // A request or a health check failed because of the alarm Text.Reason.
+	AlarmDisarmed                            // The alarm Text.Reason was disarmed.
+	HashDiffers                              // The leader found that its data differs from that of Peer, and raises the alarm CORRUPT.
+	UnknownError                             // An error with an unknown message: Text.Reason. Index is equal for errors that differ only in numbers.
+	SlowRead                                 // A linearizable read still waits for the leader's answer.
+	ReadTimedOut                             // Such a read got no answer at all.
+	CutConfig                                // The member switched to another configuration, but the rest of the line is cut off.
+	ServerStops                              // The server begins to stop. A program that embeds etcd can lack Signal and Stopping.
+	Advertises                               // The process has the peer URLs Text.Advertised. Since etcd 3.5, Starting has them.
+	StoredMember                             // The files of the member have the peer URLs Text.Addresses for Peer.
+	UpdatedMember                            // The peer URLs of Peer were changed to Text.Addresses.
+	Defragmenting                            // A defragmentation begins.
+	WrongVersion                             // The version of the cluster is too high or too low for the process: Text.Reason is "high" or "low".
+	Discarded                                // Before a ForcedNew, the member dropped Count entries that it did not know to be committed.
+	RejectedEntries                          // Peer rejected the leader's entries after Index.
+	Ended                                    // A supervisor says that the process has ended, but not why.
+	OtherRaftLine                            // An unknown message of raft. It is kept only as the first line of a log.
 )
 
 // Merged reports whether the lines of this kind that a member writes within one second are merged into one. Such
@@ -335,7 +341,8 @@ const (
 func (k Kind) Merged() bool {
 	switch k {
 	case DroppedProposal, SlowApply, SlowHeartbeat, ClockDiffers, PeerUnreachable, WrongCluster, UnknownPeer,
-		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished, NoLeader, AlarmActive, UnknownError, SlowRead, ReadTimedOut:
+		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished, NoLeader, AlarmActive, UnknownError, SlowRead, ReadTimedOut,
+		RejectedEntries:
 		return true
 	}
 	return false

@@ -285,7 +285,7 @@ func TestRepeatsAreFolded(t *testing.T) {
 		lines = append(lines, healthyStart(10*n), zap(10*n+5, "warn", "a1b2c3d4e5f60718 stepped down to follower since quorum is not active"))
 	}
 	r := reportOf(t, lines...)
-	if len(r.Incidents) < 399 || strings.Count(r.String(), "\n") > 40 || !strings.Contains(flat(r), "399 times, at 22:13:30, 22:13:40") {
+	if len(r.Incidents) < 399 || strings.Count(r.String(), "\n") > 40 || !strings.Contains(flat(r), "399 times, at or after 22:13:25, 22:13:35") {
 		t.Errorf("%d incidents:\n%s", len(r.Incidents), r)
 	}
 }

@@ -64,7 +64,9 @@ func differentData(h *history) (all []Incident) {
 			Because:     []Reason{h.entry(best, at), h.entry(m.Data, at)},
 			Fix: []*say.Text{
 				say.New("keep a copy of the data directories of all members"),
-				say.New("decide which data you want to keep, and replace the other members by new ones: `etcdctl member remove`, `etcdctl member add`, and an empty data directory"),
+				h.forProgram(
+					say.New("decide which data you want to keep, and replace the other members by new ones: `etcdctl member remove`, `etcdctl member add`, and an empty data directory"),
+					say.New("decide which data you want to keep, and replace the other members by ones with new IDs")),
 			},
 		})
 	}
@@ -253,7 +255,7 @@ func whichToKeep(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 	if how := keep.loss.HowToKeep(sourcesOf(e)); how != nil {
 		all = append(all, say.New("%s has newer writes than --force-new-cluster keeps. %s", keep.loss.File(), how))
 	}
-	if keep.loss.AtLeast() || keep.Writes.Count > 0 {
+	if isEtcd := e.Member(keep.Member).Data.Etcd != nil; isEtcd && (keep.loss.AtLeast() || keep.Writes.Count > 0) {
 		all = append(all, say.New("with --force-new-cluster on %v, %s", keep.Member, keep.loss.Text()))
 	}
 	return all

@@ -58,10 +58,25 @@ func lostLeaders(h *history) (all []Incident) {
 		if r.Next != nil {
 			h.addNextLeader(&in, r)
 		}
+		if in.untimed = h.lostUnseen(r); in.untimed {
+			in.Because[0].Text = say.New("the leadership of %v in term %d ended with its process", id, r.Term)
+		}
 		in.Headline = say.New("%s: %s", in.Because[0].Text, in.hedged(clause))
 		all = append(all, in)
 	}
 	return all
+}
+
+// lostUnseen reports whether a leadership ended with its process, and the first sign of this is much later: a line of a
+// process that never knew this leader.
+func (h *history) lostUnseen(r *facts.Leadership) bool {
+	led, noticed := h.LifeAt(r.Leader, h.Time(r.Line)), h.LifeOf(r.Lost)
+	if led == nil || led.Next == nil && led.Ending() == facts.None {
+		return false
+	}
+	first := h.First(noticed.Lines, evidence.ElectedLeader)
+	neverKnew := noticed.Begun && (first == facts.None || h.Lines[first].Term > r.Term)
+	return neverKnew && h.Time(r.Lost)-led.To > h.ElectionTime()
 }
 
 // addNextLeader ends the incident of a lost leadership with the next one.
@@ -149,7 +164,7 @@ func transfers(h *history) (all []Incident) {
 			continue
 		}
 		line := append(lines, r.Lost)[0]
-		in.Explanation = say.New("a leader transfers its leadership when it stops, or when somebody runs `etcdctl move-leader`")
+		in.Explanation = h.forProgram(say.New("a leader transfers its leadership when it stops, or when somebody runs `etcdctl move-leader`"), nil)
 		in.Because = []Reason{{say.New("the transfer began at %v", h.at(line)), h.source(line)}}
 		h.name(&in, say.New("%v transferred its leadership", r.Leader))
 		all = append(all, in)
@@ -201,7 +216,9 @@ func higherTerms(h *history) (all []Incident) {
 			Cause: HigherTerm, Probable: own == facts.None || r.Next == nil || l.LogTerm < r.Term+2, Member: by, Begin: at, End: at, weight: harmful, deposes: []view.NodeID{r.Leader},
 			Explanation: say.New("%v heard no leader, so it started elections, and each one raised its term. When it reached %v, the higher term made that leader step down", by, r.Leader),
 			Because:     []Reason{{say.New("%v received the higher term %d from %v at %v", r.Leader, l.LogTerm, by, h.at(r.Resigned)), h.source(r.Resigned)}},
-			Fix:         texts(say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5")),
+			Fix: texts(h.forProgram(
+				say.New("set --pre-vote=true, which prevents this. etcd has it since 3.4, and it is the default since 3.5"),
+				say.New("set PreVote in raft.Config, which prevents this"))),
 		}
 		// The leader may itself have been away, unless it wrote lines as the leader during the member's elections.
 		in.Probable = in.Probable || len(h.During(h.LifeOf(r.Resigned), max(h.Time(r.Line), h.Time(own)), at-h.Timeout)) == 0
@@ -254,7 +271,7 @@ func splitVotes(h *history) (all []Incident) {
 			Headline:    say.New("%d elections failed from %v to %v: the votes were split", len(lines), h.at(first), h.at(end)),
 			Explanation: say.New("several members became candidates at almost the same time and voted for themselves, so none got a majority"),
 			Because:     []Reason{{say.New("the first of these elections was for term %d, and the last one for term %d", h.Lines[first].Term, h.Lines[end].Term), h.source(first, end)}},
-			Fix:         texts(say.New("set --election-timeout to at least ten times the round-trip time between the members")),
+			Fix:         h.forEtcd(say.New("set --election-timeout to at least ten times the round-trip time between the members")),
 		}
 		if len(h.Leaders) > 0 && last(h.Leaders).Line > end {
 			in.status = over
@@ -262,56 +279,4 @@ func splitVotes(h *history) (all []Incident) {
 		all = append(all, in)
 	}
 	return all
-}
-
-// isStart reports whether a member only looked for its first leader after its start.
-func (h *history) isStart(s *facts.Search) bool {
-	const startAll = 30 * facts.Second // an operator needs this time to start the members of a cluster
-	waitedForOthers := s.Found != facts.None && s.Length() < startAll
-	insists := len(s.Elections) > 1 || len(s.Elections) == 1 && s.Found == facts.None && s.Refusal > s.Elections[0]
-	justBegan := s.Length() < h.ElectionTime() && (s.Life.Begun || !insists)
-	return s.Lost == nil && (waitedForOthers || justBegan)
-}
-
-// isElection reports whether a member only took part in a normal change of the leader.
-func (h *history) isElection(s *facts.Search) bool {
-	if s.Lost == nil {
-		return false
-	}
-	quick := s.Found != facts.None && s.Length() < h.ElectionTime() && s.Lost.Next != nil
-	return quick || len(s.Elections) == 0
-}
-
-// searches finds the members that knew no leader for longer than an election takes. It claims a cause only if
-// the log ends in the first election, and the leader fell silent.
-func searches(h *history) (all []Incident) {
-	for _, s := range h.Searches {
-		if h.isStart(s) || h.isElection(s) {
-			continue
-		}
-		id := s.Life.Member
-		in := Incident{
-			Cause: Unknown, Member: id, Begin: s.From, span: s.Span, weight: harmful,
-			Headline:    say.New("%v has known no leader since %v", id, h.clock(s.From)),
-			Explanation: say.New("these lines do not show why: too few members ran, the leader was too slow, or messages were lost"),
-			Because:     []Reason{h.campaigned(s)},
-			LookAt:      texts(say.New("the logs of the other members, which say whether they had a leader")),
-		}
-		if s.Found != facts.None {
-			in.End, in.status, in.Headline = s.To, over, say.New("%v knew no leader from %v to %v", id, h.clock(s.From), h.clock(s.To))
-		} else if s.Lost != nil && len(s.Elections) == 1 && h.fellSilent(s.Lost.Leader, s.Line) {
-			in.Cause, in.Probable, in.Member = StalledProcess, true, s.Lost.Leader
-			in.Headline = say.New("%s: %s", in.Headline, in.hedged(say.New("%v's process stood still, or its disk was slow", in.Member)))
-		}
-		all = append(all, in)
-	}
-	return all
-}
-
-// campaigned returns the elections of a search as evidence.
-func (h *history) campaigned(s *facts.Search) Reason {
-	if s.Length() == 0 {
-		return Reason{say.New("%v has known no leader since %v", s.Life.Member, h.millis(s.From)), h.source(s.Line)}
-	}
-	return Reason{say.New("%v knew no leader from %v to %v", s.Life.Member, h.millis(s.From), h.millis(s.To)), h.source(s.Line)}
 }

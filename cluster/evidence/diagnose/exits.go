@@ -32,10 +32,12 @@ func (h *history) failedProcess(p *facts.Life, line int) Incident {
 	case h.Is(line, evidence.CommitLost) && hasOtherDir:
 		in.Because[0].Text = h.lostCommit(line)
 		h.describeOtherDir(&in, dir)
-	case h.Is(line, evidence.CommitLost):
-		h.describeLostCommit(&in, line)
 	case f != nil && f.ofEmptyDir && hasOtherDir:
 		h.describeOtherDir(&in, dir)
+	case h.missesWALDir(line, f):
+		h.describeMissingWAL(&in, line)
+	case h.Is(line, evidence.CommitLost):
+		h.describeLostCommit(&in, line)
 	case f != nil:
 		h.describeFailure(&in, line, f)
 	default:
@@ -59,7 +61,7 @@ func (h *history) describeUnknownFailure(in *Incident, line int) {
 	if in.untimed {
 		in.Headline = say.New("%v ended after %v with an error that raftviz does not know: %s", p.Member, h.clock(in.Begin), h.reason(line))
 	}
-	in.LookAt = texts(say.New("the lines before this one, and etcd's issues with the same text"))
+	in.LookAt = texts(h.forProgram(say.New("the lines before this one, and etcd's issues with the same text"), say.New("the lines before this one")))
 	if h.Is(line, evidence.Panicked) && (p.Ran || !p.Begun) {
 		in.Cause = Panicked
 	}
@@ -70,7 +72,11 @@ func (h *history) failureAt(line int) *failure {
 	if i := h.First(h.LifeOf(line).Lines, evidence.WrongVersion); i != facts.None && strings.Contains(h.Text(line).Reason, incompatible) {
 		return wrongVersion(h.Text(i).Reason)
 	}
-	return failureOf(h.Text(line).Reason)
+	f := failureOf(h.Text(line).Reason)
+	if f != nil && h.OtherProgram && !f.general {
+		return &failure{cause: f.cause, clause: f.clause, probable: f.probable}
+	}
+	return f
 }
 
 func (h *history) describeLostCommit(in *Incident, line int) {
@@ -139,7 +145,7 @@ func knownErrors(h *history) (all []Incident) {
 			continue
 		}
 		i := p.Lines[at]
-		if f := failureOf(h.Text(i).Reason); f != nil && f.cause != Certificates {
+		if f := h.failureAt(i); f != nil && f.cause != Certificates {
 			in := Incident{Cause: f.cause, Probable: true, Member: p.Member, Begin: h.Time(i), weight: harmful, Explanation: f.explanation, LookAt: f.lookAt, Fix: f.fix}
 			in.Headline, in.Because = say.New("%v logged an error at %v: %s", p.Member, h.clock(in.Begin), in.hedged(f.clause)), []Reason{h.quote(i)}
 			all = append(all, in)
@@ -232,6 +238,11 @@ func (h *history) replace(in *Incident, id view.NodeID) bool {
 	if in.Probable || in.Begin != 0 && in.status != ongoing || h.twoHistoriesRun || filesAreElsewhere {
 		in.Fix = append(in.Fix, say.New("examine the copy with `raftviz open DIR` before you change anything"))
 		return false
+	}
+	if h.OtherProgram {
+		in.destructive = say.New("if the others have a quorum: remove %v, and add a member with a new ID and no files. In raftexample, these are the requests DELETE and POST, and a start with --join", id)
+		in.Fix = append(in.Fix, in.destructive)
+		return true
 	}
 	in.Fix = append(in.Fix, h.alternativeTo(id)...)
 	who := say.New("%v (ID %s)", id, hexID(id))

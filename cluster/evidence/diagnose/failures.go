@@ -21,6 +21,8 @@ type failure struct {
 	probable, replace bool
 	// ofEmptyDir is set if a member with its files does not get the error.
 	ofEmptyDir bool
+	// general is set if the explanation and the advice also hold for other programs than etcd.
+	general bool
 }
 
 // failures are the known failures. An error names the operation that failed, and then the reason. So reasons come first
@@ -29,32 +31,37 @@ var failures = []failure{
 	{
 		cause:       WrongSettings,
 		parts:       []string{"permission denied", "operation not permitted", "Access is denied", "without desired file permission"},
+		general:     true,
 		clause:      say.New("it has no permission to use a file or a port"),
 		explanation: say.New("the file in the error belongs to another user or has the wrong mode, or SELinux forbids the access. This does not damage the data"),
-		fix:         texts(say.New("give the files to the user that runs etcd, for example with `chown -R`. The data directory should have the mode 0700")),
+		fix:         texts(say.New("give the files to the user that runs the member, for example with `chown -R`. The data directory should have the mode 0700")),
 	}, {
 		cause:       WrongSettings,
 		parts:       []string{"read-only file system"},
+		general:     true,
 		clause:      say.New("its file system is read-only"),
 		explanation: say.New("the volume is mounted read-only, or the kernel has made it so after an error of the disk"),
 		lookAt:      texts(say.New("the options of the mount, and `dmesg`")),
 	}, {
 		cause:       Exited,
 		parts:       []string{"input/output error"},
+		general:     true,
 		clause:      say.New("its disk reported an error"),
 		explanation: say.New("the disk, the volume or the connection to it failed. The files can be intact"),
 		lookAt:      texts(say.New("the options of the mount, and `dmesg`")),
 	}, {
 		cause:       Exited,
 		parts:       []string{"out of memory", "cannot allocate memory", "too many open files"},
+		general:     true,
 		clause:      say.New("it has too little memory, or too few file descriptors"),
 		explanation: say.New("the host or the limits of the process are too small"),
 		lookAt:      texts(say.New("the limits of the service or the container")),
 	}, {
 		cause:       WrongSettings,
 		parts:       facts.FilesInUse,
+		general:     true,
 		clause:      say.New("another process holds the lock on its files"),
-		explanation: say.New("another etcd uses the same data directory, or a network file system has kept an old lock. This does not damage the data"),
+		explanation: say.New("another process uses the same data directory, or a network file system has kept an old lock. This does not damage the data"),
 		lookAt:      texts(say.New("which process has the files open: `lsof +D DIR`")),
 	}, {
 		cause:       WrongSettings,
@@ -66,9 +73,10 @@ var failures = []failure{
 	}, {
 		cause:       WrongSettings,
 		parts:       facts.PortInUse,
+		general:     true,
 		clause:      say.New("another process uses its port"),
-		explanation: say.New("often, an older process of etcd still runs"),
-		lookAt:      texts(say.New("other processes of etcd on this host. `ss -ltnp` shows which process listens at an address")),
+		explanation: say.New("often, an older process of the member still runs"),
+		lookAt:      texts(say.New("the other processes on this host. `ss -ltnp` shows which process listens at an address")),
 	}, {
 		cause:       WrongSettings,
 		parts:       []string{"expected IP in URL"},
@@ -89,7 +97,7 @@ var failures = []failure{
 	}, {
 		cause:       WrongSettings,
 		parts:       []string{"flag provided but not defined"},
-		clause:      say.New("this version of etcd does not have one of its flags"),
+		clause:      say.New("its version does not have one of its flags"),
 		explanation: say.New("new versions remove flags, above all those that begin with --experimental-"),
 		fix:         texts(say.New("remove or rename the flag in the error. `etcd --help` lists the flags")),
 	}, {
@@ -107,23 +115,18 @@ var failures = []failure{
 	}, {
 		cause:       NoSpace,
 		parts:       []string{"no space left on device", "disk quota exceeded", "not enough space on the disk"},
+		general:     true,
 		clause:      say.New("its disk is full"),
-		explanation: say.New("etcd ends when it cannot write to its disk"),
-		lookAt:      []*say.Text{say.New("the metric etcd_mvcc_db_total_size_in_bytes, and other files on the same disk")},
-		fix:         []*say.Text{say.New("free some space on the disk that has --data-dir, but do not delete files of etcd. Then start the member again")},
+		explanation: say.New("a member ends when it cannot write to its disk"),
+		lookAt:      []*say.Text{say.New("the size of its data directory, and other files on the same disk")},
+		fix:         []*say.Text{say.New("free some space on the disk that has its data directory, but do not delete files in that directory. Then start the member again")},
 	}, {
 		cause:       DataLost,
 		parts:       []string{"has already been bootstrapped"},
 		ofEmptyDir:  true,
-		clause:      say.New("its data directory is empty, but the cluster knows it already"),
+		clause:      noWALClause,
 		explanation: say.New("the member has run before, and does not find its files now: the directory was deleted, a container has no volume, or --data-dir is wrong"),
 		lookAt:      texts(say.New("whether --data-dir is right and its volume is mounted. A member that was just added needs --initial-cluster-state=existing")),
-		replace:     true,
-	}, {
-		cause:       DataLost,
-		parts:       []string{"state.commit"},
-		clause:      say.New("its log has lost entries that it had saved"),
-		explanation: say.New("the write-ahead log ends before an index that the member knew to be committed. This happens after a power loss, or if files were deleted or copied one by one"),
 		replace:     true,
 	}, {
 		cause:       InconsistentData,
@@ -136,7 +139,9 @@ var failures = []failure{
 		parts: []string{
 			"crc mismatch", "freepages", "invalid freelist", "page type", "Page expected to be", "invalid database", "file size too small", "checksum error",
 			"snapshot file doesn't exist", "wal: max entry size", "wal: file not found", "wal: snapshot not found", "wal: slice bounds",
+			"failed to read WAL (unexpected EOF",
 		},
+		general:     true,
 		clause:      say.New("its files are damaged"),
 		explanation: say.New("this happens if a host loses power, if a disk fails or is full, or if files are copied while the member runs"),
 		replace:     true,
@@ -205,6 +210,7 @@ var failures = []failure{
 		probable:    true,
 		replace:     true,
 		parts:       []string{"cannot be repaired", "wal: ", "walpb: ", "snap: ", "unexpected fault address", "fatal error: fault", "failed to recover v3 backend", "recovering backend from snapshot", "database file", "failed to restore mvcc", "proto: ", "already freed", "above high water mark"},
+		general:     true,
 		clause:      say.New("its files are damaged"),
 		explanation: say.New("this happens if a host loses power, if a disk fails or is full, or if files are copied while the member runs"),
 	},
@@ -228,6 +234,9 @@ func wrongVersion(too string) *failure {
 
 // failureOf returns the known failure that an error names, nil if there is none.
 func failureOf(reason string) *failure {
+	if f := wrongCommit(reason); f != nil {
+		return f
+	}
 	for i := range failures {
 		if slices.ContainsFunc(failures[i].parts, func(part string) bool { return strings.Contains(reason, part) }) {
 			return &failures[i]

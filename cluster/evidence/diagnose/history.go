@@ -82,7 +82,33 @@ func (h *history) episodes(lines []int, maxPause int64) [][]int {
 }
 
 // at returns the time of a line with milliseconds.
-func (h *history) at(line int) string { return h.millis(h.Time(line)) }
+func (h *history) at(line int) *say.Text { return orLater(h.CanBeLater(line), h.millis(h.Time(line))) }
+
+// clockOf returns the time at which an incident began.
+func (h *history) clockOf(in *Incident) *say.Text { return orLater(in.untimed, h.clock(in.Begin)) }
+
+func orLater(canBeLater bool, time string) *say.Text {
+	if canBeLater {
+		return say.New("%s or later", time)
+	}
+	return say.New("%s", time)
+}
+
+// forProgram chooses between a sentence about etcd's tools or flags, and one that holds for each program.
+func (h *history) forProgram(etcd, other *say.Text) *say.Text {
+	if h.OtherProgram {
+		return other
+	}
+	return etcd
+}
+
+// forEtcd returns advice about etcd's tools or flags, and nil for another program.
+func (h *history) forEtcd(advice ...*say.Text) []*say.Text {
+	if h.OtherProgram {
+		return nil
+	}
+	return advice
+}
 
 // source returns the places of lines.
 func (h *history) source(lines ...int) []view.Source {
@@ -149,8 +175,8 @@ func hedged(probable bool, clause *say.Text) *say.Text {
 // name sets the clause that names the cause, and makes a headline of it.
 func (h *history) name(in *Incident, clause *say.Text) {
 	in.clause = in.hedged(clause)
-	in.Headline = say.New("%s, at %v", in.clause, h.clock(in.Begin))
-	if in.End-in.Begin >= facts.Moment {
+	in.Headline = say.New("%s, at %v", in.clause, h.clockOf(in))
+	if in.End-in.Begin >= facts.Moment && !in.untimed {
 		in.Headline = say.New("%s, from %v to %v", in.clause, h.clock(in.Begin), h.clock(in.End))
 	}
 }

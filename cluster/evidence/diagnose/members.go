@@ -12,21 +12,27 @@ import (
 
 // membershipChanges finds the members that were added, promoted, moved or removed. The lines are certain evidence.
 func membershipChanges(h *history) (all []Incident) {
-	for _, i := range slices.Concat(h.Changes, h.Moves) {
-		l := &h.Lines[i]
-		in := Incident{Cause: MembershipChanged, Member: l.Peer, Begin: h.Time(i), End: h.Time(i), status: over}
-		in.Because = []Reason{{say.New("the log of %v says this", l.Member), h.source(i)}}
-		switch id, at := hexID(l.Peer), h.clock(in.Begin); l.What() {
+	moves := say.Each(h.Moves, func(i int) facts.Change {
+		return facts.Change{Kind: evidence.UpdatedMember, Member: h.Lines[i].Peer, Line: i}
+	})
+	for _, c := range slices.Concat(h.Changes, moves) {
+		i := c.Line
+		in := Incident{Cause: MembershipChanged, Member: c.Member, Begin: h.Time(i), End: h.Time(i), status: over}
+		in.Because = []Reason{{say.New("the log of %v says this", h.Lines[i].Member), h.source(i)}}
+		switch id, at := hexID(c.Member), h.clock(in.Begin); c.Kind {
 		case evidence.AddedMember:
-			in.Headline = say.New("%v (ID %s) was added at %v", l.Peer, id, at)
+			in.Headline = say.New("%v (ID %s) was added at %v", c.Member, id, at)
 		case evidence.UpdatedMember:
-			in.Headline = say.New("%v (ID %s) got the peer URL %s at %v", l.Peer, id, facts.Mask(h.Text(i).Addresses), at)
+			in.Headline = say.New("%v (ID %s) got the peer URL %s at %v", c.Member, id, facts.Mask(h.Text(i).Addresses), at)
 		case evidence.Promoted:
-			in.Headline = say.New("%v (ID %s) became a voter at %v", l.Peer, id, at)
+			in.Headline = say.New("%v (ID %s) became a voter at %v", c.Member, id, at)
 		default:
-			in.Headline = say.New("%v (ID %s) was removed at %v", l.Peer, id, at)
+			in.Headline = say.New("%v (ID %s) was removed at %v", c.Member, id, at)
 		}
 		if p := h.LifeOf(i); !p.Begun && in.Begin-p.From < facts.Moment {
+			if h.OtherProgram && c.Kind == evidence.AddedMember {
+				continue // each start adds the first members again, and no line ends the start
+			}
 			in.Probable, in.Explanation = true, say.New("the log begins here. A member that starts writes the same line for old changes")
 			in.Headline = in.hedged(in.Headline)
 		}
@@ -84,6 +90,9 @@ func missingMembers(h *history) (all []Incident) {
 // removedMembers finds the members that ran after their removal. It is certain if the member logged it. Each removed
 // member runs for a moment, so it is a fault only if it was started again, or if the others refused it for some time.
 func removedMembers(h *history) (all []Incident) {
+	if h.OtherProgram {
+		return nil // see restartsAfterRemoval
+	}
 	lines := slices.DeleteFunc(h.All(evidence.SelfRemoved, evidence.RemovedPeer), func(i int) bool {
 		return h.Is(i, evidence.RemovedPeer) && (h.LifeOf(i).History.Forced != facts.None || h.Lines[i].Peer == 0)
 	})
@@ -126,6 +135,41 @@ func (h *history) startedAsRemoved(p *facts.Life) bool {
 	return p.Begun && p.Removed != facts.None && p.Published == facts.None && h.Time(p.Removed)-p.From < firstAnswer
 }
 
+// restartsAfterRemoval finds the removed members of another program than etcd that were started again. Such a program
+// keeps no list of removed members, so it does not refuse their messages. It is certain: the lines show both.
+func restartsAfterRemoval(h *history) (all []Incident) {
+	for _, p := range h.Lives {
+		id, removal := p.Member, h.removal(p.History, p.Member)
+		if !h.OtherProgram || !p.Begun || removal == facts.None || !h.startedAfter(p, removal) {
+			continue
+		}
+		in := Incident{
+			Cause: RemovedMember, Member: id, Begin: p.From, weight: harmful, deposes: h.everyone(), affected: h.everyone(),
+			Headline:    say.New("%v was removed from the cluster, and cannot run with its old data", id),
+			Explanation: say.New("it ends when it applies its removal again. If it has not saved that this entry is committed, it starts elections instead. Without PreVote, these make the leader step down"),
+			Because: []Reason{
+				{say.New("the log of %v has the removal of %v", h.Lines[removal].Member, id), h.source(removal)},
+				{say.New("a new process of %v started at %v", id, h.at(p.Lines[0])), h.source(p.Lines[0])},
+			},
+			Fix: texts(say.New("stop it. To use its host again, add a member with a new ID")),
+		}
+		if p.Ending() != facts.None {
+			in.span = facts.Span{From: p.From, To: p.To}
+		}
+		all = append(all, in)
+	}
+	return all
+}
+
+// startedAfter reports whether a process started after the removal of its member: the line is older, or the process
+// wrote it for an old entry.
+func (h *history) startedAfter(p *facts.Life, removal int) bool {
+	if h.LifeOf(removal) == p {
+		return h.Replays(removal)
+	}
+	return removal < p.Lines[0]
+}
+
 // mixedClusters finds members of different clusters that talk to each other. A refused cluster ID is certain evidence.
 // A member is blamed only if it is alone in its cluster, and several members are in the other one.
 func mixedClusters(h *history) (all []Incident) {
@@ -141,6 +185,9 @@ func mixedClusters(h *history) (all []Incident) {
 		}
 		in.Fix = texts(say.New("stop the member that does not belong to the cluster"), say.New("to use its host again, add a new member with `etcdctl member add`, and give it a new --data-dir"))
 		in.LookAt = texts(say.New("the cluster_id of each member in `etcdctl endpoint status -w json`. Usually the member that differs from most others is the wrong one"))
+		if h.OtherProgram {
+			in.Explanation, in.LookAt, in.Fix = nil, nil, in.Fix[:1]
+		}
 		inMain := func(want bool) []view.NodeID {
 			return h.sorted(func(id view.NodeID) bool {
 				p := h.LifeAt(id, in.End)

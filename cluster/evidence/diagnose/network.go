@@ -56,8 +56,8 @@ func (h *history) describeCut(gaps []gap) Incident {
 	} else {
 		in.End, in.span.To = 0, in.span.To+aftermath
 	}
-	in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)),
-		say.New("their peer URLs in `etcdctl member list`, and their peer certificates. A wrong one looks the same"))
+	in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)))
+	in.LookAt = append(in.LookAt, h.forEtcd(say.New("their peer URLs in `etcdctl member list`, and their peer certificates. A wrong one looks the same"))...)
 	h.name(&in, clause)
 	return in
 }
@@ -259,7 +259,7 @@ func unreachable(h *history) (all []Incident) {
 			continue
 		}
 		in := Incident{
-			Cause: Unreachable, Member: o.Peer, Begin: o.From, span: o.Span, weight: warning,
+			Cause: Unreachable, Member: o.Peer, Begin: o.From, span: o.Span, weight: warning, untimed: h.CanBeLater(o.Line),
 			Explanation: say.New("its process stood still, its host was off, or the network was cut"),
 			Because:     []Reason{h.broke(o.Line)},
 			LookAt:      texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer)),

@@ -38,7 +38,7 @@ func endedProcesses(h *history) (all []Incident) {
 			in.span.From = min(in.span.From, p.To)
 			h.addRestart(&in, d)
 		}
-		h.describeEnd(&in, sudden)
+		h.describeEnd(&in, h.EndOf(d), sudden)
 		all = append(all, in)
 	}
 	return all
@@ -68,6 +68,9 @@ func (h *history) howEnded(d *facts.Down) Incident {
 	switch p, w := d.Life, witness(d); {
 	case p != nil && p.Stop != facts.None:
 		return Incident{Cause: Stopped, Because: []Reason{{say.New("%v was asked to stop at %v", d.Member, h.at(p.Stop)), h.source(p.Stop)}}}
+	case p != nil && h.Is(p.End, evidence.Ended):
+		ended := Reason{say.New("its supervisor says that the process of %v ended at %v", d.Member, h.at(p.End)), h.source(p.End)}
+		return Incident{Cause: Killed, Probable: true, confirmed: true, Because: []Reason{ended}}
 	case p != nil && p.End != facts.None:
 		if status := h.Text(p.End).Reason; strings.HasPrefix(status, "9") || strings.HasPrefix(status, "137") { // SIGKILL
 			return Incident{Cause: Killed, Because: []Reason{h.quote(p.End)}}
@@ -131,16 +134,22 @@ func (h *history) addRestart(in *Incident, d *facts.Down) {
 	}
 }
 
-func (h *history) describeEnd(in *Incident, sudden bool) {
-	id := in.Member
+// describeEnd adds the sentences about a process that ended within a time.
+func (h *history) describeEnd(in *Incident, ended facts.Span, sudden bool) {
+	id, when := in.Member, say.New("at %v", h.clock(in.Begin))
+	if in.Cause != Restarted && ended.Length() > facts.Moment {
+		in.Begin, in.untimed, when = ended.From, true, h.within(ended)
+	}
 	in.LookAt = texts(say.New("who stopped %v, if this was not planned", id))
 	if sudden {
 		in.weight = warning
-		in.Explanation = say.New("no line says why the process ended. Usually it was killed, the system ran out of memory, or the host failed")
-		in.LookAt = texts(say.New("the system log of %v's host at %v: out of memory, restarts, a failed health check", id, h.clock(in.Begin)))
+		in.Explanation = h.forProgram(
+			say.New("no line says why the process ended. Usually it was killed, the system ran out of memory, or the host failed"),
+			say.New("no line says why the process ended. It can have been killed, or stopped with ctrl-c, which raftexample does not log"))
+		in.LookAt = texts(say.New("the system log of %v's host %s: out of memory, restarts, a failed health check", id, when))
 	}
 	if !h.Member(id).HasLog {
-		in.LookAt = append(in.LookAt, say.New("the log of %v at %v; open it together with the others", id, h.clock(in.Begin)))
+		in.LookAt = append(in.LookAt, say.New("the log of %v %s; open it together with the others", id, when))
 	}
 	if sudden && in.End == 0 {
 		in.weight, in.Fix = harmful, texts(say.New("start %v, if it does not run yet", id))
@@ -148,7 +157,15 @@ func (h *history) describeEnd(in *Incident, sudden bool) {
 	in.clause = in.hedged(map[Cause]*say.Text{
 		Stopped: say.New("%v was stopped", id), Killed: say.New("%v's process ended suddenly", id), Restarted: say.New("%v was restarted", id),
 	}[in.Cause])
-	in.Headline = say.New("%s, at %v", in.clause, h.clock(in.Begin))
+	in.Headline = say.New("%s, %s", in.clause, when)
+}
+
+// within returns the limits of an unknown time.
+func (h *history) within(s facts.Span) *say.Text {
+	if s.To == facts.Forever {
+		return say.New("at %v", orLater(true, h.clock(s.From)))
+	}
+	return say.New("between %v and %v", h.clock(s.From), h.clock(s.To))
 }
 
 // stalls finds the processes that stood still. This is concluded from silence, so it is probable.

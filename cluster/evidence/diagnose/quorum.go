@@ -191,7 +191,7 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 		in.Headline = in.hedged(say.New("%s: the members that ran did not elect a leader", what))
 	}
 	if in.status == over && in.involved != nil {
-		in.LookAt = texts(say.New("why %s did not take part: the logs of etcd and of the host", say.Join(in.involved, ", ")))
+		in.LookAt = texts(say.New("why %s did not take part: the logs of the members and of the hosts", say.Join(in.involved, ", ")))
 	} else if in.involved != nil {
 		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", say.Join(in.involved, " or ")))
 	}
@@ -232,7 +232,7 @@ func (h *history) blameSilent(in *Incident, breaks []*facts.Break) {
 		in.involved, in.Member = append(in.involved, b.Peer), cmp.Or(in.Member, b.Peer)
 		in.Because = append(in.Because, h.broke(b.Line))
 	}
-	in.LookAt = texts(say.New("why %s did not take part: the logs of etcd and of the host", say.Join(in.involved, ", ")))
+	in.LookAt = texts(say.New("why %s did not take part: the logs of the members and of the hosts", say.Join(in.involved, ", ")))
 }
 
 // unpublished finds the members that could not finish their start, which needs a write. A lost quorum is probable.

@@ -74,7 +74,7 @@ func forcedClusters(h *history) (all []Incident) {
 		l, p := &h.Lines[history.Forced], h.LifeOf(history.Forced)
 		in := Incident{
 			Cause: ForcedNewCluster, Member: l.Member, Begin: p.From, End: p.From, weight: harmful, status: over, span: facts.Span{From: p.From, To: facts.Forever},
-			Explanation: say.New("it removed all other members, and dropped its entries after index %d. They can have been acknowledged writes", l.Index),
+			Explanation: h.explainForced(p),
 			Because:     []Reason{{say.New("the log of %v says this", l.Member), h.source(history.Forced)}},
 			Fix:         texts(say.New("remove this flag before the next start")),
 		}

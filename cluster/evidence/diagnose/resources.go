@@ -13,7 +13,7 @@ import (
 // incident is over if the log goes on for some time without such lines.
 func (h *history) measured(cause Cause, lines []int) (in Incident, worst int) {
 	first, end := lines[0], last(lines)
-	in = Incident{Cause: cause, Member: h.Lines[first].Member, Begin: h.Time(first), End: h.Time(end), weight: warning}
+	in = Incident{Cause: cause, Member: h.Lines[first].Member, Begin: h.Time(first), End: h.Time(end), weight: warning, untimed: h.CanBeLater(first)}
 	in.span = facts.Span{From: in.Begin - h.Lines[first].Took, To: h.Latest(end)}
 	if h.LifeAt(in.Member, facts.Forever).To > in.End+longQuiet {
 		in.status = over
@@ -40,7 +40,8 @@ func slowDisks(h *history) (all []Incident) {
 		if len(lines) > 1 {
 			in.Because = append(in.Because, Reason{say.New("number of slow writes in the log of %v: %d", id, len(lines)), h.source(lines[0], last(lines))})
 		}
-		in.LookAt = texts(say.New("disk latency of %v's host; etcd_disk_wal_fsync_duration_seconds should stay below 10 ms at the 99th percentile", id), say.New("other programs that write to the same disk"))
+		in.LookAt = h.forEtcd(say.New("disk latency of %v's host; etcd_disk_wal_fsync_duration_seconds should stay below 10 ms at the 99th percentile", id))
+		in.LookAt = append(in.LookAt, say.New("other programs that write to the same disk"))
 		h.name(&in, say.New("%v's disk was slow", id))
 		all = append(all, in)
 	}

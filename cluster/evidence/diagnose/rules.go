@@ -50,6 +50,7 @@ var rules = []rule{
 	{find: knownErrors},
 	{find: slowStarts, explains: absence &^ lostLeader},
 	{find: removedMembers, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages | handover},
+	{find: restartsAfterRemoval, needs: facts.Configs, explains: absence},
 	{find: membershipChanges, needs: facts.Configs | facts.Barriers, explains: lostLeader | unanswered},
 	{find: endedProcesses, needs: facts.Configs | facts.Downs, explains: absence | handover},
 	{find: mixedClusters, explains: leaderless | unanswered | lostMessages},
@@ -74,6 +75,7 @@ var rules = []rule{
 	{find: searches, needs: facts.Leaders | facts.Breaks, is: leaderless, explains: delays},
 	{find: unpublished, needs: facts.Leaders, is: leaderless},
 	{find: unreachable, needs: facts.Breaks | facts.Stalls, is: unanswered},
+	{find: stuckFollowers},
 	{find: slowRequests, is: delays, explains: slowRead},
 	{find: slowReads, is: delays | slowRead},
 	{find: clocks, is: delays},
@@ -177,7 +179,7 @@ func (in *Incident) absorb(other *Incident, is symptom) {
 		if in.weight == warning {
 			in.weight = harmful
 		}
-		if in.clause != nil {
+		if in.clause != nil && !other.untimed {
 			in.Headline = say.New("%s: %s", other.Because[0].Text, in.clause)
 			in.Because = append(in.Because, other.Because[1:]...)
 			return

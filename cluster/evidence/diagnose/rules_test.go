@@ -70,6 +70,8 @@ const (
 		a1 5 connects b1
 		a1 7 failed to reach the peer URL | level=warn | remote-member-id=b1 | error=Get http://b:1/version: connection refused
 	`
+	removedC1    = "a1 5 a1 switched to configuration voters=(161 177 193)\n a1 9 a1 switched to configuration voters=(161 177)\n"
+	restartsRaft = " newRaft c1 [peers: [], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]\n"
 	fromSnapshot = " newRaft $0 [peers: [a1,b1], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"
 	forced       = "c1 5 starting an etcd server\n c1 5 forcing restart member | cluster-id=cc\n c1 6 leads 3\n"
 	lateBeat     = " leader failed to send out heartbeat on time | level=warn | exceeded-duration="
@@ -124,6 +126,8 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{led + "a1 5 removed member | removed-remote-peer-id=c1\n c1 5 data-dir used by this member must be removed", ""},
 	},
 	"membershipChanges": {
+		{"a1 0 starting an etcd server\n a1 1 campaigns 2\n a1 2 added member | added-peer-id=d1", ""},
+
 		{led + "a1 5 added member | added-peer-id=d1", "membership-changed d1"},
 		{"a1 5 added member | added-peer-id=d1", "membership-changed? d1"},
 	},
@@ -208,6 +212,18 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{"a1 5 probes b1 no route to host", "unreachable b1"},
 		{repeat("a1 # lost the TCP streaming connection with peer b1 (stream Message writer) | level=warn\n", "5", "9"), "unreachable? b1"},
 		{"a1 5 dropped internal Raft message since sending buffer is full | remote-peer-id=b1 | remote-peer-active=false", "unreachable b1"},
+	},
+	"stuckFollowers": {
+		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index 3\n", "1", "2.5", "4"), "rejected-entries c1"},
+		{repeat("a1 # a1 received MsgAppResp(MsgApp was rejected, lastindex: 3) from c1 for index 3\n", "1", "2.5", "4"), "rejected-entries c1"},
+		{repeat("a1 # a1 received msgApp rejection(lastindex: 3) from c1 for index 3\n", "1", "2.5", "4"), "rejected-entries c1"},
+		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index 3\n", "1", "2.5"), ""},
+		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index #\n", "5", "7", "9"), ""},
+	},
+	"restartsAfterRemoval": {
+		{removedC1 + "c1 30" + restartsRaft, "removed-member c1"},
+		{"c1 0" + restartsRaft + removedC1, ""},
+		{led + "a1 9 removed member | removed-remote-peer-id=c1\n c1 30 starts", ""},
 	},
 	"slowRequests": {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "1.2s", ""}},
 	"slowReads":    {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},

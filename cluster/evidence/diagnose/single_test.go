@@ -90,7 +90,7 @@ func TestPiecesOfLogs(t *testing.T) {
 			stamp + "1.200000 C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired",
 		}, DamagedFiles, false, "delta ended at 16:37:01: its files are damaged"},
 		{[]string{"panic: freepages: failed to get all reachable pages (page 9: out of bounds: 5)", "", "goroutine 9 [running]:"}, DamagedFiles, false, "alpha ended"},
-		{[]string{json + "fatal" + ts + `1Z","msg":"discovery failed","error":"member a1b2c3d4e5f60718 has already been bootstrapped"}`}, DataLost, false, "its data directory is empty"},
+		{[]string{json + "fatal" + ts + `1Z","msg":"discovery failed","error":"member a1b2c3d4e5f60718 has already been bootstrapped"}`}, DataLost, false, "it found no WAL"},
 		{[]string{json + "fatal" + ts + `1Z","msg":"discovery failed","error":"error validating peerURLs {}: member count is unequal"}`}, WrongSettings, false, "its flags do not match"},
 		{[]string{stamp + "1.200000 C | etcdserver: create wal error: no space left on device"}, NoSpace, false, "its disk is full"},
 		{[]string{`Dec 17 16:37:01 host-1 etcd: rejected connection from "10.0.0.7:40124" (error "remote error: tls: bad certificate", ServerName "")`}, Certificates, false, "does not accept the certificate"},

@@ -12,10 +12,16 @@ type storyCase struct{ story, findings, has, lacks string }
 func checkStories(t *testing.T, cases map[string]storyCase) {
 	t.Helper()
 	for name, c := range cases {
-		r := Of(sketch(t, c.story))
-		if text := flat(r); findings(r) != c.findings || !strings.Contains(text, c.has) || c.lacks != "" && strings.Contains(text, c.lacks) {
-			t.Errorf("%s: got %q, want %q with %q and without %q:\n%s", name, findings(r), c.findings, c.has, c.lacks, r)
-		}
+		c.check(t, name, Of(sketch(t, c.story)))
+	}
+}
+
+func (c storyCase) check(t *testing.T, name string, r *Report) {
+	t.Helper()
+	text := flat(r)
+	hasLacked := c.lacks != "" && strings.Contains(text, c.lacks)
+	if findings(r) != c.findings || !strings.Contains(text, c.has) || hasLacked {
+		t.Errorf("%s: got %q, want %q with %q and without %q:\n%s", name, findings(r), c.findings, c.has, c.lacks, r)
 	}
 }
 

@@ -23,11 +23,13 @@ const (
 // state is the state of the cluster at the end of the logs.
 type state struct {
 	calendar
-	time    int64
-	members []memberState
-	leader  view.NodeID
-	term    uint64
-	quorum  string
+	time int64
+	// endsLater is set if lines without a time follow the last one with a time.
+	endsLater bool
+	members   []memberState
+	leader    view.NodeID
+	term      uint64
+	quorum    string
 	// probable is about the leader and the quorum.
 	probable bool
 	// leaderless has the members that say that they know no leader.
@@ -71,6 +73,7 @@ func (h *history) stateAtEnd() state {
 	if len(h.Lines) == 0 {
 		return s
 	}
+	s.endsLater = slices.ContainsFunc(h.Lives, func(p *facts.Life) bool { return h.Latest(p.Last()) == facts.Forever })
 	config, outages := h.main.Config(facts.Forever), map[view.NodeID]*facts.Outage{}
 	for _, o := range h.Outages {
 		outages[o.Peer] = o
@@ -220,7 +223,7 @@ func (h *history) pollOf(members []memberState) poll {
 		}
 		leader, line := h.LeaderOf(p, facts.Forever)
 		wouldShowChange := p.Verbose || h.Is(line, evidence.NoLeader) && p.To-h.Time(line) < h.ElectionTime()
-		if line == facts.None || !wouldShowChange {
+		if line == facts.None || !wouldShowChange || leader == 0 && h.endsBeforeElection(p, line) {
 			continue
 		}
 		o.follows[m.id] = leader
@@ -232,6 +235,16 @@ func (h *history) pollOf(members []memberState) poll {
 		o.leader, o.term = 0, 0
 	}
 	return o
+}
+
+// endsBeforeElection reports whether the log of a process ends too early to show whether it found the newest leader.
+// line is the last one in which it knew no leader.
+func (h *history) endsBeforeElection(p *facts.Life, line int) bool {
+	if len(h.Leaders) == 0 {
+		return false
+	}
+	newest := last(h.Leaders)
+	return newest.Term >= h.Lines[line].Term && p.To-h.Time(newest.Line) < h.Timeout
 }
 
 // mayFollow reports whether nothing says that a member is down or knows no leader.
@@ -283,7 +296,7 @@ func (r *Report) State() (lines []*say.Text) {
 	if s.quorum == unknown && s.leaderless != nil {
 		cluster = say.New("no leader is known to %s; the logs do not show whether the others have one", say.Join(s.leaderless, ", "))
 	}
-	lines = texts(say.New("at the end of the logs (%v UTC): %s", s.clock(s.time), hedged(s.probable, cluster)))
+	lines = texts(say.New("at the end of the logs (%v): %s", orLater(s.endsLater, s.clock(s.time)+" UTC"), hedged(s.probable, cluster)))
 	var groups []*say.Text
 	for _, group := range []struct {
 		state string

@@ -50,6 +50,7 @@ func (r *Report) Folded() *Report {
 	folded, at := *r, map[key]int{}
 	folded.Incidents = nil
 	var times [][]string
+	untimed := map[int]bool{}
 	for _, in := range r.Incidents {
 		k := key{in.Cause, in.Probable, in.weight, in.status, fmt.Sprint(in.blamed()), cmp.Or(in.Explanation, in.Headline).Format}
 		if in.Begin == 0 || in.recorded {
@@ -61,13 +62,16 @@ func (r *Report) Folded() *Report {
 			at[k], folded.Incidents, times = len(times), append(folded.Incidents, in), append(times, nil)
 		}
 		times[at[k]] = append(times[at[k]], r.state.clock(in.Begin))
+		untimed[at[k]] = untimed[at[k]] || in.untimed
 	}
 	for i, list := range times {
 		n := len(list)
 		if list = slices.Compact(list); len(list) > maxTimes {
 			list = append(list[:maxTimes-1], "…", list[len(list)-1])
 		}
-		if n > 1 {
+		if n > 1 && untimed[i] {
+			folded.Incidents[i].repeats = say.New("%d times, at or after %s; --json lists them", n, strings.Join(list, ", "))
+		} else if n > 1 {
 			folded.Incidents[i].repeats = say.New("%d times, at %s; --json lists them", n, strings.Join(list, ", "))
 		}
 	}

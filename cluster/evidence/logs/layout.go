@@ -65,6 +65,7 @@ func (s *scanner) sample(start []byte) {
 			}
 		}
 	}
+	s.supervisor = supervisorClock{}                   // the lines are read again from the beginning
 	if len(s.hosts) > 9 && len(s.hosts)*10 > begun*9 { // a column has an ID for each line
 		s.byHost = false
 	}

@@ -41,7 +41,7 @@ func (p *parser) splitLogfmt(e *parsedLine, line, start []byte, depth int) bool 
 		e.prefix, e.text, e.json = inner[:m-n], inner[m-n:], p.fields(rest[length:])
 		e.setLevel(line[level+len("level="):])
 	}
-	e.logged = true
+	e.logged, e.ofOtherProgram = true, index(rest[length:], " module=raft") >= 0
 	return true
 }
 
@@ -132,7 +132,7 @@ func (e *parsedLine) splitFabric(line, start []byte) bool {
 	if m == nil || m[1] == nil && m[2] == nil {
 		return false
 	}
-	e.prefix, e.text = line[:arrow], line[at+len(m[0]):]
+	e.prefix, e.text, e.ofOtherProgram = line[:arrow], line[at+len(m[0]):], true
 	if e.setLevel(m[1]); m[2] != nil {
 		e.setLevel(m[2])
 	}

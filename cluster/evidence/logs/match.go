@@ -43,6 +43,9 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 		text(l).DataDir = string(b)
 		return !bytes.HasSuffix(b, []byte(ellipsis))
 	},
+	"waldir": func(l *evidence.Line, b []byte) bool { text(l).WALDir = string(b); return true },
+	// decimal is the ID of the member as a decimal number.
+	"decimal": func(l *evidence.Line, b []byte) bool { return setNumber((*uint64)(&l.Member), b) },
 	"files":   func(l *evidence.Line, b []byte) bool { text(l).Initialized = string(b) == "true"; return true },
 	"cluster": func(l *evidence.Line, b []byte) bool { return setHex(&text(l).Cluster, b) },
 	"other":   func(l *evidence.Line, b []byte) bool { return setHex(&text(l).OtherCluster, b) },
@@ -266,10 +269,14 @@ type jsonField struct {
 	required bool
 }
 
-// patterns has the patterns by the first word of their text. Most messages of raft begin with the member's ID. For
-// them, it is the word after the ID.
-var patterns = func() map[string][]pattern {
-	all := map[string][]pattern{}
+// patterns has patterns by the first word of their text. Most messages of raft begin with the member's ID. For them,
+// it is the word after the ID.
+type patterns map[string][]pattern
+
+var etcdPatterns, examplePatterns, laterExamplePatterns = compile(messages), compile(exampleMessages), compile(laterExampleMessages)
+
+func compile(messages []message) patterns {
+	all := patterns{}
 	name := regexp.MustCompile(`{[a-z_]+}`)
 	for _, m := range messages {
 		constants := name.Split(m.text, -1)
@@ -286,7 +293,7 @@ var patterns = func() map[string][]pattern {
 		all[word] = append(all[word], p)
 	}
 	return all
-}()
+}
 
 // firstWord returns the first word of a text, which has only letters: "logterm" for "[logterm: 1, index: 3]".
 func firstWord(text []byte) []byte {
@@ -303,13 +310,13 @@ func firstWord(text []byte) []byte {
 }
 
 // match finds the pattern of a line, and sets l. It returns false if there is none.
-func match(e *parsedLine, l *evidence.Line) bool {
+func (all patterns) match(e *parsedLine, l *evidence.Line) bool {
 	if i := bytes.IndexByte(e.text, ' '); 0 < i && i <= 16 {
-		if _, ok := parseHex(e.text[:i]); ok && matchAny(patterns[string(firstWord(e.text[i:]))], e, l) {
+		if _, ok := parseHex(e.text[:i]); ok && matchAny(all[string(firstWord(e.text[i:]))], e, l) {
 			return true
 		}
 	}
-	return matchAny(patterns[string(firstWord(e.text))], e, l)
+	return matchAny(all[string(firstWord(e.text))], e, l)
 }
 
 func matchAny(candidates []pattern, e *parsedLine, l *evidence.Line) bool {

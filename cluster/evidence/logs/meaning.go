@@ -14,13 +14,17 @@ const maxReasonBytes = 1000
 // understand sets l from the message of a line, and reports whether the line is kept. It keeps the messages of the
 // table, and all other errors.
 func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
-	known := match(e, l)
+	known := r.match(e, l)
 	switch {
 	case e.fatal && (!known || l.Kind != evidence.CommitLost):
 		*l = evidence.Line{Kind: evidence.Panicked}
 	case known:
 	case isError(e):
 		*l = evidence.Line{Detail: evidence.UnknownError, Index: shape(e.text)}
+	case len(r.log.Lines) == 0 && e.ofRaft():
+		*l = evidence.Line{Detail: evidence.OtherRaftLine, Untimed: e.untimed}
+		id, _, _ := bytes.Cut(e.text, []byte(" "))
+		return setID(&l.Member, id)
 	default:
 		return false
 	}
@@ -56,6 +60,23 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 		r.temporary = false
 	}
 	return l.What() != evidence.NoKind && !r.temporary
+}
+
+// match sets l from the tables of messages, and notes whether the line is from another program than etcd. It returns
+// false for an unknown message.
+func (r *reader) match(e *parsedLine, l *evidence.Line) bool {
+	f := r.log.File
+	switch {
+	case etcdPatterns.match(e, l):
+		f.OtherProgram = f.OtherProgram || e.ofOtherProgram
+	case e.logged:
+		return false
+	case examplePatterns.match(e, l):
+		f.OtherProgram, r.ofExample = true, true
+	default:
+		return r.ofExample && laterExamplePatterns.match(e, l)
+	}
+	return true
 }
 
 // errorWords are parts of errors. In the journal, the lines of etcd 3.4 and older have no level.

@@ -53,6 +53,8 @@ var messages = []message{
 	{evidence.RestoredSnapshot, "{member} [commit: {_}, lastindex: {_}, lastterm: {_}] restored snapshot [index: {index}, term: {logterm}]", ""},
 	{evidence.CommitLost, "tocommit({index}) is out of range [lastIndex({count})]", ""},
 	{evidence.ReplacedEntries, "found conflict at index {index} [existing term: {logterm}, conflicting term: {term}]", ""},
+	{evidence.RejectedEntries, "{member} received MsgAppResp({_}) from {peer} for index {index}", ""},
+	{evidence.RejectedEntries, "{member} received msgApp rejection({_}) from {peer} for index {index}", ""},
 	{evidence.CannotCampaign, "{member} is unpromotable and can not campaign", ""},
 	{evidence.CannotCampaign, "{member} cannot campaign at term {term} since there are still", ""},
 	{evidence.MissedTick, "{member} A tick missed to fire. Node blocks too long!", ""},
@@ -112,7 +114,7 @@ var messages = []message{
 	{evidence.DroppedMessage, "dropped internal raft message from {peer} since", ""},
 
 	// Processes and members: embed/etcd.go, etcdserver and pkg/osutil.
-	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised advertise-client-urls=clients quota-backend-bytes=count data-dir=dir member-initialized=files"},
+	{evidence.Starting, "starting an etcd server", "name=name etcd-version=version initial-cluster=addresses election-timeout=took initial-cluster-token=token pre-vote=prevote initial-advertise-peer-urls=advertised advertise-client-urls=clients quota-backend-bytes=count data-dir=dir wal-dir-dedicated=waldir member-initialized=files"},
 	{evidence.Advertises, "initial advertise peer URLs = {advertised}", ""},
 	{evidence.Starting, "etcd Version: {version}", ""},
 	{evidence.StartedMember, "starting local member", "cluster-id=cluster"},
@@ -121,6 +123,8 @@ var messages = []message{
 	{evidence.Restarted, "restarting member {member} in cluster {cluster} at commit index {index}", ""},
 	{evidence.ForcedNew, "forcing restart member", "cluster-id=cluster commit-index=index"},
 	{evidence.ForcedNew, "forcing restart of member {member} in cluster {cluster} at commit index {index}", ""},
+	{evidence.Discarded, "discarding uncommitted WAL entries", "number-of-discarded-entries=count"},
+	{evidence.Discarded, "discarding {count} uncommitted WAL entries", ""},
 	{evidence.Stopping, "closing etcd server", "name=name"},
 	{evidence.Stopped, "closed etcd server", "name=name"},
 	{evidence.ServerStops, "skipped leadership transfer", ""},
@@ -140,6 +144,7 @@ var messages = []message{
 	{evidence.RemovedMember, "removed member", "removed-remote-peer-id=peer cluster-id=cluster"},
 	{evidence.Named, "name = {name}", ""},
 	{evidence.Named, "data dir = {dir}", ""},
+	{evidence.Named, "dedicated WAL dir = {waldir}", ""},
 	{evidence.Named, "initial cluster = {addresses}", ""},
 	{evidence.Named, "published {Name:{name} ClientURLs:{clients}} to cluster {cluster}", ""},
 	{evidence.Named, "published local member to cluster through raft", "local-member-attributes=attributes cluster-id=cluster"},
@@ -213,4 +218,20 @@ var messages = []message{
 	{evidence.NoKind, "check file permission", ""},
 	{evidence.NoKind, "failed to lock file", ""}, // an old segment of the WAL is still needed, so it is not deleted
 	{evidence.NoKind, "forgot to set Type=notify in systemd service file?", ""},
+}
+
+// exampleMessages are the messages of raftexample and of goreman. raftexample writes them without a level, also those
+// with which it ends.
+var exampleMessages = []message{
+	{evidence.Launched, "replaying WAL of member {decimal}", ""},
+	{evidence.SelfRemoved, "I've been removed from the cluster! Shutting down.", ""},
+	{evidence.Panicked, "raftexample: ", ""},
+	{evidence.Panicked, "first index of committed entry[{_}] should <= progress.appliedIndex", ""},
+	{evidence.Panicked, "snapshot index [{_}] should > progress.appliedIndex", ""},
+}
+
+// laterExampleMessages count only after one of exampleMessages, because other programs write such lines too.
+var laterExampleMessages = []message{
+	{evidence.Panicked, "listen tcp", ""}, // the port for clients
+	{evidence.Ended, "Terminating ", ""},
 }

@@ -248,6 +248,9 @@ func connectionLimits(members map[view.NodeID][]evidence.Line, messages []clockL
 			case evidence.StartedMember, evidence.Restarted:
 				started = l.Kind == evidence.StartedMember
 			case evidence.StreamEstablished:
+				if l.Untimed {
+					continue
+				}
 				opened[link], isNew[link] = facts.Span{From: cmp.Or(opened[link].From, l.Time), To: l.Time}, isNew[link] || started
 			}
 		}

@@ -106,6 +106,8 @@ type reader struct {
 	panicked int
 	// temporary is set while the lines come from an etcd that is no member: see understand.
 	temporary bool
+	// ofExample is set after a line of raftexample.
+	ofExample bool
 	// repeats has the index of the last line for each key. The next line with this key can be merged into it.
 	repeats map[repeat]int
 	// texts has the texts of earlier lines, so that equal texts share their memory.

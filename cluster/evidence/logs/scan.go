@@ -116,10 +116,27 @@ func (s *scanner) scan(path string) (all []*Log, err error) {
 	}
 	for _, w := range s.writers {
 		if !w.isEmpty() {
-			all = append(all, s.finish(w, damage))
+			all = append(all, s.finish(w))
 		}
 	}
+	s.addProblems(all[0], damage)
 	return all, nil
+}
+
+// addProblems adds the problems of the whole file to one of its logs.
+func (s *scanner) addProblems(log *Log, damage error) {
+	add := func(offset int64, text *say.Text) {
+		log.Problems = append(log.Problems, evidence.Problem{File: log.File.Path, Offset: offset, Text: text})
+	}
+	if slices.ContainsFunc(s.writers, (*writer).hasCutLines) {
+		add(0, say.New("Long lines are cut off, so details are missing. Save the log to a file instead of copying it from a terminal."))
+	}
+	if s.badTime != "" && slices.ContainsFunc(s.writers, (*writer).isMostlyUntimed) {
+		add(0, say.New("The time %q is ambiguous or has an unknown form, so raftviz ignores it. Export times as in 2026-12-17T16:37:01Z.", s.badTime))
+	}
+	if damage != io.EOF {
+		add(s.bytes, say.New("The rest of the file cannot be read: %v.", damage))
+	}
 }
 
 // read reads the file up to the first error, which is io.EOF for a whole file.
@@ -280,7 +297,7 @@ func (s *scanner) isForeign(e *parsedLine) bool {
 	name := e.process[:bytes.LastIndexAny(e.process, "[:")]
 	ours, seen := s.programs[string(name)]
 	if !ours {
-		ours = e.ofEtcd || !seen && hostProgram.Match(name) || match(e, &s.tried) && s.tried.Kind != evidence.Panicked
+		ours = e.ofEtcd || !seen && hostProgram.Match(name) || etcdPatterns.match(e, &s.tried) && s.tried.Kind != evidence.Panicked || examplePatterns.match(e, &s.tried)
 		if (ours || !seen) && len(s.programs) < maxHosts {
 			s.programs[string(name)] = ours
 		}
@@ -317,6 +334,11 @@ func (s *scanner) beginSection(next section) {
 
 func (w *writer) isEmpty() bool { return len(w.inside.log.Lines)+len(w.outside.log.Lines) == 0 }
 
+// hasCutLines allows one cut line, because the last line of a running member can be incomplete.
+func (w *writer) hasCutLines() bool { return !w.isEmpty() && w.cut > 1 }
+
+func (w *writer) isMostlyUntimed() bool { return !w.isEmpty() && w.untimed*2 > w.inside.log.File.Lines }
+
 func newReader(path string, maxLines int) *reader {
 	r := &reader{log: &Log{File: &evidence.File{Path: path}, Names: view.Names{}}, maxLines: maxLines, sourceIDs: map[string]int32{}}
 	r.resetMerging()
@@ -324,7 +346,7 @@ func newReader(path string, maxLines int) *reader {
 }
 
 // finish completes the log of a writer.
-func (s *scanner) finish(w *writer, damage error) *Log {
+func (s *scanner) finish(w *writer) *Log {
 	r, log := w.inside, w.inside.log
 	log.File.Content, log.File.Bytes = s.in.path, s.bytes
 	log.Host, log.Group, _ = strings.Cut(w.name, channelKey)
@@ -336,15 +358,6 @@ func (s *scanner) finish(w *writer, damage error) *Log {
 	w.outside.findNames()
 	maps.Copy(log.Names, w.outside.log.Names)
 	r.findNames()
-	if w.cut > 1 { // the last line of a running member can be incomplete
-		r.problem(0, say.New("Long lines are cut off, so details are missing. Save the log to a file instead of copying it from a terminal."))
-	}
-	if w.untimed*2 > log.File.Lines && s.badTime != "" {
-		r.problem(0, say.New("The time %q is ambiguous or has an unknown form, so the lines have no times. Export times as in 2026-12-17T16:37:01Z.", s.badTime))
-	}
-	if damage != io.EOF {
-		r.problem(s.bytes, say.New("The rest of the file cannot be read: %v.", damage))
-	}
 	return log
 }
 

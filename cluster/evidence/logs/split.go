@@ -23,6 +23,8 @@ type parsedLine struct {
 	// logged is set if a known logger wrote the line, and ofEtcd if it is one of etcd's. timedLogger is set if the
 	// prefix ends with the logger's time and other words of the logger.
 	logged, ofEtcd, timedLogger bool
+	// ofOtherProgram is set if the logger is that of Fabric or Docker, which use raft without etcd.
+	ofOtherProgram bool
 	// cut is set if the end of the line is missing.
 	cut bool
 	// panicked is set if Go has printed the line for a panic.
@@ -33,6 +35,11 @@ type parsedLine struct {
 	fatal bool
 	// level is levelError for a fatal line too.
 	level level
+}
+
+// ofRaft reports whether the line has the prefix or the name of raft's logger.
+func (e *parsedLine) ofRaft() bool {
+	return e.logged && (containsAny(e.prefix, "raft20", "raft 20") || string(e.field([]byte(`"logger":`))) == "raft")
 }
 
 // level is the severity of a line. It is levelInfo if the line has none.
@@ -85,9 +92,10 @@ type parser struct {
 	longestHost int
 	// zone is the difference between the program's time and the collector's local time, in the last line that had both.
 	// zoneOf is the envelope of that line.
-	zone   int64
-	zoneOf envelope
-	zones  hostZones
+	zone       int64
+	zoneOf     envelope
+	zones      hostZones
+	supervisor supervisorClock
 	// pasted is set if the beginning of the file has non-breaking spaces, as a copy from a web page does.
 	pasted bool
 	// badTime is the first time that could not be read.
@@ -105,6 +113,7 @@ func (p *parser) parse(line []byte) *parsedLine {
 	if p.pasted {
 		line = bytes.ReplaceAll(line, nonBreakingSpace, []byte(" "))
 	}
+	line, clock, isSupervised := cutClock(line)
 	p.split(e, line, 0)
 	p.readEnvelope(e)
 	if e.logged && len(e.host) > 0 && e.process == nil && !p.hosts[string(e.host)] && len(p.hosts) < maxHosts {
@@ -114,6 +123,9 @@ func (p *parser) parse(line []byte) *parsedLine {
 		p.hosts[string(e.host)], p.longestHost = true, max(p.longestHost, len(e.host))
 	}
 	e.at = p.timeOf(e)
+	if isSupervised {
+		e.at = p.supervisor.timeOf(clock, e.at)
+	}
 	return e
 }
 

@@ -94,6 +94,9 @@ func (p *player) applyLine(m *member, l *evidence.Line) {
 		n.Config, n.Unknown = &view.Config{}, n.Unknown|view.FactConfig
 		p.setChanged(m)
 	}
+	if l.Detail == evidence.Ended && n.Up {
+		p.stopProcess(m, say.New("its process ended"))
+	}
 	switch l.Kind {
 	case evidence.Starting, evidence.StartedMember, evidence.Restarted, evidence.ForcedNew:
 		p.startProcess(m, l)

@@ -24,6 +24,8 @@ func (p *player) otherLine(m *member, l *evidence.Line) {
 	}
 	if kind, ok := measured[l.Kind]; ok {
 		p.emit(view.Event{Kind: kind, Node: l.Member, Peer: l.Peer, Count: int32(time.Duration(l.Took).Milliseconds())})
+	} else if l.Detail == evidence.RejectedEntries {
+		p.emit(view.Event{Kind: view.Logged, Node: l.Member, Reason: say.New("%v rejected the entries after index %d", l.Peer, l.Index)})
 	} else if kind, text := describe(l); text != nil {
 		p.emit(view.Event{Kind: kind, Node: l.Member, Reason: text})
 	}

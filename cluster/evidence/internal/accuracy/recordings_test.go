@@ -24,7 +24,20 @@ import (
 //	tar -C .cache/recordings -cJf cluster/evidence/internal/accuracy/testdata/recordings.tar.xz $(seq 50)
 func TestReportsAboutRealClustersAreTrue(t *testing.T) {
 	labtest.OnlyLong(t)
-	files := unpack(t, "testdata/recordings.tar.xz")
+	checkRecordings(t, "testdata/recordings.tar.xz")
+}
+
+// The archive has each scenario four times: a clean run, a kill, a removal, a join, a port in use and a damaged file.
+// It is made in the same way, from .cache/recordings/raftexample.
+func TestReportsAboutRaftexampleAreTrue(t *testing.T) {
+	labtest.OnlyLong(t)
+	if table := checkRecordings(t, "testdata/raftexample.tar.xz"); table.Named != table.Injected {
+		t.Errorf("want each cause named:\n%v", table)
+	}
+}
+
+func checkRecordings(t *testing.T, archive string) *Table {
+	files := unpack(t, archive)
 	dirs, err := fs.ReadDir(files, ".")
 	check(t, err)
 	var table Table
@@ -45,6 +58,7 @@ func TestReportsAboutRealClustersAreTrue(t *testing.T) {
 	if table.Injected == 0 || 100*table.Named < 90*table.Injected || 100*table.Cases[WrongProbably] > 5*table.Cases.Total() {
 		t.Errorf("want 90 %% named, and at most 5 %% wrong with \"probably\":\n%v", &table)
 	}
+	return &table
 }
 
 // Each of these cases lacks the lines that would rule out a wrong cause.

@@ -132,7 +132,7 @@ func (f *Facts) storedAddresses() (stored map[memberOf][]int, moves []int) {
 		known, updated := stored[m], f.Is(i, evidence.UpdatedMember)
 		switch {
 		case urls == "", len(known) > 0 && (!updated || f.Text(known[len(known)-1]).Addresses == urls):
-		case updated && !f.replays(i):
+		case updated && !f.Replays(i):
 			stored[m], moves = append(known, i), append(moves, i)
 		case len(known) <= 1: // an old change replaces the first address
 			stored[m] = []int{i}
@@ -169,7 +169,7 @@ func (f *Facts) findAddresses() (wrong []*WrongAddress, moves []int) {
 // validFor returns the time in which a process ran while the n-th of its stored addresses was the newest.
 func (f *Facts) validFor(p *Life, changes []int, n int) Span {
 	s := Span{p.From, Forever}
-	if line := changes[n]; f.Is(line, evidence.UpdatedMember) && !f.replays(line) {
+	if line := changes[n]; f.Is(line, evidence.UpdatedMember) && !f.Replays(line) {
 		s.From = max(s.From, f.Time(line))
 	}
 	if n+1 < len(changes) {

@@ -44,7 +44,7 @@ var detectors = []detector{
 	{gives: Breaks, needs: Configs | Traffic, run: func(f *Facts) {
 		f.contact, f.Breaks = f.findContacts(), f.findBreaks()
 		for _, b := range f.Breaks {
-			f.breaks.Add(b.Peer, b.Span, b)
+			f.breaks.Add(b.Peer, Span{b.From, max(b.To, f.nextTime[b.Line])}, b)
 		}
 		f.Outages = f.findOutages()
 	}},
@@ -78,6 +78,7 @@ func Only(e *evidence.Evidence, wanted Set) *Facts {
 	}
 	f := &Facts{Evidence: e, Timeout: Second}
 	f.index()
+	f.OtherProgram = f.isOtherProgram()
 	f.findLives()
 	f.estimateTimeout()
 	f.findHistories()

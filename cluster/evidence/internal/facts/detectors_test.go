@@ -69,7 +69,12 @@ func TestLives(t *testing.T) {
 		"a start after older complaints":  {"a1 0 probes b1 i/o timeout\n a1 5 starts", "a1 0-0; a1 5-5 begun"},
 		"lines during the shutdown":       {"a1 0 leads 2\n a1 3 stops\n a1 4 loses-stream b1 EOF", "a1 0-4 ended"},
 		"lines long after the end":        {"a1 0 leads 2\n a1 3 stops\n a1 9 campaigns 2", "a1 0-3 ended; a1 9-9"},
-		"each fatal error ends a process": {"a1 0 odd | level=fatal\n a1 5 odd | level=fatal", "a1 0-0 ended; a1 5-5 ended"},
+		"raft's first lines begin a process": {
+			"a1 0 leads 2\n a1 4.5 follows b1 3\n a1 5 a1 became follower at term 3\n a1 5 newRaft a1 [peers: [], term: 3, commit: 1, applied: 0, lastindex: 1, lastterm: 1]",
+			"a1 0-4.5; a1 5-5 begun",
+		},
+		"but not before another first line": {"a1 0 leads 2\n a1 4.5 a1 became follower at term 3\n a1 5 starting an etcd server", "a1 0-4.5; a1 5-5 begun"},
+		"each fatal error ends a process":   {"a1 0 odd | level=fatal\n a1 5 odd | level=fatal", "a1 0-0 ended; a1 5-5 ended"},
 	}.run(t, 0, lives)
 }
 
@@ -77,15 +82,21 @@ func configs(f *facts.Facts) (all []string) {
 	if c := f.Lives[0].History.Config(facts.Forever); c != nil {
 		all = append(all, fmt.Sprint(len(c.Voters), " voters"))
 	}
-	for _, i := range f.Changes {
-		all = append(all, fmt.Sprintf("%x changed", uint64(f.Lines[i].Peer)))
+	for _, c := range f.Changes {
+		all = append(all, fmt.Sprintf("%x changed", uint64(c.Member)))
 	}
 	return all
 }
 
 func TestConfigs(t *testing.T) {
 	table{
-		"an addition":              {"a1 0 starts\n a1 5 added member | added-peer-id=d1", "4 voters; d1 changed"},
+		"an addition": {"a1 0 starts\n a1 5 added member | added-peer-id=d1", "4 voters; d1 changed"},
+		"raft's lines, from two members": {
+			"a1 0 a1 switched to configuration voters=(161 177)\n b1 0 b1 switched to configuration voters=(161 177)\n" +
+				"a1 5 a1 switched to configuration voters=(161 177 193)\n b1 5 b1 switched to configuration voters=(161 177 193)\n" +
+				"a1 9 a1 switched to configuration voters=(161 177)\n b1 9 b1 switched to configuration voters=(161 177)",
+			"2 voters; c1 changed; c1 changed",
+		},
 		"an old addition":          {"a1 0 starting an etcd server\n a1 1 added member | added-peer-id=d1", ""},
 		"a candidate asks all":     {"a1 0 campaigns 2\n a1 0 asks b1 3\n a1 0 asks c1 3\n a1 2 campaigns 3", "3 voters"},
 		"the log ends in the list": {"a1 0 campaigns 2\n a1 0 asks b1 3", ""},

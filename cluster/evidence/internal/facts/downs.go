@@ -24,6 +24,17 @@ type Down struct {
 // Stated reports whether a line of the process itself, or systemd's, says that it ends.
 func (d *Down) Stated() bool { return d.Life != nil && d.Life.Ending() != None }
 
+// EndOf returns the time within which the process of a Down ended. To is Forever if the logs give no limit.
+func (f *Facts) EndOf(d *Down) Span {
+	switch p := d.Life; {
+	case p != nil && !d.Stated() && p.Witness == nil: // only the next start shows the end
+		return Span{min(p.To, d.To), d.To}
+	case f.CanBeLater(d.Line):
+		return Span{d.From, min(f.Latest(d.Line), d.To)}
+	}
+	return Span{d.From, d.From}
+}
+
 // endedLives returns the time after each process whose end the logs show.
 func (f *Facts) endedLives() (all []*Down) {
 	for _, p := range f.Lives {
@@ -50,6 +61,9 @@ func (f *Facts) downAfter(p *Life) *Down {
 	case d.Line != None:
 	case w != nil:
 		d.Line, d.From = w.Line, min(f.Time(w.Line), d.To)
+		if f.Lines[w.Line].Untimed {
+			d.From = max(d.From, p.To)
+		}
 		d.Confirmed = f.SameClock(w.Member, p.Member) && (next != nil || refused)
 	case next != nil:
 		d.Line, d.From = next.Lines[0], d.To // the time of the end is unknown
@@ -69,7 +83,7 @@ func (f *Facts) witnessOf(d *Down, restarted bool) (best *Break, refused bool) {
 		inTime := f.Latest(b.Line) >= d.From-jitter && f.Time(b.Line) <= d.To+jitter
 		lasts := b.Lasting()
 		if restarted { // a connection that worked again before the next start does not show the end
-			lasts = b.Back == None || b.To >= d.To-Moment
+			lasts = b.Back == None || max(b.To, f.nextTime[b.Back]) >= d.To-Moment
 		}
 		if !f.showsEnd(b) || !inTime || !lasts {
 			continue
@@ -133,9 +147,9 @@ func (f *Facts) startsDuring(o *Outage) bool {
 
 // neverSeen returns the members that were added, and of which no log shows a sign.
 func (f *Facts) neverSeen() (all []*Down) {
-	for _, i := range f.Changes {
-		if id := f.Lines[i].Peer; f.Is(i, evidence.AddedMember) && f.Contact(id) == None && f.lives[id] == nil {
-			all = append(all, &Down{Span: Span{f.Time(i), Forever}, Member: id, Line: i})
+	for _, c := range f.Changes {
+		if c.Kind == evidence.AddedMember && f.Contact(c.Member) == None && f.lives[c.Member] == nil {
+			all = append(all, &Down{Span: Span{f.Time(c.Line), Forever}, Member: c.Member, Line: c.Line})
 		}
 	}
 	return all

@@ -89,7 +89,7 @@ func (f *Facts) belongsToStart(line, failure int) bool {
 		return false
 	}
 	if f.Is(failure, evidence.Panicked) {
-		return f.Is(line, evidence.Exited)
+		return f.Is(line, evidence.Exited, evidence.Ended)
 	}
 	return f.Is(line, evidence.Launched, evidence.Starting, evidence.Named, evidence.Advertises, evidence.Blocked,
 		evidence.UnknownError, evidence.Stopping, evidence.Stopped, evidence.Panicked, evidence.Exited)

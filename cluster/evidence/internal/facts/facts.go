@@ -31,13 +31,15 @@ type Facts struct {
 	Timeout int64
 	// End is the time of the last line of all logs.
 	End int64
+	// OtherProgram is set if the members are known not to run etcd.
+	OtherProgram bool
 	// Lives, Histories, Leaders, Searches, Breaks, Changes and Alarms are in the order of their first lines.
 	Lives     []*Life
 	Histories []*History
 	Leaders   []*Leadership
 	Searches  []*Search
 	Breaks    []*Break
-	Changes   []int // the first line about each added, promoted or removed member
+	Changes   []Change
 	Alarms    []*Alarm
 	Messages  *Messages
 	Outages   []*Outage
@@ -53,13 +55,15 @@ type Facts struct {
 	// timeoutKnown is set unless Timeout is only the default of etcd.
 	timeoutKnown bool
 
-	times  []int64
-	lifeOf []*Life
-	byKind [math.MaxUint8][]int
-	lives  map[view.NodeID][]*Life
-	breaks Index[view.NodeID, *Break] // by Peer
-	absent Index[view.NodeID, bool]
-	barred Index[view.NodeID, bool]
+	times []int64
+	// nextTime has the time of the member's next line with a time, or Forever, for each line that has none.
+	nextTime map[int]int64
+	lifeOf   []*Life
+	byKind   [math.MaxUint8][]int
+	lives    map[view.NodeID][]*Life
+	breaks   Index[view.NodeID, *Break] // by Peer
+	absent   Index[view.NodeID, bool]
+	barred   Index[view.NodeID, bool]
 	// withdrawn has the lines that name a member as the leader which did not lead.
 	withdrawn map[int]bool
 	contact   map[view.NodeID]int
@@ -90,9 +94,25 @@ func (f *Facts) index() {
 		}
 		f.times[i], last[l.Member], f.End = t, t, max(f.End, t)
 	}
+	f.findNextTimes()
 	for _, file := range f.Files {
 		if file.Member != 0 && file.Last != 0 {
 			f.End = max(f.End, file.Last-ahead[file.Member])
+		}
+	}
+}
+
+// findNextTimes sets nextTime. raftexample writes the lines of rafthttp and the WAL without a time. They have that of the
+// line before, which can be hours earlier.
+func (f *Facts) findNextTimes() {
+	f.nextTime = map[int]int64{}
+	next := map[view.NodeID]int64{}
+	for i := len(f.Lines) - 1; i >= 0; i-- {
+		l := &f.Lines[i]
+		if !l.Untimed {
+			next[l.Member] = f.Latest(i)
+		} else if l.Time != 0 {
+			f.nextTime[i] = cmp.Or(next[l.Member], Forever)
 		}
 	}
 }
@@ -102,11 +122,17 @@ func (f *Facts) Time(line int) int64 { return f.times[line] }
 
 // Latest returns the latest time at which a line can have been written. Some logs have only whole seconds.
 func (f *Facts) Latest(line int) int64 {
+	if next, ok := f.nextTime[line]; ok {
+		return next
+	}
 	if f.Lines[line].Time%Second == 0 {
 		return f.times[line] + Second
 	}
 	return f.times[line]
 }
+
+// CanBeLater reports whether a line can have been written much later than its Time.
+func (f *Facts) CanBeLater(line int) bool { return f.Latest(line)-f.Time(line) > 2*Moment }
 
 // All returns the lines of these kinds in their order.
 func (f *Facts) All(kinds ...evidence.Kind) (lines []int) {

@@ -23,6 +23,8 @@ type History struct {
 	Added, Removed map[view.NodeID]int
 
 	configs []configFrom
+	// away has the times between the removal of a member and its return with the same ID.
+	away Index[view.NodeID, bool]
 }
 
 type configFrom struct {
@@ -113,13 +115,31 @@ func (f *Facts) isRestored(p *Life) bool {
 // maxReplay is the time after its start in which a process applies old entries, if no line ends the start.
 const maxReplay = 10 * Second
 
-// replays reports whether a line can be about an old entry that a starting process applies again.
-func (f *Facts) replays(line int) bool {
+// Replays reports whether a line can be about an old entry that a starting process applies again.
+func (f *Facts) Replays(line int) bool {
 	p := f.LifeOf(line)
 	if p.Published != None {
 		return line < p.Published
 	}
-	return p.Begun && f.Time(line)-p.From < maxReplay
+	return p.Begun && f.Time(line)-p.From < maxReplay && !(f.OtherProgram && f.caughtUp(p, line))
+}
+
+// caughtUp reports whether a process had applied its old changes of the members before a line. raft starts no election
+// earlier. A member of a new cluster has only the changes that it applies before it does anything else.
+func (f *Facts) caughtUp(p *Life, line int) bool {
+	n, _ := slices.BinarySearch(p.Lines, line)
+	before := p.Lines[:n]
+	if f.First(before, evidence.StartedElection) != None {
+		return true
+	}
+	ran := slices.IndexFunc(before, func(i int) bool { return f.Is(i, evidence.ElectedLeader) })
+	return ran >= 0 && f.bootstraps(before[:ran])
+}
+
+// bootstraps reports whether the first lines of a process show that raft.StartNode has written the first configuration.
+func (f *Facts) bootstraps(lines []int) bool {
+	created := f.First(lines, evidence.Created)
+	return created != None && f.Lines[created].Index == 0 && f.First(lines[slices.Index(lines, created):], evidence.SwitchedConfig) != None
 }
 
 // findConfigs gives each history the configurations that its processes have after their start.
@@ -128,10 +148,10 @@ func (f *Facts) findConfigs() {
 	for _, i := range f.All(evidence.Created, evidence.SwitchedConfig, evidence.CutConfig, evidence.AddedMember, evidence.RemovedMember, evidence.Named, evidence.StartedElection) {
 		p := f.LifeOf(i)
 		h, c := p.History, f.configAfter(own[p], i)
-		changed := c != own[p] && !f.replays(i)
+		changed := c != own[p] && !f.Replays(i)
 		own[p] = c
 		switch {
-		case f.Is(i, evidence.CutConfig) && h.configs != nil && !f.replays(i):
+		case f.Is(i, evidence.CutConfig) && h.configs != nil && !f.Replays(i):
 			h.configs = append(h.configs, configFrom{f.Time(i), nil})
 		case c == nil || len(c.Voters) == 0:
 		case h.configs == nil && (f.Is(i, evidence.StartedElection) || i == p.Published):
@@ -157,27 +177,6 @@ func (f *Facts) configAfter(c *view.Config, line int) *view.Config {
 		return f.asked(line)
 	}
 	return nil
-}
-
-// findChanges sets Added and Removed of each history. It returns the lines about changes that are not replayed.
-func (f *Facts) findChanges() (changes []int) {
-	promoted := map[view.NodeID]int{}
-	for _, i := range f.All(evidence.AddedMember, evidence.RemovedMember, evidence.Promoted) {
-		l, seen := &f.Lines[i], promoted
-		switch l.Kind {
-		case evidence.AddedMember:
-			seen = f.LifeOf(i).History.Added
-		case evidence.RemovedMember:
-			seen = f.LifeOf(i).History.Removed
-		}
-		if _, again := seen[l.Peer]; !again && l.Peer != 0 {
-			seen[l.Peer] = i
-			if !f.replays(i) {
-				changes = append(changes, i)
-			}
-		}
-	}
-	return changes
 }
 
 // asked returns the voters of an election, because a candidate asks all of them. It is nil if the log may lack some.

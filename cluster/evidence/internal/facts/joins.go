@@ -35,7 +35,7 @@ func (f *Facts) joinedHistory(p *Life, added map[view.NodeID]*Life) *History {
 func (f *Facts) additions() map[view.NodeID]*Life {
 	added := map[view.NodeID]*Life{}
 	for _, i := range f.All(evidence.AddedMember) {
-		if !f.replays(i) {
+		if !f.Replays(i) {
 			added[f.Lines[i].Peer] = f.LifeOf(i)
 		}
 	}

@@ -58,7 +58,7 @@ func (f *Facts) how(line int) How {
 	switch {
 	case has("unexpected EOF"):
 		return Aborted
-	case reason == "EOF" && f.Is(line, evidence.StreamLost), has("failed to find local node"):
+	case reason == "EOF" && f.Is(line, evidence.StreamLost), has(unknownToPeer):
 		return Closed
 	case has("lookup "): // the error is about the name server
 		return Unresolved
@@ -105,9 +105,24 @@ func (f *Facts) isComplaint(line int) bool {
 	}
 	writerEnds := p.EndsAt(line) || p.Removed != None && f.Time(p.Removed)-t < Shutdown
 	writerClosed := strings.Contains(f.Text(line).Reason, "context canceled")
-	removal, removed := p.History.Removed[l.Peer]
-	peerLeft := removed && f.Time(removal) <= t+Moment
-	return !writerEnds && !writerClosed && !peerLeft
+	// etcd forgets its peers when it stops. Another program says this of a member that it has removed, or not added yet.
+	writerIsUnknown := f.OtherProgram && strings.Contains(f.Text(line).Reason, unknownToPeer)
+	writerLeft := f.removedBefore(l.Member, line)
+	return !writerEnds && !writerClosed && !writerIsUnknown && !writerLeft && !f.removedBefore(l.Peer, line)
+}
+
+// unknownToPeer is a part of the error of a member whose peer does not know it.
+const unknownToPeer = "failed to find local node"
+
+// removedBefore reports whether the removal of a member explains a complaint. A removal closes the streams in order, and
+// the line about that can lack its time.
+func (f *Facts) removedBefore(id view.NodeID, complaint int) bool {
+	history, t := f.LifeOf(complaint).History, f.Time(complaint)
+	if f.how(complaint) != Aborted {
+		t = f.Latest(complaint)
+	}
+	removal, removed := history.Removed[id]
+	return removed && f.Time(removal) <= t+Moment || history.away.Has(id, f.Time(complaint), t+Moment)
 }
 
 // breakFinder follows the connections through the lines.

@@ -46,7 +46,7 @@ type Life struct {
 
 // startStages are the lines that a process writes once while it starts, in their order. No version writes all of them.
 var startStages = [][]evidence.Kind{
-	{evidence.Launched}, {evidence.Starting}, {evidence.StartedMember, evidence.Restarted, evidence.ForcedNew},
+	{evidence.Launched}, {evidence.Starting}, {evidence.Discarded}, {evidence.StartedMember, evidence.Restarted, evidence.ForcedNew},
 	{evidence.Created}, {evidence.SimpleTokens},
 }
 
@@ -125,6 +125,7 @@ func (f *Facts) findLives() {
 			next := f.newLife(i)
 			if p != nil {
 				p.Next, next.Previous = next, p
+				f.movePrelude(p, next, i)
 			}
 			p, current[l.Member] = next, next
 			f.Lives, f.lives[l.Member] = append(f.Lives, p), append(f.lives[l.Member], p)
@@ -136,6 +137,26 @@ func (f *Facts) findLives() {
 		f.extendToFile(p)
 	}
 	f.findSuccessors()
+}
+
+// movePrelude moves the lines that raft writes before a line of kind Created from the old process to the next one. If a
+// program logs nothing of its own at a start, they would seem to be the last lines of the old process.
+func (f *Facts) movePrelude(old, next *Life, first int) {
+	if !f.Is(first, evidence.Created) {
+		return
+	}
+	n := len(old.Lines)
+	for _, kind := range []evidence.Kind{evidence.BecameFollower, evidence.SwitchedConfig} {
+		if last := old.Lines[n-1]; f.Is(last, kind) && f.Time(first)-f.Time(last) <= Moment {
+			n--
+		}
+	}
+	for _, i := range old.Lines[n:] {
+		next.From = min(next.From, f.Time(i))
+		f.addToLife(next, i)
+	}
+	old.Lines = old.Lines[:n]
+	old.To = f.Time(old.Last())
 }
 
 // newLife returns a process that begins at a line. It has no lines yet.
@@ -199,7 +220,8 @@ func (f *Facts) isAfter(p *Life, line, stage int) bool {
 func (f *Facts) showsRunning(line int) bool {
 	k := f.Lines[line].Kind
 	return evidence.BecamePreCandidate <= k && k <= evidence.TransferAsked || f.Is(line, evidence.StreamLost, evidence.StreamEstablished,
-		evidence.SlowApply, evidence.SlowHeartbeat, evidence.SavedSnapshot, evidence.AlarmActive, evidence.NotPublished, evidence.Compacted, evidence.DroppedMessage)
+		evidence.SlowApply, evidence.SlowHeartbeat, evidence.SavedSnapshot, evidence.AlarmActive, evidence.NotPublished, evidence.Compacted, evidence.DroppedMessage,
+		evidence.RejectedEntries)
 }
 
 func (f *Facts) addToLife(p *Life, i int) {
@@ -230,7 +252,7 @@ func (f *Facts) addToLife(p *Life, i int) {
 	case evidence.Stopped:
 		once(&p.Stop)
 		once(&p.End)
-	case evidence.Exited:
+	case evidence.Exited, evidence.Ended:
 		once(&p.End)
 	}
 }

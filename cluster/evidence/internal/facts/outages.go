@@ -34,7 +34,7 @@ func (f *Facts) isSerious(b *Break) bool {
 func (f *Facts) awaitsStart(b *Break) bool {
 	p := f.LifeOf(b.Line)
 	added, ok := p.History.Added[b.Peer]
-	isNew := ok && !f.replays(added) && b.From-f.Time(added) < twoProbes
+	isNew := ok && !f.Replays(added) && b.From-f.Time(added) < twoProbes
 	cameSoon := f.Is(b.Back, evidence.StreamEstablished) && p.Begun && b.To-p.From < startTogether
 	return !b.Stream && (isNew || cameSoon)
 }

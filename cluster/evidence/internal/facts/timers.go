@@ -87,6 +87,9 @@ func (f *Facts) eachConnection(visit func(first, second int)) {
 	opened := map[Link]int{}
 	for _, i := range f.All(evidence.StreamEstablished) {
 		l := &f.Lines[i]
+		if l.Untimed {
+			continue
+		}
 		if other, ok := opened[Link{l.Peer, l.Member}]; ok {
 			visit(other, i)
 		}

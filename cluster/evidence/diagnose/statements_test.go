@@ -1,0 +1,141 @@
+package diagnose
+
+import (
+	"bytes"
+	"errors"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/evidence/internal/logforms"
+	"raftviz/cluster/evidence/logs"
+)
+
+func TestACommitIndexOutsideTheLog(t *testing.T) {
+	t.Parallel()
+	const fails = "b1 0 starting an etcd server\n b1 0 b1 state.commit # is out of range [120, 134] | level=panic"
+	checkStories(t, map[string]storyCase{
+		"above it": {repeat(fails, "135"), "data-lost b1", "etcdctl member remove", "older than its snapshot"},
+		"below it": {repeat(fails, "97"), "damaged-files b1", "its log reaches index 134", "etcdctl"},
+	})
+}
+
+func TestWhatAForcedStartHasDropped(t *testing.T) {
+	t.Parallel()
+	const (
+		starts = "c1 5 starting an etcd server\n"
+		forces = "c1 5 forcing restart member | cluster-id=cc | commit-index=50\n"
+		drops3 = "dropped the entries that it did not know to be committed: 3."
+	)
+	checkStories(t, map[string]storyCase{
+		"nothing":     {starts + forces, "forced-new-cluster c1", "No line says that it dropped", "index 50"},
+		"in JSON":     {starts + "c1 5 discarding uncommitted WAL entries | number-of-discarded-entries=3\n" + forces, "forced-new-cluster c1", drops3, ""},
+		"as text":     {starts + "c1 5 discarding 3 uncommitted WAL entries\n" + forces, "forced-new-cluster c1", drops3, ""},
+		"after a run": {"c1 0 leads 2\n c1 1 stops\n c1 5 discarding 3 uncommitted WAL entries\n" + forces, "forced-new-cluster c1", drops3, ""},
+	})
+}
+
+func TestAnEmptyWALDirectoryIsNoEmptyDataDirectory(t *testing.T) {
+	t.Parallel()
+	const (
+		withDir    = "b1 # starting an etcd server | data-dir=/data | wal-dir-dedicated=/wal\n"
+		withoutDir = "b1 # starting an etcd server | data-dir=/data\n"
+		runs       = "b1 1 follows a1 2\n b1 5 stops\n"
+		refused    = "b1 9 discovery failed | level=fatal | error=member b1 has already been bootstrapped\n"
+		panics     = "b1 9 tocommit(9) is out of range [lastIndex(0)] | level=panic\n"
+		keep       = "keep the data directory of b1"
+		replace    = "etcdctl member remove"
+	)
+	checkStories(t, map[string]storyCase{
+		"it is empty":        {repeat(withDir, "9") + refused, "data-lost b1", keep, replace},
+		"in etcd 3.4":        {repeat(withoutDir, "9") + "b1 9 dedicated WAL dir = /wal\n" + refused, "data-lost b1", keep, replace},
+		"the flag is lost":   {repeat(withDir, "0") + runs + repeat(withoutDir, "9") + refused, "data-lost b1", "had the WAL directory /wal at 12:00:00", replace},
+		"it began anew":      {repeat(withDir, "9") + startsEmpty + panics, "data-lost b1", keep, replace},
+		"it was repaired":    {repeat(withDir, "9") + refused + repeat(withDir, "20") + "b1 21 follows a1 2", "data-lost b1", "state over", keep},
+		"there is none":      {repeat(withoutDir, "9") + refused, "data-lost b1", replace, "directory is empty"},
+		"it has an old copy": {repeat(withDir, "9") + panics, "data-lost b1", replace, keep},
+		"a short WAL":        {repeat(withDir, "9") + "b1 9 b1 state.commit 9 is out of range [1, 5] | level=panic", "data-lost b1", replace, keep},
+		"a new member fails": {repeat(withDir, "9") + startsEmpty + "b1 9 odd | level=fatal", "exited b1", "", keep},
+		"the leader's index": {repeat(withDir, "9") + startsEmpty + panics, "data-lost b1", "index 9 is committed", ""},
+		"another error":      {repeat(withDir, "9") + "b1 9 discovery failed | level=fatal | error=member count is unequal", "wrong-settings b1", "", keep},
+	})
+}
+
+func TestTheNextStartIsNotTheTimeOfAnEnd(t *testing.T) {
+	t.Parallel()
+	const (
+		created    = "b1 # newRaft b1 [peers: [b1], term: 2, commit: 9, applied: 9, lastindex: 9, lastterm: 2]\n"
+		raftStarts = "b1 # b1 switched to configuration voters=(177)\n b1 # b1 became follower at term 2\n" + created
+		between    = "b1's process ended suddenly, between 12:00:05 and 12:15:00"
+	)
+	checkStories(t, map[string]storyCase{
+		"etcd":                     {"b1 0 starts\n b1 5 follows a1 2\n b1 900 starts", "killed? b1", between, "host at"},
+		"raft alone":               {repeat(raftStarts, "0") + "b1 5 follows a1 2\n" + repeat(raftStarts, "900"), "killed? b1", between, ""},
+		"a leader":                 {"b1 0 starts\n b1 5 leads 2\n b1 900 starts\n b1 901 leads 3", "killed? b1", between, "lost its leadership at"},
+		"a follower saw it":        {"b1 0 starts\n b1 5 leads 2\n c1 20 starts\n c1 21 follows b1 2\n c1 60 campaigns 2\n c1 60 leads 3\n b1 900 starts", "killed? b1", "lost its leadership to c1 at 12:01:00", ""},
+		"an excerpt saw it":        {"b1 0 starts\n b1 5 leads 2\n c1 60 campaigns 2\n c1 60 loses b1 3\n c1 60 leads 3\n b1 900 starts", "killed? b1", "lost its leadership to c1 at 12:01:00", ""},
+		"all were stopped":         {"b1 0 starts\n b1 5 leads 2\n b1 9 stops\n c1 900 starts\n c1 901 leads 3", "", "in term 2 ended with its process", "lost its leadership"},
+		"a stop has its time":      {"b1 0 starts\n b1 9 stops\n b1 900 starts", "", "was stopped, at 12:00:09", ""},
+		"a start without a leader": {"b1 0 starts\n b1 5 leads 2\n b1 900 starts\n c1 950 follows a1 3", "killed? b1", between, "lost its leadership"},
+		"a leader is back at once": {"b1 0 starts\n b1 5 leads 2\n b1 5.5 starts\n b1 7 leads 3", "killed? b1", "lost its leadership at 12:00:07", ""},
+		"a restart":                {"b1 0 starts\n b1 900 starts", "", "was restarted, at 12:15:00", ""},
+		"an older line of raft":    {"b1 0 follows a1 2\n b1 5 b1 switched to configuration voters=(177)\n" + repeat(created, "900"), "killed? b1", between, ""},
+		"a quick start":            {"b1 0 starts\n b1 5 follows a1 2\n b1 5.5 starts", "killed? b1", "suddenly, at 12:00:05", "between"},
+		"another saw it":           {led + "a1 60 loses-stream b1 unexpected EOF\n b1 900 starts", "killed? b1", "suddenly, at 12:01:00", "between"},
+	})
+	var report bytes.Buffer
+	if err := Of(sketch(t, "b1 0 starts\n b1 5 follows a1 2\n b1 900 starts")).WriteJSON(&report); err != nil || !strings.Contains(report.String(), `"begin": ""`) {
+		t.Errorf("the JSON has a time for the end (%v):\n%s", err, &report)
+	}
+}
+
+func TestAnOldLineSaysNothingAboutThePresent(t *testing.T) {
+	t.Parallel()
+	const (
+		searches = "a1 0 follows c1 5\n a1 4 campaigns 5\n"
+		election = "a1 0 starts\n b1 0 starts\n c1 0 starts\n b1 1 campaigns 1\n c1 1 campaigns 1\n a1 1.1 leads 2\n"
+		since    = "a1 has known no leader"
+	)
+	checkStories(t, map[string]storyCase{
+		"it has won":            {searches + "b1 9 follows a1 7", "unknown a1, unknown", "a1 knew no leader at 12:00:04, which was over by 12:00:09", "no leader is known"},
+		"it led before":         {searches + "b1 5 follows a1 4", "unknown a1, unknown a1", since, "was over"},
+		"its log ends":          {searches + "b1 60 compacts 7", "unknown a1", "but its lines end at 12:00:04", since},
+		"its next process":      {searches + repeat("a1 # campaigns 5\n", "6", "8", "10", "12", "14") + "a1 15 stops\n a1 60 starts\n a1 61 follows c1 5", "unknown a1", "which was over by 12:01:01", since},
+		"it has won at once":    {searches + repeat("a1 # campaigns 5\n", "6", "8", "10", "12", "14") + "b1 16 follows a1 7", "unknown a1, unknown", "which was over by 12:00:16", since},
+		"another has won":       {"a1 0 follows c1 5\n" + repeat("a1 # campaigns 5\n", "4", "6", "8", "10", "12", "14") + "b1 60 follows c1 7", "unknown a1, unknown", "but its lines end at 12:00:14", "was over"},
+		"a higher term":         {"a1 0 starts\n b1 0 starts\n c1 0 starts\n a1 1 leads 2\n b1 1.1 campaigns 5\n c1 1.1 campaigns 5", "", "there is no leader with a quorum", ""},
+		"all follow at the end": {led, "", "UTC): a1 leads term 2", ""},
+		"all logs end":          {searches + "b1 5 compacts 7", "unknown a1", since, ""},
+		"the logs go on":        {election + "b1 9 compacts 7\n c1 9 compacts 7", "", "there is no leader with a quorum", ""},
+		"the vote at the end":   {election, "", "probably, a1 leads term 2", ""},
+	})
+}
+
+func TestUnknownLinesOfRaftAreRead(t *testing.T) {
+	t.Parallel()
+	for _, log := range []string{
+		"raft2026/07/01 12:00:00 DEBUG: 1 decreased progress of 3 to [StateProbe match=0 next=3]",
+		`{"level":"debug","ts":"2026-07-01T12:00:00Z","logger":"raft","msg":"1 decreased progress of 3 to [StateProbe match=0 next=3]"}`,
+	} {
+		if r := reportOfFiles(t, map[string][]byte{"a.log": []byte(log + "\n" + log)}); len(r.Evidence.Lines) != 1 || r.allClear() {
+			t.Error(r)
+		}
+	}
+	for _, log := range []string{"2026/07/01 12:00:00 INFO: 1 file was saved", "raft2026/07/01 12:00:00 1 file was saved"} {
+		dir := t.TempDir()
+		if err := logforms.Save(dir, map[string][]byte{"a.log": []byte(log)}); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := logs.Read(t.Context(), filepath.Join(dir, "a.log"), nil); !errors.Is(err, logs.ErrNoLog) {
+			t.Errorf("%s: got %v, want no log", log, err)
+		}
+	}
+}
+
+func TestAProblemOfAFileIsNamedOnce(t *testing.T) {
+	t.Parallel()
+	log := repeat(`host-# 01/02/2026 12:00:00 {"level":"info","msg":"# became follower at term 2"}`+"\n", "1", "2", "3")
+	if r := reportOfFiles(t, map[string][]byte{"all.log": []byte(log)}); strings.Count(flat(r), "is ambiguous") != 1 {
+		t.Error(r)
+	}
+}
