@@ -1,7 +1,7 @@
 # CI runs `make ci` (see .ci/run). The other targets are for developers.
 
 # RELEASE is the newest release.
-RELEASE = a0fe4eb7
+RELEASE = 60dc77ce
 
 .PHONY: ci fmt vet lint complexity test test-long race example truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 

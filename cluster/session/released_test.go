@@ -90,7 +90,7 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 
 func TestReleasedSessionsWithLoopsAndVersionsLoad(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"1b4c0dad", "fa2f59df", "a0fe4eb7"} {
+	for _, release := range []string{"1b4c0dad", "fa2f59df", "a0fe4eb7", "60dc77ce"} {
 		archive, err := txtar.ParseFile("testdata/released/" + release + ".sessions")
 		if err != nil || len(archive.Files) == 0 {
 			t.Fatalf("%s has no sessions: %v", release, err)
@@ -145,7 +145,7 @@ func TestReleasedScriptsUseEveryCommandSettingAndRule(t *testing.T) {
 	for _, setting := range command.Find("cluster").Params {
 		want = append(want, " "+setting.Key+"=")
 	}
-	for _, r := range rule.All() {
+	for _, r := range rule.Every.Rules() {
 		want = append(want, "\nviolate "+r.String()+" ")
 	}
 	for _, text := range want {

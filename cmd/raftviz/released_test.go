@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/csv"
 	"fmt"
 	"io"
 	"net/http"
@@ -34,6 +35,11 @@ func hasGivenAndTasks(dir string) bool {
 	return !slices.Contains([]string{"d5b0543", "f015e866", "1b4c0dad", "fa2f59df"}, filepath.Base(dir))
 }
 
+// hasPinsAndHandIns reports whether a release is 0.6.0 or later.
+func hasPinsAndHandIns(dir string) bool {
+	return hasGivenAndTasks(dir) && filepath.Base(dir) != "a0fe4eb7"
+}
+
 func releasedText(t *testing.T, dir, name string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join(dir, name))
@@ -48,11 +54,15 @@ func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
 		params := scripts(t, "testdata/released")
 		params.Cmds["answers"], params.Cmds["haslines"] = answersWith, hasLines
+		params.Cmds["hascolumns"] = hasColumns
 		params.Condition = func(name string) (bool, error) {
-			if name != "given" {
-				return false, fmt.Errorf("unknown condition %q", name)
+			switch name {
+			case "given":
+				return hasGivenAndTasks(dir), nil
+			case "pins":
+				return hasPinsAndHandIns(dir), nil
 			}
-			return hasGivenAndTasks(dir), nil
+			return false, fmt.Errorf("unknown condition %q", name)
 		}
 		setup := params.Setup
 		params.Setup = func(e *testscript.Env) error {
@@ -93,6 +103,19 @@ func hasLines(ts *testscript.TestScript, _ bool, args []string) {
 		if !strings.Contains("\n"+ts.ReadFile("stdout"), "\n"+m[0]) {
 			ts.Fatalf("stdout does not have %s", m[0])
 		}
+	}
+}
+
+// hasColumns is the command hascolumns FILE. stdout must be the table in this CSV file, but can have further columns at the end.
+func hasColumns(ts *testscript.TestScript, _ bool, args []string) {
+	read := func(name string) [][]string {
+		rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(ts.ReadFile(name), "\ufeff"))).ReadAll()
+		ts.Check(err)
+		return rows
+	}
+	begins := func(got, want []string) bool { return len(got) >= len(want) && slices.Equal(got[:len(want)], want) }
+	if got, want := read("stdout"), read(args[0]); len(want) < 2 || !slices.EqualFunc(got, want, begins) {
+		ts.Fatalf("the table is %q, want %q", got, want)
 	}
 }
 
@@ -159,6 +182,21 @@ func TestReleasedSessionsWithGivenNextAndContinueLoad(t *testing.T) {
 		s := session.New("")
 		defer s.Close()
 		output, err := s.Do("load testdata/released/" + filepath.Base(dir) + "/continued.raft")
+		if err != nil || !strings.Contains(say.English(output), "the replay ended in the same state") {
+			t.Errorf("%s: load says %q, %v", filepath.Base(dir), output, err)
+		}
+	}
+}
+
+// The file of the session's loop does not exist, so only the pin has its text.
+func TestReleasedSessionsWithPinsLoad(t *testing.T) {
+	for _, dir := range releases(t) {
+		if !hasPinsAndHandIns(dir) {
+			continue
+		}
+		s := session.New("")
+		defer s.Close()
+		output, err := s.Do("load testdata/released/" + filepath.Base(dir) + "/pinned.raft")
 		if err != nil || !strings.Contains(say.English(output), "the replay ended in the same state") {
 			t.Errorf("%s: load says %q, %v", filepath.Base(dir), output, err)
 		}

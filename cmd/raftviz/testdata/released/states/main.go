@@ -5,7 +5,8 @@
 // that made a step. The checksums are those that the command save writes. A state with other fields than the last one
 // is STEP:CHECKSUM:FIELDS.
 //
-// The file that the argument names gets the saved sessions of the scripts with a loop in Go, raft 3.7, given or next.
+// The file that the argument names gets the saved sessions of the scripts with a loop in Go, raft 3.7, given, next, or
+// a rule of the algorithm.
 package main
 
 import (
@@ -37,7 +38,7 @@ func main() {
 		}
 		fields, states, saved := run(string(script.Data))
 		fmt.Println(script.Name, fields, strings.Join(states, " "))
-		if keptWhole.Match(script.Data) {
+		if keptWhole.Match(script.Data) || strings.HasPrefix(script.Name, "algorithm-") {
 			sessions.Files = append(sessions.Files, txtar.File{Name: script.Name, Data: []byte(saved)})
 		}
 	}
