@@ -21,13 +21,14 @@ var sourceFiles embed.FS
 
 // standardSources are the packages of Go's library with an interpreted part. It can import the compiled parts, and the
 // packages before it.
-var standardSources = strings.Fields("cmp iter io math errors sort slices maps sync sync/atomic os fmt log time context")
+var standardSources = strings.Fields("cmp iter io math errors sort slices maps sync sync/atomic os fmt log time context log/slog")
 
 // standard returns the compiled part of Go's library. Nothing in it reads a clock, a file or the network.
 func standard() map[string]Package {
 	return map[string]Package{
 		machinePath: machinePackage(),
 		"time":      timePackage(),
+		"log/slog":  slogPackage(),
 		"fmt":       {"Sprint": sprint, "Sprintln": fmt.Sprintln, "Sprintf": sprintf, "Errorf": errorf},
 		"os":        {"Exit": (*Machine).exit},
 		"io":        {"EOF": &io.EOF},
@@ -79,6 +80,7 @@ func machinePackage() Package {
 			m.acquireFrom(reflect.ValueOf(Unboxed(pointer)))
 		},
 		"StartTimer": (*Machine).startTimer, "StopTimer": (*Machine).stopTimer, "Causes": causes,
+		"LogFormat": (*logFormat)(nil), "NewLogFormat": newLogFormat,
 		"Sort":   func(n int, less func(i, j int) bool, swap func(i, j int)) { sort.Sort(sortable{n, less, swap}) },
 		"Stable": func(n int, less func(i, j int) bool, swap func(i, j int)) { sort.Stable(sortable{n, less, swap}) },
 	}
