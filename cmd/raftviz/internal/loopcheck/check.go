@@ -102,10 +102,10 @@ func (c *Check) Run(ctx context.Context) (*Failure, error) {
 	if f, err := c.runTasks(ctx, largeTasks()); f != nil || err != nil {
 		return f, err
 	}
-	if err := c.decide(ctx); err != nil {
-		return nil, err
+	if f, err := c.runExceptions(ctx); f != nil || err != nil {
+		return f, err
 	}
-	return nil, c.warn(ctx)
+	return nil, c.decide(ctx)
 }
 
 // runTasks explains the first task that fails. It returns nil if all pass.
@@ -172,18 +172,27 @@ func (c *Check) load() (*program.Program, error) {
 // Goroutines returns the number of orders of the loop's goroutines that Run has checked, 1 if it has none.
 func (c *Check) Goroutines() int { return len(c.schedules(task{})) }
 
-// warn sets the Warnings.
-func (c *Check) warn(ctx context.Context) error {
+// runExceptions is runTasks for the exceptions. It adds a warning for each one with an excused breach.
+func (c *Check) runExceptions(ctx context.Context) (*Failure, error) {
 	for _, t := range exceptions {
 		r, err := c.task(ctx, t, c.schedules(t))
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if r.breach != nil {
+		breaches := r.lab.Breaches(r.lab.Len())
+		mistake := slices.IndexFunc(breaches, func(b *view.Breach) bool { return b.Obligation != t.excuses })
+		switch {
+		case mistake >= 0:
+			r.breach = breaches[mistake]
+		case r.breach != nil: // a node that has stopped can be its harm
 			c.Warnings = append(c.Warnings, fmt.Sprintf("%s, %v", t.what, r.breach))
+			continue
+		}
+		if r.isWrong() {
+			return c.explain(ctx, "the loop works "+t.what, r)
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // Shapes returns the shapes of Ready that the loop got in the tasks, and the others that its version of raft has.

@@ -44,7 +44,7 @@ func newCheck(t testing.TB, code string, seeds int) *Check {
 		t.Fatal(err)
 	}
 	head, _, _ := strings.Cut(string(template), "func readyLoop")
-	head = strings.Replace(head, "import (", `import ("context"; "errors"; "fmt"; "log"; "os"; "runtime"; "slices"; "sync"; "sync/atomic"; "time"`, 1)
+	head = strings.Replace(head, "import (", `import ("context"; "errors"; "fmt"; "log"; "log/slog"; "os"; "runtime"; "slices"; "sync"; "sync/atomic"; "time"`, 1)
 	if err := os.WriteFile(c.File, []byte(head+code), 0o666); err != nil {
 		t.Fatal(err)
 	}

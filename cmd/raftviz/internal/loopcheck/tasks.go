@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
 
@@ -19,6 +20,8 @@ type task struct {
 	slow bool
 	// late is set for a task with large Readies. A concurrent loop runs it once for each of these stages, whose calls come late.
 	late []view.Stage
+	// excuses is the obligation whose breach is only a warning. Only the exceptions have one.
+	excuses rule.Obligation
 }
 
 func (t task) isLarge() bool { return t.late != nil }
@@ -39,8 +42,9 @@ const (
 	compacted = "until all(1..3, node(#).first > 1) within "
 )
 
-// tasks are in the order in which a user can build the loop. Together they reach all shapes. "settle N" leaves the
-// other nodes waiting, so that several things get into one Ready.
+// tasks are in the order in which a user can build the loop. Together they reach all shapes. With the exceptions, they
+// have each type of entry, change and message that the lab can produce. "settle N" leaves the other nodes waiting, so
+// that several things get into one Ready.
 var tasks = []task{
 	{what: "the nodes elect a leader", commands: "cut 1->3; " + elect + "expect leader == 1"},
 	{what: "a put is committed, and all nodes apply it", commands: elect + "put x 1 via 2; " + applied + "; read x; read x via 3; run 2"},
@@ -63,6 +67,11 @@ var tasks = []task{
 		commands: elect + "isolate 1; campaign 2; settle; put x 1; settle; snapshot 2; heal; tick 2; settle 2,3; settle 1; settle 2; crash 1; restart 1; deliver 2->1; " + applied},
 	{what: "members join and leave", settings: " prevote=true",
 		commands: elect + "add 4; until 4 in node(4).voters within 100; settle; change +5 -2 explicit; run 3; leave-joint; until 5 in node(5).voters within 100; settle"},
+	{what: "members become learners, and are removed",
+		commands: elect + "add 4 learner; until 4 in node(4).learners within 100; settle; remove 4; settle; change ~3 via 2; settle; " +
+			"expect node(1).learners == [3]"},
+	{what: "a follower rejects a pre-vote, and forwards a transfer", settings: " prevote=true",
+		commands: elect + "isolate 3; put x 1; settle; heal; campaign 3; settle; expect leader == 1; crash 1; transfer 3; settle"},
 }
 
 // filling is a task for a concurrent loop, whose channels can fill up.
@@ -71,10 +80,13 @@ var filling = task{
 	commands: elect + strings.Repeat("put y 1; settle; ", 1010) + `put x 1; settle; expect node(1).kv["x"] == "1"`,
 }
 
-// exceptions are clusters in which raft 3.5 needs more than its documentation says. A breach there is only a warning.
+// exceptions are clusters in which raft 3.5 needs more than its documentation says.
 var exceptions = []task{
-	{what: "with one voter and a learner", settings: " nodes=2 index=5 voters=1 learners=2", commands: elect + "put x 1; settle"},
-	{what: "with a joint configuration that raft ends by itself", commands: elect + "change +4 +5; run 3"},
+	{what: "with one voter and a learner", settings: " nodes=2 index=5 voters=1 learners=2", excuses: rule.SaveBeforeSend,
+		commands: elect + "put x 1; settle"},
+	// leave-joint lets the second change happen also if the excused breach has left raft in the joint configuration.
+	{what: "with a joint configuration that raft ends by itself", excuses: rule.ApplyBeforeAdvance,
+		commands: elect + "change +4 +5; run 3; leave-joint; settle; change -4 -5 implicit; settle"},
 }
 
 // onlyIn35 is the shape that no later version of raft has.
