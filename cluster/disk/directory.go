@@ -130,7 +130,7 @@ func (d *Directory) isNew() (bool, error) {
 
 // acquire creates the directory if necessary, and locks it.
 func (d *Directory) acquire() error {
-	if err := os.MkdirAll(d.path, 0o700); err != nil {
+	if err := makeDurableFolder(d.path); err != nil {
 		return d.errorf("cannot be created: %w; use another directory", reason(err))
 	}
 	lock, err := retryLocked(func() (io.Closer, error) { return tryLock(filepath.Join(d.path, lockName)) })
@@ -272,7 +272,9 @@ func (d *Directory) discard() error {
 		}
 	}
 	d.marker.Draft = false
-	return os.Remove(filepath.Join(d.path, markerName))
+	marker := filepath.Join(d.path, markerName)
+	syncName(marker) // a loss of power must not bring the nodes back without it
+	return os.Remove(marker)
 }
 
 // FirstVoters returns the first nodes of the cluster in the data directory at path, if its logs do not list them: see

@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"errors"
 	"path/filepath"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -81,6 +82,9 @@ func (d *Directory) Create(id view.NodeID) (*Files, error) {
 	if err != nil {
 		return nil, d.errorf("cannot be written: %w", reason(err))
 	}
+	if err := f.syncFolder(d.path); err != nil { // the WAL has synced the node's own folder
+		return nil, errors.Join(d.errorf("cannot be written: %w", reason(err)), w.Close())
+	}
 	if err := f.begin(w, headBytes, nil); err != nil {
 		return nil, d.errorf("cannot be read: %w", reason(err))
 	}
@@ -109,6 +113,11 @@ func (f *Files) begin(w writeAheadLog, used int, records []Record) (err error) {
 	f.directory.quota.addSegments(2) // the WAL prepares the next one
 	if f.snapshots, err = findSnapshots(f.medium, f.walDir, f.snapDir, records); err != nil {
 		return err
+	}
+	if len(f.snapshots.files) > 0 { // the last process can have ended before it synced their folder
+		if err := f.syncFolder(f.snapDir); err != nil {
+			return err
+		}
 	}
 	f.tail.flushed, f.tail.records = used, inLastSegment(records)
 	f.tail.segment, err = lastSegment(f.medium, f.walDir)
@@ -221,6 +230,9 @@ func (f *Files) SaveSnapshotFile(s raftpb.Snapshot) error {
 		return say.Errorf("snapshot file: %w", err)
 	}
 	if err := f.snapshotter.SaveSnap(s); err != nil {
+		return say.Errorf("snapshot file: %w", reason(err))
+	}
+	if err := f.syncFolder(f.snapDir); err != nil { // etcd's SaveSnap does not
 		return say.Errorf("snapshot file: %w", reason(err))
 	}
 	at := Position{s.Metadata.Term, s.Metadata.Index}

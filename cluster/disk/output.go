@@ -93,7 +93,8 @@ func writeOutput(path string, data []byte) error {
 const replacePrefix = ".raftviz-"
 
 // Replace writes data to the file at path atomically: after a crash the file has either all
-// of the data or its old content.
+// of the data or its old content. Once Replace has returned, the data also survives a loss of power, if the system can sync
+// a folder.
 func Replace(path string, data []byte, mode fs.FileMode) error { return replace(path, data, &mode) }
 
 // replace is Replace. If mode is nil, the user's umask decides it.
@@ -111,8 +112,10 @@ func replace(path string, data []byte, mode *fs.FileMode) error {
 	}
 	if err != nil {
 		_ = os.Remove(f.Name())
+		return err
 	}
-	return err
+	syncName(path)
+	return nil
 }
 
 // createBeside creates a temporary file in the folder of path. os.CreateTemp would not apply the umask to a mode.

@@ -149,8 +149,8 @@ type purgedAt struct {
 }
 
 // purgeWAL closes the segments before a snapshot, and removes old ones: see Directory.KeepSegments. The snapshot's file,
-// its record, and a commit index that covers it must be fsynced (etcd issue 10219). purgeWAL ignores errors, because old
-// files do no harm.
+// its name, its record, and a commit index that covers it must be fsynced (etcd issue 10219). purgeWAL ignores errors,
+// because old files do no harm.
 //
 // etcd's server removes unlocked segments in the background. That is not safe here: a node that stops loses its locks while
 // the process goes on. Also, the WAL does not always lock the segment that has the snapshot's record.
@@ -168,6 +168,9 @@ func (f *Files) purgeWAL(snapshot Position) {
 	for ; len(segments) > keep; segments = segments[1:] {
 		needed := segments[0] >= f.snapshots.recorded[snapshot] || firstIndex(segments[1]) >= snapshot.Index
 		if needed || f.medium.remove(segments[0]) != nil {
+			return
+		}
+		if f.syncFolder(f.walDir) != nil { // if only a later removal survived a loss of power, the WAL would have a gap
 			return
 		}
 	}
