@@ -133,7 +133,7 @@ func (s Settings) validateMembers() error {
 		case i >= view.MaxNodes:
 			return say.Errorf("cluster: names= has %d names; at most %d are allowed", len(s.Names), view.MaxNodes)
 		case !memberName.MatchString(name) || len(name) > maxNameBytes:
-			return say.Errorf("cluster: %q is not a valid node name; a name begins with a letter, has only letters, digits, dots, dashes and underscores, and at most %d bytes", name, maxNameBytes)
+			return say.Errorf("cluster: %q is not a valid node name; a name begins with a letter, has only letters, digits, dots, dashes and underscores, and at most %d bytes", say.Cut(name, 60), maxNameBytes)
 		case reservedNames.MatchString(name):
 			return say.Errorf("cluster: %q has another meaning in commands; choose another name for the node", name)
 		case slices.Contains(s.Names[:i], name):

@@ -25,7 +25,7 @@ func foldingOf(value string) (folding, error) {
 	case "fold":
 		return folded, nil
 	}
-	return unsaid, say.Errorf("commands=%s is unknown; allowed are commands=show and commands=fold", value)
+	return unsaid, say.Errorf("commands=%s is unknown; allowed are commands=show and commands=fold", excerpt(value))
 }
 
 // ShowsCommands reports whether the screen lists the commands of the step. Otherwise it folds them. Unless the author has

@@ -67,7 +67,7 @@ func (p *parser) front(matter string) {
 	// A locale such as zh_CN is allowed, too.
 	l.Language, _, _ = strings.Cut(strings.ReplaceAll(strings.ToLower(f.Lang), "-", "_"), "_")
 	if l.Language != "en" && l.Language != "zh" {
-		p.wrong(lineOf(matter, "lang"), say.Errorf("lang is %q; allowed are en and zh", f.Lang))
+		p.wrong(lineOf(matter, "lang"), say.Errorf("lang is %q; allowed are en and zh", excerpt(f.Lang)))
 	}
 	at := lineOf(matter, "cluster")
 	c, err := p.lines.Parse(strings.TrimSpace("cluster " + f.Cluster))
@@ -83,11 +83,12 @@ func (p *parser) tomlError(err error) {
 	case errors.As(err, &unknown):
 		for _, e := range unknown.Errors {
 			row, _ := e.Position()
-			p.wrong(row, say.Errorf("unknown setting %s; allowed are title, lang, minutes, cluster, needs, withhold", strings.Join(e.Key(), ".")))
+			p.wrong(row, say.Errorf("unknown setting %s; allowed are title, lang, minutes, cluster, needs, withhold", excerpt(strings.Join(e.Key(), "."))))
 		}
 	case errors.As(err, &at):
 		row, _ := at.Position()
-		p.wrong(row, errors.New(strings.TrimPrefix(at.Error(), "toml: ")))
+		const columns = 160 // the message can contain a key of any length
+		p.wrong(row, errors.New(say.English(say.Cut(strings.TrimPrefix(at.Error(), "toml: "), columns))))
 	default:
 		p.wrong(1, err)
 	}

@@ -200,7 +200,7 @@ func paragraph(source string) ([]Span, error) {
 	}
 	first := d.root.FirstChild()
 	if first == nil || first.NextSibling() != nil || first.Kind() != ast.KindParagraph {
-		return nil, say.Errorf("%q is not one paragraph", source)
+		return nil, say.Errorf("%q is not one paragraph", excerpt(source))
 	}
 	spans, err := d.spans(first, Plain)
 	if slices.ContainsFunc(spans, func(s Span) bool { return s.Mark != Mark{} }) {

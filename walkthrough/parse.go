@@ -81,6 +81,8 @@ type parser struct {
 	// read.
 	step        *Step
 	hasCommands bool
+	// endedSteps also counts the steps beyond maxSteps, which the lesson does not get.
+	endedSteps int
 	// comments are the speaker's notes of the current step.
 	comments []string
 	lines    command.Parser
@@ -91,6 +93,12 @@ func (p *parser) wrong(line int, err error) {
 	if err != nil && len(p.errors) < maxErrors {
 		p.errors = append(p.errors, &script.Error{Name: p.lesson.File, Line: line, Err: err})
 	}
+}
+
+// excerpt returns as much of a wrong text as an error repeats, so that the reader still finds the reason after it.
+func excerpt(text string) string {
+	const columns = 60
+	return say.English(say.Cut(text, columns))
 }
 
 // warn adds a warning about a line of the file.
@@ -182,11 +190,13 @@ func (p *parser) endStep() {
 	if s.Question != nil && len(s.Lines) == 0 {
 		p.wrong(s.Question.Line, say.Errorf("the step has a question, but no commands that show the answer"))
 	}
-	if len(p.lesson.Steps) == maxSteps {
-		p.wrong(s.Line, say.Errorf("this is step %d; a lesson has at most %d", maxSteps+1, maxSteps))
-		return
+	p.endedSteps++
+	switch {
+	case p.endedSteps <= maxSteps:
+		p.lesson.Steps = append(p.lesson.Steps, *s)
+	case p.endedSteps == maxSteps+1:
+		p.wrong(s.Line, say.Errorf("this is step %d; a lesson has at most %d", p.endedSteps, maxSteps))
 	}
-	p.lesson.Steps = append(p.lesson.Steps, *s)
 }
 
 func (p *parser) text(n ast.Node, line int) {
@@ -316,19 +326,19 @@ func (l *Look) set(option string) error {
 	switch {
 	case key == "view":
 		if !slices.Contains(Views, value) {
-			return say.Errorf("unknown view %q; views are %s", value, strings.Join(Views, ", "))
+			return say.Errorf("unknown view %q; views are %s", excerpt(value), strings.Join(Views, ", "))
 		}
 		l.View = value
 	case key == "node":
 		n, err := strconv.Atoi(strings.TrimPrefix(value, "n"))
 		if err != nil || n < 1 || n > view.MaxNodes {
-			return say.Errorf("node %q is out of range; nodes are 1-%d", value, view.MaxNodes)
+			return say.Errorf("node %q is out of range; nodes are 1-%d", excerpt(value), view.MaxNodes)
 		}
 		l.Node = n
 	case key == "zoom" && value == "":
 		l.Zoom = true
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N and zoom, and after \"raft\" also commands=show|fold and output=hide", option)
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N and zoom, and after \"raft\" also commands=show|fold and output=hide", excerpt(option))
 	}
 	return nil
 }

@@ -65,6 +65,32 @@ func TestParseLimitsErrorsAndSteps(t *testing.T) {
 	}
 }
 
+func TestTooManyStepsAreReportedOnce(t *testing.T) {
+	_, err := Parse("a.md", frontMatter+strings.Repeat("## A\n\n", maxSteps+5))
+	if err == nil || strings.Count(err.Error(), "a lesson has at most") != 1 {
+		t.Errorf("the error is %v, want one line", err)
+	}
+}
+
+func TestNoErrorRepeatsALongText(t *testing.T) {
+	long := strings.Repeat("x", 2000)
+	for _, source := range []string{
+		strings.Replace(frontMatter, `"en"`, `"LONG"`, 1),
+		strings.Replace(frontMatter, "lang", "LONG = 1\nlang", 1),
+		strings.Replace(frontMatter, "lang", "LONG = 1\nLONG = 2\nlang", 1),
+		stepWith("[a](raft:LONG)"),
+		stepWith("```raft view=LONG\n```"),
+		stepWith("```raft node=LONG\n```"),
+		stepWith("```raft commands=LONG\n```"),
+		stepWith("```raft LONG\n```"),
+		stepWith("```question\n# LONG\n- a :: true\n- b :: false\n> c\n```"),
+	} {
+		if _, err := Parse("a.md", strings.ReplaceAll(source, "LONG", long)); err == nil || strings.Contains(err.Error(), long[:200]) {
+			t.Errorf("%q: the error is %.200v", source, err)
+		}
+	}
+}
+
 func TestParseReadsALesson(t *testing.T) {
 	l, err := Parse("dir/03-the-name.md", strings.ReplaceAll(frontMatter, "\n", "\r\n")+`## Two `+"`nodes`"+`
 

@@ -304,6 +304,8 @@ func TestRequestsThatAreTooLargeOrNotTextAreRefused(t *testing.T) {
 	s.check(leader, "POST", "/4", mebibyte+"v", 413, "")
 	s.check(leader, "GET", "/x", mebibyte+"v", 413, "")
 	s.check(leader, "PUT", "/"+strings.Repeat("k", 4095)+"?wait=commit", "1", 414, "the URI is longer than 4 KiB\n")
+	s.check(leader, "GET", "/"+strings.Repeat("k", 1_000_000), "", 414, "the URI is longer than 4 KiB\n")
+	s.check(leader, "POST", "/4", mebibyte, 400, `"`+mebibyte[:59]+"…\" is not a peer URL; it must be http://HOST:PORT, like http://127.0.0.1:12379\n")
 	s.check(leader, "PUT", "/"+strings.Repeat("k", 4095), "1", 204, "")
 	s.check(leader, "PUT", "/x", "\xff", 400, "")
 }

@@ -160,8 +160,8 @@ const (
 	headerTime = 5 * time.Second
 	readTime   = 30 * time.Second
 	idleTime   = 2 * time.Minute
-	// maxHeaderBytes has room for the longest URI.
-	maxHeaderBytes = 16 << 10
+	// maxHeaderBytes lets a URI that is far too long reach the handler, which names its limit. Beyond it, Go answers 431.
+	maxHeaderBytes = maxBodyBytes
 )
 
 // newServer returns a server with limits, because anybody can reach the port. When ctx ends, all

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/live"
 	"raftviz/cluster/record"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -54,7 +55,8 @@ func firstStep(r *http.Request, steps int) (int, error) {
 	text := query.Get("from")
 	from, err := strconv.Atoi(text)
 	if err != nil || from < 0 || from > steps {
-		return 0, &Invalid{fmt.Sprintf("from: %q is not a step; steps are 0-%d, and %d is the next", text, steps-1, steps)}
+		const shownColumns = 30
+		return 0, &Invalid{fmt.Sprintf("from: %q is not a step; steps are 0-%d, and %d is the next", say.Cut(text, shownColumns), steps-1, steps)}
 	}
 	return from, nil
 }

@@ -84,6 +84,9 @@ func TestTheStreamHasEveryStep(t *testing.T) {
 	for _, from := range []string{"-1", "x", "", "1e9", "99999999"} {
 		s.check(1, "GET", "/_raftviz/events?from="+from, "", 400, "")
 	}
+	if a := s.ask(1, "GET", "/_raftviz/events?from="+strings.Repeat("9", 2000), ""); a.status != 400 || len(a.body) > 200 {
+		t.Errorf("a long number gets %d and %d bytes, want 400 and a short line", a.status, len(a.body))
+	}
 }
 
 func TestTheStreamHasTheSameLinesAsRunJSON(t *testing.T) {

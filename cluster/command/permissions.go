@@ -25,7 +25,7 @@ var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raft
 		names := strings.Split(word, ",")
 		for _, name := range names {
 			if setting.Find(name) == nil && !slices.Contains(behaviours(), name) {
-				return nil, say.Errorf("has an unknown name, %q; allowed are the settings of cluster, and %s", name, strings.Join(behaviours(), ", "))
+				return nil, say.Errorf("has an unknown name, %q; allowed are the settings of cluster, and %s", excerpt(name), strings.Join(behaviours(), ", "))
 			}
 		}
 		return names, nil
@@ -50,7 +50,7 @@ func commandList(isFurther func(word string) bool) *Type {
 			case isFurther(name):
 				names = append(names, name)
 			default:
-				return nil, say.Errorf("has %q, which is no command that changes the cluster", name)
+				return nil, say.Errorf("has %q, which is no command that changes the cluster", excerpt(name))
 			}
 		}
 		return names, nil

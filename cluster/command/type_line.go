@@ -98,7 +98,10 @@ func readPart(rest string, v *view.View) (any, string, error) {
 	}
 	steps, err := readNumber(count, 1, maxPartSteps)
 	if err != nil {
-		return nil, "", say.Errorf("COUNT %q %w", count, err)
+		return nil, "", say.Errorf("COUNT %q %w", excerpt(count), err)
+	}
+	if s := SpecOf(line); s != nil && (s.Run == nil || s.Does(startsCluster, GivesState, limitsCommand)) {
+		return nil, "", say.Errorf("cannot run %q; commands that act on the cluster are allowed", s.Name)
 	}
 	p := Parser{View: v}
 	c, err := p.Parse(line)
@@ -107,8 +110,6 @@ func readPart(rest string, v *view.View) (any, string, error) {
 		return nil, "", err
 	case c.Spec == nil:
 		return nil, "", missing("COMMAND", "first "+partUsage)
-	case c.Spec.Run == nil || c.Spec.Does(startsCluster, GivesState, limitsCommand):
-		return nil, "", say.Errorf("cannot run %q; commands that act on the cluster are allowed", c.Spec.Name)
 	}
 	return part{steps, c}, "", nil
 }

@@ -18,6 +18,8 @@ const (
 	maxBytes = 32 << 20
 	// maxRanges counts the elements of ranges such as 1..9.
 	maxRanges = 1_000_000
+	// maxCopies is expr's own limit for the count of repeat.
+	maxCopies = 1_000_000
 	// maxDepth limits how deep lists and maps are nested.
 	maxDepth = 100
 )
@@ -113,7 +115,7 @@ func (b *budget) makeRange(a []any) {
 	if from, to := runtime.ToInt(a[0]), runtime.ToInt(a[1]); from <= to {
 		b.ranges += int(min(uint(to-from), maxRanges)) + 1
 	}
-	if b.ranges >= maxRanges {
+	if b.ranges > maxRanges {
 		panic(overBudget)
 	}
 }

@@ -142,10 +142,12 @@ func (e *evaluator) runtimeError(err error) error {
 		return ErrLimit
 	case missingName.MatchString(at.Message): // expr does not check the arguments of a function with several signatures
 		return atColumn(at.Column, rephrase(missingName.ReplaceAllString(at.Message, "unknown name $1")))
+	case e.budget.ranges > maxRanges:
+		return exprLimit{atColumn(at.Column, say.New("the ranges are too long; one evaluation can have %d elements of ranges", maxRanges))}
 	case at.Message == overBudget:
-		return exprLimit{atColumn(at.Column, at.Message)}
+		return exprLimit{atColumn(at.Column, say.New("repeat makes at most %d copies", maxCopies))}
 	}
-	return atColumn(at.Column, withoutAddresses(strings.ReplaceAll(shorten(at.Message), "\n", " ")))
+	return atColumn(at.Column, oneLine(withoutAddresses(shorten(at.Message))))
 }
 
 // exprLimit is the error for a million elements of ranges or repetitions. It matches ErrLimit.

@@ -147,7 +147,10 @@ func TestHoldsReturnsErrorsThatDependOnTheView(t *testing.T) {
 		{`entry(1, 9).term == 2`, `column 13: cannot get term from <nil>`},
 		{`node(leader + 8).term == 2`, `column 1: no node 10; nodes are 1-9`},
 		{`leaders[5] == 1`, `column 8: index out of range: 5 (array length is 1)`},
-		{`len(1..2000000) == 1`, `column 6: memory budget exceeded`},
+		{`len(1..1000001) == 1`, `column 6: the ranges are too long; one evaluation can have 1000000 elements of ranges`},
+		{`len(1..1000000) == leaders[5]`, `column 27: index out of range: 5 (array length is 1)`},
+		{`repeat("x", 1000001) == ""`, `column 1: repeat makes at most 1000000 copies`},
+		{`int(repeat("x", 9000)) == 1`, `column 1: invalid operation: int(` + strings.Repeat("x", 176) + "…"},
 	} {
 		t.Run(tt.text, func(t *testing.T) {
 			c, err := Compile(tt.text)

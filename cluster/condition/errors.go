@@ -78,13 +78,13 @@ func rephrase(message string) *say.Text {
 		return say.New("the number is too large; at most %d is allowed", math.MaxInt64)
 	}
 	if m := unexpected.FindStringSubmatch(message); m != nil {
-		return say.New("unexpected %s", m[1])
+		return say.New("unexpected %s", cutToken(m[1]))
 	}
 	if m := nodeAsName.FindStringSubmatch(message); m != nil {
 		return say.New("unknown name %q; write %s for its number, or node(%s) for its fields", "n"+m[1], m[1], m[1])
 	}
 	if m := unknownName.FindStringSubmatch(message); m != nil {
-		return say.New("unknown name %q; names are %s", m[1], Scopes()[0].list())
+		return say.New("unknown name %q; names are %s", cutToken(m[1]), Scopes()[0].list())
 	}
 	if m := badArgument.FindStringSubmatch(message); m != nil {
 		return say.New("%s takes %s, not %s", m[3], plainTypes(m[2]), plainTypes(m[1]))
@@ -92,13 +92,25 @@ func rephrase(message string) *say.Text {
 	if m := unknownField.FindStringSubmatch(message); m != nil {
 		for _, s := range Scopes() {
 			if s.goType == m[1] {
-				return say.New("%s has no %q; it has %s", s.Of, m[2], s.list())
+				return say.New("%s has no %q; it has %s", s.Of, cutToken(m[2]), s.list())
 			}
 		}
-		return say.New("%s has no field %q", plainTypes(m[1]), m[2])
+		return say.New("%s has no field %q", plainTypes(m[1]), cutToken(m[2]))
 	}
 	if aboutTypes.MatchString(message) {
 		message = plainTypes(message)
 	}
-	return say.New("%s", strings.ReplaceAll(message, "\n", " "))
+	return say.New("%s", oneLine(message))
+}
+
+// cutToken returns as much of a name or a text of the condition as an error repeats.
+func cutToken(token string) string {
+	const columns = 60
+	return say.English(say.Cut(token, columns))
+}
+
+// oneLine returns a message of expr as one short line. The message can contain a value of any size.
+func oneLine(message string) string {
+	const columns = 200
+	return say.English(say.Cut(strings.ReplaceAll(message, "\n", " "), columns))
 }

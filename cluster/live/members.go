@@ -135,7 +135,8 @@ func CheckURL(text string) error {
 			return nil
 		}
 	}
-	return say.Errorf("%q is not a peer URL; it must be http://HOST:PORT, like http://127.0.0.1:12379", text)
+	const shownColumns = 60 // the text can be the body of a request
+	return say.Errorf("%q is not a peer URL; it must be http://HOST:PORT, like http://127.0.0.1:12379", say.Cut(text, shownColumns))
 }
 
 // anyPort reports whether a URL has port 0, so that the operating system chooses a free port.

@@ -21,7 +21,7 @@ func noLoop(file string) error {
 }
 
 func wholeProgram(name string) error {
-	return say.Errorf("loop check takes only a function readyLoop(n Node), without %s; raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/recordings.md", name)
+	return say.Errorf("loop check takes only a function readyLoop(n Node), without %s; raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/recordings.md", excerpt(name))
 }
 
 func explainSyntax(file, source string, err error) error {
@@ -47,16 +47,19 @@ func notGo(source string, line int, reason string) error {
 	return say.Errorf("Go does not compile %s: %s", say.Cut(strconv.Quote(text), maxQuotedColumns), say.Cut(say.Printable(reason), maxReasonColumns))
 }
 
+// excerpt returns as much of a name in the file as an error repeats.
+func excerpt(name string) string { return say.English(say.Cut(name, maxQuotedColumns)) }
+
 func (u *unit) explainImport(path string) error {
 	switch {
 	case strings.HasPrefix(path, oldPath) && u.dialect != dialect35:
 		return say.Errorf("the file imports both %s and %s; keep one", oldPath, newPath)
 	case strings.Contains(path, "/etcd/raft") && !strings.HasPrefix(path, oldPath):
-		return say.Errorf("the import %q is that of an older raft; write %s or %s", path, oldPath, newPath)
+		return say.Errorf("the import %q is that of an older raft; write %s or %s", excerpt(path), oldPath, newPath)
 	case path == protoPath && u.dialect == dialect36:
 		return valueTypes(say.Errorf("the import %q needs the pointer types of raft 3.7", path))
 	}
-	return say.Errorf("the import %q is not allowed; allowed are %s", path, strings.Join(u.dialect.library().Paths(), ", "))
+	return say.Errorf("the import %q is not allowed; allowed are %s", excerpt(path), strings.Join(u.dialect.library().Paths(), ", "))
 }
 
 // explain returns the error for a mistake that go/types has found.
@@ -139,7 +142,7 @@ func (u *unit) noMethod(name string) error {
 		return say.Errorf("Publish calls ApplyConfChange itself, so Node has no such method; pass all committed entries to Publish")
 	}
 	names := say.Each(u.dialect.library().Methods(u.dialect.node), (*types.Func).Name)
-	return say.Errorf("the lab's Node has no method %s; it has %s", name, strings.Join(names, ", "))
+	return say.Errorf("the lab's Node has no method %s; it has %s", excerpt(name), strings.Join(names, ", "))
 }
 
 // declaration returns a method as an interface has it.

@@ -205,7 +205,7 @@ func (u *unit) check(n ast.Node) bool {
 		}
 	case *ast.SelectorExpr:
 		if u.packageOf(n) != nil && u.Info.Uses[n.Sel] == nil {
-			u.refuse(n.Pos(), unsupported(types.ExprString(n)))
+			u.refuse(n.Pos(), unsupported(excerpt(types.ExprString(n))))
 		}
 		if u.isOneOf(n, "(*sync.WaitGroup).Go", "time.AfterFunc") {
 			u.goroutines = true

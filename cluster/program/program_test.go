@@ -261,6 +261,21 @@ func TestAnotherKindOfFileGetsOneLine(t *testing.T) {
 	}
 }
 
+func TestNoRefusalRepeatsALongName(t *testing.T) {
+	long := strings.Repeat("x", 200)
+	for _, source := range []string{
+		strings.Replace(template, "import (", `import ("LONG"`, 1),
+		strings.Replace(template, "import (", `import ("/etcd/raftLONG"`, 1),
+		with("n.LONG()"),
+		with("raft.LONG()"),
+		"package main\ntype LONG int\nfunc readyLoop(a LONG) {}",
+	} {
+		if _, err := compile("loop.go", strings.ReplaceAll(source, "LONG", long)); err == nil || strings.Contains(err.Error(), long) {
+			t.Errorf("the error is %v", err)
+		}
+	}
+}
+
 func TestALoopThatPollsRunsWithEachSeed(t *testing.T) {
 	const code = "done := make(chan bool, 1); go func() { n.Send(rd.Messages); done <- true }(); for len(done) == 0 {}; n.Advance()"
 	for seed := range uint64(schedules) {

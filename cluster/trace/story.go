@@ -215,7 +215,8 @@ func neverPut(h *history.Kept, key string, last int) error {
 	if puts, _, _ := requestsFor(h, "/"+key, last); len(puts) > 0 || knowsKey(v, "/"+key) {
 		return say.Errorf("trace: key %q was never put; did you mean %q?", key, "/"+key)
 	}
-	return say.Errorf("trace: key %q was never put; put it first", key)
+	const shownColumns = 60
+	return say.Errorf("trace: key %q was never put; put it first", say.Cut(key, shownColumns))
 }
 
 // knowsKey reports whether a node has a key in its store or in its log.

@@ -39,7 +39,7 @@ func ParseLoop(words []string) (Loop, error) {
 	for _, word := range words {
 		i := slices.Index(stageNames[1:Advance+1], word)
 		if i < 0 {
-			return Loop{}, say.Errorf("has the unknown stage %s; allowed are %s, or one of the words default and empty", word, say.Join(Stages(), ", "))
+			return Loop{}, say.Errorf("has the unknown stage %s; allowed are %s, or one of the words default and empty", say.Cut(word, 60), say.Join(Stages(), ", "))
 		}
 		s := Stage(i + 1)
 		if slices.Contains(stages, s) {
