@@ -2,6 +2,7 @@ package ui
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -130,5 +131,93 @@ func TestARemoteControlDoesNotRevealAWithheldSolution(t *testing.T) {
 	c.teacher.m.mode.(*lessonMode).next(c.teacher.m)
 	if walkOf(c.teacher.m).Attempt.Reached || !strings.Contains(c.teacher.m.status.Note, "shows the withheld solution") {
 		t.Errorf("the status is %+v", c.teacher.m.status)
+	}
+}
+
+// guest returns the student's side of the server.
+func (c taskClass) guest() *guest { return c.student.m.role.(*guest) }
+
+func TestAStudentWhoPlaysTheSolutionHasSeenIt(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("hand-in Anna", "solution")
+	c.lists("Anna · student 1\n  ✗ week5, task 1 · saw the solution")
+}
+
+func TestOnlyAConnectedStudentSeesThePresenterSolveATask(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("hand-in Anna")
+	connection := c.guest().line.Swap(nil)
+	c.teacher.enter("campaign 3", "settle")
+	c.guest().watch(c.teacher.m)
+	c.lists("Anna · not connected")
+	c.guest().line.Store(connection)
+	c.guest().watch(c.teacher.m)
+	c.lists("Anna · student 1\n  ✗ week5, task 1 · saw the solution")
+}
+
+func TestAStudentLearnsThatTheirWorkIsNotHandedIn(t *testing.T) {
+	c := openTaskClass(t)
+	dir := filepath.Join(t.TempDir(), "homework")
+	c.hall.AcceptHandIns(dir)
+	c.guest().student = c.hall.folder.Join(1, "", nil)
+	c.student.press("a")
+	c.student.enter("hand-in Anna")
+	if err := os.WriteFile(dir, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	c.tells("not handed in: the teacher's folder", "hint")
+	c.tells("not handed in: the teacher's folder", "campaign 3", "settle")
+	c.tells("hand-in: the teacher's folder", "hand-in")
+	if err := os.Remove(dir); err != nil {
+		t.Fatal(err)
+	}
+	c.tells("task 1 is handed in as Anna", "hand-in")
+}
+
+func TestAStudentConfirmsANameThatIsInUse(t *testing.T) {
+	c := openTaskClass(t)
+	if err := c.hall.folder.Join(2, "", nil).SetName("Anna"); err != nil {
+		t.Fatal(err)
+	}
+	c.student.press("a")
+	c.tells("if that is you", "campaign 3", "settle", "hand-in Anna")
+	c.tells("task 1 is handed in as Anna", "hand-in Anna")
+}
+
+func TestOutsideTheAttemptAStudentHandsInASession(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("hand-in Anna", "campaign 3", "settle", "fork own", "crash 1")
+	c.tells("steps are handed in as Anna", "hand-in")
+	c.lists("Anna · student 1 · other files: 1\n  ✓ week5, task 1 · 2 moves")
+}
+
+func TestASolutionThatIsPlayedAfterTheOwnOneIsNoHelp(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("hand-in Anna", "campaign 3", "settle", "again", "solution")
+	c.lists("Anna · student 1\n  ✓ week5, task 1 · 2 moves")
+	if h := c.student.m.mode.(*lessonMode).taskHeader(); h.SawSolution {
+		t.Errorf("a saved file would have the header %+v", h)
+	}
+}
+
+func TestACopyOfThePlayedSolutionDoesNotReplaceTheOwnOne(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("hand-in Anna", "tick 1", "campaign 3", "settle", "again", "solution")
+	c.tells("earlier solution stays", "again", "campaign 3", "settle")
+}
+
+func TestAnotherBranchIsNeverHandedInAsTheSolution(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("campaign 3", "settle", "fork own", "crash 1")
+	c.guest().offered = taskState{} // as if the guest had left the attempt before the folder learned of it
+	c.guest().worked(c.student.m)
+	if got := c.guest().offered.script; got != "" {
+		t.Errorf("the branch is handed in for the moves %q", got)
 	}
 }

@@ -30,8 +30,9 @@ type trial struct {
 }
 
 // solvesBeyond reports whether the file has the task's setup, and solves the task only after its first `fit` commands. So
-// a solution can begin like the longer setup of another task, and that setup alone earns no point.
-func (t trial) solvesBeyond(fit int) bool { return t.Reached && t.fit > 0 && t.fit+t.Moves > fit }
+// a solution can begin like the longer setup of another task, and that setup alone earns no point. Moves is 0 unless the
+// task is solved.
+func (t trial) solvesBeyond(fit int) bool { return t.fit > 0 && t.fit+t.Moves > fit }
 
 // noFit is the fit of a file that has another cluster or another setup.
 const noFit = -1
@@ -196,6 +197,4 @@ func acting(lines []script.Line) []script.Line {
 	return slices.DeleteFunc(slices.Clone(lines), func(l script.Line) bool { return !acts(l.Command) })
 }
 
-func acts(c command.Command) bool {
-	return c.Spec.Run != nil && !c.StartsCluster() || c.Spec.Does(command.GivesState)
-}
+func acts(c command.Command) bool { return c.Spec.Run != nil && !c.StartsCluster() }

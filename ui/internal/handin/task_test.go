@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
@@ -145,5 +146,65 @@ func TestAFailedWriteIsReportedWithoutANameAndTriedAgain(t *testing.T) {
 	expectList(t, open(dir), "anna 2/0")
 	if warning != nil {
 		t.Errorf("the warning stays: %v", warning)
+	}
+}
+
+func TestASolutionReplacesOnlyThatOfTheSameTask(t *testing.T) {
+	for name, tt := range map[string]struct {
+		edit func(*grade.TaskID)
+		want Effect
+	}{
+		"another lesson":           {func(id *grade.TaskID) { id.Lesson = "week6" }, Created},
+		"another setup":            {func(id *grade.TaskID) { id.Setup = "0000000f" }, Created},
+		"another goal":             {func(id *grade.TaskID) { id.Goal = "0000000f" }, Created},
+		"another number and title": {func(id *grade.TaskID) { id.Number, id.Title = 2, "B" }, Created},
+		"another number":           {func(id *grade.TaskID) { id.Number = 2 }, Replaced},
+		"another title":            {func(id *grade.TaskID) { id.Title = "B" }, Replaced},
+	} {
+		t.Run(name, func(t *testing.T) {
+			anna, next := withKey(open(t.TempDir()), "a", "Anna"), work(2, 0)
+			offer(t, anna, work(3, 0), Created)
+			tt.edit(&next.Task)
+			offer(t, anna, next, tt.want)
+		})
+	}
+}
+
+func TestASeenSolutionStaysInTheFileAfterARestart(t *testing.T) {
+	dir, seen := t.TempDir(), work(0, 0)
+	seen.SawSolution = true
+	offer(t, withKey(open(dir), "a", "Anna"), seen, Created)
+	offer(t, withKey(open(dir), "a", "Anna"), work(2, 0), Created)
+	if got := open(dir).List()[0].Tasks[0]; !got.SawSolution || got.Moves != 2 {
+		t.Errorf("the result is %+v", got)
+	}
+}
+
+func TestEachKindOfEditOfAFileIsNoticed(t *testing.T) {
+	const before, sameSize = "# student: Anna\n", "# student: Anne\n"
+	early, late := time.Unix(1e9, 0), time.Unix(2e9, 0)
+	for name, tt := range map[string]struct {
+		file, text, want string
+		at               time.Time
+	}{
+		"the time": {"a.raft", sameSize, "Anne", late},
+		"the size": {"a.raft", "# student: Ann\n", "Ann", early},
+		"the file": {"new", sameSize, "Anne", early},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := open(t.TempDir())
+			put := func(file, text string, at time.Time) {
+				path := filepath.Join(f.dir, file)
+				must(t, os.WriteFile(path, []byte(text), 0o600))
+				must(t, os.Chtimes(path, at, at))
+				must(t, os.Rename(path, filepath.Join(f.dir, "a.raft")))
+			}
+			must(t, os.Mkdir(filepath.Join(f.dir, "folder.raft"), 0o700))
+			must(t, os.WriteFile(filepath.Join(f.dir, "notes.txt"), nil, 0o600))
+			put("a.raft", before, early)
+			expectList(t, f, "Anna")
+			put(tt.file, tt.text, tt.at)
+			expectList(t, f, tt.want)
+		})
 	}
 }
