@@ -158,3 +158,24 @@ func TestCodesAreComparedAfterTheWait(t *testing.T) {
 		}
 	})
 }
+
+// A place owns its hand-ins, so two people with one user name must not share it.
+func TestOnlyTheCodeOfAPlaceLeadsToIt(t *testing.T) {
+	t.Parallel()
+	const likeACode = "margaret"
+	s := serve(t, Options{AsksCode: true})
+	conn, own, err := dial(s.Addr().String(), likeACode, s.Code)
+	if err != nil || own == likeACode {
+		t.Fatalf("the user's own code is %q (%v)", own, err)
+	}
+	c, err := openOn(t, conn, own, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.wait("Watch an election")
+	back, _, err := dial(s.Addr().String(), own, "")
+	if err != nil {
+		t.Fatalf("the user cannot come back without the code of the class: %v", err)
+	}
+	_ = back.Close()
+}
