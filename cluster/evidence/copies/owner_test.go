@@ -40,6 +40,7 @@ func TestADirectoryWithoutAWALBelongsToTheMemberInItsPathOrItsLog(t *testing.T) 
 			dir := hundredPuts(t, "after", "cedar")
 			spoil(t, dir, "lost", "whole", "ash")
 			move(t, dir, "ash", c.path)
+			move(t, dir, "birch", "second")
 			for start := range strings.FieldsSeq(c.logged) {
 				name, path, _ := strings.Cut(start, "=")
 				line := fmt.Sprintf(`{"level":"info","ts":"2026-01-01T12:00:00.001Z","msg":"starting an etcd server","name":%q,"data-dir":%q}`+"\n", name, path)

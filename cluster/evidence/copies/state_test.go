@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/evidence/datadir"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -166,5 +167,12 @@ func TestOnlyTheLastStartOfAMemberHasItsVersion(t *testing.T) {
 	}}
 	if got := startedVersions(e, []cluster.Copy{{ID: 1}, {ID: 2}}); !slices.Equal(got, []int{6}) {
 		t.Errorf("the versions are %v", got)
+	}
+}
+
+func TestRestoreTakesTheDirectoryOfOneMember(t *testing.T) {
+	t.Parallel()
+	if _, err := Read("../testdata/incidents/data-lost", datadir.Options{}); err == nil || !strings.Contains(err.Error(), "3 members") {
+		t.Errorf("the error is %v", err)
 	}
 }

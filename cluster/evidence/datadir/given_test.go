@@ -176,3 +176,26 @@ func TestTheNameOfTheFirstWALFileLimitsTheOldestStart(t *testing.T) {
 		t.Error("etcd finds no file for index 0")
 	}
 }
+
+func TestADamagedDatabaseIsNotAlsoCalledMissing(t *testing.T) {
+	t.Parallel()
+	dir := copyAlpha(t)
+	changeFiles(t, dir, "zeroed-db")
+	if c := read(t, Options{}, dir); len(c.Problems) != 1 {
+		t.Error(problems(c, dir))
+	}
+}
+
+func TestAWALAloneTakesNoDatabaseFromTheWorkingDirectory(t *testing.T) {
+	dir := copyAlpha(t)
+	changeFiles(t, dir, "received-db")
+	t.Chdir(filepath.Join(dir, "member/snap"))
+	must(t, os.WriteFile(databaseName, nil, 0o600))
+	r := &reader{
+		ctx: t.Context(), etcd: newDatabase(false).files,
+		Content: Content{Data: &evidence.Data{Snapshot: &view.Snapshot{Index: 0x65}, Names: view.Names{}}},
+	}
+	if r.checkDatabase(); r.hasDatabaseFile() || r.database != nil {
+		t.Error("it has a database")
+	}
+}

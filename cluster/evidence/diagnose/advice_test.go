@@ -35,9 +35,9 @@ func TestOnlyASafeRevivalEndsWithAStart(t *testing.T) {
 		"entries that nobody has committed can differ": {
 			"abCD bad-db | abx commit=2 | unopened", "open c1; no way for b1/wal; rebuild a1; start a1, b1; open c1; spare a1", "b1:≥2 a1**:≥0",
 		},
-		"an intact member with other open entries is not behind": {
-			"abCD bad-db commit=2 | abx commit=2 | abx commit=2 | unopened",
-			"open d1; rebuild a1; replace a1; best is b1; b1/wal needs a quorum; loses none known", "b1:≥0 c1:≥0 a1**:≥0",
+		"a majority with other open entries is not behind": {
+			"abCD bad-db commit=2 | abx bad-db commit=2 | abx bad-db commit=2",
+			"no way for b1/wal; rebuild a1; rebuild b1; rebuild c1; start a1, b1, c1; spare a1; spare b1; spare c1", "a1**:≥0 b1**:≥0 c1**:≥0",
 		},
 		"the histories have diverged": {
 			"abCD bad-db | abx | unopened", "open c1; no way for b1/wal; rebuild a1; start none; open c1; spare a1; choose", "b1:≥2 a1**:≥1",
@@ -76,6 +76,9 @@ func TestOnlyASafeRevivalEndsWithAStart(t *testing.T) {
 		"a forced start keeps the committed entries": {
 			"!a | !abc | abc bad-db commit=2",
 			"restore b1; loses unknown; keep a1/wal, b1/wal; spare a1; spare b1; spare c1; best is b1/db", "b1**:? a1**:≥2 c1**:≥1",
+		},
+		"no configuration is known beside an unopened member": {
+			"abcd bad-db no-config | ab | unopened", "rebuild a1; start none; spare a1", "b1:2 a1**:0",
 		},
 	})
 }
@@ -158,9 +161,8 @@ func TestOnlyTheNewestUndisputedDatabaseIsRestored(t *testing.T) {
 		},
 		"the only directory has a cut WAL":       {"a?bc", "", "a1*:?"},
 		"the only directory has nothing to keep": {"!a bad-db", "replace a1", "a1**:?"},
-		"the database has all that a damaged WAL has": {
-			"a | ab commit=3 db=2 | a!b",
-			"restore b1; loses unknown; keep c1/wal; spare b1; spare c1; a1 is behind; best is b1/db", "b1**:? c1**:? a1:≥1",
+		"of two equal databases, the same one is named twice": {
+			"a!b | ?ab | unopened", "open c1; restore a1; loses unknown; keep a1/wal; open c1; spare a1; best is a1/db", "b1*:? a1**:?",
 		},
 		"an intact member has a newer database with other entries": {
 			"abX commit=2 | !ab | abcd", "replace b1; best is c1; a1/wal needs a quorum; loses none known", "c1:≥0 a1:≥2 b1**:≥2",
@@ -189,6 +191,13 @@ func TestAMemberWithDataThatNoRepairKeepsIsNotReplaced(t *testing.T) {
 		"a member that is behind is replaced beside stranded data": {
 			"abc!d bad-db | ab | a!b", "no way for a1/wal; spare a1; replace c1; b1 is behind; keep all", "b1:≥1 a1**:? c1**:≥1",
 		},
+		"a member with a lost WAL and another history can start": {
+			"abc lost-wal | abcd | aX", "choose; choose; best is b1; try c1/wal; loses at least 1", "b1:≥1 c1:≥3 a1*:≥1",
+		},
+		"only an entry that no quorum had is newer": {
+			"abc commit=2 bad-db | ab | abcd!e commit=2 bad-db | ab | ab",
+			"replace a1; replace c1; best is b1; loses none known", "b1:≥0 d1:≥0 e1:≥0 c1**:≥0 a1**:≥0",
+		},
 	})
 }
 
@@ -199,6 +208,11 @@ func TestFilesThatWereNotGivenGetNoAdvice(t *testing.T) {
 		"a database":                      {"ab>c no-db | ab | ab", "give the database of a1", "b1:≥1 c1:≥1 a1*:≥0"},
 		"a database beside a damaged WAL": {"ab!c no-db | ab | ab", "give the database of a1", "b1:≥0 c1:≥0 a1**:≥0"},
 		"a WAL beside a damaged database": {"ab bad-db no-wal | ab | ab", "give the WAL of a1", "b1:≥0 c1:≥0 a1**:≥2"},
+		"a WAL beside a damaged one":      {"abc | ab | ab no-wal", "give the WAL of c1", "a1:≥0 b1:≥1 c1*:≥1"},
+		"a database beside a lost WAL": {
+			"ab lost-wal no-db | ab | ab", "give the database of a1", "b1:≥0 c1:≥0 a1*:≥2",
+		},
+		"newer data waits for them too": {"a | abcd no-db | !ab", "give the database of b1", "c1**:≥2 a1:≥3 b1*:≥0"},
 	})
 }
 
@@ -234,6 +248,29 @@ func TestTheBestCopyIsNamedOnlyIfItIsGood(t *testing.T) {
 		"raftexample has no database": {
 			"a not-etcd | ab not-etcd | ab not-etcd", "a1 is behind; best is b1", "b1:0 c1:0 a1:1",
 		},
+		"one has other committed entries": {
+			"ax | abc | abc", "choose; best is b1; try a1/wal; loses at least 1", "b1:≥1 c1:≥1 a1:≥2",
+		},
+		"only the terms differ": {
+			"abX commit=2 | abc commit=2 | unopened", "best is a1; a1/wal needs a quorum; loses none known", "a1:≥0 b1:≥0",
+		},
+		"a newer term counts more than a longer log": {
+			"abX | abcd commit=2 | abcd!e commit=2 bad-db",
+			"replace c1; best is a1; b1/wal needs a quorum; loses none known", "a1:≥0 b1:≥1 c1**:≥1",
+		},
+		"a learner of raftexample can start alone": {
+			"ab not-etcd learner | ab not-etcd | ab not-etcd", "", "a1:0 b1:0 c1:0",
+		},
+		"a newer database of another history gains nothing": {
+			"aX | abcd | a?bcd", "choose; choose; best is b1; try a1/wal; loses at least 1", "b1:≥1 a1:≥3 c1*:≥0",
+		},
+		"a disputed database gains nothing": {
+			"a!x bad-db | !abc | !xy", "choose; replace a1; replace b1; replace c1", "a1**:≥2 b1**:? c1**:?",
+		},
+		"a member differs in its log and its database": {
+			"abc | aX | !ab | !ab",
+			"b1 differs; choose; replace c1; replace d1; choose; best is a1; try b1/wal; loses at least 1", "a1:≥1 b1:≥2 c1**:≥1 d1**:≥1",
+		},
 	})
 }
 
@@ -252,6 +289,12 @@ func TestTheReportSaysHowToKeepWhatTheBestCopyLacks(t *testing.T) {
 		"a database and a damaged WAL": {
 			"ab!c db=2 | a | unopened",
 			"open c1; restore a1; loses unknown; keep a1/wal; open c1; spare a1; b1 is behind; best is a1/db", "a1**:? b1:≥1",
+		},
+		"an entry without a known configuration": {
+			"ab | abc commit=2 no-config | ab", "best is a1; b1/wal needs a quorum; loses none known", "a1:≥0 c1:≥0 b1*:≥0",
+		},
+		"an entry that a damaged log can have had": {
+			"ab | abc commit=2 | ab!c db=2", "replace c1; best is b1; b1/wal needs a quorum; loses none known", "b1:≥0 a1:≥0 c1**:≥0",
 		},
 	})
 }

@@ -4,9 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/kv"
 )
 
@@ -88,6 +92,7 @@ func TestAMemberOfARecordedProgramIsNotReplacedWithEtcdctl(t *testing.T) {
 func TestAPartialRestoreNeedsMembersThatStillRunWithOldData(t *testing.T) {
 	t.Parallel()
 	const warning = "replace each restored member"
+	const successor = "d1 30 starting an etcd server | name=c1\n d1 30 starting local member | cluster-id=cc\n d1 31 follows b1 3"
 	c1, b1Runs := repeat(restoredAt20, "c1"), "b1 21 connects c1\n"
 	stopped, follows := led+"a1 4 stops\n c1 5 stops\n", ledWithoutC1+c1+"c1 22 follows b1 3\n"
 	for story, want := range map[string]bool{
@@ -98,7 +103,11 @@ func TestAPartialRestoreNeedsMembersThatStillRunWithOldData(t *testing.T) {
 		stopped + c1 + b1Runs + "c1 22 stops\n" + strings.NewReplacer(" 5 ", " 25 ", " 6 ", " 26 ").Replace(forced): false,
 		stopped + strings.Replace(c1, "cluster-id=cc", "cluster-id=dd", 1) + b1Runs:                                 false,
 		"c1 1 follows a1 2\n c1 5 stops\n" + c1 + "b1 21 starts\n b1 22 compacts 7":                                 false,
+		c1 + "b1 25 starting an etcd server\n b1 25 forcing restart member | cluster-id=cc\n b1 26 leads 3":         false,
 		follows: true,
+		follows + "c1 23 stops\n c1 24 starts\n c1 25 c1 [commit: 90, lastindex: 90, lastterm: 3] restored snapshot [index: 90, term: 3]": false,
+		follows + "c1 23 stops\n" + successor:                       false,
+		stopped + c1 + b1Runs + successor:                           false,
 		follows + "c1 23 stops\n c1 24 starts\n c1 25 follows b1 3": true,
 	} {
 		if text := flat(Of(sketch(t, story))); strings.Contains(text, warning) != want {
@@ -159,5 +168,94 @@ func TestAStoredAlarmGetsTheAdviceOfItsType(t *testing.T) {
 		if strings.Join(got, "+") != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
+	}
+}
+
+func TestARestoreIsCertainIfOneMemberHadKeys(t *testing.T) {
+	t.Parallel()
+	empty := repeat("# 1 kvstore restored | current-rev=1\n # 1"+fromSnapshot, "b1")
+	for story, isProbable := range map[string]bool{empty: true, "a1 0 kvstore restored | current-rev=9\n a1 0" + fromSnapshot + empty: false} {
+		if all := restores(historyOf(sketch(t, story), ^facts.Set(0))); len(all) != 1 || all[0].Probable != isProbable {
+			t.Errorf("want a restore that is probable: %t\n%s", isProbable, story)
+		}
+	}
+}
+
+func TestOnlyAWholeWALIsAnAlternativeToAReplacement(t *testing.T) {
+	t.Parallel()
+	h := historyOf(situation("a!b | ab bad-db | ab"), ^facts.Set(0))
+	const damagedWAL, wholeWAL, stranger = 0xa1, 0xb1, 0xff
+	if h.alternativeTo(damagedWAL) != nil || h.alternativeTo(wholeWAL) == nil || h.alternativeTo(stranger) != nil || h.holdsStranded(stranger) {
+		t.Error("only b1 can be revived, and no data is stranded")
+	}
+}
+
+func TestWhatWasNotGivenShowsNoDamage(t *testing.T) {
+	t.Parallel()
+	d := situation("ab>c no-db").Newest()
+	if d.Etcd.WAL.State = repair.Broken; showsDamage(d) {
+		t.Error("the snapshot is in the folder that was not given")
+	}
+	d = situation("ab no-wal").Newest()
+	if d.Unusable = true; showsDamage(d) {
+		t.Error("a WAL that was not given is no damage")
+	}
+}
+
+func TestALostWALWithoutADatabaseStrandsNothing(t *testing.T) {
+	t.Parallel()
+	e := situation("ab lost-wal | a lost-wal")
+	for _, m := range e.Members {
+		m.Data.Etcd.Sums = nil
+	}
+	if advice, _ := adviceOf(Of(e)); advice != "" {
+		t.Error(advice)
+	}
+}
+
+func TestADamagedMemberOfRaftexampleHasNoWALToKeep(t *testing.T) {
+	t.Parallel()
+	if text := unreadRecords(situation("a!b not-etcd")); text != nil {
+		t.Error(text)
+	}
+}
+
+func TestTheBestCopyGetsNoWarningWithoutALoss(t *testing.T) {
+	t.Parallel()
+	if text := flat(Of(situation("a | ab | ab"))); strings.Contains(text, "has newer writes") {
+		t.Error(text)
+	}
+}
+
+func TestEntriesOfAnotherTypeDiffer(t *testing.T) {
+	t.Parallel()
+	log := func(kind raftpb.EntryType) *view.Log {
+		return view.NewLog(0, 0).Append(raftpb.Entry{Term: 2, Index: 1, Type: kind})
+	}
+	if differsAt(log(raftpb.EntryNormal), log(raftpb.EntryConfChangeV2)) != 1 {
+		t.Error("an empty entry is taken for the end of a joint configuration")
+	}
+}
+
+func TestALongerLogOfAnOlderTermIsNotNewer(t *testing.T) {
+	t.Parallel()
+	if isNewer(situation("abcd").Newest().Log, situation("aX").Newest().Log) {
+		t.Error("the term comes first")
+	}
+}
+
+func TestALongerLogIsStrandedOnlyIfWritesAreLost(t *testing.T) {
+	t.Parallel()
+	e := situation("ab- bad-db commit=2 | ab")
+	if s := (&stranded{intact: e.Member(0xb1).Data}); s.includes(e.Member(0xa1).Data) {
+		t.Error("its only further entry is empty")
+	}
+}
+
+func TestADatabaseOfAnotherHistoryGainsNoWrites(t *testing.T) {
+	t.Parallel()
+	forced := Copy{loss: repair.Loss{Newer: &repair.Newer{Revision: 9, Kept: 4}}}
+	if gain := (Copy{revision: 9}).gainOver(forced); gain != 0 {
+		t.Errorf("it gains %d revisions", gain)
 	}
 }

@@ -61,6 +61,7 @@ func TestAWALIsPairedOnlyByARuleThatApplies(t *testing.T) {
 		"x=birch y=ash ash-birch=dir":              "",
 		"y=ash 1/ash=dir 2/ash=dir":                "",
 		"y=ash p=dir":                              "",
+		"y=unread ash=dir":                         "",
 		"y=unread p=dir":                           "",
 		// A shared folder.
 		"1/w=ash 1/d=dir 2/w=birch 2/d=dir": "1/d+1/w 2/d+2/w",
@@ -173,5 +174,12 @@ func TestFilesOfOtherProgramsGetNoOwnerByTheirName(t *testing.T) {
 	t.Parallel()
 	if lacksID(&evidence.Data{Program: "raftexample"}) {
 		t.Error("a directory of raftexample is taken for one of etcd")
+	}
+}
+
+func TestAFolderThatCannotBeReadIsNotEmpty(t *testing.T) {
+	t.Parallel()
+	if isEmpty(filepath.Join(t.TempDir(), "absent")) {
+		t.Error("its WAL would count as lost")
 	}
 }

@@ -173,9 +173,12 @@ func TestAPlanDefragmentsALearnerThatRuns(t *testing.T) {
 		}
 	}
 	checkPlans(t, map[string]planCase{
-		"etcd 3.5":      {"etcdutl defrag --data-dir", 1, disarm(kv.NoSpace, 5, true)},
-		"etcd 3.4":      {"etcdctl defrag --data-dir", 1, disarm(kv.NoSpace, 4, true)},
-		"it is down":    {"defrag --data-dir", 0, disarm(kv.NoSpace, 5, false)},
-		"another alarm": {"NOSPACE", 0, disarm(kv.Corrupt, 5, true)},
+		"etcd 3.5":   {"etcdutl defrag --data-dir", 1, disarm(kv.NoSpace, 5, true)},
+		"etcd 3.4":   {"etcdctl defrag --data-dir", 1, disarm(kv.NoSpace, 4, true)},
+		"it is down": {"defrag --data-dir", 0, disarm(kv.NoSpace, 5, false)},
 	})
+	s := newStory()
+	if disarm(kv.Corrupt, 5, true)(s); stillFull(s.Actions[0]) != nil {
+		t.Error("CORRUPT is taken for a full database")
+	}
 }

@@ -43,6 +43,7 @@ func TestDatabasesDifferOnlyIfTheFilesShowIt(t *testing.T) {
 		"restored, and the log has more":  {at(3, 9), at(5, 10), differ},
 		"restored, and there is no log":   {at(3, 9), withLog(at(5, 11), nil), unknown},
 		"restored, and the log is short":  {at(3, 9), at(6, 12), unknown},
+		"restored, and too large":         {filesWith("", kv.Database{Applied: 3, Revision: 9, Partial: true}), at(5, 11), unknown},
 		"other compactions, same keys":    {compacted(1, 4, "a", false), compacted(2, 4, "a", false), agree},
 		"other compactions, other keys":   {compacted(1, 4, "a", false), compacted(2, 4, "b", false), differ},
 		"other compactions and revisions": {compacted(1, 3, "a", false), compacted(2, 4, "b", false), unknown},

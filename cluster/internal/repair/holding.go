@@ -104,7 +104,7 @@ func (s Source) lenderFrom(snapshot uint64, all []Source) Source {
 // canBorrow reports whether a snapshot and the WAL of s continue the database of another member.
 func (s Source) canBorrow(other Source, snapshot uint64, all []Source) bool {
 	applied := other.Files.applied()
-	if applied == 0 || applied < snapshot || applied > s.Log.Last() || other.Files.Database.State != Whole {
+	if applied == 0 || applied < snapshot || other.Files.Database.State != Whole {
 		return false
 	}
 	isOfOtherCluster := other.Files.Cluster != 0 && other.Files.Cluster != s.Files.Cluster

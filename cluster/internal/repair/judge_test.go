@@ -17,7 +17,7 @@ type verdictCase struct {
 	tell func(*story)
 }
 
-const works = "it works: "
+const works = "it works: all members run"
 
 func checkVerdicts(t *testing.T, cases map[string]verdictCase) {
 	t.Helper()

@@ -61,7 +61,19 @@ func TestANewerDatabaseIsLostUnlessAMemberRunsWithIt(t *testing.T) {
 func TestEntriesOfRestoredFilesAreOld(t *testing.T) {
 	s := newStory()
 	s.do(Restore, 2, "leads up up").Files = withFiles(source(2, "abcd", 4)).Files
-	if last := s.oldPart(source(2, "abcde", 5).Log).Last(); last != 4 {
-		t.Errorf("the old entries end at %d", last)
+	for keys, want := range map[string]uint64{"abcde": 4, "abcx": 3} {
+		if last := s.oldPart(source(2, keys, 3).Log).Last(); last != want {
+			t.Errorf("the old entries of %s end at %d", keys, last)
+		}
+	}
+	if s.Actions = nil; s.oldPart(source(2, "abcd", 3).Log).Last() != 3 {
+		t.Error("the entries of the opened files are not old")
+	}
+}
+
+func TestNoLossIsCountedWithoutALeaderOrDiscardedData(t *testing.T) {
+	s := newStory()
+	if s.stopAll(); s.lossAt(s.now) != nil {
+		t.Error(s.lossAt(s.now).Text())
 	}
 }

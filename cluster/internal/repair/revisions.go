@@ -105,7 +105,7 @@ func (l *Loss) compareDatabases(k Kept, discarded []Source) {
 	differ, _ := Differ(k.Files, newest.Files)
 	l.maybeRestored = differ && k.Files.Restored() && k.Files.Revision() >= newest.Files.Revision()
 	isAhead := newest.Files.applied() > k.last()
-	if newest.Files.Revision() <= k.Files.Revision() || !differ && !isAhead {
+	if !differ && !isAhead {
 		return
 	}
 	keys, revision := k.state()
