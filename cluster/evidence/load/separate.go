@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
@@ -111,9 +112,12 @@ func (f *inputs) newMatcher(places []datadir.Place, data []*datadir.Content) *ma
 }
 
 // memberInPath returns the member whose name is a word in the deepest folder that has such a name. It returns 0 for none,
-// and if that folder has several.
+// and if that folder has several, unless it has just the name of one.
 func memberInPath(path string, names view.Names) (found view.NodeID) {
 	for ; found == 0 && path != filepath.Dir(path); path = filepath.Dir(path) {
+		if id := names.Find(strings.TrimSuffix(filepath.Base(path), ".etcd")); id != 0 {
+			return id
+		}
 		for id, name := range names {
 			isWord, _ := regexp.MatchString(`(^|[^\pL\d])`+regexp.QuoteMeta(name)+`($|[^\pL\d])`, filepath.Base(path))
 			switch {

@@ -183,3 +183,13 @@ func TestAFolderThatCannotBeReadIsNotEmpty(t *testing.T) {
 		t.Error("its WAL would count as lost")
 	}
 }
+
+func TestAWholeNameCountsBeforeANameThatIsAPartOfIt(t *testing.T) {
+	t.Parallel()
+	names := view.Names{1: "etcd", 2: "etcd-2"}
+	for path, want := range map[string]view.NodeID{"/etcd": 1, "/etcd-2": 2, "/etcd-2.etcd": 2, "/etcd-2/data": 2, "/old-etcd-2": 0} {
+		if got := memberInPath(path, names); got != want {
+			t.Errorf("%s belongs to %d, want %d", path, got, want)
+		}
+	}
+}
