@@ -221,3 +221,24 @@ func TestAnotherBranchIsNeverHandedInAsTheSolution(t *testing.T) {
 		t.Errorf("the branch is handed in for the moves %q", got)
 	}
 }
+
+func TestNothingIsHandedInWhileACommandRuns(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.student.enter("hand-in Anna", "campaign 3", "settle")
+	m, g := c.student.m, c.guest()
+	walk := m.mode.(*lessonMode).walk
+
+	g.offered, walk.Running = taskState{}, true
+	g.worked(m)
+	walk.Running, m.running = false, &running{}
+	g.worked(m)
+	if g.offered != (taskState{}) {
+		t.Errorf("an unfinished state is handed in: %+v", g.offered)
+	}
+	g.handIn(m, nil)
+	m.running = nil
+	if !strings.Contains(m.status.Note, "a command is running") {
+		t.Errorf("the status is %+v", m.status)
+	}
+}
