@@ -39,7 +39,7 @@ func (r *repair) flags(in lang.Language, c *cobra.Command) {
 	flags := c.Flags()
 	flags.BoolVar(&r.lab, "lab", false, in.T("start a lab from copies of the data directories, in which you can try a repair"))
 	flags.StringSliceVar(&r.restored, "restored", nil, in.T("with --lab: `MEMBER` was restored from an old copy while the others kept running"))
-	flags.BoolVar(&r.restart, "restart-all", false, in.T("with --lab: restart all members; without this flag, only the members run that ran at the end of the logs"))
+	flags.BoolVar(&r.restart, "restart-all", false, in.T("with --lab: restart all members; without this flag, only the members run that ran at the end of the logs, if any did"))
 	flags.BoolVar(&r.strict, "strict-reconfig-check", true, in.T("with --lab: refuse membership changes that endanger the quorum, as etcd does"))
 	flags.StringVar(&r.script, "run", "", in.T("with --lab: run the commands in `FILE`, print their output, and open no screen"))
 	numberFlag(flags, &r.seed, "seed", 1, 0, math.MaxUint64, in.T("with --lab: use the random seed `N`"))

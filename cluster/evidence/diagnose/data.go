@@ -59,9 +59,11 @@ func differentData(h *history) (all []Incident) {
 		}
 		all = append(all, Incident{
 			Cause: InconsistentData, Member: m.ID, weight: lasting,
-			Headline:    say.New("%v and %v have different committed entries from index %d on", best.Member, m.ID, at),
-			Explanation: say.New("this cannot happen in a healthy cluster. Either a member was restored from an old copy of its files and voted, or a member was started alone as a new cluster (--force-new-cluster)"),
-			Because:     []Reason{h.entry(best, at), h.entry(m.Data, at)},
+			Headline: say.New("%v and %v have different committed entries from index %d on", best.Member, m.ID, at),
+			Explanation: h.forProgram(
+				say.New("this cannot happen in a healthy cluster. Either a member was restored from an old copy of its files and voted, or a member was started alone as a new cluster (--force-new-cluster)"),
+				say.New("this cannot happen in a healthy cluster. Perhaps a new member was started without --join, the first members got different lists of peers, or a member with old files has voted")),
+			Because: []Reason{h.entry(best, at), h.entry(m.Data, at)},
 			Fix: []*say.Text{
 				say.New("keep a copy of the data directories of all members"),
 				h.forProgram(
@@ -191,7 +193,7 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 		if c.cannotForce != nil {
 			all = append(all, say.New("%v: %s", c.Member, c.cannotForce))
 		}
-		if writes := lacking[i].Writes; len(writes.Keys) > 0 && c.Member != best.Member && !hasUnreadWAL(e.Member(c.Member).Data) {
+		if writes := lacking[i].Writes; len(writes.Keys) > 0 && c.Member != best.Member && !hasDamagedWAL(e.Member(c.Member).Data) {
 			all = append(all, say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, writes, c.Member))
 		}
 	}
@@ -235,6 +237,9 @@ func compareWithNewest(e *evidence.Evidence, c Copy, lacking repair.Loss) *say.T
 	}
 	return nil
 }
+
+// hasDamagedWAL is hasUnreadWAL for each program. Only etcd has a database that can be damaged instead.
+func hasDamagedWAL(d *evidence.Data) bool { return hasUnreadWAL(d) || d.Etcd == nil && d.Unusable }
 
 // whichToKeep names the best copy, if it is good and the copies are not all alike.
 func whichToKeep(e *evidence.Evidence, copies []Copy) (all []*say.Text) {

@@ -1,13 +1,18 @@
 package diagnose
 
 import (
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	etcdwal "go.etcd.io/etcd/server/v3/wal"
 
 	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/evidence/internal/logforms"
@@ -33,6 +38,7 @@ var exampleVerbs = map[string]string{
 	"has":       "INFO: $0 switched to configuration voters=($*)",
 	"leaves":    "I've been removed from the cluster! Shutting down.",
 	"connects":  `{"level":"info","msg":"established TCP streaming connection with remote peer","local-member-id":"$0","remote-peer-id":"$1"}`,
+	"probes":    `{"level":"warn","msg":"prober detected unhealthy status","remote-peer-id":"$1","error":"connection refused"}`,
 	"misses":    `{"level":"warn","msg":"lost TCP streaming connection with remote peer","local-member-id":"$0","remote-peer-id":"$1","error":"$+"}`,
 }
 
@@ -79,8 +85,8 @@ func reportOfFiles(t *testing.T, files map[string][]byte) *Report {
 	return Of(read(t, dir))
 }
 
-// etcdAdvice matches etcd's tools and flags. --join is raftexample's, and --json and --lab are raftviz's.
-var etcdAdvice = regexp.MustCompile(`etcdctl|etcdutl|etcd_|--[^jl]|--listen`)
+// etcdAdvice matches etcd's tools and flags. --cluster and --join are raftexample's, and --json and --lab are raftviz's.
+var etcdAdvice = regexp.MustCompile(`etcdctl|etcdutl|etcd_|--[^cjl]|--listen|--cert`)
 
 // threeNodes is a cluster of raftexample that 1 leads in term 2.
 const threeNodes = `1 0 begins
@@ -137,6 +143,30 @@ func TestRaftexample(t *testing.T) {
 			3 1 {"level":"warn","msg":"peer became inactive","peer-id":"1","error":"failed to dial 1 on stream Message (peer 1 failed to find local node 3)"}
 			3 2 campaigns 2`, "", "", "down:",
 		},
+		"a voter that never started":   {threeNodes + "1 4 has 1 2 3 4\n 1 9 probes 4\n 3 12 Terminating node3", "never-started?, killed? node3", "probably, there is no leader with a quorum", ""},
+		"only a probe shows the time":  {threeNodes + "1 4 has 1 2 3 4\n 1 9 probes 4", "never-started?", "node1 leads term 2", ""},
+		"a voter was just added":       {threeNodes + "1 4 has 1 2 3 4\n 1 4 probes 2", "unreachable node2", "", "never started"},
+		"a join without the flag":      {threeNodes + "1 4 has 1 2 3 4\n 4 6 begins\n 4 6 follows 1 2", "wrong-settings node4", "with --join", "no fault"},
+		"a start before the POST":      {threeNodes + "4 3 begins\n 1 6 has 1 2 3 4\n 4 6 follows 1 2\n 1 9 has 1 2 4", "wrong-settings node4", "", ""},
+		"a return without the flag":    {threeNodes + removes3 + "1 20 has 1 2 3\n 3 22 begins\n 3 22 follows 1 2", "wrong-settings node3", "started at 12:00:22", ""},
+		"a removed node without files": {threeNodes + removes3 + "3 22 begins", "removed-member node3", "", ""},
+		"a join with the flag": {
+			threeNodes + "1 4 has 1 2 3 4\n 4 6 replaying WAL of member 4\n 4 6 INFO: newRaft 4 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]\n" +
+				"4 6 follows 1 2\n 4 6 has 1", "", "no fault", "",
+		},
+		"a wrong URL in an entry": {
+			threeNodes + `2 9 {"level":"panic","msg":"failed NewURLs","error":"x"}` + "\n" + repeat("2 9 connects #\n", "1", "3", "1") + "2 9 panic: failed NewURLs",
+			"wrong-settings node2", "a peer URL is not valid", "",
+		},
+		"two panics of Go": {"2 0 begins\n 2 0 panic: x\n 2 5 restarts\n 2 5 panic: x", "exited node2, exited node2", "", ""},
+		"a second process, then a kill": {
+			threeNodes + "2 9 replaying WAL of member 2\n 2 9 raftexample: error loading wal (fileutil: file already locked)\n 1 20 misses 2 unexpected EOF",
+			"killed? node2, wrong-settings node2", "a second process of node2", "",
+		},
+		"one lost stream is one end": {threeNodes + "1 9 misses 3 unexpected EOF\n 3 20 restarts\n 3 22 follows 1 2", "killed? node3", "", "down:"},
+		"two lost streams are two": {
+			threeNodes + "1 9 misses 3 unexpected EOF\n 3 20 restarts\n 1 20 connects 3\n 3 22 follows 1 2\n 1 40 misses 3 unexpected EOF", "killed? node3, killed? node3", "down: node3", "",
+		},
 		"the port for raft":       {"3 0 begins\n 3 0 raftexample: Failed to listen rafthttp (" + portInUse + ")", "wrong-settings node3", "another process uses its port", ""},
 		"the port for clients":    {"3 0 begins\n 3 0 " + portInUse, "wrong-settings node3", "down: node3", ""},
 		"a second process":        {threeNodes + "2 9 replaying WAL of member 2\n 2 9 raftexample: error loading wal (fileutil: file already locked)", "wrong-settings node2", "a second process of node2", "down:"},
@@ -187,6 +217,17 @@ func TestLinesWithoutATimeGiveOnlyLimits(t *testing.T) {
 			if r := reportOfFiles(t, files); !strings.Contains(flat(r), *want) {
 				t.Errorf("%s: the report lacks %q:\n%s", name, *want, r)
 			}
+		}
+	}
+}
+
+func TestWrongPeerURLsAreNoEndOfTheOthers(t *testing.T) {
+	t.Parallel()
+	const story = "1 0 begins\n 2 0 begins\n 3 0 begins\n 1 2 leads 2\n 2 2 follows 1 2\n"
+	plain, goreman := exampleLogs(story + repeat("3 # campaigns 1\n 3 # probes 1\n 3 # probes 2\n 1 # probes 3\n 2 # probes 3\n", "20", "25", "30"))
+	for _, files := range []map[string][]byte{plain, goreman} {
+		if r := reportOfFiles(t, files); strings.Contains(flat(r), "down:") || !strings.Contains(flat(r), "the same peer URLs") {
+			t.Error(r)
 		}
 	}
 }
@@ -272,9 +313,25 @@ func TestWhatShowsAnotherProgram(t *testing.T) {
 	}
 }
 
+func TestEmptyFoldersOfSnapshotsNeedNoNote(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	wal, snap := filepath.Join(dir, "raftexample-1"), filepath.Join(dir, "raftexample-1-snap")
+	w, err := etcdwal.Create(nil, wal, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(w.Close(), os.Mkdir(snap, 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	if r := Of(read(t, wal, snap)); strings.Contains(flat(r), "folder is empty") {
+		t.Error(r)
+	}
+}
+
 func TestDataOfRaftexampleGetsNoAdviceForEtcd(t *testing.T) {
 	t.Parallel()
-	if r := Of(read(t, "testdata/raftexample-damaged.tar.gz")); etcdAdvice.MatchString(r.String()) || !strings.Contains(flat(r), "remove n2, and add a member with a new ID") {
+	if r := Of(read(t, "testdata/raftexample-damaged.tar.gz")); etcdAdvice.MatchString(r.String()) || !strings.Contains(flat(r), "remove n2, and add a member with a new ID") || strings.Contains(flat(r), "was behind") {
 		t.Error(r)
 	}
 }

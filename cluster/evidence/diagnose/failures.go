@@ -79,6 +79,12 @@ var failures = []failure{
 		lookAt:      texts(say.New("the other processes on this host. `ss -ltnp` shows which process listens at an address")),
 	}, {
 		cause:       WrongSettings,
+		parts:       []string{"failed NewURLs"},
+		general:     true,
+		clause:      say.New("a peer URL is not valid"),
+		explanation: say.New("a URL needs the form http://HOST:PORT. If it was given for a new member, it is in a committed entry. Then each member ends when it applies this entry, also after a restart, until the program skips such URLs"),
+	}, {
+		cause:       WrongSettings,
 		parts:       []string{"expected IP in URL"},
 		clause:      say.New("one of its flags is not valid"),
 		explanation: say.New("--listen-peer-urls and --listen-client-urls need IP addresses, not host names"),

@@ -102,6 +102,9 @@ func (h *history) forProgram(etcd, other *say.Text) *say.Text {
 	return etcd
 }
 
+// comparePeerURLs is advice for another program than etcd, whose logs do not show a wrong address.
+var comparePeerURLs = say.New("whether all members were given the same peer URLs, in raftexample with --cluster")
+
 // forEtcd returns advice about etcd's tools or flags, and nil for another program.
 func (h *history) forEtcd(advice ...*say.Text) []*say.Text {
 	if h.OtherProgram {

@@ -30,9 +30,6 @@ func membershipChanges(h *history) (all []Incident) {
 			in.Headline = say.New("%v (ID %s) was removed at %v", c.Member, id, at)
 		}
 		if p := h.LifeOf(i); !p.Begun && in.Begin-p.From < facts.Moment {
-			if h.OtherProgram && c.Kind == evidence.AddedMember {
-				continue // each start adds the first members again, and no line ends the start
-			}
 			in.Probable, in.Explanation = true, say.New("the log begins here. A member that starts writes the same line for old changes")
 			in.Headline = in.hedged(in.Headline)
 		}
@@ -72,7 +69,7 @@ func missingMembers(h *history) (all []Incident) {
 	for _, d := range h.Downs {
 		c := h.LifeOf(d.Line).History.Config(facts.Forever)
 		isNoVoter := c != nil && !slices.Contains(c.Voters, d.Member)
-		if d.Life != nil || d.Outage != nil || h.End-d.From < settling || isNoVoter {
+		if d.Life != nil || d.Outage != nil || isNoVoter || !h.hadTimeToStart(d) {
 			continue
 		}
 		id := d.Member
@@ -82,6 +79,39 @@ func missingMembers(h *history) (all []Incident) {
 			Explanation: say.New("a voter counts for the quorum as soon as it is added. A learner does not, so add members as learners first"),
 			Because:     []Reason{{say.New("%v was added at %v, and no log shows a connection to it", id, h.at(d.Line)), h.source(d.Line)}},
 			Fix:         texts(say.New("start %v, if it does not run yet", id)),
+		})
+	}
+	return all
+}
+
+// hadTimeToStart reports whether the logs go on for some time after a member was added. If their last lines have no
+// time, a failed probe shows this, because rafthttp waits before its first one.
+func (h *history) hadTimeToStart(d *facts.Down) bool {
+	isLateProbe := func(i int) bool { return h.Lines[i].Peer == d.Member && h.CanBeLater(i) }
+	return h.End-d.From >= settling || slices.ContainsFunc(h.All(evidence.PeerUnreachable), isLateProbe)
+}
+
+// bootstrappedJoiners finds the members that were added to a running cluster, but started as one of the first members.
+// It is certain: the lines show both.
+func bootstrappedJoiners(h *history) (all []Incident) {
+	for _, p := range h.Lives {
+		added := slices.IndexFunc(h.Changes, func(c facts.Change) bool { return c.Member == p.Member && c.Kind == evidence.AddedMember })
+		wasRemovedLater := slices.ContainsFunc(h.Changes, func(c facts.Change) bool {
+			return c.Member == p.Member && c.Kind == evidence.RemovedMember && c.Line > p.Lines[0]
+		})
+		if !h.OtherProgram || added < 0 || wasRemovedLater || !h.Bootstraps(p) {
+			continue
+		}
+		id, line := p.Member, h.Changes[added].Line
+		all = append(all, Incident{
+			Cause: WrongSettings, Member: id, Begin: p.From, weight: grave,
+			Headline:    say.New("%v was added to a running cluster, but started at %v as one of the first members", id, h.clock(p.From)),
+			Explanation: say.New("raft.StartNode wrote entries of its own and marked them as committed. They differ from the leader's, so %v cannot catch up. A new member needs raft.RestartNode, in raftexample with --join", id),
+			Because: []Reason{
+				{say.New("%v (ID %s) was added at %v", id, hexID(id), h.at(line)), h.source(line)},
+				{say.New("%v began with an empty log, and wrote a configuration before it knew a leader", id), h.source(h.First(p.Lines, evidence.Created))},
+			},
+			Fix: texts(say.New("remove %v, and add a member with a new ID that starts with --join", id)),
 		})
 	}
 	return all

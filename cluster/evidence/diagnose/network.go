@@ -57,7 +57,7 @@ func (h *history) describeCut(gaps []gap) Incident {
 		in.End, in.span.To = 0, in.span.To+aftermath
 	}
 	in.LookAt = texts(say.New("the network between these members at %v: firewall rules, interface errors, a full queue", h.clock(in.Begin)))
-	in.LookAt = append(in.LookAt, h.forEtcd(say.New("their peer URLs in `etcdctl member list`, and their peer certificates. A wrong one looks the same"))...)
+	in.LookAt = append(in.LookAt, h.forProgram(say.New("their peer URLs in `etcdctl member list`, and their peer certificates. A wrong one looks the same"), comparePeerURLs))
 	h.name(&in, clause)
 	return in
 }
@@ -262,7 +262,7 @@ func unreachable(h *history) (all []Incident) {
 			Cause: Unreachable, Member: o.Peer, Begin: o.From, span: o.Span, weight: warning, untimed: h.CanBeLater(o.Line),
 			Explanation: say.New("its process stood still, its host was off, or the network was cut"),
 			Because:     []Reason{h.broke(o.Line)},
-			LookAt:      texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer)),
+			LookAt:      h.whyUnreachable(o),
 		}
 		// A member that has stood still itself logs timeouts too, but only at the moment when it goes on.
 		mayHaveStoodStill := o.How == facts.TimedOut && o.Length() < facts.Moment
@@ -287,6 +287,15 @@ func unreachable(h *history) (all []Incident) {
 		}
 		h.name(&in, say.New("%v could not reach %v", o.Member, o.Peer))
 		all = append(all, in)
+	}
+	return all
+}
+
+// whyUnreachable says where to look for the cause of an outage.
+func (h *history) whyUnreachable(o *facts.Outage) []*say.Text {
+	all := texts(say.New("the log of %v, whether its process ran, and whether other members reached it", o.Peer))
+	if h.OtherProgram && o.Back == facts.None {
+		all = append(all, comparePeerURLs)
 	}
 	return all
 }

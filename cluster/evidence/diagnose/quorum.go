@@ -178,6 +178,9 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 	if latest.ended() || len(h.Leaders) > 0 && h.Time(last(h.Leaders).Line) > span.To && last(h.Leaders).Term != 0 {
 		in.End, in.status, in.weight = span.To, over, repeated
 		what = say.New("the cluster had no quorum from %v to %v", h.clock(in.Begin), h.clock(in.End))
+		if next := h.nextLeaderTime(span.To); !latest.ended() && next-span.To > h.ElectionTime() {
+			in.End, what = next, say.New("the cluster had no quorum from %v on, and the next leader in the logs is at %v", h.clock(in.Begin), h.clock(next))
+		}
 	} else if span.To >= h.End && (b.certain || b.tooFew) {
 		in.status = ongoing
 	}
@@ -196,6 +199,16 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", say.Join(in.involved, " or ")))
 	}
 	return in
+}
+
+// nextLeaderTime returns the time of the first leadership that begins after a time, 0 for none.
+func (h *history) nextLeaderTime(after int64) int64 {
+	for _, r := range h.Leaders {
+		if at := h.Time(r.Line); at > after {
+			return at
+		}
+	}
+	return 0
 }
 
 // silentVoters returns a failed connection to each voter that says nothing about a blockade, and did not answer the member

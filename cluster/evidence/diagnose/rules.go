@@ -51,6 +51,7 @@ var rules = []rule{
 	{find: slowStarts, explains: absence &^ lostLeader},
 	{find: removedMembers, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages | handover},
 	{find: restartsAfterRemoval, needs: facts.Configs, explains: absence},
+	{find: bootstrappedJoiners, needs: facts.Configs},
 	{find: membershipChanges, needs: facts.Configs | facts.Barriers, explains: lostLeader | unanswered},
 	{find: endedProcesses, needs: facts.Configs | facts.Downs, explains: absence | handover},
 	{find: mixedClusters, explains: leaderless | unanswered | lostMessages},

@@ -71,6 +71,8 @@ const (
 		a1 7 failed to reach the peer URL | level=warn | remote-member-id=b1 | error=Get http://b:1/version: connection refused
 	`
 	removedC1    = "a1 5 a1 switched to configuration voters=(161 177 193)\n a1 9 a1 switched to configuration voters=(161 177)\n"
+	addedC1      = "a1 5 a1 switched to configuration voters=(161 177)\n a1 9 a1 switched to configuration voters=(161 177 193)\n"
+	startsRaft   = " newRaft c1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]\n c1 30 c1 switched to configuration voters=(161)\n"
 	restartsRaft = " newRaft c1 [peers: [], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]\n"
 	fromSnapshot = " newRaft $0 [peers: [a1,b1], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"
 	forced       = "c1 5 starting an etcd server\n c1 5 forcing restart member | cluster-id=cc\n c1 6 leads 3\n"
@@ -175,7 +177,11 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{ledAhead + b1Wins + "a1 15 grants b1 3", ""},
 		{ledAhead + b1Wins + "a1 20 grants b1 3", "stalled-process? a1"},
 	},
-	"missingMembers": {{led + "a1 5 added member | added-peer-id=d1\n a1 9 compacts 7", "never-started? d1"}, {led + "a1 5 added member | added-peer-id=d1", ""}},
+	"missingMembers": {
+		{led + "a1 5 added member | added-peer-id=d1\n a1 6 probes d1 connection refused", ""},
+		{led + "a1 5 added member | added-peer-id=d1\n a1 9 compacts 7", "never-started? d1"},
+		{led + "a1 5 added member | added-peer-id=d1", ""},
+	},
 	"lostQuorums": {
 		{led + "b1 5 stops\n c1 5 stops\n a1 7 steps-down 2\n a1 9 campaigns 2", "quorum-lost b1+c1"},
 		{led + "a1 9 stops\n" + b1Wins, ""},
@@ -219,6 +225,11 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{repeat("a1 # a1 received msgApp rejection(lastindex: 3) from c1 for index 3\n", "1", "2.5", "4"), "rejected-entries c1"},
 		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index 3\n", "1", "2.5"), ""},
 		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index #\n", "5", "7", "9"), ""},
+	},
+	"bootstrappedJoiners": {
+		{addedC1 + "c1 30" + startsRaft, "wrong-settings c1"},
+		{addedC1 + "c1 30" + restartsRaft, ""},
+		{led + "a1 9 added member | added-peer-id=d1\n d1 30 newRaft d1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]\n d1 30 d1 switched to configuration voters=(161)", ""},
 	},
 	"restartsAfterRemoval": {
 		{removedC1 + "c1 30" + restartsRaft, "removed-member c1"},

@@ -19,7 +19,7 @@ func duplicateStarts(h *history) (all []Incident) {
 				continue
 			}
 			in := h.failedProcess(p, line)
-			if endWasSeen := first.Witness != nil && first.Witness.From < p.From; !endWasSeen {
+			if endWasSeen := first.Witness != nil && first.Witness.From < p.From && !h.CanBeLater(first.Witness.Line); !endWasSeen {
 				h.describeDuplicate(&in, p, line)
 			}
 			all = append(all, in)

@@ -269,6 +269,8 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 			outdated := known && h.End-o.states[id].time > h.ElectionTime()
 			return o.mayFollow(id) || o.states[id].probable || outdated
 		})
+	case config != nil && !config.Majority(func(id view.NodeID) bool { return o.mayFollow(id) && !h.wasNeverSeen(id) }):
+		s.quorum, s.probable = no, true
 	case o.leader != 0:
 		s.quorum, s.leader, s.term = yes, o.leader, o.term
 		// A member that still looks for a leader can know more than the silent log of the leader.
@@ -279,6 +281,11 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 		}
 		s.probable = doubted || config == nil || o.follows[o.leader] == 0 || !config.Majority(confirms)
 	}
+}
+
+// wasNeverSeen reports whether a member was added, and no log shows a sign of it.
+func (h *history) wasNeverSeen(id view.NodeID) bool {
+	return slices.ContainsFunc(h.Downs, func(d *facts.Down) bool { return d.Member == id && d.Life == nil && d.Outage == nil })
 }
 
 // State returns sentences about the cluster at the end of the logs: who leads, whether there is a quorum, who runs, and

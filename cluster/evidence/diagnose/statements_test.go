@@ -139,3 +139,19 @@ func TestAProblemOfAFileIsNamedOnce(t *testing.T) {
 		t.Error(r)
 	}
 }
+
+func TestAnOutageLastsBeyondItsLines(t *testing.T) {
+	t.Parallel()
+	const outage = led + "b1 5 stops\n c1 5 stops\n a1 7 steps-down 2\n a1 9 campaigns 2\n"
+	checkStories(t, map[string]storyCase{
+		"all stop":               {outage + "a1 10 stops\n a1 200 starts\n b1 200 starts\n a1 201 leads 3", "quorum-lost b1+c1", "from 12:00:07 on, and the next leader in the logs is at 12:03:21", ""},
+		"a quick return":         {outage + "a1 10 stops\n a1 11 starts\n b1 11 starts\n a1 12 leads 3", "quorum-lost b1+c1", "no quorum from 12:00:07 to", ""},
+		"it found a leader":      {outage + "b1 20 starts\n a1 20 leads 3\n b1 20 follows a1 3\n b1 90 leads 4", "quorum-lost b1+c1, unknown a1", "no quorum from 12:00:07 to 12:00:20", ""},
+		"members that came back": {led + "b1 5 stops\n c1 5 stops\n b1 6 starts\n c1 6 starts\n b1 6 follows a1 2\n c1 6 follows a1 2", "", "a1 leads term 2 with a quorum", ""},
+		"they have no logs": {
+			"a1 0 starts\n a1 1 leads 2\n" + repeat("a1 5 loses-stream # unexpected EOF\n a1 6 probes # connection refused\n a1 9 connects #\n", "b1", "c1"),
+			"killed?, killed?", "a1 leads term 2 with a quorum", "",
+		},
+		"the last line": {"a1 0 starts\n a1 9 an unknown line", "", "to 2026-01-01 12:00:09", ""},
+	})
+}

@@ -190,6 +190,9 @@ func (r *Report) evidenceText(p say.Printer) string {
 	var b strings.Builder
 	if n := len(e.Lines); n > 0 && e.Lines[0].Time != 0 {
 		from, to := min(e.Lines[0].Time, e.Lines[n-1].Time), max(e.Lines[0].Time, e.Lines[n-1].Time)
+		for _, f := range e.Files {
+			to = max(to, f.Last) // also lines that were not kept
+		}
 		b.WriteString(say.New("read: %s, from %s to %s; all times are UTC",
 			files(r.FileCount()), time.Unix(0, from).UTC().Format(time.DateTime), time.Unix(0, to).UTC().Format(time.DateTime)).In(p) + "\n")
 	}

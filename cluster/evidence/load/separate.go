@@ -105,6 +105,9 @@ func (f *inputs) newMatcher(places []datadir.Place, data []*datadir.Content) *ma
 		dir.owner = onlyOne(owners, i)
 	}
 	for _, folder := range f.empty {
+		if slices.ContainsFunc(places, func(p datadir.Place) bool { return filepath.Clean(p.WAL)+"-snap" == filepath.Clean(folder) }) {
+			continue // raftexample's folder of snapshots is empty at first
+		}
 		owner := memberInPath(ownPart(absolute(folder), withWAL), names)
 		m.empty = append(m.empty, &half{Data: &evidence.Data{Dir: folder}, owner: owner})
 	}

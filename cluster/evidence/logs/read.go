@@ -104,6 +104,8 @@ type reader struct {
 	sourceIDs map[string]int32
 	// panicked is the number of the last line about a panic.
 	panicked int
+	// loggedPanic is the text of the last such line, if a logger wrote it.
+	loggedPanic string
 	// temporary is set while the lines come from an etcd that is no member: see understand.
 	temporary bool
 	// ofExample is set after a line of raftexample.
@@ -135,9 +137,13 @@ func (r *reader) line(e *parsedLine) {
 		return
 	}
 	if l.Kind == evidence.Panicked || l.Kind == evidence.CommitLost {
-		// After the logger has written the text of a panic, Go prints it again.
-		again := r.panicked > 0 && r.log.File.Lines-r.panicked <= 2 && e.panicked
-		r.panicked = r.log.File.Lines
+		// After the logger has written the text of a panic, Go prints it again. Other goroutines can write in between.
+		followsClosely := r.panicked > 0 && r.log.File.Lines-r.panicked <= 2
+		again := e.panicked && (followsClosely || string(e.text) == r.loggedPanic)
+		r.panicked, r.loggedPanic = r.log.File.Lines, ""
+		if e.logged {
+			r.loggedPanic = string(e.text)
+		}
 		if again {
 			return
 		}

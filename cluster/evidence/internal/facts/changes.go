@@ -36,11 +36,17 @@ func (f *Facts) findChanges() (changes []Change) {
 			continue
 		}
 		seen[c.Member] = c.Line
-		if !f.Replays(c.Line) {
+		if !f.Replays(c.Line) && !f.mayEndStart(c) {
 			changes = append(changes, c)
 		}
 	}
 	return changes
+}
+
+// mayEndStart reports whether a log begins with an addition. In another program than etcd, each start adds the first
+// members again, and no line ends the start.
+func (f *Facts) mayEndStart(c Change) bool {
+	return f.OtherProgram && c.Kind == evidence.AddedMember && f.Time(c.Line)-f.LifeOf(c.Line).From < Moment
 }
 
 // bringsBack reports whether a change adds a removed member again. Only etcd forbids this.

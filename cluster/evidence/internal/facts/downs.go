@@ -37,8 +37,9 @@ func (f *Facts) EndOf(d *Down) Span {
 
 // endedLives returns the time after each process whose end the logs show.
 func (f *Facts) endedLives() (all []*Down) {
+	used := map[*Break]bool{}
 	for _, p := range f.Lives {
-		if d := f.downAfter(p); d != nil {
+		if d := f.downAfter(p, used); d != nil {
 			all = append(all, d)
 		}
 	}
@@ -46,7 +47,7 @@ func (f *Facts) endedLives() (all []*Down) {
 }
 
 // downAfter returns the time from the end of a process to the next one. It is nil if nothing shows an end.
-func (f *Facts) downAfter(p *Life) *Down {
+func (f *Facts) downAfter(p *Life, used map[*Break]bool) *Down {
 	d := &Down{Span: Span{p.To, Forever}, Member: p.Member, Life: p, Line: p.Ending(), Confirmed: true}
 	if d.Line != None {
 		d.From = f.Time(d.Line)
@@ -55,7 +56,7 @@ func (f *Facts) downAfter(p *Life) *Down {
 	if next != nil {
 		d.To = max(next.From, d.From)
 	}
-	w, refused := f.witnessOf(d, next != nil)
+	w, refused := f.witnessOf(d, next != nil, used)
 	p.Witness = w
 	switch {
 	case d.Line != None:
@@ -78,7 +79,11 @@ func (f *Facts) downAfter(p *Life) *Down {
 
 // witnessOf returns the connection that shows the end of a process best, nil for none. refused is set if the member
 // refused a connection then. restarted says whether a log has the next process.
-func (f *Facts) witnessOf(d *Down, restarted bool) (best *Break, refused bool) {
+//
+// A break without a time can fit several processes of its peer. Each process takes the first one of each member that is
+// not in used, and adds it there.
+func (f *Facts) witnessOf(d *Down, restarted bool, used map[*Break]bool) (best *Break, refused bool) {
+	hasUntimed := map[view.NodeID]bool{}
 	for _, b := range f.breaks.During(d.Member, d.From-jitter, d.To) {
 		inTime := f.Latest(b.Line) >= d.From-jitter && f.Time(b.Line) <= d.To+jitter
 		lasts := b.Lasting()
@@ -87,6 +92,12 @@ func (f *Facts) witnessOf(d *Down, restarted bool) (best *Break, refused bool) {
 		}
 		if !f.showsEnd(b) || !inTime || !lasts {
 			continue
+		}
+		if f.Lines[b.Line].Untimed {
+			if used[b] || hasUntimed[b.Member] {
+				continue
+			}
+			used[b], hasUntimed[b.Member] = true, true
 		}
 		refused = refused || b.WasRefused
 		if best == nil || b.How > best.How && b.From-best.From < Moment {
@@ -98,8 +109,10 @@ func (f *Facts) witnessOf(d *Down, restarted bool) (best *Break, refused bool) {
 
 // showsEnd reports whether a break can mean that the process of its peer has ended. The end of a process breaks its
 // streams. So refused connections mean something else while a stream stays open, or while the peer has a wrong address.
+// A refusal without a time shows nothing, because the peer's own lines cannot contradict it.
 func (f *Facts) showsEnd(b *Break) bool {
-	return b.How >= Refused && (b.Stream || !b.Open && !f.Barred(b.Peer, b.From, b.From))
+	refusalCounts := !b.Open && !f.Lines[b.Line].Untimed && !f.Barred(b.Peer, b.From, b.From)
+	return b.How >= Refused && (b.Stream || refusalCounts)
 }
 
 // endWithoutLog ends a Down if the others heard from a later process, whose log is missing.

@@ -132,14 +132,17 @@ func (f *Facts) caughtUp(p *Life, line int) bool {
 	if f.First(before, evidence.StartedElection) != None {
 		return true
 	}
-	ran := slices.IndexFunc(before, func(i int) bool { return f.Is(i, evidence.ElectedLeader) })
-	return ran >= 0 && f.bootstraps(before[:ran])
+	return f.First(before, evidence.ElectedLeader) != None && f.Bootstraps(p)
 }
 
-// bootstraps reports whether the first lines of a process show that raft.StartNode has written the first configuration.
-func (f *Facts) bootstraps(lines []int) bool {
-	created := f.First(lines, evidence.Created)
-	return created != None && f.Lines[created].Index == 0 && f.First(lines[slices.Index(lines, created):], evidence.SwitchedConfig) != None
+// Bootstraps reports whether a process began with an empty log, and wrote a configuration before it knew a leader. This
+// is what raft.StartNode does.
+func (f *Facts) Bootstraps(p *Life) bool {
+	created := f.First(p.Lines, evidence.Created)
+	if created == None || f.Lines[created].Index != 0 {
+		return false
+	}
+	return f.Is(f.First(p.Lines[slices.Index(p.Lines, created):], evidence.SwitchedConfig, evidence.ElectedLeader), evidence.SwitchedConfig)
 }
 
 // findConfigs gives each history the configurations that its processes have after their start.
