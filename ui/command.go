@@ -157,6 +157,9 @@ func expects(line string, v *cluster.Violated) bool {
 // begin starts a command, and waits for its end until the deadline of the update. After the end, in
 // this update or a later one, it calls the function then. No other command may be running.
 func (m *Model) begin(line string, then func(outcome), options ...session.Option) {
+	if command.SpecOf(line).Does(command.Saves) {
+		m.mode.beforeSave(m)
+	}
 	m.beginWork(line, func() engine.Outcome { return m.engine.Run(line, options...) }, then)
 }
 

@@ -162,7 +162,13 @@ func (g *guest) words() []word {
 	if !g.hall.folder.Accepts() {
 		return nil
 	}
-	return []word{{name: "hand-in", usage: "[NAME]", about: "give your session to the teacher, under your name", run: g.handIn}}
+	return []word{{name: "hand-in", usage: "[NAME]", about: "give your session to the teacher, under your name", split: splitName, run: g.handIn}}
+}
+
+// splitName cuts a line into words, and drops quotes and backslashes. An apostrophe within a word stays, as in O'Neil.
+func splitName(line string) ([]string, error) {
+	words := strings.Fields(strings.NewReplacer(`"`, "", `\`, "").Replace(line))
+	return say.Each(words, func(word string) string { return strings.Trim(word, "'") }), nil
 }
 
 // handIn hands in the guest's tasks, or a session that belongs to no task. The name can have several words.
@@ -197,7 +203,9 @@ func (g *guest) handInSession(m *Model, name string) (note string, err error) {
 	if err != nil {
 		return "", err
 	}
-	r, err := g.student.PutSession(name, grade.Header{}.Above(session))
+	l, inLesson := m.mode.(*lessonMode)
+	header := grade.Header{SawSolution: inLesson && len(l.playedSolutions(m)) > 0}
+	r, err := g.student.PutSession(name, header.Above(session))
 	_, _, ofTasks := g.student.Flush()
 	if err == nil {
 		m.markBranchSaved()

@@ -3,9 +3,11 @@ package ui
 import (
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
+	"raftviz/cluster/grade"
 	"raftviz/walkthrough"
 )
 
@@ -241,4 +243,69 @@ func TestNothingIsHandedInWhileACommandRuns(t *testing.T) {
 	if !strings.Contains(m.status.Note, "a command is running") {
 		t.Errorf("the status is %+v", m.status)
 	}
+}
+
+func TestAHandedInSessionSaysWhetherItHasTheLessonsSolution(t *testing.T) {
+	c := openTaskClass(t)
+	dir := t.TempDir()
+	c.hall.AcceptHandIns(dir)
+	c.guest().student = c.hall.folder.Join(1, "", nil)
+	c.student.press("a")
+	c.tells("steps are handed in as own", "fork own", "campaign 3", "settle", "hand-in own")
+	c.tells("steps are handed in as lazy", "return", "skip", "skip", "tick 1", "hand-in lazy")
+	for file, want := range map[string]bool{"own.raft": false, "lazy.raft": true} {
+		if h := grade.ReadHeader(filepath.Join(dir, file)); h.SawSolution != want {
+			t.Errorf("%s has the header %+v", file, h)
+		}
+	}
+}
+
+func TestAHandedInSessionHasNoWithheldSolution(t *testing.T) {
+	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =")
+	dir := t.TempDir()
+	c.hall.AcceptHandIns(dir)
+	c.guest().student = c.hall.folder.Join(1, "", nil)
+	c.student.press("a")
+	c.tells("1 step is handed in as Anna", "skip", "skip", "tick 1", "hand-in Anna")
+	if h := grade.ReadHeader(filepath.Join(dir, "anna.raft")); h.SawSolution {
+		t.Errorf("the header is %+v", h)
+	}
+}
+
+func TestAPresentersFileSaysThatItHasAWithheldSolution(t *testing.T) {
+	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =")
+	file := filepath.Join(t.TempDir(), "shown.raft")
+	c.teacher.enter("solution", "save "+strconv.Quote(file))
+	if h := grade.ReadHeader(file); !h.SawSolution {
+		t.Errorf("the header is %+v", h)
+	}
+}
+
+func TestANameCanHaveApostrophesAndQuotes(t *testing.T) {
+	for typed, want := range map[string]string{
+		`Bob O'Neil`: "Bob O'Neil", `D'Arcy O'Neil`: "D'Arcy O'Neil", `"Bob O'Neil"`: "Bob O'Neil", `Bob O\'Neil`: "Bob O'Neil",
+		`'Anna Li'`: "Anna Li", `Anna\ Li`: "Anna Li", `"Anna Li`: "Anna Li",
+	} {
+		c := openTaskClass(t)
+		c.tells("solutions handed in as "+want+": 0", "hand-in "+typed)
+	}
+}
+
+func TestEscapeSaysWhatQuitDoesInAClass(t *testing.T) {
+	c := openTaskClass(t)
+	c.teacher.press("esc")
+	c.teacher.shows("q ends the class")
+	c.student.press("esc")
+	c.tells("q leaves the class")
+}
+
+func TestTheQuestionsOfHandInAreShownWhole(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.press("a")
+	c.tells("count for Carl Partner", "hand-in Bob Ray", "hand-in Carl Partner")
+	c.guest().student = c.hall.folder.Join(2, "a", func() string { return "Anna" })
+	c.tells("steps are handed in", "fork own", "step 2", "hand-in")
+	c.tells("this replaces", "step 1", "hand-in")
+	c.tells(":hand-in WORD", "undo", "hand-in")
+	c.tells("this replaces", "hand-in")
 }

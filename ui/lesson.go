@@ -48,8 +48,6 @@ type lessonMode struct {
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *walk.Position
-	// unsaved is set once the reader knows that the progress cannot be saved.
-	unsaved bool
 	// headers has the results of taskHeader by step.
 	headers map[int]*grade.Header
 }

@@ -22,6 +22,8 @@ type reader struct {
 	walk *walk.Walk
 	// comeBack shows the state of the cluster that the lesson explains.
 	comeBack action
+	// unsaved is set once the reader knows that the progress cannot be saved.
+	unsaved bool
 }
 
 // walkOf returns the lesson on a screen, nil for none.
@@ -94,13 +96,28 @@ func (r *reader) words() []word {
 	return []word{{name: "return", about: "return to the lesson", run: withoutArguments(r.comeBack)}}
 }
 
-func (*reader) escape(m *Model) {
+func (r *reader) escape(m *Model) {
 	if m.below != nil {
 		quit(m)
 		return
 	}
 	focusMainPane(m)
-	m.showNote(m.F("%s leaves the lesson; your progress is saved", m.keyOf(act.Quit)))
+	m.showNote(r.quitNote(m))
+}
+
+// quitNote says what the key that quits does on the first screen.
+func (r *reader) quitNote(m *Model) string {
+	key := m.keyOf(act.Quit)
+	_, presents := m.role.(*presenter)
+	switch {
+	case presents:
+		return m.F("%s ends the class", key)
+	case m.role.inClass():
+		return m.F("%s leaves the class", key)
+	case r.unsaved:
+		return m.F("%s leaves the lesson", key)
+	}
+	return m.F("%s leaves the lesson; your progress is saved", key)
 }
 
 func (r *reader) press(m *Model, button string) {

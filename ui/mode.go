@@ -61,6 +61,8 @@ type modeInput interface {
 	awaitsMove(m *Model) bool
 	// whyForbidden returns why the mode refuses a line, "" if it does not. The line need not be complete.
 	whyForbidden(m *Model, line string) string
+	// beforeSave is called before a command writes the current branch to a file.
+	beforeSave(m *Model)
 	// suggestions returns the values that menus offer first for an argument of commands, such as KEY.
 	suggestions(m *Model, argument string) []string
 }
@@ -175,6 +177,8 @@ func (labMode) words() []word { return nil }
 func (labMode) awaitsMove(*Model) bool { return false }
 
 func (labMode) whyForbidden(*Model, string) string { return "" }
+
+func (labMode) beforeSave(*Model) {}
 
 func (labMode) suggestions(*Model, string) []string { return nil }
 

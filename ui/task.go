@@ -128,6 +128,7 @@ func (l *lessonMode) startAgain(m *Model, then func()) {
 func (l *lessonMode) playSolution(m *Model) {
 	m.status = frame.Status{}
 	if l.walk.Withholds { // it plays as an attempt, so that later steps do not have it in their history
+		l.taskHeader().SawSolution = true
 		l.showStudent(m, solution{script: strings.Join(l.walk.Current().ActsAfterSetup(), "\n")})
 		return
 	}

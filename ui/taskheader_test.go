@@ -92,9 +92,45 @@ func TestSaveInATaskNamesTheTaskAndTheHelp(t *testing.T) {
 		t.Errorf("the header is %+v, want %+v", got, want)
 	}
 	s.press("X")
-	if got := grade.ReadHeader(s.savedFile()); got != (grade.Header{}) {
+	if got := grade.ReadHeader(s.savedFile()); got != (grade.Header{SawSolution: true}) {
 		t.Errorf("after the task, the header is %+v", got)
 	}
 	s.enter("load " + strconv.Quote(file))
 	s.shows("the replay ended in the same state")
+}
+
+func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
+	t.Parallel()
+	week5, _ := os.ReadFile("testdata/week5.md")
+	secondTask := "## Again\n```task\nMake n3 the leader.\nstudent faults=0\nexpect leader == 3\nsolution:\ncampaign 3\nsettle\n```\n"
+	chained := withTask[:strings.Index(withTask, "## Afterwards")] + secondTask
+	for name, tt := range map[string]struct {
+		lesson, lines string
+		want          bool
+	}{
+		"played after the own one":      {withTask, "campaign 2;settle;solution", true},
+		"skipped":                       {withTask, "skip", true},
+		"skipped, and continued":        {withTask, "skip;fork own;tick 1;fork further", true},
+		"a fork within the solution":    {withTask, "skip;back 2;fork own", true},
+		"a fork before the solution":    {withTask, "skip;fork own;goto 3;fork early;run 40", false},
+		"a fork of the attempt":         {withTask, "fork own;campaign 2;settle;skip;branch own", false},
+		"another cluster":               {withTask, "skip;cluster nodes=3;run 40", false},
+		"the own one, after the played": {withTask, "campaign 2;settle;solution;branch attempt", false},
+		"the setup of the next task":    {chained, "skip;campaign 3;settle", false},
+		"that of another task":          {string(week5), "skip;branch main", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := openLesson(t, 200, 24, tt.lesson)
+			w := walkOf(s.m)
+			s.send(func() { s.m.lesson().walkTo(s.m, w.Beginning(w.Lesson.Tasks()[0])) })
+			for line := range strings.SplitSeq(tt.lines, ";") {
+				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.m.status.Error {
+					t.Fatalf("%s: %s", line, s.m.status.Note)
+				}
+			}
+			if h := grade.ReadHeader(s.savedFile()); h.SawSolution != tt.want {
+				t.Errorf("the header is %+v", h)
+			}
+		})
+	}
 }

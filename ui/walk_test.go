@@ -632,3 +632,13 @@ func TestAPresentationHidesKeysAndSavesItsPosition(t *testing.T) {
 
 // lesson returns the mode of a screen that runs a lesson.
 func (m *Model) lesson() *lessonMode { return m.mode.(*lessonMode) }
+
+func TestEscapePromisesNoProgressThatCannotBeSaved(t *testing.T) {
+	s := openLesson(t, 80, 24, small)
+	s.press("esc")
+	s.shows("your progress is saved")
+	s.m.lesson().unsaved = true
+	s.press("esc")
+	s.shows("q leaves the lesson")
+	s.hides("your progress is saved")
+}

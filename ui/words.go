@@ -17,6 +17,8 @@ type word struct {
 	about say.Word
 	// files is set if the word is only for files.
 	files bool
+	// split cuts the line into words. If it is nil, quotes work as in a shell.
+	split func(line string) ([]string, error)
 	// run runs the line with the words after its name.
 	run func(m *Model, args []string)
 	// complete returns the names that the argument can have, nil for none.
@@ -58,7 +60,11 @@ func (s shell) wordOf(line string) *word {
 
 // runLine runs a line that begins with the word.
 func (w *word) runLine(m *Model, line string) {
-	args, err := command.Split(line)
+	split := w.split
+	if split == nil {
+		split = command.Split
+	}
+	args, err := split(line)
 	switch {
 	case err != nil:
 		m.showError(m.F("%s: %v", w.name, err))

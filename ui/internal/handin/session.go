@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 )
@@ -13,15 +14,18 @@ import (
 const maxSessions = 5
 
 // PutSession hands in a session that belongs to no task, as NAME.raft. With a key, the file has the name of the key, and
-// another typed name follows it. Without a key, the first name also names the student.
+// another typed name follows it. Without a key, the first name also names the student. A session that
+// would destroy another one must be handed in twice.
 func (s *Student) PutSession(typed, session string) (r Receipt, err error) {
 	defer s.lock()()
+	header := grade.ParseHeader(session)
 	if s.key != "" {
+		header.Student, header.Key = s.name, s.key
 		stem := stemOf(s.name)
 		if typed != "" && !isSameName(typed, s.name) {
 			stem = s.stemWith(typed)
 		}
-		return s.putSession(s.name, stem, grade.Header{Student: s.name, Key: s.key}.Above(session))
+		return s.putSession(s.name, stem, header.Above(session))
 	}
 	name := cmp.Or(typed, s.name)
 	if err := s.checkName(name); err != nil {
@@ -30,10 +34,10 @@ func (s *Student) PutSession(typed, session string) (r Receipt, err error) {
 	if err := s.confirmName(name); err != nil {
 		return r, err
 	}
-	if s.getsNumber(stemOf(name)) { // the name of the file then does not say whose it is
-		session = grade.Header{Student: name}.Above(session)
+	if s.getsNumber(stemOf(name)) || unsafe.MatchString(strings.ReplaceAll(name, " ", "")) {
+		header.Student = name // the name of the file does not say whose it is
 	}
-	r, err = s.putSession(strings.ReplaceAll(name, " ", "-"), stemOf(name), session)
+	r, err = s.putSession(strings.ReplaceAll(name, " ", "-"), stemOf(name), header.Above(session))
 	if err == nil && s.name == "" {
 		s.name = name
 	}
@@ -57,7 +61,7 @@ func (s *Student) putSession(name, stem, text string) (Receipt, error) {
 			continue
 		}
 		if strings.HasPrefix(f.Name(), stem+".") {
-			return Receipt{Replaced, name}, s.folder.replace(f.Name(), text)
+			return Receipt{Replaced, name}, s.replaceSession(f.Name(), text)
 		}
 		own++
 	}
@@ -65,4 +69,50 @@ func (s *Student) putSession(name, stem, text string) (Receipt, error) {
 		return Receipt{}, say.Errorf("no further file is allowed; use a name that you have used before")
 	}
 	return Receipt{Created, name}, s.folder.create(s, stem, text)
+}
+
+// replacement is a session that is to take the place of the one in a file.
+type replacement struct{ file, text string }
+
+// replaceSession returns a question instead, the first time that the file's session would be lost.
+func (s *Student) replaceSession(file, text string) error {
+	now := replacement{file, text}
+	old, err := s.folder.read(file)
+	losesNothing := err == nil && continues(text, old)
+	if losesNothing || now == s.askedReplacement {
+		s.askedReplacement = replacement{}
+		return s.folder.replace(file, text)
+	}
+	s.askedReplacement = now
+	if s.key == "" { // another word would be another student
+		return say.Errorf("this would replace your earlier session; to do so, repeat the command")
+	}
+	return say.Errorf("this would replace your earlier session; repeat to do so, or keep both with :hand-in WORD")
+}
+
+// continues reports whether a session begins with all commands of an older one.
+func continues(session, older string) bool {
+	now, before := commandsIn(session), commandsIn(older)
+	if len(now) < len(before) {
+		return false
+	}
+	for i, line := range before {
+		isLast := i == len(before)-1
+		if now[i] != line && !(isLast && hasMoreSteps(now[i], line)) {
+			return false
+		}
+	}
+	return true
+}
+
+func commandsIn(session string) []string {
+	return slices.DeleteFunc(strings.Split(session, "\n"), func(line string) bool { return line == "" || line[0] == '#' })
+}
+
+// hasMoreSteps reports whether both lines run steps, and the first one more. A saved session joins such commands.
+func hasMoreSteps(line, older string) bool {
+	now, _ := command.Parse(line)
+	before, _ := command.Parse(older)
+	areSteps := now.Spec.Does(command.RunsSteps) && before.Spec.Does(command.RunsSteps)
+	return areSteps && now.Args.Int("COUNT") > before.Args.Int("COUNT")
 }

@@ -25,8 +25,10 @@ type Student struct {
 	// number is the number on the screens, 0 after the student's place has ended.
 	number int
 	tasks  []*task
-	// askedName is the name that the student must give once more.
-	askedName string
+	// askedName is a name in use, and askedRename a second name, that the student must give once more.
+	askedName, askedRename string
+	// askedReplacement is the session that the student must hand in once more.
+	askedReplacement replacement
 }
 
 // Join returns the student of a new place. key is "" on a server without keys, and nameOfKey is then not called.
@@ -39,8 +41,14 @@ func (f *Folder) Join(number int, key string, nameOfKey func() string) *Student 
 		at = len(f.students)
 		f.students = append(f.students, &Student{folder: f, key: key, nameOfKey: nameOfKey})
 	}
-	f.students[at].number = number
-	return f.students[at]
+	s := f.students[at]
+	s.number = number
+	for _, earlier := range f.files { // the teacher can remove the files later
+		if s.owns(earlier) {
+			s.task(&Work{Header: earlier.Header})
+		}
+	}
+	return s
 }
 
 // Leave notes that the student's place has ended. A student without a name or a key is forgotten.
@@ -125,9 +133,9 @@ func (s *Student) SetName(name string) error {
 	if err := s.confirmName(name); err != nil {
 		return err
 	}
-	if s.name != "" && s.askedName != name {
-		s.askedName = name
-		return say.Errorf("your name is %s; to change it, repeat the command", s.name)
+	if s.name != "" && s.askedRename != name {
+		s.askedRename = name
+		return say.Errorf("your name is %s; if you repeat the command, your earlier solutions count for %s", s.name, name)
 	}
 	s.rename(name)
 	return nil
@@ -152,15 +160,15 @@ func (s *Student) isNameOfOther(name string) bool {
 }
 
 var (
-	// safeName matches the names that are safe as the name of a file on every system.
-	safeName = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN_ -]*$`)
+	// safeName matches the names that a student can type. Without apostrophes, they are safe as the name of a file.
+	safeName = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN_ '’-]*$`)
 	unsafe   = regexp.MustCompile(`[^\pL\pM\pN_-]+`)
 )
 
 // checkName returns an error if a student may not type this name.
 func (s *Student) checkName(name string) error {
 	if !safeName.MatchString(name) || utf8.RuneCountInString(name) > maxNameLetters || !filepath.IsLocal(name) { // Windows has names such as NUL
-		return say.Errorf("give your name; allowed are up to 40 letters, digits, - and _")
+		return say.Errorf("give your name; allowed are up to 40 letters, digits, blanks, apostrophes, - and _")
 	}
 	hasKey := func(f file) bool { return f.Key != "" && isSameName(f.Student, name) }
 	if slices.ContainsFunc(s.folder.files, hasKey) {

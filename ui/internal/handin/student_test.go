@@ -236,3 +236,17 @@ func TestAFullFolderTakesNoFurtherFile(t *testing.T) {
 	f.files = make([]file, maxClassFiles)
 	expectError(t, f.create(nil, "anna", ""), "no more are allowed")
 }
+
+func TestARenameSaysWhoGetsTheSolutionsAlsoIfTheNameIsInUse(t *testing.T) {
+	f := open(t.TempDir())
+	bob := f.Join(1, "", nil)
+	must(t, bob.SetName("Bob"))
+	offer(t, bob, work(2, 0), Created)
+	must(t, f.Join(2, "", nil).SetName("Carl"))
+	expectError(t, bob.SetName("Dora"), "your earlier solutions count for Dora")
+	expectError(t, bob.SetName("Carl"), "is in use")
+	expectError(t, bob.SetName("Carl"), "your earlier solutions count for Carl")
+	expectFiles(t, f, "bob+week5-task1 Bob 2")
+	must(t, bob.SetName("Carl"))
+	expectFiles(t, f, "bob+week5-task1 Carl 2")
+}

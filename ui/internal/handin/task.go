@@ -36,6 +36,8 @@ const (
 type task struct {
 	// help has the task's identity, and all help so far.
 	help grade.Header
+	// solved has the help up to the first solution, nil before it. Later help is in no file.
+	solved *grade.Header
 	// waiting is the best work that is not yet written, nil for none.
 	waiting *Work
 }
@@ -70,8 +72,8 @@ func (s *Student) Offer(w Work) (Receipt, error) {
 // Force hands in a work, also in place of a better one. The student must have a name.
 func (s *Student) Force(w Work) (Receipt, error) {
 	defer s.lock()()
-	s.task(&w)
-	return s.write(w)
+	t := s.task(&w)
+	return s.write(t, w)
 }
 
 // Flush writes the work that waits for a name or for the folder. It returns the student's name, and the number of tasks
@@ -145,6 +147,9 @@ func (s *Student) task(w *Work) *task {
 	t := s.tasks[at]
 	w.Header = withHelp(w.Header, t.help)
 	t.help = w.Header
+	if t.solved == nil && w.Moves > 0 {
+		t.solved = new(w.Header)
+	}
 	return t
 }
 
@@ -157,7 +162,7 @@ func (s *Student) filesOf(id grade.TaskID) (files []file) {
 	return files
 }
 
-// save writes the waiting work of a task, unless a file has a better one.
+// save writes the waiting work of a task, unless a file has a better one, or it is only help after a solution.
 func (s *Student) save(t *task) (r Receipt, err error) {
 	w := t.waiting
 	switch {
@@ -165,10 +170,10 @@ func (s *Student) save(t *task) (r Receipt, err error) {
 		return r, nil
 	case s.name == "":
 		return Receipt{Effect: NeedsName}, nil
-	case s.hasBetter(*w):
+	case s.hasBetter(*w), t.solved != nil && w.Session == "":
 		r = Receipt{Kept, s.name}
 	default:
-		r, err = s.write(*w)
+		r, err = s.write(t, *w)
 	}
 	if err == nil {
 		t.waiting = nil
@@ -196,7 +201,10 @@ func (f *Folder) endWarning() {
 }
 
 // write creates or replaces the student's file for a task. The help that their files name stays.
-func (s *Student) write(w Work) (Receipt, error) {
+func (s *Student) write(t *task, w Work) (Receipt, error) {
+	if t.solved != nil {
+		w.Hints, w.SawSolution = t.solved.Hints, t.solved.SawSolution
+	}
 	files := s.filesOf(w.Task)
 	for _, f := range files {
 		w.Header = withHelp(w.Header, f.Header)

@@ -208,3 +208,34 @@ func TestEachKindOfEditOfAFileIsNoticed(t *testing.T) {
 		})
 	}
 }
+
+func TestHelpAfterASolutionDoesNotCountWhenItsFileIsGone(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		dir, seen := t.TempDir(), work(0, 2)
+		seen.SawSolution = true
+		anna := withKey(open(dir), "a", "Anna")
+		offer(t, anna, work(3, 1), Created)
+		if restarts {
+			anna = withKey(open(dir), "a", "Anna")
+		}
+		must(t, os.RemoveAll(dir))
+		offer(t, anna, seen, Kept)
+		expectFiles(t, anna.folder)
+		offer(t, anna, work(3, 1), Created)
+		_, err := anna.Force(work(4, 1))
+		must(t, err)
+		if got := anna.folder.List()[0].Tasks[0]; got.SawSolution || got.Hints != 1 {
+			t.Errorf("restarts=%t: the result is %+v", restarts, got)
+		}
+	}
+}
+
+func TestHelpBeforeASolutionCountsWhenItsFileIsGone(t *testing.T) {
+	dir := t.TempDir()
+	offer(t, withKey(open(dir), "a", "Anna"), work(0, 1), Created)
+	offer(t, withKey(open(dir), "b", "Ben"), work(2, 2), Created)
+	anna := withKey(open(dir), "a", "Anna")
+	must(t, os.RemoveAll(dir))
+	offer(t, anna, work(3, 0), Created)
+	expectList(t, anna.folder, "Anna 3/1")
+}

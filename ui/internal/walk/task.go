@@ -1,6 +1,11 @@
 package walk
 
-import "raftviz/walkthrough"
+import (
+	"slices"
+
+	"raftviz/cluster/session"
+	"raftviz/walkthrough"
+)
 
 // Task returns the task of the shown step, nil for none.
 func (w *Walk) Task() *walkthrough.Task {
@@ -24,6 +29,32 @@ func (w *Walk) Passed(step int) bool {
 		return w.Progress.Of(w.Lesson).Moves(step) > 0
 	}
 	return step < len(w.Done)
+}
+
+// SolutionsBefore returns the steps of the tasks whose solution the lesson has played in the history of a location. A part
+// of a solution counts too.
+func (w *Walk) SolutionsBefore(l Location, branches []session.Branch) (tasks []int) {
+	for _, task := range w.Lesson.Tasks() {
+		from, to := w.places[Position{task, false}], w.places[Position{task, true}]
+		if lastShared(l, to.Branch, branches) > from.At { // only the lesson adds steps to its branch
+			tasks = append(tasks, task)
+		}
+	}
+	return tasks
+}
+
+// lastShared returns the last step of a branch that is in the history of a location, 0 for none.
+func lastShared(l Location, branch string, branches []session.Branch) int {
+	for _, b := range slices.Backward(branches) { // a parent is older than its child
+		if b.Name != l.Branch {
+			continue
+		}
+		if b.Name == branch {
+			return l.At
+		}
+		l = Location{b.Parent, min(l.At, b.Fork)}
+	}
+	return 0
 }
 
 // BuildsOn reports whether later steps need the cluster after the solution of a step's task.
