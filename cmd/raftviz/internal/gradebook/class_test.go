@@ -66,6 +66,24 @@ func TestTheTeachersKeysGiveTheNames(t *testing.T) {
 	}
 }
 
+func TestOneNameOfTheKeysInTheNameOfAFileIsItsStudent(t *testing.T) {
+	keys := []Key{{"k1", "Anna Li"}, {"k2", "Li"}, {"k3", "Li Wei"}, {"k4", "O'Neil, Bob"}, {"k5", "Anna Li"}, {"k6", "?"}, {"k7", "राम"},
+		{"k8", "J. Doe"}, {"k9", "J Doe"}, {"k0", "7"}}
+	for file, want := range map[string]string{
+		"anna-li-week5-task1.raft": "Anna Li", "task2-anna-li.raft": "Anna Li", "resent/Week5.ANNA.LI+2.raft": "Anna Li",
+		"week5-li.raft": "Li", "li-week5-li.raft": "Li", "hw_li_wei.raft": "Li Wei", "o-neil-bob+votes.raft": "O'Neil, Bob",
+		"li/from-anna-li.raft": "Li", "from-anna-li.raft|Carl": "Carl", "j-doe.raft": "J Doe", "राम-1.raft": "राम",
+		// These have no name, or several.
+		"lin-week5.raft": "lin-week5", "li2.raft": "li2", "रामा.raft": "रामा", "!.raft": "!", "carl (7).raft": "carl",
+		"anna-li-wei.raft": "anna-li-wei", "li-and-anna-li.raft": "li-and-anna-li", "j-doe-1.raft": "j-doe-1",
+		"anna-li-and-li.raft": "anna-li-and-li",
+	} {
+		if got := NewClass(parseFiles("hw/"+file), keys).Authors[0]; got != want {
+			t.Errorf("%s: the student is %s, want %s", file, got, want)
+		}
+	}
+}
+
 func TestNotesSayWhatWasJoinedIgnoredOrGuessed(t *testing.T) {
 	const advice = "; give different people different names"
 	ben := []Key{{"k2", "Ben"}}
@@ -85,6 +103,7 @@ func TestNotesSayWhatWasJoinedIgnoredOrGuessed(t *testing.T) {
 		{"./Ben_1_1000_a||k2, ./Ben_2_1001_a||k2", ben, []string{"Ben: one row joins the numbers 1, 2" + advice}},
 		{"./1.raft|Li|k2", ben, []string{filepath.FromSlash("./1.raft") + " counts for Ben; the name Li in its header is ignored"}},
 		{"hw/1.raft|Li", ben, []string{"students without a file: Ben", "names that are not in the file of keys: Li"}},
+		{"hw/week5-ben.raft", ben, []string{"names that are guessed from files: Ben", "students with a file that has none of their keys: Ben"}},
 		{"hw/1.raft|Ben", ben, []string{"students with a file that has none of their keys: Ben"}},
 	} {
 		if got := NewClass(parseFiles(tt.files), tt.keys).Notes; !slices.Equal(got, tt.want) {
@@ -110,7 +129,7 @@ func nextAttempt(r *rand.Rand, earlier []attempt) attempt {
 		path = filepath.Join(path, pick(r, name(), name(), export, "late", "cs101", "task 1"))
 	}
 	root := pick(r, "hw", "hw", "Ben")
-	path = filepath.Join(root, path, pick(r, name(), "a", "task1")+pick(r, ".raft", " (1).raft", "-task2.raft"))
+	path = filepath.Join(root, path, pick(r, name(), "week5-"+name(), name()+"+"+name(), "a", "task1")+pick(r, ".raft", " (1).raft", "-task2.raft"))
 	fresh := attempt{File{path, root, pick(r, "", name()), pick(r, "", "k1", "k2", "k3", "k9", "a")}, r.IntN(3), r.IntN(2)}
 	if len(earlier) == 0 {
 		return fresh

@@ -49,15 +49,15 @@ const (
 // roster has the students in the teacher's file of keys. It is empty without such a file.
 type roster struct {
 	nameOfKey map[string]string
-	// names has the folded names.
-	names map[string]bool
+	// names has the spelling of each folded name.
+	names map[string]string
 }
 
 func newRoster(keys []Key) roster {
-	r := roster{map[string]string{}, map[string]bool{}}
+	r := roster{map[string]string{}, map[string]string{}}
 	for _, k := range slices.Backward(keys) { // the first line of a key counts, as in raftviz serve
 		r.nameOfKey[k.Fingerprint] = k.owner().name
-		r.names[folded(k.owner().name)] = true
+		r.names[folded(k.owner().name)] = k.owner().name
 	}
 	return r
 }
@@ -66,7 +66,7 @@ func (k Key) owner() author {
 	return author{name: cmp.Or(k.Name, grade.NameOfKey(k.Fingerprint)), source: fromKey}
 }
 
-func (r roster) has(name string) bool { return r.names[folded(name)] }
+func (r roster) has(name string) bool { return r.names[folded(name)] != "" }
 
 // authorOf trusts a platform more than the header, which a student can have copied.
 func (r roster) authorOf(f File) author {
@@ -118,6 +118,9 @@ func (r roster) guess(f File) author {
 	}
 	if r.has(stem) {
 		return author{name: stem, source: fromFile}
+	}
+	if names := r.namesIn(stem); len(names) == 1 {
+		return author{name: names[0], source: fromFile}
 	}
 	if folders = slices.DeleteFunc(folders, noPerson.MatchString); len(folders) > 0 {
 		return author{name: strings.Join(folders, "/"), source: fromFolder}
