@@ -56,6 +56,9 @@ func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
 	if best == noFit && !header.Task.namesTask() {
 		return []Mark{unassigned(path, errors.New(marks[0].Error))}, nil
 	}
+	if header.Task.fitsWeakly(all[candidates[0]].ID) && !anySolved(marks) { // all candidates fit by the same signs
+		return []Mark{unassigned(path, errReplacedTask(header.Task))}, nil
+	}
 	if others := marksWhere(func(t trial) bool { return t.solvesBeyond(best) }); len(others) > 0 && !anySolved(marks) {
 		return others, nil
 	}
@@ -65,7 +68,7 @@ func (all Assignments) Grade(path string, steps int) ([]Mark, error) {
 // Failed returns the mark for a file that could not run to its end.
 func (all Assignments) Failed(path string, err error) Mark {
 	header := ReadHeader(path)
-	if meant := all.meantBy(header.Task); len(meant) == 1 {
+	if meant := all.meantBy(header.Task); len(meant) == 1 && !header.Task.fitsWeakly(all[meant[0]].ID) {
 		return all.mark(meant[0], all[meant[0]].failed(path, err), header)
 	}
 	return unassigned(path, err)
@@ -126,6 +129,10 @@ func anySolved(marks []Mark) bool {
 
 func unassigned(path string, err error) Mark {
 	return Mark{Result{File: path, Missing: []Missing{}, Error: err.Error()}, NoTask}
+}
+
+func errReplacedTask(id TaskID) error {
+	return say.Errorf("no task fits the file: task %d has another title and another goal now, and the file does not solve it", id.Number)
 }
 
 func errOtherTask(id TaskID) error {

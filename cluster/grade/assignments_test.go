@@ -157,3 +157,43 @@ func TestAHeaderMeansTheTaskThatIsMostLikeIt(t *testing.T) {
 		}
 	}
 }
+
+func TestSetupAndNumberAloneFitOnlyAFileThatSolvesTheTask(t *testing.T) {
+	t.Parallel()
+	tasks := lessonOf(t, "settle => student; expect !node(2).up")
+	const otherGoal, unsolved = "# task: 1; # solution: seen; # id: 00000000-0000000f; ", "1:0 changed -expect !node(2).up"
+	const noTask = "0:0 no task fits the file: task 1 has another title and another goal now, and the file does not solve it"
+	for file, want := range map[string]string{
+		otherGoal + "# title: Old; crash 2":                  "1:1 changed",
+		otherGoal + "# title: Old; crash 3":                  noTask,
+		otherGoal + "# title: Old":                           noTask,
+		otherGoal + "# title: T1":                            unsolved,
+		otherGoal + "# title: Old; # id: 0000000f-00000000":  unsolved,
+		"# task: 1; # solution: seen; # title: Written here": "1:0 -expect !node(2).up",
+	} {
+		marks, err := tasks.Grade(write(t, lines(file)), 1000)
+		if got := describeMarks(marks...); err != nil || got != want || marks[0].SawSolution != (want != noTask) {
+			t.Errorf("%s: the marks are %+v (%v), want %q", file, marks, err, want)
+		}
+	}
+	if m := tasks.Failed(write(t, lines(otherGoal)), os.ErrDeadlineExceeded); m.Index != NoTask || m.SawSolution {
+		t.Errorf("a file that is stopped has the mark %+v", m)
+	}
+}
+
+func TestAFurtherHeaderIsFound(t *testing.T) {
+	t.Parallel()
+	for file, want := range map[string]int{
+		"# lesson: a; # task: 1; settle; # end: x; # lesson: a; # task: 2; settle": 5,
+		"# task: 1; settle; #Task：2; settle; # task: 3":                            3,
+		"# task: 1; settle; ; # task: 1; settle":                                   4,
+		"settle; # task: 2; settle":                                                2,
+		"# task: 1; # solution: seen; # task: 2; settle":                           3,
+		"# task: 1; ; # lesson: a; # task: 1; settle":                              0,
+		"# task: 1; settle; # task: elect n2; # lesson: wait; # student: Li":       0,
+	} {
+		if got := FurtherHeaderLine(write(t, lines(file))); got != want {
+			t.Errorf("%s: the line is %d, want %d", file, got, want)
+		}
+	}
+}

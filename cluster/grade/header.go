@@ -60,15 +60,20 @@ var (
 // ParseHeader reads the comments above the first command of a script. It ignores those that it does not know.
 func ParseHeader(text string) (h Header) {
 	for line := range strings.Lines(text) {
-		line = oneLine(line)
-		if line != "" && line[0] != '#' {
+		if endsHeader(line) {
 			break
 		}
-		if m := headerLine.FindStringSubmatch(line); m != nil {
+		if m := headerLine.FindStringSubmatch(oneLine(line)); m != nil {
 			h.set(strings.ToLower(m[1]), m[2])
 		}
 	}
 	return h
+}
+
+// endsHeader reports whether a line is neither empty nor a comment.
+func endsHeader(line string) bool {
+	line = strings.TrimSpace(line)
+	return line != "" && line[0] != '#'
 }
 
 func (h *Header) set(name, value string) {

@@ -39,3 +39,11 @@ func differByCounter(a, b string) bool {
 	a, b = original(a), original(b)
 	return counter.ReplaceAllString(a, "") == b || counter.ReplaceAllString(b, "") == a
 }
+
+var onlyDigits = regexp.MustCompile(`^\d+$`)
+
+// hasLostNumber reports whether a name can be that of a copy of a lesson whose name is a number. The lesson in "05.md" is
+// called "05", but that in "05 (1).md" is called "(1)".
+func hasLostNumber(name, number string) bool {
+	return onlyDigits.MatchString(number) && original(number+" "+name) == number
+}

@@ -30,6 +30,25 @@ func ReadHeader(path string) Header {
 	return ParseHeader(text)
 }
 
+// FurtherHeaderLine returns the line at which a second header begins in a student's file, 0 if there is none. Such a
+// header has a task's number, and follows a command or the number of another task.
+func FurtherHeaderLine(path string) int {
+	text, _ := readStudent(path)
+	firstTask, afterCommand, previous := 0, false, ""
+	for i, line := range strings.Split(text, "\n") {
+		task := ParseHeader(line).Task.Number
+		firstTask = cmp.Or(firstTask, task)
+		if isFurther := task > 0 && (afterCommand || task != firstTask); isFurther {
+			if ParseHeader(previous).Task.Lesson != "" { // a saved header begins with the lesson
+				return i
+			}
+			return i + 1
+		}
+		afterCommand, previous = afterCommand || endsHeader(line), line
+	}
+	return 0
+}
+
 // readStudent returns the text of a student's file.
 func readStudent(path string) (string, error) {
 	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() && !info.IsDir() && path != os.DevNull {

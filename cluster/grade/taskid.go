@@ -35,11 +35,19 @@ func (id TaskID) likeness(task TaskID) (likeness int) {
 	return likeness
 }
 
-// isNumberedCopy reports whether one identity is from a copy of the other's lesson with a counter in its name. Such a name
-// can also be that of another lesson, so the title and one checksum must be the same too.
+// fitsWeakly reports whether an identity that fits a task has only its setup and number. The task can have been translated
+// and edited. But it can also have taken the number of a deleted task, so only a file that solves it counts for it.
+func (id TaskID) fitsWeakly(task TaskID) bool {
+	return id.Goal != "" && id.Goal != task.Goal && id.Title != task.Title
+}
+
+// isNumberedCopy reports whether one identity is from a copy of the other's lesson with a counter in its name, or
+// from one whose name has lost its number. Such a name can also be that of another lesson, so the title and one checksum
+// must be the same too.
 func (id TaskID) isNumberedCopy(task TaskID) bool {
 	sharesChecksum := id.Setup == task.Setup || id.Goal == task.Goal
-	return differByCounter(id.Lesson, task.Lesson) && id.Title == task.Title && sharesChecksum
+	canBeCopy := differByCounter(id.Lesson, task.Lesson) || hasLostNumber(id.Lesson, task.Lesson) || hasLostNumber(task.Lesson, id.Lesson)
+	return canBeCopy && id.Title == task.Title && sharesChecksum
 }
 
 // namesTask reports whether the identity says more than the lesson.
