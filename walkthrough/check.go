@@ -6,7 +6,9 @@ import (
 	"io"
 	"slices"
 
+	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/report"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -61,4 +63,37 @@ func (l *Lesson) Answers(ctx context.Context) (right []int, err error) {
 		}
 	}
 	return right, nil
+}
+
+// CheckTasks is the part of Check on which marks depend. It returns an error for each task whose setup or solution fails.
+// It has none for a task that ctx or the machine has stopped. It skips the program's own course, which tests check.
+func (l *Lesson) CheckTasks(ctx context.Context) (wrong []error) {
+	if l.own {
+		return nil
+	}
+	for _, step := range l.Tasks() {
+		err := l.checkTask(ctx, step)
+		if ctx.Err() != nil {
+			break
+		}
+		if err != nil && !disk.IsMachineError(err) {
+			wrong = append(wrong, err)
+		}
+	}
+	return wrong
+}
+
+// checkTask runs the setup and the solution of a step's task. As on the screen, a violated safety property is no error.
+func (l *Lesson) checkTask(ctx context.Context, step int) error {
+	on := session.New("")
+	defer on.Close()
+	on.Keep(session.ScriptSteps)
+	on.Watch(func(int) error { return ctx.Err() })
+	on.Progress(func(int, int) error { return ctx.Err() })
+	for _, line := range append(l.setupOf(step), l.Steps[step].Task.line(on)) {
+		if _, err := on.Run(line.Command, session.WithoutOutput); err != nil && !errors.As(err, new(*cluster.Violated)) {
+			return &script.Error{Name: l.File, Line: line.Number, Err: err}
+		}
+	}
+	return nil
 }

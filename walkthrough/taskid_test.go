@@ -1,6 +1,7 @@
 package walkthrough
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -194,6 +195,14 @@ func TestASolutionCountsForACopyOfItsLessonAndForNoOther(t *testing.T) {
 		check(name, "week5.md", relaxed, "0:0")
 	}
 	check("raft-1.md", "raft-2.md", relaxed, "0:0")
+	// The name of such a copy has lost its number, so it can be from another lesson too.
+	for _, name := range []string{"05 (1).md", "05 - Copy (2).md", "05 copy 2.md"} {
+		check(name, "05.md", relaxed, "1:1")
+		check("05.md", name, relaxed, "1:1")
+		check(name, "05.md", strings.Replace(relaxed, "## Elect", "## Vote", 1), "0:0")
+		check(name, "week5.md", relaxed, "0:0")
+	}
+	check("06.md", "05.md", relaxed, "0:0")
 	// An author can also number lessons in this way, so only a name is too little.
 	check("week5-2.md", "week5.md", strings.Replace(relaxed, "## Elect", "## Vote", 1), "0:0")
 	check("week5-2.md", "week5.md", strings.Replace(relaxed, "seed=1", "seed=2", 1), "0:0")
@@ -209,5 +218,51 @@ func TestTasksOfTheCourseAreTheSameInBothLanguages(t *testing.T) {
 				t.Errorf("%+v is %+v in Chinese", id, chinese)
 			}
 		}
+	}
+}
+
+func TestCheckTasksNamesEachWrongTask(t *testing.T) {
+	t.Parallel()
+	cancelled, cancel := context.WithCancel(t.Context())
+	cancel()
+	const violates = frontMatter + "## A\n~~~raft\nsettle\nviolate vote-twice\ncampaign 1\ncampaign 2\nsettle\n~~~\n" +
+		"~~~task\nStop n3.\nstudent\nexpect !node(3).up\nsolution:\ncrash 3\n~~~\n"
+	missesBoth := strings.NewReplacer("campaign 2", "campaign 1", "transfer 3", "transfer 2").Replace(twoTasks)
+	for _, tt := range []struct {
+		name, source string
+		ctx          context.Context
+		own          bool
+		want         string
+	}{
+		{"correct", twoTasks, t.Context(), false, "[]"},
+		{"a violation in the setup", violates, t.Context(), false, "[]"},
+		{"solutions", missesBoth, t.Context(), false, "[week.md:14 week.md:23]"},
+		{"a setup", strings.Replace(twoTasks, "leader == 0", "leader == 1", 1), t.Context(), false, "[week.md:11 week.md:11]"},
+		{"cancelled", missesBoth, cancelled, false, "[]"},
+		{"the course", missesBoth, t.Context(), true, "[]"},
+	} {
+		l, err := Parse("week.md", tt.source)
+		if err != nil {
+			t.Fatal(err)
+		}
+		l.own = tt.own
+		wrong := l.CheckTasks(tt.ctx)
+		places := say.Each(wrong, func(err error) string { return strings.Split(err.Error(), ": ")[0] })
+		if fmt.Sprint(places) != tt.want {
+			t.Errorf("%s: the errors are %q, want them at %s", tt.name, wrong, tt.want)
+		}
+	}
+}
+
+func TestCheckTasksDoesNotBlameALessonForTheMachine(t *testing.T) {
+	missing := filepath.Join(t.TempDir(), "missing")
+	t.Setenv("TMPDIR", missing)
+	t.Setenv("TMP", missing)
+	l, err := Parse("week.md", twoTasks)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if wrong := l.CheckTasks(t.Context()); wrong != nil {
+		t.Errorf("without a temporary directory, the errors are %q", wrong)
 	}
 }

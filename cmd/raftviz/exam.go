@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -22,6 +23,8 @@ type exam interface {
 	// columns returns the headings of the table, and points the cells of a mark from the column Mark.Index on.
 	columns() []string
 	points(m grade.Mark) []int
+	// wrongTasks returns a warning for each task whose own solution fails.
+	wrongTasks(ctx context.Context) []string
 }
 
 // openExam opens a goal, a lesson's file, a lesson of the course, or a folder of lessons.
@@ -72,6 +75,8 @@ func (e goalExam) columns() []string { return e.goal.Checks() }
 
 func (e goalExam) points(m grade.Mark) []int { return e.goal.Points(m.Result) }
 
+func (goalExam) wrongTasks(context.Context) []string { return nil }
+
 // unreadPoints matches the text of a check that begins with points in another form than "2 points:".
 var unreadPoints = regexp.MustCompile(`(?i)^[(\[]?-?[\d.,]+\s*(points?\b|pts?\b|marks?\b|分)`)
 
@@ -85,10 +90,13 @@ func (e goalExam) warnOfPoints(in lang.Language) {
 }
 
 // lessonExam has a column for each task.
-type lessonExam struct{ tasks grade.Assignments }
+type lessonExam struct {
+	lessons []*walkthrough.Lesson
+	tasks   grade.Assignments
+}
 
 func tasksOf(name string, lessons ...*walkthrough.Lesson) (exam, error) {
-	var e lessonExam
+	e := lessonExam{lessons: lessons}
 	for _, l := range lessons {
 		e.tasks = append(e.tasks, l.Assignments()...)
 	}
@@ -115,4 +123,13 @@ func (e lessonExam) points(m grade.Mark) []int {
 		return nil
 	}
 	return []int{m.Points}
+}
+
+func (e lessonExam) wrongTasks(ctx context.Context) (warnings []string) {
+	for _, l := range e.lessons {
+		for _, err := range l.CheckTasks(ctx) {
+			warnings = append(warnings, fmt.Sprintf(`%s; run "raftviz walk check %s"`, firstLine(err.Error()), l.File))
+		}
+	}
+	return warnings
 }

@@ -45,8 +45,8 @@ func newGrade(in lang.Language) *cobra.Command {
 			"the file GOAL. The student's file cannot change them. The first argument can also be a folder of lessons.\n" +
 			"For a folder of students, it runs all scripts, and lists the other files. It prints one line for each file,\n" +
 			"with the points and with what is missing. See docs/teaching.md.\n\n" +
-			"The exit status is 0 if all students have reached all goals, 1 if one has not, and 2 if the lesson, the goal\n" +
-			"or the flags are wrong, or if this machine cannot run a script."),
+			"The exit status is 0 if all students have reached all goals, 1 if one has not, and 2 if the flags are wrong,\n" +
+			"if the lesson or the goal cannot be read or set up, or if this machine cannot run a script."),
 		Example: "  raftviz grade week5.md homework/ --csv\n  raftviz grade two-leaders.raft homework/",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 2 {
@@ -123,6 +123,12 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	defer workers.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+	wrongTasks := make(chan []string, 1)
+	workers.Go(func() {
+		limited, cancel := context.WithTimeout(ctx, g.time)
+		defer cancel()
+		wrongTasks <- e.wrongTasks(limited)
+	})
 	for range runtime.NumCPU() {
 		workers.Go(func() {
 			for i := range next {
@@ -147,6 +153,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 		}
 		_ = bar.Add(1)
 	}
+	sheet.warn(<-wrongTasks)
 	return sheet.finish()
 }
 

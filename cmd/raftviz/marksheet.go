@@ -55,6 +55,7 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	m.File = f.path // JSON can have changed it
 	if s.ofLesson {
 		m.Student = f.student
+		s.noteFurtherHeader(f.path)
 	} else if s.countsFiles {
 		f.student = f.path
 	}
@@ -78,10 +79,30 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 
 // noteOtherLesson notes once that files are graded for a lesson with another name than that in their header.
 func (s *markSheet) noteOtherLesson(named, graded string) {
-	isOther := named != "" && graded != "" && named != graded
-	note := fmt.Sprintf("files of the lesson %s are graded for the lesson %s", named, graded)
-	if isOther && !slices.Contains(s.class.Notes, note) {
+	if isOther := named != "" && graded != "" && named != graded; isOther {
+		s.noteOnce(fmt.Sprintf("files of the lesson %s are graded for the lesson %s", named, graded))
+	}
+}
+
+// noteFurtherHeader notes a file that has several tasks.
+func (s *markSheet) noteFurtherHeader(path string) {
+	if line := grade.FurtherHeaderLine(path); line > 0 {
+		s.noteOnce(fmt.Sprintf("%s:%d: a header begins in the middle of the file, which is graded as one attempt; "+
+			"put each task into a file of its own, with its header at the top", printable(path), line))
+	}
+}
+
+func (s *markSheet) noteOnce(note string) {
+	if !slices.Contains(s.class.Notes, note) {
 		s.class.Notes = append(s.class.Notes, note)
+	}
+}
+
+// warn prints warnings about the lessons.
+func (s *markSheet) warn(warnings []string) {
+	s.clearBar()
+	for _, warning := range warnings {
+		fmt.Fprintln(os.Stderr, "warning: "+say.Printable(warning))
 	}
 }
 

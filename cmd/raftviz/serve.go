@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"sync"
 
 	"github.com/spf13/cobra"
 
 	"raftviz/classroom"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
 	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
@@ -112,6 +114,16 @@ func (s *serve) present(ctx context.Context, server *classroom.Server, name stri
 	}
 	presents := walkthrough.Present(presentationFile())
 	ctx, stop := context.WithCancel(ctx)
+	lessons := []*walkthrough.Lesson{lesson}
+	if course != nil {
+		lessons = course.Lessons
+	}
+	var checking sync.WaitGroup
+	defer checking.Wait()
+	checking.Go(func() {
+		server.Hall.AwaitPresenter(ctx) // the screen clears its status row when it opens the lesson
+		warnOfTasks(ctx, server.Hall, lessons)
+	})
 	served := make(chan error, 1)
 	go func() {
 		server.Hall.AwaitPresenter(ctx)
@@ -122,4 +134,24 @@ func (s *serve) present(ctx context.Context, server *classroom.Server, name stri
 	})
 	stop()
 	return errors.Join(err, <-served, presents.End())
+}
+
+// warnOfTasks tells the presenter about the first lesson with a wrong task. The class can see that screen, so the warning
+// has no part of the task. The hall has one warning, and a problem of the keys or of the hand-ins is more urgent.
+func warnOfTasks(ctx context.Context, hall *ui.Hall, lessons []*walkthrough.Lesson) {
+	for _, l := range lessons {
+		if len(l.CheckTasks(ctx)) > 0 && !hasWarning(hall) {
+			hall.Warn(say.New(`a task is wrong; run "raftviz walk check %s"`, say.Printable(l.File)))
+			return
+		}
+	}
+}
+
+func hasWarning(hall *ui.Hall) bool {
+	ended, end := context.WithCancel(context.Background())
+	end() // so Warnings has only the current one
+	for range hall.Warnings(ended) {
+		return true
+	}
+	return false
 }

@@ -17,6 +17,10 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/creack/pty"
 	"golang.org/x/crypto/ssh"
+
+	"raftviz/cluster/say"
+	"raftviz/ui"
+	"raftviz/walkthrough"
 )
 
 const classLesson = "../../ui/testdata/week5.md"
@@ -54,6 +58,54 @@ func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 		"'=1+1,0,1,1,week5 1\nAnna Li,1,1,2,\n李明,1,,1,\n"
 	if string(table) != want {
 		t.Errorf("the table is\n%s\nwant\n%s", table, want)
+	}
+}
+
+// writeWrongLesson writes a lesson whose solution misses its goal, and returns the path.
+func writeWrongLesson(t *testing.T, dir string) string {
+	const source = "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n## A\n~~~task\nElect n2.\nstudent\nexpect leader == 2\nsolution:\nsettle\n~~~\n"
+	path := filepath.Join(dir, "wrong.md")
+	stopAt(t, os.WriteFile(path, []byte(source), 0o600))
+	return path
+}
+
+func TestServeWarnsOfAWrongTask(t *testing.T) {
+	t.Parallel()
+	for _, givesFolder := range []bool{false, true} {
+		dir := t.TempDir()
+		name := writeWrongLesson(t, dir)
+		if givesFolder { // the class begins with another lesson
+			stopAt(t, walkthrough.WriteTemplate(filepath.Join(dir, "first.md")))
+			name = dir
+		}
+		teacher, _ := startServer(t, dir, name)
+		teacher.press("", `a task is wrong; run "raftviz walk check `)
+	}
+}
+
+func TestOnlyAWrongTaskGivesAWarning(t *testing.T) {
+	t.Parallel()
+	lesson, err := walkthrough.Open(classLesson, nil)
+	stopAt(t, err)
+	hall := ui.NewHall(1)
+	warnOfTasks(t.Context(), hall, []*walkthrough.Lesson{lesson})
+	if hasWarning(hall) {
+		t.Error("a correct lesson has a warning")
+	}
+}
+
+func TestAWrongTaskHidesNoProblemOfTheServer(t *testing.T) {
+	t.Parallel()
+	lesson, err := walkthrough.Open(writeWrongLesson(t, t.TempDir()), nil)
+	stopAt(t, err)
+	hall, problem := ui.NewHall(1), say.New("the disk is full")
+	hall.Warn(problem)
+	warnOfTasks(t.Context(), hall, []*walkthrough.Lesson{lesson})
+	for shown := range hall.Warnings(t.Context()) {
+		if shown != problem {
+			t.Errorf("the warning is %q", shown)
+		}
+		break
 	}
 }
 
@@ -133,10 +185,9 @@ func classCommand(dir string, args ...string) *exec.Cmd {
 	return c
 }
 
-// startClass starts raftviz serve, and goes to the first task.
-func startClass(t *testing.T, dir string) (teacher *classTerminal, address string, kill func()) {
-	server := classCommand(dir, "serve", "--listen", "127.0.0.1:0", "--keys", filepath.Join(dir, "class.pub"),
-		"--hand-in", filepath.Join(dir, "homework"), classLesson)
+// startServer starts raftviz serve in a terminal.
+func startServer(t *testing.T, dir string, args ...string) (teacher *classTerminal, kill func()) {
+	server := classCommand(dir, append([]string{"serve", "--listen", "127.0.0.1:0"}, args...)...)
 	tty, err := pty.StartWithSize(server, &pty.Winsize{Rows: 40, Cols: 160})
 	stopAt(t, err)
 	kill = func() {
@@ -145,7 +196,12 @@ func startClass(t *testing.T, dir string) (teacher *classTerminal, address strin
 		_ = tty.Close()
 	}
 	t.Cleanup(kill)
-	teacher = newClassTerminal(t, tty, tty)
+	return newClassTerminal(t, tty, tty), kill
+}
+
+// startClass starts raftviz serve, and goes to the first task.
+func startClass(t *testing.T, dir string) (teacher *classTerminal, address string, kill func()) {
+	teacher, kill = startServer(t, dir, "--keys", filepath.Join(dir, "class.pub"), "--hand-in", filepath.Join(dir, "homework"), classLesson)
 	port := teacher.press("", `ssh -p (\d+) `)[1]
 	teacher.press("", "space run")
 	teacher.press("L", "Summary")
