@@ -193,7 +193,7 @@ accuracy: etcd
 
 # Does the same for raftexample, in the version of `make interop`.
 .PHONY: accuracy-raftexample
-EXAMPLE_SEEDS ?= 101 160
+EXAMPLE_SEEDS ?= 161 220
 accuracy-raftexample:
 	go build -o .cache/ ./cmd/raftviz ./cluster/evidence/incidents
 	go build -C cluster/live/upstream -o $(CURDIR)/.cache/ go.etcd.io/etcd/v3/contrib/raftexample

@@ -106,18 +106,20 @@ func TestRaftexample(t *testing.T) {
 		restarted = "killed? node1, killed? node2, killed? node3"
 	)
 	for name, c := range map[string]storyCase{
-		"a clean run":            {threeNodes, "", "the logs show no fault", "was added"},
-		"a removal":              {threeNodes + removes3, "", "node3 (ID 3) was removed at 12:00:04", "down:"},
-		"the state after it":     {threeNodes + removes3, "", "running: node1, node2; removed: node3", "probably"},
-		"only its last line":     {"3 0 follows 1 2\n 3 4 INFO: 3 switched to configuration voters=(1 2)\n 3 4 leaves", "", "removed: node3", ""},
-		"a join":                 {threeNodes + "1 4 has 1 2 3 4\n 4 6 restarts\n 4 6 follows 1 2", "", "node4 (ID 4) was added at 12:00:04", ""},
-		"a learner is promoted":  {threeNodes + "1 4 INFO: 1 switched to configuration voters=(1 2 3) learners=(4)\n 1 5 has 1 2 3 4", "", "n4 (ID 4) became a voter", ""},
-		"a change after a start": {"1 0 restarts\n 1 2 leads 3\n 1 4 has 1 2", "", "n3 (ID 3) was removed at 12:00:04", ""},
-		"a replayed change":      {"2 0 restarts\n 2 0 follows 1 2\n 2 1 has 1 2 3 4", "", "", "was added"},
-		"a late start":           {"2 0 begins\n 2 1 follows 1 2\n 2 4 has 1 2", "", "n3 (ID 3) was removed at 12:00:04", ""},
-		"a piece of a start":     {"2 0 has 1\n 2 0 has 1 2", "", "", "was added"},
-		"a piece with a removal": {"2 0 has 1 2 3\n 2 0 has 1 2", "", "probably, n3 (ID 3) was removed", ""},
-		"a learner stays one":    {threeNodes + repeat("1 # INFO: 1 switched to configuration voters=(1 2 3) learners=(4)\n", "4", "5"), "", "was added", "became a voter"},
+		"a clean run":               {threeNodes, "", "the logs show no fault", "was added"},
+		"a removal":                 {threeNodes + removes3, "", "node3 (ID 3) was removed at 12:00:04", "down:"},
+		"the state after it":        {threeNodes + removes3, "", "running: node1, node2; removed: node3", "probably"},
+		"only its last line":        {"3 0 follows 1 2\n 3 4 INFO: 3 switched to configuration voters=(1 2)\n 3 4 leaves", "", "removed: node3", ""},
+		"a join":                    {threeNodes + "1 4 has 1 2 3 4\n 4 6 restarts\n 4 6 follows 1 2", "", "node4 (ID 4) was added at 12:00:04", ""},
+		"a learner is promoted":     {threeNodes + "1 4 INFO: 1 switched to configuration voters=(1 2 3) learners=(4)\n 1 5 has 1 2 3 4", "", "n4 (ID 4) became a voter", ""},
+		"a change after a start":    {"1 0 restarts\n 1 2 leads 3\n 1 4 has 1 2", "", "n3 (ID 3) was removed at 12:00:04", ""},
+		"a replayed change":         {"2 0 restarts\n 2 0 follows 1 2\n 2 1 has 1 2 3 4", "", "", "was added"},
+		"a late start":              {"2 0 begins\n 2 1 follows 1 2\n 2 4 has 1 2", "", "n3 (ID 3) was removed at 12:00:04", ""},
+		"a piece of a start":        {"2 0 has 1\n 2 0 has 1 2", "", "", "was added"},
+		"a piece of a slow start":   {"2 0 INFO: 2 became follower at term 2\n 2 2 has 1\n 2 2 has 1 2", "", "", "was added"},
+		"a piece with a later join": {"2 0 has 1 2 3\n 2 60 has 1 2 3 4", "", "n4 (ID 4) was added at 12:01:00", ""},
+		"a piece with a removal":    {"2 0 has 1 2 3\n 2 0 has 1 2", "", "probably, n3 (ID 3) was removed", ""},
+		"a learner stays one":       {threeNodes + repeat("1 # INFO: 1 switched to configuration voters=(1 2 3) learners=(4)\n", "4", "5"), "", "was added", "became a voter"},
 		"a joiner's old changes": {
 			"4 0 replaying WAL of member 4\n 4 0 INFO: newRaft 4 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]\n" +
 				"4 1 follows 1 2\n 4 1 has 1\n 4 1 has 1 2", "", "", "was added",

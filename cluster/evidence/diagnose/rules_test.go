@@ -71,7 +71,7 @@ const (
 		a1 7 failed to reach the peer URL | level=warn | remote-member-id=b1 | error=Get http://b:1/version: connection refused
 	`
 	removedC1    = "a1 5 a1 switched to configuration voters=(161 177 193)\n a1 9 a1 switched to configuration voters=(161 177)\n"
-	addedC1      = "a1 5 a1 switched to configuration voters=(161 177)\n a1 9 a1 switched to configuration voters=(161 177 193)\n"
+	addedC1      = "a1 5 a1 switched to configuration voters=(161 177)\n a1 19 a1 switched to configuration voters=(161 177 193)\n"
 	startsRaft   = " newRaft c1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]\n c1 30 c1 switched to configuration voters=(161)\n"
 	restartsRaft = " newRaft c1 [peers: [], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]\n"
 	fromSnapshot = " newRaft $0 [peers: [a1,b1], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"

@@ -43,10 +43,12 @@ func (f *Facts) findChanges() (changes []Change) {
 	return changes
 }
 
-// mayEndStart reports whether a log begins with an addition. In another program than etcd, each start adds the first
+// mayEndStart reports whether an addition can belong to a start that the log lacks. In another program than etcd, each start adds the first
 // members again, and no line ends the start.
 func (f *Facts) mayEndStart(c Change) bool {
-	return f.OtherProgram && c.Kind == evidence.AddedMember && f.Time(c.Line)-f.LifeOf(c.Line).From < Moment
+	p := f.LifeOf(c.Line)
+	isEarlyInExcerpt := !p.Begun && f.Time(c.Line)-p.From < maxReplay
+	return f.OtherProgram && c.Kind == evidence.AddedMember && isEarlyInExcerpt
 }
 
 // bringsBack reports whether a change adds a removed member again. Only etcd forbids this.

@@ -93,8 +93,8 @@ func TestConfigs(t *testing.T) {
 		"an addition": {"a1 0 starts\n a1 5 added member | added-peer-id=d1", "4 voters; d1 changed"},
 		"raft's lines, from two members": {
 			"a1 0 a1 switched to configuration voters=(161 177)\n b1 0 b1 switched to configuration voters=(161 177)\n" +
-				"a1 5 a1 switched to configuration voters=(161 177 193)\n b1 5 b1 switched to configuration voters=(161 177 193)\n" +
-				"a1 9 a1 switched to configuration voters=(161 177)\n b1 9 b1 switched to configuration voters=(161 177)",
+				"a1 15 a1 switched to configuration voters=(161 177 193)\n b1 15 b1 switched to configuration voters=(161 177 193)\n" +
+				"a1 19 a1 switched to configuration voters=(161 177)\n b1 19 b1 switched to configuration voters=(161 177)",
 			"2 voters; c1 changed; c1 changed",
 		},
 		"an old addition":          {"a1 0 starting an etcd server\n a1 1 added member | added-peer-id=d1", ""},
