@@ -92,6 +92,10 @@ type Incident struct {
 	symptoms symptom
 	// untimed is set if Begin is only a time before the incident.
 	untimed bool
+	// fatal is set for the error with which a process ended.
+	fatal bool
+	// noticedLate is set if a leadership had ended long before Begin.
+	noticedLate bool
 	// recorded is set for a finding in a recording.
 	recorded bool
 	// repeats says how often and when the same happened, if the report is folded.

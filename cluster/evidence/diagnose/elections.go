@@ -58,7 +58,7 @@ func lostLeaders(h *history) (all []Incident) {
 		if r.Next != nil {
 			h.addNextLeader(&in, r)
 		}
-		if in.untimed = h.lostUnseen(r); in.untimed {
+		if in.noticedLate = h.lostUnseen(r); in.noticedLate {
 			in.Because[0].Text = say.New("the leadership of %v in term %d ended with its process", id, r.Term)
 		}
 		in.Headline = say.New("%s: %s", in.Because[0].Text, in.hedged(clause))

@@ -25,7 +25,7 @@ func failedProcesses(h *history) (all []Incident) {
 // failedProcess returns the incident of a process that ended with the error in a line.
 func (h *history) failedProcess(p *facts.Life, line int) Incident {
 	in := Incident{Cause: Exited, Member: p.Member, Begin: h.Time(line), Because: []Reason{h.quote(line)}}
-	in.untimed = h.isUntimed(line)
+	in.untimed, in.fatal = h.isUntimed(line), true
 	h.untilRunning(&in, cmp.Or(p.Beside, p))
 	dir, hasOtherDir := h.otherDirs[p]
 	switch f := h.failureAt(line); {

@@ -34,7 +34,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 	out.Lines.Unexplained = append([]unexplained{}, r.unexplained...)
 	out.Lines.Warnings = append([]unexplained{}, r.warnings...)
 	for _, in := range r.Incidents {
-		if in.untimed {
+		if in.untimed && in.fatal {
 			in.Begin = 0
 		}
 		destructive := []jsonDestructive{}
@@ -44,7 +44,7 @@ func (r *Report) WriteJSON(to io.Writer) error {
 		out.Incidents = append(out.Incidents, jsonIncident{
 			Cause: in.Cause, Probable: in.Probable, Begin: jsonTime(in.Begin), End: jsonTime(in.End), Member: name(in.Member),
 			Leader: name(in.Leader), NewLeader: name(in.NewLeader), Term: in.Term, NewTerm: in.NewTerm,
-			MemberID: hexID(in.Member), Members: say.Each(in.blamed(), member), Destructive: destructive,
+			OrLater: in.untimed, MemberID: hexID(in.Member), Members: say.Each(in.blamed(), member), Destructive: destructive,
 			Status:   [...]string{unsettled: "unknown", over: "over", ongoing: "ongoing"}[in.status],
 			Severity: [...]string{planned: "planned", notice: "notice", warning: "warning", harmful: "harmful", repeated: "harmful", lasting: "grave", grave: "grave"}[in.weight],
 			Text:     in.Headline.In(p), Explanation: in.Explanation.In(p),
@@ -135,6 +135,7 @@ type jsonIncident struct {
 	Status      string            `json:"status"`
 	Severity    string            `json:"severity"`
 	Destructive []jsonDestructive `json:"destructive"`
+	OrLater     bool              `json:"orLater"`
 }
 
 type jsonReason struct {

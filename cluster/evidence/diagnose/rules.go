@@ -180,7 +180,7 @@ func (in *Incident) absorb(other *Incident, is symptom) {
 		if in.weight == warning {
 			in.weight = harmful
 		}
-		if in.clause != nil && !other.untimed {
+		if in.clause != nil && !other.noticedLate {
 			in.Headline = say.New("%s: %s", other.Because[0].Text, in.clause)
 			in.Because = append(in.Because, other.Because[1:]...)
 			return

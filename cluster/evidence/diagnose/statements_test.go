@@ -84,8 +84,13 @@ func TestTheNextStartIsNotTheTimeOfAnEnd(t *testing.T) {
 		"another saw it":           {led + "a1 60 loses-stream b1 unexpected EOF\n b1 900 starts", "killed? b1", "suddenly, at 12:01:00", "between"},
 	})
 	var report bytes.Buffer
-	if err := Of(sketch(t, "b1 0 starts\n b1 5 follows a1 2\n b1 900 starts")).WriteJSON(&report); err != nil || !strings.Contains(report.String(), `"begin": ""`) {
-		t.Errorf("the JSON has a time for the end (%v):\n%s", err, &report)
+	if err := Of(sketch(t, "b1 0 starts\n b1 5 follows a1 2\n b1 900 starts")).WriteJSON(&report); err != nil {
+		t.Fatal(err)
+	}
+	for _, field := range []string{`"begin": "2026-01-01T12:00:05`, `"orLater": true`} {
+		if !strings.Contains(report.String(), field) {
+			t.Errorf("the JSON lacks %s:\n%s", field, &report)
+		}
 	}
 }
 

@@ -57,7 +57,7 @@ type incident struct {
 	Cause, Text, Begin, End, Status, Severity string
 	Member, MemberID, Leader, NewLeader       string
 	Term, NewTerm                             uint64
-	Probable                                  bool
+	Probable, OrLater                         bool
 	Members                                   []subject
 	Advice                                    []string
 	Destructive                               []struct{ Text, Member, MemberID string }
@@ -361,6 +361,9 @@ func (s *scorer) since(last string) Span {
 // when returns the true times that an incident can stand for.
 func (s *scorer) when(in incident) Span {
 	when := s.span(in.Begin, in.End)
+	if in.OrLater && s.Version == Raftexample { // Its end can lack a time too.
+		when.End = s.End
+	}
 	if s.form != nil && in.Cause == "wrong-settings" {
 		// The line about a wrong flag has no time. logforms gives it that of the stop, up to 2 s earlier.
 		return when.widened(0, 2*time.Second)
