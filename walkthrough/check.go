@@ -66,7 +66,7 @@ func (l *Lesson) Answers(ctx context.Context) (right []int, err error) {
 }
 
 // CheckTasks is the part of Check on which marks depend. It returns an error for each task whose setup or solution fails.
-// It has none for a task that ctx or the machine has stopped. It skips the program's own course, which tests check.
+// A cancelled ctx or a failure of the machine is no such error. It skips the built-in course, because tests check that.
 func (l *Lesson) CheckTasks(ctx context.Context) (wrong []error) {
 	if l.own {
 		return nil

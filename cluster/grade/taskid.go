@@ -22,7 +22,8 @@ func (id TaskID) likeness(task TaskID) (likeness int) {
 	unchanged := setup && goal // also if the lesson's file has another name now
 	edited := goal || title || setup && number
 	namedByHand := id.Goal == "" && (number || id.Number == 0)
-	if fits := unchanged || lesson && (edited || namedByHand) || id.isNumberedCopy(task); !fits {
+	fitsInLesson := lesson && (edited || namedByHand)
+	if fits := unchanged || fitsInLesson || id.isNumberedCopy(task); !fits {
 		return 0
 	}
 	// Each sign outweighs all later ones.

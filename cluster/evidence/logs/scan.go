@@ -297,12 +297,18 @@ func (s *scanner) isForeign(e *parsedLine) bool {
 	name := e.process[:bytes.LastIndexAny(e.process, "[:")]
 	ours, seen := s.programs[string(name)]
 	if !ours {
-		ours = e.ofEtcd || !seen && hostProgram.Match(name) || etcdPatterns.match(e, &s.tried) && s.tried.Kind != evidence.Panicked || examplePatterns.match(e, &s.tried)
+		ours = e.ofEtcd || !seen && hostProgram.Match(name) || s.isOfMember(e)
 		if (ours || !seen) && len(s.programs) < maxHosts {
 			s.programs[string(name)] = ours
 		}
 	}
 	return !ours
+}
+
+// isOfMember reports whether only etcd, raft or raftexample writes the message of a line. Any Go program can panic.
+func (s *scanner) isOfMember(e *parsedLine) bool {
+	isOfEtcd := etcdPatterns.match(e, &s.tried) && s.tried.Kind != evidence.Panicked
+	return isOfEtcd || examplePatterns.match(e, &s.tried)
 }
 
 func (s *scanner) writerOf(e *parsedLine) *writer {

@@ -107,8 +107,8 @@ func (f *Facts) isComplaint(line int) bool {
 	writerClosed := strings.Contains(f.Text(line).Reason, "context canceled")
 	// etcd forgets its peers when it stops. Another program says this of a member that it has removed, or not added yet.
 	writerIsUnknown := f.OtherProgram && strings.Contains(f.Text(line).Reason, unknownToPeer)
-	writerLeft := f.removedBefore(l.Member, line)
-	return !writerEnds && !writerClosed && !writerIsUnknown && !writerLeft && !f.removedBefore(l.Peer, line)
+	oneWasRemoved := f.removedBefore(l.Member, line) || f.removedBefore(l.Peer, line)
+	return !writerEnds && !writerClosed && !writerIsUnknown && !oneWasRemoved
 }
 
 // unknownToPeer is a part of the error of a member whose peer does not know it.
