@@ -75,17 +75,17 @@ func listing(e *evidence.Evidence, d *evidence.Data) *disk.Listing {
 		}
 		for k := range r.Entries {
 			entry := &r.Entries[k]
-			l.Records = append(l.Records, disk.Record{Kind: "entry", Term: entry.Term, Index: entry.Index, Text: say.New("%s", view.SayEntry(entry)), Bytes: entry.Size()})
+			l.Records = append(l.Records, disk.Record{Kind: disk.KindEntry, Term: entry.Term, Index: entry.Index, Text: say.New("%s", view.SayEntry(entry)), Bytes: entry.Size()})
 		}
 		if !raft.IsEmptyHardState(r.Hard) {
 			vote := any("-")
 			if r.Hard.Vote != 0 {
 				vote = view.NodeID(r.Hard.Vote)
 			}
-			l.Records = append(l.Records, disk.Record{Kind: "HardState", Hard: r.Hard, Text: say.New("term %d, vote %s, commit %d", r.Hard.Term, vote, r.Hard.Commit), Bytes: r.Hard.Size()})
+			l.Records = append(l.Records, disk.Record{Kind: disk.KindHardState, Hard: r.Hard, Text: say.New("term %d, vote %s, commit %d", r.Hard.Term, vote, r.Hard.Commit), Bytes: r.Hard.Size()})
 		}
 		if r.SnapshotIndex > 0 {
-			l.Records = append(l.Records, disk.Record{Kind: "snapshot", Term: r.SnapshotTerm, Index: r.SnapshotIndex, Text: say.New("%d/%d", r.SnapshotTerm, r.SnapshotIndex)})
+			l.Records = append(l.Records, disk.Record{Kind: disk.KindSnapshot, Term: r.SnapshotTerm, Index: r.SnapshotIndex, Text: say.New("%d/%d", r.SnapshotTerm, r.SnapshotIndex)})
 		}
 	}
 	markUsed(l.Records, d.Log)
@@ -97,9 +97,9 @@ func markUsed(records []disk.Record, log *view.Log) {
 	hard, next := true, log.Last()
 	for i := len(records) - 1; i >= 0; i-- {
 		switch r := &records[i]; {
-		case r.Kind == "HardState":
+		case r.Kind == disk.KindHardState:
 			r.Used, hard = hard, false
-		case r.Kind == "entry" && r.Index == next && next >= log.First():
+		case r.Kind == disk.KindEntry && r.Index == next && next >= log.First():
 			r.Used = true
 			next--
 		}

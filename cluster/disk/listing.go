@@ -155,7 +155,7 @@ func (t *Taken) List() (*Listing, error) {
 		}
 	}
 	for _, hs := range t.onlyBuffered(w) {
-		l.Records = append(l.Records, Record{Kind: "HardState", Text: describeHardState(hs), Hard: hs, Bytes: hs.Size(), Where: Buffered})
+		l.Records = append(l.Records, Record{Kind: KindHardState, Text: describeHardState(hs), Hard: hs, Bytes: hs.Size(), Where: Buffered})
 	}
 	l.markUsed()
 	for i := range l.Snapshots {
@@ -209,13 +209,13 @@ func (l *Listing) markUsed() {
 	for i := left.Records - 1; i >= 0; i-- {
 		r := &l.Records[i]
 		switch r.Kind {
-		case "HardState":
+		case KindHardState:
 			r.Used, hard = hard, false
-		case "snapshot":
+		case KindSnapshot:
 			if snapshot && r.Term == left.Snapshot.Term && r.Index == left.Snapshot.Index {
 				r.Used, snapshot = true, false
 			}
-		case "entry":
+		case KindEntry:
 			// Of the records with one index, the last one counts.
 			if entry > left.Snapshot.Index && r.Index == entry {
 				r.Used = true
@@ -230,7 +230,7 @@ func (l *Listing) explain(s *SnapshotFile) {
 	best, commit := l.Killed.Snapshot, l.Killed.Hard.Commit
 	switch {
 	case s.Why != nil:
-	case !slices.ContainsFunc(l.Records, func(r Record) bool { return r.Kind == "snapshot" && r.Term == s.Term && r.Index == s.Index }):
+	case !slices.ContainsFunc(l.Records, func(r Record) bool { return r.Kind == KindSnapshot && r.Term == s.Term && r.Index == s.Index }):
 		s.Why = say.New("the WAL has no record of it")
 	case l.Killed.Err != nil:
 		s.Why = say.New("the WAL has a record of it")
@@ -252,7 +252,7 @@ func (l *Listing) MissingSnapshots() (missing []string) {
 	files := say.Each(l.Snapshots, func(s SnapshotFile) Position { return Position{s.Term, s.Index} })
 	for i := range l.Records {
 		r := &l.Records[i]
-		if r.Kind != "snapshot" || r.Index == 0 {
+		if r.Kind != KindSnapshot || r.Index == 0 {
 			continue
 		}
 		if at := (Position{r.Term, r.Index}); !slices.Contains(files, at) && !obsolete(at, files) {

@@ -47,7 +47,7 @@ func findSnapshots(m medium, walDir, snapDir string, records []Record) (snapshot
 		switch r := &records[i]; {
 		case r.Kind == kinds[CRCType] && len(segments) > 0: // each segment begins with one
 			segment, segments = segments[0], segments[1:]
-		case r.Kind == "snapshot":
+		case r.Kind == KindSnapshot:
 			s.addRecord(Position{r.Term, r.Index}, segment)
 		}
 	}

@@ -12,11 +12,11 @@ import (
 
 // Record is one record of the WAL (etcd's walpb.Record).
 type Record struct {
-	// Kind is "metadata", "entry", "HardState", "CRC" or "snapshot".
+	// Kind is KindEntry, KindHardState, KindSnapshot, "metadata" or "CRC".
 	Kind say.Word
 	// Term and Index are the position of an entry or a snapshot, 0 for others.
 	Term, Index uint64
-	// Hard is empty unless Kind is "HardState".
+	// Hard is empty unless Kind is KindHardState.
 	Hard raftpb.HardState
 	// Text is the content.
 	Text *say.Text
@@ -30,6 +30,13 @@ type Record struct {
 	// overwrites it, and no snapshot contains it.
 	Used bool
 }
+
+// The kinds of records that have a part of a node's state.
+const (
+	KindEntry              = say.Word("entry")
+	KindHardState say.Word = "HardState"
+	KindSnapshot           = say.Word("snapshot")
+)
 
 // maxData is the limit for Record.Data, in bytes.
 const maxData = 256
@@ -63,8 +70,8 @@ const (
 )
 
 var kinds = [...]say.Word{
-	MetadataType: say.Word("metadata"), EntryType: say.Word("entry"), StateType: "HardState",
-	CRCType: "CRC", SnapshotType: say.Word("snapshot"),
+	MetadataType: say.Word("metadata"), EntryType: KindEntry, StateType: KindHardState,
+	CRCType: "CRC", SnapshotType: KindSnapshot,
 }
 
 // newRecord returns a record without Text and Data. It returns an error if the data cannot be

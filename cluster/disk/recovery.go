@@ -84,9 +84,9 @@ func (w *walContent) restart(count int, load func(Position) error) Left {
 	var snapshots []Position
 	for i := range records {
 		switch r := &records[i]; {
-		case r.Kind == "HardState":
+		case r.Kind == KindHardState:
 			left.Hard = r.Hard
-		case r.Kind == "snapshot" && r.Index > 0:
+		case r.Kind == KindSnapshot && r.Index > 0:
 			snapshots = append(snapshots, Position{r.Term, r.Index})
 		}
 	}
@@ -126,7 +126,7 @@ func (w *walContent) logAfter(s Position, records []Record) (first, last Positio
 	end := s.Index
 	for i := range records {
 		r := &records[i]
-		if r.Kind != "entry" || r.Index <= s.Index {
+		if r.Kind != KindEntry || r.Index <= s.Index {
 			continue
 		}
 		if r.Index > end+1 {
@@ -161,7 +161,7 @@ func stale(first, snapshot uint64) bool { return 0 < first && first < snapshot }
 // log and a snapshot at p then have the same entries up to p (log matching).
 func hasEntry(records []Record, p Position) bool {
 	for _, r := range slices.Backward(records) {
-		if r.Kind == "entry" && r.Index == p.Index {
+		if r.Kind == KindEntry && r.Index == p.Index {
 			return r.Term == p.Term
 		}
 	}

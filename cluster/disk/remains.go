@@ -30,7 +30,7 @@ type run struct{ term, first, last uint64 }
 // outlineOf returns the outline of a WAL that has these records.
 func outlineOf(records []Record) (o outline) {
 	for i := range records {
-		if r := &records[i]; r.Kind == "entry" {
+		if r := &records[i]; r.Kind == KindEntry {
 			o.add(Position{r.Term, r.Index})
 		}
 	}

@@ -247,9 +247,9 @@ func (t *files) record(c grid.Canvas, i int) {
 	switch {
 	case !r.Used:
 		mark, kind, text = "  ", paint.Dim, paint.Dim
-	case r.Kind == "HardState":
+	case r.Kind == disk.KindHardState:
 		text = paint.Strong
-	case r.Kind == "entry":
+	case r.Kind == disk.KindEntry:
 		text = paint.Term(r.Term)
 	}
 	content := t.f.Say(r.Text)
@@ -257,7 +257,7 @@ func (t *files) record(c grid.Canvas, i int) {
 	if !t.narrow {
 		room += bytesWidth - len(bytes)
 	}
-	if r.Kind == "HardState" && grid.Width(content) > room { // the summary names term, vote and commit in this order
+	if r.Kind == disk.KindHardState && grid.Width(content) > room { // the summary names term, vote and commit in this order
 		values := fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
 		content = grid.Fit(room, strings.ReplaceAll(content, ", ", " "), values)
 	}
