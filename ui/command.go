@@ -143,7 +143,7 @@ func (m *Model) runScript(lines []string, atStart bool) {
 		if left > 0 && out.Err == nil {
 			m.runScript(lines[1:], atStart)
 		} else if out.Err == nil {
-			m.warnOfGivenTerms()
+			m.warnAfterScript(out)
 		}
 	}, optionsInScript(lines)...)
 }
@@ -272,14 +272,15 @@ func (m *Model) report(out outcome, left int) {
 	if out.Spec.Does(command.ChecksSafety) {
 		m.known.checked = m.at
 	}
-	fork, output := "", strings.TrimRight(m.Say(out.Output), "\n")
-	if out.forked { // the first line describes the new branch
-		fork, output, _ = strings.Cut(output, "\n")
+	fork, answer := "", out.Output
+	if forked, ok := answer.(session.Forked); ok {
+		fork, answer = m.Say(forked.Began), forked.Output
 		if !m.mode.traits().hidesBranches {
 			fork = m.joined(fork, m.F("%s shows all branches", m.keyOf(act.Branches)))
 		}
 	}
 	fork = m.joined(fork, m.dataDirNote(out))
+	output := strings.TrimRight(m.Say(answer), "\n")
 	switch {
 	case out.Spec.Does(command.GivesState) && out.Lab.Given().Warning() != nil:
 		m.status = frame.Status{Line: out.Line}

@@ -47,7 +47,7 @@ func (s *savedSession) runFrom(m *Model, i int) {
 			s.runFrom(m, i+1)
 		default:
 			m.report(out, 0)
-			m.warnOfGivenTerms()
+			m.warnAfterScript(out)
 			m.warnOfDifference(s.stored)
 		}
 	})

@@ -136,9 +136,9 @@ func (b *branch) checkStep(command string, step int) error {
 	return nil
 }
 
-// began returns a line that says at which step of its parent the branch begins.
-func (b *branch) began() say.Sayer {
-	return say.Line("%s begins at step %d of %s", b.name, b.fork, b.parent.name)
+// began says at which step of its parent the branch begins.
+func (b *branch) began() *say.Text {
+	return say.New("%s begins at step %d of %s", b.name, b.fork, b.parent.name)
 }
 
 // run runs a command. It remembers the command if it made steps, or if it is a check that held. continued

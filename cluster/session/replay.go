@@ -12,13 +12,36 @@ import (
 	"raftviz/cluster/say"
 )
 
+// Forked is the output of a command that has started a branch, because it must not change the shown one.
+type Forked struct {
+	// Began names the new branch and the step at which it begins.
+	Began *say.Text
+	// Output is the command's own output, nil for none.
+	Output say.Sayer
+}
+
+// In returns Began as a line, and then Output.
+func (f Forked) In(p say.Printer) string { return p.Say(f.Began) + "\n" + p.Say(f.Output) }
+
+func (f Forked) String() string { return f.In(say.Printer{}) }
+
+// runNotingFork is runOnBranch. Its output is a Forked if act has started a branch and has kept it.
+func (s *Session) runNotingFork(c command.Command, options []Option) (say.Sayer, error) {
+	begun := s.begun
+	output, err := s.runOnBranch(c, options)
+	if b := s.current; b != nil && b.automatic && b.number > begun {
+		return Forked{b.began(), output}, err
+	}
+	return output, err
+}
+
 // forkHere runs the command "fork".
 func (s *Session) forkHere(a command.Args) (say.Sayer, error) {
 	name := cmp.Or(a.Text("NAME"), s.unused("branch-%d"))
 	if err := s.fork(name); err != nil {
 		return nil, err
 	}
-	return s.current.began(), nil
+	return say.Line("%s", s.current.began()), nil
 }
 
 // fork starts a branch at the shown step. After an error the session is unchanged.

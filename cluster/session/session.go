@@ -183,7 +183,7 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 		// The cluster also makes steps between commands. Breakpoints can stop it there.
 		defer func() { lab.Watch(s.breakpoints.watch(lab)) }()
 	}
-	return s.runOnBranch(c, options)
+	return s.runNotingFork(c, options)
 }
 
 // runOnBranch runs a command at the shown step of a lab or of a live cluster, which is locked.
@@ -380,7 +380,7 @@ func (s *Session) act(c command.Command, options []Option) (output say.Sayer, er
 	if same := s.sameAs(b); same != nil {
 		return output, errors.Join(err, s.merge(b, same))
 	}
-	return say.Join([]say.Sayer{b.began(), output}, ""), err
+	return output, err
 }
 
 // At returns the number of the shown step. There must be a cluster.
