@@ -38,7 +38,7 @@ const (
 	// Stage is a stage of Node's Ready. Number is the view.Stage. Step is the step that is shown,
 	// so the item does not exist after the next step. Then the screen selects the current stage.
 	Stage
-	// ReadyField is a field of Node's Ready. Name is raft's name for it.
+	// ReadyField is a field of Node's Ready. Name is its view.ReadyPart.
 	ReadyField
 	// Member is the progress that the leader Node keeps for one member. Number is the ID of
 	// the member.

@@ -46,7 +46,9 @@ func (d *Description) subject(v *view.View, e *view.Event) {
 		d.groups = append(d.groups, m.groups...)
 	case *view.Ready:
 		d.Term = "Ready"
-		d.groups = append(d.groups, readyGroups(subject)...)
+		for _, part := range readyParts {
+			d.add(partGroup(subject, part))
+		}
 	case *raftpb.Entry:
 		d.Term = "entry"
 		d.add(entryFields(subject))

@@ -56,15 +56,13 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 		return nil
 	}
 	d := &Description{Title: say.New("%s of Ready #%d of %v", item.Name, rd.Number, item.Node), Term: item.Name}
-	if item.Name == "Entries" || item.Name == "Snapshot" {
+	part := view.ReadyPart(item.Name)
+	if part == view.PartEntries || part == view.PartSnapshot {
 		d.Term = "Ready " + item.Name // the glossary also has the fields of messages with these names
 	}
-	for _, g := range readyGroups(rd) {
-		// The title begins with the name of the field. No other field has a name that begins so.
-		// The responses are inside one of the Messages, the MsgStorageAppend.
-		if strings.HasPrefix(fmt.Sprint(g.title), item.Name) || item.Name == "Messages" && g.title == any("Responses") {
-			d.add(g)
-		}
+	d.add(partGroup(rd, part))
+	if part == view.PartMessages { // the responses are inside one of them, the MsgStorageAppend
+		d.add(partGroup(rd, view.PartResponses))
 	}
 	if len(d.groups) == 0 {
 		d.sentences = []any{say.New("This field is empty. This Ready has %v.", rd)}
@@ -72,42 +70,55 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	return d
 }
 
-// readyGroups returns a group for each field of a Ready that is not empty.
-func readyGroups(rd *view.Ready) []group {
-	soft := group{title: "SoftState"}
-	if s := rd.Soft; s != nil {
-		lead := any(view.NodeID(s.Lead))
-		if s.Lead == 0 {
-			lead = "—"
+// readyParts has the parts of a Ready in the order in which they are shown.
+var readyParts = []view.ReadyPart{
+	view.PartSoftState, view.PartHardState, view.PartReadStates, view.PartEntries, view.PartSnapshot,
+	view.PartCommittedEntries, view.PartMessages, view.PartResponses, view.PartMustSync,
+}
+
+// partGroup returns the group for a part of a Ready. It has no rows if the part is empty.
+func partGroup(rd *view.Ready, part view.ReadyPart) group {
+	g := group{title: part}
+	switch part {
+	case view.PartSoftState:
+		if s := rd.Soft; s != nil {
+			lead := any(view.NodeID(s.Lead))
+			if s.Lead == 0 {
+				lead = "—"
+			}
+			g.add("Lead", lead, "Lead")
+			g.add("RaftState", strings.TrimPrefix(s.RaftState.String(), "State"), "RaftState")
 		}
-		soft.add("Lead", lead, "Lead")
-		soft.add("RaftState", strings.TrimPrefix(s.RaftState.String(), "State"), "RaftState")
-	}
-	hard := fieldsOf("HardState", rd.Hard) // without fields if it is empty
-	hard.title = "HardState"
-	reads := group{title: "ReadStates"}
-	for _, s := range rd.ReadStates {
-		reads.add(fmt.Sprintf("%q", s.RequestCtx), fmt.Sprintf("Index %d", s.Index), "ReadIndex")
-	}
-	messages := group{title: "Messages"}
-	for _, m := range rd.Messages {
-		messages.add(fmt.Sprintf("#%d", m.ID), m)
-	}
-	responses := group{title: "Responses"}
-	if rd.Append != nil {
+	case view.PartHardState:
+		g.rows = fieldsOf("HardState", rd.Hard).rows
+	case view.PartReadStates:
+		for _, s := range rd.ReadStates {
+			g.add(fmt.Sprintf("%q", s.RequestCtx), fmt.Sprintf("Index %d", s.Index), "ReadIndex")
+		}
+	case view.PartEntries:
+		return entriesGroup(string(part), rd.Entries)
+	case view.PartSnapshot:
+		return snapshotGroup(rd.Snapshot)
+	case view.PartCommittedEntries:
+		return entriesGroup(string(part), rd.CommittedEntries)
+	case view.PartMessages:
+		for _, m := range rd.Messages {
+			g.add(fmt.Sprintf("#%d", m.ID), m)
+		}
+	case view.PartResponses:
+		if rd.Append == nil {
+			break
+		}
 		for _, m := range rd.Append.Responses {
-			responses.add(fmt.Sprintf("#%d", m.ID), m)
+			g.add(fmt.Sprintf("#%d", m.ID), m)
 		}
 		if r := rd.Append.Stable; r != nil {
-			responses.add("MsgStorageAppendResp", fmt.Sprintf("Term:%d Log:%d/%d", r.Term, r.LogTerm, r.Index))
+			g.add("MsgStorageAppendResp", fmt.Sprintf("Term:%d Log:%d/%d", r.Term, r.LogTerm, r.Index))
 		}
+	case view.PartMustSync:
+		g.add("MustSync", fmt.Sprint(rd.MustSync), "MustSync")
 	}
-	sync := group{title: "MustSync"}
-	sync.add("MustSync", fmt.Sprint(rd.MustSync), "MustSync")
-	var d Description
-	d.add(soft, hard, reads, entriesGroup("Entries", rd.Entries), snapshotGroup(rd.Snapshot),
-		entriesGroup("CommittedEntries", rd.CommittedEntries), messages, responses, sync)
-	return d.groups
+	return g
 }
 
 // entriesGroup returns entries, each with its position and its content.

@@ -89,7 +89,7 @@ func (f Finder) Ready(id view.NodeID, rd *view.Ready, field string) []Note {
 		return []Note{remark(why)}
 	}
 	if filling := f.filling(id, rd); filling != nil {
-		return f.notesOfFilling(filling, field)
+		return f.notesOfFilling(filling, view.ReadyPart(field))
 	}
 	return nil
 }
@@ -101,12 +101,12 @@ func (f Finder) EntryOfReady(id view.NodeID, rd *view.Ready, field string, index
 		return nil
 	}
 	filling.Parts = slices.DeleteFunc(filling.Parts, func(p Part) bool {
-		if field == "Entries" {
+		if view.ReadyPart(field) == view.PartEntries {
 			return !hasIndex(p.Entries, index)
 		}
 		return !hasIndex(p.Committed, index)
 	})
-	return f.notesOfFilling(filling, field)
+	return f.notesOfFilling(filling, view.ReadyPart(field))
 }
 
 // Step returns the causes of the message or the Ready that the step has processed.
@@ -124,7 +124,7 @@ func (f Finder) Step() []Note {
 	return nil
 }
 
-func (f Finder) notesOfFilling(filling *Filling, field string) []Note {
+func (f Finder) notesOfFilling(filling *Filling, field view.ReadyPart) []Note {
 	parts := slices.DeleteFunc(filling.Parts, func(p Part) bool { return !p.fills(field) })
 	notes := f.notes(len(parts), func(i int) *Link { return &Link{Part: parts[i]} })
 	if filling.Incomplete {

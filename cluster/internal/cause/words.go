@@ -51,16 +51,16 @@ func sayCallBriefly(h *history.Kept, p *Part) say.Sayer {
 // sayAdded says what a Ready has from a call, nil for nothing.
 func sayAdded(p *Part) say.Sayer {
 	var all []any
-	for _, field := range []string{"SoftState", "HardState", "Snapshot", "ReadStates"} {
+	for _, field := range []view.ReadyPart{view.PartSoftState, view.PartHardState, view.PartSnapshot, view.PartReadStates} {
 		if p.fills(field) {
 			all = append(all, field)
 		}
 	}
 	if len(p.Entries) > 0 {
-		all = append(all, sayEntries("Entries", p.Entries))
+		all = append(all, sayEntries(view.PartEntries, p.Entries))
 	}
 	if len(p.Committed) > 0 {
-		all = append(all, sayEntries("CommittedEntries", p.Committed))
+		all = append(all, sayEntries(view.PartCommittedEntries, p.Committed))
 	}
 	for _, m := range p.Messages {
 		all = append(all, sayMessage(m))
@@ -79,27 +79,27 @@ func sayAdded(p *Part) say.Sayer {
 }
 
 // fills reports whether the part is in a field of raft.Ready. It is true for a name that is no such field.
-func (p *Part) fills(field string) bool {
+func (p *Part) fills(field view.ReadyPart) bool {
 	switch field {
-	case "SoftState":
+	case view.PartSoftState:
 		return p.Soft
-	case "HardState":
+	case view.PartHardState:
 		return p.Hard
-	case "Snapshot":
+	case view.PartSnapshot:
 		return p.Snapshot
-	case "ReadStates":
+	case view.PartReadStates:
 		return p.Reads > 0
-	case "Entries":
+	case view.PartEntries:
 		return len(p.Entries) > 0
-	case "CommittedEntries":
+	case view.PartCommittedEntries:
 		return len(p.Committed) > 0
-	case "Messages":
+	case view.PartMessages:
 		return len(p.Messages) > 0 || slices.ContainsFunc(p.Unnumbered, func(e calls.Envelope) bool { return e.To != p.Call.Node })
 	}
 	return true
 }
 
-func sayEntries(field string, entries []raftpb.Entry) say.Sayer {
+func sayEntries(field view.ReadyPart, entries []raftpb.Entry) say.Sayer {
 	first, last := &entries[0], &entries[len(entries)-1]
 	if first == last {
 		return say.New("%s %d/%d (%s)", field, first.Term, first.Index, say.Cut(view.SayData(first), valueColumns))

@@ -144,7 +144,7 @@ func hardBefore(n *view.Node) *view.Disk {
 
 // isReplaced reports whether the append thread has saved a part of the shown Ready, and then a later Ready has
 // replaced it.
-func (v *readyView) isReplaced(part string) bool {
+func (v *readyView) isReplaced(part view.ReadyPart) bool {
 	if !v.inLanes() || v.state(view.SaveWAL) != done {
 		return false
 	}
@@ -153,9 +153,9 @@ func (v *readyView) isReplaced(part string) bool {
 		n = v.Ready[len(v.Ready)-1].View.Node(n.ID)
 	}
 	switch part {
-	case "HardState":
+	case view.PartHardState:
 		return n.Disk.Term > hs.Term || n.Disk.Term == hs.Term && hs.Vote == 0 && n.Disk.Vote != 0
-	case "Entries":
+	case view.PartEntries:
 		return n.Up && !v.remainsIn(part, n.Remains(false))
 	}
 	return false

@@ -17,7 +17,7 @@ const (
 )
 
 // level returns how durable the HardState, the Entries or the Snapshot of the Ready is now.
-func (v *readyView) level(part string) level {
+func (v *readyView) level(part view.ReadyPart) level {
 	switch {
 	case v.remainsIn(part, v.node.Remains(true)):
 		return onDisk
@@ -28,11 +28,11 @@ func (v *readyView) level(part string) level {
 }
 
 // remainsIn reports whether a crash leaves a part of the Ready. An empty part counts as left.
-func (v *readyView) remainsIn(part string, r *view.Remains) bool {
+func (v *readyView) remainsIn(part view.ReadyPart, r *view.Remains) bool {
 	switch hs, es := v.rd.Hard, v.rd.Entries; part {
-	case "HardState":
+	case view.PartHardState:
 		return raft.IsEmptyHardState(hs) || r.Term == hs.Term && uint64(r.Vote) == hs.Vote && r.Commit >= hs.Commit
-	case "Entries":
+	case view.PartEntries:
 		return len(es) == 0 || r.Has(es[len(es)-1].Term, es[len(es)-1].Index)
 	}
 	return v.rd.Snapshot == nil || r.Snapshot >= v.rd.Snapshot.Index
@@ -40,7 +40,7 @@ func (v *readyView) remainsIn(part string, r *view.Remains) bool {
 
 // durability says where the HardState, the Entries or the Snapshot is after the stage that saves it, or after the node
 // went down. safe is set if it is on disk.
-func (v *readyView) durability(part string) (words say.Word, safe bool) {
+func (v *readyView) durability(part view.ReadyPart) (words say.Word, safe bool) {
 	switch l := v.level(part); {
 	case v.node.Down() && l == inProcess:
 		return say.Word("lost"), false
@@ -50,7 +50,7 @@ func (v *readyView) durability(part string) (words say.Word, safe bool) {
 		return say.Word("on disk"), true
 	case l == withOS:
 		return say.Word("in the OS cache"), false
-	case part == "Snapshot": // a restart ignores it until the WAL has a commit index that covers it
+	case part == view.PartSnapshot: // a restart ignores it until the WAL has a commit index that covers it
 		return say.Word("not valid yet"), false
 	}
 	return say.Word("in the buffer"), false
@@ -62,7 +62,7 @@ func (v *readyView) sentTooEarly() bool {
 	if v.inLanes() {
 		return len(v.rd.PeerResponses()) > 0 && v.state(view.SendResponses) == done && v.rd.MustSync && v.state(view.SaveWAL) != done
 	}
-	return v.state(view.Send) == done && v.rd.MustSync && (v.level("HardState") == inProcess || v.level("Entries") == inProcess)
+	return v.state(view.Send) == done && v.rd.MustSync && (v.level(view.PartHardState) == inProcess || v.level(view.PartEntries) == inProcess)
 }
 
 // crashNow returns what a crash would lose now. It names the loss of a power failure if that is another one.

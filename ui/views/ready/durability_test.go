@@ -80,7 +80,7 @@ func crashAtEachStage(t *testing.T, id view.NodeID, lines []string) {
 func compareWithCrashed(t *testing.T, where string, v *readyView, left *view.Node, need level) {
 	t.Helper()
 	rd := v.rd
-	check := func(field string, recovered bool) {
+	check := func(field view.ReadyPart, recovered bool) {
 		if shown := v.level(field) >= need; shown != recovered {
 			t.Errorf("%s: the view shows that %v survives: %v, but the crashed node still has it: %v", where, field, shown, recovered)
 		}

@@ -15,7 +15,7 @@ import (
 
 // field is one field of raft's Ready struct.
 type field struct {
-	name string
+	name view.ReadyPart
 	// value is the content in one line. It is nil if the field is empty. short replaces a value that does not fit, and
 	// shortest a short one that does not fit, unless they are nil.
 	value, short, shortest []paint.Piece
@@ -51,8 +51,8 @@ func (v *readyView) fields() []field {
 	}
 	return append(all, []field{
 		v.softState(rd.Soft, v.softBefore()),
-		{name: "ReadStates", value: v.readStates()},
-		{name: "MustSync", value: mustSync, short: mustSync[:1], minor: true},
+		{name: view.PartReadStates, value: v.readStates()},
+		{name: view.PartMustSync, value: mustSync, short: mustSync[:1], minor: true},
 	}...)
 }
 
@@ -62,11 +62,12 @@ func (v *readyView) parts(rd *view.Ready, messages []batch, before *view.Disk) [
 	hs := rd.Hard
 	unchanged := &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
 	return append(make([]field, 0, parts+3),
-		field{name: "HardState", value: v.hardState(hs, before, true), short: v.hardState(hs, before, false), shortest: v.hardState(hs, unchanged, true)},
-		v.entries("Entries", rd.Entries),
-		v.messageField("Messages", messages, rd.Messages),
-		v.entries("CommittedEntries", rd.CommittedEntries),
-		field{name: "Snapshot"})
+		field{name: view.PartHardState, value: v.hardState(hs, before, true),
+			short: v.hardState(hs, before, false), shortest: v.hardState(hs, unchanged, true)},
+		v.entries(view.PartEntries, rd.Entries),
+		v.messageField(view.PartMessages, messages, rd.Messages),
+		v.entries(view.PartCommittedEntries, rd.CommittedEntries),
+		field{name: view.PartSnapshot})
 }
 
 // text returns the value of a field that has only a plain text, nil for "".
@@ -94,7 +95,7 @@ func (v *readyView) nodeOrNone(id view.NodeID) string {
 
 // softState returns the field SoftState. Its short form has only the role if that has changed, and else the leader.
 func (v *readyView) softState(s, before *raft.SoftState) field {
-	d := field{name: "SoftState"}
+	d := field{name: view.PartSoftState}
 	if s == nil {
 		return d
 	}
@@ -177,7 +178,7 @@ func (v *readyView) readCount(n int) []paint.Piece {
 	return text(v.Plural(n, "1 confirmed read", "%d confirmed reads"))
 }
 
-func (v *readyView) entries(name string, es []raftpb.Entry) field {
+func (v *readyView) entries(name view.ReadyPart, es []raftpb.Entry) field {
 	d := field{name: name, entries: es}
 	switch n := len(es); {
 	case n == 1:

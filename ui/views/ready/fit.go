@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -77,7 +78,7 @@ func (v *readyView) fitted(rows []row, c grid.Canvas) []row {
 	for _, keepsNote := range []bool{true, false} {
 		for i := end - 1; i >= 0 && end > c.H(); i-- {
 			r := rows[i]
-			if r.isSet() || keepsNote && r.name == "Snapshot" && v.ownSnapshot(c.W()) != "" {
+			if r.isSet() || keepsNote && r.name == view.PartSnapshot && v.ownSnapshot(c.W()) != "" {
 				continue
 			}
 			end--
@@ -90,7 +91,7 @@ func (v *readyView) fitted(rows []row, c grid.Canvas) []row {
 // needsLines reports whether one row would cut off a message or a value of the HardState. In a tight pane, the HardState
 // takes the room of its destination instead.
 func (v *readyView) needsLines(d *field, width int) bool {
-	breaks := isSent(d.name) || d.name == "HardState" && width >= minAlignedWidth
+	breaks := isSent(d.name) || d.name == view.PartHardState && width >= minAlignedWidth
 	room := v.valueRoom(d, width)
 	return breaks && paint.Width(d.within(room)) > room
 }

@@ -130,7 +130,7 @@ func (v *readyView) mailings(batches []batch) (all []mailing) {
 }
 
 // messageField returns a field with messages: "MsgApp → n2 n3 entry 2/5". Its shortest form is "2 MsgApp 2/5".
-func (v *readyView) messageField(name string, batches []batch, messages []*view.Message) field {
+func (v *readyView) messageField(name view.ReadyPart, batches []batch, messages []*view.Message) field {
 	d := field{name: name, messages: messages}
 	for _, m := range v.mailings(batches) {
 		add := func(line []paint.Piece, head, words string) []paint.Piece {

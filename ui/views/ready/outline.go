@@ -37,13 +37,13 @@ func (v *readyView) outline() []field {
 		all[parts-1].value = []paint.Piece{snapshotPosition(s)}
 	}
 	if len(w.Responses) > 0 {
-		all = append(all, v.messageField("Responses", waitingBatches(w.Responses), nil))
+		all = append(all, v.messageField(view.PartResponses, waitingBatches(w.Responses), nil))
 	}
 	if rd.Soft != nil {
 		all = append(all, v.softState(rd.Soft, &w.SoftBefore))
 	}
 	if w.Reads > 0 {
-		all = append(all, field{name: "ReadStates", value: v.readCount(w.Reads)})
+		all = append(all, field{name: view.PartReadStates, value: v.readCount(w.Reads)})
 	}
 	return all
 }

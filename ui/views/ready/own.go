@@ -104,16 +104,19 @@ func (v *readyView) stepAt(i int) *view.Step {
 }
 
 // leftOut reports whether the calls for stage s that have run did not get all of a part.
-func (v *readyView) leftOut(part string, s view.Stage) bool {
+func (v *readyView) leftOut(part view.ReadyPart, s view.Stage) bool {
 	if v.rd.Code == nil || len(v.Ready) == 0 {
 		return false
 	}
-	left := map[string]int{"HardState": 1, "Entries": len(v.rd.Entries), "Messages": len(v.rd.Messages), "CommittedEntries": len(v.rd.CommittedEntries)}[part]
+	left := map[view.ReadyPart]int{
+		view.PartHardState: 1, view.PartEntries: len(v.rd.Entries),
+		view.PartMessages: len(v.rd.Messages), view.PartCommittedEntries: len(v.rd.CommittedEntries),
+	}[part]
 	for _, step := range v.Ready {
 		for _, e := range step.Events {
 			switch {
 			case step.Stage != s:
-			case part == "HardState":
+			case part == view.PartHardState:
 				if e.SavedHardState() {
 					left--
 				}
@@ -126,7 +129,7 @@ func (v *readyView) leftOut(part string, s view.Stage) bool {
 }
 
 // partState returns the state of stage s for one part of the Ready.
-func (v *readyView) partState(part string, s view.Stage) state {
+func (v *readyView) partState(part view.ReadyPart, s view.Stage) state {
 	state := v.state(s)
 	switch {
 	case v.ran[s] == nil || state == failed:

@@ -20,13 +20,13 @@ type hop struct {
 }
 
 // routes has the destinations of the five parts, and of the responses of a MsgStorageAppend.
-var routes = map[string][]hop{
-	"HardState":        {{view.SaveWAL, "WAL"}},
-	"Entries":          {{view.SaveWAL, "WAL"}, {view.AppendStorage, "MemoryStorage"}},
-	"Messages":         {{view.Send, say.Word("network")}},
-	"Responses":        {{view.SendResponses, say.Word("network")}},
-	"CommittedEntries": {{view.Publish, "kv"}},
-	"Snapshot":         {{view.SaveSnapshot, say.Word("file")}, {view.ApplySnapshot, "kv"}},
+var routes = map[view.ReadyPart][]hop{
+	view.PartHardState:        {{view.SaveWAL, "WAL"}},
+	view.PartEntries:          {{view.SaveWAL, "WAL"}, {view.AppendStorage, "MemoryStorage"}},
+	view.PartMessages:         {{view.Send, say.Word("network")}},
+	view.PartResponses:        {{view.SendResponses, say.Word("network")}},
+	view.PartCommittedEntries: {{view.Publish, "kv"}},
+	view.PartSnapshot:         {{view.SaveSnapshot, say.Word("file")}, {view.ApplySnapshot, "kv"}},
 }
 
 // route returns the destinations of a field, nil for none.
@@ -34,7 +34,7 @@ func (v *readyView) route(d *field) []hop {
 	if d.staysInNode {
 		return nil
 	}
-	if d.name != "CommittedEntries" {
+	if d.name != view.PartCommittedEntries {
 		return routes[d.name]
 	}
 	switch puts, changes := countKinds(d.entries); {
@@ -87,7 +87,7 @@ func destinationColumn(width int, name string) int {
 // move the other rows.
 func (v *readyView) contentColumn(width int, name string) int {
 	if width < minAlignedWidth {
-		return 3 + max(len("HardState"), len(name)) + 1
+		return 3 + max(len(view.PartHardState), len(name)) + 1
 	}
 	return max(valueColumn, 3+v.labelWidth+1)
 }
@@ -106,20 +106,20 @@ func (d *field) within(room int) []paint.Piece {
 // drawField draws the content of a field. From each of the five parts, an arrow leads to its destination. A tight pane
 // leaves out the destination if the content needs the room.
 func (v *readyView) drawField(c grid.Canvas, d *field) {
-	route, from, to := v.knownRoute(d), v.contentColumn(c.W(), d.name), c.W()
+	route, from, to := v.knownRoute(d), v.contentColumn(c.W(), string(d.name)), c.W()
 	if route != nil {
 		to = destinationColumn(c.W(), v.Say(route[0].to))
 	}
 	if d.value == nil {
-		c.Text(3, 0, paint.Faint, d.name)
+		c.Text(3, 0, paint.Faint, string(d.name))
 		x := c.Text(from, 0, paint.Faint, v.noContent(to-from-1))
-		hasNote := d.name == "Snapshot" && v.drawOwnSnapshot(c, x+2)
+		hasNote := d.name == view.PartSnapshot && v.drawOwnSnapshot(c, x+2)
 		if route != nil && !hasNote {
 			c.Text(to, 0, paint.Faint, v.Say(route[0].to))
 		}
 		return
 	}
-	c.Text(3, 0, paint.Text, d.name)
+	c.Text(3, 0, paint.Text, string(d.name))
 	room := v.valueRoom(d, c.W())
 	value := d.within(room)
 	if route == nil || c.W() < minAlignedWidth && paint.Width(value) > room {
@@ -169,15 +169,17 @@ func (v *readyView) drawRoute(c grid.Canvas, x, to int, d *field) {
 }
 
 // firstState returns the state of a part's first hop. A node with a fault can run the stage without the part.
-func (v *readyView) firstState(part string) state {
+func (v *readyView) firstState(part view.ReadyPart) state {
 	switch {
-	case part == "HardState" && v.breaksIn(view.SaveWAL, rule.ForgetHardState), part == "CommittedEntries" && v.breaks(rule.ApplyUncommittedEntries):
+	case part == view.PartHardState && v.breaksIn(view.SaveWAL, rule.ForgetHardState):
 		return skipped
-	case part == "CommittedEntries" && v.skippedChange() && !v.publishedAny():
+	case part == view.PartCommittedEntries && v.breaks(rule.ApplyUncommittedEntries):
 		return skipped
-	case part == "CommittedEntries" && eventOf(v.ran[view.Publish], view.Overtaken) != nil:
+	case part == view.PartCommittedEntries && v.skippedChange() && !v.publishedAny():
 		return skipped
-	case part == "Snapshot" && v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
+	case part == view.PartCommittedEntries && eventOf(v.ran[view.Publish], view.Overtaken) != nil:
+		return skipped
+	case part == view.PartSnapshot && v.breaksIn(view.SaveSnapshot, rule.SnapshotRecordBeforeFile):
 		return v.state(view.ApplySnapshot)
 	}
 	return v.partState(part, routes[part][0].stage)
@@ -234,13 +236,13 @@ func (v *readyView) drawHop(c grid.Canvas, x, to int, h hop, s state) (end int, 
 }
 
 // outcome says what has become of a part whose first hop is in state s.
-func (v *readyView) outcome(part string, s state) paint.Piece {
+func (v *readyView) outcome(part view.ReadyPart, s state) paint.Piece {
 	switch {
 	case s == skipped && v.rd.Code != nil && v.ran[routes[part][0].stage] != nil:
 		return paint.In(paint.Warn, v.T("incomplete"))
 	case s == skipped:
 		return paint.In(paint.Warn, v.Say(looks[skipped].word))
-	case s == done && part == "CommittedEntries" && v.skippedChange():
+	case s == done && part == view.PartCommittedEntries && v.skippedChange():
 		return paint.In(paint.Warn, v.T("incomplete"))
 	case s == toCome && isSent(part) && v.savesBefore(routes[part][0].stage):
 		return paint.Label(v.T("waits for the save"))
@@ -253,13 +255,13 @@ func (v *readyView) outcome(part string, s state) paint.Piece {
 }
 
 // outcomeAfterStage is outcome for a part whose stage has run, or will never run.
-func (v *readyView) outcomeAfterStage(part string, s state) paint.Piece {
+func (v *readyView) outcomeAfterStage(part view.ReadyPart, s state) paint.Piece {
 	if s == done && v.isReplaced(part) {
 		return paint.Label(v.T("replaced since"))
 	}
 	words, good := v.result(part)
 	switch {
-	case s != done && (good || part == "CommittedEntries"):
+	case s != done && (good || part == view.PartCommittedEntries):
 		return paint.In(paint.Warn, v.Say(looks[s].word))
 	case part == v.promisingPart() && v.sentTooEarly():
 		return paint.In(paint.Bad, v.T("sent before the save"))
@@ -270,11 +272,11 @@ func (v *readyView) outcomeAfterStage(part string, s state) paint.Piece {
 }
 
 // result returns where a part is after its first hop. good is false if it is lost, or not on disk yet.
-func (v *readyView) result(part string) (words say.Word, good bool) {
+func (v *readyView) result(part view.ReadyPart) (words say.Word, good bool) {
 	switch {
 	case isSent(part):
 		return say.Word("sent"), true
-	case part != "CommittedEntries":
+	case part != view.PartCommittedEntries:
 		return v.durability(part)
 	case v.node.Down() && v.node.Removed:
 		return say.Word("applied"), true
@@ -291,14 +293,14 @@ func (v *readyView) result(part string) (words say.Word, good bool) {
 }
 
 // isSent reports whether a part goes to the network.
-func isSent(part string) bool { return part == "Messages" || part == "Responses" }
+func isSent(part view.ReadyPart) bool { return part == view.PartMessages || part == view.PartResponses }
 
 // promisingPart returns the part that has the votes and acknowledgements.
-func (v *readyView) promisingPart() string {
+func (v *readyView) promisingPart() view.ReadyPart {
 	if v.inLanes() {
-		return "Responses"
+		return view.PartResponses
 	}
-	return "Messages"
+	return view.PartMessages
 }
 
 // savesBefore reports whether the node has yet to run save-wal, and runs it before another stage.

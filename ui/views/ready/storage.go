@@ -25,7 +25,7 @@ func (v *readyView) addStorageMessages(messages *field) {
 // responses returns the field Responses. If some are for other nodes, its row has only these, on their way to the network.
 func (v *readyView) responses() field {
 	if toPeers := v.rd.PeerResponses(); len(toPeers) > 0 {
-		return v.messageField("Responses", batchesOf(toPeers), v.rd.Append.Responses)
+		return v.messageField(view.PartResponses, batchesOf(toPeers), v.rd.Append.Responses)
 	}
-	return field{name: "Responses", value: text(v.allResponses()), staysInNode: true}
+	return field{name: view.PartResponses, value: text(v.allResponses()), staysInNode: true}
 }

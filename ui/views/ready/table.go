@@ -272,7 +272,7 @@ func (v *readyView) valueRoom(d *field, width int) int {
 	if route := v.knownRoute(d); route != nil {
 		end = destinationColumn(width, v.Say(route[0].to)) - minArrow
 	}
-	return end - v.contentColumn(width, d.name)
+	return end - v.contentColumn(width, string(d.name))
 }
 
 // joined returns lines as one, with blanks between them.
@@ -290,9 +290,9 @@ func (v *readyView) item(r row) frame.Item {
 	case r.continues, r.isLocal():
 		return frame.Item{}
 	case r.item < 0:
-		return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: r.name}
+		return frame.Item{Kind: frame.ReadyField, Node: v.ReadyNode(), Name: string(r.name)}
 	case r.entries != nil:
-		return frame.Item{Kind: frame.Entry, Node: v.ReadyNode(), Number: r.entries[r.item].Index, Name: r.name}
+		return frame.Item{Kind: frame.Entry, Node: v.ReadyNode(), Number: r.entries[r.item].Index, Name: string(r.name)}
 	}
 	// Until the message is sent, only the step that took the Ready has it.
 	t := frame.Item{Kind: frame.Message, Node: v.ReadyNode(), Number: uint64(r.messages[r.item].ID)}
@@ -307,13 +307,13 @@ func (r row) isLocal() bool {
 	if r.item < 0 || r.entries != nil {
 		return false
 	}
-	return r.item >= len(r.messages) || r.name == "Responses" && r.messages[r.item].To == r.messages[r.item].From
+	return r.item >= len(r.messages) || r.name == view.PartResponses && r.messages[r.item].To == r.messages[r.item].From
 }
 
 // label returns the place of an entry or a message in its field: "Messages[0]". For a field, it returns its name.
 func (r row) label() string {
 	if r.item < 0 {
-		return r.name
+		return string(r.name)
 	}
 	return fmt.Sprintf("%s[%d]", r.name, r.item)
 }
