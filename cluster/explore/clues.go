@@ -10,6 +10,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/syntax"
 	"raftviz/cluster/view"
 )
 
@@ -91,8 +92,8 @@ func (c *clues) relate(subject, literal ast.Node) {
 	case *ast.IntegerNode:
 		c.addNode(subject, l.Value)
 	case *ast.StringNode:
-		owner, field := fieldOf(subject)
-		_, outerField := fieldOf(owner)
+		owner, field := syntax.Field(subject)
+		_, outerField := syntax.Field(owner)
 		switch {
 		case outerField == "kv":
 			c.addWrite(write{field, l.Value})
@@ -102,16 +103,6 @@ func (c *clues) relate(subject, literal ast.Node) {
 			c.addNode(subject, c.from.Number(c.from.Find(l.Value)))
 		}
 	}
-}
-
-// fieldOf returns the parts of owner.field or owner["field"], and zero values for another expression.
-func fieldOf(n ast.Node) (owner ast.Node, field string) {
-	if member, ok := n.(*ast.MemberNode); ok {
-		if name, ok := member.Property.(*ast.StringNode); ok {
-			return member.Node, name.Value
-		}
-	}
-	return nil, ""
 }
 
 // addWrite notes a write once. A value replaces "any value" for its key.

@@ -11,6 +11,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 	"go.etcd.io/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/syntax"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -53,8 +54,8 @@ func (f *finder) Visit(n *ast.Node) {
 
 // compare sets the doubt if a is a field, and b is a text that it never has. Each field can be empty.
 func (f *finder) compare(a, b ast.Node) {
-	field, owner := fieldOf(a)
-	if name, _ := fieldOf(owner); name == "kv" { // the field is a user's key
+	owner, field := syntax.ChainedField(a)
+	if _, name := syntax.ChainedField(owner); name == "kv" { // the field is a user's key
 		return
 	}
 	text, isText := b.(*ast.StringNode)
@@ -62,19 +63,6 @@ func (f *finder) compare(a, b ast.Node) {
 		return
 	}
 	f.doubt = say.New("warning: no %s is called %q; try %q", field, text.Value, nearest(values[field], text.Value))
-}
-
-// fieldOf returns the name of the field that an expression reads, and whose field it is. The name is "" if it reads none.
-func fieldOf(n ast.Node) (name string, owner ast.Node) {
-	switch n := n.(type) {
-	case *ast.ChainNode:
-		return fieldOf(n.Node)
-	case *ast.MemberNode:
-		if property, ok := n.Property.(*ast.StringNode); ok {
-			return property.Value, n.Node
-		}
-	}
-	return "", nil
 }
 
 // nearest returns the first name that shares the longest beginning with a text, in any case. It ignores the
