@@ -19,12 +19,11 @@ import (
 // Ran after each line, and Warning at the end. They do nothing for a script that "save" has not written.
 type Stored struct {
 	script *script.Script
+	state  fileState
 	// commands, end and missing are the results of cutEnd.
 	commands string
 	end      endLine
 	missing  *say.Text
-	// unchanged is set if the file is as it was saved.
-	unchanged bool
 	// firstFormat has the lines of a session of the first format, nil for other files.
 	firstFormat []string
 	// differs says where the replay first differs from the file, and edited names a loop whose file has changed. Both
@@ -32,21 +31,32 @@ type Stored struct {
 	differs, edited *say.Text
 }
 
+// fileState says whether "save" has written a file, and whether the file is still the same.
+type fileState uint8
+
+const (
+	plainScript    fileState = iota // "save" has not written it
+	changedSession                  // it was changed after it was saved
+	intactSession                   // it is as it was saved
+)
+
 // StoredIn reads the checksums in a script.
 func StoredIn(s *script.Script) *Stored {
 	st := &Stored{script: s}
 	st.commands, st.end, st.missing = cutEnd(s.Text())
-	st.unchanged = st.missing == nil && st.end.covers(st.commands)
-	if strings.HasPrefix(st.commands, firstHeader) {
-		st.unchanged, st.firstFormat = true, strings.Split(st.commands, "\n")
+	switch {
+	case strings.HasPrefix(st.commands, firstHeader): // this format has no checksum of its commands
+		st.state, st.firstFormat = intactSession, strings.Split(st.commands, "\n")
+	case st.missing == nil && st.end.covers(st.commands):
+		st.state = intactSession
+	case strings.Contains(s.Text(), "\n"+endMark):
+		st.state = changedSession
 	}
 	return st
 }
 
 // IsSession reports whether "save" has written the file, even if it was changed afterwards.
-func (st *Stored) IsSession() bool {
-	return st.unchanged || strings.Contains(st.script.Text(), "\n"+endMark)
-}
+func (st *Stored) IsSession() bool { return st.state != plainScript }
 
 // Pin changes the lines of the script so that they make the saved steps. It can replay them for this, with the limits
 // and the Progress of a session, which it does not change.
@@ -58,7 +68,7 @@ func (st *Stored) Pin(on *Session) (err error) {
 		return nil
 	}
 	if len(pins) == 0 {
-		intact := Stored{script: st.script, commands: commands, end: end, unchanged: true}
+		intact := Stored{script: st.script, state: intactSession, commands: commands, end: end}
 		st.script.Lines, err = on.withReleasedMeaning(intact)
 		return err
 	}
@@ -109,7 +119,7 @@ func replacedLoop(lines []script.Line, pins map[int]pin.Pin, files userfile.Acce
 func (st *Stored) Ran(line script.Line, lab *cluster.Lab, err error) error {
 	var what *say.Text
 	switch {
-	case st.unchanged && errors.As(err, new(*command.Unmet)):
+	case st.state == intactSession && errors.As(err, new(*command.Unmet)):
 		what = say.New("%s no longer holds", line.Command.String())
 	case st.IsSession() && endedWithRefusedLoop(line.Command, err):
 	case endingOf(err) == stoppedEarly:
@@ -153,7 +163,7 @@ func (st *Stored) Warning(lab *cluster.Lab) *say.Text {
 		return say.New("this is not the saved session: its commands ran on the files of an earlier run")
 	}
 	v := lab.View()
-	if st.unchanged && v.Step == st.end.steps+1 && lab.Step(v.Step).Kind == view.KindNote {
+	if st.state == intactSession && v.Step == st.end.steps+1 && lab.Step(v.Step).Kind == view.KindNote {
 		v = &lab.Step(st.end.steps).View // the check at the end of "raftviz run" has added a step
 	}
 	if st.differs == nil && st.edited == nil && st.end.matches(v) {
