@@ -68,7 +68,8 @@ func (n *Node) observeReleased(before raw.ReadCounts) {
 // emitRead emits an event about a read.
 func (n *Node) emitRead(e view.Event, r raw.Read) {
 	e.Peer, e.Term, e.Index = cmp.Or(view.NodeID(r.From), n.cfg.ID), n.seen.term, r.Index
-	e.Subject, e.Count = say.New("%s", r.Context), int32(r.Number)
+	e.Count = int32(r.Number)
+	e.SetReadContext(r.Context)
 	n.emit(e)
 }
 

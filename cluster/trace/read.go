@@ -153,7 +153,7 @@ func (r *read) leaderLost(step int, e *view.Event) {
 
 // atLeader handles the events of a leader about any read.
 func (r *read) atLeader(step int, e *view.Event) {
-	context := e.Subject.(*say.Text).String()
+	context := e.ReadContext()
 	if e.Count > 0 {
 		r.names[heartbeatKey{leader: e.Node, term: e.Term, number: uint64(e.Count)}] = context
 	}

@@ -207,7 +207,7 @@ const (
 	LeaderNotVoter // Node, a leader, has applied the entry that is the Subject, and is not a voter any more.
 
 	// The following kinds say what Node, the leader of Term, does with a linearizable read. Peer is the node that the
-	// client has asked. Subject is the read's context in raft, which is the ID of the request.
+	// client has asked. Subject is the read's context in raft, which is the ID of the request. See Event.ReadContext.
 
 	ReadPostponed // Node holds the read back, because it has not committed an entry of its term.
 	ReadIndexed   // Node has noted Index as the read index, and asks for a quorum with heartbeats. For Count, see Message.ReadNumber.

@@ -118,8 +118,14 @@ func (e *Event) EndsTimeout() bool {
 	return e.Kind == Ticked && e.Subject != StallTimer && e.Count == 0
 }
 
-// ConfigProposedEvent returns the event of a node that is asked for a change. Released watchers refuse a Subject for this
-// kind, so the change is a last argument of the Reason, which is not printed.
+// SetReadContext sets the context of the read that a ReadPostponed, ReadIndexed or ReadConfirmed event is about.
+func (e *Event) SetReadContext(context string) { e.Subject = say.New("%s", context) }
+
+// ReadContext returns the argument of SetReadContext. The event must have one of those kinds.
+func (e *Event) ReadContext() string { return e.Subject.(*say.Text).String() }
+
+// ConfigProposedEvent returns the event of a node that is asked for a change. The change is a last argument of the Reason,
+// which is not printed. It cannot be the Subject: released watchers refuse one for this kind, and read this argument.
 func ConfigProposedEvent(id NodeID, cc raftpb.ConfChangeI) Event {
 	kind, data, _ := raftpb.MarshalConfChange(cc) // it cannot fail
 	text := SayConfChange(cc)
@@ -152,7 +158,8 @@ func (e *Event) Proposes(entry *raftpb.Entry) bool {
 	return isSameKind && slices.Equal(cc.AsV2().Changes, proposed.AsV2().Changes)
 }
 
-// ProposesChange reports whether the event proposes a ConfChange of a type. It is false for a ConfChangeV2.
+// ProposesChange reports whether the event proposes a ConfChange of a type. It is false for a ConfChangeV2. It reads the
+// verb, which an older process sends too.
 func (e *Event) ProposesChange(t raftpb.ConfChangeType) bool {
 	return e.Kind == ConfigProposed && e.Reason != nil && len(e.Reason.Args) > 0 && e.Reason.Args[0] == changeWords[t].verb
 }

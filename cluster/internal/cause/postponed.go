@@ -6,7 +6,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/calls"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -68,8 +67,8 @@ func releasedRead(s *view.Step, heartbeat *view.Message) string {
 			continue
 		}
 		hasItsNumber := e.Count != 0 && uint64(e.Count) == heartbeat.ReadNumber()
-		if hasItsNumber || readContext(e) == heartbeat.Context {
-			return readContext(e)
+		if hasItsNumber || e.ReadContext() == heartbeat.Context {
+			return e.ReadContext()
 		}
 	}
 	return ""
@@ -79,7 +78,7 @@ func releasedRead(s *view.Step, heartbeat *view.Message) string {
 func (w *walk) readRequest(l *Link, context string) *Link {
 	step, e := w.h.Last(l.Step, func(step int, e *view.Event) bool {
 		keepsRead := e.Kind == view.ReadPostponed || e.Kind == view.ReadIndexed && bringsRead(w.h.Step(step))
-		return keepsRead && e.Node == l.Call.Node && readContext(e) == context
+		return keepsRead && e.Node == l.Call.Node && e.ReadContext() == context
 	})
 	if e == nil {
 		return nil
@@ -91,5 +90,3 @@ func (w *walk) readRequest(l *Link, context string) *Link {
 func bringsRead(s *view.Step) bool {
 	return s.Kind == view.KindRequest || s.Kind == view.KindDeliver && s.Message.Type == raftpb.MsgReadIndex
 }
-
-func readContext(e *view.Event) string { return e.Subject.(*say.Text).String() }
