@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/given"
+	"raftviz/cluster/internal/testhook"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/network"
 	"raftviz/cluster/node"
@@ -154,7 +155,7 @@ func newTraced(s Settings, dir string, state given.State, t *calls.Trace) (*Lab,
 	if err := s.Validate(); err != nil {
 		return nil, err
 	}
-	d, err := disk.Open(dir, disk.Contents{Nodes: s.Nodes})
+	d, err := openDirectory(dir, disk.Contents{Nodes: s.Nodes})
 	if err != nil {
 		return nil, err
 	}
@@ -164,6 +165,14 @@ func newTraced(s Settings, dir string, state given.State, t *calls.Trace) (*Lab,
 		return nil, err
 	}
 	return l, nil
+}
+
+// openDirectory is disk.Open, but a test can ask for temporary directories in memory.
+func openDirectory(dir string, c disk.Contents) (*disk.Directory, error) {
+	if dir == "" && testhook.LabsInMemory.Load() {
+		return disk.InMemory(c), nil
+	}
+	return disk.Open(dir, c)
 }
 
 // NewInMemory is New for the many short runs of a search. The lab makes the same steps, but has no real files, and starts

@@ -15,7 +15,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 func start(t *testing.T, change func(*cluster.Settings)) *cluster.Lab {
 	t.Helper()
@@ -75,6 +75,7 @@ func value(l *cluster.Lab, id view.NodeID, key string) string {
 // A node can crash or lose power before any stage of a Ready. After its restart all acknowledged
 // puts exist, and the cluster accepts new ones.
 func TestACrashBeforeAnyStageLosesNothingAcknowledged(t *testing.T) {
+	labtest.RealFiles(t)
 	for _, id := range []view.NodeID{1, 2} {
 		for _, stage := range view.Stages() {
 			for _, power := range []bool{false, true} {

@@ -95,7 +95,7 @@ func (c purgeCase) test(t *testing.T) {
 }
 
 func TestAPurgeKeepsWhatARestartNeedsBeforeEachStage(t *testing.T) {
-	t.Parallel()
+	labtest.RealFiles(t)
 	cases := []purgeCase{{}, {settings: "raft=3.7 async=true"}}
 	if labtest.Long() {
 		cases = append(cases, purgeCase{settings: "raft=3.7"},

@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/say"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 func TestLessonsAreCorrectInBothLanguages(t *testing.T) {
 	// Another test checks that both languages have the same commands.

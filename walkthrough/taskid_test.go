@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/grade"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
@@ -255,6 +256,7 @@ func TestCheckTasksNamesEachWrongTask(t *testing.T) {
 }
 
 func TestCheckTasksDoesNotBlameALessonForTheMachine(t *testing.T) {
+	labtest.RealFiles(t)
 	missing := filepath.Join(t.TempDir(), "missing")
 	t.Setenv("TMPDIR", missing)
 	t.Setenv("TMP", missing)

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // lab returns a cluster in which n1 is leader, processes a Ready, and has pending writes of clients. n3 is
 // down, and n4 is a learner.
@@ -193,6 +193,7 @@ func TestLinkKeepsValuesThatAreNotGiven(t *testing.T) {
 }
 
 func TestShowPrintsEveryTopic(t *testing.T) {
+	labtest.RealFiles(t)
 	l := lab(t)
 	do(t, l, "cut 1->2")
 	do(t, l, "link all delay=2 loss=5%")

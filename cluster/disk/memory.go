@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -16,7 +17,7 @@ import (
 )
 
 // InMemory returns a temporary directory without real files, for the many short runs of a search. Nodes make the same steps
-// on it, and start much faster. Only one goroutine may use it and its files, and a Past cannot follow them.
+// on it, and start much faster. Only one goroutine may use it and its files, except for Taken.List.
 func InMemory(c Contents) *Directory {
 	return &Directory{
 		medium: &memory{files: map[string][]byte{}}, path: "memory", temporary: true,
@@ -27,7 +28,9 @@ func InMemory(c Contents) *Directory {
 // memory is the medium of InMemory. A folder exists while it has a file. Segments lack the zeros after their records, and
 // snapshots their checksum. Nothing can damage these files, so no restart repairs them.
 type memory struct {
-	// files has the content for each path.
+	// mu lets Taken.List call content while another goroutine changes files.
+	mu sync.Mutex
+	// files has the content for each path. The bytes of a content never change.
 	files map[string][]byte
 	// quota is nil for none.
 	quota *Quota
@@ -44,12 +47,16 @@ func (m *memory) charge(q *Quota) {
 
 // set replaces the content of a file, or creates it.
 func (m *memory) set(path string, data []byte) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	m.quota.addInMemory(len(data) - len(m.files[path]))
 	m.files[path] = data
 }
 
 // content returns the bytes of a file, and not a copy. The error is that of a real file, because steps can have its text.
 func (m *memory) content(path string) ([]byte, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	data, exists := m.files[path]
 	if !exists {
 		return nil, &os.PathError{Op: "open", Path: path, Err: syscall.ENOENT}
@@ -102,7 +109,7 @@ func (m *memory) size(path string) (int, error) {
 func (m *memory) truncate(path string, size int64) error {
 	data, err := m.content(path)
 	if size < int64(len(data)) {
-		m.set(path, data[:size])
+		m.set(path, slices.Clip(data[:size]))
 	}
 	return err
 }
@@ -110,6 +117,8 @@ func (m *memory) truncate(path string, size int64) error {
 func (m *memory) remove(path string) error {
 	data, err := m.content(path)
 	m.quota.addInMemory(-len(data))
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	delete(m.files, path)
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"path/filepath"
 	"reflect"
+	"sync"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -121,6 +122,45 @@ func TestMemoryHasTheBytesOfRealFiles(t *testing.T) {
 			if !reflect.DeepEqual(got.contents(t), want.contents(t)) || !reflect.DeepEqual(got.files.Holds(), want.files.Holds()) {
 				t.Fatalf("seed %d: the files differ after action %d", seed, i)
 			}
+		}
+	}
+}
+
+// listingsOfThePast makes random writes, and returns the files after each of them. A screen lists them while the node
+// continues.
+func listingsOfThePast(t *testing.T, d *Directory) []*Listing {
+	const steps = 30
+	w, past, listings := newRandomWriter(t, d, 1), &Past{}, make([]*Listing, steps)
+	for step := range steps {
+		w.act(t)
+		past.Note(step, w.files)
+	}
+	var readers sync.WaitGroup
+	for step := range steps {
+		taken, err := past.Take(step)
+		if err != nil {
+			t.Fatal(err)
+		}
+		readers.Go(func() { listings[step], _ = taken.List() })
+		if _, err := w.files.Save(w.hard, []raftpb.Entry{{Term: w.hard.Term, Index: w.last + 1}}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	readers.Wait()
+	return listings
+}
+
+func TestMemoryHasThePastOfRealFiles(t *testing.T) {
+	defer SetSegmentBytes(wal.SegmentSizeBytes)
+	SetSegmentBytes(512)
+	onFiles, err := Open("", Contents{Nodes: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := listingsOfThePast(t, onFiles)
+	for step, got := range listingsOfThePast(t, InMemory(Contents{Nodes: 1})) {
+		if got == nil || !reflect.DeepEqual(got.Records, want[step].Records) || !reflect.DeepEqual(got.PowerLost, want[step].PowerLost) {
+			t.Fatalf("after step %d, got %+v, want %+v", step, got, want[step])
 		}
 	}
 }

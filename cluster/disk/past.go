@@ -79,13 +79,11 @@ func (m *mark) list(f *Files) {
 	}
 	path := m.names.segments[len(m.names.segments)-1]
 	if f.wal != nil {
-		info, err := os.Stat(path)
-		if m.err = reason(err); err == nil {
-			m.size = int(info.Size())
-		}
+		size, err := f.medium.size(path)
+		m.size, m.err = size, reason(err)
 		return
 	}
-	segment, err := ReadFile(path, nil)
+	segment, err := f.medium.read(path)
 	used, _ := EachRecord(segment, 0, func(*walpb.Record, int) { m.records++ })
 	m.size, m.rest, m.err = len(segment), trimmed(segment[used:]), reason(err)
 }
@@ -110,7 +108,7 @@ func (p *Past) Take(step int) (*Taken, error) {
 		return nil, m.err
 	}
 	t := *m.names
-	t.flushed, t.buffered, t.restore = int(m.records), m.buffered, m.removed.restorer()
+	t.flushed, t.buffered, t.restore = int(m.records), m.buffered, m.removed.restorer(t.medium)
 	if len(t.segments) == 0 {
 		return &t, nil
 	}
@@ -186,13 +184,13 @@ func (d *Directory) keepRemoved(walDir, path string, from int) {
 }
 
 // restorer returns a function that reads a segment as it was before r and the later removals so far.
-func (r *removal) restorer() func(path string) ([]byte, error) {
+func (r *removal) restorer(files medium) func(path string) ([]byte, error) {
 	var all []*removal
 	for ; r.next != nil; r = r.next {
 		all = append(all, r)
 	}
 	return func(path string) ([]byte, error) {
-		segment, err := ReadFile(path, nil)
+		segment, err := files.read(path)
 		if errors.Is(err, os.ErrNotExist) {
 			err = ErrGone
 		}

@@ -13,7 +13,7 @@ import (
 	"raftviz/cluster/session"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // TestExercisesHaveASolution grades a solution of each exercise in docs/exercises, and an empty file.
 func TestExercisesHaveASolution(t *testing.T) {

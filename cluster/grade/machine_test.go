@@ -10,11 +10,13 @@ import (
 	"testing"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
 )
 
 // These tests change the whole process, so they are not parallel.
 
 func TestAMissingTemporaryDirectoryGivesNoResult(t *testing.T) {
+	labtest.RealFiles(t)
 	goal, file := open(t, lines("student allow=seed; expect true")), write(t, "cluster seed=2")
 	t.Setenv("TMPDIR", filepath.Join(t.TempDir(), "missing"))
 	if r, err := goal.Grade(file, "", 1000); !disk.IsMachineError(err) {
@@ -23,6 +25,7 @@ func TestAMissingTemporaryDirectoryGivesNoResult(t *testing.T) {
 }
 
 func TestAFailedWriteOfTheMachineGivesNoResult(t *testing.T) {
+	labtest.RealFiles(t)
 	const maxFileBytes = 80_000
 	elect, fill := "settle; campaign 1; settle; ", "put x "+strings.Repeat("1", 50_000)+"; settle; "
 	more := strings.Replace(fill, "x", "y", 1) + "snapshot 1"

@@ -15,6 +15,8 @@ import (
 	"sync"
 
 	"go.etcd.io/etcd/server/v3/wal"
+
+	"raftviz/cluster/internal/testhook"
 )
 
 // effortVariable is the environment variable that makes tests longer. Its value multiplies the
@@ -121,6 +123,24 @@ func MainWithSmallWAL(m interface{ Run() int }) int {
 		wal.SegmentSizeBytes = 64 << 10
 	}
 	return Main(m)
+}
+
+// MainInMemory is MainWithSmallWAL, but labs without a data directory have their files in memory, as in a search. They make
+// the same steps, and start much faster. A test about files calls RealFiles. The long tests always have real files.
+func MainInMemory(m interface{ Run() int }) int {
+	testhook.LabsInMemory.Store(!benchmarking() && !Long())
+	return MainWithSmallWAL(m)
+}
+
+// RealFiles gives real files to the labs that start before a test ends. A test needs them to look at the size of a file, at
+// a quota, or at TMPDIR. The test cannot be parallel, but its subtests can.
+func RealFiles(t interface {
+	Setenv(key, value string)
+	Cleanup(func())
+}) {
+	t.Setenv(effortVariable, os.Getenv(effortVariable)) // this panics in a parallel test
+	before := testhook.LabsInMemory.Swap(false)
+	t.Cleanup(func() { testhook.LabsInMemory.Store(before) })
 }
 
 // benchmarking reports whether go test has the flag -bench. The flags are not parsed yet.

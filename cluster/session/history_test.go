@@ -148,6 +148,7 @@ func TestACommandAtAnOldStepStartsABranch(t *testing.T) {
 }
 
 func TestAFailedCommandAtAnOldStepStartsNoBranch(t *testing.T) {
+	labtest.RealFiles(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	s := newWithLeader(t)
 	mustDo(t, s, "goto 2")
@@ -196,6 +197,7 @@ func TestTheNumberOfBranchesIsLimited(t *testing.T) {
 }
 
 func TestAForkCanBeCancelled(t *testing.T) {
+	labtest.RealFiles(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	s := newSession(t, "cluster", "until leader != 0", "run 300")
 	before := fmt.Sprint(s.Branches(), s.At())

@@ -25,6 +25,7 @@ func linesAboutFiles(d draw.Dice) []string {
 }
 
 func TestALabInMemoryMakesTheStepsOfRealFiles(t *testing.T) {
+	labtest.RealFiles(t)
 	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
 	disk.SetSegmentBytes(1024) // so that most runs fill some
 	rules := rule.Every.Rules()

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -39,6 +40,7 @@ func loadText(t testing.TB, s *Session, text string) (string, error) {
 }
 
 func TestLoadSaysWhatIsWrongWithAFile(t *testing.T) {
+	labtest.RealFiles(t)
 	for _, tt := range []struct{ name, text, want string }{
 		{"unknown commands", "settle\n\nsetle\ntik\n", "FILE:3: unknown command \"setle\"; did you mean settle?\nFILE:4: unknown command \"tik\"; did you mean tick?"},
 		{"command of a session", "settle\ngoto 1\n", "FILE:2: goto: works only on the screen; a script can change, show and check the cluster"},
@@ -178,6 +180,7 @@ func TestLoadRunsAScriptOnANewBranch(t *testing.T) {
 }
 
 func TestALoadCanBeCancelled(t *testing.T) {
+	labtest.RealFiles(t)
 	text := savedText(t)
 	_, saved, _ := cutEnd(text)
 	t.Setenv("TMPDIR", t.TempDir())

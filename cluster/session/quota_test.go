@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
 )
 
 const quotaReached = "the files of your clusters have more than 3 MiB"
@@ -32,6 +33,7 @@ func putLarge(s *Session, keys ...string) error {
 }
 
 func TestOldSnapshotsDoNotUseTheQuota(t *testing.T) {
+	labtest.RealFiles(t)
 	s := guestWith(t, disk.NewQuota(4<<20))
 	if err := putLarge(s, strings.Split("abcdabcdabcdabcdabcdabcd", "")...); err != nil { // the snapshots have 4.5 MB
 		t.Error(err)
@@ -39,6 +41,7 @@ func TestOldSnapshotsDoNotUseTheQuota(t *testing.T) {
 }
 
 func TestTheSessionsOfAGuestShareAQuota(t *testing.T) {
+	labtest.RealFiles(t)
 	quota := disk.NewQuota(3 << 20)
 	full, other := guestWith(t, quota), guestWith(t, quota)
 	if err := putLarge(full, strings.Split("abcdefghijklmnop", "")...); !strings.Contains(fmt.Sprint(err), quotaReached) {

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/say"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 func TestTheFirstCommandSetsUpTheCluster(t *testing.T) {
 	for _, tt := range []struct {

@@ -6,4 +6,4 @@ import (
 	"raftviz/cluster/labtest"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }

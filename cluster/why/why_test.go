@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/session"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // TestWhy runs each file of testdata as one session, and compares the output of its commands.
 func TestWhy(t *testing.T) {

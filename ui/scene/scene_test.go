@@ -20,7 +20,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // checkScreen compares a screen with its golden file.
 func checkScreen(t *testing.T, f *frame.Frame, w, h int) {

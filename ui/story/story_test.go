@@ -17,7 +17,7 @@ import (
 	"raftviz/ui/summary"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // told runs commands in a new cluster, and returns the commands with the lines of the story. A line is written once for
 // the first step that has it. "■" marks the end of a part.

@@ -18,7 +18,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 var versions = []string{"raft=3.5", "raft=3.7", "raft=3.7 async=true"}
 

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-func TestMain(m *testing.M) { os.Exit(labtest.MainWithSmallWAL(m)) }
+func TestMain(m *testing.M) { os.Exit(labtest.MainInMemory(m)) }
 
 func after(t *testing.T, s *session.Session, lines ...string) *view.View {
 	t.Helper()

@@ -12,7 +12,7 @@ import (
 	"raftviz/ui/grid"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // frameAfter returns the frame of n1, which has won an election before the commands.
 func frameAfter(t *testing.T, settings, commands string) *frame.Frame {

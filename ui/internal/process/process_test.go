@@ -15,7 +15,7 @@ import (
 	"raftviz/walkthrough"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // after returns a node after some commands in a cluster that n1 leads.
 func after(t *testing.T, id view.NodeID, lines ...string) *Process {

@@ -15,7 +15,7 @@ import (
 	"raftviz/ui/lang"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // Commands that several tests begin with.
 var (

@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/server/v3/wal"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -34,6 +35,7 @@ func TestAStalledNodeOffersNoKeyForAStage(t *testing.T) {
 // The WAL compares the size of its file with that of a segment before it flushes. So the save after the one that fills
 // the segment ends it.
 func TestTheSaveThatEndsASegmentFsyncs(t *testing.T) {
+	labtest.RealFiles(t)
 	const valueBytes = 1024
 	fill := slices.Repeat([]string{"put x " + strings.Repeat("v", valueBytes)}, int(wal.SegmentSizeBytes)/valueBytes)
 	lines := script(script(led, fill...), "ready 1", "settle 2", "deliver 2->1", takeReady)

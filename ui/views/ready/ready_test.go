@@ -12,7 +12,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 var panes = map[frame.Pane]func(*frame.Frame, grid.Canvas){
 	frame.StagesPane: DrawLoop,

@@ -17,7 +17,7 @@ import (
 	"raftviz/ui/summary"
 )
 
-func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
+func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // randomLine returns a command, or several with semicolons, for a cluster with the given number of nodes. The cluster may refuse
 // it.
