@@ -153,7 +153,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 	}
 	first.wait("ten more ticks?")
 
-	const students = 50
+	students := labtest.Size(5, 50)
 	clients := make([]*client, students)
 	var all sync.WaitGroup
 	for i := range clients {

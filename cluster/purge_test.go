@@ -96,9 +96,9 @@ func (c purgeCase) test(t *testing.T) {
 
 func TestAPurgeKeepsWhatARestartNeedsBeforeEachStage(t *testing.T) {
 	labtest.RealFiles(t)
-	cases := []purgeCase{{}, {settings: "raft=3.7 async=true"}}
+	cases := []purgeCase{{}}
 	if labtest.Long() {
-		cases = append(cases, purgeCase{settings: "raft=3.7"},
+		cases = append(cases, purgeCase{settings: "raft=3.7"}, purgeCase{settings: "raft=3.7 async=true"},
 			purgeCase{loop: "loop 3 save-snapshot apply-snapshot append-storage publish trigger-snapshot save-wal send advance"})
 		for _, rule := range []string{"no-fsync", "snapshot-record-before-file", "save-hardstate-before-snapshot", "forget-hardstate"} {
 			cases = append(cases, purgeCase{loop: "violate " + rule + " on 3"})

@@ -1,10 +1,15 @@
 package cluster_test
 
-import "testing"
+import (
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
 
 // The test is not parallel, because it measures the heap.
 func TestAStepStaysWithinItsBudgetOfMemory(t *testing.T) {
-	const budgetBytes, puts = 700, 5000
+	const budgetBytes = 700
+	puts := labtest.Size(2000, 5000)
 	l := newLab(t)
 	before, first := heap(), l.Len()
 	for i := range puts {

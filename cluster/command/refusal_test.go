@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // withArgument returns the lines in which a text replaces one word of an example, follows it, or is the value of an option.
@@ -25,7 +27,7 @@ func withArgument(s *Spec, text string) (lines []string) {
 func TestNoRefusalRepeatsALongArgument(t *testing.T) {
 	t.Parallel()
 	const count, maxRepeated = 250, 200
-	for _, part := range []string{"x", "9", "1,", "1 "} {
+	for _, part := range labtest.Sample([]string{"x", "9", "1,", "1 "}, 2) {
 		for _, s := range Specs() {
 			for _, line := range withArgument(s, strings.Repeat(part, count)+"1") {
 				if _, err := Parse(line); err != nil && strings.Contains(err.Error(), strings.Repeat(part, maxRepeated)) {

@@ -11,6 +11,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/server/v3/wal"
+
+	"raftviz/cluster/labtest"
 )
 
 // randomWriter uses the files of n1 at random, also in ways that a correct node does not.
@@ -108,7 +110,7 @@ func (w *randomWriter) contents(t *testing.T) map[string]string {
 
 func TestMemoryHasTheBytesOfRealFiles(t *testing.T) {
 	defer SetSegmentBytes(wal.SegmentSizeBytes)
-	for seed := range uint64(9) {
+	for seed := range uint64(labtest.Size(3, 9)) {
 		SetSegmentBytes([]int64{512, 2048, 2 * watermarkBytes}[seed%3])
 		onFiles, err := Open("", Contents{Nodes: 1})
 		if err != nil {

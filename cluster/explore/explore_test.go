@@ -193,7 +193,7 @@ func TestNumberOfWorkersDoesNotChangeTheFinding(t *testing.T) {
 	o := options()
 	o.Seeds, o.Violate = 300, []rule.Rule{rule.ForgetHardState}
 	var first explore.Result
-	for _, workers := range []int{1, 2, 7} {
+	for _, workers := range labtest.Sample([]int{1, 2, 7}, 2) {
 		o.Workers = workers
 		result := search(t, o)
 		if result.Finding == nil {

@@ -117,7 +117,7 @@ func safetyRuleQuestions(t testing.TB) (questions []question) {
 }
 
 func TestCanFindsTheHarmOfEachSafetyRule(t *testing.T) {
-	for _, q := range safetyRuleQuestions(t) {
+	for _, q := range labtest.Sample(safetyRuleQuestions(t), 3) {
 		t.Run(q.name, func(t *testing.T) {
 			t.Parallel()
 			if answer := q.ask(t, 0); !answer.Found || len(answer.Script) > 25 {
@@ -128,8 +128,9 @@ func TestCanFindsTheHarmOfEachSafetyRule(t *testing.T) {
 }
 
 func TestCanFindsNoHarmInRaft(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
-	for seed := range labtest.Size(1, 10) {
+	for seed := range 10 {
 		if answer := askForHarm(t, "", "settle").ask(t, uint64(seed)); answer.Found {
 			t.Errorf("seed %d finds %q", seed, answer.Script)
 		}

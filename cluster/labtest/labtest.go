@@ -116,11 +116,11 @@ func Main(m interface{ Run() int }) int {
 	return m.Run()
 }
 
-// MainWithSmallWAL is Main with WAL segments of 64 KiB. Each start of a node allocates two segments, and each crash
-// reads one.
+// MainWithSmallWAL is Main with WAL segments of at most 64 KiB. Each start of a node allocates two segments, and each
+// crash reads one.
 func MainWithSmallWAL(m interface{ Run() int }) int {
 	if !benchmarking() {
-		wal.SegmentSizeBytes = 64 << 10
+		wal.SegmentSizeBytes = min(wal.SegmentSizeBytes, 64<<10)
 	}
 	return Main(m)
 }

@@ -15,6 +15,7 @@ import (
 	"go.uber.org/goleak"
 
 	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -231,7 +232,7 @@ func TestOldStepsCanBeShownButNotReplayed(t *testing.T) {
 
 func TestALeaderRestartsAfterACrashAtEachStage(t *testing.T) {
 	t.Parallel()
-	for _, stage := range []string{"save-wal", "append-storage", "send", "publish", "advance"} {
+	for _, stage := range labtest.Sample([]string{"save-wal", "append-storage", "send", "publish", "advance"}, 3) {
 		for _, power := range []string{"", " power"} {
 			t.Run(stage+power, func(t *testing.T) {
 				t.Parallel()

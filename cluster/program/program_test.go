@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -125,7 +126,9 @@ func TestTheInterpreterAgreesWithTheCompiler(t *testing.T) {
 	if len(sources) != len(samples) {
 		t.Fatalf("found the source of %d of %d samples", len(sources), len(samples))
 	}
-	for i, source := range sources {
+	every := labtest.Size(4, 1)
+	for i := 0; i < len(sources); i += every {
+		source := sources[i]
 		p, err := compile("loop.go", head+"func readyLoop(n Node) { for rd := range n.Ready() { fmt.Print(sample(rd)) } }\nfunc sample(rd raft.Ready) string "+source[1])
 		if err != nil {
 			t.Errorf("%v in %s", err, source[1])
@@ -278,7 +281,7 @@ func TestNoRefusalRepeatsALongName(t *testing.T) {
 
 func TestALoopThatPollsRunsWithEachSeed(t *testing.T) {
 	const code = "done := make(chan bool, 1); go func() { n.Send(rd.Messages); done <- true }(); for len(done) == 0 {}; n.Advance()"
-	for seed := range uint64(schedules) {
+	for seed := range uint64(labtest.Size(2, schedules)) {
 		if got := plan(t, with(code), seed, full); got != "[send advance]" {
 			t.Errorf("seed %d gives %s", seed, got)
 		}

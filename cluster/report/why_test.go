@@ -19,7 +19,7 @@ import (
 // TestWhyIsRightAfterRandomCommands asks why about every entry of every node. The answer must have at most
 // 80 columns and agree with the view, and the commands that it suggests must work.
 func TestWhyIsRightAfterRandomCommands(t *testing.T) {
-	for seed := range uint64(labtest.Size(2, labtest.Rounds(6))) {
+	for seed := range uint64(labtest.Size(1, labtest.Rounds(6))) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
 			on := session.New("")

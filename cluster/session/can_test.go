@@ -98,7 +98,7 @@ func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
 		{led + "; put x 1; settle; goto 3", "can leader == 2 && term == 2"},
 		{"cluster prevote=true checkquorum=true; " + led, "can leader == 2"},
 		{"violate forget-hardstate; " + led, "can len(violations) > 0"},
-	}, 3) {
+	}, 7) {
 		script := ask(t, strings.Split(tt.setup, "; "), tt.question)
 		if script == nil || len(script) > 12 {
 			t.Errorf("%s; %s finds %q", tt.setup, tt.question, script)
@@ -196,14 +196,14 @@ func TestACrashBeforeTheFirstSaveViolatesNothingWithoutARuleOfRaft(t *testing.T)
 }
 
 func TestCanNamesLikelyMistakes(t *testing.T) {
-	for line, want := range map[string]string{
-		`can leader == 2 before step > 2 without=crash, isolate`: "commit-old-term needs: cluster msgsize=0",
-		`can node(2).role == "StateLeader" before step > 2`:      `no role is called "StateLeader"; try "leader"`,
-		`can leader == n2`: "write 2 for its number",
-	} {
-		output, err := newSession(t, "cluster", "violate commit-old-term").Do(line)
-		if got := fmt.Sprint(say.English(output), err); !strings.Contains(got, want) {
-			t.Errorf("%s: got %s, want %q", line, got, want)
+	for _, tt := range labtest.Sample([]struct{ line, want string }{
+		{`can node(2).role == "StateLeader" before step > 2`, `no role is called "StateLeader"; try "leader"`},
+		{`can leader == 2 before step > 2 without=crash, isolate`, "commit-old-term needs: cluster msgsize=0"},
+		{`can leader == n2`, "write 2 for its number"},
+	}, 2) {
+		output, err := newSession(t, "cluster", "violate commit-old-term").Do(tt.line)
+		if got := fmt.Sprint(say.English(output), err); !strings.Contains(got, tt.want) {
+			t.Errorf("%s: got %s, want %q", tt.line, got, tt.want)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package session
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -12,6 +13,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -79,7 +81,13 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 			if _, err := loadText(t, s, string(scripts[i].Data)); err != nil {
 				t.Fatal(err)
 			}
-			for release, ends := range releases {
+			var compared [][]endLine // most releases have the same states
+			for _, release := range slices.Sorted(maps.Keys(releases)) {
+				ends := releases[release]
+				if slices.ContainsFunc(compared, func(other []endLine) bool { return slices.Equal(other, ends) }) {
+					continue
+				}
+				compared = append(compared, ends)
 				if err := compareStates(s, ends); err != nil {
 					t.Errorf("%s: %v", release, err)
 				}
@@ -90,7 +98,7 @@ func TestReleasedScriptsReplayToTheSameStates(t *testing.T) {
 
 func TestReleasedSessionsWithLoopsAndVersionsLoad(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"1b4c0dad", "fa2f59df", "a0fe4eb7", "60dc77ce"} {
+	for _, release := range labtest.Sample([]string{"1b4c0dad", "fa2f59df", "a0fe4eb7", "60dc77ce"}, 3) {
 		archive, err := txtar.ParseFile("testdata/released/" + release + ".sessions")
 		if err != nil || len(archive.Files) == 0 {
 			t.Fatalf("%s has no sessions: %v", release, err)

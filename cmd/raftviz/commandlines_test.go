@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // placeholders are the words in the documentation that stand for the user's own files, with a file for each.
@@ -35,7 +37,7 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	scenario := "add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\nok\n"
-	for _, name := range []string{"README.md", "docs/guide.md"} {
+	for _, name := range labtest.Sample([]string{"README.md", "docs/guide.md"}, 2) {
 		page, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {
 			t.Fatal(err)

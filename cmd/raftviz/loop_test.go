@@ -62,6 +62,7 @@ func TestLoopCheckAcceptsRaftexamplesLoop(t *testing.T) {
 }
 
 func TestAFindingInALargeReadyIsShortAndReplays(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	text, status := checkLoop(t, "rd.CommittedEntries = rd.CommittedEntries[:min(len(rd.CommittedEntries), 1024)]\n"+correctLoop, 1)
 	if status != report.ExitUnmet || len(text) > 3000 {
@@ -104,7 +105,7 @@ func TestLoopCheckFindsTypicalMistakes(t *testing.T) {
 		{"the order of raft's README", []string{save, "", "if !raft.IsEmptySnap(rd.Snapshot) {\n\t\tn.SaveSnapshot", save + "if true {\nn.SaveSnapshot"},
 			"a snapshot helps", "note: Step 1 of raft's README gives an unsafe order"},
 		{"a breach without harm", []string{"n.Advance()", "println(7); n.Advance(); n.Advance()"}, "the nodes elect a leader", "printed by n1: 7 raftviz found no run"},
-	}, 4) {
+	}, 8) {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			text, status := checkLoop(t, strings.NewReplacer(test.changes...).Replace(correctLoop), 1)

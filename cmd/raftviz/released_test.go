@@ -15,6 +15,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/walkthrough"
@@ -52,6 +53,9 @@ func releasedText(t *testing.T, dir, name string) string {
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
+		if !labtest.Long() && !hasPinsAndHandIns(dir) { // the newer releases have each kind of file
+			continue
+		}
 		params := scripts(t, "testdata/released")
 		params.Cmds["answers"], params.Cmds["haslines"] = answersWith, hasLines
 		params.Cmds["hascolumns"] = hasColumns

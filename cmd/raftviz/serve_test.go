@@ -18,6 +18,7 @@ import (
 	"github.com/creack/pty"
 	"golang.org/x/crypto/ssh"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/ui"
 	"raftviz/walkthrough"
@@ -26,6 +27,7 @@ import (
 const classLesson = "../../ui/testdata/week5.md"
 
 func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	dir := t.TempDir()
 	keys := writeClassKeys(t, dir, "Anna Li", "=1+1", "李明")

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -56,7 +57,7 @@ func TestNoPaneCutsATextWhileItHasSpareRows(t *testing.T) {
 			for _, f.Language = range []lang.Language{lang.English, lang.Chinese} {
 				for f.Page = range frame.InsidePage {
 					f.Focus = f.Page.Main()
-					for _, size := range [][2]int{{50, 60}, {80, 24}, {120, 40}, {200, 60}} {
+					for _, size := range labtest.Sample([][2]int{{50, 60}, {80, 24}, {120, 40}, {200, 60}}, 2) {
 						checkRoom(t, f, size[0], size[1])
 					}
 				}

@@ -33,7 +33,7 @@ func TestASavedDataDirectoryOpensWhole(t *testing.T) {
 			}
 		})
 	}
-	for seed := range uint64(labtest.Rounds(labtest.Size(20, 100))) {
+	for seed := range uint64(labtest.Rounds(labtest.Size(5, 100))) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			writeDirectory(t, randomLines(rand.New(rand.NewPCG(seed, 0)).IntN)).check(t)

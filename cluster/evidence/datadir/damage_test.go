@@ -18,6 +18,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -45,7 +46,7 @@ func TestDamagedDirectoryIsReadUpToTheDamageAndNotChanged(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for at := 0; at < len(content); at += file.step {
+		for at := 0; at < len(content); at += file.step * labtest.Size(5, 1) {
 			for kind, changed := range damaged(content, at) {
 				if err := os.WriteFile(path, changed, 0o600); err != nil {
 					t.Fatal(err)

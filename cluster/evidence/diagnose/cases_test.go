@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -215,7 +216,7 @@ func TestAnyPartOfTheLogsHasASafeReport(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, name := range []string{"five-overlap", "force-new-split-brain", "maintenance", "restore-correct", "upgrade-removed-flag", "partition-split-votes", "follower-snapshot"} {
 		whole := read(t, "testdata/"+name+".tar.gz")
-		for n := range 100 {
+		for n := range labtest.Size(20, 100) {
 			part, from := *whole, random.IntN(len(whole.Lines))*(n%2)
 			part.Lines = slices.DeleteFunc(slices.Clone(whole.Lines[from:]), func(evidence.Line) bool { return random.IntN(10) < n%7 })
 			for i := range part.Lines {

@@ -29,7 +29,7 @@ var (
 
 func TestMain(m *testing.M) {
 	disk.SetSegmentBytes(16 << 10) // a branch starts all nodes again
-	labtest.Main(m)
+	labtest.MainInMemory(m)
 }
 
 func TestEachTextHasACheck(t *testing.T) {
@@ -55,7 +55,10 @@ func TestEachTextHasACheck(t *testing.T) {
 }
 
 func TestEachStatementIsTrue(t *testing.T) {
-	first, last := 1, labtest.Size(3, 120)
+	if *seedsFlag != "" || *scriptsFlag != "" {
+		labtest.RealFiles(t)
+	}
+	first, last := 1, labtest.Size(2, 120)
 	if *seedsFlag != "" {
 		if _, err := fmt.Sscanf(*seedsFlag, "%d-%d", &first, &last); err != nil {
 			t.Fatalf("-seeds: %v", err)
@@ -77,7 +80,7 @@ func TestEachStatementIsTrue(t *testing.T) {
 	case *seedsFlag != "":
 		scripts = nil
 	default:
-		scripts = labtest.Sample(scripts, 32)
+		scripts = labtest.Sample(scripts, 64)
 	}
 	workers, own := startWorkers(t, first, last)
 	for _, path := range scripts {

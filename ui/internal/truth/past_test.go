@@ -33,6 +33,7 @@ func runWithLosses(seed int) *run {
 }
 
 func TestTheFilesOfEachStepAreThoseThatTheNodeHadThen(t *testing.T) {
+	labtest.RealFiles(t)
 	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
 	disk.SetSegmentBytes(512) // so that each run fills some
 	for seed := 1; seed <= labtest.Size(2, 25); seed++ {
@@ -109,7 +110,7 @@ func comparePanes(t *testing.T, name string, long, short *frame.Frame, size [2]i
 }
 
 func TestEachViewShowsAnEarlierStepAsItWas(t *testing.T) {
-	for seed := 1; seed <= labtest.Size(4, 60); seed++ {
+	for seed := 1; seed <= labtest.Size(2, 60); seed++ {
 		r, random := generate(seed), rand.New(rand.NewPCG(uint64(seed), 0))
 		for _, size := range frametest.Screens {
 			at := random.IntN(r.lab.Len())

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -127,7 +128,7 @@ func selectedRow(t *testing.T, g *grid.Grid) string {
 func TestManyKeys(t *testing.T) { check(t, filled(t, 100_000)) }
 
 func TestSelectedKeyIsVisibleAmongMany(t *testing.T) {
-	const count = 100_000
+	count := labtest.Size(1000, 100_000)
 	f := filled(t, count)
 	draw(f, 80, 24)
 	ends := f.Ends[frame.StoresPane]

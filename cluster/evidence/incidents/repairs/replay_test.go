@@ -16,7 +16,7 @@ func TestMain(m *testing.M) { labtest.Main(m) }
 // Each file has outcome.json and the folder "opened" of a seed. If the commands of the plan change, record these faults
 // and repairs again: only real etcd can show that the new commands work.
 func TestTheLabPredictsWhatEtcdDid(t *testing.T) {
-	for _, file := range must(os.ReadDir("testdata")) {
+	for _, file := range labtest.Sample(must(os.ReadDir("testdata")), 3) {
 		t.Run(file.Name(), func(t *testing.T) {
 			t.Parallel()
 			archive, dir := must(zip.OpenReader(filepath.Join("testdata", file.Name()))), t.TempDir()

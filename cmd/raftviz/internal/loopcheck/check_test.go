@@ -20,7 +20,7 @@ import (
 
 func TestMain(m *testing.M) {
 	disk.SetSegmentBytes(16 << 10) // as explore.UseMemory
-	os.Exit(labtest.Main(m))
+	os.Exit(labtest.MainInMemory(m))
 }
 
 func inLoop(code string) string {
@@ -53,7 +53,7 @@ func newCheck(t testing.TB, code string, seeds int) *Check {
 
 func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 	t.Parallel()
-	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/loops.txtar"), 14), func(t *testing.T, c *Check) (*Failure, error) {
+	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/loops.txtar"), 22), func(t *testing.T, c *Check) (*Failure, error) {
 		f, err := c.Run(t.Context())
 		passes := f == nil && err == nil && c.NoSnapshot == nil
 		if _, missed := c.Shapes(); passes && len(missed) > 0 {
@@ -65,7 +65,7 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 
 func TestLargeTasksGiveTheirVerdicts(t *testing.T) {
 	t.Parallel()
-	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/large.txtar"), 9), func(t *testing.T, c *Check) (*Failure, error) {
+	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/large.txtar"), 16), func(t *testing.T, c *Check) (*Failure, error) {
 		if _, err := c.load(); err != nil {
 			return nil, err
 		}

@@ -68,8 +68,8 @@ func TestTheOrderOfGoStatementsAndCasesDoesNotChangeTheVerdict(t *testing.T) {
 	for seed := range labtest.Size(1, 8) {
 		r := rand.New(rand.NewPCG(uint64(seed), 3))
 		g := randomGraph(r, seed%4 != 3)
-		for _, order := range [][]int{{0, 1, 2, 3, 4, 5, 6, 7}, r.Perm(len(calls))} {
-			for _, code := range []string{g.withGoroutines(order), g.withSelect(order)} {
+		for _, order := range labtest.Sample([][]int{r.Perm(len(calls)), {0, 1, 2, 3, 4, 5, 6, 7}}, 2) {
+			for _, code := range labtest.Sample([]string{g.withSelect(order), g.withGoroutines(order)}, 2) {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) {
 					t.Parallel()
 					_, f, err := check(t, inLoop(code), 1)
