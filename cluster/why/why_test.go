@@ -13,7 +13,7 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
-// TestWhy runs each file of testdata as one session, and compares the output of its commands.
+// TestWhy runs each file of testdata as one session, and compares the output of its commands. Only trace may fail.
 func TestWhy(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		s := session.New("")
@@ -22,10 +22,12 @@ func TestWhy(t *testing.T) {
 			var out strings.Builder
 			for _, line := range strings.Split(d.Input, "\n") {
 				output, err := s.Do(line)
-				if err != nil {
-					d.Fatalf(t, "%s: %v", line, err)
-				}
 				out.WriteString(say.English(output))
+				if err != nil && !strings.HasPrefix(line, "trace ") {
+					d.Fatalf(t, "%s: %v", line, err)
+				} else if err != nil {
+					out.WriteString(err.Error() + "\n")
+				}
 			}
 			return out.String()
 		})

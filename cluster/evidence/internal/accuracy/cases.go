@@ -40,7 +40,8 @@ type Case struct {
 	shift time.Duration
 }
 
-const allLogs = "all logs"
+// AllLogs is the group of the case that has the whole log of each member.
+const AllLogs = "all logs"
 
 // Read reads a directory with truth.json and the logs.
 func Read(files fs.FS, dir string) (*Recording, error) {
@@ -84,7 +85,7 @@ func (r *Recording) Cases(formats int) []Case {
 			all = append(all, Case{Group: group, Name: name, logs: logs})
 		}
 	}
-	add(allLogs, "all", "", bytes.Clone)
+	add(AllLogs, "all", "", bytes.Clone)
 	members := slices.Sorted(maps.Keys(r.Logs))
 	for _, m := range members {
 		add("one log", "only-"+m, m, bytes.Clone)
@@ -132,7 +133,7 @@ func (c *Case) Paths(dir string) []string {
 
 // complete reports whether the case has all lines of all members.
 func (c *Case) complete() bool {
-	return c.Group == allLogs || c.shift != 0 || c.form != nil && !c.form.Lossy
+	return c.Group == AllLogs || c.shift != 0 || c.form != nil && !c.form.Lossy
 }
 
 var (

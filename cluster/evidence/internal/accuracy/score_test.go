@@ -39,7 +39,7 @@ func story(kind, ending string) *Truth {
 
 // worst scores a report in which @ stands for a time without its seconds.
 func worst(t *testing.T, truth *Truth, report string) (v Verdict) {
-	statements, err := (&Recording{Truth: *truth}).Score(&Case{Group: allLogs}, []byte(strings.ReplaceAll(report, "@", "2026-01-01T00:00:")))
+	statements, err := (&Recording{Truth: *truth}).Score(&Case{Group: AllLogs}, []byte(strings.ReplaceAll(report, "@", "2026-01-01T00:00:")))
 	check(t, err)
 	for _, s := range statements {
 		v = max(v, s.Verdict)

@@ -40,7 +40,7 @@ func (t *Table) Add(truth *Truth, c *Case, statements []Statement) {
 	}
 	t.rows[i].cases[worst]++
 	t.Cases[worst]++
-	if c.Group != allLogs {
+	if c.Group != AllLogs {
 		return
 	}
 	t.Recordings++

@@ -1,4 +1,4 @@
-package cause_test
+package why_test
 
 import (
 	"fmt"
@@ -17,8 +17,6 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
-
-func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 var versions = []string{"raft=3.5", "raft=3.7", "raft=3.7 async=true"}
 

@@ -1,4 +1,4 @@
-package cause_test
+package why_test
 
 import (
 	"strings"

@@ -1,9 +1,0 @@
-package trace_test
-
-import (
-	"testing"
-
-	"raftviz/cluster/labtest"
-)
-
-func TestMain(m *testing.M) { labtest.MainInMemory(m) }
