@@ -185,7 +185,7 @@ test("the search of the lesson loop finds the run of the native program", async 
   await shows(page, /opened from a link/);
   await run(page, "explore", /found-1/);
   const [commands] = (await download(page, "save", "found.raft")).split("# end");
-  assert.equal(commands, fs.readFileSync(`${root}/ui/testdata/TestTheSearchOfTheLessonLoop.golden`, "utf8"));
+  assert.equal(commands, fs.readFileSync(`${root}/ui/internal/screen/testdata/TestTheSearchOfTheLessonLoop.golden`, "utf8"));
 });
 
 test("taps, swipes, buttons, pasting, the size and the theme reach the program", async () => {

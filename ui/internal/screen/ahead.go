@@ -1,0 +1,94 @@
+package screen
+
+import (
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+)
+
+// This file keeps what the user types while a command runs, and runs it afterwards.
+
+// typedAhead has the lines that wait for the end of the running command.
+type typedAhead struct {
+	// waiting has an action for each line, in the order in which the user has typed them.
+	waiting []action
+	// missed is the first error, or else the last breakpoint, that a waiting line has replaced in the status row.
+	missed frame.Status
+}
+
+// maxWaiting is the maximum number of lines that wait. It limits the memory of a guest.
+const maxWaiting = 1000
+
+// inTurn runs a line of the user now, or after the running command and the lines that already wait.
+func (m *Model) inTurn(line action) {
+	switch {
+	case m.running == nil && len(m.ahead.waiting) == 0:
+		line(m)
+	case len(m.ahead.waiting) == maxWaiting:
+		m.showError(m.F("%d lines wait, and no more are allowed", maxWaiting))
+	default:
+		m.ahead.waiting = append(m.ahead.waiting, line)
+	}
+}
+
+// isIdle reports whether the screen can run a line: it has started, runs no command, and stays visible.
+func (m *Model) isIdle() bool {
+	return m.trace.len > 0 && m.running == nil && m.wants == nil && !m.left
+}
+
+// runWaiting runs the waiting lines, until one of them continues in the background. A line also runs after an error, as it
+// would if the user had typed it later. The status row then has that error after the last line.
+func (m *Model) runWaiting() {
+	ahead := &m.ahead
+	for m.isIdle() && len(ahead.waiting) > 0 {
+		if !ahead.missed.Error && (m.status.Error || m.status.Paused) {
+			ahead.missed, m.status = m.status, frame.Status{}
+		}
+		line := ahead.waiting[0]
+		ahead.waiting = ahead.waiting[1:]
+		line(m)
+	}
+	if m.isIdle() && ahead.missed.Note != "" {
+		failed := ahead.missed.Error || m.status.Error
+		m.status = frame.Status{Line: m.status.Line, Note: m.joined(ahead.missed.Note, m.status.Note), Error: failed, Paused: !failed}
+		ahead.missed = frame.Status{}
+	}
+}
+
+// waitingNote says how many lines wait, "" if there are none.
+func (m *Model) waitingNote() string {
+	if len(m.ahead.waiting) == 0 {
+		return ""
+	}
+	return m.Plural(len(m.ahead.waiting), "1 line waits", "%d lines wait")
+}
+
+// commandPrompt returns the prompt for commands if it is open, else nil.
+func (m *Model) commandPrompt() *promptLine {
+	if p, ok := m.overlay.(*promptLine); ok && p.place == inPrompt {
+		return p
+	}
+	return nil
+}
+
+// keepPrompt opens p again if a dialog has replaced it while the user was typing. The dialog comes when p closes. p is the
+// prompt that was open before msg, nil for none.
+func (m *Model) keepPrompt(p *promptLine, msg tea.Msg) {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg, buttonPress:
+		return // the user has closed the prompt
+	}
+	if p != nil && m.overlay != nil && m.overlay != overlay(p) {
+		p.covers, m.overlay = m.overlay, p
+	}
+}
+
+// takeTyped takes over what the user has typed on the screen that was visible before this one.
+func (m *Model) takeTyped(before *Model) {
+	m.ahead, before.ahead = before.ahead, typedAhead{}
+	if p := before.commandPrompt(); p != nil {
+		before.overlay = p.covers
+		text := p.Input.Value()
+		m.ahead.waiting = append(m.ahead.waiting, func(m *Model) { m.openPrompt(text) })
+	}
+}

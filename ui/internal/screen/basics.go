@@ -1,0 +1,109 @@
+package screen
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/paint"
+)
+
+// This file has the first page of the help: the keys that a beginner needs, and how to read the picture.
+
+// basicKey is a row of the first page.
+type basicKey struct {
+	// action names the action. If the row stands for several keys, last names the last one, and between is the text
+	// between the two keys.
+	action, last act.ID
+	between      string
+	does         say.Word
+}
+
+// basicKeys has the most important keys first. A screen shows the first basicKeyCount of those that work in its session.
+// A read-only session lacks keys such as put, so it shows the last ones instead.
+var basicKeys = []basicKey{
+	{action: act.LessonNext, does: "go on with the lesson"},
+	{action: act.LessonBack, does: "go back in the lesson"},
+	{action: act.NextReady, between: " ", last: act.PreviousReady, does: "next Ready, previous Ready"},
+	{action: act.Step, does: "the next step"},
+	{action: act.Play, does: "play or pause"},
+	{action: act.Back, between: " ", last: act.Forward, does: "look back, look forward"},
+	{action: act.View(frame.ClusterPage), between: " … ", last: act.View(frame.InsidePage), does: "choose a view"},
+	{action: act.NextNode, does: "select the next node"},
+	{action: act.Put, does: "write a key"},
+	{action: act.Members, does: "add or remove a member"},
+	{action: act.Snapshot, does: "take a snapshot"},
+	{action: act.Crash, between: " ", last: act.Restart, does: "crash a node, restart it"},
+	{action: act.Command, does: "type a command"},
+	{action: act.HomeScreen, does: "examples and the course"},
+	{action: act.Quit, does: "leave this screen"},
+	{action: act.Down, between: " ", last: act.Up, does: "select an item"},
+	{action: act.Inspect, does: "details of the selected item"},
+	{action: act.Filter, does: "filter the events"},
+	{action: act.Leave, does: "stop, or go back"},
+}
+
+const (
+	basicKeyCount = 12
+	// basicKeyWidth is the width of a key with its text. Two of them fit into the help on a screen of 80 columns.
+	basicKeyWidth = 36
+	// basicTextColumn is the column of a key's text, from the key on.
+	basicTextColumn = 7
+	// The first page has minBasicSigns signs even if it must scroll for them, and up to maxBasicSigns if they fit.
+	minBasicSigns = 3
+	maxBasicSigns = 9
+)
+
+// basics returns the first page of the help, for a dialog of that size.
+func (m *Model) basics(width, rows int) []frame.Line {
+	h := &helpPage{width: width}
+	m.role.addHelp(m, h)
+	h.title(m.T("keys to begin with"))
+	h.addBasicKeys(m)
+	h.title(m.T("how to read the picture"))
+	end := &helpPage{width: width, lines: []frame.Line{nil}}
+	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.keyOf(act.DialogPageDown), m.keyOf(act.DialogSearch)))
+	for i, s := range m.signs(true) {
+		before := len(h.lines)
+		h.sign(m, s)
+		fits := len(h.lines)+len(end.lines) <= rows
+		if i == maxBasicSigns || i >= minBasicSigns && !fits {
+			h.lines = h.lines[:before]
+			break
+		}
+	}
+	return append(h.lines, end.lines...)
+}
+
+// addBasicKeys adds the basic keys, in two columns if there is room.
+func (h *helpPage) addBasicKeys(m *Model) {
+	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.row(k.action)) })
+	if m.mode.awaitsMove(m) && !m.state.Task.Reached && keys[0].action == act.LessonNext {
+		keys[0].does = "the next step"
+	}
+	keys = keys[:min(len(keys), basicKeyCount)]
+	rows := len(keys)
+	if h.width >= 2*basicKeyWidth {
+		rows = (rows + 1) / 2
+	}
+	lines := make([]frame.Line, rows)
+	for i, k := range keys {
+		x, label := i/rows*basicKeyWidth, m.keyOf(k.action)
+		if k.last != nil {
+			label += k.between + m.keyOf(k.last)
+		}
+		text := max(basicTextColumn, grid.Width(label)+1)
+		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},
+			frame.Part{At: x + text, Text: grid.Clip(m.Say(k.does), basicKeyWidth-text-1)})
+	}
+	h.lines = append(h.lines, lines...)
+}
+
+// isOffered reports whether the user can use a binding in this session.
+func (m *Model) isOffered(b *binding) bool {
+	return len(b.keys) > 0 && !b.impossible(m) && m.mode.reaches(m, b)
+}
+
+func (labMode) reaches(_ *Model, b *binding) bool { return b.place == onMain }

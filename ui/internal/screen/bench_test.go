@@ -1,0 +1,65 @@
+package screen
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/muesli/termenv"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// busyScreen returns a screen of 200x60 cells in true colour. Its cluster has nine nodes and has
+// made at least the given number of steps.
+func busyScreen(t testing.TB, steps int) *screen {
+	t.Helper()
+	s := open(t, 200, 60, "cluster seed=1 nodes=9", "settle", "until leader != 0", "put key0 value")
+	s.m.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
+	for i := 1; s.m.trace.len < steps; i++ {
+		s.do(fmt.Sprintf("put key%d value%d", i%40, i), fmt.Sprintf("run %d", min(20_000, steps/4)))
+	}
+	s.do("put x 1", "run 60", "put y 2")
+	return s
+}
+
+// BenchmarkView draws each view at the newest of a million steps, and at one in the middle.
+func BenchmarkView(b *testing.B) {
+	s := busyScreen(b, 1_000_000)
+	for _, at := range []struct{ name, line string }{{"newest", ""}, {"past", "goto 500000"}} {
+		if at.line != "" {
+			s.do(at.line)
+		}
+		for p := range frame.Pages {
+			b.Run(fmt.Sprintf("%v/%s", p, at.name), func(b *testing.B) {
+				s.press(fmt.Sprint(int(p) + 1))
+				_ = s.m.View()
+				b.ReportAllocs()
+				for b.Loop() {
+					_ = s.m.View()
+				}
+			})
+		}
+	}
+}
+
+// maxAllocations is the largest number of allocations that one call of View may make.
+const maxAllocations = 500
+
+// TestAViewAllocatesLittle draws each view of a cluster with more steps than frame.LookBack.
+func TestAViewAllocatesLittle(t *testing.T) {
+	if raceEnabled {
+		t.Skip("the race detector allocates too")
+	}
+	s := busyScreen(t, 5000)
+	for _, line := range []string{"goto 4000", fmt.Sprintf("goto %d", s.m.trace.newest())} {
+		s.do(line)
+		for p := range frame.Pages {
+			s.press(fmt.Sprint(int(p) + 1))
+			if n := testing.AllocsPerRun(5, func() { _ = s.m.View() }); n > maxAllocations {
+				t.Errorf("the view %v after %s makes %g allocations, want at most %d", p, line, n, maxAllocations)
+			}
+		}
+	}
+}

@@ -1,0 +1,278 @@
+//go:build !js
+
+package screen
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"net"
+	"strconv"
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster"
+	"raftviz/cluster/api"
+	"raftviz/cluster/command"
+	"raftviz/cluster/live"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
+)
+
+// This file serves the nodes of the lab over HTTP. The requests of clients are command lines, as
+// if the user had typed them.
+
+// DefaultHTTP is the address at which the first member of raftexample serves its REST API.
+var DefaultHTTP = net.JoinHostPort("127.0.0.1", strconv.Itoa(live.DefaultAPIPort(1)))
+
+// httpPorts is another type in a page, which does without the packages for the network.
+type httpPorts = api.Ports
+
+// listen opens the ports for the nodes that a cluster command starts. Node 1 has the port in
+// o.HTTP. The other nodes have the ports of raftexample, on the same host. If the port in o.HTTP
+// is 0, the operating system chooses all ports. listen returns nil if o.HTTP is "".
+func (o Options) listen(line string) (*api.Ports, error) {
+	if o.HTTP == "" {
+		return nil, nil
+	}
+	host, text, err := net.SplitHostPort(o.HTTP)
+	first, bad := strconv.Atoi(text)
+	if err != nil || bad != nil || first < 0 || first > 65535 {
+		return nil, say.Errorf("http: %q is not an address; write HOST:PORT, like %s", o.HTTP, DefaultHTTP)
+	}
+	c, _ := command.Parse(line) // lines has checked it
+	var ids []view.NodeID
+	for id := 1; id <= command.Settings(c.Args).Nodes; id++ {
+		ids = append(ids, view.NodeID(id))
+	}
+	ports, err := api.Listen(host, func(id view.NodeID) int {
+		if id == 1 || first == 0 {
+			return first
+		}
+		return live.DefaultAPIPort(id)
+	}, ids...)
+	if err != nil {
+		return nil, fmt.Errorf("http: %w", err)
+	}
+	return ports, nil
+}
+
+// serve serves the nodes of the lab until stop is called. send sends a message to Bubble Tea.
+func (m *Model) serve(send func(tea.Msg)) (stop func() error) {
+	if m.ports == nil {
+		return func() error { return nil }
+	}
+	ran := func(out engine.Outcome) { send(func() { m.clientRan(out) }) }
+	m.ports.Serve(m.labMembers(ran), log.New(serverLog(func(line string) { send(func() { m.showError(line) }) }), "", 0))
+	return m.ports.Close
+}
+
+// serverLog is called with the first line of each text that is written to it.
+type serverLog func(line string)
+
+func (l serverLog) Write(text []byte) (int, error) {
+	l(firstLine(string(text)))
+	return len(text), nil
+}
+
+func firstLine(text string) string {
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	return first
+}
+
+// clientRan shows the outcome of a client's command. While another command runs it does nothing,
+// because the outcome of that command includes the new steps.
+func (m *Model) clientRan(out engine.Outcome) {
+	if m.running != nil {
+		return
+	}
+	m.applyOutcome(*m.engine.Last())
+	m.unsaved = m.unsaved || out.Made() > 0
+	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
+		m.status = frame.Status{Line: out.Line, Note: oneLine(firstLine(m.Say(out.Err))), Error: true}
+	} else {
+		m.report(outcome{Outcome: out}, 0)
+	}
+}
+
+const (
+	// clientTimeout is how long a client waits for a command, and then for its answer.
+	clientTimeout = time.Minute
+	// clientPoll is the interval at which new steps are searched for an answer.
+	clientPoll = 20 * time.Millisecond
+)
+
+// labMember is a node of the lab for its HTTP clients. A lab makes steps only when the user asks
+// for them. So Put returns as soon as the entry is proposed, unless the client waits for
+// its commit.
+type labMember struct {
+	id     view.NodeID
+	engine *engine.Engine
+	crash  *engine.Crash
+	// ran shows the outcome of a command on the screen.
+	ran func(engine.Outcome)
+}
+
+// labMembers returns the function that lists the nodes, for api.Ports.Serve. It leaves out those whose HTTP
+// server has not started.
+func (r *runner) labMembers(ran func(engine.Outcome)) func() []api.Member {
+	e, c := r.engine, r.crash
+	return func() []api.Member {
+		last := e.Last()
+		if last == nil {
+			return nil
+		}
+		var members []api.Member
+		for _, n := range last.Lab.Step(last.Steps - 1).Nodes {
+			if !n.WaitsForNil {
+				members = append(members, &labMember{n.ID, e, c, ran})
+			}
+		}
+		return members
+	}
+}
+
+func (m *labMember) ID() view.NodeID { return m.id }
+
+// Record returns the steps of the commands that have ended.
+func (m *labMember) Record() api.Record {
+	last := m.engine.Last()
+	return api.Record{Lab: last.Lab, Len: last.Steps, Command: last.State.Command}
+}
+
+func (m *labMember) Put(ctx context.Context, key, value string, commit bool) error {
+	_, err := m.request(ctx, "put", command.Args{"KEY": key, "VALUE": value, "via": m.id, "nowait": !commit}, commit, "; the put may still commit")
+	return err
+}
+
+func (m *labMember) Get(ctx context.Context, key string, linearizable bool) (value string, found bool, err error) {
+	name := "get"
+	if linearizable {
+		name = "read"
+	}
+	r, err := m.request(ctx, name, command.Args{"KEY": key, "via": m.id}, linearizable, "")
+	if err != nil {
+		return "", false, err
+	}
+	return r.Value, r.Found, nil
+}
+
+// Add ignores the URL, because the messages of a lab are not sent over a real network. It returns
+// an *api.Invalid if node id was removed, because such a node cannot be added again.
+func (m *labMember) Add(ctx context.Context, id view.NodeID, _ string) error {
+	out, err := m.run(ctx, "add", command.Args{"N": id, "learner": false, "again": false})
+	if out.Lab != nil && err != nil {
+		if n := out.Lab.Step(out.First).View.Node(id); n != nil && n.Removed {
+			return &api.Invalid{Reason: err.Error()}
+		}
+	}
+	return err
+}
+
+func (m *labMember) Remove(ctx context.Context, id view.NodeID) error {
+	_, err := m.run(ctx, "remove", command.Args{"N": id})
+	return err
+}
+
+// request runs the command for a client's request, and returns the request. If wait is set, it
+// first waits for the answer, which the returned request includes. If no answer comes, unanswered
+// is appended to the text of the error.
+func (m *labMember) request(ctx context.Context, name string, args command.Args, wait bool, unanswered string) (*view.Request, error) {
+	out, err := m.run(ctx, name, args)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range out.Lab.Step(out.First).Events {
+		if r, ok := e.Subject.(*view.Request); ok && (e.Kind == view.Proposed || e.Kind == view.Got) {
+			if wait {
+				return m.await(ctx, out, r.ID, unanswered)
+			}
+			return r, nil
+		}
+	}
+	return nil, fmt.Errorf("step %d has no request", out.First)
+}
+
+// run runs a command, and shows its outcome on the screen. It returns an error if the command
+// fails without a step, or if its first step has a refusal. After a refusal, the outcome is also
+// returned.
+func (m *labMember) run(ctx context.Context, name string, args command.Args) (engine.Outcome, error) {
+	line := command.Command{Spec: command.Find(name), Args: args}.String()
+	if _, err := command.Parse(line); err != nil {
+		return engine.Outcome{}, &api.Invalid{Reason: "the lab runs a request as a command: " + err.Error()}
+	}
+	ctx, cancel := context.WithTimeout(ctx, clientTimeout)
+	defer cancel()
+	defer m.crash.Guard()
+	out, err := m.engine.RunAtNewest(ctx, line)
+	if errors.Is(err, engine.ErrBusy) {
+		err = noAnswer(ctx, err.Error())
+	}
+	if err != nil {
+		return engine.Outcome{}, err
+	}
+	m.ran(out)
+	if out.Err != nil && out.Made() == 0 {
+		return engine.Outcome{}, errors.New(firstLine(out.Err.Error()))
+	}
+	refused := out.Lab.Step(out.First).Refusal()
+	switch {
+	case refused == nil:
+		return out, nil
+	case refused.ReplacedChange():
+		return out, cluster.ErrPending
+	}
+	return out, errors.New(refused.Reason.String())
+}
+
+// await waits for the end of a request, and returns it with its answer.
+func (m *labMember) await(ctx context.Context, out engine.Outcome, id uint64, unanswered string) (*view.Request, error) {
+	ctx, cancel := context.WithTimeout(ctx, clientTimeout)
+	defer cancel()
+	seen := out.First
+	for range live.Every(ctx, clientPoll) {
+		steps := out.Lab.Len()
+		if r, err := findAnswer(out.Lab, seen, id); r != nil || err != nil {
+			return r, err
+		}
+		seen = steps
+		if m.engine.Last().Lab != out.Lab {
+			return nil, errors.New("the screen shows another branch now" + unanswered)
+		}
+	}
+	return nil, noAnswer(ctx, "the lab makes steps only when its user runs them"+unanswered)
+}
+
+// findAnswer searches the steps from number `from` on for the answer to a request. It returns the
+// request with the answer, an error if there will be no answer, or nil and nil if it is still
+// open.
+func findAnswer(lab *cluster.Lab, from int, id uint64) (answer *view.Request, err error) {
+	lab.Walk(from, func(_ int, events []view.Event) bool {
+		for _, e := range events {
+			r, ok := e.Subject.(*view.Request)
+			switch {
+			case !ok || r.ID != id:
+			case e.Kind == view.Acknowledged:
+				answer = r
+			case e.Kind == view.Abandoned:
+				err = errors.New(e.Reason.String())
+			}
+		}
+		return answer == nil && err == nil
+	})
+	return answer, err
+}
+
+// noAnswer returns the error of a request whose ctx has ended. After a timeout, the error includes
+// the text why.
+func noAnswer(ctx context.Context, why string) error {
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return fmt.Errorf("there is no answer after %v: %s", clientTimeout, why)
+	}
+	return ctx.Err()
+}

@@ -1,0 +1,380 @@
+package screen
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/scene"
+)
+
+// This file runs command lines, and shows their outcome in the status row.
+//
+// An update of the screen waits for its command for at most maxWait, so that the next key acts on
+// the result. A command that takes longer continues in the background, and the screen shows its
+// progress.
+
+// runner has the work of a screen: the commands of the session, and those of Bubble Tea.
+type runner struct {
+	engine *engine.Engine
+	// script has the lines that run at the start.
+	script []string
+	// saved is set if these lines are a saved session.
+	saved *savedSession
+	// dataDir is the directory that the user has named for a lab, "" for none.
+	dataDir string
+	// running is the running command, nil for none.
+	running *running
+	// ahead has the lines that run after it.
+	ahead typedAhead
+	// An update waits for the end of its commands until deadline, which is maxWait after its
+	// beginning.
+	maxWait  time.Duration
+	deadline time.Time
+	// unsaved is set if the cluster has made steps since the start script ended, and the user has not saved all of them.
+	unsaved bool
+	inFiles savedSteps
+	// ports take the commands of the lab's HTTP clients, nil for none.
+	ports *httpPorts
+	// cmds are the commands that Bubble Tea runs after this update.
+	cmds []tea.Cmd
+	// crash handles panics. It is nil without a terminal.
+	crash *engine.Crash
+}
+
+// async runs a command of Bubble Tea in the background, after this update.
+func (r *runner) async(cmd tea.Cmd) { r.cmds = append(r.cmds, cmd) }
+
+// commands returns the commands of this update.
+func (r *runner) commands() tea.Cmd {
+	cmds := r.cmds
+	r.cmds = nil
+	return r.crash.Wrap(tea.Batch(cmds...))
+}
+
+// outcome is the result of a command, and what it has changed on the screen.
+type outcome struct {
+	engine.Outcome
+	// forked is set if the command has started a branch. moved is set if it has made no steps, but the session looks at
+	// another one.
+	forked, moved bool
+	// addedBranch is set if there is a new branch, with or without steps.
+	addedBranch bool
+}
+
+// isOneStep reports whether the command is "step" or "forward", without a count.
+func (o outcome) isOneStep() bool {
+	return o.Spec.Does(command.RunsSteps, command.GoesForward) && o.Line == o.Spec.Name
+}
+
+// running is the command that runs now.
+type running struct {
+	line string
+	// stopping is set when the user has asked it to stop.
+	stopping bool
+	// then shows the outcome, and may run the next command.
+	then func(outcome)
+	// cancel ends the reading of files. It is nil for a command.
+	cancel context.CancelFunc
+}
+
+// maxWait is how long an update waits for the end of its commands. It is also the time between two
+// frames that show the progress of a longer command.
+const maxWait = 120 * time.Millisecond
+
+// run runs a command line for the user. If another command is running, it shows an error instead.
+func (m *Model) run(line string) {
+	if m.refuse(whyBusy(m)) {
+		return
+	}
+	before := m.at
+	m.begin(line, func(out outcome) {
+		m.report(out, 0)
+		if out.Spec.Does(command.Explores) && out.moved && out.Err == nil {
+			m.playFinding(out)
+			return
+		}
+		if m.hasResult(out) {
+			m.holdResult()
+		} else if m.at != before {
+			m.tell(before)
+		}
+	})
+}
+
+// start runs the lines that the program was started with. It waits until the size of the terminal
+// is known, because an error may open a dialog.
+func (m *Model) start() {
+	if len(m.script) == 0 || m.width == 0 {
+		return
+	}
+	lines := m.script
+	m.script = nil
+	if m.saved != nil {
+		m.saved.runFrom(m, 0)
+		return
+	}
+	m.mode.start(m, lines)
+}
+
+// runScript runs lines one after another, up to the first error. No other command may be running. atStart is
+// set for the script that the program was started with, which the user need not save.
+func (m *Model) runScript(lines []string, atStart bool) {
+	m.begin(lines[0], func(out outcome) {
+		if atStart {
+			m.markAllSaved()
+		}
+		left := len(lines) - 1
+		if violated, ok := errors.AsType[*cluster.Violated](out.Err); ok && left > 1 && expects(lines[1], violated) {
+			out.Err = nil // the script expects it, and goes on to its harm
+		}
+		m.report(out, left)
+		if left > 0 && out.Err == nil {
+			m.runScript(lines[1:], atStart)
+		} else if out.Err == nil {
+			m.warnAfterScript(out)
+		}
+	}, optionsInScript(lines)...)
+}
+
+// expects reports whether a line of a script expects a violation.
+func expects(line string, v *cluster.Violated) bool {
+	c, _ := command.Parse(line)
+	return c.Spec.Does(command.ExpectsViolation) && c.Args["PROPERTY"] == v.Property
+}
+
+// begin starts a command, and waits for its end until the deadline of the update. After the end, in
+// this update or a later one, it calls the function then. No other command may be running.
+func (m *Model) begin(line string, then func(outcome), options ...session.Option) {
+	if command.SpecOf(line).Does(command.Saves) {
+		m.mode.beforeSave(m)
+	}
+	m.beginWork(line, func() engine.Outcome { return m.engine.Run(line, options...) }, then)
+}
+
+// beginWork is begin for any work of the engine. The status row shows line meanwhile.
+func (m *Model) beginWork(line string, work func() engine.Outcome, then func(outcome)) {
+	run := &running{line: line, then: then}
+	m.running, m.status = run, frame.Status{Line: line}
+	ended := make(chan engine.Outcome, 1)
+	go func() {
+		defer m.crash.Guard()
+		ended <- work()
+	}()
+	select {
+	case out := <-ended:
+		m.ran(out)
+	case <-time.After(time.Until(m.deadline)):
+		m.async(func() tea.Msg {
+			out := <-ended
+			return func() { m.ran(out) }
+		})
+		m.stillRunning(run)
+	}
+}
+
+// stop ends the running command after its current step. The commands after it, and the lines that wait, do not run.
+func (r *runner) stop() {
+	r.ahead.waiting = nil
+	r.running.stopping = true
+	if r.running.cancel != nil {
+		r.running.cancel()
+	}
+	r.engine.Cancel()
+}
+
+// stillRunning shows the progress of a command, again after each maxWait until the command ends.
+func (m *Model) stillRunning(run *running) {
+	if m.running != run {
+		return // it has ended
+	}
+	if lab := m.engine.RunningLab(); lab != nil && run.cancel == nil {
+		m.grow(lab, lab.Len())
+		m.at = m.trace.newest()
+		m.adapt(m.view())
+		m.deselectSpaceTime()
+	}
+	m.async(tea.Tick(maxWait, func(time.Time) tea.Msg { return timer(func() { m.stillRunning(run) }) }))
+}
+
+// ran handles the end of the running command. If no cluster could be started, the program ends.
+func (m *Model) ran(out engine.Outcome) {
+	run := m.running
+	m.running = nil
+	if out.Lab == nil && out.Err != nil {
+		m.failure = out.Err
+		m.leave()
+		return
+	}
+	if run.stopping && out.Err == nil {
+		out.Err = engine.ErrStopped // it ended by itself, but the commands after it must not run
+	}
+	applied := m.applyOutcome(out)
+	switch {
+	case out.Spec.Does(command.Saves) && out.Err == nil:
+		m.markBranchSaved()
+	case out.Made() > 0:
+		m.unsaved = m.unsaved || m.mode.isWork(m.state.Commands)
+		delete(m.inFiles, m.state.Branch.Name) // after an undo, the branch can be shorter than its file
+	}
+	run.then(applied)
+}
+
+// applyOutcome takes over the steps and the state after a command.
+func (m *Model) applyOutcome(result engine.Outcome) outcome {
+	out := outcome{Outcome: result}
+	before, shown, past := m.state, m.state.Branch.At, m.past()
+	if m.mode.traits().realTime {
+		shown = m.at // the cluster may have made steps since
+	}
+	out.addedBranch = len(before.Branches) < len(out.State.Branches)
+	out.forked = out.Made() > 0 && len(before.Branches) > 0 && out.addedBranch
+	out.moved = out.Made() == 0 && (before.Branch.Name != out.State.Branch.Name || before.Branch.At != out.State.Branch.At)
+	m.grow(out.Lab, out.Steps)
+	m.state = out.State
+	m.at = m.state.At(m.trace.oldest, m.trace.newest())
+	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
+		m.cursors[frame.EventsPane] = frame.Item{}
+	}
+	m.notePace(out, shown)
+	stepped := (out.isOneStep() || out.Spec.Does(command.RunsToReady)) && !m.play.On()
+	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
+		m.follow(out.First)
+	}
+	m.adapt(m.view())
+	if m.at != shown || out.forked {
+		m.deselectSpaceTime()
+	}
+	return out
+}
+
+// report shows the outcome of a command. left is the number of lines that follow in a script.
+// Long output opens a dialog, but only after the last line.
+func (m *Model) report(out outcome, left int) {
+	if out.Err != nil {
+		m.fail(out, left)
+		return
+	}
+	if m.takeStack(out) {
+		return
+	}
+	if out.Spec.Does(command.ChecksSafety) {
+		m.known.checked = m.at
+	}
+	fork, answer := "", out.Output
+	if forked, ok := answer.(session.Forked); ok {
+		fork, answer = m.Say(forked.Began), forked.Output
+		if !m.mode.traits().hidesBranches {
+			fork = m.joined(fork, m.F("%s shows all branches", m.keyOf(act.Branches)))
+		}
+	}
+	fork = m.joined(fork, m.dataDirNote(out))
+	output := strings.TrimRight(m.Say(answer), "\n")
+	switch {
+	case out.Spec.Does(command.GivesState) && out.Lab.Given().Warning() != nil:
+		m.status = frame.Status{Line: out.Line}
+		m.warnOfGivenTerms()
+	case out.First == 0:
+		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.keyOf(act.NextReady)))}
+	case strings.Contains(output, "\n"):
+		m.status = frame.Status{Line: out.Line, Note: fork}
+		if left == 0 {
+			m.overlay = &pager{dialog.Pager{Title: out.Line, Lines: dialog.TextLines(output), Text: say.Printable(output) + "\n"}}
+			m.offerWay(out)
+		}
+	default:
+		m.status = frame.Status{Line: out.Line, Note: output}
+		if problem := m.problemOf(out); problem != "" {
+			output = m.joined(problem, output)
+			m.status.Note, m.status.Error = output, true
+		} else if value := m.readValue(out); value != "" {
+			m.status.Note = m.joined(value, output)
+		} else if output == "" || !m.answered(out) {
+			m.mode.describe(m, out, &m.status)
+		}
+		m.status.Note = m.joined(fork, m.status.Note)
+		if output != "" && left == 0 && m.hasResult(out) && m.cutsStatus() {
+			m.overlay, m.status.Note = textPager(out.Line, output), fork
+		}
+	}
+}
+
+// fail shows the error of a command, and pauses a lab that plays. left is the number of lines of a
+// script that do not run. If the error is too long for the status row, a dialog shows it.
+func (m *Model) fail(out outcome, left int) {
+	m.play.Pause()
+	text := strings.TrimSpace(m.Say(out.Err))
+	first, more, _ := strings.Cut(text, "\n")
+	s := frame.Status{Line: out.Line, Note: oneLine(first), Error: true}
+	switch {
+	case errors.Is(out.Err, engine.ErrStopped) && out.Made() == 0:
+		s.Note, s.Error = m.T("stopped; nothing has changed"), false
+	case errors.Is(out.Err, engine.ErrStopped):
+		s.Note, s.Error = m.F("stopped after %s", m.steps(out.Made())), false
+		if m.mode.traits().realTime && out.State.Paused {
+			s.Note = m.joined(s.Note, m.pausedNote())
+		}
+	case errors.As(out.Err, new(*session.Break)):
+		s.Error, s.Paused = false, true
+	case left > 0:
+		s.Note = m.joined(s.Note, m.Plural(left, "1 line of the script did not run", "%d lines of the script did not run"))
+	}
+	m.status = s
+	violated, isViolation := errors.AsType[*cluster.Violated](out.Err)
+	switch {
+	case more == "" && !m.cutsStatus():
+	case isViolation && m.mode.awaitsMove(m): // a dialog would hide whether it has solved the task
+		m.status.Note = m.F("%v is violated; the command check says how", violated.Property)
+	default:
+		m.overlay = textPager(out.Line, text)
+	}
+}
+
+// cutsStatus reports whether the status has more text than room.
+func (m *Model) cutsStatus() bool { return m.width > 0 && scene.Clipped(m.frame(), m.width, m.height) }
+
+// shownStatus returns the status row. While a command runs, it shows the progress.
+func (m *Model) shownStatus() frame.Status {
+	if m.holdsResult() {
+		return m.held.status
+	}
+	if m.running == nil {
+		return m.status
+	}
+	note := m.F("running… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf(act.Leave))
+	if m.mode.traits().realTime { // the cluster has its own state
+		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf(act.Leave))
+	}
+	replay := m.engine.Replay()
+	explores := replay != nil && command.SpecOf(m.running.line).Does(command.Explores)
+	switch {
+	case m.running.stopping:
+		note = m.T("stopping…")
+	case m.running.cancel != nil && replay == nil:
+		note = m.F("reading the files… %s stops it", m.keyOf(act.Leave))
+	case replay != nil && command.SpecOf(m.running.line).Does(command.SearchesFuture):
+		note = m.F("searching: try %d, %s cancels", replay.Done, m.keyOf(act.Leave))
+	case explores && replay.Total > 0:
+		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.keyOf(act.Leave))
+	case explores:
+		note = m.F("making the run shorter: attempt %d, %s cancels", replay.Done, m.keyOf(act.Leave))
+	case replay != nil && replay.Total > 0:
+		note = m.F("replaying %s of %s, %s cancels", thousands(replay.Done), m.steps(replay.Total), m.keyOf(act.Leave))
+	case replay != nil:
+		note = m.F("replaying step %s, %s cancels", thousands(replay.Done), m.keyOf(act.Leave))
+	case m.status.Error:
+		note += " ✗ " + m.status.Note
+	}
+	return frame.Status{Line: m.running.line, Note: m.joined(note, m.waitingNote()), Busy: true}
+}

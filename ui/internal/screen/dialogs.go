@@ -1,0 +1,101 @@
+package screen
+
+import (
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/offer"
+	"raftviz/ui/scene"
+)
+
+// This file gives keys to the dialogs, and acts on their results.
+
+// pager is the overlay for a text.
+type pager struct{ dialog.Pager }
+
+func textPager(title, text string) *pager {
+	return &pager{dialog.Pager{Title: title, Lines: dialog.TextLines(text)}}
+}
+
+func (u *user) dialogSize() dialog.Size {
+	width, rows := scene.DialogText(u.width, u.height)
+	return dialog.Size{Width: width, Rows: rows}
+}
+
+func (p *pager) place() place {
+	if p.Searching() {
+		return inSearch
+	}
+	return inPager
+}
+
+func (p *pager) key(m *Model, k tea.KeyMsg) {
+	switch p.Key(m.dialogSize(), m.actionIn(p.place(), k), k) {
+	case dialog.Closed:
+		m.overlay = nil
+	case dialog.Copy:
+		m.copy(p.Plain())
+	case dialog.Ignored:
+		switch action := m.actionIn(onMain, k); {
+		case action == act.Command: // the user may have typed on before the dialog opened
+			m.openPrompt("")
+		case action == act.GoThere && p.Cause != nil:
+			m.overlay = nil
+			m.lookAt(*p.Cause)
+		}
+	}
+}
+
+func (p *pager) click(*Model, int) {}
+
+func (p *pager) wheel(m *Model, by int) { p.Move(m.dialogSize(), by) }
+
+func (p *pager) show(m *Model, f *frame.Frame) {
+	d, keys := p.Shown(m.dialogSize()), m.placeHints(p.place())
+	for i := range keys {
+		if keys[i].Action == act.DialogCopy.Name() && p.Copied != "" {
+			keys[i].Does = p.Copied
+		}
+	}
+	switch {
+	case d.Match != nil && d.Found < 0:
+		d.Keys = []frame.Hint{{Key: "✗", Does: m.Within("key", "no match")}}
+	case d.Match != nil && !p.Searching():
+		d.Keys = []frame.Hint{{Key: m.keyOf(act.DialogNextPlace), Does: m.Within("key", "next match")}}
+	}
+	if p.Cause != nil && !p.Searching() && p.Copied == "" { // that note needs the room
+		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf(act.GoThere), Does: m.F("go to step %d", *p.Cause), Action: act.GoThere.Name()})
+	}
+	d.Keys = append(d.Keys, keys...)
+	f.Dialog = d
+}
+
+// form is the overlay for a put.
+type form struct{ *dialog.Form }
+
+func openPut(m *Model) {
+	fo := dialog.NewForm(m.Language, m.lastPut)
+	if o := offer.Put(m.view()); o.Exists() {
+		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, act.FormClose))
+	}
+	fo.Keys, m.overlay = m.placeHints(inForm), &form{fo}
+}
+
+func (fo *form) key(m *Model, k tea.KeyMsg) {
+	switch fo.Key(m.actionIn(inForm, k), k) {
+	case dialog.Closed:
+		m.overlay = nil
+	case dialog.Submitted:
+		put := fo.Put()
+		m.overlay, m.lastPut = nil, put
+		m.inTurn(func(m *Model) { m.run(put.Line()) })
+	}
+}
+
+func (fo *form) click(_ *Model, i int) { fo.Field = i }
+
+func (fo *form) wheel(*Model, int) {}
+
+func (fo *form) show(_ *Model, f *frame.Frame) { f.Dialog = &fo.Dialog }

@@ -1,0 +1,115 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/player"
+)
+
+// exploredRun is a run that the command "explore" or "can" has found. A narrator tells its steps, in every mode.
+type exploredRun struct {
+	lab *cluster.Lab
+	// The narrator says opening at the step begin, and result at the step end.
+	begin, end      int
+	opening, result string
+	// skipsWait is set if ticks at the end only wait for a recovery.
+	skipsWait bool
+	// said is the last sentence, and saidAt the step at which it was new.
+	said   string
+	saidAt int
+}
+
+// playFinding plays the run that "explore" has just found, from its beginning.
+func (m *Model) playFinding(out outcome) {
+	m.playRun(&exploredRun{
+		lab: out.Lab, end: m.at, skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
+		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.steps(m.at)),
+	})
+}
+
+// playRun goes to the beginning of a run, and plays it.
+func (m *Model) playRun(found *exploredRun) {
+	m.begin(fmt.Sprintf("goto %d", found.begin), func(out outcome) {
+		if out.Err != nil {
+			m.fail(out, 0)
+			return
+		}
+		m.explored = found
+		m.startPlaying()
+		m.tell(m.at)
+		m.scheduleSteps()
+	})
+}
+
+// showsFinding reports whether the shown step belongs to the last run that "explore" has found.
+func (m *Model) showsFinding() bool {
+	return m.explored != nil && m.trace.lab == m.explored.lab && m.at <= m.explored.end
+}
+
+// tell shows the sentence for the shown step in the status row.
+func (f *exploredRun) tell(m *Model) {
+	if m.play.On() && f.skipsWait && f.waitsInVain(m) {
+		m.play.Pause()
+		m.begin(fmt.Sprintf("goto %d", f.end), func(outcome) { f.tell(m) })
+		return
+	}
+	text := f.sentence(m)
+	if text != f.said {
+		f.said, f.saidAt = text, m.at
+	}
+	m.selectShownNode() // the text may name the selected node
+	if m.at == f.end {
+		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf(act.FirstStep), m.keyOf(act.Play))
+	}
+	m.explain(text)
+}
+
+// sentence returns what the narrator says at the shown step. A mistake of a node comes before the usual story.
+func (f *exploredRun) sentence(m *Model) string {
+	events := m.trace.step(m.at).Events
+	isMistake := func(e view.Event) bool {
+		return slices.Contains([]view.EventKind{view.RuleBroken, view.LoopChanged, view.Breached, view.Omitted, view.Deviated, view.Violated}, e.Kind)
+	}
+	switch i := slices.IndexFunc(events, isMistake); {
+	case m.at == f.end:
+		return m.F("%s.", f.result)
+	case m.at == f.begin:
+		return f.opening
+	case i >= 0:
+		return m.F("%s.", m.Say(events[i]))
+	}
+	return cmp.Or(m.Say(m.storyAt(m.at).Text), m.F("%s.", m.Say(events[0])))
+}
+
+// waitTicks is the number of ticks that the narrator plays of a cluster that does not recover. The others look the same.
+const waitTicks = 2
+
+// waitsInVain reports whether the rest of the run only waits for a recovery that does not come.
+func (f *exploredRun) waitsInVain(m *Model) bool {
+	now, end := m.trace.step(m.at), m.trace.step(f.end)
+	if now.Command != end.Command || m.at == f.end || !command.SpecOf(m.state.Command(int(now.Command))).Does(command.RunsTicks) {
+		return false
+	}
+	begin := m.at
+	for begin > m.trace.oldest && m.trace.step(begin).Command == now.Command {
+		begin--
+	}
+	return now.Tick-m.trace.step(begin).Tick > waitTicks
+}
+
+// stay returns how long the player shows a step, 0 for the usual time. It gives time to read each new sentence.
+func (f *exploredRun) stay(m *Model) time.Duration {
+	if m.at != f.saidAt {
+		return 0
+	}
+	return max(columnTime*time.Duration(grid.Width(f.said)*int(player.Normal)/int(m.play.Speed)), m.play.Interval())
+}

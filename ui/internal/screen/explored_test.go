@@ -1,0 +1,51 @@
+package screen
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+// playToTheEnd lets the player show one step after the other, and returns what the status row has said.
+func playToTheEnd(m *Model) (notes string, frames int) {
+	for notes = m.status.Note; m.play.On(); frames++ {
+		m.playSteps()
+		notes += "\n" + m.status.Note
+	}
+	return notes, frames
+}
+
+func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
+	labtest.OnlyLong(t)
+	for rule, told := range map[string][]string{
+		"forget-vote-on-restart":  {"from the beginning", "has voted for", "restore its vote", "were both elected leader", "This is the end"},
+		"skip-snapshot-confstate": {"from the beginning", "does not recover", "This is the end"},
+	} {
+		t.Run(rule, func(t *testing.T) {
+			s := open(t, 120, 40, "cluster", "violate "+rule)
+			s.do("explore")
+			if b := s.m.state.Branch; b.Name != "found-1" || b.At != 0 || !s.m.play.On() {
+				t.Fatalf("the screen shows %+v, and plays: %v", b, s.m.play.On())
+			}
+			notes, frames := playToTheEnd(s.m)
+			rest := notes
+			for _, text := range told {
+				var found bool
+				if _, rest, found = strings.Cut(rest, text); !found {
+					t.Fatalf("the narrator does not say %q at its place:\n%s", text, notes)
+				}
+			}
+			if s.m.past() || frames > 200 {
+				t.Errorf("the player has ended at step %d after %d frames; it must skip a wait in vain", s.m.at, frames)
+			}
+		})
+	}
+}
+
+func TestAScriptGoesOnAfterAViolationThatItsNextLineExpects(t *testing.T) {
+	s := open(t, 120, 40, "cluster", "violate reorder-apply on 1", "settle", "violated state-machine-safety", "crash 2")
+	if s.m.view().Node(2).Up {
+		t.Errorf("the last line has not run; the status is %q", s.m.status.Note)
+	}
+}

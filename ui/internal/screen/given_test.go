@@ -1,0 +1,25 @@
+package screen
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestTheScreenWarnsOfGivenTermsThatAllowASecondLeader(t *testing.T) {
+	for script, want := range map[string]int{
+		"given 1 log=1,2":                 1,
+		"given 1 log=1,2; crash 1":        1,
+		"given 1 log=1; given 2 log=1":    0,
+		"given logs=1,2 | 1 | -; crash 1": 0,
+	} {
+		p := openAtHome(t, 80, 24)
+		p.press(":cluster", "enter")
+		p.send(func() { p.m.runScript(strings.Split(script, "; "), false) })
+		if got := strings.Count(p.m.status.Note, "second leader"); got != want {
+			t.Errorf("%s: the note is %q", script, p.m.status.Note)
+		}
+		if want > 0 {
+			p.shows("warning:", "logs=")
+		}
+	}
+}

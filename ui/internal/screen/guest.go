@@ -1,0 +1,228 @@
+package screen
+
+import (
+	"context"
+	"io"
+	"sync/atomic"
+
+	"github.com/muesli/termenv"
+	"go.etcd.io/etcd/server/v3/wal"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/walk"
+	"raftviz/ui/lang"
+	"raftviz/ui/paint"
+	"raftviz/walkthrough"
+)
+
+// This file shows the screens of guests: users whose terminals are connected over the network.
+
+// guestFileBytes returns the limit for the files of all clusters of a guest. It is 64 MiB in raftviz serve, and more
+// with larger WAL segments, because each node allocates two of them when it starts.
+func guestFileBytes() int64 { return max(64<<20, 1024*wal.SegmentSizeBytes) }
+
+// The largest screen of a guest.
+const (
+	maxGuestWidth  = 400
+	maxGuestHeight = 150
+)
+
+// guest is the role of a user at another terminal. It does not embed localUser, so that it gets no right by default. It is
+// also the terminal of the user's screens, and drops the output while there is no connection.
+type guest struct {
+	hall *Hall
+	key  GuestKey
+	homework
+	// number counts the guests of a hall. The presenter and the guest see it instead of a name.
+	number int
+	// back says how the user comes back. back.Older is false after the first key press.
+	back Return
+	// progress keeps the positions in the lessons in memory.
+	progress *walkthrough.Progress
+	// files limits the size of the files of all their clusters.
+	files *disk.Quota
+	// colours and light describe the terminal. Only updates of the screen use them.
+	colours termenv.Profile
+	light   bool
+	// stage shows the guest's own cluster to the presenter. It is nil until the guest has one.
+	stage published[*stage]
+	// known is the position of the presenter's lesson that the guest has seen.
+	known walk.Position
+	// solutions has the guest's shortest solution of each task. The lock of the hall guards it.
+	solutions map[asked]solution
+	// line is the connection, nil while there is none.
+	line atomic.Pointer[line]
+}
+
+// line is a connection of a guest.
+type line struct {
+	// screen is a pipe to the terminal. A write to it returns when the connection is cut, even if the terminal reads nothing.
+	screen *io.PipeWriter
+	// cut ends the connection.
+	cut context.CancelFunc
+}
+
+func (g *guest) Write(text []byte) (int, error) {
+	if l := g.line.Load(); l != nil {
+		_, _ = l.screen.Write(text) // the end of the connection is noticed elsewhere
+	}
+	return len(text), nil
+}
+
+// hangUp ends the connection. The screens stay as they are.
+func (g *guest) hangUp() {
+	if l := g.line.Load(); l != nil {
+		l.cut()
+	}
+}
+
+func (g *guest) palette(theme string) *grid.Palette {
+	if g.colours == termenv.Ascii {
+		theme = paint.NoColor
+	}
+	return grid.NewPalette(lookOf(theme, !g.light), g.colours)
+}
+
+// rights gives a guest few and still pictures, because one server draws the screens of all guests.
+func (*guest) rights() rights { return rights{shortestPicture: 4 * player.Frame, screens: 6} }
+
+func (*guest) inClass() bool { return true }
+
+func (g *guest) newSession(Options) *session.Session {
+	limits := guestLimits
+	limits.Files, limits.NoSearch = g.files, &g.hall.withholds
+	return session.ForGuest(limits)
+}
+
+func (g *guest) openProgress() (*walkthrough.Progress, error) { return g.progress, nil }
+
+func (g *guest) program(_ context.Context, s *screens, options ...tea.ProgramOption) *tea.Program {
+	return tea.NewProgram(s, append(options, tea.WithOutput(g), tea.WithFPS(guestFrames))...)
+}
+
+func (g *guest) equip(m *Model) {
+	m.terminal = g
+	m.engine.TakeTurns(g.hall.turns)
+	m.supply(act.Class, nil, unsupplied("only a presenter can look at the clusters of others"))
+}
+
+func (g *guest) accept(m *Model, k tea.KeyMsg) bool {
+	g.back.Older = false
+	if isCut(k) {
+		m.refusePaste()
+		return false
+	}
+	return true
+}
+
+func (g *guest) updated(s *screens, msg tea.Msg) tea.Cmd {
+	if c, ok := msg.(connected); ok {
+		g.colours, g.light = c.colours, c.light
+		for _, m := range s.open {
+			m.palette = g.palette(m.appearance.Theme)
+		}
+	}
+	if now, ok := stageOf(s.top()); ok {
+		now.publish(&g.stage)
+	}
+	g.worked(s.top())
+	defer g.showReceipt(s.top())
+	class := s.open[0]
+	if followedBy(class) == nil {
+		return nil
+	}
+	g.watch(class)
+	g.announceQuestion(class, s.top())
+	return class.commands() // it also follows while another screen covers it
+}
+
+// announceQuestion says on the visible screen m that the presenter has asked a new question on the screen of the class.
+func (g *guest) announceQuestion(class, m *Model) {
+	switch w := walkOf(class); {
+	case w == nil || w.Position == g.known:
+	case m == class:
+		g.known = w.Position
+	case m.running == nil && m.home == nil && w.OpenQuestion() != nil:
+		g.known = w.Position
+		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf(act.Quit)))
+	case m.running == nil && m.home == nil && w.OpenTask() != nil:
+		g.known = w.Position
+		m.showNote(m.F("the class has a new task; %s returns to it", m.keyOf(act.Quit)))
+	}
+}
+
+// followPresenter returns the mode that shows the presenter's screen. The guest's answers there are votes.
+func (g *guest) followPresenter() *follows {
+	return &follows{stage: &g.hall.stage, answered: func(m *Model, q asked, option int) {
+		g.hall.vote(q, g, option)
+		m.showNote(m.F("you chose answer %d", option))
+	}}
+}
+
+func (g *guest) show(m *Model, f *frame.Frame) {
+	m.mode.show(m, f)
+	if !g.hall.Presented() {
+		return
+	}
+	following := followedBy(m) != nil
+	f.About, f.InClass = g.whose(m.Language, following), true
+	if !following {
+		return
+	}
+	if w := walkOf(m); w != nil && w.ShowsResult() {
+		g.hall.addVotes(f.Lesson, w)
+	}
+	if f.Status == (frame.Status{}) {
+		f.Status = frame.Status{Explains: true, Note: g.note(m)}
+	}
+}
+
+// whose says whose cluster a screen of the guest shows.
+func (g *guest) whose(in lang.Language, following bool) string {
+	switch shown := g.hall.stage.get().student; {
+	case shown == g.number:
+		return in.T("the class sees your cluster")
+	case !following:
+		return in.F("yours, student %d", g.number)
+	case shown != 0:
+		return in.F("cluster of student %d", shown)
+	}
+	return in.F("presenter · you: student %d", g.number)
+}
+
+// note says how the guest comes back.
+func (g *guest) note(m *Model) string {
+	if g.back.Older {
+		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.keyOf(act.QuitAnywhere))
+	}
+	return m.F("if the connection breaks: %s", g.back.Command)
+}
+
+func (g *guest) addHelp(m *Model, h *helpPage) {
+	h.title(m.T("if the connection breaks"))
+	h.text(m.T("This command brings you back to your place:"))
+	h.lines = append(h.lines, frame.Words(paint.Command, g.back.Command))
+}
+
+// quit asks only if a solution is not handed in, because the guest's screens stay.
+func (g *guest) quit(m *Model) {
+	if !g.hall.folder.Accepts() || g.student.Waiting() == 0 {
+		m.end()
+		return
+	}
+	m.overlay = &menu{title: m.T("a solution is not handed in"), items: func(m *Model) []item {
+		return []item{
+			{key: "s", does: m.T("hand it in under your name"), line: "hand-in ", complete: true},
+			{key: "y", does: m.T("quit without it"), act: (*Model).end},
+		}
+	}}
+}
+
+func (g *guest) end(*Model) { g.hangUp() }

@@ -1,0 +1,244 @@
+package screen
+
+import (
+	"cmp"
+	"strings"
+
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/handin"
+	"raftviz/ui/internal/walk"
+)
+
+// This file passes the work of a guest to the teacher's folder.
+
+// AcceptHandIns lets guests hand in their sessions and solutions into a folder. Call it before NewSeat.
+func (h *Hall) AcceptHandIns(dir string) {
+	var last *say.Text // the folder's lock guards it
+	h.folder = handin.New(dir, func(problem *say.Text) {
+		if problem != nil || h.warning.get() == last { // a problem of the keys stays
+			h.Warn(problem)
+		}
+		last = problem
+	})
+	h.folder.Probe()
+}
+
+// homework is a guest's side of the folder. Only updates of their screens use it.
+type homework struct {
+	student *handin.Student
+	// offered is the last state of the guest's own task that the folder knows, and watched that of the presenter's.
+	offered, watched taskState
+	// refused is the worse work that a second hand-in puts in place of a solution.
+	refused handin.Work
+	// receipt is shown when the screen has reported the guest's command.
+	receipt frame.Status
+}
+
+// taskState has what tells new work on a task from the work before.
+type taskState struct {
+	walk        *walk.Walk
+	step, hints int
+	sawSolution bool
+	script      string
+}
+
+// worked hands in a solved task, and notes the help that the guest has had.
+func (g *guest) worked(m *Model) {
+	l, ok := m.mode.(*lessonMode)
+	if !ok || l.walk.Task() == nil || l.walk.Running || m.running != nil {
+		return
+	}
+	w, work := l.walk, handin.Work{Header: *l.taskHeader()}
+	work.SawSolution = work.SawSolution || w.Ran
+	now := taskState{walk: w, step: w.Step, hints: work.Hints, sawSolution: work.SawSolution}
+	if l.showsAttempt(m) {
+		now.script = w.Attempt.Script
+	}
+	if now == g.offered {
+		return
+	}
+	g.offered = now
+	switch {
+	case now.script != "":
+		g.hall.noteSolution(g, askedIn(w), solution{g.number, w.Attempt.Moves, now.script})
+		g.receipt = g.offerSolution(m, l)
+	case work.Hints > 0 || work.SawSolution:
+		g.noteHelp(m, work.Header)
+	}
+}
+
+// watch notes that the presenter shows a solution while the guest is connected. At a new task, it counts the guest's
+// solution from before a restart.
+func (g *guest) watch(class *Model) {
+	w := walkOf(class)
+	if w == nil || w.Task() == nil || g.line.Load() == nil {
+		return
+	}
+	now := taskState{walk: w, step: w.Step, sawSolution: w.Ran || w.Attempt.Reached}
+	if now == g.watched {
+		return
+	}
+	g.watched = now
+	id := w.Lesson.TaskID(w.Step)
+	if moves := g.student.Moves(id); moves > 0 {
+		g.hall.noteSolution(g, askedIn(w), solution{student: g.number, moves: moves})
+	}
+	if now.sawSolution {
+		g.noteHelp(class, grade.Header{Task: id, SawSolution: true})
+	}
+}
+
+func (g *guest) noteHelp(m *Model, help grade.Header) {
+	if _, err := g.student.Offer(handin.Work{Header: help}); err != nil {
+		g.receipt = notHandedIn(m, err)
+	}
+}
+
+func (g *guest) offerSolution(m *Model, l *lessonMode) frame.Status {
+	work, err := l.work(m)
+	if err != nil {
+		return notHandedIn(m, err)
+	}
+	r, err := g.student.Offer(work)
+	if err != nil {
+		return notHandedIn(m, err)
+	}
+	return frame.Status{Note: receiptText(m, r, work)}
+}
+
+func notHandedIn(m *Model, err error) frame.Status {
+	return frame.Status{Error: true, Note: m.F("not handed in: %v; :hand-in tries again", err)}
+}
+
+func receiptText(m *Model, r handin.Receipt, w handin.Work) string {
+	switch {
+	case r.Effect == handin.Noted:
+		return ""
+	case r.Effect == handin.NeedsName:
+		return m.T("to hand in your solutions, type :hand-in and your name")
+	case r.Effect == handin.Kept:
+		return m.T("your earlier solution stays handed in; it is shorter, or has had less help")
+	}
+	text := m.F("task %d is handed in as %s", w.Task.Number, r.Name)
+	if w.Moves == 0 {
+		text = m.F("task %d is handed in unsolved as %s", w.Task.Number, r.Name)
+	}
+	return withReplaced(m, r, text)
+}
+
+func withReplaced(m *Model, r handin.Receipt, text string) string {
+	if r.Effect == handin.Replaced {
+		return m.F("%s; this replaces your earlier file", text)
+	}
+	return text
+}
+
+// showReceipt shows what has happened to the guest's work.
+func (g *guest) showReceipt(m *Model) {
+	if g.receipt.Note != "" && m.running == nil {
+		m.showNote(g.receipt.Note)
+		m.status.Error, g.receipt = g.receipt.Error, frame.Status{}
+	}
+}
+
+// showsAttempt reports whether the session is on the branch of the reader's attempt.
+func (l *lessonMode) showsAttempt(m *Model) bool {
+	return l.walk.OpenTask() != nil && m.state.Branch.Name == l.walk.Attempt.Branch
+}
+
+// work returns the attempt that the screen shows.
+func (l *lessonMode) work(m *Model) (w handin.Work, err error) {
+	w.Header = *l.taskHeader()
+	if l.walk.Attempt.Reached {
+		w.Moves = l.walk.Attempt.Moves
+	}
+	w.Session, err = m.engine.Saved()
+	return w, err
+}
+
+func (g *guest) words() []word {
+	if !g.hall.folder.Accepts() {
+		return nil
+	}
+	return []word{{name: "hand-in", usage: "[NAME]", about: "give your session to the teacher, under your name", split: splitName, run: g.handIn}}
+}
+
+// splitName cuts a line into words, and drops quotes and backslashes. An apostrophe within a word stays, as in O'Neil.
+func splitName(line string) ([]string, error) {
+	words := strings.Fields(strings.NewReplacer(`"`, "", `\`, "").Replace(line))
+	return say.Each(words, func(word string) string { return strings.Trim(word, "'") }), nil
+}
+
+// handIn hands in the guest's tasks, or a session that belongs to no task. The name can have several words.
+func (g *guest) handIn(m *Model, words []string) {
+	if m.refuse(whyBusy(m)) {
+		return
+	}
+	m.play.Pause()
+	put := g.handInSession
+	if isAboutTasks(m) {
+		put = g.handInTasks
+	}
+	note, err := put(m, strings.Join(words, " "))
+	g.receipt = frame.Status{}
+	if err != nil {
+		m.showError(m.F("%s: %v", "hand-in", err))
+		return
+	}
+	m.showNote(note)
+}
+
+// isAboutTasks reports whether a screen has no session of the guest's own besides attempts at tasks.
+func isAboutTasks(m *Model) bool {
+	if l, ok := m.mode.(*lessonMode); ok {
+		return l.showsAttempt(m) || l.walk.Lesson.Tasks() != nil && !m.away()
+	}
+	return whyFixed(m) != ""
+}
+
+func (g *guest) handInSession(m *Model, name string) (note string, err error) {
+	session, err := m.engine.Saved()
+	if err != nil {
+		return "", err
+	}
+	l, inLesson := m.mode.(*lessonMode)
+	header := grade.Header{SawSolution: inLesson && len(l.playedSolutions(m)) > 0}
+	r, err := g.student.PutSession(name, header.Above(session))
+	_, _, ofTasks := g.student.Flush()
+	if err == nil {
+		m.markBranchSaved()
+	}
+	return withReplaced(m, r, m.F("%d steps are handed in as %s", m.trace.newest(), r.Name)), cmp.Or(err, ofTasks)
+}
+
+func (g *guest) handInTasks(m *Model, name string) (note string, err error) {
+	l, ok := m.mode.(*lessonMode)
+	if ok {
+		l.noteMoves(m) // lines can come in one message
+	}
+	if err := g.student.SetName(name); err != nil {
+		return "", err
+	}
+	name, solved, err := g.student.Flush()
+	hasMoves := ok && l.showsAttempt(m) && l.walk.Attempt.Moves > 0
+	if err != nil || !hasMoves {
+		return m.F("solutions handed in as %s: %d", name, solved), err
+	}
+	work, err := l.work(m)
+	if err != nil {
+		return "", err
+	}
+	put := g.student.Offer
+	if work == g.refused {
+		put = g.student.Force
+	}
+	r, err := put(work)
+	g.refused = handin.Work{}
+	if r.Effect == handin.Kept {
+		g.refused = work
+		return m.T("your earlier solution is better, and stays; to replace it, repeat :hand-in"), err
+	}
+	return receiptText(m, r, work), err
+}

@@ -1,0 +1,126 @@
+package screen
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+	"raftviz/ui/lang"
+	"raftviz/ui/paint"
+)
+
+func TestNoTextsOfTheHelpTouch(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1", "settle")
+	for _, line := range frametest.Some(t, s.m.helpPage(74).lines) {
+		for i := 1; i < len(line); i++ {
+			if end := line[i-1].At + grid.Width(line[i-1].Text); line[i-1].Text != "" && end >= line[i].At {
+				t.Errorf("%q touches %q", line[i-1].Text, line[i].Text)
+			}
+		}
+	}
+}
+
+func TestHelpExplainsTermsAndCommands(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1", "settle")
+	for asked, want := range map[string]string{"Ready": "etcd raft/node.go", "msgapp": "AppendEntries", "put": "put KEY VALUE"} {
+		s.press(":help "+asked, "enter")
+		s.shows(want)
+		s.press("esc")
+	}
+}
+
+func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
+	s.press("?", " ")
+	text := s.m.overlay.(*pager).Plain()
+	for _, mark := range []string{"\n║ ", "\nmatch, next "} {
+		if !strings.Contains(text, mark) {
+			t.Errorf("the help does not explain %q", mark)
+		}
+	}
+}
+
+func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1", "settle")
+	s.press("?", "/", "beginning")
+	if line := s.foundLine(); !strings.HasPrefix(line, "{") {
+		t.Errorf("the search finds %q, want the key {", line)
+	}
+	s.press("enter", "esc", "home", "?", "esc")
+	if s.m.at != 0 {
+		t.Errorf("home goes to step %d, want 0", s.m.at)
+	}
+	s.press("right")
+	s.shows("{ first", "} newest")
+	s.press("?", "/", "first")
+	if line := s.foundLine(); !strings.HasPrefix(line, "{") {
+		t.Errorf("at an older step, the search finds %q, want the key {", line)
+	}
+}
+
+func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
+	s := open(t, 80, 24)
+	s.press("?", " ")
+	signs, more, _ := strings.Cut(s.m.overlay.(*pager).Plain(), "\nall keys\n")
+	if !strings.Contains(signs, "▕2▏") || !strings.Contains(signs, "★") || !strings.Contains(more, "match, next") {
+		t.Errorf("before all keys, the help has\n%s", signs)
+	}
+}
+
+func TestASearchInTheHelpFindsTermsOfRaft(t *testing.T) {
+	s := open(t, 80, 24)
+	s.press("?", "/", "\"probe\"")
+	if line := s.foundLine(); !strings.Contains(line, "logs agree") && !strings.HasPrefix(line, "State") {
+		t.Errorf("the search finds %q, want the state of a progress", line)
+	}
+}
+
+func TestTheFirstPageOfTheHelpFitsASmallScreen(t *testing.T) {
+	screens := map[string]*screen{"lab": elected(t, 80, 24), "lesson": openLesson(t, 80, 24, small).screen, "recording": openIncident(t, 80, 24, "killed")}
+	for name, s := range screens {
+		for _, code := range []string{"en", "zh"} {
+			s.m.Language = lang.Of(code)
+			for p := range frame.Pages - 1 {
+				s.m.page = p
+				s.press("?")
+				d := s.m.frame().Dialog
+				if len(d.Lines) > 18 || frame.Widest(d.Lines) > textWidth(s.m) || keysIn(d.Lines) != 12 {
+					t.Errorf("%s, view %v: the first page must fit, and have twelve keys:\n%s", name, p, s.m.View())
+				}
+				s.press("esc")
+			}
+		}
+	}
+}
+
+// keysIn counts the keys in a text whose descriptions are whole.
+func keysIn(lines []frame.Line) (keys int) {
+	for _, l := range lines {
+		for i, p := range l {
+			if p.Style == paint.Key && !strings.HasSuffix(l[i+1].Text, "…") {
+				keys++
+			}
+		}
+	}
+	return keys
+}
+
+func TestTheWholeHelpIsOneKeyAway(t *testing.T) {
+	for _, key := range []string{" ", "down", "pgdown", "/"} {
+		s := elected(t, 80, 24)
+		s.press("?")
+		s.shows("keys to begin with", "write a key", "how to read the picture", "▐2▌", "space shows all keys")
+		s.press(key)
+		s.shows("A node is one server", "more ↓")
+	}
+}
+
+func TestANarrowFirstPageScrollsBeforeTheWholeHelp(t *testing.T) {
+	s := elected(t, 50, 20)
+	s.press("?", " ")
+	s.shows("searches them")
+	s.press(" ")
+	s.shows("A node is one server")
+}

@@ -1,0 +1,230 @@
+package screen
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/config"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/walkthrough"
+)
+
+// home is the home screen. It says what the program is, and has a menu of what to do next. It covers a
+// screen, which stays as it is. If the user opens another screen, they return to the home screen later.
+type home struct {
+	menu
+	// atStart is set if the program has begun with the home screen, so that there is nothing to return to.
+	atStart bool
+	// status is the status row of the screen that the home screen covers.
+	status frame.Status
+	// lessons describes the course and the reader's position in it. It is "" until the course was read.
+	lessons string
+	// hidden is set if the program does not begin with the home screen.
+	hidden bool
+}
+
+// openHome opens the home screen above this screen, and pauses a lab that plays.
+func openHome(m *Model) {
+	if m.home != nil {
+		return
+	}
+	m.pauseLab()
+	m.home = &home{menu: menu{items: homeItems}, status: m.status}
+	m.home.at = len(homeItems(m)) - 1
+	m.home.refresh(m)
+	m.overlay, m.status = m.home, frame.Status{}
+}
+
+// refresh reads the files on which the content depends. The reader's progress changes while a lesson
+// covers the home screen. Reading the course takes longer than a frame, so it runs in the background.
+func (h *home) refresh(m *Model) {
+	h.hidden = m.hidesHome()
+	in, role := m.Language, m.role
+	m.async(func() tea.Msg {
+		course := walkthrough.Own(in.Code())
+		progress, _ := role.openProgress() // the menu of the lessons shows an error
+		minutes := 0
+		for _, l := range course.All() {
+			minutes += l.Minutes
+		}
+		lessons := in.F("%d lessons, about %d minutes each", len(course.All()), minutes/len(course.All()))
+		if l, begun := currentLesson(course, progress); begun {
+			lessons = in.F("%d lessons; you are in lesson %d", len(course.All()), course.Number(l))
+		}
+		return func() { h.lessons = lessons }
+	})
+}
+
+// closeHome returns to the screen that the home screen covers.
+func closeHome(m *Model) {
+	h := m.home
+	m.home, m.overlay, m.status = nil, nil, h.status
+	if n, narrated := m.mode.(*narrator); narrated && h.atStart {
+		n.welcome(m)
+	}
+}
+
+// homeItems returns the menu. The ways back come last, so that the other items keep their rows.
+func homeItems(m *Model) []item {
+	byHand := item{does: m.T("Step by hand"), line: m.T("nothing moves until you press a key"), act: func(m *Model) { m.show(Options{told: true}) }}
+	if own := ownCluster(m); own != nil {
+		byHand.act = returnTo(own)
+	}
+	items := []item{
+		{does: m.T("Watch an election"), line: m.F("plays slowly; %s pauses, %s looks back", m.keyOf(act.Step), m.keyOf(act.Back)), act: showExample("election")},
+		{does: m.T("Take the course"), line: m.home.lessons, act: openCourse},
+		byHand,
+		{does: m.T("Examples"), line: m.T("a put, a snapshot, a new member, a crash and more"), act: openExamples},
+		{does: m.T("Inside raftexample"), line: m.T("its goroutines and channels, as in etcd 3.6"), act: showExample("raftexample")},
+		{does: m.T("raftexample of 2020"), line: m.T("as in most articles: commitC chan *string"), act: showExample("raftexample-2020")},
+	}
+	if whyNoFiles(m) == "" {
+		items = append(items, item{does: m.T("Open your own cluster"), line: m.T("log files or data directories of etcd"), act: chooseFiles})
+	}
+	if b := m.below; b != nil && b.trace.newest() > 0 {
+		items = append(items, item{does: m.T("Back to the one before"), line: m.F("it is still at step %d; closes this one", b.at), act: leaveForBelow})
+	}
+	if !m.home.atStart {
+		items = append(items, item{does: m.Say(m.mode.traits().back), line: m.F("it is still at step %d", m.at), act: closeHome})
+	}
+	return items
+}
+
+// ownCluster returns the screen on which the user steps by hand: m, or one below it. It returns nil if there is none, or
+// if the user would lose something with the screens above it.
+func ownCluster(m *Model) *Model {
+	for ; m != nil; m = m.below {
+		if m.mode.traits().byHand || m.home != nil && m.home.atStart {
+			return m
+		}
+		if !m.mode.traits().reopens || m.hasWork() {
+			break
+		}
+	}
+	return nil
+}
+
+// returnTo returns the action that shows the cluster of a screen, and closes the screens above it.
+func returnTo(own *Model) action {
+	return func(m *Model) {
+		leaveUpTo(m, own)
+		if own.home != nil {
+			closeHome(own)
+		}
+	}
+}
+
+// leaveUpTo closes a screen and those below it, down to one that stays.
+func leaveUpTo(m, stays *Model) {
+	for ; m != stays; m = m.below {
+		m.leave()
+	}
+}
+
+// leaveForBelow closes the screen that the home screen covers, and shows the one below it.
+func leaveForBelow(m *Model) {
+	closeHome(m)
+	if m.below.home != nil {
+		closeHome(m.below)
+	}
+	quit(m)
+}
+
+func (h *home) key(m *Model, k tea.KeyMsg) {
+	switch m.actionIn(onMain, k) {
+	case act.Quit:
+		quit(m)
+	case act.Help:
+		openHelp(m)
+	case act.Command:
+		m.openPrompt("")
+	case act.Leave, act.HomeScreen:
+		if m.running != nil {
+			m.stop()
+		} else {
+			closeHome(m)
+		}
+	default:
+		if k.String() == "x" && m.role.rights().files {
+			h.toggle(m)
+			return
+		}
+		h.menu.key(m, k)
+	}
+}
+
+// show sets the keys of the home screen. Model.frame also calls shown, because the home screen stays
+// visible below other overlays.
+func (h *home) show(m *Model, f *frame.Frame) {
+	never := m.Within("key", "do not show this at the start")
+	if h.hidden {
+		never = m.Within("key", "show this at the start")
+	}
+	f.Keys = []frame.Hint{{Key: m.keyOf(act.MenuChoose), Does: m.Within("key", "start")}, {Key: m.keyOf(act.MenuDown), Does: m.keyText("down")}}
+	if !h.atStart {
+		f.Keys = append(f.Keys, frame.Hint{Key: m.keyOf(act.Leave), Does: m.Within("screen", "back")})
+	}
+	if m.role.rights().files {
+		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
+	}
+	f.Last = []frame.Hint{{Key: m.keyOf(act.Help), Does: m.keyText("help")}, {Key: m.keyOf(act.Quit), Does: m.quitHint()}}
+}
+
+// shown returns the content of the home screen.
+func (h *home) shown(m *Model) *frame.Home {
+	s, items := m.shownStatus(), h.items(m)
+	about := m.T("Three real nodes of etcd's raft run in this terminal. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
+	if inPage {
+		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
+	}
+	shown := &frame.Home{
+		About: about,
+		Last:  m.F("%s or :%s opens this screen again at any time.", m.keyOf(act.HomeScreen), homeWord), Chosen: h.selected(items),
+	}
+	if s.Error || s.Busy || s.Explains {
+		shown.Note, shown.Error = s.Note, s.Error
+	} else {
+		shown.Note = m.role.note(m)
+	}
+	for _, it := range items {
+		shown.Menu = append(shown.Menu, frame.MenuItem{Does: it.does, Line: it.line})
+	}
+	return shown
+}
+
+// hiddenFile returns the file whose existence hides the home screen at the start, "" if the user has
+// no directory for it.
+func hiddenFile() string { return config.StateFile("home-hidden") }
+
+// hidesHome reports whether the user has hidden the home screen at the start.
+func (u *user) hidesHome() bool {
+	if !u.role.rights().files {
+		return false
+	}
+	_, err := os.Stat(hiddenFile())
+	return err == nil
+}
+
+// toggleHome hides the home screen at the start of the program, or shows it there again.
+func (h *home) toggle(m *Model) {
+	defer h.refresh(m)
+	file := hiddenFile()
+	var err error
+	if h.hidden {
+		err = os.Remove(file)
+	} else {
+		err = cmp.Or(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, nil, 0o600))
+	}
+	switch {
+	case err != nil:
+		m.showError(m.F("this cannot be saved: %v", err))
+	case h.hidden:
+		m.status = frame.Status{Note: m.T("raftviz will begin with this screen"), Explains: true}
+	default:
+		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.keyOf(act.HomeScreen)), Explains: true}
+	}
+}

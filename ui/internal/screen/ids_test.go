@@ -1,0 +1,100 @@
+package screen
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster"
+	"raftviz/cluster/disk"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+)
+
+// openMembers returns a screen with a cluster of members that have these IDs and names.
+func openMembers(t *testing.T, w, h int, members view.Names, lines ...string) *screen {
+	t.Helper()
+	d, err := disk.Open("", disk.Contents{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	lab, err := cluster.NewWithIDs(cluster.Defaults(), d, members)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newScreen(t, session.With(lab), append([]string{"settle"}, lines...)...)
+	s.send(tea.WindowSizeMsg{Width: w, Height: h})
+	s.wait(s.m.Init())
+	if s.m.status.Error {
+		t.Fatalf("a command fails: %+v", s.m.status)
+	}
+	return s
+}
+
+// real are the members of a cluster with IDs as etcd chooses them.
+var real = view.Names{0x4fa144323b14869d: "gamma", 0x8e9e05c52164694d: "alpha", 0xf05ee5a8bd3d4d2e: "beta"}
+
+func TestMembersWithRealIDsAreSelectedByNumber(t *testing.T) {
+	s := openMembers(t, 120, 40, real, "campaign gamma", "settle", "put x 1", "settle")
+	s.shows("gamma", "alpha", "beta")
+	for key, want := range map[string]view.NodeID{"alt+1": 0x4fa144323b14869d, "alt+2": 0x8e9e05c52164694d, "alt+3": 0xf05ee5a8bd3d4d2e} {
+		if s.press(key); s.m.selected != want {
+			t.Errorf("%s selects %v, want %v", key, s.m.selected, want)
+		}
+	}
+	s.press("alt+2")
+	s.press("c")
+	if n := s.m.view().Node(0x8e9e05c52164694d); n.Up {
+		t.Error("the key c does not crash the selected node alpha")
+	}
+	s.press("f")
+	s.shows("restart alpha")
+	s.press("R")
+	if n := s.m.view().Node(0x8e9e05c52164694d); !n.Up {
+		t.Error("the menu does not restart alpha")
+	}
+	s.press("m")
+	s.shows("add 4", "transfer alpha")
+	s.press("esc")
+	s.press("/")
+	s.send(runes("node:alpha kind:crash"))
+	s.press("enter")
+	s.shows("crashed")
+	if s.m.found == nil || s.m.status.Error {
+		t.Errorf("the filter is refused: %+v", s.m.status)
+	}
+}
+
+// TestEveryViewShowsAnyMembers draws the views with three members, and with more than fit.
+func TestEveryViewShowsAnyMembers(t *testing.T) {
+	many := view.Names{}
+	for i := range view.NodeID(14) {
+		many[0x8e9e05c521646900+i] = fmt.Sprintf("member-%d", i)
+	}
+	unnamed := view.Names{}
+	for id := range real {
+		unnamed[id] = ""
+	}
+	for name, members := range map[string]view.Names{"three": real, "fourteen": many, "unnamed": unnamed} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := openMembers(t, 80, 24, members, "campaign 1", "settle", "put x 1", "settle", "isolate 3", "put y 2", "run 12", "crash 2", "run 1", "step 3")
+			for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
+				s.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+				for p := range frame.Pages {
+					s.press(fmt.Sprint(int(p) + 1))
+					if err := checkScreen(s.m); err != nil {
+						t.Errorf("%v at %dx%d: %v", p, size[0], size[1], err)
+					}
+				}
+			}
+			s.press("1")
+			if members[0x8e9e05c52164694d] == "" && name == "unnamed" && !strings.Contains(s.m.View(), "8e9e05c52164694d") {
+				t.Errorf("the screen does not show the ID of a member without a name:\n%s", s.m.View())
+			}
+		})
+	}
+}

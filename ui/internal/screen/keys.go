@@ -1,0 +1,394 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/config"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/lang"
+)
+
+// binding is the row of an action in the table of keys. The keys, the help, the bottom line, the configuration file, and the
+// menus and buttons of a touch screen all come from it.
+type binding struct {
+	id    act.ID
+	place place
+	// key has the default keys, with blanks between them. keys has the current ones as Bubble Tea names them, and
+	// label is how the screen writes them.
+	key, label string
+	keys       []string
+	// group is the heading in the help. does, more and line are the usual texts: see help.
+	group            say.Word
+	does, more, line string
+	// live replaces these texts for a live cluster. It is empty if they are the same.
+	// notInLive is the reason why the key does nothing in a live cluster, "" if it works there.
+	live      help
+	notInLive string
+	// recorded replaces these texts while the key only shows recorded steps: see Model.replays. It
+	// is empty if they are the same. replay is then the action. It is nil if do is the action for both.
+	recorded help
+	replay   action
+	hint     hint
+	// caption returns the words in the bottom line, if they change. It is nil for most keys.
+	caption func(m *Model) string
+	// synonyms are other words for the action. The help does not show them, but its search finds them.
+	synonyms say.Word
+	// do is the action. If it is nil, the key runs the command in line, or an overlay handles
+	// the key.
+	do action
+	// why has the reasons for which the key may do nothing.
+	why []reason
+	// offeredIf is the condition for proposing the key, nil for none. The key also runs without it, so that raft gives its own reason.
+	offeredIf func(m *Model) bool
+	// yields makes an action of a lesson lose a key that the user has given to an action of the main screen.
+	// The keys without which nobody can go through a lesson do not yield.
+	yields bool
+	// brief lets a full bottom line offer the key without its node.
+	brief bool
+	taps  taps
+	// button is the label of the action's button on a touch screen. gesture is the word for an action that needs no button.
+	button, gesture string
+	// overlayButton is set if the action gets a button while an overlay offers it.
+	overlayButton bool
+}
+
+// action is what a key of the main screen does.
+type action func(m *Model)
+
+// reason returns why a key can do nothing now, "" if nothing prevents its action. The names of such
+// functions begin with "why": whyBusy, whyNotUp.
+type reason func(m *Model) string
+
+// help has the texts about a key: its words in the bottom line, the sentence in the help, and the
+// command line that it runs, "" for none.
+type help struct{ does, more, line string }
+
+// place is where a key works.
+type place uint8
+
+const (
+	onMain place = iota
+	onLesson
+	inMenu
+	inPager
+	inSearch
+	inForm
+	inPrompt
+	inFilter
+)
+
+// placeNames has the headings of the places in the help.
+var placeNames = [...]say.Word{
+	"", "in a lesson", "in a menu", "in a dialog", "in a dialog's search",
+	"in a form", "in the : prompt", "in the / filter",
+}
+
+func (p place) String() string {
+	if p == onMain {
+		return "on the main screen"
+	}
+	return string(placeNames[p])
+}
+
+// hint says whether a key is in the bottom line.
+type hint struct {
+	rank rank
+	// when limits the hint to some states of the screen. nil is no limit. A key that can do
+	// nothing never has a hint.
+	when func(m *Model) bool
+}
+
+// rank is the order of the hints in the bottom line.
+type rank uint8
+
+const (
+	unranked rank = iota // not in the bottom line
+	urgent
+	front
+	usual
+	spare // after all others, so often only in the help
+	atEnd // always visible, at the right end
+)
+
+var (
+	never         = hint{}
+	always        = hint{rank: usual}
+	first         = hint{rank: urgent}
+	extra         = hint{rank: spare}
+	last          = hint{rank: atEnd}
+	whenPossible  = hint{rank: urgent}
+	whenPaused    = hint{usual, paused}
+	firstIfPaused = hint{urgent, paused}
+	whenIdle      = hint{spare, paused}
+	whilePlaying  = hint{usual, (*Model).playing}
+	whileRunning  = hint{urgent, func(m *Model) bool { return m.running != nil }}
+	onSelected    = hint{front, (*Model).hasSelected}
+	onOneNode     = hint{front, func(m *Model) bool { return paused(m) && m.showsOneNode() }}
+	onMessages    = hint{urgent, inFocus(frame.MessagesPane)}
+	onEvents      = hint{urgent, inFocus(frame.EventsPane)}
+	onLogs        = hint{urgent, inFocus(frame.LogsPane)}
+	onMatches     = hint{urgent, func(m *Model) bool { return m.found != nil }}
+	inThePast     = hint{urgent, (*Model).past}
+	inLessonPast  = hint{urgent, func(m *Model) bool { return m.mode.traits().hasText && m.past() }}   // elsewhere the key "step" goes forward
+	inLabPast     = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
+	onOtherViews  = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
+	toBeginWith   = hint{urgent, offersNextReady}
+	whenDown      = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
+)
+
+func paused(m *Model) bool { return !m.playing() }
+
+func inFocus(p frame.Pane) func(*Model) bool {
+	return func(m *Model) bool { return m.pane() == p }
+}
+
+// setDefaults fills the fields that a row of the table leaves out.
+func (b *binding) setDefaults() {
+	b.keys = strings.Fields(b.key)
+	if i := slices.Index(b.keys, "space"); i >= 0 {
+		b.keys[i] = " "
+	}
+	shown := b.keys
+	if b.place != onMain {
+		b.group, shown = placeNames[b.place], b.firstKey()
+	}
+	b.label = cmp.Or(b.label, config.Shown(shown))
+}
+
+// fixed reports whether the action has the same keys for all users. These are the keys that quit
+// or suspend the program anywhere.
+func (b *binding) fixed() bool {
+	return b.place == onMain && b.do == nil && b.line == "" && b.why == nil
+}
+
+// Actions returns the actions of all keys, for the configuration file.
+func Actions() []config.Action { return ActionsWith(nil) }
+
+// ActionsWith returns the actions with the keys that they have if the user has configured these keys.
+func ActionsWith(keys map[string][]string) []config.Action {
+	m := newKeymap(&lang.English)
+	m.remap(keys)
+	var actions []config.Action
+	for _, b := range m.keys {
+		place := b.place.String()
+		if b.id == act.View(frame.ReportPage) {
+			place = "in a recording" // there its key shows no other view: see keymap.hidden
+		}
+		actions = append(actions, config.Action{
+			Name: b.id.Name(), Place: place, Does: cmp.Or(b.more, b.does), Keys: b.keys,
+			Fixed: b.fixed(),
+			Typed: b.place == inSearch || b.place == inForm || b.place == inPrompt || b.place == inFilter,
+		})
+	}
+	return actions
+}
+
+// texts returns the texts about a key, in English.
+func (b *binding) texts(m *Model) help {
+	if m.replays() && b.recorded != (help{}) {
+		return b.recorded
+	}
+	if m.mode.traits().realTime && b.live != (help{}) {
+		return b.live
+	}
+	return help{b.does, b.more, b.line}
+}
+
+// whyNot returns why a key can do nothing now, "" if it can.
+func (b *binding) whyNot(m *Model) string {
+	if m.mode.traits().realTime && b.notInLive != "" {
+		return m.keyText(b.notInLive)
+	}
+	if m.replays() && b.replay != nil {
+		return cmp.Or(whyBusy(m), whyNoNewer(m))
+	}
+	for _, why := range b.why {
+		if text := why(m); text != "" {
+			return text
+		}
+	}
+	return ""
+}
+
+// impossible reports whether a key never does anything in this session.
+func (b *binding) impossible(m *Model) bool {
+	switch t := m.mode.traits(); {
+	case t.readOnly && b.place == onMain:
+		why := b.whyNot(m)
+		return why == whyFixed(m) || why != "" && why == whyNoReadies(m)
+	case t.recorded:
+		return b.place == onLesson
+	case t.realTime && b.notInLive != "":
+		return true
+	}
+	return b.id == m.hidden || b.id == act.Repair
+}
+
+// typed handles a key message. If a terminal has put several key presses into one message, typed
+// handles them one by one. It does not split a pasted text.
+func (m *Model) typed(k tea.KeyMsg) {
+	switch fragment, isLink := m.pastedLink(k); {
+	case isLink:
+		m.overlay = nil
+		m.inTurn(func(m *Model) { openLink(m, fragment) })
+	case k.Paste && m.trace.len > 0 && (m.overlay == nil || m.commandPrompt() != nil):
+		m.paste(k)
+	case k.Type != tea.KeyRunes || k.Paste:
+		m.key(k)
+	default:
+		for _, r := range k.Runes {
+			m.key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: k.Alt})
+		}
+	}
+}
+
+func (m *Model) key(k tea.KeyMsg) {
+	m.transit.skip()
+	switch {
+	case k.Type == tea.KeyCtrlC:
+		m.end()
+	case k.Type == tea.KeyCtrlZ && !m.role.rights().suspend:
+	case k.Type == tea.KeyCtrlZ:
+		m.async(tea.Suspend)
+	case m.trace.len == 0: // the cluster has not started
+	case m.overlay != nil:
+		m.overlay.key(m, k)
+	default:
+		m.mainKey(k)
+	}
+}
+
+// mainKey handles a key press on the main screen.
+func (m *Model) mainKey(k tea.KeyMsg) {
+	if b := m.mode.bindingOf(m, k); b != nil {
+		b.perform(m)
+	} else {
+		m.showError(m.F("%v does nothing here; %s shows the keys", k, m.keyOf(act.Help)))
+	}
+}
+
+func (labMode) bindingOf(m *Model, k tea.KeyMsg) *binding { return m.boundIn(onMain, k) }
+
+// perform does the action of a key of the main screen, or says why it cannot.
+func (b *binding) perform(m *Model) {
+	switch why := b.whyNot(m); {
+	case why != "":
+		m.showError(m.F("%s %s: %s", cmp.Or(m.buttons[b.id.Name()], b.label), m.keyText(b.does), why))
+	case b.replay != nil && m.replays():
+		b.replay(m)
+	case b.do != nil:
+		b.do(m)
+	default:
+		line := m.lineFor(b.line)
+		if strings.HasSuffix(b.line, nodeTarget) && m.nodeFor(b.line) == m.selected && !command.SpecOf(line).OnlyRunsSchedule() {
+			m.releaseNode()
+		}
+		m.run(line)
+	}
+}
+
+// These stand for the selected node and message in the command lines of the table of keys.
+const (
+	nodeTarget    = " N"
+	messageTarget = " #ID"
+)
+
+// lineFor replaces the targets in a command line of the table of keys: "crash N" becomes "crash 3".
+func (v *viewer) lineFor(line string) string {
+	return strings.NewReplacer(messageTarget, fmt.Sprintf(" #%d", v.message()), nodeTarget, " "+v.view().Word(v.nodeFor(line))).Replace(line)
+}
+
+// nodeFor returns the node on which a command line of the table of keys acts. This is the selected one, but a restart
+// needs a node that is down, and stages belong to the Ready that is shown.
+func (v *viewer) nodeFor(line string) view.NodeID {
+	switch spec := command.SpecOf(line); {
+	case spec.Does(command.Restarts):
+		return v.nodeToRestart()
+	case spec.Does(command.RunsStages, command.RunsReady):
+		return v.readyNode()
+	}
+	return v.selected
+}
+
+// target returns the node or message on which a key acts: "n3" or "#12". It returns "" for other
+// keys.
+func (b *binding) target(m *Model) string {
+	switch {
+	case strings.HasSuffix(b.line, nodeTarget):
+		return m.Node(m.nodeFor(b.line))
+	case strings.HasSuffix(b.line, messageTarget):
+		return fmt.Sprintf("#%d", m.message())
+	}
+	return ""
+}
+
+// maxHints is the number of keys that the bottom line offers before those at its end. The help has the others.
+const maxHints = 7
+
+// hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
+// name a node or a message name the same one.
+func (m *Model) hints() (keys, end []frame.Hint) {
+	useful, end := m.mode.usefulKeys(m)
+	target := ""
+	for _, h := range useful {
+		target = cmp.Or(target, h.Target)
+		if len(keys) < maxHints && (h.Target == "" || h.Target == target) {
+			keys = append(keys, h)
+		}
+	}
+	return keys, end
+}
+
+func (labMode) usefulKeys(m *Model) (keys, end []frame.Hint) { return m.withMainKeys(nil, nil) }
+
+// withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.
+func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
+	keys = slices.Grow(keys, 24)
+	if m.pane() == frame.ReportPane && m.hasSelected() {
+		b := m.row(act.Inspect)
+		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
+	}
+	for r := urgent; r < atEnd; r++ {
+		keys = m.appendHints(keys, r, taken)
+	}
+	n := len(keys)
+	keys = m.appendHints(keys, atEnd, taken)
+	return keys[:n:n], keys[n:]
+}
+
+// appendHints appends the hints of a rank. It leaves out the keys that the mode has taken.
+func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
+	for i := range m.keys {
+		b, h := &m.keys[i], m.keys[i].hint
+		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
+			continue
+		}
+		hints = append(hints, b.hintNow(m))
+	}
+	return hints
+}
+
+// hintNow returns the hint for a key of the main screen.
+func (b *binding) hintNow(m *Model) frame.Hint {
+	does := m.keyText(b.texts(m).does)
+	switch {
+	case b.id == act.Leave:
+		does = m.Within("key", "stop")
+	case b.id == act.Step && m.playing():
+		does = m.Within("key", "pause")
+	case b.id == act.Quit:
+		does = m.quitHint()
+	case b.caption != nil:
+		does = b.caption(m)
+	}
+	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.id.Name(), Brief: b.brief}
+}

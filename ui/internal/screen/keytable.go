@@ -1,0 +1,289 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/walkthrough"
+)
+
+// keyTable returns the bindings of all keys, in the order of the help. The help and the configuration list all keys on
+// every screen, so the table also has those whose action a mode or a role supplies.
+func keyTable() []binding {
+	rows := slices.Concat(
+		group("time", []binding{
+			{id: act.NextReady, key: ")", does: "next Ready", more: "go on until a node takes the next Ready", line: "next",
+				do: queued(nextReady), why: []reason{whyNoReadies, whyBusyWithOther, whyNoNextReady}, offeredIf: canStep, hint: toBeginWith, button: "next Ready"},
+			{id: act.Step, key: "space", does: "step", more: "run the next step of the schedule", line: "step",
+				do: step, why: []reason{whyNoStep}, offeredIf: canStep, hint: first, button: "step",
+				live:     help{does: "step", more: "pause, then run the next step", line: "pause, step"},
+				recorded: help{does: "step", more: "look at the next step", line: "forward"}},
+			{id: act.Play, key: "P", does: "play", more: "run steps one after another, or pause", line: "step, repeated",
+				do: togglePlay, why: []reason{whyBusy}, offeredIf: canStep, hint: firstIfPaused, button: "play / pause", overlayButton: true,
+				live:     help{does: "resume", more: "pause or resume the cluster", line: "pause, resume"},
+				recorded: help{does: "play", more: "show steps one after another, or pause", line: "forward …"}},
+			{id: act.Faster, key: "+ =", label: "+", does: "faster", more: "play faster, up to 64×", synonyms: "speed",
+				do: changeSpeed(1), why: []reason{whyRealTime}, hint: whilePlaying},
+			{id: act.Slower, key: "-", does: "slower", more: "play slower, down to 0.25×", synonyms: "speed",
+				do: changeSpeed(-1), why: []reason{whyRealTime}, hint: whilePlaying},
+			{id: act.Stage, key: "s", does: "stage", more: "run the next stage of the node's Ready", line: "stage N",
+				why: []reason{whyNoChange, whyNoReady}, offeredIf: canRunStage, hint: onOneNode, taps: taps{ofNode: 4},
+				recorded: help{does: "stage", more: "look at the node's next stage", line: "goto STEP"},
+				replay:   toNext((*Model).readyNode, runsStage, "no later stage of %v was recorded")},
+			{id: act.Ready, key: "r", does: "ready", more: "run all stages of the node's Ready", line: "ready N",
+				why: []reason{whyNoChange, whyNoReady}, offeredIf: canRunStage, hint: onOneNode, taps: taps{ofNode: 5},
+				recorded: help{does: "ready", more: "look at the end of the node's next Ready", line: "goto STEP"},
+				replay:   toNext((*Model).readyNode, endsReady, "no later Ready of %v was recorded")},
+			{id: act.Tick, key: "t", does: "tick", more: "tick the selected node", line: "tick N",
+				why: []reason{whyNoChange, whyNotUp}, offeredIf: canTick, hint: whenIdle, taps: taps{ofNode: 7},
+				recorded: help{does: "tick", more: "look at the node's next tick", line: "goto STEP"},
+				replay:   toNext(func(m *Model) view.NodeID { return m.selected }, isTick, "no later tick of %v was recorded")},
+			{id: act.TickAll, key: "T", does: "tick all", more: "tick every node once", line: "tick all",
+				why: []reason{whyNoChange}, offeredIf: canTickAll, hint: whenIdle, taps: taps{ofCluster: 2}},
+			{id: act.Settle, key: "S", does: "settle", more: "run without ticks until nothing is pending", line: "settle",
+				why: []reason{whyNoChange}, hint: whenIdle, taps: taps{ofCluster: 1, ofNode: 6}},
+			{id: act.Until, key: "U", does: "until …", more: "run until a condition holds", line: "until COND",
+				do: promptWith("until leader != 0"), why: []reason{whyNoChange}},
+		}),
+		group("messages", []binding{
+			{id: act.Deliver, key: "d", does: "deliver", more: "deliver the selected message", line: "deliver #ID",
+				why: []reason{whyNoChange, whyNoMessage}, offeredIf: canDeliver, hint: onMessages, taps: taps{ofMessage: 1}},
+			{id: act.Drop, key: "x", does: "drop", more: "drop the selected message", line: "drop #ID",
+				why: []reason{whyNoChange, whyNoMessage}, hint: onMessages, taps: taps{ofMessage: 2}},
+			{id: act.Duplicate, key: "D", does: "duplicate", more: "duplicate the selected message", line: "duplicate #ID",
+				why: []reason{whyNoChange, whyNoMessage}, hint: onMessages, taps: taps{ofMessage: 3}},
+		}),
+		group("clients, members and faults", []binding{
+			{id: act.Put, key: "p", does: "put", more: "propose a new value for a key", line: "put KEY VALUE",
+				do: openPut, why: []reason{whyNoChange}, offeredIf: canPut, hint: always, taps: taps{ofCluster: 3, ofNode: 8}},
+			{id: act.Get, key: "g", does: "get …", more: "read a node's store; it can be stale", line: "get KEY",
+				do: promptWith("get "), why: []reason{whyNoChange}, taps: taps{ofNode: 9}},
+			{id: act.Campaign, key: "e", does: "campaign", more: "make the node start an election", line: "campaign N",
+				why: []reason{whyNoChange, whyNotUp}, offeredIf: canCampaign, taps: taps{ofNode: 3}},
+			{id: act.Members, key: "m", does: "members", more: "add, promote, remove, transfer …", line: "add N …",
+				do: openNodeMenu("members", memberItems), why: []reason{whyNoChange}, offeredIf: canChangeMembers, hint: always, taps: taps{ofNode: 12}},
+			{id: act.Snapshot, key: "Z", does: "snapshot", more: "take a snapshot, and compact the log", line: "snapshot N",
+				why: []reason{whyNoChange, whyNotUp}, offeredIf: canSnapshot, hint: always, brief: true, taps: taps{ofNode: 10}},
+			{id: act.Faults, key: "f", does: "faults", more: "isolate, partition, crash, lose power …", line: "isolate N …",
+				do: openNodeMenu("faults", faultItems), why: []reason{whyNoChange}, hint: extra, taps: taps{ofNode: 11}},
+			{id: act.Crash, key: "c", does: "crash", more: "kill the node's process", line: "crash N", synonyms: "stop",
+				why: []reason{whyNoChange, whyNotRunning}, hint: always, taps: taps{ofNode: 1}},
+			{id: act.Restart, key: "R", does: "restart", more: "restart the node from its disk", line: "restart N",
+				why: []reason{whyNoChange, whyNoRestart}, hint: whenDown, taps: taps{ofNode: 2}},
+		}),
+		group("views", viewKeys()),
+		group("views", []binding{
+			{id: act.View(frame.ReportPage), key: "9", does: "report", more: "what went wrong, and why",
+				do: showReport, why: []reason{whyNoReport}, hint: onOtherViews},
+			{id: act.Repair, key: "L", does: "lab", more: "try a repair: start copies of the members from their data directories",
+				do: tryRepair, why: []reason{whyNoRepair}, hint: whenPossible},
+			{id: act.NextView, key: ">", does: "next view", do: switchView(1)},
+			{id: act.PreviousView, key: "<", does: "previous view", do: switchView(-1)},
+			{id: act.Zoom, key: "z", does: "zoom", more: "show only the pane in focus, or all panes", synonyms: "maximize full",
+				do: func(m *Model) { m.zoom = !m.zoom }, taps: taps{ofView: 7}},
+			{id: act.Source, key: "V", does: "source", more: "show raftviz's source, or the Ready loop", synonyms: "code", do: toggleSource, taps: taps{ofView: 8}},
+			{id: act.Unfold, key: "O", does: "unfold", more: "in space-time and events: unfold, or fold again", do: toggleFolds, taps: taps{ofView: 9}},
+		}),
+		group("selecting", []binding{
+			{id: act.NextPane, key: "w", does: "next pane", do: moveFocus(1)},
+			{id: act.PreviousPane, key: "W", does: "previous pane", do: moveFocus(-1)},
+			{id: act.Down, key: "down j", does: "move down in the pane in focus", do: move(1)},
+			{id: act.Up, key: "up k", does: "move up", do: move(-1)},
+			{id: act.PageDown, key: "pgdown ctrl+d", does: "move down by 10", do: move(10)},
+			{id: act.PageUp, key: "pgup ctrl+u", does: "move up by 10", do: move(-10)},
+			{id: act.Last, key: "end G", does: "go to the last item; in the nodes, to the newest step", do: jump(1)},
+			{id: act.First, key: "home", does: "go to the first item; in the nodes, to the first step", do: jump(0)},
+			{id: act.NextPlace, key: ".", does: "next place", more: "in the logs: the next commit, conflict …",
+				do: jumpInLog(1), why: []reason{whyNotInLogs}, hint: onLogs},
+			{id: act.PreviousPlace, key: ",", does: "previous place", more: "in the logs: the previous one",
+				do: jumpInLog(-1), why: []reason{whyNotInLogs}, hint: onLogs},
+			{id: act.NextNode, key: "tab l", label: "tab", does: "next node", more: "select the next node; l does the same", do: moveNode(1), hint: always},
+			{id: act.PreviousNode, key: "shift+tab h", does: "previous node", do: moveNode(-1)},
+			{id: act.Inspect, key: "enter", does: "inspect", more: "show all details of the selected item",
+				do: openSelected, hint: onSelected, taps: taps{ofNode: 13}},
+			{id: act.Copy, key: "y", does: "copy", more: "copy the item to the clipboard", do: copySelected},
+			{id: act.FollowNode, key: "0", does: "follow the node that acts", do: unpin, taps: taps{ofView: 11}},
+		}),
+		group("selecting", nodeKeys()),
+		group("events", []binding{
+			{id: act.Filter, key: "/", does: "filter", more: "filter by words, node:2 kind:crash key:x …", synonyms: "search find", do: openFilter, hint: onEvents},
+			{id: act.NextMatch, key: "n", does: "next match", more: "go to the next step that matches", line: "goto STEP",
+				do: toMatch(1), why: []reason{whyBusy, whyNoMatch(1)}, hint: onMatches},
+			{id: act.MatchBefore, key: "N", does: "previous match", more: "go to the previous step that matches", line: "goto STEP",
+				do: toMatch(-1), why: []reason{whyBusy, whyNoMatch(-1)}, hint: onMatches},
+			{id: act.Follow, key: "F", does: "follow", more: "filter by the selected item, or show all", do: toggleFollow, hint: onEvents},
+			{id: act.RaftLog, key: "v", does: "show or hide raft's log messages", do: toggleRaftLog, taps: taps{ofView: 10}},
+		}),
+		group("going back", []binding{
+			{id: act.PreviousReady, key: "(", does: "previous Ready", more: "look at the previous Ready", line: "prev",
+				do: queued(look("prev")), why: []reason{whyNoReadies, whyBusyWithOther, whyNoOlder}, button: "previous Ready"},
+			{id: act.Back, key: "left", does: "back", more: "look at the previous step", line: "back", synonyms: "rewind",
+				do: look("back"), why: []reason{whyBusy, whyNoOlder}, hint: inThePast, taps: taps{ofView: 1}, button: "back"},
+			{id: act.Forward, key: "right", does: "forward", more: "look at the next step", line: "forward",
+				do: look("forward"), why: []reason{whyBusy, whyNoNewer}, hint: inLessonPast, taps: taps{ofView: 2}},
+			{id: act.Back10, key: "[", does: "10 back", more: "ten steps back", line: "back 10",
+				do: look("back 10"), why: []reason{whyBusy, whyNoOlder}, taps: taps{ofView: 3}},
+			{id: act.Forward10, key: "]", does: "10 forward", more: "ten steps forward", line: "forward 10",
+				do: look("forward 10"), why: []reason{whyBusy, whyNoNewer}},
+			{id: act.FirstStep, key: "{", does: "first", more: "look at the first step", line: "goto 0", synonyms: "rewind start beginning",
+				do: lookAtOldest, why: []reason{whyBusy, whyNoOlder}, hint: inLabPast, taps: taps{ofView: 4}},
+			{id: act.Newest, key: "}", does: "newest", more: "look at the newest step", line: "goto STEP",
+				do: lookAtNewest, why: []reason{whyBusy, whyNoNewer}, hint: whenPossible, taps: taps{ofView: 5}},
+			{id: act.GoThere, key: "o", does: "go there", more: "look at the step of the selected item", line: "goto STEP",
+				do: lookAtSelected, why: []reason{whyBusy, whyNoSelectedStep}, hint: onSelected, overlayButton: true},
+			{id: act.BackOverAStage, key: "alt+s", does: "back over a stage", more: "look at the step before the last stage", line: "goto STEP",
+				do: backOver(stages), why: []reason{whyBusy, whyNone(stages)}},
+			{id: act.BackOverAReady, key: "alt+r", does: "back over a Ready", more: "look at the step before the last Ready", line: "goto STEP",
+				do: backOver(readies), why: []reason{whyBusy, whyNone(readies)}},
+			{id: act.BackOverAMessage, key: "alt+d", does: "back over a message", more: "look at the step before the last delivery", line: "goto STEP",
+				do: backOver(deliveries), why: []reason{whyBusy, whyNone(deliveries)}},
+			{id: act.BackOverATick, key: "alt+t", does: "back over a tick", more: "look at the step before the last tick", line: "goto STEP",
+				do: backOver(rounds), why: []reason{whyBusy, whyNone(rounds)}},
+			{id: act.Undo, key: "u", does: "undo", more: "take back the last command", line: "undo",
+				do: undo, why: []reason{whyFixed, whyBusy}, offeredIf: canUndo, hint: whenPaused, taps: taps{ofCluster: 4},
+				notInLive: "a live cluster cannot be undone, because its steps cannot be repeated"},
+			{id: act.Redo, key: "ctrl+r", does: "redo", more: "run the undone command again", line: "redo", do: redo, why: []reason{whyFixed, whyBusy},
+				notInLive: "a live cluster cannot be undone, because its steps cannot be repeated"},
+			{id: act.Conflict, key: "!", does: "conflict", more: "switch between a violation's two steps", line: "goto STEP",
+				do: lookAtConflict, why: []reason{whyBusy, whyNoViolation}, hint: whenPossible, taps: taps{ofView: 6}},
+			{id: act.Branches, key: "B", does: "branches", more: "go to another branch, rename or delete it", line: "branch NAME",
+				do: openBranches, why: []reason{whyFixed, whyBusy}, notInLive: "a live cluster has no branches, because its steps cannot be repeated"},
+			{id: act.FreshCluster, key: "C", does: "new cluster …", more: "start a cluster: seed, nodes, PreVote …", line: "cluster seed=S", synonyms: "reset",
+				do: openMenu("new cluster", freshItems), why: []reason{whyFixed, whyBusy}, notInLive: "a live session has only one cluster"},
+			{id: act.Breakpoint, key: "b", does: "breakpoints", more: "pause at elections, commits, answers …", line: "breakpoint COND",
+				do: openMenu("breakpoints", breakpointItems), why: []reason{whyBusy}},
+		}),
+		group("the program", []binding{
+			{id: act.Try, key: "a", does: "try it", more: "start a cluster of your own from here",
+				why: []reason{unsupplied("you follow no presenter")}, hint: whenPossible},
+			{id: act.Class, key: "A", does: "class", more: "look at the clusters of your students",
+				why: []reason{unsupplied("no class is connected: raftviz serve LESSON")}, hint: last},
+			{id: act.Command, key: ":", does: "command", more: "type a command", do: promptWith(""), hint: always, taps: taps{ofCluster: 7}},
+			{id: act.HomeScreen, key: "H", does: "home screen", more: "what to do first: the course, examples …",
+				do: openHome, why: []reason{whyBusy}, button: "home"},
+			{id: act.Help, key: "?", does: "help", more: "show this help", do: openHelp, hint: last},
+			{id: act.Leave, key: "esc", does: "back", more: "stop, or leave an old step, zoom, filter …", do: back, hint: whileRunning},
+			{id: act.Quit, key: "q", does: "quit", more: "leave this screen; on the first screen, quit raftviz", synonyms: "exit", do: quit, hint: last},
+			{id: act.Redraw, key: "ctrl+l", does: "draw the screen again", do: func(m *Model) { m.async(tea.ClearScreen) }},
+			{id: act.QuitAnywhere, key: "ctrl+c", does: "quit, also from a dialog"},
+			{id: act.Suspend, key: "ctrl+z", does: "suspend raftviz"},
+		}),
+		lessonKeys(),
+		overlayKeys(),
+	)
+	for i := range rows {
+		rows[i].setDefaults()
+	}
+	return rows
+}
+
+// unsupplied returns the reason of a key that does nothing until a mode or a role supplies its action.
+func unsupplied(why say.Word) reason { return func(m *Model) string { return m.Say(why) } }
+
+// group sets the heading of rows in the help.
+func group(heading say.Word, rows []binding) []binding {
+	for i := range rows {
+		rows[i].group = heading
+	}
+	return rows
+}
+
+// viewKeys returns a key for each view: 1, 2, 3 …
+func viewKeys() (rows []binding) {
+	for p := range frame.Pages {
+		rows = append(rows, binding{id: act.View(p), key: fmt.Sprint(int(p) + 1), does: p.String(), do: func(m *Model) { m.showView(p) }})
+	}
+	return rows
+}
+
+// nodeKeys returns a key for each node: alt+1, alt+2, alt+3 …
+func nodeKeys() (rows []binding) {
+	for number := 1; number <= view.MaxNodes; number++ {
+		choose := func(m *Model) { m.chooseNode(cmp.Or(m.view().Numbered(number), view.NodeID(number))) }
+		rows = append(rows, binding{id: act.Node(number), key: fmt.Sprint("alt+", number), label: "alt-1 … 9", does: "select the node with this number", do: choose})
+	}
+	return rows
+}
+
+// lessonKeys returns the keys of a lesson. While its action is impossible, a key does the same as without a lesson.
+// The mode supplies the action. why is for a mode that does not.
+func lessonKeys() []binding {
+	whyNotPresented := unsupplied("the lesson is not being presented")
+	rows := []binding{
+		{id: act.LessonNext, key: "space enter", does: "next", why: []reason{whyFixed}, hint: always, button: "step"},
+		{id: act.LessonBack, key: "backspace", does: "back", why: []reason{whyFixed}, hint: always, button: "back"},
+		{id: act.LessonPresentNext, key: "pgdown", does: "next, from a remote control", why: []reason{whyNotPresented}},
+		{id: act.LessonPresentBack, key: "pgup", does: "back, from a remote control", why: []reason{whyNotPresented}},
+		{id: act.LessonReplay, key: "i", does: "replay", why: []reason{whyFixed}, hint: always, yields: true, taps: taps{ofCluster: 5}},
+		{id: act.LessonSteps, key: "L", does: "steps", hint: always, button: "lesson"},
+		{id: act.LessonChecks, key: "E", does: "show the step's commands and checks", yields: true, taps: taps{ofCluster: 6}, gesture: "tap to"},
+		{id: act.LessonReadOn, key: "J", does: "scroll the text down", yields: true, gesture: "swipe"},
+		{id: act.LessonReadBack, key: "K", does: "scroll the text up", yields: true, gesture: "swipe"},
+		{id: act.LessonHint, key: "I", does: "task: show the next hint", why: []reason{whyFixed}, yields: true},
+		{id: act.LessonAgain, key: "C", does: "task: start again", why: []reason{whyFixed}, yields: true},
+		{id: act.LessonSolution, key: "Y", does: "task: play the solution", why: []reason{whyFixed}, yields: true},
+		{id: act.LessonSkip, key: "X", does: "task: skip it", why: []reason{whyFixed}, yields: true, button: "skip"},
+	}
+	hint := always // there is one hint for all answers
+	for i := 1; i <= walkthrough.MaxOptions; i++ {
+		rows = append(rows, binding{id: act.Answer(i), key: fmt.Sprint(i), label: "1 … 9", does: "answer", hint: hint})
+		hint = never
+	}
+	for i := range rows {
+		rows[i].place = onLesson
+	}
+	return rows
+}
+
+// overlayKeys returns the keys of the overlays. Each overlay does the actions itself.
+func overlayKeys() []binding {
+	return []binding{
+		{id: act.MenuChoose, place: inMenu, key: "enter", does: "choose", hint: always},
+		{id: act.MenuDown, place: inMenu, key: "down j tab", does: "down", hint: always},
+		{id: act.MenuUp, place: inMenu, key: "up k shift+tab", does: "up", hint: always},
+		{id: act.MenuClose, place: inMenu, key: "esc q", does: "close", hint: always, overlayButton: true},
+		{id: act.MenuNextNode, place: inMenu, key: "right", does: "next node"},
+		{id: act.MenuPreviousNode, place: inMenu, key: "left", does: "previous node"},
+
+		{id: act.DialogClose, place: inPager, key: "esc q enter ?", does: "close", hint: always, overlayButton: true},
+		{id: act.DialogDown, place: inPager, key: "down j", does: "down", hint: always},
+		{id: act.DialogUp, place: inPager, key: "up k", does: "up"},
+		{id: act.DialogCopy, place: inPager, key: "y", does: "copy", hint: always, overlayButton: true},
+		{id: act.DialogSearch, place: inPager, key: "/", does: "search", hint: always},
+		{id: act.DialogPageDown, place: inPager, key: "space pgdown ctrl+d f", does: "page down", hint: always},
+		{id: act.DialogPageUp, place: inPager, key: "pgup ctrl+u b", does: "page up"},
+		{id: act.DialogNextPlace, place: inPager, key: "n", does: "next match"},
+		{id: act.DialogPlaceBefore, place: inPager, key: "N", does: "previous match"},
+		{id: act.DialogRight, place: inPager, key: "right l", does: "right"},
+		{id: act.DialogLeft, place: inPager, key: "left h", does: "left"},
+		{id: act.DialogToTheTop, place: inPager, key: "home g", does: "go to the top"},
+		{id: act.DialogToTheEnd, place: inPager, key: "end G", does: "go to the end"},
+
+		{id: act.SearchKeep, place: inSearch, key: "enter", does: "done", hint: always},
+		{id: act.SearchCancel, place: inSearch, key: "esc", does: "cancel", hint: always, overlayButton: true},
+
+		{id: act.FormEnter, place: inForm, key: "enter", does: "next field, then put", hint: always, overlayButton: true},
+		{id: act.FormNextField, place: inForm, key: "tab down", does: "next field", hint: always},
+		{id: act.FormPreviousField, place: inForm, key: "shift+tab up", does: "previous field"},
+		{id: act.FormClose, place: inForm, key: "esc", does: "close", hint: always, overlayButton: true},
+
+		{id: act.PromptRun, place: inPrompt, key: "enter", does: "run", hint: always, overlayButton: true},
+		{id: act.PromptComplete, place: inPrompt, key: "tab", does: "complete", hint: always},
+		{id: act.PromptCompleteBack, place: inPrompt, key: "shift+tab", does: "previous completion"},
+		{id: act.PromptOlderLine, place: inPrompt, key: "up", does: "older line", hint: always},
+		{id: act.PromptNewerLine, place: inPrompt, key: "down", does: "newer line", hint: always},
+		{id: act.PromptClose, place: inPrompt, key: "esc", does: "close", hint: always, overlayButton: true},
+
+		{id: act.FilterKeep, place: inFilter, key: "enter", does: "keep the filter", hint: always, overlayButton: true},
+		{id: act.FilterComplete, place: inFilter, key: "tab", does: "complete", hint: always},
+		{id: act.FilterCompleteBack, place: inFilter, key: "shift+tab", does: "previous completion"},
+		{id: act.FilterCancel, place: inFilter, key: "esc", does: "cancel", hint: always, overlayButton: true},
+	}
+}

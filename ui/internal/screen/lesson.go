@@ -1,0 +1,388 @@
+package screen
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"raftviz/cluster"
+	"raftviz/cluster/grade"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
+)
+
+// Walk says which lesson to show.
+type Walk struct {
+	Lesson *walkthrough.Lesson
+	// Course has the next lesson, nil for none.
+	Course *walkthrough.Course
+	// Progress keeps the reader's position.
+	Progress *walkthrough.Progress
+	// Again starts at the first step, and ignores the progress.
+	Again bool
+	// AtTask starts at the first task that the reader has not solved, or else at the first task.
+	AtTask bool
+	// Presents sends the position to the speaker's notes on another terminal, nil for none.
+	Presents *walkthrough.Presentation
+	// linked is the position that a link names, nil for none.
+	linked *walk.Position
+	// untrusted is set if the text of the lesson comes from a link.
+	untrusted bool
+}
+
+// lessonMode is a lab in which a lesson runs the commands.
+type lessonMode struct {
+	reader
+	stepPlayer
+	solver
+	again bool
+	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
+	firstStep int
+	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
+	linked *walk.Position
+	// headers has the results of taskHeader by step.
+	headers map[int]*grade.Header
+}
+
+// model returns the screen for the lesson.
+func (w Walk) model(o Options) (*Model, error) {
+	o.commands, o.untrusted = []string{w.Lesson.Cluster.Command.String()}, w.untrusted
+	m, err := o.lab()
+	if err == nil {
+		w.teach(m)
+	}
+	return m, err
+}
+
+// teach makes the screen show a lesson.
+func (w Walk) teach(m *Model) *lessonMode {
+	l := &lessonMode{again: w.Again, linked: w.linked, headers: map[int]*grade.Header{}}
+	if tasks := w.Lesson.Tasks(); w.AtTask && tasks != nil {
+		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
+		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
+	}
+	l.reader = reader{
+		mode: labMode{}, walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
+		comeBack: func(m *Model) { l.walkTo(m, l.walk.Position) },
+	}
+	l.supplyKeys(&m.keymap)
+	m.mode = l
+	return l
+}
+
+func (l *lessonMode) supplyKeys(km *keymap) {
+	l.reader.supplyKeys(km, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, whyBusy)
+	l.supplyTaskKeys(km)
+	km.supply(act.LessonNext, l.next, whyNotInLesson, whyBusy, l.whyStillSolving)
+	km.row(act.LessonNext).caption = l.nextHint
+	km.supply(act.LessonBack, l.back, whyNotInLesson, whyBusy)
+	km.supply(act.LessonReplay, l.replayStep, whyNotInLesson, whyBusy, l.whyNoReplay)
+	km.supply(act.LessonSteps, l.openSteps, whyBusy)
+	km.supply(act.Play, l.playOrPause, whyBusy)
+	km.supply(act.Back, l.lookBack, whyBusy, whyNoOlder)
+	km.supply(act.Forward, l.lookForward, whyBusy, l.whyNoForward)
+	if l.walk.Presents != nil {
+		km.supply(act.LessonPresentNext, l.next, whyNotInLesson, whyBusy)
+		km.supply(act.LessonPresentBack, l.back, whyNotInLesson, whyBusy)
+	}
+}
+
+// usefulKeys puts the lesson's keys first. A presentation has no others.
+func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
+	keys, taken := l.hints(m)
+	if l.awaitsMove(m) && !l.walk.Attempt.Reached {
+		return append(moveHints(m), keys...), m.appendHints(nil, atEnd, taken)
+	}
+	if l.stepPlays(m) {
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.keyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
+	}
+	if !m.away() {
+		keys = append(keys, l.viewsHint(m)...)
+	}
+	if l.walk.Presents != nil {
+		return keys, m.appendHints(nil, atEnd, taken)
+	}
+	return m.withMainKeys(keys, taken)
+}
+
+func (l *lessonMode) traits() traits {
+	return traits{hasText: true, reopens: true, resumes: true, lingers: true, hidesBranches: true, back: "Back to the lesson", past: labMode{}.traits().past}
+}
+
+func (l *lessonMode) show(m *Model, f *frame.Frame) {
+	l.reader.show(m, f)
+	showNews(m, f, l.newsInStep(m))
+}
+
+func (l *lessonMode) wayBack(m *Model) action {
+	return when(l.walk.Away(m.here()) && !l.midStep(m), l.comeBack)
+}
+
+// start starts the cluster of a lesson, and goes to the position at which the reader has
+// left it.
+func (l *lessonMode) start(m *Model, lines []string) {
+	m.begin(lines[0], func(outcome) {
+		l.walk.Begin(m.here())
+		saved := l.walk.Resume(l.again)
+		first := *cmp.Or(l.linked, &saved)
+		l.firstStep = first.Step
+		l.walk.Withholds = l.walk.Lesson.Withholds && m.role.inClass()
+		l.reach(m, first, m.explainLessonsVersion)
+	}, session.OfLesson)
+}
+
+// walkTo goes to a position of the lesson at once.
+func (l *lessonMode) walkTo(m *Model, p walk.Position) { l.reach(m, p, func() {}) }
+
+// reach goes to a position of the lesson, and calls then if it arrives. First it runs the steps up to there that have not run
+// yet, one after another. Then it shows the step of the cluster that belongs to the position. It
+// calls itself after each command, until nothing is left to do.
+func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
+	if m.refuse(whyBusy(m)) {
+		return
+	}
+	l.noteMoves(m)
+	if m.refuse(l.whyBarred(m, p)) {
+		return
+	}
+	m.play.Pause()
+	m.deadline = time.Now().Add(8 * m.maxWait) // keys that are typed ahead must not be lost
+	w := l.walk
+	w.Running, w.Pending = true, false
+	where, reached := w.Place(p)
+	line := fmt.Sprintf("goto %d", where.At)
+	if where.Branch != m.state.Branch.Name {
+		line = "branch " + where.Branch
+	}
+	switch {
+	case where != m.here():
+		m.begin(line, func(out outcome) {
+			if out.Err != nil {
+				l.stopLesson(m, out, 0)
+				return
+			}
+			m.status = frame.Status{}
+			l.reach(m, p, then)
+		}, session.OfLesson)
+	case !reached:
+		lines := w.Advance()
+		l.inheritView(m, p)
+		l.runLines(m, lines, nil, func() { l.reach(m, p, then) })
+	default:
+		l.enterTask(m, p, func() {
+			l.arrive(m, p)
+			then()
+		})
+	}
+}
+
+// arrive shows the text of a position whose cluster the screen shows.
+func (l *lessonMode) arrive(m *Model, p walk.Position) {
+	w := l.walk
+	w.Position, w.Scroll, w.Running = p, 0, false
+	l.noteHeader(m)
+	if !m.status.Error {
+		m.status = frame.Status{} // the last command can be a check
+	}
+	l.showStepView(m)
+	if l.linked == nil {
+		l.saveProgress(m)
+	}
+	l.linked = nil
+}
+
+// runLines runs the lines that lead from the latest position to the next one, and calls then.
+// printed has the outputs of the lines before. The violation of a property is no error if
+// the lesson expects it.
+func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, then func()) {
+	w := l.walk
+	if len(lines) == 0 {
+		if err := w.Reached(m.here(), m.view(), printed); err != nil {
+			m.showError(m.Say(err))
+		}
+		then()
+		return
+	}
+	m.begin(lines[0].Command.String(), func(out outcome) {
+		var violated *cluster.Violated
+		if out.Err != nil && !(errors.As(out.Err, &violated) && w.Lesson.Violates(violated.Property)) {
+			out.Err = &script.Error{Name: w.Lesson.File, Line: lines[0].Number, Err: out.Err}
+			l.stopLesson(m, out, len(lines)-1)
+			return
+		}
+		// The remark of a fault is out of date when the step has run.
+		if out.Output != nil && !lines[0].Command.StartsCluster() && !lines[0].Command.IsFault() {
+			printed = append(printed, m.Say(out.Output))
+		}
+		l.runLines(m, lines[1:], printed, then)
+	}, session.OfLesson)
+}
+
+// stopLesson shows why the lesson has not reached a position. left is the number of lines that
+// did not run.
+func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
+	l.walk.Running = false
+	if l.walk.Task() != l.attempted { // the attempt must not count for the task at which the lesson has stopped
+		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
+	}
+	switch {
+	case !errors.Is(out.Err, engine.ErrStopped):
+		m.fail(out, left)
+	case m.away():
+		m.showNote(m.F("stopped; %s returns to the lesson", m.keyOf(act.LessonSteps)))
+	default:
+		m.showNote(m.T("stopped; nothing has changed"))
+	}
+}
+
+// inheritView shows the view of a step that runs on the way to a position. So a step without a view of its own looks the
+// same after a jump as after reading up to it.
+func (l *lessonMode) inheritView(m *Model, to walk.Position) {
+	if l.walk.Step < to.Step {
+		showLook(m, l.walk.Current().Looks)
+	}
+}
+
+func showLook(m *Model, looks walkthrough.Look) {
+	if p, ok := frame.ParsePage(looks.View); ok {
+		m.page, m.zoom, m.focus[p] = p, looks.Zoom, p.Main()
+	}
+}
+
+// showStepView shows the view and selects the node that the text of the step or its open question asks
+// for.
+func (l *lessonMode) showStepView(m *Model) {
+	s := l.walk.Current()
+	if s == nil {
+		return
+	}
+	looks := s.Looks
+	if q := l.walk.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
+		looks = q.Looks
+	}
+	showLook(m, looks)
+	if m.pinned = looks.Node != 0; m.pinned {
+		m.selected = view.NodeID(looks.Node)
+	}
+}
+
+// saveProgress saves the reader's position. If this fails several times, it shows only the first
+// error.
+func (l *lessonMode) saveProgress(m *Model) {
+	if err := l.walk.Save(); err != nil && !l.unsaved {
+		l.unsaved = true
+		m.showFailure(err)
+	}
+}
+
+// whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
+func whyNotInLesson(m *Model) string {
+	if m.away() {
+		return m.F("you have left the lesson; %s returns to it", m.keyOf(act.LessonSteps))
+	}
+	return ""
+}
+
+// urgeAnswer asks for an answer if the reader has not answered the question, once for each question. It reports whether
+// it has asked.
+func (l *lessonMode) urgeAnswer(m *Model) bool {
+	if !l.walk.Urge() {
+		return false
+	}
+	if m.appearance.touch {
+		m.showNote(m.F("tap an answer; %s again runs the step without one", m.keyOf(act.LessonNext)))
+		return true
+	}
+	last := act.Answer(len(l.walk.Question().Options))
+	m.showNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
+		m.keyOf(act.Answer(1)), m.keyOf(last), m.keyOf(act.LessonNext)))
+	return true
+}
+
+// next goes to the next position, or at the end to the next lesson. While a step plays, it goes to the end of
+// that step.
+func (l *lessonMode) next(m *Model) {
+	w := l.walk
+	switch {
+	case l.urgeAnswer(m):
+	case w.OpenTask() != nil && w.Attempt.Reached:
+		l.leaveTask(m)
+	case w.OpenTask() != nil && w.Withholds: // a slip of the remote control must not reveal it
+		m.showNote(m.F("%s shows the withheld solution, and %s goes on without it", m.keyOf(act.LessonSolution), m.keyOf(act.LessonSkip)))
+	case w.OpenTask() != nil:
+		l.playSolution(m)
+	case l.midStep(m):
+		l.showInStep(m, w.Passage().To)
+	case l.beforeStep(m):
+		m.status = frame.Status{}
+		l.runStep(m, true)
+	case w.Current() != nil:
+		m.status = frame.Status{}
+		l.walkTo(m, w.After(w.Position))
+	case w.Next() == nil:
+		m.showNote(m.F("this was the last lesson; %s quits", m.keyOf(act.Quit)))
+	default:
+		m.openLesson(w.Course, w.Next(), w.Progress)
+	}
+}
+
+func (l *lessonMode) back(m *Model) {
+	p, ok := l.walk.Before()
+	if !ok {
+		m.showNote(m.T("this is the first step"))
+		return
+	}
+	m.status = frame.Status{}
+	l.walkTo(m, p)
+}
+
+// openSteps opens the menu of the steps. If the reader has left the lesson, it returns to the
+// lesson instead.
+func (l *lessonMode) openSteps(m *Model) {
+	w := l.walk
+	if m.away() {
+		l.comeBack(m)
+		return
+	}
+	m.overlay = &menu{title: w.Lesson.Title, items: l.stepItems, at: min(w.Step, len(w.Lesson.Steps)-1), openedBy: act.LessonSteps}
+}
+
+func (l *lessonMode) stepItems(m *Model) []item {
+	w := l.walk
+	items := make([]item, len(w.Lesson.Steps))
+	for i, s := range w.Lesson.Steps {
+		sign := "  "
+		if w.Passed(i) {
+			sign = "✓ "
+		}
+		items[i] = item{
+			does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title),
+			act:  func(m *Model) { l.walkTo(m, w.Beginning(i)) },
+		}
+	}
+	return items
+}
+
+// nextHint returns what next does now, "" if it goes to the next step.
+func (l *lessonMode) nextHint(m *Model) string {
+	switch {
+	case l.walk.Current() == nil:
+		return m.Within("key", "next lesson")
+	case !l.walk.Ran && l.walk.Task() == nil:
+		return m.Within("key", "run")
+	case l.midStep(m):
+		return m.Within("key", "skip")
+	}
+	return ""
+}
+
+// here returns the shown place in the history of the cluster.
+func (s *shown) here() walk.Location { return walk.Location{Branch: s.state.Branch.Name, At: s.at} }

@@ -1,0 +1,105 @@
+package screen
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/link"
+)
+
+// This file opens links.
+
+// openLink opens the screen that the fragment of a link describes.
+func openLink(m *Model, fragment string) {
+	l, err := link.Parse(fragment)
+	switch {
+	case err != nil:
+	case l.Lesson != "":
+		err = openLinkedLesson(m, l)
+	case l.Markdown != "":
+		err = openLinkedMarkdown(m, l)
+	case l.Session != "":
+		m.prepare("", func(ctx context.Context) (Options, error) {
+			o, err := replayLink(l, func(done, total int) error {
+				m.engine.SetReplay(&engine.Replay{Done: done, Total: total})
+				yield()
+				return ctx.Err()
+			})
+			return o, badLink(m, err)
+		})
+	case exampleNamed(l.Example) == nil:
+		err = say.Errorf("there is no example %.30q", l.Example)
+	default:
+		m.show(Options{example: exampleNamed(l.Example), paused: m.appearance.NoMotion})
+	}
+	if err != nil {
+		m.showError(m.Say(badLink(m, err)))
+	}
+}
+
+// badLink returns the error of a link as one short line, nil for nil.
+func badLink(m *Model, err error) error {
+	if err == nil {
+		return nil
+	}
+	first, _, _ := strings.Cut(m.Say(err), "\n")
+	return say.Errorf("bad link: %.200s", say.Printable(first))
+}
+
+// linkLimits returns the limits for the commands of a link.
+func linkLimits() session.Limits {
+	limits := guestLimits
+	limits.Kept = 2 * limits.Steps // a link can show any of its steps
+	limits.Branches = 50           // each step of a lesson can start a cluster
+	return limits
+}
+
+// replayLink runs the session of a link, and returns the options for its screen.
+func replayLink(l link.Link, progress func(done, total int) error) (Options, error) {
+	page, ok := frame.ParsePage(l.View)
+	if !ok && l.View != "" || page == frame.ReportPage {
+		return Options{}, say.Errorf("there is no view %.30q", l.View)
+	}
+	s, compared, err := session.Shared(l.Session, linkLimits(), progress)
+	if err != nil {
+		return Options{}, err
+	}
+	if l.Step != link.NoStep {
+		_, err = s.Do(fmt.Sprintf("goto %d", l.Step))
+	}
+	node := view.NodeID(l.Node)
+	if err == nil && node != 0 && s.View().Node(node) == nil {
+		err = say.Errorf("there is no %v", node)
+	}
+	if err != nil {
+		return Options{}, cmp.Or(err, s.Close())
+	}
+	return Options{Session: s, linked: &linkedMode{link: l, page: page, node: node, compared: compared}}, nil
+}
+
+// linkedMode is a lab that began as the session of a link.
+type linkedMode struct {
+	labMode
+	link     link.Link
+	page     frame.Page
+	node     view.NodeID
+	compared *say.Text
+}
+
+func (l *linkedMode) start(m *Model, lines []string) {
+	m.begin(lines[0], func(outcome) {
+		m.follow(0)
+		m.page, m.selected, m.pinned = l.page, cmp.Or(l.node, m.selected), l.node != 0
+		m.showNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
+		m.warnOfGivenTerms()
+	})
+}
+
+func (l *linkedMode) place(m *Model) (string, link.Link) { return m.T("a session from a link"), l.link }

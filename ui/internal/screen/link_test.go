@@ -1,0 +1,337 @@
+package screen
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/x/exp/golden"
+
+	"raftviz/cluster/command"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/link"
+)
+
+const testPage = "https://example.org/raftviz/"
+
+// enter runs lines at the prompt.
+func (p *openProgram) enter(lines ...string) {
+	for _, line := range lines {
+		p.send(func() {
+			p.m.overlay, p.m.clipboard, p.m.terminal = nil, nil, &strings.Builder{}
+			p.m.openPrompt(line)
+		})
+		p.press("enter")
+	}
+}
+
+// shared returns the link that "share" shows.
+func (p *openProgram) shared() string {
+	p.t.Helper()
+	p.m.appearance.PageURL = testPage
+	p.enter("share")
+	dialog, ok := p.m.overlay.(*pager)
+	if !ok {
+		p.t.Fatalf("no link: %s", p.m.status.Note)
+	}
+	return dialog.Text
+}
+
+func sessionLink(script string) string { return link.Link{Session: script, Step: link.NoStep}.String() }
+
+func lessonLink(text string) string { return link.Link{Markdown: text, Step: link.NoStep}.String() }
+
+// ownLesson returns a teacher's lesson whose second step has a command.
+func ownLesson(command string) string {
+	return "+++\ntitle = \"Our lesson\"\nlang = \"en\"\nminutes = 1\n+++\n## Hello\n\nA text \x1b[2J.\n\n## Then\n\n```raft\n" + command + "\n```\n"
+}
+
+// paste pastes a text.
+func (p *openProgram) paste(text string) {
+	p.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true})
+}
+
+func writeFiles(t *testing.T, files map[string]string) {
+	t.Helper()
+	for name, text := range files {
+		if err := cmp.Or(os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(text), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, map[string]string{"ours.md": ownLesson("step 7")})
+	teacher := openAtHome(t, 120, 40)
+	teacher.enter("walk ours.md")
+	address := teacher.shared()
+	teacher.shows("whole text of the lesson")
+
+	p := openAtHome(t, 120, 40)
+	p.paste(address + ").")
+	p.shows("1 of 2: Hello")
+	if strings.Contains(p.m.View(), "\x1b[2J") {
+		t.Error("the lesson controls the terminal")
+	}
+	p.press(" ")
+	p.shows("2 of 2: Then")
+	p.press("q")
+	p.enter("open " + testPage + "#" + lessonLink(ownLesson("step 7")))
+	p.shows("2 of 2: Then") // the progress belongs to the text
+	p.enter("save mine.raft")
+	if _, err := os.Stat("mine.raft"); err != nil {
+		t.Errorf("the reader cannot save: %s", p.m.status.Note)
+	}
+}
+
+func TestALessonInALinkHasTheLimitsOfASession(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("open " + testPage + "#" + lessonLink(ownLesson("run 100000")) + "&step=2&ran=1")
+	if note := p.m.status.Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
+		t.Errorf("at step %d: %s", p.m.at, note)
+	}
+}
+
+func TestShareRefusesALessonThatIsTooLarge(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, map[string]string{"ours.md": ownLesson("step") + strings.Repeat("\nA text.\n", link.MaxText/9)})
+	p := openAtHome(t, 120, 40)
+	p.m.appearance.PageURL = testPage
+	p.enter("walk ours.md", "share")
+	p.shows("at most 65536 are allowed")
+}
+
+func TestShareInAnExampleGivesTheExample(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("examples put")
+	if got := p.shared(); got != testPage+"#v=1&example=put" {
+		t.Errorf("the link is %s", got)
+	}
+	p.enter("put y 2")
+	if got := p.shared(); !strings.Contains(got, "&session=") {
+		t.Errorf("after a command, the link is %s", got)
+	}
+}
+
+func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
+	const address = testPage + "#v=1&example=put"
+	p := openAtHome(t, 120, 40)
+	p.press(":put x ")
+	p.paste(address)
+	if p.m.example() != nil || !strings.HasSuffix(p.m.commandPrompt().Input.Value(), address) {
+		t.Error("the prompt lacks the pasted text")
+	}
+	p.press("esc")
+	p.paste("<" + address + ">\n")
+	if p.m.example() != exampleNamed("put") {
+		t.Errorf("the example is not open: %s", p.m.status.Note)
+	}
+}
+
+func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.m.appearance.NoMotion = true
+	p.enter("open " + testPage + "#v=1&example=put")
+	if p.m.example() == nil || p.m.play.On() {
+		t.Errorf("the example plays, or is not open: %s", p.m.status.Note)
+	}
+	p.shows("Press ) for the next Ready")
+}
+
+func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeFiles(t, map[string]string{
+		"election/1-a.md": ownLesson("step"), "election/2-b.md": ownLesson("step 2"), "s.raft.txt": "step 7", "logs/README.md": "# Logs",
+	})
+	p := openAtHome(t, 120, 40)
+	p.enter("open logs")
+	if walkOf(p.m) != nil || strings.Contains(p.m.status.Note, "front matter") {
+		t.Errorf("a folder with other Markdown counts as lessons: %s", p.m.status.Note)
+	}
+	p.enter("open election")
+	if w := walkOf(p.m); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
+		t.Errorf("the lessons are not open: %s", p.m.status.Note)
+	}
+	p.enter("open s.raft.txt")
+	p.shows("step 7 of 7")
+}
+
+func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("until leader != 0", "put x 值", "step 5000", "goto 40") // a guest keeps fewer steps
+	p.m.page, p.m.selected = frame.LogsPage, 2
+	want, _ := p.m.engine.Saved()
+	other := openAtHome(t, 120, 40)
+	other.enter("open " + p.shared())
+	other.shows("opened from a link; the replay ended in the same state")
+	if m := other.m; m.at != 40 || m.page != frame.LogsPage || m.selected != 2 {
+		t.Errorf("step %d, view %v, node %v", m.at, m.page, m.selected)
+	}
+	file := filepath.Join(t.TempDir(), "s.raft")
+	other.enter("save " + command.Quote(file))
+	if got, err := os.ReadFile(file); err != nil || string(got) != want {
+		t.Errorf("saved %q, %v; want %q", got, err, want)
+	}
+}
+
+func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
+	const address = testPage + "#v=1&lesson=election&step=3&ran=1"
+	p := openAtHome(t, 120, 40)
+	p.enter("open " + address)
+	if got := p.shared(); got != address || walkOf(p.m).Step != 2 {
+		t.Errorf("%s at %+v", got, walkOf(p.m).Position)
+	}
+	if _, err := os.Stat(ProgressFile()); err == nil {
+		t.Error("the link has saved progress")
+	}
+	p.press("esc", "enter")
+	if _, err := os.Stat(ProgressFile()); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestShareSaysWhenALinkLacksTheLesson(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("walk election", "crash 1")
+	p.shared()
+	p.shows("This link has the cluster, but not the text of the lesson.")
+}
+
+func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "UP.RAFT")
+	if err := os.WriteFile(file, []byte("step 7\r\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p := openAtHome(t, 120, 40)
+	p.enter("open " + command.Quote(file))
+	p.shows("step 7 of 7")
+}
+
+func TestOpenDoesNotTakeTwoScriptsForLogs(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("open a.raft b.RAFT")
+	p.shows("open: 2 scripts or lessons are given; open one at a time")
+}
+
+func TestABadLinkGetsOneLine(t *testing.T) {
+	t.Chdir(t.TempDir())
+	p := openAtHome(t, 120, 40)
+	for _, c := range [][2]string{
+		{"top", "must have v=1, v=2 or v=3"},
+		{"v=4&lesson=election", `format "4"`},
+		{"v=2&name=AAAA&markdown=AAAA", "needs v=3"},
+		{"v=1&markdown=AAAA", "needs v=2"},
+		{lessonLink("## no front matter"), "lesson:1"},
+		{lessonLink(ownLesson("save x.raft")), "not allowed in a lesson"},
+		{lessonLink(ownLesson("first 1 loop all x.go")), "not allowed in a lesson"},
+		{lessonLink(ownLesson("put x " + strings.Repeat("a", 1000))), "1000 are allowed"},
+		{lessonLink(ownLesson("step")) + "&step=3", "steps 1 to 2"},
+		{"v=1&lesson=election&example=put", "one of lesson"},
+		{"v=1&lesson=../x.md", "no lesson"},
+		{"v=1&lesson=election&step=99", "steps 1 to"},
+		{"v=1&lesson=election&step=-1", "not allowed"},
+		{"v=1&example=%1b[2J", `no example "\x1b[2J"`},
+		{"v=1&example=put&node=1", "not allowed"},
+		{"v=1&session=AAAA", "damaged"},
+		{sessionLink("step") + "&view=report", "no view"},
+		{sessionLink("step") + "&step=9", "9"},
+		{sessionLink("step") + "&node=7", "no n7"},
+		{sessionLink("# nothing"), "no command"},
+		{sessionLink("\x1b[2J\nfoo"), "session:1"},
+		{sessionLink("expect leader != 0"), "session:1"},
+		{sessionLink("save x.raft"), "session:1"},
+		{sessionLink("load x.raft"), "session:1"},
+		{sessionLink("breakpoint leader != 0"), "session:1"},
+		{sessionLink("fork"), "session:1"},
+		{sessionLink("explore"), "session:1"},
+		{sessionLink("step\ncluster"), "session:2"},
+		{sessionLink("loop all x.go"), "cannot use files"},
+		{sessionLink("first 1 loop all x.go"), "cannot use files"},
+		{sessionLink("put x " + strings.Repeat("a", 1000)), "1000 are allowed"},
+		{sessionLink("run 100000"), "at most 50000 steps"},
+	} {
+		p.m.status = frame.Status{}
+		p.enter("open " + testPage + "#" + c[0])
+		note := p.m.status.Note
+		if len(p.screens.open) != 1 || !strings.HasPrefix(note, "bad link: ") || !strings.Contains(note, c[1]) || strings.ContainsAny(note, "\n\x1b") {
+			t.Errorf("%s: %d screens, %q; want %q", c[0], len(p.screens.open), note, c[1])
+		}
+	}
+	if files, _ := os.ReadDir("."); len(files) > 0 {
+		t.Errorf("the links have written %v", files)
+	}
+}
+
+// Replays run with the rights of the user. So a link must not have a file even in a command that it stops early.
+func TestALinkLeavesNoCommandWithAFile(t *testing.T) {
+	for _, spec := range command.Specs() {
+		for _, line := range spec.Examples {
+			if !spec.OfSession() && !spec.NamesFiles() && !spec.ReadsFiles && !strings.Contains(line, ".go") || spec.Name == "cluster" {
+				continue
+			}
+			for _, prefix := range []string{"", "first 0 ", "first 1 ", "first 1 first 1 "} {
+				if guestLimits.CheckScript(prefix+line) == nil {
+					t.Errorf("a link can have %q", prefix+line)
+				}
+			}
+		}
+	}
+}
+
+func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("open "+testPage+"#"+sessionLink("first 20 run 100000"), "undo", "redo", "fork again")
+	if b := p.m.state.Branch; b.Name != "again" || b.Newest != 20 {
+		t.Errorf("%+v", b)
+	}
+}
+
+// The page searches with smaller WAL segments. Its tests read the same golden file.
+func TestTheSearchOfTheLessonLoop(t *testing.T) {
+	s := open(t, 120, 40, "cluster nodes=2 seed=1", "settle", "loop all append-storage send save-wal publish advance")
+	s.do("explore")
+	saved, _ := s.m.engine.Saved()
+	commands, _, _ := strings.Cut(saved, "# end")
+	golden.RequireEqual(t, commands)
+}
+
+func TestALinkWithOnlyChecksCanBeStopped(t *testing.T) {
+	_, err := replayLink(link.Link{Session: "expect leader == 0"}, func(int, int) error { return context.Canceled })
+	if !errors.Is(err, context.Canceled) {
+		t.Error(err)
+	}
+}
+
+func TestShareMakesNoLinkThatCannotBeOpened(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("step 50000", "share")
+	p.shows(`page = "https://…"`)
+	p.enter("open " + p.shared())
+	p.shows("opened from a link")
+	p.enter("step", "share")
+	p.shows("share: a link can have at most 50000 steps")
+}
+
+func TestScreenshotAtThePromptReplacesNoFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	p := openAtHome(t, 120, 40)
+	p.enter("until leader != 0", "screenshot a.svg", "goto 0", "screenshot a.svg")
+	p.shows("exists already")
+	if svg, err := os.ReadFile("a.svg"); !strings.Contains(string(svg), "★") {
+		t.Errorf("the picture has no leader: %v", err)
+	}
+}
+
+// example returns the example that the screen plays, nil for none.
+func (m *Model) example() *example {
+	if n, ok := m.mode.(*narrator); ok {
+		return n.example
+	}
+	return nil
+}

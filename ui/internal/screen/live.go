@@ -1,0 +1,156 @@
+package screen
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/story"
+)
+
+// Live is a live cluster, which makes steps by the wall clock.
+type Live struct {
+	// Session runs the commands. About describes the cluster: "3 nodes on 127.0.0.1".
+	Session *session.Session
+	About   string
+	// Address returns the address of a member, "" if it is unknown. It is nil if the members have
+	// no addresses.
+	Address func(view.NodeID) string
+	// Hint and Warning are one line each, or "". The first status row shows the warning. Without
+	// a warning, it shows the hint.
+	Hint, Warning string
+	// Warnings has later warnings for the status row. It can be nil.
+	Warnings <-chan *say.Text
+}
+
+// liveMode shows a live cluster.
+type liveMode struct {
+	labMode
+	*Live
+	// halt is the last reason that the user has seen why the cluster paused itself.
+	halt  error
+	hints shownHints
+}
+
+func (*liveMode) traits() traits {
+	return traits{realTime: true, back: "Back to your cluster", newest: "this is the newest step",
+		past: "You can look at older steps, but commands work only at the newest one."}
+}
+
+func (l *liveMode) start(m *Model, lines []string) {
+	m.begin(lines[0], func(outcome) {
+		m.selectForPlaying(m.view())
+		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint), Error: l.Warning != ""}
+	})
+	l.poll(m)
+}
+
+func (l *liveMode) show(m *Model, f *frame.Frame) {
+	f.Live, f.Title, f.About, f.Address = true, m.T("live"), l.About, l.Address
+	if !m.play.On() {
+		f.Speed = ""
+	}
+}
+
+func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
+	switch back := out.moved && m.past(); {
+	case out.Line == toNewest:
+		*s = frame.Status{Note: m.T("the screen follows the newest step")}
+	case back && out.State.Paused:
+		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.keyOf(act.Play))
+	case back:
+		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.keyOf(act.Play))
+	case s.Note != "":
+	case out.State.Paused:
+		s.Note = m.pausedNote()
+		l.tell(m, m.at)
+	default:
+		s.Note = m.T("the cluster is running")
+	}
+}
+
+// tell says what happens at the shown step while the cluster is paused.
+func (l *liveMode) tell(m *Model, _ int) {
+	text := ""
+	if m.narrates() || m.wentByReady() && m.past() {
+		text = m.readyCaption()
+	}
+	if m.narrates() && text == "" {
+		text = m.Say(story.Live(m.trace.step, &m.summary, m.at))
+	}
+	switch {
+	case text == "":
+		m.dropExplanation()
+	case m.past():
+		m.explain(text)
+	default:
+		keys := m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.keyOf(act.NextReady), m.keyOf(act.Step), m.keyOf(act.Play))
+		m.explain(sentences(text, l.hints.once(m.at, keys)))
+	}
+}
+
+// poll reads the state of the live cluster when the next frame is due.
+func (l *liveMode) poll(m *Model) {
+	m.async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
+		command := m.engine.Last()
+		now := m.engine.Snapshot()
+		return timer(func() {
+			l.poll(m)
+			if m.engine.Last() == command { // else a command has ended meanwhile, and the state is stale
+				l.polled(m, now)
+			}
+		})
+	}))
+}
+
+// polled shows the newest step of a live cluster. If the user looks at an older step, the screen
+// stays at that step.
+func (l *liveMode) polled(m *Model, now engine.Outcome) {
+	if now.Lab == nil || m.running != nil {
+		return
+	}
+	before := m.at
+	m.grow(now.Lab, now.Steps)
+	m.state = now.State
+	at := m.state.At(m.trace.oldest, m.trace.newest())
+	if at != before && l.staysAtStep(m) {
+		m.run(fmt.Sprintf("goto %d", before))
+		return
+	}
+	if at != before {
+		m.at = at
+		m.adapt(m.view())
+		m.deselectSpaceTime()
+	}
+	if m.status.Explains && (at != before || !m.state.Paused) { // a client can send a request, or resume the cluster
+		l.tell(m, m.at)
+	}
+	if len(l.Warnings) > 0 {
+		m.showError(m.Say(<-l.Warnings))
+	}
+	if halt := m.state.Halt; halt != nil && halt != l.halt {
+		atBreakpoint := errors.As(halt, new(*session.Break))
+		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: !atBreakpoint, Paused: atBreakpoint}
+		if atBreakpoint {
+			m.status.Note = m.F("%s; stages that were running can add later steps", m.status.Note)
+		}
+	}
+	l.halt = m.state.Halt
+}
+
+// staysAtStep reports whether the screen must stay at its step while a live cluster makes steps.
+// This is so if an item in the space-time view is selected, because the item would scroll away at
+// once.
+func (*liveMode) staysAtStep(m *Model) bool {
+	return m.clusterRuns() && m.page == frame.SpaceTimePage && m.cursors[frame.SpaceTimePane] != (frame.Item{}) && m.at >= m.trace.oldest
+}

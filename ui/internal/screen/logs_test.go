@@ -1,0 +1,57 @@
+package screen
+
+import (
+	"testing"
+
+	"raftviz/ui/frame"
+)
+
+// TestKeysSelectEntriesOfTheLogs selects entries by index and by node. The keys "," and "." go to
+// places of interest, such as the commit index.
+func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle", "put x 1", "settle", "isolate 1", "put x lost via 1", "settle",
+		"campaign 2", "settle")
+	checkSelected := func(node, index int) {
+		t.Helper()
+		if got := s.m.cursor(frame.LogsPane); got.Kind != frame.Entry || int(got.Node) != node || int(got.Number) != index {
+			t.Fatalf("%+v is selected, want entry %d of n%d", got, index, node)
+		}
+	}
+	s.press("3", "alt+1", ",")
+	checkSelected(1, 6)
+	s.status("", "first conflict")
+	s.press(",")
+	checkSelected(1, 5)
+	s.status("", "n1 2/5: commit index, applied")
+	s.press(".", ".")
+	checkSelected(1, 6)
+	if !s.m.status.Error {
+		t.Error("at the last place, the key . shows no error")
+	}
+	s.press("k", "k")
+	checkSelected(1, 4)
+	s.press("l")
+	checkSelected(2, 4)
+	s.press("j")
+	checkSelected(2, 5)
+	s.press("home")
+	checkSelected(2, 1)
+	s.press("end")
+	checkSelected(2, 6)
+	s.shows("n2 3/6 empty")
+	s.press("1", ".")
+	s.status("", ". next place: this key works only in the logs; 3 shows them")
+}
+
+// TestKeysSelectMembersAndConfigurations uses the two panes of the progress view.
+func TestKeysSelectMembersAndConfigurations(t *testing.T) {
+	s := open(t, 120, 40, "cluster seed=1", "settle", "campaign 1", "settle")
+	s.press("5", "j", "j")
+	if got, want := s.m.cursor(frame.ProgressPane), (frame.Item{Kind: frame.Member, Node: 1, Number: 2}); got != want {
+		t.Errorf("%+v is selected, want %+v", got, want)
+	}
+	s.press("w", "end")
+	if got, want := s.m.cursor(frame.ConfigPane), (frame.Item{Kind: frame.Configuration, Node: 1}); got != want {
+		t.Errorf("%+v is selected, want %+v", got, want)
+	}
+}

@@ -1,0 +1,195 @@
+// Package screen is the screen of raftviz. It is a Bubble Tea program that draws the views of a
+// session, and turns keys and the mouse into command lines that the session runs.
+//
+// The screen reads a cluster only through package view, and changes it only by command lines. So
+// everything that a key does can also be typed, written in a script, and saved.
+//
+// Model connects the components that hold the state: the runner has the commands, the viewer the steps and the
+// selection. The mode has what differs between kinds of screens, and the role what differs between users.
+// The engine, the dialogs, the prompt and the player are packages below internal. Model.frame puts together
+// everything that is visible, and package scene draws it.
+package screen
+
+import (
+	"io"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/prompt"
+	"raftviz/ui/lang"
+	"raftviz/ui/scene"
+)
+
+// Model is the state of the screen. Update changes it, and View only reads it.
+type Model struct {
+	// Language translates the texts of the screen: m.T and m.F.
+	lang.Language
+	user
+	keymap
+	runner
+	viewer
+	statusRow
+	stacked
+
+	history prompt.History
+	transit transit
+	// explored is the last run that the command "explore" has found, nil for none.
+	explored *exploredRun
+	// lastPut is the last put of the form, zero before the first.
+	lastPut dialog.Put
+	// overlay is the open prompt, dialog or menu, nil for none.
+	overlay overlay
+	// dragging is set while the mouse drags on the timeline.
+	dragging bool
+}
+
+// overlay is a prompt, a dialog or a menu. While it is open, keys and the mouse go to it.
+type overlay interface {
+	key(m *Model, k tea.KeyMsg)
+	// click chooses option i.
+	click(m *Model, i int)
+	// wheel moves down by so many rows, or up if by is negative.
+	wheel(m *Model, by int)
+	show(m *Model, f *frame.Frame)
+}
+
+// newModel returns a screen for a session. It runs the lines once the size of the terminal is
+// known.
+func newModel(d engine.Driver, palette *grid.Palette, lines ...string) *Model {
+	m := &Model{user: user{role: localUser{}, palette: palette, terminal: io.Discard}, runner: runner{engine: engine.New(d, yield), script: lines, maxWait: maxWait}}
+	in := &m.Language
+	m.keymap, m.statusRow, m.viewer = newKeymap(in), statusRow{language: in}, viewer{language: in, texts: frame.Texts{}}
+	m.mode, m.selected, m.play.Speed = labMode{}, 1, player.Normal
+	return m
+}
+
+// Init is the first update, without a message.
+func (m *Model) Init() tea.Cmd {
+	_, cmd := m.Update(nil)
+	return cmd
+}
+
+// Update handles a message. Then it looks up what the view needs, and searches more steps for the
+// filter.
+func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
+	model = m // also after a panic
+	defer m.crash.Guard()
+	m.deadline = time.Now().Add(m.maxWait)
+	before, typing := m.at, m.commandPrompt()
+	m.route(msg)
+	animate(m, before)
+	m.start()
+	m.runWaiting()
+	m.keepPrompt(typing, msg)
+	if m.overlay == nil && m.home != nil {
+		m.overlay = m.home
+	}
+	if !m.choosesNode() {
+		m.selectShownNode()
+	}
+	m.mode.update(m, msg)
+	m.searchMore()
+	return m, m.commands()
+}
+
+// timer is what a timer does in the model. It is a message, like the func() with which other commands
+// continue in the model. Tests can tell them apart.
+type timer func()
+
+// route gives a message to the part of the model that handles it.
+func (m *Model) route(msg tea.Msg) {
+	switch msg := msg.(type) {
+	case tea.WindowSizeMsg:
+		m.width, m.height = clampSize(msg.Width, msg.Height)
+	case tea.KeyMsg:
+		m.awaited, m.held = nil, heldResult{}
+		if m.role.accept(m, msg) {
+			m.typed(msg)
+		}
+	case tea.MouseMsg:
+		m.awaited = nil
+		if msg.Action == tea.MouseActionPress {
+			m.transit.skip()
+			m.held = heldResult{}
+		}
+		m.mouse(msg)
+	case buttonPress:
+		pressButton(m, string(msg))
+	case tea.ResumeMsg:
+		if !m.appearance.NoMouse {
+			m.async(tea.EnableMouseCellMotion)
+		}
+	case func():
+		msg()
+	case timer:
+		msg()
+	}
+}
+
+// The largest screen that is drawn. No real terminal is larger, and a wrong size must not use up
+// the memory.
+const (
+	maxWidth  = 1000
+	maxHeight = 500
+)
+
+func clampSize(w, h int) (int, int) {
+	return min(max(w, 0), maxWidth), min(max(h, 0), maxHeight)
+}
+
+// View returns the screen for the terminal, "" before the first step.
+func (m *Model) View() string {
+	defer m.crash.Guard()
+	if m.width == 0 || m.trace.len == 0 {
+		return ""
+	}
+	return m.draw().Render(m.palette)
+}
+
+func (m *Model) draw() *grid.Grid { return m.drawFrame(m.frame()) }
+
+func (m *Model) drawFrame(f *frame.Frame) *grid.Grid {
+	g := scene.Draw(f, m.width, m.height)
+	if m.appearance.ASCII {
+		g.ASCII()
+	}
+	return g
+}
+
+// drawn returns the frame after drawing, which adds the hit areas and scrolls the lists.
+func (m *Model) drawn() *frame.Frame {
+	f := m.frame()
+	scene.Draw(f, m.width, m.height)
+	return f
+}
+
+func (m *Model) layout() frame.Layout { return scene.Layout(m.frame(), m.width, m.height) }
+
+// frame returns everything that is visible.
+func (m *Model) frame() *frame.Frame {
+	f := m.transit.content(&m.viewer)
+	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
+	f.Status.Line = briefLine(f.Status.Line)
+	if f.Touch = m.appearance.touch; f.Touch {
+		f.Remapped = m.buttons // the page has no configuration
+	}
+	if !m.past() && m.running == nil && !f.InTransit {
+		f.Upcoming = m.Say(m.state.Upcoming)
+	}
+	m.role.show(m, f)
+	if m.home != nil {
+		f.Home = m.home.shown(m)
+	}
+	if m.overlay != nil {
+		m.overlay.show(m, f)
+	} else {
+		f.Keys, f.Last = m.hints()
+	}
+	return f
+}

@@ -1,0 +1,115 @@
+package screen
+
+import (
+	"bytes"
+	"encoding/xml"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+)
+
+// beforeSend returns a screen whose next step sends an entry.
+func beforeSend(t *testing.T) *screen {
+	s := open(t, 80, 24, "cluster seed=1", "until leader == 3", "settle", "put x 1", "stage 3 2")
+	s.m.play.Motion.Next() // the timer of the script's last step
+	return s
+}
+
+func TestMotionOnlyDrawsAndThenStops(t *testing.T) {
+	s, still := beforeSend(t), beforeSend(t)
+	still.m.appearance.NoMotion = true
+	if _, cmd := still.m.Update(runes(" ")); cmd != nil {
+		t.Error("a timer runs although motion is off")
+	}
+	pictures := map[string]bool{}
+	for _, cmd := s.m.Update(runes(" ")); cmd != nil; _, cmd = s.m.Update(cmd()) {
+		pictures[s.m.View()] = true
+	}
+	if len(pictures) < 5 || s.m.View() != still.m.View() {
+		t.Errorf("after %d pictures the screen is\n%s\nwant\n%s", len(pictures), s.m.View(), still.m.View())
+	}
+}
+
+func TestAKeyDoesNotWaitForAMotion(t *testing.T) {
+	s := beforeSend(t)
+	before := s.m.at
+	s.m.Update(runes(" "))
+	s.m.Update(runes(" "))
+	if s.m.at != before+2 || s.m.frame().Motion != 0 {
+		t.Errorf("two keys made %d steps, and %g of the motion is left", s.m.at-before, s.m.frame().Motion)
+	}
+}
+
+func TestNothingMovesAtHighSpeed(t *testing.T) {
+	for key, want := range map[string]bool{"-": true, "+": false} {
+		s := beforeSend(t)
+		s.press(key)
+		s.m.Update(runes("P"))
+		if moving := s.m.frame().Motion > 0; moving != want {
+			t.Errorf("at speed %v, motion is %t", s.m.play.Speed, moving)
+		}
+	}
+}
+
+func TestTheReadyFollowsTheNodeThatActsAndKeysKeepTheirTarget(t *testing.T) {
+	for _, playing := range []bool{false, true} {
+		s := beforeSend(t)
+		s.m.width = 120 // the bottom line has room for the key that crashes a node
+		if playing {
+			s.press("P")
+		}
+		for s.m.view().Node(1).Ready == nil {
+			if playing {
+				s.send(s.m.play.Due(s.m.playSteps))
+			} else {
+				s.press(" ")
+			}
+		}
+		s.shows("of n1, in progress", "c crash n3")
+		s.press("alt+2")
+		s.shows("of n2 (pinned, 0 frees it), the last one")
+		s.press("0", "s")
+		s.status("stage 1", "")
+	}
+}
+
+func TestAKeySwitchesToTheRealSource(t *testing.T) {
+	s := beforeSend(t)
+	s.press("V")
+	s.shows("cluster/node/stages.go", "n.cfg.Send(")
+	s.press("V")
+	s.shows("n.Send(rd.Messages)")
+}
+
+// TestAMovingPictureShowsOneFrameAtATime reads the texts that are visible at the beginning and at the end.
+func TestAMovingPictureShowsOneFrameAtATime(t *testing.T) {
+	p := pictureOf(t, "cluster seed=1", "until leader == 3", "settle", "put x 1", "step 4")
+	p.From = 124
+	var file bytes.Buffer
+	if err := p.RecordSVG(&file, time.Second); err != nil {
+		t.Fatal(err)
+	}
+	var film struct {
+		Groups []struct {
+			Animate struct {
+				Values string `xml:"values,attr"`
+			} `xml:"animate"`
+			Texts []string `xml:"text"`
+		} `xml:"g>g"`
+	}
+	if err := xml.Unmarshal(file.Bytes(), &film); err != nil {
+		t.Fatal(err)
+	}
+	for step, has := range map[int]func(s, part string) bool{124: strings.HasPrefix, 128: strings.HasSuffix} {
+		visible := map[string]bool{}
+		for _, g := range film.Groups {
+			for _, text := range g.Texts {
+				visible[text] = visible[text] || !has(g.Animate.Values, "hidden")
+			}
+		}
+		if !visible[strconv.Itoa(step)] || visible["#13"] != (step == 128) || !visible["raftviz"] && !visible["lab"] {
+			t.Errorf("at step %d these texts are visible: %v", step, visible)
+		}
+	}
+}

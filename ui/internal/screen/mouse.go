@@ -1,0 +1,135 @@
+package screen
+
+import (
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/config"
+	"raftviz/ui/frame"
+)
+
+// wheelRows is the number of rows for one notch of the wheel.
+const wheelRows = 3
+
+func (m *Model) mouse(e tea.MouseMsg) {
+	if m.width == 0 || m.trace.len == 0 || m.layout().TooSmall {
+		return
+	}
+	switch {
+	case e.Button == tea.MouseButtonWheelUp:
+		m.wheel(e, -wheelRows)
+	case e.Button == tea.MouseButtonWheelDown:
+		m.wheel(e, wheelRows)
+	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress && m.overlay != nil:
+		m.clickOverlay(e.X, e.Y)
+	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionPress:
+		m.click(e.X, e.Y)
+	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.overlay == nil:
+		m.drag(e.X)
+	case e.Action == tea.MouseActionRelease:
+		m.dragging = false
+	}
+}
+
+// wheel scrolls the overlay. On the main screen it moves the cursor of the pane below the
+// pointer, or scrolls the text of the lesson.
+func (m *Model) wheel(e tea.MouseMsg, by int) {
+	if m.overlay != nil {
+		m.overlay.wheel(m, by)
+		return
+	}
+	l := m.layout()
+	switch p := l.At(e.X, e.Y); p {
+	case frame.NoPane, frame.TimelinePane:
+		if l.Lesson.Contains(e.X, e.Y) {
+			m.mode.scroll(m, by)
+		}
+	case frame.EventsPane:
+		m.scrollEvents(by)
+	default:
+		m.moveCursor(p, by)
+	}
+}
+
+// scrollEvents scrolls the list of events. The list scrolls only with its cursor, so scrollEvents
+// puts the cursor at the edge of the pane and moves it from there.
+func (m *Model) scrollEvents(by int) {
+	f := m.drawn()
+	var edge frame.Item
+	for _, s := range f.HitAreas {
+		if s.Pane == frame.EventsPane && !s.Rect.Empty() && (by > 0 || edge.Kind == frame.Nothing) {
+			edge = s.Item
+		}
+	}
+	if edge.Kind == frame.Event {
+		m.tops = f.Tops
+		m.cursors[frame.EventsPane] = edge
+		m.moveCursor(frame.EventsPane, by)
+	}
+}
+
+// clickOverlay chooses the option of the overlay below the pointer, or presses the key. A click beside the
+// overlay closes it.
+func (m *Model) clickOverlay(x, y int) {
+	s := m.drawn().HitAt(x, y)
+	switch {
+	case s != nil && s.Item.Kind == frame.Press:
+		pressInOverlay(m, s.Item.Name)
+	case s == nil || s.Item.Kind != frame.Option && s.Item.Kind != frame.Above:
+		m.overlay = nil
+	case s.Item.Kind == frame.Option:
+		m.overlay.click(m, int(s.Item.Number))
+	}
+}
+
+// pressInOverlay gives the key of an action to the overlay.
+func pressInOverlay(m *Model, action string) {
+	if b := m.named(action); b != nil && len(b.keys) > 0 {
+		m.overlay.key(m, config.Press(b.keys[0]))
+	}
+}
+
+// click selects the item below the pointer. If it is selected already, the inspector opens, or its actions if the mode
+// awaits a move. A tap opens them at once. A click beside the items of a pane moves the focus to the pane.
+func (m *Model) click(x, y int) {
+	f := m.drawn()
+	s := f.HitAt(x, y)
+	switch {
+	case m.appearance.touch && offerActions(m, s, x, y):
+	case s == nil:
+		l := m.layout()
+		if p := l.At(x, y); p != frame.NoPane && p != frame.TimelinePane {
+			m.focus[m.page] = p
+		}
+	case s.Item.Kind == frame.Tab:
+		m.showView(frame.Page(s.Item.Number))
+	case s.Item.Kind == frame.Press:
+		if b := m.named(s.Item.Name); b != nil {
+			b.perform(m)
+		}
+	case s.Pane == frame.TimelinePane && m.running != nil:
+		m.showError(whyBusy(m))
+	case s.Pane == frame.TimelinePane:
+		m.dragging = true
+		m.drag(x)
+	default:
+		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
+		m.focus[m.page] = s.Pane
+		m.choose(s.Pane, s.Item)
+		if again && (!m.mode.awaitsMove(m) || !offerActions(m, s, x, y)) {
+			openSelected(m)
+		}
+	}
+}
+
+// drag goes to the step at a column of the timeline, unless a command runs.
+func (m *Model) drag(x int) {
+	if !m.dragging || m.running != nil {
+		return
+	}
+	line := m.layout().Panes[frame.TimelinePane]
+	x = min(max(x, line.X), line.Right()-1)
+	s := m.drawn().HitAt(x, line.Bottom()-1)
+	if s != nil && s.Pane == frame.TimelinePane && s.Item.Step != m.at {
+		m.lookAt(s.Item.Step)
+	}
+}

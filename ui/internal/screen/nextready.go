@@ -1,0 +1,105 @@
+package screen
+
+import (
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/player"
+)
+
+// This file has the key that goes to the next Ready. Its command runs first, and the screen then draws the steps on the
+// way. So the motion changes no result, and each key acts on the step at which the command has ended.
+
+// transit is the motion to the next Ready.
+type transit struct {
+	// pictures are those that are left, with the visible one first. They lead to the step `to`.
+	pictures []player.Picture
+	to       int
+	// newest is the step that was the newest one before the command.
+	newest int
+	// waits is set while a timer for the next picture runs.
+	waits bool
+}
+
+func (t *transit) on() bool { return len(t.pictures) > 0 }
+
+// skip ends the motion. It is called before each key or click.
+func (t *transit) skip() { t.pictures = nil }
+
+// queued returns an action that waits for the running command, so that no fast press is lost.
+func queued(do action) action { return func(m *Model) { m.inTurn(do) } }
+
+// whyBusyWithOther is whyBusy, unless the running command goes to a Ready.
+func whyBusyWithOther(m *Model) string {
+	if m.running != nil && goesByReady(m.running.line) {
+		return ""
+	}
+	return whyBusy(m)
+}
+
+// nextReady goes to the next Ready. A live cluster that runs only pauses.
+func nextReady(m *Model) {
+	switch {
+	case m.clusterRuns() && !m.past():
+		togglePlay(m)
+	default:
+		from, newest := m.at, m.trace.newest()
+		look("next")(m)
+		if mayMove(m) && m.page != frame.DiskPage && m.page != frame.ReportPage { // these do not follow the steps at once
+			t := &m.transit
+			t.to, t.newest = m.at, newest
+			t.pictures = player.Transit(m.trace.step, max(from, m.trace.oldest, m.at-frame.LookBack), m.at, m.play.Speed)
+		}
+	}
+}
+
+// animate starts the timer for the next picture. It ends the motion if something else has changed the shown step.
+func (t *transit) animate(m *Model) {
+	if m.at != t.to {
+		t.pictures = nil
+	}
+	if t.on() && !t.waits {
+		t.waits = true
+		m.async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(t.next) }))
+	}
+}
+
+func (t *transit) next() { t.pictures, t.waits = t.pictures[min(1, len(t.pictures)):], false }
+
+// content returns the data of the panes for the visible picture.
+func (t *transit) content(v *viewer) *frame.Frame {
+	if !t.on() {
+		return v.content()
+	}
+	passing := *v
+	passing.at = max(t.pictures[0].Step, v.trace.oldest)
+	passing.adapt(passing.view())
+	passing.selectShownNode()
+	f := passing.content()
+	f.Newest, f.Motion, f.InTransit = min(f.Newest, max(t.newest, f.At)), t.pictures[0].Motion, true
+	return f
+}
+
+// offersNextReady reports whether the bottom line has the key. A lesson, the report and a selected item need the room for
+// their own keys.
+func offersNextReady(m *Model) bool {
+	hasItem := m.hasSelected() || m.pane() == frame.MessagesPane
+	return paused(m) && !m.mode.traits().hasText && m.page != frame.ReportPage && !hasItem
+}
+
+// whyNoReadies returns why the steps have no Readies, "" if they can have some.
+func whyNoReadies(m *Model) string {
+	lacks := m.mode.traits().recorded && m.recording().report.Unknown.Has(view.FactReady)
+	return unless(!lacks, m.T("the files have no Readies"))
+}
+
+// whyNoNextReady returns why no later Ready can be shown or made, "" if one can.
+func whyNoNextReady(m *Model) string {
+	if m.mode.traits().readOnly {
+		return whyNoNewer(m)
+	}
+	return ""
+}

@@ -1,0 +1,128 @@
+package screen
+
+import (
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/offer"
+)
+
+// This file keeps the screen from offering what would be refused, and names the key that helps after a refusal.
+
+// offersKey reports whether the screen may propose the key of an action now.
+func (m *Model) offersKey(id act.ID) bool { return m.row(id).offered(m) }
+
+func (b *binding) offered(m *Model) bool {
+	return b.whyNot(m) == "" && (b.offeredIf == nil || b.offeredIf(m))
+}
+
+func canPut(m *Model) bool      { return !offer.Put(m.view()).Exists() }
+func canCampaign(m *Model) bool { return !offer.Campaign(m.view(), m.selected).Exists() }
+func canSnapshot(m *Model) bool { return !offer.Snapshot(m.view(), m.selected).Exists() }
+func canTick(m *Model) bool     { return !offer.Node(m.view(), m.selected).Exists() }
+func canTickAll(m *Model) bool  { return m.view().ClientNode() != 0 }
+func canUndo(m *Model) bool     { return m.state.CanUndo }
+
+func canChangeMembers(m *Model) bool {
+	return !offer.Change(m.view()).Exists() || !offer.LeaveJoint(m.view()).Exists()
+}
+
+func canStep(m *Model) bool {
+	return m.replays() || slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.Up || n.Starting() })
+}
+
+func canRunStage(m *Model) bool {
+	n := m.view().Node(m.readyNode())
+	return n != nil && (n.StalledTicks == 0 || n.BusyLane() != view.NoLane)
+}
+
+func canDeliver(m *Model) bool {
+	v := m.view()
+	return !m.clusterRuns() && !slices.ContainsFunc(v.Messages, func(f view.InFlight) bool {
+		return f.ID == m.message() && v.Node(f.To) != nil && v.Node(f.To).StalledTicks > 0
+	})
+}
+
+// remedyAfter names the key that helps after raft has refused the request of a command, "" for none.
+func (m *Model) remedyAfter(out outcome) string {
+	s := m.trace.step(out.First)
+	v := &s.View
+	switch e := &s.Events[0]; {
+	case e.Kind == view.Campaigned:
+		return m.remedy(offer.Campaign(v, s.Node))
+	case e.Kind == view.TransferStarted:
+		return m.remedy(offer.Transfer(v, e.Peer))
+	case out.Spec.Does(command.TakesSnapshot):
+		return m.remedy(offer.Snapshot(v, s.Node))
+	case e.Kind == view.ConfigProposed:
+		return m.remedy(offer.Change(v))
+	case s.Kind == view.KindRequest:
+		return m.remedy(offer.Put(v))
+	}
+	return ""
+}
+
+// remedy names the key that helps with an obstacle, "" for none.
+func (m *Model) remedy(o offer.Obstacle) string {
+	switch o.Remedy {
+	case offer.Work, offer.Wait, offer.Elect:
+		return m.howToGoOn(o.Remedy)
+	case offer.Write:
+		if put := offer.Put(m.view()); put.Exists() {
+			return m.remedy(put)
+		}
+		return m.F("%s puts a key", m.keyOf(act.Put))
+	case offer.ChangeConfig:
+		return m.F("%s and then J leaves it", m.keyOf(act.Members))
+	case offer.OtherNode:
+		if _, isMenu := m.overlay.(*menu); isMenu {
+			return m.F("%s selects another node", m.keyOf(act.MenuNextNode))
+		}
+		return m.F("%s selects another node", m.keyOf(act.NextNode))
+	}
+	return ""
+}
+
+// howToGoOn names the key for a remedy that needs steps. Without a majority, steps alone do not help.
+func (m *Model) howToGoOn(r offer.Remedy) string {
+	v := m.view()
+	switch {
+	case r == offer.Work && !m.playing():
+		return m.F("%s runs the pending Readies", m.keyOf(act.Settle))
+	case m.nodeToRestart() != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() }):
+		return m.F("%s restarts %v", m.keyOf(act.Restart), m.nodeToRestart())
+	case v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil }):
+		return m.F("%s and then h heals the network", m.keyOf(act.Faults))
+	case m.playing() || !canStep(m):
+		return ""
+	case r == offer.Elect && m.offersKey(act.Campaign) && m.node().Role == view.Follower:
+		return m.F("%s starts an election", m.keyOf(act.Campaign))
+	}
+	return m.F("%s runs the cluster", m.keyOf(act.Play))
+}
+
+// hasMajority reports whether a node that is up reaches a majority of its voters, or does not know its voters yet.
+func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
+		return n.Up && (len(n.Config.Voters) == 0 || n.Config.Majority(func(to view.NodeID) bool { return reaches(n.ID, to) }))
+	})
+}
+
+// unlessObstacle disables an item if there is an obstacle for it, unless it is disabled already.
+func (m *Model) unlessObstacle(o offer.Obstacle, it item) item {
+	if o.Exists() && it.disabled == "" {
+		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, act.MenuClose)
+	}
+	return it
+}
+
+// remedyFromDialog is remedy while a dialog takes the keys. closes is the action that closes the dialog.
+func (m *Model) remedyFromDialog(o offer.Obstacle, closes act.ID) string {
+	text := m.remedy(o)
+	if text == "" || o.Remedy == offer.OtherNode {
+		return text
+	}
+	return m.F("after %s, %s", m.keyOf(closes), text)
+}

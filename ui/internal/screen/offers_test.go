@@ -1,0 +1,112 @@
+package screen
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+)
+
+// TestNothingIsOfferedThatWouldBeRefused leads clusters into random states. In each state it accepts one offer: a key that
+// the screen may propose, or an item of a menu.
+func TestNothingIsOfferedThatWouldBeRefused(t *testing.T) {
+	t.Parallel()
+	settings := []string{"", "raft=3.7", "raft=3.7 async=true", "snapshot=3 catchup=1", "prevote=true checkquorum=true linger=5", "uncommitted=150",
+		"raft=3.7 async=true snapshot=2 catchup=0", "noforwarding=true delay=1"}
+	for seed := range labtest.Size(3, labtest.Rounds(16)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(uint64(seed), 0))
+			s := open(t, 80, 24, fmt.Sprintf("cluster seed=%d nodes=%d %s", seed, 1+(seed+2)%5, settings[seed%len(settings)]))
+			accepted := map[string]bool{}
+			for i := 0; i < 100 && s.m.violation() == nil; i++ {
+				accepted[s.acceptOffer(r)] = true
+				s.disturb(r)
+			}
+			if len(accepted) < 8 {
+				t.Errorf("only these offers were accepted: %v", accepted)
+			}
+		})
+	}
+}
+
+// disturb runs a random command, which may fail, and selects a random node.
+func (s *screen) disturb(r *rand.Rand) {
+	lines := []string{"step", "step 2", "step 3", "step 7", "step 20", "settle", "run 3", "until leader != 0 within 40", "heal", "restart N",
+		"put k v", "stall N 2", "change ~N explicit", "snapshot N"}
+	nodes := s.m.view().Nodes
+	someNode := func() string { return fmt.Sprintf("%d", nodes[r.IntN(len(nodes))].ID) }
+	s.send(func() { s.m.run(strings.ReplaceAll(lines[r.IntN(len(lines))], "N", someNode())) })
+	s.m.overlay = nil
+	s.press("alt+" + someNode())
+}
+
+// acceptOffer presses the keys of a random offer, and returns them. The test fails if they end in an error.
+func (s *screen) acceptOffer(r *rand.Rand) string {
+	var offers [][]string
+	for _, name := range strings.Fields("step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
+		if s.m.offersKey(s.m.named(name).id) {
+			offers = append(offers, s.m.named(name).firstKey())
+		}
+	}
+	if s.m.offersKey(act.Undo) && s.m.at < 100 { // it repeats all steps
+		offers = append(offers, []string{"u"})
+	}
+	if s.m.offersKey(act.Put) {
+		offers = append(offers, []string{"p", "enter", "enter"})
+	}
+	addItems := func(key string, items []item) {
+		for _, it := range items {
+			if it.disabled == "" && !it.complete && !strings.HasPrefix(it.line, "wipe") { // a wipe can violate safety
+				offers = append(offers, []string{key, it.key})
+			}
+		}
+	}
+	addItems("m", memberItems(s.m))
+	if r.IntN(4) == 0 { // with more faults, the cluster seldom has a leader
+		addItems("f", faultItems(s.m))
+	}
+	keys := offers[r.IntN(len(offers))]
+	s.m.status = frame.Status{}
+	s.press(keys...)
+	if st := s.m.status; st.Error {
+		s.t.Fatalf("%q was offered, but: %s: %s\n%s", keys, st.Line, st.Note, strings.Join(s.m.state.Commands, "; "))
+	}
+	return strings.Join(keys, " ")
+}
+
+func TestTheBottomLineOffersAPutOnlyWithALeader(t *testing.T) {
+	s := open(t, 80, 24)
+	s.lacks("p put", "u undo")
+	s.do("until leader != 0", "settle")
+	s.shows("p put")
+}
+
+func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
+	const led = "settle; campaign 1; settle"
+	for _, tt := range []struct{ before, keys, want string }{
+		{"note new", "e", "f1 runs the pending Readies"},
+		{"note new", "Z", "f1 runs the pending Readies"},
+		{"note new", "p enter enter", "f2 runs the cluster"},
+		{"note new", "m a", "no node leads; after esc, f2 runs the cluster"},
+		{"settle", "p enter enter", "e starts an election"},
+		{"settle; crash 2; crash 3", "p enter enter", "f3 restarts n3"},
+		{"settle; isolate 1; isolate 2", "p enter enter", "f and then h heals"},
+		{led, "alt+1 e", "tab selects another node"},
+		{led, "alt+1 m t", "→ selects another node"},
+		{led, "Z Z", "p puts a key"},
+		{led + "; add 4", "m a", "f2 runs the cluster"},
+		{led + "; change +4 explicit; settle", "m a", "J leaves it"},
+	} {
+		s := open(t, 80, 24)
+		s.m.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
+		s.do(strings.Split(tt.before, "; ")...)
+		s.press(strings.Fields(tt.keys)...)
+		if st := s.m.status; !st.Error || !strings.Contains(st.Note, tt.want) {
+			t.Errorf("after %q and the keys %q, the status is %+v; want an error with %q", tt.before, tt.keys, st, tt.want)
+		}
+	}
+}

@@ -1,0 +1,79 @@
+package screen
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/evidence/load"
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/link"
+	"raftviz/walkthrough"
+)
+
+// openFiles opens what the command "raftviz open" would open, a script, a link, or a folder of lessons. The page also
+// opens a single lesson.
+func openFiles(m *Model, args []string) {
+	if len(args) == 0 {
+		m.showError(m.T("open: no files are given; give the log files or data directories of the members"))
+		return
+	}
+	if fragment, ok := link.Fragment(args[0]); ok && len(args) == 1 {
+		openLink(m, fragment)
+		return
+	}
+	paths := say.Each(args, withHome)
+	switch {
+	case slices.ContainsFunc(paths, func(path string) bool { return !isScript(path) && !hasLessons(path) }):
+		m.prepare("open "+strings.Join(args, " "), func(ctx context.Context) (Options, error) {
+			r, err := readCluster(ctx, paths)
+			return Options{Recording: r}, err
+		})
+	case len(paths) > 1:
+		m.showError(m.F("open: %d scripts or lessons are given; open one at a time", len(paths)))
+	case isScript(paths[0]):
+		m.show(Options{Script: paths[0]})
+	case filepath.IsAbs(paths[0]):
+		runWalk(m, paths)
+	default:
+		runWalk(m, []string{"./" + paths[0]}) // the name of a folder can also be that of a lesson of the course
+	}
+}
+
+// hasExtension reports whether a file has an extension. Editors and mail programs add ".txt" to one that they do not know.
+func hasExtension(path, extension string) bool {
+	return strings.HasSuffix(strings.TrimSuffix(strings.ToLower(path), ".txt"), extension)
+}
+
+func isScript(path string) bool { return hasExtension(path, ".raft") }
+
+// hasLessons reports whether a path is a folder with a lesson, or a lesson that was dropped on the page. A folder of logs
+// can have other Markdown.
+func hasLessons(path string) bool {
+	course, _ := walkthrough.OpenDir(path) // runWalk shows the errors
+	return len(course.Lessons) > 0 || inPage && hasExtension(path, ".md")
+}
+
+// withHome returns a path in which a ~ at the beginning is replaced by the home directory, as in a shell.
+func withHome(path string) string {
+	if rest, ok := strings.CutPrefix(path, "~/"); ok {
+		if home, err := os.UserHomeDir(); err == nil {
+			return filepath.Join(home, rest)
+		}
+	}
+	return path
+}
+
+// readCluster reads the log files and data directories of a real cluster, or the recordings of a
+// program.
+func readCluster(ctx context.Context, paths []string) (*Recording, error) {
+	e, err := load.Open(ctx, paths, load.Options{})
+	if err != nil {
+		return nil, err
+	}
+	r := NewRecording(e)
+	r.remove = func() error { return load.Close(e) }
+	return r, nil
+}

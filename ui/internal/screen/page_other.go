@@ -1,0 +1,30 @@
+//go:build !js
+
+package screen
+
+import (
+	"os"
+	"time"
+
+	"github.com/atotto/clipboard"
+)
+
+// inPage is set if the program runs in a browser: see page_js.go.
+const inPage = false
+
+func yield() {}
+
+func chooseFiles(m *Model) { m.openPrompt("open ") }
+
+// clipboardLimit is how long the screen waits for the system's clipboard. On most systems, another program
+// writes to it, which can hang.
+const clipboardLimit = 500 * time.Millisecond
+
+// systemClipboard returns the function that writes to the system's clipboard. It returns nil if there is
+// none. Over SSH, it also returns nil, because that clipboard is not the one of the user's machine.
+func systemClipboard() func(text string) error {
+	if clipboard.Unsupported || os.Getenv("SSH_CONNECTION") != "" || os.Getenv("SSH_TTY") != "" {
+		return nil
+	}
+	return clipboard.WriteAll
+}

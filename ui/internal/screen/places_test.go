@@ -1,0 +1,89 @@
+package screen
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/ui/internal/link"
+)
+
+// visit goes to a place as the browser's Back does, and reports whether the screen has followed.
+func (p *openProgram) visit(to visiblePlace) (followed bool) {
+	fragment := ""
+	if to.link != (link.Link{}) {
+		fragment = to.link.String()
+	}
+	p.send(func() {
+		p.m.overlay = nil
+		followed = visit(p.m, &to.placeID, fragment)
+	})
+	return followed
+}
+
+func TestBackReturnsToTheScreenBefore(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	home := placeOf(p.m)
+	p.enter("walk election")
+	p.press(" ", " ", " ")
+	lesson := placeOf(p.m)
+	p.enter("examples put")
+	example := placeOf(p.m)
+	if !isSettled(p.m) || example.title != "A write, stage by stage" || lesson.link.String() != "v=1&lesson=election&step=2" {
+		t.Fatalf("the places are %+v and %+v", lesson, example)
+	}
+	for _, want := range []visiblePlace{lesson, home} {
+		if !p.visit(want) || placeOf(p.m) != want {
+			t.Errorf("got %+v, want %+v", placeOf(p.m), want)
+		}
+	}
+	if !p.visit(lesson) || placeOf(p.m).link != lesson.link { // its screen is closed
+		t.Errorf("forward leads to %+v, want %+v", placeOf(p.m), lesson)
+	}
+}
+
+func TestBackLosesNoWork(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	home := placeOf(p.m)
+	p.enter("walk election")
+	lesson := placeOf(p.m)
+	p.enter("examples put", "put y 2")
+	work := p.m
+	if p.visit(lesson) || p.m != work {
+		t.Error("the work is closed without a question")
+	}
+	p.shows("leave without saving?")
+	if !p.visit(home) || p.m != work {
+		t.Error("the home screen has closed the work")
+	}
+	p.shows("Back to the example")
+}
+
+func TestReplayPlaysAnExampleFromItsBeginning(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.enter("examples put")
+	first := p.m.at
+	p.press("}")
+	p.send(buttonPress("replay"))
+	if p.m.at != first || !p.m.play.On() {
+		t.Errorf("at step %d, want to play from step %d", p.m.at, first)
+	}
+}
+
+func TestAScreenReaderGetsTheTexts(t *testing.T) {
+	p := openAtHome(t, 48, 30)
+	hears := func(part func(spoken) string, want string) {
+		t.Helper()
+		if s := spokenOf(p.m, p.m.frame()); !strings.Contains(part(s), want) {
+			t.Errorf("got %+v, want %q", s, want)
+		}
+	}
+	hears(func(s spoken) string { return s.choice }, "Watch an election")
+	p.enter("open " + testPage + "#v=1&lesson=election&step=2")
+	hears(func(s spoken) string { return s.lesson }, "2 of 16: Ticks\nraft does not read a clock. The program calls its function Tick regularly")
+	p.enter("why leader")
+	hears(func(s spoken) string { return s.dialog }, "no node has led yet")
+	p.enter("crash 9")
+	hears(func(s spoken) string { return s.status }, "unknown node 9")
+	p.enter("examples election")
+	hears(func(s spoken) string { return s.status }, "Nobody leads")
+}

@@ -1,0 +1,122 @@
+package screen
+
+import (
+	"cmp"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/player"
+)
+
+// This file has the actions that play and pause a cluster.
+
+// scheduleSteps starts a timer for the next steps if the player is on.
+func (m *Model) scheduleSteps() {
+	if !m.play.On() {
+		return
+	}
+	due := m.play.Due(m.playSteps)
+	m.async(tea.Tick(m.untilNextStep(), func(time.Time) tea.Msg { return timer(due) }))
+}
+
+// untilNextStep returns how long the player shows the present step.
+func (m *Model) untilNextStep() time.Duration {
+	if m.showsFinding() {
+		return cmp.Or(m.explored.stay(m), m.play.Interval())
+	}
+	return m.mode.stay(m)
+}
+
+// stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait.
+func (labMode) stay(m *Model) time.Duration {
+	if s := m.trace.step(m.at); s.Kind == view.KindTick && len(s.Events) == 1 {
+		return player.Frame
+	}
+	return m.play.Interval()
+}
+
+func (labMode) motionTime(m *Model) time.Duration { return min(m.untilNextStep(), m.play.Interval()) }
+
+// step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.
+func step(m *Model) {
+	if m.playing() {
+		togglePlay(m)
+	} else {
+		m.run(m.nextStep(1))
+	}
+}
+
+func togglePlay(m *Model) {
+	switch {
+	case m.play.On():
+		m.play.Pause()
+		m.status = frame.Status{Line: m.status.Line, Note: m.T("paused")}
+		m.tell(m.at)
+	case m.clusterRuns() && !m.past():
+		m.run("pause")
+	case m.mode.traits().realTime && !m.past():
+		m.selectForPlaying(m.view())
+		m.run("resume")
+	default:
+		m.startPlaying()
+		m.playSteps()
+	}
+}
+
+func (m *Model) startPlaying() {
+	m.play.Start(m.replays())
+	m.selectForPlaying(m.view())
+	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.keyOf(act.Play), m.keyOf(act.Step))}
+}
+
+// pauseLab pauses the player if it works, and says so. A live cluster goes on.
+func (m *Model) pauseLab() {
+	if m.play.On() {
+		togglePlay(m)
+	}
+}
+
+// playSteps makes or shows the steps for one frame, unless a command runs. It schedules the next ones.
+func (m *Model) playSteps() {
+	if m.running == nil {
+		m.mode.playNext(m)
+	}
+	m.scheduleSteps()
+}
+
+func (labMode) playNext(m *Model) {
+	before := m.at
+	m.begin(m.nextStep(m.play.Steps()), func(out outcome) {
+		switch {
+		case out.Err != nil:
+			m.report(out, 0)
+		case m.problemOf(out) != "" || m.readValue(out) != "":
+			m.report(out, 0)
+			m.holdResult()
+		case m.play.Replays() && !m.past():
+			m.play.Pause()
+			m.showNote(cmp.Or(m.Say(m.mode.traits().newest), m.F("this is the newest step; %s runs new steps", m.keyOf(act.Play))))
+			m.tell(before)
+		default:
+			m.tell(before)
+		}
+	}, session.Continued)
+}
+
+// changeSpeed returns an action that chooses the next higher speed, or the next lower one if by is
+// -1.
+func changeSpeed(by int) action {
+	return func(m *Model) {
+		if !m.play.ChangeSpeed(by) {
+			m.showError(m.F("%v is the limit", m.play.Speed))
+			return
+		}
+		m.showNote(m.F("speed %v: %s per second", m.play.Speed, m.steps(int(m.play.Speed))))
+		m.scheduleSteps()
+	}
+}

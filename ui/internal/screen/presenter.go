@@ -1,0 +1,179 @@
+package screen
+
+import (
+	"context"
+	"os"
+	"slices"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+)
+
+// presenter is the role of a local user whose visible screen a class follows.
+type presenter struct {
+	localUser
+	hall *Hall
+	// pictureWaits is set while a timer runs after which the class gets the next picture.
+	pictureWaits bool
+}
+
+func (p *presenter) program(ctx context.Context, s *screens, options ...tea.ProgramOption) *tea.Program {
+	program := tea.NewProgram(s, append(options, tea.WithInput(p.hall.turns.Hushing(os.Stdin)))...)
+	go p.hall.showVotes(ctx, program.Send)
+	go p.hall.showWarnings(ctx, s, program.Send)
+	return program
+}
+
+func (p *presenter) equip(m *Model) {
+	p.localUser.equip(m)
+	m.supply(act.Class, func(m *Model) { m.overlay = &menu{title: p.hall.Join, items: p.classItems} })
+	m.row(act.Class).caption = func(m *Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") }
+}
+
+func (*presenter) inClass() bool { return true }
+
+func (p *presenter) accept(*Model, tea.KeyMsg) bool {
+	p.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
+	return true
+}
+
+func (p *presenter) show(m *Model, f *frame.Frame) {
+	if whose := p.whose(m); whose != "" {
+		f.About, f.InClass = whose, true
+	}
+	m.mode.show(m, f)
+	if w := walkOf(m); w != nil {
+		p.hall.addVotes(f.Lesson, w)
+		p.hall.addSolvers(f.Lesson, w)
+	}
+}
+
+// whose says whose cluster a screen shows. For the presenter's own, it says how others connect.
+func (p *presenter) whose(m *Model) string {
+	if f := followedBy(m); f != nil {
+		if f.toClass {
+			return m.F("student %d, shown to the class", f.student)
+		}
+		return m.F("student %d", f.student)
+	}
+	if p.hall.warning.get() != nil {
+		return "! " + p.hall.Join
+	}
+	return p.hall.Join
+}
+
+func (p *presenter) quit(m *Model) {
+	students, waiting := p.hall.students(), p.hall.folder.Waiting()
+	if students == 0 && waiting == 0 {
+		p.localUser.quit(m)
+		return
+	}
+	m.overlay = &menu{title: m.F("end the class? students connected: %d", students), items: func(m *Model) []item {
+		end := item{key: "y", does: m.T("end the class for everybody"), act: (*Model).end}
+		if waiting == 0 {
+			return []item{end}
+		}
+		end.does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
+		return []item{p.hall.rosterItem(m), end}
+	}}
+}
+
+// classItems returns the menu of the class: what the students do.
+func (p *presenter) classItems(m *Model) (items []item) {
+	if warning := p.hall.warning.get(); warning != nil {
+		items = append(items, item{does: m.T("show the problem of the server"), act: func(m *Model) { m.showError(oneLine(m.Say(warning))) }})
+	}
+	if f := followedBy(m); f != nil {
+		does := m.T("show this cluster to the class")
+		if f.toClass {
+			does = m.T("stop showing it to the class")
+		}
+		items = append(items, item{does: does, act: func(*Model) { f.toClass = !f.toClass }})
+	}
+	items = append(items, p.solutionItems(m)...)
+	connected := p.hall.students()
+	p.hall.mu.Lock()
+	defer p.hall.mu.Unlock()
+	for _, s := range p.hall.seats {
+		now := s.guest.stage.get()
+		if now == nil || !s.Connected() {
+			continue // the student follows the lesson, or has left
+		}
+		items = append(items, item{
+			does: m.F("look at the cluster of student %d", s.guest.number), about: m.F("step %d", now.at),
+			act: func(m *Model) { m.show(Options{follow: followStudent(s.guest)}) },
+		})
+	}
+	if len(items) == 0 {
+		items = append(items, item{does: m.F("%d students are here; none has a cluster of their own", connected), act: func(*Model) {}})
+	}
+	if p.hall.hasKeys || p.hall.folder.Accepts() {
+		items = append(items, p.hall.rosterItem(m))
+	}
+	return items
+}
+
+// followStudent returns the mode that shows a student's screen. The presenter's answers there are no votes.
+func followStudent(g *guest) *follows {
+	return &follows{stage: &g.stage, student: g.number, answered: func(*Model, asked, int) {}}
+}
+
+// updated shows the visible screen to the class. It returns a command if the class must wait for it.
+func (p *presenter) updated(s *screens, msg tea.Msg) tea.Cmd {
+	p.hall.withholds.Store(slices.ContainsFunc(s.open, withholds))
+	now, ok := stageOf(s.top())
+	if !ok {
+		return nil
+	}
+	if now.plays {
+		if wait := p.untilNextPicture(msg); wait > 0 {
+			return p.publishLater(wait)
+		}
+		if p.hall.students() <= smallClass {
+			now.motion = s.top().play.Motion.Left()
+		}
+	}
+	now.publish(&p.hall.stage)
+	return nil
+}
+
+// smallClass is the number of students up to which a class gets enough pictures to see things move.
+const smallClass = 50
+
+// pictureInterval returns the least time between two pictures that the class gets of a step that plays. The server needs
+// about half a millisecond for a screen. A large class gets far fewer pictures than that allows, because a key of the
+// presenter must seldom wait until all screens are drawn.
+func (h *Hall) pictureInterval() time.Duration {
+	students, each := h.students(), 2*time.Millisecond
+	if students > smallClass {
+		each = 5 * time.Millisecond
+	}
+	return time.Duration(students) * each
+}
+
+// untilNextPicture returns how long the class must wait for the picture after a message, because a step plays and the last
+// picture is too recent. The class gets the result of a key or a click, and the end of the step, at once.
+func (p *presenter) untilNextPicture(msg tea.Msg) time.Duration {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg:
+		return 0
+	}
+	last := p.hall.stage.get()
+	if last == nil || !last.plays {
+		return 0
+	}
+	return max(p.hall.pictureInterval()-time.Since(last.since), 0)
+}
+
+// publishLater returns a command after which the screen is published again, nil if there is one already. Without it, the
+// class would miss a picture that stays long.
+func (p *presenter) publishLater(wait time.Duration) tea.Cmd {
+	if p.pictureWaits {
+		return nil
+	}
+	p.pictureWaits = true
+	return tea.Tick(wait, func(time.Time) tea.Msg { return timer(func() { p.pictureWaits = false }) })
+}

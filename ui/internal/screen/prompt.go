@@ -1,0 +1,271 @@
+package screen
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/ui/config"
+	"raftviz/ui/filter"
+	"raftviz/ui/frame"
+	"raftviz/ui/glossary"
+	"raftviz/ui/inspect"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/prompt"
+	"raftviz/ui/internal/raftexample"
+)
+
+// promptLine is the overlay for a command, or for a filter of the events.
+type promptLine struct {
+	*prompt.Line
+	place place
+	// changed is called after each change of the text, and returns the hint next to it.
+	changed func(text string) string
+	// done is called when a key closes the prompt. ok is false if the user has cancelled it.
+	done func(text string, ok bool)
+	// covers is the overlay that is shown when the prompt closes, nil for none.
+	covers overlay
+}
+
+func (p *promptLine) key(m *Model, k tea.KeyMsg) {
+	switch action := m.actionIn(p.place, k); action {
+	case act.PromptRun, act.FilterKeep, act.PromptClose, act.FilterCancel:
+		m.overlay = p.covers
+		p.done(p.Input.Value(), action == act.PromptRun || action == act.FilterKeep)
+	default:
+		p.Key(action, k)
+		p.Hint = p.changed(p.Input.Value())
+	}
+}
+
+func (p *promptLine) click(_ *Model, i int) {
+	p.Click(i)
+	p.Hint = p.changed(p.Input.Value())
+}
+
+func (p *promptLine) wheel(_ *Model, by int) {
+	p.Move(by / wheelRows)
+	p.Hint = p.changed(p.Input.Value())
+}
+
+func (p *promptLine) show(m *Model, f *frame.Frame) {
+	shown := p.Prompt
+	f.Prompt, f.Keys = &shown, m.placeHints(p.place)
+}
+
+// shell completes and runs the lines of the command prompt: the words of the screen, and the commands of the session.
+type shell struct {
+	m     *Model
+	words []word
+}
+
+func (m *Model) openPrompt(text string) {
+	s := newShell(m)
+	p := &promptLine{Line: prompt.New("", text, s.complete, &m.history), place: inPrompt, changed: s.usage, done: s.enter}
+	p.Hint, m.overlay = s.usage(text), p
+}
+
+// enter takes the line with which the user has closed the prompt.
+func (s shell) enter(text string, ok bool) {
+	line := strings.TrimSpace(text)
+	if !ok || line == "" {
+		return
+	}
+	s.m.inTurn(func(m *Model) { newShell(m).run(line) })
+	s.m.checkHistory(s.m.history.Add(line))
+}
+
+func (s shell) run(line string) {
+	switch w := s.wordOf(line); {
+	case w != nil:
+		w.runLine(s.m, line)
+	case s.explainTerm(line):
+	default:
+		if s.m.overlay == overlay(s.m.home) { // it was shown again while the line waited
+			s.m.overlay = nil
+		}
+		s.m.home = nil
+		s.m.run(s.m.withVersion(line))
+	}
+}
+
+func (s shell) complete(line, last string) (choices []frame.Choice) {
+	m := s.m
+	words := append(command.Complete(line, m.view()), branchWords(line, last, m.state.Branches)...)
+	words = slices.Concat(words, s.completeWord(line, last), helpWords(line, last))
+	if whyNoFiles(m) == "" {
+		words = append(words, fileWords(line)...)
+	}
+	for _, word := range words {
+		choice := frame.Choice{Text: word}
+		if spec := command.Find(word); line == last && spec != nil {
+			if !m.offers(spec) {
+				continue
+			}
+			choice.About = m.Say(spec.Summary)
+		} else if w := s.wordOf(word); line == last && w != nil {
+			choice.About = m.Say(w.about)
+		}
+		choices = append(choices, choice)
+	}
+	return choices
+}
+
+// usage returns how to write the command in a line: "get KEY [via N]". It returns "" if
+// there is no such command.
+func (s shell) usage(line string) string {
+	if w := s.wordOf(line); w != nil {
+		return strings.TrimSpace(w.name + " " + w.usage)
+	}
+	if spec := command.SpecOf(line); spec != nil {
+		return spec.Usage()
+	}
+	return ""
+}
+
+// branchWords returns the names of branches that complete the last word of a line.
+func branchWords(line, last string, branches []session.Branch) (words []string) {
+	name, _, typed := strings.Cut(strings.TrimLeft(line, " "), " ")
+	if spec := command.Find(name); !typed || spec == nil || !spec.NamesBranches() {
+		return nil
+	}
+	for _, b := range branches {
+		if strings.HasPrefix(b.Name, last) {
+			words = append(words, b.Name)
+		}
+	}
+	return words
+}
+
+// maxFiles is the number of files of a directory that are read for completion.
+const maxFiles = 1000
+
+// fileWords returns the files that complete the last word of a line, by name. It leaves out names
+// that need quotes, and hidden files until a dot is typed.
+func fileWords(line string) (words []string) {
+	name, rest, typed := strings.Cut(strings.TrimLeft(line, " "), " ")
+	rest = strings.TrimLeft(rest, " ")
+	if name == "open" {
+		_, rest = prompt.LastWord(rest) // it can have several files
+	}
+	spec := command.Find(name)
+	namesFile := name == "open" || name == "walk" || spec != nil && spec.OfSession() && spec.NamesFiles()
+	if !typed || !namesFile || strings.ContainsAny(rest, " '\"\\") {
+		return nil
+	}
+	folder, begin := filepath.Split(rest)
+	d, err := os.Open(filepath.Clean(withHome(folder)))
+	if err != nil {
+		return nil
+	}
+	defer d.Close()
+	entries, _ := d.ReadDir(maxFiles)
+	for _, e := range entries {
+		file := e.Name()
+		if !strings.HasPrefix(file, begin) || begin == "" && file[0] == '.' || command.Quote(file) != file {
+			continue
+		}
+		if e.IsDir() {
+			file += "/"
+		}
+		words = append(words, folder+file)
+	}
+	slices.Sort(words)
+	return words
+}
+
+// openFilter opens the prompt for a filter. Each key changes the list of events, and esc restores the old filter.
+func openFilter(m *Model) {
+	m.showEvents()
+	text, old := "", filter.Filter{}
+	if m.found != nil {
+		old = m.found.Filter
+		text = old.Text + " "
+	}
+	problem := ""
+	changed := func(text string) string {
+		problem = ""
+		if f, err := filter.ParseIn(m.view(), text); err != nil {
+			problem = m.Say(err)
+		} else {
+			m.setFilter(f)
+		}
+		return cmp.Or(problem, m.Say(filter.Help))
+	}
+	done := func(_ string, ok bool) {
+		if ok && problem != "" {
+			m.showError(problem)
+		}
+		if !ok || problem != "" {
+			m.setFilter(old)
+		}
+	}
+	p := &promptLine{Line: prompt.New("/", text, completeFilter, &prompt.History{}), place: inFilter, changed: changed, done: done}
+	p.Hint, m.overlay = m.Say(filter.Help), p
+}
+
+// completeFilter returns the terms of a filter that begin with the last word.
+func completeFilter(_, last string) (choices []frame.Choice) {
+	kinds := say.Each(filter.KindNames(), func(name string) string { return "kind:" + name })
+	for _, word := range slices.Concat(filter.TermNames, kinds) {
+		if last != "" && strings.HasPrefix(word, last) {
+			choices = append(choices, frame.Choice{Text: word})
+		}
+	}
+	return choices
+}
+
+// HistoryFile returns the file for the lines that are typed at the prompt, "" if the user has no
+// directory for it.
+func HistoryFile() string { return config.StateFile("history") }
+
+// helpWord is the command that explains a command. On the screen, it also explains a term of raft or a name of raftexample.
+const helpWord = "help "
+
+// explainTerm shows the explanation of a term or a name. It returns false if the line does not ask for one.
+func (s shell) explainTerm(line string) bool {
+	name, asks := strings.CutPrefix(line, helpWord)
+	if name = strings.TrimSpace(name); !asks || command.Find(name) != nil {
+		return false
+	}
+	if t, ok := glossary.Of(name); ok {
+		title, text := t.Name, s.m.Say(t.InFull())+"\n\n"+t.Source
+		if w, ok := glossary.OfPaper(name); ok {
+			title, text = w.Name, s.m.F("%s is a name in the Raft paper. In etcd's raft: %s.", w.Name, w.InEtcd)+"\n\n"+text
+		}
+		s.m.overlay = textPager(title, text)
+		return true
+	}
+	if raftexample.Find(name) == nil {
+		return false
+	}
+	s.m.showDescription(inspect.Describe(s.m.frame(), frame.Item{Kind: frame.Identifier, Node: s.m.readyNode(), Name: name}))
+	return true
+}
+
+// helpWords returns the names of the paper and of raftexample that complete the argument of help.
+func helpWords(line, last string) (words []string) {
+	if last == "" || strings.TrimSpace(strings.TrimSuffix(line, last))+" " != helpWord {
+		return nil
+	}
+	for _, w := range glossary.PaperWords {
+		if strings.HasPrefix(w.Name, last) {
+			words = append(words, w.Name)
+		}
+	}
+	for id := range raftexample.All {
+		name := raftexample.Short(id.Name)
+		isOneWord := !strings.Contains(name, " ")
+		if strings.HasPrefix(name, last) && isOneWord && command.Find(name) == nil && !slices.Contains(words, name) {
+			words = append(words, name)
+		}
+	}
+	return words
+}

@@ -1,0 +1,40 @@
+package screen
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+// The command share of the release has written the links: see cmd/raftviz/testdata/released/record.
+func TestReleasedLinksOpen(t *testing.T) {
+	for release, count := range map[string]int{"1b4c0dad": 2, "fa2f59df": 3, "a0fe4eb7": 3, "60dc77ce": 3} {
+		t.Run(release, func(t *testing.T) { openReleasedLinks(t, release, count) })
+	}
+}
+
+func openReleasedLinks(t *testing.T, release string, count int) {
+	text, err := os.ReadFile("../../../cmd/raftviz/testdata/released/" + release + "/links.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	links := strings.Fields(string(text))
+	if len(links) != count {
+		t.Fatalf("the file has %d links, want %d", len(links), count)
+	}
+
+	p := openAtHome(t, 120, 40)
+	p.enter("open " + links[0])
+	p.shows("opened from a link; the replay ended in the same state")
+	if p.m.at != 40 || p.m.selected != 5 {
+		t.Errorf("the screen shows step %d and selects %v, want step 40 and n5", p.m.at, p.m.selected)
+	}
+
+	for _, toLesson := range links[1:] {
+		p = openAtHome(t, 120, 40)
+		p.enter("open " + toLesson)
+		if got := p.shared(); got != toLesson {
+			t.Errorf("the link %s opens %s", toLesson, got)
+		}
+	}
+}

@@ -1,0 +1,86 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+)
+
+// This file decides what the result of a command is. The status row shows a result instead of the story or a hint.
+
+// answered reports whether the output of a command says more than the header and the narrator do.
+func (m *Model) answered(out outcome) bool {
+	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil {
+		return !m.mode.traits().narrated || !m.endedIdle() // a narrator says it too
+	}
+	_, isPosition := out.Output.(session.Position)
+	return !isPosition && m.Say(out.Output) != ""
+}
+
+// hasResult reports whether the status row has the result of a command that report has shown.
+func (m *Model) hasResult(out outcome) bool {
+	failed := out.Err != nil || m.status.Error
+	return failed || m.answered(out) || m.readValue(out) != "" || m.dataDirNote(out) != ""
+}
+
+// readValue returns the last answer that a get or a read has received during a command, "" for none.
+func (m *Model) readValue(out outcome) string {
+	if out.Spec.Does(command.RunsToReady) { // the caption of the Ready is its result
+		return ""
+	}
+	for step := out.Steps - 1; step >= max(out.First, m.trace.oldest); step-- {
+		for _, e := range slices.Backward(m.trace.step(step).Events) {
+			if e.Kind == view.Got || e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest {
+				return m.Say(say.Cut(m.Say(e), maxReadValue))
+			}
+		}
+	}
+	return ""
+}
+
+// maxReadValue is the length of an answer that fits into the status row of a small screen.
+const maxReadValue = 140
+
+// problemOf says that raft has refused a command, or which nodes have failed in it. It returns "" for neither.
+func (m *Model) problemOf(out outcome) string {
+	if refused := m.refusal(out); refused != nil {
+		return m.joined(m.Say(*refused), m.remedyAfter(out))
+	}
+	if out.Made() == 0 {
+		return ""
+	}
+	problem, before := "", m.trace.step(max(out.First-1, 0))
+	for _, n := range m.trace.step(out.Steps - 1).Nodes {
+		was := before.View.Node(n.ID)
+		if isNew := out.First == 0 || was == nil || was.Failure != n.Failure; isNew && n.Failure != nil {
+			problem = m.joined(problem, oneLine(m.F("%v stopped: %s", n.ID, n.Failure)))
+		}
+	}
+	return problem
+}
+
+// heldResult is a result that stays in the status row while the player runs further commands.
+type heldResult struct {
+	status frame.Status
+	until  time.Time
+}
+
+// noticeTime is the time in which a user notices a new text.
+const noticeTime = 3 * time.Second
+
+// holdResult gives the user time to read the status row while a cluster plays. The next key ends that time.
+func (m *Model) holdResult() {
+	if m.play.On() && strings.TrimSpace(m.status.Note) != "" {
+		m.held = heldResult{m.status, time.Now().Add(noticeTime + columnTime*time.Duration(grid.Width(m.status.Note)))}
+	}
+}
+
+// holdsResult reports whether the status row shows m.held. An error or a breakpoint of the player comes first.
+func (m *Model) holdsResult() bool { return m.play.On() && time.Now().Before(m.held.until) }

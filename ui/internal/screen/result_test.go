@@ -1,0 +1,198 @@
+package screen
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/command/testdata/draw"
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
+)
+
+// openNarrated returns the screen of "raftviz --script" for a text.
+func openNarrated(t *testing.T, text string) *screen {
+	t.Helper()
+	path := t.TempDir() + "/start.raft"
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return openOptions(t, Options{role: localUser{}, Script: path})
+}
+
+func openOptions(t *testing.T, o Options) *screen {
+	t.Helper()
+	m, err := o.model()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = m.close() })
+	m.palette, m.Language, m.maxWait = grid.Plain(), frametest.Language, time.Minute
+	s := &screen{t, m}
+	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	return s
+}
+
+// enter runs a line as the prompt does.
+func (s *screen) enter(line string) { s.send(func() { newShell(s.m).run(line) }) }
+
+// offersToRead fails unless the screen or its dialog has each line of a text.
+func (s *screen) offersToRead(text string) {
+	s.t.Helper()
+	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	visible := s.m.View()
+	if p, ok := s.m.overlay.(*pager); ok {
+		visible += p.Text + s.m.status.Note
+	}
+	for line := range strings.Lines(text) {
+		if !strings.Contains(unwrapped(visible), unwrapped(line)) {
+			s.t.Fatalf("the user cannot read %q:\n%s", line, s.m.View())
+		}
+	}
+}
+
+// resultsOf returns the error, or else the output and the failures of nodes.
+func resultsOf(m *Model, out *engine.Outcome) (texts []string) {
+	if out.Err != nil {
+		return []string{m.Say(out.Err)}
+	}
+	_, isPosition := out.Output.(session.Position)
+	switch output := m.Say(out.Output); {
+	case strings.Contains(output, "the cluster is idle"):
+		texts = append(texts, "cluster is idle") // the narrator has its own sentence
+	case !isPosition && !out.Spec.Does(command.TracesStep): // a stack goes to the code pane
+		texts = append(texts, output)
+	}
+	for step := out.First; step < out.Steps; step++ {
+		for _, e := range out.Lab.Step(step).Events {
+			if e.Kind == view.Stopped && e.StopCause() == view.StoppedByFailure {
+				texts = append(texts, m.Say(out.Lab.View().Node(e.Node).Failure))
+			}
+			if e.Kind == view.Got {
+				texts = append(texts, m.Say(e))
+			}
+		}
+	}
+	return texts
+}
+
+// A second session without a screen also shows that views change nothing.
+func TestAResultReachesTheUser(t *testing.T) {
+	t.Chdir(t.TempDir())
+	isQuick := func(s *command.Spec) bool { return !s.Does(command.Explores, command.SearchesFuture) }
+	for seed := range labtest.Size(4, 40) {
+		d := draw.Dice(rand.New(rand.NewPCG(uint64(seed), 0)).IntN)
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			s, unseen := openNarrated(t, "cluster"), session.New("")
+			defer unseen.Close()
+			_, _ = unseen.Do("cluster")
+			line := d.Setup()
+			for range 50 {
+				t.Log(line)
+				s.enter(line)
+				for _, text := range resultsOf(s.m, s.m.engine.Last()) {
+					s.offersToRead(text)
+				}
+				s.m.overlay = nil
+				s.press(fmt.Sprint(1 + d(9)))
+				_, _ = unseen.Do(line)
+				line = d.One(d.Action(), d.Action(), d.Line(isQuick), d.One("undo", "redo", "back 5", "get x", "fail-disk 2 at save-wal"))
+			}
+			got, err := s.m.engine.Saved()
+			if want, _ := unseen.Saved(); got != want || err != nil {
+				t.Errorf("the screen has saved (%v)\n%s\nwant\n%s", err, got, want)
+			}
+		})
+	}
+}
+
+func TestTheAnswerToAReadIsAResult(t *testing.T) {
+	s := openNarrated(t, "cluster\nuntil leader != 0\nput x 7\nsettle")
+	s.do("read x", "settle")
+	s.status("settle", "read x (request 2) is answered by n")
+}
+
+func TestAResultStaysWhileTheClusterPlays(t *testing.T) {
+	s := openNarrated(t, "cluster seed=1")
+	s.press("P", ":print 4711 * 3", "enter")
+	s.m.held.until = s.m.held.until.Add(time.Hour) // for a slow machine
+	before := s.m.at
+	s.send(s.m.play.Due(s.m.playSteps))
+	if s.shows("14133"); s.m.at == before {
+		t.Error("the cluster has not played on")
+	}
+	if s.press("3"); strings.Contains(s.m.View(), "14133") {
+		t.Errorf("the result stays after a key:\n%s", s.m.View())
+	}
+}
+
+func TestASavedSessionOpensWholeAtTheStart(t *testing.T) {
+	old, err := os.ReadFile("../../../cluster/session/testdata/available-fa2f59df.raft")
+	if err != nil {
+		t.Fatal(err)
+	}
+	openNarrated(t, string(old)).shows("step 406")
+	openNarrated(t, strings.Replace(string(old), "put x 1", "put x 2", 1)).offersToRead("the replay ended in another state")
+
+	s := openNarrated(t, "cluster seed=1")
+	for line := range strings.SplitSeq("settle; campaign 1; settle; isolate 3; put x 1; settle; crash 3; restart 3 alone; campaign 3; settle; note the end", "; ") {
+		s.enter(line)
+	}
+	saved, err := s.m.engine.Saved()
+	if again := openNarrated(t, saved); err != nil || again.m.at != s.m.at || again.m.violation() == nil {
+		t.Errorf("the session ends at step %d (%v), want %d after a violation", again.m.at, err, s.m.at)
+	}
+}
+
+func TestAFollowerRepeatsOnlyTheStepsOfAStoppedCommand(t *testing.T) {
+	s := open(t, 80, 24, "cluster", "breakpoint election", "run 100")
+	if err := s.m.engine.Last().Err; !errors.As(err, new(*session.Break)) {
+		t.Fatalf("run ends with %v, want the breakpoint", err)
+	}
+	if again := open(t, 80, 24, append([]string{"cluster"}, s.m.state.Commands...)...); again.m.at != s.m.at {
+		t.Errorf("%q make %d steps, want %d", s.m.state.Commands, again.m.at, s.m.at)
+	}
+}
+
+func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
+	t.Chdir(t.TempDir())
+	o := Options{role: localUser{}, DataDir: "data"}
+	s := openOptions(t, o)
+	for _, line := range []string{"cluster seed=2", "crash 1", "fork"} {
+		if s.do("branch main", "goto newest", "step 3", "back"); s.m.hasWork() {
+			t.Error("the first branch counts as unsaved")
+		}
+		s.do(line)
+		if s.offersToRead("data does not keep this branch"); !s.m.hasWork() {
+			t.Errorf("after %s, the program would end without a question", line)
+		}
+	}
+	if err := s.m.close(); err != nil {
+		t.Fatal(err)
+	}
+	openOptions(t, o).offersToRead("the nodes have restarted from data")
+}
+
+func TestTraceNamesTheKeyOfAnHTTPClient(t *testing.T) {
+	openNarrated(t, "put /x 1\ntrace x").offersToRead(`did you mean "/x"?`)
+}
+
+func TestALongViolationCanBeReadToItsEnd(t *testing.T) {
+	s := open(t, 80, 23, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log", "isolate 3", "put x 1", "settle", "heal", "campaign 3")
+	s.enter("settle")
+	s.press("esc", "!")
+	s.shows("only at 2/4")
+	s.press("esc")
+	s.shows("…")
+}

@@ -1,0 +1,175 @@
+package screen
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/ui/grid"
+)
+
+// slow is a session with a command "wait", which runs until the user stops it or letGo is closed.
+type slow struct {
+	*session.Session
+	started, letGo chan struct{}
+	watch          func(step int) error
+}
+
+func newSlow() *slow {
+	return &slow{Session: session.New(""), started: make(chan struct{}), letGo: make(chan struct{})}
+}
+
+func (s *slow) Watch(f func(step int) error) {
+	s.watch = f
+	s.Session.Watch(f)
+}
+
+func (s *slow) Do(line string, options ...session.Option) (say.Sayer, error) {
+	if line != "wait" {
+		return s.Session.Do(line, options...)
+	}
+	close(s.started)
+	for {
+		select {
+		case <-s.letGo:
+			return nil, nil
+		default:
+		}
+		if _, err := s.Session.Do("tick all"); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// runAsync starts a command line and does not wait for its end. msgs receives the messages that
+// follow.
+func (s *screen) runAsync(line string) (msgs chan tea.Msg) {
+	s.m.maxWait, s.m.deadline = 0, time.Time{}
+	msgs = make(chan tea.Msg, 100)
+	s.m.run(line)
+	perform(s.m.commands(), msgs)
+	return msgs
+}
+
+// waiting returns a screen on which the command "wait" runs and its progress is shown. msgs
+// receives the messages that follow.
+func waiting(t *testing.T) (s *screen, msgs chan tea.Msg) {
+	t.Helper()
+	d := newSlow()
+	s = newScreen(t, d, "cluster seed=1")
+	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	msgs = s.runAsync("wait")
+	<-d.started
+	_, cmd := s.m.Update(func() { s.m.stillRunning(s.m.running) })
+	perform(cmd, msgs)
+	return s, msgs
+}
+
+func TestEscStopsALongCommand(t *testing.T) {
+	s, msgs := waiting(t)
+	s.shows("running… step", "esc stop")
+	s.m.Update(runes("t"))
+	s.shows("a command is running")
+	s.m.Update(runes("?"))
+	if s.m.overlay == nil {
+		t.Error("the help does not open while a command is running")
+	}
+	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc})
+	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc})
+	s.waitUntilIdle(msgs)
+	s.status("wait", "stopped after")
+	if got, want := s.m.trace.step(s.m.trace.newest()).View.Step, s.m.engine.Snapshot().Lab.Len()-1; got != want {
+		t.Errorf("the newest step on the screen is %d, want %d", got, want)
+	}
+}
+
+func TestClosingTheEngineStopsALongCommand(t *testing.T) {
+	s, _ := waiting(t)
+	if err := s.m.engine.Close(); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestAnUpdateWaitsForTheEndOfAQuickCommand(t *testing.T) {
+	s := open(t, 80, 24)
+	s.m.Update(runes("TTTl"))
+	if s.m.view().Tick != 3 || s.m.selected != 2 {
+		t.Errorf("after TTTl, the tick is %d and %v is selected; want tick 3 and n2", s.m.view().Tick, s.m.selected)
+	}
+}
+
+func TestSpeedSetsTheStepsOfAPlayTick(t *testing.T) {
+	s := open(t, 80, 24)
+	s.press("P")
+	s.shows("▶ playing 1×")
+	first := s.m.trace.len
+	if first != 2 {
+		t.Errorf("the lab has %d steps after P, want 2", first)
+	}
+	late := s.m.play.Due(s.m.playSteps)
+	s.press("P", "P")
+	first = s.m.trace.len
+	s.send(late)
+	if s.m.trace.len != first {
+		t.Error("a late tick of a play that has ended makes a step")
+	}
+	s.press("++++++++")
+	s.shows("64× is the limit")
+	s.send(s.m.play.Due(s.m.playSteps))
+	if got := s.m.trace.len - first; got != 16 {
+		t.Errorf("a tick at 64× makes %d steps, want 16", got)
+	}
+	s.press(" ")
+	s.shows("▮▮ paused 64×")
+	s.send(s.m.play.Due(s.m.playSteps))
+	if got := s.m.trace.len - first; got != 16 {
+		t.Errorf("a tick makes %d steps while the lab is paused", got-16)
+	}
+}
+
+func TestAFailedLineStopsTheScript(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=7 nodes=5", "settle", "deliver #99", "tick all")
+	s.shows("seed 7", "n5")
+	if st := s.m.status; st.Line != "deliver #99" || !st.Error {
+		t.Errorf("the status is %+v, want the error of deliver #99", st)
+	}
+}
+
+// broken is a session whose commands fail with err, or panic if err is nil.
+type broken struct {
+	*session.Session
+	err error
+}
+
+func (b broken) Do(string, ...session.Option) (say.Sayer, error) {
+	if b.err == nil {
+		panic("a bug in a command")
+	}
+	return nil, b.err
+}
+
+func (b broken) Lab() *cluster.Lab { return nil }
+
+func TestAFailedFirstCommandEndsTheProgram(t *testing.T) {
+	want := errors.New("no disk")
+	m := newModel(broken{session.New(""), want}, grid.Plain(), "cluster")
+	if err := runModel(t, m, ""); !errors.Is(err, want) {
+		t.Errorf("the program ends with %v, want %v", err, want)
+	}
+}
+
+func TestQuitAsksWhileACommandMakesSteps(t *testing.T) {
+	s, msgs := waiting(t)
+	s.m.Update(runes("q"))
+	s.shows("quit without saving?")
+	s.m.Update(runes("s"))
+	s.status("save ", "a command is running")
+	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc}) // closes the menu
+	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc}) // stops the command
+	s.waitUntilIdle(msgs)
+}

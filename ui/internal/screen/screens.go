@@ -1,0 +1,192 @@
+package screen
+
+import (
+	"cmp"
+	"context"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/engine"
+)
+
+// screens is the program that Run starts. It has all screens that are open. The last one is visible.
+// When the user leaves it, the one below it is shown again, as it was.
+type screens struct {
+	open []*Model
+	// size is the last message about the size of the terminal.
+	size tea.Msg
+	// quit ends the program. Any goroutine may call it.
+	quit func()
+	// opened counts the screens that were opened after the first one.
+	opened int
+}
+
+// stacked is the place of a screen among the screens, and what it asks of them.
+type stacked struct {
+	// number is different for each screen of a program.
+	number int
+	// below is the screen to which the user returns from this one, nil for none.
+	below *Model
+	// home is the home screen while it is open, else nil. Other overlays can cover it.
+	home *home
+	// wants is the screen that the user wants to open above this one, nil for none. left is set when
+	// the user leaves this one.
+	wants *Options
+	left  bool
+	// failure is the error with which the screen closes if no cluster could be started.
+	failure error
+}
+
+func (s *screens) top() *Model { return s.open[len(s.open)-1] }
+
+func (s *screens) Init() tea.Cmd { return s.top().Init() }
+
+func (s *screens) View() string { return s.top().View() }
+
+// Update gives the message to the visible screen. Then it opens or closes a screen, if the user has
+// asked for that.
+func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
+	program = s // also after a panic
+	if size, ok := msg.(tea.WindowSizeMsg); ok {
+		s.size = size
+	}
+	m := s.top()
+	_, cmd = m.Update(msg)
+	defer m.crash.Guard()
+	defer func() { cmd = tea.Batch(cmd, m.role.updated(s, msg)) }()
+	switch {
+	case m.left:
+		err := cmp.Or(m.failure, m.close())
+		s.open = s.open[:len(s.open)-1]
+		below := s.top()
+		if below.home != nil {
+			below.home.lessons = ""
+			below.home.refresh(below)
+		}
+		if err != nil {
+			below.showFailure(err)
+		}
+		if below.left {
+			_, more := s.Update(s.size)
+			return s, tea.Batch(cmd, more)
+		}
+	case m.wants != nil:
+		o := *m.wants
+		m.wants = nil
+		if err := s.show(o); err != nil {
+			m.showFailure(err)
+		}
+	default:
+		return s, cmd
+	}
+	if s.top() != m {
+		s.top().takeTyped(m)
+	}
+	_, resized := s.top().Update(s.size)
+	return s, tea.Batch(cmd, resized)
+}
+
+// show opens a screen above the visible one, or in its place: see replacedBy.
+func (s *screens) show(o Options) error {
+	below := s.top()
+	o.Appearance, o.role, o.Raft = below.appearance, below.role, below.raft
+	o.View = ""
+	m, err := o.open()
+	if err != nil {
+		return err
+	}
+	s.opened++
+	m.number, m.crash = s.opened, engine.NewCrash(m.engine, s.quit)
+	if below.replacedBy(m) {
+		m.below = below.below
+		s.open[len(s.open)-1] = m
+		return below.close()
+	}
+	if limit := below.role.rights().screens; len(s.open) >= limit {
+		return cmp.Or(m.close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.keyOf(act.Quit)))
+	}
+	below.play.Pause()
+	m.below = below
+	s.open = append(s.open, m)
+	return nil
+}
+
+// replacedBy reports whether another screen takes the place of this one, because the user loses nothing. A
+// lesson replaces another lesson, because the reader's position in that one is saved. It does not replace
+// the presenter's lesson, to which the user returns. A screen that the user opens on the home screen replaces
+// an example that they have only watched.
+func (m *Model) replacedBy(other *Model) bool {
+	if m.mode.traits().resumes && other.mode.traits().resumes {
+		return true
+	}
+	return m.home != nil && m.below != nil && m.mode.traits().reopens && !m.hasWork()
+}
+
+// crashed returns the error of a screen that has panicked, nil if none has.
+func (s *screens) crashed() error {
+	for _, m := range s.open {
+		if err := m.crash.Err(); err != nil {
+			return &ExitError{Code: exitCrash, Err: err}
+		}
+	}
+	return nil
+}
+
+// show opens another screen above this one.
+func (s *stacked) show(o Options) { s.wants = &o }
+
+// leave returns to the screen below this one. Without one, it ends the program.
+func (m *Model) leave() {
+	if m.below != nil {
+		m.left = true
+	} else {
+		m.end()
+	}
+}
+
+// end ends the program. The program of a guest goes on, and only the connection ends, unless it has no cluster.
+func (m *Model) end() {
+	if m.failure == nil {
+		m.role.end(m)
+	} else {
+		m.async(tea.Quit)
+	}
+}
+
+// close ends the cluster of the screen, and removes its temporary files.
+func (m *Model) close() error { return cmp.Or(m.engine.Close(), m.mode.close()) }
+
+// prepare reads in the background what a screen needs, and then opens that screen. If the user stops
+// it, or if there is an error, the user stays where they are. line is shown meanwhile.
+func (m *Model) prepare(line string, read func(context.Context) (Options, error)) {
+	if m.refuse(whyBusy(m)) {
+		return
+	}
+	m.play.Pause()
+	ctx, cancel := context.WithCancel(context.Background())
+	run := &running{line: line, cancel: cancel}
+	m.running = run
+	m.engine.SetReplay(nil)
+	m.stillRunning(run)
+	m.async(func() tea.Msg {
+		defer cancel()
+		o, err := read(ctx)
+		return func() {
+			m.running = nil
+			if run.stopping {
+				err = engine.ErrStopped
+			}
+			if err != nil {
+				m.fail(outcome{Outcome: engine.Outcome{Line: line, Err: err}}, 0)
+				return
+			}
+			m.status.Line, m.status.Note = "", ""
+			m.show(o)
+		}
+	})
+}
+
+// quits reports whether the key for quitting ends the program. Else it returns to the screen below this one.
+func (s *stacked) quits() bool { return s.home != nil || s.below == nil }

@@ -1,0 +1,80 @@
+package screen
+
+import (
+	"cmp"
+	"path/filepath"
+	"strings"
+
+	"github.com/charmbracelet/lipgloss"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/link"
+)
+
+// This file gives a screen to other people, as a link or as a picture.
+
+// sharedLink is the address of a screen, with the paragraphs around it in the dialog. They can be "".
+type sharedLink struct{ before, address, after string }
+
+func (u *user) addressOf(l link.Link) string { return u.appearance.PageURL + "#" + l.String() }
+
+// share shows a link to the screen, and copies it.
+func share(m *Model) {
+	m.pauseLab() // the next step would replace an error
+	s, err := linkTo(m)
+	if err != nil {
+		m.showError(m.F("%s: %v", "share", err))
+		return
+	}
+	text := strings.TrimSpace(s.before + "\n\n" + s.address + "\n\n" + s.after)
+	if strings.HasPrefix(s.address, "file:") {
+		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
+	}
+	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: s.address}}
+	m.copy(s.address)
+}
+
+// linkTo returns the link to the screen.
+func linkTo(m *Model) (sharedLink, error) {
+	switch {
+	case m.appearance.PageURL == "":
+		return sharedLink{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
+	case m.running != nil:
+		return sharedLink{}, say.Errorf("%s", whyBusy(m))
+	case m.home != nil && m.home.atStart:
+		return sharedLink{address: m.appearance.PageURL}, nil
+	}
+	return m.mode.share(m)
+}
+
+// share returns a link with the session.
+func (labMode) share(m *Model) (sharedLink, error) {
+	if t := m.mode.traits(); t.readOnly || t.realTime {
+		return sharedLink{}, say.Errorf("a link can repeat only a lab or a lesson")
+	}
+	text, err := m.engine.Saved()
+	if len(text) > link.MaxText {
+		err = say.Errorf("the session has %d bytes; at most %d are allowed", len(text), link.MaxText)
+	}
+	l := link.Link{Session: text, Step: m.at, View: m.page.String()}
+	if m.node() != nil {
+		l.Node = int(m.selected)
+	}
+	return sharedLink{address: m.addressOf(l)}, cmp.Or(err, linkLimits().CheckScript(text))
+}
+
+// saveScreenshot writes the screen into a new file.
+func saveScreenshot(m *Model, args []string) {
+	if len(args) != 1 || filepath.Ext(args[0]) != ".svg" {
+		m.showError(m.T("screenshot: give the name of one file that ends in .svg"))
+		return
+	}
+	picture := m.draw().SVG(lookOf(m.appearance.Theme, lipgloss.HasDarkBackground()))
+	if err := disk.CreateOutput(withHome(args[0]), []byte(picture)); err != nil {
+		m.showError(m.F("%s: %v", "screenshot", err))
+		return
+	}
+	m.showNote(m.F("the picture is in %s", args[0]))
+}

@@ -1,0 +1,44 @@
+package screen
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+)
+
+func TestALinkKeepsTheOrderOfTheAnswers(t *testing.T) {
+	t.Chdir(t.TempDir())
+	question := "```question\nWho leads?\n- nobody :: leader == 0\n- a :: leader == 1\n- b :: leader == 2\n- c :: leader == 3\n```\n\n```raft"
+	for _, file := range []string{"03-ours.md", "Q&A+100%.md", "选举.md"} {
+		writeFiles(t, map[string]string{file: strings.Replace(ownLesson("step"), "```raft", question, 1)})
+		p := openAtHome(t, 80, 24)
+		p.enter("walk " + file)
+		want := walkOf(p.m).Lesson.Steps[1].Question.Options
+		for range 2 { // a reload opens the link to the linked lesson
+			address := p.shared()
+			p = openAtHome(t, 80, 24)
+			p.paste(address)
+			if got := walkOf(p.m).Lesson.Steps[1].Question.Options; !reflect.DeepEqual(got, want) {
+				t.Errorf("%s: the answers are %v, want %v", file, got, want)
+			}
+		}
+	}
+}
+
+func TestTheButtonSharesAlsoAboveAMenu(t *testing.T) {
+	for _, keys := range [][]string{nil, {"esc", "f"}, {"esc", "?"}, {"esc", ":"}, {"esc", "H"}} {
+		p := openAtHome(t, 80, 24)
+		p.m.appearance.PageURL, p.m.clipboard, p.m.terminal = testPage, nil, &strings.Builder{}
+		p.press(keys...)
+		p.send(buttonPress("share"))
+		p.shows("a link to this screen", testPage)
+	}
+}
+
+func TestAStepThatPlaysDoesNotHideAnErrorOfShare(t *testing.T) {
+	s := openPlaying(t, small)
+	s.press("2", " ")
+	s.send(buttonPress("share"))
+	s.watch()
+	s.shows("share: write the address")
+}

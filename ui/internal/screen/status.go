@@ -1,0 +1,75 @@
+package screen
+
+import (
+	"fmt"
+	"strings"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/lang"
+)
+
+// statusRow has the last command, and a note about it.
+type statusRow struct {
+	language *lang.Language
+	status   frame.Status
+	held     heldResult
+}
+
+func (s *statusRow) showNote(note string) { s.status = frame.Status{Note: note} }
+
+func (s *statusRow) showError(problem string) { s.status = frame.Status{Note: problem, Error: true} }
+
+func (s *statusRow) showFailure(err error) { s.showError(oneLine(s.language.Say(err))) }
+
+// refuse shows a reason why something cannot be done, and reports whether there is one.
+func (s *statusRow) refuse(why string) bool {
+	if why != "" {
+		s.showError(why)
+	}
+	return why != ""
+}
+
+// explain shows a text for a newcomer next to the last command. In Chinese, no space follows a sentence.
+func (s *statusRow) explain(text string) {
+	s.status.Explains, s.status.Note = true, strings.ReplaceAll(text, "。 ", "。")
+}
+
+// dropExplanation removes an explanation, because it is about another step.
+func (s *statusRow) dropExplanation() {
+	if s.status.Explains {
+		s.status = frame.Status{Line: s.status.Line}
+	}
+}
+
+// checkHistory shows an error of the history file.
+func (s *statusRow) checkHistory(err error) {
+	if err != nil {
+		s.status.Note = s.joined(s.status.Note, s.language.F("the command history is not saved: %v", err))
+	}
+}
+
+// joined returns two notes as one. Either may be "".
+func (s *statusRow) joined(a, b string) string {
+	if a == "" || b == "" {
+		return a + b
+	}
+	return s.language.F("%s; %s", a, b)
+}
+
+// steps returns the count with its noun: "1 step", "2,000 steps".
+func (s *statusRow) steps(n int) string {
+	if n == 1 {
+		return s.language.T("1 step")
+	}
+	return s.language.F("%s steps", thousands(n))
+}
+
+// thousands returns a number with commas: "1,000,000".
+func thousands(n int) string {
+	if n < 1000 {
+		return fmt.Sprint(n)
+	}
+	return fmt.Sprintf("%s,%03d", thousands(n/1000), n%1000)
+}
+
+func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }

@@ -1,0 +1,129 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/act"
+)
+
+// This file lets the user choose the arguments of a command by taps.
+
+// tickCounts are the numbers of ticks on offer.
+var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
+
+// byTaps returns the items of a key's menu. Those that need arguments offer them, instead of opening the prompt.
+func byTaps(m *Model, items []item) []item {
+	return say.Each(items, func(it item) item {
+		switch it.key = ""; {
+		case it.disabled != "" || m.mode.whyForbidden(m, it.line) != "":
+		case it.groupLine != nil:
+			return groupMenu(m, it.does, it.groupLine, nil)
+		case it.endings != nil:
+			return withEndings(m, it)
+		}
+		return it
+	})
+}
+
+// withEndings returns the menu of the commands that complete an item.
+func withEndings(m *Model, it item) item {
+	items := say.Each(it.endings, func(end string) item { return item{does: end, line: it.line + end} })
+	return submenu(m, it.does, append(items, typedItem(m, it.line))...)
+}
+
+// typedItem opens the prompt with the beginning of a command.
+func typedItem(m *Model, line string) item {
+	return item{does: m.T("type something else"), line: line, complete: true}
+}
+
+// groupLine returns a command for some nodes. chosen and others are lists such as "1,2".
+type groupLine func(chosen, others string) string
+
+func settleLine(chosen, _ string) string         { return "settle " + chosen }
+func partitionLine(chosen, others string) string { return "partition " + chosen + " | " + others }
+
+// groupMenu lets the user choose some of the nodes, one with each tap. Its last item runs the command.
+func groupMenu(m *Model, title string, line groupLine, chosen []string) item {
+	var items []item
+	var in, out []string
+	for _, n := range m.view().Nodes {
+		word := m.view().Word(n.ID)
+		sign, next := "○ ", append(slices.Clone(chosen), word)
+		if slices.Contains(chosen, word) {
+			sign, next = "✓ ", slices.DeleteFunc(next, func(w string) bool { return w == word })
+			in = append(in, word)
+		} else {
+			out = append(out, word)
+		}
+		items = append(items, item{does: sign + m.Node(n.ID), act: func(m *Model) { groupMenu(m, title, line, next).act(m) }})
+	}
+	run := item{does: m.T("done"), line: line(strings.Join(in, ","), strings.Join(out, ","))}
+	if in == nil || out == nil {
+		run = item{does: m.T("choose some nodes, but not all"), act: func(m *Model) { groupMenu(m, title, line, chosen).act(m) }}
+	}
+	return submenu(m, title, append(items, run)...)
+}
+
+// maxChoices is the number of keys, and of values for each, that fit on a phone.
+const maxChoices = 4
+
+// choices returns the first different words, sorted and quoted.
+func choices(words []string) (first []string) {
+	for _, word := range say.Each(words, command.Quote) {
+		if len(first) < maxChoices && !slices.Contains(first, word) {
+			first = append(first, word)
+		}
+	}
+	slices.Sort(first)
+	return first
+}
+
+// knownKeys returns the keys for requests: those that the mode suggests, those that were written last, and x and y.
+func knownKeys(m *Model) []string {
+	keys := m.mode.suggestions(m, "KEY")
+	for _, n := range m.view().Nodes {
+		if last, ok := n.KV.Last(); ok {
+			keys = append(keys, last.Key)
+		}
+	}
+	return choices(append(keys, "x", "y"))
+}
+
+// putMenu offers puts. via is the end of their commands.
+func putMenu(m *Model, via string) item {
+	var items []item
+	for _, key := range knownKeys(m) {
+		for _, value := range choices(append(m.mode.suggestions(m, "VALUE"), "1", "2", "3")) {
+			items = append(items, item{does: key + "=" + value, line: "put " + key + " " + value + via})
+		}
+	}
+	return submenu(m, m.tapLabel(act.Put), append(items, typedItem(m, "put "))...)
+}
+
+// readMenu offers both kinds of reads. via is the end of their commands.
+func readMenu(m *Model, via string) item {
+	var items []item
+	for _, key := range knownKeys(m) {
+		items = append(items,
+			item{does: m.F("%s from its own store", key), line: "get " + key + via},
+			item{does: m.F("%s with ReadIndex", key), line: "read " + key + via})
+	}
+	return submenu(m, m.tapLabel(act.Get), append(items, typedItem(m, "get "))...)
+}
+
+// linkEndings returns the nodes to which a node has links, and the links that are cut, as words of commands.
+func linkEndings(v *view.View, from view.NodeID) (peers, cut []string) {
+	for _, n := range v.Nodes {
+		if n.ID != from {
+			peers = append(peers, v.Word(n.ID))
+		}
+	}
+	if v.Links != nil {
+		cut = say.Each(v.Links.Cut, func(l view.Link) string { return v.Word(l.From) + "->" + v.Word(l.To) })
+	}
+	return peers, cut
+}

@@ -1,0 +1,181 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
+)
+
+// This file lets the reader solve the task of a lesson's step. Their moves are ordinary commands, on a branch that the
+// session judges: see grade.Attempt. The solution is the step's own commands, on the branch of the lesson.
+
+// solver has what a lesson knows about the reader's attempt, besides Walk.Attempt.
+type solver struct {
+	// attempted is the task of the attempt, nil for none.
+	attempted *walkthrough.Task
+	// discards is set if the reader has asked for a new attempt.
+	discards bool
+	// searchedAt is the step for which the next move was searched.
+	searchedAt walk.Location
+	// stepped is set if a single step has solved the task. Its key then does not go on to the next step of the lesson,
+	// because a reader who presses it quickly would miss the result.
+	stepped bool
+}
+
+// enterTask shows the reader's attempt if a position is an open task, and starts one if needed. The screen must show the
+// lesson's cluster at that position. It also calls then after an error, so that the reader can skip the task.
+func (l *lessonMode) enterTask(m *Model, p walk.Position, then func()) {
+	w := l.walk
+	if p.Ran || p.Step == len(w.Lesson.Steps) || w.Lesson.Steps[p.Step].Task == nil {
+		then()
+		return
+	}
+	task := w.Lesson.Steps[p.Step].Task
+	entered := func(out outcome) {
+		w.Attempt.Standing, w.Attempt.Held = m.state.Task, m.state.Held
+		if out.Err != nil {
+			m.fail(out, 0)
+		}
+		then()
+	}
+	if l.attempted != task {
+		l.solver, w.Attempt = solver{attempted: task}, frame.Attempt{}
+	}
+	if w.Attempt.Branch == "" || l.discards {
+		w.Attempt, l.discards = frame.Attempt{Hints: w.Attempt.Hints}, false
+		m.beginWork("fork", func() engine.Outcome { return m.engine.BeginTask(&task.Task) }, entered)
+		return
+	}
+	m.begin("branch "+w.Attempt.Branch, func(outcome) { m.begin(toNewest, entered, session.OfLesson) }, session.OfLesson)
+}
+
+// noteMoves takes over the standing after the reader's commands. If they have decided the task, the cluster pauses.
+func (l *lessonMode) noteMoves(m *Model) {
+	if l.walk.OpenTask() == nil || l.walk.Task() != l.attempted {
+		return
+	}
+	a, now := &l.walk.Attempt, m.state.Task
+	before := a.Standing
+	a.Held = m.state.Held
+	if now != before || m.here() != l.searchedAt {
+		a.Searched, a.Move = false, ""
+	}
+	if now == before {
+		return
+	}
+	a.Standing, a.Student, l.walk.Scroll = now, 0, 0
+	if now.Reached && !before.Reached {
+		l.stepped = !m.play.On() && command.SpecOf(m.status.Line).Does(command.RunsSteps)
+		m.play.Pause()
+		l.saveProgress(m)
+		m.role.worked(m)
+	}
+	if now.Broken != before.Broken {
+		m.play.Pause()
+	}
+}
+
+// hint shows the next hint of the author. After the last one it searches for a move, and then makes that move.
+func (l *lessonMode) hint(m *Model) {
+	l.noteMoves(m) // keys can come in one message
+	a := &l.walk.Attempt
+	m.play.Pause()
+	m.status, l.walk.Scroll = frame.Status{}, 0
+	if a.Move == "" {
+		l.taskHeader().Hints++
+		l.noteHeader(m)
+	}
+	switch {
+	case a.Hints < len(l.walk.Task().Hints):
+		a.Hints++
+	case a.Move != "":
+		m.run(a.Move)
+	default:
+		l.searchMove(m)
+	}
+}
+
+func (l *lessonMode) searchMove(m *Model) {
+	var move string
+	search := func() (out engine.Outcome) {
+		move, out = m.engine.NextMove()
+		return out
+	}
+	m.beginWork("can", search, func(out outcome) {
+		if out.Err != nil {
+			m.fail(out, 0)
+			return
+		}
+		m.status, l.searchedAt = frame.Status{}, m.here()
+		l.walk.Attempt.Searched, l.walk.Attempt.Move = true, move
+	})
+}
+
+// startAgain replaces the attempt by a new one, which keeps the hints.
+func (l *lessonMode) startAgain(m *Model, then func()) {
+	w := l.walk
+	l.discards, m.status = true, frame.Status{}
+	l.reach(m, w.Beginning(w.Step), then)
+}
+
+func (l *lessonMode) playSolution(m *Model) {
+	m.status = frame.Status{}
+	if l.walk.Withholds { // it plays as an attempt, so that later steps do not have it in their history
+		l.taskHeader().SawSolution = true
+		l.showStudent(m, solution{script: strings.Join(l.walk.Current().ActsAfterSetup(), "\n")})
+		return
+	}
+	l.runStep(m, true)
+}
+
+// leaveTask goes to the next step, and does not show the solution.
+func (l *lessonMode) leaveTask(m *Model) {
+	m.status = frame.Status{}
+	l.walkTo(m, l.walk.Beginning(l.walk.Step+1))
+}
+
+// showStudent repeats the moves of a student in a new attempt, and plays them.
+func (l *lessonMode) showStudent(m *Model, s solution) {
+	if m.refuse(cmp.Or(whyBusy(m), l.whyNoTask(m))) {
+		return
+	}
+	a := &l.walk.Attempt
+	play := func() {
+		a.Standing, a.Student, m.status = m.state.Task, s.student, frame.Status{}
+		if !m.appearance.NoMotion {
+			l.rewindStep(m, max(a.Start, m.trace.oldest), true)
+		}
+	}
+	l.startAgain(m, func() {
+		if !m.away() {
+			m.runThrough(strings.Split(s.script, "\n"), play)
+		}
+	})
+}
+
+// beginning lets the reader's own moves play again in a task.
+func (l *lessonMode) beginning(m *Model) int {
+	if l.awaitsMove(m) {
+		return l.walk.Attempt.Start
+	}
+	return l.reader.beginning(m)
+}
+
+// taskLines returns the setup of the open task, its limits and checks, and the hints so far.
+func taskLines(w *walk.Walk) []string {
+	setup, _ := w.Current().Begins()
+	lines := append(commandsOf(setup), w.Task().Goal()...)
+	for i, hint := range w.Task().Hints {
+		if i < w.Attempt.Hints {
+			lines = append(lines, fmt.Sprint("# ", walkthrough.Block{Spans: hint}))
+		}
+	}
+	return lines
+}

@@ -1,0 +1,156 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+)
+
+// This file has the keys, buttons and words of a task.
+
+func (l *lessonMode) supplyTaskKeys(km *keymap) {
+	km.supply(act.LessonHint, l.hint, whyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
+	km.supply(act.LessonAgain, func(m *Model) { l.startAgain(m, func() {}) }, whyBusy, l.whyNoTask)
+	km.supply(act.LessonSolution, l.playSolution, whyBusy, l.whyNoOpenTask, l.whyWithheld)
+	km.supply(act.LessonSkip, l.leaveTask, whyBusy, l.whyNoTask)
+}
+
+func (l *lessonMode) whyNoTask(m *Model) string {
+	return unless(l.walk.Task() != nil, m.T("this step has no task"))
+}
+
+func (l *lessonMode) whyNoOpenTask(m *Model) string {
+	return cmp.Or(l.whyNoTask(m), unless(!l.walk.Ran, m.T("the screen shows the solution")))
+}
+
+func (l *lessonMode) whySolved(m *Model) string {
+	return unless(!l.walk.Attempt.Reached, m.T("the task is solved"))
+}
+
+// whyStillSolving returns why the key for the next step of the lesson runs a step of the cluster instead.
+func (l *lessonMode) whyStillSolving(m *Model) string {
+	if l.walk.OpenTask() == nil || l.walk.Attempt.Reached && !l.stepped {
+		return ""
+	}
+	return m.F("%s leaves the task", m.keyOf(act.LessonSkip))
+}
+
+// taskButtons returns the actions of the shown task, nil for none. They stay while a command runs, so that nothing moves.
+func (r *reader) taskButtons(m *Model) []frame.Hint {
+	w := r.walk
+	if w.Task() == nil {
+		return nil
+	}
+	button := func(action act.ID, does string) frame.Hint {
+		if m.appearance.touch {
+			return frame.Hint{Key: "[" + does + "]", Action: action.Name()}
+		}
+		return frame.Hint{Key: m.keyOf(action), Does: does, Action: action.Name()}
+	}
+	hint, undo := button(act.LessonHint, m.Within("key", "hint")), button(act.Undo, m.Within("key", "undo"))
+	again, solution := button(act.LessonAgain, m.Within("key", "again")), button(act.LessonSolution, m.Within("key", "solution"))
+	restarts := []frame.Hint{undo, again}
+	if r.whyWithheld(m) == "" {
+		restarts = append(restarts, solution)
+	}
+	switch {
+	case followedBy(m) != nil:
+		return []frame.Hint{button(act.Try, m.Within("key", "solve it on your own cluster"))}
+	case w.Ran:
+		return []frame.Hint{button(act.LessonAgain, m.Within("key", "try it"))}
+	case w.Attempt.Reached:
+		return append(restarts, button(act.LessonSkip, m.Within("key", "next")))
+	case w.Attempt.Move != "":
+		hint.Does = m.Within("key", "do it")
+	}
+	skip := button(act.LessonSkip, m.Within("button", m.row(act.LessonSkip).button))
+	return slices.Concat([]frame.Hint{hint}, restarts, []frame.Hint{skip})
+}
+
+// movesInTasks are the actions that the bottom line offers in a task, the most useful first.
+var movesInTasks = []act.ID{act.Leave, act.Deliver, act.Drop, act.Stage, act.Restart, act.Settle, act.Campaign, act.Crash, act.Put, act.Faults, act.NextNode, act.Step, act.Command}
+
+// moveHints returns the hints for the moves that are possible, and that the task allows.
+func moveHints(m *Model) (hints []frame.Hint) {
+	for _, action := range movesInTasks {
+		b := m.row(action)
+		isHidden := len(b.keys) == 0 || b.hint.when != nil && !b.hint.when(m)
+		if !isHidden && b.offered(m) && isAllowed(m, b) {
+			hints = append(hints, b.hintNow(m))
+		}
+	}
+	return hints
+}
+
+// isAllowed reports whether the open task allows what a key does. The menu of the faults also has their repairs.
+func isAllowed(m *Model, b *binding) bool {
+	if b.id == act.Faults {
+		return slices.ContainsFunc(faultItems(m), func(it item) bool { return it.line != "" && m.mode.whyForbidden(m, it.line) == "" })
+	}
+	return m.mode.whyForbidden(m, b.line) == ""
+}
+
+func (r *reader) awaitsMove(m *Model) bool { return r.walk.OpenTask() != nil && !m.away() }
+
+func (r *reader) buttons(m *Model) (all []button) {
+	if r.awaitsMove(m) {
+		all = append(all, button{act.Settle.Name(), m.tapLabel(act.Settle)})
+	}
+	if m.running != nil {
+		return append(all, r.mode.buttons(m)...) // in the same place, so that the others do not move
+	}
+	return append(all, button{act.LessonSteps.Name(), m.Within("button", m.row(act.LessonSteps).button)})
+}
+
+// suggestions returns the values in the solution of the open task, because its goal can name them.
+func (r *reader) suggestions(m *Model, argument string) (words []string) {
+	if r.awaitsMove(m) && r.whyWithheld(m) == "" {
+		for _, line := range r.walk.Task().Solution {
+			if word, ok := line.Command.Args[argument].(string); ok {
+				words = append(words, word)
+			}
+		}
+	}
+	return words
+}
+
+func (r *reader) whyForbidden(m *Model, line string) string {
+	if !r.awaitsMove(m) {
+		return ""
+	}
+	c, _ := (&command.Parser{View: m.view()}).Parse(line)
+	if spec := command.SpecOf(line); c.Spec == nil && spec != nil {
+		c, _ = command.Parse(spec.Examples[0])
+	}
+	faults := r.walk.Attempt.Faults
+	if m.past() {
+		faults = 0 // a move here replaces the later ones
+	}
+	return unless(c.Spec == nil || r.walk.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
+}
+
+// press lets the page's buttons act on the cluster while the reader solves a task.
+func (l *lessonMode) press(m *Model, button string) {
+	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == replayButton && l.walk.OpenTask() != nil {
+		labMode{}.press(m, button)
+	} else {
+		l.reader.press(m, button)
+	}
+}
+
+func (l *lessonMode) words() []word {
+	if l.walk.Task() == nil {
+		return l.reader.words()
+	}
+	ofKey := func(id act.ID, name string, about say.Word) word {
+		return word{name: name, about: about, run: func(m *Model, _ []string) { m.row(id).perform(m) }}
+	}
+	return slices.Concat(l.reader.words(), []word{
+		ofKey(act.LessonHint, "hint", say.Word("show the next hint")), ofKey(act.LessonAgain, "again", say.Word("start the task again")),
+		ofKey(act.LessonSolution, "solution", say.Word("play the solution")), ofKey(act.LessonSkip, "skip", say.Word("go to the step after the task")),
+	})
+}

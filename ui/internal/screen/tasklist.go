@@ -1,0 +1,38 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+
+	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
+)
+
+// tasksItem returns the item of the list of lessons that leads to the tasks. There is none if the course has no task.
+func tasksItem(m *Model, c *walkthrough.Course, p *walkthrough.Progress) []item {
+	var tasks []item
+	var isSolved []bool
+	solved := 0
+	for _, l := range c.All() {
+		solved += p.Solved(l)
+		for _, step := range l.Tasks() {
+			moves := p.Of(l).Moves(step)
+			sign, about := " ", l.Title
+			if moves > 0 {
+				sign, about = "✓", about+" · "+m.Plural(moves, "1 move", "%d moves")
+			}
+			open := func(m *Model) {
+				m.openWalk(Walk{Lesson: l, Course: c, Progress: p, linked: &walk.Position{Step: step}})
+			}
+			tasks = append(tasks, item{does: fmt.Sprintf("%s %2d  %s", sign, c.Number(l), l.Steps[step].Title), about: about, act: open})
+			isSolved = append(isSolved, moves > 0)
+		}
+	}
+	if tasks == nil {
+		return nil
+	}
+	open := func(m *Model) {
+		m.overlay = &menu{title: m.T("the tasks"), items: func(*Model) []item { return tasks }, at: max(slices.Index(isSolved, false), 0)}
+	}
+	return []item{{key: "t", does: "    " + m.T("Your turn: the tasks …"), about: m.F("%d of %d tasks solved", solved, len(tasks)), act: open}}
+}

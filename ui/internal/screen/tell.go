@@ -1,0 +1,294 @@
+package screen
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/moment"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/story"
+)
+
+// narrator is the mode of a lab that the user has started. It says what happens in the cluster.
+type narrator struct {
+	labMode
+	// example is nil if the user steps by hand. script has its lines.
+	example *example
+	script  []string
+	// guides is set for a lab from the home screen. It plays quickly up to the first election, and pauses at the end of each part
+	// of the story. Other labs play on, because their clients may wait.
+	guides bool
+	// hints has the general hints, and proposals those that belong to the present news.
+	hints, proposals shownHints
+	// paused is set if the example waits until the user plays it.
+	paused bool
+	// question is the command "can" that the example offers, "" for none.
+	question string
+	// ends has the last step of each paragraph of the script. lab has these steps.
+	ends []int
+	lab  *cluster.Lab
+	// said is the last sentence, and saidAt the step at which it was new.
+	said   string
+	saidAt int
+	// news is the last line of the story, and newsAt the step at which it was new. At other steps, the narrator may tell
+	// about heartbeats instead.
+	news   string
+	newsAt int
+}
+
+func (n *narrator) traits() traits {
+	t := n.labMode.traits()
+	t.narrated, t.reopens, t.byHand = true, n.example != nil, n.example == nil && n.guides
+	if n.example != nil && n.example != &examples[0] { // after the election, users go on with its cluster
+		t.back = say.Word("Back to the example")
+	}
+	return t
+}
+
+func (n *narrator) start(m *Model, lines []string) {
+	switch {
+	case n.example == nil && len(lines) == 1:
+		m.begin(lines[0], func(out outcome) {
+			m.markAllSaved()
+			m.report(out, 0)
+			if !m.hasResult(out) && m.home == nil {
+				n.welcome(m)
+			}
+		})
+	case n.example == nil:
+		n.labMode.start(m, lines)
+	default:
+		n.run(m, n.example.scriptOn(m.raft).Lines)
+	}
+}
+
+// run runs the lines of the example. Then it goes to the end of the first paragraph, and plays from there.
+func (n *narrator) run(m *Model, lines []script.Line) {
+	if len(lines) == 1 && lines[0].Command.Spec.Does(command.SearchesFuture) {
+		n.question, n.paused, lines = lines[0].Command.String(), true, nil
+		m.checkHistory(m.history.Add(n.question))
+	}
+	if len(lines) == 0 {
+		m.begin(fmt.Sprintf("goto %d", n.ends[0]), func(outcome) {
+			e := n.example
+			n.lab, m.page, m.play.Speed = m.trace.lab, e.page, e.speed
+			m.markAllSaved()
+			if n.paused {
+				m.status = frame.Status{}
+			} else {
+				m.startPlaying()
+			}
+			n.tell(m, m.at)
+			m.scheduleSteps()
+		})
+		return
+	}
+	m.begin(lines[0].Command.String(), func(out outcome) {
+		if out.Err != nil && !errors.As(out.Err, new(*cluster.Violated)) { // the script expects a violation
+			m.fail(out, len(lines)-1)
+			return
+		}
+		if len(lines) == 1 || lines[1].Number > lines[0].Number+1 {
+			n.ends = append(n.ends, m.at)
+		}
+		n.run(m, lines[1:])
+	}, session.WithoutOutput)
+}
+
+// caption returns the example's own text for a step, "" for none.
+func (n *narrator) caption(lab *cluster.Lab, at int) say.Word {
+	i, ends := slices.BinarySearch(n.ends, at)
+	if lab != n.lab || i == len(n.ends) || at < n.ends[0] {
+		return ""
+	}
+	if ends && i == len(n.ends)-1 {
+		i++
+	}
+	if i >= len(n.example.captions) {
+		return ""
+	}
+	return n.example.captions[i]
+}
+
+// columnTime is the time for reading one column of text, at the speed with which an example begins.
+const columnTime = 30 * time.Millisecond
+
+// stay gives time to read each new sentence of an example. It hurries through the steps that set the scene, and through
+// those before the first node asks for votes.
+func (n *narrator) stay(m *Model) time.Duration {
+	switch {
+	case m.at < n.beginning(m):
+		return player.Frame
+	case n.example != nil && m.at == n.saidAt:
+		return max(columnTime*time.Duration(grid.Width(m.status.Note)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
+	case n.guides && m.trace.step(m.at).Term() <= 1:
+		return player.Frame
+	}
+	return n.labMode.stay(m)
+}
+
+// beginning leaves out the steps that set the scene of an example.
+func (n *narrator) beginning(m *Model) int {
+	if m.trace.lab != n.lab {
+		return 0
+	}
+	return n.ends[0]
+}
+
+// isWork reports whether there are other commands than the script of an example and the steps of the player.
+func (n *narrator) isWork(commands []string) bool {
+	return n.example == nil || slices.ContainsFunc(commands, func(line string) bool {
+		return !slices.Contains(n.script, line) && !command.SpecOf(line).Does(command.RunsSteps, command.RunsToReady)
+	})
+}
+
+// narrates reports whether the status row tells the story of the cluster.
+func (m *Model) narrates() bool {
+	return m.showsFinding() || m.mode.traits().narrated || m.mode.traits().realTime && m.state.Paused
+}
+
+// tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
+// that was shown before. If the cluster plays, tell pauses it at the end of each part of the story.
+func (m *Model) tell(before int) {
+	if m.showsFinding() {
+		m.explored.tell(m)
+		return
+	}
+	m.mode.tell(m, before)
+}
+
+// sentence returns the text of a line of the story at the shown step. The user first gets the news, also if a command has run
+// far beyond them, and then the heartbeats that follow.
+func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) {
+	if text = m.Say(l.Text); text != n.news {
+		n.news, n.newsAt, n.proposals = text, m.at, nil
+	}
+	if l.Heartbeats != nil && m.at != n.newsAt {
+		return m.Say(l.Heartbeats), true
+	}
+	return text, false
+}
+
+func (n *narrator) tell(m *Model, before int) {
+	now := m.storyAt(m.at)
+	if n.guides && m.play.On() && !m.past() && now.Ended && !m.storyAt(before).Ended {
+		m.play.Pause()
+		m.selectForPlaying(m.view())
+	}
+	m.selectShownNode() // the text may name the selected node
+	caption, ready := m.Say(n.caption(m.trace.lab, m.at)), m.readyCaption()
+	sentence, routine := n.sentence(m, now)
+	switch {
+	case m.endedIdle():
+		m.explain(sentences(m.T("The cluster is idle."), cmp.Or(m.endOfRead(), m.Say(now.Text)), n.whatNext(m, true)))
+	case ready != "" && (caption == "" || m.wentByReady()):
+		m.explain(sentences(ready, m.endOfRead()))
+	case caption == "" && sentence == "":
+		m.dropExplanation()
+	default:
+		text := cmp.Or(caption, sentence)
+		if text != n.said {
+			n.said, n.saidAt = text, m.at
+		}
+		if caption == "" && needsWordOnReady(m) {
+			text = sentences(text, n.hints.once(m.at, m.Say(wordOnReady)))
+		}
+		m.explain(sentences(text, n.advice(m, now.Ended, routine)))
+	}
+}
+
+// sentences joins the texts that are not "".
+func sentences(texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), " ")
+}
+
+const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send, apply."
+
+// welcome says how to begin with a new cluster.
+func (n *narrator) welcome(m *Model) {
+	n.hints.once(m.at, howToStep(m))
+	m.explain(sentences(n.hints.once(m.at, m.Say(wordOnReady)), howToStep(m)))
+}
+
+func howToStep(m *Model) string {
+	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.keyOf(act.NextReady), m.keyOf(act.Step), m.keyOf(act.Play))
+}
+
+// needsWordOnReady reports whether the narrator may say what a Ready is. It does so before the first election has ended,
+// unless the pane of the Ready explains a Ready that waits.
+func needsWordOnReady(m *Model) bool {
+	node := m.node()
+	explained := node != nil && node.ReadyWaiting && node.Ready == nil
+	_, elected := m.summary.Last(moment.Elected, m.at)
+	return !elected && !explained && !m.past()
+}
+
+// advice says which keys the user can press now, "" if that is not needed. ended is set if the line of the story has ended.
+func (n *narrator) advice(m *Model, ended, routine bool) string {
+	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
+	switch {
+	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
+		return m.F("Ask the nodes (%s and then %s): %s", m.keyOf(act.Command), m.keyOf(act.PromptOlderLine), n.question)
+	case scriptEnds && !m.past():
+		return m.F("This is the end: %s and then %s play it from the start.", m.keyOf(act.FirstStep), m.keyOf(act.Play))
+	case m.play.On():
+		return ""
+	case ended && !m.past():
+		return n.proposals.once(m.at, n.whatNext(m, routine))
+	case m.status.Line == m.nextStep(1) || m.wentByReady(): // somebody who steps knows these keys
+		return ""
+	case n.example != nil && !m.past(): // its user expects that it plays by itself
+		return n.proposals.once(m.at, howToStep(m))
+	}
+	return n.hints.once(m.at, howToStep(m))
+}
+
+// whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
+// news, and watches heartbeats.
+func (n *narrator) whatNext(m *Model, routine bool) string {
+	v := m.view()
+	switch l := v.Links; {
+	case l != nil && len(l.Cut)+len(l.Groups) > 0:
+		return m.F("Press %s and then h to heal every link, and %s to play on.", m.keyOf(act.Faults), m.keyOf(act.Play))
+	case whyNoRestart(m) == "":
+		return m.F("Press %s to restart %v, and %s to play on.", m.keyOf(act.Restart), m.nodeToRestart(), m.keyOf(act.Play))
+	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
+		return afterFirstPut(m)
+	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey(act.Crash):
+		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
+			m.keyOf(act.FirstStep), m.keyOf(act.Play), m.keyOf(act.Crash), m.selected, m.keyOf(act.HomeScreen))
+	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(act.Members):
+		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf(act.Members), m.keyOf(act.HomeScreen))
+	case !m.offersKey(act.Put):
+		return howToStep(m)
+	case m.selected == v.Leader() && !routine:
+		return sentences(n.hints.once(m.at, m.T("In its log, each box is an entry with its term, and a committed entry is filled.")),
+			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf(act.Put), m.keyOf(act.Crash), m.keyOf(act.HomeScreen)))
+	}
+	return m.F("Press %s to write a key, or %s for what to do next.", m.keyOf(act.Put), m.keyOf(act.HomeScreen))
+}
+
+// afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
+func afterFirstPut(m *Model) string {
+	happened := func(k moment.Kind) bool { return m.summary.Count(k, 0, m.at+1) > 0 }
+	switch {
+	case !m.offersKey(act.Members):
+	case !happened(moment.Configured):
+		return m.F("Press %s to add or remove a member.", m.keyOf(act.Members))
+	case !happened(moment.Snapshotted) && m.offersKey(act.Snapshot):
+		return m.F("Press %s for the members, or %s for a snapshot.", m.keyOf(act.Members), m.keyOf(act.Snapshot))
+	}
+	return ""
+}

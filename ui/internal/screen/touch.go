@@ -1,0 +1,97 @@
+package screen
+
+import (
+	"cmp"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/walkthrough"
+)
+
+// This file has the buttons that replace the keys on a touch screen, and their names in texts.
+
+// button is a button below the page's screen. name is the argument of pressButton.
+type button struct{ name, label string }
+
+// These buttons have no key. The page handles keyboardButton itself.
+const (
+	actionsButton  = "actions"
+	viewButton     = "view"
+	keyboardButton = "keyboard"
+	replayButton   = "replay"
+	shareButton    = "share"
+)
+
+// touchButtons returns the row of buttons that depends on what the frame shows. It is nil without a touch screen.
+func touchButtons(m *Model, f *frame.Frame) []button {
+	switch {
+	case !m.appearance.touch:
+		return nil
+	case f.Dialog != nil || f.Prompt != nil:
+		return overlayButtons(m, f)
+	case m.home != nil:
+		return nil
+	}
+	all := []button{{actionsButton, m.Within("button", "actions")}, {viewButton, m.Within("button", "view")}}
+	return append(all, m.mode.buttons(m)...)
+}
+
+func (labMode) buttons(m *Model) []button { return []button{{act.Leave.Name(), m.keyOf(act.Leave)}} }
+
+func overlayButtons(m *Model, f *frame.Frame) (all []button) {
+	hints := f.Keys
+	if f.Dialog != nil {
+		hints = f.Dialog.Keys
+	}
+	if f.Dialog == nil || len(f.Dialog.Fields) > 0 {
+		all = append(all, button{keyboardButton, m.Within("button", "keyboard")})
+	}
+	for _, h := range hints {
+		if b := m.named(h.Action); b != nil && b.overlayButton {
+			all = append(all, button{h.Action, h.Does})
+		}
+	}
+	return all
+}
+
+// useTouch makes the screen one for fingers. From then on, its texts name buttons instead of keys.
+func useTouch(m *Model) {
+	m.appearance.touch, m.buttons = true, map[string]string{}
+	for i := range m.keys {
+		if name := m.keys[i].touchName(m); name != "" {
+			m.buttons[m.keys[i].id.Name()] = name
+		}
+	}
+}
+
+// touchName returns how texts name an action on a touch screen, "" if they name its key.
+func (b *binding) touchName(m *Model) string {
+	switch {
+	case b.gesture != "":
+		return m.Within("button", b.gesture)
+	case b.button != "":
+		return "[" + m.Within("button", b.button) + "]"
+	}
+	titles := []string{ofCluster: m.Within("button", "actions"), ofView: m.Within("button", "view"), ofNode: m.Within("button", "node")}
+	for menu, title := range titles {
+		if b.taps[menu] > 0 {
+			return "[" + title + " › " + m.tapLabel(b.id) + "]"
+		}
+	}
+	return ""
+}
+
+// keysInLessons are the keys that are never a word of another kind in the text of a lesson, with their actions.
+var keysInLessons = map[string]string{"space": act.LessonNext.Name(), "backspace": act.LessonBack.Name()}
+
+// lessonWords returns the words of a span of a lesson for this screen.
+func (m *Model) lessonWords(s walkthrough.Span) string {
+	isSmall := m.width < frame.FullWidth || m.height < frame.FullHeight
+	switch {
+	case s.Other.OnTouch && m.appearance.touch, s.Other.OnSmall && isSmall:
+		return s.Other.Text
+	case s.Style == walkthrough.Literal:
+		return cmp.Or(m.buttons[keysInLessons[s.Text]], s.Text)
+	}
+	return s.Text
+}

@@ -1,0 +1,57 @@
+package screen
+
+import (
+	"fmt"
+	"runtime"
+	"testing"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/scene"
+)
+
+// Steps share the parts of the view that they do not change. A complete view for each step would
+// need some kilobytes.
+func TestAStepNeedsLittleMemory(t *testing.T) {
+	const steps, limitBytes = 100_000, 600
+	s := elected(t, 120, 40)
+	before := heap()
+	s.do("step 100000")
+	_ = s.m.View()
+	if grown := (heap() - before) / steps; grown > limitBytes {
+		t.Errorf("a step needs %d bytes, want at most %d", grown, limitBytes)
+	}
+	if s.m.trace.len < steps {
+		t.Fatalf("only %d steps were made", s.m.trace.len)
+	}
+	if got := s.m.view().Step; got != s.m.trace.newest() {
+		t.Errorf("step %d is shown, the newest is %d", got, s.m.trace.newest())
+	}
+}
+
+// heap returns the size of the heap after a garbage collection, in bytes.
+func heap() int64 {
+	runtime.GC()
+	var m runtime.MemStats
+	runtime.ReadMemStats(&m)
+	return int64(m.HeapAlloc)
+}
+
+// The selected node has taken its last Ready long ago. No view may search all steps for it.
+func TestAViewReadsFewSteps(t *testing.T) {
+	s := elected(t, 200, 60)
+	s.do("crash 1", "step 20000")
+	s.press("alt+1")
+	for p := range frame.Pages {
+		s.press(fmt.Sprint(int(p) + 1))
+		f, read := s.m.frame(), map[int]bool{}
+		f.Step = func(i int) *view.Step {
+			read[i] = true
+			if len(read) > frame.LookBack+1 {
+				t.Fatalf("the view %v reads more than %d steps", p, frame.LookBack)
+			}
+			return s.m.trace.step(i)
+		}
+		scene.Draw(f, s.m.width, s.m.height)
+	}
+}

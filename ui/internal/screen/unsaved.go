@@ -1,0 +1,48 @@
+package screen
+
+import (
+	"slices"
+
+	"raftviz/cluster/session"
+)
+
+// This file knows which branches have steps that are in no file.
+
+// savedSteps has the newest step up to which a file has each branch, by the branch's name.
+type savedSteps map[string]int
+
+// lacks reports whether a branch has steps of its own that no file has.
+func (s savedSteps) lacks(b session.Branch) bool { return b.Newest > max(s[b.Name], b.Fork) }
+
+// markAllSaved notes that the user needs no file for the steps so far, because a script has made them.
+func (m *Model) markAllSaved() {
+	m.unsaved, m.inFiles = false, savedSteps{}
+	for _, b := range m.state.Branches {
+		m.inFiles[b.Name] = b.Newest
+	}
+}
+
+// markBranchSaved notes that a file has the current branch, and so the beginning of each branch that it comes from.
+func (m *Model) markBranchSaved() {
+	if m.inFiles == nil {
+		m.inFiles = savedSteps{}
+	}
+	name, upTo := m.state.Branch.Name, m.state.Branch.Newest
+	for _, b := range slices.Backward(m.state.Branches) { // a parent is older than its child
+		if b.Name == name {
+			m.inFiles[name] = max(m.inFiles[name], upTo)
+			name, upTo = b.Parent, min(upTo, b.Fork)
+		}
+	}
+	m.unsaved = slices.ContainsFunc(m.state.Branches, m.inFiles.lacks)
+}
+
+// otherUnsavedBranch names a branch with unsaved steps if the current one has none. Otherwise it returns "".
+func (m *Model) otherUnsavedBranch() string {
+	i := slices.IndexFunc(m.state.Branches, m.inFiles.lacks)
+	isCurrentSaved := m.inFiles[m.state.Branch.Name] >= m.state.Branch.Newest
+	if i < 0 || !isCurrentSaved || !m.hasWork() {
+		return ""
+	}
+	return m.state.Branches[i].Name
+}

@@ -1,0 +1,34 @@
+package screen
+
+import "testing"
+
+func TestSavingOneBranchDoesNotLoseTheOthers(t *testing.T) {
+	for name, tt := range map[string]struct {
+		lines  []string
+		isLost bool
+	}{
+		"another cluster":             {[]string{"settle", "cluster nodes=5"}, true},
+		"a branch from an older step": {[]string{"settle", "back 2", "crash 1"}, true},
+		"a branch with all steps":     {[]string{"settle", "fork", "crash 1"}, false},
+		"both are saved":              {[]string{"settle", "save main.raft", "back 2", "crash 1"}, false},
+		"only the start script":       {[]string{"back 2", "crash 1"}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			s := open(t, 80, 24, "cluster", "step 3")
+			s.do(append(tt.lines, "save a.raft")...)
+			if s.m.hasWork() != tt.isLost {
+				t.Fatalf("hasWork is %v", s.m.hasWork())
+			}
+			if !tt.isLost {
+				return
+			}
+			s.press("q")
+			s.shows("the branch main is lost")
+			s.press("b")
+			if s.do("save main.raft"); s.m.hasWork() {
+				t.Error("all branches are saved, but the program would ask")
+			}
+		})
+	}
+}

@@ -1,0 +1,45 @@
+package screen
+
+import (
+	"io"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/config"
+	"raftviz/ui/grid"
+)
+
+// user is the person at a screen: their terminal, their settings, and their part in a class.
+type user struct {
+	appearance Appearance
+	palette    *grid.Palette
+	// width and height are the size of the terminal in cells, 0 until it is known.
+	width, height int
+	// noKeys is set for pictures on paper: see frame.Frame.NoKeys.
+	noKeys bool
+	// clipboard writes a text to the system's clipboard. It is nil if there is none. Then terminal gets the
+	// copied texts.
+	clipboard func(text string) error
+	terminal  io.Writer
+	role      role
+	// raft has the versions of raft for new clusters: see Options.Raft.
+	raft view.Versions
+}
+
+// guestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
+var guestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1000}
+
+// whyNoFiles returns why the user can name no files, "" if they can.
+func whyNoFiles(m *Model) string {
+	return unless(m.role.rights().files && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
+}
+
+// offers reports whether the user can run a command.
+func (m *Model) offers(s *command.Spec) bool {
+	return (!s.NamesFiles() || whyNoFiles(m) == "") && !(inPage && s.OnlyPauses)
+}
+
+// ProgressFile returns the file with the reader's progress in the lessons, "" if the user has no
+// directory for it.
+func ProgressFile() string { return config.StateFile("progress.toml") }

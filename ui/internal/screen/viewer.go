@@ -1,0 +1,200 @@
+package screen
+
+import (
+	"cmp"
+
+	"raftviz/cluster"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/filter"
+	"raftviz/ui/frame"
+	"raftviz/ui/lang"
+	"raftviz/ui/summary"
+	"raftviz/ui/views/events"
+	"raftviz/ui/views/inside"
+)
+
+// viewer has everything that the panes show: the steps, and what the user has selected and filtered in them. It keeps
+// the selection valid when the steps change. It runs no commands, and knows neither keys nor overlays.
+type viewer struct {
+	language *lang.Language
+	shown
+	selection
+	search
+	known lookups
+	stack askedStack
+	texts frame.Texts
+}
+
+// content returns a frame with the data of the panes.
+func (v *viewer) content() *frame.Frame {
+	step, acting := v.trace.step, v.readyNode()
+	f := &frame.Frame{
+		Language:   *v.language,
+		Title:      v.language.T("lab"),
+		About:      v.language.F("seed %d", v.state.Settings.Seed),
+		Copied:     v.trace.lab != nil && v.trace.lab.Copied(),
+		Step:       step,
+		At:         v.at,
+		Oldest:     v.trace.oldest,
+		Newest:     v.trace.newest(),
+		Ready:      v.keptReady(acting),
+		Skims:      v.skims(),
+		Settings:   v.state.Settings,
+		Summary:    &v.summary,
+		Texts:      v.texts,
+		Disk:       v.shownDisk(),
+		Verdict:    v.shownVerdict(),
+		Checks:     v.fewOperations(),
+		Branches:   v.state.Branches,
+		Playing:    v.play.On() || v.clusterRuns(),
+		Speed:      v.play.Speed.String(),
+		Selected:   v.selected,
+		Pinned:     v.pinned && !v.mode.traits().copiesSelection,
+		Acting:     acting,
+		Motion:     v.play.Motion.Left(),
+		Page:       v.page,
+		Focus:      v.pane(),
+		Cursors:    v.cursors,
+		Tops:       v.tops,
+		HitAreas:   make([]frame.HitArea, 0, 256),
+		Raft:       v.raftLog,
+		Found:      v.found,
+		RealSource: v.realSource,
+		Unfolded:   v.unfolded,
+		Commands:   func(i int) string { return briefLine(v.state.Command(i)) },
+	}
+	f.KeepsReady = f.Ready != nil
+	if !f.KeepsReady {
+		f.Ready = frame.ReadySteps(step, acting, v.trace.oldest, v.at)
+	}
+	if v.trace.lab != nil {
+		f.Breaches = v.trace.lab.Breaches(v.at)
+		f.Causes, f.Stack = v.trace.lab.Causes(v.at), v.shownStack()
+	}
+	if v.zoom || f.Stack != nil && v.stack.zooms && f.Focus == frame.SourcePane {
+		f.Zoom = f.Focus
+	}
+	if len(v.state.Branches) > 1 {
+		f.Branch = v.state.Branch.Name
+	}
+	return f
+}
+
+// grow updates the trace, the summary and the filter, so that they have the steps 0..steps-1 of a
+// lab. If it is another lab than before, they start again.
+func (v *viewer) grow(lab *cluster.Lab, steps int) {
+	if lab != v.trace.lab {
+		v.trace, v.summary = trace{lab: lab}, summary.Summary{}
+		*v.language = v.language.Naming(lab.View()).Brief(true)
+		if v.found != nil {
+			v.found = filter.New(v.found.Filter, *v.language, v.raftLog, steps)
+		}
+	}
+	v.trace.len, v.trace.kept = steps, lab.Kept()
+	if v.trace.oldest = v.trace.kept.Oldest(); v.trace.oldest >= steps {
+		v.trace.len = v.trace.kept.Len() // the lab has dropped all of these steps
+	}
+	v.at = max(v.at, v.trace.oldest)
+	v.forget(v.trace.oldest, v.trace.newest())
+	v.summary.Grow(lab, v.trace.len)
+	if v.found != nil {
+		v.tops[frame.EventsPane] -= v.found.Drop(v.trace.oldest)
+	}
+}
+
+// follow selects the node that acted last in the steps from `first` to the shown one. While the cluster
+// plays, the selected node stays until it is down. If the user has selected a node, it always stays.
+func (v *viewer) follow(first int) {
+	if v.pinned || v.mode.traits().copiesSelection {
+		return
+	}
+	if v.play.On() || v.clusterRuns() {
+		if n := v.node(); n != nil && !n.Up {
+			v.selectForPlaying(v.view())
+		}
+		return
+	}
+	for i := v.at; i >= max(min(first, v.at), v.trace.oldest, v.at-frame.LookBack+1); i-- {
+		if s := v.trace.step(i); s.Kind.IsWork() {
+			v.selected = s.Node
+			return
+		}
+	}
+}
+
+// node returns the selected node at the shown step, nil if the cluster has no such node.
+func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
+
+// readyNode returns the node whose Ready is shown: the pinned one, or else the one that acts. It is the selected one
+// in a live cluster that runs too fast to follow, and beside files that do not follow the steps: those of a cluster that
+// plays, and those of a recording.
+func (v *viewer) readyNode() view.NodeID {
+	besideFiles := v.page == frame.DiskPage && (v.playing() || v.mode.traits().recorded)
+	if v.pinned || besideFiles || v.clusterRuns() && !v.past() {
+		return v.selected
+	}
+	if s := v.trace.step(v.at); v.page == frame.InsidePage && s.Kind != view.KindTick && inside.Acts(s) {
+		return s.Node // the view also shows starts, stops and reads, which have no Ready
+	}
+	return v.nodeBeforeHeartbeats(cmp.Or(frame.ActingNode(v.trace.step, v.trace.oldest, v.at), v.selected))
+}
+
+// nodeToRestart returns the selected node if it is down, else the first node that is down, 0 if none is.
+func (v *viewer) nodeToRestart() view.NodeID {
+	for _, n := range append([]*view.Node{v.node()}, v.view().Nodes...) {
+		if n != nil && !n.Up && !n.Remote && !n.Removed && !n.Starting() {
+			return n.ID
+		}
+	}
+	return 0
+}
+
+// cursor returns the selected item of a pane. If no event is selected, it returns the newest event.
+// If the user has selected a log entry, a key or a part of raftexample and then another node, it returns
+// the entry with the same index, or the same key or part, on that other node.
+func (v *viewer) cursor(p frame.Pane) frame.Item {
+	t := v.cursors[p]
+	switch {
+	case p == frame.NodesPane:
+		return frame.Item{Kind: frame.Node, Node: v.selected}
+	case p == frame.EventsPane && t.Kind == frame.Nothing:
+		return events.Newest(v.content())
+	case p == frame.ReportPane:
+		return v.recording().report.Selected(t)
+	case p == frame.FieldsPane && t.Kind != frame.Nothing:
+		t.Node = v.readyNode()
+	case t.Kind == frame.Entry || t.Kind == frame.Key || t.Kind == frame.Identifier:
+		t.Node = v.selected
+	}
+	return t
+}
+
+// hasSelected reports whether the user has selected an item in the pane in focus. It returns false
+// for the messages pane, which selects a message by itself.
+func (v *viewer) hasSelected() bool {
+	if v.pane() == frame.ReportPane {
+		return len(v.recording().report.Incidents) > 0
+	}
+	return v.pane() != frame.MessagesPane && v.cursors[v.pane()] != (frame.Item{})
+}
+
+// selectedStep returns the step of the selected item: for a message the step that sent it, for an
+// operation the step of the client's request. ok is false if the item has no step.
+func (v *viewer) selectedStep() (step int, ok bool) {
+	t := v.cursor(v.pane())
+	step = t.Step
+	switch t.Kind {
+	case frame.Message:
+		step = v.trace.sentIn(int(t.Number), t.Step)
+	case frame.Event, frame.Moment, frame.Operation:
+	default:
+		if step <= 0 {
+			return 0, false
+		}
+	}
+	return step, step >= v.trace.oldest && step <= v.trace.newest()
+}
+
+// briefLine cuts a command line that no row of a screen has room for.
+func briefLine(line string) string { return say.Shorten(line, maxWidth) }
