@@ -17,14 +17,14 @@ import (
 // nothing.
 
 // promptWith returns an action that opens the prompt with this text in it.
-func promptWith(text string) action {
+func promptWith(text string) Action {
 	return func(m *Model) { m.openPrompt(text) }
 }
 
 // switchView returns an action that shows the next view, or the previous one if by is -1.
-func switchView(by int) action {
+func switchView(by int) Action {
 	return func(m *Model) {
-		pages := frame.PagesOf(m.mode.traits().recorded, whyNoReport(m) == "")
+		pages := frame.PagesOf(m.mode.Traits().recorded, whyNoReport(m) == "")
 		m.showView(pages[(slices.Index(pages, m.page)+by+len(pages))%len(pages)])
 	}
 }
@@ -36,13 +36,13 @@ func (m *Model) showView(p frame.Page) {
 		m.tell(m.at) // the selected node may differ in this view
 	}
 	if !m.status.Explains || !m.narrates() {
-		m.showNote(m.F("%s: %s", m.T(p.String()), m.aboutView()))
+		m.ShowNote(m.F("%s: %s", m.T(p.String()), m.aboutView()))
 	}
 }
 
 // aboutView describes the view.
 func (v *viewer) aboutView() string {
-	if v.page == frame.ReadyPage && v.mode.traits().recorded && v.recording().report.Unknown.Foreign() {
+	if v.page == frame.ReadyPage && v.mode.Traits().recorded && v.recording().report.Unknown.Foreign() {
 		return v.language.T("what the program did")
 	}
 	return strings.ReplaceAll(v.language.Say(v.page.About()), "%v", v.language.Node(v.readyNode()))
@@ -50,10 +50,10 @@ func (v *viewer) aboutView() string {
 
 // moveFocus returns an action that moves the focus to the next pane of the view, or to the
 // previous one if by is -1.
-func moveFocus(by int) action {
+func moveFocus(by int) Action {
 	return func(m *Model) {
 		m.zoom = false
-		panes := m.layout().Panes
+		panes := m.Layout().Panes
 		p := m.pane()
 		for range frame.Panes {
 			p = frame.Pane((int(p) + by + int(frame.Panes)) % int(frame.Panes))
@@ -62,13 +62,13 @@ func moveFocus(by int) action {
 			}
 		}
 		m.focus[m.page] = p
-		m.showNote(m.F("%s in focus", m.T(p.String())))
+		m.ShowNote(m.F("%s in focus", m.T(p.String())))
 	}
 }
 
 // move returns an action that moves the cursor of the pane in focus by this number of items, up if
 // by is negative.
-func move(by int) action {
+func move(by int) Action {
 	return func(m *Model) {
 		m.moveCursor(m.pane(), by)
 		m.checkSelected()
@@ -78,7 +78,7 @@ func move(by int) action {
 // checkSelected shows an error if the pane in focus has nothing to select.
 func (m *Model) checkSelected() {
 	if p := m.pane(); m.cursor(p) == (frame.Item{}) {
-		m.showError(m.F("%s: there is nothing to select", m.T(p.String())))
+		m.ShowError(m.F("%s: there is nothing to select", m.T(p.String())))
 	}
 }
 
@@ -104,7 +104,7 @@ func (m *Model) moveCursor(p frame.Pane, by int) {
 
 // jump returns an action that selects the first item (end is 0) or the last item (end is 1) of the
 // pane in focus. The nodes are no list: there it goes to the first or the newest step.
-func jump(end int) action {
+func jump(end int) Action {
 	return func(m *Model) {
 		if m.pane() == frame.NodesPane {
 			id := [...]act.ID{act.FirstStep, act.Newest}[end]
@@ -122,15 +122,15 @@ func jump(end int) action {
 
 // jumpInLog returns an action that selects the next notable entry in the selected node's raft log,
 // for example the commit index, or the previous one if by is -1.
-func jumpInLog(by int) action {
+func jumpInLog(by int) Action {
 	return func(m *Model) {
-		place, what := logs.NextPlace(m.frame(), by)
+		place, what := logs.NextPlace(m.Frame(), by)
 		if place == (frame.Item{}) {
-			m.showError(m.F("the log of %v has no more notable entries", m.selected))
+			m.ShowError(m.F("the log of %v has no more notable entries", m.selected))
 			return
 		}
 		m.choose(frame.LogsPane, place)
-		m.showNote(what)
+		m.ShowNote(what)
 	}
 }
 
@@ -145,7 +145,7 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 	case frame.Entry, frame.Configuration, frame.Key, frame.Identifier:
 		m.selected, m.pinned = t.Node, true
 	}
-	if p == frame.EventsPane && t == events.Newest(m.frame()) {
+	if p == frame.EventsPane && t == events.Newest(m.Frame()) {
 		t = frame.Item{} // the list shows new events as they come
 	}
 	m.cursors[p] = t
@@ -158,16 +158,16 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 
 func (m *Model) chooseNode(id view.NodeID) {
 	if m.view().Node(id) == nil {
-		m.showError(m.F("there is no %v", id))
+		m.ShowError(m.F("there is no %v", id))
 		return
 	}
 	m.selected, m.pinned = id, true
-	m.showNote(m.F("%v selected; %s inspects it, %s follows the node that acts", id, m.keyOf(act.Inspect), m.keyOf(act.FollowNode)))
+	m.ShowNote(m.F("%v selected; %s inspects it, %s follows the node that acts", id, m.KeyOf(act.Inspect), m.KeyOf(act.FollowNode)))
 }
 
 // moveNode returns an action that selects the next node, or the previous one if by is -1. After the last node
 // comes the first one.
-func moveNode(by int) action {
+func moveNode(by int) Action {
 	return func(m *Model) {
 		m.chooseNode(m.neighbour(by))
 	}
@@ -194,7 +194,7 @@ func unpin(m *Model) {
 		m.tell(m.at)
 		return
 	}
-	m.showNote(m.T("following the node that acts"))
+	m.ShowNote(m.T("following the node that acts"))
 }
 
 // toggleSource switches the code pane, and shows its view.
@@ -220,9 +220,9 @@ func toggleRaftLog(m *Model) {
 		m.setFilter(m.found.Filter)
 	}
 	if m.raftLog {
-		m.showNote(m.T("raft's log messages are shown among the events"))
+		m.ShowNote(m.T("raft's log messages are shown among the events"))
 	} else {
-		m.showNote(m.T("raft's log messages are hidden"))
+		m.ShowNote(m.T("raft's log messages are hidden"))
 	}
 }
 
@@ -236,10 +236,10 @@ func back(m *Model) {
 		m.stop()
 	case p == frame.InsidePane && m.cursors[p] != (frame.Item{}):
 		m.cursors[p] = frame.Item{}
-	case m.away():
-		m.mode.wayBack(m)(m)
+	case m.Away():
+		m.mode.WayBack(m)(m)
 	case m.play.On():
-		togglePlay(m)
+		TogglePlay(m)
 	case m.zoom:
 		m.zoom = false
 	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane):
@@ -249,12 +249,12 @@ func back(m *Model) {
 	case m.focus[m.page] == frame.NoPane && whyNoReport(m) == "":
 		showReport(m)
 	default:
-		m.mode.escape(m)
+		m.mode.Escape(m)
 	}
 }
 
-func (labMode) escape(m *Model) {
-	if !m.mode.traits().recorded && m.focus[m.page] == frame.NoPane {
+func (labMode) Escape(m *Model) {
+	if !m.mode.Traits().recorded && m.focus[m.page] == frame.NoPane {
 		m.page, m.status = frame.ClusterPage, frame.Status{}
 		m.tell(m.at)
 		return
@@ -273,7 +273,7 @@ func (m *Model) describe() *inspect.Description {
 	f := m.drawn()
 	about := inspect.Describe(f, m.cursor(f.Focus))
 	if about == nil {
-		m.showError(m.F("nothing is selected; select an item with %s, %s or a click", m.keyOf(act.Down), m.keyOf(act.Up)))
+		m.ShowError(m.F("nothing is selected; select an item with %s, %s or a click", m.KeyOf(act.Down), m.KeyOf(act.Up)))
 	}
 	return about
 }
@@ -303,20 +303,20 @@ func copySelected(m *Model) {
 	}
 }
 
-// unless returns "" if the condition holds, else the text why.
-func unless(holds bool, why string) string {
+// Unless returns "" if the condition holds, else the text why.
+func Unless(holds bool, why string) string {
 	if holds {
 		return ""
 	}
 	return why
 }
 
-// whyBusy returns why no command can start, "" if none is running.
-func whyBusy(m *Model) string {
+// WhyBusy returns why no command can start, "" if none is running.
+func WhyBusy(m *Model) string {
 	if m.running == nil {
 		return ""
 	}
-	return m.F("a command is running; %s stops it", m.keyOf(act.Leave))
+	return m.F("a command is running; %s stops it", m.KeyOf(act.Leave))
 }
 
 // whyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
@@ -325,24 +325,24 @@ func whyNoChange(m *Model) string {
 	if why := whyFixed(m); why != "" {
 		return why
 	}
-	if m.mode.traits().realTime && m.past() {
-		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.keyOf(act.Leave))
+	if m.mode.Traits().realTime && m.Past() {
+		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.KeyOf(act.Leave))
 	}
-	return whyBusy(m)
+	return WhyBusy(m)
 }
 
 // whyNoStep returns why the key "step" can do nothing now, "" if it can. While the screen plays, this key
 // pauses it.
 func whyNoStep(m *Model) string {
 	if m.playing() || m.replays() {
-		return whyBusy(m)
+		return WhyBusy(m)
 	}
 	return whyNoChange(m)
 }
 
 // whyRealTime returns why the speed cannot change, "" if it can.
 func whyRealTime(m *Model) string {
-	return unless(!m.mode.traits().realTime || m.past(), m.T("a live cluster runs in real time"))
+	return Unless(!m.mode.Traits().realTime || m.Past(), m.T("a live cluster runs in real time"))
 }
 
 // whyNoNode returns why no command can act on a node, "" if this process runs the node.
@@ -361,7 +361,7 @@ func whyNotUp(m *Model) string {
 	if why := whyNotRunning(m); why != "" || m.node().Up {
 		return why
 	}
-	return m.F("%v is still starting; %s runs the next stage", m.selected, m.keyOf(act.Stage))
+	return m.F("%v is still starting; %s runs the next stage", m.selected, m.KeyOf(act.Stage))
 }
 
 // whyNotRunning returns why the process of the selected node does not run, "" if it does. The node can be
@@ -376,10 +376,10 @@ func whyStopped(m *Model, id view.NodeID) string {
 	if n.Removed {
 		return m.F("%v was removed", id)
 	}
-	return m.F("%v is down; %s restarts it", id, m.keyOf(act.Restart))
+	return m.F("%v is down; %s restarts it", id, m.KeyOf(act.Restart))
 }
 
-func whyNoRestart(m *Model) string { return unless(m.nodeToRestart() != 0, m.T("no node is down")) }
+func whyNoRestart(m *Model) string { return Unless(m.nodeToRestart() != 0, m.T("no node is down")) }
 
 // whyNoReady returns why the node of the Ready pane has no Ready to process, "" if it has one.
 func whyNoReady(m *Model) string { return whyNoReadyOn(m, m.readyNode()) }
@@ -392,21 +392,21 @@ func whyNoReadyOn(m *Model, id view.NodeID) string {
 		return why
 	}
 	if n := m.view().Node(id); n.Ready == nil && !n.ReadyWaiting {
-		return m.F("%v has no Ready; %s runs the next step", n.ID, m.keyOf(act.Step))
+		return m.F("%v has no Ready; %s runs the next step", n.ID, m.KeyOf(act.Step))
 	}
 	return ""
 }
 
-func whyNoMessage(m *Model) string { return unless(m.message() != 0, m.T("no message is in flight")) }
+func whyNoMessage(m *Model) string { return Unless(m.message() != 0, m.T("no message is in flight")) }
 
 func whyNotInLogs(m *Model) string {
 	if m.pane() != frame.LogsPane {
-		return m.F("this key works only in the logs; %s shows them", m.keyOf(act.View(frame.LogsPage)))
+		return m.F("this key works only in the logs; %s shows them", m.KeyOf(act.View(frame.LogsPage)))
 	}
 	return ""
 }
 
-func whyNoOlder(m *Model) string {
+func WhyNoOlder(m *Model) string {
 	switch m.at {
 	case 0:
 		return m.T("this is the first step")
@@ -416,8 +416,8 @@ func whyNoOlder(m *Model) string {
 	return ""
 }
 
-func whyNoNewer(m *Model) string { return unless(m.past(), m.T("this is the newest step")) }
+func WhyNoNewer(m *Model) string { return Unless(m.Past(), m.T("this is the newest step")) }
 
 func whyNoViolation(m *Model) string {
-	return unless(m.violation() != nil, m.T("no property is violated"))
+	return Unless(m.violation() != nil, m.T("no property is violated"))
 }

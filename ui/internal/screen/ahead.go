@@ -11,7 +11,7 @@ import (
 // typedAhead has the lines that wait for the end of the running command.
 type typedAhead struct {
 	// waiting has an action for each line, in the order in which the user has typed them.
-	waiting []action
+	waiting []Action
 	// missed is the first error, or else the last breakpoint, that a waiting line has replaced in the status row.
 	missed frame.Status
 }
@@ -20,12 +20,12 @@ type typedAhead struct {
 const maxWaiting = 1000
 
 // inTurn runs a line of the user now, or after the running command and the lines that already wait.
-func (m *Model) inTurn(line action) {
+func (m *Model) inTurn(line Action) {
 	switch {
 	case m.running == nil && len(m.ahead.waiting) == 0:
 		line(m)
 	case len(m.ahead.waiting) == maxWaiting:
-		m.showError(m.F("%d lines wait, and no more are allowed", maxWaiting))
+		m.ShowError(m.F("%d lines wait, and no more are allowed", maxWaiting))
 	default:
 		m.ahead.waiting = append(m.ahead.waiting, line)
 	}

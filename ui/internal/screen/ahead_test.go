@@ -109,7 +109,7 @@ func TestADialogWaitsForTheLineThatIsBeingTyped(t *testing.T) {
 
 func TestOnlySoManyLinesWait(t *testing.T) {
 	s, end := holding(t, "settle")
-	s.m.ahead.waiting = slices.Repeat([]action{func(*Model) {}}, maxWaiting)
+	s.m.ahead.waiting = slices.Repeat([]Action{func(*Model) {}}, maxWaiting)
 	s.pressAhead(":note a", "enter")
 	refusal := s.m.status.Note
 	end()
@@ -123,10 +123,10 @@ func TestWaitingLinesRunOnTheScreenThatALineOpens(t *testing.T) {
 	s, end := holding(t, "settle")
 	s.pressAhead(":examples "+exampleNames()[0], "enter", ":note there", "enter", ":note hal")
 	end()
-	all := &screens{open: []*Model{s.m}, size: tea.WindowSizeMsg{Width: 80, Height: 24}}
+	all := &Screens{open: []*Model{s.m}, size: tea.WindowSizeMsg{Width: 80, Height: 24}}
 	_, cmd := all.Update(nil)
-	top := &screen{t, all.top()}
-	t.Cleanup(func() { _ = top.m.close() })
+	top := &screen{t, all.Top()}
+	t.Cleanup(func() { _ = top.m.Close() })
 	top.wait(cmd)
 	s.ranCommands("settle")
 	if commands := top.m.state.Commands; !slices.Contains(commands, "note there") || top.inputValue() != "note hal" {

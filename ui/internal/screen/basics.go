@@ -64,7 +64,7 @@ func (m *Model) basics(width, rows int) []frame.Line {
 	h.addBasicKeys(m)
 	h.title(m.T("how to read the picture"))
 	end := &helpPage{width: width, lines: []frame.Line{nil}}
-	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.keyOf(act.DialogPageDown), m.keyOf(act.DialogSearch)))
+	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.KeyOf(act.DialogPageDown), m.KeyOf(act.DialogSearch)))
 	for i, s := range m.signs(true) {
 		before := len(h.lines)
 		h.sign(m, s)
@@ -80,7 +80,7 @@ func (m *Model) basics(width, rows int) []frame.Line {
 // addBasicKeys adds the basic keys, in two columns if there is room.
 func (h *helpPage) addBasicKeys(m *Model) {
 	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.row(k.action)) })
-	if m.mode.awaitsMove(m) && !m.state.Task.Reached && keys[0].action == act.LessonNext {
+	if m.mode.AwaitsMove(m) && !m.state.Task.Reached && keys[0].action == act.LessonNext {
 		keys[0].does = "the next step"
 	}
 	keys = keys[:min(len(keys), basicKeyCount)]
@@ -90,9 +90,9 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	}
 	lines := make([]frame.Line, rows)
 	for i, k := range keys {
-		x, label := i/rows*basicKeyWidth, m.keyOf(k.action)
+		x, label := i/rows*basicKeyWidth, m.KeyOf(k.action)
 		if k.last != nil {
-			label += k.between + m.keyOf(k.last)
+			label += k.between + m.KeyOf(k.last)
 		}
 		text := max(basicTextColumn, grid.Width(label)+1)
 		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},

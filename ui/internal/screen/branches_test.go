@@ -21,7 +21,7 @@ func TestActingInThePastStartsABranch(t *testing.T) {
 	s.press("T")
 	s.status("tick all", fmt.Sprintf("branch-1 begins at step %d of main; B shows all branches; 3 steps", newest-10))
 	s.shows("lab · branch-1", fmt.Sprintf("step %d ", newest-7))
-	if s.m.past() {
+	if s.m.Past() {
 		t.Error("the newest step of the branch is not shown")
 	}
 	s.do("branch main")
@@ -45,7 +45,7 @@ func TestAFileIsLoadedAsABranch(t *testing.T) {
 	s.press("[")
 	s.do("load " + file)
 	s.shows("lab · won", fmt.Sprintf("step %d ", savedStep))
-	if n := s.m.node(); !n.Up || s.m.past() {
+	if n := s.m.node(); !n.Up || s.m.Past() {
 		t.Errorf("step %d of %d is shown and %v is up: %v; want the newest step and a node that is up",
 			s.m.at, s.m.trace.newest(), n.ID, n.Up)
 	}
@@ -82,7 +82,7 @@ func TestAScriptStopsAtAViolation(t *testing.T) {
 	s := open(t, 80, 24, append(doubleVote, "settle", "put x 1")...)
 	newest := s.m.trace.newest()
 	v := s.m.view().Violations[0]
-	if v.Steps[1] != newest || s.m.past() {
+	if v.Steps[1] != newest || s.m.Past() {
 		t.Errorf("step %d of %d is shown, want step %d with the violation", s.m.at, newest, v.Steps[1])
 	}
 	s.status("settle", v.Text.String())
@@ -103,7 +103,7 @@ func TestAViolationPausesPlay(t *testing.T) {
 	}
 	s.shows("▮▮ paused", "✗ election-safety", "n1 and n2 were both elected leader of term 3")
 	s.do("step")
-	if s.m.past() {
+	if s.m.Past() {
 		t.Error("after the violation, the command step does not show a new step")
 	}
 }
@@ -122,7 +122,7 @@ func TestPlayingInThePastShowsTheRecordedSteps(t *testing.T) {
 		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	s.status("", "this is the newest step; P runs new steps")
-	if s.m.past() || s.m.play.On() || s.m.trace.newest() != newest || len(s.m.state.Branches) != 1 {
+	if s.m.Past() || s.m.play.On() || s.m.trace.newest() != newest || len(s.m.state.Branches) != 1 {
 		t.Errorf("step %d of %d is shown, want the newest, %d", s.m.at, s.m.trace.newest(), newest)
 	}
 }
@@ -185,7 +185,7 @@ func TestABreakpointPauses(t *testing.T) {
 		s.send(s.m.play.Due(s.m.playSteps))
 	}
 	s.shows("▮▮ paused", "▮▮ breakpoint 1 at step", "leader != 0", "leader ★ n")
-	if s.m.status.Error || s.m.past() {
+	if s.m.status.Error || s.m.Past() {
 		t.Errorf("the status is %+v, step %d of %d is shown", s.m.status, s.m.at, s.m.trace.newest())
 	}
 	s.do("breakpoint term > 2", "breakpoints")
@@ -245,7 +245,7 @@ func TestANewBranchIsShownWhileItsFirstCommandRuns(t *testing.T) {
 		s.m.Update(func() { s.m.stillRunning(s.m.running) })
 	}
 	s.shows("running… step")
-	if s.m.at <= from || s.m.past() {
+	if s.m.at <= from || s.m.Past() {
 		t.Errorf("step %d of %d is shown, want the newest step, after step %d", s.m.at, s.m.trace.newest(), from)
 	}
 	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc})

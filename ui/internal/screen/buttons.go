@@ -22,25 +22,25 @@ func pressButton(m *Model, name string) {
 	case name == shareButton:
 		m.overlay = nil
 		m.inTurn(share)
-	case m.overlay != nil && slices.ContainsFunc(overlayButtons(m, m.frame()), func(b button) bool { return b.name == name }):
+	case m.overlay != nil && slices.ContainsFunc(overlayButtons(m, m.Frame()), func(b Button) bool { return b.Name == name }):
 		pressInOverlay(m, name)
 	case m.overlay != nil:
 		m.overlay.key(m, tea.KeyMsg{Type: tea.KeyEsc})
 	case name == actionsButton:
-		m.inTurn(func(m *Model) { actionsMenu(m).act(m) })
+		m.inTurn(func(m *Model) { actionsMenu(m).Act(m) })
 	case name == viewButton:
-		viewMenu(m).act(m)
+		viewMenu(m).Act(m)
 	case m.named(name) != nil && !m.named(name).actsOnMain(): // the button was of a dialog or a screen that has closed
 	default:
-		m.mode.press(m, name)
+		m.mode.Press(m, name)
 	}
 }
 
 // actsOnMain reports whether a key has an action on the main screen.
 func (b *binding) actsOnMain() bool { return b.place == onMain || b.do != nil }
 
-func (labMode) press(m *Model, button string) {
-	if button != replayButton {
+func (labMode) Press(m *Model, button string) {
+	if button != ReplayButton {
 		m.named(button).perform(m)
 		return
 	}
@@ -50,10 +50,10 @@ func (labMode) press(m *Model, button string) {
 
 // playFromBeginning plays the recorded steps again.
 func playFromBeginning(m *Model) {
-	first := max(m.trace.oldest, m.mode.beginning(m))
-	m.begin(fmt.Sprintf("goto %d", first), func(out outcome) {
+	first := max(m.trace.oldest, m.mode.Beginning(m))
+	m.Begin(fmt.Sprintf("goto %d", first), func(out Outcome) {
 		if out.Err != nil {
-			m.fail(out, 0)
+			m.Fail(out, 0)
 			return
 		}
 		m.startPlaying()

@@ -86,8 +86,8 @@ func TestKeysShowChineseTexts(t *testing.T) {
 					continue
 				}
 				b.perform(s.m)
-				s.wait(s.m.commands())
-				frametest.OnlyTerms(t, ownWords(s.m.frame()), append(englishNames(), "OSC", "colour", "blue")...) // the narrator names a put of the session
+				s.wait(s.m.TakeCmds())
+				frametest.OnlyTerms(t, ownWords(s.m.Frame()), append(englishNames(), "OSC", "colour", "blue")...) // the narrator names a put of the session
 				s.m.overlay = nil
 				s.m.play.Pause()
 				s.do(fmt.Sprintf("goto %d", at))
@@ -105,7 +105,7 @@ func TestHelpIsInChinese(t *testing.T) {
 	for _, term := range glossary.Terms {
 		names = append(names, strings.Fields(term.Name)...)
 	}
-	for _, mode := range []mode{labMode{}, &liveMode{Live: &Live{}}} {
+	for _, mode := range []Mode{labMode{}, &liveMode{Live: &Live{}}} {
 		s.m.mode = mode
 		for _, l := range frametest.Some(t, s.m.helpPage(textWidth(s.m)).lines) {
 			if len(l) == 0 {
@@ -175,7 +175,7 @@ func bottomLine(m *Model) string {
 
 // dialogText returns the part of the screen that the overlay covers.
 func dialogText(m *Model) string {
-	f := m.frame()
+	f := m.Frame()
 	lines := strings.Split(scene.Draw(f, m.width, m.height).Render(grid.Plain()), "\n")
 	var b strings.Builder
 	for _, a := range f.HitAreas {
@@ -197,7 +197,7 @@ func TestScreensAreInChinese(t *testing.T) {
 		for p := range frame.Pages {
 			s.press(fmt.Sprint(int(p) + 1))
 			t.Run(fmt.Sprintf("%v/%dx%d", p, size[0], size[1]), func(t *testing.T) {
-				f := s.m.frame()
+				f := s.m.Frame()
 				g := scene.Draw(f, size[0], size[1])
 				at := scene.Layout(f, size[0], size[1])
 				g.Canvas().Sub(at.Panes[frame.SourcePane]).Clear()

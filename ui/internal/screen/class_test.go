@@ -13,14 +13,14 @@ import (
 // openOnStage returns a program of 80 by 24 cells for a member of a class.
 func openOnStage(t *testing.T, o Options) *openProgram {
 	t.Helper()
-	m, err := o.open()
+	m, err := o.Open()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &screens{open: []*Model{m}, quit: func() {}}
+	s := &Screens{open: []*Model{m}, quit: func() {}}
 	t.Cleanup(func() {
 		for _, m := range s.open {
-			_ = m.close()
+			_ = m.Close()
 		}
 	})
 	p := &openProgram{&screen{t, m}, s}
@@ -45,7 +45,7 @@ func openClassOfOne(t *testing.T, lesson string) (presenter, student *openProgra
 	seat := &Seat{guest: &guest{hall: h}}
 	seat.guest.line.Store(&line{})
 	h.enter(seat)
-	return presenter, openOnStage(t, Options{role: seat.guest, follow: seat.guest.followPresenter()})
+	return presenter, openOnStage(t, Options{Role: seat.guest, follow: seat.guest.followPresenter()})
 }
 
 // header returns the first row of the screen in a terminal of this width.
@@ -93,7 +93,7 @@ func TestAFollowedScreenSaysWhoRunsTheNextStep(t *testing.T) {
 	says(presenter, "student 12 runs the next one")
 	presenter.press("A", "enter")
 	g := &guest{hall: presenter.role().hall}
-	says(openOnStage(t, Options{role: g, follow: g.followPresenter()}), "student 12 runs the next one")
+	says(openOnStage(t, Options{Role: g, follow: g.followPresenter()}), "student 12 runs the next one")
 }
 
 // role returns the role of a presenter's program.

@@ -133,7 +133,7 @@ func TestFlowFailedHTTPRequestsSayWhy(t *testing.T) {
 	}
 	s.press("}")
 	m := s.quit("n4")
-	if m.past() || len(m.state.Branches) != 1 {
+	if m.Past() || len(m.state.Branches) != 1 {
 		t.Errorf("step %d of %d is shown and the branches are %+v, want the newest step and only main",
 			m.at, m.trace.newest(), m.state.Branches)
 	}
@@ -172,7 +172,7 @@ func TestWrongHTTPAddressesAreRefused(t *testing.T) {
 		"127.0.0.1:65536":     `http: "127.0.0.1:65536" is not an address; write HOST:PORT, like 127.0.0.1:12380`,
 		taken.Addr().String(): "http: n1 cannot listen at " + taken.Addr().String() + ": address already in use; stop the program that uses this port, or give another one",
 	} {
-		_, err := Options{role: localUser{}, HTTP: address}.model()
+		_, err := Options{Role: localUser{}, HTTP: address}.model()
 		if err == nil || err.Error() != want || exitStatus(err) != exitUsage {
 			t.Errorf("for the address %s the error is %v, want %s", address, err, want)
 		}

@@ -68,7 +68,7 @@ func (m *Model) serve(send func(tea.Msg)) (stop func() error) {
 		return func() error { return nil }
 	}
 	ran := func(out engine.Outcome) { send(func() { m.clientRan(out) }) }
-	m.ports.Serve(m.labMembers(ran), log.New(serverLog(func(line string) { send(func() { m.showError(line) }) }), "", 0))
+	m.ports.Serve(m.labMembers(ran), log.New(serverLog(func(line string) { send(func() { m.ShowError(line) }) }), "", 0))
 	return m.ports.Close
 }
 
@@ -96,7 +96,7 @@ func (m *Model) clientRan(out engine.Outcome) {
 	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
 		m.status = frame.Status{Line: out.Line, Note: oneLine(firstLine(m.Say(out.Err))), Error: true}
 	} else {
-		m.report(outcome{Outcome: out}, 0)
+		m.report(Outcome{Outcome: out}, 0)
 	}
 }
 

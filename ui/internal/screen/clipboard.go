@@ -34,7 +34,7 @@ func (m *Model) copy(text string) {
 		defer m.crash.Guard()
 		written <- write(text)
 	}()
-	m.async(func() tea.Msg {
+	m.Async(func() tea.Msg {
 		select {
 		case err := <-written:
 			if err == nil {
@@ -81,13 +81,13 @@ func (m *Model) paste(k tea.KeyMsg) {
 	lines := commandLines(text)
 	switch {
 	case len(lines) > 1:
-		m.overlay = &menu{title: m.F("run %d pasted lines?", len(lines)), items: func(m *Model) []item { return pastedItems(m, lines) }}
+		m.overlay = &Menu{Title: m.F("run %d pasted lines?", len(lines)), Items: func(m *Model) []Item { return pastedItems(m, lines) }}
 	case p != nil:
 		p.key(m, k)
 	case len(lines) == 1:
 		m.openPrompt(lines[0])
 	default:
-		m.showError(m.T("the pasted text has no command"))
+		m.ShowError(m.T("the pasted text has no command"))
 	}
 }
 
@@ -96,7 +96,7 @@ func (m *Model) pastedLink(k tea.KeyMsg) (fragment string, ok bool) {
 	_, fillsForm := m.overlay.(*form)
 	p, hasPrompt := m.overlay.(*promptLine)
 	types := fillsForm || hasPrompt && p.Input.Value() != ""
-	if !k.Paste || types || !m.role.rights().links {
+	if !k.Paste || types || !m.role.Rights().links {
 		return "", false
 	}
 	return link.Fragment(string(k.Runes))
@@ -113,10 +113,10 @@ func commandLines(text string) (lines []string) {
 }
 
 // pastedItems returns a menu item for each line. It runs the line and those after it.
-func pastedItems(m *Model, lines []string) []item {
-	items := make([]item, len(lines))
+func pastedItems(m *Model, lines []string) []Item {
+	items := make([]Item, len(lines))
 	for i, line := range lines {
-		items[i] = item{does: line, about: m.T("runs this line and the lines after it, up to the first error"), act: func(m *Model) {
+		items[i] = Item{Does: line, About: m.T("runs this line and the lines after it, up to the first error"), Act: func(m *Model) {
 			m.inTurn(func(m *Model) { m.runScript(lines[i:], false) })
 		}}
 	}

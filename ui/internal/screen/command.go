@@ -53,28 +53,28 @@ type runner struct {
 	crash *engine.Crash
 }
 
-// async runs a command of Bubble Tea in the background, after this update.
-func (r *runner) async(cmd tea.Cmd) { r.cmds = append(r.cmds, cmd) }
+// Async runs a command of Bubble Tea in the background, after this update.
+func (r *runner) Async(cmd tea.Cmd) { r.cmds = append(r.cmds, cmd) }
 
-// commands returns the commands of this update.
-func (r *runner) commands() tea.Cmd {
+// TakeCmds returns the commands of this update.
+func (r *runner) TakeCmds() tea.Cmd {
 	cmds := r.cmds
 	r.cmds = nil
 	return r.crash.Wrap(tea.Batch(cmds...))
 }
 
-// outcome is the result of a command, and what it has changed on the screen.
-type outcome struct {
+// Outcome is the result of a command, and what it has changed on the screen.
+type Outcome struct {
 	engine.Outcome
-	// forked is set if the command has started a branch. moved is set if it has made no steps, but the session looks at
+	// forked is set if the command has started a branch. Moved is set if it has made no steps, but the session looks at
 	// another one.
-	forked, moved bool
+	forked, Moved bool
 	// addedBranch is set if there is a new branch, with or without steps.
 	addedBranch bool
 }
 
 // isOneStep reports whether the command is "step" or "forward", without a count.
-func (o outcome) isOneStep() bool {
+func (o Outcome) isOneStep() bool {
 	return o.Spec.Does(command.RunsSteps, command.GoesForward) && o.Line == o.Spec.Name
 }
 
@@ -84,7 +84,7 @@ type running struct {
 	// stopping is set when the user has asked it to stop.
 	stopping bool
 	// then shows the outcome, and may run the next command.
-	then func(outcome)
+	then func(Outcome)
 	// cancel ends the reading of files. It is nil for a command.
 	cancel context.CancelFunc
 }
@@ -93,15 +93,15 @@ type running struct {
 // frames that show the progress of a longer command.
 const maxWait = 120 * time.Millisecond
 
-// run runs a command line for the user. If another command is running, it shows an error instead.
-func (m *Model) run(line string) {
-	if m.refuse(whyBusy(m)) {
+// Run runs a command line for the user. If another command is running, it shows an error instead.
+func (m *Model) Run(line string) {
+	if m.Refuse(WhyBusy(m)) {
 		return
 	}
 	before := m.at
-	m.begin(line, func(out outcome) {
+	m.Begin(line, func(out Outcome) {
 		m.report(out, 0)
-		if out.Spec.Does(command.Explores) && out.moved && out.Err == nil {
+		if out.Spec.Does(command.Explores) && out.Moved && out.Err == nil {
 			m.playFinding(out)
 			return
 		}
@@ -125,13 +125,13 @@ func (m *Model) start() {
 		m.saved.runFrom(m, 0)
 		return
 	}
-	m.mode.start(m, lines)
+	m.mode.Start(m, lines)
 }
 
 // runScript runs lines one after another, up to the first error. No other command may be running. atStart is
 // set for the script that the program was started with, which the user need not save.
 func (m *Model) runScript(lines []string, atStart bool) {
-	m.begin(lines[0], func(out outcome) {
+	m.Begin(lines[0], func(out Outcome) {
 		if atStart {
 			m.markAllSaved()
 		}
@@ -154,17 +154,17 @@ func expects(line string, v *cluster.Violated) bool {
 	return c.Spec.Does(command.ExpectsViolation) && c.Args["PROPERTY"] == v.Property
 }
 
-// begin starts a command, and waits for its end until the deadline of the update. After the end, in
+// Begin starts a command, and waits for its end until the deadline of the update. After the end, in
 // this update or a later one, it calls the function then. No other command may be running.
-func (m *Model) begin(line string, then func(outcome), options ...session.Option) {
+func (m *Model) Begin(line string, then func(Outcome), options ...session.Option) {
 	if command.SpecOf(line).Does(command.Saves) {
 		m.mode.beforeSave(m)
 	}
-	m.beginWork(line, func() engine.Outcome { return m.engine.Run(line, options...) }, then)
+	m.BeginWork(line, func() engine.Outcome { return m.engine.Run(line, options...) }, then)
 }
 
-// beginWork is begin for any work of the engine. The status row shows line meanwhile.
-func (m *Model) beginWork(line string, work func() engine.Outcome, then func(outcome)) {
+// BeginWork is begin for any work of the engine. The status row shows line meanwhile.
+func (m *Model) BeginWork(line string, work func() engine.Outcome, then func(Outcome)) {
 	run := &running{line: line, then: then}
 	m.running, m.status = run, frame.Status{Line: line}
 	ended := make(chan engine.Outcome, 1)
@@ -176,7 +176,7 @@ func (m *Model) beginWork(line string, work func() engine.Outcome, then func(out
 	case out := <-ended:
 		m.ran(out)
 	case <-time.After(time.Until(m.deadline)):
-		m.async(func() tea.Msg {
+		m.Async(func() tea.Msg {
 			out := <-ended
 			return func() { m.ran(out) }
 		})
@@ -205,7 +205,7 @@ func (m *Model) stillRunning(run *running) {
 		m.adapt(m.view())
 		m.deselectSpaceTime()
 	}
-	m.async(tea.Tick(maxWait, func(time.Time) tea.Msg { return timer(func() { m.stillRunning(run) }) }))
+	m.Async(tea.Tick(maxWait, func(time.Time) tea.Msg { return timer(func() { m.stillRunning(run) }) }))
 }
 
 // ran handles the end of the running command. If no cluster could be started, the program ends.
@@ -223,7 +223,7 @@ func (m *Model) ran(out engine.Outcome) {
 	applied := m.applyOutcome(out)
 	switch {
 	case out.Spec.Does(command.Saves) && out.Err == nil:
-		m.markBranchSaved()
+		m.MarkSaved()
 	case out.Made() > 0:
 		m.unsaved = m.unsaved || m.mode.isWork(m.state.Commands)
 		delete(m.inFiles, m.state.Branch.Name) // after an undo, the branch can be shorter than its file
@@ -232,19 +232,19 @@ func (m *Model) ran(out engine.Outcome) {
 }
 
 // applyOutcome takes over the steps and the state after a command.
-func (m *Model) applyOutcome(result engine.Outcome) outcome {
-	out := outcome{Outcome: result}
-	before, shown, past := m.state, m.state.Branch.At, m.past()
-	if m.mode.traits().realTime {
+func (m *Model) applyOutcome(result engine.Outcome) Outcome {
+	out := Outcome{Outcome: result}
+	before, shown, past := m.state, m.state.Branch.At, m.Past()
+	if m.mode.Traits().realTime {
 		shown = m.at // the cluster may have made steps since
 	}
 	out.addedBranch = len(before.Branches) < len(out.State.Branches)
 	out.forked = out.Made() > 0 && len(before.Branches) > 0 && out.addedBranch
-	out.moved = out.Made() == 0 && (before.Branch.Name != out.State.Branch.Name || before.Branch.At != out.State.Branch.At)
+	out.Moved = out.Made() == 0 && (before.Branch.Name != out.State.Branch.Name || before.Branch.At != out.State.Branch.At)
 	m.grow(out.Lab, out.Steps)
 	m.state = out.State
 	m.at = m.state.At(m.trace.oldest, m.trace.newest())
-	if out.moved && (!m.mode.traits().realTime || m.at != shown && (past || m.past())) {
+	if out.Moved && (!m.mode.Traits().realTime || m.at != shown && (past || m.Past())) {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
 	m.notePace(out, shown)
@@ -261,9 +261,9 @@ func (m *Model) applyOutcome(result engine.Outcome) outcome {
 
 // report shows the outcome of a command. left is the number of lines that follow in a script.
 // Long output opens a dialog, but only after the last line.
-func (m *Model) report(out outcome, left int) {
+func (m *Model) report(out Outcome, left int) {
 	if out.Err != nil {
-		m.fail(out, left)
+		m.Fail(out, left)
 		return
 	}
 	if m.takeStack(out) {
@@ -275,8 +275,8 @@ func (m *Model) report(out outcome, left int) {
 	fork, answer := "", out.Output
 	if forked, ok := answer.(session.Forked); ok {
 		fork, answer = m.Say(forked.Began), forked.Output
-		if !m.mode.traits().hidesBranches {
-			fork = m.joined(fork, m.F("%s shows all branches", m.keyOf(act.Branches)))
+		if !m.mode.Traits().HidesBranches {
+			fork = m.joined(fork, m.F("%s shows all branches", m.KeyOf(act.Branches)))
 		}
 	}
 	fork = m.joined(fork, m.dataDirNote(out))
@@ -286,7 +286,7 @@ func (m *Model) report(out outcome, left int) {
 		m.status = frame.Status{Line: out.Line}
 		m.warnOfGivenTerms()
 	case out.First == 0:
-		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.keyOf(act.NextReady)))}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.KeyOf(act.NextReady)))}
 	case strings.Contains(output, "\n"):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
@@ -301,7 +301,7 @@ func (m *Model) report(out outcome, left int) {
 		} else if value := m.readValue(out); value != "" {
 			m.status.Note = m.joined(value, output)
 		} else if output == "" || !m.answered(out) {
-			m.mode.describe(m, out, &m.status)
+			m.mode.Describe(m, out, &m.status)
 		}
 		m.status.Note = m.joined(fork, m.status.Note)
 		if output != "" && left == 0 && m.hasResult(out) && m.cutsStatus() {
@@ -310,9 +310,9 @@ func (m *Model) report(out outcome, left int) {
 	}
 }
 
-// fail shows the error of a command, and pauses a lab that plays. left is the number of lines of a
+// Fail shows the error of a command, and pauses a lab that plays. left is the number of lines of a
 // script that do not run. If the error is too long for the status row, a dialog shows it.
-func (m *Model) fail(out outcome, left int) {
+func (m *Model) Fail(out Outcome, left int) {
 	m.play.Pause()
 	text := strings.TrimSpace(m.Say(out.Err))
 	first, more, _ := strings.Cut(text, "\n")
@@ -322,7 +322,7 @@ func (m *Model) fail(out outcome, left int) {
 		s.Note, s.Error = m.T("stopped; nothing has changed"), false
 	case errors.Is(out.Err, engine.ErrStopped):
 		s.Note, s.Error = m.F("stopped after %s", m.steps(out.Made())), false
-		if m.mode.traits().realTime && out.State.Paused {
+		if m.mode.Traits().realTime && out.State.Paused {
 			s.Note = m.joined(s.Note, m.pausedNote())
 		}
 	case errors.As(out.Err, new(*session.Break)):
@@ -334,7 +334,7 @@ func (m *Model) fail(out outcome, left int) {
 	violated, isViolation := errors.AsType[*cluster.Violated](out.Err)
 	switch {
 	case more == "" && !m.cutsStatus():
-	case isViolation && m.mode.awaitsMove(m): // a dialog would hide whether it has solved the task
+	case isViolation && m.mode.AwaitsMove(m): // a dialog would hide whether it has solved the task
 		m.status.Note = m.F("%v is violated; the command check says how", violated.Property)
 	default:
 		m.overlay = textPager(out.Line, text)
@@ -342,7 +342,7 @@ func (m *Model) fail(out outcome, left int) {
 }
 
 // cutsStatus reports whether the status has more text than room.
-func (m *Model) cutsStatus() bool { return m.width > 0 && scene.Clipped(m.frame(), m.width, m.height) }
+func (m *Model) cutsStatus() bool { return m.width > 0 && scene.Clipped(m.Frame(), m.width, m.height) }
 
 // shownStatus returns the status row. While a command runs, it shows the progress.
 func (m *Model) shownStatus() frame.Status {
@@ -352,9 +352,9 @@ func (m *Model) shownStatus() frame.Status {
 	if m.running == nil {
 		return m.status
 	}
-	note := m.F("running… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf(act.Leave))
-	if m.mode.traits().realTime { // the cluster has its own state
-		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.keyOf(act.Leave))
+	note := m.F("running… step %s, %s stops it", thousands(m.trace.newest()), m.KeyOf(act.Leave))
+	if m.mode.Traits().realTime { // the cluster has its own state
+		note = m.F("waiting… step %s, %s stops it", thousands(m.trace.newest()), m.KeyOf(act.Leave))
 	}
 	replay := m.engine.Replay()
 	explores := replay != nil && command.SpecOf(m.running.line).Does(command.Explores)
@@ -362,17 +362,17 @@ func (m *Model) shownStatus() frame.Status {
 	case m.running.stopping:
 		note = m.T("stopping…")
 	case m.running.cancel != nil && replay == nil:
-		note = m.F("reading the files… %s stops it", m.keyOf(act.Leave))
+		note = m.F("reading the files… %s stops it", m.KeyOf(act.Leave))
 	case replay != nil && command.SpecOf(m.running.line).Does(command.SearchesFuture):
-		note = m.F("searching: try %d, %s cancels", replay.Done, m.keyOf(act.Leave))
+		note = m.F("searching: try %d, %s cancels", replay.Done, m.KeyOf(act.Leave))
 	case explores && replay.Total > 0:
-		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.keyOf(act.Leave))
+		note = m.F("searching: %d of %d runs, %s cancels", replay.Done, replay.Total, m.KeyOf(act.Leave))
 	case explores:
-		note = m.F("making the run shorter: attempt %d, %s cancels", replay.Done, m.keyOf(act.Leave))
+		note = m.F("making the run shorter: attempt %d, %s cancels", replay.Done, m.KeyOf(act.Leave))
 	case replay != nil && replay.Total > 0:
-		note = m.F("replaying %s of %s, %s cancels", thousands(replay.Done), m.steps(replay.Total), m.keyOf(act.Leave))
+		note = m.F("replaying %s of %s, %s cancels", thousands(replay.Done), m.steps(replay.Total), m.KeyOf(act.Leave))
 	case replay != nil:
-		note = m.F("replaying step %s, %s cancels", thousands(replay.Done), m.keyOf(act.Leave))
+		note = m.F("replaying step %s, %s cancels", thousands(replay.Done), m.KeyOf(act.Leave))
 	case m.status.Error:
 		note += " ✗ " + m.status.Note
 	}

@@ -44,7 +44,7 @@ const mixed = "abc鍵🌍"
 // runLine runs a line without typing it.
 func (s *screen) runLine(line string) {
 	s.m.overlay = nil
-	s.send(func() { s.m.run(line) })
+	s.send(func() { s.m.Run(line) })
 }
 
 // lookingKeys select, inspect and filter the items of a pane, open menus, and go to the next pane.
@@ -109,7 +109,7 @@ func (tw *twins) press(keys ...string) {
 }
 
 func (tw *twins) ask(line string) {
-	tw.look(line, func(m *Model) tea.Msg { return func() { m.run(line) } })
+	tw.look(line, func(m *Model) tea.Msg { return func() { m.Run(line) } })
 	tw.press("esc")
 }
 
@@ -239,7 +239,7 @@ func liveWithLeader(b *testing.B) *screen {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = c.Close() })
-	m, err := Options{role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
+	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -42,7 +42,7 @@ func TestHelpGivesEtcdsNameForAWordOfThePaper(t *testing.T) {
 func (s *lessonScreen) playNews() (lines []string, times []time.Duration) {
 	s.send(func() { s.m.lesson().runStep(s.m, true) })
 	for ; s.m.lesson().stepPlays(s.m); s.send(s.m.play.Due(s.m.playSteps)) {
-		if note := s.m.frame().Status.Note; lines == nil || note != lines[len(lines)-1] {
+		if note := s.m.Frame().Status.Note; lines == nil || note != lines[len(lines)-1] {
 			lines, times = append(lines, note), append(times, 0)
 		}
 		times[len(times)-1] += s.m.untilNextStep()

@@ -40,17 +40,17 @@ func (p *panicking) Watch(f func(step int) error) {
 func bugKeys(p *panicking) []binding {
 	bug := func(*Model) { panic("a bug in Update") }
 	cmd := func() tea.Msg { panic("a bug in a Cmd") }
-	key := func(k string, do action) binding {
+	key := func(k string, do Action) binding {
 		return binding{id: act.Redraw, keys: []string{k}, does: "break", do: do}
 	}
 	return []binding{
 		key("f5", bug),
 		key("f6", func(m *Model) { m.overlay = faulty{inShow: true} }),
-		key("f7", func(m *Model) { m.async(cmd) }),
+		key("f7", func(m *Model) { m.Async(cmd) }),
 		key("f8", func(m *Model) {
-			m.async(tea.Batch(tea.Tick(time.Millisecond, func(time.Time) tea.Msg { return nil }), cmd))
+			m.Async(tea.Batch(tea.Tick(time.Millisecond, func(time.Time) tea.Msg { return nil }), cmd))
 		}),
-		key("f9", func(m *Model) { p.panicIn = 7; m.run("tick all 9") }),
+		key("f9", func(m *Model) { p.panicIn = 7; m.Run("tick all 9") }),
 	}
 }
 

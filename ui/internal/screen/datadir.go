@@ -8,7 +8,7 @@ func (m *Model) outsideDataDir() bool {
 }
 
 // dataDirNote returns what the data directory means for a branch that a command has started, "" for nothing.
-func (m *Model) dataDirNote(out outcome) string {
+func (m *Model) dataDirNote(out Outcome) string {
 	switch {
 	case !out.addedBranch || m.dataDir == "":
 		return ""

@@ -63,10 +63,10 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 	case d.Match != nil && d.Found < 0:
 		d.Keys = []frame.Hint{{Key: "✗", Does: m.Within("key", "no match")}}
 	case d.Match != nil && !p.Searching():
-		d.Keys = []frame.Hint{{Key: m.keyOf(act.DialogNextPlace), Does: m.Within("key", "next match")}}
+		d.Keys = []frame.Hint{{Key: m.KeyOf(act.DialogNextPlace), Does: m.Within("key", "next match")}}
 	}
 	if p.Cause != nil && !p.Searching() && p.Copied == "" { // that note needs the room
-		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf(act.GoThere), Does: m.F("go to step %d", *p.Cause), Action: act.GoThere.Name()})
+		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(act.GoThere), Does: m.F("go to step %d", *p.Cause), Action: act.GoThere.Name()})
 	}
 	d.Keys = append(d.Keys, keys...)
 	f.Dialog = d
@@ -90,7 +90,7 @@ func (fo *form) key(m *Model, k tea.KeyMsg) {
 	case dialog.Submitted:
 		put := fo.Put()
 		m.overlay, m.lastPut = nil, put
-		m.inTurn(func(m *Model) { m.run(put.Line()) })
+		m.inTurn(func(m *Model) { m.Run(put.Line()) })
 	}
 }
 

@@ -137,7 +137,7 @@ func TestACancelledFilterForgetsDroppedSteps(t *testing.T) {
 	s := newScreen(t, d, "cluster seed=1", "run 10")
 	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	s.press("/", "ticked", "enter", "/", "x")
-	s.m.run("run 200")
+	s.m.Run("run 200")
 	s.send(nil) // lets the command end
 	s.press("esc")
 	if got := s.m.found.Events[0].Step; s.m.found.Filter.Text != "ticked" || got < s.m.trace.oldest {

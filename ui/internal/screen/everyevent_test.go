@@ -144,7 +144,7 @@ func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
 				m.View()
 			}
 			m.setFilter(filter.Filter{})
-			f := m.frame()
+			f := m.Frame()
 			for at := range m.trace.len {
 				m.at = at
 				s := lab.Step(at)

@@ -86,25 +86,25 @@ func (e *example) script() *script.Script {
 // link returns the link that plays the example from its beginning.
 func (e *example) link() link.Link { return link.Link{Example: e.name, Step: link.NoStep} }
 
-func (n *narrator) place(m *Model) (string, link.Link) {
+func (n *narrator) Place(m *Model) (string, link.Link) {
 	if n.example == nil {
-		return n.labMode.place(m)
+		return n.labMode.Place(m)
 	}
 	return m.Say(n.example.title), n.example.link()
 }
 
-// share copies the link to the example, unless the user has given commands of their own.
-func (n *narrator) share(m *Model) (sharedLink, error) {
-	s, err := n.labMode.share(m)
+// Share copies the link to the example, unless the user has given commands of their own.
+func (n *narrator) Share(m *Model) (SharedLink, error) {
+	s, err := n.labMode.Share(m)
 	if err != nil || n.example == nil || m.choseNewerRaft() { // the link to an example has no version
 		return s, err
 	}
 	whole := m.addressOf(n.example.link())
 	if m.hasWork() {
-		s.after = m.T("This link plays the example from its beginning:") + "\n" + whole
+		s.After = m.T("This link plays the example from its beginning:") + "\n" + whole
 		return s, nil
 	}
-	return sharedLink{address: whole, after: m.T("This link shows the present step instead:") + "\n" + s.address}, nil
+	return SharedLink{address: whole, After: m.T("This link shows the present step instead:") + "\n" + s.address}, nil
 }
 
 func commandsOf(lines []script.Line) []string {
@@ -121,18 +121,18 @@ func exampleNamed(name string) *example {
 func exampleNames() []string { return say.Each(examples, func(e example) string { return e.name }) }
 
 func openExamples(m *Model) {
-	m.overlay = &menu{title: m.T("examples"), items: func(m *Model) []item {
-		var items []item
+	m.overlay = &Menu{Title: m.T("examples"), Items: func(m *Model) []Item {
+		var items []Item
 		for _, e := range examples {
-			items = append(items, item{does: m.Say(e.title), line: examplesWord + " " + e.name, act: showExample(e.name)})
+			items = append(items, Item{Does: m.Say(e.title), Line: examplesWord + " " + e.name, Act: showExample(e.name)})
 		}
 		return items
 	}}
 }
 
 // showExample returns the action that opens an example above the current screen.
-func showExample(name string) action {
-	return func(m *Model) { m.show(Options{example: exampleNamed(name)}) }
+func showExample(name string) Action {
+	return func(m *Model) { m.Open(Options{example: exampleNamed(name)}) }
 }
 
 // narratedSpeed is the speed at which each stage can be read.

@@ -24,7 +24,7 @@ func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
 				t.Errorf("%q stays for %v", caption, d)
 			}
 		}
-		if p.m.past() {
+		if p.m.Past() {
 			t.Errorf("%s has its last caption at step %d, before its end", name, p.m.at)
 		}
 	}

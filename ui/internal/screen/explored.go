@@ -29,7 +29,7 @@ type exploredRun struct {
 }
 
 // playFinding plays the run that "explore" has just found, from its beginning.
-func (m *Model) playFinding(out outcome) {
+func (m *Model) playFinding(out Outcome) {
 	m.playRun(&exploredRun{
 		lab: out.Lab, end: m.at, skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
 		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.steps(m.at)),
@@ -38,9 +38,9 @@ func (m *Model) playFinding(out outcome) {
 
 // playRun goes to the beginning of a run, and plays it.
 func (m *Model) playRun(found *exploredRun) {
-	m.begin(fmt.Sprintf("goto %d", found.begin), func(out outcome) {
+	m.Begin(fmt.Sprintf("goto %d", found.begin), func(out Outcome) {
 		if out.Err != nil {
-			m.fail(out, 0)
+			m.Fail(out, 0)
 			return
 		}
 		m.explored = found
@@ -59,7 +59,7 @@ func (m *Model) showsFinding() bool {
 func (f *exploredRun) tell(m *Model) {
 	if m.play.On() && f.skipsWait && f.waitsInVain(m) {
 		m.play.Pause()
-		m.begin(fmt.Sprintf("goto %d", f.end), func(outcome) { f.tell(m) })
+		m.Begin(fmt.Sprintf("goto %d", f.end), func(Outcome) { f.tell(m) })
 		return
 	}
 	text := f.sentence(m)
@@ -68,7 +68,7 @@ func (f *exploredRun) tell(m *Model) {
 	}
 	m.selectShownNode() // the text may name the selected node
 	if m.at == f.end {
-		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.keyOf(act.FirstStep), m.keyOf(act.Play))
+		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))
 	}
 	m.explain(text)
 }

@@ -36,7 +36,7 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 					t.Fatalf("the narrator does not say %q at its place:\n%s", text, notes)
 				}
 			}
-			if s.m.past() || frames > 200 {
+			if s.m.Past() || frames > 200 {
 				t.Errorf("the player has ended at step %d after %d frames; it must skip a wait in vain", s.m.at, frames)
 			}
 		})

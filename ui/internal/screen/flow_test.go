@@ -153,7 +153,7 @@ func TestFlowMainStaysTheSameAfterAFork(t *testing.T) {
 	if len(b) != 2 || !b[0].Current || newest != m.trace.newest() || b[1].Fork != newest-20 || b[1].Newest != newest-17 {
 		t.Errorf("the branches are %+v; want main, and a branch with 3 steps that starts 20 steps before the end of main", b)
 	}
-	if m.past() {
+	if m.Past() {
 		t.Errorf("step %d of %d is shown, want the newest", m.at, newest)
 	}
 }

@@ -49,11 +49,11 @@ func (f *follows) model(palette *grid.Palette) *Model {
 	f.ctx, f.cancel = context.WithCancel(context.Background())
 	f.seen = f.stage.get()
 	f.reading = f.seen.reader
-	m := newModel(session.Reading(f.reading, guestLimits), palette, "")
+	m := newModel(session.Reading(f.reading, GuestLimits), palette, "")
 	m.mode = f
-	m.supply(act.Step, step, whyNoStep, f.whyOwnerSteps)
-	m.supply(act.Play, togglePlay, whyBusy, f.whyOwnerSteps)
-	m.supply(act.Try, f.tryIt)
+	m.Supply(act.Step, step, whyNoStep, f.whyOwnerSteps)
+	m.Supply(act.Play, TogglePlay, WhyBusy, f.whyOwnerSteps)
+	m.Supply(act.Try, f.tryIt)
 	return m
 }
 
@@ -68,11 +68,11 @@ func followedBy(m *Model) *follows {
 	return nil
 }
 
-func (f *follows) traits() traits {
-	return traits{hasText: f.seen.lesson != nil, readOnly: true, copiesSelection: true, reopens: f.seen.lesson != nil, back: "Back to the class", past: f.labMode.traits().past, newest: "this is the newest step"}
+func (f *follows) Traits() Traits {
+	return Traits{hasText: f.seen.lesson != nil, ReadOnly: true, CopiesSelection: true, Reopens: f.seen.lesson != nil, Back: "Back to the class", Past: f.labMode.Traits().Past, Newest: "this is the newest step"}
 }
 
-func (fs *follows) show(m *Model, f *frame.Frame) {
+func (fs *follows) Show(m *Model, f *frame.Frame) {
 	if m.at == fs.seen.at && !fs.away {
 		f.Playing = f.Playing || fs.seen.plays
 		showNews(m, f, fs.seen.news)
@@ -82,18 +82,18 @@ func (fs *follows) show(m *Model, f *frame.Frame) {
 	}
 }
 
-func (f *follows) wayBack(*Model) action { return when(f.away, f.comeBack) }
+func (f *follows) WayBack(*Model) Action { return when(f.away, f.comeBack) }
 
-func (*follows) whyFixed(m *Model) string {
-	return m.F("this is not your cluster; %s starts one of your own from here", m.keyOf(act.Try))
+func (*follows) WhyFixed(m *Model) string {
+	return m.F("this is not your cluster; %s starts one of your own from here", m.KeyOf(act.Try))
 }
 
-func (f *follows) close() error {
+func (f *follows) Close() error {
 	f.cancel()
 	return nil
 }
 
-func (f *follows) start(m *Model, _ []string) {
+func (f *follows) Start(m *Model, _ []string) {
 	f.take(m, f.seen)
 	f.await(m, 0)
 }
@@ -101,7 +101,7 @@ func (f *follows) start(m *Model, _ []string) {
 // await waits for the next stage, but at least for the given time.
 func (f *follows) await(m *Model, atLeast time.Duration) {
 	seen := f.seen
-	m.async(func() tea.Msg {
+	m.Async(func() tea.Msg {
 		select { // a message would draw the screen once more
 		case <-time.After(atLeast):
 		case <-f.ctx.Done():
@@ -131,7 +131,7 @@ func (f *follows) take(m *Model, next *stage) {
 	}
 	if f.reading != next.reader {
 		f.reading = next.reader
-		m.engine.Use(session.Reading(f.reading, guestLimits))
+		m.engine.Use(session.Reading(f.reading, GuestLimits))
 	}
 	out := m.engine.Run(fmt.Sprintf("goto %d", next.at))
 	out.Steps = next.steps
@@ -164,9 +164,9 @@ type followedLesson struct {
 func (f *follows) beginLesson(m *Model, lesson *walkthrough.Lesson) {
 	progress, _ := walkthrough.OpenProgress("")
 	f.walk = walk.New(lesson, progress, walkthrough.Own(lesson.Language), nil)
-	l := &followedLesson{reader{mode: f, walk: f.walk, comeBack: f.comeBack}, f}
-	l.supplyKeys(&m.keymap, func(m *Model, option int) { f.answered(m, askedIn(l.walk), option) }, whyBusy)
-	m.supply(act.LessonSteps, f.comeBack, f.whyNotAway, whyBusy)
+	l := &followedLesson{reader{Mode: f, walk: f.walk, comeBack: f.comeBack}, f}
+	l.supplyKeys(&m.keymap, func(m *Model, option int) { f.answered(m, askedIn(l.walk), option) }, WhyBusy)
+	m.Supply(act.LessonSteps, f.comeBack, f.whyNotAway, WhyBusy)
 	m.mode = l
 }
 
@@ -176,7 +176,7 @@ func (l *followedLesson) usefulKeys(m *Model) (keys, end []frame.Hint) {
 }
 
 func (f *follows) whyNotAway(m *Model) string {
-	return unless(f.away, m.T("you are where the presenter is"))
+	return Unless(f.away, m.T("you are where the presenter is"))
 }
 
 // files returns the files of a node if the followed screen shows them.
@@ -187,8 +187,8 @@ func (f *follows) files(m *Model) *frame.Disk {
 	return &frame.Disk{Node: m.selected, Step: m.at, Err: say.Errorf("the screen that you follow does not show these files now")}
 }
 
-// update notices after a key or a click that the user looks around. It takes the lookups of the followed screen.
-func (f *follows) update(m *Model, msg tea.Msg) {
+// Update notices after a key or a click that the user looks around. It takes the lookups of the followed screen.
+func (f *follows) Update(m *Model, msg tea.Msg) {
 	switch msg.(type) {
 	case tea.KeyMsg, tea.MouseMsg:
 		here, there := m.selection, f.seen.selection
@@ -208,7 +208,7 @@ func (f *follows) comeBack(m *Model) {
 
 // whyOwnerSteps returns why a user who follows another screen cannot go on, "" if there are later steps.
 func (f *follows) whyOwnerSteps(m *Model) string {
-	if m.past() {
+	if m.Past() {
 		return ""
 	}
 	if student := cmp.Or(f.student, f.seen.student); student != 0 {
@@ -222,11 +222,11 @@ func (f *follows) whyOwnerSteps(m *Model) string {
 func (f *follows) tryIt(m *Model) {
 	seen := f.seen
 	if seen.lesson == nil {
-		m.show(Options{commands: append([]string{command.Setup(seen.reader.Settings()).Full()}, seen.commands...)})
+		m.Open(Options{Commands: append([]string{command.Setup(seen.reader.Settings()).Full()}, seen.commands...)})
 		return
 	}
 	progress, _ := walkthrough.OpenProgress("")
 	lesson := f.walk.Lesson
 	progress.Set(lesson, walkthrough.Reached{Step: min(seen.Step, len(lesson.Steps)-1), Done: seen.Ran && f.walk.Task() == nil})
-	m.show(Options{Walk: &Walk{Lesson: lesson, Progress: progress}})
+	m.Open(Options{Walk: &Walk{Lesson: lesson, Progress: progress}})
 }

@@ -11,7 +11,7 @@ func (m *Model) warnOfGivenTerms() {
 
 // warnAfterScript is warnOfGivenTerms for the last line of a script. If that line is "given", its report has the warning
 // already.
-func (m *Model) warnAfterScript(last outcome) {
+func (m *Model) warnAfterScript(last Outcome) {
 	if !last.Spec.Does(command.GivesState) {
 		m.warnOfGivenTerms()
 	}

@@ -83,37 +83,37 @@ func (g *guest) hangUp() {
 	}
 }
 
-func (g *guest) palette(theme string) *grid.Palette {
+func (g *guest) Palette(theme string) *grid.Palette {
 	if g.colours == termenv.Ascii {
 		theme = paint.NoColor
 	}
-	return grid.NewPalette(lookOf(theme, !g.light), g.colours)
+	return grid.NewPalette(LookOf(theme, !g.light), g.colours)
 }
 
-// rights gives a guest few and still pictures, because one server draws the screens of all guests.
-func (*guest) rights() rights { return rights{shortestPicture: 4 * player.Frame, screens: 6} }
+// Rights gives a guest few and still pictures, because one server draws the screens of all guests.
+func (*guest) Rights() Rights { return Rights{ShortestPicture: 4 * player.Frame, Screens: 6} }
 
 func (*guest) inClass() bool { return true }
 
-func (g *guest) newSession(Options) *session.Session {
-	limits := guestLimits
+func (g *guest) NewSession(Options) *session.Session {
+	limits := GuestLimits
 	limits.Files, limits.NoSearch = g.files, &g.hall.withholds
 	return session.ForGuest(limits)
 }
 
-func (g *guest) openProgress() (*walkthrough.Progress, error) { return g.progress, nil }
+func (g *guest) OpenProgress() (*walkthrough.Progress, error) { return g.progress, nil }
 
-func (g *guest) program(_ context.Context, s *screens, options ...tea.ProgramOption) *tea.Program {
+func (g *guest) Program(_ context.Context, s *Screens, options ...tea.ProgramOption) *tea.Program {
 	return tea.NewProgram(s, append(options, tea.WithOutput(g), tea.WithFPS(guestFrames))...)
 }
 
-func (g *guest) equip(m *Model) {
+func (g *guest) Equip(m *Model) {
 	m.terminal = g
 	m.engine.TakeTurns(g.hall.turns)
-	m.supply(act.Class, nil, unsupplied("only a presenter can look at the clusters of others"))
+	m.Supply(act.Class, nil, unsupplied("only a presenter can look at the clusters of others"))
 }
 
-func (g *guest) accept(m *Model, k tea.KeyMsg) bool {
+func (g *guest) Accept(m *Model, k tea.KeyMsg) bool {
 	g.back.Older = false
 	if isCut(k) {
 		m.refusePaste()
@@ -122,25 +122,25 @@ func (g *guest) accept(m *Model, k tea.KeyMsg) bool {
 	return true
 }
 
-func (g *guest) updated(s *screens, msg tea.Msg) tea.Cmd {
+func (g *guest) Updated(s *Screens, msg tea.Msg) tea.Cmd {
 	if c, ok := msg.(connected); ok {
 		g.colours, g.light = c.colours, c.light
 		for _, m := range s.open {
-			m.palette = g.palette(m.appearance.Theme)
+			m.palette = g.Palette(m.appearance.Theme)
 		}
 	}
-	if now, ok := stageOf(s.top()); ok {
+	if now, ok := stageOf(s.Top()); ok {
 		now.publish(&g.stage)
 	}
-	g.worked(s.top())
-	defer g.showReceipt(s.top())
+	g.Worked(s.Top())
+	defer g.showReceipt(s.Top())
 	class := s.open[0]
 	if followedBy(class) == nil {
 		return nil
 	}
 	g.watch(class)
-	g.announceQuestion(class, s.top())
-	return class.commands() // it also follows while another screen covers it
+	g.announceQuestion(class, s.Top())
+	return class.TakeCmds() // it also follows while another screen covers it
 }
 
 // announceQuestion says on the visible screen m that the presenter has asked a new question on the screen of the class.
@@ -151,10 +151,10 @@ func (g *guest) announceQuestion(class, m *Model) {
 		g.known = w.Position
 	case m.running == nil && m.home == nil && w.OpenQuestion() != nil:
 		g.known = w.Position
-		m.showNote(m.F("the class has a new question; %s returns to it", m.keyOf(act.Quit)))
+		m.ShowNote(m.F("the class has a new question; %s returns to it", m.KeyOf(act.Quit)))
 	case m.running == nil && m.home == nil && w.OpenTask() != nil:
 		g.known = w.Position
-		m.showNote(m.F("the class has a new task; %s returns to it", m.keyOf(act.Quit)))
+		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(act.Quit)))
 	}
 }
 
@@ -162,12 +162,12 @@ func (g *guest) announceQuestion(class, m *Model) {
 func (g *guest) followPresenter() *follows {
 	return &follows{stage: &g.hall.stage, answered: func(m *Model, q asked, option int) {
 		g.hall.vote(q, g, option)
-		m.showNote(m.F("you chose answer %d", option))
+		m.ShowNote(m.F("you chose answer %d", option))
 	}}
 }
 
-func (g *guest) show(m *Model, f *frame.Frame) {
-	m.mode.show(m, f)
+func (g *guest) Show(m *Model, f *frame.Frame) {
+	m.mode.Show(m, f)
 	if !g.hall.Presented() {
 		return
 	}
@@ -200,7 +200,7 @@ func (g *guest) whose(in lang.Language, following bool) string {
 // note says how the guest comes back.
 func (g *guest) note(m *Model) string {
 	if g.back.Older {
-		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.keyOf(act.QuitAnywhere))
+		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.KeyOf(act.QuitAnywhere))
 	}
 	return m.F("if the connection breaks: %s", g.back.Command)
 }
@@ -211,18 +211,18 @@ func (g *guest) addHelp(m *Model, h *helpPage) {
 	h.lines = append(h.lines, frame.Words(paint.Command, g.back.Command))
 }
 
-// quit asks only if a solution is not handed in, because the guest's screens stay.
-func (g *guest) quit(m *Model) {
+// Quit asks only if a solution is not handed in, because the guest's screens stay.
+func (g *guest) Quit(m *Model) {
 	if !g.hall.folder.Accepts() || g.student.Waiting() == 0 {
-		m.end()
+		m.End()
 		return
 	}
-	m.overlay = &menu{title: m.T("a solution is not handed in"), items: func(m *Model) []item {
-		return []item{
-			{key: "s", does: m.T("hand it in under your name"), line: "hand-in ", complete: true},
-			{key: "y", does: m.T("quit without it"), act: (*Model).end},
+	m.overlay = &Menu{Title: m.T("a solution is not handed in"), Items: func(m *Model) []Item {
+		return []Item{
+			{Key: "s", Does: m.T("hand it in under your name"), Line: "hand-in ", Complete: true},
+			{Key: "y", Does: m.T("quit without it"), Act: (*Model).End},
 		}
 	}}
 }
 
-func (g *guest) end(*Model) { g.hangUp() }
+func (g *guest) End(*Model) { g.hangUp() }

@@ -29,7 +29,7 @@ func BenchmarkStudentAtAllLimits(b *testing.B) {
 	g := &guest{hall: NewHall(1), progress: progress, files: disk.NewQuota(guestFileBytes())}
 	g.hall.enter(&Seat{guest: g})
 	var all []*screen
-	for range g.rights().screens {
+	for range g.Rights().Screens {
 		all = append(all, fullScreen(b, g))
 	}
 	for _, s := range all[1:] {
@@ -56,11 +56,11 @@ func BenchmarkStudentAtAllLimits(b *testing.B) {
 // steps. These are large, because many messages are in flight.
 func fullScreen(b *testing.B, g *guest) *screen {
 	const slow = "cluster nodes=9 seed=1 delay=30 election=200"
-	s := newScreen(b, g.newSession(Options{}), slow)
+	s := newScreen(b, g.NewSession(Options{}), slow)
 	s.m.role, s.m.maxWait = g, time.Hour
 	s.send(tea.WindowSizeMsg{Width: maxGuestWidth, Height: maxGuestHeight})
 	s.wait(s.m.Init())
-	for left := guestLimits.Branches - 1; left > 0; left-- {
+	for left := GuestLimits.Branches - 1; left > 0; left-- {
 		s.runLine("run 100000")
 		s.status("run 100000", "no more are allowed")
 		if left > 1 {
@@ -75,7 +75,7 @@ func fullScreen(b *testing.B, g *guest) *screen {
 // exhaust runs lines of the largest size, each followed by the other lines, until a limit refuses one.
 func (s *screen) exhaust(format, limit string, others ...string) {
 	for i := 0; ; i++ {
-		long := (fmt.Sprintf(format, i) + filled("x", guestLimits.Line))[:guestLimits.Line]
+		long := (fmt.Sprintf(format, i) + filled("x", GuestLimits.Line))[:GuestLimits.Line]
 		for _, line := range append([]string{long}, others...) {
 			if s.runLine(line); s.m.status.Error {
 				s.status(line, limit)

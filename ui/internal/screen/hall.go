@@ -76,11 +76,11 @@ func (h *Hall) Warnings(ctx context.Context) iter.Seq[*say.Text] {
 }
 
 // showWarnings shows each warning on the presenter's visible screen, until ctx ends.
-func (h *Hall) showWarnings(ctx context.Context, s *screens, send func(tea.Msg)) {
+func (h *Hall) showWarnings(ctx context.Context, s *Screens, send func(tea.Msg)) {
 	for warning := range h.Warnings(ctx) {
 		send(func() {
-			m := s.top()
-			m.showNote(oneLine(m.Say(warning)))
+			m := s.Top()
+			m.ShowNote(oneLine(m.Say(warning)))
 			m.status.Error = h.warning.get() != nil
 		})
 	}

@@ -44,8 +44,8 @@ type taskState struct {
 	script      string
 }
 
-// worked hands in a solved task, and notes the help that the guest has had.
-func (g *guest) worked(m *Model) {
+// Worked hands in a solved task, and notes the help that the guest has had.
+func (g *guest) Worked(m *Model) {
 	l, ok := m.mode.(*lessonMode)
 	if !ok || l.walk.Task() == nil || l.walk.Running || m.running != nil {
 		return
@@ -138,7 +138,7 @@ func withReplaced(m *Model, r handin.Receipt, text string) string {
 // showReceipt shows what has happened to the guest's work.
 func (g *guest) showReceipt(m *Model) {
 	if g.receipt.Note != "" && m.running == nil {
-		m.showNote(g.receipt.Note)
+		m.ShowNote(g.receipt.Note)
 		m.status.Error, g.receipt = g.receipt.Error, frame.Status{}
 	}
 }
@@ -158,11 +158,11 @@ func (l *lessonMode) work(m *Model) (w handin.Work, err error) {
 	return w, err
 }
 
-func (g *guest) words() []word {
+func (g *guest) Words() []PromptWord {
 	if !g.hall.folder.Accepts() {
 		return nil
 	}
-	return []word{{name: "hand-in", usage: "[NAME]", about: "give your session to the teacher, under your name", split: splitName, run: g.handIn}}
+	return []PromptWord{{Name: "hand-in", Usage: "[NAME]", About: "give your session to the teacher, under your name", Split: splitName, Run: g.handIn}}
 }
 
 // splitName cuts a line into words, and drops quotes and backslashes. An apostrophe within a word stays, as in O'Neil.
@@ -173,7 +173,7 @@ func splitName(line string) ([]string, error) {
 
 // handIn hands in the guest's tasks, or a session that belongs to no task. The name can have several words.
 func (g *guest) handIn(m *Model, words []string) {
-	if m.refuse(whyBusy(m)) {
+	if m.Refuse(WhyBusy(m)) {
 		return
 	}
 	m.play.Pause()
@@ -184,16 +184,16 @@ func (g *guest) handIn(m *Model, words []string) {
 	note, err := put(m, strings.Join(words, " "))
 	g.receipt = frame.Status{}
 	if err != nil {
-		m.showError(m.F("%s: %v", "hand-in", err))
+		m.ShowError(m.F("%s: %v", "hand-in", err))
 		return
 	}
-	m.showNote(note)
+	m.ShowNote(note)
 }
 
 // isAboutTasks reports whether a screen has no session of the guest's own besides attempts at tasks.
 func isAboutTasks(m *Model) bool {
 	if l, ok := m.mode.(*lessonMode); ok {
-		return l.showsAttempt(m) || l.walk.Lesson.Tasks() != nil && !m.away()
+		return l.showsAttempt(m) || l.walk.Lesson.Tasks() != nil && !m.Away()
 	}
 	return whyFixed(m) != ""
 }
@@ -208,7 +208,7 @@ func (g *guest) handInSession(m *Model, name string) (note string, err error) {
 	r, err := g.student.PutSession(name, header.Above(session))
 	_, _, ofTasks := g.student.Flush()
 	if err == nil {
-		m.markBranchSaved()
+		m.MarkSaved()
 	}
 	return withReplaced(m, r, m.F("%d steps are handed in as %s", m.trace.newest(), r.Name)), cmp.Or(err, ofTasks)
 }

@@ -33,7 +33,7 @@ func openTaskClass(t *testing.T, edits ...string) taskClass {
 	g := &guest{hall: h}
 	g.line.Store(&line{})
 	h.enter(&Seat{guest: g})
-	return taskClass{t, h, teacher, openOnStage(t, Options{role: g, follow: g.followPresenter()})}
+	return taskClass{t, h, teacher, openOnStage(t, Options{Role: g, follow: g.followPresenter()})}
 }
 
 // tells checks the student's screen after some lines.
@@ -218,7 +218,7 @@ func TestAnotherBranchIsNeverHandedInAsTheSolution(t *testing.T) {
 	c.student.press("a")
 	c.student.enter("campaign 3", "settle", "fork own", "crash 1")
 	c.guest().offered = taskState{} // as if the guest had left the attempt before the folder learned of it
-	c.guest().worked(c.student.m)
+	c.guest().Worked(c.student.m)
 	if got := c.guest().offered.script; got != "" {
 		t.Errorf("the branch is handed in for the moves %q", got)
 	}
@@ -232,9 +232,9 @@ func TestNothingIsHandedInWhileACommandRuns(t *testing.T) {
 	walk := m.mode.(*lessonMode).walk
 
 	g.offered, walk.Running = taskState{}, true
-	g.worked(m)
+	g.Worked(m)
 	walk.Running, m.running = false, &running{}
-	g.worked(m)
+	g.Worked(m)
 	if g.offered != (taskState{}) {
 		t.Errorf("an unfinished state is handed in: %+v", g.offered)
 	}

@@ -175,7 +175,7 @@ func TestPicturesForPaperNameNoKeys(t *testing.T) {
 			h.showOutcome(h.engine.Run(line))
 			for _, view := range walkthrough.Views {
 				h.page, _ = frame.ParsePage(view)
-				layout := h.layout()
+				layout := h.Layout()
 				text := h.draw().Rows(layout.Tabs.Bottom(), layout.Status.Y).Render(grid.Plain())
 				for _, key := range []string{"(R)", "(c)", "R restarts", " p writes", "s runs", "space runs", "R 重启", "（R）", "\ue000"} {
 					if strings.Contains(text, key) {

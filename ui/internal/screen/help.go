@@ -116,7 +116,7 @@ func (h *helpPage) addNow(m *Model) {
 		h.text(d.About())
 		for _, id := range []act.ID{act.Copy, act.Inspect} { // they work for all items, but often have no hint
 			if !slices.ContainsFunc(hints, func(h frame.Hint) bool { return h.Action == id.Name() }) {
-				hints = slices.Insert(hints, 0, frame.Hint{Key: m.keyOf(id), Action: id.Name()})
+				hints = slices.Insert(hints, 0, frame.Hint{Key: m.KeyOf(id), Action: id.Name()})
 			}
 		}
 	} else {
@@ -143,7 +143,7 @@ func (h *helpPage) addKeys(m *Model) {
 	h.title(m.T("all keys"))
 	h.text(m.T("Many keys run a command, which the middle column shows."))
 	h.text(m.T("You can also type a command after a colon; :help lists all commands."))
-	h.text(m.Say(m.mode.traits().past))
+	h.text(m.Say(m.mode.Traits().Past))
 	group := say.Word("")
 	for i, b := range m.keys {
 		if b.impossible(m) || b.group == group && b.label == m.keys[i-1].label && b.does == m.keys[i-1].does {
@@ -165,7 +165,7 @@ func (h *helpPage) addCommands(m *Model) {
 	h.title(m.T("commands without a key"))
 	for _, s := range command.Specs() {
 		hasKey := m.binding(func(b *binding) bool { return strings.HasPrefix(b.line+" ", s.Name+" ") }) != nil
-		if !hasKey && m.offers(s) && (!m.mode.traits().recorded || s.InRecordings()) {
+		if !hasKey && m.offers(s) && (!m.mode.Traits().recorded || s.InRecordings()) {
 			h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + s.Name}}, helpName, m.Say(s.Summary))
 		}
 	}
@@ -213,7 +213,7 @@ var signs = []sign{
 
 // signs returns the signs of the panes that are on the screen or, if here is false, the other signs.
 func (m *Model) signs(here bool) []sign {
-	panes := m.layout().Panes
+	panes := m.Layout().Panes
 	visible := func(p frame.Pane) bool { return !panes[p].Empty() }
 	all := slices.Clone(signs)
 	for _, s := range timeline.Signs() {

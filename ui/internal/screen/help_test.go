@@ -85,7 +85,7 @@ func TestTheFirstPageOfTheHelpFitsASmallScreen(t *testing.T) {
 			for p := range frame.Pages - 1 {
 				s.m.page = p
 				s.press("?")
-				d := s.m.frame().Dialog
+				d := s.m.Frame().Dialog
 				if len(d.Lines) > 18 || frame.Widest(d.Lines) > textWidth(s.m) || keysIn(d.Lines) != 12 {
 					t.Errorf("%s, view %v: the first page must fit, and have twelve keys:\n%s", name, p, s.m.View())
 				}

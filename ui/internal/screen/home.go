@@ -16,7 +16,7 @@ import (
 // home is the home screen. It says what the program is, and has a menu of what to do next. It covers a
 // screen, which stays as it is. If the user opens another screen, they return to the home screen later.
 type home struct {
-	menu
+	Menu
 	// atStart is set if the program has begun with the home screen, so that there is nothing to return to.
 	atStart bool
 	// status is the status row of the screen that the home screen covers.
@@ -33,8 +33,8 @@ func openHome(m *Model) {
 		return
 	}
 	m.pauseLab()
-	m.home = &home{menu: menu{items: homeItems}, status: m.status}
-	m.home.at = len(homeItems(m)) - 1
+	m.home = &home{Menu: Menu{Items: homeItems}, status: m.status}
+	m.home.At = len(homeItems(m)) - 1
 	m.home.refresh(m)
 	m.overlay, m.status = m.home, frame.Status{}
 }
@@ -44,9 +44,9 @@ func openHome(m *Model) {
 func (h *home) refresh(m *Model) {
 	h.hidden = m.hidesHome()
 	in, role := m.Language, m.role
-	m.async(func() tea.Msg {
+	m.Async(func() tea.Msg {
 		course := walkthrough.Own(in.Code())
-		progress, _ := role.openProgress() // the menu of the lessons shows an error
+		progress, _ := role.OpenProgress() // the menu of the lessons shows an error
 		minutes := 0
 		for _, l := range course.All() {
 			minutes += l.Minutes
@@ -69,27 +69,27 @@ func closeHome(m *Model) {
 }
 
 // homeItems returns the menu. The ways back come last, so that the other items keep their rows.
-func homeItems(m *Model) []item {
-	byHand := item{does: m.T("Step by hand"), line: m.T("nothing moves until you press a key"), act: func(m *Model) { m.show(Options{told: true}) }}
+func homeItems(m *Model) []Item {
+	byHand := Item{Does: m.T("Step by hand"), Line: m.T("nothing moves until you press a key"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	if own := ownCluster(m); own != nil {
-		byHand.act = returnTo(own)
+		byHand.Act = returnTo(own)
 	}
-	items := []item{
-		{does: m.T("Watch an election"), line: m.F("plays slowly; %s pauses, %s looks back", m.keyOf(act.Step), m.keyOf(act.Back)), act: showExample("election")},
-		{does: m.T("Take the course"), line: m.home.lessons, act: openCourse},
+	items := []Item{
+		{Does: m.T("Watch an election"), Line: m.F("plays slowly; %s pauses, %s looks back", m.KeyOf(act.Step), m.KeyOf(act.Back)), Act: showExample("election")},
+		{Does: m.T("Take the course"), Line: m.home.lessons, Act: openCourse},
 		byHand,
-		{does: m.T("Examples"), line: m.T("a put, a snapshot, a new member, a crash and more"), act: openExamples},
-		{does: m.T("Inside raftexample"), line: m.T("its goroutines and channels, as in etcd 3.6"), act: showExample("raftexample")},
-		{does: m.T("raftexample of 2020"), line: m.T("as in most articles: commitC chan *string"), act: showExample("raftexample-2020")},
+		{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a new member, a crash and more"), Act: openExamples},
+		{Does: m.T("Inside raftexample"), Line: m.T("its goroutines and channels, as in etcd 3.6"), Act: showExample("raftexample")},
+		{Does: m.T("raftexample of 2020"), Line: m.T("as in most articles: commitC chan *string"), Act: showExample("raftexample-2020")},
 	}
 	if whyNoFiles(m) == "" {
-		items = append(items, item{does: m.T("Open your own cluster"), line: m.T("log files or data directories of etcd"), act: chooseFiles})
+		items = append(items, Item{Does: m.T("Open your own cluster"), Line: m.T("log files or data directories of etcd"), Act: chooseFiles})
 	}
 	if b := m.below; b != nil && b.trace.newest() > 0 {
-		items = append(items, item{does: m.T("Back to the one before"), line: m.F("it is still at step %d; closes this one", b.at), act: leaveForBelow})
+		items = append(items, Item{Does: m.T("Back to the one before"), Line: m.F("it is still at step %d; closes this one", b.at), Act: leaveForBelow})
 	}
 	if !m.home.atStart {
-		items = append(items, item{does: m.Say(m.mode.traits().back), line: m.F("it is still at step %d", m.at), act: closeHome})
+		items = append(items, Item{Does: m.Say(m.mode.Traits().Back), Line: m.F("it is still at step %d", m.at), Act: closeHome})
 	}
 	return items
 }
@@ -98,10 +98,10 @@ func homeItems(m *Model) []item {
 // if the user would lose something with the screens above it.
 func ownCluster(m *Model) *Model {
 	for ; m != nil; m = m.below {
-		if m.mode.traits().byHand || m.home != nil && m.home.atStart {
+		if m.mode.Traits().byHand || m.home != nil && m.home.atStart {
 			return m
 		}
-		if !m.mode.traits().reopens || m.hasWork() {
+		if !m.mode.Traits().Reopens || m.hasWork() {
 			break
 		}
 	}
@@ -109,7 +109,7 @@ func ownCluster(m *Model) *Model {
 }
 
 // returnTo returns the action that shows the cluster of a screen, and closes the screens above it.
-func returnTo(own *Model) action {
+func returnTo(own *Model) Action {
 	return func(m *Model) {
 		leaveUpTo(m, own)
 		if own.home != nil {
@@ -149,11 +149,11 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 			closeHome(m)
 		}
 	default:
-		if k.String() == "x" && m.role.rights().files {
+		if k.String() == "x" && m.role.Rights().Files {
 			h.toggle(m)
 			return
 		}
-		h.menu.key(m, k)
+		h.Menu.key(m, k)
 	}
 }
 
@@ -164,26 +164,26 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if h.hidden {
 		never = m.Within("key", "show this at the start")
 	}
-	f.Keys = []frame.Hint{{Key: m.keyOf(act.MenuChoose), Does: m.Within("key", "start")}, {Key: m.keyOf(act.MenuDown), Does: m.keyText("down")}}
+	f.Keys = []frame.Hint{{Key: m.KeyOf(act.MenuChoose), Does: m.Within("key", "start")}, {Key: m.KeyOf(act.MenuDown), Does: m.keyText("down")}}
 	if !h.atStart {
-		f.Keys = append(f.Keys, frame.Hint{Key: m.keyOf(act.Leave), Does: m.Within("screen", "back")})
+		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(act.Leave), Does: m.Within("screen", "back")})
 	}
-	if m.role.rights().files {
+	if m.role.Rights().Files {
 		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
 	}
-	f.Last = []frame.Hint{{Key: m.keyOf(act.Help), Does: m.keyText("help")}, {Key: m.keyOf(act.Quit), Does: m.quitHint()}}
+	f.Last = []frame.Hint{{Key: m.KeyOf(act.Help), Does: m.keyText("help")}, {Key: m.KeyOf(act.Quit), Does: m.quitHint()}}
 }
 
 // shown returns the content of the home screen.
 func (h *home) shown(m *Model) *frame.Home {
-	s, items := m.shownStatus(), h.items(m)
+	s, items := m.shownStatus(), h.Items(m)
 	about := m.T("Three real nodes of etcd's raft run in this terminal. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	if inPage {
 		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	}
 	shown := &frame.Home{
 		About: about,
-		Last:  m.F("%s or :%s opens this screen again at any time.", m.keyOf(act.HomeScreen), homeWord), Chosen: h.selected(items),
+		Last:  m.F("%s or :%s opens this screen again at any time.", m.KeyOf(act.HomeScreen), homeWord), Chosen: h.selected(items),
 	}
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error
@@ -191,7 +191,7 @@ func (h *home) shown(m *Model) *frame.Home {
 		shown.Note = m.role.note(m)
 	}
 	for _, it := range items {
-		shown.Menu = append(shown.Menu, frame.MenuItem{Does: it.does, Line: it.line})
+		shown.Menu = append(shown.Menu, frame.MenuItem{Does: it.Does, Line: it.Line})
 	}
 	return shown
 }
@@ -202,7 +202,7 @@ func hiddenFile() string { return config.StateFile("home-hidden") }
 
 // hidesHome reports whether the user has hidden the home screen at the start.
 func (u *user) hidesHome() bool {
-	if !u.role.rights().files {
+	if !u.role.Rights().Files {
 		return false
 	}
 	_, err := os.Stat(hiddenFile())
@@ -221,10 +221,10 @@ func (h *home) toggle(m *Model) {
 	}
 	switch {
 	case err != nil:
-		m.showError(m.F("this cannot be saved: %v", err))
+		m.ShowError(m.F("this cannot be saved: %v", err))
 	case h.hidden:
 		m.status = frame.Status{Note: m.T("raftviz will begin with this screen"), Explains: true}
 	default:
-		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.keyOf(act.HomeScreen)), Explains: true}
+		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.KeyOf(act.HomeScreen)), Explains: true}
 	}
 }

@@ -21,7 +21,7 @@ import (
 // program drives all screens of the program without a terminal.
 type openProgram struct {
 	*screen // the visible screen
-	screens *screens
+	screens *Screens
 }
 
 // openAtHome returns the program with the home screen, in a terminal of w by h cells. Its files are in
@@ -29,14 +29,14 @@ type openProgram struct {
 func openAtHome(t *testing.T, w, h int) *openProgram {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	m, err := Options{Home: true}.open()
+	m, err := Options{Home: true}.Open()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &screens{open: []*Model{m}, quit: func() {}}
+	s := &Screens{open: []*Model{m}, quit: func() {}}
 	t.Cleanup(func() {
 		for _, m := range s.open {
-			_ = m.close()
+			_ = m.Close()
 		}
 	})
 	p := &openProgram{&screen{t, m}, s}
@@ -51,7 +51,7 @@ func (p *openProgram) send(msg tea.Msg) {
 	_, cmd := p.screens.Update(msg)
 	for {
 		perform(cmd, msgs)
-		p.m = p.screens.top()
+		p.m = p.screens.Top()
 		p.m.palette = grid.Plain()
 		if p.m.running == nil && !p.m.known.looking && (p.m.home == nil || p.m.home.lessons != "") {
 			p.m.transit = transit{} // tests read the still picture
@@ -95,11 +95,11 @@ func TestHomeScreenCanBeHidden(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.press("x")
 	p.shows("raftviz will begin with a cluster; H opens this screen", "x show this at the start")
-	m, err := Options{Home: true}.open()
+	m, err := Options{Home: true}.Open()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = m.close() }()
+	defer func() { _ = m.Close() }()
 	if m.home != nil {
 		t.Error("the program begins with the home screen, although the user has hidden it")
 	}
@@ -474,7 +474,7 @@ func TestEscLeavesALesson(t *testing.T) {
 	p.press(":walk election", "enter")
 	p.shows("q leave")
 	p.press(" ", " ", "T", "esc") // from free play to the lesson
-	if walkOf(p.m) == nil || p.m.away() {
+	if walkOf(p.m) == nil || p.m.Away() {
 		t.Fatal("esc does not return to the lesson")
 	}
 	p.press("H")

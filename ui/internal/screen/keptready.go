@@ -9,14 +9,14 @@ import (
 
 // notePace notes whether a command has run past heartbeats, or has led the user to one. before is the step that was shown
 // before it. A request or a fault says neither.
-func (v *viewer) notePace(out outcome, before int) {
+func (v *viewer) notePace(out Outcome, before int) {
 	s := v.trace.step(v.at)
 	isNeighbour := v.at == before+1 || v.at == before-1
 	switch {
-	case v.play.On() || v.clusterRuns() && !v.past():
+	case v.play.On() || v.clusterRuns() && !v.Past():
 		v.skimmed = true
 	case v.at == before:
-	case out.isOneStep(), out.Spec.Does(command.RunsStages, command.RunsReady), v.past():
+	case out.isOneStep(), out.Spec.Does(command.RunsStages, command.RunsReady), v.Past():
 		v.skimmed = false
 	case s.Kind.IsWork() || s.Kind == view.KindTick:
 		v.skimmed = !isNeighbour
@@ -24,12 +24,12 @@ func (v *viewer) notePace(out outcome, before int) {
 }
 
 // skims reports whether the user does not follow single heartbeats. The text of a lesson can be about one.
-func (v *viewer) skims() bool { return (v.skimmed || v.playing()) && !v.mode.traits().hasText }
+func (v *viewer) skims() bool { return (v.skimmed || v.playing()) && !v.mode.Traits().hasText }
 
 // keptReady returns the steps of the Ready that the screen shows instead of a node's heartbeats, nil for none.
 func (v *viewer) keptReady(id view.NodeID) []*view.Step {
 	n := v.view().Node(id)
-	if !v.skims() || v.mode.traits().recorded || n == nil || !n.Up || hasNews(n) {
+	if !v.skims() || v.mode.Traits().recorded || n == nil || !n.Up || hasNews(n) {
 		return nil
 	}
 	if isBusy := n.Ready != nil || n.ReadyWaiting; isBusy && !v.playing() { // the keys for stages act on that Ready
@@ -57,7 +57,7 @@ func (v *viewer) nodeBeforeHeartbeats(acting view.NodeID) view.NodeID {
 	if newest == nil || len(v.summary.IdleIn(v.at, v.at)) == 0 {
 		return acting
 	}
-	if v.mode.traits().realTime && v.keptReady(v.selected) != nil { // a pause does not change the box
+	if v.mode.Traits().realTime && v.keptReady(v.selected) != nil { // a pause does not change the box
 		return v.selected
 	}
 	for _, n := range v.view().Nodes {

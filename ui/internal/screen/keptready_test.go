@@ -21,7 +21,7 @@ func TestAnIdleClusterKeepsTheLastReadyThatDidSomething(t *testing.T) {
 		keeps := func() {
 			t.Helper()
 			s.shows("then only heartbeats", "✓ done")
-			if got, want := s.m.frame().ShownReady(), s.m.trace.step(take).NewReady(); got != want {
+			if got, want := s.m.Frame().ShownReady(), s.m.trace.step(take).NewReady(); got != want {
 				t.Fatalf("%q: the screen has %v, want %v", settings, got, want)
 			}
 		}
@@ -41,7 +41,7 @@ func TestSingleStepsShowEachHeartbeat(t *testing.T) {
 	for _, key := range []string{" ", "left", "right"} {
 		for range 15 {
 			s.press(key)
-			if !s.m.frame().ShownReady().OnlyHeartbeats() {
+			if !s.m.Frame().ShownReady().OnlyHeartbeats() {
 				t.Fatalf("after %q the screen is\n%s", key, s.m.View())
 			}
 		}

@@ -107,5 +107,5 @@ func (m *Model) refusePaste() {
 	if p, ok := m.overlay.(*promptLine); ok {
 		p.Hint = problem
 	}
-	m.showError(problem)
+	m.ShowError(problem)
 }

@@ -40,8 +40,8 @@ func (km *keymap) named(name string) *binding {
 	return km.binding(func(b *binding) bool { return name == b.id.Name() })
 }
 
-// supply gives a row of the table the action of a mode or a role, and replaces the reasons for which it may do nothing.
-func (km *keymap) supply(id act.ID, do action, why ...reason) {
+// Supply gives a row of the table the action of a mode or a role, and replaces the reasons for which it may do nothing.
+func (km *keymap) Supply(id act.ID, do Action, why ...Reason) {
 	b := km.row(id)
 	b.do, b.why = do, why
 }
@@ -56,8 +56,8 @@ func (km *keymap) binding(matches func(b *binding) bool) *binding {
 	return nil
 }
 
-// keyOf returns the first key of an action as the screen writes it, or its button.
-func (km *keymap) keyOf(id act.ID) string {
+// KeyOf returns the first key of an action as the screen writes it, or its button.
+func (km *keymap) KeyOf(id act.ID) string {
 	b := km.row(id)
 	if len(b.keys) == 0 {
 		return km.language.T("(no key)")
@@ -120,9 +120,9 @@ func (km *keymap) remap(keys map[string][]string) {
 			}
 		}
 		b.keys, b.label = ks, config.Shown(ks)
-		km.remapped[b.id.Name()] = km.keyOf(b.id)
+		km.remapped[b.id.Name()] = km.KeyOf(b.id)
 		if len(ks) == 0 {
-			b.label, b.hint = km.keyOf(b.id), never
+			b.label, b.hint = km.KeyOf(b.id), never
 		}
 	}
 }
@@ -131,5 +131,5 @@ func (km *keymap) remap(keys map[string][]string) {
 func (b *binding) firstKey() []string { return b.keys[:min(len(b.keys), 1)] }
 
 func (km *keymap) pausedNote() string {
-	return km.language.F("the cluster is paused; %s resumes it", km.keyOf(act.Play))
+	return km.language.F("the cluster is paused; %s resumes it", km.KeyOf(act.Play))
 }

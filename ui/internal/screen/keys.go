@@ -36,7 +36,7 @@ type binding struct {
 	// recorded replaces these texts while the key only shows recorded steps: see Model.replays. It
 	// is empty if they are the same. replay is then the action. It is nil if do is the action for both.
 	recorded help
-	replay   action
+	replay   Action
 	hint     hint
 	// caption returns the words in the bottom line, if they change. It is nil for most keys.
 	caption func(m *Model) string
@@ -44,9 +44,9 @@ type binding struct {
 	synonyms say.Word
 	// do is the action. If it is nil, the key runs the command in line, or an overlay handles
 	// the key.
-	do action
+	do Action
 	// why has the reasons for which the key may do nothing.
-	why []reason
+	why []Reason
 	// offeredIf is the condition for proposing the key, nil for none. The key also runs without it, so that raft gives its own reason.
 	offeredIf func(m *Model) bool
 	// yields makes an action of a lesson lose a key that the user has given to an action of the main screen.
@@ -61,12 +61,12 @@ type binding struct {
 	overlayButton bool
 }
 
-// action is what a key of the main screen does.
-type action func(m *Model)
+// Action is what a key of the main screen does.
+type Action func(m *Model)
 
-// reason returns why a key can do nothing now, "" if nothing prevents its action. The names of such
+// Reason returns why a key can do nothing now, "" if nothing prevents its action. The names of such
 // functions begin with "why": whyBusy, whyNotUp.
-type reason func(m *Model) string
+type Reason func(m *Model) string
 
 // help has the texts about a key: its words in the bottom line, the sentence in the help, and the
 // command line that it runs, "" for none.
@@ -137,9 +137,9 @@ var (
 	onEvents      = hint{urgent, inFocus(frame.EventsPane)}
 	onLogs        = hint{urgent, inFocus(frame.LogsPane)}
 	onMatches     = hint{urgent, func(m *Model) bool { return m.found != nil }}
-	inThePast     = hint{urgent, (*Model).past}
-	inLessonPast  = hint{urgent, func(m *Model) bool { return m.mode.traits().hasText && m.past() }}   // elsewhere the key "step" goes forward
-	inLabPast     = hint{urgent, func(m *Model) bool { return !m.mode.traits().recorded && m.past() }} // a recording has other keys there
+	inThePast     = hint{urgent, (*Model).Past}
+	inLessonPast  = hint{urgent, func(m *Model) bool { return m.mode.Traits().hasText && m.Past() }}   // elsewhere the key "step" goes forward
+	inLabPast     = hint{urgent, func(m *Model) bool { return !m.mode.Traits().recorded && m.Past() }} // a recording has other keys there
 	onOtherViews  = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
 	toBeginWith   = hint{urgent, offersNextReady}
 	whenDown      = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
@@ -197,7 +197,7 @@ func (b *binding) texts(m *Model) help {
 	if m.replays() && b.recorded != (help{}) {
 		return b.recorded
 	}
-	if m.mode.traits().realTime && b.live != (help{}) {
+	if m.mode.Traits().realTime && b.live != (help{}) {
 		return b.live
 	}
 	return help{b.does, b.more, b.line}
@@ -205,11 +205,11 @@ func (b *binding) texts(m *Model) help {
 
 // whyNot returns why a key can do nothing now, "" if it can.
 func (b *binding) whyNot(m *Model) string {
-	if m.mode.traits().realTime && b.notInLive != "" {
+	if m.mode.Traits().realTime && b.notInLive != "" {
 		return m.keyText(b.notInLive)
 	}
 	if m.replays() && b.replay != nil {
-		return cmp.Or(whyBusy(m), whyNoNewer(m))
+		return cmp.Or(WhyBusy(m), WhyNoNewer(m))
 	}
 	for _, why := range b.why {
 		if text := why(m); text != "" {
@@ -221,8 +221,8 @@ func (b *binding) whyNot(m *Model) string {
 
 // impossible reports whether a key never does anything in this session.
 func (b *binding) impossible(m *Model) bool {
-	switch t := m.mode.traits(); {
-	case t.readOnly && b.place == onMain:
+	switch t := m.mode.Traits(); {
+	case t.ReadOnly && b.place == onMain:
 		why := b.whyNot(m)
 		return why == whyFixed(m) || why != "" && why == whyNoReadies(m)
 	case t.recorded:
@@ -255,10 +255,10 @@ func (m *Model) key(k tea.KeyMsg) {
 	m.transit.skip()
 	switch {
 	case k.Type == tea.KeyCtrlC:
-		m.end()
-	case k.Type == tea.KeyCtrlZ && !m.role.rights().suspend:
+		m.End()
+	case k.Type == tea.KeyCtrlZ && !m.role.Rights().suspend:
 	case k.Type == tea.KeyCtrlZ:
-		m.async(tea.Suspend)
+		m.Async(tea.Suspend)
 	case m.trace.len == 0: // the cluster has not started
 	case m.overlay != nil:
 		m.overlay.key(m, k)
@@ -272,7 +272,7 @@ func (m *Model) mainKey(k tea.KeyMsg) {
 	if b := m.mode.bindingOf(m, k); b != nil {
 		b.perform(m)
 	} else {
-		m.showError(m.F("%v does nothing here; %s shows the keys", k, m.keyOf(act.Help)))
+		m.ShowError(m.F("%v does nothing here; %s shows the keys", k, m.KeyOf(act.Help)))
 	}
 }
 
@@ -282,7 +282,7 @@ func (labMode) bindingOf(m *Model, k tea.KeyMsg) *binding { return m.boundIn(onM
 func (b *binding) perform(m *Model) {
 	switch why := b.whyNot(m); {
 	case why != "":
-		m.showError(m.F("%s %s: %s", cmp.Or(m.buttons[b.id.Name()], b.label), m.keyText(b.does), why))
+		m.ShowError(m.F("%s %s: %s", cmp.Or(m.buttons[b.id.Name()], b.label), m.keyText(b.does), why))
 	case b.replay != nil && m.replays():
 		b.replay(m)
 	case b.do != nil:
@@ -292,7 +292,7 @@ func (b *binding) perform(m *Model) {
 		if strings.HasSuffix(b.line, nodeTarget) && m.nodeFor(b.line) == m.selected && !command.SpecOf(line).OnlyRunsSchedule() {
 			m.releaseNode()
 		}
-		m.run(line)
+		m.Run(line)
 	}
 }
 

@@ -69,15 +69,15 @@ func TestHelpNamesRealCommands(t *testing.T) {
 // no action that works in all menus.
 func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	for name, items := range map[string][]item{
+	for name, items := range map[string][]Item{
 		"members": memberItems(s.m), "faults": faultItems(s.m), "rules": ruleItems(s.m, 0),
 	} {
 		seen := map[string]bool{}
 		for _, it := range items {
-			if b := s.m.actionIn(inMenu, runes(it.key)); b != nil || seen[it.key] {
-				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.key, it.does)
+			if b := s.m.actionIn(inMenu, runes(it.Key)); b != nil || seen[it.Key] {
+				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.Key, it.Does)
 			}
-			seen[it.key] = true
+			seen[it.Key] = true
 		}
 	}
 }
@@ -197,7 +197,7 @@ func TestTheBottomLineHasFewKeysAndOneTarget(t *testing.T) {
 	s.do("crash 1", "put x 1")
 	for _, key := range slices.Repeat([]string{" ", "2", " ", "7", " ", "1", "w", " ", "esc"}, 4) {
 		s.press(key)
-		keys, targets := s.m.frame().Keys, map[string]bool{"": true}
+		keys, targets := s.m.Frame().Keys, map[string]bool{"": true}
 		for _, h := range keys {
 			targets[h.Target] = true
 		}

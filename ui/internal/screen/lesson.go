@@ -54,7 +54,7 @@ type lessonMode struct {
 
 // model returns the screen for the lesson.
 func (w Walk) model(o Options) (*Model, error) {
-	o.commands, o.untrusted = []string{w.Lesson.Cluster.Command.String()}, w.untrusted
+	o.Commands, o.Untrusted = []string{w.Lesson.Cluster.Command.String()}, w.untrusted
 	m, err := o.lab()
 	if err == nil {
 		w.teach(m)
@@ -70,7 +70,7 @@ func (w Walk) teach(m *Model) *lessonMode {
 		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
 	}
 	l.reader = reader{
-		mode: labMode{}, walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
+		Mode: labMode{}, walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
 		comeBack: func(m *Model) { l.walkTo(m, l.walk.Position) },
 	}
 	l.supplyKeys(&m.keymap)
@@ -79,32 +79,32 @@ func (w Walk) teach(m *Model) *lessonMode {
 }
 
 func (l *lessonMode) supplyKeys(km *keymap) {
-	l.reader.supplyKeys(km, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, whyBusy)
+	l.reader.supplyKeys(km, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, WhyBusy)
 	l.supplyTaskKeys(km)
-	km.supply(act.LessonNext, l.next, whyNotInLesson, whyBusy, l.whyStillSolving)
+	km.Supply(act.LessonNext, l.next, whyNotInLesson, WhyBusy, l.whyStillSolving)
 	km.row(act.LessonNext).caption = l.nextHint
-	km.supply(act.LessonBack, l.back, whyNotInLesson, whyBusy)
-	km.supply(act.LessonReplay, l.replayStep, whyNotInLesson, whyBusy, l.whyNoReplay)
-	km.supply(act.LessonSteps, l.openSteps, whyBusy)
-	km.supply(act.Play, l.playOrPause, whyBusy)
-	km.supply(act.Back, l.lookBack, whyBusy, whyNoOlder)
-	km.supply(act.Forward, l.lookForward, whyBusy, l.whyNoForward)
+	km.Supply(act.LessonBack, l.back, whyNotInLesson, WhyBusy)
+	km.Supply(act.LessonReplay, l.replayStep, whyNotInLesson, WhyBusy, l.whyNoReplay)
+	km.Supply(act.LessonSteps, l.openSteps, WhyBusy)
+	km.Supply(act.Play, l.playOrPause, WhyBusy)
+	km.Supply(act.Back, l.lookBack, WhyBusy, WhyNoOlder)
+	km.Supply(act.Forward, l.lookForward, WhyBusy, l.whyNoForward)
 	if l.walk.Presents != nil {
-		km.supply(act.LessonPresentNext, l.next, whyNotInLesson, whyBusy)
-		km.supply(act.LessonPresentBack, l.back, whyNotInLesson, whyBusy)
+		km.Supply(act.LessonPresentNext, l.next, whyNotInLesson, WhyBusy)
+		km.Supply(act.LessonPresentBack, l.back, whyNotInLesson, WhyBusy)
 	}
 }
 
 // usefulKeys puts the lesson's keys first. A presentation has no others.
 func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
 	keys, taken := l.hints(m)
-	if l.awaitsMove(m) && !l.walk.Attempt.Reached {
+	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
 		return append(moveHints(m), keys...), m.appendHints(nil, atEnd, taken)
 	}
 	if l.stepPlays(m) {
-		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.keyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
 	}
-	if !m.away() {
+	if !m.Away() {
 		keys = append(keys, l.viewsHint(m)...)
 	}
 	if l.walk.Presents != nil {
@@ -113,29 +113,29 @@ func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
 	return m.withMainKeys(keys, taken)
 }
 
-func (l *lessonMode) traits() traits {
-	return traits{hasText: true, reopens: true, resumes: true, lingers: true, hidesBranches: true, back: "Back to the lesson", past: labMode{}.traits().past}
+func (l *lessonMode) Traits() Traits {
+	return Traits{hasText: true, Reopens: true, Resumes: true, Lingers: true, HidesBranches: true, Back: "Back to the lesson", Past: labMode{}.Traits().Past}
 }
 
-func (l *lessonMode) show(m *Model, f *frame.Frame) {
-	l.reader.show(m, f)
+func (l *lessonMode) Show(m *Model, f *frame.Frame) {
+	l.reader.Show(m, f)
 	showNews(m, f, l.newsInStep(m))
 }
 
-func (l *lessonMode) wayBack(m *Model) action {
+func (l *lessonMode) WayBack(m *Model) Action {
 	return when(l.walk.Away(m.here()) && !l.midStep(m), l.comeBack)
 }
 
-// start starts the cluster of a lesson, and goes to the position at which the reader has
+// Start starts the cluster of a lesson, and goes to the position at which the reader has
 // left it.
-func (l *lessonMode) start(m *Model, lines []string) {
-	m.begin(lines[0], func(outcome) {
+func (l *lessonMode) Start(m *Model, lines []string) {
+	m.Begin(lines[0], func(Outcome) {
 		l.walk.Begin(m.here())
 		saved := l.walk.Resume(l.again)
 		first := *cmp.Or(l.linked, &saved)
 		l.firstStep = first.Step
 		l.walk.Withholds = l.walk.Lesson.Withholds && m.role.inClass()
-		l.reach(m, first, m.explainLessonsVersion)
+		l.reach(m, first, m.ExplainLessonsVersion)
 	}, session.OfLesson)
 }
 
@@ -146,11 +146,11 @@ func (l *lessonMode) walkTo(m *Model, p walk.Position) { l.reach(m, p, func() {}
 // yet, one after another. Then it shows the step of the cluster that belongs to the position. It
 // calls itself after each command, until nothing is left to do.
 func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
-	if m.refuse(whyBusy(m)) {
+	if m.Refuse(WhyBusy(m)) {
 		return
 	}
 	l.noteMoves(m)
-	if m.refuse(l.whyBarred(m, p)) {
+	if m.Refuse(l.whyBarred(m, p)) {
 		return
 	}
 	m.play.Pause()
@@ -164,7 +164,7 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 	}
 	switch {
 	case where != m.here():
-		m.begin(line, func(out outcome) {
+		m.Begin(line, func(out Outcome) {
 			if out.Err != nil {
 				l.stopLesson(m, out, 0)
 				return
@@ -206,12 +206,12 @@ func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, t
 	w := l.walk
 	if len(lines) == 0 {
 		if err := w.Reached(m.here(), m.view(), printed); err != nil {
-			m.showError(m.Say(err))
+			m.ShowError(m.Say(err))
 		}
 		then()
 		return
 	}
-	m.begin(lines[0].Command.String(), func(out outcome) {
+	m.Begin(lines[0].Command.String(), func(out Outcome) {
 		var violated *cluster.Violated
 		if out.Err != nil && !(errors.As(out.Err, &violated) && w.Lesson.Violates(violated.Property)) {
 			out.Err = &script.Error{Name: w.Lesson.File, Line: lines[0].Number, Err: out.Err}
@@ -228,18 +228,18 @@ func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, t
 
 // stopLesson shows why the lesson has not reached a position. left is the number of lines that
 // did not run.
-func (l *lessonMode) stopLesson(m *Model, out outcome, left int) {
+func (l *lessonMode) stopLesson(m *Model, out Outcome, left int) {
 	l.walk.Running = false
 	if l.walk.Task() != l.attempted { // the attempt must not count for the task at which the lesson has stopped
 		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
 	}
 	switch {
 	case !errors.Is(out.Err, engine.ErrStopped):
-		m.fail(out, left)
-	case m.away():
-		m.showNote(m.F("stopped; %s returns to the lesson", m.keyOf(act.LessonSteps)))
+		m.Fail(out, left)
+	case m.Away():
+		m.ShowNote(m.F("stopped; %s returns to the lesson", m.KeyOf(act.LessonSteps)))
 	default:
-		m.showNote(m.T("stopped; nothing has changed"))
+		m.ShowNote(m.T("stopped; nothing has changed"))
 	}
 }
 
@@ -279,14 +279,14 @@ func (l *lessonMode) showStepView(m *Model) {
 func (l *lessonMode) saveProgress(m *Model) {
 	if err := l.walk.Save(); err != nil && !l.unsaved {
 		l.unsaved = true
-		m.showFailure(err)
+		m.ShowFailure(err)
 	}
 }
 
 // whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
 func whyNotInLesson(m *Model) string {
-	if m.away() {
-		return m.F("you have left the lesson; %s returns to it", m.keyOf(act.LessonSteps))
+	if m.Away() {
+		return m.F("you have left the lesson; %s returns to it", m.KeyOf(act.LessonSteps))
 	}
 	return ""
 }
@@ -298,12 +298,12 @@ func (l *lessonMode) urgeAnswer(m *Model) bool {
 		return false
 	}
 	if m.appearance.touch {
-		m.showNote(m.F("tap an answer; %s again runs the step without one", m.keyOf(act.LessonNext)))
+		m.ShowNote(m.F("tap an answer; %s again runs the step without one", m.KeyOf(act.LessonNext)))
 		return true
 	}
 	last := act.Answer(len(l.walk.Question().Options))
-	m.showNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
-		m.keyOf(act.Answer(1)), m.keyOf(last), m.keyOf(act.LessonNext)))
+	m.ShowNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
+		m.KeyOf(act.Answer(1)), m.KeyOf(last), m.KeyOf(act.LessonNext)))
 	return true
 }
 
@@ -316,7 +316,7 @@ func (l *lessonMode) next(m *Model) {
 	case w.OpenTask() != nil && w.Attempt.Reached:
 		l.leaveTask(m)
 	case w.OpenTask() != nil && w.Withholds: // a slip of the remote control must not reveal it
-		m.showNote(m.F("%s shows the withheld solution, and %s goes on without it", m.keyOf(act.LessonSolution), m.keyOf(act.LessonSkip)))
+		m.ShowNote(m.F("%s shows the withheld solution, and %s goes on without it", m.KeyOf(act.LessonSolution), m.KeyOf(act.LessonSkip)))
 	case w.OpenTask() != nil:
 		l.playSolution(m)
 	case l.midStep(m):
@@ -328,7 +328,7 @@ func (l *lessonMode) next(m *Model) {
 		m.status = frame.Status{}
 		l.walkTo(m, w.After(w.Position))
 	case w.Next() == nil:
-		m.showNote(m.F("this was the last lesson; %s quits", m.keyOf(act.Quit)))
+		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(act.Quit)))
 	default:
 		m.openLesson(w.Course, w.Next(), w.Progress)
 	}
@@ -337,7 +337,7 @@ func (l *lessonMode) next(m *Model) {
 func (l *lessonMode) back(m *Model) {
 	p, ok := l.walk.Before()
 	if !ok {
-		m.showNote(m.T("this is the first step"))
+		m.ShowNote(m.T("this is the first step"))
 		return
 	}
 	m.status = frame.Status{}
@@ -348,24 +348,24 @@ func (l *lessonMode) back(m *Model) {
 // lesson instead.
 func (l *lessonMode) openSteps(m *Model) {
 	w := l.walk
-	if m.away() {
+	if m.Away() {
 		l.comeBack(m)
 		return
 	}
-	m.overlay = &menu{title: w.Lesson.Title, items: l.stepItems, at: min(w.Step, len(w.Lesson.Steps)-1), openedBy: act.LessonSteps}
+	m.overlay = &Menu{Title: w.Lesson.Title, Items: l.stepItems, At: min(w.Step, len(w.Lesson.Steps)-1), OpenedBy: act.LessonSteps}
 }
 
-func (l *lessonMode) stepItems(m *Model) []item {
+func (l *lessonMode) stepItems(m *Model) []Item {
 	w := l.walk
-	items := make([]item, len(w.Lesson.Steps))
+	items := make([]Item, len(w.Lesson.Steps))
 	for i, s := range w.Lesson.Steps {
 		sign := "  "
 		if w.Passed(i) {
 			sign = "✓ "
 		}
-		items[i] = item{
-			does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title),
-			act:  func(m *Model) { l.walkTo(m, w.Beginning(i)) },
+		items[i] = Item{
+			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title),
+			Act:  func(m *Model) { l.walkTo(m, w.Beginning(i)) },
 		}
 	}
 	return items

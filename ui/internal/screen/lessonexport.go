@@ -87,7 +87,7 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 			h.mode = labMode{}
 		}
 		screen := h.draw()
-		layout := h.layout() // the rows around the panes have keys
+		layout := h.Layout() // the rows around the panes have keys
 		pictures = append(pictures, screen.Rows(layout.Tabs.Bottom(), layout.Status.Y).SVG(h.look))
 		h.mode = h.lesson
 		results = append(results, h.lesson.walk.Done[i])
@@ -132,6 +132,6 @@ func (p Picture) startLesson(l *walkthrough.Lesson) (*headlessLesson, error) {
 		return nil, err
 	}
 	mode := Walk{Lesson: l, Progress: progress}.teach(h.Model)
-	mode.start(h.Model, []string{l.Cluster.Command.String()})
+	mode.Start(h.Model, []string{l.Cluster.Command.String()})
 	return &headlessLesson{h, mode}, nil
 }

@@ -12,23 +12,23 @@ import (
 
 // This file makes and opens links to lessons.
 
-// share returns the link to the lesson. A user without files must not get the teacher's file, and gets only the cluster.
-func (r *reader) share(m *Model) (sharedLink, error) {
-	mayPassOn := isOfCourse(r.walk.Lesson) || m.role.rights().files
-	if !mayPassOn || m.away() {
-		s, err := r.mode.share(m)
-		s.after = m.T("This link has the cluster, but not the text of the lesson.")
+// Share returns the link to the lesson. A user without files must not get the teacher's file, and gets only the cluster.
+func (r *reader) Share(m *Model) (SharedLink, error) {
+	mayPassOn := isOfCourse(r.walk.Lesson) || m.role.Rights().Files
+	if !mayPassOn || m.Away() {
+		s, err := r.Mode.Share(m)
+		s.After = m.T("This link has the cluster, but not the text of the lesson.")
 		return s, err
 	}
 	l, err := linkToLesson(r.walk)
-	s := sharedLink{address: m.addressOf(l)}
+	s := SharedLink{address: m.addressOf(l)}
 	if l.Markdown != "" {
-		s.before = m.T("This link has the whole text of the lesson, also its answers and your notes.")
+		s.Before = m.T("This link has the whole text of the lesson, also its answers and your notes.")
 	}
 	return s, err
 }
 
-func (r *reader) place(*Model) (string, link.Link) {
+func (r *reader) Place(*Model) (string, link.Link) {
 	l, err := linkToLesson(r.walk)
 	if err != nil {
 		l = link.Link{}
@@ -81,7 +81,7 @@ func openLinkedMarkdown(m *Model, l link.Link) error {
 func checkLinkedLines(l *walkthrough.Lesson) error {
 	for _, step := range l.Steps {
 		for _, line := range slices.Concat(step.Lines, checksOf(step.Task)) {
-			if n, limit := len(line.Command.String()), linkLimits().Line; n > limit {
+			if n, limit := len(line.Command.String()), LinkLimits().Line; n > limit {
 				return &script.Error{Name: l.File, Line: line.Number, Err: say.Errorf("the line has %d bytes; %d are allowed here", n, limit)}
 			}
 		}
@@ -108,6 +108,6 @@ func showLinkedStep(m *Model, w Walk, l link.Link) error {
 	case l.Step != link.NoStep:
 		w.linked = &walk.Position{Step: l.Step - 1, Ran: l.Ran || len(w.Lesson.Steps[l.Step-1].Lines) == 0}
 	}
-	m.show(Options{Walk: &w})
+	m.Open(Options{Walk: &w})
 	return nil
 }

@@ -61,7 +61,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 			if err := CheckMarks(walkOf(s.m).Lesson); err != nil {
 				t.Error(err)
 			}
-			if s.press("T"); len(s.m.frame().Lesson.Marks) > 0 {
+			if s.press("T"); len(s.m.Frame().Lesson.Marks) > 0 {
 				t.Error("the marks point at another state of the cluster in free play")
 			}
 		})

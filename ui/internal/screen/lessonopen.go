@@ -18,9 +18,9 @@ import (
 
 // course returns the program's own course, and the reader's progress.
 func (m *Model) course() (*walkthrough.Course, *walkthrough.Progress) {
-	progress, err := m.role.openProgress()
+	progress, err := m.role.OpenProgress()
 	if err != nil {
-		m.showFailure(err)
+		m.ShowFailure(err)
 	}
 	return walkthrough.Own(m.Code()), progress
 }
@@ -49,9 +49,9 @@ func openCourse(m *Model) {
 		if text := ProgressText(l, progress); text != "" {
 			about += " · " + text
 		}
-		items = append(items, item{does: fmt.Sprintf("%2d  %s", course.Number(l), l.Title), about: about, act: func(m *Model) { m.openLesson(course, l, progress) }})
+		items = append(items, Item{Does: fmt.Sprintf("%2d  %s", course.Number(l), l.Title), About: about, Act: func(m *Model) { m.openLesson(course, l, progress) }})
 	}
-	m.overlay = &menu{title: m.T("the course"), items: func(*Model) []item { return items }, at: at}
+	m.overlay = &Menu{Title: m.T("the course"), Items: func(*Model) []Item { return items }, At: at}
 }
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
@@ -84,7 +84,7 @@ func (m *Model) openWalk(w Walk) {
 	if now := walkOf(m); now != nil {
 		w.Progress, w.Presents = now.Progress, now.Presents
 	}
-	m.show(Options{Walk: &w})
+	m.Open(Options{Walk: &w})
 }
 
 func runWalk(m *Model, args []string) {
@@ -99,7 +99,7 @@ func runWalk(m *Model, args []string) {
 	}
 	course, lesson, err := find(m.Code(), withHome(args[0]), progress)
 	if err != nil {
-		m.showFailure(err)
+		m.ShowFailure(err)
 		return
 	}
 	m.openLesson(course, lesson, progress)

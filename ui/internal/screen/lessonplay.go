@@ -43,7 +43,7 @@ func (l *lessonMode) stepPlays(m *Model) bool { return m.play.On() && l.midStep(
 // beforeStep reports whether the screen shows a step of a lesson that waits to be played.
 func (l *lessonMode) beforeStep(m *Model) bool {
 	waitsToRun := l.walk.Current() != nil && !l.walk.Ran && l.walk.Task() == nil
-	return waitsToRun && !m.appearance.NoMotion && !m.away()
+	return waitsToRun && !m.appearance.NoMotion && !m.Away()
 }
 
 // stepPlayer has what a lesson needs to play its steps.
@@ -60,7 +60,7 @@ func (l *lessonMode) lessonPace(m *Model) (*player.Pace, time.Duration) {
 	if p, _ := l.passage(m); l.pace == nil || l.paced != p {
 		l.pace, l.paced = player.NewPace(m.trace.step, p.From, p.To, l.subjectOfStep(m)), p
 	}
-	return l.pace, m.role.rights().shortestPicture
+	return l.pace, m.role.Rights().ShortestPicture
 }
 
 // subjectOfStep returns what the shown step of the lesson is about: the stages that its view shows, and the items that its
@@ -86,12 +86,12 @@ func (l *lessonMode) motionTime(m *Model) time.Duration {
 	if !l.midStep(m) {
 		return l.reader.motionTime(m)
 	}
-	return l.stay(m)
+	return l.Stay(m)
 }
 
-func (l *lessonMode) stay(m *Model) time.Duration {
+func (l *lessonMode) Stay(m *Model) time.Duration {
 	if !l.midStep(m) {
-		return l.reader.stay(m)
+		return l.reader.Stay(m)
 	}
 	pace, shortest := l.lessonPace(m)
 	return pace.Stay(m.at, m.play.Speed, shortest)
@@ -141,10 +141,10 @@ func (l *lessonMode) speak(m *Model, f *frame.Frame) spoken {
 	return s
 }
 
-// playNext shows the next picture of the passage. Outside of it, the lab plays.
-func (l *lessonMode) playNext(m *Model) {
+// PlayNext shows the next picture of the passage. Outside of it, the lab plays.
+func (l *lessonMode) PlayNext(m *Model) {
 	if !l.midStep(m) {
-		l.reader.playNext(m)
+		l.reader.PlayNext(m)
 		return
 	}
 	pace, shortest := l.lessonPace(m)
@@ -153,10 +153,10 @@ func (l *lessonMode) playNext(m *Model) {
 
 // showInStep goes to a step of the passage. The status row has no command then, because the reader has given none.
 func (l *lessonMode) showInStep(m *Model, step int) {
-	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
+	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
 		m.status = frame.Status{}
 		if out.Err != nil {
-			m.fail(out, 0)
+			m.Fail(out, 0)
 		} else if !l.midStep(m) {
 			l.endStep(m)
 		}
@@ -192,10 +192,10 @@ func (l *lessonMode) runStep(m *Model, plays bool) {
 func (l *lessonMode) rewindStep(m *Model, step int, plays bool) {
 	m.play.Pause()
 	l.walk.Running = true // followers must not see the end first
-	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
+	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
 		l.walk.Running, m.status = false, frame.Status{}
 		if out.Err != nil {
-			m.fail(out, 0)
+			m.Fail(out, 0)
 		} else if plays {
 			m.play.Start(true)
 			m.scheduleSteps()
@@ -203,29 +203,29 @@ func (l *lessonMode) rewindStep(m *Model, step int, plays bool) {
 	}, session.OfLesson)
 }
 
-// update notices that the reader has reached the end of the passage with any key, or has left it with a command.
-func (l *lessonMode) update(m *Model, msg tea.Msg) {
+// Update notices that the reader has reached the end of the passage with any key, or has left it with a command.
+func (l *lessonMode) Update(m *Model, msg tea.Msg) {
 	l.noteMoves(m)
 	_, inPassage := l.passage(m)
 	switch {
 	case m.running != nil:
 	case inPassage && l.walk.Pending && !l.midStep(m):
 		l.endStep(m)
-	case m.play.On() && m.play.Replays() && !m.past(): // the command has started a branch
+	case m.play.On() && m.play.Replays() && !m.Past(): // the command has started a branch
 		m.play.Pause()
 	}
-	l.reader.update(m, msg)
+	l.reader.Update(m, msg)
 }
 
-// describe leaves the status row to showNews in a passage. An advice would also take a row from the picture.
-func (l *lessonMode) describe(m *Model, out outcome, s *frame.Status) {
-	if out.moved && l.midStep(m) {
+// Describe leaves the status row to showNews in a passage. An advice would also take a row from the picture.
+func (l *lessonMode) Describe(m *Model, out Outcome, s *frame.Status) {
+	if out.Moved && l.midStep(m) {
 		*s = frame.Status{}
 		return
 	}
-	l.reader.describe(m, out, s)
-	if out.moved && m.past() && l.walk.OpenTask() != nil {
-		s.Note = unless(m.away(), m.T("a move here replaces your later moves"))
+	l.reader.Describe(m, out, s)
+	if out.Moved && m.Past() && l.walk.OpenTask() != nil {
+		s.Note = Unless(m.Away(), m.T("a move here replaces your later moves"))
 	}
 }
 
@@ -235,7 +235,7 @@ func (l *lessonMode) playOrPause(m *Model) {
 	case l.stepPlays(m):
 		m.play.Pause() // the status row keeps the latest event
 	case !l.beforeStep(m) || m.play.On():
-		togglePlay(m)
+		TogglePlay(m)
 	case !l.urgeAnswer(m):
 		l.runStep(m, true)
 	}
@@ -245,7 +245,7 @@ func (l *lessonMode) playOrPause(m *Model) {
 func (l *lessonMode) lookBack(m *Model) {
 	if p, ok := l.passage(m); ok && m.at == p.From {
 		m.play.Pause()
-		m.showNote(m.F("the step begins here; %s looks further back", m.keyOf(act.Back10)))
+		m.ShowNote(m.F("the step begins here; %s looks further back", m.KeyOf(act.Back10)))
 		return
 	}
 	look("back")(m)
@@ -257,7 +257,7 @@ func (l *lessonMode) lookForward(m *Model) {
 	p, ok := l.passage(m)
 	switch {
 	case ok && m.at == p.To:
-		m.showNote(m.F("the step ends here; %s goes on", m.keyOf(act.LessonNext)))
+		m.ShowNote(m.F("the step ends here; %s goes on", m.KeyOf(act.LessonNext)))
 	case !l.beforeStep(m):
 		look("forward")(m)
 	case !l.urgeAnswer(m):
@@ -270,7 +270,7 @@ func (l *lessonMode) whyNoForward(m *Model) string {
 	if _, ok := l.passage(m); ok || l.beforeStep(m) {
 		return ""
 	}
-	return whyNoNewer(m)
+	return WhyNoNewer(m)
 }
 
 func (l *lessonMode) replayStep(m *Model) {
@@ -284,5 +284,5 @@ func (l *lessonMode) whyNoReplay(m *Model) string {
 	if m.appearance.NoMotion {
 		return m.T("steps do not play, because the configuration has motion = false")
 	}
-	return unless(ok, m.T("there is nothing to replay"))
+	return Unless(ok, m.T("there is nothing to replay"))
 }

@@ -51,7 +51,7 @@ func TestAStepPlaysBeforeItsResultIsShown(t *testing.T) {
 	s.shows("Who wins?", "▶ playing", "space skip", "P pause", "no leader")
 	s.hides("It leads term 2.")
 	s.hides("right:")
-	if f := s.m.frame(); f.Newest != f.At {
+	if f := s.m.Frame(); f.Newest != f.At {
 		t.Errorf("at step %d, the screen shows the steps up to %d", f.At, f.Newest)
 	}
 	s.watch()
@@ -272,13 +272,13 @@ func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
 	s.press(" ")
 	var named []string
 	for s.m.lesson().stepPlays(s.m) {
-		named = append(named, s.m.frame().Status.Note)
-		if rows := s.m.layout().Status.H; rows != 1 {
+		named = append(named, s.m.Frame().Status.Note)
+		if rows := s.m.Layout().Status.H; rows != 1 {
 			t.Errorf("at step %d, the status has %d rows", s.m.at, rows)
 		}
 		s.send(s.m.play.Due(s.m.playSteps))
 	}
-	named = slices.Compact(append(named, s.m.frame().Status.Note))
+	named = slices.Compact(append(named, s.m.Frame().Status.Note))
 	want := []string{"", "n3 became candidate at term 2", "n1 voted for n3 at term 2", "n2 voted for n3 at term 2", "n3 became leader at term 2"}
 	if !slices.Equal(named, want) {
 		t.Errorf("the status row has %q, want %q", named, want)
@@ -304,7 +304,7 @@ func (s *screen) startStep() {
 func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 	s := openCourseAt(t, "find-the-bug", 2)
 	for s.startStep(); s.m.lesson().stepPlays(s.m); s.send(s.m.play.Due(s.m.playSteps)) {
-		if note := s.m.frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
+		if note := s.m.Frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
 			t.Errorf("at step %d, the status row has %q", s.m.at, note)
 		}
 	}
@@ -349,7 +349,7 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 		if s.m.trace.step(s.m.at).Kind != view.KindDeliver {
 			continue
 		}
-		if deliveries++; s.m.frame().Motion == 0 && !s.m.layout().Panes[frame.MessagesPane].Empty() {
+		if deliveries++; s.m.Frame().Motion == 0 && !s.m.Layout().Panes[frame.MessagesPane].Empty() {
 			t.Errorf("the message of step %d does not move", s.m.at)
 		}
 	}
@@ -367,14 +367,14 @@ func TestAClassSeesAStepPlay(t *testing.T) {
 	presenter.press(" ")
 	for presenter.m.lesson().stepPlays(presenter.m) {
 		follow()
-		if f := student.m.frame(); f.At != presenter.m.at || f.Lesson.Ran || !f.Playing {
+		if f := student.m.Frame(); f.At != presenter.m.at || f.Lesson.Ran || !f.Playing {
 			t.Fatalf("the presenter plays step %d, and the student sees:\n%s", presenter.m.at, student.m.View())
 		}
 		presenter.role().hall.stage.get().since = time.Time{} // the next picture is due
 		presenter.send(presenter.m.play.Due(presenter.m.playSteps))
 	}
 	follow()
-	if f := student.m.frame(); f.At != presenter.m.at || f.At < 2 || !f.Lesson.Ran || f.Playing {
+	if f := student.m.Frame(); f.At != presenter.m.at || f.At < 2 || !f.Lesson.Ran || f.Playing {
 		t.Errorf("the step has ended at %d, and the student sees:\n%s", presenter.m.at, student.m.View())
 	}
 }
@@ -393,7 +393,7 @@ func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
 		}
 		follows := followedBy(student.m)
 		student.send(func() { follows.take(student.m, h.stage.get()) })
-		got, want := student.m.frame(), presenter.m.frame()
+		got, want := student.m.Frame(), presenter.m.Frame()
 		if got.At != want.At || got.Status != want.Status || (got.Motion > 0) != wantMotion {
 			t.Errorf("one of %d students has the motion %v, and sees\n%s", students, got.Motion, student.m.View())
 		}
@@ -448,13 +448,13 @@ func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
 				s.press(key)
 			}
 			s.m.View()
-			if s.m.overlay = nil; s.m.away() && random.IntN(3) == 0 {
+			if s.m.overlay = nil; s.m.Away() && random.IntN(3) == 0 {
 				s.press("L")
-				if s.m.away() || walkOf(s.m).Pending {
+				if s.m.Away() || walkOf(s.m).Pending {
 					t.Fatalf("with seed %d, L does not return:\n%s", seed, s.m.View())
 				}
 			}
-			if w := walkOf(s.m); w.Pending && !s.m.lesson().midStep(s.m) && !s.m.away() {
+			if w := walkOf(s.m); w.Pending && !s.m.lesson().midStep(s.m) && !s.m.Away() {
 				t.Fatalf("with seed %d, the result is hidden at the end of the step:\n%s", seed, s.m.View())
 			}
 		}

@@ -37,10 +37,10 @@ func openLink(m *Model, fragment string) {
 	case exampleNamed(l.Example) == nil:
 		err = say.Errorf("there is no example %.30q", l.Example)
 	default:
-		m.show(Options{example: exampleNamed(l.Example), paused: m.appearance.NoMotion})
+		m.Open(Options{example: exampleNamed(l.Example), paused: m.appearance.NoMotion})
 	}
 	if err != nil {
-		m.showError(m.Say(badLink(m, err)))
+		m.ShowError(m.Say(badLink(m, err)))
 	}
 }
 
@@ -53,9 +53,9 @@ func badLink(m *Model, err error) error {
 	return say.Errorf("bad link: %.200s", say.Printable(first))
 }
 
-// linkLimits returns the limits for the commands of a link.
-func linkLimits() session.Limits {
-	limits := guestLimits
+// LinkLimits returns the limits for the commands of a link.
+func LinkLimits() session.Limits {
+	limits := GuestLimits
 	limits.Kept = 2 * limits.Steps // a link can show any of its steps
 	limits.Branches = 50           // each step of a lesson can start a cluster
 	return limits
@@ -67,7 +67,7 @@ func replayLink(l link.Link, progress func(done, total int) error) (Options, err
 	if !ok && l.View != "" || page == frame.ReportPage {
 		return Options{}, say.Errorf("there is no view %.30q", l.View)
 	}
-	s, compared, err := session.Shared(l.Session, linkLimits(), progress)
+	s, compared, err := session.Shared(l.Session, LinkLimits(), progress)
 	if err != nil {
 		return Options{}, err
 	}
@@ -93,13 +93,13 @@ type linkedMode struct {
 	compared *say.Text
 }
 
-func (l *linkedMode) start(m *Model, lines []string) {
-	m.begin(lines[0], func(outcome) {
+func (l *linkedMode) Start(m *Model, lines []string) {
+	m.Begin(lines[0], func(Outcome) {
 		m.follow(0)
 		m.page, m.selected, m.pinned = l.page, cmp.Or(l.node, m.selected), l.node != 0
-		m.showNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
+		m.ShowNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
 		m.warnOfGivenTerms()
 	})
 }
 
-func (l *linkedMode) place(m *Model) (string, link.Link) { return m.T("a session from a link"), l.link }
+func (l *linkedMode) Place(m *Model) (string, link.Link) { return m.T("a session from a link"), l.link }

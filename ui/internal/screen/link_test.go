@@ -276,7 +276,7 @@ func TestALinkLeavesNoCommandWithAFile(t *testing.T) {
 				continue
 			}
 			for _, prefix := range []string{"", "first 0 ", "first 1 ", "first 1 first 1 "} {
-				if guestLimits.CheckScript(prefix+line) == nil {
+				if GuestLimits.CheckScript(prefix+line) == nil {
 					t.Errorf("a link can have %q", prefix+line)
 				}
 			}

@@ -42,34 +42,34 @@ type liveMode struct {
 	hints shownHints
 }
 
-func (*liveMode) traits() traits {
-	return traits{realTime: true, back: "Back to your cluster", newest: "this is the newest step",
-		past: "You can look at older steps, but commands work only at the newest one."}
+func (*liveMode) Traits() Traits {
+	return Traits{realTime: true, Back: "Back to your cluster", Newest: "this is the newest step",
+		Past: "You can look at older steps, but commands work only at the newest one."}
 }
 
-func (l *liveMode) start(m *Model, lines []string) {
-	m.begin(lines[0], func(outcome) {
+func (l *liveMode) Start(m *Model, lines []string) {
+	m.Begin(lines[0], func(Outcome) {
 		m.selectForPlaying(m.view())
 		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint), Error: l.Warning != ""}
 	})
 	l.poll(m)
 }
 
-func (l *liveMode) show(m *Model, f *frame.Frame) {
+func (l *liveMode) Show(m *Model, f *frame.Frame) {
 	f.Live, f.Title, f.About, f.Address = true, m.T("live"), l.About, l.Address
 	if !m.play.On() {
 		f.Speed = ""
 	}
 }
 
-func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
-	switch back := out.moved && m.past(); {
+func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
+	switch back := out.Moved && m.Past(); {
 	case out.Line == toNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
 	case back && out.State.Paused:
-		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.keyOf(act.Play))
+		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.KeyOf(act.Play))
 	case back:
-		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.keyOf(act.Play))
+		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.KeyOf(act.Play))
 	case s.Note != "":
 	case out.State.Paused:
 		s.Note = m.pausedNote()
@@ -82,7 +82,7 @@ func (l *liveMode) describe(m *Model, out outcome, s *frame.Status) {
 // tell says what happens at the shown step while the cluster is paused.
 func (l *liveMode) tell(m *Model, _ int) {
 	text := ""
-	if m.narrates() || m.wentByReady() && m.past() {
+	if m.narrates() || m.wentByReady() && m.Past() {
 		text = m.readyCaption()
 	}
 	if m.narrates() && text == "" {
@@ -91,17 +91,17 @@ func (l *liveMode) tell(m *Model, _ int) {
 	switch {
 	case text == "":
 		m.dropExplanation()
-	case m.past():
+	case m.Past():
 		m.explain(text)
 	default:
-		keys := m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.keyOf(act.NextReady), m.keyOf(act.Step), m.keyOf(act.Play))
+		keys := m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(act.NextReady), m.KeyOf(act.Step), m.KeyOf(act.Play))
 		m.explain(sentences(text, l.hints.once(m.at, keys)))
 	}
 }
 
 // poll reads the state of the live cluster when the next frame is due.
 func (l *liveMode) poll(m *Model) {
-	m.async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
+	m.Async(tea.Tick(player.Frame, func(time.Time) tea.Msg {
 		command := m.engine.Last()
 		now := m.engine.Snapshot()
 		return timer(func() {
@@ -124,7 +124,7 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 	m.state = now.State
 	at := m.state.At(m.trace.oldest, m.trace.newest())
 	if at != before && l.staysAtStep(m) {
-		m.run(fmt.Sprintf("goto %d", before))
+		m.Run(fmt.Sprintf("goto %d", before))
 		return
 	}
 	if at != before {
@@ -136,7 +136,7 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 		l.tell(m, m.at)
 	}
 	if len(l.Warnings) > 0 {
-		m.showError(m.Say(<-l.Warnings))
+		m.ShowError(m.Say(<-l.Warnings))
 	}
 	if halt := m.state.Halt; halt != nil && halt != l.halt {
 		atBreakpoint := errors.As(halt, new(*session.Break))

@@ -54,7 +54,7 @@ func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
 			t.Error(err)
 		}
 	})
-	m, err := Options{role: localUser{}, Live: &Live{Session: session.Live(c.Lab()), About: "here", Hint: "say hello"}}.model()
+	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab()), About: "here", Hint: "say hello"}}.model()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +107,7 @@ func TestALiveClusterRunsWhileAnOlderStepIsShown(t *testing.T) {
 	fl.press(":put x 1", "enter")
 	fl.waitFor("x=1")
 	m := fl.quitLive()
-	if m.past() || m.trace.newest() < 100 {
+	if m.Past() || m.trace.newest() < 100 {
 		t.Errorf("step %d of %d is shown, want the newest of at least 100 steps", m.at, m.trace.newest())
 	}
 }
@@ -129,7 +129,7 @@ func TestOldStepsOfALiveClusterArePlayed(t *testing.T) {
 	fl.press("p")
 	fl.waitFor("a live cluster changes only at its newest step, esc shows it")
 	m := fl.quitLive()
-	if !m.past() || m.play.On() || !m.clusterRuns() {
+	if !m.Past() || m.play.On() || !m.clusterRuns() {
 		t.Errorf("step %d of %d is shown, playing: %v, the cluster runs: %v; want an old step of a cluster that runs", m.at, m.trace.newest(), m.play.On(), m.clusterRuns())
 	}
 }
@@ -201,7 +201,7 @@ func TestASelectedItemInSpaceTimeStopsTheLiveScreen(t *testing.T) {
 	fl.press("esc", "esc", ":put x 1", "enter")
 	fl.waitFor("put x 1")
 	m := fl.quitLive()
-	if m.past() || m.cursors[frame.SpaceTimePane] != (frame.Item{}) {
+	if m.Past() || m.cursors[frame.SpaceTimePane] != (frame.Item{}) {
 		t.Errorf("after esc step %d of %d is shown with %+v selected; want the newest step and no selected item", m.at, m.trace.newest(), m.cursors[frame.SpaceTimePane])
 	}
 }
@@ -227,15 +227,15 @@ func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	m, err := Options{role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
+	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
 	if err != nil {
 		t.Fatal(err)
 	}
 	m.maxWait = waitLimit
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	m.mode.(*liveMode).poll(m)
-	stale := m.commands()()
-	m.Update(func() { m.run("goto 3") })
+	stale := m.TakeCmds()()
+	m.Update(func() { m.Run("goto 3") })
 	if m.Update(stale); m.at != 3 {
 		t.Errorf("step %d is shown, want step 3", m.at)
 	}

@@ -65,7 +65,7 @@ func (l *lookups) lookUp(m *Model) {
 	e, lab, id, at := m.engine, m.trace.lab, m.selected, m.at
 	switch {
 	case m.page == frame.DiskPage && m.wantsFiles():
-		if !m.past() {
+		if !m.Past() {
 			at = newestFiles
 		}
 		l.find(m, func() finding { return findFiles(e, lab, id, at) })
@@ -77,7 +77,7 @@ func (l *lookups) lookUp(m *Model) {
 // find runs a lookup in the background, and then takes its result.
 func (l *lookups) find(m *Model, look func() finding) {
 	l.looking = true
-	m.async(func() tea.Msg {
+	m.Async(func() tea.Msg {
 		found := look()
 		return func() { l.take(found) }
 	})
@@ -90,7 +90,7 @@ func (v *viewer) shownDisk() *frame.Disk {
 	switch {
 	case d == nil || v.known.lab != v.trace.lab || d.Node != v.selected:
 		return nil
-	case d.Step <= v.at || !v.past() || v.mode.traits().recorded:
+	case d.Step <= v.at || !v.Past() || v.mode.Traits().recorded:
 		return d
 	case v.hasSameFiles(d.Step):
 		same := *d
@@ -118,7 +118,7 @@ func (v *viewer) wantsFiles() bool {
 
 // justLooked reports whether a lookup must wait, because the cluster plays and the last one has just ended.
 func (v *viewer) justLooked() bool {
-	if v.mode.traits().lingers && v.past() {
+	if v.mode.Traits().Lingers && v.Past() {
 		return false
 	}
 	return (v.play.On() || v.clusterRuns()) && time.Since(v.known.looked) < lookupInterval

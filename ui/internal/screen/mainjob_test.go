@@ -73,13 +73,13 @@ type newcomer struct {
 }
 
 func startNewcomer(t *testing.T, in lang.Language, speed float64) *newcomer {
-	m, err := atHome(in, speed).open()
+	m, err := atHome(in, speed).Open()
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = m.close() })
+	t.Cleanup(func() { _ = m.Close() })
 	m.maxWait = time.Minute
-	m.route(m.commands()()) // the home screen reads the course
+	m.route(m.TakeCmds()()) // the home screen reads the course
 	u := &newcomer{emulator: vt.NewEmulator(80, 24), twin: &screen{t, m}}
 	u.terminal = inTerminalOf(t, program(fmt.Sprint("home ", in.Code(), speed)), pty.Winsize{Rows: 24, Cols: 80})
 	u.twin.send(tea.WindowSizeMsg{Width: 80, Height: 24})

@@ -16,32 +16,32 @@ import (
 	"raftviz/ui/internal/act"
 )
 
-// menu is a list of commands to choose from. Its items are computed each time, so that they say
+// Menu is a list of commands to choose from. Its items are computed each time, so that they say
 // what is possible now.
-type menu struct {
-	title string
-	items func(m *Model) []item
-	// at is the selected item.
-	at int
-	// openedBy is the action of the lesson whose key opens and closes the menu, nil for none.
-	openedBy act.ID
+type Menu struct {
+	Title string
+	Items func(m *Model) []Item
+	// At is the selected item.
+	At int
+	// OpenedBy is the action of the lesson whose key opens and closes the menu, nil for none.
+	OpenedBy act.ID
 	// aboutNode is set if items act on the selected node.
 	aboutNode bool
 }
 
-// item is a row of a menu.
-type item struct {
-	key, does string
-	// line is the command. If complete is set, it is only the beginning, and the prompt opens.
-	line     string
-	complete bool
+// Item is a row of a menu.
+type Item struct {
+	Key, Does string
+	// Line is the command. If complete is set, it is only the beginning, and the prompt opens.
+	Line     string
+	Complete bool
 	// endings are the usual ends of a line that is not complete, and groupLine makes it from some nodes: see byTaps.
 	endings   []string
 	groupLine groupLine
-	// act is what the item does instead of using line. It is nil for most items.
-	act action
-	// about describes the item in one more line, "" for none.
-	about string
+	// Act is what the item does instead of using line. It is nil for most items.
+	Act Action
+	// About describes the item in one more line, "" for none.
+	About string
 	// disabled is the reason why the item cannot be chosen, "" if it can. remedy names the key that helps then.
 	disabled, remedy string
 	// onNode is set if the item acts on the selected node.
@@ -49,28 +49,28 @@ type item struct {
 }
 
 // disabledBy returns the item with a reason against it, "" for none. An earlier reason stays.
-func (it item) disabledBy(why string) item {
+func (it Item) disabledBy(why string) Item {
 	it.disabled = cmp.Or(it.disabled, why)
 	return it
 }
 
-func openMenu(title say.Word, items func(m *Model) []item) action {
-	return func(m *Model) { m.overlay = &menu{title: m.Say(title), items: items} }
+func openMenu(title say.Word, items func(m *Model) []Item) Action {
+	return func(m *Model) { m.overlay = &Menu{Title: m.Say(title), Items: items} }
 }
 
 // selected returns the selected one of the items. They can become fewer while the menu is open, as when a student leaves.
-func (me *menu) selected(items []item) int { return min(me.at, len(items)-1) }
+func (me *Menu) selected(items []Item) int { return min(me.At, len(items)-1) }
 
-func (me *menu) key(m *Model, k tea.KeyMsg) {
-	items := me.items(m)
-	me.at = me.selected(items)
+func (me *Menu) key(m *Model, k tea.KeyMsg) {
+	items := me.Items(m)
+	me.At = me.selected(items)
 	switch m.actionIn(inMenu, k) {
 	case act.MenuDown:
-		me.at = (me.at + 1) % len(items)
+		me.At = (me.At + 1) % len(items)
 	case act.MenuUp:
-		me.at = (me.at + len(items) - 1) % len(items)
+		me.At = (me.At + len(items) - 1) % len(items)
 	case act.MenuChoose:
-		me.click(m, me.at)
+		me.click(m, me.At)
 	case act.MenuClose:
 		m.overlay = nil
 	case act.MenuNextNode:
@@ -78,9 +78,9 @@ func (me *menu) key(m *Model, k tea.KeyMsg) {
 	case act.MenuPreviousNode:
 		me.moveNode(m, -1)
 	default:
-		if i := slices.IndexFunc(items, func(it item) bool { return it.key == say.Narrow(k.String()) }); i >= 0 {
+		if i := slices.IndexFunc(items, func(it Item) bool { return it.Key == say.Narrow(k.String()) }); i >= 0 {
 			me.click(m, i)
-		} else if me.openedBy != nil && m.actionIn(onLesson, k) == me.openedBy {
+		} else if me.OpenedBy != nil && m.actionIn(onLesson, k) == me.OpenedBy {
 			m.overlay = nil
 		}
 	}
@@ -88,11 +88,11 @@ func (me *menu) key(m *Model, k tea.KeyMsg) {
 
 // click runs the command of item i. If the command is not complete, it opens the prompt. If the
 // item is disabled, it shows the reason.
-func (me *menu) click(m *Model, i int) {
-	me.at = i
-	it := me.items(m)[i]
+func (me *Menu) click(m *Model, i int) {
+	me.At = i
+	it := me.Items(m)[i]
 	if it.disabled != "" {
-		m.status = frame.Status{Line: it.line, Note: m.joined(it.disabled, it.remedy), Error: true}
+		m.status = frame.Status{Line: it.Line, Note: m.joined(it.disabled, it.remedy), Error: true}
 		return
 	}
 	m.overlay = nil
@@ -100,36 +100,36 @@ func (me *menu) click(m *Model, i int) {
 		m.releaseNode()
 	}
 	switch {
-	case it.act != nil:
-		it.act(m)
-	case it.complete:
-		m.openPrompt(it.line)
+	case it.Act != nil:
+		it.Act(m)
+	case it.Complete:
+		m.openPrompt(it.Line)
 	default:
-		m.run(it.line)
+		m.Run(it.Line)
 	}
 }
 
 // wheel moves in the menu, and stops at the first and the last item.
-func (me *menu) wheel(m *Model, by int) {
+func (me *Menu) wheel(m *Model, by int) {
 	if !m.appearance.touch { // a swipe is slower than the wheel
 		by /= wheelRows
 	}
-	me.at = min(max(me.at+by, 0), len(me.items(m))-1)
+	me.At = min(max(me.At+by, 0), len(me.Items(m))-1)
 }
 
-func (me *menu) show(m *Model, f *frame.Frame) {
-	items := me.items(m)
+func (me *Menu) show(m *Model, f *frame.Frame) {
+	items := me.Items(m)
 	at := me.selected(items)
-	d := &frame.Dialog{Title: me.title, Chosen: at, Note: items[at].about, Keys: m.placeHints(inMenu)}
+	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.placeHints(inMenu)}
 	if me.aboutNode {
-		d.Keys = append(d.Keys, frame.Hint{Key: m.keyOf(act.MenuPreviousNode) + " " + m.keyOf(act.MenuNextNode), Does: m.Within("key", "other node"), Action: act.MenuNextNode.Name()})
+		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(act.MenuPreviousNode) + " " + m.KeyOf(act.MenuNextNode), Does: m.Within("key", "other node"), Action: act.MenuNextNode.Name()})
 	}
 	for _, it := range items {
-		line := it.line
-		if it.complete {
+		line := it.Line
+		if it.Complete {
 			line += "…"
 		}
-		d.Menu = append(d.Menu, frame.MenuItem{Key: it.key, Does: it.does, Line: line, Disabled: cmp.Or(it.disabled, m.mode.whyForbidden(m, it.line)), About: it.about})
+		d.Menu = append(d.Menu, frame.MenuItem{Key: it.Key, Does: it.Does, Line: line, Disabled: cmp.Or(it.disabled, m.mode.WhyForbidden(m, it.Line)), About: it.About})
 	}
 	if f.Touch { // a tap chooses an item at once, so each one has its own description
 		d.Note = ""
@@ -139,9 +139,9 @@ func (me *menu) show(m *Model, f *frame.Frame) {
 
 // openRules returns the action that opens the menu of the rules that a node can break. An id of 0
 // stands for all nodes.
-func openRules(title string, id view.NodeID) action {
+func openRules(title string, id view.NodeID) Action {
 	return func(m *Model) {
-		m.overlay = &menu{title: title, items: func(m *Model) []item { return ruleItems(m, id) }}
+		m.overlay = &Menu{Title: title, Items: func(m *Model) []Item { return ruleItems(m, id) }}
 	}
 }
 
@@ -151,8 +151,8 @@ const ruleKeys = "abcdefghilmnoprstuv123456789"
 
 // ruleItems returns an item for each rule: to break it, or to obey it again if all of the nodes
 // break it.
-func ruleItems(m *Model, id view.NodeID) []item {
-	var items []item
+func ruleItems(m *Model, id view.NodeID) []Item {
+	var items []Item
 	for i, r := range rule.Every.Rules() {
 		if !r.Applies(m.state.Settings.Async) || m.trace.lab.Live() != nil && rule.Algorithm.Has(r) {
 			continue
@@ -165,7 +165,7 @@ func ruleItems(m *Model, id view.NodeID) []item {
 		if id != 0 {
 			line += " on " + m.view().Word(id)
 		}
-		items = append(items, item{key: ruleKeys[i : i+1], does: r.String(), line: line, about: m.Say(r.Summary())})
+		items = append(items, Item{Key: ruleKeys[i : i+1], Does: r.String(), Line: line, About: m.Say(r.Summary())})
 	}
 	return items
 }
@@ -178,48 +178,48 @@ func openBranches(m *Model) {
 			other = i
 		}
 	}
-	m.overlay = &menu{title: m.T("branches"), items: branchItems, at: other}
+	m.overlay = &Menu{Title: m.T("branches"), Items: branchItems, At: other}
 }
 
-func branchItems(m *Model) []item {
-	var items []item
+func branchItems(m *Model) []Item {
+	var items []Item
 	for i, b := range m.state.Branches {
-		it := item{does: m.F("%s, newest step %d", b.Name, b.Newest), line: "branch " + b.Name}
+		it := Item{Does: m.F("%s, newest step %d", b.Name, b.Newest), Line: "branch " + b.Name}
 		if i < 9 {
-			it.key = fmt.Sprint(i + 1)
+			it.Key = fmt.Sprint(i + 1)
 		}
 		if b.Parent != "" {
-			it.about = m.F("%s begins at step %d of %s", b.Name, b.Fork, b.Parent)
+			it.About = m.F("%s begins at step %d of %s", b.Name, b.Fork, b.Parent)
 		}
 		if b.Current {
 			it.disabled = m.F("%s is shown already", b.Name)
 		}
 		items = append(items, it)
 	}
-	alone := unless(len(items) > 1, m.T("there is only one branch"))
+	alone := Unless(len(items) > 1, m.T("there is only one branch"))
 	return append(items,
-		item{key: "r", does: m.T("rename a branch"), line: "rename-branch ", complete: true},
-		item{key: "d", does: m.T("delete a branch"), line: "delete-branch ", complete: true, disabled: alone})
+		Item{Key: "r", Does: m.T("rename a branch"), Line: "rename-branch ", Complete: true},
+		Item{Key: "d", Does: m.T("delete a branch"), Line: "delete-branch ", Complete: true, disabled: alone})
 }
 
 // breakpointItems returns the menu of the moments at which the cluster pauses, also while old steps are played again.
-func breakpointItems(m *Model) []item {
-	return []item{
-		{key: "e", does: m.T("pause when a node becomes the leader"), line: "breakpoint " + command.Election},
-		{key: "c", does: m.T("pause when entries are committed"), line: "breakpoint " + command.Commit},
-		{key: "a", does: m.T("pause when a client gets its answer"), line: "breakpoint " + command.Acknowledgement},
-		{key: "o", does: m.T("pause when a condition becomes true"), line: "breakpoint ", complete: true},
-		{key: "w", does: m.T("pause when a value changes"), line: "watch ", complete: true},
-		{key: "f", does: m.T("go forward to the next breakpoint"), line: "continue"},
-		{key: "r", does: m.T("go back to the previous breakpoint"), line: "rewind"},
-		{key: "l", does: m.T("list the breakpoints"), line: "breakpoints"},
-		{key: "x", does: m.T("remove all breakpoints"), line: "clear"},
+func breakpointItems(m *Model) []Item {
+	return []Item{
+		{Key: "e", Does: m.T("pause when a node becomes the leader"), Line: "breakpoint " + command.Election},
+		{Key: "c", Does: m.T("pause when entries are committed"), Line: "breakpoint " + command.Commit},
+		{Key: "a", Does: m.T("pause when a client gets its answer"), Line: "breakpoint " + command.Acknowledgement},
+		{Key: "o", Does: m.T("pause when a condition becomes true"), Line: "breakpoint ", Complete: true},
+		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true},
+		{Key: "f", Does: m.T("go forward to the next breakpoint"), Line: "continue"},
+		{Key: "r", Does: m.T("go back to the previous breakpoint"), Line: "rewind"},
+		{Key: "l", Does: m.T("list the breakpoints"), Line: "breakpoints"},
+		{Key: "x", Does: m.T("remove all breakpoints"), Line: "clear"},
 	}
 }
 
 // freshItems returns the menu of new clusters. They have the settings of the current cluster, with
 // at most one change. Each starts on a new branch, so that the current cluster stays.
-func freshItems(m *Model) []item {
+func freshItems(m *Model) []Item {
 	s := m.state.Settings
 	with := func(change func(*cluster.Settings)) string {
 		other := s
@@ -230,12 +230,12 @@ func freshItems(m *Model) []item {
 	if s.PreVote && s.CheckQuorum {
 		vote = m.T("without PreVote and CheckQuorum")
 	}
-	items := []item{
-		{key: "s", does: m.T("with the next seed"), line: with(func(o *cluster.Settings) { o.Seed++ })},
-		{key: "a", does: m.T("with the same settings"), line: command.Setup(s).String()},
+	items := []Item{
+		{Key: "s", Does: m.T("with the next seed"), Line: with(func(o *cluster.Settings) { o.Seed++ })},
+		{Key: "a", Does: m.T("with the same settings"), Line: command.Setup(s).String()},
 		// A command leaves out the default seed, so the user can add another one at its end.
-		{key: "o", does: m.T("with another seed"), line: with(func(o *cluster.Settings) { o.Seed = cluster.Defaults().Seed }) + " seed=", complete: true},
-		{key: "v", does: vote, line: with(func(o *cluster.Settings) {
+		{Key: "o", Does: m.T("with another seed"), Line: with(func(o *cluster.Settings) { o.Seed = cluster.Defaults().Seed }) + " seed=", Complete: true},
+		{Key: "v", Does: vote, Line: with(func(o *cluster.Settings) {
 			o.PreVote = !(s.PreVote && s.CheckQuorum)
 			o.CheckQuorum = o.PreVote
 		})},
@@ -246,20 +246,20 @@ func freshItems(m *Model) []item {
 			continue
 		}
 		does := m.Plural(n, "with 1 node", "with %d nodes")
-		items = append(items, item{key: fmt.Sprint(n), does: does, line: with(func(o *cluster.Settings) { o.Nodes = n })})
+		items = append(items, Item{Key: fmt.Sprint(n), Does: does, Line: with(func(o *cluster.Settings) { o.Nodes = n })})
 	}
 	return items
 }
 
 // versionItems returns the new clusters with another version or mode of raft. with is as in freshItems.
-func versionItems(m *Model, with func(change func(*cluster.Settings)) string) (items []item) {
+func versionItems(m *Model, with func(change func(*cluster.Settings)) string) (items []Item) {
 	s := m.state.Settings
 	add := func(key, does string, version view.RaftVersion, async bool) {
 		other := s
 		other.Raft, other.Async = view.Versions{version}, async
 		isCurrent := s.Async == async && s.Raft.Of(1) == version && len(s.Raft) <= 1
 		if !isCurrent && other.Validate() == nil {
-			items = append(items, item{key: key, does: does, line: with(func(o *cluster.Settings) { *o = other })})
+			items = append(items, Item{Key: key, Does: does, Line: with(func(o *cluster.Settings) { *o = other })})
 		}
 	}
 	add("e", m.F("with raft %s", view.Raft35.String()), view.Raft35, false)
@@ -271,7 +271,7 @@ func versionItems(m *Model, with func(change func(*cluster.Settings)) string) (i
 // quit leaves the screen, or ends the program: see quits.
 func quit(m *Model) {
 	if m.quits() {
-		m.role.quit(m)
+		m.role.Quit(m)
 	} else {
 		leaveOrAsk(m)
 	}
@@ -279,11 +279,11 @@ func quit(m *Model) {
 
 // leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
 func leaveOrAsk(m *Model) {
-	isHalfSolved := m.mode.awaitsMove(m) && m.state.Task.Moves > 0 && !m.state.Task.Reached
+	isHalfSolved := m.mode.AwaitsMove(m) && m.state.Task.Moves > 0 && !m.state.Task.Reached
 	hasAttempt := m.role.inClass() && isHalfSolved // students leave just to look at the class
 	switch {
 	case m.home != nil && !m.anyWork():
-		m.end()
+		m.End()
 		return
 	case m.home == nil && !m.hasWork() && !hasAttempt:
 		m.leave()
@@ -292,18 +292,18 @@ func leaveOrAsk(m *Model) {
 	m.pauseLab()
 	title, does, leave := m.T("leave without saving?"), m.T("leave: the session is lost"), (*Model).leave
 	if m.quits() {
-		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).end
+		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End
 	}
-	m.overlay = &menu{title: title, items: func(m *Model) []item {
+	m.overlay = &Menu{Title: title, Items: func(m *Model) []Item {
 		if name := m.otherUnsavedBranch(); name != "" {
-			return []item{
-				{key: "y", does: m.F("leave: the branch %s is lost", name), act: leave},
-				{key: "b", does: m.T("go to that branch, to save it too"), line: "branch " + name, disabled: whyBusy(m)},
+			return []Item{
+				{Key: "y", Does: m.F("leave: the branch %s is lost", name), Act: leave},
+				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + name, disabled: WhyBusy(m)},
 			}
 		}
-		return []item{
-			{key: "y", does: does, act: leave},
-			{key: "s", does: m.T("save it as a script first"), line: "save ", complete: true, disabled: cmp.Or(whyBusy(m), whyNoFiles(m), unless(m.hasWork(), m.T("first go back to your cluster")))},
+		return []Item{
+			{Key: "y", Does: does, Act: leave},
+			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(m.hasWork(), m.T("first go back to your cluster")))},
 		}
 	}}
 }
@@ -313,7 +313,7 @@ func (m *Model) anyWork() bool { return m.hasWork() || m.below != nil && m.below
 
 // hasWork reports whether the user loses something when the screen closes.
 func (m *Model) hasWork() bool {
-	isTemporary := m.mode.traits().saves || m.outsideDataDir()
+	isTemporary := m.mode.Traits().saves || m.outsideDataDir()
 	return isTemporary && (m.unsaved || m.running != nil) // the running command makes steps
 }
 

@@ -93,9 +93,9 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	if !m.choosesNode() {
 		m.selectShownNode()
 	}
-	m.mode.update(m, msg)
+	m.mode.Update(m, msg)
 	m.searchMore()
-	return m, m.commands()
+	return m, m.TakeCmds()
 }
 
 // timer is what a timer does in the model. It is a message, like the func() with which other commands
@@ -109,7 +109,7 @@ func (m *Model) route(msg tea.Msg) {
 		m.width, m.height = clampSize(msg.Width, msg.Height)
 	case tea.KeyMsg:
 		m.awaited, m.held = nil, heldResult{}
-		if m.role.accept(m, msg) {
+		if m.role.Accept(m, msg) {
 			m.typed(msg)
 		}
 	case tea.MouseMsg:
@@ -123,7 +123,7 @@ func (m *Model) route(msg tea.Msg) {
 		pressButton(m, string(msg))
 	case tea.ResumeMsg:
 		if !m.appearance.NoMouse {
-			m.async(tea.EnableMouseCellMotion)
+			m.Async(tea.EnableMouseCellMotion)
 		}
 	case func():
 		msg()
@@ -152,7 +152,7 @@ func (m *Model) View() string {
 	return m.draw().Render(m.palette)
 }
 
-func (m *Model) draw() *grid.Grid { return m.drawFrame(m.frame()) }
+func (m *Model) draw() *grid.Grid { return m.drawFrame(m.Frame()) }
 
 func (m *Model) drawFrame(f *frame.Frame) *grid.Grid {
 	g := scene.Draw(f, m.width, m.height)
@@ -164,25 +164,25 @@ func (m *Model) drawFrame(f *frame.Frame) *grid.Grid {
 
 // drawn returns the frame after drawing, which adds the hit areas and scrolls the lists.
 func (m *Model) drawn() *frame.Frame {
-	f := m.frame()
+	f := m.Frame()
 	scene.Draw(f, m.width, m.height)
 	return f
 }
 
-func (m *Model) layout() frame.Layout { return scene.Layout(m.frame(), m.width, m.height) }
+func (m *Model) Layout() frame.Layout { return scene.Layout(m.Frame(), m.width, m.height) }
 
-// frame returns everything that is visible.
-func (m *Model) frame() *frame.Frame {
+// Frame returns everything that is visible.
+func (m *Model) Frame() *frame.Frame {
 	f := m.transit.content(&m.viewer)
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
 	f.Status.Line = briefLine(f.Status.Line)
 	if f.Touch = m.appearance.touch; f.Touch {
 		f.Remapped = m.buttons // the page has no configuration
 	}
-	if !m.past() && m.running == nil && !f.InTransit {
+	if !m.Past() && m.running == nil && !f.InTransit {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}
-	m.role.show(m, f)
+	m.role.Show(m, f)
 	if m.home != nil {
 		f.Home = m.home.shown(m)
 	}

@@ -304,7 +304,7 @@ func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 	s.status("goto 0", "P plays the recorded steps; a new command here starts a branch")
 	s.press("}")
 	s.status("goto newest", "")
-	if s.m.past() || s.m.trace.newest() != newest || len(s.m.engine.Snapshot().State.Branches) != 1 {
+	if s.m.Past() || s.m.trace.newest() != newest || len(s.m.engine.Snapshot().State.Branches) != 1 {
 		t.Error("the session has other steps or branches than before")
 	}
 }
@@ -365,7 +365,7 @@ func TestViewsAreShownByTheirKeys(t *testing.T) {
 		t.Errorf("> goes from the last view to %v, want the first one", s.m.page)
 	}
 	s.press("<", "<", "z")
-	if l := scene.Layout(s.m.frame(), 120, 40); s.m.page != frame.EventsPage || l.Panes[frame.EventsPane].H < 30 {
+	if l := scene.Layout(s.m.Frame(), 120, 40); s.m.page != frame.EventsPage || l.Panes[frame.EventsPane].H < 30 {
 		t.Errorf("< and z show the view %v with the events pane at %v, want the zoomed events", s.m.page, l.Panes[frame.EventsPane])
 	}
 }

@@ -141,7 +141,7 @@ func (c *coverage) add(m *Model) {
 	c.count["view "+m.page.String()]++
 	c.count[fmt.Sprintf("overlay %T", m.overlay)]++
 	for state, reached := range map[string]bool{
-		"an older step": m.past(), "a branch": len(m.state.Branches) > 1, "a zoomed pane": m.zoom, "playing": m.play.On(),
+		"an older step": m.Past(), "a branch": len(m.state.Branches) > 1, "a zoomed pane": m.zoom, "playing": m.play.On(),
 		"a running command": m.running != nil, "a violation": m.violation() != nil, "an error": m.status.Error,
 		"the largest size": m.width == maxWidth && m.height == maxHeight, "the smallest size": m.width == 1 && m.height == 1,
 	} {
@@ -160,7 +160,7 @@ func (c *coverage) check(t *testing.T) {
 	for p := range frame.Pages {
 		want = append(want, "view "+p.String())
 	}
-	for _, o := range []overlay{nil, &promptLine{}, &menu{}, &form{}, &pager{}} {
+	for _, o := range []overlay{nil, &promptLine{}, &Menu{}, &form{}, &pager{}} {
 		want = append(want, fmt.Sprintf("overlay %T", o))
 	}
 	for _, state := range want {

@@ -29,7 +29,7 @@ func animate(m *Model, before int) {
 		motion.Start(time.Second)
 	}
 	if motion.NeedsTimer() {
-		m.async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(motion.Next) }))
+		m.Async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(motion.Next) }))
 	}
 }
 
@@ -45,7 +45,7 @@ func animateCalls(m *Model) {
 
 // mayMove reports whether the screen can show a motion now.
 func mayMove(m *Model) bool {
-	return !m.appearance.NoMotion && m.role.rights().motion && m.running == nil && (!m.clusterRuns() || m.past())
+	return !m.appearance.NoMotion && m.role.Rights().motion && m.running == nil && (!m.clusterRuns() || m.Past())
 }
 
 // moves reports whether the shown step can move something on the screen.
@@ -53,7 +53,7 @@ func moves(m *Model) bool {
 	if !mayMove(m) {
 		return false
 	}
-	shows := func(p frame.Pane) bool { return !m.layout().Panes[p].Empty() }
+	shows := func(p frame.Pane) bool { return !m.Layout().Panes[p].Empty() }
 	s := m.trace.step(m.at)
 	if shows(frame.InsidePane) {
 		return inside.Motions(s) > 0

@@ -36,8 +36,8 @@ func TestAKeyDoesNotWaitForAMotion(t *testing.T) {
 	before := s.m.at
 	s.m.Update(runes(" "))
 	s.m.Update(runes(" "))
-	if s.m.at != before+2 || s.m.frame().Motion != 0 {
-		t.Errorf("two keys made %d steps, and %g of the motion is left", s.m.at-before, s.m.frame().Motion)
+	if s.m.at != before+2 || s.m.Frame().Motion != 0 {
+		t.Errorf("two keys made %d steps, and %g of the motion is left", s.m.at-before, s.m.Frame().Motion)
 	}
 }
 
@@ -46,7 +46,7 @@ func TestNothingMovesAtHighSpeed(t *testing.T) {
 		s := beforeSend(t)
 		s.press(key)
 		s.m.Update(runes("P"))
-		if moving := s.m.frame().Motion > 0; moving != want {
+		if moving := s.m.Frame().Motion > 0; moving != want {
 			t.Errorf("at speed %v, motion is %t", s.m.play.Speed, moving)
 		}
 	}

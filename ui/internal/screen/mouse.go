@@ -11,7 +11,7 @@ import (
 const wheelRows = 3
 
 func (m *Model) mouse(e tea.MouseMsg) {
-	if m.width == 0 || m.trace.len == 0 || m.layout().TooSmall {
+	if m.width == 0 || m.trace.len == 0 || m.Layout().TooSmall {
 		return
 	}
 	switch {
@@ -37,11 +37,11 @@ func (m *Model) wheel(e tea.MouseMsg, by int) {
 		m.overlay.wheel(m, by)
 		return
 	}
-	l := m.layout()
+	l := m.Layout()
 	switch p := l.At(e.X, e.Y); p {
 	case frame.NoPane, frame.TimelinePane:
 		if l.Lesson.Contains(e.X, e.Y) {
-			m.mode.scroll(m, by)
+			m.mode.Scroll(m, by)
 		}
 	case frame.EventsPane:
 		m.scrollEvents(by)
@@ -96,7 +96,7 @@ func (m *Model) click(x, y int) {
 	switch {
 	case m.appearance.touch && offerActions(m, s, x, y):
 	case s == nil:
-		l := m.layout()
+		l := m.Layout()
 		if p := l.At(x, y); p != frame.NoPane && p != frame.TimelinePane {
 			m.focus[m.page] = p
 		}
@@ -107,7 +107,7 @@ func (m *Model) click(x, y int) {
 			b.perform(m)
 		}
 	case s.Pane == frame.TimelinePane && m.running != nil:
-		m.showError(whyBusy(m))
+		m.ShowError(WhyBusy(m))
 	case s.Pane == frame.TimelinePane:
 		m.dragging = true
 		m.drag(x)
@@ -115,7 +115,7 @@ func (m *Model) click(x, y int) {
 		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
 		m.focus[m.page] = s.Pane
 		m.choose(s.Pane, s.Item)
-		if again && (!m.mode.awaitsMove(m) || !offerActions(m, s, x, y)) {
+		if again && (!m.mode.AwaitsMove(m) || !offerActions(m, s, x, y)) {
 			openSelected(m)
 		}
 	}
@@ -126,7 +126,7 @@ func (m *Model) drag(x int) {
 	if !m.dragging || m.running != nil {
 		return
 	}
-	line := m.layout().Panes[frame.TimelinePane]
+	line := m.Layout().Panes[frame.TimelinePane]
 	x = min(max(x, line.X), line.Right()-1)
 	s := m.drawn().HitAt(x, line.Bottom()-1)
 	if s != nil && s.Pane == frame.TimelinePane && s.Item.Step != m.at {

@@ -143,11 +143,11 @@ func TestTheWheelScrollsADialog(t *testing.T) {
 	s := open(t, 80, 24)
 	s.press("?", " ")
 	s.wheel(tea.MouseButtonWheelDown, 2)
-	if p := s.m.frame().Dialog; p.Scroll != 2*wheelRows {
+	if p := s.m.Frame().Dialog; p.Scroll != 2*wheelRows {
 		t.Errorf("the first visible line is %d, want %d", p.Scroll, 2*wheelRows)
 	}
 	s.wheel(tea.MouseButtonWheelUp, 9)
-	if p := s.m.frame().Dialog; p.Scroll != 0 {
+	if p := s.m.Frame().Dialog; p.Scroll != 0 {
 		t.Errorf("the first visible line is %d, want 0", p.Scroll)
 	}
 }
@@ -193,7 +193,7 @@ func TestTheKeysOfADialogCanBeClicked(t *testing.T) {
 	s.press("?")
 	s.click("space page down")
 	s.click("space page down")
-	if s.m.frame().Dialog.Scroll == 0 {
+	if s.m.Frame().Dialog.Scroll == 0 {
 		t.Error("a click on \"page down\" does not scroll the help")
 	}
 	s.click("esc close")

@@ -14,10 +14,10 @@ import (
 // This file has the actions that go to another step, without changing the cluster.
 
 // look returns the action that runs a line to go to another step. It pauses a lab that plays.
-func look(line string) action {
+func look(line string) Action {
 	return func(m *Model) {
 		m.play.Pause()
-		m.run(line)
+		m.Run(line)
 	}
 }
 
@@ -34,13 +34,13 @@ func lookAtNewest(m *Model) {
 // undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
 func undo(m *Model) {
 	m.play.Pause()
-	m.begin("undo", func(out outcome) {
+	m.Begin("undo", func(out Outcome) {
 		m.report(out, 0)
 		if out.Err != nil {
 			return
 		}
-		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.keyOf(act.Redo)))}
-		if m.mode.traits().narrated {
+		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.KeyOf(act.Redo)))}
+		if m.mode.Traits().narrated {
 			m.selectForPlaying(m.view())
 		}
 	})
@@ -49,9 +49,9 @@ func undo(m *Model) {
 // redo runs the command again that undo has taken back.
 func redo(m *Model) {
 	before := m.at
-	m.begin("redo", func(out outcome) {
+	m.Begin("redo", func(out Outcome) {
 		m.report(out, 0)
-		if m.mode.traits().narrated && !m.hasResult(out) {
+		if m.mode.Traits().narrated && !m.hasResult(out) {
 			m.selectForPlaying(m.view())
 			m.tell(before)
 		}
@@ -69,7 +69,7 @@ func lookAtConflict(m *Model) {
 		step = v.Steps[0]
 	}
 	m.play.Pause()
-	m.begin(fmt.Sprintf("goto %d", step), func(out outcome) {
+	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
 		m.report(out, 0)
 		if out.Err != nil {
 			return
@@ -119,12 +119,12 @@ func (k stepKind) last(t *trace, at int) int {
 }
 
 // backOver returns the action that goes to the step before the last one of this kind.
-func backOver(k stepKind) action {
+func backOver(k stepKind) Action {
 	return func(m *Model) { m.lookAt(k.last(&m.trace, m.at) - 1) }
 }
 
 // whyNone returns a function that says why backOver(k) can do nothing.
-func whyNone(k stepKind) reason {
+func whyNone(k stepKind) Reason {
 	return func(m *Model) string {
 		switch {
 		case k.last(&m.trace, m.at) > 0:
@@ -138,7 +138,7 @@ func whyNone(k stepKind) reason {
 
 // toNext returns the action that goes to the next recorded step of the selected node for which is reports true. none
 // says that there is no such step.
-func toNext(node func(*Model) view.NodeID, is func(*view.Step) bool, none say.Word) action {
+func toNext(node func(*Model) view.NodeID, is func(*view.Step) bool, none say.Word) Action {
 	return func(m *Model) {
 		id := node(m)
 		for i := m.at + 1; i <= m.trace.newest(); i++ {
@@ -147,7 +147,7 @@ func toNext(node func(*Model) view.NodeID, is func(*view.Step) bool, none say.Wo
 				return
 			}
 		}
-		m.showError(m.F(string(none), id))
+		m.ShowError(m.F(string(none), id))
 	}
 }
 
@@ -168,7 +168,7 @@ func lookAtSelected(m *Model) {
 func whyNoSelectedStep(m *Model) string {
 	switch step, ok := m.selectedStep(); {
 	case !ok:
-		return m.F("the selected item has no step; %s and %s select another one", m.keyOf(act.Down), m.keyOf(act.Up))
+		return m.F("the selected item has no step; %s and %s select another one", m.KeyOf(act.Down), m.KeyOf(act.Up))
 	case step == m.at:
 		return m.F("this is step %d already", step)
 	}

@@ -30,21 +30,21 @@ func (t *transit) on() bool { return len(t.pictures) > 0 }
 func (t *transit) skip() { t.pictures = nil }
 
 // queued returns an action that waits for the running command, so that no fast press is lost.
-func queued(do action) action { return func(m *Model) { m.inTurn(do) } }
+func queued(do Action) Action { return func(m *Model) { m.inTurn(do) } }
 
 // whyBusyWithOther is whyBusy, unless the running command goes to a Ready.
 func whyBusyWithOther(m *Model) string {
 	if m.running != nil && goesByReady(m.running.line) {
 		return ""
 	}
-	return whyBusy(m)
+	return WhyBusy(m)
 }
 
 // nextReady goes to the next Ready. A live cluster that runs only pauses.
 func nextReady(m *Model) {
 	switch {
-	case m.clusterRuns() && !m.past():
-		togglePlay(m)
+	case m.clusterRuns() && !m.Past():
+		TogglePlay(m)
 	default:
 		from, newest := m.at, m.trace.newest()
 		look("next")(m)
@@ -63,7 +63,7 @@ func (t *transit) animate(m *Model) {
 	}
 	if t.on() && !t.waits {
 		t.waits = true
-		m.async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(t.next) }))
+		m.Async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(t.next) }))
 	}
 }
 
@@ -87,19 +87,19 @@ func (t *transit) content(v *viewer) *frame.Frame {
 // their own keys.
 func offersNextReady(m *Model) bool {
 	hasItem := m.hasSelected() || m.pane() == frame.MessagesPane
-	return paused(m) && !m.mode.traits().hasText && m.page != frame.ReportPage && !hasItem
+	return paused(m) && !m.mode.Traits().hasText && m.page != frame.ReportPage && !hasItem
 }
 
 // whyNoReadies returns why the steps have no Readies, "" if they can have some.
 func whyNoReadies(m *Model) string {
-	lacks := m.mode.traits().recorded && m.recording().report.Unknown.Has(view.FactReady)
-	return unless(!lacks, m.T("the files have no Readies"))
+	lacks := m.mode.Traits().recorded && m.recording().report.Unknown.Has(view.FactReady)
+	return Unless(!lacks, m.T("the files have no Readies"))
 }
 
 // whyNoNextReady returns why no later Ready can be shown or made, "" if one can.
 func whyNoNextReady(m *Model) string {
-	if m.mode.traits().readOnly {
-		return whyNoNewer(m)
+	if m.mode.Traits().ReadOnly {
+		return WhyNoNewer(m)
 	}
 	return ""
 }

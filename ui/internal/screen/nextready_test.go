@@ -15,11 +15,11 @@ import (
 // withFlags returns the screen of "raftviz --seed 1".
 func withFlags(t *testing.T) *screen {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	m, err := Options{Seed: 1, SeedSet: true}.open()
+	m, err := Options{Seed: 1, SeedSet: true}.Open()
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = m.close() })
+	t.Cleanup(func() { _ = m.Close() })
 	m.palette, m.maxWait = grid.Plain(), time.Minute
 	s := &screen{t, m}
 	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
@@ -32,7 +32,7 @@ func TestTheMessageTravelsBeforeItsReadyIsShown(t *testing.T) {
 	still.m.Update(runes(")"))
 	delivery := map[string]bool{}
 	for s.m.Update(runes(")")); s.m.transit.on(); s.m.Update(timer(s.m.transit.next)) {
-		if s.m.trace.step(s.m.frame().At).Kind == view.KindDeliver {
+		if s.m.trace.step(s.m.Frame().At).Kind == view.KindDeliver {
 			delivery[s.m.View()] = true
 		}
 	}
@@ -47,7 +47,7 @@ func TestAKeyEndsTheMotionToTheNextReady(t *testing.T) {
 		s.m.Update(runes(")"))
 		want := s.m.at + steps
 		s.m.Update(runes(key))
-		if got := s.m.frame().At; got != want {
+		if got := s.m.Frame().At; got != want {
 			t.Errorf("%q shows step %d, want %d", key, got, want)
 		}
 	}

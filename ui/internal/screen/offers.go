@@ -46,7 +46,7 @@ func canDeliver(m *Model) bool {
 }
 
 // remedyAfter names the key that helps after raft has refused the request of a command, "" for none.
-func (m *Model) remedyAfter(out outcome) string {
+func (m *Model) remedyAfter(out Outcome) string {
 	s := m.trace.step(out.First)
 	v := &s.View
 	switch e := &s.Events[0]; {
@@ -73,14 +73,14 @@ func (m *Model) remedy(o offer.Obstacle) string {
 		if put := offer.Put(m.view()); put.Exists() {
 			return m.remedy(put)
 		}
-		return m.F("%s puts a key", m.keyOf(act.Put))
+		return m.F("%s puts a key", m.KeyOf(act.Put))
 	case offer.ChangeConfig:
-		return m.F("%s and then J leaves it", m.keyOf(act.Members))
+		return m.F("%s and then J leaves it", m.KeyOf(act.Members))
 	case offer.OtherNode:
-		if _, isMenu := m.overlay.(*menu); isMenu {
-			return m.F("%s selects another node", m.keyOf(act.MenuNextNode))
+		if _, isMenu := m.overlay.(*Menu); isMenu {
+			return m.F("%s selects another node", m.KeyOf(act.MenuNextNode))
 		}
-		return m.F("%s selects another node", m.keyOf(act.NextNode))
+		return m.F("%s selects another node", m.KeyOf(act.NextNode))
 	}
 	return ""
 }
@@ -90,17 +90,17 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 	v := m.view()
 	switch {
 	case r == offer.Work && !m.playing():
-		return m.F("%s runs the pending Readies", m.keyOf(act.Settle))
+		return m.F("%s runs the pending Readies", m.KeyOf(act.Settle))
 	case m.nodeToRestart() != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() }):
-		return m.F("%s restarts %v", m.keyOf(act.Restart), m.nodeToRestart())
+		return m.F("%s restarts %v", m.KeyOf(act.Restart), m.nodeToRestart())
 	case v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil }):
-		return m.F("%s and then h heals the network", m.keyOf(act.Faults))
+		return m.F("%s and then h heals the network", m.KeyOf(act.Faults))
 	case m.playing() || !canStep(m):
 		return ""
 	case r == offer.Elect && m.offersKey(act.Campaign) && m.node().Role == view.Follower:
-		return m.F("%s starts an election", m.keyOf(act.Campaign))
+		return m.F("%s starts an election", m.KeyOf(act.Campaign))
 	}
-	return m.F("%s runs the cluster", m.keyOf(act.Play))
+	return m.F("%s runs the cluster", m.KeyOf(act.Play))
 }
 
 // hasMajority reports whether a node that is up reaches a majority of its voters, or does not know its voters yet.
@@ -111,7 +111,7 @@ func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
 }
 
 // unlessObstacle disables an item if there is an obstacle for it, unless it is disabled already.
-func (m *Model) unlessObstacle(o offer.Obstacle, it item) item {
+func (m *Model) unlessObstacle(o offer.Obstacle, it Item) Item {
 	if o.Exists() && it.disabled == "" {
 		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, act.MenuClose)
 	}
@@ -124,5 +124,5 @@ func (m *Model) remedyFromDialog(o offer.Obstacle, closes act.ID) string {
 	if text == "" || o.Remedy == offer.OtherNode {
 		return text
 	}
-	return m.F("after %s, %s", m.keyOf(closes), text)
+	return m.F("after %s, %s", m.KeyOf(closes), text)
 }

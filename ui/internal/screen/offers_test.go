@@ -39,7 +39,7 @@ func (s *screen) disturb(r *rand.Rand) {
 		"put k v", "stall N 2", "change ~N explicit", "snapshot N"}
 	nodes := s.m.view().Nodes
 	someNode := func() string { return fmt.Sprintf("%d", nodes[r.IntN(len(nodes))].ID) }
-	s.send(func() { s.m.run(strings.ReplaceAll(lines[r.IntN(len(lines))], "N", someNode())) })
+	s.send(func() { s.m.Run(strings.ReplaceAll(lines[r.IntN(len(lines))], "N", someNode())) })
 	s.m.overlay = nil
 	s.press("alt+" + someNode())
 }
@@ -58,10 +58,10 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	if s.m.offersKey(act.Put) {
 		offers = append(offers, []string{"p", "enter", "enter"})
 	}
-	addItems := func(key string, items []item) {
+	addItems := func(key string, items []Item) {
 		for _, it := range items {
-			if it.disabled == "" && !it.complete && !strings.HasPrefix(it.line, "wipe") { // a wipe can violate safety
-				offers = append(offers, []string{key, it.key})
+			if it.disabled == "" && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
+				offers = append(offers, []string{key, it.Key})
 			}
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // opens a single lesson.
 func openFiles(m *Model, args []string) {
 	if len(args) == 0 {
-		m.showError(m.T("open: no files are given; give the log files or data directories of the members"))
+		m.ShowError(m.T("open: no files are given; give the log files or data directories of the members"))
 		return
 	}
 	if fragment, ok := link.Fragment(args[0]); ok && len(args) == 1 {
@@ -32,9 +32,9 @@ func openFiles(m *Model, args []string) {
 			return Options{Recording: r}, err
 		})
 	case len(paths) > 1:
-		m.showError(m.F("open: %d scripts or lessons are given; open one at a time", len(paths)))
+		m.ShowError(m.F("open: %d scripts or lessons are given; open one at a time", len(paths)))
 	case isScript(paths[0]):
-		m.show(Options{Script: paths[0]})
+		m.Open(Options{Script: paths[0]})
 	case filepath.IsAbs(paths[0]):
 		runWalk(m, paths)
 	default:

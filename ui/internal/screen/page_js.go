@@ -67,13 +67,13 @@ func systemClipboard() func(text string) error {
 
 // webPage is the program in a page.
 type webPage struct {
-	*screens
+	*Screens
 	// waiting is done as soon as no command runs. It is nil if nothing waits.
-	waiting action
+	waiting Action
 	// place, spoken and buttons are what the page has got last.
 	place   visiblePlace
 	spoken  spoken
-	buttons []button
+	buttons []Button
 	// visited is set if the browser has gone to an address, which the next place replaces. stayed is set if the screen has
 	// not followed, so that the place needs a new entry in the browser's history.
 	visited, stayed bool
@@ -84,12 +84,12 @@ type webPage struct {
 // RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
 func RunPage(a Appearance) error {
 	lipgloss.SetColorProfile(termenv.TrueColor)
-	m, err := Options{Home: true, Appearance: a}.open()
+	m, err := Options{Home: true, Appearance: a}.Open()
 	if err != nil {
 		return err
 	}
 	input, keys := io.Pipe()
-	p := &webPage{screens: &screens{open: []*Model{m}}}
+	p := &webPage{Screens: &Screens{open: []*Model{m}}}
 	p.place = placeOf(m) // so that the address keeps its link until the page has sent it
 	program := tea.NewProgram(p, tea.WithInput(input), tea.WithoutRenderer(), tea.WithoutSignalHandler())
 	p.quit, m.crash = program.Quit, engine.NewCrash(m.engine, program.Quit)
@@ -115,11 +115,11 @@ func (p *webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if e, ok := msg.(js.Value); ok {
 		msg = p.message(e)
 	}
-	_, cmd := p.screens.Update(msg)
+	_, cmd := p.Screens.Update(msg)
 	p.open[0].maxWait = maxWait
-	if m, do := p.top(), p.waiting; do != nil && m.running == nil {
+	if m, do := p.Top(), p.waiting; do != nil && m.running == nil {
 		m.overlay, p.waiting = nil, nil
-		_, more := p.screens.Update(func() { do(m) })
+		_, more := p.Screens.Update(func() { do(m) })
 		cmd = tea.Batch(cmd, more)
 	}
 	p.showPlace()
@@ -128,10 +128,10 @@ func (p *webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 
 // showPlace gives the page the address and the title of what is open, if they have changed.
 func (p *webPage) showPlace() {
-	if p.waiting != nil || !isSettled(p.top()) {
+	if p.waiting != nil || !isSettled(p.Top()) {
 		return
 	}
-	place := placeOf(p.top())
+	place := placeOf(p.Top())
 	if place == p.place && !p.visited {
 		return
 	}
@@ -146,12 +146,12 @@ func (p *webPage) showPlace() {
 
 // View gives the frame to the page at once. Bubble Tea's renderer would wait for a timer, and measure each row again.
 func (p *webPage) View() string {
-	m := p.top()
+	m := p.Top()
 	defer m.crash.Guard()
 	if m.width == 0 || m.trace.len == 0 {
 		return ""
 	}
-	f := m.frame()
+	f := m.Frame()
 	if p.hasAddress {
 		jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.anyWork())
 	}
@@ -160,7 +160,7 @@ func (p *webPage) View() string {
 		p.spoken = s
 	}
 	if all := touchButtons(m, f); !slices.Equal(all, p.buttons) {
-		jsPage.Call("showButtons", say.Each(all, func(b button) any { return map[string]any{"name": b.name, "label": b.label} }))
+		jsPage.Call("showButtons", say.Each(all, func(b Button) any { return map[string]any{"name": b.Name, "label": b.Label} }))
 		p.buttons = all
 	}
 	return ""
@@ -179,7 +179,7 @@ func (p *webPage) message(e js.Value) tea.Msg {
 		p.hasAddress = true
 		return p.whenIdle(func(m *Model) { p.visited, p.stayed = true, !visit(m, placeIn(e.Get("place")), text) })
 	case "doubtful-download":
-		return p.whenIdle(func(m *Model) { m.showNote(m.F("this frame may not allow the download of %s", text)) })
+		return p.whenIdle(func(m *Model) { m.ShowNote(m.F("this frame may not allow the download of %s", text)) })
 	}
 	lipgloss.SetHasDarkBackground(e.Get("theme").String() == "dark")
 	for _, m := range p.open {
@@ -192,7 +192,7 @@ func (p *webPage) message(e js.Value) tea.Msg {
 }
 
 // whenIdle returns the message for an action that waits for the end of the running command.
-func (p *webPage) whenIdle(do action) tea.Msg { return func() { p.waiting = do } }
+func (p *webPage) whenIdle(do Action) tea.Msg { return func() { p.waiting = do } }
 
 // placeIn returns the place that showPlace has given to the page, nil for undefined.
 func placeIn(v js.Value) *placeID {

@@ -10,7 +10,7 @@ import (
 // foundLine returns the line of the dialog that the search has found last.
 func (s *screen) foundLine() string {
 	s.t.Helper()
-	f := s.m.frame()
+	f := s.m.Frame()
 	if f.Dialog == nil || f.Dialog.Found < 0 || f.Dialog.Found >= len(f.Dialog.Lines) {
 		s.t.Fatalf("the search has found no line:\n%s", s.m.View())
 	}
@@ -32,7 +32,7 @@ func TestSearchShowsALineOfTheHelp(t *testing.T) {
 	s.shows("/ clipboard", "copy the item to the clipboard")
 	s.press("esc")
 	s.shows("n1 follower") // the beginning again
-	if s.m.frame().Dialog.Match != nil {
+	if s.m.Frame().Dialog.Match != nil {
 		t.Error("matches are still marked after esc has cancelled the search")
 	}
 	s.press("/", "nowhere in here")
@@ -79,7 +79,7 @@ func TestNextMatchAfterTheLastIsTheFirst(t *testing.T) {
 	found := map[string]bool{first: true}
 	for range 200 {
 		s.press("n")
-		d := s.m.frame().Dialog
+		d := s.m.Frame().Dialog
 		if d.Found < d.Scroll || d.Found >= d.Scroll+18 {
 			t.Fatalf("the found line %d is not visible; the first visible line is %d", d.Found, d.Scroll)
 		}
@@ -96,7 +96,7 @@ func TestNextMatchAfterTheLastIsTheFirst(t *testing.T) {
 	if s.foundLine() != first {
 		t.Errorf("N and then n lead to %q, want %q", s.foundLine(), first)
 	}
-	if n := countMatches(s.m.frame().Dialog); n < 4 {
+	if n := countMatches(s.m.Frame().Dialog); n < 4 {
 		t.Errorf("%d lines are marked as matches, want at least 4", n)
 	}
 }

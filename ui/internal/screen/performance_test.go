@@ -195,7 +195,7 @@ func BenchmarkBackInTheDiskView(b *testing.B) {
 		begun := time.Now()
 		s.waitUntilIdle(msgs)
 		files = append(files, time.Since(begun))
-		if d := s.m.shownDisk(); d == nil || d.Step != s.m.at || !s.m.past() {
+		if d := s.m.shownDisk(); d == nil || d.Step != s.m.at || !s.m.Past() {
 			b.Fatalf("step %d has the files %+v", s.m.at, d)
 		}
 	}

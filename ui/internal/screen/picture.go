@@ -153,7 +153,7 @@ func (p Picture) screen(s *script.Script) (*headless, error) {
 	if p.Recording != nil {
 		m = p.Recording.model(grid.Plain())
 	}
-	h := &headless{m, s, lookOf(p.Theme, true)}
+	h := &headless{m, s, LookOf(p.Theme, true)}
 	h.width, h.height = p.Width, p.Height
 	h.maxWait = time.Hour // no command runs in the background
 	h.deadline = time.Now().Add(h.maxWait)
@@ -188,7 +188,7 @@ func (h *headless) runLines(options func(remaining []string) []session.Option, d
 // draw draws the screen, after the lookups for its view.
 func (h *headless) draw() *grid.Grid {
 	h.cmds = nil
-	h.mode.update(h.Model, nil)
+	h.mode.Update(h.Model, nil)
 	for _, look := range h.cmds {
 		h.route(look())
 	}
@@ -225,7 +225,7 @@ const (
 // Record writes a recording of the screen while the script runs, as asciicast v2. For each
 // command it has frames of the steps, and a last frame that stays for the time pace.
 func (p Picture) Record(to io.Writer, pace time.Duration) error {
-	r := &recording{to: json.NewEncoder(to), palette: grid.NewPalette(lookOf(p.Theme, true), termenv.TrueColor)}
+	r := &recording{to: json.NewEncoder(to), palette: grid.NewPalette(LookOf(p.Theme, true), termenv.TrueColor)}
 	err := p.film(pace, r.frame, func(script string) {
 		r.write(map[string]any{"version": 2, "width": p.Width, "height": p.Height, "title": "raftviz: " + script})
 	})
@@ -248,7 +248,7 @@ func (p Picture) RecordSVG(to io.Writer, pace time.Duration) error {
 		return err
 	}
 	film.Add(last, pace)
-	_, err = io.WriteString(to, film.SVG(lookOf(p.Theme, true)))
+	_, err = io.WriteString(to, film.SVG(LookOf(p.Theme, true)))
 	return err
 }
 

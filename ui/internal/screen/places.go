@@ -25,12 +25,12 @@ type visiblePlace struct {
 func placeOf(m *Model) visiblePlace {
 	p := visiblePlace{placeID: placeID{m.number, m.home != nil}}
 	if !p.atHome {
-		p.title, p.link = m.mode.place(m)
+		p.title, p.link = m.mode.Place(m)
 	}
 	return p
 }
 
-func (labMode) place(m *Model) (string, link.Link) { return m.T("lab"), link.Link{} }
+func (labMode) Place(m *Model) (string, link.Link) { return m.T("lab"), link.Link{} }
 
 func (labMode) arrived() bool { return true }
 

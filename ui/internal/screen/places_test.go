@@ -73,7 +73,7 @@ func TestAScreenReaderGetsTheTexts(t *testing.T) {
 	p := openAtHome(t, 48, 30)
 	hears := func(part func(spoken) string, want string) {
 		t.Helper()
-		if s := spokenOf(p.m, p.m.frame()); !strings.Contains(part(s), want) {
+		if s := spokenOf(p.m, p.m.Frame()); !strings.Contains(part(s), want) {
 			t.Errorf("got %+v, want %q", s, want)
 		}
 	}

@@ -21,7 +21,7 @@ func (m *Model) scheduleSteps() {
 		return
 	}
 	due := m.play.Due(m.playSteps)
-	m.async(tea.Tick(m.untilNextStep(), func(time.Time) tea.Msg { return timer(due) }))
+	m.Async(tea.Tick(m.untilNextStep(), func(time.Time) tea.Msg { return timer(due) }))
 }
 
 // untilNextStep returns how long the player shows the present step.
@@ -29,11 +29,11 @@ func (m *Model) untilNextStep() time.Duration {
 	if m.showsFinding() {
 		return cmp.Or(m.explored.stay(m), m.play.Interval())
 	}
-	return m.mode.stay(m)
+	return m.mode.Stay(m)
 }
 
-// stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait.
-func (labMode) stay(m *Model) time.Duration {
+// Stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait.
+func (labMode) Stay(m *Model) time.Duration {
 	if s := m.trace.step(m.at); s.Kind == view.KindTick && len(s.Events) == 1 {
 		return player.Frame
 	}
@@ -45,23 +45,23 @@ func (labMode) motionTime(m *Model) time.Duration { return min(m.untilNextStep()
 // step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.
 func step(m *Model) {
 	if m.playing() {
-		togglePlay(m)
+		TogglePlay(m)
 	} else {
-		m.run(m.nextStep(1))
+		m.Run(m.nextStep(1))
 	}
 }
 
-func togglePlay(m *Model) {
+func TogglePlay(m *Model) {
 	switch {
 	case m.play.On():
 		m.play.Pause()
 		m.status = frame.Status{Line: m.status.Line, Note: m.T("paused")}
 		m.tell(m.at)
-	case m.clusterRuns() && !m.past():
-		m.run("pause")
-	case m.mode.traits().realTime && !m.past():
+	case m.clusterRuns() && !m.Past():
+		m.Run("pause")
+	case m.mode.Traits().realTime && !m.Past():
 		m.selectForPlaying(m.view())
-		m.run("resume")
+		m.Run("resume")
 	default:
 		m.startPlaying()
 		m.playSteps()
@@ -71,36 +71,36 @@ func togglePlay(m *Model) {
 func (m *Model) startPlaying() {
 	m.play.Start(m.replays())
 	m.selectForPlaying(m.view())
-	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.keyOf(act.Play), m.keyOf(act.Step))}
+	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.KeyOf(act.Play), m.KeyOf(act.Step))}
 }
 
 // pauseLab pauses the player if it works, and says so. A live cluster goes on.
 func (m *Model) pauseLab() {
 	if m.play.On() {
-		togglePlay(m)
+		TogglePlay(m)
 	}
 }
 
 // playSteps makes or shows the steps for one frame, unless a command runs. It schedules the next ones.
 func (m *Model) playSteps() {
 	if m.running == nil {
-		m.mode.playNext(m)
+		m.mode.PlayNext(m)
 	}
 	m.scheduleSteps()
 }
 
-func (labMode) playNext(m *Model) {
+func (labMode) PlayNext(m *Model) {
 	before := m.at
-	m.begin(m.nextStep(m.play.Steps()), func(out outcome) {
+	m.Begin(m.nextStep(m.play.Steps()), func(out Outcome) {
 		switch {
 		case out.Err != nil:
 			m.report(out, 0)
 		case m.problemOf(out) != "" || m.readValue(out) != "":
 			m.report(out, 0)
 			m.holdResult()
-		case m.play.Replays() && !m.past():
+		case m.play.Replays() && !m.Past():
 			m.play.Pause()
-			m.showNote(cmp.Or(m.Say(m.mode.traits().newest), m.F("this is the newest step; %s runs new steps", m.keyOf(act.Play))))
+			m.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.KeyOf(act.Play))))
 			m.tell(before)
 		default:
 			m.tell(before)
@@ -110,13 +110,13 @@ func (labMode) playNext(m *Model) {
 
 // changeSpeed returns an action that chooses the next higher speed, or the next lower one if by is
 // -1.
-func changeSpeed(by int) action {
+func changeSpeed(by int) Action {
 	return func(m *Model) {
 		if !m.play.ChangeSpeed(by) {
-			m.showError(m.F("%v is the limit", m.play.Speed))
+			m.ShowError(m.F("%v is the limit", m.play.Speed))
 			return
 		}
-		m.showNote(m.F("speed %v: %s per second", m.play.Speed, m.steps(int(m.play.Speed))))
+		m.ShowNote(m.F("speed %v: %s per second", m.play.Speed, m.steps(int(m.play.Speed))))
 		m.scheduleSteps()
 	}
 }

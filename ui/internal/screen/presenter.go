@@ -20,31 +20,31 @@ type presenter struct {
 	pictureWaits bool
 }
 
-func (p *presenter) program(ctx context.Context, s *screens, options ...tea.ProgramOption) *tea.Program {
+func (p *presenter) Program(ctx context.Context, s *Screens, options ...tea.ProgramOption) *tea.Program {
 	program := tea.NewProgram(s, append(options, tea.WithInput(p.hall.turns.Hushing(os.Stdin)))...)
 	go p.hall.showVotes(ctx, program.Send)
 	go p.hall.showWarnings(ctx, s, program.Send)
 	return program
 }
 
-func (p *presenter) equip(m *Model) {
-	p.localUser.equip(m)
-	m.supply(act.Class, func(m *Model) { m.overlay = &menu{title: p.hall.Join, items: p.classItems} })
+func (p *presenter) Equip(m *Model) {
+	p.localUser.Equip(m)
+	m.Supply(act.Class, func(m *Model) { m.overlay = &Menu{Title: p.hall.Join, Items: p.classItems} })
 	m.row(act.Class).caption = func(m *Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") }
 }
 
 func (*presenter) inClass() bool { return true }
 
-func (p *presenter) accept(*Model, tea.KeyMsg) bool {
+func (p *presenter) Accept(*Model, tea.KeyMsg) bool {
 	p.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
 	return true
 }
 
-func (p *presenter) show(m *Model, f *frame.Frame) {
+func (p *presenter) Show(m *Model, f *frame.Frame) {
 	if whose := p.whose(m); whose != "" {
 		f.About, f.InClass = whose, true
 	}
-	m.mode.show(m, f)
+	m.mode.Show(m, f)
 	if w := walkOf(m); w != nil {
 		p.hall.addVotes(f.Lesson, w)
 		p.hall.addSolvers(f.Lesson, w)
@@ -65,33 +65,33 @@ func (p *presenter) whose(m *Model) string {
 	return p.hall.Join
 }
 
-func (p *presenter) quit(m *Model) {
+func (p *presenter) Quit(m *Model) {
 	students, waiting := p.hall.students(), p.hall.folder.Waiting()
 	if students == 0 && waiting == 0 {
-		p.localUser.quit(m)
+		p.localUser.Quit(m)
 		return
 	}
-	m.overlay = &menu{title: m.F("end the class? students connected: %d", students), items: func(m *Model) []item {
-		end := item{key: "y", does: m.T("end the class for everybody"), act: (*Model).end}
+	m.overlay = &Menu{Title: m.F("end the class? students connected: %d", students), Items: func(m *Model) []Item {
+		end := Item{Key: "y", Does: m.T("end the class for everybody"), Act: (*Model).End}
 		if waiting == 0 {
-			return []item{end}
+			return []Item{end}
 		}
-		end.does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
-		return []item{p.hall.rosterItem(m), end}
+		end.Does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
+		return []Item{p.hall.rosterItem(m), end}
 	}}
 }
 
 // classItems returns the menu of the class: what the students do.
-func (p *presenter) classItems(m *Model) (items []item) {
+func (p *presenter) classItems(m *Model) (items []Item) {
 	if warning := p.hall.warning.get(); warning != nil {
-		items = append(items, item{does: m.T("show the problem of the server"), act: func(m *Model) { m.showError(oneLine(m.Say(warning))) }})
+		items = append(items, Item{Does: m.T("show the problem of the server"), Act: func(m *Model) { m.ShowError(oneLine(m.Say(warning))) }})
 	}
 	if f := followedBy(m); f != nil {
 		does := m.T("show this cluster to the class")
 		if f.toClass {
 			does = m.T("stop showing it to the class")
 		}
-		items = append(items, item{does: does, act: func(*Model) { f.toClass = !f.toClass }})
+		items = append(items, Item{Does: does, Act: func(*Model) { f.toClass = !f.toClass }})
 	}
 	items = append(items, p.solutionItems(m)...)
 	connected := p.hall.students()
@@ -102,13 +102,13 @@ func (p *presenter) classItems(m *Model) (items []item) {
 		if now == nil || !s.Connected() {
 			continue // the student follows the lesson, or has left
 		}
-		items = append(items, item{
-			does: m.F("look at the cluster of student %d", s.guest.number), about: m.F("step %d", now.at),
-			act: func(m *Model) { m.show(Options{follow: followStudent(s.guest)}) },
+		items = append(items, Item{
+			Does: m.F("look at the cluster of student %d", s.guest.number), About: m.F("step %d", now.at),
+			Act: func(m *Model) { m.Open(Options{follow: followStudent(s.guest)}) },
 		})
 	}
 	if len(items) == 0 {
-		items = append(items, item{does: m.F("%d students are here; none has a cluster of their own", connected), act: func(*Model) {}})
+		items = append(items, Item{Does: m.F("%d students are here; none has a cluster of their own", connected), Act: func(*Model) {}})
 	}
 	if p.hall.hasKeys || p.hall.folder.Accepts() {
 		items = append(items, p.hall.rosterItem(m))
@@ -121,10 +121,10 @@ func followStudent(g *guest) *follows {
 	return &follows{stage: &g.stage, student: g.number, answered: func(*Model, asked, int) {}}
 }
 
-// updated shows the visible screen to the class. It returns a command if the class must wait for it.
-func (p *presenter) updated(s *screens, msg tea.Msg) tea.Cmd {
+// Updated shows the visible screen to the class. It returns a command if the class must wait for it.
+func (p *presenter) Updated(s *Screens, msg tea.Msg) tea.Cmd {
 	p.hall.withholds.Store(slices.ContainsFunc(s.open, withholds))
-	now, ok := stageOf(s.top())
+	now, ok := stageOf(s.Top())
 	if !ok {
 		return nil
 	}
@@ -133,7 +133,7 @@ func (p *presenter) updated(s *screens, msg tea.Msg) tea.Cmd {
 			return p.publishLater(wait)
 		}
 		if p.hall.students() <= smallClass {
-			now.motion = s.top().play.Motion.Left()
+			now.motion = s.Top().play.Motion.Left()
 		}
 	}
 	now.publish(&p.hall.stage)

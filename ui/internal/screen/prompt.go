@@ -63,7 +63,7 @@ func (p *promptLine) show(m *Model, f *frame.Frame) {
 // shell completes and runs the lines of the command prompt: the words of the screen, and the commands of the session.
 type shell struct {
 	m     *Model
-	words []word
+	words []PromptWord
 }
 
 func (m *Model) openPrompt(text string) {
@@ -92,7 +92,7 @@ func (s shell) run(line string) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
-		s.m.run(s.m.withVersion(line))
+		s.m.Run(s.m.withVersion(line))
 	}
 }
 
@@ -111,7 +111,7 @@ func (s shell) complete(line, last string) (choices []frame.Choice) {
 			}
 			choice.About = m.Say(spec.Summary)
 		} else if w := s.wordOf(word); line == last && w != nil {
-			choice.About = m.Say(w.about)
+			choice.About = m.Say(w.About)
 		}
 		choices = append(choices, choice)
 	}
@@ -122,7 +122,7 @@ func (s shell) complete(line, last string) (choices []frame.Choice) {
 // there is no such command.
 func (s shell) usage(line string) string {
 	if w := s.wordOf(line); w != nil {
-		return strings.TrimSpace(w.name + " " + w.usage)
+		return strings.TrimSpace(w.Name + " " + w.Usage)
 	}
 	if spec := command.SpecOf(line); spec != nil {
 		return spec.Usage()
@@ -201,7 +201,7 @@ func openFilter(m *Model) {
 	}
 	done := func(_ string, ok bool) {
 		if ok && problem != "" {
-			m.showError(problem)
+			m.ShowError(problem)
 		}
 		if !ok || problem != "" {
 			m.setFilter(old)
@@ -246,7 +246,7 @@ func (s shell) explainTerm(line string) bool {
 	if raftexample.Find(name) == nil {
 		return false
 	}
-	s.m.showDescription(inspect.Describe(s.m.frame(), frame.Item{Kind: frame.Identifier, Node: s.m.readyNode(), Name: name}))
+	s.m.showDescription(inspect.Describe(s.m.Frame(), frame.Item{Kind: frame.Identifier, Node: s.m.readyNode(), Name: name}))
 	return true
 }
 

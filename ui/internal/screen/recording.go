@@ -106,33 +106,33 @@ func markUsed(records []disk.Record, log *view.Log) {
 	}
 }
 
-func (*Recording) traits() traits {
-	return traits{readOnly: true, recorded: true, back: "Back to the recording", newest: "this is the last step of the recording",
-		past: "This is a recording of a real cluster. You can look at each step, but change nothing."}
+func (*Recording) Traits() Traits {
+	return Traits{ReadOnly: true, recorded: true, Back: "Back to the recording", Newest: "this is the last step of the recording",
+		Past: "This is a recording of a real cluster. You can look at each step, but change nothing."}
 }
 
-func (r *Recording) update(m *Model, _ tea.Msg) {
+func (r *Recording) Update(m *Model, _ tea.Msg) {
 	if m.page == frame.DiskPage {
 		m.known.finding = finding{lab: m.trace.lab, disk: r.filesOf(m.selected, m.trace.newest())}
 	}
 }
 
-func (r *Recording) show(m *Model, f *frame.Frame) {
+func (r *Recording) Show(m *Model, f *frame.Frame) {
 	f.Title, f.About, f.Report = m.T("recording"), "", r.report
 }
 
-func (*Recording) place(m *Model) (string, link.Link) { return m.T("your own cluster"), link.Link{} }
+func (*Recording) Place(m *Model) (string, link.Link) { return m.T("your own cluster"), link.Link{} }
 
-func (*Recording) wayBack(*Model) action { return nil }
+func (*Recording) WayBack(*Model) Action { return nil }
 
-func (*Recording) whyFixed(m *Model) string {
+func (*Recording) WhyFixed(m *Model) string {
 	if whyNoRepair(m) == "" {
-		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.keyOf(act.Repair))
+		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.KeyOf(act.Repair))
 	}
 	return m.T("this is a recording, which cannot be changed")
 }
 
-func (r *Recording) close() error {
+func (r *Recording) Close() error {
 	if r.remove == nil {
 		return nil
 	}
@@ -153,7 +153,7 @@ func tryRepair(m *Model) {
 // whyNoRepair returns why no lab can start from the files of the recording, "" if one can.
 func whyNoRepair(m *Model) string {
 	switch {
-	case !m.mode.traits().recorded:
+	case !m.mode.Traits().recorded:
 		return m.T("only a recording of a real cluster has files from which a lab can start")
 	case !slices.ContainsFunc(m.recording().report.Evidence.Members, func(e *evidence.Member) bool { return e.Data != nil }):
 		return m.T("a lab needs data directories, and none was opened")
@@ -195,7 +195,7 @@ func (r *Recording) model(palette *grid.Palette) *Model {
 func openReported(m *Model) {
 	t := m.cursor(frame.ReportPane)
 	if len(m.recording().report.Incidents) == 0 {
-		m.showError(m.T("the report has no incident"))
+		m.ShowError(m.T("the report has no incident"))
 		return
 	}
 	switch t.Kind {
@@ -212,7 +212,7 @@ func openReported(m *Model) {
 		}
 		text, err := m.recording().report.Line(place)
 		if err != nil {
-			m.showError(m.Say(err))
+			m.ShowError(m.Say(err))
 			return
 		}
 		m.overlay = textPager(place.String(), text)
@@ -231,15 +231,15 @@ func showReport(m *Model) { m.showView(frame.ReportPage) }
 
 // whyNoReport returns why there is no report, "" if there is one.
 func whyNoReport(m *Model) string {
-	return unless(m.mode.traits().recorded && !m.recording().report.None, m.T("only recordings of real clusters have a report"))
+	return Unless(m.mode.Traits().recorded && !m.recording().report.None, m.T("only recordings of real clusters have a report"))
 }
 
-// start shows in the status row how to go from the report to the steps and back.
-func (r *Recording) start(m *Model, lines []string) {
-	m.begin(lines[0], func(outcome) {
+// Start shows in the status row how to go from the report to the steps and back.
+func (r *Recording) Start(m *Model, lines []string) {
+	m.Begin(lines[0], func(Outcome) {
 		m.status = frame.Status{}
 		if len(r.report.Incidents) > 0 {
-			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.keyOf(act.Inspect), m.keyOf(act.View(frame.ReportPage)))
+			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.KeyOf(act.Inspect), m.KeyOf(act.View(frame.ReportPage)))
 		}
 	})
 }

@@ -72,7 +72,7 @@ func TestRecordings(t *testing.T) {
 			s := openIncident(t, size[0], size[1], tt.paths...)
 			for _, p := range tt.pages {
 				t.Run(fmt.Sprintf("%s/%v/%dx%d", tt.name, p, size[0], size[1]), func(t *testing.T) {
-					s.press(s.m.keyOf(act.View(p)))
+					s.press(s.m.KeyOf(act.View(p)))
 					golden.RequireEqual(t, visible(s.m.View()))
 				})
 			}
@@ -243,7 +243,7 @@ func TestOnlyRecordingsHaveAReport(t *testing.T) {
 func TestHelpOpensInEachViewOfARecording(t *testing.T) {
 	s := openIncident(t, 80, 24, "killed")
 	for _, p := range frame.PagesOf(true, true) {
-		s.press(s.m.keyOf(act.View(p)), "?", " ")
+		s.press(s.m.KeyOf(act.View(p)), "?", " ")
 		s.shows("help", "look at the previous step")
 		s.press("esc")
 	}

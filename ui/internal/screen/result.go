@@ -16,22 +16,22 @@ import (
 // This file decides what the result of a command is. The status row shows a result instead of the story or a hint.
 
 // answered reports whether the output of a command says more than the header and the narrator do.
-func (m *Model) answered(out outcome) bool {
+func (m *Model) answered(out Outcome) bool {
 	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil {
-		return !m.mode.traits().narrated || !m.endedIdle() // a narrator says it too
+		return !m.mode.Traits().narrated || !m.endedIdle() // a narrator says it too
 	}
 	_, isPosition := out.Output.(session.Position)
 	return !isPosition && m.Say(out.Output) != ""
 }
 
 // hasResult reports whether the status row has the result of a command that report has shown.
-func (m *Model) hasResult(out outcome) bool {
+func (m *Model) hasResult(out Outcome) bool {
 	failed := out.Err != nil || m.status.Error
 	return failed || m.answered(out) || m.readValue(out) != "" || m.dataDirNote(out) != ""
 }
 
 // readValue returns the last answer that a get or a read has received during a command, "" for none.
-func (m *Model) readValue(out outcome) string {
+func (m *Model) readValue(out Outcome) string {
 	if out.Spec.Does(command.RunsToReady) { // the caption of the Ready is its result
 		return ""
 	}
@@ -49,7 +49,7 @@ func (m *Model) readValue(out outcome) string {
 const maxReadValue = 140
 
 // problemOf says that raft has refused a command, or which nodes have failed in it. It returns "" for neither.
-func (m *Model) problemOf(out outcome) string {
+func (m *Model) problemOf(out Outcome) string {
 	if refused := m.refusal(out); refused != nil {
 		return m.joined(m.Say(*refused), m.remedyAfter(out))
 	}

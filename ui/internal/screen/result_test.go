@@ -28,7 +28,7 @@ func openNarrated(t *testing.T, text string) *screen {
 	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	return openOptions(t, Options{role: localUser{}, Script: path})
+	return openOptions(t, Options{Role: localUser{}, Script: path})
 }
 
 func openOptions(t *testing.T, o Options) *screen {
@@ -37,7 +37,7 @@ func openOptions(t *testing.T, o Options) *screen {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = m.close() })
+	t.Cleanup(func() { _ = m.Close() })
 	m.palette, m.Language, m.maxWait = grid.Plain(), frametest.Language, time.Minute
 	s := &screen{t, m}
 	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
@@ -167,7 +167,7 @@ func TestAFollowerRepeatsOnlyTheStepsOfAStoppedCommand(t *testing.T) {
 
 func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
 	t.Chdir(t.TempDir())
-	o := Options{role: localUser{}, DataDir: "data"}
+	o := Options{Role: localUser{}, DataDir: "data"}
 	s := openOptions(t, o)
 	for _, line := range []string{"cluster seed=2", "crash 1", "fork"} {
 		if s.do("branch main", "goto newest", "step 3", "back"); s.m.hasWork() {
@@ -178,7 +178,7 @@ func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
 			t.Errorf("after %s, the program would end without a question", line)
 		}
 	}
-	if err := s.m.close(); err != nil {
+	if err := s.m.Close(); err != nil {
 		t.Fatal(err)
 	}
 	openOptions(t, o).offersToRead("the nodes have restarted from data")

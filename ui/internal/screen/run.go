@@ -69,14 +69,14 @@ type Options struct {
 	told bool
 	// Hall has the class to which the user presents the lesson, nil for none.
 	Hall *Hall
-	// commands are the lines that run first, instead of Script, Seed and Nodes. The first one is a cluster command.
-	commands []string
-	// untrusted is set if the commands come from a link.
-	untrusted bool
+	// Commands are the lines that run first, instead of Script, Seed and Nodes. The first one is a cluster command.
+	Commands []string
+	// Untrusted is set if the commands come from a link.
+	Untrusted bool
 	// follow is the mode of a screen that follows another one, else nil.
 	follow *follows
-	// role is the user's role. It is nil for the first screen of the user who has started the process.
-	role role
+	// Role is the user's role. It is nil for the first screen of the user who has started the process.
+	Role Role
 	Appearance
 	// Course is set if the program begins with the list of lessons, above the home screen.
 	Course bool
@@ -146,7 +146,7 @@ func onTerminal(theme string) *grid.Palette {
 	if Colourless() {
 		theme = paint.NoColor
 	}
-	return grid.NewPalette(lookOf(theme, lipgloss.HasDarkBackground()), lipgloss.ColorProfile())
+	return grid.NewPalette(LookOf(theme, lipgloss.HasDarkBackground()), lipgloss.ColorProfile())
 }
 
 // keptSteps is the number of steps that a branch of the screen keeps in memory.
@@ -155,8 +155,8 @@ const keptSteps = 1_000_000
 // Colourless reports whether the terminal has no colours, or NO_COLOR is set.
 func Colourless() bool { return lipgloss.ColorProfile() == termenv.Ascii }
 
-// lookOf returns the look of a theme. An unknown name stands for auto.
-func lookOf(theme string, onDark bool) *grid.Look {
+// LookOf returns the look of a theme. An unknown name stands for auto.
+func LookOf(theme string, onDark bool) *grid.Look {
 	t, ok := paint.Named(theme)
 	if !ok {
 		t, _ = paint.Named(paint.Auto)
@@ -228,31 +228,31 @@ func Run(ctx context.Context, o Options) error {
 	if err := CheckTerminal(instead); err != nil {
 		return err
 	}
-	m, err := o.open()
+	m, err := o.Open()
 	if err != nil {
 		return err
 	}
-	return cmp.Or(m.loop(ctx), m.close())
+	return cmp.Or(m.loop(ctx), m.Close())
 }
 
-// open returns the screen for the options. The caller must close it.
-func (o Options) open() (*Model, error) {
-	o.role = o.chooseRole()
+// Open returns the screen for the options. The caller must close it.
+func (o Options) Open() (*Model, error) {
+	o.Role = o.chooseRole()
 	m, err := o.model()
 	if err != nil {
 		return nil, err
 	}
-	m.role, m.raft = o.role, o.Raft
-	m.role.equip(m)
+	m.role, m.raft = o.Role, o.Raft
+	m.role.Equip(m)
 	if err := m.applyAppearance(o.Appearance); err != nil {
-		return nil, cmp.Or(err, m.close())
+		return nil, cmp.Or(err, m.Close())
 	}
 	if o.Course || o.Home && !m.hidesHome() {
 		if n, ok := m.mode.(*narrator); ok {
 			n.guides = true
 		}
 		openHome(m)
-		m.home.atStart, m.home.at = true, 0
+		m.home.atStart, m.home.At = true, 0
 	}
 	if o.Course {
 		openCourse(m)
@@ -260,17 +260,17 @@ func (o Options) open() (*Model, error) {
 	return m, nil
 }
 
-func (o Options) chooseRole() role {
+func (o Options) chooseRole() Role {
 	switch {
-	case o.role != nil:
-		return o.role
+	case o.Role != nil:
+		return o.Role
 	case o.Hall != nil:
 		return &presenter{hall: o.Hall}
 	}
 	return localUser{}
 }
 
-func (o Options) palette() *grid.Palette { return o.role.palette(o.Theme) }
+func (o Options) palette() *grid.Palette { return o.Role.Palette(o.Theme) }
 
 // model returns the screen for the options.
 func (o Options) model() (*Model, error) {
@@ -314,11 +314,11 @@ func (o Options) lab() (*Model, error) {
 	if err != nil {
 		return nil, usageError(err)
 	}
-	m := newModel(o.role.newSession(o), o.palette(), lines...)
+	m := newModel(o.Role.NewSession(o), o.palette(), lines...)
 	lab := labMode{keepsFiles: o.DataDir != ""}
 	m.ports, m.mode = ports, lab
 	m.saved, m.dataDir = savedSessionOf(s), o.DataDir
-	if guides := o.told || o.example != nil; guides || o.commands == nil {
+	if guides := o.told || o.example != nil; guides || o.Commands == nil {
 		m.mode = &narrator{labMode: lab, guides: guides, example: o.example, script: lines, paused: o.paused}
 	}
 	return m, nil
@@ -326,7 +326,7 @@ func (o Options) lab() (*Model, error) {
 
 // readScript returns the script that the user has named, nil for none.
 func (o Options) readScript() (*script.Script, error) {
-	if o.Script == "" || o.commands != nil || o.example != nil {
+	if o.Script == "" || o.Commands != nil || o.example != nil {
 		return nil, nil
 	}
 	s, err := script.Open(o.Script, os.Stdin)
@@ -338,8 +338,8 @@ func (o Options) readScript() (*script.Script, error) {
 
 // lines returns the lines that run at the start. The first one is a cluster command. s is the result of readScript.
 func (o Options) lines(s *script.Script) ([]string, error) {
-	if o.commands != nil {
-		return o.commands, nil
+	if o.Commands != nil {
+		return o.Commands, nil
 	}
 	var lines []string
 	if o.example != nil {
@@ -372,10 +372,10 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 	if !m.appearance.NoMouse {
 		options = append(options, tea.WithMouseCellMotion())
 	}
-	s := &screens{open: []*Model{m}}
+	s := &Screens{open: []*Model{m}}
 	background, stop := context.WithCancel(ctx)
 	defer stop()
-	p := m.role.program(background, s, options...)
+	p := m.role.Program(background, s, options...)
 	s.quit = p.Quit
 	m.crash = engine.NewCrash(m.engine, p.Quit)
 	closePorts := m.serve(p.Send)
@@ -386,7 +386,7 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 	crashed := s.crashed()
 	for _, other := range s.open {
 		if other != m { // a lesson can have replaced the first screen
-			err = cmp.Or(err, other.close())
+			err = cmp.Or(err, other.Close())
 		}
 	}
 	switch {

@@ -51,8 +51,8 @@ func (s *slow) Do(line string, options ...session.Option) (say.Sayer, error) {
 func (s *screen) runAsync(line string) (msgs chan tea.Msg) {
 	s.m.maxWait, s.m.deadline = 0, time.Time{}
 	msgs = make(chan tea.Msg, 100)
-	s.m.run(line)
-	perform(s.m.commands(), msgs)
+	s.m.Run(line)
+	perform(s.m.TakeCmds(), msgs)
 	return msgs
 }
 

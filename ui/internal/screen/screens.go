@@ -11,9 +11,9 @@ import (
 	"raftviz/ui/internal/engine"
 )
 
-// screens is the program that Run starts. It has all screens that are open. The last one is visible.
+// Screens is the program that Run starts. It has all screens that are open. The last one is visible.
 // When the user leaves it, the one below it is shown again, as it was.
-type screens struct {
+type Screens struct {
 	open []*Model
 	// size is the last message about the size of the terminal.
 	size tea.Msg
@@ -39,34 +39,34 @@ type stacked struct {
 	failure error
 }
 
-func (s *screens) top() *Model { return s.open[len(s.open)-1] }
+func (s *Screens) Top() *Model { return s.open[len(s.open)-1] }
 
-func (s *screens) Init() tea.Cmd { return s.top().Init() }
+func (s *Screens) Init() tea.Cmd { return s.Top().Init() }
 
-func (s *screens) View() string { return s.top().View() }
+func (s *Screens) View() string { return s.Top().View() }
 
 // Update gives the message to the visible screen. Then it opens or closes a screen, if the user has
 // asked for that.
-func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
+func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	program = s // also after a panic
 	if size, ok := msg.(tea.WindowSizeMsg); ok {
 		s.size = size
 	}
-	m := s.top()
+	m := s.Top()
 	_, cmd = m.Update(msg)
 	defer m.crash.Guard()
-	defer func() { cmd = tea.Batch(cmd, m.role.updated(s, msg)) }()
+	defer func() { cmd = tea.Batch(cmd, m.role.Updated(s, msg)) }()
 	switch {
 	case m.left:
-		err := cmp.Or(m.failure, m.close())
+		err := cmp.Or(m.failure, m.Close())
 		s.open = s.open[:len(s.open)-1]
-		below := s.top()
+		below := s.Top()
 		if below.home != nil {
 			below.home.lessons = ""
 			below.home.refresh(below)
 		}
 		if err != nil {
-			below.showFailure(err)
+			below.ShowFailure(err)
 		}
 		if below.left {
 			_, more := s.Update(s.size)
@@ -76,24 +76,24 @@ func (s *screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 		o := *m.wants
 		m.wants = nil
 		if err := s.show(o); err != nil {
-			m.showFailure(err)
+			m.ShowFailure(err)
 		}
 	default:
 		return s, cmd
 	}
-	if s.top() != m {
-		s.top().takeTyped(m)
+	if s.Top() != m {
+		s.Top().takeTyped(m)
 	}
-	_, resized := s.top().Update(s.size)
+	_, resized := s.Top().Update(s.size)
 	return s, tea.Batch(cmd, resized)
 }
 
 // show opens a screen above the visible one, or in its place: see replacedBy.
-func (s *screens) show(o Options) error {
-	below := s.top()
-	o.Appearance, o.role, o.Raft = below.appearance, below.role, below.raft
+func (s *Screens) show(o Options) error {
+	below := s.Top()
+	o.Appearance, o.Role, o.Raft = below.appearance, below.role, below.raft
 	o.View = ""
-	m, err := o.open()
+	m, err := o.Open()
 	if err != nil {
 		return err
 	}
@@ -102,10 +102,10 @@ func (s *screens) show(o Options) error {
 	if below.replacedBy(m) {
 		m.below = below.below
 		s.open[len(s.open)-1] = m
-		return below.close()
+		return below.Close()
 	}
-	if limit := below.role.rights().screens; len(s.open) >= limit {
-		return cmp.Or(m.close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.keyOf(act.Quit)))
+	if limit := below.role.Rights().Screens; len(s.open) >= limit {
+		return cmp.Or(m.Close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.KeyOf(act.Quit)))
 	}
 	below.play.Pause()
 	m.below = below
@@ -118,14 +118,14 @@ func (s *screens) show(o Options) error {
 // the presenter's lesson, to which the user returns. A screen that the user opens on the home screen replaces
 // an example that they have only watched.
 func (m *Model) replacedBy(other *Model) bool {
-	if m.mode.traits().resumes && other.mode.traits().resumes {
+	if m.mode.Traits().Resumes && other.mode.Traits().Resumes {
 		return true
 	}
-	return m.home != nil && m.below != nil && m.mode.traits().reopens && !m.hasWork()
+	return m.home != nil && m.below != nil && m.mode.Traits().Reopens && !m.hasWork()
 }
 
 // crashed returns the error of a screen that has panicked, nil if none has.
-func (s *screens) crashed() error {
+func (s *Screens) crashed() error {
 	for _, m := range s.open {
 		if err := m.crash.Err(); err != nil {
 			return &ExitError{Code: exitCrash, Err: err}
@@ -134,34 +134,34 @@ func (s *screens) crashed() error {
 	return nil
 }
 
-// show opens another screen above this one.
-func (s *stacked) show(o Options) { s.wants = &o }
+// Open opens another screen above this one.
+func (s *stacked) Open(o Options) { s.wants = &o }
 
 // leave returns to the screen below this one. Without one, it ends the program.
 func (m *Model) leave() {
 	if m.below != nil {
 		m.left = true
 	} else {
-		m.end()
+		m.End()
 	}
 }
 
-// end ends the program. The program of a guest goes on, and only the connection ends, unless it has no cluster.
-func (m *Model) end() {
+// End ends the program. The program of a guest goes on, and only the connection ends, unless it has no cluster.
+func (m *Model) End() {
 	if m.failure == nil {
-		m.role.end(m)
+		m.role.End(m)
 	} else {
-		m.async(tea.Quit)
+		m.Async(tea.Quit)
 	}
 }
 
-// close ends the cluster of the screen, and removes its temporary files.
-func (m *Model) close() error { return cmp.Or(m.engine.Close(), m.mode.close()) }
+// Close ends the cluster of the screen, and removes its temporary files.
+func (m *Model) Close() error { return cmp.Or(m.engine.Close(), m.mode.Close()) }
 
 // prepare reads in the background what a screen needs, and then opens that screen. If the user stops
 // it, or if there is an error, the user stays where they are. line is shown meanwhile.
 func (m *Model) prepare(line string, read func(context.Context) (Options, error)) {
-	if m.refuse(whyBusy(m)) {
+	if m.Refuse(WhyBusy(m)) {
 		return
 	}
 	m.play.Pause()
@@ -170,7 +170,7 @@ func (m *Model) prepare(line string, read func(context.Context) (Options, error)
 	m.running = run
 	m.engine.SetReplay(nil)
 	m.stillRunning(run)
-	m.async(func() tea.Msg {
+	m.Async(func() tea.Msg {
 		defer cancel()
 		o, err := read(ctx)
 		return func() {
@@ -179,11 +179,11 @@ func (m *Model) prepare(line string, read func(context.Context) (Options, error)
 				err = engine.ErrStopped
 			}
 			if err != nil {
-				m.fail(outcome{Outcome: engine.Outcome{Line: line, Err: err}}, 0)
+				m.Fail(Outcome{Outcome: engine.Outcome{Line: line, Err: err}}, 0)
 				return
 			}
 			m.status.Line, m.status.Note = "", ""
-			m.show(o)
+			m.Open(o)
 		}
 	})
 }

@@ -18,7 +18,7 @@ type search struct {
 	// found has the filter and the events that match it. It is nil without a filter.
 	found *filter.Found
 	// awaited is an action that needs more results of the search for the filter, nil for none.
-	awaited action
+	awaited Action
 	// raftLog is set when raft's own log is shown among the events.
 	raftLog bool
 }
@@ -36,7 +36,7 @@ func (v *viewer) setFilter(f filter.Filter) {
 
 func (m *Model) clearFilter() {
 	m.setFilter(filter.Filter{})
-	m.showNote(m.T("all events are shown"))
+	m.ShowNote(m.T("all events are shown"))
 }
 
 // searchedAtOnce is the number of steps that one update searches. It takes a few milliseconds.
@@ -54,7 +54,7 @@ func (m *Model) searchMore() {
 		m.tops[frame.EventsPane] += before // the same rows stay visible
 	}
 	if more {
-		m.async(func() tea.Msg { return func() {} })
+		m.Async(func() tea.Msg { return func() {} })
 	}
 	if do := m.awaited; do != nil && m.running == nil {
 		m.awaited = nil
@@ -64,21 +64,21 @@ func (m *Model) searchMore() {
 
 // await repeats an action after each part of the search, because the search has not found enough for it yet.
 // The next key or click cancels this.
-func (m *Model) await(do action) {
+func (m *Model) await(do Action) {
 	m.awaited = do
-	m.showNote(m.F("searching… %d%%", m.found.Done(m.trace.len)))
+	m.ShowNote(m.F("searching… %d%%", m.found.Done(m.trace.len)))
 }
 
 // toMatch returns an action that goes to the next step with a matching event, or to the previous
 // one if by is -1.
-func toMatch(by int) action {
+func toMatch(by int) Action {
 	return func(m *Model) {
 		step, known := m.found.Next(m.at, by, m.trace.len)
 		switch {
 		case !known:
 			m.await(toMatch(by))
 		case step < 0:
-			m.showError(whyNoMatch(by)(m))
+			m.ShowError(whyNoMatch(by)(m))
 		default:
 			m.cursors[frame.EventsPane] = frame.Item{}
 			m.lookAt(step)
@@ -87,10 +87,10 @@ func toMatch(by int) action {
 }
 
 // whyNoMatch returns a function that says why toMatch(by) can do nothing.
-func whyNoMatch(by int) reason {
+func whyNoMatch(by int) Reason {
 	return func(m *Model) string {
 		if m.found == nil {
-			return m.F("no filter is set; %s sets one", m.keyOf(act.Filter))
+			return m.F("no filter is set; %s sets one", m.KeyOf(act.Filter))
 		}
 		step, known := m.found.Next(m.at, by, m.trace.len)
 		switch {
@@ -106,7 +106,7 @@ func whyNoMatch(by int) reason {
 // showEvents moves the focus to the events. If the view has none, it shows the view of events.
 func (m *Model) showEvents() {
 	m.zoom = m.zoom && m.pane() == frame.EventsPane
-	if m.layout().Panes[frame.EventsPane].Empty() {
+	if m.Layout().Panes[frame.EventsPane].Empty() {
 		m.showView(frame.EventsPage)
 	}
 	m.focus[m.page] = frame.EventsPane
@@ -122,24 +122,24 @@ func toggleFollow(m *Model) {
 	f := m.drawn()
 	choices := followItems(f, m.cursor(m.pane()))
 	if len(choices) == 0 {
-		m.showError(m.T("no filter fits the selected item"))
+		m.ShowError(m.T("no filter fits the selected item"))
 		return
 	}
-	m.overlay = &menu{title: m.T("follow"), items: func(*Model) []item { return choices }}
+	m.overlay = &Menu{Title: m.T("follow"), Items: func(*Model) []Item { return choices }}
 }
 
 // followItems returns a menu item for each filter that fits item t.
-func followItems(f *frame.Frame, t frame.Item) []item {
-	var items []item
+func followItems(f *frame.Frame, t frame.Item) []Item {
+	var items []Item
 	// text is shown, and whole makes the filter.
 	addLong := func(key, does, text string, whole func() string) {
 		filterBy := func(m *Model) {
 			m.showEvents()
 			f, _ := filter.ParseIn(m.view(), whole()) // the text is a valid filter
 			m.setFilter(f)
-			m.showNote(m.F("following %s; %s shows all events again", text, m.keyOf(act.Follow)))
+			m.ShowNote(m.F("following %s; %s shows all events again", text, m.KeyOf(act.Follow)))
 		}
-		items = append(items, item{key: key, does: does, about: "/" + text, act: filterBy})
+		items = append(items, Item{Key: key, Does: does, About: "/" + text, Act: filterBy})
 	}
 	add := func(key, does, text string) { addLong(key, does, text, func() string { return text }) }
 	node, keys, kind, message := subjects(f, t)

@@ -36,7 +36,7 @@ type Seat struct {
 	guest   *guest
 	program *tea.Program
 	// screens is the model of the program. Only its updates use it.
-	screens *screens
+	screens *Screens
 	keys    *io.PipeWriter
 	// ended is closed when the program has ended. err is then why, nil after Close.
 	ended chan struct{}
@@ -73,20 +73,20 @@ func (h *Hall) NewSeatFor(key GuestKey, a Appearance, t Terminal, r Return) (_ *
 	defer recoverAs(&err)
 	progress, _ := walkthrough.OpenProgress("")
 	g := &guest{hall: h, key: key, back: r, progress: progress, files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light}
-	o := Options{Home: true, role: g, Appearance: a}
+	o := Options{Home: true, Role: g, Appearance: a}
 	if h.stage.get() != nil {
 		o.Home, o.follow = false, g.followPresenter()
 	}
-	m, err := o.open()
+	m, err := o.Open()
 	if err != nil {
 		return nil, err
 	}
 	keys, typed := io.Pipe()
 	s := &Seat{guest: g, keys: typed, ended: make(chan struct{})}
-	s.screens = &screens{open: []*Model{m}}
+	s.screens = &Screens{open: []*Model{m}}
 	all := s.screens
 	h.enter(s)
-	s.program = g.program(context.Background(), all, tea.WithInput(keys), tea.WithoutSignalHandler())
+	s.program = g.Program(context.Background(), all, tea.WithInput(keys), tea.WithoutSignalHandler())
 	all.quit = s.program.Quit
 	m.crash = engine.NewCrash(m.engine, s.program.Quit)
 	go func() {
@@ -100,7 +100,7 @@ func (h *Hall) NewSeatFor(key GuestKey, a Appearance, t Terminal, r Return) (_ *
 		for _, m := range all.open {
 			func() {
 				defer recoverAs(&s.err) // after a panic, the screen can be in any state
-				_ = m.close()
+				_ = m.Close()
 			}()
 		}
 		_ = keys.Close()

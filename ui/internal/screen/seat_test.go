@@ -73,7 +73,7 @@ func TestAFrozenTerminalBlocksNobody(t *testing.T) {
 // newSession gives a screen another session with a cluster, and returns it.
 func newSession(m *Model) *session.Session {
 	_ = m.engine.Close()
-	s := session.ForGuest(guestLimits)
+	s := session.ForGuest(GuestLimits)
 	m.engine.Use(s)
 	m.engine.Run("cluster")
 	return s
@@ -91,20 +91,20 @@ func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
 	for name, bug := range map[string]func(m *Model){
 		"in Update": func(*Model) { panic("a bug") },
 		"in View":   func(m *Model) { m.overlay = faulty{inShow: true} },
-		"in a Cmd":  func(m *Model) { m.async(func() tea.Msg { panic("a bug") }) },
+		"in a Cmd":  func(m *Model) { m.Async(func() tea.Msg { panic("a bug") }) },
 		"in a step": func(m *Model) {
 			newSession(m).Watch(func(int) error { panic("a bug") })
-			m.run("step")
+			m.Run("step")
 		},
 		"in a search": func(m *Model) {
 			newSession(m).Progress(func(int, int) error { panic("a bug") })
-			m.run("explore")
+			m.Run("explore")
 		},
 		"while it closes": func(m *Model) { m.engine.Use(unclosable{newSession(m)}); panic("a bug") },
 	} {
 		s := newTestSeat(t, h)
 		ended := showSeat(t, s, func() {})
-		s.program.Send(func() { bug(s.screens.top()) })
+		s.program.Send(func() { bug(s.screens.Top()) })
 		if err := received(t, ended); err == nil || !strings.Contains(err.Error(), "a bug") {
 			t.Errorf("after a panic %s, the screen ends with %v", name, err)
 		}

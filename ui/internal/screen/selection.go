@@ -47,7 +47,7 @@ func (s *selection) showsOneNode() bool {
 // at a step, and the keys act on that node. The other views get their selected node back.
 func (v *viewer) selectShownNode() {
 	switch {
-	case v.trace.len == 0 || v.mode.traits().copiesSelection || v.mode.traits().recorded: // the files of a recording belong to no step
+	case v.trace.len == 0 || v.mode.Traits().CopiesSelection || v.mode.Traits().recorded: // the files of a recording belong to no step
 	case v.pinned || v.playing():
 		v.displaced = 0
 	case v.showsOneNode():

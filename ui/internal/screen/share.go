@@ -15,8 +15,8 @@ import (
 
 // This file gives a screen to other people, as a link or as a picture.
 
-// sharedLink is the address of a screen, with the paragraphs around it in the dialog. They can be "".
-type sharedLink struct{ before, address, after string }
+// SharedLink is the address of a screen, with the paragraphs around it in the dialog. They can be "".
+type SharedLink struct{ Before, address, After string }
 
 func (u *user) addressOf(l link.Link) string { return u.appearance.PageURL + "#" + l.String() }
 
@@ -25,10 +25,10 @@ func share(m *Model) {
 	m.pauseLab() // the next step would replace an error
 	s, err := linkTo(m)
 	if err != nil {
-		m.showError(m.F("%s: %v", "share", err))
+		m.ShowError(m.F("%s: %v", "share", err))
 		return
 	}
-	text := strings.TrimSpace(s.before + "\n\n" + s.address + "\n\n" + s.after)
+	text := strings.TrimSpace(s.Before + "\n\n" + s.address + "\n\n" + s.After)
 	if strings.HasPrefix(s.address, "file:") {
 		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
 	}
@@ -37,22 +37,22 @@ func share(m *Model) {
 }
 
 // linkTo returns the link to the screen.
-func linkTo(m *Model) (sharedLink, error) {
+func linkTo(m *Model) (SharedLink, error) {
 	switch {
 	case m.appearance.PageURL == "":
-		return sharedLink{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
+		return SharedLink{}, say.Errorf(`write the address of raftviz's page into the configuration: page = "https://…"`)
 	case m.running != nil:
-		return sharedLink{}, say.Errorf("%s", whyBusy(m))
+		return SharedLink{}, say.Errorf("%s", WhyBusy(m))
 	case m.home != nil && m.home.atStart:
-		return sharedLink{address: m.appearance.PageURL}, nil
+		return SharedLink{address: m.appearance.PageURL}, nil
 	}
-	return m.mode.share(m)
+	return m.mode.Share(m)
 }
 
-// share returns a link with the session.
-func (labMode) share(m *Model) (sharedLink, error) {
-	if t := m.mode.traits(); t.readOnly || t.realTime {
-		return sharedLink{}, say.Errorf("a link can repeat only a lab or a lesson")
+// Share returns a link with the session.
+func (labMode) Share(m *Model) (SharedLink, error) {
+	if t := m.mode.Traits(); t.ReadOnly || t.realTime {
+		return SharedLink{}, say.Errorf("a link can repeat only a lab or a lesson")
 	}
 	text, err := m.engine.Saved()
 	if len(text) > link.MaxText {
@@ -62,19 +62,19 @@ func (labMode) share(m *Model) (sharedLink, error) {
 	if m.node() != nil {
 		l.Node = int(m.selected)
 	}
-	return sharedLink{address: m.addressOf(l)}, cmp.Or(err, linkLimits().CheckScript(text))
+	return SharedLink{address: m.addressOf(l)}, cmp.Or(err, LinkLimits().CheckScript(text))
 }
 
 // saveScreenshot writes the screen into a new file.
 func saveScreenshot(m *Model, args []string) {
 	if len(args) != 1 || filepath.Ext(args[0]) != ".svg" {
-		m.showError(m.T("screenshot: give the name of one file that ends in .svg"))
+		m.ShowError(m.T("screenshot: give the name of one file that ends in .svg"))
 		return
 	}
-	picture := m.draw().SVG(lookOf(m.appearance.Theme, lipgloss.HasDarkBackground()))
+	picture := m.draw().SVG(LookOf(m.appearance.Theme, lipgloss.HasDarkBackground()))
 	if err := disk.CreateOutput(withHome(args[0]), []byte(picture)); err != nil {
-		m.showError(m.F("%s: %v", "screenshot", err))
+		m.ShowError(m.F("%s: %v", "screenshot", err))
 		return
 	}
-	m.showNote(m.F("the picture is in %s", args[0]))
+	m.ShowNote(m.F("the picture is in %s", args[0]))
 }

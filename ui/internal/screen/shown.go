@@ -15,7 +15,7 @@ import (
 // shown is the screen's copy of the session: the steps of the current branch, which of them is visible, and whether
 // that changes by itself.
 type shown struct {
-	mode    mode
+	mode    Mode
 	play    player.Player
 	trace   trace
 	summary summary.Summary
@@ -25,17 +25,17 @@ type shown struct {
 	at int
 }
 
-// past reports whether the screen shows an older step than the newest.
-func (s *shown) past() bool { return s.at < s.trace.newest() }
+// Past reports whether the screen shows an older step than the newest.
+func (s *shown) Past() bool { return s.at < s.trace.newest() }
 
 // replays reports whether the keys that run steps only show recorded ones: in a recording, and at an older step.
-func (s *shown) replays() bool { return s.mode.traits().readOnly || s.past() }
+func (s *shown) replays() bool { return s.mode.Traits().ReadOnly || s.Past() }
 
 // clusterRuns reports whether a live cluster makes steps by itself.
-func (s *shown) clusterRuns() bool { return s.mode.traits().realTime && !s.state.Paused }
+func (s *shown) clusterRuns() bool { return s.mode.Traits().realTime && !s.state.Paused }
 
 // playing reports whether the shown step changes without a key press.
-func (s *shown) playing() bool { return s.play.On() || s.clusterRuns() && !s.past() }
+func (s *shown) playing() bool { return s.play.On() || s.clusterRuns() && !s.Past() }
 
 // nextStep returns the command for the next steps, new or recorded ones.
 func (s *shown) nextStep(steps int) string {
@@ -68,7 +68,7 @@ func (s *shown) violation() *view.Violation {
 func (s *shown) storyAt(step int) story.Line { return story.At(s.trace.step, &s.summary, step) }
 
 // refusal returns the event with which raft has refused the request of a command, nil for none.
-func (s *shown) refusal(out outcome) *view.Event {
+func (s *shown) refusal(out Outcome) *view.Event {
 	if out.Made() == 0 {
 		return nil
 	}

@@ -28,7 +28,7 @@ func (v *viewer) shownStack() *cluster.Stack {
 const minStackWidth, minStackHeight = 120, 36
 
 // takeStack gives the code pane the output of a command if that is a stack. It reports whether the pane shows it now.
-func (m *Model) takeStack(out outcome) bool {
+func (m *Model) takeStack(out Outcome) bool {
 	tree, ok := out.Output.(*cluster.Stack)
 	if !ok {
 		return false
@@ -39,6 +39,6 @@ func (m *Model) takeStack(out outcome) bool {
 		return false
 	}
 	m.focus[m.page] = frame.SourcePane
-	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.keyOf(act.Down), m.keyOf(act.Up))}
+	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.KeyOf(act.Down), m.KeyOf(act.Up))}
 	return true
 }

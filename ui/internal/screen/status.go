@@ -15,16 +15,16 @@ type statusRow struct {
 	held     heldResult
 }
 
-func (s *statusRow) showNote(note string) { s.status = frame.Status{Note: note} }
+func (s *statusRow) ShowNote(note string) { s.status = frame.Status{Note: note} }
 
-func (s *statusRow) showError(problem string) { s.status = frame.Status{Note: problem, Error: true} }
+func (s *statusRow) ShowError(problem string) { s.status = frame.Status{Note: problem, Error: true} }
 
-func (s *statusRow) showFailure(err error) { s.showError(oneLine(s.language.Say(err))) }
+func (s *statusRow) ShowFailure(err error) { s.ShowError(oneLine(s.language.Say(err))) }
 
-// refuse shows a reason why something cannot be done, and reports whether there is one.
-func (s *statusRow) refuse(why string) bool {
+// Refuse shows a reason why something cannot be done, and reports whether there is one.
+func (s *statusRow) Refuse(why string) bool {
 	if why != "" {
-		s.showError(why)
+		s.ShowError(why)
 	}
 	return why != ""
 }

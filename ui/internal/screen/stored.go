@@ -38,11 +38,11 @@ func (s *savedSession) runFrom(m *Model, i int) {
 		}
 		return out
 	}
-	m.beginWork(line.Command.String(), run, func(out outcome) {
+	m.BeginWork(line.Command.String(), run, func(out Outcome) {
 		m.markAllSaved()
 		switch {
 		case s.stored.Ran(line, out.Lab, out.Err) != nil:
-			m.fail(out, left)
+			m.Fail(out, left)
 		case left > 0:
 			s.runFrom(m, i+1)
 		default:

@@ -16,12 +16,12 @@ import (
 var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
 
 // byTaps returns the items of a key's menu. Those that need arguments offer them, instead of opening the prompt.
-func byTaps(m *Model, items []item) []item {
-	return say.Each(items, func(it item) item {
-		switch it.key = ""; {
-		case it.disabled != "" || m.mode.whyForbidden(m, it.line) != "":
+func byTaps(m *Model, items []Item) []Item {
+	return say.Each(items, func(it Item) Item {
+		switch it.Key = ""; {
+		case it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "":
 		case it.groupLine != nil:
-			return groupMenu(m, it.does, it.groupLine, nil)
+			return groupMenu(m, it.Does, it.groupLine, nil)
 		case it.endings != nil:
 			return withEndings(m, it)
 		}
@@ -30,14 +30,14 @@ func byTaps(m *Model, items []item) []item {
 }
 
 // withEndings returns the menu of the commands that complete an item.
-func withEndings(m *Model, it item) item {
-	items := say.Each(it.endings, func(end string) item { return item{does: end, line: it.line + end} })
-	return submenu(m, it.does, append(items, typedItem(m, it.line))...)
+func withEndings(m *Model, it Item) Item {
+	items := say.Each(it.endings, func(end string) Item { return Item{Does: end, Line: it.Line + end} })
+	return submenu(m, it.Does, append(items, typedItem(m, it.Line))...)
 }
 
 // typedItem opens the prompt with the beginning of a command.
-func typedItem(m *Model, line string) item {
-	return item{does: m.T("type something else"), line: line, complete: true}
+func typedItem(m *Model, line string) Item {
+	return Item{Does: m.T("type something else"), Line: line, Complete: true}
 }
 
 // groupLine returns a command for some nodes. chosen and others are lists such as "1,2".
@@ -47,8 +47,8 @@ func settleLine(chosen, _ string) string         { return "settle " + chosen }
 func partitionLine(chosen, others string) string { return "partition " + chosen + " | " + others }
 
 // groupMenu lets the user choose some of the nodes, one with each tap. Its last item runs the command.
-func groupMenu(m *Model, title string, line groupLine, chosen []string) item {
-	var items []item
+func groupMenu(m *Model, title string, line groupLine, chosen []string) Item {
+	var items []Item
 	var in, out []string
 	for _, n := range m.view().Nodes {
 		word := m.view().Word(n.ID)
@@ -59,11 +59,11 @@ func groupMenu(m *Model, title string, line groupLine, chosen []string) item {
 		} else {
 			out = append(out, word)
 		}
-		items = append(items, item{does: sign + m.Node(n.ID), act: func(m *Model) { groupMenu(m, title, line, next).act(m) }})
+		items = append(items, Item{Does: sign + m.Node(n.ID), Act: func(m *Model) { groupMenu(m, title, line, next).Act(m) }})
 	}
-	run := item{does: m.T("done"), line: line(strings.Join(in, ","), strings.Join(out, ","))}
+	run := Item{Does: m.T("done"), Line: line(strings.Join(in, ","), strings.Join(out, ","))}
 	if in == nil || out == nil {
-		run = item{does: m.T("choose some nodes, but not all"), act: func(m *Model) { groupMenu(m, title, line, chosen).act(m) }}
+		run = Item{Does: m.T("choose some nodes, but not all"), Act: func(m *Model) { groupMenu(m, title, line, chosen).Act(m) }}
 	}
 	return submenu(m, title, append(items, run)...)
 }
@@ -84,7 +84,7 @@ func choices(words []string) (first []string) {
 
 // knownKeys returns the keys for requests: those that the mode suggests, those that were written last, and x and y.
 func knownKeys(m *Model) []string {
-	keys := m.mode.suggestions(m, "KEY")
+	keys := m.mode.Suggestions(m, "KEY")
 	for _, n := range m.view().Nodes {
 		if last, ok := n.KV.Last(); ok {
 			keys = append(keys, last.Key)
@@ -94,23 +94,23 @@ func knownKeys(m *Model) []string {
 }
 
 // putMenu offers puts. via is the end of their commands.
-func putMenu(m *Model, via string) item {
-	var items []item
+func putMenu(m *Model, via string) Item {
+	var items []Item
 	for _, key := range knownKeys(m) {
-		for _, value := range choices(append(m.mode.suggestions(m, "VALUE"), "1", "2", "3")) {
-			items = append(items, item{does: key + "=" + value, line: "put " + key + " " + value + via})
+		for _, value := range choices(append(m.mode.Suggestions(m, "VALUE"), "1", "2", "3")) {
+			items = append(items, Item{Does: key + "=" + value, Line: "put " + key + " " + value + via})
 		}
 	}
 	return submenu(m, m.tapLabel(act.Put), append(items, typedItem(m, "put "))...)
 }
 
 // readMenu offers both kinds of reads. via is the end of their commands.
-func readMenu(m *Model, via string) item {
-	var items []item
+func readMenu(m *Model, via string) Item {
+	var items []Item
 	for _, key := range knownKeys(m) {
 		items = append(items,
-			item{does: m.F("%s from its own store", key), line: "get " + key + via},
-			item{does: m.F("%s with ReadIndex", key), line: "read " + key + via})
+			Item{Does: m.F("%s from its own store", key), Line: "get " + key + via},
+			Item{Does: m.F("%s with ReadIndex", key), Line: "read " + key + via})
 	}
 	return submenu(m, m.tapLabel(act.Get), append(items, typedItem(m, "get "))...)
 }

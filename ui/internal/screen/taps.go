@@ -56,11 +56,11 @@ func offerActions(m *Model, s *frame.HitArea, x, y int) bool {
 	case whyNoChange(m) != "":
 		return false
 	case s.Item.Kind == frame.Node:
-		nodeMenu(m, s.Item.Node).act(m)
+		nodeMenu(m, s.Item.Node).Act(m)
 	case i >= 0:
-		messageMenu(m, messages[i]).act(m)
-	case len(messages) > 0 && m.layout().Panes[frame.MessagesPane].Contains(x, y):
-		messagesMenu(m).act(m)
+		messageMenu(m, messages[i]).Act(m)
+	case len(messages) > 0 && m.Layout().Panes[frame.MessagesPane].Contains(x, y):
+		messagesMenu(m).Act(m)
 	default:
 		return false
 	}
@@ -69,63 +69,63 @@ func offerActions(m *Model, s *frame.HitArea, x, y int) bool {
 
 // submenu returns an item that opens a menu with those of the items that can be chosen. If there are none, it is disabled
 // itself. The menu pauses the lab, because its items are about the shown step.
-func submenu(m *Model, title string, items ...item) item {
-	items = slices.DeleteFunc(items, func(it item) bool { return it.disabled != "" || m.mode.whyForbidden(m, it.line) != "" })
-	return item{does: title + " …", disabled: unless(len(items) > 0, m.T("nothing can be done here now")), act: func(m *Model) {
+func submenu(m *Model, title string, items ...Item) Item {
+	items = slices.DeleteFunc(items, func(it Item) bool { return it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "" })
+	return Item{Does: title + " …", disabled: Unless(len(items) > 0, m.T("nothing can be done here now")), Act: func(m *Model) {
 		m.pauseLab()
-		m.overlay = &menu{title: title, items: func(*Model) []item { return items }}
+		m.overlay = &Menu{Title: title, Items: func(*Model) []Item { return items }}
 	}}
 }
 
 // keyItems returns an item for the key of each action.
-func keyItems(m *Model, rows []*binding) (items []item) {
+func keyItems(m *Model, rows []*binding) (items []Item) {
 	for _, b := range rows {
 		if !b.actsOnMain() || !b.offered(m) {
 			continue
 		}
-		it := item{does: m.tapLabel(b.id), about: m.keyText(b.texts(m).more), act: b.perform}
+		it := Item{Does: m.tapLabel(b.id), About: m.keyText(b.texts(m).more), Act: b.perform}
 		if b.do == nil {
-			it.line = b.line
+			it.Line = b.line
 		}
 		items = append(items, it)
 	}
 	return items
 }
 
-func viewMenu(m *Model) item {
-	var items []item
-	for _, p := range frame.PagesOf(m.mode.traits().recorded, whyNoReport(m) == "") {
+func viewMenu(m *Model) Item {
+	var items []Item
+	for _, p := range frame.PagesOf(m.mode.Traits().recorded, whyNoReport(m) == "") {
 		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.readyNode()))
-		items = append(items, item{does: m.T(p.String()), about: about, act: func(m *Model) { m.showView(p) }})
+		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showView(p) }})
 	}
 	return submenu(m, m.Within("button", "view"), append(items, keyItems(m, m.rowsOf(ofView))...)...)
 }
 
 // actionsMenu has the actions of the whole cluster. It also leads to the nodes and the messages, which not every view has.
-func actionsMenu(m *Model) item {
+func actionsMenu(m *Model) Item {
 	v, title, rows := m.view(), m.Within("button", "actions"), m.rowsOf(ofCluster)
 	if whyNoChange(m) != "" {
 		return submenu(m, title, keyItems(m, rows)...)
 	}
 	put := slices.Index(rows, m.row(act.Put)) // all submenus stand at its position
 	items := append(keyItems(m, rows[:put]),
-		withEndings(m, item{does: m.T("let time pass"), line: "run ", endings: tickCounts}),
+		withEndings(m, Item{Does: m.T("let time pass"), Line: "run ", endings: tickCounts}),
 		groupMenu(m, m.T("settle only some nodes"), settleLine, nil),
 		putMenu(m, ""), messagesMenu(m))
 	for _, n := range v.Nodes {
 		items = append(items, nodeMenu(m, n.ID))
 	}
-	isOnNode := func(it item) bool { return it.onNode }
-	return submenu(m, title, slices.Concat(items, []item{
+	isOnNode := func(it Item) bool { return it.onNode }
+	return submenu(m, title, slices.Concat(items, []Item{
 		submenu(m, m.tapLabel(act.Faults), byTaps(m, slices.DeleteFunc(faultsOf(m, m.selected), isOnNode))...),
 		submenu(m, m.tapLabel(act.Members), byTaps(m, slices.DeleteFunc(changesOf(m, m.selected), isOnNode))...),
 	}, keyItems(m, rows[put+1:]))...)
 }
 
-func nodeMenu(m *Model, id view.NodeID) item {
-	it := submenu(m, m.Node(id), say.Each(m.rowsOf(ofNode), func(b *binding) item { return nodeItem(m, b, id) })...)
-	open := it.act
-	it.act = func(m *Model) {
+func nodeMenu(m *Model, id view.NodeID) Item {
+	it := submenu(m, m.Node(id), say.Each(m.rowsOf(ofNode), func(b *binding) Item { return nodeItem(m, b, id) })...)
+	open := it.Act
+	it.Act = func(m *Model) {
 		m.selected, m.pinned = id, true
 		open(m)
 	}
@@ -133,29 +133,29 @@ func nodeMenu(m *Model, id view.NodeID) item {
 }
 
 // nodeItem returns the item for an action in the menu of a node. Most actions need a node that is up.
-func nodeItem(m *Model, b *binding, id view.NodeID) item {
+func nodeItem(m *Model, b *binding, id view.NodeID) Item {
 	v := m.view()
 	word, stopped := v.Word(id), whyStopped(m, id)
-	it := item{does: m.tapLabel(b.id), line: strings.Replace(b.line, nodeTarget, " "+word, 1), act: b.do, onNode: b.do == nil}
+	it := Item{Does: m.tapLabel(b.id), Line: strings.Replace(b.line, nodeTarget, " "+word, 1), Act: b.do, onNode: b.do == nil}
 	switch b.id {
 	case act.Crash:
 		return it.disabledBy(stopped)
 	case act.Restart:
-		return it.disabledBy(unless(stopped != "", m.T("it is up")))
+		return it.disabledBy(Unless(stopped != "", m.T("it is up")))
 	case act.Campaign:
 		return m.unlessObstacle(offer.Campaign(v, id), it.disabledBy(stopped))
 	case act.Stage, act.Ready:
 		return it.disabledBy(whyNoReadyOn(m, id))
 	case act.Faults:
-		return submenu(m, it.does, byTaps(m, faultsOf(m, id))...)
+		return submenu(m, it.Does, byTaps(m, faultsOf(m, id))...)
 	case act.Members:
-		return submenu(m, it.does, byTaps(m, changesOf(m, id))...)
+		return submenu(m, it.Does, byTaps(m, changesOf(m, id))...)
 	case act.Inspect:
 		return inspectItem(m, frame.Item{Kind: frame.Node, Node: id})
 	case act.Settle:
-		it.line += " " + word
+		it.Line += " " + word
 	case act.Tick:
-		it = withEndings(m, item{does: it.does, line: it.line + " ", endings: tickCounts})
+		it = withEndings(m, Item{Does: it.Does, Line: it.Line + " ", endings: tickCounts})
 	case act.Put:
 		it = putMenu(m, " via "+word)
 	case act.Get:
@@ -163,12 +163,12 @@ func nodeItem(m *Model, b *binding, id view.NodeID) item {
 	case act.Snapshot:
 		it = m.unlessObstacle(offer.Snapshot(v, id), it)
 	}
-	return it.disabledBy(unless(v.Node(id).Up, m.T("nothing can be done here now")))
+	return it.disabledBy(Unless(v.Node(id).Up, m.T("nothing can be done here now")))
 }
 
 // messagesMenu lists the messages in flight. An arrow has only one row, which a finger can miss.
-func messagesMenu(m *Model) item {
-	var items []item
+func messagesMenu(m *Model) Item {
+	var items []Item
 	for _, f := range m.view().Messages {
 		items = append(items, messageMenu(m, f))
 	}
@@ -178,20 +178,20 @@ func messagesMenu(m *Model) item {
 	return submenu(m, m.T("messages"), items...)
 }
 
-func messageMenu(m *Model, f view.InFlight) item {
+func messageMenu(m *Model, f view.InFlight) Item {
 	id := fmt.Sprint("#", f.ID)
 	title := fmt.Sprintf("%s %s→%s %v", id, m.Node(f.From), m.Node(f.To), f.Type)
 	return submenu(m, title, append(messageItems(m, id), inspectItem(m, frame.Item{Kind: frame.Message, Number: uint64(f.ID), Step: m.at}))...)
 }
 
 // messageItems returns the actions for the messages that a word of a command names.
-func messageItems(m *Model, which string) (items []item) {
+func messageItems(m *Model, which string) (items []Item) {
 	for _, b := range m.rowsOf(ofMessage) {
-		items = append(items, item{does: m.tapLabel(b.id), line: strings.Replace(b.line, messageTarget, " "+which, 1)})
+		items = append(items, Item{Does: m.tapLabel(b.id), Line: strings.Replace(b.line, messageTarget, " "+which, 1)})
 	}
-	return append(items, withEndings(m, item{does: m.T("delay by some ticks"), line: "delay " + which + " ", endings: tickCounts}))
+	return append(items, withEndings(m, Item{Does: m.T("delay by some ticks"), Line: "delay " + which + " ", endings: tickCounts}))
 }
 
-func inspectItem(m *Model, what frame.Item) item {
-	return item{does: m.tapLabel(act.Inspect), act: func(m *Model) { m.showDescription(inspect.Describe(m.drawn(), what)) }}
+func inspectItem(m *Model, what frame.Item) Item {
+	return Item{Does: m.tapLabel(act.Inspect), Act: func(m *Model) { m.showDescription(inspect.Describe(m.drawn(), what)) }}
 }

@@ -38,10 +38,10 @@ func (l *lessonMode) enterTask(m *Model, p walk.Position, then func()) {
 		return
 	}
 	task := w.Lesson.Steps[p.Step].Task
-	entered := func(out outcome) {
+	entered := func(out Outcome) {
 		w.Attempt.Standing, w.Attempt.Held = m.state.Task, m.state.Held
 		if out.Err != nil {
-			m.fail(out, 0)
+			m.Fail(out, 0)
 		}
 		then()
 	}
@@ -50,10 +50,10 @@ func (l *lessonMode) enterTask(m *Model, p walk.Position, then func()) {
 	}
 	if w.Attempt.Branch == "" || l.discards {
 		w.Attempt, l.discards = frame.Attempt{Hints: w.Attempt.Hints}, false
-		m.beginWork("fork", func() engine.Outcome { return m.engine.BeginTask(&task.Task) }, entered)
+		m.BeginWork("fork", func() engine.Outcome { return m.engine.BeginTask(&task.Task) }, entered)
 		return
 	}
-	m.begin("branch "+w.Attempt.Branch, func(outcome) { m.begin(toNewest, entered, session.OfLesson) }, session.OfLesson)
+	m.Begin("branch "+w.Attempt.Branch, func(Outcome) { m.Begin(toNewest, entered, session.OfLesson) }, session.OfLesson)
 }
 
 // noteMoves takes over the standing after the reader's commands. If they have decided the task, the cluster pauses.
@@ -75,7 +75,7 @@ func (l *lessonMode) noteMoves(m *Model) {
 		l.stepped = !m.play.On() && command.SpecOf(m.status.Line).Does(command.RunsSteps)
 		m.play.Pause()
 		l.saveProgress(m)
-		m.role.worked(m)
+		m.role.Worked(m)
 	}
 	if now.Broken != before.Broken {
 		m.play.Pause()
@@ -96,7 +96,7 @@ func (l *lessonMode) hint(m *Model) {
 	case a.Hints < len(l.walk.Task().Hints):
 		a.Hints++
 	case a.Move != "":
-		m.run(a.Move)
+		m.Run(a.Move)
 	default:
 		l.searchMove(m)
 	}
@@ -108,9 +108,9 @@ func (l *lessonMode) searchMove(m *Model) {
 		move, out = m.engine.NextMove()
 		return out
 	}
-	m.beginWork("can", search, func(out outcome) {
+	m.BeginWork("can", search, func(out Outcome) {
 		if out.Err != nil {
-			m.fail(out, 0)
+			m.Fail(out, 0)
 			return
 		}
 		m.status, l.searchedAt = frame.Status{}, m.here()
@@ -143,7 +143,7 @@ func (l *lessonMode) leaveTask(m *Model) {
 
 // showStudent repeats the moves of a student in a new attempt, and plays them.
 func (l *lessonMode) showStudent(m *Model, s solution) {
-	if m.refuse(cmp.Or(whyBusy(m), l.whyNoTask(m))) {
+	if m.Refuse(cmp.Or(WhyBusy(m), l.whyNoTask(m))) {
 		return
 	}
 	a := &l.walk.Attempt
@@ -154,18 +154,18 @@ func (l *lessonMode) showStudent(m *Model, s solution) {
 		}
 	}
 	l.startAgain(m, func() {
-		if !m.away() {
-			m.runThrough(strings.Split(s.script, "\n"), play)
+		if !m.Away() {
+			m.RunThrough(strings.Split(s.script, "\n"), play)
 		}
 	})
 }
 
-// beginning lets the reader's own moves play again in a task.
-func (l *lessonMode) beginning(m *Model) int {
-	if l.awaitsMove(m) {
+// Beginning lets the reader's own moves play again in a task.
+func (l *lessonMode) Beginning(m *Model) int {
+	if l.AwaitsMove(m) {
 		return l.walk.Attempt.Start
 	}
-	return l.reader.beginning(m)
+	return l.reader.Beginning(m)
 }
 
 // taskLines returns the setup of the open task, its limits and checks, and the hints so far.

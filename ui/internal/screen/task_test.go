@@ -74,7 +74,7 @@ func TestAnotherSolutionSolvesATaskAndTheLessonGoesOnFromItsOwn(t *testing.T) {
 	s.do("tick 2 20")
 	s.press("S")
 	s.shows("Solved in 3 moves. The solution has 2 moves.", "A higher term")
-	if spoken := spokenOf(s.m, s.m.frame()).lesson; !strings.Contains(spoken, "Solved in 3 moves") || s.bestMoves() != 3 {
+	if spoken := spokenOf(s.m, s.m.Frame()).lesson; !strings.Contains(spoken, "Solved in 3 moves") || s.bestMoves() != 3 {
 		t.Errorf("the progress has %d moves, and a screen reader gets %q", s.bestMoves(), spoken)
 	}
 	s.press(" ", " ")

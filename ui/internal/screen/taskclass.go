@@ -53,7 +53,7 @@ func (h *Hall) addSolvers(shown *frame.Lesson, w *walk.Walk) {
 }
 
 // solutionItems returns an item for each solution of the task that the presenter shows.
-func (p *presenter) solutionItems(m *Model) (items []item) {
+func (p *presenter) solutionItems(m *Model) (items []Item) {
 	l, ok := m.mode.(*lessonMode)
 	if !ok {
 		return nil
@@ -62,9 +62,9 @@ func (p *presenter) solutionItems(m *Model) (items []item) {
 		if s.script == "" {
 			continue
 		}
-		items = append(items, item{
-			does: m.F("play the solution of student %d", s.student), about: m.Plural(s.moves, "1 move", "%d moves"),
-			act: func(m *Model) { l.showStudent(m, s) },
+		items = append(items, Item{
+			Does: m.F("play the solution of student %d", s.student), About: m.Plural(s.moves, "1 move", "%d moves"),
+			Act: func(m *Model) { l.showStudent(m, s) },
 		})
 	}
 	return items

@@ -16,7 +16,7 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 5) {
 		t.Run(l.Name, func(t *testing.T) {
 			progress, _ := walkthrough.OpenProgress("")
-			s := newScreen(t, session.ForGuest(guestLimits), l.Cluster.Command.String())
+			s := newScreen(t, session.ForGuest(GuestLimits), l.Cluster.Command.String())
 			w := Walk{Lesson: l, Progress: progress, AtTask: true}.teach(s.m).walk
 			s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 			for _, step := range l.Tasks() {

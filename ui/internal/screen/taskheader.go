@@ -29,7 +29,7 @@ func (l *lessonMode) noteHeader(m *Model) {
 	if l.walk.Ran && !l.walk.Passed(l.walk.Step) {
 		h.SawSolution = true
 	}
-	m.role.worked(m)
+	m.role.Worked(m)
 }
 
 func (l *lessonMode) beforeSave(m *Model) { m.engine.SetHeader(l.savedHeader(m)) }

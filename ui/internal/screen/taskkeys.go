@@ -13,22 +13,22 @@ import (
 // This file has the keys, buttons and words of a task.
 
 func (l *lessonMode) supplyTaskKeys(km *keymap) {
-	km.supply(act.LessonHint, l.hint, whyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
-	km.supply(act.LessonAgain, func(m *Model) { l.startAgain(m, func() {}) }, whyBusy, l.whyNoTask)
-	km.supply(act.LessonSolution, l.playSolution, whyBusy, l.whyNoOpenTask, l.whyWithheld)
-	km.supply(act.LessonSkip, l.leaveTask, whyBusy, l.whyNoTask)
+	km.Supply(act.LessonHint, l.hint, WhyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
+	km.Supply(act.LessonAgain, func(m *Model) { l.startAgain(m, func() {}) }, WhyBusy, l.whyNoTask)
+	km.Supply(act.LessonSolution, l.playSolution, WhyBusy, l.whyNoOpenTask, l.whyWithheld)
+	km.Supply(act.LessonSkip, l.leaveTask, WhyBusy, l.whyNoTask)
 }
 
 func (l *lessonMode) whyNoTask(m *Model) string {
-	return unless(l.walk.Task() != nil, m.T("this step has no task"))
+	return Unless(l.walk.Task() != nil, m.T("this step has no task"))
 }
 
 func (l *lessonMode) whyNoOpenTask(m *Model) string {
-	return cmp.Or(l.whyNoTask(m), unless(!l.walk.Ran, m.T("the screen shows the solution")))
+	return cmp.Or(l.whyNoTask(m), Unless(!l.walk.Ran, m.T("the screen shows the solution")))
 }
 
 func (l *lessonMode) whySolved(m *Model) string {
-	return unless(!l.walk.Attempt.Reached, m.T("the task is solved"))
+	return Unless(!l.walk.Attempt.Reached, m.T("the task is solved"))
 }
 
 // whyStillSolving returns why the key for the next step of the lesson runs a step of the cluster instead.
@@ -36,7 +36,7 @@ func (l *lessonMode) whyStillSolving(m *Model) string {
 	if l.walk.OpenTask() == nil || l.walk.Attempt.Reached && !l.stepped {
 		return ""
 	}
-	return m.F("%s leaves the task", m.keyOf(act.LessonSkip))
+	return m.F("%s leaves the task", m.KeyOf(act.LessonSkip))
 }
 
 // taskButtons returns the actions of the shown task, nil for none. They stay while a command runs, so that nothing moves.
@@ -49,7 +49,7 @@ func (r *reader) taskButtons(m *Model) []frame.Hint {
 		if m.appearance.touch {
 			return frame.Hint{Key: "[" + does + "]", Action: action.Name()}
 		}
-		return frame.Hint{Key: m.keyOf(action), Does: does, Action: action.Name()}
+		return frame.Hint{Key: m.KeyOf(action), Does: does, Action: action.Name()}
 	}
 	hint, undo := button(act.LessonHint, m.Within("key", "hint")), button(act.Undo, m.Within("key", "undo"))
 	again, solution := button(act.LessonAgain, m.Within("key", "again")), button(act.LessonSolution, m.Within("key", "solution"))
@@ -89,26 +89,26 @@ func moveHints(m *Model) (hints []frame.Hint) {
 // isAllowed reports whether the open task allows what a key does. The menu of the faults also has their repairs.
 func isAllowed(m *Model, b *binding) bool {
 	if b.id == act.Faults {
-		return slices.ContainsFunc(faultItems(m), func(it item) bool { return it.line != "" && m.mode.whyForbidden(m, it.line) == "" })
+		return slices.ContainsFunc(faultItems(m), func(it Item) bool { return it.Line != "" && m.mode.WhyForbidden(m, it.Line) == "" })
 	}
-	return m.mode.whyForbidden(m, b.line) == ""
+	return m.mode.WhyForbidden(m, b.line) == ""
 }
 
-func (r *reader) awaitsMove(m *Model) bool { return r.walk.OpenTask() != nil && !m.away() }
+func (r *reader) AwaitsMove(m *Model) bool { return r.walk.OpenTask() != nil && !m.Away() }
 
-func (r *reader) buttons(m *Model) (all []button) {
-	if r.awaitsMove(m) {
-		all = append(all, button{act.Settle.Name(), m.tapLabel(act.Settle)})
+func (r *reader) Buttons(m *Model) (all []Button) {
+	if r.AwaitsMove(m) {
+		all = append(all, Button{act.Settle.Name(), m.tapLabel(act.Settle)})
 	}
 	if m.running != nil {
-		return append(all, r.mode.buttons(m)...) // in the same place, so that the others do not move
+		return append(all, r.Mode.Buttons(m)...) // in the same place, so that the others do not move
 	}
-	return append(all, button{act.LessonSteps.Name(), m.Within("button", m.row(act.LessonSteps).button)})
+	return append(all, Button{act.LessonSteps.Name(), m.Within("button", m.row(act.LessonSteps).button)})
 }
 
-// suggestions returns the values in the solution of the open task, because its goal can name them.
-func (r *reader) suggestions(m *Model, argument string) (words []string) {
-	if r.awaitsMove(m) && r.whyWithheld(m) == "" {
+// Suggestions returns the values in the solution of the open task, because its goal can name them.
+func (r *reader) Suggestions(m *Model, argument string) (words []string) {
+	if r.AwaitsMove(m) && r.whyWithheld(m) == "" {
 		for _, line := range r.walk.Task().Solution {
 			if word, ok := line.Command.Args[argument].(string); ok {
 				words = append(words, word)
@@ -118,8 +118,8 @@ func (r *reader) suggestions(m *Model, argument string) (words []string) {
 	return words
 }
 
-func (r *reader) whyForbidden(m *Model, line string) string {
-	if !r.awaitsMove(m) {
+func (r *reader) WhyForbidden(m *Model, line string) string {
+	if !r.AwaitsMove(m) {
 		return ""
 	}
 	c, _ := (&command.Parser{View: m.view()}).Parse(line)
@@ -127,29 +127,29 @@ func (r *reader) whyForbidden(m *Model, line string) string {
 		c, _ = command.Parse(spec.Examples[0])
 	}
 	faults := r.walk.Attempt.Faults
-	if m.past() {
+	if m.Past() {
 		faults = 0 // a move here replaces the later ones
 	}
-	return unless(c.Spec == nil || r.walk.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
+	return Unless(c.Spec == nil || r.walk.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
 }
 
-// press lets the page's buttons act on the cluster while the reader solves a task.
-func (l *lessonMode) press(m *Model, button string) {
-	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == replayButton && l.walk.OpenTask() != nil {
-		labMode{}.press(m, button)
+// Press lets the page's buttons act on the cluster while the reader solves a task.
+func (l *lessonMode) Press(m *Model, button string) {
+	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == ReplayButton && l.walk.OpenTask() != nil {
+		labMode{}.Press(m, button)
 	} else {
-		l.reader.press(m, button)
+		l.reader.Press(m, button)
 	}
 }
 
-func (l *lessonMode) words() []word {
+func (l *lessonMode) Words() []PromptWord {
 	if l.walk.Task() == nil {
-		return l.reader.words()
+		return l.reader.Words()
 	}
-	ofKey := func(id act.ID, name string, about say.Word) word {
-		return word{name: name, about: about, run: func(m *Model, _ []string) { m.row(id).perform(m) }}
+	ofKey := func(id act.ID, name string, about say.Word) PromptWord {
+		return PromptWord{Name: name, About: about, Run: func(m *Model, _ []string) { m.row(id).perform(m) }}
 	}
-	return slices.Concat(l.reader.words(), []word{
+	return slices.Concat(l.reader.Words(), []PromptWord{
 		ofKey(act.LessonHint, "hint", say.Word("show the next hint")), ofKey(act.LessonAgain, "again", say.Word("start the task again")),
 		ofKey(act.LessonSolution, "solution", say.Word("play the solution")), ofKey(act.LessonSkip, "skip", say.Word("go to the step after the task")),
 	})

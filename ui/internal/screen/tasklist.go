@@ -9,8 +9,8 @@ import (
 )
 
 // tasksItem returns the item of the list of lessons that leads to the tasks. There is none if the course has no task.
-func tasksItem(m *Model, c *walkthrough.Course, p *walkthrough.Progress) []item {
-	var tasks []item
+func tasksItem(m *Model, c *walkthrough.Course, p *walkthrough.Progress) []Item {
+	var tasks []Item
 	var isSolved []bool
 	solved := 0
 	for _, l := range c.All() {
@@ -24,7 +24,7 @@ func tasksItem(m *Model, c *walkthrough.Course, p *walkthrough.Progress) []item 
 			open := func(m *Model) {
 				m.openWalk(Walk{Lesson: l, Course: c, Progress: p, linked: &walk.Position{Step: step}})
 			}
-			tasks = append(tasks, item{does: fmt.Sprintf("%s %2d  %s", sign, c.Number(l), l.Steps[step].Title), about: about, act: open})
+			tasks = append(tasks, Item{Does: fmt.Sprintf("%s %2d  %s", sign, c.Number(l), l.Steps[step].Title), About: about, Act: open})
 			isSolved = append(isSolved, moves > 0)
 		}
 	}
@@ -32,7 +32,7 @@ func tasksItem(m *Model, c *walkthrough.Course, p *walkthrough.Progress) []item 
 		return nil
 	}
 	open := func(m *Model) {
-		m.overlay = &menu{title: m.T("the tasks"), items: func(*Model) []item { return tasks }, at: max(slices.Index(isSolved, false), 0)}
+		m.overlay = &Menu{Title: m.T("the tasks"), Items: func(*Model) []Item { return tasks }, At: max(slices.Index(isSolved, false), 0)}
 	}
-	return []item{{key: "t", does: "    " + m.T("Your turn: the tasks …"), about: m.F("%d of %d tasks solved", solved, len(tasks)), act: open}}
+	return []Item{{Key: "t", Does: "    " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, len(tasks)), Act: open}}
 }

@@ -12,8 +12,8 @@ import (
 // This file has the teacher's list of names. No other screen of the presenter has a name, because of the projector.
 
 // rosterItem returns the item that opens the list. Followers do not get a pager.
-func (h *Hall) rosterItem(m *Model) item {
-	return item{key: "n", does: m.T("names, and who has solved what"), about: m.T("only on your screen: mind the projector"), act: func(m *Model) {
+func (h *Hall) rosterItem(m *Model) Item {
+	return Item{Key: "n", Does: m.T("names, and who has solved what"), About: m.T("only on your screen: mind the projector"), Act: func(m *Model) {
 		m.overlay = textPager(m.T("names, and who has solved what"), cmp.Or(h.roster(m), m.T("nobody has come yet")))
 	}}
 }

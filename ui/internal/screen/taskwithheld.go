@@ -6,13 +6,13 @@ import "raftviz/ui/internal/walk"
 
 // whyWithheld returns why the reader gets no solution and no searching hint, "" if they do.
 func (r *reader) whyWithheld(m *Model) string {
-	return unless(!r.walk.Lesson.Withholds || m.role.rights().solutions, m.T("this lesson withholds its solutions"))
+	return Unless(!r.walk.Lesson.Withholds || m.role.Rights().Solutions, m.T("this lesson withholds its solutions"))
 }
 
 func (r *reader) whyNoHint(m *Model) string {
 	task := r.walk.Task()
 	hasHint := task != nil && r.walk.Attempt.Hints < len(task.Hints)
-	return unless(hasHint || r.whyWithheld(m) == "", m.T("this task has no further hint"))
+	return Unless(hasHint || r.whyWithheld(m) == "", m.T("this task has no further hint"))
 }
 
 // whyBarred returns why the reader may not go to a position: its history would show them a solution.

@@ -48,19 +48,19 @@ type narrator struct {
 	newsAt int
 }
 
-func (n *narrator) traits() traits {
-	t := n.labMode.traits()
-	t.narrated, t.reopens, t.byHand = true, n.example != nil, n.example == nil && n.guides
+func (n *narrator) Traits() Traits {
+	t := n.labMode.Traits()
+	t.narrated, t.Reopens, t.byHand = true, n.example != nil, n.example == nil && n.guides
 	if n.example != nil && n.example != &examples[0] { // after the election, users go on with its cluster
-		t.back = say.Word("Back to the example")
+		t.Back = say.Word("Back to the example")
 	}
 	return t
 }
 
-func (n *narrator) start(m *Model, lines []string) {
+func (n *narrator) Start(m *Model, lines []string) {
 	switch {
 	case n.example == nil && len(lines) == 1:
-		m.begin(lines[0], func(out outcome) {
+		m.Begin(lines[0], func(out Outcome) {
 			m.markAllSaved()
 			m.report(out, 0)
 			if !m.hasResult(out) && m.home == nil {
@@ -68,7 +68,7 @@ func (n *narrator) start(m *Model, lines []string) {
 			}
 		})
 	case n.example == nil:
-		n.labMode.start(m, lines)
+		n.labMode.Start(m, lines)
 	default:
 		n.run(m, n.example.scriptOn(m.raft).Lines)
 	}
@@ -81,7 +81,7 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 		m.checkHistory(m.history.Add(n.question))
 	}
 	if len(lines) == 0 {
-		m.begin(fmt.Sprintf("goto %d", n.ends[0]), func(outcome) {
+		m.Begin(fmt.Sprintf("goto %d", n.ends[0]), func(Outcome) {
 			e := n.example
 			n.lab, m.page, m.play.Speed = m.trace.lab, e.page, e.speed
 			m.markAllSaved()
@@ -95,9 +95,9 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 		})
 		return
 	}
-	m.begin(lines[0].Command.String(), func(out outcome) {
+	m.Begin(lines[0].Command.String(), func(out Outcome) {
 		if out.Err != nil && !errors.As(out.Err, new(*cluster.Violated)) { // the script expects a violation
-			m.fail(out, len(lines)-1)
+			m.Fail(out, len(lines)-1)
 			return
 		}
 		if len(lines) == 1 || lines[1].Number > lines[0].Number+1 {
@@ -125,22 +125,22 @@ func (n *narrator) caption(lab *cluster.Lab, at int) say.Word {
 // columnTime is the time for reading one column of text, at the speed with which an example begins.
 const columnTime = 30 * time.Millisecond
 
-// stay gives time to read each new sentence of an example. It hurries through the steps that set the scene, and through
+// Stay gives time to read each new sentence of an example. It hurries through the steps that set the scene, and through
 // those before the first node asks for votes.
-func (n *narrator) stay(m *Model) time.Duration {
+func (n *narrator) Stay(m *Model) time.Duration {
 	switch {
-	case m.at < n.beginning(m):
+	case m.at < n.Beginning(m):
 		return player.Frame
 	case n.example != nil && m.at == n.saidAt:
 		return max(columnTime*time.Duration(grid.Width(m.status.Note)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
 	case n.guides && m.trace.step(m.at).Term() <= 1:
 		return player.Frame
 	}
-	return n.labMode.stay(m)
+	return n.labMode.Stay(m)
 }
 
-// beginning leaves out the steps that set the scene of an example.
-func (n *narrator) beginning(m *Model) int {
+// Beginning leaves out the steps that set the scene of an example.
+func (n *narrator) Beginning(m *Model) int {
 	if m.trace.lab != n.lab {
 		return 0
 	}
@@ -156,7 +156,7 @@ func (n *narrator) isWork(commands []string) bool {
 
 // narrates reports whether the status row tells the story of the cluster.
 func (m *Model) narrates() bool {
-	return m.showsFinding() || m.mode.traits().narrated || m.mode.traits().realTime && m.state.Paused
+	return m.showsFinding() || m.mode.Traits().narrated || m.mode.Traits().realTime && m.state.Paused
 }
 
 // tell shows in the status row what happens at the shown step, and what the user can do next. before is the step
@@ -183,7 +183,7 @@ func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) 
 
 func (n *narrator) tell(m *Model, before int) {
 	now := m.storyAt(m.at)
-	if n.guides && m.play.On() && !m.past() && now.Ended && !m.storyAt(before).Ended {
+	if n.guides && m.play.On() && !m.Past() && now.Ended && !m.storyAt(before).Ended {
 		m.play.Pause()
 		m.selectForPlaying(m.view())
 	}
@@ -223,7 +223,7 @@ func (n *narrator) welcome(m *Model) {
 }
 
 func howToStep(m *Model) string {
-	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.keyOf(act.NextReady), m.keyOf(act.Step), m.keyOf(act.Play))
+	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.KeyOf(act.NextReady), m.KeyOf(act.Step), m.KeyOf(act.Play))
 }
 
 // needsWordOnReady reports whether the narrator may say what a Ready is. It does so before the first election has ended,
@@ -232,7 +232,7 @@ func needsWordOnReady(m *Model) bool {
 	node := m.node()
 	explained := node != nil && node.ReadyWaiting && node.Ready == nil
 	_, elected := m.summary.Last(moment.Elected, m.at)
-	return !elected && !explained && !m.past()
+	return !elected && !explained && !m.Past()
 }
 
 // advice says which keys the user can press now, "" if that is not needed. ended is set if the line of the story has ended.
@@ -240,16 +240,16 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
 	switch {
 	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
-		return m.F("Ask the nodes (%s and then %s): %s", m.keyOf(act.Command), m.keyOf(act.PromptOlderLine), n.question)
-	case scriptEnds && !m.past():
-		return m.F("This is the end: %s and then %s play it from the start.", m.keyOf(act.FirstStep), m.keyOf(act.Play))
+		return m.F("Ask the nodes (%s and then %s): %s", m.KeyOf(act.Command), m.KeyOf(act.PromptOlderLine), n.question)
+	case scriptEnds && !m.Past():
+		return m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))
 	case m.play.On():
 		return ""
-	case ended && !m.past():
+	case ended && !m.Past():
 		return n.proposals.once(m.at, n.whatNext(m, routine))
 	case m.status.Line == m.nextStep(1) || m.wentByReady(): // somebody who steps knows these keys
 		return ""
-	case n.example != nil && !m.past(): // its user expects that it plays by itself
+	case n.example != nil && !m.Past(): // its user expects that it plays by itself
 		return n.proposals.once(m.at, howToStep(m))
 	}
 	return n.hints.once(m.at, howToStep(m))
@@ -261,23 +261,23 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 	v := m.view()
 	switch l := v.Links; {
 	case l != nil && len(l.Cut)+len(l.Groups) > 0:
-		return m.F("Press %s and then h to heal every link, and %s to play on.", m.keyOf(act.Faults), m.keyOf(act.Play))
+		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(act.Faults), m.KeyOf(act.Play))
 	case whyNoRestart(m) == "":
-		return m.F("Press %s to restart %v, and %s to play on.", m.keyOf(act.Restart), m.nodeToRestart(), m.keyOf(act.Play))
+		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(act.Restart), m.nodeToRestart(), m.KeyOf(act.Play))
 	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
 		return afterFirstPut(m)
 	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey(act.Crash):
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
-			m.keyOf(act.FirstStep), m.keyOf(act.Play), m.keyOf(act.Crash), m.selected, m.keyOf(act.HomeScreen))
+			m.KeyOf(act.FirstStep), m.KeyOf(act.Play), m.KeyOf(act.Crash), m.selected, m.KeyOf(act.HomeScreen))
 	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(act.Members):
-		return m.F("Press %s to change the members, or %s for what to do next.", m.keyOf(act.Members), m.keyOf(act.HomeScreen))
+		return m.F("Press %s to change the members, or %s for what to do next.", m.KeyOf(act.Members), m.KeyOf(act.HomeScreen))
 	case !m.offersKey(act.Put):
 		return howToStep(m)
 	case m.selected == v.Leader() && !routine:
 		return sentences(n.hints.once(m.at, m.T("In its log, each box is an entry with its term, and a committed entry is filled.")),
-			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.keyOf(act.Put), m.keyOf(act.Crash), m.keyOf(act.HomeScreen)))
+			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.KeyOf(act.Put), m.KeyOf(act.Crash), m.KeyOf(act.HomeScreen)))
 	}
-	return m.F("Press %s to write a key, or %s for what to do next.", m.keyOf(act.Put), m.keyOf(act.HomeScreen))
+	return m.F("Press %s to write a key, or %s for what to do next.", m.KeyOf(act.Put), m.KeyOf(act.HomeScreen))
 }
 
 // afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
@@ -286,9 +286,9 @@ func afterFirstPut(m *Model) string {
 	switch {
 	case !m.offersKey(act.Members):
 	case !happened(moment.Configured):
-		return m.F("Press %s to add or remove a member.", m.keyOf(act.Members))
+		return m.F("Press %s to add or remove a member.", m.KeyOf(act.Members))
 	case !happened(moment.Snapshotted) && m.offersKey(act.Snapshot):
-		return m.F("Press %s for the members, or %s for a snapshot.", m.keyOf(act.Members), m.keyOf(act.Snapshot))
+		return m.F("Press %s for the members, or %s for a snapshot.", m.KeyOf(act.Members), m.KeyOf(act.Snapshot))
 	}
 	return ""
 }

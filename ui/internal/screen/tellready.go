@@ -41,7 +41,7 @@ func (m *Model) readyCaption() string {
 		if s.NewReady() == nil || !m.pinned {
 			return ""
 		}
-		return m.F("%v has taken a Ready, but the screen stays on %v. Press %s to see it.", s.Node, shown, m.keyOf(act.FollowNode))
+		return m.F("%v has taken a Ready, but the screen stays on %v. Press %s to see it.", s.Node, shown, m.KeyOf(act.FollowNode))
 	}
 	steps := frame.ReadySteps(m.trace.step, s.Node, m.trace.oldest, at)
 	if len(steps) == 0 || m.keptReady(s.Node) != nil {

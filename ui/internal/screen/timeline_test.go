@@ -16,7 +16,7 @@ func TestClickingAndDraggingOnTheTimelineGoesToAStep(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		s := elected(t, size[0], size[1])
 		newest := s.m.trace.newest()
-		timeline := scene.Layout(s.m.frame(), size[0], size[1]).Panes[frame.TimelinePane]
+		timeline := scene.Layout(s.m.Frame(), size[0], size[1]).Panes[frame.TimelinePane]
 		election, ok := s.m.summary.Next(moment.Elected, 0)
 		if !ok {
 			t.Fatal("the summary has no election")
@@ -34,12 +34,12 @@ func TestClickingAndDraggingOnTheTimelineGoesToAStep(t *testing.T) {
 			t.Errorf("after dragging beyond the left end, the screen shows step %d, want 0", s.m.at)
 		}
 		s.leftButton(size[0]+5, timeline.Y, tea.MouseActionMotion)
-		if s.m.past() {
+		if s.m.Past() {
 			t.Errorf("after dragging beyond the right end, the screen shows step %d, want %d", s.m.at, newest)
 		}
 		s.leftButton(0, timeline.Y, tea.MouseActionRelease)
 		s.leftButton(x, y, tea.MouseActionMotion)
-		if s.m.past() {
+		if s.m.Past() {
 			t.Errorf("a motion after the release of the button goes to step %d", s.m.at)
 		}
 	}

@@ -10,20 +10,20 @@ import (
 
 // This file has the buttons that replace the keys on a touch screen, and their names in texts.
 
-// button is a button below the page's screen. name is the argument of pressButton.
-type button struct{ name, label string }
+// Button is a button below the page's screen. name is the argument of pressButton.
+type Button struct{ Name, Label string }
 
 // These buttons have no key. The page handles keyboardButton itself.
 const (
 	actionsButton  = "actions"
 	viewButton     = "view"
 	keyboardButton = "keyboard"
-	replayButton   = "replay"
+	ReplayButton   = "replay"
 	shareButton    = "share"
 )
 
 // touchButtons returns the row of buttons that depends on what the frame shows. It is nil without a touch screen.
-func touchButtons(m *Model, f *frame.Frame) []button {
+func touchButtons(m *Model, f *frame.Frame) []Button {
 	switch {
 	case !m.appearance.touch:
 		return nil
@@ -32,23 +32,23 @@ func touchButtons(m *Model, f *frame.Frame) []button {
 	case m.home != nil:
 		return nil
 	}
-	all := []button{{actionsButton, m.Within("button", "actions")}, {viewButton, m.Within("button", "view")}}
-	return append(all, m.mode.buttons(m)...)
+	all := []Button{{actionsButton, m.Within("button", "actions")}, {viewButton, m.Within("button", "view")}}
+	return append(all, m.mode.Buttons(m)...)
 }
 
-func (labMode) buttons(m *Model) []button { return []button{{act.Leave.Name(), m.keyOf(act.Leave)}} }
+func (labMode) Buttons(m *Model) []Button { return []Button{{act.Leave.Name(), m.KeyOf(act.Leave)}} }
 
-func overlayButtons(m *Model, f *frame.Frame) (all []button) {
+func overlayButtons(m *Model, f *frame.Frame) (all []Button) {
 	hints := f.Keys
 	if f.Dialog != nil {
 		hints = f.Dialog.Keys
 	}
 	if f.Dialog == nil || len(f.Dialog.Fields) > 0 {
-		all = append(all, button{keyboardButton, m.Within("button", "keyboard")})
+		all = append(all, Button{keyboardButton, m.Within("button", "keyboard")})
 	}
 	for _, h := range hints {
 		if b := m.named(h.Action); b != nil && b.overlayButton {
-			all = append(all, button{h.Action, h.Does})
+			all = append(all, Button{h.Action, h.Does})
 		}
 	}
 	return all

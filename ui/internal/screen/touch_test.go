@@ -36,19 +36,19 @@ func lessonOnPhone(t *testing.T, l *walkthrough.Lesson) *lessonScreen {
 // tapButton taps the button with a label, and then items of menus, each in its second row.
 func (s *screen) tapButton(label string, items ...string) {
 	s.t.Helper()
-	all := touchButtons(s.m, s.m.frame())
-	i := slices.IndexFunc(all, func(b button) bool { return b.label == label })
+	all := touchButtons(s.m, s.m.Frame())
+	i := slices.IndexFunc(all, func(b Button) bool { return b.Label == label })
 	if i < 0 {
 		s.t.Fatalf("there is no button %q among %v", label, all)
 	}
-	s.send(buttonPress(all[i].name))
+	s.send(buttonPress(all[i].Name))
 	s.tapItems(items...)
 }
 
 func (s *screen) tapItems(items ...string) {
 	s.t.Helper()
 	for _, label := range items {
-		i := slices.IndexFunc(s.m.frame().Dialog.Menu, func(it frame.MenuItem) bool { return strings.TrimSuffix(it.Does, " …") == label })
+		i := slices.IndexFunc(s.m.Frame().Dialog.Menu, func(it frame.MenuItem) bool { return strings.TrimSuffix(it.Does, " …") == label })
 		x, y := s.findItem(frame.Item{Kind: frame.Option, Number: uint64(i)})
 		s.clickAt(x, y+1)
 	}
@@ -224,7 +224,7 @@ func TestRandomTapsKeepTheScreenWhole(t *testing.T) {
 		for range labtest.Size(100, 1500) {
 			f := s.m.drawn()
 			if buttons := touchButtons(s.m, f); len(f.HitAreas) == 0 || random.IntN(4) == 0 {
-				s.send(buttonPress(buttons[random.IntN(len(buttons))].name))
+				s.send(buttonPress(buttons[random.IntN(len(buttons))].Name))
 			} else {
 				area := f.HitAreas[random.IntN(len(f.HitAreas))].Rect
 				s.clickAt(area.X, area.Y)

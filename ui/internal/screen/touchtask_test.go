@@ -12,13 +12,13 @@ import (
 )
 
 // tapsFor returns the items that lead from a menu to a command, nil if none do.
-func tapsFor(m *Model, from item, line string) []string {
-	from.act(m)
-	items := m.overlay.(*menu).items(m)
+func tapsFor(m *Model, from Item, line string) []string {
+	from.Act(m)
+	items := m.overlay.(*Menu).Items(m)
 	m.overlay = nil
 	for _, it := range items {
-		label, opens := strings.CutSuffix(it.does, " …")
-		if c, err := command.Parse(it.line); err == nil && c.Spec != nil && !it.complete && c.String() == line {
+		label, opens := strings.CutSuffix(it.Does, " …")
+		if c, err := command.Parse(it.Line); err == nil && c.Spec != nil && !it.Complete && c.String() == line {
 			return []string{label}
 		}
 		if opens || strings.HasPrefix(label, "○") {

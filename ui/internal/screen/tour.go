@@ -71,16 +71,16 @@ func (n *narrator) tours(m *Model) bool {
 	return hasRun && n.example.page == frame.InsidePage && m.at <= n.ends[len(n.ends)-1]
 }
 
-func (n *narrator) wayBack(m *Model) action {
+func (n *narrator) WayBack(m *Model) Action {
 	if n.tours(m) {
 		return nil
 	}
-	return n.labMode.wayBack(m)
+	return n.labMode.WayBack(m)
 }
 
-func (n *narrator) escape(m *Model) {
+func (n *narrator) Escape(m *Model) {
 	if !n.tours(m) {
-		n.labMode.escape(m)
+		n.labMode.Escape(m)
 		return
 	}
 	m.page = frame.InsidePage

@@ -44,7 +44,7 @@ func TestAViewReadsFewSteps(t *testing.T) {
 	s.press("alt+1")
 	for p := range frame.Pages {
 		s.press(fmt.Sprint(int(p) + 1))
-		f, read := s.m.frame(), map[int]bool{}
+		f, read := s.m.Frame(), map[int]bool{}
 		f.Step = func(i int) *view.Step {
 			read[i] = true
 			if len(read) > frame.LookBack+1 {

@@ -22,8 +22,8 @@ func (m *Model) markAllSaved() {
 	}
 }
 
-// markBranchSaved notes that a file has the current branch, and so the beginning of each branch that it comes from.
-func (m *Model) markBranchSaved() {
+// MarkSaved notes that a file has the current branch, and so the beginning of each branch that it comes from.
+func (m *Model) MarkSaved() {
 	if m.inFiles == nil {
 		m.inFiles = savedSteps{}
 	}

@@ -22,17 +22,17 @@ type user struct {
 	// copied texts.
 	clipboard func(text string) error
 	terminal  io.Writer
-	role      role
+	role      Role
 	// raft has the versions of raft for new clusters: see Options.Raft.
 	raft view.Versions
 }
 
-// guestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
-var guestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1000}
+// GuestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.
+var GuestLimits = session.Limits{Steps: 50_000, Kept: 4000, Branches: 8, Line: 1000}
 
 // whyNoFiles returns why the user can name no files, "" if they can.
 func whyNoFiles(m *Model) string {
-	return unless(m.role.rights().files && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
+	return Unless(m.role.Rights().Files && m.engine.UsesFiles(), m.T("files cannot be used over the network"))
 }
 
 // offers reports whether the user can run a command.

@@ -31,8 +31,8 @@ func (e *example) scriptOn(versions view.Versions) *script.Script {
 	return s
 }
 
-// explainLessonsVersion says why a lesson does not run on the user's version.
-func (m *Model) explainLessonsVersion() {
+// ExplainLessonsVersion says why a lesson does not run on the user's version.
+func (m *Model) ExplainLessonsVersion() {
 	if version, mixed := m.view().RaftVersion(); m.choseNewerRaft() && version == view.Raft35 && !mixed {
 		m.explain(m.T("This lesson runs raft 3.5, because its text describes the steps of that version."))
 	}

@@ -50,7 +50,7 @@ func (v *viewer) content() *frame.Frame {
 		Playing:    v.play.On() || v.clusterRuns(),
 		Speed:      v.play.Speed.String(),
 		Selected:   v.selected,
-		Pinned:     v.pinned && !v.mode.traits().copiesSelection,
+		Pinned:     v.pinned && !v.mode.Traits().CopiesSelection,
 		Acting:     acting,
 		Motion:     v.play.Motion.Left(),
 		Page:       v.page,
@@ -106,7 +106,7 @@ func (v *viewer) grow(lab *cluster.Lab, steps int) {
 // follow selects the node that acted last in the steps from `first` to the shown one. While the cluster
 // plays, the selected node stays until it is down. If the user has selected a node, it always stays.
 func (v *viewer) follow(first int) {
-	if v.pinned || v.mode.traits().copiesSelection {
+	if v.pinned || v.mode.Traits().CopiesSelection {
 		return
 	}
 	if v.play.On() || v.clusterRuns() {
@@ -130,8 +130,8 @@ func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
 // in a live cluster that runs too fast to follow, and beside files that do not follow the steps: those of a cluster that
 // plays, and those of a recording.
 func (v *viewer) readyNode() view.NodeID {
-	besideFiles := v.page == frame.DiskPage && (v.playing() || v.mode.traits().recorded)
-	if v.pinned || besideFiles || v.clusterRuns() && !v.past() {
+	besideFiles := v.page == frame.DiskPage && (v.playing() || v.mode.Traits().recorded)
+	if v.pinned || besideFiles || v.clusterRuns() && !v.Past() {
 		return v.selected
 	}
 	if s := v.trace.step(v.at); v.page == frame.InsidePage && s.Kind != view.KindTick && inside.Acts(s) {

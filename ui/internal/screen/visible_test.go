@@ -47,7 +47,7 @@ func TestTheLogsNameTheirIndexesInWords(t *testing.T) {
 func TestStepByHandReturnsToItsCluster(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	choose := func() {
-		for homeItems(p.m)[p.m.home.at].does != "Step by hand" {
+		for homeItems(p.m)[p.m.home.At].Does != "Step by hand" {
 			p.press("down")
 		}
 		p.press("enter")
@@ -119,7 +119,7 @@ func TestTheLessonLoopShowsWholeTexts(t *testing.T) {
 
 func TestAMovingMessageHasAWholeLabel(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "campaign 2", "stage 2 2")
-	pane := s.m.layout().Panes[frame.MessagesPane]
+	pane := s.m.Layout().Panes[frame.MessagesPane]
 	for s.m.Update(runes("s")); s.m.play.Motion.Left() > 0; s.m.play.Motion.Next() {
 		arrows := plainText(s.m.draw().Rows(pane.Y, pane.Y+2))
 		if regexp.MustCompile(`\w`).MatchString(strings.NewReplacer("#1 MsgVote", "", "#2 MsgVote", "").Replace(arrows)) {

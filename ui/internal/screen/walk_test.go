@@ -105,8 +105,8 @@ func openWalk(t *testing.T, w, h int, walk Walk) *lessonScreen {
 // commands of the step must have run.
 func (s *lessonScreen) at(step int, ran bool) {
 	s.t.Helper()
-	if w := walkOf(s.m); w.Step != step-1 || w.Ran != ran || s.m.away() {
-		s.t.Errorf("the lesson is at step %d, ran %v, free play %v; want step %d, ran %v, no free play", w.Step+1, w.Ran, s.m.away(), step, ran)
+	if w := walkOf(s.m); w.Step != step-1 || w.Ran != ran || s.m.Away() {
+		s.t.Errorf("the lesson is at step %d, ran %v, free play %v; want step %d, ran %v, no free play", w.Step+1, w.Ran, s.m.Away(), step, ran)
 	}
 }
 
@@ -191,11 +191,11 @@ func TestAnOpenQuestionHidesLaterSteps(t *testing.T) {
 	s := openLesson(t, 120, 40, small)
 	s.press(" ", "backspace")
 	s.at(1, false)
-	if f := s.m.frame(); f.Newest != f.At || f.Upcoming != "" {
+	if f := s.m.Frame(); f.Newest != f.At || f.Upcoming != "" {
 		t.Errorf("at step %d, the screen also shows the steps up to %d, and %q as the next one", f.At, f.Newest, f.Upcoming)
 	}
 	s.press(" ")
-	if f := s.m.frame(); f.Upcoming == "" {
+	if f := s.m.Frame(); f.Upcoming == "" {
 		t.Error("the screen does not show the next step when the question is answered")
 	}
 }
@@ -283,7 +283,7 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	s.press(" ")
 	at := s.m.here()
 	s.press("T")
-	if !s.m.away() || s.m.state.Branch.Name == at.Branch {
+	if !s.m.Away() || s.m.state.Branch.Name == at.Branch {
 		t.Errorf("the reader's command runs on the branch of the lesson: %+v", s.m.here())
 	}
 	s.shows("free play", "L returns", "L return")
@@ -297,13 +297,13 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	}
 	s.press("P")
 	s.send(s.m.play.Due(s.m.playSteps))
-	if !s.m.away() {
+	if !s.m.Away() {
 		t.Error("P plays steps on the branch of the lesson")
 	}
 	s.press(":", "return", "enter")
 	s.at(1, true)
 	s.press("left")
-	if !s.m.away() {
+	if !s.m.Away() {
 		t.Error("looking at an older step is not free play")
 	}
 	s.press("L", " ", " ", " ")
@@ -373,7 +373,7 @@ func TestTheErrorOfALessonNamesTheLine(t *testing.T) {
 	s.press(" ")
 	s.shows("small.md:23: expect: does not hold: leader == 9")
 	s.press("esc")
-	if !s.m.away() {
+	if !s.m.Away() {
 		t.Error("the lesson goes on after a failed step, although the cluster does not fit the text")
 	}
 	s.press("L")
@@ -386,8 +386,8 @@ func TestAnUnexpectedViolationStopsALesson(t *testing.T) {
 	violating := "violate apply-before-commit on 1\ncampaign 1\nsettle\nisolate 1\nput x 1 via 1\nsettle\ncrash 1\ncampaign 2\nsettle\nput x 2 via 2\nsettle"
 	s := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating, 1))
 	s.press(" ")
-	if !s.m.away() || !strings.HasPrefix(s.m.status.Note, "small.md:") || !strings.Contains(s.m.status.Note, "is violated") {
-		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", s.m.view().Violations, s.m.away(), s.m.status)
+	if !s.m.Away() || !strings.HasPrefix(s.m.status.Note, "small.md:") || !strings.Contains(s.m.status.Note, "is violated") {
+		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", s.m.view().Violations, s.m.Away(), s.m.status)
 	}
 	expected := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating+"\nsettle\nsettle\nviolated state-machine-safety\nviolated durability", 1))
 	expected.press(" ")
@@ -432,7 +432,7 @@ func TestALessonInChineseHasNoEnglishAroundIt(t *testing.T) {
 		s := openWalk(t, size[0], size[1], Walk{Lesson: l, Progress: p, Again: true})
 		for range 9 {
 			g := s.m.draw()
-			g.Canvas().Sub(s.m.layout().Panes[frame.SourcePane]).Clear() // code is in English
+			g.Canvas().Sub(s.m.Layout().Panes[frame.SourcePane]).Clear() // code is in English
 			frametest.OnlyTerms(t, g.Render(grid.Plain()), "leader", "messages", "cluster", "nodes", "seed", "backspace", "entry", "match", "next", "probe", "quorum")
 			s.press(" ")
 		}
@@ -448,7 +448,7 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	o := Options{Walk: &Walk{Lesson: lesson, Course: course, Progress: p}}
-	o.role = localUser{}
+	o.Role = localUser{}
 	m, err := o.model()
 	if err != nil {
 		t.Fatal(err)
@@ -560,8 +560,8 @@ func TestALessonGoesOnAfterSlowCommands(t *testing.T) {
 	s.at(1, true)
 	s.press(" ", " ", " ")
 	s.at(3, true)
-	if s.m.away() || walkOf(s.m).Running {
-		t.Errorf("free play %v, running %v; want neither", s.m.away(), walkOf(s.m).Running)
+	if s.m.Away() || walkOf(s.m).Running {
+		t.Errorf("free play %v, running %v; want neither", s.m.Away(), walkOf(s.m).Running)
 	}
 }
 

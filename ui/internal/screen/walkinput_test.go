@@ -16,8 +16,8 @@ import (
 func TestKeysWaitForTheEndOfAStep(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.send(runes(" T"))
-	if got := strings.Join(s.m.state.Commands, "; "); got != "settle; until leader != 0; tick all" || !s.m.away() {
-		t.Errorf("the commands are %q, free play %v; want the two of the step and then tick all in free play", got, s.m.away())
+	if got := strings.Join(s.m.state.Commands, "; "); got != "settle; until leader != 0; tick all" || !s.m.Away() {
+		t.Errorf("the commands are %q, free play %v; want the two of the step and then tick all in free play", got, s.m.Away())
 	}
 	s.send(runes("L "))
 	s.at(2, true) // after L, space goes on with the lesson and does not run a step of the cluster

@@ -20,7 +20,7 @@ type wayPager struct {
 }
 
 // offerWay lets the dialog with the output of a command play its script, if it has one.
-func (m *Model) offerWay(out outcome) {
+func (m *Model) offerWay(out Outcome) {
 	way, isWay := out.Output.(*session.Way)
 	if p, isOpen := m.overlay.(*pager); isWay && isOpen {
 		m.play.Pause() // the script begins at the shown step
@@ -34,7 +34,7 @@ func (p *wayPager) key(m *Model, k tea.KeyMsg) {
 		return
 	}
 	m.overlay = nil
-	if !m.refuse(whyBusy(m)) {
+	if !m.Refuse(WhyBusy(m)) {
 		p.play(m, slices.Concat([]string{fmt.Sprintf("goto %d", p.way.From), "fork"}, p.way.Script))
 	}
 }
@@ -43,13 +43,13 @@ func (p *wayPager) show(m *Model, f *frame.Frame) {
 	if p.pager.show(m, f); p.Searching() {
 		return
 	}
-	play := frame.Hint{Key: m.keyOf(act.Play), Does: m.Within("key", "play it on a branch"), Action: act.Play.Name()}
+	play := frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "play it on a branch"), Action: act.Play.Name()}
 	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, play)
 }
 
 // play runs the lines, and then shows their steps one by one.
 func (p *wayPager) play(m *Model, lines []string) {
-	m.runThrough(lines, func() {
+	m.RunThrough(lines, func() {
 		m.playRun(&exploredRun{
 			lab: m.trace.lab, begin: p.way.From, end: m.at,
 			opening: m.T("The script plays on a new branch."), result: m.F("Now %s holds", p.way.Condition),
@@ -57,17 +57,17 @@ func (p *wayPager) play(m *Model, lines []string) {
 	})
 }
 
-// runThrough runs lines, and calls then unless one of them fails.
-func (m *Model) runThrough(lines []string, then func()) {
+// RunThrough runs lines, and calls then unless one of them fails.
+func (m *Model) RunThrough(lines []string, then func()) {
 	if len(lines) == 0 {
 		then()
 		return
 	}
-	m.begin(lines[0], func(out outcome) {
+	m.Begin(lines[0], func(out Outcome) {
 		if out.Err != nil && !errors.As(out.Err, new(*cluster.Violated)) { // the script expects its violations
-			m.fail(out, len(lines)-1)
+			m.Fail(out, len(lines)-1)
 			return
 		}
-		m.runThrough(lines[1:], then)
+		m.RunThrough(lines[1:], then)
 	})
 }

@@ -14,7 +14,7 @@ func TestTheFiguresOfferAQuestionAndOneKeyPlaysItsAnswer(t *testing.T) {
 		if b := p.m.state.Branches; len(b) != 2 || b[0].Newest != from || p.m.at != from {
 			t.Fatalf("%s is at step %d, with the branches %+v", name, p.m.at, b)
 		}
-		for p.m.play.On() && p.m.past() {
+		for p.m.play.On() && p.m.Past() {
 			p.send(p.m.play.Due(p.m.playSteps))
 		}
 		p.shows("holds.")

@@ -8,19 +8,19 @@ import (
 	"raftviz/cluster/say"
 )
 
-// word is a line of the prompt that the screen runs itself, because it is not about the cluster: it
+// PromptWord is a line of the prompt that the screen runs itself, because it is not about the cluster: it
 // opens another screen, or leaves this one.
-type word struct {
-	name string
-	// usage has the arguments, "" for none.
-	usage string
-	about say.Word
+type PromptWord struct {
+	Name string
+	// Usage has the arguments, "" for none.
+	Usage string
+	About say.Word
 	// files is set if the word is only for files.
 	files bool
-	// split cuts the line into words. If it is nil, quotes work as in a shell.
-	split func(line string) ([]string, error)
-	// run runs the line with the words after its name.
-	run func(m *Model, args []string)
+	// Split cuts the line into words. If it is nil, quotes work as in a shell.
+	Split func(line string) ([]string, error)
+	// Run runs the line with the words after its name.
+	Run func(m *Model, args []string)
 	// complete returns the names that the argument can have, nil for none.
 	complete func(m *Model) []string
 }
@@ -33,45 +33,45 @@ const (
 
 // newShell returns a shell with the words that the user can type now.
 func newShell(m *Model) shell {
-	all := []word{
-		{name: homeWord, about: "what to do first", run: withoutArguments(openHome)},
-		{name: "walk", usage: "[NAME|FILE|DIR]", about: "take a lesson of the course", run: runWalk, complete: lessonNames},
-		{name: examplesWord, usage: "[NAME]", about: "short examples of what can happen", run: runExample, complete: func(*Model) []string { return exampleNames() }},
-		{name: "open", usage: "FILE|DIR...", about: "open your own cluster, or a script", files: true, run: openFiles},
-		{name: "share", about: "copy a link to this screen", run: withoutArguments(share)},
-		{name: "screenshot", usage: "FILE.svg", about: "save a picture of this screen", files: true, run: saveScreenshot},
-		{name: "quit", about: "end the program", run: withoutArguments(quit)},
+	all := []PromptWord{
+		{Name: homeWord, About: "what to do first", Run: withoutArguments(openHome)},
+		{Name: "walk", Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: lessonNames},
+		{Name: examplesWord, Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
+		{Name: "open", Usage: "FILE|DIR...", About: "open your own cluster, or a script", files: true, Run: openFiles},
+		{Name: "share", About: "copy a link to this screen", Run: withoutArguments(share)},
+		{Name: "screenshot", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
+		{Name: "quit", About: "end the program", Run: withoutArguments(quit)},
 	}
-	all = slices.Concat(all, m.role.words(), m.mode.words())
-	return shell{m, slices.DeleteFunc(all, func(w word) bool { return w.files && whyNoFiles(m) != "" })}
+	all = slices.Concat(all, m.role.Words(), m.mode.Words())
+	return shell{m, slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && whyNoFiles(m) != "" })}
 }
 
 // wordOf returns the word with which a line begins, nil if the session runs the line. q stands for quit.
-func (s shell) wordOf(line string) *word {
+func (s shell) wordOf(line string) *PromptWord {
 	name, _, _ := strings.Cut(strings.TrimSpace(line), " ")
 	if name == "q" {
 		name = "quit"
 	}
-	if i := slices.IndexFunc(s.words, func(w word) bool { return w.name == name }); i >= 0 {
+	if i := slices.IndexFunc(s.words, func(w PromptWord) bool { return w.Name == name }); i >= 0 {
 		return &s.words[i]
 	}
 	return nil
 }
 
 // runLine runs a line that begins with the word.
-func (w *word) runLine(m *Model, line string) {
-	split := w.split
+func (w *PromptWord) runLine(m *Model, line string) {
+	split := w.Split
 	if split == nil {
 		split = command.Split
 	}
 	args, err := split(line)
 	switch {
 	case err != nil:
-		m.showError(m.F("%s: %v", w.name, err))
-	case len(args) > 1 && w.usage == "":
-		m.showError(m.F("%s: unexpected %q; it has no arguments", w.name, args[1]))
+		m.ShowError(m.F("%s: %v", w.Name, err))
+	case len(args) > 1 && w.Usage == "":
+		m.ShowError(m.F("%s: unexpected %q; it has no arguments", w.Name, args[1]))
 	default:
-		w.run(m, args[1:])
+		w.Run(m, args[1:])
 	}
 }
 
@@ -79,21 +79,21 @@ func (w *word) runLine(m *Model, line string) {
 func (s shell) completeWord(line, last string) (fitting []string) {
 	var all []string
 	if line == last {
-		all = say.Each(s.words, func(w word) string { return w.name })
+		all = say.Each(s.words, func(w PromptWord) string { return w.Name })
 	} else if w := s.wordOf(line); w != nil && w.complete != nil {
 		all = w.complete(s.m)
 	}
 	return slices.DeleteFunc(all, func(text string) bool { return !strings.HasPrefix(text, last) })
 }
 
-func withoutArguments(do action) func(*Model, []string) { return func(m *Model, _ []string) { do(m) } }
+func withoutArguments(do Action) func(*Model, []string) { return func(m *Model, _ []string) { do(m) } }
 
 func runExample(m *Model, args []string) {
 	switch {
 	case len(args) == 0:
 		openExamples(m)
 	case exampleNamed(args[0]) == nil:
-		m.showError(m.F("%s: there is no example %q; examples are %s", examplesWord, args[0], strings.Join(exampleNames(), ", ")))
+		m.ShowError(m.F("%s: there is no example %q; examples are %s", examplesWord, args[0], strings.Join(exampleNames(), ", ")))
 	default:
 		showExample(args[0])(m)
 	}
