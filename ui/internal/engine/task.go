@@ -29,8 +29,9 @@ func (e *Engine) NextMove() (move string, out Outcome) {
 	return move, out
 }
 
-// SetHeader sets the header of the files that "save" writes. The engine adds the moves. It does not wait for a command.
-func (e *Engine) SetHeader(h grade.Header) { e.header.Store(&h) }
+// SetHeader sets the header of the files that "save" writes, nil for none. The engine adds the moves. It does not wait for
+// a command.
+func (e *Engine) SetHeader(h *grade.Header) { e.header.Store(h) }
 
 // passHeader gives the header to the session if a line saves it.
 func (e *Engine) passHeader(line string) {

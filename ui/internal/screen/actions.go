@@ -24,7 +24,7 @@ func promptWith(text string) Action {
 // switchView returns an action that shows the next view, or the previous one if by is -1.
 func switchView(by int) Action {
 	return func(m *Model) {
-		pages := frame.PagesOf(m.mode.Traits().recorded, whyNoReport(m) == "")
+		pages := frame.PagesOf(m.recorded(), whyNoReport(m) == "")
 		m.showView(pages[(slices.Index(pages, m.page)+by+len(pages))%len(pages)])
 	}
 }
@@ -42,7 +42,7 @@ func (m *Model) showView(p frame.Page) {
 
 // aboutView describes the view.
 func (v *viewer) aboutView() string {
-	if v.page == frame.ReadyPage && v.mode.Traits().recorded && v.recording().report.Unknown.Foreign() {
+	if v.page == frame.ReadyPage && v.recorded() && v.recording.report.Unknown.Foreign() {
 		return v.language.T("what the program did")
 	}
 	return strings.ReplaceAll(v.language.Say(v.page.About()), "%v", v.language.Node(v.readyNode()))
@@ -254,12 +254,23 @@ func back(m *Model) {
 }
 
 func (labMode) Escape(m *Model) {
-	if !m.mode.Traits().recorded && m.focus[m.page] == frame.NoPane {
+	if !m.recorded() && m.focus[m.page] == frame.NoPane {
 		m.page, m.status = frame.ClusterPage, frame.Status{}
 		m.tell(m.at)
 		return
 	}
 	focusMainPane(m)
+}
+
+// LeaveOrRefocus returns to the screen below this one. On the first screen, it moves the focus to the main pane instead, and
+// reports false.
+func (m *Model) LeaveOrRefocus() (left bool) {
+	if m.below != nil {
+		quit(m)
+		return true
+	}
+	focusMainPane(m)
+	return false
 }
 
 func focusMainPane(m *Model) {
@@ -406,6 +417,7 @@ func whyNotInLogs(m *Model) string {
 	return ""
 }
 
+// WhyNoOlder returns why the screen can show no older step, "" if it can.
 func WhyNoOlder(m *Model) string {
 	switch m.at {
 	case 0:
@@ -416,6 +428,7 @@ func WhyNoOlder(m *Model) string {
 	return ""
 }
 
+// WhyNoNewer returns why the screen can show no newer step, "" if it can.
 func WhyNoNewer(m *Model) string { return Unless(m.Past(), m.T("this is the newest step")) }
 
 func whyNoViolation(m *Model) string {

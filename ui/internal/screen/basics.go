@@ -59,7 +59,11 @@ const (
 // basics returns the first page of the help, for a dialog of that size.
 func (m *Model) basics(width, rows int) []frame.Line {
 	h := &helpPage{width: width}
-	m.role.addHelp(m, h)
+	if note, command := m.role.Reconnect(m); note != "" {
+		h.title(m.T("if the connection breaks"))
+		h.text(m.T("This command brings you back to your place:"))
+		h.lines = append(h.lines, frame.Words(paint.Command, command))
+	}
 	h.title(m.T("keys to begin with"))
 	h.addBasicKeys(m)
 	h.title(m.T("how to read the picture"))
@@ -103,7 +107,13 @@ func (h *helpPage) addBasicKeys(m *Model) {
 
 // isOffered reports whether the user can use a binding in this session.
 func (m *Model) isOffered(b *binding) bool {
-	return len(b.keys) > 0 && !b.impossible(m) && m.mode.reaches(m, b)
+	return len(b.keys) > 0 && !b.impossible(m) && m.reaches(b)
 }
 
-func (labMode) reaches(_ *Model, b *binding) bool { return b.place == onMain }
+// reaches reports whether the first key of a binding usually runs its action.
+func (m *Model) reaches(b *binding) bool {
+	if !m.hasLesson() {
+		return b.place == onMain
+	}
+	return b.place == onLesson || !slices.Contains(m.row(act.LessonNext).keys, b.keys[0])
+}

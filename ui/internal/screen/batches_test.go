@@ -20,10 +20,10 @@ func TestOnlyOneCallOfARepeatedStageIsTheNextOne(t *testing.T) {
 	for _, width := range []int{80, 200} {
 		s := open(t, width, 40, "cluster", "loop all loop.go", "step")
 		for _, view := range []string{"1", "2"} {
-			s.press(view)
-			s.shows("▶ save-wal", "· save-wal")
+			s.Press(view)
+			s.Shows("▶ save-wal", "· save-wal")
 		}
-		s.press("s")
-		s.shows("✓ save-wal", "▶ save-wal", "stage 2 of")
+		s.Press("s")
+		s.Shows("✓ save-wal", "▶ save-wal", "stage 2 of")
 	}
 }

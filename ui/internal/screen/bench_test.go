@@ -16,11 +16,11 @@ import (
 func busyScreen(t testing.TB, steps int) *screen {
 	t.Helper()
 	s := open(t, 200, 60, "cluster seed=1 nodes=9", "settle", "until leader != 0", "put key0 value")
-	s.m.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
-	for i := 1; s.m.trace.len < steps; i++ {
-		s.do(fmt.Sprintf("put key%d value%d", i%40, i), fmt.Sprintf("run %d", min(20_000, steps/4)))
+	s.M.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
+	for i := 1; s.M.trace.len < steps; i++ {
+		s.Do(fmt.Sprintf("put key%d value%d", i%40, i), fmt.Sprintf("run %d", min(20_000, steps/4)))
 	}
-	s.do("put x 1", "run 60", "put y 2")
+	s.Do("put x 1", "run 60", "put y 2")
 	return s
 }
 
@@ -29,15 +29,15 @@ func BenchmarkView(b *testing.B) {
 	s := busyScreen(b, 1_000_000)
 	for _, at := range []struct{ name, line string }{{"newest", ""}, {"past", "goto 500000"}} {
 		if at.line != "" {
-			s.do(at.line)
+			s.Do(at.line)
 		}
 		for p := range frame.Pages {
 			b.Run(fmt.Sprintf("%v/%s", p, at.name), func(b *testing.B) {
-				s.press(fmt.Sprint(int(p) + 1))
-				_ = s.m.View()
+				s.Press(fmt.Sprint(int(p) + 1))
+				_ = s.M.View()
 				b.ReportAllocs()
 				for b.Loop() {
-					_ = s.m.View()
+					_ = s.M.View()
 				}
 			})
 		}
@@ -53,11 +53,11 @@ func TestAViewAllocatesLittle(t *testing.T) {
 		t.Skip("the race detector allocates too")
 	}
 	s := busyScreen(t, 5000)
-	for _, line := range []string{"goto 4000", fmt.Sprintf("goto %d", s.m.trace.newest())} {
-		s.do(line)
+	for _, line := range []string{"goto 4000", fmt.Sprintf("goto %d", s.M.trace.newest())} {
+		s.Do(line)
 		for p := range frame.Pages {
-			s.press(fmt.Sprint(int(p) + 1))
-			if n := testing.AllocsPerRun(5, func() { _ = s.m.View() }); n > maxAllocations {
+			s.Press(fmt.Sprint(int(p) + 1))
+			if n := testing.AllocsPerRun(5, func() { _ = s.M.View() }); n > maxAllocations {
 				t.Errorf("the view %v after %s makes %g allocations, want at most %d", p, line, n, maxAllocations)
 			}
 		}

@@ -13,6 +13,7 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/paint"
 )
 
@@ -32,7 +33,7 @@ func (b *outputBuffer) Write(p []byte) (int, error) {
 // empties the buffer.
 func (b *outputBuffer) waitFor(t *testing.T, text string) int {
 	t.Helper()
-	for deadline := time.Now().Add(waitLimit); ; time.Sleep(time.Millisecond) {
+	for deadline := time.Now().Add(screentest.WaitLimit); ; time.Sleep(time.Millisecond) {
 		b.mu.Lock()
 		written := b.text.String()
 		found := strings.Contains(written, text)

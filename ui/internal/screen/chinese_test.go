@@ -68,29 +68,29 @@ func TestKeysShowChineseTexts(t *testing.T) {
 		"busy cluster": func(t *testing.T) *screen { return openInChinese(t, 120, 40, richSession...) },
 		"older step": func(t *testing.T) *screen {
 			s := openInChinese(t, 120, 40, richSession...)
-			s.do("goto 40")
+			s.Do("goto 40")
 			return s
 		},
 		"live cluster": func(t *testing.T) *screen {
 			s := openInChinese(t, 120, 40, richSession...)
-			s.m.mode = &liveMode{Live: &Live{}}
+			s.M.mode = &liveMode{Live: &Live{}}
 			return s
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := openScreen(t)
-			at := s.m.at
-			for i := range s.m.keys {
-				b := &s.m.keys[i]
+			at := s.M.at
+			for i := range s.M.keys {
+				b := &s.M.keys[i]
 				if b.place != onMain || b.fixed() {
 					continue
 				}
-				b.perform(s.m)
-				s.wait(s.m.TakeCmds())
-				frametest.OnlyTerms(t, ownWords(s.m.Frame()), append(englishNames(), "OSC", "colour", "blue")...) // the narrator names a put of the session
-				s.m.overlay = nil
-				s.m.play.Pause()
-				s.do(fmt.Sprintf("goto %d", at))
+				b.perform(s.M)
+				s.Wait(s.M.TakeCmds())
+				frametest.OnlyTerms(t, ownWords(s.M.Frame()), append(englishNames(), "OSC", "colour", "blue")...) // the narrator names a put of the session
+				s.M.overlay = nil
+				s.M.play.Pause()
+				s.Do(fmt.Sprintf("goto %d", at))
 			}
 		})
 	}
@@ -106,14 +106,14 @@ func TestHelpIsInChinese(t *testing.T) {
 		names = append(names, strings.Fields(term.Name)...)
 	}
 	for _, mode := range []Mode{labMode{}, &liveMode{Live: &Live{}}} {
-		s.m.mode = mode
-		for _, l := range frametest.Some(t, s.m.helpPage(textWidth(s.m)).lines) {
+		s.M.mode = mode
+		for _, l := range frametest.Some(t, s.M.helpPage(textWidth(s.M)).lines) {
 			if len(l) == 0 {
 				continue
 			}
 			frametest.OnlyTerms(t, l[len(l)-1].Text, names...)
-			if w := frame.Widest([]frame.Line{l}); w > textWidth(s.m) {
-				t.Errorf("%v is %d columns wide; %d fit on the smallest screen", l, w, textWidth(s.m))
+			if w := frame.Widest([]frame.Line{l}); w > textWidth(s.M) {
+				t.Errorf("%v is %d columns wide; %d fit on the smallest screen", l, w, textWidth(s.M))
 			}
 		}
 	}
@@ -130,22 +130,22 @@ func TestNotesAreInChinese(t *testing.T) {
 		{"until leader != 0", "条件已成立"},
 		{"goto 3", "P 播放已记录的步"},
 	} {
-		s.press(":", tt.line, "enter")
-		s.status(tt.line, tt.note)
+		s.Press(":", tt.line, "enter")
+		s.Status(tt.line, tt.note)
 	}
 }
 
 // TestDialogsInChinese draws the overlays without the main screen.
 func TestDialogsInChinese(t *testing.T) {
 	s := openInChinese(t, 120, 40, richSession...)
-	s.do("tick 2")
+	s.Do("tick 2")
 	for _, tt := range []struct{ name, key string }{
 		{"members", "m"}, {"faults", "f"}, {"put", "p"}, {"seeds", "C"}, {"branches", "B"}, {"follow", "F"}, {"quit", "q"},
 	} {
-		s.m.overlay = nil
-		s.press(tt.key)
+		s.M.overlay = nil
+		s.Press(tt.key)
 		t.Run(tt.name, func(t *testing.T) {
-			golden.RequireEqual(t, dialogText(s.m))
+			golden.RequireEqual(t, dialogText(s.M))
 		})
 	}
 }
@@ -155,14 +155,14 @@ func TestKeysInChinese(t *testing.T) {
 	s := openInChinese(t, 80, 24, richSession...)
 	var b strings.Builder
 	for _, width := range []int{80, 120, 200} {
-		s.m.width = width
+		s.M.width = width
 		for p := range frame.Pages {
-			s.press(fmt.Sprint(int(p) + 1))
-			b.WriteString(bottomLine(s.m))
+			s.Press(fmt.Sprint(int(p) + 1))
+			b.WriteString(bottomLine(s.M))
 		}
-		s.do("back")
-		b.WriteString(bottomLine(s.m) + "\n")
-		s.do("forward")
+		s.Do("back")
+		b.WriteString(bottomLine(s.M) + "\n")
+		s.Do("forward")
 	}
 	golden.RequireEqual(t, b.String())
 }
@@ -193,11 +193,11 @@ func TestScreensAreInChinese(t *testing.T) {
 	s := openInChinese(t, 80, 24, richSession...)
 	words := slices.Concat(frametest.CommandLines(), englishNames(), englishOnScreens)
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		s.m.width, s.m.height = size[0], size[1]
+		s.M.width, s.M.height = size[0], size[1]
 		for p := range frame.Pages {
-			s.press(fmt.Sprint(int(p) + 1))
+			s.Press(fmt.Sprint(int(p) + 1))
 			t.Run(fmt.Sprintf("%v/%dx%d", p, size[0], size[1]), func(t *testing.T) {
-				f := s.m.Frame()
+				f := s.M.Frame()
 				g := scene.Draw(f, size[0], size[1])
 				at := scene.Layout(f, size[0], size[1])
 				g.Canvas().Sub(at.Panes[frame.SourcePane]).Clear()
@@ -215,6 +215,6 @@ var englishOnScreens = []string{
 
 func TestAWrongFilterIsExplainedInChinese(t *testing.T) {
 	s := openInChinese(t, 120, 40)
-	s.press("/", "term:x")
-	s.shows("任期是一个数字")
+	s.Press("/", "term:x")
+	s.Shows("任期是一个数字")
 }

@@ -7,25 +7,39 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )
 
 // openOnStage returns a program of 80 by 24 cells for a member of a class.
 func openOnStage(t *testing.T, o Options) *openProgram {
 	t.Helper()
-	m, err := o.Open()
-	if err != nil {
-		t.Fatal(err)
+	o.Lessons = Course()
+	return &openProgram{&screen{screentest.Open(t, 80, 24, o.Probe)}}
+}
+
+// present returns the program of the presenter of a hall.
+func present(t *testing.T, h *Hall, o Options) *openProgram {
+	t.Helper()
+	o.Role = Presenter(h)
+	return openOnStage(t, o)
+}
+
+// join returns the program of a further student, who is connected.
+func join(t *testing.T, h *Hall) *openProgram {
+	t.Helper()
+	g := newGuest(h, GuestKey{}, Terminal{}, Return{})
+	g.line.Store(&line{})
+	h.enter(&Seat{guest: g})
+	return openOnStage(t, g.firstScreen(Appearance{}))
+}
+
+// followedBy returns the mode with which a screen follows another one, nil if it does not.
+func followedBy(m *Model) *follows {
+	if p, presents := m.Role().(*presenter); presents {
+		return p.following[m]
 	}
-	s := &Screens{open: []*Model{m}, quit: func() {}}
-	t.Cleanup(func() {
-		for _, m := range s.open {
-			_ = m.Close()
-		}
-	})
-	p := &openProgram{&screen{t, m}, s}
-	p.send(tea.WindowSizeMsg{Width: 80, Height: 24})
-	return p
+	return m.Role().(*guest).following[m]
 }
 
 // openClassOfOne returns the programs of a presenter and of student 12, who follows the presenter. Without a lesson, the
@@ -35,23 +49,20 @@ func openClassOfOne(t *testing.T, lesson string) (presenter, student *openProgra
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	h := NewHall(1)
 	h.Join, h.begun = "ssh -p 2222 192.168.10.20 · code 123456", 11
-	o := Options{Hall: h}
+	var o Options
 	if lesson != "" {
 		course := walkthrough.Own("en")
 		progress, _ := walkthrough.OpenProgress("")
-		o.Walk = &Walk{Lesson: course.Find(lesson), Course: course, Progress: progress}
+		o = Show(Walk{Lesson: course.Find(lesson), Course: course, Progress: progress})
 	}
-	presenter = openOnStage(t, o)
-	seat := &Seat{guest: &guest{hall: h}}
-	seat.guest.line.Store(&line{})
-	h.enter(seat)
-	return presenter, openOnStage(t, Options{Role: seat.guest, follow: seat.guest.followPresenter()})
+	presenter = present(t, h, o)
+	return presenter, join(t, h)
 }
 
 // header returns the first row of the screen in a terminal of this width.
 func (p *openProgram) header(width int) string {
-	p.send(tea.WindowSizeMsg{Width: width, Height: 24})
-	row, _, _ := strings.Cut(p.m.View(), "\n")
+	p.Send(tea.WindowSizeMsg{Width: width, Height: 24})
+	row, _, _ := strings.Cut(p.M.View(), "\n")
 	return row
 }
 
@@ -67,13 +78,13 @@ func TestABranchDoesNotHideWhoseClusterTheHeaderShows(t *testing.T) {
 			}
 		}
 	}
-	student.press("a", ":until leader != 0", "enter")
+	student.Press("a", ":until leader != 0", "enter")
 	shows(student, "yours, student 12 · branch-1", "leader ★ n3", "✓")
-	student.press(":settle", "enter", ":fork a-long-name-of-a-branch", "enter", ":back 3", "enter")
+	student.Press(":settle", "enter", ":fork a-long-name-of-a-branch", "enter", ":back 3", "enter")
 	shows(student, "yours, student 12 · a-long-name", "◀ step", "leader ★ n3", "✓")
-	presenter.press("A", "enter", "A", "enter")
+	presenter.Press("A", "enter", "A", "enter")
 	shows(student, "the class sees your cluster · a-lo", "◀ step", "leader ★ n3", "✓")
-	presenter.press("q", ":fork mine", "enter")
+	presenter.Press("q", ":fork mine", "enter")
 	shows(presenter, "ssh -p 2222 192.168.10.20 · code 123456", "no leader", "✓")
 }
 
@@ -82,26 +93,25 @@ func TestAFollowedScreenSaysWhoRunsTheNextStep(t *testing.T) {
 	says := func(p *openProgram, want string) {
 		t.Helper()
 		for _, key := range []string{" ", "P"} {
-			if p.press(key); !strings.HasSuffix(p.m.status.Note, "this is the newest step; "+want) {
-				t.Errorf("the key %q says %q, want %q", key, p.m.status.Note, want)
+			if p.Press(key); !strings.HasSuffix(p.M.status.Note, "this is the newest step; "+want) {
+				t.Errorf("the key %q says %q, want %q", key, p.M.status.Note, want)
 			}
 		}
 	}
 	says(student, "the presenter runs the next one")
-	student.press("a", "S")
-	presenter.press("A", "enter")
+	student.Press("a", "S")
+	presenter.Press("A", "enter")
 	says(presenter, "student 12 runs the next one")
-	presenter.press("A", "enter")
-	g := &guest{hall: presenter.role().hall}
-	says(openOnStage(t, Options{Role: g, follow: g.followPresenter()}), "student 12 runs the next one")
+	presenter.Press("A", "enter")
+	says(join(t, presenter.role().hall), "student 12 runs the next one")
 }
 
 // role returns the role of a presenter's program.
-func (p *openProgram) role() *presenter { return p.m.role.(*presenter) }
+func (p *openProgram) role() *presenter { return p.M.role.(*presenter) }
 
 func TestEveryKeyOfALessonHasAnActionOrARefusal(t *testing.T) {
 	presenter, student := openClassOfOne(t, "election")
-	for who, m := range map[string]*Model{"reader": presenter.m, "follower": student.m} {
+	for who, m := range map[string]*Model{"reader": presenter.M, "follower": student.M} {
 		for _, b := range m.keys {
 			if b.place == onLesson && b.do == nil && b.whyNot(m) == "" {
 				t.Errorf("the %s has no action for %s; add it in supplyKeys", who, b.id.Name())
@@ -113,39 +123,39 @@ func TestEveryKeyOfALessonHasAnActionOrARefusal(t *testing.T) {
 func TestAFollowerHasTheKeysOfALessonOnlyWhileItIsShown(t *testing.T) {
 	presenter, student := openClassOfOne(t, "election")
 	follow := func() {
-		student.send(func() { followedBy(student.m).take(student.m, presenter.role().hall.stage.get()) })
+		student.Send(func() { followedBy(student.M).take(student.M, presenter.role().hall.stage.get()) })
 	}
 	presenter.enter("examples put")
 	follow()
-	student.press("backspace")
-	student.status("", "does nothing here")
-	presenter.press("q")
+	student.Press("backspace")
+	student.Status("", "does nothing here")
+	presenter.Press("q")
 	follow()
-	student.press("backspace")
-	student.status("", "this is not your cluster")
+	student.Press("backspace")
+	student.Status("", "this is not your cluster")
 }
 
 func TestTheMenuOfTheClassSurvivesThatTheSelectedStudentLeaves(t *testing.T) {
 	presenter, student := openClassOfOne(t, "election")
-	student.press("a")
-	presenter.press("A", "enter", "A", "down")
-	presenter.shows("look at the cluster of student 12")
-	student.m.role.(*guest).line.Store(nil)
-	presenter.shows("show this cluster to the class")
-	presenter.press("enter")
-	presenter.shows("shown to the class")
+	student.Press("a")
+	presenter.Press("A", "enter", "A", "down")
+	presenter.Shows("look at the cluster of student 12")
+	student.M.role.(*guest).line.Store(nil)
+	presenter.Shows("show this cluster to the class")
+	presenter.Press("enter")
+	presenter.Shows("shown to the class")
 }
 
 func TestTheClassSeesTheBranchAtWhichThePresenterLooks(t *testing.T) {
 	presenter, student := openClassOfOne(t, "")
-	student.press("a")
+	student.Press("a")
 	student.enter("step 50")
-	presenter.press("A", "enter", "left")
+	presenter.Press("A", "enter", "left")
 	student.enter("goto 5", "crash 1")
-	f := followedBy(presenter.m)
-	presenter.send(func() { f.take(presenter.m, f.stage.get()) })
-	presenter.press("A", "enter")
-	if s := presenter.role().hall.stage.get(); s.at != 49 || s.reader.Len() != 51 {
-		t.Errorf("the class gets step %d of a branch with %d steps, want 49 and 51", s.at, s.reader.Len())
+	f := followedBy(presenter.M)
+	presenter.Send(func() { f.take(presenter.M, f.stage.get()) })
+	presenter.Press("A", "enter")
+	if s := presenter.role().hall.stage.get(); s.At != 49 || s.reader.Len() != 51 {
+		t.Errorf("the class gets step %d of a branch with %d steps, want 49 and 51", s.At, s.reader.Len())
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // httpFlow is a flow whose cluster also serves HTTP clients.
@@ -31,7 +32,7 @@ func startHTTPFlow(t *testing.T) *httpFlow {
 		t.Fatal(err)
 	}
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
-	m.ports, m.maxWait = ports, waitLimit
+	m.ports, m.maxWait = ports, screentest.WaitLimit
 	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
 	stop := m.serve(fl.tm.Send)
 	t.Cleanup(func() {
@@ -60,7 +61,7 @@ func (s *httpFlow) startRequest(id view.NodeID, method, uri, body string) <-chan
 		s.t.Fatal(err)
 	}
 	answer := make(chan string, 1)
-	client := http.Client{Timeout: waitLimit}
+	client := http.Client{Timeout: screentest.WaitLimit}
 	go func() {
 		got, err := client.Do(r)
 		if err != nil {
@@ -145,7 +146,7 @@ func TestFlowAnAddedNodeServesHTTP(t *testing.T) {
 	s.checkAnswer(s.request(3, "POST", "/4", ""), "204")
 	s.press("S")
 	s.waitFor("› settle")
-	for end := time.Now().Add(waitLimit); s.ports.Address(4) == ""; time.Sleep(clientPoll) {
+	for end := time.Now().Add(screentest.WaitLimit); s.ports.Address(4) == ""; time.Sleep(clientPoll) {
 		if time.Now().After(end) {
 			t.Fatal("n4 has no HTTP address")
 		}
@@ -172,7 +173,7 @@ func TestWrongHTTPAddressesAreRefused(t *testing.T) {
 		"127.0.0.1:65536":     `http: "127.0.0.1:65536" is not an address; write HOST:PORT, like 127.0.0.1:12380`,
 		taken.Addr().String(): "http: n1 cannot listen at " + taken.Addr().String() + ": address already in use; stop the program that uses this port, or give another one",
 	} {
-		_, err := Options{Role: localUser{}, HTTP: address}.model()
+		_, err := Options{Role: localUser{}, HTTP: address, UsualHTTP: "127.0.0.1:12380"}.model()
 		if err == nil || err.Error() != want || exitStatus(err) != exitUsage {
 			t.Errorf("for the address %s the error is %v, want %s", address, err, want)
 		}

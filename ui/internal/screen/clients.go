@@ -27,9 +27,6 @@ import (
 // This file serves the nodes of the lab over HTTP. The requests of clients are command lines, as
 // if the user had typed them.
 
-// DefaultHTTP is the address at which the first member of raftexample serves its REST API.
-var DefaultHTTP = net.JoinHostPort("127.0.0.1", strconv.Itoa(live.DefaultAPIPort(1)))
-
 // httpPorts is another type in a page, which does without the packages for the network.
 type httpPorts = api.Ports
 
@@ -43,7 +40,7 @@ func (o Options) listen(line string) (*api.Ports, error) {
 	host, text, err := net.SplitHostPort(o.HTTP)
 	first, bad := strconv.Atoi(text)
 	if err != nil || bad != nil || first < 0 || first > 65535 {
-		return nil, say.Errorf("http: %q is not an address; write HOST:PORT, like %s", o.HTTP, DefaultHTTP)
+		return nil, say.Errorf("http: %q is not an address; write HOST:PORT, like %s", o.HTTP, o.UsualHTTP)
 	}
 	c, _ := command.Parse(line) // lines has checked it
 	var ids []view.NodeID

@@ -81,7 +81,7 @@ func (m *Model) paste(k tea.KeyMsg) {
 	lines := commandLines(text)
 	switch {
 	case len(lines) > 1:
-		m.overlay = &Menu{Title: m.F("run %d pasted lines?", len(lines)), Items: func(m *Model) []Item { return pastedItems(m, lines) }}
+		m.OpenMenu(Menu{Title: m.F("run %d pasted lines?", len(lines)), Items: func(m *Model) []Item { return pastedItems(m, lines) }})
 	case p != nil:
 		p.key(m, k)
 	case len(lines) == 1:

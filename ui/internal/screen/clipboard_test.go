@@ -6,12 +6,9 @@ import (
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
-)
 
-// pasted returns the message for a text that the user pastes.
-func pasted(text string) tea.KeyMsg {
-	return tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true}
-}
+	"raftviz/ui/internal/screen/screentest"
+)
 
 func TestCopyUsesTheSystemsClipboardFirst(t *testing.T) {
 	hangs := make(chan struct{})
@@ -29,14 +26,14 @@ func TestCopyUsesTheSystemsClipboardFirst(t *testing.T) {
 			t.Parallel()
 			s := open(t, 80, 24)
 			var terminal strings.Builder
-			s.m.terminal, s.m.clipboard = &terminal, tt.clipboard
+			s.M.terminal, s.M.clipboard = &terminal, tt.clipboard
 			msgs := make(chan tea.Msg, 100)
-			_, cmd := s.m.Update(runes("y"))
-			perform(cmd, msgs)
-			s.press("T")
-			s.status("tick all", "") // the screen goes on meanwhile
-			s.m.Update(<-msgs)
-			s.status("", tt.note)
+			_, cmd := s.M.Update(screentest.Runes("y"))
+			screentest.Perform(cmd, msgs)
+			s.Press("T")
+			s.Status("tick all", "") // the screen goes on meanwhile
+			s.M.Update(<-msgs)
+			s.Status("", tt.note)
 			if wrote := terminal.Len() > 0; wrote == tt.toSystem {
 				t.Errorf("the terminal has got %q", terminal.String())
 			}
@@ -47,17 +44,17 @@ func TestCopyUsesTheSystemsClipboardFirst(t *testing.T) {
 func TestPastedLinesRunOneAfterAnother(t *testing.T) {
 	for _, opens := range []string{"", ":"} {
 		s := open(t, 80, 24)
-		s.press(opens)
-		s.send(pasted("# a comment\r\ntick 1\n\n  tick 2 \ntick 3\n"))
-		s.shows("run 3 pasted lines?", "tick 1", "tick 2", "tick 3")
-		if n := s.m.trace.len; n != 1 {
+		s.Press(opens)
+		s.Send(screentest.Pasted("# a comment\r\ntick 1\n\n  tick 2 \ntick 3\n"))
+		s.Shows("run 3 pasted lines?", "tick 1", "tick 2", "tick 3")
+		if n := s.M.trace.len; n != 1 {
 			t.Fatalf("the cluster has made %d steps before the user has agreed", n-1)
 		}
-		s.press("enter")
-		if got := strings.Join(s.m.state.Commands, ", "); !strings.HasSuffix(got, "tick 1, tick 2, tick 3") {
+		s.Press("enter")
+		if got := strings.Join(s.M.state.Commands, ", "); !strings.HasSuffix(got, "tick 1, tick 2, tick 3") {
 			t.Errorf("the commands are %s", got)
 		}
-		if !s.m.unsaved {
+		if !s.M.unsaved {
 			t.Error("the program would quit without a question")
 		}
 	}
@@ -65,27 +62,27 @@ func TestPastedLinesRunOneAfterAnother(t *testing.T) {
 
 func TestPastedLinesStopAtAnError(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press(":tick ")
-	s.send(pasted("1\ntick nine\ntick 2\ntick 3"))
-	s.press("enter")
-	s.status("tick nine", "2 lines of the script did not run")
-	if got := s.m.state.Command(len(s.m.state.Commands)); got != "tick 1" {
+	s.Press(":tick ")
+	s.Send(screentest.Pasted("1\ntick nine\ntick 2\ntick 3"))
+	s.Press("enter")
+	s.Status("tick nine", "2 lines of the script did not run")
+	if got := s.M.state.Command(len(s.M.state.Commands)); got != "tick 1" {
 		t.Errorf("the last command is %q, want the one before the error", got)
 	}
 }
 
 func TestAPastedLineWaitsAtThePrompt(t *testing.T) {
 	s := open(t, 80, 24)
-	s.send(pasted("tick 2\n"))
+	s.Send(screentest.Pasted("tick 2\n"))
 	if got := s.inputValue(); got != "tick 2" {
 		t.Errorf("the prompt has %q", got)
 	}
-	s.press("enter")
-	s.status("tick 2", "")
-	s.send(pasted("# nothing\n"))
-	s.status("", "the pasted text has no command")
-	s.press(":put x ")
-	s.send(pasted("1"))
+	s.Press("enter")
+	s.Status("tick 2", "")
+	s.Send(screentest.Pasted("# nothing\n"))
+	s.Status("", "the pasted text has no command")
+	s.Press(":put x ")
+	s.Send(screentest.Pasted("1"))
 	if got := s.inputValue(); got != "put x 1" {
 		t.Errorf("the prompt has %q, want the pasted text after the typed one", got)
 	}

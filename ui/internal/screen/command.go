@@ -56,12 +56,22 @@ type runner struct {
 // Async runs a command of Bubble Tea in the background, after this update.
 func (r *runner) Async(cmd tea.Cmd) { r.cmds = append(r.cmds, cmd) }
 
-// TakeCmds returns the commands of this update.
+// TakeCmds returns the arguments of Async since its last call. Update returns them itself, but only the visible screen
+// gets updates.
 func (r *runner) TakeCmds() tea.Cmd {
 	cmds := r.cmds
 	r.cmds = nil
 	return r.crash.Wrap(tea.Batch(cmds...))
 }
+
+// Busy reports whether a command runs.
+func (r *runner) Busy() bool { return r.running != nil }
+
+// WaitLonger lets this update wait longer for its commands, so that keys which are typed ahead are not lost.
+func (r *runner) WaitLonger() { r.deadline = time.Now().Add(8 * r.maxWait) }
+
+// Saved returns the current branch as the script of a session.
+func (r *runner) Saved() (string, error) { return r.engine.Saved() }
 
 // Outcome is the result of a command, and what it has changed on the screen.
 type Outcome struct {
@@ -158,19 +168,19 @@ func expects(line string, v *cluster.Violated) bool {
 // this update or a later one, it calls the function then. No other command may be running.
 func (m *Model) Begin(line string, then func(Outcome), options ...session.Option) {
 	if command.SpecOf(line).Does(command.Saves) {
-		m.mode.beforeSave(m)
+		m.engine.SetHeader(m.mode.Header(m))
 	}
-	m.BeginWork(line, func() engine.Outcome { return m.engine.Run(line, options...) }, then)
+	m.BeginWork(line, func(e *engine.Engine) engine.Outcome { return e.Run(line, options...) }, then)
 }
 
-// BeginWork is begin for any work of the engine. The status row shows line meanwhile.
-func (m *Model) BeginWork(line string, work func() engine.Outcome, then func(Outcome)) {
+// BeginWork is Begin for any work of the engine. The status row shows line meanwhile.
+func (m *Model) BeginWork(line string, work func(*engine.Engine) engine.Outcome, then func(Outcome)) {
 	run := &running{line: line, then: then}
 	m.running, m.status = run, frame.Status{Line: line}
 	ended := make(chan engine.Outcome, 1)
 	go func() {
 		defer m.crash.Guard()
-		ended <- work()
+		ended <- work(m.engine)
 	}()
 	select {
 	case out := <-ended:
@@ -205,7 +215,7 @@ func (m *Model) stillRunning(run *running) {
 		m.adapt(m.view())
 		m.deselectSpaceTime()
 	}
-	m.Async(tea.Tick(maxWait, func(time.Time) tea.Msg { return timer(func() { m.stillRunning(run) }) }))
+	m.Async(After(maxWait, func() { m.stillRunning(run) }))
 }
 
 // ran handles the end of the running command. If no cluster could be started, the program ends.
@@ -337,7 +347,7 @@ func (m *Model) Fail(out Outcome, left int) {
 	case isViolation && m.mode.AwaitsMove(m): // a dialog would hide whether it has solved the task
 		m.status.Note = m.F("%v is violated; the command check says how", violated.Property)
 	default:
-		m.overlay = textPager(out.Line, text)
+		m.OpenText(out.Line, text)
 	}
 }
 

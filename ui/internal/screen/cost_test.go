@@ -21,6 +21,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/paint"
 )
 
@@ -43,8 +44,8 @@ const mixed = "abc鍵🌍"
 
 // runLine runs a line without typing it.
 func (s *screen) runLine(line string) {
-	s.m.overlay = nil
-	s.send(func() { s.m.Run(line) })
+	s.M.overlay = nil
+	s.Send(func() { s.M.Run(line) })
 }
 
 // lookingKeys select, inspect and filter the items of a pane, open menus, and go to the next pane.
@@ -52,7 +53,7 @@ var lookingKeys = []string{"up", "enter", "esc", "down", "enter", "esc", "F", "e
 
 // leavesView reports whether a key is an esc that has nothing to close.
 func (s *screen) leavesView(k tea.KeyMsg) bool {
-	return k.Type == tea.KeyEsc && s.m.overlay == nil && s.m.found == nil
+	return k.Type == tea.KeyEsc && s.M.overlay == nil && s.M.found == nil
 }
 
 // needsAllData reports whether a command replays the lab, reads a WAL or prints whole values for its output.
@@ -87,21 +88,21 @@ func (tw *twins) look(name string, message func(*Model) tea.Msg) {
 	for i, s := range tw.screens {
 		var cmd tea.Cmd
 		cost[i] = allocated(func() {
-			_, cmd = s.m.Update(message(s.m))
-			_ = s.m.View()
+			_, cmd = s.M.Update(message(s.M))
+			_ = s.M.View()
 		})
-		s.wait(cmd)
+		s.Wait(cmd)
 	}
 	if name == "F" {
 		cost[1] -= twinSizes[1] // the menu has one copy of the long key, for its filter
 	}
-	if m := tw.screens[1].m; cost[1]-cost[0] > twinSizes[1]*3/4 {
+	if m := tw.screens[1].M; cost[1]-cost[0] > twinSizes[1]*3/4 {
 		tw.t.Errorf("%s in pane %d of the view %v allocates %d bytes instead of %d, after %q", name, m.pane(), m.page, cost[1], cost[0], tw.lines)
 	}
 }
 
 func (tw *twins) press(keys ...string) {
-	for _, k := range keyPresses(keys...) {
+	for _, k := range screentest.KeyPresses(keys...) {
 		if !tw.screens[1].leavesView(k) {
 			tw.look(k.String(), func(*Model) tea.Msg { return k })
 		}
@@ -124,11 +125,11 @@ func TestTheCostOfLookingDoesNotDependOnTheSizeOfValues(t *testing.T) {
 			start := []string{d.Setup(), "until leader != 0", "settle"}
 			tw := twins{t, [2]*screen{open(t, 200, 60, start...), open(t, 200, 60, start...)}, start}
 			tw.act("put x LONG")
-			if m := tw.screens[1].m; len(m.summary.Operations) == 0 {
+			if m := tw.screens[1].M; len(m.summary.Operations) == 0 {
 				t.Fatal(m.status.Note)
 			}
 			for i, s := range tw.screens { // no line can have these bytes, but a client can send them
-				if err := s.m.trace.lab.Put("binary", filled("\x00\xff", twinSizes[i]), 0); err != nil {
+				if err := s.M.trace.lab.Put("binary", filled("\x00\xff", twinSizes[i]), 0); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -159,9 +160,9 @@ func TestTheClipboardGetsAWholeValue(t *testing.T) {
 	t.Parallel()
 	value := filled("v", 5000)
 	s := open(t, 120, 40, "cluster seed=1", "until leader != 0", "put x "+value, "settle")
-	s.press("6", "down", "enter")
-	s.shows("v…")
-	if text := s.m.overlay.(*pager).Plain(); !strings.Contains(text, value) {
+	s.Press("6", "down", "enter")
+	s.Shows("v…")
+	if text := s.M.overlay.(*pager).Plain(); !strings.Contains(text, value) {
 		t.Errorf("the clipboard gets %d bytes without the value", len(text))
 	}
 }
@@ -200,12 +201,12 @@ func BenchmarkLargeValues(b *testing.B) {
 		for _, puts := range []int{20, 200} {
 			b.Run(fmt.Sprintf("%s/puts=%d", c.name, puts), func(b *testing.B) {
 				s := c.open(b)
-				s.m.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
+				s.M.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
 				for i := range puts {
 					s.put(fmt.Sprint(i%12, c.key), c.value)
 				}
-				if keys := s.m.node().KV.Len(); keys != 12 {
-					b.Fatalf("the store has %d keys: %s", keys, s.m.status.Note)
+				if keys := s.M.node().KV.Len(); keys != 12 {
+					b.Fatalf("the store has %d keys: %s", keys, s.M.status.Note)
 				}
 				timeKeys(b, s)
 			})
@@ -215,7 +216,7 @@ func BenchmarkLargeValues(b *testing.B) {
 
 // put writes a value, and waits until all nodes have it. A live cluster gets it as from the REST API, without a line.
 func (s *screen) put(key, value string) {
-	lab := s.m.trace.lab
+	lab := s.M.trace.lab
 	if lab.Live() == nil {
 		s.runLine("put " + key + " " + value)
 	} else {
@@ -223,7 +224,7 @@ func (s *screen) put(key, value string) {
 		err := lab.Put(key, value, 0)
 		lab.Unlock()
 		if err != nil {
-			s.t.Fatal(err)
+			s.T.Fatal(err)
 		}
 	}
 	s.runLine("until all(1..3, node(#).applied == node(leader).last)")
@@ -244,9 +245,9 @@ func liveWithLeader(b *testing.B) *screen {
 		b.Fatal(err)
 	}
 	m.maxWait = time.Minute
-	s := &screen{b, m}
-	s.send(tea.WindowSizeMsg{Width: 200, Height: 60})
-	s.wait(m.Init())
+	s := drive(b, m)
+	s.Send(tea.WindowSizeMsg{Width: 200, Height: 60})
+	s.Wait(m.Init())
 	return s
 }
 
@@ -257,21 +258,21 @@ func timeKeys(b *testing.B, s *screen) {
 		for page := range frame.Pages {
 			keys := slices.Concat([]string{fmt.Sprint(int(page) + 1)}, lookingKeys, slices.Repeat([]string{"left"}, 20), []string{"/put", "enter", "esc"})
 			msgs := make(chan tea.Msg, 1000)
-			for i, k := range keyPresses(keys...) {
+			for i, k := range screentest.KeyPresses(keys...) {
 				if s.leavesView(k) {
 					continue
 				}
 				begun := time.Now()
-				_, cmd := s.m.Update(k)
-				_ = s.m.View()
+				_, cmd := s.M.Update(k)
+				_ = s.M.View()
 				times[page] = append(times[page], time.Since(begun))
-				perform(cmd, msgs)
+				screentest.Perform(cmd, msgs)
 				if i == 0 {
-					s.waitUntilIdle(msgs) // the next keys find the files
+					s.WaitUntilIdle(msgs) // the next keys find the files
 				}
 			}
-			s.waitUntilIdle(msgs)
-			s.m.clearFilter()
+			s.WaitUntilIdle(msgs)
+			s.M.clearFilter()
 			s.runLine("goto newest")
 		}
 	}

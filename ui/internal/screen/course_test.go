@@ -32,20 +32,20 @@ func TestHelpGivesEtcdsNameForAWordOfThePaper(t *testing.T) {
 		words[w.Name] = w.InEtcd
 	}
 	for word, want := range words {
-		s.press(":help "+word, "enter")
-		s.shows("is a name in the Raft paper", want)
-		s.press("esc")
+		s.Press(":help "+word, "enter")
+		s.Shows("is a name in the Raft paper", want)
+		s.Press("esc")
 	}
 }
 
 // playNews plays the shown step of a lesson. It returns the lines of the status row, and the time of each one.
 func (s *lessonScreen) playNews() (lines []string, times []time.Duration) {
-	s.send(func() { s.m.lesson().runStep(s.m, true) })
-	for ; s.m.lesson().stepPlays(s.m); s.send(s.m.play.Due(s.m.playSteps)) {
-		if note := s.m.Frame().Status.Note; lines == nil || note != lines[len(lines)-1] {
+	s.Send(func() { s.M.lesson().runStep(s.M, true) })
+	for ; s.M.lesson().PlaysStep(s.M); s.PlayNext() {
+		if note := s.M.Frame().Status.Note; lines == nil || note != lines[len(lines)-1] {
 			lines, times = append(lines, note), append(times, 0)
 		}
-		times[len(times)-1] += s.m.untilNextStep()
+		times[len(times)-1] += s.M.untilNextStep()
 	}
 	return lines, times
 }
@@ -56,8 +56,8 @@ func TestTheNewsOfTheCourseCanBeRead(t *testing.T) {
 			t.Parallel()
 			s := openCourseAt(t, l.Name, 1)
 			for step := range l.Steps {
-				s.send(func() { s.m.lesson().walkTo(s.m, walkOf(s.m).Beginning(step)) })
-				if walkOf(s.m).Ran || l.Steps[step].Task != nil {
+				s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(step)) })
+				if walkOf(s.M).Ran || l.Steps[step].Task != nil {
 					continue
 				}
 				lines, times := s.playNews()
@@ -88,7 +88,7 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 	} {
 		s := openCourseAt(t, tt.lesson, tt.step)
 		seen, _ := s.playNews()
-		seen = append(seen, oneLine(s.m.View()))
+		seen = append(seen, oneLine(s.M.View()))
 		for _, want := range tt.want {
 			at := slices.IndexFunc(seen, func(line string) bool { return strings.Contains(line, want) })
 			if at < 0 {
@@ -96,6 +96,6 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 			}
 			seen = seen[at+1:]
 		}
-		s.hides("log-matching") // a row of check
+		s.Lacks("log-matching") // a row of check
 	}
 }

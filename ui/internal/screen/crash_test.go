@@ -15,14 +15,15 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // runModel runs a model as Run does, but without a terminal. It types the keys, and returns when
 // the program ends.
 func runModel(t *testing.T, m *Model, keys string) error {
 	t.Helper()
-	useCrashDir(t)
-	ctx, cancel := context.WithTimeout(context.Background(), waitLimit)
+	screentest.UseCrashDir(t)
+	ctx, cancel := context.WithTimeout(context.Background(), screentest.WaitLimit)
 	defer cancel()
 	in, keyboard := io.Pipe()
 	defer keyboard.Close()
@@ -31,13 +32,6 @@ func runModel(t *testing.T, m *Model, keys string) error {
 		go func() { _, _ = io.WriteString(keyboard, keys) }()
 	}
 	return m.loop(ctx, tea.WithInput(in), tea.WithOutput(io.Discard))
-}
-
-// useCrashDir makes crashes leave their files in a directory of the test, which must not be parallel.
-func useCrashDir(t *testing.T) {
-	before := engine.CrashDir
-	engine.CrashDir = t.TempDir()
-	t.Cleanup(func() { engine.CrashDir = before })
 }
 
 // faulty is an overlay that panics: in Update if inKey is set, in View if inShow is set.

@@ -17,6 +17,7 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // panicking is a session that can panic in the middle of a command.
@@ -66,16 +67,16 @@ func TestAPanicRestoresTheTerminalAndSavesTheSession(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
-			tm := inTerminal(t, program("buggy"))
-			tm.wait("no leader")
-			tm.typeKeys(":until leader != 0\r")
-			tm.wait("leader ★")
-			tm.typeKeys("p\r\r")
-			tm.wait("put x 1")
-			tm.typeKeys("S")
-			tm.wait("x=1")
-			tm.typeKeys(tt.key)
-			code, output := tm.exit()
+			tm := screentest.InTerminal(t, screentest.Program("buggy"))
+			tm.Wait("no leader")
+			tm.TypeKeys(":until leader != 0\r")
+			tm.Wait("leader ★")
+			tm.TypeKeys("p\r\r")
+			tm.Wait("put x 1")
+			tm.TypeKeys("S")
+			tm.Wait("x=1")
+			tm.TypeKeys(tt.key)
+			code, output := tm.Exit()
 			if code != 70 || !strings.Contains(output, tt.bug) {
 				t.Fatalf("the exit status is %d, want 70; the program wrote %q, want %q", code, output, tt.bug)
 			}
@@ -137,7 +138,7 @@ func checkReplays(t *testing.T, file string, inCommand bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if shown := open(t, 80, 24, start...); shown.m.trace.len != s.Lab().Len() {
-		t.Errorf("--script shows %d steps, load makes %d", shown.m.trace.len, s.Lab().Len())
+	if shown := open(t, 80, 24, start...); shown.M.trace.len != s.Lab().Len() {
+		t.Errorf("--script shows %d steps, load makes %d", shown.M.trace.len, s.Lab().Len())
 	}
 }

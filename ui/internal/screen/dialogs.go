@@ -19,6 +19,9 @@ func textPager(title, text string) *pager {
 	return &pager{dialog.Pager{Title: title, Lines: dialog.TextLines(text)}}
 }
 
+// OpenText shows a text in a dialog above the screen.
+func (m *Model) OpenText(title, text string) { m.overlay = textPager(title, text) }
+
 func (u *user) dialogSize() dialog.Size {
 	width, rows := scene.DialogText(u.width, u.height)
 	return dialog.Size{Width: width, Rows: rows}

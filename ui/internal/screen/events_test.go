@@ -14,19 +14,20 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // busyEvents returns a screen that shows the events of a busy cluster.
 func busyEvents(t testing.TB, w, h int) *screen {
 	t.Helper()
 	s := open(t, w, h, "cluster seed=42 heartbeat=3 delay=1")
-	s.do("settle", "until leader != 0", "settle", "put x 1", "settle", "crash 1", "put y 2", "settle", "restart 1", "run 60")
-	s.press("8")
+	s.Do("settle", "until leader != 0", "settle", "put x 1", "settle", "crash 1", "put y 2", "settle", "restart 1", "run 60")
+	s.Press("8")
 	return s
 }
 
 // selectedEvent returns the selected event, the zero Item for none.
-func (s *screen) selectedEvent() frame.Item { return s.m.cursors[frame.EventsPane] }
+func (s *screen) selectedEvent() frame.Item { return s.M.cursors[frame.EventsPane] }
 
 // TestEventsAreSelectedInOrder selects each event from the newest one up to the first one, and down
 // again.
@@ -35,7 +36,7 @@ func TestEventsAreSelectedInOrder(t *testing.T) {
 	var up []frame.Item
 	for {
 		before := s.selectedEvent()
-		s.press("k")
+		s.Press("k")
 		if s.selectedEvent() == before {
 			break
 		}
@@ -50,17 +51,17 @@ func TestEventsAreSelectedInOrder(t *testing.T) {
 		}
 	}
 	for i := len(up) - 2; i >= 0; i-- {
-		if s.press("j"); s.selectedEvent() != up[i] {
+		if s.Press("j"); s.selectedEvent() != up[i] {
 			t.Fatalf("j selects %+v, want %+v", s.selectedEvent(), up[i])
 		}
 	}
-	s.press("j")
+	s.Press("j")
 	if s.selectedEvent() != (frame.Item{}) {
 		t.Errorf("below the newest event %+v is selected, want none, so that new events are shown", s.selectedEvent())
 	}
-	s.press("home")
-	s.shows("started with an empty disk", "newer steps below")
-	s.press("end")
+	s.Press("home")
+	s.Shows("started with an empty disk", "newer steps below")
+	s.Press("end")
 	if s.selectedEvent() != (frame.Item{}) {
 		t.Errorf("after the key end %+v is selected, want none", s.selectedEvent())
 	}
@@ -69,29 +70,29 @@ func TestEventsAreSelectedInOrder(t *testing.T) {
 // TestNewStepsDoNotMoveTheSelectedEvent selects an event, and runs four more steps.
 func TestNewStepsDoNotMoveTheSelectedEvent(t *testing.T) {
 	s := busyEvents(t, 80, 24)
-	s.press("O", "k", "k", "k")
+	s.Press("O", "k", "k", "k")
 	chosen := s.selectedEvent()
-	s.press("    ")
-	s.shows("4 newer steps below")
+	s.Press("    ")
+	s.Shows("4 newer steps below")
 	if s.selectedEvent() != chosen {
 		t.Errorf("%+v is selected, want %+v", s.selectedEvent(), chosen)
 	}
-	s.press("esc")
-	if strings.Contains(s.m.View(), "newer step") {
+	s.Press("esc")
+	if strings.Contains(s.M.View(), "newer step") {
 		t.Error("esc does not show the newest events")
 	}
 }
 
 func TestTheWheelScrollsTheEvents(t *testing.T) {
 	s := busyEvents(t, 80, 24)
-	firstRow := func() string { return strings.Split(s.m.View(), "\n")[3] }
+	firstRow := func() string { return strings.Split(s.M.View(), "\n")[3] }
 	top := firstRow()
-	s.send(tea.MouseMsg{X: 10, Y: 10, Button: tea.MouseButtonWheelUp, Action: tea.MouseActionPress})
+	s.Send(tea.MouseMsg{X: 10, Y: 10, Button: tea.MouseButtonWheelUp, Action: tea.MouseActionPress})
 	if firstRow() == top {
 		t.Error("the wheel does not scroll up")
 	}
 	for range 3 {
-		s.send(tea.MouseMsg{X: 10, Y: 10, Button: tea.MouseButtonWheelDown, Action: tea.MouseActionPress})
+		s.Send(tea.MouseMsg{X: 10, Y: 10, Button: tea.MouseButtonWheelDown, Action: tea.MouseActionPress})
 	}
 	if firstRow() != top {
 		t.Errorf("after scrolling down the first row is %q, want %q", firstRow(), top)
@@ -100,33 +101,33 @@ func TestTheWheelScrollsTheEvents(t *testing.T) {
 
 func TestAFilterWorksWhileItIsTyped(t *testing.T) {
 	s := busyEvents(t, 80, 24)
-	s.press("/", "became")
-	s.shows("/ became · ", "became leader")
-	s.press(" cand")
-	s.shows("◆  became candidate")
-	if strings.Contains(s.m.View(), "became leader") {
+	s.Press("/", "became")
+	s.Shows("/ became · ", "became leader")
+	s.Press(" cand")
+	s.Shows("◆  became candidate")
+	if strings.Contains(s.M.View(), "became leader") {
 		t.Error("the filter shows an event that has only one of its two words")
 	}
-	s.press("enter")
-	if s.m.overlay != nil || s.m.found == nil {
+	s.Press("enter")
+	if s.M.overlay != nil || s.M.found == nil {
 		t.Fatal("enter does not keep the filter")
 	}
-	s.press("/", "backspace", "backspace", "backspace", "backspace", "backspace", "backspace", "esc")
-	if got := s.m.found.Filter.Text; got != "became cand" {
+	s.Press("/", "backspace", "backspace", "backspace", "backspace", "backspace", "backspace", "esc")
+	if got := s.M.found.Filter.Text; got != "became cand" {
 		t.Errorf("after esc the filter is %q, want the one before the change", got)
 	}
-	s.press("esc")
-	if s.m.found != nil {
+	s.Press("esc")
+	if s.M.found != nil {
 		t.Error("esc on the main screen does not clear the filter")
 	}
-	s.press("/", "node:0", "enter")
-	s.status("", "nodes are 1 to 9")
-	s.press("/", "kind:el", "tab", "enter")
-	if s.m.found == nil || s.m.found.Filter.Text != "kind:election" {
-		t.Errorf("after tab the filter is %+v, want kind:election", s.m.found)
+	s.Press("/", "node:0", "enter")
+	s.Status("", "nodes are 1 to 9")
+	s.Press("/", "kind:el", "tab", "enter")
+	if s.M.found == nil || s.M.found.Filter.Text != "kind:election" {
+		t.Errorf("after tab the filter is %+v, want kind:election", s.M.found)
 	}
-	s.press("n")
-	s.status("", "no later event matches kind:election")
+	s.Press("n")
+	s.Status("", "no later event matches kind:election")
 }
 
 // TestACancelledFilterForgetsDroppedSteps runs a command while the user types another filter. The
@@ -135,90 +136,90 @@ func TestACancelledFilterForgetsDroppedSteps(t *testing.T) {
 	d := session.New("")
 	d.Keep(100)
 	s := newScreen(t, d, "cluster seed=1", "run 10")
-	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
-	s.press("/", "ticked", "enter", "/", "x")
-	s.m.Run("run 200")
-	s.send(nil) // lets the command end
-	s.press("esc")
-	if got := s.m.found.Events[0].Step; s.m.found.Filter.Text != "ticked" || got < s.m.trace.oldest {
-		t.Errorf("the filter %q has an event of step %d; the oldest step is %d", s.m.found.Filter.Text, got, s.m.trace.oldest)
+	s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	s.Press("/", "ticked", "enter", "/", "x")
+	s.M.Run("run 200")
+	s.Send(nil) // lets the command end
+	s.Press("esc")
+	if got := s.M.found.Events[0].Step; s.M.found.Filter.Text != "ticked" || got < s.M.trace.oldest {
+		t.Errorf("the filter %q has an event of step %d; the oldest step is %d", s.M.found.Filter.Text, got, s.M.trace.oldest)
 	}
 }
 
 // TestNextMatchIsShown goes back through the elections with N, and forward with n.
 func TestNextMatchIsShown(t *testing.T) {
 	s := busyEvents(t, 120, 40)
-	s.press("1", "/", "kind:election", "enter")
-	if s.m.page != frame.ClusterPage {
-		t.Fatalf("the filter has opened the view %v, but the cluster view has events too", s.m.page)
+	s.Press("1", "/", "kind:election", "enter")
+	if s.M.page != frame.ClusterPage {
+		t.Fatalf("the filter has opened the view %v, but the cluster view has events too", s.M.page)
 	}
 	var steps []int
-	for s.m.at > 0 {
-		before := s.m.at
-		if s.press("N"); s.m.at >= before {
-			t.Fatalf("N goes from step %d to %d", before, s.m.at)
+	for s.M.at > 0 {
+		before := s.M.at
+		if s.Press("N"); s.M.at >= before {
+			t.Fatalf("N goes from step %d to %d", before, s.M.at)
 		}
-		steps = append(steps, s.m.at)
+		steps = append(steps, s.M.at)
 	}
-	s.press("N")
-	s.status("", "no earlier event matches")
+	s.Press("N")
+	s.Status("", "no earlier event matches")
 	for i := len(steps) - 2; i >= 0; i-- {
-		if s.press("n"); s.m.at != steps[i] {
-			t.Fatalf("n goes to step %d, want %d", s.m.at, steps[i])
+		if s.Press("n"); s.M.at != steps[i] {
+			t.Fatalf("n goes to step %d, want %d", s.M.at, steps[i])
 		}
 	}
 }
 
 func TestAFilterFindsNewStepsAndOtherBranches(t *testing.T) {
 	s := busyEvents(t, 80, 24)
-	s.press("/", "kind:proposed", "enter")
-	s.shows("2 matches")
-	s.do("put z 3")
-	s.shows("3 matches", "put z=3")
-	s.do("goto 0")
-	s.shows("0 matches", "no event up to this step matches; n goes to the first match")
-	s.press("T")
-	s.shows("0 matches")
-	s.do("branch main")
-	s.press("}")
-	s.shows("3 matches")
+	s.Press("/", "kind:proposed", "enter")
+	s.Shows("2 matches")
+	s.Do("put z 3")
+	s.Shows("3 matches", "put z=3")
+	s.Do("goto 0")
+	s.Shows("0 matches", "no event up to this step matches; n goes to the first match")
+	s.Press("T")
+	s.Shows("0 matches")
+	s.Do("branch main")
+	s.Press("}")
+	s.Shows("3 matches")
 }
 
 func TestFollowSetsAFilterForTheSelectedItem(t *testing.T) {
 	s := busyEvents(t, 80, 24)
-	s.press("/", "kind:applied", "enter", "k")
-	s.press("F")
-	if s.m.found != nil {
+	s.Press("/", "kind:applied", "enter", "k")
+	s.Press("F")
+	if s.M.found != nil {
 		t.Fatal("F does not clear the filter")
 	}
-	s.shows("applied 2/") // the event is still selected
-	s.press("F")
-	s.shows("follow", "the node n", "events of this kind: applied", "the key ")
-	s.press("1")
-	if got := s.m.found.Filter.Text; !strings.HasPrefix(got, "key:") {
+	s.Shows("applied 2/") // the event is still selected
+	s.Press("F")
+	s.Shows("follow", "the node n", "events of this kind: applied", "the key ")
+	s.Press("1")
+	if got := s.M.found.Filter.Text; !strings.HasPrefix(got, "key:") {
 		t.Errorf("the filter is %q, want one for a key", got)
 	}
-	s.press("F", "3", "alt+2", "1", "w", "W", "F", "n")
-	if s.m.found == nil || s.m.found.Filter.Text != "node:2" {
-		t.Errorf("following n2 sets the filter %+v, want node:2", s.m.found)
+	s.Press("F", "3", "alt+2", "1", "w", "W", "F", "n")
+	if s.M.found == nil || s.M.found.Filter.Text != "node:2" {
+		t.Errorf("following n2 sets the filter %+v, want node:2", s.M.found)
 	}
 }
 
 func TestEventIsInspectedAndCopied(t *testing.T) {
 	s := busyEvents(t, 80, 24)
 	var out strings.Builder
-	s.m.terminal = &out
-	s.press("enter")
-	s.shows("═ ", "esc close", "y copy")
-	s.press("y")
-	text := s.m.overlay.(*pager).Plain()
+	s.M.terminal = &out
+	s.Press("enter")
+	s.Shows("═ ", "esc close", "y copy")
+	s.Press("y")
+	text := s.M.overlay.(*pager).Plain()
 	if want := ansi.SetSystemClipboard(text); !strings.HasSuffix(out.String(), want) || !strings.HasPrefix(want, "\x1b]52;c;") {
 		t.Errorf("the terminal gets %q, want %q at the end", out.String(), want)
 	}
-	s.shows(fmt.Sprintf("y copied %s bytes", thousands(len(text))))
-	s.press("esc")
-	s.press("y")
-	s.status("", fmt.Sprintf("copied %s bytes", thousands(len(text))))
+	s.Shows(fmt.Sprintf("y copied %s bytes", thousands(len(text))))
+	s.Press("esc")
+	s.Press("y")
+	s.Status("", fmt.Sprintf("copied %s bytes", thousands(len(text))))
 	if strings.Count(out.String(), "\x1b]52;c;") < 2 {
 		t.Error("y on the main screen copies nothing")
 	}
@@ -234,23 +235,23 @@ func TestKeysGoBackOverAKindOfStep(t *testing.T) {
 	} {
 		t.Run(key, func(t *testing.T) {
 			s := busyEvents(t, 80, 24)
-			newest := s.m.trace.newest()
+			newest := s.M.trace.newest()
 			for range 3 {
-				before := s.m.at
-				s.press(key)
-				if s.m.at >= before || !isOfKind(s.m.trace.step(s.m.at+1)) {
-					t.Fatalf("the key goes from step %d to %d; the step after that is %+v", before, s.m.at, s.m.trace.step(s.m.at+1))
+				before := s.M.at
+				s.Press(key)
+				if s.M.at >= before || !isOfKind(s.M.trace.step(s.M.at+1)) {
+					t.Fatalf("the key goes from step %d to %d; the step after that is %+v", before, s.M.at, s.M.trace.step(s.M.at+1))
 				}
-				for i := s.m.at + 2; i <= before; i++ {
-					if isOfKind(s.m.trace.step(i)) {
-						t.Fatalf("the key goes from step %d to %d, and skips step %d of the same kind", before, s.m.at, i)
+				for i := s.M.at + 2; i <= before; i++ {
+					if isOfKind(s.M.trace.step(i)) {
+						t.Fatalf("the key goes from step %d to %d, and skips step %d of the same kind", before, s.M.at, i)
 					}
 				}
 			}
-			s.press("{", key)
-			if st := s.m.status; !st.Error || !strings.Contains(st.Note, "before this step") || s.m.trace.newest() != newest {
+			s.Press("{", key)
+			if st := s.M.status; !st.Error || !strings.Contains(st.Note, "before this step") || s.M.trace.newest() != newest {
 				t.Errorf("at the first step the status is %+v, want an error; the newest step is %d, want %d",
-					st, s.m.trace.newest(), newest)
+					st, s.M.trace.newest(), newest)
 			}
 		})
 	}
@@ -258,33 +259,33 @@ func TestKeysGoBackOverAKindOfStep(t *testing.T) {
 
 func TestQuitAsksBeforeWorkIsLost(t *testing.T) {
 	quits := func(s *screen, key string) bool {
-		_, cmd := s.m.Update(runes(key))
+		_, cmd := s.M.Update(screentest.Runes(key))
 		return cmd != nil && cmd() == tea.Quit()
 	}
 	s := open(t, 80, 24)
 	if !quits(s, "q") {
 		t.Error("q does not quit a session without commands")
 	}
-	s.press("T")
+	s.Press("T")
 	if quits(s, "q") {
 		t.Fatal("q quits without a question, although the session is not saved")
 	}
-	s.shows("quit without saving?")
-	s.press("esc")
+	s.Shows("quit without saving?")
+	s.Press("esc")
 	file := filepath.Join(t.TempDir(), "kept.raft")
-	s.press("q", "s", file, "enter")
+	s.Press("q", "s", file, "enter")
 	if _, err := os.Stat(file); err != nil {
 		t.Fatal(err)
 	}
 	if !quits(s, "q") {
 		t.Error("q does not quit a saved session")
 	}
-	s.press("T", "q")
+	s.Press("T", "q")
 	if !quits(s, "y") {
 		t.Error("y does not quit after the question")
 	}
-	s.press("esc")
-	s.m.mode = labMode{keepsFiles: true}
+	s.Press("esc")
+	s.M.mode = labMode{keepsFiles: true}
 	if !quits(s, "q") {
 		t.Error("q asks a question, although the nodes' files are kept")
 	}
@@ -292,13 +293,13 @@ func TestQuitAsksBeforeWorkIsLost(t *testing.T) {
 
 func TestTabCompletesTheNamesOfBranches(t *testing.T) {
 	s := open(t, 80, 24)
-	s.do("settle", "goto 3", "fork other-way")
+	s.Do("settle", "goto 3", "fork other-way")
 	for line, want := range map[string]string{"branch o": "branch other-way ", "diff m": "diff main ", "diff main o": "diff main other-way "} {
-		s.press(":", line, "tab")
-		if got := s.m.overlay.(*promptLine).Input.Value(); got != want {
+		s.Press(":", line, "tab")
+		if got := s.M.overlay.(*promptLine).Input.Value(); got != want {
 			t.Errorf("tab completes %q to %q, want %q", line, got, want)
 		}
-		s.press("esc")
+		s.Press("esc")
 	}
 }
 
@@ -314,9 +315,9 @@ func TestThePromptOffersFiles(t *testing.T) {
 	}
 	s := open(t, 120, 40)
 	offered := func(line string) []string {
-		s.m.openPrompt(line)
+		s.M.openPrompt(line)
 		var names []string
-		for _, c := range s.m.overlay.(*promptLine).Choices {
+		for _, c := range s.M.overlay.(*promptLine).Choices {
 			names = append(names, strings.TrimPrefix(c.Text, dir+"/"))
 		}
 		return names
@@ -336,16 +337,16 @@ func TestThePromptOffersFiles(t *testing.T) {
 
 func TestUpRecallsLinesThatBeginWithTheTypedText(t *testing.T) {
 	s := elected(t, 80, 24)
-	s.do("tick 1", "put x 1", "tick 2", "put y 2", "tick 2")
-	s.press(":", "tick", "up")
-	p := s.m.overlay.(*promptLine)
+	s.Do("tick 1", "put x 1", "tick 2", "put y 2", "tick 2")
+	s.Press(":", "tick", "up")
+	p := s.M.overlay.(*promptLine)
 	for _, want := range []string{"tick 2", "tick 1", "tick 1"} {
 		if got := p.Input.Value(); got != want {
 			t.Fatalf("up recalls %q, want %q", got, want)
 		}
-		s.press("up")
+		s.Press("up")
 	}
-	s.press("down", "down")
+	s.Press("down", "down")
 	if got := p.Input.Value(); got != "tick" {
 		t.Errorf("down returns to %q, want the typed text", got)
 	}
@@ -354,13 +355,13 @@ func TestUpRecallsLinesThatBeginWithTheTypedText(t *testing.T) {
 func TestAHistoryThatCannotBeSavedIsReportedOnce(t *testing.T) {
 	s := open(t, 80, 24)
 	file := filepath.Join(t.TempDir(), "history")
-	if err := errors.Join(s.m.history.Load(file), os.Mkdir(file, 0o700)); err != nil {
+	if err := errors.Join(s.M.history.Load(file), os.Mkdir(file, 0o700)); err != nil {
 		t.Fatal(err)
 	}
-	s.do("tick 1")
-	s.status("tick 1", "the command history is not saved")
-	s.do("tick 2")
-	if strings.Contains(s.m.status.Note, "history") {
+	s.Do("tick 1")
+	s.Status("tick 1", "the command history is not saved")
+	s.Do("tick 2")
+	if strings.Contains(s.M.status.Note, "history") {
 		t.Error("the next command reports it again")
 	}
 }
@@ -371,21 +372,21 @@ func TestKeysWaitForTheFirstMatch(t *testing.T) {
 		line, key string
 		step      func(s *screen) int
 	}{
-		{"goto 0", "n", func(s *screen) int { return s.m.at }},
+		{"goto 0", "n", func(s *screen) int { return s.M.at }},
 		{"settle", "home", func(s *screen) int { return s.selectedEvent().Step }},
 	} {
 		t.Run(tt.key, func(t *testing.T) {
 			s := open(t, 80, 24, "cluster seed=1", "run 3000")
-			s.press("8")
-			s.do(tt.line)
+			s.Press("8")
+			s.Do(tt.line)
 			msgs := make(chan tea.Msg, 100)
-			for _, k := range keyPresses("/", "kind:delivered", "enter", tt.key) {
-				_, cmd := s.m.Update(k)
-				perform(cmd, msgs)
+			for _, k := range screentest.KeyPresses("/", "kind:delivered", "enter", tt.key) {
+				_, cmd := s.M.Update(k)
+				screentest.Perform(cmd, msgs)
 			}
-			s.shows("searching…")
-			s.waitUntilIdle(msgs)
-			if first := s.m.found.Events[0].Step; tt.step(s) != first {
+			s.Shows("searching…")
+			s.WaitUntilIdle(msgs)
+			if first := s.M.found.Events[0].Step; tt.step(s) != first {
 				t.Errorf("the key leads to step %d, want %d, the first match", tt.step(s), first)
 			}
 		})

@@ -99,12 +99,12 @@ func (n *narrator) Share(m *Model) (SharedLink, error) {
 	if err != nil || n.example == nil || m.choseNewerRaft() { // the link to an example has no version
 		return s, err
 	}
-	whole := m.addressOf(n.example.link())
+	whole := n.example.link()
 	if m.hasWork() {
-		s.After = m.T("This link plays the example from its beginning:") + "\n" + whole
+		s.After = m.T("This link plays the example from its beginning:") + "\n" + m.addressOf(whole)
 		return s, nil
 	}
-	return SharedLink{address: whole, After: m.T("This link shows the present step instead:") + "\n" + s.address}, nil
+	return SharedLink{Link: whole, After: m.T("This link shows the present step instead:") + "\n" + m.addressOf(s.Link)}, nil
 }
 
 func commandsOf(lines []script.Line) []string {
@@ -121,13 +121,13 @@ func exampleNamed(name string) *example {
 func exampleNames() []string { return say.Each(examples, func(e example) string { return e.name }) }
 
 func openExamples(m *Model) {
-	m.overlay = &Menu{Title: m.T("examples"), Items: func(m *Model) []Item {
+	m.OpenMenu(Menu{Title: m.T("examples"), Items: func(m *Model) []Item {
 		var items []Item
 		for _, e := range examples {
 			items = append(items, Item{Does: m.Say(e.title), Line: examplesWord + " " + e.name, Act: showExample(e.name)})
 		}
 		return items
-	}}
+	}})
 }
 
 // showExample returns the action that opens an example above the current screen.

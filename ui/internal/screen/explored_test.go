@@ -24,11 +24,11 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			s := open(t, 120, 40, "cluster", "violate "+rule)
-			s.do("explore")
-			if b := s.m.state.Branch; b.Name != "found-1" || b.At != 0 || !s.m.play.On() {
-				t.Fatalf("the screen shows %+v, and plays: %v", b, s.m.play.On())
+			s.Do("explore")
+			if b := s.M.state.Branch; b.Name != "found-1" || b.At != 0 || !s.M.play.On() {
+				t.Fatalf("the screen shows %+v, and plays: %v", b, s.M.play.On())
 			}
-			notes, frames := playToTheEnd(s.m)
+			notes, frames := playToTheEnd(s.M)
 			rest := notes
 			for _, text := range told {
 				var found bool
@@ -36,8 +36,8 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 					t.Fatalf("the narrator does not say %q at its place:\n%s", text, notes)
 				}
 			}
-			if s.m.Past() || frames > 200 {
-				t.Errorf("the player has ended at step %d after %d frames; it must skip a wait in vain", s.m.at, frames)
+			if s.M.Past() || frames > 200 {
+				t.Errorf("the player has ended at step %d after %d frames; it must skip a wait in vain", s.M.at, frames)
 			}
 		})
 	}
@@ -45,7 +45,7 @@ func TestExplorePlaysItsFindingFromTheBeginning(t *testing.T) {
 
 func TestAScriptGoesOnAfterAViolationThatItsNextLineExpects(t *testing.T) {
 	s := open(t, 120, 40, "cluster", "violate reorder-apply on 1", "settle", "violated state-machine-safety", "crash 2")
-	if s.m.view().Node(2).Up {
-		t.Errorf("the last line has not run; the status is %q", s.m.status.Note)
+	if s.M.view().Node(2).Up {
+		t.Errorf("the last line has not run; the status is %q", s.M.status.Note)
 	}
 }

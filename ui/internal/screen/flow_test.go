@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/summary"
 )
 
@@ -28,7 +29,7 @@ func startFlow(t *testing.T) *flow {
 	t.Helper()
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
 	t.Cleanup(func() { _ = m.engine.Close() })
-	m.maxWait = waitLimit // the next key must not meet a command that still runs
+	m.maxWait = screentest.WaitLimit // the next key must not meet a command that still runs
 	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
 	fl.waitFor("› settle  45 steps")
 	return fl
@@ -36,7 +37,7 @@ func startFlow(t *testing.T) *flow {
 
 // press presses keys. Each argument is the name of a key, or a text to type.
 func (fl *flow) press(keys ...string) {
-	for _, k := range keyPresses(keys...) {
+	for _, k := range screentest.KeyPresses(keys...) {
 		fl.tm.Send(k)
 	}
 }
@@ -46,7 +47,7 @@ func (fl *flow) waitFor(text string) {
 	fl.t.Helper()
 	teatest.WaitFor(fl.t, fl.tm.Output(), func(written []byte) bool {
 		return bytes.Contains([]byte(ansi.Strip(string(written))), []byte(text))
-	}, teatest.WithDuration(waitLimit), teatest.WithCheckInterval(10*time.Millisecond))
+	}, teatest.WithDuration(screentest.WaitLimit), teatest.WithCheckInterval(10*time.Millisecond))
 }
 
 // quit quits the program, and returns the last state of the model. It fails unless the last screen
@@ -56,7 +57,7 @@ func (fl *flow) quit(texts ...string) *Model {
 	fl.press("q")
 	fl.waitFor("quit without saving?")
 	fl.press("y")
-	m := fl.tm.FinalModel(fl.t, teatest.WithFinalTimeout(waitLimit)).(*Model)
+	m := fl.tm.FinalModel(fl.t, teatest.WithFinalTimeout(screentest.WaitLimit)).(*Model)
 	m.overlay = nil // the question whether to quit
 	for _, text := range texts {
 		if got := m.View(); !strings.Contains(got, text) {

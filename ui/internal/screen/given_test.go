@@ -13,13 +13,13 @@ func TestTheScreenWarnsOfGivenTermsThatAllowASecondLeader(t *testing.T) {
 		"given logs=1,2 | 1 | -; crash 1": 0,
 	} {
 		p := openAtHome(t, 80, 24)
-		p.press(":cluster", "enter")
-		p.send(func() { p.m.runScript(strings.Split(script, "; "), false) })
-		if got := strings.Count(p.m.status.Note, "second leader"); got != want {
-			t.Errorf("%s: the note is %q", script, p.m.status.Note)
+		p.Press(":cluster", "enter")
+		p.Send(func() { p.M.runScript(strings.Split(script, "; "), false) })
+		if got := strings.Count(p.M.status.Note, "second leader"); got != want {
+			t.Errorf("%s: the note is %q", script, p.M.status.Note)
 		}
 		if want > 0 {
-			p.shows("warning:", "logs=")
+			p.Shows("warning:", "logs=")
 		}
 	}
 }

@@ -5,10 +5,9 @@ import (
 	"io"
 	"sync/atomic"
 
+	tea "github.com/charmbracelet/bubbletea"
 	"github.com/muesli/termenv"
 	"go.etcd.io/etcd/server/v3/wal"
-
-	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/session"
@@ -40,6 +39,8 @@ type guest struct {
 	hall *Hall
 	key  GuestKey
 	homework
+	// following has the screen of the class.
+	following followers
 	// number counts the guests of a hall. The presenter and the guest see it instead of a name.
 	number int
 	// back says how the user comes back. back.Older is false after the first key press.
@@ -69,6 +70,24 @@ type line struct {
 	cut context.CancelFunc
 }
 
+func newGuest(h *Hall, key GuestKey, t Terminal, r Return) *guest {
+	progress, _ := walkthrough.OpenProgress("")
+	return &guest{
+		hall: h, key: key, following: followers{}, back: r, progress: progress,
+		files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light,
+	}
+}
+
+// firstScreen returns the options for the presenter's screen, or without a presenter for the home screen.
+func (g *guest) firstScreen(a Appearance) Options {
+	o := Options{Home: true}
+	if g.hall.Presented() {
+		o = g.followPresenter()
+	}
+	o.Role, o.Lessons, o.Appearance = g, Course(), a
+	return o
+}
+
 func (g *guest) Write(text []byte) (int, error) {
 	if l := g.line.Load(); l != nil {
 		_, _ = l.screen.Write(text) // the end of the connection is noticed elsewhere
@@ -91,9 +110,9 @@ func (g *guest) Palette(theme string) *grid.Palette {
 }
 
 // Rights gives a guest few and still pictures, because one server draws the screens of all guests.
-func (*guest) Rights() Rights { return Rights{ShortestPicture: 4 * player.Frame, Screens: 6} }
-
-func (*guest) inClass() bool { return true }
+func (*guest) Rights() Rights {
+	return Rights{InClass: true, ShortestPicture: 4 * player.Frame, Screens: 6}
+}
 
 func (g *guest) NewSession(Options) *session.Session {
 	limits := GuestLimits
@@ -108,15 +127,14 @@ func (g *guest) Program(_ context.Context, s *Screens, options ...tea.ProgramOpt
 }
 
 func (g *guest) Equip(m *Model) {
-	m.terminal = g
-	m.engine.TakeTurns(g.hall.turns)
-	m.Supply(act.Class, nil, unsupplied("only a presenter can look at the clusters of others"))
+	m.UseServer(g, g.hall.turns)
+	m.Supply(act.Class, nil, func(m *Model) string { return m.T("only a presenter can look at the clusters of others") })
 }
 
 func (g *guest) Accept(m *Model, k tea.KeyMsg) bool {
 	g.back.Older = false
 	if isCut(k) {
-		m.refusePaste()
+		m.RefuseInput(m.F("the pasted text is too long; at most %d KiB are allowed", maxPasted>>10))
 		return false
 	}
 	return true
@@ -125,17 +143,15 @@ func (g *guest) Accept(m *Model, k tea.KeyMsg) bool {
 func (g *guest) Updated(s *Screens, msg tea.Msg) tea.Cmd {
 	if c, ok := msg.(connected); ok {
 		g.colours, g.light = c.colours, c.light
-		for _, m := range s.open {
-			m.palette = g.Palette(m.appearance.Theme)
-		}
+		s.Recolour()
 	}
-	if now, ok := stageOf(s.Top()); ok {
+	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok {
 		now.publish(&g.stage)
 	}
 	g.Worked(s.Top())
 	defer g.showReceipt(s.Top())
-	class := s.open[0]
-	if followedBy(class) == nil {
+	class := s.All()[0]
+	if g.following[class] == nil {
 		return nil
 	}
 	g.watch(class)
@@ -145,38 +161,40 @@ func (g *guest) Updated(s *Screens, msg tea.Msg) tea.Cmd {
 
 // announceQuestion says on the visible screen m that the presenter has asked a new question on the screen of the class.
 func (g *guest) announceQuestion(class, m *Model) {
-	switch w := walkOf(class); {
+	isFree := !m.Busy() && !m.AtHome()
+	switch w := class.Mode().Lesson(); {
 	case w == nil || w.Position == g.known:
 	case m == class:
 		g.known = w.Position
-	case m.running == nil && m.home == nil && w.OpenQuestion() != nil:
+	case isFree && w.OpenQuestion() != nil:
 		g.known = w.Position
 		m.ShowNote(m.F("the class has a new question; %s returns to it", m.KeyOf(act.Quit)))
-	case m.running == nil && m.home == nil && w.OpenTask() != nil:
+	case isFree && w.OpenTask() != nil:
 		g.known = w.Position
 		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(act.Quit)))
 	}
 }
 
-// followPresenter returns the mode that shows the presenter's screen. The guest's answers there are votes.
-func (g *guest) followPresenter() *follows {
-	return &follows{stage: &g.hall.stage, answered: func(m *Model, q asked, option int) {
+// followPresenter returns the options for the screen of the class. The guest's answers there are votes.
+func (g *guest) followPresenter() Options {
+	f := &follows{all: g.following, stage: &g.hall.stage, answered: func(m *Model, q asked, option int) {
 		g.hall.vote(q, g, option)
 		m.ShowNote(m.F("you chose answer %d", option))
 	}}
+	return f.options()
 }
 
 func (g *guest) Show(m *Model, f *frame.Frame) {
-	m.mode.Show(m, f)
+	m.Mode().Show(m, f)
 	if !g.hall.Presented() {
 		return
 	}
-	following := followedBy(m) != nil
+	following := g.following[m] != nil
 	f.About, f.InClass = g.whose(m.Language, following), true
 	if !following {
 		return
 	}
-	if w := walkOf(m); w != nil && w.ShowsResult() {
+	if w := m.Mode().Lesson(); w != nil && w.ShowsResult() {
 		g.hall.addVotes(f.Lesson, w)
 	}
 	if f.Status == (frame.Status{}) {
@@ -205,11 +223,7 @@ func (g *guest) note(m *Model) string {
 	return m.F("if the connection breaks: %s", g.back.Command)
 }
 
-func (g *guest) addHelp(m *Model, h *helpPage) {
-	h.title(m.T("if the connection breaks"))
-	h.text(m.T("This command brings you back to your place:"))
-	h.lines = append(h.lines, frame.Words(paint.Command, g.back.Command))
-}
+func (g *guest) Reconnect(m *Model) (note, command string) { return g.note(m), g.back.Command }
 
 // Quit asks only if a solution is not handed in, because the guest's screens stay.
 func (g *guest) Quit(m *Model) {
@@ -217,12 +231,12 @@ func (g *guest) Quit(m *Model) {
 		m.End()
 		return
 	}
-	m.overlay = &Menu{Title: m.T("a solution is not handed in"), Items: func(m *Model) []Item {
+	m.OpenMenu(Menu{Title: m.T("a solution is not handed in"), Items: func(m *Model) []Item {
 		return []Item{
 			{Key: "s", Does: m.T("hand it in under your name"), Line: "hand-in ", Complete: true},
 			{Key: "y", Does: m.T("quit without it"), Act: (*Model).End},
 		}
-	}}
+	}})
 }
 
 func (g *guest) End(*Model) { g.hangUp() }

@@ -57,12 +57,12 @@ func BenchmarkStudentAtAllLimits(b *testing.B) {
 func fullScreen(b *testing.B, g *guest) *screen {
 	const slow = "cluster nodes=9 seed=1 delay=30 election=200"
 	s := newScreen(b, g.NewSession(Options{}), slow)
-	s.m.role, s.m.maxWait = g, time.Hour
-	s.send(tea.WindowSizeMsg{Width: maxGuestWidth, Height: maxGuestHeight})
-	s.wait(s.m.Init())
+	s.M.role, s.M.maxWait = g, time.Hour
+	s.Send(tea.WindowSizeMsg{Width: maxGuestWidth, Height: maxGuestHeight})
+	s.Wait(s.M.Init())
 	for left := GuestLimits.Branches - 1; left > 0; left-- {
 		s.runLine("run 100000")
-		s.status("run 100000", "no more are allowed")
+		s.Status("run 100000", "no more are allowed")
 		if left > 1 {
 			s.runLine(slow)
 		}
@@ -77,8 +77,8 @@ func (s *screen) exhaust(format, limit string, others ...string) {
 	for i := 0; ; i++ {
 		long := (fmt.Sprintf(format, i) + filled("x", GuestLimits.Line))[:GuestLimits.Line]
 		for _, line := range append([]string{long}, others...) {
-			if s.runLine(line); s.m.status.Error {
-				s.status(line, limit)
+			if s.runLine(line); s.M.status.Error {
+				s.Status(line, limit)
 				return
 			}
 		}
@@ -90,14 +90,14 @@ func (s *screen) watchLargeValues() {
 	for i := range 10 {
 		line := fmt.Sprintf(`watch map(1..11, repeat("\x00", 1000000 - step - %d))`, i)
 		s.runLine(line)
-		s.status(line, `= ["\x00`)
+		s.Status(line, `= ["\x00`)
 	}
-	if s.runLine("rewind"); !strings.Contains(s.m.status.Note, "has changed") {
-		s.t.Fatal("no watch has stopped:", s.m.status.Note)
+	if s.runLine("rewind"); !strings.Contains(s.M.status.Note, "has changed") {
+		s.T.Fatal("no watch has stopped:", s.M.status.Note)
 	}
-	s.m.overlay = nil
+	s.M.overlay = nil
 	for page := range frame.Pages {
-		s.press(fmt.Sprint(int(page) + 1))
-		_ = s.m.View()
+		s.Press(fmt.Sprint(int(page) + 1))
+		_ = s.M.View()
 	}
 }

@@ -80,8 +80,11 @@ func (h *Hall) showWarnings(ctx context.Context, s *Screens, send func(tea.Msg))
 	for warning := range h.Warnings(ctx) {
 		send(func() {
 			m := s.Top()
-			m.ShowNote(oneLine(m.Say(warning)))
-			m.status.Error = h.warning.get() != nil
+			if isSolved := h.warning.get() == nil; isSolved {
+				m.ShowNote(m.Say(warning))
+			} else {
+				m.ShowFailure(say.Errorf("%s", warning))
+			}
 		})
 	}
 }

@@ -44,16 +44,24 @@ type taskState struct {
 	script      string
 }
 
+// ownLesson returns the lesson that a screen runs on the guest's own cluster, nil for none.
+func (g *guest) ownLesson(m *Model) *walk.Walk {
+	if g.following[m] != nil {
+		return nil
+	}
+	return m.Mode().Lesson()
+}
+
 // Worked hands in a solved task, and notes the help that the guest has had.
 func (g *guest) Worked(m *Model) {
-	l, ok := m.mode.(*lessonMode)
-	if !ok || l.walk.Task() == nil || l.walk.Running || m.running != nil {
+	w := g.ownLesson(m)
+	if w == nil || w.Task() == nil || w.Running || m.Busy() {
 		return
 	}
-	w, work := l.walk, handin.Work{Header: *l.taskHeader()}
+	work := handin.Work{Header: *w.Header()}
 	work.SawSolution = work.SawSolution || w.Ran
 	now := taskState{walk: w, step: w.Step, hints: work.Hints, sawSolution: work.SawSolution}
-	if l.showsAttempt(m) {
+	if w.IsAttempt(m.State().Branch) {
 		now.script = w.Attempt.Script
 	}
 	if now == g.offered {
@@ -63,7 +71,7 @@ func (g *guest) Worked(m *Model) {
 	switch {
 	case now.script != "":
 		g.hall.noteSolution(g, askedIn(w), solution{g.number, w.Attempt.Moves, now.script})
-		g.receipt = g.offerSolution(m, l)
+		g.receipt = g.offerSolution(m, w)
 	case work.Hints > 0 || work.SawSolution:
 		g.noteHelp(m, work.Header)
 	}
@@ -72,7 +80,7 @@ func (g *guest) Worked(m *Model) {
 // watch notes that the presenter shows a solution while the guest is connected. At a new task, it counts the guest's
 // solution from before a restart.
 func (g *guest) watch(class *Model) {
-	w := walkOf(class)
+	w := class.Mode().Lesson()
 	if w == nil || w.Task() == nil || g.line.Load() == nil {
 		return
 	}
@@ -96,8 +104,8 @@ func (g *guest) noteHelp(m *Model, help grade.Header) {
 	}
 }
 
-func (g *guest) offerSolution(m *Model, l *lessonMode) frame.Status {
-	work, err := l.work(m)
+func (g *guest) offerSolution(m *Model, w *walk.Walk) frame.Status {
+	work, err := workOn(m, w)
 	if err != nil {
 		return notHandedIn(m, err)
 	}
@@ -137,25 +145,25 @@ func withReplaced(m *Model, r handin.Receipt, text string) string {
 
 // showReceipt shows what has happened to the guest's work.
 func (g *guest) showReceipt(m *Model) {
-	if g.receipt.Note != "" && m.running == nil {
+	switch {
+	case g.receipt.Note == "" || m.Busy():
+		return
+	case g.receipt.Error:
+		m.ShowError(g.receipt.Note)
+	default:
 		m.ShowNote(g.receipt.Note)
-		m.status.Error, g.receipt = g.receipt.Error, frame.Status{}
 	}
+	g.receipt = frame.Status{}
 }
 
-// showsAttempt reports whether the session is on the branch of the reader's attempt.
-func (l *lessonMode) showsAttempt(m *Model) bool {
-	return l.walk.OpenTask() != nil && m.state.Branch.Name == l.walk.Attempt.Branch
-}
-
-// work returns the attempt that the screen shows.
-func (l *lessonMode) work(m *Model) (w handin.Work, err error) {
-	w.Header = *l.taskHeader()
-	if l.walk.Attempt.Reached {
-		w.Moves = l.walk.Attempt.Moves
+// workOn returns the attempt that a screen shows at the task of its lesson.
+func workOn(m *Model, w *walk.Walk) (work handin.Work, err error) {
+	work.Header = *w.Header()
+	if w.Attempt.Reached {
+		work.Moves = w.Attempt.Moves
 	}
-	w.Session, err = m.engine.Saved()
-	return w, err
+	work.Session, err = m.Saved()
+	return work, err
 }
 
 func (g *guest) Words() []PromptWord {
@@ -176,9 +184,9 @@ func (g *guest) handIn(m *Model, words []string) {
 	if m.Refuse(WhyBusy(m)) {
 		return
 	}
-	m.play.Pause()
+	m.Pause()
 	put := g.handInSession
-	if isAboutTasks(m) {
+	if g.isAboutTasks(m) {
 		put = g.handInTasks
 	}
 	note, err := put(m, strings.Join(words, " "))
@@ -191,42 +199,40 @@ func (g *guest) handIn(m *Model, words []string) {
 }
 
 // isAboutTasks reports whether a screen has no session of the guest's own besides attempts at tasks.
-func isAboutTasks(m *Model) bool {
-	if l, ok := m.mode.(*lessonMode); ok {
-		return l.showsAttempt(m) || l.walk.Lesson.Tasks() != nil && !m.Away()
+func (g *guest) isAboutTasks(m *Model) bool {
+	if w := g.ownLesson(m); w != nil {
+		return w.IsAttempt(m.State().Branch) || w.Lesson.Tasks() != nil && !m.Away()
 	}
-	return whyFixed(m) != ""
+	return m.Mode().WhyFixed(m) != ""
 }
 
 func (g *guest) handInSession(m *Model, name string) (note string, err error) {
-	session, err := m.engine.Saved()
+	session, err := m.Saved()
 	if err != nil {
 		return "", err
 	}
-	l, inLesson := m.mode.(*lessonMode)
-	header := grade.Header{SawSolution: inLesson && len(l.playedSolutions(m)) > 0}
+	w, now := g.ownLesson(m), m.State()
+	header := grade.Header{SawSolution: w != nil && len(w.SolutionsOn(now.Branch, now.Branches)) > 0}
 	r, err := g.student.PutSession(name, header.Above(session))
 	_, _, ofTasks := g.student.Flush()
 	if err == nil {
 		m.MarkSaved()
 	}
-	return withReplaced(m, r, m.F("%d steps are handed in as %s", m.trace.newest(), r.Name)), cmp.Or(err, ofTasks)
+	return withReplaced(m, r, m.F("%d steps are handed in as %s", now.Branch.Newest, r.Name)), cmp.Or(err, ofTasks)
 }
 
 func (g *guest) handInTasks(m *Model, name string) (note string, err error) {
-	l, ok := m.mode.(*lessonMode)
-	if ok {
-		l.noteMoves(m) // lines can come in one message
-	}
+	m.Mode().NoteMoves(m)
 	if err := g.student.SetName(name); err != nil {
 		return "", err
 	}
 	name, solved, err := g.student.Flush()
-	hasMoves := ok && l.showsAttempt(m) && l.walk.Attempt.Moves > 0
+	w := g.ownLesson(m)
+	hasMoves := w != nil && w.IsAttempt(m.State().Branch) && w.Attempt.Moves > 0
 	if err != nil || !hasMoves {
 		return m.F("solutions handed in as %s: %d", name, solved), err
 	}
-	work, err := l.work(m)
+	work, err := workOn(m, w)
 	if err != nil {
 		return "", err
 	}

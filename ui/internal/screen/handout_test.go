@@ -165,18 +165,21 @@ print 4000 + 321
 func TestPicturesForPaperNameNoKeys(t *testing.T) {
 	t.Parallel()
 	for _, language := range []string{"en", "zh"} {
-		h, err := Picture{Width: 100, Height: 40, Appearance: Appearance{Language: lang.Of(language)}}.screen(nil)
+		h, err := NewHeadless(Options{Appearance: Appearance{Language: lang.Of(language)}}, 100, 40)
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer h.engine.Close()
-		h.noKeys = true
+		defer h.Close()
+		h.HideKeys()
 		for _, line := range []string{"cluster", "settle", "crash 1", "tick all 5"} {
-			h.showOutcome(h.engine.Run(line))
+			if err := h.Do(line); err != nil {
+				t.Fatal(err)
+			}
 			for _, view := range walkthrough.Views {
-				h.page, _ = frame.ParsePage(view)
+				page, _ := frame.ParsePage(view)
+				h.ShowPage(page, false)
 				layout := h.Layout()
-				text := h.draw().Rows(layout.Tabs.Bottom(), layout.Status.Y).Render(grid.Plain())
+				text := h.Draw().Rows(layout.Tabs.Bottom(), layout.Status.Y).Render(grid.Plain())
 				for _, key := range []string{"(R)", "(c)", "R restarts", " p writes", "s runs", "space runs", "R 重启", "（R）", "\ue000"} {
 					if strings.Contains(text, key) {
 						t.Errorf("%s after %s names the key %q:\n%s", view, line, key, text)

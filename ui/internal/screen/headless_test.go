@@ -44,7 +44,7 @@ func screenshot(t *testing.T, p Picture, at int, file string) string {
 func TestAScreenshotEqualsTheScreen(t *testing.T) {
 	s := open(t, 120, 40, putScript...)
 	got := screenshot(t, pictureOf(t, putScript...), Newest, "a.txt")
-	if want := plainText(s.m.draw()); got != want {
+	if want := plainText(s.M.draw()); got != want {
 		t.Errorf("the screenshot is\n%s\nwant the screen\n%s", got, want)
 	}
 }

@@ -110,7 +110,7 @@ func (m *Model) helpPage(width int) *helpPage {
 // addNow adds what is selected, and the keys that are useful now. The bottom line has the first of them.
 func (h *helpPage) addNow(m *Model) {
 	f := m.drawn()
-	hints, _ := m.mode.usefulKeys(m)
+	hints, _ := m.usefulKeys()
 	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
 		h.text(d.About())
@@ -165,7 +165,7 @@ func (h *helpPage) addCommands(m *Model) {
 	h.title(m.T("commands without a key"))
 	for _, s := range command.Specs() {
 		hasKey := m.binding(func(b *binding) bool { return strings.HasPrefix(b.line+" ", s.Name+" ") }) != nil
-		if !hasKey && m.offers(s) && (!m.mode.Traits().recorded || s.InRecordings()) {
+		if !hasKey && m.offers(s) && (!m.recorded() || s.InRecordings()) {
 			h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + s.Name}}, helpName, m.Say(s.Summary))
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 func TestNoTextsOfTheHelpTouch(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
-	for _, line := range frametest.Some(t, s.m.helpPage(74).lines) {
+	for _, line := range frametest.Some(t, s.M.helpPage(74).lines) {
 		for i := 1; i < len(line); i++ {
 			if end := line[i-1].At + grid.Width(line[i-1].Text); line[i-1].Text != "" && end >= line[i].At {
 				t.Errorf("%q touches %q", line[i-1].Text, line[i].Text)
@@ -25,16 +25,16 @@ func TestNoTextsOfTheHelpTouch(t *testing.T) {
 func TestHelpExplainsTermsAndCommands(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
 	for asked, want := range map[string]string{"Ready": "etcd raft/node.go", "msgapp": "AppendEntries", "put": "put KEY VALUE"} {
-		s.press(":help "+asked, "enter")
-		s.shows(want)
-		s.press("esc")
+		s.Press(":help "+asked, "enter")
+		s.Shows(want)
+		s.Press("esc")
 	}
 }
 
 func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
-	s.press("?", " ")
-	text := s.m.overlay.(*pager).Plain()
+	s.Press("?", " ")
+	text := s.M.overlay.(*pager).Plain()
 	for _, mark := range []string{"\n║ ", "\nmatch, next "} {
 		if !strings.Contains(text, mark) {
 			t.Errorf("the help does not explain %q", mark)
@@ -44,17 +44,17 @@ func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 
 func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
-	s.press("?", "/", "beginning")
+	s.Press("?", "/", "beginning")
 	if line := s.foundLine(); !strings.HasPrefix(line, "{") {
 		t.Errorf("the search finds %q, want the key {", line)
 	}
-	s.press("enter", "esc", "home", "?", "esc")
-	if s.m.at != 0 {
-		t.Errorf("home goes to step %d, want 0", s.m.at)
+	s.Press("enter", "esc", "home", "?", "esc")
+	if s.M.at != 0 {
+		t.Errorf("home goes to step %d, want 0", s.M.at)
 	}
-	s.press("right")
-	s.shows("{ first", "} newest")
-	s.press("?", "/", "first")
+	s.Press("right")
+	s.Shows("{ first", "} newest")
+	s.Press("?", "/", "first")
 	if line := s.foundLine(); !strings.HasPrefix(line, "{") {
 		t.Errorf("at an older step, the search finds %q, want the key {", line)
 	}
@@ -62,8 +62,8 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 
 func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("?", " ")
-	signs, more, _ := strings.Cut(s.m.overlay.(*pager).Plain(), "\nall keys\n")
+	s.Press("?", " ")
+	signs, more, _ := strings.Cut(s.M.overlay.(*pager).Plain(), "\nall keys\n")
 	if !strings.Contains(signs, "▕2▏") || !strings.Contains(signs, "★") || !strings.Contains(more, "match, next") {
 		t.Errorf("before all keys, the help has\n%s", signs)
 	}
@@ -71,7 +71,7 @@ func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 
 func TestASearchInTheHelpFindsTermsOfRaft(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("?", "/", "\"probe\"")
+	s.Press("?", "/", "\"probe\"")
 	if line := s.foundLine(); !strings.Contains(line, "logs agree") && !strings.HasPrefix(line, "State") {
 		t.Errorf("the search finds %q, want the state of a progress", line)
 	}
@@ -81,15 +81,15 @@ func TestTheFirstPageOfTheHelpFitsASmallScreen(t *testing.T) {
 	screens := map[string]*screen{"lab": elected(t, 80, 24), "lesson": openLesson(t, 80, 24, small).screen, "recording": openIncident(t, 80, 24, "killed")}
 	for name, s := range screens {
 		for _, code := range []string{"en", "zh"} {
-			s.m.Language = lang.Of(code)
+			s.M.Language = lang.Of(code)
 			for p := range frame.Pages - 1 {
-				s.m.page = p
-				s.press("?")
-				d := s.m.Frame().Dialog
-				if len(d.Lines) > 18 || frame.Widest(d.Lines) > textWidth(s.m) || keysIn(d.Lines) != 12 {
-					t.Errorf("%s, view %v: the first page must fit, and have twelve keys:\n%s", name, p, s.m.View())
+				s.M.page = p
+				s.Press("?")
+				d := s.M.Frame().Dialog
+				if len(d.Lines) > 18 || frame.Widest(d.Lines) > textWidth(s.M) || keysIn(d.Lines) != 12 {
+					t.Errorf("%s, view %v: the first page must fit, and have twelve keys:\n%s", name, p, s.M.View())
 				}
-				s.press("esc")
+				s.Press("esc")
 			}
 		}
 	}
@@ -110,17 +110,17 @@ func keysIn(lines []frame.Line) (keys int) {
 func TestTheWholeHelpIsOneKeyAway(t *testing.T) {
 	for _, key := range []string{" ", "down", "pgdown", "/"} {
 		s := elected(t, 80, 24)
-		s.press("?")
-		s.shows("keys to begin with", "write a key", "how to read the picture", "▐2▌", "space shows all keys")
-		s.press(key)
-		s.shows("A node is one server", "more ↓")
+		s.Press("?")
+		s.Shows("keys to begin with", "write a key", "how to read the picture", "▐2▌", "space shows all keys")
+		s.Press(key)
+		s.Shows("A node is one server", "more ↓")
 	}
 }
 
 func TestANarrowFirstPageScrollsBeforeTheWholeHelp(t *testing.T) {
 	s := elected(t, 50, 20)
-	s.press("?", " ")
-	s.shows("searches them")
-	s.press(" ")
-	s.shows("A node is one server")
+	s.Press("?", " ")
+	s.Shows("searches them")
+	s.Press(" ")
+	s.Shows("A node is one server")
 }

@@ -10,7 +10,6 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
-	"raftviz/walkthrough"
 )
 
 // home is the home screen. It says what the program is, and has a menu of what to do next. It covers a
@@ -39,22 +38,17 @@ func openHome(m *Model) {
 	m.overlay, m.status = m.home, frame.Status{}
 }
 
+// AtHome reports whether the home screen covers this screen.
+func (s *stacked) AtHome() bool { return s.home != nil }
+
 // refresh reads the files on which the content depends. The reader's progress changes while a lesson
 // covers the home screen. Reading the course takes longer than a frame, so it runs in the background.
 func (h *home) refresh(m *Model) {
-	h.hidden = m.hidesHome()
-	in, role := m.Language, m.role
+	h.hidden = hidesHome(m.role)
+	in, role, course := m.Language, m.role, m.lessons
 	m.Async(func() tea.Msg {
-		course := walkthrough.Own(in.Code())
 		progress, _ := role.OpenProgress() // the menu of the lessons shows an error
-		minutes := 0
-		for _, l := range course.All() {
-			minutes += l.Minutes
-		}
-		lessons := in.F("%d lessons, about %d minutes each", len(course.All()), minutes/len(course.All()))
-		if l, begun := currentLesson(course, progress); begun {
-			lessons = in.F("%d lessons; you are in lesson %d", len(course.All()), course.Number(l))
-		}
+		lessons := course.Summary(in, progress)
 		return func() { h.lessons = lessons }
 	})
 }
@@ -63,8 +57,8 @@ func (h *home) refresh(m *Model) {
 func closeHome(m *Model) {
 	h := m.home
 	m.home, m.overlay, m.status = nil, nil, h.status
-	if n, narrated := m.mode.(*narrator); narrated && h.atStart {
-		n.welcome(m)
+	if h.atStart {
+		m.mode.welcome(m)
 	}
 }
 
@@ -188,7 +182,7 @@ func (h *home) shown(m *Model) *frame.Home {
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error
 	} else {
-		shown.Note = m.role.note(m)
+		shown.Note, _ = m.role.Reconnect(m)
 	}
 	for _, it := range items {
 		shown.Menu = append(shown.Menu, frame.MenuItem{Does: it.Does, Line: it.Line})
@@ -201,8 +195,8 @@ func (h *home) shown(m *Model) *frame.Home {
 func hiddenFile() string { return config.StateFile("home-hidden") }
 
 // hidesHome reports whether the user has hidden the home screen at the start.
-func (u *user) hidesHome() bool {
-	if !u.role.Rights().Files {
+func hidesHome(user Role) bool {
+	if !user.Rights().Files {
 		return false
 	}
 	_, err := os.Stat(hiddenFile())

@@ -3,7 +3,6 @@ package screen
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,88 +13,51 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/ui/frametest"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/screentest"
 )
 
-// program drives all screens of the program without a terminal.
-type openProgram struct {
-	*screen // the visible screen
-	screens *Screens
-}
+// openProgram drives all screens of the program.
+type openProgram struct{ *screen }
 
 // openAtHome returns the program with the home screen, in a terminal of w by h cells. Its files are in
 // a temporary directory.
 func openAtHome(t *testing.T, w, h int) *openProgram {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	m, err := Options{Home: true}.Open()
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := &Screens{open: []*Model{m}, quit: func() {}}
-	t.Cleanup(func() {
-		for _, m := range s.open {
-			_ = m.Close()
-		}
-	})
-	p := &openProgram{&screen{t, m}, s}
-	p.send(tea.WindowSizeMsg{Width: w, Height: h})
-	return p
-}
-
-// send sends a message to the visible screen, and waits until that screen is idle.
-func (p *openProgram) send(msg tea.Msg) {
-	p.m.palette, p.m.Language, p.m.maxWait = grid.Plain(), frametest.Language, time.Minute
-	msgs := make(chan tea.Msg, 100)
-	_, cmd := p.screens.Update(msg)
-	for {
-		perform(cmd, msgs)
-		p.m = p.screens.Top()
-		p.m.palette = grid.Plain()
-		if p.m.running == nil && !p.m.known.looking && (p.m.home == nil || p.m.home.lessons != "") {
-			p.m.transit = transit{} // tests read the still picture
-			return
-		}
-		_, cmd = p.screens.Update(<-msgs)
-	}
-}
-
-func (p *openProgram) press(keys ...string) {
-	for _, k := range keyPresses(keys...) {
-		p.send(k)
-	}
+	o := Options{Home: true, Lessons: TestLessons, Appearance: Appearance{Language: frametest.Language}}
+	return &openProgram{&screen{screentest.Open(t, w, h, o.Probe)}}
 }
 
 func TestHomeScreen(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
-			golden.RequireEqual(t, openAtHome(t, size[0], size[1]).m.View()+"\n")
+			golden.RequireEqual(t, openAtHome(t, size[0], size[1]).M.View()+"\n")
 		})
 	}
 }
 
 func TestLeavingALessonReturnsToTheHomeScreen(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("down", "enter")
-	p.shows("the course", "Ticks, timeouts and the first election")
-	p.press("down", "down", "enter")
-	p.shows("1 of ", "One PUT, three stores")
-	p.press(" ", "q")
-	p.shows("Watch an election", "you are in lesson 2")
-	p.press(":walk ready", "enter")
-	p.shows("What is in a Ready")
-	p.press(":walk election", "enter") // it replaces the other lesson
-	p.shows("Ticks, timeouts")
-	p.press("q")
-	p.shows("Watch an election")
+	p.Press("down", "enter")
+	p.Shows("the course", "Ticks, timeouts and the first election")
+	p.Press("down", "down", "enter")
+	p.Shows("1 of ", "One PUT, three stores")
+	p.Press(" ", "q")
+	p.Shows("Watch an election", "you are in lesson 2")
+	p.Press(":walk ready", "enter")
+	p.Shows("What is in a Ready")
+	p.Press(":walk election", "enter") // it replaces the other lesson
+	p.Shows("Ticks, timeouts")
+	p.Press("q")
+	p.Shows("Watch an election")
 }
 
 func TestHomeScreenCanBeHidden(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("x")
-	p.shows("raftviz will begin with a cluster; H opens this screen", "x show this at the start")
-	m, err := Options{Home: true}.Open()
+	p.Press("x")
+	p.Shows("raftviz will begin with a cluster; H opens this screen", "x show this at the start")
+	m, err := Options{Home: true, Lessons: TestLessons}.Open()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,26 +65,26 @@ func TestHomeScreenCanBeHidden(t *testing.T) {
 	if m.home != nil {
 		t.Error("the program begins with the home screen, although the user has hidden it")
 	}
-	p.press("esc", "H")
-	p.shows("Watch an election")
-	p.press("x")
-	if p.m.hidesHome() {
+	p.Press("esc", "H")
+	p.Shows("Watch an election")
+	p.Press("x")
+	if hidesHome(p.M.role) {
 		t.Error("x does not show the home screen again")
 	}
 }
 
 func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("enter")
+	p.Press("enter")
 	var said []string
 	for range 100 {
-		if text, _, _ := strings.Cut(p.m.status.Note, "."); !slices.Contains(said, text) {
+		if text, _, _ := strings.Cut(p.M.status.Note, "."); !slices.Contains(said, text) {
 			said = append(said, text)
 		}
-		if !p.m.play.On() {
+		if !p.M.play.On() {
 			break
 		}
-		p.send(p.m.play.Due(p.m.playSteps))
+		p.PlayNext()
 	}
 	want := []string{
 		"Nobody leads", "n3 has heard from no leader for too long, and asks the others for their votes", "n1 has voted for n3, but its answer has not arrived", "n3 has a majority of the votes, and leads",
@@ -131,20 +93,8 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 	if !slices.Equal(said, want) {
 		t.Errorf("the status row says %q, want %q", said, want)
 	}
-	p.press("q")
-	p.shows("Take the course") // it does not ask, because the user has done nothing
-}
-
-// playToTheEnd runs the steps of a lab that plays, without waiting for its timers, until it pauses.
-func (p *openProgram) playToTheEnd() {
-	p.t.Helper()
-	for range 1000 {
-		if !p.m.play.On() {
-			return
-		}
-		p.send(p.m.play.Due(p.m.playSteps))
-	}
-	p.t.Fatal("the cluster does not pause")
+	p.Press("q")
+	p.Shows("Take the course") // it does not ask, because the user has done nothing
 }
 
 func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
@@ -162,102 +112,102 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 
 func TestAPutCanBeFollowedByACrashAndARestart(t *testing.T) {
 	p := openAtHome(t, 200, 60)
-	p.press(":examples put", "enter", " ")
-	p.shows("paused", "Ready of n3", "2/5 put x=1", "WAL", "network")
+	p.Press(":examples put", "enter", " ")
+	p.Shows("paused", "Ready of n3", "2/5 put x=1", "WAL", "network")
 	for range 20 {
-		if p.press(" "); strings.Contains(p.m.View(), "CommittedEntries 2/5 put x=1") {
+		if p.Press(" "); strings.Contains(p.M.View(), "CommittedEntries 2/5 put x=1") {
 			break
 		}
 	}
-	p.shows("CommittedEntries 2/5 put x=1")
-	p.press("left", "right", "2")
-	p.shows("n.Publish(rd.CommittedEntries)")
-	p.press("1", "P")
-	p.playToTheEnd()
-	p.shows("x=1 is committed, and all nodes have applied it")
-	p.press("c")
-	p.shows("n3 is down", "P to play on")
-	p.press("P")
-	p.playToTheEnd()
-	p.shows("n2 leads, and its first entry is committed", "R to restart n3")
-	p.press("R")
-	p.shows("n3 has read its log from its disk")
-	p.press("H")
-	p.shows("Take the course")
-	p.press("q")
-	p.shows("quit without saving?")
+	p.Shows("CommittedEntries 2/5 put x=1")
+	p.Press("left", "right", "2")
+	p.Shows("n.Publish(rd.CommittedEntries)")
+	p.Press("1", "P")
+	p.PlayToTheEnd()
+	p.Shows("x=1 is committed, and all nodes have applied it")
+	p.Press("c")
+	p.Shows("n3 is down", "P to play on")
+	p.Press("P")
+	p.PlayToTheEnd()
+	p.Shows("n2 leads, and its first entry is committed", "R to restart n3")
+	p.Press("R")
+	p.Shows("n3 has read its log from its disk")
+	p.Press("H")
+	p.Shows("Take the course")
+	p.Press("q")
+	p.Shows("quit without saving?")
 }
 
 func TestAnExampleGoesOnWithTheUsersCommands(t *testing.T) {
 	p := openAtHome(t, 200, 60)
-	p.press("enter")
-	p.playToTheEnd()
-	p.press("p", "enter", "enter", "P")
-	p.playToTheEnd()
-	p.shows("x=1 is committed, and all nodes have applied it", "c to crash n3")
-	p.press("c", "P")
-	p.playToTheEnd()
-	p.press("R", "P")
-	p.playToTheEnd()
-	p.shows("n3 has caught up")
-	newest := p.m.trace.newest()
-	p.press("{", "P")
-	p.playToTheEnd()
-	if p.m.at != newest || p.m.trace.newest() != newest {
-		t.Errorf("playing everything again ends at step %d of %d, want %d", p.m.at, p.m.trace.newest(), newest)
+	p.Press("enter")
+	p.PlayToTheEnd()
+	p.Press("p", "enter", "enter", "P")
+	p.PlayToTheEnd()
+	p.Shows("x=1 is committed, and all nodes have applied it", "c to crash n3")
+	p.Press("c", "P")
+	p.PlayToTheEnd()
+	p.Press("R", "P")
+	p.PlayToTheEnd()
+	p.Shows("n3 has caught up")
+	newest := p.M.trace.newest()
+	p.Press("{", "P")
+	p.PlayToTheEnd()
+	if p.M.at != newest || p.M.trace.newest() != newest {
+		t.Errorf("playing everything again ends at step %d of %d, want %d", p.M.at, p.M.trace.newest(), newest)
 	}
-	p.press("{", "esc", "u")
-	if p.m.trace.newest() >= newest {
-		t.Errorf("after undo there are still %d steps", p.m.trace.newest())
+	p.Press("{", "esc", "u")
+	if p.M.trace.newest() >= newest {
+		t.Errorf("after undo there are still %d steps", p.M.trace.newest())
 	}
-	p.press("ctrl+r")
-	if p.m.trace.newest() != newest {
-		t.Errorf("after redo there are %d steps, want %d", p.m.trace.newest(), newest)
+	p.Press("ctrl+r")
+	if p.M.trace.newest() != newest {
+		t.Errorf("after redo there are %d steps, want %d", p.M.trace.newest(), newest)
 	}
-	example, at := p.m, p.m.at
-	p.press("H")
-	p.shows("Take the course")
-	p.press("esc")
-	if p.m != example || p.m.at != at || p.m.overlay != nil {
-		t.Errorf("esc shows step %d, want the example at step %d", p.m.at, at)
+	example, at := p.M, p.M.at
+	p.Press("H")
+	p.Shows("Take the course")
+	p.Press("esc")
+	if p.M != example || p.M.at != at || p.M.overlay != nil {
+		t.Errorf("esc shows step %d, want the example at step %d", p.M.at, at)
 	}
-	p.press("H", "q")
-	p.shows("quit without saving?")
+	p.Press("H", "q")
+	p.Shows("quit without saving?")
 }
 
 func TestAFileThatCannotBeOpenedKeepsTheUserInTheProgram(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("up", "enter", "nowhere.log", "enter")
-	p.shows("nowhere.log does not exist", "Watch an election")
-	p.press(":walk nowhere", "enter")
-	p.shows(`there is no lesson "nowhere"`)
-	p.press(":examples nowhere", "enter")
-	p.shows(`there is no example "nowhere"`)
+	p.Press("up", "enter", "nowhere.log", "enter")
+	p.Shows("nowhere.log does not exist", "Watch an election")
+	p.Press(":walk nowhere", "enter")
+	p.Shows(`there is no lesson "nowhere"`)
+	p.Press(":examples nowhere", "enter")
+	p.Shows(`there is no example "nowhere"`)
 }
 
 func TestAClickBesideThePromptReturnsToTheHomeScreen(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press(":")
-	p.send(tea.MouseMsg{X: 10, Y: 8, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress})
-	if p.m.overlay != p.m.home {
-		t.Errorf("the overlay is %T, want the home screen", p.m.overlay)
+	p.Press(":")
+	p.Send(tea.MouseMsg{X: 10, Y: 8, Button: tea.MouseButtonLeft, Action: tea.MouseActionPress})
+	if p.M.overlay != p.M.home {
+		t.Errorf("the overlay is %T, want the home screen", p.M.overlay)
 	}
 }
 
 func TestOpeningAnotherScreenLosesNothing(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("esc", "T", "T")
-	p.press(":open ../../../cluster/evidence/testdata/incidents/stalled-leader-with-data", "enter")
-	p.shows("gamma lost its leadership")
-	p.press("q")
-	if p.m.view().Tick != 2 {
-		t.Errorf("the cluster is at tick %d, want 2", p.m.view().Tick)
+	p.Press("esc", "T", "T")
+	p.Press(":open ../../../cluster/evidence/testdata/incidents/stalled-leader-with-data", "enter")
+	p.Shows("gamma lost its leadership")
+	p.Press("q")
+	if p.M.view().Tick != 2 {
+		t.Errorf("the cluster is at tick %d, want 2", p.M.view().Tick)
 	}
-	p.press(":examples put", "enter", "t", "q")
-	p.shows("leave without saving?")
-	p.press("y")
-	if len(p.screens.open) != 1 || p.m.view().Tick != 2 {
-		t.Errorf("%d screens are open, tick %d; want the first one", len(p.screens.open), p.m.view().Tick)
+	p.Press(":examples put", "enter", "t", "q")
+	p.Shows("leave without saving?")
+	p.Press("y")
+	if len(p.All()) != 1 || p.M.view().Tick != 2 {
+		t.Errorf("%d screens are open, tick %d; want the first one", len(p.All()), p.M.view().Tick)
 	}
 }
 
@@ -277,29 +227,29 @@ func TestExamplesPlayToTheirEnds(t *testing.T) {
 		"send-before-save": {"n3 sent its vote before it saved it"},
 	} {
 		p := openAtHome(t, 200, 60)
-		p.press(":examples "+name, "enter")
-		if !p.m.play.On() || !p.m.status.Explains {
-			t.Errorf("%s does not begin to play with a sentence:\n%s", name, p.m.View())
+		p.Press(":examples "+name, "enter")
+		if !p.M.play.On() || !p.M.status.Explains {
+			t.Errorf("%s does not begin to play with a sentence:\n%s", name, p.M.View())
 		}
 		for i, text := range want {
 			if i > 0 {
-				p.press("P")
+				p.Press("P")
 			}
-			p.playToTheEnd()
-			p.shows(text)
+			p.PlayToTheEnd()
+			p.Shows(text)
 		}
 	}
 }
 
 func TestHealingShowsWhichEntrySurvives(t *testing.T) {
 	p := openAtHome(t, 200, 60)
-	p.press(":examples minority", "enter")
-	p.shows("y=2 waits")
-	p.playToTheEnd()
-	p.shows("Press f and then h to heal every link")
-	p.press("f", "h", "P")
-	p.playToTheEnd()
-	p.shows("y=2 is gone")
+	p.Press(":examples minority", "enter")
+	p.Shows("y=2 waits")
+	p.PlayToTheEnd()
+	p.Shows("Press f and then h to heal every link")
+	p.Press("f", "h", "P")
+	p.PlayToTheEnd()
+	p.Shows("y=2 is gone")
 }
 
 // typed are the keys and lines in a paragraph of the documentation, in their order. Programs that are
@@ -330,17 +280,17 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 			for _, text := range append(typed(paragraphs[1]), typed(paragraph)...) {
 				switch {
 				case strings.HasPrefix(text, ":"):
-					s.press(text, "enter")
+					s.Press(text, "enter")
 				case text == "space":
-					s.press(" ")
+					s.Press(" ")
 				default:
-					s.press(text)
+					s.Press(text)
 				}
-				if s.m.status.Error {
-					t.Fatalf("%s: %s", text, s.m.status.Note)
+				if s.M.status.Error {
+					t.Fatalf("%s: %s", text, s.M.status.Note)
 				}
 				if strings.HasPrefix(text, ":") {
-					s.m.overlay, s.m.wants = nil, nil
+					s.M.overlay, s.M.wants = nil, nil
 				}
 			}
 		})
@@ -349,152 +299,152 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 
 func TestTheNextStepStaysVisibleBelowTheStory(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("enter")
-	p.playToTheEnd()
+	p.Press("enter")
+	p.PlayToTheEnd()
 	for _, k := range []string{"c", " ", "P", " "} {
-		p.press(k)
-		p.shows("n3 is down", " next ")
+		p.Press(k)
+		p.Shows("n3 is down", " next ")
 	}
 }
 
 func TestTheStorySurvivesOtherCommands(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("esc")
+	p.Press("esc")
 	for _, k := range []string{" ", "T", "3", "left", "}", " "} {
-		p.press(k)
+		p.Press(k)
 	}
-	p.shows("n1 starts")
-	p.press(":examples figure8", "enter", "}", "left", " ")
-	p.shows("Four of five nodes had x=blue")
-	p.press(" ", "q")
-	p.shows("n1 starts") // steps alone are no work that can be lost
+	p.Shows("n1 starts")
+	p.Press(":examples figure8", "enter", "}", "left", " ")
+	p.Shows("Four of five nodes had x=blue")
+	p.Press(" ", "q")
+	p.Shows("n1 starts") // steps alone are no work that can be lost
 }
 
 func TestTicksWithoutConsequencesPlayFast(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "tick 1")
-	if d := s.m.untilNextStep(); d != player.Frame {
+	if d := s.M.untilNextStep(); d != player.Frame {
 		t.Errorf("after a tick, the next step comes after %v", d)
 	}
-	s.do("campaign 1")
-	if d := s.m.untilNextStep(); d != time.Second/time.Duration(player.Normal) {
+	s.Do("campaign 1")
+	if d := s.M.untilNextStep(); d != time.Second/time.Duration(player.Normal) {
 		t.Errorf("after a campaign, the next step comes after %v", d)
 	}
 }
 
-// ends fails unless the program ends after a key.
-func (p *openProgram) ends(key string) {
-	p.t.Helper()
+// Ends fails unless the program ends after a key.
+func (p *openProgram) Ends(key string) {
+	p.T.Helper()
 	msgs := make(chan tea.Msg, 100)
-	_, cmd := p.screens.Update(keyPresses(key)[0])
-	perform(cmd, msgs)
-	for limit := time.After(waitLimit); ; {
+	_, cmd := p.Update(screentest.KeyPresses(key)[0])
+	screentest.Perform(cmd, msgs)
+	for limit := time.After(screentest.WaitLimit); ; {
 		select {
 		case msg := <-msgs:
 			if msg == tea.Quit() {
 				return
 			}
 		case <-limit:
-			p.t.Fatalf("%s does not end the program:\n%s", key, p.screens.View())
+			p.T.Fatalf("%s does not end the program:\n%s", key, p.View())
 		}
 	}
 }
 
 func TestTheHomeScreenLosesNothing(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("enter")
-	p.playToTheEnd()
-	p.press("p", "enter", "enter", "P")
+	p.Press("enter")
+	p.PlayToTheEnd()
+	p.Press("p", "enter", "enter", "P")
 	for range 5 {
-		p.send(p.m.play.Due(p.m.playSteps))
+		p.PlayNext()
 	}
-	example, at := p.m, p.m.at
+	example, at := p.M, p.M.at
 	var text string
 	for _, back := range []string{"esc", "H", "enter"} {
-		p.press("H")
-		p.shows("Back to your cluster", fmt.Sprintf("it is still at step %d", at), "Watch an election")
-		if p.m.play.On() {
+		p.Press("H")
+		p.Shows("Back to your cluster", fmt.Sprintf("it is still at step %d", at), "Watch an election")
+		if p.M.play.On() {
 			t.Error("the cluster goes on behind the home screen")
 		}
-		p.press(back)
-		if p.m != example || p.m.overlay != nil || p.m.at != at || !p.m.status.Explains || text != "" && p.m.status.Note != text {
-			t.Errorf("%s shows step %d with the status %+v, want the example at step %d with its text", back, p.m.at, p.m.status, at)
+		p.Press(back)
+		if p.M != example || p.M.overlay != nil || p.M.at != at || !p.M.status.Explains || text != "" && p.M.status.Note != text {
+			t.Errorf("%s shows step %d with the status %+v, want the example at step %d with its text", back, p.M.at, p.M.status, at)
 		}
-		text = p.m.status.Note
+		text = p.M.status.Note
 	}
-	p.press("H", "down", "enter") // another example
-	p.playToTheEnd()
-	p.press("q")
-	p.shows("Back to your cluster")
-	p.press("esc")
-	if p.m != example || p.m.at != at {
-		t.Errorf("after another example, the screen shows step %d, want step %d of the first one", p.m.at, at)
+	p.Press("H", "down", "enter") // another example
+	p.PlayToTheEnd()
+	p.Press("q")
+	p.Shows("Back to your cluster")
+	p.Press("esc")
+	if p.M != example || p.M.at != at {
+		t.Errorf("after another example, the screen shows step %d, want step %d of the first one", p.M.at, at)
 	}
 }
 
 func TestAWatchedExampleIsReplaced(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	for range 3 {
-		p.press(":examples crash", "enter", "H")
+		p.Press(":examples crash", "enter", "H")
 	}
-	if n := len(p.screens.open); n != 2 {
+	if n := len(p.All()); n != 2 {
 		t.Errorf("%d screens are open, want the first one and an example", n)
 	}
-	p.ends("q")
+	p.Ends("q")
 }
 
 func TestTheHomeScreenQuitsTheProgram(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("esc", "T", "T", ":examples crash", "enter", "H", "q")
-	p.shows("quit without saving?") // the first cluster is not saved
-	p.press("esc")
-	p.shows("Back to the example", "Back to the one before", "it is still at step 6")
-	p.press("q")
-	p.ends("y")
+	p.Press("esc", "T", "T", ":examples crash", "enter", "H", "q")
+	p.Shows("quit without saving?") // the first cluster is not saved
+	p.Press("esc")
+	p.Shows("Back to the example", "Back to the one before", "it is still at step 6")
+	p.Press("q")
+	p.Ends("y")
 }
 
 func TestPlayingPausesForAQuestion(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press(":examples put", "enter", "t", "P", "q")
-	p.shows("leave without saving?")
-	if p.m.play.On() {
+	p.Press(":examples put", "enter", "t", "P", "q")
+	p.Shows("leave without saving?")
+	if p.M.play.On() {
 		t.Error("the cluster goes on behind the question")
 	}
 }
 
 func TestStepByHandStartsANewCluster(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("enter")
-	p.playToTheEnd()
-	p.press("H", "down", "down", "down", "enter")
-	p.shows("step 0", "Press ) for the")
+	p.Press("enter")
+	p.PlayToTheEnd()
+	p.Press("H", "down", "down", "down", "enter")
+	p.Shows("step 0", "Press ) for the")
 }
 
 func TestEscLeavesALesson(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press(":walk election", "enter")
-	p.shows("q leave")
-	p.press(" ", " ", "T", "esc") // from free play to the lesson
-	if walkOf(p.m) == nil || p.m.Away() {
+	p.Press(":walk election", "enter")
+	p.Shows("q leave")
+	p.Press(" ", " ", "T", "esc") // from free play to the lesson
+	if walkOf(p.M) == nil || p.M.Away() {
 		t.Fatal("esc does not return to the lesson")
 	}
-	p.press("H")
-	p.shows("Back to the lesson")
-	p.press("esc", "esc")
-	p.shows("Watch an election", "you are in lesson 3")
+	p.Press("H")
+	p.Shows("Back to the lesson")
+	p.Press("esc", "esc")
+	p.Shows("Watch an election", "you are in lesson 3")
 }
 
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("down", "enter")
-	p.shows("1–16 of 22")
+	p.Press("down", "enter")
+	p.Shows("1–16 of 22")
 }
 
 func TestTitlesOfALessonAreWhole(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.press(":walk tour", "enter")
-	p.shows("1 of 7: A lesson has a text and a", "   cluster ")
-	p.press(" ", " ")
-	if strings.Contains(p.m.View(), "A tour of the…") {
-		t.Errorf("the title of the lesson is cut off:\n%s", p.m.View())
+	p.Press(":walk tour", "enter")
+	p.Shows("1 of 7: A lesson has a text and a", "   cluster ")
+	p.Press(" ", " ")
+	if strings.Contains(p.M.View(), "A tour of the…") {
+		t.Errorf("the title of the lesson is cut off:\n%s", p.M.View())
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // openMembers returns a screen with a cluster of members that have these IDs and names.
@@ -26,10 +27,10 @@ func openMembers(t *testing.T, w, h int, members view.Names, lines ...string) *s
 		t.Fatal(err)
 	}
 	s := newScreen(t, session.With(lab), append([]string{"settle"}, lines...)...)
-	s.send(tea.WindowSizeMsg{Width: w, Height: h})
-	s.wait(s.m.Init())
-	if s.m.status.Error {
-		t.Fatalf("a command fails: %+v", s.m.status)
+	s.Send(tea.WindowSizeMsg{Width: w, Height: h})
+	s.Wait(s.M.Init())
+	if s.M.status.Error {
+		t.Fatalf("a command fails: %+v", s.M.status)
 	}
 	return s
 }
@@ -39,32 +40,32 @@ var real = view.Names{0x4fa144323b14869d: "gamma", 0x8e9e05c52164694d: "alpha", 
 
 func TestMembersWithRealIDsAreSelectedByNumber(t *testing.T) {
 	s := openMembers(t, 120, 40, real, "campaign gamma", "settle", "put x 1", "settle")
-	s.shows("gamma", "alpha", "beta")
+	s.Shows("gamma", "alpha", "beta")
 	for key, want := range map[string]view.NodeID{"alt+1": 0x4fa144323b14869d, "alt+2": 0x8e9e05c52164694d, "alt+3": 0xf05ee5a8bd3d4d2e} {
-		if s.press(key); s.m.selected != want {
-			t.Errorf("%s selects %v, want %v", key, s.m.selected, want)
+		if s.Press(key); s.M.selected != want {
+			t.Errorf("%s selects %v, want %v", key, s.M.selected, want)
 		}
 	}
-	s.press("alt+2")
-	s.press("c")
-	if n := s.m.view().Node(0x8e9e05c52164694d); n.Up {
+	s.Press("alt+2")
+	s.Press("c")
+	if n := s.M.view().Node(0x8e9e05c52164694d); n.Up {
 		t.Error("the key c does not crash the selected node alpha")
 	}
-	s.press("f")
-	s.shows("restart alpha")
-	s.press("R")
-	if n := s.m.view().Node(0x8e9e05c52164694d); !n.Up {
+	s.Press("f")
+	s.Shows("restart alpha")
+	s.Press("R")
+	if n := s.M.view().Node(0x8e9e05c52164694d); !n.Up {
 		t.Error("the menu does not restart alpha")
 	}
-	s.press("m")
-	s.shows("add 4", "transfer alpha")
-	s.press("esc")
-	s.press("/")
-	s.send(runes("node:alpha kind:crash"))
-	s.press("enter")
-	s.shows("crashed")
-	if s.m.found == nil || s.m.status.Error {
-		t.Errorf("the filter is refused: %+v", s.m.status)
+	s.Press("m")
+	s.Shows("add 4", "transfer alpha")
+	s.Press("esc")
+	s.Press("/")
+	s.Send(screentest.Runes("node:alpha kind:crash"))
+	s.Press("enter")
+	s.Shows("crashed")
+	if s.M.found == nil || s.M.status.Error {
+		t.Errorf("the filter is refused: %+v", s.M.status)
 	}
 }
 
@@ -83,17 +84,17 @@ func TestEveryViewShowsAnyMembers(t *testing.T) {
 			t.Parallel()
 			s := openMembers(t, 80, 24, members, "campaign 1", "settle", "put x 1", "settle", "isolate 3", "put y 2", "run 12", "crash 2", "run 1", "step 3")
 			for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-				s.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+				s.Send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 				for p := range frame.Pages {
-					s.press(fmt.Sprint(int(p) + 1))
-					if err := checkScreen(s.m); err != nil {
+					s.Press(fmt.Sprint(int(p) + 1))
+					if err := checkScreen(s.M); err != nil {
 						t.Errorf("%v at %dx%d: %v", p, size[0], size[1], err)
 					}
 				}
 			}
-			s.press("1")
-			if members[0x8e9e05c52164694d] == "" && name == "unnamed" && !strings.Contains(s.m.View(), "8e9e05c52164694d") {
-				t.Errorf("the screen does not show the ID of a member without a name:\n%s", s.m.View())
+			s.Press("1")
+			if members[0x8e9e05c52164694d] == "" && name == "unnamed" && !strings.Contains(s.M.View(), "8e9e05c52164694d") {
+				t.Errorf("the screen does not show the ID of a member without a name:\n%s", s.M.View())
 			}
 		})
 	}

@@ -6,18 +6,19 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // openInside returns the view inside of a cluster that n1 leads.
 func openInside(t *testing.T, w, h int) *screen {
 	s := open(t, w, h, "cluster seed=1", "settle", "campaign 1", "settle")
-	s.press("9")
+	s.Press("9")
 	return s
 }
 
 func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 	s := openInside(t, 120, 40)
-	s.do("put x 1")
+	s.Do("put x 1")
 	for name, want := range map[string][]string{
 		"proposeC":     {"carries a put, encoded with gob", "carries x=1 in this step", "written by", "kvstore.Propose"},
 		"readCommits":  {"kvstore.readCommits receives from commitC", "wait on commitC"},
@@ -26,12 +27,12 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 		"replayWAL":    {"openWAL at that snapshot"},
 		"stop":         {"stop N"}, // a command goes before a name
 	} {
-		s.press(":help "+name, "enter")
-		s.shows(want...)
-		s.press("esc")
+		s.Press(":help "+name, "enter")
+		s.Shows(want...)
+		s.Press("esc")
 	}
 	for id := range raftexample.All {
-		if !newShell(s.m).explainTerm(helpWord + id.Name) {
+		if !newShell(s.M).explainTerm(helpWord + id.Name) {
 			t.Errorf("help does not know %s", id.Name)
 		}
 	}
@@ -42,22 +43,22 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 
 func TestASelectedChannelShowsItsValueAtEachStep(t *testing.T) {
 	s := openInside(t, 80, 24)
-	s.press("down", "down")
-	s.shows("confChangeC: empty; proposals waits on it")
-	s.do("remove 3")
-	s.shows("confChangeC: carries remove n3 in this step")
-	s.press("enter")
-	s.shows("written by", "ServeHTTP", "It does not go through the kvstore")
-	s.press("esc", "esc")
-	s.shows("DELETE /3 → confChangeC → 204")
+	s.Press("down", "down")
+	s.Shows("confChangeC: empty; proposals waits on it")
+	s.Do("remove 3")
+	s.Shows("confChangeC: carries remove n3 in this step")
+	s.Press("enter")
+	s.Shows("written by", "ServeHTTP", "It does not go through the kvstore")
+	s.Press("esc", "esc")
+	s.Shows("DELETE /3 → confChangeC → 204")
 }
 
 func TestAClickSelectsAFieldOfAnotherNode(t *testing.T) {
 	s := openInside(t, 200, 60)
 	item := frame.Item{Kind: frame.Identifier, Node: 2, Name: "appliedIndex"}
-	s.clickAt(s.findItem(item))
-	s.shows("appliedIndex: 4", "entriesToApply, publishSnapshot")
-	if got := s.m.cursor(frame.InsidePane); got != item {
+	s.ClickAt(s.FindItem(item))
+	s.Shows("appliedIndex: 4", "entriesToApply, publishSnapshot")
+	if got := s.M.cursor(frame.InsidePane); got != item {
 		t.Errorf("%+v is selected", got)
 	}
 }
@@ -65,51 +66,51 @@ func TestAClickSelectsAFieldOfAnotherNode(t *testing.T) {
 func TestTheViewInsideFollowsStepsWithoutAReady(t *testing.T) {
 	s := openInside(t, 80, 24)
 	for _, step := range [][2]string{{"get x via 2", "n2"}, {"snapshot 3", "n3"}, {"stop 2", "n2"}, {"put x 1", "n1"}, {"restart 2", "n2"}} {
-		s.do(step[0])
-		s.shows("raftexample on " + step[1])
+		s.Do(step[0])
+		s.Shows("raftexample on " + step[1])
 	}
 }
 
 func TestTheCallsOfAStepMoveOneAfterAnother(t *testing.T) {
 	s := openInside(t, 80, 24)
-	s.do("put x 1", "back")
-	s.m.play.Motion.Next() // the timer of the put's first motion
-	before, pictures := s.m.trace.newest(), map[string]bool{}
-	for _, cmd := s.m.Update(runes(" ")); cmd != nil; _, cmd = s.m.Update(cmd()) {
-		pictures[s.m.View()] = true
+	s.Do("put x 1", "back")
+	s.M.play.Motion.Next() // the timer of the put's first motion
+	before, pictures := s.M.trace.newest(), map[string]bool{}
+	for _, cmd := s.M.Update(screentest.Runes(" ")); cmd != nil; _, cmd = s.M.Update(cmd()) {
+		pictures[s.M.View()] = true
 	}
-	if len(pictures) < 20 || s.m.trace.newest() != before {
-		t.Errorf("the put has %d pictures, and has made %d steps", len(pictures), s.m.trace.newest()-before)
+	if len(pictures) < 20 || s.M.trace.newest() != before {
+		t.Errorf("the put has %d pictures, and has made %d steps", len(pictures), s.M.trace.newest()-before)
 	}
 }
 
 func TestTheHomeScreenPlaysRaftexample(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("down", "down", "down", "down", "enter")
-	p.shows("raftexample on n1 (etcd 3.6)", "Watch a PUT, a GET")
-	p.playToTheEnd()
-	p.m.play.Motion.Stop()
-	p.shows("n1 serves x=1 again", `▲ "1"`)
+	p.Press("down", "down", "down", "down", "enter")
+	p.Shows("raftexample on n1 (etcd 3.6)", "Watch a PUT, a GET")
+	p.PlayToTheEnd()
+	p.M.play.Motion.Stop()
+	p.Shows("n1 serves x=1 again", `▲ "1"`)
 }
 
 func TestTheHomeScreenPlaysTheRaftexampleOf2020(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("down", "down", "down", "down", "down", "enter")
-	p.shows("raftexample on n1 (2020)", "chan *string", "lastIndex")
-	p.playToTheEnd()
-	p.m.play.Motion.Stop()
-	p.shows("The restart hangs", "✗ closed")
+	p.Press("down", "down", "down", "down", "down", "enter")
+	p.Shows("raftexample on n1 (2020)", "chan *string", "lastIndex")
+	p.PlayToTheEnd()
+	p.M.play.Motion.Stop()
+	p.Shows("The restart hangs", "✗ closed")
 }
 
 func TestEscDeselectsAndStaysInTheTour(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press(":examples raftexample", "enter", " ", "down")
-	p.shows("httpKVAPI: serves")
-	at := p.m.at
+	p.Press(":examples raftexample", "enter", " ", "down")
+	p.Shows("httpKVAPI: serves")
+	at := p.M.at
 	for range 3 {
-		p.press("esc")
-		if item := p.m.cursors[frame.InsidePane]; item != (frame.Item{}) || p.m.at != at || p.m.page != frame.InsidePage {
-			t.Fatalf("esc at step %d shows step %d in view %v, with %+v selected", at, p.m.at, p.m.page, item)
+		p.Press("esc")
+		if item := p.M.cursors[frame.InsidePane]; item != (frame.Item{}) || p.M.at != at || p.M.page != frame.InsidePage {
+			t.Fatalf("esc at step %d shows step %d in view %v, with %+v selected", at, p.M.at, p.M.page, item)
 		}
 	}
 }

@@ -24,12 +24,12 @@ func (v *viewer) notePace(out Outcome, before int) {
 }
 
 // skims reports whether the user does not follow single heartbeats. The text of a lesson can be about one.
-func (v *viewer) skims() bool { return (v.skimmed || v.playing()) && !v.mode.Traits().hasText }
+func (v *viewer) skims() bool { return (v.skimmed || v.playing()) && !v.hasLesson() }
 
 // keptReady returns the steps of the Ready that the screen shows instead of a node's heartbeats, nil for none.
 func (v *viewer) keptReady(id view.NodeID) []*view.Step {
 	n := v.view().Node(id)
-	if !v.skims() || v.mode.Traits().recorded || n == nil || !n.Up || hasNews(n) {
+	if !v.skims() || v.recorded() || n == nil || !n.Up || hasNews(n) {
 		return nil
 	}
 	if isBusy := n.Ready != nil || n.ReadyWaiting; isBusy && !v.playing() { // the keys for stages act on that Ready

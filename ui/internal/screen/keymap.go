@@ -46,6 +46,15 @@ func (km *keymap) Supply(id act.ID, do Action, why ...Reason) {
 	b.do, b.why = do, why
 }
 
+// Restrict adds a reason for which an action may do nothing.
+func (km *keymap) Restrict(id act.ID, why Reason) {
+	b := km.row(id)
+	b.why = append(slices.Clip(b.why), why)
+}
+
+// Caption lets the words of an action in the bottom line change. If words returns "", the action has its usual ones.
+func (km *keymap) Caption(id act.ID, words func(m *Model) string) { km.row(id).caption = words }
+
 // binding returns the first binding that matches, nil for none.
 func (km *keymap) binding(matches func(b *binding) bool) *binding {
 	for i := range km.keys {

@@ -138,8 +138,8 @@ var (
 	onLogs        = hint{urgent, inFocus(frame.LogsPane)}
 	onMatches     = hint{urgent, func(m *Model) bool { return m.found != nil }}
 	inThePast     = hint{urgent, (*Model).Past}
-	inLessonPast  = hint{urgent, func(m *Model) bool { return m.mode.Traits().hasText && m.Past() }}   // elsewhere the key "step" goes forward
-	inLabPast     = hint{urgent, func(m *Model) bool { return !m.mode.Traits().recorded && m.Past() }} // a recording has other keys there
+	inLessonPast  = hint{urgent, func(m *Model) bool { return m.hasLesson() && m.Past() }} // elsewhere the key "step" goes forward
+	inLabPast     = hint{urgent, func(m *Model) bool { return !m.recorded() && m.Past() }} // a recording has other keys there
 	onOtherViews  = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
 	toBeginWith   = hint{urgent, offersNextReady}
 	whenDown      = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
@@ -169,9 +169,6 @@ func (b *binding) setDefaults() {
 func (b *binding) fixed() bool {
 	return b.place == onMain && b.do == nil && b.line == "" && b.why == nil
 }
-
-// Actions returns the actions of all keys, for the configuration file.
-func Actions() []config.Action { return ActionsWith(nil) }
 
 // ActionsWith returns the actions with the keys that they have if the user has configured these keys.
 func ActionsWith(keys map[string][]string) []config.Action {
@@ -225,7 +222,7 @@ func (b *binding) impossible(m *Model) bool {
 	case t.ReadOnly && b.place == onMain:
 		why := b.whyNot(m)
 		return why == whyFixed(m) || why != "" && why == whyNoReadies(m)
-	case t.recorded:
+	case m.recorded():
 		return b.place == onLesson
 	case t.realTime && b.notInLive != "":
 		return true
@@ -269,14 +266,28 @@ func (m *Model) key(k tea.KeyMsg) {
 
 // mainKey handles a key press on the main screen.
 func (m *Model) mainKey(k tea.KeyMsg) {
-	if b := m.mode.bindingOf(m, k); b != nil {
+	if b := m.bindingOf(k); b != nil {
 		b.perform(m)
 	} else {
 		m.ShowError(m.F("%v does nothing here; %s shows the keys", k, m.KeyOf(act.Help)))
 	}
 }
 
-func (labMode) bindingOf(m *Model, k tea.KeyMsg) *binding { return m.boundIn(onMain, k) }
+// bindingOf returns the binding of a key press on the main screen, nil for none. It prefers the action of a lesson if that
+// can run, or if the key has no other one.
+func (m *Model) bindingOf(k tea.KeyMsg) *binding {
+	main := m.boundIn(onMain, k)
+	if !m.hasLesson() {
+		return main
+	}
+	if own := m.boundIn(onLesson, k); own != nil && (main == nil || own.whyNot(m) == "") {
+		return own
+	}
+	return main
+}
+
+// Perform does an action as if the user had pressed its key.
+func (m *Model) Perform(id act.ID) { m.row(id).perform(m) }
 
 // perform does the action of a key of the main screen, or says why it cannot.
 func (b *binding) perform(m *Model) {
@@ -329,66 +340,4 @@ func (b *binding) target(m *Model) string {
 		return fmt.Sprintf("#%d", m.message())
 	}
 	return ""
-}
-
-// maxHints is the number of keys that the bottom line offers before those at its end. The help has the others.
-const maxHints = 7
-
-// hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
-// name a node or a message name the same one.
-func (m *Model) hints() (keys, end []frame.Hint) {
-	useful, end := m.mode.usefulKeys(m)
-	target := ""
-	for _, h := range useful {
-		target = cmp.Or(target, h.Target)
-		if len(keys) < maxHints && (h.Target == "" || h.Target == target) {
-			keys = append(keys, h)
-		}
-	}
-	return keys, end
-}
-
-func (labMode) usefulKeys(m *Model) (keys, end []frame.Hint) { return m.withMainKeys(nil, nil) }
-
-// withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.
-func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
-	keys = slices.Grow(keys, 24)
-	if m.pane() == frame.ReportPane && m.hasSelected() {
-		b := m.row(act.Inspect)
-		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
-	}
-	for r := urgent; r < atEnd; r++ {
-		keys = m.appendHints(keys, r, taken)
-	}
-	n := len(keys)
-	keys = m.appendHints(keys, atEnd, taken)
-	return keys[:n:n], keys[n:]
-}
-
-// appendHints appends the hints of a rank. It leaves out the keys that the mode has taken.
-func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
-	for i := range m.keys {
-		b, h := &m.keys[i], m.keys[i].hint
-		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
-			continue
-		}
-		hints = append(hints, b.hintNow(m))
-	}
-	return hints
-}
-
-// hintNow returns the hint for a key of the main screen.
-func (b *binding) hintNow(m *Model) frame.Hint {
-	does := m.keyText(b.texts(m).does)
-	switch {
-	case b.id == act.Leave:
-		does = m.Within("key", "stop")
-	case b.id == act.Step && m.playing():
-		does = m.Within("key", "pause")
-	case b.id == act.Quit:
-		does = m.quitHint()
-	case b.caption != nil:
-		does = b.caption(m)
-	}
-	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.id.Name(), Brief: b.brief}
 }

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
@@ -37,9 +38,9 @@ func TestEveryKeyHasHelp(t *testing.T) {
 		}
 	}
 	s := open(t, 80, 24)
-	for _, l := range s.m.helpPage(textWidth(s.m)).lines {
-		if w := frame.Widest([]frame.Line{l}); w > textWidth(s.m) {
-			t.Errorf("%v is %d columns wide; %d fit on the smallest screen", l, w, textWidth(s.m))
+	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
+		if w := frame.Widest([]frame.Line{l}); w > textWidth(s.M) {
+			t.Errorf("%v is %d columns wide; %d fit on the smallest screen", l, w, textWidth(s.M))
 		}
 	}
 }
@@ -70,11 +71,11 @@ func TestHelpNamesRealCommands(t *testing.T) {
 func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 	s := open(t, 80, 24)
 	for name, items := range map[string][]Item{
-		"members": memberItems(s.m), "faults": faultItems(s.m), "rules": ruleItems(s.m, 0),
+		"members": memberItems(s.M), "faults": faultItems(s.M), "rules": ruleItems(s.M, 0),
 	} {
 		seen := map[string]bool{}
 		for _, it := range items {
-			if b := s.m.actionIn(inMenu, runes(it.Key)); b != nil || seen[it.Key] {
+			if b := s.M.actionIn(inMenu, screentest.Runes(it.Key)); b != nil || seen[it.Key] {
 				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.Key, it.Does)
 			}
 			seen[it.Key] = true
@@ -85,7 +86,7 @@ func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 func TestHelpListsEveryKey(t *testing.T) {
 	s := open(t, 80, 24)
 	var text strings.Builder
-	for _, l := range s.m.helpPage(textWidth(s.m)).lines {
+	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
 		for _, p := range l {
 			text.WriteString(p.Text + "\n")
 		}
@@ -100,91 +101,91 @@ func TestHelpListsEveryKey(t *testing.T) {
 // TestTheSelectedNodeStaysWhileTheClusterPlays plays an election. n3 has the shortest election timeout.
 func TestTheSelectedNodeStaysWhileTheClusterPlays(t *testing.T) {
 	s := open(t, 120, 40)
-	s.press("P")
-	for s.m.view().Leader() == 0 {
-		s.send(s.m.play.Due(s.m.playSteps))
-		if s.m.selected != 3 {
-			t.Fatalf("%v is selected at step %d, want n3", s.m.selected, s.m.at)
+	s.Press("P")
+	for s.M.view().Leader() == 0 {
+		s.PlayNext()
+		if s.M.selected != 3 {
+			t.Fatalf("%v is selected at step %d, want n3", s.M.selected, s.M.at)
 		}
 	}
-	s.shows("c crash n3")
-	s.press("alt+1", "0")
-	s.status("", "following the node that acts")
-	s.press("c")
-	s.status("crash 3", "")
+	s.Shows("c crash n3")
+	s.Press("alt+1", "0")
+	s.Status("", "following the node that acts")
+	s.Press("c")
+	s.Status("crash 3", "")
 }
 
 func TestKeysNameTheirTarget(t *testing.T) {
 	s := open(t, 120, 40)
-	s.press("S")
-	s.do("campaign 1", "ready 1")
-	s.press("alt+2")
-	s.shows("c crash n2")
-	s.press("w")
-	s.shows("d deliver #1", "x drop #1", "D duplicate #1")
-	s.press("c", "esc")
-	s.shows("R restart n2")
+	s.Press("S")
+	s.Do("campaign 1", "ready 1")
+	s.Press("alt+2")
+	s.Shows("c crash n2")
+	s.Press("w")
+	s.Shows("d deliver #1", "x drop #1", "D duplicate #1")
+	s.Press("c", "esc")
+	s.Shows("R restart n2")
 }
 
 func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
 	s := open(t, 80, 24)
-	s.do("until leader != 0", "settle")
-	s.press("alt+3")
-	s.shows(" ) next Ready  space step  P play  p put  m members  Z snapshot  ? help")
-	s.m.width = 120
-	s.shows("Z snapshot n3", "c crash n3")
-	s.press("tab")
-	s.shows("c crash n1")
+	s.Do("until leader != 0", "settle")
+	s.Press("alt+3")
+	s.Shows(" ) next Ready  space step  P play  p put  m members  Z snapshot  ? help")
+	s.M.width = 120
+	s.Shows("Z snapshot n3", "c crash n3")
+	s.Press("tab")
+	s.Shows("c crash n1")
 }
 
 func TestGoingBackKeepsTheSelectedNode(t *testing.T) {
 	s := open(t, 120, 40)
-	s.do("until leader != 0", "tick 1", "settle")
+	s.Do("until leader != 0", "tick 1", "settle")
 	for _, key := range []string{"left", "left", "left", "left", "left", "u", "u"} {
-		before := s.m.selected
-		s.press(key)
-		if s.m.selected != before {
-			t.Fatalf("%s selects %v instead of %v", key, s.m.selected, before)
+		before := s.M.selected
+		s.Press(key)
+		if s.M.selected != before {
+			t.Fatalf("%s selects %v instead of %v", key, s.M.selected, before)
 		}
 	}
 }
 
 func TestRestartNeedsNoSelection(t *testing.T) {
 	s := open(t, 120, 40)
-	s.do("settle", "crash 2")
-	s.press("alt+1")
-	s.shows("R restart n2")
-	s.press("R")
-	s.status("restart 2", "")
+	s.Do("settle", "crash 2")
+	s.Press("alt+1")
+	s.Shows("R restart n2")
+	s.Press("R")
+	s.Status("restart 2", "")
 }
 
 func TestPlayingLeavesANodeThatIsDown(t *testing.T) {
 	s := open(t, 120, 40)
-	s.do("until leader != 0", "settle")
-	leader := s.m.view().Leader()
-	s.press("P", "c")
-	if s.m.selected == leader {
+	s.Do("until leader != 0", "settle")
+	leader := s.M.view().Leader()
+	s.Press("P", "c")
+	if s.M.selected == leader {
 		t.Errorf("%v is down, but stays selected", leader)
 	}
 }
 
 func TestTheViewsOfOneNodeShowTheSameNode(t *testing.T) {
 	s := elected(t, 80, 24)
-	s.do("put x 1")
-	selected, seen := s.m.selected, map[string]bool{}
+	s.Do("put x 1")
+	selected, seen := s.M.selected, map[string]bool{}
 	for _, key := range slices.Concat(slices.Repeat([]string{" "}, 25), slices.Repeat([]string{"left"}, 25)) {
-		s.press(key)
-		node := s.m.readyNode().String()
+		s.Press(key)
+		node := s.M.readyNode().String()
 		seen[node] = true
 		for view, title := range map[string]string{"2": " of ", "7": "files of ", "9": "raftexample on "} {
-			s.press(view)
-			s.shows(title + node)
-			if s.m.selected.String() != node {
-				t.Fatalf("at step %d, view %s shows %s, but the keys act on %v", s.m.at, view, node, s.m.selected)
+			s.Press(view)
+			s.Shows(title + node)
+			if s.M.selected.String() != node {
+				t.Fatalf("at step %d, view %s shows %s, but the keys act on %v", s.M.at, view, node, s.M.selected)
 			}
 		}
-		if s.press("1"); s.m.selected != selected {
-			t.Fatalf("at step %d, the cluster has %v selected, want %v again", s.m.at, s.m.selected, selected)
+		if s.Press("1"); s.M.selected != selected {
+			t.Fatalf("at step %d, the cluster has %v selected, want %v again", s.M.at, s.M.selected, selected)
 		}
 	}
 	if len(seen) != 3 {
@@ -194,44 +195,44 @@ func TestTheViewsOfOneNodeShowTheSameNode(t *testing.T) {
 
 func TestTheBottomLineHasFewKeysAndOneTarget(t *testing.T) {
 	s := elected(t, 200, 60)
-	s.do("crash 1", "put x 1")
+	s.Do("crash 1", "put x 1")
 	for _, key := range slices.Repeat([]string{" ", "2", " ", "7", " ", "1", "w", " ", "esc"}, 4) {
-		s.press(key)
-		keys, targets := s.m.Frame().Keys, map[string]bool{"": true}
+		s.Press(key)
+		keys, targets := s.M.Frame().Keys, map[string]bool{"": true}
 		for _, h := range keys {
 			targets[h.Target] = true
 		}
 		if len(keys) > 7 || len(targets) > 2 {
-			t.Fatalf("at step %d, the bottom line has %v", s.m.at, keys)
+			t.Fatalf("at step %d, the bottom line has %v", s.M.at, keys)
 		}
 	}
 }
 
 func TestBreakSetsABreakpoint(t *testing.T) {
 	s := open(t, 80, 24)
-	s.do("break election", "run 30")
-	s.shows("breakpoint 1 at step")
+	s.Do("break election", "run 30")
+	s.Shows("breakpoint 1 at step")
 }
 
 func TestARefusedCampaignNamesSettle(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("e")
-	s.status("campaign 1", "S runs the pending Readies")
-	s.do("settle", "campaign 1", "settle")
-	s.press(":campaign 1", "enter")
-	if note := s.m.status.Note; !strings.HasSuffix(note, "n1 leads already; tab selects another node") {
+	s.Press("e")
+	s.Status("campaign 1", "S runs the pending Readies")
+	s.Do("settle", "campaign 1", "settle")
+	s.Press(":campaign 1", "enter")
+	if note := s.M.status.Note; !strings.HasSuffix(note, "n1 leads already; tab selects another node") {
 		t.Errorf("the campaign of the leader is refused with %q", note)
 	}
 }
 
 func TestAKeyUnfoldsSpaceTime(t *testing.T) {
 	s := elected(t, 80, 24)
-	s.do("run 5")
-	s.press("4")
-	s.shows("4 rounds of heartbeats", "(O unfolds)")
-	if s.press("O"); strings.Contains(s.m.View(), "rounds of heartbeats") {
-		t.Errorf("O does not unfold the heartbeats:\n%s", s.m.View())
+	s.Do("run 5")
+	s.Press("4")
+	s.Shows("4 rounds of heartbeats", "(O unfolds)")
+	if s.Press("O"); strings.Contains(s.M.View(), "rounds of heartbeats") {
+		t.Errorf("O does not unfold the heartbeats:\n%s", s.M.View())
 	}
-	s.press("O")
-	s.shows("4 rounds of heartbeats")
+	s.Press("O")
+	s.Shows("4 rounds of heartbeats")
 }

@@ -48,7 +48,7 @@ func TestReleasedKeysLoad(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := config.Parse(path, text, Actions()); err != nil {
+		if _, err := config.Parse(path, text, ActionsWith(nil)); err != nil {
 			t.Error(err)
 		}
 	}
@@ -62,18 +62,18 @@ func TestANewKeyIsInTheHelpAndInItsMenus(t *testing.T) {
 	row := binding{id: fiveTicks{}, key: "f9", does: "new ticks", more: "tick five times", line: "tick N 5", taps: taps{ofCluster: 3, ofView: 1, ofNode: 1}}
 	row.setDefaults()
 	withRow := func(s *screen) *screen {
-		s.m.keys = append(s.m.keys, row)
+		s.M.keys = append(s.M.keys, row)
 		return s
 	}
 	for _, path := range [][]string{{"actions"}, {"view"}, {"actions", "n2"}} {
 		s := withRow(openPhone(t))
-		s.m.chooseNode(2)
+		s.M.chooseNode(2)
 		s.tapButton(path[0], append(path[1:], row.does)...)
-		if got := s.m.view().Node(2).ElectionElapsed; got != 5 {
+		if got := s.M.view().Node(2).ElectionElapsed; got != 5 {
 			t.Errorf("the item in %v has ticked n2 %d times, want 5", path, got)
 		}
 	}
 	s := withRow(open(t, 120, 40, "cluster"))
-	s.press("?", "/", "f", "9")
-	s.shows(row.more)
+	s.Press("?", "/", "f", "9")
+	s.Shows(row.more)
 }

@@ -5,10 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"raftviz/cluster"
-	"raftviz/cluster/grade"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -48,93 +46,86 @@ type lessonMode struct {
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *walk.Position
-	// headers has the results of taskHeader by step.
-	headers map[int]*grade.Header
 }
 
-// model returns the screen for the lesson.
-func (w Walk) model(o Options) (*Model, error) {
-	o.Commands, o.Untrusted = []string{w.Lesson.Cluster.Command.String()}, w.untrusted
-	m, err := o.lab()
-	if err == nil {
-		w.teach(m)
-	}
-	return m, err
+// Show returns the options for a screen with a lesson.
+func Show(w Walk) Options {
+	o, _ := Drive(w)
+	return o
 }
 
-// teach makes the screen show a lesson.
-func (w Walk) teach(m *Model) *lessonMode {
-	l := &lessonMode{again: w.Again, linked: w.linked, headers: map[int]*grade.Header{}}
+// Drive is Show for a screen without a reader. goTo shows a position of the lesson on that screen.
+func Drive(w Walk) (o Options, goTo func(m *Model, p walk.Position)) {
+	l := newLessonMode(w)
+	return Options{Mode: l, Commands: []string{w.Lesson.Cluster.Command.String()}, Untrusted: w.untrusted}, l.walkTo
+}
+
+func newLessonMode(w Walk) *lessonMode {
+	l := &lessonMode{again: w.Again, linked: w.linked}
 	if tasks := w.Lesson.Tasks(); w.AtTask && tasks != nil {
 		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
 		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
 	}
 	l.reader = reader{
-		Mode: labMode{}, walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
+		Mode: Lab(), walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
 		comeBack: func(m *Model) { l.walkTo(m, l.walk.Position) },
 	}
-	l.supplyKeys(&m.keymap)
-	m.mode = l
 	return l
 }
 
-func (l *lessonMode) supplyKeys(km *keymap) {
-	l.reader.supplyKeys(km, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, WhyBusy)
-	l.supplyTaskKeys(km)
-	km.Supply(act.LessonNext, l.next, whyNotInLesson, WhyBusy, l.whyStillSolving)
-	km.row(act.LessonNext).caption = l.nextHint
-	km.Supply(act.LessonBack, l.back, whyNotInLesson, WhyBusy)
-	km.Supply(act.LessonReplay, l.replayStep, whyNotInLesson, WhyBusy, l.whyNoReplay)
-	km.Supply(act.LessonSteps, l.openSteps, WhyBusy)
-	km.Supply(act.Play, l.playOrPause, WhyBusy)
-	km.Supply(act.Back, l.lookBack, WhyBusy, WhyNoOlder)
-	km.Supply(act.Forward, l.lookForward, WhyBusy, l.whyNoForward)
+func (l *lessonMode) supplyKeys(m *Model) {
+	l.reader.supplyKeys(m, func(m *Model, _ int) { l.saveProgress(m) }, whyNotInLesson, WhyBusy)
+	l.supplyTaskKeys(m)
+	m.Supply(act.LessonNext, l.next, whyNotInLesson, WhyBusy, l.whyStillSolving)
+	m.Caption(act.LessonNext, l.nextHint)
+	m.Supply(act.LessonBack, l.back, whyNotInLesson, WhyBusy)
+	m.Supply(act.LessonReplay, l.replayStep, whyNotInLesson, WhyBusy, l.whyNoReplay)
+	m.Supply(act.LessonSteps, l.openSteps, WhyBusy)
+	m.Supply(act.Play, l.playOrPause, WhyBusy)
+	m.Supply(act.Back, l.lookBack, WhyBusy, WhyNoOlder)
+	m.Supply(act.Forward, l.lookForward, WhyBusy, l.whyNoForward)
 	if l.walk.Presents != nil {
-		km.Supply(act.LessonPresentNext, l.next, whyNotInLesson, WhyBusy)
-		km.Supply(act.LessonPresentBack, l.back, whyNotInLesson, WhyBusy)
+		m.Supply(act.LessonPresentNext, l.next, whyNotInLesson, WhyBusy)
+		m.Supply(act.LessonPresentBack, l.back, whyNotInLesson, WhyBusy)
 	}
 }
 
-// usefulKeys puts the lesson's keys first. A presentation has no others.
-func (l *lessonMode) usefulKeys(m *Model) (keys, end []frame.Hint) {
-	keys, taken := l.hints(m)
+// FirstKeys puts the lesson's keys first. A presentation has no others.
+func (l *lessonMode) FirstKeys(m *Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
+	keys = l.hints(m, ofLesson)
 	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
-		return append(moveHints(m), keys...), m.appendHints(nil, atEnd, taken)
+		return append(m.Hints(movesInTasks...), keys...), false
 	}
-	if l.stepPlays(m) {
+	if l.PlaysStep(m) {
 		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
 	}
 	if !m.Away() {
 		keys = append(keys, l.viewsHint(m)...)
 	}
-	if l.walk.Presents != nil {
-		return keys, m.appendHints(nil, atEnd, taken)
-	}
-	return m.withMainKeys(keys, taken)
+	return keys, l.walk.Presents == nil
 }
 
 func (l *lessonMode) Traits() Traits {
-	return Traits{hasText: true, Reopens: true, Resumes: true, Lingers: true, HidesBranches: true, Back: "Back to the lesson", Past: labMode{}.Traits().Past}
-}
-
-func (l *lessonMode) Show(m *Model, f *frame.Frame) {
-	l.reader.Show(m, f)
-	showNews(m, f, l.newsInStep(m))
+	return Traits{Reopens: true, Resumes: true, Lingers: true, HidesBranches: true, Back: "Back to the lesson", Past: Lab().Traits().Past}
 }
 
 func (l *lessonMode) WayBack(m *Model) Action {
-	return when(l.walk.Away(m.here()) && !l.midStep(m), l.comeBack)
+	if l.walk.Away(here(m)) && !l.midStep(m) {
+		return l.comeBack
+	}
+	return nil
 }
 
 // Start starts the cluster of a lesson, and goes to the position at which the reader has
 // left it.
 func (l *lessonMode) Start(m *Model, lines []string) {
+	l.supplyKeys(m)
 	m.Begin(lines[0], func(Outcome) {
-		l.walk.Begin(m.here())
+		l.walk.Begin(here(m))
 		saved := l.walk.Resume(l.again)
 		first := *cmp.Or(l.linked, &saved)
 		l.firstStep = first.Step
-		l.walk.Withholds = l.walk.Lesson.Withholds && m.role.inClass()
+		l.walk.Withholds = l.walk.Lesson.Withholds && m.Role().Rights().InClass
 		l.reach(m, first, m.ExplainLessonsVersion)
 	}, session.OfLesson)
 }
@@ -149,27 +140,27 @@ func (l *lessonMode) reach(m *Model, p walk.Position, then func()) {
 	if m.Refuse(WhyBusy(m)) {
 		return
 	}
-	l.noteMoves(m)
+	l.NoteMoves(m)
 	if m.Refuse(l.whyBarred(m, p)) {
 		return
 	}
-	m.play.Pause()
-	m.deadline = time.Now().Add(8 * m.maxWait) // keys that are typed ahead must not be lost
+	m.Pause()
+	m.WaitLonger()
 	w := l.walk
 	w.Running, w.Pending = true, false
 	where, reached := w.Place(p)
 	line := fmt.Sprintf("goto %d", where.At)
-	if where.Branch != m.state.Branch.Name {
+	if where.Branch != m.State().Branch.Name {
 		line = "branch " + where.Branch
 	}
 	switch {
-	case where != m.here():
+	case where != here(m):
 		m.Begin(line, func(out Outcome) {
 			if out.Err != nil {
 				l.stopLesson(m, out, 0)
 				return
 			}
-			m.status = frame.Status{}
+			m.ClearStatus()
 			l.reach(m, p, then)
 		}, session.OfLesson)
 	case !reached:
@@ -189,8 +180,8 @@ func (l *lessonMode) arrive(m *Model, p walk.Position) {
 	w := l.walk
 	w.Position, w.Scroll, w.Running = p, 0, false
 	l.noteHeader(m)
-	if !m.status.Error {
-		m.status = frame.Status{} // the last command can be a check
+	if !m.Status().Error {
+		m.ClearStatus() // the last command can be a check
 	}
 	l.showStepView(m)
 	if l.linked == nil {
@@ -205,7 +196,7 @@ func (l *lessonMode) arrive(m *Model, p walk.Position) {
 func (l *lessonMode) runLines(m *Model, lines []script.Line, printed []string, then func()) {
 	w := l.walk
 	if len(lines) == 0 {
-		if err := w.Reached(m.here(), m.view(), printed); err != nil {
+		if err := w.Reached(here(m), shownView(m), printed); err != nil {
 			m.ShowError(m.Say(err))
 		}
 		then()
@@ -253,7 +244,7 @@ func (l *lessonMode) inheritView(m *Model, to walk.Position) {
 
 func showLook(m *Model, looks walkthrough.Look) {
 	if p, ok := frame.ParsePage(looks.View); ok {
-		m.page, m.zoom, m.focus[p] = p, looks.Zoom, p.Main()
+		m.ShowPage(p, looks.Zoom)
 	}
 }
 
@@ -269,9 +260,7 @@ func (l *lessonMode) showStepView(m *Model) {
 		looks = q.Looks
 	}
 	showLook(m, looks)
-	if m.pinned = looks.Node != 0; m.pinned {
-		m.selected = view.NodeID(looks.Node)
-	}
+	m.PinNode(view.NodeID(looks.Node))
 }
 
 // saveProgress saves the reader's position. If this fails several times, it shows only the first
@@ -297,7 +286,7 @@ func (l *lessonMode) urgeAnswer(m *Model) bool {
 	if !l.walk.Urge() {
 		return false
 	}
-	if m.appearance.touch {
+	if m.Touch() {
 		m.ShowNote(m.F("tap an answer; %s again runs the step without one", m.KeyOf(act.LessonNext)))
 		return true
 	}
@@ -322,15 +311,15 @@ func (l *lessonMode) next(m *Model) {
 	case l.midStep(m):
 		l.showInStep(m, w.Passage().To)
 	case l.beforeStep(m):
-		m.status = frame.Status{}
+		m.ClearStatus()
 		l.runStep(m, true)
 	case w.Current() != nil:
-		m.status = frame.Status{}
+		m.ClearStatus()
 		l.walkTo(m, w.After(w.Position))
 	case w.Next() == nil:
 		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(act.Quit)))
 	default:
-		m.openLesson(w.Course, w.Next(), w.Progress)
+		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress})
 	}
 }
 
@@ -340,7 +329,7 @@ func (l *lessonMode) back(m *Model) {
 		m.ShowNote(m.T("this is the first step"))
 		return
 	}
-	m.status = frame.Status{}
+	m.ClearStatus()
 	l.walkTo(m, p)
 }
 
@@ -352,7 +341,7 @@ func (l *lessonMode) openSteps(m *Model) {
 		l.comeBack(m)
 		return
 	}
-	m.overlay = &Menu{Title: w.Lesson.Title, Items: l.stepItems, At: min(w.Step, len(w.Lesson.Steps)-1), OpenedBy: act.LessonSteps}
+	m.OpenMenu(Menu{Title: w.Lesson.Title, Items: l.stepItems, At: min(w.Step, len(w.Lesson.Steps)-1), OpenedBy: act.LessonSteps})
 }
 
 func (l *lessonMode) stepItems(m *Model) []Item {
@@ -385,4 +374,7 @@ func (l *lessonMode) nextHint(m *Model) string {
 }
 
 // here returns the shown place in the history of the cluster.
-func (s *shown) here() walk.Location { return walk.Location{Branch: s.state.Branch.Name, At: s.at} }
+func here(m *Model) walk.Location { return walk.Location{Branch: m.State().Branch.Name, At: m.At()} }
+
+// shownView returns the cluster after the shown step.
+func shownView(m *Model) *view.View { return &m.Step(m.At()).View }

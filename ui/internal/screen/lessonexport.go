@@ -12,7 +12,6 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -73,24 +72,25 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 	if err != nil {
 		return nil, nil, err
 	}
-	defer func() { err = errors.Join(err, h.engine.Close()) }()
-	h.noKeys = true
+	defer func() { err = errors.Join(err, h.Close()) }()
+	h.HideKeys()
+	lesson := h.Mode()
 	for i := range l.Steps {
-		h.lesson.walkTo(h.Model, walk.Position{Step: i, Ran: true})
-		if len(h.lesson.walk.Done) <= i {
-			return nil, nil, errors.New(h.status.Note)
+		h.goTo(h.Model, walk.Position{Step: i, Ran: true})
+		if len(h.walk.Done) <= i {
+			return nil, nil, errors.New(h.Status().Note)
 		}
 		if asks := l.Steps[i].Task != nil || l.Steps[i].Question != nil; asks && !answers {
-			h.lesson.walkTo(h.Model, walk.Position{Step: i})
+			h.goTo(h.Model, walk.Position{Step: i})
 		}
 		if !withText {
-			h.mode = labMode{}
+			h.SwitchTo(Lab())
 		}
-		screen := h.draw()
+		whole := h.Draw()
 		layout := h.Layout() // the rows around the panes have keys
-		pictures = append(pictures, screen.Rows(layout.Tabs.Bottom(), layout.Status.Y).SVG(h.look))
-		h.mode = h.lesson
-		results = append(results, h.lesson.walk.Done[i])
+		pictures = append(pictures, whole.Rows(layout.Tabs.Bottom(), layout.Status.Y).SVG(p.look()))
+		h.SwitchTo(lesson)
+		results = append(results, h.walk.Done[i])
 	}
 	return pictures, results, nil
 }
@@ -117,21 +117,22 @@ func codeBlock(text string) walkthrough.Block {
 
 // headlessLesson is a screen without a terminal that shows a lesson.
 type headlessLesson struct {
-	*headless
-	lesson *lessonMode
+	Headless
+	walk *walk.Walk
+	// goTo shows a position of the lesson.
+	goTo func(m *Model, p walk.Position)
 }
 
-// startLesson returns a screen at the first step of a lesson. The caller closes its engine.
+// startLesson returns a screen at the first step of a lesson. The caller closes it.
 func (p Picture) startLesson(l *walkthrough.Lesson) (*headlessLesson, error) {
 	progress, err := walkthrough.OpenProgress("")
 	if err != nil {
 		return nil, err
 	}
-	h, err := p.screen(&script.Script{Name: l.File})
+	o, goTo := Drive(Walk{Lesson: l, Progress: progress})
+	h, err := p.newScreen(o)
 	if err != nil {
 		return nil, err
 	}
-	mode := Walk{Lesson: l, Progress: progress}.teach(h.Model)
-	mode.Start(h.Model, []string{l.Cluster.Command.String()})
-	return &headlessLesson{h, mode}, nil
+	return &headlessLesson{h, h.Mode().Lesson(), goTo}, nil
 }

@@ -14,14 +14,14 @@ import (
 
 // Share returns the link to the lesson. A user without files must not get the teacher's file, and gets only the cluster.
 func (r *reader) Share(m *Model) (SharedLink, error) {
-	mayPassOn := isOfCourse(r.walk.Lesson) || m.role.Rights().Files
+	mayPassOn := isOfCourse(r.walk.Lesson) || m.Role().Rights().Files
 	if !mayPassOn || m.Away() {
 		s, err := r.Mode.Share(m)
 		s.After = m.T("This link has the cluster, but not the text of the lesson.")
 		return s, err
 	}
 	l, err := linkToLesson(r.walk)
-	s := SharedLink{address: m.addressOf(l)}
+	s := SharedLink{Link: l}
 	if l.Markdown != "" {
 		s.Before = m.T("This link has the whole text of the lesson, also its answers and your notes.")
 	}
@@ -35,8 +35,6 @@ func (r *reader) Place(*Model) (string, link.Link) {
 	}
 	return r.walk.Lesson.Title, l
 }
-
-func (r *reader) arrived() bool { return !r.walk.Running }
 
 // isOfCourse reports whether a lesson is one of raftviz's own course, which the page has too.
 func isOfCourse(l *walkthrough.Lesson) bool { return l.Key() == l.Name }
@@ -55,8 +53,11 @@ func linkToLesson(w *walk.Walk) (link.Link, error) {
 	return l, checkLinkedLines(w.Lesson)
 }
 
-func openLinkedLesson(m *Model, l link.Link) error {
-	course, progress := m.course()
+func (ownCourse) OpenLink(m *Model, l link.Link) error {
+	if l.Lesson == "" {
+		return openLinkedMarkdown(m, l)
+	}
+	course, progress := courseOf(m)
 	w := Walk{Lesson: course.Find(l.Lesson), Course: course, Progress: progress}
 	if w.Lesson == nil {
 		return say.Errorf("there is no lesson %.30q", l.Lesson)
@@ -73,7 +74,7 @@ func openLinkedMarkdown(m *Model, l link.Link) error {
 	if err := checkLinkedLines(lesson); err != nil {
 		return err
 	}
-	_, progress := m.course()
+	_, progress := courseOf(m)
 	return showLinkedStep(m, Walk{Lesson: lesson, Progress: progress, untrusted: true}, l)
 }
 
@@ -108,6 +109,6 @@ func showLinkedStep(m *Model, w Walk, l link.Link) error {
 	case l.Step != link.NoStep:
 		w.linked = &walk.Position{Step: l.Step - 1, Ran: l.Ran || len(w.Lesson.Steps[l.Step-1].Lines) == 0}
 	}
-	m.Open(Options{Walk: &w})
+	m.Open(Show(w))
 	return nil
 }

@@ -25,8 +25,8 @@ func CheckMarks(l *walkthrough.Lesson) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, h.engine.Close()) }()
-	for at := h.lesson.walk.Beginning(0); at.Step < len(l.Steps); at = h.lesson.walk.After(at) {
+	defer func() { err = errors.Join(err, h.Close()) }()
+	for at := h.walk.Beginning(0); at.Step < len(l.Steps); at = h.walk.After(at) {
 		if err := h.checkMarksAt(at); err != nil {
 			return &script.Error{Name: l.File, Line: l.Steps[at.Step].Line, Err: err}
 		}
@@ -37,10 +37,10 @@ func CheckMarks(l *walkthrough.Lesson) (err error) {
 // checkMarksAt checks the marks at a position of the lesson. It tries each answer, because the explanation of a wrong one
 // takes rows from the view.
 func (h *headlessLesson) checkMarksAt(at walk.Position) error {
-	h.lesson.walkTo(h.Model, at)
-	w := h.lesson.walk
+	h.goTo(h.Model, at)
+	w := h.walk
 	if w.Position != at {
-		return errors.New(h.status.Note)
+		return errors.New(h.Status().Note)
 	}
 	options := 0
 	if q := w.Question(); q != nil {
@@ -50,12 +50,10 @@ func (h *headlessLesson) checkMarksAt(at walk.Position) error {
 		if answer > 0 {
 			w.Answers[w.Step] = answer
 		}
-		h.selectShownNode()
-		h.draw() // it makes the lookups
-		f := h.drawn()
+		f := h.Drawn()
 		for _, m := range f.Lesson.Marks {
 			if len(f.AreasOf(m)) == 0 {
-				hidden := say.Errorf("the item is not on a screen of %dx%d; choose another view or zoom, or shorten the text", h.width, h.height)
+				hidden := say.Errorf("the item is not on a screen of %dx%d; choose another view or zoom, or shorten the text", frame.FullWidth, frame.FullHeight)
 				return command.NewUnmet("mark", hidden, m.String())
 			}
 		}

@@ -19,9 +19,9 @@ func marked(look, setup, after string) string {
 
 // highlighted returns the text of the highlighted cells of the screen.
 func (s *screen) highlighted() string {
-	g := s.m.draw()
-	for y := range s.m.height {
-		for x := range s.m.width {
+	g := s.M.draw()
+	for y := range s.M.height {
+		for x := range s.M.width {
 			cell, keep := g.Canvas().Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}), false
 			cell.Restyle(func(style grid.Style) grid.Style { keep = style&grid.Highlight != 0; return 0 })
 			if !keep {
@@ -50,18 +50,18 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 	} {
 		t.Run(tt.look+" "+tt.mark, func(t *testing.T) {
 			s := openLesson(t, 80, 24, marked(tt.look, "", "See [these words](raft:"+tt.mark+")."))
-			s.press(" ")
+			s.Press(" ")
 			plain := openLesson(t, 80, 24, marked(tt.look, "", "See these words."))
-			plain.press(" ")
+			plain.Press(" ")
 			for _, text := range []string{"these words", tt.item} {
 				if with, without := s.highlighted(), plain.highlighted(); strings.Count(with, text) <= strings.Count(without, text) {
 					t.Errorf("the mark does not highlight %q; highlighted is %q, and without it %q", text, with, without)
 				}
 			}
-			if err := CheckMarks(walkOf(s.m).Lesson); err != nil {
+			if err := CheckMarks(walkOf(s.M).Lesson); err != nil {
 				t.Error(err)
 			}
-			if s.press("T"); len(s.m.Frame().Lesson.Marks) > 0 {
+			if s.Press("T"); len(s.M.Frame().Lesson.Marks) > 0 {
 				t.Error("the marks point at another state of the cluster in free play")
 			}
 		})
@@ -72,9 +72,9 @@ func TestAListScrollsToAMarkedItem(t *testing.T) {
 	puts := strings.Repeat("put y 2\nsettle\n", 30)
 	for after, want := range map[string]bool{"The first put.": false, "The [first put](raft:request/1).": true} {
 		s := openLesson(t, 80, 24, marked("view=kv", puts, after))
-		s.press(" ")
-		if strings.Contains(s.m.View(), "put k=0") != want || s.m.cursors[frame.OperationsPane] != (frame.Item{}) {
-			t.Errorf("with the text %q, the screen is\n%s", after, s.m.View())
+		s.Press(" ")
+		if strings.Contains(s.M.View(), "put k=0") != want || s.M.cursors[frame.OperationsPane] != (frame.Item{}) {
+			t.Errorf("with the text %q, the screen is\n%s", after, s.M.View())
 		}
 	}
 }

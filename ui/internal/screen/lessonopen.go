@@ -1,32 +1,45 @@
 package screen
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/notes"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
 
 // This file finds lessons and opens their screens.
 
-// course returns the program's own course, and the reader's progress.
-func (m *Model) course() (*walkthrough.Course, *walkthrough.Progress) {
-	progress, err := m.role.OpenProgress()
+// Course returns the lessons that a screen offers: the program's own course, and the user's files.
+func Course() Lessons { return ownCourse{} }
+
+type ownCourse struct{}
+
+// courseOf returns the program's own course, and the reader's progress.
+func courseOf(m *Model) (*walkthrough.Course, *walkthrough.Progress) {
+	progress, err := m.Role().OpenProgress()
 	if err != nil {
 		m.ShowFailure(err)
 	}
 	return walkthrough.Own(m.Code()), progress
 }
 
-func lessonNames(m *Model) []string {
-	return say.Each(walkthrough.Own(m.Code()).All(), func(l *walkthrough.Lesson) string { return l.Name })
+func (ownCourse) Names(in lang.Language) []string {
+	return say.Each(walkthrough.Own(in.Code()).All(), func(l *walkthrough.Lesson) string { return l.Name })
+}
+
+func (ownCourse) Summary(in lang.Language, p *walkthrough.Progress) string {
+	course := walkthrough.Own(in.Code())
+	if l, begun := currentLesson(course, p); begun {
+		return in.F("%d lessons; you are in lesson %d", len(course.All()), course.Number(l))
+	}
+	minutes := 0
+	for _, l := range course.All() {
+		minutes += l.Minutes
+	}
+	return in.F("%d lessons, about %d minutes each", len(course.All()), minutes/len(course.All()))
 }
 
 // currentLesson returns the lesson of the program's own course with which the reader goes on, and whether they have
@@ -38,9 +51,9 @@ func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrou
 	return p.Current(&walkthrough.Course{Lessons: c.All()})
 }
 
-// openCourse opens the menu of the lessons. The lesson with which the reader goes on is selected.
-func openCourse(m *Model) {
-	course, progress := m.course()
+// OpenList selects the lesson with which the reader goes on.
+func (ownCourse) OpenList(m *Model) {
+	course, progress := courseOf(m)
 	current, _ := currentLesson(course, progress)
 	items := tasksItem(m, course, progress)
 	at := len(items) + slices.Index(course.All(), current)
@@ -49,9 +62,10 @@ func openCourse(m *Model) {
 		if text := ProgressText(l, progress); text != "" {
 			about += " · " + text
 		}
-		items = append(items, Item{Does: fmt.Sprintf("%2d  %s", course.Number(l), l.Title), About: about, Act: func(m *Model) { m.openLesson(course, l, progress) }})
+		open := func(m *Model) { openFrom(m, Walk{Lesson: l, Course: course, Progress: progress}) }
+		items = append(items, Item{Does: fmt.Sprintf("%2d  %s", course.Number(l), l.Title), About: about, Act: open})
 	}
-	m.overlay = &Menu{Title: m.T("the course"), Items: func(*Model) []Item { return items }, At: at}
+	m.OpenMenu(Menu{Title: m.T("the course"), Items: func(*Model) []Item { return items }, At: at})
 }
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
@@ -75,42 +89,24 @@ func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
 	return ""
 }
 
-// openLesson opens a lesson where the reader has left it. A presentation goes on with that lesson.
-func (m *Model) openLesson(c *walkthrough.Course, l *walkthrough.Lesson, p *walkthrough.Progress) {
-	m.openWalk(Walk{Lesson: l, Course: c, Progress: p})
-}
-
-func (m *Model) openWalk(w Walk) {
-	if now := walkOf(m); now != nil {
+// openFrom opens a lesson from a screen, where the reader has left it. A presentation goes on with that lesson.
+func openFrom(m *Model, w Walk) {
+	if now := m.Mode().Lesson(); now != nil {
 		w.Progress, w.Presents = now.Progress, now.Presents
 	}
-	m.Open(Options{Walk: &w})
+	m.Open(Show(w))
 }
 
-func runWalk(m *Model, args []string) {
-	if len(args) == 0 {
-		openCourse(m)
-		return
+func (ownCourse) Open(m *Model, name string, orFile bool) {
+	_, progress := courseOf(m)
+	find := walkthrough.FindOwn
+	if orFile {
+		find = walkthrough.Find
 	}
-	_, progress := m.course()
-	find := walkthrough.Find
-	if whyNoFiles(m) != "" {
-		find = walkthrough.FindOwn
-	}
-	course, lesson, err := find(m.Code(), withHome(args[0]), progress)
+	course, lesson, err := find(m.Code(), name, progress)
 	if err != nil {
 		m.ShowFailure(err)
 		return
 	}
-	m.openLesson(course, lesson, progress)
-}
-
-// RunNotes shows the speaker's notes until the user quits. path is the file to which the
-// presentation writes its position. The error can be an *ExitError: see Run.
-func RunNotes(ctx context.Context, path string, a Appearance) error {
-	if err := CheckTerminal(InsteadOfLab); err != nil {
-		return err
-	}
-	n := notes.New(path, a.Language, onTerminal(a.Theme), clampSize)
-	return runProgram(tea.NewProgram(n, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx)))
+	openFrom(m, Walk{Lesson: lesson, Course: course, Progress: progress})
 }

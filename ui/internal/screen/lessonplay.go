@@ -8,13 +8,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/session"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/walk"
-	"raftviz/ui/story"
 )
 
 // This file plays a step of a lesson. The commands run first, as they do without motion. Then the screen goes back, and
@@ -23,27 +20,27 @@ import (
 // passage returns the steps of the cluster that the shown step of the lesson plays. ok is false if it plays none, or if
 // the screen shows none of them.
 func (l *lessonMode) passage(m *Model) (p walk.Passage, ok bool) {
-	if m.appearance.NoMotion {
+	if m.NoMotion() {
 		return p, false
 	}
 	p = l.walk.Passage()
-	p.From = max(p.From, m.trace.oldest)
-	return p, p.From < p.To && p.Has(m.here())
+	p.From = max(p.From, m.Oldest())
+	return p, p.From < p.To && p.Has(here(m))
 }
 
 // midStep reports whether the screen shows the passage of a lesson's step, but not its end.
 func (l *lessonMode) midStep(m *Model) bool {
 	p, ok := l.passage(m)
-	return ok && m.at < p.To
+	return ok && m.At() < p.To
 }
 
-// stepPlays reports whether a step of a lesson plays now.
-func (l *lessonMode) stepPlays(m *Model) bool { return m.play.On() && l.midStep(m) }
+// PlaysStep reports whether a step of a lesson plays now.
+func (l *lessonMode) PlaysStep(m *Model) bool { return m.Plays() && l.midStep(m) }
 
 // beforeStep reports whether the screen shows a step of a lesson that waits to be played.
 func (l *lessonMode) beforeStep(m *Model) bool {
 	waitsToRun := l.walk.Current() != nil && !l.walk.Ran && l.walk.Task() == nil
-	return waitsToRun && !m.appearance.NoMotion && !m.Away()
+	return waitsToRun && !m.NoMotion() && !m.Away()
 }
 
 // stepPlayer has what a lesson needs to play its steps.
@@ -51,25 +48,22 @@ type stepPlayer struct {
 	// pace belongs to the passage paced. It is nil before a step has played.
 	pace  *player.Pace
 	paced walk.Passage
-	// selectedAtEnd and displacedAtEnd are the selection after the commands of the step. Playing changes both.
-	selectedAtEnd, displacedAtEnd view.NodeID
+	// selectAtEnd selects the node that was selected after the commands of the step. Playing selects others.
+	selectAtEnd func()
 }
 
 // lessonPace returns the pace of the shown passage, and the shortest time for a picture.
 func (l *lessonMode) lessonPace(m *Model) (*player.Pace, time.Duration) {
 	if p, _ := l.passage(m); l.pace == nil || l.paced != p {
-		l.pace, l.paced = player.NewPace(m.trace.step, p.From, p.To, l.subjectOfStep(m)), p
+		l.pace, l.paced = player.NewPace(m.Step, p.From, p.To, l.subjectOfStep(m)), p
 	}
-	return l.pace, m.role.Rights().ShortestPicture
+	return l.pace, m.Role().Rights().ShortestPicture
 }
 
 // subjectOfStep returns what the shown step of the lesson is about: the stages that its view shows, and the items that its
 // text marks.
 func (l *lessonMode) subjectOfStep(m *Model) player.Subject {
-	about := player.Subject{Stages: m.showsOneNode()}
-	if m.pinned {
-		about.Node = m.selected
-	}
+	about := m.Subject()
 	step := l.walk.Current()
 	for _, mark := range slices.Concat(step.Marks(false), step.Marks(true)) {
 		switch mark.Kind {
@@ -82,63 +76,29 @@ func (l *lessonMode) subjectOfStep(m *Model) player.Subject {
 	return about
 }
 
-func (l *lessonMode) motionTime(m *Model) time.Duration {
-	if !l.midStep(m) {
-		return l.reader.motionTime(m)
-	}
-	return l.Stay(m)
-}
-
 func (l *lessonMode) Stay(m *Model) time.Duration {
 	if !l.midStep(m) {
 		return l.reader.Stay(m)
 	}
 	pace, shortest := l.lessonPace(m)
-	return pace.Stay(m.at, m.play.Speed, shortest)
+	return pace.Stay(m.At(), m.Speed(), shortest)
 }
 
-// newsInStep returns the step of the cluster whose events the status row names, 0 for none. In the middle of a
+// News returns the step of the cluster whose events the status row names, 0 for none. In the middle of a
 // passage, it is the latest one with an event, or with a headline while it plays. At the end, only the last step counts.
-func (l *lessonMode) newsInStep(m *Model) int {
+func (l *lessonMode) News(m *Model) int {
 	_, inPassage := l.passage(m)
 	switch {
-	case l.stepPlays(m):
+	case l.PlaysStep(m):
 		pace, _ := l.lessonPace(m)
-		return pace.Headline(m.at)
+		return pace.Headline(m.At())
 	case l.midStep(m):
 		pace, _ := l.lessonPace(m)
-		return pace.LastEvent(m.at)
-	case inPassage && player.HasNews(m.trace.step(m.at)):
-		return m.at
+		return pace.LastEvent(m.At())
+	case inPassage && player.HasNews(m.Step(m.At())):
+		return m.At()
 	}
 	return 0
-}
-
-// showNews names the events of a step in the status row, unless that row has another text or step is 0. So a reader sees
-// a vote or a fault also in a view that has no place for it. The text never takes a second row from the picture.
-func showNews(m *Model, f *frame.Frame, step int) {
-	if step == 0 || f.Status != (frame.Status{}) {
-		return
-	}
-	const margins = 4
-	text, before, s := "", m.trace.step(max(step-1, m.trace.oldest)), m.trace.step(step)
-	for _, e := range player.News(s) {
-		sentence := m.Say(e)
-		if plain := story.Event(&before.View, &s.View, &e); plain != nil {
-			sentence = m.Say(plain)
-		}
-		text = m.joined(text, sentence)
-	}
-	f.Status = frame.Status{Explains: true, Note: grid.Clip(oneLine(text), m.width-margins)}
-}
-
-// speak leaves out the news of a step that plays, because they change faster than they can be read.
-func (l *lessonMode) speak(m *Model, f *frame.Frame) spoken {
-	s := l.reader.speak(m, f)
-	if l.stepPlays(m) {
-		s.status = ""
-	}
-	return s
 }
 
 // PlayNext shows the next picture of the passage. Outside of it, the lab plays.
@@ -148,13 +108,13 @@ func (l *lessonMode) PlayNext(m *Model) {
 		return
 	}
 	pace, shortest := l.lessonPace(m)
-	l.showInStep(m, pace.Next(m.at, m.play.Speed, shortest))
+	l.showInStep(m, pace.Next(m.At(), m.Speed(), shortest))
 }
 
 // showInStep goes to a step of the passage. The status row has no command then, because the reader has given none.
 func (l *lessonMode) showInStep(m *Model, step int) {
 	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
-		m.status = frame.Status{}
+		m.ClearStatus()
 		if out.Err != nil {
 			m.Fail(out, 0)
 		} else if !l.midStep(m) {
@@ -165,12 +125,10 @@ func (l *lessonMode) showInStep(m *Model, step int) {
 
 // endStep stops at the end of the passage, and shows the text about the result.
 func (l *lessonMode) endStep(m *Model) {
-	m.play.Pause()
+	m.Pause()
 	if w := l.walk; w.Pending {
 		w.Pending, w.Scroll = false, 0
-		if !m.pinned {
-			m.selected, m.displaced = l.selectedAtEnd, l.displacedAtEnd
-		}
+		l.selectAtEnd()
 	}
 }
 
@@ -179,45 +137,44 @@ func (l *lessonMode) endStep(m *Model) {
 func (l *lessonMode) runStep(m *Model, plays bool) {
 	l.reach(m, l.walk.After(l.walk.Position), func() {
 		p, ok := l.passage(m)
-		if !ok || p.From+1 == p.To || m.status.Error {
+		if !ok || p.From+1 == p.To || m.Status().Error {
 			return
 		}
-		l.walk.Pending = true
-		l.selectedAtEnd, l.displacedAtEnd = m.selected, m.displaced
+		l.walk.Pending, l.selectAtEnd = true, m.RememberNode()
 		l.rewindStep(m, p.From+1, plays)
 	})
 }
 
 // rewindStep goes back to a step of the passage, and plays from there if plays is set.
 func (l *lessonMode) rewindStep(m *Model, step int, plays bool) {
-	m.play.Pause()
+	m.Pause()
 	l.walk.Running = true // followers must not see the end first
 	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
-		l.walk.Running, m.status = false, frame.Status{}
+		l.walk.Running = false
+		m.ClearStatus()
 		if out.Err != nil {
 			m.Fail(out, 0)
 		} else if plays {
-			m.play.Start(true)
-			m.scheduleSteps()
+			m.PlayRecorded()
 		}
 	}, session.OfLesson)
 }
 
 // Update notices that the reader has reached the end of the passage with any key, or has left it with a command.
 func (l *lessonMode) Update(m *Model, msg tea.Msg) {
-	l.noteMoves(m)
+	l.NoteMoves(m)
 	_, inPassage := l.passage(m)
 	switch {
-	case m.running != nil:
+	case m.Busy():
 	case inPassage && l.walk.Pending && !l.midStep(m):
 		l.endStep(m)
-	case m.play.On() && m.play.Replays() && !m.Past(): // the command has started a branch
-		m.play.Pause()
+	default:
+		m.EndReplay() // a command can have started a branch
 	}
 	l.reader.Update(m, msg)
 }
 
-// Describe leaves the status row to showNews in a passage. An advice would also take a row from the picture.
+// Describe leaves the status row to the news in a passage. An advice would also take a row from the picture.
 func (l *lessonMode) Describe(m *Model, out Outcome, s *frame.Status) {
 	if out.Moved && l.midStep(m) {
 		*s = frame.Status{}
@@ -232,9 +189,9 @@ func (l *lessonMode) Describe(m *Model, out Outcome, s *frame.Status) {
 // playOrPause is the action of the key that plays. It plays the step, and plays on freely only after its end.
 func (l *lessonMode) playOrPause(m *Model) {
 	switch {
-	case l.stepPlays(m):
-		m.play.Pause() // the status row keeps the latest event
-	case !l.beforeStep(m) || m.play.On():
+	case l.PlaysStep(m):
+		m.Pause() // the status row keeps the latest event
+	case !l.beforeStep(m) || m.Plays():
 		TogglePlay(m)
 	case !l.urgeAnswer(m):
 		l.runStep(m, true)
@@ -243,12 +200,12 @@ func (l *lessonMode) playOrPause(m *Model) {
 
 // lookBack shows the previous step of the cluster. In a passage, it stops at the beginning.
 func (l *lessonMode) lookBack(m *Model) {
-	if p, ok := l.passage(m); ok && m.at == p.From {
-		m.play.Pause()
+	if p, ok := l.passage(m); ok && m.At() == p.From {
+		m.Pause()
 		m.ShowNote(m.F("the step begins here; %s looks further back", m.KeyOf(act.Back10)))
 		return
 	}
-	look("back")(m)
+	lookWith(m, "back")
 }
 
 // lookForward shows the next step of the cluster. It runs the step's commands if needed, and stops at the end
@@ -256,13 +213,19 @@ func (l *lessonMode) lookBack(m *Model) {
 func (l *lessonMode) lookForward(m *Model) {
 	p, ok := l.passage(m)
 	switch {
-	case ok && m.at == p.To:
+	case ok && m.At() == p.To:
 		m.ShowNote(m.F("the step ends here; %s goes on", m.KeyOf(act.LessonNext)))
 	case !l.beforeStep(m):
-		look("forward")(m)
+		lookWith(m, "forward")
 	case !l.urgeAnswer(m):
 		l.runStep(m, false)
 	}
+}
+
+// lookWith pauses, and runs a command that shows another step.
+func lookWith(m *Model, line string) {
+	m.Pause()
+	m.Run(line)
 }
 
 // whyNoForward returns why lookForward can do nothing, "" if it can.
@@ -281,7 +244,7 @@ func (l *lessonMode) replayStep(m *Model) {
 // whyNoReplay returns why the step cannot play again, "" if it can.
 func (l *lessonMode) whyNoReplay(m *Model) string {
 	_, ok := l.passage(m)
-	if m.appearance.NoMotion {
+	if m.NoMotion() {
 		return m.T("steps do not play, because the configuration has motion = false")
 	}
 	return Unless(ok, m.T("there is nothing to replay"))

@@ -1,12 +1,9 @@
 package screen
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
-
-	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
@@ -26,25 +23,18 @@ type reader struct {
 	unsaved bool
 }
 
-// walkOf returns the lesson on a screen, nil for none.
-func walkOf(m *Model) *walk.Walk {
-	if r, ok := m.mode.(interface{ shownWalk() *walk.Walk }); ok {
-		return r.shownWalk()
-	}
-	return nil
-}
-
-func (r *reader) shownWalk() *walk.Walk { return r.walk }
+func (r *reader) Lesson() *walk.Walk { return r.walk }
 
 // supplyKeys supplies the keys for reading and answering. answered is called after an answer, and whyNoAnswer has further
 // reasons against one.
-func (r *reader) supplyKeys(km *keymap, answered func(m *Model, option int), whyNoAnswer ...Reason) {
-	km.Supply(act.LessonChecks, r.openCommands, r.whyNoCommands)
-	km.Supply(act.LessonReadOn, func(m *Model) { r.Scroll(m, 1) })
-	km.Supply(act.LessonReadBack, func(m *Model) { r.Scroll(m, -1) })
+func (r *reader) supplyKeys(m *Model, answered func(m *Model, option int), whyNoAnswer ...Reason) {
+	m.Supply(act.LessonChecks, r.openCommands, r.whyNoCommands)
+	m.Supply(act.LessonReadOn, func(m *Model) { r.Scroll(m, 1) })
+	m.Supply(act.LessonReadBack, func(m *Model) { r.Scroll(m, -1) })
+	m.Caption(act.LessonSteps, stepsHint)
 	why := append([]Reason{r.whyNoQuestion}, whyNoAnswer...)
 	for option := 1; option <= walkthrough.MaxOptions; option++ {
-		km.Supply(act.Answer(option), r.answer(option, answered), why...)
+		m.Supply(act.Answer(option), r.answer(option, answered), why...)
 	}
 }
 
@@ -54,13 +44,13 @@ func (r *reader) Show(m *Model, f *frame.Frame) {
 	w, away := r.walk, m.Away()
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
 	f.Lesson.CommandsKey = m.KeyOf(act.LessonChecks)
-	if !m.noKeys {
+	if !f.NoKeys {
 		f.Lesson.Task.Buttons = r.taskButtons(m)
 	}
 	if w.OpenTask() != nil {
-		f.Lesson.Task.Allows = func(action string) bool { return isAllowed(m, m.named(action)) }
+		f.Lesson.Task.Allows = m.Allows
 	}
-	f.Lesson.Words, f.Lesson.OptionRows = m.lessonWords, f.OptionRows()
+	f.Lesson.OptionRows = f.OptionRows()
 	if w.OpenQuestion() != nil && !away {
 		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
 	}
@@ -73,46 +63,23 @@ func (r *reader) Show(m *Model, f *frame.Frame) {
 	r.Mode.Show(m, f)
 }
 
-func (r *reader) speak(m *Model, f *frame.Frame) spoken {
-	s := r.Mode.speak(m, f)
-	s.lesson = lesson.Spoken(m.Language, f.Lesson)
-	return s
-}
-
-// bindingOf prefers the lesson's action if it can run, or if the key has no other one.
-func (r *reader) bindingOf(m *Model, k tea.KeyMsg) *binding {
-	other := r.Mode.bindingOf(m, k)
-	if own := m.boundIn(onLesson, k); own != nil && (other == nil || own.whyNot(m) == "") {
-		return own
-	}
-	return other
-}
-
-func (*reader) reaches(m *Model, b *binding) bool {
-	return b.place == onLesson || !slices.Contains(m.row(act.LessonNext).keys, b.keys[0])
-}
-
 func (r *reader) Words() []PromptWord {
-	return []PromptWord{{Name: "return", About: "return to the lesson", Run: withoutArguments(r.comeBack)}}
+	return []PromptWord{{Name: "return", About: "return to the lesson", Run: func(m *Model, _ []string) { r.comeBack(m) }}}
 }
 
 func (r *reader) Escape(m *Model) {
-	if m.below != nil {
-		quit(m)
-		return
+	if left := m.LeaveOrRefocus(); !left {
+		m.ShowNote(r.quitNote(m))
 	}
-	focusMainPane(m)
-	m.ShowNote(r.quitNote(m))
 }
 
 // quitNote says what the key that quits does on the first screen.
 func (r *reader) quitNote(m *Model) string {
 	key := m.KeyOf(act.Quit)
-	_, presents := m.role.(*presenter)
-	switch {
-	case presents:
+	switch user := m.Role().Rights(); {
+	case user.Presents:
 		return m.F("%s ends the class", key)
-	case m.role.inClass():
+	case user.InClass:
 		return m.F("%s leaves the class", key)
 	case r.unsaved:
 		return m.F("%s leaves the lesson", key)
@@ -125,7 +92,7 @@ func (r *reader) Press(m *Model, button string) {
 	if own == nil || m.Away() {
 		r.Mode.Press(m, button)
 	} else {
-		m.row(own).perform(m)
+		m.Perform(own)
 	}
 }
 
@@ -133,7 +100,7 @@ func (r *reader) Press(m *Model, button string) {
 func (r *reader) answer(option int, then func(m *Model, option int)) Action {
 	return func(m *Model) {
 		if n := len(r.walk.OpenQuestion().Options); option > n {
-			m.ShowError(m.joined(m.F("there is no answer %d; answers are 1 to %d", option, n),
+			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n),
 				m.F("%s and %s show other views", m.KeyOf(act.PreviousView), m.KeyOf(act.NextView))))
 			return
 		}
@@ -154,12 +121,12 @@ func (r *reader) openCommands(m *Model) {
 	s := r.walk.Current()
 	lines := s.Acts()
 	if r.walk.ShowsResult() {
-		lines = commandsOf(s.Lines)
+		lines = linesOf(s.Lines)
 	}
 	if s.Task != nil && !r.walk.Ran {
 		lines = slices.Concat(lesson.Goal(m.Language, s.Task, r.walk.Attempt.Held), []string{""}, taskLines(r.walk))
 	}
-	m.overlay = textPager(s.Title, strings.Join(lines, "\n"))
+	m.OpenText(s.Title, strings.Join(lines, "\n"))
 }
 
 // whyNoQuestion returns why the reader can answer no question now, "" if they can.
@@ -169,35 +136,28 @@ func (r *reader) whyNoQuestion(m *Model) string {
 
 func (r *reader) Scroll(m *Model, by int) {
 	f, l := m.Frame(), m.Layout()
-	r.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < m.width, by)
+	r.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < l.Screen.W, by)
 }
 
-// hints returns the hints of the lesson's keys that can do something now. taken has all
-// these keys, also those without a hint.
-func (r *reader) hints(m *Model) (hints []frame.Hint, taken []string) {
+// hints adapts the hints of the lesson's keys to the step.
+func (r *reader) hints(m *Model, ofLesson []frame.Hint) (hints []frame.Hint) {
 	w := r.walk
-	for i := range m.keys {
-		b := &m.keys[i]
-		if b.place != onLesson || b.whyNot(m) != "" {
-			continue
-		}
-		taken = append(taken, b.keys...)
-		h := frame.Hint{Key: b.label, Does: m.keyText(b.does), Action: b.id.Name()}
+	endsCourse := w.Current() == nil && w.Next() == nil
+	for _, h := range ofLesson {
 		switch {
-		case b.hint.rank == unranked || b.id == act.LessonNext && w.Current() == nil && w.Next() == nil:
+		case h.Action == act.LessonNext.Name() && endsCourse:
 			continue
-		case b.id == act.Answer(1):
+		case h.Action == act.Answer(1).Name():
 			h.Action = "" // a click cannot say which answer
 			h.Key = fmt.Sprintf("%s … %s", m.KeyOf(act.Answer(1)), m.KeyOf(act.Answer(len(w.OpenQuestion().Options))))
-		case b.id == act.LessonSteps && m.Away():
-			h.Does = m.Within("key", "return")
-		case b.caption != nil:
-			h.Does = cmp.Or(b.caption(m), h.Does)
 		}
 		hints = append(hints, h)
 	}
-	return hints, taken
+	return hints
 }
+
+// stepsHint returns what the key of the steps does now, "" if it opens their menu.
+func stepsHint(m *Model) string { return Unless(!m.Away(), m.Within("key", "return")) }
 
 // viewsHint returns the hint for other views while the digits answer a question, else nil.
 func (r *reader) viewsHint(m *Model) []frame.Hint {

@@ -21,10 +21,8 @@ func openLink(m *Model, fragment string) {
 	l, err := link.Parse(fragment)
 	switch {
 	case err != nil:
-	case l.Lesson != "":
-		err = openLinkedLesson(m, l)
-	case l.Markdown != "":
-		err = openLinkedMarkdown(m, l)
+	case l.Lesson != "" || l.Markdown != "":
+		err = m.lessons.OpenLink(m, l)
 	case l.Session != "":
 		m.prepare("", func(ctx context.Context) (Options, error) {
 			o, err := replayLink(l, func(done, total int) error {
@@ -81,7 +79,8 @@ func replayLink(l link.Link, progress func(done, total int) error) (Options, err
 	if err != nil {
 		return Options{}, cmp.Or(err, s.Close())
 	}
-	return Options{Session: s, linked: &linkedMode{link: l, page: page, node: node, compared: compared}}, nil
+	s.Keep(keptSteps)
+	return Options{Session: s, Mode: &linkedMode{link: l, page: page, node: node, compared: compared}}, nil
 }
 
 // linkedMode is a lab that began as the session of a link.

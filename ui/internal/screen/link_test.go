@@ -22,22 +22,22 @@ const testPage = "https://example.org/raftviz/"
 // enter runs lines at the prompt.
 func (p *openProgram) enter(lines ...string) {
 	for _, line := range lines {
-		p.send(func() {
-			p.m.overlay, p.m.clipboard, p.m.terminal = nil, nil, &strings.Builder{}
-			p.m.openPrompt(line)
+		p.Send(func() {
+			p.M.overlay, p.M.clipboard, p.M.terminal = nil, nil, &strings.Builder{}
+			p.M.openPrompt(line)
 		})
-		p.press("enter")
+		p.Press("enter")
 	}
 }
 
 // shared returns the link that "share" shows.
 func (p *openProgram) shared() string {
-	p.t.Helper()
-	p.m.appearance.PageURL = testPage
+	p.T.Helper()
+	p.M.appearance.PageURL = testPage
 	p.enter("share")
-	dialog, ok := p.m.overlay.(*pager)
+	dialog, ok := p.M.overlay.(*pager)
 	if !ok {
-		p.t.Fatalf("no link: %s", p.m.status.Note)
+		p.T.Fatalf("no link: %s", p.M.status.Note)
 	}
 	return dialog.Text
 }
@@ -51,9 +51,9 @@ func ownLesson(command string) string {
 	return "+++\ntitle = \"Our lesson\"\nlang = \"en\"\nminutes = 1\n+++\n## Hello\n\nA text \x1b[2J.\n\n## Then\n\n```raft\n" + command + "\n```\n"
 }
 
-// paste pastes a text.
-func (p *openProgram) paste(text string) {
-	p.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true})
+// Paste pastes a text.
+func (p *openProgram) Paste(text string) {
+	p.Send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true})
 }
 
 func writeFiles(t *testing.T, files map[string]string) {
@@ -71,30 +71,30 @@ func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
 	teacher := openAtHome(t, 120, 40)
 	teacher.enter("walk ours.md")
 	address := teacher.shared()
-	teacher.shows("whole text of the lesson")
+	teacher.Shows("whole text of the lesson")
 
 	p := openAtHome(t, 120, 40)
-	p.paste(address + ").")
-	p.shows("1 of 2: Hello")
-	if strings.Contains(p.m.View(), "\x1b[2J") {
+	p.Paste(address + ").")
+	p.Shows("1 of 2: Hello")
+	if strings.Contains(p.M.View(), "\x1b[2J") {
 		t.Error("the lesson controls the terminal")
 	}
-	p.press(" ")
-	p.shows("2 of 2: Then")
-	p.press("q")
+	p.Press(" ")
+	p.Shows("2 of 2: Then")
+	p.Press("q")
 	p.enter("open " + testPage + "#" + lessonLink(ownLesson("step 7")))
-	p.shows("2 of 2: Then") // the progress belongs to the text
+	p.Shows("2 of 2: Then") // the progress belongs to the text
 	p.enter("save mine.raft")
 	if _, err := os.Stat("mine.raft"); err != nil {
-		t.Errorf("the reader cannot save: %s", p.m.status.Note)
+		t.Errorf("the reader cannot save: %s", p.M.status.Note)
 	}
 }
 
 func TestALessonInALinkHasTheLimitsOfASession(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("open " + testPage + "#" + lessonLink(ownLesson("run 100000")) + "&step=2&ran=1")
-	if note := p.m.status.Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
-		t.Errorf("at step %d: %s", p.m.at, note)
+	if note := p.M.status.Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
+		t.Errorf("at step %d: %s", p.M.at, note)
 	}
 }
 
@@ -102,9 +102,9 @@ func TestShareRefusesALessonThatIsTooLarge(t *testing.T) {
 	t.Chdir(t.TempDir())
 	writeFiles(t, map[string]string{"ours.md": ownLesson("step") + strings.Repeat("\nA text.\n", link.MaxText/9)})
 	p := openAtHome(t, 120, 40)
-	p.m.appearance.PageURL = testPage
+	p.M.appearance.PageURL = testPage
 	p.enter("walk ours.md", "share")
-	p.shows("at most 65536 are allowed")
+	p.Shows("at most 65536 are allowed")
 }
 
 func TestShareInAnExampleGivesTheExample(t *testing.T) {
@@ -122,26 +122,26 @@ func TestShareInAnExampleGivesTheExample(t *testing.T) {
 func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
 	const address = testPage + "#v=1&example=put"
 	p := openAtHome(t, 120, 40)
-	p.press(":put x ")
-	p.paste(address)
-	if p.m.example() != nil || !strings.HasSuffix(p.m.commandPrompt().Input.Value(), address) {
+	p.Press(":put x ")
+	p.Paste(address)
+	if p.M.example() != nil || !strings.HasSuffix(p.M.commandPrompt().Input.Value(), address) {
 		t.Error("the prompt lacks the pasted text")
 	}
-	p.press("esc")
-	p.paste("<" + address + ">\n")
-	if p.m.example() != exampleNamed("put") {
-		t.Errorf("the example is not open: %s", p.m.status.Note)
+	p.Press("esc")
+	p.Paste("<" + address + ">\n")
+	if p.M.example() != exampleNamed("put") {
+		t.Errorf("the example is not open: %s", p.M.status.Note)
 	}
 }
 
 func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.m.appearance.NoMotion = true
+	p.M.appearance.NoMotion = true
 	p.enter("open " + testPage + "#v=1&example=put")
-	if p.m.example() == nil || p.m.play.On() {
-		t.Errorf("the example plays, or is not open: %s", p.m.status.Note)
+	if p.M.example() == nil || p.M.play.On() {
+		t.Errorf("the example plays, or is not open: %s", p.M.status.Note)
 	}
-	p.shows("Press ) for the next Ready")
+	p.Shows("Press ) for the next Ready")
 }
 
 func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
@@ -151,26 +151,26 @@ func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
 	})
 	p := openAtHome(t, 120, 40)
 	p.enter("open logs")
-	if walkOf(p.m) != nil || strings.Contains(p.m.status.Note, "front matter") {
-		t.Errorf("a folder with other Markdown counts as lessons: %s", p.m.status.Note)
+	if walkOf(p.M) != nil || strings.Contains(p.M.status.Note, "front matter") {
+		t.Errorf("a folder with other Markdown counts as lessons: %s", p.M.status.Note)
 	}
 	p.enter("open election")
-	if w := walkOf(p.m); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
-		t.Errorf("the lessons are not open: %s", p.m.status.Note)
+	if w := walkOf(p.M); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
+		t.Errorf("the lessons are not open: %s", p.M.status.Note)
 	}
 	p.enter("open s.raft.txt")
-	p.shows("step 7 of 7")
+	p.Shows("step 7 of 7")
 }
 
 func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("until leader != 0", "put x 值", "step 5000", "goto 40") // a guest keeps fewer steps
-	p.m.page, p.m.selected = frame.LogsPage, 2
-	want, _ := p.m.engine.Saved()
+	p.M.page, p.M.selected = frame.LogsPage, 2
+	want, _ := p.M.engine.Saved()
 	other := openAtHome(t, 120, 40)
 	other.enter("open " + p.shared())
-	other.shows("opened from a link; the replay ended in the same state")
-	if m := other.m; m.at != 40 || m.page != frame.LogsPage || m.selected != 2 {
+	other.Shows("opened from a link; the replay ended in the same state")
+	if m := other.M; m.at != 40 || m.page != frame.LogsPage || m.selected != 2 {
 		t.Errorf("step %d, view %v, node %v", m.at, m.page, m.selected)
 	}
 	file := filepath.Join(t.TempDir(), "s.raft")
@@ -184,13 +184,13 @@ func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
 	const address = testPage + "#v=1&lesson=election&step=3&ran=1"
 	p := openAtHome(t, 120, 40)
 	p.enter("open " + address)
-	if got := p.shared(); got != address || walkOf(p.m).Step != 2 {
-		t.Errorf("%s at %+v", got, walkOf(p.m).Position)
+	if got := p.shared(); got != address || walkOf(p.M).Step != 2 {
+		t.Errorf("%s at %+v", got, walkOf(p.M).Position)
 	}
 	if _, err := os.Stat(ProgressFile()); err == nil {
 		t.Error("the link has saved progress")
 	}
-	p.press("esc", "enter")
+	p.Press("esc", "enter")
 	if _, err := os.Stat(ProgressFile()); err != nil {
 		t.Error(err)
 	}
@@ -200,7 +200,7 @@ func TestShareSaysWhenALinkLacksTheLesson(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("walk election", "crash 1")
 	p.shared()
-	p.shows("This link has the cluster, but not the text of the lesson.")
+	p.Shows("This link has the cluster, but not the text of the lesson.")
 }
 
 func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
@@ -210,13 +210,13 @@ func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
 	}
 	p := openAtHome(t, 120, 40)
 	p.enter("open " + command.Quote(file))
-	p.shows("step 7 of 7")
+	p.Shows("step 7 of 7")
 }
 
 func TestOpenDoesNotTakeTwoScriptsForLogs(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("open a.raft b.RAFT")
-	p.shows("open: 2 scripts or lessons are given; open one at a time")
+	p.Shows("open: 2 scripts or lessons are given; open one at a time")
 }
 
 func TestABadLinkGetsOneLine(t *testing.T) {
@@ -256,11 +256,11 @@ func TestABadLinkGetsOneLine(t *testing.T) {
 		{sessionLink("put x " + strings.Repeat("a", 1000)), "1000 are allowed"},
 		{sessionLink("run 100000"), "at most 50000 steps"},
 	} {
-		p.m.status = frame.Status{}
+		p.M.status = frame.Status{}
 		p.enter("open " + testPage + "#" + c[0])
-		note := p.m.status.Note
-		if len(p.screens.open) != 1 || !strings.HasPrefix(note, "bad link: ") || !strings.Contains(note, c[1]) || strings.ContainsAny(note, "\n\x1b") {
-			t.Errorf("%s: %d screens, %q; want %q", c[0], len(p.screens.open), note, c[1])
+		note := p.M.status.Note
+		if len(p.All()) != 1 || !strings.HasPrefix(note, "bad link: ") || !strings.Contains(note, c[1]) || strings.ContainsAny(note, "\n\x1b") {
+			t.Errorf("%s: %d screens, %q; want %q", c[0], len(p.All()), note, c[1])
 		}
 	}
 	if files, _ := os.ReadDir("."); len(files) > 0 {
@@ -287,7 +287,7 @@ func TestALinkLeavesNoCommandWithAFile(t *testing.T) {
 func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("open "+testPage+"#"+sessionLink("first 20 run 100000"), "undo", "redo", "fork again")
-	if b := p.m.state.Branch; b.Name != "again" || b.Newest != 20 {
+	if b := p.M.state.Branch; b.Name != "again" || b.Newest != 20 {
 		t.Errorf("%+v", b)
 	}
 }
@@ -295,8 +295,8 @@ func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
 // The page searches with smaller WAL segments. Its tests read the same golden file.
 func TestTheSearchOfTheLessonLoop(t *testing.T) {
 	s := open(t, 120, 40, "cluster nodes=2 seed=1", "settle", "loop all append-storage send save-wal publish advance")
-	s.do("explore")
-	saved, _ := s.m.engine.Saved()
+	s.Do("explore")
+	saved, _ := s.M.engine.Saved()
 	commands, _, _ := strings.Cut(saved, "# end")
 	golden.RequireEqual(t, commands)
 }
@@ -311,18 +311,18 @@ func TestALinkWithOnlyChecksCanBeStopped(t *testing.T) {
 func TestShareMakesNoLinkThatCannotBeOpened(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("step 50000", "share")
-	p.shows(`page = "https://…"`)
+	p.Shows(`page = "https://…"`)
 	p.enter("open " + p.shared())
-	p.shows("opened from a link")
+	p.Shows("opened from a link")
 	p.enter("step", "share")
-	p.shows("share: a link can have at most 50000 steps")
+	p.Shows("share: a link can have at most 50000 steps")
 }
 
 func TestScreenshotAtThePromptReplacesNoFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	p := openAtHome(t, 120, 40)
 	p.enter("until leader != 0", "screenshot a.svg", "goto 0", "screenshot a.svg")
-	p.shows("exists already")
+	p.Shows("exists already")
 	if svg, err := os.ReadFile("a.svg"); !strings.Contains(string(svg), "★") {
 		t.Errorf("the picture has no leader: %v", err)
 	}

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // startLive starts a live cluster of three nodes on free ports. The caller must close it. Only
@@ -40,7 +41,7 @@ func startLive() (*live.Cluster, error) {
 }
 
 // startLiveFlow returns a flow with a live cluster that has a leader.
-func startLiveFlow(t *testing.T) *flow { return startLiveFlowWith(t, waitLimit) }
+func startLiveFlow(t *testing.T) *flow { return startLiveFlowWith(t, screentest.WaitLimit) }
 
 // startLiveFlowWith is startLiveFlow for a screen whose keys wait only that long for a command.
 func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
@@ -71,7 +72,7 @@ func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
 func (fl *flow) quitLive() *Model {
 	fl.t.Helper()
 	fl.press(":quit", "enter")
-	return fl.tm.FinalModel(fl.t, teatest.WithFinalTimeout(waitLimit)).(*Model)
+	return fl.tm.FinalModel(fl.t, teatest.WithFinalTimeout(screentest.WaitLimit)).(*Model)
 }
 
 func TestALiveClusterRunsUntilItIsPaused(t *testing.T) {
@@ -231,7 +232,7 @@ func TestAPollDoesNotUndoACommandThatRanAfterIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.maxWait = waitLimit
+	m.maxWait = screentest.WaitLimit
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	m.mode.(*liveMode).poll(m)
 	stale := m.TakeCmds()()

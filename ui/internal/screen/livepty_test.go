@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/session"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // runLive runs the program with a live cluster.
@@ -25,22 +26,22 @@ func runLive() (err error) {
 // terminal must be restored each time.
 func TestALiveClusterExitsWithTheRightStatus(t *testing.T) {
 	t.Parallel()
-	for name, e := range map[string]ending{
-		"q":                              {keys: "q"},
-		"quit":                           {keys: ":quit\r"},
-		"ctrl-c":                         {keys: "\x03"},
-		"SIGTERM":                        {signal: syscall.SIGTERM, code: terminated},
-		"quit while it is paused":        {before: " ", shown: "paused", keys: ":quit\r"},
-		"quit after a crash of a node":   {before: "c", keys: ":quit\r"},
-		"q while an older step is shown": {before: ":goto 3\r", shown: "step 3 of", keys: "q"},
-		"ctrl-c while a command runs":    {before: ":until leader == 9\r", shown: "waiting…", keys: "\x03"},
-		"SIGTERM while a command runs":   {before: ":until leader == 9\r", shown: "waiting…", keys: ":", signal: syscall.SIGTERM, code: terminated},
+	for name, e := range map[string]screentest.Ending{
+		"q":                              {Keys: "q"},
+		"quit":                           {Keys: ":quit\r"},
+		"ctrl-c":                         {Keys: "\x03"},
+		"SIGTERM":                        {Signal: syscall.SIGTERM, Code: screentest.Terminated},
+		"quit while it is paused":        {Before: " ", Shown: "paused", Keys: ":quit\r"},
+		"quit after a crash of a node":   {Before: "c", Keys: ":quit\r"},
+		"q while an older step is shown": {Before: ":goto 3\r", Shown: "step 3 of", Keys: "q"},
+		"ctrl-c while a command runs":    {Before: ":until leader == 9\r", Shown: "waiting…", Keys: "\x03"},
+		"SIGTERM while a command runs":   {Before: ":until leader == 9\r", Shown: "waiting…", Keys: ":", Signal: syscall.SIGTERM, Code: screentest.Terminated},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			tm := inTerminal(t, program("live"))
-			tm.wait("leader ★")
-			e.end(t, tm)
+			tm := screentest.InTerminal(t, screentest.Program("live"))
+			tm.Wait("leader ★")
+			e.End(t, tm)
 		})
 	}
 }

@@ -13,45 +13,45 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 		"campaign 2", "settle")
 	checkSelected := func(node, index int) {
 		t.Helper()
-		if got := s.m.cursor(frame.LogsPane); got.Kind != frame.Entry || int(got.Node) != node || int(got.Number) != index {
+		if got := s.M.cursor(frame.LogsPane); got.Kind != frame.Entry || int(got.Node) != node || int(got.Number) != index {
 			t.Fatalf("%+v is selected, want entry %d of n%d", got, index, node)
 		}
 	}
-	s.press("3", "alt+1", ",")
+	s.Press("3", "alt+1", ",")
 	checkSelected(1, 6)
-	s.status("", "first conflict")
-	s.press(",")
+	s.Status("", "first conflict")
+	s.Press(",")
 	checkSelected(1, 5)
-	s.status("", "n1 2/5: commit index, applied")
-	s.press(".", ".")
+	s.Status("", "n1 2/5: commit index, applied")
+	s.Press(".", ".")
 	checkSelected(1, 6)
-	if !s.m.status.Error {
+	if !s.M.status.Error {
 		t.Error("at the last place, the key . shows no error")
 	}
-	s.press("k", "k")
+	s.Press("k", "k")
 	checkSelected(1, 4)
-	s.press("l")
+	s.Press("l")
 	checkSelected(2, 4)
-	s.press("j")
+	s.Press("j")
 	checkSelected(2, 5)
-	s.press("home")
+	s.Press("home")
 	checkSelected(2, 1)
-	s.press("end")
+	s.Press("end")
 	checkSelected(2, 6)
-	s.shows("n2 3/6 empty")
-	s.press("1", ".")
-	s.status("", ". next place: this key works only in the logs; 3 shows them")
+	s.Shows("n2 3/6 empty")
+	s.Press("1", ".")
+	s.Status("", ". next place: this key works only in the logs; 3 shows them")
 }
 
 // TestKeysSelectMembersAndConfigurations uses the two panes of the progress view.
 func TestKeysSelectMembersAndConfigurations(t *testing.T) {
 	s := open(t, 120, 40, "cluster seed=1", "settle", "campaign 1", "settle")
-	s.press("5", "j", "j")
-	if got, want := s.m.cursor(frame.ProgressPane), (frame.Item{Kind: frame.Member, Node: 1, Number: 2}); got != want {
+	s.Press("5", "j", "j")
+	if got, want := s.M.cursor(frame.ProgressPane), (frame.Item{Kind: frame.Member, Node: 1, Number: 2}); got != want {
 		t.Errorf("%+v is selected, want %+v", got, want)
 	}
-	s.press("w", "end")
-	if got, want := s.m.cursor(frame.ConfigPane), (frame.Item{Kind: frame.Configuration, Node: 1}); got != want {
+	s.Press("w", "end")
+	if got, want := s.M.cursor(frame.ConfigPane), (frame.Item{Kind: frame.Configuration, Node: 1}); got != want {
 		t.Errorf("%+v is selected, want %+v", got, want)
 	}
 }

@@ -90,7 +90,7 @@ func (v *viewer) shownDisk() *frame.Disk {
 	switch {
 	case d == nil || v.known.lab != v.trace.lab || d.Node != v.selected:
 		return nil
-	case d.Step <= v.at || !v.Past() || v.mode.Traits().recorded:
+	case d.Step <= v.at || !v.Past() || v.recorded():
 		return d
 	case v.hasSameFiles(d.Step):
 		same := *d

@@ -20,6 +20,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 )
 
@@ -32,7 +33,7 @@ func init() {
 }
 
 func atHome(in lang.Language, speed float64) Options {
-	return Options{Home: true, Appearance: Appearance{Language: in, Speed: speed}}
+	return Options{Lessons: TestLessons, Home: true, Appearance: Appearance{Language: in, Speed: speed}}
 }
 
 // The first steps of the README are this run. Its long form is slow enough for the motions between the Readies.
@@ -46,12 +47,12 @@ func TestANewcomerSeesEachReadyOfTheMainJobWithin60Keys(t *testing.T) {
 				u.watchReadies()
 			}
 
-			v := u.twin.m.view()
+			v := u.twin.M.view()
 			lead := v.Node(v.Leader())
 			if !slices.Equal(lead.Config.Voters, []view.NodeID{2, 3, 4}) || v.Node(4).Disk.Snapshot == 0 || !strings.Contains(u.picture, "x=1") {
 				t.Errorf("the job is not done:\n%s", u.picture)
 			}
-			if want := readiesWithWork(&u.twin.m.trace); !slices.Equal(u.seen, want) {
+			if want := readiesWithWork(&u.twin.M.trace); !slices.Equal(u.seen, want) {
 				t.Errorf("the user has seen the Readies\n%v, want\n%v", u.seen, want)
 			}
 			golden.RequireEqual(t, fmt.Sprintf("%s%d keys, %d Readies\n", &u.transcript, u.keys, len(u.seen)))
@@ -62,7 +63,7 @@ func TestANewcomerSeesEachReadyOfTheMainJobWithin60Keys(t *testing.T) {
 // newcomer uses the program in a terminal of 80×24. twin gets the same keys without a terminal. It says when a picture is
 // complete, and has the steps.
 type newcomer struct {
-	*terminal
+	*screentest.Terminal
 	emulator *vt.Emulator
 	twin     *screen
 	picture  string
@@ -77,26 +78,23 @@ func startNewcomer(t *testing.T, in lang.Language, speed float64) *newcomer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = m.Close() })
-	m.maxWait = time.Minute
 	m.route(m.TakeCmds()()) // the home screen reads the course
-	u := &newcomer{emulator: vt.NewEmulator(80, 24), twin: &screen{t, m}}
-	u.terminal = inTerminalOf(t, program(fmt.Sprint("home ", in.Code(), speed)), pty.Winsize{Rows: 24, Cols: 80})
-	u.twin.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	u := &newcomer{emulator: vt.NewEmulator(80, 24), twin: drive(t, m)}
+	u.Terminal = screentest.InTerminalOf(t, screentest.Program(fmt.Sprint("home ", in.Code(), speed)), pty.Winsize{Rows: 24, Cols: 80})
+	u.twin.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	u.look()
 	return u
 }
 
 // look waits until the terminal shows the same as the twin.
 func (u *newcomer) look() {
-	u.t.Helper()
-	want := plainText(u.twin.m.draw())
-	for deadline := time.Now().Add(waitLimit); withoutBlanks(u.picture) != withoutBlanks(want); time.Sleep(time.Millisecond) {
+	u.T.Helper()
+	want := plainText(u.twin.M.draw())
+	for deadline := time.Now().Add(screentest.WaitLimit); withoutBlanks(u.picture) != withoutBlanks(want); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
-			u.t.Fatalf("the terminal shows\n%s\nwant\n%s", u.picture, want)
+			u.T.Fatalf("the terminal shows\n%s\nwant\n%s", u.picture, want)
 		}
-		if output := u.newOutput(); output != "" {
-			u.waited += len(output)
+		if output := u.TakeOutput(); output != "" {
 			_, _ = u.emulator.WriteString(output)
 			u.picture = u.emulator.String()
 		}
@@ -113,15 +111,15 @@ func (u *newcomer) offers(key string) bool {
 }
 
 func (u *newcomer) press(keys ...string) {
-	u.t.Helper()
+	u.T.Helper()
 	for _, key := range keys {
 		if u.keys++; u.keys > 60 || !u.offers(key) {
-			u.t.Fatalf("key %d, %q, is one too many or was not offered:\n%s", u.keys, key, u.picture)
+			u.T.Fatalf("key %d, %q, is one too many or was not offered:\n%s", u.keys, key, u.picture)
 		}
-		u.typeKeys(strings.NewReplacer("down", "\x1b[B", "enter", "\r").Replace(key))
-		u.twin.press(key)
+		u.TypeKeys(strings.NewReplacer("down", "\x1b[B", "enter", "\r").Replace(key))
+		u.twin.Press(key)
 		u.look()
-		if m := u.twin.m; m.overlay != nil {
+		if m := u.twin.M; m.overlay != nil {
 			fmt.Fprintf(&u.transcript, "%s ", key)
 		} else {
 			fmt.Fprintf(&u.transcript, "%s  %s\n", key, m.status.Note)
@@ -133,10 +131,10 @@ func (u *newcomer) press(keys ...string) {
 
 // reads fails unless the picture has the texts, and no sign of an error.
 func (u *newcomer) reads(texts ...string) {
-	u.t.Helper()
+	u.T.Helper()
 	for _, text := range texts {
-		if !strings.Contains(withoutBlanks(u.picture), withoutBlanks(text)) || u.twin.m.status.Error {
-			u.t.Errorf("the picture has an error, or lacks %q:\n%s", text, u.picture)
+		if !strings.Contains(withoutBlanks(u.picture), withoutBlanks(text)) || u.twin.M.status.Error {
+			u.T.Errorf("the picture has an error, or lacks %q:\n%s", text, u.picture)
 		}
 	}
 }
@@ -148,15 +146,15 @@ var (
 
 // watchReadies goes from Ready to Ready until the screen says that the cluster is idle.
 func (u *newcomer) watchReadies() {
-	u.t.Helper()
-	for u.press(")"); !strings.Contains(u.picture, u.twin.m.T("The cluster is idle.")); u.press(")") {
-		title, caption := readyTitle.FindStringSubmatch(u.picture), u.twin.m.status.Note
+	u.T.Helper()
+	for u.press(")"); !strings.Contains(u.picture, u.twin.M.T("The cluster is idle.")); u.press(")") {
+		title, caption := readyTitle.FindStringSubmatch(u.picture), u.twin.M.status.Note
 		if title == nil {
-			u.t.Fatalf("the picture has no Ready:\n%s", u.picture)
+			u.T.Fatalf("the picture has no Ready:\n%s", u.picture)
 		}
 		node := nodeInTitle.FindString(title[0])
 		if nodeInTitle.FindString(caption) != node || slices.Contains(u.captions, caption) {
-			u.t.Errorf("the Ready has no caption of its own:\n%s", u.picture)
+			u.T.Errorf("the Ready has no caption of its own:\n%s", u.picture)
 		}
 		u.seen, u.captions = append(u.seen, node+" "+title[1]), append(u.captions, caption)
 	}

@@ -55,8 +55,11 @@ func (it Item) disabledBy(why string) Item {
 }
 
 func openMenu(title say.Word, items func(m *Model) []Item) Action {
-	return func(m *Model) { m.overlay = &Menu{Title: m.Say(title), Items: items} }
+	return func(m *Model) { m.OpenMenu(Menu{Title: m.Say(title), Items: items}) }
 }
+
+// OpenMenu shows a menu above the screen. It must have at least one item.
+func (m *Model) OpenMenu(menu Menu) { m.overlay = &menu }
 
 // selected returns the selected one of the items. They can become fewer while the menu is open, as when a student leaves.
 func (me *Menu) selected(items []Item) int { return min(me.At, len(items)-1) }
@@ -141,7 +144,7 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 // stands for all nodes.
 func openRules(title string, id view.NodeID) Action {
 	return func(m *Model) {
-		m.overlay = &Menu{Title: title, Items: func(m *Model) []Item { return ruleItems(m, id) }}
+		m.OpenMenu(Menu{Title: title, Items: func(m *Model) []Item { return ruleItems(m, id) }})
 	}
 }
 
@@ -178,7 +181,7 @@ func openBranches(m *Model) {
 			other = i
 		}
 	}
-	m.overlay = &Menu{Title: m.T("branches"), Items: branchItems, At: other}
+	m.OpenMenu(Menu{Title: m.T("branches"), Items: branchItems, At: other})
 }
 
 func branchItems(m *Model) []Item {
@@ -280,7 +283,7 @@ func quit(m *Model) {
 // leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
 func leaveOrAsk(m *Model) {
 	isHalfSolved := m.mode.AwaitsMove(m) && m.state.Task.Moves > 0 && !m.state.Task.Reached
-	hasAttempt := m.role.inClass() && isHalfSolved // students leave just to look at the class
+	hasAttempt := m.role.Rights().InClass && isHalfSolved // students leave just to look at the class
 	switch {
 	case m.home != nil && !m.anyWork():
 		m.End()
@@ -294,7 +297,7 @@ func leaveOrAsk(m *Model) {
 	if m.quits() {
 		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End
 	}
-	m.overlay = &Menu{Title: title, Items: func(m *Model) []Item {
+	m.OpenMenu(Menu{Title: title, Items: func(m *Model) []Item {
 		if name := m.otherUnsavedBranch(); name != "" {
 			return []Item{
 				{Key: "y", Does: m.F("leave: the branch %s is lost", name), Act: leave},
@@ -305,7 +308,7 @@ func leaveOrAsk(m *Model) {
 			{Key: "y", Does: does, Act: leave},
 			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(m.hasWork(), m.T("first go back to your cluster")))},
 		}
-	}}
+	}})
 }
 
 // anyWork reports whether the user loses something on this screen, or on those below it, when the program ends.

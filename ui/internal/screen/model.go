@@ -102,6 +102,11 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 // continue in the model. Tests can tell them apart.
 type timer func()
 
+// After returns a command that calls do in an update of the screen, when the time has passed.
+func After(wait time.Duration, do func()) tea.Cmd {
+	return tea.Tick(wait, func(time.Time) tea.Msg { return timer(do) })
+}
+
 // route gives a message to the part of the model that handles it.
 func (m *Model) route(msg tea.Msg) {
 	switch msg := msg.(type) {
@@ -169,6 +174,7 @@ func (m *Model) drawn() *frame.Frame {
 	return f
 }
 
+// Layout returns where the parts of the frame are.
 func (m *Model) Layout() frame.Layout { return scene.Layout(m.Frame(), m.width, m.height) }
 
 // Frame returns everything that is visible.
@@ -182,7 +188,11 @@ func (m *Model) Frame() *frame.Frame {
 	if !m.Past() && m.running == nil && !f.InTransit {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}
+	showNews(m, f)
 	m.role.Show(m, f)
+	if f.Lesson != nil {
+		f.Lesson.Words = m.lessonWords
+	}
 	if m.home != nil {
 		f.Home = m.home.shown(m)
 	}

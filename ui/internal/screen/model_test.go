@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/scene"
 )
 
@@ -20,9 +21,9 @@ import (
 func elected(t *testing.T, w, h int) *screen {
 	t.Helper()
 	s := open(t, w, h)
-	s.press("S")
-	s.do("until leader != 0")
-	s.press("S")
+	s.Press("S")
+	s.Do("until leader != 0")
+	s.Press("S")
 	return s
 }
 
@@ -30,59 +31,59 @@ func TestScreenOfALab(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}, {79, 23}} {
 		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
 			s := elected(t, size[0], size[1])
-			s.do("put x 1")
-			s.press(strings.Repeat(" ", 9))
-			golden.RequireEqual(t, s.m.View()+"\n")
+			s.Do("put x 1")
+			s.Press(strings.Repeat(" ", 9))
+			golden.RequireEqual(t, s.M.View()+"\n")
 		})
 	}
 }
 
 func TestMembersAreShownWithTheirNames(t *testing.T) {
 	s := open(t, 120, 40)
-	s.do("cluster nodes=3 names=alpha,beta,etcd-2")
-	s.do("until leader != 0")
-	s.do("settle")
-	s.do("cut alpha->beta")
-	s.do("put x 1 via beta")
-	s.do("settle")
+	s.Do("cluster nodes=3 names=alpha,beta,etcd-2")
+	s.Do("until leader != 0")
+	s.Do("settle")
+	s.Do("cut alpha->beta")
+	s.Do("put x 1 via beta")
+	s.Do("settle")
 	for _, page := range []string{"1", "4", "5", "8"} {
-		s.press(page)
-		if screen := s.m.View(); regexp.MustCompile(`\bn[123]\b`).MatchString(screen) {
+		s.Press(page)
+		if screen := s.M.View(); regexp.MustCompile(`\bn[123]\b`).MatchString(screen) {
 			t.Errorf("view %s shows a member by its number instead of its name:\n%s", page, screen)
 		}
 	}
-	s.press("1")
-	golden.RequireEqual(t, s.m.View()+"\n")
+	s.Press("1")
+	golden.RequireEqual(t, s.M.View()+"\n")
 }
 
 func TestFirstScreenShowsTheMostImportantKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	s.shows("lab · seed 1", "no leader", "a Ready waits", ") goes to the next Ready", "? help", "q quit")
+	s.Shows("lab · seed 1", "no leader", "a Ready waits", ") goes to the next Ready", "? help", "q quit")
 }
 
 func TestAPutReachesAllNodes(t *testing.T) {
 	s := elected(t, 120, 40)
-	s.press("p", "enter", "enter")
-	s.status("put x 1", "")
-	s.shows("put x=1 via n3 waits")
-	s.press("S")
-	for _, n := range s.m.view().Nodes {
+	s.Press("p", "enter", "enter")
+	s.Status("put x 1", "")
+	s.Shows("put x=1 via n3 waits")
+	s.Press("S")
+	for _, n := range s.M.view().Nodes {
 		if v, _ := n.KV.Get("x"); v != "1" {
 			t.Errorf("%v has x=%q, want 1", n.ID, v)
 		}
 	}
-	s.press("p")
-	s.shows("key", "x", "value", "2")
-	s.press("k", "enter", "a b", "enter")
-	s.status("put k 'a b'", "")
+	s.Press("p")
+	s.Shows("key", "x", "value", "2")
+	s.Press("k", "enter", "a b", "enter")
+	s.Status("put k 'a b'", "")
 }
 
 func TestPutNeedsAKey(t *testing.T) {
 	s := elected(t, 80, 24)
-	s.press("p", "backspace", "enter", "enter")
-	s.shows("the key is empty")
-	s.press("esc")
-	if s.m.overlay != nil {
+	s.Press("p", "backspace", "enter", "enter")
+	s.Shows("the key is empty")
+	s.Press("esc")
+	if s.M.overlay != nil {
 		t.Error("esc does not close the form")
 	}
 }
@@ -122,10 +123,10 @@ func TestKeysRunCommands(t *testing.T) {
 	} {
 		t.Run(strings.Join(tt.keys, " "), func(t *testing.T) {
 			s := open(t, 80, 24)
-			s.do(tt.before...)
-			s.press(tt.keys...)
-			if got := s.m.state.Commands; len(got) == 0 || got[len(got)-1] != tt.want {
-				t.Errorf("the last command is %q, want %q; status %+v", got, tt.want, s.m.status)
+			s.Do(tt.before...)
+			s.Press(tt.keys...)
+			if got := s.M.state.Commands; len(got) == 0 || got[len(got)-1] != tt.want {
+				t.Errorf("the last command is %q, want %q; status %+v", got, tt.want, s.M.status)
 			}
 		})
 	}
@@ -133,43 +134,43 @@ func TestKeysRunCommands(t *testing.T) {
 
 func TestMessagesAreDeliveredDroppedAndDuplicated(t *testing.T) {
 	s := open(t, 120, 40)
-	s.press("S")
-	s.do("campaign 1", "ready 1")
-	s.press("w")
+	s.Press("S")
+	s.Do("campaign 1", "ready 1")
+	s.Press("w")
 	ids := func() (ids []int) {
-		for _, m := range s.m.view().Messages {
+		for _, m := range s.M.view().Messages {
 			ids = append(ids, m.ID)
 		}
 		return ids
 	}
 	before := ids()
-	s.press("down", "x")
-	s.status(fmt.Sprintf("drop #%d", before[1]), "")
-	s.press("D")
-	s.status(fmt.Sprintf("duplicate #%d", before[0]), "")
-	s.press("d")
-	s.status(fmt.Sprintf("deliver #%d", before[0]), "")
-	if left := ids(); len(left) != 1 || s.m.message() != left[0] {
-		t.Errorf("the messages %v are in flight and #%d is selected, want one message that is selected", left, s.m.message())
+	s.Press("down", "x")
+	s.Status(fmt.Sprintf("drop #%d", before[1]), "")
+	s.Press("D")
+	s.Status(fmt.Sprintf("duplicate #%d", before[0]), "")
+	s.Press("d")
+	s.Status(fmt.Sprintf("deliver #%d", before[0]), "")
+	if left := ids(); len(left) != 1 || s.M.message() != left[0] {
+		t.Errorf("the messages %v are in flight and #%d is selected, want one message that is selected", left, s.M.message())
 	}
-	s.press("d", "d")
-	s.status("", "no message is in flight")
+	s.Press("d", "d")
+	s.Status("", "no message is in flight")
 }
 
 // If the user types fast, a terminal sends several keys in one message.
 func TestEveryKeyOfOneMessageIsHandled(t *testing.T) {
 	s := open(t, 80, 24)
-	s.send(runes("TTT"))
-	if got := s.m.view().Tick; got != 3 {
+	s.Send(screentest.Runes("TTT"))
+	if got := s.M.view().Tick; got != 3 {
 		t.Errorf("three presses of T make %d ticks", got)
 	}
-	s.send(runes(":tick all 4"))
-	s.press("enter")
-	if got := s.m.view().Tick; got != 7 {
+	s.Send(screentest.Runes(":tick all 4"))
+	s.Press("enter")
+	if got := s.M.view().Tick; got != 7 {
 		t.Errorf("a command line in one message makes %d ticks, want 4", got-3)
 	}
-	s.send(pasted("TTT"))
-	if got := s.m.view().Tick; got != 7 {
+	s.Send(screentest.Pasted("TTT"))
+	if got := s.M.view().Tick; got != 7 {
 		t.Errorf("a pasted text makes %d ticks, as if the user had pressed keys", got-7)
 	}
 }
@@ -181,10 +182,10 @@ func TestADisabledKeySaysWhy(t *testing.T) {
 	} {
 		s := open(t, 80, 24)
 		if keys == "Ss" {
-			s.press("alt+3")
+			s.Press("alt+3")
 		}
-		s.press(keys)
-		if st := s.m.status; !st.Error || !strings.Contains(st.Note, want) {
+		s.Press(keys)
+		if st := s.M.status; !st.Error || !strings.Contains(st.Note, want) {
 			t.Errorf("after %s, the status is %+v, want the error %q", keys, st, want)
 		}
 	}
@@ -192,79 +193,79 @@ func TestADisabledKeySaysWhy(t *testing.T) {
 
 func TestTheProgramGoesOnAfterAnError(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press(":", "deliver #99", "enter")
-	if st := s.m.status; !st.Error || st.Note == "" {
+	s.Press(":", "deliver #99", "enter")
+	if st := s.M.status; !st.Error || st.Note == "" {
 		t.Errorf("the status is %+v, want an error", st)
 	}
-	s.shows("✗")
-	s.do("tick all")
+	s.Shows("✗")
+	s.Do("tick all")
 }
 
 func TestALongErrorOpensADialog(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press(":", "violate nonsense", "enter") // the error lists all rules
-	if _, ok := s.m.overlay.(*pager); !ok {
-		t.Fatalf("no dialog shows the whole error:\n%s", s.m.View())
+	s.Press(":", "violate nonsense", "enter") // the error lists all rules
+	if _, ok := s.M.overlay.(*pager); !ok {
+		t.Fatalf("no dialog shows the whole error:\n%s", s.M.View())
 	}
-	s.shows("send-before-save", "no-report-snapshot")
-	s.press("esc", ":", "deliver #99", "enter")
-	if s.m.overlay != nil {
+	s.Shows("send-before-save", "no-report-snapshot")
+	s.Press("esc", ":", "deliver #99", "enter")
+	if s.M.overlay != nil {
 		t.Error("an error that fits in the status row opens a dialog")
 	}
 }
 
 func TestTheMenuOfRulesExplainsEachRule(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("alt+2", "f", "v")
+	s.Press("alt+2", "f", "v")
 	for _, r := range rule.Every.Rules() {
 		if !r.Applies(false) {
 			continue
 		}
-		s.shows("rules for n2", r.String(), string(r.Summary()))
-		s.press("down")
+		s.Shows("rules for n2", r.String(), string(r.Summary()))
+		s.Press("down")
 	}
 }
 
 func TestAPutWithoutALeaderIsRefused(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("S")
-	s.press(":", "put x 1", "enter")
-	if st := s.m.status; !st.Error || !strings.Contains(st.Note, "refused") {
+	s.Press("S")
+	s.Press(":", "put x 1", "enter")
+	if st := s.M.status; !st.Error || !strings.Contains(st.Note, "refused") {
 		t.Errorf("the status is %+v, want that the put was refused", st)
 	}
 }
 
 func TestOutputOpensADialog(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press(":", "help", "enter")
-	s.shows("help", "more ↓", "esc close")
-	s.press("pgdown", "end", "up", "esc")
-	if s.m.overlay != nil {
+	s.Press(":", "help", "enter")
+	s.Shows("help", "more ↓", "esc close")
+	s.Press("pgdown", "end", "up", "esc")
+	if s.M.overlay != nil {
 		t.Error("esc does not close the dialog")
 	}
 }
 
 func TestOnlyTheOutputOfTheLastLineOpensADialog(t *testing.T) {
-	if s := open(t, 80, 24, "cluster seed=1", "show cluster", "settle"); s.m.overlay != nil {
+	if s := open(t, 80, 24, "cluster seed=1", "show cluster", "settle"); s.M.overlay != nil {
 		t.Error("the output of an earlier line opens a dialog")
 	}
-	if s := open(t, 80, 24, "cluster seed=1", "settle", "show cluster"); s.m.overlay == nil {
+	if s := open(t, 80, 24, "cluster seed=1", "settle", "show cluster"); s.M.overlay == nil {
 		t.Error("the output of the last line opens no dialog")
 	}
 }
 
 func TestAWideTableScrollsSideways(t *testing.T) {
 	s := elected(t, 80, 24)
-	s.press(":", "show cluster", "enter")
-	s.shows("node  role", "…")
-	before := s.m.View()
-	s.press("right", "right", "right")
-	if s.m.View() == before {
+	s.Press(":", "show cluster", "enter")
+	s.Shows("node  role", "…")
+	before := s.M.View()
+	s.Press("right", "right", "right")
+	if s.M.View() == before {
 		t.Error("right does not scroll the table")
 	}
-	s.shows("configuration")
-	s.press("left", "left", "left")
-	if s.m.View() != before {
+	s.Shows("configuration")
+	s.Press("left", "left", "left")
+	if s.M.View() != before {
 		t.Error("left does not scroll the table back")
 	}
 }
@@ -272,7 +273,7 @@ func TestAWideTableScrollsSideways(t *testing.T) {
 func TestEscNeverQuits(t *testing.T) {
 	s := open(t, 80, 24)
 	for range 5 {
-		_, cmd := s.m.Update(tea.KeyMsg{Type: tea.KeyEsc})
+		_, cmd := s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 		if cmd != nil {
 			t.Fatalf("esc starts a command with the message %v", cmd())
 		}
@@ -282,8 +283,8 @@ func TestEscNeverQuits(t *testing.T) {
 func TestCtrlCAlwaysQuits(t *testing.T) {
 	for _, keys := range []string{"", ":", "?", "p", "m", "f"} {
 		s := open(t, 80, 24)
-		s.press(keys)
-		_, cmd := s.m.Update(tea.KeyMsg{Type: tea.KeyCtrlC})
+		s.Press(keys)
+		_, cmd := s.M.Update(tea.KeyMsg{Type: tea.KeyCtrlC})
 		if cmd == nil || cmd() != tea.Quit() {
 			t.Errorf("after %q ctrl-c does not quit", keys)
 		}
@@ -292,49 +293,49 @@ func TestCtrlCAlwaysQuits(t *testing.T) {
 
 func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 	s := open(t, 120, 40)
-	s.press("S")
-	newest := s.m.trace.newest()
-	s.press("left", "left", "[")
-	s.shows(fmt.Sprintf("◀ step %d of %d", newest-12, newest))
-	s.press("right")
-	s.shows(fmt.Sprintf("◀ step %d of %d", newest-11, newest))
-	s.press("esc")
-	s.shows(fmt.Sprintf("step %d ", newest))
-	s.press("{")
-	s.status("goto 0", "P plays the recorded steps; a new command here starts a branch")
-	s.press("}")
-	s.status("goto newest", "")
-	if s.m.Past() || s.m.trace.newest() != newest || len(s.m.engine.Snapshot().State.Branches) != 1 {
+	s.Press("S")
+	newest := s.M.trace.newest()
+	s.Press("left", "left", "[")
+	s.Shows(fmt.Sprintf("◀ step %d of %d", newest-12, newest))
+	s.Press("right")
+	s.Shows(fmt.Sprintf("◀ step %d of %d", newest-11, newest))
+	s.Press("esc")
+	s.Shows(fmt.Sprintf("step %d ", newest))
+	s.Press("{")
+	s.Status("goto 0", "P plays the recorded steps; a new command here starts a branch")
+	s.Press("}")
+	s.Status("goto newest", "")
+	if s.M.Past() || s.M.trace.newest() != newest || len(s.M.engine.Snapshot().State.Branches) != 1 {
 		t.Error("the session has other steps or branches than before")
 	}
 }
 
 func TestTheActingNodeIsSelectedUntilTheUserSelectsOne(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("S")
-	last := s.m.trace.step(s.m.trace.newest()).Node
-	if s.m.selected != last {
-		t.Errorf("%v is selected, want %v, which has acted last", s.m.selected, last)
+	s.Press("S")
+	last := s.M.trace.step(s.M.trace.newest()).Node
+	if s.M.selected != last {
+		t.Errorf("%v is selected, want %v, which has acted last", s.M.selected, last)
 	}
 	other := view.NodeID(int(last)%3 + 1)
-	s.press(fmt.Sprintf("alt+%d", int(other)))
-	s.do("campaign 1", "settle")
-	if s.m.selected != other {
-		t.Errorf("%v is selected, want %v, which the user has selected", s.m.selected, other)
+	s.Press(fmt.Sprintf("alt+%d", int(other)))
+	s.Do("campaign 1", "settle")
+	if s.M.selected != other {
+		t.Errorf("%v is selected, want %v, which the user has selected", s.M.selected, other)
 	}
 }
 
 // The command that starts the other cluster can still be running.
 func TestAnotherClusterClearsTheSelection(t *testing.T) {
 	s := elected(t, 80, 24)
-	s.press("8", "up", "up")
-	if s.m.cursors[frame.EventsPane].Step == 0 {
-		t.Fatalf("%+v is selected, want an event", s.m.cursors[frame.EventsPane])
+	s.Press("8", "up", "up")
+	if s.M.cursors[frame.EventsPane].Step == 0 {
+		t.Fatalf("%+v is selected, want an event", s.M.cursors[frame.EventsPane])
 	}
 	other := open(t, 80, 24)
-	s.m.grow(other.m.trace.lab, other.m.trace.len) // as stillRunning does it
-	if got := s.m.cursors[frame.EventsPane]; got != (frame.Item{}) {
-		t.Errorf("%+v is still selected, but the other cluster has only %d steps", got, s.m.trace.len)
+	s.M.grow(other.M.trace.lab, other.M.trace.len) // as stillRunning does it
+	if got := s.M.cursors[frame.EventsPane]; got != (frame.Item{}) {
+		t.Errorf("%+v is still selected, but the other cluster has only %d steps", got, s.M.trace.len)
 	}
 }
 
@@ -342,12 +343,12 @@ func TestTheFocusGoesThroughAllPanes(t *testing.T) {
 	s := open(t, 120, 40)
 	var seen []frame.Pane
 	for range 5 {
-		s.press("w")
-		seen = append(seen, s.m.focus[frame.ClusterPage])
+		s.Press("w")
+		seen = append(seen, s.M.focus[frame.ClusterPage])
 	}
-	s.press("W")
+	s.Press("W")
 	want := []frame.Pane{frame.MessagesPane, frame.StagesPane, frame.FieldsPane, frame.EventsPane, frame.NodesPane}
-	if now := s.m.focus[frame.ClusterPage]; !slices.Equal(seen, want) || now != frame.EventsPane {
+	if now := s.M.focus[frame.ClusterPage]; !slices.Equal(seen, want) || now != frame.EventsPane {
 		t.Errorf("w goes through %v, and W back to %v; want %v, and %v", seen, now, want, frame.EventsPane)
 	}
 }
@@ -355,18 +356,18 @@ func TestTheFocusGoesThroughAllPanes(t *testing.T) {
 func TestViewsAreShownByTheirKeys(t *testing.T) {
 	s := open(t, 120, 40)
 	for p := range frame.Pages {
-		s.press(fmt.Sprint(int(p) + 1))
-		if s.m.page != p {
-			t.Errorf("key %d shows %v", int(p)+1, s.m.page)
+		s.Press(fmt.Sprint(int(p) + 1))
+		if s.M.page != p {
+			t.Errorf("key %d shows %v", int(p)+1, s.M.page)
 		}
 	}
-	s.press(">")
-	if s.m.page != frame.ClusterPage {
-		t.Errorf("> goes from the last view to %v, want the first one", s.m.page)
+	s.Press(">")
+	if s.M.page != frame.ClusterPage {
+		t.Errorf("> goes from the last view to %v, want the first one", s.M.page)
 	}
-	s.press("<", "<", "z")
-	if l := scene.Layout(s.m.Frame(), 120, 40); s.m.page != frame.EventsPage || l.Panes[frame.EventsPane].H < 30 {
-		t.Errorf("< and z show the view %v with the events pane at %v, want the zoomed events", s.m.page, l.Panes[frame.EventsPane])
+	s.Press("<", "<", "z")
+	if l := scene.Layout(s.M.Frame(), 120, 40); s.M.page != frame.EventsPage || l.Panes[frame.EventsPane].H < 30 {
+		t.Errorf("< and z show the view %v with the events pane at %v, want the zoomed events", s.M.page, l.Panes[frame.EventsPane])
 	}
 }
 
@@ -374,17 +375,17 @@ func TestViewsAreShownByTheirKeys(t *testing.T) {
 // used keys.
 func TestTheBottomLineHasTheKeysOfTheSelectedItem(t *testing.T) {
 	s := ledByN1(t, "")
-	s.shows(") next Ready  space step  P play  p put  m members  Z snapshot")
-	s.press("S")
-	s.press("8")
-	s.shows("events: all events")
-	if strings.Contains(s.m.View(), "enter inspect") {
+	s.Shows(") next Ready  space step  P play  p put  m members  Z snapshot")
+	s.Press("S")
+	s.Press("8")
+	s.Shows("events: all events")
+	if strings.Contains(s.M.View(), "enter inspect") {
 		t.Error("the bottom line has the key enter, although no event is selected")
 	}
-	s.press("up", "up")
-	s.shows("enter inspect")
-	s.press("4", "up", "up")
-	s.shows("space step  P play  enter inspect  o go there")
-	s.press("alt+2")
-	s.shows("n2 selected; enter inspects it, 0 follows the node that acts")
+	s.Press("up", "up")
+	s.Shows("enter inspect")
+	s.Press("4", "up", "up")
+	s.Shows("space step  P play  enter inspect  o go there")
+	s.Press("alt+2")
+	s.Shows("n2 selected; enter inspects it, 0 follows the node that acts")
 }

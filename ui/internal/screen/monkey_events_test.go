@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/config"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // This file makes the random events of the monkeys.
@@ -161,9 +162,9 @@ var lineFormats = []string{
 
 // line returns the messages that type and run a random command line.
 func (mo *monkey) line() []tea.Msg {
-	msgs := []tea.Msg{tea.KeyMsg{Type: tea.KeyEsc}, tea.KeyMsg{Type: tea.KeyEsc}, runes(":")}
+	msgs := []tea.Msg{tea.KeyMsg{Type: tea.KeyEsc}, tea.KeyMsg{Type: tea.KeyEsc}, screentest.Runes(":")}
 	if mo.runsAtNewest {
-		msgs = []tea.Msg{tea.KeyMsg{Type: tea.KeyEsc}, runes("}"), runes(":")}
+		msgs = []tea.Msg{tea.KeyMsg{Type: tea.KeyEsc}, screentest.Runes("}"), screentest.Runes(":")}
 	}
 	text := func(s string) tea.Msg {
 		s = strings.Replace(s, "explore", "settle", 1) // explore takes too long

@@ -21,6 +21,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/paint"
 )
 
@@ -70,6 +71,7 @@ func newMonkey(seed uint64) *monkey {
 	}
 	lines := []string{fmt.Sprintf("cluster seed=%d nodes=%d", seed, 1+seed%9), fmt.Sprintf("run %d", pick(mo, 1, 100, 3000, 15000))}
 	mo.m = newModel(d, grid.NewPalette(paint.Dark, termenv.TrueColor), lines...)
+	mo.m.lessons = TestLessons
 	mo.m.maxWait = pick(mo, 0, time.Minute)
 	return mo
 }
@@ -84,7 +86,7 @@ func runMonkey(t *testing.T, seed uint64, events int, seen *coverage) {
 		}
 	}()
 	defer func() { _ = mo.m.engine.Close() }()
-	perform(mo.m.Init(), mo.msgs)
+	screentest.Perform(mo.m.Init(), mo.msgs)
 	mo.waitUntilIdle()
 	mo.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	for i := range events {
@@ -108,7 +110,7 @@ func (mo *monkey) send(msg tea.Msg) {
 	mo.latest = append(mo.latest, fmt.Sprintf("%T %q", msg, fmt.Sprint(msg)))
 	mo.latest = mo.latest[max(len(mo.latest)-30, 0):]
 	_, cmd := mo.m.Update(msg)
-	perform(cmd, mo.msgs)
+	screentest.Perform(cmd, mo.msgs)
 	if mo.IntN(20) > 0 {
 		mo.waitUntilIdle()
 	}
@@ -122,7 +124,7 @@ func (mo *monkey) waitUntilIdle() {
 		case timer:
 		default:
 			_, cmd := mo.m.Update(msg)
-			perform(cmd, mo.msgs)
+			screentest.Perform(cmd, mo.msgs)
 		}
 	}
 }

@@ -4,8 +4,6 @@ import (
 	"slices"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
@@ -24,12 +22,12 @@ func animate(m *Model, before int) {
 	case m.page == frame.InsidePage:
 		animateCalls(m)
 	case m.play.On():
-		motion.Start(m.mode.motionTime(m))
+		motion.Start(m.motionTime())
 	default:
 		motion.Start(time.Second)
 	}
 	if motion.NeedsTimer() {
-		m.Async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(motion.Next) }))
+		m.Async(After(player.MotionFrame, motion.Next))
 	}
 }
 

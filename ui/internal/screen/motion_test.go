@@ -7,47 +7,49 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // beforeSend returns a screen whose next step sends an entry.
 func beforeSend(t *testing.T) *screen {
 	s := open(t, 80, 24, "cluster seed=1", "until leader == 3", "settle", "put x 1", "stage 3 2")
-	s.m.play.Motion.Next() // the timer of the script's last step
+	s.M.play.Motion.Next() // the timer of the script's last step
 	return s
 }
 
 func TestMotionOnlyDrawsAndThenStops(t *testing.T) {
 	s, still := beforeSend(t), beforeSend(t)
-	still.m.appearance.NoMotion = true
-	if _, cmd := still.m.Update(runes(" ")); cmd != nil {
+	still.M.appearance.NoMotion = true
+	if _, cmd := still.M.Update(screentest.Runes(" ")); cmd != nil {
 		t.Error("a timer runs although motion is off")
 	}
 	pictures := map[string]bool{}
-	for _, cmd := s.m.Update(runes(" ")); cmd != nil; _, cmd = s.m.Update(cmd()) {
-		pictures[s.m.View()] = true
+	for _, cmd := s.M.Update(screentest.Runes(" ")); cmd != nil; _, cmd = s.M.Update(cmd()) {
+		pictures[s.M.View()] = true
 	}
-	if len(pictures) < 5 || s.m.View() != still.m.View() {
-		t.Errorf("after %d pictures the screen is\n%s\nwant\n%s", len(pictures), s.m.View(), still.m.View())
+	if len(pictures) < 5 || s.M.View() != still.M.View() {
+		t.Errorf("after %d pictures the screen is\n%s\nwant\n%s", len(pictures), s.M.View(), still.M.View())
 	}
 }
 
 func TestAKeyDoesNotWaitForAMotion(t *testing.T) {
 	s := beforeSend(t)
-	before := s.m.at
-	s.m.Update(runes(" "))
-	s.m.Update(runes(" "))
-	if s.m.at != before+2 || s.m.Frame().Motion != 0 {
-		t.Errorf("two keys made %d steps, and %g of the motion is left", s.m.at-before, s.m.Frame().Motion)
+	before := s.M.at
+	s.M.Update(screentest.Runes(" "))
+	s.M.Update(screentest.Runes(" "))
+	if s.M.at != before+2 || s.M.Frame().Motion != 0 {
+		t.Errorf("two keys made %d steps, and %g of the motion is left", s.M.at-before, s.M.Frame().Motion)
 	}
 }
 
 func TestNothingMovesAtHighSpeed(t *testing.T) {
 	for key, want := range map[string]bool{"-": true, "+": false} {
 		s := beforeSend(t)
-		s.press(key)
-		s.m.Update(runes("P"))
-		if moving := s.m.Frame().Motion > 0; moving != want {
-			t.Errorf("at speed %v, motion is %t", s.m.play.Speed, moving)
+		s.Press(key)
+		s.M.Update(screentest.Runes("P"))
+		if moving := s.M.Frame().Motion > 0; moving != want {
+			t.Errorf("at speed %v, motion is %t", s.M.play.Speed, moving)
 		}
 	}
 }
@@ -55,31 +57,31 @@ func TestNothingMovesAtHighSpeed(t *testing.T) {
 func TestTheReadyFollowsTheNodeThatActsAndKeysKeepTheirTarget(t *testing.T) {
 	for _, playing := range []bool{false, true} {
 		s := beforeSend(t)
-		s.m.width = 120 // the bottom line has room for the key that crashes a node
+		s.M.width = 120 // the bottom line has room for the key that crashes a node
 		if playing {
-			s.press("P")
+			s.Press("P")
 		}
-		for s.m.view().Node(1).Ready == nil {
+		for s.M.view().Node(1).Ready == nil {
 			if playing {
-				s.send(s.m.play.Due(s.m.playSteps))
+				s.PlayNext()
 			} else {
-				s.press(" ")
+				s.Press(" ")
 			}
 		}
-		s.shows("of n1, in progress", "c crash n3")
-		s.press("alt+2")
-		s.shows("of n2 (pinned, 0 frees it), the last one")
-		s.press("0", "s")
-		s.status("stage 1", "")
+		s.Shows("of n1, in progress", "c crash n3")
+		s.Press("alt+2")
+		s.Shows("of n2 (pinned, 0 frees it), the last one")
+		s.Press("0", "s")
+		s.Status("stage 1", "")
 	}
 }
 
 func TestAKeySwitchesToTheRealSource(t *testing.T) {
 	s := beforeSend(t)
-	s.press("V")
-	s.shows("cluster/node/stages.go", "n.cfg.Send(")
-	s.press("V")
-	s.shows("n.Send(rd.Messages)")
+	s.Press("V")
+	s.Shows("cluster/node/stages.go", "n.cfg.Send(")
+	s.Press("V")
+	s.Shows("n.Send(rd.Messages)")
 }
 
 // TestAMovingPictureShowsOneFrameAtATime reads the texts that are visible at the beginning and at the end.

@@ -76,7 +76,7 @@ func lookAtConflict(m *Model) {
 		}
 		m.status.Note = m.Say(v)
 		if m.cutsStatus() {
-			m.overlay = textPager(out.Line, m.status.Note)
+			m.OpenText(out.Line, m.status.Note)
 		}
 	})
 }

@@ -1,10 +1,6 @@
 package screen
 
 import (
-	"time"
-
-	tea "github.com/charmbracelet/bubbletea"
-
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
@@ -63,7 +59,7 @@ func (t *transit) animate(m *Model) {
 	}
 	if t.on() && !t.waits {
 		t.waits = true
-		m.Async(tea.Tick(player.MotionFrame, func(time.Time) tea.Msg { return timer(t.next) }))
+		m.Async(After(player.MotionFrame, t.next))
 	}
 }
 
@@ -87,12 +83,12 @@ func (t *transit) content(v *viewer) *frame.Frame {
 // their own keys.
 func offersNextReady(m *Model) bool {
 	hasItem := m.hasSelected() || m.pane() == frame.MessagesPane
-	return paused(m) && !m.mode.Traits().hasText && m.page != frame.ReportPage && !hasItem
+	return paused(m) && !m.hasLesson() && m.page != frame.ReportPage && !hasItem
 }
 
 // whyNoReadies returns why the steps have no Readies, "" if they can have some.
 func whyNoReadies(m *Model) string {
-	lacks := m.mode.Traits().recorded && m.recording().report.Unknown.Has(view.FactReady)
+	lacks := m.recorded() && m.recording.report.Unknown.Has(view.FactReady)
 	return Unless(!lacks, m.T("the files have no Readies"))
 }
 

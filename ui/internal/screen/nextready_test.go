@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // withFlags returns the screen of "raftviz --seed 1".
@@ -21,33 +22,33 @@ func withFlags(t *testing.T) *screen {
 	}
 	t.Cleanup(func() { _ = m.Close() })
 	m.palette, m.maxWait = grid.Plain(), time.Minute
-	s := &screen{t, m}
-	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	s := drive(t, m)
+	s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	return s
 }
 
 func TestTheMessageTravelsBeforeItsReadyIsShown(t *testing.T) {
 	s, still := beforeSend(t), beforeSend(t)
-	still.m.appearance.NoMotion = true
-	still.m.Update(runes(")"))
+	still.M.appearance.NoMotion = true
+	still.M.Update(screentest.Runes(")"))
 	delivery := map[string]bool{}
-	for s.m.Update(runes(")")); s.m.transit.on(); s.m.Update(timer(s.m.transit.next)) {
-		if s.m.trace.step(s.m.Frame().At).Kind == view.KindDeliver {
-			delivery[s.m.View()] = true
+	for s.M.Update(screentest.Runes(")")); s.M.transit.on(); s.M.Update(timer(s.M.transit.next)) {
+		if s.M.trace.step(s.M.Frame().At).Kind == view.KindDeliver {
+			delivery[s.M.View()] = true
 		}
 	}
-	if len(delivery) < 4 || s.m.View() != still.m.View() {
-		t.Errorf("after %d pictures of the delivery the screen is\n%s\nwant\n%s", len(delivery), s.m.View(), still.m.View())
+	if len(delivery) < 4 || s.M.View() != still.M.View() {
+		t.Errorf("after %d pictures of the delivery the screen is\n%s\nwant\n%s", len(delivery), s.M.View(), still.M.View())
 	}
 }
 
 func TestAKeyEndsTheMotionToTheNextReady(t *testing.T) {
 	for key, steps := range map[string]int{" ": 1, "2": 0} {
 		s := beforeSend(t)
-		s.m.Update(runes(")"))
-		want := s.m.at + steps
-		s.m.Update(runes(key))
-		if got := s.m.Frame().At; got != want {
+		s.M.Update(screentest.Runes(")"))
+		want := s.M.at + steps
+		s.M.Update(screentest.Runes(key))
+		if got := s.M.Frame().At; got != want {
 			t.Errorf("%q shows step %d, want %d", key, got, want)
 		}
 	}
@@ -56,13 +57,13 @@ func TestAKeyEndsTheMotionToTheNextReady(t *testing.T) {
 func TestEachPressGoesOneReadyOn(t *testing.T) {
 	for keys, line := range map[string]string{"))": "next 2", "))))": "next 4", "))))((": "next 2", "))()": "next 2"} {
 		want, moving, busy := beforeSend(t), beforeSend(t), beforeSend(t)
-		want.do(line)
-		moving.m.Update(runes(keys))
-		busy.m.running = &running{line: "next"}
-		busy.m.Update(runes(keys))
-		busy.send(func() { busy.m.running = nil })
-		if moving.m.at != want.m.at || busy.m.at != want.m.at {
-			t.Errorf("%s leads to step %d, and to %d after a slow command; want %d", keys, moving.m.at, busy.m.at, want.m.at)
+		want.Do(line)
+		moving.M.Update(screentest.Runes(keys))
+		busy.M.running = &running{line: "next"}
+		busy.M.Update(screentest.Runes(keys))
+		busy.Send(func() { busy.M.running = nil })
+		if moving.M.at != want.M.at || busy.M.at != want.M.at {
+			t.Errorf("%s leads to step %d, and to %d after a slow command; want %d", keys, moving.M.at, busy.M.at, want.M.at)
 		}
 	}
 }
@@ -70,11 +71,11 @@ func TestEachPressGoesOneReadyOn(t *testing.T) {
 func TestEachViewCanShowTheWayToTheNextReady(t *testing.T) {
 	for _, page := range "123456789" {
 		s := beforeSend(t)
-		s.press(string(page))
-		for s.m.Update(runes(")")); s.m.transit.on(); s.m.transit.next() {
-			s.shows("› next")
+		s.Press(string(page))
+		for s.M.Update(screentest.Runes(")")); s.M.transit.on(); s.M.transit.next() {
+			s.Shows("› next")
 		}
-		s.shows("n1 has received 2/5 put x=1 from n3")
+		s.Shows("n1 has received 2/5 put x=1 from n3")
 	}
 }
 
@@ -82,22 +83,22 @@ func TestGoingBackShowsTheSameCaptions(t *testing.T) {
 	s := withFlags(t)
 	var captions []string
 	for range 8 {
-		s.press(")")
-		captions = append(captions, s.m.status.Note)
+		s.Press(")")
+		captions = append(captions, s.M.status.Note)
 	}
 	for _, caption := range slices.Backward(captions[:7]) {
-		s.press("(")
-		s.status("prev", caption)
+		s.Press("(")
+		s.Status("prev", caption)
 	}
-	s.shows("n1 starts")
+	s.Shows("n1 starts")
 }
 
 func TestALabWithFlagsGivesEachHintOnceAndShowsTheNextStep(t *testing.T) {
 	s, all := withFlags(t), ""
 	for range 160 {
-		all += s.m.status.Note + "\n"
-		s.shows("  next " + s.m.Say(s.m.state.Upcoming)[:7])
-		s.press(" ")
+		all += s.M.status.Note + "\n"
+		s.Shows("  next " + s.M.Say(s.M.state.Upcoming)[:7])
+		s.Press(" ")
 	}
 	for _, hint := range []string{"A Ready is", "for the next Ready", "Press p to write a key, or"} {
 		if n := strings.Count(all, hint); n != 1 {
@@ -109,46 +110,46 @@ func TestALabWithFlagsGivesEachHintOnceAndShowsTheNextStep(t *testing.T) {
 // Clients of --http would wait if it paused.
 func TestALabWithFlagsPlaysOnAfterTheElection(t *testing.T) {
 	s := withFlags(t)
-	s.press("P")
+	s.Press("P")
 	for range 150 {
-		s.send(s.m.play.Due(s.m.playSteps))
+		s.PlayNext()
 	}
-	if s.shows("n3 sends heartbeats"); !s.m.play.On() {
-		t.Errorf("the lab has paused at step %d", s.m.at)
+	if s.Shows("n3 sends heartbeats"); !s.M.play.On() {
+		t.Errorf("the lab has paused at step %d", s.M.at)
 	}
 }
 
 func TestAPinnedScreenSaysWhoHasTheNextReady(t *testing.T) {
 	s := withFlags(t)
-	s.press("alt+2", ")")
-	s.status("next", "n1 has taken a Ready, but the screen stays on n2")
-	s.press("0")
-	s.status("next", "n1 starts")
+	s.Press("alt+2", ")")
+	s.Status("next", "n1 has taken a Ready, but the screen stays on n2")
+	s.Press("0")
+	s.Status("next", "n1 starts")
 }
 
 func TestAUsersBindingOfTheKeysForReadiesWins(t *testing.T) {
 	s := remapped(t, map[string][]string{"settle": {")"}, "tick-all": {"("}})
-	s.press(")")
-	s.status("settle", "")
-	s.press("(")
-	s.status("tick all", "")
+	s.Press(")")
+	s.Status("settle", "")
+	s.Press("(")
+	s.Status("tick all", "")
 }
 
 func TestTheKeysGoThroughTheReadiesOfARecording(t *testing.T) {
 	s := openIncident(t, 80, 24, "../../recorder/testdata/3.6/async")
-	s.press("1", "{", ")")
-	first := s.m.at
-	s.press(")")
-	s.status("next", "alpha now knows that the log up to the entry 1/3 is committed")
-	if s.press("("); s.m.at != first {
-		t.Errorf("the screen shows step %d, want %d", s.m.at, first)
+	s.Press("1", "{", ")")
+	first := s.M.at
+	s.Press(")")
+	s.Status("next", "alpha now knows that the log up to the entry 1/3 is committed")
+	if s.Press("("); s.M.at != first {
+		t.Errorf("the screen shows step %d, want %d", s.M.at, first)
 	}
-	s.do("next 10000")
-	s.status("next 10000", "no later Ready was recorded")
+	s.Do("next 10000")
+	s.Status("next 10000", "no later Ready was recorded")
 
 	s = openIncident(t, 80, 24, "stalled-leader-with-data")
-	s.press(")")
-	s.shows("the files have no Readies")
+	s.Press(")")
+	s.Shows("the files have no Readies")
 }
 
 func TestTheKeysGoThroughTheReadiesOfAPausedLiveCluster(t *testing.T) {
@@ -164,9 +165,9 @@ func TestTheKeysGoThroughTheReadiesOfAPausedLiveCluster(t *testing.T) {
 
 func TestALinkWithNextOpensAndOffersTheKeysOfTheMainJob(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.send(func() { openLink(p.m, sessionLink("cluster seed=1\nnext 7\n")) })
-	p.press(")")
-	p.shows("n1 has received the empty entry 2/4", "p put  m members  Z snapshot", "q leave")
+	p.Send(func() { openLink(p.M, sessionLink("cluster seed=1\nnext 7\n")) })
+	p.Press(")")
+	p.Shows("n1 has received the empty entry 2/4", "p put  m members  Z snapshot", "q leave")
 }
 
 func TestNextSaysWhatBecomesOfARead(t *testing.T) {
@@ -177,8 +178,8 @@ func TestNextSaysWhatBecomesOfARead(t *testing.T) {
 	} {
 		s, notes := openNarrated(t, strings.ReplaceAll("settle;campaign 1;settle;put x 1;settle;"+script, ";", "\n")), ""
 		for range 7 {
-			s.press(")")
-			notes += s.m.status.Note + "\n"
+			s.Press(")")
+			notes += s.M.status.Note + "\n"
 		}
 		if !strings.Contains(notes, want) {
 			t.Errorf("%s: no caption has %q:\n%s", script, want, notes)
@@ -188,7 +189,7 @@ func TestNextSaysWhatBecomesOfARead(t *testing.T) {
 
 func TestANarrowBoxMarksWhatACrashHasLost(t *testing.T) {
 	s := openNarrated(t, "settle\ncampaign 1\nsettle\nput x 1\nsettle\ncrash 1\n")
-	s.send(tea.WindowSizeMsg{Width: 60, Height: 12})
-	s.press("alt+1")
-	s.shows("✗ WAL", "✗ kv")
+	s.Send(tea.WindowSizeMsg{Width: 60, Height: 12})
+	s.Press("alt+1")
+	s.Shows("✗ WAL", "✗ kv")
 }

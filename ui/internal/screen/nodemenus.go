@@ -11,7 +11,7 @@ import (
 // This file has the menus whose items act on the selected node.
 
 func openNodeMenu(title say.Word, items func(m *Model) []Item) Action {
-	return func(m *Model) { m.overlay = &Menu{Title: m.Say(title), Items: items, aboutNode: true} }
+	return func(m *Model) { m.OpenMenu(Menu{Title: m.Say(title), Items: items, aboutNode: true}) }
 }
 
 // choosesNode reports whether such a menu is open.

@@ -22,7 +22,7 @@ func TestNothingIsOfferedThatWouldBeRefused(t *testing.T) {
 			r := rand.New(rand.NewPCG(uint64(seed), 0))
 			s := open(t, 80, 24, fmt.Sprintf("cluster seed=%d nodes=%d %s", seed, 1+(seed+2)%5, settings[seed%len(settings)]))
 			accepted := map[string]bool{}
-			for i := 0; i < 100 && s.m.violation() == nil; i++ {
+			for i := 0; i < 100 && s.M.violation() == nil; i++ {
 				accepted[s.acceptOffer(r)] = true
 				s.disturb(r)
 			}
@@ -37,25 +37,25 @@ func TestNothingIsOfferedThatWouldBeRefused(t *testing.T) {
 func (s *screen) disturb(r *rand.Rand) {
 	lines := []string{"step", "step 2", "step 3", "step 7", "step 20", "settle", "run 3", "until leader != 0 within 40", "heal", "restart N",
 		"put k v", "stall N 2", "change ~N explicit", "snapshot N"}
-	nodes := s.m.view().Nodes
+	nodes := s.M.view().Nodes
 	someNode := func() string { return fmt.Sprintf("%d", nodes[r.IntN(len(nodes))].ID) }
-	s.send(func() { s.m.Run(strings.ReplaceAll(lines[r.IntN(len(lines))], "N", someNode())) })
-	s.m.overlay = nil
-	s.press("alt+" + someNode())
+	s.Send(func() { s.M.Run(strings.ReplaceAll(lines[r.IntN(len(lines))], "N", someNode())) })
+	s.M.overlay = nil
+	s.Press("alt+" + someNode())
 }
 
 // acceptOffer presses the keys of a random offer, and returns them. The test fails if they end in an error.
 func (s *screen) acceptOffer(r *rand.Rand) string {
 	var offers [][]string
 	for _, name := range strings.Fields("step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
-		if s.m.offersKey(s.m.named(name).id) {
-			offers = append(offers, s.m.named(name).firstKey())
+		if s.M.offersKey(s.M.named(name).id) {
+			offers = append(offers, s.M.named(name).firstKey())
 		}
 	}
-	if s.m.offersKey(act.Undo) && s.m.at < 100 { // it repeats all steps
+	if s.M.offersKey(act.Undo) && s.M.at < 100 { // it repeats all steps
 		offers = append(offers, []string{"u"})
 	}
-	if s.m.offersKey(act.Put) {
+	if s.M.offersKey(act.Put) {
 		offers = append(offers, []string{"p", "enter", "enter"})
 	}
 	addItems := func(key string, items []Item) {
@@ -65,24 +65,24 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 			}
 		}
 	}
-	addItems("m", memberItems(s.m))
+	addItems("m", memberItems(s.M))
 	if r.IntN(4) == 0 { // with more faults, the cluster seldom has a leader
-		addItems("f", faultItems(s.m))
+		addItems("f", faultItems(s.M))
 	}
 	keys := offers[r.IntN(len(offers))]
-	s.m.status = frame.Status{}
-	s.press(keys...)
-	if st := s.m.status; st.Error {
-		s.t.Fatalf("%q was offered, but: %s: %s\n%s", keys, st.Line, st.Note, strings.Join(s.m.state.Commands, "; "))
+	s.M.status = frame.Status{}
+	s.Press(keys...)
+	if st := s.M.status; st.Error {
+		s.T.Fatalf("%q was offered, but: %s: %s\n%s", keys, st.Line, st.Note, strings.Join(s.M.state.Commands, "; "))
 	}
 	return strings.Join(keys, " ")
 }
 
 func TestTheBottomLineOffersAPutOnlyWithALeader(t *testing.T) {
 	s := open(t, 80, 24)
-	s.lacks("p put", "u undo")
-	s.do("until leader != 0", "settle")
-	s.shows("p put")
+	s.Lacks("p put", "u undo")
+	s.Do("until leader != 0", "settle")
+	s.Shows("p put")
 }
 
 func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
@@ -102,10 +102,10 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 		{led + "; change +4 explicit; settle", "m a", "J leaves it"},
 	} {
 		s := open(t, 80, 24)
-		s.m.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
-		s.do(strings.Split(tt.before, "; ")...)
-		s.press(strings.Fields(tt.keys)...)
-		if st := s.m.status; !st.Error || !strings.Contains(st.Note, tt.want) {
+		s.M.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
+		s.Do(strings.Split(tt.before, "; ")...)
+		s.Press(strings.Fields(tt.keys)...)
+		if st := s.M.status; !st.Error || !strings.Contains(st.Note, tt.want) {
 			t.Errorf("after %q and the keys %q, the status is %+v; want an error with %q", tt.before, tt.keys, st, tt.want)
 		}
 	}

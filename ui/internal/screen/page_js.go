@@ -14,7 +14,6 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/link"
 )
 
@@ -81,18 +80,18 @@ type webPage struct {
 	hasAddress bool
 }
 
-// RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
-func RunPage(a Appearance) error {
+// RunPage shows the screens in the page until the user quits.
+func RunPage(o Options) error {
 	lipgloss.SetColorProfile(termenv.TrueColor)
-	m, err := Options{Home: true, Appearance: a}.Open()
+	m, err := o.Open()
 	if err != nil {
 		return err
 	}
 	input, keys := io.Pipe()
-	p := &webPage{Screens: &Screens{open: []*Model{m}}}
+	p := &webPage{Screens: NewScreens(m)}
 	p.place = placeOf(m) // so that the address keeps its link until the page has sent it
 	program := tea.NewProgram(p, tea.WithInput(input), tea.WithoutRenderer(), tea.WithoutSignalHandler())
-	p.quit, m.crash = program.Quit, engine.NewCrash(m.engine, program.Quit)
+	p.runIn(program)
 	m.maxWait = time.Minute // the first update starts a cluster, which must run before the user types
 	go func() {
 		for {
@@ -105,7 +104,7 @@ func RunPage(a Appearance) error {
 		}
 	}()
 	_, err = program.Run()
-	return cmp.Or(p.crashed(), m.failure, err)
+	return cmp.Or(p.Err(), err)
 }
 
 // Init starts no work, which would delay the first frame.

@@ -9,10 +9,10 @@ import (
 
 // foundLine returns the line of the dialog that the search has found last.
 func (s *screen) foundLine() string {
-	s.t.Helper()
-	f := s.m.Frame()
+	s.T.Helper()
+	f := s.M.Frame()
 	if f.Dialog == nil || f.Dialog.Found < 0 || f.Dialog.Found >= len(f.Dialog.Lines) {
-		s.t.Fatalf("the search has found no line:\n%s", s.m.View())
+		s.T.Fatalf("the search has found no line:\n%s", s.M.View())
 	}
 	var text []string
 	for _, p := range f.Dialog.Lines[f.Dialog.Found] {
@@ -23,22 +23,22 @@ func (s *screen) foundLine() string {
 
 func TestSearchShowsALineOfTheHelp(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("?", "/", "BREAK", "enter")
+	s.Press("?", "/", "BREAK", "enter")
 	if got := s.foundLine(); !strings.Contains(got, "breakpoint COND") {
 		t.Errorf("the search for BREAK finds %q, want the line with \"breakpoint COND\"", got)
 	}
-	s.shows("breakpoint COND")
-	s.press("esc", "?", "/", "clipboard")
-	s.shows("/ clipboard", "copy the item to the clipboard")
-	s.press("esc")
-	s.shows("n1 follower") // the beginning again
-	if s.m.Frame().Dialog.Match != nil {
+	s.Shows("breakpoint COND")
+	s.Press("esc", "?", "/", "clipboard")
+	s.Shows("/ clipboard", "copy the item to the clipboard")
+	s.Press("esc")
+	s.Shows("n1 follower") // the beginning again
+	if s.M.Frame().Dialog.Match != nil {
 		t.Error("matches are still marked after esc has cancelled the search")
 	}
-	s.press("/", "nowhere in here")
-	s.shows("✗ no match")
-	s.press("enter", "esc")
-	if s.m.overlay != nil {
+	s.Press("/", "nowhere in here")
+	s.Shows("✗ no match")
+	s.Press("enter", "esc")
+	if s.M.overlay != nil {
 		t.Error("esc does not close the help")
 	}
 }
@@ -46,12 +46,12 @@ func TestSearchShowsALineOfTheHelp(t *testing.T) {
 // TestTheHelpFindsTheWordsOfItsUsers searches for words that people know from other programs.
 func TestTheHelpFindsTheWordsOfItsUsers(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("?")
+	s.Press("?")
 	for word, want := range map[string]string{
 		"undo": "u ", "zoom": "z ", "save": ":save ", "theme": "Start raftviz with a flag", "quit": "q ", "exit": "q ", "rewind": "← ", "pause": "P ",
 		"kill": "c ", "speed": "+ ", "copy": "y ", "restart": "R ", "load": ":load ", "find": "/ ", "play": "P ", "step": "space ",
 	} {
-		s.press("home", "/", word, "enter")
+		s.Press("home", "/", word, "enter")
 		if got := s.foundLine(); !strings.HasPrefix(got, want) {
 			t.Errorf("the search for %s finds %q, want a row that begins with %q", word, got, want)
 		}
@@ -60,26 +60,26 @@ func TestTheHelpFindsTheWordsOfItsUsers(t *testing.T) {
 
 func TestTheWholeHelpBeginsWithTheSelectedItem(t *testing.T) {
 	s := elected(t, 80, 24)
-	s.do("put x 1", "ready 3")
-	s.press("alt+2", "?", " ")
-	s.shows("n2 follower", "A node is one server", "crash 2 ", "kill the node's process")
-	s.press("esc", "w", "down", "?", " ")
-	s.shows("MsgApp n3 → n2", "drop #", "show all details")
-	s.press("esc", "8", "?", " ")
-	s.shows("filter by words")
-	s.press("esc", "3", "?", " ")
-	s.shows("a column for each node", "in the logs: the next commit")
+	s.Do("put x 1", "ready 3")
+	s.Press("alt+2", "?", " ")
+	s.Shows("n2 follower", "A node is one server", "crash 2 ", "kill the node's process")
+	s.Press("esc", "w", "down", "?", " ")
+	s.Shows("MsgApp n3 → n2", "drop #", "show all details")
+	s.Press("esc", "8", "?", " ")
+	s.Shows("filter by words")
+	s.Press("esc", "3", "?", " ")
+	s.Shows("a column for each node", "in the logs: the next commit")
 }
 
 func TestNextMatchAfterTheLastIsTheFirst(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("?", "/", "command")
+	s.Press("?", "/", "command")
 	first := s.foundLine()
-	s.press("enter")
+	s.Press("enter")
 	found := map[string]bool{first: true}
 	for range 200 {
-		s.press("n")
-		d := s.m.Frame().Dialog
+		s.Press("n")
+		d := s.M.Frame().Dialog
 		if d.Found < d.Scroll || d.Found >= d.Scroll+18 {
 			t.Fatalf("the found line %d is not visible; the first visible line is %d", d.Found, d.Scroll)
 		}
@@ -91,12 +91,12 @@ func TestNextMatchAfterTheLastIsTheFirst(t *testing.T) {
 	if s.foundLine() != first || len(found) < 4 {
 		t.Errorf("after %d different lines, n is at %q; want at least 4, and then %q again", len(found), s.foundLine(), first)
 	}
-	s.shows("n next match  esc close  ↓ down  y copy  / search ═") // no key is cut in the middle
-	s.press("N", "n")
+	s.Shows("n next match  esc close  ↓ down  y copy  / search ═") // no key is cut in the middle
+	s.Press("N", "n")
 	if s.foundLine() != first {
 		t.Errorf("N and then n lead to %q, want %q", s.foundLine(), first)
 	}
-	if n := countMatches(s.m.Frame().Dialog); n < 4 {
+	if n := countMatches(s.M.Frame().Dialog); n < 4 {
 		t.Errorf("%d lines are marked as matches, want at least 4", n)
 	}
 }

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // This file measures the output and the processor time of the program.
@@ -35,11 +37,11 @@ func cpuMillis(b *testing.B, pid string) int {
 
 // waitForQuiet waits until the program writes nothing for a short time, and returns the output
 // since the last wait.
-func (tm *terminal) waitForQuiet() string {
-	output := tm.newOutput()
+func waitForQuiet(tm *screentest.Terminal) string {
+	output := tm.NewOutput()
 	for {
 		time.Sleep(150 * time.Millisecond)
-		now := tm.newOutput()
+		now := tm.NewOutput()
 		if now == output {
 			return output
 		}
@@ -50,13 +52,13 @@ func (tm *terminal) waitForQuiet() string {
 func TestAPausedProgramWritesNothing(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.wait("no leader")
-	tm.typeKeys("S:") // the prompt has a cursor, which must not blink
-	tm.wait("settle")
-	tm.waitForQuiet()
-	tm.skipOutput()
+	tm.Wait("no leader")
+	tm.TypeKeys("S:") // the prompt has a cursor, which must not blink
+	tm.Wait("settle")
+	waitForQuiet(tm)
+	tm.TakeOutput()
 	time.Sleep(time.Second) // there is no condition to wait for: nothing must happen
-	if output := tm.waitForQuiet(); output != "" {
+	if output := waitForQuiet(tm); output != "" {
 		t.Errorf("the program has written %q", output)
 	}
 }
@@ -89,11 +91,11 @@ func BenchmarkFirstFrame(b *testing.B) {
 		cmd := exec.Command(path)
 		cmd.Env = append(os.Environ(), "TERM=tmux-256color")
 		begun := time.Now()
-		tm := inTerminal(b, cmd)
-		tm.poll("q quit", pollInterval)
+		tm := screentest.InTerminal(b, cmd)
+		tm.Poll("q quit", pollInterval)
 		all = append(all, time.Since(begun))
-		tm.typeKeys("q")
-		<-tm.ended
+		tm.TypeKeys("q")
+		<-tm.Ended
 	}
 	b.ReportMetric(percentile(all, 50), "median-ms")
 }
@@ -104,16 +106,16 @@ func BenchmarkFirstFrame(b *testing.B) {
 func BenchmarkIdle(b *testing.B) {
 	cmd := exec.Command(build(b))
 	cmd.Env = append(os.Environ(), "TERM=tmux-256color")
-	tm := inTerminal(b, cmd)
-	tm.wait("q quit")
+	tm := screentest.InTerminal(b, cmd)
+	tm.Wait("q quit")
 	pid := fmt.Sprint(cmd.Process.Pid)
 	before := cpuMillis(b, pid)
 	for b.Loop() {
 		time.Sleep(time.Second)
 	}
 	b.ReportMetric(float64(cpuMillis(b, pid)-before)/float64(b.N), "cpu-ms/s")
-	tm.typeKeys("q")
-	<-tm.ended
+	tm.TypeKeys("q")
+	<-tm.Ended
 
 	before = cpuMillis(b, "self")
 	ticker := time.NewTicker(time.Second / 60)
@@ -143,25 +145,25 @@ func BenchmarkKeyToFrame(b *testing.B) {
 			}
 			cmd := exec.Command(line[0], line[1:]...)
 			cmd.Env = append(os.Environ(), "TERM=xterm-256color")
-			tm := inTerminal(b, cmd)
-			tm.wait("q quit")
-			tm.typeKeys("P++++++")
-			tm.wait("64×")
+			tm := screentest.InTerminal(b, cmd)
+			tm.Wait("q quit")
+			tm.TypeKeys("P++++++")
+			tm.Wait("64×")
 			var all []time.Duration
 			for b.Loop() {
-				tm.skipOutput()
+				tm.TakeOutput()
 				begun := time.Now()
-				tm.typeKeys("?")
-				tm.poll("keys to begin with", pollInterval)
+				tm.TypeKeys("?")
+				tm.Poll("keys to begin with", pollInterval)
 				all = append(all, time.Since(begun))
-				tm.typeKeys("q")
+				tm.TypeKeys("q")
 				// Without different pauses, all keys would meet the renderer's clock at the same moment.
 				time.Sleep(time.Duration(30+len(all)%17) * time.Millisecond)
 			}
 			b.ReportMetric(percentile(all, 50), "median-ms")
 			b.ReportMetric(percentile(all, 99), "p99-ms")
-			tm.typeKeys("\x03")
-			<-tm.ended
+			tm.TypeKeys("\x03")
+			<-tm.Ended
 		})
 	}
 }
@@ -170,16 +172,16 @@ func BenchmarkKeyToFrame(b *testing.B) {
 // from a key to its screen while files are read in the background, and from the last key until its files are known.
 func BenchmarkBackInTheDiskView(b *testing.B) {
 	s := open(b, 200, 60, "cluster seed=1", "until leader != 0", "settle")
-	for i := 0; s.m.engine.Snapshot().Lab.Len() < 100_000; i++ {
-		s.m.engine.Run(fmt.Sprintf("put key%d value", i%40))
-		s.m.engine.Run("settle")
+	for i := 0; s.M.engine.Snapshot().Lab.Len() < 100_000; i++ {
+		s.M.engine.Run(fmt.Sprintf("put key%d value", i%40))
+		s.M.engine.Run("settle")
 	}
-	s.do("put x 1")
-	s.press("alt+1", "7")
+	s.Do("put x 1")
+	s.Press("alt+1", "7")
 	msgs := make(chan tea.Msg, 1000)
 	update := func(msg tea.Msg) {
-		_, cmd := s.m.Update(msg)
-		perform(cmd, msgs)
+		_, cmd := s.M.Update(msg)
+		screentest.Perform(cmd, msgs)
 	}
 	var keys, files []time.Duration
 	for b.Loop() {
@@ -189,14 +191,14 @@ func BenchmarkBackInTheDiskView(b *testing.B) {
 				update(<-msgs)
 			}
 			update(tea.KeyMsg{Type: tea.KeyLeft})
-			_ = s.m.View()
+			_ = s.M.View()
 			keys = append(keys, time.Since(begun))
 		}
 		begun := time.Now()
-		s.waitUntilIdle(msgs)
+		s.WaitUntilIdle(msgs)
 		files = append(files, time.Since(begun))
-		if d := s.m.shownDisk(); d == nil || d.Step != s.m.at || !s.m.Past() {
-			b.Fatalf("step %d has the files %+v", s.m.at, d)
+		if d := s.M.shownDisk(); d == nil || d.Step != s.M.at || !s.M.Past() {
+			b.Fatalf("step %d has the files %+v", s.M.at, d)
 		}
 	}
 	b.ReportMetric(percentile(keys, 50), "median-ms")

@@ -13,59 +13,59 @@ func (p *openProgram) visit(to visiblePlace) (followed bool) {
 	if to.link != (link.Link{}) {
 		fragment = to.link.String()
 	}
-	p.send(func() {
-		p.m.overlay = nil
-		followed = visit(p.m, &to.placeID, fragment)
+	p.Send(func() {
+		p.M.overlay = nil
+		followed = visit(p.M, &to.placeID, fragment)
 	})
 	return followed
 }
 
 func TestBackReturnsToTheScreenBefore(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	home := placeOf(p.m)
+	home := placeOf(p.M)
 	p.enter("walk election")
-	p.press(" ", " ", " ")
-	lesson := placeOf(p.m)
+	p.Press(" ", " ", " ")
+	lesson := placeOf(p.M)
 	p.enter("examples put")
-	example := placeOf(p.m)
-	if !isSettled(p.m) || example.title != "A write, stage by stage" || lesson.link.String() != "v=1&lesson=election&step=2" {
+	example := placeOf(p.M)
+	if !isSettled(p.M) || example.title != "A write, stage by stage" || lesson.link.String() != "v=1&lesson=election&step=2" {
 		t.Fatalf("the places are %+v and %+v", lesson, example)
 	}
 	for _, want := range []visiblePlace{lesson, home} {
-		if !p.visit(want) || placeOf(p.m) != want {
-			t.Errorf("got %+v, want %+v", placeOf(p.m), want)
+		if !p.visit(want) || placeOf(p.M) != want {
+			t.Errorf("got %+v, want %+v", placeOf(p.M), want)
 		}
 	}
-	if !p.visit(lesson) || placeOf(p.m).link != lesson.link { // its screen is closed
-		t.Errorf("forward leads to %+v, want %+v", placeOf(p.m), lesson)
+	if !p.visit(lesson) || placeOf(p.M).link != lesson.link { // its screen is closed
+		t.Errorf("forward leads to %+v, want %+v", placeOf(p.M), lesson)
 	}
 }
 
 func TestBackLosesNoWork(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	home := placeOf(p.m)
+	home := placeOf(p.M)
 	p.enter("walk election")
-	lesson := placeOf(p.m)
+	lesson := placeOf(p.M)
 	p.enter("examples put", "put y 2")
-	work := p.m
-	if p.visit(lesson) || p.m != work {
+	work := p.M
+	if p.visit(lesson) || p.M != work {
 		t.Error("the work is closed without a question")
 	}
-	p.shows("leave without saving?")
-	if !p.visit(home) || p.m != work {
+	p.Shows("leave without saving?")
+	if !p.visit(home) || p.M != work {
 		t.Error("the home screen has closed the work")
 	}
-	p.shows("Back to the example")
+	p.Shows("Back to the example")
 }
 
 func TestReplayPlaysAnExampleFromItsBeginning(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.enter("examples put")
-	first := p.m.at
-	p.press("}")
-	p.send(buttonPress("replay"))
-	if p.m.at != first || !p.m.play.On() {
-		t.Errorf("at step %d, want to play from step %d", p.m.at, first)
+	first := p.M.at
+	p.Press("}")
+	p.Send(buttonPress("replay"))
+	if p.M.at != first || !p.M.play.On() {
+		t.Errorf("at step %d, want to play from step %d", p.M.at, first)
 	}
 }
 
@@ -73,7 +73,7 @@ func TestAScreenReaderGetsTheTexts(t *testing.T) {
 	p := openAtHome(t, 48, 30)
 	hears := func(part func(spoken) string, want string) {
 		t.Helper()
-		if s := spokenOf(p.m, p.m.Frame()); !strings.Contains(part(s), want) {
+		if s := spokenOf(p.M, p.M.Frame()); !strings.Contains(part(s), want) {
 			t.Errorf("got %+v, want %q", s, want)
 		}
 	}

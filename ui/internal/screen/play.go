@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -15,13 +13,35 @@ import (
 
 // This file has the actions that play and pause a cluster.
 
+// Plays reports whether the player is on.
+func (s *shown) Plays() bool { return s.play.On() }
+
+// Speed returns the speed of the player.
+func (s *shown) Speed() player.Speed { return s.play.Speed }
+
+// Pause stops the player. The status row stays as it is.
+func (s *shown) Pause() { s.play.Pause() }
+
+// PlayRecorded starts the player at the shown step, for steps that exist already.
+func (m *Model) PlayRecorded() {
+	m.play.Start(true)
+	m.scheduleSteps()
+}
+
+// EndReplay stops a player that has begun with recorded steps, if none of them is left.
+func (s *shown) EndReplay() {
+	if s.play.On() && s.play.Replays() && !s.Past() {
+		s.play.Pause()
+	}
+}
+
 // scheduleSteps starts a timer for the next steps if the player is on.
 func (m *Model) scheduleSteps() {
 	if !m.play.On() {
 		return
 	}
 	due := m.play.Due(m.playSteps)
-	m.Async(tea.Tick(m.untilNextStep(), func(time.Time) tea.Msg { return timer(due) }))
+	m.Async(After(m.untilNextStep(), due))
 }
 
 // untilNextStep returns how long the player shows the present step.
@@ -40,7 +60,13 @@ func (labMode) Stay(m *Model) time.Duration {
 	return m.play.Interval()
 }
 
-func (labMode) motionTime(m *Model) time.Duration { return min(m.untilNextStep(), m.play.Interval()) }
+// motionTime returns how long things move in the present step.
+func (m *Model) motionTime() time.Duration {
+	if m.mode.PlaysStep(m) {
+		return m.mode.Stay(m)
+	}
+	return min(m.untilNextStep(), m.play.Interval())
+}
 
 // step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.
 func step(m *Model) {
@@ -51,6 +77,7 @@ func step(m *Model) {
 	}
 }
 
+// TogglePlay plays or pauses, and says so.
 func TogglePlay(m *Model) {
 	switch {
 	case m.play.On():

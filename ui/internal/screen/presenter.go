@@ -8,16 +8,28 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
 )
 
 // presenter is the role of a local user whose visible screen a class follows.
 type presenter struct {
-	localUser
+	Role
 	hall *Hall
+	// following has the screens on which the presenter looks at students.
+	following followers
 	// pictureWaits is set while a timer runs after which the class gets the next picture.
 	pictureWaits bool
+}
+
+// Presenter returns the role of the user who presents to the guests of a hall.
+func Presenter(h *Hall) Role { return &presenter{Role: LocalUser(), hall: h, following: followers{}} }
+
+func (p *presenter) Rights() Rights {
+	r := p.Role.Rights()
+	r.InClass, r.Presents = true, true
+	return r
 }
 
 func (p *presenter) Program(ctx context.Context, s *Screens, options ...tea.ProgramOption) *tea.Program {
@@ -28,12 +40,10 @@ func (p *presenter) Program(ctx context.Context, s *Screens, options ...tea.Prog
 }
 
 func (p *presenter) Equip(m *Model) {
-	p.localUser.Equip(m)
-	m.Supply(act.Class, func(m *Model) { m.overlay = &Menu{Title: p.hall.Join, Items: p.classItems} })
-	m.row(act.Class).caption = func(m *Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") }
+	p.Role.Equip(m)
+	m.Supply(act.Class, func(m *Model) { m.OpenMenu(Menu{Title: p.hall.Join, Items: p.classItems}) })
+	m.Caption(act.Class, func(m *Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") })
 }
-
-func (*presenter) inClass() bool { return true }
 
 func (p *presenter) Accept(*Model, tea.KeyMsg) bool {
 	p.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
@@ -44,8 +54,8 @@ func (p *presenter) Show(m *Model, f *frame.Frame) {
 	if whose := p.whose(m); whose != "" {
 		f.About, f.InClass = whose, true
 	}
-	m.mode.Show(m, f)
-	if w := walkOf(m); w != nil {
+	m.Mode().Show(m, f)
+	if w := m.Mode().Lesson(); w != nil {
 		p.hall.addVotes(f.Lesson, w)
 		p.hall.addSolvers(f.Lesson, w)
 	}
@@ -53,7 +63,7 @@ func (p *presenter) Show(m *Model, f *frame.Frame) {
 
 // whose says whose cluster a screen shows. For the presenter's own, it says how others connect.
 func (p *presenter) whose(m *Model) string {
-	if f := followedBy(m); f != nil {
+	if f := p.following[m]; f != nil {
 		if f.toClass {
 			return m.F("student %d, shown to the class", f.student)
 		}
@@ -68,25 +78,25 @@ func (p *presenter) whose(m *Model) string {
 func (p *presenter) Quit(m *Model) {
 	students, waiting := p.hall.students(), p.hall.folder.Waiting()
 	if students == 0 && waiting == 0 {
-		p.localUser.Quit(m)
+		p.Role.Quit(m)
 		return
 	}
-	m.overlay = &Menu{Title: m.F("end the class? students connected: %d", students), Items: func(m *Model) []Item {
+	m.OpenMenu(Menu{Title: m.F("end the class? students connected: %d", students), Items: func(m *Model) []Item {
 		end := Item{Key: "y", Does: m.T("end the class for everybody"), Act: (*Model).End}
 		if waiting == 0 {
 			return []Item{end}
 		}
 		end.Does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
 		return []Item{p.hall.rosterItem(m), end}
-	}}
+	}})
 }
 
 // classItems returns the menu of the class: what the students do.
 func (p *presenter) classItems(m *Model) (items []Item) {
 	if warning := p.hall.warning.get(); warning != nil {
-		items = append(items, Item{Does: m.T("show the problem of the server"), Act: func(m *Model) { m.ShowError(oneLine(m.Say(warning))) }})
+		items = append(items, Item{Does: m.T("show the problem of the server"), Act: func(m *Model) { m.ShowFailure(say.Errorf("%s", warning)) }})
 	}
-	if f := followedBy(m); f != nil {
+	if f := p.following[m]; f != nil {
 		does := m.T("show this cluster to the class")
 		if f.toClass {
 			does = m.T("stop showing it to the class")
@@ -103,8 +113,8 @@ func (p *presenter) classItems(m *Model) (items []Item) {
 			continue // the student follows the lesson, or has left
 		}
 		items = append(items, Item{
-			Does: m.F("look at the cluster of student %d", s.guest.number), About: m.F("step %d", now.at),
-			Act: func(m *Model) { m.Open(Options{follow: followStudent(s.guest)}) },
+			Does: m.F("look at the cluster of student %d", s.guest.number), About: m.F("step %d", now.At),
+			Act: func(m *Model) { m.Open(p.followStudent(s.guest)) },
 		})
 	}
 	if len(items) == 0 {
@@ -116,15 +126,16 @@ func (p *presenter) classItems(m *Model) (items []Item) {
 	return items
 }
 
-// followStudent returns the mode that shows a student's screen. The presenter's answers there are no votes.
-func followStudent(g *guest) *follows {
-	return &follows{stage: &g.stage, student: g.number, answered: func(*Model, asked, int) {}}
+// followStudent returns the options for a student's screen. The presenter's answers there are no votes.
+func (p *presenter) followStudent(g *guest) Options {
+	f := &follows{all: p.following, stage: &g.stage, student: g.number, answered: func(*Model, asked, int) {}}
+	return f.options()
 }
 
 // Updated shows the visible screen to the class. It returns a command if the class must wait for it.
 func (p *presenter) Updated(s *Screens, msg tea.Msg) tea.Cmd {
-	p.hall.withholds.Store(slices.ContainsFunc(s.open, withholds))
-	now, ok := stageOf(s.Top())
+	p.hall.withholds.Store(slices.ContainsFunc(s.All(), withholds))
+	now, ok := stageOf(s.Top(), p.following[s.Top()])
 	if !ok {
 		return nil
 	}
@@ -133,7 +144,7 @@ func (p *presenter) Updated(s *Screens, msg tea.Msg) tea.Cmd {
 			return p.publishLater(wait)
 		}
 		if p.hall.students() <= smallClass {
-			now.motion = s.Top().play.Motion.Left()
+			now.motion = s.Top().Motion()
 		}
 	}
 	now.publish(&p.hall.stage)
@@ -175,5 +186,10 @@ func (p *presenter) publishLater(wait time.Duration) tea.Cmd {
 		return nil
 	}
 	p.pictureWaits = true
-	return tea.Tick(wait, func(time.Time) tea.Msg { return timer(func() { p.pictureWaits = false }) })
+	return After(wait, func() { p.pictureWaits = false })
+}
+
+func withholds(m *Model) bool {
+	w := m.Mode().Lesson()
+	return w != nil && w.Withholds
 }

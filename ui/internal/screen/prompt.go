@@ -240,7 +240,7 @@ func (s shell) explainTerm(line string) bool {
 		if w, ok := glossary.OfPaper(name); ok {
 			title, text = w.Name, s.m.F("%s is a name in the Raft paper. In etcd's raft: %s.", w.Name, w.InEtcd)+"\n\n"+text
 		}
-		s.m.overlay = textPager(title, text)
+		s.m.OpenText(title, text)
 		return true
 	}
 	if raftexample.Find(name) == nil {
@@ -268,4 +268,12 @@ func helpWords(line, last string) (words []string) {
 		}
 	}
 	return words
+}
+
+// RefuseInput shows why the screen has ignored some input. A prompt stays open, with the text that it has.
+func (m *Model) RefuseInput(problem string) {
+	if p, ok := m.overlay.(*promptLine); ok {
+		p.Hint = problem
+	}
+	m.ShowError(problem)
 }

@@ -7,24 +7,22 @@ import (
 	"encoding/base64"
 	"fmt"
 	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
-	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 )
 
-// programs are the programs that the test binary can run instead of its tests, by name. Tests start
-// the binary again in a terminal, with the name in the variable asProgram.
+// programs are the programs that the test binary can run instead of its tests, by name.
 var programs = map[string]func() error{
-	"raftviz": func() error { return Run(context.Background(), Options{Seed: 1, SeedSet: true}) },
+	"raftviz": func() error { return Run(context.Background(), Options{Lessons: TestLessons, Seed: 1, SeedSet: true}) },
 	"no mouse": func() error {
-		return Run(context.Background(), Options{Seed: 1, SeedSet: true, Appearance: Appearance{NoMouse: true}})
+		return Run(context.Background(), Options{Lessons: TestLessons, Seed: 1, SeedSet: true, Appearance: Appearance{NoMouse: true}})
 	},
 	"buggy": runBuggy,
 	"live":  runLive,
@@ -35,50 +33,24 @@ var programs = map[string]func() error{
 		}
 		return Run(context.Background(), Options{Recording: r})
 	},
-	"lesson": runLesson,
-	"notes":  func() error { return RunNotes(context.Background(), "/nonexistent/presented.toml", Appearance{}) },
 }
 
-// asProgram is the environment variable with the name of the program.
-const asProgram = "RAFTVIZ_UI_TEST_PROGRAM"
-
-func TestMain(m *testing.M) {
-	run, ok := programs[os.Getenv(asProgram)]
-	if !ok {
-		labtest.MainWithSmallWAL(m)
-		return
-	}
-	if err := run(); err != nil {
-		if text := err.Error(); !strings.HasPrefix(text, "exit status") {
-			fmt.Fprintln(os.Stderr, text)
-		}
-		os.Exit(exitStatus(err))
-	}
-}
-
-// program returns the command that starts one of the programs. The program does not ask the
-// terminal for its colours, and saves no command history.
-func program(name string) *exec.Cmd {
-	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), asProgram+"="+name, "TERM=tmux-256color", "NO_COLOR=1",
-		"XDG_STATE_HOME=", "HOME=")
-	return cmd
-}
+func TestMain(m *testing.M) { screentest.Main(m, programs, exitStatus) }
 
 // raftviz starts raftviz with seed 1 in a terminal.
-func raftviz(t *testing.T) *terminal {
+func raftviz(t *testing.T) *screentest.Terminal {
 	t.Helper()
-	return inTerminal(t, program("raftviz"))
+	return screentest.InTerminal(t, screentest.Program("raftviz"))
 }
 
 func TestARecordingInATerminal(t *testing.T) {
 	t.Parallel()
-	tm := inTerminal(t, program("recording"))
-	tm.wait("gamma lost its leadership to beta")
-	tm.typeKeys("\r")
-	tm.wait("leads term 3")
-	tm.typeKeys("q")
-	if code, output := tm.exit(); code != 0 {
+	tm := screentest.InTerminal(t, screentest.Program("recording"))
+	tm.Wait("gamma lost its leadership to beta")
+	tm.TypeKeys("\r")
+	tm.Wait("leads term 3")
+	tm.TypeKeys("q")
+	if code, output := tm.Exit(); code != 0 {
 		t.Errorf("the exit status is %d, want 0: %s", code, output)
 	}
 }
@@ -86,19 +58,19 @@ func TestARecordingInATerminal(t *testing.T) {
 func TestElectPutGoBackAndQuitInATerminal(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.wait("no leader")
-	tm.typeKeys("S")
-	tm.wait("settle")
-	tm.typeKeys(":until leader != 0\r")
-	tm.wait("leader ★ n")
-	tm.typeKeys("Sp\r\rS")
-	tm.wait("x=1")
-	tm.typeKeys("\x1b[D")
-	tm.wait("◀ step")
-	tm.typeKeys("T")
-	tm.wait("branch-1 begins at step")
-	tm.typeKeys("\x03")
-	if code, _ := tm.exit(); code != 0 {
+	tm.Wait("no leader")
+	tm.TypeKeys("S")
+	tm.Wait("settle")
+	tm.TypeKeys(":until leader != 0\r")
+	tm.Wait("leader ★ n")
+	tm.TypeKeys("Sp\r\rS")
+	tm.Wait("x=1")
+	tm.TypeKeys("\x1b[D")
+	tm.Wait("◀ step")
+	tm.TypeKeys("T")
+	tm.Wait("branch-1 begins at step")
+	tm.TypeKeys("\x03")
+	if code, _ := tm.Exit(); code != 0 {
 		t.Errorf("the exit status is %d, want 0", code)
 	}
 }
@@ -110,28 +82,28 @@ const changedModes = "the alternate screen, a hidden cursor, mouse drags, SGR mo
 func TestTheProgramChangesTheModesOfTheTerminal(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.wait("no leader")
-	if got := tm.modes().changed(); got != changedModes {
+	tm.Wait("no leader")
+	if got := tm.Modes().Changed(); got != changedModes {
 		t.Errorf("the terminal has %q, want %q", got, changedModes)
 	}
-	tm.typeKeys("q")
-	if code, _ := tm.exit(); code != 0 {
+	tm.TypeKeys("q")
+	if code, _ := tm.Exit(); code != 0 {
 		t.Errorf("the exit status is %d, want 0", code)
 	}
 }
 
 func TestNoMouseLeavesTheMouseToTheTerminal(t *testing.T) {
 	t.Parallel()
-	tm := inTerminal(t, program("no mouse"))
-	tm.wait("no leader")
-	tm.typeKeys("T")
-	tm.wait("tick 1")
-	tm.typeKeys("\x03")
-	if code, _ := tm.exit(); code != 0 {
+	tm := screentest.InTerminal(t, screentest.Program("no mouse"))
+	tm.Wait("no leader")
+	tm.TypeKeys("T")
+	tm.Wait("tick 1")
+	tm.TypeKeys("\x03")
+	if code, _ := tm.Exit(); code != 0 {
 		t.Errorf("the exit status is %d, want 0", code)
 	}
 	for _, mode := range []string{"1000", "1002", "1003", "1006"} {
-		if tm.modes()[mode].everOn {
+		if tm.Modes()[mode].EverOn {
 			t.Errorf("the program has set the mouse mode %s", mode)
 		}
 	}
@@ -140,21 +112,21 @@ func TestNoMouseLeavesTheMouseToTheTerminal(t *testing.T) {
 func TestCopyingWritesOSC52(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.wait("no leader")
-	tm.typeKeys("\r")
-	tm.wait("y copy")
-	tm.typeKeys("y")
+	tm.Wait("no leader")
+	tm.TypeKeys("\r")
+	tm.Wait("y copy")
+	tm.TypeKeys("y")
 	sequence := regexp.MustCompile("\x1b\\]52;c;([A-Za-z0-9+/=]+)\a")
 	var text []byte
-	for deadline := time.Now().Add(waitLimit); text == nil && time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
-		if found := sequence.FindStringSubmatch(tm.newOutput()); found != nil {
+	for deadline := time.Now().Add(screentest.WaitLimit); text == nil && time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
+		if found := sequence.FindStringSubmatch(tm.NewOutput()); found != nil {
 			text, _ = base64.StdEncoding.DecodeString(found[1])
 		}
 	}
 	if !strings.HasPrefix(string(text), "n1 follower\n") || !strings.Contains(string(text), "\n  term: 1\n") {
 		t.Errorf("the copied text is %q, want the description of n1", text)
 	}
-	tm.wait(fmt.Sprintf("copied %d bytes", len(text)))
+	tm.Wait(fmt.Sprintf("copied %d bytes", len(text)))
 }
 
 func TestSignalsRestoreTheTerminal(t *testing.T) {
@@ -162,13 +134,13 @@ func TestSignalsRestoreTheTerminal(t *testing.T) {
 	for _, s := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGINT} {
 		t.Run(s.String(), func(t *testing.T) {
 			tm := raftviz(t)
-			tm.wait("no leader")
-			tm.typeKeys("P")
-			tm.wait("playing")
-			if err := tm.cmd.Process.Signal(s); err != nil {
+			tm.Wait("no leader")
+			tm.TypeKeys("P")
+			tm.Wait("playing")
+			if err := tm.Cmd.Process.Signal(s); err != nil {
 				t.Fatal(err)
 			}
-			if code, _ := tm.exit(); code != 128+int(s) {
+			if code, _ := tm.Exit(); code != 128+int(s) {
 				t.Errorf("the exit status is %d, want %d", code, 128+int(s))
 			}
 		})
@@ -179,83 +151,27 @@ func TestSignalsRestoreTheTerminal(t *testing.T) {
 // it with fg.
 func TestSuspendAndResume(t *testing.T) {
 	t.Parallel()
-	shell := program("raftviz")
+	shell := screentest.Program("raftviz")
 	shell.Path = "/bin/sh"
 	shell.Args = []string{"sh", "-c", `set -m; "$0"; echo "it has stopped"; read line; fg; echo "it ended with $?"`, os.Args[0]}
-	tm := inTerminal(t, shell)
-	tm.wait("no leader")
-	tm.typeKeys("\x1a")
-	tm.wait("it has stopped")
-	tm.checkModes()
-	tm.checkSettings()
-	tm.typeKeys("\n")
-	tm.wait("no leader") // the program draws the screen again
-	tm.typeKeys("T")
-	tm.wait("tick 1")
-	if got := tm.modes().changed(); got != changedModes {
+	tm := screentest.InTerminal(t, shell)
+	tm.Wait("no leader")
+	tm.TypeKeys("\x1a")
+	tm.Wait("it has stopped")
+	tm.CheckModes()
+	tm.CheckSettings()
+	tm.TypeKeys("\n")
+	tm.Wait("no leader") // the program draws the screen again
+	tm.TypeKeys("T")
+	tm.Wait("tick 1")
+	if got := tm.Modes().Changed(); got != changedModes {
 		t.Errorf("after fg, the terminal has %q, want %q", got, changedModes)
 	}
-	tm.typeKeys("q")
-	tm.wait("quit without saving?")
-	tm.typeKeys("y")
-	if _, output := tm.exit(); !strings.Contains(output, "it ended with 0") {
+	tm.TypeKeys("q")
+	tm.Wait("quit without saving?")
+	tm.TypeKeys("y")
+	if _, output := tm.Exit(); !strings.Contains(output, "it ended with 0") {
 		t.Errorf("the output ends with %q, want the exit status 0", output)
-	}
-}
-
-func TestWithoutATerminalTheErrorSaysWhatToRun(t *testing.T) {
-	t.Parallel()
-	file, err := os.Create(t.TempDir() + "/out")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer file.Close()
-	for name, prepare := range map[string]func(*exec.Cmd){
-		"no terminal":      func(*exec.Cmd) {},
-		"input is a pipe":  func(c *exec.Cmd) { c.Stdin = strings.NewReader("q") },
-		"output is a file": func(c *exec.Cmd) { c.Stdout = file },
-	} {
-		t.Run(name, func(t *testing.T) {
-			cmd := program("raftviz")
-			var output strings.Builder
-			cmd.Stdout, cmd.Stderr = &output, &output
-			prepare(cmd)
-			_ = cmd.Run()
-			checkRefused(t, cmd.ProcessState.ExitCode(), output.String())
-		})
-	}
-	if info, err := file.Stat(); err != nil || info.Size() > 0 {
-		t.Errorf("the program has written to the file: %v, %v", info, err)
-	}
-}
-
-// The program needs a terminal for its input and its output, and the terminal must not be dumb.
-func TestAnUnsuitableTerminalIsRefused(t *testing.T) {
-	t.Parallel()
-	for name, script := range map[string]string{
-		"output is a file": `"$0" > /dev/null`, "input is a file": `"$0" < /dev/null`,
-		"TERM is dumb": `TERM=dumb "$0"`, "TERM is empty": `TERM= "$0"`, "TERM is not set": `unset TERM; "$0"`,
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			shell := program("raftviz")
-			shell.Path, shell.Args = "/bin/sh", []string{"sh", "-c", script, os.Args[0]}
-			tm := inTerminal(t, shell)
-			code, output := tm.exit()
-			checkRefused(t, code, output)
-			if changed := tm.modes(); len(changed) > 0 {
-				t.Errorf("the program has set or reset the modes %v", changed)
-			}
-		})
-	}
-}
-
-// checkRefused fails unless the program has ended with status 2 and one line that names the command
-// for a run without a terminal.
-func checkRefused(t *testing.T, code int, output string) {
-	t.Helper()
-	if code != 2 || !strings.Contains(output, "raftviz run") || strings.Count(strings.TrimSpace(output), "\n") > 0 {
-		t.Errorf("the exit status is %d, the output %q; want 2, and one line with \"raftviz run\"", code, output)
 	}
 }
 
@@ -267,4 +183,15 @@ func runBuggy() error {
 	err := m.loop(context.Background())
 	_ = m.engine.Close()
 	return err
+}
+
+func TestModesAreReadFromTheOutput(t *testing.T) {
+	set := "\x1b[?1049h\x1b[?25l\x1b[?1002;1006hx\x1b[1;2H"
+	if got := screentest.ModesAfter(set).Changed(); got != "the alternate screen, a hidden cursor, mouse drags, SGR mouse positions" {
+		t.Errorf("the changed modes are %q", got)
+	}
+	reset := "\x1b[?1002l\x1b[?1006l\x1b[?25h\x1b[?1049l"
+	if got := screentest.ModesAfter(set + reset).Changed(); got != "" {
+		t.Errorf("after the reset, the changed modes are %q", got)
+	}
 }

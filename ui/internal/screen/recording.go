@@ -28,7 +28,6 @@ import (
 
 // Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
 type Recording struct {
-	labMode
 	session *session.Session
 	report  *frame.Report
 	// files has the content of the disk view for the members that it has shown already.
@@ -106,46 +105,49 @@ func markUsed(records []disk.Record, log *view.Log) {
 	}
 }
 
-func (*Recording) Traits() Traits {
-	return Traits{ReadOnly: true, recorded: true, Back: "Back to the recording", Newest: "this is the last step of the recording",
+// recordedMode shows the recording of a screen.
+type recordedMode struct {
+	labMode
+	*Recording
+}
+
+func (recordedMode) Traits() Traits {
+	return Traits{ReadOnly: true, Back: "Back to the recording", Newest: "this is the last step of the recording",
 		Past: "This is a recording of a real cluster. You can look at each step, but change nothing."}
 }
 
-func (r *Recording) Update(m *Model, _ tea.Msg) {
+func (r recordedMode) Update(m *Model, _ tea.Msg) {
 	if m.page == frame.DiskPage {
 		m.known.finding = finding{lab: m.trace.lab, disk: r.filesOf(m.selected, m.trace.newest())}
 	}
 }
 
-func (r *Recording) Show(m *Model, f *frame.Frame) {
+func (r recordedMode) Show(m *Model, f *frame.Frame) {
 	f.Title, f.About, f.Report = m.T("recording"), "", r.report
 }
 
-func (*Recording) Place(m *Model) (string, link.Link) { return m.T("your own cluster"), link.Link{} }
+func (recordedMode) Place(m *Model) (string, link.Link) { return m.T("your own cluster"), link.Link{} }
 
-func (*Recording) WayBack(*Model) Action { return nil }
+func (recordedMode) WayBack(*Model) Action { return nil }
 
-func (*Recording) WhyFixed(m *Model) string {
+func (recordedMode) WhyFixed(m *Model) string {
 	if whyNoRepair(m) == "" {
 		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.KeyOf(act.Repair))
 	}
 	return m.T("this is a recording, which cannot be changed")
 }
 
-func (r *Recording) Close() error {
+func (r recordedMode) Close() error {
 	if r.remove == nil {
 		return nil
 	}
 	return r.remove()
 }
 
-// recording returns the mode of a screen that shows a recording. It panics for other screens.
-func (s *shown) recording() *Recording { return s.mode.(*Recording) }
-
 // tryRepair opens the screen of a lab that starts from copies of the data directories.
 func tryRepair(m *Model) {
 	m.prepare(m.T("lab"), func(context.Context) (Options, error) {
-		on, err := m.recording().lab()
+		on, err := m.recording.lab()
 		return Options{Session: on}, err
 	})
 }
@@ -153,9 +155,9 @@ func tryRepair(m *Model) {
 // whyNoRepair returns why no lab can start from the files of the recording, "" if one can.
 func whyNoRepair(m *Model) string {
 	switch {
-	case !m.mode.Traits().recorded:
+	case !m.recorded():
 		return m.T("only a recording of a real cluster has files from which a lab can start")
-	case !slices.ContainsFunc(m.recording().report.Evidence.Members, func(e *evidence.Member) bool { return e.Data != nil }):
+	case !slices.ContainsFunc(m.recording.report.Evidence.Members, func(e *evidence.Member) bool { return e.Data != nil }):
 		return m.T("a lab needs data directories, and none was opened")
 	}
 	return ""
@@ -184,7 +186,8 @@ func (r *Recording) model(palette *grid.Palette) *Model {
 		first = fmt.Sprintf("goto %d", r.report.Steps[0])
 	}
 	m := newModel(r.session, palette, first)
-	m.mode, m.page, m.hidden = r, frame.ReportPage, act.View(frame.InsidePage)
+	m.mode, m.recording = recordedMode{Recording: r}, r
+	m.page, m.hidden = frame.ReportPage, act.View(frame.InsidePage)
 	if r.report.None {
 		m.page = frame.SpaceTimePage
 	}
@@ -194,7 +197,7 @@ func (r *Recording) model(palette *grid.Palette) *Model {
 // openReported shows what is selected in the report: the steps of an incident, or the text of a log line.
 func openReported(m *Model) {
 	t := m.cursor(frame.ReportPane)
-	if len(m.recording().report.Incidents) == 0 {
+	if len(m.recording.report.Incidents) == 0 {
 		m.ShowError(m.T("the report has no incident"))
 		return
 	}
@@ -204,18 +207,18 @@ func openReported(m *Model) {
 		m.page, m.zoom = frame.SpaceTimePage, false
 	case frame.Source:
 		i, _ := strconv.Atoi(t.Name)
-		place := m.recording().report.Sources(int(t.Number))[i]
+		place := m.recording.report.Sources(int(t.Number))[i]
 		if place.Line == 0 { // a data directory has records instead of lines
-			m.lookAt(m.recording().report.Steps[t.Number])
+			m.lookAt(m.recording.report.Steps[t.Number])
 			m.page, m.zoom = frame.LogsPage, false
 			return
 		}
-		text, err := m.recording().report.Line(place)
+		text, err := m.recording.report.Line(place)
 		if err != nil {
 			m.ShowError(m.Say(err))
 			return
 		}
-		m.overlay = textPager(place.String(), text)
+		m.OpenText(place.String(), text)
 	}
 }
 
@@ -231,11 +234,11 @@ func showReport(m *Model) { m.showView(frame.ReportPage) }
 
 // whyNoReport returns why there is no report, "" if there is one.
 func whyNoReport(m *Model) string {
-	return Unless(m.mode.Traits().recorded && !m.recording().report.None, m.T("only recordings of real clusters have a report"))
+	return Unless(m.recorded() && !m.recording.report.None, m.T("only recordings of real clusters have a report"))
 }
 
 // Start shows in the status row how to go from the report to the steps and back.
-func (r *Recording) Start(m *Model, lines []string) {
+func (r recordedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
 		m.status = frame.Status{}
 		if len(r.report.Incidents) > 0 {

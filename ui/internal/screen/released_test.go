@@ -25,9 +25,9 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 
 	p := openAtHome(t, 120, 40)
 	p.enter("open " + links[0])
-	p.shows("opened from a link; the replay ended in the same state")
-	if p.m.at != 40 || p.m.selected != 5 {
-		t.Errorf("the screen shows step %d and selects %v, want step 40 and n5", p.m.at, p.m.selected)
+	p.Shows("opened from a link; the replay ended in the same state")
+	if p.M.at != 40 || p.M.selected != 5 {
+		t.Errorf("the screen shows step %d and selects %v, want step 40 and n5", p.M.at, p.M.selected)
 	}
 
 	for _, toLesson := range links[1:] {

@@ -22,7 +22,7 @@ import (
 func remapped(t *testing.T, keys map[string][]string) *screen {
 	t.Helper()
 	s := open(t, 120, 40)
-	if err := s.m.applyAppearance(Appearance{Keys: keys}); err != nil {
+	if err := s.M.applyAppearance(Appearance{Keys: keys}); err != nil {
 		t.Fatal(err)
 	}
 	return s
@@ -30,37 +30,37 @@ func remapped(t *testing.T, keys map[string][]string) *screen {
 
 func TestARemappedKeyReplacesTheOldOne(t *testing.T) {
 	s := remapped(t, map[string][]string{"tick-all": {"X", "f5"}, "drop": {"ctrl+d"}, "page-down": {"f6"}, "zoom": {"Z"}, "restart": {"f8"}, "menu-close": {"f7"}})
-	s.press("X")
-	s.status("tick all", "")
-	s.press("f5")
-	s.shows("tick 2")
-	s.press("T")
-	s.status("", "T does nothing here")
-	s.press("m", "esc")
-	if s.m.overlay == nil {
+	s.Press("X")
+	s.Status("tick all", "")
+	s.Press("f5")
+	s.Shows("tick 2")
+	s.Press("T")
+	s.Status("", "T does nothing here")
+	s.Press("m", "esc")
+	if s.M.overlay == nil {
 		t.Error("the old key closes the menu")
 	}
-	s.press("f7")
-	if s.m.overlay != nil {
+	s.Press("f7")
+	if s.M.overlay != nil {
 		t.Error("the new key does not close the menu")
 	}
 }
 
 func TestRemappedKeysAreShown(t *testing.T) {
 	s := remapped(t, map[string][]string{"step": {"f2"}, "tick-all": {"X", "f5"}, "put": {"f3", "f4"}, "zoom": {"Z"}, "restart": {"f8"}, "view-kv": {"f9"}})
-	s.send(tea.WindowSizeMsg{Width: 160, Height: 40})
-	s.do("until leader != 0")
-	s.shows("f2 step", "f3 f4 put", "f9 kv")
-	s.do("crash 1")
-	s.press("alt+1")
-	s.shows("f8 restarts it")
-	s.press("t")
-	s.status("", "f8 restarts it")
-	s.press("Z")
-	s.shows("Z ")
-	s.press("?")
+	s.Send(tea.WindowSizeMsg{Width: 160, Height: 40})
+	s.Do("until leader != 0")
+	s.Shows("f2 step", "f3 f4 put", "f9 kv")
+	s.Do("crash 1")
+	s.Press("alt+1")
+	s.Shows("f8 restarts it")
+	s.Press("t")
+	s.Status("", "f8 restarts it")
+	s.Press("Z")
+	s.Shows("Z ")
+	s.Press("?")
 	var help strings.Builder
-	for _, l := range s.m.helpPage(textWidth(s.m)).lines {
+	for _, l := range s.M.helpPage(textWidth(s.M)).lines {
 		for _, p := range l {
 			help.WriteString(p.Text + "\n")
 		}
@@ -72,17 +72,17 @@ func TestRemappedKeysAreShown(t *testing.T) {
 
 func TestALessonShowsRemappedKeys(t *testing.T) {
 	s := openLesson(t, 120, 40, small)
-	s.m.remap(map[string][]string{"lesson-answer-1": {"x"}, "lesson-answer-2": {"y", "f5"}, "dialog-copy": {"c", "f6"}})
-	s.shows("x … y answer")
-	s.press("?", "c")
-	s.shows("c f6 copied ")
+	s.M.remap(map[string][]string{"lesson-answer-1": {"x"}, "lesson-answer-2": {"y", "f5"}, "dialog-copy": {"c", "f6"}})
+	s.Shows("x … y answer")
+	s.Press("?", "c")
+	s.Shows("c f6 copied ")
 }
 
 // Sentences of the views name keys with calls of Key(action, key). The test finds the calls in the
 // source, and checks that the key is a default key of the action.
 func TestSentencesNameTheDefaultKeys(t *testing.T) {
 	call := regexp.MustCompile(`act\.(\w+)\.Name\(\), "([^"]+)"\)`)
-	actions, names, found := Actions(), actionNames(t), 0
+	actions, names, found := ActionsWith(nil), actionNames(t), 0
 	check := func(path string) {
 		text, err := os.ReadFile(path)
 		if err != nil {
@@ -112,13 +112,13 @@ func TestSentencesNameTheDefaultKeys(t *testing.T) {
 
 func TestAppearanceSetsTheScreen(t *testing.T) {
 	s := open(t, 120, 40)
-	if err := s.m.applyAppearance(Appearance{View: "logs", Speed: 16, ASCII: true, NoMouse: true}); err != nil {
+	if err := s.M.applyAppearance(Appearance{View: "logs", Speed: 16, ASCII: true, NoMouse: true}); err != nil {
 		t.Fatal(err)
 	}
-	if got := s.m.View(); strings.ContainsAny(got, "─│★▸") || s.m.page.String() != "logs" || s.m.play.Speed.String() != "16×" {
-		t.Errorf("view %v, speed %v, want logs, 16× and only ASCII:\n%s", s.m.page, s.m.play.Speed, got)
+	if got := s.M.View(); strings.ContainsAny(got, "─│★▸") || s.M.page.String() != "logs" || s.M.play.Speed.String() != "16×" {
+		t.Errorf("view %v, speed %v, want logs, 16× and only ASCII:\n%s", s.M.page, s.M.play.Speed, got)
 	}
-	if s.m.route(tea.ResumeMsg{}); len(s.m.cmds) > 0 {
+	if s.M.route(tea.ResumeMsg{}); len(s.M.cmds) > 0 {
 		t.Error("the program uses the mouse after a suspension, although NoMouse is set")
 	}
 }
@@ -128,7 +128,7 @@ func TestAppearanceRefusesUnknownValues(t *testing.T) {
 	for want, a := range map[string]Appearance{
 		`theme "pink" is unknown`: {Theme: "pink"}, `view "x" is unknown`: {View: "x"}, "speed 3 is unknown; allowed are 0.25, 0.5, 1,": {Speed: 3},
 	} {
-		if err := s.m.applyAppearance(a); err == nil || !strings.Contains(err.Error(), want) {
+		if err := s.M.applyAppearance(a); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, want %s", err, want)
 		}
 	}
@@ -140,7 +140,7 @@ func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 			continue
 		}
 		for _, key := range other.keys {
-			c, err := config.Parse("config.toml", fmt.Appendf(nil, "[keys]\nredraw = %q", key), Actions())
+			c, err := config.Parse("config.toml", fmt.Appendf(nil, "[keys]\nredraw = %q", key), ActionsWith(nil))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -158,11 +158,11 @@ func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 
 func TestAnActionKeepsTheKeysThatAreNotTaken(t *testing.T) {
 	s := remapped(t, map[string][]string{"crash": {"tab", "R"}})
-	s.press("?")
-	s.shows("l      select the next node")
-	s.press("esc", "alt+1", "l", "R")
-	s.status("crash 2", "")
-	s.shows("(no key) restarts it")
+	s.Press("?")
+	s.Shows("l      select the next node")
+	s.Press("esc", "alt+1", "l", "R")
+	s.Status("crash 2", "")
+	s.Shows("(no key) restarts it")
 }
 
 func TestTheHelpListsActionsWithoutKeys(t *testing.T) {
@@ -173,18 +173,18 @@ func TestTheHelpListsActionsWithoutKeys(t *testing.T) {
 		}
 	}
 	s := remapped(t, map[string][]string{"help": all, "dialog-close": all})
-	s.shows("(no key) cluster")
-	s.press("q")
-	s.wheel(tea.MouseButtonWheelDown, 1)
-	s.shows("(no key)                      show all details")
+	s.Shows("(no key) cluster")
+	s.Press("q")
+	s.Wheel(tea.MouseButtonWheelDown, 1)
+	s.Shows("(no key)                      show all details")
 }
 
 func TestALessonKeepsOnlyTheKeysThatItNeeds(t *testing.T) {
 	s := openLesson(t, 120, 40, small)
-	s.m.remap(map[string][]string{"zoom": {"E", "1"}})
-	s.press("E", "1")
-	if !s.m.zoom {
+	s.M.remap(map[string][]string{"zoom": {"E", "1"}})
+	s.Press("E", "1")
+	if !s.M.zoom {
 		t.Error("E does not zoom, or 1 does")
 	}
-	s.shows("you chose answer 1")
+	s.Shows("you chose answer 1")
 }

@@ -39,25 +39,25 @@ func openOptions(t *testing.T, o Options) *screen {
 	}
 	t.Cleanup(func() { _ = m.Close() })
 	m.palette, m.Language, m.maxWait = grid.Plain(), frametest.Language, time.Minute
-	s := &screen{t, m}
-	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	s := drive(t, m)
+	s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	return s
 }
 
 // enter runs a line as the prompt does.
-func (s *screen) enter(line string) { s.send(func() { newShell(s.m).run(line) }) }
+func (s *screen) enter(line string) { s.Send(func() { newShell(s.M).run(line) }) }
 
 // offersToRead fails unless the screen or its dialog has each line of a text.
 func (s *screen) offersToRead(text string) {
-	s.t.Helper()
+	s.T.Helper()
 	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), "") }
-	visible := s.m.View()
-	if p, ok := s.m.overlay.(*pager); ok {
-		visible += p.Text + s.m.status.Note
+	visible := s.M.View()
+	if p, ok := s.M.overlay.(*pager); ok {
+		visible += p.Text + s.M.status.Note
 	}
 	for line := range strings.Lines(text) {
 		if !strings.Contains(unwrapped(visible), unwrapped(line)) {
-			s.t.Fatalf("the user cannot read %q:\n%s", line, s.m.View())
+			s.T.Fatalf("the user cannot read %q:\n%s", line, s.M.View())
 		}
 	}
 }
@@ -101,15 +101,15 @@ func TestAResultReachesTheUser(t *testing.T) {
 			for range 50 {
 				t.Log(line)
 				s.enter(line)
-				for _, text := range resultsOf(s.m, s.m.engine.Last()) {
+				for _, text := range resultsOf(s.M, s.M.engine.Last()) {
 					s.offersToRead(text)
 				}
-				s.m.overlay = nil
-				s.press(fmt.Sprint(1 + d(9)))
+				s.M.overlay = nil
+				s.Press(fmt.Sprint(1 + d(9)))
 				_, _ = unseen.Do(line)
 				line = d.One(d.Action(), d.Action(), d.Line(isQuick), d.One("undo", "redo", "back 5", "get x", "fail-disk 2 at save-wal"))
 			}
-			got, err := s.m.engine.Saved()
+			got, err := s.M.engine.Saved()
 			if want, _ := unseen.Saved(); got != want || err != nil {
 				t.Errorf("the screen has saved (%v)\n%s\nwant\n%s", err, got, want)
 			}
@@ -119,21 +119,21 @@ func TestAResultReachesTheUser(t *testing.T) {
 
 func TestTheAnswerToAReadIsAResult(t *testing.T) {
 	s := openNarrated(t, "cluster\nuntil leader != 0\nput x 7\nsettle")
-	s.do("read x", "settle")
-	s.status("settle", "read x (request 2) is answered by n")
+	s.Do("read x", "settle")
+	s.Status("settle", "read x (request 2) is answered by n")
 }
 
 func TestAResultStaysWhileTheClusterPlays(t *testing.T) {
 	s := openNarrated(t, "cluster seed=1")
-	s.press("P", ":print 4711 * 3", "enter")
-	s.m.held.until = s.m.held.until.Add(time.Hour) // for a slow machine
-	before := s.m.at
-	s.send(s.m.play.Due(s.m.playSteps))
-	if s.shows("14133"); s.m.at == before {
+	s.Press("P", ":print 4711 * 3", "enter")
+	s.M.held.until = s.M.held.until.Add(time.Hour) // for a slow machine
+	before := s.M.at
+	s.PlayNext()
+	if s.Shows("14133"); s.M.at == before {
 		t.Error("the cluster has not played on")
 	}
-	if s.press("3"); strings.Contains(s.m.View(), "14133") {
-		t.Errorf("the result stays after a key:\n%s", s.m.View())
+	if s.Press("3"); strings.Contains(s.M.View(), "14133") {
+		t.Errorf("the result stays after a key:\n%s", s.M.View())
 	}
 }
 
@@ -142,26 +142,26 @@ func TestASavedSessionOpensWholeAtTheStart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	openNarrated(t, string(old)).shows("step 406")
+	openNarrated(t, string(old)).Shows("step 406")
 	openNarrated(t, strings.Replace(string(old), "put x 1", "put x 2", 1)).offersToRead("the replay ended in another state")
 
 	s := openNarrated(t, "cluster seed=1")
 	for line := range strings.SplitSeq("settle; campaign 1; settle; isolate 3; put x 1; settle; crash 3; restart 3 alone; campaign 3; settle; note the end", "; ") {
 		s.enter(line)
 	}
-	saved, err := s.m.engine.Saved()
-	if again := openNarrated(t, saved); err != nil || again.m.at != s.m.at || again.m.violation() == nil {
-		t.Errorf("the session ends at step %d (%v), want %d after a violation", again.m.at, err, s.m.at)
+	saved, err := s.M.engine.Saved()
+	if again := openNarrated(t, saved); err != nil || again.M.at != s.M.at || again.M.violation() == nil {
+		t.Errorf("the session ends at step %d (%v), want %d after a violation", again.M.at, err, s.M.at)
 	}
 }
 
 func TestAFollowerRepeatsOnlyTheStepsOfAStoppedCommand(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "breakpoint election", "run 100")
-	if err := s.m.engine.Last().Err; !errors.As(err, new(*session.Break)) {
+	if err := s.M.engine.Last().Err; !errors.As(err, new(*session.Break)) {
 		t.Fatalf("run ends with %v, want the breakpoint", err)
 	}
-	if again := open(t, 80, 24, append([]string{"cluster"}, s.m.state.Commands...)...); again.m.at != s.m.at {
-		t.Errorf("%q make %d steps, want %d", s.m.state.Commands, again.m.at, s.m.at)
+	if again := open(t, 80, 24, append([]string{"cluster"}, s.M.state.Commands...)...); again.M.at != s.M.at {
+		t.Errorf("%q make %d steps, want %d", s.M.state.Commands, again.M.at, s.M.at)
 	}
 }
 
@@ -170,15 +170,15 @@ func TestTheScreenSaysWhatADataDirectoryKeeps(t *testing.T) {
 	o := Options{Role: localUser{}, DataDir: "data"}
 	s := openOptions(t, o)
 	for _, line := range []string{"cluster seed=2", "crash 1", "fork"} {
-		if s.do("branch main", "goto newest", "step 3", "back"); s.m.hasWork() {
+		if s.Do("branch main", "goto newest", "step 3", "back"); s.M.hasWork() {
 			t.Error("the first branch counts as unsaved")
 		}
-		s.do(line)
-		if s.offersToRead("data does not keep this branch"); !s.m.hasWork() {
+		s.Do(line)
+		if s.offersToRead("data does not keep this branch"); !s.M.hasWork() {
 			t.Errorf("after %s, the program would end without a question", line)
 		}
 	}
-	if err := s.m.Close(); err != nil {
+	if err := s.M.Close(); err != nil {
 		t.Fatal(err)
 	}
 	openOptions(t, o).offersToRead("the nodes have restarted from data")
@@ -191,8 +191,8 @@ func TestTraceNamesTheKeyOfAnHTTPClient(t *testing.T) {
 func TestALongViolationCanBeReadToItsEnd(t *testing.T) {
 	s := open(t, 80, 23, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log", "isolate 3", "put x 1", "settle", "heal", "campaign 3")
 	s.enter("settle")
-	s.press("esc", "!")
-	s.shows("only at 2/4")
-	s.press("esc")
-	s.shows("…")
+	s.Press("esc", "!")
+	s.Shows("only at 2/4")
+	s.Press("esc")
+	s.Shows("…")
 }

@@ -36,15 +36,12 @@ type Role interface {
 	Updated(s *Screens, msg tea.Msg) tea.Cmd
 	// Worked is called when the user may have solved a task, or have had help with it.
 	Worked(m *Model)
-	// inClass reports whether a student can see the user's clusters.
-	inClass() bool
 	// Show adds the mode's part to a frame, and the role's part around it.
 	Show(m *Model, f *frame.Frame)
-	// note returns the text for a home screen that has nothing else to say, "" for none.
-	note(m *Model) string
-	// addHelp begins the first page of the help.
-	addHelp(m *Model, h *helpPage)
-	// Quit is called when the user wants to end the program. It may ask them first. end does not ask.
+	// Reconnect says how the user comes back if their connection breaks: a note for the home screen, and the command for
+	// the help. Both are "" for a user without a connection.
+	Reconnect(m *Model) (note, command string)
+	// Quit is called when the user wants to end the program. It may ask them first. End does not ask.
 	Quit(m *Model)
 	End(m *Model)
 }
@@ -53,6 +50,8 @@ type Role interface {
 type Rights struct {
 	// Files allows the files of this machine: those that the user names, and the program's saved state.
 	Files bool
+	// InClass is set if a student can see the user's clusters. Presents is set if the class ends when the user quits.
+	InClass, Presents bool
 	// links allows opening links, whose sessions do not count towards the user's limits.
 	links bool
 	// Solutions allows the solutions that a lesson withholds.
@@ -66,8 +65,11 @@ type Rights struct {
 	Screens int
 }
 
-// localUser is the role of the user who has started the process.
+// localUser has all rights.
 type localUser struct{}
+
+// LocalUser returns the role of the user who has started the process, and is alone.
+func LocalUser() Role { return localUser{} }
 
 func (localUser) Rights() Rights {
 	return Rights{Files: true, links: true, Solutions: true, suspend: true, motion: true, ShortestPicture: player.Frame, Screens: 50}
@@ -97,13 +99,11 @@ func (localUser) Equip(m *Model) {
 	m.checkHistory(m.history.Load(HistoryFile()))
 }
 
-func (localUser) Words() []PromptWord               { return nil }
-func (localUser) Accept(*Model, tea.KeyMsg) bool    { return true }
-func (localUser) Updated(*Screens, tea.Msg) tea.Cmd { return nil }
-func (localUser) Show(m *Model, f *frame.Frame)     { m.mode.Show(m, f) }
-func (localUser) Worked(*Model)                     {}
-func (localUser) inClass() bool                     { return false }
-func (localUser) note(*Model) string                { return "" }
-func (localUser) addHelp(*Model, *helpPage)         {}
-func (localUser) Quit(m *Model)                     { leaveOrAsk(m) }
-func (localUser) End(m *Model)                      { m.Async(tea.Quit) }
+func (localUser) Words() []PromptWord                     { return nil }
+func (localUser) Accept(*Model, tea.KeyMsg) bool          { return true }
+func (localUser) Updated(*Screens, tea.Msg) tea.Cmd       { return nil }
+func (localUser) Show(m *Model, f *frame.Frame)           { m.mode.Show(m, f) }
+func (localUser) Worked(*Model)                           {}
+func (localUser) Reconnect(*Model) (note, command string) { return "", "" }
+func (localUser) Quit(m *Model)                           { leaveOrAsk(m) }
+func (localUser) End(m *Model)                            { m.Async(tea.Quit) }

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // slow is a session with a command "wait", which runs until the user stops it or letGo is closed.
@@ -49,10 +50,10 @@ func (s *slow) Do(line string, options ...session.Option) (say.Sayer, error) {
 // runAsync starts a command line and does not wait for its end. msgs receives the messages that
 // follow.
 func (s *screen) runAsync(line string) (msgs chan tea.Msg) {
-	s.m.maxWait, s.m.deadline = 0, time.Time{}
+	s.M.maxWait, s.M.deadline = 0, time.Time{}
 	msgs = make(chan tea.Msg, 100)
-	s.m.Run(line)
-	perform(s.m.TakeCmds(), msgs)
+	s.M.Run(line)
+	screentest.Perform(s.M.TakeCmds(), msgs)
 	return msgs
 }
 
@@ -62,80 +63,80 @@ func waiting(t *testing.T) (s *screen, msgs chan tea.Msg) {
 	t.Helper()
 	d := newSlow()
 	s = newScreen(t, d, "cluster seed=1")
-	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
+	s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	msgs = s.runAsync("wait")
 	<-d.started
-	_, cmd := s.m.Update(func() { s.m.stillRunning(s.m.running) })
-	perform(cmd, msgs)
+	_, cmd := s.M.Update(func() { s.M.stillRunning(s.M.running) })
+	screentest.Perform(cmd, msgs)
 	return s, msgs
 }
 
 func TestEscStopsALongCommand(t *testing.T) {
 	s, msgs := waiting(t)
-	s.shows("running… step", "esc stop")
-	s.m.Update(runes("t"))
-	s.shows("a command is running")
-	s.m.Update(runes("?"))
-	if s.m.overlay == nil {
+	s.Shows("running… step", "esc stop")
+	s.M.Update(screentest.Runes("t"))
+	s.Shows("a command is running")
+	s.M.Update(screentest.Runes("?"))
+	if s.M.overlay == nil {
 		t.Error("the help does not open while a command is running")
 	}
-	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc})
-	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc})
-	s.waitUntilIdle(msgs)
-	s.status("wait", "stopped after")
-	if got, want := s.m.trace.step(s.m.trace.newest()).View.Step, s.m.engine.Snapshot().Lab.Len()-1; got != want {
+	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
+	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
+	s.WaitUntilIdle(msgs)
+	s.Status("wait", "stopped after")
+	if got, want := s.M.trace.step(s.M.trace.newest()).View.Step, s.M.engine.Snapshot().Lab.Len()-1; got != want {
 		t.Errorf("the newest step on the screen is %d, want %d", got, want)
 	}
 }
 
 func TestClosingTheEngineStopsALongCommand(t *testing.T) {
 	s, _ := waiting(t)
-	if err := s.m.engine.Close(); err != nil {
+	if err := s.M.engine.Close(); err != nil {
 		t.Error(err)
 	}
 }
 
 func TestAnUpdateWaitsForTheEndOfAQuickCommand(t *testing.T) {
 	s := open(t, 80, 24)
-	s.m.Update(runes("TTTl"))
-	if s.m.view().Tick != 3 || s.m.selected != 2 {
-		t.Errorf("after TTTl, the tick is %d and %v is selected; want tick 3 and n2", s.m.view().Tick, s.m.selected)
+	s.M.Update(screentest.Runes("TTTl"))
+	if s.M.view().Tick != 3 || s.M.selected != 2 {
+		t.Errorf("after TTTl, the tick is %d and %v is selected; want tick 3 and n2", s.M.view().Tick, s.M.selected)
 	}
 }
 
 func TestSpeedSetsTheStepsOfAPlayTick(t *testing.T) {
 	s := open(t, 80, 24)
-	s.press("P")
-	s.shows("▶ playing 1×")
-	first := s.m.trace.len
+	s.Press("P")
+	s.Shows("▶ playing 1×")
+	first := s.M.trace.len
 	if first != 2 {
 		t.Errorf("the lab has %d steps after P, want 2", first)
 	}
-	late := s.m.play.Due(s.m.playSteps)
-	s.press("P", "P")
-	first = s.m.trace.len
-	s.send(late)
-	if s.m.trace.len != first {
+	late := s.M.play.Due(s.M.playSteps)
+	s.Press("P", "P")
+	first = s.M.trace.len
+	s.Send(late)
+	if s.M.trace.len != first {
 		t.Error("a late tick of a play that has ended makes a step")
 	}
-	s.press("++++++++")
-	s.shows("64× is the limit")
-	s.send(s.m.play.Due(s.m.playSteps))
-	if got := s.m.trace.len - first; got != 16 {
+	s.Press("++++++++")
+	s.Shows("64× is the limit")
+	s.PlayNext()
+	if got := s.M.trace.len - first; got != 16 {
 		t.Errorf("a tick at 64× makes %d steps, want 16", got)
 	}
-	s.press(" ")
-	s.shows("▮▮ paused 64×")
-	s.send(s.m.play.Due(s.m.playSteps))
-	if got := s.m.trace.len - first; got != 16 {
+	s.Press(" ")
+	s.Shows("▮▮ paused 64×")
+	s.PlayNext()
+	if got := s.M.trace.len - first; got != 16 {
 		t.Errorf("a tick makes %d steps while the lab is paused", got-16)
 	}
 }
 
 func TestAFailedLineStopsTheScript(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=7 nodes=5", "settle", "deliver #99", "tick all")
-	s.shows("seed 7", "n5")
-	if st := s.m.status; st.Line != "deliver #99" || !st.Error {
+	s.Shows("seed 7", "n5")
+	if st := s.M.status; st.Line != "deliver #99" || !st.Error {
 		t.Errorf("the status is %+v, want the error of deliver #99", st)
 	}
 }
@@ -165,11 +166,11 @@ func TestAFailedFirstCommandEndsTheProgram(t *testing.T) {
 
 func TestQuitAsksWhileACommandMakesSteps(t *testing.T) {
 	s, msgs := waiting(t)
-	s.m.Update(runes("q"))
-	s.shows("quit without saving?")
-	s.m.Update(runes("s"))
-	s.status("save ", "a command is running")
-	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc}) // closes the menu
-	s.m.Update(tea.KeyMsg{Type: tea.KeyEsc}) // stops the command
-	s.waitUntilIdle(msgs)
+	s.M.Update(screentest.Runes("q"))
+	s.Shows("quit without saving?")
+	s.M.Update(screentest.Runes("s"))
+	s.Status("save ", "a command is running")
+	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc}) // closes the menu
+	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc}) // stops the command
+	s.WaitUntilIdle(msgs)
 }

@@ -15,6 +15,8 @@ import (
 // When the user leaves it, the one below it is shown again, as it was.
 type Screens struct {
 	open []*Model
+	// first is the screen with which the program has begun. A lesson can have replaced it.
+	first *Model
 	// size is the last message about the size of the terminal.
 	size tea.Msg
 	// quit ends the program. Any goroutine may call it.
@@ -39,6 +41,32 @@ type stacked struct {
 	failure error
 }
 
+// NewScreens returns the screens of a user who begins with m.
+func NewScreens(m *Model) *Screens { return &Screens{open: []*Model{m}, first: m, quit: func() {}} }
+
+// Program returns the program that runs the screens. The role's work in the background ends with ctx.
+func (s *Screens) Program(ctx context.Context, options ...tea.ProgramOption) *tea.Program {
+	p := s.first.role.Program(ctx, s, options...)
+	s.runIn(p)
+	return p
+}
+
+// runIn lets a panic of a screen end a program.
+func (s *Screens) runIn(p *tea.Program) {
+	s.quit, s.first.crash = p.Quit, engine.NewCrash(s.first.engine, p.Quit)
+}
+
+// All returns the open screens, the visible one last.
+func (s *Screens) All() []*Model { return s.open }
+
+// Recolour asks the role again for the colours of the terminal.
+func (s *Screens) Recolour() {
+	for _, m := range s.open {
+		m.palette = m.role.Palette(m.appearance.Theme)
+	}
+}
+
+// Top returns the visible screen.
 func (s *Screens) Top() *Model { return s.open[len(s.open)-1] }
 
 func (s *Screens) Init() tea.Cmd { return s.Top().Init() }
@@ -91,7 +119,7 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 // show opens a screen above the visible one, or in its place: see replacedBy.
 func (s *Screens) show(o Options) error {
 	below := s.Top()
-	o.Appearance, o.Role, o.Raft = below.appearance, below.role, below.raft
+	o.Appearance, o.Role, o.Lessons, o.Raft = below.appearance, below.role, below.lessons, below.raft
 	o.View = ""
 	m, err := o.Open()
 	if err != nil {
@@ -124,17 +152,17 @@ func (m *Model) replacedBy(other *Model) bool {
 	return m.home != nil && m.below != nil && m.mode.Traits().Reopens && !m.hasWork()
 }
 
-// crashed returns the error of a screen that has panicked, nil if none has.
-func (s *Screens) crashed() error {
+// Err returns why the program has ended by itself: a screen has panicked, or the first one has got no cluster.
+func (s *Screens) Err() error {
 	for _, m := range s.open {
 		if err := m.crash.Err(); err != nil {
 			return &ExitError{Code: exitCrash, Err: err}
 		}
 	}
-	return nil
+	return s.first.failure
 }
 
-// Open opens another screen above this one.
+// Open opens another screen above this one, after this update. It has the same user, so Open ignores the fields about them.
 func (s *stacked) Open(o Options) { s.wants = &o }
 
 // leave returns to the screen below this one. Without one, it ends the program.

@@ -125,7 +125,7 @@ func toggleFollow(m *Model) {
 		m.ShowError(m.T("no filter fits the selected item"))
 		return
 	}
-	m.overlay = &Menu{Title: m.T("follow"), Items: func(*Model) []Item { return choices }}
+	m.OpenMenu(Menu{Title: m.T("follow"), Items: func(*Model) []Item { return choices }})
 }
 
 // followItems returns a menu item for each filter that fits item t.

@@ -11,10 +11,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/termenv"
-
-	"raftviz/cluster/disk"
-	"raftviz/ui/internal/engine"
-	"raftviz/walkthrough"
 )
 
 // This file runs the program of a guest, and connects it to their terminal.
@@ -71,33 +67,21 @@ type GuestKey struct {
 // NewSeatFor is NewSeat for a guest whose hand-ins belong to a key.
 func (h *Hall) NewSeatFor(key GuestKey, a Appearance, t Terminal, r Return) (_ *Seat, err error) {
 	defer recoverAs(&err)
-	progress, _ := walkthrough.OpenProgress("")
-	g := &guest{hall: h, key: key, back: r, progress: progress, files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light}
-	o := Options{Home: true, Role: g, Appearance: a}
-	if h.stage.get() != nil {
-		o.Home, o.follow = false, g.followPresenter()
-	}
-	m, err := o.Open()
+	g := newGuest(h, key, t, r)
+	m, err := g.firstScreen(a).Open()
 	if err != nil {
 		return nil, err
 	}
 	keys, typed := io.Pipe()
-	s := &Seat{guest: g, keys: typed, ended: make(chan struct{})}
-	s.screens = &Screens{open: []*Model{m}}
-	all := s.screens
+	s := &Seat{guest: g, screens: NewScreens(m), keys: typed, ended: make(chan struct{})}
 	h.enter(s)
-	s.program = g.Program(context.Background(), all, tea.WithInput(keys), tea.WithoutSignalHandler())
-	all.quit = s.program.Quit
-	m.crash = engine.NewCrash(m.engine, s.program.Quit)
+	s.program = s.screens.Program(context.Background(), tea.WithInput(keys), tea.WithoutSignalHandler())
 	go func() {
 		defer close(s.ended)
 		_, s.err = s.program.Run()
 		h.leave(s)
-		s.err = cmp.Or(s.err, m.failure)
-		if crashed := all.crashed(); crashed != nil {
-			s.err = crashed
-		}
-		for _, m := range all.open {
+		s.err = cmp.Or(s.screens.Err(), s.err)
+		for _, m := range s.screens.All() {
 			func() {
 				defer recoverAs(&s.err) // after a panic, the screen can be in any state
 				_ = m.Close()

@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/cluster/session"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // writerFunc is a function that gets the output for a terminal.
@@ -51,7 +52,7 @@ func received(t *testing.T, c <-chan error) error {
 	select {
 	case err := <-c:
 		return err
-	case <-time.After(waitLimit):
+	case <-time.After(screentest.WaitLimit):
 		t.Fatal("timeout")
 		return nil
 	}
@@ -85,7 +86,7 @@ type unclosable struct{ *session.Session }
 func (u unclosable) Close() error { panic(fmt.Sprint("a bug in Close: ", u.Session.Close())) }
 
 func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
-	useCrashDir(t)
+	screentest.UseCrashDir(t)
 	h := NewHall(1)
 	other := newTestSeat(t, h)
 	for name, bug := range map[string]func(m *Model){

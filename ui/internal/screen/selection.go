@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/player"
 )
 
 // selection is the shown view, and the selected items of its panes.
@@ -43,11 +44,38 @@ func (s *selection) showsOneNode() bool {
 	return s.page == frame.ReadyPage || s.page == frame.DiskPage || s.page == frame.InsidePage
 }
 
+// ShowPage shows a view, with the focus in its main pane. If zoom is set, that pane fills the view.
+func (s *selection) ShowPage(p frame.Page, zoom bool) { s.page, s.zoom, s.focus[p] = p, zoom, p.Main() }
+
+// PinNode selects a node as the user would. With 0, the selection follows the node that acts again.
+func (s *selection) PinNode(id view.NodeID) {
+	s.pinned, s.selected = id != 0, cmp.Or(id, s.selected)
+}
+
+// Subject returns what the view is about: the pinned node, and whether it shows stages.
+func (s *selection) Subject() player.Subject {
+	about := player.Subject{Stages: s.showsOneNode()}
+	if s.pinned {
+		about.Node = s.selected
+	}
+	return about
+}
+
+// RememberNode returns a function that selects the present node again, unless one is pinned by then.
+func (s *selection) RememberNode() (restore func()) {
+	selected, displaced := s.selected, s.displaced
+	return func() {
+		if !s.pinned {
+			s.selected, s.displaced = selected, displaced
+		}
+	}
+}
+
 // selectShownNode selects the node that acts while a view of one node stands still. So these views show the same node
 // at a step, and the keys act on that node. The other views get their selected node back.
 func (v *viewer) selectShownNode() {
 	switch {
-	case v.trace.len == 0 || v.mode.Traits().CopiesSelection || v.mode.Traits().recorded: // the files of a recording belong to no step
+	case v.trace.len == 0 || v.mode.Traits().CopiesSelection || v.recorded(): // the files of a recording belong to no step
 	case v.pinned || v.playing():
 		v.displaced = 0
 	case v.showsOneNode():

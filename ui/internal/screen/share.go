@@ -15,10 +15,20 @@ import (
 
 // This file gives a screen to other people, as a link or as a picture.
 
-// SharedLink is the address of a screen, with the paragraphs around it in the dialog. They can be "".
-type SharedLink struct{ Before, address, After string }
+// SharedLink is the link to a screen, with the paragraphs around it in the dialog. They can be "".
+type SharedLink struct {
+	// Link is zero for the home screen.
+	Link          link.Link
+	Before, After string
+}
 
-func (u *user) addressOf(l link.Link) string { return u.appearance.PageURL + "#" + l.String() }
+// addressOf returns the address at which the page opens a link.
+func (u *user) addressOf(l link.Link) string {
+	if l == (link.Link{}) {
+		return u.appearance.PageURL
+	}
+	return u.appearance.PageURL + "#" + l.String()
+}
 
 // share shows a link to the screen, and copies it.
 func share(m *Model) {
@@ -28,12 +38,13 @@ func share(m *Model) {
 		m.ShowError(m.F("%s: %v", "share", err))
 		return
 	}
-	text := strings.TrimSpace(s.Before + "\n\n" + s.address + "\n\n" + s.After)
-	if strings.HasPrefix(s.address, "file:") {
+	address := m.addressOf(s.Link)
+	text := strings.TrimSpace(s.Before + "\n\n" + address + "\n\n" + s.After)
+	if strings.HasPrefix(address, "file:") {
 		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
 	}
-	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: s.address}}
-	m.copy(s.address)
+	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: address}}
+	m.copy(address)
 }
 
 // linkTo returns the link to the screen.
@@ -44,7 +55,7 @@ func linkTo(m *Model) (SharedLink, error) {
 	case m.running != nil:
 		return SharedLink{}, say.Errorf("%s", WhyBusy(m))
 	case m.home != nil && m.home.atStart:
-		return SharedLink{address: m.appearance.PageURL}, nil
+		return SharedLink{}, nil
 	}
 	return m.mode.Share(m)
 }
@@ -62,7 +73,7 @@ func (labMode) Share(m *Model) (SharedLink, error) {
 	if m.node() != nil {
 		l.Node = int(m.selected)
 	}
-	return SharedLink{address: m.addressOf(l)}, cmp.Or(err, LinkLimits().CheckScript(text))
+	return SharedLink{Link: l}, cmp.Or(err, LinkLimits().CheckScript(text))
 }
 
 // saveScreenshot writes the screen into a new file.

@@ -13,12 +13,12 @@ func TestALinkKeepsTheOrderOfTheAnswers(t *testing.T) {
 		writeFiles(t, map[string]string{file: strings.Replace(ownLesson("step"), "```raft", question, 1)})
 		p := openAtHome(t, 80, 24)
 		p.enter("walk " + file)
-		want := walkOf(p.m).Lesson.Steps[1].Question.Options
+		want := walkOf(p.M).Lesson.Steps[1].Question.Options
 		for range 2 { // a reload opens the link to the linked lesson
 			address := p.shared()
 			p = openAtHome(t, 80, 24)
-			p.paste(address)
-			if got := walkOf(p.m).Lesson.Steps[1].Question.Options; !reflect.DeepEqual(got, want) {
+			p.Paste(address)
+			if got := walkOf(p.M).Lesson.Steps[1].Question.Options; !reflect.DeepEqual(got, want) {
 				t.Errorf("%s: the answers are %v, want %v", file, got, want)
 			}
 		}
@@ -28,17 +28,17 @@ func TestALinkKeepsTheOrderOfTheAnswers(t *testing.T) {
 func TestTheButtonSharesAlsoAboveAMenu(t *testing.T) {
 	for _, keys := range [][]string{nil, {"esc", "f"}, {"esc", "?"}, {"esc", ":"}, {"esc", "H"}} {
 		p := openAtHome(t, 80, 24)
-		p.m.appearance.PageURL, p.m.clipboard, p.m.terminal = testPage, nil, &strings.Builder{}
-		p.press(keys...)
-		p.send(buttonPress("share"))
-		p.shows("a link to this screen", testPage)
+		p.M.appearance.PageURL, p.M.clipboard, p.M.terminal = testPage, nil, &strings.Builder{}
+		p.Press(keys...)
+		p.Send(buttonPress("share"))
+		p.Shows("a link to this screen", testPage)
 	}
 }
 
 func TestAStepThatPlaysDoesNotHideAnErrorOfShare(t *testing.T) {
 	s := openPlaying(t, small)
-	s.press("2", " ")
-	s.send(buttonPress("share"))
+	s.Press("2", " ")
+	s.Send(buttonPress("share"))
 	s.watch()
-	s.shows("share: write the address")
+	s.Shows("share: write the address")
 }

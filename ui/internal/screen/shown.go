@@ -15,18 +15,35 @@ import (
 // shown is the screen's copy of the session: the steps of the current branch, which of them is visible, and whether
 // that changes by itself.
 type shown struct {
-	mode    Mode
-	play    player.Player
-	trace   trace
-	summary summary.Summary
-	state   engine.State
+	mode Mode
+	// recording is the recording that the mode shows, nil for none.
+	recording *Recording
+	play      player.Player
+	trace     trace
+	summary   summary.Summary
+	state     engine.State
 	// at is the number of the shown step. It is the step that the session looks at, or the newest
 	// one while a command runs.
 	at int
 }
 
+// At returns the number of the shown step.
+func (s *shown) At() int { return s.at }
+
+// Oldest returns the number of the oldest step that is kept.
+func (s *shown) Oldest() int { return s.trace.oldest }
+
+// Step returns step number i of the current branch, or the oldest step if i is less.
+func (s *shown) Step(i int) *view.Step { return s.trace.step(i) }
+
+// State returns the state of the session after the last command.
+func (s *shown) State() engine.State { return s.state }
+
 // Past reports whether the screen shows an older step than the newest.
 func (s *shown) Past() bool { return s.at < s.trace.newest() }
+
+// recorded reports whether the screen shows the recording of a real cluster.
+func (s *shown) recorded() bool { return s.recording != nil }
 
 // replays reports whether the keys that run steps only show recorded ones: in a recording, and at an older step.
 func (s *shown) replays() bool { return s.mode.Traits().ReadOnly || s.Past() }

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
+	"raftviz/ui/views/lesson"
 )
 
 // spoken has the texts of a screen for a screen reader, which reads each one when it changes. Any of them can be "".
@@ -22,7 +23,10 @@ func spokenOf(m *Model, f *frame.Frame) (s spoken) {
 	if f.Home != nil {
 		s.dialog, s.choice, s.status = f.Home.About, spokenItem(f.Home.Menu[f.Home.Chosen]), f.Home.Note
 	} else {
-		s = m.mode.speak(m, f)
+		s.status = spokenStatus(m, f)
+		if f.Lesson != nil {
+			s.lesson = lesson.Spoken(m.Language, f.Lesson)
+		}
 	}
 	if d := f.Dialog; d != nil {
 		s.dialog, s.choice = spokenDialog(d)
@@ -30,12 +34,10 @@ func spokenOf(m *Model, f *frame.Frame) (s spoken) {
 	return s
 }
 
-func (labMode) speak(m *Model, f *frame.Frame) spoken { return spoken{status: spokenStatus(m, f)} }
-
 // spokenStatus leaves out what changes faster than it can be read.
 func spokenStatus(m *Model, f *frame.Frame) string {
 	switch events := f.Step(f.At).Events; {
-	case f.Status.Busy:
+	case f.Status.Busy, m.mode.PlaysStep(m):
 		return ""
 	case f.Status.Note != "":
 		return f.Status.Note

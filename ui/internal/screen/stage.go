@@ -22,49 +22,38 @@ type stage struct {
 
 // scenery is the part of a stage that can be compared.
 type scenery struct {
-	// reader has the steps of lab.
-	lab    *cluster.Lab
+	Scene
+	// reader has the steps of Lab.
 	reader *cluster.Recording
-	// steps is the number of steps, and at the shown one.
-	steps, at int
-	selection
-	raftLog bool
 	// student is the number of the student whose cluster the presenter shows, 0 for the presenter's own.
 	student int
-	// disk and verdict are what the screen has looked up, nil for nothing.
-	disk    *frame.Disk
-	verdict *frame.Verdict
 	// lesson is nil for a screen without a lesson.
 	lesson *walkthrough.Lesson
 	walk.Position
 	attempt frame.Attempt
 	// pending is that of the lesson's walk. plays is set while a step of the lesson plays.
 	pending, plays bool
-	// news is the result of newsInStep. motion is that of the frame, if the class is small enough to see things move.
+	// news is the result of Mode.News. motion is that of the frame, if the class is small enough to see things move.
 	news   int
 	motion float64
 }
 
-// stageOf returns what a screen shows to others. ok is false if they keep what they have.
-func stageOf(m *Model) (now stage, ok bool) {
-	if m.trace.lab == nil || !m.mode.arrived() {
+// stageOf returns what a screen shows to others. f is its mode if it follows another screen, else nil. ok is false if the
+// others keep what they have.
+func stageOf(m *Model, f *follows) (now stage, ok bool) {
+	if now.Scene, ok = m.Scene(); !ok {
 		return now, false
 	}
-	now.commands = m.state.Commands
-	now.scenery = scenery{lab: m.trace.lab, steps: m.trace.len, at: m.at, selection: m.selection, raftLog: m.raftLog,
-		disk: m.shownDisk(), verdict: m.shownVerdict()}
-	now.tops = [len(now.tops)]int{} // they depend on the size of the terminal
-	if w := walkOf(m); w != nil {
+	now.commands = m.State().Commands
+	if w := m.Mode().Lesson(); w != nil {
 		now.lesson, now.Position, now.pending, now.done = w.Lesson, w.Position, w.Pending, w.Done
 		now.attempt = w.Attempt
 	}
-	if l, runsLesson := m.mode.(*lessonMode); runsLesson {
-		now.plays, now.news = l.stepPlays(m), l.newsInStep(m)
-	}
-	if f := followedBy(m); f != nil {
-		now.reader, now.disk, now.student = f.reading, f.seen.disk, f.student
+	if f != nil {
+		now.reader, now.Disk, now.student = f.reading, f.seen.Disk, f.student
 		return now, f.toClass
 	}
+	now.plays, now.news = m.Mode().PlaysStep(m), m.Mode().News(m)
 	return now, true
 }
 
@@ -72,10 +61,10 @@ func stageOf(m *Model) (now stage, ok bool) {
 func (s stage) publish(to *published[*stage]) {
 	before := to.get()
 	switch {
-	case before != nil && before.lab == s.lab:
+	case before != nil && before.Lab == s.Lab:
 		s.reader = before.reader
 	case s.reader == nil:
-		s.reader = s.lab.Reader()
+		s.reader = s.Lab.Reader()
 	}
 	if before == nil || before.scenery != s.scenery {
 		to.set(&stage{scenery: s.scenery, commands: s.commands, done: s.done, since: time.Now()})

@@ -5,7 +5,10 @@ import (
 	"strings"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
 	"raftviz/ui/lang"
+	"raftviz/ui/story"
 )
 
 // statusRow has the last command, and a note about it.
@@ -15,10 +18,22 @@ type statusRow struct {
 	held     heldResult
 }
 
+// Status returns the content of the status row.
+func (s *statusRow) Status() frame.Status { return s.status }
+
+// ClearStatus empties the status row.
+func (s *statusRow) ClearStatus() { s.status = frame.Status{} }
+
+// ClearNote removes the note or the error from the status row. The command stays.
+func (s *statusRow) ClearNote() { s.status.Note, s.status.Error = "", false }
+
+// ShowNote replaces the status row by a note.
 func (s *statusRow) ShowNote(note string) { s.status = frame.Status{Note: note} }
 
+// ShowError replaces the status row by a problem.
 func (s *statusRow) ShowError(problem string) { s.status = frame.Status{Note: problem, Error: true} }
 
+// ShowFailure is ShowError for an error, which it translates and puts into one line.
 func (s *statusRow) ShowFailure(err error) { s.ShowError(oneLine(s.language.Say(err))) }
 
 // Refuse shows a reason why something cannot be done, and reports whether there is one.
@@ -73,3 +88,22 @@ func thousands(n int) string {
 }
 
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
+
+// showNews names the events of the mode's news in the status row, unless that row has another text. So a reader sees
+// a vote or a fault also in a view that has no place for it. The text never takes a second row from the picture.
+func showNews(m *Model, f *frame.Frame) {
+	step := m.mode.News(m)
+	if step == 0 || f.Status != (frame.Status{}) {
+		return
+	}
+	const margins = 4
+	text, before, s := "", m.trace.step(max(step-1, m.trace.oldest)), m.trace.step(step)
+	for _, e := range player.News(s) {
+		sentence := m.Say(e)
+		if plain := story.Event(&before.View, &s.View, &e); plain != nil {
+			sentence = m.Say(plain)
+		}
+		text = m.joined(text, sentence)
+	}
+	f.Status = frame.Status{Explains: true, Note: grid.Clip(oneLine(text), m.width-margins)}
+}

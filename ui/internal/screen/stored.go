@@ -31,10 +31,10 @@ func (s *savedSession) runFrom(m *Model, i int) {
 	if left > 0 {
 		options = append(options, session.WithoutOutput)
 	}
-	run := func() engine.Outcome {
-		out := m.engine.RunLine(line, options...)
+	run := func(e *engine.Engine) engine.Outcome {
+		out := e.RunLine(line, options...)
 		if i == 0 && out.Err == nil { // now the screen has a cluster, and can show the progress
-			out.Err = m.engine.Pin(s.stored)
+			out.Err = e.Pin(s.stored)
 		}
 		return out
 	}

@@ -73,7 +73,7 @@ func submenu(m *Model, title string, items ...Item) Item {
 	items = slices.DeleteFunc(items, func(it Item) bool { return it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "" })
 	return Item{Does: title + " …", disabled: Unless(len(items) > 0, m.T("nothing can be done here now")), Act: func(m *Model) {
 		m.pauseLab()
-		m.overlay = &Menu{Title: title, Items: func(*Model) []Item { return items }}
+		m.OpenMenu(Menu{Title: title, Items: func(*Model) []Item { return items }})
 	}}
 }
 
@@ -94,7 +94,7 @@ func keyItems(m *Model, rows []*binding) (items []Item) {
 
 func viewMenu(m *Model) Item {
 	var items []Item
-	for _, p := range frame.PagesOf(m.mode.Traits().recorded, whyNoReport(m) == "") {
+	for _, p := range frame.PagesOf(m.recorded(), whyNoReport(m) == "") {
 		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.readyNode()))
 		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showView(p) }})
 	}

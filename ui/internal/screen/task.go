@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
@@ -39,7 +41,7 @@ func (l *lessonMode) enterTask(m *Model, p walk.Position, then func()) {
 	}
 	task := w.Lesson.Steps[p.Step].Task
 	entered := func(out Outcome) {
-		w.Attempt.Standing, w.Attempt.Held = m.state.Task, m.state.Held
+		w.Attempt.Standing, w.Attempt.Held = m.State().Task, m.State().Held
 		if out.Err != nil {
 			m.Fail(out, 0)
 		}
@@ -50,21 +52,21 @@ func (l *lessonMode) enterTask(m *Model, p walk.Position, then func()) {
 	}
 	if w.Attempt.Branch == "" || l.discards {
 		w.Attempt, l.discards = frame.Attempt{Hints: w.Attempt.Hints}, false
-		m.BeginWork("fork", func() engine.Outcome { return m.engine.BeginTask(&task.Task) }, entered)
+		m.BeginWork("fork", func(e *engine.Engine) engine.Outcome { return e.BeginTask(&task.Task) }, entered)
 		return
 	}
-	m.Begin("branch "+w.Attempt.Branch, func(Outcome) { m.Begin(toNewest, entered, session.OfLesson) }, session.OfLesson)
+	m.Begin("branch "+w.Attempt.Branch, func(Outcome) { m.Begin("goto newest", entered, session.OfLesson) }, session.OfLesson)
 }
 
-// noteMoves takes over the standing after the reader's commands. If they have decided the task, the cluster pauses.
-func (l *lessonMode) noteMoves(m *Model) {
+// NoteMoves takes over the standing after the reader's commands. If they have decided the task, the cluster pauses.
+func (l *lessonMode) NoteMoves(m *Model) {
 	if l.walk.OpenTask() == nil || l.walk.Task() != l.attempted {
 		return
 	}
-	a, now := &l.walk.Attempt, m.state.Task
+	a, now := &l.walk.Attempt, m.State().Task
 	before := a.Standing
-	a.Held = m.state.Held
-	if now != before || m.here() != l.searchedAt {
+	a.Held = m.State().Held
+	if now != before || here(m) != l.searchedAt {
 		a.Searched, a.Move = false, ""
 	}
 	if now == before {
@@ -72,24 +74,25 @@ func (l *lessonMode) noteMoves(m *Model) {
 	}
 	a.Standing, a.Student, l.walk.Scroll = now, 0, 0
 	if now.Reached && !before.Reached {
-		l.stepped = !m.play.On() && command.SpecOf(m.status.Line).Does(command.RunsSteps)
-		m.play.Pause()
+		l.stepped = !m.Plays() && command.SpecOf(m.Status().Line).Does(command.RunsSteps)
+		m.Pause()
 		l.saveProgress(m)
-		m.role.Worked(m)
+		m.Role().Worked(m)
 	}
 	if now.Broken != before.Broken {
-		m.play.Pause()
+		m.Pause()
 	}
 }
 
 // hint shows the next hint of the author. After the last one it searches for a move, and then makes that move.
 func (l *lessonMode) hint(m *Model) {
-	l.noteMoves(m) // keys can come in one message
+	l.NoteMoves(m) // keys can come in one message
 	a := &l.walk.Attempt
-	m.play.Pause()
-	m.status, l.walk.Scroll = frame.Status{}, 0
+	m.Pause()
+	m.ClearStatus()
+	l.walk.Scroll = 0
 	if a.Move == "" {
-		l.taskHeader().Hints++
+		l.walk.Header().Hints++
 		l.noteHeader(m)
 	}
 	switch {
@@ -104,8 +107,8 @@ func (l *lessonMode) hint(m *Model) {
 
 func (l *lessonMode) searchMove(m *Model) {
 	var move string
-	search := func() (out engine.Outcome) {
-		move, out = m.engine.NextMove()
+	search := func(e *engine.Engine) (out engine.Outcome) {
+		move, out = e.NextMove()
 		return out
 	}
 	m.BeginWork("can", search, func(out Outcome) {
@@ -113,7 +116,8 @@ func (l *lessonMode) searchMove(m *Model) {
 			m.Fail(out, 0)
 			return
 		}
-		m.status, l.searchedAt = frame.Status{}, m.here()
+		m.ClearStatus()
+		l.searchedAt = here(m)
 		l.walk.Attempt.Searched, l.walk.Attempt.Move = true, move
 	})
 }
@@ -121,15 +125,16 @@ func (l *lessonMode) searchMove(m *Model) {
 // startAgain replaces the attempt by a new one, which keeps the hints.
 func (l *lessonMode) startAgain(m *Model, then func()) {
 	w := l.walk
-	l.discards, m.status = true, frame.Status{}
+	l.discards = true
+	m.ClearStatus()
 	l.reach(m, w.Beginning(w.Step), then)
 }
 
 func (l *lessonMode) playSolution(m *Model) {
-	m.status = frame.Status{}
+	m.ClearStatus()
 	if l.walk.Withholds { // it plays as an attempt, so that later steps do not have it in their history
-		l.taskHeader().SawSolution = true
-		l.showStudent(m, solution{script: strings.Join(l.walk.Current().ActsAfterSetup(), "\n")})
+		l.walk.Header().SawSolution = true
+		l.PlayMoves(m, strings.Join(l.walk.Current().ActsAfterSetup(), "\n"), 0)
 		return
 	}
 	l.runStep(m, true)
@@ -137,25 +142,25 @@ func (l *lessonMode) playSolution(m *Model) {
 
 // leaveTask goes to the next step, and does not show the solution.
 func (l *lessonMode) leaveTask(m *Model) {
-	m.status = frame.Status{}
+	m.ClearStatus()
 	l.walkTo(m, l.walk.Beginning(l.walk.Step+1))
 }
 
-// showStudent repeats the moves of a student in a new attempt, and plays them.
-func (l *lessonMode) showStudent(m *Model, s solution) {
+func (l *lessonMode) PlayMoves(m *Model, moves string, student int) {
 	if m.Refuse(cmp.Or(WhyBusy(m), l.whyNoTask(m))) {
 		return
 	}
 	a := &l.walk.Attempt
 	play := func() {
-		a.Standing, a.Student, m.status = m.state.Task, s.student, frame.Status{}
-		if !m.appearance.NoMotion {
-			l.rewindStep(m, max(a.Start, m.trace.oldest), true)
+		a.Standing, a.Student = m.State().Task, student
+		m.ClearStatus()
+		if !m.NoMotion() {
+			l.rewindStep(m, max(a.Start, m.Oldest()), true)
 		}
 	}
 	l.startAgain(m, func() {
 		if !m.Away() {
-			m.RunThrough(strings.Split(s.script, "\n"), play)
+			m.RunThrough(strings.Split(moves, "\n"), play)
 		}
 	})
 }
@@ -171,11 +176,15 @@ func (l *lessonMode) Beginning(m *Model) int {
 // taskLines returns the setup of the open task, its limits and checks, and the hints so far.
 func taskLines(w *walk.Walk) []string {
 	setup, _ := w.Current().Begins()
-	lines := append(commandsOf(setup), w.Task().Goal()...)
+	lines := append(linesOf(setup), w.Task().Goal()...)
 	for i, hint := range w.Task().Hints {
 		if i < w.Attempt.Hints {
 			lines = append(lines, fmt.Sprint("# ", walkthrough.Block{Spans: hint}))
 		}
 	}
 	return lines
+}
+
+func linesOf(lines []script.Line) []string {
+	return say.Each(lines, func(l script.Line) string { return l.Command.String() })
 }

@@ -42,47 +42,38 @@ expect leader == 2 && node(1).up
 '''
 `, "'''", "```")
 
-func (s *lessonScreen) hides(texts ...string) {
-	s.t.Helper()
-	for _, text := range texts {
-		if got := s.m.View(); strings.Contains(got, text) {
-			s.t.Fatalf("the screen has %q:\n%s", text, got)
-		}
-	}
-}
-
 // keyToGoOn returns the key that leads to the next position of the lesson.
 func (s *lessonScreen) keyToGoOn() string {
-	if walkOf(s.m).OpenTask() != nil {
+	if walkOf(s.M).OpenTask() != nil {
 		return "Y"
 	}
 	return " "
 }
 
-func (s *lessonScreen) bestMoves() int { return s.progress.Of(walkOf(s.m).Lesson).Moves(0) }
+func (s *lessonScreen) bestMoves() int { return s.progress.Of(walkOf(s.M).Lesson).Moves(0) }
 
 func TestAnotherSolutionSolvesATaskAndTheLessonGoesOnFromItsOwn(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, withTask)
-	s.shows("? Make n2 the leader.", "0 moves · faults left: 1 of 1 · not allowed: snapshot")
-	s.hides("campaign 2", "A higher term")
-	s.press("E")
-	s.shows("expect leader == 2")
-	s.hides("campaign 2")
-	s.press("esc", "alt+1", "c")
-	s.shows("1 move · faults left: 0 of 1")
-	s.do("tick 2 20")
-	s.press("S")
-	s.shows("Solved in 3 moves. The solution has 2 moves.", "A higher term")
-	if spoken := spokenOf(s.m, s.m.Frame()).lesson; !strings.Contains(spoken, "Solved in 3 moves") || s.bestMoves() != 3 {
+	s.Shows("? Make n2 the leader.", "0 moves · faults left: 1 of 1 · not allowed: snapshot")
+	s.Lacks("campaign 2", "A higher term")
+	s.Press("E")
+	s.Shows("expect leader == 2")
+	s.Lacks("campaign 2")
+	s.Press("esc", "alt+1", "c")
+	s.Shows("1 move · faults left: 0 of 1")
+	s.Do("tick 2 20")
+	s.Press("S")
+	s.Shows("Solved in 3 moves. The solution has 2 moves.", "A higher term")
+	if spoken := spokenOf(s.M, s.M.Frame()).lesson; !strings.Contains(spoken, "Solved in 3 moves") || s.bestMoves() != 3 {
 		t.Errorf("the progress has %d moves, and a screen reader gets %q", s.bestMoves(), spoken)
 	}
-	s.press(" ", " ")
+	s.Press(" ", " ")
 	s.at(2, true)
-	s.press("backspace", "backspace")
-	s.shows("Solved in 3 moves")
-	s.press("X", " ", " ")
-	s.shows("1 of 1 tasks solved")
+	s.Press("backspace", "backspace")
+	s.Shows("Solved in 3 moves")
+	s.Press("X", " ", " ")
+	s.Shows("1 of 1 tasks solved")
 }
 
 func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
@@ -120,13 +111,13 @@ func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
 	} {
 		t.Run(strings.ReplaceAll(lines, file, "FILE"), func(t *testing.T) {
 			s := openLesson(t, 100, 24, withTask)
-			s.press("Y", "C") // the lesson's own branch has reached the goal
+			s.Press("Y", "C") // the lesson's own branch has reached the goal
 			for line := range strings.SplitSeq(lines, "; ") {
-				s.press(":", line, "enter")
+				s.Press(":", line, "enter")
 			}
-			s.shows(want)
-			s.do("return")
-			if s.hides("Solved"); s.bestMoves() != 0 {
+			s.Shows(want)
+			s.Do("return")
+			if s.Lacks("Solved"); s.bestMoves() != 0 {
 				t.Error("the progress has the task as solved")
 			}
 		})
@@ -136,66 +127,66 @@ func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
 func TestTheScriptOfCanPlaysOutsideTheTask(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, withTask)
-	s.do("can leader == 2")
-	s.press("P", "}")
-	if s.m.view().Leader() != 2 || s.bestMoves() != 0 {
-		t.Errorf("the leader is %v, and the progress has %d moves", s.m.view().Leader(), s.bestMoves())
+	s.Do("can leader == 2")
+	s.Press("P", "}")
+	if s.M.view().Leader() != 2 || s.bestMoves() != 0 {
+		t.Errorf("the leader is %v, and the progress has %d moves", s.M.view().Leader(), s.bestMoves())
 	}
 }
 
 func TestMovesOfATaskAreTakenBack(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, withTask)
-	s.do("crash 3")
-	s.click("u undo")
-	s.shows("0 moves · faults left: 1")
-	s.hides("must hold")
-	s.do("crash 1", "back")
-	s.press(":", "restart 2", "enter") // it fails, and must not cost the later move
-	s.shows("1 move · faults left: 0")
-	s.do("isolate 1", "campaign 2", "settle")
-	s.shows("Solved in 3 moves")
-	s.press("u")
-	s.hides("Solved")
-	s.click("C again")
-	s.shows("0 moves · faults left: 1")
-	s.do("campaign 2")
-	s.press(strings.Repeat(" ", 60))
-	s.shows("Solved in 2 moves")
-	if s.bestMoves() != 2 || len(s.m.state.Branches) != 2 {
-		t.Errorf("the progress has %d moves, and there are %d branches", s.bestMoves(), len(s.m.state.Branches))
+	s.Do("crash 3")
+	s.Click("u undo")
+	s.Shows("0 moves · faults left: 1")
+	s.Lacks("must hold")
+	s.Do("crash 1", "back")
+	s.Press(":", "restart 2", "enter") // it fails, and must not cost the later move
+	s.Shows("1 move · faults left: 0")
+	s.Do("isolate 1", "campaign 2", "settle")
+	s.Shows("Solved in 3 moves")
+	s.Press("u")
+	s.Lacks("Solved")
+	s.Click("C again")
+	s.Shows("0 moves · faults left: 1")
+	s.Do("campaign 2")
+	s.Press(strings.Repeat(" ", 60))
+	s.Shows("Solved in 2 moves")
+	if s.bestMoves() != 2 || len(s.M.state.Branches) != 2 {
+		t.Errorf("the progress has %d moves, and there are %d branches", s.bestMoves(), len(s.M.state.Branches))
 	}
 }
 
 func TestHintsComeOneAtATimeAndLeadToTheGoal(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, withTask)
-	s.do("crash 2")
-	s.click("I hint")
-	s.shows("An election helps.")
-	s.hides("Who must")
-	s.do("hint")
-	s.shows("Who must")
-	s.press("I")
-	s.shows("A way from here begins with: restart 2", "I do it")
-	s.press(strings.Repeat("I", 10))
-	s.shows("Solved")
-	s.do("again", "crash 3", "hint")
-	s.shows("No way was found")
+	s.Do("crash 2")
+	s.Click("I hint")
+	s.Shows("An election helps.")
+	s.Lacks("Who must")
+	s.Do("hint")
+	s.Shows("Who must")
+	s.Press("I")
+	s.Shows("A way from here begins with: restart 2", "I do it")
+	s.Press(strings.Repeat("I", 10))
+	s.Shows("Solved")
+	s.Do("again", "crash 3", "hint")
+	s.Shows("No way was found")
 }
 
 func TestTheSolutionPlaysAndATaskCanBeSkipped(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, withTask)
-	s.m.appearance.NoMotion = false
-	s.click("Y solution")
-	s.shows("solution: campaign 2; settle")
-	s.hides("A higher term")
-	s.press("}")
-	s.shows("A higher term")
-	s.click("C try it")
-	s.do("fork")
-	s.click("X skip")
+	s.M.appearance.NoMotion = false
+	s.Click("Y solution")
+	s.Shows("solution: campaign 2; settle")
+	s.Lacks("A higher term")
+	s.Press("}")
+	s.Shows("A higher term")
+	s.Click("C try it")
+	s.Do("fork")
+	s.Click("X skip")
 	if s.at(2, false); s.bestMoves() != 0 {
 		t.Error("the progress has the task as solved")
 	}
@@ -228,10 +219,10 @@ func TestOnlyTheTeachersHandoutHasTheSolution(t *testing.T) {
 func TestTheScreenOffersNoKeyThatATaskForbids(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 120, 24, withTask)
-	s.do("crash 1")
-	s.shows("R restarts it", "f faults")
+	s.Do("crash 1")
+	s.Shows("R restarts it", "f faults")
 
 	s = openLesson(t, 120, 24, strings.Replace(withTask, "without=snapshot", "only=crash,campaign", 1))
-	s.do("crash 1")
-	s.hides("R restarts it", "f faults")
+	s.Do("crash 1")
+	s.Lacks("R restarts it", "f faults")
 }

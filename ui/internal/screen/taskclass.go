@@ -54,17 +54,17 @@ func (h *Hall) addSolvers(shown *frame.Lesson, w *walk.Walk) {
 
 // solutionItems returns an item for each solution of the task that the presenter shows.
 func (p *presenter) solutionItems(m *Model) (items []Item) {
-	l, ok := m.mode.(*lessonMode)
-	if !ok {
+	w := m.Mode().Lesson()
+	if w == nil || p.following[m] != nil {
 		return nil
 	}
-	for _, s := range p.hall.solutions(l.walk) {
+	for _, s := range p.hall.solutions(w) {
 		if s.script == "" {
 			continue
 		}
 		items = append(items, Item{
 			Does: m.F("play the solution of student %d", s.student), About: m.Plural(s.moves, "1 move", "%d moves"),
-			Act: func(m *Model) { l.showStudent(m, s) },
+			Act: func(m *Model) { m.Mode().PlayMoves(m, s.script, s.student) },
 		})
 	}
 	return items

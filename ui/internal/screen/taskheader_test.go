@@ -15,33 +15,33 @@ import (
 // enter types lines, and closes the reports of violations.
 func (s *lessonScreen) enter(lines ...string) {
 	for _, line := range lines {
-		if s.press(":", line, "enter"); s.m.overlay != nil {
-			s.press("esc")
+		if s.Press(":", line, "enter"); s.M.overlay != nil {
+			s.Press("esc")
 		}
 	}
 }
 
 func (s *lessonScreen) savedFile() string {
-	file := filepath.Join(s.t.TempDir(), "me.raft")
+	file := filepath.Join(s.T.TempDir(), "me.raft")
 	s.enter("save " + strconv.Quote(file))
 	return file
 }
 
 // agreesWithGrade compares the mark of a file with the shown attempt.
 func (s *lessonScreen) agreesWithGrade(file string, solved bool) {
-	s.t.Helper()
-	w := walkOf(s.m)
+	s.T.Helper()
+	w := walkOf(s.M)
 	marks, err := w.Lesson.In("zh").Assignments().Grade(file, 100_000)
 	if err != nil || len(marks) != 1 {
-		s.t.Fatalf("the marks are %+v (%v)", marks, err)
+		s.T.Fatalf("the marks are %+v (%v)", marks, err)
 	}
 	m := marks[0]
 	isOfTask := m.Task == w.Lesson.TaskID(w.Step).Number && !m.TaskChanged && m.Error == ""
 	if !isOfTask || m.Reached != solved || w.Attempt.Reached != solved {
-		s.t.Fatalf("the mark is %+v, and the screen has %+v; want solved=%v\n%s", m, w.Attempt, solved, s.m.View())
+		s.T.Fatalf("the mark is %+v, and the screen has %+v; want solved=%v\n%s", m, w.Attempt, solved, s.M.View())
 	}
 	if solved && m.Moves != w.Attempt.Moves {
-		s.t.Errorf("grade counts %d moves, and the screen %d", m.Moves, w.Attempt.Moves)
+		s.T.Errorf("grade counts %d moves, and the screen %d", m.Moves, w.Attempt.Moves)
 	}
 }
 
@@ -52,8 +52,8 @@ func TestGradeAgreesWithTheScreenOnEachTaskOfTheCourse(t *testing.T) {
 			t.Run(l.Name, func(t *testing.T) {
 				progress, _ := walkthrough.OpenProgress("")
 				s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: progress})
-				w := walkOf(s.m)
-				s.send(func() { s.m.lesson().walkTo(s.m, w.Beginning(step)) })
+				w := walkOf(s.M)
+				s.Send(func() { s.M.lesson().walkTo(s.M, w.Beginning(step)) })
 				s.enter("step 3", "fork", "put z 9", "return")
 				s.agreesWithGrade(s.savedFile(), false)
 
@@ -83,20 +83,20 @@ func TestGradeAgreesWithTheScreenOnEachTaskOfTheCourse(t *testing.T) {
 func TestSaveInATaskNamesTheTaskAndTheHelp(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 200, 24, withTask)
-	s.m.appearance.NoMotion = false
-	s.press("I", "Y", "C")
+	s.M.appearance.NoMotion = false
+	s.Press("I", "Y", "C")
 	s.enter("campaign 2", "until leader == 2")
 	file := s.savedFile()
-	want := grade.Header{Task: walkOf(s.m).Lesson.TaskID(0), Moves: 2, Hints: 1, SawSolution: true}
+	want := grade.Header{Task: walkOf(s.M).Lesson.TaskID(0), Moves: 2, Hints: 1, SawSolution: true}
 	if got := grade.ReadHeader(file); got != want {
 		t.Errorf("the header is %+v, want %+v", got, want)
 	}
-	s.press("X")
+	s.Press("X")
 	if got := grade.ReadHeader(s.savedFile()); got != (grade.Header{SawSolution: true}) {
 		t.Errorf("after the task, the header is %+v", got)
 	}
 	s.enter("load " + strconv.Quote(file))
-	s.shows("the replay ended in the same state")
+	s.Shows("the replay ended in the same state")
 }
 
 func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
@@ -121,11 +121,11 @@ func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := openLesson(t, 200, 24, tt.lesson)
-			w := walkOf(s.m)
-			s.send(func() { s.m.lesson().walkTo(s.m, w.Beginning(w.Lesson.Tasks()[0])) })
+			w := walkOf(s.M)
+			s.Send(func() { s.M.lesson().walkTo(s.M, w.Beginning(w.Lesson.Tasks()[0])) })
 			for line := range strings.SplitSeq(tt.lines, ";") {
-				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.m.status.Error {
-					t.Fatalf("%s: %s", line, s.m.status.Note)
+				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.M.status.Error {
+					t.Fatalf("%s: %s", line, s.M.status.Note)
 				}
 			}
 			if h := grade.ReadHeader(s.savedFile()); h.SawSolution != tt.want {

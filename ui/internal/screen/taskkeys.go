@@ -12,11 +12,11 @@ import (
 
 // This file has the keys, buttons and words of a task.
 
-func (l *lessonMode) supplyTaskKeys(km *keymap) {
-	km.Supply(act.LessonHint, l.hint, WhyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
-	km.Supply(act.LessonAgain, func(m *Model) { l.startAgain(m, func() {}) }, WhyBusy, l.whyNoTask)
-	km.Supply(act.LessonSolution, l.playSolution, WhyBusy, l.whyNoOpenTask, l.whyWithheld)
-	km.Supply(act.LessonSkip, l.leaveTask, WhyBusy, l.whyNoTask)
+func (l *lessonMode) supplyTaskKeys(m *Model) {
+	m.Supply(act.LessonHint, l.hint, WhyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
+	m.Supply(act.LessonAgain, func(m *Model) { l.startAgain(m, func() {}) }, WhyBusy, l.whyNoTask)
+	m.Supply(act.LessonSolution, l.playSolution, WhyBusy, l.whyNoOpenTask, l.whyWithheld)
+	m.Supply(act.LessonSkip, l.leaveTask, WhyBusy, l.whyNoTask)
 }
 
 func (l *lessonMode) whyNoTask(m *Model) string {
@@ -46,7 +46,7 @@ func (r *reader) taskButtons(m *Model) []frame.Hint {
 		return nil
 	}
 	button := func(action act.ID, does string) frame.Hint {
-		if m.appearance.touch {
+		if m.Touch() {
 			return frame.Hint{Key: "[" + does + "]", Action: action.Name()}
 		}
 		return frame.Hint{Key: m.KeyOf(action), Does: does, Action: action.Name()}
@@ -58,7 +58,7 @@ func (r *reader) taskButtons(m *Model) []frame.Hint {
 		restarts = append(restarts, solution)
 	}
 	switch {
-	case followedBy(m) != nil:
+	case m.Mode().Traits().ReadOnly:
 		return []frame.Hint{button(act.Try, m.Within("key", "solve it on your own cluster"))}
 	case w.Ran:
 		return []frame.Hint{button(act.LessonAgain, m.Within("key", "try it"))}
@@ -67,43 +67,23 @@ func (r *reader) taskButtons(m *Model) []frame.Hint {
 	case w.Attempt.Move != "":
 		hint.Does = m.Within("key", "do it")
 	}
-	skip := button(act.LessonSkip, m.Within("button", m.row(act.LessonSkip).button))
+	skip := button(act.LessonSkip, m.ButtonFor(act.LessonSkip).Label)
 	return slices.Concat([]frame.Hint{hint}, restarts, []frame.Hint{skip})
 }
 
 // movesInTasks are the actions that the bottom line offers in a task, the most useful first.
 var movesInTasks = []act.ID{act.Leave, act.Deliver, act.Drop, act.Stage, act.Restart, act.Settle, act.Campaign, act.Crash, act.Put, act.Faults, act.NextNode, act.Step, act.Command}
 
-// moveHints returns the hints for the moves that are possible, and that the task allows.
-func moveHints(m *Model) (hints []frame.Hint) {
-	for _, action := range movesInTasks {
-		b := m.row(action)
-		isHidden := len(b.keys) == 0 || b.hint.when != nil && !b.hint.when(m)
-		if !isHidden && b.offered(m) && isAllowed(m, b) {
-			hints = append(hints, b.hintNow(m))
-		}
-	}
-	return hints
-}
-
-// isAllowed reports whether the open task allows what a key does. The menu of the faults also has their repairs.
-func isAllowed(m *Model, b *binding) bool {
-	if b.id == act.Faults {
-		return slices.ContainsFunc(faultItems(m), func(it Item) bool { return it.Line != "" && m.mode.WhyForbidden(m, it.Line) == "" })
-	}
-	return m.mode.WhyForbidden(m, b.line) == ""
-}
-
 func (r *reader) AwaitsMove(m *Model) bool { return r.walk.OpenTask() != nil && !m.Away() }
 
 func (r *reader) Buttons(m *Model) (all []Button) {
 	if r.AwaitsMove(m) {
-		all = append(all, Button{act.Settle.Name(), m.tapLabel(act.Settle)})
+		all = append(all, m.ButtonFor(act.Settle))
 	}
-	if m.running != nil {
+	if m.Busy() {
 		return append(all, r.Mode.Buttons(m)...) // in the same place, so that the others do not move
 	}
-	return append(all, Button{act.LessonSteps.Name(), m.Within("button", m.row(act.LessonSteps).button)})
+	return append(all, m.ButtonFor(act.LessonSteps))
 }
 
 // Suggestions returns the values in the solution of the open task, because its goal can name them.
@@ -122,7 +102,7 @@ func (r *reader) WhyForbidden(m *Model, line string) string {
 	if !r.AwaitsMove(m) {
 		return ""
 	}
-	c, _ := (&command.Parser{View: m.view()}).Parse(line)
+	c, _ := (&command.Parser{View: shownView(m)}).Parse(line)
 	if spec := command.SpecOf(line); c.Spec == nil && spec != nil {
 		c, _ = command.Parse(spec.Examples[0])
 	}
@@ -136,7 +116,7 @@ func (r *reader) WhyForbidden(m *Model, line string) string {
 // Press lets the page's buttons act on the cluster while the reader solves a task.
 func (l *lessonMode) Press(m *Model, button string) {
 	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == ReplayButton && l.walk.OpenTask() != nil {
-		labMode{}.Press(m, button)
+		Lab().Press(m, button)
 	} else {
 		l.reader.Press(m, button)
 	}
@@ -147,7 +127,7 @@ func (l *lessonMode) Words() []PromptWord {
 		return l.reader.Words()
 	}
 	ofKey := func(id act.ID, name string, about say.Word) PromptWord {
-		return PromptWord{Name: name, About: about, Run: func(m *Model, _ []string) { m.row(id).perform(m) }}
+		return PromptWord{Name: name, About: about, Run: func(m *Model, _ []string) { m.Perform(id) }}
 	}
 	return slices.Concat(l.reader.Words(), []PromptWord{
 		ofKey(act.LessonHint, "hint", say.Word("show the next hint")), ofKey(act.LessonAgain, "again", say.Word("start the task again")),

@@ -22,7 +22,7 @@ func tasksItem(m *Model, c *walkthrough.Course, p *walkthrough.Progress) []Item 
 				sign, about = "✓", about+" · "+m.Plural(moves, "1 move", "%d moves")
 			}
 			open := func(m *Model) {
-				m.openWalk(Walk{Lesson: l, Course: c, Progress: p, linked: &walk.Position{Step: step}})
+				openFrom(m, Walk{Lesson: l, Course: c, Progress: p, linked: &walk.Position{Step: step}})
 			}
 			tasks = append(tasks, Item{Does: fmt.Sprintf("%s %2d  %s", sign, c.Number(l), l.Steps[step].Title), About: about, Act: open})
 			isSolved = append(isSolved, moves > 0)
@@ -32,7 +32,7 @@ func tasksItem(m *Model, c *walkthrough.Course, p *walkthrough.Progress) []Item 
 		return nil
 	}
 	open := func(m *Model) {
-		m.overlay = &Menu{Title: m.T("the tasks"), Items: func(*Model) []Item { return tasks }, At: max(slices.Index(isSolved, false), 0)}
+		m.OpenMenu(Menu{Title: m.T("the tasks"), Items: func(*Model) []Item { return tasks }, At: max(slices.Index(isSolved, false), 0)})
 	}
 	return []Item{{Key: "t", Does: "    " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, len(tasks)), Act: open}}
 }

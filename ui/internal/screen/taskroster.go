@@ -14,7 +14,7 @@ import (
 // rosterItem returns the item that opens the list. Followers do not get a pager.
 func (h *Hall) rosterItem(m *Model) Item {
 	return Item{Key: "n", Does: m.T("names, and who has solved what"), About: m.T("only on your screen: mind the projector"), Act: func(m *Model) {
-		m.overlay = textPager(m.T("names, and who has solved what"), cmp.Or(h.roster(m), m.T("nobody has come yet")))
+		m.OpenText(m.T("names, and who has solved what"), cmp.Or(h.roster(m), m.T("nobody has come yet")))
 	}}
 }
 

@@ -6,7 +6,7 @@ import "raftviz/ui/internal/walk"
 
 // whyWithheld returns why the reader gets no solution and no searching hint, "" if they do.
 func (r *reader) whyWithheld(m *Model) string {
-	return Unless(!r.walk.Lesson.Withholds || m.role.Rights().Solutions, m.T("this lesson withholds its solutions"))
+	return Unless(!r.walk.Lesson.Withholds || m.Role().Rights().Solutions, m.T("this lesson withholds its solutions"))
 }
 
 func (r *reader) whyNoHint(m *Model) string {
@@ -30,9 +30,4 @@ func (l *lessonMode) whyBarred(m *Model, p walk.Position) string {
 		}
 	}
 	return ""
-}
-
-func withholds(m *Model) bool {
-	w := walkOf(m)
-	return w != nil && w.Withholds
 }

@@ -18,30 +18,30 @@ var (
 // checkWords compares the narrator's sentence with the picture of the shown step. It notes each kind of sentence that
 // it has compared.
 func (p *openProgram) checkWords(compared map[*regexp.Regexp]bool) {
-	p.t.Helper()
-	note, v := p.m.status.Note, p.m.view()
-	if votes := votesSentence.FindStringSubmatch(note); votes != nil && p.m.page == frame.ClusterPage {
+	p.T.Helper()
+	note, v := p.M.status.Note, p.M.view()
+	if votes := votesSentence.FindStringSubmatch(note); votes != nil && p.M.page == frame.ClusterPage {
 		compared[votesSentence] = true
-		p.shows("□ " + votes[1] + " of " + votes[2])
+		p.Shows("□ " + votes[1] + " of " + votes[2])
 	}
 	if node := caughtUpSentence.FindStringSubmatch(note); node != nil {
 		compared[caughtUpSentence] = true
 		lags := func(pr view.Progress) bool { return pr.ID.String() == node[1] && pr.Match < v.Committed.Index }
 		if slices.ContainsFunc(v.Node(v.Leader()).Progress, lags) {
-			p.t.Errorf("the leader's box does not show that %s has caught up:\n%s", node[1], p.m.View())
+			p.T.Errorf("the leader's box does not show that %s has caught up:\n%s", node[1], p.M.View())
 		}
 	}
 }
 
 // checkRest fails unless the picture shows a cluster in which the last answer has arrived.
 func (p *openProgram) checkRest() {
-	p.t.Helper()
-	v := p.m.view()
+	p.T.Helper()
+	v := p.M.view()
 	lead := v.Node(v.Leader())
 	for _, pr := range lead.Progress {
 		n := v.Node(pr.ID)
 		if !v.Exchange(lead.ID, n.ID).Exists() && (pr.Match != lead.Log.Last() || n.Applied != pr.Match || n.ReadyWaiting || len(v.Messages) > 0) {
-			p.t.Errorf("the cluster pauses before %v has finished:\n%s", n.ID, p.m.View())
+			p.T.Errorf("the cluster pauses before %v has finished:\n%s", n.ID, p.M.View())
 		}
 	}
 }
@@ -55,16 +55,16 @@ func TestWordsAndPictureOfTheExamplesAgree(t *testing.T) {
 		"minority": {"", "f h P"},
 	} {
 		p := openAtHome(t, 120, 40)
-		p.press(":examples "+name, "enter")
+		p.Press(":examples "+name, "enter")
 		for _, keys := range parts {
-			p.press(strings.Fields(keys)...)
+			p.Press(strings.Fields(keys)...)
 			for range 1000 {
-				if p.checkWords(compared); !p.m.play.On() {
+				if p.checkWords(compared); !p.M.play.On() {
 					break
 				}
-				p.send(p.m.play.Due(p.m.playSteps))
+				p.PlayNext()
 			}
-			if !strings.Contains(p.m.status.Note, "has crashed") { // a crash pauses at once
+			if !strings.Contains(p.M.status.Note, "has crashed") { // a crash pauses at once
 				p.checkRest()
 			}
 		}
@@ -78,26 +78,26 @@ func TestWordsAndPictureOfTheExamplesAgree(t *testing.T) {
 
 func TestTheNarratorStaysWhenTheViewChanges(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press("enter")
-	p.playToTheEnd()
+	p.Press("enter")
+	p.PlayToTheEnd()
 	for _, key := range strings.Fields("2 3 4 5 6 7 8 9 1") {
-		p.press(key)
-		p.shows("n3 leads, and its first entry is committed")
+		p.Press(key)
+		p.Shows("n3 leads, and its first entry is committed")
 	}
 }
 
 func TestTheNarratorExplainsHeartbeatsAfterTheNews(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.press(":examples put", "enter", " ", ":run 3", "enter")
-	p.shows("x=1 is committed, and all nodes have applied it")
-	p.press("3")
-	p.shows("x=1 is committed, and all nodes have applied it")
-	p.press("P")
+	p.Press(":examples put", "enter", " ", ":run 3", "enter")
+	p.Shows("x=1 is committed, and all nodes have applied it")
+	p.Press("3")
+	p.Shows("x=1 is committed, and all nodes have applied it")
+	p.Press("P")
 	for range 100 {
-		p.shows("n3 sends heartbeats")
-		p.send(p.m.play.Due(p.m.playSteps))
+		p.Shows("n3 sends heartbeats")
+		p.PlayNext()
 	}
-	if !p.m.play.On() {
-		t.Errorf("heartbeats pause the cluster at step %d", p.m.at)
+	if !p.M.play.On() {
+		t.Errorf("heartbeats pause the cluster at step %d", p.M.at)
 	}
 }

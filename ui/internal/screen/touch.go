@@ -38,6 +38,14 @@ func touchButtons(m *Model, f *frame.Frame) []Button {
 
 func (labMode) Buttons(m *Model) []Button { return []Button{{act.Leave.Name(), m.KeyOf(act.Leave)}} }
 
+// ButtonFor returns the button of an action. If the table of keys names none, it has the words of the key.
+func (km *keymap) ButtonFor(id act.ID) Button {
+	if label := km.row(id).button; label != "" {
+		return Button{id.Name(), km.language.Within("button", label)}
+	}
+	return Button{id.Name(), km.tapLabel(id)}
+}
+
 func overlayButtons(m *Model, f *frame.Frame) (all []Button) {
 	hints := f.Keys
 	if f.Dialog != nil {

@@ -21,36 +21,36 @@ const phoneWidth, phoneHeight = 48, 49
 
 func openPhone(t *testing.T) *screen {
 	s := open(t, phoneWidth, phoneHeight, "cluster seed=1", "settle", "campaign 1", "settle")
-	useTouch(s.m)
+	useTouch(s.M)
 	return s
 }
 
 func lessonOnPhone(t *testing.T, l *walkthrough.Lesson) *lessonScreen {
 	p, _ := walkthrough.OpenProgress("")
 	s := openWalk(t, phoneWidth, phoneHeight, Walk{Lesson: l, Progress: p})
-	s.m.Language = lang.Of(l.Language)
-	useTouch(s.m)
+	s.M.Language = lang.Of(l.Language)
+	useTouch(s.M)
 	return s
 }
 
 // tapButton taps the button with a label, and then items of menus, each in its second row.
 func (s *screen) tapButton(label string, items ...string) {
-	s.t.Helper()
-	all := touchButtons(s.m, s.m.Frame())
+	s.T.Helper()
+	all := touchButtons(s.M, s.M.Frame())
 	i := slices.IndexFunc(all, func(b Button) bool { return b.Label == label })
 	if i < 0 {
-		s.t.Fatalf("there is no button %q among %v", label, all)
+		s.T.Fatalf("there is no button %q among %v", label, all)
 	}
-	s.send(buttonPress(all[i].Name))
+	s.Send(buttonPress(all[i].Name))
 	s.tapItems(items...)
 }
 
 func (s *screen) tapItems(items ...string) {
-	s.t.Helper()
+	s.T.Helper()
 	for _, label := range items {
-		i := slices.IndexFunc(s.m.Frame().Dialog.Menu, func(it frame.MenuItem) bool { return strings.TrimSuffix(it.Does, " …") == label })
-		x, y := s.findItem(frame.Item{Kind: frame.Option, Number: uint64(i)})
-		s.clickAt(x, y+1)
+		i := slices.IndexFunc(s.M.Frame().Dialog.Menu, func(it frame.MenuItem) bool { return strings.TrimSuffix(it.Does, " …") == label })
+		x, y := s.FindItem(frame.Item{Kind: frame.Option, Number: uint64(i)})
+		s.ClickAt(x, y+1)
 	}
 }
 
@@ -65,53 +65,53 @@ func TestATapOnANodeOffersItsActions(t *testing.T) {
 		{"partition 1,3 | 2", "faults", "partition the network", "○ n2", "○ n3", "○ n1", "✓ n2", "done"},
 		{"crash 2 at send", "faults", "crash n2 before a stage", "send"},
 	} {
-		s.clickAt(s.findItem(frame.Item{Kind: frame.Node, Node: 2}))
+		s.ClickAt(s.FindItem(frame.Item{Kind: frame.Node, Node: 2}))
 		s.tapItems(taps[1:]...)
-		s.status(taps[0], "")
+		s.Status(taps[0], "")
 	}
 }
 
 func TestATapOnAMessageOffersItsActions(t *testing.T) {
 	s := openPhone(t)
-	s.do("put x 1", "ready 1")
-	id := s.m.view().Messages[1].ID
-	x, y := s.findItem(frame.Item{Kind: frame.Message, Number: uint64(id), Step: s.m.at})
-	s.clickAt(x, y+1) // a finger has missed the arrow
+	s.Do("put x 1", "ready 1")
+	id := s.M.view().Messages[1].ID
+	x, y := s.FindItem(frame.Item{Kind: frame.Message, Number: uint64(id), Step: s.M.at})
+	s.ClickAt(x, y+1) // a finger has missed the arrow
 	s.tapItems(fmt.Sprintf("#%d n1→n3 MsgApp", id), "inspect")
 	s.tapButton("close")
-	s.clickAt(x, y)
+	s.ClickAt(x, y)
 	s.tapItems("drop")
-	s.status(fmt.Sprint("drop #", id), "")
+	s.Status(fmt.Sprint("drop #", id), "")
 }
 
 func TestEachViewLeadsToTheNodesByButtons(t *testing.T) {
 	s := openPhone(t)
 	for p := range frame.Pages {
-		if s.tapButton("view", p.String()); s.m.page != p {
-			t.Errorf("the view is %v, want %v", s.m.page, p)
+		if s.tapButton("view", p.String()); s.M.page != p {
+			t.Errorf("the view is %v, want %v", s.M.page, p)
 		}
 		s.tapButton("actions", "n3", "tick", "1")
-		s.status("tick 3 1", "")
+		s.Status("tick 3 1", "")
 	}
 }
 
 func TestALateTapOnAButtonDoesNothing(t *testing.T) {
 	s := openPhone(t)
-	before := s.m.View()
+	before := s.M.View()
 	for _, name := range []string{"menu-close", "lesson-steps"} {
-		if s.send(buttonPress(name)); s.m.View() != before {
-			t.Errorf("%s has changed the screen:\n%s", name, s.m.View())
+		if s.Send(buttonPress(name)); s.M.View() != before {
+			t.Errorf("%s has changed the screen:\n%s", name, s.M.View())
 		}
 	}
 }
 
 func TestALessonHasWordsForEachScreen(t *testing.T) {
 	s := openLesson(t, 80, 24, strings.Replace(ownLesson("step"), "A text", "Press `space`, [or `1`](raft:touch \"or tap\")[ above](raft:small)!", 1))
-	s.shows("Press space, or 1 above!")
-	s.m.width = phoneWidth
-	s.shows("Press space, or 1!")
-	useTouch(s.m)
-	s.shows("Press [step], or tap!")
+	s.Shows("Press space, or 1 above!")
+	s.M.width = phoneWidth
+	s.Shows("Press space, or 1!")
+	useTouch(s.M)
+	s.Shows("Press [step], or tap!")
 }
 
 func TestTextsNameTheButtonsOfThePage(t *testing.T) {
@@ -158,7 +158,7 @@ func TestTheCourseNamesButtonsAndNoKeysOnAPhone(t *testing.T) {
 	key, button := regexp.MustCompile(`^([!-~←→]|space|backspace|enter|esc|tab|home|ctrl.*)$`), regexp.MustCompile(`\[.*?\]`)
 	for _, code := range []string{"en", "zh"} {
 		lessons := walkthrough.Own(code).All()
-		m := lessonOnPhone(t, lessons[0]).m
+		m := lessonOnPhone(t, lessons[0]).M
 		for _, l := range lessons {
 			for _, span := range spansOf(l) {
 				if span.Style == walkthrough.Literal && key.MatchString(m.lessonWords(span)) {
@@ -176,13 +176,13 @@ func TestAPhoneShowsTheMarksOfTheCourseAndHighAnswers(t *testing.T) {
 	lessons := slices.Concat(walkthrough.Own("en").All(), walkthrough.Own("zh").All())
 	for _, l := range lessons[:labtest.Size(2, len(lessons))] {
 		s := lessonOnPhone(t, l)
-		w := walkOf(s.m)
+		w := walkOf(s.M)
 		for at := w.Beginning(0); at.Step < len(l.Steps); at = w.After(at) {
-			s.send(func() { s.m.lesson().walkTo(s.m, at) })
-			f := s.m.drawn()
+			s.Send(func() { s.M.lesson().walkTo(s.M, at) })
+			f := s.M.drawn()
 			for _, mark := range f.Lesson.Marks {
 				if len(f.AreasOf(mark)) == 0 {
-					t.Errorf("%s: %v is not seen:\n%s", l.File, mark, s.m.View())
+					t.Errorf("%s: %v is not seen:\n%s", l.File, mark, s.M.View())
 				}
 			}
 			if q := w.OpenQuestion(); q != nil {
@@ -194,43 +194,43 @@ func TestAPhoneShowsTheMarksOfTheCourseAndHighAnswers(t *testing.T) {
 
 // tapEachAnswer fails unless the second row of each answer chooses it.
 func (s *screen) tapEachAnswer(count int) {
-	for n, w := 1, walkOf(s.m); n <= count; n++ {
-		x, y := s.findItem(frame.Item{Kind: frame.Press, Name: fmt.Sprint("lesson-answer-", n)})
-		if s.clickAt(x, y+1); w.Answers[w.Step] != n {
-			s.t.Errorf("answer %d has only one row:\n%s", n, s.m.View())
+	for n, w := 1, walkOf(s.M); n <= count; n++ {
+		x, y := s.FindItem(frame.Item{Kind: frame.Press, Name: fmt.Sprint("lesson-answer-", n)})
+		if s.ClickAt(x, y+1); w.Answers[w.Step] != n {
+			s.T.Errorf("answer %d has only one row:\n%s", n, s.M.View())
 		}
 	}
 }
 
 func TestNarrowLogsListTheContentOfTheirEntries(t *testing.T) {
 	s := openPhone(t)
-	s.do("put x blue", "settle")
+	s.Do("put x blue", "settle")
 	s.tapButton("view", "logs")
-	s.shows("2/5 put x=blue")
+	s.Shows("2/5 put x=blue")
 }
 
 func TestATapOnTheHeadingOfALogOffersItsNode(t *testing.T) {
 	s := openPhone(t)
 	s.tapButton("view", "logs")
-	s.click("n2 ● ")
+	s.Click("n2 ● ")
 	s.tapItems("crash")
-	s.status("crash 2", "")
+	s.Status("crash 2", "")
 }
 
 func TestRandomTapsKeepTheScreenWhole(t *testing.T) {
 	for i, settings := range []string{"nodes=1", "nodes=9", "names=a,b,c", "raft=3.7 async=true"} {
 		s, random := open(t, phoneWidth, phoneHeight, "cluster "+settings, "campaign 1", "step 40"), rand.New(rand.NewPCG(1, uint64(i)))
-		useTouch(s.m)
+		useTouch(s.M)
 		for range labtest.Size(100, 1500) {
-			f := s.m.drawn()
-			if buttons := touchButtons(s.m, f); len(f.HitAreas) == 0 || random.IntN(4) == 0 {
-				s.send(buttonPress(buttons[random.IntN(len(buttons))].Name))
+			f := s.M.drawn()
+			if buttons := touchButtons(s.M, f); len(f.HitAreas) == 0 || random.IntN(4) == 0 {
+				s.Send(buttonPress(buttons[random.IntN(len(buttons))].Name))
 			} else {
 				area := f.HitAreas[random.IntN(len(f.HitAreas))].Rect
-				s.clickAt(area.X, area.Y)
+				s.ClickAt(area.X, area.Y)
 			}
-			if err := checkScreen(s.m); err != nil {
-				t.Fatalf("%s: %v\n%s", settings, err, s.m.View())
+			if err := checkScreen(s.M); err != nil {
+				t.Fatalf("%s: %v\n%s", settings, err, s.M.View())
 			}
 		}
 	}

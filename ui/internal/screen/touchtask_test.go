@@ -32,16 +32,16 @@ func tapsFor(m *Model, from Item, line string) []string {
 
 // tapMove makes a move by taps. A finger names a message by its number, and not by its link.
 func (s *screen) tapMove(line string) {
-	s.t.Helper()
-	taps := tapsFor(s.m, actionsMenu(s.m), line)
-	for _, f := range s.m.view().Messages {
+	s.T.Helper()
+	taps := tapsFor(s.M, actionsMenu(s.M), line)
+	for _, f := range s.M.view().Messages {
 		link := fmt.Sprintf("%d->%d", f.From, f.To)
 		if name, which, _ := strings.Cut(line, " "); taps == nil && (which == link || which == "all") {
-			taps = tapsFor(s.m, actionsMenu(s.m), fmt.Sprintf("%s #%d", name, f.ID))
+			taps = tapsFor(s.M, actionsMenu(s.M), fmt.Sprintf("%s #%d", name, f.ID))
 		}
 	}
 	if taps == nil {
-		s.t.Fatalf("no taps lead to %q:\n%s", line, s.m.View())
+		s.T.Fatalf("no taps lead to %q:\n%s", line, s.M.View())
 	}
 	s.tapButton("actions", taps...)
 }
@@ -57,7 +57,7 @@ func taskOfATeacher(t *testing.T) *walkthrough.Lesson {
 
 func taskOnPhone(t *testing.T, l *walkthrough.Lesson, step int) *lessonScreen {
 	s := lessonOnPhone(t, l)
-	s.send(func() { s.m.lesson().walkTo(s.m, walkOf(s.m).Beginning(step)) })
+	s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(step)) })
 	return s
 }
 
@@ -68,11 +68,11 @@ func TestEachTaskCanBeSolvedByTaps(t *testing.T) {
 				t.Parallel()
 				s := taskOnPhone(t, l, step)
 				for _, move := range l.Steps[step].Task.Solution {
-					if !move.Command.Spec.Checks && !walkOf(s.m).Attempt.Reached {
+					if !move.Command.Spec.Checks && !walkOf(s.M).Attempt.Reached {
 						s.tapMove(move.Command.String())
 					}
 				}
-				s.shows("Solved in")
+				s.Shows("Solved in")
 			})
 		}
 	}
@@ -80,21 +80,21 @@ func TestEachTaskCanBeSolvedByTaps(t *testing.T) {
 
 func TestATaskOffersHighButtonsAndOnlyItsMoves(t *testing.T) {
 	s := taskOnPhone(t, taskOfATeacher(t), 1)
-	x, y := s.find("[hint]")
-	s.clickAt(x, y+1)
-	s.shows("Put it.")
-	s.clickAt(s.findItem(frame.Item{Kind: frame.Node, Node: 2}))
-	s.shows("campaign 2")
-	s.hides("crash")
+	x, y := s.Find("[hint]")
+	s.ClickAt(x, y+1)
+	s.Shows("Put it.")
+	s.ClickAt(s.FindItem(frame.Item{Kind: frame.Node, Node: 2}))
+	s.Shows("campaign 2")
+	s.Lacks("crash")
 }
 
 func TestASecondClickOffersTheMovesOfATask(t *testing.T) {
 	s := taskOnPhone(t, taskOfATeacher(t), 1)
-	s.m.appearance.touch = false
+	s.M.appearance.touch = false
 	for range 2 {
-		s.hides("═ n2 ═")
-		s.clickAt(s.findItem(frame.Item{Kind: frame.Node, Node: 2}))
+		s.Lacks("═ n2 ═")
+		s.ClickAt(s.FindItem(frame.Item{Kind: frame.Node, Node: 2}))
 	}
-	s.click("campaign")
-	s.status("campaign 2", "")
+	s.Click("campaign")
+	s.Status("campaign 2", "")
 }

@@ -16,16 +16,16 @@ func TestAStepNeedsLittleMemory(t *testing.T) {
 	const steps, limitBytes = 100_000, 600
 	s := elected(t, 120, 40)
 	before := heap()
-	s.do("step 100000")
-	_ = s.m.View()
+	s.Do("step 100000")
+	_ = s.M.View()
 	if grown := (heap() - before) / steps; grown > limitBytes {
 		t.Errorf("a step needs %d bytes, want at most %d", grown, limitBytes)
 	}
-	if s.m.trace.len < steps {
-		t.Fatalf("only %d steps were made", s.m.trace.len)
+	if s.M.trace.len < steps {
+		t.Fatalf("only %d steps were made", s.M.trace.len)
 	}
-	if got := s.m.view().Step; got != s.m.trace.newest() {
-		t.Errorf("step %d is shown, the newest is %d", got, s.m.trace.newest())
+	if got := s.M.view().Step; got != s.M.trace.newest() {
+		t.Errorf("step %d is shown, the newest is %d", got, s.M.trace.newest())
 	}
 }
 
@@ -40,18 +40,18 @@ func heap() int64 {
 // The selected node has taken its last Ready long ago. No view may search all steps for it.
 func TestAViewReadsFewSteps(t *testing.T) {
 	s := elected(t, 200, 60)
-	s.do("crash 1", "step 20000")
-	s.press("alt+1")
+	s.Do("crash 1", "step 20000")
+	s.Press("alt+1")
 	for p := range frame.Pages {
-		s.press(fmt.Sprint(int(p) + 1))
-		f, read := s.m.Frame(), map[int]bool{}
+		s.Press(fmt.Sprint(int(p) + 1))
+		f, read := s.M.Frame(), map[int]bool{}
 		f.Step = func(i int) *view.Step {
 			read[i] = true
 			if len(read) > frame.LookBack+1 {
 				t.Fatalf("the view %v reads more than %d steps", p, frame.LookBack)
 			}
-			return s.m.trace.step(i)
+			return s.M.trace.step(i)
 		}
-		scene.Draw(f, s.m.width, s.m.height)
+		scene.Draw(f, s.M.width, s.M.height)
 	}
 }

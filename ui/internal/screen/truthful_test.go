@@ -43,7 +43,7 @@ func TestTheScreenSaysOnlyWhatHasHappened(t *testing.T) {
 	} {
 		t.Run(tt.commands, func(t *testing.T) {
 			s := open(t, 120, 60, strings.Split("cluster seed=1; settle; campaign 1; settle; "+tt.commands, "; ")...)
-			if got := s.m.View(); !strings.Contains(got, tt.want) || strings.Contains(got, tt.wrong) {
+			if got := s.M.View(); !strings.Contains(got, tt.want) || strings.Contains(got, tt.wrong) {
 				t.Errorf("want %q, and not %q:\n%s", tt.want, tt.wrong, got)
 			}
 		})
@@ -65,7 +65,7 @@ func TestHelpKnowsTheConfigAndTheTypesOfBothVersions(t *testing.T) {
 	}
 	s := open(t, 80, 24)
 	for _, name := range append(names, "Config", "raftpb.EntryNormal") {
-		if !newShell(s.m).explainTerm(helpWord + name) {
+		if !newShell(s.M).explainTerm(helpWord + name) {
 			t.Errorf("help does not know %s", name)
 		}
 	}
@@ -79,13 +79,13 @@ func TestNewClustersRunTheUsersVersion(t *testing.T) {
 	for line, version := range want {
 		t.Run(line, func(t *testing.T) {
 			p := openAtHome(t, 120, 40)
-			p.m.raft = view.Versions{view.Raft37}
-			p.press(":"+line, "enter")
-			if got, _ := p.m.view().RaftVersion(); got != version || p.m.status.Error {
-				t.Errorf("the cluster runs %v, want %v:\n%s", got, version, p.m.View())
+			p.M.raft = view.Versions{view.Raft37}
+			p.Press(":"+line, "enter")
+			if got, _ := p.M.view().RaftVersion(); got != version || p.M.status.Error {
+				t.Errorf("the cluster runs %v, want %v:\n%s", got, version, p.M.View())
 			}
-			if walkOf(p.m) != nil {
-				p.shows("This lesson runs raft 3.5")
+			if walkOf(p.M) != nil {
+				p.Shows("This lesson runs raft 3.5")
 			}
 		})
 	}

@@ -16,17 +16,17 @@ func TestSavingOneBranchDoesNotLoseTheOthers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			s := open(t, 80, 24, "cluster", "step 3")
-			s.do(append(tt.lines, "save a.raft")...)
-			if s.m.hasWork() != tt.isLost {
-				t.Fatalf("hasWork is %v", s.m.hasWork())
+			s.Do(append(tt.lines, "save a.raft")...)
+			if s.M.hasWork() != tt.isLost {
+				t.Fatalf("hasWork is %v", s.M.hasWork())
 			}
 			if !tt.isLost {
 				return
 			}
-			s.press("q")
-			s.shows("the branch main is lost")
-			s.press("b")
-			if s.do("save main.raft"); s.m.hasWork() {
+			s.Press("q")
+			s.Shows("the branch main is lost")
+			s.Press("b")
+			if s.Do("save main.raft"); s.M.hasWork() {
 				t.Error("all branches are saved, but the program would ask")
 			}
 		})

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/engine"
 )
 
 // user is the person at a screen: their terminal, their settings, and their part in a class.
@@ -23,8 +24,24 @@ type user struct {
 	clipboard func(text string) error
 	terminal  io.Writer
 	role      Role
+	lessons   Lessons
 	// raft has the versions of raft for new clusters: see Options.Raft.
 	raft view.Versions
+}
+
+// Role returns the role of the user.
+func (u *user) Role() Role { return u.role }
+
+// Touch reports whether the user has a touch screen.
+func (u *user) Touch() bool { return u.appearance.touch }
+
+// NoMotion reports whether the user wants only still pictures.
+func (u *user) NoMotion() bool { return u.appearance.NoMotion }
+
+// UseServer equips the screen of a guest. Copied texts go to their terminal, and their commands take turns with those of others.
+func (m *Model) UseServer(terminal io.Writer, turns *engine.Turns) {
+	m.terminal = terminal
+	m.engine.TakeTurns(turns)
 }
 
 // GuestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.

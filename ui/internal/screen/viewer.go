@@ -130,7 +130,7 @@ func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
 // in a live cluster that runs too fast to follow, and beside files that do not follow the steps: those of a cluster that
 // plays, and those of a recording.
 func (v *viewer) readyNode() view.NodeID {
-	besideFiles := v.page == frame.DiskPage && (v.playing() || v.mode.Traits().recorded)
+	besideFiles := v.page == frame.DiskPage && (v.playing() || v.recorded())
 	if v.pinned || besideFiles || v.clusterRuns() && !v.Past() {
 		return v.selected
 	}
@@ -161,7 +161,7 @@ func (v *viewer) cursor(p frame.Pane) frame.Item {
 	case p == frame.EventsPane && t.Kind == frame.Nothing:
 		return events.Newest(v.content())
 	case p == frame.ReportPane:
-		return v.recording().report.Selected(t)
+		return v.recording.report.Selected(t)
 	case p == frame.FieldsPane && t.Kind != frame.Nothing:
 		t.Node = v.readyNode()
 	case t.Kind == frame.Entry || t.Kind == frame.Key || t.Kind == frame.Identifier:
@@ -174,7 +174,7 @@ func (v *viewer) cursor(p frame.Pane) frame.Item {
 // for the messages pane, which selects a message by itself.
 func (v *viewer) hasSelected() bool {
 	if v.pane() == frame.ReportPane {
-		return len(v.recording().report.Incidents) > 0
+		return len(v.recording.report.Incidents) > 0
 	}
 	return v.pane() != frame.MessagesPane && v.cursors[v.pane()] != (frame.Item{})
 }

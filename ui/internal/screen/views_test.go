@@ -41,17 +41,17 @@ func TestViews(t *testing.T) {
 	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
 	disk.SetSegmentBytes(1 << 20) // the default, which the disk view shows
 	s := open(t, 80, 24, richSession...)
-	if s.m.status.Error {
-		t.Fatalf("a command of the session fails: %+v", s.m.status)
+	if s.M.status.Error {
+		t.Fatalf("a command of the session fails: %+v", s.M.status)
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		s.m.width, s.m.height = size[0], size[1]
+		s.M.width, s.M.height = size[0], size[1]
 		for p := range frame.Pages {
-			s.press(fmt.Sprint(int(p) + 1))
+			s.Press(fmt.Sprint(int(p) + 1))
 			for _, look := range looks {
 				t.Run(fmt.Sprintf("%v/%dx%d %s", p, size[0], size[1], look.name), func(t *testing.T) {
-					s.m.palette = look.palette
-					golden.RequireEqual(t, visible(s.m.View()))
+					s.M.palette = look.palette
+					golden.RequireEqual(t, visible(s.M.View()))
 				})
 			}
 		}

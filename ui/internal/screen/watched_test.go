@@ -19,6 +19,7 @@ import (
 	"raftviz/cluster/watch"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // watching starts three members that know each other only over the network, as if each one ran in
@@ -53,7 +54,7 @@ func watching(t *testing.T) *live.Cluster {
 	// wait sends puts to both nodes until n2 sees the condition.
 	wait := func(condition string, holds func(*view.View) bool) {
 		t.Helper()
-		for deadline := time.Now().Add(waitLimit); !holds(n2.View()); time.Sleep(time.Millisecond) {
+		for deadline := time.Now().Add(screentest.WaitLimit); !holds(n2.View()); time.Sleep(time.Millisecond) {
 			if time.Now().After(deadline) {
 				t.Fatalf("n2 does not see this: %s", condition)
 			}

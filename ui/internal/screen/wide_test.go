@@ -10,11 +10,11 @@ func TestFullWidthPunctuationWorksAsKeysAndSeparators(t *testing.T) {
 	source := strings.NewReplacer("minutes = 1", `minutes = 1`+"\n"+`needs = ["a"，"b"]`, "without=snapshot", "without=snapshot，stop",
 		"## Afterwards", "## Afterwards\n```question\nWho？\n- n1：：leader == 1\n- n2 ：： leader in 【2，3】\n```").Replace(withTask)
 	s := openLesson(t, 80, 24, source)
-	s.press("：", "put a，b c：d", "enter", "：", "ready 1", "enter", "：", "partition 1，2｜3", "enter")
-	s.shows("1 message in flight still arrives", "not allowed: snapshot, stop")
-	s.press("S")
-	s.do(`expect node（1）.kv["a，b"] == "c：d"`)
-	if s.press("？"); s.m.overlay == nil {
+	s.Press("：", "put a，b c：d", "enter", "：", "ready 1", "enter", "：", "partition 1，2｜3", "enter")
+	s.Shows("1 message in flight still arrives", "not allowed: snapshot, stop")
+	s.Press("S")
+	s.Do(`expect node（1）.kv["a，b"] == "c：d"`)
+	if s.Press("？"); s.M.overlay == nil {
 		t.Error("the help is not open")
 	}
 }

@@ -35,7 +35,7 @@ const (
 func newShell(m *Model) shell {
 	all := []PromptWord{
 		{Name: homeWord, About: "what to do first", Run: withoutArguments(openHome)},
-		{Name: "walk", Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: lessonNames},
+		{Name: "walk", Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
 		{Name: examplesWord, Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
 		{Name: "open", Usage: "FILE|DIR...", About: "open your own cluster, or a script", files: true, Run: openFiles},
 		{Name: "share", About: "copy a link to this screen", Run: withoutArguments(share)},
@@ -98,3 +98,13 @@ func runExample(m *Model, args []string) {
 		showExample(args[0])(m)
 	}
 }
+
+func runWalk(m *Model, args []string) {
+	if len(args) == 0 {
+		openCourse(m)
+		return
+	}
+	m.lessons.Open(m, withHome(args[0]), whyNoFiles(m) == "")
+}
+
+func openCourse(m *Model) { m.lessons.OpenList(m) }

@@ -3,6 +3,7 @@ package walk
 import (
 	"slices"
 
+	"raftviz/cluster/grade"
 	"raftviz/cluster/session"
 	"raftviz/walkthrough"
 )
@@ -68,4 +69,24 @@ func (w *Walk) BuildsOn(task int) bool {
 		}
 	}
 	return false
+}
+
+// Header returns the header for a file with the reader's work on the shown task, nil if the step has none. It keeps the
+// help that the reader has had in all attempts.
+func (w *Walk) Header() *grade.Header {
+	if w.Task() == nil {
+		return nil
+	}
+	if w.headers[w.Step] == nil {
+		w.headers[w.Step] = &grade.Header{Task: w.Lesson.TaskID(w.Step)}
+	}
+	return w.headers[w.Step]
+}
+
+// IsAttempt reports whether a branch has the reader's attempt at the open task.
+func (w *Walk) IsAttempt(b session.Branch) bool { return w.OpenTask() != nil && b.Name == w.Attempt.Branch }
+
+// SolutionsOn returns the steps of the tasks whose solution the lesson has played on a branch.
+func (w *Walk) SolutionsOn(b session.Branch, all []session.Branch) []int {
+	return w.SolutionsBefore(Location{Branch: b.Name, At: b.Newest}, all)
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"raftviz/cluster/grade"
 	"raftviz/cluster/script"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -36,6 +37,8 @@ type Walk struct {
 	Answers map[int]int
 	// Attempt is the reader's work on the last task that they have opened.
 	Attempt frame.Attempt
+	// headers has the results of Header by step.
+	headers map[int]*grade.Header
 	// terms are the terms that each step uses for the first time.
 	terms []walkthrough.Terms
 	// Urged is the number of the last step that has told the reader to choose an answer before it runs. Steps
@@ -80,7 +83,7 @@ type Result struct {
 
 // New returns a lesson that has not begun. Begin or Follow must be called next.
 func New(l *walkthrough.Lesson, p *walkthrough.Progress, c *walkthrough.Course, presents *walkthrough.Presentation) *Walk {
-	return &Walk{Lesson: l, Progress: p, Course: c, Presents: presents, Running: true, Answers: map[int]int{}, terms: l.FirstTerms()}
+	return &Walk{Lesson: l, Progress: p, Course: c, Presents: presents, Running: true, Answers: map[int]int{}, headers: map[int]*grade.Header{}, terms: l.FirstTerms()}
 }
 
 // Begin notes where the cluster is before the first step.

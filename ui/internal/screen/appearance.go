@@ -1,0 +1,97 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/charmbracelet/lipgloss"
+	"github.com/muesli/termenv"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/config"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/lang"
+	"raftviz/ui/paint"
+)
+
+// Appearance has the settings of the screen. The zero value has the defaults.
+type Appearance struct {
+	// Language is the language of the screen. The zero value is English.
+	lang.Language
+	// Theme is the name of a theme, "" for auto.
+	Theme string
+	// ASCII is set if the screen may have only ASCII characters.
+	ASCII bool
+	// NoMouse is set if the terminal keeps the mouse for itself.
+	NoMouse bool
+	// NoMotion is set if the screen shows only still pictures.
+	NoMotion bool
+	// View is the name of the view at the start, "" for the first one.
+	View string
+	// Speed is the speed of playing, as a multiple of four steps a second. 0 stands for 1.
+	Speed float64
+	// Keys has the keys of actions that do not have their default keys, by the name of the action.
+	// The values must come from package config, which checks them.
+	Keys map[string][]string
+	// PageURL is the address of raftviz's page for links, "" for none.
+	PageURL string
+	// touch is set for the page on a touch screen.
+	touch bool
+}
+
+// Check returns an error if the theme, the view or the speed does not exist.
+func (a Appearance) Check() error {
+	if _, ok := paint.Named(cmp.Or(a.Theme, paint.Auto)); !ok {
+		return say.Errorf("theme %q is unknown; allowed are %s", a.Theme, paint.Allowed())
+	}
+	if _, ok := frame.ParsePage(a.View); !ok && a.View != "" {
+		return say.Errorf("view %q is unknown; allowed are %s", a.View, strings.Join(frame.PageNames(), ", "))
+	}
+	if _, ok := player.ParseSpeed(a.Speed); !ok {
+		names := say.Each(config.Speeds, func(s float64) string { return fmt.Sprint(s) })
+		return say.Errorf("speed %v is unknown; allowed are %s", a.Speed, strings.Join(names, ", "))
+	}
+	return nil
+}
+
+func (m *Model) applyAppearance(a Appearance) error {
+	if err := a.Check(); err != nil {
+		return usageError(err)
+	}
+	m.appearance, m.Language = a, a.Language
+	if a.touch {
+		useTouch(m)
+	}
+	if a.View != "" {
+		m.page, _ = frame.ParsePage(a.View)
+	}
+	if why := whyNoReport(m); m.page == frame.ReportPage && why != "" {
+		return usageError(say.Errorf("view %q: %s", a.View, why))
+	}
+	m.play.Speed, _ = player.ParseSpeed(a.Speed)
+	m.remap(a.Keys)
+	return nil
+}
+
+// onTerminal returns the colours of a theme for this terminal, none if Colourless reports true.
+func onTerminal(theme string) *grid.Palette {
+	if Colourless() {
+		theme = paint.NoColor
+	}
+	return grid.NewPalette(LookOf(theme, lipgloss.HasDarkBackground()), lipgloss.ColorProfile())
+}
+
+// Colourless reports whether the terminal has no colours, or NO_COLOR is set.
+func Colourless() bool { return lipgloss.ColorProfile() == termenv.Ascii }
+
+// LookOf returns the look of a theme. An unknown name stands for auto.
+func LookOf(theme string, onDark bool) *grid.Look {
+	t, ok := paint.Named(theme)
+	if !ok {
+		t, _ = paint.Named(paint.Auto)
+	}
+	return t.Look(onDark)
+}

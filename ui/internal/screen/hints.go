@@ -1,0 +1,124 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+)
+
+// This file chooses the keys of the bottom line.
+
+// maxHints is the number of keys that the bottom line offers before those at its end. The help has the others.
+const maxHints = 7
+
+// hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
+// name a node or a message name the same one.
+func (m *Model) hints() (keys, end []frame.Hint) {
+	useful, end := m.usefulKeys()
+	target := ""
+	for _, h := range useful {
+		target = cmp.Or(target, h.Target)
+		if len(keys) < maxHints && (h.Target == "" || h.Target == target) {
+			keys = append(keys, h)
+		}
+	}
+	return keys, end
+}
+
+// usefulKeys returns the keys for the current state, the most useful first, and those that are always at the end of the
+// bottom line.
+func (m *Model) usefulKeys() (keys, end []frame.Hint) {
+	ofLesson, taken := m.lessonHints()
+	keys, more := m.mode.FirstKeys(m, ofLesson)
+	if !more {
+		return keys, m.appendHints(nil, atEnd, taken)
+	}
+	return m.withMainKeys(keys, taken)
+}
+
+func (labMode) FirstKeys(*Model, []frame.Hint) (keys []frame.Hint, more bool) { return nil, true }
+
+// lessonHints returns the hints of the lesson's keys that can do something now. taken has all these keys, also those
+// without a hint.
+func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
+	if !m.hasLesson() {
+		return nil, nil
+	}
+	for i := range m.keys {
+		b := &m.keys[i]
+		if b.place != onLesson || b.whyNot(m) != "" {
+			continue
+		}
+		taken = append(taken, b.keys...)
+		if b.hint.rank != unranked {
+			hints = append(hints, b.hintNow(m))
+		}
+	}
+	return hints, taken
+}
+
+// Hints returns the hints for those of the actions that are possible now, and that the mode allows.
+func (m *Model) Hints(actions ...act.ID) (hints []frame.Hint) {
+	for _, action := range actions {
+		b := m.row(action)
+		isHidden := len(b.keys) == 0 || b.hint.when != nil && !b.hint.when(m)
+		if !isHidden && b.offered(m) && m.Allows(action.Name()) {
+			hints = append(hints, b.hintNow(m))
+		}
+	}
+	return hints
+}
+
+// Allows reports whether the mode allows the action with this name. The menu of the faults also has their repairs.
+func (m *Model) Allows(action string) bool {
+	b := m.named(action)
+	if b.id == act.Faults {
+		return slices.ContainsFunc(faultItems(m), func(it Item) bool { return it.Line != "" && m.mode.WhyForbidden(m, it.Line) == "" })
+	}
+	return m.mode.WhyForbidden(m, b.line) == ""
+}
+
+// withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.
+func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
+	keys = slices.Grow(keys, 24)
+	if m.pane() == frame.ReportPane && m.hasSelected() {
+		b := m.row(act.Inspect)
+		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
+	}
+	for r := urgent; r < atEnd; r++ {
+		keys = m.appendHints(keys, r, taken)
+	}
+	n := len(keys)
+	keys = m.appendHints(keys, atEnd, taken)
+	return keys[:n:n], keys[n:]
+}
+
+// appendHints appends the hints of a rank. It leaves out the keys that the mode has taken.
+func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
+	for i := range m.keys {
+		b, h := &m.keys[i], m.keys[i].hint
+		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
+			continue
+		}
+		hints = append(hints, b.hintNow(m))
+	}
+	return hints
+}
+
+// hintNow returns the hint for a key of the main screen or of a lesson.
+func (b *binding) hintNow(m *Model) frame.Hint {
+	does := m.keyText(b.texts(m).does)
+	switch {
+	case b.id == act.Leave:
+		does = m.Within("key", "stop")
+	case b.id == act.Step && m.playing():
+		does = m.Within("key", "pause")
+	case b.id == act.Quit:
+		does = m.quitHint()
+	case b.caption != nil:
+		does = cmp.Or(b.caption(m), does)
+	}
+	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.id.Name(), Brief: b.brief}
+}

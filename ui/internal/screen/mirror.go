@@ -1,0 +1,75 @@
+package screen
+
+import (
+	"fmt"
+
+	"raftviz/cluster"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+)
+
+// This file lets one screen show what another one shows.
+
+// Scene is what a screen shows of its cluster. Scenes can be compared, and any goroutine may read one.
+type Scene struct {
+	// Lab has made the steps, and At is the shown one.
+	Lab *cluster.Lab
+	At  int
+	// Disk has the files that the screen has looked up, and verdict its check of the operations. Both can be nil.
+	Disk    *frame.Disk
+	verdict *frame.Verdict
+	// steps is the number of steps.
+	steps     int
+	selection selection
+	raftLog   bool
+}
+
+// Scene returns what the screen shows. ok is false while it is still on the way to its first step, or to a step of a lesson.
+func (m *Model) Scene() (s Scene, ok bool) {
+	if m.trace.lab == nil || !m.arrived() {
+		return s, false
+	}
+	s = Scene{Lab: m.trace.lab, At: m.at, Disk: m.shownDisk(), verdict: m.shownVerdict(), steps: m.trace.len, selection: m.selection, raftLog: m.raftLog}
+	s.selection.tops = [frame.Panes]int{} // they depend on the size of the terminal
+	return s, true
+}
+
+// Motion returns the part of the shown step's motion that is left: see frame.Frame.Motion.
+func (m *Model) Motion() float64 { return m.play.Motion.Left() }
+
+// ReadFrom gives the screen a session that reads the steps of another screen.
+func (m *Model) ReadFrom(s *session.Session) { m.engine.Use(s) }
+
+// Mirror shows a scene, whose steps the session must have. commands have made them. No command may be running.
+func (m *Model) Mirror(s Scene, commands []string) {
+	out := m.engine.Run(fmt.Sprintf("goto %d", s.At))
+	out.Steps = s.steps
+	m.applyOutcome(out)
+	tops := m.tops
+	m.at, m.selection, m.raftLog = s.At, s.selection, s.raftLog
+	m.tops, m.state.Commands = tops, commands
+}
+
+// MirrorSteps adds the new steps of a scene if the screen reads them from this recording. The shown step stays.
+func (m *Model) MirrorSteps(s Scene, from *cluster.Recording) {
+	if from.Lab == m.trace.lab {
+		m.grow(from.Lab, s.steps)
+	}
+}
+
+// MirrorLookups uses the files and the verdict of a scene, because a screen that only reads steps cannot look them up.
+func (m *Model) MirrorLookups(s Scene) {
+	files := s.Disk
+	if files == nil || files.Node != m.selected {
+		files = &frame.Disk{Node: m.selected, Step: m.at, Err: say.Errorf("the screen that you follow does not show these files now")}
+	}
+	m.known.finding = finding{m.trace.lab, files, s.verdict}
+}
+
+// HasLeft reports whether the user looks at another step, view or item than a scene has.
+func (m *Model) HasLeft(s Scene) bool {
+	here := m.selection
+	here.tops, here.pinned = s.selection.tops, s.selection.pinned
+	return m.trace.len > 0 && (m.at != s.At || here != s.selection)
+}

@@ -1,0 +1,176 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+)
+
+// Options say what a new screen shows, and to whom. Without other fields, it has a new lab.
+type Options struct {
+	// DataDir is the directory for the files of the nodes, "" for a temporary one.
+	DataDir string
+	// Script is the path of a script to run first, "" for none.
+	Script string
+	// Seed is the seed of the cluster if SeedSet is set. Nodes is the number of nodes, 0 for the default. A script that
+	// begins with a cluster command ignores them.
+	Seed    uint64
+	SeedSet bool
+	Nodes   int
+	// HTTP is the address of the REST API of node 1, "" for none. UsualHTTP is the example in the error for a wrong one.
+	HTTP, UsualHTTP string
+	// Commands are the lines that run first, instead of Script, Seed and Nodes. The first one is a cluster command.
+	Commands []string
+	// Untrusted is set if the commands come from a link.
+	Untrusted bool
+	// example is an example, instead of Script, Seed and Nodes; nil for none.
+	example *example
+	// paused is set if the example does not play by itself.
+	paused bool
+	// told is set for a newcomer's lab: see narrator.guides.
+	told bool
+
+	// Session, Live or Recording is shown instead of a new lab. A later one of them replaces an earlier one.
+	Session   *session.Session
+	Live      *Live
+	Recording *Recording
+	// Mode is the mode for a new lab or a Session, nil for that of a lab.
+	Mode Mode
+
+	// Home is set if the program begins with the home screen, unless the user has hidden that.
+	Home bool
+	// Course is set if the program begins with the list of lessons, above the home screen.
+	Course bool
+
+	// Role is the user's role, nil for LocalUser.
+	Role    Role
+	Lessons Lessons
+	// Raft has the versions of raft for the first cluster, for examples and for typed commands, unless they name others.
+	Raft view.Versions
+	Appearance
+}
+
+// keptSteps is the number of steps that a branch of the screen keeps in memory.
+const keptSteps = 1_000_000
+
+// Open returns the screen for the options. The caller must close it.
+func (o Options) Open() (*Model, error) {
+	o.Role = cmp.Or(o.Role, LocalUser())
+	beginsAtHome := o.Course || o.Home && !hidesHome(o.Role)
+	o.told = o.told || beginsAtHome
+	m, err := o.model()
+	if err != nil {
+		return nil, err
+	}
+	m.role, m.lessons, m.raft = o.Role, o.Lessons, o.Raft
+	m.role.Equip(m)
+	if err := m.applyAppearance(o.Appearance); err != nil {
+		return nil, cmp.Or(err, m.Close())
+	}
+	if beginsAtHome {
+		openHome(m)
+		m.home.atStart, m.home.At = true, 0
+	}
+	if o.Course {
+		openCourse(m)
+	}
+	return m, nil
+}
+
+func (o Options) palette() *grid.Palette { return o.Role.Palette(o.Theme) }
+
+// model returns the screen for the options.
+func (o Options) model() (*Model, error) {
+	if o.Recording != nil {
+		return o.Recording.model(o.palette()), nil
+	}
+	if o.Live != nil {
+		m := newModel(o.Live.Session, o.palette(), "") // an empty line does nothing
+		m.mode = &liveMode{Live: o.Live}
+		return m, nil
+	}
+	if o.Session != nil {
+		m := newModel(o.Session, o.palette(), "")
+		if m.mode = o.Mode; m.mode == nil {
+			o.Session.Keep(keptSteps)
+			m.mode = labMode{keepsFiles: o.DataDir != ""}
+		}
+		return m, nil
+	}
+	return o.lab()
+}
+
+// lab returns a screen with a new lab.
+func (o Options) lab() (*Model, error) {
+	s, err := o.readScript()
+	if err != nil {
+		return nil, usageError(err)
+	}
+	lines, err := o.lines(s)
+	if err != nil {
+		return nil, usageError(err)
+	}
+	ports, err := o.listen(lines[0])
+	if err != nil {
+		return nil, usageError(err)
+	}
+	m := newModel(o.Role.NewSession(o), o.palette(), lines...)
+	lab := labMode{keepsFiles: o.DataDir != ""}
+	m.ports, m.mode = ports, lab
+	m.saved, m.dataDir = savedSessionOf(s), o.DataDir
+	switch guides := o.told || o.example != nil; {
+	case o.Mode != nil:
+		m.mode = o.Mode
+	case guides || o.Commands == nil:
+		m.mode = &narrator{labMode: lab, guides: guides, example: o.example, script: lines, paused: o.paused}
+	}
+	return m, nil
+}
+
+// readScript returns the script that the user has named, nil for none.
+func (o Options) readScript() (*script.Script, error) {
+	if o.Script == "" || o.Commands != nil || o.example != nil {
+		return nil, nil
+	}
+	s, err := script.Open(o.Script, os.Stdin)
+	if err == nil && slices.ContainsFunc(s.Lines, func(l script.Line) bool { return l.Command.StartsCluster() }) {
+		s.UseRaft(o.Raft)
+	}
+	return s, err
+}
+
+// lines returns the lines that run at the start. The first one is a cluster command. s is the result of readScript.
+func (o Options) lines(s *script.Script) ([]string, error) {
+	if o.Commands != nil {
+		return o.Commands, nil
+	}
+	var lines []string
+	if o.example != nil {
+		return commandsOf(o.example.scriptOn(o.Raft).Lines), nil
+	}
+	if s != nil {
+		lines = commandsOf(s.Lines)
+		if len(lines) > 0 && s.Lines[0].Command.StartsCluster() {
+			return lines, nil
+		}
+	}
+	first := "cluster"
+	if o.Nodes != 0 {
+		first += fmt.Sprintf(" nodes=%d", o.Nodes)
+	}
+	if o.SeedSet {
+		first += fmt.Sprintf(" seed=%d", o.Seed)
+	}
+	if len(o.Raft) > 0 {
+		first += " raft=" + o.Raft.String()
+	}
+	_, err := command.Parse(first)
+	return append([]string{first}, lines...), err
+}

@@ -1,0 +1,74 @@
+package screen
+
+import (
+	"io"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+)
+
+// Probe lets package screentest run a user's screens without a terminal, and without waiting for timers. Only tests use it.
+type Probe struct {
+	*Screens
+	// prepared has the screens that were visible so far.
+	prepared map[*Model]bool
+}
+
+// Probe is Open for tests.
+func (o Options) Probe() (*Probe, error) {
+	m, err := o.Open()
+	if err != nil {
+		return nil, err
+	}
+	return probeOf(m), nil
+}
+
+func probeOf(m *Model) *Probe {
+	p := &Probe{NewScreens(m), map[*Model]bool{}}
+	p.prepare()
+	return p
+}
+
+// prepare takes the colours and the clipboard from a new screen, and lets its updates wait for the end of their commands.
+func (p *Probe) prepare() {
+	if m := p.Top(); !p.prepared[m] {
+		p.prepared[m] = true
+		m.palette, m.clipboard, m.terminal, m.maxWait = grid.Plain(), nil, io.Discard, time.Minute
+	}
+}
+
+func (p *Probe) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	_, cmd := p.Screens.Update(msg)
+	p.prepare()
+	return p, cmd
+}
+
+// SetMaxWait sets how long an update of the visible screen waits for its commands.
+func (p *Probe) SetMaxWait(d time.Duration) { p.Top().maxWait = d }
+
+// Idle reports whether the visible screen waits for nothing but timers.
+func (p *Probe) Idle() bool {
+	m := p.Top()
+	searches := m.found != nil && m.found.Done(m.trace.len) < 100
+	readsCourse := m.home != nil && m.home.lessons == ""
+	return !m.Busy() && !m.known.looking && !searches && !readsCourse
+}
+
+// EndMotion shows the still picture of the step.
+func (p *Probe) EndMotion() {
+	m := p.Top()
+	m.play.Motion.Stop()
+	m.transit = transit{}
+}
+
+// PlayerTimer returns the message of the player's timer, and the time after which it would come.
+func (p *Probe) PlayerTimer() (tea.Msg, time.Duration) {
+	m := p.Top()
+	return m.play.Due(m.playSteps), m.untilNextStep()
+}
+
+// Drawn returns the frame of the visible screen, with the places of its items.
+func (p *Probe) Drawn() *frame.Frame { return p.Top().drawn() }

@@ -1,0 +1,38 @@
+package screentest
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+// asProgram is the environment variable with the name of the program that the test binary runs instead of its tests.
+const asProgram = "RAFTVIZ_UI_TEST_PROGRAM"
+
+// Main is the TestMain of a package whose tests call Program. status returns the exit status for the error of a program.
+func Main(m *testing.M, programs map[string]func() error, status func(error) int) {
+	run, ok := programs[os.Getenv(asProgram)]
+	if !ok {
+		labtest.MainWithSmallWAL(m)
+		return
+	}
+	if err := run(); err != nil {
+		if text := err.Error(); !strings.HasPrefix(text, "exit status") {
+			fmt.Fprintln(os.Stderr, text)
+		}
+		os.Exit(status(err))
+	}
+}
+
+// Program returns the command that starts the test binary as one of the programs of Main. The program does not ask the
+// terminal for its colours, and saves no command history.
+func Program(name string) *exec.Cmd {
+	cmd := exec.Command(os.Args[0])
+	cmd.Env = append(os.Environ(), asProgram+"="+name, "TERM=tmux-256color", "NO_COLOR=1",
+		"XDG_STATE_HOME=", "HOME=")
+	return cmd
+}

@@ -1,0 +1,11 @@
+package ui
+
+import "raftviz/ui/internal/screen"
+
+// RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
+func RunPage(a Appearance) error {
+	return screen.RunPage(Options{Home: true, Appearance: a}.firstScreen())
+}
+
+// A page has no HTTP clients.
+func usualHTTP() string { return "" }

@@ -1,0 +1,84 @@
+package ui
+
+import (
+	"context"
+
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/screen"
+)
+
+// Options say how the screen starts.
+type Options struct {
+	// DataDir is the directory for the files of the nodes, "" for a temporary one.
+	DataDir string
+	// Script is the path of a script to run first, "" for none.
+	Script string
+	// Seed is the seed of the cluster if SeedSet is set.
+	Seed    uint64
+	SeedSet bool
+	// Nodes is the number of nodes, 0 for the default of the command cluster. If the script begins
+	// with a cluster command, Seed and Nodes are ignored.
+	Nodes int
+	// Raft has the versions of raft for the first cluster, for examples and for typed commands, unless they name others.
+	Raft view.Versions
+	// HTTP is the address of the REST API of node 1: HOST:PORT. If it is "", no node has a REST
+	// API. The other nodes have the same host and the ports of raftexample.
+	HTTP string
+	// Walk is a lesson, instead of Script, Seed and Nodes; nil for none.
+	Walk *Walk
+	// Session has a lab that runs already, instead of all of the above; nil for none.
+	Session *session.Session
+	// Live is a live cluster, instead of all of the above; nil for a lab.
+	Live *Live
+	// Recording is the recording of a real cluster, instead of all of the above; nil for none.
+	Recording *Recording
+	// Home is set if the program begins with the home screen, unless the user has hidden that.
+	Home bool
+	// Hall has the class to which the user presents the lesson, nil for none.
+	Hall *Hall
+	Appearance
+	// Course is set if the program begins with the list of lessons, above the home screen.
+	Course bool
+}
+
+// Run shows the screen until the user quits. It always restores the terminal. The error can be an
+// *ExitError: with status 2 for wrong options or without a terminal, 70 after a bug, and 128+n
+// after signal n.
+func Run(ctx context.Context, o Options) error {
+	instead := InsteadOfLab
+	switch {
+	case o.Live != nil:
+		instead = InsteadOfLive
+	case o.Recording != nil:
+		instead = InsteadOfRecording
+	}
+	if err := CheckTerminal(instead); err != nil {
+		return err
+	}
+	return screen.Run(ctx, o.firstScreen())
+}
+
+// RunNotes shows the speaker's notes until the user quits. path is the file to which the
+// presentation writes its position. The error can be an *ExitError: see Run.
+func RunNotes(ctx context.Context, path string, a Appearance) error {
+	if err := CheckTerminal(InsteadOfLab); err != nil {
+		return err
+	}
+	return screen.RunNotes(ctx, path, a)
+}
+
+// firstScreen chooses the mode and the role, and gives the screen the course.
+func (o Options) firstScreen() screen.Options {
+	first := screen.Options{Script: o.Script, Seed: o.Seed, SeedSet: o.SeedSet, Nodes: o.Nodes, Session: o.Session, Live: o.Live, Recording: o.Recording}
+	if hasCluster := o.Session != nil || o.Live != nil || o.Recording != nil; o.Walk != nil && !hasCluster {
+		first = screen.Show(*o.Walk)
+	}
+	if o.Hall != nil {
+		first.Role = screen.Presenter(o.Hall)
+	}
+	first.DataDir, first.HTTP, first.UsualHTTP = o.DataDir, o.HTTP, usualHTTP()
+	first.Home, first.Course, first.Lessons = o.Home, o.Course, screen.Course()
+	first.Raft, first.Appearance = o.Raft, o.Appearance
+	return first
+}
