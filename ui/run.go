@@ -5,6 +5,8 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/class"
+	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
 )
 
@@ -72,13 +74,13 @@ func RunNotes(ctx context.Context, path string, a Appearance) error {
 func (o Options) firstScreen() screen.Options {
 	first := screen.Options{Script: o.Script, Seed: o.Seed, SeedSet: o.SeedSet, Nodes: o.Nodes, Session: o.Session, Live: o.Live, Recording: o.Recording}
 	if hasCluster := o.Session != nil || o.Live != nil || o.Recording != nil; o.Walk != nil && !hasCluster {
-		first = screen.Show(*o.Walk)
+		first = lessons.Show(*o.Walk)
 	}
 	if o.Hall != nil {
-		first.Role = screen.Presenter(o.Hall)
+		first.Role = class.Presenter(o.Hall)
 	}
 	first.DataDir, first.HTTP, first.UsualHTTP = o.DataDir, o.HTTP, usualHTTP()
-	first.Home, first.Course, first.Lessons = o.Home, o.Course, screen.Course()
+	first.Home, first.Course, first.Lessons = o.Home, o.Course, lessons.Course()
 	first.Raft, first.Appearance = o.Raft, o.Appearance
 	return first
 }

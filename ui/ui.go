@@ -14,7 +14,10 @@ import (
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
+	"raftviz/ui/internal/class"
 	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/lessons"
+	"raftviz/ui/internal/pictures"
 	"raftviz/ui/internal/screen"
 	"raftviz/walkthrough"
 )
@@ -71,37 +74,37 @@ func HistoryFile() string { return screen.HistoryFile() }
 func ProgressFile() string { return screen.ProgressFile() }
 
 // Walk says which lesson to show.
-type Walk = screen.Walk
+type Walk = lessons.Walk
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
 func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
-	return screen.ProgressText(l, p)
+	return lessons.ProgressText(l, p)
 }
 
 // Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one.
-type Hall = screen.Hall
+type Hall = class.Hall
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
-func NewHall(n int) *Hall { return screen.NewHall(n) }
+func NewHall(n int) *Hall { return class.NewHall(n) }
 
 // Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.
-type Seat = screen.Seat
+type Seat = class.Seat
 
 // Terminal is the terminal of a guest.
-type Terminal = screen.Terminal
+type Terminal = class.Terminal
 
 // Return says how a guest comes back.
-type Return = screen.Return
+type Return = class.Return
 
 // GuestKey is the SSH key that a guest has proved. The zero value is no key.
-type GuestKey = screen.GuestKey
+type GuestKey = class.GuestKey
 
 // Picture draws the screen without a terminal, after a script has run. The same script gives the same bytes.
-type Picture = screen.Picture
+type Picture = pictures.Picture
 
 // Newest stands for the newest step in the parameter `at` of Screenshot.
-const Newest = screen.Newest
+const Newest = pictures.Newest
 
 // CheckMarks draws each step of a lesson at 80×24, without a terminal. It returns an error for the first mark whose item is
 // not visible together with its text. The lesson must have passed its own Check.
-func CheckMarks(l *walkthrough.Lesson) (err error) { return screen.CheckMarks(l) }
+func CheckMarks(l *walkthrough.Lesson) (err error) { return pictures.CheckMarks(l) }

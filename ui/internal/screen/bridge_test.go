@@ -1,15 +1,14 @@
-package screen
+package screen_test
 
 import (
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/lessons"
+	"raftviz/ui/internal/screen"
 	"raftviz/walkthrough"
 )
 
 func init() {
-	TestLessons = Course()
-	TestLesson = func(l *walkthrough.Lesson, p *walkthrough.Progress) Options {
-		return Show(Walk{Lesson: l, Progress: p})
+	screen.TestLessons = lessons.Course()
+	screen.TestLesson = func(l *walkthrough.Lesson, p *walkthrough.Progress) screen.Options {
+		return lessons.Show(lessons.Walk{Lesson: l, Progress: p})
 	}
 }
-
-func walkOf(m *Model) *walk.Walk { return m.Mode().Lesson() }

@@ -1,0 +1,108 @@
+package class
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/muesli/termenv"
+
+	"raftviz/cluster/grade"
+)
+
+func TestOnlyKeysOfAGuestAreRead(t *testing.T) {
+	t.Parallel()
+	long := strings.Repeat("x", maxPasted+5)
+	for sent, want := range map[string]string{
+		"jjj\x1b":                          "jjj\x1b",
+		"\x1b[A\x1bOP\x1b]":                "\x1b[A\x1bOP\x1b]",
+		"a\x1b]11;rgb:ffff/ffff/ffff\x07b": "ab",
+		"a\x1bP1$r0m\x1b\\b":               "ab",
+		"\x1b[200~put x 1\x1b[201~j":       "\x1b[200~put x 1\x1b[201~j",
+		"\x1b[200~" + long + "\x1b[201~j":  "\x1b[200~" + long[:maxPasted] + "\x18\x1b[201~j",
+	} {
+		got, err := io.ReadAll(newKeyFilter(strings.NewReader(sent)))
+		if string(got) != want || err != nil {
+			t.Errorf("of %.40q, the keys %.40q are read, want %.40q; %v", sent, got, want, err)
+		}
+	}
+	pasted := "\x1b[200~put x 1\x1b[201~j"
+	got, err := io.ReadAll(newKeyFilter(io.MultiReader(strings.NewReader(pasted[:3]), strings.NewReader(pasted[3:16]), strings.NewReader(pasted[16:]))))
+	if string(got) != pasted || err != nil {
+		t.Errorf("in pieces, %q becomes %q; %v", pasted, got, err)
+	}
+}
+
+func TestAGuestCanPasteWhatTheyCanHandIn(t *testing.T) {
+	t.Parallel()
+	script := strings.Repeat("note 67\n", grade.MaxBytes/8)
+	const refusal = "the pasted text is too long; at most 64 KiB are allowed"
+	for name, tt := range map[string]struct{ before, text, want string }{
+		"the limit":     {"", script, "run 8192 pasted lines?"},
+		"one byte more": {"", script + "x", refusal},
+		"at the prompt": {":", script + "x", refusal},
+		"not UTF-8":     {"", "\xb5\xb5\xb5\n" + script, refusal},
+	} {
+		t.Run(name, func(t *testing.T) {
+			keys, keyboard := io.Pipe()
+			defer keyboard.Close()
+			seen := make(chan error, 1)
+			report := sync.OnceFunc(func() { seen <- nil })
+			paste := sync.OnceFunc(func() { // H closes the home screen
+				go func() { _, _ = io.WriteString(keyboard, "H"+tt.before+"\x1b[200~"+tt.text+"\x1b[201~") }()
+			})
+			screen := writerFunc(func(text string) {
+				switch text = ansi.Strip(text); {
+				case strings.Contains(text, tt.want):
+					report()
+				case strings.Contains(text, "Watch an election"):
+					paste()
+				}
+			})
+			seat := newTestSeat(t, NewHall(1))
+			go func() { _ = seat.Show(t.Context(), Terminal{Keys: keys, Screen: screen, Width: 80, Height: 24}) }()
+			_ = received(t, seen)
+		})
+	}
+}
+
+// FuzzGuest sends a guest's terminal anything. The screens must not end, and must send no control sequence that the guest
+// has typed.
+func FuzzGuest(f *testing.F) {
+	for _, keys := range []string{
+		"\r", "\x1b:put \x1b]0;title\x07 1\r", ":save /tmp/x\r", ":open /etc\r", ":walk /etc/passwd\r", "H\r\r   1 ", "\x1a\x03q", "\x1b[200~put x 1\nput y 2\x1b[201~\r\r",
+		":put x \"\\x1b]52;c;eA==\\x07\"\r", "\x1b[<0;10;10M\x1b[<0;10;10m", ":cluster nodes=9\r:run 100\r", "\xff\xfe\x00", ":walk 3\r ",
+	} {
+		f.Add([]byte(keys))
+	}
+	before, _ := os.ReadDir(".")
+	h := NewHall(1)
+	f.Fuzz(func(t *testing.T, keys []byte) {
+		var screen bytes.Buffer
+		terminal := Terminal{Keys: bytes.NewReader(keys), Screen: &screen, Width: 80, Height: 24, Colours: termenv.ANSI256}
+		s, err := h.NewSeat(screen.Appearance{}, terminal, Return{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		if err := s.Show(context.Background(), terminal); err != nil {
+			t.Fatal(err)
+		}
+		select {
+		case <-s.Ended():
+			t.Fatal("the screens have ended", s.err)
+		default:
+		}
+		if out := screen.String(); strings.Contains(out, "\x1b]0;") || strings.Contains(out, "\x1b]2;") {
+			t.Errorf("the guest has changed the title of the terminal: %q", out)
+		}
+		if after, _ := os.ReadDir("."); len(after) != len(before) {
+			t.Error("the guest has written a file")
+		}
+	})
+}

@@ -1,0 +1,198 @@
+package class
+
+import (
+	"context"
+	"os"
+	"slices"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen"
+)
+
+// presenter is the role of a local user whose visible screen a class follows.
+type presenter struct {
+	screen.Role
+	hall *Hall
+	// following has the screens on which the presenter looks at students.
+	following followers
+	// pictureWaits is set while a timer runs after which the class gets the next picture.
+	pictureWaits bool
+}
+
+// Presenter returns the role of the user who presents to the guests of a hall.
+func Presenter(h *Hall) screen.Role {
+	return &presenter{Role: screen.LocalUser(), hall: h, following: followers{}}
+}
+
+func (p *presenter) Rights() screen.Rights {
+	r := p.Role.Rights()
+	r.InClass, r.Presents = true, true
+	return r
+}
+
+func (p *presenter) Program(ctx context.Context, s *screen.Screens, options ...tea.ProgramOption) *tea.Program {
+	program := tea.NewProgram(s, append(options, tea.WithInput(p.hall.turns.Hushing(os.Stdin)))...)
+	go p.hall.showVotes(ctx, program.Send)
+	go p.hall.showWarnings(ctx, s, program.Send)
+	return program
+}
+
+func (p *presenter) Equip(m *screen.Model) {
+	p.Role.Equip(m)
+	m.Supply(act.Class, func(m *screen.Model) { m.OpenMenu(screen.Menu{Title: p.hall.Join, Items: p.classItems}) })
+	m.Caption(act.Class, func(m *screen.Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") })
+}
+
+func (p *presenter) Accept(*screen.Model, tea.KeyMsg) bool {
+	p.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
+	return true
+}
+
+func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
+	if whose := p.whose(m); whose != "" {
+		f.About, f.InClass = whose, true
+	}
+	m.Mode().Show(m, f)
+	if w := m.Mode().Lesson(); w != nil {
+		p.hall.addVotes(f.Lesson, w)
+		p.hall.addSolvers(f.Lesson, w)
+	}
+}
+
+// whose says whose cluster a screen shows. For the presenter's own, it says how others connect.
+func (p *presenter) whose(m *screen.Model) string {
+	if f := p.following[m]; f != nil {
+		if f.toClass {
+			return m.F("student %d, shown to the class", f.student)
+		}
+		return m.F("student %d", f.student)
+	}
+	if p.hall.warning.get() != nil {
+		return "! " + p.hall.Join
+	}
+	return p.hall.Join
+}
+
+func (p *presenter) Quit(m *screen.Model) {
+	students, waiting := p.hall.students(), p.hall.folder.Waiting()
+	if students == 0 && waiting == 0 {
+		p.Role.Quit(m)
+		return
+	}
+	m.OpenMenu(screen.Menu{Title: m.F("end the class? students connected: %d", students), Items: func(m *screen.Model) []screen.Item {
+		end := screen.Item{Key: "y", Does: m.T("end the class for everybody"), Act: (*screen.Model).End}
+		if waiting == 0 {
+			return []screen.Item{end}
+		}
+		end.Does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
+		return []screen.Item{p.hall.rosterItem(m), end}
+	}})
+}
+
+// classItems returns the menu of the class: what the students do.
+func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
+	if warning := p.hall.warning.get(); warning != nil {
+		items = append(items, screen.Item{Does: m.T("show the problem of the server"), Act: func(m *screen.Model) { m.ShowFailure(say.Errorf("%s", warning)) }})
+	}
+	if f := p.following[m]; f != nil {
+		does := m.T("show this cluster to the class")
+		if f.toClass {
+			does = m.T("stop showing it to the class")
+		}
+		items = append(items, screen.Item{Does: does, Act: func(*screen.Model) { f.toClass = !f.toClass }})
+	}
+	items = append(items, p.solutionItems(m)...)
+	connected := p.hall.students()
+	p.hall.mu.Lock()
+	defer p.hall.mu.Unlock()
+	for _, s := range p.hall.seats {
+		now := s.guest.stage.get()
+		if now == nil || !s.Connected() {
+			continue // the student follows the lesson, or has left
+		}
+		items = append(items, screen.Item{
+			Does: m.F("look at the cluster of student %d", s.guest.number), About: m.F("step %d", now.At),
+			Act: func(m *screen.Model) { m.Open(p.followStudent(s.guest)) },
+		})
+	}
+	if len(items) == 0 {
+		items = append(items, screen.Item{Does: m.F("%d students are here; none has a cluster of their own", connected), Act: func(*screen.Model) {}})
+	}
+	if p.hall.hasKeys || p.hall.folder.Accepts() {
+		items = append(items, p.hall.rosterItem(m))
+	}
+	return items
+}
+
+// followStudent returns the options for a student's screen. The presenter's answers there are no votes.
+func (p *presenter) followStudent(g *guest) screen.Options {
+	f := &follows{all: p.following, stage: &g.stage, student: g.number, answered: func(*screen.Model, asked, int) {}}
+	return f.options()
+}
+
+// Updated shows the visible screen to the class. It returns a command if the class must wait for it.
+func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
+	p.hall.withholds.Store(slices.ContainsFunc(s.All(), withholds))
+	now, ok := stageOf(s.Top(), p.following[s.Top()])
+	if !ok {
+		return nil
+	}
+	if now.plays {
+		if wait := p.untilNextPicture(msg); wait > 0 {
+			return p.publishLater(wait)
+		}
+		if p.hall.students() <= smallClass {
+			now.motion = s.Top().Motion()
+		}
+	}
+	now.publish(&p.hall.stage)
+	return nil
+}
+
+// smallClass is the number of students up to which a class gets enough pictures to see things move.
+const smallClass = 50
+
+// pictureInterval returns the least time between two pictures that the class gets of a step that plays. The server needs
+// about half a millisecond for a screen. A large class gets far fewer pictures than that allows, because a key of the
+// presenter must seldom wait until all screens are drawn.
+func (h *Hall) pictureInterval() time.Duration {
+	students, each := h.students(), 2*time.Millisecond
+	if students > smallClass {
+		each = 5 * time.Millisecond
+	}
+	return time.Duration(students) * each
+}
+
+// untilNextPicture returns how long the class must wait for the picture after a message, because a step plays and the last
+// picture is too recent. The class gets the result of a key or a click, and the end of the step, at once.
+func (p *presenter) untilNextPicture(msg tea.Msg) time.Duration {
+	switch msg.(type) {
+	case tea.KeyMsg, tea.MouseMsg:
+		return 0
+	}
+	last := p.hall.stage.get()
+	if last == nil || !last.plays {
+		return 0
+	}
+	return max(p.hall.pictureInterval()-time.Since(last.since), 0)
+}
+
+// publishLater returns a command after which the screen is published again, nil if there is one already. Without it, the
+// class would miss a picture that stays long.
+func (p *presenter) publishLater(wait time.Duration) tea.Cmd {
+	if p.pictureWaits {
+		return nil
+	}
+	p.pictureWaits = true
+	return screen.After(wait, func() { p.pictureWaits = false })
+}
+
+func withholds(m *screen.Model) bool {
+	w := m.Mode().Lesson()
+	return w != nil && w.Withholds
+}

@@ -1,0 +1,186 @@
+package class
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/x/ansi"
+	"github.com/muesli/termenv"
+
+	"raftviz/ui/internal/screen"
+)
+
+// This file runs the program of a guest, and connects it to their terminal.
+
+// Terminal is the terminal of a guest.
+type Terminal struct {
+	// Keys has the keys that the user presses. Screen gets the output.
+	Keys   io.Reader
+	Screen io.Writer
+	// Width and Height are its size in cells.
+	Width, Height int
+	// Colours are the colours that it has. Light is set if its background is light.
+	Colours termenv.Profile
+	Light   bool
+}
+
+// Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.
+type Seat struct {
+	guest   *guest
+	program *tea.Program
+	// screens is the model of the program. Only its updates use it.
+	screens *screen.Screens
+	keys    *io.PipeWriter
+	// ended is closed when the program has ended. err is then why, nil after Close.
+	ended chan struct{}
+	err   error
+}
+
+// guestFrames is the number of frames per second. It is less than Bubble Tea's default, because many guests share the
+// processor.
+const guestFrames = 30
+
+// Return says how a guest comes back.
+type Return struct {
+	// Command brings the guest back to their screens if the connection breaks.
+	Command string
+	// Older is set if somebody from the same address has other screens without a connection.
+	Older bool
+}
+
+// NewSeat starts the screens of a guest. The guest begins with the presenter's lesson, or else with the home screen. The
+// caller must call Close.
+func (h *Hall) NewSeat(a screen.Appearance, t Terminal, r Return) (*Seat, error) {
+	return h.NewSeatFor(GuestKey{}, a, t, r)
+}
+
+// GuestKey is the SSH key that a guest has proved. The zero value is no key.
+type GuestKey struct {
+	Fingerprint string
+	// Name returns the name that the teacher gives the key now, "" for none. Any goroutine may call it.
+	Name func() string
+}
+
+// NewSeatFor is NewSeat for a guest whose hand-ins belong to a key.
+func (h *Hall) NewSeatFor(key GuestKey, a screen.Appearance, t Terminal, r Return) (_ *Seat, err error) {
+	defer recoverAs(&err)
+	g := newGuest(h, key, t, r)
+	m, err := g.firstScreen(a).Open()
+	if err != nil {
+		return nil, err
+	}
+	keys, typed := io.Pipe()
+	s := &Seat{guest: g, screens: screen.NewScreens(m), keys: typed, ended: make(chan struct{})}
+	h.enter(s)
+	s.program = s.screens.Program(context.Background(), tea.WithInput(keys), tea.WithoutSignalHandler())
+	go func() {
+		defer close(s.ended)
+		_, s.err = s.program.Run()
+		h.leave(s)
+		s.err = cmp.Or(s.screens.Err(), s.err)
+		for _, m := range s.screens.All() {
+			func() {
+				defer recoverAs(&s.err) // after a panic, the screen can be in any state
+				_ = m.Close()
+			}()
+		}
+		_ = keys.Close()
+	}()
+	return s, nil
+}
+
+// recoverAs turns a panic of the function that defers it into an error, so that the other guests can go on.
+func recoverAs(err *error) {
+	if r := recover(); r != nil {
+		*err = cmp.Or(*err, fmt.Errorf("a bug: %v", r))
+	}
+}
+
+// The sequences that prepare a terminal for the screen, and restore it.
+const (
+	showScreen = ansi.SetModeAltScreenSaveCursor + ansi.EraseEntireScreen + ansi.HideCursor + ansi.SetModeBracketedPaste +
+		ansi.SetModeMouseButtonEvent + ansi.SetModeMouseExtSgr
+	leaveScreen = ansi.ResetModeMouseExtSgr + ansi.ResetModeMouseButtonEvent + ansi.ResetModeBracketedPaste +
+		ansi.ShowCursor + ansi.ResetModeAltScreenSaveCursor
+)
+
+// connected is the message that a guest has a terminal, which may be another one than before.
+type connected struct {
+	colours termenv.Profile
+	light   bool
+}
+
+// disconnected is the message that a guest has no terminal.
+type disconnected struct{}
+
+// restoreTime is how long Show waits for a terminal that reads nothing.
+const restoreTime = 2 * time.Second
+
+// Show shows the screens on a terminal until the guest leaves, ctx ends, or the screens end. It ends the connection
+// that the guest had before. An error says why the screens have ended. If the terminal reads nothing, a write to it
+// stays blocked until the caller closes the connection.
+func (s *Seat) Show(ctx context.Context, t Terminal) error {
+	ctx, cut := context.WithCancel(ctx)
+	defer cut()
+	output, screen := io.Pipe()
+	context.AfterFunc(ctx, func() { _ = screen.Close() })
+	restored := make(chan struct{})
+	go func() {
+		defer close(restored)
+		defer cut()
+		_, _ = io.Copy(t.Screen, io.MultiReader(strings.NewReader(showScreen), output, strings.NewReader(leaveScreen)))
+	}()
+	l := &line{screen: screen, cut: cut}
+	if before := s.guest.line.Swap(l); before != nil {
+		before.cut()
+	}
+	s.guest.hall.changed()
+	go func() {
+		defer cut()
+		_, _ = io.Copy(s.keys, newKeyFilter(t.Keys))
+	}()
+	s.program.Send(connected{t.Colours, t.Light})
+	s.Resize(t.Width, t.Height)
+	select {
+	case <-ctx.Done():
+	case <-s.ended:
+		cut()
+	}
+	if s.guest.line.CompareAndSwap(l, nil) {
+		s.guest.hall.changed()
+		s.program.Send(disconnected{})
+	}
+	select {
+	case <-restored:
+	case <-time.After(restoreTime):
+	}
+	select {
+	case <-s.ended:
+		return s.err
+	default:
+		return nil
+	}
+}
+
+// Resize tells the screens the size of the terminal.
+func (s *Seat) Resize(width, height int) {
+	s.program.Send(tea.WindowSizeMsg{Width: min(width, maxGuestWidth), Height: min(height, maxGuestHeight)})
+}
+
+// Connected reports whether the guest has a terminal.
+func (s *Seat) Connected() bool { return s.guest.line.Load() != nil }
+
+// Ended returns a channel that is closed when the screens have ended.
+func (s *Seat) Ended() <-chan struct{} { return s.ended }
+
+// Close ends the screens, and waits for their end.
+func (s *Seat) Close() {
+	s.guest.hangUp()
+	s.program.Quit()
+	<-s.ended
+}

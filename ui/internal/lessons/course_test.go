@@ -1,0 +1,101 @@
+package lessons
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftviz/cluster/labtest"
+	"raftviz/ui/glossary"
+	"raftviz/ui/internal/player"
+	"raftviz/walkthrough"
+)
+
+func TestOnlyANewReaderBeginsWithTheIntroduction(t *testing.T) {
+	c := walkthrough.Own("en")
+	for finished, want := range map[string]string{"": "five-minutes", "five-minutes": "tour", "tour": "shape"} {
+		p, _ := walkthrough.OpenProgress("")
+		if finished != "" {
+			p.Set(c.Find(finished), walkthrough.Reached{Finished: true})
+		}
+		if l, begun := currentLesson(c, p); l.Name != want || begun != (finished != "") {
+			t.Errorf("after %q, the lesson is %s, begun %t; want %s", finished, l.Name, begun, want)
+		}
+	}
+}
+
+func TestHelpGivesEtcdsNameForAWordOfThePaper(t *testing.T) {
+	s := openLesson(t, 120, 40, small)
+	words := map[string]string{"nextindex[]": "Progress.Next", "RequestVote RPC": "a candidate asks for a vote"}
+	for _, w := range glossary.PaperWords {
+		words[w.Name] = w.InEtcd
+	}
+	for word, want := range words {
+		s.Press(":help "+word, "enter")
+		s.Shows("is a name in the Raft paper", want)
+		s.Press("esc")
+	}
+}
+
+// playNews plays the shown step of a lesson. It returns the lines of the status row, and the time of each one.
+func (s *lessonScreen) playNews() (lines []string, times []time.Duration) {
+	s.Send(func() { s.M.lesson().runStep(s.M, true) })
+	for ; s.M.lesson().PlaysStep(s.M); s.PlayNext() {
+		if note := s.M.Frame().Status.Note; lines == nil || note != lines[len(lines)-1] {
+			lines, times = append(lines, note), append(times, 0)
+		}
+		times[len(times)-1] += s.M.untilNextStep()
+	}
+	return lines, times
+}
+
+func TestTheNewsOfTheCourseCanBeRead(t *testing.T) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 6) {
+		t.Run(l.Name, func(t *testing.T) {
+			t.Parallel()
+			s := openCourseAt(t, l.Name, 1)
+			for step := range l.Steps {
+				s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(step)) })
+				if walkOf(s.M).Ran || l.Steps[step].Task != nil {
+					continue
+				}
+				lines, times := s.playNews()
+				for i, line := range lines {
+					flashes := line != "" && times[i] < player.Readable*3/4 // a picture can skip some short steps
+					if flashes || strings.Contains(line, "Term:") {
+						t.Errorf("step %d has %q for %v", step+1, line, times[i])
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
+	for _, tt := range []struct {
+		lesson string
+		step   int
+		want   []string
+	}{
+		{"crash", 9, []string{"n2 received a MsgApp with 2/7 put z=3 from n1", "n2 acknowledges index 7"}},
+		{"confstate", 5, []string{"n4 ignored"}},
+		{"figure8", 2, []string{"n1 became leader", "partitioned"}},
+		{"figure8", 10, []string{"and lost 2/7 put x=blue", "commit index is now 8"}},
+		{"versions", 2, []string{"n1 became candidate", "n1 counted its own MsgVoteResp"}},
+		{"versions", 8, []string{"received a MsgReadIndex", "received a MsgHeartbeatResp", "client waits"}},
+		{"async", 3, []string{"Messages MsgStorageAppend CommittedEntries"}},
+	} {
+		s := openCourseAt(t, tt.lesson, tt.step)
+		seen, _ := s.playNews()
+		seen = append(seen, screen.oneLine(s.M.View()))
+		for _, want := range tt.want {
+			at := slices.IndexFunc(seen, func(line string) bool { return strings.Contains(line, want) })
+			if at < 0 {
+				t.Errorf("step %d of %s lacks %q in %q", tt.step, tt.lesson, want, seen)
+			}
+			seen = seen[at+1:]
+		}
+		s.Lacks("log-matching") // a row of check
+	}
+}

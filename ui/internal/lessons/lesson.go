@@ -1,0 +1,383 @@
+package lessons
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
+)
+
+// Walk says which lesson to show.
+type Walk struct {
+	Lesson *walkthrough.Lesson
+	// Course has the next lesson, nil for none.
+	Course *walkthrough.Course
+	// Progress keeps the reader's position.
+	Progress *walkthrough.Progress
+	// Again starts at the first step, and ignores the progress.
+	Again bool
+	// AtTask starts at the first task that the reader has not solved, or else at the first task.
+	AtTask bool
+	// Presents sends the position to the speaker's notes on another terminal, nil for none.
+	Presents *walkthrough.Presentation
+	// linked is the position that a link names, nil for none.
+	linked *walk.Position
+	// untrusted is set if the text of the lesson comes from a link.
+	untrusted bool
+}
+
+// lessonMode is a lab in which a lesson runs the commands.
+type lessonMode struct {
+	reader
+	stepPlayer
+	solver
+	again bool
+	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
+	firstStep int
+	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
+	linked *walk.Position
+}
+
+// Show returns the options for a screen with a lesson.
+func Show(w Walk) screen.Options {
+	o, _ := Drive(w)
+	return o
+}
+
+// Drive is Show for a screen without a reader. goTo shows a position of the lesson on that screen.
+func Drive(w Walk) (o screen.Options, goTo func(m *screen.Model, p walk.Position)) {
+	l := newLessonMode(w)
+	return screen.Options{Mode: l, Commands: []string{w.Lesson.Cluster.Command.String()}, Untrusted: w.untrusted}, l.walkTo
+}
+
+func newLessonMode(w Walk) *lessonMode {
+	l := &lessonMode{again: w.Again, linked: w.linked}
+	if tasks := w.Lesson.Tasks(); w.AtTask && tasks != nil {
+		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
+		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
+	}
+	l.reader = reader{
+		Mode: screen.Lab(), walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
+		comeBack: func(m *screen.Model) { l.walkTo(m, l.walk.Position) },
+	}
+	return l
+}
+
+func (l *lessonMode) supplyKeys(m *screen.Model) {
+	l.reader.supplyKeys(m, func(m *screen.Model, _ int) { l.saveProgress(m) }, whyNotInLesson, screen.WhyBusy)
+	l.supplyTaskKeys(m)
+	m.Supply(act.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyStillSolving)
+	m.Caption(act.LessonNext, l.nextHint)
+	m.Supply(act.LessonBack, l.back, whyNotInLesson, screen.WhyBusy)
+	m.Supply(act.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
+	m.Supply(act.LessonSteps, l.openSteps, screen.WhyBusy)
+	m.Supply(act.Play, l.playOrPause, screen.WhyBusy)
+	m.Supply(act.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
+	m.Supply(act.Forward, l.lookForward, screen.WhyBusy, l.whyNoForward)
+	if l.walk.Presents != nil {
+		m.Supply(act.LessonPresentNext, l.next, whyNotInLesson, screen.WhyBusy)
+		m.Supply(act.LessonPresentBack, l.back, whyNotInLesson, screen.WhyBusy)
+	}
+}
+
+// FirstKeys puts the lesson's keys first. A presentation has no others.
+func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
+	keys = l.hints(m, ofLesson)
+	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
+		return append(m.Hints(movesInTasks...), keys...), false
+	}
+	if l.PlaysStep(m) {
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
+	}
+	if !m.Away() {
+		keys = append(keys, l.viewsHint(m)...)
+	}
+	return keys, l.walk.Presents == nil
+}
+
+func (l *lessonMode) Traits() screen.Traits {
+	return screen.Traits{Reopens: true, Resumes: true, Lingers: true, HidesBranches: true, Back: "Back to the lesson", Past: screen.Lab().Traits().Past}
+}
+
+func (l *lessonMode) WayBack(m *screen.Model) screen.Action {
+	if l.walk.Away(here(m)) && !l.midStep(m) {
+		return l.comeBack
+	}
+	return nil
+}
+
+// Start starts the cluster of a lesson, and goes to the position at which the reader has
+// left it.
+func (l *lessonMode) Start(m *screen.Model, lines []string) {
+	l.supplyKeys(m)
+	m.Begin(lines[0], func(screen.Outcome) {
+		l.walk.Begin(here(m))
+		saved := l.walk.Resume(l.again)
+		first := *cmp.Or(l.linked, &saved)
+		l.firstStep = first.Step
+		l.walk.Withholds = l.walk.Lesson.Withholds && m.Role().Rights().InClass
+		l.reach(m, first, m.ExplainLessonsVersion)
+	}, session.OfLesson)
+}
+
+// walkTo goes to a position of the lesson at once.
+func (l *lessonMode) walkTo(m *screen.Model, p walk.Position) { l.reach(m, p, func() {}) }
+
+// reach goes to a position of the lesson, and calls then if it arrives. First it runs the steps up to there that have not run
+// yet, one after another. Then it shows the step of the cluster that belongs to the position. It
+// calls itself after each command, until nothing is left to do.
+func (l *lessonMode) reach(m *screen.Model, p walk.Position, then func()) {
+	if m.Refuse(screen.WhyBusy(m)) {
+		return
+	}
+	l.NoteMoves(m)
+	if m.Refuse(l.whyBarred(m, p)) {
+		return
+	}
+	m.Pause()
+	m.WaitLonger()
+	w := l.walk
+	w.Running, w.Pending = true, false
+	where, reached := w.Place(p)
+	line := fmt.Sprintf("goto %d", where.At)
+	if where.Branch != m.State().Branch.Name {
+		line = "branch " + where.Branch
+	}
+	switch {
+	case where != here(m):
+		m.Begin(line, func(out screen.Outcome) {
+			if out.Err != nil {
+				l.stopLesson(m, out, 0)
+				return
+			}
+			m.ClearStatus()
+			l.reach(m, p, then)
+		}, session.OfLesson)
+	case !reached:
+		lines := w.Advance()
+		l.inheritView(m, p)
+		l.runLines(m, lines, nil, func() { l.reach(m, p, then) })
+	default:
+		l.enterTask(m, p, func() {
+			l.arrive(m, p)
+			then()
+		})
+	}
+}
+
+// arrive shows the text of a position whose cluster the screen shows.
+func (l *lessonMode) arrive(m *screen.Model, p walk.Position) {
+	w := l.walk
+	w.Position, w.Scroll, w.Running = p, 0, false
+	l.noteHeader(m)
+	if !m.Status().Error {
+		m.ClearStatus() // the last command can be a check
+	}
+	l.showStepView(m)
+	if l.linked == nil {
+		l.saveProgress(m)
+	}
+	l.linked = nil
+}
+
+// runLines runs the lines that lead from the latest position to the next one, and calls then.
+// printed has the outputs of the lines before. The violation of a property is no error if
+// the lesson expects it.
+func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []string, then func()) {
+	w := l.walk
+	if len(lines) == 0 {
+		if err := w.Reached(here(m), shownView(m), printed); err != nil {
+			m.ShowError(m.Say(err))
+		}
+		then()
+		return
+	}
+	m.Begin(lines[0].Command.String(), func(out screen.Outcome) {
+		var violated *cluster.Violated
+		if out.Err != nil && !(errors.As(out.Err, &violated) && w.Lesson.Violates(violated.Property)) {
+			out.Err = &script.Error{Name: w.Lesson.File, Line: lines[0].Number, Err: out.Err}
+			l.stopLesson(m, out, len(lines)-1)
+			return
+		}
+		// The remark of a fault is out of date when the step has run.
+		if out.Output != nil && !lines[0].Command.StartsCluster() && !lines[0].Command.IsFault() {
+			printed = append(printed, m.Say(out.Output))
+		}
+		l.runLines(m, lines[1:], printed, then)
+	}, session.OfLesson)
+}
+
+// stopLesson shows why the lesson has not reached a position. left is the number of lines that
+// did not run.
+func (l *lessonMode) stopLesson(m *screen.Model, out screen.Outcome, left int) {
+	l.walk.Running = false
+	if l.walk.Task() != l.attempted { // the attempt must not count for the task at which the lesson has stopped
+		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
+	}
+	switch {
+	case !errors.Is(out.Err, engine.ErrStopped):
+		m.Fail(out, left)
+	case m.Away():
+		m.ShowNote(m.F("stopped; %s returns to the lesson", m.KeyOf(act.LessonSteps)))
+	default:
+		m.ShowNote(m.T("stopped; nothing has changed"))
+	}
+}
+
+// inheritView shows the view of a step that runs on the way to a position. So a step without a view of its own looks the
+// same after a jump as after reading up to it.
+func (l *lessonMode) inheritView(m *screen.Model, to walk.Position) {
+	if l.walk.Step < to.Step {
+		showLook(m, l.walk.Current().Looks)
+	}
+}
+
+func showLook(m *screen.Model, looks walkthrough.Look) {
+	if p, ok := frame.ParsePage(looks.View); ok {
+		m.ShowPage(p, looks.Zoom)
+	}
+}
+
+// showStepView shows the view and selects the node that the text of the step or its open question asks
+// for.
+func (l *lessonMode) showStepView(m *screen.Model) {
+	s := l.walk.Current()
+	if s == nil {
+		return
+	}
+	looks := s.Looks
+	if q := l.walk.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
+		looks = q.Looks
+	}
+	showLook(m, looks)
+	m.PinNode(view.NodeID(looks.Node))
+}
+
+// saveProgress saves the reader's position. If this fails several times, it shows only the first
+// error.
+func (l *lessonMode) saveProgress(m *screen.Model) {
+	if err := l.walk.Save(); err != nil && !l.unsaved {
+		l.unsaved = true
+		m.ShowFailure(err)
+	}
+}
+
+// whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
+func whyNotInLesson(m *screen.Model) string {
+	if m.Away() {
+		return m.F("you have left the lesson; %s returns to it", m.KeyOf(act.LessonSteps))
+	}
+	return ""
+}
+
+// urgeAnswer asks for an answer if the reader has not answered the question, once for each question. It reports whether
+// it has asked.
+func (l *lessonMode) urgeAnswer(m *screen.Model) bool {
+	if !l.walk.Urge() {
+		return false
+	}
+	if m.Touch() {
+		m.ShowNote(m.F("tap an answer; %s again runs the step without one", m.KeyOf(act.LessonNext)))
+		return true
+	}
+	last := act.Answer(len(l.walk.Question().Options))
+	m.ShowNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
+		m.KeyOf(act.Answer(1)), m.KeyOf(last), m.KeyOf(act.LessonNext)))
+	return true
+}
+
+// next goes to the next position, or at the end to the next lesson. While a step plays, it goes to the end of
+// that step.
+func (l *lessonMode) next(m *screen.Model) {
+	w := l.walk
+	switch {
+	case l.urgeAnswer(m):
+	case w.OpenTask() != nil && w.Attempt.Reached:
+		l.leaveTask(m)
+	case w.OpenTask() != nil && w.Withholds: // a slip of the remote control must not reveal it
+		m.ShowNote(m.F("%s shows the withheld solution, and %s goes on without it", m.KeyOf(act.LessonSolution), m.KeyOf(act.LessonSkip)))
+	case w.OpenTask() != nil:
+		l.playSolution(m)
+	case l.midStep(m):
+		l.showInStep(m, w.Passage().To)
+	case l.beforeStep(m):
+		m.ClearStatus()
+		l.runStep(m, true)
+	case w.Current() != nil:
+		m.ClearStatus()
+		l.walkTo(m, w.After(w.Position))
+	case w.Next() == nil:
+		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(act.Quit)))
+	default:
+		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress})
+	}
+}
+
+func (l *lessonMode) back(m *screen.Model) {
+	p, ok := l.walk.Before()
+	if !ok {
+		m.ShowNote(m.T("this is the first step"))
+		return
+	}
+	m.ClearStatus()
+	l.walkTo(m, p)
+}
+
+// openSteps opens the menu of the steps. If the reader has left the lesson, it returns to the
+// lesson instead.
+func (l *lessonMode) openSteps(m *screen.Model) {
+	w := l.walk
+	if m.Away() {
+		l.comeBack(m)
+		return
+	}
+	m.OpenMenu(screen.Menu{Title: w.Lesson.Title, Items: l.stepItems, At: min(w.Step, len(w.Lesson.Steps)-1), OpenedBy: act.LessonSteps})
+}
+
+func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
+	w := l.walk
+	items := make([]screen.Item, len(w.Lesson.Steps))
+	for i, s := range w.Lesson.Steps {
+		sign := "  "
+		if w.Passed(i) {
+			sign = "✓ "
+		}
+		items[i] = screen.Item{
+			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title),
+			Act:  func(m *screen.Model) { l.walkTo(m, w.Beginning(i)) },
+		}
+	}
+	return items
+}
+
+// nextHint returns what next does now, "" if it goes to the next step.
+func (l *lessonMode) nextHint(m *screen.Model) string {
+	switch {
+	case l.walk.Current() == nil:
+		return m.Within("key", "next lesson")
+	case !l.walk.Ran && l.walk.Task() == nil:
+		return m.Within("key", "run")
+	case l.midStep(m):
+		return m.Within("key", "skip")
+	}
+	return ""
+}
+
+// here returns the shown place in the history of the cluster.
+func here(m *screen.Model) walk.Location {
+	return walk.Location{Branch: m.State().Branch.Name, At: m.At()}
+}
+
+// shownView returns the cluster after the shown step.
+func shownView(m *screen.Model) *view.View { return &m.Step(m.At()).View }

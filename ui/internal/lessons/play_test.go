@@ -1,0 +1,464 @@
+package lessons
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/pictures"
+	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
+)
+
+// openPlaying returns a screen with the lesson small, whose steps play.
+func openPlaying(t *testing.T, source string) *lessonScreen {
+	s := openLesson(t, 80, 24, source)
+	s.M.appearance.NoMotion = false
+	return s
+}
+
+// openCourseAt returns a screen with a step of a lesson of the course, counted from 1. Its steps play.
+func openCourseAt(t *testing.T, lesson string, step int) *lessonScreen {
+	p, _ := walkthrough.OpenProgress("")
+	s := openWalk(t, 80, 24, Walk{Lesson: walkthrough.Own("en").Find(lesson), Progress: p})
+	s.M.appearance.NoMotion = false
+	s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(step-1)) })
+	return s
+}
+
+// watch lets the timers of a step fire until it has played. It returns the shown steps of the cluster, and their time.
+func (s *screen.screen) watch() (shown []int, took time.Duration) {
+	for s.M.lesson().PlaysStep(s.M) {
+		shown, took = append(shown, s.M.at), took+s.M.untilNextStep()
+		s.PlayNext()
+	}
+	return shown, took
+}
+
+func TestAStepPlaysBeforeItsResultIsShown(t *testing.T) {
+	s := openPlaying(t, small)
+	s.Press("2", " ")
+	s.at(1, true)
+	s.Shows("Who wins?", "▶ playing", "space skip", "P pause", "no leader")
+	s.Lacks("It leads term 2.")
+	s.Lacks("right:")
+	if f := s.M.Frame(); f.Newest != f.At {
+		t.Errorf("at step %d, the screen shows the steps up to %d", f.At, f.Newest)
+	}
+	s.watch()
+	s.at(1, true)
+	s.Shows("✓ right: n3", "It leads term 2.", "space next", "i replay", "paused")
+}
+
+func TestTheSetupOfAStepDoesNotPlay(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "settle\nuntil", "settle\n---\nuntil", 1))
+	afterSetup := s.M.at
+	if s.M.play.On() || afterSetup == 0 {
+		t.Fatalf("the lesson opens at step %d, playing %t; want it still, after its setup", afterSetup, s.M.play.On())
+	}
+	s.Press(" ")
+	if shown, _ := s.watch(); shown[0] != afterSetup+1 {
+		t.Errorf("the step plays from %d, want %d", shown[0], afterSetup+1)
+	}
+}
+
+func TestSpaceGoesToTheEndOfAStepThatPlays(t *testing.T) {
+	s := openPlaying(t, small)
+	s.Press(" ", " ")
+	s.at(1, true)
+	s.Shows("It leads term 2.", "leader ★ n3", "paused")
+	s.Press(" ")
+	s.at(2, true)
+}
+
+func TestAStepPlaysAgainWithItsResult(t *testing.T) {
+	s := openPlaying(t, small)
+	s.Press(" ", " ")
+	end := s.M.at
+	s.Press("i")
+	s.Shows("It leads term 2.", "▶ playing", "no leader")
+	if shown, _ := s.watch(); shown[0] != 0 || s.M.at != end || s.M.trace.newest() != end {
+		t.Errorf("the replay goes from step %d to %d of %d, want from 0 to %d", shown[0], s.M.at, s.M.trace.newest(), end)
+	}
+	s.M.appearance.NoMotion = true
+	s.Press("i")
+	s.Status("", "motion = false")
+}
+
+func TestTheArrowsStayInTheStep(t *testing.T) {
+	s := openPlaying(t, small)
+	s.Press("right")
+	if s.M.at != 1 || s.M.play.On() {
+		t.Fatalf("→ shows step %d, playing %t; want step 1, paused", s.M.at, s.M.play.On())
+	}
+	s.Press("left", "left")
+	s.at(1, true)
+	s.Lacks("It leads term 2.")
+	for s.M.lesson().midStep(s.M) {
+		s.Press("right")
+	}
+	s.Shows("It leads term 2.")
+	s.Press(" ", " ", " ", " ")
+	s.at(3, true)
+	for range s.M.at {
+		s.Press("left")
+	}
+	s.at(3, true)
+	s.Status("", "the step begins here")
+	s.Press("backspace", "backspace", "backspace", "right")
+	s.at(1, true)
+	s.Status("", "the step ends here")
+}
+
+func TestPPlaysFreelyOnlyAfterTheEndOfTheStep(t *testing.T) {
+	s := openPlaying(t, small)
+	s.Press("P", "P")
+	if !s.M.lesson().midStep(s.M) || s.M.play.On() {
+		t.Fatalf("P and P do not pause in the step:\n%s", s.M.View())
+	}
+	s.Press("P")
+	s.watch()
+	s.at(1, true)
+	s.Shows("It leads term 2.", "paused")
+	s.Press("P")
+	s.Shows("free play", "▶ playing")
+}
+
+func TestACommandLeavesAStepThatPlays(t *testing.T) {
+	s := openPlaying(t, small)
+	s.Press(" ", "T")
+	s.Shows("free play", "paused")
+	s.Lacks("It leads term 2.")
+	s.Press("L")
+	s.at(1, true)
+	s.Shows("It leads term 2.", "leader ★ n3")
+}
+
+func TestAStepPlaysAfterSlowCommands(t *testing.T) {
+	s := openPlaying(t, small)
+	s.M.maxWait = 0
+	s.Press(" ")
+	s.Lacks("It leads term 2.")
+	s.watch()
+	s.at(1, true)
+	s.Shows("It leads term 2.")
+}
+
+// TestPlayingChangesNothing takes lessons of the course twice, with and without motion.
+func TestPlayingChangesNothing(t *testing.T) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 4) {
+		t.Run(l.Name, func(t *testing.T) {
+			open := func() *lessonScreen {
+				p, _ := walkthrough.OpenProgress("")
+				return openWalk(t, 120, 40, Walk{Lesson: l, Progress: p})
+			}
+			still, played := open(), open()
+			played.M.appearance.NoMotion = false
+			for walkOf(still.M).Current() != nil {
+				if walkOf(still.M).OpenQuestion() != nil {
+					still.Press("1")
+					played.Press("1")
+				}
+				key := still.keyToGoOn()
+				still.Press(key)
+				played.Press(key)
+				played.watch()
+				if got, want := played.state(), still.state(); !reflect.DeepEqual(got, want) {
+					t.Fatalf("after playing:\n%+v\nwithout motion:\n%+v", got, want)
+				}
+			}
+		})
+	}
+}
+
+// state returns what must not depend on motion.
+func (s *lessonScreen) state() []any {
+	m := s.M
+	return []any{walkOf(m).Position, walkOf(m).Done, here(m), m.trace.len, m.state.Commands, len(m.state.Branches),
+		m.page, m.selected, s.progress.Of(walkOf(m).Lesson)}
+}
+
+func TestMotionChangesNoHandout(t *testing.T) {
+	l, _ := smallLesson(t)
+	export := func(a screen.Appearance) string {
+		file := filepath.Join(t.TempDir(), "small.html")
+		if err := (pictures.Picture{Width: 80, Height: 24, Appearance: a}).ExportLesson(t.Context(), l, true, true, file); err != nil {
+			t.Fatal(err)
+		}
+		page, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(page)
+	}
+	if export(screen.Appearance{}) != export(screen.Appearance{NoMotion: true}) {
+		t.Error("the handouts with and without motion differ")
+	}
+}
+
+// TestEachStepOfTheCourseHasTimeForItsEvents adds up the times of the pace, and needs no clock. Another test checks that
+// the Chinese lessons have the same commands and marks.
+func TestEachStepOfTheCourseHasTimeForItsEvents(t *testing.T) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 3) {
+		t.Run(l.Name, func(t *testing.T) {
+			t.Parallel()
+			s := openCourseAt(t, l.Name, 1)
+			for step := range l.Steps {
+				s.Send(func() { s.M.lesson().walkTo(s.M, walk.Position{Step: step, Ran: true}) })
+				s.checkPace()
+			}
+		})
+	}
+}
+
+// checkPace fails if the shown step of the lesson plays for too short or too long a time, or if it hurries over a vote,
+// a refusal or a fault.
+func (s *lessonScreen) checkPace() {
+	const (
+		least, most = 2500 * time.Millisecond, 8500 * time.Millisecond
+		noticeable  = 250 * time.Millisecond
+		// fewSteps is the length of a passage that would only stand still if it took longer.
+		fewSteps = 2
+	)
+	p, plays := s.M.lesson().passage(s.M)
+	if !plays || p.To-p.From <= fewSteps {
+		return
+	}
+	pace, shortest := s.M.lesson().lessonPace(s.M)
+	stays, total := map[int]time.Duration{}, time.Duration(0)
+	for at := p.From + 1; at < p.To; at = pace.Next(at, player.Normal, shortest) {
+		stays[at] = pace.Stay(at, player.Normal, shortest)
+		total += stays[at]
+	}
+	if total < least || total > most {
+		s.T.Errorf("step %d plays for %v", walkOf(s.M).Step+1, total)
+	}
+	mustBeSeen := []view.EventKind{view.RoleChanged, view.Voted, view.Refused, view.Dropped, view.Crashed, view.Stopped, view.Violated}
+	for at := p.From + 1; at < p.To; at++ {
+		for _, e := range s.M.trace.step(at).Events {
+			if slices.Contains(mustBeSeen, e.Kind) && stays[at] < noticeable {
+				s.T.Errorf("step %d shows %q for %v", walkOf(s.M).Step+1, e, stays[at])
+			}
+		}
+	}
+}
+
+func TestTheVotesAreSeenToSplit(t *testing.T) {
+	s := openCourseAt(t, "election", 13)
+	s.Press(" ")
+	var refusals time.Duration
+	for s.M.lesson().PlaysStep(s.M) {
+		if screen := s.M.View(); strings.Contains(screen, "MsgVoteResp no") && strings.Count(screen, "◆ candidate") == 2 {
+			refusals += s.M.untilNextStep()
+		}
+		s.PlayNext()
+	}
+	if refusals < time.Second {
+		t.Errorf("two candidates and a refused vote are on the screen for %v, want at least 1s", refusals)
+	}
+}
+
+func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=kv\nsettle\n---\n", 1))
+	s.Press(" ")
+	var named []string
+	for s.M.lesson().PlaysStep(s.M) {
+		named = append(named, s.M.Frame().Status.Note)
+		if rows := s.M.Layout().Status.H; rows != 1 {
+			t.Errorf("at step %d, the status has %d rows", s.M.at, rows)
+		}
+		s.PlayNext()
+	}
+	named = slices.Compact(append(named, s.M.Frame().Status.Note))
+	want := []string{"", "n3 became candidate at term 2", "n1 voted for n3 at term 2", "n2 voted for n3 at term 2", "n3 became leader at term 2"}
+	if !slices.Equal(named, want) {
+		t.Errorf("the status row has %q, want %q", named, want)
+	}
+}
+
+func TestTheStatusRowNamesTheEventAlsoAfterAPauseAndAnArrow(t *testing.T) {
+	s := openCourseAt(t, "save-before-send", 6)
+	s.Press(" ", "P")
+	s.Shows("n3 crashed: it lost its vote", "P play")
+	s.Press("right")
+	s.Shows("n1 became leader at term 2")
+}
+
+// startStep runs the shown step of a lesson, which must then play.
+func (s *screen.screen) startStep() {
+	s.T.Helper()
+	if s.Press(" "); !s.M.lesson().PlaysStep(s.M) {
+		s.T.Fatalf("the step does not play:\n%s", s.M.View())
+	}
+}
+
+func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
+	s := openCourseAt(t, "find-the-bug", 2)
+	for s.startStep(); s.M.lesson().PlaysStep(s.M); s.PlayNext() {
+		if note := s.M.Frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
+			t.Errorf("at step %d, the status row has %q", s.M.at, note)
+		}
+	}
+}
+
+func TestTheFilesFollowAStepThatPlays(t *testing.T) {
+	s := openCourseAt(t, "crash", 10)
+	s.Press(" ") // the question asks for an answer first
+	for s.startStep(); s.M.lesson().PlaysStep(s.M); s.PlayNext() {
+		if got := s.M.shownDisk().Step; got != s.M.at {
+			t.Fatalf("at step %d, the screen has the files of step %d", s.M.at, got)
+		}
+	}
+}
+
+func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "show messages", "run 40", 1))
+	s.Press(" ")
+	var total, elected, idle time.Duration
+	for s.M.lesson().PlaysStep(s.M) {
+		stay, step := s.M.untilNextStep(), s.M.trace.step(s.M.at)
+		total += stay
+		if step.Leader() != 0 && s.M.trace.step(s.M.at-1).Leader() == 0 {
+			elected = stay
+		}
+		if step.Tick > 20 {
+			idle += stay
+		}
+		s.PlayNext()
+	}
+	if total < 3*time.Second || total > 8*time.Second || elected < 150*time.Millisecond || idle > time.Second {
+		t.Errorf("%d steps play for %v; the new leader is shown for %v, and the heartbeats for %v", s.M.at, total, elected, idle)
+	}
+}
+
+func TestMessagesTravelWhileAStepPlays(t *testing.T) {
+	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=cluster\nsettle\n---\n", 1))
+	s.Press(" ")
+	deliveries := 0
+	for s.M.lesson().PlaysStep(s.M) {
+		s.M.Update(s.M.play.Due(s.M.playSteps))
+		if s.M.trace.step(s.M.at).Kind != view.KindDeliver {
+			continue
+		}
+		if deliveries++; s.M.Frame().Motion == 0 && !s.M.Layout().Panes[frame.MessagesPane].Empty() {
+			t.Errorf("the message of step %d does not move", s.M.at)
+		}
+	}
+	if deliveries != 3 {
+		t.Errorf("%d deliveries were shown, want two requests and a vote", deliveries)
+	}
+}
+
+func TestAClassSeesAStepPlay(t *testing.T) {
+	presenter, student := class.openClassOfOne(t, "election")
+	follow := func() {
+		f := class.followedBy(student.M)
+		student.Send(func() { f.take(student.M, f.stage.get()) })
+	}
+	presenter.Press(" ")
+	for presenter.M.lesson().PlaysStep(presenter.M) {
+		follow()
+		if f := student.M.Frame(); f.At != presenter.M.at || f.Lesson.Ran || !f.Playing {
+			t.Fatalf("the presenter plays step %d, and the student sees:\n%s", presenter.M.at, student.M.View())
+		}
+		presenter.role().hall.stage.get().since = time.Time{} // the next picture is due
+		presenter.PlayNext()
+	}
+	follow()
+	if f := student.M.Frame(); f.At != presenter.M.at || f.At < 2 || !f.Lesson.Ran || f.Playing {
+		t.Errorf("the step has ended at %d, and the student sees:\n%s", presenter.M.at, student.M.View())
+	}
+}
+
+func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
+	for students, wantMotion := range map[int]bool{30: true, 200: false} {
+		presenter, student := class.openClassOfOne(t, "tour")
+		h := presenter.role().hall
+		for len(h.seats) < students {
+			h.seats = append(h.seats, h.seats[0])
+		}
+		presenter.Press(" ")
+		for presenter.M.trace.step(presenter.M.at).Kind != view.KindDeliver {
+			h.stage.get().since = time.Time{} // the next picture is due
+			presenter.Update(presenter.M.play.Due(presenter.M.playSteps))
+		}
+		follows := class.followedBy(student.M)
+		student.Send(func() { follows.take(student.M, h.stage.get()) })
+		got, want := student.M.Frame(), presenter.M.Frame()
+		if got.At != want.At || got.Status != want.Status || (got.Motion > 0) != wantMotion {
+			t.Errorf("one of %d students has the motion %v, and sees\n%s", students, got.Motion, student.M.View())
+		}
+	}
+}
+
+func TestAClassGetsAPictureThatCameTooEarly(t *testing.T) {
+	presenter, _ := class.openClassOfOne(t, "election")
+	stage := &presenter.role().hall.stage
+	presenter.Press(" ")
+	stage.get().since = time.Now().Add(time.Hour)
+	presenter.PlayNext()
+	if stage.get().At == presenter.M.at || !presenter.role().pictureWaits {
+		t.Fatal("the picture does not wait for a timer")
+	}
+	stage.get().since = time.Time{}
+	presenter.Send(screen.timer(func() {}))
+	if got := stage.get().At; got != presenter.M.at {
+		t.Errorf("after the timer, the class sees step %d, want %d", got, presenter.M.at)
+	}
+}
+
+func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
+	presenter, _ := class.openClassOfOne(t, "election")
+	h := presenter.role().hall
+	presenter.Press(" ")
+	h.stage.get().since = time.Now().Add(time.Hour) // the next picture is not due in this test
+	first := presenter.M.at
+	presenter.PlayNext()
+	seen := []int{h.stage.get().At}
+	presenter.Press("3")
+	seen = append(seen, h.stage.get().At)
+	want := []int{first, presenter.M.at}
+	h.stage.get().since = time.Now().Add(time.Hour)
+	for presenter.M.lesson().PlaysStep(presenter.M) {
+		presenter.PlayNext()
+	}
+	if got, want := fmt.Sprint(append(seen, h.stage.get().At)), fmt.Sprint(append(want, presenter.M.at)); got != want {
+		t.Errorf("after a timer, a key and the end, the class sees the steps %s, want %s", got, want)
+	}
+}
+
+// After any keys in and around a step that plays, the lesson's key leads back to its text and its cluster.
+func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
+	keys := []string{" ", " ", " ", "P", "i", "left", "right", "backspace", "[", "]", "{", "}", "T", "u", "+", "-", "esc", "2", "timer", "timer", "timer"}
+	for seed := range uint64(labtest.Size(3, 40)) {
+		s, random := openPlaying(t, small), rand.New(rand.NewPCG(seed, 0))
+		for range 150 {
+			if key := keys[random.IntN(len(keys))]; key == "timer" {
+				s.PlayNext()
+			} else {
+				s.Press(key)
+			}
+			s.M.View()
+			if s.M.overlay = nil; s.M.Away() && random.IntN(3) == 0 {
+				s.Press("L")
+				if s.M.Away() || walkOf(s.M).Pending {
+					t.Fatalf("with seed %d, L does not return:\n%s", seed, s.M.View())
+				}
+			}
+			if w := walkOf(s.M); w.Pending && !s.M.lesson().midStep(s.M) && !s.M.Away() {
+				t.Fatalf("with seed %d, the result is hidden at the end of the step:\n%s", seed, s.M.View())
+			}
+		}
+	}
+}

@@ -1,0 +1,169 @@
+package lessons
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/walk"
+	"raftviz/ui/views/lesson"
+	"raftviz/walkthrough"
+)
+
+// reader adds the text and the keys of a lesson to another mode. It runs no commands. The modes lessonMode and
+// followedLesson embed it.
+type reader struct {
+	screen.Mode
+	walk *walk.Walk
+	// comeBack shows the state of the cluster that the lesson explains.
+	comeBack screen.Action
+	// unsaved is set once the reader knows that the progress cannot be saved.
+	unsaved bool
+}
+
+func (r *reader) Lesson() *walk.Walk { return r.walk }
+
+// supplyKeys supplies the keys for reading and answering. answered is called after an answer, and whyNoAnswer has further
+// reasons against one.
+func (r *reader) supplyKeys(m *screen.Model, answered func(m *screen.Model, option int), whyNoAnswer ...screen.Reason) {
+	m.Supply(act.LessonChecks, r.openCommands, r.whyNoCommands)
+	m.Supply(act.LessonReadOn, func(m *screen.Model) { r.Scroll(m, 1) })
+	m.Supply(act.LessonReadBack, func(m *screen.Model) { r.Scroll(m, -1) })
+	m.Caption(act.LessonSteps, stepsHint)
+	why := append([]screen.Reason{r.whyNoQuestion}, whyNoAnswer...)
+	for option := 1; option <= walkthrough.MaxOptions; option++ {
+		m.Supply(act.Answer(option), r.answer(option, answered), why...)
+	}
+}
+
+// Show adds the lesson to a frame. While the reader can answer a question or the step plays for the first time, the frame
+// does not show what happens next, even if the later steps have run already.
+func (r *reader) Show(m *screen.Model, f *frame.Frame) {
+	w, away := r.walk, m.Away()
+	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
+	f.Lesson.CommandsKey = m.KeyOf(act.LessonChecks)
+	if !f.NoKeys {
+		f.Lesson.Task.Buttons = r.taskButtons(m)
+	}
+	if w.OpenTask() != nil {
+		f.Lesson.Task.Allows = m.Allows
+	}
+	f.Lesson.OptionRows = f.OptionRows()
+	if w.OpenQuestion() != nil && !away {
+		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
+	}
+	if w.Pending && !away {
+		f.Newest = f.At
+	}
+	if where, _ := w.Place(w.Position); !away || where.Branch == f.Branch {
+		f.Branch = "" // the lesson has made it, and not the reader
+	}
+	r.Mode.Show(m, f)
+}
+
+func (r *reader) Words() []screen.PromptWord {
+	return []screen.PromptWord{{Name: "return", About: "return to the lesson", Run: func(m *screen.Model, _ []string) { r.comeBack(m) }}}
+}
+
+func (r *reader) Escape(m *screen.Model) {
+	if left := m.LeaveOrRefocus(); !left {
+		m.ShowNote(r.quitNote(m))
+	}
+}
+
+// quitNote says what the key that quits does on the first screen.
+func (r *reader) quitNote(m *screen.Model) string {
+	key := m.KeyOf(act.Quit)
+	switch user := m.Role().Rights(); {
+	case user.Presents:
+		return m.F("%s ends the class", key)
+	case user.InClass:
+		return m.F("%s leaves the class", key)
+	case r.unsaved:
+		return m.F("%s leaves the lesson", key)
+	}
+	return m.F("%s leaves the lesson; your progress is saved", key)
+}
+
+func (r *reader) Press(m *screen.Model, button string) {
+	own := map[string]act.ID{act.Step.Name(): act.LessonNext, act.Back.Name(): act.LessonBack, screen.ReplayButton: act.LessonReplay}[button]
+	if own == nil || m.Away() {
+		r.Mode.Press(m, button)
+	} else {
+		m.Perform(own)
+	}
+}
+
+// answer returns the action that answers the open question. Options count from 1.
+func (r *reader) answer(option int, then func(m *screen.Model, option int)) screen.Action {
+	return func(m *screen.Model) {
+		if n := len(r.walk.OpenQuestion().Options); option > n {
+			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n),
+				m.F("%s and %s show other views", m.KeyOf(act.PreviousView), m.KeyOf(act.NextView))))
+			return
+		}
+		r.walk.Answers[r.walk.Step] = option
+		m.ShowNote(m.F("you chose answer %d; %s shows what happens", option, m.KeyOf(act.LessonNext)))
+		then(m, option)
+	}
+}
+
+// whyNoCommands returns why there are no commands to show, "" if there are some.
+func (r *reader) whyNoCommands(m *screen.Model) string {
+	return screen.Unless(r.walk.Current() != nil && len(r.walk.Current().Lines) > 0, m.T("this step has no commands"))
+}
+
+// openCommands shows the commands of the step. It shows those that only check the cluster after the step
+// has run, because they would tell the answer to the question.
+func (r *reader) openCommands(m *screen.Model) {
+	s := r.walk.Current()
+	lines := s.Acts()
+	if r.walk.ShowsResult() {
+		lines = linesOf(s.Lines)
+	}
+	if s.Task != nil && !r.walk.Ran {
+		lines = slices.Concat(lesson.Goal(m.Language, s.Task, r.walk.Attempt.Held), []string{""}, taskLines(r.walk))
+	}
+	m.OpenText(s.Title, strings.Join(lines, "\n"))
+}
+
+// whyNoQuestion returns why the reader can answer no question now, "" if they can.
+func (r *reader) whyNoQuestion(m *screen.Model) string {
+	return screen.Unless(r.walk.OpenQuestion() != nil, m.T("there is no open question"))
+}
+
+func (r *reader) Scroll(m *screen.Model, by int) {
+	f, l := m.Frame(), m.Layout()
+	r.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < l.Screen.W, by)
+}
+
+// hints adapts the hints of the lesson's keys to the step.
+func (r *reader) hints(m *screen.Model, ofLesson []frame.Hint) (hints []frame.Hint) {
+	w := r.walk
+	endsCourse := w.Current() == nil && w.Next() == nil
+	for _, h := range ofLesson {
+		switch {
+		case h.Action == act.LessonNext.Name() && endsCourse:
+			continue
+		case h.Action == act.Answer(1).Name():
+			h.Action = "" // a click cannot say which answer
+			h.Key = fmt.Sprintf("%s … %s", m.KeyOf(act.Answer(1)), m.KeyOf(act.Answer(len(w.OpenQuestion().Options))))
+		}
+		hints = append(hints, h)
+	}
+	return hints
+}
+
+// stepsHint returns what the key of the steps does now, "" if it opens their menu.
+func stepsHint(m *screen.Model) string { return screen.Unless(!m.Away(), m.Within("key", "return")) }
+
+// viewsHint returns the hint for other views while the digits answer a question, else nil.
+func (r *reader) viewsHint(m *screen.Model) []frame.Hint {
+	if r.walk.OpenQuestion() == nil {
+		return nil
+	}
+	return []frame.Hint{{Key: m.KeyOf(act.PreviousView) + " " + m.KeyOf(act.NextView), Does: m.Within("key", "views"), Action: act.NextView.Name()}}
+}

@@ -1,0 +1,75 @@
+package lessons
+
+import (
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/session"
+	"raftviz/ui/internal/screen"
+	"raftviz/walkthrough"
+)
+
+func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
+	t.Parallel()
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 5) {
+		t.Run(l.Name, func(t *testing.T) {
+			progress, _ := walkthrough.OpenProgress("")
+			s := screen.newScreen(t, session.ForGuest(screen.GuestLimits), l.Cluster.Command.String())
+			s.M.mode = Show(Walk{Lesson: l, Progress: progress, AtTask: true}).Mode
+			w := walkOf(s.M)
+			s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
+			for _, step := range l.Tasks() {
+				if w.Step < step { // other steps stand between the tasks
+					s.Send(func() { s.M.lesson().walkTo(s.M, w.Beginning(step)) })
+				}
+				s.Shows("0 moves", "I hint")
+				s.Press(strings.Repeat("I", len(w.Task().Hints)+2*w.Task().Moves()))
+				s.Shows("Solved in")
+				s.Press("X")
+			}
+			if solved := progress.Solved(l); solved != len(l.Tasks()) {
+				t.Errorf("%d of %d tasks are solved", solved, len(l.Tasks()))
+			}
+		})
+	}
+}
+
+func TestTheListOfLessonsLeadsToTheNextTask(t *testing.T) {
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	p := class.openOnStage(t, screen.Options{Course: true})
+	p.Press("t", "enter")
+	first := walkOf(p.M).OpenTask()
+	for _, line := range first.Solution {
+		p.Press(":", line.Command.String(), "enter")
+	}
+	p.Press(":", "walk", "enter", "t")
+	p.Shows("✓  1  ")
+	p.Press("enter")
+	if next := walkOf(p.M).OpenTask(); next == nil || next == first {
+		t.Errorf("the screen does not show the next task:\n%s", p.M.View())
+	}
+}
+
+func TestATaskInALinkHasTheLimitsOfItsLesson(t *testing.T) {
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	p := class.openOnStage(t, screen.Options{})
+	open := func(old, new string) {
+		p.Send(func() { screen.openLink(p.M, screen.lessonLink(strings.Replace(withTask, old, new, 1))) })
+	}
+	open("campaign 2", "save stolen")
+	p.Shows("save: this command is not")
+	open("campaign 2", "put x "+strings.Repeat("y", 1000))
+	p.Shows("1006 bytes")
+	open("expect leader == 2", "expect leader == 2"+strings.Repeat(" && true", 130))
+	p.Shows("1058 bytes")
+	open("An election", "\x1b[2J")
+	p.Press("I")
+	if p.Shows("helps."); strings.Contains(p.M.View(), "\x1b[2J") {
+		t.Error("the hint has sent a control sequence to the terminal")
+	}
+	p.Press(":", "campaign 2", "enter", "S")
+	p.Shows("Solved in 2 moves")
+}

@@ -1,0 +1,137 @@
+package lessons
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen"
+)
+
+// This file has the keys, buttons and words of a task.
+
+func (l *lessonMode) supplyTaskKeys(m *screen.Model) {
+	m.Supply(act.LessonHint, l.hint, screen.WhyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
+	m.Supply(act.LessonAgain, func(m *screen.Model) { l.startAgain(m, func() {}) }, screen.WhyBusy, l.whyNoTask)
+	m.Supply(act.LessonSolution, l.playSolution, screen.WhyBusy, l.whyNoOpenTask, l.whyWithheld)
+	m.Supply(act.LessonSkip, l.leaveTask, screen.WhyBusy, l.whyNoTask)
+}
+
+func (l *lessonMode) whyNoTask(m *screen.Model) string {
+	return screen.Unless(l.walk.Task() != nil, m.T("this step has no task"))
+}
+
+func (l *lessonMode) whyNoOpenTask(m *screen.Model) string {
+	return cmp.Or(l.whyNoTask(m), screen.Unless(!l.walk.Ran, m.T("the screen shows the solution")))
+}
+
+func (l *lessonMode) whySolved(m *screen.Model) string {
+	return screen.Unless(!l.walk.Attempt.Reached, m.T("the task is solved"))
+}
+
+// whyStillSolving returns why the key for the next step of the lesson runs a step of the cluster instead.
+func (l *lessonMode) whyStillSolving(m *screen.Model) string {
+	if l.walk.OpenTask() == nil || l.walk.Attempt.Reached && !l.stepped {
+		return ""
+	}
+	return m.F("%s leaves the task", m.KeyOf(act.LessonSkip))
+}
+
+// taskButtons returns the actions of the shown task, nil for none. They stay while a command runs, so that nothing moves.
+func (r *reader) taskButtons(m *screen.Model) []frame.Hint {
+	w := r.walk
+	if w.Task() == nil {
+		return nil
+	}
+	button := func(action act.ID, does string) frame.Hint {
+		if m.Touch() {
+			return frame.Hint{Key: "[" + does + "]", Action: action.Name()}
+		}
+		return frame.Hint{Key: m.KeyOf(action), Does: does, Action: action.Name()}
+	}
+	hint, undo := button(act.LessonHint, m.Within("key", "hint")), button(act.Undo, m.Within("key", "undo"))
+	again, solution := button(act.LessonAgain, m.Within("key", "again")), button(act.LessonSolution, m.Within("key", "solution"))
+	restarts := []frame.Hint{undo, again}
+	if r.whyWithheld(m) == "" {
+		restarts = append(restarts, solution)
+	}
+	switch {
+	case m.Mode().Traits().ReadOnly:
+		return []frame.Hint{button(act.Try, m.Within("key", "solve it on your own cluster"))}
+	case w.Ran:
+		return []frame.Hint{button(act.LessonAgain, m.Within("key", "try it"))}
+	case w.Attempt.Reached:
+		return append(restarts, button(act.LessonSkip, m.Within("key", "next")))
+	case w.Attempt.Move != "":
+		hint.Does = m.Within("key", "do it")
+	}
+	skip := button(act.LessonSkip, m.ButtonFor(act.LessonSkip).Label)
+	return slices.Concat([]frame.Hint{hint}, restarts, []frame.Hint{skip})
+}
+
+// movesInTasks are the actions that the bottom line offers in a task, the most useful first.
+var movesInTasks = []act.ID{act.Leave, act.Deliver, act.Drop, act.Stage, act.Restart, act.Settle, act.Campaign, act.Crash, act.Put, act.Faults, act.NextNode, act.Step, act.Command}
+
+func (r *reader) AwaitsMove(m *screen.Model) bool { return r.walk.OpenTask() != nil && !m.Away() }
+
+func (r *reader) Buttons(m *screen.Model) (all []screen.Button) {
+	if r.AwaitsMove(m) {
+		all = append(all, m.ButtonFor(act.Settle))
+	}
+	if m.Busy() {
+		return append(all, r.Mode.Buttons(m)...) // in the same place, so that the others do not move
+	}
+	return append(all, m.ButtonFor(act.LessonSteps))
+}
+
+// Suggestions returns the values in the solution of the open task, because its goal can name them.
+func (r *reader) Suggestions(m *screen.Model, argument string) (words []string) {
+	if r.AwaitsMove(m) && r.whyWithheld(m) == "" {
+		for _, line := range r.walk.Task().Solution {
+			if word, ok := line.Command.Args[argument].(string); ok {
+				words = append(words, word)
+			}
+		}
+	}
+	return words
+}
+
+func (r *reader) WhyForbidden(m *screen.Model, line string) string {
+	if !r.AwaitsMove(m) {
+		return ""
+	}
+	c, _ := (&command.Parser{View: shownView(m)}).Parse(line)
+	if spec := command.SpecOf(line); c.Spec == nil && spec != nil {
+		c, _ = command.Parse(spec.Examples[0])
+	}
+	faults := r.walk.Attempt.Faults
+	if m.Past() {
+		faults = 0 // a move here replaces the later ones
+	}
+	return screen.Unless(c.Spec == nil || r.walk.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
+}
+
+// Press lets the page's buttons act on the cluster while the reader solves a task.
+func (l *lessonMode) Press(m *screen.Model, button string) {
+	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == screen.ReplayButton && l.walk.OpenTask() != nil {
+		screen.Lab().Press(m, button)
+	} else {
+		l.reader.Press(m, button)
+	}
+}
+
+func (l *lessonMode) Words() []screen.PromptWord {
+	if l.walk.Task() == nil {
+		return l.reader.Words()
+	}
+	ofKey := func(id act.ID, name string, about say.Word) screen.PromptWord {
+		return screen.PromptWord{Name: name, About: about, Run: func(m *screen.Model, _ []string) { m.Perform(id) }}
+	}
+	return slices.Concat(l.reader.Words(), []screen.PromptWord{
+		ofKey(act.LessonHint, "hint", say.Word("show the next hint")), ofKey(act.LessonAgain, "again", say.Word("start the task again")),
+		ofKey(act.LessonSolution, "solution", say.Word("play the solution")), ofKey(act.LessonSkip, "skip", say.Word("go to the step after the task")),
+	})
+}

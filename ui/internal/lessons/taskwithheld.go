@@ -1,0 +1,36 @@
+package lessons
+
+import (
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/walk"
+)
+
+// This file keeps the solutions of a lesson from the students of a class: see Walk.Withholds.
+
+// whyWithheld returns why the reader gets no solution and no searching hint, "" if they do.
+func (r *reader) whyWithheld(m *screen.Model) string {
+	return screen.Unless(!r.walk.Lesson.Withholds || m.Role().Rights().Solutions, m.T("this lesson withholds its solutions"))
+}
+
+func (r *reader) whyNoHint(m *screen.Model) string {
+	task := r.walk.Task()
+	hasHint := task != nil && r.walk.Attempt.Hints < len(task.Hints)
+	return screen.Unless(hasHint || r.whyWithheld(m) == "", m.T("this task has no further hint"))
+}
+
+// whyBarred returns why the reader may not go to a position: its history would show them a solution.
+func (l *lessonMode) whyBarred(m *screen.Model, p walk.Position) string {
+	if l.whyWithheld(m) == "" {
+		return ""
+	}
+	for _, task := range l.walk.Lesson.Tasks() {
+		if p == (walk.Position{Step: task, Ran: true}) {
+			return l.whyWithheld(m)
+		}
+		isSkipped := l.firstStep <= task && task < p.Step && !l.walk.Passed(task)
+		if isSkipped && l.walk.BuildsOn(task) {
+			return m.T("the next steps would show the solution; solve the task first")
+		}
+	}
+	return ""
+}

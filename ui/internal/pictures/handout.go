@@ -1,0 +1,119 @@
+package pictures
+
+import (
+	"bytes"
+	_ "embed"
+	"html/template"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftviz/ui/lang"
+	"raftviz/ui/views/lesson"
+	"raftviz/walkthrough"
+)
+
+//go:embed handout.html
+var handoutPage string
+
+// handoutTemplate escapes all texts. Its functions make the kinds of blocks and spans readable there.
+var handoutTemplate = template.Must(template.New("handout").Funcs(template.FuncMap{
+	"strong": func(s walkthrough.Span) bool { return s.Style == walkthrough.Strong },
+	"term":   func(s walkthrough.Span) bool { return s.Style == walkthrough.Term },
+	"code":   func(s walkthrough.Span) bool { return s.Style == walkthrough.Literal },
+	"isItem": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Item },
+	"isCode": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Code },
+	"quoted": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Quote },
+}).Parse(handoutPage))
+
+// otherDocuments are the extensions of files that somebody could expect as a handout, but that raftviz does not write.
+var otherDocuments = []string{".pdf", ".htm", ".html", ".md", ".txt", ".doc", ".docx", ".odt", ".rtf", ".tex", ".epub", ".ppt", ".pptx", ".svg", ".png", ".zip"}
+
+// namesDocument reports whether the path for a handout is meant as a file of another kind than .html, and not as a folder.
+// A folder that exists can have any name.
+func namesDocument(path string) bool {
+	ext := filepath.Ext(path)
+	if ext == ".html" || !slices.Contains(otherDocuments, strings.ToLower(ext)) {
+		return false
+	}
+	info, err := os.Stat(path)
+	return err != nil || !info.IsDir()
+}
+
+// handoutStep is a step in a handout. Empty fields are left out.
+type handoutStep struct {
+	// Title is the title of the step. It is "" if it could tell the answer to an earlier question.
+	Title         string
+	Before, After []walkthrough.Block
+	// Number counts the questions, or the tasks as grade does. FollowsOther is set if either has come before.
+	Number       int
+	FollowsOther bool
+	Question     *walkthrough.Question
+	// Task has these Parts and Limits in words. Solution is nil in a handout without answers.
+	Task            *walkthrough.Task
+	Parts           []string
+	Limits          string
+	Setup, Solution []string
+	// Right is the index of the right option. It is -1 in a handout without answers.
+	Right int
+	// Commands are those of walkthrough.Step.Acts. A worksheet has only those that its question is about.
+	Commands []string
+	// Picture is an SVG. A question of a worksheet has Beginning instead: the screen on which it is asked.
+	Picture, Beginning template.HTML
+}
+
+// handout returns a lesson as an HTML page that loads nothing, for the screen and for paper. pictures and right are
+// those of Picture.drawLesson.
+//
+// Without answers, the page has the lesson up to the first question or task. After that, it has only these, their
+// commands, and the texts and the screens before them, because everything else could tell an answer.
+func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
+	var steps []handoutStep
+	questions, tasks := 0, 0
+	for i, s := range l.Steps {
+		followsOther := questions+tasks > 0
+		step := handoutStep{Title: s.Title, Before: s.Before, Right: right[i]}
+		if s.Question != nil {
+			questions++
+			step.Question, step.Number = s.Question, questions
+		}
+		switch {
+		case s.Task != nil:
+			tasks++
+			step = handoutTask(in, &s, answers)
+			step.Number, step.Picture = tasks, template.HTML(pictures[i])
+		case answers || questions+tasks == 0:
+			step.After, step.Commands, step.Picture = s.After, s.Acts(), template.HTML(pictures[i])
+		case s.Question == nil:
+			continue
+		default:
+			step.Title, step.Right, step.Commands = "", -1, s.ActsAfterSetup()
+			step.Beginning = template.HTML(pictures[i])
+		}
+		step.FollowsOther = followsOther
+		steps = append(steps, step)
+	}
+	var page bytes.Buffer
+	err := handoutTemplate.Execute(&page, map[string]any{
+		"Lesson": l, "Steps": steps, "Answers": answers || questions+tasks == 0,
+		"Name": in.T("Name"), "Question": in.T("Question"), "Why": in.T("Why do you think so?"), "Happened": in.T("What happened?"),
+		"Task": in.T("Task"), "Moves": in.T("Your moves"), "Solution": in.T("solution:"),
+		"Advice": in.T("Answer each question before you turn the page. The next page can say what has happened."),
+	})
+	return page.Bytes(), err
+}
+
+// handoutTask returns a step with a task, without its number and its picture.
+func handoutTask(in lang.Language, s *walkthrough.Step, answers bool) handoutStep {
+	step := handoutStep{Title: s.Title, Before: s.Before, Task: s.Task, Limits: strings.Join(lesson.Limits(in, s.Task, 0), " · ")}
+	for _, part := range s.Task.Parts() {
+		step.Parts = append(step.Parts, in.Say(part))
+	}
+	all, solution := s.Acts(), s.ActsAfterSetup()
+	step.Setup = all[:len(all)-len(solution)]
+	if answers {
+		step.Solution, step.After = solution, s.After
+	}
+	return step
+}

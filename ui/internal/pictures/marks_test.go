@@ -1,0 +1,106 @@
+package pictures
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/report"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/walkthrough"
+)
+
+// marked returns the text of a lesson with one step, in which a leader has sent its first put.
+func marked(look, setup, after string) string {
+	return "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 1\ncluster = \"seed=1\"\n+++\n## A\n\nA put.\n\n```raft " + look +
+		"\nsettle\ncampaign 1\nsettle\nput k 0\nsettle\n" + setup + "put x 1\nready 1\n```\n\n" + after + "\n"
+}
+
+// highlighted returns the text of the highlighted cells of the screen.
+func (s *screen.screen) highlighted() string {
+	g := s.M.draw()
+	for y := range s.M.height {
+		for x := range s.M.width {
+			cell, keep := g.Canvas().Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}), false
+			cell.Restyle(func(style grid.Style) grid.Style { keep = style&grid.Highlight != 0; return 0 })
+			if !keep {
+				cell.Clear()
+			}
+		}
+	}
+	return screen.oneLine(g.Render(grid.Plain()))
+}
+
+func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
+	for _, tt := range []struct{ look, mark, item string }{
+		{"view=cluster", "node/2", "follower"},
+		{"view=cluster", "message/MsgApp", "App"},
+		{"view=space-time", "message/MsgApp", "App"},
+		{"view=ready node=1", "message/MsgApp", "MsgApp → n3"},
+		{"view=ready node=1", "field/Entries", "Entries"},
+		{"view=ready node=1", "stage/append-storage", "append-storage"},
+		{"view=logs node=1", "entry/5", "k=0"},
+		{"view=progress", "progress/3", "replicate"},
+		{"view=progress", "configuration/1", "voters"},
+		{"view=kv", "key/k", "k 0"},
+		{"view=kv", "request/1", "put k=0"},
+		{"view=disk node=1", "record/11", "put k=0"},
+		{"view=inside node=1", "name/commitC", "commitC"},
+	} {
+		t.Run(tt.look+" "+tt.mark, func(t *testing.T) {
+			s := lessons.openLesson(t, 80, 24, marked(tt.look, "", "See [these words](raft:"+tt.mark+")."))
+			s.Press(" ")
+			plain := lessons.openLesson(t, 80, 24, marked(tt.look, "", "See these words."))
+			plain.Press(" ")
+			for _, text := range []string{"these words", tt.item} {
+				if with, without := s.highlighted(), plain.highlighted(); strings.Count(with, text) <= strings.Count(without, text) {
+					t.Errorf("the mark does not highlight %q; highlighted is %q, and without it %q", text, with, without)
+				}
+			}
+			if err := CheckMarks(lessons.walkOf(s.M).Lesson); err != nil {
+				t.Error(err)
+			}
+			if s.Press("T"); len(s.M.Frame().Lesson.Marks) > 0 {
+				t.Error("the marks point at another state of the cluster in free play")
+			}
+		})
+	}
+}
+
+func TestAListScrollsToAMarkedItem(t *testing.T) {
+	puts := strings.Repeat("put y 2\nsettle\n", 30)
+	for after, want := range map[string]bool{"The first put.": false, "The [first put](raft:request/1).": true} {
+		s := lessons.openLesson(t, 80, 24, marked("view=kv", puts, after))
+		s.Press(" ")
+		if strings.Contains(s.M.View(), "put k=0") != want || s.M.cursors[frame.OperationsPane] != (frame.Item{}) {
+			t.Errorf("with the text %q, the screen is\n%s", after, s.M.View())
+		}
+	}
+}
+
+func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
+	for _, mark := range []string{"stage/send", "node/7", "message/MsgSnap"} {
+		l, err := walkthrough.Parse("a.md", marked("view=cluster", "", "[It](raft:"+mark+")."))
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = CheckMarks(l)
+		if err == nil || !strings.HasPrefix(err.Error(), "a.md:7: mark: the item is not on a screen of 80x24") || report.ExitStatus(err) != 1 {
+			t.Errorf("with %s, the error is %v", mark, err)
+		}
+	}
+}
+
+func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
+	for _, language := range []string{"en", "zh"} {
+		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 6) {
+			t.Run(language+"/"+l.Name, func(t *testing.T) {
+				t.Parallel()
+				if err := CheckMarks(l); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+	}
+}
