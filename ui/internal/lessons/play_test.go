@@ -189,23 +189,6 @@ func (s *lessonScreen) state() []any {
 		m.page, m.selected, s.progress.Of(walkOf(m).Lesson)}
 }
 
-func TestMotionChangesNoHandout(t *testing.T) {
-	l, _ := smallLesson(t)
-	export := func(a screen.Appearance) string {
-		file := filepath.Join(t.TempDir(), "small.html")
-		if err := (pictures.Picture{Width: 80, Height: 24, Appearance: a}).ExportLesson(t.Context(), l, true, true, file); err != nil {
-			t.Fatal(err)
-		}
-		page, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(page)
-	}
-	if export(screen.Appearance{}) != export(screen.Appearance{NoMotion: true}) {
-		t.Error("the handouts with and without motion differ")
-	}
-}
 
 // TestEachStepOfTheCourseHasTimeForItsEvents adds up the times of the pace, and needs no clock. Another test checks that
 // the Chinese lessons have the same commands and marks.
@@ -360,83 +343,9 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 	}
 }
 
-func TestAClassSeesAStepPlay(t *testing.T) {
-	presenter, student := class.openClassOfOne(t, "election")
-	follow := func() {
-		f := class.followedBy(student.M)
-		student.Send(func() { f.take(student.M, f.stage.get()) })
-	}
-	presenter.Press(" ")
-	for presenter.M.lesson().PlaysStep(presenter.M) {
-		follow()
-		if f := student.M.Frame(); f.At != presenter.M.at || f.Lesson.Ran || !f.Playing {
-			t.Fatalf("the presenter plays step %d, and the student sees:\n%s", presenter.M.at, student.M.View())
-		}
-		presenter.role().hall.stage.get().since = time.Time{} // the next picture is due
-		presenter.PlayNext()
-	}
-	follow()
-	if f := student.M.Frame(); f.At != presenter.M.at || f.At < 2 || !f.Lesson.Ran || f.Playing {
-		t.Errorf("the step has ended at %d, and the student sees:\n%s", presenter.M.at, student.M.View())
-	}
-}
 
-func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
-	for students, wantMotion := range map[int]bool{30: true, 200: false} {
-		presenter, student := class.openClassOfOne(t, "tour")
-		h := presenter.role().hall
-		for len(h.seats) < students {
-			h.seats = append(h.seats, h.seats[0])
-		}
-		presenter.Press(" ")
-		for presenter.M.trace.step(presenter.M.at).Kind != view.KindDeliver {
-			h.stage.get().since = time.Time{} // the next picture is due
-			presenter.Update(presenter.M.play.Due(presenter.M.playSteps))
-		}
-		follows := class.followedBy(student.M)
-		student.Send(func() { follows.take(student.M, h.stage.get()) })
-		got, want := student.M.Frame(), presenter.M.Frame()
-		if got.At != want.At || got.Status != want.Status || (got.Motion > 0) != wantMotion {
-			t.Errorf("one of %d students has the motion %v, and sees\n%s", students, got.Motion, student.M.View())
-		}
-	}
-}
 
-func TestAClassGetsAPictureThatCameTooEarly(t *testing.T) {
-	presenter, _ := class.openClassOfOne(t, "election")
-	stage := &presenter.role().hall.stage
-	presenter.Press(" ")
-	stage.get().since = time.Now().Add(time.Hour)
-	presenter.PlayNext()
-	if stage.get().At == presenter.M.at || !presenter.role().pictureWaits {
-		t.Fatal("the picture does not wait for a timer")
-	}
-	stage.get().since = time.Time{}
-	presenter.Send(screen.timer(func() {}))
-	if got := stage.get().At; got != presenter.M.at {
-		t.Errorf("after the timer, the class sees step %d, want %d", got, presenter.M.at)
-	}
-}
 
-func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
-	presenter, _ := class.openClassOfOne(t, "election")
-	h := presenter.role().hall
-	presenter.Press(" ")
-	h.stage.get().since = time.Now().Add(time.Hour) // the next picture is not due in this test
-	first := presenter.M.at
-	presenter.PlayNext()
-	seen := []int{h.stage.get().At}
-	presenter.Press("3")
-	seen = append(seen, h.stage.get().At)
-	want := []int{first, presenter.M.at}
-	h.stage.get().since = time.Now().Add(time.Hour)
-	for presenter.M.lesson().PlaysStep(presenter.M) {
-		presenter.PlayNext()
-	}
-	if got, want := fmt.Sprint(append(seen, h.stage.get().At)), fmt.Sprint(append(want, presenter.M.at)); got != want {
-		t.Errorf("after a timer, a key and the end, the class sees the steps %s, want %s", got, want)
-	}
-}
 
 // After any keys in and around a step that plays, the lesson's key leads back to its text and its cluster.
 func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {

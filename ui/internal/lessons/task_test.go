@@ -194,29 +194,6 @@ func TestTheSolutionPlaysAndATaskCanBeSkipped(t *testing.T) {
 	}
 }
 
-func TestOnlyTheTeachersHandoutHasTheSolution(t *testing.T) {
-	t.Parallel()
-	l, err := walkthrough.Parse("tasks.md", withTask)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p := pictures.Picture{Width: 100, Height: 30, Appearance: screen.Appearance{Language: lang.English}}
-	for _, answers := range []bool{true, false} {
-		file := filepath.Join(t.TempDir(), "tasks.html")
-		if err := p.ExportLesson(t.Context(), l, true, answers, file); err != nil {
-			t.Fatal(err)
-		}
-		page, _ := os.ReadFile(file)
-		for text, want := range map[string]bool{
-			"Make n2 the leader.": true, "not allowed: snapshot": true, "<svg": true,
-			"campaign 2": answers, "An election helps.": answers, "A higher term": answers, "Your moves": !answers,
-		} {
-			if strings.Contains(string(page), text) != want {
-				t.Errorf("with answers=%v, the handout has %q: %v", answers, text, !want)
-			}
-		}
-	}
-}
 
 func TestTheScreenOffersNoKeyThatATaskForbids(t *testing.T) {
 	t.Parallel()

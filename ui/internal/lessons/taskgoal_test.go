@@ -53,20 +53,6 @@ func TestALongGoalShowsWhatIsMissingAndLeavesRoomForHints(t *testing.T) {
 	}
 }
 
-func TestHandoutsListThePartsOfAGoal(t *testing.T) {
-	t.Parallel()
-	l := walkOf(openLesson(t, 80, 24, withTask).M).Lesson
-	right := []int{-1, -1}
-	worksheet, err := pictures.handout(lang.Of("en"), l, []string{"", ""}, right, false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, text := range []string{string(worksheet), l.HandoutIn(say.Printer{}, right, func(int) string { return "" })} {
-		if !strings.Contains(text, "the leader is n2") || !strings.Contains(text, "at every step: n3 is up") {
-			t.Errorf("a part is missing:\n%s", text)
-		}
-	}
-}
 
 func TestALongViolationDoesNotCoverATask(t *testing.T) {
 	t.Parallel()

@@ -236,3 +236,50 @@ func TestScreenshotWaitsForLookups(t *testing.T) {
 		}
 	}
 }
+
+// A script costs the same with and without the questions whose answers are not shown.
+func TestAScriptReplaysNothingForHiddenOutput(t *testing.T) {
+	start, end := []string{"cluster seed=1", "until leader != 0", "crash 1", "crash 2"}, []string{"run 1"}
+	for name, run := range map[string]func(lines []string){
+		"--script":   func(lines []string) { open(t, 120, 40, lines...) },
+		"screenshot": func(lines []string) { screenshot(t, pictureOf(t, lines...), Newest, "a.txt") },
+	} {
+		without := allocated(func() { run(slices.Concat(start, end)) })
+		with := allocated(func() { run(slices.Concat(start, []string{"check", "why leader", "stack", "can leader == 1"}, end)) })
+		if with > without*3/2 {
+			t.Errorf("%s allocates %d bytes instead of %d", name, with, without)
+		}
+	}
+}
+
+// TestAMovingPictureShowsOneFrameAtATime reads the texts that are visible at the beginning and at the end.
+func TestAMovingPictureShowsOneFrameAtATime(t *testing.T) {
+	p := pictureOf(t, "cluster seed=1", "until leader == 3", "settle", "put x 1", "step 4")
+	p.From = 124
+	var file bytes.Buffer
+	if err := p.RecordSVG(&file, time.Second); err != nil {
+		t.Fatal(err)
+	}
+	var film struct {
+		Groups []struct {
+			Animate struct {
+				Values string `xml:"values,attr"`
+			} `xml:"animate"`
+			Texts []string `xml:"text"`
+		} `xml:"g>g"`
+	}
+	if err := xml.Unmarshal(file.Bytes(), &film); err != nil {
+		t.Fatal(err)
+	}
+	for step, has := range map[int]func(s, part string) bool{124: strings.HasPrefix, 128: strings.HasSuffix} {
+		visible := map[string]bool{}
+		for _, g := range film.Groups {
+			for _, text := range g.Texts {
+				visible[text] = visible[text] || !has(g.Animate.Values, "hidden")
+			}
+		}
+		if !visible[strconv.Itoa(step)] || visible["#13"] != (step == 128) || !visible["raftviz"] && !visible["lab"] {
+			t.Errorf("at step %d these texts are visible: %v", step, visible)
+		}
+	}
+}

@@ -167,20 +167,6 @@ func TestTheClipboardGetsAWholeValue(t *testing.T) {
 	}
 }
 
-// A script costs the same with and without the questions whose answers are not shown.
-func TestAScriptReplaysNothingForHiddenOutput(t *testing.T) {
-	start, end := []string{"cluster seed=1", "until leader != 0", "crash 1", "crash 2"}, []string{"run 1"}
-	for name, run := range map[string]func(lines []string){
-		"--script":   func(lines []string) { open(t, 120, 40, lines...) },
-		"screenshot": func(lines []string) { screenshot(t, pictureOf(t, lines...), Newest, "a.txt") },
-	} {
-		without := allocated(func() { run(slices.Concat(start, end)) })
-		with := allocated(func() { run(slices.Concat(start, []string{"check", "why leader", "stack", "can leader == 1"}, end)) })
-		if with > without*3/2 {
-			t.Errorf("%s allocates %d bytes instead of %d", name, with, without)
-		}
-	}
-}
 
 // BenchmarkLargeValues measures the time from a key to its frame in each view, after puts of the largest allowed size.
 func BenchmarkLargeValues(b *testing.B) {

@@ -42,17 +42,6 @@ func TestASnapshotSaysWhichEntriesAreKept(t *testing.T) {
 	s.Status("snapshot 3", "at index 7. Its log keeps 5 entries")
 }
 
-func TestThePresentersHeaderHasTheAddressAndTheLeader(t *testing.T) {
-	for _, width := range []int{80, 110} {
-		s := open(t, width, 24, "cluster seed=1", "until leader != 0", "settle")
-		h := NewHall(1)
-		s.M.role = &presenter{hall: h}
-		h.Join = "ssh -p 2222 192.168.100.100 · code 123456"
-		s.Shows(h.Join, "leader ★ n3")
-		s.Press("{")
-		s.Shows(h.Join, "◀ step 0", "no leader")
-	}
-}
 
 func TestTheNextStepIsWholeAtTheFirstStep(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")

@@ -84,34 +84,3 @@ func TestAKeySwitchesToTheRealSource(t *testing.T) {
 	s.Shows("n.Send(rd.Messages)")
 }
 
-// TestAMovingPictureShowsOneFrameAtATime reads the texts that are visible at the beginning and at the end.
-func TestAMovingPictureShowsOneFrameAtATime(t *testing.T) {
-	p := pictureOf(t, "cluster seed=1", "until leader == 3", "settle", "put x 1", "step 4")
-	p.From = 124
-	var file bytes.Buffer
-	if err := p.RecordSVG(&file, time.Second); err != nil {
-		t.Fatal(err)
-	}
-	var film struct {
-		Groups []struct {
-			Animate struct {
-				Values string `xml:"values,attr"`
-			} `xml:"animate"`
-			Texts []string `xml:"text"`
-		} `xml:"g>g"`
-	}
-	if err := xml.Unmarshal(file.Bytes(), &film); err != nil {
-		t.Fatal(err)
-	}
-	for step, has := range map[int]func(s, part string) bool{124: strings.HasPrefix, 128: strings.HasSuffix} {
-		visible := map[string]bool{}
-		for _, g := range film.Groups {
-			for _, text := range g.Texts {
-				visible[text] = visible[text] || !has(g.Animate.Values, "hidden")
-			}
-		}
-		if !visible[strconv.Itoa(step)] || visible["#13"] != (step == 128) || !visible["raftviz"] && !visible["lab"] {
-			t.Errorf("at step %d these texts are visible: %v", step, visible)
-		}
-	}
-}

@@ -2,6 +2,7 @@ package screentest
 
 import (
 	"fmt"
+	"log"
 	"os"
 	"os/exec"
 	"strings"
@@ -13,11 +14,23 @@ import (
 // asProgram is the environment variable with the name of the program that the test binary runs instead of its tests.
 const asProgram = "RAFTVIZ_UI_TEST_PROGRAM"
 
-// Main is the TestMain of a package whose tests call Program. status returns the exit status for the error of a program.
+// Run is the TestMain of a package with screens. Their labs have their files in memory, and they get no history and no
+// progress of the user who runs the tests.
+func Run(m *testing.M) {
+	state, err := os.MkdirTemp("", "raftviz-state-")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(state)
+	os.Setenv("XDG_STATE_HOME", state)
+	labtest.MainInMemory(m)
+}
+
+// Main is Run for a package whose tests call Program. status returns the exit status for the error of a program.
 func Main(m *testing.M, programs map[string]func() error, status func(error) int) {
 	run, ok := programs[os.Getenv(asProgram)]
 	if !ok {
-		labtest.MainWithSmallWAL(m)
+		Run(m)
 		return
 	}
 	if err := run(); err != nil {
