@@ -1,3 +1,8 @@
+// Package class connects the screens of a class. It has no network code: package classroom gives it the terminals.
+//
+// A Hall has what all users share. The roles presenter and guest each publish a stage, which is what their visible screen
+// shows. A screen with the mode follows shows the stage of another one. A Seat runs the screens of one guest, and
+// handin.go passes their work to the teacher.
 package class
 
 import (

@@ -1,3 +1,4 @@
+// Package pictures draws screens without a terminal: screenshots, films, and the handouts of lessons.
 package pictures
 
 import (

@@ -167,7 +167,6 @@ func TestTheClipboardGetsAWholeValue(t *testing.T) {
 	}
 }
 
-
 // BenchmarkLargeValues measures the time from a key to its frame in each view, after puts of the largest allowed size.
 func BenchmarkLargeValues(b *testing.B) {
 	const line, uri, body = 64<<10 - 32, 4<<10 - 32, 1 << 20

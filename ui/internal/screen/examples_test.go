@@ -42,7 +42,6 @@ func TestASnapshotSaysWhichEntriesAreKept(t *testing.T) {
 	s.Status("snapshot 3", "at index 7. Its log keeps 5 entries")
 }
 
-
 func TestTheNextStepIsWholeAtTheFirstStep(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
 	s.Press("{")

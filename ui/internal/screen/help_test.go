@@ -7,6 +7,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -78,7 +79,7 @@ func TestASearchInTheHelpFindsTermsOfRaft(t *testing.T) {
 }
 
 func TestTheFirstPageOfTheHelpFitsASmallScreen(t *testing.T) {
-	screens := map[string]*screen{"lab": elected(t, 80, 24), "lesson": openLesson(t, 80, 24, small).screen, "recording": openIncident(t, 80, 24, "killed")}
+	screens := map[string]*screen{"lab": elected(t, 80, 24), "lesson": openLesson(t, 80, 24, screentest.SmallLesson).screen, "recording": openIncident(t, 80, 24, "killed")}
 	for name, s := range screens {
 		for _, code := range []string{"en", "zh"} {
 			s.M.Language = lang.Of(code)

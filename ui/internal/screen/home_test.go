@@ -424,7 +424,7 @@ func TestEscLeavesALesson(t *testing.T) {
 	p.Press(":walk election", "enter")
 	p.Shows("q leave")
 	p.Press(" ", " ", "T", "esc") // from free play to the lesson
-	if walkOf(p.M) == nil || p.M.Away() {
+	if p.M.mode.Lesson() == nil || p.M.Away() {
 		t.Fatal("esc does not return to the lesson")
 	}
 	p.Press("H")

@@ -151,11 +151,11 @@ func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
 	})
 	p := openAtHome(t, 120, 40)
 	p.enter("open logs")
-	if walkOf(p.M) != nil || strings.Contains(p.M.status.Note, "front matter") {
+	if p.M.mode.Lesson() != nil || strings.Contains(p.M.status.Note, "front matter") {
 		t.Errorf("a folder with other Markdown counts as lessons: %s", p.M.status.Note)
 	}
 	p.enter("open election")
-	if w := walkOf(p.M); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
+	if w := p.M.mode.Lesson(); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
 		t.Errorf("the lessons are not open: %s", p.M.status.Note)
 	}
 	p.enter("open s.raft.txt")
@@ -184,8 +184,8 @@ func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
 	const address = testPage + "#v=1&lesson=election&step=3&ran=1"
 	p := openAtHome(t, 120, 40)
 	p.enter("open " + address)
-	if got := p.shared(); got != address || walkOf(p.M).Step != 2 {
-		t.Errorf("%s at %+v", got, walkOf(p.M).Position)
+	if got := p.shared(); got != address || p.M.mode.Lesson().Step != 2 {
+		t.Errorf("%s at %+v", got, p.M.mode.Lesson().Position)
 	}
 	if _, err := os.Stat(ProgressFile()); err == nil {
 		t.Error("the link has saved progress")

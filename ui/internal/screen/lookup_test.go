@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/screentest"
 )
@@ -30,6 +31,7 @@ func (s *screen) checkFiles(node int) {
 }
 
 func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
+	labtest.RealFiles(t)
 	s := openWithLeader1(t)
 	if s.M.known.disk != nil {
 		t.Error("files were read although the view does not show them")
@@ -49,6 +51,7 @@ func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
 }
 
 func TestOlderStepsShowTheFilesAsTheyWere(t *testing.T) {
+	labtest.RealFiles(t)
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7")
 	before := s.M.at
@@ -197,6 +200,7 @@ func TestCursorSelectsNodesAndKeysOfTheStores(t *testing.T) {
 }
 
 func TestKeysSelectRecordsOfTheWAL(t *testing.T) {
+	labtest.RealFiles(t)
 	s := openWithLeader1(t)
 	s.Press("alt+1", "7", "k")
 	last := uint64(len(s.M.known.disk.Listing.Records))

@@ -89,7 +89,7 @@ func startNewcomer(t *testing.T, in lang.Language, speed float64) *newcomer {
 // look waits until the terminal shows the same as the twin.
 func (u *newcomer) look() {
 	u.T.Helper()
-	want := plainText(u.twin.M.draw())
+	want := u.twin.M.View()
 	for deadline := time.Now().Add(screentest.WaitLimit); withoutBlanks(u.picture) != withoutBlanks(want); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			u.T.Fatalf("the terminal shows\n%s\nwant\n%s", u.picture, want)

@@ -1,13 +1,3 @@
-// Package screen is the screen of raftviz. It is a Bubble Tea program that draws the views of a
-// session, and turns keys and the mouse into command lines that the session runs.
-//
-// The screen reads a cluster only through package view, and changes it only by command lines. So
-// everything that a key does can also be typed, written in a script, and saved.
-//
-// Model connects the components that hold the state: the runner has the commands, the viewer the steps and the
-// selection. The mode has what differs between kinds of screens, and the role what differs between users.
-// The engine, the dialogs, the prompt and the player are packages below internal. Model.frame puts together
-// everything that is visible, and package scene draws it.
 package screen
 
 import (

@@ -1,12 +1,7 @@
 package screen
 
 import (
-	"bytes"
-	"encoding/xml"
-	"strconv"
-	"strings"
 	"testing"
-	"time"
 
 	"raftviz/ui/internal/screen/screentest"
 )
@@ -83,4 +78,3 @@ func TestAKeySwitchesToTheRealSource(t *testing.T) {
 	s.Press("V")
 	s.Shows("n.Send(rd.Messages)")
 }
-

@@ -14,6 +14,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 )
 
@@ -71,7 +72,7 @@ func TestRemappedKeysAreShown(t *testing.T) {
 }
 
 func TestALessonShowsRemappedKeys(t *testing.T) {
-	s := openLesson(t, 120, 40, small)
+	s := openLesson(t, 120, 40, screentest.SmallLesson)
 	s.M.remap(map[string][]string{"lesson-answer-1": {"x"}, "lesson-answer-2": {"y", "f5"}, "dialog-copy": {"c", "f6"}})
 	s.Shows("x … y answer")
 	s.Press("?", "c")
@@ -180,7 +181,7 @@ func TestTheHelpListsActionsWithoutKeys(t *testing.T) {
 }
 
 func TestALessonKeepsOnlyTheKeysThatItNeeds(t *testing.T) {
-	s := openLesson(t, 120, 40, small)
+	s := openLesson(t, 120, 40, screentest.SmallLesson)
 	s.M.remap(map[string][]string{"zoom": {"E", "1"}})
 	s.Press("E", "1")
 	if !s.M.zoom {

@@ -12,7 +12,6 @@ import (
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/scene"
-	"raftviz/walkthrough"
 )
 
 // screen drives one model, and opens no screen above it. It has its own cluster.
@@ -35,13 +34,6 @@ func newScreen(t testing.TB, d engine.Driver, lines ...string) *screen {
 	m.Language = frametest.Language
 	return drive(t, m)
 }
-
-// TestLessons and TestLesson are the course, and the options for one lesson. Package lessons imports this one, so only an
-// external test file can set them.
-var (
-	TestLessons Lessons
-	TestLesson  func(*walkthrough.Lesson, *walkthrough.Progress) Options
-)
 
 // open returns a screen of w by h cells on which the program has run the lines. Without lines, it
 // has a new cluster with seed 1.

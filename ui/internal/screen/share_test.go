@@ -4,6 +4,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"raftviz/ui/internal/screen/screentest"
 )
 
 func TestALinkKeepsTheOrderOfTheAnswers(t *testing.T) {
@@ -13,12 +15,12 @@ func TestALinkKeepsTheOrderOfTheAnswers(t *testing.T) {
 		writeFiles(t, map[string]string{file: strings.Replace(ownLesson("step"), "```raft", question, 1)})
 		p := openAtHome(t, 80, 24)
 		p.enter("walk " + file)
-		want := walkOf(p.M).Lesson.Steps[1].Question.Options
+		want := p.M.mode.Lesson().Lesson.Steps[1].Question.Options
 		for range 2 { // a reload opens the link to the linked lesson
 			address := p.shared()
 			p = openAtHome(t, 80, 24)
 			p.Paste(address)
-			if got := walkOf(p.M).Lesson.Steps[1].Question.Options; !reflect.DeepEqual(got, want) {
+			if got := p.M.mode.Lesson().Lesson.Steps[1].Question.Options; !reflect.DeepEqual(got, want) {
 				t.Errorf("%s: the answers are %v, want %v", file, got, want)
 			}
 		}
@@ -36,9 +38,10 @@ func TestTheButtonSharesAlsoAboveAMenu(t *testing.T) {
 }
 
 func TestAStepThatPlaysDoesNotHideAnErrorOfShare(t *testing.T) {
-	s := openPlaying(t, small)
+	s := openLesson(t, 80, 24, screentest.SmallLesson)
+	s.M.appearance.NoMotion = false
 	s.Press("2", " ")
 	s.Send(buttonPress("share"))
-	s.watch()
+	s.PlayToTheEnd()
 	s.Shows("share: write the address")
 }

@@ -26,8 +26,7 @@ func openPhone(t *testing.T) *screen {
 }
 
 func lessonOnPhone(t *testing.T, l *walkthrough.Lesson) *lessonScreen {
-	p, _ := walkthrough.OpenProgress("")
-	s := openWalk(t, phoneWidth, phoneHeight, Walk{Lesson: l, Progress: p})
+	s := showLesson(t, phoneWidth, phoneHeight, l)
 	s.M.Language = lang.Of(l.Language)
 	useTouch(s.M)
 	return s
@@ -176,9 +175,9 @@ func TestAPhoneShowsTheMarksOfTheCourseAndHighAnswers(t *testing.T) {
 	lessons := slices.Concat(walkthrough.Own("en").All(), walkthrough.Own("zh").All())
 	for _, l := range lessons[:labtest.Size(2, len(lessons))] {
 		s := lessonOnPhone(t, l)
-		w := walkOf(s.M)
+		w := s.M.mode.Lesson()
 		for at := w.Beginning(0); at.Step < len(l.Steps); at = w.After(at) {
-			s.Send(func() { s.M.lesson().walkTo(s.M, at) })
+			s.walkTo(at)
 			f := s.M.drawn()
 			for _, mark := range f.Lesson.Marks {
 				if len(f.AreasOf(mark)) == 0 {
@@ -194,7 +193,7 @@ func TestAPhoneShowsTheMarksOfTheCourseAndHighAnswers(t *testing.T) {
 
 // tapEachAnswer fails unless the second row of each answer chooses it.
 func (s *screen) tapEachAnswer(count int) {
-	for n, w := 1, walkOf(s.M); n <= count; n++ {
+	for n, w := 1, s.M.mode.Lesson(); n <= count; n++ {
 		x, y := s.FindItem(frame.Item{Kind: frame.Press, Name: fmt.Sprint("lesson-answer-", n)})
 		if s.ClickAt(x, y+1); w.Answers[w.Step] != n {
 			s.T.Errorf("answer %d has only one row:\n%s", n, s.M.View())

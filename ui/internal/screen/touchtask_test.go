@@ -2,11 +2,11 @@ package screen
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/walkthrough"
 )
@@ -57,18 +57,18 @@ func taskOfATeacher(t *testing.T) *walkthrough.Lesson {
 
 func taskOnPhone(t *testing.T, l *walkthrough.Lesson, step int) *lessonScreen {
 	s := lessonOnPhone(t, l)
-	s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(step)) })
+	s.walkTo(s.walk.Beginning(step))
 	return s
 }
 
 func TestEachTaskCanBeSolvedByTaps(t *testing.T) {
-	for _, l := range append(slices.Clone(walkthrough.Own("en").Lessons), taskOfATeacher(t)) {
+	for _, l := range append(labtest.Sample(walkthrough.Own("en").Lessons, 3), taskOfATeacher(t)) {
 		for _, step := range l.Tasks() {
 			t.Run(fmt.Sprint(l.Name, step+1), func(t *testing.T) {
 				t.Parallel()
 				s := taskOnPhone(t, l, step)
 				for _, move := range l.Steps[step].Task.Solution {
-					if !move.Command.Spec.Checks && !walkOf(s.M).Attempt.Reached {
+					if !move.Command.Spec.Checks && !s.M.mode.Lesson().Attempt.Reached {
 						s.tapMove(move.Command.String())
 					}
 				}

@@ -84,7 +84,7 @@ func TestNewClustersRunTheUsersVersion(t *testing.T) {
 			if got, _ := p.M.view().RaftVersion(); got != version || p.M.status.Error {
 				t.Errorf("the cluster runs %v, want %v:\n%s", got, version, p.M.View())
 			}
-			if walkOf(p.M) != nil {
+			if p.M.mode.Lesson() != nil {
 				p.Shows("This lesson runs raft 3.5")
 			}
 		})

@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/server/v3/wal"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -38,6 +39,7 @@ var looks = []struct {
 
 // TestViews draws each view at three sizes, as text and in two themes.
 func TestViews(t *testing.T) {
+	labtest.RealFiles(t)
 	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
 	disk.SetSegmentBytes(1 << 20) // the default, which the disk view shows
 	s := open(t, 80, 24, richSession...)

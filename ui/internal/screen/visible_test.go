@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
@@ -110,11 +111,11 @@ func TestTheLessonLoopShowsWholeTexts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: progress})
+	s := showLesson(t, 80, 24, l)
 	for step, texts := range map[int][]string{2: {"added 2/4"}, 3: {"\n   x ", "\n   y ", "\n   z "}} {
-		s.Send(func() { s.M.lesson().walkTo(s.M, walk.Position{Step: step, Ran: true}) })
+		s.walkTo(walk.Position{Step: step, Ran: true})
 		s.Shows(texts...)
-		s.Lacks(`\w…`)
+		s.hides(`\w…`)
 	}
 }
 
@@ -122,7 +123,7 @@ func TestAMovingMessageHasAWholeLabel(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "campaign 2", "stage 2 2")
 	pane := s.M.Layout().Panes[frame.MessagesPane]
 	for s.M.Update(screentest.Runes("s")); s.M.play.Motion.Left() > 0; s.M.play.Motion.Next() {
-		arrows := plainText(s.M.draw().Rows(pane.Y, pane.Y+2))
+		arrows := s.M.draw().Rows(pane.Y, pane.Y+2).Render(grid.Plain())
 		if regexp.MustCompile(`\w`).MatchString(strings.NewReplacer("#1 MsgVote", "", "#2 MsgVote", "").Replace(arrows)) {
 			t.Fatalf("a label is cut off:\n%s", arrows)
 		}

@@ -1,4 +1,4 @@
-package screen
+package lessons
 
 import (
 	"strings"
@@ -14,7 +14,7 @@ func TestFullWidthPunctuationWorksAsKeysAndSeparators(t *testing.T) {
 	s.Shows("1 message in flight still arrives", "not allowed: snapshot, stop")
 	s.Press("S")
 	s.Do(`expect node（1）.kv["a，b"] == "c：d"`)
-	if s.Press("？"); s.M.overlay == nil {
+	if s.Press("？"); s.M.Frame().Dialog == nil {
 		t.Error("the help is not open")
 	}
 }

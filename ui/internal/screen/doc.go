@@ -1,0 +1,56 @@
+// Package screen shows a session in a terminal. It turns keys and the mouse into command lines, and the steps of the
+// session into a frame, which package scene draws.
+//
+// The screen changes a cluster only by command lines. So everything that a key does can also be typed, written in a
+// script, and saved. It draws the immutable steps of package view. The few things that no step has, such as a node's
+// files, it reads from the cluster.Lab.
+//
+// A [Model] is one screen, and [Screens] is the stack of them that a user has open. Two values decide how a screen behaves:
+//
+//   - Its [Mode] says what it shows: a lab, a live cluster, a recording, a lesson.
+//   - Its [Role] says who looks at it: somebody alone, a presenter, a guest.
+//
+// The packages lessons, class and pictures add modes and roles. They see no field of a Model. They ask it:
+//
+//	to read         At, Past, Step, State, Status, Busy
+//	to run lines    Run for the user, Begin for the mode itself
+//	to say          ShowNote, ShowError, Refuse, ClearStatus
+//	to play         Pause, PlayRecorded
+//	to point        ShowPage, PinNode
+//	to offer        Supply, OpenMenu, OpenText, and Open for another screen
+//	to follow       Scene, Mirror
+//
+// Only an update of the screen may call these methods. Work in the background begins with Async, and returns a func()
+// that continues in an update.
+//
+// # A new key
+//
+// Add its ID to package act, and a row to the table in keytable.go:
+//
+//	{id: act.FiveTicks, key: "ctrl+t", does: "five ticks", more: "tick the selected node five times",
+//		line: "tick N 5", why: []Reason{whyNoChange, whyNotUp}},
+//
+// The help, the configuration and the menus of a touch screen come from that row. If only one mode has the action, leave
+// out line, let why say that the key does nothing elsewhere, and call Supply in the mode's Start. CONTRIBUTING.md has the
+// remaining steps.
+//
+// # A new mode
+//
+// Embed [Lab], and replace what differs. This mode has its own title, and lets the key "try it" start an election:
+//
+//	type gentle struct{ screen.Mode }
+//
+//	func (g gentle) Start(m *screen.Model, lines []string) {
+//		m.Supply(act.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
+//		g.Mode.Start(m, lines)
+//	}
+//
+//	func (gentle) Show(m *screen.Model, f *frame.Frame) { f.Title = m.T("gentle") }
+//
+// An action of another screen opens it:
+//
+//	m.Open(screen.Options{Mode: gentle{screen.Lab()}, Commands: []string{"cluster"}})
+//
+// If other code needs to know something about a mode, add a method to [Mode], with the default in lab.go. Do not assert
+// the mode's type.
+package screen
