@@ -3,6 +3,9 @@
 # RELEASE is the newest release.
 RELEASE = 60dc77ce
 
+# SCREENS are the packages that run a screen.
+SCREENS = ./ui $(addprefix ./ui/internal/,screen lessons class pictures)
+
 .PHONY: ci fmt vet lint complexity test test-long race example truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
 ci: fmt vet lint complexity test-long interop race web-test windows recorder compat example
@@ -42,7 +45,7 @@ race:
 	go test -race -short -parallel 3 ./cmd/raftviz -run 'Live|Loop|Killed|Serve|TestScripts/(live|explore|serve)'
 	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race ./cmd/raftviz -run TestMarksOfThreeStudents
 	go test -race -short -parallel 3 -timeout 20m ./classroom ./cluster ./cluster/api ./cluster/disk ./cluster/evidence/datadir \
-		./cluster/evidence/load ./cluster/explore ./cluster/history ./cluster/live ./cluster/watch ./kv ./ui
+		./cluster/evidence/load ./cluster/explore ./cluster/history ./cluster/live ./cluster/watch ./kv $(SCREENS)
 
 example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
@@ -58,7 +61,7 @@ RELEASED = ./cmd/raftviz/testdata/released
 compat:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch ./ui -run TestReleased
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
 	for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 	done
@@ -111,9 +114,9 @@ $(WEB)/node_modules/.package-lock.json: $(WEB)/package-lock.json
 	cd $(WEB) && npm ci --no-audit --no-fund
 web-test: web
 	lint=$$(go tool -n staticcheck) && export GOOS=js GOARCH=wasm GOWORK="$(CURDIR)/.cache/web/go.work" && \
-		$$lint -tests=false ./ui ./cluster/program ./$(WEB)/... && go vet ./$(WEB)/... && \
+		$$lint -tests=false $(SCREENS) ./cluster/program ./$(WEB)/... && go vet ./$(WEB)/... && \
 		go build -o .cache/scripts.wasm ./$(WEB)/test/scripts && \
-		cd ui && go vet $$(go list -f '{{join .GoFiles " "}}') # its tests do not compile for a browser
+		for dir in $(SCREENS); do (cd $$dir && go vet $$(go list -f '{{join .GoFiles " "}}')) || exit 1; done # their tests do not compile for a browser
 	go build -o .cache/ ./cmd/raftviz
 	cd $(WEB) && npx tsc && npx eslint && node --test --test-concurrency 1 --test-reporter spec test/*.test.js
 bench-web: web
@@ -134,12 +137,12 @@ bench:
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork|Causes|Can'
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
-	GOMAXPROCS=1 go test ./ui $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 3
-	go test ./ui $(BENCH) BackInTheDiskView -benchtime 20x
-	go test ./ui $(BENCH) LargeValues -benchtime 5x -timeout 30m
-	go test ./ui $(BENCH) StudentAtAllLimits -benchtime 1x
-	go test ./ui $(BENCH) FirstFrame -benchtime 20x
-	go test ./ui $(BENCH) KeyToFrame/pty -benchtime 200x
+	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 3
+	go test ./ui/internal/screen $(BENCH) BackInTheDiskView -benchtime 20x
+	go test ./ui/internal/screen $(BENCH) LargeValues -benchtime 5x -timeout 30m
+	go test ./ui/internal/class $(BENCH) StudentAtAllLimits -benchtime 1x
+	go test ./ui/internal/screen $(BENCH) FirstFrame -benchtime 20x
+	go test ./ui/internal/screen $(BENCH) KeyToFrame/pty -benchtime 200x
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x
 	go test ./cmd/raftviz/internal/loopcheck $(BENCH) Verdict -benchtime 1x
 	go test ./cmd/raftviz $(BENCH) Grade -benchtime 1x

@@ -1,4 +1,4 @@
-// Package act has the IDs of the screen's actions. Their rows are in ui/keytable.go.
+// Package act has the IDs of the screen's actions. Their rows are in ui/internal/screen/keytable.go.
 package act
 
 import (

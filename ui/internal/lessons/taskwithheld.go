@@ -5,7 +5,7 @@ import (
 	"raftviz/ui/internal/walk"
 )
 
-// This file keeps the solutions of a lesson from the students of a class: see Walk.Withholds.
+// This file keeps the solutions of a lesson from the students of a class: see walk.Walk.Withholds.
 
 // whyWithheld returns why the reader gets no solution and no searching hint, "" if they do.
 func (r *reader) whyWithheld(m *screen.Model) string {

@@ -5,7 +5,8 @@
 // script, and saved. It draws the immutable steps of package view. The few things that no step has, such as a node's
 // files, it reads from the cluster.Lab.
 //
-// A [Model] is one screen, and [Screens] is the stack of them that a user has open. Two values decide how a screen behaves:
+// A [Model] is one screen, and [Screens] is the stack of them that a user has open. A covered screen stays unchanged until
+// the user returns to it. Two values decide how a screen behaves:
 //
 //   - Its [Mode] says what it shows: a lab, a live cluster, a recording, a lesson.
 //   - Its [Role] says who looks at it: somebody alone, a presenter, a guest.

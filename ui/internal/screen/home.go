@@ -151,7 +151,7 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 	}
 }
 
-// show sets the keys of the home screen. Model.frame also calls shown, because the home screen stays
+// show sets the keys of the home screen. Model.Frame also calls shown, because the home screen stays
 // visible below other overlays.
 func (h *home) show(m *Model, f *frame.Frame) {
 	never := m.Within("key", "do not show this at the start")

@@ -65,7 +65,7 @@ type binding struct {
 type Action func(m *Model)
 
 // Reason returns why a key can do nothing now, "" if nothing prevents its action. The names of such
-// functions begin with "why": whyBusy, whyNotUp.
+// functions begin with "why": WhyBusy, whyNotUp.
 type Reason func(m *Model) string
 
 // help has the texts about a key: its words in the bottom line, the sentence in the help, and the

@@ -101,7 +101,7 @@ type modeTeaching interface {
 
 // Traits are the facts about a mode that never change.
 type Traits struct {
-	// realTime is set if the cluster makes steps by the wall clock, and readOnly if the user cannot make any.
+	// realTime is set if the cluster makes steps by the wall clock, and ReadOnly if the user cannot make any.
 	realTime, ReadOnly bool
 	// narrated is set if the status row says what happens in the cluster.
 	narrated bool

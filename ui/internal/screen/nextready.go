@@ -28,7 +28,7 @@ func (t *transit) skip() { t.pictures = nil }
 // queued returns an action that waits for the running command, so that no fast press is lost.
 func queued(do Action) Action { return func(m *Model) { m.inTurn(do) } }
 
-// whyBusyWithOther is whyBusy, unless the running command goes to a Ready.
+// whyBusyWithOther is WhyBusy, unless the running command goes to a Ready.
 func whyBusyWithOther(m *Model) string {
 	if m.running != nil && goesByReady(m.running.line) {
 		return ""

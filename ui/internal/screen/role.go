@@ -58,7 +58,7 @@ type Rights struct {
 	Solutions bool
 	// suspend allows suspending the process.
 	suspend bool
-	// motion allows moving pictures. shortestPicture is the least time for a picture of a lesson that plays.
+	// motion allows moving pictures. ShortestPicture is the least time for a picture of a lesson that plays.
 	motion          bool
 	ShortestPicture time.Duration
 	// Screens is how many screens can be open. The nodes of each keep files open.
