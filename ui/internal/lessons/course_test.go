@@ -40,12 +40,12 @@ func TestHelpGivesEtcdsNameForAWordOfThePaper(t *testing.T) {
 
 // playNews plays the shown step of a lesson. It returns the lines of the status row, and the time of each one.
 func (s *lessonScreen) playNews() (lines []string, times []time.Duration) {
-	s.Send(func() { s.M.lesson().runStep(s.M, true) })
-	for ; s.M.lesson().PlaysStep(s.M); s.PlayNext() {
+	s.Send(func() { s.lesson().runStep(s.M, true) })
+	for ; s.lesson().PlaysStep(s.M); s.PlayNext() {
 		if note := s.M.Frame().Status.Note; lines == nil || note != lines[len(lines)-1] {
 			lines, times = append(lines, note), append(times, 0)
 		}
-		times[len(times)-1] += s.M.untilNextStep()
+		times[len(times)-1] += s.untilNextStep()
 	}
 	return lines, times
 }
@@ -56,7 +56,7 @@ func TestTheNewsOfTheCourseCanBeRead(t *testing.T) {
 			t.Parallel()
 			s := openCourseAt(t, l.Name, 1)
 			for step := range l.Steps {
-				s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(step)) })
+				s.Send(func() { s.lesson().walkTo(s.M, walkOf(s.M).Beginning(step)) })
 				if walkOf(s.M).Ran || l.Steps[step].Task != nil {
 					continue
 				}
@@ -88,7 +88,7 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 	} {
 		s := openCourseAt(t, tt.lesson, tt.step)
 		seen, _ := s.playNews()
-		seen = append(seen, screen.oneLine(s.M.View()))
+		seen = append(seen, strings.Join(strings.Fields(s.M.View()), " "))
 		for _, want := range tt.want {
 			at := slices.IndexFunc(seen, func(line string) bool { return strings.Contains(line, want) })
 			if at < 0 {

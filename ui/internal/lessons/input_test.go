@@ -8,7 +8,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster/session"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -17,7 +18,7 @@ import (
 func TestKeysWaitForTheEndOfAStep(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.Send(screentest.Runes(" T"))
-	if got := strings.Join(s.M.state.Commands, "; "); got != "settle; until leader != 0; tick all" || !s.M.Away() {
+	if got := strings.Join(s.M.State().Commands, "; "); got != "settle; until leader != 0; tick all" || !s.M.Away() {
 		t.Errorf("the commands are %q, free play %v; want the two of the step and then tick all in free play", got, s.M.Away())
 	}
 	s.Send(screentest.Runes("L "))
@@ -29,30 +30,44 @@ func TestKeysWaitForTheEndOfAStep(t *testing.T) {
 
 func TestKeysWaitForTheStartOfALesson(t *testing.T) {
 	l, p := smallLesson(t)
-	s := &lessonScreen{screen.newScreen(t, session.New(""), l.Cluster.Command.String()), p}
-	s.M.mode = Show(Walk{Lesson: l, Progress: p}).Mode
-	s.M.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+	probe, err := Show(Walk{Lesson: l, Progress: p}).Probe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := &lessonScreen{screentest.New[*screen.Model](t, probe), p}
+	s.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	s.Send(screentest.Runes("2  "))
 	s.at(1, true)
 	s.Shows("✓ right: n3")
+}
+
+// engine returns the engine that runs the commands of the screen.
+func (s *lessonScreen) engine() (e *engine.Engine) {
+	work := func(given *engine.Engine) engine.Outcome {
+		e = given
+		return e.Run("") // an empty line does nothing
+	}
+	s.Send(func() { s.M.BeginWork("", work, func(screen.Outcome) {}) })
+	return e
 }
 
 // A step has several commands. Esc stops all of them, not only the running one. The engine is locked, so that the first
 // command ends only after esc.
 func TestEscStopsAStepOfALesson(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
-	s.M.maxWait = 0
+	e := s.engine()
+	s.SetMaxWait(0)
 	msgs := make(chan tea.Msg, 100)
-	s.M.engine.WithLab(s.M.trace.lab, func() {
+	e.WithLab(e.Last().Lab, func() {
 		for _, k := range []tea.KeyMsg{screentest.Runes(" "), screentest.Runes("T"), {Type: tea.KeyEsc}} {
-			_, cmd := s.M.Update(k)
+			_, cmd := s.Update(k)
 			screentest.Perform(cmd, msgs)
 		}
 	})
 	s.WaitUntilIdle(msgs)
-	s.M.maxWait = time.Minute
+	s.SetMaxWait(time.Minute)
 	s.Status("", "stopped; ")
-	if got := s.M.state.Commands; len(got) > 1 || len(walkOf(s.M).Done) > 0 {
+	if got := s.M.State().Commands; len(got) > 1 || len(walkOf(s.M).Done) > 0 {
 		t.Errorf("the commands %q have run and %d steps are done, want at most one command and no step", got, len(walkOf(s.M).Done))
 	}
 	s.Press("L")
@@ -69,7 +84,7 @@ func TestACommandWithoutStepsDoesNotStartFreePlay(t *testing.T) {
 		s.Press(":", line, "enter", "esc")
 		s.at(1, true)
 	}
-	if n := len(s.M.state.Branches); n != 1 {
+	if n := len(s.M.State().Branches); n != 1 {
 		t.Errorf("there are %d branches, want 1", n)
 	}
 	s.Do("put x 1")
@@ -88,8 +103,8 @@ func TestAnotherClusterOrFileStartsFreePlay(t *testing.T) {
 	s.Shows("free play")
 	s.Press("L", " ", " ", " ")
 	s.at(3, true)
-	if s.M.state.Branch.Name != "main" {
-		t.Errorf("the lesson goes on in the branch %s, want main", s.M.state.Branch.Name)
+	if s.M.State().Branch.Name != "main" {
+		t.Errorf("the lesson goes on in the branch %s, want main", s.M.State().Branch.Name)
 	}
 }
 
@@ -122,15 +137,15 @@ func TestALongTextScrollsWithKeysAndTheWheel(t *testing.T) {
 func TestAClickOnAnAnswerNeverShowsAView(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.Press("T") // free play
-	page := s.M.page
+	page := s.M.Frame().Page
 	s.Press("3")
-	if s.M.page == page {
+	if s.M.Frame().Page == page {
 		t.Fatal("in free play, the key 3 does not show a view")
 	}
-	page = s.M.page
+	page = s.M.Frame().Page
 	s.Click("2 n3")
-	if s.M.page != page {
-		t.Errorf("a click on the answer 2 shows the view %v", s.M.page)
+	if s.M.Frame().Page != page {
+		t.Errorf("a click on the answer 2 shows the view %v", s.M.Frame().Page)
 	}
 	s.Status("", "1 … 9 answer: you have left the lesson; L returns to it")
 	s.Press("L")

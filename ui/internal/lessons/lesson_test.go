@@ -8,20 +8,21 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/exp/golden"
-	"github.com/charmbracelet/x/exp/teatest"
 
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/internal/walk"
 	"raftviz/ui/lang"
+	"raftviz/ui/scene"
 	"raftviz/walkthrough"
 )
+
+func TestMain(m *testing.M) { screentest.Run(m) }
 
 const small = screentest.SmallLesson
 
@@ -41,14 +42,13 @@ func smallLesson(t *testing.T) (*walkthrough.Lesson, *walkthrough.Progress) {
 
 // lessonScreen is a screen with a lesson.
 type lessonScreen struct {
-	*screen.screen
+	*screentest.Driver[*screen.Model]
 	// progress is the reader's progress.
 	progress *walkthrough.Progress
 }
 
-// openLesson returns a screen of w by h cells with the lesson that source describes. The progress
-// is saved in a temporary file.
-func openLesson(t *testing.T, w, h int, source string) *lessonScreen {
+// newWalk returns the lesson that source describes. The progress is saved in a temporary file.
+func newWalk(t *testing.T, source string) Walk {
 	t.Helper()
 	l, err := walkthrough.Parse("small.md", source)
 	if err != nil {
@@ -58,19 +58,45 @@ func openLesson(t *testing.T, w, h int, source string) *lessonScreen {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return openWalk(t, w, h, Walk{Lesson: l, Progress: p})
+	return Walk{Lesson: l, Progress: p}
+}
+
+// openLesson is openWalk for the lesson that source describes.
+func openLesson(t *testing.T, w, h int, source string) *lessonScreen {
+	t.Helper()
+	return openWalk(t, w, h, newWalk(t, source))
 }
 
 // openWalk returns a screen of w by h cells with a lesson, whose steps do not play.
 func openWalk(t *testing.T, w, h int, walk Walk) *lessonScreen {
 	t.Helper()
-	s := screen.newScreen(t, session.New(""), walk.Lesson.Cluster.Command.String())
-	s.M.mode = Show(walk).Mode
-	s.M.appearance.NoMotion = true
-	walkOf(s.M).Urged = 1 // most tests are not about this
-	s.Send(tea.WindowSizeMsg{Width: w, Height: h})
-	s.Wait(s.M.Init())
-	return &lessonScreen{s, walk.Progress}
+	return openWith(t, w, h, walk, screen.Appearance{Language: frametest.Language, NoMotion: true})
+}
+
+// openWith returns a screen of w by h cells with a lesson and an appearance.
+func openWith(t *testing.T, w, h int, walk Walk, a screen.Appearance) *lessonScreen {
+	t.Helper()
+	o := Show(walk)
+	o.Lessons, o.Appearance = Course(), a
+	o.Mode.Lesson().Urged = 1 // most tests are not about this
+	return &lessonScreen{screentest.Open(t, w, h, o.Probe), walk.Progress}
+}
+
+func walkOf(m *screen.Model) *walk.Walk { return m.Mode().Lesson() }
+
+// lesson returns the mode of the screen.
+func (s *lessonScreen) lesson() *lessonMode { return s.M.Mode().(*lessonMode) }
+
+// newest returns the number of the newest step of the branch. A frame can hide that step.
+func (s *lessonScreen) newest() int { return s.M.State().Branch.Newest }
+
+// zoomed reports whether one pane fills the view.
+func (s *lessonScreen) zoomed() bool { return s.M.Frame().Zoom != frame.NoPane }
+
+// hasOverlay reports whether a dialog, a menu or the prompt is open.
+func (s *lessonScreen) hasOverlay() bool {
+	f := s.M.Frame()
+	return f.Dialog != nil || f.Prompt != nil
 }
 
 // at fails unless the reader is at this step of the lesson, counted from 1. ran says whether the
@@ -86,7 +112,7 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.at(1, false)
 	s.Shows("1 of 4: Who leads", "? Who wins?", "1 n1", "2 n3", "▶ settle; until leader != 0", "space run", "1 … 2 answer")
-	if s.M.trace.newest() != 0 {
+	if s.newest() != 0 {
 		t.Error("the commands of the first step have run before the reader pressed space")
 	}
 	s.Click("1 n1")
@@ -96,10 +122,10 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	s.Press(" ")
 	s.at(1, true)
 	s.Shows("✓ right: n3", "It was the first.", "It leads term 2.", "space next")
-	if s.M.page != frame.ReadyPage || s.M.selected != 3 {
-		t.Errorf("the step shows the view %v of n%d, want ready of n3", s.M.page, s.M.selected)
+	if s.M.Frame().Page != frame.ReadyPage || s.M.Frame().Selected != 3 {
+		t.Errorf("the step shows the view %v of n%d, want ready of n3", s.M.Frame().Page, s.M.Frame().Selected)
 	}
-	if s.M.overlay != nil {
+	if s.hasOverlay() {
 		t.Error("the output of a command opens a dialog")
 	}
 	s.Press("enter")
@@ -107,15 +133,15 @@ func TestALessonGoesFromStepToStep(t *testing.T) {
 	s.Shows("2 of 4: In between", "Nothing runs here.")
 	s.Press(" ")
 	s.at(3, false)
-	if s.M.page != frame.LogsPage || !s.M.zoom {
-		t.Errorf("the step shows the view %v, zoom %v; want the zoomed logs", s.M.page, s.M.zoom)
+	if s.M.Frame().Page != frame.LogsPage || !s.zoomed() {
+		t.Errorf("the step shows the view %v, zoom %v; want the zoomed logs", s.M.Frame().Page, s.zoomed())
 	}
 	s.Press(" ")
 	s.at(3, true)
 	s.Press(" ", " ")
 	s.at(4, true)
-	if len(s.M.state.Branches) != 2 || s.M.state.Settings.Seed != 2 {
-		t.Errorf("the step has not started its own cluster with seed 2: seed %d, branches %+v", s.M.state.Settings.Seed, s.M.state.Branches)
+	if len(s.M.State().Branches) != 2 || s.M.State().Settings.Seed != 2 {
+		t.Errorf("the step has not started its own cluster with seed 2: seed %d, branches %+v", s.M.State().Settings.Seed, s.M.State().Branches)
 	}
 	s.Press(" ")
 	s.at(5, false)
@@ -143,9 +169,9 @@ func TestOpenQuestionsDoNotShowTheirAnswers(t *testing.T) {
 				if l.Steps[i].Question == nil {
 					continue
 				}
-				s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(i)) })
+				s.Send(func() { s.lesson().walkTo(s.M, walkOf(s.M).Beginning(i)) })
 				s.at(i+1, false)
-				if s.M.at == 0 {
+				if s.M.At() == 0 {
 					t.Errorf("step %d asks above a cluster in which nothing has happened", i+1)
 				}
 				for _, check := range []string{"expect ", "▶ violated", "recovery", "! breach"} {
@@ -185,12 +211,12 @@ func TestTheChecksOfAStepAreShownAfterItHasRun(t *testing.T) {
 
 func TestAQuestionCanHaveItsOwnView(t *testing.T) {
 	s := openLesson(t, 80, 24, strings.Replace(small, "```question", "```question view=logs node=2 zoom", 1))
-	if s.M.page != frame.LogsPage || !s.M.zoom || s.M.selected != 2 {
-		t.Errorf("with the question, the screen shows the view %v of n%d, zoom %v; want the zoomed logs of n2", s.M.page, s.M.selected, s.M.zoom)
+	if s.M.Frame().Page != frame.LogsPage || !s.zoomed() || s.M.Frame().Selected != 2 {
+		t.Errorf("with the question, the screen shows the view %v of n%d, zoom %v; want the zoomed logs of n2", s.M.Frame().Page, s.M.Frame().Selected, s.zoomed())
 	}
 	s.Press(" ")
-	if s.M.page != frame.ReadyPage || s.M.zoom || s.M.selected != 3 {
-		t.Errorf("after the step, the screen shows the view %v of n%d, zoom %v; want ready of n3", s.M.page, s.M.selected, s.M.zoom)
+	if s.M.Frame().Page != frame.ReadyPage || s.zoomed() || s.M.Frame().Selected != 3 {
+		t.Errorf("after the step, the screen shows the view %v of n%d, zoom %v; want ready of n3", s.M.Frame().Page, s.M.Frame().Selected, s.zoomed())
 	}
 }
 
@@ -199,13 +225,13 @@ func TestANewClusterStartsBeforeItsStepRuns(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.Press("L", "down", "down", "down", "enter")
 	s.at(4, false)
-	if s.M.state.Settings.Seed != 2 || s.M.at != 0 {
-		t.Errorf("the screen shows step %d of the cluster with seed %d, want step 0 with seed 2", s.M.at, s.M.state.Settings.Seed)
+	if s.M.State().Settings.Seed != 2 || s.M.At() != 0 {
+		t.Errorf("the screen shows step %d of the cluster with seed %d, want step 0 with seed 2", s.M.At(), s.M.State().Settings.Seed)
 	}
 	s.Shows("lesson · seed 2") // and not the name of the lesson's branch
 	s.Press("backspace")
 	s.at(3, true)
-	if s.M.state.Settings.Seed != 1 {
+	if s.M.State().Settings.Seed != 1 {
 		t.Error("the step before it does not show its own cluster")
 	}
 }
@@ -220,8 +246,8 @@ func TestAWrongAnswerIsExplained(t *testing.T) {
 		t.Errorf("%d of %d answers are right, want 0 of 1", right, asked)
 	}
 	s.Press("1") // the question is no longer open, so 1 shows the first view
-	if s.M.page != frame.ClusterPage {
-		t.Errorf("1 shows %v", s.M.page)
+	if s.M.Frame().Page != frame.ClusterPage {
+		t.Errorf("1 shows %v", s.M.Frame().Page)
 	}
 }
 
@@ -230,7 +256,7 @@ func TestALessonRunsEachStepOnlyOnce(t *testing.T) {
 	s := openLesson(t, 120, 40, small)
 	s.Press(" ", " ", " ", " ")
 	s.at(3, true)
-	newest := s.M.trace.newest()
+	newest := s.newest()
 	for _, p := range []struct {
 		step int
 		ran  bool
@@ -238,15 +264,15 @@ func TestALessonRunsEachStepOnlyOnce(t *testing.T) {
 		s.Press("backspace")
 		s.at(p.step, p.ran)
 	}
-	if s.M.at != 0 || s.M.view().Leader() != 0 {
-		t.Errorf("at the beginning of the lesson, the screen shows step %d with the leader n%d, want step 0 without a leader", s.M.at, s.M.view().Leader())
+	if s.M.At() != 0 || shownView(s.M).Leader() != 0 {
+		t.Errorf("at the beginning of the lesson, the screen shows step %d with the leader n%d, want step 0 without a leader", s.M.At(), shownView(s.M).Leader())
 	}
 	s.Press("backspace")
 	s.Status("", "this is the first step")
 	s.Press(" ", " ", " ", " ")
 	s.at(3, true)
-	if s.M.trace.newest() != newest || s.M.at != newest || len(s.M.state.Branches) != 1 {
-		t.Errorf("the screen shows step %d of %d, want %d as before; there are %d branches, want 1", s.M.at, s.M.trace.newest(), newest, len(s.M.state.Branches))
+	if s.newest() != newest || s.M.At() != newest || len(s.M.State().Branches) != 1 {
+		t.Errorf("the screen shows step %d of %d, want %d as before; there are %d branches, want 1", s.M.At(), s.newest(), newest, len(s.M.State().Branches))
 	}
 }
 
@@ -255,7 +281,7 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	s.Press(" ")
 	at := here(s.M)
 	s.Press("T")
-	if !s.M.Away() || s.M.state.Branch.Name == at.Branch {
+	if !s.M.Away() || s.M.State().Branch.Name == at.Branch {
 		t.Errorf("the reader's command runs on the branch of the lesson: %+v", here(s.M))
 	}
 	s.Shows("free play", "L returns", "L return")
@@ -280,11 +306,11 @@ func TestTheReaderReturnsFromFreePlay(t *testing.T) {
 	}
 	s.Press("L", " ", " ", " ")
 	s.at(3, true)
-	if v, _ := s.M.view().Node(1).KV.Get("mine"); v != "" {
+	if v, _ := shownView(s.M).Node(1).KV.Get("mine"); v != "" {
 		t.Error("after free play, the lesson has the key that the reader has put")
 	}
 	s.Press("q")
-	if s.M.overlay != nil {
+	if s.hasOverlay() {
 		t.Error("q asks whether to save, although a lesson needs no saving")
 	}
 }
@@ -294,12 +320,12 @@ func TestTheReaderGoesToAStepOfTheMenu(t *testing.T) {
 	s.Press("L")
 	s.Shows("Who leads", "In between", "A put")
 	s.Press("L")
-	if s.M.overlay != nil {
+	if s.hasOverlay() {
 		t.Error("L does not close the menu of steps that it has opened")
 	}
 	s.Press("L", "down", "down", "enter")
 	s.at(3, false)
-	if s.M.view().Leader() != 3 {
+	if shownView(s.M).Leader() != 3 {
 		t.Error("the commands of the steps before have not run")
 	}
 	s.Press("L", "up", "up", "enter")
@@ -334,8 +360,8 @@ func TestABreakpointStopsFreePlayButNotTheLesson(t *testing.T) {
 	s.at(1, true)
 	s.Press("backspace")
 	s.Do("settle", "until leader != 0")
-	if !s.M.status.Paused {
-		t.Errorf("the breakpoint does not stop free play: status %+v", s.M.status)
+	if !s.M.Status().Paused {
+		t.Errorf("the breakpoint does not stop free play: status %+v", s.M.Status())
 	}
 }
 
@@ -358,8 +384,8 @@ func TestAnUnexpectedViolationStopsALesson(t *testing.T) {
 	violating := "violate apply-before-commit on 1\ncampaign 1\nsettle\nisolate 1\nput x 1 via 1\nsettle\ncrash 1\ncampaign 2\nsettle\nput x 2 via 2\nsettle"
 	s := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating, 1))
 	s.Press(" ")
-	if !s.M.Away() || !strings.HasPrefix(s.M.status.Note, "small.md:") || !strings.Contains(s.M.status.Note, "is violated") {
-		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", s.M.view().Violations, s.M.Away(), s.M.status)
+	if !s.M.Away() || !strings.HasPrefix(s.M.Status().Note, "small.md:") || !strings.Contains(s.M.Status().Note, "is violated") {
+		t.Errorf("the violations %v do not stop the lesson: free play %v, status %+v", shownView(s.M).Violations, s.M.Away(), s.M.Status())
 	}
 	expected := openLesson(t, 120, 40, strings.Replace(small, "until leader != 0\nshow messages", violating+"\nsettle\nsettle\nviolated state-machine-safety\nviolated durability", 1))
 	expected.Press(" ")
@@ -403,7 +429,7 @@ func TestALessonInChineseHasNoEnglishAroundIt(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		s := openWalk(t, size[0], size[1], Walk{Lesson: l, Progress: p, Again: true})
 		for range 9 {
-			g := s.M.draw()
+			g := scene.Draw(s.M.Frame(), size[0], size[1])
 			g.Canvas().Sub(s.M.Layout().Panes[frame.SourcePane]).Clear() // code is in English
 			frametest.OnlyTerms(t, g.Render(grid.Plain()), "leader", "messages", "cluster", "nodes", "seed", "backspace", "entry", "match", "next", "probe", "quorum")
 			s.Press(" ")
@@ -420,39 +446,33 @@ func TestAFinishedLessonLeadsToTheNextOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	o := Show(Walk{Lesson: lesson, Course: course, Progress: p})
-	o.Role = screen.localUser{}
-	m, err := o.model()
+	o.Lessons, o.NoMotion = Course(), true
+	probe, err := o.Probe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.palette, m.appearance.NoMotion = grid.Plain(), true
-	t.Cleanup(func() { _ = m.engine.Close() })
-	m.maxWait = screentest.WaitLimit // the next key must not meet a command that still runs
-	fl := &screen.flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
+	fl := screentest.StartFlow(t, 120, 40, probe)
 	for i, s := range lesson.Steps {
-		fl.waitFor(fmt.Sprintf("%d of %d: %s", i+1, len(lesson.Steps), firstWords(s.Title)))
+		fl.WaitFor(fmt.Sprintf("%d of %d: %s", i+1, len(lesson.Steps), firstWords(s.Title)))
 		if s.Task != nil {
-			fl.press("X")
+			fl.Press("X")
 			continue
 		}
 		if s.Question != nil {
-			fl.press("1")
-			fl.waitFor("answer 1;")
+			fl.Press("1")
+			fl.WaitFor("answer 1;")
 		}
 		if len(s.Lines) > 0 {
-			fl.press(" ")
-			fl.waitFor("space next")
+			fl.Press(" ")
+			fl.WaitFor("space next")
 		}
-		fl.press(" ")
+		fl.Press(" ")
 	}
-	fl.waitFor(next.Title)
-	fl.press("enter")
-	if err := fl.tm.Quit(); err != nil {
-		t.Fatal(err)
-	}
-	m = fl.tm.FinalModel(t, teatest.WithFinalTimeout(screentest.WaitLimit)).(*screen.Model)
-	if m.wants == nil || m.wants.Mode.Lesson().Lesson != next || !p.Of(lesson).Finished {
-		t.Errorf("the screen wants %+v, the progress is %+v; want the lesson %v, and a finished lesson", m.wants, p.Of(lesson), next.Name)
+	fl.WaitFor(next.Title)
+	fl.Press("enter")
+	fl.Stop()
+	if shown := walkOf(probe.Top()).Lesson; shown != next || !p.Of(lesson).Finished {
+		t.Errorf("the screen shows the lesson %v, the progress is %+v; want the lesson %v, and a finished lesson", shown.Name, p.Of(lesson), next.Name)
 	}
 }
 
@@ -495,13 +515,13 @@ func TestTheErrorOfUnsavedProgressIsShownOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p, Presents: walkthrough.Present(filepath.Join(dir, "presented.toml"))})
-	s.M.lesson().unsaved = false
-	s.M.lesson().saveProgress(s.M)
+	s.lesson().unsaved = false
+	s.lesson().saveProgress(s.M)
 	s.Status("", "your progress is not saved: ")
-	if s.Press("2"); strings.Contains(s.M.View(), "not saved") || s.M.status.Error {
-		t.Errorf("the error is shown again: status %+v", s.M.status)
+	if s.Press("2"); strings.Contains(s.M.View(), "not saved") || s.M.Status().Error {
+		t.Errorf("the error is shown again: status %+v", s.M.Status())
 	}
-	s.M.lesson().saveProgress(s.M)
+	s.lesson().saveProgress(s.M)
 	s.Status("", "you chose answer 2; space shows what happens")
 }
 
@@ -522,10 +542,10 @@ func TestLessonsAndTheScreenHaveTheSameViews(t *testing.T) {
 	}
 }
 
-// With maxWait 0, no update waits for the end of a command.
+// No update waits for the end of a command.
 func TestALessonGoesOnAfterSlowCommands(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
-	s.M.maxWait = 0
+	s.SetMaxWait(0)
 	s.Press(" ", " ", " ", " ")
 	s.at(3, true)
 	s.Press("backspace", "backspace", "backspace")
@@ -559,7 +579,7 @@ func TestAQuestionIsAskedAboveItsSituation(t *testing.T) {
 	s := openLesson(t, 80, 24, strings.Replace(small, "until leader != 0", "crash 1\n---\nuntil leader != 0", 1))
 	for range 2 {
 		s.at(1, false)
-		if v := s.M.view(); v.Node(1).Up || v.Leader() != 0 {
+		if v := shownView(s.M); v.Node(1).Up || v.Leader() != 0 {
 			t.Fatalf("want n1 down, and no leader yet:\n%s", s.M.View())
 		}
 		s.Shows("▶ until leader != 0", "< > views")
@@ -602,14 +622,11 @@ func TestAPresentationHidesKeysAndSavesItsPosition(t *testing.T) {
 	}
 }
 
-// lesson returns the mode of a screen that runs a lesson.
-func (m *screen.Model) lesson() *lessonMode { return m.mode.(*lessonMode) }
-
 func TestEscapePromisesNoProgressThatCannotBeSaved(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.Press("esc")
 	s.Shows("your progress is saved")
-	s.M.lesson().unsaved = true
+	s.lesson().unsaved = true
 	s.Press("esc")
 	s.Shows("q leaves the lesson")
 	s.Lacks("your progress is saved")

@@ -1,10 +1,7 @@
 package lessons
 
 import (
-	"fmt"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -14,33 +11,35 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/pictures"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
 
-// openPlaying returns a screen with the lesson small, whose steps play.
+// openPlaying returns a screen with the lesson that source describes. Its steps play.
 func openPlaying(t *testing.T, source string) *lessonScreen {
-	s := openLesson(t, 80, 24, source)
-	s.M.appearance.NoMotion = false
-	return s
+	return openWith(t, 80, 24, newWalk(t, source), screen.Appearance{})
 }
 
 // openCourseAt returns a screen with a step of a lesson of the course, counted from 1. Its steps play.
 func openCourseAt(t *testing.T, lesson string, step int) *lessonScreen {
 	p, _ := walkthrough.OpenProgress("")
-	s := openWalk(t, 80, 24, Walk{Lesson: walkthrough.Own("en").Find(lesson), Progress: p})
-	s.M.appearance.NoMotion = false
-	s.Send(func() { s.M.lesson().walkTo(s.M, walkOf(s.M).Beginning(step-1)) })
+	s := openWith(t, 80, 24, Walk{Lesson: walkthrough.Own("en").Find(lesson), Progress: p}, screen.Appearance{})
+	s.Send(func() { s.lesson().walkTo(s.M, walkOf(s.M).Beginning(step-1)) })
 	return s
 }
 
+// untilNextStep returns how long the player shows the present step.
+func (s *lessonScreen) untilNextStep() time.Duration {
+	_, wait := s.PlayerTimer()
+	return wait
+}
+
 // watch lets the timers of a step fire until it has played. It returns the shown steps of the cluster, and their time.
-func (s *screen.screen) watch() (shown []int, took time.Duration) {
-	for s.M.lesson().PlaysStep(s.M) {
-		shown, took = append(shown, s.M.at), took+s.M.untilNextStep()
+func (s *lessonScreen) watch() (shown []int, took time.Duration) {
+	for s.lesson().PlaysStep(s.M) {
+		shown, took = append(shown, s.M.At()), took+s.untilNextStep()
 		s.PlayNext()
 	}
 	return shown, took
@@ -63,9 +62,9 @@ func TestAStepPlaysBeforeItsResultIsShown(t *testing.T) {
 
 func TestTheSetupOfAStepDoesNotPlay(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "settle\nuntil", "settle\n---\nuntil", 1))
-	afterSetup := s.M.at
-	if s.M.play.On() || afterSetup == 0 {
-		t.Fatalf("the lesson opens at step %d, playing %t; want it still, after its setup", afterSetup, s.M.play.On())
+	afterSetup := s.M.At()
+	if s.M.Plays() || afterSetup == 0 {
+		t.Fatalf("the lesson opens at step %d, playing %t; want it still, after its setup", afterSetup, s.M.Plays())
 	}
 	s.Press(" ")
 	if shown, _ := s.watch(); shown[0] != afterSetup+1 {
@@ -85,33 +84,34 @@ func TestSpaceGoesToTheEndOfAStepThatPlays(t *testing.T) {
 func TestAStepPlaysAgainWithItsResult(t *testing.T) {
 	s := openPlaying(t, small)
 	s.Press(" ", " ")
-	end := s.M.at
+	end := s.M.At()
 	s.Press("i")
 	s.Shows("It leads term 2.", "▶ playing", "no leader")
-	if shown, _ := s.watch(); shown[0] != 0 || s.M.at != end || s.M.trace.newest() != end {
-		t.Errorf("the replay goes from step %d to %d of %d, want from 0 to %d", shown[0], s.M.at, s.M.trace.newest(), end)
+	if shown, _ := s.watch(); shown[0] != 0 || s.M.At() != end || s.newest() != end {
+		t.Errorf("the replay goes from step %d to %d of %d, want from 0 to %d", shown[0], s.M.At(), s.newest(), end)
 	}
-	s.M.appearance.NoMotion = true
-	s.Press("i")
+
+	s = openLesson(t, 80, 24, small)
+	s.Press(" ", "i")
 	s.Status("", "motion = false")
 }
 
 func TestTheArrowsStayInTheStep(t *testing.T) {
 	s := openPlaying(t, small)
 	s.Press("right")
-	if s.M.at != 1 || s.M.play.On() {
-		t.Fatalf("→ shows step %d, playing %t; want step 1, paused", s.M.at, s.M.play.On())
+	if s.M.At() != 1 || s.M.Plays() {
+		t.Fatalf("→ shows step %d, playing %t; want step 1, paused", s.M.At(), s.M.Plays())
 	}
 	s.Press("left", "left")
 	s.at(1, true)
 	s.Lacks("It leads term 2.")
-	for s.M.lesson().midStep(s.M) {
+	for s.lesson().midStep(s.M) {
 		s.Press("right")
 	}
 	s.Shows("It leads term 2.")
 	s.Press(" ", " ", " ", " ")
 	s.at(3, true)
-	for range s.M.at {
+	for range s.M.At() {
 		s.Press("left")
 	}
 	s.at(3, true)
@@ -124,7 +124,7 @@ func TestTheArrowsStayInTheStep(t *testing.T) {
 func TestPPlaysFreelyOnlyAfterTheEndOfTheStep(t *testing.T) {
 	s := openPlaying(t, small)
 	s.Press("P", "P")
-	if !s.M.lesson().midStep(s.M) || s.M.play.On() {
+	if !s.lesson().midStep(s.M) || s.M.Plays() {
 		t.Fatalf("P and P do not pause in the step:\n%s", s.M.View())
 	}
 	s.Press("P")
@@ -147,7 +147,7 @@ func TestACommandLeavesAStepThatPlays(t *testing.T) {
 
 func TestAStepPlaysAfterSlowCommands(t *testing.T) {
 	s := openPlaying(t, small)
-	s.M.maxWait = 0
+	s.SetMaxWait(0)
 	s.Press(" ")
 	s.Lacks("It leads term 2.")
 	s.watch()
@@ -159,12 +159,11 @@ func TestAStepPlaysAfterSlowCommands(t *testing.T) {
 func TestPlayingChangesNothing(t *testing.T) {
 	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 4) {
 		t.Run(l.Name, func(t *testing.T) {
-			open := func() *lessonScreen {
+			open := func(a screen.Appearance) *lessonScreen {
 				p, _ := walkthrough.OpenProgress("")
-				return openWalk(t, 120, 40, Walk{Lesson: l, Progress: p})
+				return openWith(t, 120, 40, Walk{Lesson: l, Progress: p}, a)
 			}
-			still, played := open(), open()
-			played.M.appearance.NoMotion = false
+			still, played := open(screen.Appearance{NoMotion: true}), open(screen.Appearance{})
 			for walkOf(still.M).Current() != nil {
 				if walkOf(still.M).OpenQuestion() != nil {
 					still.Press("1")
@@ -184,11 +183,10 @@ func TestPlayingChangesNothing(t *testing.T) {
 
 // state returns what must not depend on motion.
 func (s *lessonScreen) state() []any {
-	m := s.M
-	return []any{walkOf(m).Position, walkOf(m).Done, here(m), m.trace.len, m.state.Commands, len(m.state.Branches),
-		m.page, m.selected, s.progress.Of(walkOf(m).Lesson)}
+	m, f := s.M, s.M.Frame()
+	return []any{walkOf(m).Position, walkOf(m).Done, here(m), s.newest(), m.State().Commands, len(m.State().Branches),
+		f.Page, f.Selected, s.progress.Of(walkOf(m).Lesson)}
 }
-
 
 // TestEachStepOfTheCourseHasTimeForItsEvents adds up the times of the pace, and needs no clock. Another test checks that
 // the Chinese lessons have the same commands and marks.
@@ -198,7 +196,7 @@ func TestEachStepOfTheCourseHasTimeForItsEvents(t *testing.T) {
 			t.Parallel()
 			s := openCourseAt(t, l.Name, 1)
 			for step := range l.Steps {
-				s.Send(func() { s.M.lesson().walkTo(s.M, walk.Position{Step: step, Ran: true}) })
+				s.Send(func() { s.lesson().walkTo(s.M, walk.Position{Step: step, Ran: true}) })
 				s.checkPace()
 			}
 		})
@@ -214,11 +212,11 @@ func (s *lessonScreen) checkPace() {
 		// fewSteps is the length of a passage that would only stand still if it took longer.
 		fewSteps = 2
 	)
-	p, plays := s.M.lesson().passage(s.M)
+	p, plays := s.lesson().passage(s.M)
 	if !plays || p.To-p.From <= fewSteps {
 		return
 	}
-	pace, shortest := s.M.lesson().lessonPace(s.M)
+	pace, shortest := s.lesson().lessonPace(s.M)
 	stays, total := map[int]time.Duration{}, time.Duration(0)
 	for at := p.From + 1; at < p.To; at = pace.Next(at, player.Normal, shortest) {
 		stays[at] = pace.Stay(at, player.Normal, shortest)
@@ -229,7 +227,7 @@ func (s *lessonScreen) checkPace() {
 	}
 	mustBeSeen := []view.EventKind{view.RoleChanged, view.Voted, view.Refused, view.Dropped, view.Crashed, view.Stopped, view.Violated}
 	for at := p.From + 1; at < p.To; at++ {
-		for _, e := range s.M.trace.step(at).Events {
+		for _, e := range s.M.Step(at).Events {
 			if slices.Contains(mustBeSeen, e.Kind) && stays[at] < noticeable {
 				s.T.Errorf("step %d shows %q for %v", walkOf(s.M).Step+1, e, stays[at])
 			}
@@ -241,9 +239,9 @@ func TestTheVotesAreSeenToSplit(t *testing.T) {
 	s := openCourseAt(t, "election", 13)
 	s.Press(" ")
 	var refusals time.Duration
-	for s.M.lesson().PlaysStep(s.M) {
-		if screen := s.M.View(); strings.Contains(screen, "MsgVoteResp no") && strings.Count(screen, "◆ candidate") == 2 {
-			refusals += s.M.untilNextStep()
+	for s.lesson().PlaysStep(s.M) {
+		if shown := s.M.View(); strings.Contains(shown, "MsgVoteResp no") && strings.Count(shown, "◆ candidate") == 2 {
+			refusals += s.untilNextStep()
 		}
 		s.PlayNext()
 	}
@@ -256,10 +254,10 @@ func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=kv\nsettle\n---\n", 1))
 	s.Press(" ")
 	var named []string
-	for s.M.lesson().PlaysStep(s.M) {
+	for s.lesson().PlaysStep(s.M) {
 		named = append(named, s.M.Frame().Status.Note)
 		if rows := s.M.Layout().Status.H; rows != 1 {
-			t.Errorf("at step %d, the status has %d rows", s.M.at, rows)
+			t.Errorf("at step %d, the status has %d rows", s.M.At(), rows)
 		}
 		s.PlayNext()
 	}
@@ -279,18 +277,18 @@ func TestTheStatusRowNamesTheEventAlsoAfterAPauseAndAnArrow(t *testing.T) {
 }
 
 // startStep runs the shown step of a lesson, which must then play.
-func (s *screen.screen) startStep() {
+func (s *lessonScreen) startStep() {
 	s.T.Helper()
-	if s.Press(" "); !s.M.lesson().PlaysStep(s.M) {
+	if s.Press(" "); !s.lesson().PlaysStep(s.M) {
 		s.T.Fatalf("the step does not play:\n%s", s.M.View())
 	}
 }
 
 func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 	s := openCourseAt(t, "find-the-bug", 2)
-	for s.startStep(); s.M.lesson().PlaysStep(s.M); s.PlayNext() {
+	for s.startStep(); s.lesson().PlaysStep(s.M); s.PlayNext() {
 		if note := s.M.Frame().Status.Note; strings.Contains(note, "forget-hardstate") || strings.Contains(note, "breached") {
-			t.Errorf("at step %d, the status row has %q", s.M.at, note)
+			t.Errorf("at step %d, the status row has %q", s.M.At(), note)
 		}
 	}
 }
@@ -298,9 +296,9 @@ func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 func TestTheFilesFollowAStepThatPlays(t *testing.T) {
 	s := openCourseAt(t, "crash", 10)
 	s.Press(" ") // the question asks for an answer first
-	for s.startStep(); s.M.lesson().PlaysStep(s.M); s.PlayNext() {
-		if got := s.M.shownDisk().Step; got != s.M.at {
-			t.Fatalf("at step %d, the screen has the files of step %d", s.M.at, got)
+	for s.startStep(); s.lesson().PlaysStep(s.M); s.PlayNext() {
+		if got := s.M.Frame().Disk.Step; got != s.M.At() {
+			t.Fatalf("at step %d, the screen has the files of step %d", s.M.At(), got)
 		}
 	}
 }
@@ -309,10 +307,10 @@ func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "show messages", "run 40", 1))
 	s.Press(" ")
 	var total, elected, idle time.Duration
-	for s.M.lesson().PlaysStep(s.M) {
-		stay, step := s.M.untilNextStep(), s.M.trace.step(s.M.at)
+	for s.lesson().PlaysStep(s.M) {
+		stay, step := s.untilNextStep(), s.M.Step(s.M.At())
 		total += stay
-		if step.Leader() != 0 && s.M.trace.step(s.M.at-1).Leader() == 0 {
+		if step.Leader() != 0 && s.M.Step(s.M.At()-1).Leader() == 0 {
 			elected = stay
 		}
 		if step.Tick > 20 {
@@ -321,7 +319,7 @@ func TestEventsPassSlowlyAndHeartbeatsQuickly(t *testing.T) {
 		s.PlayNext()
 	}
 	if total < 3*time.Second || total > 8*time.Second || elected < 150*time.Millisecond || idle > time.Second {
-		t.Errorf("%d steps play for %v; the new leader is shown for %v, and the heartbeats for %v", s.M.at, total, elected, idle)
+		t.Errorf("%d steps play for %v; the new leader is shown for %v, and the heartbeats for %v", s.M.At(), total, elected, idle)
 	}
 }
 
@@ -329,23 +327,20 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 	s := openPlaying(t, strings.Replace(small, "view=ready node=3\nsettle\n", "view=cluster\nsettle\n---\n", 1))
 	s.Press(" ")
 	deliveries := 0
-	for s.M.lesson().PlaysStep(s.M) {
-		s.M.Update(s.M.play.Due(s.M.playSteps))
-		if s.M.trace.step(s.M.at).Kind != view.KindDeliver {
+	for s.lesson().PlaysStep(s.M) {
+		due, _ := s.PlayerTimer()
+		s.Update(due) // PlayNext would end the motion
+		if s.M.Step(s.M.At()).Kind != view.KindDeliver {
 			continue
 		}
 		if deliveries++; s.M.Frame().Motion == 0 && !s.M.Layout().Panes[frame.MessagesPane].Empty() {
-			t.Errorf("the message of step %d does not move", s.M.at)
+			t.Errorf("the message of step %d does not move", s.M.At())
 		}
 	}
 	if deliveries != 3 {
 		t.Errorf("%d deliveries were shown, want two requests and a vote", deliveries)
 	}
 }
-
-
-
-
 
 // After any keys in and around a step that plays, the lesson's key leads back to its text and its cluster.
 func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
@@ -359,13 +354,16 @@ func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
 				s.Press(key)
 			}
 			s.M.View()
-			if s.M.overlay = nil; s.M.Away() && random.IntN(3) == 0 {
+			if s.hasOverlay() {
+				s.Press("esc")
+			}
+			if s.M.Away() && random.IntN(3) == 0 {
 				s.Press("L")
 				if s.M.Away() || walkOf(s.M).Pending {
 					t.Fatalf("with seed %d, L does not return:\n%s", seed, s.M.View())
 				}
 			}
-			if w := walkOf(s.M); w.Pending && !s.M.lesson().midStep(s.M) && !s.M.Away() {
+			if w := walkOf(s.M); w.Pending && !s.lesson().midStep(s.M) && !s.M.Away() {
 				t.Fatalf("with seed %d, the result is hidden at the end of the step:\n%s", seed, s.M.View())
 			}
 		}

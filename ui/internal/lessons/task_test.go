@@ -6,10 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/ui/internal/pictures"
-	"raftviz/ui/internal/screen"
-	"raftviz/ui/lang"
-	"raftviz/walkthrough"
+	"raftviz/ui/views/lesson"
 )
 
 // withTask is a lesson whose first step has a task.
@@ -67,7 +64,7 @@ func TestAnotherSolutionSolvesATaskAndTheLessonGoesOnFromItsOwn(t *testing.T) {
 	s.Do("tick 2 20")
 	s.Press("S")
 	s.Shows("Solved in 3 moves. The solution has 2 moves.", "A higher term")
-	if spoken := screen.spokenOf(s.M, s.M.Frame()).lesson; !strings.Contains(spoken, "Solved in 3 moves") || s.bestMoves() != 3 {
+	if spoken := lesson.Spoken(s.M.Language, s.M.Frame().Lesson); !strings.Contains(spoken, "Solved in 3 moves") || s.bestMoves() != 3 {
 		t.Errorf("the progress has %d moves, and a screen reader gets %q", s.bestMoves(), spoken)
 	}
 	s.Press(" ", " ")
@@ -131,8 +128,8 @@ func TestTheScriptOfCanPlaysOutsideTheTask(t *testing.T) {
 	s := openLesson(t, 80, 24, withTask)
 	s.Do("can leader == 2")
 	s.Press("P", "}")
-	if s.M.view().Leader() != 2 || s.bestMoves() != 0 {
-		t.Errorf("the leader is %v, and the progress has %d moves", s.M.view().Leader(), s.bestMoves())
+	if shownView(s.M).Leader() != 2 || s.bestMoves() != 0 {
+		t.Errorf("the leader is %v, and the progress has %d moves", shownView(s.M).Leader(), s.bestMoves())
 	}
 }
 
@@ -155,8 +152,8 @@ func TestMovesOfATaskAreTakenBack(t *testing.T) {
 	s.Do("campaign 2")
 	s.Press(strings.Repeat(" ", 60))
 	s.Shows("Solved in 2 moves")
-	if s.bestMoves() != 2 || len(s.M.state.Branches) != 2 {
-		t.Errorf("the progress has %d moves, and there are %d branches", s.bestMoves(), len(s.M.state.Branches))
+	if s.bestMoves() != 2 || len(s.M.State().Branches) != 2 {
+		t.Errorf("the progress has %d moves, and there are %d branches", s.bestMoves(), len(s.M.State().Branches))
 	}
 }
 
@@ -179,8 +176,7 @@ func TestHintsComeOneAtATimeAndLeadToTheGoal(t *testing.T) {
 
 func TestTheSolutionPlaysAndATaskCanBeSkipped(t *testing.T) {
 	t.Parallel()
-	s := openLesson(t, 80, 24, withTask)
-	s.M.appearance.NoMotion = false
+	s := openPlaying(t, withTask)
 	s.Click("Y solution")
 	s.Shows("solution: campaign 2; settle")
 	s.Lacks("A higher term")
@@ -193,7 +189,6 @@ func TestTheSolutionPlaysAndATaskCanBeSkipped(t *testing.T) {
 		t.Error("the progress has the task as solved")
 	}
 }
-
 
 func TestTheScreenOffersNoKeyThatATaskForbids(t *testing.T) {
 	t.Parallel()

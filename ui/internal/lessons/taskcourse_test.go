@@ -4,26 +4,33 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
+	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )
+
+// limitedUser is a user whose clusters have the limits of a guest.
+type limitedUser struct{ screen.Role }
+
+func (limitedUser) NewSession(screen.Options) *session.Session {
+	return session.ForGuest(screen.GuestLimits)
+}
 
 func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 	t.Parallel()
 	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 5) {
 		t.Run(l.Name, func(t *testing.T) {
 			progress, _ := walkthrough.OpenProgress("")
-			s := screen.newScreen(t, session.ForGuest(screen.GuestLimits), l.Cluster.Command.String())
-			s.M.mode = Show(Walk{Lesson: l, Progress: progress, AtTask: true}).Mode
+			o := Show(Walk{Lesson: l, Progress: progress, AtTask: true})
+			o.Role = limitedUser{screen.LocalUser()}
+			s := &lessonScreen{screentest.Open(t, 80, 24, o.Probe), progress}
 			w := walkOf(s.M)
-			s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
 			for _, step := range l.Tasks() {
 				if w.Step < step { // other steps stand between the tasks
-					s.Send(func() { s.M.lesson().walkTo(s.M, w.Beginning(step)) })
+					s.Send(func() { s.lesson().walkTo(s.M, w.Beginning(step)) })
 				}
 				s.Shows("0 moves", "I hint")
 				s.Press(strings.Repeat("I", len(w.Task().Hints)+2*w.Task().Moves()))
@@ -39,7 +46,7 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 
 func TestTheListOfLessonsLeadsToTheNextTask(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	p := class.openOnStage(t, screen.Options{Course: true})
+	p := screentest.Open(t, 80, 24, screen.Options{Course: true, Lessons: Course()}.Probe)
 	p.Press("t", "enter")
 	first := walkOf(p.M).OpenTask()
 	for _, line := range first.Solution {
@@ -55,9 +62,10 @@ func TestTheListOfLessonsLeadsToTheNextTask(t *testing.T) {
 
 func TestATaskInALinkHasTheLimitsOfItsLesson(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	p := class.openOnStage(t, screen.Options{})
+	p := screentest.Open(t, 80, 24, screen.Options{Lessons: Course()}.Probe)
 	open := func(old, new string) {
-		p.Send(func() { screen.openLink(p.M, screen.lessonLink(strings.Replace(withTask, old, new, 1))) })
+		l := link.Link{Markdown: strings.Replace(withTask, old, new, 1), Step: link.NoStep}
+		p.Send(screentest.Pasted("https://example.org/raftviz/#" + l.String()))
 	}
 	open("campaign 2", "save stolen")
 	p.Shows("save: this command is not")

@@ -4,9 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	"raftviz/cluster/say"
-	"raftviz/ui/lang"
 )
 
 // withGoal returns withTask with other limits and checks.
@@ -53,7 +50,6 @@ func TestALongGoalShowsWhatIsMissingAndLeavesRoomForHints(t *testing.T) {
 	}
 }
 
-
 func TestALongViolationDoesNotCoverATask(t *testing.T) {
 	t.Parallel()
 	source := strings.Replace(withGoal("student", "violated election-safety"), "campaign 1\nsettle", "violate vote-twice", 1)
@@ -61,7 +57,7 @@ func TestALongViolationDoesNotCoverATask(t *testing.T) {
 	for _, move := range []string{"campaign 2", "campaign 3", "ready 2", "ready 3", "deliver all", "settle"} {
 		s.Press(":", move, "enter")
 	}
-	if s.Shows("Solved in", "election-safety is"); s.M.overlay != nil {
+	if s.Shows("Solved in", "election-safety is"); s.hasOverlay() {
 		t.Errorf("a dialog is open:\n%s", s.M.View())
 	}
 }

@@ -9,13 +9,14 @@ import (
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/labtest"
+	"raftviz/ui/internal/screen"
 	"raftviz/walkthrough"
 )
 
 // enter types lines, and closes the reports of violations.
 func (s *lessonScreen) enter(lines ...string) {
 	for _, line := range lines {
-		if s.Press(":", line, "enter"); s.M.overlay != nil {
+		if s.Press(":", line, "enter"); s.hasOverlay() {
 			s.Press("esc")
 		}
 	}
@@ -53,7 +54,7 @@ func TestGradeAgreesWithTheScreenOnEachTaskOfTheCourse(t *testing.T) {
 				progress, _ := walkthrough.OpenProgress("")
 				s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: progress})
 				w := walkOf(s.M)
-				s.Send(func() { s.M.lesson().walkTo(s.M, w.Beginning(step)) })
+				s.Send(func() { s.lesson().walkTo(s.M, w.Beginning(step)) })
 				s.enter("step 3", "fork", "put z 9", "return")
 				s.agreesWithGrade(s.savedFile(), false)
 
@@ -82,8 +83,7 @@ func TestGradeAgreesWithTheScreenOnEachTaskOfTheCourse(t *testing.T) {
 
 func TestSaveInATaskNamesTheTaskAndTheHelp(t *testing.T) {
 	t.Parallel()
-	s := openLesson(t, 200, 24, withTask)
-	s.M.appearance.NoMotion = false
+	s := openWith(t, 200, 24, newWalk(t, withTask), screen.Appearance{})
 	s.Press("I", "Y", "C")
 	s.enter("campaign 2", "until leader == 2")
 	file := s.savedFile()
@@ -122,10 +122,10 @@ func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := openLesson(t, 200, 24, tt.lesson)
 			w := walkOf(s.M)
-			s.Send(func() { s.M.lesson().walkTo(s.M, w.Beginning(w.Lesson.Tasks()[0])) })
+			s.Send(func() { s.lesson().walkTo(s.M, w.Beginning(w.Lesson.Tasks()[0])) })
 			for line := range strings.SplitSeq(tt.lines, ";") {
-				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.M.status.Error {
-					t.Fatalf("%s: %s", line, s.M.status.Note)
+				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.M.Status().Error {
+					t.Fatalf("%s: %s", line, s.M.Status().Note)
 				}
 			}
 			if h := grade.ReadHeader(s.savedFile()); h.SawSolution != tt.want {
