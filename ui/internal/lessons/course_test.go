@@ -51,7 +51,7 @@ func (s *lessonScreen) playNews() (lines []string, times []time.Duration) {
 }
 
 func TestTheNewsOfTheCourseCanBeRead(t *testing.T) {
-	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 6) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 12) {
 		t.Run(l.Name, func(t *testing.T) {
 			t.Parallel()
 			s := openCourseAt(t, l.Name, 1)

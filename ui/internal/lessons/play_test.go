@@ -157,7 +157,7 @@ func TestAStepPlaysAfterSlowCommands(t *testing.T) {
 
 // TestPlayingChangesNothing takes lessons of the course twice, with and without motion.
 func TestPlayingChangesNothing(t *testing.T) {
-	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 4) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 9) {
 		t.Run(l.Name, func(t *testing.T) {
 			open := func(a screen.Appearance) *lessonScreen {
 				p, _ := walkthrough.OpenProgress("")
@@ -191,7 +191,7 @@ func (s *lessonScreen) state() []any {
 // TestEachStepOfTheCourseHasTimeForItsEvents adds up the times of the pace, and needs no clock. Another test checks that
 // the Chinese lessons have the same commands and marks.
 func TestEachStepOfTheCourseHasTimeForItsEvents(t *testing.T) {
-	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 3) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 6) {
 		t.Run(l.Name, func(t *testing.T) {
 			t.Parallel()
 			s := openCourseAt(t, l.Name, 1)
@@ -345,7 +345,7 @@ func TestMessagesTravelWhileAStepPlays(t *testing.T) {
 // After any keys in and around a step that plays, the lesson's key leads back to its text and its cluster.
 func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
 	keys := []string{" ", " ", " ", "P", "i", "left", "right", "backspace", "[", "]", "{", "}", "T", "u", "+", "-", "esc", "2", "timer", "timer", "timer"}
-	for seed := range uint64(labtest.Size(3, 40)) {
+	for seed := range uint64(labtest.Size(1, 40)) {
 		s, random := openPlaying(t, small), rand.New(rand.NewPCG(seed, 0))
 		for range 150 {
 			if key := keys[random.IntN(len(keys))]; key == "timer" {

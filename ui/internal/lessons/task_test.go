@@ -1,11 +1,14 @@
 package lessons
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/views/lesson"
 )
 
@@ -82,7 +85,7 @@ func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
 		t.Fatal(err)
 	}
 	const refused, elsewhere = "does not allow", "free play"
-	for lines, want := range map[string]string{
+	wants := map[string]string{
 		"given 2 log=1,2":                                 refused,
 		"load " + file:                                    refused,
 		"cluster seed=1":                                  refused,
@@ -107,14 +110,15 @@ func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
 		"branch main; delete-branch task":                 "the lesson needs the branch",
 		"fork x; rename-branch task y":                    "the lesson needs the branch",
 		"transfer 2; step; fork; put x 1; back 2; settle": elsewhere,
-	} {
+	}
+	for _, lines := range labtest.Sample(slices.Sorted(maps.Keys(wants)), 3) {
 		t.Run(strings.ReplaceAll(lines, file, "FILE"), func(t *testing.T) {
 			s := openLesson(t, 100, 24, withTask)
 			s.Press("Y", "C") // the lesson's own branch has reached the goal
 			for line := range strings.SplitSeq(lines, "; ") {
 				s.Press(":", line, "enter")
 			}
-			s.Shows(want)
+			s.Shows(wants[lines])
 			s.Do("return")
 			if s.Lacks("Solved"); s.bestMoves() != 0 {
 				t.Error("the progress has the task as solved")

@@ -21,7 +21,7 @@ func (limitedUser) NewSession(screen.Options) *session.Session {
 
 func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 	t.Parallel()
-	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 5) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 16) {
 		t.Run(l.Name, func(t *testing.T) {
 			progress, _ := walkthrough.OpenProgress("")
 			o := Show(Walk{Lesson: l, Progress: progress, AtTask: true})

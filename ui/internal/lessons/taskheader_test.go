@@ -48,7 +48,7 @@ func (s *lessonScreen) agreesWithGrade(file string, solved bool) {
 
 func TestGradeAgreesWithTheScreenOnEachTaskOfTheCourse(t *testing.T) {
 	t.Parallel()
-	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 5) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 16) {
 		for _, step := range l.Tasks() {
 			t.Run(l.Name, func(t *testing.T) {
 				progress, _ := walkthrough.OpenProgress("")
