@@ -13,22 +13,27 @@ import (
 	"raftviz/walkthrough"
 )
 
+// program has the screens of a member of a class.
+type program struct {
+	*screentest.Driver[*screen.Model]
+}
+
 // openOnStage returns a program of 80 by 24 cells for a member of a class.
-func openOnStage(t *testing.T, o screen.Options) *screen.openProgram {
+func openOnStage(t *testing.T, o screen.Options) *program {
 	t.Helper()
 	o.Lessons = lessons.Course()
-	return &screen.openProgram{&screen.screen{screentest.Open(t, 80, 24, o.Probe)}}
+	return &program{screentest.Open(t, 80, 24, o.Probe)}
 }
 
 // present returns the program of the presenter of a hall.
-func present(t *testing.T, h *Hall, o screen.Options) *screen.openProgram {
+func present(t *testing.T, h *Hall, o screen.Options) *program {
 	t.Helper()
 	o.Role = Presenter(h)
 	return openOnStage(t, o)
 }
 
 // join returns the program of a further student, who is connected.
-func join(t *testing.T, h *Hall) *screen.openProgram {
+func join(t *testing.T, h *Hall) *program {
 	t.Helper()
 	g := newGuest(h, GuestKey{}, Terminal{}, Return{})
 	g.line.Store(&line{})
@@ -46,7 +51,7 @@ func followedBy(m *screen.Model) *follows {
 
 // openClassOfOne returns the programs of a presenter and of student 12, who follows the presenter. Without a lesson, the
 // presenter shows a lab.
-func openClassOfOne(t *testing.T, lesson string) (presenter, student *screen.openProgram) {
+func openClassOfOne(t *testing.T, lesson string) (presenter, student *program) {
 	t.Helper()
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	h := NewHall(1)
@@ -62,7 +67,7 @@ func openClassOfOne(t *testing.T, lesson string) (presenter, student *screen.ope
 }
 
 // header returns the first row of the screen in a terminal of this width.
-func (p *screen.openProgram) header(width int) string {
+func (p *program) header(width int) string {
 	p.Send(tea.WindowSizeMsg{Width: width, Height: 24})
 	row, _, _ := strings.Cut(p.M.View(), "\n")
 	return row
@@ -70,7 +75,7 @@ func (p *screen.openProgram) header(width int) string {
 
 func TestABranchDoesNotHideWhoseClusterTheHeaderShows(t *testing.T) {
 	presenter, student := openClassOfOne(t, "election")
-	shows := func(p *screen.openProgram, texts ...string) {
+	shows := func(p *program, texts ...string) {
 		t.Helper()
 		for width := 130; width >= 80; width-- {
 			header := p.header(width)
@@ -90,13 +95,25 @@ func TestABranchDoesNotHideWhoseClusterTheHeaderShows(t *testing.T) {
 	shows(presenter, "ssh -p 2222 192.168.10.20 · code 123456", "no leader", "✓")
 }
 
+func TestThePresentersHeaderHasTheAddressAndTheLeader(t *testing.T) {
+	for _, width := range []int{80, 110} {
+		h := NewHall(1)
+		h.Join = "ssh -p 2222 192.168.100.100 · code 123456"
+		p := present(t, h, screen.Options{Commands: []string{"cluster seed=1", "until leader != 0", "settle"}})
+		p.Resize(width, 24)
+		p.Shows(h.Join, "leader ★ n3")
+		p.Press("{")
+		p.Shows(h.Join, "◀ step 0", "no leader")
+	}
+}
+
 func TestAFollowedScreenSaysWhoRunsTheNextStep(t *testing.T) {
 	presenter, student := openClassOfOne(t, "")
-	says := func(p *screen.openProgram, want string) {
+	says := func(p *program, want string) {
 		t.Helper()
 		for _, key := range []string{" ", "P"} {
-			if p.Press(key); !strings.HasSuffix(p.M.status.Note, "this is the newest step; "+want) {
-				t.Errorf("the key %q says %q, want %q", key, p.M.status.Note, want)
+			if p.Press(key); !strings.HasSuffix(p.M.Status().Note, "this is the newest step; "+want) {
+				t.Errorf("the key %q says %q, want %q", key, p.M.Status().Note, want)
 			}
 		}
 	}
@@ -109,15 +126,13 @@ func TestAFollowedScreenSaysWhoRunsTheNextStep(t *testing.T) {
 }
 
 // role returns the role of a presenter's program.
-func (p *screen.openProgram) role() *presenter { return p.M.role.(*presenter) }
+func (p *program) role() *presenter { return p.M.Role().(*presenter) }
 
 func TestEveryKeyOfALessonHasAnActionOrARefusal(t *testing.T) {
 	presenter, student := openClassOfOne(t, "election")
-	for who, m := range map[string]*screen.Model{"reader": presenter.M, "follower": student.M} {
-		for _, b := range m.keys {
-			if b.place == screen.onLesson && b.do == nil && b.whyNot(m) == "" {
-				t.Errorf("the %s has no action for %s; add it in supplyKeys", who, b.id.Name())
-			}
+	for who, p := range map[string]*program{"reader": presenter, "follower": student} {
+		for _, name := range p.UnsuppliedKeys() {
+			t.Errorf("the %s has no action for %s; add it in supplyKeys", who, name)
 		}
 	}
 }
@@ -127,7 +142,7 @@ func TestAFollowerHasTheKeysOfALessonOnlyWhileItIsShown(t *testing.T) {
 	follow := func() {
 		student.Send(func() { followedBy(student.M).take(student.M, presenter.role().hall.stage.get()) })
 	}
-	presenter.enter("examples put")
+	presenter.Enter("examples put")
 	follow()
 	student.Press("backspace")
 	student.Status("", "does nothing here")
@@ -142,7 +157,7 @@ func TestTheMenuOfTheClassSurvivesThatTheSelectedStudentLeaves(t *testing.T) {
 	student.Press("a")
 	presenter.Press("A", "enter", "A", "down")
 	presenter.Shows("look at the cluster of student 12")
-	student.M.role.(*guest).line.Store(nil)
+	student.M.Role().(*guest).line.Store(nil)
 	presenter.Shows("show this cluster to the class")
 	presenter.Press("enter")
 	presenter.Shows("shown to the class")
@@ -151,13 +166,27 @@ func TestTheMenuOfTheClassSurvivesThatTheSelectedStudentLeaves(t *testing.T) {
 func TestTheClassSeesTheBranchAtWhichThePresenterLooks(t *testing.T) {
 	presenter, student := openClassOfOne(t, "")
 	student.Press("a")
-	student.enter("step 50")
+	student.Enter("step 50")
 	presenter.Press("A", "enter", "left")
-	student.enter("goto 5", "crash 1")
+	student.Enter("goto 5", "crash 1")
 	f := followedBy(presenter.M)
 	presenter.Send(func() { f.take(presenter.M, f.stage.get()) })
 	presenter.Press("A", "enter")
 	if s := presenter.role().hall.stage.get(); s.At != 49 || s.reader.Len() != 51 {
 		t.Errorf("the class gets step %d of a branch with %d steps, want 49 and 51", s.At, s.reader.Len())
+	}
+}
+
+func TestARoleForgetsAFollowerThatHasClosed(t *testing.T) {
+	presenter, student := openClassOfOne(t, "")
+	student.Press("a")
+	presenter.Press("A", "enter")
+	following := presenter.role().following
+	if following[presenter.M] == nil {
+		t.Fatalf("the presenter does not follow the student:\n%s", presenter.M.View())
+	}
+	presenter.Press("q")
+	if len(following) > 0 {
+		t.Error("the presenter's role keeps the screen that has closed")
 	}
 }

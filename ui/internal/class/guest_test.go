@@ -13,6 +13,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/grade"
+	"raftviz/ui/internal/screen"
 )
 
 func TestOnlyKeysOfAGuestAreRead(t *testing.T) {
@@ -83,8 +84,8 @@ func FuzzGuest(f *testing.F) {
 	before, _ := os.ReadDir(".")
 	h := NewHall(1)
 	f.Fuzz(func(t *testing.T, keys []byte) {
-		var screen bytes.Buffer
-		terminal := Terminal{Keys: bytes.NewReader(keys), Screen: &screen, Width: 80, Height: 24, Colours: termenv.ANSI256}
+		var output bytes.Buffer
+		terminal := Terminal{Keys: bytes.NewReader(keys), Screen: &output, Width: 80, Height: 24, Colours: termenv.ANSI256}
 		s, err := h.NewSeat(screen.Appearance{}, terminal, Return{})
 		if err != nil {
 			t.Fatal(err)
@@ -98,7 +99,7 @@ func FuzzGuest(f *testing.F) {
 			t.Fatal("the screens have ended", s.err)
 		default:
 		}
-		if out := screen.String(); strings.Contains(out, "\x1b]0;") || strings.Contains(out, "\x1b]2;") {
+		if out := output.String(); strings.Contains(out, "\x1b]0;") || strings.Contains(out, "\x1b]2;") {
 			t.Errorf("the guest has changed the title of the terminal: %q", out)
 		}
 		if after, _ := os.ReadDir("."); len(after) != len(before) {

@@ -10,13 +10,11 @@ import (
 	"testing"
 	"time"
 
-	tea "github.com/charmbracelet/bubbletea"
 	"go.etcd.io/etcd/server/v3/wal"
 
-	"raftviz/cluster/disk"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
-	"raftviz/walkthrough"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 // studentMB is the memory that docs/limits.md states for one student. The garbage collector can double it.
@@ -26,10 +24,9 @@ const studentMB = 1000
 func BenchmarkStudentAtAllLimits(b *testing.B) {
 	defer func(size int64) { wal.SegmentSizeBytes = size }(wal.SegmentSizeBytes)
 	wal.SegmentSizeBytes = 64 << 10 // as in raftviz serve
-	progress, _ := walkthrough.OpenProgress("")
-	g := &guest{hall: NewHall(1), progress: progress, files: disk.NewQuota(guestFileBytes())}
+	g := newGuest(NewHall(1), GuestKey{}, Terminal{}, Return{})
 	g.hall.enter(&Seat{guest: g})
-	var all []*screen.screen
+	var all []*program
 	for range g.Rights().Screens {
 		all = append(all, fullScreen(b, g))
 	}
@@ -55,30 +52,28 @@ func BenchmarkStudentAtAllLimits(b *testing.B) {
 
 // fullScreen returns the largest screen of a guest, with all branches. Each has nine nodes, and all but the last have all
 // steps. These are large, because many messages are in flight.
-func fullScreen(b *testing.B, g *guest) *screen.screen {
+func fullScreen(b *testing.B, g *guest) *program {
 	const slow = "cluster nodes=9 seed=1 delay=30 election=200"
-	s := screen.newScreen(b, g.NewSession(screen.Options{}), slow)
-	s.M.role, s.M.maxWait = g, time.Hour
-	s.Send(tea.WindowSizeMsg{Width: maxGuestWidth, Height: maxGuestHeight})
-	s.Wait(s.M.Init())
+	s := &program{screentest.Open(b, maxGuestWidth, maxGuestHeight, screen.Options{Role: g, Commands: []string{slow}}.Probe)}
+	s.SetMaxWait(time.Hour)
 	for left := screen.GuestLimits.Branches - 1; left > 0; left-- {
-		s.runLine("run 100000")
+		s.Enter("run 100000")
 		s.Status("run 100000", "no more are allowed")
 		if left > 1 {
-			s.runLine(slow)
+			s.Enter(slow)
 		}
 	}
-	s.runLine("cluster nodes=9 seed=1")
-	s.runLine("until leader != 0")
+	s.Enter("cluster nodes=9 seed=1")
+	s.Enter("until leader != 0")
 	return s
 }
 
 // exhaust runs lines of the largest size, each followed by the other lines, until a limit refuses one.
-func (s *screen.screen) exhaust(format, limit string, others ...string) {
+func (s *program) exhaust(format, limit string, others ...string) {
 	for i := 0; ; i++ {
-		long := (fmt.Sprintf(format, i) + screen.filled("x", screen.GuestLimits.Line))[:screen.GuestLimits.Line]
+		long := (fmt.Sprintf(format, i) + strings.Repeat("x", screen.GuestLimits.Line))[:screen.GuestLimits.Line]
 		for _, line := range append([]string{long}, others...) {
-			if s.runLine(line); s.M.status.Error {
+			if s.Enter(line); s.M.Status().Error {
 				s.Status(line, limit)
 				return
 			}
@@ -87,16 +82,16 @@ func (s *screen.screen) exhaust(format, limit string, others ...string) {
 }
 
 // watchLargeValues sets all watches, evaluates them with almost their whole budget, and draws each view.
-func (s *screen.screen) watchLargeValues() {
+func (s *program) watchLargeValues() {
 	for i := range 10 {
 		line := fmt.Sprintf(`watch map(1..11, repeat("\x00", 1000000 - step - %d))`, i)
-		s.runLine(line)
+		s.Enter(line)
 		s.Status(line, `= ["\x00`)
 	}
-	if s.runLine("rewind"); !strings.Contains(s.M.status.Note, "has changed") {
-		s.T.Fatal("no watch has stopped:", s.M.status.Note)
+	if s.Enter("rewind"); !strings.Contains(s.M.Status().Note, "has changed") {
+		s.T.Fatal("no watch has stopped:", s.M.Status().Note)
 	}
-	s.M.overlay = nil
+	s.Enter("") // closes any dialog
 	for page := range frame.Pages {
 		s.Press(fmt.Sprint(int(page) + 1))
 		_ = s.M.View()

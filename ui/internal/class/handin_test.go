@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/grade"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
 	"raftviz/walkthrough"
@@ -17,11 +18,16 @@ import (
 type taskClass struct {
 	t                *testing.T
 	hall             *Hall
-	teacher, student *screen.openProgram
+	teacher, student *program
 }
 
 // openTaskClass replaces pairs of texts in the lesson, and opens it.
 func openTaskClass(t *testing.T, edits ...string) taskClass {
+	return openPresentedTaskClass(t, nil, edits...)
+}
+
+// openPresentedTaskClass is openTaskClass with a presentation, which has the keys of a remote control.
+func openPresentedTaskClass(t *testing.T, p *walkthrough.Presentation, edits ...string) taskClass {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	text, _ := os.ReadFile("../../testdata/week5.md")
 	lesson, err := walkthrough.Parse("week5.md", strings.NewReplacer(edits...).Replace(string(text)))
@@ -31,14 +37,14 @@ func openTaskClass(t *testing.T, edits ...string) taskClass {
 	h := NewHall(1)
 	h.AcceptHandIns(t.TempDir())
 	progress, _ := walkthrough.OpenProgress("")
-	teacher := present(t, h, lessons.Show(lessons.Walk{Lesson: lesson, Progress: progress, AtTask: true}))
+	teacher := present(t, h, lessons.Show(lessons.Walk{Lesson: lesson, Progress: progress, AtTask: true, Presents: p}))
 	return taskClass{t, h, teacher, join(t, h)}
 }
 
 // tells checks the student's screen after some lines.
 func (c taskClass) tells(want string, lines ...string) {
 	c.t.Helper()
-	c.student.enter(lines...)
+	c.student.Enter(lines...)
 	if view := c.student.M.View(); !strings.Contains(view, want) {
 		c.t.Fatalf("after %q, the student does not see %q:\n%s", lines, want, view)
 	}
@@ -54,7 +60,7 @@ func (c taskClass) lists(want string) {
 func TestAStudentGetsTheViewThatATaskInherits(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	if got := c.student.M.page.String(); got != "logs" {
+	if got := c.student.M.Frame().Page.String(); got != "logs" {
 		t.Errorf("the view is %s", got)
 	}
 }
@@ -63,7 +69,7 @@ func TestALateNameHandsInAllTasksWithTheirHelp(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a", "I", "q", "a")
 	c.tells("type :hand-in and your name", "campaign 3", "settle")
-	c.student.enter("skip", "solution", "again", "timeout 4 10", "run 15")
+	c.student.Enter("skip", "solution", "again", "timeout 4 10", "run 15")
 	c.student.Press("q")
 	c.tells("solutions handed in as Anna Li: 2", "hand-in Anna Li")
 	c.lists("Anna Li · student 1\n  ✓ week5, task 1 · 2 moves · hints: 1\n  ✓ week5, task 2 · 2 moves · saw the solution")
@@ -91,14 +97,14 @@ func TestAWithheldSolutionIsInNoHistory(t *testing.T) {
 	c.tells("no further hint", "hint", "hint")
 	c.tells("the class withholds", "can leader == 3")
 	c.tells("the class withholds", "explore")
-	c.teacher.enter("skip", "solution")
-	if !lessons.walkOf(c.teacher.M).Attempt.Reached {
+	c.teacher.Enter("skip", "solution")
+	if !c.teacher.M.Mode().Lesson().Attempt.Reached {
 		t.Error("the teacher cannot play the solution")
 	}
-	c.teacher.enter("skip")
+	c.teacher.Enter("skip")
 	c.tells("Term first", "skip", "skip")
 	for _, m := range []*screen.Model{c.teacher.M, c.student.M} {
-		if history := strings.Join(m.state.Commands, "\n"); strings.Contains(history, "timeout 4") {
+		if history := strings.Join(m.State().Commands, "\n"); strings.Contains(history, "timeout 4") {
 			t.Errorf("the summary has the solution:\n%s", history)
 		}
 	}
@@ -114,11 +120,11 @@ func TestStepsThatBuildOnAWithheldSolutionWaitForTheStudent(t *testing.T) {
 func TestLeavingAsksBeforeWorkOnATaskIsLost(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("campaign 3")
+	c.student.Enter("campaign 3")
 	c.student.Press("q")
 	c.tells("leave without saving?")
 	c.student.Press("esc")
-	c.student.enter("settle")
+	c.student.Enter("settle")
 	c.student.Press("q", "q")
 	c.tells("a solution is not handed in")
 	c.teacher.Press("q")
@@ -128,29 +134,30 @@ func TestLeavingAsksBeforeWorkOnATaskIsLost(t *testing.T) {
 }
 
 func TestARemoteControlDoesNotRevealAWithheldSolution(t *testing.T) {
-	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =")
-	c.teacher.M.mode.(*lessons.lessonMode).next(c.teacher.M)
-	if lessons.walkOf(c.teacher.M).Attempt.Reached || !strings.Contains(c.teacher.M.status.Note, "shows the withheld solution") {
-		t.Errorf("the status is %+v", c.teacher.M.status)
+	p := walkthrough.Present(filepath.Join(t.TempDir(), "presented.toml"))
+	c := openPresentedTaskClass(t, p, "minutes =", "withhold = true\nminutes =")
+	c.teacher.Press("pgdown")
+	if c.teacher.M.Mode().Lesson().Attempt.Reached || !strings.Contains(c.teacher.M.Status().Note, "shows the withheld solution") {
+		t.Errorf("the status is %+v", c.teacher.M.Status())
 	}
 }
 
 // guest returns the student's side of the server.
-func (c taskClass) guest() *guest { return c.student.M.role.(*guest) }
+func (c taskClass) guest() *guest { return c.student.M.Role().(*guest) }
 
 func TestAStudentWhoPlaysTheSolutionHasSeenIt(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("hand-in Anna", "solution")
+	c.student.Enter("hand-in Anna", "solution")
 	c.lists("Anna · student 1\n  ✗ week5, task 1 · saw the solution")
 }
 
 func TestOnlyAConnectedStudentSeesThePresenterSolveATask(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("hand-in Anna")
+	c.student.Enter("hand-in Anna")
 	connection := c.guest().line.Swap(nil)
-	c.teacher.enter("campaign 3", "settle")
+	c.teacher.Enter("campaign 3", "settle")
 	c.guest().watch(c.teacher.M)
 	c.lists("Anna · not connected")
 	c.guest().line.Store(connection)
@@ -164,7 +171,7 @@ func TestAStudentLearnsThatTheirWorkIsNotHandedIn(t *testing.T) {
 	c.hall.AcceptHandIns(dir)
 	c.guest().student = c.hall.folder.Join(1, "", nil)
 	c.student.Press("a")
-	c.student.enter("hand-in Anna")
+	c.student.Enter("hand-in Anna")
 	if err := os.WriteFile(dir, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -190,7 +197,7 @@ func TestAStudentConfirmsANameThatIsInUse(t *testing.T) {
 func TestOutsideTheAttemptAStudentHandsInASession(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("hand-in Anna", "campaign 3", "settle", "fork own", "crash 1")
+	c.student.Enter("hand-in Anna", "campaign 3", "settle", "fork own", "crash 1")
 	c.tells("steps are handed in as Anna", "hand-in")
 	c.lists("Anna · student 1 · other files: 1\n  ✓ week5, task 1 · 2 moves")
 }
@@ -198,9 +205,9 @@ func TestOutsideTheAttemptAStudentHandsInASession(t *testing.T) {
 func TestASolutionThatIsPlayedAfterTheOwnOneIsNoHelp(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("hand-in Anna", "campaign 3", "settle", "again", "solution")
+	c.student.Enter("hand-in Anna", "campaign 3", "settle", "again", "solution")
 	c.lists("Anna · student 1\n  ✓ week5, task 1 · 2 moves")
-	if h := lessons.walkOf(c.student.M).Header(); h.SawSolution {
+	if h := c.student.M.Mode().Lesson().Header(); h.SawSolution {
 		t.Errorf("a saved file would have the header %+v", h)
 	}
 }
@@ -208,14 +215,14 @@ func TestASolutionThatIsPlayedAfterTheOwnOneIsNoHelp(t *testing.T) {
 func TestACopyOfThePlayedSolutionDoesNotReplaceTheOwnOne(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("hand-in Anna", "tick 1", "campaign 3", "settle", "again", "solution")
+	c.student.Enter("hand-in Anna", "tick 1", "campaign 3", "settle", "again", "solution")
 	c.tells("earlier solution stays", "again", "campaign 3", "settle")
 }
 
 func TestAnotherBranchIsNeverHandedInAsTheSolution(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("campaign 3", "settle", "fork own", "crash 1")
+	c.student.Enter("campaign 3", "settle", "fork own", "crash 1")
 	c.guest().offered = taskState{} // as if the guest had left the attempt before the folder learned of it
 	c.guest().Worked(c.student.M)
 	if got := c.guest().offered.script; got != "" {
@@ -223,24 +230,35 @@ func TestAnotherBranchIsNeverHandedInAsTheSolution(t *testing.T) {
 	}
 }
 
+// beginEndlessCommand starts a command that runs until the test ends.
+func (p *program) beginEndlessCommand() {
+	ended := p.T.Context().Done()
+	wait := func(*engine.Engine) engine.Outcome {
+		<-ended
+		return engine.Outcome{}
+	}
+	p.SetMaxWait(0)
+	p.Update(func() { p.M.BeginWork("wait", wait, func(screen.Outcome) {}) })
+}
+
 func TestNothingIsHandedInWhileACommandRuns(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
-	c.student.enter("hand-in Anna", "campaign 3", "settle")
+	c.student.Enter("hand-in Anna", "campaign 3", "settle")
 	m, g := c.student.M, c.guest()
-	walk := m.mode.(*lessons.lessonMode).walk
+	walk := m.Mode().Lesson()
 
 	g.offered, walk.Running = taskState{}, true
 	g.Worked(m)
-	walk.Running, m.running = false, &screen.running{}
+	walk.Running = false
+	c.student.beginEndlessCommand()
 	g.Worked(m)
 	if g.offered != (taskState{}) {
 		t.Errorf("an unfinished state is handed in: %+v", g.offered)
 	}
 	g.handIn(m, nil)
-	m.running = nil
-	if !strings.Contains(m.status.Note, "a command is running") {
-		t.Errorf("the status is %+v", m.status)
+	if !strings.Contains(m.Status().Note, "a command is running") {
+		t.Errorf("the status is %+v", m.Status())
 	}
 }
 
@@ -274,7 +292,7 @@ func TestAHandedInSessionHasNoWithheldSolution(t *testing.T) {
 func TestAPresentersFileSaysThatItHasAWithheldSolution(t *testing.T) {
 	c := openTaskClass(t, "minutes =", "withhold = true\nminutes =")
 	file := filepath.Join(t.TempDir(), "shown.raft")
-	c.teacher.enter("solution", "save "+strconv.Quote(file))
+	c.teacher.Enter("solution", "save "+strconv.Quote(file))
 	if h := grade.ReadHeader(file); !h.SawSolution {
 		t.Errorf("the header is %+v", h)
 	}

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"fmt"
 	"io"
 	"strings"
 	"sync"
@@ -12,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/cluster/session"
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
 )
@@ -74,17 +74,22 @@ func TestAFrozenTerminalBlocksNobody(t *testing.T) {
 
 // newSession gives a screen another session with a cluster, and returns it.
 func newSession(m *screen.Model) *session.Session {
-	_ = m.engine.Close()
+	_ = m.Close()
 	s := session.ForGuest(screen.GuestLimits)
-	m.engine.Use(s)
-	m.engine.Run("cluster")
+	_, _ = s.Do("cluster")
+	m.ReadFrom(s)
 	return s
 }
 
-// unclosable is a session that panics when it is closed.
-type unclosable struct{ *session.Session }
+// undrawable is a mode that panics when it is drawn.
+type undrawable struct{ screen.Mode }
 
-func (u unclosable) Close() error { panic(fmt.Sprint("a bug in Close: ", u.Session.Close())) }
+func (undrawable) Show(*screen.Model, *frame.Frame) { panic("a bug in View") }
+
+// unclosable is a mode that panics when it is closed.
+type unclosable struct{ screen.Mode }
+
+func (unclosable) Close() error { panic("a bug in Close") }
 
 func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
 	screentest.UseCrashDir(t)
@@ -92,7 +97,7 @@ func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
 	other := newTestSeat(t, h)
 	for name, bug := range map[string]func(m *screen.Model){
 		"in Update": func(*screen.Model) { panic("a bug") },
-		"in View":   func(m *screen.Model) { m.overlay = screen.faulty{inShow: true} },
+		"in View":   func(m *screen.Model) { m.SwitchTo(undrawable{m.Mode()}) },
 		"in a Cmd":  func(m *screen.Model) { m.Async(func() tea.Msg { panic("a bug") }) },
 		"in a step": func(m *screen.Model) {
 			newSession(m).Watch(func(int) error { panic("a bug") })
@@ -102,7 +107,7 @@ func TestAPanicEndsOnlyTheScreenOfOneGuest(t *testing.T) {
 			newSession(m).Progress(func(int, int) error { panic("a bug") })
 			m.Run("explore")
 		},
-		"while it closes": func(m *screen.Model) { m.engine.Use(unclosable{newSession(m)}); panic("a bug") },
+		"while it closes": func(m *screen.Model) { m.SwitchTo(unclosable{m.Mode()}); panic("a bug") },
 	} {
 		s := newTestSeat(t, h)
 		ended := showSeat(t, s, func() {})

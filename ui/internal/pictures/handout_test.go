@@ -10,12 +10,25 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
+
+// parse returns the lesson with this text.
+func parse(t *testing.T, text string) *walkthrough.Lesson {
+	t.Helper()
+	l, err := walkthrough.Parse("small.md", text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l
+}
 
 // export returns the HTML file of a lesson.
 func export(t *testing.T, l *walkthrough.Lesson, answers bool) string {
@@ -54,7 +67,7 @@ func TestHandoutLoadsNothingAndEscapesEverything(t *testing.T) {
 // TestWorksheetHasNoAnswers compares the worksheets of the whole course with the lessons.
 func TestWorksheetHasNoAnswers(t *testing.T) {
 	t.Parallel()
-	for _, l := range walkthrough.Own("en").Lessons[:4] {
+	for _, l := range walkthrough.Own("en").Lessons[:labtest.Size(2, 4)] {
 		with, without := export(t, l, true), export(t, l, false)
 		if strings.Contains(without, `class="right"`) || strings.Count(with, `class="right"`) != l.Questions() {
 			t.Errorf("%s: the right options are marked in the wrong file", l.Name)
@@ -223,6 +236,63 @@ func TestTheNameOfADocumentDoesNotBecomeAFolder(t *testing.T) {
 		err := Picture{Width: 80, Height: 24}.ExportLesson(t.Context(), l, false, true, path)
 		if _, missing := os.Stat(path); (err == nil) != want || (missing == nil) != want {
 			t.Errorf("the export to %s returns %v, and the folder exists: %t", name, err, missing == nil)
+		}
+	}
+}
+
+func TestMotionChangesNoHandout(t *testing.T) {
+	l := parse(t, screentest.SmallLesson)
+	export := func(a screen.Appearance) string {
+		file := filepath.Join(t.TempDir(), "small.html")
+		if err := (Picture{Width: 80, Height: 24, Appearance: a}).ExportLesson(t.Context(), l, true, true, file); err != nil {
+			t.Fatal(err)
+		}
+		page, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(page)
+	}
+	if export(screen.Appearance{}) != export(screen.Appearance{NoMotion: true}) {
+		t.Error("the handouts with and without motion differ")
+	}
+}
+
+func TestOnlyTheTeachersHandoutHasTheSolution(t *testing.T) {
+	t.Parallel()
+	l, err := walkthrough.Parse("tasks.md", screentest.TaskLesson)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := Picture{Width: 100, Height: 30, Appearance: screen.Appearance{Language: lang.English}}
+	for _, answers := range []bool{true, false} {
+		file := filepath.Join(t.TempDir(), "tasks.html")
+		if err := p.ExportLesson(t.Context(), l, true, answers, file); err != nil {
+			t.Fatal(err)
+		}
+		page, _ := os.ReadFile(file)
+		for text, want := range map[string]bool{
+			"Make n2 the leader.": true, "not allowed: snapshot": true, "<svg": true,
+			"campaign 2": answers, "An election helps.": answers, "A higher term": answers, "Your moves": !answers,
+		} {
+			if strings.Contains(string(page), text) != want {
+				t.Errorf("with answers=%v, the handout has %q: %v", answers, text, !want)
+			}
+		}
+	}
+}
+
+func TestHandoutsListThePartsOfAGoal(t *testing.T) {
+	t.Parallel()
+	l := parse(t, screentest.TaskLesson)
+	right := []int{-1, -1}
+	worksheet, err := handout(lang.Of("en"), l, []string{"", ""}, right, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, text := range []string{string(worksheet), l.HandoutIn(say.Printer{}, right, func(int) string { return "" })} {
+		if !strings.Contains(text, "the leader is n2") || !strings.Contains(text, "at every step: n3 is up") {
+			t.Errorf("a part is missing:\n%s", text)
 		}
 	}
 }

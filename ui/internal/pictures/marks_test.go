@@ -8,6 +8,10 @@ import (
 	"raftviz/cluster/report"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/lessons"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/scene"
 	"raftviz/walkthrough"
 )
 
@@ -17,11 +21,21 @@ func marked(look, setup, after string) string {
 		"\nsettle\ncampaign 1\nsettle\nput k 0\nsettle\n" + setup + "put x 1\nready 1\n```\n\n" + after + "\n"
 }
 
-// highlighted returns the text of the highlighted cells of the screen.
-func (s *screen.screen) highlighted() string {
-	g := s.M.draw()
-	for y := range s.M.height {
-		for x := range s.M.width {
+// openLesson returns a screen of 80 by 24 cells with the lesson of this text. Its steps do not play.
+func openLesson(t *testing.T, text string) *screentest.Driver[*screen.Model] {
+	t.Helper()
+	progress, _ := walkthrough.OpenProgress("")
+	o := lessons.Show(lessons.Walk{Lesson: parse(t, text), Progress: progress})
+	o.NoMotion = true
+	return screentest.Open(t, 80, 24, o.Probe)
+}
+
+// highlighted returns the text of the highlighted cells of a screen.
+func highlighted(m *screen.Model) string {
+	all := m.Layout().Screen
+	g := scene.Draw(m.Frame(), all.W, all.H)
+	for y := range all.H {
+		for x := range all.W {
 			cell, keep := g.Canvas().Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}), false
 			cell.Restyle(func(style grid.Style) grid.Style { keep = style&grid.Highlight != 0; return 0 })
 			if !keep {
@@ -29,7 +43,7 @@ func (s *screen.screen) highlighted() string {
 			}
 		}
 	}
-	return screen.oneLine(g.Render(grid.Plain()))
+	return strings.Join(strings.Fields(g.Render(grid.Plain())), " ")
 }
 
 func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
@@ -49,16 +63,16 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=inside node=1", "name/commitC", "commitC"},
 	} {
 		t.Run(tt.look+" "+tt.mark, func(t *testing.T) {
-			s := lessons.openLesson(t, 80, 24, marked(tt.look, "", "See [these words](raft:"+tt.mark+")."))
+			s := openLesson(t, marked(tt.look, "", "See [these words](raft:"+tt.mark+")."))
 			s.Press(" ")
-			plain := lessons.openLesson(t, 80, 24, marked(tt.look, "", "See these words."))
+			plain := openLesson(t, marked(tt.look, "", "See these words."))
 			plain.Press(" ")
 			for _, text := range []string{"these words", tt.item} {
-				if with, without := s.highlighted(), plain.highlighted(); strings.Count(with, text) <= strings.Count(without, text) {
+				if with, without := highlighted(s.M), highlighted(plain.M); strings.Count(with, text) <= strings.Count(without, text) {
 					t.Errorf("the mark does not highlight %q; highlighted is %q, and without it %q", text, with, without)
 				}
 			}
-			if err := CheckMarks(lessons.walkOf(s.M).Lesson); err != nil {
+			if err := CheckMarks(s.M.Mode().Lesson().Lesson); err != nil {
 				t.Error(err)
 			}
 			if s.Press("T"); len(s.M.Frame().Lesson.Marks) > 0 {
@@ -71,9 +85,9 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 func TestAListScrollsToAMarkedItem(t *testing.T) {
 	puts := strings.Repeat("put y 2\nsettle\n", 30)
 	for after, want := range map[string]bool{"The first put.": false, "The [first put](raft:request/1).": true} {
-		s := lessons.openLesson(t, 80, 24, marked("view=kv", puts, after))
+		s := openLesson(t, marked("view=kv", puts, after))
 		s.Press(" ")
-		if strings.Contains(s.M.View(), "put k=0") != want || s.M.cursors[frame.OperationsPane] != (frame.Item{}) {
+		if strings.Contains(s.M.View(), "put k=0") != want || s.M.Frame().Cursors[frame.OperationsPane] != (frame.Item{}) {
 			t.Errorf("with the text %q, the screen is\n%s", after, s.M.View())
 		}
 	}

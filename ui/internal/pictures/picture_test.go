@@ -3,9 +3,12 @@ package pictures
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/xml"
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -15,6 +18,9 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/script"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/scene"
 )
 
 // pictureOf returns a picture of 120x40 cells for a script with these lines.
@@ -25,6 +31,12 @@ func pictureOf(t *testing.T, lines ...string) Picture {
 		t.Fatal(err)
 	}
 	return Picture{Script: path, Width: 120, Height: 40}
+}
+
+// open returns a screen of 120x40 cells on which the program has run the lines.
+func open(t *testing.T, lines []string) *screentest.Driver[*screen.Model] {
+	t.Helper()
+	return screentest.Open(t, 120, 40, screen.Options{Commands: lines}.Probe)
 }
 
 // putScript is a script that puts a value.
@@ -42,9 +54,9 @@ func screenshot(t *testing.T, p Picture, at int, file string) string {
 
 // TestAScreenshotEqualsTheScreen runs the same script with and without a screen.
 func TestAScreenshotEqualsTheScreen(t *testing.T) {
-	s := screen.open(t, 120, 40, putScript...)
+	s := open(t, putScript)
 	got := screenshot(t, pictureOf(t, putScript...), Newest, "a.txt")
-	if want := plainText(s.M.draw()); got != want {
+	if want := plainText(scene.Draw(s.M.Frame(), 120, 40)); got != want {
 		t.Errorf("the screenshot is\n%s\nwant the screen\n%s", got, want)
 	}
 }
@@ -105,6 +117,21 @@ func TestScreenshotShowsAViolation(t *testing.T) {
 	p := Picture{Script: "../../../cluster/testdata/rules/send-before-save.raft", Width: 120, Height: 40}
 	if got := screenshot(t, p, Newest, "a.txt"); !strings.Contains(got, "✗ election-safety") {
 		t.Errorf("the screenshot shows no violation:\n%s", got)
+	}
+}
+
+// A script costs the same with and without the questions whose answers are not shown.
+func TestAScriptReplaysNothingForHiddenOutput(t *testing.T) {
+	start, end := []string{"cluster seed=1", "until leader != 0", "crash 1", "crash 2"}, []string{"run 1"}
+	for name, run := range map[string]func(lines []string){
+		"--script":   func(lines []string) { open(t, lines) },
+		"screenshot": func(lines []string) { screenshot(t, pictureOf(t, lines...), Newest, "a.txt") },
+	} {
+		without := screentest.Allocated(func() { run(slices.Concat(start, end)) })
+		with := screentest.Allocated(func() { run(slices.Concat(start, []string{"check", "why leader", "stack", "can leader == 1"}, end)) })
+		if with > without*3/2 {
+			t.Errorf("%s allocates %d bytes instead of %d", name, with, without)
+		}
 	}
 }
 
@@ -182,7 +209,8 @@ func TestARecordingShowsTheStepsOfACommand(t *testing.T) {
 	p.NoMotion = true
 	data := recordScript(t, p)
 	c := readCast(t, data)
-	const fewest, most = 1 + 3 + 10, 1 + 3 + screen.maxFrames + 1 // one for cluster, 3 for step 3, the others for run 30
+	const maxFrames = 24
+	const fewest, most = 1 + 3 + 10, 1 + 3 + maxFrames + 1 // one for cluster, 3 for step 3, the others for run 30
 	if frames := len(c.output) - 1; frames < fewest || frames > most {
 		t.Errorf("the recording has %d frames, want %d to %d", frames, fewest, most)
 	}
@@ -193,6 +221,38 @@ func TestARecordingShowsTheStepsOfACommand(t *testing.T) {
 	}
 	if !bytes.Equal(data, recordScript(t, p)) {
 		t.Error("two recordings of the same script differ")
+	}
+}
+
+// TestAMovingPictureShowsOneFrameAtATime reads the texts that are visible at the beginning and at the end.
+func TestAMovingPictureShowsOneFrameAtATime(t *testing.T) {
+	p := pictureOf(t, "cluster seed=1", "until leader == 3", "settle", "put x 1", "step 4")
+	p.From = 124
+	var file bytes.Buffer
+	if err := p.RecordSVG(&file, time.Second); err != nil {
+		t.Fatal(err)
+	}
+	var film struct {
+		Groups []struct {
+			Animate struct {
+				Values string `xml:"values,attr"`
+			} `xml:"animate"`
+			Texts []string `xml:"text"`
+		} `xml:"g>g"`
+	}
+	if err := xml.Unmarshal(file.Bytes(), &film); err != nil {
+		t.Fatal(err)
+	}
+	for step, has := range map[int]func(s, part string) bool{124: strings.HasPrefix, 128: strings.HasSuffix} {
+		visible := map[string]bool{}
+		for _, g := range film.Groups {
+			for _, text := range g.Texts {
+				visible[text] = visible[text] || !has(g.Animate.Values, "hidden")
+			}
+		}
+		if !visible[strconv.Itoa(step)] || visible["#13"] != (step == 128) || !visible["raftviz"] && !visible["lab"] {
+			t.Errorf("at step %d these texts are visible: %v", step, visible)
+		}
 	}
 }
 
@@ -233,53 +293,6 @@ func TestScreenshotWaitsForLookups(t *testing.T) {
 		got, err := p.Screenshot(Newest, "x.txt")
 		if err != nil || !strings.Contains(got, want) {
 			t.Errorf("the view %v has no %q (%v):\n%s", page, want, err, got)
-		}
-	}
-}
-
-// A script costs the same with and without the questions whose answers are not shown.
-func TestAScriptReplaysNothingForHiddenOutput(t *testing.T) {
-	start, end := []string{"cluster seed=1", "until leader != 0", "crash 1", "crash 2"}, []string{"run 1"}
-	for name, run := range map[string]func(lines []string){
-		"--script":   func(lines []string) { open(t, 120, 40, lines...) },
-		"screenshot": func(lines []string) { screenshot(t, pictureOf(t, lines...), Newest, "a.txt") },
-	} {
-		without := allocated(func() { run(slices.Concat(start, end)) })
-		with := allocated(func() { run(slices.Concat(start, []string{"check", "why leader", "stack", "can leader == 1"}, end)) })
-		if with > without*3/2 {
-			t.Errorf("%s allocates %d bytes instead of %d", name, with, without)
-		}
-	}
-}
-
-// TestAMovingPictureShowsOneFrameAtATime reads the texts that are visible at the beginning and at the end.
-func TestAMovingPictureShowsOneFrameAtATime(t *testing.T) {
-	p := pictureOf(t, "cluster seed=1", "until leader == 3", "settle", "put x 1", "step 4")
-	p.From = 124
-	var file bytes.Buffer
-	if err := p.RecordSVG(&file, time.Second); err != nil {
-		t.Fatal(err)
-	}
-	var film struct {
-		Groups []struct {
-			Animate struct {
-				Values string `xml:"values,attr"`
-			} `xml:"animate"`
-			Texts []string `xml:"text"`
-		} `xml:"g>g"`
-	}
-	if err := xml.Unmarshal(file.Bytes(), &film); err != nil {
-		t.Fatal(err)
-	}
-	for step, has := range map[int]func(s, part string) bool{124: strings.HasPrefix, 128: strings.HasSuffix} {
-		visible := map[string]bool{}
-		for _, g := range film.Groups {
-			for _, text := range g.Texts {
-				visible[text] = visible[text] || !has(g.Animate.Values, "hidden")
-			}
-		}
-		if !visible[strconv.Itoa(step)] || visible["#13"] != (step == 128) || !visible["raftviz"] && !visible["lab"] {
-			t.Errorf("at step %d these texts are visible: %v", step, visible)
 		}
 	}
 }

@@ -70,5 +70,19 @@ func (p *Probe) PlayerTimer() (tea.Msg, time.Duration) {
 	return m.play.Due(m.playSteps), m.untilNextStep()
 }
 
+// OpenPrompt opens the prompt with a text, in place of any dialog or menu.
+func (p *Probe) OpenPrompt(text string) { p.Top().openPrompt(text) }
+
+// UnsuppliedKeys returns the names of the lesson's keys that have neither an action nor a refusal on the visible screen.
+func (p *Probe) UnsuppliedKeys() (names []string) {
+	m := p.Top()
+	for _, b := range m.keys {
+		if b.place == onLesson && b.do == nil && b.whyNot(m) == "" {
+			names = append(names, b.id.Name())
+		}
+	}
+	return names
+}
+
 // Drawn returns the frame of the visible screen, with the places of its items.
 func (p *Probe) Drawn() *frame.Frame { return p.Top().drawn() }

@@ -1,5 +1,7 @@
 package screentest
 
+import "strings"
+
 // SmallLesson is the text of a lesson. Its steps have all parts that a step can have.
 const SmallLesson = `+++
 title = "Small"
@@ -31,3 +33,35 @@ A *quorum* has it.
 ## A vote that is forgotten
 
 ` + "```raft\ncluster nodes=3 seed=2\nsettle\n```\n"
+
+// TaskLesson is the text of a lesson whose first step has a task.
+var TaskLesson = strings.ReplaceAll(`+++
+title = "Tasks"
+lang = "en"
+minutes = 1
+cluster = "nodes=3 seed=1"
++++
+## Another leader
+n1 leads.
+'''raft
+settle
+campaign 1
+settle
+'''
+'''task
+Make n2 the leader.
+student faults=1 without=snapshot
+expect leader == 2
+always node(3).up
+hint: An election helps.
+hint: Who must begin it?
+solution:
+campaign 2
+settle
+'''
+A higher term wins.
+## Afterwards
+'''raft
+expect leader == 2 && node(1).up
+'''
+`, "'''", "```")

@@ -36,6 +36,8 @@ type Probe[M Model] interface {
 	Idle() bool
 	EndMotion()
 	PlayerTimer() (tea.Msg, time.Duration)
+	OpenPrompt(text string)
+	UnsuppliedKeys() []string
 	Drawn() *frame.Frame
 }
 

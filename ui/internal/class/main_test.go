@@ -1,0 +1,9 @@
+package class
+
+import (
+	"testing"
+
+	"raftviz/ui/internal/screen/screentest"
+)
+
+func TestMain(m *testing.M) { screentest.Run(m) }
