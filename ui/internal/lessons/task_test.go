@@ -9,40 +9,12 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/views/lesson"
 )
 
 // withTask is a lesson whose first step has a task.
-var withTask = strings.ReplaceAll(`+++
-title = "Tasks"
-lang = "en"
-minutes = 1
-cluster = "nodes=3 seed=1"
-+++
-## Another leader
-n1 leads.
-'''raft
-settle
-campaign 1
-settle
-'''
-'''task
-Make n2 the leader.
-student faults=1 without=snapshot
-expect leader == 2
-always node(3).up
-hint: An election helps.
-hint: Who must begin it?
-solution:
-campaign 2
-settle
-'''
-A higher term wins.
-## Afterwards
-'''raft
-expect leader == 2 && node(1).up
-'''
-`, "'''", "```")
+var withTask = screentest.TaskLesson
 
 // keyToGoOn returns the key that leads to the next position of the lesson.
 func (s *lessonScreen) keyToGoOn() string {

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/charmbracelet/x/exp/teatest"
-
 	"raftviz/cluster/api"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -33,15 +31,14 @@ func startHTTPFlow(t *testing.T) *httpFlow {
 	}
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
 	m.ports, m.maxWait = ports, screentest.WaitLimit
-	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
-	stop := m.serve(fl.tm.Send)
+	fl := flowOf(t, m)
+	stop := m.serve(fl.Send)
 	t.Cleanup(func() {
 		if err := stop(); err != nil {
 			t.Error(err)
 		}
-		_ = m.engine.Close()
 	})
-	fl.waitFor("› settle  45 steps")
+	fl.WaitFor("› settle  45 steps")
 	return &httpFlow{fl, ports}
 }
 
@@ -92,14 +89,14 @@ func TestFlowHTTPRequestsRunAsCommands(t *testing.T) {
 	t.Parallel()
 	s := startHTTPFlow(t)
 	s.checkAnswer(s.request(3, "PUT", "/colour", "it's blue # \\"), "204")
-	s.waitFor(`› put /colour 'it'\''s blue # \' via 3`)
+	s.WaitFor(`› put /colour 'it'\''s blue # \' via 3`)
 	s.checkAnswer(s.request(3, "GET", "/colour", ""), "404 Failed to GET")
-	s.waitFor("› get /colour via 3")
+	s.WaitFor("› get /colour via 3")
 	committed := s.startRequest(2, "PUT", "/x?wait=commit", "1")
-	s.waitFor("› put /x 1 via 2")
+	s.WaitFor("› put /x 1 via 2")
 	read := s.startRequest(1, "GET", "/x?consistency=linearizable", "")
-	s.waitFor("› read /x via 1")
-	s.press("S")
+	s.WaitFor("› read /x via 1")
+	s.Press("S")
 	s.checkAnswer(<-committed, "204")
 	s.checkAnswer(<-read, "404 Failed to GET") // this read began before the put was committed
 	s.checkAnswer(s.request(1, "GET", "/x", ""), "200 1")
@@ -117,22 +114,22 @@ func TestFlowFailedHTTPRequestsSayWhy(t *testing.T) {
 	s.checkAnswer(s.request(1, "PUT", "/x", "two\nlines"), `400 the lab runs a request as a command: the line has the control character '\n'; a command is one line of text`)
 	s.checkAnswer(s.request(1, "PUT", "/x", "a\x00b"), `400 the lab runs a request as a command: the line has the control character '\x00'; a command is one line of text`)
 	s.checkAnswer(s.request(1, "POST", "/4", "http://127.0.0.1:9"), "204")
-	s.waitFor("› add 4")
+	s.WaitFor("› add 4")
 	s.checkAnswer(s.request(1, "DELETE", "/2", ""), "409 another configuration change is pending; one at a time is allowed")
-	s.waitFor("› remove 2")
-	s.press("S")
-	s.waitFor("› settle")
+	s.WaitFor("› remove 2")
+	s.Press("S")
+	s.WaitFor("› settle")
 	pending := s.startRequest(2, "PUT", "/x?wait=commit", "1")
-	s.waitFor("› put /x 1 via 2")
-	s.press(":crash 2", "enter")
+	s.WaitFor("› put /x 1 via 2")
+	s.Press(":crash 2", "enter")
 	s.checkAnswer(<-pending, "503 n2 went down; the client cannot know if it commits")
 	s.checkAnswer(s.request(2, "PUT", "/x", "1"), "503 put: n2 is down; these nodes are up: 1, 3, 4")
-	s.press("[", "[")
-	s.waitFor("◀ step")
+	s.Press("[", "[")
+	s.WaitFor("◀ step")
 	if got := s.request(1, "PUT", "/x", "1"); !strings.HasPrefix(got, "503 the screen shows step ") {
 		t.Errorf("while an older step is shown, the answer is %q", got)
 	}
-	s.press("}")
+	s.Press("}")
 	m := s.quit("n4")
 	if m.Past() || len(m.state.Branches) != 1 {
 		t.Errorf("step %d of %d is shown and the branches are %+v, want the newest step and only main",
@@ -144,8 +141,8 @@ func TestFlowAnAddedNodeServesHTTP(t *testing.T) {
 	t.Parallel()
 	s := startHTTPFlow(t)
 	s.checkAnswer(s.request(3, "POST", "/4", ""), "204")
-	s.press("S")
-	s.waitFor("› settle")
+	s.Press("S")
+	s.WaitFor("› settle")
 	for end := time.Now().Add(screentest.WaitLimit); s.ports.Address(4) == ""; time.Sleep(clientPoll) {
 		if time.Now().After(end) {
 			t.Fatal("n4 has no HTTP address")

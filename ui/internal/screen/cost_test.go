@@ -27,15 +27,6 @@ import (
 
 // This file tests that the cost of the screen does not depend on what it does not show.
 
-// allocated returns the bytes that the process allocates during f. So the test must not be parallel.
-func allocated(f func()) int {
-	var before, after runtime.MemStats
-	runtime.ReadMemStats(&before)
-	f()
-	runtime.ReadMemStats(&after)
-	return int(after.TotalAlloc - before.TotalAlloc)
-}
-
 // filled repeats a pattern up to a size in bytes.
 func filled(pattern string, size int) string { return strings.Repeat(pattern, size/len(pattern)) }
 
@@ -87,7 +78,7 @@ func (tw *twins) look(name string, message func(*Model) tea.Msg) {
 	var cost [2]int
 	for i, s := range tw.screens {
 		var cmd tea.Cmd
-		cost[i] = allocated(func() {
+		cost[i] = screentest.Allocated(func() {
 			_, cmd = s.M.Update(message(s.M))
 			_ = s.M.View()
 		})

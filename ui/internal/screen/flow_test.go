@@ -1,14 +1,9 @@
 package screen
 
 import (
-	"bytes"
 	"slices"
 	"strings"
 	"testing"
-	"time"
-
-	"github.com/charmbracelet/x/ansi"
-	"github.com/charmbracelet/x/exp/teatest"
 
 	"raftviz/cluster/moment"
 	"raftviz/cluster/session"
@@ -18,46 +13,40 @@ import (
 	"raftviz/ui/summary"
 )
 
-// flow runs the whole program, and types keys as a user does.
+// flow runs the whole program with one model, and types keys as a user does.
 type flow struct {
-	t  *testing.T
-	tm *teatest.TestModel
+	*screentest.Flow
+	t *testing.T
+	m *Model
+}
+
+// flowOf keeps the time for which the model waits for its commands.
+func flowOf(t *testing.T, m *Model) *flow {
+	wait := m.maxWait
+	p := probeOf(m)
+	p.SetMaxWait(wait)
+	return &flow{screentest.StartFlow[*Model](t, 120, 40, p), t, m}
 }
 
 // startFlow returns a flow with a cluster that n3 leads, in which nothing is pending.
 func startFlow(t *testing.T) *flow {
 	t.Helper()
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
-	t.Cleanup(func() { _ = m.engine.Close() })
 	m.maxWait = screentest.WaitLimit // the next key must not meet a command that still runs
-	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
-	fl.waitFor("› settle  45 steps")
+	fl := flowOf(t, m)
+	fl.WaitFor("› settle  45 steps")
 	return fl
-}
-
-// press presses keys. Each argument is the name of a key, or a text to type.
-func (fl *flow) press(keys ...string) {
-	for _, k := range screentest.KeyPresses(keys...) {
-		fl.tm.Send(k)
-	}
-}
-
-// waitFor waits until the output since the last waitFor has a text.
-func (fl *flow) waitFor(text string) {
-	fl.t.Helper()
-	teatest.WaitFor(fl.t, fl.tm.Output(), func(written []byte) bool {
-		return bytes.Contains([]byte(ansi.Strip(string(written))), []byte(text))
-	}, teatest.WithDuration(screentest.WaitLimit), teatest.WithCheckInterval(10*time.Millisecond))
 }
 
 // quit quits the program, and returns the last state of the model. It fails unless the last screen
 // has the texts.
 func (fl *flow) quit(texts ...string) *Model {
 	fl.t.Helper()
-	fl.press("q")
-	fl.waitFor("quit without saving?")
-	fl.press("y")
-	m := fl.tm.FinalModel(fl.t, teatest.WithFinalTimeout(screentest.WaitLimit)).(*Model)
+	fl.Press("q")
+	fl.WaitFor("quit without saving?")
+	fl.Press("y")
+	fl.WaitForEnd()
+	m := fl.m
 	m.overlay = nil // the question whether to quit
 	for _, text := range texts {
 		if got := m.View(); !strings.Contains(got, text) {
@@ -80,12 +69,12 @@ func (fl *flow) checkValue(m *Model, key, value string, nodes ...view.NodeID) {
 func TestFlowPutReachesEveryNode(t *testing.T) {
 	t.Parallel()
 	fl := startFlow(t)
-	fl.press("p")
-	fl.waitFor("key")
-	fl.press("colour", "enter", "blue", "enter")
-	fl.waitFor("› put colour blue")
-	fl.press("S")
-	fl.waitFor("colour=blue")
+	fl.Press("p")
+	fl.WaitFor("key")
+	fl.Press("colour", "enter", "blue", "enter")
+	fl.WaitFor("› put colour blue")
+	fl.Press("S")
+	fl.WaitFor("colour=blue")
 	m := fl.quit("colour=blue", "commit    5")
 	fl.checkValue(m, "colour", "blue", 1, 2, 3)
 	if ops := m.summary.Operations; len(ops) != 1 || ops[0].Fate != summary.Acknowledged {
@@ -96,16 +85,16 @@ func TestFlowPutReachesEveryNode(t *testing.T) {
 func TestFlowCrashedNodeCatchesUpAfterRestart(t *testing.T) {
 	t.Parallel()
 	fl := startFlow(t)
-	fl.press("alt+2", "f")
-	fl.waitFor("crash n2 before a stage")
-	fl.press("a", "append-storage", "enter")
-	fl.waitFor("› crash 2 at append-storage")
-	fl.press("p", "enter", "enter", "S")
-	fl.waitFor("down")
-	fl.press("R")
-	fl.waitFor("› restart 2")
-	fl.press("S", ":until node(2).applied == 5 within 100", "enter")
-	fl.waitFor("› until node(2).applied == 5")
+	fl.Press("alt+2", "f")
+	fl.WaitFor("crash n2 before a stage")
+	fl.Press("a", "append-storage", "enter")
+	fl.WaitFor("› crash 2 at append-storage")
+	fl.Press("p", "enter", "enter", "S")
+	fl.WaitFor("down")
+	fl.Press("R")
+	fl.WaitFor("› restart 2")
+	fl.Press("S", ":until node(2).applied == 5 within 100", "enter")
+	fl.WaitFor("› until node(2).applied == 5")
 	m := fl.quit("n2")
 	fl.checkValue(m, "x", "1", 1, 2, 3)
 	if n := m.view().Node(2); !n.Up || n.Term < 2 {
@@ -116,18 +105,18 @@ func TestFlowCrashedNodeCatchesUpAfterRestart(t *testing.T) {
 func TestFlowIsolatedNodeCatchesUpAfterHeal(t *testing.T) {
 	t.Parallel()
 	fl := startFlow(t)
-	fl.press("f")
-	fl.waitFor("partition the network")
-	fl.press("p", "1 | 2,3", "enter")
-	fl.waitFor("› partition 1 | 2,3")
-	fl.press("p", "enter", "enter", "S")
-	fl.waitFor("x=1")
-	fl.press("f")
-	fl.waitFor("heal every link")
-	fl.press("h")
-	fl.waitFor("› heal")
-	fl.press(":until node(1).applied == 5 within 100", "enter")
-	fl.waitFor("› until node(1).applied == 5")
+	fl.Press("f")
+	fl.WaitFor("partition the network")
+	fl.Press("p", "1 | 2,3", "enter")
+	fl.WaitFor("› partition 1 | 2,3")
+	fl.Press("p", "enter", "enter", "S")
+	fl.WaitFor("x=1")
+	fl.Press("f")
+	fl.WaitFor("heal every link")
+	fl.Press("h")
+	fl.WaitFor("› heal")
+	fl.Press(":until node(1).applied == 5 within 100", "enter")
+	fl.WaitFor("› until node(1).applied == 5")
 	m := fl.quit("x=1")
 	fl.checkValue(m, "x", "1", 1, 2, 3)
 	faults := m.summary.Count(moment.Faulted, 0, m.trace.len)
@@ -139,15 +128,15 @@ func TestFlowIsolatedNodeCatchesUpAfterHeal(t *testing.T) {
 func TestFlowMainStaysTheSameAfterAFork(t *testing.T) {
 	t.Parallel()
 	fl := startFlow(t)
-	fl.press("[", "[")
-	fl.waitFor("◀ step")
-	fl.press("T")
-	fl.waitFor("branch-1 begins at step")
-	fl.press("B")
-	fl.waitFor("2  branch-1")
-	fl.press("1")
-	fl.waitFor("› branch main")
-	fl.press("}")
+	fl.Press("[", "[")
+	fl.WaitFor("◀ step")
+	fl.Press("T")
+	fl.WaitFor("branch-1 begins at step")
+	fl.Press("B")
+	fl.WaitFor("2  branch-1")
+	fl.Press("1")
+	fl.WaitFor("› branch main")
+	fl.Press("}")
 	m := fl.quit("main")
 	b := m.state.Branches
 	newest := b[0].Newest
@@ -162,18 +151,18 @@ func TestFlowMainStaysTheSameAfterAFork(t *testing.T) {
 func TestFlowMemberIsAddedAndRemoved(t *testing.T) {
 	t.Parallel()
 	fl := startFlow(t)
-	fl.press("m")
-	fl.waitFor("add n4 as a voter")
-	fl.press("a")
-	fl.waitFor("› add 4")
-	fl.press("S", ":until node(4).applied >= 5 within 100", "enter")
-	fl.waitFor("› until node(4).applied >= 5")
-	fl.press("alt+4", "m")
-	fl.waitFor("remove n4")
-	fl.press("r")
-	fl.waitFor("› remove 4")
-	fl.press(":until len(node(leader).voters) == 3 within 100", "enter")
-	fl.waitFor("› until len(node(leader).voters)")
+	fl.Press("m")
+	fl.WaitFor("add n4 as a voter")
+	fl.Press("a")
+	fl.WaitFor("› add 4")
+	fl.Press("S", ":until node(4).applied >= 5 within 100", "enter")
+	fl.WaitFor("› until node(4).applied >= 5")
+	fl.Press("alt+4", "m")
+	fl.WaitFor("remove n4")
+	fl.Press("r")
+	fl.WaitFor("› remove 4")
+	fl.Press(":until len(node(leader).voters) == 3 within 100", "enter")
+	fl.WaitFor("› until len(node(leader).voters)")
 	m := fl.quit("n4")
 	if c := m.view().Node(m.view().Leader()).Config; !slices.Equal(c.Voters, []view.NodeID{1, 2, 3}) {
 		t.Errorf("the configuration is %+v, want the voters 1, 2 and 3", c)

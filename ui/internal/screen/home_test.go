@@ -37,22 +37,6 @@ func TestHomeScreen(t *testing.T) {
 	}
 }
 
-func TestLeavingALessonReturnsToTheHomeScreen(t *testing.T) {
-	p := openAtHome(t, 80, 24)
-	p.Press("down", "enter")
-	p.Shows("the course", "Ticks, timeouts and the first election")
-	p.Press("down", "down", "enter")
-	p.Shows("1 of ", "One PUT, three stores")
-	p.Press(" ", "q")
-	p.Shows("Watch an election", "you are in lesson 2")
-	p.Press(":walk ready", "enter")
-	p.Shows("What is in a Ready")
-	p.Press(":walk election", "enter") // it replaces the other lesson
-	p.Shows("Ticks, timeouts")
-	p.Press("q")
-	p.Shows("Watch an election")
-}
-
 func TestHomeScreenCanBeHidden(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("x")
@@ -417,20 +401,6 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 	p.PlayToTheEnd()
 	p.Press("H", "down", "down", "down", "enter")
 	p.Shows("step 0", "Press ) for the")
-}
-
-func TestEscLeavesALesson(t *testing.T) {
-	p := openAtHome(t, 80, 24)
-	p.Press(":walk election", "enter")
-	p.Shows("q leave")
-	p.Press(" ", " ", "T", "esc") // from free play to the lesson
-	if p.M.mode.Lesson() == nil || p.M.Away() {
-		t.Fatal("esc does not return to the lesson")
-	}
-	p.Press("H")
-	p.Shows("Back to the lesson")
-	p.Press("esc", "esc")
-	p.Shows("Watch an election", "you are in lesson 3")
 }
 
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {

@@ -1,7 +1,6 @@
 package screen
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -9,32 +8,21 @@ import (
 	"strings"
 	"testing"
 
-	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 const testPage = "https://example.org/raftviz/"
-
-// enter runs lines at the prompt.
-func (p *openProgram) enter(lines ...string) {
-	for _, line := range lines {
-		p.Send(func() {
-			p.M.overlay, p.M.clipboard, p.M.terminal = nil, nil, &strings.Builder{}
-			p.M.openPrompt(line)
-		})
-		p.Press("enter")
-	}
-}
 
 // shared returns the link that "share" shows.
 func (p *openProgram) shared() string {
 	p.T.Helper()
 	p.M.appearance.PageURL = testPage
-	p.enter("share")
+	p.Enter("share")
 	dialog, ok := p.M.overlay.(*pager)
 	if !ok {
 		p.T.Fatalf("no link: %s", p.M.status.Note)
@@ -44,76 +32,13 @@ func (p *openProgram) shared() string {
 
 func sessionLink(script string) string { return link.Link{Session: script, Step: link.NoStep}.String() }
 
-func lessonLink(text string) string { return link.Link{Markdown: text, Step: link.NoStep}.String() }
-
-// ownLesson returns a teacher's lesson whose second step has a command.
-func ownLesson(command string) string {
-	return "+++\ntitle = \"Our lesson\"\nlang = \"en\"\nminutes = 1\n+++\n## Hello\n\nA text \x1b[2J.\n\n## Then\n\n```raft\n" + command + "\n```\n"
-}
-
-// Paste pastes a text.
-func (p *openProgram) Paste(text string) {
-	p.Send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text), Paste: true})
-}
-
-func writeFiles(t *testing.T, files map[string]string) {
-	t.Helper()
-	for name, text := range files {
-		if err := cmp.Or(os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(text), 0o600)); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
-
-func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
-	t.Chdir(t.TempDir())
-	writeFiles(t, map[string]string{"ours.md": ownLesson("step 7")})
-	teacher := openAtHome(t, 120, 40)
-	teacher.enter("walk ours.md")
-	address := teacher.shared()
-	teacher.Shows("whole text of the lesson")
-
-	p := openAtHome(t, 120, 40)
-	p.Paste(address + ").")
-	p.Shows("1 of 2: Hello")
-	if strings.Contains(p.M.View(), "\x1b[2J") {
-		t.Error("the lesson controls the terminal")
-	}
-	p.Press(" ")
-	p.Shows("2 of 2: Then")
-	p.Press("q")
-	p.enter("open " + testPage + "#" + lessonLink(ownLesson("step 7")))
-	p.Shows("2 of 2: Then") // the progress belongs to the text
-	p.enter("save mine.raft")
-	if _, err := os.Stat("mine.raft"); err != nil {
-		t.Errorf("the reader cannot save: %s", p.M.status.Note)
-	}
-}
-
-func TestALessonInALinkHasTheLimitsOfASession(t *testing.T) {
-	p := openAtHome(t, 120, 40)
-	p.enter("open " + testPage + "#" + lessonLink(ownLesson("run 100000")) + "&step=2&ran=1")
-	if note := p.M.status.Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
-		t.Errorf("at step %d: %s", p.M.at, note)
-	}
-}
-
-func TestShareRefusesALessonThatIsTooLarge(t *testing.T) {
-	t.Chdir(t.TempDir())
-	writeFiles(t, map[string]string{"ours.md": ownLesson("step") + strings.Repeat("\nA text.\n", link.MaxText/9)})
-	p := openAtHome(t, 120, 40)
-	p.M.appearance.PageURL = testPage
-	p.enter("walk ours.md", "share")
-	p.Shows("at most 65536 are allowed")
-}
-
 func TestShareInAnExampleGivesTheExample(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.enter("examples put")
+	p.Enter("examples put")
 	if got := p.shared(); got != testPage+"#v=1&example=put" {
 		t.Errorf("the link is %s", got)
 	}
-	p.enter("put y 2")
+	p.Enter("put y 2")
 	if got := p.shared(); !strings.Contains(got, "&session=") {
 		t.Errorf("after a command, the link is %s", got)
 	}
@@ -137,7 +62,7 @@ func TestAPastedLinkOpensUnlessItIsPartOfACommand(t *testing.T) {
 func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.M.appearance.NoMotion = true
-	p.enter("open " + testPage + "#v=1&example=put")
+	p.Enter("open " + testPage + "#v=1&example=put")
 	if p.M.example() == nil || p.M.play.On() {
 		t.Errorf("the example plays, or is not open: %s", p.M.status.Note)
 	}
@@ -146,61 +71,38 @@ func TestALinkedExampleWaitsIfMotionIsOff(t *testing.T) {
 
 func TestOpenKnowsAFolderOfLessonsAndAScriptWithTxt(t *testing.T) {
 	t.Chdir(t.TempDir())
-	writeFiles(t, map[string]string{
-		"election/1-a.md": ownLesson("step"), "election/2-b.md": ownLesson("step 2"), "s.raft.txt": "step 7", "logs/README.md": "# Logs",
+	screentest.WriteFiles(t, map[string]string{
+		"election/1-a.md": screentest.OwnLesson("step"), "election/2-b.md": screentest.OwnLesson("step 2"), "s.raft.txt": "step 7", "logs/README.md": "# Logs",
 	})
 	p := openAtHome(t, 120, 40)
-	p.enter("open logs")
+	p.Enter("open logs")
 	if p.M.mode.Lesson() != nil || strings.Contains(p.M.status.Note, "front matter") {
 		t.Errorf("a folder with other Markdown counts as lessons: %s", p.M.status.Note)
 	}
-	p.enter("open election")
+	p.Enter("open election")
 	if w := p.M.mode.Lesson(); w == nil || w.Lesson.Name != "a" || w.Next() == nil {
 		t.Errorf("the lessons are not open: %s", p.M.status.Note)
 	}
-	p.enter("open s.raft.txt")
+	p.Enter("open s.raft.txt")
 	p.Shows("step 7 of 7")
 }
 
 func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.enter("until leader != 0", "put x 值", "step 5000", "goto 40") // a guest keeps fewer steps
+	p.Enter("until leader != 0", "put x 值", "step 5000", "goto 40") // a guest keeps fewer steps
 	p.M.page, p.M.selected = frame.LogsPage, 2
 	want, _ := p.M.engine.Saved()
 	other := openAtHome(t, 120, 40)
-	other.enter("open " + p.shared())
+	other.Enter("open " + p.shared())
 	other.Shows("opened from a link; the replay ended in the same state")
 	if m := other.M; m.at != 40 || m.page != frame.LogsPage || m.selected != 2 {
 		t.Errorf("step %d, view %v, node %v", m.at, m.page, m.selected)
 	}
 	file := filepath.Join(t.TempDir(), "s.raft")
-	other.enter("save " + command.Quote(file))
+	other.Enter("save " + command.Quote(file))
 	if got, err := os.ReadFile(file); err != nil || string(got) != want {
 		t.Errorf("saved %q, %v; want %q", got, err, want)
 	}
-}
-
-func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
-	const address = testPage + "#v=1&lesson=election&step=3&ran=1"
-	p := openAtHome(t, 120, 40)
-	p.enter("open " + address)
-	if got := p.shared(); got != address || p.M.mode.Lesson().Step != 2 {
-		t.Errorf("%s at %+v", got, p.M.mode.Lesson().Position)
-	}
-	if _, err := os.Stat(ProgressFile()); err == nil {
-		t.Error("the link has saved progress")
-	}
-	p.Press("esc", "enter")
-	if _, err := os.Stat(ProgressFile()); err != nil {
-		t.Error(err)
-	}
-}
-
-func TestShareSaysWhenALinkLacksTheLesson(t *testing.T) {
-	p := openAtHome(t, 120, 40)
-	p.enter("walk election", "crash 1")
-	p.shared()
-	p.Shows("This link has the cluster, but not the text of the lesson.")
 }
 
 func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
@@ -209,13 +111,13 @@ func TestOpenKnowsAScriptWhoseNameHasCapitals(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := openAtHome(t, 120, 40)
-	p.enter("open " + command.Quote(file))
+	p.Enter("open " + command.Quote(file))
 	p.Shows("step 7 of 7")
 }
 
 func TestOpenDoesNotTakeTwoScriptsForLogs(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.enter("open a.raft b.RAFT")
+	p.Enter("open a.raft b.RAFT")
 	p.Shows("open: 2 scripts or lessons are given; open one at a time")
 }
 
@@ -227,11 +129,11 @@ func TestABadLinkGetsOneLine(t *testing.T) {
 		{"v=4&lesson=election", `format "4"`},
 		{"v=2&name=AAAA&markdown=AAAA", "needs v=3"},
 		{"v=1&markdown=AAAA", "needs v=2"},
-		{lessonLink("## no front matter"), "lesson:1"},
-		{lessonLink(ownLesson("save x.raft")), "not allowed in a lesson"},
-		{lessonLink(ownLesson("first 1 loop all x.go")), "not allowed in a lesson"},
-		{lessonLink(ownLesson("put x " + strings.Repeat("a", 1000))), "1000 are allowed"},
-		{lessonLink(ownLesson("step")) + "&step=3", "steps 1 to 2"},
+		{screentest.LessonLink("## no front matter"), "lesson:1"},
+		{screentest.LessonLink(screentest.OwnLesson("save x.raft")), "not allowed in a lesson"},
+		{screentest.LessonLink(screentest.OwnLesson("first 1 loop all x.go")), "not allowed in a lesson"},
+		{screentest.LessonLink(screentest.OwnLesson("put x " + strings.Repeat("a", 1000))), "1000 are allowed"},
+		{screentest.LessonLink(screentest.OwnLesson("step")) + "&step=3", "steps 1 to 2"},
 		{"v=1&lesson=election&example=put", "one of lesson"},
 		{"v=1&lesson=../x.md", "no lesson"},
 		{"v=1&lesson=election&step=99", "steps 1 to"},
@@ -257,7 +159,7 @@ func TestABadLinkGetsOneLine(t *testing.T) {
 		{sessionLink("run 100000"), "at most 50000 steps"},
 	} {
 		p.M.status = frame.Status{}
-		p.enter("open " + testPage + "#" + c[0])
+		p.Enter("open " + testPage + "#" + c[0])
 		note := p.M.status.Note
 		if len(p.All()) != 1 || !strings.HasPrefix(note, "bad link: ") || !strings.Contains(note, c[1]) || strings.ContainsAny(note, "\n\x1b") {
 			t.Errorf("%s: %d screens, %q; want %q", c[0], len(p.All()), note, c[1])
@@ -286,7 +188,7 @@ func TestALinkLeavesNoCommandWithAFile(t *testing.T) {
 
 func TestReplaysOfALinkMakeNoFurtherSteps(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.enter("open "+testPage+"#"+sessionLink("first 20 run 100000"), "undo", "redo", "fork again")
+	p.Enter("open "+testPage+"#"+sessionLink("first 20 run 100000"), "undo", "redo", "fork again")
 	if b := p.M.state.Branch; b.Name != "again" || b.Newest != 20 {
 		t.Errorf("%+v", b)
 	}
@@ -310,18 +212,18 @@ func TestALinkWithOnlyChecksCanBeStopped(t *testing.T) {
 
 func TestShareMakesNoLinkThatCannotBeOpened(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.enter("step 50000", "share")
+	p.Enter("step 50000", "share")
 	p.Shows(`page = "https://…"`)
-	p.enter("open " + p.shared())
+	p.Enter("open " + p.shared())
 	p.Shows("opened from a link")
-	p.enter("step", "share")
+	p.Enter("step", "share")
 	p.Shows("share: a link can have at most 50000 steps")
 }
 
 func TestScreenshotAtThePromptReplacesNoFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	p := openAtHome(t, 120, 40)
-	p.enter("until leader != 0", "screenshot a.svg", "goto 0", "screenshot a.svg")
+	p.Enter("until leader != 0", "screenshot a.svg", "goto 0", "screenshot a.svg")
 	p.Shows("exists already")
 	if svg, err := os.ReadFile("a.svg"); !strings.Contains(string(svg), "★") {
 		t.Errorf("the picture has no leader: %v", err)

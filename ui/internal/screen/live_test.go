@@ -7,13 +7,11 @@ import (
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
-	"github.com/charmbracelet/x/exp/teatest"
 
 	"raftviz/cluster"
 	"raftviz/cluster/live"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -59,11 +57,10 @@ func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.palette = grid.Plain()
 	m.maxWait = wait
-	fl := &flow{t, teatest.NewTestModel(t, m, teatest.WithInitialTermSize(120, 40))}
-	fl.waitFor("say hello")
-	fl.waitFor("leader ★")
+	fl := flowOf(t, m)
+	fl.WaitFor("say hello")
+	fl.WaitFor("leader ★")
 	return fl
 }
 
@@ -71,24 +68,25 @@ func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
 // because a live cluster cannot be saved.
 func (fl *flow) quitLive() *Model {
 	fl.t.Helper()
-	fl.press(":quit", "enter")
-	return fl.tm.FinalModel(fl.t, teatest.WithFinalTimeout(screentest.WaitLimit)).(*Model)
+	fl.Press(":quit", "enter")
+	fl.WaitForEnd()
+	return fl.m
 }
 
 func TestALiveClusterRunsUntilItIsPaused(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
-	fl.press(":put x 1", "enter")
-	fl.waitFor("x=1")
-	fl.press(" ")
-	fl.waitFor("paused")
-	fl.press("S")
-	fl.press(":put y 2", "enter")
-	fl.waitFor("y=2 waits at n2")
-	fl.press("S")
-	fl.waitFor("y=2 is committed")
-	fl.press("T", "S")
-	fl.waitFor("n2 sends heartbeats")
+	fl.Press(":put x 1", "enter")
+	fl.WaitFor("x=1")
+	fl.Press(" ")
+	fl.WaitFor("paused")
+	fl.Press("S")
+	fl.Press(":put y 2", "enter")
+	fl.WaitFor("y=2 waits at n2")
+	fl.Press("S")
+	fl.WaitFor("y=2 is committed")
+	fl.Press("T", "S")
+	fl.WaitFor("n2 sends heartbeats")
 	m := fl.quitLive()
 	if !strings.Contains(m.View(), "live · here") || !strings.Contains(m.View(), "▮▮ paused") || !strings.Contains(m.View(), "P resume") {
 		t.Errorf("the last screen is\n%s", m.View())
@@ -99,14 +97,14 @@ func TestALiveClusterRunsUntilItIsPaused(t *testing.T) {
 func TestALiveClusterRunsWhileAnOlderStepIsShown(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
-	fl.press(":goto 3", "enter")
-	fl.waitFor("the cluster keeps running")
-	fl.waitFor("step 3 of")
-	fl.press(":put x 1", "enter")
-	fl.waitFor("changes only at its newest step")
-	fl.press("esc")
-	fl.press(":put x 1", "enter")
-	fl.waitFor("x=1")
+	fl.Press(":goto 3", "enter")
+	fl.WaitFor("the cluster keeps running")
+	fl.WaitFor("step 3 of")
+	fl.Press(":put x 1", "enter")
+	fl.WaitFor("changes only at its newest step")
+	fl.Press("esc")
+	fl.Press(":put x 1", "enter")
+	fl.WaitFor("x=1")
 	m := fl.quitLive()
 	if m.Past() || m.trace.newest() < 100 {
 		t.Errorf("step %d of %d is shown, want the newest of at least 100 steps", m.at, m.trace.newest())
@@ -117,18 +115,18 @@ func TestALiveClusterRunsWhileAnOlderStepIsShown(t *testing.T) {
 func TestOldStepsOfALiveClusterArePlayed(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
-	fl.press(":goto 3", "enter")
-	fl.waitFor("step 3 of")
-	fl.press(" ")
-	fl.waitFor("step 4 of")
-	fl.press("P")
-	fl.waitFor("▶ playing 1×")
-	fl.press("+")
-	fl.waitFor("▶ playing 2×")
-	fl.press("P", "u")
-	fl.waitFor("a live cluster cannot be undone")
-	fl.press("p")
-	fl.waitFor("a live cluster changes only at its newest step, esc shows it")
+	fl.Press(":goto 3", "enter")
+	fl.WaitFor("step 3 of")
+	fl.Press(" ")
+	fl.WaitFor("step 4 of")
+	fl.Press("P")
+	fl.WaitFor("▶ playing 1×")
+	fl.Press("+")
+	fl.WaitFor("▶ playing 2×")
+	fl.Press("P", "u")
+	fl.WaitFor("a live cluster cannot be undone")
+	fl.Press("p")
+	fl.WaitFor("a live cluster changes only at its newest step, esc shows it")
 	m := fl.quitLive()
 	if !m.Past() || m.play.On() || !m.clusterRuns() {
 		t.Errorf("step %d of %d is shown, playing: %v, the cluster runs: %v; want an old step of a cluster that runs", m.at, m.trace.newest(), m.play.On(), m.clusterRuns())
@@ -138,18 +136,18 @@ func TestOldStepsOfALiveClusterArePlayed(t *testing.T) {
 func TestKeysOfALabAreRefusedInALiveCluster(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlowWith(t, maxWait)
-	fl.press("+")
-	fl.waitFor("+ faster: a live cluster runs in real time")
-	fl.press("B")
-	fl.waitFor("a live cluster has no branches")
-	fl.press("C")
-	fl.waitFor("a live session has only one cluster")
-	fl.press("?", " ")
-	fl.waitFor("pause, then run the next step")
-	fl.press("esc", ":until leader == 9", "enter")
-	fl.waitFor("waiting…")
-	fl.press("esc")
-	fl.waitFor("the cluster is paused; P resumes it")
+	fl.Press("+")
+	fl.WaitFor("+ faster: a live cluster runs in real time")
+	fl.Press("B")
+	fl.WaitFor("a live cluster has no branches")
+	fl.Press("C")
+	fl.WaitFor("a live session has only one cluster")
+	fl.Press("?", " ")
+	fl.WaitFor("pause, then run the next step")
+	fl.Press("esc", ":until leader == 9", "enter")
+	fl.WaitFor("waiting…")
+	fl.Press("esc")
+	fl.WaitFor("the cluster is paused; P resumes it")
 	m := fl.quitLive()
 	for _, l := range m.helpPage(textWidth(m)).lines {
 		for _, p := range l {
@@ -168,10 +166,10 @@ func TestKeysOfALabAreRefusedInALiveCluster(t *testing.T) {
 func TestFilesOfALiveClusterAreShown(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
-	fl.press("alt+2", "7")
-	fl.waitFor("snapshot   0/0")
-	fl.press(":put x 1", "enter")
-	fl.waitFor("put x=1")
+	fl.Press("alt+2", "7")
+	fl.WaitFor("snapshot   0/0")
+	fl.Press(":put x 1", "enter")
+	fl.WaitFor("put x=1")
 	m := fl.quitLive()
 	if d := m.shownDisk(); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
 		t.Errorf("the known files are %+v, want at least one WAL segment", d)
@@ -181,10 +179,10 @@ func TestFilesOfALiveClusterAreShown(t *testing.T) {
 func TestALiveClusterShowsTheFilesOfAnEarlierStep(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
-	fl.press("alt+2", "7", ":put x 1", "enter")
-	fl.waitFor("put x=1")
-	fl.press(":goto 0", "enter")
-	fl.waitFor("as of step 0 ")
+	fl.Press("alt+2", "7", ":put x 1", "enter")
+	fl.WaitFor("put x=1")
+	fl.Press(":goto 0", "enter")
+	fl.WaitFor("as of step 0 ")
 	if d := fl.quitLive().shownDisk(); d == nil || d.Err != nil || d.Step != 0 || !d.Listing.Killed.Empty() {
 		t.Errorf("the known files are %+v, want those of step 0, without entries", d)
 	}
@@ -195,12 +193,12 @@ func TestALiveClusterShowsTheFilesOfAnEarlierStep(t *testing.T) {
 func TestASelectedItemInSpaceTimeStopsTheLiveScreen(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
-	fl.press("4", "up", "up")
-	fl.waitFor("the cluster keeps running")
-	fl.press("enter")
-	fl.waitFor("esc close")
-	fl.press("esc", "esc", ":put x 1", "enter")
-	fl.waitFor("put x 1")
+	fl.Press("4", "up", "up")
+	fl.WaitFor("the cluster keeps running")
+	fl.Press("enter")
+	fl.WaitFor("esc close")
+	fl.Press("esc", "esc", ":put x 1", "enter")
+	fl.WaitFor("put x 1")
 	m := fl.quitLive()
 	if m.Past() || m.cursors[frame.SpaceTimePane] != (frame.Item{}) {
 		t.Errorf("after esc step %d of %d is shown with %+v selected; want the newest step and no selected item", m.at, m.trace.newest(), m.cursors[frame.SpaceTimePane])
@@ -210,8 +208,8 @@ func TestASelectedItemInSpaceTimeStopsTheLiveScreen(t *testing.T) {
 func TestABreakpointPausesALiveCluster(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
-	fl.press(`:breakpoint node(1).kv["x"] == "1"`, "enter", ":put x 1", "enter")
-	fl.waitFor("▮▮ paused")
+	fl.Press(`:breakpoint node(1).kv["x"] == "1"`, "enter", ":put x 1", "enter")
+	fl.WaitFor("▮▮ paused")
 	m := fl.quitLive()
 	if v, _ := m.view().Node(1).KV.Get("x"); v != "1" || !m.state.Paused {
 		t.Errorf("n1 has x=%q and the cluster is paused: %v; want x=1 and a paused cluster", v, m.state.Paused)

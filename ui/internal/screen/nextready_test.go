@@ -154,12 +154,12 @@ func TestTheKeysGoThroughTheReadiesOfARecording(t *testing.T) {
 
 func TestTheKeysGoThroughTheReadiesOfAPausedLiveCluster(t *testing.T) {
 	fl := startLiveFlow(t)
-	fl.press(":until all(1..3, node(#).applied == 4)", "enter", ":pause", "enter", ":settle", "enter", ":put x 1", "enter", ")")
-	fl.waitFor("The leader n2 has appended")
-	fl.press(")")
-	fl.waitFor("has received 2/5 put x=1 from n2")
-	fl.press("(")
-	fl.waitFor("The leader n2 has appended")
+	fl.Press(":until all(1..3, node(#).applied == 4)", "enter", ":pause", "enter", ":settle", "enter", ":put x 1", "enter", ")")
+	fl.WaitFor("The leader n2 has appended")
+	fl.Press(")")
+	fl.WaitFor("has received 2/5 put x=1 from n2")
+	fl.Press("(")
+	fl.WaitFor("The leader n2 has appended")
 	fl.quitLive()
 }
 

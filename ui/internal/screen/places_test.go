@@ -23,10 +23,10 @@ func (p *openProgram) visit(to visiblePlace) (followed bool) {
 func TestBackReturnsToTheScreenBefore(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	home := placeOf(p.M)
-	p.enter("walk election")
+	p.Enter("walk election")
 	p.Press(" ", " ", " ")
 	lesson := placeOf(p.M)
-	p.enter("examples put")
+	p.Enter("examples put")
 	example := placeOf(p.M)
 	if !isSettled(p.M) || example.title != "A write, stage by stage" || lesson.link.String() != "v=1&lesson=election&step=2" {
 		t.Fatalf("the places are %+v and %+v", lesson, example)
@@ -44,9 +44,9 @@ func TestBackReturnsToTheScreenBefore(t *testing.T) {
 func TestBackLosesNoWork(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	home := placeOf(p.M)
-	p.enter("walk election")
+	p.Enter("walk election")
 	lesson := placeOf(p.M)
-	p.enter("examples put", "put y 2")
+	p.Enter("examples put", "put y 2")
 	work := p.M
 	if p.visit(lesson) || p.M != work {
 		t.Error("the work is closed without a question")
@@ -60,7 +60,7 @@ func TestBackLosesNoWork(t *testing.T) {
 
 func TestReplayPlaysAnExampleFromItsBeginning(t *testing.T) {
 	p := openAtHome(t, 120, 40)
-	p.enter("examples put")
+	p.Enter("examples put")
 	first := p.M.at
 	p.Press("}")
 	p.Send(buttonPress("replay"))
@@ -78,12 +78,12 @@ func TestAScreenReaderGetsTheTexts(t *testing.T) {
 		}
 	}
 	hears(func(s spoken) string { return s.choice }, "Watch an election")
-	p.enter("open " + testPage + "#v=1&lesson=election&step=2")
+	p.Enter("open " + testPage + "#v=1&lesson=election&step=2")
 	hears(func(s spoken) string { return s.lesson }, "2 of 16: Ticks\nraft does not read a clock. The program calls its function Tick regularly")
-	p.enter("why leader")
+	p.Enter("why leader")
 	hears(func(s spoken) string { return s.dialog }, "no node has led yet")
-	p.enter("crash 9")
+	p.Enter("crash 9")
 	hears(func(s spoken) string { return s.status }, "unknown node 9")
-	p.enter("examples election")
+	p.Enter("examples election")
 	hears(func(s spoken) string { return s.status }, "Nobody leads")
 }

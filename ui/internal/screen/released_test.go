@@ -24,7 +24,7 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 	}
 
 	p := openAtHome(t, 120, 40)
-	p.enter("open " + links[0])
+	p.Enter("open " + links[0])
 	p.Shows("opened from a link; the replay ended in the same state")
 	if p.M.at != 40 || p.M.selected != 5 {
 		t.Errorf("the screen shows step %d and selects %v, want step 40 and n5", p.M.at, p.M.selected)
@@ -32,7 +32,7 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 
 	for _, toLesson := range links[1:] {
 		p = openAtHome(t, 120, 40)
-		p.enter("open " + toLesson)
+		p.Enter("open " + toLesson)
 		if got := p.shared(); got != toLesson {
 			t.Errorf("the link %s opens %s", toLesson, got)
 		}

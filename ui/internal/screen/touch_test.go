@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -105,7 +106,7 @@ func TestALateTapOnAButtonDoesNothing(t *testing.T) {
 }
 
 func TestALessonHasWordsForEachScreen(t *testing.T) {
-	s := openLesson(t, 80, 24, strings.Replace(ownLesson("step"), "A text", "Press `space`, [or `1`](raft:touch \"or tap\")[ above](raft:small)!", 1))
+	s := openLesson(t, 80, 24, strings.Replace(screentest.OwnLesson("step"), "A text", "Press `space`, [or `1`](raft:touch \"or tap\")[ above](raft:small)!", 1))
 	s.Shows("Press space, or 1 above!")
 	s.M.width = phoneWidth
 	s.Shows("Press space, or 1!")

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )
 
@@ -48,7 +49,7 @@ func (s *screen) tapMove(line string) {
 
 func taskOfATeacher(t *testing.T) *walkthrough.Lesson {
 	task := "```task\nWrite the colour.\nstudent faults=0\nexpect node(2).kv[\"colour\"] == \"deep red\"\nhint: Put it.\nsolution:\nput colour 'deep red'\nsettle\n```\n"
-	l, err := walkthrough.Parse("ours.md", ownLesson("settle\ncampaign 1\nsettle")+task)
+	l, err := walkthrough.Parse("ours.md", screentest.OwnLesson("settle\ncampaign 1\nsettle")+task)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 	"github.com/charmbracelet/x/exp/teatest"
 )
@@ -21,6 +22,9 @@ func StartFlow[M Model](t *testing.T, w, h int, p Probe[M]) *Flow {
 	t.Cleanup(fl.Stop)
 	return fl
 }
+
+// Send sends a message to the program.
+func (fl *Flow) Send(msg tea.Msg) { fl.tm.Send(msg) }
 
 // Press presses keys. Each argument is the name of a key, or a text to type.
 func (fl *Flow) Press(keys ...string) {
@@ -43,5 +47,11 @@ func (fl *Flow) Stop() {
 	if err := fl.tm.Quit(); err != nil {
 		fl.t.Fatal(err)
 	}
+	fl.WaitForEnd()
+}
+
+// WaitForEnd waits until the program has ended by itself.
+func (fl *Flow) WaitForEnd() {
+	fl.t.Helper()
 	fl.tm.WaitFinished(fl.t, teatest.WithFinalTimeout(WaitLimit))
 }

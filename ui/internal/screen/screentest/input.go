@@ -86,3 +86,14 @@ func (d *Driver[M]) Wheel(b tea.MouseButton, notches int) {
 		d.Send(tea.MouseMsg{X: all.W / 2, Y: all.H / 2, Button: b, Action: tea.MouseActionPress})
 	}
 }
+
+// Enter runs lines at the prompt. Unlike Do, it also works while a dialog or a menu is open, and a line may fail.
+func (d *Driver[M]) Enter(lines ...string) {
+	for _, line := range lines {
+		d.Send(func() { d.OpenPrompt(line) })
+		d.Press("enter")
+	}
+}
+
+// Paste pastes a text.
+func (d *Driver[M]) Paste(text string) { d.Send(Pasted(text)) }

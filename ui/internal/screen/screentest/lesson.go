@@ -1,6 +1,14 @@
 package screentest
 
-import "strings"
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/ui/internal/link"
+)
 
 // SmallLesson is the text of a lesson. Its steps have all parts that a step can have.
 const SmallLesson = `+++
@@ -65,3 +73,21 @@ A higher term wins.
 expect leader == 2 && node(1).up
 '''
 `, "'''", "```")
+
+// OwnLesson returns a teacher's lesson whose second step has a command.
+func OwnLesson(command string) string {
+	return "+++\ntitle = \"Our lesson\"\nlang = \"en\"\nminutes = 1\n+++\n## Hello\n\nA text \x1b[2J.\n\n## Then\n\n```raft\n" + command + "\n```\n"
+}
+
+// LessonLink returns the fragment of a link with the text of a lesson.
+func LessonLink(text string) string { return link.Link{Markdown: text, Step: link.NoStep}.String() }
+
+// WriteFiles writes texts into files, by their paths.
+func WriteFiles(t *testing.T, files map[string]string) {
+	t.Helper()
+	for name, text := range files {
+		if err := cmp.Or(os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(text), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+	}
+}

@@ -1,0 +1,150 @@
+package lessons
+
+import (
+	"os"
+	"reflect"
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/screentest"
+)
+
+const testPage = "https://example.org/raftviz/"
+
+// openAtHome returns the program with the home screen, in a terminal of w by h cells. Its files are in a temporary directory.
+func openAtHome(t *testing.T, w, h int) *lessonScreen {
+	t.Helper()
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	o := screen.Options{Home: true, Lessons: Course(), Appearance: screen.Appearance{PageURL: testPage}}
+	return &lessonScreen{Driver: screentest.Open(t, w, h, o.Probe)}
+}
+
+// shared returns the link that "share" shows. The dialog breaks it into lines.
+func (s *lessonScreen) shared() string {
+	s.T.Helper()
+	s.Enter("share")
+	s.Shows("a link to this screen")
+	text := ""
+	for _, line := range s.M.Frame().Dialog.Lines {
+		for _, part := range line {
+			text += part.Text
+		}
+	}
+	return regexp.MustCompile(regexp.QuoteMeta(testPage) + `\S*`).FindString(text)
+}
+
+func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
+	t.Chdir(t.TempDir())
+	screentest.WriteFiles(t, map[string]string{"ours.md": screentest.OwnLesson("step 7")})
+	teacher := openAtHome(t, 120, 40)
+	teacher.Enter("walk ours.md")
+	address := teacher.shared()
+	teacher.Shows("whole text of the lesson")
+
+	p := openAtHome(t, 120, 40)
+	p.Paste(address + ").")
+	p.Shows("1 of 2: Hello")
+	if strings.Contains(p.M.View(), "\x1b[2J") {
+		t.Error("the lesson controls the terminal")
+	}
+	p.Press(" ")
+	p.Shows("2 of 2: Then")
+	p.Press("q")
+	p.Enter("open " + testPage + "#" + screentest.LessonLink(screentest.OwnLesson("step 7")))
+	p.Shows("2 of 2: Then") // the progress belongs to the text
+	p.Enter("save mine.raft")
+	if _, err := os.Stat("mine.raft"); err != nil {
+		t.Errorf("the reader cannot save: %s", p.M.Status().Note)
+	}
+}
+
+func TestALessonInALinkHasTheLimitsOfASession(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.Enter("open " + testPage + "#" + screentest.LessonLink(screentest.OwnLesson("run 100000")) + "&step=2&ran=1")
+	if note := p.M.Status().Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {
+		t.Errorf("at step %d: %s", p.M.At(), note)
+	}
+}
+
+func TestShareRefusesALessonThatIsTooLarge(t *testing.T) {
+	t.Chdir(t.TempDir())
+	screentest.WriteFiles(t, map[string]string{"ours.md": screentest.OwnLesson("step") + strings.Repeat("\nA text.\n", link.MaxText/9)})
+	p := openAtHome(t, 120, 40)
+	p.Enter("walk ours.md", "share")
+	p.Shows("at most 65536 are allowed")
+}
+
+func TestALinkToALessonLeavesTheProgressUntilTheReaderMoves(t *testing.T) {
+	const address = testPage + "#v=1&lesson=election&step=3&ran=1"
+	p := openAtHome(t, 120, 40)
+	p.Enter("open " + address)
+	if got := p.shared(); got != address || p.M.Mode().Lesson().Step != 2 {
+		t.Errorf("%s at %+v", got, p.M.Mode().Lesson().Position)
+	}
+	if _, err := os.Stat(screen.ProgressFile()); err == nil {
+		t.Error("the link has saved progress")
+	}
+	p.Press("esc", "enter")
+	if _, err := os.Stat(screen.ProgressFile()); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestShareSaysWhenALinkLacksTheLesson(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.Enter("walk election", "crash 1")
+	p.shared()
+	p.Shows("This link has the cluster, but not the text of the lesson.")
+}
+
+func TestALinkKeepsTheOrderOfTheAnswers(t *testing.T) {
+	t.Chdir(t.TempDir())
+	question := "```question\nWho leads?\n- nobody :: leader == 0\n- a :: leader == 1\n- b :: leader == 2\n- c :: leader == 3\n```\n\n```raft"
+	for _, file := range []string{"03-ours.md", "Q&A+100%.md", "选举.md"} {
+		screentest.WriteFiles(t, map[string]string{file: strings.Replace(screentest.OwnLesson("step"), "```raft", question, 1)})
+		p := openAtHome(t, 80, 24)
+		p.Enter("walk " + file)
+		want := p.M.Mode().Lesson().Lesson.Steps[1].Question.Options
+		for range 2 { // a reload opens the link to the linked lesson
+			address := p.shared()
+			p = openAtHome(t, 80, 24)
+			p.Paste(address)
+			if got := p.M.Mode().Lesson().Lesson.Steps[1].Question.Options; !reflect.DeepEqual(got, want) {
+				t.Errorf("%s: the answers are %v, want %v", file, got, want)
+			}
+		}
+	}
+}
+
+func TestLeavingALessonReturnsToTheHomeScreen(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "enter")
+	p.Shows("the course", "Ticks, timeouts and the first election")
+	p.Press("down", "down", "enter")
+	p.Shows("1 of ", "One PUT, three stores")
+	p.Press(" ", "q")
+	p.Shows("Watch an election", "you are in lesson 2")
+	p.Press(":walk ready", "enter")
+	p.Shows("What is in a Ready")
+	p.Press(":walk election", "enter") // it replaces the other lesson
+	p.Shows("Ticks, timeouts")
+	p.Press("q")
+	p.Shows("Watch an election")
+}
+
+func TestEscLeavesALesson(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press(":walk election", "enter")
+	p.Shows("q leave")
+	p.Press(" ", " ", "T", "esc") // from free play to the lesson
+	if p.M.Mode().Lesson() == nil || p.M.Away() {
+		t.Fatal("esc does not return to the lesson")
+	}
+	p.Press("H")
+	p.Shows("Back to the lesson")
+	p.Press("esc", "esc")
+	p.Shows("Watch an election", "you are in lesson 3")
+}
