@@ -90,7 +90,7 @@ func TestStoryOfUnusualRuns(t *testing.T) {
 
 // The user can do anything, so the story must know what to say, or say nothing.
 func TestEveryStepOfAScriptCanBeTold(t *testing.T) {
-	files, err := filepath.Glob("../examples/*.raft")
+	files, err := filepath.Glob("../internal/screen/examples/*.raft")
 	more, _ := filepath.Glob("../../cluster/testdata/scripts/*.raft")
 	if err != nil || len(files) == 0 || len(more) == 0 {
 		t.Fatal("there are no scripts", err)

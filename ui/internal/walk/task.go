@@ -84,7 +84,9 @@ func (w *Walk) Header() *grade.Header {
 }
 
 // IsAttempt reports whether a branch has the reader's attempt at the open task.
-func (w *Walk) IsAttempt(b session.Branch) bool { return w.OpenTask() != nil && b.Name == w.Attempt.Branch }
+func (w *Walk) IsAttempt(b session.Branch) bool {
+	return w.OpenTask() != nil && b.Name == w.Attempt.Branch
+}
 
 // SolutionsOn returns the steps of the tasks whose solution the lesson has played on a branch.
 func (w *Walk) SolutionsOn(b session.Branch, all []session.Branch) []int {
