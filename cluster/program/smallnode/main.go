@@ -7,10 +7,10 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/gob"
 	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -27,6 +27,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"go.etcd.io/etcd/client/pkg/v3/fileutil"
 	"go.etcd.io/etcd/client/pkg/v3/types"
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -40,44 +41,36 @@ import (
 
 var (
 	id        = flag.Uint64("id", 1, "the ID of this member")
-	cluster   = flag.String("cluster", "http://127.0.0.1:9021", "the peer URLs of the members 1, 2, …, with commas between them")
+	cluster   = flag.String("cluster", "http://127.0.0.1:9021", "the peer URLs of the members 1,2,...")
 	join      = flag.Bool("join", false, "join a cluster that runs already")
-	listen    = flag.String("listen", "127.0.0.1", "the address for clients")
-	port      = flag.String("port", "9121", "the port for clients")
+	port      = flag.String("port", "9121", "the port for clients, on the host of this member's peer URL")
 	snapEvery = flag.Uint64("snapshot", 10000, "take a snapshot after more than this number of entries")
-)
 
-// A process has one node, so its parts are package variables.
-var (
 	node      raft.Node
 	storage   = raft.NewMemoryStorage() // raft reads its log here
 	wal       *etcdwal.WAL              // the same log on disk
-	snapshots *snap.Snapshotter
+	snapshots = snap.New(logger, "snap")
 	transport *rafthttp.Transport
-	dir       string // has all files of the node
-	stop      context.CancelCauseFunc
 	logger    = zap.NewExample(zap.IncreaseLevel(zap.ErrorLevel))
+	urls      = map[uint64]string{} // the peer URLs from --cluster
 
-	applied, snapshotted uint64           // the index of the store, and that of the last snapshot
-	confState            raftpb.ConfState // the members at index applied
-
-	mu    sync.Mutex            // guards both maps; only readyLoop changes them
-	store = map[string]string{} // the state machine
-	urls  = map[uint64]string{} // the peer URL of each member, "" after its removal
+	mu                   sync.Mutex            // guards store, which only readyLoop changes
+	store                = map[string]string{} // the state machine
+	applied, snapshotted uint64                // the index of the store, and that of the last snapshot
+	confState            raftpb.ConfState      // the members at index applied
 )
 
-// put is the data of a normal entry, as a gob.
-type put struct{ Key, Val string }
+type put struct{ Key, Val string } // its gob is the data of a normal entry
+type receiver struct{}             // gets the messages of other members, and the reports of the transport
 
 // readyLoop gives raft its ticks, and does what each Ready asks for. The order matters:
-//
-//   - Save a snapshot before the HardState. Its commit index would point behind the end of the old log.
+//   - Save a snapshot before the HardState, whose commit index can be beyond the end of the old log.
 //   - Sync after a snapshot. Save only buffers a HardState in which only the commit index is new, and a restart
 //     ignores a snapshot above the saved commit index.
-//   - Apply the snapshot before the entries, because they follow it.
+//   - Apply the snapshot before the entries, because it replaces the whole log and the whole store.
 //   - Save before Send. A vote or an acknowledgement promises that its data survives a crash.
 //   - Save before apply. The only voter of a cluster commits entries in the Ready that saves them.
-//   - Take a snapshot after apply, so that the store has all entries up to the snapshot's index.
+//   - Append before maybeSnapshot, which reads the term of the last applied entry from storage.
 //   - Advance last. From then on, raft reads these entries from storage, and counts the committed ones as applied.
 func readyLoop(ctx context.Context, ticker *time.Ticker) {
 	for ctx.Err() == nil {
@@ -105,7 +98,8 @@ func readyLoop(ctx context.Context, ticker *time.Ticker) {
 func saveSnapshot(s raftpb.Snapshot) {
 	if !raft.IsEmptySnap(s) {
 		must(snapshots.SaveSnap(s))
-		must(wal.SaveSnapshot(walpb.Snapshot{Index: s.Metadata.Index, Term: s.Metadata.Term, ConfState: &s.Metadata.ConfState}))
+		at := s.Metadata
+		must(wal.SaveSnapshot(walpb.Snapshot{Index: at.Index, Term: at.Term, ConfState: &at.ConfState}))
 	}
 }
 
@@ -137,34 +131,36 @@ func refresh(messages []raftpb.Message) []raftpb.Message {
 
 // apply gives committed entries to the store, and changes of the members back to raft.
 func apply(entries []raftpb.Entry) {
+	mu.Lock()
+	defer mu.Unlock()
 	for _, e := range entries {
-		switch {
-		case e.Type == raftpb.EntryConfChange:
+		switch e.Type {
+		case raftpb.EntryNormal: // all nodes skip an entry without a put, such as a new leader's empty one
+			var p put
+			if gob.NewDecoder(bytes.NewReader(e.Data)).Decode(&p) == nil {
+				store[p.Key] = p.Val
+			}
+		case raftpb.EntryConfChange:
 			var cc raftpb.ConfChange
 			must(cc.Unmarshal(e.Data))
 			changeMembers(cc.AsV2())
-		case e.Type == raftpb.EntryConfChangeV2:
+		case raftpb.EntryConfChangeV2:
 			var cc raftpb.ConfChangeV2
 			must(cc.Unmarshal(e.Data))
 			changeMembers(cc)
-		case len(e.Data) > 0: // a new leader appends an empty entry
-			var p put
-			must(gob.NewDecoder(bytes.NewReader(e.Data)).Decode(&p))
-			mu.Lock()
-			store[p.Key] = p.Val
-			mu.Unlock()
 		}
 		applied = e.Index
 	}
 }
 
-// changeMembers applies a committed change. A change that adds a member has its URL.
+// changeMembers applies a committed change. The Context of a change that adds a member is its URL.
 func changeMembers(cc raftpb.ConfChangeV2) {
 	for _, c := range cc.Changes {
-		if c.Type == raftpb.ConfChangeRemoveNode && len(cc.Changes) == 1 && slices.Equal(confState.Voters, []uint64{c.NodeID}) {
-			return // raft would panic, because no voter is left
+		isLast := len(cc.Changes) == 1 && slices.Equal(confState.Voters, []uint64{c.NodeID})
+		if isLast && c.Type != raftpb.ConfChangeAddNode {
+			return // raft panics if no voter is left
 		}
-		if _, err := types.NewURLs([]string{string(cc.Context)}); err == nil {
+		if len(cc.Context) > 0 && urlOf(c.NodeID) == "" {
 			setURL(c.NodeID, string(cc.Context))
 		}
 	}
@@ -176,121 +172,123 @@ func changeMembers(cc raftpb.ConfChangeV2) {
 func maybeSnapshot() {
 	if applied-snapshotted > *snapEvery {
 		saveSnapshot(get(storage.CreateSnapshot(applied, &confState, get(json.Marshal(store)))))
-		if err := storage.Compact(snapshotted); !errors.Is(err, raft.ErrCompacted) {
-			must(err)
-		}
+		_ = storage.Compact(snapshotted) // its only error says that the entries are gone already
 		snapshotted = applied
 	}
 }
 
-// start reads the node's files, and starts raft. It then returns the committed entries after the snapshot again.
+// start reads the node's files, and starts raft, which returns the committed entries after the snapshot again.
 func start(peers []raft.Peer) {
-	if !etcdwal.Exist(dir + "/wal") {
-		must(get(etcdwal.Create(logger, dir+"/wal", nil)).Close())
+	if !etcdwal.Exist("wal") {
+		must(get(etcdwal.Create(logger, "wal", nil)).Close())
 	}
-	etcdwal.Repair(logger, dir+"/wal") // cuts off a record that a crash has torn; ReadAll reports other damage
-	s, err := snapshots.LoadNewestAvailable(get(etcdwal.ValidSnapshotEntries(logger, dir+"/wal")))
-	if errors.Is(err, snap.ErrNoSnapshot) {
-		s, err = &raftpb.Snapshot{}, nil
+	etcdwal.Repair(logger, "wal") // cuts off a record that a crash has torn; the next call reports other damage
+	records := get(etcdwal.ValidSnapshotEntries(logger, "wal"))
+	s, err := snapshots.LoadNewestAvailable(records)
+	if err == snap.ErrNoSnapshot {
+		s = &raftpb.Snapshot{Data: []byte("{}")}
+	} else {
+		must(err)
+		must(storage.ApplySnapshot(*s))
 	}
-	must(err)
-	wal = get(etcdwal.Open(logger, dir+"/wal", walpb.Snapshot{Index: s.Metadata.Index, Term: s.Metadata.Term}))
+	at := walpb.Snapshot{Index: s.Metadata.Index, Term: s.Metadata.Term}
+	wal = get(etcdwal.Open(logger, "wal", at))
 	_, hs, entries, err := wal.ReadAll()
 	must(err)
-	if !raft.IsEmptySnap(*s) {
-		must(storage.ApplySnapshot(*s))
+	if len(entries) > 0 && entries[0].Term < at.Term {
+		entries = nil // the WAL still has the end of a log that the leader's snapshot has replaced
 	}
 	setHardState(hs)
 	must(storage.Append(entries))
-	c := &raft.Config{ID: *id, ElectionTick: 10, HeartbeatTick: 1, Storage: storage,
-		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, MaxUncommittedEntriesSize: 1 << 30}
-	if isNew := get(storage.LastIndex()) == 0; isNew && !*join {
+	c := &raft.Config{ID: *id, Storage: storage, ElectionTick: 10, HeartbeatTick: 1,
+		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256}
+	if raft.IsEmptyHardState(hs) && !*join {
 		node = raft.StartNode(c, peers)
 	} else {
 		node = raft.RestartNode(c)
 	}
-	if !raft.IsEmptySnap(*s) {
-		loadStore(*s)
-	}
+	loadStore(*s)
 }
 
-// loadStore replaces the store and the members by those of a snapshot.
 func loadStore(s raftpb.Snapshot) {
 	mu.Lock()
+	defer mu.Unlock()
 	clear(store)
 	must(json.Unmarshal(s.Data, &store))
-	mu.Unlock()
 	applied, snapshotted = s.Metadata.Index, s.Metadata.Index
 	setMembers(s.Metadata.ConfState)
 }
 
-// setMembers notes a new configuration, and disconnects the members that have left.
+// setMembers notes a new configuration, connects its members, and disconnects those that have left.
 func setMembers(now raftpb.ConfState) {
 	members := slices.Concat(now.Voters, now.Learners, now.VotersOutgoing)
-	for _, old := range slices.Concat(confState.Voters, confState.Learners, confState.VotersOutgoing) {
-		if !slices.Contains(members, old) {
-			setURL(old, "")
+	for _, m := range slices.Concat(members, confState.Voters, confState.Learners, confState.VotersOutgoing) {
+		if !slices.Contains(members, m) {
+			setURL(m, "removed")
 		}
+		connect(m)
 	}
 	confState = now
 }
 
-// setURL saves the URL of a member, because a snapshot has none, and connects or disconnects it.
-func setURL(member uint64, url string) {
-	mu.Lock()
-	urls[member] = url
-	mu.Unlock()
-	f := get(os.Create(dir + "/urls.new"))
-	must(errors.Join(json.NewEncoder(f).Encode(urls), f.Sync(), f.Close()))
-	must(os.Rename(f.Name(), dir+"/urls.json"))
-	switch {
-	case member == *id && url == "": // a removed leader must first tell the others about the commit
-		time.AfterFunc(time.Second, func() { stop(errors.New("this member was removed")) })
-	case member != *id && url != "":
+func connect(member uint64) {
+	switch url := urlOf(member); {
+	case member == *id: // after its removal, the others refuse this node, and ErrorC stops it
+	case url == "":
+		log.Printf("the URL of member %d is not known; restart this node with that URL in --cluster", member)
+	case url != "removed":
 		transport.AddPeer(types.ID(member), []string{url})
 	case transport.Get(types.ID(member)) != nil:
 		transport.RemovePeer(types.ID(member))
 	}
 }
 
-// receiver gets the messages of other members and the reports of the transport.
-type receiver struct{}
+// setURL saves the URL of a new member, or "removed" for one that has left for ever. A snapshot has neither.
+func setURL(member uint64, url string) {
+	f := get(os.Create(fmt.Sprint("url-", member)))
+	get(f.WriteString(url))
+	must(cmp.Or(f.Sync(), f.Close()))
+}
+
+func urlOf(member uint64) string {
+	saved, _ := os.ReadFile(fmt.Sprint("url-", member)) // most members have no file
+	return cmp.Or(string(saved), urls[member])
+}
 
 func (receiver) Process(ctx context.Context, m raftpb.Message) error {
 	return node.Step(ctx, m)
 }
 func (receiver) ReportUnreachable(to uint64)                     { node.ReportUnreachable(to) }
 func (receiver) ReportSnapshot(to uint64, s raft.SnapshotStatus) { node.ReportSnapshot(to, s) }
-func (receiver) IsIDRemoved(member uint64) bool {
-	url, known := lookUp(urls, member)
-	return known && url == ""
-}
+func (receiver) IsIDRemoved(member uint64) bool                  { return urlOf(member) == "removed" }
 
-// serve answers a client. 204 means that raft has got the proposal, and not that it is committed.
+// serve answers a client. A proposal waits for a leader. 204 means that raft has it, not that it is committed.
 func serve(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), 5*time.Second) // without a leader, a proposal waits
-	defer cancel()
+	ctx, key := r.Context(), r.RequestURI
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<20))
-	member, _ := strconv.ParseUint(strings.TrimPrefix(r.RequestURI, "/"), 10, 16)
+	member, _ := strconv.ParseUint(key[1:], 10, 64)
 	_, badURL := types.NewURLs([]string{string(body)})
-	switch value, found := lookUp(store, r.RequestURI); {
-	case r.Method == http.MethodGet && found:
+	mu.Lock()
+	value, found := store[key]
+	mu.Unlock()
+	switch {
+	case r.Method == "GET" && found:
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		fmt.Fprint(w, value)
-	case r.Method == http.MethodGet:
+	case r.Method == "GET":
 		http.NotFound(w, r)
-	case r.Method == http.MethodPut && err == nil && utf8.ValidString(r.RequestURI+string(body)): // a snapshot is JSON
+	case r.Method == "PUT" && err == nil && utf8.ValidString(key) && utf8.Valid(body): // a snapshot is JSON
 		var data bytes.Buffer
-		must(gob.NewEncoder(&data).Encode(put{r.RequestURI, string(body)}))
+		must(gob.NewEncoder(&data).Encode(put{key, string(body)}))
 		answer(w, node.Propose(ctx, data.Bytes()))
-	case r.Method == http.MethodPost && member != 0 && badURL == nil:
+	case r.Method == "POST" && member != 0 && badURL == nil && urlOf(member) != "removed":
 		cc := raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: member, Context: body}
 		answer(w, node.ProposeConfChange(ctx, cc))
-	case r.Method == http.MethodDelete && member != 0:
+	case r.Method == "DELETE" && member != 0:
 		cc := raftpb.ConfChange{Type: raftpb.ConfChangeRemoveNode, NodeID: member}
 		answer(w, node.ProposeConfChange(ctx, cc))
 	default:
-		http.Error(w, "allowed are GET /KEY, PUT /KEY with a text, POST /ID with a peer URL, and DELETE /ID", http.StatusBadRequest)
+		http.Error(w, "use GET /KEY, PUT /KEY with a text, POST /NEW-ID with a URL, or DELETE /ID", http.StatusBadRequest)
 	}
 }
 
@@ -306,43 +304,37 @@ func main() {
 	flag.Parse()
 	var peers []raft.Peer
 	for i, url := range strings.Split(*cluster, ",") {
-		peers, urls[uint64(i+1)] = append(peers, raft.Peer{ID: uint64(i + 1)}), get(types.NewURLs([]string{url})).String()
+		peers = append(peers, raft.Peer{ID: uint64(i + 1)})
+		urls[uint64(i+1)] = get(types.NewURLs([]string{url})).String()
 	}
 	if urls[*id] == "" {
 		log.Fatalf("--cluster has no URL for member %d", *id)
 	}
-	own := get(types.NewURLs([]string{urls[*id]}))
-	forPeers, forClients := get(net.Listen("tcp", own[0].Host)), get(net.Listen("tcp", net.JoinHostPort(*listen, *port)))
-	dir = fmt.Sprint("node-", *id)
+	own := types.MustNewURLs([]string{urls[*id]})
+	peerPort := get(net.Listen("tcp", own[0].Host))
+	clientPort := get(net.Listen("tcp", net.JoinHostPort(own[0].Hostname(), *port)))
+
+	dir := fmt.Sprint("node-", *id)
+	log.SetPrefix(dir + " ")
 	must(os.MkdirAll(dir+"/snap", 0o700))
-	snapshots = snap.New(logger, dir+"/snap")
-	if saved, err := os.ReadFile(dir + "/urls.json"); !errors.Is(err, os.ErrNotExist) {
-		must(errors.Join(err, json.Unmarshal(saved, &urls)))
-	}
-	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	ctx, stop = context.WithCancelCause(ctx)
-	transport = &rafthttp.Transport{Logger: logger, ID: types.ID(*id), URLs: own, ClusterID: 0x1000, Raft: receiver{},
-		ServerStats: v2stats.NewServerStats("", ""), LeaderStats: v2stats.NewLeaderStats(logger, ""), ErrorC: make(chan error, 1)}
+	must(os.Chdir(dir))
+	defer get(fileutil.TryLockFile("lock", os.O_CREATE|os.O_WRONLY, 0o600)).Close()
+	transport = &rafthttp.Transport{ID: types.ID(*id), URLs: own, ClusterID: 0x1000, Raft: receiver{},
+		ServerStats: v2stats.NewServerStats("", ""), LeaderStats: v2stats.NewLeaderStats(logger, ""),
+		Logger: logger, ErrorC: make(chan error, 1)}
 	must(transport.Start())
 	start(peers)
-	for member, url := range urls {
-		setURL(member, url)
+	for member := range urls {
+		connect(member)
 	}
-	go func() { stop(<-transport.ErrorC) }()
-	go func() { stop(http.Serve(forPeers, transport.Handler())) }()
-	go func() { stop(http.Serve(forClients, http.HandlerFunc(serve))) }()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	go func() { log.Print(<-transport.ErrorC); stop() }()
+	go func() { must(http.Serve(peerPort, transport.Handler())) }()
+	go func() { must(http.Serve(clientPort, http.HandlerFunc(serve))) }()
 	readyLoop(ctx, time.NewTicker(100*time.Millisecond))
-	log.Print("stopping: ", context.Cause(ctx))
 	node.Stop()
 	transport.Stop()
 	must(wal.Close())
-}
-
-func lookUp[K comparable](m map[K]string, key K) (value string, found bool) {
-	mu.Lock()
-	defer mu.Unlock()
-	value, found = m[key]
-	return value, found
 }
 
 // must ends the process after an error. A node that cannot save or apply must not answer any more.
@@ -352,7 +344,6 @@ func must(err error) {
 	}
 }
 
-// get is must for a call that also returns a value.
 func get[T any](value T, err error) T {
 	must(err)
 	return value
