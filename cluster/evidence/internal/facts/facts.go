@@ -3,8 +3,6 @@
 // screen read the same facts. detectors.go lists the detectors, and each has a file of its own.
 //
 // A line is its index in Evidence.Lines, or None. Times and durations are nanoseconds, corrected for clocks that differ.
-//
-// The tests of the detectors load logs: see cluster/evidence/diagnose/facts_test.go.
 package facts
 
 import (

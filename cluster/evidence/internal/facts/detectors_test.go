@@ -1,4 +1,4 @@
-package diagnose_test
+package facts_test
 
 import (
 	"fmt"
@@ -262,7 +262,7 @@ func TestAlarms(t *testing.T) {
 
 func TestDetectorsReadOnlyWhatTheyNeed(t *testing.T) {
 	t.Parallel()
-	dirs, _ := filepath.Glob("../testdata/incidents/*")
+	dirs, _ := filepath.Glob("../../testdata/incidents/*")
 	if len(dirs) == 0 {
 		t.Fatal("there are no recordings")
 	}
