@@ -7,8 +7,7 @@ import (
 	"raftviz/ui/lang"
 )
 
-// Model is the state of a screen. No function returns one: Run makes its own. It is no alias, because the methods of
-// screen.Model are only for modes.
+// Model is the state of a screen. No function returns one: Run makes its own.
 type Model struct {
 	// Language translates the texts of the screen: m.T and m.F.
 	lang.Language

@@ -4,7 +4,7 @@ import "raftviz/ui/internal/screen"
 
 // RunPage shows the screens in the page until the user quits. It exists only for GOOS=js.
 func RunPage(a Appearance) error {
-	return screen.RunPage(Options{Home: true, Appearance: a}.firstScreen())
+	return withStatus(screen.RunPage(Options{Home: true, Appearance: a}.firstScreen()))
 }
 
 // A page has no HTTP clients.

@@ -3,11 +3,15 @@ package ui
 import (
 	"context"
 
+	"raftviz/cluster"
+	"raftviz/cluster/evidence"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/class"
 	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
+	"raftviz/walkthrough"
 )
 
 // Options say how the screen starts.
@@ -44,6 +48,48 @@ type Options struct {
 	Course bool
 }
 
+// Walk says which lesson to show.
+type Walk struct {
+	Lesson *walkthrough.Lesson
+	// Course has the next lesson, nil for none.
+	Course *walkthrough.Course
+	// Progress keeps the reader's position.
+	Progress *walkthrough.Progress
+	// Again starts at the first step, and ignores the progress.
+	Again bool
+	// AtTask starts at the first task that the reader has not solved, or else at the first task.
+	AtTask bool
+	// Presents sends the position to the speaker's notes on another terminal, nil for none.
+	Presents *walkthrough.Presentation
+}
+
+// Live is a live cluster, which makes steps by the wall clock.
+type Live struct {
+	// Session runs the commands. About describes the cluster: "3 nodes on 127.0.0.1".
+	Session *session.Session
+	About   string
+	// Address returns the address of a member, "" if it is unknown. It is nil if the members have
+	// no addresses.
+	Address func(view.NodeID) string
+	// Hint and Warning are one line each, or "". The first status row shows the warning. Without
+	// a warning, it shows the hint.
+	Hint, Warning string
+	// Warnings has later warnings for the status row. It can be nil.
+	Warnings <-chan *say.Text
+}
+
+// Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
+type Recording screen.Recording
+
+// NewRecording returns the recording and the report for the evidence of a cluster. The evidence must have at least one
+// member.
+func NewRecording(e *evidence.Evidence) *Recording { return (*Recording)(screen.NewRecording(e)) }
+
+// NewRecordingWithoutReport returns the recording of another program, for which there is no report.
+func NewRecordingWithoutReport(r *cluster.Recording) *Recording {
+	return (*Recording)(screen.NewRecordingWithoutReport(r))
+}
+
 // Run shows the screen until the user quits. It always restores the terminal. The error can be an
 // *ExitError: with status 2 for wrong options or without a terminal, 70 after a bug, and 128+n
 // after signal n.
@@ -58,7 +104,7 @@ func Run(ctx context.Context, o Options) error {
 	if err := CheckTerminal(instead); err != nil {
 		return err
 	}
-	return screen.Run(ctx, o.firstScreen())
+	return withStatus(screen.Run(ctx, o.firstScreen()))
 }
 
 // RunNotes shows the speaker's notes until the user quits. path is the file to which the
@@ -67,20 +113,26 @@ func RunNotes(ctx context.Context, path string, a Appearance) error {
 	if err := CheckTerminal(InsteadOfLab); err != nil {
 		return err
 	}
-	return screen.RunNotes(ctx, path, a)
+	return withStatus(screen.RunNotes(ctx, path, a.inner()))
 }
 
 // firstScreen chooses the mode and the role, and gives the screen the course.
 func (o Options) firstScreen() screen.Options {
-	first := screen.Options{Script: o.Script, Seed: o.Seed, SeedSet: o.SeedSet, Nodes: o.Nodes, Session: o.Session, Live: o.Live, Recording: o.Recording}
-	if hasCluster := o.Session != nil || o.Live != nil || o.Recording != nil; o.Walk != nil && !hasCluster {
-		first = lessons.Show(*o.Walk)
+	first := screen.Options{
+		Script: o.Script, Seed: o.Seed, SeedSet: o.SeedSet, Nodes: o.Nodes,
+		Session: o.Session, Live: (*screen.Live)(o.Live), Recording: (*screen.Recording)(o.Recording),
+	}
+	hasCluster := o.Session != nil || o.Live != nil || o.Recording != nil
+	if w := o.Walk; w != nil && !hasCluster {
+		first = lessons.Show(lessons.Walk{
+			Lesson: w.Lesson, Course: w.Course, Progress: w.Progress, Again: w.Again, AtTask: w.AtTask, Presents: w.Presents,
+		})
 	}
 	if o.Hall != nil {
-		first.Role = class.Presenter(o.Hall)
+		first.Role = class.Presenter(o.Hall.inner())
 	}
 	first.DataDir, first.HTTP, first.UsualHTTP = o.DataDir, o.HTTP, usualHTTP()
 	first.Home, first.Course, first.Lessons = o.Home, o.Course, lessons.Course()
-	first.Raft, first.Appearance = o.Raft, o.Appearance
+	first.Raft, first.Appearance = o.Raft, o.Appearance.inner()
 	return first
 }

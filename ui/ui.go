@@ -6,41 +6,74 @@
 //
 //	screen  ←  lessons  ←  class, pictures
 //
-// Most types here are aliases, so each of their exported fields and methods is part of the API.
+// Its types are no aliases of theirs. So a part can export a name to another part without releasing it.
 package ui
 
 import (
-	"raftviz/cluster"
-	"raftviz/cluster/evidence"
+	"errors"
+
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
-	"raftviz/ui/internal/class"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/lessons"
-	"raftviz/ui/internal/pictures"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
 
 // Appearance has the settings of the screen. The zero value has the defaults.
-type Appearance = screen.Appearance
+type Appearance struct {
+	// Language is the language of the screen. The zero value is English.
+	lang.Language
+	// Theme is the name of a theme, "" for auto.
+	Theme string
+	// ASCII is set if the screen may have only ASCII characters.
+	ASCII bool
+	// NoMouse is set if the terminal keeps the mouse for itself.
+	NoMouse bool
+	// NoMotion is set if the screen shows only still pictures.
+	NoMotion bool
+	// View is the name of the view at the start, "" for the first one.
+	View string
+	// Speed is the speed of playing, as a multiple of four steps a second. 0 stands for 1.
+	Speed float64
+	// Keys has the keys of actions that do not have their default keys, by the name of the action.
+	// The values must come from package config, which checks them.
+	Keys map[string][]string
+	// PageURL is the address of raftviz's page for links, "" for none.
+	PageURL string
+}
+
+// Check returns an error if the theme, the view or the speed does not exist.
+func (a Appearance) Check() error { return a.inner().Check() }
+
+func (a Appearance) inner() screen.Appearance {
+	return screen.Appearance{
+		Language: a.Language, Theme: a.Theme, ASCII: a.ASCII, NoMouse: a.NoMouse, NoMotion: a.NoMotion,
+		View: a.View, Speed: a.Speed, Keys: a.Keys, PageURL: a.PageURL,
+	}
+}
 
 // ExitError is an error with the exit status of the program.
-type ExitError = screen.ExitError
+type ExitError struct {
+	Code int
+	// Err is nil if there is nothing to print.
+	Err error
+}
 
-// Live is a live cluster, which makes steps by the wall clock.
-type Live = screen.Live
+func (e *ExitError) Error() string { return e.In(say.Printer{}) }
 
-// Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
-type Recording = screen.Recording
+// In returns the error in the language of the printer.
+func (e *ExitError) In(p say.Printer) string { return (*screen.ExitError)(e).In(p) }
 
-// NewRecording returns the recording and the report for the evidence of a cluster. The evidence must have at least one
-// member.
-func NewRecording(e *evidence.Evidence) *Recording { return screen.NewRecording(e) }
+func (e *ExitError) Unwrap() error { return e.Err }
 
-// NewRecordingWithoutReport returns the recording of another program, for which there is no report.
-func NewRecordingWithoutReport(r *cluster.Recording) *Recording {
-	return screen.NewRecordingWithoutReport(r)
+// withStatus returns an error of a part. If it has an exit status, the result is an *ExitError.
+func withStatus(err error) error {
+	if exit, ok := errors.AsType[*screen.ExitError](err); ok {
+		return (*ExitError)(exit)
+	}
+	return err
 }
 
 // What to do without a terminal that can show the screen.
@@ -53,7 +86,7 @@ const (
 
 // CheckTerminal returns an *ExitError if the program has no terminal that can show the screen. The
 // error ends with a way to work without a screen: one of the constants InsteadOf….
-func CheckTerminal(instead say.Word) error { return screen.CheckTerminal(instead) }
+func CheckTerminal(instead say.Word) error { return withStatus(screen.CheckTerminal(instead)) }
 
 // Colourless reports whether the terminal has no colours, or NO_COLOR is set.
 func Colourless() bool { return screen.Colourless() }
@@ -73,38 +106,7 @@ func HistoryFile() string { return screen.HistoryFile() }
 // ProgressFile returns the file with the reader's progress in the lessons, "" if the user has no directory for it.
 func ProgressFile() string { return screen.ProgressFile() }
 
-// Walk says which lesson to show.
-type Walk = lessons.Walk
-
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
 func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
 	return lessons.ProgressText(l, p)
 }
-
-// Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one.
-type Hall = class.Hall
-
-// NewHall returns a hall. Commands of at most n guests run at the same time.
-func NewHall(n int) *Hall { return class.NewHall(n) }
-
-// Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.
-type Seat = class.Seat
-
-// Terminal is the terminal of a guest.
-type Terminal = class.Terminal
-
-// Return says how a guest comes back.
-type Return = class.Return
-
-// GuestKey is the SSH key that a guest has proved. The zero value is no key.
-type GuestKey = class.GuestKey
-
-// Picture draws the screen without a terminal, after a script has run. The same script gives the same bytes.
-type Picture = pictures.Picture
-
-// Newest stands for the newest step in the parameter `at` of Screenshot.
-const Newest = pictures.Newest
-
-// CheckMarks draws each step of a lesson at 80×24, without a terminal. It returns an error for the first mark whose item is
-// not visible together with its text. The lesson must have passed its own Check.
-func CheckMarks(l *walkthrough.Lesson) (err error) { return pictures.CheckMarks(l) }

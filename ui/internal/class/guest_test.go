@@ -86,7 +86,7 @@ func FuzzGuest(f *testing.F) {
 	f.Fuzz(func(t *testing.T, keys []byte) {
 		var output bytes.Buffer
 		terminal := Terminal{Keys: bytes.NewReader(keys), Screen: &output, Width: 80, Height: 24, Colours: termenv.ANSI256}
-		s, err := h.NewSeat(screen.Appearance{}, terminal, Return{})
+		s, err := h.NewSeat(GuestKey{}, screen.Appearance{}, terminal, Return{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -17,16 +17,13 @@ import (
 
 // This file runs the program of a guest, and connects it to their terminal.
 
-// Terminal is the terminal of a guest.
+// Terminal is the terminal of a guest. ui.Terminal describes its fields.
 type Terminal struct {
-	// Keys has the keys that the user presses. Screen gets the output.
-	Keys   io.Reader
-	Screen io.Writer
-	// Width and Height are its size in cells.
+	Keys          io.Reader
+	Screen        io.Writer
 	Width, Height int
-	// Colours are the colours that it has. Light is set if its background is light.
-	Colours termenv.Profile
-	Light   bool
+	Colours       termenv.Profile
+	Light         bool
 }
 
 // Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.
@@ -45,29 +42,21 @@ type Seat struct {
 // processor.
 const guestFrames = 30
 
-// Return says how a guest comes back.
+// Return says how a guest comes back. ui.Return describes its fields.
 type Return struct {
-	// Command brings the guest back to their screens if the connection breaks.
 	Command string
-	// Older is set if somebody from the same address has other screens without a connection.
-	Older bool
+	Older   bool
 }
 
-// NewSeat starts the screens of a guest. The guest begins with the presenter's lesson, or else with the home screen. The
-// caller must call Close.
-func (h *Hall) NewSeat(a screen.Appearance, t Terminal, r Return) (*Seat, error) {
-	return h.NewSeatFor(GuestKey{}, a, t, r)
-}
-
-// GuestKey is the SSH key that a guest has proved. The zero value is no key.
+// GuestKey is the SSH key that a guest has proved. ui.GuestKey describes its fields.
 type GuestKey struct {
 	Fingerprint string
-	// Name returns the name that the teacher gives the key now, "" for none. Any goroutine may call it.
-	Name func() string
+	Name        func() string
 }
 
-// NewSeatFor is NewSeat for a guest whose hand-ins belong to a key.
-func (h *Hall) NewSeatFor(key GuestKey, a screen.Appearance, t Terminal, r Return) (_ *Seat, err error) {
+// NewSeat starts the screens of a guest, whose hand-ins belong to key unless that is zero. The guest begins with the
+// presenter's lesson, or else with the home screen. The caller must call Close.
+func (h *Hall) NewSeat(key GuestKey, a screen.Appearance, t Terminal, r Return) (_ *Seat, err error) {
 	defer recoverAs(&err)
 	g := newGuest(h, key, t, r)
 	m, err := g.firstScreen(a).Open()

@@ -22,7 +22,7 @@ type writerFunc func(text string)
 func (f writerFunc) Write(p []byte) (int, error) { f(string(p)); return len(p), nil }
 
 func newTestSeat(t *testing.T, h *Hall) *Seat {
-	s, err := h.NewSeat(screen.Appearance{}, Terminal{}, Return{})
+	s, err := h.NewSeat(GuestKey{}, screen.Appearance{}, Terminal{}, Return{})
 	if err != nil {
 		t.Fatal(err)
 	}

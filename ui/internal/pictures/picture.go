@@ -14,22 +14,13 @@ import (
 	"raftviz/ui/internal/screen"
 )
 
-// Picture draws the screen without a terminal, after a script has run. The same script gives the
-// same bytes.
-//
-// If a line of the script fails, the result is a *script.Error with its number. A violated
-// property is no failure: the picture shows it.
+// Picture draws the screen without a terminal, after a script has run. ui.Picture describes its fields.
 type Picture struct {
-	// Script is the path of the script, "-" for the standard input.
-	Script string
-	// Recording is the recording of a real cluster, instead of a script; nil for none.
-	Recording *screen.Recording
-	// Width and Height are the size of the screen in columns and rows.
+	Script        string
+	Recording     *screen.Recording
 	Width, Height int
-	// Node is the selected node, 0 for the one that acted last.
-	Node int
-	// From is the step at which a recording begins.
-	From int
+	Node          int
+	From          int
 	screen.Appearance
 }
 

@@ -18,19 +18,13 @@ import (
 	"raftviz/ui/story"
 )
 
-// Live is a live cluster, which makes steps by the wall clock.
+// Live is a live cluster, which makes steps by the wall clock. ui.Live describes its fields.
 type Live struct {
-	// Session runs the commands. About describes the cluster: "3 nodes on 127.0.0.1".
-	Session *session.Session
-	About   string
-	// Address returns the address of a member, "" if it is unknown. It is nil if the members have
-	// no addresses.
-	Address func(view.NodeID) string
-	// Hint and Warning are one line each, or "". The first status row shows the warning. Without
-	// a warning, it shows the hint.
+	Session       *session.Session
+	About         string
+	Address       func(view.NodeID) string
 	Hint, Warning string
-	// Warnings has later warnings for the status row. It can be nil.
-	Warnings <-chan *say.Text
+	Warnings      <-chan *say.Text
 }
 
 // liveMode shows a live cluster.

@@ -1,0 +1,100 @@
+package ui
+
+import (
+	"context"
+	"io"
+	"iter"
+
+	"github.com/muesli/termenv"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/class"
+)
+
+// Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one. Its field
+// Join is a string that says how others connect. The presenter's screen shows it.
+type Hall class.Hall
+
+// NewHall returns a hall. Commands of at most n guests run at the same time.
+func NewHall(n int) *Hall { return (*Hall)(class.NewHall(n)) }
+
+func (h *Hall) inner() *class.Hall { return (*class.Hall)(h) }
+
+// AcceptHandIns lets guests hand in their sessions and solutions into a folder. Call it before NewSeat.
+func (h *Hall) AcceptHandIns(dir string) { h.inner().AcceptHandIns(dir) }
+
+// AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
+// the home screen.
+func (h *Hall) AwaitPresenter(ctx context.Context) { h.inner().AwaitPresenter(ctx) }
+
+// Presented reports whether the hall has a presenter.
+func (h *Hall) Presented() bool { return h.inner().Presented() }
+
+// Warn tells the teacher about a problem of the server. nil says that it is solved.
+func (h *Hall) Warn(problem *say.Text) { h.inner().Warn(problem) }
+
+// Warnings returns the current problem and each later one, until ctx ends. It also says when a problem is solved.
+func (h *Hall) Warnings(ctx context.Context) iter.Seq[*say.Text] { return h.inner().Warnings(ctx) }
+
+// NewSeat starts the screens of a guest. The guest begins with the presenter's lesson, or else with the home screen. The
+// caller must call Close.
+func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (*Seat, error) {
+	return h.NewSeatFor(GuestKey{}, a, t, r)
+}
+
+// NewSeatFor is NewSeat for a guest whose hand-ins belong to a key.
+func (h *Hall) NewSeatFor(key GuestKey, a Appearance, t Terminal, r Return) (_ *Seat, err error) {
+	s, err := h.inner().NewSeat(class.GuestKey(key), a.inner(), class.Terminal(t), class.Return(r))
+	return (*Seat)(s), withStatus(err)
+}
+
+// GuestKey is the SSH key that a guest has proved. The zero value is no key.
+type GuestKey struct {
+	Fingerprint string
+	// Name returns the name that the teacher gives the key now, "" for none. Any goroutine may call it.
+	Name func() string
+}
+
+// Terminal is the terminal of a guest.
+type Terminal struct {
+	// Keys has the keys that the user presses. Screen gets the output.
+	Keys   io.Reader
+	Screen io.Writer
+	// Width and Height are its size in cells.
+	Width, Height int
+	// Colours are the colours that it has. Light is set if its background is light.
+	Colours termenv.Profile
+	Light   bool
+}
+
+// Return says how a guest comes back.
+type Return struct {
+	// Command brings the guest back to their screens if the connection breaks.
+	Command string
+	// Older is set if somebody from the same address has other screens without a connection.
+	Older bool
+}
+
+// Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.
+type Seat class.Seat
+
+func (s *Seat) inner() *class.Seat { return (*class.Seat)(s) }
+
+// Show shows the screens on a terminal until the guest leaves, ctx ends, or the screens end. It ends the connection
+// that the guest had before. An error says why the screens have ended. If the terminal reads nothing, a write to it
+// stays blocked until the caller closes the connection.
+func (s *Seat) Show(ctx context.Context, t Terminal) error {
+	return withStatus(s.inner().Show(ctx, class.Terminal(t)))
+}
+
+// Resize tells the screens the size of the terminal.
+func (s *Seat) Resize(width, height int) { s.inner().Resize(width, height) }
+
+// Connected reports whether the guest has a terminal.
+func (s *Seat) Connected() bool { return s.inner().Connected() }
+
+// Ended returns a channel that is closed when the screens have ended.
+func (s *Seat) Ended() <-chan struct{} { return s.inner().Ended() }
+
+// Close ends the screens, and waits for their end.
+func (s *Seat) Close() { s.inner().Close() }
