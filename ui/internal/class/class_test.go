@@ -190,3 +190,19 @@ func TestARoleForgetsAFollowerThatHasClosed(t *testing.T) {
 		t.Error("the presenter's role keeps the screen that has closed")
 	}
 }
+
+func TestAStudentsNoteEndsWithThePresentersStep(t *testing.T) {
+	for _, leave := range []string{"L down enter", ":examples enter enter"} {
+		presenter, student := openClassOfOne(t, "election")
+		follow := func() {
+			student.Send(func() { followedBy(student.M).take(student.M, presenter.role().hall.stage.get()) })
+		}
+		student.Send(func() { student.M.ShowNote("you chose answer 1") })
+		presenter.Press("3")
+		follow()
+		student.Shows("you chose answer 1")
+		presenter.Press(strings.Fields(leave)...)
+		follow()
+		student.Lacks("you chose answer 1")
+	}
+}

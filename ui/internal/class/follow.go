@@ -130,6 +130,9 @@ func (f *follows) await(m *screen.Model, atLeast time.Duration) {
 
 // take shows a stage. If the user looks around, it shows only the lesson, and the cluster stays at its step.
 func (f *follows) take(m *screen.Model, next *stage) {
+	if leavesStep := next.lesson != f.seen.lesson || next.Step != f.seen.Step; leavesStep && !m.Status().Error {
+		m.ClearNote() // it can be the user's answer to the step's question
+	}
 	f.seen = next
 	f.takeLesson(m)
 	if f.away {

@@ -176,3 +176,15 @@ func TestTheScreenOffersNoKeyThatATaskForbids(t *testing.T) {
 	s.Do("crash 1")
 	s.Lacks("R restarts it", "f faults")
 }
+
+func TestEscInATaskShowsTheNewestMoveFirst(t *testing.T) {
+	t.Parallel()
+	s := openLesson(t, 80, 24, withTask)
+	s.Do("put x 1")
+	s.Press("left", "esc")
+	if s.M.Past() {
+		t.Errorf("esc stays at an older step:\n%s", s.M.View())
+	}
+	s.Press("esc")
+	s.Shows("q leaves the lesson")
+}

@@ -114,6 +114,15 @@ func (r *reader) WhyForbidden(m *screen.Model, line string) string {
 	return screen.Unless(c.Spec == nil || r.walk.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
 }
 
+// Escape returns to the reader's last move before it leaves the task.
+func (l *lessonMode) Escape(m *screen.Model) {
+	if l.AwaitsMove(m) && m.Past() {
+		lookWith(m, "goto newest")
+	} else {
+		l.reader.Escape(m)
+	}
+}
+
 // Press lets the page's buttons act on the cluster while the reader solves a task.
 func (l *lessonMode) Press(m *screen.Model, button string) {
 	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == screen.ReplayButton && l.walk.OpenTask() != nil {
