@@ -305,10 +305,10 @@ func main() {
 	var peers []raft.Peer
 	for i, url := range strings.Split(*cluster, ",") {
 		peers = append(peers, raft.Peer{ID: uint64(i + 1)})
-		urls[uint64(i+1)] = get(types.NewURLs([]string{url})).String()
+		urls[uint64(i+1)] = url
 	}
-	if urls[*id] == "" {
-		log.Fatalf("--cluster has no URL for member %d", *id)
+	if _, err := types.NewURLs(strings.Split(*cluster, ",")); err != nil || urls[*id] == "" {
+		log.Fatalf("--cluster needs a URL such as http://127.0.0.1:9021 for each member, also for member %d", *id)
 	}
 	own := types.MustNewURLs([]string{urls[*id]})
 	peerPort := get(net.Listen("tcp", own[0].Host))
