@@ -72,6 +72,13 @@ compat:
 interop:
 	cd cluster/live/upstream && go vet ./... && go test -count 1 -parallel 3 ./...
 
+# Writes the module files of `raftviz loop new --program` again, with the versions of go.mod.
+.PHONY: program-module
+program-module:
+	dir=$$(mktemp -d) && trap 'rm -rf $$dir' EXIT && cp go.mod go.sum cluster/program/smallnode/main.go $$dir && \
+		go mod edit -C $$dir -module smallnode $$(go list -f '-droptool {{.ImportPath}}' tool) && go mod tidy -C $$dir && \
+		cp $$dir/go.mod cmd/raftviz/smallnode/go.mod.txt && cp $$dir/go.sum cmd/raftviz/smallnode/go.sum.txt
+
 # The packages that record the raft nodes of other programs are modules of their own, one for each version of raft.
 RECORDER = cluster/recorder
 

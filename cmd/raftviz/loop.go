@@ -47,13 +47,27 @@ func newLoop(in lang.Language) *cobra.Command {
 
 func newLoopNew(in lang.Language) *cobra.Command {
 	var raft view.Versions
+	var programDir string
 	c := &cobra.Command{
 		Use:   "new FILE.go",
-		Short: in.T("write a file with an empty Ready loop"),
+		Short: in.T("write a file with an empty Ready loop, or a whole node"),
 		Long: in.T("raftviz loop new writes a new Go file with an empty Ready loop. The comments in the file say what the\n" +
-			"loop can call."),
-		Args: oneArgument(1, "files", "loop new FILE.go"),
+			"loop can call.\n\n" +
+			"With --program, it writes a whole node on etcd's raft instead, which you can run with Go."),
+		Example: "  raftviz loop new loop.go\n  raftviz loop new --program node",
+		Args: func(c *cobra.Command, args []string) error {
+			if !c.Flags().Changed("program") {
+				return oneArgument(1, "files", "loop new FILE.go")(c, args)
+			}
+			if len(args) > 0 && programDir != "" { // checkGiven reports an empty value
+				return say.Errorf("new: --program and a file cannot be used together; one of them is allowed")
+			}
+			return nil
+		},
 		RunE: func(_ *cobra.Command, args []string) error {
+			if programDir != "" {
+				return newProgram(programDir, raft)
+			}
 			if !command.IsLoopFile(args[0]) {
 				return say.Errorf("new: %s does not end in .go; a loop is a Go file", args[0])
 			}
@@ -68,6 +82,7 @@ func newLoopNew(in lang.Language) *cobra.Command {
 		},
 	}
 	c.Flags().Var(versionList{&raft}, "raft", in.T("write the imports and types of this `VERSION` of raft: 3.5 (default) or 3.7"))
+	c.Flags().StringVar(&programDir, "program", "", in.T("write a whole node with its module files into the folder `DIR`"))
 	return c
 }
 
