@@ -34,7 +34,7 @@ const asPresenter = "RAFTVIZ_CLASSROOM_TEST_DIR"
 func TestMain(m *testing.M) {
 	dir := os.Getenv(asPresenter)
 	if dir == "" {
-		os.Exit(labtest.Main(m))
+		os.Exit(labtest.MainInMemory(m))
 	}
 	if err := present(dir); err != nil {
 		fmt.Println(err)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftviz/cluster/grade"
+	"raftviz/cluster/labtest"
 
 	"golang.org/x/crypto/ssh"
 )
@@ -214,6 +215,7 @@ func TestASessionThatIsHandedInCanBeGraded(t *testing.T) {
 }
 
 func TestANewcomerIsToldWhyNoClusterStarts(t *testing.T) {
+	labtest.RealFiles(t)
 	s, writable := serve(t, Options{Users: 1}), os.TempDir()
 	t.Setenv("TMPDIR", filepath.Join(t.TempDir(), "missing"))
 	connect(t, s.Addr().String(), "anna").wait("The server cannot write the files of a cluster: no such file or directory. Tell your teacher")

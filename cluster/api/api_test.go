@@ -17,7 +17,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-func TestMain(m *testing.M) { labtest.Main(m) }
+func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
 // served is a running live cluster of three nodes with the ports of its API.
 type served struct {

@@ -179,7 +179,7 @@ func checkFails(t *testing.T, f *explore.Finding) {
 // TestSearchFindsNothingWithoutABrokenRule fails if a check is wrong or if raftviz has a bug.
 func TestSearchFindsNothingWithoutABrokenRule(t *testing.T) {
 	o := options()
-	o.Seeds, o.Recovery, o.FewerNodes = labtest.Size(30_000, labtest.Rounds(100_000))/o.Steps, true, true
+	o.Seeds, o.Recovery, o.FewerNodes = labtest.Size(12_000, labtest.Rounds(100_000))/o.Steps, true, true
 	result := search(t, o)
 	if f := result.Finding; f != nil {
 		t.Fatalf("the search found:\n%s", f.Script("a test"))

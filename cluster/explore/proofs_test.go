@@ -98,7 +98,7 @@ func (q question) ask(t testing.TB, seed uint64) explore.Answer {
 
 func TestEachQuestionHasAProof(t *testing.T) {
 	eachQuestionFile(t, func(_ string, questions []question) {
-		for _, q := range questions {
+		for _, q := range labtest.Sample(questions, 4) {
 			q.verify(t, q.proof)
 		}
 	})

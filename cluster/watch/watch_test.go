@@ -18,7 +18,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-func TestMain(m *testing.M) { labtest.Main(m) }
+func TestMain(m *testing.M) { labtest.MainWithSmallWAL(m) }
 
 // testTick makes elections short.
 const testTick = 25 * time.Millisecond

@@ -27,14 +27,20 @@ func TestMain(m *testing.M) {
 }
 
 // packageTests runs the tests of this package with labtest's settings. The processes that they start
-// have raftviz's own settings.
+// have raftviz's own settings, except in TestScripts.
 type packageTests struct{ *testing.M }
 
 func (t packageTests) Run() int { return labtest.Main(t.M) }
 
 func TestScripts(t *testing.T) {
 	t.Parallel()
-	testscript.Run(t, scripts(t, "testdata/script"))
+	params := scripts(t, "testdata/script")
+	setup := params.Setup
+	params.Setup = func(e *testscript.Env) error {
+		e.Setenv("GOGC", "400") // a short process spends a quarter of its time on collecting garbage
+		return setup(e)
+	}
+	testscript.Run(t, params)
 }
 
 func TestLongScripts(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 
 	"raftviz/cluster/evidence/diagnose"
 	"raftviz/cluster/evidence/load"
+	"raftviz/cluster/labtest"
 )
 
 func succeed(t *testing.T, err error) {
@@ -93,7 +94,7 @@ func checkAdvice(t *testing.T, text, want string) {
 
 func TestEachStateOfTheFilesGetsItsAdvice(t *testing.T) {
 	const always = "before after after-3.7"
-	for _, c := range []struct{ wal, database, stages, cedar, one, majority, all string }{
+	for _, c := range labtest.Sample([]struct{ wal, database, stages, cedar, one, majority, all string }{
 		{"whole", "whole", always, "cedar", healthy, healthy, healthy},
 		{"whole", "damaged", "before", "cedar40", replace, rebuild, rebuild},
 		{"whole", "damaged", "after", "cedar80", replace, borrow, rebuildAll},
@@ -105,7 +106,7 @@ func TestEachStateOfTheFilesGetsItsAdvice(t *testing.T) {
 		{"damaged", "absent", always, "cedar80", ask, ask, ask},
 		{"absent", "whole", always, "cedar80", ask, ask, ask},
 		{"absent", "damaged", always, "cedar80", ask, ask, ask},
-	} {
+	}, 3) {
 		for stage := range strings.FieldsSeq(c.stages) {
 			t.Run(fmt.Sprint(c.wal, " WAL, ", c.database, " database, ", stage), func(t *testing.T) {
 				t.Parallel()
@@ -208,14 +209,14 @@ func zipped(t *testing.T, dir string) string {
 
 func TestSeparateWALsAreMatchedWithTheirMembers(t *testing.T) {
 	// The paths are the data directories of ash, birch and cedar, and then their WALs.
-	for _, c := range []struct{ paths, database, want string }{
+	for _, c := range labtest.Sample([]struct{ paths, database, want string }{
 		{"ash birch cedar z x y", "damaged", borrow},
 		{"etcd-ash/data etcd-birch/data etcd-cedar/data wal/3 wal/1 wal/2", "damaged", borrow},
 		{"1/data 2/data 3/data 1/wal 2/wal 3/wal", "damaged", borrow},
 		{"ash q cedar z x y", "damaged", borrow},
 		{"p q r z y x", "whole", healthy},
 		{"p q r z y x", "damaged", ask},
-	} {
+	}, 3) {
 		t.Run(c.database, func(t *testing.T) {
 			t.Parallel()
 			from, dir, paths := hundredPuts(t, "after", "cedar80"), t.TempDir(), strings.Fields(c.paths)

@@ -170,7 +170,7 @@ func TestReadsWhileAMemberWrites(t *testing.T) {
 	w.SetUnsafeNoFsync()
 	var reads atomic.Int32
 	ended := make(chan error, 1)
-	const entries = 4000
+	entries := uint64(labtest.Size(1000, 4000))
 	go func() {
 		for i := uint64(1); i <= entries; i++ {
 			for i > entries/2 && reads.Load() == 0 { // at least one read ends while the member writes

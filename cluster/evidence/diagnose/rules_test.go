@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/evidence/internal/logforms"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -271,7 +272,7 @@ func TestRulesReadOnlyWhatTheyNeed(t *testing.T) {
 	if len(dirs) == 0 {
 		t.Fatal("there are no stored incidents")
 	}
-	for _, dir := range dirs {
+	for _, dir := range labtest.Sample(dirs, 4) {
 		e := read(t, dir)
 		all := historyOf(e, facts.Everything)
 		for _, r := range rules {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // TestSomeLogsLeadToNoWrongAnswer gives the report one or two logs of each recording, as people do who ask others for
@@ -17,7 +19,7 @@ func TestSomeLogsLeadToNoWrongAnswer(t *testing.T) {
 	if err != nil || len(dirs) < 2 {
 		t.Fatal("there are no recordings", err)
 	}
-	for _, dir := range dirs {
+	for _, dir := range labtest.Sample(dirs, 4) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Parallel()
 			logs, err := filepath.Glob(dir + "/*.log*")

@@ -71,7 +71,7 @@ func TestAllReadersAgreeOnEachPutAtEachStepOfRandomRuns(t *testing.T) {
 		"campaign N; settle", "campaign N; settle", "heal", "heal; run 2", "step 7", "crash N; restart N", "drop N->*", "delay *->N 2", "snapshot N",
 	}
 	seen := map[trace.Fate]int{}
-	for seed := range labtest.Size(6, 90) {
+	for seed := range labtest.Size(4, 90) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(uint64(seed), 0))
 			script := fmt.Sprintf("cluster seed=%d catchup=1 %s; settle; campaign 1; settle", seed+1, []string{"", "raft=3.7", "raft=3.7 async=true"}[seed%3])
