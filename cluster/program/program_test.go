@@ -230,7 +230,7 @@ func TestBothFormsOfTheNewImportRun(t *testing.T) {
 		{values, all + "print(rd.Term, rd.Messages[0].Snapshot == nil, rd.Messages[0].Type == raftpb.MsgStorageApply)", stages + "2 true false\n"},
 		{pointers, all + "print(rd.HardState.GetTerm(), rd.Messages[0].Snapshot == nil, rd.Snapshot != nil)", stages + "2 true true\n"},
 		{pointers, "n.SaveSnapshot(nil); n.SaveWAL(nil, rd.Entries); print(*rd.Entries[0].Index)", "[save-wal]5\n"},
-		{pointers, "_ = *rd.Entries[0].Type", "loop.go:64: panic: nil pointer dereference"},
+		{pointers, "_ = *rd.Entries[0].Type", "loop.go:86: panic: nil pointer dereference"},
 		{pointers, "*rd.Entries[0].Term++; n.AppendStorage(rd.Entries)", "not in rd.Entries"},
 		{pointers, "_ = rd.Entries[0].Index > 4", "with getters such as GetIndex"},
 		{values, "_ = rd.Entries[0].GetIndex()", "raftviz loop new --raft 3.7"},

@@ -78,7 +78,7 @@ func TestAFindingInALargeReadyIsShortAndReplays(t *testing.T) {
 func TestCodeThatNeverRanIsListedAndPasses(t *testing.T) {
 	t.Parallel()
 	text, status := checkLoop(t, "if len(rd.Entries) > 5000 { continue }\n"+correctLoop, 1)
-	if status != 0 || !strings.Contains(text, "loop.go:64: continue\n") || !strings.Contains(text, "Entries 1048 (1142 KiB)") {
+	if status != 0 || !strings.Contains(text, "loop.go:86: continue\n") || !strings.Contains(text, "Entries 1048 (1142 KiB)") {
 		t.Errorf("status %d:\n%s", status, text)
 	}
 }
