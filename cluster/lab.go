@@ -93,6 +93,9 @@ type member struct {
 	// wiped is set after the files were removed. The member then starts with an empty log, and not
 	// with the first configuration.
 	wiped bool
+	// startsWithoutSync is set if its last process would have left a valid commit index without the lab's fsync after a
+	// received snapshot.
+	startsWithoutSync bool
 	behaviour
 	// removed is set after it has applied its own removal. It stays set if its files are removed. In a lab
 	// from copies it is set as soon as any node has applied the removal.

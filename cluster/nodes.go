@@ -169,7 +169,15 @@ func (l *Lab) fail(m *member, failure error) {
 	if damaged || view.Loss(&before, &m.now) != nil {
 		l.recorder.events[at].Reason = say.New("%s; %s", say.OfError(failure), lost(&before, m, damaged))
 	}
+	nameExtraSync(m, &l.recorder.events[at])
 	l.nameDeviation(&l.recorder.events[at])
+}
+
+// nameExtraSync says in the event of a failed start if the lab's extra fsync is the cause.
+func nameExtraSync(m *member, stopped *view.Event) {
+	if m.now.Disk.FailsByExtraSync {
+		stopped.Reason = m.now.FailureText()
+	}
 }
 
 // nameDeviation adds a failed node's last deviation to its event, because raft can panic before a property is violated.
@@ -194,8 +202,9 @@ func (l *Lab) noteMachineError(failure error) {
 // down marks a node as down after its files were closed. Its requests get no answer. It reports whether the files are
 // damaged.
 func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
-	if m.node != nil {
-		m.node.StopCode()
+	ran := m.node
+	if ran != nil {
+		ran.StopCode()
 	}
 	m.node, m.starting, m.retiring, m.failure, m.stall = nil, nil, false, nil, stall{}
 	m.responsesAfter = nil
@@ -231,7 +240,19 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 	m.now.Log = view.NewLog(recovered.Snapshot.Metadata.Index, recovered.Snapshot.Metadata.Term).AppendAll(recovered.Entries)
 	config := node.FromConfState(&recovered.Snapshot.Metadata.ConfState)
 	m.now.Config = &config
+	l.noteExtraSync(m, ran)
 	return err != nil
+}
+
+// noteExtraSync sets Disk.FailsByExtraSync of a member that has gone down. ran is its node, nil if it was not up.
+func (l *Lab) noteExtraSync(m *member, ran *node.Node) {
+	last := m.now.Log.Last()
+	if ran != nil {
+		// With AsyncStorageWrites, raft itself requires this fsync.
+		m.startsWithoutSync = !l.settings.Async && ran.Files().CommitWithoutSync() <= last
+		return
+	}
+	m.now.Disk.FailsByExtraSync = m.startsWithoutSync && m.now.Failure != nil && m.now.Commit > last
 }
 
 // failedToStart records that a node could not start from its files, and marks it as down. failure
@@ -242,8 +263,10 @@ func (l *Lab) failedToStart(id view.NodeID, files *disk.Files, failure error) er
 	}
 	l.noteMachineError(failure)
 	m := l.ensureMember(id)
+	at := len(l.recorder.events)
 	l.recorder.emit(view.StoppedEvent(id, view.StoppedByFailure, say.OfError(failure)))
 	l.down(m, say.OfError(failure))
+	nameExtraSync(m, &l.recorder.events[at])
 	return nil
 }
 

@@ -50,6 +50,8 @@ type Files struct {
 	// buffered are the HardStates that were saved after the last flush. Entries are
 	// always flushed (raft.MustSync). A Past shares the elements.
 	buffered []raftpb.HardState
+	// commitWithoutSync is the result of CommitWithoutSync.
+	commitWithoutSync uint64
 	// snapshotWrites counts the files and the records of snapshots that were written.
 	snapshotWrites int
 	// failure and fileFailure are the errors that the next Save and the next snapshot file
@@ -168,6 +170,9 @@ func (f *Files) Save(hs raftpb.HardState, entries []raftpb.Entry) (Written, erro
 	default:
 		f.buffered = append(f.buffered, hs)
 	}
+	if cut || flush {
+		f.commitWithoutSync = f.holds.Commit
+	}
 	return Written{Bytes: data, Synced: synced}, nil
 }
 
@@ -267,6 +272,7 @@ func (f *Files) SaveSnapshotRecord(s raftpb.Snapshot) error {
 	f.snapshots.addRecord(Position{m.Term, m.Index}, f.tail.segment)
 	f.snapshotWrites++
 	f.afterFlush()
+	f.commitWithoutSync = f.holds.Commit
 	f.holds.Last = max(f.holds.Last, m.Index)
 	f.purge()
 	return nil
@@ -305,11 +311,15 @@ func (f *Files) Sync() (synced bool, err error) {
 	return f.afterFlush(), nil
 }
 
+// CommitWithoutSync returns the commit index that the WAL's file would have if Sync had never been called.
+func (f *Files) CommitWithoutSync() uint64 { return f.commitWithoutSync }
+
 // Close writes all buffered data and closes the files.
 func (f *Files) Close() error {
 	if f.wal == nil { // see Directory.Closed
 		return nil
 	}
+	f.commitWithoutSync = f.holds.Commit
 	return f.wal.Close()
 }
 
@@ -333,8 +343,10 @@ func (f *Files) Crash(power bool) (err error) {
 		f.directory.keepRemoved(f.walDir, f.tail.segment, left)
 	}
 	// Close flushes the buffer. Truncate removes those records again.
-	if err := f.Close(); err != nil {
-		return err
+	if f.wal != nil {
+		if err := f.wal.Close(); err != nil {
+			return err
+		}
 	}
 	if err := f.medium.truncate(f.tail.segment, int64(left)); err != nil {
 		return err

@@ -90,7 +90,7 @@ func (f *Files) ReadWAL() (Recovered, error) {
 	}
 	// f.state stays empty, because the opened WAL does not know its last HardState either.
 	f.holds, f.outline, f.opening = *Describe(r), outlineOf(o.plan.records), nil
-	f.holds.JustOpened = true
+	f.holds.JustOpened, f.commitWithoutSync = true, f.holds.Commit
 	return r, nil
 }
 

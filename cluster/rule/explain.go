@@ -33,7 +33,9 @@ var descriptions = [count]description{
 		text: "The save-wal stage runs before save-snapshot. A snapshot from the leader comes with a commit index, and " +
 			"only the snapshot has the entries up to this index. If the node crashes between the two stages, the " +
 			"commit index in its HardState is beyond the end of its log. raft then refuses to start (loadState in " +
-			"raft/raft.go). raftexample has this bug up to etcd 3.5, and step 1 of raft's README gives the same order.",
+			"raft/raft.go). raftexample has this bug up to etcd 3.5, and step 1 of raft's README gives the same order. " +
+			"But if only the commit index is new, wal.Save just buffers the HardState, and raftexample survives this " +
+			"crash. The lab fails then too, because it adds an fsync after a snapshot, and its failure says so.",
 	},
 	SnapshotRecordBeforeFile: {
 		name:    "snapshot-record-before-file",

@@ -70,7 +70,7 @@ func problem(v *view.View) *say.Text {
 	}
 	for _, n := range v.Nodes {
 		if n.Failure != nil {
-			return say.New("%v stopped: %s", n.ID, n.Failure)
+			return say.New("%v stopped: %s", n.ID, n.FailureText())
 		}
 	}
 	return nil

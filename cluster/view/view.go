@@ -280,6 +280,14 @@ func (n *Node) Starting() bool { return n.Stage.InStart() }
 // node, because its state is not known.
 func (n *Node) Down() bool { return !n.Up && !n.Unobserved() }
 
+// FailureText returns Failure for a reader, nil for none. It adds a remark if raftexample would not have failed.
+func (n *Node) FailureText() *say.Text {
+	if n.Failure == nil || !n.Disk.FailsByExtraSync {
+		return n.Failure
+	}
+	return say.New("%s; only because of the lab's extra fsync: raftexample's wal.Save would have buffered this commit index", n.Failure)
+}
+
 // Saved returns the index of the last entry in Log that is also in the node's files. Later entries of Log are
 // only in memory.
 func (n *Node) Saved() uint64 {
@@ -413,6 +421,9 @@ type Disk struct {
 	Bootstraps bool
 	// Closed is set if the node is down after an orderly stop, and not after a crash.
 	Closed bool
+	// FailsByExtraSync is set if the node's start has failed only because of the lab's fsync after a received snapshot.
+	// That fsync has saved a commit index beyond the end of the log, which etcd's wal.Save had only buffered.
+	FailsByExtraSync bool
 }
 
 // RequestKind is the kind of a client's request.

@@ -99,7 +99,7 @@ func (q *question) repairs(from view.NodeID, ids []view.NodeID) {
 		if n := q.v.Node(id); n == nil || n.Silent {
 			unstarted = true
 		} else if n.Down() && n.Failure != nil {
-			q.Linef("%v stopped by itself: %s", id, n.Failure)
+			q.Linef("%v stopped by itself: %s", id, n.FailureText())
 		}
 	}
 	if unstarted {

@@ -111,7 +111,7 @@ func (q *question) isDown() {
 	n := q.n
 	switch {
 	case n.Failure != nil:
-		q.Linef("%v stopped by itself: %s", n.ID, n.Failure)
+		q.Linef("%v stopped by itself: %s", n.ID, n.FailureText())
 	case n.Unknown.Foreign():
 		q.Linef("the program stopped %v", n.ID)
 		return

@@ -70,7 +70,7 @@ func (q *question) absent(o view.Obstacle) reason {
 	case n.Removed:
 		r.why = say.New("was removed, and has stopped")
 	case n.Failure != nil:
-		r.why = say.New("is down: %s", n.Failure)
+		r.why = say.New("is down: %s", n.FailureText())
 	default:
 		r.why = say.New("is down")
 	}

@@ -25,7 +25,7 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 	whole := record.WithoutLog(n)
 	state := fieldsOf("node", whole.Node)
 	state.rows = slices.DeleteFunc(state.rows, func(r row) bool { return !record.Knows(n, fmt.Sprint(r.name)) })
-	state.set("failure", n.Failure)
+	state.set("failure", n.FailureText())
 	ready := group{title: "Ready"}
 	if n.Ready != nil && !n.Ready.IsStart() {
 		ready.add(say.New("#%d", n.Ready.Number), n.Ready, "Ready")

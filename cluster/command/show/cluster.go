@@ -45,7 +45,7 @@ func Cluster(v *view.View) say.Sayer {
 	}
 	for _, n := range v.Nodes {
 		if n.Failure != nil {
-			l.Linef("%v stopped: %s", n.ID, n.Failure)
+			l.Linef("%v stopped: %s", n.ID, n.FailureText())
 		}
 	}
 	for _, line := range slices.Concat(links(v.Links), requests(v)) {
@@ -79,7 +79,7 @@ func role(n *view.Node) say.Sayer {
 	case n.Unobserved():
 		return say.Word("elsewhere")
 	case n.Failure != nil:
-		return say.New("stopped: %s", n.Failure)
+		return say.New("stopped: %s", n.FailureText())
 	case !n.Up:
 		return say.Word("down")
 	case !record.Knows(n, "role"):

@@ -60,7 +60,7 @@ func (m *Model) problemOf(out Outcome) string {
 	for _, n := range m.trace.step(out.Steps - 1).Nodes {
 		was := before.View.Node(n.ID)
 		if isNew := out.First == 0 || was == nil || was.Failure != n.Failure; isNew && n.Failure != nil {
-			problem = m.joined(problem, oneLine(m.F("%v stopped: %s", n.ID, n.Failure)))
+			problem = m.joined(problem, oneLine(m.F("%v stopped: %s", n.ID, n.FailureText())))
 		}
 	}
 	return problem

@@ -196,3 +196,13 @@ func TestALongViolationCanBeReadToItsEnd(t *testing.T) {
 	s.Press("esc")
 	s.Shows("…")
 }
+
+func TestTheScreenAndWhySayThatTheExtraFsyncHasStoppedANode(t *testing.T) {
+	t.Parallel()
+	s := openNarrated(t, "cluster seed=1 catchup=0")
+	s.Enter("settle", "campaign 1", "settle", "raftexample 2020", "isolate 2", "put x 1", "settle", "snapshot 1", "heal",
+		"until ready(2).snapshot != nil", "stage 2", "crash 2", "restart 2")
+	s.Shows("n2 stopped: raft: 2 state.commit 5 is out of range [0, 4]; only because of", "the lab's extra fsync")
+	s.Enter("why 2")
+	s.Shows("n2 stopped by itself", "only because of the lab's extra fsync")
+}

@@ -141,7 +141,7 @@ func whyVoteChecks() checks {
 		"was never started":                     fact(func(s *statement) bool { return s.v.Node(s.rowNode()) == nil }),
 		"is still starting":                     fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return !n.Up && n.Stage != view.NoStage }),
 		"is down":                               fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
-		"is down: %s":                           fact(func(s *statement) bool { return s.v.Node(s.rowNode()).Failure.String() == s.text(0) }),
+		"is down: %s":                           fact(func(s *statement) bool { return s.v.Node(s.rowNode()).FailureText().String() == s.text(0) }),
 		"was removed, and has stopped":          fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
 		"this election times out in %d ticks%v": fact(func(s *statement) bool { return ticksToTimeout(s.v.Node(s.request().from)) == s.int(0) }),
 	}

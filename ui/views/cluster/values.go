@@ -153,7 +153,7 @@ func (p *pane) whyDown() string {
 	case p.n.Starting():
 		return p.f.F("starting; %s runs the next stage", p.f.Key(act.Stage.Name(), "s"))
 	case p.n.Failure != nil:
-		return p.f.Say(p.n.Failure)
+		return p.f.Say(p.n.FailureText())
 	case p.n.Remote:
 		return p.f.T("down, in another process")
 	case p.n.Unknown != 0:
@@ -164,7 +164,7 @@ func (p *pane) whyDown() string {
 
 // failure returns rows with the error that has stopped the node. They need at most half of the box.
 func (p *pane) failure(c grid.Canvas) (rows []row) {
-	lines, most := grid.Wrap(p.f.Say(p.n.Failure), c.W()), max(c.H()/2, 1)
+	lines, most := grid.Wrap(p.f.Say(p.n.FailureText()), c.W()), max(c.H()/2, 1)
 	if len(lines) > most {
 		lines = append(lines[:most-1], strings.Join(lines[most-1:], " "))
 	}

@@ -14,7 +14,8 @@ var caveats = []struct {
 	text    string
 }{
 	{rule.SaveInOrder, hasSnapshot, `Step 1 of raft's README gives an unsafe order: "Entries first, then HardState and Snapshot". ` +
-		"It is safe only if they are one atomic write. raftexample has the same fault up to etcd 3.5, and saves the snapshot first since 3.6."},
+		"It is safe only if they are one atomic write. raftexample has the same fault up to etcd 3.5, and saves the snapshot first since 3.6. " +
+		"It survives the crash if only the commit index is new, because it lacks the lab's fsync after a snapshot."},
 	{rule.SnapshotFirst, hasSnapshot, "Step 1 of raft's README puts the entries before the snapshot. That order is unsafe for MemoryStorage too, " +
 		"because the entries follow the snapshot. raftexample applies the snapshot first."},
 	{rule.SaveBeforeSend, hasEntries, "Step 2 of raft's README and of doc.go allows sending while the entries of the same Ready are saved. " +
