@@ -30,7 +30,7 @@ var terms = strings.Fields(`
 	tickElection tickHeartbeat
 	NewRawNode Bootstrap Campaign TransferLeader Logger
 	Ready Rejected ReportSnapshot ReportUnreachable STAGE STEP STEPS Save SaveSnap SaveSnapshot
-	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage
+	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage Sync
 	TICKS Term ValidSnapshotEntries WAL WHICH autoleave enter esc etcd etcdserver follower issue
 	kvstore leader rafthttp server false fsync learners loadState newLogWithSize raft raftexample raftviz
 	rawnode snap space tab true via voters wal quorum tick probe replicate peer URL TCP UTC bug nil goroutine pre-cand

@@ -19,7 +19,7 @@ var specialCases = map[string]say.Word{
 	"MsgHeartbeat":     "A heartbeat of an old term resets no timer.",
 	"ElectionElapsed":  "A new term also resets the count, even if the node refuses its vote. So do a voter's timeout, a won or lost election, and the start of a transfer.",
 	"disk HardState":   "The node also fsyncs if the Ready has a snapshot or, with AsyncStorageWrites, if Responses wait for the write.",
-	"save-wal":         "The node also fsyncs if the Ready has a snapshot or, with AsyncStorageWrites, if Responses wait for the write.",
+	"save-wal":         "With AsyncStorageWrites, each write with Responses needs an fsync.",
 	"MustSync":         "With AsyncStorageWrites, each write with Responses needs an fsync.",
 	"ReadIndex":        "A new leader postpones a read until it has committed an entry of its term, and uses the commit index of that moment. A leader that is the only voter does not wait.",
 	"follower":         "Only a voter starts an election, and not before it has applied a received snapshot or a committed configuration change.",

@@ -39,10 +39,15 @@ var calls = map[view.EventKind][]Call{
 		Function: "node.Ready", Line: Line{example.EventLoop, example.ReadyCase}, Way: "node.Ready", cargo: readyCargo,
 		Does: "returns what raft asks the program to do next",
 	}},
-	view.SavedWAL: {{Function: "wal.Save", Line: StageLine(view.SaveWAL), Way: "wal.Save", cargo: savedCargo, Does: "gives HardState and Entries to the WAL"}},
+	view.SavedWAL: {
+		{Function: "wal.Save", Line: StageLine(view.SaveWAL), Way: "wal.Save", cargo: savedCargo, Does: "gives HardState and Entries to the WAL"},
+		{Function: "wal.Sync", when: syncsForSnapshot, Does: "is added by the lab if wal.Save has not fsynced after a snapshot"},
+	},
 	view.AppendedStorage: {{
+		Function: "raftStorage.SetHardState", when: setsHardState, Does: "is added by the lab; raftexample's loop lacks it",
+	}, {
 		Function: "raftStorage.Append", Line: StageLine(view.AppendStorage), Way: "raftStorage.Append", cargo: appendedCargo,
-		Does: "gives raft its saved log back, in memory",
+		when: appendsEntries, Does: "gives raft its saved log back, in memory",
 	}},
 	view.Sent: {
 		{Function: "raftNode.processMessages", Line: StageLine(view.Send), when: renewsConfState, Does: "puts the current ConfState into the MsgSnap"},

@@ -3,6 +3,7 @@ package process
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
@@ -46,6 +47,18 @@ func findsPortClosed(o occasion) bool { return o.node.WaitsForNil && o.step.Kind
 func ticksRaft(o occasion) bool       { return o.event.Subject != view.StallTimer }
 func startsAtOnce(o occasion) bool    { return o.step.Stage == view.NoStage }
 func losesPower(o occasion) bool      { return o.event.LostPower() }
+func appendsEntries(o occasion) bool  { return o.event.Count > 0 }
+
+// syncsForSnapshot reports whether the stage save-wal has fsynced a Ready with a snapshot, although raft has not asked for it.
+func syncsForSnapshot(o occasion) bool {
+	rd := subject[view.Ready](o)
+	return o.event.Synced && rd.Snapshot != nil && !rd.MustSync
+}
+
+// setsHardState reports whether the stage append-storage has had a HardState. Without one, it runs only for entries.
+func setsHardState(o occasion) bool {
+	return !appendsEntries(o) || o.node.Ready != nil && !raft.IsEmptyHardState(o.node.Ready.Hard)
+}
 
 // hasEntriesToReplay reports whether the WAL of a node that starts has entries after the snapshot.
 func hasEntriesToReplay(n *view.Node) bool { return n.Disk.Last > n.Log.Compacted }

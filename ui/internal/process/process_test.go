@@ -164,3 +164,24 @@ func TestAConfChangeDoesNotGoThroughTheStore(t *testing.T) {
 		}
 	}
 }
+
+func TestTheCallsThatTheLabAddsHaveTheirOwnNames(t *testing.T) {
+	const receives = "isolate 2; put x 1; settle; compact 1 5; heal; until ready(2).snapshot != nil; "
+	for _, test := range []struct{ commands, want string }{
+		{"put x 1; until node(2).last == 5; stage 2", "wal.Save"},
+		{"put x 1; until node(2).last == 5; stage 2 2", "raftStorage.Append"},
+		{"put x 1; until node(2).commit == 5; stage 2", "wal.Save"},
+		{"put x 1; until node(2).commit == 5; stage 2 2", "raftStorage.SetHardState"},
+		{"cluster seed=1; stage 2 2", "raftStorage.SetHardState raftStorage.Append"},
+		{receives + "stage 2 2", "wal.Save wal.Sync"},
+		{"violate no-fsync; " + receives + "stage 2 2", "wal.Save"},
+	} {
+		var names []string
+		for _, c := range after(t, 2, strings.Split(test.commands, "; ")...).Calls {
+			names = append(names, c.Function)
+		}
+		if got := strings.Join(names, " "); got != test.want {
+			t.Errorf("%s: the calls are %q, want %q", test.commands, got, test.want)
+		}
+	}
+}

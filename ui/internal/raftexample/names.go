@@ -353,7 +353,11 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "wal.Save", Try: ":put x 1",
-			Does: "writes HardState and Entries to the disk",
+			Does: "writes HardState and Entries to the disk. If only the commit index is new, it leaves the HardState in its buffer.",
+		},
+		{
+			Name: "wal.Sync", Try: ":walk snapshot",
+			Does: "writes the WAL's buffer to the disk. The lab calls it after a received snapshot, and raftexample does not.",
 		},
 		{
 			Name: "wal.ReadAll", Try: ":crash 2, :restart 2 slowly",
@@ -362,6 +366,10 @@ var Sections = []NameSection{
 		{
 			Name: "raftStorage.Append", Try: ":put x 1",
 			Does: "adds entries to raft's log in memory",
+		},
+		{
+			Name: "raftStorage.SetHardState", Try: ":put x 1",
+			Does: "sets the HardState that raft reads when it starts. The lab calls it for each new HardState, and raftexample only in `replayWAL`.",
 		},
 		{
 			Name: "raftStorage.ApplySnapshot", Try: ":walk snapshot",

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
@@ -405,6 +406,12 @@ func insideCallChecks() checks {
 	}
 	recordFirst := func(s *statement) bool { return s.subject().Broken.Has(rule.SnapshotRecordBeforeFile) }
 	return checks{
+		"is added by the lab if wal.Save has not fsynced after a snapshot": callsOn("it has no call of wal.Sync", func(s *statement, e *view.Event) bool {
+			return e.Kind == view.SavedWAL && e.Synced && s.lastReady().Snapshot != nil
+		}),
+		"is added by the lab; raftexample's loop lacks it": callsOn("only replayWAL calls SetHardState", func(s *statement, e *view.Event) bool {
+			return e.Kind == view.AppendedStorage && !raft.IsEmptyHardState(s.lastReady().Hard)
+		}),
 		"starts an election at once; raftexample does not do this":                    callsAt("it has no call of node.Campaign", view.Campaigned),
 		"makes a follower forget its leader; raftexample does not do this":            callsAt("it has no call of node.ForgetLeader", view.ToldToForget),
 		"sends a snapshot for which raft has not asked; raftexample does not do this": callsAt("it sends only the messages of a Ready", view.SentByHand),

@@ -93,8 +93,17 @@ func stageSaveChecks() checks {
 	return checks{
 		"This stage calls WAL.Save with %s and fsyncs. MustSync is true, because %s.": savesWAL(true,
 			func(_ *statement, r *lastReady, _ *view.Disk) bool { return r.MustSync }),
-		"This stage calls WAL.Save with %s and fsyncs. MustSync is false, but the Ready has a snapshot. A restart uses the snapshot only if the commit index is also on disk.": savesWAL(true,
-			func(_ *statement, r *lastReady, _ *view.Disk) bool { return !r.MustSync && r.Snapshot != nil }),
+		"This stage calls WAL.Save with %s, which only buffers it. The lab adds WAL.Sync, which raftexample lacks: a restart uses the snapshot only if the commit index is also on disk.": savesWAL(true,
+			func(s *statement, r *lastReady, _ *view.Disk) bool {
+				return !r.MustSync && r.Snapshot != nil && s.savedHardSinceStart() && !s.walHadOtherVote()
+			}),
+		"; the lab adds this call": fact(func(s *statement) bool {
+			e := eventIn(s.lastReady().steps, s.id, view.AppendedStorage)
+			return e != nil && !raft.IsEmptyHardState(s.lastReady().Hard)
+		}),
+		" The lab adds the call SetHardState.": fact(func(s *statement) bool {
+			return !raft.IsEmptyHardState(s.lastReady().Hard)
+		}),
 		"This stage calls WAL.Save with %s and fsyncs, although MustSync is false. After a start, etcd's WAL does not know the saved HardState, and takes every HardState as new.": savesWAL(true,
 			func(s *statement, r *lastReady, _ *view.Disk) bool { return !r.MustSync && !s.savedHardSinceStart() }),
 		"This stage calls WAL.Save with %s and fsyncs, although MustSync is false. The last HardState in the WAL has another term or vote.": savesWAL(true,
@@ -131,7 +140,7 @@ func stagePlanChecks() checks {
 			}),
 		"This stage writes the missing file of snapshot %d/%d. Then MemoryStorage and the store recover from the snapshot.": stageDoes(
 			view.ApplySnapshot, view.SavedSnapshot, atArguments),
-		"This stage adds %s to MemoryStorage, where raft reads its log. MemoryStorage is in memory, so nothing is fsynced.": stageDoes(
+		"This stage adds %s to MemoryStorage, where raft reads its log. Nothing is fsynced.": stageDoes(
 			view.AppendStorage, view.AppendedStorage, func(s *statement, _ *view.Step, e *view.Event) bool {
 				return s.namesData(e.Count, !raft.IsEmptyHardState(s.lastReady().Hard))
 			}),

@@ -288,7 +288,7 @@ func readyFieldChecks() checks {
 		"the vote is new":              hardIsNewIn(false, true),
 		"term or vote is new":          fact(func(s *statement) bool { return s.lastReady().MustSync && len(s.lastReady().Entries) == 0 }),
 
-		"  but fsynced, because there is a snapshot":              syncedBecause(func(s *statement) bool { return s.lastReady().Snapshot != nil }),
+		"  but the lab fsyncs after a snapshot":                   syncedBecause(func(s *statement) bool { return s.lastReady().Snapshot != nil }),
 		"  but fsynced, because the WAL was just opened":          syncedBecause(func(s *statement) bool { return !s.savedHardSinceStart() }),
 		"  but fsynced, because the WAL had another term or vote": syncedBecause((*statement).walHadOtherVote),
 		"  but fsynced, because a segment was full":               syncedBecause((*statement).walIsLong),

@@ -35,7 +35,7 @@ func (v *readyView) does(s view.Stage) string {
 	case view.ApplySnapshot:
 		return v.doesApplySnapshot(rd.Snapshot)
 	case view.AppendStorage:
-		return v.F("This stage adds %s to MemoryStorage, where raft reads its log. MemoryStorage is in memory, so nothing is fsynced.", saved(rd.Hard, rd.Entries))
+		return v.doesAppendStorage()
 	case view.Send:
 		return v.F("This stage gives these messages to the network: %s. ", v.messageList(rd.MessageGroups())) + v.beforeSend()
 	case view.Publish:
@@ -110,6 +110,14 @@ func (v *readyView) doesApplySnapshot(s *view.Snapshot) string {
 	}
 	return v.F("This stage calls MemoryStorage.ApplySnapshot with snapshot %d/%d, and the store recovers from the snapshot. Both are in memory, so nothing is fsynced.",
 		s.Term, s.Index)
+}
+
+func (v *readyView) doesAppendStorage() string {
+	text := v.F("This stage adds %s to MemoryStorage, where raft reads its log. Nothing is fsynced.", saved(v.rd.Hard, v.rd.Entries))
+	if !raft.IsEmptyHardState(v.rd.Hard) {
+		text += v.T(" The lab adds the call SetHardState.")
+	}
+	return text
 }
 
 // beforeSend says what must be fsynced before the messages are sent.

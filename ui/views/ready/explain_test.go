@@ -82,3 +82,32 @@ func TestAHardStateWithThreeNewValuesIsNotCut(t *testing.T) {
 		t.Errorf("the new values are not shown:\n%s", got)
 	}
 }
+
+func TestTheNoteOfSetHardStateSaysThatTheLabAddsIt(t *testing.T) {
+	for until, want := range map[string]bool{"until node(2).commit == 5": true, "until node(2).last == 5": false} {
+		v := newReadyView(frameOf(t, 2, script(led, "put x 1", until, "stage 2 2")...))
+		if got := v.note(slices.Index(v.plan(), view.AppendStorage)); strings.Contains(got, "the lab adds this call") != want {
+			t.Errorf("%s: the note is %q", until, got)
+		}
+	}
+}
+
+func TestAStageNamesTheCallThatTheLabAdds(t *testing.T) {
+	receives := []string{"isolate 2", "put x 1", "settle", "compact 1 5", "heal", "until ready(2).snapshot != nil"}
+	for _, test := range []struct {
+		lines []string
+		stage view.Stage
+		call  string
+		want  bool
+	}{
+		{receives, view.SaveWAL, "The lab adds WAL.Sync", true},
+		{script([]string{"stop 2", "restart 2", "settle"}, receives...), view.SaveWAL, "WAL.Sync", false}, // the first Save fsyncs
+		{receives, view.AppendStorage, "The lab adds the call SetHardState", true},
+		{[]string{"put x 1", "until node(2).last == 5", "stage 2"}, view.AppendStorage, "SetHardState", false},
+	} {
+		got := newReadyView(frameOf(t, 2, script(led, test.lines...)...)).does(test.stage)
+		if strings.Contains(got, test.call) != test.want {
+			t.Errorf("after %q, %v is explained as %q", test.lines, test.stage, got)
+		}
+	}
+}

@@ -317,6 +317,9 @@ func (v *readyView) note(at int) string {
 			if lost > 0 {
 				note += v.F("; %d lost", lost)
 			}
+			if e := &step.Events[0]; e.Kind == view.AppendedStorage && e.Count == 0 {
+				note += v.T("; the lab adds this call")
+			}
 			return note
 		}
 	}

@@ -35,8 +35,8 @@ func (v *readyView) doesSaveWAL() string {
 		return v.F("This stage calls WAL.Save with %s, but skips the fsync. The data stays in the OS cache.", data)
 	case rd.MustSync:
 		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is true, because %s.", data, v.syncReason())
-	case rd.Snapshot != nil:
-		return v.F("This stage calls WAL.Save with %s and fsyncs. MustSync is false, but the Ready has a snapshot. A restart uses the snapshot only if the commit index is also on disk.", data)
+	case rd.Snapshot != nil && !flushes(wal, hs, rd.Entries):
+		return v.F("This stage calls WAL.Save with %s, which only buffers it. The lab adds WAL.Sync, which raftexample lacks: a restart uses the snapshot only if the commit index is also on disk.", data)
 	case v.responsesWait():
 		return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. raft requires this of a MsgStorageAppend with responses.", data)
 	case wal.JustOpened:
@@ -66,14 +66,14 @@ func (v *readyView) whySynced() string {
 	switch {
 	case v.rd.MustSync || !v.walSynced():
 		return v.F("  because %s", v.syncReason())
-	case v.rd.Snapshot != nil:
-		return v.T("  but fsynced, because there is a snapshot")
 	case v.responsesWait():
 		return v.T("  but fsynced, because responses wait for the save")
 	case wal.JustOpened:
 		return v.T("  but fsynced, because the WAL was just opened")
 	case flushes(wal, v.rd.Hard, nil):
 		return v.T("  but fsynced, because the WAL had another term or vote")
+	case v.rd.Snapshot != nil:
+		return v.T("  but the lab fsyncs after a snapshot")
 	}
 	return v.T("  but fsynced, because a segment was full")
 }

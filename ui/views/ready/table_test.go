@@ -19,7 +19,7 @@ func TestTheFieldsUseTheRoomOfTheScreen(t *testing.T) {
 		w, h   int
 		want   string
 	}{
-		"the reason for an fsync":     {snapshot, 50, 60, `false +but fsynced, because there\s+is\s+a\s+snapshot`},
+		"the reason for an fsync":     {snapshot, 50, 60, `false +but the lab fsyncs after\s+a\s+snapshot`},
 		"the way of a snapshot":       {snapshot, 50, 60, `Snapshot .*▶ file\s+.*n7\)`},
 		"the way of entries":          {commits, 50, 60, `CommittedEntries 2/5.*▷ kv`},
 		"the last row":                {commits, 120, 40, `ReadStates +–`},
