@@ -233,10 +233,9 @@ func setMembers(now raftpb.ConfState) {
 
 func connect(member uint64) {
 	switch url := urlOf(member); {
-	case member == *id: // after its removal, the others refuse this node, and ErrorC stops it
 	case url == "":
 		log.Printf("the URL of member %d is not known; restart this node with that URL in --cluster", member)
-	case url != "removed":
+	case url != "removed" && member != *id:
 		transport.AddPeer(types.ID(member), []string{url})
 	case transport.Get(types.ID(member)) != nil:
 		transport.RemovePeer(types.ID(member))
@@ -256,7 +255,8 @@ func urlOf(member uint64) string {
 }
 
 func (receiver) Process(ctx context.Context, m raftpb.Message) error {
-	return node.Step(ctx, m)
+	_ = node.Step(ctx, m)
+	return nil // Step fails only during a stop, and rafthttp would print a panic for that
 }
 func (receiver) ReportUnreachable(to uint64)                     { node.ReportUnreachable(to) }
 func (receiver) ReportSnapshot(to uint64, s raft.SnapshotStatus) { node.ReportSnapshot(to, s) }
@@ -328,7 +328,7 @@ func main() {
 		connect(member)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	go func() { log.Print(<-transport.ErrorC); stop() }()
+	go func() { log.Print(<-transport.ErrorC); stop() }() // the others say that this member was removed
 	go func() { must(http.Serve(peerPort, transport.Handler())) }()
 	go func() { must(http.Serve(clientPort, http.HandlerFunc(serve))) }()
 	readyLoop(ctx, time.NewTicker(100*time.Millisecond))
