@@ -67,8 +67,8 @@ compat:
 	done
 
 # Tests clusters that have nodes of raftviz and of etcd's raftexample. The tests are a separate module. They
-# are skipped if raftexample cannot be downloaded. Go does not see changes outside of a module, so it must not cache
-# the results.
+# are skipped if raftexample cannot be downloaded, but those of the small node are not. Go does not see changes outside
+# of a module, so it must not cache the results.
 interop:
 	cd cluster/live/upstream && go vet ./... && go test -count 1 -parallel 3 ./...
 

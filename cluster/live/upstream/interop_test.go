@@ -99,7 +99,18 @@ func startClusterOn(t *testing.T, raft string, kinds ...Kind) *Cluster {
 			t.Fatal(err)
 		}
 	}
-	c, err := NewCluster(programs, dir, SharedSession, kinds...)
+	c := newCluster(t, programs, kinds...)
+	c.Raft = raft
+	if err := c.Start(); err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// newCluster returns a cluster that does not run yet. Its nodes stop at the end of the test.
+func newCluster(t *testing.T, programs Programs, kinds ...Kind) *Cluster {
+	t.Helper()
+	c, err := NewCluster(programs, t.TempDir(), SharedSession, kinds...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -113,10 +124,6 @@ func startClusterOn(t *testing.T, raft string, kinds ...Kind) *Cluster {
 			t.Error(err)
 		}
 	})
-	c.Raft = raft
-	if err := c.Start(); err != nil {
-		t.Fatal(err)
-	}
 	return c
 }
 
@@ -274,6 +281,12 @@ func (s *scenario) post(to *Node, kind, from, term uint64) {
 	for field, value := range []uint64{kind, uint64(to.ID), from, term} {
 		body = binary.AppendUvarint(append(body, byte(field+1)<<3), value)
 	}
+	s.postBytes(to, body)
+}
+
+// postBytes is post for a message that is encoded already.
+func (s *scenario) postBytes(to *Node, body []byte) {
+	s.Helper()
 	r, err := http.NewRequest(http.MethodPost, to.URL+"/raft", bytes.NewReader(body))
 	s.must(err)
 	r.Header.Set("X-Etcd-Cluster-ID", "1000")

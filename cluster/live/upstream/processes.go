@@ -19,13 +19,15 @@ type Kind int
 const (
 	Upstream Kind = iota
 	Raftviz
+	// SmallNode is the program of raftviz loop new --program.
+	SmallNode
 )
 
+// smallSnapshot is the number of entries after which a SmallNode takes a snapshot.
+const smallSnapshot = 200
+
 func (k Kind) String() string {
-	if k == Raftviz {
-		return "raftviz"
-	}
-	return "upstream"
+	return [...]string{Upstream: "upstream", Raftviz: "raftviz", SmallNode: "small node"}[k]
 }
 
 // Mode says how the processes of the nodes are started.
@@ -83,6 +85,9 @@ func (n *Node) Start(members []string) error {
 			args = append(args, "--raft", n.raft)
 		}
 	}
+	if n.Kind == SmallNode {
+		args = append(args, "--snapshot", strconv.Itoa(smallSnapshot))
+	}
 	if n.join {
 		args = append(args, "--join")
 	}
@@ -133,8 +138,8 @@ func (n *Node) Up() bool {
 }
 
 // Stop sends the process a signal and waits until it has ended. After ten seconds it kills the
-// process and returns an error. After SIGTERM raftviz must exit with status 0, or 143 with a
-// screen. raftexample does not handle the signal.
+// process and returns an error. After SIGTERM the status must be 0, or 143 with a
+// screen. Only raftexample does not handle the signal.
 func (n *Node) Stop(sig syscall.Signal) error {
 	if !n.Up() {
 		return nil
@@ -148,7 +153,7 @@ func (n *Node) Stop(sig syscall.Signal) error {
 		<-n.ended
 	}
 	n.CPU += n.cmd.ProcessState.UserTime() + n.cmd.ProcessState.SystemTime()
-	if code := n.cmd.ProcessState.ExitCode(); err == nil && n.Kind == Raftviz && sig == syscall.SIGTERM && code != 0 && code != 128+int(sig) {
+	if code := n.cmd.ProcessState.ExitCode(); err == nil && n.Kind != Upstream && sig == syscall.SIGTERM && code != 0 && code != 128+int(sig) {
 		err = fmt.Errorf("%s: %v after %v", n, n.cmd.ProcessState, sig)
 	}
 	return err
