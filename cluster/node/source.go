@@ -35,6 +35,8 @@ type Function struct {
 
 // SourceOf returns the code that stage s runs for Ready rd, on a node that breaks the rules in broken.
 // For NoStage it returns the code that gets a Ready. rd can be nil.
+//
+// Deprecated: The screen shows program.SmallNode instead.
 func SourceOf(s view.Stage, rd *view.Ready, broken rule.Set) Source {
 	all := sources()
 	return all[slices.IndexFunc(listings, func(l listing) bool { return l.of == s && (l.when == nil || l.when(rd, broken)) })]

@@ -246,7 +246,7 @@ const (
 	usualStages     = 19 // the same for most stages. A long Ready can take the other rows.
 	codeRows        = 12 // a title and the shortest form of the whole loop
 	clusterRows     = 8  // the nodes, and also the messages
-	codeWidth       = 43 // the width for its lines
+	codeWidth       = 44 // the width for its lines
 	stagesRow       = 1  // the stages in one row
 	sourceLine      = 2  // a title and one line of code
 )

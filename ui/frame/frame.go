@@ -86,7 +86,7 @@ type Frame struct {
 	// Motion is the part of their way that the things which the shown step moves have before them, from 1 to 0. It is 0
 	// in a still picture.
 	Motion float64
-	// RealSource is set if the code pane shows raftviz's own source instead of the Ready loop.
+	// RealSource is set if the code pane shows the function that the marked line calls, instead of the Ready loop.
 	RealSource bool
 	// HidesPlaces is set while the frame is drawn if only the zoomed stages would show where the entries are.
 	HidesPlaces bool

@@ -134,7 +134,7 @@ const (
 	// MessagesPane has the messages in flight.
 	MessagesPane
 	// StagesPane has the stages of the selected node's Ready. FieldsPane has the fields of the
-	// Ready, and SourcePane the source of the current stage.
+	// Ready, and SourcePane the code that runs them.
 	StagesPane
 	FieldsPane
 	SourcePane

@@ -199,7 +199,7 @@ func unpin(m *Model) {
 
 // toggleSource switches the code pane, and shows its view.
 func toggleSource(m *Model) {
-	m.realSource = !m.realSource && m.shownStack() == nil
+	m.opensCall = !m.opensCall && m.shownStack() == nil
 	m.stack = askedStack{}
 	if m.page != frame.ReadyPage {
 		m.showView(frame.ReadyPage)

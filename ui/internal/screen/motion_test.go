@@ -71,10 +71,10 @@ func TestTheReadyFollowsTheNodeThatActsAndKeysKeepTheirTarget(t *testing.T) {
 	}
 }
 
-func TestAKeySwitchesToTheRealSource(t *testing.T) {
+func TestAKeyOpensTheCallOfTheMarkedLine(t *testing.T) {
 	s := beforeSend(t)
 	s.Press("V")
-	s.Shows("cluster/node/stages.go", "n.cfg.Send(")
+	s.Shows("func refresh(", "V back")
 	s.Press("V")
-	s.Shows("n.Send(rd.Messages)")
+	s.Shows("transport.Send(refresh(rd.Messages))")
 }

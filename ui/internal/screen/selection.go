@@ -28,8 +28,8 @@ type selection struct {
 	pinned   bool
 	// displaced is the node that was selected before a view of one node selected the node that it shows, 0 for none.
 	displaced view.NodeID
-	// realSource is set while the code pane shows raftviz's own source.
-	realSource bool
+	// opensCall is set while the code pane shows the function that the marked line calls.
+	opensCall bool
 	// unfolded is set while the space-time view has an arrow for every message.
 	unfolded bool
 	// skimmed is set if the user has come to the shown step by running many steps: see notePace.

@@ -60,7 +60,7 @@ func (v *viewer) content() *frame.Frame {
 		HitAreas:   make([]frame.HitArea, 0, 256),
 		Raft:       v.raftLog,
 		Found:      v.found,
-		RealSource: v.realSource,
+		RealSource: v.opensCall,
 		Unfolded:   v.unfolded,
 		Commands:   func(i int) string { return briefLine(v.state.Command(i)) },
 	}

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -18,7 +19,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
 		checks: readyTitleChecks().and(readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
-			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(),
+			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
 			wording("where entries are")),
 	})
 }
@@ -33,6 +34,7 @@ func speakReady(m *moment) {
 		if n := m.v.Node(id); n.StalledIn(view.AppendLane)+n.StalledIn(view.ApplyLane) > 0 {
 			m.judgeDrawing(about, drawing{}, 80, 2, func(c grid.Canvas) { ready.DrawLoop(f, c) }) // it has shorter texts
 		}
+		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
 		if m.v.Node(id).ReadyWaiting {
 			m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
 			m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
@@ -51,6 +53,33 @@ func speakReady(m *moment) {
 			m.judgeDrawing(about, drawing{stage: stage}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
 		}
 	}
+}
+
+// codeChecks returns the checks of the notes in the code pane.
+func codeChecks() checks {
+	return checks{
+		"not called": fact(leavesOutACall),
+		"With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.": general(
+			"Config.AsyncStorageWrites", func(s *statement) bool { return s.lab.Settings().Async }),
+		"raft %s has pointers in a Ready, and counts its own vote and entries in Advance.": general(
+			"RawNode.stepsOnAdvance of 3.7", func(s *statement) bool { return s.subject().Raft == view.Raft37 && !s.lab.Settings().Async }),
+	}.and(wording("The marked line calls etcd. This is the comment of the loop.", "The marked line calls etcd. This is the function around it.",
+		"Your loop calls the lab. A real node has this code for the same stage."))
+}
+
+// leavesOutACall reports whether the subject has lacked a stage or a call at some step since it took its last Ready.
+func leavesOutACall(s *statement) bool {
+	for at := max(s.lastReady().first, 0); at <= s.at; at++ {
+		n := s.step(at).View.Node(s.id)
+		if n == nil {
+			continue
+		}
+		lacksStage := len(n.Loop.Stages()) < len(view.Stages())
+		if lacksStage || slices.ContainsFunc([]rule.Rule{rule.NoFsync, rule.DropConfChangeApply, rule.NoReportSnapshot}, n.Broken.Has) {
+			return true
+		}
+	}
+	return false
 }
 
 // lastReady is the last Ready of a node, or its last start in stages, as the steps have recorded it.
@@ -202,7 +231,7 @@ func readyTitleChecks() checks {
 		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
 			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),
 	}.and(
-		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "real source", "stack", "the Ready loop", "the three loops", "file", "network", "no such node"),
+		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "open the call", "back to the loop", "stack", "the Ready loop", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
 			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
 			"? not known until it is taken", "? not known", "unknown",

@@ -161,52 +161,6 @@ func (v *readyView) isReplaced(part view.ReadyPart) bool {
 	return false
 }
 
-// laneCalls has the call for each stage in a lane. m is the storage message.
-var laneCalls = map[view.Stage]string{
-	view.Send:            "n.Send(rd.Messages) // queues too",
-	view.SaveSnapshot:    "n.SaveSnapshot(m.Snapshot)",
-	view.SaveWAL:         "n.SaveWAL(hardState(m), m.Entries)",
-	view.ApplySnapshot:   "n.ApplySnapshot(m.Snapshot)",
-	view.AppendStorage:   "n.AppendStorage(m.Entries)",
-	view.SendResponses:   "n.Send(m.Responses)",
-	view.Publish:         "n.Publish(m.Entries)",
-	view.TriggerSnapshot: "n.TriggerSnapshot()",
-	view.ReportApplied:   "n.Send(m.Responses)",
-}
-
-// laneLoops has the first line of each lane's loop.
-var laneLoops = map[view.Lane]string{
-	view.RaftLane:   "for rd := range n.Ready() {",
-	view.AppendLane: "for m := range toAppend {",
-	view.ApplyLane:  "for m := range toApply {",
-}
-
-// lanesListing returns the three loops as a user of raft writes them, each for a goroutine.
-func (v *readyView) lanesListing() listing {
-	l := listing{node.Source{{First: 1}}, map[int]state{}}
-	var text []string
-	for _, lane := range view.Lanes() {
-		text = append(text, laneLoops[lane])
-		if lane == view.RaftLane {
-			v.mark(&l, view.NoStage, len(text))
-		}
-		for _, s := range v.stagesOfLanes() {
-			if s.Lane() != lane {
-				continue
-			}
-			call := laneCalls[s]
-			if s == view.SaveWAL && v.node != nil && v.breaksIn(s, rule.ForgetHardState) {
-				call = "n.SaveWAL(raftpb.HardState{}, m.Entries)"
-			}
-			text = append(text, "\t"+call)
-			v.mark(&l, s, len(text))
-		}
-		text = append(text, "}")
-	}
-	l.Source[0].Lines = text
-	return l
-}
-
 // stagesOfLanes returns all stages of the lanes, in the order in which the node has planned the shown Ready.
 func (v *readyView) stagesOfLanes() []view.Stage {
 	var broken rule.Set

@@ -1,78 +1,171 @@
 package ready
 
 import (
-	"raftviz/cluster/node"
-	"raftviz/cluster/rule"
+	"cmp"
+	"slices"
+	"strings"
+
 	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/nodecode"
 )
 
-// calls has the call for each stage, with the methods of `raftviz loop new`.
-var calls = [...]string{
-	view.SaveSnapshot:    "n.SaveSnapshot(rd.Snapshot)",
-	view.SaveWAL:         "n.SaveWAL(rd.HardState, rd.Entries)",
-	view.ApplySnapshot:   "n.ApplySnapshot(rd.Snapshot)",
-	view.AppendStorage:   "n.AppendStorage(rd.Entries)",
-	view.Send:            "n.Send(rd.Messages)",
-	view.Publish:         "n.Publish(rd.CommittedEntries)",
-	view.TriggerSnapshot: "n.TriggerSnapshot()",
-	view.Advance:         "n.Advance()",
-}
+// This file chooses the lines of the small node that the code pane shows. It adds no code of its own.
 
-// fullLoop is the number of lines of a loop with all stages and its checks for a snapshot.
-const fullLoop = 15
-
-// listing is the code in the pane.
-type listing struct {
-	node.Source
-	// marks has the state of each line that runs a stage, by its number. Source[0].Marked is the present line.
-	marks map[int]state
-}
-
-// mark marks the line that runs stage s, or that takes the Ready if s is NoStage. While the next Ready waits, only that
-// line has a mark.
-func (v *readyView) mark(l *listing, s view.Stage, line int) {
-	chosen := v.chosen()
-	if s == chosen {
-		l.Source[0].Marked = line
+// row returns a line with its mark.
+func (p *smallNode) row(l nodecode.Line) codeRow {
+	r := codeRow{number: int(l), text: l.Text(), isPresent: l == p.present()}
+	r.state, r.hasMark = p.stateOf(l)
+	if l == p.call.line {
+		r.remark = p.Node(p.call.node)
 	}
-	switch {
-	case s != view.NoStage && chosen != view.NoStage:
-		l.marks[line] = v.state(s)
-	case s == chosen && v.node != nil && v.node.Up:
-		l.marks[line] = next
-	}
-}
-
-// loopListing returns the node's Ready loop as a user of raft writes it. If it must fit in few rows, it has no checks for an
-// empty snapshot, because the calls then do nothing.
-func (v *readyView) loopListing(rows int) listing {
-	l := listing{node.Source{{First: 1}}, map[int]state{}}
-	text := append(make([]string, 0, fullLoop), "for {")
-	if v.loop() != view.EmptyLoop {
-		text = append(text, "\trd := <-n.Ready()")
-		v.mark(&l, view.NoStage, len(text))
-	}
-	for _, s := range v.loop().Stages() {
-		if rows >= fullLoop && (s == view.SaveSnapshot || s == view.ApplySnapshot) {
-			text = append(text, "\tif !raft.IsEmptySnap(rd.Snapshot) {", "\t\t"+v.call(s), "\t}")
-			v.mark(&l, s, len(text)-1)
-		} else {
-			text = append(text, "\t"+v.call(s))
-			v.mark(&l, s, len(text))
+	for _, broken := range p.faulty {
+		if slices.Contains(p.FaultsOf(broken), nodecode.Fault{Line: l, IsMissing: true}) {
+			r = p.notCalled(r)
 		}
 	}
-	l.Source[0].Lines = append(text, "}")
+	return r
+}
+
+// add adds a line, and below it each rule with which the node does something else there.
+func (p *smallNode) add(to *listing, l nodecode.Line) {
+	to.rows = append(to.rows, p.row(l))
+	for _, broken := range p.faulty {
+		if p.FaultsOf(broken)[0].Line == l {
+			name := "↑ " + broken.String()
+			to.rows = append(to.rows, codeRow{note: grid.Fit(to.width, name+": "+p.Say(broken.Summary()), name)})
+		}
+	}
+}
+
+// notCalled marks a line that the node never runs.
+func (p *smallNode) notCalled(r codeRow) codeRow {
+	r.state, r.hasMark, r.isFaint, r.remark = lost, true, true, p.T("not called")
+	return r
+}
+
+// listing returns the code for the pane. l has its size.
+func (p *smallNode) listing(l listing) listing {
+	l.file, l.notes = nodecode.File, append(l.notes, p.differences()...)
+	switch {
+	case p.RealSource:
+		p.addCallee(&l)
+	case p.stage.InStart():
+		p.addFunction(&l, p.Config.Function())
+		p.addOutside(&l)
+	default:
+		p.addLoop(&l)
+	}
 	return l
 }
 
-// call returns the call for a stage. Two faults are wrong arguments.
-func (v *readyView) call(s view.Stage) string {
-	switch {
-	case v.node == nil:
-	case s == view.SaveWAL && v.breaksIn(s, rule.ForgetHardState):
-		return "n.SaveWAL(raftpb.HardState{}, rd.Entries)"
-	case s == view.Publish && v.breaks(rule.ApplyUncommittedEntries):
-		return "n.Publish(rd.Entries)"
+// addCallee adds the function that the present line calls. The program does not have etcd's functions. For those, it adds
+// the function around the line, or for the loop only its comment, which has the reasons for the order.
+func (p *smallNode) addCallee(l *listing) {
+	present := cmp.Or(p.present(), p.Take)
+	if callee, isOwn := present.Callee(); isOwn {
+		p.addFunction(l, callee)
+		return
 	}
-	return calls[s]
+	around := present.Function()
+	if around != p.Loop.Function() {
+		l.notes = append(l.notes, p.T("The marked line calls etcd. This is the function around it."))
+		p.addFunction(l, around)
+		return
+	}
+	l.notes = append(l.notes, p.T("The marked line calls etcd. This is the comment of the loop."))
+	l.title, l.rows = around.Name, commentRows(around, l.width)
+	r := p.row(present)
+	r.text = strings.TrimSpace(r.text)
+	l.below = []codeRow{r}
+}
+
+// differences says how the node's raft differs from the program's.
+func (p *smallNode) differences() []string {
+	switch {
+	case p.node == nil || p.stage.InStart():
+	case p.Settings.Async:
+		return []string{p.T("With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.")}
+	case p.node.Raft != view.Raft35:
+		return []string{p.F("raft %s has pointers in a Ready, and counts its own vote and entries in Advance.", p.node.Raft.String())}
+	}
+	return nil
+}
+
+func (p *smallNode) addFunction(l *listing, f nodecode.Function) {
+	l.title, l.rows = f.Name, commentRows(f, l.width)
+	for line := f.Head; line <= f.Last; line++ {
+		p.add(l, line)
+	}
+}
+
+// commentRows returns the comment of a function, with the line breaks that fit a pane.
+func commentRows(f nodecode.Function, width int) (rows []codeRow) {
+	const slashes = "// "
+	for first, paragraph := range f.Comment() {
+		for i, text := range grid.Wrap(paragraph, width-len(slashes)) {
+			rows = append(rows, codeRow{text: slashes + text})
+			if i == 0 {
+				rows[len(rows)-1].number = int(first)
+			}
+		}
+	}
+	return rows
+}
+
+// addLoop adds the loop with the stages in the node's order. Those that it never runs come last. A short pane has no rows
+// for closing braces.
+func (p *smallNode) addLoop(l *listing) {
+	l.title, l.showsEnd = p.T("the Ready loop"), true
+	for line := p.Loop; line <= p.Take; line++ {
+		p.add(l, line)
+	}
+	stages := view.Stages()
+	if !p.Settings.Async {
+		stages = p.stages()
+	}
+	for _, s := range stages {
+		p.addStage(l, s)
+	}
+	for line := p.Stages[view.Advance] + 1; line <= p.LoopEnd; line++ {
+		p.add(l, line)
+	}
+	p.addOutside(l)
+	if len(l.rows) >= l.height { // one row stays free for a line below, so that the others do not move
+		l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return strings.TrimSpace(r.text) == "}" })
+	}
+	l.alignLeft()
+}
+
+func (p *smallNode) addStage(l *listing, s view.Stage) {
+	from := len(l.rows)
+	first, last := p.Of(s)
+	for line := first; line <= last; line++ {
+		p.add(l, line)
+	}
+	for i := from; i < len(l.rows); i++ {
+		switch r := &l.rows[i]; {
+		case p.Settings.Async:
+			r.isFaint = true
+		case r.number == int(p.Stages[s]) && !p.loop().Has(s):
+			*r = p.notCalled(*r)
+		case !p.loop().Has(s):
+			r.hasMark, r.isFaint = false, true
+		}
+	}
+}
+
+// addOutside puts lines of other functions below a listing: the present one, a change of the members that the Ready
+// applies, and the calls that the node leaves out.
+func (p *smallNode) addOutside(l *listing) {
+	for _, line := range []nodecode.Line{p.call.line, p.ApplyConfChange, p.ReportSnapshot} {
+		isShown := slices.ContainsFunc(l.rows, func(r codeRow) bool { return r.number == int(line) })
+		if line == 0 || isShown {
+			continue
+		}
+		if r := p.row(line); r.hasMark {
+			r.text = strings.TrimSpace(r.text)
+			l.below = append(l.below, r)
+		}
+	}
 }

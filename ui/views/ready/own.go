@@ -2,10 +2,10 @@ package ready
 
 import (
 	"cmp"
+	"path/filepath"
 	"slices"
 	"strings"
 
-	"raftviz/cluster/node"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
@@ -27,28 +27,40 @@ func (v *readyView) lastTaken() *view.Ready {
 }
 
 // ownListing returns the user's file, with a mark for each call. rd is the result of lastTaken, and has Code.
-func (v *readyView) ownListing(rd *view.Ready) listing {
-	code := rd.Code
-	lines := strings.Split(strings.TrimRight(*code.Text, "\n"), "\n")
-	l := listing{node.Source{{File: code.File, First: 1, Lines: lines, Marked: code.Waits}}, map[int]state{}}
-	v.mark(&l, view.NoStage, code.Waits)
-	chosen := v.chosen()
-	if chosen == view.NoStage || len(code.Calls) != len(rd.Plan) {
-		return l
+func (v *readyView) ownListing(rd *view.Ready, l listing) listing {
+	l.file = filepath.Base(rd.Code.File)
+	l.title = l.file
+	marks, present := v.ownMarks(rd)
+	for i, text := range strings.Split(strings.TrimRight(*rd.Code.Text, "\n"), "\n") {
+		r := codeRow{number: i + 1, text: text, isPresent: i+1 == present}
+		r.state, r.hasMark = marks[r.number]
+		l.rows = append(l.rows, r)
 	}
-	ran, present := v.callsRun(rd.Plan), 0
+	return l
+}
+
+// ownMarks returns the states of the lines in the user's file, and the present line.
+func (v *readyView) ownMarks(rd *view.Ready) (marks map[int]state, present int) {
+	code, chosen := rd.Code, v.chosen()
+	marks = map[int]state{}
+	if chosen == view.NoStage && v.node != nil && v.node.Up {
+		marks[code.Waits] = next
+	}
+	if chosen == view.NoStage || len(code.Calls) != len(rd.Plan) {
+		return marks, code.Waits
+	}
+	ran := v.callsRun(rd.Plan)
 	for i, line := range slices.Backward(code.Calls) { // of several calls in one line, the next one counts
 		s := v.stateOfCall(rd.Plan, i)
 		if s == done {
-			s = cmp.Or(l.marks[line], done)
+			s = cmp.Or(marks[line], done)
 		}
-		l.marks[line] = s
+		marks[line] = s
 		if rd.Plan[i] == chosen && (i >= ran || present == 0) {
 			present = line
 		}
 	}
-	l.Source[0].Marked = cmp.Or(present, code.Waits)
-	return l
+	return marks, cmp.Or(present, code.Waits)
 }
 
 // callsRun returns the number of calls in the shown Ready's plan that have run.

@@ -105,7 +105,7 @@ func withoutCode(f *frame.Frame, w, h int) *grid.Grid {
 		frame.StagesPane: DrawLoop, frame.FieldsPane: Draw,
 		frame.SourcePane: func(f *frame.Frame, c grid.Canvas) {
 			v := newReadyView(f)
-			paint.Write(c, 0, 0, c.W(), v.otherCode(v.chosen(), c.W())...)
+			paint.Write(c, 0, 0, c.W(), v.otherCode(c.W())...)
 		},
 	})
 }

@@ -2,150 +2,205 @@ package ready
 
 import (
 	"cmp"
-	"fmt"
 	"go/token"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
-	"raftviz/cluster/node"
-	"raftviz/cluster/rule"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
-// minNumbersWidth is the least width of a pane with the numbers of the lines.
-const minNumbersWidth = 50
+// Columns of the code pane.
+const (
+	markColumn      = 1  // for the state of a line that has no number. The cursor covers it.
+	levelWidth      = 2  // for each tab at the beginning of a line
+	minNumbersWidth = 54 // the least width of a pane with the numbers of the lines
+	numberWidth     = 5
+)
 
-// codeRow is a line of a function, or the row with the file's name between two functions.
+// codeRow is a line of a file, or a note about the line above it.
 type codeRow struct {
-	*node.Function
-	// number is the line's number in the file, 0 for the row between two functions.
-	number int
+	// number is the line's number in the file. It is 0 for a note, and for the rest of a comment.
+	number     int
+	text, note string
+	// remark stands at the end of the row.
+	remark string
+	// state counts if hasMark is set.
+	state   state
+	hasMark bool
+	// isPresent is set for the line that a step has just run, or that runs next.
+	isPresent, isFaint bool
 }
 
-// item returns the line as an item that can be selected until the next step.
-func (r codeRow) item(step int) frame.Item {
-	if r.number == 0 {
-		return frame.Item{}
+// listing is the content of the pane.
+type listing struct {
+	// width and height are the room for the code, in cells.
+	width, height int
+	file, title   string
+	// notes stand above the rows, and below has lines of other functions. Only rows scroll.
+	notes       []string
+	rows, below []codeRow
+	// showsEnd is set if the last rows matter most.
+	showsEnd bool
+	// shift is the number of columns of indentation that no row gets.
+	shift int
+}
+
+// alignLeft removes the indentation that all rows have, and as much more as the longest row needs.
+func (l *listing) alignLeft() {
+	l.shift = indentation(l.rows[0].text)
+	for _, r := range l.rows {
+		l.shift = max(l.shift, indentation(r.text)+len(strings.TrimLeft(r.text, "\t"))-l.width)
 	}
-	return frame.Item{Kind: frame.Code, Step: step, Name: r.File, Number: uint64(r.number)}
 }
 
-// DrawSource draws the node's Ready loop, or the source of this program that runs the chosen stage. As in a debugger,
-// the line that runs next is marked.
+func indentation(line string) int {
+	return levelWidth * (len(line) - len(strings.TrimLeft(line, "\t")))
+}
+
+// DrawSource draws the node's Ready loop, or the function that its present line calls. As in a debugger, that line is
+// marked.
 func DrawSource(f *frame.Frame, c grid.Canvas) {
 	if f.Stack != nil {
 		drawStack(f, c)
 		return
 	}
+	x := markColumn
+	if c.W() >= minNumbersWidth {
+		x += numberWidth + 1
+	}
 	v := newReadyView(f)
-	s := v.chosen()
-	l, title := v.listing(s, c.H()-1)
-	first := &l.Source[0]
-	var rows []codeRow
-	for i := range l.Source {
-		fn := &l.Source[i]
-		if i > 0 {
-			rows = append(rows, codeRow{fn, 0})
-		}
-		for k := range fn.Lines {
-			rows = append(rows, codeRow{fn, fn.First + k})
-		}
+	l := v.listing(listing{width: c.W() - x - 2, height: c.H() - 1})
+	title := []paint.Piece{paint.In(paint.Title, l.title)}
+	if l.title != l.file && x > markColumn {
+		title = append(title, paint.Label("  "+l.file))
 	}
-	body := paint.Heading(c, f.Focus == frame.SourcePane, title, v.otherCode(s, c.W()-paint.Width(title)-9)...)
-	near := first.Marked - first.First
-	if near < body.H() {
-		near = 0 // the function is shown from its beginning
+	body := paint.Heading(c, f.Focus == frame.SourcePane, title, v.otherCode(c.W()-paint.Width(title)-9)...)
+	body = l.drawAround(body, x)
+	item := func(i int) frame.Item {
+		if l.rows[i].number == 0 {
+			return frame.Item{}
+		}
+		return frame.Item{Kind: frame.Code, Step: f.At, Name: l.file, Number: uint64(l.rows[i].number)}
 	}
-	x := 2 // the column behind the line numbers
-	if first.File != "" && c.W() >= minNumbersWidth {
-		x += 1 + max(len(fmt.Sprint(first.First+len(first.Lines))), 3)
+	cursor, chosen := f.Cursors[frame.SourcePane], -1
+	for i := range l.rows {
+		if cursor.Kind == frame.Code && item(i) == cursor {
+			chosen = i
+		}
 	}
 	f.List(body, frame.List{
-		Pane: frame.SourcePane, Len: len(rows), Near: near,
-		Chosen: slices.IndexFunc(rows, func(r codeRow) bool { return r.number > 0 && r.item(f.At) == f.Cursors[frame.SourcePane] }),
-		Item:   func(i int) frame.Item { return rows[i].item(f.At) },
-		Draw: func(row grid.Canvas, i int) {
-			r := rows[i]
-			r.draw(row, x)
-			code := row.Sub(grid.Rect{X: x + 1, W: row.W() - x - 1, H: 1})
-			if s, marked := l.marks[r.number]; marked && r.Function == first {
-				markLine(code, s)
-			}
-			switch {
-			case r.number == 0 || r.number != r.Marked:
-			case r.Function == first:
-				code.Select()
-			default:
-				code.Text(0, 0, paint.Accent, "›")
-			}
-		},
+		Pane: frame.SourcePane, Len: len(l.rows), Chosen: chosen, Item: item,
+		Near: l.near(body.H()),
+		Draw: func(row grid.Canvas, i int) { l.rows[i].draw(row, x, l.shift) },
 	})
 }
 
-// listing returns the code for stage s and its title. The start of a node is no part of a Ready loop, so it always has
-// the real source.
-func (v *readyView) listing(s view.Stage, rows int) (listing, []paint.Piece) {
-	if !v.RealSource && !s.InStart() {
-		if v.Settings.Async {
-			return v.lanesListing(), []paint.Piece{paint.In(paint.Title, v.T("the three loops"))}
-		}
-		if rd := v.lastTaken(); rd != nil && rd.Code != nil {
-			return v.ownListing(rd), []paint.Piece{paint.In(paint.Title, filepath.Base(rd.Code.File))}
-		}
-		return v.loopListing(rows), []paint.Piece{paint.In(paint.Title, v.T("the Ready loop"))}
+// near returns the row around which a list of this height shows the rows, so that the present or the next line is visible.
+func (l *listing) near(height int) int {
+	present := slices.IndexFunc(l.rows, func(r codeRow) bool { return r.isPresent })
+	if present < 0 {
+		present = slices.IndexFunc(l.rows, func(r codeRow) bool { return r.hasMark && r.state == next })
 	}
-	var broken rule.Set
-	if v.node != nil {
-		broken = v.node.Broken
+	switch {
+	case l.showsEnd && (present < 0 || present >= len(l.rows)-height):
+		return len(l.rows)
+	case present < height && !l.showsEnd:
+		return 0
 	}
-	l := listing{slices.Clone(node.SourceOf(s, v.rd, broken)), map[int]state{}}
-	fn := &l.Source[0]
-	v.mark(&l, s, fn.Marked)
-	return l, []paint.Piece{paint.In(paint.Title, fmt.Sprintf("%s:%d", fn.File, fn.Marked)), paint.Label("  " + fn.Name)}
+	return present
+}
+
+// drawAround draws the notes and the rows below, and returns the part between them. The present line comes first if the
+// pane is low. If there is none, the notes say why.
+func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
+	isPresent := func(r codeRow) bool { return r.isPresent }
+	keptRows := 0
+	if slices.ContainsFunc(l.rows, isPresent) || slices.ContainsFunc(l.below, isPresent) {
+		keptRows = 4
+	}
+	below := l.below
+	if isLow := c.H() <= keptRows+len(below); isLow {
+		below = slices.DeleteFunc(below, func(r codeRow) bool { return !r.isPresent })
+	}
+	top := 0
+	for _, note := range l.notes {
+		lines := grid.Wrap(note, c.W()-markColumn-1)
+		if keptRows > 0 && top+len(lines)+keptRows+len(below) > c.H() {
+			break
+		}
+		for _, line := range lines {
+			c.Text(markColumn, top, paint.Dim, line)
+			top++
+		}
+	}
+	height := max(min(len(l.rows), c.H()-top-len(below)), 0)
+	for i, r := range below {
+		r.draw(c.Row(top+height+i), x, 0)
+	}
+	return c.Sub(grid.Rect{Y: top, W: c.W(), H: height})
+}
+
+// listing returns the user's own loop if the node has one, and else the small node. l has the size of the pane.
+func (v *readyView) listing(l listing) listing {
+	p := v.smallNode()
+	rd := v.lastTaken()
+	switch {
+	case rd == nil || rd.Code == nil || p.stage.InStart():
+	case v.RealSource:
+		l.notes = []string{v.T("Your loop calls the lab. A real node has this code for the same stage.")}
+	default:
+		return v.ownListing(rd, l)
+	}
+	return p.listing(l)
 }
 
 // otherCode names the key that switches the code. It returns nil if this needs more than width columns.
-func (v *readyView) otherCode(s view.Stage, width int) []paint.Piece {
-	other := v.T("real source")
+func (v *readyView) otherCode(width int) []paint.Piece {
+	other := v.T("open the call")
 	if v.RealSource {
-		other = v.T("the Ready loop")
+		other = v.T("back to the loop")
 	}
 	ps := []paint.Piece{paint.In(paint.Key, v.Key(act.Source.Name(), "V")), paint.Label(" " + other)}
-	if v.NoKeys || s.InStart() || paint.Width(ps) > width {
+	if v.NoKeys || paint.Width(ps) > width {
 		return nil
 	}
 	return ps
 }
 
-// markLine marks the line of a stage with the stage's state. A line that has nothing to do is faint.
-func markLine(c grid.Canvas, state state) {
-	if state == skipped {
-		c.Restyle(func(grid.Style) grid.Style { return paint.Faint })
-	}
-	c.Text(0, 0, looks[state].mark, looks[state].glyph)
-}
-
-// draw draws the number of the line before column x, and its code behind it.
-func (r codeRow) draw(c grid.Canvas, x int) {
-	if r.number == 0 {
-		c.Within(x+3, 0, c.W()-x-4, paint.Faint, r.File)
+// draw draws the number of the line before column x, its mark there, and its code behind it. The code loses shift columns of
+// its indentation.
+func (r codeRow) draw(c grid.Canvas, x, shift int) {
+	code := c.Sub(grid.Rect{X: x, W: c.W() - x, H: 1})
+	if r.note != "" {
+		code.Text(2, 0, paint.Warn, r.note)
 		return
 	}
-	if x > 2 {
-		c.Right(x, 0, paint.Faint, strconv.Itoa(r.number))
+	if x > markColumn && r.number > 0 {
+		c.Right(x-1, 0, paint.Faint, strconv.Itoa(r.number))
 	}
-	line := r.Lines[r.number-r.First]
-	code := strings.TrimLeft(line, "\t")
+	end := code.W()
+	if r.remark != "" {
+		end -= grid.Width(r.remark) + 1
+	}
 	var pieces [32]paint.Piece
-	paint.Write(c, x+3+2*(len(line)-len(code)), 0, c.W()-1, highlight(pieces[:0], strings.ReplaceAll(code, "\t", " "))...)
+	text := strings.ReplaceAll(strings.TrimLeft(r.text, "\t"), "\t", " ")
+	end = paint.Write(code, 2+max(indentation(r.text)-shift, 0), 0, end, highlight(pieces[:0], text)...)
+	if r.isFaint || r.hasMark && r.state == skipped {
+		code.Restyle(func(grid.Style) grid.Style { return paint.Faint })
+	}
+	code.Text(end+1, 0, paint.Dim, r.remark)
+	if r.hasMark {
+		code.Text(0, 0, looks[r.state].mark, looks[r.state].glyph)
+	}
+	if r.isPresent {
+		code.Select()
+	}
 }
 
 // highlight appends a line of Go to ps. Keywords, calls, the fields of rd, strings and comments have their own styles.

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"raftviz/cluster"
-	"raftviz/cluster/node"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
@@ -74,11 +73,10 @@ func drawChosenRow(f *frame.Frame, c grid.Canvas, i int) {
 	case r.Source == nil:
 		paint.WriteWrapped(c, 3, 0, paint.Command, r.Link())
 	default:
-		var fn node.Function
-		fn.First, fn.Lines = r.Around(c.H())
-		for y := range fn.Lines {
-			codeRow{&fn, fn.First + y}.draw(c.Row(y), 3+len(fmt.Sprint(len(r.Source))))
+		first, lines := r.Around(c.H())
+		for y, text := range lines {
+			codeRow{number: first + y, text: text}.draw(c.Row(y), 4+len(fmt.Sprint(len(r.Source))), 0)
 		}
-		c.Row(r.Line-fn.First).Text(1, 0, paint.AccentStrong, "▶")
+		c.Row(r.Line-first).Text(1, 0, paint.AccentStrong, "▶")
 	}
 }

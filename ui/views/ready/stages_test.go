@@ -4,12 +4,12 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/node"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/nodecode"
 )
 
 // TestSkippedStagesHaveAReason has Readies whose plan does not have some of the stages.
@@ -117,7 +117,6 @@ func TestEveryStageIsExplained(t *testing.T) {
 // until the next step.
 func TestSelectedStageIsExplained(t *testing.T) {
 	f := frameOf(t, 1, script(committing, "stage 1")...)
-	f.RealSource = true
 	draw(f, 120, 40)
 	items := frametest.Items(f, frame.Stage)
 	if len(items) != len(view.Stages()) {
@@ -128,7 +127,8 @@ func TestSelectedStageIsExplained(t *testing.T) {
 		s := view.Stage(item.Number)
 		v := newReadyView(f)
 		text := draw(f, 120, 40).Render(grid.Plain())
-		if v.chosen() != s || !strings.Contains(text, node.SourceOf(s, v.rd, 0)[0].Name) {
+		line := strings.TrimSpace(nodecode.Find().Stages[s].Text())
+		if v.chosen() != s || !strings.Contains(text, line) || !strings.Contains(presentLine(f), line) && s != view.AppendStorage {
 			t.Errorf("%v is selected, but not shown:\n%s", s, text)
 		}
 	}
@@ -189,42 +189,5 @@ func TestFieldsScroll(t *testing.T) {
 	}
 	if want := 3 + 6 + 1; len(reached) < want { // entries, messages and at least one field
 		t.Errorf("the arrow keys reach %d rows, want at least %d", len(reached), want)
-	}
-}
-
-// TestSourceScrolls selects the last line of the code. At the next stage the pane shows the
-// marked line again.
-func TestSourceScrolls(t *testing.T) {
-	lines := script(led, "put x 1", takeReady)
-	f := frameOf(t, 1, lines...)
-	f.RealSource = true
-	draw(f, 120, 40)
-	f.Cursors[frame.SourcePane] = f.Ends[frame.SourcePane][1]
-	if text := draw(f, 120, 40).Render(grid.Plain()); strings.Contains(text, "▶   w, err := n.files.Save") {
-		t.Errorf("the last line is selected, but not shown:\n%s", text)
-	}
-	later := frameOf(t, 1, script(lines, "stage 1 2")...)
-	later.Cursors, later.Tops, later.RealSource = f.Cursors, f.Tops, true
-	if text := draw(later, 120, 40).Render(grid.Plain()); !strings.Contains(text, "▶   n.cfg.Send(rd.Messages)") {
-		t.Errorf("the marked line is not shown:\n%s", text)
-	}
-}
-
-// TestMarkedLineIsShown looks for the marked line of every stage on screens of every size.
-func TestMarkedLineIsShown(t *testing.T) {
-	lines := script(committing, takeReady)
-	for range 5 {
-		f := frameOf(t, 1, lines...)
-		f.RealSource = true
-		stage := f.View().Node(1).Stage
-		for _, size := range [][2]int{{80, 24}, {80, 40}, {100, 24}, {120, 40}, {200, 60}, {300, 100}} {
-			text := draw(f, size[0], size[1]).Render(grid.Plain())
-			fn := node.SourceOf(stage, f.ShownReady(), 0)[0]
-			line := strings.TrimSpace(fn.Lines[fn.Marked-fn.First])
-			if !strings.Contains(text, line[:min(len(line), 20)]) {
-				t.Errorf("%v at %v: %q is not shown:\n%s", stage, size, line, text)
-			}
-		}
-		lines = script(lines, "stage 1")
 	}
 }

@@ -1,0 +1,181 @@
+package ready
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3"
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/nodecode"
+)
+
+// This file says which line of the small node a step has run, and gives each line its state.
+
+// smallNode is the program as one node runs it at the shown step.
+type smallNode struct {
+	*readyView
+	*nodecode.Sites
+	// stage is the chosen stage, NoStage while the node waits for a Ready.
+	stage view.Stage
+	// call is the call into raft that the shown step has made outside a Ready. Its line is 0 for none.
+	call call
+	// faulty has the rules that the node breaks within a line.
+	faulty []rule.Rule
+}
+
+// call is a line that a step has run on a node.
+type call struct {
+	line  nodecode.Line
+	node  view.NodeID
+	state state
+}
+
+func (v *readyView) smallNode() *smallNode {
+	p := &smallNode{readyView: v, Sites: nodecode.Find(), stage: v.chosen()}
+	if isChosenByUser := p.stage != v.current(); !isChosenByUser {
+		p.call = p.callOf(v.Step(v.At))
+	}
+	if v.node != nil {
+		p.faulty = slices.DeleteFunc(rule.All(), func(r rule.Rule) bool { return !p.changesLine(r) })
+	}
+	return p
+}
+
+// callOf returns the call for a tick, a delivery, a put, a change of the members or a start in one step.
+func (p *smallNode) callOf(s *view.Step) call {
+	acting := cmp.Or(s.Node, p.ReadyNode()) // the first step starts all nodes
+	for i := 0; i < len(s.Events) && s.Kind != view.KindStage; i++ {
+		switch line := p.lineOf(&s.Events[i]); {
+		case line == 0 || s.Events[i].Node != acting:
+		case s.Refusal() != nil:
+			return call{line, acting, failed}
+		default:
+			return call{line, acting, done}
+		}
+	}
+	return call{}
+}
+
+// lineOf returns the call into raft for an event, 0 for none.
+func (p *smallNode) lineOf(e *view.Event) nodecode.Line {
+	switch request, _ := e.Subject.(*view.Request); {
+	case e.Kind == view.Ticked && e.Subject != view.StallTimer:
+		return p.Tick
+	case e.Kind == view.Delivered:
+		return p.Step
+	case e.Kind == view.Proposed && request.Kind == view.PutRequest:
+		return p.Propose
+	case e.Kind == view.ConfigProposed && e.ProposesChange(raftpb.ConfChangeRemoveNode):
+		return p.ProposeRemoval
+	case e.Kind == view.ConfigProposed:
+		return p.ProposeAddition
+	case e.Kind == view.Started:
+		return p.Start
+	}
+	return 0
+}
+
+// present returns the line that the step has just run, or else the one that runs next. It is 0 if the program has none.
+func (p *smallNode) present() nodecode.Line {
+	switch {
+	case p.call.line != 0:
+		return p.call.line
+	case p.stage == view.NoStage:
+		return p.Take
+	case p.stage == view.StartNode:
+		return p.startOfRaft()
+	case p.Settings.Async && !p.stage.InStart():
+		return 0
+	case p.stage == view.AppendStorage && !raft.IsEmptyHardState(p.rd.Hard):
+		return p.SetHardState
+	}
+	return p.Stages[p.stage]
+}
+
+// startOfRaft returns the line of the stage start-node. Only its step says which way it takes.
+func (p *smallNode) startOfRaft() nodecode.Line {
+	switch e := eventOf(p.ran[view.StartNode], view.Recovered); {
+	case e == nil:
+		return p.Config
+	case e.Count > 0: // the number of peers
+		return p.Bootstrap
+	}
+	return p.Stages[view.StartNode]
+}
+
+// stateOf returns the state of a line. ok is false if the line has no mark.
+func (p *smallNode) stateOf(l nodecode.Line) (s state, ok bool) {
+	stage := p.stageOf(l)
+	switch {
+	case l == p.call.line:
+		return p.call.state, true
+	case p.stage == view.NoStage:
+		return next, l == p.Take && p.node != nil && p.node.Up
+	case p.stage.InStart() && (stage == view.StartNode || l == p.startOfRaft()):
+		return p.state(view.StartNode), l == p.startOfRaft()
+	case p.stage.InStart():
+		return p.state(stage), stage.InStart()
+	case l == p.ApplyConfChange:
+		return p.stateOfChange()
+	case p.Settings.Async:
+		return s, false
+	}
+	return p.stateInLoop(l)
+}
+
+// stateInLoop is stateOf for the lines that process a Ready.
+func (p *smallNode) stateInLoop(l nodecode.Line) (s state, ok bool) {
+	stage := p.stageOf(l)
+	switch {
+	case l == p.Sync:
+		return p.stateIf(p.rd.Snapshot != nil, view.SaveWAL), true
+	case l == p.SetHardState:
+		return p.stateIf(!raft.IsEmptyHardState(p.rd.Hard), view.AppendStorage), true
+	case stage == view.AppendStorage:
+		return p.stateIf(len(p.rd.Entries) > 0, stage), true
+	}
+	return p.state(stage), stage != view.NoStage && !stage.InStart()
+}
+
+// stateIf returns the state of a stage for one of its calls.
+func (p *smallNode) stateIf(hasWork bool, s view.Stage) state {
+	if !hasWork {
+		return skipped
+	}
+	return p.state(s)
+}
+
+// stateOfChange returns the state of ApplyConfChange. ok is false if the Ready has no change of the members to apply.
+func (p *smallNode) stateOfChange() (s state, ok bool) {
+	if step := p.ran[view.Publish]; step != nil {
+		return done, eventOf(step, view.ConfigChanged) != nil
+	}
+	isChange := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
+	return p.state(view.Publish), slices.ContainsFunc(p.rd.CommittedEntries, isChange)
+}
+
+// changesLine reports whether the node breaks a rule that changes a line. A rule counts when its stage runs, but the entries
+// to apply are chosen with the Ready.
+func (p *smallNode) changesLine(r rule.Rule) bool {
+	switch faults := p.FaultsOf(r); {
+	case faults == nil:
+		return false
+	case p.stage == view.NoStage:
+		return p.node.Broken.Has(r)
+	case r == rule.ApplyBeforeCommit || r == rule.ApplyUncommittedEntries:
+		return p.breaks(r)
+	default:
+		return p.breaksIn(p.stageOf(faults[0].Line), r)
+	}
+}
+
+// stageOf returns the stage that runs a line, NoStage for none.
+func (p *smallNode) stageOf(l nodecode.Line) view.Stage {
+	if l == p.ApplyConfChange {
+		return view.Publish
+	}
+	return view.Stage(max(slices.Index(p.Stages[:], l), 0))
+}
