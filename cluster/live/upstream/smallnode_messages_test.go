@@ -53,6 +53,9 @@ func followUnusualEntries(s *scenario) {
 		change(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: 1}),
 		change(raftpb.ConfChange{Type: raftpb.ConfChangeAddLearnerNode, NodeID: 1}), // no voter would be left
 		change(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: 3}),
+		change(raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{ // no voter would be left
+			{Type: raftpb.ConfChangeRemoveNode, NodeID: 1}, {Type: raftpb.ConfChangeRemoveNode, NodeID: 3},
+		}}),
 		change(raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{
 			{Type: raftpb.ConfChangeAddLearnerNode, NodeID: 2}, {Type: raftpb.ConfChangeRemoveNode, NodeID: 3},
 		}}),

@@ -1,6 +1,5 @@
 // This program is one node of a replicated key-value store on etcd's raft. Its flags, entries and requests are
 // those of etcd's raftexample. Begin to read at readyLoop.
-//
 // A real service would add: an answer to a put only after its commit, request IDs against repeated puts, reads
 // through ReadIndex, PreVote and CheckQuorum, TLS and passwords, streamed snapshots, and the removal of old files.
 package main
@@ -155,16 +154,19 @@ func apply(entries []raftpb.Entry) {
 
 // changeMembers applies a committed change. The Context of a change that adds a member is its URL.
 func changeMembers(cc raftpb.ConfChangeV2) {
+	voters := slices.Clone(confState.Voters)
 	for _, c := range cc.Changes {
-		isLast := len(cc.Changes) == 1 && slices.Equal(confState.Voters, []uint64{c.NodeID})
-		if isLast && c.Type != raftpb.ConfChangeAddNode {
-			return // raft panics if no voter is left
+		voters = slices.DeleteFunc(voters, func(v uint64) bool { return v == c.NodeID })
+		if c.Type == raftpb.ConfChangeAddNode {
+			voters = append(voters, c.NodeID)
 		}
 		if len(cc.Context) > 0 && urlOf(c.NodeID) == "" {
 			setURL(c.NodeID, string(cc.Context))
 		}
 	}
-	setMembers(*node.ApplyConfChange(cc))
+	if len(voters) > 0 { // else raft would panic
+		setMembers(*node.ApplyConfChange(cc))
+	}
 }
 
 // maybeSnapshot saves the store after many entries. The log keeps those since the snapshot before: slow followers
@@ -183,8 +185,7 @@ func start(peers []raft.Peer) {
 		must(get(etcdwal.Create(logger, "wal", nil)).Close())
 	}
 	etcdwal.Repair(logger, "wal") // cuts off a record that a crash has torn; the next call reports other damage
-	records := get(etcdwal.ValidSnapshotEntries(logger, "wal"))
-	s, err := snapshots.LoadNewestAvailable(records)
+	s, err := snapshots.LoadNewestAvailable(get(etcdwal.ValidSnapshotEntries(logger, "wal")))
 	if err == snap.ErrNoSnapshot {
 		s = &raftpb.Snapshot{Data: []byte("{}")}
 	} else {
@@ -313,7 +314,6 @@ func main() {
 	own := types.MustNewURLs([]string{urls[*id]})
 	peerPort := get(net.Listen("tcp", own[0].Host))
 	clientPort := get(net.Listen("tcp", net.JoinHostPort(own[0].Hostname(), *port)))
-
 	dir := fmt.Sprint("node-", *id)
 	log.SetPrefix(dir + " ")
 	must(os.MkdirAll(dir+"/snap", 0o700))

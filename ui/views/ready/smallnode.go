@@ -49,7 +49,7 @@ func (p *smallNode) callOf(s *view.Step) call {
 	acting := cmp.Or(s.Node, p.ReadyNode()) // the first step starts all nodes
 	for i := 0; i < len(s.Events) && s.Kind != view.KindStage; i++ {
 		switch line := p.lineOf(&s.Events[i]); {
-		case line == 0 || s.Events[i].Node != acting:
+		case line == 0:
 		case s.Refusal() != nil:
 			return call{line, acting, failed}
 		default:

@@ -268,3 +268,28 @@ func TestAUsersLoopShowsTheSmallNodeOnlyForAStartAndOnRequest(t *testing.T) {
 	matches(t, pane(f, 90, 30), "Your loop calls the lab", `▶ must\(wal.Save`)
 	matches(t, pane(frameOf(t, 1, script(own, "crash 1", "restart 1 slowly")...), 90, 50), `▶ .*wal.Open`)
 }
+
+func TestAStartInStagesIsNoReadyAndNoSingleCall(t *testing.T) {
+	started := script([]string{"cluster raft=3.7"}, "settle", "crash 1", "restart 1 slowly")
+	if l := wholeListing(frameOf(t, 1, started...)); l.notes != nil {
+		t.Errorf("a start, which has no Ready and no Advance, has the note %q", l.notes)
+	}
+	if got := presentLine(frameOf(t, 1, script(started, "stage 1 5")...)); strings.Contains(got, "start(") {
+		t.Errorf("one stage stands for the whole start: %s", got)
+	}
+}
+
+
+func TestALowPaneKeepsItsRowForThePresentLine(t *testing.T) {
+	f := frameOf(t, 1, script(led, "violate drop-confchange-apply", "put x 1", takeReady)...)
+	matches(t, pane(f, 60, 2), `▶ +must\(wal.Save`)
+}
+
+func TestWithAsyncTheStagesOfThePlainLoopAreDim(t *testing.T) {
+	for _, r := range wholeListing(frameOf(t, 1, "cluster raft=3.7 async=true", takeReady)).rows {
+		isStage := nodecode.Line(r.number) > nodecode.Find().Take && nodecode.Line(r.number) <= nodecode.Find().Stages[view.Advance]
+		if r.isFaint != isStage {
+			t.Errorf("%q is dim: %v", r.text, r.isFaint)
+		}
+	}
+}
