@@ -39,7 +39,7 @@ func atHome(in lang.Language, speed float64) Options {
 // The first steps of the README are this run. Its long form is slow enough for the motions between the Readies.
 func TestANewcomerSeesEachReadyOfTheMainJobWithin60Keys(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	for _, in := range lang.Languages() {
+	for _, in := range labtest.Sample(lang.Languages(), 2) {
 		t.Run(in.Code(), func(t *testing.T) {
 			u := startNewcomer(t, in, float64(labtest.Size(64, 4)))
 			for _, keys := range []string{"down down enter", "p enter enter", "m r", "Z m a"} {

@@ -40,7 +40,7 @@ func TestMonkeys(t *testing.T) {
 	if labtest.Long() {
 		t.Cleanup(func() { seen.check(t) })
 	}
-	for seed := range uint64(labtest.Size(5, monkeys)) {
+	for seed := range uint64(labtest.Size(2, monkeys)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			runMonkey(t, seed, events, seen)

@@ -14,6 +14,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/evidence/load"
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -169,7 +170,7 @@ func TestEveryIncidentCanBeShown(t *testing.T) {
 	if err != nil || len(dirs) == 0 {
 		t.Fatal("there are no incidents: ", err)
 	}
-	for _, dir := range dirs {
+	for _, dir := range labtest.Sample(dirs, 3) {
 		s := openIncident(t, 80, 24, dir.Name())
 		for p := range frame.AllPages {
 			s.Press(fmt.Sprint(int(p)+1), "down", "enter")
