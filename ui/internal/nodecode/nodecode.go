@@ -94,6 +94,13 @@ func (l Line) Callee() (f Function, ok bool) {
 	return f, false
 }
 
+// Method returns the name of the first method that the line calls, such as "Save". It is "" for none.
+func (l Line) Method() string {
+	_, call, _ := strings.Cut(l.Text(), ".")
+	name, _, _ := strings.Cut(call, "(")
+	return name
+}
+
 // Sites are the lines that a lab's steps stand for.
 type Sites struct {
 	// Loop and LoopEnd are the first and the last line of the Ready loop.

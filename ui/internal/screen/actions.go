@@ -197,12 +197,30 @@ func unpin(m *Model) {
 	m.ShowNote(m.T("following the node that acts"))
 }
 
-// toggleSource switches the code pane, and shows its view.
+// toggleSource opens the call of the marked line, or goes back to the loop. It shows the code pane, if needed alone.
 func toggleSource(m *Model) {
-	m.opensCall = !m.opensCall && m.shownStack() == nil
+	isOpen := m.page == frame.ReadyPage && (m.opensCall || m.shownStack() != nil)
 	m.stack = askedStack{}
+	if isOpen {
+		closeCall(m)
+		return
+	}
 	if m.page != frame.ReadyPage {
 		m.showView(frame.ReadyPage)
+	}
+	m.opensCall = true
+	if m.Layout().Panes[frame.SourcePane].H < minCallRows {
+		m.focus[m.page], m.zoom = frame.SourcePane, true
+	}
+}
+
+// minCallRows is the least height of a code pane in which a function can be read.
+const minCallRows = 6
+
+func closeCall(m *Model) {
+	m.opensCall = false
+	if m.zoom && m.pane() == frame.SourcePane {
+		m.focus[m.page], m.zoom = frame.NoPane, false
 	}
 }
 
@@ -226,7 +244,7 @@ func toggleRaftLog(m *Model) {
 	}
 }
 
-// back does the first of these that is possible: it stops the running command, deselects the name, shows the newest
+// back does the first of these that is possible: it stops the running command, deselects the name, closes the call, shows the newest
 // step, stops playing, ends the zoom, deselects the event, clears the filter, or moves
 // the focus to the main pane. It never quits. In a recording it does not change the step, and ends at the report.
 func back(m *Model) {
@@ -236,6 +254,8 @@ func back(m *Model) {
 		m.stop()
 	case p == frame.InsidePane && m.cursors[p] != (frame.Item{}):
 		m.cursors[p] = frame.Item{}
+	case m.opensCall && m.page == frame.ReadyPage:
+		closeCall(m)
 	case m.Away():
 		m.mode.WayBack(m)(m)
 	case m.play.On():

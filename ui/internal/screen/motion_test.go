@@ -77,4 +77,17 @@ func TestAKeyOpensTheCallOfTheMarkedLine(t *testing.T) {
 	s.Shows("func refresh(", "V back")
 	s.Press("V")
 	s.Shows("transport.Send(refresh(rd.Messages))")
+	s.Press("V", "esc")
+	s.Shows("transport.Send(refresh(rd.Messages))", "V open the call")
+	s.Press("V", "1", "V")
+	s.Shows("func refresh(")
+}
+
+func TestTheCallOpensAlsoWhereALessonLeavesNoRoomForCode(t *testing.T) {
+	s := openLesson(t, 80, 24, screentest.SmallLesson)
+	s.Press("V")
+	s.Shows("V back to the loop", "func start(")
+	if s.Press("V"); s.M.zoom {
+		t.Errorf("the code pane stays alone:\n%s", s.M.View())
+	}
 }

@@ -59,12 +59,23 @@ func speakReady(m *moment) {
 func codeChecks() checks {
 	return checks{
 		"not called": fact(leavesOutACall),
+		"The loop has changed. This pane shows it from the node's next Ready on.": fact(hasNewLoop),
 		"With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.": general(
 			"Config.AsyncStorageWrites", func(s *statement) bool { return s.lab.Settings().Async }),
 		"raft %s has pointers in a Ready, and counts its own vote and entries in Advance.": general(
 			"RawNode.stepsOnAdvance of 3.7", func(s *statement) bool { return s.subject().Raft == view.Raft37 && !s.lab.Settings().Async }),
-	}.and(wording("The marked line calls etcd. This is the comment of the loop.", "The marked line calls etcd. This is the function around it.",
+	}.and(wording("This call goes into etcd. The program says about it:",
 		"Your loop calls the lab. A real node has this code for the same stage."))
+}
+
+// hasNewLoop reports whether a loop has changed since the subject took its last Ready.
+func hasNewLoop(s *statement) bool {
+	for at := max(s.lastReady().first, 0); at <= s.at; at++ {
+		if slices.ContainsFunc(s.step(at).Events, func(e view.Event) bool { return e.Kind == view.LoopChanged }) {
+			return true
+		}
+	}
+	return false
 }
 
 // leavesOutACall reports whether the subject has lacked a stage or a call at some step since it took its last Ready.

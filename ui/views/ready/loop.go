@@ -1,10 +1,10 @@
 package ready
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/nodecode"
@@ -17,7 +17,7 @@ func (p *smallNode) row(l nodecode.Line) codeRow {
 	r := codeRow{number: int(l), text: l.Text(), isPresent: l == p.present()}
 	r.state, r.hasMark = p.stateOf(l)
 	if l == p.call.line {
-		r.remark = p.Node(p.call.node)
+		r.remark = "· " + p.Node(p.call.node)
 	}
 	for _, broken := range p.faulty {
 		if slices.Contains(p.FaultsOf(broken), nodecode.Fault{Line: l, IsMissing: true}) {
@@ -46,7 +46,7 @@ func (p *smallNode) notCalled(r codeRow) codeRow {
 
 // listing returns the code for the pane. l has its size.
 func (p *smallNode) listing(l listing) listing {
-	l.file, l.notes = nodecode.File, append(l.notes, p.differences()...)
+	l.file = nodecode.File
 	switch {
 	case p.RealSource:
 		p.addCallee(&l)
@@ -54,36 +54,49 @@ func (p *smallNode) listing(l listing) listing {
 		p.addFunction(&l, p.Config.Function())
 		p.addOutside(&l)
 	default:
+		l.notes = append(l.notes, p.differences()...)
 		p.addLoop(&l)
 	}
 	return l
 }
 
 // addCallee adds the function that the present line calls. The program does not have etcd's functions. For those, it adds
-// the function around the line, or for the loop only its comment, which has the reasons for the order.
+// the function around the line, or in the loop the reasons for the line's place.
 func (p *smallNode) addCallee(l *listing) {
-	present := cmp.Or(p.present(), p.Take)
+	present := p.present()
+	if present == 0 {
+		l.notes = p.differences()
+		p.addLoop(l)
+		return
+	}
 	if callee, isOwn := present.Callee(); isOwn {
 		p.addFunction(l, callee)
 		return
 	}
 	around := present.Function()
+	if l.notes == nil {
+		l.notes = []string{p.T("This call goes into etcd. The program says about it:")}
+	}
 	if around != p.Loop.Function() {
-		l.notes = append(l.notes, p.T("The marked line calls etcd. This is the function around it."))
 		p.addFunction(l, around)
 		return
 	}
-	l.notes = append(l.notes, p.T("The marked line calls etcd. This is the comment of the loop."))
-	l.title, l.rows = around.Name, commentRows(around, l.width)
+	isAboutLine := func(paragraph string) bool { return strings.Contains(paragraph, present.Method()) }
+	l.title, l.rows = around.Name, commentRows(around, l.width, isAboutLine)
+	if l.rows == nil {
+		l.rows = commentRows(around, l.width, anyParagraph)
+	}
 	r := p.row(present)
 	r.text = strings.TrimSpace(r.text)
 	l.below = []codeRow{r}
 }
 
+func anyParagraph(string) bool { return true }
+
 // differences says how the node's raft differs from the program's.
 func (p *smallNode) differences() []string {
 	switch {
-	case p.node == nil || p.stage.InStart():
+	case p.node == nil:
 	case p.Settings.Async:
 		return []string{p.T("With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.")}
 	case p.node.Raft != view.Raft35:
@@ -93,16 +106,19 @@ func (p *smallNode) differences() []string {
 }
 
 func (p *smallNode) addFunction(l *listing, f nodecode.Function) {
-	l.title, l.rows = f.Name, commentRows(f, l.width)
+	l.title, l.rows = f.Name, commentRows(f, l.width, anyParagraph)
 	for line := f.Head; line <= f.Last; line++ {
 		p.add(l, line)
 	}
 }
 
-// commentRows returns the comment of a function, with the line breaks that fit a pane.
-func commentRows(f nodecode.Function, width int) (rows []codeRow) {
+// commentRows returns the wanted paragraphs of a function's comment, with the line breaks that fit a pane.
+func commentRows(f nodecode.Function, width int, isWanted func(paragraph string) bool) (rows []codeRow) {
 	const slashes = "// "
 	for first, paragraph := range f.Comment() {
+		if !isWanted(paragraph) {
+			continue
+		}
 		for i, text := range grid.Wrap(paragraph, width-len(slashes)) {
 			rows = append(rows, codeRow{text: slashes + text})
 			if i == 0 {
@@ -122,7 +138,7 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	stages := view.Stages()
 	if !p.Settings.Async {
-		stages = p.stages()
+		stages = withMissing(p.loopOfCode())
 	}
 	for _, s := range stages {
 		p.addStage(l, s)
@@ -134,7 +150,35 @@ func (p *smallNode) addLoop(l *listing) {
 	if len(l.rows) >= l.height { // one row stays free for a line below, so that the others do not move
 		l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return strings.TrimSpace(r.text) == "}" })
 	}
+	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage {
+		p.keepFaultsVisible(l)
+	}
 	l.alignLeft()
+}
+
+// loopOfCode returns the loop of the shown Ready, or while the node waits for a Ready the loop for that one.
+func (v *readyView) loopOfCode() view.Loop {
+	if v.node != nil && v.chosen() == view.NoStage {
+		return v.node.Loop
+	}
+	return v.loop()
+}
+
+// keepFaultsVisible drops the lines that the Ready skips, if a pane is too low for all that process it.
+func (p *smallNode) keepFaultsVisible(l *listing) {
+	rowsBefore := int(p.Take - p.Loop + 1)
+	if len(l.rows)-rowsBefore+len(l.below) <= l.height-len(l.notes) {
+		return
+	}
+	isIdle := func(r codeRow) bool {
+		line := nodecode.Line(r.number)
+		if line == p.Sync-1 { // its condition
+			r = p.row(p.Sync)
+		}
+		hasFault := slices.ContainsFunc(p.faulty, func(broken rule.Rule) bool { return p.FaultsOf(broken)[0].Line == line })
+		return r.hasMark && r.state == skipped && !hasFault
+	}
+	l.rows = slices.DeleteFunc(l.rows, isIdle)
 }
 
 func (p *smallNode) addStage(l *listing, s view.Stage) {
@@ -147,9 +191,9 @@ func (p *smallNode) addStage(l *listing, s view.Stage) {
 		switch r := &l.rows[i]; {
 		case p.Settings.Async:
 			r.isFaint = true
-		case r.number == int(p.Stages[s]) && !p.loop().Has(s):
+		case r.number == int(p.Stages[s]) && !p.loopOfCode().Has(s):
 			*r = p.notCalled(*r)
-		case !p.loop().Has(s):
+		case !p.loopOfCode().Has(s):
 			r.hasMark, r.isFaint = false, true
 		}
 	}

@@ -26,6 +26,22 @@ func (v *readyView) lastTaken() *view.Ready {
 	return v.rd
 }
 
+// awaitsOtherLoop reports whether the node has got another loop since it took its last Ready, and the pane cannot show that
+// loop yet.
+func (v *readyView) awaitsOtherLoop() bool {
+	for i := v.At; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
+		s := v.Step(i)
+		if s.Kind == view.KindTake && s.Node == v.ReadyNode() {
+			break
+		}
+		if eventOf(s, view.LoopChanged) != nil && (s.Node == 0 || s.Node == v.ReadyNode()) {
+			isShown := v.node != nil && v.node.Loop.Own && v.loopOfCode() == v.node.Loop
+			return !isShown
+		}
+	}
+	return false
+}
+
 // ownListing returns the user's file, with a mark for each call. rd is the result of lastTaken, and has Code.
 func (v *readyView) ownListing(rd *view.Ready, l listing) listing {
 	l.file = filepath.Base(rd.Code.File)

@@ -36,12 +36,25 @@ type call struct {
 func (v *readyView) smallNode() *smallNode {
 	p := &smallNode{readyView: v, Sites: nodecode.Find(), stage: v.chosen()}
 	if isChosenByUser := p.stage != v.current(); !isChosenByUser {
-		p.call = p.callOf(v.Step(v.At))
+		p.call = p.callOf(v.askingStep())
 	}
 	if v.node != nil {
 		p.faulty = slices.DeleteFunc(rule.All(), func(r rule.Rule) bool { return !p.changesLine(r) })
 	}
 	return p
+}
+
+// askingStep returns the shown step. If that has only started a node that a change adds, it returns the step of the change.
+func (v *readyView) askingStep() *view.Step {
+	shown := v.Step(v.At)
+	at := v.At
+	for at > v.Oldest && v.Step(at).Kind == view.KindStart {
+		at--
+	}
+	if change := v.Step(at); change.Kind == view.KindMember && change.Command == shown.Command {
+		return change
+	}
+	return shown
 }
 
 // callOf returns the call for a tick, a delivery, a put, a change of the members or a start in one step.

@@ -140,8 +140,13 @@ func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
 		}
 	}
 	height := max(min(len(l.rows), c.H()-top-len(below)), 0)
+	y := top + height
+	if len(below) > 0 && y+len(below) < c.H() {
+		c.Text(x+2, y, paint.Faint, "⋮") // they are far from the rows above
+		y++
+	}
 	for i, r := range below {
-		r.draw(c.Row(top+height+i), x, 0)
+		r.draw(c.Row(y+i), x, 0)
 	}
 	return c.Sub(grid.Rect{Y: top, W: c.W(), H: height})
 }
@@ -150,6 +155,9 @@ func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
 func (v *readyView) listing(l listing) listing {
 	p := v.smallNode()
 	rd := v.lastTaken()
+	if !v.RealSource && !p.stage.InStart() && v.awaitsOtherLoop() {
+		l.notes = []string{v.T("The loop has changed. This pane shows it from the node's next Ready on.")}
+	}
 	switch {
 	case rd == nil || rd.Code == nil || p.stage.InStart():
 	case v.RealSource:

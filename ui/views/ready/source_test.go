@@ -60,9 +60,9 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 	}{
 		{1, led[:1], "✓", "start("},
 		{1, script(led, "tick 1"), "✓", "node.Tick()"},
-		{1, script(led, "tick 2"), "✓", "node.Tick() n2"},
+		{1, script(led, "tick 2"), "✓", "node.Tick() · n2"},
 		{1, script(led, "put x 1"), "✓", "node.Propose("},
-		{1, script(led, "add 4"), "✓", "start("},
+		{1, script(led, "add 4"), "✓", "node.ProposeConfChange("},
 		{1, script(led, "remove 3"), "✓", "node.ProposeConfChange("},
 		{2, script(led, "put x 1", "ready 1", "deliver 1->2"), "✓", "node.Step("},
 		{1, script(led, "put x 1", "note waits"), "▶", "node.Ready()"},
@@ -120,8 +120,10 @@ func TestTheKeyOpensTheFunctionThatTheLineCalls(t *testing.T) {
 	}{
 		{2, receiving, []string{"── saveSnapshot", `func saveSnapshot\(`, `wal.SaveSnapshot\(`}},
 		{1, script(committing, "stage 1 3"), []string{"── apply ", `func apply\(`}},
-		{1, script(led, "put x 1"), []string{"── serve", "calls etcd", `✓ .*node.Propose\(`}},
-		{1, script(led, "put x 1", takeReady), []string{"── readyLoop", "calls etcd", "// - Save ", `▶ must\(wal.Save`}},
+		{1, script(led, "put x 1"), []string{"── serve", "into etcd", `✓ .*node.Propose\(`}},
+		{1, script(led, "put x 1", "stage 1"), []string{"── readyLoop", `into etcd.*\n +\d+ +// - Append before`, `▶ must\(storage.Append`}},
+		{1, script(led, "tick 1"), []string{"// readyLoop gives raft its ticks", `✓ node.Tick`}},
+		{1, []string{"cluster raft=3.7 async=true", takeReady}, []string{`── the Ready loop.*\n +With AsyncStorageWrites`}},
 	} {
 		f := frameOf(t, tt.node, tt.lines...)
 		f.RealSource = true
@@ -239,7 +241,7 @@ func TestAStartMarksTheWayThatItHasTaken(t *testing.T) {
 }
 
 func TestTheStepOfAStartHasTheShownNode(t *testing.T) {
-	matches(t, pane(frameOf(t, 2, led[:1]...), 70, 30), `start\(peers\) n2`)
+	matches(t, pane(frameOf(t, 2, led[:1]...), 70, 30), `start\(peers\) · n2`)
 }
 
 func TestANodeThatIsDownHasNoNextLine(t *testing.T) {
@@ -292,4 +294,28 @@ func TestWithAsyncTheStagesOfThePlainLoopAreDim(t *testing.T) {
 			t.Errorf("%q is dim: %v", r.text, r.isFaint)
 		}
 	}
+}
+
+func TestALowPaneShowsTheLinesThatBreakARule(t *testing.T) {
+	wrong := func(broken string) string {
+		return pane(frameOf(t, 1, script(led, "violate "+broken, "put x 1", "stage 1")...), 44, 9)
+	}
+	matches(t, wrong("send-before-save"), `(?s)✓ +transport.Send.*▶ +must\(wal.Save.*node.Advance`)
+	matches(t, wrong("no-fsync"), `(?s)wal.Save.*↑ no-fsync.*if !raft.IsEmptySnap.*wal.Sync.*not called.*node.Advance`)
+}
+
+func TestThePaneSaysWhenItLacksANewLoop(t *testing.T) {
+	const file, note = "../../../cluster/session/testdata/released/loop.go", "The loop has changed"
+	for lines, want := range map[string]bool{
+		"loop all " + file: true, "loop 1 " + file: true, "loop 2 " + file: false, "loop all " + file + ";put x 1;" + takeReady: false,
+		"put x 1;loop all send advance": false, "put x 1;" + takeReady + ";loop all send advance": true,
+	} {
+		if text := pane(frameOf(t, 1, script(led, strings.Split(lines, ";")...)...), 100, 30); strings.Contains(text, note) != want {
+			t.Errorf("after %s, want the note: %v\n%s", lines, want, text)
+		}
+	}
+}
+
+func TestAStartByALaterCommandIsNoPartOfAChange(t *testing.T) {
+	matches(t, presentLine(frameOf(t, 1, script(led, "crash 2", "remove 3", "restart 2")...)), `start\(`)
 }

@@ -251,7 +251,12 @@ func (v *readyView) stages() []view.Stage {
 	if v.Settings.Async {
 		return v.stagesOfLanes()
 	}
-	all := v.loop().Stages()
+	return withMissing(v.loop())
+}
+
+// withMissing returns the stages of a loop, and then those that it lacks.
+func withMissing(loop view.Loop) []view.Stage {
+	all := loop.Stages()
 	for _, s := range view.Stages() {
 		if !slices.Contains(all, s) {
 			all = append(all, s)
