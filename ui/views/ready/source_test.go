@@ -281,7 +281,6 @@ func TestAStartInStagesIsNoReadyAndNoSingleCall(t *testing.T) {
 	}
 }
 
-
 func TestALowPaneKeepsItsRowForThePresentLine(t *testing.T) {
 	f := frameOf(t, 1, script(led, "violate drop-confchange-apply", "put x 1", takeReady)...)
 	matches(t, pane(f, 60, 2), `▶ +must\(wal.Save`)
