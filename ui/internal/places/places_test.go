@@ -45,6 +45,29 @@ func TestPictures(t *testing.T) {
 	}
 }
 
+// n1 has the entries 1 to 4, which are committed, and 5 to 7, which are not. It receives a snapshot of another term.
+func TestASnapshotReplacesOnlyEntriesThatAreKnownToDiffer(t *testing.T) {
+	const deposed = "isolate 1;put a 1 via 1;put a 2 via 1;put a 3 via 1;campaign 2;settle;"
+	const receive = "snapshot 2;heal;until node(1).unstableSnapshot != 0"
+	tests := map[string]struct {
+		commands string
+		want     []cellKind
+	}{
+		"at index 5": {deposed + receive, []cellKind{committed, replaced, replaced, replaced}},
+		// n1 cannot see whether the snapshot contains its entry 5.
+		"at index 6": {deposed + "put b 1 via 2;settle;" + receive, []cellKind{committed, uncommitted, replaced, replaced}},
+	}
+	for name, tt := range tests {
+		n := nodeOf(frameAfter(t, "catchup=0", tt.commands).View().Node(1))
+		for i, want := range tt.want {
+			index := uint64(4 + i)
+			if wal, storage := n.inWAL(index).kind, n.inStorage(index).kind; wal != want || storage != want {
+				t.Errorf("%s: entry %d has the kind %d in the WAL and %d in MemoryStorage, want %d", name, index, wal, storage, want)
+			}
+		}
+	}
+}
+
 func TestANodeOfAnotherReleaseHasUnknownPlaces(t *testing.T) {
 	f, g := frameAfter(t, "", "put x 1"), grid.New(80, 7)
 	step, n := *f.Step(f.At), *f.View().Node(1)

@@ -28,7 +28,7 @@ const (
 	inSnapshot
 	uncommitted
 	committed
-	replaced // an entry that raft has discarded for another one, or for a snapshot
+	replaced // an entry that raft has discarded, and that its snapshot does not contain
 	reached  // an index up to the commit index or the applied index
 )
 
@@ -105,14 +105,13 @@ func (n *node) inStorage(index uint64) cell {
 // cellOf compares the entry of a place with raft's log. term is 0 for no entry. The place's entries follow the index
 // compacted.
 func (n *node) cellOf(index, term, compacted uint64) cell {
-	lacksSnapshot := compacted < n.raft.Snapshot
-	isComparable := index >= n.Log.First()
+	isComparable := index >= n.Log.Compacted // raft knows no term before the last one of its snapshot
 	switch {
 	case index <= compacted:
 		return cell{kind: inSnapshot}
 	case term == 0:
 		return cell{}
-	case isComparable && term != n.Log.Term(index), !isComparable && lacksSnapshot:
+	case isComparable && term != n.Log.Term(index):
 		return cell{replaced, term}
 	case isComparable && index <= n.Commit, !isComparable && index <= n.wal.Commit:
 		return cell{committed, term}
