@@ -92,14 +92,26 @@ func (t *teller) removed(id view.NodeID, began int) Line {
 	return Line{Text: text, Ended: t.everywhere(knows), began: began}
 }
 
-// added tells about a new member until it has all entries.
+// added tells about a new member until it has caught up.
 func (t *teller) added(id view.NodeID, began int) Line {
 	switch n := t.Node(id); {
 	case n == nil || !t.reached(n):
 	case t.caughtUp(n, began) && t.hasLeadersLog(n):
-		return ended(began, cmp.Or(t.unconfirmed(n), say.New("%v has joined, and has all entries.", id)))
+		return ended(began, cmp.Or(t.unconfirmed(n), joined(n)))
 	case !t.caughtUp(n, began) && t.follows(n):
 		return ongoing(began, say.New("%v is a member now. %v sends it the entries that it does not have.", id, t.lead.ID))
 	}
 	return Line{}
+}
+
+// joined says what a new member has, once its log ends like the leader's.
+func joined(n *view.Node) *say.Text {
+	switch compacted := n.Log.First() - 1; compacted {
+	case 0:
+		return say.New("%v has joined, and has all entries.", n.ID)
+	case n.Log.Last():
+		return say.New("%v has joined: it has the snapshot at index %d, and no entries.", n.ID, compacted)
+	default:
+		return say.New("%v has joined: it has a snapshot, and the entries after index %d.", n.ID, compacted)
+	}
 }

@@ -57,6 +57,7 @@ func TestStory(t *testing.T) {
 		"members come and go":                  {"add 4", "run 2", "remove 1", "run 2", "add 5 learner", "run 2"},
 		"a follower gets a snapshot":           {"crash 1", "put a 1", "put b 1", "put c 1", "put d 1", "put e 1", "put f 1", "settle", "snapshot 3", "restart 1", "run 2"},
 		"a follower gets the kept entries":     {"isolate 1", "put a 1", "put b 1", "settle", "snapshot 3", "heal", "run 2"},
+		"a new member gets a snapshot":         {"put a 1", "put b 1", "put c 1", "put d 1", "put e 1", "put f 1", "settle", "snapshot 3", "add 4", "run 2"},
 		"a new member cannot be reached":       {"add 4", "isolate 4", "run 2"},
 		"no majority is left":                  {"crash 1", "crash 2", "put x 1", "run 2", "crash 3", "restart 1", "restart 2", "run 20"},
 	} {
@@ -77,6 +78,7 @@ func TestStoryOfUnusualRuns(t *testing.T) {
 		"both followers are stalled":           elected + "stall 2 1000;stall 3 1000;put x 1;run 2",
 		"the others have higher terms":         elected + "partition 1 | 2 | 3;run 30;heal;put x 1 via 1;run 60",
 		"the leader hands over":                elected + "transfer 2;settle",
+		"a new member compacts its log":        "cluster nodes=3 catchup=2;settle;campaign 1;settle;add 4;until node(4).applied == 5;ready 4;snapshot 4;run 2",
 		"one of two removes itself":            "cluster nodes=2;settle;campaign 1;settle;remove 1;run 30",
 		"a pre-vote is no vote":                "cluster nodes=3 prevote=true;settle;campaign 1;ready 1;settle 2,3;deliver 2->1;ready 1;delay 1->3 50;settle",
 		"a sole voter saves before it commits": "cluster nodes=1;settle;campaign 1;settle;put x 1;settle",

@@ -277,6 +277,9 @@ func (s *statement) hardBefore() (hs raftpb.HardState) {
 func hardIsNewIn(term, vote bool) check {
 	return fact(func(s *statement) bool {
 		r, before := s.lastReady(), s.hardBefore()
+		if r.Snapshot != nil && !r.MustSync {
+			return false // the snapshot is new too
+		}
 		return !raft.IsEmptyHardState(r.Hard) && r.MustSync == (term || vote) && (r.Hard.Term != before.Term) == term && (r.Hard.Vote != before.Vote) == vote
 	})
 }
@@ -322,11 +325,12 @@ func readyFieldChecks() checks {
 			r := s.lastReady()
 			return len(r.Entries) == 0 && r.Snapshot == nil && raft.IsEmptyHardState(r.Hard)
 		}),
-		"only the commit index is new": hardIsNewIn(false, false),
-		"term and vote are new":        hardIsNewIn(true, true),
-		"the term is new":              hardIsNewIn(true, false),
-		"the vote is new":              hardIsNewIn(false, true),
-		"term or vote is new":          fact(func(s *statement) bool { return s.lastReady().MustSync && len(s.lastReady().Entries) == 0 }),
+		"raft does not count a Snapshot": fact(func(s *statement) bool { return !s.lastReady().MustSync && s.lastReady().Snapshot != nil }),
+		"only the commit index is new":   hardIsNewIn(false, false),
+		"term and vote are new":          hardIsNewIn(true, true),
+		"the term is new":                hardIsNewIn(true, false),
+		"the vote is new":                hardIsNewIn(false, true),
+		"term or vote is new":            fact(func(s *statement) bool { return s.lastReady().MustSync && len(s.lastReady().Entries) == 0 }),
 
 		"  but the lab fsyncs after a snapshot":                   syncedBecause(func(s *statement) bool { return s.lastReady().Snapshot != nil }),
 		"  but fsynced, because the WAL was just opened":          syncedBecause(func(s *statement) bool { return !s.savedHardSinceStart() }),

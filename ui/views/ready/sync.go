@@ -90,6 +90,8 @@ func (v *readyView) syncReason() string {
 	switch {
 	case len(v.rd.Entries) > 0:
 		return v.T("there are Entries")
+	case !v.rd.MustSync && v.rd.Snapshot != nil:
+		return v.T("raft does not count a Snapshot")
 	case !v.rd.MustSync && raft.IsEmptyHardState(hs):
 		return v.T("there is nothing to save")
 	case !v.rd.MustSync:
