@@ -303,11 +303,27 @@ func TestALowPaneShowsTheLinesThatBreakARule(t *testing.T) {
 	matches(t, wrong("no-fsync"), `(?s)wal.Save.*↑ no-fsync.*if !raft.IsEmptySnap.*wal.Sync.*not called.*node.Advance`)
 }
 
+func TestALowPaneKeepsASkippedLineThatBreaksARule(t *testing.T) {
+	for _, r := range rule.All() {
+		if !r.Applies(false) {
+			continue
+		}
+		f := frameOf(t, 1, script(led, "violate "+r.String(), "put x 1", takeReady)...)
+		faults := nodecode.Find().FaultsOf(r)
+		isFaulty := func(row codeRow) bool { return len(faults) > 0 && row.number == int(faults[0].Line) }
+		low := newReadyView(f).listing(listing{width: 44, height: 9})
+		if slices.ContainsFunc(wholeListing(f).rows, isFaulty) && !slices.ContainsFunc(low.rows, isFaulty) {
+			t.Errorf("a low pane lacks the line that breaks %v", r)
+		}
+	}
+}
+
 func TestThePaneSaysWhenItLacksANewLoop(t *testing.T) {
 	const file, note = "../../../cluster/session/testdata/released/loop.go", "The loop has changed"
 	for lines, want := range map[string]bool{
 		"loop all " + file: true, "loop 1 " + file: true, "loop 2 " + file: false, "loop all " + file + ";put x 1;" + takeReady: false,
 		"put x 1;loop all send advance": false, "put x 1;" + takeReady + ";loop all send advance": true,
+		"loop all send advance;loop all default;put x 1;" + takeReady: false,
 	} {
 		if text := pane(frameOf(t, 1, script(led, strings.Split(lines, ";")...)...), 100, 30); strings.Contains(text, note) != want {
 			t.Errorf("after %s, want the note: %v\n%s", lines, want, text)
