@@ -68,14 +68,11 @@ func codeChecks() checks {
 		"Your loop calls the lab. A real node has this code for the same stage."))
 }
 
-// hasNewLoop reports whether a loop has changed since the subject took its last Ready.
+// hasNewLoop reports whether a loop has changed since the subject took its last Ready, which can be before a restart.
 func hasNewLoop(s *statement) bool {
-	for at := max(s.lastReady().first, 0); at <= s.at; at++ {
-		if slices.ContainsFunc(s.step(at).Events, func(e view.Event) bool { return e.Kind == view.LoopChanged }) {
-			return true
-		}
-	}
-	return false
+	_, took := s.lastEventOn(view.Took)
+	change, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.LoopChanged && (e.Node == 0 || e.Node == s.id) })
+	return change != nil && at > took
 }
 
 // leavesOutACall reports whether the subject has lacked a stage or a call at some step since it took its last Ready.

@@ -27,19 +27,29 @@ func (v *readyView) lastTaken() *view.Ready {
 }
 
 // awaitsOtherLoop reports whether the node has got another loop since it took its last Ready, and the pane cannot show that
-// loop yet.
-func (v *readyView) awaitsOtherLoop() bool {
+// loop yet. The pane knows a user's file only from a Ready that has run it. rd is the result of lastTaken.
+func (v *readyView) awaitsOtherLoop(rd *view.Ready) bool {
+	change := v.loopChangeSinceTake()
+	if change == nil || v.node == nil {
+		return false
+	}
+	hasGotFile := !change.IsRepair() && !v.node.Loop.Own
+	showsFile := rd != nil && rd.Code != nil
+	return hasGotFile || showsFile || v.loopOfCode() != v.node.Loop
+}
+
+// loopChangeSinceTake returns the last event that has set the node's loop since it took its last Ready, nil for none.
+func (v *readyView) loopChangeSinceTake() *view.Event {
 	for i := v.At; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
 		s := v.Step(i)
 		if s.Kind == view.KindTake && s.Node == v.ReadyNode() {
 			break
 		}
-		if eventOf(s, view.LoopChanged) != nil && (s.Node == 0 || s.Node == v.ReadyNode()) {
-			isShown := v.node != nil && v.node.Loop.Own && v.loopOfCode() == v.node.Loop
-			return !isShown
+		if e := eventOf(s, view.LoopChanged); e != nil && (s.Node == 0 || s.Node == v.ReadyNode()) {
+			return e
 		}
 	}
-	return false
+	return nil
 }
 
 // ownListing returns the user's file, with a mark for each call. rd is the result of lastTaken, and has Code.

@@ -155,7 +155,7 @@ func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
 func (v *readyView) listing(l listing) listing {
 	p := v.smallNode()
 	rd := v.lastTaken()
-	if !v.RealSource && !p.stage.InStart() && v.awaitsOtherLoop() {
+	if !v.RealSource && !p.stage.InStart() && v.awaitsOtherLoop(rd) {
 		l.notes = []string{v.T("The loop has changed. This pane shows it from the node's next Ready on.")}
 	}
 	switch {
