@@ -323,14 +323,20 @@ func TestThePaneSaysWhenItLacksANewLoop(t *testing.T) {
 	for lines, want := range map[string]bool{
 		"loop all " + file: true, "loop 1 " + file: true, "loop 2 " + file: false, "loop all " + file + ";put x 1;" + takeReady: false,
 		"put x 1;loop all send advance": false, "put x 1;" + takeReady + ";loop all send advance": true,
-		"loop all send advance;loop all default;put x 1;" + takeReady: false,
-		"crash 1;loop all default;restart 1":                          false,
-		"loop all " + file + ";put x 1;settle;loop all default":       true,
-		"loop all " + file + ";put x 1;settle;loop all send advance":  true,
+		"loop all send advance;loop all default;put x 1;" + takeReady:   false,
+		"crash 1;loop all default;restart 1":                            false,
+		"loop all " + file + ";put x 1;settle;loop all default":         true,
+		"loop all " + file + ";put x 1;settle;loop all default;put y 1": true,
 	} {
 		if text := pane(frameOf(t, 1, script(led, strings.Split(lines, ";")...)...), 100, 30); strings.Contains(text, note) != want {
 			t.Errorf("after %s, want the note: %v\n%s", lines, want, text)
 		}
+	}
+}
+
+func TestANodeThatDoesNotExistYetHasNoNewLoop(t *testing.T) {
+	if text := pane(frameOf(t, 4, script(led, "loop all send advance")...), 100, 30); strings.Contains(text, "The loop has changed") {
+		t.Errorf("the pane has the note:\n%s", text)
 	}
 }
 
