@@ -151,10 +151,6 @@ func narratorMemberChecks() checks {
 	leaves := func(s *statement) bool {
 		return slices.Contains(config(s).Outgoing, s.nodeID(0)) && !slices.Contains(config(s).Voters, s.nodeID(0))
 	}
-	isNew := func(s *statement) bool {
-		return config(s).Has(s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return !c.Has(s.nodeID(0)) })
-	}
-	hasJoined := func(s *statement) bool { return isNew(s) && endsAlike(s.node(0), s.narratedLeader()) }
 	stillHave := func(s *statement, id view.NodeID) bool {
 		return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && config(s).Has(n.ID) && n.Config.Has(id) })
 	}
@@ -184,6 +180,15 @@ func narratorMemberChecks() checks {
 		"%v has applied the change, and sends %v no new entries. Other members still have to apply it.": fact(func(s *statement) bool {
 			return leads(s.node(0)) && progressOf(s.node(0), s.nodeID(1)) == nil && stillHave(s, s.nodeID(1))
 		}),
+	}.and(narratorNewMemberChecks(), wording("%s"))
+}
+
+func narratorNewMemberChecks() checks {
+	isNew := func(s *statement) bool {
+		return s.narratedLeader().Config.Has(s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return !c.Has(s.nodeID(0)) })
+	}
+	hasJoined := func(s *statement) bool { return isNew(s) && endsAlike(s.node(0), s.narratedLeader()) }
+	return checks{
 		"%v has joined, and has all entries.": fact(func(s *statement) bool { return hasJoined(s) && s.node(0).Log.First() == 1 }),
 		"%v has joined: it has the snapshot at index %d, and no entries.": fact(func(s *statement) bool {
 			n := s.node(0)
@@ -196,7 +201,7 @@ func narratorMemberChecks() checks {
 		"%v is a member now. %v sends it the entries that it does not have.": fact(func(s *statement) bool {
 			return isNew(s) && leads(s.node(1)) && answers(s.v, s.nodeID(1), s.nodeID(0))
 		}),
-	}.and(wording("%s"))
+	}
 }
 
 // lastRestart returns the step in which a node has started last, nil if that was its first start.
