@@ -59,7 +59,7 @@ func (f *follows) options() screen.Options {
 }
 
 func (f *follows) Traits() screen.Traits {
-	return screen.Traits{ReadOnly: true, CopiesSelection: true, Reopens: f.seen.lesson != nil, Back: "Back to the class", Past: f.Mode.Traits().Past, Newest: "this is the newest step"}
+	return screen.Traits{ReadOnly: true, CopiesPlay: f.seen.Playing && !f.away, Reopens: f.seen.lesson != nil, Back: "Back to the class", Past: f.Mode.Traits().Past, Newest: "this is the newest step"}
 }
 
 func (fs *follows) Show(m *screen.Model, f *frame.Frame) {

@@ -49,8 +49,6 @@ type stepPlayer struct {
 	// pace belongs to the passage paced. It is nil before a step has played.
 	pace  *player.Pace
 	paced walk.Passage
-	// selectAtEnd selects the node that was selected after the commands of the step. Playing selects others.
-	selectAtEnd func()
 }
 
 // lessonPace returns the pace of the shown passage, and the shortest time for a picture.
@@ -129,7 +127,7 @@ func (l *lessonMode) endStep(m *screen.Model) {
 	m.Pause()
 	if w := l.walk; w.Pending {
 		w.Pending, w.Scroll = false, 0
-		l.selectAtEnd()
+		m.SelectActingNode()
 	}
 }
 
@@ -141,7 +139,7 @@ func (l *lessonMode) runStep(m *screen.Model, plays bool) {
 		if !ok || p.From+1 == p.To || m.Status().Error {
 			return
 		}
-		l.walk.Pending, l.selectAtEnd = true, m.RememberNode()
+		l.walk.Pending = true
 		l.rewindStep(m, p.From+1, plays)
 	})
 }

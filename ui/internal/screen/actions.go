@@ -32,9 +32,6 @@ func switchView(by int) Action {
 // showView shows a view. The status row describes the view, unless a narrator speaks there.
 func (m *Model) showView(p frame.Page) {
 	m.page, m.zoom = p, false
-	if m.status.Explains {
-		m.tell(m.at) // the selected node may differ in this view
-	}
 	if !m.status.Explains || !m.narrates() {
 		m.ShowNote(m.F("%s: %s", m.T(p.String()), m.aboutView()))
 	}
@@ -143,7 +140,7 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 		m.chooseNode(t.Node)
 		return
 	case frame.Entry, frame.Configuration, frame.Key, frame.Identifier:
-		m.selected, m.pinned = t.Node, true
+		m.selectNode(t.Node)
 	}
 	if p == frame.EventsPane && t == events.Newest(m.Frame()) {
 		t = frame.Item{} // the list shows new events as they come
@@ -161,8 +158,8 @@ func (m *Model) chooseNode(id view.NodeID) {
 		m.ShowError(m.F("there is no %v", id))
 		return
 	}
-	m.selected, m.pinned = id, true
-	m.ShowNote(m.F("%v selected; %s inspects it, %s follows the node that acts", id, m.KeyOf(act.Inspect), m.KeyOf(act.FollowNode)))
+	m.selectNode(id)
+	m.ShowNote(m.F("%v selected; %s inspects it, %s pins it", id, m.KeyOf(act.Inspect), m.KeyOf(act.FollowNode)))
 }
 
 // moveNode returns an action that selects the next node, or the previous one if by is -1. After the last node
@@ -183,13 +180,16 @@ func (v *viewer) neighbour(by int) view.NodeID {
 	return nodes[(i+len(nodes))%len(nodes)].ID
 }
 
-// unpin ends the user's selection of a node. Then the node that acted last is selected, unless the cluster plays.
-func unpin(m *Model) {
-	m.pinned = false
-	if m.playing() {
-		m.selectForPlaying(m.view())
+// togglePin pins the selected node, or ends its pin. Then the frame goes to the node that acts, unless the cluster plays.
+func togglePin(m *Model) {
+	m.pinned = !m.pinned
+	if m.pinned {
+		m.ShowNote(m.F("%v is pinned; %s follows the node that acts again", m.selected, m.KeyOf(act.FollowNode)))
+		return
 	}
-	m.follow(m.at)
+	if !m.playing() {
+		m.SelectActingNode()
+	}
 	if m.status.Explains && m.wentByReady() {
 		m.tell(m.at)
 		return
@@ -410,10 +410,20 @@ func whyStopped(m *Model, id view.NodeID) string {
 	return m.F("%v is down; %s restarts it", id, m.KeyOf(act.Restart))
 }
 
-func whyNoRestart(m *Model) string { return Unless(m.nodeToRestart() != 0, m.T("no node is down")) }
+// whyNoRestart returns why the selected node cannot be restarted, "" if it can.
+func whyNoRestart(m *Model) string {
+	switch down := m.nodeToRestart(); down {
+	case 0:
+		return m.T("no node is down")
+	case m.selected:
+		return ""
+	default:
+		return m.F("%v is selected; select %v with %s first", m.selected, down, m.KeyOf(act.NextNode))
+	}
+}
 
-// whyNoReady returns why the node of the Ready pane has no Ready to process, "" if it has one.
-func whyNoReady(m *Model) string { return whyNoReadyOn(m, m.readyNode()) }
+// whyNoReady returns why the selected node has no Ready to process, "" if it has one.
+func whyNoReady(m *Model) string { return whyNoReadyOn(m, m.selected) }
 
 func whyNoReadyOn(m *Model, id view.NodeID) string {
 	if n := m.view().Node(id); n != nil && n.Threads != nil && (n.BusyLane() != view.NoLane || n.HasResponses()) {

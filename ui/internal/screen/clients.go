@@ -88,7 +88,10 @@ func (m *Model) clientRan(out engine.Outcome) {
 	if m.running != nil {
 		return
 	}
-	m.applyOutcome(*m.engine.Last())
+	applied := m.applyOutcome(*m.engine.Last())
+	if !m.choosesNode() { // the user is about to act on the selected node
+		m.follow(applied)
+	}
 	m.unsaved = m.unsaved || out.Made() > 0
 	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
 		m.status = frame.Status{Line: out.Line, Note: oneLine(firstLine(m.Say(out.Err))), Error: true}

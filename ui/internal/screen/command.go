@@ -81,6 +81,8 @@ type Outcome struct {
 	forked, Moved bool
 	// addedBranch is set if there is a new branch, with or without steps.
 	addedBranch bool
+	// stepped is set if the command has made steps, or has gone to another one.
+	stepped bool
 }
 
 // isOneStep reports whether the command is "step" or "forward", without a count.
@@ -93,6 +95,8 @@ type running struct {
 	line string
 	// stopping is set when the user has asked it to stop.
 	stopping bool
+	// played is set if it has begun while the player was on. It can end after the pause.
+	played bool
 	// then shows the outcome, and may run the next command.
 	then func(Outcome)
 	// cancel ends the reading of files. It is nil for a command.
@@ -175,7 +179,7 @@ func (m *Model) Begin(line string, then func(Outcome), options ...session.Option
 
 // BeginWork is Begin for any work of the engine. The status row shows line meanwhile.
 func (m *Model) BeginWork(line string, work func(*engine.Engine) engine.Outcome, then func(Outcome)) {
-	run := &running{line: line, then: then}
+	run := &running{line: line, then: then, played: m.play.On()}
 	m.running, m.status = run, frame.Status{Line: line}
 	ended := make(chan engine.Outcome, 1)
 	go func() {
@@ -231,6 +235,9 @@ func (m *Model) ran(out engine.Outcome) {
 		out.Err = engine.ErrStopped // it ended by itself, but the commands after it must not run
 	}
 	applied := m.applyOutcome(out)
+	if !run.played {
+		m.follow(applied)
+	}
 	switch {
 	case out.Spec.Does(command.Saves) && out.Err == nil:
 		m.MarkSaved()
@@ -258,10 +265,8 @@ func (m *Model) applyOutcome(result engine.Outcome) Outcome {
 		m.cursors[frame.EventsPane] = frame.Item{}
 	}
 	m.notePace(out, shown)
-	stepped := (out.isOneStep() || out.Spec.Does(command.RunsToReady)) && !m.play.On()
-	if m.at >= shown && !stepped { // single steps and the way back keep the selected node
-		m.follow(out.First)
-	}
+	isPause := out.Spec != nil && out.Spec.OnlyPauses // a live cluster makes steps until then
+	out.stepped = (out.Made() > 0 || out.Moved || m.at != shown) && !isPause
 	m.adapt(m.view())
 	if m.at != shown || out.forked {
 		m.deselectSpaceTime()

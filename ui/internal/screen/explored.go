@@ -66,7 +66,6 @@ func (f *exploredRun) tell(m *Model) {
 	if text != f.said {
 		f.said, f.saidAt = text, m.at
 	}
-	m.selectShownNode() // the text may name the selected node
 	if m.at == f.end {
 		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))
 	}

@@ -120,7 +120,6 @@ func (h Headless) Draw() *grid.Grid {
 
 // Drawn returns the frame as the user would see it after a key, with the places of its items.
 func (h Headless) Drawn() *frame.Frame {
-	h.selectShownNode()
 	h.Draw() // it makes the lookups
 	return h.drawn()
 }
@@ -149,7 +148,11 @@ func (h Headless) runLines(s *script.Script, options func(remaining []string) []
 	return nil
 }
 
-func (h Headless) showOutcome(out engine.Outcome) { h.report(h.applyOutcome(out), 0) }
+func (h Headless) showOutcome(out engine.Outcome) {
+	applied := h.applyOutcome(out)
+	h.follow(applied)
+	h.report(applied, 0)
+}
 
 // maxFrames is the largest number of steps that a film shows of one command.
 const maxFrames = 24
@@ -165,7 +168,7 @@ func (h Headless) drawSteps(out engine.Outcome, from int, show func()) {
 	for at := first; at < last; at += max((last-first+maxFrames-1)/maxFrames, 1) {
 		h.grow(out.Lab, at+1)
 		h.at = at
-		h.follow(at)
+		h.SelectActingNode()
 		h.adapt(h.view())
 		show()
 	}

@@ -8,9 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/cluster/command"
 	"raftviz/cluster/say"
-	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
@@ -142,7 +140,6 @@ var (
 	inLabPast     = hint{urgent, func(m *Model) bool { return !m.recorded() && m.Past() }} // a recording has other keys there
 	onOtherViews  = hint{urgent, func(m *Model) bool { return m.page != frame.ReportPage }}
 	toBeginWith   = hint{urgent, offersNextReady}
-	whenDown      = hint{urgent, func(m *Model) bool { return m.nodeToRestart() != 0 }}
 )
 
 func paused(m *Model) bool { return !m.playing() }
@@ -299,11 +296,7 @@ func (b *binding) perform(m *Model) {
 	case b.do != nil:
 		b.do(m)
 	default:
-		line := m.lineFor(b.line)
-		if strings.HasSuffix(b.line, nodeTarget) && m.nodeFor(b.line) == m.selected && !command.SpecOf(line).OnlyRunsSchedule() {
-			m.releaseNode()
-		}
-		m.Run(line)
+		m.Run(m.lineFor(b.line))
 	}
 }
 
@@ -315,19 +308,7 @@ const (
 
 // lineFor replaces the targets in a command line of the table of keys: "crash N" becomes "crash 3".
 func (v *viewer) lineFor(line string) string {
-	return strings.NewReplacer(messageTarget, fmt.Sprintf(" #%d", v.message()), nodeTarget, " "+v.view().Word(v.nodeFor(line))).Replace(line)
-}
-
-// nodeFor returns the node on which a command line of the table of keys acts. This is the selected one, but a restart
-// needs a node that is down, and stages belong to the Ready that is shown.
-func (v *viewer) nodeFor(line string) view.NodeID {
-	switch spec := command.SpecOf(line); {
-	case spec.Does(command.Restarts):
-		return v.nodeToRestart()
-	case spec.Does(command.RunsStages, command.RunsReady):
-		return v.readyNode()
-	}
-	return v.selected
+	return strings.NewReplacer(messageTarget, fmt.Sprintf(" #%d", v.message()), nodeTarget, " "+v.view().Word(v.selected)).Replace(line)
 }
 
 // target returns the node or message on which a key acts: "n3" or "#12". It returns "" for other
@@ -335,7 +316,7 @@ func (v *viewer) nodeFor(line string) view.NodeID {
 func (b *binding) target(m *Model) string {
 	switch {
 	case strings.HasSuffix(b.line, nodeTarget):
-		return m.Node(m.nodeFor(b.line))
+		return m.Node(m.selected)
 	case strings.HasSuffix(b.line, messageTarget):
 		return fmt.Sprintf("#%d", m.message())
 	}

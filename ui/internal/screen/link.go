@@ -94,8 +94,8 @@ type linkedMode struct {
 
 func (l *linkedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.follow(0)
-		m.page, m.selected, m.pinned = l.page, cmp.Or(l.node, m.selected), l.node != 0
+		m.page = l.page
+		m.selectNode(cmp.Or(l.node, m.actingNode(m.trace.oldest)))
 		m.ShowNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
 		m.warnOfGivenTerms()
 	})

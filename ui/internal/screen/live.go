@@ -43,7 +43,7 @@ func (*liveMode) Traits() Traits {
 
 func (l *liveMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.selectForPlaying(m.view())
+		m.selectLeader(m.view())
 		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint), Error: l.Warning != ""}
 	})
 	l.poll(m)
@@ -137,6 +137,7 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 		m.status = frame.Status{Line: m.T("paused"), Note: oneLine(m.Say(halt)), Error: !atBreakpoint, Paused: atBreakpoint}
 		if atBreakpoint {
 			m.status.Note = m.F("%s; stages that were running can add later steps", m.status.Note)
+			m.SelectActingNode()
 		}
 	}
 	l.halt = m.state.Halt

@@ -99,9 +99,6 @@ func (me *Menu) click(m *Model, i int) {
 		return
 	}
 	m.overlay = nil
-	if it.onNode {
-		m.releaseNode()
-	}
 	switch {
 	case it.Act != nil:
 		it.Act(m)

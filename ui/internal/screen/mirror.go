@@ -16,6 +16,8 @@ type Scene struct {
 	// Lab has made the steps, and At is the shown one.
 	Lab *cluster.Lab
 	At  int
+	// Playing is set while the shown step changes without a key press.
+	Playing bool
 	// Disk has the files that the screen has looked up, and verdict its check of the operations. Both can be nil.
 	Disk    *frame.Disk
 	verdict *frame.Verdict
@@ -30,7 +32,7 @@ func (m *Model) Scene() (s Scene, ok bool) {
 	if m.trace.lab == nil || !m.arrived() {
 		return s, false
 	}
-	s = Scene{Lab: m.trace.lab, At: m.at, Disk: m.shownDisk(), verdict: m.shownVerdict(), steps: m.trace.len, selection: m.selection, raftLog: m.raftLog}
+	s = Scene{Lab: m.trace.lab, At: m.at, Playing: m.playing(), Disk: m.shownDisk(), verdict: m.shownVerdict(), steps: m.trace.len, selection: m.selection, raftLog: m.raftLog}
 	s.selection.tops = [frame.Panes]int{} // they depend on the size of the terminal
 	return s, true
 }
@@ -70,6 +72,6 @@ func (m *Model) MirrorLookups(s Scene) {
 // HasLeft reports whether the user looks at another step, view or item than a scene has.
 func (m *Model) HasLeft(s Scene) bool {
 	here := m.selection
-	here.tops, here.pinned = s.selection.tops, s.selection.pinned
+	here.tops = s.selection.tops
 	return m.trace.len > 0 && (m.at != s.At || here != s.selection)
 }

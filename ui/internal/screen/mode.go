@@ -113,8 +113,8 @@ type Traits struct {
 	Resumes bool
 	// byHand is set for the cluster that the home screen offers for stepping by hand.
 	byHand bool
-	// CopiesSelection is set if another screen decides which node is selected.
-	CopiesSelection bool
+	// CopiesPlay is set while the screen shows the steps that another screen plays.
+	CopiesPlay bool
 	// HidesBranches is set if the mode makes branches that the user need not know.
 	HidesBranches bool
 	// Lingers is set if the player stays at older steps, so that each one needs its lookups at once.

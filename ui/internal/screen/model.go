@@ -80,9 +80,6 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 	if m.overlay == nil && m.home != nil {
 		m.overlay = m.home
 	}
-	if !m.choosesNode() {
-		m.selectShownNode()
-	}
 	m.mode.Update(m, msg)
 	m.searchMore()
 	return m, m.TakeCmds()

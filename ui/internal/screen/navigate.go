@@ -40,9 +40,6 @@ func undo(m *Model) {
 			return
 		}
 		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.KeyOf(act.Redo)))}
-		if m.mode.Traits().narrated {
-			m.selectForPlaying(m.view())
-		}
 	})
 }
 
@@ -52,7 +49,6 @@ func redo(m *Model) {
 	m.Begin("redo", func(out Outcome) {
 		m.report(out, 0)
 		if m.mode.Traits().narrated && !m.hasResult(out) {
-			m.selectForPlaying(m.view())
 			m.tell(before)
 		}
 	})
@@ -138,16 +134,15 @@ func whyNone(k stepKind) Reason {
 
 // toNext returns the action that goes to the next recorded step of the selected node for which is reports true. none
 // says that there is no such step.
-func toNext(node func(*Model) view.NodeID, is func(*view.Step) bool, none say.Word) Action {
+func toNext(is func(*view.Step) bool, none say.Word) Action {
 	return func(m *Model) {
-		id := node(m)
 		for i := m.at + 1; i <= m.trace.newest(); i++ {
-			if s := m.trace.step(i); s.Node == id && is(s) {
+			if s := m.trace.step(i); s.Node == m.selected && is(s) {
 				m.lookAt(i)
 				return
 			}
 		}
-		m.ShowError(m.F(string(none), id))
+		m.ShowError(m.F(string(none), m.selected))
 	}
 }
 

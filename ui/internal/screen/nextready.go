@@ -71,9 +71,8 @@ func (t *transit) content(v *viewer) *frame.Frame {
 		return v.content()
 	}
 	passing := *v
-	passing.at = max(t.pictures[0].Step, v.trace.oldest)
+	passing.at, passing.inTransit = max(t.pictures[0].Step, v.trace.oldest), true
 	passing.adapt(passing.view())
-	passing.selectShownNode()
 	f := passing.content()
 	f.Newest, f.Motion, f.InTransit = min(f.Newest, max(t.newest, f.At)), t.pictures[0].Motion, true
 	return f

@@ -20,10 +20,10 @@ func (m *Model) choosesNode() bool {
 	return ok && me.aboutNode
 }
 
-// moveNode selects the next node for the items, or the previous one if by is -1. It does not pin the node.
+// moveNode selects the next node for the items, or the previous one if by is -1.
 func (me *Menu) moveNode(m *Model, by int) {
 	if me.aboutNode {
-		m.selected = m.neighbour(by)
+		m.selectNode(m.neighbour(by))
 	}
 }
 

@@ -34,7 +34,7 @@ func canStep(m *Model) bool {
 }
 
 func canRunStage(m *Model) bool {
-	n := m.view().Node(m.readyNode())
+	n := m.node()
 	return n != nil && (n.StalledTicks == 0 || n.BusyLane() != view.NoLane)
 }
 
@@ -92,7 +92,7 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 	case r == offer.Work && !m.playing():
 		return m.F("%s runs the pending Readies", m.KeyOf(act.Settle))
 	case m.nodeToRestart() != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() }):
-		return m.F("%s restarts %v", m.KeyOf(act.Restart), m.nodeToRestart())
+		return m.howToRestart(m.nodeToRestart())
 	case v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil }):
 		return m.F("%s and then h heals the network", m.KeyOf(act.Faults))
 	case m.playing() || !canStep(m):
@@ -101,6 +101,19 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 		return m.F("%s starts an election", m.KeyOf(act.Campaign))
 	}
 	return m.F("%s runs the cluster", m.KeyOf(act.Play))
+}
+
+func (m *Model) howToRestart(id view.NodeID) string {
+	if m.mustSelect(id) {
+		return m.F("%s selects %v, and %s restarts it", m.KeyOf(act.NextNode), id, m.KeyOf(act.Restart))
+	}
+	return m.F("%s restarts %v", m.KeyOf(act.Restart), id)
+}
+
+// mustSelect reports whether the user must select a node before a key acts on it. It is false for 0, and on a touch screen,
+// where each node has its own menu.
+func (m *Model) mustSelect(id view.NodeID) bool {
+	return id != 0 && id != m.selected && !m.appearance.touch
 }
 
 // hasMajority reports whether a node that is up reaches a majority of its voters, or does not know its voters yet.

@@ -2,12 +2,14 @@ package screen
 
 import (
 	"cmp"
+	"errors"
 	"time"
 
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
 )
 
@@ -87,7 +89,6 @@ func TogglePlay(m *Model) {
 	case m.clusterRuns() && !m.Past():
 		m.Run("pause")
 	case m.mode.Traits().realTime && !m.Past():
-		m.selectForPlaying(m.view())
 		m.Run("resume")
 	default:
 		m.startPlaying()
@@ -97,7 +98,6 @@ func TogglePlay(m *Model) {
 
 func (m *Model) startPlaying() {
 	m.play.Start(m.replays())
-	m.selectForPlaying(m.view())
 	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.KeyOf(act.Play), m.KeyOf(act.Step))}
 }
 
@@ -120,8 +120,11 @@ func (labMode) PlayNext(m *Model) {
 	before := m.at
 	m.Begin(m.nextStep(m.play.Steps()), func(out Outcome) {
 		switch {
+		case errors.Is(out.Err, engine.ErrStopped):
+			m.report(out, 0)
 		case out.Err != nil:
 			m.report(out, 0)
+			m.SelectActingNode() // its step has reached a breakpoint, or has violated a property
 		case m.problemOf(out) != "" || m.readValue(out) != "":
 			m.report(out, 0)
 			m.holdResult()

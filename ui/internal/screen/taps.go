@@ -95,7 +95,7 @@ func keyItems(m *Model, rows []*binding) (items []Item) {
 func viewMenu(m *Model) Item {
 	var items []Item
 	for _, p := range frame.PagesOf(m.recorded(), whyNoReport(m) == "") {
-		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.readyNode()))
+		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.selected))
 		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showView(p) }})
 	}
 	return submenu(m, m.Within("button", "view"), append(items, keyItems(m, m.rowsOf(ofView))...)...)
@@ -126,7 +126,7 @@ func nodeMenu(m *Model, id view.NodeID) Item {
 	it := submenu(m, m.Node(id), say.Each(m.rowsOf(ofNode), func(b *binding) Item { return nodeItem(m, b, id) })...)
 	open := it.Act
 	it.Act = func(m *Model) {
-		m.selected, m.pinned = id, true
+		m.selectNode(id)
 		open(m)
 	}
 	return it
@@ -136,7 +136,7 @@ func nodeMenu(m *Model, id view.NodeID) Item {
 func nodeItem(m *Model, b *binding, id view.NodeID) Item {
 	v := m.view()
 	word, stopped := v.Word(id), whyStopped(m, id)
-	it := Item{Does: m.tapLabel(b.id), Line: strings.Replace(b.line, nodeTarget, " "+word, 1), Act: b.do, onNode: b.do == nil}
+	it := Item{Does: m.tapLabel(b.id), Line: strings.Replace(b.line, nodeTarget, " "+word, 1), Act: b.do}
 	switch b.id {
 	case act.Crash:
 		return it.disabledBy(stopped)

@@ -88,6 +88,7 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 			if n.paused {
 				m.status = frame.Status{}
 			} else {
+				m.selectLeader(m.view())
 				m.startPlaying()
 			}
 			n.tell(m, m.at)
@@ -185,9 +186,7 @@ func (n *narrator) tell(m *Model, before int) {
 	now := m.storyAt(m.at)
 	if n.guides && m.play.On() && !m.Past() && now.Ended && !m.storyAt(before).Ended {
 		m.play.Pause()
-		m.selectForPlaying(m.view())
 	}
-	m.selectShownNode() // the text may name the selected node
 	caption, ready := m.Say(n.caption(m.trace.lab, m.at)), m.readyCaption()
 	sentence, routine := n.sentence(m, now)
 	switch {
@@ -262,7 +261,9 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 	switch l := v.Links; {
 	case l != nil && len(l.Cut)+len(l.Groups) > 0:
 		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(act.Faults), m.KeyOf(act.Play))
-	case whyNoRestart(m) == "":
+	case m.mustSelect(m.nodeToRestart()):
+		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", m.nodeToRestart(), m.KeyOf(act.NextNode), m.KeyOf(act.Restart), m.KeyOf(act.Play))
+	case m.nodeToRestart() != 0:
 		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(act.Restart), m.nodeToRestart(), m.KeyOf(act.Play))
 	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
 		return afterFirstPut(m)
@@ -287,6 +288,8 @@ func afterFirstPut(m *Model) string {
 	case !m.offersKey(act.Members):
 	case !happened(moment.Configured):
 		return m.F("Press %s to add or remove a member.", m.KeyOf(act.Members))
+	case !happened(moment.Snapshotted) && m.mustSelect(m.view().Leader()):
+		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.view().Leader(), m.KeyOf(act.NextNode), m.KeyOf(act.Snapshot))
 	case !happened(moment.Snapshotted) && m.offersKey(act.Snapshot):
 		return m.F("Press %s for the members, or %s for a snapshot.", m.KeyOf(act.Members), m.KeyOf(act.Snapshot))
 	}

@@ -1,8 +1,6 @@
 package screen
 
 import (
-	"cmp"
-
 	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -11,7 +9,6 @@ import (
 	"raftviz/ui/lang"
 	"raftviz/ui/summary"
 	"raftviz/ui/views/events"
-	"raftviz/ui/views/inside"
 )
 
 // viewer has everything that the panes show: the steps, and what the user has selected and filtered in them. It keeps
@@ -24,6 +21,8 @@ type viewer struct {
 	known lookups
 	stack askedStack
 	texts frame.Texts
+	// inTransit is set in the copy that draws a step on the way to the next Ready.
+	inTransit bool
 }
 
 // content returns a frame with the data of the panes.
@@ -50,7 +49,7 @@ func (v *viewer) content() *frame.Frame {
 		Playing:    v.play.On() || v.clusterRuns(),
 		Speed:      v.play.Speed.String(),
 		Selected:   v.selected,
-		Pinned:     v.pinned && !v.mode.Traits().CopiesSelection,
+		Pinned:     v.pinned,
 		Acting:     acting,
 		Motion:     v.play.Motion.Left(),
 		Page:       v.page,
@@ -103,42 +102,8 @@ func (v *viewer) grow(lab *cluster.Lab, steps int) {
 	}
 }
 
-// follow selects the node that acted last in the steps from `first` to the shown one. While the cluster
-// plays, the selected node stays until it is down. If the user has selected a node, it always stays.
-func (v *viewer) follow(first int) {
-	if v.pinned || v.mode.Traits().CopiesSelection {
-		return
-	}
-	if v.play.On() || v.clusterRuns() {
-		if n := v.node(); n != nil && !n.Up {
-			v.selectForPlaying(v.view())
-		}
-		return
-	}
-	for i := v.at; i >= max(min(first, v.at), v.trace.oldest, v.at-frame.LookBack+1); i-- {
-		if s := v.trace.step(i); s.Kind.IsWork() {
-			v.selected = s.Node
-			return
-		}
-	}
-}
-
 // node returns the selected node at the shown step, nil if the cluster has no such node.
 func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
-
-// readyNode returns the node whose Ready is shown: the pinned one, or else the one that acts. It is the selected one
-// in a live cluster that runs too fast to follow, and beside files that do not follow the steps: those of a cluster that
-// plays, and those of a recording.
-func (v *viewer) readyNode() view.NodeID {
-	besideFiles := v.page == frame.DiskPage && (v.playing() || v.recorded())
-	if v.pinned || besideFiles || v.clusterRuns() && !v.Past() {
-		return v.selected
-	}
-	if s := v.trace.step(v.at); v.page == frame.InsidePage && s.Kind != view.KindTick && inside.Acts(s) {
-		return s.Node // the view also shows starts, stops and reads, which have no Ready
-	}
-	return v.nodeBeforeHeartbeats(cmp.Or(frame.ActingNode(v.trace.step, v.trace.oldest, v.at), v.selected))
-}
 
 // nodeToRestart returns the selected node if it is down, else the first node that is down, 0 if none is.
 func (v *viewer) nodeToRestart() view.NodeID {
