@@ -15,13 +15,12 @@ import (
 	"raftviz/ui/paint"
 )
 
-// A box has these details only if it is wide enough. minPaddedWidth, minTermWidth and minMarkWidth are widths of the
+// A box has these details only if it is wide enough. minPaddedWidth and minTermWidth are widths of the
 // whole box, the others are the width of the space for text.
 const (
 	minPaddedWidth  = 20 // there is a blank between the border and the text
 	minAlignedWidth = 25 // the values begin in the same column
 	minTermWidth    = 26 // the title has the word "term"
-	minMarkWidth    = 30 // the mark ▸ of the selected box has blanks around it
 	minWideWidth    = 36 // the labels are wideLabel columns wide, and texts have wider gaps
 )
 
@@ -95,26 +94,14 @@ func drawRoles(f *frame.Frame, c grid.Canvas, nodes []*view.Node) {
 	x, words := 1, width(true) <= c.W()
 	for _, n := range nodes {
 		style := paint.Text
-		if n.ID == prominent(f) {
-			style = paint.AccentStrong | grid.Highlight
-		}
 		if n.ID == f.Selected {
-			c.Text(x-1, 0, paint.Strong, "▸")
+			style = paint.AccentStrong | grid.Highlight
 		}
 		end := c.Text(x, 0, style, f.Node(n.ID)) + 1
 		end = c.Text(end, 0, paint.StateOf(n).Style, role(n, words))
 		f.Hit(frame.NodesPane, c, grid.Rect{X: x, W: end - x, H: 1}, frame.Item{Kind: frame.Node, Node: n.ID})
 		x = end + 2
 	}
-}
-
-// prominent returns the node that stands out: the one whose Ready is shown, or the selected one in a view without a Ready.
-func prominent(f *frame.Frame) view.NodeID {
-	hasReady := f.Page == frame.ReadyPage || f.Page == frame.ClusterPage && !f.Copied
-	if hasReady && !f.Unknown().Has(view.FactReady) {
-		return f.ReadyNode()
-	}
-	return f.Selected
 }
 
 // logsOf returns the nodes whose logs are known.
@@ -173,7 +160,7 @@ func (p *pane) placeStrip(nodes []*view.Node) {
 // draw draws the box of node n.
 func (p *pane) draw(c grid.Canvas) {
 	style, border := paint.Faint, grid.Light
-	if p.n.ID == prominent(p.f) {
+	if p.n.ID == p.f.Selected {
 		style, border = paint.Text, grid.Heavy
 		if p.f.Focus == frame.NodesPane {
 			style = paint.Accent
@@ -205,9 +192,6 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 	s := p.members.stateOf(p.n)
 	term := p.f.F("term %d", p.n.Term)
 	name := p.f.Node(p.n.ID) + " "
-	if p.n.ID == p.f.Selected && p.narrowest >= minMarkWidth {
-		name = "▸ " + name
-	}
 	if p.narrowest < minTermWidth {
 		term = "t" + strconv.FormatUint(p.n.Term, 10)
 	}
@@ -226,9 +210,6 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 	x := c.Text(1, 0, paint.Text, blank)
 	x = paint.Write(c, x, 0, c.W()-2, paint.In(paint.Strong, name), paint.In(s.Style, role))
 	c.Text(x, 0, border, " ")
-	if p.n.ID == p.f.Selected && p.narrowest < minMarkWidth {
-		c.Text(p.pad, 0, paint.Strong, "▸") // in place of the blank, or of the corner
-	}
 	paint.WriteRight(c, c.W()-1, 0, paint.In(border, blank), paint.In(termStyle, term), paint.In(border, blank))
 }
 

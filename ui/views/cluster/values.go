@@ -151,7 +151,7 @@ func (p *pane) whyDown() string {
 	case p.n.Removed:
 		return p.f.T("removed from the cluster")
 	case p.n.Starting():
-		return p.f.F("starting; %s runs the next stage", p.f.Key(act.Stage.Name(), "s"))
+		return p.f.F("starting; %s runs the next stage", p.f.KeyIf(p.n.ID == p.f.Selected, act.Stage.Name(), "s"))
 	case p.n.Failure != nil:
 		return p.f.Say(p.n.FailureText())
 	case p.n.Remote:
@@ -159,7 +159,7 @@ func (p *pane) whyDown() string {
 	case p.n.Unknown != 0:
 		return p.f.T("its process does not run")
 	}
-	return p.f.F("down; %s restarts it", p.f.Key(act.Restart.Name(), "R"))
+	return p.f.F("down; %s restarts it", p.f.KeyIf(p.n.ID == p.f.Selected, act.Restart.Name(), "R"))
 }
 
 // failure returns rows with the error that has stopped the node. They need at most half of the box.
