@@ -2,9 +2,11 @@ package class
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"testing"
 	"time"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/screen"
 )
@@ -85,5 +87,27 @@ func TestALargeClassGetsFewerPicturesButEveryKey(t *testing.T) {
 	}
 	if got, want := fmt.Sprint(append(seen, h.stage.get().At)), fmt.Sprint(append(want, presenter.M.At())); got != want {
 		t.Errorf("after a timer, a key and the end, the class sees the steps %s, want %s", got, want)
+	}
+}
+
+func TestAClassSeesTheFrameAndTheReadyOfThePresenter(t *testing.T) {
+	presenter, student := openClassOfOne(t, "")
+	presenter.Do("until leader != 0", "put x 1")
+	keys, random, differed := []string{")", "(", " ", "tab", "0", "P", "P", "t", "c", "R", "T"}, rand.New(rand.NewPCG(80, 0)), false
+	for range labtest.Size(100, 2000) {
+		if presenter.Press(keys[random.IntN(len(keys))]); presenter.M.Plays() {
+			presenter.PlayNext()
+		}
+		f := followedBy(student.M)
+		student.Send(func() { f.take(student.M, f.stage.get()) })
+		student.Press([]string{"c", "R", "Z", "e"}[random.IntN(4)]) // they are refused
+		got, want := student.M.Frame(), presenter.M.Frame()
+		if got.At != want.At || got.Selected != want.Selected || got.Pinned != want.Pinned || got.ReadyNode() != want.ReadyNode() {
+			t.Fatalf("the presenter sees\n%s\nand the student\n%s", presenter.M.View(), student.M.View())
+		}
+		differed = differed || want.ReadyNode() != want.Selected
+	}
+	if !differed {
+		t.Error("the Ready was always that of the selected node")
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -366,6 +367,24 @@ func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
 			if w := walkOf(s.M); w.Pending && !s.lesson().midStep(s.M) && !s.M.Away() {
 				t.Fatalf("with seed %d, the result is hidden at the end of the step:\n%s", seed, s.M.View())
 			}
+		}
+	}
+}
+
+func TestAStepEndsWithTheFrameOnItsNodeOrOnTheOneThatActedLast(t *testing.T) {
+	for looks, want := range map[string]view.NodeID{"": 1, " node=3": 3} {
+		text := screentest.OwnLesson("settle\ncampaign 2\nready 2\ndeliver #1\ncrash 2")
+		s := openPlaying(t, strings.Replace(text, "```raft", "```raft"+looks, 1))
+		for range 3 {
+			if !s.lesson().PlaysStep(s.M) {
+				s.Press(" ")
+			}
+		}
+		if shown, _ := s.watch(); len(shown) == 0 {
+			t.Fatalf("no step has played:\n%s", s.M.View())
+		}
+		if f := s.M.Frame(); f.Selected != want || f.ReadyNode() != want || f.Pinned != (looks != "") {
+			t.Errorf("%q: %v has the frame, pinned %v; want %v", looks, f.Selected, f.Pinned, want)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -73,7 +74,7 @@ func TestScreenshotsOfAScriptAreIdentical(t *testing.T) {
 func TestScreenshotShowsTheChosenStepNodeAndView(t *testing.T) {
 	p := pictureOf(t, putScript...)
 	p.Node = 3
-	if got := screenshot(t, p, 17, "a.txt"); !strings.Contains(got, "step 17 of ") || !strings.Contains(got, "▸ n3") {
+	if got := screenshot(t, p, 17, "a.txt"); !strings.Contains(got, "step 17 of ") || !strings.Contains(got, "┏ n3") {
 		t.Errorf("want step 17 with n3 selected, got\n%s", got)
 	}
 	p.View, p.ASCII = "events", true
@@ -256,17 +257,22 @@ func TestAMovingPictureShowsOneFrameAtATime(t *testing.T) {
 	}
 }
 
+// plainRecording returns the recording of a script without its colours.
+func plainRecording(t *testing.T, p Picture) string {
+	return regexp.MustCompile(`\\u001b\[[0-9;]*m`).ReplaceAllString(string(recordScript(t, p)), "")
+}
+
 func TestARecordingSelectsANode(t *testing.T) {
 	for _, lines := range [][]string{putScript, putScript[1:]} { // with and without the command cluster
 		p := pictureOf(t, lines...)
 		p.Node = 3
-		if all := string(recordScript(t, p)); !strings.Contains(all, "▸ n3") || strings.Contains(all, "▸ n1") || strings.Contains(all, "▸ n2") {
+		if all := plainRecording(t, p); !strings.Contains(all, "┏ n3") || strings.Contains(all, "┏ n1") || strings.Contains(all, "┏ n2") {
 			t.Errorf("n3 is not selected in every frame of %q", lines)
 		}
 	}
 	p := pictureOf(t, "cluster nodes=1", "until leader != 0", "settle", "add 2")
 	p.Node = 2
-	if !strings.Contains(string(recordScript(t, p)), "▸ n2") {
+	if !strings.Contains(plainRecording(t, p), "┏ n2") {
 		t.Error("a node that the script adds is not selected")
 	}
 }

@@ -133,7 +133,7 @@ func TestTheKeysForStepsShowRecordedStepsInThePast(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Do("crash 2", "put x 1", "settle", "tick all")
 	newest := s.M.trace.newest()
-	s.Press("{", "alt+3")
+	s.Press("{", "alt+3", "0")
 	for _, tt := range []struct {
 		key  string
 		want func(*view.Step) bool

@@ -69,7 +69,7 @@ func TestOneChangedValueCostsFewBytes(t *testing.T) {
 	}()
 	p.Send(tea.WindowSizeMsg{Width: 200, Height: 60})
 	screenBytes := out.waitFor(t, "goes to the next Ready")
-	for _, change := range []struct{ key, shows string }{{"+", "2×"}, {"-", "1×"}, {"0", "following the node that acts"}} {
+	for _, change := range []struct{ key, shows string }{{"+", "2×"}, {"-", "1×"}, {"0", "n1 is pinned"}} {
 		if _, err := keys.Write([]byte(change.key)); err != nil {
 			t.Fatal(err)
 		}

@@ -91,7 +91,7 @@ func TestFlowCrashedNodeCatchesUpAfterRestart(t *testing.T) {
 	fl.WaitFor("› crash 2 at append-storage")
 	fl.Press("p", "enter", "enter", "S")
 	fl.WaitFor("down")
-	fl.Press("R")
+	fl.Press("alt+2", "R")
 	fl.WaitFor("› restart 2")
 	fl.Press("S", ":until node(2).applied == 5 within 100", "enter")
 	fl.WaitFor("› until node(2).applied == 5")

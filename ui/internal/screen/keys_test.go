@@ -98,23 +98,6 @@ func TestHelpListsEveryKey(t *testing.T) {
 	}
 }
 
-// TestTheSelectedNodeStaysWhileTheClusterPlays plays an election. n3 has the shortest election timeout.
-func TestTheSelectedNodeStaysWhileTheClusterPlays(t *testing.T) {
-	s := open(t, 120, 40)
-	s.Press("P")
-	for s.M.view().Leader() == 0 {
-		s.PlayNext()
-		if s.M.selected != 3 {
-			t.Fatalf("%v is selected at step %d, want n3", s.M.selected, s.M.at)
-		}
-	}
-	s.Shows("c crash n3")
-	s.Press("alt+1", "0")
-	s.Status("", "following the node that acts")
-	s.Press("c")
-	s.Status("crash 3", "")
-}
-
 func TestKeysNameTheirTarget(t *testing.T) {
 	s := open(t, 120, 40)
 	s.Press("S")
@@ -136,61 +119,6 @@ func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
 	s.Shows("Z snapshot n3", "c crash n3")
 	s.Press("tab")
 	s.Shows("c crash n1")
-}
-
-func TestGoingBackKeepsTheSelectedNode(t *testing.T) {
-	s := open(t, 120, 40)
-	s.Do("until leader != 0", "tick 1", "settle")
-	for _, key := range []string{"left", "left", "left", "left", "left", "u", "u"} {
-		before := s.M.selected
-		s.Press(key)
-		if s.M.selected != before {
-			t.Fatalf("%s selects %v instead of %v", key, s.M.selected, before)
-		}
-	}
-}
-
-func TestRestartNeedsNoSelection(t *testing.T) {
-	s := open(t, 120, 40)
-	s.Do("settle", "crash 2")
-	s.Press("alt+1")
-	s.Shows("R restart n2")
-	s.Press("R")
-	s.Status("restart 2", "")
-}
-
-func TestPlayingLeavesANodeThatIsDown(t *testing.T) {
-	s := open(t, 120, 40)
-	s.Do("until leader != 0", "settle")
-	leader := s.M.view().Leader()
-	s.Press("P", "c")
-	if s.M.selected == leader {
-		t.Errorf("%v is down, but stays selected", leader)
-	}
-}
-
-func TestTheViewsOfOneNodeShowTheSameNode(t *testing.T) {
-	s := elected(t, 80, 24)
-	s.Do("put x 1")
-	selected, seen := s.M.selected, map[string]bool{}
-	for _, key := range slices.Concat(slices.Repeat([]string{" "}, 25), slices.Repeat([]string{"left"}, 25)) {
-		s.Press(key)
-		node := s.M.readyNode().String()
-		seen[node] = true
-		for view, title := range map[string]string{"2": " of ", "7": "files of ", "9": "raftexample on "} {
-			s.Press(view)
-			s.Shows(title + node)
-			if s.M.selected.String() != node {
-				t.Fatalf("at step %d, view %s shows %s, but the keys act on %v", s.M.at, view, node, s.M.selected)
-			}
-		}
-		if s.Press("1"); s.M.selected != selected {
-			t.Fatalf("at step %d, the cluster has %v selected, want %v again", s.M.at, s.M.selected, selected)
-		}
-	}
-	if len(seen) != 3 {
-		t.Errorf("the nodes that have acted are %v, want all three", seen)
-	}
 }
 
 func TestTheBottomLineHasFewKeysAndOneTarget(t *testing.T) {

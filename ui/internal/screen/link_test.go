@@ -95,8 +95,8 @@ func TestALinkOpensTheSameScreenAndItsUserCanSave(t *testing.T) {
 	other := openAtHome(t, 120, 40)
 	other.Enter("open " + p.shared())
 	other.Shows("opened from a link; the replay ended in the same state")
-	if m := other.M; m.at != 40 || m.page != frame.LogsPage || m.selected != 2 {
-		t.Errorf("step %d, view %v, node %v", m.at, m.page, m.selected)
+	if m := other.M; m.at != 40 || m.page != frame.LogsPage || m.selected != 2 || m.pinned {
+		t.Errorf("step %d, view %v, node %v, pinned %v", m.at, m.page, m.selected, m.pinned)
 	}
 	file := filepath.Join(t.TempDir(), "s.raft")
 	other.Enter("save " + command.Quote(file))

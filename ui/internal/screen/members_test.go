@@ -72,7 +72,7 @@ func TestChoosingANodeForAnActionDoesNotPinTheReady(t *testing.T) {
 func TestAPinnedReadyNamesTheKeyThatFreesIt(t *testing.T) {
 	s := ledByN1(t, "")
 	s.M.remap(map[string][]string{"follow-node": {"f1"}})
-	s.Press("tab", "t", "p", "enter", "enter", "S")
+	s.Press("alt+2", "f1", "t", "p", "enter", "enter", "S")
 	s.Shows("of n2 (pinned, f1 frees it)")
 	s.Press("f1")
 	s.Lacks("pinned")
@@ -83,7 +83,7 @@ func TestARemovalIsNeverRed(t *testing.T) {
 	for _, settings := range labtest.Sample(slices.Concat(raftVariants, []string{"linger=2", "delay=1"}), 5) {
 		s := ledByN1(t, settings)
 		s.Do("run 6", "remove 2")
-		s.Press("alt+2")
+		s.Press("alt+2", "0")
 		for end := s.M.view().Tick + 5; s.M.view().Tick < end; s.Press(" ") {
 			for _, s.M.page = range []frame.Page{frame.ReadyPage, frame.SpaceTimePage, frame.EventsPage, frame.InsidePage, frame.ClusterPage} {
 				s.M.draw().Canvas().Restyle(func(style grid.Style) grid.Style {

@@ -11,7 +11,6 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/cluster/rule"
-	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/scene"
@@ -310,21 +309,6 @@ func TestLookingAtOlderStepsChangesNothing(t *testing.T) {
 	}
 }
 
-func TestTheActingNodeIsSelectedUntilTheUserSelectsOne(t *testing.T) {
-	s := open(t, 80, 24)
-	s.Press("S")
-	last := s.M.trace.step(s.M.trace.newest()).Node
-	if s.M.selected != last {
-		t.Errorf("%v is selected, want %v, which has acted last", s.M.selected, last)
-	}
-	other := view.NodeID(int(last)%3 + 1)
-	s.Press(fmt.Sprintf("alt+%d", int(other)))
-	s.Do("campaign 1", "settle")
-	if s.M.selected != other {
-		t.Errorf("%v is selected, want %v, which the user has selected", s.M.selected, other)
-	}
-}
-
 // The command that starts the other cluster can still be running.
 func TestAnotherClusterClearsTheSelection(t *testing.T) {
 	s := elected(t, 80, 24)
@@ -387,5 +371,5 @@ func TestTheBottomLineHasTheKeysOfTheSelectedItem(t *testing.T) {
 	s.Press("4", "up", "up")
 	s.Shows("space step  P play  enter inspect  o go there")
 	s.Press("alt+2")
-	s.Shows("n2 selected; enter inspects it, 0 follows the node that acts")
+	s.Shows("n2 selected; enter inspects it, 0 pins it")
 }

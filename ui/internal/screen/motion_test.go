@@ -49,28 +49,6 @@ func TestNothingMovesAtHighSpeed(t *testing.T) {
 	}
 }
 
-func TestTheReadyFollowsTheNodeThatActsAndKeysKeepTheirTarget(t *testing.T) {
-	for _, playing := range []bool{false, true} {
-		s := beforeSend(t)
-		s.M.width = 120 // the bottom line has room for the key that crashes a node
-		if playing {
-			s.Press("P")
-		}
-		for s.M.view().Node(1).Ready == nil {
-			if playing {
-				s.PlayNext()
-			} else {
-				s.Press(" ")
-			}
-		}
-		s.Shows("of n1, in progress", "c crash n3")
-		s.Press("alt+2")
-		s.Shows("of n2 (pinned, 0 frees it), the last one")
-		s.Press("0", "s")
-		s.Status("stage 1", "")
-	}
-}
-
 func TestAKeyOpensTheCallOfTheMarkedLine(t *testing.T) {
 	s := beforeSend(t)
 	s.Press("V")

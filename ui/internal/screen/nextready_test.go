@@ -121,7 +121,7 @@ func TestALabWithFlagsPlaysOnAfterTheElection(t *testing.T) {
 
 func TestAPinnedScreenSaysWhoHasTheNextReady(t *testing.T) {
 	s := withFlags(t)
-	s.Press("alt+2", ")")
+	s.Press("alt+2", "0", ")")
 	s.Status("next", "n1 has taken a Ready, but the screen stays on n2")
 	s.Press("0")
 	s.Status("next", "n1 starts")

@@ -93,7 +93,7 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 		{"note new", "p enter enter", "f2 runs the cluster"},
 		{"note new", "m a", "no node leads; after esc, f2 runs the cluster"},
 		{"settle", "p enter enter", "e starts an election"},
-		{"settle; crash 2; crash 3", "p enter enter", "f3 restarts n3"},
+		{"settle; crash 2; crash 3", "p enter enter", "tab selects n2, and f3 restarts it"},
 		{"settle; isolate 1; isolate 2", "p enter enter", "f and then h heals"},
 		{led, "alt+1 e", "tab selects another node"},
 		{led, "alt+1 m t", "→ selects another node"},

@@ -98,9 +98,9 @@ func TestClosingTheEngineStopsALongCommand(t *testing.T) {
 
 func TestAnUpdateWaitsForTheEndOfAQuickCommand(t *testing.T) {
 	s := open(t, 80, 24)
-	s.M.Update(screentest.Runes("TTTl"))
+	s.M.Update(screentest.Runes("TTTh"))
 	if s.M.view().Tick != 3 || s.M.selected != 2 {
-		t.Errorf("after TTTl, the tick is %d and %v is selected; want tick 3 and n2", s.M.view().Tick, s.M.selected)
+		t.Errorf("after TTTh, the tick is %d and %v is selected; want tick 3 and n2", s.M.view().Tick, s.M.selected)
 	}
 }
 

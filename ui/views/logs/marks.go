@@ -69,7 +69,7 @@ const minTermWidth = 20
 func (s *sheet) heading(col *column, c grid.Canvas) {
 	line, start, style := '─', "── ", paint.Faint
 	if col.ID == s.f.Selected {
-		line, start, style = '━', "━━ ", paint.AccentStrong
+		line, start, style = '━', "┏━ ", paint.AccentStrong
 	}
 	title := c.Sub(grid.Rect{X: col.x, W: s.width, H: 1})
 	title.Repeat(0, 0, s.width, style, line)

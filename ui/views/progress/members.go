@@ -52,6 +52,9 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 
 // member draws the row of a member.
 func (t *table) member(c grid.Canvas, p *view.Progress) {
+	if p.ID == t.f.Selected {
+		c.Text(2, 0, paint.AccentStrong, "┏")
+	}
 	role := paint.In(paint.Faint, "—")
 	if n := t.f.View().Node(p.ID); p.Learner {
 		role = paint.Label(t.f.T("learner"))

@@ -97,7 +97,7 @@ func (p *picture) names(c grid.Canvas) {
 		x, style := p.x[i]-1, paint.Strong
 		if id == p.f.Selected {
 			style = paint.AccentStrong
-			c.Text(x-1, 0, style, "▸")
+			c.Text(x-1, 0, style, "┏")
 		}
 		x = c.Within(x, 0, p.gap, style, p.f.Node(id))
 		if n := p.nodeBefore(id); n != nil && p.gap >= 5 {
