@@ -148,10 +148,10 @@ func TestAHardStateWithThreeChangesIsNotCut(t *testing.T) {
 	column(t, smallest(f), `term \d→\d  vote n3→none .*\n +commit 4→5`)
 }
 
-func TestTheNodeOfTheReadyStandsOutAndTheSelectedOneHasAMark(t *testing.T) {
+func TestOnlyTheSelectedNodeStandsOut(t *testing.T) {
 	f := ledByN3(t, "put x 1")
 	f.Acting = 3
 	for _, width := range []int{48, 80, 120} {
-		column(t, Draw(f, width, 24).Render(grid.Plain()), `▸ ?n1 .*╮╭ ?n2 .*┏ ?n3 `)
+		column(t, Draw(f, width, 24).Render(grid.Plain()), `┏ ?n1 .*┓╭ ?n2 .*╭ ?n3 `)
 	}
 }

@@ -372,8 +372,8 @@ func TestRandomKeysDoNotDerailALessonThatPlays(t *testing.T) {
 }
 
 func TestAStepEndsWithTheFrameOnItsNodeOrOnTheOneThatActedLast(t *testing.T) {
-	for looks, want := range map[string]view.NodeID{"": 1, " node=3": 3} {
-		text := screentest.OwnLesson("settle\ncampaign 2\nready 2\ndeliver #1\ncrash 2")
+	for looks, want := range map[string]view.NodeID{"": 3, " node=2": 2} {
+		text := screentest.OwnLesson("settle\ncampaign 2\nready 2\ndeliver #2\ncrash 2")
 		s := openPlaying(t, strings.Replace(text, "```raft", "```raft"+looks, 1))
 		for range 3 {
 			if !s.lesson().PlaysStep(s.M) {

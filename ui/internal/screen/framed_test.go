@@ -94,7 +94,7 @@ func TestAStepOfThePlayerThatEndsAfterThePauseLeavesTheFrame(t *testing.T) {
 	s.frames(3, 3)
 }
 
-func TestABreakpointShowsTheNodeThatHasReachedIt(t *testing.T) {
+func TestABreakpointMovesTheFrameToTheNodeThatHasReachedIt(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "breakpoint node(2).commit == 5")
 	s.Press("alt+3", "P")
@@ -102,11 +102,12 @@ func TestABreakpointShowsTheNodeThatHasReachedIt(t *testing.T) {
 	s.frames(2, 2)
 }
 
-func TestTheFrameOfALiveClusterStaysAtItsPause(t *testing.T) {
+func TestTheFrameOfALiveClusterStaysAfterAPutAndAtItsPause(t *testing.T) {
 	s := openLive(t)
 	for _, key := range []string{"alt+1", "alt+2", "alt+3"} {
 		s.Press(key)
 		want := s.M.selected
+		s.Do("put x 1")
 		for s.M.engine.Snapshot().Steps < s.M.trace.len+3 { // the screen has not seen these steps
 			time.Sleep(time.Millisecond)
 		}
