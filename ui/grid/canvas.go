@@ -82,11 +82,11 @@ func (c Canvas) Repeat(x, y, n int, style Style, r rune) int {
 	if simpleWidth(r) != 1 && Width(string(r)) != 1 {
 		r = placeholder
 	}
-	for range n {
-		c.put(x, y, r, 1, style)
-		x++
+	first, end, row := max(c.area.X+x, c.clip.X), min(c.area.X+x+n, c.clip.Right()), c.area.Y+y
+	if first < end && c.clip.Contains(first, row) {
+		c.g.fill(first, row, end-first, r, style)
 	}
-	return x
+	return x + max(n, 0)
 }
 
 // Clear fills the canvas with blanks.

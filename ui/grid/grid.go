@@ -100,6 +100,15 @@ func (g *Grid) set(x, y int, r rune, width int, style Style) {
 	}
 }
 
+// fill works like set for n cells from column x on, with a rune that fills one column. n must be at least 1.
+func (g *Grid) fill(x, y, n int, r rune, style Style) {
+	g.set(x, y, r, n, style) // as one wide sign, which clears the signs that it covers in part
+	line := g.cells[y*g.w+x:][:n]
+	for i := range line {
+		line[i].r = r
+	}
+}
+
 // Rect is a rectangle of cells: its top left corner, its width and its height.
 type Rect struct{ X, Y, W, H int }
 

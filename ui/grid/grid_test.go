@@ -2,6 +2,7 @@ package grid
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -137,6 +138,29 @@ func TestRepeatDrawsOneColumnForEachRune(t *testing.T) {
 		}
 		if got := text(g); got != want {
 			t.Errorf("%q is drawn as %q, want %q", r, got, want)
+		}
+	}
+}
+
+// TestRepeatDrawsLikeText draws over wide signs, and beyond each edge of a canvas.
+func TestRepeatDrawsLikeText(t *testing.T) {
+	covered := func() (*Grid, Canvas) {
+		g := New(9, 3)
+		for y := range 3 {
+			g.Canvas().Text(0, y, 1, "語語a語語")
+		}
+		return g, g.Canvas().Sub(Rect{1, 1, 7, 1})
+	}
+	for y := -1; y <= 1; y++ {
+		for x := -2; x <= 8; x++ {
+			for n := -1; n <= 10; n++ {
+				got, c := covered()
+				want, plain := covered()
+				end, wantEnd := c.Repeat(x, y, n, 2, '─'), plain.Text(x, y, 2, strings.Repeat("─", max(n, 0)))
+				if end != wantEnd || !slices.Equal(got.cells, want.cells) {
+					t.Fatalf("%d runes at %d,%d end at %d in\n%s\nwant %d in\n%s", n, x, y, end, text(got), wantEnd, text(want))
+				}
+			}
 		}
 	}
 }

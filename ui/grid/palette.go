@@ -103,46 +103,52 @@ func (c Color) sequence(profile termenv.Profile, background bool) string {
 	return profile.Color(c.Hex).Sequence(background)
 }
 
+// bytesPerCell is an estimate for a screen full of lines: each of their runes has three bytes.
+const bytesPerCell = 3
+
 // Render returns the grid as lines of text. Each line is as wide as the grid. It has escape
 // codes only where the style changes.
 func (g *Grid) Render(p *Palette) string {
 	var b strings.Builder
-	b.Grow(g.w*g.h*2 + 1024)
+	b.Grow(g.w*g.h*bytesPerCell + 1024)
+	row := make([]byte, 0, 2048)
 	for y := range g.h {
 		if y > 0 {
 			b.WriteByte('\n')
 		}
-		g.renderRow(&b, y, p)
+		row = g.appendRow(row[:0], y, p)
+		b.Write(row)
 	}
 	return b.String()
 }
 
-// renderRow writes one row. Several styles can have the same escape code. So renderRow compares the
+// appendRow appends one row to b. Several styles can have the same escape code. So appendRow compares the
 // codes, and writes a code only if it differs from the last one. A blank keeps the style before it if nobody
 // can see that, because each change of style takes time in the terminal.
-func (g *Grid) renderRow(b *strings.Builder, y int, p *Palette) {
+func (g *Grid) appendRow(b []byte, y int, p *Palette) []byte {
 	reset := p.codes[0]
 	style, now := Style(0), reset
 	for x, c := range g.cells[y*g.w : (y+1)*g.w] {
 		if c.style != style && (c.r != ' ' || p.marksBlank[style] || p.marksBlank[c.style]) {
 			style = c.style
 			if code := p.codes[style]; code != now {
-				b.WriteString(code)
+				b = append(b, code...)
 				now = code
 			}
 		}
 		switch {
 		case c.r >= firstEmoji: // and all clusters
-			b.WriteString(placed(g.sign(c), x, reset == ""))
+			b = append(b, placed(g.sign(c), x, reset == "")...)
 		case c.r >= utf8.RuneSelf:
-			b.WriteRune(c.r)
+			b = utf8.AppendRune(b, c.r)
 		case c.r != 0:
-			b.WriteByte(byte(c.r))
+			b = append(b, byte(c.r))
 		}
 	}
 	if now != reset {
-		b.WriteString(reset)
+		b = append(b, reset...)
 	}
+	return b
 }
 
 // firstEmoji begins the blocks to which Unicode adds wide signs. A terminal with older tables gives the new ones one cell.

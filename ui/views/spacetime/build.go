@@ -54,16 +54,16 @@ const wordyGap = 11
 
 // build returns the diagram of a range of steps, for a sheet of the given width.
 func build(f *frame.Frame, from, to, width int) *diagram {
-	last := f.Step(to)
+	last, jumps := f.Step(to), jumpsIn(f, from, to)
+	size := max((to-from-unreadIn(jumps))/stepsPerRow, 128)
 	b := &builder{diagram: diagram{
 		from: from, to: to, newest: to == f.Newest,
-		rows: make([]row, 0, 128), marks: make([]mark, 0, 64), arrows: make([]arrow, 0, 128), bundles: make([]bundle, 0, 128),
+		rows: make([]row, 0, size), marks: make([]mark, 0, 64), arrows: make([]arrow, 0, size), bundles: make([]bundle, 0, 128),
 	}}
 	for _, n := range f.Sorted(last.Nodes) {
 		b.lanes = append(b.lanes, n.ID)
 	}
 	b.placeLanes(width)
-	jumps := jumpsIn(f, from, to)
 	b.folds = foldsOf(f, from, to, jumps)
 	b.recorded = f.Recorded()
 	b.wordy, b.maxBreaks, b.on = b.gap >= wordyGap, max(b.gap-4, 1), make([]content, len(b.lanes))

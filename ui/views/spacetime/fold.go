@@ -56,7 +56,7 @@ func foldsOf(f *frame.Frame, from, to int, jumps []jump) folds {
 		keep = int(selected.Number)
 	}
 	secondHand := f.Recorded() || f.Step(to).View.HasRemote()
-	size := min(to-from, frame.LookBack) / 3 // a message takes at least that many steps, unless it is lost
+	size := (to - from - unreadIn(jumps)) / 3 // a message takes at least that many steps, unless it is lost
 	fs := folds{trips: make([]trip, 0, size), index: make(map[int]int, size)}
 	idleFrom := 0 // the first trip since the last step that was not idle
 	for i := range stepsWithout(from, to, jumps, func(j jump) span { return j.unread }) {

@@ -22,13 +22,14 @@ type hitArea struct {
 func (p *picture) addHitAreas(c grid.Canvas, left int) {
 	all := p.arrowAreas(make([]hitArea, 0, 256))
 	for i := range p.marks {
-		m := &p.marks[i]
-		all = append(all, p.momentArea(m.row, m.lane, m.steps[0].View.Step))
+		if m := &p.marks[i]; p.near(m.row) {
+			all = append(all, p.momentArea(m.row, m.lane, m.steps[0].View.Step))
+		}
 	}
 	for i := range p.rows {
 		r, item := &p.rows[i], frame.Item{Kind: frame.Moment, Step: p.rows[i].first}
 		switch {
-		case r.kind == eventful:
+		case r.kind == eventful || !p.near(i):
 		case i+1 < len(p.rows) && p.rows[i+1].first == r.first:
 			// The next row has the same item. The arrow keys would not get past two of them.
 			if p.visible(i) {
@@ -40,10 +41,9 @@ func (p *picture) addHitAreas(c grid.Canvas, left int) {
 	}
 	// On a screen of another size the selected step may have been the first of its row.
 	selected := p.f.Cursors[frame.SpaceTimePane]
-	if r := p.rowOfItem(selected); r >= 0 && !slices.ContainsFunc(all, func(a hitArea) bool { return a.item == selected }) {
+	if r := p.rowOfItem(selected); p.near(r) && !slices.ContainsFunc(all, func(a hitArea) bool { return a.item == selected }) {
 		all = append(all, hitArea{r, selected.Step, selected, 0, p.w})
 	}
-	all = slices.DeleteFunc(all, func(a hitArea) bool { return a.row < p.lo-1 || a.row > p.hi })
 	slices.SortStableFunc(all, func(a, b hitArea) int { return cmp.Or(cmp.Compare(a.row, b.row), cmp.Compare(a.order, b.order)) })
 	for i, a := range all {
 		if p.visible(a.row) {
@@ -55,20 +55,23 @@ func (p *picture) addHitAreas(c grid.Canvas, left int) {
 	p.f.Ends[frame.SpaceTimePane] = [2]frame.Item{{Kind: frame.Moment, Step: p.f.Oldest}, {Kind: frame.Moment, Step: p.f.At}}
 }
 
+// near reports whether a row is in the window or next to it.
+func (p *picture) near(row int) bool { return row >= max(p.lo-1, 0) && row <= p.hi }
+
 func (p *picture) momentArea(row, lane, step int) hitArea {
 	return hitArea{row, step, frame.Item{Kind: frame.Moment, Node: p.lanes[lane], Step: step}, p.x[lane], 1}
 }
 
-// arrowAreas adds the hit areas of the messages, and of the steps that sent them.
+// arrowAreas adds the hit areas of the messages, and of the steps that sent them, near the window.
 func (p *picture) arrowAreas(all []hitArea) []hitArea {
 	for i := range p.arrows {
 		a := &p.arrows[i]
-		if a.sent != before && (i == 0 || p.arrows[i-1].sentStep != a.sentStep) {
+		if p.near(a.sent) && (i == 0 || p.arrows[i-1].sentStep != a.sentStep) {
 			all = append(all, p.momentArea(a.sent, a.from, a.sentStep))
 		}
 		area := hitArea{row: p.rowOfArrow(a), order: a.endStep, item: p.itemOf(a), width: 1}
 		switch {
-		case area.row < 0:
+		case !p.near(area.row):
 			continue
 		case a.end == never: // before the other items of the last row, oldest first
 			area.order, area.x = a.ID-never, p.trackColumn(a)

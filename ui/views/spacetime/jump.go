@@ -103,6 +103,14 @@ func stepsWithout(from, to int, jumps []jump, part func(jump) span) iter.Seq2[in
 	}
 }
 
+// unreadIn returns the number of steps that the folds leave out.
+func unreadIn(jumps []jump) (steps int) {
+	for _, j := range jumps {
+		steps += j.unread.end - j.unread.first
+	}
+	return steps
+}
+
 // reach returns how far a diagram gets from a step if it reads a number of steps. by is the direction, 1 or -1.
 func reach(f *frame.Frame, step, steps, by int) int {
 	for distance := steps; ; {
@@ -113,10 +121,7 @@ func reach(f *frame.Frame, step, steps, by int) int {
 				end = max(idle.First, f.Oldest)
 			}
 		}
-		further := steps
-		for _, j := range jumpsIn(f, min(step, end), max(step, end)) {
-			further += j.unread.end - j.unread.first
-		}
+		further := steps + unreadIn(jumpsIn(f, min(step, end), max(step, end)))
 		if further <= distance {
 			return distance
 		}

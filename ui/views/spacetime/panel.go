@@ -1,7 +1,6 @@
 package spacetime
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -14,8 +13,8 @@ import (
 )
 
 // describe draws the panel. It describes the selected message or step. If nothing is selected, it
-// describes the current step. The legend is below, if there is room.
-func (p *picture) describe(c grid.Canvas) {
+// describes the current step. The legend of the signs is below, if there is room.
+func (p *picture) describe(c grid.Canvas, signs []legendSign) {
 	if c.W() == 0 || c.H() == 0 {
 		return
 	}
@@ -29,7 +28,6 @@ func (p *picture) describe(c grid.Canvas) {
 		}
 		y = p.describeStep(c, p.f.Step(step), selected.Node)
 	}
-	signs := p.drawnSigns()
 	if rows := 1 + (len(signs)+1)/2; len(signs) > 0 && c.H()-y >= rows {
 		drawLegend(p.f, c.Sub(grid.Rect{Y: c.H() - rows, W: c.W(), H: rows}), signs)
 	}
@@ -130,33 +128,21 @@ func legendOf(f *frame.Frame) []legendSign {
 		legendSign{"┊", "nothing logged", paint.Dim}, legendSign{"!", "warning", paint.Warn}, legendSign{"?", "its log ends", paint.Bad})
 }
 
-// drawnSigns returns the signs of the legend that the picture has.
-func (p *picture) drawnSigns() (signs []legendSign) {
-	var drawn []rune
-	for i, cell := range p.cells {
-		continuesLine := i > 0 && cell == p.cells[i-1]
-		if continuesLine || cell.empty() {
-			continue
-		}
-		if r := cmp.Or(cell.r, lineRunes[cell.sides]); !slices.Contains(drawn, r) {
-			drawn = append(drawn, r)
-		}
-	}
-	for _, s := range legendOf(p.f) {
-		if slices.Contains(drawn, []rune(s.sign)[0]) {
+// signs returns the signs of the legend that the sheet has.
+func (u *usage) signs(f *frame.Frame) (signs []legendSign) {
+	for _, s := range legendOf(f) {
+		if u.runes[[]rune(s.sign)[0]] {
 			signs = append(signs, s)
 		}
 	}
 	return signs
 }
 
-// drawnColours explains the colours of the arrows that the picture has.
-func (p *picture) drawnColours() []paint.Piece {
-	all := []paint.Piece{paint.In(paint.Append, p.f.T("─▶ append ")), paint.In(paint.Vote, p.f.T("─▶ vote ")),
-		paint.In(paint.Heartbeat, p.f.T("─▶ heartbeat ")), paint.In(paint.Snapshot, p.f.T("─▶ snapshot"))}
-	drawn := slices.DeleteFunc(all, func(colour paint.Piece) bool {
-		return !slices.ContainsFunc(p.cells, func(c cell) bool { return c.style == colour.Style && c.r == 0 && c.sides != 0 })
-	})
+// colours explains the colours of the arrows that the sheet has.
+func (u *usage) colours(f *frame.Frame) []paint.Piece {
+	all := []paint.Piece{paint.In(paint.Append, f.T("─▶ append ")), paint.In(paint.Vote, f.T("─▶ vote ")),
+		paint.In(paint.Heartbeat, f.T("─▶ heartbeat ")), paint.In(paint.Snapshot, f.T("─▶ snapshot"))}
+	drawn := slices.DeleteFunc(all, func(colour paint.Piece) bool { return !u.lineStyles[colour.Style] })
 	if n := len(drawn); n > 0 {
 		drawn[n-1].Text = strings.TrimSpace(drawn[n-1].Text)
 	}

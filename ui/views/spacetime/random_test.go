@@ -1,8 +1,10 @@
 package spacetime
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,6 +16,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/paint"
 	"raftviz/ui/summary"
 )
 
@@ -99,7 +102,26 @@ func TestRandomSessions(t *testing.T) {
 		p := newPicture(f, max(w, 40), max(h, 3))
 		p.draw()
 		checkEnds(t, f, p)
+		checkUsage(t, p)
 	})
+}
+
+// checkUsage compares the usage of a sheet with a search in all its cells.
+func checkUsage(t *rapid.T, p *picture) {
+	used := p.show(grid.New(p.w, p.h).Canvas())
+	for _, s := range legendOf(p.f) {
+		r := []rune(s.sign)[0]
+		want := slices.ContainsFunc(p.cells, func(c cell) bool { return cmp.Or(c.r, lineRunes[c.sides]) == r })
+		if used.runes[r] != want {
+			t.Fatalf("the use of %c is %v, want %v", r, !want, want)
+		}
+	}
+	for _, style := range []grid.Style{paint.Append, paint.Vote, paint.Heartbeat, paint.Snapshot} {
+		want := slices.ContainsFunc(p.cells, func(c cell) bool { return c.style == style && c.r == 0 && c.sides != 0 })
+		if used.lineStyles[style] != want {
+			t.Fatalf("the use of style %d for lines is %v, want %v", style, !want, want)
+		}
+	}
 }
 
 // checkHitAreas checks that an item is still there after it is selected.

@@ -2,6 +2,7 @@ package spacetime
 
 import (
 	"cmp"
+	"math"
 
 	"raftviz/ui/grid"
 )
@@ -89,8 +90,27 @@ func (s *sheet) writeText(x, y int, style grid.Style, words string) int {
 	return x
 }
 
-// show copies the sheet to the screen.
-func (s *sheet) show(c grid.Canvas) {
+// endOfSigns is above all runes that the legend explains.
+const endOfSigns = 0x2800
+
+// usage says what a sheet has, so that the legends explain only that.
+type usage struct {
+	runes      [endOfSigns]bool
+	lineStyles [math.MaxUint8 + 1]bool // by grid.Style
+}
+
+// add notes a cell that has lines or a rune, and is drawn as r.
+func (u *usage) add(c cell, r rune) {
+	if r < endOfSigns {
+		u.runes[r] = true
+	}
+	if c.r == 0 {
+		u.lineStyles[c.style] = true
+	}
+}
+
+// show copies the sheet to the screen, and returns what it has.
+func (s *sheet) show(c grid.Canvas) (used usage) {
 	for y := range s.h {
 		row := s.cells[y*s.w : (y+1)*s.w]
 		for x := 0; x < len(row); {
@@ -99,11 +119,14 @@ func (s *sheet) show(c grid.Canvas) {
 			case cell.r < 0:
 				c.Text(x, y, cell.style, s.signs[^cell.r])
 			case !cell.empty():
-				c.Repeat(x, y, count, cell.style, cmp.Or(cell.r, lineRunes[cell.sides]))
+				r := cmp.Or(cell.r, lineRunes[cell.sides])
+				c.Repeat(x, y, count, cell.style, r)
+				used.add(cell, r)
 			}
 			x += count
 		}
 	}
+	return used
 }
 
 // equalAtStart returns the number of cells up to the first one that differs.

@@ -53,12 +53,12 @@ func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.P
 	p := newPicture(f, body.W()-left.width, rows)
 	p.draw()
 	p.names(body.Sub(grid.Rect{X: left.width, W: p.w, H: 1}))
-	p.show(body.Sub(grid.Rect{X: left.width, Y: 1, W: p.w, H: rows}))
+	used := p.show(body.Sub(grid.Rect{X: left.width, Y: 1, W: p.w, H: rows}))
 	left.draw(p, body)
 	p.fade(body)
 	p.addHitAreas(body, left.width)
-	p.describe(panel)
-	return p.omissions(), p.drawnColours()
+	p.describe(panel, used.signs(f))
+	return p.omissions(), used.colours(f)
 }
 
 // omissions says what the diagram leaves out.
