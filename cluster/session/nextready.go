@@ -22,7 +22,7 @@ func (s *Session) nextRecorded(c command.Command, options []Option) (say.Sayer, 
 	if text, idle := b.lab.Idle(to); idle {
 		return say.Line("%s", text), nil
 	}
-	return s.act(command.Command{Spec: c.Spec, Args: command.Args{"COUNT": missing}}, options)
+	return s.next(command.Command{Spec: c.Spec, Args: command.Args{"COUNT": missing}}, options)
 }
 
 // prev runs the command "prev". Before the first Ready, it goes to the oldest step.

@@ -56,6 +56,9 @@ const (
 	WithoutForecast
 	// WithoutOutput is for a caller that shows no output at all. It also skips the replays of "stack" and "can".
 	WithoutOutput
+	// UnlessIdle makes "next" stop at the end of the last work if the cluster is healthy, and would then only exchange
+	// heartbeats. Its output is then an Idle.
+	UnlessIdle
 )
 
 // redone marks a command that "redo" runs. Like any replay, it does not stop at breakpoints.
@@ -193,6 +196,8 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 		return nil, nil
 	case c.Spec.Does(command.RunsToReady) && s.past():
 		return s.nextRecorded(c, options)
+	case c.Spec.Does(command.RunsToReady):
+		return s.next(c, options)
 	case c.Spec.Does(command.GivesState):
 		return nil, s.give(c, options)
 	case s.resumesRun(c) && !slices.Contains(options, OfLesson):

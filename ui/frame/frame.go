@@ -144,7 +144,7 @@ type Hint struct {
 
 // Status is the result of the last command.
 type Status struct {
-	// Line is the command, in the command language.
+	// Line is the command, in the command language. It is "" for the command of a key, unless that runs for long.
 	Line string
 	// Note is the result, or a message of the program.
 	Note string

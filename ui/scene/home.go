@@ -11,7 +11,7 @@ const (
 	homeWidth = 76
 	// homeAbout is the column in which the descriptions of the menu's items begin.
 	homeAbout = 26
-	// homeItems is the usual number of items. Further ones and notes do not move the rows above them.
+	// homeItems is the largest number of items. Their number and the notes do not move the rows above them.
 	homeItems = 5
 )
 

@@ -43,7 +43,7 @@ func (c caption) replaced() *say.Text {
 	}
 	lost := c.last([]raftpb.Entry{*e.Subject.(*raftpb.Entry)})
 	if e.Count > 0 {
-		return say.New("%v overwrites %s and %d more, because the leader has %d/%d there.", e.Node, lost, e.Count, e.Term, e.Index)
+		return say.New("%v overwrites %s and %d more, because the leader has an entry of term %d there.", e.Node, lost, e.Count, e.Term)
 	}
-	return say.New("%v overwrites %s, because the leader has %d/%d there.", e.Node, lost, e.Term, e.Index)
+	return say.New("%v overwrites %s, because the leader has an entry of term %d there.", e.Node, lost, e.Term)
 }

@@ -49,7 +49,7 @@ func content(m *view.Message) *say.Text {
 	case m.Type != raftpb.MsgApp || n == 0:
 		return say.New("a %v message", m.Type)
 	case n == 1:
-		return say.New("a MsgApp with %s", view.SayEntry(&m.Entries[0]))
+		return say.New("a MsgApp with %s", entry(&m.Entries[0]))
 	default:
 		return say.New("a MsgApp with the entries %d to %d", m.Entries[0].Index, m.Entries[n-1].Index)
 	}
@@ -60,7 +60,7 @@ func content(m *view.Message) *say.Text {
 func overwrite(was *view.Node, from uint64) *say.Text {
 	for i := from; i <= was.Log.Last(); i++ {
 		if lost := was.Log.Entry(i); lost != nil && len(lost.Data) > 0 {
-			return say.New("%v overwrote its log from index %d on, and lost %s", was.ID, from, view.SayEntry(lost))
+			return say.New("%v overwrote its log from index %d on, and lost %s", was.ID, from, entry(lost))
 		}
 	}
 	return nil

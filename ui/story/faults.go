@@ -20,9 +20,9 @@ func (t *teller) crash() Line {
 		return Line{}
 	}
 	if n := t.step(began - 1).View.Node(e.Node); e.Kind == view.Crashed && n.CrashAt != view.NoStage && n.CrashAt == n.Stage {
-		if entry := t.unanswered(n); entry != nil {
+		if saved := t.unanswered(n); saved != nil {
 			return ended(began, say.New("%v had saved %s, but has crashed before it could send its answer. The others are a majority, and %v still leads.",
-				e.Node, view.SayEntry(entry), t.lead.ID))
+				e.Node, entry(saved), t.lead.ID))
 		}
 		return ended(began, say.New("%v has crashed before its stage %v. The others are a majority, and %v still leads.", e.Node, n.Stage, t.lead.ID))
 	}
@@ -76,7 +76,7 @@ func (t *teller) restart() Line {
 // restarted tells about a node as it was after its start.
 func restarted(n *view.Node) *say.Text {
 	if last := n.Log.Entry(n.Log.Last()); last != nil {
-		return say.New("%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.", n.ID, view.SayEntry(last))
+		return say.New("%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.", n.ID, entry(last))
 	}
 	return say.New("%v runs again. It does not know the leader until it gets a message.", n.ID)
 }

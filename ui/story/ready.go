@@ -54,14 +54,11 @@ func (c caption) message(t raftpb.MessageType) *view.Message {
 
 // last names the last of some entries. Only the program that has recorded an entry knows what it means.
 func (c caption) last(entries []raftpb.Entry) say.Sayer {
-	switch e := &entries[len(entries)-1]; {
-	case c.Foreign:
-		return say.New("the entry %d/%d", e.Term, e.Index)
-	case e.Type == raftpb.EntryNormal && len(e.Data) == 0:
-		return say.New("the empty entry %d/%d", e.Term, e.Index)
-	default:
-		return say.Cut(view.SayEntry(e), maxWritten)
+	e := &entries[len(entries)-1]
+	if c.Foreign {
+		return say.New("entry %d", e.Index)
 	}
+	return entry(e)
 }
 
 // all names some entries.
@@ -88,10 +85,13 @@ func (c caption) win() *say.Text {
 	return say.New("%v has won the election, and begins term %d with an empty entry.", c.node.ID, c.node.Term)
 }
 
-// rejection gives the reason for the last rejection. A recording has none, so the other parts also tell about rejections.
+// rejection gives the reason for the last rejection. A recording has none for a vote, so the method vote also tells about those.
 func (c caption) rejection() *say.Text {
 	for _, m := range slices.Backward(c.sends) {
-		if m.Rejection != nil {
+		switch {
+		case m.Type == raftpb.MsgAppResp && m.Reject:
+			return say.New("%v rejects a MsgApp, because it lacks the entry that %v has at index %d.", c.node.ID, m.To, m.Index)
+		case m.Rejection != nil:
 			return m.Rejection.Sentence()
 		}
 	}
@@ -182,8 +182,6 @@ func (c caption) replication() *say.Text {
 		return say.New("%v offers %v its log from index %d on.", id, app.To, app.Index+1)
 	case app != nil:
 		return say.New("%v tells %v that the commit index is %d.", id, app.To, app.Commit)
-	case answer != nil && answer.Reject:
-		return say.New("%v rejects a MsgApp, because it lacks the entry that %v has at index %d.", id, answer.To, answer.Index)
 	case answer != nil && answer.Index > 0 && c.runsRaft:
 		return say.New("%v confirms that it has the log of %v up to index %d.", id, answer.To, answer.Index)
 	}

@@ -20,7 +20,7 @@ func TestActingInThePastStartsABranch(t *testing.T) {
 	s.Status("back 10", "P plays the recorded steps; a new command here starts a branch")
 	s.Shows("lab · seed 1", fmt.Sprintf("◀ step %d of %d", newest-10, newest))
 	s.Press("T")
-	s.Status("tick all", fmt.Sprintf("branch-1 begins at step %d of main; B shows all branches; 3 steps", newest-10))
+	s.Status("tick all", fmt.Sprintf("branch-1 begins at step %d of main; B shows all branches", newest-10))
 	s.Shows("lab · branch-1", fmt.Sprintf("step %d ", newest-7))
 	if s.M.Past() {
 		t.Error("the newest step of the branch is not shown")

@@ -124,9 +124,10 @@ func TestNotesAreInChinese(t *testing.T) {
 	s := openInChinese(t, 120, 40, "cluster seed=1")
 	for _, tt := range []struct{ line, note string }{
 		{"settle", "15 步"},
-		{"settle", "无事可做"},
+		{"settle", "没有 tick 就不会有新进展"},
 		{"campaign 1", ""},
 		{"settle", " 步"},
+		{"settle", "无事可做"},
 		{"until leader != 0", "条件已成立"},
 		{"goto 3", "P 播放已记录的步"},
 	} {

@@ -38,7 +38,7 @@ func startHTTPFlow(t *testing.T) *httpFlow {
 			t.Error(err)
 		}
 	})
-	fl.WaitFor("› settle  45 steps")
+	fl.WaitFor("45 steps")
 	return &httpFlow{fl, ports}
 }
 
@@ -118,7 +118,7 @@ func TestFlowFailedHTTPRequestsSayWhy(t *testing.T) {
 	s.checkAnswer(s.request(1, "DELETE", "/2", ""), "409 another configuration change is pending; one at a time is allowed")
 	s.WaitFor("› remove 2")
 	s.Press("S")
-	s.WaitFor("› settle")
+	s.WaitFor("n3 hears that n4 acknowledges")
 	pending := s.startRequest(2, "PUT", "/x?wait=commit", "1")
 	s.WaitFor("› put /x 1 via 2")
 	s.Press(":crash 2", "enter")
@@ -142,7 +142,7 @@ func TestFlowAnAddedNodeServesHTTP(t *testing.T) {
 	s := startHTTPFlow(t)
 	s.checkAnswer(s.request(3, "POST", "/4", ""), "204")
 	s.Press("S")
-	s.WaitFor("› settle")
+	s.WaitFor("n3 hears that n4 acknowledges")
 	for end := time.Now().Add(screentest.WaitLimit); s.ports.Address(4) == ""; time.Sleep(clientPoll) {
 		if time.Now().After(end) {
 			t.Fatal("n4 has no HTTP address")

@@ -93,6 +93,7 @@ func (m *Model) clientRan(out engine.Outcome) {
 		m.follow(applied)
 	}
 	m.unsaved = m.unsaved || out.Made() > 0
+	m.echo = out.Line                      // the client has typed it
 	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
 		m.status = frame.Status{Line: out.Line, Note: oneLine(firstLine(m.Say(out.Err))), Error: true}
 	} else {

@@ -90,6 +90,16 @@ func (o Outcome) isOneStep() bool {
 	return o.Spec.Does(command.RunsSteps, command.GoesForward) && o.Line == o.Spec.Name
 }
 
+// isIdle reports whether the command has stopped the clock of an idle cluster.
+func (o Outcome) isIdle() bool {
+	output := o.Output
+	if forked, ok := output.(session.Forked); ok {
+		output = forked.Output
+	}
+	_, idle := output.(session.Idle)
+	return idle
+}
+
 // running is the command that runs now.
 type running struct {
 	line string
@@ -107,24 +117,29 @@ type running struct {
 // frames that show the progress of a longer command.
 const maxWait = 120 * time.Millisecond
 
-// Run runs a command line for the user. If another command is running, it shows an error instead.
-func (m *Model) Run(line string) {
+// Run runs the command line of a key or a menu. If another command is running, it shows an error instead.
+func (m *Model) Run(line string) { m.runLine(line, false) }
+
+// runLine is Run for a line that the user may have typed. Only such a line stays on the screen.
+func (m *Model) runLine(line string, typed bool, options ...session.Option) {
 	if m.Refuse(WhyBusy(m)) {
 		return
 	}
 	before := m.at
 	m.Begin(line, func(out Outcome) {
-		m.report(out, 0)
-		if out.Spec.Does(command.Explores) && out.Moved && out.Err == nil {
-			m.playFinding(out)
-			return
+		if typed {
+			m.echo = out.Line
 		}
-		if m.hasResult(out) {
+		m.report(out, 0)
+		switch {
+		case out.Spec.Does(command.Explores) && out.Moved && out.Err == nil:
+			m.playFinding(out)
+		case m.hasResult(out):
 			m.holdResult()
-		} else if m.at != before {
+		case m.at != before || out.Spec.Does(command.RunsToReady):
 			m.tell(before)
 		}
-	})
+	}, options...)
 }
 
 // start runs the lines that the program was started with. It waits until the size of the terminal
@@ -153,13 +168,26 @@ func (m *Model) runScript(lines []string, atStart bool) {
 		if violated, ok := errors.AsType[*cluster.Violated](out.Err); ok && left > 1 && expects(lines[1], violated) {
 			out.Err = nil // the script expects it, and goes on to its harm
 		}
+		m.echo = out.Line
 		m.report(out, left)
 		if left > 0 && out.Err == nil {
 			m.runScript(lines[1:], atStart)
 		} else if out.Err == nil {
+			m.tellAfterScript(out)
 			m.warnAfterScript(out)
 		}
 	}, optionsInScript(lines)...)
+}
+
+// tellAfterScript replaces the last line of a script by a caption, unless that line has a result.
+func (m *Model) tellAfterScript(last Outcome) {
+	if m.hasResult(last) {
+		return
+	}
+	m.echo = ""
+	if m.at > 0 && !m.status.Explains {
+		m.tell(m.at)
+	}
 }
 
 // expects reports whether a line of a script expects a violation.
@@ -251,6 +279,7 @@ func (m *Model) ran(out engine.Outcome) {
 // applyOutcome takes over the steps and the state after a command.
 func (m *Model) applyOutcome(result engine.Outcome) Outcome {
 	out := Outcome{Outcome: result}
+	m.echo, m.stoodStill = "", out.isIdle()
 	before, shown, past := m.state, m.state.Branch.At, m.Past()
 	if m.mode.Traits().realTime {
 		shown = m.at // the cluster may have made steps since
@@ -346,6 +375,9 @@ func (m *Model) Fail(out Outcome, left int) {
 		s.Note = m.joined(s.Note, m.Plural(left, "1 line of the script did not run", "%d lines of the script did not run"))
 	}
 	m.status = s
+	if left > 0 {
+		m.echo = out.Line
+	}
 	violated, isViolation := errors.AsType[*cluster.Violated](out.Err)
 	switch {
 	case more == "" && !m.cutsStatus():
@@ -365,7 +397,7 @@ func (m *Model) shownStatus() frame.Status {
 		return m.held.status
 	}
 	if m.running == nil {
-		return m.status
+		return m.visibleStatus()
 	}
 	note := m.F("running… step %s, %s stops it", thousands(m.trace.newest()), m.KeyOf(act.Leave))
 	if m.mode.Traits().realTime { // the cluster has its own state

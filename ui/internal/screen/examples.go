@@ -120,13 +120,14 @@ func exampleNamed(name string) *example {
 
 func exampleNames() []string { return say.Each(examples, func(e example) string { return e.name }) }
 
-func openExamples(m *Model) {
+// openExamples opens the menu of the examples. Further items follow them.
+func openExamples(m *Model, further ...Item) {
 	m.OpenMenu(Menu{Title: m.T("examples"), Items: func(m *Model) []Item {
 		var items []Item
 		for _, e := range examples {
 			items = append(items, Item{Does: m.Say(e.title), Line: examplesWord + " " + e.name, Act: showExample(e.name)})
 		}
-		return items
+		return append(items, further...)
 	}})
 }
 

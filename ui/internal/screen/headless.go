@@ -27,7 +27,7 @@ func NewHeadless(o Options, width, height int) (Headless, error) {
 	on := session.New("")
 	on.Keep(session.ScriptSteps)
 	m := newModel(on, grid.Plain(), o.Commands...)
-	m.mode = cmp.Or(o.Mode, m.mode)
+	m.mode = cmp.Or[Mode](o.Mode, &narrator{})
 	if o.Recording != nil {
 		m = o.Recording.model(grid.Plain())
 	}
@@ -51,14 +51,18 @@ func (h Headless) HideKeys() { h.noKeys = true }
 func (h Headless) Do(line string) error {
 	out := h.engine.Run(line)
 	if out.Err == nil {
-		h.showOutcome(out)
+		h.tellAfterScript(h.showOutcome(out))
 	}
 	return out.Err
 }
 
 // RunScript runs a script. If a line fails, the result is a *script.Error. A violated property does not end the script.
 func (h Headless) RunScript(s *script.Script) error {
-	return h.runLines(s, optionsInScript, h.showOutcome)
+	return h.runLines(s, optionsInScript, func(out engine.Outcome, isLast bool) {
+		if shown := h.showOutcome(out); isLast {
+			h.tellAfterScript(shown)
+		}
+	})
 }
 
 // RunScriptUpTo is RunScript for the part of a script that ends with step last.
@@ -67,7 +71,7 @@ func (h Headless) RunScriptUpTo(s *script.Script, last int) error {
 	if err := h.RunScript(s); !errors.Is(err, engine.ErrStopped) {
 		return err
 	}
-	h.showOutcome(h.engine.Run(""))
+	h.tellAfterScript(h.showOutcome(h.engine.Run("")))
 	return nil
 }
 
@@ -75,9 +79,11 @@ func (h Headless) RunScriptUpTo(s *script.Script, last int) error {
 // command, and with ended set when it shows the command's outcome.
 func (h Headless) PlayScript(s *script.Script, from int, show func(ended bool)) error {
 	showsAll := func([]string) []session.Option { return nil }
-	return h.runLines(s, showsAll, func(out engine.Outcome) {
+	return h.runLines(s, showsAll, func(out engine.Outcome, isLast bool) {
 		h.drawSteps(out, from, func() { show(false) })
-		h.showOutcome(out)
+		if shown := h.showOutcome(out); isLast || goesByReady(out.Line) {
+			h.tellAfterScript(shown)
+		}
 		show(true)
 	})
 }
@@ -125,7 +131,7 @@ func (h Headless) Drawn() *frame.Frame {
 }
 
 // runLines runs the lines of a script, and calls done with the outcome of each.
-func (h Headless) runLines(s *script.Script, options func(remaining []string) []session.Option, done func(engine.Outcome)) error {
+func (h Headless) runLines(s *script.Script, options func(remaining []string) []session.Option, done func(out engine.Outcome, isLast bool)) error {
 	stored := session.StoredIn(s)
 	if err := h.engine.Pin(stored); err != nil {
 		return err
@@ -137,7 +143,7 @@ func (h Headless) runLines(s *script.Script, options func(remaining []string) []
 		if err := stored.Ran(l, out.Lab, out.Err); err != nil {
 			return err
 		}
-		done(out)
+		done(out, i == len(s.Lines)-1)
 	}
 	if n := len(s.Lines); n > 0 {
 		if err := h.engine.Last().Lab.CheckGiven(); err != nil { // no step has checked the logs
@@ -148,10 +154,13 @@ func (h Headless) runLines(s *script.Script, options func(remaining []string) []
 	return nil
 }
 
-func (h Headless) showOutcome(out engine.Outcome) {
-	applied := h.applyOutcome(out)
-	h.follow(applied)
-	h.report(applied, 0)
+// showOutcome shows a line of a script as if the user had typed it.
+func (h Headless) showOutcome(result engine.Outcome) Outcome {
+	out := h.applyOutcome(result)
+	h.follow(out)
+	h.echo = out.Line
+	h.report(out, 0)
+	return out
 }
 
 // maxFrames is the largest number of steps that a film shows of one command.
@@ -164,7 +173,7 @@ func (h Headless) drawSteps(out engine.Outcome, from int, show func()) {
 	if first >= last {
 		return
 	}
-	h.status.Line, h.status.Note, h.state.Upcoming = out.Line, "", nil
+	h.status, h.echo, h.state.Upcoming = frame.Status{Line: out.Line}, out.Line, nil
 	for at := first; at < last; at += max((last-first+maxFrames-1)/maxFrames, 1) {
 		h.grow(out.Lab, at+1)
 		h.at = at

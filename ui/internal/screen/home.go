@@ -62,20 +62,29 @@ func closeHome(m *Model) {
 	}
 }
 
-// homeItems returns the menu. The ways back come last, so that the other items keep their rows.
+// homeItems returns the menu, which has at most five items. The first four keep their rows. The fifth is the last of
+// otherHomeItems, and the rest of those follows the examples in their menu.
 func homeItems(m *Model) []Item {
 	byHand := Item{Does: m.T("Step by hand"), Line: m.T("nothing moves until you press a key"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	if own := ownCluster(m); own != nil {
 		byHand.Act = returnTo(own)
 	}
-	items := []Item{
+	others := otherHomeItems(m)
+	hidden := max(len(others)-1, 0)
+	more := Item{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a crash, raftexample and more"), Act: func(m *Model) { openExamples(m, others[:hidden]...) }}
+	if hidden > 0 {
+		more.Does = m.T("Examples and more")
+	}
+	return append([]Item{
 		{Does: m.T("Watch an election"), Line: m.F("plays slowly; %s pauses, %s looks back", m.KeyOf(act.Step), m.KeyOf(act.Back)), Act: showExample("election")},
 		{Does: m.T("Take the course"), Line: m.home.lessons, Act: openCourse},
 		byHand,
-		{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a new member, a crash and more"), Act: openExamples},
-		{Does: m.T("Inside raftexample"), Line: m.T("its goroutines and channels, as in etcd 3.6"), Act: showExample("raftexample")},
-		{Does: m.T("raftexample of 2020"), Line: m.T("as in most articles: commitC chan *string"), Act: showExample("raftexample-2020")},
-	}
+		more,
+	}, others[hidden:]...)
+}
+
+// otherHomeItems returns the items that are not always possible.
+func otherHomeItems(m *Model) (items []Item) {
 	if whyNoFiles(m) == "" {
 		items = append(items, Item{Does: m.T("Open your own cluster"), Line: m.T("log files or data directories of etcd"), Act: chooseFiles})
 	}

@@ -37,6 +37,15 @@ func TestHomeScreen(t *testing.T) {
 	}
 }
 
+func TestTheHomeScreenOffersAtMostFiveThings(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	for _, keys := range [][]string{nil, {"esc", "T", "H"}, {":examples put", "enter", "H"}} {
+		if p.Press(keys...); len(p.M.Frame().Home.Menu) != 5 {
+			t.Errorf("after %q, the home screen offers %+v", keys, p.M.Frame().Home.Menu)
+		}
+	}
+}
+
 func TestHomeScreenCanBeHidden(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("x")
@@ -203,7 +212,7 @@ func TestExamplesPlayToTheirEnds(t *testing.T) {
 		"snapshot":         {"n1 has caught up with the snapshot at index 10"},
 		"join":             {"n4 has joined"},
 		"leave":            {"n1 is no member any more"},
-		"crash":            {"n2 had saved 2/5 put x=1, but has crashed before it could send its answer", "x=1 is committed, and all nodes that n3 reaches have applied it"},
+		"crash":            {"n2 had saved entry 5 (put x=1), but has crashed before it could send its answer", "x=1 is committed, and all nodes that n3 reaches have applied it"},
 		"minority":         {"n2 leads term 3, and its first entry is committed"},
 		"figure8":          {"Four of five nodes had x=blue"},
 		"raftexample":      {"n1 serves x=1 again"},
@@ -256,7 +265,7 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 	section, _, _ = strings.Cut(section, "\n## ")
 	paragraphs := strings.Split(strings.TrimSpace(section), "\n\n")
 	if len(paragraphs) != 2+len(examples)-3 {
-		t.Fatalf("the section has %d paragraphs, want 2, and one for each example but the three on the home screen", len(paragraphs))
+		t.Fatalf("the section has %d paragraphs, want 2, and one for each example but the election and the two of raftexample", len(paragraphs))
 	}
 	for _, paragraph := range paragraphs[2:] {
 		t.Run(strings.Trim(strings.SplitN(paragraph, "**", 3)[1], "."), func(t *testing.T) {
@@ -381,8 +390,10 @@ func TestTheHomeScreenQuitsTheProgram(t *testing.T) {
 	p.Press("esc", "T", "T", ":examples crash", "enter", "H", "q")
 	p.Shows("quit without saving?") // the first cluster is not saved
 	p.Press("esc")
-	p.Shows("Back to the example", "Back to the one before", "it is still at step 6")
-	p.Press("q")
+	p.Shows("Back to the example")
+	p.Press("up", "enter")
+	p.Shows("Open your own cluster", "Back to the one before", "it is still at step 6")
+	p.Press("esc", "q")
 	p.Ends("y")
 }
 

@@ -17,7 +17,7 @@ type labMode struct {
 	keepsFiles bool
 }
 
-// Lab returns the mode of a plain lab. Its methods are the defaults for the modes that embed it.
+// Lab returns the mode of a lab without a narrator. Its methods are the defaults for the modes that embed it.
 func Lab() Mode { return labMode{} }
 
 func (l labMode) Traits() Traits {
@@ -45,15 +45,26 @@ func (labMode) Describe(m *Model, out Outcome, s *frame.Status) {
 	case s.Note != "":
 	case out.Made() == 1 && out.Spec.Does(command.TakesSnapshot):
 		s.Note = m.Say(story.Taken(m.trace.step(out.First)))
-	case out.Made() == 0 && out.Spec.Does(command.RunsUntil):
-		s.Note = m.T("the condition holds already")
-	case out.Made() == 0 && out.Spec != nil && out.Spec.Checks:
-		s.Note = m.T("the check holds")
-	case out.Spec != nil && out.Spec.OfSession() && out.Made() == 0: // such as "clear", which needs no steps
 	case out.Made() == 0:
-		s.Note = m.T("nothing to do")
-	case out.Made() > 1:
+		describeNoSteps(m, out.Spec, s)
+	case out.Made() > 1 && m.echo != "":
 		s.Note = m.steps(out.Made())
+	}
+}
+
+// describeNoSteps says why a command has made no step.
+func describeNoSteps(m *Model, spec *command.Spec, s *frame.Status) {
+	switch {
+	case spec.Does(command.RunsUntil):
+		s.Note = m.T("the condition holds already")
+	case spec != nil && spec.Checks:
+		s.Note = m.T("the check holds")
+	case spec != nil && spec.OfSession(): // such as "clear", which needs no steps
+	case spec.Does(command.Settles) && m.waitsForTick():
+		s.Explains, s.Note = true, m.F("Nothing happens without a tick. Press %s to tick all nodes, or %s to go on to the next Ready.",
+			m.KeyOf(act.TickAll), m.KeyOf(act.NextReady))
+	default:
+		s.Note = m.T("nothing to do")
 	}
 }
 

@@ -85,7 +85,7 @@ func replayLink(l link.Link, progress func(done, total int) error) (Options, err
 
 // linkedMode is a lab that began as the session of a link.
 type linkedMode struct {
-	labMode
+	narrator
 	link     link.Link
 	page     frame.Page
 	node     view.NodeID

@@ -77,12 +77,14 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 func (l *liveMode) tell(m *Model, _ int) {
 	text := ""
 	if m.narrates() || m.wentByReady() && m.Past() {
-		text = m.readyCaption()
+		text = m.withStage(m.readyCaption())
 	}
 	if m.narrates() && text == "" {
-		text = m.Say(story.Live(m.trace.step, &m.summary, m.at))
+		text = m.withStory(m.Say(story.Live(m.trace.step, &m.summary, m.at)), "")
 	}
 	switch {
+	case m.narrates() && m.endedIdle():
+		m.explain(sentences(m.T("The cluster is idle."), whatIdleCanDo(m)))
 	case text == "":
 		m.dropExplanation()
 	case m.Past():

@@ -35,6 +35,8 @@ type Model struct {
 	lastPut dialog.Put
 	// overlay is the open prompt, dialog or menu, nil for none.
 	overlay overlay
+	// stoodStill is set if the last command has stopped the clock of an idle cluster.
+	stoodStill bool
 	// dragging is set while the mouse drags on the timeline.
 	dragging bool
 }

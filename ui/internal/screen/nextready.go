@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
@@ -36,14 +37,15 @@ func whyBusyWithOther(m *Model) string {
 	return WhyBusy(m)
 }
 
-// nextReady goes to the next Ready. A live cluster that runs only pauses.
+// nextReady goes to the next Ready, unless the cluster is idle. A live cluster that runs only pauses.
 func nextReady(m *Model) {
 	switch {
 	case m.clusterRuns() && !m.Past():
 		TogglePlay(m)
 	default:
 		from, newest := m.at, m.trace.newest()
-		look("next")(m)
+		m.play.Pause()
+		m.runLine("next", false, session.UnlessIdle)
 		if mayMove(m) && m.page != frame.DiskPage && m.page != frame.ReportPage { // these do not follow the steps at once
 			t := &m.transit
 			t.to, t.newest = m.at, newest

@@ -100,7 +100,7 @@ func (o Options) model() (*Model, error) {
 		m := newModel(o.Session, o.palette(), "")
 		if m.mode = o.Mode; m.mode == nil {
 			o.Session.Keep(keptSteps)
-			m.mode = labMode{keepsFiles: o.DataDir != ""}
+			m.mode = &narrator{labMode: labMode{keepsFiles: o.DataDir != ""}}
 		}
 		return m, nil
 	}
@@ -123,14 +123,9 @@ func (o Options) lab() (*Model, error) {
 	}
 	m := newModel(o.Role.NewSession(o), o.palette(), lines...)
 	lab := labMode{keepsFiles: o.DataDir != ""}
-	m.ports, m.mode = ports, lab
+	m.ports = ports
 	m.saved, m.dataDir = savedSessionOf(s), o.DataDir
-	switch guides := o.told || o.example != nil; {
-	case o.Mode != nil:
-		m.mode = o.Mode
-	case guides || o.Commands == nil:
-		m.mode = &narrator{labMode: lab, guides: guides, example: o.example, script: lines, paused: o.paused}
-	}
+	m.mode = cmp.Or[Mode](o.Mode, &narrator{labMode: lab, guides: o.told || o.example != nil, example: o.example, script: lines, paused: o.paused})
 	return m, nil
 }
 

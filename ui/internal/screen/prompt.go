@@ -92,7 +92,7 @@ func (s shell) run(line string) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
-		s.m.Run(s.m.withVersion(line))
+		s.m.runLine(s.m.withVersion(line), true)
 	}
 }
 

@@ -156,7 +156,8 @@ func TestEscapeGoesFromAnIncidentBackToTheReport(t *testing.T) {
 func TestTheStatusOfARecordingOffersNoBranch(t *testing.T) {
 	s := openIncident(t, 120, 40, "data-lost")
 	s.Press("left")
-	s.Shows("› back  step 128 of 189")
+	s.Shows("step 128 of 189")
+	s.hides("branch")
 }
 
 func TestSignsAndCountsOfARecordingAreExplained(t *testing.T) {

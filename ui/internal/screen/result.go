@@ -15,10 +15,10 @@ import (
 
 // This file decides what the result of a command is. The status row shows a result instead of the story or a hint.
 
-// answered reports whether the output of a command says more than the header and the narrator do.
+// answered reports whether the output of a command says more than the header and the caption do.
 func (m *Model) answered(out Outcome) bool {
-	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil {
-		return !m.mode.Traits().narrated || !m.endedIdle() // a narrator says it too
+	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil || out.isIdle() {
+		return !m.endedIdle() // the caption says it
 	}
 	_, isPosition := out.Output.(session.Position)
 	return !isPosition && m.Say(out.Output) != ""
@@ -78,7 +78,7 @@ const noticeTime = 3 * time.Second
 // holdResult gives the user time to read the status row while a cluster plays. The next key ends that time.
 func (m *Model) holdResult() {
 	if m.play.On() && strings.TrimSpace(m.status.Note) != "" {
-		m.held = heldResult{m.status, time.Now().Add(noticeTime + columnTime*time.Duration(grid.Width(m.status.Note)))}
+		m.held = heldResult{m.visibleStatus(), time.Now().Add(noticeTime + columnTime*time.Duration(grid.Width(m.status.Note)))}
 	}
 }
 

@@ -189,7 +189,7 @@ func TestTraceNamesTheKeyOfAnHTTPClient(t *testing.T) {
 }
 
 func TestALongViolationCanBeReadToItsEnd(t *testing.T) {
-	s := open(t, 80, 23, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log", "isolate 3", "put x 1", "settle", "heal", "campaign 3")
+	s := open(t, 60, 23, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log", "isolate 3", "put x 1", "settle", "heal", "campaign 3")
 	s.enter("settle")
 	s.Press("esc", "!")
 	s.Shows("only at 2/4")

@@ -207,6 +207,7 @@ func (m *Model) prepare(line string, read func(context.Context) (Options, error)
 				err = engine.ErrStopped
 			}
 			if err != nil {
+				m.echo = line
 				m.Fail(Outcome{Outcome: engine.Outcome{Line: line, Err: err}}, 0)
 				return
 			}

@@ -41,7 +41,7 @@ func spokenStatus(m *Model, f *frame.Frame) string {
 		return ""
 	case f.Status.Note != "":
 		return f.Status.Note
-	case f.Status.Line != "" && !m.play.On() && len(events) > 0:
+	case m.status.Line != "" && !m.play.On() && len(events) > 0:
 		return m.Say(events[0])
 	}
 	return ""

@@ -16,9 +16,20 @@ type statusRow struct {
 	language *lang.Language
 	status   frame.Status
 	held     heldResult
+	// echo is the last command if the screen shows it, else "". The command of a key is not shown.
+	echo string
 }
 
-// Status returns the content of the status row.
+// visibleStatus returns the status without the command of a key.
+func (s *statusRow) visibleStatus() frame.Status {
+	visible := s.status
+	if visible.Line != s.echo {
+		visible.Line = ""
+	}
+	return visible
+}
+
+// Status returns the last command and its note. The screen does not show the command of a key.
 func (s *statusRow) Status() frame.Status { return s.status }
 
 // ClearStatus empties the status row.
@@ -97,6 +108,11 @@ func showNews(m *Model, f *frame.Frame) {
 		return
 	}
 	const margins = 4
+	f.Status = frame.Status{Explains: true, Note: grid.Clip(m.newsOf(step), m.width-margins)}
+}
+
+// newsOf names the most important events of a step.
+func (m *Model) newsOf(step int) string {
 	text, before, s := "", m.trace.step(max(step-1, m.trace.oldest)), m.trace.step(step)
 	for _, e := range player.News(s) {
 		sentence := m.Say(e)
@@ -105,5 +121,5 @@ func showNews(m *Model, f *frame.Frame) {
 		}
 		text = m.joined(text, sentence)
 	}
-	f.Status = frame.Status{Explains: true, Note: grid.Clip(oneLine(text), m.width-margins)}
+	return oneLine(text)
 }

@@ -40,6 +40,7 @@ func (s *savedSession) runFrom(m *Model, i int) {
 	}
 	m.BeginWork(line.Command.String(), run, func(out Outcome) {
 		m.markAllSaved()
+		m.echo = out.Line
 		switch {
 		case s.stored.Ran(line, out.Lab, out.Err) != nil:
 			m.Fail(out, left)
@@ -47,6 +48,7 @@ func (s *savedSession) runFrom(m *Model, i int) {
 			s.runFrom(m, i+1)
 		default:
 			m.report(out, 0)
+			m.tellAfterScript(out)
 			m.warnAfterScript(out)
 			m.warnOfDifference(s.stored)
 		}

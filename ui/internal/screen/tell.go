@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"raftviz/cluster"
@@ -21,7 +20,7 @@ import (
 	"raftviz/ui/story"
 )
 
-// narrator is the mode of a lab that the user has started. It says what happens in the cluster.
+// narrator is the mode of each lab outside a lesson. It says what happens in the cluster.
 type narrator struct {
 	labMode
 	// example is nil if the user steps by hand. script has its lines.
@@ -59,7 +58,7 @@ func (n *narrator) Traits() Traits {
 
 func (n *narrator) Start(m *Model, lines []string) {
 	switch {
-	case n.example == nil && len(lines) == 1:
+	case n.example == nil && len(lines) == 1 && lines[0] != "": // a new cluster
 		m.Begin(lines[0], func(out Outcome) {
 			m.markAllSaved()
 			m.report(out, 0)
@@ -191,26 +190,30 @@ func (n *narrator) tell(m *Model, before int) {
 	sentence, routine := n.sentence(m, now)
 	switch {
 	case m.endedIdle():
-		m.explain(sentences(m.T("The cluster is idle."), cmp.Or(m.endOfRead(), m.Say(now.Text)), n.whatNext(m, true)))
+		advice := cmp.Or(n.whatNext(m, true), whatIdleCanDo(m))
+		m.explain(around(m.T("The cluster is idle."), cmp.Or(m.endOfRead(), m.Say(now.Text)), advice))
 	case ready != "" && (caption == "" || m.wentByReady()):
-		m.explain(sentences(ready, m.endOfRead()))
-	case caption == "" && sentence == "":
-		m.dropExplanation()
+		m.explain(sentences(m.withStage(ready), m.endOfRead()))
+	case caption != "":
+		n.noteSaid(caption, m.at)
+		m.explain(around("", m.stepCaption(), sentences(caption, n.advice(m, now.Ended, routine))))
+	case sentence == "":
+		m.tellStep()
 	default:
-		text := cmp.Or(caption, sentence)
-		if text != n.said {
-			n.said, n.saidAt = text, m.at
-		}
-		if caption == "" && needsWordOnReady(m) {
+		n.noteSaid(sentence, m.at)
+		advice := n.advice(m, now.Ended, routine)
+		text := m.withStory(sentence, advice)
+		if needsWordOnReady(m) && fits(text, m.Say(wordOnReady), advice) {
 			text = sentences(text, n.hints.once(m.at, m.Say(wordOnReady)))
 		}
-		m.explain(sentences(text, n.advice(m, now.Ended, routine)))
+		m.explain(sentences(text, advice))
 	}
 }
 
-// sentences joins the texts that are not "".
-func sentences(texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), " ")
+func (n *narrator) noteSaid(text string, at int) {
+	if text != n.said {
+		n.said, n.saidAt = text, at
+	}
 }
 
 const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send, apply."
@@ -246,7 +249,7 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 		return ""
 	case ended && !m.Past():
 		return n.proposals.once(m.at, n.whatNext(m, routine))
-	case m.status.Line == m.nextStep(1) || m.wentByReady(): // somebody who steps knows these keys
+	case m.status.Line == m.nextStep(1) || m.wentByReady() || m.wentByStep() && command.SpecOf(m.status.Line).OnlyRunsSchedule(): // somebody who steps knows these keys
 		return ""
 	case n.example != nil && !m.Past(): // its user expects that it plays by itself
 		return n.proposals.once(m.at, howToStep(m))
@@ -272,11 +275,12 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 			m.KeyOf(act.FirstStep), m.KeyOf(act.Play), m.KeyOf(act.Crash), m.selected, m.KeyOf(act.HomeScreen))
 	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(act.Members):
 		return m.F("Press %s to change the members, or %s for what to do next.", m.KeyOf(act.Members), m.KeyOf(act.HomeScreen))
+	case !m.offersKey(act.Put) && m.endedIdle():
+		return ""
 	case !m.offersKey(act.Put):
 		return howToStep(m)
 	case m.selected == v.Leader() && !routine:
-		return sentences(n.hints.once(m.at, m.T("In its log, each box is an entry with its term, and a committed entry is filled.")),
-			m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.KeyOf(act.Put), m.KeyOf(act.Crash), m.KeyOf(act.HomeScreen)))
+		return m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.KeyOf(act.Put), m.KeyOf(act.Crash), m.KeyOf(act.HomeScreen))
 	}
 	return m.F("Press %s to write a key, or %s for what to do next.", m.KeyOf(act.Put), m.KeyOf(act.HomeScreen))
 }

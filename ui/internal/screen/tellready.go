@@ -26,7 +26,7 @@ func (m *Model) endedIdle() bool {
 		return false
 	}
 	_, idle := m.trace.lab.Idle(m.at)
-	return idle
+	return idle || m.stoodStill
 }
 
 // readyCaption returns the caption of the Ready that the shown step takes or processes, "" for none. It gives way to the
@@ -77,13 +77,20 @@ func endsRead(e view.Event) bool {
 	return (e.Kind == view.Acknowledged || e.Kind == view.Abandoned) && e.Subject.(*view.Request).Kind == view.ReadRequest
 }
 
-// tell gives a screen without a narrator the caption of the Ready to which the user has gone.
+// tell gives a screen without a narrator the caption of the Ready or the step to which the user has gone. It tells no
+// story, because that would give away the answers of a lesson.
 func (labMode) tell(m *Model, _ int) {
-	if !m.wentByReady() {
-		return
+	ready := ""
+	if m.wentByReady() {
+		ready = m.readyCaption()
 	}
-	if text := m.readyCaption(); text != "" {
-		m.explain(sentences(text, m.endOfRead()))
+	switch {
+	case m.endedIdle():
+		m.explain(sentences(m.T("The cluster is idle."), whatIdleCanDo(m)))
+	case ready != "":
+		m.explain(sentences(ready, m.endOfRead()))
+	case m.status.Note == "", m.mode.Traits().ReadOnly && m.wentByStep(): // the header of a recording has the position
+		m.tellStep()
 	}
 }
 

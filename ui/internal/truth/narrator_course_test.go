@@ -241,7 +241,7 @@ func narratorFaultChecks() checks {
 		}),
 		"%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.": fact(func(s *statement) bool {
 			log := s.lastRestart(s.nodeID(0)).View.Node(s.nodeID(0)).Log
-			return knowsNoLeader(s) && view.SayEntry(log.Entry(log.Last())).String() == s.text(1)
+			return knowsNoLeader(s) && nameOf(log.Entry(log.Last())) == s.text(1)
 		}),
 		"%v runs again. It does not know the leader until it gets a message.": fact(knowsNoLeader),
 		"%v has heard from the leader. Now it learns which entries are committed, and applies them.": fact(func(s *statement) bool {
@@ -259,7 +259,7 @@ func crashedBeforeAnswer(s *statement) bool {
 	e := &before.Ready.Entries[len(before.Ready.Entries)-1]
 	got := s.newestStep(func(step *view.Step) bool { return step.View.Step < at && !keepsEntry(step.View.Node(id), e) })
 	_, answered := s.lastEvent(func(event *view.Event) bool { return sendsMessage(event, acknowledgesEntry(id, e)) })
-	isSaved := view.SayEntry(e).String() == s.text(1) && savedEntry(s.node(0), e)
+	isSaved := nameOf(e) == s.text(1) && savedEntry(s.node(0), e)
 	return !s.node(0).Up && isSaved && answered <= got.View.Step && s.leadsMajority(s.node(2))
 }
 

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"fmt"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -21,6 +22,10 @@ func tellEvents(m *moment) {
 	const steps = 8
 	for at := max(m.at-steps, m.lab.Oldest()) + 1; at <= m.at; at++ {
 		step := m.step(at)
+		if text := story.Step(&m.step(at-1).View, step); text != nil {
+			e := toldEvent{&step.Events[0], &m.step(at - 1).View, &step.View}
+			m.listen(topic{asked: fmt.Sprintf("the caption of step %d", at), more: e}, func() { say.English(text) })
+		}
 		for i := range step.Events {
 			e := toldEvent{&step.Events[i], &m.step(at - 1).View, &step.View}
 			if text := story.Event(e.before, e.after, e.Event); text != nil {
@@ -54,8 +59,7 @@ func toldMessageChecks() checks {
 		"the network lost %s from %v to %v": ofToldMessage(func(s *statement, m *view.Message) bool { return went(s, m, view.Dropped, 1, 2) }),
 		"a %v message":                      ofToldMessage(func(s *statement, m *view.Message) bool { return s.text(0) == m.Type.String() }),
 		"a MsgApp with %s": ofToldMessage(func(s *statement, m *view.Message) bool {
-			term, index := s.toldPosition(0)
-			return m.Type == raftpb.MsgApp && len(m.Entries) == 1 && m.Entries[0].Term == term && m.Index+1 == index
+			return m.Type == raftpb.MsgApp && len(m.Entries) == 1 && nameOf(&m.Entries[0]) == s.text(0)
 		}),
 		"a MsgApp with the entries %d to %d": ofToldMessage(func(s *statement, m *view.Message) bool {
 			return m.Type == raftpb.MsgApp && s.number(0) == m.Index+1 && s.number(1) == m.Index+uint64(len(m.Entries))
@@ -63,30 +67,67 @@ func toldMessageChecks() checks {
 	}
 }
 
-// toldPosition returns the position with which argument i begins, or zeros.
-func (s *statement) toldPosition(i int) (term, index uint64) {
-	_, _ = fmt.Sscanf(s.text(i), "%d/%d", &term, &index)
-	return term, index
+// toldIndex returns the index of the entry that argument i names.
+func (s *statement) toldIndex(i int) (index uint64) {
+	_, _ = fmt.Sscanf(strings.TrimPrefix(s.text(i), "the empty "), "entry %d", &index)
+	return index
+}
+
+// ofToldNode checks a sentence whose first argument is a node. was and n are that node around the step.
+func ofToldNode(holds func(s *statement, was, n *view.Node) bool) check {
+	return fact(func(s *statement) bool {
+		e := s.more.(toldEvent)
+		return holds(s, e.before.Node(s.nodeID(0)), e.after.Node(s.nodeID(0)))
+	})
+}
+
+func toldStepChecks() checks {
+	ran := func(s *statement, kind view.Kind, stage view.Stage) bool {
+		step := s.step(s.more.(toldEvent).after.Step)
+		return step.Kind == kind && step.Stage == stage && step.Node == s.nodeID(0)
+	}
+	ticked := func(s *statement) bool { return ran(s, view.KindTick, view.NoStage) }
+	return checks{
+		"%v has ticked, and its next heartbeats are due.": ofToldNode(func(s *statement, was, n *view.Node) bool {
+			return ticked(s) && leads(n) && int(was.HeartbeatElapsed)+1 >= s.lab.Settings().Heartbeat
+		}),
+		"%v has ticked, and its election timeout has ended.": ofToldNode(func(s *statement, was, _ *view.Node) bool {
+			return ticked(s) && was.ElectionElapsed+1 >= was.ElectionTimeout
+		}),
+		"%v has ticked: its election timer is at %d of %d ticks.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+			return ticked(s) && int(n.ElectionElapsed) == s.int(1) && int(n.ElectionTimeout) == s.int(2)
+		}),
+		"%v has taken a Ready that has only heartbeats or their answers.": fact(func(s *statement) bool {
+			rd := s.more.(toldEvent).Subject.(*view.Ready)
+			return ran(s, view.KindTake, view.NoStage) && every(rd.Messages, isBeat) && len(rd.Entries)+len(rd.CommittedEntries) == 0
+		}),
+		"%v has saved its log up to entry %d in the WAL.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+			return ran(s, view.KindStage, view.SaveWAL) && n.Saved() == s.number(1)
+		}),
+		"%v has written its HardState to the WAL.": fact(func(s *statement) bool {
+			return ran(s, view.KindStage, view.SaveWAL) && s.more.(toldEvent).Subject.(*view.Ready).Hard != raftpb.HardState{}
+		}),
+		"%v has appended up to entry %d to MemoryStorage, where raft reads the log.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+			return ran(s, view.KindStage, view.AppendStorage) && (n.Threads != nil || n.Ready == nil || n.Ready.Entries[len(n.Ready.Entries)-1].Index == s.number(1))
+		}),
+		"%v has applied its log up to entry %d.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+			return ran(s, view.KindStage, view.Publish) && n.Applied == s.number(1)
+		}),
+		"%v has called Advance, so raft can give it the next Ready.": fact(func(s *statement) bool { return ran(s, view.KindStage, view.Advance) }),
+	}
 }
 
 func toldNodeChecks() checks {
-	ofNode := func(holds func(s *statement, was, n *view.Node) bool) check {
-		return fact(func(s *statement) bool {
-			e := s.more.(toldEvent)
-			return holds(s, e.before.Node(s.nodeID(0)), e.after.Node(s.nodeID(0)))
-		})
-	}
 	return checks{
-		"%v campaigns again, at term %d": ofNode(func(s *statement, was, n *view.Node) bool {
+		"%v campaigns again, at term %d": ofToldNode(func(s *statement, was, n *view.Node) bool {
 			return was.Role == view.Candidate && n.Vote == n.ID && was.Term < n.Term && n.Term == s.number(1)
 		}),
-		"%v counted its own MsgVoteResp": ofNode(func(s *statement, was, n *view.Node) bool {
+		"%v counted its own MsgVoteResp": ofToldNode(func(s *statement, was, n *view.Node) bool {
 			return was.Vote == n.ID && n.Role != view.PreCandidate
 		}),
-		"%v overwrote its log from index %d on, and lost %s": ofNode(func(s *statement, was, n *view.Node) bool {
-			term, index := s.toldPosition(2)
-			from := s.number(1)
-			isLost := was.Log.Term(index) == term && n.Log.Term(index) != term
+		"%v overwrote its log from index %d on, and lost %s": ofToldNode(func(s *statement, was, n *view.Node) bool {
+			from, index := s.number(1), s.toldIndex(2)
+			isLost := nameOf(was.Log.Entry(index)) == s.text(2) && n.Log.Term(index) != was.Log.Term(index)
 			return isLost && was.Log.Term(from) != n.Log.Term(from) && was.Log.Term(from-1) == n.Log.Term(from-1)
 		}),
 	}

@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -59,7 +60,10 @@ func captionReady(m *moment) {
 		if text := story.ReadyAt(m.step, 0, at); text != nil {
 			then := m.run.moment(at)
 			then.heard = m.heard
-			then.listen(topic{asked: "the caption of a Ready", id: m.step(at).Node}, func() { say.English(text) })
+			then.listen(topic{asked: "the caption of a Ready", id: m.step(at).Node}, func() {
+				say.English(text)
+				say.English(story.Duty(m.step(at)))
+			})
 			then.close()
 			return
 		}
@@ -95,18 +99,27 @@ func (s *statement) gotFrom(from view.NodeID, t raftpb.MessageType, matches func
 	})
 }
 
-// lastNamed returns the last of some entries if argument 1 has its position, else nil.
+// lastNamed returns the last of some entries if argument 1 names it, else nil.
 func (s *statement) lastNamed(entries []raftpb.Entry) *raftpb.Entry {
 	e := &entries[len(entries)-1]
-	if !slices.Contains(strings.Fields(s.text(1)), say.New("%d/%d", e.Term, e.Index).String()) {
+	if !strings.HasSuffix(s.text(1), nameOf(e)) {
 		return nil
 	}
 	return e
 }
 
+// nameOf returns what the narrator must call an entry.
+func nameOf(e *raftpb.Entry) string {
+	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
+		return fmt.Sprint("the empty entry ", e.Index)
+	}
+	return fmt.Sprintf("entry %d (%s)", e.Index, say.English(say.Cut(view.SayData(e), 40)))
+}
+
 func captionChecks() checks {
 	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(),
-		wording("the log up to %s", " and "), elsewhere("the entry %d/%d"))
+		wording("the log up to %s", " and "), elsewhere("entry %d"),
+		wording("the empty entry %d", "entry %d (%s)")) // the sentence around them compares them with nameOf
 }
 
 func captionRoleChecks() checks {
@@ -147,14 +160,11 @@ func captionVoteChecks() checks {
 
 func captionEntryChecks() checks {
 	return checks{
-		"the empty entry %d/%d": fact(func(s *statement) bool {
-			if s.within(overwritesOne, overwritesMore) != nil {
-				lost := s.beforeOverwrite(s.number(1)).Log.Entry(s.number(1))
-				return lost.Term == s.number(0) && len(lost.Data) == 0
-			}
-			return slices.ContainsFunc(slices.Concat(s.captioned().Entries, s.captioned().CommittedEntries), func(e raftpb.Entry) bool {
-				return e.Term == s.number(0) && e.Index == s.number(1) && len(e.Data) == 0
-			})
+		"It must save its log before it answers.": general("figure 2 of the Raft paper", func(s *statement) bool {
+			return len(s.captioned().Entries) > 0 && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgAppResp })
+		}),
+		"It must save its vote before it answers.": general("figure 2 of the Raft paper", func(s *statement) bool {
+			return s.captioned().Hard.Vote != 0 && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgVoteResp })
 		}),
 		"%v has received a snapshot, which replaces its log up to index %d.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return s.captioned().Snapshot != nil && n.Log.Compacted == s.number(1)
@@ -199,7 +209,14 @@ func captionReplicationChecks() checks {
 		"%v confirms that it has the log of %v up to index %d.": aboutMessage(raftpb.MsgAppResp, func(s *statement, m *view.Message) bool {
 			return !m.Reject && m.Index == s.number(2)
 		}),
-	}.and(elsewhere("%v rejects a MsgApp, because it lacks the entry that %v has at index %d."))
+		"%v rejects a MsgApp, because it lacks the entry that %v has at index %d.": aboutMessage(raftpb.MsgAppResp, func(s *statement, m *view.Message) bool {
+			return m.Reject && m.Index == s.number(2) && s.newestStep(func(step *view.Step) bool {
+				app := step.Message
+				isProbe := step.Kind == view.KindDeliver && app.Type == raftpb.MsgApp && app.To == s.id && app.From == m.To && app.Index == m.Index
+				return isProbe && step.View.Node(s.id).Log.Term(app.Index) != app.LogTerm
+			}) != nil
+		}),
+	}
 }
 
 func captionRequestChecks() checks {
@@ -224,8 +241,8 @@ func captionRequestChecks() checks {
 }
 
 const (
-	overwritesOne  = "%v overwrites %s, because the leader has %d/%d there."
-	overwritesMore = "%v overwrites %s and %d more, because the leader has %d/%d there."
+	overwritesOne  = "%v overwrites %s, because the leader has an entry of term %d there."
+	overwritesMore = "%v overwrites %s and %d more, because the leader has an entry of term %d there."
 )
 
 // beforeChange returns the subject before the first step since its previous Ready that has changed it in some way.
@@ -245,13 +262,15 @@ func (s *statement) beforeOverwrite(index uint64) *view.Node {
 }
 
 func captionLossChecks() checks {
-	overwrites := func(s *statement, more, index uint64) bool {
+	overwrites := func(s *statement, more, term uint64) bool {
+		index := s.toldIndex(1)
 		old := s.beforeOverwrite(index).Log
-		return s.lastNamed(old.Slice(index, 1)) != nil && old.Last() == index+more
+		isReplaced := s.beforeChange(func(was, now *view.Node) bool { return was.Log.Term(index) != term && now.Log.Term(index) == term }) != nil
+		return s.lastNamed(old.Slice(index, 1)) != nil && old.Last() == index+more && isReplaced
 	}
 	return checks{
-		overwritesOne:  aboutTaker(func(s *statement, _ *view.Node) bool { return overwrites(s, 0, s.number(3)) }),
-		overwritesMore: aboutTaker(func(s *statement, _ *view.Node) bool { return overwrites(s, s.number(2), s.number(4)) }),
+		overwritesOne:  aboutTaker(func(s *statement, _ *view.Node) bool { return overwrites(s, 0, s.number(2)) }),
+		overwritesMore: aboutTaker(func(s *statement, _ *view.Node) bool { return overwrites(s, s.number(2), s.number(3)) }),
 		"%v steps down: %s. %s": aboutTaker(func(s *statement, _ *view.Node) bool {
 			return s.beforeChange(func(was, now *view.Node) bool { return leads(was) && !leads(now) }) != nil
 		}),

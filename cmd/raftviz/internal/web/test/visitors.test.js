@@ -133,7 +133,8 @@ test("the figure of the manual starts when it is seen, plays again, shares and s
   const stepOf = (screen) => Number(screen.match(/step (\d+)/)[1]);
   const first = stepOf(await shows(figure, /step \d+.*▶/));
   await press(figure, "play / pause");
-  await notes.keyboard.press("S");
+  await notes.keyboard.type(":settle");
+  await notes.keyboard.press("Enter");
   const last = stepOf(await shows(figure, /› settle/));
   await press(figure, "replay");
   const again = stepOf(await shows(figure, /step \d+.*▶/));

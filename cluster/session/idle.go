@@ -1,0 +1,107 @@
+package session
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/cluster/why"
+)
+
+// This file has the option UnlessIdle.
+
+// Idle is the output of "next" with UnlessIdle if it has stopped the clock, because the cluster is idle.
+type Idle struct{ say.Sayer }
+
+var idle = Idle{say.Line("the cluster is idle")}
+
+// maxTrialSteps is the last step at which "next" is tried first, because a trial replays all steps before it while the
+// user waits for a key. Later, the first "next" makes its steps, and so shows that the cluster is idle.
+const maxTrialSteps = 3000
+
+// next runs the command "next" at the newest step.
+func (s *Session) next(c command.Command, options []Option) (say.Sayer, error) {
+	b := s.current
+	if !slices.Contains(options, UnlessIdle) || !mayBeIdle(b.lab.View()) {
+		return s.act(c, options)
+	}
+	if _, wasIdle := b.lab.Idle(b.at()); wasIdle {
+		return idle, nil
+	}
+	if b.at() > maxTrialSteps || b.checkReplayable("") != nil {
+		return s.act(c, options)
+	}
+	steps, endsIdle, err := s.tryNext()
+	switch {
+	case err != nil:
+		return nil, err
+	case !endsIdle:
+		return s.act(c, options)
+	case steps > 0:
+		_, err = s.act(c.First(steps), options)
+	}
+	return idle, err
+}
+
+// mayBeIdle reports whether a trial is worth its time: a leader can commit, no client waits, no message is left to
+// chance, and each follower knows that the whole log is committed.
+func mayBeIdle(v *view.View) bool {
+	a := why.AvailabilityOf(v)
+	if a.State != why.Available || len(v.Requests) > 0 || len(v.Links.Rules) > 0 {
+		return false
+	}
+	leader := v.Node(a.Node)
+	return !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return why.Follows(v, leader, n) && n.Commit < leader.Log.Last() })
+}
+
+// tryNext runs "next" on a replay of the shown step. If that ends idle, steps is the number of its steps up to the end of
+// the last work. The error is that of a cancelled replay.
+func (s *Session) tryNext() (steps int, endsIdle bool, err error) {
+	check := func() error { return cmp.Or(s.limits.checkFiles(), s.reportProgress(0, 0)) }
+	lab, err := s.scratchLab(s.Lab().StartAgain, check)
+	if err != nil {
+		return 0, false, err
+	}
+	start := lab.Len() - 1
+	work := workEnd{last: lab.View(), step: start, found: rests(lab.View())}
+	lab.Begin("next")
+	lab.Watch(func(step int) error {
+		work.see(&lab.Step(step).View)
+		err = check()
+		return err
+	})
+	if failure := lab.NextReady(1); failure == nil { // the real command reports a failure
+		_, endsIdle = lab.Idle(lab.Len() - 1)
+	}
+	endsIdle = endsIdle && work.found && mayBeIdle(lab.View())
+	return work.step - start, endsIdle, errors.Join(err, lab.Close())
+}
+
+// workEnd finds the first step at which the cluster rests, and after which no node starts or stops.
+type workEnd struct {
+	last  *view.View
+	step  int
+	found bool
+}
+
+func (w *workEnd) see(v *view.View) {
+	if !slices.Equal(w.last.Where(runs), v.Where(runs)) {
+		w.found = false
+	}
+	if !w.found {
+		w.step, w.found = v.Step, rests(v)
+	}
+	w.last = v
+}
+
+// rests reports whether only a tick can change the cluster, and at most delayed heartbeats are in flight.
+func rests(v *view.View) bool {
+	works := func(n *view.Node) bool {
+		return runs(n) && (n.ReadyWaiting || n.BusyLane() != view.NoLane || n.HasResponses())
+	}
+	matters := func(m view.InFlight) bool { return !m.IsPlainHeartbeat() || int(m.Due) <= v.Tick }
+	return !slices.ContainsFunc(v.Nodes, works) && !slices.ContainsFunc(v.Messages, matters)
+}

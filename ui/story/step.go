@@ -1,0 +1,82 @@
+package story
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Step returns the sentence for a tick, a stage, or a step that takes a Ready with only heartbeats. It returns nil for other
+// steps, and if the sentence of the step's event is plain enough. before is the cluster before the step.
+func Step(before *view.View, s *view.Step) *say.Text {
+	was, n := before.Node(s.Node), s.View.Node(s.Node)
+	if was == nil || n == nil || !n.Up || len(s.Events) == 0 {
+		return nil
+	}
+	switch e := &s.Events[0]; {
+	case e.Kind == view.Ticked:
+		return tick(was, n, e)
+	case e.Kind == view.Took && s.NewReady() == nil:
+		return say.New("%v has taken a Ready that has only heartbeats or their answers.", n.ID)
+	case s.Kind == view.KindStage:
+		return stage(was, n, e)
+	}
+	return nil
+}
+
+func tick(was, n *view.Node, e *view.Event) *say.Text {
+	switch {
+	case was.Role != view.Leader && e.EndsTimeout():
+		return say.New("%v has ticked, and its election timeout has ended.", n.ID)
+	case e.Subject == view.HeartbeatTimer && e.EndsTimeout():
+		return say.New("%v has ticked, and its next heartbeats are due.", n.ID)
+	case e.Subject == view.ElectionTimer && e.Count < e.Bytes:
+		return say.New("%v has ticked: its election timer is at %d of %d ticks.", n.ID, e.Count, e.Bytes)
+	}
+	return nil
+}
+
+func stage(was, n *view.Node, e *view.Event) *say.Text {
+	switch {
+	case e.Kind == view.SavedWAL && n.Saved() > was.Saved():
+		return say.New("%v has saved its log up to entry %d in the WAL.", n.ID, n.Saved())
+	case e.SavedHardState() && len(e.Subject.(*view.Ready).Entries) == 0:
+		return say.New("%v has written its HardState to the WAL.", n.ID)
+	case e.Kind == view.AppendedStorage && e.Count > 0:
+		return say.New("%v has appended up to entry %d to MemoryStorage, where raft reads the log.", n.ID, e.Index)
+	case e.Kind == view.Published && n.Applied == e.Index:
+		return say.New("%v has applied its log up to entry %d.", n.ID, e.Index)
+	case e.Kind == view.Advanced && n.Threads == nil:
+		return say.New("%v has called Advance, so raft can give it the next Ready.", n.ID)
+	}
+	return nil
+}
+
+// Duty says why the order of the stages matters for the Ready that a step has taken, nil if it does not.
+func Duty(s *view.Step) *say.Text {
+	rd := s.NewReady()
+	if rd == nil {
+		return nil
+	}
+	grants := func(t raftpb.MessageType) bool {
+		return slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Type == t && !m.Reject })
+	}
+	switch {
+	case len(rd.Entries) > 0 && grants(raftpb.MsgAppResp):
+		return say.New("It must save its log before it answers.")
+	case rd.Hard.Vote != 0 && grants(raftpb.MsgVoteResp):
+		return say.New("It must save its vote before it answers.")
+	}
+	return nil
+}
+
+// entry names an entry by its index and its content. A newcomer reads "2/5" as "2 of 5".
+func entry(e *raftpb.Entry) *say.Text {
+	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
+		return say.New("the empty entry %d", e.Index)
+	}
+	return say.New("entry %d (%s)", e.Index, say.Cut(view.SayData(e), maxWritten))
+}
