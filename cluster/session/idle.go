@@ -20,7 +20,7 @@ var idle = Idle{say.Line("the cluster is idle")}
 
 // maxTrialSteps is the last step at which "next" is tried first, because a trial replays all steps before it while the
 // user waits for a key. Later, the first "next" makes its steps, and so shows that the cluster is idle.
-const maxTrialSteps = 3000
+const maxTrialSteps = 10_000
 
 // next runs the command "next" at the newest step.
 func (s *Session) next(c command.Command, options []Option) (say.Sayer, error) {

@@ -1,10 +1,6 @@
 package frame
 
-import (
-	"slices"
-
-	"raftviz/ui/grid"
-)
+import "raftviz/ui/grid"
 
 // only returns an arrangement that gives the whole space to one pane.
 func only(p Pane) arrangement {
@@ -28,7 +24,7 @@ func arrangeSmall(body grid.Rect, p Page, panes *[Panes]grid.Rect) {
 const (
 	minPair    = 100 // the width for two panes side by side
 	minBands   = 160 // the width for two wide panes side by side
-	largePage  = 45  // the height for an additional pane
+	largePage  = 46  // the height for an additional pane
 	littlePage = 17  // a view with fewer rows, such as one below a lesson, shows its main panes only
 )
 
@@ -36,14 +32,30 @@ const (
 // pane with fewer rows shows all stages in one row.
 const LoopRows = 9
 
+// Heights of the pane with the fields of a Ready.
+const (
+	usualParts = 4 // a title and three parts; most Readies have no more
+	partRows   = 6 // a title and the five parts
+	fieldRows  = 9 // and the other three fields
+)
+
+// Heights of the pane with the messages.
+const (
+	minMessages = 3 // the client and two arrows
+	bareArrows  = 2 // two arrows without the client. A long lesson leaves no more below the boxes.
+)
+
 // Sizes of a node's box.
 const (
 	minBoxWidth  = 26
 	minBoxHeight = 4
 	// flatBoxHeight is the height of a box with only the log. Boxes are flat if the Ready needs their rows.
 	flatBoxHeight = 3
-	// voteBoxHeight is the height of a box with the vote, the indexes, the timer and the log.
-	voteBoxHeight = 6
+	// voteBoxHeight is the height of a box with the log, the commit index, the vote and the timer. usualBoxHeight adds
+	// the indexes of the entries, and diskBoxHeight the disk.
+	voteBoxHeight  = 6
+	usualBoxHeight = 7
+	diskBoxHeight  = 9
 	// Boxes can be as narrow as slimBoxWidth if this saves a row of boxes. In one row, messages can travel between them.
 	// A box that could be higher than narrowBoxHeight has room for its usual width instead.
 	slimBoxWidth    = 10
@@ -78,138 +90,6 @@ func boxRows(width, nodes, least int) (rows, columns int) {
 func fewestRows(width, nodes int) (rows int, narrow bool) {
 	rows, columns := boxRows(width, nodes, slimBoxWidth)
 	return rows, columns > 1 && width/columns < minBoxWidth
-}
-
-// The sections of the cluster view, from top to bottom. On a wide screen, the events are beside the Ready.
-const (
-	nodes = iota
-	messages
-	ready
-	events
-	sections
-)
-
-// Heights of the pane with the fields of a Ready.
-const (
-	usualParts = 4 // a title and three parts; most Readies have no more
-	partRows   = 6 // a title and the five parts
-	fieldRows  = 9 // and the other three fields
-)
-
-// minMessages is the least height that shows more than one message.
-const minMessages = 3
-
-// bareArrows is the height of two arrows without a caption. A long lesson leaves no more below the boxes.
-const bareArrows = 2
-
-// target is a height that a section grows to if there are enough rows.
-type target struct {
-	section, height int
-	// whole is set if the section does not grow at all when it cannot reach the height.
-	whole bool
-}
-
-// The sections grow in the order of these targets, until no rows are left. littleTargets are for
-// the few rows below a lesson. The Ready comes late there, because the text points at nodes and messages.
-var (
-	targets = []target{
-		{ready, partRows, true}, {nodes, 6, false}, {messages, 5, false}, {ready, partRows + 2, true},
-		{nodes, 7, false}, {messages, 6, false}, {events, 4, true}, {messages, 9, false}, {nodes, 9, false}, {events, 7, false},
-		{messages, 12, false}, {events, 13, false}, {nodes, 13, false}, {events, 24, false}, {messages, 16, false}, {nodes, 22, false},
-		{events, 1000, false},
-	}
-	wideTargets = []target{
-		{ready, partRows, true}, {nodes, 5, false}, {ready, partRows + 2, true}, {nodes, 6, false}, {messages, 6, false}, {nodes, 9, false}, {messages, 10, false},
-		{ready, fieldRows + LoopRows, true}, {nodes, 13, false}, {messages, 14, false}, {ready, 24, false}, {nodes, 22, false},
-		{ready, 1000, false},
-	}
-	// With two rows of boxes, the messages need a row for the names of their lines, and a row of the boxes costs two.
-	twoRowTargets = []target{{ready, partRows, true}, {messages, 5, false}}
-	littleTargets = []target{{nodes, 7, false}, {messages, 4, false}, {ready, usualParts, true}, {messages, 5, false}, {nodes, 8, false}, {messages, 100, false}}
-)
-
-// fullCluster is the height of the cluster view on a screen of FullHeight.
-const fullCluster = 19
-
-// lowHeights returns the heights of the sections in a view that is lower than fullCluster. The messages lose their rows
-// first. Then the boxes shrink to a row of roles. The two rows below the parts stay, because a caption covers them.
-func lowHeights(height, rows int) (heights [sections]int) {
-	heights[ready] = min(partRows+2, height-1)
-	left := height - heights[ready]
-	switch {
-	case left < rows*flatBoxHeight:
-		heights[nodes] = 1
-	case rows > 1:
-		heights[nodes] = rows * flatBoxHeight
-	default:
-		heights[nodes] = min(left, voteBoxHeight)
-	}
-	heights[messages] = left - heights[nodes]
-	return heights
-}
-
-// clusterHeights returns the heights of the sections of the cluster view.
-func clusterHeights(body grid.Rect, n needs) [sections]int {
-	rows, narrow := fewestRows(body.W, n.nodes)
-	least := fullCluster
-	if n.belowLesson {
-		least = ClusterPage.minHeight(body.W, n.nodes)
-	}
-	if body.H < least {
-		return lowHeights(body.H, rows)
-	}
-	heights, targets := [sections]int{nodes: flatBoxHeight, messages: minMessages}, targets
-	switch {
-	case body.H == voteBoxHeight+bareArrows && rows == 1:
-		heights[messages], targets = bareArrows, littleTargets
-	case body.H < littlePage:
-		targets = littleTargets
-	case body.W >= minBands:
-		targets = wideTargets
-	case rows > 1:
-		targets = slices.Concat(twoRowTargets, targets)
-	}
-	left := body.H - rows*heights[nodes] - heights[messages]
-	for _, t := range targets {
-		cost := 1 // the number of rows for one more row of the section
-		if t.section == nodes {
-			cost = rows
-			if narrow {
-				t.height = min(t.height, narrowBoxHeight)
-			}
-		}
-		more := min(t.height-heights[t.section], left/cost)
-		if more <= 0 || t.whole && heights[t.section]+more < t.height || t.section == events && heights[events]+more < minMessages {
-			continue
-		}
-		heights[t.section] += more
-		left -= more * cost
-	}
-	heights[nodes] *= rows
-	heights[messages] += max(left, 0)
-	return heights
-}
-
-// arrangeCluster shows the nodes, the messages in flight, a Ready and the last events.
-func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	heights := clusterHeights(body, n)
-	panes[NodesPane], body = above(body, heights[nodes])
-	if rows, _ := fewestRows(body.W, n.nodes); rows > 1 && heights[ready] == partRows {
-		// A tall status covers the last rows. The messages can do with fewer, but the parts keep their places.
-		panes[FieldsPane], panes[MessagesPane] = above(body, partRows)
-		return
-	}
-	panes[MessagesPane], body = above(body, heights[messages])
-	if body.W >= minBands {
-		body, panes[EventsPane] = halves(body)
-	} else {
-		body, panes[EventsPane] = above(body, heights[ready])
-	}
-	fields := max(partRows, n.detail)
-	if body.H >= fieldRows+LoopRows {
-		fields = fieldRows
-	}
-	panes[FieldsPane], panes[StagesPane] = above(body, fields)
 }
 
 // recordedBox is the height of a node's box if the files of the cluster say everything that logs and data

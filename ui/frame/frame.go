@@ -78,8 +78,8 @@ type Frame struct {
 	Page  Page
 	Zoom  Pane
 	Focus Pane
-	// Selected is the node on which keys act, and whose files and log entries are shown. Acting is the node whose Ready
-	// is shown, 0 for the selected one.
+	// Selected is the node with the heavy frame, on which keys act. Acting is the node whose Ready is shown, 0 for the
+	// selected one.
 	Selected, Acting view.NodeID
 	// Pinned is set if the Ready stays that of the selected node until the user frees it.
 	Pinned bool
@@ -90,6 +90,8 @@ type Frame struct {
 	RealSource bool
 	// HidesPlaces is set while the frame is drawn if only the zoomed stages would show where the entries are.
 	HidesPlaces bool
+	// ShowsStages is set while the frame is drawn if a pane has the next stage of the shown Ready.
+	ShowsStages bool
 	// Stack replaces both in the code pane, unless it is nil.
 	Stack *cluster.Stack
 	// Causes finds the calls into raft up to the shown step.
@@ -138,7 +140,7 @@ type Frame struct {
 // keys. Action is the name of its action in configuration files, "" if a click on the hint does nothing.
 type Hint struct {
 	Key, Does, Target, Action string
-	// Brief is set if a full line may leave out Target, because the key does no harm.
+	// Deprecated: Brief has no effect. A hint always names its target.
 	Brief bool
 }
 

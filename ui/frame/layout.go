@@ -25,9 +25,6 @@ const (
 	minPanesHeight    = 20
 )
 
-// tallTimeline is the screen height at which the timeline gets a second row, for its marks.
-const tallTimeline = 30
-
 // gap is the number of blank columns between two panes side by side.
 const gap = 2
 
@@ -53,6 +50,8 @@ type Screen struct {
 	Lesson int
 	// Places is set if the view shows where the entries are, when it has the room.
 	Places bool
+	// NamesStages is set if the cluster view needs the names of the stages, also where it has room for the loop.
+	NamesStages bool
 }
 
 // Layout has the positions of all parts of the screen. The rectangles do not overlap.
@@ -67,10 +66,10 @@ type Layout struct {
 	Lesson grid.Rect
 	// Panes has the panes of the view and the timeline. Other panes are empty.
 	Panes [Panes]grid.Rect
-	// Status is above the timeline, and Keys is the last row.
+	// Status is above the timeline, or with HasCaption between the network and the Ready. Keys is the last row.
 	Status, Keys grid.Rect
-	// Next is the row for the next step on a narrow screen. Other screens show it in the row of the
-	// status, and Next is empty.
+	HasCaption   bool
+	// Deprecated: Next is always empty. The status has the next step.
 	Next grid.Rect
 	// Places is the picture of where the entries are. It is no pane, because it has nothing to select.
 	Places grid.Rect
@@ -83,13 +82,12 @@ func Compute(s Screen) Layout {
 		l.TooSmall = true
 		return l
 	}
-	tabs, timeline, next := s.bars()
+	tabs, timeline := s.bars()
 	var body, foot grid.Rect
 	l.Header, body = above(l.Screen, 1)
 	l.Tabs, body = above(body, tabs)
-	body, foot = above(body, body.H-timeline-next-2)
+	body, foot = above(body, body.H-timeline-2)
 	l.Status, foot = above(foot, 1)
-	l.Next, foot = above(foot, next)
 	l.Panes[TimelinePane], l.Keys = above(foot, timeline)
 	zoom, cramped := s.Zoom, s.W < minTallWidth || s.H < minPanesHeight
 	if s.Lesson > 0 {
@@ -103,7 +101,12 @@ func Compute(s Screen) Layout {
 	switch {
 	case zoom != NoPane:
 		l.Panes[zoom] = body
-	case cramped && !s.hasReadyBox():
+	case s.hasReadyBox():
+		body.H += l.Status.H
+		s.arrangement()(body, s.needs(), &l.Panes)
+		l.placeCaption(&s, body)
+		return l
+	case cramped:
 		arrangeSmall(body, s.Page, &l.Panes)
 	default:
 		s.arrangement()(s.clusterAbove(body, &l.Panes), s.needs(), &l.Panes)
@@ -118,21 +121,15 @@ func Compute(s Screen) Layout {
 	return l
 }
 
-// bars returns the heights of the tabs, of the timeline, and of the row for the next step.
-func (s *Screen) bars() (tabs, timeline, next int) {
-	const aroundReady = 3 // the header, the roles and the keys
-	readyNeedsAll := s.hasReadyBox() && s.H <= aroundReady+partRows+s.Status
+// bars returns the heights of the tabs and of the timeline.
+func (s *Screen) bars() (tabs, timeline int) {
 	switch {
-	case s.W < FullWidth && !readyNeedsAll:
-		return 0, 0, 1
 	case s.W < FullWidth, s.H < minTabsHeight, s.Lesson > 0 && s.H < FullHeight:
-		return 0, 0, 0
+		return 0, 0
 	case s.H < minTimelineHeight:
-		return 1, 0, 0
-	case s.H < tallTimeline:
-		return 1, 1, 0
+		return 1, 0
 	}
-	return 1, 2, 0
+	return 1, 1
 }
 
 // hasReadyBox reports whether the screen has the cluster view with a Ready. That view fits any size.

@@ -11,7 +11,7 @@ import (
 
 // parts returns all rectangles of a layout that are not empty.
 func parts(l Layout) map[string]grid.Rect {
-	rects := map[string]grid.Rect{"header": l.Header, "tabs": l.Tabs, "status": l.Status, "next step": l.Next, "keys": l.Keys}
+	rects := map[string]grid.Rect{"header": l.Header, "tabs": l.Tabs, "status": l.Status, "keys": l.Keys}
 	for p, r := range l.Panes {
 		rects[Pane(p).String()] = r
 	}
@@ -21,30 +21,33 @@ func parts(l Layout) map[string]grid.Rect {
 
 func TestClusterPageDividesTheScreen(t *testing.T) {
 	for _, tt := range []struct {
-		w, h, nodes                   int
-		columns                       int
-		box, messages, stages, events int
+		w, h, nodes                         int
+		columns                             int
+		box, messages, stages, loop, events int
 	}{
-		{80, 24, 1, 1, 6, 5, 2, 0},
-		{80, 24, 3, 3, 6, 5, 2, 0},
-		{80, 24, 4, 4, 6, 5, 2, 0},
-		{80, 24, 5, 5, 6, 5, 2, 0},
-		{80, 24, 7, 7, 6, 5, 2, 0},
-		{80, 24, 9, 5, 4, 5, 0, 0},
-		{44, 40, 3, 3, 9, 12, 2, 7},
-		{50, 60, 7, 4, 9, 12, 2, 18},
-		{120, 40, 3, 3, 9, 10, 2, 7},
-		{120, 40, 5, 5, 9, 10, 2, 7},
-		{120, 40, 9, 9, 9, 10, 2, 7},
-		{200, 60, 3, 3, 16, 14, 15, 24},
-		{200, 60, 9, 9, 9, 14, 22, 31},
-		{1000, 500, 9, 9, 22, 14, 449, 458},
+		{80, 24, 1, 1, 7, 4, 1, 0, 0},
+		{80, 24, 3, 3, 7, 4, 1, 0, 0},
+		{80, 24, 4, 4, 7, 4, 1, 0, 0},
+		{80, 24, 5, 5, 6, 5, 1, 0, 0},
+		{80, 24, 7, 7, 6, 5, 1, 0, 0},
+		{80, 24, 9, 5, 3, 5, 1, 0, 0},
+		{44, 40, 3, 3, 9, 6, 1, 0, 6},
+		{50, 60, 7, 4, 9, 14, 1, 0, 9},
+		{109, 36, 3, 3, 10, 6, 1, 0, 0},
+		{110, 36, 3, 3, 7, 6, 0, 17, 0},
+		{120, 36, 3, 3, 7, 6, 0, 17, 0},
+		{120, 40, 5, 5, 7, 9, 0, 17, 0},
+		{120, 40, 9, 9, 7, 15, 0, 12, 0},
+		{140, 50, 3, 3, 9, 6, 0, 17, 11},
+		{200, 50, 3, 3, 15, 8, 0, 20, 46},
+		{200, 60, 9, 9, 9, 17, 0, 17, 10},
+		{1000, 500, 9, 9, 22, 19, 0, 452, 496},
 	} {
 		t.Run(fmt.Sprintf("%dx%d with %d nodes", tt.w, tt.h, tt.nodes), func(t *testing.T) {
 			l := Compute(Screen{W: tt.w, H: tt.h, Nodes: tt.nodes})
 			boxes, columns := Boxes(l.Panes[NodesPane], tt.nodes)
-			got := fmt.Sprint(columns, boxes[0].H, l.Panes[MessagesPane].H, l.Panes[StagesPane].H, l.Panes[EventsPane].H)
-			want := fmt.Sprint(tt.columns, tt.box, tt.messages, tt.stages, tt.events)
+			got := fmt.Sprint(columns, boxes[0].H, l.Panes[MessagesPane].H, l.Panes[StagesPane].H, l.Panes[SourcePane].H, l.Panes[EventsPane].H)
+			want := fmt.Sprint(tt.columns, tt.box, tt.messages, tt.stages, tt.loop, tt.events)
 			if got != want {
 				t.Errorf("columns and heights are %s, want %s", got, want)
 			}
@@ -164,7 +167,7 @@ func TestATallStatusMovesNoPane(t *testing.T) {
 			one := Compute(Screen{W: size[0], H: size[1], Nodes: 3, Page: page, Status: 1})
 			for rows := 2; rows <= 4; rows++ {
 				l := Compute(Screen{W: size[0], H: size[1], Nodes: 3, Page: page, Status: rows})
-				if l.Status.H != rows {
+				if l.Status.H != max(rows, one.Status.H) {
 					t.Errorf("%v, %v: the status has %d rows, want %d", size, page, l.Status.H, rows)
 				}
 				for p, r := range l.Panes {

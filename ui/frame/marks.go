@@ -33,6 +33,11 @@ func (f *Frame) AreasOf(m walkthrough.Mark) (areas []grid.Rect) {
 	return areas
 }
 
+// MarksKind reports whether the text of the lesson points at an item of a kind.
+func (f *Frame) MarksKind(k Kind) bool {
+	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return m.Kind == markKinds[k] })
+}
+
 // marked reports whether the text of the lesson points at an item.
 func (f *Frame) marked(item Item) bool {
 	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return f.names(m, item) })

@@ -51,11 +51,14 @@ type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
 // needs says how much a view has to show. detail is Screen.Detail at the width of the screen.
 type needs struct {
 	nodes, leaders, detail int
-	belowLesson            bool
+	hasLesson, belowLesson bool
+	namesStages            bool
 }
 
 func (s *Screen) needs() needs {
-	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, belowLesson: s.Lesson > 0 && s.W < minBeside}
+	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages}
+	n.hasLesson = s.Lesson > 0
+	n.belowLesson = n.hasLesson && s.W < minBeside
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
 	}

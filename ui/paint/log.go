@@ -110,6 +110,9 @@ func (s Strip) MarkChanges(c grid.Canvas, x, y int, was, n *view.Node) {
 	}
 }
 
+// Column returns the column of an entry's term, from the first tile on. It is negative for an entry before the first tile.
+func (s Strip) Column(index uint64) int { return (int(index)-int(s.first))*s.tile.Width() + 1 }
+
 // Ruler draws the indexes of the tiles, as many as fit. The tiles begin in column x.
 func (s Strip) Ruler(c grid.Canvas, x, y int) {
 	every := uint64(1)
@@ -120,7 +123,7 @@ func (s Strip) Ruler(c grid.Canvas, x, y int) {
 	}
 	for i := s.first; i <= s.last; i++ {
 		end := x + int(i-s.first)*s.tile.Width() + 1 + s.tile.Digits
-		if i%every == 0 && end-digits(i) >= x {
+		if i%every == 0 && end-digits(i) >= x && end <= c.W() {
 			c.Right(end, y, Faint, strconv.FormatUint(i, 10))
 		}
 	}

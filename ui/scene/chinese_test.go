@@ -33,6 +33,7 @@ func chineseFrame(members int) *frame.Frame {
 func TestScreensHaveTheirOwnLanguage(t *testing.T) {
 	english, chinese := sampleFrame(3), sampleFrame(3)
 	chinese.Language = lang.Chinese
+	english.Page, chinese.Page = frame.EventsPage, frame.EventsPage // without boxes, the header has the term
 	for range 2 {
 		if s := headerAndStatus(english, 120, 40); !strings.Contains(s, "term 2") || strings.Contains(s, "任期") {
 			t.Errorf("the English screen shows\n%s", s)

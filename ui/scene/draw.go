@@ -83,18 +83,26 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 	s := frame.Screen{W: w, H: h, Nodes: len(f.Nodes()), Leaders: len(f.View().Leaders()), Page: f.Page, Unknown: f.Unknown(), Copied: f.Copied, Zoom: f.Zoom, Quiet: f.Quiet(), Detail: f.DetailRows()}
 	if f.Page == frame.ClusterPage {
 		s.Detail = ready.Rows(f)
+		s.NamesStages = f.Settings.Async || f.Unknown().Foreign() || f.MarksKind(frame.Stage) // the loop has no lines for these
 	}
 	if f.Lesson != nil {
 		s.Lesson = lesson.Rows(f.Language, f.Lesson, w)
 	}
-	if f.Prompt == nil {
-		most := 1 + maxNote
-		if f.Status.Explains { // no dialog shows the rest of an explanation
-			most = max(most, h/narratorShare)
-		}
-		s.Status = min(statusRows(f, w), most)
-	}
 	s.Places = places.AreWanted(f)
+	l := frame.Compute(s)
+	if isCovered := f.Prompt != nil && !l.HasCaption; isCovered {
+		return l
+	}
+	status, most := statusOf(f), 1+maxNote
+	if status.Explains { // no dialog shows the rest of an explanation
+		most = max(most, h/narratorShare)
+	}
+	rows := status.rows(l.Status.W)
+	if _, text := next(f); text != "" && !l.HasCaption {
+		_, y := status.placeOfUpcoming(w)
+		rows = max(rows, y+1)
+	}
+	s.Status = min(rows, most)
 	return frame.Compute(s)
 }
 
@@ -113,20 +121,19 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 		return g
 	}
 	if l.Tabs.Empty() {
-		smallHeader(f, c.Sub(l.Header))
+		smallHeader(f, c.Sub(l.Header), hasBoxes(&l))
 	} else {
-		header(f, c.Sub(l.Header))
+		header(f, c.Sub(l.Header), hasBoxes(&l))
 		tabs(f, c.Sub(l.Tabs))
 	}
 	if f.Lesson != nil {
 		lesson.Draw(f, c.Sub(l.Lesson), l.Lesson.W < w)
 	}
 	drawPlaces(f, c, l.Places)
+	f.ShowsStages = !l.Panes[frame.StagesPane].Empty() || !l.Panes[frame.SourcePane].Empty()
 	for p, r := range l.Panes {
 		switch pane := frame.Pane(p); {
 		case r.Empty():
-		case pane == frame.TimelinePane && nextReplacesTimeline(f, w):
-			upcoming(f, c.Sub(r), 0)
 		case f.Unknown().Foreign() && pane == frame.StagesPane:
 			ready.DrawRecorded(f, c.Sub(r))
 		case f.Unknown().Has(needs[p].facts), f.Unknown().Foreign() && needs[p].facts == view.FactDisk:
@@ -137,12 +144,23 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 	}
 	lesson.Highlight(f, c)
 	status(f, c.Sub(l.Status))
-	if !l.Next.Empty() {
-		upcomingRow(f, c.Sub(l.Next))
+	if !l.HasCaption { // there, the Ready and the arrows show what comes next
+		upcoming(f, c.Sub(l.Status))
 	}
 	keys(f, c.Sub(l.Keys))
-	overlay(f, c, l.Status)
+	overlay(f, c, grid.Rect{Y: promptRow(&l), W: w, H: 1})
 	return g
+}
+
+// hasBoxes reports whether the screen has the boxes of the nodes, with their roles and terms.
+func hasBoxes(l *frame.Layout) bool { return l.Panes[frame.NodesPane].H > 1 }
+
+// promptRow returns the row of the prompt, which is always at the bottom of the screen.
+func promptRow(l *frame.Layout) int {
+	if l.HasCaption {
+		return l.Keys.Y - 1
+	}
+	return l.Status.Y
 }
 
 // drawPlaces draws where the entries are. Without room for that, it lets the pane of the stages name the key.

@@ -20,15 +20,15 @@ import (
 const wideHeader = 110
 
 // header draws the first row: the title, facts about the cluster, its safety, and whether the
-// schedule plays.
-func header(f *frame.Frame, c grid.Canvas) {
+// schedule plays. hasBoxes is set if the boxes of the nodes are visible.
+func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
 	x := paint.Write(c, 1, 0, c.W(), title(f, c.W())...)
 	gap := "   "
 	if c.W() < wideHeader {
 		gap = "  "
 	}
-	forms, need := facts(f)
-	play, choices := playing(f), safety(f, c.W())
+	forms, need := facts(f, hasBoxes)
+	play, choices := playing(f), safety(f)
 	if style, texts := trouble(f); texts != nil {
 		choices, play = withTrouble(choices, style, texts), playingWithoutQuorum(play, c.W())
 		if style == paint.Bad {
@@ -73,8 +73,8 @@ func fitting(forms []form, width int, gap string) (ps []paint.Piece) {
 // join joins facts with a gap between them.
 func join(facts [][]paint.Piece, gap string) []paint.Piece {
 	ps := make([]paint.Piece, 0, 4*len(facts))
-	for i, fact := range facts {
-		if i > 0 {
+	for _, fact := range facts {
+		if len(ps) > 0 && fact != nil {
 			ps = append(ps, paint.Plain(gap))
 		}
 		ps = append(ps, fact...)
@@ -146,9 +146,9 @@ func branch(f *frame.Frame, width int) []paint.Piece {
 	return []paint.Piece{paint.Label(" · "), paint.In(paint.Accent, grid.Clip(f.Branch, width))}
 }
 
-// facts returns the forms of the facts about the cluster, the longest first. They keep the tick, because the timeline has the
-// step, and the cards have the terms. The other parts of the header make room for need.
-func facts(f *frame.Frame) (forms []form, need form) {
+// facts returns the forms of the facts about the cluster, the longest first. The other parts of the header make
+// room for need. Visible boxes have the leader and the term, so these facts are nil then.
+func facts(f *frame.Frame, hasBoxes bool) (forms []form, need form) {
 	v := f.View()
 	if f.Recorded() {
 		return recordedFacts(f)
@@ -157,12 +157,17 @@ func facts(f *frame.Frame) (forms []form, need form) {
 	shortLead := lead
 	if ids := v.Leaders(); len(ids) > 1 {
 		shortLead = leaderList(f.Language, ids)
+	} else if hasBoxes && v.KnownLeader() == v.Leader() {
+		lead, shortLead = nil, nil
+	}
+	if hasBoxes {
+		term = nil
 	}
 	tick := []paint.Piece{paint.Label(f.T("tick ")), paint.In(paint.Strong, fmt.Sprint(v.Tick))}
 	if !f.Past() {
 		step := []paint.Piece{paint.Label(f.T("step ")), paint.In(paint.Strong, fmt.Sprint(v.Step))}
 		need = form{lead, tick}
-		return []form{{lead, term, step, tick}, {lead, term, tick}, need, {shortLead, tick}, {tick}}, need
+		return []form{{lead, term, step, tick}, {lead, step, tick}, need, {shortLead, tick}, {tick}}, need
 	}
 	stepOfAll := []paint.Piece{paint.In(paint.Warn, "◀ "), paint.Label(f.T("step ")), paint.In(paint.Warn, fmt.Sprint(v.Step)), paint.Label(f.F(" of %d", f.Newest))}
 	step := stepOfAll[:3]
@@ -263,23 +268,23 @@ func rolesUnknown(v *view.View) bool {
 
 // safety says whether all safety properties and the Ready contract hold. It returns one or two forms, the longer one first. In a recording, not
 // everything can be checked.
-func safety(f *frame.Frame, columns int) [][]paint.Piece {
+func safety(f *frame.Frame) [][]paint.Piece {
 	in, violated := f.Language, f.View().Violated()
 	switch n := len(violated); {
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}
 	case n == 0 && f.Recorded():
 		return [][]paint.Piece{{paint.In(paint.Dim, in.T("no violation"))}}
-	case n == 0 && columns < wideHeader:
-		return [][]paint.Piece{{paint.In(paint.Good, in.T("✓ safe"))}}
 	case n == 0:
-		return [][]paint.Piece{{paint.In(paint.Good, in.F("✓ %d properties hold", view.NumAlwaysChecked()))}}
+		return [][]paint.Piece{{paint.In(paint.Good, in.T("✓ safe"))}}
 	case n == 1:
 		return [][]paint.Piece{{paint.In(paint.Bad, "✗ "+violated[0].String())}, {paint.In(paint.Bad, in.T("✗ violated"))}}
 	default:
 		return [][]paint.Piece{{paint.In(paint.Bad, fmt.Sprintf("✗ %v +%d", violated[0], n-1))}, {paint.In(paint.Bad, in.F("✗ %d violated", n))}}
 	}
 }
+
+const usualSpeed = "1×"
 
 // playing says whether the schedule plays, and how fast.
 func playing(f *frame.Frame) []paint.Piece {
@@ -292,6 +297,8 @@ func playing(f *frame.Frame) []paint.Piece {
 		return []paint.Piece{paint.In(paint.Warn, f.T("▮▮ paused"))}
 	case f.Playing:
 		return []paint.Piece{paint.In(paint.Good, f.T("▶ playing ")), paint.Label(f.Speed)}
+	case f.Speed == usualSpeed:
+		return []paint.Piece{paint.In(paint.Dim, f.T("▮▮ paused"))}
 	}
 	return []paint.Piece{paint.In(paint.Dim, f.T("▮▮ paused ")), paint.Label(f.Speed)}
 }

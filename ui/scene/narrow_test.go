@@ -34,7 +34,7 @@ func TestAShortArrowHasItsLabelBesideIt(t *testing.T) {
 
 func TestMessagesWithoutALaneAreCountedAndCanBeSelected(t *testing.T) {
 	f := sending(t, 7)
-	column(t, smallest(f), "in flight · 6, 2 not drawn")
+	column(t, smallest(f), "2 more in flight")
 	f.Focus = frame.MessagesPane
 	column(t, smallest(f), "━▸ in flight · 1–4 of 6")
 }
@@ -58,9 +58,10 @@ func TestANarrowWindowHasTheWholeExplanation(t *testing.T) {
 
 func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
 	f := sending(t, 3)
-	column(t, Draw(f, 44, 60).Render(grid.Plain()), `\n next \w`)
+	f.Page = frame.LogsPage
+	column(t, Draw(f, 44, 60).Render(grid.Plain()), `\n +next \w`)
 	f.Upcoming = ""
-	if screen := Draw(f, 44, 60).Render(grid.Plain()); strings.Contains(screen, "\n next") {
+	if screen := Draw(f, 44, 60).Render(grid.Plain()); regexp.MustCompile(`\n +next *\n`).MatchString(screen) {
 		t.Errorf("the screen has a label without a step:\n%s", screen)
 	}
 }
@@ -80,7 +81,7 @@ func TestNarrowColumnsKeepNamesAndShortValues(t *testing.T) {
 
 func TestABoxShowsNoPartOfAJointConfiguration(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "change +4 +5 -3 explicit", "run 2")
-	if screen := Draw(f, 120, 40).Render(grid.Plain()); !strings.Contains(screen, "┃ joint") {
+	if screen := Draw(f, 120, 50).Render(grid.Plain()); !strings.Contains(screen, "┃ joint") {
 		t.Errorf("the box of n1 does not say that its configuration is joint:\n%s", screen)
 	}
 }

@@ -25,7 +25,11 @@ func TestNineNodesOnASmallScreen(t *testing.T) {
 		for page := range frame.Pages {
 			f.Page, f.Status = page, status
 			got := Draw(f, 80, 24).Render(grid.Plain())
-			for _, want := range []string{"leader ★ " + lead.String(), "next " + f.Upcoming} {
+			wanted := []string{"leader ★ " + lead.String(), "next " + f.Upcoming}
+			if page == frame.ClusterPage { // its picture has both
+				wanted = []string{lead.String() + " ★", "▶ "}
+			}
+			for _, want := range wanted {
 				if !strings.Contains(got, want) {
 					t.Errorf("with the status %q, the view %v does not show %q:\n%s", name, page, want, got)
 				}
@@ -37,7 +41,7 @@ func TestNineNodesOnASmallScreen(t *testing.T) {
 // TestSmallHeaderHasLeaderAndViolations checks the smallest screen at an older step of a long run.
 func TestSmallHeaderHasLeaderAndViolations(t *testing.T) {
 	f := sampleFrame(9)
-	f.Newest, f.Upcoming = 1_000_000, ""
+	f.Page, f.Newest, f.Upcoming = frame.EventsPage, 1_000_000, ""
 	f.View().Violations = []*view.Violation{{Property: view.StateMachineSafety}, {Property: view.ElectionSafety}}
 	head, _, _ := strings.Cut(Draw(f, 80, 24).Render(grid.Plain()), "\n")
 	for _, want := range []string{"◀ step 214", "tick 37", "✗ state-machine-safety +1", "★ n2"} {
@@ -50,7 +54,7 @@ func TestSmallHeaderHasLeaderAndViolations(t *testing.T) {
 // TestAnOlderStepShowsTheNextOne shows step 212 of 214.
 func TestAnOlderStepShowsTheNextOne(t *testing.T) {
 	f := sampleFrame(3)
-	f.At, f.Upcoming = 212, ""
+	f.Page, f.At, f.Upcoming = frame.LogsPage, 212, ""
 	if got := Draw(f, 120, 40).Render(grid.Plain()); !strings.Contains(got, "next step 213: n2 took Ready #12") {
 		t.Errorf("the screen does not say what step 213 does:\n%s", got)
 	}

@@ -41,7 +41,7 @@ func TestAMessageTravelsFromItsSenderToItsReceiver(t *testing.T) {
 	for _, lines := range [][]string{{"put x 1", "stage 3 3"}, {"put x 1", "stage 3 3", "deliver 3->1"}} {
 		f := ledByN3(t, lines...)
 		for _, f.Motion = range []float64{0.7, 0.3, 0} {
-			way = append(way, column(t, smallest(f), "[●◀]( #13|─)"))
+			way = append(way, column(t, smallest(f), "[●◀]( n3:|─)"))
 		}
 	}
 	if slices.Reverse(way); !slices.IsSorted(way) || len(slices.Compact(slices.Clone(way))) < len(way) || way[0] != 14 {
@@ -51,7 +51,7 @@ func TestAMessageTravelsFromItsSenderToItsReceiver(t *testing.T) {
 
 func TestALostMessageEndsAtTheGap(t *testing.T) {
 	screen := smallest(ledByN3(t, "isolate 1", "put x 1", "stage 3 3"))
-	if end, gap := column(t, screen, "✗ #13"), column(t, screen, "╱ ╱")+1; end != gap {
+	if end, gap := column(t, screen, "✗ n3: MsgApp"), column(t, screen, "╱ ╱")+1; end != gap {
 		t.Errorf("the message ends in column %d, and the gap is in column %d:\n%s", end, gap, screen)
 	}
 	column(t, smallest(ledByN3(t, "put x 1", "ready 3", "drop 3->1")), "dropped ✗ .*MsgApp x=1 ─+┤")
@@ -75,12 +75,12 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 			screen := smallest(f)
 			for i, part := range []string{"HardState", "Entries", "Messages", "CommittedEntries", "Snapshot"} {
 				// Only a SoftState, or a further line of the messages, can take the row of an empty part.
-				if !strings.HasPrefix(strings.Split(screen, "\n")[14+i], "   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
+				if !strings.HasPrefix(strings.Split(screen, "\n")[16+i], "   "+part) && (i < 3 || !takesARow.MatchString(screen)) {
 					t.Fatalf("%s has moved:\n%s", part, screen)
 				}
 			}
 			if hidden := len(f.View().Messages) - len(frametest.Items(f, frame.Message)); hidden > 0 {
-				column(t, screen, fmt.Sprintf(" %d not drawn", hidden))
+				column(t, screen, fmt.Sprintf(" %d more in flight", hidden))
 			}
 			for _, a := range f.HitAreas {
 				if a.Pane != frame.MessagesPane {
@@ -141,14 +141,14 @@ func TestVotesFillUpWhenRaftElects(t *testing.T) {
 
 func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
 	answered := []string{"put x 1", "ready 3", "deliver 3->1", "ready 1"}
-	column(t, smallest(ledByN3(t, answered...)), "entry 5 ■□ 1 of 2 acks")
+	column(t, smallest(ledByN3(t, answered...)), "entry 5 ■□ needs 1 more")
 	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "entry 5 ■■ quorum")
 }
 
 func TestEveryNodeShowsItsTimer(t *testing.T) {
 	for nodes := 1; nodes <= view.MaxNodes; nodes++ {
 		screen := smallest(frametest.Of(t, frame.ClusterPage, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick all"))
-		if timers := regexp.MustCompile(`election .*? 1 of 1\d|timer ━─`).FindAllString(screen, -1); len(timers) != nodes {
+		if timers := regexp.MustCompile(`(election|timer) +━+─`).FindAllString(screen, -1); len(timers) != nodes {
 			t.Errorf("%d of %d timers are shown:\n%s", len(timers), nodes, screen)
 		}
 	}
@@ -158,7 +158,7 @@ func TestTheCodeHasTheOrderOfTheNode(t *testing.T) {
 	f := ledByN3(t, "violate send-before-save on 3", "put x 1", "stage 3")
 	f.Page = frame.ReadyPage
 	column(t, smallest(f), `(?s)✓ +transport.Send\(.*▶ +must\(wal.Save\(rd.HardState, rd.Entries\)\).*· +node.Advance\(\)`)
-	column(t, smallest(f), "network sent before the save")
+	column(t, smallest(f), "network ✗ too early")
 }
 
 // TestAnOwnLoopShowsItsFile has a loop that sends each message by itself, and forgets the HardState.
@@ -197,8 +197,7 @@ func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 				if got := Layout(f, 80, 24).Panes[frame.FieldsPane]; got != want {
 					t.Errorf("%d nodes, a note of %d rows: the parts are in %v, want %v", nodes, rows, got, want)
 				}
-				column(t, smallest(f), "(?s)   Snapshot .*word end")
-				column(t, smallest(f), "next n1 ")
+				column(t, smallest(f), "(?s)word end.*   Snapshot ")
 			}
 			f.Status.Explains = false
 			column(t, smallest(f), `(?s)HardState +term.*Entries +1/1.*CommittedEntries 1/1`)

@@ -91,11 +91,11 @@ func checkRoom(t *testing.T, f *frame.Frame, w, h int) {
 func TestBoxesOfDifferentWidthsShowTheSameFacts(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, busyMoment(7)...)
 	f.Language = lang.Chinese
-	if screen := Draw(f, 200, 60).Render(grid.Plain()); strings.Count(screen, "末尾 10 提交 9 +6 B") != 5 {
-		t.Errorf("not all of the five equal followers show their buffers:\n%s", screen)
+	if screen := Draw(f, 200, 60).Render(grid.Plain()); strings.Count(screen, "到条目 10") != 5 {
+		t.Errorf("not all of the five equal followers show their disks:\n%s", screen)
 	}
 }
 
 func TestAPausedMemberKeepsItsIndexes(t *testing.T) {
-	column(t, Draw(frametest.Of(t, frame.ClusterPage, busyMoment(5)...), 200, 60).Render(grid.Plain()), "→ n5 +probe match 7 next 8 ▮▮")
+	column(t, Draw(frametest.Of(t, frame.ClusterPage, busyMoment(5)...), 280, 60).Render(grid.Plain()), "→ n5 +probe match 7 next 8 ▮▮")
 }

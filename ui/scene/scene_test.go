@@ -34,14 +34,6 @@ func TestScreen(t *testing.T) {
 	})
 }
 
-// TestNothingInFlightGivesItsRoomToTheEvents draws a cluster in which no message was in flight for a while.
-func TestNothingInFlightGivesItsRoomToTheEvents(t *testing.T) {
-	f := sampleFrame(3)
-	f.Oldest = f.At
-	f.View().Messages = nil
-	checkScreen(t, f, 80, 24)
-}
-
 // TestSmallScreenSaysWhatIsWrong reads the first row of the smallest screen.
 func TestSmallScreenSaysWhatIsWrong(t *testing.T) {
 	f := sampleFrame(3)

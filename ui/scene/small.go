@@ -10,14 +10,14 @@ import (
 
 // smallHeader draws the first row of a small screen: who leads, the term and the step. At the right it
 // has what is wrong, if anything is, and whether the schedule plays.
-func smallHeader(f *frame.Frame, c grid.Canvas) {
-	forms, _ := facts(f)
+func smallHeader(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
+	forms, _ := facts(f, hasBoxes)
 	facts := forms[0]
 	if f.Past() && !f.Recorded() {
 		facts = [][]paint.Piece{facts[1], facts[2], facts[0][:3], facts[3]} // in the order of the present, without the newest step
 	}
 	play := playingWithoutQuorum(playing(f), 0)
-	choices := safety(f, 0)
+	choices := safety(f)
 	wrong := choices[len(choices)-1]
 	if wrong[0].Style != paint.Bad {
 		wrong = nil
@@ -27,6 +27,7 @@ func smallHeader(f *frame.Frame, c grid.Canvas) {
 	}
 	right := slices.Concat(wrong, []paint.Piece{paint.Plain(" ")}, play)
 	end := paint.WriteRight(c, c.W()-1, 0, right...)
+	facts = slices.DeleteFunc(facts, func(fact []paint.Piece) bool { return fact == nil })
 	for i := range facts[1:] {
 		facts[i+1] = slices.Concat([]paint.Piece{paint.Plain("  ")}, facts[i+1])
 	}

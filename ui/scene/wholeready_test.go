@@ -129,7 +129,7 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 	for _, setup := range []string{"cluster", "cluster raft=3.7", "cluster raft=3.7 async=true"} {
 		for commands, want := range map[string]string{
 			lagging:              `(?s)a Ready waits.*vote n1→none.*MsgVoteResp → n3 ✗ refused.*SoftState +leader→follower  lead n1→none`,
-			lagging + ";stage 1": `(?s)in progress.*MsgVoteResp → n3 ✗ refused.*SoftState +leader→follower  lead n1→none`,
+			lagging + ";stage 1": `(?s)Ready #.*MsgVoteResp → n3 ✗ refused.*SoftState +leader→follower  lead n1→none`,
 			"campaign 3;ready 3;deliver 3->1;stage 1": "MsgVoteResp → n3 ✓ granted",
 			"put a 1":                                   "MsgApp → n2 n3 with entries",
 			"put a 1;stage 1":                           "MsgApp → n2 n3 entry 2/5",
@@ -148,10 +148,10 @@ func TestAHardStateWithThreeChangesIsNotCut(t *testing.T) {
 	column(t, smallest(f), `term \d→\d  vote n3→none .*\n +commit 4→5`)
 }
 
-func TestOnlyTheSelectedNodeStandsOut(t *testing.T) {
+func TestTheSelectedNodeHasTheOnlyMark(t *testing.T) {
 	f := ledByN3(t, "put x 1")
 	f.Acting = 3
 	for _, width := range []int{48, 80, 120} {
-		column(t, Draw(f, width, 24).Render(grid.Plain()), `┏ ?n1 .*┓╭ ?n2 .*╭ ?n3 `)
+		column(t, Draw(f, width, 24).Render(grid.Plain()), `┏ ?n1 [^▸]*┓╭ ?n2 [^▸]*╮╭ ?n3 `)
 	}
 }

@@ -65,6 +65,23 @@ func (f Finder) filling(id view.NodeID, rd *view.Ready) *Filling {
 // Line names the last call that has filled a Ready, in several forms from the longest one on. It searches a number of
 // steps, and returns no form if they have no such call. If rd is nil, it is the Ready that waits.
 func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
+	return f.line(id, rd, steps, func(last *Part) []say.Sayer {
+		call := sayCall(f.h, last)
+		return []say.Sayer{say.New("%s in step %d", call, last.Step), call, sayCallBriefly(f.h, last), say.New("step %d", last.Step)}
+	})
+}
+
+// BriefLine is Line without the numbers of steps and messages.
+func (f Finder) BriefLine(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
+	return f.line(id, rd, steps, func(last *Part) []say.Sayer {
+		if inputOf(f.h, last).message != nil {
+			return []say.Sayer{sayCallBriefly(f.h, last)}
+		}
+		return []say.Sayer{sayCall(f.h, last), sayCallBriefly(f.h, last)}
+	})
+}
+
+func (f Finder) line(id view.NodeID, rd *view.Ready, steps int, formsOf func(last *Part) []say.Sayer) []say.Sayer {
 	if f.h == nil {
 		return nil
 	}
@@ -72,10 +89,7 @@ func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
 	if filling == nil || len(filling.Parts) == 0 {
 		return nil
 	}
-	last := &filling.Parts[len(filling.Parts)-1]
-	call := sayCall(f.h, last)
-	forms := []say.Sayer{say.New("%s in step %d", call, last.Step), call, sayCallBriefly(f.h, last), say.New("step %d", last.Step)}
-	return say.Each(forms, func(form say.Sayer) say.Sayer {
+	return say.Each(formsOf(&filling.Parts[len(filling.Parts)-1]), func(form say.Sayer) say.Sayer {
 		if len(filling.Parts) > 1 || filling.Incomplete {
 			return say.New("last cause: %s", form)
 		}

@@ -120,5 +120,5 @@ func (b *binding) hintNow(m *Model) frame.Hint {
 	case b.caption != nil:
 		does = cmp.Or(b.caption(m), does)
 	}
-	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.id.Name(), Brief: b.brief}
+	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.id.Name()}
 }

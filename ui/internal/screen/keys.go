@@ -50,9 +50,7 @@ type binding struct {
 	// yields makes an action of a lesson lose a key that the user has given to an action of the main screen.
 	// The keys without which nobody can go through a lesson do not yield.
 	yields bool
-	// brief lets a full bottom line offer the key without its node.
-	brief bool
-	taps  taps
+	taps   taps
 	// button is the label of the action's button on a touch screen. gesture is the word for an action that needs no button.
 	button, gesture string
 	// overlayButton is set if the action gets a button while an overlay offers it.

@@ -45,10 +45,14 @@ func TestAViewReadsFewSteps(t *testing.T) {
 	for p := range frame.Pages {
 		s.Press(fmt.Sprint(int(p) + 1))
 		f, read := s.M.Frame(), map[int]bool{}
+		limit := frame.LookBack + 1
+		if p == frame.ClusterPage { // beside the search of the loop, the events list steps from before the idle time
+			limit += s.M.Layout().Panes[frame.EventsPane].H
+		}
 		f.Step = func(i int) *view.Step {
 			read[i] = true
-			if len(read) > frame.LookBack+1 {
-				t.Fatalf("the view %v reads more than %d steps", p, frame.LookBack)
+			if len(read) > limit {
+				t.Fatalf("the view %v reads more than %d steps", p, limit)
 			}
 			return s.M.trace.step(i)
 		}

@@ -123,12 +123,12 @@ func TestAMovingMessageHasAWholeLabel(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "campaign 2", "stage 2 2")
 	pane := s.M.Layout().Panes[frame.MessagesPane]
 	for s.M.Update(screentest.Runes("s")); s.M.play.Motion.Left() > 0; s.M.play.Motion.Next() {
-		arrows := s.M.draw().Rows(pane.Y, pane.Y+2).Render(grid.Plain())
-		if regexp.MustCompile(`\w`).MatchString(strings.NewReplacer("#1 MsgVote", "", "#2 MsgVote", "").Replace(arrows)) {
+		arrows := s.M.draw().Rows(pane.Y+1, pane.Y+3).Render(grid.Plain())
+		if regexp.MustCompile(`\w`).MatchString(strings.ReplaceAll(arrows, " MsgVote ", "")) {
 			t.Fatalf("a label is cut off:\n%s", arrows)
 		}
 	}
-	s.Shows("#1 MsgVote", "#2 MsgVote")
+	s.Shows("● MsgVote ─", "─ MsgVote ●")
 }
 
 func TestTheDiskViewShowsFilesThatAreNewerThanItsSteps(t *testing.T) {

@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"fmt"
-	"strings"
+	"regexp"
 	"testing"
 
 	"raftviz/ui/frame"
@@ -45,8 +45,8 @@ func TestTheDiskRowHasWhatARestartRecovers(t *testing.T) {
 	}
 	g := grid.New(120, 12)
 	Draw(f, g.Canvas())
-	want := fmt.Sprintf("last %d  commit %d  +", f.View().Node(1).Disk.Last, recovered)
-	if got := g.Render(grid.Plain()); !strings.Contains(got, want) {
+	want := fmt.Sprintf(`on disk +up to entry %d .*\n. +commit %d  term 2  vote n1`, f.View().Node(1).Disk.Last, recovered)
+	if got := g.Render(grid.Plain()); !regexp.MustCompile(want).MatchString(got) {
 		t.Errorf("the boxes do not have %q:\n%s", want, got)
 	}
 }

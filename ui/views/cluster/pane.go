@@ -96,6 +96,7 @@ func drawRoles(f *frame.Frame, c grid.Canvas, nodes []*view.Node) {
 		style := paint.Text
 		if n.ID == f.Selected {
 			style = paint.AccentStrong | grid.Highlight
+			c.Text(x-1, 0, paint.Strong, "┏") // what is left of the heavy frame
 		}
 		end := c.Text(x, 0, style, f.Node(n.ID)) + 1
 		end = c.Text(end, 0, paint.StateOf(n).Style, role(n, words))
@@ -140,6 +141,11 @@ type pane struct {
 // slim reports whether the boxes have only the shortest form of each row.
 func (p *pane) slim() bool { return p.narrowest < minPaddedWidth }
 
+// joinsVote reports whether the vote stands beside the commit index, and has no row. The text of a lesson can name that row.
+func (p *pane) joinsVote() bool {
+	return p.room() >= minWideWidth && p.f.Lesson == nil && !p.f.Recorded()
+}
+
 // room returns the width of the text in the narrowest box.
 func (p *pane) room() int { return p.narrowest - 2 - 2*p.pad }
 
@@ -176,7 +182,7 @@ func (p *pane) draw(c grid.Canvas) {
 	}
 	p.timed = false
 	rows := p.drawRows(inner)
-	if isBorderFree := !hasWork(p.n) && !p.n.Watched && !p.f.Recorded(); !p.timed && p.n.Up && isBorderFree {
+	if isBorderFree := !hasWork(p.n) && p.tag().Text == "" && !p.f.Recorded(); !p.timed && p.n.Up && isBorderFree {
 		edge := c.Sub(grid.Rect{X: 1, Y: c.H() - 1, W: c.W() - 2, H: 1})
 		edge.Clear()
 		p.timer(edge.Sub(grid.Rect{X: p.pad, W: inner.W(), H: 1}))
@@ -232,14 +238,29 @@ func (p *pane) role(s paint.State, room int) string {
 // steps.
 const watched say.Word = "watched"
 
+// tag returns the word at the right end of the lower border. Its text is "" for none.
+func (p *pane) tag() paint.Piece {
+	switch {
+	case p.f.Pinned && p.n.ID == p.f.Selected && !p.f.NoKeys && p.f.Lesson == nil: // a lesson pins nodes by itself
+		return paint.In(paint.Accent, p.f.T("pinned"))
+	case p.n.Watched:
+		return paint.In(paint.Dim, p.f.Say(watched))
+	}
+	return paint.Piece{}
+}
+
+// hasReadyBelow reports whether another pane shows the node's Ready with its next stage.
+func (p *pane) hasReadyBelow() bool { return p.n.ID == p.f.ReadyNode() && p.f.ShowsStages }
+
 // foot writes the state of the node's Ready on the lower border.
 func (p *pane) foot(c grid.Canvas, border grid.Style) {
 	room, y, blank := p.room(), c.H()-1, paint.In(border, " "[:p.pad])
-	if p.n.Watched && !(hasWork(p.n) && p.slim()) {
-		room -= grid.Width(p.f.Say(watched)) + 2
-		paint.WriteRight(c, c.W()-1, y, blank, paint.In(paint.Dim, p.f.Say(watched)), blank)
+	if tag := p.tag(); tag.Text != "" && !(hasWork(p.n) && p.slim()) {
+		room -= grid.Width(tag.Text) + 2
+		paint.WriteRight(c, c.W()-1, y, blank, tag, blank)
 	}
 	switch rd, next := nextStage(p.n); {
+	case rd != nil && p.hasReadyBelow():
 	case rd != nil:
 		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.AccentStrong, stage(rd, next, room)), blank)
 	case hasResponses(p.n):

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -52,7 +53,7 @@ func (p *pane) quorum(c grid.Canvas) bool {
 // configuration has two groups of squares. subject names what they agree to, "" for an election. A box without room
 // for the squares has the number of these voters.
 func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.NodeID) bool) {
-	var squares, counts, numbers []string
+	var squares, missing, numbers []string
 	for _, voters := range [][]view.NodeID{p.n.Config.Voters, p.n.Config.Outgoing} {
 		has, need := 0, len(voters)/2+1
 		for _, id := range voters {
@@ -64,32 +65,35 @@ func (p *pane) gauge(c grid.Canvas, label, subject string, agrees func(view.Node
 			numbers = append(numbers, strconv.Itoa(has))
 			has = min(has, need)
 			squares = append(squares, strings.Repeat("■", has)+strings.Repeat("□", need-has))
-			counts = append(counts, p.f.F("%d of %d", has, need))
+			missing = append(missing, strconv.Itoa(need-has))
 		}
 	}
-	style, words := paint.Warn, strings.Join(counts, " & ")
-	agreed := p.n.Config.Majority(agrees)
-	if agreed {
-		style, words = paint.Good, p.f.T("quorum")
+	style, words := paint.Good, []string{p.f.T("quorum")}
+	if !p.n.Config.Majority(agrees) {
+		style, words = paint.Warn, p.needs(strings.Join(missing, " & "), subject != "")
 	}
-	room := c.W() - p.valueColumn(label)
-	value := paint.Fitting(room, []paint.Piece{paint.In(style, strings.Join(squares, " & "))}, []paint.Piece{paint.In(style, " "+words)})
-	if p.slim() && paint.Width(value) > room {
-		value = []paint.Piece{paint.In(style, strings.Join(numbers, "&"))}
-	}
-	after := paint.Label(p.f.T(" for ") + subject)
-	spareBehindSubject := c.W() - p.valueColumn(subject) - paint.Width(value)
-	switch {
-	case subject == "":
-	case paint.Width(value)+grid.Width(after.Text) <= room:
-		value = append(value, after)
-	case len(value) > 1 && spareBehindSubject >= 0: // "entry 5 acks" would read as five of them
-		if !agreed && spareBehindSubject > grid.Width(label) {
-			value = append(value, paint.Label(" "+label))
-		}
+	if subject != "" && !p.slim() {
 		label = subject
 	}
-	p.labelled(c, label, value...)
+	room, gauge := c.W()-p.valueColumn(label), strings.Join(squares, " & ")
+	forms := say.Each(words, func(text string) string { return gauge + " " + text })
+	forms = append(forms, gauge)
+	if p.slim() {
+		forms = append(forms, strings.Join(numbers, "&"))
+	}
+	p.labelled(c, label, paint.In(style, grid.Fit(room, forms...)))
+}
+
+// needs says how many voters a quorum still lacks, in the longest form first.
+func (p *pane) needs(missing string, isForEntry bool) []string {
+	short := []string{p.f.F("needs %s more", missing), p.f.F("needs %s", missing)}
+	switch {
+	case !isForEntry:
+		return short
+	case missing == "1":
+		return append([]string{p.f.T("needs 1 more answer")}, short...)
+	}
+	return append([]string{p.f.F("needs %s more answers", missing)}, short...)
 }
 
 // votesFor returns the answers that node n has received in its present election, or in the one that it has won in the

@@ -20,11 +20,15 @@ type row struct {
 	draw func(*pane, grid.Canvas)
 }
 
-// The ranks of the rows of the votes and of the store, except in a recording.
-const votesRank, storeRank = 4, 5
-
-// timerRow is the place of the timer among the usual rows.
-const timerRow = 2
+// The ranks of some rows, except in a recording.
+const (
+	votesRank = 4 + iota
+	rulerRank
+	storeRank
+	spareRank // of a row that a box can do without
+	diskRank
+	progressRank
+)
 
 // minHighRows is the least number of rows in a box that can spare two for a notice.
 const minHighRows = 6
@@ -36,10 +40,10 @@ func (p *pane) drawRows(c grid.Canvas) int {
 	room := c.H()-len(p.rows) >= len(p.n.Progress)-1 // for all followers
 	for i := range p.n.Progress {
 		if pr := &p.n.Progress[i]; room && pr.ID != p.n.ID {
-			p.rows = append(p.rows, row{8, func(p *pane, c grid.Canvas) { p.progress(c, pr) }})
+			p.rows = append(p.rows, row{progressRank, func(p *pane, c grid.Canvas) { p.progress(c, pr) }})
 		}
 	}
-	p.noStore, p.noVotes = false, false
+	p.noStore, p.noVotes = false, p.joinsVote()
 	for len(p.rows) > c.H() {
 		last := 0
 		for i, r := range p.rows {
@@ -66,27 +70,30 @@ func (p *pane) listRows(c grid.Canvas) {
 	commit, log, timer := 1, 2, 3
 	isCrowded := p.belowMembers && p.n.StalledTicks == 0
 	if p.n.Up && (isCrowded || len(p.n.Broken.Rules()) > 0) {
-		timer = 6 // a notice must not hide the vote; the timer can move to the border
+		timer = spareRank // a notice must not hide the vote; the timer can move to the border
 	}
 	if p.flat {
 		commit, log = log, commit // the tiles of the log also show the commit index
 	}
-	p.rows = append(p.rows[:0],
-		row{votesRank, (*pane).votes},
-		row{commit, (*pane).commit},
-		row{timer, (*pane).timer},
-		row{log, (*pane).log},
-		row{7, func(p *pane, c grid.Canvas) { p.strip.Ruler(c, p.stripColumn, 0) }},
-		row{storeRank, (*pane).kv},
-		row{6, (*pane).disk},
-	)
-	p.listSnapshot()
-	if p.n.Failure != nil {
-		p.rows = slices.Replace(p.rows, timerRow, timerRow+1, p.failure(c)...) // instead of the timer
+	ruler := rulerRank
+	if p.joinsVote() || p.f.Lesson != nil { // the store must not take the place of the vote, or of a value that a lesson names
+		ruler = spareRank
 	}
+	p.rows = append(p.rows[:0], row{log, (*pane).log}, row{ruler, (*pane).ruler}, row{commit, (*pane).commit})
 	if p.narrowest < minTermWidth && p.room() >= len("applied 10") {
-		p.rows = slices.Insert(p.rows, 2, row{storeRank, func(p *pane, c grid.Canvas) { p.labelled(c, p.f.T("applied"), p.applied()) }})
+		p.rows = append(p.rows, row{spareRank, func(p *pane, c grid.Canvas) { p.labelled(c, p.f.T("applied"), p.applied()) }})
 	}
+	if !p.joinsVote() {
+		p.rows = append(p.rows, row{votesRank, (*pane).votes})
+	}
+	p.rows = append(p.rows, row{storeRank, (*pane).kv})
+	if p.n.Failure != nil {
+		p.rows = append(p.rows, p.failure(c)...) // instead of the timer
+	} else {
+		p.rows = append(p.rows, row{timer, (*pane).timer})
+	}
+	p.listSnapshot()
+	p.listDisk(c.H())
 	p.listConfig()
 	p.listNotices()
 }
@@ -96,7 +103,7 @@ func (p *pane) listConfig() {
 	switch cfg := p.n.Config; {
 	case cfg == nil:
 	case cfg.Joint() && !p.high && p.belowMembers && p.members.on.Config.Joint():
-		p.rows = append(p.rows, row{6, (*pane).config})
+		p.rows = append(p.rows, row{spareRank, (*pane).config})
 	case cfg.Joint():
 		p.rows = append(p.rows, row{-2, (*pane).config}) // it changes which majorities are needed, so it is important
 	case len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes) && !p.slim():

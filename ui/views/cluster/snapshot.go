@@ -13,7 +13,7 @@ import (
 // snapshotRank puts the row of a snapshot before those of the timer and the votes.
 const snapshotRank = 1
 
-// listSnapshot adds the row of a snapshot. In a low box it moves the timer to the border, so that the logs stay in one line.
+// listSnapshot adds the row of a snapshot. In a low box it takes the row of the timer, which moves to the border.
 func (p *pane) listSnapshot() {
 	texts, style := p.snapshotNotice()
 	if texts == nil {
@@ -23,7 +23,7 @@ func (p *pane) listSnapshot() {
 	if p.high || p.n.StalledTicks > 0 {
 		p.rows = append(p.rows, r)
 	} else {
-		p.rows[timerRow] = r
+		p.rows[len(p.rows)-1] = r
 	}
 }
 

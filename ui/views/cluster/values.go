@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -52,17 +51,28 @@ func value(text string, changed bool) paint.Piece {
 	return paint.In(paint.Strong, text)
 }
 
-// votes draws the node's vote and its leader. For a leader, both are the node itself, so votes
-// draws the match indexes of its followers instead. If the node waits for a quorum, votes draws that quorum.
+// votes draws the node's vote. It adds the node's leader, unless that is the one with the star. A leader has the match indexes
+// of its followers instead. If the node waits for a quorum, votes draws that quorum.
 func (p *pane) votes(c grid.Canvas) {
-	if p.quorum(c) {
-		return
-	}
-	if len(p.n.Progress) > 1 {
+	n := p.n
+	switch {
+	case p.quorum(c):
+	case len(n.Progress) > 1:
 		p.matches(c)
-		return
+	case p.followsAnother() || p.f.Recorded():
+		p.pair(c, p.f.T("vote"), p.vote(), p.f.T("leader"), value(p.f.Node(n.Lead), n.Lead != p.was.Lead))
+	default:
+		p.labelled(c, p.f.T("vote"), p.vote())
 	}
-	p.pair(c, p.f.T("vote"), value(p.f.Node(p.n.Vote), p.n.Vote != p.was.Vote), p.f.T("leader"), value(p.f.Node(p.n.Lead), p.n.Lead != p.was.Lead))
+}
+
+func (p *pane) vote() paint.Piece { return value(p.f.Node(p.n.Vote), p.n.Vote != p.was.Vote) }
+
+// followsAnother reports whether the roles do not say whom the node follows, because that node leads no more, or not alone.
+func (p *pane) followsAnother() bool {
+	leaders := p.f.View().Leaders()
+	isObvious := len(leaders) == 1 && leaders[0] == p.n.Lead
+	return p.n.Lead != 0 && p.n.Lead != p.n.ID && !isObvious
 }
 
 // commit draws the commit index and the applied index. If the box has no row for the store, it draws the
@@ -87,7 +97,16 @@ func (p *pane) commit(c grid.Canvas) {
 		p.labelled(c, p.f.T("commit"), commit)
 		return
 	}
-	p.pair(c, p.f.T("commit"), commit, p.f.T("applied"), p.applied())
+	if !p.joinsVote() {
+		p.pair(c, p.f.T("commit"), commit, p.f.T("applied"), p.applied())
+		return
+	}
+	var vote []paint.Piece
+	if p.n.Vote != 0 && p.n.Role != view.Leader {
+		vote = []paint.Piece{paint.Label("  " + p.f.T("vote") + " "), p.vote()}
+	}
+	indexes := []paint.Piece{commit, paint.Label("  " + p.f.T("applied") + " "), p.applied()}
+	p.labelled(c, p.f.T("commit"), paint.Fitting(c.W()-p.valueColumn(p.f.T("commit")), indexes, vote)...)
 }
 
 func (p *pane) applied() paint.Piece {
@@ -132,17 +151,30 @@ func (p *pane) timer(c grid.Canvas) {
 	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
 		count = paint.Changed
 	}
-	// A narrow box gets a shorter label, and then loses the count. Assume the widest count, so that nothing flickers.
-	end, widest := c.W(), len(" of ")+2*len(strconv.Itoa(limit))
-	if p.valueColumn(label)+minBarWidth+widest > end {
+	// A narrow box gets a shorter label, and then loses words. The room is that for the limit, so that nothing flickers.
+	left, end := max(limit-now, 0), c.W()
+	number := strconv.Itoa(left)
+	fits := func(words string) bool {
+		return p.valueColumn(label)+minBarWidth+1+len(strconv.Itoa(limit))+grid.Width(words) <= p.room()
+	}
+	if !fits(p.f.T(" ticks")) {
 		label = p.f.T("timer")
 	}
-	x := p.valueColumn(label)
-	if x+minBarWidth+widest <= end {
-		end = c.Right(end, 0, count, paint.OutOf(p.f.Language, now, limit)) - 1
+	long, short := p.f.T(" ticks left"), p.f.T(" ticks")
+	if left == 1 {
+		long, short = p.f.T(" tick left"), p.f.T(" tick")
+	}
+	switch {
+	case fits(p.f.T(" ticks left")):
+		end = c.Right(end, 0, count, long)
+	case fits(p.f.T(" ticks")):
+		end = c.Right(end, 0, count, short)
+	}
+	if fits("") {
+		end = c.Right(end, 0, count, number) - 1
 	}
 	c.Text(0, 0, paint.Dim, label)
-	paint.Bar(c, x, end, now, limit, style)
+	paint.Bar(c, p.valueColumn(label), end, now, limit, style)
 }
 
 // whyDown returns why the node is down, or how to restart it.
@@ -225,49 +257,6 @@ func (p *pane) keys(width int) []paint.Piece {
 		ps = append(ps, paint.In(key, k), paint.In(key, "="), paint.In(text, v), paint.Plain(" "))
 	}
 	return ps[:max(len(ps)-1, 0)]
-}
-
-// disk draws the last index, the HardState and the snapshot that are in the node's files. A HardState in the WAL's buffer
-// is not in them yet.
-func (p *pane) disk(c grid.Canvas) {
-	d := p.n.Disk
-	if d == nil {
-		return
-	}
-	c = c.Sub(grid.Rect{W: p.room(), H: 1}) // the same width in all boxes, so that all or none show the buffer
-	number := func(label string, n uint64) []paint.Piece {
-		return []paint.Piece{paint.Label(label), paint.Plain(strconv.FormatUint(n, 10))}
-	}
-	plus, commit := "  +", p.f.T("  commit ")
-	if c.W() < minWideWidth {
-		plus, commit = plus[1:], commit[1:]
-	}
-	var buffered, snapshot []paint.Piece
-	if d.BufferedBytes > 0 {
-		bytes := fmt.Sprintf("%d B", d.BufferedBytes)
-		if c.W() >= minWideWidth+14 {
-			bytes = p.f.F("%d B buffered", d.BufferedBytes)
-		}
-		buffered = []paint.Piece{paint.In(paint.Warn, plus+bytes)}
-	}
-	if d.Snapshot > 0 {
-		snapshot = number(p.f.T("  snapshot "), d.Snapshot)
-	}
-	label := p.f.T("disk")
-	if p.slim() {
-		p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number("", d.Last), buffered)...)
-		return
-	}
-	var committed, votes []paint.Piece
-	if d.Killed != nil || d.BufferedBytes == 0 { // otherwise only the buffered HardState is known
-		kept := p.n.Remains(false)
-		committed = number(commit, kept.Commit)
-		votes = []paint.Piece{
-			paint.Label(p.f.T("  term ")), paint.Plain(strconv.FormatUint(kept.Term, 10)),
-			paint.Label(p.f.T("  vote ")), paint.Plain(p.f.Node(kept.Vote)),
-		}
-	}
-	p.labelled(c, label, paint.Fitting(c.W()-p.valueColumn(label), number(p.f.T("last "), d.Last), committed, buffered, snapshot, votes)...)
 }
 
 // config draws the voters and learners. "&" separates the two halves of a joint configuration.

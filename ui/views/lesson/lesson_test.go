@@ -208,3 +208,22 @@ func TestFaultsCountsTheRowsOfCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestCodeBesideTheViewIsNotCut(t *testing.T) {
+	columns, beside := frame.LessonWidth(120)
+	eachStep(t, func(t *testing.T, in lang.Language, l *frame.Lesson) {
+		var drawn strings.Builder
+		for _, r := range text(in, l, columns, beside).rows {
+			for _, p := range r.pieces {
+				drawn.WriteString(p.Text)
+			}
+		}
+		for _, b := range l.Step.Before {
+			for word := range strings.FieldsSeq(b.String()) {
+				if b.Kind == walkthrough.Code && !strings.Contains(drawn.String(), word) {
+					t.Errorf("step %d lacks %q of its code", l.Number, word)
+				}
+			}
+		}
+	})
+}

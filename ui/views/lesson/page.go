@@ -207,7 +207,7 @@ func (p *page) blocks(bs []walkthrough.Block, plain grid.Style) {
 		switch b.Kind {
 		case walkthrough.Code:
 			for line := range strings.SplitSeq(b.String(), "\n") {
-				p.line(paint.In(paint.Command, grid.Clip("  "+strings.ReplaceAll(line, "\t", "    "), p.width)))
+				p.code("  " + strings.ReplaceAll(line, "\t", "    "))
 			}
 		case walkthrough.Item:
 			p.wrap(b.Marker+" ", p.pieces(b.Spans, plain)...)
@@ -218,6 +218,17 @@ func (p *page) blocks(bs []walkthrough.Block, plain grid.Style) {
 		default:
 			p.wrap("", p.pieces(b.Spans, plain)...)
 		}
+	}
+}
+
+// code adds a line of code. Beside the view, the text is narrow and has spare rows, so a long line is broken there.
+func (p *page) code(line string) {
+	if !p.loose || grid.Width(line) <= p.width {
+		p.line(paint.In(paint.Command, grid.Clip(line, p.width)))
+		return
+	}
+	for _, part := range grid.Wrap(line, p.width) {
+		p.line(paint.In(paint.Command, part))
 	}
 }
 

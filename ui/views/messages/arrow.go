@@ -180,13 +180,15 @@ func (w wires) lostAt(t track, a arrow, rest int) int {
 	return rest
 }
 
-// label returns the type of a message between blanks. It adds the gist and the number if they fit in width columns.
+// label returns the type of a message between blanks. It adds the gist if that fits in width columns. An arrow that
+// passes another node's line also names its sender, because the label can stand on that line.
 func (w wires) label(a arrow, width int) string {
-	const way = 6 // the number must leave so many cells for the line
 	kind, room := a.Type.String(), width-2
 	text := w.text(a, room)
-	if numbered := "#" + strconv.Itoa(a.ID) + " " + text; grid.Width(numbered)+way <= room {
-		text = numbered
+	const way = 6 // the name must leave so many cells for the line
+	passesAnother := max(w.post(a.From)-w.post(a.To), w.post(a.To)-w.post(a.From)) > 1
+	if named := w.Node(a.From) + ": " + text; passesAnother && grid.Width(named)+way <= room {
+		text = named
 	}
 	if text == kind && len(kind) > room && len(kind) <= width {
 		return kind
@@ -215,8 +217,8 @@ func (w wires) gist(m *view.Message) string {
 		return ""
 	case m.Snapshot != nil:
 		return position(m.Snapshot.Term, m.Snapshot.Index)
-	case m.Type == raftpb.MsgAppResp:
-		return "✓ " + strconv.FormatUint(m.Index, 10)
+	case m.Type == raftpb.MsgAppResp && m.Index > 0: // without an index, it only tells the term
+		return "✓ " + w.F("up to %d", m.Index)
 	case m.Type != raftpb.MsgApp && m.Type != raftpb.MsgProp:
 		return ""
 	case len(m.Entries) == 0:

@@ -124,9 +124,9 @@ const (
 	clientWords     = len(" client has its answer ")
 )
 
-// drawClient draws a client on the side of its node's line that has more room, with a track to that line. fromLeft and
-// fromRight are the runes that join the two. It returns the widest part of the row that is still free.
-func (w wires) drawClient(c grid.Canvas, cl client, fromLeft, fromRight rune) (free grid.Rect) {
+// drawClient draws a client on the side of its node's line that has more room, with a track to that line.
+// It returns the widest part of the row that is still free.
+func (w wires) drawClient(c grid.Canvas, cl client) (free grid.Rect) {
 	if cl.Request == nil || w.post(cl.Node) < 0 {
 		return grid.Rect{X: 3, W: c.W() - 4, H: 1}
 	}
@@ -149,7 +149,7 @@ func (w wires) drawClient(c grid.Canvas, cl client, fromLeft, fromRight rune) (f
 		texts = w.withSubject(cl, texts)
 	}
 	style := cl.style()
-	back.fill(0, 0, style, fromRight, fromLeft)
+	back.fill(0, 0, style, '├', '┤')
 	back.fill(back.length+1, back.length+1, style, '┤', '├')
 	w.drawExchange(back, cl, labelled)
 	words := " " + grid.Fit(room-back.length-1, texts...) + " "

@@ -23,7 +23,7 @@ func TestAClientStaysAtItsNode(t *testing.T) {
 		w := wires{f, []post{{1, 2}, {2, 2 + tt.distance}, {3, 2 + 2*tt.distance}}}
 		g := grid.New(100, 1)
 		w.drawPosts(g.Canvas(), 1)
-		w.drawClient(g.Canvas(), clientAt(f), '┤', '├')
+		w.drawClient(g.Canvas(), clientAt(f))
 		if got := g.Render(grid.Plain()); !strings.HasPrefix(got, tt.want) {
 			t.Errorf("the client's row is\n%s\nwant\n%s", got, tt.want)
 		}

@@ -14,45 +14,39 @@ import (
 	"raftviz/ui/summary"
 )
 
-// divide divides a pane of the given size between the list and the details, and returns the lines
-// of the details. In a wide pane the details are beside the list, otherwise below it. If there is
-// no room for them, about is empty.
-func divide(r grid.Rect, messages int, d details) (list, about grid.Rect, lines [][]paint.Piece) {
-	// Below a short list, the details always begin in this row, so that they do not move with each
-	// new message.
-	const firstRow = 6
-	list, about = r, r
-	if r.W >= 150 {
-		list.W = r.W * 3 / 5
-		about.X, about.W = list.W+2, r.W-list.W-2
-		return list, about, d.lines(about.W)
-	}
-	taken := max(messages, 1)
-	if !d.full && messages > 0 && r.H <= taken+1 {
-		return r, grid.Rect{}, nil
-	}
-	lines = d.lines(r.W)
-	top := min(max(taken+1, firstRow), r.H-len(lines))
-	switch {
-	case messages == 0:
-		top = 1
-	case d.full:
-		top = max(r.H/2, min(taken+1, r.H-len(lines)))
-	case top <= taken:
-		return r, grid.Rect{}, nil
-	}
-	list.H, about.Y, about.H = top-1, top, max(r.H-top, 0)
-	return list, about, lines
-}
-
 // details describes the selected message, the clients that wait for an answer, and the faults of
 // the network.
 type details struct {
 	*frame.Frame
 	selected *view.Message // nil if no message is selected
-	// full is set if there is room for everything. If it is not, the details have only the text
-	// about the selected message. If no message is selected, they have the clients and the faults.
-	full bool
+}
+
+// minBesideWidth is the least width of a pane with the details beside the list.
+const minBesideWidth = 150
+
+// draw draws the details beside or below the list, and returns the part of c that is left for the list.
+func (d details) draw(c grid.Canvas) (list grid.Rect) {
+	list = grid.Rect{W: c.W(), H: c.H()}
+	about := list
+	if c.W() >= minBesideWidth {
+		list.W = c.W() * 3 / 5
+		about.X, about.W = list.W+2, c.W()-list.W-2
+	}
+	lines := d.lines(about.W)
+	if about.X == 0 {
+		about.Y = 1
+		if messages := len(d.View().Messages); messages > 0 {
+			about.Y = max(c.H()/2, min(messages+1, c.H()-len(lines)))
+		}
+		list.H, about.H = about.Y-1, max(c.H()-about.Y, 0)
+	}
+	if links(d.Language, d.View().Links) != nil {
+		if matrix := d.matrix(); len(lines)+1+len(matrix) <= about.H {
+			lines = append(append(lines, nil), matrix...)
+		}
+	}
+	drawDetails(c.Sub(about), lines)
+	return list
 }
 
 // drawDetails draws the lines with a bar at their left. If there is no room for all lines, it leaves out the
@@ -81,34 +75,29 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 		for _, text := range grid.Wrap(fmt.Sprintf("#%d: %s", d.selected.ID, d.Say(ExplainIn(v, d.selected))), width-8) {
 			meaning = append(meaning, []paint.Piece{paint.Label(text)})
 		}
-		parts = append(parts, meaning)
-		if d.full {
-			parts = append(parts, d.entries())
-		}
+		parts = append(parts, meaning, d.entries())
 	}
-	if d.full || d.selected == nil {
-		var clients, faults [][]paint.Piece
-		for _, r := range v.Requests {
-			client := []paint.Piece{paint.In(paint.Warn, operation(d.Language, r))}
-			if r.NoWait {
-				clients = append(clients, append(client, paint.Plain("  "+d.Say(d.Summary.FateOfPut(v, r).After204()))))
-				continue
-			}
-			since := []paint.Piece{paint.Label(d.F(" has waited since step %d (request %d)", r.Step, r.ID))}
-			var outcome []paint.Piece
-			if i, ok := d.Summary.Find(r.Step, r.ID); ok && d.Summary.Operations[i].FateIn(v) != summary.Pending {
-				outcome = []paint.Piece{paint.Plain("  "), paint.In(paint.Bad, d.Say(d.Summary.Operations[i].OutcomeIn(d.View())))}
-			}
-			if outcome != nil && paint.Width(slices.Concat(client, since, outcome)) > width-6 {
-				since = nil // the outcome is more important
-			}
-			clients = append(clients, slices.Concat(client, since, outcome))
+	var clients, faults [][]paint.Piece
+	for _, r := range v.Requests {
+		client := []paint.Piece{paint.In(paint.Warn, operation(d.Language, r))}
+		if r.NoWait {
+			clients = append(clients, append(client, paint.Plain("  "+d.Say(d.Summary.FateOfPut(v, r).After204()))))
+			continue
 		}
-		for _, text := range linkFaults(d.Language, v.Links) {
-			faults = append(faults, []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, text)})
+		since := []paint.Piece{paint.Label(d.F(" has waited since step %d (request %d)", r.Step, r.ID))}
+		var outcome []paint.Piece
+		if i, ok := d.Summary.Find(r.Step, r.ID); ok && d.Summary.Operations[i].FateIn(v) != summary.Pending {
+			outcome = []paint.Piece{paint.Plain("  "), paint.In(paint.Bad, d.Say(d.Summary.Operations[i].OutcomeIn(d.View())))}
 		}
-		parts = append(parts, clients, faults)
+		if outcome != nil && paint.Width(slices.Concat(client, since, outcome)) > width-6 {
+			since = nil // the outcome is more important
+		}
+		clients = append(clients, slices.Concat(client, since, outcome))
 	}
+	for _, text := range linkFaults(d.Language, v.Links) {
+		faults = append(faults, []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, text)})
+	}
+	parts = append(parts, clients, faults)
 	for _, part := range parts {
 		if len(lines) > 0 && len(part) > 0 {
 			lines = append(lines, nil)

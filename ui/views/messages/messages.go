@@ -18,37 +18,58 @@ import (
 )
 
 // Draw draws the messages in flight as arrows between the boxes of the nodes, which must be drawn first. With many
-// nodes or messages, it lists them, oldest first. If there is room, it also describes the selected
-// message, the clients that wait for an answer, and the faults of the network.
+// nodes or messages, it lists them, oldest first. The zoomed list also describes the selected message, the clients that
+// wait for an answer, and the faults of the network.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	v := f.View()
-	chosen := slices.IndexFunc(v.Messages, func(m view.InFlight) bool { return item(f, m) == f.Cursors[frame.MessagesPane] })
-	if drawWires(f, c, chosen) {
+	if drawWires(f, c) {
 		return
 	}
+	v := f.View()
 	list := frame.List{
-		Pane: frame.MessagesPane, Len: len(v.Messages), Chosen: chosen,
+		Pane: frame.MessagesPane, Len: len(v.Messages), Chosen: chosen(f),
 		Item: func(i int) frame.Item { return item(f, v.Messages[i]) },
 	}
-	about := details{Frame: f, full: c.H() > 12}
-	if chosen >= 0 {
-		about.selected = v.Messages[chosen].Message
+	rows := grid.Rect{W: c.W(), H: max(c.H()-1, 0)}
+	if f.Zoom == frame.MessagesPane {
+		rows = details{f, selected(f)}.draw(c.Sub(grid.Rect{Y: 1, W: rows.W, H: rows.H}))
 	}
-	rows, side, lines := divide(grid.Rect{W: c.W(), H: max(c.H()-1, 0)}, len(v.Messages), about)
-	body := drawHeading(f, c, f.Top(&list, rows.H), rows.H)
-	if about.full && links(f.Language, v.Links) != nil {
-		if matrix := about.matrix(); len(lines)+1+len(matrix) <= side.H {
-			lines = append(append(lines, nil), matrix...)
-		}
-	}
-	drawDetails(body.Sub(side), lines)
-	body = body.Sub(rows)
+	body := drawHeading(f, c, f.Top(&list, rows.H), rows.H).Sub(rows)
 	if len(v.Messages) == 0 {
 		return
 	}
 	table := tableFor(f, body.W())
 	list.Draw = func(row grid.Canvas, i int) { drawMessage(f.Language, table, row, v.Messages[i], v.Tick) }
 	f.List(body, list)
+}
+
+// Caption returns the number, the fields and the meaning of the message that the user has selected, "" for none. The zoomed
+// list has these itself.
+func Caption(f *frame.Frame) string {
+	if f.Focus != frame.MessagesPane || f.Zoom == frame.MessagesPane {
+		return ""
+	}
+	m := selected(f)
+	if m == nil {
+		return ""
+	}
+	fields := fmt.Sprintf("#%d %v  %s%d", m.ID, m.Type, f.T("term "), m.Term)
+	for _, p := range Content(f.Language, m) {
+		fields += p.Text
+	}
+	return f.F("%s: %s", fields, ExplainIn(f.View(), m))
+}
+
+// chosen returns the index of the selected message, -1 for none.
+func chosen(f *frame.Frame) int {
+	return slices.IndexFunc(f.View().Messages, func(m view.InFlight) bool { return item(f, m) == f.Cursors[frame.MessagesPane] })
+}
+
+// selected returns the selected message, nil for none.
+func selected(f *frame.Frame) *view.Message {
+	if i := chosen(f); i >= 0 {
+		return f.View().Messages[i].Message
+	}
+	return nil
 }
 
 // tableFor returns the columns for the messages in flight. There must be one.

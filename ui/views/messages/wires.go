@@ -9,21 +9,8 @@ import (
 	"raftviz/ui/paint"
 )
 
-// Heights of the pane.
-const (
-	minWires     = 3 // two arrows, or one and the names of the lines, and the caption
-	minOwnRows   = 7 // the client has a row of its own
-	minExplained = 9 // the selected message has its fields and its explanation below the arrows
-	minLanes     = 3 // the lanes that they leave
-)
-
-// explainedRows returns the rows for the fields and the explanation of a message, in a pane of that width.
-func explainedRows(width int) int {
-	if width < frame.FullWidth {
-		return 6
-	}
-	return 3
-}
+// minWires is the height of a pane with a row for the client and two arrows, or one arrow and the names of the lines.
+const minWires = 3
 
 // wires is the picture of the network. A line hangs from the box of each node, and a message is an arrow from one line
 // to another. Each arrow has a row of its own: its lane.
@@ -40,11 +27,10 @@ type post struct {
 }
 
 // drawWires draws the messages as arrows. It draws nothing and returns false if the list must be shown instead: without
-// the boxes of the nodes, with far more messages than lanes, or if the user may want to select a message that has no lane.
-// chosen is the index of the selected message, -1 for none.
-func drawWires(f *frame.Frame, c grid.Canvas, chosen int) bool {
+// the boxes of the nodes, with far more messages than lanes, or if the user or a lesson may point at a message that has no lane.
+func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	posts, hang := postsFor(f, c)
-	w, top := wires{f, posts}, 0
+	w, top := wires{f, posts}, 1 // the first row is for the client
 	if len(posts) == 0 || slices.ContainsFunc(f.View().Messages, func(m view.InFlight) bool { return !w.joins(m.Message) }) {
 		return false
 	}
@@ -54,34 +40,28 @@ func drawWires(f *frame.Frame, c grid.Canvas, chosen int) bool {
 	if !hang {
 		top++
 	}
-	ownRow := c.H() >= minOwnRows
-	if ownRow {
-		top++
-	}
-	lanes, hidden, ok := lanesAt(f, c.H()-1-top)
-	if !ok || hidden > 0 && f.Focus == frame.MessagesPane {
+	lanes, hidden, ok := lanesAt(f, c.H()-top)
+	needsAll := f.Focus == frame.MessagesPane || f.MarksKind(frame.Message)
+	if !ok || hidden > 0 && needsAll {
 		return false
 	}
-	if c.H() >= minExplained {
-		lanes = lanes.trimmed(explainedRows(c.W()))
-	}
-	rows := top + len(lanes)
-	w.drawPosts(c, rows)
+	w.drawPosts(c, c.H())
 	if !hang {
 		w.drawNames(c.Row(0))
 	}
 	w.drawLanes(c.Sub(grid.Rect{Y: top, W: c.W(), H: len(lanes)}), lanes)
-	below := c.Sub(grid.Rect{Y: rows, W: c.W(), H: c.H() - rows})
-	if ownRow {
-		w.drawClient(c.Row(top-1), clientAt(f), '┤', '├')
-		w.caption(below, chosen, hidden)
-	} else {
-		w.lastRow(below, chosen, hidden)
+	if !lanes[len(lanes)-1].exists() {
+		w.nameGaps(c.Row(c.H() - 1))
+	}
+	row, client := c.Row(top-1), clientAt(f)
+	w.drawRest(row.Sub(w.drawClient(row, client)), client, hidden)
+	if f.Focus == frame.MessagesPane {
+		row.Text(0, 0, paint.AccentStrong, "━▸")
 	}
 	return true
 }
 
-// drawBare draws an arrow in each row of a pane that has no room for a caption. It draws nothing and returns false if a
+// drawBare draws an arrow in each row of a pane that has no room for the client. It draws nothing and returns false if a
 // message would have no lane, because nothing could say so.
 func (w wires) drawBare(c grid.Canvas) bool {
 	lanes, hidden, ok := lanesAt(w.Frame, c.H())
@@ -96,7 +76,6 @@ func (w wires) drawBare(c grid.Canvas) bool {
 // drawLanes draws an arrow in each row, and adds the areas of the messages in flight.
 func (w wires) drawLanes(c grid.Canvas, lanes []arrow) {
 	var ends [2]frame.Item
-	focused := w.Focus == frame.MessagesPane
 	for y, a := range lanes {
 		if !a.exists() || !w.joins(a.Message) {
 			continue
@@ -110,11 +89,9 @@ func (w wires) drawLanes(c grid.Canvas, lanes []arrow) {
 		if ends[1] = item; ends[0].Kind == frame.Nothing {
 			ends[0] = item
 		}
-		if item == w.Cursors[frame.MessagesPane] && (!w.Playing || focused) {
+		if item == w.Cursors[frame.MessagesPane] && w.Focus == frame.MessagesPane {
 			row.Text(1, 0, paint.AccentStrong, "▸")
-			if focused {
-				row.Sub(area).Select()
-			}
+			row.Sub(area).Select()
 		}
 	}
 	w.Ends[frame.MessagesPane] = ends
@@ -189,6 +166,34 @@ func (w wires) drawPosts(c grid.Canvas, rows int) {
 	}
 }
 
+// nameGaps writes in a row what the gaps between the lines are, where the word has room.
+func (w wires) nameGaps(c grid.Canvas) {
+	word := w.T("partition")
+	for i := 1; i < len(w.posts); i++ {
+		if x, parted := w.gap(i-1, i); parted && w.posts[i].x-w.posts[i-1].x > grid.Width(word)+2 {
+			c.Text(x-grid.Width(word)/2, 0, paint.Warn, word)
+		}
+	}
+}
+
+// drawsFaults reports whether the gaps show all faults of the network: there is only a partition, and the nodes of each
+// side are neighbours.
+func (w wires) drawsFaults() bool {
+	links := w.View().Links
+	if len(links.Cut)+len(links.Rules) > 0 {
+		return false
+	}
+	for i := range w.posts {
+		for k := i + 2; k < len(w.posts); k++ {
+			_, endsParted := w.gap(i, k)
+			if _, parted := w.gap(i, i+1); parted && !endsParted {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 // removeHalfGaps removes the rest of each sign of a partition that a text in the columns left..right has half covered.
 func (w wires) removeHalfGaps(c grid.Canvas, left, right int) {
 	for i := 1; i < len(w.posts); i++ {
@@ -202,63 +207,34 @@ func (w wires) removeHalfGaps(c grid.Canvas, left, right int) {
 	}
 }
 
-// lastRow draws the only row below the arrows. The client and the summary share it. The selected message gets it while the
-// user looks at messages, and also in a lesson unless the client's request or answer moves.
-func (w wires) lastRow(c grid.Canvas, chosen, hidden int) {
-	focused, client := w.Focus == frame.MessagesPane, clientAt(w.Frame)
-	inLesson := w.Lesson != nil && !w.Playing && !client.moves
-	if focused {
-		c.Text(0, 0, paint.AccentStrong, "━▸")
+// drawRest says at the right end of a row what the picture does not show: messages without a lane, the faults of the network,
+// and clients that wait at other nodes than the drawn one.
+func (w wires) drawRest(c grid.Canvas, drawn client, hidden int) {
+	v := w.View()
+	var parts [][]paint.Piece
+	add := func(part []paint.Piece) {
+		if parts != nil {
+			part = append([]paint.Piece{paint.Plain("  ")}, part...)
+		}
+		parts = append(parts, part)
 	}
-	if chosen >= 0 && (focused || inLesson) {
-		drawMessage(w.Language, tableFor(w.Frame, c.W()), c, w.View().Messages[chosen], w.View().Tick)
-		return
-	}
-	w.summary(c.Sub(w.drawClient(c, client, '╯', '╰')), hidden, nil)
-}
-
-// caption draws what the heading of the list would say, and below it the selected message.
-func (w wires) caption(c grid.Canvas, chosen, hidden int) {
-	v, focused := w.View(), w.Focus == frame.MessagesPane
-	if focused {
-		c.Text(0, 0, paint.AccentStrong, "━▸")
-	}
-	if chosen < 0 || c.H() > 1 || !focused {
-		w.summary(c.Sub(grid.Rect{X: 3, W: c.W() - 4, H: 1}), hidden, waiting(w.Frame, c.W()-4-paint.Width(inFlight(w.Frame))))
-		c = c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
-	}
-	if chosen < 0 || c.H() == 0 || w.Playing && !focused {
-		return
-	}
-	m := v.Messages[chosen]
-	drawMessage(w.Language, tableFor(w.Frame, c.W()), c.Row(0), m, v.Tick)
-	if c.H() > 1 {
-		drawDetails(c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}), details{Frame: w.Frame, selected: m.Message}.lines(c.W()))
-	}
-}
-
-// summary draws the number of messages, the clients that wait, and the faults of the network at the right. With little
-// room, it keeps what the picture does not show: the hidden messages, and faults other than a partition.
-func (w wires) summary(c grid.Canvas, hidden int, clients []paint.Piece) {
-	var needed []paint.Piece
-	title := inFlight(w.Frame)
-	title[0].Style = paint.Dim
 	if hidden > 0 {
-		needed = []paint.Piece{paint.Label(w.F("%d not drawn", hidden))}
-		title = append(title, paint.Label(w.T(", ")), needed[0])
+		add([]paint.Piece{paint.Label(w.F("%d more in flight", hidden))})
 	}
-	l, end := w.View().Links, c.W()
-	if faults := links(w.Language, l); faults != nil {
-		x := end - paint.Width(faults)
-		if paint.Width(title)+paint.Width(clients) < x || len(l.Cut)+len(l.Rules) > 0 {
-			end = max(x-1, paint.Width(needed))
-			paint.Write(c, end+1, 0, c.W(), faults...)
+	if faults := links(w.Language, v.Links); faults != nil && !w.drawsFaults() {
+		add(faults)
+	}
+	if drawn.Request != nil {
+		if others := countWaiting(v.Requests, 0) - countWaiting(v.Requests, drawn.Node); others > 0 {
+			add([]paint.Piece{paint.In(paint.Warn, w.Plural(others, "1 client waits at another node", "%d clients wait at other nodes"))})
 		}
 	}
-	if paint.Width(title) > end {
-		title, clients = needed, nil
+	if parts == nil {
+		return
 	}
-	paint.Write(c, 0, 0, end, paint.Fitting(end, title, clients)...)
+	text := append(paint.Fitting(c.W()-2, parts...), paint.Plain(" "))
+	x := max(c.W()-paint.Width(text), 1)
+	paint.Write(c, c.Text(x-1, 0, paint.Text, " "), 0, c.W(), text...)
 }
 
 // laneMemory is the least number of steps for which lanesAt looks back.
@@ -275,14 +251,6 @@ func (l laneSet) find(id int) int {
 }
 
 func (l laneSet) free() int { return slices.IndexFunc(l, func(a arrow) bool { return !a.exists() }) }
-
-// trimmed returns the lanes without at most n free ones at their end.
-func (l laneSet) trimmed(n int) laneSet {
-	for ; n > 0 && len(l) > minLanes && !l[len(l)-1].exists(); n-- {
-		l = l[:len(l)-1]
-	}
-	return l
-}
 
 // advance changes the lanes to those of the next step, and returns the number of its messages that get no lane. A message
 // that ends keeps its lane for this step, with the fate gone.

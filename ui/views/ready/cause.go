@@ -11,7 +11,12 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 	if v.rd != nil && v.rd.IsStart() {
 		return title
 	}
-	for _, form := range v.Causes.At(max(v.ReadyAt(), v.Oldest)).Line(v.ReadyNode(), v.rd, frame.LookBack) {
+	causes := v.Causes.At(max(v.ReadyAt(), v.Oldest))
+	forms := causes.Line
+	if v.isOverview() {
+		forms = causes.BriefLine
+	}
+	for _, form := range forms(v.ReadyNode(), v.rd, frame.LookBack) {
 		if text := " · " + v.Say(form); paint.Width(title)+grid.Width(text) <= room {
 			return append(title, paint.Label(text))
 		}

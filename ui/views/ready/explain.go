@@ -54,9 +54,9 @@ func (v *readyView) paragraphs() []paint.Piece {
 	case v.node.StalledTicks > 0:
 		return []paint.Piece{paint.Plain(v.F("A Ready waits, but %s.", v.stall()))}
 	case v.panicsAtReady():
-		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.", v.Key(act.Stage.Name(), "s")))}
+		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.", v.nodeKey(act.Stage, "s")))}
 	default:
-		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.", v.Key(act.Stage.Name(), "s")))}
+		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.", v.nodeKey(act.Stage, "s")))}
 	}
 	var ps []paint.Piece
 	if v.state(s) != done || v.Cursors[frame.StagesPane] == v.stageItem(s) { // else the note of the stage says the same

@@ -110,3 +110,22 @@ func broken(rows []row, i int, lines [][]paint.Piece, spare int) []row {
 	}
 	return rows
 }
+
+// spacedRows is the height of the five parts with a blank row above and below each.
+const spacedRows = 2*parts + 1
+
+// spaced puts a blank row before each field of the overview, as far as there is room. The second line of a field
+// takes the place of such a row, so that the parts keep their places.
+func (v *readyView) spaced(rows []row, c grid.Canvas) []row {
+	if !v.isOverview() || c.H() < spacedRows {
+		return rows
+	}
+	for i := 0; i < len(rows) && len(rows) < c.H(); i++ {
+		isBelowSecondLine := i > 0 && rows[i-1].continues
+		if r := rows[i]; !r.continues && !isBelowSecondLine {
+			rows = slices.Insert(rows, i, row{field: r.field, item: -1, line: []paint.Piece{}, continues: true})
+			i++
+		}
+	}
+	return rows
+}

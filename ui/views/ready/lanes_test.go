@@ -46,7 +46,7 @@ func TestAReadyThatHasWaitedForLongKeepsItsState(t *testing.T) {
 		t.Fatalf("%d steps of the Ready are known at step %d, want only the last one", len(f.Ready), f.At)
 	}
 	got := fieldsPane(f, 100)
-	for _, want := range []string{"Ready #7 of n1, in progress", "WAL ✓ on disk", "network ✓ sent"} {
+	for _, want := range []string{"stage 3 of 4", "WAL ✓ on disk", "network ✓ sent"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not shown:\n%s", want, got)
 		}

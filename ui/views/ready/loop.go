@@ -16,6 +16,10 @@ import (
 func (p *smallNode) row(l nodecode.Line) codeRow {
 	r := codeRow{number: int(l), text: l.Text(), isPresent: l == p.present()}
 	r.state, r.hasMark = p.stateOf(l)
+	if isSyncCondition := l == p.Sync-1; isSyncCondition {
+		s, hasMark := p.stateOf(p.Sync)
+		r.isFaint = hasMark && s == skipped
+	}
 	if l == p.call.line {
 		r.remark = "· " + p.Node(p.call.node)
 	}

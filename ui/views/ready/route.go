@@ -70,17 +70,24 @@ func countKinds(es []raftpb.Entry) (puts, changes int) {
 const (
 	valueColumn     = 3 + len("CommittedEntries ")
 	minRoutedWidth  = 72 // a narrower pane has only the first destination, without words
+	minRoomyWidth   = 78 // the first destinations are in one column
 	minAlignedWidth = 56 // a narrower pane is tight
 	minWrapped      = 12 // a value with less room is not broken into lines
 	minArrow        = 4  // with the blanks around it
 )
 
-// destinationColumn returns the column of a first destination in a pane of that width.
-func destinationColumn(width int, name string) int {
+// destinationColumn returns the column of a field's first destination in a pane of that width. Beside the loop, a long value
+// moves it to the right. Entries do not, because they need that room for what becomes of them.
+func (v *readyView) destinationColumn(width int, d *field) int {
 	if width < minRoutedWidth {
-		return width - 1 - max(len("network"), grid.Width(name))
+		return width - 1 - max(len("network"), grid.Width(v.Say(v.route(d)[0].to)))
 	}
-	return min(width-len("WAL + on disk => MemoryStorage "), width*5/8, 70)
+	usual := min(width-len("WAL + on disk => MemoryStorage "), width*5/8, 70)
+	if width >= minRoomyWidth || d.name == view.PartEntries || d.name == view.PartCommittedEntries {
+		return usual
+	}
+	wanted := v.contentColumn(width, string(d.name)) + paint.Width(d.value) + minArrow
+	return max(usual, min(wanted, width-len("network after the save ")))
 }
 
 // contentColumn returns the column in which the content of a row begins. In a tight pane, the longest name does not
@@ -108,14 +115,13 @@ func (d *field) within(room int) []paint.Piece {
 func (v *readyView) drawField(c grid.Canvas, d *field) {
 	route, from, to := v.knownRoute(d), v.contentColumn(c.W(), string(d.name)), c.W()
 	if route != nil {
-		to = destinationColumn(c.W(), v.Say(route[0].to))
+		to = v.destinationColumn(c.W(), d)
 	}
 	if d.value == nil {
 		c.Text(3, 0, paint.Faint, string(d.name))
 		x := c.Text(from, 0, paint.Faint, v.noContent(to-from-1))
-		hasNote := d.name == view.PartSnapshot && v.drawOwnSnapshot(c, x+2)
-		if route != nil && !hasNote {
-			c.Text(to, 0, paint.Faint, v.Say(route[0].to))
+		if d.name == view.PartSnapshot {
+			c.Text(x+2, 0, paint.Accent, v.ownSnapshot(c.W()-x-3))
 		}
 		return
 	}
@@ -161,8 +167,11 @@ func (v *readyView) drawRoute(c grid.Canvas, x, to int, d *field) {
 		paint.Write(c, x+1, 0, c.W()-1, outcome)
 	}
 	if len(route) > 1 {
-		x += 1 + max(grid.Width(outcome.Text), len("+ on disk"))
-		if to = min(x+3*minArrow, c.W()-1-grid.Width(v.Say(route[1].to))); to >= x+minArrow {
+		end := x + 1 + max(grid.Width(outcome.Text), len("+ on disk"))
+		if outcome.Text != "" {
+			x = end
+		}
+		if to = min(end+3*minArrow, c.W()-1-grid.Width(v.Say(route[1].to))); to >= end+minArrow {
 			v.drawHop(c, x, to, route[1], v.partState(d.name, route[1].stage))
 		}
 	}
@@ -245,7 +254,7 @@ func (v *readyView) outcome(part view.ReadyPart, s state) paint.Piece {
 	case s == done && part == view.PartCommittedEntries && v.skippedChange():
 		return paint.In(paint.Warn, v.T("incomplete"))
 	case s == toCome && isSent(part) && v.savesBefore(routes[part][0].stage):
-		return paint.Label(v.T("waits for the save"))
+		return paint.Label(v.T("after the save"))
 	case s != next && s != toCome:
 		return v.outcomeAfterStage(part, s)
 	case v.waitsInQueue(routes[part][0].stage):
@@ -264,7 +273,7 @@ func (v *readyView) outcomeAfterStage(part view.ReadyPart, s state) paint.Piece 
 	case s != done && (good || part == view.PartCommittedEntries):
 		return paint.In(paint.Warn, v.Say(looks[s].word))
 	case part == v.promisingPart() && v.sentTooEarly():
-		return paint.In(paint.Bad, v.T("sent before the save"))
+		return paint.In(paint.Bad, v.T("✗ too early"))
 	case !good:
 		return paint.In(paint.Warn, v.Say(words))
 	}

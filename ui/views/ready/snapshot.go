@@ -4,7 +4,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/paint"
 )
 
 // The field Snapshot has only a snapshot that the node has received. This file writes beside the empty field what the
@@ -47,13 +46,6 @@ func (v *readyView) takenSnapshot() *view.Event {
 		}
 	}
 	return nil
-}
-
-// drawOwnSnapshot draws the note from column x on, and reports whether there is one.
-func (v *readyView) drawOwnSnapshot(c grid.Canvas, x int) bool {
-	note := v.ownSnapshot(c.W() - x - 1)
-	c.Text(x, 0, paint.Accent, note)
-	return note != ""
 }
 
 // isInSnapshot reports whether a restart would find the CommittedEntries in a snapshot file.

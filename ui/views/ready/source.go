@@ -175,7 +175,8 @@ func (v *readyView) otherCode(width int) []paint.Piece {
 		other = v.T("back to the loop")
 	}
 	ps := []paint.Piece{paint.In(paint.Key, v.Key(act.Source.Name(), "V")), paint.Label(" " + other)}
-	if v.NoKeys || paint.Width(ps) > width {
+	isQuiet := v.isOverview() && !v.RealSource && v.Focus != frame.SourcePane
+	if v.NoKeys || isQuiet || paint.Width(ps) > width {
 		return nil
 	}
 	return ps

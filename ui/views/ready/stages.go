@@ -268,7 +268,7 @@ func withMissing(loop view.Loop) []view.Stage {
 // progress returns the progress of the Ready, for the title: "stage 2 of 5".
 func (v *readyView) progress() []paint.Piece {
 	switch {
-	case v.rd == nil || v.rd.Foreign:
+	case v.rd == nil || v.rd.Foreign, v.InProgress() && v.isOverview() && v.ShowsStages:
 		return nil
 	case v.InProgress():
 		at := len(v.plan()) - len(v.node.StagesLeftOf(v.rd)) + 1

@@ -78,7 +78,6 @@ func (v *readyView) title(room int) []paint.Piece {
 	var state paint.Piece
 	switch {
 	case v.InProgress():
-		state = paint.Label(v.T(", in progress"))
 	case v.stoppedAt() != view.NoStage && v.notRun() == needless: // the heading says that the node was removed
 	case v.stoppedAt() != view.NoStage:
 		state = paint.In(paint.Bad, v.F(", not done: %s %s", name, v.whyDown()))
@@ -99,7 +98,7 @@ func (v *readyView) drawNone(c grid.Canvas) (hidden int) {
 	if v.node == nil || v.node.Unobserved() {
 		return 0
 	}
-	rows := v.fitted(rowsOf(v.outline()), c)
+	rows := v.spaced(v.fitted(rowsOf(v.outline()), c), c)
 	visible := min(len(rows), c.H())
 	for y, r := range rows[:visible] {
 		v.drawTableRow(c.Row(y), r)
@@ -136,11 +135,11 @@ func (v *readyView) none() string {
 	case !v.node.Up && v.node.Remains(false).Unusable():
 		return v.F("%v is down, and cannot start from its files", v.node.ID)
 	case !v.node.Up:
-		return v.F("%v is down: %s starts it again", v.node.ID, v.Key(act.Restart.Name(), "R"))
+		return v.F("%v is down: %s starts it again", v.node.ID, v.nodeKey(act.Restart, "R"))
 	case v.node.Loop == view.EmptyLoop:
 		return v.F("%v: %s", v.node.ID, v.node.LoopGap())
 	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()):
-		return v.F("its lanes have work: %s runs one stage, %s runs all", v.Key(act.Stage.Name(), "s"), v.Key(act.Ready.Name(), "r"))
+		return v.F("its lanes have work: %s runs one stage, %s runs all", v.nodeKey(act.Stage, "s"), v.nodeKey(act.Ready, "r"))
 	case v.node.StalledTicks > 0 && v.node.ReadyWaiting:
 		return v.F("a Ready waits, but %s", v.stall())
 	case v.node.StalledTicks > 0:
@@ -148,7 +147,7 @@ func (v *readyView) none() string {
 	case v.panicsAtReady():
 		return v.T("a Ready waits, but raft 3.7 panics when it is taken: an Advance is missing")
 	case v.node.ReadyWaiting:
-		return v.F("a Ready waits: %s runs one stage, %s runs all", v.Key(act.Stage.Name(), "s"), v.Key(act.Ready.Name(), "r"))
+		return v.F("a Ready waits: %s runs one stage, %s runs all", v.nodeKey(act.Stage, "s"), v.nodeKey(act.Ready, "r"))
 	}
 	tick, put := v.KeyIf(!offer.Node(v.View(), v.Selected).Exists(), act.Tick.Name(), "t"), v.KeyIf(!offer.Put(v.View()).Exists(), act.Put.Name(), "p")
 	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", tick, v.Selected, put)
@@ -191,7 +190,7 @@ func (v *readyView) table(c grid.Canvas) (hidden int) {
 	for _, r := range rows {
 		v.labelWidth = max(v.labelWidth, len(r.label()))
 	}
-	rows = v.fitted(v.wrapped(rows, c), c)
+	rows = v.spaced(v.fitted(v.wrapped(rows, c), c), c)
 	cursor := v.Cursors[frame.FieldsPane]
 	cursor.Node = v.ReadyNode() // a selected field stays selected when another node acts
 	top := v.List(c, frame.List{
@@ -219,18 +218,21 @@ func (v *readyView) drawTableRow(c grid.Canvas, r row) {
 }
 
 // rows returns the five parts, the other fields that have a value, the messages and entries, and the empty fields. The
-// cluster view has no rows for messages and entries, unless the pane is zoomed.
+// overview has only the parts and the fields that are set, until the user or a lesson points at a field.
 func (v *readyView) rows() []row {
 	var rows, items, empty []row
 	fields := v.fields()
+	hasAllFields := !v.isOverview() || v.Focus == frame.FieldsPane || v.MarksKind(frame.ReadyField)
 	for i := range fields {
 		d := &fields[i]
-		if i < parts || d.value != nil {
-			rows = append(rows, row{field: d, item: -1})
-		} else {
-			empty = append(empty, row{field: d, item: -1})
+		switch r := (row{field: d, item: -1}); {
+		case i >= parts && !r.isSet() && !hasAllFields:
+		case i < parts || d.value != nil:
+			rows = append(rows, r)
+		default:
+			empty = append(empty, r)
 		}
-		if v.Page == frame.ReadyPage || v.Zoom == frame.FieldsPane {
+		if !v.isOverview() {
 			for k := range len(d.entries) + len(d.messages) + len(d.threads) {
 				items = append(items, row{field: d, item: k})
 			}
@@ -269,8 +271,8 @@ func (v *readyView) lines(r row, width int) [][]paint.Piece {
 // valueRoom returns the number of columns for the value of a field, up to its arrow.
 func (v *readyView) valueRoom(d *field, width int) int {
 	end := width - 1
-	if route := v.knownRoute(d); route != nil {
-		end = destinationColumn(width, v.Say(route[0].to)) - minArrow
+	if v.knownRoute(d) != nil {
+		end = v.destinationColumn(width, d) - minArrow
 	}
 	return end - v.contentColumn(width, string(d.name))
 }

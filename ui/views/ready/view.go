@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 )
 
 // readyView has the Ready that is shown: the one that the selected node processes now, or the last
@@ -40,6 +41,14 @@ func newReadyView(f *frame.Frame) *readyView {
 		}
 	}
 	return v
+}
+
+// isOverview reports whether the Ready stands below the cluster. It has only what matters most there.
+func (v *readyView) isOverview() bool { return v.Page == frame.ClusterPage && v.Zoom == frame.NoPane }
+
+// nodeKey is Key for an action on the Ready's node. While the cluster plays, the key can act on another node.
+func (v *readyView) nodeKey(action act.ID, usual string) string {
+	return v.KeyIf(v.ReadyNode() == v.Selected, action.Name(), usual)
 }
 
 // state is the state of one stage of the Ready.

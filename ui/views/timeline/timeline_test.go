@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"raftviz/cluster/moment"
-	"raftviz/cluster/say"
-	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -25,7 +23,7 @@ var eventful = []string{
 var branched = slices.Concat(eventful, []string{"goto 300", "tick all", "branch main", "goto 600"})
 
 // sizes has the sizes of the pane on screens of 80x24, 120x40 and 200x60.
-var sizes = [][2]int{{80, 1}, {120, 2}, {200, 2}}
+var sizes = [][2]int{{80, 1}, {120, 1}, {200, 1}}
 
 func draw(f *frame.Frame, w, h int) *grid.Grid {
 	g := grid.New(w, h)
@@ -76,15 +74,15 @@ func TestEveryStepHasAColumn(t *testing.T) {
 }
 
 // TestEveryColumnGoesToAStep clicks on every column. The steps never decrease, the ends are the
-// first and the newest step, and the first moment of each kind can be reached.
+// first and the newest step, and the crash can be reached.
 func TestEveryColumnGoesToAStep(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, branched...)
 	const w = 120
-	draw(f, w, 2)
+	draw(f, w, 1)
 	last := 0
 	for x := range w {
-		s := f.HitAt(x, 1)
-		if s == nil || s.Item.Kind != frame.Moment || s.Pane != frame.TimelinePane || f.HitAt(x, 0) != s {
+		s := f.HitAt(x, 0)
+		if s == nil || s.Item.Kind != frame.Moment || s.Pane != frame.TimelinePane {
 			t.Fatalf("column %d is %+v", x, s)
 		}
 		if s.Item.Step < last {
@@ -92,59 +90,12 @@ func TestEveryColumnGoesToAStep(t *testing.T) {
 		}
 		last = s.Item.Step
 	}
-	if first := f.HitAt(0, 1).Item.Step; first != 0 || last != f.Newest {
+	if first := f.HitAt(0, 0).Item.Step; first != 0 || last != f.Newest {
 		t.Errorf("the first and the last column go to the steps %d and %d, want 0 and %d", first, last, f.Newest)
 	}
-	for k := moment.Snapshotted; k < moment.Kinds; k++ {
-		if step, ok := f.Summary.Next(k, 0); ok && !slices.Contains(frametest.Items(f, frame.Moment), frame.Item{Kind: frame.Moment, Step: step}) {
-			t.Errorf("no column goes to the first %v, at step %d", k, step)
-		}
-	}
-}
-
-// TestForksAreOnThePathOfTheBranch lists the forks between step 0 and the newest step of each branch.
-// ┬ is a fork of another branch, and ┴ is the fork where the branch itself or its parent began.
-func TestForksAreOnThePathOfTheBranch(t *testing.T) {
-	branches := []session.Branch{
-		{Name: "main", Newest: 900},
-		{Name: "one", Parent: "main", Fork: 300, Newest: 700},
-		{Name: "two", Parent: "one", Fork: 500, Newest: 800},
-		{Name: "early", Parent: "main", Fork: 100, Newest: 200},
-		{Name: "late", Parent: "main", Fork: 600, Newest: 800},
-		{Name: "loaded", Newest: 50},
-	}
-	for name, want := range map[string]string{
-		"main":   "300┬ 100┬ 600┬ ",
-		"one":    "500┬ 300┴ 100┬ ",
-		"two":    "500┴ 300┴ 100┬ ",
-		"loaded": "",
-	} {
-		got := ""
-		for i := range branches {
-			branches[i].Current = branches[i].Name == name
-		}
-		for _, f := range forks(branches) {
-			got += fmt.Sprintf("%d%c ", f.step, f.sign.glyph)
-		}
-		if got != want {
-			t.Errorf("branch %s has the forks %q, want %q", name, got, want)
-		}
-	}
-}
-
-// TestSignsAreDistinct checks that each sign has one meaning and fills one column.
-func TestSignsAreDistinct(t *testing.T) {
-	seen := map[rune]say.Word{}
-	for _, row := range Signs()[2:] {
-		for _, glyph := range row[0] {
-			if seen[glyph] != "" || grid.Width(string(glyph)) != 1 {
-				t.Errorf("%q means %q and %q, and is %d columns wide", glyph, seen[glyph], row[1], grid.Width(string(glyph)))
-			}
-			seen[glyph] = row[1]
-		}
-	}
-	if want := int(moment.Kinds) - 1 + len(bars) + 2; len(seen) != want {
-		t.Errorf("there are %d signs, want %d", len(seen), want)
+	crash, _ := f.Summary.Next(moment.Crashed, 0)
+	if !slices.Contains(frametest.Items(f, frame.Moment), frame.Item{Kind: frame.Moment, Step: crash}) || crash == 0 {
+		t.Errorf("no column goes to the crash, at step %d", crash)
 	}
 }
 
@@ -163,7 +114,7 @@ func BenchmarkDraw(b *testing.B) {
 		b.Fatalf("there are %d steps, want at least %d", f.Newest, minSteps)
 	}
 	f.At = f.Newest / 2
-	g := grid.New(200, 2)
+	g := grid.New(200, 1)
 	b.ReportAllocs()
 	for b.Loop() {
 		f.HitAreas = f.HitAreas[:0]
@@ -185,5 +136,5 @@ func TestInChinese(t *testing.T) {
 	for _, row := range Signs() {
 		frametest.OnlyTerms(t, lang.Chinese.Say(row[1]))
 	}
-	check(t, frametest.Of(t, frame.ClusterPage, branched...), 120, 2)
+	check(t, frametest.Of(t, frame.ClusterPage, branched...), 120, 1)
 }

@@ -1,0 +1,175 @@
+package scene
+
+import (
+	"regexp"
+	"strings"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+	"raftviz/ui/views/messages"
+)
+
+// This file draws the status: the caption of the shown step, or the result of a command.
+
+// maxNote is the largest number of rows for a note below its command.
+const maxNote = 3
+
+// statusRow draws a command and its note.
+type statusRow struct{ frame.Status }
+
+// statusOf returns the status of a frame. A selected message explains itself there, unless a result needs the place.
+func statusOf(f *frame.Frame) statusRow {
+	hasResult := f.Status.Note != "" && !f.Status.Explains
+	if text := messages.Caption(f); text != "" && !hasResult && !f.Status.Busy {
+		return statusRow{frame.Status{Note: text, Explains: true}}
+	}
+	return statusRow{f.Status}
+}
+
+// Clipped reports whether the status needs more rows than a screen of w by h has for it.
+func Clipped(f *frame.Frame, w, h int) bool {
+	room := Layout(f, w, h).Status
+	return statusRow{f.Status}.rows(room.W) > room.H
+}
+
+// rows returns the number of rows that the status needs at that width. It is 1 while a command runs, so that nothing moves.
+func (s statusRow) rows(width int) int {
+	if s.Busy || s.Note == "" || s.fitsOneRow(width) {
+		return 1
+	}
+	return s.noteRow(width) + len(s.wrapped(width))
+}
+
+func (s statusRow) fitsOneRow(width int) bool { return paint.Width(s.pieces()) <= width-2 }
+
+// noteRow returns the row in which a note with several lines begins: 1, below the command, or 0 if there is no command. A
+// long explanation takes the row of the command, so that it leaves room for the picture.
+func (s statusRow) noteRow(width int) int {
+	if s.Line == "" || s.Explains && len(s.wrapped(width)) > 1 {
+		return 0
+	}
+	return 1
+}
+
+// wrapped breaks a long note into lines. Their width leaves space for the symbol before the note.
+func (s statusRow) wrapped(width int) []string {
+	symbol, _ := s.look()
+	return grid.Wrap(s.Note, width-2-grid.Width(symbol.Text))
+}
+
+// pieces returns the command and the note as one row.
+func (s statusRow) pieces() []paint.Piece {
+	ps := s.command()
+	if s.Note == "" {
+		return ps
+	}
+	if ps != nil {
+		ps = append(ps, paint.Plain("  "))
+	}
+	symbol, style := s.look()
+	return append(ps, symbol, paint.In(style, s.Note))
+}
+
+// command returns the command, nil if there is none.
+func (s statusRow) command() []paint.Piece {
+	if s.Line == "" {
+		return nil
+	}
+	return []paint.Piece{paint.In(paint.Faint, "› "), paint.In(paint.Command, s.Line)}
+}
+
+// look returns the symbol before the note, and the note's style. Only an explanation, an error and the reason for a pause
+// have a symbol.
+func (s statusRow) look() (symbol paint.Piece, style grid.Style) {
+	switch {
+	case s.Explains:
+		return paint.In(paint.Accent, "▏ "), paint.Strong
+	case s.Paused:
+		return paint.In(paint.AccentStrong, "▮▮ "), paint.Warn
+	case s.Error:
+		return paint.In(paint.Bad, "✗ "), paint.Warn
+	case s.Busy:
+		return paint.Plain(""), paint.AccentStrong
+	}
+	return paint.Plain(""), paint.Dim
+}
+
+// status draws the status.
+func status(f *frame.Frame, c grid.Canvas) {
+	switch s := statusOf(f); {
+	case f.InTransit:
+		paint.Write(c, 1, 0, c.W()-1, s.command()...)
+	case c.H() == 1 || s.rows(c.W()) == 1:
+		paint.Write(c, 1, 0, c.W()-1, s.pieces()...)
+	default:
+		s.drawLines(c)
+	}
+}
+
+func (s statusRow) drawLines(c grid.Canvas) {
+	first, lines := s.noteRow(c.W()), s.wrapped(c.W())
+	if first > 0 {
+		paint.Write(c, 1, 0, c.W()-1, s.command()...)
+	}
+	symbol, style := s.look()
+	x := c.Text(1, first, symbol.Style, symbol.Text)
+	for i, line := range lines {
+		if isLastRow := first+i == c.H()-1; isLastRow {
+			line = grid.Clip(strings.Join(lines[i:], " "), c.W()-1-x)
+		}
+		c.Text(x, first+i, style, line)
+	}
+}
+
+// upcomingWidth is the least number of columns for the next step, with its label and its margins.
+const upcomingWidth = 36
+
+// placeOfUpcoming returns where the next step can begin: behind the command or the note, or else in a row of its own.
+func (s statusRow) placeOfUpcoming(width int) (x, y int) {
+	rows := s.rows(width)
+	switch {
+	case rows == 1:
+		x = 1 + paint.Width(s.pieces())
+	case s.noteRow(width) > 0:
+		x = 1 + paint.Width(s.command())
+	default:
+		symbol, _ := s.look()
+		x, y = 1+grid.Width(symbol.Text)+grid.Width(s.wrapped(width)[rows-1]), rows-1
+	}
+	if width-x < upcomingWidth && !s.Busy {
+		return 0, rows
+	}
+	return x, y
+}
+
+// next describes the step that comes after the shown one. text is "" if that step is unknown.
+func next(f *frame.Frame) (label, text string) {
+	if f.Page == frame.ReportPage || f.InTransit {
+		return "", "" // the report is about the whole recording
+	}
+	if f.Upcoming != "" || !f.Past() {
+		return f.T("next "), f.Upcoming
+	}
+	if then := f.Step(f.At + 1); len(then.Events) > 0 {
+		text = f.Say(then.Events[0])
+	}
+	return f.F("next step %d: ", f.At+1), text
+}
+
+// details matches the end of an event: the fields of a message, or the text after a colon.
+var details = regexp.MustCompile(`( Term:|: |：).*`)
+
+// upcoming draws the next step at the right end of the status.
+func upcoming(f *frame.Frame, c grid.Canvas) {
+	const margins = 4
+	label, text := next(f)
+	x, y := statusOf(f).placeOfUpcoming(c.W())
+	room := c.W() - x - grid.Width(label) - margins
+	if f.Past() && grid.Width(text) > room && f.Step(f.At+1).Kind.IsWork() {
+		text = details.ReplaceAllString(text, "")
+	}
+	if text != "" && room > 0 {
+		paint.WriteRight(c, c.W()-1, y, paint.Label(label), paint.In(paint.Accent, grid.Clip(text, room)))
+	}
+}
