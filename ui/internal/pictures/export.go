@@ -12,6 +12,8 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/walk"
@@ -88,13 +90,21 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 		if !withText {
 			h.SwitchTo(screen.Lab())
 		}
-		whole := h.Draw()
-		layout := h.Layout() // the rows around the panes have keys
-		pictures = append(pictures, whole.Rows(layout.Tabs.Bottom(), layout.Status.Y).SVG(p.look()))
+		pictures = append(pictures, panesOf(h.Draw(), h.Layout()).SVG(p.look()))
 		h.SwitchTo(lesson)
 		results = append(results, h.walk.Done[i])
 	}
 	return pictures, results, nil
+}
+
+// panesOf returns the panes of a screen without the status and the rows around them, which can name keys.
+func panesOf(whole *grid.Grid, l frame.Layout) *grid.Grid {
+	bottom := l.Status.Y
+	if l.HasCaption { // the Ready is below it
+		whole.Canvas().Sub(l.Status).Clear()
+		bottom = l.Panes[frame.TimelinePane].Y
+	}
+	return whole.Rows(l.Tabs.Bottom(), bottom)
 }
 
 // withOutputs returns a copy of a lesson in which the text of each step ends with what its commands have printed, as on

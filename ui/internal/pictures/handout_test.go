@@ -192,14 +192,26 @@ func TestPicturesForPaperNameNoKeys(t *testing.T) {
 			for _, view := range walkthrough.Views {
 				page, _ := frame.ParsePage(view)
 				h.ShowPage(page, false)
-				layout := h.Layout()
-				text := h.Draw().Rows(layout.Tabs.Bottom(), layout.Status.Y).Render(grid.Plain())
+				text := panesOf(h.Draw(), h.Layout()).Render(grid.Plain())
 				for _, key := range []string{"(R)", "(c)", "R restarts", " p writes", "s runs", "space runs", "R 重启", "（R）", "\ue000"} {
 					if strings.Contains(text, key) {
 						t.Errorf("%s after %s names the key %q:\n%s", view, line, key, text)
 					}
 				}
 			}
+		}
+	}
+}
+
+func TestAPictureOfTheClusterHasWhatIsBelowTheCaption(t *testing.T) {
+	l := parse(t, marked("view=cluster", "", strings.Repeat("Text.\n\n", 9)+"Finally."))
+	pictures, _, err := Picture{Width: 120, Height: 36}.drawLesson(l, true, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, want := range map[string]bool{"CommittedEntries": true, "Finally": true, "quit": false} {
+		if strings.Contains(pictures[0], text) != want {
+			t.Errorf("the picture has %q: %v", text, !want)
 		}
 	}
 }
