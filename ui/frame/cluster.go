@@ -36,13 +36,6 @@ type target struct {
 	whole bool
 }
 
-// lessonTargets are for the few rows below a lesson. The Ready comes late there, because the text points at nodes and
-// messages.
-var lessonTargets = []target{
-	{caption, 1, false}, {nodes, flatBoxHeight, false}, {messages, bareArrows, false}, {messages, minMessages, false},
-	{nodes, usualBoxHeight, false}, {messages, 4, false}, {ready, usualParts, true}, {messages, 5, false}, {ready, partRows + stagesRow, false},
-}
-
 // clusterView has what the arrangement of the cluster view depends on.
 type clusterView struct {
 	needs
@@ -104,6 +97,20 @@ func (v *clusterView) targets() []target {
 	return append(all, target{events, minEventsRows, true}, target{events, 13, false}, target{nodes, 11, false}, target{events, allRows, false})
 }
 
+// lessonTargets returns the order for the few rows below a lesson. The Ready comes late there, because the text points at
+// nodes and messages.
+func (v *clusterView) lessonTargets() []target {
+	arrows := 5
+	if v.marksMessages {
+		arrows++
+	}
+	return []target{
+		{caption, 1, false}, {nodes, flatBoxHeight, false}, {messages, bareArrows, false}, {messages, minMessages, false},
+		{nodes, usualBoxHeight, false}, {messages, 4, false}, {ready, usualParts, true}, {messages, arrows, false},
+		{ready, partRows + stagesRow, false},
+	}
+}
+
 // heights divides the rows of the view between its sections. The network gets those that no section wants.
 func (v *clusterView) heights(left int) (heights [sections]int) {
 	targets := v.targets()
@@ -112,7 +119,7 @@ func (v *clusterView) heights(left int) (heights [sections]int) {
 	case left == least && v.boxRows == 1:
 		return [sections]int{nodes: voteBoxHeight, messages: bareArrows, caption: 1}
 	default:
-		targets = lessonTargets
+		targets = v.lessonTargets()
 	}
 	for _, t := range targets {
 		wanted, step := t.height, 1

@@ -52,6 +52,8 @@ type Screen struct {
 	Places bool
 	// NamesStages is set if the cluster view needs the names of the stages, also where it has room for the loop.
 	NamesStages bool
+	// MarksMessages is set if the text of a lesson points at messages.
+	MarksMessages bool
 }
 
 // Layout has the positions of all parts of the screen. The rectangles do not overlap.

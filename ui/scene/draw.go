@@ -84,6 +84,7 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 	if f.Page == frame.ClusterPage {
 		s.Detail = ready.Rows(f)
 		s.NamesStages = f.Settings.Async || f.Unknown().Foreign() || f.MarksKind(frame.Stage) // the loop has no lines for these
+		s.MarksMessages = f.MarksKind(frame.Message)
 	}
 	if f.Lesson != nil {
 		s.Lesson = lesson.Rows(f.Language, f.Lesson, w)
@@ -97,8 +98,8 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 	if status.Explains { // no dialog shows the rest of an explanation
 		most = max(most, h/narratorShare)
 	}
-	rows := status.rows(l.Status.W)
-	if _, text := next(f); text != "" && !l.HasCaption {
+	rows, hasMarks := status.rows(l.Status.W), f.Lesson != nil && len(f.Lesson.Marks) > 0
+	if _, text := next(f); text != "" && !l.HasCaption && !hasMarks { // a row of its own could cover a marked item
 		_, y := status.placeOfUpcoming(w)
 		rows = max(rows, y+1)
 	}

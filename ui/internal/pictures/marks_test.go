@@ -106,6 +106,23 @@ func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
 	}
 }
 
+// Release 0.6.0 accepts these lessons, in which the marked items need the last row of their pane.
+func TestMarksThatJustFitStayVisible(t *testing.T) {
+	const head = "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 1\ncluster = \"seed=1 catchup=0\"\n+++\n## A\n\nA.\n\n```raft "
+	const elected = "\nsettle\ncampaign 1\nsettle\nput k 0\nsettle\n"
+	for name, text := range map[string]string{
+		"the next step takes no row": "view=ready zoom" + elected + "isolate 3\nput a 1\nput b 1\nsettle\nsnapshot 1\nheal\n" +
+			"until any(messages, #.type == \"MsgSnap\")\ndeliver MsgSnap\nstage 3\n```\n\n[It](raft:stage/publish) is skipped.\n",
+		"the Ready leaves room for five messages": "view=cluster" + elected + "put x 1\nready 1\ntick 1\nready 1\nput y 1\nready 1\n" +
+			"deliver 1->2\nready 2\nread x via 1\nstage 1\n```\n\n## B\n\n" +
+			"- [a](raft:message/MsgApp)\n- [b](raft:message/MsgHeartbeatResp)\n- c\n- d\n",
+	} {
+		if err := CheckMarks(parse(t, head+text)); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
 func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
 		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 6) {
