@@ -44,7 +44,7 @@ func TestAUserComesBackToTheSameCluster(t *testing.T) {
 	c.press(":put x hello\r")
 	c.wait("no leader")
 	c.press(":until leader != 0\r")
-	c.wait("leader ★ n")
+	c.wait("★ leader")
 	c.press(":put x hello\r")
 	c.press("S")
 	c.wait("x=hello")

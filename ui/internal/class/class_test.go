@@ -85,13 +85,13 @@ func TestABranchDoesNotHideWhoseClusterTheHeaderShows(t *testing.T) {
 			}
 		}
 	}
-	student.Press("a", ":until leader != 0", "enter")
+	student.Press("a", ":until leader != 0", "enter", "3") // in view 1, the boxes have the leader
 	shows(student, "yours, student 12 · branch-1", "leader ★ n3", "✓")
 	student.Press(":settle", "enter", ":fork a-long-name-of-a-branch", "enter", ":back 3", "enter")
 	shows(student, "yours, student 12 · a-long-name", "◀ step", "leader ★ n3", "✓")
 	presenter.Press("A", "enter", "A", "enter")
 	shows(student, "the class sees your cluster · a-lo", "◀ step", "leader ★ n3", "✓")
-	presenter.Press("q", ":fork mine", "enter")
+	presenter.Press("q", ":fork mine", "enter", "3")
 	shows(presenter, "ssh -p 2222 192.168.10.20 · code 123456", "no leader", "✓")
 }
 
@@ -101,6 +101,8 @@ func TestThePresentersHeaderHasTheAddressAndTheLeader(t *testing.T) {
 		h.Join = "ssh -p 2222 192.168.100.100 · code 123456"
 		p := present(t, h, screen.Options{Commands: []string{"cluster seed=1", "until leader != 0", "settle"}})
 		p.Resize(width, 24)
+		p.Shows(h.Join, "n3 ★ leader")
+		p.Press("3") // a view without the boxes
 		p.Shows(h.Join, "leader ★ n3")
 		p.Press("{")
 		p.Shows(h.Join, "◀ step 0", "no leader")

@@ -251,7 +251,7 @@ func TestAMovingPictureShowsOneFrameAtATime(t *testing.T) {
 				visible[text] = visible[text] || !has(g.Animate.Values, "hidden")
 			}
 		}
-		if !visible[strconv.Itoa(step)] || visible["#13"] != (step == 128) || !visible["raftviz"] && !visible["lab"] {
+		if !visible[strconv.Itoa(step)] || visible["#6"] != (step == 128) || !visible["raftviz"] && !visible["lab"] {
 			t.Errorf("at step %d these texts are visible: %v", step, visible)
 		}
 	}

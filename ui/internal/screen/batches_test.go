@@ -17,9 +17,9 @@ func TestOnlyOneCallOfARepeatedStageIsTheNextOne(t *testing.T) {
 	if err := os.WriteFile("loop.go", []byte(loop), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	for _, width := range []int{80, 200} {
+	for width, views := range map[int][]string{80: {"1", "2"}, 200: {"2"}} { // a wide view 1 has the loop instead of the stages
 		s := open(t, width, 40, "cluster", "loop all loop.go", "step")
-		for _, view := range []string{"1", "2"} {
+		for _, view := range views {
 			s.Press(view)
 			s.Shows("▶ save-wal", "· save-wal")
 		}

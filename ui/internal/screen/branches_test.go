@@ -91,7 +91,7 @@ func TestAScriptStopsAtAViolation(t *testing.T) {
 		"1 line of the script did not run", "leaders n1 n2", "✗ forget-vote-on-")
 	s.Press("!")
 	s.Status(fmt.Sprintf("goto %d", v.Steps[0]), v.String())
-	s.Shows("! breach of keep-promises", "leader ★ n1")
+	s.Shows("! breach of keep-promises", "n1 ★ leader")
 	s.Press("!")
 	s.Status(fmt.Sprintf("goto %d", newest), v.String())
 }
@@ -158,7 +158,7 @@ func TestUndoTakesBackCommandsWithDifferentNumbersOfSteps(t *testing.T) {
 	s.Status("undo", fmt.Sprintf("took back \"tick all 40\"; step %d of %[1]d; ctrl-r runs it again", settled+3))
 	s.Press("u", "u", "ctrl+r")
 	s.Status("redo", "")
-	s.Shows(fmt.Sprintf("step %d of %[1]d", settled))
+	s.showsNewest(settled)
 	s.Press("u", "u")
 	s.Status("undo", "no command was run on this branch")
 	if !s.M.status.Error {
@@ -185,7 +185,7 @@ func TestABreakpointPauses(t *testing.T) {
 	for range 100 {
 		s.PlayNext()
 	}
-	s.Shows("▮▮ paused", "▮▮ breakpoint 1 at step", "leader != 0", "leader ★ n")
+	s.Shows("▮▮ paused", "▮▮ breakpoint 1 at step", "leader != 0", "n3 ★ leader")
 	if s.M.status.Error || s.M.Past() {
 		t.Errorf("the status is %+v, step %d of %d is shown", s.M.status, s.M.at, s.M.trace.newest())
 	}
@@ -260,7 +260,8 @@ func TestANewClusterStartsABranch(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Press("C", "s")
 	s.Status("cluster seed=2", ") goes to the next Ready")
-	s.Shows("seed 2", "seed-2", "step 0 of 0")
+	s.Shows("seed 2", "seed-2")
+	s.showsNewest(0)
 	s.Press("C", "5")
 	if got := len(s.M.view().Nodes); got != 5 || s.M.state.Settings.Seed != 2 {
 		t.Errorf("the cluster has %d nodes and seed %d, want 5 nodes and seed 2", got, s.M.state.Settings.Seed)
@@ -268,5 +269,5 @@ func TestANewClusterStartsABranch(t *testing.T) {
 	s.Press("C", "o", "41", "enter")
 	s.Status("cluster nodes=5 seed=41", "")
 	s.Press("B", "1")
-	s.Shows("leader ★ n3")
+	s.Shows("n3 ★ leader")
 }

@@ -11,9 +11,10 @@ func afterLateAnswer(t *testing.T, w, h int) *screen {
 }
 
 func TestTheReadyBoxNamesItsCause(t *testing.T) {
-	afterLateAnswer(t, 80, 24).Shows("cause: MsgAppResp #8 from n3")
+	afterLateAnswer(t, 80, 24).Shows("cause: MsgAppResp from n3")
 	s := afterLateAnswer(t, 120, 40)
 	s.Do("back") // the Ready waits
+	s.Press("2")
 	s.Shows("cause: MsgAppResp #8 from n3 in step 60")
 	s = ledByN1(t, "")
 	s.Do("run 30", "put x 1", "next")

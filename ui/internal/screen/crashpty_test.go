@@ -68,13 +68,13 @@ func TestAPanicRestoresTheTerminalAndSavesTheSession(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
 			tm := screentest.InTerminal(t, screentest.Program("buggy"))
-			tm.Wait("no leader")
+			tm.Wait("n1 ● follower")
 			tm.TypeKeys(":until leader != 0\r")
-			tm.Wait("leader ★")
+			tm.Wait("★ leader")
 			tm.TypeKeys("p\r\r")
-			tm.Wait("put x 1")
+			tm.Wait("put x=1")
 			tm.TypeKeys("S")
-			tm.Wait("x=1")
+			tm.Wait("kv        x=1")
 			tm.TypeKeys(tt.key)
 			code, output := tm.Exit()
 			if code != 70 || !strings.Contains(output, tt.bug) {

@@ -73,7 +73,7 @@ func TestNewStepsDoNotMoveTheSelectedEvent(t *testing.T) {
 	s.Press("O", "k", "k", "k")
 	chosen := s.selectedEvent()
 	s.Press("    ")
-	s.Shows("4 newer steps below")
+	s.Shows("5 newer steps below") // the caption takes the row of an older step
 	if s.selectedEvent() != chosen {
 		t.Errorf("%+v is selected, want %+v", s.selectedEvent(), chosen)
 	}
@@ -148,7 +148,7 @@ func TestACancelledFilterForgetsDroppedSteps(t *testing.T) {
 
 // TestNextMatchIsShown goes back through the elections with N, and forward with n.
 func TestNextMatchIsShown(t *testing.T) {
-	s := busyEvents(t, 120, 40)
+	s := busyEvents(t, 120, 50)
 	s.Press("1", "/", "kind:election", "enter")
 	if s.M.page != frame.ClusterPage {
 		t.Fatalf("the filter has opened the view %v, but the cluster view has events too", s.M.page)

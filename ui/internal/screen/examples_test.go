@@ -44,6 +44,6 @@ func TestASnapshotSaysWhichEntriesAreKept(t *testing.T) {
 
 func TestTheNextStepIsWholeAtTheFirstStep(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
-	s.Press("{")
-	s.Shows("next step 1: n1 took Ready #1 ")
+	s.Press("{", "3")
+	s.Shows("next step 1: n1 took Ready #1: HardState, Entries 3, CommittedEntries 3")
 }

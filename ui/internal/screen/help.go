@@ -189,7 +189,7 @@ var signs = []sign{
 	{[]frame.Pane{frame.SpaceTimePane}, "●── App ──▶", "a message from one node to another; time runs downwards"},
 	{[]frame.Pane{frame.SpaceTimePane}, "App ×6", "six messages with the same way, drawn as the first one"},
 	{[]frame.Pane{frame.FieldsPane}, "Ready", "raft's list of what a node must write, send and apply"},
-	{[]frame.Pane{frame.MessagesPane, frame.FieldsPane}, "●··▷ ──▶", "a message or a part of the Ready: on its way, and arrived"},
+	{[]frame.Pane{frame.MessagesPane, frame.FieldsPane}, "→ ●··▷ ──▶", "a message or part of a Ready: to whom, on its way, arrived"},
 	{[]frame.Pane{frame.StagesPane, frame.SourcePane}, "▶ ✓ · –", "stages of a Ready: next, done, later, and nothing to do"},
 	{[]frame.Pane{frame.NodesPane}, "■□", "a quorum needs two nodes, and one has agreed"},
 	{[]frame.Pane{frame.MessagesPane}, "├╌╌╌┤", "a client waits for the answer of the node above"},

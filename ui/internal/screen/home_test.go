@@ -99,7 +99,7 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 	section, _, _ = strings.Cut(section, "\n## ")
 	keys := typed(section)
 	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m r ) Z m a ) Snapshot ( space P 2 1 H q ?"); !slices.Equal(keys, want) {
-		t.Fatalf("the README has the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin60Keys begins with those of %q", keys, want)
+		t.Fatalf("the README has the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
 	}
 }
 
@@ -239,7 +239,7 @@ func TestHealingShowsWhichEntrySurvives(t *testing.T) {
 	p.Press(":examples minority", "enter")
 	p.Shows("y=2 waits")
 	p.PlayToTheEnd()
-	p.Shows("Press f and then h to heal every link")
+	p.Shows("Press f and then h", "to heal every link")
 	p.Press("f", "h", "P")
 	p.PlayToTheEnd()
 	p.Shows("y=2 is gone")
@@ -294,9 +294,11 @@ func TestTheNextStepStaysVisibleBelowTheStory(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("enter")
 	p.PlayToTheEnd()
-	for _, k := range []string{"c", " ", "P", " "} {
+	p.Press("3", "c")
+	p.Shows("n3 is down", "  next ")
+	for _, k := range []string{" ", "P", " "} {
 		p.Press(k)
-		p.Shows("n3 is down", " next ")
+		p.Shows(" ▏ n", "  next ")
 	}
 }
 

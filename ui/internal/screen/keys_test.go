@@ -114,9 +114,9 @@ func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Do("until leader != 0", "settle")
 	s.Press("alt+3")
-	s.Shows(" ) next Ready  space step  P play  p put  m members  Z snapshot  ? help")
+	s.Shows(" ) next Ready  space step  P play  t tick n3  p put  m members   ? help")
 	s.M.width = 120
-	s.Shows("Z snapshot n3", "c crash n3")
+	s.Shows("t tick n3", "c crash n3")
 	s.Press("tab")
 	s.Shows("c crash n1")
 }

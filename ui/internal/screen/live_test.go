@@ -30,7 +30,7 @@ func startLive() (*live.Cluster, error) {
 	if err := c.Run(); err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
-	for _, line := range []string{"until node(2).applied == 3 && node(2).ready == 0", "campaign 2", "run 5", "resume"} {
+	for _, line := range []string{"until node(2).applied == 3 && node(2).ready == 0", "campaign 2", "run 5", "until leader == 2", "resume"} {
 		if _, err := session.Live(c.Lab()).Do(line); err != nil {
 			return nil, errors.Join(err, c.Close())
 		}
@@ -60,7 +60,6 @@ func startLiveFlowWith(t *testing.T, wait time.Duration) *flow {
 	m.maxWait = wait
 	fl := flowOf(t, m)
 	fl.WaitFor("say hello")
-	fl.WaitFor("leader ★")
 	return fl
 }
 

@@ -40,7 +40,7 @@ func TestALiveClusterExitsWithTheRightStatus(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			tm := screentest.InTerminal(t, screentest.Program("live"))
-			tm.Wait("leader ★")
+			tm.Wait("★ leader")
 			e.End(t, tm)
 		})
 	}

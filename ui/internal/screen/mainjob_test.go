@@ -37,19 +37,19 @@ func atHome(in lang.Language, speed float64) Options {
 }
 
 // The first steps of the README are this run. Its long form is slow enough for the motions between the Readies.
-func TestANewcomerSeesEachReadyOfTheMainJobWithin60Keys(t *testing.T) {
+func TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	for _, in := range labtest.Sample(lang.Languages(), 2) {
 		t.Run(in.Code(), func(t *testing.T) {
 			u := startNewcomer(t, in, float64(labtest.Size(64, 4)))
-			for _, keys := range []string{"down down enter", "p enter enter", "m r", "tab tab Z m a"} {
+			for _, keys := range []string{"down down enter", "p enter enter", "m right r", "Z m a"} {
 				u.press(strings.Fields(keys)...)
 				u.watchReadies()
 			}
 
 			v := u.twin.M.view()
 			lead := v.Node(v.Leader())
-			if !slices.Equal(lead.Config.Voters, []view.NodeID{1, 3, 4}) || v.Node(4).Disk.Snapshot == 0 || !strings.Contains(u.picture, "x=1") {
+			if !slices.Equal(lead.Config.Voters, []view.NodeID{2, 3, 4}) || v.Node(4).Disk.Snapshot == 0 || !strings.Contains(u.picture, "x=1") {
 				t.Errorf("the job is not done:\n%s", u.picture)
 			}
 			if want := readiesWithWork(&u.twin.M.trace); !slices.Equal(u.seen, want) {
@@ -103,13 +103,13 @@ func (u *newcomer) look() {
 
 func withoutBlanks(s string) string { return strings.Join(strings.Fields(s), "") }
 
-// offers reports whether the bottom line, the border of a dialog or a row of a menu has a key. The narrator can offer tab.
+// offers reports whether the bottom line, the border of a dialog or a row of a menu has a key. The caption can offer Z.
 func (u *newcomer) offers(key string) bool {
-	if key == "tab" && strings.Contains(u.transcript.String(), " tab ") {
+	if key == "Z" && strings.Contains(u.twin.M.status.Note, " Z ") {
 		return true
 	}
 	k := regexp.QuoteMeta(config.Shown([]string{key}))
-	inDialog := regexp.MustCompile(`╚═(.* )? ` + k + ` \S|║  [▸ ] ` + k + `  \S`)
+	inDialog := regexp.MustCompile(`╚═(.* )? (← )?` + k + ` \S|║  [▸ ] ` + k + `  \S`)
 	return inDialog.MatchString(u.picture) || regexp.MustCompile(`(^| ) `+k+` \S`).MatchString(strings.Split(u.picture, "\n")[23])
 }
 
@@ -119,14 +119,14 @@ func (u *newcomer) press(keys ...string) {
 		if u.keys++; u.keys > 55 || !u.offers(key) {
 			u.T.Fatalf("key %d, %q, is one too many or was not offered:\n%s", u.keys, key, u.picture)
 		}
-		u.TypeKeys(strings.NewReplacer("down", "\x1b[B", "enter", "\r", "tab", "\t").Replace(key))
+		u.TypeKeys(strings.NewReplacer("down", "\x1b[B", "enter", "\r", "right", "\x1b[C").Replace(key))
 		u.twin.Press(key)
 		u.look()
 		if m := u.twin.M; m.overlay != nil {
 			fmt.Fprintf(&u.transcript, "%s ", key)
 		} else {
 			fmt.Fprintf(&u.transcript, "%s  %s\n", key, m.status.Note)
-			u.reads(m.status.Note, m.T("next ")+m.Say(m.state.Upcoming), "HardState", "Messages")
+			u.reads(m.status.Note, "HardState", "Messages")
 			u.twin.hides(`↓\D{1,4}\d`) // no field is only counted
 		}
 	}

@@ -57,14 +57,14 @@ func TestMembersAreShownWithTheirNames(t *testing.T) {
 
 func TestFirstScreenShowsTheMostImportantKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	s.Shows("lab · seed 1", "no leader", "a Ready waits", ") goes to the next Ready", "? help", "q quit")
+	s.Shows("lab · seed 1", "n1 ● follower", "a Ready waits", ") goes to the next Ready", "? help", "q quit")
 }
 
 func TestAPutReachesAllNodes(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Press("p", "enter", "enter")
 	s.Status("put x 1", "")
-	s.Shows("put x=1 via n3 waits")
+	s.Shows("client asks", "put x=1 ▶┤")
 	s.Press("S")
 	for _, n := range s.M.view().Nodes {
 		if v, _ := n.KV.Get("x"); v != "1" {
@@ -324,14 +324,14 @@ func TestAnotherClusterClearsTheSelection(t *testing.T) {
 }
 
 func TestTheFocusGoesThroughAllPanes(t *testing.T) {
-	s := open(t, 120, 40)
+	s := open(t, 120, 50)
 	var seen []frame.Pane
 	for range 5 {
 		s.Press("w")
 		seen = append(seen, s.M.focus[frame.ClusterPage])
 	}
 	s.Press("W")
-	want := []frame.Pane{frame.MessagesPane, frame.StagesPane, frame.FieldsPane, frame.EventsPane, frame.NodesPane}
+	want := []frame.Pane{frame.MessagesPane, frame.FieldsPane, frame.SourcePane, frame.EventsPane, frame.NodesPane}
 	if now := s.M.focus[frame.ClusterPage]; !slices.Equal(seen, want) || now != frame.EventsPane {
 		t.Errorf("w goes through %v, and W back to %v; want %v, and %v", seen, now, want, frame.EventsPane)
 	}
@@ -359,7 +359,7 @@ func TestViewsAreShownByTheirKeys(t *testing.T) {
 // used keys.
 func TestTheBottomLineHasTheKeysOfTheSelectedItem(t *testing.T) {
 	s := ledByN1(t, "")
-	s.Shows(") next Ready  space step  P play  p put  m members  Z snapshot")
+	s.Shows(") next Ready  space step  P play  t tick n1  p put  m members")
 	s.Press("S")
 	s.Press("8")
 	s.Shows("events: all events")

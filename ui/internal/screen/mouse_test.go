@@ -157,7 +157,8 @@ func TestTheKeysOfADialogCanBeClicked(t *testing.T) {
 
 func TestAClickBesideTheItemsMovesTheFocus(t *testing.T) {
 	s := open(t, 80, 24)
-	s.Click("in flight: nothing")
+	network := s.M.Layout().Panes[frame.MessagesPane]
+	s.ClickAt(network.X+1, network.Y+1)
 	if got := s.M.pane(); got != frame.MessagesPane {
 		t.Errorf("the pane %v has the focus, want the messages", got)
 	}

@@ -8,6 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/screentest"
@@ -97,6 +98,7 @@ func TestGoingBackShowsTheSameCaptions(t *testing.T) {
 
 func TestALabWithFlagsGivesEachHintOnceAndShowsTheNextStep(t *testing.T) {
 	s, all := withFlags(t), ""
+	s.Press("3") // view 1 does not name the next step
 	for range 160 {
 		all += s.M.status.Note + "\n"
 		s.Shows("  next " + s.M.Say(s.M.state.Upcoming)[:7])
@@ -171,7 +173,7 @@ func TestALinkWithNextOpensAndOffersTheKeysOfTheMainJob(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Send(func() { openLink(p.M, sessionLink("cluster seed=1\nnext 7\n")) })
 	p.Press(")")
-	p.Shows("n1 has received the empty entry 4", "p put  m members  Z snapshot", "q leave")
+	p.Shows("n1 has received the empty entry 4", "t tick n1  p put  m members", "q leave")
 }
 
 func TestNextSaysWhatBecomesOfARead(t *testing.T) {
@@ -196,4 +198,34 @@ func TestANarrowBoxMarksWhatACrashHasLost(t *testing.T) {
 	s.Send(tea.WindowSizeMsg{Width: 60, Height: 12})
 	s.Press("alt+1")
 	s.Shows("✗ WAL", "✗ kv")
+}
+
+func TestTheKeyForTheNextReadyLeavesAnIdleLiveClusterAlone(t *testing.T) {
+	t.Parallel()
+	c, err := startLive()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	for _, line := range []string{"until all(1..3, node(#).applied == 4)", "pause", "settle"} {
+		if _, err := session.Live(c.Lab()).Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	m, err := Options{Role: localUser{}, Live: &Live{Session: session.Live(c.Lab())}}.model()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := drive(t, m)
+	s.Resize(120, 36)
+	s.Wait(m.Init())
+	s.Press(")") // it may have to run a round of heartbeats to find the cluster idle
+	steps := c.Lab().Len()
+	for range 3 {
+		s.caption("The cluster is idle.")
+		if s.Press(")"); c.Lab().Len() != steps {
+			t.Fatalf("the cluster has %d steps, want %d", c.Lab().Len(), steps)
+		}
+	}
+	s.caption("The cluster is idle.")
 }

@@ -58,11 +58,11 @@ func TestARecordingInATerminal(t *testing.T) {
 func TestElectPutGoBackAndQuitInATerminal(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.Wait("no leader")
+	tm.Wait("n1 ● follower")
 	tm.TypeKeys("S")
-	tm.Wait("settle")
+	tm.Wait("n3 starts")
 	tm.TypeKeys(":until leader != 0\r")
-	tm.Wait("leader ★ n")
+	tm.Wait("★ leader")
 	tm.TypeKeys("Sp\r\rS")
 	tm.Wait("x=1")
 	tm.TypeKeys("\x1b[D")
@@ -82,7 +82,7 @@ const changedModes = "the alternate screen, a hidden cursor, mouse drags, SGR mo
 func TestTheProgramChangesTheModesOfTheTerminal(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.Wait("no leader")
+	tm.Wait("n1 ● follower")
 	if got := tm.Modes().Changed(); got != changedModes {
 		t.Errorf("the terminal has %q, want %q", got, changedModes)
 	}
@@ -95,7 +95,7 @@ func TestTheProgramChangesTheModesOfTheTerminal(t *testing.T) {
 func TestNoMouseLeavesTheMouseToTheTerminal(t *testing.T) {
 	t.Parallel()
 	tm := screentest.InTerminal(t, screentest.Program("no mouse"))
-	tm.Wait("no leader")
+	tm.Wait("n1 ● follower")
 	tm.TypeKeys("T")
 	tm.Wait("tick 1")
 	tm.TypeKeys("\x03")
@@ -112,7 +112,7 @@ func TestNoMouseLeavesTheMouseToTheTerminal(t *testing.T) {
 func TestCopyingWritesOSC52(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.Wait("no leader")
+	tm.Wait("n1 ● follower")
 	tm.TypeKeys("\r")
 	tm.Wait("y copy")
 	tm.TypeKeys("y")
@@ -134,7 +134,7 @@ func TestSignalsRestoreTheTerminal(t *testing.T) {
 	for _, s := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGINT} {
 		t.Run(s.String(), func(t *testing.T) {
 			tm := raftviz(t)
-			tm.Wait("no leader")
+			tm.Wait("n1 ● follower")
 			tm.TypeKeys("P")
 			tm.Wait("playing")
 			if err := tm.Cmd.Process.Signal(s); err != nil {
@@ -155,13 +155,13 @@ func TestSuspendAndResume(t *testing.T) {
 	shell.Path = "/bin/sh"
 	shell.Args = []string{"sh", "-c", `set -m; "$0"; echo "it has stopped"; read line; fg; echo "it ended with $?"`, os.Args[0]}
 	tm := screentest.InTerminal(t, shell)
-	tm.Wait("no leader")
+	tm.Wait("n1 ● follower")
 	tm.TypeKeys("\x1a")
 	tm.Wait("it has stopped")
 	tm.CheckModes()
 	tm.CheckSettings()
 	tm.TypeKeys("\n")
-	tm.Wait("no leader") // the program draws the screen again
+	tm.Wait("n1 ● follower") // the program draws the screen again
 	tm.TypeKeys("T")
 	tm.Wait("tick 1")
 	if got := tm.Modes().Changed(); got != changedModes {

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -46,6 +47,13 @@ func open(t testing.TB, w, h int, lines ...string) *screen {
 	s.Send(tea.WindowSizeMsg{Width: w, Height: h})
 	s.Wait(s.M.Init())
 	return s
+}
+
+// showsNewest fails unless the header has this step, and it is the newest one.
+func (s *screen) showsNewest(step int) {
+	s.T.Helper()
+	s.Shows(fmt.Sprintf("  step %d  ", step))
+	s.Lacks("◀ step")
 }
 
 // textWidth returns the width of the text of a dialog, in columns.

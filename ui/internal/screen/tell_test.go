@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,7 +23,8 @@ func (p *openProgram) checkWords(compared map[*regexp.Regexp]bool) {
 	note, v := p.M.status.Note, p.M.view()
 	if votes := votesSentence.FindStringSubmatch(note); votes != nil && p.M.page == frame.ClusterPage {
 		compared[votesSentence] = true
-		p.Shows("□ " + votes[1] + " of " + votes[2])
+		has, needs := int(votes[1][0]-'0'), int(votes[2][0]-'0')
+		p.Shows(fmt.Sprintf(" %s%s needs %d more", strings.Repeat("■", has), strings.Repeat("□", needs-has), needs-has))
 	}
 	if node := caughtUpSentence.FindStringSubmatch(note); node != nil {
 		compared[caughtUpSentence] = true

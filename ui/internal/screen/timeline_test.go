@@ -15,19 +15,20 @@ import (
 func TestClickingAndDraggingOnTheTimelineGoesToAStep(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		s := elected(t, size[0], size[1])
+		s.Do("crash 1", "run 3")
 		newest := s.M.trace.newest()
 		timeline := scene.Layout(s.M.Frame(), size[0], size[1]).Panes[frame.TimelinePane]
-		election, ok := s.M.summary.Next(moment.Elected, 0)
+		crash, ok := s.M.summary.Next(moment.Crashed, 0)
 		if !ok {
-			t.Fatal("the summary has no election")
+			t.Fatal("the summary has no crash")
 		}
-		x, y := s.FindItem(frame.Item{Kind: frame.Moment, Step: election})
+		x, y := s.FindItem(frame.Item{Kind: frame.Moment, Step: crash})
 		s.LeftButton(x, y, tea.MouseActionPress)
-		s.Status(fmt.Sprintf("goto %d", election), "")
-		s.Shows(fmt.Sprintf("◀ step %d of %d", election, newest), "■■ quorum")
+		s.Status(fmt.Sprintf("goto %d", crash), "")
+		s.Shows(fmt.Sprintf("◀ step %d of %d", crash, newest), "n1 ✗ crashed")
 		s.LeftButton(x-20, y, tea.MouseActionMotion)
-		if s.M.at >= election || s.M.at == 0 {
-			t.Errorf("after dragging to the left, the screen shows step %d, want one between 0 and %d", s.M.at, election)
+		if s.M.at >= crash || s.M.at == 0 {
+			t.Errorf("after dragging to the left, the screen shows step %d, want one between 0 and %d", s.M.at, crash)
 		}
 		s.LeftButton(-3, 0, tea.MouseActionMotion) // dragging goes on outside of the timeline
 		if s.M.at != 0 {

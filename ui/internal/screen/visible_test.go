@@ -25,9 +25,9 @@ func (s *screen) hides(pattern string) {
 func TestEveryClusterHasItsReadyLogsAndTimersAt80x24(t *testing.T) {
 	for nodes := 2; nodes <= view.MaxNodes; nodes++ {
 		s := open(t, 80, 24, fmt.Sprintf("cluster nodes=%d", nodes), "settle", "tick 2", "campaign 1", "ready 1")
-		s.Shows("HardState", "SoftState", "#1", "votes", "▐1")
+		s.Shows("HardState", "SoftState", "MsgVote ●", "votes", "▐1")
 		if nodes <= 3 {
-			s.Shows("1 of 17")
+			s.Shows("election", "━─", "16 ticks")
 		} else {
 			s.Shows("timer ━─")
 		}

@@ -1,0 +1,47 @@
+package screen
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"unicode"
+
+	"raftviz/ui/paint"
+)
+
+// duringAPut shows the moment at which the second follower has received a put.
+func duringAPut(t *testing.T) *screen {
+	t.Helper()
+	s := openNarrated(t, electedScript+"put x 1\nnext\nnext\nnext\n")
+	s.Resize(120, 36)
+	s.Shows("n2 has received entry 5 (put x=1) from n3", "Ready #5 of n2", "the Ready loop")
+	return s
+}
+
+func TestTheFirstViewHasAtMost70Numbers(t *testing.T) {
+	picture := duringAPut(t).M.View()
+	number := regexp.MustCompile(`\b\d+\b`) // a name such as n1 is no number
+	if n := len(number.FindAllString(picture, -1)); n > 70 {
+		t.Errorf("the screen has %d numbers:\n%s", n, picture)
+	}
+}
+
+func TestTheFirstPageOfTheHelpHasEachSignOfTheFirstView(t *testing.T) {
+	const borders, paused = "╭╮╰╯─│┏┓┗┛━┃", "▮" // the sign for a pause has its word beside it
+	s := duringAPut(t)
+	picture := s.M.View()
+	s.Press("?")
+	known := borders + paused
+	for _, line := range s.M.Frame().Dialog.Lines {
+		if len(line) > 0 && line[0].Style == paint.Strong { // the row of a sign; the key → explains no arrow
+			s.Shows(line[0].Text)
+			known += line[0].Text
+		}
+	}
+	for _, r := range picture {
+		if r > unicode.MaxASCII && !strings.ContainsRune(known, r) {
+			t.Errorf("the first page lacks the sign %c:\n%s", r, s.M.View())
+			known += string(r)
+		}
+	}
+}
