@@ -17,9 +17,12 @@ import (
 
 // startLive starts a live cluster of three nodes on free ports. The caller must close it. Only
 // commands start elections, so a busy machine cannot change the leader.
-func startLive() (*live.Cluster, error) {
+func startLive() (*live.Cluster, error) { return startLiveWith(cluster.MaxTicks) }
+
+// startLiveWith is startLive with this election timeout.
+func startLiveWith(election int) (*live.Cluster, error) {
 	settings := live.Defaults(3)
-	settings.Election = cluster.MaxTicks
+	settings.Election = election
 	c, err := live.Start(live.Config{
 		Settings: settings, Tick: 30 * time.Millisecond,
 		Peers: []string{"http://127.0.0.1:0", "http://127.0.0.1:0", "http://127.0.0.1:0"},

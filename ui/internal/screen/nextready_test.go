@@ -202,7 +202,7 @@ func TestANarrowBoxMarksWhatACrashHasLost(t *testing.T) {
 
 func TestTheKeyForTheNextReadyLeavesAnIdleLiveClusterAlone(t *testing.T) {
 	t.Parallel()
-	c, err := startLive()
+	c, err := startLiveWith(100) // the first key runs the cluster for two election timeouts
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -219,7 +219,7 @@ func TestTheKeyForTheNextReadyLeavesAnIdleLiveClusterAlone(t *testing.T) {
 	s := drive(t, m)
 	s.Resize(120, 36)
 	s.Wait(m.Init())
-	s.Press(")") // it may have to run a round of heartbeats to find the cluster idle
+	s.Press(")")
 	steps := c.Lab().Len()
 	for range 3 {
 		s.caption("The cluster is idle.")
