@@ -91,7 +91,7 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 	}
 	s.Places = places.AreWanted(f)
 	l := frame.Compute(s)
-	if isCovered := f.Prompt != nil && !l.HasCaption; isCovered {
+	if isCovered := f.Prompt != nil && !l.HasCaption; isCovered || l.TooSmall {
 		return l
 	}
 	status, most := statusOf(f), 1+maxNote

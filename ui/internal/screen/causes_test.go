@@ -18,7 +18,7 @@ func TestTheReadyBoxNamesItsCause(t *testing.T) {
 	s.Shows("cause: MsgAppResp #8 from n3 in step 60")
 	s = ledByN1(t, "")
 	s.Do("run 30", "put x 1", "next")
-	s.Shows("cause: call of Step(MsgProp)")
+	s.Shows("cause: MsgProp for put x=1")
 	s.Do("next 3")
 	s.Shows("cause: MsgAppResp from n2")
 }
