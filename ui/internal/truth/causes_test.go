@@ -33,7 +33,9 @@ func askForCauses(m *moment) {
 		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID, " 3"), id: n.ID})
 		m.listen(topic{asked: "the Ready box", id: n.ID}, func() {
 			if !n.Starting() {
-				say.Each(m.lab.Causes(m.at).Line(n.ID, n.Ready, frame.LookBack), say.English)
+				causes := m.lab.Causes(m.at)
+				say.Each(causes.Line(n.ID, n.Ready, frame.LookBack), say.English)
+				say.Each(causes.BriefLine(n.ID, n.Ready, frame.LookBack), say.English) // its checks take the step from the line before
 			}
 		})
 	}

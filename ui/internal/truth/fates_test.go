@@ -59,7 +59,7 @@ func clientFateChecks() checks {
 		_, r := s.lastRequestWith(view.Acknowledged, view.Got)
 		return s.isStale(r) && s.clientRowHas("≠ "+r.Answer().String(), r)
 	})
-	return all.and(wording("%s: %s"), checks{
+	return all.and(checks{
 		"not committed": fact(func(s *statement) bool { return s.earlier[len(s.earlier)-1].format == answeredOpen }),
 		"committed":     fact(func(s *statement) bool { return s.earlier[len(s.earlier)-1].format == answeredCommitted }),
 		"but lost":      fact(func(s *statement) bool { return s.earlier[len(s.earlier)-1].format == answeredLost }),

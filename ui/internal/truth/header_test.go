@@ -18,15 +18,18 @@ func init() {
 	})
 }
 
-// drawHeaders draws a screen whose header has room for everything, and a small one. The header prints a label and its
-// value apart, so the checks read the value in the row, which is the topic.
+// drawHeaders draws a screen whose header has room for everything, a small one, and one with the boxes. The header prints a
+// label and its value apart, so the checks read the value in the row, which is the topic.
 func drawHeaders(m *moment) {
-	for _, size := range [][2]int{{240, 24}, {frame.MinWidth, frame.MinHeight}} {
-		f := m.frame(frame.LogsPage, 1)
+	for _, screen := range []struct {
+		page frame.Page
+		w, h int
+	}{{frame.LogsPage, 240, 24}, {frame.LogsPage, frame.MinWidth, frame.MinHeight}, {frame.ClusterPage, 80, 24}} {
+		f := m.frame(screen.page, 1)
 		f.Step, f.Summary, f.Newest = m.lab.Step, m.past, m.lab.Len()-1
 		row := new(string)
-		m.listen(topic{asked: fmt.Sprintf("the header at %dx%d", size[0], size[1]), more: row}, func() {
-			*row, _, _ = strings.Cut(scene.Draw(f, size[0], size[1]).Render(grid.Plain()), "\n")
+		m.listen(topic{asked: fmt.Sprintf("the header at %dx%d", screen.w, screen.h), more: row}, func() {
+			*row, _, _ = strings.Cut(scene.Draw(f, screen.w, screen.h).Render(grid.Plain()), "\n")
 		})
 	}
 }
@@ -125,7 +128,7 @@ func headerSafetyChecks() checks {
 		return e != nil
 	}
 	return checks{
-		"✓ %d properties hold": green, "✓ safe": green,
+		"✓ safe":        green,
 		"! not Raft":    fact((*statement).lacksRule),
 		"✗ violated":    fact(func(s *statement) bool { return violatedProperties(s) == 1 }),
 		"✗ %d violated": fact(func(s *statement) bool { return violatedProperties(s) == s.int(0) }),

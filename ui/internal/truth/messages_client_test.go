@@ -11,9 +11,8 @@ import (
 // clientRowHas reports whether the client's track has a label, and is joined to the line of the node that was asked.
 func (s *statement) clientRowHas(label string, r *view.Request) bool {
 	const uncut = 20
-	line := slices.IndexFunc(s.v.Nodes, func(n *view.Node) bool { return n.ID == r.Node })*160/len(s.v.Nodes) + 5
 	return slices.ContainsFunc(s.rowsWith(label[:min(len(label), uncut)]), func(row string) bool {
-		return strings.Contains(row, "client") && strings.ContainsRune("├┤╰╯", []rune(row)[line])
+		return strings.Contains(row, "client") && s.joinsLine(row, r.Node)
 	})
 }
 
@@ -47,7 +46,18 @@ func clientChecks() checks {
 	shownWaits := func(s *statement) bool {
 		return slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return isShown(s, r) })
 	}
+	atOthers := func(s *statement, clients int) bool {
+		row := s.rowsWith("")[1] // below the boxes
+		drawn := s.v.Where(func(n *view.Node) bool { return s.joinsLine(row, n.ID) })
+		return len(drawn) == 1 && clients == count(s.v.Requests, func(open *view.Request) bool {
+			r, _ := s.waitingRequest(open.ID)
+			return r != nil && !r.NoWait && r.Node != drawn[0]
+		})
+	}
 	return checks{
+		"1 client waits at another node": fact(func(s *statement) bool { return atOthers(s, 1) }),
+		"%d clients wait at other nodes": fact(func(s *statement) bool { return atOthers(s, s.int(0)) }),
+
 		"client asks": fact(func(s *statement) bool {
 			_, r := s.lastRequestWith(view.Proposed)
 			return r.Step == s.at && s.clientRowHas(r.Asks(), r)

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/paint"
 	"raftviz/ui/views/messages"
 )
 
@@ -17,17 +18,18 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: messages", source: []string{"ui/views/messages/"}, steps: 2, speak: speakMessages,
 		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks(),
-			clientChecks(), clientFateChecks()),
+			clientChecks(), clientFateChecks(), wireChecks()),
 	})
 }
 
-// speakMessages draws the messages as arrows, and as a list. It selects the oldest message of each kind.
+// speakMessages draws the messages as arrows, and as a list. It selects the oldest message of each kind, for
+// the zoomed list and for the caption.
 func speakMessages(m *moment) {
 	about, f := topic{asked: "the messages in flight"}, m.frameWithoutFiles(frame.ClusterPage, m.v.Nodes[0].ID)
 	for _, rows := range []int{19, 4} {
 		m.judgeDrawing(about, drawing{}, 160, 1+rows, func(c grid.Canvas) {
-			for i, n := range m.v.Nodes { // the arrows hang below the boxes of the nodes
-				f.Hit(frame.NodesPane, c, grid.Rect{X: i * 160 / len(m.v.Nodes), W: 10, H: 1}, frame.Item{Kind: frame.Node, Node: n.ID})
+			for _, n := range m.v.Nodes { // the arrows hang below the boxes of the nodes
+				f.Hit(frame.NodesPane, c, grid.Rect{X: m.lineOf(n.ID) - 5, W: 10, H: 1}, frame.Item{Kind: frame.Node, Node: n.ID})
 			}
 			messages.Draw(f, c.Sub(grid.Rect{Y: 1, W: 160, H: rows}))
 		})
@@ -35,6 +37,8 @@ func speakMessages(m *moment) {
 	}
 	m.judgeDrawing(about, drawing{}, 160, 4, func(c grid.Canvas) { messages.Draw(f, c) })
 	m.judgeDrawing(about, drawing{}, 40, 4, func(c grid.Canvas) { messages.Draw(f, c) }) // it has no room for the faults
+	f.Focus, f.Zoom = frame.MessagesPane, frame.MessagesPane
+	m.judgeDrawing(about, drawing{}, 160, 24, func(c grid.Canvas) { messages.Draw(f, c) })
 	seen := map[string]bool{}
 	for _, flight := range m.v.Messages {
 		if kind := fmt.Sprint(flight.Type, flight.Reject, flight.Term, len(flight.Entries) > 0); !seen[kind] {
@@ -42,6 +46,9 @@ func speakMessages(m *moment) {
 			about.asked = fmt.Sprint("message #", flight.ID)
 			f.Cursors[frame.MessagesPane] = frame.Item{Kind: frame.Message, Number: uint64(flight.ID), Step: m.at}
 			m.judgeDrawing(about, drawing{message: flight.Message}, 160, 24, func(c grid.Canvas) { messages.Draw(f, c) })
+			unzoomed := *f
+			unzoomed.Zoom, about.asked = frame.NoPane, "caption of "+about.asked
+			m.judgeDrawing(about, drawing{message: flight.Message}, 160, 1, func(c grid.Canvas) { c.Text(0, 0, paint.Text, messages.Caption(&unzoomed)) })
 		}
 	}
 }
@@ -49,8 +56,9 @@ func speakMessages(m *moment) {
 // anyMessage returns the check of a word that needs a matching message in flight, or one that has ended in the step.
 func anyMessage(matches func(m *view.Message) bool) check {
 	return fact(func(s *statement) bool {
-		return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return matches(m.Message) }) ||
+		exists := slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return matches(m.Message) }) ||
 			slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool { m, ok := e.Subject.(*view.Message); return ok && matches(m) })
+		return exists && s.arrowsNameTheirSenders()
 	})
 }
 
@@ -113,9 +121,6 @@ func messageListChecks() checks {
 		}),
 		": nothing":      fact(func(s *statement) bool { return len(s.v.Messages) == 0 }),
 		" · %d–%d of %d": fact(func(s *statement) bool { return s.int(1) <= s.int(2) && s.int(2) == len(s.v.Messages) }),
-		"%d not drawn": fact(func(s *statement) bool {
-			return len(s.v.Messages)-s.int(0) == count(s.rowsWith("●"), func(row string) bool { return strings.Contains(row, "Msg") })
-		}),
 		"sent at tick %d": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return s.step(s.sendingStep(m.ID)).Tick == s.int(0) })
 		}),

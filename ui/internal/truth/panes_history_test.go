@@ -8,7 +8,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
-	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/views/events"
 	"raftviz/ui/views/timeline"
@@ -20,8 +19,7 @@ func init() {
 		checks: eventListChecks().and(wording("events", "'s ", ", ", "%s and %s go to a match", "(%s unfolds) ")),
 	}, &speaker{
 		name: "pane of the timeline", source: []string{"ui/views/timeline/"}, steps: paneSteps, speak: speakOfTimeline,
-		checks: timelineChecks().and(timelineSignChecks(),
-			wording("step ", "timeline: the step shown; click or drag to change it", "term 2 up to the step shown, and term 3 after it")),
+		checks: timelineChecks().and(elsewhere("step ", " of %d")),
 	})
 }
 
@@ -107,22 +105,16 @@ func (s *statement) listsTicks(first frame.Item, row string) bool {
 }
 
 // speakOfTimeline draws the timeline, and prints the meanings of its signs beside it. Sometimes the cluster has dropped
-// old steps, or the history has branches.
+// old steps, or the user looks back.
 func speakOfTimeline(m *moment) {
 	f := m.paneFrame(1)
 	switch m.at % 8 {
 	case 0, 1:
 		f.Oldest = m.at / 3
-	case 2:
-		b := m.branch()
-		for _, command := range []string{fmt.Sprint("goto ", m.at/2), "fork early", "branch main", fmt.Sprint("goto ", m.at), "fork late"} {
-			if !b.do("%s", command) {
-				panic(command + " has failed")
-			}
-		}
-		f = frametest.Showing(b.session, frame.ClusterPage)
+	case 2, 3:
+		f = m.pastPaneFrame()
 	}
-	m.drawPane(topic{asked: "timeline"}, f, 100+m.at%2*100, 2, func(f *frame.Frame, c grid.Canvas) {
+	m.drawPane(topic{asked: "timeline"}, f, 100+m.at%2*100, 1, func(f *frame.Frame, c grid.Canvas) {
 		timeline.Draw(f, c)
 		for _, sign := range timeline.Signs() {
 			f.Say(sign[1])
@@ -132,11 +124,13 @@ func speakOfTimeline(m *moment) {
 
 func timelineChecks() checks {
 	return checks{
-		" of %d":              fact(func(s *statement) bool { return s.pane().has("step %d of %d", s.at, s.at) }),
-		", %d kept":           fact(func(s *statement) bool { return s.int(0) == s.at+1-s.pane().f.Oldest }),
-		" · steps %d-%d kept": fact(func(s *statement) bool { return s.int(0) == s.pane().f.Oldest && s.int(1) == s.at }),
+		"%d steps kept":    fact(func(s *statement) bool { return s.int(0) == s.at+1-s.pane().f.Oldest }),
+		"steps %d-%d kept": fact(func(s *statement) bool { return s.int(0) == s.pane().f.Oldest && s.int(1) == s.at }),
+		"the timeline, with a crash and the shown step; click it to go there": fact(func(s *statement) bool {
+			return s.crossesAreFailures() && s.dotIsTheMoment()
+		}),
 		"term %s": fact(func(s *statement) bool {
-			e, _ := s.lastEvent(func(e *view.Event) bool {
+			e, _ := s.run.moment(s.pane().f.Newest).lastEvent(func(e *view.Event) bool {
 				return (e.Kind == view.TermChanged || e.Kind == view.RoleChanged) && fmt.Sprint(e.Term) == s.text(0)
 			})
 			return e != nil || s.text(0) == "0"
@@ -144,69 +138,20 @@ func timelineChecks() checks {
 	}
 }
 
-// signStandsFor checks the step to which a click on each column with a sign leads.
-func signStandsFor(sign string, holds func(s *statement, step int) bool) check {
-	return fact(func(s *statement) bool {
-		return s.pane().eachArea(frame.Moment, func(item frame.Item, text string) bool { return !strings.HasPrefix(text, sign) || holds(s, item.Step) })
+// crossesAreFailures reports whether a click on each cross leads to a step with a crash, a stop or a violation.
+func (s *statement) crossesAreFailures() bool {
+	return s.pane().eachArea(frame.Moment, func(item frame.Item, text string) bool {
+		return !strings.HasPrefix(text, "✗") || slices.ContainsFunc(s.step(item.Step).Events, func(e view.Event) bool {
+			return e.Kind == view.Crashed || e.Kind == view.Stopped || e.Kind == view.Violated
+		})
 	})
 }
 
-func timelineSignChecks() checks {
-	event := func(sign string, matches func(e view.Event) bool) check {
-		return signStandsFor(sign, func(s *statement, step int) bool { return slices.ContainsFunc(s.step(step).Events, matches) })
-	}
-	kinds := func(sign string, kinds ...view.EventKind) check {
-		return event(sign, func(e view.Event) bool { return slices.Contains(kinds, e.Kind) })
-	}
-	return checks{
-		"a node makes a snapshot, or recovers from one": kinds("▣", view.TriggeredSnapshot, view.AppliedSnapshot),
-		"a configuration change is applied":             kinds("±", view.ConfigChanged),
-		"a node crashes or stops":                       kinds("✗", view.Crashed, view.Stopped),
-		"a safety property is violated":                 kinds("!", view.Violated),
-		"links are mended, or a rule is obeyed again":   kinds("=", view.LinksChanged, view.RuleObeyed, view.LoopChanged),
-		"a fault of a link, a disk or a node, or a broken rule": kinds("≠",
-			view.LinksChanged, view.DiskArmed, view.Wiped, view.Armed, view.Stalled, view.LaneStalled, view.LoopChanged, view.RuleBroken),
-		"a node becomes leader": event("★", func(e view.Event) bool { return e.Kind == view.RoleChanged && e.Subject == view.Leader }),
-		"a node starts again": signStandsFor("↑", func(s *statement, step int) bool {
-			id := s.step(step).Node
-			return !s.step(step-1).View.Node(id).Up && slices.ContainsFunc(s.step(step).Events, func(e view.Event) bool { return e.Kind == view.Started })
-		}),
-		"another branch begins after this step":                  signStandsFor("┬", func(s *statement, step int) bool { return step == s.at/2 }),
-		"this branch begins after this step of another branch":   signStandsFor("┴", func(s *statement, step int) bool { return step == s.at }),
-		"entries are committed; a higher bar means more commits": fact(func(s *statement) bool { return s.barsGrowWithCommits() }),
-	}
-}
-
-// barsGrowWithCommits reports whether each bar covers a step that commits, and a higher bar more such steps than a lower one.
-func (s *statement) barsGrowWithCommits() bool {
-	commits := map[rune][]int{}
-	step, highest := 0, uint64(0)
-	// A column without a sign leads to its last step. So a bar after a sign has no known beginning.
-	afterSign := true
-	s.pane().eachArea(frame.Moment, func(item frame.Item, text string) bool {
-		found := 0
-		for ; step <= item.Step; step++ {
-			before := highest
-			for _, n := range s.step(step).Nodes {
-				highest = max(highest, n.Commit)
-			}
-			if highest > before && step > 0 {
-				found++
-			}
-		}
-		sign := []rune(text)[0]
-		if !afterSign && strings.ContainsRune("▁▂▃▄", sign) {
-			commits[sign] = append(commits[sign], found)
-		}
-		afterSign = !strings.ContainsRune("▁▂▃▄█━", sign)
-		return true
-	})
-	most := 0
-	for _, bar := range "▁▂▃▄" {
-		if len(commits[bar]) > 0 && slices.Min(commits[bar]) <= most {
-			return false
-		}
-		most = slices.Max(append(commits[bar], most))
-	}
-	return true
+// dotIsTheMoment reports whether the columns before the dot lead to earlier steps, and those after it to later ones.
+func (s *statement) dotIsTheMoment() bool {
+	p := s.pane()
+	columns := p.f.HitAreas[1 : len(p.f.HitAreas)-1] // without the margins
+	dot := slices.IndexFunc(columns, func(a frame.HitArea) bool { return p.words(a.Rect) == "● " })
+	return dot >= 0 && every(columns[:dot], func(a frame.HitArea) bool { return a.Item.Step < s.at }) &&
+		every(columns[dot+1:], func(a frame.HitArea) bool { return a.Item.Step > s.at })
 }

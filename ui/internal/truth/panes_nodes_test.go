@@ -17,10 +17,12 @@ func init() {
 		name: "pane of the nodes", source: []string{"ui/views/cluster/"}, steps: paneSteps,
 		speak: func(m *moment) {
 			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 240, 72, nodespane.Draw)
-			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
+			f := m.paneFrame(m.v.Nodes[m.at%len(m.v.Nodes)].ID)
+			f.Pinned = m.at%2 == 0
+			m.drawPane(topic{asked: "nodes"}, f, 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
 		},
 		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
-			wording("disk", "log", "store ", "timer", "voters", " for "),
+			boxDiskChecks(), boxTimerChecks(), wording("log", "store ", "voters"),
 			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
 				"knows no leader", "not a member any more", "no answer", "watched")),
 	})
@@ -37,10 +39,12 @@ func (s *statement) boxText(n *view.Node) string {
 	return s.pane().words(s.pane().f.HitAreas[i].Rect)
 }
 
-// boxValue checks the value that follows a label in a box.
+// boxValue checks the value that follows a label in a box, outside the rows of the disk.
 func boxValue(pattern string, value func(n *view.Node) any) check {
 	compiled := regexp.MustCompile(pattern)
-	return fact(inBox(func(s *statement, n *view.Node) bool { return labelShows(s.boxText(n), compiled, value(n)) }))
+	return fact(inBox(func(s *statement, n *view.Node) bool {
+		return labelShows(diskRows.ReplaceAllString(s.boxText(n), "│"), compiled, value(n))
+	}))
 }
 
 func idOrDash(id view.NodeID) any {
@@ -51,7 +55,6 @@ func idOrDash(id view.NodeID) any {
 }
 
 func boxValueChecks() checks {
-	const diskRow = `disk last [^│┃]*`
 	anyMember := func(holds func(view.Progress) bool) check {
 		return fact(inBox(func(_ *statement, n *view.Node) bool { return slices.ContainsFunc(n.Progress, holds) }))
 	}
@@ -61,32 +64,21 @@ func boxValueChecks() checks {
 	someMatch := fact(inBox(func(s *statement, n *view.Node) bool {
 		return s.int(1) == len(n.Progress) && matching(s, n, s.number(2))
 	}))
+	commitInMemory := boxValue(`[│┃] ?commit (\d+)`, func(n *view.Node) any { return n.Commit })
+	commitOnDisk := diskValue(`commit (\d+)`, func(n *view.Node) any { return n.Remains(false).Commit })
 	return checks{
 		"%d of %d match index %d": someMatch, "%d of %d match %d": someMatch,
-		" of %d": fact(inBox(func(s *statement, n *view.Node) bool {
-			return leads(n) && s.int(0) == s.lab.Settings().Heartbeat || !leads(n) && s.int(0) == int(n.ElectionTimeout)
-		})),
 
 		"term %d":        fact(func(s *statement) bool { return s.v.Nodes[s.countEarlier("term %d")].Term == s.number(0) }),
-		"commit":         boxValue(`[│┃] commit (\d+) `, func(n *view.Node) any { return n.Commit }),
+		"commit":         fact(func(s *statement) bool { return commitInMemory.holds(s) && commitOnDisk.holds(s) }),
 		"applied":        boxValue(`applied (\d+) `, func(n *view.Node) any { return n.Applied }),
 		"applied up to ": boxValue(`applied up to (\d+) `, func(n *view.Node) any { return n.Applied }),
-		"vote":           boxValue(`[│┃] vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Vote) }),
+		"vote":           boxValue(`[│┃ ]vote (n\d|—)`, func(n *view.Node) any { return idOrDash(n.Vote) }),
 		"leader":         boxValue(`vote \S+ leader (\S+) `, func(n *view.Node) any { return idOrDash(n.Lead) }),
-		"last ":          boxValue(`disk last (\d+) `, func(n *view.Node) any { return n.Disk.Last }),
-		"  commit ":      boxValue(diskRow+`commit (\d+) `, func(n *view.Node) any { return n.Remains(false).Commit }),
-		"  snapshot ":    boxValue(diskRow+`snapshot (\d+) `, func(n *view.Node) any { return n.Disk.Snapshot }),
-		"  term ":        boxValue(diskRow+`term (\d+) `, func(n *view.Node) any { return n.Remains(false).Term }),
-		"  vote ":        boxValue(diskRow+`vote (\S+) `, func(n *view.Node) any { return idOrDash(n.Remains(false).Vote) }),
 		"  learner ":     boxValue(`voters [^│┃]*learner (n\d(?: n\d)*) `, func(n *view.Node) any { return spacedIDs(n.Config.Learners) }),
-		"election": boxValue(`election [^│┃\d]*(\d+ of \d+) `, func(n *view.Node) any {
-			return fmt.Sprintf("%d of %d", n.ElectionElapsed, n.ElectionTimeout)
-		}),
-		"heartbeat":     boxValue(`heartbeat [^│┃\d]*(\d+) of `, func(n *view.Node) any { return n.HeartbeatElapsed }),
-		"%d B buffered": fact(inBox(func(s *statement, n *view.Node) bool { return n.Disk.BufferedBytes == s.int(0) })),
-		"  joint":       fact(inBox(func(_ *statement, n *view.Node) bool { return len(n.Config.Outgoing) > 0 })),
-		" inflight ":    anyMember(func(p view.Progress) bool { return p.Inflight > 0 }),
-		" snapshot ":    anyMember(func(p view.Progress) bool { return p.State == view.StateSnapshot }),
+		"  joint":        fact(inBox(func(_ *statement, n *view.Node) bool { return len(n.Config.Outgoing) > 0 })),
+		" inflight ":     anyMember(func(p view.Progress) bool { return p.Inflight > 0 }),
+		" snapshot ":     anyMember(func(p view.Progress) bool { return p.State == view.StateSnapshot }),
 		"empty": fact(inBox(func(s *statement, n *view.Node) bool {
 			text := s.boxText(n)
 			return (n.Log.Last() == 0 || !strings.Contains(text, "log empty")) && (n.KV.Len() == 0 || !strings.Contains(text, "kv empty"))
@@ -103,6 +95,7 @@ func boxStateChecks() checks {
 	}))
 	storeIsGone := fact(inBox(func(_ *statement, n *view.Node) bool { return !n.Up && n.KV.Len() == 0 }))
 	return checks{
+		"pinned":                    fact(inBox(func(s *statement, n *view.Node) bool { return s.pane().f.Pinned && s.pane().f.Selected == n.ID })),
 		"stalled for %d more ticks": stalled, "stalled: %d": stalled,
 		"was in memory": storeIsGone, "lost": storeIsGone,
 		"removed from the cluster": fact(inBox(func(s *statement, n *view.Node) bool { return s.hasAppliedRemoval(n.ID) })),
@@ -197,22 +190,46 @@ func (m *moment) loopSetFor(id view.NodeID) string {
 }
 
 func boxGaugeChecks() checks {
+	lacks := func(s *statement, n *view.Node, missing string) bool {
+		_, want := s.gaugeOf(n)
+		entry := s.after("votes", "entry %d")
+		isOpen := entry.format == "votes" || entry.number(0) > n.Commit
+		return missing == want && isOpen && !isMajorityOf(n.Config, s.agreeingInGauge(n))
+	}
+	needs := fact(inBox(func(s *statement, n *view.Node) bool { return lacks(s, n, s.text(0)) }))
 	return checks{
 		"votes":     fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role != view.Follower })),
 		"pre-votes": fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role == view.PreCandidate })),
 		"acks":      fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
 		"entry %d":  fact(inBox(func(s *statement, n *view.Node) bool { return n.Log.Term(s.number(0)) == n.Term })),
-		"%d of %d": fact(inBox(func(s *statement, n *view.Node) bool {
-			voters := n.Config.Voters
-			if s.earlier[len(s.earlier)-1].format == s.format {
-				voters = n.Config.Outgoing
-			}
-			agreeing := s.agreeingInGauge(n)
-			has := count(voters, func(id view.NodeID) bool { return slices.Contains(agreeing, id) })
-			return s.int(1) == len(voters)/2+1 && s.int(0) == min(has, s.int(1))
+		"needs %s":  needs, "needs %s more": needs, "needs %s more answers": needs,
+		"needs 1 more answer": fact(inBox(func(s *statement, n *view.Node) bool { return lacks(s, n, "1") })),
+		// Each gauge prints this word, and shows it only with a quorum.
+		"quorum": fact(inBox(func(s *statement, n *view.Node) bool {
+			squares, _ := s.gaugeOf(n)
+			return every(gaugeRow.FindAllStringSubmatch(s.boxText(n), -1), func(row []string) bool {
+				isCut := strings.HasSuffix(row[2], "…") && strings.HasPrefix(squares, row[1])
+				return (row[1] == squares || isCut) && (row[2] != " quorum" || isMajorityOf(n.Config, s.agreeingInGauge(n)))
+			})
 		})),
-		"quorum": fact(inBox(func(s *statement, n *view.Node) bool { return isMajorityOf(n.Config, s.agreeingInGauge(n)) })),
 	}
+}
+
+// gaugeRow matches the squares of a gauge, and what follows them.
+var gaugeRow = regexp.MustCompile(`(?:votes|acks|entry \d+) ([■□]+(?: & [■□]+)?)( quorum|[ &]*…)?`)
+
+// gaugeOf returns the squares that a gauge must have, and the number of voters that each half of the configuration lacks.
+func (s *statement) gaugeOf(n *view.Node) (squares, missing string) {
+	var groups, numbers []string
+	agreeing := s.agreeingInGauge(n)
+	for _, voters := range [][]view.NodeID{n.Config.Voters, n.Config.Outgoing} {
+		if need := len(voters)/2 + 1; len(voters) > 0 {
+			has := min(need, count(voters, func(id view.NodeID) bool { return slices.Contains(agreeing, id) }))
+			groups = append(groups, strings.Repeat("■", has)+strings.Repeat("□", need-has))
+			numbers = append(numbers, fmt.Sprint(need-has))
+		}
+	}
+	return strings.Join(groups, " & "), strings.Join(numbers, " & ")
 }
 
 // agreeingInGauge returns the nodes that have acknowledged the entry of a gauge, or whose votes raft has counted.

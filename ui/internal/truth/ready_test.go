@@ -35,8 +35,8 @@ func speakReady(m *moment) {
 			m.judgeDrawing(about, drawing{}, 80, 2, func(c grid.Canvas) { ready.DrawLoop(f, c) }) // it has shorter texts
 		}
 		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
+		m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
 		if m.v.Node(id).ReadyWaiting {
-			m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
 			m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
 			f.Page = frame.DiskPage // it still has the stages of the last Ready
 		}
@@ -187,9 +187,6 @@ func wentDownBy(kind view.EventKind, cause view.StopCause) check {
 func readyTitleChecks() checks {
 	waits := fact(func(s *statement) bool { return s.subject().ReadyWaiting })
 	return checks{
-		", in progress": fact(func(s *statement) bool {
-			return (s.subject().Up || s.subject().Starting()) && !s.lastReady().complete()
-		}),
 		", the last one":         fact(func(s *statement) bool { return s.lastReady().complete() }),
 		", then only heartbeats": fact((*statement).keepsReady),
 		", then idle":            fact((*statement).keepsReady),
@@ -409,8 +406,8 @@ func readyOutcomeChecks() checks {
 		"sent": fact(forParts(func(s *statement, part string) bool {
 			return part != "Messages" && part != "Responses" || s.lastReady().stepOf(stageOfPart[part]) != nil
 		})),
-		"sent before the save": fact((*statement).sentBeforeSave),
-		"waits for the save": fact(func(s *statement) bool {
+		"✗ too early": fact((*statement).sentBeforeSave),
+		"after the save": fact(func(s *statement) bool {
 			r := s.lastReady()
 			return r.stepOf(view.SaveWAL) == nil && slices.Contains(r.Plan[:slices.Index(r.Plan, r.sendingStage())], view.SaveWAL)
 		}),

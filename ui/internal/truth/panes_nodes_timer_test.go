@@ -1,0 +1,51 @@
+package truth
+
+import (
+	"fmt"
+	"regexp"
+
+	"raftviz/cluster/view"
+)
+
+// This file has the checks of the timer in a box.
+
+// timerRow matches the ticks that are left, in a row of a box or on its border.
+var timerRow = regexp.MustCompile(`[│┃╰┗][ ─━]*(?:election|heartbeat|timer) [^│┃\d]*(\d+)`)
+
+func boxTimerChecks() checks {
+	// A box also prints these texts to measure them, so the check reads the number in the picture.
+	left := prediction(inBox(func(s *statement, n *view.Node) bool {
+		ticks, ok := s.ticksUntilTimeout(n)
+		s.void, s.detail = !ok, fmt.Sprintf("\nthe timer runs out after %d ticks: %s", ticks, s.boxText(n))
+		isShown := timerRow.MatchString(s.boxText(n)) || s.format == "%d ticks" || s.format == "%d ticks left"
+		return ok && isShown && labelShows(s.boxText(n), timerRow, ticks)
+	}))
+	return checks{
+		"%d ticks left": left, "1 tick left": left, "%d ticks": left, "1 tick": left,
+		"heartbeat": fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
+	}.and(wording("election", "timer"))
+}
+
+// ticksUntilTimeout ticks a node on a branch until its timer begins again or has reached the timeout. The nodes share the
+// branch, on which no message arrives. ok is false if a leader steps down first.
+func (m *moment) ticksUntilTimeout(n *view.Node) (ticks int, ok bool) {
+	ticks = remember(m, fmt.Sprint("ticks until the timeout ", n.ID), func() int {
+		b := remember(m, "timers", m.branch)
+		for ticks := 0; ; ticks++ {
+			now := b.view().Node(n.ID)
+			elapsed := now.ElectionElapsed
+			if leads(n) {
+				elapsed = now.HeartbeatElapsed
+			}
+			switch {
+			case leads(n) && !leads(now):
+				return -1
+			case ticks > 0 && elapsed == 0, !leads(n) && elapsed >= n.ElectionTimeout && (ticks > 0 || !isVoter(n)):
+				return ticks
+			case !b.do("first 1 tick %d", n.ID):
+				panic("a node with a timer cannot tick")
+			}
+		}
+	})
+	return ticks, ticks >= 0
+}
