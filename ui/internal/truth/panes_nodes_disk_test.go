@@ -21,16 +21,16 @@ func diskValue(pattern string, value func(n *view.Node) any) check {
 }
 
 func boxDiskChecks() checks {
-	last := diskValue(`disk (?:up to entry )?(\d+)`, func(n *view.Node) any { return n.Disk.Last })
+	last := diskValue(`disk (?:up to entry )?(\d+)`, func(n *view.Node) any { return n.Remains(false).Last })
 	notSaved := prediction(inBox(func(s *statement, n *view.Node) bool { return s.text(0) == s.indexesLostInCrash(n) }))
 	return checks{
 		"on disk": last, "disk": last,
 		"up to entry %d": prediction(inBox(func(s *statement, n *view.Node) bool {
 			t := s.crashOf(n.ID, false)
-			s.detail = fmt.Sprint("\nafter a crash the log ends at ", t.after.Log.Last())
+			s.void, s.detail = t.damaged(), fmt.Sprint("\nafter a crash the log ends at ", t.after.Log.Last())
 			return t.after.Log.Last() == s.number(0)
 		})),
-		"  snapshot ":  diskValue(`snapshot (\d+)`, func(n *view.Node) any { return n.Disk.Snapshot }),
+		"  snapshot ":  diskValue(`snapshot (\d+)`, func(n *view.Node) any { return n.Remains(false).Snapshot }),
 		"  term ":      diskValue(`term (\d+)`, func(n *view.Node) any { return n.Remains(false).Term }),
 		"  vote ":      diskValue(`vote (n\d|—)`, func(n *view.Node) any { return idOrDash(n.Remains(false).Vote) }),
 		"%s not saved": notSaved, "index %s not saved": notSaved,

@@ -3,6 +3,8 @@ package truth
 import (
 	"fmt"
 	"regexp"
+	"slices"
+	"strings"
 
 	"raftviz/cluster/view"
 )
@@ -23,7 +25,10 @@ func boxTimerChecks() checks {
 	return checks{
 		"%d ticks left": left, "1 tick left": left, "%d ticks": left, "1 tick": left,
 		"heartbeat": fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
-	}.and(wording("election", "timer"))
+		"election": fact(inBox(func(s *statement, n *view.Node) bool {
+			return !strings.Contains(timerRow.FindString(s.boxText(n)), "election") || !leads(n) && !slices.Contains(n.Config.Learners, n.ID)
+		})),
+	}.and(wording("timer"))
 }
 
 // ticksUntilTimeout ticks a node on a branch until its timer begins again or has reached the timeout. The nodes share the

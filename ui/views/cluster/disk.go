@@ -59,7 +59,10 @@ func (p *pane) listDisk(rows int) {
 
 // savedLog draws the last index in the files, and the snapshot.
 func (p *pane) savedLog(c grid.Canvas) {
-	d, label := p.n.Disk, p.f.T("on disk")
+	last, snapshot, label := p.n.Disk.Last, p.n.Disk.Snapshot, p.f.T("on disk")
+	if kept := p.n.Disk.Killed; kept != nil { // a restart ignores a snapshot until the WAL has its commit index
+		last, snapshot = kept.Last, kept.Snapshot
+	}
 	if p.slim() {
 		label = p.f.T("disk")
 	}
@@ -68,9 +71,9 @@ func (p *pane) savedLog(c grid.Canvas) {
 		return
 	}
 	room := p.room() - p.valueColumn(label) // the same in all boxes
-	parts := [][]paint.Piece{{paint.Plain(grid.Fit(room, p.f.F("up to entry %d", d.Last), strconv.FormatUint(d.Last, 10)))}}
-	if d.Snapshot > 0 {
-		parts = append(parts, []paint.Piece{paint.Plain(p.f.T("  snapshot ") + strconv.FormatUint(d.Snapshot, 10))})
+	parts := [][]paint.Piece{{paint.Plain(grid.Fit(room, p.f.F("up to entry %d", last), strconv.FormatUint(last, 10)))}}
+	if snapshot > 0 {
+		parts = append(parts, []paint.Piece{paint.Plain(p.f.T("  snapshot ") + strconv.FormatUint(snapshot, 10))})
 	}
 	p.labelled(c, label, paint.Fitting(room, parts...)...)
 }

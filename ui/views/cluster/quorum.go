@@ -36,16 +36,15 @@ func (p *pane) quorum(c grid.Canvas) bool {
 	if n.Role != view.Leader || p.f.Live && p.f.Playing {
 		return false
 	}
-	index := n.Commit // the full gauge stays until the entry is applied
-	if n.Applied >= index || n.Log.Term(index) != n.Term {
+	index := n.Commit // the full gauge stays until the entry is applied, or new voters have joined
+	has := func(id view.NodeID) bool { return n.ProgressOf(id).Match >= index }
+	if n.Applied >= index || n.Log.Term(index) != n.Term || !n.Config.Majority(has) {
 		index = majority.Of(n).Next
 	}
 	if index == 0 {
 		return false
 	}
-	p.gauge(c, p.f.T("acks"), p.f.F("entry %d", index), func(id view.NodeID) bool {
-		return n.ProgressOf(id).Match >= index
-	})
+	p.gauge(c, p.f.T("acks"), p.f.F("entry %d", index), has)
 	return true
 }
 

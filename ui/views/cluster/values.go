@@ -143,7 +143,7 @@ func (p *pane) timer(c grid.Canvas) {
 	style := paint.Accent
 	switch {
 	case n.Learner:
-		style = paint.Dim // it never campaigns
+		label, style = p.f.T("timer"), paint.Dim // it never campaigns
 	case n.Role != view.Leader && limit-now <= 2:
 		style = paint.Warn
 	}
@@ -151,30 +151,33 @@ func (p *pane) timer(c grid.Canvas) {
 	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
 		count = paint.Changed
 	}
-	// A narrow box gets a shorter label, and then loses words. The room is that for the limit, so that nothing flickers.
-	left, end := max(limit-now, 0), c.W()
-	number := strconv.Itoa(left)
-	fits := func(words string) bool {
-		return p.valueColumn(label)+minBarWidth+1+len(strconv.Itoa(limit))+grid.Width(words) <= p.room()
+	// A narrow box gets a shorter label, and then loses the unit. Assume the widest count, so that nothing flickers.
+	left, end := ticksLeft(n, now, limit), c.W()
+	fits := func(format string) bool {
+		widest := grid.Width(format) - len("%d") + len(strconv.Itoa(limit))
+		return p.valueColumn(label)+minBarWidth+1+widest <= p.room()
 	}
-	if !fits(p.f.T(" ticks")) {
+	if !fits(p.f.T("%d ticks")) {
 		label = p.f.T("timer")
 	}
-	long, short := p.f.T(" ticks left"), p.f.T(" ticks")
-	if left == 1 {
-		long, short = p.f.T(" tick left"), p.f.T(" tick")
-	}
 	switch {
-	case fits(p.f.T(" ticks left")):
-		end = c.Right(end, 0, count, long)
-	case fits(p.f.T(" ticks")):
-		end = c.Right(end, 0, count, short)
-	}
-	if fits("") {
-		end = c.Right(end, 0, count, number) - 1
+	case fits(p.f.T("%d ticks left")):
+		end = c.Right(end, 0, count, p.f.Plural(left, "1 tick left", "%d ticks left")) - 1
+	case fits(p.f.T("%d ticks")):
+		end = c.Right(end, 0, count, p.f.Plural(left, "1 tick", "%d ticks")) - 1
+	case fits("%d"):
+		end = c.Right(end, 0, count, strconv.Itoa(left)) - 1
 	}
 	c.Text(0, 0, paint.Dim, label)
 	paint.Bar(c, p.valueColumn(label), end, now, limit, style)
+}
+
+// ticksLeft returns the ticks until a timer runs out. A voter that is beyond its timeout campaigns in its next tick.
+func ticksLeft(n *view.Node, now, limit int) int {
+	if n.Config != nil && n.Config.IsVoter(n.ID) {
+		return max(limit-now, 1)
+	}
+	return max(limit-now, 0)
 }
 
 // whyDown returns why the node is down, or how to restart it.

@@ -33,7 +33,7 @@ test("the one file elects, puts, saves and starts again without a network", asyn
 
 test("the commands of the debugger work, with a link for raft's source", async () => {
   const page = await open(sessionLink("cluster seed=1\nsettle\ncampaign 1\nuntil step == 61\n"));
-  await shows(page, /step 61 of 61/);
+  await shows(page, /step 61 +tick/);
   await run(page, "print node(1).commit * 1111", /4444/);
   await run(page, "why ready", /probe→replicate/);
   await run(page, "why message 10", /it began in step 16/);
@@ -144,9 +144,9 @@ test("a button closes a menu, and leaves the cluster behind it as it is", async 
   await press(page, "step");
   await shows(page, /^(?![^]*═ the course ═)[^]*Watch an election/);
   await press(page, "step");
-  await shows(page, /step 0 of 0/);
+  await shows(page, /step 0 +tick/);
   await press(page, "step");
-  await shows(page, /step 1 of 1/);
+  await shows(page, /step 1 +tick/);
 });
 
 test("esc stops a long command and a search, and a link waits for that", async () => {
@@ -164,7 +164,7 @@ test("esc stops a long command and a search, and a link waits for that", async (
     location.href = link;
   }), sessionLink("step 7"));
   await page.keyboard.press("Escape");
-  await shows(page, /step 7 of 7/);
+  await shows(page, /step 7 +tick/);
 });
 
 test("given logs have an experiment, and the search of can shows progress, stops and plays", async () => {
@@ -192,14 +192,14 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   const page = await atHome(address, { hasTouch: true });
   const item = await page.getByText("Step by hand").boundingBox();
   await page.touchscreen.tap(item.x + item.width / 2, item.y + 5);
-  await shows(page, /step 0 of 0/);
+  await shows(page, /step 0 +tick/);
   await press(page, "step");
-  await shows(page, /step 1 of 1/);
+  await shows(page, /step 1 +tick/);
   await press(page, "back");
   await shows(page, /step 0 of 1/);
   await press(page, "alt");
   await page.keyboard.press("2");
-  await shows(page, /n2 selected/);
+  await shows(page, /┏ n2 /);
   await page.evaluate(() => navigator.clipboard.writeText("tick all"));
   await page.keyboard.press("Control+v");
   await shows(page, /: ?tick all/);
@@ -236,7 +236,7 @@ test("new emoji have two cells, and a narrower window keeps nothing of the old r
   const right = (label) => page.locator(".xterm-rows > div", { hasText: label }).first().evaluate((row) => row.lastChild.getBoundingClientRect().right);
   assert.ok(Math.abs((await right("🫠")) - (await right("applied"))) < 4);
   await page.setViewportSize({ width: 800, height: 770 });
-  assert.doesNotMatch(await shows(page, /✓ safe/), /properties hold/);
+  assert.equal((await shows(page, /^ lab · /)).match(/✓ safe/g).length, 1); // only a wide header begins with "raftviz"
 });
 
 test("all test scripts give the JSON of the native program", async () => {

@@ -18,9 +18,9 @@ export async function atHome(...args) {
 }
 
 export async function electAndPut(page) {
-  await run(page, "until leader != 0", /› until leader != 0 +next/);
-  await run(page, "put x 值", /› put x .*next/);
-  await run(page, "settle", /(x=.?值.*){3}[^]*› settle .*next/);
+  await run(page, "until leader != 0", /★ leader[^]*› until leader != 0\b(?! *running)/);
+  await run(page, "put x 值", /client asks[^]*› put x /);
+  await run(page, "settle", /(x=.?值.*){3}[^]*client has its answer[^]*› settle\b(?! *running)/);
 }
 
 export async function download(page, command, name) {

@@ -106,7 +106,7 @@ test("taps solve a task on a phone, and change the view", async () => {
   await shows(page, /have two leaders[^]*0 moves/);
   await page.getByRole("button", { name: "lesson" }).waitFor();
   await isAccessible(page);
-  await choose(/^▸?n1 ?$/, /═ n1 ═/);
+  await choose(/^n1 ?$/, /═ n1 ═/);
   await choose(/faults …/, /═ faults ═/);
   await choose(/partition the network/, /○ n1/);
   await choose(/○ n1/, /✓ n1/);
@@ -184,7 +184,7 @@ test("a teacher drops their lessons, and links one", async (t) => {
   fs.writeFileSync(`${folder}/s.raft.txt`, "step 7");
   const page = await atHome();
   await drop(page, [`${folder}/s.raft.txt`]);
-  await shows(page, /step 7 of 7/);
+  await shows(page, /step 7 +tick/);
   await drop(page, [folder]);
   const [heading] = (await shows(page, /── 1 of \d+: \w+/)).match(/── 1 of \d+: \w+/);
   await press(page, "share");
@@ -231,7 +231,7 @@ test("a zoomed window keeps the size of the letters, and a link waits if motion 
 
 test("a button and a key go from Ready to Ready", async () => {
   const page = await open(`${address}#v=1&example=put`, { reducedMotion: "reduce" });
-  await shows(page, /x=1 waits/);
+  await shows(page, /client (asks|waits).*put x=1/);
   await press(page, "next Ready");
   await hears(page, /The leader n3 has appended/);
   await page.locator(".xterm-helper-textarea").focus();
