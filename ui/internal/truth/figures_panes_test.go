@@ -88,7 +88,6 @@ func cardFigures() []figure {
 			return spaced(either(index <= s.n.Commit, "■", "□"), s.n.Log.Term(index), index)
 		}),
 		card(`kv (\w)=(\d+) `, func(s *sighting) any { return spaced(s.groups[0], s.n.KV.Map()[s.groups[0]]) }),
-		card(`\+(\d+) B `, func(s *sighting) any { return s.n.Disk.BufferedBytes }),
 		card(`([▐▕])(\d+)[▌▏]? (?:· )*[│┃]`, func(s *sighting) any { // the last entry
 			last := s.n.Log.Last()
 			return spaced(either(last <= s.n.Commit, "▐", "▕"), s.n.Log.Term(last))
@@ -212,6 +211,8 @@ func messageFigures() []figure {
 	}
 	all := []figure{
 		of(frame.MessagesPane, `^#(\d+) (n\d)→(n\d) (Msg\w+) +term (\d+) `, func(m *view.Message) any { return spaced(m.ID, m.From, m.To, m.Type, m.Term) }),
+		of(frame.MessagesPane, ` (n\d): (Msg\w+) `, func(m *view.Message) any { return spaced(m.From, m.Type) }),
+		of(frame.MessagesPane, ` ✓ up to (\d+) `, func(m *view.Message) any { return m.Index }),
 		of(frame.MessagesPane, ` index (\d+) `, func(m *view.Message) any { return m.Index }),
 		of(frame.MessagesPane, `([◁◀]·|·[▷▶])`, func(m *view.Message) any { return either(m.To < m.From, "◁·", "·▷") }),
 		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),

@@ -56,9 +56,8 @@ func speakMessages(m *moment) {
 // anyMessage returns the check of a word that needs a matching message in flight, or one that has ended in the step.
 func anyMessage(matches func(m *view.Message) bool) check {
 	return fact(func(s *statement) bool {
-		exists := slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return matches(m.Message) }) ||
+		return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return matches(m.Message) }) ||
 			slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool { m, ok := e.Subject.(*view.Message); return ok && matches(m) })
-		return exists && s.arrowsNameTheirSenders()
 	})
 }
 

@@ -24,16 +24,6 @@ func (m *moment) joinsLine(row string, id view.NodeID) bool {
 	return x < len(cells) && strings.ContainsRune("├┤", cells[x])
 }
 
-var namedSender = regexp.MustCompile(`[├─●◀✗] n(\d): Msg`)
-
-// arrowsNameTheirSenders reports whether each arrow with the name of a node begins at the line of that node.
-func (s *statement) arrowsNameTheirSenders() bool {
-	return every(s.rowsWith(": Msg"), func(row string) bool {
-		name := namedSender.FindStringSubmatch(row)
-		return name == nil || s.joinsLine(row, view.NodeID(name[1][0]-'0'))
-	})
-}
-
 func wireChecks() checks {
 	return checks{
 		"%d more in flight": fact(func(s *statement) bool {

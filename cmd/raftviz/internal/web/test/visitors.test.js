@@ -5,7 +5,7 @@ import os from "node:os";
 import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
 import { address, browser, open, root, run, shows, text } from "./browser.js";
-import { atHome, download, drop, home, inNotes, press } from "./user.js";
+import { atHome, download, drop, home, inNotes, press, sessionLink } from "./user.js";
 
 afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 after(() => browser.close());
@@ -121,6 +121,26 @@ test("taps solve a task on a phone, and change the view", async () => {
   await button("view");
   await shows(page, /═ view ═/);
   await choose(/^ *logs *$/, /▸ logs /);
+});
+
+test("a tap on a node moves the heavy frame, and the actions and the buttons follow it", async () => {
+  const page = await open(sessionLink("cluster seed=1\nuntil leader != 0\nsettle\nput x 1\nnext\nnext\nnext"), phone);
+  const button = (name) => page.getByRole("button", { name, exact: true }).tap();
+  await shows(page, /╭n1 .*┏n2 [^]*Ready #5 of n2/);
+  await tap(page, /^n1 /, fingerHeight);
+  await shows(page, /┏n1 .*╭n2 [^]*═ n1 ═[^]*crash 1/);
+  await button("esc");
+  await shows(page, /┏n1 [^]*Ready #5 of n1/);
+  await button("view");
+  await shows(page, /═ view ═[^]*\bn1\b/);
+  await button("esc");
+  await shows(page, /^(?![^]*═ view ═)/);
+  await tap(page, /^n1 /, fingerHeight);
+  await shows(page, /═ n1 ═/);
+  await tap(page, /^[ ▸]*crash *$/);
+  await shows(page, /┏n1 [^┓]*down/);
+  await button("step"); // the schedule chooses its node
+  await shows(page, /╭n1 .*┏n2 /);
 });
 
 test("the figure of the manual starts when it is seen, plays again, shares and saves", async () => {
