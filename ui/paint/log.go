@@ -124,7 +124,7 @@ func (s Strip) Ruler(c grid.Canvas, x, y int) {
 	for i := s.first; i <= s.last; i++ {
 		end := x + int(i-s.first)*s.tile.Width() + 1 + s.tile.Digits
 		if i%every == 0 && end-digits(i) >= x && end <= c.W() {
-			c.Right(end, y, Faint, strconv.FormatUint(i, 10))
+			c.Right(end, y, Dim, strconv.FormatUint(i, 10))
 		}
 	}
 }

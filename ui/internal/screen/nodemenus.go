@@ -14,12 +14,6 @@ func openNodeMenu(title say.Word, items func(m *Model) []Item) Action {
 	return func(m *Model) { m.OpenMenu(Menu{Title: m.Say(title), Items: items, aboutNode: true}) }
 }
 
-// choosesNode reports whether such a menu is open.
-func (m *Model) choosesNode() bool {
-	me, ok := m.overlay.(*Menu)
-	return ok && me.aboutNode
-}
-
 // moveNode selects the next node for the items, or the previous one if by is -1.
 func (me *Menu) moveNode(m *Model, by int) {
 	if me.aboutNode {

@@ -18,8 +18,8 @@ export async function atHome(...args) {
 }
 
 export async function electAndPut(page) {
-  await run(page, "until leader != 0", /★ leader[^]*› until leader != 0\b(?! *running)/);
-  await run(page, "put x 值", /client asks[^]*› put x /);
+  await run(page, "until leader != 0", /has a majority of the votes, and leads/);
+  await run(page, "put x 值", /client asks.*put x/);
   await run(page, "settle", /(x=.?值.*){3}[^]*client has its answer[^]*› settle\b(?! *running)/);
 }
 

@@ -129,11 +129,11 @@ test("a tap on a node moves the heavy frame, and the actions and the buttons fol
   await shows(page, /╭n1 .*┏n2 [^]*Ready #5 of n2/);
   await tap(page, /^n1 /, fingerHeight);
   await shows(page, /┏n1 .*╭n2 [^]*═ n1 ═[^]*crash 1/);
-  await button("esc");
+  await tap(page, /tick/); // beside the menu
   await shows(page, /┏n1 [^]*Ready #5 of n1/);
   await button("view");
   await shows(page, /═ view ═[^]*\bn1\b/);
-  await button("esc");
+  await button("step"); // it only closes the menu
   await shows(page, /^(?![^]*═ view ═)/);
   await tap(page, /^n1 /, fingerHeight);
   await shows(page, /═ n1 ═/);
