@@ -155,7 +155,7 @@ test("the figure of the manual starts when it is seen, plays again, shares and s
   await press(figure, "play / pause");
   await notes.keyboard.type(":settle");
   await notes.keyboard.press("Enter");
-  const last = stepOf(await shows(figure, /› settle/));
+  const last = stepOf(await shows(figure, /x=1 is committed, and all nodes/));
   await press(figure, "replay");
   const again = stepOf(await shows(figure, /step \d+.*▶/));
   assert.ok(first < last && again < last, `steps ${first}, ${last} and ${again}`);
