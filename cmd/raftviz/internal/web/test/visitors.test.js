@@ -138,7 +138,7 @@ test("a tap on a node moves the heavy frame, and the actions and the buttons fol
   await tap(page, /^n1 /, fingerHeight);
   await shows(page, /═ n1 ═/);
   await tap(page, /^[ ▸]*crash *$/);
-  await shows(page, /┏n1 [^┓]*down/);
+  await shows(page, /┏n1 crashed/);
   await button("step"); // the schedule chooses its node
   await shows(page, /╭n1 .*┏n2 /);
 });
