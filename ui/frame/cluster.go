@@ -21,7 +21,8 @@ const (
 
 // The sections of the cluster view, from top to bottom.
 const (
-	nodes = iota
+	members = iota // a row above several rows of flat boxes. Other boxes can spare it.
+	nodes
 	messages
 	caption
 	ready
@@ -80,7 +81,7 @@ func (v *clusterView) targets() []target {
 	}
 	all := []target{
 		{nodes, 1, false}, {caption, 1, false}, {ready, usualParts, false}, {caption, v.captionRows(), false}, {ready, partRows, false},
-		{nodes, flatBoxHeight, true}, {messages, 5 * names, false},
+		{nodes, flatBoxHeight, true}, {messages, 5 * names, false}, {members, names, false},
 	}
 	if v.hasLesson { // its text can point at any of four arrows
 		all = append(all, target{nodes, voteBoxHeight, false}, target{messages, 5, false})
@@ -132,6 +133,9 @@ func (v *clusterView) heights(left int) (heights [sections]int) {
 			heights[t.section], left = height, left-more
 		}
 	}
+	if heights[nodes] != flatBoxHeight*v.boxRows {
+		heights[members], left = 0, left+heights[members]
+	}
 	heights[messages] += left
 	return heights
 }
@@ -162,7 +166,7 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		body, panes[EventsPane] = beside(body, v.width)
 	}
 	heights := v.heights(body.H)
-	panes[NodesPane], body = above(body, heights[nodes])
+	panes[NodesPane], body = above(body, heights[members]+heights[nodes])
 	panes[MessagesPane], body = above(body, heights[messages]+heights[caption])
 	if !v.hasEventsBeside {
 		body, panes[EventsPane] = above(body, heights[ready])

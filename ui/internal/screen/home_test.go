@@ -98,7 +98,7 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "\n## Your first Ready\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	keys := typed(section)
-	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m r ) Z m a ) Snapshot ( space P 2 1 H q ?"); !slices.Equal(keys, want) {
+	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m → r ) Z m a ) Snapshot ( space t P 2 1 H q ?"); !slices.Equal(keys, want) {
 		t.Fatalf("the README has the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
 	}
 }

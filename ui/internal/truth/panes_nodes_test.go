@@ -99,11 +99,8 @@ func boxStateChecks() checks {
 		"stalled for %d more ticks": stalled, "stalled: %d": stalled,
 		"was in memory": storeIsGone, "lost": storeIsGone,
 		"removed from the cluster": fact(inBox(func(s *statement, n *view.Node) bool { return s.hasAppliedRemoval(n.ID) })),
-		"down; %s restarts it": prediction(inBox(func(s *statement, n *view.Node) bool {
-			b := s.afterStartKeys()
-			s.void = b.overtaken()
-			return !n.Up && b.view().Node(n.ID).Up
-		})),
+		"down; %s restarts it":     restartsByKey,
+		"down; select it, then %s": restartsByKey,
 		"starting; %s runs the next stage": prediction(inBox(func(s *statement, n *view.Node) bool {
 			b := s.afterStartKeys()
 			s.void = b.overtaken()
@@ -260,3 +257,9 @@ func (m *moment) votesInRaftsLog(id view.NodeID) (granted []view.NodeID) {
 	})
 	return granted
 }
+
+var restartsByKey = prediction(inBox(func(s *statement, n *view.Node) bool {
+	b := s.afterStartKeys()
+	s.void = b.overtaken()
+	return !n.Up && b.view().Node(n.ID).Up
+}))

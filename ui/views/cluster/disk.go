@@ -66,7 +66,7 @@ func (p *pane) savedLog(c grid.Canvas) {
 	if p.slim() {
 		label = p.f.T("disk")
 	}
-	if d.Last == 0 {
+	if last == 0 {
 		p.labelled(c, label, paint.In(paint.Faint, p.f.T("empty")))
 		return
 	}

@@ -193,8 +193,10 @@ func (p *pane) whyDown() string {
 		return p.f.T("down, in another process")
 	case p.n.Unknown != 0:
 		return p.f.T("its process does not run")
+	case p.n.ID != p.f.Selected && !p.f.Touch:
+		return p.f.F("down; select it, then %s", p.f.Key(act.Restart.Name(), "R"))
 	}
-	return p.f.F("down; %s restarts it", p.f.KeyIf(p.n.ID == p.f.Selected, act.Restart.Name(), "R"))
+	return p.f.F("down; %s restarts it", p.f.Key(act.Restart.Name(), "R"))
 }
 
 // failure returns rows with the error that has stopped the node. They need at most half of the box.

@@ -262,7 +262,8 @@ func (v *readyView) lines(r row, width int) [][]paint.Piece {
 	if v.knownRoute(r.field) != nil && r.short != nil && paint.Width(value) > room {
 		value = r.short
 	}
-	if paint.Width(value) <= room || room < minWrapped {
+	isRangeEnough := v.isOverview() && len(r.entries) > 1 // a count would take a row of its own
+	if paint.Width(value) <= room || room < minWrapped || isRangeEnough {
 		return nil
 	}
 	return paint.Lines(room, value...)
