@@ -108,7 +108,7 @@ func (v *clusterView) lessonTargets() []target {
 	return []target{
 		{caption, 1, false}, {nodes, flatBoxHeight, false}, {messages, bareArrows, false}, {messages, minMessages, false},
 		{nodes, usualBoxHeight, false}, {messages, 4, false}, {ready, usualParts, true}, {messages, arrows, false},
-		{ready, partRows + stagesRow, false},
+		{ready, partRows, true}, {ready, partRows + stagesRow, true},
 	}
 }
 

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -123,4 +124,24 @@ func TestAPictureOfAScriptHasACaption(t *testing.T) {
 	if st := h.Frame().Status; st.Line != "" || !st.Explains || !strings.HasPrefix(st.Note, "n2 has received entry 5 (put x=1) from n3.") {
 		t.Errorf("the status is %+v", st)
 	}
+}
+
+func TestAClusterWithoutAQuorumIsNotCalledIdle(t *testing.T) {
+	s := openNarrated(t, electedScript)
+	leader := s.M.view().Leader()
+	s.Do(fmt.Sprint("crash ", uint64(leader%3+1)), fmt.Sprint("crash ", uint64((leader+1)%3+1)))
+	s.Press(")", ")")
+	s.caption("No new Ready has come")
+}
+
+func TestATickAtAnEarlierStepNamesTheWayToABranch(t *testing.T) {
+	s := openNarrated(t, electedScript)
+	s.Press("(", "alt+2", "t")
+	s.Shows("the command :tick 2 starts a branch here")
+}
+
+func TestTheFirstStepHasNoListOfStarts(t *testing.T) {
+	s := openNarrated(t, electedScript)
+	s.Press("{")
+	s.hides("empty disk")
 }

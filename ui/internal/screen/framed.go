@@ -41,7 +41,8 @@ func (v *viewer) follow(out Outcome) {
 	switch {
 	case !out.stepped || v.pinned || v.playing():
 	case out.Made() == 0:
-		v.selected = cmp.Or(v.onlyNode(v.at, v.at), v.actingNode(v.trace.oldest))
+		shown := v.trace.kept.BeforeArrivals(v.at)
+		v.selected = cmp.Or(v.onlyNode(shown, shown), v.actingNode(v.trace.oldest))
 	default:
 		first := max(out.First, v.trace.oldest)
 		last := max(first, v.trace.kept.BeforeArrivals(v.at))

@@ -68,6 +68,9 @@ func homeItems(m *Model) []Item {
 	byHand := Item{Does: m.T("Step by hand"), Line: m.T("nothing moves until you press a key"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	if own := ownCluster(m); own != nil {
 		byHand.Act = returnTo(own)
+		if own != m && own.trace.newest() > 0 {
+			byHand.Line = m.F("your cluster is still at step %d", own.at)
+		}
 	}
 	others := otherHomeItems(m)
 	hidden := max(len(others)-1, 0)
@@ -92,9 +95,21 @@ func otherHomeItems(m *Model) (items []Item) {
 		items = append(items, Item{Does: m.T("Back to the one before"), Line: m.F("it is still at step %d; closes this one", b.at), Act: leaveForBelow})
 	}
 	if !m.home.atStart {
-		items = append(items, Item{Does: m.Say(m.mode.Traits().Back), Line: m.F("it is still at step %d", m.at), Act: closeHome})
+		items = append(items, backItem(m))
 	}
 	return items
+}
+
+// backItem returns the item that closes the home screen.
+func backItem(m *Model) Item {
+	back := Item{Does: m.Say(m.mode.Traits().Back), Line: m.F("it is still at step %d", m.at), Act: closeHome}
+	if m.clusterRuns() {
+		back.Line = m.T("it is still running")
+	}
+	if own := ownCluster(m); m.mode.Traits().narrated && own != nil && own != m && own.trace.newest() > 0 {
+		back.Does = m.T("Back to the example") // the user has a cluster of their own
+	}
+	return back
 }
 
 // ownCluster returns the screen on which the user steps by hand: m, or one below it. It returns nil if there is none, or
@@ -104,7 +119,7 @@ func ownCluster(m *Model) *Model {
 		if m.mode.Traits().byHand || m.home != nil && m.home.atStart {
 			return m
 		}
-		if !m.mode.Traits().Reopens || m.hasWork() {
+		if hasMoves := m.state.Task.Moves > 0; hasMoves || !m.mode.Traits().Reopens || m.hasWork() {
 			break
 		}
 	}

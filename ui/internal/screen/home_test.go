@@ -431,3 +431,27 @@ func TestTitlesOfALessonAreWhole(t *testing.T) {
 		t.Errorf("the title of the lesson is cut off:\n%s", p.M.View())
 	}
 }
+
+func TestTheHomeScreenSaysWhichClusterIsYours(t *testing.T) {
+	p := openAtHome(t, 120, 36)
+	p.Press("down", "down", "enter", "S", ":examples election", "enter", " ", "H")
+	p.Shows("your cluster is still at step 15", "Back to the example")
+}
+
+func TestTheHomeScreenGivesARunningClusterNoStep(t *testing.T) {
+	s := openLive(t)
+	s.Press("H")
+	s.Shows("it is still running")
+}
+
+func TestSteppingByHandKeepsTheMovesOfATask(t *testing.T) {
+	s := modesWithNodes["task"](t)
+	s.M.below = &Model{}
+	s.M.below.mode = &narrator{guides: true}
+	if ownCluster(s.M) != s.M.below {
+		t.Fatal("a task without moves is not left for the user's cluster")
+	}
+	if s.Press("t"); ownCluster(s.M) != nil {
+		t.Error("the way to the user's cluster closes a task with a move")
+	}
+}

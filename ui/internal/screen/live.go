@@ -84,7 +84,7 @@ func (l *liveMode) tell(m *Model, _ int) {
 	}
 	switch {
 	case m.narrates() && m.endedIdle():
-		m.explain(sentences(m.T("The cluster is idle."), whatIdleCanDo(m)))
+		m.explain(sentences(m.sayIdle(), whatIdleCanDo(m)))
 	case text == "":
 		m.dropExplanation()
 	case m.Past():

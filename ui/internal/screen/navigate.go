@@ -80,7 +80,7 @@ func lookAtConflict(m *Model) {
 // stepKind is a kind of step that a key goes back over.
 type stepKind struct {
 	is func(t *trace, i int) bool
-	// none says that there is no such step. noneNear says that there is none in the last
+	// none says that there is no such step, and line is the command that makes one. noneNear says that there is none in the last
 	// frame.LookBack steps.
 	none, noneNear say.Word
 }
@@ -133,8 +133,8 @@ func whyNone(k stepKind) Reason {
 }
 
 // toNext returns the action that goes to the next recorded step of the selected node for which is reports true. none
-// says that there is no such step.
-func toNext(is func(*view.Step) bool, none say.Word) Action {
+// says that there is no such step, and line is the command that makes one.
+func toNext(is func(*view.Step) bool, none say.Word, line string) Action {
 	return func(m *Model) {
 		for i := m.at + 1; i <= m.trace.newest(); i++ {
 			if s := m.trace.step(i); s.Node == m.selected && is(s) {
@@ -142,7 +142,11 @@ func toNext(is func(*view.Step) bool, none say.Word) Action {
 				return
 			}
 		}
-		m.ShowError(m.F(string(none), m.selected))
+		problem := m.F(string(none), m.selected)
+		if whyNoChange(m) == "" {
+			problem = m.joined(problem, m.F("the command :%s starts a branch here", m.lineFor(line)))
+		}
+		m.ShowError(problem)
 	}
 }
 

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -228,4 +229,22 @@ func TestTheKeyForTheNextReadyLeavesAnIdleLiveClusterAlone(t *testing.T) {
 		}
 	}
 	s.caption("The cluster is idle.")
+}
+
+// The messages of the last stage arrive while the cluster is paused.
+func TestTheWayBackToTheNewestStepOfALiveClusterKeepsTheFrame(t *testing.T) {
+	t.Parallel()
+	s := openLive(t)
+	s.Do("until all(1..3, node(#).applied == 4)", "pause", "settle", "put x 1")
+	leader := s.M.view().Leader()
+	s.Do(fmt.Sprintf("stage %d 3", leader))
+	for deadline := time.Now().Add(time.Minute); s.M.trace.kept.BeforeArrivals(s.M.at) == s.M.at; s.passTime() {
+		if time.Now().After(deadline) {
+			t.Fatal("no message has arrived")
+		}
+		time.Sleep(time.Millisecond)
+	}
+	if s.Press("{", "}"); s.M.selected != leader {
+		t.Errorf("%v has the frame, want %v, which has run the last stage", s.M.selected, leader)
+	}
 }

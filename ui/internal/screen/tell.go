@@ -191,7 +191,7 @@ func (n *narrator) tell(m *Model, before int) {
 	switch {
 	case m.endedIdle():
 		advice := cmp.Or(n.whatNext(m, true), whatIdleCanDo(m))
-		m.explain(around(m.T("The cluster is idle."), cmp.Or(m.endOfRead(), m.Say(now.Text)), advice))
+		m.explain(around(m.sayIdle(), cmp.Or(m.endOfRead(), m.Say(now.Text)), advice))
 	case ready != "" && (caption == "" || m.wentByReady()):
 		m.explain(sentences(m.withStage(ready), m.endOfRead()))
 	case caption != "":

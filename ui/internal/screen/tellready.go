@@ -86,7 +86,7 @@ func (labMode) tell(m *Model, _ int) {
 	}
 	switch {
 	case m.endedIdle():
-		m.explain(sentences(m.T("The cluster is idle."), whatIdleCanDo(m)))
+		m.explain(sentences(m.sayIdle(), whatIdleCanDo(m)))
 	case ready != "":
 		m.explain(sentences(ready, m.endOfRead()))
 	case m.status.Note == "", m.mode.Traits().ReadOnly && m.wentByStep(): // the header of a recording has the position

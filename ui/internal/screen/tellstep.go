@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
+	"raftviz/cluster/why"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/story"
@@ -41,7 +42,7 @@ func (m *Model) wentByStep() bool {
 // stepCaption says what the shown step has done, if the user has gone to that step. Otherwise it returns "".
 func (m *Model) stepCaption() string {
 	switch {
-	case !m.wentByStep():
+	case !m.wentByStep() || m.at == 0: // step 0 starts all nodes
 		return ""
 	case m.status.Line == m.row(act.TickAll).line:
 		return m.T("Each node that is up has ticked.")
@@ -124,6 +125,14 @@ func (m *Model) waitsForTick() bool {
 	}
 	now := m.storyAt(m.at)
 	return now.Text != nil && !now.Ended
+}
+
+// sayIdle says that "next" has found no work. A cluster that cannot commit is stuck, and its clock goes on.
+func (m *Model) sayIdle() string {
+	if why.AvailabilityOf(m.view()).State != why.Available {
+		return m.T("No new Ready has come in two election timeouts.")
+	}
+	return m.T("The cluster is idle.")
 }
 
 // whatIdleCanDo names the keys that change an idle cluster.
