@@ -77,7 +77,7 @@ func TestAClusterWithWorkOrTroubleGoesOnAsWithNext(t *testing.T) {
 
 func TestALongRunIsNotReplayedToFindItIdle(t *testing.T) {
 	t.Parallel()
-	s := ranLines(t, afterPut+";run 400;put y 2;settle")
+	s := ranLines(t, afterPut+";run 700;put y 2;settle")
 	s.Progress(func(int, int) error { t.Fatal("a replay has begun"); return nil })
 	nextUnlessIdle(t, s)
 	if steps, isIdle := nextUnlessIdle(t, s); steps != 0 || !isIdle {
@@ -86,7 +86,7 @@ func TestALongRunIsNotReplayedToFindItIdle(t *testing.T) {
 }
 
 func BenchmarkLongestTrialOfNext(b *testing.B) {
-	s := ranLines(b, afterPut+";run 170;put y 2;settle")
+	s := ranLines(b, afterPut+";run 600;put y 2;settle")
 	for b.Loop() {
 		if _, isIdle := nextUnlessIdle(b, s); !isIdle {
 			b.Fatal("there was no trial at step", s.At())
